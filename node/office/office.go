@@ -188,6 +188,7 @@ func New(c Config) *Office {
 	}
 	o := assemble(c)
 	o.Store.SetHousekeeping(o.LifeCycles.IsRebuilt)
+	store.SetIndexer(o.Store, o.LifeCycles.Write)
 	o.Mender.WatchFiles()
 	o.Post.sweepSpool()
 	o.Auditor.NotePlace()

@@ -45,7 +45,7 @@ func (b *batch) call(j *job) (own *layer, a answer) {
 	own = newLayer()
 	t := &Tx{
 		txn: b.base.txn, read: b.read, before: b.before, below: b.all, own: own, suspects: b.s.suspects,
-		replays: &b.s.replays,
+		replays: &b.s.replays, indexer: atom.Load(&b.s.indexer),
 	}
 	defer func() {
 		t.txn, t.read = nil, nil // a Tx kept beyond its function fails at once

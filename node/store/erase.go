@@ -44,8 +44,8 @@ type eraser struct {
 	s *Store
 }
 
-// erasedAtOnce bounds the rows of one update, for acts wait behind it.
-const erasedAtOnce = 200
+// erasedAtOnce bounds the rows of one update: acts wait behind it, and each row takes its index entries along.
+const erasedAtOnce = 100
 
 // Erase deletes what is left of buried chains. It reads the small tables through, so give it many chains at once.
 // After a crash, call it again: the events, from which Names are made, go last.

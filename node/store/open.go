@@ -107,6 +107,7 @@ type Store struct {
 
 	depositsDue chan struct{}
 	work        atom.Pointer[workCounter] // nil before CountWork
+	indexer     atom.Pointer[indexer]     // nil before SetIndexer
 	recent      recentKeys
 
 	attemptsBusy sync.Mutex // one at a time writes the file

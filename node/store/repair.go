@@ -22,7 +22,7 @@ import (
 // has changed meanwhile or the record does not belong there. The caller has verified the signature.
 func (c Care) Replace(ctx context.Context, damaged, whole Entry) (done bool, err error) {
 	k := key(damaged.Key)
-	err = c.s.Update(ctx, func(t *Tx) error {
+	err = UpdateUnindexed(ctx, c.s, func(t *Tx) error {
 		t.suspects = nil
 		v, stored, err := t.get(k)
 		if deleted := err == nil && !stored && table(k[0]) != tEvent; deleted || !bytes.Equal(v, damaged.Value) {
@@ -236,7 +236,7 @@ func findsRow(k key) bool {
 // Commit writes the lost rows, after the last dump. More tells that another comparison will find further ones.
 func (f *Refill) Commit(ctx context.Context) (rows int, more bool, err error) {
 	for len(f.differ.writes) > 0 && err == nil {
-		err = f.c.s.Update(ctx, func(t *Tx) (err error) {
+		err = UpdateUnindexed(ctx, f.c.s, func(t *Tx) (err error) {
 			t.suspects = nil
 			t.then(func(s *Store) { s.queue.doubt(); s.noted.forget() })
 			for k, v := range f.differ.writes {

@@ -26,6 +26,7 @@ type Tx struct {
 	rows     standing
 	suspects *suspects // told of damage that is met; it may be nil
 	replays  *replays  // it may be nil
+	indexer  *indexer  // it may be nil
 
 	unnumbered unnumbered
 
@@ -104,6 +105,9 @@ var errReadOnly = errors.New("store: write in a view")
 // set writes a value; nil deletes.
 func (t *Tx) set(k key, v []byte) error {
 	err := t.admit(k, v)
+	if err == nil && t.indexer != nil && table(k[0]) == tBook {
+		return t.fail(t.setIndexed(k, v))
+	}
 	if err == nil {
 		t.own.set(string(k), v)
 		if !new(layer).fits(t.own) {
@@ -171,7 +175,7 @@ const format = 1
 
 // put writes a value under the current format.
 func (t *Tx) put(k key, v any) error {
-	b, err := wire.Append([]byte{format}, v)
+	b, err := EncodeBytes(v)
 	if err != nil {
 		return t.fail(fmt.Errorf("store: %w", err))
 	}

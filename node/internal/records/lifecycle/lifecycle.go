@@ -14,7 +14,7 @@
 //		Loss:    lifecycle.Lost(directory.Text{VI: "Nhập lại.", EN: "Enter them again."}),
 //	}
 //
-// No zero value is an answer: see [Table.Validate]. A backup has every table, so no question is about that.
+// No zero value is an answer: see [Table.Validate]. What follows from the rows is declared as an [Index].
 package lifecycle
 
 import (
@@ -28,8 +28,10 @@ import (
 // Table is the life cycle of one kind of record.
 type Table struct {
 	Place store.Place
-	// Parts are further places with the same answers, such as indexes.
+	// Parts are further places with the same answers.
 	Parts []store.Place
+	// Indexes follow from the rows of the place or of a part.
+	Indexes []Index
 	// Title names the records as an officer would. Tables with one title are listed as one.
 	Title directory.Text
 
@@ -72,8 +74,14 @@ func Setting(title directory.Text, place store.Place, parts ...store.Place) Tabl
 	}
 }
 
-// Places returns the place of the table and those of its parts.
-func (t Table) Places() []store.Place { return append([]store.Place{t.Place}, t.Parts...) }
+// Places returns the place of the table, then those of its parts and indexes.
+func (t Table) Places() []store.Place {
+	all := append([]store.Place{t.Place}, t.Parts...)
+	for _, x := range t.Indexes {
+		all = append(all, x.Places...)
+	}
+	return all
+}
 
 // Validate reports the questions that have no answer, and answers that contradict each other.
 func (t Table) Validate() error {

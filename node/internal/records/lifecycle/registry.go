@@ -14,7 +14,8 @@ type Registry struct {
 	mu        sync.Mutex
 	byService map[string][]Table
 	claims    []claim
-	all       []Table // made when it is first read after a declaration; replaced, never changed
+	all       []Table  // made when it is first read after a declaration; replaced, never changed
+	indexes   []*Index // replaced, never changed
 }
 
 // claim is a place that a table has taken. It is small, because each later one is compared with it.
@@ -54,7 +55,23 @@ func (r *Registry) Declare(service string, tables []Table) error {
 	r.byService[service] = tables
 	r.claims = claims
 	r.all = nil
+
+	r.indexes = nil
+	for _, c := range claims {
+		for i, x := range c.table.Indexes {
+			if x.Places[0] == c.place {
+				r.indexes = append(r.indexes, &c.table.Indexes[i])
+			}
+		}
+	}
 	return nil
+}
+
+// Indexes returns those of all tables. Do not modify them.
+func (r *Registry) Indexes() []*Index {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	return r.indexes
 }
 
 // rivalOf returns a table that has claimed rows of t, or its name for a merger. It returns nil if there is none.

@@ -8,22 +8,28 @@ import (
 	"motcua/directory"
 	"motcua/node/internal/module"
 	"motcua/node/internal/records/lifecycle"
+	"motcua/node/internal/records/reconcile"
+	"motcua/node/internal/records/reconcile/finding"
 )
 
 // lookEvery is how soon the audit follows midnight, or the start of a machine that was off at night.
 const lookEvery = 15 * time.Minute
 
-// Module declares the nightly audit and its report.
+// Module declares the nightly audit, its report, and the care of all indexes.
 func (a Auditor) Module() module.Module {
 	return module.Module{
 		Name:   "selfaudit",
 		Jobs:   a.jobs,
+		Audits: []reconcile.Check{{Name: indexCheck, Title: finding.Text("differs.in.indexes"), Run: a.compareIndexes}},
 		Tables: []lifecycle.Table{lifecycle.Cache(lifecycle.Book(reports))},
 	}
 }
 
 func (a Auditor) jobs() []job.Job {
-	return []job.Job{{Name: "records/audit", Do: a.auditOnceADay, Delay: lookEvery, Every: lookEvery, Jitter: 0.5}}
+	return []job.Job{
+		{Name: "records/audit", Do: a.auditOnceADay, Delay: lookEvery, Every: lookEvery, Jitter: 0.5},
+		{Name: "records/indexes", Do: a.repairIndexes, Every: lookEvery},
+	}
 }
 
 func (a Auditor) auditOnceADay(ctx context.Context) error {
