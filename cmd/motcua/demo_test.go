@@ -357,6 +357,9 @@ func background(t *testing.T, line ...string) {
 		if err := cmd.Wait(); err != nil {
 			t.Errorf("motcua %s stopped with: %v\n%s", strings.Join(line, " "), err, errs.String())
 		}
+		if strings.Contains(errs.String(), "entries of indexes are made again") { // also on the data of a release
+			t.Errorf("motcua %s has found a wrong index:\n%s", strings.Join(line, " "), errs.String())
+		}
 	})
 	if !strings.Contains(readUntil(t, out, "ready"), "ready") {
 		t.Fatalf("motcua %s never got ready", strings.Join(line, " "))

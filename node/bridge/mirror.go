@@ -12,6 +12,7 @@ import (
 	"motcua/directory"
 	"motcua/directory/fold"
 	"motcua/node/internal/base/sorting"
+	"motcua/node/internal/records/lifecycle"
 	"motcua/node/ledger"
 	"motcua/node/national"
 	"motcua/node/premises"
@@ -151,15 +152,18 @@ const (
 	sources    store.Book[string] = "bridge/sources" // the names of the systems
 )
 
-// indexed names the rows of byWord that lead to it.
-func (m Mirror) indexed() (names []string) {
+func indexMirror(_ *store.Tx, code string, m Mirror) ([]lifecycle.Entry, error) {
+	all := []lifecycle.Entry{lifecycle.EntryIn(bySettling, m.place(), code)}
 	for _, w := range m.words() {
-		names = append(names, national.Cut(w, 50)+" "+m.Code)
+		all = append(all, lifecycle.EntryIn(byWord, national.Cut(w, 50)+" "+code, code))
 	}
 	if m.Own != "" {
-		names = append(names, ownWord(m.Own)+m.Code)
+		all = append(all, lifecycle.EntryIn(byWord, ownWord(m.Own)+code, code))
 	}
-	return names
+	if m.Standing() == national.Done && !m.Listed { // a list does not say that a result lies here
+		all = append(all, lifecycle.EntryIn(ready, code, m))
+	}
+	return all, nil
 }
 
 func ownWord(code string) string { return "=" + code + " " }
@@ -169,37 +173,11 @@ func settledAt(ms int64) string { return fmt.Sprintf("%016x ", max(0, ms)) }
 func (m Mirror) place() string { return settledAt(cmp.Or(m.Settled, report.Never)) + m.Code }
 
 func (m Mirror) put(t *store.Tx) error {
-	old, found, err := mirrors.Get(t, m.Code)
+	old, _, err := mirrors.Get(t, m.Code)
 	if err != nil || old == m {
 		return err
 	}
-
-	var had []string
-	if found {
-		had = old.indexed()
-		err = errors.Join(bySettling.Delete(t, old.place()), ready.Delete(t, m.Code))
-	}
-	if has := m.indexed(); !slices.Equal(had, has) {
-		for _, name := range had {
-			err = errors.Join(err, byWord.Delete(t, name))
-		}
-		for _, name := range has {
-			err = errors.Join(err, byWord.Put(t, name, m.Code))
-		}
-	}
-
-	if m.Standing() == national.Done && !m.Listed { // a list does not say that a result lies here
-		err = errors.Join(err, ready.Put(t, m.Code, m))
-	}
-	return errors.Join(err,
-		mirrors.Put(t, m.Code, m), bySettling.Put(t, m.place(), m.Code), sources.Put(t, m.System, m.System))
-}
-
-func (m Mirror) remove(t *store.Tx) (err error) {
-	for _, name := range m.indexed() {
-		err = errors.Join(err, byWord.Delete(t, name))
-	}
-	return errors.Join(err, mirrors.Delete(t, m.Code), bySettling.Delete(t, m.place()), ready.Delete(t, m.Code))
+	return errors.Join(mirrors.Put(t, m.Code, m), sources.Put(t, m.System, m.System))
 }
 
 // take stores a ministry's word. If the ministry does not know of a hand-over, the bridge is told again: it may have

@@ -197,7 +197,7 @@ func (l Lists) Link(ctx context.Context, m Mirror) error {
 			before.Own, before.Intake = "", Intake{}
 			err = before.put(t)
 		case before.Code != "":
-			err = before.remove(t)
+			err = mirrors.Delete(t, before.Code)
 		}
 		return errors.Join(err, m.bare().merge(t))
 	})
@@ -218,7 +218,7 @@ func (l Lists) Remove(ctx context.Context, system string) error {
 		if m.Own != "" {
 			return errors.Join(m.bare().put(t), t.WantRewrite())
 		}
-		return errors.Join(m.remove(t), sources.Delete(t, system), t.WantRewrite())
+		return errors.Join(mirrors.Delete(t, m.Code), sources.Delete(t, system), t.WantRewrite())
 	})
 }
 
@@ -230,23 +230,18 @@ func (l Lists) jobs() []job.Job {
 	return []job.Job{{Name: "national/mirror", Do: l.Sweep, Every: day, Quiet: true}}
 }
 
-// Sweep deletes the listed dossiers that have expired. It also marks and indexes those that an earlier release or a
+// Sweep deletes the listed dossiers that have expired. It also marks those that an earlier release or a
 // closed office has stored.
 func (l Lists) Sweep(ctx context.Context) error {
 	if err := l.markOmitted(ctx); err != nil {
 		return err
 	}
 
-	trusted := l.Clock.Ready() == nil
-	fits := func(m Mirror) bool { return !m.Listed || trusted && l.isExpired(m) }
-	return l.updateWhere(ctx, fits, func(m Mirror, t *store.Tx) error {
-		if m.Listed {
-			return errors.Join(m.remove(t), t.WantRewrite())
-		}
-		if _, indexed, err := bySettling.Get(t, m.place()); indexed || err != nil {
-			return err
-		}
-		return bySettling.Put(t, m.place(), m.Code)
+	if l.Clock.Ready() != nil {
+		return nil
+	}
+	return l.updateWhere(ctx, l.isExpired, func(m Mirror, t *store.Tx) error {
+		return errors.Join(mirrors.Delete(t, m.Code), t.WantRewrite())
 	})
 }
 

@@ -98,8 +98,9 @@ func branchTables() []lifecycle.Table {
 		lifecycle.DossierCache(lifecycle.Book(given), lifecycle.AnyDossier(givenName)),
 		{ // What the ministry has said comes back, but not what the desk has done.
 			Place: lifecycle.Book(mirrors),
-			Parts: []store.Place{
-				lifecycle.Book(ready), lifecycle.Book(byWord), lifecycle.Book(bySettling), lifecycle.Book(sources),
+			Parts: []store.Place{lifecycle.Book(sources)},
+			Indexes: []lifecycle.Index{
+				lifecycle.IndexOf(mirrors, indexMirror, lifecycle.Book(ready), lifecycle.Book(byWord), lifecycle.Book(bySettling)),
 			},
 			Title: directory.Text{VI: "Hồ sơ trên hệ thống của bộ", EN: "Dossiers in ministries' systems"},
 			Owner: lifecycle.AnyDossier(mirrorCode),

@@ -48,13 +48,11 @@ func (r *Register) destroy(t *store.Tx, id string, c Case) (err error) {
 	for _, e := range c.Entries {
 		e.By, e.Text = "", ""
 		bare.Entries = append(bare.Entries, e)
-		err = errors.Join(err, byArrival.Delete(t, string(dayOf(e))+id))
 	}
 	if r.holds(c) && t.InheritedFrom() == "" {
-		err = errors.Join(err, counted.Put(t, string(dayOf(c.Arrival()))+id, bare))
+		err = counted.Put(t, string(dayOf(c.Arrival()))+id, bare)
 	}
-	err = errors.Join(err, lostForwards.Delete(t, id), lifecycle.Book(cases).Withdraw(t, id))
-	return errors.Join(err, cases.Delete(t, id), byAccount.Delete(t, accountKey(c, id)))
+	return errors.Join(err, lostForwards.Delete(t, id), lifecycle.Book(cases).Withdraw(t, id), cases.Delete(t, id))
 }
 
 func accountKey(c Case, id string) string {

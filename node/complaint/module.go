@@ -37,7 +37,9 @@ func (r *Register) tables() []lifecycle.Table {
 	return []lifecycle.Table{
 		{
 			Place: lifecycle.Book(cases),
-			Parts: []store.Place{lifecycle.Book(open), lifecycle.Book(byArrival), lifecycle.Book(byAccount)},
+			Indexes: []lifecycle.Index{
+				lifecycle.IndexOf(cases, r.indexCase, lifecycle.Book(open), lifecycle.Book(byArrival), lifecycle.Book(byAccount)),
+			},
 			Title: title,
 			Owner: lifecycle.Office,
 			Persons: lifecycle.Public(directory.Text{

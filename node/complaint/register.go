@@ -11,6 +11,7 @@ import (
 	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/node/dossier"
+	"motcua/node/internal/records/lifecycle"
 	"motcua/node/ledger"
 	"motcua/node/notice"
 	"motcua/node/peer"
@@ -52,16 +53,17 @@ func dayOf(e Entry) directory.Date { return directory.DateOf(time.UnixMilli(e.At
 
 func (r *Register) holds(c Case) bool { return c.Holder() == string(r.Code) }
 
-func (r *Register) put(t *store.Tx, c Case) error {
-	id := idOf(c.Code).String()
-	errs := []error{cases.Put(t, id, c), byArrival.Put(t, string(dayOf(c.Arrival()))+id, c.Code)}
+func put(t *store.Tx, c Case) error { return cases.Put(t, idOf(c.Code).String(), c) }
+
+func (r *Register) indexCase(t *store.Tx, id string, c Case) ([]lifecycle.Entry, error) {
+	all := []lifecycle.Entry{lifecycle.EntryIn(byArrival, string(dayOf(c.Arrival()))+id, c.Code)}
 	if c.Sender.Account != "" {
-		errs = append(errs, byAccount.Put(t, accountKey(c, id), c.Code))
+		all = append(all, lifecycle.EntryIn(byAccount, accountKey(c, id), c.Code))
 	}
-	if r.holds(c) && c.Open() {
-		return errors.Join(append(errs, open.Put(t, id, c.Code))...)
+	if c.Open() && c.Holder() == cmp.Or(t.InheritedFrom(), string(r.Code)) {
+		all = append(all, lifecycle.EntryIn(open, id, c.Code))
 	}
-	return errors.Join(append(errs, open.Delete(t, id))...)
+	return all, nil
 }
 
 var errNoCase = directory.Errorf("complaint", directory.NotFound, "no feedback or complaint has this code")
@@ -168,9 +170,9 @@ func (r *Register) append(ctx context.Context, c Case, e Entry) (ch ledger.Chang
 			return cmp.Or(err, store.ErrHeadMoved)
 		}
 		if e.Act == PassOn {
-			return errors.Join(r.put(t, next), depositForward(t, next, e))
+			return errors.Join(put(t, next), depositForward(t, next, e))
 		}
-		return r.put(t, next)
+		return put(t, next)
 	}
 	for _, to := range slices.Compact([]string{next.Holder(), next.Entries[0].Office}) {
 		if err == nil && to != e.Office && r.Routes.Receives(to) {

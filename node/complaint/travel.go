@@ -36,7 +36,7 @@ func (r *Register) TakeCase(_ context.Context, from string, c Case) (ledger.Chan
 		if err != nil || !c.replaces(old, from) || known && (r.holds(old) || old.Head != c.Head) {
 			return err
 		}
-		return r.put(t, c)
+		return put(t, c)
 	}}, nil
 }
 

@@ -1,8 +1,6 @@
 package credit
 
 import (
-	"errors"
-
 	"motcua/node/store"
 )
 
@@ -10,7 +8,7 @@ import (
 func Aged() store.Walk {
 	return credits.Walk(func(t *store.Tx, name string, c Credit) (store.Aged, error) {
 		a := store.Aged{At: c.Notice.At, Unsettled: c.Open() && t.InheritedFrom() == "", Delete: func() error {
-			return errors.Join(credits.Delete(t, name), byDay.Delete(t, c.place()), open.Delete(t, c.place()))
+			return credits.Delete(t, name)
 		}}
 		for _, u := range c.Uses {
 			a.About = append(a.About, u.Chain)

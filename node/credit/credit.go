@@ -14,6 +14,7 @@ import (
 	"motcua/directory"
 	"motcua/node/dossier"
 	"motcua/node/internal/base/atom"
+	"motcua/node/internal/records/lifecycle"
 	"motcua/node/ledger"
 	"motcua/node/premises"
 	"motcua/node/store"
@@ -85,13 +86,14 @@ func (c Credit) place() string {
 	return fmt.Sprint(directory.DateOf(time.UnixMilli(c.Notice.At)), "/", c.Notice.At, c.Notice.Name())
 }
 
-func (c Credit) put(t *store.Tx) error {
-	name, place := c.Notice.Name(), c.place()
-	err := errors.Join(credits.Put(t, name, c), byDay.Put(t, place, name))
+func (c Credit) put(t *store.Tx) error { return credits.Put(t, c.Notice.Name(), c) }
+
+func indexCredit(_ *store.Tx, name string, c Credit) ([]lifecycle.Entry, error) {
+	all := []lifecycle.Entry{lifecycle.EntryIn(byDay, c.place(), name)}
 	if c.Open() {
-		return errors.Join(err, open.Put(t, place, name))
+		all = append(all, lifecycle.EntryIn(open, c.place(), name))
 	}
-	return errors.Join(err, open.Delete(t, place))
+	return all, nil
 }
 
 // update changes the credit as it is stored: a refund may have opened it since it was read.

@@ -31,10 +31,10 @@ func tables() []lifecycle.Table {
 	})
 	return []lifecycle.Table{
 		{
-			Place: lifecycle.Book(credits),
-			Parts: []store.Place{lifecycle.Book(open), lifecycle.Book(byDay)},
-			Title: title,
-			Owner: lifecycle.Office,
+			Place:   lifecycle.Book(credits),
+			Indexes: []lifecycle.Index{lifecycle.IndexOf(credits, indexCredit, lifecycle.Book(open), lifecycle.Book(byDay))},
+			Title:   title,
+			Owner:   lifecycle.Office,
 			Persons: lifecycle.Public(directory.Text{
 				VI: "Số tiền và nội dung chuyển khoản",
 				EN: "The amount and text of a bank transfer",

@@ -72,7 +72,7 @@ func (sh *Shelf) Module() module.Module {
 		Tables: []lifecycle.Table{
 			{ // The results are sent again, but not what the desk has done.
 				Place:   lifecycle.Book(items),
-				Parts:   []store.Place{lifecycle.Book(waiting)},
+				Indexes: []lifecycle.Index{lifecycle.IndexOf(items, indexItem, lifecycle.Book(waiting))},
 				Title:   directory.Text{VI: "Kết quả trả thay cơ quan khác", EN: "Results held for other offices"},
 				Owner:   lifecycle.AnyDossier(lifecycle.ByName),
 				Persons: lifecycle.OfDossier,

@@ -3,7 +3,6 @@ package delivery
 import (
 	"cmp"
 	"context"
-	"errors"
 	"fmt"
 	"io"
 	"slices"
@@ -19,6 +18,7 @@ import (
 	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/casework/warned"
 	"motcua/node/internal/records/custody"
+	"motcua/node/internal/records/lifecycle"
 	"motcua/node/ledger"
 	"motcua/node/peer"
 	"motcua/node/people"
@@ -65,12 +65,13 @@ const (
 	waiting store.Book[digest.Digest] = "delivery/waiting" // by chain: index
 )
 
-func (i Item) put(t *store.Tx) error {
-	name := i.Chain.String()
-	if i.Waits() {
-		return errors.Join(items.Put(t, name, i), waiting.Put(t, name, i.Chain))
+func (i Item) put(t *store.Tx) error { return items.Put(t, i.Chain.String(), i) }
+
+func indexItem(_ *store.Tx, name string, i Item) ([]lifecycle.Entry, error) {
+	if !i.Waits() {
+		return nil, nil
 	}
-	return errors.Join(items.Put(t, name, i), waiting.Delete(t, name))
+	return []lifecycle.Entry{lifecycle.EntryIn(waiting, name, i.Chain)}, nil
 }
 
 // Take puts a packet on the shelf, in the place of an earlier one.

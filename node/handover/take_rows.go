@@ -108,35 +108,20 @@ func (b books) take(table lifecycle.Table, r row) (err error) {
 	if err != nil {
 		return err
 	}
-	if !r.Version.after(m.Version) {
-		return b.salvage(table, r.Book, old, r.Value)
-	}
-	if err := errors.Join(b.putMark(r, 0), b.holdFiles(r.Files)); err != nil || m.Sum == sumOf(r.Value) {
-		return err
-	}
-	if err := stored.SetBytes(r.Value); err != nil {
-		return err
-	}
-	switch {
-	case r.isDeletion():
-		err = b.t.WantRewrite()
-	case table.Owner.Kind == lifecycle.OwnerDossier && slices.ContainsFunc(table.Owner.Of(stored), b.isDestroyed):
-		return stored.Erase()
-	default:
-		err = b.salvage(table, r.Book, r.Value, old)
-	}
-	if err != nil || table.Merger.Arrived == nil {
-		return err
-	}
-	return table.Merger.Arrived(b.rows, store.BookPlace(r.Book), stored.Name)
-}
 
-// salvage lets a table keep something of the version of a row that has lost. A deletion keeps nothing.
-func (b books) salvage(table lifecycle.Table, book string, kept, lost []byte) error {
-	if table.Merger.Salvage == nil || len(kept) == 0 || len(lost) == 0 || slices.Equal(kept, lost) {
-		return nil
+	// An index's entry gets its mark too. So its deletion reaches an office of 0.6, which derives no entries.
+	isLater := r.Version.after(m.Version)
+	if isLater {
+		err = errors.Join(b.putMark(r, 0), b.holdFiles(r.Files))
 	}
-	return table.Merger.Salvage(b.rows, store.BookPlace(book), lost)
+	if err != nil || m.Sum == sumOf(r.Value) {
+		return err
+	}
+
+	return table.Merge(b.rows, lifecycle.Meeting{
+		Place: store.BookPlace(r.Book), Row: stored, Ours: old, Theirs: r.Value,
+		TheirsWins: isLater, MayBeDestroyed: true, IsDestroyed: b.isDestroyed,
+	})
 }
 
 func (b books) holdFiles(files []fileHold) (err error) {

@@ -8,6 +8,7 @@ import (
 	"motcua/crypto/wire"
 	"motcua/node/content"
 	"motcua/node/dossier"
+	"motcua/node/internal/records/lifecycle"
 	"motcua/node/store"
 )
 
@@ -97,10 +98,11 @@ func (m SentMessage) Keep(t *store.Tx) error {
 			return err
 		}
 	}
-	if err := sentMessages.Put(t, id.String(), m); err != nil {
-		return err
-	}
-	return messagesByPeer.Put(t, MessagePlace(m.To, m.At)+id.String(), id)
+	return sentMessages.Put(t, id.String(), m)
+}
+
+func indexMessage(_ *store.Tx, name string, m SentMessage) ([]lifecycle.Entry, error) {
+	return []lifecycle.Entry{lifecycle.EntryIn(messagesByPeer, MessagePlace(m.To, m.At)+name, m.ID())}, nil
 }
 
 // KeepFor stores the copy and its recipient, if it has one.
@@ -128,10 +130,7 @@ func (m SentMessage) Forget(t *store.Tx) error {
 	if err := sentMessages.Delete(t, id.String()); err != nil {
 		return err
 	}
-	if err := recipients.Delete(t, id.String()); err != nil {
-		return err
-	}
-	return messagesByPeer.Delete(t, MessagePlace(m.To, m.At)+id.String())
+	return recipients.Delete(t, id.String())
 }
 
 // MessageOf returns the copy of a message, store.ErrNotFound once it is forgotten.

@@ -117,10 +117,11 @@ func transferTables() []lifecycle.Table {
 			Loss:    lifecycle.Regained,
 		},
 		{
-			Place: lifecycle.Book(sentMessages),
-			Parts: []store.Place{lifecycle.Book(messagesByPeer), lifecycle.Book(recipients)},
-			Title: title,
-			Owner: lifecycle.Dossier(messageInName),
+			Place:   lifecycle.Book(sentMessages),
+			Parts:   []store.Place{lifecycle.Book(recipients)},
+			Indexes: []lifecycle.Index{lifecycle.IndexOf(sentMessages, indexMessage, lifecycle.Book(messagesByPeer))},
+			Title:   title,
+			Owner:   lifecycle.Dossier(messageInName),
 			Persons: lifecycle.Public(directory.Text{
 				VI: "nội dung đã gửi cho cơ quan khác",
 				EN: "what was sent to another office",

@@ -12,6 +12,7 @@ import (
 	"motcua/directory"
 	"motcua/node/blob"
 	"motcua/node/dossier"
+	"motcua/node/internal/records/lifecycle"
 	"motcua/node/premises"
 	"motcua/node/store"
 )
@@ -68,13 +69,14 @@ func put(t *store.Tx, o Outage) error {
 			return err
 		}
 	}
-	if err := outages.Put(t, o.ID(), o); err != nil {
-		return err
-	}
+	return outages.Put(t, o.ID(), o)
+}
+
+func indexOutage(_ *store.Tx, id string, o Outage) ([]lifecycle.Entry, error) {
 	if o.To == 0 || o.Order != nil && !o.Order.Done {
-		return unsettled.Put(t, o.ID(), o)
+		return []lifecycle.Entry{lifecycle.EntryIn(unsettled, id, o)}, nil
 	}
-	return unsettled.Delete(t, o.ID())
+	return nil, nil
 }
 
 func get(t *store.Tx, id string) (Outage, error) {

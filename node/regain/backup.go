@@ -30,7 +30,9 @@ type taking struct {
 	forked          mention.Set // names of the chains that went on differently
 	// mayResurrect tells that a row which only the backup has may be one that was destroyed here.
 	mayResurrect bool
-	conflicts    int
+	// laterHasDestroyed tells that a row which only this node has may be one that was destroyed on the lost disk.
+	laterHasDestroyed bool
+	conflicts         int
 }
 
 // TakeBackup brings in what a later backup has, beside the work that this node has done meanwhile. Where both have
@@ -101,14 +103,16 @@ func (tk *taking) run(ctx context.Context, from guardian.Later) error {
 func (tk *taking) survey(t *store.Tx, rewritten bool) error {
 	descends, errDescends := tk.Descends(t)
 	deletions, errDeletions := t.Deletions()
+	laterDeletions, errLater := tk.Later.Deletions()
 	chains, err := tk.Chains()
-	if err = errors.Join(errDescends, errDeletions, err); err != nil {
+	if err = errors.Join(errDescends, errDeletions, errLater, err); err != nil {
 		return err
 	}
 	if !descends {
 		tk.Branch = store.Branch{Later: tk.Later}
 	}
 	tk.mayResurrect = tk.Base == nil && rewritten || !descends && deletions > 0
+	tk.laterHasDestroyed = laterDeletions > 0
 
 	for _, id := range chains {
 		root := tk.rootOf(id)

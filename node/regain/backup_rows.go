@@ -34,7 +34,7 @@ func (tk *taking) takeTables(ctx context.Context) error {
 		}
 
 		join := func(t *store.Tx, v store.Versions) error { return tk.join(t, &table, v) }
-		for _, place := range table.Places() {
+		for _, place := range slices.DeleteFunc(table.Places(), table.IsIndex) {
 			if err := tk.Merge(ctx, tk.Store, place, join); err != nil {
 				return fmt.Errorf("%s: %w", place, err)
 			}
@@ -44,7 +44,7 @@ func (tk *taking) takeTables(ctx context.Context) error {
 }
 
 func (tk *taking) join(t *store.Tx, table *lifecycle.Table, v store.Versions) error {
-	if table.Owner.Kind == lifecycle.OwnerDossier && tk.staysOut(table, v) {
+	if tk.staysOut(table, v) {
 		return nil
 	}
 	destructible := table.Kept.Kind == lifecycle.KeptScheduled && table.Owner.Kind == lifecycle.OwnerOffice
@@ -62,8 +62,12 @@ func (tk *taking) join(t *store.Tx, table *lifecycle.Table, v store.Versions) er
 		}
 	}
 
-	if !v.Both {
-		return tk.takeVersion(t, table, v)
+	err := table.Merge(t, lifecycle.Meeting{
+		Place: v.Place, Row: v.Row, Ours: v.Ours, Theirs: v.Theirs,
+		TheirsWins: !v.Both, MayBeDestroyed: tk.laterHasDestroyed, IsDestroyed: tk.isLeftOut,
+	})
+	if err != nil || !v.Both {
+		return err
 	}
 	if table.Loss.Kind == lifecycle.LossRebuilt || table.Loss.Kind == lifecycle.LossRegained {
 		return nil // its source has the last word
@@ -74,28 +78,13 @@ func (tk *taking) join(t *store.Tx, table *lifecycle.Table, v store.Versions) er
 // staysOut tells whether a row is of a destroyed dossier, or follows from actions that a fork has left out.
 func (tk *taking) staysOut(table *lifecycle.Table, v store.Versions) bool {
 	if v.Place.IsCore() {
-		return v.Mentions(&tk.destroyed)
+		return table.Owner.Kind == lifecycle.OwnerDossier && v.Mentions(&tk.destroyed)
 	}
-	owners := []byte(strings.Join(table.Owner.Of(v.Later), " "))
-	return tk.destroyed.In(owners) || tk.forked.In(owners)
+	return table.IsOwnedBy(v.Place, v.Later, tk.isLeftOut)
 }
 
-func (tk *taking) takeVersion(t *store.Tx, table *lifecycle.Table, v store.Versions) error {
-	if err := v.Take(); err != nil {
-		return err
-	}
-
-	if v.Theirs == nil {
-		deletions, err := tk.Later.Deletions()
-		if err != nil || deletions == 0 {
-			return err
-		}
-		return t.WantRewrite() // it may have been destroyed
-	}
-	if table.Merger.Arrived == nil {
-		return nil
-	}
-	return table.Merger.Arrived(t, v.Place, v.Row.Name)
+func (tk *taking) isLeftOut(owner string) bool {
+	return tk.destroyed.In([]byte(owner)) || tk.forked.In([]byte(owner))
 }
 
 // codeOfOwner returns the code of the dossier that a row belongs to, "" for none.

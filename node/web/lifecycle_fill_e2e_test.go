@@ -53,12 +53,20 @@ var neverFilled = map[string][]string{
 
 // fill does a day's work on 25 November 2026, and lets some days pass. Records with a short life are made then.
 func (w *fullProvince) fill(days int) {
-	w.do(
+	w.do(w.work()...)
+	w.finishFilling(days)
+}
+
+func (w *fullProvince) work() []func() {
+	return []func(){
 		w.setUp, w.decideAtDistrict, w.payOnline, w.certify, w.registerBirth, w.rejectInWriting, w.refuseGuest,
 		w.withdrawOnTheWay, w.complain, w.stopPlot, w.giveMandate, w.exchangeWithNation, w.leaveWorkOpen,
 		w.declareOutage, w.closeCash, w.workOnPaper, w.receiveForIsland, w.useHall, w.report, w.answerForData,
 		w.enterProcedure,
-	)
+	}
+}
+
+func (w *fullProvince) finishFilling(days int) {
 	w.later(time.Duration(days)*24*time.Hour + 20*time.Minute) // no waiting time is about to reach a full hour
 	w.do(w.makeKeys, w.offer, w.beginDraft, w.planAbsence, w.bookTime)
 }
@@ -307,7 +315,7 @@ func (w *fullProvince) declareOutage() {
 	b := w.clerk.get("/vi/desk/outages")
 	b.attach(b.form("/outages"), "tb.pdf", officetest.PDF, "other", "Điện lưới", "from", "8h 25/11/2026")
 	b.fill("/order", "number", "12/TB", "field", "*").sees()
-	w.expect("outage/unsettled", deskPage("/outages"), "Điện lưới")
+	w.expect("outage/inherited", deskPage("/outages"), "Điện lưới")
 	b.attach(b.get("/vi/desk/outages").form("/outages"), "tb.pdf", pdf, "other", "Cáp quang", "from", "7h 24/11/2026")
 	b.fill("/end", "to", "24/11/2026 08:00").sees()
 	w.expect("outage/all", deskPage("/outages"), "Cáp quang")

@@ -13,7 +13,10 @@ import (
 	"strings"
 	"testing"
 
+	"motcua/crypto/digest"
 	"motcua/directory"
+	"motcua/node/damage"
+	"motcua/node/guardian"
 	"motcua/node/internal/certification/certbook"
 	"motcua/node/internal/records/disposal"
 	"motcua/node/internal/records/lifecycle"
@@ -31,6 +34,7 @@ func TestRecordsFollowTheirDeclaredLifeCycles(t *testing.T) {
 		"destruction":     (*fullProvince).destroyDossiers,
 		"closed account":  (*fullProvince).closeAccount,
 		"old disk":        (*fullProvince).runFromOldDisk,
+		"late backup":     (*fullProvince).takeLateBackup,
 		"merger and undo": (*fullProvince).mergeAndUndo,
 	}
 	finished := make(chan *fullProvince, len(operations))
@@ -80,6 +84,7 @@ func (w *fullProvince) checkAudits(unsettledAt directory.OfficeCode) {
 	if unsettledAt != "" && unsettled != 1 {
 		w.t.Errorf("unsettled fees at %s = %d, want 1", unsettledAt, unsettled)
 	}
+	w.checkIndexes()
 }
 
 func (w *fullProvince) checkCoverage() {
@@ -260,6 +265,52 @@ func (w *fullProvince) runFromOldDisk() {
 		},
 	})
 	w.checkAudits(commune)
+}
+
+// takeLateBackup goes back to an image from before most of the work. The backup must bring all of that back.
+func (w *fullProvince) takeLateBackup() {
+	w.do(w.setUp, w.decideAtDistrict)
+	image, base := w.diskImage(), w.diskImage()
+	w.do(w.work()[2:]...)
+	w.finishFilling(6)
+	w.do(w.forbid)
+
+	w.compare(operation{
+		run: func() {
+			backup := w.diskImage()
+			must(w.t, os.RemoveAll(filepath.Join(image, "blob")))
+			must(w.t, os.CopyFS(filepath.Join(image, "blob"), os.DirFS(filepath.Join(backup, "blob"))))
+			w.node = w.startFrom(image)
+			w.serve(w.node)
+			w.connectSigner()
+
+			hasAll := func(func(digest.Digest) bool) error { return nil }
+			later := guardian.Later{Store: w.storeIn(backup), Base: w.storeIn(base), Fetch: hasAll}
+			if !officetest.MustOf(w.node.Regainer.TakeBackup(w.t.Context(), later)) {
+				w.t.Errorf("conflicts = %+v", officetest.MustOf(w.node.Store.Damages()))
+			}
+			w.checkIndexes() // before any job repairs them
+			must(w.t, w.node.Store.Update(w.t.Context(), func(tx *store.Tx) error {
+				return tx.MendDamage(damage.OldCopy, "", w.clock()) // or its warning is on every page
+			}))
+			w.startRecovery(w.node)
+			w.runJobs("directory/report", "directory/deposits", "reuse/pointers", "oversight/escalation", "records/audit")
+		},
+		reaches: func(table lifecycle.Table) bool { return table.Place.IsCore() },
+		writes: []string{
+			"restored", "certify/counts", // the node skips numbers, for it cannot know that nothing is lost
+			"certify/changes", "deposits/all", // each disk has its own
+			"standing/", "signinlog/entries", // the readers sign in
+		},
+		removes: func(fact) bool { return false },
+	})
+	w.checkAudits(commune)
+}
+
+func (w *fullProvince) storeIn(image string) *store.Store {
+	s := officetest.MustOf(store.Open(filepath.Join(image, "store"), store.Options{}))
+	w.t.Cleanup(func() { s.Close() })
+	return s
 }
 
 // startFrom gives the commune another machine, with the same keys and the data of a folder.

@@ -16,6 +16,7 @@ var ties = [][]string{
 	{`/desk/certify/books/.*/close$`, "certify/entries", "dossiers", "restored"},
 	{`/desk/fee-account`, "setup", "restored"},
 	{`/desk/go-live`, "restored"},
+	{`/api/v1/events`, "dossiers", "restored"}, // their proofs are those of the node's log
 	{`/desk/(numbers|outgoing/last)`, "outgoing/entries", "certify/entries", "restored"},
 	{`/desk/certify(/deed)?$|/desk/certify/(books|report)|/api/v1/books/[^/]*$`, "certify/entries", "restored"},
 	{`/desk/figures|/desk/dossiers/\w+/draft$`, "dossiers", "restored"},

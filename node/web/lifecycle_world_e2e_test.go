@@ -133,8 +133,9 @@ func (w *fullProvince) addAccounts() {
 	}
 }
 
-// serve gives a node its API and a reader of scans.
+// serve gives a node its API, a reader of scans and the trial index.
 func (w *fullProvince) serve(n *node) {
+	declareTrialIndex(n)
 	tables := n.tables(nil)
 	tables.Offices = withPortals{w.tables()}
 	tables.OCR = readerFinder{w.ocr}

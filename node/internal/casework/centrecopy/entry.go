@@ -11,7 +11,6 @@ import (
 	"motcua/node/dossier"
 	"motcua/node/internal/records/lifecycle"
 	"motcua/node/ledger"
-	"motcua/node/sheet"
 	"motcua/node/store"
 )
 
@@ -32,18 +31,19 @@ func (f storedFile) owner() string { return ledger.RoomOwner("centrecopy", f.Byt
 
 func copyName(office string, chain digest.Digest) string { return office + "/" + chain.String() }
 
-func indexName(s sheet.Sheet) string {
-	return string(s.Applicant.Account) + "/" + s.Chain.String() + "/" + string(s.Office.Code)
-}
+// indexCopy leads to a copy by its account. A guest's copy is also found by its codes, without the guest's id.
+func indexCopy(_ *store.Tx, _ string, e entry) ([]lifecycle.Entry, error) {
+	s := &e.Snapshot.Sheet
+	copyOf := "/" + s.Chain.String() + "/" + string(s.Office.Code)
+	codes := []string{s.Code, s.Alias}
 
-// codeNames are the rows by which a guest's copy is found without the guest's id. An account's copy has none.
-func codeNames(s sheet.Sheet) (names []string) {
-	for _, code := range []string{s.Code, s.Alias} {
+	all := []lifecycle.Entry{lifecycle.EntryIn(byAccount, string(s.Applicant.Account)+copyOf, codes)}
+	for _, code := range codes {
 		if normal, valid := dossier.NormalCode(code); valid && s.Applicant.Account.IsGuest() {
-			names = append(names, normal+"/"+s.Chain.String()+"/"+string(s.Office.Code))
+			all = append(all, lifecycle.EntryIn(byCode, normal+copyOf, true))
 		}
 	}
-	return names
+	return all, nil
 }
 
 // entryOf returns the zero entry for a copy that is missing or unreadable.
@@ -88,13 +88,10 @@ func (e entry) put(t *store.Tx, fetched map[string]words) error {
 	for _, f := range e.Files {
 		err = errors.Join(err, t.HoldBlob(f.Bytes.Blob, f.owner()))
 	}
-	for _, code := range codeNames(told) {
-		err = errors.Join(err, byCode.Put(t, code, true))
-	}
-	return errors.Join(err, copies.Put(t, name, e), byAccount.Put(t, indexName(told), []string{told.Code, told.Alias}))
+	return errors.Join(err, copies.Put(t, name, e))
 }
 
-// release frees the files and the index rows of a copy, if there is one. It deletes the letters that do not stay.
+// release frees the files of a copy, if there is one. It deletes the letters that do not stay.
 func release(t *store.Tx, name string, staying []file) error {
 	e, held, err := copies.Get(t, name)
 	if !held {
@@ -108,10 +105,7 @@ func release(t *store.Tx, name string, staying []file) error {
 			err = errors.Join(err, letters.Delete(t, letterName(name, f)))
 		}
 	}
-	for _, code := range codeNames(e.Snapshot.Sheet) {
-		err = errors.Join(err, byCode.Delete(t, code))
-	}
-	return errors.Join(err, byAccount.Delete(t, indexName(e.Snapshot.Sheet)))
+	return err
 }
 
 func remove(t *store.Tx, name string) error {

@@ -82,8 +82,9 @@ func (s *Service) Module() module.Module {
 		},
 		Tables: []lifecycle.Table{lifecycle.Cache(lifecycle.Book(cursors)), {
 			Place: lifecycle.Book(copies),
-			Parts: []store.Place{
-				lifecycle.Book(letters), lifecycle.Book(byAccount), lifecycle.Book(byCode), lifecycle.Book(accesses),
+			Parts: []store.Place{lifecycle.Book(letters), lifecycle.Book(accesses)},
+			Indexes: []lifecycle.Index{
+				lifecycle.IndexOf(copies, indexCopy, lifecycle.Book(byAccount), lifecycle.Book(byCode)),
 			},
 			Title: directory.Text{VI: "Bản lưu tại Trung tâm cho người nộp", EN: "The centre's copies for applicants"},
 			Owner: lifecycle.AnyDossier(lifecycle.BySegment(1)),

@@ -6,7 +6,6 @@ import (
 	"motcua/node/internal/module"
 	"motcua/node/internal/records/lifecycle"
 	"motcua/node/internal/records/retention"
-	"motcua/node/store"
 )
 
 // Module declares the register of outgoing documents.
@@ -45,7 +44,7 @@ func (r *Register) Module() module.Module {
 		},
 		{
 			Place:   lifecycle.Book(holders),
-			Parts:   []store.Place{lifecycle.Book(holds)},
+			Indexes: []lifecycle.Index{lifecycle.IndexOf(holders, indexHolder, lifecycle.Book(holds))},
 			Title:   title,
 			Owner:   lifecycle.Office,
 			Persons: lifecycle.Nobody,

@@ -23,6 +23,7 @@ import (
 	"motcua/directory"
 	"motcua/node/dossier"
 	"motcua/node/internal/casework/serial"
+	"motcua/node/internal/records/lifecycle"
 	"motcua/node/ledger"
 	"motcua/node/people"
 	"motcua/node/premises"
@@ -269,7 +270,7 @@ func (r *Register) Hold(t *store.Tx, d Document) error {
 	if err != nil {
 		return err
 	}
-	return errors.Join(holders.Put(t, n.holdName(), d.Chain), holds.Put(t, d.Chain.String(), n.holdName()))
+	return holders.Put(t, n.holdName(), d.Chain)
 }
 
 // Release ends the hold of a chain, if it has one.
@@ -278,9 +279,9 @@ func Release(t *store.Tx, chain digest.Digest) error {
 	if err != nil || !held {
 		return err
 	}
-	holder, _, err := holders.Get(t, name)
-	if err == nil && holder == chain {
-		err = holders.Delete(t, name)
-	}
-	return errors.Join(err, holds.Delete(t, chain.String()))
+	return holders.Delete(t, name)
+}
+
+func indexHolder(_ *store.Tx, name string, chain digest.Digest) ([]lifecycle.Entry, error) {
+	return []lifecycle.Entry{lifecycle.EntryIn(holds, chain.String(), name)}, nil
 }

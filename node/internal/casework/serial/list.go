@@ -80,7 +80,7 @@ func (c count) runs(first, last uint32) (out []Run) {
 
 // Each calls fn with the entries of a series from a number on, until it returns false.
 func (b Book[T]) Each(t *store.Tx, s Series, from uint32, fn func(Entry[T]) (more bool, err error)) error {
-	start := s.entryName(max(from, 1), "")
+	start := s.EntryName(max(from, 1), "")
 	return b.entries().Each(t, s.name(), start, func(_ string, e Entry[T]) (bool, error) { return fn(e) })
 }
 

@@ -50,8 +50,8 @@ type Entry[T any] struct {
 	Of    T      `cbor:"4,keyasint"`
 }
 
-// entryName names the entry of a number or, for 0, of a label.
-func (s Series) entryName(number uint32, label string) string {
+// EntryName names the entry of a number or, for 0, of a label.
+func (s Series) EntryName(number uint32, label string) string {
 	if number == 0 {
 		return s.name() + "~" + label
 	}
@@ -108,7 +108,7 @@ func (b Book[T]) write(t *store.Tx, s Series, c count, l losses, at int64) error
 
 // Find returns the entry of a number or, for 0, of a label.
 func (b Book[T]) Find(t *store.Tx, s Series, number uint32, label string) (Entry[T], bool, error) {
-	return b.entries().Get(t, s.entryName(number, label))
+	return b.entries().Get(t, s.EntryName(number, label))
 }
 
 // Next is the lowest free number. It passes over those that held names, which may be nil. Such a number is given
@@ -171,7 +171,7 @@ func (b Book[T]) add(t *store.Tx, s Series, e Entry[T]) error {
 	if _, used, err := b.Find(t, s, e.Number, e.Label); err != nil || used {
 		return cmp.Or(err, ErrTaken)
 	}
-	return b.entries().Put(t, s.entryName(e.Number, e.Label), e)
+	return b.entries().Put(t, s.EntryName(e.Number, e.Label), e)
 }
 
 // Replace changes what the entry of a number is about. It fails with [ErrNoEntry].
@@ -181,7 +181,7 @@ func (b Book[T]) Replace(t *store.Tx, s Series, number uint32, of T) error {
 		return cmp.Or(err, ErrNoEntry)
 	}
 	e.Of = of
-	return b.entries().Put(t, s.entryName(e.Number, e.Label), e)
+	return b.entries().Put(t, s.EntryName(e.Number, e.Label), e)
 }
 
 // Last is the highest number that a series has entered or passed over. Safe is higher while a loss is not settled:

@@ -31,14 +31,13 @@ func (b *Books) salvageEntry(t *store.Tx, book store.Place, value []byte) error 
 	if !signed && !struck {
 		return nil
 	}
-	err = piles.Delete(t, pileKey(e))
 	if signed {
 		e.Signer = lost.Signer
 		e.SignedAt = lost.SignedAt
 	}
 	if struck {
 		e.Struck = lost.Struck
-		err = errors.Join(err, b.recall(t, e, store.Recalls.Issue))
+		err = b.recall(t, e, store.Recalls.Issue)
 	}
 	return errors.Join(err, b.replaceAndCount(t, e))
 }

@@ -41,6 +41,9 @@ type ECopy struct {
 // Scanned tells whether a scan waits for its signer.
 func (c ECopy) Scanned() bool { return c.Scan.Size > 0 }
 
+// lacksScan tells whether a copy is begun, and neither scanned, signed nor struck out.
+func (c ECopy) lacksScan() bool { return c.PickUp != "" && !c.Scanned() && c.Signed.Size == 0 }
+
 const (
 	ecopies   = store.Book[ECopy]("certify/ecopies")          // by chain and entry
 	unscanned = store.Book[certbook.Ref]("certify/unscanned") // by entry, until it has a scan or is struck out
@@ -64,7 +67,7 @@ func beginECopy(t *store.Tx, e certbook.Entry) error {
 		return nil
 	}
 	c := ECopy{Ref: e.Ref, PickUp: rand.Text()[:PickUpLength]}
-	return errors.Join(ecopies.Put(t, ecopyKey(e), c), unscanned.Put(t, keyOf(e.Ref), e.Ref))
+	return ecopies.Put(t, ecopyKey(e), c)
 }
 
 // ECopyOf reads the electronic copy of an entry that the caller has read. It is zero for one that release 0.3
@@ -142,7 +145,7 @@ func (b *Books) SaveScan(ctx context.Context, clerk directory.Account, e certboo
 	err = tray.HandOver(ctx, p, MaxScan, func(scan papers.Scan) error {
 		return b.changeECopy(ctx, e.Ref, func(t *store.Tx, _ *certbook.Entry, c *ECopy) error {
 			c.Scan, c.Pages, c.ScannedBy, c.Original = scan.File, scan.Pages, clerk.ID, p.Particulars
-			return unscanned.Delete(t, keyOf(e.Ref))
+			return nil
 		})
 	})
 	if err != nil {
@@ -254,7 +257,7 @@ func (b *Books) strikeECopy(t *store.Tx, e certbook.Entry) (erase func(context.C
 	freed, err := rewrite(t, e, func(c *ECopy) error {
 		inTray = e.SignedAt == 0 && !c.Scanned()
 		*c = c.struckOut()
-		return unscanned.Delete(t, keyOf(e.Ref))
+		return nil
 	})
 	return func(ctx context.Context) {
 		b.erase(ctx, freed)

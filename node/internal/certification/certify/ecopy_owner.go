@@ -44,9 +44,7 @@ func (b *Books) Detach(t *store.Tx, chain digest.Digest, who dossier.Applicant) 
 	owner := certbook.Person{Name: who.Name, Identity: who.Identity}
 	for _, e := range entries {
 		if e.Electronic && who.Name != "" && slices.Index(e.Persons, owner) != 0 {
-			books := t.Inherited(string(e.From))
-			err = errors.Join(err, owners.Put(books, ecopyKey(e), owner),
-				byOwner.Put(books, who.Identity+"/"+keyOf(e.Ref), e.Ref))
+			err = errors.Join(err, owners.Put(t.Inherited(string(e.From)), ecopyKey(e), owner))
 		}
 	}
 	return err
@@ -187,8 +185,7 @@ func (b *Books) deleteECopy(t *store.Tx, e certbook.Entry) error {
 		*c = ECopy{}
 		return nil
 	})
-	err = errors.Join(errOwner, err, ecopies.Delete(t, ecopyKey(e)), owners.Delete(t, ecopyKey(e)),
-		byOwner.Delete(t, who.Identity+"/"+keyOf(e.Ref)))
+	err = errors.Join(errOwner, err, ecopies.Delete(t, ecopyKey(e)), owners.Delete(t, ecopyKey(e)))
 	if err != nil || b.Pointers == nil {
 		return err
 	}

@@ -4,7 +4,6 @@ import (
 	"bytes"
 	"cmp"
 	"context"
-	"errors"
 	"fmt"
 	"io"
 	"strings"
@@ -102,7 +101,7 @@ func (b *Books) signECopy(
 			return changed
 		}
 		c.Scan, c.Signed, now.SignedAt = dossier.Attachment{}, sealed, b.Now().UnixMilli()
-		return errors.Join(piles.Delete(t, pileKey(e)), signedDays.Put(t, string(b.Today()), true))
+		return signedDays.Put(t, string(b.Today()), true)
 	})
 	if err != nil {
 		b.Trays.Erase(ctx, sealed.Blob)

@@ -1,14 +1,12 @@
 package certify
 
 import (
-	"cmp"
 	"errors"
 	"fmt"
 	"slices"
 	"strings"
 
 	"motcua/directory/fold"
-	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/certification/certbook"
 	"motcua/node/store"
 )
@@ -30,26 +28,6 @@ type indexed struct {
 func blockKey(s certbook.Series, block int) string { return fmt.Sprintf("%s/%06d", s, block) }
 
 func spaced(texts ...string) string { return " " + fold.Fold(strings.Join(texts, " ")) + " " }
-
-// index adds an entry to the text index. It is found by its own names, and by the corrected ones.
-func index(t *store.Tx, e certbook.Entry) error {
-	names, rest := []string{}, []string{e.Paper, e.Code}
-	for _, p := range e.Everybody() {
-		names = append(names, p.Name, p.For.String())
-	}
-	for _, r := range e.Remarks {
-		names = append(names, r.Now.Name)
-	}
-	if e.Deed != nil {
-		rest = append(rest, e.Deed.Deceased, e.Deed.Holdings())
-	}
-	key := blockKey(e.Ref.Series, int(e.Ref.Number/blockSize))
-	block, _, err := textIndex.Get(t, key)
-	block = slices.DeleteFunc(block, func(x indexed) bool { return x.Number == e.Ref.Number })
-	block = append(block, indexed{e.Ref.Number, spaced(names...), spaced(rest...)})
-	sorting.SortFunc(block, func(a, b indexed) int { return cmp.Compare(a.Number, b.Number) })
-	return errors.Join(err, textIndex.Put(t, key, block))
-}
 
 // searchWords finds the last entries of a series that have all words of a query: one more than a search shows.
 func searchWords(t *store.Tx, s certbook.Series, q Query) (out []certbook.Entry, err error) {
@@ -88,18 +66,4 @@ func identitiesOf(e certbook.Entry) (out []string) {
 		out = append(out, who.Identity)
 	}
 	return slices.DeleteFunc(out, func(s string) bool { return s == "" })
-}
-
-func indexPersons(t *store.Tx, e certbook.Entry) (err error) {
-	for _, identity := range identitiesOf(e) {
-		err = errors.Join(err, byPerson.Put(t, identity+"/"+keyOf(e.Ref), e.Ref))
-	}
-	return err
-}
-
-func unindexPersons(t *store.Tx, e certbook.Entry) (err error) {
-	for _, identity := range identitiesOf(e) {
-		err = errors.Join(err, byPerson.Delete(t, identity+"/"+keyOf(e.Ref)))
-	}
-	return err
 }

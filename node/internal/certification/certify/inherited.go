@@ -144,8 +144,6 @@ func (b *Books) entryArrived(t *store.Tx, book store.Place, name string) error {
 	switch book {
 	case lifecycle.Book(remarks):
 		return errors.Join(b.remarkArrived(t, name), b.recountByName(t, name))
-	case lifecycle.Book(byDossier):
-		return b.recountByName(t, name)
 	case entriesPlace():
 		return book.Each(t, name, func(row store.Stored) (bool, error) {
 			e, err := store.Decode[serial.Entry[certbook.Entry]](row)

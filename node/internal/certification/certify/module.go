@@ -37,12 +37,11 @@ func (b *Books) entryTable() lifecycle.Table {
 	return lifecycle.Table{
 		Place: entriesPlace(),
 		Parts: []store.Place{
-			lifecycle.Book(textIndex), lifecycle.Book(byDossier), lifecycle.Book(byPerson),
-			lifecycle.Book(piles), lifecycle.Book(doubled), lifecycle.Book(unscanned),
-			lifecycle.Book(additions), lifecycle.Book(remarks), lifecycle.Book(billed),
+			lifecycle.Book(doubled), lifecycle.Book(additions), lifecycle.Book(remarks), lifecycle.Book(billed),
 		},
-		Title: booksTitle(),
-		Owner: lifecycle.Office,
+		Indexes: []lifecycle.Index{entryIndex()},
+		Title:   booksTitle(),
+		Owner:   lifecycle.Office,
 		Persons: lifecycle.Public(directory.Text{
 			VI: "Họ tên, số định danh của các bên và nội dung chứng thực",
 			EN: "The names and identity numbers of the parties, and what was certified",
@@ -103,7 +102,7 @@ func (b *Books) preparedTable() lifecycle.Table {
 func (b *Books) ecopyTable() lifecycle.Table {
 	return lifecycle.Table{
 		Place: lifecycle.Book(ecopies),
-		Parts: []store.Place{lifecycle.Book(owners), lifecycle.Book(byOwner)},
+		Parts: []store.Place{lifecycle.Book(owners)},
 		Title: directory.Text{
 			VI: "Bản sao điện tử được chứng thực",
 			EN: "Certified electronic copies",

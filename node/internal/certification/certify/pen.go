@@ -241,17 +241,14 @@ func write(t *store.Tx, e certbook.Entry) error {
 	if errors.Is(err, serial.ErrTaken) { // a loss was found since the number was read
 		return refusal(RuleNumber, "certify.lost")
 	}
-	err = errors.Join(err, index(t, e), logChange(t, e))
+	err = errors.Join(err, logChange(t, e))
 	month, _, errMonth := tallies.Get(t, monthKey(e))
 	err = errors.Join(err, errMonth, tallies.Put(t, monthKey(e), month.Plus(certbook.TallyOf(e))),
-		byDossier.Put(t, e.Chain.String()+keyOf(e.Ref), e.Ref), prepared.Delete(t, e.Chain.String()))
+		prepared.Delete(t, e.Chain.String()))
 	if e.Signer.Account != "" {
 		err = errors.Join(err, lastSigners.Put(t, string(e.Clerk.Account), named{e.Signer.Account, e.Day()}))
 	}
-	if !e.Typed { // what has a number of the paper book is signed there
-		err = errors.Join(err, piles.Put(t, pileKey(e), e.Ref))
-	}
-	return errors.Join(err, indexPersons(t, e), putAdditions(t, e), preparedAdditions.Delete(t, e.Chain.String()))
+	return errors.Join(err, putAdditions(t, e), preparedAdditions.Delete(t, e.Chain.String()))
 }
 
 // keyOf orders entries by year, book and number.

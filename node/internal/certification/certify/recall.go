@@ -79,7 +79,7 @@ func (b *Books) applyRecall(
 	if e.Deed != nil {
 		err = errors.Join(err, b.Plots.Withdraw(t, e.Ref.String()), b.reinstate(t, e))
 	}
-	return erase, errors.Join(err, b.replaceAndCount(t, e), piles.Delete(t, pileKey(e)), b.recall(t, e, add))
+	return erase, errors.Join(err, b.replaceAndCount(t, e), b.recall(t, e, add))
 }
 
 // remarkArrived repeats another office's recall. Its entry may come later.

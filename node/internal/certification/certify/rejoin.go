@@ -11,7 +11,7 @@ import (
 	"motcua/node/store"
 )
 
-// rejoin is the [lifecycle.Rejoin] of the books. Entries come first, so sums and words are made from them again.
+// rejoin is the [lifecycle.Rejoin] of the books. Entries come first, so tallies are made from them again.
 func (b *Books) rejoin(t *store.Tx, v store.Versions) (bool, error) {
 	if v.Theirs == nil {
 		return false, nil
@@ -20,17 +20,6 @@ func (b *Books) rejoin(t *store.Tx, v store.Versions) (bool, error) {
 	switch v.Place {
 	case entriesPlace():
 		return b.rejoinEntry(t, v)
-	case lifecycle.Book(byDossier), lifecycle.Book(byPerson), lifecycle.Book(byOwner), lifecycle.Book(piles),
-		lifecycle.Book(unscanned):
-		// A number that was given twice must not lead to the other person's entry.
-		ref, err := store.DecodeBytes[certbook.Ref](v.Theirs)
-		ours, _ := find(t, ref)
-		theirs, _ := find(v.Backup(), ref)
-		return ours.Chain != theirs.Chain, err
-	case lifecycle.Book(textIndex):
-		return lifecycle.Combine(v, func(ours, theirs []indexed) error {
-			return reindex(t, v.Row, append(ours, theirs...))
-		})
 	case lifecycle.Book(tallies):
 		return lifecycle.Combine(v, func(ours, theirs certbook.Tally) error {
 			return retally(t, v.Backup(), v.Row.Name, ours.Plus(theirs))
@@ -70,17 +59,6 @@ func seriesInKey(name string) certbook.Series {
 	text, _, _ := strings.Cut(name, "/")
 	s, _ := certbook.ParseSeries(text)
 	return s
-}
-
-func reindex(t *store.Tx, block store.Stored, all []indexed) error {
-	failed := block.Delete()
-	for _, x := range all {
-		e, err := find(t, certbook.Ref{Series: seriesInKey(block.Name), Number: x.Number})
-		if !errors.Is(err, ErrNoEntry) {
-			failed = errors.Join(failed, err, index(t, e))
-		}
-	}
-	return failed
 }
 
 // retally counts a month again, among the numbers that a tally spans.

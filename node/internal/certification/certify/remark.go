@@ -29,7 +29,7 @@ func remarkKey(e certbook.Entry, r certbook.Remark) string {
 	return fmt.Sprintf("%s#%012x%s", ecopyKey(e), r.At, r.Kind)
 }
 
-// addRemark writes a remark, and makes the indexes follow.
+// addRemark writes a remark.
 func addRemark(t *store.Tx, e *certbook.Entry, r certbook.Remark) error {
 	t = t.Inherited(string(e.From))
 	n := len(e.Remarks)
@@ -39,13 +39,8 @@ func addRemark(t *store.Tx, e *certbook.Entry, r certbook.Remark) error {
 	if n > 0 {
 		r.At = max(r.At, e.Remarks[n-1].At+1)
 	}
-	before := *e
 	e.Remarks = append(slices.Clip(e.Remarks), r)
-	err := errors.Join(remarks.Put(t, remarkKey(*e, r), r), logChange(t, *e))
-	if err != nil || r.Kind != certbook.Corrected {
-		return err
-	}
-	return errors.Join(unindexPersons(t, before), indexPersons(t, *e), index(t, *e))
+	return errors.Join(remarks.Put(t, remarkKey(*e, r), r), logChange(t, *e))
 }
 
 // Numbered returns an entry with a provider's receipts in the place of collection codes, also in its remarks.

@@ -204,9 +204,8 @@ func (b *Books) confirmSome(
 			if !Waits(e) || !own && (e.Signer.Account != "" || as[r.Book].Account == "" || takesPart(actor, e)) {
 				continue
 			}
-			err = piles.Delete(t, pileKey(e))
 			e.Signer, e.SignedAt, n = cmp.Or(e.Signer, as[r.Book]), b.Now().UnixMilli(), n+1
-			if err = errors.Join(err, b.replaceAndCount(t, e)); err != nil {
+			if err := b.replaceAndCount(t, e); err != nil {
 				return err
 			}
 		}
@@ -233,8 +232,7 @@ func (b *Books) Reassign(ctx context.Context, actor directory.Account, r certboo
 		if !Waits(*e) || e.From != "" {
 			return refusal(RuleSigner, "certify.signed")
 		}
-		err := piles.Delete(t, pileKey(*e))
 		e.Signer = signer
-		return errors.Join(err, piles.Put(t, pileKey(*e), r))
+		return nil
 	})
 }

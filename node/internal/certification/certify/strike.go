@@ -111,7 +111,7 @@ func (b *Books) confirmStrike(
 // strikeOut makes all that is kept beside an entry follow its strike. Call erase after the commit.
 func (b *Books) strikeOut(t *store.Tx, e certbook.Entry) (erase func(context.Context), err error) {
 	erase, err = b.strikeECopy(t, e)
-	return erase, errors.Join(err, b.uncount(t, e), piles.Delete(t, pileKey(e)), doubled.Delete(t, keyOf(e.Ref)),
+	return erase, errors.Join(err, b.uncount(t, e), doubled.Delete(t, keyOf(e.Ref)),
 		b.Plots.Withdraw(t, e.Ref.String()), b.reinstate(t, e))
 }
 

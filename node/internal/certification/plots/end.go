@@ -1,25 +1,11 @@
 package plots
 
 import (
-	"fmt"
 	"time"
 
 	"motcua/directory"
 	"motcua/node/store"
 )
-
-// keepEnd indexes the time of an end by the name of the act's pointer. A further end adds its time to that name.
-func keepEnd(t *store.Tx, p pointer) error {
-	name := p.End.Of
-	_, taken, err := ended.Get(t, name)
-	if err != nil {
-		return err
-	}
-	if taken {
-		name = fmt.Sprintf("%s/%d", name, p.At)
-	}
-	return ended.Put(t, name, p.At)
-}
 
 // ending says which office has ended an act, and when. It is zero for an act that stands.
 type ending struct {

@@ -10,6 +10,7 @@ import (
 	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/node/internal/base/sorting"
+	"motcua/node/internal/records/lifecycle"
 	"motcua/node/ledger"
 	"motcua/node/reuse"
 	"motcua/node/store"
@@ -21,7 +22,7 @@ const (
 	keys     store.Book[reuse.Secret] = "plot-index/keys"     // by the name of their pointer
 	tagged   store.Book[bool]         = "plot-index/tags"     // by tag and the name of a pointer
 	stopped  store.Book[bool]         = "plot-index/stops"    // by the name of a pointer
-	ended    store.Book[int64]        = "plot-index/ends"     // when: see keepEnd
+	ended    store.Book[int64]        = "plot-index/ends"     // when, by the name of the act's pointer and that time
 	sums     store.Book[sum]          = "plot-index/sums"     // by span.key
 	hearings store.Book[hearing]      = "plot-index/heard"    // by office
 )
@@ -63,50 +64,49 @@ func tagPrefix(tag directory.Tag) string { return string(tag[:]) }
 
 // keep adds a verified pointer to the index. A repeat changes nothing.
 func keep(t *store.Tx, p pointer) error {
-	name := p.name()
-	if _, has, err := pointers.Get(t, name); has || err != nil {
+	if _, has, err := pointers.Get(t, p.name()); has || err != nil {
 		return err
 	}
-	if err := addToSums(t, p.Office, name); err != nil {
-		return err
-	}
-	for _, tag := range p.Tags {
-		if err := tagged.Put(t, tagPrefix(tag)+name, true); err != nil {
-			return err
-		}
-	}
-	var err error
-	switch {
-	case p.Key != nil:
-		err = keys.Put(t, name, *p.Key)
-	case p.End != nil:
-		err = keepEnd(t, p)
-	case p.Act.IsStop():
-		err = stopped.Put(t, name, true)
-	}
+
+	total, _, err := sums.Get(t, span{Office: p.Office}.key())
 	if err != nil {
 		return err
 	}
-	return pointers.Put(t, name, p)
+	if total.Count >= maxPointers {
+		return directory.Errorf("plots", directory.Exhausted, "office %s has %d pointers", p.Office, maxPointers)
+	}
+	return pointers.Put(t, p.name(), p)
 }
 
-func addToSums(t *store.Tx, office directory.OfficeCode, name string) error {
-	mixed, day := digest.Of([]byte(name)), name[len(office)+1:]
-	for _, length := range []int{0, 4, 6, 8} {
-		key := span{office, day[:length]}.key()
-		s, _, err := sums.Get(t, key)
-		if err != nil {
-			return err
-		}
-		if s.Count++; s.Count > maxPointers {
-			return directory.Errorf("plots", directory.Exhausted, "office %s has %d pointers", office, maxPointers)
-		}
+func indexPointer(_ *store.Tx, name string, p pointer) (all []lifecycle.Entry, _ error) {
+	mixed := digest.Of([]byte(name))
+	count := func(s *sum, add bool) bool {
 		subtle.XORBytes(s.Mixed[:], s.Mixed[:], mixed[:])
-		if err := sums.Put(t, key, s); err != nil {
-			return err
+		if add {
+			s.Count++
+		} else {
+			s.Count--
 		}
+		return s.Count > 0
 	}
-	return nil
+
+	day := name[len(p.Office)+1:]
+	for _, length := range []int{0, 4, 6, 8} {
+		all = append(all, lifecycle.ShareIn(sums, span{p.Office, day[:length]}.key(), count))
+	}
+	for _, tag := range p.Tags {
+		all = append(all, lifecycle.EntryIn(tagged, tagPrefix(tag)+name, true))
+	}
+
+	switch {
+	case p.Key != nil:
+		all = append(all, lifecycle.EntryIn(keys, name, *p.Key))
+	case p.End != nil:
+		all = append(all, lifecycle.EntryIn(ended, fmt.Sprintf("%s/%d", p.End.Of, p.At), p.At))
+	case p.Act.IsStop():
+		all = append(all, lifecycle.EntryIn(stopped, name, true))
+	}
+	return all, nil
 }
 
 // actAt reads the pointer of an act.

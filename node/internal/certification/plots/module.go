@@ -5,7 +5,6 @@ import (
 	"motcua/node/internal/module"
 	"motcua/node/internal/records/lifecycle"
 	"motcua/node/internal/records/retention"
-	"motcua/node/store"
 )
 
 // Module declares the index of plots, its stop notices and its access log.
@@ -23,17 +22,15 @@ func tables() []lifecycle.Table {
 	return []lifecycle.Table{
 		{ // Every office has the whole index.
 			Place: lifecycle.Book(pointers),
-			Parts: []store.Place{
-				lifecycle.Book(keys), lifecycle.Book(tagged), lifecycle.Book(stopped),
-				lifecycle.Book(ended), lifecycle.Book(sums),
-			},
+			Indexes: []lifecycle.Index{lifecycle.IndexOf(pointers, indexPointer,
+				lifecycle.Book(keys), lifecycle.Book(tagged), lifecycle.Book(stopped), lifecycle.Book(ended), lifecycle.Book(sums),
+			)},
 			Title:   title,
 			Owner:   lifecycle.Office,
 			Persons: lifecycle.Nobody,
 			Kept:    lifecycle.Permanent,
 			Merger:  lifecycle.NotNeeded,
 			Loss:    lifecycle.Deposited(restorePointer), // the rest comes from other offices
-			Rejoin:  rejoinIndex,
 		},
 		{
 			Place:   lifecycle.Book(mentioned),

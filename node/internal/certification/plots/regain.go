@@ -2,7 +2,6 @@ package plots
 
 import (
 	"context"
-	"fmt"
 
 	"motcua/directory"
 	"motcua/node/internal/records/lifecycle"
@@ -25,19 +24,6 @@ func depositStop(t *store.Tx, p pointer) error {
 }
 
 func restorePointer(t *store.Tx, _ string, p pointer) error { return keep(t, p) }
-
-// rejoinIndex is the [lifecycle.Rejoin] of the index. Its sums and other parts follow from the pointers.
-func rejoinIndex(t *store.Tx, v store.Versions) (bool, error) {
-	if v.Place != lifecycle.Book(pointers) || v.Theirs == nil {
-		return true, nil
-	}
-
-	p, err := store.DecodeBytes[pointer](v.Theirs)
-	if err != nil {
-		return false, fmt.Errorf("read pointer %s: %w", v.Row.Name, err)
-	}
-	return true, keep(t, p)
-}
 
 // regainOwn asks other offices for this office's pointers, once for a loss of data. A lookup cannot wait for the next
 // comparison: it would say that a plot has no stop notice.

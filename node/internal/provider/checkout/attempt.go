@@ -3,13 +3,13 @@ package checkout
 import (
 	"cmp"
 	"context"
-	"errors"
 	"slices"
 
 	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/node/credit"
 	"motcua/node/internal/provider/paygate"
+	"motcua/node/internal/records/lifecycle"
 	"motcua/node/ledger"
 	"motcua/node/store"
 )
@@ -37,11 +37,13 @@ const (
 	due      store.Book[Attempt] = "checkout/due"      // the same, of those that are still asked about
 )
 
-func (a Attempt) put(t *store.Tx) error {
+func (a Attempt) put(t *store.Tx) error { return attempts.Put(t, a.Reference, a) }
+
+func indexAttempt(_ *store.Tx, reference string, a Attempt) ([]lifecycle.Entry, error) {
 	if a.Due == 0 {
-		return errors.Join(attempts.Put(t, a.Reference, a), due.Delete(t, a.Reference))
+		return nil, nil
 	}
-	return errors.Join(attempts.Put(t, a.Reference, a), due.Put(t, a.Reference, a))
+	return []lifecycle.Entry{lifecycle.EntryIn(due, reference, a)}, nil
 }
 
 // has tells whether a paid transaction was passed on already, perhaps without its number.

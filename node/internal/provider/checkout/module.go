@@ -23,7 +23,7 @@ func tables() []lifecycle.Table {
 	return []lifecycle.Table{
 		{
 			Place:   lifecycle.Book(attempts),
-			Parts:   []store.Place{lifecycle.Book(due)},
+			Indexes: []lifecycle.Index{lifecycle.IndexOf(attempts, indexAttempt, lifecycle.Book(due))},
 			Title:   directory.Text{VI: "Giao dịch thanh toán trực tuyến", EN: "Online payment attempts"},
 			Owner:   lifecycle.Dossier(lifecycle.ByValue(paidFor)),
 			Persons: lifecycle.OfDossier,

@@ -15,6 +15,7 @@ import (
 	"motcua/node/form"
 	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/records/custody"
+	"motcua/node/internal/records/lifecycle"
 	"motcua/node/internal/records/retention"
 	"motcua/node/ledger"
 	"motcua/node/store"
@@ -121,11 +122,13 @@ const (
 	unfinished store.Book[string] = "records/unfinished"
 )
 
-func putList(t *store.Tx, l List) error {
+func putList(t *store.Tx, l List) error { return lists.Put(t, l.Number, l) }
+
+func indexList(_ *store.Tx, number string, l List) ([]lifecycle.Entry, error) {
 	if state := l.State(); state == Destroyed || state == CalledOff {
-		return errors.Join(lists.Put(t, l.Number, l), unfinished.Delete(t, l.Number))
+		return nil, nil
 	}
-	return errors.Join(lists.Put(t, l.Number, l), unfinished.Put(t, l.Number, l.Number))
+	return []lifecycle.Entry{lifecycle.EntryIn(unfinished, number, number)}, nil
 }
 
 // getList reads a list, and voids the approvals from before a loss of data.

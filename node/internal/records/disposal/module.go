@@ -12,8 +12,9 @@ func (s *Service) Module() module.Module {
 	holds := directory.Text{VI: "Lệnh tạm giữ", EN: "Legal holds"}
 	tables := []lifecycle.Table{
 		{
-			Place: lifecycle.Book(lists),
-			Parts: []store.Place{lifecycle.Book(unfinished), lifecycle.Book(items), lifecycle.Book(certificates)},
+			Place:   lifecycle.Book(lists),
+			Parts:   []store.Place{lifecycle.Book(items), lifecycle.Book(certificates)},
+			Indexes: []lifecycle.Index{lifecycle.IndexOf(lists, indexList, lifecycle.Book(unfinished))},
 			Title: directory.Text{
 				VI: "Danh mục và biên bản tiêu hủy",
 				EN: "Lists and records of destruction",

@@ -60,7 +60,7 @@ func (m Merger) OnArrival(fn func(t *store.Tx, book store.Place, name string) er
 	return m
 }
 
-// OnConflict calls fn when two versions of a [ReadOnly] row have met here, with the value of the one that has lost.
+// OnConflict calls fn when two versions of a row have met here, with the value of the one that has lost.
 // That may be just an earlier state of the other. It runs like [Merger.OnArrival].
 func (m Merger) OnConflict(fn func(t *store.Tx, book store.Place, lost []byte) error) Merger {
 	m.Salvage = fn

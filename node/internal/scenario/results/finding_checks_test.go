@@ -83,8 +83,10 @@ func TestAShortageDiffersUntilALeaderAccountsForIt(t *testing.T) {
 func TestAnEntryWhoseSignerHasLeftIsFound(t *testing.T) {
 	t.Parallel()
 	o := newOffice(t)
-	o.editEntry(func(e *certbook.Entry) { e.SignedAt = 0 })
-	put(o, "certify/piles", "gone/1", o.entries[0].Ref)
+	o.editEntry(func(e *certbook.Entry) {
+		e.SignedAt = 0
+		e.Signer.Account = "gone"
+	})
 	o.finds("after the signer has left", "certification_signers/signer_gone")
 }
 
@@ -159,7 +161,7 @@ var numberFaults = []fault{
 	{"outgoing/number_misplaced", func(o *auditedOffice) {
 		edit(o, "outgoing/entries", "2026/TB", func(e *serial.Entry[outgoing.Document]) { e.Of.Number = "02/TB-UBND" })
 	}},
-	{"certification_numbers/number_twice certification_numbers/number_twice", func(o *auditedOffice) {
+	{"certification_numbers/number_twice certification_numbers/number_twice" + miscounted, func(o *auditedOffice) {
 		o.editEntry(func(e *certbook.Entry) { e.Chain = o.marked.Chain })
 		put(o, "certify/doubled", "seen", o.entries[2].Ref)
 	}},
@@ -168,7 +170,6 @@ var numberFaults = []fault{
 		e.Fee = 0
 		const former = "inherited/H00.00/certify/"
 		put(o, former+"entries", "2026/copies/0000000001", serial.Entry[certbook.Entry]{Number: 1, Of: e})
-		put(o, former+"dossiers", e.Chain.String(), e.Ref)
 	}},
 	{"certification_books/copy_missing" + miscounted, func(o *auditedOffice) {
 		o.editEntry(signElectronically)

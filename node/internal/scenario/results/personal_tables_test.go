@@ -171,8 +171,7 @@ func TestWhatOutlivesADossierIsFound(t *testing.T) {
 		return errors.Join(t.PutAccount(admin),
 			store.Book[credit.Credit]("credit/all").Put(t, "c", paid),
 			store.Book[string]("credit/payments").Put(t, held.State.Bill.Payments[0].ID.String(), "c"),
-			store.Book[bridge.Mirror]("bridge/mirrors").Put(t, "G1", mirror),
-			store.Book[string]("bridge/words").Put(t, sau.Identity+" G1", "G1"))
+			store.Book[bridge.Mirror]("bridge/mirrors").Put(t, "G1", mirror))
 	})
 	equal(t, "her records", kindsIn(heldAt(n, withCard(p, sau.Identity, sau.Name))),
 		"ministry_dossier credit outgoing_document receipt")

@@ -143,7 +143,7 @@ func TestEverythingIsReadWhereTheChangesAreNotKnown(t *testing.T) {
 		},
 		"inherited books": func(p *probedOffice) {
 			ot.Must(p.t, p.Store.Update(p.t.Context(), func(t *store.Tx) error {
-				return store.Book[int]("certify/entries").Put(t.Inherited(string(ot.Island)), "one", 1)
+				return store.Book[int]("certify/billed").Put(t.Inherited(string(ot.Island)), "one", 1)
 			}))
 		},
 		"a failed check": finding(func(*reconcile.Findings) error { return errors.New("failed") }),

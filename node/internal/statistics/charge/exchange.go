@@ -18,6 +18,7 @@ import (
 	"motcua/node/dossier"
 	"motcua/node/internal/casework/incharge"
 	"motcua/node/internal/casework/status"
+	"motcua/node/internal/records/lifecycle"
 	"motcua/node/ledger"
 	"motcua/node/peer"
 	"motcua/node/premises"
@@ -230,7 +231,7 @@ func NeedsCopy(t *store.Tx, sent ledger.SentMessage) (bool, error) {
 	return stopsCounting || m.Entry.Made >= latest.Made, nil
 }
 
-// put stores an entry with its indexes, unless a later one is here.
+// put stores an entry, unless a later one is here.
 func (s *Service) put(t *store.Tx, e Entry) error {
 	before, err := Of(t, e.Chain)
 	if err != nil || before.Made >= e.Made {
@@ -238,17 +239,20 @@ func (s *Service) put(t *store.Tx, e Entry) error {
 	}
 
 	e.Stored = s.Now().UnixMilli()
-	err = errors.Join(bySettling.Delete(t, before.place()), entries.Put(t, e.Chain.String(), e))
-	if err != nil || e.Office != s.Code {
-		return err
+	return entries.Put(t, e.Chain.String(), e)
+}
+
+// indexEntry lists the dossiers that this office counts.
+func (s *Service) indexEntry(_ *store.Tx, _ string, e Entry) ([]lifecycle.Entry, error) {
+	if e.Office != s.Code {
+		return nil, nil
 	}
 
+	all := []lifecycle.Entry{lifecycle.EntryIn(bySettling, e.place(), counted{e.Chain, e.Figure})}
 	for _, part := range e.Parts {
-		if err := rootOfPart.Put(t, part.String(), e.Chain); err != nil {
-			return err
-		}
+		all = append(all, lifecycle.EntryIn(rootOfPart, part.String(), e.Chain))
 	}
-	return bySettling.Put(t, e.place(), counted{e.Chain, e.Figure})
+	return all, nil
 }
 
 // serveCounts answers whether this office counts a dossier already. It first takes the entry, if that is whole.

@@ -12,7 +12,10 @@ import (
 
 // Module declares the entries.
 func (s *Service) Module() module.Module {
-	kept := lifecycle.Cache(lifecycle.Book(entries), lifecycle.Book(bySettling), lifecycle.Book(rootOfPart))
+	kept := lifecycle.Cache(lifecycle.Book(entries))
+	kept.Indexes = []lifecycle.Index{
+		lifecycle.IndexOf(entries, s.indexEntry, lifecycle.Book(bySettling), lifecycle.Book(rootOfPart)),
+	}
 	kept.Kept = lifecycle.Permanent
 	kept.Merger = lifecycle.Follows
 	kept.Loss = lifecycle.Regained
