@@ -1,6 +1,7 @@
 package dataset
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"slices"
@@ -66,11 +67,10 @@ func outlineAtDesk(t *store.Tx, row store.Row) (o outline, _ error) {
 	if ledger.RowSummary(&row).Phase == status.ProcedureChanged {
 		o.accepted = "" // the right dossier counts as received
 	}
-	bill, err := ledger.RowBill(row)
-	if bill != nil {
-		o.received = bill.Received()
-	}
-	return o, err
+	told, errTold := ledger.RowBill(row)
+	bill, err := countedBill(t, row.Chain, *cmp.Or(told, &dossier.Bill{}))
+	o.received = bill.Received()
+	return o, errors.Join(errTold, err)
 }
 
 // outline reads a batch of one dossier.

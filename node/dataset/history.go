@@ -76,7 +76,7 @@ func (s *subject) paymentRow(p dossier.Payment) Table {
 	e := newEntry(s.purpose, "thu_phi", "Mỗi lần thu phí, lệ phí", "Each payment")
 	e.put("id_su_kien", words(p.ID.String()), "Thao tác thu tiền", "The action that records it")
 	s.putCode(e)
-	e.put("ma_co_quan", words(p.Office), "Cơ quan thu", "The office that took it")
+	e.put("ma_co_quan", words(cmp.Or(p.Office, s.source)), "Cơ quan thu", "The office that took it")
 	e.put("ngay_thu", moment(p.At), "Thời điểm thu", "When it was paid")
 	e.put("so_tien", number(p.Amount), "Số tiền (đồng)", "The amount in đồng")
 	e.put("hinh_thuc", method(p.Means.Name()), "Tiền mặt hoặc chuyển khoản", "Cash or transfer")

@@ -24,6 +24,15 @@ func (b *builder) addExtracted(t *store.Tx, id digest.Digest) error {
 	return err
 }
 
+// countedBill returns the bill of a dossier with what only a late backup has paid or refunded.
+func countedBill(t *store.Tx, id digest.Digest, bill dossier.Bill) (dossier.Bill, error) {
+	all, err := till.ExtractsOf(t, id)
+	if len(all) > 0 && len(all[0].Forked) > 0 {
+		bill.Payments = all[0].Payments
+	}
+	return bill, err
+}
+
 // readReceipts finds the series and numbers of payments, whose events may have only a collection code.
 func (s *subject) readReceipts(t *store.Tx, payments []dossier.Payment) {
 	s.receipts = map[string]string{}

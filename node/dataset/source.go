@@ -288,7 +288,10 @@ func (b *builder) add(t *store.Tx, id digest.Digest) error {
 		return fmt.Errorf("read when it was signed: %w", err)
 	}
 	s.course = courseOf(d.Tree, counted, s.own, days)
-	s.readReceipts(t, root.Bill.Payments)
+	if s.Root.Bill, err = countedBill(t, id, root.Bill); err != nil {
+		return fmt.Errorf("read its payments: %w", err)
+	}
+	s.readReceipts(t, s.Root.Bill.Payments)
 	if err := b.applyCertification(t, &s); err != nil {
 		return fmt.Errorf("read the state of its certification: %w", err)
 	}

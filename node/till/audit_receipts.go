@@ -5,12 +5,14 @@ import (
 	"slices"
 	"time"
 
+	"motcua/crypto/digest"
 	"motcua/node/dossier"
 	"motcua/node/ereceipt"
 	"motcua/node/internal/records/reconcile"
 	"motcua/node/internal/records/reconcile/finding"
 	"motcua/node/internal/records/retention"
 	"motcua/node/ledger"
+	"motcua/node/store"
 )
 
 // payments goes from the dossiers' payments and refunds to their receipts.
@@ -110,12 +112,19 @@ func (a auditor) receipt(r ereceipt.Receipt) error {
 			remedy = "differs.do.await_refund"
 		}
 		a.add(r.Day(), receiptDifference("differs.receipt_not_cancelled", remedy, r))
-	case p.Back == 0 && r.CancelledAt > 0 && row.Grave == nil && row.Root == string(a.till.Code):
+	case r.CancelledAt > 0 && row.Root == string(a.till.Code) && standsIn(row, p.ID):
 		d := receiptDifference("differs.refund_missing", "differs.do.refund_again", r)
 		d.Page = "/desk/dossiers/" + r.Chain.String()
 		a.add(r.Day(), d)
 	}
 	return nil
+}
+
+// standsIn tells whether a dossier has a payment and not its refund, which a late backup may have.
+func standsIn(row store.Row, payment digest.Digest) bool {
+	bill, _ := ledger.RowBill(row) // the check of the lists reports a damaged one
+	stands := func(p dossier.Payment) bool { return p.ID == payment && p.Back == 0 }
+	return row.Grave == nil && bill != nil && slices.ContainsFunc(bill.Payments, stands)
 }
 
 // numberBefore checks that the number before a receipt has one too, is in a [Gap], or lies before the office's first.

@@ -8,10 +8,15 @@ import (
 	"motcua/crypto/record"
 	"motcua/directory"
 	"motcua/node/ereceipt"
+	"motcua/node/premises"
 	"motcua/node/store"
 )
 
 // The books, with the names of their values. Append only.
+//
+// Two are records, though they look like indexes. A number in byNumber outlives its receipt, and leads to the one
+// payment that holds it where several share or claim it. An entry of byPayer begins with an extract, and ends with
+// its receipt.
 const (
 	setups     store.Book[Setup]            = "setup"          // "": the one in force; else when it was made
 	counts     store.Book[count]            = "count"          // series
@@ -58,8 +63,19 @@ type news struct {
 
 func (n news) name() string { return fmt.Sprintf("%s/%s/%t", n.Day, n.Ref, n.Cancelled) }
 
-func (n news) put(t *store.Tx) error {
-	return errors.Join(unreported.Put(t, n.name(), n), byDay.Put(t, string(n.Day)+"/"+n.Ref.String(), n.Ref))
+func (n news) put(t *store.Tx) error { return unreported.Put(t, n.name(), n) }
+
+func refundNews(r ereceipt.Receipt) news {
+	return news{directory.DateOf(premises.Millis(r.CancelledAt)), r.Ref, true}
+}
+
+// newsOf returns all that there is to tell of a receipt, whether it is told or not.
+func newsOf(r ereceipt.Receipt) []news {
+	all := []news{{Day: r.Day(), Ref: r.Ref}}
+	if r.CancelledAt != 0 {
+		all = append(all, refundNews(r))
+	}
+	return all
 }
 
 func errNotKept() error {

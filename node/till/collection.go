@@ -6,7 +6,6 @@ import (
 	"crypto/rand"
 	"encoding/binary"
 	"errors"
-	"fmt"
 	"slices"
 	"strconv"
 	"strings"
@@ -19,7 +18,6 @@ import (
 	"motcua/node/internal/base/lazy"
 	"motcua/node/internal/base/sorting"
 	"motcua/node/ledger"
-	"motcua/node/premises"
 	"motcua/node/store"
 )
 
@@ -47,15 +45,8 @@ type queued struct {
 	Left    int                 `cbor:"5,keyasint,omitempty"` // receipts that stand, of a payment that was taken back
 }
 
-func queueName(r ereceipt.Receipt) string { return fmt.Sprintf("%015d/%s", r.At, r.Ref) }
-
-// putCollection stores a payment's receipts, and keeps it in the queue for as long as they need something.
-func putCollection(t *store.Tx, r ereceipt.Receipt) error {
-	before, _, _ := receipts.Get(t, r.Ref.String()) // one that cannot be read has shown no number
-	if err := noteNumbers(t, before, r); err != nil {
-		return err
-	}
-
+// queuedOf tells what the receipts of a payment need, false for nothing.
+func queuedOf(r ereceipt.Receipt) (queued, bool) {
 	q := queued{Ref: r.Ref, At: r.At}
 	for _, p := range r.Parts {
 		switch {
@@ -67,11 +58,13 @@ func putCollection(t *store.Tx, r ereceipt.Receipt) error {
 			q.Waiting = append(q.Waiting, p.Provider)
 		}
 	}
-	name, err := queueName(r), receipts.Put(t, r.Ref.String(), r)
-	if len(q.Waiting)+q.Held+q.Left == 0 {
-		return errors.Join(err, queue.Delete(t, name))
-	}
-	return errors.Join(err, queue.Put(t, name, q))
+	return q, len(q.Waiting)+q.Held+q.Left > 0
+}
+
+// putCollection stores a payment's receipts, and tells the exports of their numbers.
+func putCollection(t *store.Tx, r ereceipt.Receipt) error {
+	before, _, _ := receipts.Get(t, r.Ref.String()) // one that cannot be read has shown no number
+	return errors.Join(noteNumbers(t, before, r), receipts.Put(t, r.Ref.String(), r))
 }
 
 // freeCollectionCode draws a code of eight digits. It is not counted, so a restored node need not skip any.
@@ -98,8 +91,7 @@ func (tl *Till) collect(t *store.Tx, r ereceipt.Receipt, provider ereceipt.Provi
 			return err
 		}
 	}
-	return errors.Join(putCollection(t, r), byLookup.Put(t, r.Lookup, r.Ref), byPayment.Put(t, r.Payment.String(), r.Ref),
-		byDay.Put(t, string(r.Day())+"/"+r.Ref.String(), r.Ref))
+	return putCollection(t, r)
 }
 
 // withdraw ends the wait for the receipts of a payment that was taken back. Where a provider may have issued one,
@@ -113,8 +105,7 @@ func withdraw(t *store.Tx, r ereceipt.Receipt) error {
 		mayExist := p.SentAt > 0 || loss > r.At && p.Provider.IsOnline()
 		r.Parts[i].Withdrawn, r.Parts[i].Trouble, r.Parts[i].Detail = !mayExist, "", ""
 	}
-	day := directory.DateOf(premises.Millis(r.CancelledAt))
-	return errors.Join(err, putCollection(t, r), byDay.Put(t, string(day)+"/"+r.Ref.String(), r.Ref))
+	return errors.Join(err, putCollection(t, r))
 }
 
 // providerNumberName begins with the number, by which people search.

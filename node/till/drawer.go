@@ -328,12 +328,9 @@ func issue(t *store.Tx, r ereceipt.Receipt, s dossier.State) error {
 	if old.CancelledAt > 0 {
 		r.Replaces, old.ReplacedBy = old.Ref, r.Ref
 		// The replacement's line in the summary says all about the old receipt.
-		refund := news{directory.DateOf(premises.Millis(old.CancelledAt)), old.Ref, true}
-		err = errors.Join(receipts.Put(t, old.Ref.String(), old), unreported.Delete(t, refund.name()))
+		err = errors.Join(receipts.Put(t, old.Ref.String(), old), unreported.Delete(t, refundNews(old).name()))
 	}
-	return errors.Join(err, receipts.Put(t, r.Ref.String(), r), unsigned.Put(t, r.Ref.String(), r.Ref),
-		byLookup.Put(t, r.Lookup, r.Ref), byPayment.Put(t, r.Payment.String(), r.Ref),
-		news{Day: r.Day(), Ref: r.Ref}.put(t))
+	return errors.Join(err, receipts.Put(t, r.Ref.String(), r), news{Day: r.Day(), Ref: r.Ref}.put(t))
 }
 
 func receiptFor(t *store.Tx, payment digest.Digest) (ereceipt.Receipt, bool, error) {
@@ -348,6 +345,5 @@ func putRefunded(t *store.Tx, r ereceipt.Receipt) error {
 	if r.AtProvider() {
 		return withdraw(t, r)
 	}
-	day := directory.DateOf(premises.Millis(r.CancelledAt))
-	return errors.Join(receipts.Put(t, r.Ref.String(), r), news{day, r.Ref, true}.put(t))
+	return errors.Join(receipts.Put(t, r.Ref.String(), r), refundNews(r).put(t))
 }

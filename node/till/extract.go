@@ -64,15 +64,10 @@ func emptyExtract(r store.Row) Extract {
 // row is enough to tell who may see the extract.
 func (x Extract) row() store.Row { return store.Row{Procedure: x.Procedure, ProcVersion: x.Version} }
 
-func (x Extract) dayName(b Booking) string { return string(b.day()) + "/" + x.Chain.String() }
-
 func (x Extract) put(t *store.Tx) error {
 	err := extracts.Put(t, x.Chain.String(), x)
 	for _, b := range slices.Concat(x.Bookings, x.Forked) {
-		err = errors.Join(err, extractDays.Put(t, x.dayName(b), x.Chain))
-	}
-	for _, p := range x.Payments {
-		err = errors.Join(err, indexPayer(t, p.ID))
+		err = errors.Join(err, indexPayer(t, b.Payment))
 	}
 	return err
 }
@@ -159,18 +154,18 @@ func (tl *Till) feesPaid(chain []dossier.Signed, s dossier.State) (map[digest.Di
 // extractOf reads the dossier if it is here and up to date, and else what is stored.
 func (b Books) extractOf(t *store.Tx, chain digest.Digest) (Extract, error) {
 	stored, _, errStored := extracts.Get(t, chain.String())
-	office := string(b.Office())
 	row, err := t.Rows().Get(chain)
 	if err != nil {
-		return stored.withForked(stored.Forked, office), cmp.Or(errStored, ledger.UnlessNotFound(err))
+		return b.withForked(t, stored), cmp.Or(errStored, ledger.UnlessNotFound(err))
 	}
 
 	all, err := b.till.extractsFrom(t, row)
-	x, hasMoney := all[office]
+	x, hasMoney := all[string(b.Office())]
 	if x.Length < stored.Length || !hasMoney && len(stored.Forked) > 0 {
-		return stored.withForked(stored.Forked, office), nil
+		return b.withForked(t, stored), nil
 	}
-	return x.withForked(stored.Forked, office), err
+	x.Forked = stored.Forked
+	return b.withForked(t, x), err
 }
 
 // KeepExtracts stores the extracts of a dossier in the books that are here. Call it in the update that destroys the
@@ -197,8 +192,10 @@ func (tl *Till) KeepExtracts(t *store.Tx, r store.Row) error {
 	return err
 }
 
-// ExtractsOf returns the stored extracts of a dossier, own and inherited.
+// ExtractsOf returns the stored extracts of a dossier, own and inherited. If any has Forked bookings, it returns one
+// for all offices. Its Payments are all that count, with those bookings; their Office may be "" for this one.
 func ExtractsOf(t *store.Tx, chain digest.Digest) (all []Extract, _ error) {
+	var offices []string
 	books, err := t.WithInherited()
 	for _, t := range books {
 		x, stored, err := extracts.Get(t, chain.String())
@@ -207,7 +204,12 @@ func ExtractsOf(t *store.Tx, chain digest.Digest) (all []Extract, _ error) {
 		}
 		if stored {
 			all = append(all, x)
+			offices = append(offices, t.InheritedFrom())
 		}
+	}
+
+	if slices.ContainsFunc(all, func(x Extract) bool { return len(x.Forked) > 0 }) {
+		return []Extract{joinForked(t, all, offices)}, err
 	}
 	return all, err
 }
@@ -225,7 +227,7 @@ func ExtractedAfter(t *store.Tx, after digest.Digest, n int) (all []digest.Diges
 	return all, err
 }
 
-// ExtractsVersion changes when extracts are rebuilt, inherited or given back.
+// ExtractsVersion changes when extracts are rebuilt, inherited or given back, and with their forked payments.
 func ExtractsVersion(t *store.Tx) ([2]int, error) {
 	n, _, errCount := extractChanges.Get(t, "")
 	books, err := t.WithInherited()
@@ -251,13 +253,9 @@ func rowOf(t *store.Tx, chain digest.Digest) (store.Row, error) {
 // KeptPayments returns the payments of a dossier as its extracts have them, in own and inherited books.
 func (tl *Till) KeptPayments(chain digest.Digest) (all []dossier.Payment, err error) {
 	err = tl.Store.View(func(t *store.Tx) error {
-		books, err := t.WithInherited()
-		for _, t := range books {
-			extract, _, err := extracts.Get(t, chain.String())
-			if err != nil {
-				return err
-			}
-			all = append(all, extract.Payments...)
+		stored, err := ExtractsOf(t, chain)
+		for _, x := range stored {
+			all = append(all, x.Payments...)
 		}
 		return err
 	})

@@ -1,6 +1,7 @@
 package till
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"slices"
@@ -12,8 +13,8 @@ import (
 )
 
 // A late backup may have another version of a dossier than this node. That version stays out, but its money was taken.
-// So its payments and refunds count in the takings of their own days. An officer then repeats them on the dossier,
-// a payment by the number of its receipt, and they do not count again.
+// So its payments and refunds count in all books and exports, on their own days. An officer then repeats them on the
+// dossier, a payment by the number of its receipt, and they do not count again.
 
 // KeepForked stores the payments and refunds of this office that only a backup's version of a dossier has.
 func (tl *Till) KeepForked(t, backup *store.Tx, chain digest.Digest) error {
@@ -43,20 +44,74 @@ func (tl *Till) KeepForked(t, backup *store.Tx, chain digest.Digest) error {
 	if len(x.Forked) == before {
 		return nil
 	}
-	return x.put(t)
+	return errors.Join(x.put(t), countExtractChange(t))
 }
 
-// withForked returns the extract as the takings count it.
-func (x Extract) withForked(forked []Booking, office string) Extract {
-	if len(forked) == 0 {
+// joinForked makes one extract of those of a dossier, with all its payments and all that is forked. Offices names the
+// books of each, "" for this one's.
+func joinForked(t *store.Tx, all []Extract, offices []string) Extract {
+	_, s, _ := ledger.ReadChain(t, all[0].Chain) // it may be destroyed, or at another successor
+	whole := all[0]
+	whole.Payments = s.Bill.Payments
+	whole.Forked = nil
+	if s.Length == 0 {
+		for _, x := range all {
+			whole.Payments = append(whole.Payments, x.Payments...)
+		}
+	}
+
+	for i, x := range all {
+		for _, b := range x.Forked {
+			whole.addForked(b, offices[i])
+		}
+	}
+	return whole
+}
+
+// addForked counts a booking of an office in the payments. A payment that repeats it gets its time and office.
+func (x *Extract) addForked(b Booking, office string) {
+	x.Forked = append(x.Forked, b)
+	i := slices.IndexFunc(x.Payments, func(p dossier.Payment) bool { return p.ID == b.Payment })
+	if i < 0 {
+		repeats := func(p dossier.Payment) bool { return p.Amount == b.Paid.Amount && p.SameReceipt(b.Paid) }
+		i = slices.IndexFunc(x.Payments, repeats)
+	}
+
+	switch {
+	case i < 0:
+		x.Payments = append(x.Payments, paymentsIn([]Booking{b}, office)...)
+	case b.sum() < 0:
+		x.Payments[i].Back = b.At
+	default:
+		x.Payments[i].At = b.At
+		x.Payments[i].Office = office
+	}
+}
+
+// forkedExtract returns the first of [ExtractsOf], zero for none. If a dossier has Forked bookings, that has them all.
+func forkedExtract(t *store.Tx, chain digest.Digest) (none Extract, _ error) {
+	all, err := ExtractsOf(t, chain)
+	if len(all) == 0 {
+		return none, err
+	}
+	return all[0], err
+}
+
+// withForked returns an extract of these books as the takings count it.
+func (b Books) withForked(t *store.Tx, x Extract) Extract {
+	whole, _ := forkedExtract(t, x.Chain) // package upkeep reports damage
+	if len(whole.Forked) == 0 {
 		return x
 	}
 
-	repeats := func(b Booking) bool {
-		return slices.ContainsFunc(forked, func(f Booking) bool { return f.sum() == b.sum() && f.Paid.SameReceipt(b.Paid) })
+	repeats := func(own Booking) bool {
+		return slices.ContainsFunc(whole.Forked, func(f Booking) bool {
+			return f.sum() == own.sum() && f.Paid.SameReceipt(own.Paid)
+		})
 	}
-	x.Bookings = slices.Concat(forked, slices.DeleteFunc(x.Bookings, repeats))
-	x.Payments = slices.Concat(x.Payments, paymentsIn(forked, office))
+	isForeign := func(p dossier.Payment) bool { return cmp.Or(p.Office, string(b.till.Code)) != string(b.Office()) }
+	x.Bookings = slices.Concat(x.Forked, slices.DeleteFunc(x.Bookings, repeats))
+	x.Payments = slices.DeleteFunc(whole.Payments, isForeign)
 	return x
 }
 
@@ -66,15 +121,15 @@ func (tl *Till) forkedPayment(s dossier.State, left uint64, in dossier.Paid, a d
 	var found, waiting dossier.Payment
 	var receipt string
 	err := tl.Store.View(func(t *store.Tx) error {
-		x, _, err := extracts.Get(t, s.Chain.String())
-		for _, p := range paymentsIn(x.Forked, string(tl.Code)) {
+		x, err := forkedExtract(t, s.Chain)
+		for _, p := range paymentsIn(x.Forked, "") {
 			isRepeated := func(own dossier.Payment) bool { return own.SameReceipt(p.Paid) }
 			if p.Back != 0 || p.Amount > left || slices.ContainsFunc(s.Bill.Payments, isRepeated) {
 				continue
 			}
 
 			printed := p.Paid
-			if r, _, _ := receiptFor(t, p.ID); r.AtProvider() {
+			if r, _, _ := locate(t, byPayment, p.ID.String()); r.AtProvider() {
 				printed = numbered(p.Paid, r)
 			}
 			if (p.SameReceipt(in) || printed.SameReceipt(in)) && p.Amount == in.Amount && p.Means == in.Means {
@@ -91,13 +146,13 @@ func (tl *Till) forkedPayment(s dossier.State, left uint64, in dossier.Paid, a d
 	return found, err
 }
 
-// moveReceipt gives the receipt of a forked payment to the last payment of a dossier, which repeats it.
+// moveReceipt gives the receipt of a forked payment to the last payment of a dossier, which repeats it. The exports
+// must drop the forked one.
 func moveReceipt(t *store.Tx, forked digest.Digest, s dossier.State) error {
-	r, kept, err := receiptFor(t, forked)
-	if !kept {
-		return err // it is on paper
+	r, in, err := locate(t, byPayment, forked.String())
+	if in != nil { // else it is on paper
+		r.Payment = s.Bill.Payments[len(s.Bill.Payments)-1].ID
+		err = receipts.Put(in, r.Ref.String(), r)
 	}
-
-	r.Payment = s.Bill.Payments[len(s.Bill.Payments)-1].ID
-	return errors.Join(receipts.Put(t, r.Ref.String(), r), byPayment.Put(t, r.Payment.String(), r.Ref))
+	return errors.Join(err, countExtractChange(t))
 }

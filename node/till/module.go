@@ -36,10 +36,11 @@ func (tl *Till) takingTables() []lifecycle.Table {
 	arrived := func(t *store.Tx, _ store.Place, _ string) error { return countExtractChange(t) }
 	return []lifecycle.Table{
 		{ // An old disk has the dossier, and makes its extract when it is destroyed again.
-			Place: lifecycle.Book(extracts),
-			Parts: []store.Place{lifecycle.Book(extractDays), lifecycle.Book(byPayer)},
-			Title: title,
-			Owner: lifecycle.Office,
+			Place:   lifecycle.Book(extracts),
+			Parts:   []store.Place{lifecycle.Book(byPayer)},
+			Indexes: []lifecycle.Index{lifecycle.IndexOf(extracts, indexExtract, lifecycle.Book(extractDays))},
+			Title:   title,
+			Owner:   lifecycle.Office,
 			Persons: lifecycle.Public(directory.Text{
 				VI: "Họ tên, thủ tục và số tiền; số định danh trên biên lai",
 				EN: "Name, procedure and amount; the identity number on a receipt",
@@ -80,10 +81,11 @@ func (tl *Till) tables() []lifecycle.Table {
 	return []lifecycle.Table{
 		{
 			Place: lifecycle.Book(receipts),
-			Parts: []store.Place{
-				lifecycle.Book(byLookup), lifecycle.Book(byPayment), lifecycle.Book(byDay),
-				lifecycle.Book(unsigned), lifecycle.Book(unreported), lifecycle.Book(reports),
-				lifecycle.Book(unsent), lifecycle.Book(files), lifecycle.Book(queue),
+			Parts: []store.Place{lifecycle.Book(unreported), lifecycle.Book(reports), lifecycle.Book(files)},
+			Indexes: []lifecycle.Index{
+				lifecycle.IndexOf(receipts, indexReceipt, lifecycle.Book(byLookup), lifecycle.Book(byPayment),
+					lifecycle.Book(byDay), lifecycle.Book(unsigned), lifecycle.Book(queue)),
+				lifecycle.IndexOf(reports, indexReport, lifecycle.Book(unsent)),
 			},
 			Title: receiptsTitle,
 			Owner: lifecycle.Office,

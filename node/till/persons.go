@@ -44,6 +44,11 @@ func receiptRecords(t *store.Tx, r ereceipt.Receipt) ([]lifecycle.Record, error)
 
 func findReceipts(t *store.Tx, who lifecycle.Subject) (all []lifecycle.Record, _ error) {
 	payments, err := ledger.PaymentsIn(t, who.Dossiers)
+	for _, chain := range who.Dossiers {
+		x, _ := forkedExtract(t, chain) // package upkeep reports damage
+		payments = append(payments, x.Payments...)
+	}
+
 	refs, errPayer := byPayer.List(t, who.Identity+"/", lifecycle.MaxFound)
 	err = errors.Join(err, errPayer)
 	cut := len(refs) == lifecycle.MaxFound

@@ -76,11 +76,8 @@ func (rs *Receipts) sign(ctx context.Context, ref ereceipt.Ref) error {
 	name := ref.String()
 	return rs.withKey(ctx, name, func(s xades.Signer) error {
 		r, err := read(rs.Store, receipts, name)
-		if err != nil {
+		if err != nil || r.SignedAt > 0 {
 			return err
-		}
-		if r.SignedAt > 0 {
-			return rs.Store.Update(ctx, func(t *store.Tx) error { return unsigned.Delete(t, name) })
 		}
 		file, err := r.XML(s.Sign)
 		if err != nil {
@@ -89,7 +86,7 @@ func (rs *Receipts) sign(ctx context.Context, ref ereceipt.Ref) error {
 		return rs.Store.Update(ctx, func(t *store.Tx) error {
 			r, _, err := receipts.Get(t, name) // it may have been cancelled meanwhile
 			r.SignedAt, r.Signer = s.At.UnixMilli(), s.Chain[0].Subject.CommonName
-			return errors.Join(err, receipts.Put(t, name, r), files.Put(t, name, file), unsigned.Delete(t, name))
+			return errors.Join(err, receipts.Put(t, name, r), files.Put(t, name, file))
 		})
 	})
 }
@@ -224,7 +221,7 @@ func (tl *Till) visible(t *store.Tx, actor directory.Account, refs []ereceipt.Re
 
 // signedNow gives the token a moment to sign a receipt that somebody asks for.
 func (rs *Receipts) signedNow(ctx context.Context, r ereceipt.Receipt) (ereceipt.Receipt, error) {
-	if r.SignedAt > 0 || r.AtProvider() {
+	if !awaitsSignature(r) {
 		return r, nil
 	}
 	if books, err := rs.BooksOf(r); err != nil || !books.AreOwn() {

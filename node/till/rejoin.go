@@ -3,9 +3,7 @@ package till
 import (
 	"errors"
 	"slices"
-	"time"
 
-	"motcua/directory"
 	"motcua/node/ereceipt"
 	"motcua/node/internal/records/lifecycle"
 	"motcua/node/store"
@@ -32,10 +30,10 @@ func rejoin(t *store.Tx, v store.Versions) (bool, error) {
 		return lifecycle.Combine(v, func(ours, theirs ereceipt.Receipt) error {
 			return rejoinReceipt(t, v, &ours, &theirs)
 		})
-	case lifecycle.Book(byLookup), lifecycle.Book(byPayment):
-		// A number that was given twice must not lead to the other payer's receipt.
-		ref, err := store.DecodeBytes[ereceipt.Ref](v.Theirs)
-		return !isSameReceipt(t, v.Backup(), ref.String()), err
+	case lifecycle.Book(unreported):
+		// A number that was given twice must not report the other payer's receipt again.
+		n, err := store.DecodeBytes[news](v.Theirs)
+		return !isSameReceipt(t, v.Backup(), n.Ref.String()), err
 	case lifecycle.Book(files):
 		if _, isReceipt, err := receipts.Get(t, v.Row.Name); !isReceipt {
 			return false, err
@@ -43,7 +41,7 @@ func rejoin(t *store.Tx, v store.Versions) (bool, error) {
 		if !isSameReceipt(t, v.Backup(), v.Row.Name) {
 			return true, nil
 		}
-		return true, errors.Join(v.Take(), unsigned.Delete(t, v.Row.Name))
+		return true, v.Take()
 	case lifecycle.Book(reports), lifecycle.Book(closings):
 		if v.Both {
 			return true, lifecycle.Conflict(v.Row.Name)
@@ -62,12 +60,8 @@ func rejoinReceipt(t *store.Tx, v store.Versions, ours, theirs *ereceipt.Receipt
 		return lifecycle.Conflict(v.Row.Name + " (" + theirs.Code + ")")
 	}
 
-	if ours.Lookup != theirs.Lookup {
-		err = byLookup.Delete(t, ours.Lookup)
-	}
 	if theirs.ReplacedBy.Number != 0 { // the replacement's line reports the refund
-		refund := news{directory.DateOf(time.UnixMilli(theirs.CancelledAt)), theirs.Ref, true}
-		err = errors.Join(err, unreported.Delete(t, refund.name()))
+		err = unreported.Delete(t, refundNews(*theirs).name())
 	}
 	return errors.Join(err, v.Take())
 }

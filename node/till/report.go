@@ -193,13 +193,7 @@ func (n news) line(t *store.Tx) (ereceipt.Line, ereceipt.Party, error) {
 	return line, r.Issuer, errors.Join(ledger.UnlessDamaged(err), errGaps)
 }
 
-func (r Report) put(t *store.Tx) error {
-	err := reports.Put(t, r.Name(), r)
-	if r.IsSettled() {
-		return errors.Join(err, unsent.Delete(t, r.Name()))
-	}
-	return errors.Join(err, unsent.Put(t, r.Name(), r.Name()))
-}
+func (r Report) put(t *store.Tx) error { return reports.Put(t, r.Name(), r) }
 
 // change changes a report, unless it is settled.
 func (rp *Reporter) change(ctx context.Context, name string, edit func(*Report)) error {

@@ -153,7 +153,7 @@ func (rp *Reporter) SettleExcept(
 // summaryArrived handles a row that another office has sent. A former successor can give back a lost summary.
 func summaryArrived(t *store.Tx, book store.Place, name string) error {
 	switch book {
-	case lifecycle.Book(reports), lifecycle.Book(unreported), lifecycle.Book(unsent):
+	case lifecycle.Book(reports), lifecycle.Book(unreported):
 		return ledger.UnlessDamaged(dropRepeats(t, dayOfName(name)))
 	}
 	return nil

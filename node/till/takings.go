@@ -111,7 +111,13 @@ func (b Books) paidIn(t *store.Tx, from, to directory.Date) ([]digest.Digest, er
 }
 
 func (tl *Till) taking(t *store.Tx, x Extract, b Booking) Taking {
-	r, _, _ := locate(t, byPayment, b.Payment.String()) // one that is lost keeps its collection code, and has no payer
+	// A receipt that is lost keeps its collection code, and has no payer.
+	r, in, _ := locate(t, byPayment, b.Payment.String())
+	if in == nil { // it may have moved to another payment of the dossier: see [moveReceipt]
+		if moved, _, _ := receipts.Get(t, b.Paid.Receipt()); moved.Chain == x.Chain {
+			r = moved
+		}
+	}
 	if _, ok := ereceipt.CollectionOf(b.Paid); ok {
 		b.Paid = numbered(b.Paid, r)
 	}

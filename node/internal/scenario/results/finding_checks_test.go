@@ -6,7 +6,6 @@ import (
 	"strings"
 	"testing"
 
-	"motcua/crypto/digest"
 	"motcua/node/audit"
 	"motcua/node/ereceipt"
 	"motcua/node/internal/casework/outgoing"
@@ -210,12 +209,7 @@ var moneyFaults = []fault{
 		edit(o, "receipt", "", func(r *ereceipt.Receipt) { r.CancelledAt = 0 })
 	}},
 	{"receipts/number_twice receipts/payment_missing", func(o *auditedOffice) {
-		var payment digest.Digest
-		edit(o, "receipt", "", func(r *ereceipt.Receipt) {
-			payment = r.Payment
-			r.Payment = r.Chain
-		})
-		o.remove(store.BookPlace("payment"), payment.String())
+		edit(o, "receipt", "", func(r *ereceipt.Receipt) { r.Payment = r.Chain })
 	}},
 	{"cash/closing_differs receipts/payment_missing", func(o *auditedOffice) {
 		o.destroy(o.entries[0].Chain)

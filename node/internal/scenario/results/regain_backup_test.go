@@ -319,11 +319,16 @@ type forkedFee struct {
 	receipt dossier.Paid
 }
 
-func newForkedFee(t *testing.T) *forkedFee {
-	f := &forkedFee{auditedOffice: newOffice(t)}
+// receivesUnpaid makes a dossier that owes 4,000 đồng.
+func (o *auditedOffice) receivesUnpaid() dossier.State {
 	who := dossier.Applicant{Name: "Trần Thị Sáu", Identity: "056150000123"}
 	unpaid := counter.Visit{Procedure: "2.000815", Applicant: who, Fee: till.Choice{Pages: 1, Copies: 2}}
-	f.dossier = of(f.Reception.Receive(t.Context(), f.head, unpaid, ""))
+	return of(o.Reception.Receive(o.t.Context(), o.head, unpaid, ""))
+}
+
+func newForkedFee(t *testing.T) *forkedFee {
+	f := &forkedFee{auditedOffice: newOffice(t)}
+	f.dossier = f.receivesUnpaid()
 
 	f.later = f.forgets(func() {
 		must(t, f.pay(dossier.Paid{Amount: 4_000, Means: dossier.Cash}))
