@@ -128,7 +128,7 @@ func (br *Branch) describe(s dossier.State, p directory.Procedure) national.Doss
 func addOutcome(out *national.Dossier, d ledger.Tree, counted *dossier.State) {
 	s, summary := *counted, d.Summary()
 	if s.Served {
-		summary = status.Of(&s, &d.Plan)
+		summary = status.OfChain(&s, &d.Plan)
 	}
 
 	out.State = stateOf(&s, summary)
@@ -210,7 +210,7 @@ func (r *record) addHistory(d ledger.Tree, counted *dossier.State) error {
 		}
 		step := national.Step{
 			By: cmp.Or(e.Event.Actor.Name, text.VI.T("national.by_system")), At: national.TimeOf(s.Dated()),
-			What: stepWords(e.Event, d.Plan.Procedure), State: stateOf(&s, status.Of(&s, &d.Plan)),
+			What: stepWords(e.Event, d.Plan.Procedure), State: stateOf(&s, status.OfChain(&s, &d.Plan)),
 		}
 		if s.Served && counted.Served {
 			step.State = r.Dossier.State
@@ -227,7 +227,7 @@ func (r *record) addHistory(d ledger.Tree, counted *dossier.State) error {
 	if counted.Served && solved != status.Never && solved > d.Root.EndedAt {
 		step := national.Step{
 			By: text.VI.T("national.by_system"), At: national.TimeOf(solved), State: r.Dossier.State,
-			What: text.VI.T(status.Of(counted, &d.Plan).Words().Label),
+			What: text.VI.T(status.OfChain(counted, &d.Plan).Words().Label),
 		}
 		later := slices.IndexFunc(append(slices.Clip(r.Steps), step), func(x national.Step) bool {
 			return x.At > step.At || x == step

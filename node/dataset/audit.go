@@ -10,6 +10,7 @@ import (
 	"motcua/node/dossier"
 	"motcua/node/internal/casework/status"
 	"motcua/node/internal/certification/certbook"
+	"motcua/node/internal/certification/certify"
 	"motcua/node/internal/records/reconcile"
 	"motcua/node/internal/records/reconcile/finding"
 	"motcua/node/ledger"
@@ -33,7 +34,7 @@ func (src Source) audit(_ context.Context, scope reconcile.Scope, f *reconcile.F
 			return err
 		}
 
-		state, err := b.certificationOf(t, row.Chain, row.Procedure, ledger.RowSummary(&row).Phase)
+		state, _, err := certify.StateOf(t, row.Chain)
 		if certbook.Uncertified(state) {
 			want.returned = "" // the row has only the time of the entry
 		}

@@ -6,7 +6,6 @@ import (
 	"strings"
 
 	"motcua/crypto/digest"
-	"motcua/node/internal/casework/status"
 	"motcua/node/internal/certification/certbook"
 	"motcua/node/internal/certification/certify"
 	"motcua/node/internal/records/custody"
@@ -108,37 +107,6 @@ func stepsOf(c certbook.Entry) int {
 		return 2
 	}
 	return 1
-}
-
-// certificationOf returns what the books say of a returned dossier, "" for nothing.
-func (b *builder) certificationOf(
-	t *store.Tx, id digest.Digest, procedure string, phase status.Phase,
-) (certbook.State, error) {
-	if phase != status.Returned {
-		return "", nil
-	}
-	if _, certifies := b.wordings.On(b.Catalogue, b.Today()).KindOf(procedure); !certifies {
-		return "", nil
-	}
-
-	state, _, err := certify.StateOf(t, id)
-	return state, err
-}
-
-// applyCertification words the state of a returned dossier as the desk does. One that is unsigned or void has no
-// decision and no return. The code of the state stays, as in the API.
-func (b *builder) applyCertification(t *store.Tx, s *subject) error {
-	state, err := b.certificationOf(t, s.Root.Chain, s.Root.Procedure, s.summary.Phase)
-	if err != nil {
-		return err
-	}
-
-	s.summary = s.summary.WithBooks(state, s.source)
-	if certbook.Uncertified(state) {
-		s.uncertified = true
-		s.outcome, s.decidedAt = 0, 0
-	}
-	return nil
 }
 
 // addCertifications adds the entries of a dossier. They outlive it, so nothing of their rows comes from it. Of two

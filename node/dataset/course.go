@@ -31,6 +31,10 @@ func courseOf(d ledger.Tree, r dossier.State, own []ledger.OwnPart, days *calend
 	}
 
 	c := course{summary: d.Summary(), outcome: r.Outcome, reason: r.Reason, decidedAt: r.DecidedAt, promised: r.Due}
+	if c.summary.Phase.LacksCertification() { // it has no decision and no return; the code of its state stays
+		c.outcome = 0
+		c.decidedAt = 0
+	}
 	if c.summary.Phase == status.ProcedureChanged { // the right dossier counts in its place
 		c.reason = text.VI.Continuation(c.summary)
 		c.promised = 0
@@ -89,7 +93,7 @@ func (c *course) putState(p ledger.OwnPart, pl dossier.Plan) {
 	part, holder := p.State, c.summary.Holder
 	c.summary = status.OfRequest(p.Asked)
 	if part.Length > 0 {
-		c.summary = status.Of(&part, &pl)
+		c.summary = status.OfChain(&part, &pl)
 	}
 
 	switch {

@@ -28,8 +28,6 @@ type subject struct {
 	own        []ledger.OwnPart
 	receipts   map[string]string // by the name that the payment's event has
 	course
-
-	uncertified bool // see [certbook.Uncertified]
 }
 
 // generalTables are those that every database has, without rows.
@@ -179,7 +177,8 @@ func (s *subject) putDossier(e *entry) {
 	e.put("bang_to_khai", words(s.layout.name), "Bảng chứa nội dung tờ khai", "The table with its form's answers")
 	e.put("hinh_thuc_nop", words(channels[sub.Channel()]),
 		"Trực tuyến, Trực tiếp, Bưu chính hoặc Trực tuyến có hỗ trợ", "Online, in person, by post, or with help")
-	e.put("hinh_thuc_tra", method(r.Method).when(!s.uncertified), "Cách trả kết quả", "How the result was returned")
+	e.put("hinh_thuc_tra", method(r.Method).when(!s.summary.Phase.LacksCertification()),
+		"Cách trả kết quả", "How the result was returned")
 	s.putTimes(e)
 	bill := s.Plan.Bill(r)
 	e.put("phi_phai_thu", number(bill.Total()).when(bill.Said && r.Code != ""),
@@ -198,7 +197,9 @@ func (s *subject) putDossier(e *entry) {
 }
 
 // returned tells whether the result was handed over. An office that was asked does not hear of that.
-func (s *subject) returned() bool { return s.Tree.Summary().Phase == status.Returned && !s.uncertified }
+func (s *subject) returned() bool {
+	return status.Ending(&s.Root) == status.Returned && !s.summary.Phase.LacksCertification()
+}
 
 // putTimes adds the dates, and judges them as the office's figures do.
 func (s *subject) putTimes(e *entry) {

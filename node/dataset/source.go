@@ -292,9 +292,6 @@ func (b *builder) add(t *store.Tx, id digest.Digest) error {
 		return fmt.Errorf("read its payments: %w", err)
 	}
 	s.readReceipts(t, s.Root.Bill.Payments)
-	if err := b.applyCertification(t, &s); err != nil {
-		return fmt.Errorf("read the state of its certification: %w", err)
-	}
 
 	for _, row := range s.rows() {
 		b.merge(row)

@@ -221,14 +221,17 @@ func (c *checker) putSummary(root *dossier.State) {
 	p = terms.Adjust(p, root.Submission.Filer, root.Case)
 	plan := dossier.Plan{Procedure: p, Places: slices.Repeat([]string{root.Office}, len(p.Route))}
 
-	var results []dossier.Issue
+	facts := status.Facts{Root: root, Plan: &plan}
 	for _, chain := range c.states {
 		if chain.Question == "" { // an opinion is no result
-			results = append(results, chain.Issues...)
+			facts.Results = append(facts.Results, chain.Issues...)
 		}
 	}
+	if c.said != nil && c.said.Books.LacksCertification() {
+		facts.Books = c.said.Books
+	}
 
-	summary := status.Of(root, &plan).WithResults(root, &plan, results)
+	summary := status.Of(facts)
 	c.r.Phase = summary.Phase
 	c.r.ChangedTo = Plain(summary.ChangedTo())
 	c.r.GoesOn = Plain(summary.Next.Note)

@@ -46,6 +46,7 @@ import (
 	"motcua/crypto/wire"
 	"motcua/directory"
 	"motcua/directory/edition"
+	"motcua/node/internal/casework/status"
 )
 
 // Label is what an office signs its Statement under.
@@ -99,6 +100,9 @@ type Statement struct {
 	// Local says that the dossier's procedure is one that an office has entered. The key makes release 0.5 ask for its
 	// upgrade: without it, that release would call the submission altered.
 	Local bool `cbor:"980,keyasint,omitempty"`
+	// Books is the phase of a certification that is unsigned or void; else "". The key makes release 0.6 ask for its
+	// upgrade: without it, that release would call the dossier returned.
+	Books status.Phase `cbor:"981,keyasint,omitempty"`
 }
 
 // Borrowed names an event of the office that was dated while its own clock was wrong: by the time that an officer had

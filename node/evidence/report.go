@@ -40,7 +40,7 @@ type Report struct {
 	Received   bool           `json:"received_by_office,omitempty"` // by the staff of Portal, and not online
 	Procedure  directory.Text `json:"procedure"`
 	Status     dossier.Status `json:"status"`
-	Phase      status.Phase   `json:"phase,omitempty"` // as far as the chains tell: they lack the books of certification
+	Phase      status.Phase   `json:"phase,omitempty"`
 	ChangedTo  string         `json:"changed_to,omitempty"`
 	GoesOn     string         `json:"goes_on,omitempty"` // see [dossier.State.GoesOn]
 	Events     []Event        `json:"events"`

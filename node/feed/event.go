@@ -13,6 +13,7 @@ import (
 	"motcua/node/cloudevent"
 	"motcua/node/dossier"
 	"motcua/node/internal/casework/status"
+	"motcua/node/internal/certification/certbook"
 	"motcua/node/ledger"
 	"motcua/node/store"
 )
@@ -33,6 +34,16 @@ type history struct {
 	asked  dossier.State // of a child: its root right after the request
 	// corrected is the root of a child after each correction since the request.
 	corrected []dossier.State
+	books     certbook.Progress // of a root that has ended at the counter
+}
+
+// booksAt is the phase that the books of certification gave at a moment, in Unix milliseconds. So an event stays the
+// same when its entries are signed.
+func (h *history) booksAt(at int64) status.Phase {
+	if h.books.State == certbook.Unsigned || at <= h.books.At {
+		return status.Uncertified
+	}
+	return ""
 }
 
 // event makes the event of an entry, if the key may see it.
@@ -114,6 +125,11 @@ func (p *page) history(t *store.Tx, chain digest.Digest) (*history, error) {
 		return nil, nil
 	}
 	h := &history{Involvement: d, events: d.Chain, states: statesOf(d.Chain)}
+	if d.Root.Served && p.Ledger.Books != nil {
+		if h.books, err = p.Ledger.Books.ProgressIn(t, chain); ledger.UnlessDamaged(err) != nil {
+			return nil, fmt.Errorf("read the books of certification: %w", err)
+		}
+	}
 	if chain != d.Root.Chain {
 		branch := d.Branch(chain)
 		i := slices.IndexFunc(h.states, func(s dossier.State) bool { _, ok := ledger.ChildOf(s, branch); return ok })
@@ -147,7 +163,7 @@ func (p *page) putSubmission(e *cloudevent.Event, t *store.Tx, h *history) error
 		return err
 	}
 	e.ID, e.Type, e.Time = s.Chain.String(), cloudevent.HandedIn, timeOf(s.At)
-	e.Data = standing(s, s, h.Plan)
+	e.Data = standing(s, s, h.Plan, "")
 	p.putPersonal(e.Data, s.Submission, dossier.Event{}, s.Submission.Attachments)
 	return nil
 }
@@ -162,7 +178,8 @@ func (p *page) putAct(e *cloudevent.Event, h *history, seq uint64) {
 			}
 		}
 	}
-	v, facts, d := signed.Event, dossier.FactsOf(signed.Event), standing(root, s, h.Plan)
+	v, facts := signed.Event, dossier.FactsOf(signed.Event)
+	d := standing(root, s, h.Plan, h.booksAt(v.At))
 	if n := len(s.Issues); n > 0 && s.Issues[n-1].Seq == seq {
 		d.Result = s.Issues[n-1].Ref
 	}
@@ -176,12 +193,13 @@ func (p *page) putAct(e *cloudevent.Event, h *history, seq uint64) {
 var outcomes = map[dossier.Outcome]string{dossier.Approved: "approved", dossier.Rejected: "rejected"}
 
 // standing says where a chain stands, without personal data.
-func standing(root, s dossier.State, pl dossier.Plan) *cloudevent.Facts {
-	summary := status.Of(&s, &pl)
+func standing(root, s dossier.State, pl dossier.Plan, books status.Phase) *cloudevent.Facts {
+	facts := status.Facts{Root: &s, Plan: &pl, Books: books}
 	mayHaveResults := func(c dossier.Child) bool { return !c.Consults() }
 	if !slices.ContainsFunc(s.Children, mayHaveResults) { // else their own events tell what has become of them
-		summary = summary.WithResults(&s, &pl, s.Issues)
+		facts.Results = s.Issues
 	}
+	summary := status.Of(facts)
 
 	d := &cloudevent.Facts{
 		Chain: s.Chain.String(), Position: s.Length, Office: s.Office, Code: root.Code,

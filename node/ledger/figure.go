@@ -65,7 +65,7 @@ func (l *Ledger) AsCounted(t *store.Tx, s dossier.State, pl *dossier.Plan) (doss
 		return s, err
 	}
 	if s.Served {
-		s = status.Certified(s, books.State, books.At)
+		s = status.Certified(s, books.State.Phase(), books.At)
 	}
 
 	solved, ready := status.SolvedAt(&s, pl), dossier.ReadyAt(byChain)
@@ -81,7 +81,7 @@ func (l *Ledger) AsCounted(t *store.Tx, s dossier.State, pl *dossier.Plan) (doss
 
 	entriesGone := books.At == 0 // their book is destroyed, or was never kept here
 	if s.Served && (stored.Settled == ready || entriesGone) {
-		return status.Certified(byChain, books.State, stored.Settled), nil
+		return status.Certified(byChain, books.State.Phase(), stored.Settled), nil
 	}
 	if stored.Settled == ready {
 		s.Issues = nil
@@ -219,7 +219,7 @@ func (l *Ledger) renewTrack(t *store.Tx, row store.Row, s *dossier.State) (bool,
 		return false, err
 	}
 
-	track, state := tracks[0], string(RowSummary(&row).WithBooks(books.State, keeper).ForDirectory())
+	track, state := tracks[0], string(RowSummary(&row).WithBooks(books.State.Phase(), keeper).ForDirectory())
 	if track.Code != s.Code || track.State == state {
 		return false, nil
 	}

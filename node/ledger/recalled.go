@@ -49,9 +49,13 @@ func (rc Recalled) Mark(issues []dossier.Issue) []dossier.Issue {
 	return issues
 }
 
-// readBelowRoot adds the children and the recalls to a tree that has its root chain.
+// readBelowRoot adds the children, the recalls and the books to a tree that has its root chain.
 func (l *Ledger) readBelowRoot(t *store.Tx, d *Tree) (err error) {
 	d.blobs = l.Blobs
+	d.here = string(l.Code)
+	if d.books, err = l.progressIn(t, &d.Root); UnlessDamaged(err) != nil {
+		return err
+	}
 	if d.Kids, err = Children(t, d.Root); err != nil {
 		return err
 	}

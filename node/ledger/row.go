@@ -108,7 +108,7 @@ func (l *Ledger) ChildRow(root dossier.State, c dossier.Child, child dossier.Sta
 
 	summary := status.OfRequest(c)
 	if child.Length > 0 {
-		summary = status.Of(&child, &pl)
+		summary = status.OfChain(&child, &pl)
 		r.Holder, r.Step, r.Bucket = child.Answers(), stepID(pl, child), ""
 		r.Accepted, r.Updated, r.Decided = child.Begun, child.At, child.DecidedAt
 		_, r.Entered = dossier.EntryOf(child, pl.Register.Step)
@@ -136,7 +136,7 @@ func PortalRow(r store.Row, copied dossier.State, tr directory.Track, bill *doss
 
 	summary := status.FromRecord(TrackRecord(tr))
 	if copied.Ended() && copied.Status == summary.Code {
-		summary = status.Of(&copied, &dossier.Plan{}).ForApplicant()
+		summary = status.OfChain(&copied, &dossier.Plan{}).ForApplicant()
 	}
 	putSummary(&r, Extra{Bill: bill}, summary)
 	return r

@@ -43,7 +43,9 @@ func putSummary(r *store.Row, x Extra, s status.Summary) {
 
 // Summary says where the whole dossier stands, as far as this node holds it.
 func (d Tree) Summary() status.Summary {
-	return status.Of(&d.Root, &d.Plan).WithResults(&d.Root, &d.Plan, d.Issues())
+	return status.Of(status.Facts{
+		Root: &d.Root, Plan: &d.Plan, Results: d.Issues(), Books: d.books.State.Phase(), Office: d.here,
+	})
 }
 
 // WithBooks adds to the summary of a root chain what this office's books of certification say.
@@ -51,7 +53,7 @@ func (l *Ledger) WithBooks(s *dossier.State, summary status.Summary) status.Summ
 	if l.Books == nil || !s.Served {
 		return summary
 	}
-	return summary.WithBooks(l.Books.ProgressOf(s.Chain, s.Procedure).State, string(l.Code))
+	return summary.WithBooks(l.Books.ProgressOf(s.Chain, s.Procedure).State.Phase(), string(l.Code))
 }
 
 // progressIn is what the books say of a root chain; nothing unless it has ended at the counter.
@@ -59,12 +61,12 @@ func (l *Ledger) progressIn(t *store.Tx, s *dossier.State) (certbook.Progress, e
 	if l.Books == nil || !s.Served {
 		return certbook.Progress{}, nil
 	}
-	return l.Books.ProgressIn(t, s.Chain)
+	return l.Books.ProgressIn(t.Inherited(""), s.Chain)
 }
 
 // summaryOf is [Tree.Summary] for a root chain that is about to be stored with the brought chains.
 func (l *Ledger) summaryOf(s *dossier.State, pl *dossier.Plan, brought [][]dossier.Signed) status.Summary {
-	summary := status.Of(s, pl)
+	summary := status.OfChain(s, pl)
 	if !summary.Phase.StepsDone() {
 		return summary
 	}

@@ -11,6 +11,7 @@ import (
 	"motcua/node/dossier"
 	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/casework/status"
+	"motcua/node/internal/certification/certbook"
 	"motcua/node/premises"
 	"motcua/node/sheet"
 	"motcua/node/store"
@@ -26,7 +27,10 @@ type Tree struct {
 
 	Recalled Recalled
 
-	blobs *blob.Store // nil for a tree that no ledger has read
+	// These are zero in a tree that no ledger has read.
+	blobs *blob.Store
+	books certbook.Progress
+	here  string // the office that has read it
 }
 
 // Results are those of the root chain, of the children that were taken note of, and the partial results of others.

@@ -60,7 +60,7 @@ type Carrier interface {
 
 // newsOf is what an event on a root chain tells its applicant: the notice of its act, unless the state says more.
 func newsOf(before, next dossier.State, pl dossier.Plan, e dossier.Event) notice.News {
-	was, is := status.Of(&before, &pl).Phase, status.Of(&next, &pl).Phase
+	was, is := status.OfChain(&before, &pl).Phase, status.OfChain(&next, &pl).Phase
 	if e.Kind == act.Stopped && is.Replaced() { // that notice would advise to file again
 		return notice.None
 	}

@@ -71,7 +71,7 @@ func (ps *Post) statusChange(
 
 // concernsApplicant tells whether an event changes what an applicant has, owes or is promised. Steps do not.
 func concernsApplicant(before, next *dossier.State, plan *dossier.Plan) bool {
-	was, is := status.Of(before, plan).Phase, status.Of(next, plan).Phase
+	was, is := status.OfChain(before, plan).Phase, status.OfChain(next, plan).Phase
 	result := is != was && (is.ToReturn() || was.ToReturn() || is.Ended())
 	reopened := next.Reopenings > before.Reopenings
 

@@ -102,7 +102,11 @@ func (p *Press) entry(s dossier.State) formset.Values {
 		return v
 	}
 
-	summary := p.Ledger.WithBooks(&s, status.Of(&s, &dossier.Plan{}))
+	facts := status.Facts{Root: &s, Plan: &dossier.Plan{}} // results change nothing after the end
+	if s.Served && p.Ledger.Books != nil {
+		facts.Books = p.Ledger.Books.ProgressOf(s.Chain, s.Procedure).State.Phase()
+	}
+	summary := status.Of(facts)
 	label := text.VI.Summary(summary).Label
 	v["delivery"] = ""
 	switch {

@@ -21,6 +21,8 @@ import (
 	"motcua/node/internal/base/atom"
 	"motcua/node/internal/base/heavy"
 	"motcua/node/internal/base/sorting"
+	"motcua/node/internal/certification/certbook"
+	"motcua/node/internal/certification/certify"
 	"motcua/node/ledger"
 	"motcua/node/peer"
 	"motcua/node/premises"
@@ -229,6 +231,9 @@ func (pv *Prover) prove(root, result digest.Digest) (p *proof, err error) {
 		p.code = cmp.Or(s.Code, s.Submission.Code)
 		p.said.Local = s.Submission.Local != nil
 		p.noteVersion(&s)
+		if err := p.noteBooks(t, &s); err != nil {
+			return err
+		}
 		if err := p.chain(t, pv.Premises, chain); err != nil {
 			return err
 		}
@@ -388,4 +393,17 @@ func (pv *Prover) open(b []byte) (r evidence.Opened, err error) {
 	}
 	province := pv.Province.Genesis().Charter().Fingerprint()
 	return e.Open(evidence.Known{Province: &province, Edition: own})
+}
+
+// noteBooks says so if a dossier has ended at the counter, and its entries are unsigned or void. No chain tells that.
+func (p *proof) noteBooks(t *store.Tx, s *dossier.State) error {
+	if !s.Served {
+		return nil
+	}
+
+	state, _, err := certify.StateOf(t, s.Chain)
+	if certbook.Uncertified(state) {
+		p.said.Books = state.Phase()
+	}
+	return err
 }

@@ -139,12 +139,12 @@ func (w walk) legFrom(at int64) Leg {
 		return l
 	}
 	l := Leg{Keeper: Keeper{Party: Here}, Counts: true}
-	if n > 0 && (s.Ended() || status.Of(&s, &w.plan).Phase.ToReturn()) {
+	if n > 0 && (s.Ended() || status.OfChain(&s, &w.plan).Phase.ToReturn()) {
 		anew := !status.Ending(&s).WithoutResult() && w.last.Due > s.Due // the reopening gave it the whole limit
 		l.Party, l.Counts = Closed, dossier.StoodSince(s) == 0 && !anew
 		return l
 	}
-	if n > 0 && status.Of(&s, &w.plan).Phase == status.Unsigned {
+	if n > 0 && status.OfChain(&s, &w.plan).Phase == status.Unsigned {
 		return w.signing(&s, at)
 	}
 	if n < len(w.chain) {

@@ -167,6 +167,6 @@ func Of(s dossier.State, pl dossier.Plan, chain []dossier.Signed, kids map[diges
 	states := statesOf(s, kids)
 	out.Exchanges, out.Duty = exchangesOf(states), dossier.OpenDuty(s)
 	markOutside(out.Steps, pl, states)
-	out.PutSummary(status.Of(&s, &pl))
+	out.PutSummary(status.OfChain(&s, &pl))
 	return out
 }

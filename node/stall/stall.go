@@ -92,7 +92,7 @@ func (l Ladder) OfComplaint(id digest.Digest, office string, since, due int64) S
 // OfChain are the waits of a chain. Delivered tells whether the node of an asked office has acknowledged a request:
 // from then on that node watches who takes it in hand.
 func (l Ladder) OfChain(s dossier.State, pl dossier.Plan, delivered func(child digest.Digest) bool) []Stall {
-	phase := status.Of(&s, &pl).Phase
+	phase := status.OfChain(&s, &pl).Phase
 	switch {
 	case phase.Ended(), phase.Asked(), s.Successor != "":
 		return nil

@@ -263,7 +263,7 @@ func (dk *Desk) turnToChild(v *Dossier, d ledger.Tree, row store.Row, actor dire
 		v.putDecision(child)
 
 		plan := d.Plan.Asked(child)
-		summary = status.Of(&child, &plan)
+		summary = status.OfChain(&child, &plan)
 		v.SentBack, v.Cause = summary.Phase == status.SentBack, child.Cause
 		if summary.Phase.Replaced() {
 			v.Reason = child.Reason

@@ -57,7 +57,7 @@ func (sh *Sheets) putRowBill(s *sheet.Sheet, r store.Row) error {
 func (sh *Sheets) sheetOf(d ledger.Tree) sheet.Sheet {
 	out := sheet.Of(d.Root, d.Plan, d.Chain, d.Kids)
 	out.Holder, out.Results, out.LookLog = sheet.RefTo(ledger.Holder(d.Root)), resultsOf(d), d.Looks
-	out.PutSummary(d.Summary())
+	out.PutSummary(d.Summary().WithoutBooks())
 	if err := homeward.MarkSteps(sh.Store, d, out.Steps); err != nil {
 		sh.Log.Error("a dossier is shown without the steps of other offices", "err", err)
 	}

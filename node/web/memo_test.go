@@ -190,7 +190,7 @@ func TestTheCommitteeSendsAMemorandumBack(t *testing.T) {
 		Phase: status.Processing, Code: dossier.StatusProcessing, Holder: status.Holder{Office: string(appraising)},
 		Turn: status.Officer, Clock: status.Running, Due: due,
 	}
-	if got := status.Of(&root.State, &root.Plan); got != want {
+	if got := status.OfChain(&root.State, &root.Plan); got != want {
 		t.Errorf("status = %+v, want %+v", got, want)
 	}
 	x.b.get("/vi/desk/list?view=todo&scope=all").sees(root.State.Code, "Tờ trình bị trả lại")

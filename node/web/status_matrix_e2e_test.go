@@ -47,7 +47,8 @@ type expected struct {
 
 	// These are for records that do not follow the phase. They are zero elsewhere.
 	atLastAction recorded // what is written at an action, and does not change with time
-	inChain      recorded // what the signed events tell without the books of certification
+	inEvidence   recorded // what the signed events tell where the books of certification are missing
+	inFeed       string   // the phase of the last event: none follows a change of those books
 }
 
 type recorded struct{ phase, label string }
@@ -330,21 +331,21 @@ func rowsOfCertification() []phaseRow {
 		name:      "entered in the book, and left unsigned",
 		wednesday: func(d *rowDossier) { d.enterCopy() },
 		want: expected{
-			phase: "uncertified", status: "returned", turn: "signatory", holder: commune, label: "Chờ ký", inChain: served,
+			phase: "uncertified", status: "returned", turn: "signatory", holder: commune, label: "Chờ ký",
 		},
 		applicant: bilingual{"Chờ ký", "To be signed"}, fromDirectory: bilingual{"Đã có quyết định", "Decided"},
 		cell: "overdue", book: "Chờ ký", national: national.Processing,
 	}, {
 		name:      "struck out of the book",
 		monday:    func(d *rowDossier) { d.enterCopy().strikeEntry() },
-		want:      expected{phase: "void", status: "returned", label: "Không được chứng thực", inChain: served},
+		want:      expected{phase: "void", status: "returned", label: "Không được chứng thực", inFeed: "uncertified"},
 		applicant: bilingual{"Không được chứng thực", "Not certified"}, fromDirectory: closedAtOffice,
 		cell: "on-time", book: "Không được chứng thực", national: national.Stopped,
 	}, {
 		name:       "certified, and handed over without the book",
 		monday:     func(d *rowDossier) { d.enterCopy().signEntry() },
 		booksApart: true,
-		want:       expected{phase: "untold", status: "returned", label: "Chưa rõ kết quả", inChain: served},
+		want:       expected{phase: "untold", status: "returned", label: "Chưa rõ kết quả", inEvidence: served},
 		applicant:  bilingual{"Chưa rõ kết quả", "Outcome not known here"},
 		cell:       "on-time", book: "Chưa rõ kết quả",
 	}}

@@ -206,8 +206,8 @@ func (c phaseCell) equal(what, got, want string) {
 // written is what a record says that was made at the last action.
 func (e expected) written() recorded { return cmp.Or(e.atLastAction, recorded{e.phase, e.label}) }
 
-// signed is what the signed events say.
-func (e expected) signed() recorded { return cmp.Or(e.inChain, e.written()) }
+// signed is what evidence says.
+func (e expected) signed() recorded { return cmp.Or(e.inEvidence, e.written()) }
 
 // find is the first element that fits.
 func (c phaseCell) find(below *html.Node, what string, fits func(*html.Node) bool) *html.Node {
@@ -499,7 +499,7 @@ func (r *phaseReading) eventFeed() {
 
 	r.each(func(c phaseCell) {
 		c.equal("status", last[c.code].Status, c.want.status)
-		c.equal("phase", last[c.code].Phase, c.want.signed().phase)
+		c.equal("phase", last[c.code].Phase, cmp.Or(c.want.inFeed, c.want.inEvidence.phase, c.want.written().phase))
 	})
 }
 

@@ -7,10 +7,25 @@ import (
 	"motcua/node/dossier"
 )
 
-// Of says where a chain stands: a dossier's root, or the part that an office was asked for.
-//
-// Two facts lie outside a chain. Whoever has them adds them with [Summary.WithResults] and [Summary.WithBooks].
-func Of(s *dossier.State, pl *dossier.Plan) Summary {
+// Facts are all that decides where a dossier stands.
+type Facts struct {
+	Root *dossier.State
+	Plan *dossier.Plan
+	// Results are those of all its chains, with the recalls that the chains lack.
+	Results []dossier.Issue
+	// Books is the phase that the books of certification give it, "" for none. Office keeps those books.
+	Books  Phase
+	Office string
+}
+
+// Of says where a dossier stands.
+func Of(f Facts) Summary {
+	return OfChain(f.Root, f.Plan).withResults(f.Root, f.Plan, f.Results).WithBooks(f.Books, f.Office)
+}
+
+// OfChain says what one chain tells by itself. It is for the part that an office was asked for, and for comparing
+// the states before and after an event. To say where a dossier stands, ask [Of].
+func OfChain(s *dossier.State, pl *dossier.Plan) Summary {
 	code := pl.StatusIn(*s)
 	out := Summary{
 		Code:     code,
@@ -121,9 +136,9 @@ func (s Summary) withDuty(duty dossier.Duty) Summary {
 	return s
 }
 
-// WithResults adds the results of all chains of a dossier. An office that has reported may have corrected its result
+// withResults adds the results of all chains of a dossier. An office that has reported may have corrected its result
 // since, and not signed the correction yet; or recalled it, so that nothing is left to return.
-func (s Summary) WithResults(root *dossier.State, pl *dossier.Plan, all []dossier.Issue) Summary {
+func (s Summary) withResults(root *dossier.State, pl *dossier.Plan, all []dossier.Issue) Summary {
 	switch {
 	case !s.Phase.StepsDone():
 		return s
@@ -156,16 +171,21 @@ func AllRecalled(root *dossier.State, pl *dossier.Plan, all []dossier.Issue) boo
 	return !slices.ContainsFunc(pl.Parts(*root), cameOnPaper)
 }
 
-// Books is what the books of certification say of a dossier. Phase is "" where they add nothing.
-type Books interface{ Phase() Phase }
-
-// WithBooks adds what an office's books of certification say. A counter ends the chain when it enters a certification,
-// so only the books know whether that was signed.
-func (s Summary) WithBooks(books Books, office string) Summary {
-	if s.Phase != Returned || books.Phase() == "" {
+// WithBooks is the last step of [Of], for a summary that was read from a [Record]. A counter ends the chain when it
+// enters a certification, so only an office's books know whether that was signed.
+func (s Summary) WithBooks(books Phase, office string) Summary {
+	if s.Phase != Returned || books == "" {
 		return s
 	}
 
 	s.Holder.Office = office
-	return s.in(books.Phase())
+	return s.in(books)
+}
+
+// WithoutBooks is the summary as rows and sheets have it. Every release reads the books beside them.
+func (s Summary) WithoutBooks() Summary {
+	if !s.Phase.LacksCertification() && s.Phase != Untold {
+		return s
+	}
+	return s.in(Returned)
 }

@@ -183,5 +183,8 @@ func (p Phase) Failed() bool { return p.row().stage == failed }
 // WithoutResult tells whether the dossier has ended here without a result. It may go on elsewhere.
 func (p Phase) WithoutResult() bool { return p.Failed() || p.Replaced() || p == Closed }
 
+// LacksCertification tells whether a dossier has ended at the counter, and its entries are unsigned or void.
+func (p Phase) LacksCertification() bool { return p == Uncertified || p == Void }
+
 // Replaced tells whether the dossier has ended, and goes on under another code.
 func (p Phase) Replaced() bool { return p.row().stage == replaced }

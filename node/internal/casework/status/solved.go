@@ -51,9 +51,9 @@ func signedAt(s *dossier.State) (at int64) {
 
 // Certified returns a chain that has ended at the counter as if it had recorded what the books say, so that
 // [SolvedAt] follows them. At is when the last entry was signed or made void, in Unix milliseconds.
-func Certified(s dossier.State, books Books, at int64) dossier.State {
+func Certified(s dossier.State, books Phase, at int64) dossier.State {
 	s.EndedAt = max(s.EndedAt, at)
-	switch books.Phase() {
+	switch books {
 	case Uncertified:
 		s.Status = dossier.StatusDone
 		s.EndedAt = 0

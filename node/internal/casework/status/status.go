@@ -1,7 +1,7 @@
 // Package status says where a dossier stands: its phase, who holds it, who must act next, whether its time runs, and
 // under which code it goes on. It is pure.
 //
-// [Of] is the only function that works this out from a chain. Lists, pages, messages, books, exports and the API put
+// [Of] is the only function that works this out from [Facts]. Lists, pages, messages, books, exports and the API put
 // its [Summary] into words, and test no status code themselves. Where no chain is at hand, [FromRecord] reads the
 // summary from the fields that every release stores and sends.
 //
