@@ -18,6 +18,7 @@ var (
 	readsJSON     = regexp.MustCompile(`(?s)os\.ReadFile .*(json\.Unmarshal|json\.NewDecoder|input\.UnmarshalJSON) `)
 	writesJSON    = regexp.MustCompile(`(?s)json\.Marshal(Indent)? .*(os|disk)\.WriteFile `)
 	namesAField   = regexp.MustCompile(`^(Field|Control|Setting)$`)
+	putsRow       = regexp.MustCompile(`\.(Rows\(\)\.Put|PutRow|RootRow|Listing|ListRoot)$|^ledger\.PutSubmission$`)
 	problemList   = regexp.MustCompile(`^\[\](\w+\.)?Problem$`)
 )
 
@@ -80,6 +81,17 @@ func isAboutFields(typ ast.Expr) bool {
 	return false
 }
 
+// otherRowWriters finds calls that store the row of a dossier. Released functions are exempt.
+func otherRowWriters(s source) (found []string) {
+	for n := range ast.Preorder(s.file) {
+		sel, ok := n.(*ast.SelectorExpr)
+		if ok && putsRow.MatchString(types.ExprString(sel)) && path.Base(s.path) != "released.go" {
+			found = append(found, types.ExprString(sel))
+		}
+	}
+	return found
+}
+
 // holdOneWay fails for each file of the product in which find finds something. It leaves out the allowed files and
 // folders. Each example is code in which it must find something.
 func holdOneWay(t *testing.T, find func(source) []string, advice string, allowed []string, examples ...string) {
@@ -130,4 +142,15 @@ func TestOneErrorForAWrongField(t *testing.T) {
 			"node/people/right.go", // a field of work
 		},
 		"type bad struct{ Field string }\nfunc (*bad) Error() string", "type bad []page.Problem\nfunc (bad) Error() string")
+}
+
+func TestOneWriterOfRows(t *testing.T) {
+	holdOneWay(t, otherRowWriters, "store the chain, and call Relist of package ledger",
+		[]string{
+			"node/ledger/relist.go",
+			"node/ledger/rectify.go", // FollowCorrections changes only the persons; it is released, and has no ledger
+			"node/handover/order.go", // NoteKeeper changes only the keeper, and is released so too
+			"node/office/officetest", // it plants rows without chains
+		},
+		`var err = t.Rows().Put(r)`, `var row = l.RootRow(s, pl)`)
 }

@@ -274,12 +274,10 @@ func (f *filler) write(ctx context.Context, from, to int) error {
 
 // store writes what the acts of a dossier leave behind, once the directory has been told of them.
 func (f *filler) store(t *store.Tx, l *life) error {
-	c := ledger.Change{
-		Chain: l.state.Chain, Events: l.events, Files: ledger.Attachments(l.events),
-		Rows:   []store.Row{f.office.Ledger.RootRow(l.state, l.plan)},
-		Tracks: []directory.Track{f.office.Ledger.TrackOf(l.state, l.plan)},
-	}
-	err := errors.Join(t.PutSubmission(l.submission), c.Write(t), t.Tracks().Sent(c.Tracks))
+	c := ledger.Change{Chain: l.state.Chain, Events: l.events, State: &l.state, Files: ledger.Attachments(l.events)}
+	f.office.Ledger.Lists(&c)
+	told := []directory.Track{f.office.Ledger.TrackOf(l.state, l.plan)}
+	err := errors.Join(t.PutSubmission(l.submission), c.Write(t), t.Tracks().Sent(told))
 	for _, e := range l.events {
 		err = errors.Join(err, t.SetOnce(ledger.ActToken(act.Of(e.Event.Kind).Name, e.ID().String()[:26]), "done"))
 	}

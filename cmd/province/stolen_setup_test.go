@@ -3,6 +3,7 @@ package province_test
 import (
 	"context"
 	"encoding/json"
+	"errors"
 	"net"
 	"net/http"
 	"net/http/httptest"
@@ -163,7 +164,9 @@ func (th *theft) addInboxFiling(v *victim) {
 		Procedure: s.Procedure, ProcVersion: s.ProcVersion, Applicant: v.Name, Updated: s.At,
 		Status: directory.StateSubmitted, Bucket: string(ledger.BucketNew),
 	}
-	th.fatal(th.node(centre).Store.Update(ctx, func(t *store.Tx) error { return ledger.PutSubmission(t, signed, row) }))
+	th.fatal(th.node(centre).Store.Update(ctx, func(t *store.Tx) error {
+		return errors.Join(t.PutSubmission(signed), t.Rows().Put(row))
+	}))
 
 	v.inInbox = s.Code
 	_, err = peer.Call[wire.Raw](ctx, &home.Asker, string(centre), "inbox/read", fields{1: s.Code})

@@ -34,16 +34,7 @@ type history struct {
 	asked  dossier.State // of a child: its root right after the request
 	// corrected is the root of a child after each correction since the request.
 	corrected []dossier.State
-	books     certbook.Progress // of a root that has ended at the counter
-}
-
-// booksAt is the phase that the books of certification gave at a moment, in Unix milliseconds. So an event stays the
-// same when its entries are signed.
-func (h *history) booksAt(at int64) status.Phase {
-	if h.books.State == certbook.Unsigned || at <= h.books.At {
-		return status.Uncertified
-	}
-	return ""
+	books     certbook.Progress // as they are now: no event tells when they change
 }
 
 // event makes the event of an entry, if the key may see it.
@@ -178,8 +169,7 @@ func (p *page) putAct(e *cloudevent.Event, h *history, seq uint64) {
 			}
 		}
 	}
-	v, facts := signed.Event, dossier.FactsOf(signed.Event)
-	d := standing(root, s, h.Plan, h.booksAt(v.At))
+	v, facts, d := signed.Event, dossier.FactsOf(signed.Event), standing(root, s, h.Plan, h.books.State.Phase())
 	if n := len(s.Issues); n > 0 && s.Issues[n-1].Seq == seq {
 		d.Result = s.Issues[n-1].Ref
 	}

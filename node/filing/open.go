@@ -375,11 +375,7 @@ func (g *Guests) relist(ctx context.Context, guest premises.Citizen, q claim) er
 		return nil
 	}
 	return g.Store.Update(ctx, func(t *store.Tx) error {
-		row, err := t.Rows().Get(own.Chain)
-		if row.Account = string(q.Account); err != nil {
-			return err
-		}
-		return t.Rows().Put(row)
+		return g.Ledger.Relist(t, own.Chain, func(r *store.Row) { r.Account = string(q.Account) })
 	})
 }
 

@@ -60,8 +60,7 @@ func (g *Giver) listSomeEnded(t *store.Tx) (done bool, err error) {
 		keeper, errKeeper := g.Ledger.KeeperOf(t, r) // it may be under way since an earlier closing
 		err = errors.Join(err, errSent, errKeeper)
 		if err == nil && !sent && g.endedHere(r) && keeper == string(g.Code) {
-			r.Bucket = string(ledger.BucketEnded)
-			err = t.Rows().Put(r)
+			err = g.Ledger.Relist(t, r.Chain, func(r *store.Row) { r.Bucket = string(ledger.BucketEnded) })
 		}
 	}
 	v.After, v.Listed = string(next), next == ""
@@ -77,12 +76,11 @@ func (g *Giver) giveEnded(ctx context.Context, to string, row store.Row) error {
 	}
 	c := ledger.Change{Token: endedToken(g.Premises, row.Chain), Sends: []ledger.Outgoing{out},
 		Extra: func(t *store.Tx) error {
-			now, err := t.Rows().Get(row.Chain)
-			if err != nil {
-				return err
-			}
-			now.Bucket, now.Updated = string(ledger.BucketNone), g.Now().UnixMilli()
-			return errors.Join(t.Rows().Put(now), countSent(t, row.Chain, func(v *order) { v.Ended++ }))
+			err := g.Ledger.Relist(t, row.Chain, func(r *store.Row) {
+				r.Bucket = string(ledger.BucketNone)
+				r.Updated = g.Now().UnixMilli()
+			})
+			return errors.Join(err, countSent(t, row.Chain, func(v *order) { v.Ended++ }))
 		}}
 	if err = g.sendBelongings(ctx, &c, to, row); err == nil {
 		_, err = g.Post.Commit(ctx, c)

@@ -293,16 +293,7 @@ func (g *Giver) giveOne(ctx context.Context, v order, closing dossier.Closing, r
 		return err
 	}
 	c.Sends = []ledger.Outgoing{out}
-	if next.IsChild {
-		asked, _, err := g.Ledger.RequestHere(h.Root, next.Chain)
-		if err != nil {
-			return err
-		}
-		c.Rows = []store.Row{g.Ledger.ChildRow(h.Root, asked, next, h.Plan)}
-	} else {
-		c.Rows, c.Tracks = []store.Row{g.Ledger.RootRow(next, h.Plan)},
-			[]directory.Track{g.Ledger.TrackOf(next, h.Plan)}
-	}
+	g.Ledger.Lists(&c)
 	if err = g.sendBelongings(ctx, &c, closing.To, row); err == nil {
 		_, err = g.Post.Commit(ctx, c)
 	}

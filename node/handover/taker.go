@@ -11,7 +11,6 @@ import (
 	"motcua/node/content"
 	"motcua/node/dossier"
 	"motcua/node/internal/casework/replacement"
-	"motcua/node/internal/catalogue/localversions"
 	"motcua/node/ledger"
 	"motcua/node/premises"
 	"motcua/node/sheet"
@@ -172,28 +171,22 @@ func (tk *Taker) takeOver(ctx context.Context, from string, in handedOver, looks
 		Chain: next.Chain, Files: ledger.Attachments(append(in.copies, in.chain)...), Outcome: replication.TakenOver,
 	}
 	if !next.IsChild {
-		_, track := tk.Ledger.Listing(next, pl, in.with(signed))
-		c.Tracks, c.Notices = []directory.Track{track}, tk.Notifier.Notices(in.state, next, pl, e)
+		c.Reports = true
+		c.Notices = tk.Notifier.Notices(in.state, next, pl, e)
 		if c.Sends, err = tk.Post.StatusParcel(ctx, next, pl,
 			append(in.chain[:len(in.chain):len(in.chain)], signed)); err != nil {
 			return ledger.Change{}, err
 		}
 	}
-	c.Extra = func(t *store.Tx) error { return tk.storeTaken(t, in, signed, next, pl, from, looks) }
+	c.Extra = func(t *store.Tx) error { return tk.storeTaken(t, in, signed, next, from, looks) }
 	c.Also(func(t *store.Tx) error { return tk.Watches.Mark(t, next) })
 	c.Also(func(t *store.Tx) error { return replacement.Mark(t, next, in.root) })
 	c.Also(func(t *store.Tx) error { return tk.unpackEarly(t, next.Chain) })
 	return c, nil
 }
 
-// with returns all chains that the taking of a root chain stores.
-func (in handedOver) with(taken dossier.Signed) [][]dossier.Signed {
-	return append(slices.Clip(in.copies), append(slices.Clip(in.chain), taken))
-}
-
 func (tk *Taker) storeTaken(
-	t *store.Tx, in handedOver, taken dossier.Signed, next dossier.State, pl dossier.Plan, from string,
-	looks []sheet.Look,
+	t *store.Tx, in handedOver, taken dossier.Signed, next dossier.State, from string, looks []sheet.Look,
 ) error {
 	done, err := t.PutCopy(next.Chain, in.chain)
 	if err == nil && done.Forked {
@@ -203,53 +196,27 @@ func (tk *Taker) storeTaken(
 		err = t.Append(next.Chain, in.state.Head, []dossier.Signed{taken})
 	}
 	if err == nil {
-		err = localversions.KeepOf(t, in.chain)
+		err = tk.Ledger.PutCopies(t, append(in.copies, in.chain))
 	}
-	for _, c := range in.copies {
-		if err == nil {
-			err = tk.Ledger.PutCopy(t, c)
-		}
+	if err == nil {
+		err = tk.Ledger.Relist(t, next.Chain)
 	}
 	if err != nil {
 		return err
 	}
-	if !next.IsChild {
-		row, _ := tk.Ledger.Listing(next, pl, in.with(taken))
-		return errors.Join(ledger.ListRoot(t, in.chain, row), tk.Looks.Put(t, next.Chain, looks))
-	}
-	writers := append(next.Former[:len(next.Former):len(next.Former)], from)
-	return errors.Join(tk.listPart(t, in.asked, next), tk.Looks.Put(t, next.Root, looks, writers...))
-}
 
-// listPart writes the rows of a child chain and of its root.
-func (tk *Taker) listPart(t *store.Tx, asked dossier.Child, part dossier.State) error {
-	_, root, err := ledger.ReadChain(t, part.Root)
-	if err != nil {
-		return err
+	if !next.IsChild {
+		return tk.Looks.Put(t, next.Chain, looks)
 	}
-	pl, err := tk.Routes.PlanOf(root)
-	if err != nil {
-		return err
-	}
-	if listed, _ := t.Rows().Get(root.Chain); !tk.Ledger.AnswersFor(listed) { // a missing or damaged row is written
-		err = t.Rows().Put(tk.Ledger.RootRow(root, pl))
-	}
-	return errors.Join(err, t.Rows().Put(tk.Ledger.ChildRow(root, asked, part, pl.Asked(part))))
+	return tk.Looks.Put(t, next.Root, looks, append(slices.Clip(next.Former), from)...)
 }
 
 // completeRegained stores the rest of a dossier whose chain has come back. A child had no row without its root.
 func (tk *Taker) completeRegained(t *store.Tx, in handedOver) error {
-	if err := tk.Ledger.PutCopies(t, in.copies); err != nil || !in.state.IsChild {
+	if err := tk.Ledger.PutCopies(t, in.copies); err != nil {
 		return err
 	}
-	if _, err := t.Rows().Get(in.state.Chain); !errors.Is(err, store.ErrNotFound) {
-		return ledger.UnlessGone(err)
-	}
-	_, part, err := ledger.ReadChain(t, in.state.Chain)
-	if err == nil {
-		err = tk.listPart(t, in.asked, part)
-	}
-	return ledger.UnlessGone(err)
+	return ledger.UnlessGone(tk.Ledger.Relist(t, in.state.Chain))
 }
 
 // TookOver tells whether this office has taken over from another, or is to.
@@ -278,16 +245,11 @@ func (tk *Taker) TakeEnded(from string, b content.HandOver, files []replication.
 	if _, err := tk.hasTaken(in); err != nil {
 		return ledger.Change{}, err
 	}
-	c := ledger.Change{Chain: in.state.Chain, Outcome: replication.TakenOver}
+	c := ledger.Change{Chain: in.state.Chain, Outcome: replication.TakenOver, Reports: true}
 	for _, a := range ledger.Attachments(append(in.copies, in.chain)...) {
 		if slices.ContainsFunc(files, func(f replication.File) bool { return f.Digest == a.Blob }) {
 			c.Files = append(c.Files, a)
 		}
-	}
-	if !in.state.IsChild {
-		tr := tk.Ledger.TrackOf(in.state, dossier.Plan{})
-		tr.Root, tr.Holder = tk.Code, tk.Code
-		c.Tracks = []directory.Track{tr}
 	}
 	c.Extra = func(t *store.Tx) error { return tk.storeEnded(t, in, b.Looks) }
 	c.Also(func(t *store.Tx) error { return tk.unpackEarly(t, in.state.Chain) })
@@ -308,36 +270,33 @@ func (tk *Taker) isOutdated(t *store.Tx, s dossier.State) (bool, error) {
 }
 
 func (tk *Taker) storeEnded(t *store.Tx, in handedOver, looks []sheet.Look) error {
-	for _, c := range append(in.copies, in.chain) {
-		if err := tk.Ledger.PutCopy(t, c); err != nil {
-			return err
-		}
-	}
-	switch outdated, err := tk.isOutdated(t, in.state); {
-	case err != nil:
+	if err := tk.Ledger.PutCopies(t, append(in.copies, in.chain)); err != nil {
 		return err
-	case outdated:
-		return tk.Looks.Put(t, in.root.Chain, looks)
 	}
-	row := tk.Ledger.RootRow(in.root, dossier.Plan{})
-	if in.state.IsChild {
-		root, err := t.Rows().Get(in.root.Chain)
-		if errors.Is(err, store.ErrNotFound) {
-			root, err = row, t.Rows().Put(row)
-		}
-		if err != nil {
-			return err
-		}
-		row = tk.Ledger.ChildRow(in.root, in.asked, in.state, dossier.Plan{})
-		row.Root, row.Holder = root.Root, string(tk.Code)
-	} else {
-		row.Root, row.Holder, row.Copy = string(tk.Code), string(tk.Code), false
+	outdated, err := tk.isOutdated(t, in.state)
+	if err == nil && !outdated {
+		err = tk.Ledger.Relist(t, in.state.Chain, func(r *store.Row) { tk.noteKept(r, &in.state) })
 	}
-	if !slices.Contains(row.Terms, ledger.TakenTerm) {
-		row.Terms = append(row.Terms, ledger.TakenTerm)
+	if err != nil {
+		return err
 	}
+	return tk.Looks.Put(t, in.root.Chain, looks)
+}
+
+// noteKept notes in the row of an ended chain that this office keeps it.
+func (tk *Taker) noteKept(r *store.Row, s *dossier.State) {
+	r.Kind = store.RowRoot
+	if s.IsChild {
+		r.Kind = store.RowChild
+		r.Parent = s.Root
+	}
+	r.Root = string(tk.Code)
+	r.Holder = string(tk.Code)
+	r.Status = string(s.Status)
+	r.Updated = max(r.Updated, s.At)
+	r.Terms = []string{ledger.TakenTerm}
+
 	if tk.HasClosed() { // it is handed on
-		row.Bucket = string(ledger.BucketEnded)
+		r.Bucket = string(ledger.BucketEnded)
 	}
-	return errors.Join(t.Rows().Put(row), tk.Ledger.Recount(t, row.Chain), tk.Looks.Put(t, in.root.Chain, looks))
 }

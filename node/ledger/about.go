@@ -80,7 +80,7 @@ func (l *Ledger) nameEarlierRows(ctx context.Context) error {
 		})
 		err = cmp.Or(err, ctx.Err())
 		if err == nil && len(stale) > 0 {
-			err = l.Store.Update(ctx, func(t *store.Tx) error { return putAllAbout(t, stale) })
+			err = l.Store.Update(ctx, func(t *store.Tx) error { return l.putAllAbout(t, stale) })
 		}
 	}
 	if err != nil {
@@ -93,11 +93,11 @@ func (l *Ledger) nameEarlierRows(ctx context.Context) error {
 	return l.Store.Update(ctx, func(t *store.Tx) error { return t.Set(aboutName, []byte(today)) })
 }
 
-func putAllAbout(t *store.Tx, chains []digest.Digest) error {
+func (l *Ledger) putAllAbout(t *store.Tx, chains []digest.Digest) error {
 	for _, chain := range chains {
 		r, changed, err := withAbout(t, chain)
 		if changed {
-			err = t.Rows().Put(r)
+			err = l.Relist(t, chain, func(noted *store.Row) { *noted = r })
 		}
 		if err != nil {
 			return err

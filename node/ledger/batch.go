@@ -31,6 +31,7 @@ func (b *Batch) Add(next Change) {
 		c.Chain, c.Expect = next.Chain, next.Expect
 	}
 	c.State, c.Rows, c.Tracks = next.State, next.Rows, next.Tracks
+	c.lister = next.lister
 	c.Events, c.Sends = append(c.Events, next.Events...), append(c.Sends, next.Sends...)
 	c.Files, c.Notices = append(c.Files, next.Files...), append(c.Notices, next.Notices...)
 	c.besides = append(c.besides, next.besides...)
@@ -57,7 +58,7 @@ func (c *Change) Also(write func(*store.Tx) error) {
 func (c *Change) Beside(other Change) {
 	c.Sends, c.Notices = append(c.Sends, other.Sends...), append(c.Notices, other.Notices...)
 	c.besides = append(c.besides, other)
-	c.Reports = c.Reports || len(other.Tracks) > 0
+	c.Reports = c.Reports || len(other.Tracks)+len(other.Events) > 0
 	other.Sends, other.Notices = nil, nil
 	c.Also(other.Write)
 }

@@ -31,6 +31,8 @@ const (
 	// ended here, to be handed over since the office has closed; no list that the desk shows
 	BucketEnded Bucket = "ended"
 	BucketNone  Bucket = "" // in no list
+	// the chain has ended, and a certification or result is still to be signed; only among all that is open
+	bucketUnsigned Bucket = "unsigned"
 )
 
 // Buckets lists the desk's lists in the order of the day.
@@ -71,7 +73,11 @@ func (b Bucket) HasDue() bool { return b == BucketArrived || b == BucketWork || 
 // hand over, and its time still runs.
 func ClockRuns(r *store.Row) bool {
 	b := Bucket(r.Bucket)
-	return b.HasDue() || b == BucketReturn && RowSummary(r).Phase == status.Unsigned
+	if b != BucketReturn {
+		return b.HasDue() || b == bucketUnsigned
+	}
+	summary := RowSummary(r)
+	return summary.Phase.StepsDone() && summary.Clock != status.Over
 }
 
 // Late tells whether a row is overdue at a moment: its clock runs, and the date that was last promised has passed.
@@ -79,9 +85,9 @@ func Late(r *store.Row, at time.Time) bool {
 	return r.Due > 0 && r.Due < at.Unix() && ClockRuns(r)
 }
 
-// InProgress returns the open rows, those of all the desk's lists, as [store.Store.LiveRows] does.
+// InProgress returns the open rows, those of the desk's lists and the unsigned, as [store.Store.LiveRows] does.
 func (l *Ledger) InProgress() ([]*store.Row, error) {
-	var names []string
+	names := []string{string(bucketUnsigned)}
 	for _, b := range Buckets() {
 		names = append(names, string(b))
 	}

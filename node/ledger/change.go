@@ -19,7 +19,7 @@ type Change struct {
 	Expect        digest.Digest // the head of the chain, as the action has read it
 	Events        []dossier.Signed
 	State         *dossier.State // behind Events, where it is at hand; it saves folding the chain again
-	Rows          []store.Row
+	Rows          []store.Row    // stored as they are; use [Ledger.Lists] instead
 	Sends         []Outgoing
 	Tracks        []directory.Track
 	Notices       []store.Notice
@@ -31,7 +31,11 @@ type Change struct {
 	Asker         *Held                 // as in Held, after this change
 
 	besides []Change // of other chains, which Extra writes
+	lister  *Ledger  // see [Ledger.Lists]
 }
+
+// Lists has a change list its chain behind its events, as [Ledger.Relist] does.
+func (l *Ledger) Lists(c *Change) { c.lister = l }
 
 // knownState is the state behind the last event, false if the change does not have it.
 func (c Change) knownState() (dossier.State, bool) {
@@ -61,13 +65,28 @@ func (c Change) Write(t *store.Tx) error {
 		}
 	}
 
+	if c.readsBeyondChain() {
+		if err := c.lister.relist(t, c.Chain, acting); err != nil {
+			return err
+		}
+	}
+
 	if c.Token == "" {
 		return nil
 	}
 	return t.SetOnce(c.Token, c.Answer)
 }
 
-// writeChain appends the events, and brings the desk's lists up to them.
+// readsBeyondChain tells whether the listing also follows from other chains or the books, which Extra may have written.
+func (c Change) readsBeyondChain() bool {
+	if c.lister == nil {
+		return false
+	}
+	s, known := c.knownState()
+	return !known || s.Served || s.IsChild || len(s.Children) > 0
+}
+
+// writeChain appends the events, and brings the desk's lists up to them, so that Extra finds the row.
 func (c Change) writeChain(t *store.Tx) error {
 	if len(c.Events) > 0 {
 		if err := t.Append(c.Chain, c.Expect, c.Events); err != nil {
@@ -75,8 +94,11 @@ func (c Change) writeChain(t *store.Tx) error {
 		}
 	}
 
-	for _, row := range c.Rows {
-		if err := t.Rows().Put(row); err != nil {
+	if err := putReleased(t, c.Rows); err != nil {
+		return err
+	}
+	if c.lister != nil {
+		if err := c.lister.relist(t, c.Chain, acting); err != nil {
 			return err
 		}
 	}

@@ -1,92 +1,108 @@
 package ledger
 
 import (
-	"bytes"
 	"cmp"
-	"errors"
-	"fmt"
+	"maps"
 	"slices"
 
-	"motcua/crypto/digest"
 	"motcua/directory/card"
 	"motcua/node/act"
 	"motcua/node/dossier"
 	"motcua/node/internal/casework/status"
 	"motcua/node/internal/catalogue/terms"
+	"motcua/node/internal/certification/certbook"
 	"motcua/node/report"
 	"motcua/node/store"
 )
 
-// figureOf is what statistics count a root chain of this office by, nil for one that they leave out. Brought are the
-// dossier's chains that are about to be stored.
-func (l *Ledger) figureOf(s dossier.State, pl dossier.Plan, brought [][]dossier.Signed) (figure []byte) {
-	err := l.Store.View(func(t *store.Tx) (err error) {
-		figure, err = l.measure(t, s, pl, brought)
-		return err
-	})
-	if err != nil {
-		l.Log.Error("a dossier is counted by its root chain alone", "chain", s.Chain.Short(), "err", err)
-	}
-	return figure
-}
-
-// measure is figureOf in a transaction. With an error, the figure lacks what could not be read.
-func (l *Ledger) measure(t *store.Tx, s dossier.State, pl dossier.Plan, brought [][]dossier.Signed) ([]byte, error) {
+// measure is what statistics count a root chain of this office by, nil for one that they leave out. Without a
+// calendar it is the stored figure.
+func (l *Ledger) measure(d *Tree, stored []byte) []byte {
+	s := d.Root
 	s.Keeper = "" // it counts where it ended
+	if s.Code == "" || status.Ending(&s) == status.ProcedureChanged || !s.Holds(string(l.Code)) {
+		return nil
+	}
 	days, err := l.Days()
-	if err != nil || s.Code == "" || status.Ending(&s) == status.ProcedureChanged || !s.Holds(string(l.Code)) {
-		return nil, nil
+	if err != nil {
+		return stored
 	}
 
-	counted, errBooks := l.AsCounted(t, s, &pl)
-	item := report.OfDossier(counted, pl, days)
-
+	item := report.OfDossier(asCounted(s, &d.Plan, d.books, stored), d.Plan, days)
 	online := s.Submission.Channel() == dossier.Online
 	if !online && len(s.Children) == 0 {
-		return item.Pack(), errBooks
+		return item.Pack()
 	}
 
-	paper, err := paperIn(t, &s, brought)
+	paper := paperIn(d)
 	if len(s.Children) > 0 && (paper.result || paper.letter) {
 		item.Marks |= report.ByLetter
 	}
-	if online && err == nil && l.needsNoVisit(&s, &pl, paper) {
+	if online && l.needsNoVisit(&s, &d.Plan, paper) {
 		item.Marks |= report.NoVisit
 	}
-	return item.Pack(), errors.Join(errBooks, err)
+	return item.Pack()
+}
+
+// putFigure gives a listing the figure that was just measured. Without an event it keeps the stored dates, whatever
+// has become of the calendar, unless the books have settled the dossier otherwise.
+func (l *Ledger) putFigure(to *listing, stored, measured []byte) {
+	to.Figure = measured
+	was, errStored := report.Unpack(stored)
+	is, errMeasured := report.Unpack(measured)
+	if to.hasEvents || errStored != nil || errMeasured != nil {
+		return
+	}
+
+	to.moved = is.Settled != was.Settled || (is.Marks^was.Marks)&report.Stopped != 0
+	if to.moved {
+		to.Updated = max(to.Updated, l.Now().UnixMilli()) // so the self-audit knows why a signed month differs
+		return
+	}
+	was.Marks |= is.Marks & (report.NoVisit | report.ByLetter)
+	to.Figure = was.Pack()
+}
+
+func isUnsettled(figure []byte) bool {
+	item, err := report.Unpack(figure)
+	return err == nil && item.Settled == report.Never
 }
 
 // AsCounted returns a root chain as statistics, exports and the National Portal judge it: with what the books of
 // certification say, and with the date of settlement that release 0.5 has counted, so that past periods stay.
 func (l *Ledger) AsCounted(t *store.Tx, s dossier.State, pl *dossier.Plan) (dossier.State, error) {
-	byChain := s
 	books, err := l.progressIn(t, &s)
 	if err != nil {
 		return s, err
 	}
+
+	row, _ := t.Rows().Get(s.Chain) // without a row, nothing was counted
+	return asCounted(s, pl, books, row.Figure), nil
+}
+
+func asCounted(s dossier.State, pl *dossier.Plan, books certbook.Progress, figure []byte) dossier.State {
+	byChain := s
 	if s.Served {
 		s = status.Certified(s, books.State.Phase(), books.At)
 	}
 
 	solved, ready := status.SolvedAt(&s, pl), dossier.ReadyAt(byChain)
 	if solved == status.Never || solved == ready && !s.Served {
-		return s, nil
+		return s
 	}
-
-	row, _ := t.Rows().Get(s.Chain) // without a row, nothing was counted
-	stored, err := report.Unpack(row.Figure)
+	stored, err := report.Unpack(figure)
 	if err != nil || stored.Settled == report.Never {
-		return s, nil
+		return s
 	}
 
 	entriesGone := books.At == 0 // their book is destroyed, or was never kept here
 	if s.Served && (stored.Settled == ready || entriesGone) {
-		return status.Certified(byChain, books.State.Phase(), stored.Settled), nil
+		return status.Certified(byChain, books.State.Phase(), stored.Settled)
 	}
 	if stored.Settled == ready {
 		s.Issues = nil
 	}
-	return s, nil
+	return s
 }
 
 // paper is what the chains of a dossier have on paper.
@@ -96,16 +112,8 @@ type paper struct {
 	supplement bool // was brought to the desk
 }
 
-func paperIn(t *store.Tx, s *dossier.State, brought [][]dossier.Signed) (found paper, err error) {
-	var events []dossier.Signed
-	if i := slices.IndexFunc(brought, func(c []dossier.Signed) bool { return c[0].Event.Chain == s.Chain }); i >= 0 {
-		events = brought[i]
-	} else if events, _, err = ReadChain(t, s.Chain); UnlessNotFound(err) != nil {
-		return found, err
-	}
-
-	below, err := Below(t, *s, brought...)
-	for _, e := range slices.Concat(append(below, events)...) {
+func paperIn(d *Tree) (found paper) {
+	for _, e := range slices.Concat(append(slices.Collect(maps.Values(d.Kids)), d.Chain)...) {
 		found.letter = found.letter || e.Event.Kind == act.Referred
 		found.supplement = found.supplement || e.Event.Kind == act.Supplemented && e.Event.Actor.Account != ""
 		for _, file := range dossier.AttachmentsOf(e) {
@@ -113,7 +121,7 @@ func paperIn(t *store.Tx, s *dossier.State, brought [][]dossier.Signed) (found p
 			found.letter = found.letter || file.Requirement == dossier.MemoPrint
 		}
 	}
-	return found, err
+	return found
 }
 
 // needsNoVisit tells whether nobody has come, or will have to, for a dossier that was filed online. It is false where
@@ -138,101 +146,17 @@ func (l *Ledger) needsNoVisit(s *dossier.State, pl *dossier.Plan, paper paper) b
 	return delivered || !mustCollect
 }
 
-// Recount makes the figure and the track of a dossier follow what is stored beside its root chain. Call it in the
-// transaction that changes the dossier's entries in the books. It passes over a dossier that is not here.
-func (l *Ledger) Recount(t *store.Tx, root digest.Digest) error {
-	if err := UnlessGone(l.recount(t.Inherited(""), root)); err != nil {
-		return fmt.Errorf("count dossier %s again: %w", root.Short(), err)
-	}
-	return nil
-}
-
-func (l *Ledger) recount(t *store.Tx, root digest.Digest) error {
-	row, err := t.Rows().Get(root)
-	if err != nil || row.Kind != store.RowRoot {
-		return err
-	}
-	_, s, err := ReadChain(t, root)
-	if err != nil {
-		return err
-	}
-
-	if err := l.renewSummary(t, &row, &s); err != nil {
-		return err
-	}
-	moved, errFigure := l.renewFigure(t, row, &s)
-	told, err := l.renewTrack(t, row, &s)
-	if moved || told {
-		t.Feed().AddChanged(root)
-	}
-	return errors.Join(errFigure, err)
-}
-
-// renewFigure tells whether the dossier is settled otherwise than its row said. If not, the row keeps its dates,
-// whatever has become of the calendar.
-func (l *Ledger) renewFigure(t *store.Tx, row store.Row, s *dossier.State) (moved bool, err error) {
-	if len(row.Figure) == 0 {
-		return false, nil
-	}
-	figure, err := l.measure(t, *s, l.planToCount(*s), nil)
-	if err != nil || figure == nil {
-		return false, err
-	}
-	stored, err := report.Unpack(row.Figure)
-	if err != nil {
-		return false, err
-	}
-
-	current, _ := report.Unpack(figure) // it was just packed
-	moved = current.Settled != stored.Settled || (current.Marks^stored.Marks)&report.Stopped != 0
-	if moved {
-		row.Updated = max(row.Updated, l.Now().UnixMilli()) // so the self-audit knows why a signed month differs
-	} else {
-		stored.Marks |= current.Marks & (report.NoVisit | report.ByLetter)
-		figure = stored.Pack()
-	}
-	if bytes.Equal(figure, row.Figure) {
-		return false, nil
-	}
-
-	row.Figure = figure
-	if err := t.Rows().Put(row); err != nil || l.Charges == nil {
-		return moved, err
-	}
-	return moved, l.Charges.Recounted(t, row.Chain, l.Now())
-}
-
-// renewTrack tells whether the directory is to be told another state. The track keeps its time, which is that of the
-// chain: a restored office compares the two.
-func (l *Ledger) renewTrack(t *store.Tx, row store.Row, s *dossier.State) (bool, error) {
-	mayDiffer := s.Served || row.Bucket == string(BucketReturn)
-	keeper, err := l.KeeperOf(t, row)
-	if err != nil || !mayDiffer || keeper != string(l.Code) {
-		return false, err
-	}
-	books, err := l.progressIn(t, s)
-	if err != nil {
-		return false, err
-	}
-	tracks, err := t.Tracks().From(s.Code, 1)
-	if err != nil || len(tracks) == 0 {
-		return false, err
-	}
-
-	track, state := tracks[0], string(RowSummary(&row).WithBooks(books.State.Phase(), keeper).ForDirectory())
-	if track.Code != s.Code || track.State == state {
-		return false, nil
-	}
-	track.State = state
-	return true, t.Tracks().Queue(track)
-}
-
-// planToCount is the plan of a root chain. Where an office of its route is gone, the steps still tell what is done.
-func (l *Ledger) planToCount(s dossier.State) dossier.Plan {
+// planToList is the plan of a root chain. Where an office of its route is gone, the steps still tell what is done, and
+// that is enough for one that has ended.
+func (l *Ledger) planToList(s dossier.State) (dossier.Plan, error) {
 	pl, err := l.Routes.PlanOf(s)
-	if err != nil {
-		p, _ := l.Catalogue.Procedure(s.Procedure, s.ProcVersion)
-		return dossier.Plan{Procedure: terms.Adjust(p, s.Submission.Filer, s.Case)}
+	if err == nil {
+		return pl, nil
 	}
-	return pl
+	if s.Ended() {
+		err = nil
+	}
+
+	p, _ := l.Catalogue.Procedure(s.Procedure, s.ProcVersion)
+	return dossier.Plan{Procedure: terms.Adjust(p, s.Submission.Filer, s.Case)}, err
 }

@@ -9,10 +9,7 @@ import (
 // KeeperOf is the office that has the chain of a row, as far as this node knows. A chain that this office has handed
 // over is the successor's, also before the receipt and after an undo.
 func (l *Ledger) KeeperOf(t *store.Tx, r store.Row) (string, error) {
-	keeper := r.Root
-	if r.Kind == store.RowChild {
-		keeper = r.Holder
-	}
+	keeper := keeperIn(&r)
 	if keeper != string(l.Code) {
 		return keeper, nil
 	}
@@ -23,6 +20,14 @@ func (l *Ledger) KeeperOf(t *store.Tx, r store.Row) (string, error) {
 		}
 	}
 	return keeper, nil
+}
+
+// keeperIn is the office that has the chain of a row, by that row alone.
+func keeperIn(r *store.Row) string {
+	if r.Kind == store.RowChild {
+		return r.Holder
+	}
+	return r.Root
 }
 
 // WithKeeper sets the keeper of an ended chain that this office has handed over, or was handed. No event records that.

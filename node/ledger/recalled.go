@@ -50,13 +50,13 @@ func (rc Recalled) Mark(issues []dossier.Issue) []dossier.Issue {
 }
 
 // readBelowRoot adds the children, the recalls and the books to a tree that has its root chain.
-func (l *Ledger) readBelowRoot(t *store.Tx, d *Tree) (err error) {
+func (l *Ledger) readBelowRoot(t *store.Tx, d *Tree, brought ...[]dossier.Signed) (err error) {
 	d.blobs = l.Blobs
 	d.here = string(l.Code)
 	if d.books, err = l.progressIn(t, &d.Root); UnlessDamaged(err) != nil {
 		return err
 	}
-	if d.Kids, err = Children(t, d.Root); err != nil {
+	if d.Kids, err = Children(t, d.Root, brought...); err != nil {
 		return err
 	}
 	chains := append(slices.Collect(maps.Values(d.Kids)), d.Chain)

@@ -2,9 +2,12 @@ package ledger
 
 import (
 	"context"
+	"errors"
 
 	"motcua/crypto/digest"
 	"motcua/crypto/job"
+	"motcua/crypto/record"
+	"motcua/directory"
 	"motcua/node/content"
 	"motcua/node/dossier"
 	"motcua/node/internal/casework/status"
@@ -34,3 +37,60 @@ func DueNow(s dossier.State) int64 { return status.Due(&s) }
 
 // RowGoesOn is [dossier.State.GoesOn] of a row.
 func RowGoesOn(r store.Row) string { return RowSummary(&r).Next.Note }
+
+// RootRow is the row of a root chain, this office's or a copy.
+//
+// Deprecated: [Ledger.Relist] makes it, and stores it.
+func (l *Ledger) RootRow(s dossier.State, pl dossier.Plan) store.Row {
+	row, _ := l.Listing(s, pl, nil)
+	return row
+}
+
+// Listing is the row and the track of a root chain that is about to be stored with the brought chains.
+//
+// Deprecated: use [Ledger.Lists].
+func (l *Ledger) Listing(s dossier.State, pl dossier.Plan, brought [][]dossier.Signed) (store.Row, directory.Track) {
+	d := l.treeBefore(s, pl, brought)
+	row := l.rootRow(s, pl, d.Summary().WithoutBooks())
+	row.Figure = l.measure(&d, nil)
+	return row, l.trackOf(s, d.Summary())
+}
+
+// WithBooks adds to the summary of a root chain what this office's books of certification say.
+//
+// Deprecated: [Tree.Summary] has that.
+func (l *Ledger) WithBooks(s *dossier.State, summary status.Summary) status.Summary {
+	return summary.WithBooks(l.treeBefore(*s, dossier.Plan{}, nil).books.State.Phase(), string(l.Code))
+}
+
+// PutSubmission puts a submission on the desk.
+//
+// Deprecated: store the record, and call [Ledger.Relist].
+func PutSubmission(t *store.Tx, r record.Record, row store.Row) error {
+	if err := markSharedCode(t, &row); err != nil {
+		return err
+	}
+	return errors.Join(t.PutSubmission(r), t.Rows().Put(row))
+}
+
+// ListRoot puts a root chain into the lists.
+//
+// Deprecated: use [Ledger.PutCopy] and [Ledger.Relist].
+func ListRoot(t *store.Tx, chain []dossier.Signed, row store.Row) error {
+	if err := followMessages(t, chain); err != nil || row.Kind != store.RowSubmission {
+		return errors.Join(err, t.Rows().Put(row))
+	}
+	b, err := dossier.BodyOf[dossier.Submitted](chain[0].Event)
+	if err != nil {
+		return err
+	}
+	return PutSubmission(t, b.Submission, row)
+}
+
+// putReleased stores [Change.Rows].
+func putReleased(t *store.Tx, rows []store.Row) (err error) {
+	for _, row := range rows {
+		err = errors.Join(err, t.Rows().Put(row))
+	}
+	return err
+}

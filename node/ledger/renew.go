@@ -5,7 +5,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"maps"
+	"math"
 	"slices"
 	"time"
 
@@ -13,7 +13,6 @@ import (
 	"motcua/crypto/job"
 	"motcua/crypto/wire"
 	"motcua/directory"
-	"motcua/node/dossier"
 	"motcua/node/report"
 	"motcua/node/store"
 )
@@ -59,56 +58,47 @@ func (l *Ledger) RenewAtOnce() {
 // renewed is a row with what it lacks from its dossier. Whoever changes how figures are counted raises the store's
 // number of rows.
 func (l *Ledger) renewed(t *store.Tx, r store.Row) (store.Row, error) {
-	if here := string(l.Code); r.Kind != store.RowChild && r.Root != here {
-		switch chain, _, err := ReadChain(t, r.Chain); {
-		case UnlessNotFound(err) == nil: // a submission has no chain
-			r.Copy = !Wrote(chain, here)
-		case UnlessDamaged(err) != nil:
-			return r, err
-		}
+	if _, err := l.Days(); err != nil { // without a calendar nothing can be counted yet
+		return r, err
 	}
 	r, err := withPersons(t, r)
 	if err != nil {
 		return r, err
 	}
-	f, err := l.figureNow(t, r)
-	if len(f) > 0 {
-		r.Figure = f
+	if chain, _, err := ReadChain(t, r.Chain); UnlessNotFound(err) == nil && r.Kind != store.RowChild {
+		r.Copy = r.Root != string(l.Code) && !Wrote(chain, string(l.Code))
 	}
-	return r, UnlessDamaged(err) // a damaged chain keeps the figure that it has
+
+	next, err := l.listingOf(t, r, recounting)
+	if err != nil {
+		return r, UnlessDamaged(err) // a damaged chain keeps the row that it has
+	}
+	next.Handling = r.Handling
+	return next.Row, nil
 }
 
-// recountUnsigned counts again what waits for a signature and counts as settled, as release 0.5 has left it. After a
-// rollback, that release may also have signed a certification that counts as open.
+// recountUnsigned lists again what waits for a signature, or did: an earlier release may have left it as settled, or
+// have signed it after a rollback.
 func (l *Ledger) recountUnsigned(ctx context.Context) error {
 	unsigned, err := UnsignedRows(l)
 	if err != nil || l.Books == nil {
 		return err
 	}
 
-	stale := map[digest.Digest]bool{}
+	var chains []digest.Digest
 	err = l.Store.View(func(t *store.Tx) error {
+		listed, _, errListed := t.Rows().ByBucket(string(bucketUnsigned), "", math.MaxInt32-2)
 		waiting, err := l.Books.Unsigned(t)
-		for _, chain := range waiting {
-			stale[chain] = true
+		for _, row := range append(unsigned, listed...) {
+			waiting = append(waiting, row.Chain)
 		}
-		for _, row := range unsigned {
-			stale[row.Chain] = true
-		}
-
-		kind, open := report.Period{From: report.Never}.First(false)
-		return errors.Join(err, t.Rows().Figures(kind, open, func(figure []byte, chain digest.Digest) bool {
-			item, _ := report.Unpack(figure) // the self-audit reports what cannot be read
-			stale[chain] = item.Marks&report.Served != 0 && !stale[chain]
-			return true
-		}))
+		chains = waiting
+		return errors.Join(errListed, err)
 	})
 	if err != nil {
 		return fmt.Errorf("list what is unsigned: %w", err)
 	}
-
-	maps.DeleteFunc(stale, func(_ digest.Digest, isStale bool) bool { return !isStale })
-	return l.recountAll(ctx, slices.Collect(maps.Keys(stale)))
+	return l.recountAll(ctx, chains)
 }
 
 // recountTargets gives the figures of release 0.5 the marks that the province's targets rest on, and its rows the
@@ -207,38 +197,4 @@ func FiguresReady(t *store.Tx) (bool, error) {
 	var f figuresState
 	err := f.read(t)
 	return f.Done, err
-}
-
-// figureNow is the figure of a row by its chain, nil for one that figures leave out.
-func (l *Ledger) figureNow(t *store.Tx, r store.Row) ([]byte, error) {
-	root := r.Chain
-	if r.Kind == store.RowChild {
-		root = r.Parent
-	}
-	_, s, err := ReadChain(t, root)
-	if errors.Is(err, store.ErrNotFound) { // a submission
-		return nil, nil
-	}
-	if err == nil {
-		_, err = l.Days() // without a calendar nothing can be counted yet
-	}
-	if err != nil || r.Kind == store.RowChild {
-		return l.requestNow(t, s, r.Chain, err)
-	}
-	return l.measure(t, s, l.planToCount(s), nil)
-}
-
-func (l *Ledger) requestNow(t *store.Tx, root dossier.State, id digest.Digest, err error) ([]byte, error) {
-	if err != nil {
-		return nil, err
-	}
-	asked, _, err := RequestOf(t, root, id)
-	if err != nil {
-		return nil, UnlessNotFound(err)
-	}
-	_, child, err := ReadChain(t, id)
-	if errors.Is(err, store.ErrNotFound) {
-		err = nil
-	}
-	return l.requestFigure(root, asked, child), err
 }

@@ -15,30 +15,17 @@ import (
 	"motcua/node/store"
 )
 
-// RootRow is the row of a root chain, this office's or a copy.
-func (l *Ledger) RootRow(s dossier.State, pl dossier.Plan) store.Row {
-	return l.rootRow(s, pl, l.summaryOf(&s, &pl, nil), nil)
-}
-
-// Listing is the row and the track of a root chain that is about to be stored. Brought are the chains that
-// are stored in that commit: itself, and some below it.
-func (l *Ledger) Listing(s dossier.State, pl dossier.Plan, brought [][]dossier.Signed) (store.Row, directory.Track) {
-	summary := l.summaryOf(&s, &pl, brought)
-	return l.rootRow(s, pl, summary, brought), l.trackOf(s, summary)
-}
-
-func (l *Ledger) rootRow(
-	s dossier.State, pl dossier.Plan, summary status.Summary, brought [][]dossier.Signed,
-) store.Row {
+// rootRow is the row of a root chain, this office's or a copy, without its figure.
+func (l *Ledger) rootRow(s dossier.State, pl dossier.Plan, summary status.Summary) store.Row {
 	sub, here := s.Submission, string(l.Code)
 	codes := slices.Concat([]string{s.Code, sub.Code}, feeTerms(s, pl), personTerms(sub))
 	r := store.Row{
 		Chain: s.Chain, Kind: store.RowRoot, Code: s.Code, Alias: sub.Code,
-		Root: cmp.Or(s.Keeper, s.Office), Holder: Holder(s),
+		Root: cmp.Or(s.Keeper, s.Office), Holder: cmp.Or(s.Keeper, Holder(s)),
 		Procedure: s.Procedure, ProcVersion: s.ProcVersion, Step: stepID(pl, s),
 		Applicant: sub.Applicant.Name, Account: string(sub.Applicant.Account),
 		Accepted: s.AcceptedAt(), Updated: s.At, Decided: s.DecidedAt,
-		Terms: searchTerms(sub.Applicant.Name, codes...), Figure: l.figureOf(s, pl, brought),
+		Terms: searchTerms(sub.Applicant.Name, codes...),
 	}
 	r.Copy = r.Root != here && s.Office != here && !slices.Contains(s.Former, here)
 	r.Born, r.Place = toldApart(sub.Applicant)
@@ -67,7 +54,7 @@ func (l *Ledger) rootRow(
 			addTerm(&r, string(SentOn(directory.DateOf(time.UnixMilli(s.Mail.SentAt)))))
 		}
 	}
-	if len(s.Former) > 0 || s.Keeper != "" {
+	if len(s.Former) > 0 || s.Keeper == here {
 		r.Terms = append(r.Terms, TakenTerm)
 	}
 
@@ -120,7 +107,7 @@ func (l *Ledger) ChildRow(root dossier.State, c dossier.Child, child dossier.Sta
 	}
 
 	markUnsigned(&r, child)
-	if len(child.Former) > 0 || child.Keeper != "" {
+	if len(child.Former) > 0 || child.Keeper == string(l.Code) {
 		r.Terms = append(r.Terms, TakenTerm)
 	}
 	putSummary(&r, Extra{Asked: root.Code}, summary)
@@ -180,7 +167,7 @@ func (l *Ledger) AnswersFor(r store.Row) bool {
 	return r.Root == string(l.Code) && r.Kind != store.RowChild
 }
 
-// requestFigure is figureOf for work that another office asks of this one.
+// requestFigure is what statistics count work by that another office asks of this one.
 func (l *Ledger) requestFigure(root dossier.State, asked dossier.Child, child dossier.State) []byte {
 	days, err := l.Days()
 	child.Keeper = ""

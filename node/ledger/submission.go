@@ -55,31 +55,3 @@ func SubmissionOf(t *store.Tx, id digest.Digest) (dossier.Submission, error) {
 	}
 	return dossier.ReadSubmission(r)
 }
-
-// PutSubmission puts a submission on the desk.
-func PutSubmission(t *store.Tx, r record.Record, row store.Row) error {
-	first, err := t.Rows().ByCode(row.Alias)
-	if UnlessNotFound(err) != nil {
-		return err
-	}
-	if err == nil && first.Chain != row.Chain {
-		row.Extra = Extra{SharesCode: true}.Pack()
-	}
-	return errors.Join(t.PutSubmission(r), t.Rows().Put(row))
-}
-
-// ListRoot puts a root chain into the lists: a submission that was handed over is one here too, until it is accepted
-// or refused.
-func ListRoot(t *store.Tx, chain []dossier.Signed, row store.Row) error {
-	if err := followMessages(t, chain); err != nil {
-		return err
-	}
-	if row.Kind != store.RowSubmission {
-		return t.Rows().Put(row)
-	}
-	b, err := dossier.BodyOf[dossier.Submitted](chain[0].Event)
-	if err != nil {
-		return err
-	}
-	return PutSubmission(t, b.Submission, row)
-}

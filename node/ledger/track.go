@@ -7,11 +7,27 @@ import (
 	"motcua/directory"
 	"motcua/node/dossier"
 	"motcua/node/internal/casework/status"
+	"motcua/node/store"
 )
 
-// TrackOf is what the directory is told of a root chain.
+// TrackOf is what a portal is told of a root chain that is about to be stored.
 func (l *Ledger) TrackOf(s dossier.State, pl dossier.Plan) directory.Track {
-	return l.trackOf(s, l.summaryOf(&s, &pl, nil))
+	return l.trackOf(s, l.treeBefore(s, pl, nil).Summary())
+}
+
+// treeBefore is the tree of a root chain that is about to be stored with the brought chains.
+func (l *Ledger) treeBefore(s dossier.State, pl dossier.Plan, brought [][]dossier.Signed) Tree {
+	d := Tree{Root: s, Plan: pl}
+	err := l.Store.View(func(t *store.Tx) (err error) {
+		if d.Chain, _, err = ReadChain(t, s.Chain); UnlessNotFound(err) != nil {
+			return err
+		}
+		return l.readBelowRoot(t, &d, brought...)
+	})
+	if err != nil {
+		l.Log.Error("a dossier is told by its root chain alone", "chain", s.Chain.Short(), "err", err)
+	}
+	return d
 }
 
 // TrackRecord is what a track says of where its dossier stands.
@@ -21,13 +37,13 @@ func TrackRecord(tr directory.Track) status.Record {
 
 func (l *Ledger) trackOf(s dossier.State, summary status.Summary) directory.Track {
 	sub := s.Submission
-	summary = l.WithBooks(&s, summary)
 	tr := directory.Track{
 		Code: s.Code, Alias: sub.Code, Root: directory.OfficeCode(s.Office), Holder: directory.OfficeCode(Holder(s)),
 		State: string(summary.ForDirectory()), Due: summary.Due, AsOf: s.At, Applicant: sub.Applicant.Account,
 	}
 	if s.Keeper == string(l.Code) {
 		tr.Root = l.Code
+		tr.Holder = l.Code
 	}
 	if tr.Code == "" { // refused, or not accepted yet: there is no dossier code
 		tr.Code, tr.Alias = sub.Code, ""

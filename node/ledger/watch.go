@@ -90,16 +90,18 @@ func (ws *Watches) Follow(ctx context.Context, c Change) {
 	for _, other := range c.besides {
 		ws.Follow(ctx, other)
 	}
+	if len(c.Events) == 0 {
+		return
+	}
+
 	for _, w := range ws.all {
-		for _, row := range c.Rows {
-			marks, err := ws.marks(w, row.Chain.String())
-			ws.warn(ctx, err)
-			for _, m := range marks {
-				if w.Slow {
-					ws.wake.Send()
-				} else {
-					ws.warn(ctx, ws.step(ctx, w, m))
-				}
+		marks, err := ws.marks(w, c.Chain.String())
+		ws.warn(ctx, err)
+		for _, m := range marks {
+			if w.Slow {
+				ws.wake.Send()
+			} else {
+				ws.warn(ctx, ws.step(ctx, w, m))
 			}
 		}
 	}

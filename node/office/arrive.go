@@ -204,7 +204,7 @@ func (ar *Arrivals) Arrive(r record.Record, s dossier.Submission) ledger.Change 
 			if _, err := t.Rows().Get(r.ID()); err == nil {
 				return nil // known already, perhaps accepted: nothing may be set back
 			}
-			return errors.Join(t.Tracks().Queue(tr), ledger.PutSubmission(t, r, ar.Ledger.SubmissionRow(r.ID(), s)))
+			return errors.Join(t.Tracks().Queue(tr), t.PutSubmission(r), ar.Ledger.Relist(t, r.ID()))
 		},
 	}
 }
@@ -231,7 +231,7 @@ func (ar *Arrivals) takeRequest(from string, b content.Request) (ledger.Change, 
 	copies := append([][]dossier.Signed{chain}, kids...)
 	c := ledger.Change{
 		Chain: root.Chain, Files: ledger.Attachments(copies...),
-		Extra: func(t *store.Tx) error { return ar.storeRequest(t, root, asked, pl, copies) },
+		Extra: func(t *store.Tx) error { return ar.storeRequest(t, root.Chain, asked.ID, copies) },
 	}
 	sentOn := asked.ID == root.Children[0].ID && asked.Untouched() && root.ArrivedAt == 0
 	if root.OnItsWay() && !asker.IsChild || sentOn && atOwnCounter(ar.Premises, root.Origin, root.Submission) {
@@ -241,29 +241,15 @@ func (ar *Arrivals) takeRequest(from string, b content.Request) (ledger.Change, 
 }
 
 // storeRequest stores the copies and puts the request on the desk, unless it is there or in hand already.
-func (ar *Arrivals) storeRequest(
-	t *store.Tx, root dossier.State, asked dossier.Child, pl dossier.Plan, copies [][]dossier.Signed,
-) error {
+func (ar *Arrivals) storeRequest(t *store.Tx, root, request digest.Digest, copies [][]dossier.Signed) error {
 	if err := ar.Ledger.PutCopies(t, copies); err != nil {
 		return err
 	}
-	listed, _ := t.Rows().Get(root.Chain) // a missing or damaged row is written
-	_, current, err := ledger.ReadChain(t, root.Chain)
-	if err == nil && !ar.Ledger.AnswersFor(listed) {
-		if err := t.Rows().Put(ar.Ledger.RootRow(current, pl.Asked(current))); err != nil {
-			return err
+	return ar.Ledger.Relist(t, request, func(r *store.Row) {
+		if r.Kind == 0 {
+			r.Parent = root
 		}
-	} else if ledger.UnlessGone(err) != nil {
-		return err
-	}
-	if _, err := t.Rows().Get(asked.ID); err == nil {
-		return nil
-	}
-	_, child, err := ledger.ReadChain(t, asked.ID) // there is one where it was taken back before its request came again
-	if err != nil && !errors.Is(err, store.ErrNotFound) {
-		return err
-	}
-	return t.Rows().Put(ar.Ledger.ChildRow(root, asked, child, pl))
+	})
 }
 
 // takeStatus takes in what became of a submission that was handed in here.
@@ -351,7 +337,8 @@ func (ar *Arrivals) storeStatus(
 			return err
 		}
 	}
-	if err := t.Rows().Put(ledger.PortalRow(row, root, tr, bill)); err != nil || len(root.Corrections) == 0 {
+	told := func(r *store.Row) { *r = ledger.PortalRow(row, root, tr, bill) }
+	if err := ar.Ledger.Relist(t, root.Chain, told); err != nil || len(root.Corrections) == 0 {
 		return err
 	}
 	return ledger.FollowCorrections(t, root.Chain, len(root.Corrections))

@@ -62,21 +62,11 @@ func (ar *Arrivals) followCase(
 	if err != nil {
 		return err
 	}
-	next := ar.Ledger.ChildRow(root, asked, part.State, part.Plan)
 	if len(part.Change.Events) > 0 {
-		part.Change.Rows = []store.Row{next} // the stored root still has the former date
 		c.Beside(part.Change)
-		return nil
+	} else {
+		c.Also(func(t *store.Tx) error { return ar.Ledger.Relist(t, asked.ID) })
 	}
-
-	c.Also(func(t *store.Tx) error {
-		row, err := t.Rows().Get(asked.ID)
-		if err != nil {
-			return err
-		}
-		row.Due, row.Figure = next.Due, next.Figure
-		return t.Rows().Put(row)
-	})
 	return nil
 }
 

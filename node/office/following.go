@@ -5,14 +5,12 @@ import (
 	"fmt"
 	"slices"
 
-	"motcua/node/act"
 	"motcua/node/dossier"
 	"motcua/node/internal/casework/papermark"
 	"motcua/node/internal/casework/registry"
 	"motcua/node/internal/casework/replacement"
 	"motcua/node/internal/casework/warned"
 	"motcua/node/ledger"
-	"motcua/node/store"
 )
 
 // following signs an event and returns all that follows from it: rows, tracks, notices and parcels.
@@ -65,20 +63,7 @@ func (ac *Acts) following(ctx context.Context, held ledger.Held, event dossier.E
 			return change, err
 		}
 	}
-
-	if row := &change.Rows[0]; row.Kind == store.RowSubmission {
-		keepPlaceInInbox(row, held.Row, event.Kind)
-	}
 	return change, nil
-}
-
-// keepPlaceInInbox carries over what tells a waiting submission from another with the same code. The inbox is sorted
-// by the row's time, so a message keeps that too: a question must not cost the applicant her turn.
-func keepPlaceInInbox(row *store.Row, before store.Row, kind act.Kind) {
-	row.Extra = before.Extra
-	if kind.OfMessages() {
-		row.Updated = before.Updated
-	}
 }
 
 // followRoot adds row, track, notices and parcels of a root chain that has grown.
@@ -87,12 +72,7 @@ func (ac *Acts) followRoot(
 ) error {
 	before, plan := held.State, held.Plan
 
-	row, track := ac.Ledger.Listing(next, plan, append(slices.Clip(held.Brought), chain))
-	change.Rows = append(change.Rows, row)
-	change.Tracks = append(change.Tracks, track)
-	if next.Served { // its entries in the books may be made or signed between here and the commit
-		change.Also(func(tx *store.Tx) error { return ac.Ledger.Recount(tx, row.Chain) })
-	}
+	ac.Ledger.Lists(change)
 	registry.Follow(change, before, next, plan)
 
 	change.Also(ac.contacts.Remember(next))
@@ -120,7 +100,7 @@ func (ac *Acts) followChild(
 	if err != nil {
 		return err
 	}
-	request, asker, err := ac.Ledger.RequestHere(root, next.Chain)
+	_, asker, err := ac.Ledger.RequestHere(root, next.Chain)
 	if err != nil {
 		return err
 	}
@@ -131,7 +111,7 @@ func (ac *Acts) followChild(
 		return fmt.Errorf("find who keeps the dossier: %w", err)
 	}
 
-	change.Rows = append(change.Rows, ac.Ledger.ChildRow(root, request, next, held.Plan))
+	ac.Ledger.Lists(change)
 	registry.Follow(change, held.State, next, held.Plan)
 	if err := ac.Post.followRequest(ctx, change, next, chain, held.Brought); err != nil {
 		return err

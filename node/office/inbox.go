@@ -98,7 +98,7 @@ func (in Inbox) take(ctx context.Context, parcel replication.Parcel, body replic
 	}
 
 	ar.Reach.HeardFrom(sender)
-	ar.Log.Info("parcel taken", "trace", ar.Post.traceOf(change.Chain, change.Rows...),
+	ar.Log.Info("parcel taken", "trace", ar.Post.traceOf(change.Chain),
 		"parcel", parcel.ID().Short(), "from", sender)
 	ar.Post.announce(change, false)
 	ar.Post.follow(ctx, change)

@@ -55,6 +55,7 @@ func (ar *Arrivals) takeReport(
 	change.Also(func(tx *store.Tx) error {
 		return errors.Join(
 			ar.Ledger.PutCopies(tx, chains),
+			ar.Ledger.Relist(tx, child.Root), // a report may change the results without an event of the root
 			ar.Looks.Put(tx, child.Root, report.Looks, writers(chains)...),
 		)
 	})

@@ -85,11 +85,13 @@ func (ar *Arrivals) beginOnArrival(
 	if err != nil {
 		return request, content.Refuse("the dossier is not on its way to this office", err)
 	}
-	signed, child, err := ar.Ledger.Sign(dossier.State{}, e)
-	return ledger.Change{
-		Chain: asked.ID, Events: []dossier.Signed{signed}, Files: request.Files, Extra: request.Write,
-		Rows: []store.Row{ar.Ledger.ChildRow(root, asked, child, pl)}, TakenAt: in.At,
-	}, err
+	signed, _, err := ar.Ledger.Sign(dossier.State{}, e)
+	c := ledger.Change{
+		Chain: asked.ID, Events: []dossier.Signed{signed}, Files: request.Files, Extra: request.Write, TakenAt: in.At,
+	}
+	ar.Ledger.Lists(&c)
+	c.Also(func(t *store.Tx) error { return ledger.Announce(t, asked.ID, ledger.NewsArrived) }) // its row needs the root
+	return c, err
 }
 
 // delivered starts the clock of the dossier that a receipt acknowledges, if it waits for that. It comes before the

@@ -36,8 +36,9 @@ func (ps *Post) resend(ctx context.Context, chain digest.Digest) error {
 }
 
 func (ps *Post) resendRequest(ctx context.Context, h ledger.Held, asked dossier.Child) error {
-	if asked.To == string(ps.Code) && !asked.Noted {
-		return ps.listOwnRequest(ctx, h.Root, asked)
+	if asked.To == string(ps.Code) && !asked.Noted { // a merger has brought the chain that asked here
+		list := func(t *store.Tx) error { return ps.Arrivals.storeRequest(t, h.Root.Chain, asked.ID, nil) }
+		return ps.Store.Update(ctx, list)
 	}
 	if ps.mayReopen(asked.To) {
 		return regain.ErrRecipientClosed
@@ -45,15 +46,6 @@ func (ps *Post) resendRequest(ctx context.Context, h ledger.Held, asked dossier.
 	return ps.sendUnlessNoted(ctx, asked.To, content.KindRequest, asked.ID, func() (ledger.Outgoing, error) {
 		return ps.requestParcel(ctx, h.State, asked, h.Chain)
 	})
-}
-
-// listOwnRequest puts on the desk what a chain asked of this office before a merger brought that chain here.
-func (ps *Post) listOwnRequest(ctx context.Context, root dossier.State, asked dossier.Child) error {
-	pl, err := ps.Routes.PlanOf(root)
-	if err != nil {
-		return err
-	}
-	return ps.Store.Update(ctx, func(t *store.Tx) error { return ps.Arrivals.storeRequest(t, root, asked, pl, nil) })
 }
 
 // resendReport sends a report where it went before, if that is known. A successor gets it with the hand-over.

@@ -13,13 +13,7 @@ import (
 )
 
 // traceOf is the id by which logs name the dossier of a chain; "" where it is of none that this node knows.
-func (ps *Post) traceOf(chain digest.Digest, rows ...store.Row) (trace string) {
-	if len(rows) > 0 && rows[0].Alias != "" {
-		return directory.Trace(rows[0].Alias)
-	}
-	if len(rows) > 0 {
-		chain = rows[0].Chain
-	}
+func (ps *Post) traceOf(chain digest.Digest) (trace string) {
 	ps.Store.View(func(t *store.Tx) error {
 		r, err := t.Rows().Get(chain)
 		if err == nil && r.Kind == store.RowChild {
@@ -38,7 +32,7 @@ func (ps *Post) logChange(c ledger.Change) {
 	if len(c.Events)+len(c.Sends) == 0 || !ps.Log.Enabled(context.Background(), slog.LevelInfo) {
 		return
 	}
-	trace := ps.traceOf(c.Chain, c.Rows...)
+	trace := ps.traceOf(c.Chain)
 	for _, e := range c.Events {
 		ps.Log.Info("event", "trace", trace, "kind", act.Of(e.Event.Kind).Event, "chain", c.Chain.Short())
 	}

@@ -143,7 +143,8 @@ func (rt *Rights) rowWork(r store.Row, p directory.Procedure) (k act.Kind, ws []
 		return act.Accepted, []directory.Work{Accepting(p)}
 	case ledger.BucketArrived:
 		return act.Received, Receiving(p, r.Step)
-	case ledger.BucketAsked, ledger.BucketWait, ledger.BucketEnded, ledger.BucketNone:
+	case ledger.BucketWork, ledger.BucketReturn:
+	default:
 		return 0, nil
 	}
 	switch {

@@ -149,7 +149,7 @@ func (tk *taking) takeRow(t *store.Tx, id digest.Digest, grown bool) error {
 	}
 	outdated := grown || r.ours.Updated < r.theirs.Updated || reflect.DeepEqual(r.ours, r.base)
 	if outdated && includes(tk.Later, t, id) {
-		if err := errors.Join(t.Rows().Put(r.theirs), tk.Ledger.Recount(t, id)); err != nil {
+		if err := tk.Ledger.Relist(t, id, func(noted *store.Row) { *noted = r.theirs }); err != nil {
 			return err
 		}
 	}

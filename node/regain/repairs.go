@@ -108,5 +108,5 @@ func (r Repairs) Relist(t *store.Tx, id digest.Digest) error {
 	if row, _ := t.Rows().Get(id); err != nil || row.Updated >= s.At || !ledger.Wrote(chain, string(r.regainer.Code)) {
 		return err
 	}
-	return ledger.UnlessDamaged(r.regainer.relist(t, chain, s))
+	return ledger.UnlessDamaged(r.regainer.Ledger.Relist(t, id))
 }

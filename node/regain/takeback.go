@@ -195,37 +195,10 @@ func (rg *Regainer) regainChain(rs []record.Record, fromBackup bool) (ledger.Cha
 		if h, err := t.Head(s.Chain); err != nil || h.ID != s.Head {
 			return err // it goes on here, or is forked
 		}
-		return errors.Join(rg.relist(t, chain, s), rg.Watches.Mark(t, s), regained.Put(t, s.Chain.String(), s.Chain))
+		err := rg.Ledger.Relist(t, s.Chain)
+		return errors.Join(err, rg.Watches.Mark(t, s), regained.Put(t, s.Chain.String(), s.Chain))
 	}
 	return c, nil
-}
-
-// relist puts a chain that was taken back into the lists. A child whose root is not here is listed when its request
-// comes again.
-func (rg *Regainer) relist(t *store.Tx, chain []dossier.Signed, s dossier.State) error {
-	root := s
-	var err error
-	if s.IsChild {
-		if _, root, err = ledger.ReadChain(t, s.Root); errors.Is(err, store.ErrNotFound) {
-			return nil
-		}
-	}
-	if err != nil {
-		return err
-	}
-	pl, err := rg.Routes.PlanOf(root)
-	if err != nil {
-		return err
-	}
-	if s.IsChild {
-		asked, _, err := ledger.RequestOf(t, root, s.Chain)
-		if err != nil {
-			return ledger.UnlessNotFound(err)
-		}
-		return t.Rows().Put(rg.Ledger.ChildRow(root, asked, s, pl.Asked(s)))
-	}
-	return errors.Join(ledger.ListRoot(t, chain, rg.Ledger.RootRow(root, pl)),
-		t.Tracks().Queue(rg.Ledger.TrackOf(root, pl)), rg.Ledger.Recount(t, root.Chain))
 }
 
 // lacking are the papers and results of a chain or a submission that are not here.

@@ -79,7 +79,7 @@ func (ls *Lists) Line(r store.Row) Line {
 		if days, err := ls.Days(); err == nil && r.Bucket != "" && r.Bucket != string(ledger.BucketEnded) {
 			l.Left = days.Left(ls.Now(), l.Due)
 		}
-		l.Overdue = ledger.Late(&r, ls.Now()) || l.Summary.Phase == status.Uncertified && l.Summary.Overdue(ls.Now())
+		l.Overdue = ledger.Late(&r, ls.Now())
 	}
 	return l
 }

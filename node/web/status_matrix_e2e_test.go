@@ -48,7 +48,6 @@ type expected struct {
 	// These are for records that do not follow the phase. They are zero elsewhere.
 	atLastAction recorded // what is written at an action, and does not change with time
 	inEvidence   recorded // what the signed events tell where the books of certification are missing
-	inFeed       string   // the phase of the last event: none follows a change of those books
 }
 
 type recorded struct{ phase, label string }
@@ -338,7 +337,7 @@ func rowsOfCertification() []phaseRow {
 	}, {
 		name:      "struck out of the book",
 		monday:    func(d *rowDossier) { d.enterCopy().strikeEntry() },
-		want:      expected{phase: "void", status: "returned", label: "Không được chứng thực", inFeed: "uncertified"},
+		want:      expected{phase: "void", status: "returned", label: "Không được chứng thực"},
 		applicant: bilingual{"Không được chứng thực", "Not certified"}, fromDirectory: closedAtOffice,
 		cell: "on-time", book: "Không được chứng thực", national: national.Stopped,
 	}, {

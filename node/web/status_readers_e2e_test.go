@@ -499,7 +499,7 @@ func (r *phaseReading) eventFeed() {
 
 	r.each(func(c phaseCell) {
 		c.equal("status", last[c.code].Status, c.want.status)
-		c.equal("phase", last[c.code].Phase, cmp.Or(c.want.inFeed, c.want.inEvidence.phase, c.want.written().phase))
+		c.equal("phase", last[c.code].Phase, c.want.written().phase)
 	})
 }
 

@@ -9,7 +9,6 @@ import (
 	"motcua/directory"
 	"motcua/node/act"
 	"motcua/node/figures"
-	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/casework/outgoing"
 	"motcua/node/internal/casework/status"
 	"motcua/node/internal/feature/desk"
@@ -45,43 +44,12 @@ func (h *leadPages) matters(c *site.Request, a directory.Account) (out []matter,
 		out, listed[l.Chain] = append(out, matter{Line: l}), true
 	}
 
-	unsigned, errUnsigned := h.overdueCertifications(a)
-	late = page.Total
-	for _, l := range unsigned {
-		if !listed[l.Chain] {
-			out = append(out, matter{Line: l})
-			late++
-		}
-	}
-	if late > page.Total {
-		sorting.SortStableFunc(out, func(x, y matter) int { return cmp.Compare(x.Summary.Due, y.Summary.Due) })
-	}
-
 	for _, x := range raised {
 		if !listed[x.Row.Chain] {
 			out, listed[x.Row.Chain] = append(out, matter{h.lists.Line(*x.Row), &x}), true
 		}
 	}
-	return out, late, cmp.Or(err, errRaised, errUnsigned)
-}
-
-// overdueCertifications are those that still wait for their signers. Their chains have ended.
-func (h *leadPages) overdueCertifications(a directory.Account) (out []view.Line, err error) {
-	today := h.figures.Today()
-	late, err := h.figures.Late(a, figures.Query{From: today, To: today})
-	if err != nil {
-		return nil, err
-	}
-
-	err = h.ledger.Store.View(func(t *store.Tx) error {
-		for _, chain := range late {
-			if row, _ := t.Rows().Get(chain); row.Returned != 0 { // the self-audit reports a damaged one
-				out = append(out, h.lists.Line(row))
-			}
-		}
-		return nil
-	})
-	return slices.DeleteFunc(out, func(l view.Line) bool { return l.Summary.Phase != status.Uncertified }), err
+	return out, page.Total, cmp.Or(err, errRaised)
 }
 
 // firstMatters is how many the head's page shows: with them, the charts begin on an office's screen.

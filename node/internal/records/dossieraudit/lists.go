@@ -5,7 +5,6 @@ import (
 	"errors"
 
 	"motcua/crypto/digest"
-	"motcua/node/dossier"
 	"motcua/node/internal/records/reconcile"
 	"motcua/node/ledger"
 	"motcua/node/store"
@@ -40,8 +39,14 @@ func (c Checks) isListed(t *store.Tx, id digest.Digest) (bool, error) {
 		return !c.needsRow(t, id), nil
 	case err != nil:
 		return false, err
-	case c.contradictsChain(t, r):
-		return false, nil
+	}
+
+	field, err := c.Mislisted(t, r)
+	if field != "" {
+		c.Log.Warn("a dossier is listed otherwise than its chain says", "chain", id.Short(), "field", field)
+	}
+	if field != "" || err != nil {
+		return false, err
 	}
 	return t.Rows().IsIndexed(r)
 }
@@ -54,25 +59,6 @@ func (c Checks) needsRow(t *store.Tx, id digest.Digest) bool {
 		return err == nil && submission.Office == string(c.Code)
 	}
 	return err == nil && s.Holds(string(c.Code)) && firstWriter(t, s) != ""
-}
-
-func (c Checks) contradictsChain(t *store.Tx, r store.Row) bool {
-	_, s, err := ledger.ReadChain(t, r.Chain)
-	if err != nil { // it has not begun, or checkChains reports it
-		return false
-	}
-	return c.keeps(r, s) && ledger.CheckRow(r, s) != nil
-}
-
-// keeps tells whether this office has the whole of a chain. No event says who keeps one that has ended.
-func (c Checks) keeps(r store.Row, s dossier.State) bool {
-	switch {
-	case !s.Ended():
-		return s.Holds(string(c.Code))
-	case s.IsChild:
-		return r.Holder == string(c.Code)
-	}
-	return r.Root == string(c.Code)
 }
 
 // miscounted names the lists with a wrong count. Those that grow with the years are for a whole audit.

@@ -2,13 +2,11 @@ package dossieraudit
 
 import (
 	"context"
-	"errors"
 
 	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/node/damage"
 	"motcua/node/internal/records/reconcile"
-	"motcua/node/ledger"
 	"motcua/node/store"
 )
 
@@ -37,50 +35,12 @@ func (c Checks) Rebuild(ctx context.Context, scope reconcile.Scope) error {
 }
 
 func (c Checks) relist(t *store.Tx, id digest.Digest) error {
-	old, err := t.Rows().Get(id)
-	if ledger.UnlessNotFound(err) != nil {
-		return err
-	}
-	missing := err != nil
-	if missing && c.needsRow(t, id) || !missing && c.contradictsChain(t, old) {
-		r, err := c.derive(t, id)
-		if err != nil {
-			return err
-		}
-		if r.Kind == store.RowSubmission {
-			r.Extra = old.Extra // which tells it from another of the same code
-		}
-		if err := t.Rows().Put(r); err != nil {
-			return err
-		}
-	}
-	return t.Rows().Reindex(id)
-}
-
-// derive makes the row of a chain or submission that this office keeps.
-func (c Checks) derive(t *store.Tx, id digest.Digest) (store.Row, error) {
-	_, s, err := ledger.ReadChain(t, id)
-	if errors.Is(err, store.ErrNotFound) {
-		submission, err := ledger.SubmissionOf(t, id)
-		return c.SubmissionRow(id, submission), err
-	}
-	root := s
-	if err == nil && s.IsChild {
-		_, root, err = ledger.ReadChain(t, s.Root)
+	listed, err := c.isListed(t, id)
+	if err == nil && !listed {
+		err = c.Relist(t, id)
 	}
 	if err != nil {
-		return store.Row{}, err
+		return err
 	}
-	plan, err := c.Routes.PlanOf(root)
-	if err != nil && !s.Ended() {
-		return store.Row{}, err
-	}
-	if s.Answers() != string(c.Code) { // it was handed over after its end
-		s.Keeper = string(c.Code)
-	}
-	if !s.IsChild {
-		return c.RootRow(s, plan), nil
-	}
-	asked, _, err := ledger.RequestOf(t, root, id)
-	return c.ChildRow(root, asked, s, plan.Asked(s)), err
+	return t.Rows().Reindex(id)
 }

@@ -18,7 +18,6 @@ import (
 	"motcua/node/office/officetest"
 	"motcua/node/proposal"
 	"motcua/node/scan/scantest"
-	"motcua/node/store"
 )
 
 // approvedByPen has a signatory without a key approve a dossier.
@@ -106,13 +105,12 @@ func (c *signingOffice) approvesUnmarked(chain digest.Digest, u blob.Upload) {
 	ctx, h := c.t.Context(), officetest.MustOf(c.Ledger.Load("test", chain))
 	files := []dossier.Attachment{officetest.MustOf(office.Batches{Acts: &c.Acts}.Seal(ctx, u))}
 	in := dossier.Decision{Outcome: dossier.Approved, Results: files}
-	signed, next, err := c.Ledger.Sign(h.State, officetest.MustOf(dossier.Decide(h.State, h.Plan, c.Act(c.head), in)))
+	signed, _, err := c.Ledger.Sign(h.State, officetest.MustOf(dossier.Decide(h.State, h.Plan, c.Act(c.head), in)))
 	must(c.t, err)
 
-	officetest.MustOf(c.Post.Commit(ctx, ledger.Change{
-		Chain: chain, Expect: h.State.Head, Events: []dossier.Signed{signed}, Files: files,
-		Rows: []store.Row{c.Ledger.RootRow(next, h.Plan)},
-	}))
+	change := ledger.Change{Chain: chain, Expect: h.State.Head, Events: []dossier.Signed{signed}, Files: files}
+	c.Ledger.Lists(&change)
+	officetest.MustOf(c.Post.Commit(ctx, change))
 }
 
 func TestAnUnmarkedPrintStaysReadyAndIsNoOriginal(t *testing.T) {

@@ -1,6 +1,7 @@
 package results_test
 
 import (
+	"errors"
 	"slices"
 	"strings"
 	"testing"
@@ -194,7 +195,7 @@ func TestASubmissionThatWasAcceptedTwiceIsFound(t *testing.T) {
 	again.At--
 	signed := ot.MustOf(dossier.SignSubmission(a.Key(), again))
 	a.update(func(t *store.Tx) error {
-		return ledger.PutSubmission(t, signed, a.Ledger.SubmissionRow(signed.ID(), again))
+		return errors.Join(t.PutSubmission(signed), a.Ledger.Relist(t, signed.ID()))
 	})
 	a.finds()
 	ot.MustOf(a.Acts.Accept(t.Context(), a.Province.Officer(a.Code), a.Only(ledger.BucketNew).Code, ""))
@@ -205,13 +206,21 @@ func TestASubmissionThatWasAcceptedTwiceIsFound(t *testing.T) {
 
 func TestAWrongRowIsFoundAndRebuilt(t *testing.T) {
 	a := newAudited(t)
-	for _, spoil := range []func(*store.Row){
+	for i, spoil := range []func(*store.Row){
 		func(r *store.Row) { r.Code += "9" },
 		func(r *store.Row) { r.Status = string(dossier.StatusReturned) },
 		func(r *store.Row) { r.Bucket = "" },
 		func(r *store.Row) { r.Updated-- },
 		func(r *store.Row) { r.Due++ },
+		func(r *store.Row) { r.Step += "x" },
+		func(r *store.Row) { r.Applicant = "Lý Văn Thử" },
+		func(r *store.Row) { r.Account += "x" },
+		func(r *store.Row) { r.Holder = "H32.1" },
+		func(r *store.Row) { r.Unsigned = true },
+		func(r *store.Row) { r.Terms = nil },
+		func(r *store.Row) { r.Figure = nil },
 	} {
+		t.Log("case", i)
 		wrong := a.row
 		spoil(&wrong)
 		a.update(func(t *store.Tx) error { return t.Rows().Put(wrong) })
@@ -219,6 +228,18 @@ func TestAWrongRowIsFoundAndRebuilt(t *testing.T) {
 		a.rebuild()
 		a.finds()
 	}
+}
+
+func TestAWrongTrackIsFoundAndRebuilt(t *testing.T) {
+	a := newAudited(t)
+	held := ot.MustOf(a.Ledger.Load("test", a.row.Chain))
+	wrong := a.Ledger.TrackOf(held.State, held.Plan)
+	wrong.Due++
+
+	a.update(func(t *store.Tx) error { return t.Tracks().Queue(wrong) })
+	a.finds("row_differs")
+	a.rebuild()
+	a.finds()
 }
 
 func TestLostKeysOfTheListsAreFoundAndRebuilt(t *testing.T) {
