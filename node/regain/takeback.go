@@ -189,8 +189,11 @@ func (rg *Regainer) regainChain(rs []record.Record, fromBackup bool) (ledger.Cha
 		c.Files = nil // its rows say which the office holds
 	}
 	c.Extra = func(t *store.Tx) error {
-		if err := rg.Ledger.PutCopy(t, chain); err != nil || !wrote {
+		if err := rg.Ledger.PutCopy(t, chain); err != nil || !wrote && !s.IsChild {
 			return err
+		}
+		if !wrote { // its results count for the root
+			return rg.Ledger.Relist(t, s.Chain)
 		}
 		if h, err := t.Head(s.Chain); err != nil || h.ID != s.Head {
 			return err // it goes on here, or is forked

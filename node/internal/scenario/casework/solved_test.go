@@ -27,13 +27,14 @@ import (
 	ot "motcua/node/office/officetest"
 	"motcua/node/report"
 	"motcua/node/store"
+	"motcua/node/view"
 )
 
 func itemAt(n *ot.Node, chain digest.Digest) report.Item {
 	return of(report.Unpack(rowOf(n, chain).Figure))
 }
 
-// wantCounted checks some cells of the only dossier of an office, and that the self-audit agrees.
+// wantCounted checks some cells of the only dossier of an office, and that the lists and the self-audit agree.
 func wantCounted(n *ot.Node, chain digest.Digest, cells ...report.Cell) {
 	t := n.Province.T
 	t.Helper()
@@ -41,6 +42,10 @@ func wantCounted(n *ot.Node, chain digest.Digest, cells ...report.Cell) {
 	for _, cell := range cells {
 		equal(t, cell.String(), total[cell], 1)
 	}
+	inProgress, overdue := view.Filter{InProgress: true, All: true}, view.Filter{Overdue: true, All: true}
+	listed := of(n.Lists.Counts(n.Province.Officer(n.Code), inProgress, overdue))
+	equal(t, "listed as in progress", listed[0], total[report.Open])
+	equal(t, "listed as overdue", listed[1], total[report.Overdue])
 
 	var found reconcile.Findings
 	scope := reconcile.Scope{
@@ -70,6 +75,9 @@ func countAsEarlier(n *ot.Node, chain digest.Digest) {
 	item.Settled = row.Decided
 	item.Marks &^= report.NoVisit | report.ByLetter | report.Tardy | report.Early
 	row.Figure = item.Judged().Pack()
+	if row.Returned != 0 {
+		row.Bucket = ""
+	}
 	must(n.Province.T, n.Store.Update(n.Province.T.Context(), func(t *store.Tx) error { return t.Rows().Put(row) }))
 }
 
