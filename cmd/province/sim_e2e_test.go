@@ -10,6 +10,8 @@ import (
 
 // TestStories plays the stories that have found faults, or the files that MOTCUA_STORY matches.
 func TestStories(t *testing.T) {
+	tuneProcess(t)
+
 	pattern := os.Getenv("MOTCUA_STORY")
 	if pattern == "" {
 		pattern = "testdata/stories/*.txt"

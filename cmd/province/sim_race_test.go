@@ -21,6 +21,8 @@ func raceTheme() theme {
 
 // sendBoth sends two forms, at the same instant or one after the other. It returns those that are confirmed.
 func (t *turn) sendBoth(forms [2]*filledForm) (confirmed []*filledForm) {
+	defer useThreads(len(forms))() // so that the two requests can overlap anywhere
+
 	var answers [2]struct {
 		to   *http.Request
 		page *webclient.Page

@@ -63,6 +63,8 @@ const shortStory, shortOrdinaryStory, longStory, enoughSeeds = 40, 16, 160, 200
 
 // TestSimulator plays one short story of each kind, or long ones with MOTCUA_LONG.
 func TestSimulator(t *testing.T) {
+	tuneProcess(t)
+
 	seeds := uint64(2)
 	if testenv.Long() {
 		seeds = enoughSeeds
