@@ -52,14 +52,18 @@ func (v chainView) history() model.History {
 }
 
 // checkPositions holds the phase, holder and punctuality of each dossier against the model.
+// All have just been looked up, by the laws of [casesTheme].
 func (t *turn) checkPositions() {
 	exports := map[directory.OfficeCode]exportedDossiers{}
-	t.eachDossier(func(d *toldDossier, v chainView) {
-		if exports[v.at] == nil {
-			exports[v.at] = t.exportOf(v.at)
-		}
-		t.checkPosition(d, v, exports[v.at])
-	})
+	for _, d := range t.cases.readable {
+		t.whereLeft(d, func() {
+			v := d.seen
+			if exports[v.at] == nil {
+				exports[v.at] = t.exportOf(v.at)
+			}
+			t.checkPosition(d, v, exports[v.at])
+		})
+	}
 }
 
 // checkPosition fails only at a difference that stays, because a transfer may arrive between two reads.

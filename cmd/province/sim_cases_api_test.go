@@ -104,11 +104,22 @@ func (t *turn) chainAt(code directory.OfficeCode, id string) (v chainView, found
 	if b.status == http.StatusNotFound || b.status == http.StatusGone {
 		return v, false
 	}
-	var stamped struct{ History []stampedLine }
-	b.decode(&v)
-	b.decode(&stamped)
+
+	var answer struct {
+		chainView
+		History []struct {
+			stampedLine
+			Note string
+		}
+	}
+	b.decode(&answer)
+
+	v = answer.chainView
 	v.at = code
-	v.timeline = stamped.History
+	for _, line := range answer.History {
+		v.History = append(v.History, historyLine{line.Event, line.Note})
+		v.timeline = append(v.timeline, line.stampedLine)
+	}
 	return v, true
 }
 

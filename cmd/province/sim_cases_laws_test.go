@@ -21,13 +21,23 @@ func (t *turn) whereReadable(check func()) bool {
 
 // eachDossier checks every dossier that is left, as its keeper shows it.
 func (t *turn) eachDossier(check func(*toldDossier, chainView)) {
+	t.cases.readable = nil
 	for _, d := range t.dossiers {
-		attempt := t.whereReadable
-		if t.mayBeGone(d) {
-			attempt = t.try
-		}
-		attempt(func() { check(d, t.lookUp(d)) })
+		t.whereLeft(d, func() {
+			v := t.lookUp(d)
+			t.cases.readable = append(t.cases.readable, d)
+			check(d, v)
+		})
 	}
+}
+
+// whereLeft is [turn.whereReadable] for a check of a dossier, which a loss or a destruction may hinder for good.
+func (t *turn) whereLeft(d *toldDossier, check func()) {
+	if t.mayBeGone(d) {
+		t.try(check)
+		return
+	}
+	t.whereReadable(check)
 }
 
 func (t *turn) checkDossiers() {

@@ -53,6 +53,8 @@ type casesRecord struct {
 	done     int // the actions at the pages of dossiers
 
 	revisions []revision
+
+	readable []*toldDossier // at the last [turn.eachDossier]
 }
 
 // caseNotes is what the staff were told about one dossier.
