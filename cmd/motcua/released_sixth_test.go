@@ -42,7 +42,7 @@ func TestWhatTheSixthReleaseStoredOpens(t *testing.T) {
 	}
 }
 
-// hasTheSixthReleasesRecords checks a listed procedure's dossier with its receipt, and a refund under a retired version.
+// hasTheSixthReleasesRecords checks a listed procedure's dossier and receipt, and a retired version's refund.
 func hasTheSixthReleasesRecords(ward apiReader, dir string) {
 	const dossier = "/dossiers/H32.212-270104-"
 	ward.shows(dossier+"0001", "Lý Văn Nhâm", `"procedure": ?"L.129612"`, "Hợp đồng thuê địa điểm", `"amount": ?10\b`,

@@ -160,8 +160,13 @@ var numberFaults = []fault{
 	{"outgoing/number_misplaced", func(o *auditedOffice) {
 		edit(o, "outgoing/entries", "2026/TB", func(e *serial.Entry[outgoing.Document]) { e.Of.Number = "02/TB-UBND" })
 	}},
-	{"certification_numbers/number_twice certification_numbers/number_twice" + miscounted, func(o *auditedOffice) {
-		o.editEntry(func(e *certbook.Entry) { e.Chain = o.marked.Chain })
+	{"certification_numbers/number_twice certification_numbers/number_twice", func(o *auditedOffice) {
+		e := o.entries[0]
+		e.Chain = o.marked.Chain
+		row := serial.Entry[certbook.Entry]{Number: 1, At: e.At, Of: e}
+		must(o.t, store.UpdateUnindexed(o.t.Context(), o.Store, func(t *store.Tx) error { // as a damaged disk would
+			return store.Book[serial.Entry[certbook.Entry]]("certify/entries").Put(t, "2026/copies/0000000001", row)
+		}))
 		put(o, "certify/doubled", "seen", o.entries[2].Ref)
 	}},
 	{"certification_numbers/numbered_again", func(o *auditedOffice) {
