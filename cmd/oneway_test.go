@@ -18,7 +18,7 @@ var (
 	readsJSON     = regexp.MustCompile(`(?s)os\.ReadFile .*(json\.Unmarshal|json\.NewDecoder|input\.UnmarshalJSON) `)
 	writesJSON    = regexp.MustCompile(`(?s)json\.Marshal(Indent)? .*(os|disk)\.WriteFile `)
 	namesAField   = regexp.MustCompile(`^(Field|Control|Setting)$`)
-	putsRow       = regexp.MustCompile(`\.(Rows\(\)\.Put|PutRow|RootRow|Listing|ListRoot)$|^ledger\.PutSubmission$`)
+	putsRow       = regexp.MustCompile(`\.(Rows\(\)\.Put|PutRow|RootRow|Ledger\.Listing|ListRoot)$|^ledger\.PutSubmission$`)
 	problemList   = regexp.MustCompile(`^\[\](\w+\.)?Problem$`)
 )
 

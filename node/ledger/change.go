@@ -77,7 +77,7 @@ func (c Change) Write(t *store.Tx) error {
 	return t.SetOnce(c.Token, c.Answer)
 }
 
-// readsBeyondChain tells whether the listing also follows from other chains or the books, which Extra may have written.
+// readsBeyondChain tells whether the listing also follows from other chains or the books, which Extra may write.
 func (c Change) readsBeyondChain() bool {
 	if c.lister == nil {
 		return false

@@ -15,8 +15,8 @@ import (
 	"motcua/node/store"
 )
 
-// Relist makes the row, the figure and the track of a chain or submission from what the transaction has stored: chains,
-// recalls and books. For a child it also lists the root. Call it after the writes that change any of those.
+// Relist makes the row, the figure and the track of a chain or submission from what the transaction has stored:
+// chains, recalls and books. For a child it also lists the root. Call it after the writes that change any of those.
 // It passes over what is destroyed, or is not here.
 //
 // A few things are known to the row alone. Relist carries them over, and the notes may change them first:

@@ -17,7 +17,8 @@ func (l *Ledger) Mislisted(t *store.Tx, stored store.Row) (field string, _ error
 		return "", UnlessDamaged(err) // the chain has its own check
 	}
 
-	byEdition := isByEdition(&stored) && isByEdition(&want.Row)
+	// A later edition may give the step at hand to another office, or to this one.
+	byEdition := stored.Bucket != want.Bucket && isWorkOrWait(&stored) && isWorkOrWait(&want.Row)
 	if field := differingField(lasting(stored, byEdition), lasting(want.Row, byEdition)); field != "" {
 		return field, nil
 	}
@@ -35,8 +36,7 @@ func (l *Ledger) Mislisted(t *store.Tx, stored store.Row) (field string, _ error
 	return "", nil
 }
 
-// isByEdition tells whether the edition decides if a row is this office's work, or waits for another's.
-func isByEdition(r *store.Row) bool {
+func isWorkOrWait(r *store.Row) bool {
 	return r.Bucket == string(BucketWork) || r.Bucket == string(BucketWait)
 }
 
@@ -54,18 +54,23 @@ func lasting(r store.Row, byEdition bool) lastingRow {
 		out.Phase = RowSummary(&r).Phase
 	}
 
-	// Each release has added terms and extras. The store and the team write the other two.
-	out.Terms, out.Extra = nil, nil
-	out.Respelt, out.Handling = false, store.Handling{}
+	out.Terms = nil // each release has added terms and extras
+	out.Extra = nil
+	out.Respelt = false
+	out.Handling = store.Handling{}
+	out.Elsewhere = false // the edition decides
 
 	if byEdition {
-		out.Status, out.Bucket, out.Elsewhere = "", "", false
+		out.Status = ""
+		out.Bucket = ""
 	}
-	if hasEnded(&r) { // a successor has listed it without its plan
-		out.Entered, out.Holder = false, keeperIn(&r)
+	if hasEnded(&r) { // a successor of an earlier release has listed it without its plan
+		out.Entered = false
+		out.Holder = keeperIn(&r)
 	}
 	if r.Kind == store.RowChild { // the copy of the root may grow unlisted
-		out.Root, out.Account = "", ""
+		out.Root = ""
+		out.Account = ""
 	}
 	return out
 }
