@@ -75,7 +75,9 @@ func (t *turn) whoKnows(x *toldDeath) []directory.OfficeCode {
 	if v.Outcome != "approved" || len(v.validResults()) == 0 {
 		return nil
 	}
-	if v.at != x.office && !t.isClosed(x.office) && !t.mayBeLost(x.dossier.told) { // its merger was undone
+	mergerUndone := v.at != x.office && !t.isClosed(x.office)
+	decidedBySuccessor := v.count("taken") > 0 && v.lastOf("decided").After(v.timeOf("taken")) // after a recall
+	if mergerUndone && !decidedBySuccessor && !t.mayBeLost(x.dossier.told) {
 		return []directory.OfficeCode{v.at, t.readableKeeper(x.office)}
 	}
 	return []directory.OfficeCode{v.at}

@@ -63,10 +63,10 @@ func (t *turn) destroyRecords() {
 	t.finishHandOvers()
 	before := t.statisticsOf(l)
 	t.try(func() { t.takeImage(l.office) })
+	reformComes := slices.ContainsFunc(t.reforms.plans, (*toldPlan).isAhead) // an open dossier counts where it goes
 	t.sleepUntil(l.day().AddDays(1))
-	reformed := len(t.handingOver) > 0 || t.isRetired(l.office) // an open dossier counts where it goes
 	t.carryOutLists()
-	if reformed {
+	if reformComes || t.isRetired(l.office) {
 		return
 	}
 	if after := t.statisticsOf(l); after != before {
