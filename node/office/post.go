@@ -47,6 +47,7 @@ type Post struct {
 	}
 
 	proposals *proposal.Drafts
+	spooled   map[digest.Digest]bool // the waiting parcels whose chunks repack has found; only that job uses it
 }
 
 // Spool packs parcels durably.

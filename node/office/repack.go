@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io/fs"
 	"math"
 	"slices"
 
@@ -18,17 +19,24 @@ import (
 	"motcua/node/regain"
 	"motcua/node/store"
 	"motcua/replication"
+	"motcua/replication/spool"
 )
 
 // A parcel that is signed by keys which are no longer trusted, or sealed to keys which its recipient has no longer,
 // never arrives: one of the two machines was lost, and another is in its place. Then what it carries is packed anew
 // under the keys of now. Should the old one have arrived after all, the new one changes nothing: what it tells is
 // known.
+//
+// So is a parcel whose chunks are gone. A backup has the outbox but not the spool, and an old disk that takes its
+// backup keeps its keys.
 
 // repack packs such parcels anew, however many wait. One that cannot be does not keep the others from it.
 func (ps *Post) repack(ctx context.Context) error {
 	out := ps.Store.Outbox()
 	peers, err := out.Peers(ctx)
+	spooled := map[digest.Digest]bool{}
+	defer func() { ps.spooled = spooled }()
+
 	for _, to := range peers {
 		waiting, fault := out.Queue(ctx, to, math.MaxInt)
 		err = cmp.Or(err, fault)
@@ -36,13 +44,25 @@ func (ps *Post) repack(ctx context.Context) error {
 			if ctx.Err() != nil {
 				return ctx.Err()
 			}
-			err = cmp.Or(err, ps.repackOne(ctx, q.ID))
+			spooled[q.ID] = ps.spooled[q.ID] || ps.isSpooled(q.ID)
+			err = cmp.Or(err, ps.repackOne(ctx, q.ID, spooled[q.ID]))
 		}
 	}
 	return err
 }
 
-func (ps *Post) repackOne(ctx context.Context, id digest.Digest) error {
+// isSpooled is false if the spool has nothing of a parcel. [Spool] is released without the method that tells.
+func (ps *Post) isSpooled(id digest.Digest) bool {
+	disk, ok := ps.Spool.(*spool.Spool)
+	if !ok {
+		return true
+	}
+
+	_, err := disk.Chunk(id, 0)
+	return !errors.Is(err, fs.ErrNotExist)
+}
+
+func (ps *Post) repackOne(ctx context.Context, id digest.Digest, spooled bool) error {
 	w, old := store.Waiting{ID: id}, replication.Parcel{}
 	err := ps.Store.View(func(t *store.Tx) (err error) {
 		if w.Outgoing, err = t.Parcels().Outgoing(id); err == nil {
@@ -54,7 +74,7 @@ func (ps *Post) repackOne(ctx context.Context, id digest.Digest) error {
 		return err
 	}
 	to := ps.nowTo(ctx, w)
-	if to == string(w.To) && !ps.stranded(old) {
+	if to == string(w.To) && spooled && !ps.stranded(old) {
 		return nil
 	}
 	if to == string(ps.Code) && followsDossier(w.Kind) {

@@ -72,6 +72,38 @@ func TestPackedAnew(t *testing.T) {
 	}
 }
 
+// An old disk that takes its later backup gets the outbox, but not the spool.
+func TestAParcelWithoutItsChunksIsPackedAnew(t *testing.T) {
+	p := officetest.NewProvince(t)
+	_, _, _, asked := p.UnderWay()
+	n := p.Offices[xa]
+	waiting := func() digest.Digest {
+		all := replicationtest.Waiting(t, n.Post.Outbox(), replication.Name(huyen), 10)
+		if len(all) != 1 {
+			t.Fatalf("parcels that wait = %d, want 1", len(all))
+		}
+		return all[0].ID()
+	}
+	old := waiting()
+	must(t, n.Spool.Drop(old))
+
+	n.Post.Repack(t.Context())
+	anew := waiting()
+	if anew == old {
+		t.Fatal("the parcel still waits without its chunks")
+	}
+
+	n.Post.Repack(t.Context())
+	if waiting() != anew {
+		t.Error("a parcel that has its chunks was packed anew")
+	}
+
+	p.Carry()
+	if line := p.Offices[huyen].Only(ledger.BucketArrived); line.Chain != asked.ID {
+		t.Errorf("the district has %v", line)
+	}
+}
+
 // TestPackedAnewBehindManyOthers: a parcel that cannot arrive is found however many wait before it, and whatever is
 // wrong with those.
 func TestPackedAnewBehindManyOthers(t *testing.T) {
