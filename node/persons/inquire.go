@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"time"
 
 	"motcua/crypto/digest"
 	"motcua/directory"
@@ -29,8 +30,8 @@ const (
 	maxInquiries  = 2000 // beyond it the oldest go; the person's next dossier asks again
 )
 
-// errProofWaits keeps an inquiry until the proof of the number holds at this office.
-var errProofWaits = errors.New("the proof of the identity number does not hold here yet")
+// errWaits keeps an inquiry: until the proof of the number holds at this office, or its backup target has answered.
+var errWaits = errors.New("the dossiers cannot be linked to the account yet")
 
 var hintForm = lazy.Regexp(`^[0-9a-f]{6}$`)
 
@@ -82,7 +83,7 @@ func (lk *Links) takeHint(ctx context.Context, from replication.Name, hint strin
 		if person := keyOf(s.Submission.Applicant); err == nil && !asked[person] {
 			asked[person] = true
 			in := inquiry{from, person}
-			if err = lk.inquire(ctx, in); errors.Is(err, errProofWaits) {
+			if err = lk.inquire(ctx, in); errors.Is(err, errWaits) {
 				err = lk.Store.Update(ctx, in.add)
 			}
 		}
@@ -126,7 +127,7 @@ func (lk *Links) inquireAll(ctx context.Context) error {
 			// A crash before this commit has it asked again, which changes nothing.
 			err = lk.Store.Update(ctx, in.remove)
 		}
-		if err != nil && !errors.Is(err, errProofWaits) {
+		if err != nil && !errors.Is(err, errWaits) {
 			errs, failed[in.Office] = append(errs, fmt.Errorf("office %s: %w", in.Office, err)), true
 		}
 	}
@@ -149,6 +150,10 @@ func (in inquiry) remove(t *store.Tx) error {
 
 // inquire asks for the account of a person, and links the dossiers to it unless a later confirmation is known.
 func (lk *Links) inquire(ctx context.Context, in inquiry) error {
+	if lk.mayBeOldDisk() {
+		return errWaits
+	}
+
 	answer, err := lk.ask(ctx, in.Office, peer.Question{Kind: peer.AskConfirmed, Blob: in.Person})
 	if err != nil || answer.Confirmed == nil {
 		return err
@@ -174,7 +179,7 @@ func (lk *Links) inquire(ctx context.Context, in inquiry) error {
 		return nil
 	}
 	if lk.Strict() && !a.Proved() {
-		return errProofWaits
+		return errWaits
 	}
 	c := confirmation{
 		Person: in.Person, Account: a.ID, Office: string(in.Office), At: min(answer.Confirmed.At, lk.Now().UnixMilli()),
@@ -192,4 +197,14 @@ func (lk *Links) inquire(ctx context.Context, in inquiry) error {
 		_, err = lk.link(ctx, a, c.Office, lk.System())
 	}
 	return err
+}
+
+// mayBeOldDisk tells whether the backup may have later actions. A link would fork their chain, and leave them out.
+func (lk *Links) mayBeOldDisk() bool {
+	var doubt store.Doubt
+	err := lk.Store.View(func(t *store.Tx) (err error) {
+		doubt, err = store.DoubtOf(t)
+		return err
+	})
+	return err == nil && lk.Now().Sub(time.UnixMilli(doubt.Since)).Abs() < store.DoubtWait
 }

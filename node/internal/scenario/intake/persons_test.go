@@ -141,6 +141,27 @@ func TestAnOfficeLearnsOfAnAccountOnlyWhenThePersonComes(t *testing.T) {
 	}
 }
 
+// On an old disk, a link would fork the chain, and the later actions of the backup would be left out.
+func TestALinkWaitsForTheBackupTarget(t *testing.T) {
+	p := officetest.NewProvince(t)
+	ctx, desk, holder := t.Context(), p.Offices[island], p.Offices[commune]
+	s, c := receiveVisitor(p, commune), p.Citizen("anh")
+	must(t, holder.Auditor.BeginDoubt(ctx))
+
+	officetest.MustOf(desk.Links.Confirm(ctx, p.Officer(island), number, "anh"))
+	desk.Links.Tell(ctx, replication.Name(commune))
+	holder.Links.Inquire(ctx)
+	if got := accountAt(holder, s); got != "" {
+		t.Fatalf("account before the answer = %q, want none", got)
+	}
+
+	must(t, holder.Auditor.EndDoubt(ctx))
+	holder.Links.Inquire(ctx)
+	if got := accountAt(holder, s); got != c.ID {
+		t.Errorf("account after the answer = %q, want %q", got, c.ID)
+	}
+}
+
 func TestTheWordOfAnotherDeskIsCheckedAgainstTheAccount(t *testing.T) {
 	p := officetest.NewProvince(t)
 	s, desk := receiveVisitor(p, commune), p.Offices[island]
