@@ -5,12 +5,11 @@ import (
 	"time"
 
 	"motcua/directory"
-	"motcua/node/damage"
 )
 
 // takeLateBackup starts an office offline on an old disk, and lets it work there. Then its backup target answers.
 // The record excuses only the last seconds of the lost disk, so the laws want the work of both disks, and no number
-// twice.
+// twice. Half of the time, people also change records that both disks have.
 func (t *turn) takeLateBackup() {
 	code := t.someMachine()
 	if !t.hasCounter(code) {
@@ -19,12 +18,23 @@ func (t *turn) takeLateBackup() {
 
 	t.bringOnline(code)
 	image := t.imageOfSameTarget(code)
+	var shared []sharedRecord
+	if t.oneIn(2) {
+		shared = t.shareRecords(code)
+		t.takeImage(code)
+		image = t.hardware.images[len(t.hardware.images)-1]
+	}
+
 	earlier := len(t.dossiers)
 	t.serveVisitors(code, 0)
+	t.changeRecords(code, shared, lostDisk)
 	time.Sleep(backupLag + time.Second)
 
 	t.startCutOff(image)
-	t.must(func(t *turn) { t.serveVisitors(code, 1) }) // the laws may not meet the old disk alone
+	t.must(func(t *turn) { // the laws may not meet the old disk alone
+		t.serveVisitors(code, 1)
+		t.changeRecords(code, shared, oldDisk)
+	})
 	served := t.dossiers[earlier:]
 	if t.opensAtDesk(served[0]) {
 		t.fail("%s has %s while it is offline, so its disk is not old", code, served[0].code)
@@ -40,18 +50,11 @@ func (t *turn) takeLateBackup() {
 		return nil
 	})
 	time.Sleep(catchUpTime)
+	t.must(func(t *turn) {
+		t.checkConflicts(code, shared)
+		t.settleConflicts(code)
+	})
 	t.serveVisitors(code, 2)
-	t.settleConflicts(code)
-}
-
-// settleConflicts has the head end their alarm. Both disks have run their jobs, so both may have changed a record.
-func (t *turn) settleConflicts(code directory.OfficeCode) {
-	for _, g := range t.stored(code).Damage {
-		if g.Kind == damage.Conflict && g.State == damage.Open {
-			t.say("%d conflicts", g.Count)
-			t.desk(code, head).get("/desk/data").link("/conflict").fill("", "reason", "Đã đối chiếu với giấy tờ.").ok()
-		}
-	}
 }
 
 // opensAtDesk does not ask the API: after a rollback, that takes no key until the directory has answered.

@@ -122,9 +122,10 @@ func (t *turn) omitDestroyed(h *census.Holdings) {
 func (t *turn) checkCensus() {
 	c := t.census()
 	c.Retired = t.reforms.retired
-	for _, h := range c.Offices { // a submission has no chain before somebody accepts it
+	for code, h := range c.Offices { // a submission has no chain before somebody accepts it
 		h.Rows = slices.DeleteFunc(h.Rows, func(r store.Row) bool { return r.Kind == store.RowSubmission })
 		t.omitDestroyed(h)
+		t.omitForked(code, h)
 	}
 	checks := census.Checks()
 	delete(checks, "nothing is left to carry") // see hasDelivered

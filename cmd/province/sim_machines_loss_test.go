@@ -243,8 +243,12 @@ func (t *turn) settleLoss(code directory.OfficeCode) {
 	t.desk(code, head).get("/desk/data").link("/old-copy").fill("", "reason", "Đã đối chiếu với giấy tiếp nhận.").ok()
 }
 
-// explainsByLoss lets the audit name lost dossiers until the head has settled the loss.
+// explainsByLoss lets the audit name lost dossiers until the head has settled the loss, and forked ones always.
 func (t *turn) explainsByLoss(code directory.OfficeCode, d difference) bool {
+	if d.Kind == "chain_forked" {
+		isNamed := func(forked *toldDossier) bool { return slices.Contains(d.Records, forked.code) }
+		return slices.ContainsFunc(t.hardware.forked, isNamed)
+	}
 	return (d.Kind == "code_lost" || d.Kind == "actions_lost") && t.hasLostWork(code) && !t.mended
 }
 

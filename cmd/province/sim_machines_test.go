@@ -14,6 +14,7 @@ type machinesRecord struct {
 	outages  []*outage
 	repaired []*outage
 	images   []*diskImage
+	forked   []*toldDossier // that people have changed on both disks of a late backup
 	shares   []recovery.Share
 	bought   int // machines for moves and standbys
 }
