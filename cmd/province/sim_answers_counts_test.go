@@ -19,7 +19,8 @@ type figure struct{ field, cell string }
 // counts are the dossiers that an office must count, by their codes.
 type counts struct {
 	sure    map[figure][]string
-	unknown int // these may be in any number
+	unknown int    // these may be in any number
+	why     string // the model cannot tell one of them
 }
 
 // checkEveningCounts reads the reporting month of each office, in ordinary stories.
@@ -50,11 +51,11 @@ func (t *turn) lookUpAll() { t.eachDossier(func(*toldDossier, chainView) {}) }
 // checkCounts holds each office's report of some days against the model. The dossiers have just been looked up.
 func (t *turn) checkCounts(from, to directory.Date) {
 	for _, code := range t.running() {
-		if len(t.losses)+len(t.reforms.plans) > 0 || t.hadWrongClock() {
-			t.reach.noteAnswer("reports", false)
-			continue
+		attempt := t.whereReadable
+		if t.isClosed(code) { // it may have no head
+			attempt = t.try
 		}
-		t.whereReadable(func() { t.checkReport(code, from, to) })
+		attempt(func() { t.checkReport(code, from, to) })
 	}
 }
 
@@ -64,7 +65,7 @@ func (t *turn) checkReport(code directory.OfficeCode, from, to directory.Date) {
 		want := t.countsOf(code, from, to)
 		err := want.compare(t.figuresOf(code, from, to))
 		if err == nil {
-			t.reach.noteAnswer("reports", want.unknown == 0)
+			t.reach.canAnswer("reports", want.why)
 			return
 		}
 		if time.Now().After(deadline) {
@@ -80,7 +81,7 @@ func (t *turn) checkReport(code directory.OfficeCode, from, to directory.Date) {
 	}
 }
 
-// countsOf asks the model. A dossier counts at its office in charge, or at the counter if that office has no node.
+// countsOf asks the model.
 func (t *turn) countsOf(code directory.OfficeCode, from, to directory.Date) counts {
 	period := model.Span{From: from.Time(), To: to.AddDays(1).Time()}
 	if to == today() {
@@ -89,33 +90,105 @@ func (t *turn) countsOf(code directory.OfficeCode, from, to directory.Date) coun
 
 	c := counts{sure: map[figure][]string{}}
 	for _, d := range t.dossiers {
-		inCharge, travels := t.officeInCharge(d)
-		involved := d.keeper == code || travels && inCharge == code
-		if !involved || d.code == "" || d.changedTo != nil {
+		if d.code == "" || d.changedTo != nil || !slices.Contains(t.officesOf(d), code) {
 			continue
 		}
 
-		cutOff := travels && (!t.isOnline(d.keeper) || !t.isOnline(inCharge))
+		if t.mayBeGone(d) && !t.try(func() { t.lookUp(d) }) {
+			if _, travels := t.officeInCharge(d); travels || d.doomed && d.forCertification {
+				c.doubt("it is gone, and may still be counted")
+			}
+			continue
+		}
+
+		if d.seen.Accepted.IsZero() { // its acceptance is lost
+			continue
+		}
+
+		e := t.expect(d, d.seen)
+		cells := e.latest.CountsIn(period)
+		counting, unknown := t.whoCounts(d)
 		switch {
-		case cutOff || d.doomed:
-			c.unknown++
-		case d.forCertification && d.at.Before(period.To): // the record does not have when its entries were signed
-			c.unknown++
-		case !travels || inCharge == code:
-			c.add(d.code, t.termsOf(d).Field, t.expect(d, d.seen), period)
+		case len(cells) == 0 && e.inBooks == "":
+		case unknown != "":
+			c.doubt(unknown)
+		case counting != code:
+		case e.unjudged() != "":
+			c.doubt(e.unjudged())
+		case !slices.Equal(cells, e.earliest.CountsIn(period)):
+			c.doubt(dependsOnArrival)
+		default:
+			c.add(d.code, t.termsOf(d).Field, cells)
 		}
 	}
 	return c
 }
 
-func (c *counts) add(code, field string, e expectation, period model.Span) {
-	cells := e.latest.CountsIn(period)
-	known := e.unknown() == "" && slices.Equal(cells, e.earliest.CountsIn(period))
-	if len(cells) > 0 && !known {
-		c.unknown++
-		return
+// officesOf are those that may count a dossier.
+func (t *turn) officesOf(d *toldDossier) []directory.OfficeCode {
+	inCharge, travels := t.officeInCharge(d)
+	offices := []directory.OfficeCode{d.keeper, d.accepted.office, inCharge}
+	for _, line := range d.seen.timeline {
+		offices = append(offices, line.Office)
 	}
 
+	if travels && t.wasReformed(d) {
+		for _, p := range t.reforms.plans {
+			offices = append(offices, p.to...)
+		}
+	}
+	return offices
+}
+
+// whoCounts names the office in charge of a dossier, or the counter if that office has no node. A finished dossier
+// stays in the numbers of an office that closes, and an open one goes to the successor.
+func (t *turn) whoCounts(d *toldDossier) (_ directory.OfficeCode, unknown string) {
+	inCharge, travels := t.officeInCharge(d)
+	movesItsPart := func(p *toldPlan) bool {
+		endedBefore := !d.ended.IsZero() && d.ended.Before(p.on.Time())
+		return p.office == inCharge && !endedBefore
+	}
+	switch {
+	case travels && (!t.isOnline(d.keeper) || !t.isOnline(inCharge)):
+		return "", "the office in charge may not have heard from the counter"
+	case travels && (t.metReformOnItsWay(d, d.seen) || slices.ContainsFunc(t.closingsOf(d), movesItsPart)):
+		return "", "a reform may have changed the office in charge"
+	case travels:
+		return inCharge, ""
+	}
+
+	return t.lastInProgressAt(d), ""
+}
+
+// lastInProgressAt is the office that has a dossier in progress, or where it has ended. Its history also has the
+// hand-overs of its parts. A finished dossier moves without a line, until its keeper reopens it.
+func (t *turn) lastInProgressAt(d *toldDossier) (office directory.OfficeCode) {
+	isKeeper := func(code directory.OfficeCode) bool {
+		passesOn := func(p *toldPlan) bool { return p.office == office && slices.Contains(p.to, code) }
+		return code == d.keeper || slices.ContainsFunc(t.reforms.plans, passesOn)
+	}
+
+	leaves := false
+	for _, line := range d.seen.timeline {
+		switch {
+		case line.Event == "handed_over":
+			leaves = line.Office == office
+		case line.Event == "accepted", line.Event == "taken" && leaves:
+			office = line.Office
+			leaves = false
+		case line.Event == "reopened" && isKeeper(line.Office):
+			office = line.Office
+		}
+	}
+	return office
+}
+
+func (c *counts) doubt(why string) {
+	c.unknown++
+	c.why = why
+}
+
+func (c *counts) add(code, field string, cells []string) {
 	for _, cell := range cells {
 		figures := []figure{{"", cell}}
 		if cell != "ended" && cell != "apologised" { // the page has only their totals

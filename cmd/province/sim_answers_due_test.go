@@ -18,9 +18,8 @@ func (t *turn) checkDue(d *toldDossier, v chainView) {
 	t.checkTimes(d, v)
 
 	e := t.expect(d, v)
-	t.reach.noteAnswer("due dates", e.unknown() == "")
 	switch {
-	case e.unknown() != "":
+	case !t.reach.canAnswer("due dates", e.unknown()):
 		t.checkDueHasReason(d, v)
 	case !e.allows(v.Due):
 		t.fail("%s of %s is due on %v, want %v: %v", v.Code, d.procedure, v.Due, e, v.timeline)
@@ -50,7 +49,7 @@ func (e expectation) String() string {
 
 // checkTimes wants the actions on which deadlines depend in the history at their true times.
 func (t *turn) checkTimes(d *toldDossier, v chainView) {
-	if t.hadWrongClock() || t.lossSince(d.at) {
+	if t.lossSince(d.at) {
 		return
 	}
 
@@ -89,8 +88,7 @@ func (b *browser) showsDue(d *toldDossier, v chainView) *browser {
 		return b
 	}
 
-	b.t.reach.noteAnswer("dates on pages", e.unknown() == "")
-	if e.unknown() != "" {
+	if !b.t.reach.canAnswer("dates on pages", e.unknown()) {
 		return b
 	}
 	if found == nil {

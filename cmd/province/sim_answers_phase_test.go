@@ -1,6 +1,7 @@
 package province_test
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"slices"
@@ -86,16 +87,17 @@ func (t *turn) checkPosition(d *toldDossier, v chainView, exported exportedDossi
 
 // comparePosition reads a dossier in its keeper's API and export. It reads every portal too if the dossier has moved.
 func (t *turn) comparePosition(d *toldDossier, v chainView, exported map[string]string) error {
-	want := t.published().PositionAt(t.historyOf(d, v), time.Now())
-	known := want.Unknown == "" && !(t.hadWrongClock() && v.Status == dossier.StatusSupplement)
-	t.reach.noteAnswer("phases", known)
-	if !known {
+	history := t.historyOf(d, v)
+	entries, unknown := t.entriesOf(d, v)
+	history.Entries = entries
+	want := t.published().PositionAt(history, time.Now())
+	if !t.reach.canAnswer("phases", cmp.Or(unknown, want.Unknown)) {
 		return nil
 	}
 	t.noteRarePosition(want)
 
 	shown := model.Position{Phase: v.Phase, OnPaper: v.HolderName != ""}
-	if !v.Status.Ended() { // else the API says who had it last
+	if !v.Status.Ended() || v.Phase == "uncertified" { // else the API says who had it last
 		shown.Holder = string(v.Holder)
 	}
 	if shown != want {
@@ -135,6 +137,8 @@ func (t *turn) noteRarePosition(p model.Position) {
 	}
 }
 
+const dependsOnArrival = "it depends on the moment at which a transfer arrives"
+
 // punctuality is how the model judges a dossier. It is zero where the model cannot tell.
 type punctuality struct {
 	known   bool
@@ -149,9 +153,11 @@ func (t *turn) judge(d *toldDossier, v chainView) punctuality {
 
 	e := t.expect(d, v)
 	earliest, latest := judgeNow(e.earliest), judgeNow(e.latest)
-	known := e.unknown() == "" && !e.onItsWay && earliest == latest
-	t.reach.noteAnswer("punctuality", known)
-	if !known {
+	unknown := e.unjudged()
+	if unknown == "" && (e.onItsWay || earliest != latest) {
+		unknown = dependsOnArrival
+	}
+	if !t.reach.canAnswer("punctuality", unknown) {
 		return punctuality{}
 	}
 	return latest

@@ -38,10 +38,15 @@ type toldOutage struct {
 // is asked for the earliest and for the latest.
 type expectation struct {
 	earliest, latest model.Dossier
-	onItsWay         bool // to the office in charge
+	onItsWay         bool   // to the office in charge
+	inBooks          string // why the record does not know its entries, or ""
 }
 
+// unknown says why the model cannot tell the due date, or is "".
 func (e expectation) unknown() string { return cmp.Or(e.earliest.Unknown, e.latest.Unknown) }
+
+// unjudged says why the model cannot tell whether the dossier was on time, or is "".
+func (e expectation) unjudged() string { return cmp.Or(e.unknown(), e.inBooks) }
 
 // timeOf is when an event first happened, or zero.
 func (v chainView) timeOf(event string) time.Time {
@@ -75,10 +80,6 @@ func (v chainView) settledAt() time.Time {
 	return time.Time{}
 }
 
-func (s *simulation) hadWrongClock() bool {
-	return slices.ContainsFunc(s.made, func(t *turn) bool { return t.name == "wrong-clock" })
-}
-
 // officeInCharge also tells whether that is another office with a node than the one which accepted the dossier.
 func (s *simulation) officeInCharge(d *toldDossier) (_ directory.OfficeCode, isOtherNode bool) {
 	code := directory.OfficeCode(s.filingOf(d).Office)
@@ -102,6 +103,13 @@ func (t *turn) expect(d *toldDossier, v chainView) (e expectation) {
 	e.earliest = t.replay(d, v, first, -clockSlack)
 	e.latest = t.replay(d, v, last, clockSlack)
 	e.latest.Unknown = cmp.Or(t.whyUnknown(d, v), e.latest.Unknown)
+
+	if v.count("served") > 0 {
+		var entries []model.Entry
+		entries, e.inBooks = t.entriesOf(d, v)
+		e.earliest.Certify(entries)
+		e.latest.Certify(entries)
+	}
 	return e
 }
 
@@ -200,13 +208,18 @@ func (t *turn) outagesOf(d *toldDossier, v chainView) (all []toldOutage) {
 func (t *turn) whyUnknown(d *toldDossier, v chainView) string {
 	_, travels := t.officeInCharge(d)
 	mayBePartial := func(a toldAction) bool { return a.form.Get("keep-rest") != "" }
-	switch hadOutage := len(t.answers.outages) > 0; {
-	case t.hadWrongClock():
-		return "a clock was wrong"
-	case len(t.reforms.plans) > 0 && (travels || hadOutage):
+	isLostRequest := func(a toldAction) bool { return t.transferMayBeLost(a.at) }
+	isLostOrder := func(o toldOutage) bool { return o.at.After(d.at) && t.transferMayBeLost(o.at) }
+	isLaterOrder := func(o toldOutage) bool { return o.at.After(d.at) }
+	switch {
+	case travels && t.metReformOnItsWay(d, v):
 		return "a reform may have changed the office in charge"
-	case t.lossSince(d.at) && (travels || hadOutage || len(d.requests) > 0):
-		return "an arrival, an order or a reply may be lost"
+	case t.wasReformed(d) && slices.ContainsFunc(t.answers.outages, isLaterOrder):
+		return "a reform may have changed who orders an outage"
+	case travels && t.transferMayBeLost(d.at):
+		return "an arrival may be lost"
+	case slices.ContainsFunc(d.requests, isLostRequest) || slices.ContainsFunc(t.answers.outages, isLostOrder):
+		return "an order or a reply may be lost"
 	case slices.ContainsFunc(d.recorded("supplemented"), mayBePartial):
 		return "a supplement may have come in part"
 	}
@@ -222,4 +235,22 @@ func (t *turn) whyUnknown(d *toldDossier, v chainView) string {
 		}
 	}
 	return ""
+}
+
+// closingsOf are the plans that have closed, since its filing, an office that has received a dossier or is in charge
+// of it. They may be taken back.
+func (t *turn) closingsOf(d *toldDossier) []*toldPlan {
+	inCharge, _ := t.officeInCharge(d)
+	return slices.DeleteFunc(slices.Clone(t.reforms.plans), func(p *toldPlan) bool {
+		concerned := p.office == d.office || p.office == inCharge
+		return !concerned || p.isAhead() || p.on.Time().Before(d.at)
+	})
+}
+
+func (t *turn) wasReformed(d *toldDossier) bool { return len(t.closingsOf(d)) > 0 }
+
+// metReformOnItsWay tells whether an office closed before the counter had heard of a dossier's arrival.
+func (t *turn) metReformOnItsWay(d *toldDossier, v chainView) bool {
+	arrived := cmp.Or(v.timeOf("arrived"), time.Now())
+	return slices.ContainsFunc(t.closingsOf(d), func(p *toldPlan) bool { return p.on.Time().Before(arrived) })
 }

@@ -2,12 +2,15 @@ package province_test
 
 import (
 	"cmp"
+	"encoding/json"
 	"go/build"
 	"net/url"
 	"strings"
 	"testing"
 
 	"motcua/cmd/province/testdata/model"
+	"motcua/directory/holiday"
+	"motcua/directory/khanhhoa"
 )
 
 func TestTheModelSharesNoCode(t *testing.T) {
@@ -55,9 +58,24 @@ func (s *simulation) published() *model.Tables {
 	if s.answers.tables == nil {
 		tables, err := model.Read(s.tables)
 		s.fatal(err)
+		tables.Calendar = s.calendarOfCentury()
 		s.answers.tables = tables
 	}
 	return s.answers.tables
+}
+
+// calendarOfCentury is the published calendar, with the days off that the law gives in the years that are not
+// announced. Package holiday has its own tests of those, so the model takes them as a table.
+func (s *simulation) calendarOfCentury() (c model.Calendar) {
+	var years []int
+	for ahead := range 100 {
+		years = append(years, firstDay.Time().Year()+ahead)
+	}
+
+	table, err := json.Marshal(holiday.Complete(khanhhoa.Calendar(), years...))
+	s.fatal(err)
+	s.fatal(json.Unmarshal(table, &c))
+	return c
 }
 
 // filingOf is what was typed to file a dossier, before any correction.

@@ -63,7 +63,8 @@ type caseNotes struct {
 	channel    channel
 	filed      url.Values // what was typed and chosen: at the counter, or in the portal's guide and forms
 	accepted   told
-	collected  told // at another office
+	collected  told   // at another office
+	priced     []told // by an officer who has typed a fee
 	actions    []toldAction
 	requests   []toldAction // replies and stops, which take effect when they arrive
 	seen       chainView    // at the last look

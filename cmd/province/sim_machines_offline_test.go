@@ -96,6 +96,7 @@ func (t *turn) enterLostEntry(lost *toldEntry, fee *booking) {
 
 	again := t.certifyCopy(lost.office, lost.visit.applicant, lost.title, typed...)
 	t.money.entries = slices.DeleteFunc(t.money.entries, func(e *toldEntry) bool { return e == lost })
+	again.signed = again.told // it has left the office with its stamp
 
 	if again.ref() != lost.ref() {
 		t.fail("the stamp says %s, and the entry is %s", lost.ref(), again.ref())

@@ -215,13 +215,13 @@ func (t *turn) checkCredit(c *bankCredit) {
 
 // checkMissedTransfers wants just those listed that the bank lacks: after ten days, or once it reports a later day.
 func (t *turn) checkMissedTransfers(code directory.OfficeCode) {
-	known := t.isUndisturbed(code) && t.hasTime(code)
-	isElsewhere := func(x *toldTransfer) bool { return x.office != code }
-	transfers := slices.DeleteFunc(slices.Clone(t.money.transfers), isElsewhere)
+	var got, want, known []string
+	for _, x := range t.money.transfers {
+		if x.office != code || !t.reach.canAnswer("transfers", t.whyTransferIsUnknown(x)) {
+			continue
+		}
+		known = append(known, x.dossier.code)
 
-	var got, want []string
-	for _, x := range transfers {
-		t.reach.noteAnswer("transfers", known)
 		day := directory.DateOf(x.at)
 		isLater := func(c *bankCredit) bool { return c.office == code && directory.DateOf(c.at) > day }
 		overdue := today() > day.AddDays(10) || slices.ContainsFunc(t.money.credits, isLater)
@@ -229,16 +229,36 @@ func (t *turn) checkMissedTransfers(code directory.OfficeCode) {
 			want = append(want, fmt.Sprint(x.dossier.code, ": ", x.standing))
 		}
 	}
-	if !known || len(transfers) == 0 {
+	if len(known) == 0 {
 		return
 	}
 
 	for _, row := range t.desk(code, head).get("/desk/credits").shows().bookRows("Mã, số") {
-		got = append(got, fmt.Sprint(row["Mã, số"], ": ", amountIn(row[amountColumn])))
+		if slices.Contains(known, row["Mã, số"]) || t.isUndisturbed(code) {
+			got = append(got, fmt.Sprint(row["Mã, số"], ": ", amountIn(row[amountColumn])))
+		}
 	}
 	slices.Sort(got)
 	slices.Sort(want)
 	if !slices.Equal(got, want) {
 		t.fail("%s misses the transfers %q, want %q", code, got, want)
 	}
+}
+
+// whyTransferIsUnknown names what keeps the record from telling whether a transfer is listed, or is "". It is the same
+// for all transfers of a dossier at one office.
+func (t *turn) whyTransferIsUnknown(x *toldTransfer) string {
+	d := x.dossier
+	isLostCredit := func(c *bankCredit) bool { return c.office == x.office && t.mayBeLost(c.told) }
+	switch {
+	case !t.hasTime(x.office):
+		return "the office doubts its clock"
+	case d.doomed || !t.mustBeBooked(d.told):
+		return "the dossier may be lost or destroyed"
+	case t.wasReformed(d) || d.accepted.office != x.office:
+		return "a reform may have parted a transfer from its dossier"
+	case slices.ContainsFunc(t.money.credits, isLostCredit):
+		return "a bank statement may be lost"
+	}
+	return t.whyBillIsUnknown(d)
 }

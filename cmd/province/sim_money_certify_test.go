@@ -25,7 +25,9 @@ type toldEntry struct {
 	title        string // no other document has it
 	fee          int
 	struck       bool
-	recalled     bool   // in a closed year, where its fee stays
+	recalled     bool // in a closed year, where its fee stays
+	signed       told
+	voided       told   // by the strike or the recall
 	file         string // its signed electronic copy
 	pickUpCode   string
 }
@@ -241,6 +243,7 @@ func (t *turn) signPiles(code directory.OfficeCode, ticks func(ref string) bool)
 			f.Values["entry"] = slices.DeleteFunc(f.Choices["entry"], func(ref string) bool { return !ticks(ref) })
 			if len(f.Values["entry"]) > 0 {
 				signed += amountIn(b.send(f, nil, "pin", trial.PIN).ok().url.Query().Get("signed"))
+				t.noteSigned(code, f.Values["entry"])
 			}
 		}
 	}

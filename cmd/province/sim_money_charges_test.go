@@ -143,6 +143,7 @@ func (t *turn) noteTypedFee(d *toldDossier, sent url.Values) {
 	c := charge{prices: prices, relief: sent.Get("relief"), said: true, actions: len(d.actions), setAt: len(d.actions)}
 	c.total = t.tariffsAt(d.keeper).Total(o, prices, c.relief)
 	t.money.typedCharges[d] = c
+	d.priced = append(d.priced, t.toldAt(d.keeper))
 }
 
 // lowerFee follows the refund of an amount, before that is booked. What was paid too much goes back first.
@@ -170,6 +171,24 @@ func (t *turn) isOverpaid(chain string) bool {
 	})
 }
 
+// whyBillIsUnknown names what keeps the record from telling what a dossier costs and has paid, or is "".
+func (t *turn) whyBillIsUnknown(d *toldDossier) string {
+	moments := append([]told{d.told, d.accepted}, d.priced...)
+	for _, a := range d.actions {
+		moments = append(moments, a.told)
+	}
+	for _, x := range t.money.bookings {
+		if x.dossier == d {
+			moments = append(moments, x.told)
+		}
+	}
+
+	if slices.ContainsFunc(moments, t.mayBeLost) {
+		return "a part of the bill may be lost"
+	}
+	return ""
+}
+
 // checkFee holds what an accepted dossier proposes, charges and asks for against the model.
 func (t *turn) checkFee(d *toldDossier, v chainView) {
 	if d.forCertification || v.Accepted.IsZero() { // see [turn.checkEntries]
@@ -178,11 +197,11 @@ func (t *turn) checkFee(d *toldDossier, v chainView) {
 
 	o := t.orderOf(d, len(d.actions))
 	prices := t.tariffsAt(d.keeper).Prices(o)
-	known := !t.lossSince(d.at)
+	unknown := t.whyBillIsUnknown(d)
 	if len(prices) > 0 {
-		t.reach.noteAnswer("fees", known)
+		t.reach.canAnswer("fees", unknown)
 	}
-	if !known {
+	if unknown != "" {
 		return
 	}
 

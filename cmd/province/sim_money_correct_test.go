@@ -15,6 +15,7 @@ func (t *turn) strikeOut() {
 	if len(b.links("/recall")) > 0 {
 		b.link("/recall").fill("/recall", "why", "Bản chính giả").ok()
 		e.recalled = true
+		e.voided = t.toldAt(b.office)
 		return
 	}
 	f := b.link("/strike").form("/strike")
@@ -28,6 +29,7 @@ func (t *turn) strikeOut() {
 		t.pass("refused: %v", b)
 	}
 	e.struck = true
+	e.voided = t.toldAt(b.office)
 	e.visit.unsettled = true
 	if refunds && !refused {
 		t.noteBookings(b, e.visit.toldDossier, before, amountIn(f.Values.Get("difference")))

@@ -146,7 +146,7 @@ func (t *turn) notePayment(b *browser, d *toldDossier, before []billLine, handed
 // askedFor is the amount in the form for a payment. It must be the model's debt.
 func (t *turn) askedFor(d *toldDossier, f webclient.Form) int {
 	asked := amountIn(f.Values.Get("amount"))
-	known := d.isCasework() && t.chargeOf(d).said && !t.lossSince(d.at)
+	known := d.isCasework() && t.chargeOf(d).said && t.whyBillIsUnknown(d) == ""
 	if known && asked != t.debtOf(d) {
 		t.fail("%s of %s is asked for %d đồng, want %d", d.code, d.procedure, asked, t.debtOf(d))
 	}

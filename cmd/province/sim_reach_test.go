@@ -30,6 +30,7 @@ type reach struct {
 	occupied                    map[string]bool // the places of those tables
 	pairs                       map[pair]bool
 	answers                     map[string]tally // by their kind, such as "due dates"
+	abstentions                 map[string]int   // by their reason
 }
 
 // A tally tells how often a value was held against the simulator's own answer, and how often it had none.
@@ -41,7 +42,7 @@ type pair struct{ action, upheaval string }
 func newReach() *reach {
 	return &reach{
 		declared: map[string]bool{}, reached: map[string]bool{}, occupied: map[string]bool{}, pairs: map[pair]bool{},
-		answers: map[string]tally{}, procedures: map[string]bool{},
+		answers: map[string]tally{}, procedures: map[string]bool{}, abstentions: map[string]int{},
 	}
 }
 
@@ -69,9 +70,28 @@ func (r *reach) noteAnswer(kind string, checked bool) {
 	r.answers[kind] = n
 }
 
+// canAnswer counts a check, and tells whether it can be made. Unknown is the reason why it cannot, or "".
+func (r *reach) canAnswer(kind, unknown string) bool {
+	r.noteAnswer(kind, unknown == "")
+	if unknown != "" {
+		r.abstentions[unknown]++
+	}
+	return unknown == ""
+}
+
 func (r *reach) answered() (line string) {
+	var all tally
 	for _, kind := range slices.Sorted(maps.Keys(r.answers)) {
-		line += fmt.Sprintf("; %s: %d checked, %d not", kind, r.answers[kind].checked, r.answers[kind].unknown)
+		n := r.answers[kind]
+		line += fmt.Sprintf("; %s: %d checked, %d not", kind, n.checked, n.unknown)
+		all.checked += n.checked
+		all.unknown += n.unknown
+	}
+	line += fmt.Sprintf("; in all: %d checked, %d not", all.checked, all.unknown)
+
+	commonestFirst := func(a, b string) int { return r.abstentions[b] - r.abstentions[a] }
+	for _, reason := range slices.SortedFunc(maps.Keys(r.abstentions), commonestFirst) {
+		line += fmt.Sprintf("\n%6d not checked: %s", r.abstentions[reason], reason)
 	}
 	return line
 }

@@ -16,7 +16,6 @@ type Calendar struct {
 
 type calendarYear struct {
 	Year   int
-	Final  bool // the government has announced its days off
 	Off    []dayOff
 	Worked []string
 }
@@ -46,19 +45,9 @@ func earlier(a, b time.Time) time.Time {
 	return b
 }
 
-func (c Calendar) yearOf(at time.Time) calendarYear {
-	return first(c.Years, func(y calendarYear) bool { return y.Year == day(at).Year() })
-}
-
-// knows tells whether the days off in a span are known. No year has a holiday from 4 to 16 January.
-func (c Calendar) knows(s Span) bool {
-	from, to := day(s.From), day(s.To)
-	beforeTet := from.Year() == to.Year() && from.YearDay() >= 4 && to.YearDay() <= 16
-	return c.yearOf(to).Final || beforeTet
-}
-
 func (c Calendar) isWorked(midnight time.Time) bool {
-	year, date := c.yearOf(midnight), midnight.Format(time.DateOnly)
+	year := first(c.Years, func(y calendarYear) bool { return y.Year == midnight.Year() })
+	date := midnight.Format(time.DateOnly)
 	if midnight.Weekday() == time.Saturday || midnight.Weekday() == time.Sunday {
 		return slices.Contains(year.Worked, date)
 	}

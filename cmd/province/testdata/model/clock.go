@@ -93,9 +93,6 @@ func (c *Clock) setDue(due time.Time) {
 	if !c.Extended {
 		c.Original = due
 	}
-	if !c.tables.Calendar.knows(Span{c.start, due}) {
-		c.Unknown = "the year's days off are not announced"
-	}
 }
 
 // typed is the form of an action whose effect depends on it.

@@ -8,7 +8,7 @@ import (
 
 // A History is what has happened to a dossier. The events of a part follow the request for it.
 type History struct {
-	Office   string // that has the dossier, while there is no event
+	Office   string // that has the dossier at present
 	Route    []Step
 	Events   []Event
 	OnPaper  bool // the original of its last result is a sheet of paper
@@ -17,6 +17,8 @@ type History struct {
 
 	Results, Sheets int    // how many results it has had, and how many of them on paper
 	Desk            string // where the applicant collects, if that is another office
+
+	Entries []Entry // in the books of certification
 }
 
 // A Step is one of a route, with the office that does it.
@@ -97,7 +99,7 @@ func (t *Tables) PositionAt(h History, now time.Time) Position {
 
 	switch {
 	case w.ending == "served":
-		return Position{Unknown: "only the books of certification know"}
+		return w.positionInBooks()
 	case w.ending != "":
 		return Position{Phase: w.ending}
 	}

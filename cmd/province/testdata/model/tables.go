@@ -1,7 +1,8 @@
 // Package model gives the simulator its own answers: phases, due dates, fees and each office's counts. It is pure.
 //
 // It follows the manual, and shares no code with the product. Its inputs are the published tables, as JSON, and what
-// people typed and when. Never give it a date, fee or count that the product has computed.
+// people typed and when. Never give it a due date, fee or count that the product has computed. Its calendar must list
+// the days off of every year, also of those that are not announced.
 package model
 
 import (
