@@ -1,6 +1,7 @@
 package certify
 
 import (
+	"cmp"
 	"errors"
 	"reflect"
 	"strings"
@@ -26,8 +27,26 @@ func (b *Books) rejoin(t *store.Tx, v store.Versions) (bool, error) {
 		})
 	case lifecycle.Book(lastSigners), lifecycle.Book(opened):
 		return v.Both, nil
+	case lifecycle.Book(covers):
+		return lifecycle.Combine(v, func(ours, theirs cover) error { return rejoinCover(t, v.Row.Name, ours, theirs) })
 	}
 	return numbers.Rejoin(t, v)
+}
+
+// rejoinCover keeps what each disk knows of a series. An old disk notes by itself the numbers that it has lost, and
+// that must not undo a closing. Of two closings, this node's stays.
+func rejoinCover(t *store.Tx, series string, ours, theirs cover) error {
+	closedTwice := ours.Closing != nil && theirs.Closing != nil && ours.Closing.At != theirs.Closing.At
+	if closedTwice {
+		return lifecycle.Conflict(series)
+	}
+
+	ours.Closing = cmp.Or(ours.Closing, theirs.Closing)
+	ours.Volume = max(ours.Volume, theirs.Volume)
+	if theirs.Seen.Number > ours.Seen.Number {
+		ours.Seen = theirs.Seen
+	}
+	return covers.Put(t, series, ours)
 }
 
 func (b *Books) rejoinEntry(t *store.Tx, v store.Versions) (bool, error) {
