@@ -61,6 +61,7 @@ func (t *turn) destroyRecords() {
 	t.hits(l.office)
 	t.repairAll()
 	t.finishHandOvers()
+	t.letCountersFollowMergers()
 	before := t.statisticsOf(l)
 	t.try(func() { t.takeImage(l.office) })
 	reformComes := slices.ContainsFunc(t.reforms.plans, (*toldPlan).isAhead) // an open dossier counts where it goes
@@ -71,6 +72,17 @@ func (t *turn) destroyRecords() {
 	}
 	if after := t.statisticsOf(l); after != before {
 		t.fail("the statistics of %s were\n%s\nand are\n%s", l.office, before, after)
+	}
+}
+
+// letCountersFollowMergers runs the jobs by which a counter has its open dossiers counted by the successor of their
+// office in charge. That may take ten minutes: one job marks the dossiers, and another sends their numbers.
+func (t *turn) letCountersFollowMergers() {
+	if len(t.reforms.plans) == 0 {
+		return
+	}
+	for range 2 {
+		t.runJobs()
 	}
 }
 
