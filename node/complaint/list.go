@@ -39,17 +39,15 @@ func (c Case) wasSentTo(office string) bool {
 	return slices.ContainsFunc(c.Entries, func(e Entry) bool { return e.To == office })
 }
 
-// listed reads the cases of an index whose names lie between two prefixes, and keeps some of them.
-func listed(
-	r *Register, index store.Book[string], first, last string, keep func(name string, c Case) bool,
-) (out []Case, err error) {
+// listed reads the cases of an index whose names lie between two prefixes.
+func listed(r *Register, index store.Book[string], first, last string) (out []Case, err error) {
 	err = r.Store.View(func(t *store.Tx) error {
 		return index.Each(t, "", first, func(name, code string) (bool, error) {
 			if name > last && !strings.HasPrefix(name, last) {
 				return false, nil
 			}
 			c, known, err := cases.Get(t, idOf(code).String())
-			if known && keep(name, c) {
+			if known {
 				out = append(out, c)
 			}
 			return true, err
@@ -67,14 +65,15 @@ func (r *Register) Waiting(a directory.Account) ([]Case, error) {
 }
 
 func (r *Register) waiting() ([]Case, error) {
-	all, err := listed(r, open, "", "", func(_ string, c Case) bool { return r.holds(c) && c.Open() })
+	all, err := listed(r, open, "", "")
 	sorting.SortFunc(all, func(a, b Case) int { return a.Due().Compare(b.Due()) })
 	return all, err
 }
 
 // Overdue lists the cases with which this office is late. The caller shows their contents to nobody.
 func (r *Register) Overdue() ([]Case, error) {
-	return listed(r, open, "", "", func(_ string, c Case) bool { return r.holds(c) && c.Overdue(r.Now()) })
+	all, err := listed(r, open, "", "")
+	return slices.DeleteFunc(all, func(c Case) bool { return !c.Overdue(r.Now()) }), err
 }
 
 // Received lists the cases that [Register.Count] counts and the inherited ones, the latest first.
@@ -90,9 +89,8 @@ func (r *Register) Received(a directory.Account, from, to directory.Date) ([]Cas
 }
 
 func (r *Register) received(from, to directory.Date) ([]Case, error) {
-	return listed(r, byArrival, string(from), string(to), func(name string, c Case) bool {
-		return r.holds(c) && strings.HasPrefix(name, string(dayOf(c.Arrival())))
-	})
+	all, err := listed(r, byArrival, string(from), string(to))
+	return slices.DeleteFunc(all, func(c Case) bool { return !r.holds(c) }), err
 }
 
 // Mine lists the cases of an account that this node knows, the latest first.

@@ -21,9 +21,7 @@ func Aged() store.Walk {
 func Unsettled(t *store.Tx) (out []Credit, err error) {
 	err = open.Each(t, "", "", func(_, name string) (bool, error) {
 		c, _, err := credits.Get(t, name)
-		if c.Open() {
-			out = append(out, c)
-		}
+		out = append(out, c)
 		return true, err
 	})
 	return out, err

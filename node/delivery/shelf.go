@@ -120,7 +120,7 @@ func (sh *Shelf) Waiting(a directory.Account) (out []Item, err error) {
 			return true, err
 		})
 	})
-	out = slices.DeleteFunc(out, func(i Item) bool { return !i.Waits() || !sh.mayReturn(a, i.Offer) })
+	out = slices.DeleteFunc(out, func(i Item) bool { return !sh.mayReturn(a, i.Offer) })
 	sorting.SortFunc(out, func(a, b Item) int { return cmp.Compare(a.Arrived, b.Arrived) })
 	return out, err
 }

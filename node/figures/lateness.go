@@ -46,7 +46,7 @@ func (ct *Counter) course(t *store.Tx, id digest.Digest) (out Course, err error)
 	if err != nil {
 		return out, err
 	}
-	entry, err := charge.OfPart(t, ct.Code, out.Row.Chain)
+	entry, err := charge.OfPart(t, out.Row.Chain)
 	if err != nil {
 		return out, err
 	}

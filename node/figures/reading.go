@@ -111,7 +111,7 @@ func (r *reading) ofRow(
 
 	var e charge.Entry
 	if i.Asked {
-		e, err = charge.OfPart(r.tx, r.counter.Code, chain)
+		e, err = charge.OfPart(r.tx, chain)
 	} else if i.Marks&report.Interlinked != 0 {
 		e, err = charge.Of(r.tx, chain)
 	}

@@ -178,7 +178,7 @@ func (b *Books) auditSigners(_ context.Context, _ reconcile.Scope, f *reconcile.
 				return true, nil
 			}
 			e, err := find(t, r)
-			if errors.Is(err, ErrNoEntry) { // the rows of a hand-over come in any order
+			if errors.Is(err, ErrNoEntry) { // its row is lost, and the index is not repaired yet
 				return true, nil
 			}
 			if err == nil && Waits(e) {

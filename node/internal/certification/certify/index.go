@@ -49,7 +49,7 @@ func searchWords(t *store.Tx, s certbook.Series, q Query) (out []certbook.Entry,
 	})
 	for _, n := range found[max(len(found)-MaxListed-1, 0):] {
 		e, err := find(t, certbook.Ref{Series: s, Number: n})
-		if errors.Is(err, ErrNoEntry) { // the rows of a hand-over come in any order
+		if errors.Is(err, ErrNoEntry) { // its row is lost, and the index is not repaired yet
 			continue
 		}
 		if err != nil {

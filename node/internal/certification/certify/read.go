@@ -186,7 +186,7 @@ func searchIn(t *store.Tx, s certbook.Series, q Query) (out []certbook.Entry, er
 			return true, nil
 		}
 		e, err := find(t, r)
-		if errors.Is(err, ErrNoEntry) { // the rows of a hand-over come in any order
+		if errors.Is(err, ErrNoEntry) { // its row is lost, and the index is not repaired yet
 			return true, nil
 		}
 		out = lastOf(out, e)

@@ -55,10 +55,8 @@ func (a Auditor) indexStates(t *store.Tx) (repaired, now indexState, _ error) {
 	err := errors.Join(errRepairs, errDamages, readRow(t, indexesRow, &repaired), readRow(t, reportRow, &last))
 
 	now = indexState{Repairs: repairs, Audit: repaired.Audit}
-	for _, table := range a.LifeCycles.All() {
-		for _, index := range table.Indexes {
-			now.Declared += fmt.Sprint(index.Places)
-		}
+	for _, index := range a.LifeCycles.Indexes() {
+		now.Declared += fmt.Sprint(index.Places)
 	}
 	for _, d := range damages {
 		if d.Kind == damage.Record && d.State() == damage.Open {

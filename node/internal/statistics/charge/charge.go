@@ -74,17 +74,12 @@ func Of(t *store.Tx, root digest.Digest) (Entry, error) {
 }
 
 // OfPart returns the entry by which this office counts the dossier of one of its child chains, or the zero Entry.
-func OfPart(t *store.Tx, here directory.OfficeCode, child digest.Digest) (Entry, error) {
+func OfPart(t *store.Tx, child digest.Digest) (Entry, error) {
 	root, found, err := rootOfPart.Get(t, child.String())
 	if !found {
 		return Entry{}, err
 	}
-
-	e, err := Of(t, root)
-	if e.Office != here {
-		return Entry{}, err
-	}
-	return e, err
+	return Of(t, root)
 }
 
 // Each calls fn with the figures that this office counts by entries, but for those settled before a moment.
