@@ -5,13 +5,13 @@ import (
 	"errors"
 	"fmt"
 	"slices"
-	"time"
 
 	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/node/dossier"
 	"motcua/node/internal/base/lazy"
 	"motcua/node/internal/casework/vouched"
+	"motcua/node/internal/records/lifecycle"
 	"motcua/node/ledger"
 	"motcua/node/peer"
 	"motcua/node/premises"
@@ -150,7 +150,7 @@ func (in inquiry) remove(t *store.Tx) error {
 
 // inquire asks for the account of a person, and links the dossiers to it unless a later confirmation is known.
 func (lk *Links) inquire(ctx context.Context, in inquiry) error {
-	if lk.mayBeOldDisk() {
+	if lifecycle.AwaitsBackup(lk.Store, lk.Now()) { // a link would fork a chain, and leave the backup's actions out
 		return errWaits
 	}
 
@@ -197,14 +197,4 @@ func (lk *Links) inquire(ctx context.Context, in inquiry) error {
 		_, err = lk.link(ctx, a, c.Office, lk.System())
 	}
 	return err
-}
-
-// mayBeOldDisk tells whether the backup may have later actions. A link would fork their chain, and leave them out.
-func (lk *Links) mayBeOldDisk() bool {
-	var doubt store.Doubt
-	err := lk.Store.View(func(t *store.Tx) (err error) {
-		doubt, err = store.DoubtOf(t)
-		return err
-	})
-	return err == nil && lk.Now().Sub(time.UnixMilli(doubt.Since)).Abs() < store.DoubtWait
 }

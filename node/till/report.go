@@ -16,6 +16,7 @@ import (
 	"motcua/node/ereceipt"
 	"motcua/node/internal/base/atom"
 	"motcua/node/internal/base/sorting"
+	"motcua/node/internal/records/lifecycle"
 	"motcua/node/ledger"
 	"motcua/node/signer"
 	"motcua/node/store"
@@ -99,7 +100,7 @@ func (rp *Reporter) Work(ctx context.Context) error {
 	if rp.Now().In(directory.Zone).Hour() < eveningHour {
 		until = until.AddDays(-1)
 	}
-	if rp.awaitsBackup() {
+	if lifecycle.AwaitsBackup(rp.Store, rp.Now()) { // it may show that the receipts are reported
 		until = "" // before every day
 	}
 	err := rp.Receipts.signWaiting(ctx)

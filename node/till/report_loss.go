@@ -54,13 +54,6 @@ func (b Books) certainSince(t *store.Tx) (int64, error) {
 	return loss + time.Second.Milliseconds(), nil // a loss is noted in whole seconds
 }
 
-// awaitsBackup tells that no summary is to be made by itself: the backup may show that its receipts are reported.
-func (rp *Reporter) awaitsBackup() bool {
-	var doubt store.Doubt
-	err := rp.Store.View(func(t *store.Tx) (err error) { doubt, err = store.DoubtOf(t); return err })
-	return err == nil && rp.Now().Sub(time.UnixMilli(doubt.Since)).Abs() < store.DoubtWait
-}
-
 // heldBefore returns the report as held if it was waiting at a loss, because it may have been delivered since. This
 // is not stored, so that a later version can still come back from a former successor.
 func (r Report) heldBefore(certain int64) Report {

@@ -2,6 +2,7 @@ package lifecycle
 
 import (
 	"errors"
+	"time"
 
 	"motcua/crypto/wire"
 	"motcua/directory"
@@ -60,6 +61,14 @@ func Deposited[T any](restore func(t *store.Tx, name string, fact T) error) Loss
 func (l Loss) AndLost(advice directory.Text) Loss {
 	l.Advice = advice
 	return l
+}
+
+// AwaitsBackup tells whether the disk may be an old image whose backup is still to answer. A job then puts off what
+// the backup may show to be done already.
+func AwaitsBackup(s *store.Store, now time.Time) bool {
+	var doubt store.Doubt
+	err := s.View(func(t *store.Tx) (err error) { doubt, err = store.DoubtOf(t); return err })
+	return err == nil && now.Sub(time.UnixMilli(doubt.Since)).Abs() < store.DoubtWait
 }
 
 func (l Loss) validate() error {
