@@ -12,6 +12,7 @@ import (
 	"motcua/directory"
 	"motcua/node/dossier"
 	"motcua/node/internal/casework/status"
+	"motcua/node/internal/certification/certbook"
 	"motcua/node/store"
 )
 
@@ -80,6 +81,7 @@ type listing struct {
 
 	submission *dossier.Signed // the first event of a submission that waits
 	hasEvents  bool            // that the row before did not have
+	lacksBooks bool            // it has ended at the counter, and its entries are not here
 	moved      bool            // it is settled otherwise than the row before said, without an event
 }
 
@@ -124,6 +126,8 @@ func (l *Ledger) rootListing(
 	if err := l.readBelowRoot(t, &d); UnlessDamaged(err) != nil {
 		return out, err
 	}
+
+	out.lacksBooks = s.Served && d.books.At == 0 && d.books.State != certbook.Unsigned
 
 	if !elsewhere && errPlan == nil {
 		summary := d.Summary()
@@ -201,7 +205,7 @@ func mayStay(before *store.Row, why cause) bool { return why != acting && before
 func (l *Ledger) followKeeper(s *dossier.State, row *store.Row) (elsewhere bool) {
 	here := string(l.Code)
 	outdated := row.Kind == 0 || row.Kind == store.RowSubmission || row.Updated < s.At
-	if outdated || s.Holds(here) && !(s.Ended() && hasEnded(row)) {
+	if outdated || s.Holds(here) && !s.Ended() {
 		return false
 	}
 

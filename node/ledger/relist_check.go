@@ -30,7 +30,8 @@ func (l *Ledger) Mislisted(t *store.Tx, stored store.Row) (field string, _ error
 	if err != nil || told.AsOf > want.track.AsOf { // a track is never set back
 		return "", UnlessDamaged(err)
 	}
-	if field := differingField(lastingTrack(told, byEdition), lastingTrack(*want.track, byEdition)); field != "" {
+	anyState := byEdition || want.lacksBooks // books that have left were right when they were here
+	if field := differingField(lastingTrack(told, anyState), lastingTrack(*want.track, anyState)); field != "" {
 		return "track's " + field, nil
 	}
 	return "", nil
@@ -75,9 +76,9 @@ func lasting(r store.Row, byEdition bool) lastingRow {
 	return out
 }
 
-func lastingTrack(tr directory.Track, byEdition bool) directory.Track {
+func lastingTrack(tr directory.Track, anyState bool) directory.Track {
 	tr.Checks = nil // later releases have more
-	if byEdition {
+	if anyState {
 		tr.State = ""
 	}
 	return tr
