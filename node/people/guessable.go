@@ -10,7 +10,7 @@ import (
 	"motcua/directory/fold"
 )
 
-// leastStrength is how many random characters a password must be worth. A run, a repeat, a year, a name or a local
+// leastStrength is how many random characters a password must be worth. A run, a repeat, a date, a name or a local
 // word is worth one. A common password or English word is worth up to three, by its rank.
 const leastStrength = 6
 
@@ -116,7 +116,7 @@ func strength(s []rune, known map[string]int) int {
 		for start := 0; start+leastRun <= end; start++ {
 			part := string(s[start:end])
 			worth := known[undisguised(part)]
-			isPattern := strings.Contains(before, part) || isRun(part) || isYear(part)
+			isPattern := strings.Contains(before, part) || isRun(part) || isDate(part)
 			if isPattern {
 				worth = 1
 			}
@@ -134,6 +134,8 @@ func isRun(s string) bool {
 	return strings.Contains(runs, s) || strings.Contains(runs, string(backwards))
 }
 
-func isYear(s string) bool {
-	return len(s) == 4 && strings.Trim(s, "0123456789") == "" && s >= "1900" && s < "2100"
+// isDate tells whether a text is a year, alone or after its day and month.
+func isDate(s string) bool {
+	year := s[max(len(s)-4, 0):]
+	return (len(s) == 4 || len(s) == 8) && strings.Trim(s, "0123456789") == "" && year >= "1900" && year < "2100"
 }

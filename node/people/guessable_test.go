@@ -17,6 +17,7 @@ func TestGuessablePasswords(t *testing.T) {
 		"hoa.thuhoa.thu", "Hoa.Thu@20272027", "nguyenthihoa1985", "0905817264", "P@ssw0rd123456!", "Mật khẩu 123456789",
 		"ma\u0323\u0302t kha\u0302\u0309u 123456", "anhyeuem123456", "Administrator1", "Abcd@1234567890",
 		"1234567890", "california", "California@2027", "basketball1", "Camranh@123456", "KhánhHòa2027!", "sotuphap@123",
+		"hoa15081985", "27031990thu",
 	} {
 		if !guessable(password, owner, offices) {
 			t.Errorf("%q is taken", password)
