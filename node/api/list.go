@@ -70,6 +70,9 @@ func (s *service) stateOf(r store.Row) state {
 		Certification: string(line.Certification), Unsigned: summary.Unsigned, Post: summary.Post,
 		ChangedTo: summary.ChangedTo(), GoesOn: summary.Next.Note,
 	}
+	if out.List == "unsigned" { // it only counts among the open dossiers, and the desk shows no such list
+		out.List = ""
+	}
 
 	if summary.Phase.Ended() {
 		out.Holder = r.Holder
