@@ -30,6 +30,8 @@ func (t *turn) entriesOf(d *toldDossier, v chainView) (entries []model.Entry, un
 			unknown = "an entry, its signature or its strike may be lost"
 		case keeper != v.at || !readable:
 			unknown = "a reform has parted a dossier from its entries"
+		case e.voided.office != "" && e.voided.office != e.office:
+			unknown = "a closed office does not learn of its keeper's strike"
 		}
 	}
 	return entries, unknown
