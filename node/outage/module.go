@@ -29,7 +29,6 @@ func (k *Clocks) tables() []lifecycle.Table {
 	return []lifecycle.Table{
 		{
 			Place:   lifecycle.Book(outages),
-			Indexes: []lifecycle.Index{lifecycle.IndexOf(outages, indexOutage, lifecycle.Book(unsettled))},
 			Title:   title,
 			Owner:   lifecycle.Office,
 			Persons: lifecycle.Staff,
@@ -41,12 +40,22 @@ func (k *Clocks) tables() []lifecycle.Table {
 			Loss: lost,
 		},
 		{
+			Place:   lifecycle.Book(unsettled),
+			Indexes: []lifecycle.Index{lifecycle.IndexOf(outages, indexOutage, lifecycle.Book(unsettled))},
+			Title:   title,
+			Owner:   lifecycle.Office,
+			Persons: lifecycle.Staff,
+			Kept:    lifecycle.UntilReplaced,
+			Merger:  lifecycle.Joined("outages", k.PackOrders, TakeOrder),
+			Loss:    lost,
+		},
+		{
 			Place:   lifecycle.Book(inherited),
 			Title:   title,
 			Owner:   lifecycle.Dossier(lifecycle.ByValue(chain)),
 			Persons: lifecycle.Staff,
 			Kept:    lifecycle.WithOwner,
-			Merger:  lifecycle.Joined("outages", k.PackOrders, TakeOrder),
+			Merger:  lifecycle.Follows,
 			Loss:    lifecycle.Regained,
 		},
 	}

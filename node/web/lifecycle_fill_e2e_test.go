@@ -315,7 +315,7 @@ func (w *fullProvince) declareOutage() {
 	b := w.clerk.get("/vi/desk/outages")
 	b.attach(b.form("/outages"), "tb.pdf", officetest.PDF, "other", "Điện lưới", "from", "8h 25/11/2026")
 	b.fill("/order", "number", "12/TB", "field", "*").sees()
-	w.expect("outage/inherited", deskPage("/outages"), "Điện lưới")
+	w.expect("outage/unsettled", deskPage("/outages"), "Điện lưới")
 	b.attach(b.get("/vi/desk/outages").form("/outages"), "tb.pdf", pdf, "other", "Cáp quang", "from", "7h 24/11/2026")
 	b.fill("/end", "to", "24/11/2026 08:00").sees()
 	w.expect("outage/all", deskPage("/outages"), "Cáp quang")

@@ -274,6 +274,7 @@ func (w *fullProvince) takeLateBackup() {
 	w.do(w.work()[2:]...)
 	w.finishFilling(6)
 	w.do(w.forbid)
+	officetest.MustOf(w.node.SelfAudit().Whole(w.t.Context())) // as the node does after a loss
 
 	w.compare(operation{
 		run: func() {
@@ -295,6 +296,7 @@ func (w *fullProvince) takeLateBackup() {
 			}))
 			w.startRecovery(w.node)
 			w.runJobs("directory/report", "directory/deposits", "reuse/pointers", "oversight/escalation", "records/audit")
+			w.citizen("hai") // a person's own data list each sign-in, also that of the next reading
 		},
 		reaches: func(table lifecycle.Table) bool { return table.Place.IsCore() },
 		writes: []string{

@@ -30,7 +30,7 @@ var ties = [][]string{
 	{`/desk/outgoing\?kind=TB&year`, "outgoing/entries", "dossiers", "restored"},
 
 	{`/desk/national`, "bridge/strays", "bridge/records"},
-	{`/data.zip`, "dossiers", "access log", "standing/"},
+	{`/data.zip`, "dossiers", "access log", "standing/", "signinlog/entries"},
 	{`/desk/registers/hand-over`, "dossiers"},
 	{`(/desk)?/complaints`, "complaint/cases"},
 	{`/desk/(takings|receipts|summaries)|/receipts`, "receipt"},

@@ -20,6 +20,7 @@ package lifecycle
 import (
 	"errors"
 	"fmt"
+	"slices"
 
 	"motcua/directory"
 	"motcua/node/store"
@@ -30,7 +31,7 @@ type Table struct {
 	Place store.Place
 	// Parts are further places with the same answers.
 	Parts []store.Place
-	// Indexes follow from the rows of the place or of a part.
+	// Indexes follow from the rows of a book, usually of the place.
 	Indexes []Index
 	// Title names the records as an officer would. Tables with one title are listed as one.
 	Title directory.Text
@@ -80,7 +81,7 @@ func (t Table) Places() []store.Place {
 	for _, x := range t.Indexes {
 		all = append(all, x.Places...)
 	}
-	return all
+	return slices.Compact(all) // a table may be nothing but an index
 }
 
 // Validate reports the questions that have no answer, and answers that contradict each other.
