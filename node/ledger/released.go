@@ -60,7 +60,7 @@ func (l *Ledger) Listing(s dossier.State, pl dossier.Plan, brought [][]dossier.S
 //
 // Deprecated: [Tree.Summary] has that.
 func (l *Ledger) WithBooks(s *dossier.State, summary status.Summary) status.Summary {
-	return summary.WithBooks(l.treeBefore(*s, dossier.Plan{}, nil).books.State.Phase(), string(l.Code))
+	return summary.WithBooks(l.treeBefore(*s, dossier.Plan{}, nil).books.State, string(l.Code))
 }
 
 // PutSubmission puts a submission on the desk.

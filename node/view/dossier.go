@@ -119,7 +119,7 @@ type Look struct {
 
 // Summary says where the dossier stands; of a child, where that part does.
 func (v Dossier) Summary() status.Summary {
-	return v.Sheet.Summary().WithBooks(v.Certification().Phase(), string(v.Office.Code))
+	return v.Sheet.Summary().WithBooks(v.Certification(), string(v.Office.Code))
 }
 
 // GoesOn is as [dossier.State.GoesOn]. Pages ask [Dossier.Summary].

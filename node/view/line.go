@@ -58,7 +58,7 @@ func (ls *Lists) Line(r store.Row) Line {
 		Status: dossier.Status(r.Status), Root: ls.Ref(r.Root, on), Holder: ls.Ref(r.Holder, on),
 		Updated: updated, Procedure: directory.Text{VI: r.Procedure}, Certification: ls.Certification(r),
 	}
-	l.Summary = ledger.RowSummary(&r).WithBooks(l.Certification.Phase(), r.Root)
+	l.Summary = ledger.RowSummary(&r).WithBooks(l.Certification, r.Root)
 	if r.Grave != nil { // figures still count it
 		l.Applicant = "—"
 	}

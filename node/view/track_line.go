@@ -55,7 +55,7 @@ func (t Track) Summary() status.Summary {
 		Code: t.Status, Office: string(t.Office.Code), Holder: string(t.Holder.Code), Due: int64(sheet.SecondsOf(t.Due)),
 		ChangedTo: t.ChangedTo, GoesOn: t.GoesOn,
 	}
-	return status.FromRecord(record).WithBooks(t.Certification.Phase(), record.Office)
+	return status.FromRecord(record).WithBooks(t.Certification, record.Office)
 }
 
 // putSummary also sets the released fields that tell a part of the summary.
@@ -129,7 +129,7 @@ func (pt *Portal) answeredTrack(a peer.Answer) Track {
 	t := pt.trackOf(*a.Track)
 	t.Fresh, t.Source = true, FromHolder
 	t.Certification = certbook.State(a.Certification)
-	t.putSummary(status.FromRecord(recordOf(a)).WithBooks(t.Certification.Phase(), string(t.Office.Code)))
+	t.putSummary(status.FromRecord(recordOf(a)).WithBooks(t.Certification, string(t.Office.Code)))
 	return t
 }
 

@@ -20,7 +20,7 @@ type Facts struct {
 
 // Of says where a dossier stands.
 func Of(f Facts) Summary {
-	return OfChain(f.Root, f.Plan).withResults(f.Root, f.Plan, f.Results).WithBooks(f.Books, f.Office)
+	return OfChain(f.Root, f.Plan).WithResults(f.Root, f.Plan, f.Results).WithBooks(f.Books, f.Office)
 }
 
 // OfChain says what one chain tells by itself. It is for the part that an office was asked for, and for comparing
@@ -136,9 +136,9 @@ func (s Summary) withDuty(duty dossier.Duty) Summary {
 	return s
 }
 
-// withResults adds the results of all chains of a dossier. An office that has reported may have corrected its result
+// WithResults is the step of [Of] that adds the results. An office that has reported may have corrected its result
 // since, and not signed the correction yet; or recalled it, so that nothing is left to return.
-func (s Summary) withResults(root *dossier.State, pl *dossier.Plan, all []dossier.Issue) Summary {
+func (s Summary) WithResults(root *dossier.State, pl *dossier.Plan, all []dossier.Issue) Summary {
 	switch {
 	case !s.Phase.StepsDone():
 		return s
@@ -171,15 +171,21 @@ func AllRecalled(root *dossier.State, pl *dossier.Plan, all []dossier.Issue) boo
 	return !slices.ContainsFunc(pl.Parts(*root), cameOnPaper)
 }
 
+// Books is what the books of certification say of a dossier. Phase is "" where they add nothing.
+type Books interface{ Phase() Phase }
+
+// Phase lets a phase stand for the [Books] that give it.
+func (p Phase) Phase() Phase { return p }
+
 // WithBooks is the last step of [Of], for a summary that was read from a [Record]. A counter ends the chain when it
 // enters a certification, so only an office's books know whether that was signed.
-func (s Summary) WithBooks(books Phase, office string) Summary {
-	if s.Phase != Returned || books == "" {
+func (s Summary) WithBooks(books Books, office string) Summary {
+	if s.Phase != Returned || books.Phase() == "" {
 		return s
 	}
 
 	s.Holder.Office = office
-	return s.in(books)
+	return s.in(books.Phase())
 }
 
 // WithoutBooks is the summary as rows and sheets have it. Every release reads the books beside them.

@@ -111,7 +111,7 @@ type Line struct {
 // Summary says where the dossier stands, as its applicant is told.
 func (l Line) Summary() status.Summary {
 	record := status.Record{Code: l.Status, GoesOn: l.GoesOn, Exact: l.Exact}
-	return status.FromRecord(record).WithBooks(l.Certification.Phase(), l.Root)
+	return status.FromRecord(record).WithBooks(l.Certification, l.Root)
 }
 
 // Draft is a submission that was not handed in.
