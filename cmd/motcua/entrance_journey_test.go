@@ -28,9 +28,33 @@ func TestTheWaysInInABrowser(t *testing.T) {
 	noError(t, tool.Post(t.Context(), "/publish", server.Publication{
 		Annexes: []directory.Annex{{Name: front.Annex, Body: []byte(`{"address": "` + door + `"}`)}},
 	}, nil))
+	j.awaitSharedSessions(tool)
+
 	byPasskey(j, b.person())
 	intoATool(j, b.person())
 	byTheNationAndTheDoor(j, b.person(), door)
+}
+
+// awaitSharedSessions waits until every office knows the door, and that vouchers are demanded. A session from before
+// that works only at its own office.
+func (j *journey) awaitSharedSessions(tool *admin.Client) {
+	ctx := j.t.Context()
+	eventually(j.t, func() error {
+		var status server.Status
+		if err := tool.Get(ctx, "/status", &status); err != nil {
+			return err
+		}
+		if !status.Vouchers.Demanded || status.Pending {
+			return fmt.Errorf("the edition is not final; vouchers wait for %v", status.Vouchers.WaitsFor)
+		}
+
+		for _, o := range j.demo.Status(ctx).Offices {
+			if o.Edition < status.Edition {
+				return fmt.Errorf("%s has edition %d, want %d", o.Slug, o.Edition, status.Edition)
+			}
+		}
+		return nil
+	})
 }
 
 func byPasskey(j *journey, b *browser) {
