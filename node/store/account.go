@@ -32,7 +32,7 @@ func (as Accounts) Put(a directory.Account) error {
 	if ok && !old.Waits && held.Version >= a.Version && !completes {
 		return nil
 	}
-	return as.setAccount(old, accountRow{Account: a})
+	return as.setAccount(accountRow{Account: a})
 }
 
 // PutProvisional keeps an account registered while the directory was out of reach. It fails with ErrTaken when the
@@ -44,7 +44,7 @@ func (as Accounts) PutProvisional(a directory.Account) error {
 		}
 		return as.tx.fail(err)
 	}
-	return as.setAccount(accountRow{}, accountRow{Account: a, Waits: true})
+	return as.setAccount(accountRow{Account: a, Waits: true})
 }
 
 // RefuseProvisional notes that the directory will not confirm an account. It goes on at this office alone, and is not
@@ -54,7 +54,7 @@ func (as Accounts) RefuseProvisional(id directory.AccountID) error {
 	if err != nil || !ok || !old.Waits {
 		return as.tx.fail(err)
 	}
-	return as.setAccount(old, accountRow{Account: old.Account, Refused: true})
+	return as.setAccount(accountRow{Account: old.Account, Refused: true})
 }
 
 // ConfirmRefused puts the directory's account in the place of one that it had refused: its owner has chosen another
@@ -64,7 +64,7 @@ func (as Accounts) ConfirmRefused(a directory.Account) error {
 	if err != nil || !ok || !old.Refused {
 		return as.tx.fail(err)
 	}
-	return as.setAccount(old, accountRow{Account: a})
+	return as.setAccount(accountRow{Account: a})
 }
 
 // Refused tells whether the directory has refused to confirm an account that was registered here.
@@ -73,37 +73,8 @@ func (as Accounts) Refused(id directory.AccountID) (bool, error) {
 	return row.Refused, err
 }
 
-func (as Accounts) setAccount(old, row accountRow) error {
-	id := string(row.Account.ID)
-	if old.Account.Login != row.Account.Login {
-		if err := as.moveLogin(id, old.Account.Login, row.Account.Login); err != nil {
-			return as.tx.fail(err)
-		}
-	}
-	if row.Waits != old.Waits {
-		var waits []byte
-		if row.Waits {
-			waits = mark
-		}
-		if err := as.tx.set(tAccountWait.named(id), waits); err != nil {
-			return err
-		}
-	}
-	return as.tx.put(tAccount.named(id), row)
-}
-
-// moveLogin points a login at an account; the old login only goes if it still points there.
-func (as Accounts) moveLogin(id, from, to string) error {
-	if from != "" {
-		if owner, ok, err := load[string](as.tx, tLogin.named(from)); err != nil {
-			return err
-		} else if ok && owner == id {
-			if err := as.tx.set(tLogin.named(from), nil); err != nil {
-				return err
-			}
-		}
-	}
-	return as.tx.put(tLogin.named(to), id)
+func (as Accounts) setAccount(row accountRow) error {
+	return as.tx.put(tAccount.named(string(row.Account.ID)), row)
 }
 
 // ByID returns the copy of an account, ErrNotFound if this node has none. Provisional tells that the directory

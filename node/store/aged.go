@@ -2,7 +2,6 @@ package store
 
 import (
 	"encoding/binary"
-	"errors"
 	"math"
 
 	"motcua/crypto/digest"
@@ -51,12 +50,7 @@ func WalkNotices(t *Tx, from string, fn func(string, Aged) bool) error {
 		if !ok {
 			return true, err
 		}
-		remove := func() (err error) {
-			if entry := n.entry(); entry != nil {
-				err = t.set(entry, nil)
-			}
-			return errors.Join(err, t.set(noticeKey(n), nil))
-		}
+		remove := func() error { return t.set(noticeKey(n), nil) }
 		return fn(string(k[1:]), Aged{max(n.At, n.When), []digest.Digest{n.Chain}, n.State == NoticeWaits, remove}), nil
 	})
 }

@@ -41,9 +41,9 @@ func (v Versions) Backup() *Tx { return v.Later.tx }
 // Mentions tells whether the row's key, or its value in the branch, has one of some names.
 func (v Versions) Mentions(names *mention.Set) bool { return names.In(v.Row.key) || names.In(v.Theirs) }
 
-// unmerged are written with each chain that arrives, or describe one database.
+// unmerged are written with each chain that arrives, follow from other rows, or describe one database.
 var unmerged = slices.Concat(
-	[]table{tEvent, tHead, tSubmission, tRowCode, tRowAlias, tTrack, tTrackWaits},
+	[]table{tEvent, tHead, tSubmission, tRowCode, tRowAlias, tTrack}, ownIndexes,
 	coreParts["lists"], coreParts["payments"], coreParts["log"], coreParts["feed"], coreParts["upkeep"],
 )
 
@@ -190,7 +190,7 @@ func writtenAfter(t *Tx, k key, version uint64) bool {
 func joinCore(t *Tx, v Versions) (done bool, err error) {
 	inBoth := v.Ours != nil && v.Theirs != nil
 	switch tb := table(v.Row.key[0]); {
-	case tb == tOutgoing, tb == tWaiting:
+	case tb == tOutgoing:
 		t.then(func(s *Store) { s.queue.doubt() })
 	case tb == tReceipt && v.Ours == nil && !v.Both:
 		r, err := decode[record.Record](v.Theirs)

@@ -31,14 +31,11 @@ type draftRow struct {
 
 // Put stores a draft.
 func (ds Drafts) Put(d Draft) error {
-	if err := dropDraftEntries(ds.tx, d.ID); err != nil {
+	if err := dropDraftParts(ds.tx, d.ID); err != nil {
 		return ds.tx.fail(err)
 	}
 	if len(d.Body) > MaxDraft {
 		return ds.tx.fail(fmt.Errorf("draft of %d KiB, at most %d: %w", len(d.Body)>>10, MaxDraft>>10, ErrTooLarge))
-	}
-	if err := ds.tx.set(draftKey(d), mark); err != nil {
-		return err
 	}
 	r := draftRow{Draft: d}
 	r.Body = d.Body[:min(len(d.Body), draftPart)]
@@ -53,18 +50,13 @@ func (ds Drafts) Put(d Draft) error {
 
 func draftKey(d Draft) key { return tDraftOwner.named(d.Account).late(d.Updated).text(d.ID) }
 
-// dropDraftEntries removes the further parts of a draft, and its entry in the index.
-func dropDraftEntries(t *Tx, id string) error {
-	old, ok, err := load[draftRow](t, tDraft.named(id))
-	if err != nil || !ok {
-		return err
-	}
+// dropDraftParts removes the further parts of a draft.
+func dropDraftParts(t *Tx, id string) error {
+	old, _, err := load[draftRow](t, tDraft.named(id))
 	for n := range old.Parts {
-		if err := t.set(tDraftPart.named(id).number(n), nil); err != nil {
-			return err
-		}
+		err = errors.Join(err, t.set(tDraftPart.named(id).number(n), nil))
 	}
-	return t.set(draftKey(old.Draft), nil)
+	return err
 }
 
 // Get returns a draft, ErrNotFound if there is none.
@@ -127,7 +119,7 @@ func draftOf(k key) (d Draft, ok bool) {
 
 // Delete removes a draft; one that is not there is no error.
 func (ds Drafts) Delete(id string) error {
-	if err := dropDraftEntries(ds.tx, id); err != nil {
+	if err := dropDraftParts(ds.tx, id); err != nil {
 		return ds.tx.fail(err)
 	}
 	return ds.tx.set(tDraft.named(id), nil)

@@ -67,7 +67,7 @@ func (s *Store) Erase(ctx context.Context, e Erasure) (Erased, error) {
 		{[]table{tFeed}, x.entryGoes, eraseRow},
 		{[]table{tOnce}, x.valueNames, eraseRow},
 		{[]table{tDamage}, x.valueNames, eraseDamage},
-		{[]table{tMoney, tMoneyReceipt, tTrack, tTrackWaits, tNoticeList, tPrintNumber}, x.keyNames, eraseRow},
+		{[]table{tMoney, tMoneyReceipt, tTrack, tPrintNumber}, x.keyNames, eraseRow},
 		{[]table{tBlob}, x.keyNames, x.releaseFile},
 	} {
 		for _, tb := range step.tables {

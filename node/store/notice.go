@@ -40,24 +40,7 @@ const (
 )
 
 // Put stores a notice in place of its earlier state.
-func (ns Notices) Put(n Notice) error {
-	k := noticeKey(n)
-	old, existed, err := load[Notice](ns.tx, k)
-	if err != nil {
-		return ns.tx.fail(err)
-	}
-	if existed && old.entry() != nil {
-		if err := ns.tx.set(old.entry(), nil); err != nil {
-			return err
-		}
-	}
-	if e := n.entry(); e != nil {
-		if err := ns.tx.set(e, mark); err != nil {
-			return err
-		}
-	}
-	return ns.tx.put(k, n)
-}
+func (ns Notices) Put(n Notice) error { return ns.tx.put(noticeKey(n), n) }
 
 func noticeKey(n Notice) key { return append(tNotice.of(n.Chain).id(n.Event), n.Channel) }
 

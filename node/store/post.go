@@ -52,15 +52,8 @@ func (ps Parcels) putOutgoing(p replication.Parcel, o Outgoing) error {
 		return err
 	}
 	o.To, o.Created, o.Expires = m.To, m.Created, m.Expires
-	if err := ps.tx.put(tOutgoing.of(id), o); err != nil {
-		return err
-	}
 	ps.tx.then(func(s *Store) { s.queue.put(p, o) })
-	return ps.tx.set(waitingKey(o, id), mark)
-}
-
-func waitingKey(o Outgoing, id digest.Digest) key {
-	return tWaiting.named(string(o.To)).time(o.Created).id(id)
+	return ps.tx.put(tOutgoing.of(id), o)
 }
 
 // Outgoing returns the state of a parcel this node has sent or will send, ErrNotFound if it never did.
@@ -81,11 +74,7 @@ func (ps Parcels) Settle(receipt record.Record, r replication.Receipt) (bool, er
 	}
 	ps.tx.then(func(s *Store) { s.queue.remove(o.To, o.Created, r.Parcel) })
 	o.Outcome, o.Refusal, o.Settled = r.Outcome, r.Refusal, r.At
-	err = errors.Join(
-		ps.tx.put(tSettlement.of(r.Parcel), receipt),
-		ps.tx.put(tOutgoing.of(r.Parcel), o),
-		ps.tx.set(waitingKey(o, r.Parcel), nil),
-	)
+	err = errors.Join(ps.tx.put(tSettlement.of(r.Parcel), receipt), ps.tx.put(tOutgoing.of(r.Parcel), o))
 	return err == nil, err
 }
 
@@ -97,9 +86,8 @@ func (ps Parcels) Supersede(id, anew digest.Digest) error {
 		return ps.tx.fail(err)
 	}
 	ps.tx.then(func(s *Store) { s.queue.remove(o.To, o.Created, id) })
-	key := waitingKey(o, id)
 	o.Anew = anew
-	return errors.Join(ps.tx.put(tOutgoing.of(id), o), ps.tx.set(key, nil))
+	return ps.tx.put(tOutgoing.of(id), o)
 }
 
 // Extend gives a parcel that waits another end of its lifetime, Unix seconds. One that is settled stays as it is.

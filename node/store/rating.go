@@ -25,12 +25,6 @@ func (t *Tx) PutRating(r Rating) error {
 	}
 	if rated {
 		r.Before = max(old.Before, old.Grade)
-		if err := t.set(tRatingAt.key().time(old.At).id(r.Chain), nil); err != nil {
-			return err
-		}
-	}
-	if err := t.set(tRatingAt.key().time(r.At).id(r.Chain), mark); err != nil {
-		return err
 	}
 	return t.put(tRating.of(r.Chain), r)
 }

@@ -131,10 +131,7 @@ func (ts Tracks) Queue(tr directory.Track) error {
 	if ok && old.Track.AsOf > tr.AsOf {
 		return nil
 	}
-	if err := ts.tx.put(tTrack.named(tr.Code), trackRow{tr, true}); err != nil {
-		return err
-	}
-	return ts.tx.set(tTrackWaits.named(tr.Code), mark)
+	return ts.tx.put(tTrack.named(tr.Code), trackRow{tr, true})
 }
 
 // Pending returns at most n tracks the directory has not been told, in the order of their codes, of those after a
@@ -173,9 +170,6 @@ func (ts Tracks) Sent(sent []directory.Track) error {
 		}
 		r.Waits = false
 		if err := ts.tx.put(tTrack.named(tr.Code), r); err != nil {
-			return err
-		}
-		if err := ts.tx.set(tTrackWaits.named(tr.Code), nil); err != nil {
 			return err
 		}
 	}

@@ -294,7 +294,7 @@ func TestDeletedEntriesThatComeBack(t *testing.T) {
 			}
 		}
 		return errors.Join(
-			tx.set(waitingKey(Outgoing{To: p.Manifest.To, Created: p.Manifest.Created}, p.ID()), mark),
+			tx.set(tWaiting.named(string(p.Manifest.To)).time(p.Manifest.Created).id(p.ID()), mark),
 			tx.set(tTrackWaits.named(tr.Code), mark),
 			tx.set(draftKey(Draft{ID: "d", Account: "me", Updated: 1}), mark),
 		)

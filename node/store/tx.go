@@ -102,20 +102,22 @@ func (t *Tx) then(f func(*Store)) {
 // errReadOnly is returned for a write in a View.
 var errReadOnly = errors.New("store: write in a view")
 
-// set writes a value; nil deletes.
+// set writes a value, and keeps the indexes of its table; nil deletes.
 func (t *Tx) set(k key, v []byte) error {
-	err := t.admit(k, v)
-	if err == nil && t.indexer != nil && table(k[0]) == tBook {
+	if err := t.admit(k, v); err != nil {
+		return t.fail(err)
+	}
+	if t.indexer != nil && table(k[0]) == tBook {
 		return t.fail(t.setIndexed(k, v))
 	}
-	if err == nil {
-		t.own.set(string(k), v)
-		if !new(layer).fits(t.own) {
-			err = fmt.Errorf("store: update of %d keys and %d KiB: %w", len(t.own.writes),
-				(t.own.bytes+t.own.long)>>10, ErrTooLarge)
-		}
+
+	old := ownEntries(t, k)
+	t.own.set(string(k), v)
+	if !new(layer).fits(t.own) {
+		return t.fail(fmt.Errorf("store: update of %d keys and %d KiB: %w", len(t.own.writes),
+			(t.own.bytes+t.own.long)>>10, ErrTooLarge))
 	}
-	return t.fail(err)
+	return replaceOwnEntries(t, old, ownEntries(t, k))
 }
 
 func (t *Tx) admit(k key, v []byte) error {
