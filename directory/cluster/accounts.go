@@ -25,9 +25,10 @@ type accountChange struct {
 	id    directory.AccountID
 }
 
-// noting is the store of one entry. It notes the accounts that are written.
+// noting is the store of one entry. It notes the accounts that are written, and whether the entry is urgent.
 type noting struct {
 	state.Store
+	machine *machine
 	index   uint64
 	changes *[]accountChange
 }
@@ -36,7 +37,13 @@ func (s noting) Set(key string, value []byte) {
 	if id, ok := strings.CutPrefix(key, "account/"); ok {
 		*s.changes = append(*s.changes, accountChange{s.index, directory.AccountID(id)})
 	}
+	s.machine.noteWrite(key, s.index)
 	s.Store.Set(key, value)
+}
+
+func (s noting) Delete(key string) {
+	s.machine.noteWrite(key, s.index)
+	s.Store.Delete(key)
 }
 
 // add takes the changes of the entries after before, up to last. Tables that were restored begin the list anew.

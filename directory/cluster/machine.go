@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"io"
 	"sync"
+	"sync/atomic"
 
 	"github.com/hashicorp/raft"
 
@@ -16,6 +17,7 @@ import (
 // machine applies the log to the tables. Raft calls it from one goroutine.
 type machine struct {
 	accounts accountChanges
+	urgent   atomic.Uint64 // see [Cluster.LastUrgent]
 
 	t *tables.Tables
 	// restored is told when the tables were replaced; a place that waited for it is reached.
@@ -41,6 +43,7 @@ func newMachine(db *tables.DB) (*machine, error) {
 	if m.applied, err = db.Applied(); err != nil {
 		return nil, err
 	}
+	m.urgent.Store(m.applied)
 	if m.t, err = tables.New(db, m.stop); err != nil {
 		return nil, err
 	}
@@ -127,7 +130,7 @@ func (m *machine) applySome(logs []*raft.Log, out []any) (n int, err error) {
 			if l.Type != raft.LogCommand || l.Index <= before {
 				continue // not ours, or already in the tables: Raft replays what it cannot know we kept
 			}
-			r, err := state.Apply(noting{b, l.Index, &changes}, l.Index, l.Data)
+			r, err := state.Apply(noting{b, m, l.Index, &changes}, l.Index, l.Data)
 			if err != nil {
 				return 0, err
 			}
@@ -161,6 +164,7 @@ func (m *machine) Restore(r io.ReadCloser) error {
 		m.stop(err)
 		return err
 	}
+	m.urgent.Store(applied)
 	m.advance(applied)
 	return nil
 }

@@ -58,6 +58,7 @@ func (s *Server) openCustody() (err error) {
 	}
 	c.watch = &storeWatch{
 		policy: c.policy, key: c.backupKey, genesis: s.cfg.Genesis.Digest(), turn: make(chan struct{}, 1),
+		newest: map[replication.Name]sighting{},
 	}
 	cfg := guardian.Config{
 		Dir: filepath.Join(s.cfg.Dir, guardianFolder), Link: s.link, Resolver: s.roster, Key: c.backupKey,
@@ -157,7 +158,7 @@ func (s *custody) keepSettings(ctx context.Context, parts map[string][]byte) (ch
 func (s *custody) adminGuardian(mux *http.ServeMux) {
 	mux.HandleFunc("GET /guardian", answer(s.guarding))
 	mux.HandleFunc("POST /guardian/directory", answer(func(ctx context.Context, _ struct{}) (struct{}, error) {
-		return struct{}{}, s.watch.pass(ctx)
+		return struct{}{}, s.watch.pass(ctx, s.store.cluster.Status().Applied)
 	}))
 	mux.HandleFunc("POST /guardian/settings", answer(s.keepSettings))
 	mux.HandleFunc("GET /guardian/stores", answer(s.storesKept))

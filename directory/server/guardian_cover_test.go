@@ -59,11 +59,15 @@ func (p pilot) wantServers(want int) {
 	}
 }
 
-// restore starts a server from the newest backup on the disk.
-func (p pilot) restore(name string) server.Status {
+func (p pilot) newest() bucket.Backup {
 	all, err := p.backups.List(p.t.Context())
 	p.check(err)
-	b, err := os.ReadFile(filepath.Join(p.disk, p.backups.Key(all[0])))
+	return all[0]
+}
+
+// restore starts a server from the newest backup on the disk.
+func (p pilot) restore(name string) server.Status {
+	b, err := os.ReadFile(filepath.Join(p.disk, p.backups.Key(p.newest())))
 	p.check(err)
 	p.restoreAs(name, b)
 	return p.statusOf(name)
@@ -183,5 +187,63 @@ func TestAMissingDiskIsBlamedOnTheServerThatHadIt(t *testing.T) {
 		if !strings.Contains(fmt.Sprint(err), "the log of dir-1") {
 			t.Errorf("got %v, want the log of dir-1", err)
 		}
+	})
+}
+
+// A former directory may write its origin at the same moment as the restored one.
+func TestAnotherDirectorysOriginIsReplaced(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		p := newPilot(t)
+		former := bucket.Origin{Servers: []string{"10.0.0.8:7400", "10.0.0.9:7400"}}
+		p.check(p.backups.Add(t.Context(), p.newest(), former, strings.NewReader(""), 0))
+		p.wantServers(2)
+
+		time.Sleep(time.Minute)
+		p.wantServers(1)
+	})
+}
+
+func TestDossiersAreBackedUpHourlyAndAllElseAtOnce(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		p := newPilot(t)
+		n := p.join(commune, 1)
+		time.Sleep(2 * time.Minute)
+		morning := p.newest()
+
+		for i := range 20 {
+			p.check(n.Report(t.Context(), []directory.Track{{
+				Code: fmt.Sprintf("%s-261124-%04d", commune, i+1), Alias: fmt.Sprintf("AAAA-%05d", i), Root: commune,
+				Holder: commune, State: "accepted", AsOf: time.Now().UnixMilli(), Applicant: "a1",
+			}}))
+			time.Sleep(time.Minute)
+		}
+		if newest := p.newest(); newest != morning {
+			t.Errorf("after 20 minutes of dossiers the newest backup is %v, want %v", newest, morning)
+		}
+
+		wantAll := func(after string) {
+			t.Helper()
+			if newest, applied := p.newest(), p.statusOf("dir-1").Applied; newest.Index != applied {
+				t.Errorf("after %s the newest backup is %v, and the log has %d entries", after, newest, applied)
+			}
+		}
+		time.Sleep(41 * time.Minute)
+		wantAll("an hour")
+
+		citizen := directory.Account{ID: "a2", Login: "binh", Kind: directory.Citizen, Name: "Trần Văn Bình"}
+		q := server.AccountRequest{Account: citizen, Verifier: verifierOf(goodSum)}
+		must[directory.Account](p.world, "dir-1", http.MethodPost, "/account", q)
+		time.Sleep(time.Minute)
+		wantAll("an account")
+
+		p.join(other, 2)
+		time.Sleep(time.Minute)
+		wantAll("a machine")
+
+		tables := publication()
+		tables.Fields[0].Name.VI = "đất đai, nhà ở"
+		must[server.Published](p.world, "dir-1", http.MethodPost, "/publish", tables)
+		time.Sleep(time.Minute)
+		wantAll("a publication")
 	})
 }

@@ -28,6 +28,8 @@ const (
 	// watchShare bounds the cost for a large directory: the pause is so many times the pass, up to watchLatest.
 	watchShare  = 10
 	watchLatest = 10 * time.Minute
+	// routineWait is for how long what offices report of dossiers may lack a backup. Each is the whole directory.
+	routineWait = time.Hour
 )
 
 // StoreStatus is how a store for backups stood when this server last tried it.
@@ -53,6 +55,13 @@ type storeWatch struct {
 	genesis digest.Digest
 	last    atomic.Pointer[[]StoreStatus] // so that a store that hangs does not hold up the status
 	turn    chan struct{}                 // full while a store is tended, so that an older origin never replaces a newer
+	newest  map[replication.Name]sighting // by store; turn guards it
+}
+
+// sighting tells since when this server knows a backup.
+type sighting struct {
+	backup bucket.Backup
+	since  time.Time
 }
 
 func (w *storeWatch) status() []StoreStatus {
@@ -83,7 +92,7 @@ func withStoreProblem(daily health.Backup, stores []StoreStatus) health.Backup {
 func (w *storeWatch) job() job.Job {
 	step := func(ctx context.Context) (time.Duration, error) {
 		begun := time.Now()
-		if err := w.pass(ctx); err != nil {
+		if err := w.pass(ctx, w.policy.store.cluster.LastUrgent()); err != nil {
 			return watchEvery, err
 		}
 		return min(max(watchEvery, watchShare*time.Since(begun)), watchLatest), nil
@@ -91,14 +100,15 @@ func (w *storeWatch) job() job.Job {
 	return job.Job{Name: "guardian/stores", Step: step, Delay: watchEvery}
 }
 
-func (w *storeWatch) pass(ctx context.Context) (failed error) {
+// pass tends all stores, with backups that reach a log index.
+func (w *storeWatch) pass(ctx context.Context, index uint64) (failed error) {
 	var all []StoreStatus
 	for _, s := range w.policy.get(true).Stores {
 		v := StoreStatus{Name: s.Name, Tried: w.policy.now(), Directory: s.Directory}
 		if s.IsFolder() {
 			v.Folder = s.Server
 		}
-		err := w.tend(ctx, s, w.policy.store.cluster.Status().Applied)
+		err := w.tend(ctx, s, index)
 		if errors.Is(err, guardian.ErrElsewhere) {
 			continue
 		}
@@ -113,7 +123,8 @@ func (w *storeWatch) pass(ctx context.Context) (failed error) {
 	return failed
 }
 
-// tend tries a store. If that keeps the directory's backup, tend adds one unless the newest reaches a log index.
+// tend tries a store. If that keeps the directory's backup, tend adds one unless the newest reaches a log index
+// and still serves.
 func (w *storeWatch) tend(ctx context.Context, s guarding.Store, index uint64) error {
 	select {
 	case w.turn <- struct{}{}:
@@ -151,12 +162,31 @@ func (w *storeWatch) tend(ctx context.Context, s guarding.Store, index uint64) e
 		return errSuperseded
 	case sameEpoch && IsOldImage(w.policy.dir, s.Server, kept[0]):
 		return errSuperseded
-	case sameEpoch && kept[0].Index >= index:
+	case sameEpoch && kept[0].Index >= index && w.stillServes(listing, backups, s.Name, kept[0], next):
 		return nil
 	case sameEpoch && kept[0].Index > next.Index && w.policy.alone(): // a backup would not replace the origin
 		return errSuperseded
 	}
 	return w.backUp(ctx, backups, next, s)
+}
+
+// stillServes tells whether the newest backup is recent enough, and its origin names this directory's servers. A
+// crash, or a former directory that wrote at the same moment, leaves another origin.
+func (w *storeWatch) stillServes(
+	ctx context.Context, in bucket.Backups, store replication.Name, newest, next bucket.Backup,
+) bool {
+	if newest.Index > next.Index {
+		return true
+	}
+
+	if w.newest[store].backup != newest {
+		origin, err := in.Origin(ctx)
+		if err != nil || !slices.Equal(origin.Servers, w.policy.serverAddrs()) {
+			return false
+		}
+		w.newest[store] = sighting{newest, time.Now()}
+	}
+	return newest.Index == next.Index || time.Since(w.newest[store].since) < routineWait
 }
 
 // position names a backup that begins at this moment. That has at least so much.
