@@ -7,9 +7,16 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"runtime"
+	"runtime/debug"
+	"runtime/metrics"
+	"slices"
 	"sync"
 	"sync/atomic"
 	"testing"
+	"time"
+
+	"github.com/dgraph-io/badger/v4"
 )
 
 // BenchmarkUpdate compares updates that share commits with updates that have one each, 64 writers in either case, and
@@ -107,4 +114,75 @@ func oneOfTheDay(s *Store, act, dossier string) error {
 		}
 		return errors.Join(tx.Set(act, record), tx.Set("row "+dossier, record[:900]))
 	})
+}
+
+// BenchmarkRewrite reports the heap before a rewrite and at its peak, garbage included. Run it with -benchtime 1x.
+func BenchmarkRewrite(b *testing.B) {
+	for _, dossiers := range []int{2000, 20000} {
+		b.Run(fmt.Sprint(dossiers, "-dossiers"), func(b *testing.B) {
+			s := withDossiers(b, b.TempDir(), dossiers)
+			defer debug.SetGCPercent(debug.SetGCPercent(100)) // as in a node
+			runtime.GC()
+			before := heapBytes()
+			peak := before
+			for b.Loop() {
+				done := make(chan error, 1)
+				go func() { done <- s.Rewrite(b.Context()) }()
+				for ; len(done) == 0; time.Sleep(2 * time.Millisecond) {
+					peak = max(peak, heapBytes())
+				}
+				if err := <-done; err != nil {
+					b.Fatal(err)
+				}
+			}
+
+			b.ReportMetric(float64(before>>20), "MiB-before")
+			b.ReportMetric(float64(peak>>20), "MiB-peak")
+			b.ReportMetric(float64(tableBytes(s.dir)>>20), "MiB-tables")
+		})
+	}
+}
+
+func heapBytes() uint64 {
+	sample := []metrics.Sample{{Name: "/memory/classes/heap/objects:bytes"}}
+	metrics.Read(sample)
+	return sample[0].Value.Uint64()
+}
+
+// withDossiers returns a store that was just opened, and has no tables to merge. It has 50 KB for each dossier: ten
+// signed records, which lie side by side, and forty small rows.
+func withDossiers(tb testing.TB, dir string, dossiers int) *Store {
+	const atOnce = 50
+	s := open(tb, dir)
+	for from := 0; from < dossiers; from += atOnce {
+		err := s.Update(tb.Context(), func(tx *Tx) (err error) {
+			for n := from; n < from+atOnce; n++ {
+				for i := range 10 {
+					err = errors.Join(err, tx.Set(fmt.Sprintf("record %032d %d", n, i), make([]byte, 4200)))
+				}
+				for i := range 40 {
+					err = errors.Join(err, tx.Set(fmt.Sprintf("row %d %032d", i, n), make([]byte, 160)))
+				}
+			}
+			return err
+		})
+		if err != nil {
+			tb.Fatal(err)
+		}
+	}
+
+	isTooLarge := func(l badger.LevelInfo) bool { return l.Score >= 1 }
+	for range 2 { // the first closing writes a last table
+		for slices.ContainsFunc(engineOf(s).db.Levels(), isTooLarge) {
+			time.Sleep(10 * time.Millisecond)
+		}
+		if err := s.Close(); err != nil {
+			tb.Fatal(err)
+		}
+		s = open(tb, dir)
+	}
+	if err := s.awaitCheck(); err != nil {
+		tb.Fatal(err)
+	}
+	return s
 }

@@ -29,6 +29,16 @@ const (
 	readersRest  = 3 * time.Second
 )
 
+// What bounds the memory of a rewrite.
+const (
+	// batchBytes is how much is copied at a time. Badger's own limit does not count the values of the value log.
+	batchBytes = 1 << 20
+	// copyMemtable is the size of one table. A larger one is split by a merge, with all parts in memory at once.
+	copyMemtable = 2 << 20
+	// copyIndexCache is for the few tables that are being merged. Nothing else reads the second database.
+	copyIndexCache = 4 << 20
+)
+
 var errReaders = errors.New("the files are being read, by a backup or a check")
 
 // Rewrite writes the database anew, so that no file has deleted rows, and their room is free. It needs as much free
@@ -101,8 +111,9 @@ func (c *copier) begin() (err error) {
 	}
 	c.failure = dbfiles.NewFailure("")
 	o := c.s.options
-	o.NoMerging = false
-	c.to, err = badger.OpenManaged(settings(dir, engineOf(c.s).files.Secret, o).WithLogger(c.failure.Logger(o.Log)))
+	o.NoMerging, o.memtable = false, min(o.memtable, copyMemtable)
+	b := settings(dir, engineOf(c.s).files.Secret, o).WithIndexCacheSize(copyIndexCache)
+	c.to, err = badger.OpenManaged(b.WithLogger(c.failure.Logger(o.Log)))
 	return err
 }
 
@@ -130,13 +141,20 @@ func (c *copier) catchUp(ctx context.Context) error {
 // pass copies what was written since the pass before.
 func (c *copier) pass(ctx context.Context) (rows int, err error) {
 	batch := c.to.NewManagedWriteBatch()
-	defer batch.Cancel()
+	defer func() { batch.Cancel() }()
+	var inBatch int64
 	first := c.until == 0
 	c.until, err = eachSince(engineOf(c.s).db, c.until, func(item *badger.Item) error {
 		select {
 		case <-c.s.closing:
 			return ErrClosed
 		default:
+		}
+		if inBatch += item.KeySize() + item.ValueSize(); inBatch > batchBytes {
+			if err := batch.Flush(); err != nil {
+				return err
+			}
+			batch, inBatch = c.to.NewManagedWriteBatch(), 0
 		}
 		if rows++; !item.IsDeletedOrExpired() {
 			return cmp.Or(ctx.Err(), c.copy(batch, item))

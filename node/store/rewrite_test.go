@@ -8,6 +8,7 @@ import (
 	"maps"
 	"os"
 	"path/filepath"
+	"runtime"
 	"strings"
 	"sync"
 	"sync/atomic"
@@ -89,6 +90,38 @@ func TestARewriteLeavesNoDeletedBytes(t *testing.T) {
 		t.Error("the data keys of the old files are still here")
 	}
 	hasKept(t, open(t, dir), 1)
+}
+
+// heapWatch is a context that measures the live heap while a rewrite asks it, once for each row.
+type heapWatch struct {
+	context.Context
+	rows int
+	peak uint64
+}
+
+func (w *heapWatch) Err() error {
+	if w.rows%2000 == 0 {
+		runtime.GC()
+		w.peak = max(w.peak, heapBytes())
+	}
+	w.rows++
+	return nil
+}
+
+func TestARewriteKeepsFewRowsInMemory(t *testing.T) {
+	const dossiers, most = 1000, 48 << 20 // all rows at once would take twice that
+	s := withDossiers(t, t.TempDir(), dossiers)
+	runtime.GC()
+	before := heapBytes()
+
+	w := &heapWatch{Context: t.Context()}
+	sure(t, s.Rewrite(w))
+	if w.rows < dossiers {
+		t.Fatalf("the heap was watched for only %d rows", w.rows)
+	}
+	if w.peak > before+most {
+		t.Errorf("the heap grew from %d to %d MiB, want by at most %d", before>>20, w.peak>>20, most>>20)
+	}
 }
 
 func TestUpdatesAndViewsGoOnDuringRewrites(t *testing.T) {
