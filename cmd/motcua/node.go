@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"path/filepath"
 
 	"motcua/cmd/internal/cli"
 	"motcua/cmd/internal/findings"
@@ -81,6 +82,9 @@ func nodeServeCommand() *cli.Command {
 		n, err := openNode(std, cfg, *listen, *pages, *debug)
 		if err != nil {
 			return err
+		}
+		if *secure.hosted != "" {
+			n.Office().Eraser.Turns = filepath.Dir(*secure.hosted)
 		}
 
 		var d daemon = n

@@ -12,6 +12,7 @@ import (
 	"motcua/directory"
 	"motcua/directory/fold"
 	"motcua/node/dossier"
+	"motcua/node/internal/records/lifecycle"
 	"motcua/node/ledger"
 	"motcua/node/national"
 	"motcua/node/premises"
@@ -241,7 +242,7 @@ func (l Lists) Sweep(ctx context.Context) error {
 		return nil
 	}
 	return l.updateWhere(ctx, l.isExpired, func(m Mirror, t *store.Tx) error {
-		return errors.Join(mirrors.Delete(t, m.Code), t.WantRewrite())
+		return errors.Join(mirrors.Delete(t, m.Code), lifecycle.NoteExpiry(t))
 	})
 }
 

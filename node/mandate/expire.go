@@ -20,8 +20,9 @@ func (r *Register) expire(ctx context.Context) error {
 		return nil
 	}
 	oldest := r.Now().Add(-TrustFor).UnixMilli()
-	return lifecycle.DeleteWhere(ctx, r.Store, lifecycle.Book(copies), func(_ *store.Tx, row store.Stored) (bool, error) {
+	isDue := func(_ *store.Tx, row store.Stored) (bool, error) {
 		l, err := store.Decode[List](row)
 		return l.AsOf < oldest, ledger.UnlessDamaged(err)
-	})
+	}
+	return lifecycle.DeleteWhere(ctx, r.Store, lifecycle.Book(copies), isDue, lifecycle.NoteExpiry)
 }

@@ -21,7 +21,7 @@ const (
 	firstDay   = "first"  // on which a sweep was due
 )
 
-// snapshotDays outlasts the snapshot of an update, which any deletion of personal data removes.
+// snapshotDays outlasts the snapshot of an update, which a closed account removes.
 const snapshotDays = 31
 
 func hasTombstone(t *store.Tx, id directory.AccountID) (bool, error) {
@@ -80,7 +80,7 @@ func (ac *Accounts) deleteRowsOf(
 			return false, nil
 		}
 		for _, place := range slices.DeleteFunc(table.Places(), store.Place.IsCore) {
-			err = errors.Join(err, lifecycle.DeleteWhere(ctx, ac.Store, place, isDue))
+			err = errors.Join(err, lifecycle.DeleteWhere(ctx, ac.Store, place, isDue, (*store.Tx).WantRewrite))
 		}
 	}
 	return err

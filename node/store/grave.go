@@ -142,7 +142,8 @@ func (t *Tx) changeErasures(change func(*erasures)) error {
 	return t.put(tErasures.key(), e)
 }
 
-// WantRewrite notes that the update deletes personal data, whose bytes stay in the files until [Store.Rewrite].
+// WantRewrite notes that the update deletes personal data, whose bytes stay in the files until [Store.Rewrite]. An
+// office then rewrites and backs up its whole database within a day, so this is not for data that expire routinely.
 func (t *Tx) WantRewrite() error { return t.changeErasures(func(e *erasures) { e.Wanted++ }) }
 
 // Rewrites tells whether a rewrite is wanted, and how many were done. A dump since a version from before a rewrite
@@ -152,7 +153,7 @@ func (t *Tx) Rewrites() (wanted bool, done uint64, err error) {
 	return e.Wanted > e.Covered, e.Rewrites, err
 }
 
-// Deletions is a number that grows whenever personal data are deleted.
+// Deletions is a number that grows with each [Tx.WantRewrite].
 func (t *Tx) Deletions() (uint64, error) {
 	e, err := t.erasures()
 	return e.Wanted, err

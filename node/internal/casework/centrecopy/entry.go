@@ -108,13 +108,26 @@ func release(t *store.Tx, name string, staying []file) error {
 	return err
 }
 
-func remove(t *store.Tx, name string) error {
+// remove deletes a copy, if there is one.
+func (s *Service) remove(t *store.Tx, name string) error {
+	e, held, err := copies.Get(t, name)
+	if !held && err == nil {
+		return nil
+	}
+
+	// An ended dossier whose copy goes early may have been destroyed, and its certificate will find no row here.
+	// A day's margin allows for the office's clock.
+	deleted, status := lifecycle.NoteExpiry, e.Snapshot.Sheet.Status
+	if status.Ended() && !s.hasExpired(status, e.Snapshot.Changed-day.Milliseconds()) {
+		deleted = (*store.Tx).WantRewrite
+	}
+
 	office, _, _ := strings.Cut(name, "/")
 	unreported, err := accesses.List(t, name+"/", lifecycle.MaxFound)
 	for _, l := range unreported {
 		err = errors.Join(err, accesses.Delete(t, accessName(office, l)))
 	}
-	return errors.Join(err, release(t, name, nil), copies.Delete(t, name), t.WantRewrite())
+	return errors.Join(err, release(t, name, nil), copies.Delete(t, name), deleted(t))
 }
 
 // Expire deletes the copies whose life is over, also those of an office that never calls again.
@@ -133,7 +146,7 @@ func (s *Service) Expire(ctx context.Context) error {
 	}
 	return lifecycle.InBatches(ctx, s.Store, lifecycle.Book(copies), find, func() (err error) {
 		for _, name := range old {
-			err = errors.Join(err, s.Store.Update(ctx, func(t *store.Tx) error { return remove(t, name) }))
+			err = errors.Join(err, s.Store.Update(ctx, func(t *store.Tx) error { return s.remove(t, name) }))
 		}
 		old = nil
 		return err

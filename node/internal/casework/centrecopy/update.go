@@ -125,7 +125,7 @@ func (s *Service) fetch(ctx context.Context, office string, chain digest.Digest)
 		return err
 	}
 	if a.Snapshot == nil {
-		return s.Store.Update(ctx, func(t *store.Tx) error { return remove(t, name) })
+		return s.Store.Update(ctx, func(t *store.Tx) error { return s.remove(t, name) })
 	}
 
 	told := a.Snapshot.Sheet

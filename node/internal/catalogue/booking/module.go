@@ -89,5 +89,5 @@ func (s *Service) Expire(ctx context.Context) error {
 		b, err := store.Decode[Booking](row)
 		return err == nil && b.Day() < oldest, nil // a damaged row waits for its repair
 	}
-	return lifecycle.DeleteWhere(ctx, s.Store, lifecycle.Book(bookings), isDue)
+	return lifecycle.DeleteWhere(ctx, s.Store, lifecycle.Book(bookings), isDue, lifecycle.NoteExpiry)
 }

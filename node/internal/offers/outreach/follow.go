@@ -106,14 +106,15 @@ func (s *Service) Sweep(ctx context.Context) error {
 			oldStops = append(oldStops, name)
 		}
 	}
-	return errors.Join(s.sweepLists(ctx), lifecycle.DeleteWhere(ctx, s.Store, lifecycle.Book(sinceMerger), s.isOld),
+	return errors.Join(s.sweepLists(ctx),
+		lifecycle.DeleteWhere(ctx, s.Store, lifecycle.Book(sinceMerger), s.isOld, lifecycle.NoteExpiry),
 		s.writeEach(ctx, oldOffers, func(t *store.Tx, code string) error {
 			err := errors.Join(versions.Delete(t, code), lifecycle.Book(offers).Withdraw(t, code))
-			return errors.Join(err, offers.Delete(t, code), progress.Delete(t, code), t.WantRewrite())
+			return errors.Join(err, offers.Delete(t, code), progress.Delete(t, code), lifecycle.NoteExpiry(t))
 		}),
 		s.writeEach(ctx, oldStops, func(t *store.Tx, name string) error {
 			err := errors.Join(versions.Delete(t, name), lifecycle.Book(stops).Withdraw(t, name))
-			return errors.Join(err, stops.Delete(t, name), lifted.Delete(t, name), t.WantRewrite())
+			return errors.Join(err, stops.Delete(t, name), lifted.Delete(t, name), lifecycle.NoteExpiry(t))
 		}))
 }
 
@@ -121,7 +122,7 @@ func (s *Service) sweepLists(ctx context.Context) error {
 	all, err := s.allLists()
 	for _, l := range all {
 		if s.Today() > l.Until() {
-			err = errors.Join(err, s.replaceList(ctx, l.from, List{}, nil))
+			err = errors.Join(err, s.replaceList(ctx, l.from, List{}, nil, lifecycle.NoteExpiry))
 		}
 	}
 	return err

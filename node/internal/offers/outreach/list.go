@@ -16,6 +16,7 @@ import (
 	"motcua/node/dossier"
 	"motcua/node/internal/offers/eligibility"
 	"motcua/node/internal/offers/residents"
+	"motcua/node/internal/records/lifecycle"
 	"motcua/node/ledger"
 	"motcua/node/store"
 )
@@ -106,7 +107,7 @@ func (s *Service) StoreList(ctx context.Context, actor directory.Account, read r
 		return err
 	}
 	// A crash here leaves a sealed file without a key, which a sweep removes.
-	return s.replaceList(ctx, "", l, read.Skipped[:min(l.Left, MaxSkipped)])
+	return s.replaceList(ctx, "", l, read.Skipped[:min(l.Left, MaxSkipped)], lifecycle.NoteExpiry)
 }
 
 // seal stores residents, with the deaths that only the list before has. A row that is held back denies no death.
@@ -162,11 +163,13 @@ func (s *Service) RemoveList(ctx context.Context, actor directory.Account) error
 	}
 	s.acting.Lock()
 	defer s.acting.Unlock()
-	return s.replaceList(ctx, "", List{}, nil)
+	return s.replaceList(ctx, "", List{}, nil, (*store.Tx).WantRewrite)
 }
 
-// replaceList deletes the list before, with its key. The zero List is none.
-func (s *Service) replaceList(ctx context.Context, from string, l List, left []residents.Skipped) error {
+// replaceList deletes the list before, with its key, and then calls deleted. The zero List is none.
+func (s *Service) replaceList(
+	ctx context.Context, from string, l List, left []residents.Skipped, deleted func(*store.Tx) error,
+) error {
 	const room = "offers"
 	defer s.queued.Send() // the job's survey renews the count in the rail
 	return s.write(ctx, func(t *store.Tx) error {
@@ -175,7 +178,7 @@ func (s *Service) replaceList(ctx context.Context, from string, l List, left []r
 		errs := []error{err}
 		if had {
 			errs = append(errs, t.ReleaseBlob(old.File.Blob, ledger.RoomOwner(room, old.File)), lists.Delete(t, ""),
-				t.WantRewrite())
+				deleted(t))
 		}
 		for i := range min(old.Left, MaxSkipped) {
 			errs = append(errs, skipped.Delete(t, fmt.Sprintf("%04d", i)))

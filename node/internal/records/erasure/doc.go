@@ -11,7 +11,9 @@
 //   - A copy under a legal hold of this office stays until the hold is lifted.
 //   - A destroyed chain is never stored again, whichever parcel, peer or backup brings it.
 //   - Each step can be repeated. After a crash the work goes on from the certificates that wait.
-//   - The files of the database are written anew within [RewriteEvery] of a deletion.
+//   - The files of the database are written anew within [RewriteEvery] of a deletion. Data that expire routinely wait
+//     for [ExpiredFor], and do not count in the [Standing] of destructions.
+//   - The offices of a host rewrite in turns. A destruction asks for its turn every minute.
 //
 // # Limits
 //

@@ -8,7 +8,6 @@ import (
 
 	"motcua/crypto/digest"
 	"motcua/crypto/job"
-	"motcua/crypto/record"
 	"motcua/directory"
 	"motcua/node/dossier"
 	"motcua/node/ledger"
@@ -46,6 +45,8 @@ type Eraser struct {
 	LastCopy func() (time.Time, error)
 	// StaleCopies names the copies of the data that updates have left, and that may hold deleted rows. It may be nil.
 	StaleCopies func() ([]string, error)
+	// Turns is a folder that the offices of a host share. Each locks it for a rewrite. It is "" on a machine of its own.
+	Turns string
 
 	toErase, toFile, toRewrite job.Signal
 }
@@ -125,8 +126,10 @@ func (e *Eraser) certify(t *store.Tx, c *Certificate) error {
 const (
 	// RewriteEvery is the least time between two rewrites of the database. Each is followed by a whole backup of it.
 	RewriteEvery = 20 * time.Hour
-	listenEvery  = 10 * time.Minute
-	gatherTime   = 5 * time.Second // certificates that come within it share one reading of the store
+	// ExpiredFor is how long expired data wait for a rewrite.
+	ExpiredFor  = 30 * 24 * time.Hour
+	listenEvery = 10 * time.Minute
+	gatherTime  = 5 * time.Second // certificates that come within it share one reading of the store
 )
 
 // Jobs file this office's certificates, read those of others, erase what they name, and rewrite the database.
@@ -137,6 +140,7 @@ func (e *Eraser) Jobs() []job.Job {
 		{
 			Name: "records/rewrite", Do: e.Rewrite, Delay: time.Hour, Every: time.Hour, Wake: e.toRewrite.Sent,
 			Gather: time.Minute, Retry: job.Backoff{First: time.Hour, Max: RewriteEvery}, Patient: true,
+			Jitter: 0.5, // a host's offices start together, and only one gets the turn
 		},
 	}
 	if e.Servers == nil {
@@ -146,65 +150,4 @@ func (e *Eraser) Jobs() []job.Job {
 		Name: "records/certificates", Do: e.Exchange, Every: listenEvery, Jitter: 0.2, Wake: e.toFile.Sent,
 		Retry: job.Backoff{First: time.Minute, Max: listenEvery}, Quiet: true,
 	})
-}
-
-// rewritten has when the database was last rewritten, in Unix milliseconds.
-const rewritten store.Book[int64] = "erasure/rewritten"
-
-// Rewrite writes the database anew, if personal data were deleted and the last time is [RewriteEvery] ago.
-func (e *Eraser) Rewrite(ctx context.Context) error {
-	var wanted bool
-	var last int64
-	err := e.Store.View(func(t *store.Tx) (err error) {
-		if wanted, _, err = t.Rewrites(); err == nil {
-			last, _, err = rewritten.Get(t, "")
-		}
-		return err
-	})
-	if err != nil || !wanted || e.Now().Sub(time.UnixMilli(last)).Abs() < RewriteEvery {
-		return err
-	}
-	// The files go first: a rewrite is when the guardian forgets, and it keeps each file that is still here.
-	if e.Clock.MaySweep() {
-		if err := e.SweepFiles(ctx); err != nil {
-			return err
-		}
-	}
-	if err := e.Store.Rewrite(ctx); err != nil {
-		return err
-	}
-	e.Log.Info("database written anew, without what was deleted")
-	return e.Store.Update(ctx, func(t *store.Tx) error { return rewritten.Put(t, "", e.Now().UnixMilli()) })
-}
-
-// Standing is how far all destructions have come on this node.
-type Standing struct {
-	Erasing     int  // certificates of whose dossiers rows may be left, and stale copies of the data
-	Unpublished int  // certificates of this office that the directory does not have yet
-	Rewritten   bool // no file of the database has deleted rows
-	BackedUp    bool // the guardian has dropped the backups that have some
-	// LastCopy is when it deletes those; zero before BackedUp, and where it has kept none.
-	LastCopy time.Time
-}
-
-// Standing tells how far all destructions have come on this node.
-func (e *Eraser) Standing() (s Standing, err error) {
-	err = e.Store.View(func(t *store.Tx) error {
-		wanted, _, err := t.Rewrites()
-		err = errors.Join(err,
-			waiting.Each(t, "", "", func(string, record.Record) (bool, error) { s.Erasing++; return true, nil }),
-			unfiled.Each(t, "", "", func(string, string) (bool, error) { s.Unpublished++; return true, nil }))
-		s.Rewritten = !wanted && s.Erasing == 0
-		return err
-	})
-	s.BackedUp = s.Rewritten && (e.BackedUp == nil || e.BackedUp())
-	if err == nil && s.BackedUp && e.LastCopy != nil {
-		s.LastCopy, err = e.LastCopy()
-	}
-	if err != nil || e.StaleCopies == nil {
-		return s, err
-	}
-	stale, err := e.StaleCopies()
-	s.Erasing += len(stale)
-	return s, err
 }

@@ -24,7 +24,7 @@ func (e *Eraser) Module() module.Module {
 			Loss:    lifecycle.Regained,
 			Rejoin:  rejoin,
 		},
-		lifecycle.Cache(lifecycle.Book(heard), lifecycle.Book(rewritten), lifecycle.Book(deferred)),
+		lifecycle.Cache(lifecycle.Book(heard), lifecycle.Book(rewrites), lifecycle.Book(deferred)),
 		lifecycle.Cache(lifecycle.Book(announced)),
 	}
 	return module.Module{Name: "erasure", Jobs: e.Jobs, Questions: e.topics(), Tables: tables, Audits: e.audits()}

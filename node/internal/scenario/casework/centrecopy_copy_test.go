@@ -279,19 +279,32 @@ func TestTheCopyExpires(t *testing.T) {
 			t.Errorf("copied after %d days: %v", days, got)
 		}
 	}
+	if !ot.MustOf(w.centre.Eraser.Standing()).Rewritten {
+		t.Error("an expired copy asks for a rewrite")
+	}
 }
 
 func TestTheCopyIsDestroyedWithItsDossier(t *testing.T) {
-	w := newCopyWorld(t)
-	w.finish()
-	w.shown()
+	for _, first := range []string{"certificate", "update"} { // which reaches the centre
+		t.Run(first, func(t *testing.T) {
+			w := newCopyWorld(t)
+			w.finish()
+			w.shown()
 
-	w.Cut[ot.Commune] = false
-	ot.MustOf(w.office.Eraser.Destroy(t.Context(), erasure.Decision{Number: "1"}, []digest.Digest{w.chain}, nil))
-	w.office.Erase()
-	w.centre.Erase()
-	if bytes.Contains(w.centre.Remains(), []byte(w.chain.String())) {
-		t.Error("rows of the copy remain")
+			w.Cut[ot.Commune] = false
+			ot.MustOf(w.office.Eraser.Destroy(t.Context(), erasure.Decision{Number: "1"}, []digest.Digest{w.chain}, nil))
+			w.office.Erase()
+			if first == "update" {
+				w.Now = w.Now.AddDate(0, 0, 1)
+				w.switchOff()
+				equal(t, "copied after the update", w.isCopied(), false)
+			}
+
+			w.centre.Erase()
+			if bytes.Contains(w.centre.Remains(), []byte(w.chain.String())) {
+				t.Error("rows of the copy remain")
+			}
+		})
 	}
 }
 

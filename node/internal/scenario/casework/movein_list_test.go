@@ -44,4 +44,5 @@ func TestAListCountsOnceThroughMigrationMergerAndExpiry(t *testing.T) {
 		ot.Must(t, bridge.Lists{Premises: heir.Premises}.Sweep(ctx))
 		equal(t, "found", len(ot.MustOf(heir.Mirrors.Search(p.Officer(ot.Successor), "le", 10))), want)
 	}
+	equal(t, "no rewrite is asked for", ot.MustOf(heir.Eraser.Standing()).Rewritten, true)
 }

@@ -184,6 +184,9 @@ func TestBookingsAfterAClosingAreCountedAndAllExpire(t *testing.T) {
 			t.Errorf("bookings on %s = %d, want %d", own.Today(), got, left)
 		}
 	}
+	if !officetest.MustOf(p.Offices[xa].Eraser.Standing()).Rewritten {
+		t.Error("an expired booking asks for a rewrite")
+	}
 }
 
 func TestAClockThatIsAheadExpiresNoBooking(t *testing.T) {

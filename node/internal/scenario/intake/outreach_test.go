@@ -360,7 +360,22 @@ func TestTheListAndTheOffersHaveAnEnd(t *testing.T) {
 			t.Errorf("on %s the books have %v rows", x.day, got)
 		}
 	}
-	if s.n.Erase(); bytes.Contains(s.n.Remains(), list.File.Key) {
+	for _, want := range []bool{true, false} { // until the monthly rewrite
+		s.n.Erase()
+		if got := bytes.Contains(s.n.Remains(), list.File.Key); got != want {
+			t.Errorf("on %s the files have the key of the list: %v", s.n.Today(), got)
+		}
+		s.Now = s.Now.Add(erasure.ExpiredFor)
+	}
+}
+
+func TestAListThatAnOfficerRemovesLeavesTheFilesAtOnce(t *testing.T) {
+	s := newStory(t)
+	s.bring(lanh)
+	list, _, _ := s.n.Outreach.HeldList(s.officer)
+	s.must(s.n.Outreach.RemoveList(t.Context(), s.officer))
+	s.n.Erase()
+	if bytes.Contains(s.n.Remains(), list.File.Key) {
 		t.Error("the key of the list remains")
 	}
 }
