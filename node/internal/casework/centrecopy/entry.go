@@ -31,13 +31,36 @@ func (f storedFile) owner() string { return ledger.RoomOwner("centrecopy", f.Byt
 
 func copyName(office string, chain digest.Digest) string { return office + "/" + chain.String() }
 
+// mayChange tells whether a copy may come to differ although its office's feed does not name the dossier:
+//
+//   - an open dossier follows the calendar, the edition, and the steps that other offices tell;
+//   - a fee that is owed comes with the office's bank account;
+//   - what was taken over gets its books and secrets apart from its chain;
+//   - a missing file is asked for again.
+func (e *entry) mayChange() bool {
+	s := &e.Snapshot.Sheet
+	owes := s.Bill != nil && s.Bill.Owed() > 0
+	code, err := dossier.ParseCode(s.Code)
+	takenOver := err == nil && code.Office != s.Office.Code
+
+	return !s.Status.Ended() || owes || takenOver || e.Version.IsZero()
+}
+
 // indexCopy leads to a copy by its account. A guest's copy is also found by its codes, without the guest's id.
-func indexCopy(_ *store.Tx, _ string, e entry) ([]lifecycle.Entry, error) {
+// The daily comparison and the expiry find theirs without reading the others.
+func indexCopy(_ *store.Tx, name string, e entry) ([]lifecycle.Entry, error) {
 	s := &e.Snapshot.Sheet
 	copyOf := "/" + s.Chain.String() + "/" + string(s.Office.Code)
 	codes := []string{s.Code, s.Alias}
+	lastDay := directory.DateOf(expiryOf(s.Status, min(e.Snapshot.Changed, e.AsOf)))
 
-	all := []lifecycle.Entry{lifecycle.EntryIn(byAccount, string(s.Applicant.Account)+copyOf, codes)}
+	all := []lifecycle.Entry{
+		lifecycle.EntryIn(byAccount, string(s.Applicant.Account)+copyOf, codes),
+		lifecycle.EntryIn(byLastDay, string(lastDay)+copyOf, name),
+	}
+	if e.mayChange() {
+		all = append(all, lifecycle.EntryIn(changing, name, true))
+	}
 	for _, code := range codes {
 		if normal, valid := dossier.NormalCode(code); valid && s.Applicant.Account.IsGuest() {
 			all = append(all, lifecycle.EntryIn(byCode, normal+copyOf, true))
@@ -130,25 +153,25 @@ func (s *Service) remove(t *store.Tx, name string) error {
 	return errors.Join(err, release(t, name, nil), copies.Delete(t, name), deleted(t))
 }
 
-// Expire deletes the copies whose life is over, also those of an office that never calls again.
+// Expire deletes the copies whose last day is over, also those of an office that never calls again.
 func (s *Service) Expire(ctx context.Context) error {
 	if !s.Clock.MaySweep() {
 		return nil
 	}
 
 	var old []string
-	find := func(_ *store.Tx, row store.Stored) error {
-		e, err := store.Decode[entry](row)
-		if err == nil && s.hasExpired(e.Snapshot.Sheet.Status, min(e.Snapshot.Changed, e.AsOf)) {
-			old = append(old, row.Name)
-		}
-		return ledger.UnlessDamaged(err)
-	}
-	return lifecycle.InBatches(ctx, s.Store, lifecycle.Book(copies), find, func() (err error) {
-		for _, name := range old {
-			err = errors.Join(err, s.Store.Update(ctx, func(t *store.Tx) error { return s.remove(t, name) }))
-		}
-		old = nil
-		return err
+	err := s.Store.View(func(t *store.Tx) error {
+		return byLastDay.Each(t, "", "", func(lastDay, name string) (bool, error) {
+			isOver := lastDay < string(s.Today()) // the name begins with the day
+			if isOver {
+				old = append(old, name)
+			}
+			return isOver, nil
+		})
 	})
+
+	for _, name := range old {
+		err = errors.Join(err, s.Store.Update(ctx, func(t *store.Tx) error { return s.remove(t, name) }))
+	}
+	return err
 }

@@ -61,6 +61,8 @@ const (
 	byCode    store.Book[bool]       = "centrecopy/codes"    // of guests: by either code, chain and office
 	accesses  store.Book[sheet.Look] = "centrecopy/accesses" // not yet reported; see accessName
 	cursors   store.Book[cursor]     = "centrecopy/cursors"  // by office
+	changing  store.Book[bool]       = "centrecopy/changing" // see entry.mayChange; named as the copies
+	byLastDay store.Book[string]     = "centrecopy/expiries" // a copy's name, by its last day, chain and office
 )
 
 // Module declares the service.
@@ -84,7 +86,8 @@ func (s *Service) Module() module.Module {
 			Place: lifecycle.Book(copies),
 			Parts: []store.Place{lifecycle.Book(letters), lifecycle.Book(accesses)},
 			Indexes: []lifecycle.Index{
-				lifecycle.IndexOf(copies, indexCopy, lifecycle.Book(byAccount), lifecycle.Book(byCode)),
+				lifecycle.IndexOf(copies, indexCopy,
+					lifecycle.Book(byAccount), lifecycle.Book(byCode), lifecycle.Book(changing), lifecycle.Book(byLastDay)),
 			},
 			Title: directory.Text{VI: "Bản lưu tại Trung tâm cho người nộp", EN: "The centre's copies for applicants"},
 			Owner: lifecycle.AnyDossier(lifecycle.BySegment(1)),

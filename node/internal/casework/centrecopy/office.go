@@ -10,6 +10,7 @@ import (
 	"motcua/crypto/digest"
 	"motcua/crypto/job"
 	"motcua/directory"
+	"motcua/node/internal/recovery/deposit"
 	"motcua/node/ledger"
 	"motcua/node/peer"
 	"motcua/node/sheet"
@@ -35,17 +36,16 @@ func (s *Service) callJob() job.Job {
 	var told digest.Digest
 	var called time.Time
 	call := func(ctx context.Context) error {
-		var state digest.Digest
-		err := s.Store.View(func(t *store.Tx) error {
-			last, err := t.Feed().Last()
-			state = versionOf(last)
+		var last store.Position
+		err := s.Store.View(func(t *store.Tx) (err error) {
+			last, err = t.Feed().Last()
 			return err
 		})
 		centre, joined := s.OtherCentre()
 		if err != nil || !joined {
 			return err
 		}
-		state = versionOf([]any{state, centre, s.epoch()})
+		state := versionOf([]any{last, centre, s.epoch()})
 		if state == told && s.Now().Sub(called).Abs() < callEvery {
 			return nil
 		}
@@ -73,10 +73,30 @@ func (s *Service) Update(ctx context.Context) (err error) {
 	return nil
 }
 
-// epoch changes when snapshots may have changed without an event.
+// epochOfAll is how many of an epoch's first bytes concern every snapshot. The rest concern those that
+// [entry.mayChange]. Releases up to 0.6 know only whole epochs, so beside them all copies are compared.
+const epochOfAll = 16
+
+// epoch changes when snapshots may have changed without an event. What cannot be read counts as zero.
 func (s *Service) epoch() digest.Digest {
-	account, _, _ := s.Till.FeeAccount() // an unreadable account is none, also on the sheets
-	return versionOf([]any{s.Today(), account.Account})
+	account, _, _ := s.Till.FeeAccount()
+	epoch := versionOf([]any{s.Today(), account.Account})
+
+	self, _ := s.Directory.Office(s.Code)
+	if s.HasClosed() || len(self.FormerSuccessors("")) > 0 { // no event tells that an ended dossier was handed over
+		return epoch
+	}
+
+	withSecrets := s.DeskVouchers() // it reads the store too
+	_ = s.Store.View(func(t *store.Tx) error {
+		repairs, _ := t.Repairs()
+		loss, _ := ledger.LastLoss(t)
+		recalls, _ := deposit.StatusIn(t) // they come back some time after a loss
+		ofAll := versionOf([]any{repairs, loss, recalls, withSecrets})
+		copy(epoch[:epochOfAll], ofAll[:])
+		return nil
+	})
+	return epoch
 }
 
 // requireCentre refuses if an office is not the centre in this node's edition.

@@ -59,9 +59,16 @@ func versionOf(v any) digest.Digest {
 	return digest.Of(b)
 }
 
+func expiryOf(status dossier.Status, changed int64) time.Time {
+	life := openLife
+	if status.Ended() {
+		life = endedLife
+	}
+	return time.UnixMilli(changed).Add(life)
+}
+
 func (s *Service) hasExpired(status dossier.Status, changed int64) bool {
-	age := s.Now().Sub(time.UnixMilli(changed))
-	return age > openLife || status.Ended() && age > endedLife
+	return s.Now().After(expiryOf(status, changed))
 }
 
 func (s *Service) isCopied(row store.Row) bool {

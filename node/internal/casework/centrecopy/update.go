@@ -1,6 +1,7 @@
 package centrecopy
 
 import (
+	"bytes"
 	"context"
 	"errors"
 	"slices"
@@ -11,6 +12,7 @@ import (
 	"motcua/node/blob"
 	"motcua/node/dossier"
 	"motcua/node/internal/base/cache"
+	"motcua/node/internal/records/lifecycle"
 	"motcua/node/ledger"
 	"motcua/node/peer"
 	"motcua/node/premises"
@@ -26,6 +28,8 @@ type cursor struct {
 	// Compare is the name of the next copy to compare in this epoch, "" when all are compared.
 	Compare string `cbor:"3,keyasint,omitempty"`
 	AsOf    int64  `cbor:"4,keyasint,omitempty"` // when all copies were last up to date, Unix milliseconds
+	// Some limits the last comparison to the copies that may change.
+	Some bool `cbor:"5,keyasint,omitempty"`
 }
 
 const accessesAtOnce = 16 // fit into a question
@@ -83,10 +87,12 @@ func (s *Service) serveUpdate(ctx context.Context, office string, _ bool) (more 
 // follow fetches the dossiers that have changed, compares some others, and advances the cursor.
 func (s *Service) follow(ctx context.Context, office string, news changes, at *cursor) error {
 	if news.Rewound || news.Epoch != at.Epoch {
+		allInDoubt := news.Rewound || !bytes.HasPrefix(news.Epoch[:], at.Epoch[:epochOfAll])
+		at.Some = !allInDoubt && (at.Some || at.Compare == "") // an unfinished comparison of all stays one
 		at.Compare = office + "/"
 	}
 	start, chains := at.Compare, news.Chains
-	*at = cursor{Feed: news.Through, Epoch: news.Epoch, AsOf: at.AsOf}
+	*at = cursor{Feed: news.Through, Epoch: news.Epoch, AsOf: at.AsOf, Some: at.Some}
 
 	err := s.Store.View(func(t *store.Tx) error {
 		for _, chain := range news.Others {
@@ -97,12 +103,21 @@ func (s *Service) follow(ctx context.Context, office string, news changes, at *c
 		if start == "" {
 			return nil
 		}
-		return copies.Each(t, office+"/", start, func(name string, e entry) (bool, error) {
-			if len(chains) >= 2*chainsAtOnce {
-				at.Compare = name
+
+		compared := lifecycle.Book(copies)
+		if at.Some {
+			compared = lifecycle.Book(changing)
+		}
+		return compared.Each(t, start, func(row store.Stored) (bool, error) {
+			chain, err := digest.Parse(strings.TrimPrefix(row.Name, office+"/"))
+			if err != nil { // the next office's
 				return false, nil
 			}
-			chains = append(chains, e.Snapshot.Sheet.Chain)
+			if len(chains) >= 2*chainsAtOnce {
+				at.Compare = row.Name
+				return false, nil
+			}
+			chains = append(chains, chain)
 			return true, nil
 		})
 	})

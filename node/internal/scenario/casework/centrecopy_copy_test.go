@@ -2,6 +2,7 @@ package casework_test
 
 import (
 	"bytes"
+	"fmt"
 	"io"
 	"os"
 	"slices"
@@ -23,6 +24,7 @@ import (
 	"motcua/node/printout"
 	"motcua/node/sheet"
 	"motcua/node/stamp"
+	"motcua/node/vietqr"
 	"motcua/node/view"
 )
 
@@ -265,6 +267,174 @@ func TestASuccessorTakesTheCopyOver(t *testing.T) {
 				t.Errorf("source = %s, want the centre", got)
 			}
 		})
+	}
+}
+
+// asked lets the office call the centre, and returns about how many dossiers the centre has asked.
+func (w *copyWorld) asked() (n int) {
+	w.Line = func(q peer.Question) (time.Duration, error) {
+		if q.After == "copy/snapshot" {
+			n++
+		}
+		return 0, nil
+	}
+	w.Cut[w.office.Code] = false
+	ot.Must(w.T, w.office.Portal.Copies.Update(w.T.Context()))
+	w.Cut[w.office.Code] = true
+	w.Line = nil
+	return n
+}
+
+func (w *copyWorld) passNight() { w.Now = w.Now.AddDate(0, 0, 1) }
+
+func TestTheCentreAsksOnlyAboutOpenDossiersEachDay(t *testing.T) {
+	const open = 35 // more than one call compares
+	w := newCopyWorld(t)
+	w.finish()
+	w.Cut[ot.Commune] = false
+	for i := range open {
+		submitted := w.Submit(ot.Commune, w.Citizen(fmt.Sprint("citizen", i)))
+		ot.MustOf(w.office.Acts.Accept(t.Context(), w.Officer(ot.Commune), submitted, fmt.Sprint("a", i)))
+	}
+	w.switchOff()
+
+	w.passNight()
+	if got := w.asked(); got != open {
+		t.Errorf("dossiers asked about after a night = %d, want %d", got, open)
+	}
+	if got := w.asked(); got != 0 {
+		t.Errorf("dossiers asked about again on that day = %d, want 0", got)
+	}
+}
+
+func TestAnEndedDossierCausesNoQuestion(t *testing.T) {
+	w := newCopyWorld(t)
+	w.finish()
+
+	restart := func(n *ot.Node) { n.Close(); n.Open(n.Code) }
+	for name, happen := range map[string]func(){
+		"a night":              w.passNight,
+		"the office's restart": func() { restart(w.office) },
+		"the centre's restart": func() { restart(w.centre) },
+		"another office":       func() { w.Enrol(ot.Successor) },
+		"another bank account": func() { w.setAccount("0123456789") },
+	} {
+		happen()
+		if got := w.asked(); got != 0 {
+			t.Errorf("questions after %s = %d, want 0", name, got)
+		}
+	}
+	if w.shown().Source != view.FromCentre {
+		t.Error("the copy is not shown")
+	}
+}
+
+func TestAStoppedDossierCausesNoQuestion(t *testing.T) {
+	w := newCopyWorld(t, directory.Fee{Name: directory.Text{VI: "Lệ phí"}, Amount: 8000})
+	ot.Must(t, w.office.Acts.Stop(t.Context(), w.Officer(ot.Commune), w.chain, dossier.Withdrawn, "", "stop"))
+	w.switchOff()
+
+	w.passNight()
+	if got := w.asked(); got != 0 {
+		t.Errorf("questions after a night = %d, want 0", got)
+	}
+}
+
+// A successor gets a slip's secret apart from its chain. A reopened office may learn late what it has handed over.
+func TestEndedDossiersAreComparedDailyAfterAMergerAndItsUndo(t *testing.T) {
+	for name, reform := range map[string]func(*copyWorld){
+		"successor": func(w *copyWorld) {
+			w.Merge(ot.Commune, ot.Successor)
+			w.office = w.Offices[ot.Successor]
+		},
+		"reopened": func(w *copyWorld) {
+			w.CloseOffices(map[directory.OfficeCode]directory.OfficeCode{ot.Commune: ot.Successor})
+			w.Reopen(ot.Commune, w.Now)
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			w := newCopyWorld(t)
+			w.finish()
+			w.Cut[ot.Commune] = false
+			reform(w)
+			w.switchOff()
+
+			w.passNight()
+			if got := w.asked(); got != 1 {
+				t.Errorf("questions after a night = %d, want 1", got)
+			}
+		})
+	}
+}
+
+func (w *copyWorld) setAccount(number string) {
+	account := vietqr.Account{Bank: "970436", Number: number, Holder: "UBND"}
+	ot.Must(w.T, w.office.Till.SetFeeAccount(w.T.Context(), w.Admin(ot.Commune), account))
+}
+
+func TestAnOwedFeeFollowsTheBankAccount(t *testing.T) {
+	w := newCopyWorld(t, directory.Fee{Name: directory.Text{VI: "Lệ phí"}, Amount: 8000})
+	for _, number := range []string{"0123456789", "9876543210"} {
+		w.setAccount(number)
+		w.switchOff()
+		if got := w.shown().FeeAccount; got == nil || got.Number != number {
+			t.Errorf("account = %v, want %s", got, number)
+		}
+	}
+}
+
+func TestTheCopyOfAnEndedDossierFollowsARecall(t *testing.T) {
+	w := newCopyWorld(t)
+	w.finish()
+	w.passNight()
+	w.switchOff()
+
+	w.Cut[ot.Commune] = false
+	w.Recalls(w.state().Children[0].ID)
+	w.switchOff()
+	if w.shown().Results[0].Amended.IsZero() {
+		t.Error("the recalled result is shown as valid")
+	}
+}
+
+// Recalls come back from the directory without an event.
+func TestAllCopiesAreComparedAfterALossAndOnceItsDepositsAreBack(t *testing.T) {
+	w := newCopyWorld(t)
+	w.finish()
+
+	w.office.DiskImage()()
+	if got := w.asked(); got != 1 {
+		t.Errorf("questions after the loss = %d, want 1", got)
+	}
+
+	w.Cut[ot.Commune] = false
+	w.Report()
+	if got := w.asked(); got != 1 {
+		t.Errorf("questions once the deposits are back = %d, want 1", got)
+	}
+
+	w.passNight()
+	if got := w.asked(); got != 0 {
+		t.Errorf("questions on the next day = %d, want 0", got)
+	}
+}
+
+func TestAnEndedDossierThatIsHandedOverLateLeavesNoCopy(t *testing.T) {
+	w := newCopyWorld(t)
+	w.finish()
+	w.CloseOffices(map[directory.OfficeCode]directory.OfficeCode{ot.Commune: ot.Successor})
+	w.asked()
+	if !w.isCopied() {
+		t.Fatal("the copy is gone before the hand-over")
+	}
+
+	w.Cut[ot.Commune] = false
+	w.HandOver(ot.Commune, ot.Successor)
+	w.FinishHandOvers()
+	w.passNight()
+	w.switchOff()
+	if w.isCopied() {
+		t.Error("the closed office's copy stays")
 	}
 }
 
