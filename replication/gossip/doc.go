@@ -7,6 +7,9 @@
 // Packets are encrypted and authenticated with one key of the province, so strangers can neither read nor send them.
 // A member that lies can only waste time. Full exchanges run over the link's streams.
 //
+// An idle member sends no more among 172 members than among 17. But every member passes on every piece of news, and a
+// start or an edition is news from each of them: 172 members then send 7 KB a second each, for about half a minute.
+//
 // After a power cut across the province, every member takes all others for dead. So missing members are joined again
 // every half minute.
 package gossip

@@ -6,6 +6,7 @@ import (
 	"testing/synctest"
 	"time"
 
+	"motcua/crypto/testdata/testenv"
 	"motcua/replication/replicationtest"
 )
 
@@ -27,7 +28,7 @@ func TestProvince(t *testing.T) {
 			h.start(i, 1)
 		}
 		h.converge(healed)
-		h.idle()
+		h.idle(4 * time.Minute)
 		h.stop(0) // in good order
 		h.converge(news)
 		h.start(0, 1)
@@ -46,9 +47,32 @@ func TestProvince(t *testing.T) {
 	})
 }
 
-// idle measures what all send once they have settled.
-func (h *hamlet) idle() {
-	const long = 4 * time.Minute
+// Full exchanges grow with the members, and probes and exchanges become rarer. The two must cancel out.
+func TestAnIdleMemberSendsNoMoreAmongMany(t *testing.T) {
+	idleAmong := func(n int) (each float64) {
+		synctest.Test(t, func(t *testing.T) {
+			h := newHamlet(t, n)
+			h.net.SetWeather(replicationtest.Weather{Latency: 20 * time.Millisecond})
+			for i := range h.up {
+				h.start(i, 1)
+			}
+			each = h.idle(4 * pushPull)
+			h.converge(0)
+		})
+		return each
+	}
+
+	n := 51
+	if testenv.Long() {
+		n = 172
+	}
+	if few, many := idleAmong(17), idleAmong(n); many > 1.25*few {
+		t.Errorf("%.0f bytes a second among %d members, and %.0f among 17", many, n, few)
+	}
+}
+
+// idle returns the bytes a second that each member sends once all have settled.
+func (h *hamlet) idle(long time.Duration) float64 {
 	time.Sleep(2 * time.Minute)
 	before := h.sent()
 	time.Sleep(long)
@@ -57,6 +81,7 @@ func (h *hamlet) idle() {
 	if each > idleBytes {
 		h.t.Errorf("more than %d", idleBytes)
 	}
+	return each
 }
 
 func (h *hamlet) sent() (sum int64) {
