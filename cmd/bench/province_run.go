@@ -28,9 +28,10 @@ const (
 	faultsFrom   = workingHours / 4 // the hour at which lines are cut and a node is killed
 	// A province has come to rest when all nodes see each other and all processes use less than this share of a core.
 	restingBelow = 0.5
-	// A province at rest is watched for restWatch. That begins no sooner than restFrom after its offices are ready.
-	restFrom  = time.Minute
-	restWatch = 30 * time.Second
+	// Gossip then still passes on the news of the start, which takes bytes but little processor time. It is over after
+	// restFrom. The province is then watched for restWatch, the period of the jobs that send most.
+	restFrom  = 2 * time.Minute
+	restWatch = 5 * time.Minute
 	// provincePatience bounds each wait for the province.
 	provincePatience = 5 * time.Minute
 )
@@ -47,7 +48,7 @@ type provinceRun struct {
 	cut              []*workday.Office
 	down             *workday.Office
 	isDown           bool
-	began, ready     time.Time
+	began            time.Time
 	got              provinceFigures
 }
 
@@ -72,8 +73,7 @@ func (r *provinceRun) open(ctx context.Context) (err error) {
 	if err := r.startOffices(ctx); err != nil {
 		return err
 	}
-	r.ready = time.Now()
-	r.got.ready = r.ready.Sub(r.began).Seconds() - r.got.founded
+	r.got.ready = time.Since(r.began).Seconds() - r.got.founded
 	r.cast()
 	r.tools = map[string]*admin.Client{}
 	for _, name := range slices.Concat(r.offices, r.servers) {
@@ -199,7 +199,7 @@ func (r *provinceRun) settle(ctx context.Context) error {
 func (r *provinceRun) rest(ctx context.Context) (err error) {
 	r.say("at rest")
 	if !r.Short {
-		pause(ctx, time.Until(r.ready.Add(restFrom)))
+		pause(ctx, restFrom)
 	}
 	before, errBefore := r.take(ctx)
 	nodes, servers, errLoad := r.load(ctx, r.watch)
