@@ -107,7 +107,7 @@ func (ds *Drafts) Preview(ctx context.Context, actor directory.Account, c *Case,
 	if err != nil {
 		return Preview{}, err
 	}
-	twice, err := ds.personWarnings(c)
+	twice, err := ds.personWarnings(ctx, c)
 	if err != nil {
 		return Preview{}, err
 	}

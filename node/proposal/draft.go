@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"motcua/crypto/digest"
+	"motcua/crypto/job"
 	"motcua/directory"
 	"motcua/node/act"
 	"motcua/node/blob"
@@ -43,7 +44,8 @@ type Drafts struct {
 		Commit(context.Context, ledger.Change) (string, error)
 	}
 
-	persons personfact.Memory
+	persons   personfact.Finder
+	unindexed job.Signal // wakes the job that indexes persons
 }
 
 // Edit is a change of a proposal.
@@ -60,7 +62,6 @@ type Edit struct {
 // Save keeps a draft, or proposes it. A proposal also finishes the check before the decision, if that is the step at
 // hand. What the actor can mend is [motcua/node/form.Problems].
 func (ds *Drafts) Save(ctx context.Context, actor directory.Account, chain digest.Digest, e Edit) error {
-	defer ds.persons.Drafted(chain)
 	e.Token = ledger.ActToken("draft", e.Token)
 	_, err := ds.Ledger.OnlyOnce(e.Token, func() (string, error) {
 		c, err := ds.Case(actor, chain)
@@ -70,6 +71,8 @@ func (ds *Drafts) Save(ctx context.Context, actor directory.Account, chain diges
 		if err := cmp.Or(c.WhyNotDraft, c.whyNotChange()); err != nil {
 			return "", err
 		}
+		defer ds.indexDraft(ctx, c.Row)
+
 		if err := ds.editMemo(ctx, c, &e); err != nil {
 			return "", err
 		}

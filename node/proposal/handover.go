@@ -35,6 +35,9 @@ func TakeDraft(t *store.Tx, chain digest.Digest, p Proposal) error {
 		return err
 	}
 	p.Version, p.Stage, p.Number, p.Claim = 0, Outdated, "", ""
+	if p.Typed != "" {
+		t.Feed().AddChanged(chain) // the index of persons may have passed the dossier already
+	}
 	toSpecialists := func(h *store.Handling) { h.Back = p.Step }
 	return errors.Join(put(t, chain, p), t.Rows().Handle(chain, toSpecialists))
 }

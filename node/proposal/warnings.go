@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"motcua/crypto/job"
 	"motcua/node/act"
 	"motcua/node/blob"
 	"motcua/node/dossier"
@@ -29,7 +30,8 @@ const (
 // Checks declares the warnings about drafts, about persons, and about the files of ministries' registers.
 func (q *Queue) Checks() module.Module {
 	checks := []warning.Check{warnOfEntry, q.warnOfDraft, q.warnOfAllowance, q.warnOfIssued, q.Drafts.warnOfPersons}
-	return module.Module{Name: "proposal/checks", Warnings: checks}
+	jobs := func() []job.Job { return []job.Job{q.Drafts.personsJob()} }
+	return module.Module{Name: "proposal/checks", Jobs: jobs, Warnings: checks}
 }
 
 func heldOf(s warning.Subject) ledger.Held {

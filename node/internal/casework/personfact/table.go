@@ -2,7 +2,7 @@
 // marriage, a grant.
 //
 // The table facts.json says which dossiers state which fact, and of whom. One pure rule finds what repeats or
-// contradicts another dossier. [Memory] finds those dossiers among the office's own.
+// contradicts another dossier. [Finder] finds those dossiers among the office's own.
 package personfact
 
 import (

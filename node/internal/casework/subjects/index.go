@@ -4,15 +4,12 @@ import (
 	"cmp"
 	"context"
 	"errors"
-	"fmt"
-	"math"
 	"slices"
 	"time"
 
 	"motcua/crypto/digest"
 	"motcua/crypto/job"
 	"motcua/directory"
-	"motcua/node/dossier"
 	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/casework/match"
 	"motcua/node/internal/module"
@@ -23,15 +20,8 @@ import (
 )
 
 const (
-	terms  = store.Book[digest.Digest]("subjects/terms") // the chain, by hash of the term, age and chain
-	cursor = store.Book[uint64]("subjects/cursor")       // the last number of the feed that is indexed
-)
-
-const (
-	entriesAtOnce = 256  // of the feed, which a search also reads before they are indexed
-	rowsAtOnce    = 500  // in one update
-	maxTried      = 2000 // rows of the index, in one search
-	maxRanked     = 200  // dossiers that are read in search of a name with its marks
+	maxTried  = 2000 // rows of the index, in one search
+	maxRanked = 200  // dossiers that are read in search of a name with its marks
 )
 
 // Index is the index of one office.
@@ -53,8 +43,6 @@ func (x Index) Module() module.Module {
 	}}
 }
 
-func prefixOf(term string) string { return digest.Of([]byte("motcua subject v1\n"+term)).Short() + "/" }
-
 // read returns the subjects of a row's dossier, and when it was handed in. One that cannot be read has none.
 func read(t *store.Tx, row store.Row) (_ []Subject, at int64, err error) {
 	_, own, err := ledger.ReadChain(t, row.Chain)
@@ -72,101 +60,21 @@ func read(t *store.Tx, row store.Row) (_ []Subject, at int64, err error) {
 	return subjectsOf(s, own, root.Code), s.At, unlessUnreadable(err)
 }
 
-func unlessUnreadable(err error) error {
-	if errors.Is(err, dossier.ErrChain) {
-		return nil
-	}
-	return ledger.UnlessDamaged(ledger.UnlessGone(err))
-}
-
-// changed lists this office's rows whose dossiers have changed within the next entries of the feed.
-func changed(t *store.Tx, after uint64) (rows []store.Row, last uint64, err error) {
-	entries, err := t.Feed().After(after, entriesAtOnce)
-	seen := map[digest.Digest]bool{}
-	for _, e := range entries {
-		last = e.Position.Number
-		if seen[e.Chain] {
-			continue
-		}
-		seen[e.Chain] = true
-		row, errRow := t.Rows().Get(e.Chain)
-		var own []store.Row
-		if errRow == nil && row.Own() {
-			own = []store.Row{row}
-		} else if errRow == nil && row.Code != "" {
-			own, errRow = ledger.RequestsUnder(t, row)
-		}
-		rows = append(rows, own...)
-		err = errors.Join(err, unlessUnreadable(errRow))
-	}
-	return rows, last, err
-}
-
-// pointer is a row of the index.
-type pointer struct {
-	name  string
-	chain digest.Digest
-}
-
-// missing lists what the next entries of the feed add to the index. Last is 0 if there are none.
-func missing(t *store.Tx) (all []pointer, last uint64, err error) {
-	after, _, err := cursor.Get(t, "")
-	if err != nil {
-		return nil, 0, err
-	}
-	rows, last, err := changed(t, after)
-	for _, row := range rows {
-		subjects, at, errRead := read(t, row)
-		err = errors.Join(err, errRead)
-		for _, s := range subjects {
-			for _, term := range s.terms {
-				name := fmt.Sprintf("%s%016x/%s", prefixOf(term), math.MaxInt64-at, row.Chain)
-				if _, stored, _ := terms.Get(t, name); !stored { // a damaged row is written again
-					all = append(all, pointer{name, row.Chain})
-				}
-			}
-		}
-	}
-	return all, last, err
-}
-
-// CatchUp indexes all that has changed. A crash leaves rows behind the cursor, which the next pass finds stored.
+// CatchUp indexes all that has changed.
 func (x Index) CatchUp(ctx context.Context) error {
-	for {
-		var all []pointer
-		var last uint64
-		err := x.Store.View(func(t *store.Tx) (err error) {
-			all, last, err = missing(t)
-			return err
-		})
-		if err != nil || last == 0 {
-			return err
-		}
-		for some := range slices.Chunk(all, rowsAtOnce) {
-			if err := store.UpdateUnsynced(ctx, x.Store, func(t *store.Tx) error { return add(t, some) }); err != nil {
-				return err
-			}
-		}
-
-		err = store.UpdateUnsynced(ctx, x.Store, func(t *store.Tx) error { return cursor.Put(t, "", last) })
-		if err != nil {
-			return err
-		}
-	}
+	return Follower{Store: x.Store, Terms: x.termsOf}.CatchUp(ctx)
 }
 
-// add leaves out the dossiers that were destroyed meanwhile.
-func add(t *store.Tx, all []pointer) error {
-	for _, p := range all {
-		_, err := t.Rows().Get(p.chain)
-		if err == nil {
-			err = terms.Put(t, p.name, p.chain)
+func (x Index) termsOf(row store.Row) (all []string, at int64, err error) {
+	err = x.Store.View(func(t *store.Tx) (err error) {
+		var subjects []Subject
+		subjects, at, err = read(t, row)
+		for _, s := range subjects {
+			all = append(all, s.terms...)
 		}
-		if ledger.UnlessGone(err) != nil {
-			return err
-		}
-	}
-	return nil
+		return err
+	})
+	return all, at, err
 }
 
 // Hit is a dossier, and what it was found by.
@@ -234,6 +142,6 @@ func unindexed(t *store.Tx) (rows []store.Row, few bool, err error) {
 	if err = errors.Join(errCursor, err); err != nil || newest.Number > after+entriesAtOnce {
 		return nil, false, err
 	}
-	rows, _, err = changed(t, after)
+	rows, _, err = Changed(t, after, entriesAtOnce)
 	return rows, true, err
 }

@@ -2,7 +2,8 @@
 // numbers of their letters and answers.
 //
 // The index follows the store's feed, so it also covers inherited dossiers and those of earlier releases. It holds
-// only hashes, and a search reads each dossier that it points to: a name that was corrected is not found.
+// only hashes, and a search reads each dossier that it points to: a name that was corrected is not found. Other
+// services find dossiers by terms of their own in the same index: see [Follower].
 package subjects
 
 import (

@@ -130,9 +130,10 @@ func (s Source) takes(d Dossier) bool {
 }
 
 func (s Source) fact(d Dossier) Fact {
+	applicant, filer := d.Applicant, d.Filer // a pointer into d would keep all its answers in memory
 	f := Fact{
 		Kind: s.Fact, Person: PersonIn(d.Answers, s.Person), Day: d.Day, Standing: d.Standing,
-		Chain: d.Chain, Code: d.Code, Procedure: d.Procedure, Contact: &d.Applicant,
+		Chain: d.Chain, Code: d.Code, Procedure: d.Procedure, Contact: &applicant,
 		decided: d.Day, group: s.Person, ends: s.Ends,
 	}
 	if a := d.Applicant; s.Applicant && (f.Person.Name == "" || f.Person.mayBe(a)) {
@@ -141,7 +142,7 @@ func (s Source) fact(d Dossier) Fact {
 		}
 		f.Person, f.Contact = a, &a
 	} else if d.Filer.Name != "" && f.Person.mayBe(a) { // it is in the name of a child, or of the dead
-		f.Contact = &d.Filer
+		f.Contact = &filer
 	}
 	if s.Day != "" {
 		if f.Day = directory.Date(d.Answers.At(s.Day)); f.Day.Validate() != nil {

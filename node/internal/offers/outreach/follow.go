@@ -33,6 +33,11 @@ func (s *Service) Follow(ctx context.Context) error {
 }
 
 func (s *Service) note(ctx context.Context) (waiting []Item, _ error) {
+	rules, _ := s.publishedRules()
+	if err := s.index(rules).CatchUp(ctx); err != nil {
+		return nil, err
+	}
+
 	s.acting.Lock()
 	defer s.acting.Unlock()
 	v, err := s.survey(ctx)

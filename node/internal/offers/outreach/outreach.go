@@ -7,8 +7,8 @@
 //   - A person is asked once about a matter, and not at all after a no for all.
 //   - A message, a letter and a draft are made from the facts of that moment. So a death, a dossier or a destruction
 //     that comes in between ends the offer.
-//   - No profile is stored. Who is due is worked out in memory. An [Offer] has fingerprints in place of a person, and
-//     neither answers nor the code of a dossier.
+//   - No profile is stored. Who is due is worked out in memory, from the dossiers that an index of hashes leads to.
+//     An [Offer] has fingerprints in place of a person, and neither answers nor the code of a dossier.
 //   - Deaths and refusals reach every successor, and come back after a loss of data: see [Pause].
 //   - Other offices get counts alone: see [Service.Try].
 //

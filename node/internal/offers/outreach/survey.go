@@ -46,7 +46,7 @@ type Item struct {
 	field string   // of work
 }
 
-// Survey is all cases of an office at one moment. Nobody may change it.
+// Survey is the cases of an office at one moment, but for those that lapsed over two years ago. Nobody may change it.
 type Survey struct {
 	Rules  eligibility.Body
 	Usable bool // the published annex could be read
@@ -68,12 +68,19 @@ type Survey struct {
 
 // stamp changes whenever the cases may.
 type stamp struct {
-	day                directory.Date
-	edition            uint64
-	annex, list        digest.Digest
-	feed               store.Position
-	deletions, repairs uint64
-	pause              Pause
+	basis
+	edition   uint64
+	list      digest.Digest
+	feed      store.Position
+	deletions uint64
+	pause     Pause
+}
+
+// basis is what a finder is made for.
+type basis struct {
+	day     directory.Date
+	annex   digest.Digest
+	repairs uint64
 }
 
 // survey returns the cases as they are now. It costs little while nothing has changed.
@@ -82,7 +89,7 @@ func (s *Service) survey(ctx context.Context) (*Survey, error) {
 	defer s.reading.Unlock()
 	published, _ := s.Catalogue.Annex(eligibility.Annex, s.Today())
 	v := &Survey{revision: s.revision.Load()}
-	v.stamp = stamp{day: s.Today(), edition: s.Directory.Number(), annex: digest.Of(published.Body)}
+	v.stamp = stamp{basis: basis{day: s.Today(), annex: digest.Of(published.Body)}, edition: s.Directory.Number()}
 	if err := s.Store.View(func(t *store.Tx) error { return s.readStamp(t, v) }); err != nil {
 		return nil, err
 	}
@@ -131,24 +138,26 @@ func (s *Service) readBooks(t *store.Tx, v *Survey) error {
 	return errors.Join(errs[:]...)
 }
 
-// renewFinder forgets what was read for other rules, and the list's facts of another day.
+// renewFinder forgets what was read for other rules, for another day, or before a repair.
 func (s *Service) renewFinder(last, v *Survey) {
-	switch {
-	case last == nil || last.stamp.annex != v.stamp.annex:
-		s.finder = finder{rules: v.Rules, day: v.stamp.day}
-	case s.finder.day != v.stamp.day:
-		s.finder = finder{rules: v.Rules, day: v.stamp.day, dossiers: s.finder.dossiers}
+	if last == nil || last.stamp.basis != v.stamp.basis {
+		s.finder = newFinder(v.Rules, v.stamp.day)
 	}
 }
 
 func (s *Service) findCases(ctx context.Context, v *Survey) error {
-	facts, err := s.finder.facts(ctx, s, v.List)
+	facts, err := s.finder.facts(ctx, s, v.List, v.stamp.feed.Number)
 	if err != nil {
 		return err
 	}
 	v.Unnamed = eligibility.Unnamed(facts, v.stamp.day.AddDays(-listDays))
+	since := v.stamp.day.AddDays(-offerDays)
 	fields := map[string]string{}
 	for _, c := range s.inCharge(v.Rules, v.stamp.day).Cases(facts, v.stamp.day) {
+		if c.Until != "" && c.Until < since { // its offer is deleted, and the finder lacks its facts
+			continue
+		}
+
 		code := c.Rule.Procedure
 		if c.Rule.Action == eligibility.Remind {
 			code = c.Cause.Procedure

@@ -1,7 +1,6 @@
 package outreach
 
 import (
-	"cmp"
 	"context"
 	"slices"
 	"sync"
@@ -9,6 +8,7 @@ import (
 
 	"motcua/crypto/limit"
 	"motcua/directory"
+	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/offers/eligibility"
 	"motcua/node/peer"
 	"motcua/node/reuse"
@@ -105,14 +105,24 @@ func (s *Service) count(ctx context.Context, from string, q question) (out count
 	for i, r := range rules.Rules {
 		days[i] = max(q.On, r.Valid.From)
 	}
-	var l List
-	err := s.Store.View(func(t *store.Tx) (err error) { l, _, err = lists.Get(t, ""); return err })
-	f := finder{rules: rules, day: slices.Max(append(days, q.On))}
-	facts, errFacts := f.facts(ctx, s, l)
-	if err = cmp.Or(err, errFacts); err != nil {
+	facts, err := s.trialFacts(ctx, newFinder(rules, slices.Compact(sorting.Sorted(append(days, q.On)))...))
+	if err != nil {
 		return out, err
 	}
 	return counted{s.dueOn(days, rules, facts)}, nil
+}
+
+func (s *Service) trialFacts(ctx context.Context, f finder) ([]eligibility.Fact, error) {
+	var l List
+	if err := s.Store.View(func(t *store.Tx) (err error) { l, _, err = lists.Get(t, ""); return err }); err != nil {
+		return nil, err
+	}
+
+	published, _ := s.publishedRules()
+	if s.index(f.rules).Name != s.index(published).Name {
+		return f.everyFact(ctx, s, l)
+	}
+	return f.facts(ctx, s, l, 0)
 }
 
 // dueOn counts the open cases of each rule on its day.

@@ -42,7 +42,7 @@ func TestAStoredOrInheritedDeathWarnsUntilItIsRecalled(t *testing.T) {
 	s := newStory(t)
 	death := s.receiveDeath(lanh)
 	s.approve(death)
-	s.warnsOfLanh(personfact.Died) // the index is built only here
+	s.warnsOfLanh(personfact.Died)
 	s.at(Island)
 	s.warnsOfLanh("")
 	s.Merge(Commune, Island)
