@@ -7,7 +7,9 @@ import (
 
 	"motcua/crypto/digest"
 	"motcua/node/internal/casework/warned"
+	"motcua/node/internal/records/lifecycle"
 	"motcua/node/office/officetest"
+	"motcua/node/store"
 )
 
 const askedTwice = "đang giải quyết cùng việc này"
@@ -47,4 +49,22 @@ func TestPersonsWhoAreOnlyInDraftsCount(t *testing.T) {
 	b.get(all[0]+"/draft").proposes("", nil, forSau...).get(all[0]).omits(askedTwice)
 	b.get(all[1]+"/draft").proposes("", nil, forSau...)
 	b.get(all[0]).sees(askedTwice).get(all[1]).sees(askedTwice)
+}
+
+func TestADraftThatTheIndexHasMissedCountsAfterAStart(t *testing.T) {
+	t.Parallel()
+	p, b := wardAlone(t)
+	n := p.nodes[firstWard]
+	first, second := b.takesWhole(1, "1.014027"), b.takesWhole(2, "1.014027")
+	forSau := sausDecision("field-request", "grant", "field-name", "Lê Văn Sáu", "field-identity", "056045000777")
+	b.get(first+"/draft").proposes("", nil, forSau...)
+	b.get(second+"/draft").proposes("", nil, forSau...).get(first).sees(askedTwice)
+
+	// Release 0.6 saves a draft without a term, and the cursor is past the dossier.
+	all := func(*store.Tx, store.Stored) (bool, error) { return true, nil }
+	must(t, lifecycle.DeleteWhere(t.Context(), n.Store, store.BookPlace("subjects/terms"), all))
+	b.get(first).omits(askedTwice)
+
+	must(t, n.job("search/persons").Start(t.Context()))
+	b.get(first).sees(askedTwice)
 }

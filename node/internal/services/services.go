@@ -5,6 +5,7 @@
 package services
 
 import (
+	"motcua/crypto/job"
 	"motcua/node/dataset"
 	"motcua/node/drill"
 	"motcua/node/filing"
@@ -21,6 +22,7 @@ import (
 	"motcua/node/internal/reading/textlayer"
 	"motcua/node/internal/records/behalf"
 	"motcua/node/internal/records/exposure"
+	"motcua/node/internal/records/longread"
 	"motcua/node/internal/records/money"
 	"motcua/node/internal/records/signinlog"
 	"motcua/node/internal/records/signout"
@@ -36,6 +38,8 @@ import (
 
 // Services are those that pages call, and what they share with them.
 type Services struct {
+	Archive   *longread.Reader // counts the years for the archive
+	Audits    *longread.Reader // runs those that somebody asks for
 	Behalf    *behalf.Service
 	Below     *below.Service
 	Bookings  *booking.Service
@@ -55,6 +59,8 @@ func Declare(o *office.Office, ocr textlayer.Finder) *Services {
 	limiter := session.NewLimiter(o.Now)
 	codes := people.NewCodes(&o.Proofs, o.Notifier.Carrier, limiter)
 	s := &Services{
+		Archive: &longread.Reader{Store: o.Store},
+		Audits:  &longread.Reader{Store: o.Store},
 		Behalf: &behalf.Service{
 			Premises: o.Premises, Proofs: &o.Proofs, Rights: &o.Rights, Codes: codes, Notifier: &o.Notifier,
 			Accounts: &o.Accounts,
@@ -82,6 +88,7 @@ func Declare(o *office.Office, ocr textlayer.Finder) *Services {
 			Ledger: &o.Ledger, Asker: &o.Asker, Add: o.Acts.Add, Commit: o.Post.Commit, CallOff: o.Endings.Watch().Step,
 		}).Module(),
 		localmemory.Module(o.Premises),
+		{Name: "longread", Jobs: s.longReads},
 		malware.Module(),
 		meanings.Module(),
 		money.Service{Office: o}.Module(),
@@ -101,4 +108,8 @@ func Declare(o *office.Office, ocr textlayer.Finder) *Services {
 		o.Declare(m)
 	}
 	return s
+}
+
+func (s *Services) longReads() []job.Job {
+	return []job.Job{s.Archive.Job("archive/count"), s.Audits.Job("records/audit-now")}
 }

@@ -1,12 +1,15 @@
 package archive
 
 import (
+	"context"
 	"strconv"
+	"sync"
 	"time"
 
 	"motcua/node/evidence"
 	"motcua/node/internal/records/archive"
 	"motcua/node/internal/records/custody"
+	"motcua/node/internal/records/longread"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
 	"motcua/node/text"
@@ -14,13 +17,51 @@ import (
 
 type pages struct {
 	register *archive.Register
+	long     *longread.Reader
+
+	mu   sync.Mutex
+	last count
 }
 
-func (p *pages) years(c *site.Request) error {
-	years, err := p.register.Years(c.R.Context())
+// count is the years as they stood at a time, which is zero before the first count.
+type count struct {
+	years []archive.Year
+	at    time.Time
+}
+
+// countLasts is for how long a large office shows a count before a visit orders the next.
+const countLasts = 10 * time.Minute
+
+func (p *pages) lastCount() count {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	return p.last
+}
+
+func (p *pages) recount(ctx context.Context) error {
+	at := p.register.Now()
+	years, err := p.register.Years(ctx)
 	if err != nil {
 		return err
 	}
+
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	p.last = count{years, at}
+	return nil
+}
+
+func (p *pages) years(c *site.Request) error {
+	large, err := longread.IsLarge(p.register.Store)
+	if err != nil {
+		return err
+	}
+	if !large || p.register.Now().Sub(p.lastCount().at).Abs() > countLasts {
+		if err := p.long.Do(c.R.Context(), p.recount); err != nil {
+			return err
+		}
+	}
+
 	all, err := p.register.HandOvers()
 	if err != nil {
 		return err
@@ -29,7 +70,20 @@ func (p *pages) years(c *site.Request) error {
 	if err != nil {
 		return err
 	}
-	return c.Show(yearsPage(c.Lang, c.Date().Time().Year(), years, append(all, inherited...)))
+
+	underWay := p.long.UnderWay()
+	last := p.lastCount()
+	page := yearsPage(c.Lang, c.Date().Time().Year(), last.years, append(all, inherited...))
+	switch {
+	case last.at.IsZero():
+		page.Answer = c.Lang.T("archive.counting")
+		page.Sections = page.Sections[1:] // without the years
+	case underWay:
+		page.Answer += " " + c.Lang.T("archive.counted", c.Lang.Time(last.at)) + " " + c.Lang.T("archive.counting")
+	case large:
+		page.Answer += " " + c.Lang.T("archive.counted", c.Lang.Time(last.at))
+	}
+	return c.Show(page)
 }
 
 func base(l text.Lang) string { return "/" + string(l) + listPath }

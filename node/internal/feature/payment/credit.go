@@ -62,9 +62,12 @@ func (h *creditPages) list(c *site.Request, a directory.Account) error {
 		h.table(c, "credit.open", open[:min(len(open), 200)]), h.table(c, "credit.of_day", all),
 	}
 
-	missing, err := h.money.Open(c.R.Context())
+	missing, complete, err := h.money.Open(c.R.Context())
 	if err != nil {
 		return err
+	}
+	if !complete {
+		out.Warnings = append(out.Warnings, c.Lang.T("money.incomplete"))
 	}
 	missing = slices.DeleteFunc(missing, func(m money.Matter) bool {
 		return m.Kind != money.TransferUnreported || h.credits.Till.Books(directory.OfficeCode(m.Books)) != books

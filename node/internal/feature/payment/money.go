@@ -84,7 +84,7 @@ func (h *moneyPages) show(c *site.Request, a directory.Account, in url.Values, f
 		return directory.Errorf("open matters", directory.Denied, "they are for the desk and the office's leaders")
 	}
 
-	all, err := h.money.Open(c.R.Context())
+	all, complete, err := h.money.Open(c.R.Context())
 	if err != nil {
 		return err
 	}
@@ -96,6 +96,10 @@ func (h *moneyPages) show(c *site.Request, a directory.Account, in url.Values, f
 	out := ui.TillPage{
 		Heading: c.Lang.T("money.title"), Text: c.Lang.T("money.text"), Back: c.Base() + "/desk/cash",
 		Lists: []ui.TillList{matterList(c, "money.all", all)},
+	}
+	if !complete {
+		out.Warnings = []string{c.Lang.T("money.incomplete")}
+		out.Lists[0].Empty = c.Lang.T("money.none_so_far")
 	}
 	if signable := slices.DeleteFunc(all, func(m money.Matter) bool { return !may(m) }); len(signable) > 0 {
 		out.Ask = countersignForm(c, signable, in)

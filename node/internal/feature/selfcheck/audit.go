@@ -5,6 +5,7 @@ import (
 
 	"motcua/directory"
 	"motcua/node/internal/records/dossieraudit"
+	"motcua/node/internal/records/longread"
 	"motcua/node/internal/records/money"
 	"motcua/node/internal/records/selfaudit"
 	"motcua/node/internal/site"
@@ -17,6 +18,7 @@ type auditPages struct {
 	dossiers dossieraudit.Checks
 	money    money.Service
 	rights   *people.Rights
+	long     *longread.Reader
 	running  chan struct{} // full while a request audits
 }
 
@@ -62,7 +64,7 @@ func (p *auditPages) run(do func(context.Context) error) func(*site.Request, dir
 		case <-ctx.Done():
 			return ctx.Err()
 		}
-		if err := do(ctx); err != nil {
+		if err := p.long.Do(ctx, do); err != nil {
 			return err
 		}
 		return c.Redirect(path)

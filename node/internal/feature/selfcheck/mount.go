@@ -19,6 +19,7 @@ func Mount(h *site.Host, atDesk *desk.Feature, leaders *oversight.Feature) {
 		dossiers: dossieraudit.Checks{Ledger: &o.Ledger, Team: &o.Team, Giver: &o.Giver},
 		money:    money.Service{Office: o},
 		rights:   &o.Rights,
+		long:     h.Services.Audits,
 		running:  make(chan struct{}, 1),
 	}
 	h.Desk("GET "+path, p.show)

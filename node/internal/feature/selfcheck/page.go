@@ -21,7 +21,8 @@ func (p *auditPages) show(c *site.Request, a directory.Account) error {
 	if err := p.requireLeader(a); err != nil {
 		return err
 	}
-	report, err := p.currentReport(c.R.Context())
+	underWay := p.long.UnderWay() // first: it may end while the last report is read
+	report, complete, err := p.currentReport(c.R.Context())
 	if err != nil {
 		return err
 	}
@@ -29,6 +30,14 @@ func (p *auditPages) show(c *site.Request, a directory.Account) error {
 	page := ui.Board{Form: ui.Form{Once: site.NewOnce()}, Heading: l.T("selfcheck.title"), Answer: report.Verdict(l)}
 	page.Alarm = report.NeedsAttention()
 	page.Sections = []ui.BoardSection{{Action: c.Base() + path, Button: l.T("selfcheck.again")}}
+	if !complete {
+		page.Answer += " " + l.T("money.incomplete")
+	}
+	if underWay {
+		page.Answer = l.T("selfcheck.under_way")
+		page.Sections = nil
+	}
+
 	err = p.auditor.Store.View(func(t *store.Tx) error {
 		for _, r := range report.Checks {
 			if r.Count()+r.Open > 0 || r.Error != "" {
@@ -40,7 +49,7 @@ func (p *auditPages) show(c *site.Request, a directory.Account) error {
 	if err != nil {
 		return err
 	}
-	if slices.ContainsFunc(report.Checks, needsRebuild) {
+	if !underWay && slices.ContainsFunc(report.Checks, needsRebuild) {
 		page.Sections = append(page.Sections, ui.BoardSection{
 			ID: "rebuild", Title: l.T("selfcheck.rebuild"), Text: l.T("selfcheck.rebuild_text"),
 			Action: c.Base() + path + "/rebuild", Button: l.T("selfcheck.rebuild"),
@@ -50,11 +59,17 @@ func (p *auditPages) show(c *site.Request, a directory.Account) error {
 	return c.Show(page)
 }
 
-// currentReport is the last report, with the matters of money that are open at this moment.
-func (p *auditPages) currentReport(ctx context.Context) (selfaudit.Report, error) {
+// currentReport is the last report, with the matters of money that are open at this moment. If those are not known
+// completely, it is the last report as it was.
+func (p *auditPages) currentReport(ctx context.Context) (_ selfaudit.Report, complete bool, _ error) {
 	report, err := p.auditor.Last()
 	if err != nil {
-		return report, err
+		return report, false, err
+	}
+
+	open, complete, err := p.money.Open(ctx)
+	if err == nil && !complete {
+		return report, false, nil
 	}
 
 	i := slices.IndexFunc(report.Checks, func(r selfaudit.Result) bool { return r.Name == money.CheckName })
@@ -62,15 +77,13 @@ func (p *auditPages) currentReport(ctx context.Context) (selfaudit.Report, error
 		i = len(report.Checks)
 		report.Checks = append(report.Checks, selfaudit.Result{Title: finding.Text("money.check")})
 	}
-
-	open, err := p.money.Open(ctx)
 	if err != nil {
 		report.Checks[i].Error = err.Error()
 		report.Failed++
 	}
 	money.Report(&report.Checks[i].Findings, open)
 	report.Open = len(open)
-	return report, nil
+	return report, true, nil
 }
 
 func needsRebuild(r selfaudit.Result) bool {

@@ -37,7 +37,7 @@ func (s Service) Signable(a directory.Account) (func(Matter) bool, error) {
 // Countersign ends the chosen matters that the actor may countersign. A refusal is a *dossier.Rule.
 func (s Service) Countersign(ctx context.Context, a directory.Account, chosen func(Matter) bool, reason string) error {
 	may, errStaff := s.Signable(a)
-	all, err := s.Open(ctx)
+	all, _, err := s.Open(ctx)
 	if err = errors.Join(errStaff, err); err != nil {
 		return err
 	}

@@ -11,6 +11,7 @@ import (
 	"motcua/node/internal/module"
 	"motcua/node/internal/records/reconcile"
 	"motcua/node/internal/records/reconcile/finding"
+	"motcua/node/internal/records/selfaudit"
 	"motcua/node/office"
 	"motcua/node/store"
 )
@@ -37,17 +38,23 @@ func (s Service) audit(_ context.Context, scope reconcile.Scope, f *reconcile.Fi
 	return err
 }
 
-// Open returns all open matters, the oldest first.
-func (s Service) Open(ctx context.Context) ([]Matter, error) {
-	found := s.newSearch()
+// Open returns the open matters, the oldest first. If only a whole audit would find all, it returns those of
+// [Service.Glance], and complete is false.
+func (s Service) Open(ctx context.Context) (_ []Matter, complete bool, _ error) {
 	scope, err := s.Office.SelfAudit().ScopeOf(ctx, CheckName)
+	if errors.Is(err, selfaudit.ErrWhole) {
+		some, err := s.Glance()
+		return some, false, err
+	}
+
+	found := s.newSearch()
 	if err == nil {
 		err = errors.Join(scope.Chains(found.visit), found.addDoneAlone())
 	}
 	if err != nil {
-		return nil, fmt.Errorf("find open matters of money: %w", err)
+		return nil, false, fmt.Errorf("find open matters of money: %w", err)
 	}
-	return found.sorted(), nil
+	return found.sorted(), true, nil
 }
 
 // Glance is Open at a bounded cost, for a first page. It reads the first dossiers that the last audit has watched, and

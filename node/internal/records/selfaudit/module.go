@@ -2,6 +2,7 @@ package selfaudit
 
 import (
 	"context"
+	"errors"
 	"time"
 
 	"motcua/crypto/job"
@@ -32,14 +33,19 @@ func (a Auditor) jobs() []job.Job {
 	}
 }
 
+// auditOnceADay also audits after a loss or a merger, if pages wait for that.
 func (a Auditor) auditOnceADay(ctx context.Context) error {
 	if a.Clock.Ready() != nil { // the day is not known
 		return nil
 	}
-	last, err := a.Summary()
-	if err != nil || directory.DateOf(time.Unix(last.At, 0)) == a.Today() {
+
+	last, errLast := a.Summary()
+	awaited, err := a.pagesWait()
+	isDone := directory.DateOf(time.Unix(last.At, 0)) == a.Today() && !awaited
+	if err = errors.Join(errLast, err); err != nil || isDone {
 		return err
 	}
+
 	_, err = a.Changes(ctx)
 	return err
 }

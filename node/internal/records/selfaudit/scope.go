@@ -10,6 +10,7 @@ import (
 	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/node/internal/records/custody"
+	"motcua/node/internal/records/longread"
 	"motcua/node/internal/records/reconcile"
 	"motcua/node/ledger"
 	"motcua/node/store"
@@ -86,14 +87,35 @@ func (a Auditor) scopes(ctx context.Context, last lastAudit, now bookmark) scope
 	return s
 }
 
-// ScopeOf returns what the next audit would give a check.
+// ErrWhole says that only an audit of all records would tell, and that the office is too large to wait for one.
+var ErrWhole = errors.New("it needs a whole audit")
+
+// ScopeOf returns what the next audit would give a check. It is for requests: see [ErrWhole].
 func (a Auditor) ScopeOf(ctx context.Context, check string) (reconcile.Scope, error) {
 	last, errLast := readLast(a.Store)
+	large, errLarge := longread.IsLarge(a.Store)
 	now, err := a.bookmark()
-	if err = errors.Join(errLast, err); err != nil {
+	if err = errors.Join(errLast, errLarge, err); err != nil {
 		return reconcile.Scope{}, err
 	}
-	return a.scopes(ctx, last, now).of(ctx, check)
+
+	scopes := a.scopes(ctx, last, now)
+	if large {
+		scopes.whole = func() (reconcile.Scope, error) { return reconcile.Scope{}, ErrWhole }
+	}
+	return scopes.of(ctx, check)
+}
+
+// pagesWait tells whether the pages of a large office have no audit to build on.
+func (a Auditor) pagesWait() (bool, error) {
+	large, err := longread.IsLarge(a.Store)
+	if !large {
+		return false, err
+	}
+
+	last, errLast := readLast(a.Store)
+	now, err := a.bookmark()
+	return !now.follows(last.Bookmark), errors.Join(errLast, err)
 }
 
 // of returns the changes and a check's earlier differences. A check that has not listed all of those reads everything.

@@ -22,8 +22,11 @@ func (d bankDesk) paidBy(means dossier.Means) dossier.State {
 func (d bankDesk) names(want string) {
 	d.t.Helper()
 	service := money.Service{Office: d.Office}
+	open, _, err := service.Open(d.t.Context())
+	ot.Must(d.t, err)
+
 	var kinds []string
-	for _, m := range ot.MustOf(service.Open(d.t.Context())) {
+	for _, m := range open {
 		kinds = append(kinds, string(m.Kind))
 	}
 	if got := strings.Join(kinds, " "); got != want {

@@ -86,8 +86,11 @@ func (w strictWard) refundBy(a directory.Account) func() error {
 
 func (w strictWard) hasMatters(want string) {
 	w.t.Helper()
+	open, _, err := money.Service{Office: w.Office}.Open(w.t.Context())
+	must(w.t, err)
+
 	var kinds []string
-	for _, m := range ot.MustOf(money.Service{Office: w.Office}.Open(w.t.Context())) {
+	for _, m := range open {
 		kinds = append(kinds, string(m.Kind))
 	}
 	if got := strings.Join(kinds, " "); got != want {
