@@ -9,8 +9,8 @@ import (
 )
 
 // This file lets an office read only the dossiers that a day's cases rest on. It indexes each under [Fact.Terms],
-// reads those of [Body.CauseTerms], and then those of [Body.GroundTerms]. With these facts and the list's, [Body.Cases]
-// is right for every case that has not lapsed before a day, which is called since.
+// reads those of [Body.CauseTerms], and then those of [Body.GroundTerms]. With these facts and the list's,
+// [Body.Cases] is right for every case that has not lapsed before the day since.
 
 // TermsVersion counts up when [Fact.Terms] changes.
 const TermsVersion = 1
