@@ -55,8 +55,12 @@ func (w *records) casesSince(facts []Fact, since, on directory.Date) (lines []st
 func TestTheFactsOfTheTermsGiveTheCasesOfAllFacts(t *testing.T) {
 	today := day(2027, 2, 28)
 	w := &records{Rand: rand.New(rand.NewPCG(2, 1)), rules: builtin(t)}
-	for _, p := range makeTown(2, 4000, today).people {
+	for i, p := range makeTown(2, 4000, today).people {
 		w.write(p)
+		if p.relative != nil && i%10 == 0 { // whoever applies may bear the name of somebody who died long ago
+			death := map[string]any{"deceased": w.group(p.relative, false), "death": map[string]any{"day": "2015-03-01"}}
+			w.file("1.000656", paper{"approved", day(2015, 3, 5)}, p, death)
+		}
 	}
 
 	for _, on := range []directory.Date{dateOf(today), "2028-01-31", "2032-06-30"} {
