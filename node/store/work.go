@@ -9,6 +9,8 @@ import (
 
 // WorkCounts has, for each run of the program, how many updates with acknowledged work it has stored. It is a version
 // vector: it tells an earlier state of a store from a copy that has gone its own way.
+//
+// The name of a run begins with "v7/". Those of earlier releases have no slash, and sort before it.
 const WorkCounts Book[uint64] = "backup/work"
 
 // workCounter belongs to the committer.
@@ -21,7 +23,7 @@ type workCounter struct {
 // CountWork keeps [WorkCounts] from here on. Work is all but housekeeping: see [Store.SetHousekeeping]. Notify is
 // called after a commit with work that may not wait for the backup, and must not block.
 func CountWork(s *Store, notify func()) {
-	atom.Store(&s.work, &workCounter{run: rand.Text(), notify: notify})
+	atom.Store(&s.work, &workCounter{run: "v7/" + rand.Text(), notify: notify})
 }
 
 // mayWait tells whether a row may reach the backup a minute late. Any table that is not named here may not.

@@ -139,26 +139,57 @@ func (c *comparison) isRight(at address) bool {
 	return found
 }
 
-// maxRepairs bounds the passes of a repair. They are enough for five million missing entries.
+// maxRepairs bounds the passes of a repair.
 const maxRepairs = 100
 
 // Repair writes what [Index.Compare] finds, until that is nothing. The office works meanwhile: a later pass corrects
 // an entry whose row has changed since it was compared.
-func (x *Index) Repair(ctx context.Context, in *store.Store) (written int, err error) {
+func (x *Index) Repair(ctx context.Context, in *store.Store) (written int, _ error) {
+	write := func(found []Mismatch) error {
+		written += len(found)
+		for some := range slices.Chunk(found, repairedAtOnce) {
+			if err := store.UpdateUnindexed(ctx, in, func(t *store.Tx) error { return repair(t, some) }); err != nil {
+				return fmt.Errorf("repair the indexes of %s: %w", x.Of, err)
+			}
+		}
+		return nil
+	}
+
 	for range maxRepairs {
 		found, _, err := x.Compare(ctx, in)
 		if err != nil || len(found) == 0 {
 			return written, err
 		}
 
-		for some := range slices.Chunk(found, repairedAtOnce) {
-			if err := store.UpdateUnindexed(ctx, in, func(t *store.Tx) error { return repair(t, some) }); err != nil {
-				return written, fmt.Errorf("repair the indexes of %s: %w", x.Of, err)
-			}
+		err = write(found)
+		if err == nil && len(found) >= maxMismatches {
+			err = x.fill(ctx, in, write)
 		}
-		written += len(found)
+		if err != nil {
+			return written, err
+		}
 	}
 	return written, fmt.Errorf("the indexes of %s keep changing", x.Of)
+}
+
+// fill has all missing entries written in one pass, however many they are. It leaves the sums to a comparison.
+func (x *Index) fill(ctx context.Context, in *store.Store, write func([]Mismatch) error) error {
+	var missing []Mismatch
+	note := func(t *store.Tx, row store.Stored) error {
+		entries, _ := x.entriesOf(t, row.Name) // the next comparison reports a failure
+		for _, e := range entries {
+			if m := storedAt(t, address{t.InheritedFrom(), e.book, e.name}); m.stored == nil && e.share == nil {
+				m.want, _ = e.applyTo(nil, true)
+				missing = append(missing, m)
+			}
+		}
+		return nil
+	}
+	return InBatches(ctx, in, x.Of, note, func() error {
+		err := write(missing)
+		missing = nil
+		return err
+	})
 }
 
 // repairedAtOnce bounds the entries of one update, for actions wait behind it.

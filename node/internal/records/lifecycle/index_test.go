@@ -208,3 +208,29 @@ func TestADroppedIndexIsMadeAgainWithTheSameBytes(t *testing.T) {
 	l.repairs(len(kept))
 	l.has(kept)
 }
+
+func TestALargeIndexIsBuiltInAFewPasses(t *testing.T) {
+	const rows, each = 21, maxMismatches / 10
+	l := newLibrary(t)
+	l.tamper(func(t *store.Tx) (err error) {
+		for i := range rows {
+			err = errors.Join(err, loans.Put(t, fmt.Sprint(i), loan{}))
+		}
+		return err
+	})
+
+	read := 0
+	index := IndexOf(loans, func(_ *store.Tx, name string, _ loan) (all []Entry, _ error) {
+		read++
+		for i := range each {
+			all = append(all, EntryIn(openLoans, fmt.Sprint(name, "/", i), name))
+		}
+		return all, nil
+	}, Book(openLoans))
+	l.index = &index
+
+	l.repairs(rows * each)
+	if passes := read / rows; passes != 3 {
+		t.Errorf("the rows were read %d times, want 3", passes)
+	}
+}

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"strings"
 
 	"motcua/node/damage"
 	"motcua/node/internal/records/reconcile"
@@ -45,6 +46,7 @@ type indexState struct {
 	Repairs  uint64 `json:"repairs"`  // see [store.Tx.Repairs]
 	Damaged  int    `json:"damaged"`  // values that cannot be read
 	Audit    int64  `json:"audit"`    // the last one that has found a wrong entry
+	Older    uint64 `json:"older"`    // updates by earlier releases, which keep only the indexes that they know
 }
 
 // indexStates returns the state at the last repair, and the present one.
@@ -55,6 +57,13 @@ func (a Auditor) indexStates(t *store.Tx) (repaired, now indexState, _ error) {
 	err := errors.Join(errRepairs, errDamages, readRow(t, indexesRow, &repaired), readRow(t, reportRow, &last))
 
 	now = indexState{Repairs: repairs, Audit: repaired.Audit}
+	err = errors.Join(err, store.WorkCounts.Each(t, "", "", func(run string, updates uint64) (bool, error) {
+		isOlder := !strings.Contains(run, "/")
+		if isOlder {
+			now.Older += updates
+		}
+		return isOlder, nil
+	}))
 	for _, index := range a.LifeCycles.Indexes() {
 		now.Declared += fmt.Sprint(index.Places)
 	}
@@ -69,8 +78,8 @@ func (a Auditor) indexStates(t *store.Tx) (repaired, now indexState, _ error) {
 	return repaired, now, err
 }
 
-// repairIndexes makes the indexes again when one is added, when rows are damaged, lost or put back, and when an audit
-// has found a wrong entry.
+// repairIndexes makes the indexes again when one is added, when rows are damaged, lost or put back, when an earlier
+// release has worked, and when an audit has found a wrong entry.
 func (a Auditor) repairIndexes(ctx context.Context) error {
 	var repaired, now indexState
 	err := a.Store.View(func(t *store.Tx) (err error) { repaired, now, err = a.indexStates(t); return err })

@@ -74,4 +74,9 @@ func TestTheAuditFindsAWrongIndexAndTheNodeMakesItAgain(t *testing.T) {
 	if got := wrongIndexes(); got != 0 {
 		t.Errorf("wrong indexes after the repair = %d, want 0", got)
 	}
+
+	dropEntry() // release 0.6 works for a while, and knows nothing of an index
+	o.update(func(tx *store.Tx) error { return store.WorkCounts.Put(tx, "ZQ4T7MXK2B5NWJ3HRC6VYD7PLA", 3) })
+	must(t, repair(t.Context()))
+	o.hasWaitingComplaints(1)
 }
