@@ -3,6 +3,7 @@ package job
 import (
 	"context"
 	"log/slog"
+	"runtime/pprof"
 	"slices"
 	"strings"
 	"sync"
@@ -32,7 +33,7 @@ func NewStrictRunner(log *slog.Logger, fatal func() bool) *Runner {
 func Run(ctx context.Context, log *slog.Logger, jobs ...Job) { NewRunner(log).Run(ctx, jobs...) }
 
 // Run runs jobs until ctx ends or all are done, and returns after their last passes. Further calls add further jobs.
-// It panics if a name is used twice.
+// It panics if a name is used twice. Profiles show a job's name under the label "job".
 func (r *Runner) Run(ctx context.Context, jobs ...Job) {
 	var loops []*loop
 	for _, j := range jobs {
@@ -40,7 +41,7 @@ func (r *Runner) Run(ctx context.Context, jobs ...Job) {
 	}
 	var running sync.WaitGroup
 	for _, l := range loops {
-		running.Go(func() { l.run(ctx) })
+		running.Go(func() { pprof.Do(ctx, pprof.Labels("job", l.Name), l.run) })
 	}
 	running.Wait()
 }

@@ -45,7 +45,7 @@ func (b *batch) call(j *job) (own *layer, a answer) {
 	own = newLayer()
 	t := &Tx{
 		txn: b.base.txn, read: b.read, before: b.before, below: b.all, own: own, suspects: b.s.suspects,
-		replays: &b.s.replays, indexer: atom.Load(&b.s.indexer),
+		replays: &b.s.replays, indexer: atom.Load(&b.s.indexer), rowsRead: j.rowsRead,
 	}
 	defer func() {
 		t.txn, t.read = nil, nil // a Tx kept beyond its function fails at once

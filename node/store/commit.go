@@ -33,7 +33,8 @@ type job struct {
 	done       chan answer
 	evenIfFull bool
 	unsynced   bool
-	refused    error // by fn
+	refused    error         // by fn
+	rowsRead   *atomic.Int64 // it may be nil
 	// Of UpdateSigned: what is to be signed before fn runs, and what came of it.
 	statement *Statement
 	signed    record.Record

@@ -32,6 +32,8 @@ func (s *Store) AskFence(ctx context.Context) error {
 
 // await runs a job between two questions to the fence.
 func (s *Store) await(ctx context.Context, j *job) error {
+	j.rowsRead = s.rowCounter()
+
 	fence := s.options.Fence
 	if fence == nil || j.alone != nil {
 		return s.submit(ctx, j)

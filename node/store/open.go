@@ -43,6 +43,9 @@ type Options struct {
 
 	// FirstRows keeps a new folder's lists as release 0.1 had them. It is for tests.
 	FirstRows bool
+	// RowsRead returns the counter to which a view or update adds the rows that it reads. It is called on the
+	// goroutine that asks for one. It is for tests, and may be nil.
+	RowsRead func() *atomic.Int64
 	// Free tells how many bytes are free on the disk of a folder; nil asks the operating system. It is for tests.
 	Free     func(dir string) (uint64, error)
 	memtable int64 // for tests: bytes of a memtable

@@ -121,6 +121,7 @@ func (x *logIndex) extend(t *Tx, size uint64) error {
 	it := txnOf(t).NewIterator(leaves)
 	defer it.Close()
 	for it.Seek(tLogLeaf.key().number(uint64(len(x.marks)))); uint64(len(x.marks)) < size; it.Next() {
+		t.countRow()
 		next := tLogLeaf.key().number(uint64(len(x.marks)))
 		if !it.Valid() || !bytes.Equal(it.Item().Key(), next) {
 			return fmt.Errorf("entry %d of the log is missing from the database: restore it from the backup", len(x.marks))

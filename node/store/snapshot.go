@@ -15,7 +15,7 @@ func (s *Store) View(fn func(*Tx) error) error {
 	}
 	now := s.snapshots.take()
 	defer now.release()
-	return fn(&Tx{txn: now.txn, below: now.held, suspects: s.suspects, replays: &s.replays})
+	return fn(&Tx{txn: now.txn, below: now.held, suspects: s.suspects, replays: &s.replays, rowsRead: s.rowCounter()})
 }
 
 // Revision grows whenever [Store.View] begins to show a commit. It begins again when the store is opened.

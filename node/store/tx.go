@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"sync/atomic"
 
 	"github.com/dgraph-io/badger/v4"
 
@@ -27,6 +28,8 @@ type Tx struct {
 	suspects *suspects // told of damage that is met; it may be nil
 	replays  *replays  // it may be nil
 	indexer  *indexer  // it may be nil
+
+	rowsRead *atomic.Int64 // it may be nil
 
 	unnumbered unnumbered
 
@@ -152,6 +155,7 @@ const maxRead = 16 << 10
 
 // stored is get of what Badger has.
 func (t *Tx) stored(k key) ([]byte, bool, error) {
+	t.countRow()
 	item, err := txnOf(t).Get(k)
 	if errors.Is(err, badger.ErrKeyNotFound) {
 		return nil, false, nil
@@ -170,6 +174,20 @@ func (t *Tx) stored(k key) ([]byte, bool, error) {
 		return nil, false, fmt.Errorf("store: %w", err)
 	}
 	return v, true, nil
+}
+
+// rowCounter returns the caller's counter, or nil: see [Options.RowsRead].
+func (s *Store) rowCounter() *atomic.Int64 {
+	if s.options.RowsRead == nil {
+		return nil
+	}
+	return s.options.RowsRead()
+}
+
+func (t *Tx) countRow() {
+	if t.rowsRead != nil {
+		t.rowsRead.Add(1)
+	}
 }
 
 // format is the first byte of every value.
@@ -240,6 +258,7 @@ func (t *Tx) scan(prefix, start key, fn func(k key) (more bool, err error)) erro
 	it.Seek(start)
 	pending := t.pending(prefix, start)
 	for {
+		t.countRow()
 		k := nextKey(it, prefix, &pending)
 		if k == nil {
 			return nil
