@@ -52,7 +52,7 @@ const (
 	tAccountWait table = 0x26 // account id: index of provisional accounts
 	tBlob        table = 0x27 // blob ‖ owner: who needs a sealed file
 	tSetting     table = 0x28 // name → bytes
-	tLog         table = 0x29 // → logState
+	tLog         table = 0x29 // → logState; size → the logState of that time
 	tLogLeaf     table = 0x2a // number → logLeaf
 	tSeen        table = 0x2b // size of the log → record of a directory.Seen
 	tRecall      table = 0x2e // reference of a result ‖ office → Recall

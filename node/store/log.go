@@ -3,6 +3,7 @@ package store
 import (
 	"crypto/rand"
 	"crypto/sha256"
+	"math/bits"
 
 	"motcua/crypto/digest"
 	"motcua/crypto/translog"
@@ -39,6 +40,14 @@ func (s *logState) add(leaf digest.Digest) {
 	s.Size++
 }
 
+// find returns the root of a perfect subtree, if it is one of Roots.
+func (s *logState) find(level int, n uint64) (digest.Digest, bool) {
+	if n&1 == 1 || s.Size>>level != n+1 {
+		return digest.Digest{}, false
+	}
+	return s.Roots[bits.OnesCount64(n)], true
+}
+
 // root is that of the whole tree (RFC 6962, section 2.1).
 func (s *logState) root() digest.Digest {
 	if len(s.Roots) == 0 {
@@ -51,6 +60,10 @@ func (s *logState) root() digest.Digest {
 	return r
 }
 
+// checkpointEvery is after how many entries the state of the log is kept for good. So a proof that the log has grown
+// reads only the entries that came since.
+const checkpointEvery = 16
+
 // addToLog adds a record to the log.
 func (t *Tx) addToLog(id digest.Digest) error {
 	l := logLeaf{ID: id}
@@ -62,7 +75,13 @@ func (t *Tx) addToLog(id digest.Digest) error {
 	if err := t.put(tLogLeaf.key().number(s.Size), l); err != nil {
 		return err
 	}
+
 	s.add(l.hash())
+	if s.Size%checkpointEvery == 0 {
+		if err := t.put(tLog.key().number(s.Size), s); err != nil {
+			return err
+		}
+	}
 	return t.put(tLog.key(), s)
 }
 

@@ -86,11 +86,19 @@ func (s *Store) proveAt(t *Tx, size, index uint64, ids []digest.Digest, out map[
 // LogGrowth is the head of the log as it is now, with the proof that it was only added to since it had from entries.
 // There is no proof where it is shorter than that: this node was put back from an older copy.
 func (s *Store) LogGrowth(from uint64) (head translog.Head, proof []digest.Digest, err error) {
-	err = s.withLog(func(t *Tx, now translog.Head) error {
-		if head = now; from > now.Size {
-			return nil
+	err = s.View(func(t *Tx) error {
+		now, _, err := load[logState](t, tLog.key())
+		head = translog.Head{Size: now.Size, Root: now.root()}
+		if err != nil || from > now.Size {
+			return err
 		}
-		proof, err = s.subtree(t).Growth(from, now.Size)
+
+		// Releases up to 0.6 kept no checkpoints. The present state has most of the roots, too.
+		known, kept, err := load[logState](t, tLog.key().number(from-from%checkpointEvery))
+		if err != nil || !kept {
+			known = now
+		}
+		proof, err = t.logRoots(known).Growth(from, now.Size)
 		return err
 	})
 	return head, proof, err
@@ -151,7 +159,7 @@ func (s *Store) subtree(t *Tx) translog.Subtree {
 	var root translog.Subtree
 	root = func(level int, n uint64) (digest.Digest, error) {
 		if level < chunkLevel {
-			return t.logRoot(level, n)
+			return t.logRoots(logState{})(level, n)
 		}
 		if level == chunkLevel {
 			return s.proofs.chunks[n], nil
@@ -161,13 +169,18 @@ func (s *Store) subtree(t *Tx) translog.Subtree {
 	return root
 }
 
-// logRoot is the root of a perfect subtree, from its entries.
-func (t *Tx) logRoot(level int, n uint64) (digest.Digest, error) {
-	if level > 0 {
-		return join(t.logRoot, level, n)
+// logRoots finds the roots of perfect subtrees in a state that the log has had, or else from their entries.
+func (t *Tx) logRoots(known logState) (root translog.Subtree) {
+	return func(level int, n uint64) (digest.Digest, error) {
+		if r, ok := known.find(level, n); ok {
+			return r, nil
+		}
+		if level > 0 {
+			return join(root, level, n)
+		}
+		l, err := t.logLeaf(n)
+		return l.hash(), err
 	}
-	l, err := t.logLeaf(n)
-	return l.hash(), err
 }
 
 func join(half translog.Subtree, level int, n uint64) (digest.Digest, error) {

@@ -51,6 +51,16 @@ func TestEveryEntryIsProven(t *testing.T) {
 			t.Fatalf("another log of %d entries has grown into this one", size)
 		}
 	}
+
+	update(t, s, func(tx *Tx) error { // as release 0.6 has left it
+		return tx.scan(tLog.key(), tLog.key().number(0), func(k key) (bool, error) { return true, tx.set(k, nil) })
+	})
+	for _, head := range heads {
+		if last, growth, err := s.LogGrowth(head.Size); err != nil || translog.CheckGrowth(head, last, growth) != nil {
+			t.Errorf("growth from %d, without checkpoints: %v", head.Size, err)
+		}
+	}
+
 	if _, err := s.LoggedBy(uint64(len(ids)+1), proven[ids[0]]); !errors.Is(err, ErrNotFound) {
 		t.Errorf("a log longer than it is: %v", err)
 	}
