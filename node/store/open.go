@@ -107,6 +107,7 @@ type Store struct {
 	checking  sync.WaitGroup      // the tables, after a quick start
 	inCheck   atomic.Bool         // while checking waits
 	unchecked error               // why that check has not passed; read it after checking
+	crashed   bool                // the run before has not closed the database
 
 	depositsDue chan struct{}
 	work        atom.Pointer[workCounter] // nil before CountWork
@@ -187,6 +188,7 @@ func openLocked(dir string, o Options) (*Store, error) {
 		attempts: make(map[digest.Digest]Attempt), feed: newFeedRun(), depositsDue: make(chan struct{}, 1),
 	}
 	s.replays.chains = cache.NewLRU[digest.Digest, *replayed](maxReplayed)
+	s.crashed = hasOpenLog(dir)
 	quick := takeSound(dir)
 	if err := s.openDatabase(quick); err != nil {
 		return nil, fmt.Errorf("open store: %w", err)

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"os"
 	"path/filepath"
+	"slices"
 )
 
 // A start checks all tables, which takes a second or more for each GiB. A large store opens first and checks them
@@ -63,6 +64,15 @@ func (s *Store) markSound() {
 		_ = os.WriteFile(filepath.Join(s.dir, soundFile), []byte(place), 0o600)
 	}
 }
+
+// hasOpenLog tells whether a folder has the log of a memtable. Badger removes those when it closes.
+func hasOpenLog(dir string) bool {
+	files, _ := os.ReadDir(filepath.Join(dir, "db")) // a new folder has none
+	return slices.ContainsFunc(files, func(f os.DirEntry) bool { return filepath.Ext(f.Name()) == ".mem" })
+}
+
+// Crashed tells whether the run before this one has ended without closing the store.
+func (c Care) Crashed() bool { return c.s.crashed }
 
 // dropSound removes the note, and tells whether it was there.
 func dropSound(dir string) bool { return os.Remove(filepath.Join(dir, soundFile)) == nil }

@@ -9,6 +9,8 @@ import (
 	"testing"
 	"testing/synctest"
 	"time"
+
+	"motcua/replication/replicationtest"
 )
 
 func TestALargeStoreChecksItsTablesAfterTheStart(t *testing.T) {
@@ -115,4 +117,18 @@ func TestALargeStoreStartsBeforeItsCheckAfterACrash(t *testing.T) {
 		}
 		return err
 	})
+}
+
+func TestACrashIsToldFromAStop(t *testing.T) {
+	dir, frozen := t.TempDir(), t.TempDir()
+	s := open(t, dir)
+	update(t, s, func(tx *Tx) error { return tx.Set("name", []byte("value")) })
+	sure(t, replicationtest.Freeze(dir, frozen), s.Close())
+
+	if open(t, dir).Care().Crashed() {
+		t.Error("a store that was closed is said to have crashed")
+	}
+	if !open(t, frozen).Care().Crashed() {
+		t.Error("a crash is not noticed")
+	}
 }

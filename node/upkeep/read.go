@@ -23,8 +23,15 @@ const (
 	signatureCost = 32 << 10
 )
 
-// readAtStart reads the files of the database, and then its values.
+// readAtStart reads the files of the database, and then its values. After an orderly stop it leaves them to the weekly
+// reading, once there has been one: a machine that is switched off at night reads no more than one that stays on.
 func (k *Keeper) readAtStart(ctx context.Context) error {
+	p, err := progressOf(k.cfg.Store)
+	inDoubt := err != nil || k.care.Crashed() || k.care.MayLackRows()
+	if p.Read != 0 && !inDoubt {
+		return nil
+	}
+
 	k.checkFiles(ctx, func(bytes int) { pause(ctx, bytes) }) // first: Badger does not survive a bad sector
 	return k.readValues(ctx)
 }
