@@ -9,6 +9,7 @@ import (
 	"hash"
 	"io"
 	"maps"
+	"slices"
 	"sync"
 	"time"
 
@@ -219,7 +220,34 @@ func (s *Store) Has(ctx context.Context, blob digest.Digest) (bool, error) {
 func (s *Store) Sweep(
 	ctx context.Context, before time.Time, keep func(digest.Digest) (bool, error),
 ) (removed int, err error) {
-	err = s.shelf.Each(ctx, func(e Entry) error {
+	return s.sweep(ctx, s.shelf.Each, before, keep)
+}
+
+// SweepRecent is [Store.Sweep] without a listing of all files. It looks at those that were written or asked for since
+// the last sweep, and at some that have lost an owner. It counts a missing one as gone.
+func (s *Store) SweepRecent(
+	ctx context.Context, released []digest.Digest, before time.Time, keep func(digest.Digest) (bool, error),
+) (removed int, err error) {
+	s.mu.Lock()
+	names := slices.AppendSeq(released, maps.Keys(s.used))
+	s.mu.Unlock()
+
+	each := func(ctx context.Context, fn func(Entry) error) error {
+		for _, name := range names {
+			if err := errors.Join(ctx.Err(), fn(Entry{Name: name})); err != nil {
+				return err
+			}
+		}
+		return nil
+	}
+	return s.sweep(ctx, each, before, keep)
+}
+
+func (s *Store) sweep(
+	ctx context.Context, each func(context.Context, func(Entry) error) error, before time.Time,
+	keep func(digest.Digest) (bool, error),
+) (removed int, err error) {
+	err = each(ctx, func(e Entry) error {
 		if !e.Modified.Before(before) {
 			return nil
 		}

@@ -8,6 +8,7 @@ import (
 
 	"motcua/crypto/digest"
 	"motcua/crypto/job"
+	"motcua/node/internal/records/lifecycle"
 	"motcua/node/premises"
 	"motcua/node/proof"
 	"motcua/node/store"
@@ -15,12 +16,14 @@ import (
 
 // The measures of what runs by itself.
 const (
-	gatherTime   = 200 * time.Millisecond // acts that come within it are reported together
-	reportEvery  = 2 * time.Second        // between two reports, whatever happens in between
-	exchangeTime = 15 * time.Minute       // for all that waits: a week's 20,000 tracks take two minutes at 512 kbit/s
-	sweepEvery   = time.Hour
-	orphanAge    = time.Hour
-	sweptDrafts  = 100 // at a time
+	gatherTime    = 200 * time.Millisecond // acts that come within it are reported together
+	reportEvery   = 2 * time.Second        // between two reports, whatever happens in between
+	exchangeTime  = 15 * time.Minute       // for all that waits: a week's 20,000 tracks take two minutes at 512 kbit/s
+	sweepName     = "store/sweep"
+	sweepEvery    = time.Hour
+	sweepAllEvery = 7 * 24 * time.Hour
+	orphanAge     = time.Hour
+	sweptDrafts   = 100 // at a time
 )
 
 // Background runs Jobs and FeatureJobs until ctx ends, for a program that has no [job.Runner]. Call it once.
@@ -33,12 +36,13 @@ func (o *Office) ownJobs() []job.Job {
 	const minute = premises.RefreshEvery
 	showLog := func(ctx context.Context) error { return o.Prover.ShowLog(ctx, proof.ShowEvery) }
 	returnDrafts := func(ctx context.Context) error { return o.Proposals.Drafts.ReturnOutdated(ctx, digest.Digest{}) }
+	sweep := func(ctx context.Context) error { return o.sweep(ctx, sweepAllEvery) }
 	own := []job.Job{
 		{Name: "proposals/outdated", Do: returnDrafts, Every: time.Hour},
 		o.reportJob(),
 		{Name: "directory/witness", Do: showLog, Delay: minute, Every: minute, Quiet: true},
 		{Name: "parcels/repack", Do: o.repack, Every: minute},
-		o.sweepJob(),
+		{Name: sweepName, Do: sweep, Delay: sweepEvery, Every: sweepEvery},
 	}
 	return append(own, o.Accounts.NewsJobs(o.anyOfficeAnswers)...)
 }
@@ -51,30 +55,32 @@ func (o *Office) anyOfficeAnswers(ctx context.Context) bool {
 	return o.Regainer.Offices != nil && o.Asker.Sound(ctx, o.Regainer.Offices())
 }
 
-// The search for orphans looks at every paper. Afterwards it rests orphanRest times as long as it took, a day at most.
-const orphanRest = 1000
-
-func (o *Office) sweepJob() job.Job {
-	var rested time.Time
-	orphans := func(ctx context.Context) (err error) {
-		if begun := time.Now(); !begun.Before(rested) {
-			err = o.sweepOrphans(ctx)
-			rested = begun.Add(min(orphanRest*time.Since(begun), 24*time.Hour))
-		}
-		return err
-	}
-	sweep := func(ctx context.Context) error { return o.sweep(ctx, orphans) }
-	return job.Job{Name: "store/sweep", Do: sweep, Delay: sweepEvery, Every: sweepEvery}
-}
-
-// sweep deletes what is too old, if the time is sure.
-func (o *Office) sweep(ctx context.Context, orphans func(context.Context) error) error {
+// sweep deletes what is too old, if the time is sure. It goes through all files and messages only once in a period.
+// That also finds the files that an earlier run has left behind.
+func (o *Office) sweep(ctx context.Context, period time.Duration) error {
 	if !o.Clock.MaySweep() {
 		return nil
 	}
-	err := errors.Join(o.Drafts.sweepDrafts(ctx), o.Post.sweepMessages(ctx))
+	err := o.Drafts.sweepDrafts(ctx)
 	o.Quota.Recount(ctx)
-	return errors.Join(err, orphans(ctx))
+
+	sweepAll := func() error { return errors.Join(o.Post.sweepMessages(ctx), o.sweepOrphans(ctx)) }
+	return errors.Join(err, o.sweepRecent(ctx), lifecycle.AtMostEvery(ctx, o.Store, sweepName, period, o.Now(), sweepAll))
+}
+
+// sweepRecent removes the files that nothing names, among those that this run has handled.
+func (o *Office) sweepRecent(ctx context.Context) error {
+	released := store.TakeReleased(o.Store)
+	if o.Store.Care().MayLackRows() {
+		return nil
+	}
+	_, err := o.Blobs.SweepRecent(ctx, released, time.Now().Add(-orphanAge), o.isHeld)
+	return err
+}
+
+func (o *Office) isHeld(file digest.Digest) (held bool, err error) {
+	err = o.Store.View(func(t *store.Tx) error { held, err = t.BlobHeld(file); return err })
+	return held, err
 }
 
 func (o *Office) sweepOrphans(ctx context.Context) error {
@@ -86,10 +92,7 @@ func (o *Office) sweepBlobs(ctx context.Context, before time.Time) error {
 	if o.Store.Care().MayLackRows() {
 		return nil
 	}
-	n, err := o.Blobs.Sweep(ctx, before, func(d digest.Digest) (held bool, err error) {
-		err = o.Store.View(func(t *store.Tx) error { held, err = t.BlobHeld(d); return err })
-		return held, err
-	})
+	n, err := o.Blobs.Sweep(ctx, before, o.isHeld)
 	if n > 0 {
 		o.Log.Info("attachments swept", "count", n)
 	}

@@ -53,4 +53,6 @@ func (ps *Post) Stranded(p replication.Parcel) bool { return ps.stranded(p) }
 
 func (o *Office) SweepBlobs(ctx context.Context, before time.Time) { o.sweepBlobs(ctx, before) }
 
-func (o *Office) Sweep(ctx context.Context) { o.sweep(ctx, o.sweepOrphans) }
+func (o *Office) SweepHourly(ctx context.Context) error { return o.sweep(ctx, sweepAllEvery) }
+
+func (o *Office) Sweep(ctx context.Context) { o.sweep(ctx, 0) }

@@ -67,7 +67,9 @@ func mustAdd(to *module.Set, m module.Module) {
 
 func (o *Office) coreModules() []module.Module {
 	return []module.Module{
-		{Name: "office", Jobs: o.ownJobs, Tables: []lifecycle.Table{lifecycle.Cache(store.SettingPlace(retoldName))}},
+		{Name: "office", Jobs: o.ownJobs, Tables: []lifecycle.Table{
+			lifecycle.Cache(store.SettingPlace(retoldName)), lifecycle.Cache(lifecycle.Book(lifecycle.LastPasses)),
+		}},
 		{Name: "office/kept", Messages: map[string]ledger.Reader{keptTopic: ledger.Reading(o.Arrivals.takeKept)}},
 		{Name: "ledger", Jobs: o.Ledger.Jobs, Tables: ledger.Tables()},
 		{Name: "ledger/watches", Jobs: o.Post.Watches.Jobs},

@@ -119,6 +119,7 @@ type Store struct {
 	attempts     map[digest.Digest]Attempt // of parcels
 	attemptsKept time.Time                 // when they were last written
 	housekeeping func(Place) bool
+	released     []digest.Digest // see TakeReleased
 }
 
 // Open opens the store in a folder, making both when they are missing. Close it.

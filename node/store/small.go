@@ -260,7 +260,21 @@ func (t *Tx) HoldBlob(blob digest.Digest, owner string) error {
 
 // ReleaseBlob takes the note back. The file goes when nobody holds it any more.
 func (t *Tx) ReleaseBlob(blob digest.Digest, owner string) error {
+	t.then(func(s *Store) {
+		s.mu.Lock()
+		defer s.mu.Unlock()
+		s.released = append(s.released, blob)
+	})
 	return t.set(tBlob.of(blob).text(owner), nil)
+}
+
+// TakeReleased returns the files that have lost an owner since the last call, or since the store was opened.
+func TakeReleased(s *Store) []digest.Digest {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	all := s.released
+	s.released = nil
+	return all
 }
 
 // BlobHeld tells whether anybody needs a sealed file. A note that was taken back and reappeared only keeps the
