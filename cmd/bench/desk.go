@@ -18,7 +18,6 @@ import (
 	"motcua/directory/fold"
 	"motcua/node/api"
 	"motcua/node/https"
-	"motcua/node/premises"
 )
 
 // deskRun is one run of the measurements of the desk's pages.
@@ -44,7 +43,7 @@ type Years struct {
 	Dossiers int
 	// Data is a folder in which the office stays for the next run; "" for none. An interrupted filling goes on there.
 	Data string
-	// Pages are those of [Desk]. Readings go through all data: report, backup, weekly reading and export.
+	// Pages are those of [Desk]. Readings go through all data: report, backup, rewrite, export and checks.
 	Pages, Readings bool
 }
 
@@ -53,13 +52,17 @@ func (y Years) Measure(ctx context.Context, c Config, emit func(Measure) error) 
 	if c.Progress == nil {
 		c.Progress = func(string) {}
 	}
-	r := &deskRun{Config: c, password: cryptorand.Text(), requests: 100, emit: untilStopped(ctx, emit)}
+	show := func(m Measure) error { // a table comes only at the end, which may take an hour
+		c.Progress(fmt.Sprint(m.Name, ": ", m.Value, " ", m.Unit))
+		return emit(m)
+	}
+	r := &deskRun{Config: c, password: cryptorand.Text(), requests: 100, emit: untilStopped(ctx, show)}
 	if c.Short {
 		r.requests = 3
 	}
 	parts := []func(context.Context) error{r.fill}
 	if y.Pages {
-		parts = append(parts, r.starts, r.signIn, r.pages, r.crash)
+		parts = append(parts, r.signIn, r.starts, r.pages, r.crash)
 	}
 	if y.Readings {
 		parts = append(parts, r.readings)
@@ -133,22 +136,28 @@ func (r *deskRun) crash(ctx context.Context) error {
 		Measure{Name: "first act after a crash", Unit: "s", Value: round(time.Since(began).Seconds())})
 }
 
+// signIn comes before the last start, so that it prepares nothing for the first request.
 func (r *deskRun) signIn(ctx context.Context) error {
+	if _, err := r.start(); err != nil {
+		return err
+	}
 	jar, err := cookiejar.New(nil)
 	if err != nil {
 		return err
 	}
 	r.browser = https.ClientOptions{Redirects: true, Cookies: jar}.Client()
-	return r.load(ctx, deskPage{"/sign-in", url.Values{"login": {string(officerID(0))}, "password": {r.password}}})
+	form := url.Values{"login": {string(officerID(0))}, "password": {r.password}}
+	return r.load(ctx, deskPage{path: "/sign-in", form: form})
 }
 
 // deskPage is a path below the desk, with the form that is sent there, if any.
 type deskPage struct {
 	path string
 	form url.Values
+	sums bool // it names no dossier
 }
 
-// load fails unless the answer shows a dossier: an empty list or a refusal would be fast.
+// load fails unless the answer shows a dossier or the sums: an empty list or a refusal would be fast.
 func (r *deskRun) load(ctx context.Context, p deskPage) error {
 	method, at := http.MethodGet, strings.TrimSuffix(r.office.base, api.Base)+"/vi/desk"+p.path
 	if p.form != nil {
@@ -166,7 +175,9 @@ func (r *deskRun) load(ctx context.Context, p deskPage) error {
 	}
 	defer answer.Body.Close()
 	body, err := io.ReadAll(answer.Body)
-	if err == nil && (answer.StatusCode != http.StatusOK || !bytes.Contains(body, []byte(">"+loneCode+"-"))) {
+	redirected := answer.Request.Response != nil
+	shown := bytes.Contains(body, []byte(">"+loneCode+"-")) || p.sums && !redirected
+	if err == nil && (answer.StatusCode != http.StatusOK || !shown) {
 		return fmt.Errorf("%s %s: %s, and no dossier on the page", method, at, answer.Status)
 	}
 	return err
@@ -184,11 +195,15 @@ func (r *deskRun) kinds() []pageKind {
 	}
 	search := func(by string, words func(dossier int) string) pageKind {
 		return pageKind{"search by " + by, func(int) deskPage {
-			return deskPage{"/list", url.Values{"q": {words(rand.IntN(r.size))}}}
+			return deskPage{path: "/list", form: url.Values{"q": {words(rand.IntN(r.size))}}}
 		}}
+	}
+	sums := func(page string) pageKind {
+		return pageKind{"page of " + page, func(int) deskPage { return deskPage{path: "/" + page, sums: true} }}
 	}
 	name := func(i int) string { return fold.Fold(r.applicant(i).Name) }
 	return []pageKind{
+		get("dossier, first look", "/dossiers/", r.signed...), // straight after the start
 		get("first page", "", ""),
 		get("list of work", "/list?view=work", "", "&scope=all", "&holder="+string(officerID(1))),
 		get("list of work, sorted", "/list?view=open&scope=all&sort=", "applicant", "-received", "holder", "procedure"),
@@ -199,26 +214,34 @@ func (r *deskRun) kinds() []pageKind {
 		search("phone", func(i int) string { return r.applicant(i).Phone }),
 		search("identity number", func(i int) string { return r.applicant(i).Identity }),
 		search("procedure", func(i int) string { return r.procedures[i%3].Name.VI }),
-		{"dossier, first look", func(i int) deskPage { return deskPage{path: "/dossiers/" + r.signed[i]} }},
+		sums("offers"),
+		sums("archive"),
+		sums("money"),
 	}
 }
 
+// kindTime ends the requests of a slow kind of page early.
+const kindTime = 10 * time.Second
+
 func (r *deskRun) pages(ctx context.Context) error {
-	r.Progress("wait while the node checks its tables")
-	premises.Wait(ctx, time.Duration(r.size)*30*time.Microsecond)
 	for _, k := range r.kinds() {
 		r.Progress(k.name)
-		took := make([]float64, r.requests)
-		for i := range took {
-			p, began := k.page(i), time.Now()
+		var took []float64
+		for end := time.Now().Add(kindTime); len(took) < r.requests && time.Now().Before(end); {
+			p, began := k.page(len(took)), time.Now()
 			if err := r.load(ctx, p); err != nil {
 				return fmt.Errorf("%s: %w", k.name, err)
 			}
-			took[i] = time.Since(began).Seconds() * 1000
+			took = append(took, round(time.Since(began).Seconds()*1000))
 		}
+
+		first := took[0]
 		slices.Sort(took)
-		p95 := Measure{Name: k.name + ", p95", Unit: "ms", Value: round(took[(len(took)*95-1)/100])}
-		if err := r.emit(p95); err != nil {
+		err := emitAll(r.emit,
+			Measure{Name: k.name + ", first", Unit: "ms", Value: first},
+			Measure{Name: k.name + ", p95", Unit: "ms", Value: took[(len(took)*95-1)/100]},
+			Measure{Name: k.name + ", worst", Unit: "ms", Value: slices.Max(took)})
+		if err != nil {
 			return err
 		}
 	}

@@ -114,7 +114,7 @@ func (r *deskRun) findNewest(o *office.Office) error {
 	})
 }
 
-// employ stores the staff. All have one password.
+// employ stores the staff. All have one password, and may open the pages of a head.
 func employ(ctx context.Context, s *store.Store, password string) error {
 	verifier, err := session.NewPasswords(1).Hash(ctx, password)
 	if err != nil {
@@ -122,7 +122,7 @@ func employ(ctx context.Context, s *store.Store, password string) error {
 	}
 	return s.Update(ctx, func(t *store.Tx) (err error) {
 		for i := range deskStaff {
-			a := officer(i, directory.Specialist)
+			a := officer(i, directory.Specialist, directory.Admin)
 			a.Verifier, a.Version = verifier, uint64(time.Now().UnixMilli())
 			err = errors.Join(err, t.Accounts().Put(a))
 		}

@@ -18,12 +18,14 @@ import (
 	"motcua/directory"
 	"motcua/node/dataset"
 	"motcua/node/figures"
+	"motcua/node/guardian"
 	"motcua/node/office"
 	"motcua/node/store"
 	"motcua/node/upkeep"
 )
 
-// readings measures the work that goes through many dossiers. It runs in this process, at full speed.
+// readings measures the work that goes through many dossiers. It runs in this process, at full speed. The quick
+// parts come first.
 func (r *deskRun) readings(ctx context.Context) error {
 	return r.office.inProcess(func(o *office.Office) error {
 		if err := o.Store.Care().Tend(ctx); err != nil { // it waits for the check of the tables
@@ -33,8 +35,8 @@ func (r *deskRun) readings(ctx context.Context) error {
 			name string
 			read func(context.Context, *office.Office) error
 		}{
-			{"report of a year", r.report}, {"whole backup", backUp},
-			{"weekly reading", r.readThrough}, {"export to Parquet", r.export},
+			{"report of a year", r.report}, {"whole backup", backUp}, {"rewrite", rewrite},
+			{"export to Parquet", r.export}, {"weekly reading", r.readThrough}, {"whole audit", auditAll},
 		} {
 			if err := r.measure(ctx, part.name, func() error { return part.read(ctx, o) }); err != nil {
 				return fmt.Errorf("%s: %w", part.name, err)
@@ -86,11 +88,23 @@ func (r *deskRun) report(_ context.Context, o *office.Office) error {
 	return err
 }
 
-// backUp seals the first segment of a backup, which has the whole store, and sends it nowhere.
+// backUp packs and seals the first segment of a backup, which has the whole store, and sends it nowhere.
 func backUp(ctx context.Context, o *office.Office) error {
 	sealed := seal.NewCipher(seal.NewKey()).Encrypter(io.Discard, 64<<10)
-	_, _, err := o.Store.Dump(ctx, sealed, 0)
+	err := guardian.PackWhole(ctx, sealed, o.Store)
 	return errors.Join(err, sealed.Close())
+}
+
+func rewrite(ctx context.Context, o *office.Office) error { return o.Store.Rewrite(ctx) }
+
+func auditAll(ctx context.Context, o *office.Office) error {
+	report, err := o.SelfAudit().Whole(ctx)
+	for _, check := range report.Checks {
+		if check.Error != "" {
+			return errors.New(check.Error)
+		}
+	}
+	return err
 }
 
 // readThrough checks all files, values and signatures as the weekly reading does, without its pauses.

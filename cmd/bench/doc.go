@@ -35,13 +35,12 @@
 // procedures without a pause. The node paces the public while its desk is in use, so this is measured last.
 //
 // [Years] fills an office with dossiers that the real rules have decided. Fifty share their signatures and a commit,
-// and all share one document. One of 30 officers asks for each kind of page 100 times. The readings run without pauses
-// and without a memory limit; the backup is encrypted, but not sent. This work grows with the store, and is not
-// measured:
-//   - rewriting the database after an erasure, and sending it to backup target and standby;
-//   - reading the database through after each start;
+// and all share one document. One of 30 officers asks for each kind of page 100 times, or for ten seconds. The first
+// request is for a dossier, as soon as the node answers. The readings run without pauses and without a memory limit;
+// the backup is compressed and encrypted, but not sent. This work grows with the store, and is not measured:
+//   - sending the database to backup target and standby, and restoring it in a drill;
 //   - listing all documents for a backup, a drill or a standby, and looking for orphans among them;
-//   - reading all rows for the archive's page of years, and for the survey before a destruction.
+//   - reading the keys of all used tokens, and all rows for the survey before a destruction.
 //
 // # The API
 //

@@ -17,7 +17,8 @@ func TestTheDeskIsMeasured(t *testing.T) {
 	}
 	out, err := program(t, "bench", "desk", "--short", "--json", "--dir", dir).CombinedOutput()
 	for word, want := range map[string]int{
-		`"name":"start `: 2, `, p95"`: 11, `"unit":"KB"`: 2, `peak of anonymous memory"`: 4, `"goal"`: 0,
+		`"name":"start `: 2, `, first"`: 14, `, p95"`: 14, `, worst"`: 14, `"unit":"KB"`: 2,
+		`peak of anonymous memory"`: 6, `"goal"`: 0,
 	} {
 		if n := strings.Count(string(out), word); err != nil || n != want {
 			t.Fatalf("%d figures with %s, want %d: %v: %s", n, word, want, err, out)
@@ -58,10 +59,10 @@ func TestABuildIsMeasuredBesideAnother(t *testing.T) {
 	for build, want := range map[string]struct {
 		peer  string
 		times int
-	}{program(t).Path: {`"peer":"before","peer_value"`, 15}, other: {`"peer":"before","peer_value":777}`, 1}} {
+	}{program(t).Path: {`"peer":"before","peer_value"`, 46}, other: {`"peer":"before","peer_value":777}`, 1}} {
 		out, err := beside(build)
-		if err != nil || strings.Count(out, `"name"`) != 15 || strings.Count(out, want.peer) != want.times {
-			t.Errorf("want the 15 figures of the pages, and %+v: %v: %s", want, err, out)
+		if err != nil || strings.Count(out, `"name"`) != 46 || strings.Count(out, want.peer) != want.times {
+			t.Errorf("want the 46 figures of the pages, and %+v: %v: %s", want, err, out)
 		}
 	}
 	for build, want := range map[string]string{

@@ -3,12 +3,14 @@ package guardian
 import (
 	"bufio"
 	"bytes"
+	"context"
 	"io"
 	"sync"
 
 	"github.com/klauspost/compress/zstd"
 
 	"motcua/crypto/seal"
+	"motcua/node/store"
 	"motcua/replication/guardian"
 )
 
@@ -23,6 +25,12 @@ const packWindow = 1 << 20
 
 // encoders are used again, because one takes megabytes to make.
 var encoders sync.Pool
+
+// PackWhole writes what the first segment of a backup seals: the whole store, compressed. It is for measuring.
+func PackWhole(ctx context.Context, w io.Writer, s *store.Store) error {
+	_, err := pack(w, func(plain io.Writer) error { _, _, err := s.Dump(ctx, plain, 0); return err })
+	return err
+}
 
 // pack compresses what dump writes, and returns its plain size in bytes.
 func pack(w io.Writer, dump func(io.Writer) error) (_ int64, err error) {
