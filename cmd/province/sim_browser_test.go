@@ -137,7 +137,7 @@ func (b *browser) showAnswer(r *http.Request, page *webclient.Page, err error) *
 	if b.status == http.StatusInternalServerError {
 		b.t.fail("%s %s: %v", method, address, b)
 	}
-	if method == http.MethodPost { // some rows last only until the next click
+	if method == http.MethodPost && b.t.reach != nil { // some rows last only until the next click
 		b.t.fatal(b.t.reach.noteTables(b.t.node(b.office)))
 	}
 	return b

@@ -189,15 +189,18 @@ func (s *simulation) addNode(code directory.OfficeCode) {
 	s.start(m)
 }
 
+func (s *simulation) addSecondFactor(code directory.OfficeCode, p post) {
+	accounts := &s.node(code).Accounts
+	a, err := accounts.Account(s.t.Context(), p.at(code).ID)
+	s.fatal(err)
+	factor := directory.Factor{Kind: directory.TOTP, Label: "Điện thoại", Secret: []byte(rand.Text())}
+	_, err = accounts.AddFactor(accounts.WithPassword(s.t.Context(), a.ID, password), a, factor, 0)
+	s.fatal(err)
+}
+
 func (t *turn) setUpOffice(code directory.OfficeCode) {
-	accounts := &t.node(code).Accounts
-	for _, p := range []post{deputy, head} {
-		a, err := accounts.Account(t.t.Context(), p.at(code).ID)
-		t.fatal(err)
-		factor := directory.Factor{Kind: directory.TOTP, Label: "Điện thoại", Secret: []byte(rand.Text())}
-		_, err = accounts.AddFactor(accounts.WithPassword(t.t.Context(), a.ID, password), a, factor, 0)
-		t.fatal(err)
-	}
+	t.addSecondFactor(code, deputy)
+	t.addSecondFactor(code, head)
 	for _, th := range themes() {
 		if th.setUp != nil {
 			th.setUp(t, code)

@@ -16,13 +16,15 @@ import (
 )
 
 // ceremony makes the province's key for backups and publishes it at one server.
-func (w *world) ceremony() []recovery.Share {
+func (w *world) ceremony() []recovery.Share { return w.ceremonyAt("dir-2") }
+
+func (w *world) ceremonyAt(name string) []recovery.Share {
 	w.t.Helper()
 	r, shares, err := recovery.NewKey(1, 5, 3, time.Now(), w.recovery)
 	w.fatal(err)
 	b, err := wire.Marshal(r)
 	w.fatal(err)
-	if a := admin[server.BackupKeyAnswer](w, "dir-2", "/backup-key", server.BackupKeyRequest{Record: b}); !a.Newer {
+	if a := admin[server.BackupKeyAnswer](w, name, "/backup-key", server.BackupKeyRequest{Record: b}); !a.Newer {
 		w.t.Error("the key is not new")
 	}
 	return shares

@@ -89,6 +89,7 @@ type world struct {
 
 	offices   []directory.OfficeCode       // that have a node
 	configure func(*machine, *node.Config) // may be nil
+	opened    func(*machine)               // is called before a node runs; may be nil
 	abort     func(error)                  // in the place of t.Fatal; may be nil
 }
 
@@ -156,10 +157,12 @@ func (w *world) end() {
 }
 
 // foundDirectory starts the servers of the directory.
-func (w *world) foundDirectory() {
+func (w *world) foundDirectory() { w.foundServers(servers) }
+
+func (w *world) foundServers(names []string) {
 	w.t.Helper()
 	var members []directory.Member
-	for i, name := range servers {
+	for i, name := range names {
 		id, err := identity.Generate()
 		w.fatal(err)
 		m := &machine{name: name, addr: fmt.Sprintf("10.0.0.%d:7400", i+1), dir: w.t.TempDir()}
@@ -173,10 +176,10 @@ func (w *world) foundDirectory() {
 	w.recovery, _, err = server.NewRecoveryKey()
 	w.fatal(err)
 	w.genesis.Recovery = w.recovery.Public().Bytes()
-	for _, name := range servers {
+	for _, name := range names {
 		w.start(w.machines[name])
 	}
-	for _, name := range servers {
+	for _, name := range names {
 		w.ready(name)
 	}
 }
@@ -299,6 +302,9 @@ func (w *world) open(m *machine, conn net.PacketConn) (run func(context.Context)
 	m.node, err = node.Open(config)
 	if err != nil {
 		return nil, err
+	}
+	if w.opened != nil {
+		w.opened(m)
 	}
 	return m.node.Run, nil
 }
