@@ -3,9 +3,9 @@
 //
 // # What it promises
 //
-//   - Once a week the files and values of the store are read, and signatures and papers are checked. That goes on after
-//     a restart. Files and values are also read after a crash, and at each start before the first such reading. All of
-//     it goes at a gentle pace.
+//   - Once a week the files and values of the store are read, and signatures and papers are checked. That goes on
+//     after a restart. Files and values are also read after a crash, and at each start before the first such reading.
+//     All of it goes at a gentle pace.
 //   - Whoever finds damage records it before any repair begins. The note stays until the damage is mended or an admin
 //     settles it.
 //   - A damaged record is looked for in the files' checksums, at other offices, then in the backup. A copy takes its
