@@ -68,9 +68,9 @@ var pageReadings = map[string]int64{
 	rowsReadBy + "store/lists":          400,
 }
 
-// TestCountsOfSixtyDays has two wards work for sixty days, with appointments, mandates, offers and the centre's copies.
-// All machines are off at night. With ten times the history, a day may cost a fifth more, but for [wholeReadings].
-// .ci/weigh holds its lines against the budgets.
+// TestCountsOfSixtyDays has two wards work for sixty days, with appointments, mandates, offers and the centre's
+// copies. All machines are off at night. With ten times the history, a day may cost a fifth more, but for
+// [wholeReadings]. .ci/weigh holds its lines against the budgets.
 func TestCountsOfSixtyDays(t *testing.T) {
 	watch := time.AfterFunc(2*realTime, func() { hang(t.Name() + " does not end") })
 	defer watch.Stop()
