@@ -39,8 +39,8 @@ type Recalls struct {
 // round is the time in which every office is asked once. It is shorter than a working day: machines are off at night.
 const round = 6 * time.Hour
 
-// leastGap lengthens the round beyond 82 offices, so that a node's traffic stops growing with the province.
-const leastGap = 4 * time.Minute
+// leastPause lengthens the round beyond 82 offices, so that a node's traffic stops growing with the province.
+const leastPause = 4 * time.Minute
 
 // Jobs ask one office after the other, beginning with those that were heard longest ago.
 func (rc *Recalls) Jobs() []job.Job {
@@ -53,7 +53,7 @@ func (rc *Recalls) Jobs() []job.Job {
 	step := func(ctx context.Context) (_ time.Duration, err error) {
 		if len(left) == 0 {
 			left = rc.longestUnheard()
-			gap = max(leastGap, (round-rest)/time.Duration(max(1, len(left))))
+			gap = max(leastPause, (round-rest)/time.Duration(max(1, len(left))))
 		} else {
 			office := directory.OfficeCode(left[0])
 			left = left[1:]

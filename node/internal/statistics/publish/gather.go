@@ -148,7 +148,7 @@ func call[A any](
 // answer, or does not know the question, is no failure of this node.
 func (s *Service) askNext(ctx context.Context) (time.Duration, error) {
 	others, err := s.longestUnasked()
-	next := max(leastGap, round/time.Duration(max(1, len(others))))
+	next := max(leastPause, round/time.Duration(max(1, len(others))))
 	office, waiting := s.queue.pop()
 	if office == "" && len(others) > 0 {
 		office = others[0]

@@ -66,8 +66,8 @@ const (
 	// round is the time in which every office is asked once. It is shorter than a working day: machines are off at
 	// night.
 	round = 6 * time.Hour
-	// leastGap lengthens the round beyond 90 offices, so that a node's traffic stops growing with the province.
-	leastGap = 4 * time.Minute
+	// leastPause lengthens the round beyond 90 offices, so that a node's traffic stops growing with the province.
+	leastPause = 4 * time.Minute
 	// hurried is the pause between two offices that somebody waits for.
 	hurried = time.Second
 )
