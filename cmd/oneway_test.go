@@ -18,8 +18,9 @@ var (
 	readsJSON     = regexp.MustCompile(`(?s)os\.ReadFile .*(json\.Unmarshal|json\.NewDecoder|input\.UnmarshalJSON) `)
 	writesJSON    = regexp.MustCompile(`(?s)json\.Marshal(Indent)? .*(os|disk)\.WriteFile `)
 	namesAField   = regexp.MustCompile(`^(Field|Control|Setting)$`)
-	putsRow       = regexp.MustCompile(`\.(Rows\(\)\.Put|PutRow|RootRow|Ledger\.Listing|ListRoot)$|^ledger\.PutSubmission$`)
-	problemList   = regexp.MustCompile(`^\[\](\w+\.)?Problem$`)
+	putsRow       = regexp.MustCompile(`\.(Rows\(\)\.Put|PutRow|RootRow|Ledger\.Listing|ListRoot|NoteKeeper)$|` +
+		`^ledger\.(PutSubmission|FollowCorrections)$`)
+	problemList = regexp.MustCompile(`^\[\](\w+\.)?Problem$`)
 )
 
 // otherClients finds HTTP clients that are made by hand, and uses of the default one.
@@ -148,8 +149,6 @@ func TestOneWriterOfRows(t *testing.T) {
 	holdOneWay(t, otherRowWriters, "store the chain, and call Relist of package ledger",
 		[]string{
 			"node/ledger/relist.go",
-			"node/ledger/rectify.go", // FollowCorrections changes only the persons; it is released, and has no ledger
-			"node/handover/order.go", // NoteKeeper changes only the keeper, and is released so too
 			"node/office/officetest", // it plants rows without chains
 		},
 		`var err = t.Rows().Put(r)`, `var row = l.RootRow(s, pl)`)

@@ -92,5 +92,5 @@ func (g *Giver) yield(ctx context.Context, office string, r store.Row) error {
 			return err
 		}
 	}
-	return g.Store.Update(ctx, func(t *store.Tx) error { return NoteKeeper(t, r.Chain, office) })
+	return g.Store.Update(ctx, func(t *store.Tx) error { return RelistKept(g.Ledger, t, r.Chain, office) })
 }

@@ -97,8 +97,14 @@ func (g *Giver) orderHandOver(ctx context.Context, v order) error {
 	return nil
 }
 
-// NoteKeeper notes on the row of a chain that was handed over which office has it, and answers for a root chain.
-func NoteKeeper(t *store.Tx, chain digest.Digest, office string) error {
+// RelistKept lists a chain that was handed over with the office that has it, and answers for a root chain.
+func RelistKept(l *ledger.Ledger, t *store.Tx, chain digest.Digest, office string) error {
+	return noteKeeper(t, chain, office, func(kept store.Row) error {
+		return ledger.UnlessDamaged(l.Relist(t, chain, func(r *store.Row) { *r = kept }))
+	})
+}
+
+func noteKeeper(t *store.Tx, chain digest.Digest, office string, list func(store.Row) error) error {
 	row, err := t.Rows().Get(chain)
 	if err != nil {
 		return err
@@ -109,7 +115,7 @@ func NoteKeeper(t *store.Tx, chain digest.Digest, office string) error {
 	if row.Kind == store.RowRoot {
 		row.Root = office
 	}
-	if err := t.Rows().Put(row); err != nil || row.Kind == store.RowChild {
+	if err := list(row); err != nil || row.Kind == store.RowChild {
 		return err
 	}
 	return releaseTrack(t, cmp.Or(row.Code, row.Alias), directory.OfficeCode(office))

@@ -213,7 +213,7 @@ func caches() []lifecycle.Table {
 		lifecycle.DossierCache(store.SettingPlace(sentPrefix), lifecycle.Dossier(lifecycle.BySegment(1))),
 		lifecycle.DossierCache(lifecycle.Book(DraftCodes), lifecycle.Dossier(lifecycle.ByName)),
 		lifecycle.DossierCache(lifecycle.Book(unanswered), lifecycle.AnyDossier(lifecycle.ByName)),
-		lifecycle.Cache(store.CorePlace("upkeep"), store.SettingPlace(figuresName), store.SettingPlace(aboutName)),
+		lifecycle.Cache(store.CorePlace("upkeep"), store.SettingPlace(figuresName), store.SettingPlace(listedName)),
 		lifecycle.Cache(
 			store.SettingPlace(RestoredName), store.SettingPlace(copiedName), store.SettingPlace(restorepoint.Setting),
 		),

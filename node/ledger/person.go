@@ -1,9 +1,7 @@
 package ledger
 
 import (
-	"cmp"
 	"encoding/hex"
-	"errors"
 	"slices"
 	"strings"
 
@@ -126,21 +124,23 @@ func HandedIn(t *store.Tx, root digest.Digest) (dossier.Submission, error) {
 	return d.Submission, err
 }
 
-// withPersons adds the terms of its persons to a row of release 0.1. Where there is no room, the first words of
-// the name give way: newer rows are found by the name itself.
-func withPersons(t *store.Tx, r store.Row) (store.Row, error) {
-	s, err := HandedIn(t, cmp.Or(r.Parent, r.Chain))
-	if errors.Is(err, store.ErrNotFound) || errors.Is(err, store.ErrDamaged) {
-		return r, nil
+// withPersons replaces all that a row says of its persons. A claimed account stays until a correction.
+func withPersons(r store.Row, root *dossier.State) store.Row {
+	s := root.Submission
+	oldName := words(r.Applicant)
+	others := slices.DeleteFunc(slices.Clone(r.Terms), func(term string) bool {
+		signed := func(sign string) bool { return strings.HasPrefix(term, sign) }
+		return slices.Contains(oldName, term) ||
+			slices.ContainsFunc([]string{subjectSign, filerSign, phoneSign, hintSign, store.MarkAbout}, signed)
+	})
+	if r.Kind != store.RowChild {
+		others = append(others, personTerms(s)...)
 	}
-	if r.Born, r.Place = toldApart(s.Applicant); r.Kind == store.RowChild {
-		return r, err
+	if len(root.Corrections) > 0 {
+		r.Account = string(s.Applicant.Account)
 	}
-	for _, term := range personTerms(s) {
-		if !slices.Contains(r.Terms, term) {
-			r.Terms = append(r.Terms, term)
-		}
-	}
-	r.Terms = r.Terms[max(0, len(r.Terms)-store.MaxTerms):]
-	return r, err
+
+	r.Terms = searchTerms(s.Applicant.Name, others...)
+	putPersons(&r, s)
+	return r
 }

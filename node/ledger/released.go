@@ -87,6 +87,30 @@ func ListRoot(t *store.Tx, chain []dossier.Signed, row store.Row) error {
 	return PutSubmission(t, b.Submission, row)
 }
 
+// FollowCorrections gives the rows of a dossier the person that its stored chain names. Parts in work get news of a
+// correction that is not among the first known ones.
+//
+// Deprecated: use [Ledger.Relist] and [Announce].
+func FollowCorrections(t *store.Tx, chain digest.Digest, known int) error {
+	_, s, err := ReadChain(t, chain)
+	if err != nil || len(s.Corrections) == 0 {
+		return err
+	}
+	root, err := t.Rows().Get(chain)
+	if err != nil {
+		return UnlessNotFound(err)
+	}
+
+	parts, err := RequestsUnder(t, root)
+	for _, r := range parts {
+		err = errors.Join(err, t.Rows().Put(withPersons(r, &s)))
+		if r.Bucket != "" && len(s.Corrections) > known {
+			err = errors.Join(err, Announce(t, r.Chain, NewsRectified))
+		}
+	}
+	return errors.Join(err, t.Rows().Put(withPersons(root, &s)))
+}
+
 // putReleased stores [Change.Rows].
 func putReleased(t *store.Tx, rows []store.Row) (err error) {
 	for _, row := range rows {

@@ -17,8 +17,8 @@ import (
 )
 
 // Relist makes the row, the figure and the track of a chain or submission from what the transaction has stored:
-// chains, recalls and books. For a child it also lists the root. Call it after the writes that change any of those.
-// It passes over what is destroyed, or is not here.
+// chains, recalls and books. For a child it also lists the root, and for a corrected root its parts. Call it after the
+// writes that change any of those. It passes over what is destroyed, or is not here.
 //
 // A few things are known to the row alone. Relist carries them over, and the notes may change them first:
 //
@@ -28,7 +28,7 @@ import (
 //   - Account, where a guest has claimed another office's dossier at this portal;
 //   - the dates of the Figure, until an event or the books move them;
 //   - Handling;
-//   - the whole row of a chain that another office keeps, unless the copy of the chain is newer.
+//   - the whole row of a chain that another office keeps, except its persons, unless the copy of the chain is newer.
 func (l *Ledger) Relist(t *store.Tx, chain digest.Digest, notes ...func(*store.Row)) error {
 	return l.relist(t.Inherited(""), chain, following, notes...)
 }
@@ -46,12 +46,31 @@ const (
 )
 
 func (l *Ledger) relist(t *store.Tx, chain digest.Digest, why cause, notes ...func(*store.Row)) error {
-	stored, err := t.Rows().Get(chain)
-	if errors.Is(err, store.ErrDestroyed) {
+	next, err := l.listOne(t, chain, why, notes...)
+	switch {
+	case err != nil:
+		return fmt.Errorf("list chain %s: %w", chain.Short(), err)
+	case !next.Parent.IsZero():
+		return UnlessDamaged(l.relist(t, next.Parent, following))
+	case !next.corrected || next.Code == "":
 		return nil
 	}
+
+	parts, err := RequestsUnder(t, next.Row)
+	for _, part := range parts {
+		_, errPart := l.listOne(t, part.Chain, following)
+		err = errors.Join(err, UnlessDamaged(errPart))
+	}
+	return err
+}
+
+func (l *Ledger) listOne(t *store.Tx, chain digest.Digest, why cause, notes ...func(*store.Row)) (listing, error) {
+	stored, err := t.Rows().Get(chain)
+	if errors.Is(err, store.ErrDestroyed) {
+		return listing{}, nil
+	}
 	if UnlessNotFound(err) != nil {
-		return fmt.Errorf("list chain %s: %w", chain.Short(), err)
+		return listing{}, err
 	}
 
 	noted := stored
@@ -61,17 +80,11 @@ func (l *Ledger) relist(t *store.Tx, chain digest.Digest, why cause, notes ...fu
 	}
 
 	next, err := l.listingOf(t, noted, why)
-	if err == nil {
-		err = l.putListing(t, &stored, &next)
-	}
 	if err != nil {
-		return fmt.Errorf("list chain %s: %w", chain.Short(), err)
+		return next, err
 	}
-
-	if next.Parent.IsZero() {
-		return nil
-	}
-	return UnlessDamaged(l.relist(t, next.Parent, following))
+	err = l.putListing(t, &stored, &next)
+	return next, err
 }
 
 // listing is what lists, statistics and the directory have of a chain.
@@ -80,6 +93,8 @@ type listing struct {
 	track     *directory.Track // nil where this office does not tell the directory
 
 	submission *dossier.Signed // the first event of a submission that waits
+	carried    bool            // the row before stays, for another office has the chain, or the edition lacks its plan
+	corrected  bool            // the persons of its parts may have changed
 	hasEvents  bool            // that the row before did not have
 	lacksBooks bool            // it has ended at the counter, and its entries are not here
 	moved      bool            // it is settled otherwise than the row before said, without an event
@@ -111,11 +126,12 @@ func (l *Ledger) listingOf(t *store.Tx, before store.Row, why cause) (listing, e
 func (l *Ledger) rootListing(
 	t *store.Tx, before store.Row, chain []dossier.Signed, s dossier.State, why cause,
 ) (out listing, err error) {
-	out.Row = before
 	out.hasEvents = why != following || before.Updated < s.At
+	out.corrected = len(s.Corrections) > 0
 
 	elsewhere := l.followKeeper(&s, &before)
 	if elsewhere && s.Office != string(l.Code) { // one that has ended here still counts here
+		out.carry(before, &s)
 		return out, nil
 	}
 	plan, errPlan := l.planToList(s)
@@ -129,7 +145,9 @@ func (l *Ledger) rootListing(
 
 	out.lacksBooks = s.Served && d.books.At == 0 && d.books.State != certbook.Unsigned
 
-	if !elsewhere && errPlan == nil {
+	if elsewhere || errPlan != nil {
+		out.carry(before, &s)
+	} else {
 		summary := d.Summary()
 		out.Row = l.rootRow(s, plan, summary.WithoutBooks())
 		l.keepNoted(&out.Row, &before, &s)
@@ -170,15 +188,17 @@ func (l *Ledger) partListing(
 		return out, UnlessNotFound(err)
 	}
 
-	if !elsewhere {
-		plan, err := l.planToList(root)
-		if err == nil || part.Ended() || len(chain) == 0 {
-			root.Keeper = keeperOfEnded(t, &root)
-			out.Row = l.ChildRow(root, asked, part, plan.Asked(part))
-			l.keepNoted(&out.Row, &before, &part)
-		} else if !mayStay(&before, why) {
-			return out, err
-		}
+	plan, err := l.planToList(root)
+	lacksPlan := err != nil && !part.Ended() && len(chain) > 0
+	switch {
+	case !elsewhere && !lacksPlan:
+		root.Keeper = keeperOfEnded(t, &root)
+		out.Row = l.ChildRow(root, asked, part, plan.Asked(part))
+		l.keepNoted(&out.Row, &before, &part)
+	case elsewhere || mayStay(&before, why):
+		out.carry(out.Row, &root)
+	default:
+		return out, err
 	}
 
 	out.Figure = before.Figure
@@ -186,6 +206,12 @@ func (l *Ledger) partListing(
 		out.Figure = l.requestFigure(root, asked, part)
 	}
 	return out, nil
+}
+
+// carry keeps a row, with the persons that its root chain names.
+func (to *listing) carry(before store.Row, root *dossier.State) {
+	to.Row = withPersons(before, root)
+	to.carried = true
 }
 
 // keeperOfEnded is the office that the row of an ended root names, "" for an open root.

@@ -5,15 +5,14 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"math"
 	"slices"
+	"strings"
 	"time"
 
-	"motcua/crypto/digest"
 	"motcua/crypto/job"
 	"motcua/crypto/wire"
 	"motcua/directory"
-	"motcua/node/report"
+	"motcua/node/dossier"
 	"motcua/node/store"
 )
 
@@ -34,7 +33,7 @@ func (l *Ledger) Jobs() []job.Job {
 		if err := l.Store.Rebuild(ctx, l.renewed); err != nil {
 			return err
 		}
-		return cmp.Or(errors.Join(l.recountUnsigned(ctx), l.recountTargets(ctx), l.nameEarlierRows(ctx)), job.ErrDone)
+		return cmp.Or(l.relistAll(ctx), job.ErrDone)
 	}
 	return []job.Job{{Name: "store/lists", Do: renew, Retry: job.Backoff{First: renewAgain}}}
 }
@@ -61,10 +60,6 @@ func (l *Ledger) renewed(t *store.Tx, r store.Row) (store.Row, error) {
 	if _, err := l.Days(); err != nil { // without a calendar nothing can be counted yet
 		return r, err
 	}
-	r, err := withPersons(t, r)
-	if err != nil {
-		return r, err
-	}
 	if chain, _, err := ReadChain(t, r.Chain); UnlessNotFound(err) == nil && r.Kind != store.RowChild {
 		r.Copy = r.Root != string(l.Code) && !Wrote(chain, string(l.Code))
 	}
@@ -77,94 +72,74 @@ func (l *Ledger) renewed(t *store.Tx, r store.Row) (store.Row, error) {
 	return next.Row, nil
 }
 
-// recountUnsigned lists again what waits for a signature, or did: an earlier release may have left it as settled, or
-// have signed it after a rollback.
+// recountUnsigned lists again what waits for a signature: an earlier release may have left it as settled.
 func (l *Ledger) recountUnsigned(ctx context.Context) error {
 	unsigned, err := UnsignedRows(l)
 	if err != nil || l.Books == nil {
 		return err
 	}
 
-	var chains []digest.Digest
 	err = l.Store.View(func(t *store.Tx) error {
-		listed, _, errListed := t.Rows().ByBucket(string(bucketUnsigned), "", math.MaxInt32-2)
 		waiting, err := l.Books.Unsigned(t)
-		for _, row := range append(unsigned, listed...) {
-			waiting = append(waiting, row.Chain)
+		for _, chain := range waiting {
+			unsigned = append(unsigned, store.Row{Chain: chain})
 		}
-		chains = waiting
-		return errors.Join(errListed, err)
+		return err
 	})
 	if err != nil {
 		return fmt.Errorf("list what is unsigned: %w", err)
 	}
-	return l.recountAll(ctx, chains)
+	return l.recountAll(ctx, unsigned)
 }
 
-// recountTargets gives the figures of release 0.5 the marks that the province's targets rest on, and its rows the
-// phase after a recall. It goes over the rows that have changed since it last ran, so it also finds a rollback's.
-func (l *Ledger) recountTargets(ctx context.Context) error {
-	var last figuresState
-	if err := l.Store.View(last.read); err != nil {
-		return err
-	}
-	var since int64
-	if last.After.Validate() == nil {
-		since = last.After.Time().UnixMilli()
-	}
+const (
+	// listedName is the setting that has listedBy once this version has listed all chains, and until then the cursor
+	// behind that. Release 0.6 writes a day there, so all are listed again after a rollback.
+	listedName = "rows/about"
+	listedBy   = "0.7" // change it when rows are made otherwise
+)
 
-	today, found := l.Today(), false
-	for from := store.Cursor(""); ; {
-		var rows []store.Row
-		err := l.Store.View(func(t *store.Tx) (err error) {
-			rows, from, err = t.Rows().Newest(from, recountedAtOnce)
-			return err
-		})
-		rows = slices.DeleteFunc(rows, func(r store.Row) bool { return r.Updated < since })
-
-		var chains []digest.Digest
-		for _, row := range rows {
-			if mayLackMark(row.Figure) || row.Bucket == string(BucketReturn) { // its results may be recalled
-				chains = append(chains, row.Chain)
-				found = true
-			}
-		}
-		if err = errors.Join(err, l.recountAll(ctx, chains)); err != nil {
-			return err
-		}
-		if from == "" || len(rows) == 0 {
-			break
-		}
+// relistAll lists every chain once after an upgrade, the newest first. It writes only the rows that differ.
+func (l *Ledger) relistAll(ctx context.Context) (err error) {
+	for done := false; err == nil && !done; {
+		err = l.Store.Update(ctx, func(t *store.Tx) (err error) { done, err = l.relistSome(t); return err })
 	}
-	if !found || last.After == today {
-		return nil
-	}
-
-	state, _ := wire.Marshal(figuresState{After: today, Done: true}) // plain values, which never fail
-	return l.Store.Update(ctx, func(t *store.Tx) error { return t.Set(figuresName, state) })
+	return err
 }
 
-func mayLackMark(figure []byte) bool {
-	item, err := report.Unpack(figure)
-	online := item.Marks&(report.OnPaper|report.NoVisit) == 0
-	paperless := item.Marks&(report.Interlinked|report.ByLetter) == report.Interlinked
-	return err == nil && !item.Asked && (online || paperless)
+// relistSome goes on behind the stored cursor, so a crash repeats nothing.
+func (l *Ledger) relistSome(t *store.Tx) (done bool, _ error) {
+	mark, _, err := t.Get(listedName)
+	from, begun := strings.CutPrefix(string(mark), listedBy)
+	if err != nil || begun && from == "" {
+		return true, err
+	}
+	if !begun {
+		from = ""
+	}
+
+	rows, next, err := t.Rows().Newest(store.Cursor(from), recountedAtOnce)
+	return next == "", errors.Join(err, l.recountRows(t, rows), t.Set(listedName, []byte(listedBy+next)))
 }
 
-func (l *Ledger) recountAll(ctx context.Context, roots []digest.Digest) error {
-	for some := range slices.Chunk(roots, recountedAtOnce) {
-		_, errCalendar := l.Days()
-		if err := cmp.Or(errCalendar, l.Clock.Ready()); err != nil {
+// recountRows passes over a chain that cannot be read.
+func (l *Ledger) recountRows(t *store.Tx, rows []store.Row) error {
+	_, errCalendar := l.Days()
+	for _, r := range rows {
+		err := cmp.Or(errCalendar, l.Clock.Ready())
+		if err == nil {
+			err = l.Recount(t, r.Chain)
+		}
+		if err != nil && !errors.Is(err, dossier.ErrChain) {
 			return err
 		}
+	}
+	return nil
+}
 
-		err := l.Store.Update(ctx, func(t *store.Tx) (err error) {
-			for _, root := range some {
-				err = errors.Join(err, l.Recount(t, root))
-			}
-			return err
-		})
-		if err != nil {
+func (l *Ledger) recountAll(ctx context.Context, rows []store.Row) error {
+	for some := range slices.Chunk(rows, recountedAtOnce) {
+		if err := l.Store.Update(ctx, func(t *store.Tx) error { return l.recountRows(t, some) }); err != nil {
 			return err
 		}
 	}
@@ -176,17 +151,9 @@ const figuresName = "figures"
 
 // figuresState is how far figures are made. Every release since 0.1 reads it, and refuses another key.
 type figuresState struct {
-	// After is the day on which recountTargets last ran. Release 0.1 has kept a cursor here.
+	// After is a cursor of release 0.1, or a day of release 0.6.
 	After directory.Date `cbor:"1,keyasint,omitempty"`
 	Done  bool           `cbor:"2,keyasint,omitempty"` // all rows of release 0.1 have figures
-}
-
-func (f *figuresState) read(t *store.Tx) error {
-	stored, found, err := t.Get(figuresName)
-	if err != nil || !found {
-		return err
-	}
-	return wire.UnmarshalKept(stored, f)
 }
 
 // FiguresReady tells whether all dossiers are counted.
@@ -194,7 +161,11 @@ func FiguresReady(t *store.Tx) (bool, error) {
 	if rebuilt, err := t.Rows().Rebuilt(); rebuilt || err != nil {
 		return rebuilt, err
 	}
+
 	var f figuresState
-	err := f.read(t)
+	stored, found, err := t.Get(figuresName)
+	if found {
+		err = wire.UnmarshalKept(stored, &f)
+	}
 	return f.Done, err
 }

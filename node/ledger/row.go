@@ -23,13 +23,12 @@ func (l *Ledger) rootRow(s dossier.State, pl dossier.Plan, summary status.Summar
 		Chain: s.Chain, Kind: store.RowRoot, Code: s.Code, Alias: sub.Code,
 		Root: cmp.Or(s.Keeper, s.Office), Holder: cmp.Or(s.Keeper, Holder(s)),
 		Procedure: s.Procedure, ProcVersion: s.ProcVersion, Step: stepID(pl, s),
-		Applicant: sub.Applicant.Name, Account: string(sub.Applicant.Account),
+		Account:  string(sub.Applicant.Account),
 		Accepted: s.AcceptedAt(), Updated: s.At, Decided: s.DecidedAt,
 		Terms: searchTerms(sub.Applicant.Name, codes...),
 	}
 	r.Copy = r.Root != here && s.Office != here && !slices.Contains(s.Former, here)
-	r.Born, r.Place = toldApart(sub.Applicant)
-	putAbout(&r, sub)
+	putPersons(&r, sub)
 	_, r.Entered = dossier.EntryOf(s, pl.Register.Step)
 	if summary.Phase == status.Returned {
 		r.Returned = s.EndedAt
@@ -86,12 +85,11 @@ func (l *Ledger) ChildRow(root dossier.State, c dossier.Child, child dossier.Sta
 	r := store.Row{
 		Chain: c.ID, Kind: store.RowChild, Parent: root.Chain, Root: root.Answers(), Holder: c.To,
 		Procedure: root.Procedure, ProcVersion: root.ProcVersion, Step: c.First,
-		Applicant: sub.Applicant.Name, Account: string(sub.Applicant.Account),
+		Account: string(sub.Applicant.Account),
 		Updated: c.At, Bucket: string(BucketArrived),
 		Terms: searchTerms(sub.Applicant.Name, root.Code, sub.Code), Figure: l.requestFigure(root, c, child),
 	}
-	r.Born, r.Place = toldApart(sub.Applicant)
-	putAbout(&r, sub)
+	putPersons(&r, sub)
 
 	summary := status.OfRequest(c)
 	if child.Length > 0 {
@@ -133,13 +131,12 @@ func PortalRow(r store.Row, copied dossier.State, tr directory.Track, bill *doss
 func (l *Ledger) SubmissionRow(id digest.Digest, s dossier.Submission) store.Row {
 	r := store.Row{
 		Chain: id, Kind: store.RowSubmission, Alias: s.Code, Root: s.Office, Holder: s.Office,
-		Procedure: s.Procedure, ProcVersion: s.ProcVersion, Applicant: s.Applicant.Name,
+		Procedure: s.Procedure, ProcVersion: s.ProcVersion,
 		Account: string(s.Applicant.Account),
 		Status:  string(dossier.StatusSubmitted), Updated: s.At,
 		Terms: searchTerms(s.Applicant.Name, append([]string{s.Code}, personTerms(s)...)...),
 	}
-	r.Born, r.Place = toldApart(s.Applicant)
-	putAbout(&r, s)
+	putPersons(&r, s)
 	if r.Copy = s.Office != string(l.Code); !r.Copy {
 		r.Bucket = string(BucketNew)
 	}

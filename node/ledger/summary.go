@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 
-	"motcua/crypto/digest"
 	"motcua/node/dossier"
 	"motcua/node/internal/casework/status"
 	"motcua/node/internal/certification/certbook"
@@ -58,9 +57,9 @@ func (l *Ledger) progressIn(t *store.Tx, s *dossier.State) (certbook.Progress, e
 func (l *Ledger) RecountReady(ctx context.Context) error {
 	rows, err := l.Store.LiveRows(string(BucketReturn))
 
-	var roots []digest.Digest
+	var ready []store.Row
 	for _, r := range rows {
-		roots = append(roots, r.Chain)
+		ready = append(ready, *r)
 	}
-	return UnlessDamaged(errors.Join(err, l.recountAll(ctx, roots)))
+	return UnlessDamaged(errors.Join(err, l.recountAll(ctx, ready)))
 }

@@ -337,9 +337,5 @@ func (ar *Arrivals) storeStatus(
 			return err
 		}
 	}
-	told := func(r *store.Row) { *r = ledger.PortalRow(row, root, tr, bill) }
-	if err := ar.Ledger.Relist(t, root.Chain, told); err != nil || len(root.Corrections) == 0 {
-		return err
-	}
-	return ledger.FollowCorrections(t, root.Chain, len(root.Corrections))
+	return ar.Ledger.Relist(t, root.Chain, func(r *store.Row) { *r = ledger.PortalRow(row, root, tr, bill) })
 }

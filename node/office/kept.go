@@ -91,10 +91,10 @@ func (ar *Arrivals) takeKept(_ context.Context, from string, m keptChain) (c led
 	return ledger.Change{
 		Chain: s.Chain, Files: slices.DeleteFunc(correctedFiles(all), absent),
 		Extra: func(t *store.Tx) error {
-			if err := ar.Ledger.PutCopies(t, all); err != nil {
+			if err := ar.Ledger.PutCopies(t, all); err != nil || len(s.Corrections) == 0 {
 				return err
 			}
-			return ledger.FollowCorrections(t, s.Chain, len(s.Corrections))
+			return ar.Ledger.Relist(t, s.Chain)
 		},
 	}, nil
 }

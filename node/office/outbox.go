@@ -80,7 +80,7 @@ func (b Outbox) settleTaken(ctx context.Context, r record.Record, v replication.
 		if err != nil || out.Kind != content.KindHandOver.String() && out.Kind != content.KindEnded.String() {
 			return err
 		}
-		if err := handover.NoteKeeper(t, out.About, string(out.To)); err != nil {
+		if err := handover.RelistKept(b.post.Ledger, t, out.About, string(out.To)); err != nil {
 			return err
 		}
 		return handover.CountTaken(t, out)

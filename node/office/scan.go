@@ -70,7 +70,6 @@ func (ps *Post) followScan(ctx context.Context, c *ledger.Change, root dossier.S
 			return err
 		}
 		// A part may have been handed over to this office.
-		c.Also(func(t *store.Tx) error { return ledger.FollowCorrections(t, root.Chain, len(root.Corrections)-1) })
 		c.Also(func(t *store.Tx) error { return replacement.MarkParts(t, root) })
 	}
 	for _, asked := range toTell(root, chain) {
@@ -209,7 +208,7 @@ func (ar *Arrivals) putRoot(t *store.Tx, chain []dossier.Signed, root dossier.St
 			return err
 		}
 	}
-	return ledger.FollowCorrections(t, root.Chain, len(before.Corrections))
+	return ar.Ledger.Relist(t, root.Chain)
 }
 
 // scannedFor is the request that scans are sent for, if their sender has made it of this office.

@@ -36,7 +36,7 @@ func Mark(t *store.Tx, s, root dossier.State) error {
 	return marks.Put(t, s.Chain.String(), ledger.Mark{Chain: s.Chain, Event: root.Head})
 }
 
-// MarkParts marks this office's child chains of a dossier that another chain has corrected.
+// MarkParts marks this office's child chains of a dossier that another chain has corrected. Those in work get news.
 func MarkParts(t *store.Tx, root dossier.State) error {
 	row, err := t.Rows().Get(root.Chain)
 	if err != nil || row.Code == "" {
@@ -52,6 +52,12 @@ func MarkParts(t *store.Tx, root dossier.State) error {
 			err = Mark(t, s, root)
 		}
 		if ledger.UnlessNotFound(err) != nil { // a request that is not received yet has no chain
+			return err
+		}
+		if part.Bucket == "" {
+			continue
+		}
+		if err := ledger.Announce(t, part.Chain, ledger.NewsRectified); err != nil {
 			return err
 		}
 	}

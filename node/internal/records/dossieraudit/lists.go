@@ -41,11 +41,7 @@ func (c Checks) isListed(t *store.Tx, id digest.Digest) (bool, error) {
 		return false, err
 	}
 
-	field, err := c.Mislisted(t, r)
-	if field != "" {
-		c.Log.Warn("a dossier is listed otherwise than its chain says", "chain", id.Short(), "field", field)
-	}
-	if field != "" || err != nil {
+	if wrong, err := c.Mislisted(t, r); wrong || err != nil {
 		return false, err
 	}
 	return t.Rows().IsIndexed(r)

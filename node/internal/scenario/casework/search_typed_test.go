@@ -1,6 +1,7 @@
 package casework_test
 
 import (
+	"errors"
 	"fmt"
 	"slices"
 	"strings"
@@ -114,7 +115,7 @@ func TestRowsOfEarlierReleasesLearnWhomTheyAreAbout(t *testing.T) {
 		must(t, n.Store.Update(t.Context(), func(t *store.Tx) error {
 			r := ot.MustOf(t.Rows().Get(chain))
 			r.Terms = slices.DeleteFunc(r.Terms, func(s string) bool { return strings.HasPrefix(s, store.MarkAbout) })
-			return t.Rows().Put(r)
+			return errors.Join(t.Rows().Put(r), t.Set("rows/about", []byte(n.Today()))) // as release 0.6 notes its start
 		}))
 		if got := about(); got != nil {
 			t.Fatalf("a row of release 0.5 is about %v", got)

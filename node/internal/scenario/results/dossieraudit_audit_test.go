@@ -213,6 +213,8 @@ func TestAWrongRowIsFoundAndRebuilt(t *testing.T) {
 		func(r *store.Row) { r.Updated-- },
 		func(r *store.Row) { r.Due++ },
 		func(r *store.Row) { r.Step += "x" },
+		func(r *store.Row) { r.Terms = append(r.Terms[1:], "x") },
+		func(r *store.Row) { r.Extra = ledger.Extra{Asked: "x"}.Pack() },
 		func(r *store.Row) { r.Applicant = "Lý Văn Thử" },
 		func(r *store.Row) { r.Account += "x" },
 		func(r *store.Row) { r.Holder = "H32.1" },
