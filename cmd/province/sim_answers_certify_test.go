@@ -30,8 +30,6 @@ func (t *turn) entriesOf(d *toldDossier, v chainView) (entries []model.Entry, un
 			unknown = "an entry, its signature or its strike may be lost"
 		case keeper != v.at || !readable:
 			unknown = "a reform has parted a dossier from its entries"
-		case e.voided.office != "" && e.voided.office != e.office:
-			unknown = "a closed office does not learn of its keeper's strike"
 		case keeper != e.office && !t.mended && directory.DateOf(e.signed.at) == today():
 			unknown = "a closed office's signature may be on its way to the keeper"
 		}

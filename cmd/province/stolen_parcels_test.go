@@ -121,6 +121,9 @@ func (th *theft) tryMessages() {
 	th.tell("national/payment", paid)
 	th.tell("payment/paid", paid)
 	th.tell("certify/bill", fields{1: victimsOffice, 2: v.chain, 3: 9, 4: 0, 5: 0, 6: ""})
+	entry := fields{1: fields{1: 2026, 2: "copies"}, 2: 1}
+	strike := fields{1: entry, 2: v.chain, 3: now, 4: fields{1: "Sai", 2: th.officer.Name, 3: now}}
+	th.tell("certify/strike", fields{1: victimsOffice, 2: strike})
 	th.tell("receipt/cancel", fields{1: v.chain, 2: now, 3: "Sai"})
 
 	correction := dossier.Rectified{

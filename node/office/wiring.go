@@ -124,6 +124,7 @@ func assemble(c Config) *Office {
 			Rights: &o.Rights, Staff: &o.Staff, Looks: &o.Looks, Plots: onLand, Auditor: &o.Auditor, Batches: batches,
 			Trays: &o.Trays, Issuer: &o.Issuer, Files: &o.Mender, Pointers: &o.Whom.Pointers,
 			Fees: corrector{&o.Acts}, Outgoing: register, Ledger: &o.Ledger,
+			Post: &o.Post, Wake: func(to replication.Name) { o.Post.Wake(to) },
 		})
 	)
 	*o = Office{

@@ -15,7 +15,10 @@ func (b *Books) Module() module.Module {
 		Name:     "certify",
 		Warnings: b.checks(),
 		Audits:   b.audits(),
-		Messages: map[string]ledger.Reader{BillTopic: ledger.Reading(b.takeBillChange)},
+		Messages: map[string]ledger.Reader{
+			BillTopic:   ledger.Reading(b.takeBillChange),
+			strikeTopic: ledger.Reading(b.takeStrike),
+		},
 		Tables: []lifecycle.Table{
 			b.entryTable(), b.countTable(), changeTable(), b.preparedTable(), b.ecopyTable(), b.settingsTable(),
 		},

@@ -37,6 +37,14 @@ func (b *Books) Recall(ctx context.Context, actor directory.Account, r certbook.
 		return err
 	}
 
+	fact := b.strikeOf(seen, actor, why)
+	fact.Recall = true
+	message, err := b.tellWriter(ctx, fact)
+	if err != nil {
+		return err
+	}
+	defer b.wakeWriter()
+
 	var erase func(context.Context)
 	err = b.commit(ctx, func(t *store.Tx) error {
 		e, errEntry := find(t, r)
@@ -53,12 +61,11 @@ func (b *Books) Recall(ctx context.Context, actor directory.Account, r certbook.
 		case c.Closing == nil:
 			return refusal(RuleEntry, "certify.still_open")
 		}
-		fact := struck{Ref: r, Chain: e.Chain, At: e.At, SignedAt: e.SignedAt, Recall: true}
-		fact.Strike = certbook.Strike{Why: why, By: actor.Name, At: b.Now().UnixMilli()}
 		if erase, err = b.applyRecall(t, e, fact, store.Recalls.Issue); err != nil {
 			return err
 		}
-		return errors.Join(confirmed(t), entriesPlace().Deposit(t, ecopyKey(e), fact.Strike.At, fact))
+		return errors.Join(confirmed(t), message.Write(t.Inherited("")),
+			entriesPlace().Deposit(t, ecopyKey(e), fact.Strike.At, fact))
 	})
 	if err == nil && erase != nil {
 		erase(ctx)

@@ -62,6 +62,13 @@ func (b *Books) Strike(ctx context.Context, actor directory.Account, r certbook.
 		return err
 	}
 
+	fact := b.strikeOf(seen, actor, why)
+	message, err := b.tellWriter(ctx, fact)
+	if err != nil {
+		return err
+	}
+	defer b.wakeWriter()
+
 	var erase func(context.Context)
 	err = b.change(ctx, r, func(t *store.Tx, e *certbook.Entry) error {
 		if e.Struck != nil {
@@ -73,13 +80,12 @@ func (b *Books) Strike(ctx context.Context, actor directory.Account, r certbook.
 		if awaited, err := b.awaits(t, b.writer(t)); err != nil || awaited {
 			return cmp.Or(err, refusal(RuleEntry, "certify.arriving"))
 		}
-		e.Struck = &certbook.Strike{Why: why, By: actor.Name, At: b.Now().UnixMilli()}
+		e.Struck = &fact.Strike
 		var err error
 		if erase, err = b.strikeOut(t, *e); err != nil {
 			return err
 		}
-		fact := struck{Ref: r, Chain: e.Chain, At: e.At, Strike: *e.Struck, SignedAt: e.SignedAt}
-		return errors.Join(confirmed(t), b.recall(t, *e, store.Recalls.Issue),
+		return errors.Join(confirmed(t), message.Write(t.Inherited("")), b.recall(t, *e, store.Recalls.Issue),
 			entriesPlace().Deposit(t, ecopyKey(*e), e.Struck.At, fact))
 	})
 	if err == nil && erase != nil {
@@ -173,7 +179,12 @@ type struck struct {
 	Recall   bool            `cbor:"6,keyasint,omitempty"` // it is a remark in a closed year
 }
 
-// restoreStrike strikes an entry out again after a loss. The sweep takes its files.
+func (b *Books) strikeOf(e certbook.Entry, by directory.Account, why string) struck {
+	strike := certbook.Strike{Why: why, By: by.Name, At: b.Now().UnixMilli()}
+	return struck{Ref: e.Ref, Chain: e.Chain, At: e.At, Strike: strike, SignedAt: e.SignedAt}
+}
+
+// restoreStrike strikes an entry out again after a loss, or as its keeper has. The sweep takes its files.
 func (b *Books) restoreStrike(t *store.Tx, _ string, s struck) error {
 	if awaited, err := b.awaits(t, b.writer(t)); err != nil || awaited {
 		return cmp.Or(err, errArriving)

@@ -162,6 +162,20 @@ func TestTheTrackOfACertificationFollowsItsBookToTheSuccessor(t *testing.T) {
 	wantTold(heir, e.Code, dossier.StatusStopped)
 }
 
+func TestAClosedOfficeStopsCountingWhatItsKeeperStrikesOut(t *testing.T) {
+	p := ot.NewProvince(t)
+	closed := p.Certifying()
+	e := closed.CertifiesCopies("Học bạ")
+	p.CloseOffices(nil)
+	p.Merge(commune, ot.Successor)
+	equal(t, "settled before the strike", itemAt(closed, e.Chain).Settled, report.Never)
+
+	heir := p.Offices[ot.Successor]
+	must(t, of(heir.Reception.Books.Of(commune)).Strike(t.Context(), p.Officer(heir.Code), e.Ref, "sai"))
+	p.Carry()
+	equal(t, "settled after the strike", itemAt(closed, e.Chain).Settled, p.Now.UnixMilli())
+}
+
 func TestTheUpgradeReopensWhatIsUnsigned(t *testing.T) {
 	for name, unsigned := range map[string]func(*ot.Province) digest.Digest{
 		"certification": func(p *ot.Province) digest.Digest { return p.Certifying().CertifiesCopies("Học bạ").Chain },
