@@ -27,4 +27,9 @@ func TestAnUnsignedCertificationIsNotArchivedAsReturned(t *testing.T) {
 	if m := pack.MetadataOf(v, retention.Term{}); !m.Decided.IsZero() || !m.Returned.IsZero() {
 		t.Errorf("decided at %v and returned at %v, want neither", m.Decided, m.Returned)
 	}
+
+	m := pack.MetadataOf(v, retention.Term{Ended: "2026-11-24", Until: "2028-12-31"})
+	if m.Closed != "" || m.Retention.Until != "" {
+		t.Errorf("closed on %q and kept until %q, want neither", m.Closed, m.Retention.Until)
+	}
 }

@@ -95,6 +95,10 @@ func (m Metadata) lacks() bool {
 
 // MetadataOf describes a dossier, without its documents.
 func MetadataOf(v view.Dossier, t retention.Term) Metadata {
+	if v.Certification() == certbook.Unsigned { // its chain has ended, but it is open
+		t = retention.Term{Class: t.Class}
+	}
+
 	l, c, summary := text.VI, t.Class, v.Summary()
 	m := Metadata{
 		Format: "motcua archive dossier v1", Code: v.Code, Submission: v.Alias, Language: string(l),
