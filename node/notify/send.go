@@ -222,7 +222,7 @@ func (nt *Notifier) written(
 	pl, _ := nt.Routes.PlanOf(s) // what was refused may have none
 	msg = nt.message(n, s, now)
 	if msg.News == notice.Ready || msg.News == notice.PartReady { // the fee comes first: an SMS may be cut short
-		msg.Pickup = strings.TrimSpace(unpaid.Of(s, pl).ShortWords(msg.Lang) + " " + msg.Pickup)
+		msg.Pickup = strings.TrimSpace(unpaid.OfChain(nt.Ledger, s.Chain).ShortWords(msg.Lang) + " " + msg.Pickup)
 	}
 	switch {
 	case isReminder(n) && !nt.reminderHolds(n, &s, now), !isReminder(n) && overtaken(chain, pl, eventOf(n)):

@@ -13,6 +13,7 @@ import (
 	"motcua/node/content"
 	"motcua/node/dossier"
 	"motcua/node/internal/casework/status"
+	"motcua/node/internal/casework/unpaid"
 	"motcua/node/ledger"
 	"motcua/node/store"
 	"motcua/replication"
@@ -108,7 +109,7 @@ func (ps *Post) StatusParcel(
 	body := content.Status{Chain: ledger.Records(told), Track: ps.Ledger.TrackOf(root, plan)}
 	body.Track.Checks = nil
 	if ledger.BillIsTold(root) {
-		bill := ps.Ledger.BillOf(root, plan)
+		bill := unpaid.WithForked(ps.Store, root.Chain, ps.Ledger.BillOf(root, plan))
 		body.Bill = &bill
 	}
 

@@ -240,9 +240,9 @@ func (tk *taking) noteChain(t *store.Tx, id digest.Digest) error {
 
 func leftOutPayment(p dossier.Payment) directory.Text {
 	return directory.Text{
-		VI: fmt.Sprintf("Khoản thu %s ₫ chỉ có trong bản sao lưu. Không thu lại: nhập số biên lai %s vào hồ sơ",
+		VI: fmt.Sprintf("Khoản thu %s chỉ có trong bản sao lưu. Không thu lại: nhập số biên lai %s vào hồ sơ",
 			text.VI.Money(p.Amount), p.Receipt()),
-		EN: fmt.Sprintf("Only the backup had a payment of %s ₫. Do not collect it again: enter receipt %s on",
+		EN: fmt.Sprintf("Only the backup had a payment of %s. Do not collect it again: enter receipt %s on",
 			text.EN.Money(p.Amount), p.Receipt()),
 	}
 }

@@ -42,8 +42,10 @@ func (c Cancellation) record(t *store.Tx, printers ...string) error {
 	if in == nil || r.CancelledAt > 0 {
 		return err
 	}
-	for _, office := range printers {
-		err = errors.Join(err, store.RecallsOf(t).Issue(store.Recall{Ref: stampRef(r), Office: office, At: c.At}))
+	for _, ref := range stampRefs(t, r) {
+		for _, office := range printers {
+			err = errors.Join(err, store.RecallsOf(t).Issue(store.Recall{Ref: ref, Office: office, At: c.At}))
+		}
 	}
 	return errors.Join(err, c.apply(in), lifecycle.Book(receipts).Deposit(in, c.Payment.String(), c.At, c))
 }

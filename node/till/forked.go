@@ -8,6 +8,7 @@ import (
 
 	"motcua/crypto/digest"
 	"motcua/node/dossier"
+	"motcua/node/ereceipt"
 	"motcua/node/ledger"
 	"motcua/node/store"
 )
@@ -44,6 +45,8 @@ func (tl *Till) KeepForked(t, backup *store.Tx, chain digest.Digest) error {
 	if len(x.Forked) == before {
 		return nil
 	}
+
+	t.Feed().AddChanged(chain) // the centre's copy has the bill
 	return errors.Join(x.put(t), countExtractChange(t))
 }
 
@@ -52,7 +55,7 @@ func (tl *Till) KeepForked(t, backup *store.Tx, chain digest.Digest) error {
 func joinForked(t *store.Tx, all []Extract, offices []string) Extract {
 	_, s, _ := ledger.ReadChain(t, all[0].Chain) // it may be destroyed, or at another successor
 	whole := all[0]
-	whole.Payments = s.Bill.Payments
+	whole.Payments = slices.Clone(s.Bill.Payments)
 	whole.Forked = nil
 	if s.Length == 0 {
 		for _, x := range all {
@@ -155,4 +158,17 @@ func moveReceipt(t *store.Tx, forked digest.Digest, s dossier.State) error {
 		err = receipts.Put(in, r.Ref.String(), r)
 	}
 	return errors.Join(err, countExtractChange(t))
+}
+
+// stampRefs name all prints of a receipt. Those of a lost disk name the forked payment: see [moveReceipt].
+func stampRefs(t *store.Tx, r ereceipt.Receipt) []string {
+	refs := []string{stampRef(r)}
+	x, _ := forkedExtract(t, r.Chain) // package upkeep reports damage
+	for _, b := range x.Forked {
+		if ref, _ := ereceipt.RefOf(b.Paid); ref == r.Ref {
+			r.Payment = b.Payment
+			refs = append(refs, stampRef(r))
+		}
+	}
+	return refs
 }

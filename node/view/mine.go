@@ -13,6 +13,7 @@ import (
 	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/casework/slip"
 	"motcua/node/internal/casework/status"
+	"motcua/node/internal/casework/unpaid"
 	"motcua/node/ledger"
 	"motcua/node/peer"
 	"motcua/node/premises"
@@ -171,7 +172,7 @@ func (pt *Portal) mineRow(r store.Row) Track {
 	m := pt.lineTrack(r)
 	m.Subject = r.Applicant
 	if bill, _ := ledger.RowBill(r); bill != nil {
-		m.Owed = bill.Owed()
+		m.Owed = unpaid.WithForked(pt.Store, r.Chain, *bill).Owed()
 	}
 	return m
 }

@@ -15,6 +15,7 @@ import (
 	"motcua/node/internal/casework/centrecopy"
 	"motcua/node/internal/casework/slip"
 	"motcua/node/internal/casework/status"
+	"motcua/node/internal/casework/unpaid"
 	"motcua/node/ledger"
 	"motcua/node/peer"
 	"motcua/node/premises"
@@ -187,6 +188,9 @@ func (pt *Portal) OwnSheet(row store.Row) (sheet.Sheet, error) {
 	d, err := pt.Ledger.ReadTree("dossier", row.Chain)
 	if err == nil {
 		s := pt.Sheets.sheetOf(d)
+		if s.Bill != nil {
+			s.Bill = new(unpaid.WithForked(pt.Store, row.Chain, *s.Bill))
+		}
 		hideUnsigned(&s, d)
 		pt.hideUnpaid(&s, d, row)
 		s.Office = sheet.RefTo(row.Root) // it may have been handed over since

@@ -4,6 +4,7 @@ import (
 	"motcua/directory"
 	"motcua/node/dossier"
 	"motcua/node/internal/casework/homeward"
+	"motcua/node/internal/casework/unpaid"
 	"motcua/node/internal/catalogue/terms"
 	"motcua/node/internal/certification/certbook"
 	"motcua/node/ledger"
@@ -31,7 +32,9 @@ func (sh *Sheets) putBill(out *sheet.Sheet, d ledger.Tree) {
 		return
 	}
 	out.Bill = &b
-	if d.Root.Holds(string(sh.Code)) && b.Owed() > 0 {
+
+	awaitsEntry := unpaid.WithForked(sh.Store, d.Root.Chain, b).Owed() < b.Owed() // no slip asks for that money again
+	if d.Root.Holds(string(sh.Code)) && b.Owed() > 0 && !awaitsEntry {
 		if a, ok, err := sh.Till.FeeAccount(); err == nil && ok {
 			out.FeeAccount = &a.Account
 		}

@@ -13,7 +13,9 @@ import (
 	"motcua/node/dossier"
 	"motcua/node/ledger"
 	"motcua/node/sheet"
+	"motcua/node/store"
 	"motcua/node/text"
+	"motcua/node/till"
 )
 
 // Fee is what stands between an applicant and a result. It is zero where nothing does. Keys are append only.
@@ -47,7 +49,31 @@ func OfChain(l *ledger.Ledger, root digest.Digest) Fee {
 	if err != nil {
 		return Fee{}
 	}
+
+	h.Root.Bill = WithForked(l.Store, root, h.Plan.Bill(h.Root))
 	return Of(h.Root, h.Plan)
+}
+
+// WithForked adds to an open bill the payments that only a late backup had, and that no officer has entered yet.
+// The books count them, so the applicant is not asked for them again.
+func WithForked(in *store.Store, root digest.Digest, bill dossier.Bill) dossier.Bill {
+	if bill.Owed() == 0 {
+		return bill
+	}
+
+	var all []till.Extract
+	err := in.View(func(t *store.Tx) (err error) { all, err = till.ExtractsOf(t, root); return err })
+	if err != nil || len(all) == 0 || len(all[0].Forked) == 0 {
+		return bill // package upkeep reports damage
+	}
+
+	for _, p := range all[0].Payments {
+		isEntered := func(own dossier.Payment) bool { return own.ID == p.ID }
+		if p.Back == 0 && !slices.ContainsFunc(bill.Payments, isEntered) {
+			bill.Payments = append(slices.Clip(bill.Payments), p)
+		}
+	}
+	return bill
 }
 
 // Withholds tells whether the result of a step waits for the fee. Step is "" for the only decision of a route.

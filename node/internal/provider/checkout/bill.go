@@ -9,6 +9,7 @@ import (
 	"motcua/directory"
 	"motcua/node/credit"
 	"motcua/node/dossier"
+	"motcua/node/internal/casework/unpaid"
 	"motcua/node/internal/provider/paygate"
 	"motcua/node/ledger"
 	"motcua/node/national"
@@ -48,7 +49,7 @@ func (s *Service) serveBill(ctx context.Context, from string, q billQuestion) (b
 	if err != nil {
 		return bill{}, err
 	}
-	owed := s.Ledger.BillOf(h.State, h.Plan)
+	owed := unpaid.WithForked(s.Store, row.Chain, s.Ledger.BillOf(h.State, h.Plan))
 	account, known, err := s.Till.FeeAccount()
 	if err != nil || owed.Owed() == 0 || !known {
 		return bill{NoAccount: owed.Owed() > 0}, err
@@ -74,13 +75,13 @@ func (s *Service) billOf(of sheet.Sheet, nationalCode string) bill {
 	return bill{Code: of.Code, Payments: len(of.Bill.Payments), Order: paygate.Order{
 		Code: cmp.Or(nationalCode, of.Code), Office: office, OfficeName: s.Ref(office, s.Today()).Name.VI,
 		Procedure: of.ProcCode, ProcedureName: procedure.Name.VI,
-		Account: *of.FeeAccount, Items: unpaid(*of.Bill),
+		Account: *of.FeeAccount, Items: stillOwed(*of.Bill),
 		Payer: who.Name, Identity: who.Identity, Address: national.Cut(who.Address, 400),
 	}}
 }
 
-// unpaid lists what is left of each fee, if payments go to the first fees first.
-func unpaid(b dossier.Bill) (out []dossier.Charge) {
+// stillOwed lists what is left of each fee, if payments go to the first fees first.
+func stillOwed(b dossier.Bill) (out []dossier.Charge) {
 	received := b.Received()
 	for _, item := range b.Items {
 		covered := min(received, item.Amount)

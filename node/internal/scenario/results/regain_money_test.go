@@ -13,10 +13,13 @@ import (
 	"motcua/node/dossier"
 	"motcua/node/ereceipt"
 	"motcua/node/guardian"
+	"motcua/node/internal/casework/unpaid"
 	"motcua/node/office/officetest"
+	"motcua/node/stamp"
 	"motcua/node/store"
 	"motcua/node/text"
 	"motcua/node/till"
+	"motcua/node/vietqr"
 )
 
 // fee is what each dossier of a [twoDisks] owes, in đồng.
@@ -27,6 +30,7 @@ type twoDisks struct {
 	*auditedOffice
 	chain digest.Digest
 	since time.Time
+	lost  digest.Digest // the payment that only the lost disk has
 
 	// A database follows the export of each office.
 	cursors   map[*officetest.Node]string
@@ -77,6 +81,7 @@ func (d *twoDisks) paidOnTheLostDisk() (receipt dossier.Paid) {
 	later := d.forgets(func() {
 		d.pays(d.chain)
 		receipt = d.billAt(d.Node).Payments[0].Paid
+		d.lost = d.billAt(d.Node).Payments[0].ID
 	})
 	d.forks()
 
@@ -220,6 +225,33 @@ func TestAPaymentOfTheLostDiskIsInEveryBookOnce(t *testing.T) {
 	d.refundsAt(d.Node)
 	d.counts("refunded", d.Node, 0, allBooks...)
 	d.finds("refunded", "")
+}
+
+func TestNobodyIsAskedAgainForAPaymentOfTheLostDisk(t *testing.T) {
+	t.Parallel()
+	d := newTwoDisks(t)
+	d.paidOnTheLostDisk()
+	account := vietqr.Account{Bank: "970436", Number: "1000022651", Holder: "UBND"}
+	must(t, d.Till.SetFeeAccount(t.Context(), d.Province.Admin(d.Code), account))
+
+	own := of(d.Portal.OwnSheet(of(d.Ledger.Load("test", d.chain)).Row))
+	equal(t, "owed on the applicant's page", own.Bill.Owed(), 0)
+	equal(t, "a result waits for the fee", unpaid.OfChain(&d.Ledger, d.chain).Holds(), false)
+
+	atDesk := of(d.Desk.Dossier(t.Context(), d.head, d.chain))
+	equal(t, "to enter at the desk", atDesk.Bill.Owed(), fee)
+	equal(t, "a slip asks for a transfer", atDesk.Giro != nil, false)
+}
+
+func TestARefundRecallsTheReceiptThatTheLostDiskHasPrinted(t *testing.T) {
+	t.Parallel()
+	d := newTwoDisks(t)
+	must(t, d.Acts.Pay(t.Context(), d.head, d.chain, d.paidOnTheLostDisk(), ""))
+	d.refundsAt(d.Node)
+
+	printed := dossier.RefAfter(till.FileID(d.lost, "ref"))
+	isPrinted := func(r stamp.Recall) bool { return r.Ref == printed }
+	equal(t, "recalled", slices.ContainsFunc(of(d.Recalls.ForStamps()), isPrinted), true)
 }
 
 func TestAPaymentOfTheLostDiskStaysInEveryBookWithoutItsDossier(t *testing.T) {
