@@ -16,11 +16,15 @@ type difference struct {
 }
 
 func auditTheme() theme {
-	return theme{laws: []law{{name: "the audit agrees", check: func(t *turn) {
+	auditAll := func(t *turn) {
 		for _, code := range t.running() {
 			t.checkAudit(code)
 		}
-	}}}}
+	}
+	return theme{laws: []law{
+		{name: "no job has repaired an index", check: (*turn).checkNoRepairs},
+		{name: "the audit agrees", check: auditAll},
+	}}
 }
 
 // checkAudit fails the story for a difference that no theme explains, and for a check that does not run to its end.

@@ -18,7 +18,7 @@ func (t *turn) takeLateBackup() {
 
 	t.bringOnline(code)
 	image := t.imageOfSameTarget(code)
-	var shared []sharedRecord
+	var shared []*sharedRecord
 	if t.oneIn(2) {
 		shared = t.shareRecords(code)
 		t.takeImage(code)
@@ -51,6 +51,7 @@ func (t *turn) takeLateBackup() {
 	})
 	time.Sleep(catchUpTime)
 	t.must(func(t *turn) {
+		t.checkDerived()
 		t.checkConflicts(code, shared)
 		t.settleConflicts(code)
 	})

@@ -125,6 +125,7 @@ func (t *turn) startAfterLoss(code directory.OfficeCode, since, died time.Time) 
 	t.say("lost since %s", since.In(directory.Zone).Format(time.DateTime))
 	t.bootNode(code)
 	time.Sleep(3 * time.Second) // for what comes back from others
+	t.checkDerived()
 	t.checkCounter(code)
 }
 

@@ -77,6 +77,9 @@ func (s *simulation) playStep(st *step) {
 		s.reach.noteMove(t, s.made)
 		s.made = append(s.made, t)
 	}
+	if isUpheaval(st.move) {
+		s.must("after "+st.move, (*turn).checkDerived)
+	}
 	for _, th := range themes() {
 		s.newTurn("after a step", st.dice+1).must(th.afterStep)
 	}

@@ -96,6 +96,7 @@ type simulation struct {
 	ordinary  bool // the story has no upheaval but outages, and draws from the whole catalogue
 	mended    bool // the story is over, and every upheaval has ended
 
+	repairs  repairLog
 	hardware machinesRecord
 	reforms  reformsRecord
 	rights   rightsRecord
@@ -213,6 +214,7 @@ func (t *turn) setUpOffice(code directory.OfficeCode) {
 
 // servePages gives a node its pages, and a signing program with the keys of the office and of its signatories.
 func (s *simulation) servePages(m *machine, c *node.Config) {
+	c.Log = alsoTo(&s.repairs, c.Log, m.name)
 	c.HTTP = s.lan.ListenTCP(m.addr)
 	c.Pages = func(o *office.Office, n *node.Server) (http.Handler, error) {
 		if !s.signsByHand(o.Code) {

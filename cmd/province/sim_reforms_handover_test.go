@@ -47,6 +47,7 @@ func (t *turn) finishHandOvers() {
 		}
 	}
 	clear(t.handingOver)
+	t.checkDerived()
 	t.say("all is handed over")
 }
 
