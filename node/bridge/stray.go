@@ -10,6 +10,7 @@ import (
 
 	"motcua/directory"
 	"motcua/node/dossier"
+	"motcua/node/internal/base/bilingual"
 	"motcua/node/internal/base/sorting"
 	"motcua/node/ledger"
 	"motcua/node/national"
@@ -111,8 +112,7 @@ func (b *Bridge) takeStray(_ context.Context, from string, s Stray) (ledger.Chan
 }
 
 func refusal(key string, args ...any) error {
-	words := directory.Text{VI: text.VI.T(key, args...), EN: text.EN.T(key, args...)}
-	return &dossier.Rule{Code: dossier.RuleText, Message: words}
+	return bilingual.Refusal(dossier.RuleText, key, args...)
 }
 
 // Stray returns an open stray to a leader of the bridge's office.

@@ -12,6 +12,7 @@ import (
 	"motcua/directory/catalogue"
 	"motcua/directory/catalogue/sheet"
 	"motcua/node/form"
+	"motcua/node/internal/base/bilingual"
 	"motcua/node/internal/base/lazy"
 	"motcua/node/internal/catalogue/rowoffice"
 	"motcua/node/text"
@@ -79,7 +80,7 @@ func (f Fault) Unwrap() error { return Problems(f) }
 // Problems words faults for a form. The fault of a workbook's row names that row, and belongs to no field.
 func Problems(faults ...Fault) (out form.Problems) {
 	for _, f := range faults {
-		p := form.Problem{Field: f.Column, Message: directory.Text{VI: f.in(text.VI), EN: f.in(text.EN)}}
+		p := form.Problem{Field: f.Column, Message: bilingual.From(f.in)}
 		if f.Place != "" {
 			p.Field = ""
 		}

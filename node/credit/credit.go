@@ -14,11 +14,11 @@ import (
 	"motcua/directory"
 	"motcua/node/dossier"
 	"motcua/node/internal/base/atom"
+	"motcua/node/internal/base/bilingual"
 	"motcua/node/internal/records/lifecycle"
 	"motcua/node/ledger"
 	"motcua/node/premises"
 	"motcua/node/store"
-	"motcua/node/text"
 	"motcua/node/till"
 )
 
@@ -363,6 +363,5 @@ func (cs *Credits) load(code string) (ledger.Held, error) {
 }
 
 func refusal(key string, args ...any) *dossier.Rule {
-	words := directory.Text{VI: text.VI.T(key, args...), EN: text.EN.T(key, args...)}
-	return &dossier.Rule{Code: dossier.RuleText, Message: words}
+	return bilingual.Refusal(dossier.RuleText, key, args...)
 }

@@ -3,6 +3,7 @@ package credit
 import (
 	"motcua/crypto/job"
 	"motcua/directory"
+	"motcua/node/internal/base/bilingual"
 	"motcua/node/internal/module"
 	"motcua/node/internal/records/lifecycle"
 	"motcua/node/internal/records/retention"
@@ -67,5 +68,5 @@ func openWords(t *store.Tx) ([]directory.Text, error) {
 		sum += c.Rest()
 	}
 	words := func(l text.Lang) string { return l.T("credit.left", len(all), l.Money(sum)) }
-	return []directory.Text{{VI: words(text.VI), EN: words(text.EN)}}, err
+	return []directory.Text{bilingual.From(words)}, err
 }

@@ -10,6 +10,7 @@ import (
 
 	"motcua/crypto/digest"
 	"motcua/directory"
+	"motcua/node/internal/base/bilingual"
 	"motcua/node/internal/records/money/trail"
 	"motcua/node/store"
 	"motcua/node/text"
@@ -194,7 +195,7 @@ func (cs *Credits) confirmStatement(ctx context.Context, a directory.Account, li
 	}
 
 	words := func(l text.Lang) string { return l.T("money.step.statement", len(step.Details), l.Money(sum)) }
-	step.What = directory.Text{VI: words(text.VI), EN: words(text.EN)}
+	step.What = bilingual.From(words)
 	step.Code = text.Address(lines[0].Source, text.VI.Day(last))
 	confirmed, err := cs.SecondOfficer.Require(ctx, a, step)
 	if err != nil {

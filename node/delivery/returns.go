@@ -10,6 +10,7 @@ import (
 	"motcua/directory"
 	"motcua/node/act"
 	"motcua/node/dossier"
+	"motcua/node/internal/base/bilingual"
 	"motcua/node/internal/casework/party"
 	"motcua/node/internal/casework/slip"
 	"motcua/node/internal/casework/vouched"
@@ -18,7 +19,6 @@ import (
 	"motcua/node/people"
 	"motcua/node/premises"
 	"motcua/node/press"
-	"motcua/node/text"
 	"motcua/node/view"
 	"motcua/replication"
 )
@@ -64,14 +64,10 @@ type Returns struct {
 // RuleDelivery refuses a delivery that cannot be made.
 const RuleDelivery dossier.RuleCode = "delivery"
 
-func refusal(code dossier.RuleCode, key string) *dossier.Rule {
-	return &dossier.Rule{Code: code, Message: directory.Text{VI: text.VI.T(key), EN: text.EN.T(key)}}
-}
-
 // Check refuses a delivery that is malformed, or names a desk to which nothing can be sent.
 func Check(here *premises.Premises, d dossier.Delivery) error {
 	if d.Validate() != nil || d.Desk != "" && !here.Routes.Receives(d.Desk) {
-		return refusal(RuleDelivery, "delivery.bad")
+		return bilingual.Refusal(RuleDelivery, "delivery.bad")
 	}
 	return nil
 }
@@ -79,7 +75,7 @@ func Check(here *premises.Premises, d dossier.Delivery) error {
 // CheckDesk refuses a desk whose node could not read the result that is sent to it.
 func CheckDesk(ctx context.Context, k Releases, d dossier.Delivery) error {
 	if k.NeedsUpgrade(ctx, d.Desk) {
-		return refusal(RuleDelivery, "older.desk")
+		return bilingual.Refusal(RuleDelivery, "older.desk")
 	}
 	return nil
 }
@@ -137,7 +133,7 @@ func (rs *Returns) ChooseMine(ctx context.Context, c premises.Citizen, code stri
 	}
 	numbers := dossier.TrackNumbers(v.Applicant, v.Filer.Or(v.Intake))
 	if len(numbers) == 0 {
-		return refusal(RuleDelivery, "delivery.cut")
+		return bilingual.Refusal(RuleDelivery, "delivery.cut")
 	}
 
 	w := Wish{Code: code, Number: numbers[0], Delivery: d, By: c.Person().Name}
@@ -161,9 +157,9 @@ func (rs *Returns) wish(ctx context.Context, root directory.OfficeCode, w Wish) 
 	} else if g, err = peer.Call[Granted](ctx, rs.Asker, string(root), WishTopic, w); err != nil {
 		switch c := directory.CodeOf(err); {
 		case c == directory.NotFound && rs.Asker.NeedsUpgrade(ctx, string(root)):
-			err = refusal(RuleDelivery, "older.delivery")
+			err = bilingual.Refusal(RuleDelivery, "older.delivery")
 		case c != directory.Denied && c != directory.Exhausted:
-			err = refusal(RuleDelivery, "delivery.cut")
+			err = bilingual.Refusal(RuleDelivery, "delivery.cut")
 		}
 	}
 	if err == nil && g.Refusal.VI != "" {

@@ -8,6 +8,7 @@ import (
 
 	"motcua/crypto/digest"
 	"motcua/node/dossier"
+	"motcua/node/internal/base/bilingual"
 	"motcua/node/internal/casework/status"
 	"motcua/node/internal/records/reconcile"
 	"motcua/node/internal/records/reconcile/finding"
@@ -18,7 +19,7 @@ import (
 )
 
 func (ct *Counter) audits() []reconcile.Check {
-	return []reconcile.Check{{Name: "statistics", Title: finding.Text("differs.in.statistics"), Run: ct.audit}}
+	return []reconcile.Check{{Name: "statistics", Title: bilingual.Text("differs.in.statistics"), Run: ct.audit}}
 }
 
 // audit holds the index that all statistics are counted from against the signed chains.

@@ -4,6 +4,7 @@ import (
 	"strings"
 
 	"motcua/directory"
+	"motcua/node/internal/base/bilingual"
 	"motcua/node/text"
 )
 
@@ -28,5 +29,5 @@ func (all Problems) Error() string {
 
 // Wrong says that one field is wrong, in the words that package text has for a key.
 func Wrong(field, key string, args ...any) Problems {
-	return Problems{{Field: field, Message: directory.Text{VI: text.VI.T(key, args...), EN: text.EN.T(key, args...)}}}
+	return Problems{{Field: field, Message: bilingual.Text(key, args...)}}
 }

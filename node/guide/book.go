@@ -9,6 +9,7 @@ import (
 
 	"motcua/directory"
 	"motcua/directory/search"
+	"motcua/node/internal/base/bilingual"
 )
 
 // Annex is the name under which a province publishes its [Book].
@@ -43,7 +44,7 @@ func (q Question) Choices() []Option {
 	if len(q.Options) > 0 {
 		return q.Options
 	}
-	return []Option{{"yes", phrase("guide.yes")}, {"no", phrase("guide.no")}}
+	return []Option{{"yes", bilingual.Text("guide.yes")}, {"no", bilingual.Text("guide.no")}}
 }
 
 // Choice finds an option by its id.

@@ -14,6 +14,7 @@ import (
 	"motcua/node/calendar"
 	"motcua/node/dossier"
 	"motcua/node/form"
+	"motcua/node/internal/base/bilingual"
 	"motcua/node/internal/catalogue/rowoffice"
 	"motcua/node/premises"
 	"motcua/node/text"
@@ -230,5 +231,5 @@ func (a *arrival) change() Change {
 		}
 		return joined(parts...)
 	}
-	return Change{a.Code, true, directory.Text{VI: words(text.VI), EN: words(text.EN)}}
+	return Change{a.Code, true, bilingual.From(words)}
 }

@@ -5,6 +5,7 @@ import (
 
 	"motcua/directory"
 	"motcua/directory/catalogue"
+	"motcua/node/internal/base/bilingual"
 	"motcua/node/internal/catalogue/rowoffice"
 )
 
@@ -63,9 +64,9 @@ func (b *Book) isOurs(r row) bool {
 	case v.Elsewhere:
 		b.Elsewhere++
 	case v.Text != "" && b.Kind == OfList:
-		r.find(catalogue.Error, "office", "movein.unexplained", phrase("movein.whose", v.Text))
+		r.find(catalogue.Error, "office", "movein.unexplained", bilingual.Text("movein.whose", v.Text))
 	case v.Text != "":
-		r.find(catalogue.Error, "office", "movein.no_office", phrase("movein.whose", v.Text))
+		r.find(catalogue.Error, "office", "movein.no_office", bilingual.Text("movein.whose", v.Text))
 	}
 	return r.office.IsOurs()
 }

@@ -8,6 +8,7 @@ import (
 	"motcua/directory"
 	"motcua/directory/catalogue"
 	"motcua/directory/catalogue/sheet"
+	"motcua/node/internal/base/bilingual"
 	"motcua/node/internal/catalogue/rowoffice"
 )
 
@@ -36,7 +37,7 @@ func (b *Book) Read(name string, file []byte) error {
 		b.tables, b.hidden = map[string][]row{}, map[string][]row{}
 	}
 	for _, s := range all.Sheets {
-		if guide := phrase("movein.guide"); isOneOf(s.Name, guide.VI, guide.EN) {
+		if guide := bilingual.Text("movein.guide"); isOneOf(s.Name, guide.VI, guide.EN) {
 			var left catalogue.Omissions
 			left.AddSheet(s, catalogue.RemarkRow)
 			b.leaveOut(name, left)

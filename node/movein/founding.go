@@ -8,6 +8,7 @@ import (
 	"motcua/directory/catalogue"
 	"motcua/directory/command"
 	"motcua/directory/fold"
+	"motcua/node/internal/base/bilingual"
 	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/catalogue/codelist"
 )
@@ -97,7 +98,7 @@ func (f *founding) findProvince(rows []row) {
 
 	for _, r := range rows {
 		if f.prefix == "" && sizes[r.code("office_code")] > 1 {
-			message := phrase("movein.founding.which_province", r.line("office_name"))
+			message := bilingual.Text("movein.founding.which_province", r.line("office_name"))
 			r.find(catalogue.Error, "office_name", "no_province", message)
 		}
 	}

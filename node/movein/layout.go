@@ -9,6 +9,7 @@ import (
 	"motcua/directory/catalogue/sheet"
 	"motcua/directory/fold"
 	"motcua/node/colleague"
+	"motcua/node/internal/base/bilingual"
 	"motcua/node/text"
 )
 
@@ -57,7 +58,7 @@ func (k Kind) layouts() []layout {
 	return nil
 }
 
-func heading(column string) directory.Text { return phrase("movein.column." + column) }
+func heading(column string) directory.Text { return bilingual.Text("movein.column." + column) }
 
 // otherHeadings are what other systems write above a column, folded.
 var otherHeadings = map[string]string{

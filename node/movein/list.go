@@ -8,6 +8,7 @@ import (
 	"motcua/directory/catalogue"
 	"motcua/node/bridge"
 	"motcua/node/dossier"
+	"motcua/node/internal/base/bilingual"
 	"motcua/node/national"
 	"motcua/node/text"
 )
@@ -66,7 +67,7 @@ func (m *Mover) ReadList(list List, said *catalogue.Meanings) (Report, []bridge.
 	}
 	for i, f := range lr.Findings {
 		if f.Severity == catalogue.Error {
-			left := phrase("movein.row_left_out")
+			left := bilingual.Text("movein.row_left_out")
 			lr.Findings[i].Severity = catalogue.Warning
 			lr.Findings[i].Message = directory.Text{VI: f.Message.VI + "; " + left.VI, EN: f.Message.EN + "; " + left.EN}
 		}

@@ -6,7 +6,7 @@ import (
 
 	"motcua/directory"
 	"motcua/directory/catalogue"
-	"motcua/node/text"
+	"motcua/node/internal/base/bilingual"
 )
 
 // Report is what checking has found, and what publishing would do.
@@ -60,10 +60,6 @@ func (r *Report) Add(more Report) {
 	r.LeftOut = append(r.LeftOut, more.LeftOut...)
 }
 
-func phrase(key string, args ...any) directory.Text {
-	return directory.Text{VI: text.VI.T(key, args...), EN: text.EN.T(key, args...)}
-}
-
 // spot is a row about which findings are made.
 type spot struct {
 	report *Report
@@ -71,11 +67,11 @@ type spot struct {
 }
 
 func (s spot) fail(column, key string, args ...any) {
-	s.find(catalogue.Error, column, key, phrase(key, args...))
+	s.find(catalogue.Error, column, key, bilingual.Text(key, args...))
 }
 
 func (s spot) warn(column, key string, args ...any) {
-	s.find(catalogue.Warning, column, key, phrase(key, args...))
+	s.find(catalogue.Warning, column, key, bilingual.Text(key, args...))
 }
 
 func (s spot) find(severity catalogue.Severity, column, key string, message directory.Text) {
@@ -86,7 +82,7 @@ func (s spot) find(severity catalogue.Severity, column, key string, message dire
 		s.report.failures++
 	}
 	if s.report.full() {
-		column, key, message = "", "movein.many_errors", phrase("movein.many_errors", maxErrors)
+		column, key, message = "", "movein.many_errors", bilingual.Text("movein.many_errors", maxErrors)
 	}
 	code := key[strings.Index(key, ".")+1:]
 	f := Finding{Severity: severity, Code: code, Place: s.place, Message: message}

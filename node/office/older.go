@@ -3,20 +3,19 @@ package office
 import (
 	"context"
 
-	"motcua/directory"
 	"motcua/node/act"
 	"motcua/node/delivery"
 	"motcua/node/dossier"
+	"motcua/node/internal/base/bilingual"
 	"motcua/node/internal/casework/homeward"
 	"motcua/node/ledger"
 	"motcua/node/peer"
-	"motcua/node/text"
 )
 
 const ruleUpgrade dossier.RuleCode = "upgrade"
 
 func notUpgraded(key string) *dossier.Rule {
-	return &dossier.Rule{Code: ruleUpgrade, Message: directory.Text{VI: text.VI.T(key), EN: text.EN.T(key)}}
+	return bilingual.Refusal(ruleUpgrade, key)
 }
 
 // readableThere refuses a submission that would wait for the upgrade of a node while its applicant takes it for

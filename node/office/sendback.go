@@ -11,8 +11,8 @@ import (
 	"motcua/node/act"
 	"motcua/node/blob"
 	"motcua/node/dossier"
+	"motcua/node/internal/base/bilingual"
 	"motcua/node/ledger"
-	"motcua/node/text"
 )
 
 // Work that came back undone goes out again in the commit that makes this possible, and so exactly once.
@@ -99,7 +99,7 @@ func (ac *Acts) forwardedByNode(actor directory.Account, chain digest.Digest) bo
 
 func noMemoToReturn() *dossier.Rule {
 	const key = "memo.none_to_return"
-	return &dossier.Rule{Code: dossier.RuleKind, Message: directory.Text{VI: text.VI.T(key), EN: text.EN.T(key)}}
+	return bilingual.Refusal(dossier.RuleKind, key)
 }
 
 // followReturnedMemo passes a memorandum that has come back on to the office that wrote it, if that is another.

@@ -5,6 +5,7 @@ import (
 	"fmt"
 
 	"motcua/crypto/digest"
+	"motcua/node/internal/base/bilingual"
 	"motcua/node/internal/records/reconcile"
 	"motcua/node/internal/records/reconcile/finding"
 	"motcua/node/ledger"
@@ -13,7 +14,7 @@ import (
 )
 
 func (p *Press) audits() []reconcile.Check {
-	return []reconcile.Check{{Name: "letters", Title: finding.Text("differs.in.letters"), Run: p.audit}}
+	return []reconcile.Check{{Name: "letters", Title: bilingual.Text("differs.in.letters"), Run: p.audit}}
 }
 
 // letterNumber is a number in a series of letters.

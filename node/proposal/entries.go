@@ -9,6 +9,7 @@ import (
 	"motcua/directory"
 	"motcua/directory/input"
 	"motcua/node/docx"
+	"motcua/node/internal/base/bilingual"
 	"motcua/node/internal/casework/resultdoc"
 	"motcua/node/premises"
 	"motcua/node/result"
@@ -163,7 +164,7 @@ func (f *filler) offer(field Field) slot {
 	key, id := docx.Key(field.Name), entryID(field.Name)
 	q := resultdoc.Field{ID: id, Kind: field.kind, Label: field.Label, Hint: field.hint}
 	if q.Label.VI == "" {
-		q.Label = directory.Text{VI: text.VI.T("template.field." + id), EN: text.EN.T("template.field." + id)}
+		q.Label = bilingual.Text("template.field." + id)
 	}
 	e := resultdoc.Enter(q, field.Value, f.typed, f.today)
 	if field.Name == textField {

@@ -1,9 +1,8 @@
 package result
 
 import (
-	"motcua/directory"
 	"motcua/node/dossier"
-	"motcua/node/text"
+	"motcua/node/internal/base/bilingual"
 )
 
 // RuleImitation refuses to lay out a paper that only a ministry's register issues.
@@ -11,8 +10,7 @@ const RuleImitation dossier.RuleCode = "imitation"
 
 // Imitation is that rule, in the words of a key of package text that names the register.
 func Imitation(key, register string) *dossier.Rule {
-	words := directory.Text{VI: text.VI.T(key, register), EN: text.EN.T(key, register)}
-	return &dossier.Rule{Code: RuleImitation, Message: words}
+	return bilingual.Refusal(RuleImitation, key, register)
 }
 
 // refuseImitation refuses a typed text under the title of a register's paper.

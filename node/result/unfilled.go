@@ -5,13 +5,12 @@ import (
 	"slices"
 	"strings"
 
-	"motcua/directory"
 	"motcua/node/docx"
 	"motcua/node/dossier"
+	"motcua/node/internal/base/bilingual"
 	"motcua/node/internal/base/lazy"
 	"motcua/node/pdf"
 	"motcua/node/printout"
-	"motcua/node/text"
 )
 
 // MarkUnfilled is what the preview of a draft has in the place of an empty field.
@@ -81,6 +80,5 @@ func refuseUnfilled(key, words string) error {
 	if names == "" {
 		return nil
 	}
-	message := directory.Text{VI: text.VI.T(key, names), EN: text.EN.T(key, names)}
-	return &dossier.Rule{Code: dossier.RuleResult, Message: message}
+	return bilingual.Refusal(dossier.RuleResult, key, names)
 }

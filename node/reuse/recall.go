@@ -5,14 +5,13 @@ import (
 	"slices"
 	"strings"
 
-	"motcua/directory"
 	"motcua/directory/fold"
 	"motcua/node/dossier"
 	"motcua/node/form"
 	"motcua/node/idcard"
+	"motcua/node/internal/base/bilingual"
 	"motcua/node/paperkind"
 	"motcua/node/persons"
-	"motcua/node/text"
 )
 
 // Recall finds what an account has already told of the people of a form: their own particulars, and the spouse. It
@@ -168,7 +167,7 @@ func (f Found) personAs(n Need, from, to, label string) Offer {
 		}
 		it := Item{
 			ID: answerItem + "as-" + to + "-" + d.Code, From: d, sources: map[string]string{},
-			Topic: directory.Text{VI: text.VI.T(label), EN: text.EN.T(label)},
+			Topic: bilingual.Text(label),
 		}
 		for _, q := range n.Fields {
 			part, inside := strings.CutPrefix(q.ID, to+".")

@@ -9,6 +9,7 @@ import (
 	"motcua/directory"
 	"motcua/node/damage"
 	"motcua/node/ereceipt"
+	"motcua/node/internal/base/bilingual"
 	"motcua/node/internal/records/lifecycle"
 	"motcua/node/internal/records/reconcile"
 	"motcua/node/internal/records/reconcile/finding"
@@ -48,7 +49,7 @@ func (tl *Till) check(name, title string, steps ...func(auditor) error) reconcil
 			return err
 		})
 	}
-	return reconcile.Check{Name: name, Title: finding.Text(title), Run: run}
+	return reconcile.Check{Name: name, Title: bilingual.Text(title), Run: run}
 }
 
 // add lists a difference. Unless it has a page, its remedy begins at the cash of its day.

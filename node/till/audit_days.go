@@ -11,6 +11,7 @@ import (
 	"motcua/crypto/wire"
 	"motcua/directory"
 	"motcua/node/ereceipt"
+	"motcua/node/internal/base/bilingual"
 	"motcua/node/internal/records/reconcile"
 	"motcua/node/internal/records/reconcile/finding"
 	"motcua/node/text"
@@ -138,8 +139,8 @@ func (a auditor) counted(c Closing) error {
 	a.add(c.Day, reconcile.Difference{
 		Kind:    "cash_differs",
 		Records: []string{c.Name()},
-		What:    directory.Text{VI: words(text.VI), EN: words(text.EN)},
-		Remedy:  finding.Text("differs.do.clear"),
+		What:    bilingual.From(words),
+		Remedy:  bilingual.Text("differs.do.clear"),
 		Page:    finding.Page(a.t, "/desk/cash/clear"),
 	})
 	return nil

@@ -8,6 +8,7 @@ import (
 	"motcua/crypto/digest"
 	"motcua/node/dossier"
 	"motcua/node/ereceipt"
+	"motcua/node/internal/base/bilingual"
 	"motcua/node/internal/records/reconcile"
 	"motcua/node/internal/records/reconcile/finding"
 	"motcua/node/internal/records/retention"
@@ -165,7 +166,7 @@ func (a auditor) providerNumbers(r ereceipt.Receipt) error {
 
 func receiptDifference(key, remedy string, r ereceipt.Receipt, more ...string) reconcile.Difference {
 	d := finding.Of(key, append([]string{r.Name(), r.Code}, more...)...)
-	d.Remedy = finding.Text(remedy)
+	d.Remedy = bilingual.Text(remedy)
 	d.Page = "/desk/receipts/" + r.Payment.String()
 	return d
 }

@@ -11,6 +11,7 @@ import (
 	"motcua/directory/tariff"
 	"motcua/node/dossier"
 	"motcua/node/ereceipt"
+	"motcua/node/internal/base/bilingual"
 	"motcua/node/internal/catalogue/terms"
 	"motcua/node/premises"
 	"motcua/node/store"
@@ -46,7 +47,7 @@ func (ch Choice) Charged(p tariff.Proposal) (out dossier.Charged, said bool, err
 		ch.Relief = p.Earned
 	}
 	if p = p.Grant(ch.Relief); p.Relief.ID != ch.Relief {
-		return out, false, refusal(dossier.RuleRelief, "till.no_relief")
+		return out, false, bilingual.Refusal(dossier.RuleRelief, "till.no_relief")
 	}
 	if lack := ch.lack(p); lack != nil {
 		if ch.Means == 0 && ch.Relief == "" && len(ch.Amounts) == 0 { // nothing that the officer said is lost
@@ -60,9 +61,9 @@ func (ch Choice) Charged(p tariff.Proposal) (out dossier.Charged, said bool, err
 		amount, typed := ch.Amounts[l.Place]
 		switch {
 		case typed && !l.Open && amount < l.Full && out.Reason == "":
-			return out, false, refusal(dossier.RuleRelief, "till.why_less")
+			return out, false, bilingual.Refusal(dossier.RuleRelief, "till.why_less")
 		case typed && !l.Open && l.Count > 0 && amount > l.Full && out.Reason == "":
-			return out, false, refusal(dossier.RuleRelief, "till.why_more")
+			return out, false, bilingual.Refusal(dossier.RuleRelief, "till.why_more")
 		case typed && p.Relief.Covers(l.Fee):
 			amount = p.Relief.Less(amount)
 		case typed:
@@ -120,18 +121,18 @@ func (ch Choice) lack(p tariff.Proposal) *dossier.Rule {
 		case l.Open:
 			open = open && !typed
 		case !typed && l.LacksPages():
-			return refusal(code, "till.no_pages")
+			return bilingual.Refusal(code, "till.no_pages")
 		}
 	}
 	switch {
 	case !open:
 		return nil
 	case len(p.Lines) > 1:
-		return refusal(code, "till.other_amount")
+		return bilingual.Refusal(code, "till.other_amount")
 	case ch.Relief != "":
-		return refusal(code, "till.before_relief")
+		return bilingual.Refusal(code, "till.before_relief")
 	}
-	return refusal(code, "till.no_amount")
+	return bilingual.Refusal(code, "till.no_amount")
 }
 
 // reliefWords is the reason that a bill gives for a relief, "" for none.
@@ -147,11 +148,6 @@ func reliefWords(r tariff.Relief) string {
 
 // ZeroRateWords is the reason that a bill gives for a rate of 0 đồng.
 func ZeroRateWords(r tariff.Rate) string { return text.VI.T("till.zero_rate", r.Basis) }
-
-// refusal is a rule in the words of a key of package text.
-func refusal(code dossier.RuleCode, key string, args ...any) *dossier.Rule {
-	return &dossier.Rule{Code: code, Message: directory.Text{VI: text.VI.T(key, args...), EN: text.EN.T(key, args...)}}
-}
 
 // Offer is what a page needs to ask for a [Choice].
 type Offer struct {

@@ -15,6 +15,7 @@ import (
 	"motcua/directory/input"
 	"motcua/node/dossier"
 	"motcua/node/ereceipt"
+	"motcua/node/internal/base/bilingual"
 	"motcua/node/internal/base/lazy"
 	"motcua/node/internal/base/sorting"
 	"motcua/node/ledger"
@@ -33,7 +34,7 @@ type FieldRule struct {
 func (f *FieldRule) Unwrap() error { return f.Rule }
 
 func wrong(field, key string, args ...any) error {
-	return &FieldRule{refusal(dossier.RuleReceipt, key, args...), field}
+	return &FieldRule{bilingual.Refusal(dossier.RuleReceipt, key, args...), field}
 }
 
 // queued is a payment whose receipts need something. It holds no personal data.

@@ -11,6 +11,7 @@ import (
 	"motcua/directory"
 	"motcua/node/dossier"
 	"motcua/node/ereceipt"
+	"motcua/node/internal/base/bilingual"
 	"motcua/node/internal/catalogue/terms"
 	"motcua/node/ledger"
 	"motcua/node/premises"
@@ -114,7 +115,7 @@ func (d *Drawer) Pay(
 	ctx context.Context, s dossier.State, pl dossier.Plan, a dossier.Act, in Tender, add AddEvent,
 ) (_ dossier.State, err error) {
 	if in = in.Clean(); in.Payer.Validate() != nil {
-		return s, refusal(dossier.RuleText, "till.bad_payer")
+		return s, bilingual.Refusal(dossier.RuleText, "till.bad_payer")
 	}
 	p := payment{plan: pl, payer: in.Payer}
 	day := directory.DateOf(premises.Millis(a.After(s))) // that of the event
@@ -155,7 +156,7 @@ func (d *Drawer) name(
 				return err
 			}
 			if in.Day != "" && setup.At != 0 {
-				return refusal(dossier.RuleReceipt, "lost.bad_number")
+				return bilingual.Refusal(dossier.RuleReceipt, "lost.bad_number")
 			}
 			return d.till.admitOutside(in.Paid, day)
 		}
@@ -174,9 +175,9 @@ func (tl *Till) admitOutside(in dossier.Paid, day directory.Date) error {
 		s, setUp, err := setups.Get(t, "")
 		switch ref, electronic := ereceipt.RefOf(in); {
 		case electronic && s.owns(ref, day) || in.Series == ereceipt.CollectionSeries:
-			return refusal(dossier.RuleReceipt, "till.own_series", in.Series)
+			return bilingual.Refusal(dossier.RuleReceipt, "till.own_series", in.Series)
 		case !electronic && setUp && day >= ereceipt.Mandatory:
-			return refusal(dossier.RuleReceipt, "till.no_paper")
+			return bilingual.Refusal(dossier.RuleReceipt, "till.no_paper")
 		}
 		return err
 	})
@@ -215,7 +216,7 @@ func (d *Drawer) number(
 				return err
 			}
 		}
-		return refusal(dossier.RuleReceipt, "till.used_up")
+		return bilingual.Refusal(dossier.RuleReceipt, "till.used_up")
 	})
 	return n, ref, err
 }

@@ -9,6 +9,7 @@ import (
 	"motcua/crypto/digest"
 	"motcua/node/dossier"
 	"motcua/node/ereceipt"
+	"motcua/node/internal/base/bilingual"
 	"motcua/node/ledger"
 	"motcua/node/store"
 )
@@ -144,7 +145,7 @@ func (tl *Till) forkedPayment(s dossier.State, left uint64, in dossier.Paid, a d
 		return ledger.UnlessDamaged(err)
 	})
 	if err == nil && found.ID.IsZero() && !waiting.ID.IsZero() && a.Account != "" {
-		return found, refusal(dossier.RuleReceipt, "till.forked_waits", receipt)
+		return found, bilingual.Refusal(dossier.RuleReceipt, "till.forked_waits", receipt)
 	}
 	return found, err
 }

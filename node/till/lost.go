@@ -10,6 +10,7 @@ import (
 	"motcua/directory"
 	"motcua/node/dossier"
 	"motcua/node/ereceipt"
+	"motcua/node/internal/base/bilingual"
 	"motcua/node/internal/casework/serial"
 	"motcua/node/ledger"
 	"motcua/node/store"
@@ -44,7 +45,7 @@ func (d *Drawer) nameLost(ctx context.Context, p *payment, in Tender, today dire
 			return err
 		}
 		if given || slices.ContainsFunc(d.taken, func(other payment) bool { return other.ref == ref }) {
-			return refusal(dossier.RuleReceipt, "till.lost_taken", ref.String())
+			return bilingual.Refusal(dossier.RuleReceipt, "till.lost_taken", ref.String())
 		}
 
 		first.Number--
@@ -54,7 +55,7 @@ func (d *Drawer) nameLost(ctx context.Context, p *payment, in Tender, today dire
 		}
 		at, possible := serial.LostAt(day, before.At, n.Loss)
 		if !possible || ref.Series[:2] != n.series[:2] {
-			return refusal(dossier.RuleReceipt, "lost.bad_day")
+			return bilingual.Refusal(dossier.RuleReceipt, "lost.bad_day")
 		}
 
 		p.numbering = n

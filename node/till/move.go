@@ -6,6 +6,7 @@ import (
 
 	"motcua/crypto/digest"
 	"motcua/node/dossier"
+	"motcua/node/internal/base/bilingual"
 	"motcua/node/ledger"
 	"motcua/node/store"
 )
@@ -34,7 +35,7 @@ func (d *Drawer) TakeMoved(
 		return nil, err
 	}
 	if !pl.Bill(s).Said {
-		return nil, refusal(dossier.RuleUncharged, "change.no_amount")
+		return nil, bilingual.Refusal(dossier.RuleUncharged, "change.no_amount")
 	}
 
 	moved := map[digest.Digest]dossier.Payment{}

@@ -8,6 +8,7 @@ import (
 	"motcua/directory"
 	"motcua/node/dossier"
 	"motcua/node/ereceipt"
+	"motcua/node/internal/base/bilingual"
 	"motcua/node/internal/records/lifecycle"
 	"motcua/node/ledger"
 	"motcua/node/store"
@@ -36,7 +37,7 @@ func receiptRecords(t *store.Tx, r ereceipt.Receipt) ([]lifecycle.Record, error)
 		return text.Address(l.Money(r.Amount), r.Code)
 	}
 	return []lifecycle.Record{{
-		At: r.At, Code: r.Name(), What: directory.Text{VI: what(text.VI), EN: what(text.EN)},
+		At: r.At, Code: r.Name(), What: bilingual.From(what),
 		Persons: []dossier.Applicant{payer},
 		Readers: lifecycle.Readers{Procedure: row.Procedure, Version: row.ProcVersion, Dossier: r.Chain},
 	}}, ledger.UnlessGone(err)

@@ -10,6 +10,7 @@ import (
 	"motcua/crypto/wire"
 	"motcua/directory"
 	"motcua/node/damage"
+	"motcua/node/internal/base/bilingual"
 	"motcua/node/internal/records/lifecycle"
 	"motcua/node/internal/records/reconcile/finding"
 	"motcua/node/ledger"
@@ -113,7 +114,7 @@ func (a auditor) addTwins(twins namedTwins, day directory.Date, key, first, seco
 	}
 
 	d := finding.Of(key, first, second)
-	d.Remedy = finding.Text("differs.do.twins")
+	d.Remedy = bilingual.Text("differs.do.twins")
 	d.Page = "/desk/data"
 	a.add(day, d)
 }

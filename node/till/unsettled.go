@@ -7,6 +7,7 @@ import (
 	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/node/dossier"
+	"motcua/node/internal/base/bilingual"
 	"motcua/node/internal/records/lifecycle"
 	"motcua/node/ledger"
 	"motcua/node/store"
@@ -30,9 +31,9 @@ func (b Books) Clear(ctx context.Context, actor directory.Account, through direc
 	case !tl.Rights.Leads(actor) || !b.AreHere():
 		return directory.Errorf("clear cash", directory.Denied, "only for a signatory or admin who keeps these books")
 	case through.Validate() != nil || through >= tl.Today():
-		return refusal(dossier.RuleSettled, "cash.clear_past")
+		return bilingual.Refusal(dossier.RuleSettled, "cash.clear_past")
 	case reason == "" || len(reason) > dossier.MaxNote:
-		return refusal(dossier.RuleReason, "cash.clear_why")
+		return bilingual.Refusal(dossier.RuleReason, "cash.clear_why")
 	}
 	return tl.Store.Update(ctx, func(t *store.Tx) error {
 		t = t.Inherited(b.former)
@@ -182,7 +183,7 @@ func (tl *Till) unsettledCash(t *store.Tx) (all []directory.Text, _ error) {
 		words := func(l text.Lang) string {
 			return l.T("cash.unsettled", l.Number(sum), l.Date(open[0].At), l.Date(open[len(open)-1].At))
 		}
-		all = append(all, directory.Text{VI: words(text.VI), EN: words(text.EN)})
+		all = append(all, bilingual.From(words))
 	}
 	return all, errors.Join(errOldest, err)
 }
@@ -215,5 +216,5 @@ func counted(key string, n int) []directory.Text {
 	if n == 0 {
 		return nil
 	}
-	return []directory.Text{{VI: text.VI.T(key, n), EN: text.EN.T(key, n)}}
+	return []directory.Text{bilingual.Text(key, n)}
 }

@@ -5,14 +5,13 @@ import (
 	"time"
 
 	"motcua/crypto/digest"
-	"motcua/directory"
 	"motcua/node/content"
 	"motcua/node/dossier"
+	"motcua/node/internal/base/bilingual"
 	"motcua/node/ledger"
 	"motcua/node/peer"
 	"motcua/node/premises"
 	"motcua/node/store"
-	"motcua/node/text"
 	"motcua/replication"
 )
 
@@ -35,7 +34,7 @@ func (s *Service) CheckUnanswered(ctx context.Context, root dossier.State) error
 	} else if !waits {
 		return nil
 	}
-	return &dossier.Rule{Code: dossier.RuleInTime, Message: directory.Text{VI: text.VI.T(key), EN: text.EN.T(key)}}
+	return bilingual.Refusal(dossier.RuleInTime, key)
 }
 
 // serveReply tells whether a reply about a dossier is on its way from here.

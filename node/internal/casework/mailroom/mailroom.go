@@ -17,12 +17,12 @@ import (
 	"motcua/node/act"
 	"motcua/node/delivery"
 	"motcua/node/dossier"
+	"motcua/node/internal/base/bilingual"
 	"motcua/node/internal/base/formtoken"
 	"motcua/node/internal/base/lazy"
 	"motcua/node/internal/casework/party"
 	"motcua/node/ledger"
 	"motcua/node/store"
-	"motcua/node/text"
 )
 
 // Service is the mailroom of an office. Actor, token and errors are as with office.Acts.
@@ -107,7 +107,7 @@ func (s Service) ConfirmArrival(ctx context.Context, a directory.Account, chain 
 }
 
 func refusal(key string) *dossier.Rule {
-	return &dossier.Rule{Code: delivery.RuleDelivery, Message: directory.Text{VI: text.VI.T(key), EN: text.EN.T(key)}}
+	return bilingual.Refusal(delivery.RuleDelivery, key)
 }
 
 // Dispatch returns a result of [ledger.ToPost] by post. It refuses one without an address, or whose fee is owed.

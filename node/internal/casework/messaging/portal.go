@@ -10,6 +10,7 @@ import (
 	"motcua/node/act"
 	"motcua/node/content"
 	"motcua/node/dossier"
+	"motcua/node/internal/base/bilingual"
 	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/records/custody"
 	"motcua/node/ledger"
@@ -129,7 +130,7 @@ func (s *Service) ForApplicant(c premises.Citizen, v view.Dossier) (Thread, erro
 		}))
 	})
 	if t.Closed = t.closedTo(act.MessageReceived, s.Now()); c.May(directory.MaySend) != nil {
-		t.Closed = refusal("mandate", "messages.mandate")
+		t.Closed = bilingual.Refusal("mandate", "messages.mandate")
 	}
 	return t, err
 }

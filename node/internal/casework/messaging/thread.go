@@ -9,8 +9,8 @@ import (
 	"motcua/directory"
 	"motcua/node/act"
 	"motcua/node/dossier"
+	"motcua/node/internal/base/bilingual"
 	"motcua/node/sheet"
-	"motcua/node/text"
 )
 
 // The bounds of a message, and of what each side writes in one dossier.
@@ -34,10 +34,6 @@ const (
 	RuleClosed  dossier.RuleCode = "message_closed"
 	RuleUpgrade dossier.RuleCode = "upgrade"
 )
-
-func refusal(code dossier.RuleCode, key string, args ...any) *dossier.Rule {
-	return &dossier.Rule{Code: code, Message: directory.Text{VI: text.VI.T(key, args...), EN: text.EN.T(key, args...)}}
-}
 
 // State is how far a message has come.
 type State string
@@ -147,9 +143,9 @@ func (t Thread) closedTo(k act.Kind, at time.Time) *dossier.Rule {
 	case k != act.MessageReceived && t.Unanswered() > 0: // a question can always be answered
 		return nil
 	case !t.Until.IsZero() && at.After(t.Until):
-		return refusal(RuleClosed, "messages.over", int(AfterEnd.Hours()/24))
+		return bilingual.Refusal(RuleClosed, "messages.over", int(AfterEnd.Hours()/24))
 	case written >= MaxMessages:
-		return refusal(RuleMany, "messages.too_many", MaxMessages)
+		return bilingual.Refusal(RuleMany, "messages.too_many", MaxMessages)
 	}
 	return nil
 }
@@ -170,15 +166,15 @@ func (t Thread) against(m dossier.Message) *dossier.Rule {
 	large := slices.ContainsFunc(m.Files, func(f dossier.Attachment) bool { return f.Size > MaxFile })
 	switch length := utf8.RuneCountInString(m.Text); {
 	case length == 0 && m.Kind != act.MessageSettled:
-		return refusal(RuleText, "messages.empty")
+		return bilingual.Refusal(RuleText, "messages.empty")
 	case length > MaxText:
-		return refusal(RuleText, "messages.too_long", length, MaxText)
+		return bilingual.Refusal(RuleText, "messages.too_long", length, MaxText)
 	case len(m.Files) > MaxFiles || large:
-		return refusal(RuleFiles, "messages.file_bounds", MaxFiles, MaxFile>>20)
+		return bilingual.Refusal(RuleFiles, "messages.file_bounds", MaxFiles, MaxFile>>20)
 	case files > MaxAllFiles:
-		return refusal(RuleFiles, "messages.files_used", MaxAllFiles)
+		return bilingual.Refusal(RuleFiles, "messages.files_used", MaxAllFiles)
 	case m.Kind == act.MessageReceived && recent >= MaxHourly:
-		return refusal(RuleRate, "messages.too_fast", MaxHourly)
+		return bilingual.Refusal(RuleRate, "messages.too_fast", MaxHourly)
 	}
 	return t.closedTo(m.Kind, at)
 }

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"motcua/directory"
+	"motcua/node/internal/base/bilingual"
 	"motcua/node/internal/casework/serial"
 	"motcua/node/internal/records/reconcile"
 	"motcua/node/internal/records/reconcile/finding"
@@ -15,7 +16,7 @@ import (
 )
 
 func (r *Register) audits() []reconcile.Check {
-	return []reconcile.Check{{Name: "outgoing", Title: finding.Text("differs.in.outgoing"), Run: r.audit}}
+	return []reconcile.Check{{Name: "outgoing", Title: bilingual.Text("differs.in.outgoing"), Run: r.audit}}
 }
 
 func (r *Register) audit(ctx context.Context, scope reconcile.Scope, f *reconcile.Findings) error {

@@ -19,13 +19,13 @@ import (
 	"motcua/directory"
 	"motcua/node/act"
 	"motcua/node/dossier"
+	"motcua/node/internal/base/bilingual"
 	"motcua/node/internal/catalogue/terms"
 	"motcua/node/ledger"
 	"motcua/node/peer"
 	"motcua/node/persons"
 	"motcua/node/premises"
 	"motcua/node/store"
-	"motcua/node/text"
 )
 
 // Corrections is the room. It is safe for concurrent use.
@@ -68,10 +68,6 @@ const (
 	RuleWaits   dossier.RuleCode = "correction_waits"
 )
 
-func refusal(code dossier.RuleCode, key string) *dossier.Rule {
-	return &dossier.Rule{Code: code, Message: directory.Text{VI: text.VI.T(key), EN: text.EN.T(key)}}
-}
-
 // Correct records an edit on a root chain or submission, or sends it to the root from a child chain. The same token
 // has no second effect. What the officer can mend is a *[dossier.Rule].
 func (cs *Corrections) Correct(
@@ -96,7 +92,7 @@ func (cs *Corrections) Correct(
 // closed forbids writing on a chain that has ended at an office that has closed: it goes to the successor as it is.
 func (cs *Corrections) closed(s dossier.State) *dossier.Rule {
 	if s.Ended() && cs.HasClosed() {
-		return refusal(dossier.RuleEnded, "rectify.closed")
+		return bilingual.Refusal(dossier.RuleEnded, "rectify.closed")
 	}
 	return nil
 }
@@ -161,18 +157,18 @@ func checkPeople(was, now dossier.Details, today directory.Date) *dossier.Rule {
 	right := now.Authority
 	switch {
 	case now.Applicant.Name == "":
-		return refusal(RulePerson, "counter.no_name")
+		return bilingual.Refusal(RulePerson, "counter.no_name")
 	case now.Filer.Name == "" && (right != dossier.Authority{} || now.Filer != dossier.Applicant{}):
-		return refusal(RulePerson, "rectify.no_filer")
+		return bilingual.Refusal(RulePerson, "rectify.no_filer")
 	case now.Filer.Name != "" && right.Kind == 0:
-		return refusal(RulePerson, "rectify.no_ground")
+		return bilingual.Refusal(RulePerson, "rectify.no_ground")
 	case right == was.Authority:
 	case right.Kind == dossier.Related && right.Relation == "":
-		return refusal(RulePerson, "counter.no_relation")
+		return bilingual.Refusal(RulePerson, "counter.no_relation")
 	case right.Kind == dossier.Authorised && right.Number == "" && right.Date == "":
-		return refusal(RulePerson, "counter.no_authorisation")
+		return bilingual.Refusal(RulePerson, "counter.no_authorisation")
 	case right.Date > today:
-		return refusal(RulePerson, "rectify.future")
+		return bilingual.Refusal(RulePerson, "rectify.future")
 	}
 	return nil
 }
@@ -183,7 +179,7 @@ func checkPapers(p directory.Procedure, was, now []dossier.Handed) *dossier.Rule
 		same := func(o dossier.Handed) bool { return o.Requirement == h.Requirement }
 		listed := slices.ContainsFunc(p.Requirements, func(r directory.Requirement) bool { return r.ID == h.Requirement })
 		if h.Requirement != "" && !slices.Contains(was, h) && (!listed || slices.ContainsFunc(now[:i], same)) {
-			return refusal(RulePapers, "rectify.bad_paper")
+			return bilingual.Refusal(RulePapers, "rectify.bad_paper")
 		}
 	}
 	return nil

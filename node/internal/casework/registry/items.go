@@ -9,6 +9,7 @@ import (
 
 	"motcua/directory"
 	"motcua/node/form"
+	"motcua/node/internal/base/bilingual"
 	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/casework/resultkind"
 	"motcua/node/internal/catalogue/codelist"
@@ -75,8 +76,8 @@ func (l *lister) addLine(all []form.Field, group form.Row) {
 		switch commune, province, both := strings.Cut(said, ", "); {
 		case style == "line", l.values[q.ID] == "":
 		case isCommune(q) && both:
-			l.add(q.ID, below(group.Label, words("entry.commune")), commune)
-			l.add(q.ID+".province", below(group.Label, words("entry.province")), province)
+			l.add(q.ID, below(group.Label, bilingual.Text("entry.commune")), commune)
+			l.add(q.ID+".province", below(group.Label, bilingual.Text("entry.province")), province)
 		default:
 			l.addAnswer(q, below(group.Label, q.Label))
 		}
@@ -84,10 +85,6 @@ func (l *lister) addLine(all []form.Field, group form.Row) {
 }
 
 func isCommune(q form.Field) bool { return q.List == codelist.Communes }
-
-func words(key string) directory.Text {
-	return directory.Text{VI: text.VI.T(key), EN: text.EN.T(key)}
-}
 
 func (l *lister) addTable(table form.Field) {
 	outer, count := l.section, table.RowsIn(l.values)
@@ -121,7 +118,7 @@ func (l *lister) addAnswer(q form.Field, label directory.Text) {
 	}
 	l.add(q.ID, label, value)
 	if spelt := l.said[q.ID+".words"].VI; q.InWords && spelt != "" {
-		l.add(q.ID+".words", below(label, words("entry.in_words")), spelt)
+		l.add(q.ID+".words", below(label, bilingual.Text("entry.in_words")), spelt)
 	}
 }
 

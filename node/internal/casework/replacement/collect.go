@@ -8,6 +8,7 @@ import (
 	"motcua/directory"
 	"motcua/node/act"
 	"motcua/node/dossier"
+	"motcua/node/internal/base/bilingual"
 	"motcua/node/internal/casework/party"
 	"motcua/node/internal/casework/status"
 	"motcua/node/internal/casework/warned"
@@ -57,7 +58,7 @@ func (sv Service) HandOver(
 ) error {
 	return sv.settle(ctx, actor, directory.DeskOfficer, chain, token, func(s *Status, b *ledger.Batch) (string, error) {
 		if s.Waits == 0 || in.Seen != s.State.Length {
-			return "", refusal(dossier.RuleNothing, "replacement.changed")
+			return "", bilingual.Refusal(dossier.RuleNothing, "replacement.changed")
 		}
 		who, err := in.collector(s.State.Submission)
 		if err != nil {

@@ -15,12 +15,12 @@ import (
 	"motcua/directory"
 	"motcua/node/act"
 	"motcua/node/dossier"
+	"motcua/node/internal/base/bilingual"
 	"motcua/node/ledger"
 	"motcua/node/people"
 	"motcua/node/premises"
 	"motcua/node/store"
 	"motcua/node/team"
-	"motcua/node/text"
 )
 
 // Service is safe for concurrent use. All of its state is in the store.
@@ -139,10 +139,6 @@ func (sv Service) actOn(actor directory.Account, p directory.Procedure) dossier.
 	return sv.Rights.ActOn(actor, people.WorksFor(act.Rectified, dossier.Plan{Procedure: p}, dossier.State{})...)
 }
 
-func refusal(code dossier.RuleCode, key string) error {
-	return &dossier.Rule{Code: code, Message: directory.Text{VI: text.VI.T(key), EN: text.EN.T(key)}}
-}
-
 // settle records an action once for its token. Decide changes what is settled, and words the note for colleagues.
 func (sv Service) settle(
 	ctx context.Context, actor directory.Account, role directory.Role, chain digest.Digest, token string,
@@ -155,7 +151,7 @@ func (sv Service) settle(
 			return "", err
 		}
 		if !sv.keeps(s.State) || sv.HasClosed() || !sv.Has(actor, role, s.Plan.Procedure) {
-			return "", refusal(dossier.RuleRole, "replacement.denied")
+			return "", bilingual.Refusal(dossier.RuleRole, "replacement.denied")
 		}
 		b := &ledger.Batch{Held: s.Held}
 		note, err := decide(&s, b)

@@ -8,8 +8,8 @@ import (
 
 	"motcua/directory"
 	"motcua/directory/law"
+	"motcua/node/internal/base/bilingual"
 	"motcua/node/internal/base/lazy"
-	"motcua/node/text"
 )
 
 // actsOf reads the table of acts when it is first needed.
@@ -54,9 +54,7 @@ func (s Set) LeftOut(laws []string, day directory.Date) directory.Text {
 		return directory.Text{}
 	}
 	names := strings.Join(ended, "; ")
-	return directory.Text{
-		VI: text.VI.T("proposal.basis_left_out", names), EN: text.EN.T("proposal.basis_left_out", names),
-	}
+	return bilingual.Text("proposal.basis_left_out", names)
 }
 
 func (s Set) hasEnded(named string, day directory.Date) bool {

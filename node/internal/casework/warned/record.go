@@ -12,10 +12,10 @@ import (
 	"motcua/directory"
 	"motcua/node/act"
 	"motcua/node/dossier"
+	"motcua/node/internal/base/bilingual"
 	"motcua/node/internal/casework/warning"
 	"motcua/node/ledger"
 	"motcua/node/store"
-	"motcua/node/text"
 )
 
 // Action is what an official does in spite of warnings. It is stored, and its words are "warning.action.ACTION".
@@ -140,8 +140,7 @@ func WithDocument(ctx context.Context, list warning.List) (context.Context, erro
 const RuleArrived dossier.RuleCode = "warning_arrived"
 
 func arrival() error {
-	message := directory.Text{VI: text.VI.T("warning.arrived"), EN: text.EN.T("warning.arrived")}
-	return &dossier.Rule{Code: RuleArrived, Message: message}
+	return bilingual.Refusal(RuleArrived, "warning.arrived")
 }
 
 // Arrived tells whether an error is the refusal by [RuleArrived].

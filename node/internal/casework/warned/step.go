@@ -3,10 +3,9 @@ package warned
 import (
 	"context"
 
-	"motcua/directory"
 	"motcua/node/dossier"
+	"motcua/node/internal/base/bilingual"
 	"motcua/node/ledger"
-	"motcua/node/text"
 )
 
 // RequireStep refuses an action whose form was made for another step than the one at hand. Otherwise an officer who is
@@ -22,6 +21,5 @@ func RequireStep(ctx context.Context, h ledger.Held) error {
 		return nil
 	}
 
-	message := directory.Text{VI: text.VI.T("fault.other_step"), EN: text.EN.T("fault.other_step")}
-	return &dossier.Rule{Code: dossier.RuleKind, Message: message}
+	return bilingual.Refusal(dossier.RuleKind, "fault.other_step")
 }

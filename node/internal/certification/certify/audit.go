@@ -8,6 +8,7 @@ import (
 
 	"motcua/crypto/digest"
 	"motcua/directory"
+	"motcua/node/internal/base/bilingual"
 	"motcua/node/internal/certification/certbook"
 	"motcua/node/internal/records/lifecycle"
 	"motcua/node/internal/records/reconcile"
@@ -19,10 +20,10 @@ import (
 
 func (b *Books) audits() []reconcile.Check {
 	return []reconcile.Check{
-		{Name: "fees", Title: finding.Text("differs.in.fees"), Run: b.auditFees},
-		{Name: "certification_numbers", Title: finding.Text("differs.in.numbers"), Run: b.auditNumbers},
-		{Name: "certification_books", Title: finding.Text("differs.in.books"), Run: b.auditEntries},
-		{Name: "certification_signers", Title: finding.Text("differs.in.signers"), Run: b.auditSigners},
+		{Name: "fees", Title: bilingual.Text("differs.in.fees"), Run: b.auditFees},
+		{Name: "certification_numbers", Title: bilingual.Text("differs.in.numbers"), Run: b.auditNumbers},
+		{Name: "certification_books", Title: bilingual.Text("differs.in.books"), Run: b.auditEntries},
+		{Name: "certification_signers", Title: bilingual.Text("differs.in.signers"), Run: b.auditSigners},
 	}
 }
 
@@ -84,8 +85,8 @@ func (a Account) difference() reconcile.Difference {
 		Kind:    "fee_unsettled",
 		Records: []string{a.Code},
 		Chain:   a.Chain,
-		What:    directory.Text{VI: a.Words(text.VI), EN: a.Words(text.EN)},
-		Remedy:  finding.Text("differs.do.refund"),
+		What:    bilingual.From(a.Words),
+		Remedy:  bilingual.Text("differs.do.refund"),
 	}
 	if !a.HasEntries {
 		return d
@@ -93,7 +94,7 @@ func (a Account) difference() reconcile.Difference {
 	if a.Booked != a.Due {
 		d.Kind = "fee_differs"
 	}
-	d.Remedy = finding.Text("differs.do.settle")
+	d.Remedy = bilingual.Text("differs.do.settle")
 	return d
 }
 
@@ -155,7 +156,7 @@ func (b *Books) auditECopy(t *store.Tx, e certbook.Entry, f *reconcile.Findings)
 	held, err := t.BlobHeld(c.Signed.Blob)
 	if err == nil && !held {
 		d := b.entryDifference(t, "differs.copy_missing", e)
-		d.Remedy = finding.Text("differs.do.strike")
+		d.Remedy = bilingual.Text("differs.do.strike")
 		f.Add(d)
 	}
 	return err
@@ -183,7 +184,7 @@ func (b *Books) auditSigners(_ context.Context, _ reconcile.Scope, f *reconcile.
 			}
 			if err == nil && Waits(e) {
 				d := b.entryDifference(t, "differs.signer_gone", e)
-				d.Remedy = finding.Text("differs.do.reassign")
+				d.Remedy = bilingual.Text("differs.do.reassign")
 				f.Add(d)
 			}
 			return true, err

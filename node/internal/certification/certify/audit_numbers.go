@@ -9,6 +9,7 @@ import (
 	"motcua/directory"
 	"motcua/node/act"
 	"motcua/node/dossier"
+	"motcua/node/internal/base/bilingual"
 	"motcua/node/internal/casework/serial"
 	"motcua/node/internal/certification/certbook"
 	"motcua/node/internal/records/lifecycle"
@@ -68,7 +69,7 @@ func (b *Books) auditDoubled(t *store.Tx, f *reconcile.Findings) error {
 	all, err := listed(t, doubled, "", MaxListed)
 	for _, e := range all {
 		d := b.entryDifference(t, "differs.number_twice", e)
-		d.Remedy = finding.Text("certify.doubled_help")
+		d.Remedy = bilingual.Text("certify.doubled_help")
 		f.Add(d)
 	}
 	return err
@@ -99,7 +100,7 @@ func (b *Books) auditNotes(t *store.Tx, row store.Row, book certbook.Book, f *re
 				d := b.entryDifference(books, "differs.number_twice", e)
 				d.Records = append(d.Records, row.Code)
 				d.Chain = row.Chain
-				d.Remedy = finding.Text("differs.do.strike")
+				d.Remedy = bilingual.Text("differs.do.strike")
 				f.Add(d)
 			}
 		}
@@ -117,7 +118,7 @@ func (b *Books) auditCase(t *store.Tx, row store.Row, f *reconcile.Findings) err
 		d := b.entryDifference(t, "differs.numbered_again", holding[own])
 		d.Records = append(d.Records, b.cite(holding[former]).Number)
 		d.Chain = row.Chain
-		d.Remedy = finding.Text("differs.do.strike_later")
+		d.Remedy = bilingual.Text("differs.do.strike_later")
 		f.Add(d)
 	}
 	return err

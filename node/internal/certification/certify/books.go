@@ -26,6 +26,7 @@ import (
 	"motcua/directory"
 	"motcua/node/act"
 	"motcua/node/dossier"
+	"motcua/node/internal/base/bilingual"
 	"motcua/node/internal/casework/outgoing"
 	"motcua/node/internal/casework/serial"
 	"motcua/node/internal/certification/certbook"
@@ -38,7 +39,6 @@ import (
 	"motcua/node/result"
 	"motcua/node/store"
 	"motcua/node/team"
-	"motcua/node/text"
 	"motcua/replication"
 )
 
@@ -117,11 +117,7 @@ const (
 
 // refusal is a rule in the words of a key of package text.
 func refusal(code dossier.RuleCode, key string, args ...any) error {
-	return &dossier.Rule{Code: code, Message: inBoth(key, args...)}
-}
-
-func inBoth(key string, args ...any) directory.Text {
-	return directory.Text{VI: text.VI.T(key, args...), EN: text.EN.T(key, args...)}
+	return &dossier.Rule{Code: code, Message: bilingual.Text(key, args...)}
 }
 
 // ErrDenied refuses somebody who has no work in certification, or not the role for an act.

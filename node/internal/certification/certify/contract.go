@@ -6,6 +6,7 @@ import (
 	"strconv"
 
 	"motcua/directory"
+	"motcua/node/internal/base/bilingual"
 	"motcua/node/internal/certification/certbook"
 	"motcua/node/internal/certification/plots"
 	"motcua/node/internal/records/lifecycle"
@@ -84,10 +85,10 @@ func (b *Books) amend(t *store.Tx, e certbook.Entry, m *plots.Mention) error {
 		return err
 	}
 	r := certbook.Remark{Kind: certbook.Amended, At: e.At, By: e.Clerk.Name, Text: m.Number}
-	m.Kind = inBoth("certify.amending", b.cite(contract).Number)
+	m.Kind = bilingual.Text("certify.amending", b.cite(contract).Number)
 	if e.Contract.Cancels {
 		r.Kind = certbook.Cancelled
-		m.Kind = inBoth("certify.cancelling", b.cite(contract).Number)
+		m.Kind = bilingual.Text("certify.cancelling", b.cite(contract).Number)
 	}
 	if contract.Kind == certbook.Will {
 		m.Plots = nil

@@ -8,6 +8,7 @@ import (
 
 	"motcua/crypto/digest"
 	"motcua/directory"
+	"motcua/node/internal/base/bilingual"
 	"motcua/node/internal/casework/serial"
 	"motcua/node/internal/certification/certbook"
 	"motcua/node/internal/certification/formula"
@@ -114,7 +115,7 @@ func unsigned(t *store.Tx) ([]directory.Text, error) {
 		}
 		return l.T("certify.left_unsigned", n, strings.Join(names, "; "))
 	}
-	return []directory.Text{{VI: words(text.VI), EN: words(text.EN)}}, err
+	return []directory.Text{bilingual.From(words)}, err
 }
 
 // remindToClose names last year's books that are not closed.
@@ -130,7 +131,7 @@ func (b *Books) remindToClose(t *store.Tx) ([]directory.Text, error) {
 		}
 		return l.T("certify.left_unclosed", strings.Join(names, "; "))
 	}
-	return []directory.Text{{VI: words(text.VI), EN: words(text.EN)}}, nil
+	return []directory.Text{bilingual.From(words)}, nil
 }
 
 // SeriesName names a book of one year.

@@ -11,6 +11,7 @@ import (
 	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/node/dossier"
+	"motcua/node/internal/base/bilingual"
 	"motcua/node/internal/casework/serial"
 	"motcua/node/internal/certification/certbook"
 	"motcua/node/internal/certification/plots"
@@ -224,7 +225,7 @@ func (b *Books) notePlots(t *store.Tx, e certbook.Entry) error {
 	}
 	mention := plots.Mention{
 		ID: e.Ref.String(), Number: b.Wording(e.Day()).Number(e), Day: e.Day(),
-		Kind: inBoth("certify.kind." + string(e.Kind)), Plots: e.Deed.Plots,
+		Kind: bilingual.Text("certify.kind." + string(e.Kind)), Plots: e.Deed.Plots,
 	}
 	if err := b.amend(t, e, &mention); err != nil {
 		return err

@@ -10,6 +10,7 @@ import (
 
 	"motcua/crypto/digest"
 	"motcua/directory"
+	"motcua/node/internal/base/bilingual"
 	"motcua/node/internal/certification/certbook"
 	"motcua/node/internal/records/money/trail"
 	"motcua/node/premises"
@@ -106,7 +107,7 @@ func (b *Books) confirmStrike(
 	number := b.Wording(e.Day()).Number(e)
 	words := func(l text.Lang) string { return l.T("money.step.strike", number, l.Day(e.Day())) }
 	confirmed, err := b.SecondOfficer.Require(ctx, actor, trail.Step{
-		Code: cmp.Or(e.Code, number), What: directory.Text{VI: words(text.VI), EN: words(text.EN)},
+		Code: cmp.Or(e.Code, number), What: bilingual.From(words),
 		Details: []string{text.Address(e.Corrected().Names(), e.Paper), why}, Key: fmt.Sprint(e.From, e.Ref, e.At),
 	})
 

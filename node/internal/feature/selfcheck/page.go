@@ -6,10 +6,10 @@ import (
 	"strings"
 
 	"motcua/directory"
+	"motcua/node/internal/base/bilingual"
 	"motcua/node/internal/records/dossieraudit"
 	"motcua/node/internal/records/money"
 	"motcua/node/internal/records/reconcile"
-	"motcua/node/internal/records/reconcile/finding"
 	"motcua/node/internal/records/selfaudit"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
@@ -75,7 +75,7 @@ func (p *auditPages) currentReport(ctx context.Context) (_ selfaudit.Report, com
 	i := slices.IndexFunc(report.Checks, func(r selfaudit.Result) bool { return r.Name == money.CheckName })
 	if i < 0 {
 		i = len(report.Checks)
-		report.Checks = append(report.Checks, selfaudit.Result{Title: finding.Text("money.check")})
+		report.Checks = append(report.Checks, selfaudit.Result{Title: bilingual.Text("money.check")})
 	}
 	if err != nil {
 		report.Checks[i].Error = err.Error()

@@ -10,6 +10,7 @@ import (
 	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/node/dossier"
+	"motcua/node/internal/base/bilingual"
 	"motcua/node/internal/records/money/trail"
 	"motcua/node/store"
 	"motcua/node/text"
@@ -72,7 +73,7 @@ func waitsFor(step trail.Step, seconds []directory.Account) *dossier.Rule {
 }
 
 func secondOfficerRule(words func(text.Lang) string) *dossier.Rule {
-	return &dossier.Rule{Code: trail.RuleSecondOfficer, Message: directory.Text{VI: words(text.VI), EN: words(text.EN)}}
+	return &dossier.Rule{Code: trail.RuleSecondOfficer, Message: bilingual.From(words)}
 }
 
 // countersigners returns those who may confirm an officer's step: all who are surely another person. In an office

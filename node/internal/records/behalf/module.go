@@ -6,6 +6,7 @@ import (
 	"motcua/crypto/job"
 	"motcua/directory"
 	"motcua/node/dossier"
+	"motcua/node/internal/base/bilingual"
 	"motcua/node/internal/casework/warning"
 	"motcua/node/internal/module"
 	"motcua/node/internal/records/lifecycle"
@@ -95,7 +96,7 @@ func (r Record) listed() []lifecycle.Record {
 	}
 	what := func(l text.Lang) string { return r.Kind.In(l) + ": " + r.By(l) }
 	return []lifecycle.Record{{
-		At: r.At, What: directory.Text{VI: what(text.VI), EN: what(text.EN)},
+		At: r.At, What: bilingual.From(what),
 		Persons: []dossier.Applicant{{Name: r.Name, Identity: r.Identity, Account: r.Account}},
 	}}
 }

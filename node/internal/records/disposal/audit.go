@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"strings"
 
+	"motcua/node/internal/base/bilingual"
 	"motcua/node/internal/records/reconcile"
 	"motcua/node/internal/records/reconcile/finding"
 	"motcua/node/internal/recovery/deposit"
@@ -12,7 +13,7 @@ import (
 )
 
 func (s *Service) audits() []reconcile.Check {
-	return []reconcile.Check{{Name: "holds", Title: finding.Text("differs.in.holds"), Run: s.audit}}
+	return []reconcile.Check{{Name: "holds", Title: bilingual.Text("differs.in.holds"), Run: s.audit}}
 }
 
 // audit holds what was destroyed against the orders in force. Nothing brings a record back, so a difference ends when
@@ -77,7 +78,7 @@ func auditBooks(l List, holding []Order, f *reconcile.Findings) {
 
 func (o Order) broken(record, list string) reconcile.Difference {
 	d := finding.Of("differs.destroyed_under_hold", record, list, o.Reference)
-	d.Remedy = finding.Text("differs.do.tell_issuer")
+	d.Remedy = bilingual.Text("differs.do.tell_issuer")
 	d.Page = "/desk/records/holds"
 	return d
 }

@@ -8,6 +8,7 @@ import (
 
 	"motcua/crypto/digest"
 	"motcua/crypto/record"
+	"motcua/node/internal/base/bilingual"
 	"motcua/node/internal/records/lifecycle"
 	"motcua/node/internal/records/reconcile"
 	"motcua/node/internal/records/reconcile/finding"
@@ -17,7 +18,7 @@ import (
 )
 
 func (e *Eraser) audits() []reconcile.Check {
-	return []reconcile.Check{{Name: "destroyed", Title: finding.Text("differs.in.destroyed"), Run: e.audit}}
+	return []reconcile.Check{{Name: "destroyed", Title: bilingual.Text("differs.in.destroyed"), Run: e.audit}}
 }
 
 // audit searches for what is left of the destroyed dossiers in the scope. Like the erasure, it reads the dossiers'

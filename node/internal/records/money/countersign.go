@@ -8,8 +8,8 @@ import (
 
 	"motcua/directory"
 	"motcua/node/dossier"
+	"motcua/node/internal/base/bilingual"
 	"motcua/node/internal/records/money/trail"
-	"motcua/node/internal/records/reconcile/finding"
 	"motcua/node/store"
 )
 
@@ -45,9 +45,9 @@ func (s Service) Countersign(ctx context.Context, a directory.Account, chosen fu
 	all = slices.DeleteFunc(all, func(m Matter) bool { return !chosen(m) || !may(m) })
 	switch {
 	case len(all) == 0:
-		return &dossier.Rule{Code: dossier.RuleSettled, Message: finding.Text("money.choose")}
+		return &dossier.Rule{Code: dossier.RuleSettled, Message: bilingual.Text("money.choose")}
 	case reason == "" || len(reason) > dossier.MaxNote:
-		return &dossier.Rule{Code: dossier.RuleReason, Message: finding.Text("money.why")}
+		return &dossier.Rule{Code: dossier.RuleReason, Message: bilingual.Text("money.why")}
 	}
 
 	const perCommit = 100 // a crash leaves the rest open

@@ -12,8 +12,8 @@ import (
 	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/node/dossier"
+	"motcua/node/internal/base/bilingual"
 	"motcua/node/internal/records/reconcile"
-	"motcua/node/internal/records/reconcile/finding"
 	"motcua/node/text"
 )
 
@@ -62,20 +62,20 @@ func (m Matter) What() directory.Text {
 		}
 		return l.T("money.is."+string(m.Kind), l.Number(m.Amount), l.Day(m.Day))
 	}
-	return directory.Text{VI: words(text.VI), EN: words(text.EN)}
+	return bilingual.From(words)
 }
 
 // Remedy says what ends the matter.
 func (m Matter) Remedy() directory.Text {
 	switch m.Kind {
 	case DoneAlone, FeeRefunded, FeeLowered, MeansChanged:
-		return finding.Text("money.do.countersign")
+		return bilingual.Text("money.do.countersign")
 	case CashUnclosed, TransferUnreported:
 		if m.Books != "" { // inherited books take no closing and no statement
-			return finding.Text("money.do.former_" + string(m.Kind))
+			return bilingual.Text("money.do.former_" + string(m.Kind))
 		}
 	}
-	return finding.Text("money.do." + string(m.Kind))
+	return bilingual.Text("money.do." + string(m.Kind))
 }
 
 // Report puts matters into the findings of an audit, in the place of any earlier ones.

@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"motcua/crypto/digest"
+	"motcua/node/internal/base/bilingual"
 	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/module"
 	"motcua/node/internal/records/reconcile"
@@ -24,7 +25,7 @@ type Service struct{ Office *office.Office }
 
 // Module declares the check.
 func (s Service) Module() module.Module {
-	check := reconcile.Check{Name: CheckName, Title: finding.Text("money.check"), Run: s.audit}
+	check := reconcile.Check{Name: CheckName, Title: bilingual.Text("money.check"), Run: s.audit}
 	return module.Module{Name: "money", Audits: []reconcile.Check{check}}
 }
 

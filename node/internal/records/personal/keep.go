@@ -2,6 +2,7 @@ package personal
 
 import (
 	"motcua/directory"
+	"motcua/node/internal/base/bilingual"
 	"motcua/node/internal/records/lifecycle"
 	"motcua/node/text"
 )
@@ -37,5 +38,5 @@ func TermOf(t lifecycle.Table) directory.Text {
 	if t.Owner.Kind == lifecycle.OwnerAccount {
 		key = "rights.with_account"
 	}
-	return directory.Text{VI: text.VI.T(key), EN: text.EN.T(key)}
+	return bilingual.Text(key)
 }

@@ -7,6 +7,7 @@ import (
 	"motcua/directory"
 	"motcua/node/blob"
 	"motcua/node/dossier"
+	"motcua/node/internal/base/bilingual"
 	"motcua/node/ledger"
 	"motcua/node/text"
 	"motcua/replication/spool"
@@ -128,6 +129,6 @@ func (r *Refusal) Error() string { return r.In(text.EN) }
 
 // Unwrap lets pages and the courier treat it as they treat its kin.
 func (r *Refusal) Unwrap() []error {
-	words := directory.Text{VI: r.In(text.VI), EN: r.In(text.EN)}
+	words := bilingual.From(r.In)
 	return []error{&dossier.Rule{Code: "quota", Message: words}, spool.ErrNoRoom}
 }

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"motcua/node/damage"
+	"motcua/node/internal/base/bilingual"
 	"motcua/node/internal/records/reconcile"
 	"motcua/node/internal/records/reconcile/finding"
 	"motcua/node/store"
@@ -33,7 +34,7 @@ func (a Auditor) compareIndexes(ctx context.Context, scope reconcile.Scope, f *r
 		f.Compared += rows
 		for _, m := range found {
 			d := finding.Of("differs.index", m.String())
-			d.Remedy = finding.Text("differs.do.index")
+			d.Remedy = bilingual.Text("differs.do.index")
 			finding.Add(f, d)
 		}
 	}

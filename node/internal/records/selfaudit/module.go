@@ -7,10 +7,10 @@ import (
 
 	"motcua/crypto/job"
 	"motcua/directory"
+	"motcua/node/internal/base/bilingual"
 	"motcua/node/internal/module"
 	"motcua/node/internal/records/lifecycle"
 	"motcua/node/internal/records/reconcile"
-	"motcua/node/internal/records/reconcile/finding"
 )
 
 // lookEvery is how soon the audit follows midnight, or the start of a machine that was off at night.
@@ -21,7 +21,7 @@ func (a Auditor) Module() module.Module {
 	return module.Module{
 		Name:   "selfaudit",
 		Jobs:   a.jobs,
-		Audits: []reconcile.Check{{Name: indexCheck, Title: finding.Text("differs.in.indexes"), Run: a.compareIndexes}},
+		Audits: []reconcile.Check{{Name: indexCheck, Title: bilingual.Text("differs.in.indexes"), Run: a.compareIndexes}},
 		Tables: []lifecycle.Table{lifecycle.Cache(lifecycle.Book(reports))},
 	}
 }

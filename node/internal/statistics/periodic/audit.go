@@ -10,6 +10,7 @@ import (
 	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/node/figures"
+	"motcua/node/internal/base/bilingual"
 	"motcua/node/internal/records/reconcile"
 	"motcua/node/internal/records/reconcile/finding"
 	"motcua/node/internal/records/retention"
@@ -46,7 +47,7 @@ func TotalsOf(in figures.Query, table figures.Table) Totals {
 }
 
 func (rs *Reports) audits() []reconcile.Check {
-	return []reconcile.Check{{Name: "reports", Title: finding.Text("differs.in.reports"), Run: rs.audit}}
+	return []reconcile.Check{{Name: "reports", Title: bilingual.Text("differs.in.reports"), Run: rs.audit}}
 }
 
 // audit holds the reports that were signed in the scope against the register and the dossiers.
@@ -113,7 +114,7 @@ func (rs *Reports) auditTotals(s Signed, stated Totals, f *reconcile.Findings) e
 		}
 		if unexplained > changed {
 			d := s.difference("differs.report_differs")
-			d.Remedy = finding.Text("differs.do.sign_again")
+			d.Remedy = bilingual.Text("differs.do.sign_again")
 			f.Add(d)
 		}
 		return nil

@@ -9,6 +9,7 @@ import (
 	"motcua/directory"
 	"motcua/node/audit"
 	"motcua/node/dossier"
+	"motcua/node/internal/base/bilingual"
 	"motcua/node/internal/records/reconcile"
 	"motcua/node/internal/records/reconcile/finding"
 	"motcua/node/internal/statistics/charge"
@@ -18,7 +19,7 @@ import (
 )
 
 func (s *Service) audits() []reconcile.Check {
-	return []reconcile.Check{{Name: "published", Title: finding.Text("differs.in.published"), Run: s.auditMonths}}
+	return []reconcile.Check{{Name: "published", Title: bilingual.Text("differs.in.published"), Run: s.auditMonths}}
 }
 
 // auditMonths opens the months that this office has signed in the scope, as a citizen with a receipt would.
@@ -48,7 +49,7 @@ func (s *Service) auditMonth(m audit.Month, f *reconcile.Findings) error {
 	add := func(codes ...string) {
 		d := finding.Of("differs.month_differs", append([]string{m.String()}, codes...)...)
 		d.Day = finding.Day(book.At)
-		d.Remedy = finding.Text("differs.do.publish")
+		d.Remedy = bilingual.Text("differs.do.publish")
 		d.Page = "/desk/figures"
 		f.Add(d)
 	}

@@ -10,6 +10,7 @@ import (
 	"motcua/node/act"
 	"motcua/node/dossier"
 	"motcua/node/internal/base/atom"
+	"motcua/node/internal/base/bilingual"
 	"motcua/node/store"
 	"motcua/node/text"
 )
@@ -68,7 +69,7 @@ func (g *Gate) RequireForRefund(
 		return l.T("money.step.refund", l.Money(cash), l.Money(transfer), l.Money(after.Received()))
 	}
 	s := Step{
-		Code: before.Code, What: directory.Text{VI: words(text.VI), EN: words(text.EN)},
+		Code: before.Code, What: bilingual.From(words),
 		Details: []string{before.Submission.Applicant.Name}, First: events[first],
 		Key: fmt.Sprint(before.Bill.Payments, after.Total()),
 	}

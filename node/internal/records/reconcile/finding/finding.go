@@ -9,16 +9,11 @@ import (
 	"time"
 
 	"motcua/directory"
+	"motcua/node/internal/base/bilingual"
 	"motcua/node/internal/records/reconcile"
 	"motcua/node/ledger"
 	"motcua/node/store"
-	"motcua/node/text"
 )
-
-// Text is a message in both languages.
-func Text(key string, args ...any) directory.Text {
-	return directory.Text{VI: text.VI.T(key, args...), EN: text.EN.T(key, args...)}
-}
 
 // Of is the difference that the words "differs.KIND" describe. Its remedy is that for an error of disk or program:
 // the caller sets another where the office can help itself.
@@ -26,8 +21,8 @@ func Of(key string, records ...string) reconcile.Difference {
 	return reconcile.Difference{
 		Kind:    strings.TrimPrefix(key, "differs."),
 		Records: records,
-		What:    Text(key),
-		Remedy:  Text("differs.do.report"),
+		What:    bilingual.Text(key),
+		Remedy:  bilingual.Text("differs.do.report"),
 	}
 }
 
