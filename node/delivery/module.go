@@ -1,6 +1,9 @@
 package delivery
 
 import (
+	"time"
+
+	"motcua/crypto/job"
 	"motcua/directory"
 	"motcua/node/internal/module"
 	"motcua/node/internal/records/lifecycle"
@@ -19,6 +22,9 @@ const (
 func (rs *Returns) Module() module.Module {
 	return module.Module{
 		Name: "delivery/returns",
+		Jobs: func() []job.Job {
+			return []job.Job{{Name: "delivery/desks", Do: rs.forgetDesks, Delay: time.Hour, Every: 24 * time.Hour}}
+		},
 		Questions: peer.Topics{
 			ReturnedTopic: peer.Serving(rs.Hear),
 			WishTopic:     peer.Serving(rs.Grant),

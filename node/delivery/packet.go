@@ -167,7 +167,7 @@ func (rs *Returns) move(ctx context.Context, tree ledger.Tree, was, next placed)
 		if now, _, err := placements.Get(t, name); err != nil || now != was {
 			return errors.Join(err, store.ErrHeadMoved)
 		}
-		return errors.Join(placements.Put(t, name, next), rs.depositDesk(t, tree.Root, next.Desk))
+		return errors.Join(placements.Put(t, name, next), rs.depositDesk(t, name, next.Desk))
 	}}
 	if was.Desk != "" && was.Desk != next.Desk && !rs.Routes.IsGone(was.Desk) {
 		if err := rs.Post.Send(ctx, &c, was.Desk, PacketTopic, p); err != nil {

@@ -4,7 +4,9 @@ import (
 	"testing"
 
 	"motcua/crypto/digest"
+	"motcua/node/act"
 	"motcua/node/delivery"
+	"motcua/node/dossier"
 	"motcua/node/ledger"
 	"motcua/node/office/officetest"
 )
@@ -33,5 +35,33 @@ func TestTheHandOutOfALostDossierDoesNotWaitForEver(t *testing.T) {
 	}
 	if n := refusedAfter(2); n != 1 {
 		t.Errorf("refused in the end = %d, want 1", n)
+	}
+}
+
+func TestAHandOutIsRecordedAgainAfterItWasLostWithTheChoice(t *testing.T) {
+	for days, wantBelieved := range map[int]bool{29: true, 31: false} {
+		s := begin(t)
+		root := s.Offices[commune]
+		rollBack := root.DiskImage()
+
+		s.choose(district)
+		s.wantWaiting(district, 1)
+		shelf, officer := &s.Offices[district].Shelf, s.Officer(district)
+		item := officetest.MustOf(shelf.Item(t.Context(), officer, s.chain))
+		must(t, shelf.HandOut(t.Context(), officer, s.chain, item.Length, inPerson, "a"))
+		s.wantEnd(commune, act.Collected, act.Returned)
+
+		s.Now = s.Now.AddDate(0, 0, days)
+		must(t, root.Returns.Module().Jobs()[0].Do(t.Context()))
+		s.Report()
+		rollBack()
+		s.Report()
+
+		m := delivery.Handed{Chain: s.chain, Collected: dossier.Collected{
+			Desk: string(district), Officer: "Lê Ba", At: s.Now.UnixMilli(), Collector: dossier.Collector{Name: "Lê An"},
+		}}
+		if _, err := root.Returns.TakeHanded(t.Context(), string(district), m); (err == nil) != wantBelieved {
+			t.Errorf("a loss %d days after the hand-out: %v, want believed = %v", days, err, wantBelieved)
+		}
 	}
 }
