@@ -33,10 +33,12 @@ const (
 // the snapshot's version and the number of rows. Version 0 is before all. Together, dumps from 0 on are the database:
 // see [Fill].
 func (s *Store) Dump(ctx context.Context, w io.Writer, since uint64) (until uint64, rows int, err error) {
-	return s.dump(ctx, w, since, false)
+	return s.dump(ctx, w, since, false, nil)
 }
 
-func (s *Store) dump(ctx context.Context, w io.Writer, since uint64, all bool) (until uint64, rows int, err error) {
+func (s *Store) dump(
+	ctx context.Context, w io.Writer, since uint64, all bool, earlier io.Reader,
+) (until uint64, rows int, err error) {
 	s.open.RLock()
 	defer s.open.RUnlock()
 	if engineOf(s).db.IsClosed() {
@@ -45,8 +47,15 @@ func (s *Store) dump(ctx context.Context, w io.Writer, since uint64, all bool) (
 	if err := s.awaitCheck(); err != nil {
 		return 0, 0, fmt.Errorf("dump store: %w", err)
 	}
+	defer s.Pin()()
+
 	out := bufio.NewWriter(w)
 	out.WriteString(dumpHead)
+	deleted, err := s.dumpForgotten(ctx, out, since, earlier)
+	if err != nil {
+		return 0, 0, fmt.Errorf("dump store: %w", err)
+	}
+
 	known := false
 	if !all {
 		until, rows, known, err = s.dumpRecent(out, since)
@@ -61,6 +70,9 @@ func (s *Store) dump(ctx context.Context, w io.Writer, since uint64, all bool) (
 	}
 	if err != nil {
 		return 0, 0, fmt.Errorf("dump store: %w", err)
+	}
+	if !all {
+		rows += deleted
 	}
 	return until, rows, nil
 }

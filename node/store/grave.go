@@ -147,7 +147,7 @@ func (t *Tx) changeErasures(change func(*erasures)) error {
 func (t *Tx) WantRewrite() error { return t.changeErasures(func(e *erasures) { e.Wanted++ }) }
 
 // Rewrites tells whether a rewrite is wanted, and how many were done. A dump since a version from before a rewrite
-// lacks deletions.
+// may lack deletions: see [HasDeletions].
 func (t *Tx) Rewrites() (wanted bool, done uint64, err error) {
 	e, err := t.erasures()
 	return e.Wanted > e.Covered, e.Rewrites, err

@@ -12,7 +12,7 @@ func (s *Store) Pin() (release func()) { return s.snapshots.take().release }
 
 // DumpAndCount is [Store.Dump], but counts all rows that the snapshot has. It reads every key.
 func (s *Store) DumpAndCount(ctx context.Context, w io.Writer, since uint64) (until uint64, rows int, err error) {
-	return s.dump(ctx, w, since, true)
+	return s.dump(ctx, w, since, true, nil)
 }
 
 // Apply takes the rows of a dump, in as many commits as they need.

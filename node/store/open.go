@@ -113,6 +113,7 @@ type Store struct {
 	work        atom.Pointer[workCounter] // nil before CountWork
 	indexer     atom.Pointer[indexer]     // nil before SetIndexer
 	recent      recentKeys
+	forgotten   *forgotten // nil before a rewrite; guarded by open
 
 	attemptsBusy sync.Mutex // one at a time writes the file
 	mu           sync.Mutex

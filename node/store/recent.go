@@ -89,8 +89,7 @@ func (s *Store) dumpRecent(w *bufio.Writer, since uint64) (until uint64, rows in
 
 		rows++
 		if deleted[k] {
-			writeBytes(w, []byte(k))
-			w.WriteByte(rowDeleted)
+			dumpDeletion(w, []byte(k))
 			continue
 		}
 		item, err := now.txn.(*badger.Txn).Get([]byte(k))

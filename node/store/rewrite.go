@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"io/fs"
 	"path/filepath"
+	"slices"
 	"time"
 
 	"github.com/dgraph-io/badger/v4"
@@ -65,6 +66,11 @@ func (s *Store) rewrite(ctx context.Context) error {
 	defer c.to.Close()
 	begun := s.snapshots.take() // no merge drops a deletion that came after a snapshot in use
 	defer begun.release()
+
+	c.forgotten.floor = min(c.before.Version, begun.txn.ReadTs()) // a restored store counts its versions anew
+	if s.forgotten != nil {
+		c.forgotten = forgotten{s.forgotten.floor, slices.Clone(s.forgotten.marks)}
+	}
 	for range readersTries {
 		if err = c.catchUp(ctx); err != nil {
 			return err
@@ -102,6 +108,8 @@ type copier struct {
 	to      *badger.DB
 	failure *dbfiles.Failure
 	until   uint64 // the version of the first that the second has reached
+
+	forgotten forgotten
 }
 
 func (c *copier) begin() (err error) {
@@ -160,6 +168,7 @@ func (c *copier) pass(ctx context.Context) (rows int, err error) {
 			return cmp.Or(ctx.Err(), c.copy(batch, item))
 		}
 		if first {
+			c.forgotten.add(deletion{item.KeyCopy(nil), item.Version()})
 			return nil
 		}
 		return batch.DeleteAt(item.KeyCopy(nil), item.Version())
@@ -208,6 +217,7 @@ func (c *copier) swap() error {
 	if err := cmp.Or(s.Err(), c.finish()); err != nil {
 		return err
 	}
+	s.forgotten = new(c.forgotten)
 	err := errors.Join(s.closeDatabase(), engineOf(s).last.Close())
 	if err == nil {
 		err = dbfiles.Replace(s.dir)

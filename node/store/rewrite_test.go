@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io"
 	"maps"
 	"os"
 	"path/filepath"
@@ -228,6 +229,51 @@ func TestUpdatesGoOnWhileARewriteWaitsForAReader(t *testing.T) {
 		})
 		sure(t, <-rewritten)
 	})
+}
+
+func TestADumpHasTheDeletionsThatRewritesForgetUntilTheStoreIsClosed(t *testing.T) {
+	s := open(t, t.TempDir())
+	update(t, s, func(tx *Tx) error { return rewritten.Put(tx, "KEY-GONE", "a") })
+	var first bytes.Buffer
+	since, _, err := s.Dump(t.Context(), &first, 0)
+	sure(t, err)
+
+	update(t, s, func(tx *Tx) error { return rewritten.Delete(tx, "KEY-GONE") })
+	sure(t, s.Rewrite(t.Context()), s.Rewrite(t.Context()))
+	expect := func(when string, since uint64, earlier io.Reader, want bool) {
+		t.Helper()
+		var dump bytes.Buffer
+		_, _, err := DumpAfter(t.Context(), s, &dump, earlier, since)
+		if sure(t, err); strings.Contains(dump.String(), "KEY-GONE") != want {
+			t.Errorf("%s: the dump has the deletion: %v, want %v", when, !want, want)
+		}
+	}
+	expect("after the rewrites", since, nil, true)
+	expect("from the start", 0, nil, false)
+	if has, err := HasDeletions(s, since); !has {
+		t.Errorf("the deletions are said to be gone: %v", err)
+	}
+
+	sure(t, s.Close())
+	if bytes.Contains(remains(t, s.dir), []byte("KEY-GONE")) {
+		t.Error("the files have the key")
+	}
+	s = open(t, s.dir)
+	expect("after a start", since, nil, false)
+	expect("beside the earlier dump", since, &first, true)
+	if has, err := HasDeletions(s, since); has || err != nil {
+		t.Errorf("the deletions are said to be there: %v", err)
+	}
+}
+
+func TestOnlyTheNewestForgottenDeletionsAreKept(t *testing.T) {
+	var f forgotten
+	for version := range uint64(2*maxForgotten + 1) {
+		f.add(deletion{version: version + 1})
+	}
+	if len(f.marks) != maxForgotten || f.floor != maxForgotten+1 || f.marks[maxForgotten-1].version != f.floor+1 {
+		t.Errorf("%d marks after version %d", len(f.marks), f.floor)
+	}
 }
 
 // Badger queues 100 ends of transactions, and empties that queue only while it is open.
