@@ -9,8 +9,10 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"sync/atomic"
+	"time"
 
 	"motcua/crypto/digest"
 	"motcua/crypto/disk"
@@ -211,11 +213,18 @@ func (f *folder) room(v File, left int64) error {
 		return err
 	}
 	if len(parts) >= maxParts && f.begun(v.Name) == 0 {
-		for _, p := range parts {
-			f.removed(filepath.Join(f.dir, partsFolder, p.Name()))
-		}
+		oldest := slices.MinFunc(parts, func(a, b fs.DirEntry) int { return modified(a).Compare(modified(b)) })
+		f.removed(filepath.Join(f.dir, partsFolder, oldest.Name()))
 	}
 	return nil
+}
+
+func modified(e fs.DirEntry) time.Time {
+	info, err := e.Info()
+	if err != nil {
+		return time.Time{}
+	}
+	return info.ModTime()
 }
 
 // fill takes the bytes of a file from where it broke off, and gives it its name once it is whole and the one that was

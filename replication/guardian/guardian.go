@@ -55,7 +55,7 @@ type Guardian struct {
 	bucket  func() (Bucket, error) // nil unless it is a store
 
 	mu      sync.Mutex
-	folders map[string]*folder
+	folders map[string]func() (*folder, error)
 	visits  map[string]*visit // under way, by folder
 }
 
@@ -81,7 +81,7 @@ func newGuardian(cfg Config, wake *job.Signal) (*Guardian, error) {
 	}
 	return &Guardian{
 		cfg: cfg, log: cfg.Log, fetched: make(chan replication.Name, maxFetched), wake: wake,
-		folders: map[string]*folder{}, visits: map[string]*visit{},
+		folders: map[string]func() (*folder, error){}, visits: map[string]*visit{},
 	}, nil
 }
 
@@ -154,18 +154,24 @@ func (g *Guardian) hasFolder(office replication.Name) bool {
 	return !errors.Is(err, fs.ErrNotExist)
 }
 
-// folder opens the folder of an office by its folderName, once.
+// folder opens the folder of an office by its folderName, once. That visits each file, and holds up no other office.
 func (g *Guardian) folder(name string) (*folder, error) {
 	g.mu.Lock()
-	defer g.mu.Unlock()
-	if f := g.folders[name]; f != nil {
-		return f, nil
+	open := g.folders[name]
+	if open == nil {
+		open = sync.OnceValues(func() (*folder, error) {
+			f, err := openFolder(filepath.Join(g.cfg.Dir, name))
+			if err != nil { // the next caller tries again
+				g.mu.Lock()
+				defer g.mu.Unlock()
+				delete(g.folders, name)
+			}
+			return f, err
+		})
+		g.folders[name] = open
 	}
-	f, err := openFolder(filepath.Join(g.cfg.Dir, name))
-	if err == nil {
-		g.folders[name] = f
-	}
-	return f, err
+	g.mu.Unlock()
+	return open()
 }
 
 // Kept is what a guardian has of an office.
