@@ -1,6 +1,7 @@
 package guardian
 
 import (
+	"cmp"
 	"context"
 	"crypto/hkdf"
 	"crypto/rand"
@@ -8,9 +9,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"io/fs"
 	"os"
-	"path/filepath"
 
 	"motcua/crypto/digest"
 	"motcua/crypto/disk"
@@ -46,10 +45,7 @@ func (s *Streamer) begin(st *state) error {
 		copy(v.Stream[:], emptyMark)
 	}
 	data := seal.NewKey()
-	done, err := s.rewrites()
-	if err != nil {
-		return err
-	}
+	var err error
 	if v.Province, err = seal.SealKey(sealing, guardian.Purpose, data); err != nil {
 		return err
 	}
@@ -63,8 +59,9 @@ func (s *Streamer) begin(st *state) error {
 	*st = state{
 		Version: 1, Guardian: st.Guardian, Start: &r, Key: data, Recovery: sealing.ID(), Signer: id.Sign.Public().ID(),
 		Head:   v.Head(r.ID()),
-		Newest: max(st.newest(), v.Made), Rewrites: done, Lineage: st.leaving(), Former: st.Former,
+		Newest: max(st.newest(), v.Made), Lineage: st.leaving(), Former: st.Former,
 	}
+	s.anew.Store(false)
 	s.log.Info("backup begins", "guardian", st.Guardian, "key", key.Number)
 	return st.save(s.cfg.Dir)
 }
@@ -77,52 +74,49 @@ func sign(k *record.Key, label string, v any) (record.Record, error) {
 	return record.SignOne(k, label, b)
 }
 
-// outdated returns errNewer if the store was rewritten since the stream began. The stream cannot go on then, and the
-// segment that waits on this disk is deleted: it may hold what was destroyed.
-func (s *Streamer) outdated(st *state) error {
-	done, err := s.rewrites()
-	if err != nil || done == st.Rewrites {
-		return err
-	}
-	switch err := os.Remove(filepath.Join(s.cfg.Dir, segmentFile)); {
-	case errors.Is(err, fs.ErrNotExist):
-	case err != nil:
-		return err
-	default:
-		if err := disk.SyncDir(s.cfg.Dir); err != nil {
-			return err
-		}
-	}
-	return errNewer
-}
+func (s *Streamer) signer() digest.Digest { return s.cfg.Ring.Now().Sign.Public().ID() }
 
 // cut makes the next segment of what was written since the last, false if there is nothing.
 func (s *Streamer) cut(ctx context.Context, st *state) (bool, error) {
-	if err := s.outdated(st); err != nil || s.cfg.Store.Unchanged(st.Until) {
+	if s.cfg.Store.Unchanged(st.Until) {
+		return false, s.remove(firstFile)
+	}
+	done, err := s.rewrites()
+	if err != nil {
 		return false, err
 	}
+
 	seg := guardian.Segment{
 		Version: 1, Office: s.cfg.Self, Stream: st.Head.Stream, Number: st.Head.Number + 1, Prev: st.Head.ID,
 		Made: s.cfg.Now().Unix(),
 	}
 	rand.Read(seg.Salt[:])
-	key, err := segmentKey(st.Key, seg.Salt, seg.Number)
+	d, err := s.write(ctx, *st, &seg)
+	if seg.Number == 2 && errors.Is(blame(err), ErrBroken) { // the disk has damaged the first
+		return false, cmp.Or(s.remove(firstFile), errNewer)
+	}
 	if err != nil {
 		return false, err
 	}
-	d, err := s.write(ctx, key, &seg, st.Until)
-	if err == nil {
-		err = s.outdated(st)
+	if goesOn, err := s.goesOn(*st); !goesOn { // the store was rewritten meanwhile
+		return false, cmp.Or(err, errNewer)
 	}
-	if err != nil || d.rows == 0 {
-		return false, err
+	if d.rows == 0 {
+		return false, s.remove(firstFile)
 	}
+
 	r, err := sign(s.cfg.Ring.Now().Sign, guardian.SegmentLabel, seg)
 	if err != nil {
 		return false, err
 	}
-	st.Next, st.NextFile, st.NextTo = &r, guardian.File{Name: seg.File, Size: seg.Size, Segment: true}, d.until
+	st.Next, st.NextFile, st.NextTo = &r, fileOf(seg), d.until
 	st.Plain += d.bytes
+	if seg.Number == 1 {
+		st.Rewrites, st.Plain = done, d.bytes
+		if err := s.firstNote().Save(firstSegment{seg.Stream, d.bytes, seg.Salt}); err != nil {
+			return false, err
+		}
+	}
 	st.Newest = max(st.newest(), seg.Made)
 	// A crash before this leaves a file that the next cut writes over.
 	return true, st.save(s.cfg.Dir)
@@ -137,15 +131,20 @@ type dumped struct {
 
 // write writes the compressed and sealed rows into the segment's file. It does not sync: a segment that a power cut
 // has damaged is cut again.
-func (s *Streamer) write(ctx context.Context, key seal.Key, seg *guardian.Segment, since uint64) (d dumped, _ error) {
+func (s *Streamer) write(ctx context.Context, st state, seg *guardian.Segment) (d dumped, _ error) {
+	key, err := segmentKey(st.Key, seg.Salt, seg.Number)
+	if err != nil {
+		return d, err
+	}
+
 	room := uint64(store.Reserve) // as long as acts are stored, they are backed up
-	if since == 0 {
+	if st.Until == 0 {
 		room = reserve
 	}
 	if err := disk.Room(s.cfg.Dir, room, nil); err != nil {
 		return d, err
 	}
-	f, err := os.OpenFile(filepath.Join(s.cfg.Dir, segmentFile), os.O_CREATE|os.O_TRUNC|os.O_WRONLY, 0o600)
+	f, err := os.OpenFile(s.path(segmentFile), os.O_CREATE|os.O_TRUNC|os.O_WRONLY, 0o600)
 	if err != nil {
 		return d, disk.Full(err)
 	}
@@ -156,7 +155,7 @@ func (s *Streamer) write(ctx context.Context, key seal.Key, seg *guardian.Segmen
 	go func() {
 		var err error
 		d.bytes, err = pack(in, func(w io.Writer) (err error) {
-			d.until, d.rows, err = s.cfg.Store.Dump(ctx, w, since)
+			d.until, d.rows, err = s.dump(ctx, w, st)
 			return err
 		})
 		in.CloseWithError(err)
@@ -174,4 +173,19 @@ func (s *Streamer) write(ctx context.Context, key seal.Key, seg *guardian.Segmen
 	}
 	seg.File = digest.Digest(sum.Sum(nil))
 	return d, nil
+}
+
+// dump writes the rows of a stream's next segment. The first may have travelled for days, in which the store forgets
+// deletions. So the second is compared with it.
+func (s *Streamer) dump(ctx context.Context, w io.Writer, st state) (until uint64, rows int, err error) {
+	if st.Head.Number != 1 || !s.beginning(st) {
+		return s.cfg.Store.Dump(ctx, w, st.Until)
+	}
+
+	f, first, err := openSegment(s.path(firstFile), st.Key, guardian.Segment{Number: 1, Salt: s.firstOf(st).Salt})
+	if err != nil {
+		return 0, 0, err
+	}
+	defer f.Close()
+	return store.DumpAfter(ctx, s.cfg.Store, w, first, st.Until)
 }

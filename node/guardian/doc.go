@@ -29,10 +29,13 @@
 // A running node reads its own backup to repair what its disk has damaged: see [Streamer.Search] and
 // [Streamer.Replay]. It also restores all of it as a drill: see [Streamer.Rehearse].
 //
-// # Another guardian
+// # Another stream
 //
-// A backup moves without a gap: the present guardian takes everything until the wanted one has a whole backup. Then it
-// deletes its copy. See [Streamer.Move].
+// A backup moves, or begins anew, without a gap: the present stream takes everything until the next one is whole. See
+// [Streamer.Move]. That upload goes on after a stop and after a rewrite of the store. At one guardian it gives way to
+// each round within two seconds, and so does a reading of the backup. A former guardian then deletes its copy.
+//
+// Until then the present stream keeps its data key, also if that is sealed to keys that were replaced.
 //
 // # Destruction
 //
@@ -43,6 +46,9 @@
 // A guardian keeps all that it is told to delete for 30 more days: see [Streamer.LastCopy] and [Source.Dropped].
 //
 // # Limits
+//
+// Nothing is backed up while a stream begins in place: the first of a machine, and where the guardian has lost
+// something. So does one that would lack deletions, because the node stopped between a rewrite and its next round.
 //
 // Acts of the last seconds before a machine is lost may not have been streamed yet, even if they were acknowledged.
 // They are missing from the backup. Whoever restores it is told up to which time it reaches.

@@ -55,6 +55,7 @@ func TestDrillsRunByThemselvesAndMendABrokenBackup(t *testing.T) {
 		b[9] ^= 1
 		w.fatal(errors.Join(err, os.WriteFile(segments[0], b, 0o600)))
 		expect(35, 2, true, false)
+		o.fresh = true
 		w.fatal(o.round(time.Minute))
 		expect(36, 3, false, false)
 	})
@@ -67,7 +68,7 @@ func TestEachPointInTimeIsRestored(t *testing.T) {
 		states := map[time.Time]string{}
 		for _, value := range []string{"a", "b", "c", "in another stream", "e"} {
 			if len(value) > 1 {
-				o.stream.BeginAnew()
+				o.beginAnew()
 			}
 			time.Sleep(time.Minute)
 			o.set("value", value)

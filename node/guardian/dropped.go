@@ -2,7 +2,6 @@ package guardian
 
 import (
 	"errors"
-	"fmt"
 	"slices"
 
 	"motcua/replication/guardian"
@@ -50,9 +49,8 @@ func (s Source) preferLive(answers []answer) []answer {
 // headOfPoint finds [Source.Point] among a guardian's streams. Its number is 0 if it is not there.
 func (s Source) headOfPoint(c *guardian.Session, heads []guardian.Head) (guardian.Head, error) {
 	for _, h := range heads {
-		var number uint64
-		_, err := fmt.Sscanf(s.Point, fmt.Sprintf("%x:%%d", h.Stream), &number)
-		if err != nil || number == 0 || number > h.Number {
+		number := numberIn(s.Point, h)
+		if number == 0 || number > h.Number {
 			continue
 		}
 

@@ -141,7 +141,7 @@ func TestFurtherStreamsAndOrdersDestroyNothing(t *testing.T) {
 		o.set("a", "ransom")
 		for range 5 {
 			time.Sleep(time.Minute)
-			o.stream.BeginAnew()
+			o.beginAnew()
 			w.fatal(o.round(time.Minute))
 		}
 		heads := o.order(keeping.Order{}).Heads

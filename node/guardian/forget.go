@@ -67,8 +67,16 @@ func (s *Streamer) rewrites() (uint64, error) {
 }
 
 func (s *Streamer) forgetJob() job.Job {
+	forget := func(ctx context.Context) error {
+		st, errState := s.loadState()
+		done, err := s.rewrites()
+		if err := errors.Join(errState, err); err != nil || done != st.Rewrites {
+			return err // the first round of the next stream wakes it, with no failure to wait out
+		}
+		return s.Forget(ctx)
+	}
 	return job.Job{
-		Name: "backup/forget", Do: s.Forget, Wake: s.streamed.Sent, Quiet: true,
+		Name: "backup/forget", Do: forget, Wake: s.streamed.Sent, Quiet: true,
 		Retry: job.Backoff{First: every, Max: time.Hour}, Patient: true,
 	}
 }
@@ -335,7 +343,7 @@ func (p *purge) clearClosed(ctx context.Context, c Closed, name replication.Name
 	case p.givenUp == c.Office:
 		o.Streams, o.Tidy = has.Heads, true
 		err = p.order(ctx, name, o)
-		if denied, ok := errors.AsType[*guardian.Denied](err); ok && denied.Why == guardian.InService {
+		if isDenial(err, guardian.InService) {
 			err = fmt.Errorf("%w: the province first revokes its key, with motcua key revoke", err)
 		}
 		return err

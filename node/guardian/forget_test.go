@@ -43,6 +43,7 @@ func (o *office) destroy(papers ...digest.Digest) {
 	}
 	o.set("secret", "")
 	o.w.fatal(o.store.Rewrite(o.w.t.Context()))
+	o.fresh = true
 	time.Sleep(time.Second)
 }
 
@@ -211,6 +212,7 @@ func TestNothingGoesBeforeTheFreshBackupIsWhole(t *testing.T) {
 				t.Errorf("%s: the guardian had %d bytes, and has %d", why, before, g.bytes())
 			}
 			mend()
+			o.fresh = true
 			w.fatal(o.round(time.Minute))
 			o.becomesClean()
 			g.holds(1, 1)
@@ -328,7 +330,9 @@ func TestFormerGuardiansForget(t *testing.T) {
 			w.fatal(o.round(time.Minute))
 			g.off()
 			o.destroy(doomed)
-			w.fatal(o.round(time.Minute))
+			if err := o.round(time.Minute); !strings.Contains(fmt.Sprint(err), "free the former") {
+				t.Fatalf("the fresh backup: %v", err)
+			}
 			o.waits("backup target G of O")
 			if h.holds(1, 1); revoked {
 				w.book.Revoke("G", time.Now())
@@ -428,7 +432,8 @@ func TestStreamsWithoutASegmentPushNoBackupOut(t *testing.T) {
 		g.keep(1) // it is full
 		for range 6 {
 			time.Sleep(time.Minute)
-			if o.stream.BeginAnew(); o.round(time.Minute) == nil {
+			w.fatal(guardian.Moved(filepath.Join(o.dir, "backup"), time.Time{})) // it has no stream to go on with
+			if o.round(time.Minute) == nil {
 				t.Fatal("a full guardian takes a segment")
 			}
 		}

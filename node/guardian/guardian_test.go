@@ -137,6 +137,7 @@ type office struct {
 	// ahead is how far the office's time is ahead of the machine's clock.
 	ahead  time.Duration
 	closed []guardian.Closed
+	fresh  bool // the next round is followed by a fresh backup, as the jobs would see to
 }
 
 func (o *office) now() time.Time { return time.Now().Add(o.ahead) }
@@ -197,7 +198,21 @@ func (o *office) attach(b []byte) digest.Digest {
 func (o *office) round(within time.Duration) error {
 	ctx, cancel := context.WithTimeout(o.w.t.Context(), within)
 	defer cancel()
+	if err := o.stream.Round(ctx); err != nil || !o.fresh {
+		return err
+	}
+
+	time.Sleep(time.Second)
+	if err := o.stream.Move(ctx); err != nil {
+		return err
+	}
+	o.fresh = false
 	return o.stream.Round(ctx)
+}
+
+func (o *office) beginAnew() {
+	o.stream.BeginAnew()
+	o.fresh = true
 }
 
 // rows are what a store holds.
@@ -502,6 +517,7 @@ func TestNoKey(t *testing.T) {
 			g.on()
 			g.keep(0)
 			o.round(time.Minute) // over the connection that was
+			o.fresh = true
 			w.fatal(o.round(time.Minute))
 			if s := o.stream.Status(); s.Key != n+1 || s.Segments != 1 {
 				t.Errorf("key %d: %+v", n+1, s)

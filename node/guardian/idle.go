@@ -17,7 +17,7 @@ func (s *Streamer) skipRound(ctx context.Context) bool {
 	}
 	defer s.leave()
 
-	if s.cfg.Now().Sub(s.met).Abs() >= idleRound || s.anew.Load() {
+	if s.cfg.Now().Sub(s.met).Abs() >= idleRound {
 		return false
 	}
 	if s.cfg.Before != nil {
@@ -27,7 +27,7 @@ func (s *Streamer) skipRound(ctx context.Context) bool {
 	if err != nil || st.Next != nil || len(st.Former) > 0 || !s.cfg.Store.Unchanged(st.Until) {
 		return false
 	}
-	if done, err := s.rewrites(); err != nil || !s.goesOn(st, done) {
+	if goesOn, err := s.goesOn(st); err != nil || !goesOn {
 		return false
 	}
 	if err := s.renewOffer(ctx, &st); err != nil || len(s.offer.rest) > 0 {

@@ -31,6 +31,12 @@ type Kept struct {
 
 func pointOf(h guardian.Head) string { return fmt.Sprintf("%x:%d", h.Stream, h.Number) }
 
+// numberIn returns the segment that a point names, or 0 if it is not of a head's stream.
+func numberIn(point string, h guardian.Head) (number uint64) {
+	_, _ = fmt.Sscanf(point, fmt.Sprintf("%x:%%d", h.Stream), &number) // a failure leaves 0
+	return number
+}
+
 // String gives the time to the second, so that a restore to that time finds this backup.
 func (k Kept) String() string {
 	words := fmt.Sprintf("at %s up to %s, %d segments", k.Guardian,

@@ -234,8 +234,7 @@ func (r *recall) stage(
 	}
 
 	key, ours, err := r.keyOf(head)
-	denied, _ := errors.AsType[*guardian.Denied](err)
-	if err == nil && !ours || denied != nil && denied.Why == guardian.NotHere {
+	if err == nil && !ours || isDenial(err, guardian.NotHere) {
 		return nil, errGone
 	}
 	if err != nil {
@@ -254,19 +253,14 @@ func (r *recall) stage(
 
 func (r *recall) documents(ctx context.Context, from Source, wanted func(digest.Digest) bool) error {
 	defer r.hangUp()
-	if err := r.connect(ctx); err != nil {
-		return err
-	}
 
-	files, err := attachments(r.c)
+	files, err := attachments(r.in(ctx))
 	for _, f := range files {
 		if held, _ := from.Blobs.Has(ctx, f.Name); held || !wanted(f.Name) {
 			continue
 		}
-		if err := r.connect(ctx); err != nil {
-			return err
-		}
-		if err := from.download(ctx, r.c, f); err != nil && !errors.Is(err, errAltered) { // that one counts as missing
+		err := from.download(ctx, r.in(ctx), f)
+		if err != nil && !errors.Is(err, errAltered) { // that one counts as missing
 			return err
 		}
 	}

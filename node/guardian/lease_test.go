@@ -132,7 +132,7 @@ func TestASweepUndoesNothingOfAnotherServer(t *testing.T) {
 			paper := o.paper(1000)
 			beginAnew := func() []keeping.Head {
 				time.Sleep(time.Second)
-				o.stream.BeginAnew()
+				o.beginAnew()
 				o.act()
 				return o.order(keeping.Order{}).Heads
 			}
@@ -144,9 +144,9 @@ func TestASweepUndoesNothingOfAnotherServer(t *testing.T) {
 			sweep.Go(func() { sweeper.expireAfter(keeping.Grace + 3*time.Hour) })
 			time.Sleep(start + time.Millisecond)
 			other.skew.Store(sweeper.skew.Load())
-			o.stream.BeginAnew()
+			o.beginAnew()
 			if o.round(time.Minute) != nil { // the sweep has just taken the lease
-				o.stream.BeginAnew()
+				o.beginAnew()
 			}
 			o.act()
 			heads = beginAnew()

@@ -57,7 +57,11 @@ func (s *Streamer) meet(ctx context.Context, st *state) (*guardian.Session, []gu
 
 // recognise finds out whether the guardian has records that this folder does not remember.
 func (s *Streamer) recognise(ctx context.Context, c *guardian.Session, st *state, heads []guardian.Head) error {
-	i := slices.IndexFunc(heads, func(h guardian.Head) bool { return st.forgot(h) })
+	if s.present != nil {
+		return s.present.recognised(heads)
+	}
+
+	i := slices.IndexFunc(heads, st.forgot)
 	if i < 0 {
 		return nil
 	}
@@ -108,7 +112,8 @@ func (s *Streamer) tellPutBack(ctx context.Context, st state) error {
 // dial finds the guardian: the one we have, or the first that answers.
 func (s *Streamer) dial(ctx context.Context, st *state) (*guardian.Session, error) {
 	target := s.movingTo() // the move talks with that one
-	names := slices.DeleteFunc(slices.Clone(s.cfg.Guardians()), func(n replication.Name) bool { return n == target })
+	taken := func(n replication.Name) bool { return n == target && n != st.Guardian }
+	names := slices.DeleteFunc(slices.Clone(s.cfg.Guardians()), taken)
 	if s.cfg.Wanted != nil && st.guarded() && !slices.Contains(names, st.Guardian) {
 		names = append(names, st.Guardian) // it serves until the backup has moved
 	}

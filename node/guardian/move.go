@@ -12,18 +12,20 @@ import (
 
 	"motcua/crypto/disk"
 	"motcua/crypto/job"
+	"motcua/node/internal/base/atom"
 	"motcua/replication"
 	"motcua/replication/guardian"
 )
 
 // A backup moves in three steps. A second streamer fills the wanted guardian, while the present one goes on taking
 // everything. When the second stream reads back whole, it becomes the present one. Then the former guardian deletes
-// its copy.
+// its copy. A stream that begins anew at the same guardian takes the first two steps, and is not read back before a
+// purge needs that.
 
 // moveFolder holds the state of the second streamer.
 const moveFolder = "move"
 
-var errMoving = errors.New("the backup is moving there: this waits until it has arrived")
+var errMoving = errors.New("a whole backup is on its way there: this waits until it has arrived")
 
 func (s *Streamer) moveJob() job.Job {
 	return job.Job{
@@ -32,10 +34,14 @@ func (s *Streamer) moveJob() job.Job {
 	}
 }
 
-// Move brings the backup to the guardian that [Config.Wanted] names, and has former guardians delete their copies.
+// Move brings the backup to the guardian that [Config.Wanted] names, and has former guardians delete their copies. It
+// also replaces the stream after a rewrite of the store, a change of keys, and when its changes outweigh the rest.
 func (s *Streamer) Move(ctx context.Context) error {
-	s.moving.Lock()
-	defer s.moving.Unlock()
+	if err := s.moving.take(ctx); err != nil {
+		return err
+	}
+	defer s.moving.release()
+
 	err := errors.Join(s.move(ctx), s.release(ctx))
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -68,14 +74,15 @@ func (s *Streamer) mover() *Streamer {
 
 func (s *Streamer) move(ctx context.Context) error {
 	st, err := s.loadState()
-	if err != nil || s.cfg.Wanted == nil {
+	if err != nil {
 		return err
 	}
-	var to replication.Name
-	if st.Start != nil {
-		to = s.cfg.Wanted(st.Guardian)
+	to, goesOn, err := s.destination(st)
+	if err != nil {
+		return err
 	}
-	if begun := s.movingTo(); begun != "" && begun != to {
+
+	if s.movingTo() != "" && !goesOn {
 		if err := s.endMove(ctx, false); err != nil {
 			return err
 		}
@@ -93,11 +100,38 @@ func (s *Streamer) move(ctx context.Context) error {
 		err = s.endMove(ctx, true)
 	}
 	if err != nil {
-		return fmt.Errorf("move the backup to %s: %w", to, err)
+		return fmt.Errorf("send a whole backup to %s: %w", to, err)
 	}
-	s.log.Info("the backup has moved", "guardian", to)
+	if to != st.Guardian {
+		s.log.Info("the backup has moved", "guardian", to)
+	}
 	s.changed.Send()
 	return nil
+}
+
+// destination returns the guardian of the second stream, "" for none, and whether the one that was begun goes on.
+// Where both another guardian and a fresh stream are wanted, the one that fails gives way.
+func (s *Streamer) destination(st state) (to replication.Name, goesOn bool, err error) {
+	if st.Start != nil && s.cfg.Wanted != nil {
+		to = s.cfg.Wanted(st.Guardian)
+	}
+	next, errNext := s.next.loadState()
+	worn, err := s.wornOut(st)
+	if err := errors.Join(errNext, err); err != nil {
+		return "", false, err
+	}
+
+	s.mu.Lock()
+	failed := s.stuck != ""
+	s.mu.Unlock()
+	renews := next.Guardian == st.Guardian && slices.ContainsFunc(next.Lineage.Left, st.is)
+	cannotMove := to == "" || failed && !renews && (next.Guardian == "" || s.next.hopeless())
+	online := atom.Load(&s.failed) == nil
+
+	if renews && (to == "" || !failed) || worn && cannotMove && online {
+		return st.Guardian, renews, nil
+	}
+	return to, to == next.Guardian, nil
 }
 
 func (s *Streamer) beginMove(ctx context.Context, to replication.Name) error {
@@ -119,11 +153,18 @@ func (s *Streamer) beginMove(ctx context.Context, to replication.Name) error {
 		return err
 	}
 	s.setTarget(to)
+	s.next.keepPatience()
 	return disk.SyncDir(s.cfg.Dir)
 }
 
 // fill gives the wanted guardian everything, and reads it back. It breaks off when another guardian is wanted.
 func (s *Streamer) fill(ctx context.Context, from, to replication.Name) error {
+	if from == to {
+		s.next.present, s.next.visiting, s.next.unwanted = s, s.visiting, nil
+		return s.next.Round(ctx)
+	}
+
+	s.next.present, s.next.visiting = nil, newTurn()
 	s.next.unwanted = func() bool { return s.cfg.Wanted(from) != to }
 	if err := s.next.Round(ctx); err != nil {
 		return err
@@ -131,9 +172,6 @@ func (s *Streamer) fill(ctx context.Context, from, to replication.Name) error {
 	st, err := s.next.loadState()
 	if err != nil {
 		return err
-	}
-	if st.Head.Number == 0 {
-		return errNotYet
 	}
 	if err = s.next.prove(ctx, st); errors.Is(err, ErrBroken) {
 		s.next.BeginAnew()
@@ -165,8 +203,7 @@ func (s *Streamer) endMove(ctx context.Context, arrived bool) error {
 	}
 	// Both have the same stream if a crash came after the state was saved. After Moved, neither has one.
 	if goes.Start == nil || goes.Head.Stream != stays.Head.Stream {
-		stays.Newest = max(stays.newest(), goes.newest())
-		stays.Lineage.join(goes.leaving())
+		stays.adopt(goes)
 		stays.letGo(append(goes.Former, goes.Guardian)...)
 		if err := stays.save(s.cfg.Dir); err != nil {
 			return err
@@ -175,8 +212,15 @@ func (s *Streamer) endMove(ctx context.Context, arrived bool) error {
 	if arrived {
 		s.note(stays, nil)
 		s.keepPatience()
-		if err := os.WriteFile(filepath.Join(s.cfg.Dir, segmentFile), nil, 0o600); err != nil {
+		s.anew.Store(false)
+		moved := renameIfThere(s.next.path(firstNote), s.path(firstNote))
+		if err := errors.Join(moved, s.remove(segmentFile), s.remove(firstFile)); err != nil {
 			return err
+		}
+
+		// A restore takes the stream with the later time, in whole seconds. This one must have it from here on.
+		if goes.Head.Made >= s.cfg.Now().Unix() {
+			time.Sleep(time.Second)
 		}
 	}
 	if err := errors.Join(os.RemoveAll(s.next.cfg.Dir), disk.SyncDir(s.cfg.Dir)); err != nil {

@@ -53,13 +53,18 @@ func pack(w io.Writer, dump func(io.Writer) error) (_ int64, err error) {
 }
 
 type counter struct {
-	w io.Writer
-	n int64
+	w    io.Writer
+	n    int64
+	then func() error // is asked after each write; it may be nil
 }
 
 func (c *counter) Write(p []byte) (int, error) {
-	c.n += int64(len(p))
-	return c.w.Write(p)
+	n, err := c.w.Write(p)
+	c.n += int64(n)
+	if err == nil && c.then != nil {
+		err = c.then()
+	}
+	return n, err
 }
 
 // openRows returns the dump in a segment's file, at most [guardian.MaxFile] bytes of it.

@@ -100,10 +100,13 @@ func (s *Streamer) renewOffer(ctx context.Context, st *state) error {
 // yielding makes a function to be called while files are handed over: each minute, or sooner after work, it cuts the
 // next segment, and returns errNewer if there was something for one.
 func (s *Streamer) yielding(ctx context.Context, st *state) func() error {
-	last := time.Now()
+	last, sending := time.Now(), s.sending()
 	return func() error {
+		if err := sending(); err != nil {
+			return err
+		}
+
 		now := time.Now()
-		s.keepPatience() // the guardian is taking a file
 		if s.urgent.Load() > 0 {
 			return errNewer
 		}

@@ -38,7 +38,12 @@ func (s *Streamer) Flush(ctx context.Context) error {
 		return nil
 	}
 	st, err := s.loadState()
-	if err != nil || !s.unsent.Load() && !store.HasWorkAfter(s.cfg.Store, st.Until) {
+	if err != nil {
+		return err
+	}
+	done, err := s.rewrites()
+	rewritten := done != st.Rewrites && !s.cfg.Store.Unchanged(st.Until) // a stop would forget the last deletions
+	if err != nil || !rewritten && !s.unsent.Load() && !store.HasWorkAfter(s.cfg.Store, st.Until) {
 		return err
 	}
 

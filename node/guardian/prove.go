@@ -4,13 +4,21 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"io"
+	"os"
+	"path/filepath"
 	"slices"
 
 	"motcua/crypto/digest"
+	"motcua/crypto/disk"
 	"motcua/node/damage"
 	"motcua/node/store"
 	"motcua/replication/guardian"
+)
+
+// These are in the [Config.Dir].
+const (
+	proofFolder = "proof"  // the segments that are being read back
+	provedFile  = "proved" // the point up to which a stream has read back whole
 )
 
 var errDamaged = errors.New(
@@ -44,15 +52,42 @@ func (s *Streamer) prove(ctx context.Context, st state) error {
 	return err
 }
 
-// readThrough fetches all segments of the stream and reads their rows.
+// readThrough fetches the segments of the stream that it has not read yet, and reads their rows. They pass through the
+// disk, so that it goes on after a night.
 func (r *recall) readThrough(ctx context.Context) error {
 	segments, err := r.segments(ctx, r.st.Head)
-	for i := 0; i < len(segments) && err == nil; i++ {
-		err = r.read(ctx, r.st.Key, segments[i], func(dump io.Reader) error {
-			return store.ReadDump(dump, func(store.Entry) error { return nil })
-		})
+	r.hangUp()
+	if err != nil {
+		return err
 	}
-	return err
+
+	note, _ := os.ReadFile(r.s.path(provedFile)) // without it, all are read
+	from := Source{Dir: r.s.path(proofFolder)}
+	if err := os.MkdirAll(from.Dir, 0o700); err != nil {
+		return err
+	}
+	for _, seg := range segments[min(numberIn(string(note), r.st.Head), r.st.Head.Number):] {
+		if err := r.readBack(ctx, from, seg); err != nil {
+			return err
+		}
+	}
+	return errors.Join(os.RemoveAll(from.Dir), os.WriteFile(r.s.path(provedFile), []byte(pointOf(r.st.Head)), 0o600))
+}
+
+func (r *recall) readBack(ctx context.Context, from Source, seg guardian.Segment) error {
+	if err := disk.Room(from.Dir, store.Reserve+uint64(seg.Size), nil); err != nil {
+		return err
+	}
+	if err := from.download(ctx, r.in(ctx), fileOf(seg)); err != nil {
+		return err
+	}
+
+	f, rows, err := openSegment(filepath.Join(from.Dir, seg.File.String()), r.st.Key, seg)
+	if err != nil {
+		return err
+	}
+	defer f.Close()
+	return store.ReadDump(rows, func(store.Entry) error { return ctx.Err() })
 }
 
 // hasFiles checks that the guardian lacks no file that it could be given. If it does, the next round offers all.

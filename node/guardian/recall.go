@@ -7,6 +7,8 @@ import (
 	"io"
 	"slices"
 
+	"motcua/crypto/digest"
+	"motcua/crypto/record"
 	"motcua/crypto/seal"
 	"motcua/replication/guardian"
 )
@@ -57,14 +59,59 @@ func (s *Streamer) Search(ctx context.Context, each func(dump io.Reader) error, 
 
 // recall is one reading of the backup.
 type recall struct {
-	s     *Streamer
-	st    state
-	c     *guardian.Session // nil between visits
-	asked int               // questions of this visit
+	s       *Streamer
+	st      state
+	c       *guardian.Session // nil between visits
+	giveWay func() error      // of this visit
 }
 
-// askedPerVisit is after how many questions the streamer gets its turn with the guardian.
-const askedPerVisit = 100
+// reader is a [guardian.Session], or a recall's [visits].
+type reader interface {
+	Read(guardian.Place) ([]record.Record, error)
+	Files(after digest.Digest) ([]guardian.File, error)
+	Get(f guardian.File, from int64, w io.Writer) error
+}
+
+// visits reads the backup in as many visits as it takes to let each round in.
+type visits struct {
+	r   *recall
+	ctx context.Context
+}
+
+func (r *recall) in(ctx context.Context) visits { return visits{r, ctx} }
+
+func (v visits) Read(p guardian.Place) ([]record.Record, error) {
+	if err := v.r.connect(v.ctx); err != nil {
+		return nil, err
+	}
+	return v.r.c.Read(p)
+}
+
+func (v visits) Files(after digest.Digest) ([]guardian.File, error) {
+	if err := v.r.connect(v.ctx); err != nil {
+		return nil, err
+	}
+	return v.r.c.Files(after)
+}
+
+func (v visits) Get(f guardian.File, from int64, w io.Writer) error {
+	if f.Size > largeFile { // the caller reads it through next
+		defer v.r.hangUp()
+	}
+
+	for {
+		if err := v.r.connect(v.ctx); err != nil {
+			return err
+		}
+		got := &counter{w: w, then: v.r.giveWay}
+		if err := v.r.c.Get(f, from, got); !errors.Is(err, errNewer) {
+			return err
+		}
+
+		from += got.n
+		v.r.hangUp()
+	}
+}
 
 func (r *recall) begin(ctx context.Context) (err error) {
 	if r.st, err = r.s.loadState(); err != nil {
@@ -81,7 +128,7 @@ func (r *recall) begin(ctx context.Context) (err error) {
 
 // connect makes ready for one more question.
 func (r *recall) connect(ctx context.Context) error {
-	if r.asked++; r.c != nil && r.asked < askedPerVisit {
+	if r.c != nil && r.giveWay() == nil {
 		return nil
 	}
 	r.hangUp()
@@ -93,7 +140,7 @@ func (r *recall) connect(ctx context.Context) error {
 		r.s.leave()
 		return fmt.Errorf("read backup at %s: %w", r.st.Guardian, err)
 	}
-	r.c, r.asked = c, 0
+	r.c, r.giveWay = c, r.s.visiting.givingWay()
 	return nil
 }
 
@@ -106,6 +153,9 @@ func (r *recall) hangUp() {
 }
 
 func (r *recall) search(ctx context.Context, h guardian.Head, each func(io.Reader) error, enough func() bool) error {
+	if err := r.connect(ctx); err != nil {
+		return err
+	}
 	key, ours, err := r.keyOf(h)
 	if err != nil || !ours {
 		return err
@@ -145,11 +195,8 @@ func (r *recall) keyOf(h guardian.Head) (key seal.Key, ours bool, err error) {
 // segments lists a stream up to a head. Each record names the one before, so the head vouches for all.
 func (r *recall) segments(ctx context.Context, h guardian.Head) (out []guardian.Segment, err error) {
 	var last guardian.Head
-	for last.Number < min(h.Number, 2*compactAt) {
-		if err := r.connect(ctx); err != nil {
-			return nil, err
-		}
-		records, err := r.c.Read(guardian.Place{Stream: h.Stream, Number: last.Number + 1})
+	for last.Number < min(h.Number, 2*maxSegments) {
+		records, err := r.in(ctx).Read(guardian.Place{Stream: h.Stream, Number: last.Number + 1})
 		if err != nil {
 			return nil, err
 		}
@@ -170,14 +217,11 @@ func (r *recall) segments(ctx context.Context, h guardian.Head) (out []guardian.
 // read fetches a segment and opens it on the way: nothing of it is written to the disk.
 func (r *recall) read(ctx context.Context, stream seal.Key, seg guardian.Segment, each func(io.Reader) error) error {
 	key, err := segmentKey(stream, seg.Salt, seg.Number)
-	if err == nil {
-		err = r.connect(ctx)
-	}
 	if err != nil {
 		return err
 	}
 	sealed, w := io.Pipe()
-	go func() { w.CloseWithError(r.c.Get(guardian.File{Name: seg.File, Size: seg.Size, Segment: true}, 0, w)) }()
+	go func() { w.CloseWithError(r.in(ctx).Get(fileOf(seg), 0, w)) }()
 	rows, err := openRows(key, sealed)
 	if err == nil {
 		err = each(rows)

@@ -18,8 +18,7 @@ import (
 var ErrBroken = errors.New("the backup does not restore")
 
 func blame(err error) error {
-	denied, _ := errors.AsType[*guardian.Denied](err)
-	if denied != nil && denied.Why == guardian.NotHere || errors.Is(err, errAltered) ||
+	if isDenial(err, guardian.NotHere) || errors.Is(err, errAltered) ||
 		errors.Is(err, guardian.ErrMalformed) || errors.Is(err, seal.ErrOpen) || errors.Is(err, store.ErrDump) {
 		return fmt.Errorf("%w: %w", ErrBroken, err)
 	}
@@ -72,7 +71,7 @@ func (r *recall) fetch(ctx context.Context, from Source) (b *backup, key seal.Ke
 
 // download brings the records and segments of a stream into the folder of a source.
 func (r *recall) download(ctx context.Context, from Source, head guardian.Head) (*backup, error) {
-	b, err := from.records(r.c, head)
+	b, err := from.records(r.in(ctx), head)
 	if err != nil {
 		return nil, err
 	}
@@ -87,10 +86,7 @@ func (r *recall) download(ctx context.Context, from Source, head guardian.Head) 
 		return nil, fmt.Errorf("it needs %d MiB of the disk: free some space", need>>20)
 	}
 	for _, file := range b.files() {
-		if err := r.connect(ctx); err != nil {
-			return nil, err
-		}
-		if err := from.download(ctx, r.c, file); err != nil {
+		if err := from.download(ctx, r.in(ctx), file); err != nil {
 			return nil, err
 		}
 	}
@@ -101,13 +97,10 @@ func (r *recall) download(ctx context.Context, from Source, head guardian.Head) 
 func (s *Streamer) Papers(ctx context.Context) (_ []guardian.File, err error) {
 	r := &recall{s: s}
 	defer r.hangUp()
-	if r.st, err = s.loadState(); err == nil {
-		err = r.connect(ctx)
-	}
-	if err != nil {
+	if r.st, err = s.loadState(); err != nil {
 		return nil, err
 	}
-	return attachments(r.c)
+	return attachments(r.in(ctx))
 }
 
 // CheckPaper fetches a sealed file. The error wraps ErrBroken if it is not the one that was streamed.
@@ -124,9 +117,6 @@ func (s *Streamer) CheckPaper(ctx context.Context, f guardian.File) error {
 	}
 	return err
 }
-
-// BeginAnew has the next round begin another stream, with the whole store, and offer all papers again.
-func (s *Streamer) BeginAnew() { s.anew.Store(true) }
 
 // ErrTooEarly is returned for a point in time before the oldest backup that is kept.
 var ErrTooEarly = errors.New("no backup that is kept goes back to that time; name a later one")

@@ -306,13 +306,17 @@ func (b *backup) verify(office replication.Name, r replication.Resolver) error {
 
 func (b *backup) files() (out []guardian.File) {
 	for _, s := range b.segments {
-		out = append(out, guardian.File{Name: s.File, Size: s.Size, Segment: true})
+		out = append(out, fileOf(s))
 	}
 	return out
 }
 
+func fileOf(s guardian.Segment) guardian.File {
+	return guardian.File{Name: s.File, Size: s.Size, Segment: true}
+}
+
 // records fetches the records of a stream up to its head, and keeps them.
-func (s Source) records(c *guardian.Session, best guardian.Head) (*backup, error) {
+func (s Source) records(c reader, best guardian.Head) (*backup, error) {
 	b := &backup{Holders: s.holders}
 	for uint64(len(b.Records)) <= best.Number {
 		more, err := c.Read(guardian.Place{Stream: best.Stream, Number: uint64(len(b.Records))})
@@ -332,7 +336,7 @@ func (s Source) records(c *guardian.Session, best guardian.Head) (*backup, error
 	return b, disk.WriteFile(filepath.Join(s.Dir, recordsFile), kept)
 }
 
-func attachments(c *guardian.Session) (out []guardian.File, err error) {
+func attachments(c reader) (out []guardian.File, err error) {
 	after := digest.Digest{}
 	for {
 		part, err := c.Files(after)
@@ -348,7 +352,7 @@ func attachments(c *guardian.Session) (out []guardian.File, err error) {
 }
 
 // download fetches a file, from where it broke off. An attachment goes to its shelf.
-func (s Source) download(ctx context.Context, c *guardian.Session, v guardian.File) error {
+func (s Source) download(ctx context.Context, c reader, v guardian.File) error {
 	if !v.Segment {
 		if held, err := s.Blobs.Has(ctx, v.Name); err != nil || held {
 			return err
@@ -458,8 +462,8 @@ func (o Opening) open(ctx context.Context, key seal.Key) (until time.Time, err e
 		if i == len(b.segments) {
 			return nil, io.EOF
 		}
+		open, r, err = openSegment(filepath.Join(o.Dir, b.segments[i].File.String()), key, b.segments[i])
 		i++
-		open, r, err = o.segment(key, b.segments[i-1])
 		return r, err
 	})
 	if err != nil {
@@ -488,23 +492,24 @@ func (o Opening) noteLineage(b *backup) error {
 	return state{Version: 1, Lineage: from, Former: b.Holders}.save(o.State)
 }
 
-// segment opens the rows of a segment. Close the file.
-func (o Opening) segment(stream seal.Key, s guardian.Segment) (*os.File, io.Reader, error) {
+// openSegment opens the rows in the file of a segment. It checks the file first, if the segment has a size. Close it.
+func openSegment(path string, stream seal.Key, s guardian.Segment) (f *os.File, rows io.Reader, err error) {
 	key, err := segmentKey(stream, s.Salt, s.Number)
 	if err != nil {
 		return nil, nil, err
 	}
-	f, err := os.Open(filepath.Join(o.Dir, s.File.String()))
-	if err != nil {
+	if f, err = os.Open(path); err != nil {
 		return nil, nil, err
 	}
-	err = whole(f, guardian.File{Name: s.File, Size: s.Size})
+
+	if s.Size > 0 {
+		err = whole(f, fileOf(s))
+	}
 	if err == nil {
-		_, err = f.Seek(0, io.SeekStart)
+		rows, err = openRows(key, bufio.NewReaderSize(io.NewSectionReader(f, 0, guardian.MaxFile), 1<<20))
 	}
 	if err != nil {
-		return f, nil, err
+		return nil, nil, errors.Join(err, f.Close())
 	}
-	rows, err := openRows(key, bufio.NewReaderSize(f, 1<<20))
-	return f, rows, err
+	return f, rows, nil
 }

@@ -1,10 +1,10 @@
 package guardian
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"os"
-	"path/filepath"
 	"slices"
 	"time"
 
@@ -18,11 +18,11 @@ func (s *Streamer) Round(ctx context.Context) error {
 		s.cfg.Before(ctx)
 	}
 	st, err := s.loadState()
-	if err == nil {
+	for again := err == nil; again; again = errors.Is(err, errNewer) {
 		err = s.round(ctx, &st)
-	}
-	for errors.Is(err, errNewer) {
-		err = s.round(ctx, &st)
+		if errors.Is(err, errLongCut) {
+			err = s.cutAside(ctx, &st)
+		}
 	}
 	s.note(st, err)
 	if err == nil {
@@ -36,6 +36,15 @@ func (s *Streamer) Round(ctx context.Context) error {
 	return err
 }
 
+// cutAside cuts a segment of the second stream between two visits, so that the present one goes on meanwhile.
+func (s *Streamer) cutAside(ctx context.Context, st *state) error {
+	more, err := s.cut(ctx, st)
+	if err == nil && !more && st.Head.Number == 0 { // the store is empty
+		return errNotYet
+	}
+	return cmp.Or(err, errNewer)
+}
+
 func (s *Streamer) round(ctx context.Context, st *state) error {
 	if err := s.visit(ctx); err != nil {
 		return err
@@ -47,7 +56,7 @@ func (s *Streamer) round(ctx context.Context, st *state) error {
 		return err
 	}
 	*st = now
-	if err := s.outdated(st); err != nil && !errors.Is(err, errNewer) { // also while the guardian is out of reach
+	if err := s.dropWaiting(*st); err != nil { // also while the guardian is out of reach
 		return err
 	}
 
@@ -67,11 +76,16 @@ func (s *Streamer) round(ctx context.Context, st *state) error {
 			return err
 		}
 	}
-	s.spare(ctx, st, heads)
+	if s.present == nil {
+		s.spare(ctx, st, heads)
+	}
 	if err := s.push(c, st); err != nil {
 		return err
 	}
 
+	if s.next == nil && s.beginning(*st) {
+		return errLongCut
+	}
 	more, err := s.cut(ctx, st)
 	if err == nil && more {
 		err = s.push(c, st)
@@ -87,37 +101,24 @@ func (s *Streamer) round(ctx context.Context, st *state) error {
 	return nil
 }
 
-// goesOn tells whether the stream of a state may get further segments, after so many rewrites of the store.
-func (s *Streamer) goesOn(st state, rewrites uint64) bool {
-	_, sealing, known := s.cfg.Key.Now()
-	sameKeys := known && st.Recovery == sealing.ID() && st.Signer == s.cfg.Ring.Now().Sign.Public().ID()
-	return sameKeys && st.Start != nil && st.Head.Number < compactAt && st.Rewrites == rewrites
-}
-
 // agree makes sure that the guardian's stream is ours, as far as we know it; otherwise another begins.
 func (s *Streamer) agree(c *guardian.Session, st *state, heads []guardian.Head) error {
 	if _, _, known := s.cfg.Key.Now(); !known {
 		return ErrNoKey
 	}
-	done, err := s.rewrites()
+	goesOn, err := s.goesOn(*st)
 	if err != nil {
 		return err
 	}
 
-	i := slices.IndexFunc(heads, func(h guardian.Head) bool { return h.Stream == st.Head.Stream })
-	if st.Rewrites != done && st.Head.Number == 0 && (i < 0 || heads[i].Number == 0) {
-		// A stream without a segment serves again: each further one pushes an older one out, which may be whole.
-		st.Rewrites, st.Next = done, nil
-	}
-
-	if !s.anew.Swap(false) && s.goesOn(*st, done) {
-		switch {
+	if goesOn {
+		switch i := slices.IndexFunc(heads, func(h guardian.Head) bool { return h.Stream == st.Head.Stream }); {
 		case i >= 0 && heads[i].ID == st.Head.ID:
 			return nil
 		case i >= 0 && st.Next != nil && heads[i].ID == st.Next.ID():
 			return s.advance(st)
 		case i < 0 && st.Head.Number == 0: // it was made, and not handed over yet
-			return c.Start(*st.Start)
+			return s.start(c, *st)
 		}
 		s.log.Warn("the guardian has another backup than this folder remembers: a new one begins", "guardian", st.Guardian)
 	}
@@ -128,24 +129,30 @@ func (s *Streamer) agree(c *guardian.Session, st *state, heads []guardian.Head) 
 	if err := s.begin(st); err != nil {
 		return err
 	}
+	return s.start(c, *st)
+}
+
+func (s *Streamer) start(c *guardian.Session, st state) error {
+	if err := s.announce(st); err != nil {
+		return err
+	}
 	return c.Start(*st.Start)
 }
 
-// push hands over the segment that was cut, if there is one.
+// push hands over the segment that was cut, if there is one. It goes on where it broke off.
 func (s *Streamer) push(c *guardian.Session, st *state) error {
 	if st.Next == nil {
 		return nil
 	}
-	f, err := os.OpenFile(filepath.Join(s.cfg.Dir, segmentFile), os.O_CREATE|os.O_RDONLY, 0o600)
-	if err != nil {
+	if !s.seemsWhole(st.NextFile) || st.Next.Signer != s.signer() {
+		st.Next = nil // it is cut again
+		return st.save(s.cfg.Dir)
+	}
+
+	if err := s.put(c, st.NextFile); err != nil {
 		return err
 	}
-	if err := whole(f, st.NextFile); err != nil {
-		s.log.Warn("a segment that waited is damaged: it is cut again", "path", f.Name())
-		st.Next = nil
-		return errors.Join(f.Close(), st.save(s.cfg.Dir))
-	}
-	if err := c.Put(st.NextFile, f); err != nil {
+	if err := s.announce(*st); err != nil {
 		return err
 	}
 	if err := c.Append(*st.Next); err != nil {
@@ -155,13 +162,64 @@ func (s *Streamer) push(c *guardian.Session, st *state) error {
 	return s.advance(st)
 }
 
-func (s *Streamer) advance(st *state) error {
+// seemsWhole checks the file of the segment that waits. Reading a large one for each turn would hold up the rounds.
+func (s *Streamer) seemsWhole(file guardian.File) bool {
+	f, err := os.Open(s.path(segmentFile))
+	if err != nil {
+		return false
+	}
+	defer f.Close()
+
+	if file.Size <= largeFile {
+		return whole(f, file) == nil
+	}
+	info, err := f.Stat()
+	return err == nil && info.Size() == file.Size
+}
+
+// put sends the file of the segment that waits. One that the guardian finds damaged is cut again.
+func (s *Streamer) put(c *guardian.Session, file guardian.File) error {
+	f, err := os.Open(s.path(segmentFile))
+	if err != nil {
+		return err
+	}
+	err = c.Put(file, yielder{f, s.sending(), func(int) {}})
+	if isDenial(err, guardian.NotGenuine) {
+		return errors.Join(err, s.remove(segmentFile))
+	}
+	return err
+}
+
+// sending makes a function to be called while anything is handed over. The second stream gives way to the present one.
+func (s *Streamer) sending() func() error {
+	giveWay := s.visiting.givingWay()
+	return func() error {
+		s.keepPatience()
+		if s.present == nil {
+			return nil
+		}
+		return giveWay()
+	}
+}
+
+func isDenial(err error, why guardian.Denial) bool {
+	denied, ok := errors.AsType[*guardian.Denied](err)
+	return ok && denied.Why == why
+}
+
+func (s *Streamer) advance(st *state) (err error) {
+	if st.Head.Number == 0 {
+		err = renameIfThere(s.path(segmentFile), s.path(firstFile))
+	} else {
+		err = errors.Join(os.WriteFile(s.path(segmentFile), nil, 0o600), s.remove(firstFile))
+	}
+	if err != nil {
+		return err
+	}
+
 	if err := st.confirmNext(); err != nil {
 		return err
 	}
-	if err := st.saveProgress(s.cfg.Dir); err != nil {
-		return err
-	}
 	s.note(*st, nil) // the files that follow may take long
-	return os.WriteFile(filepath.Join(s.cfg.Dir, segmentFile), nil, 0o600)
+	return st.saveProgress(s.cfg.Dir)
 }

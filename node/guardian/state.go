@@ -47,6 +47,15 @@ type state struct {
 	Plain  int64              `cbor:"18,keyasint,omitempty"` // bytes of the stream's rows before compression
 }
 
+// adopt notes another stream of this folder as its own.
+func (s *state) adopt(other state) {
+	s.Newest = max(s.newest(), other.newest())
+	s.Lineage.join(other.leaving())
+	s.Lineage.Left = slices.DeleteFunc(s.Lineage.Left, s.is)
+}
+
+func (s state) is(own ownStream) bool { return own.Head.Stream == s.Head.Stream }
+
 // guarded tells whether the guardian may have a backup: of the present stream, or of one before the office moved.
 func (s state) guarded() bool {
 	return s.Start != nil || s.Guardian != "" && len(s.Lineage.Left) > 0
@@ -71,7 +80,9 @@ func (s state) newest() int64 { return max(s.Newest, s.Head.Made) }
 
 const (
 	stateFile   = "state"
-	segmentFile = "segment"
+	segmentFile = "segment" // the one that waits
+	firstFile   = "first"   // the first, from its arrival until that of the second
+	firstNote   = "first.json"
 )
 
 // loadState reads the state. In the place of a damaged one it returns that of a node whose next stream is to begin.

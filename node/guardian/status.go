@@ -2,7 +2,6 @@ package guardian
 
 import (
 	"cmp"
-	"errors"
 	"time"
 
 	"motcua/replication"
@@ -26,7 +25,8 @@ type Status struct {
 	Disk *int64 `json:"disk_bytes,omitempty"`
 	// FullIn is the days until the quota or the guardian's disk is used up; nil if that is not in sight.
 	FullIn *int `json:"full_in_days,omitempty"`
-	// MovingTo is the guardian that is to take over. MoveProblem is why it has not, or why a former one is not freed.
+	// MovingTo is the guardian that is to take over, or the present one while a whole backup is on its way there.
+	// MoveProblem is why that has not arrived, or why a former guardian is not freed.
 	MovingTo    replication.Name `json:"moving_to,omitempty"`
 	MoveProblem string           `json:"move_problem,omitempty"`
 	// Alone tells that there is no guardian on another server than this node's.
@@ -47,6 +47,7 @@ func (s *Streamer) Status() Status {
 	if s.cfg.Wanted != nil && out.Guardian != "" {
 		out.MovingTo = s.cfg.Wanted(out.Guardian)
 	}
+	out.MovingTo = cmp.Or(out.MovingTo, s.target)
 	if s.room.Guardian == out.Guardian && out.Guardian != "" {
 		out.Bytes, out.Quota, out.FullIn = s.room.Last.Bytes, s.room.Last.Quota, s.room.fullIn()
 		out.Disk = s.room.Last.Disk
@@ -74,6 +75,5 @@ func (s *Streamer) note(st state, err error) {
 	if err != nil {
 		s.status.Problem = err.Error()
 	}
-	denied, _ := errors.AsType[*guardian.Denied](err)
-	s.full = denied != nil && denied.Why == guardian.Full
+	s.full = isDenial(err, guardian.Full)
 }

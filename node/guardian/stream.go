@@ -24,26 +24,27 @@ import (
 
 // The measures of streaming.
 const (
-	every   = time.Minute      // for which drafts and housekeeping may wait
-	longest = 10 * time.Minute // between attempts, where the guardian is out of reach
-	slack   = time.Hour        // sealed files are looked at again for so long: the clock may have stepped
-	reserve = 1 << 30          // bytes of the disk that the first segment of a stream, the whole store, needs
-	batch   = guardian.MaxNames / 2
+	every     = time.Minute      // for which drafts and housekeeping may wait
+	longest   = 10 * time.Minute // between attempts, where the guardian is out of reach
+	slack     = time.Hour        // sealed files are looked at again for so long: the clock may have stepped
+	reserve   = 1 << 30          // bytes of the disk that the first segment of a stream, the whole store, needs
+	largeFile = 1 << 20          // bytes, beyond which a segment is not read through during a visit
+	batch     = guardian.MaxNames / 2
 	// A guardian that has not taken anything for so long is left for another, which is given everything.
 	patience  = 72 * time.Hour
-	compactAt = 20_000    // segments of a stream, after which another begins: each costs a restore some time
 	keyEvery  = time.Hour // between exchanges of the province's key with somebody else than the guardian
 	firstWait = 2 * time.Second
 	// compareTime is for the first question after a start.
 	compareTime = 20 * time.Second
 )
 
-// errNewer breaks off a sealed file because something was written meanwhile, or is fetched back, which goes first. The
-// file goes on where it was.
+// errNewer breaks off a transfer because something was written meanwhile, or is fetched back, which goes first. The
+// transfer goes on where it was.
 var errNewer = errors.New("something newer goes first")
 
 var (
 	errNoGuardian = errors.New("no backup target is known on another server")
+	errLongCut    = errors.New("the next segment takes long to cut")
 	errUnwanted   = errors.New("another backup target was chosen meanwhile")
 )
 
@@ -99,7 +100,7 @@ type Streamer struct {
 	cfg Config
 	log *slog.Logger
 
-	visiting turn         // full during a conversation with the guardian
+	visiting *turn        // full during a conversation with the guardian
 	urgent   atomic.Int32 // files that somebody waits for
 	anew     atomic.Bool  // another stream is to begin
 	offerAll atomic.Bool  // all files are to be offered again
@@ -112,16 +113,18 @@ type Streamer struct {
 	// These are guarded by visiting.
 	offer     offer
 	confirmed confirmed
+	droppedAt uint64    // the rewrite after which the segments on this disk were deleted
 	met       time.Time // when the last round ended, by Config.Now; zero if it failed
 
 	unsent atomic.Bool             // work may wait for a round
 	failed atom.Pointer[time.Time] // when the job's last round failed; nil if it ended well
 
-	moving   sync.Mutex  // held during a move
-	next     *Streamer   // fills the guardian to which the backup moves
+	moving   *turn       // held during a move
+	next     *Streamer   // fills the second stream; nil in that streamer
+	present  *Streamer   // of such a streamer, while both have the same guardian
 	unwanted func() bool // of such a streamer: it is to break off
 
-	forgetting turn        // held during a purge; it guards the next two
+	forgetting *turn       // held during a purge; it guards the next two
 	cleared    []clearedAt // since this process began
 	begunAgain uint64      // the rewrite whose stream was begun again because it did not read back
 
@@ -129,7 +132,7 @@ type Streamer struct {
 	status Status
 	room   room
 	full   bool             // the guardian has refused the last round for lack of room
-	target replication.Name // to which the backup moves
+	target replication.Name // of the second stream
 	stuck  string           // why the last move has failed
 	stale  string           // what the last purge has left
 	well   time.Time        // when the guardian last took something or had everything, or when we began; monotonic
@@ -144,15 +147,13 @@ func New(cfg Config) (*Streamer, error) {
 		return nil, fmt.Errorf("open backup: %w", err)
 	}
 	s := &Streamer{visiting: newTurn(), forgetting: newTurn(), cfg: cfg, log: cfg.Log, well: time.Now()}
+	s.moving = newTurn()
 	s.found = new(job.Signal)
 	st, err := s.loadState()
 	if err != nil {
 		return nil, err
 	}
-	// A machine that is switched off each evening must lose patience too, but not before it has tried for a while.
-	if last := cmp.Or(st.Files, st.Head.Made); last > 0 {
-		s.well = s.well.Add(-min(max(0, cfg.Now().Sub(time.Unix(last, 0))), patience-time.Hour))
-	}
+	s.resumePatience(st)
 	s.note(st, nil)
 	if s.roomFile().Load(&s.room) != nil {
 		s.room = room{} // the forecast begins again
@@ -160,7 +161,15 @@ func New(cfg Config) (*Streamer, error) {
 	s.next = s.mover()
 	next, err := s.next.loadState()
 	s.target = next.Guardian
+	s.next.resumePatience(next)
 	return s, err
+}
+
+// resumePatience lets a machine that is switched off each evening lose patience too, once it has tried for a while.
+func (s *Streamer) resumePatience(st state) {
+	if last := cmp.Or(st.Files, st.Head.Made); last > 0 {
+		s.well = s.well.Add(-min(max(0, s.cfg.Now().Sub(time.Unix(last, 0))), patience-time.Hour))
+	}
 }
 
 // Jobs stream the backup, have guardians delete what was destroyed, and offer the province's key to possible guardians

@@ -1,6 +1,7 @@
 package server
 
 import (
+	"errors"
 	"os"
 	"path/filepath"
 	"strings"
@@ -82,7 +83,7 @@ func TestALaterBackupOutlivesFailuresAndFurtherStreams(t *testing.T) {
 		for range 5 {
 			time.Sleep(2 * time.Second)
 			m.node.backup.BeginAnew()
-			err = m.node.backup.Round(t.Context())
+			err = errors.Join(m.node.backup.Round(t.Context()), m.node.backup.Move(t.Context()))
 		}
 		if err == nil {
 			t.Error("further streams have pushed the later one out")
