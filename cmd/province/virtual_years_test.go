@@ -71,14 +71,19 @@ func TestTenYearsOfACommune(t *testing.T) {
 		w.found()
 		d := beginDecade(w)
 		aprils := map[int]func(){
-			2030: d.portalIsCutOff, 2031: d.powerFails, 2032: d.anOldDiskComesBack, 2033: d.theOfficeBurns,
+			2030: d.portalIsCutOff, 2031: d.powerFails, 2033: d.theOfficeBurns,
 		}
 		for d.year = firstYear; d.year <= lastYear; d.year++ {
 			d.day("03-02", d.march)
 			if d.year == 2030 {
 				d.day("04-04", d.askedOfficeIsCutOff)
 			}
-			d.day("04-06", func() {
+			settled := "04-06"
+			if d.year == 2032 {
+				d.day(settled, d.anOldDiskComesBack)
+				settled = "04-07"
+			}
+			d.day(settled, func() {
 				if happens := aprils[d.year]; happens != nil {
 					happens()
 				}
@@ -275,6 +280,8 @@ func (d *decade) powerFails() {
 	d.start(d.machines["dir-2"])
 }
 
+// anOldDiskComesBack takes a day of its own. The disk may be rewritten for the certificate before its later backup
+// brings further deletions, and a database is rewritten only once a day.
 func (d *decade) anOldDiskComesBack() {
 	m, old := d.machines[string(dienAn)], filepath.Join(d.t.TempDir(), "node")
 	d.off(m)
@@ -287,6 +294,8 @@ func (d *decade) anOldDiskComesBack() {
 	if d.startOffline(m); d.buried(d.node(dienAn)) == nil {
 		d.t.Fatal("the old disk knows what came later")
 	}
+	d.until("the certificate is obeyed", d.buried, dienAn)
+	time.Sleep(time.Hour)
 }
 
 // theOfficeBurns when its certificate is filed, and comes back as it was in March.

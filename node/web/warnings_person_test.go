@@ -62,7 +62,7 @@ func TestADraftThatTheIndexHasMissedCountsAfterAStart(t *testing.T) {
 
 	// Release 0.6 saves a draft without a term, and the cursor is past the dossier.
 	all := func(*store.Tx, store.Stored) (bool, error) { return true, nil }
-	must(t, lifecycle.DeleteWhere(t.Context(), n.Store, store.BookPlace("subjects/terms"), all))
+	must(t, lifecycle.DeleteWhere(t.Context(), n.Store, store.BookPlace("subjects/terms"), all, lifecycle.NoteExpiry))
 	b.get(first).omits(askedTwice)
 
 	must(t, n.job("search/persons").Start(t.Context()))
