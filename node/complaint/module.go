@@ -1,6 +1,8 @@
 package complaint
 
 import (
+	"slices"
+
 	"motcua/directory"
 	"motcua/node/internal/module"
 	"motcua/node/internal/records/lifecycle"
@@ -49,6 +51,7 @@ func (r *Register) tables() []lifecycle.Table {
 			Kept:   lifecycle.Scheduled(retention.Complaints, r.Aged()),
 			Merger: lifecycle.ReadOnly,
 			Loss:   lifecycle.Deposited(lostForwards.Put).AndLost(lost.Advice),
+			Rejoin: rejoinCase,
 		},
 		{
 			Place:   lifecycle.Book(counted),
@@ -61,4 +64,22 @@ func (r *Register) tables() []lifecycle.Table {
 			Loss:    lost,
 		},
 	}
+}
+
+// rejoinCase is the [lifecycle.Rejoin] of cases. A case only grows, so one that continues the other is no conflict.
+func rejoinCase(_ *store.Tx, v store.Versions) (settled bool, _ error) {
+	ours, errOurs := store.DecodeBytes[Case](v.Ours)
+	theirs, err := store.DecodeBytes[Case](v.Theirs)
+	if errOurs != nil || err != nil { // one side lacks it
+		return false, nil
+	}
+
+	common := min(len(ours.Entries), len(theirs.Entries))
+	switch {
+	case !slices.Equal(ours.Entries[:common], theirs.Entries[:common]):
+		return false, nil
+	case len(theirs.Entries) > common:
+		return true, v.Take()
+	}
+	return true, nil
 }

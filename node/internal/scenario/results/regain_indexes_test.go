@@ -39,6 +39,22 @@ func TestALateBackupHidesNoUnansweredComplaint(t *testing.T) {
 	o.hasWaitingComplaints(1)
 }
 
+func TestALateBackupThatOnlyContinuesAComplaintIsNoConflict(t *testing.T) {
+	o := newOffice(t)
+	code := o.filesComplaint()
+	do := func(e complaint.Entry) { must(t, o.Complaints.Do(t.Context(), o.head, code, e, "")) }
+
+	backedUp := o.copyStore()
+	do(complaint.Entry{Act: complaint.AskMore, Text: "Hồ sơ nào?"}) // both disks have it, and their common backup not
+	later := o.forgets(func() { do(complaint.Entry{Act: complaint.Answer, Text: "Đã sửa", Finding: complaint.Right}) })
+	later.Base = backedUp
+
+	if conflicts := o.takes(later); len(conflicts) != 0 {
+		t.Errorf("conflicts = %q, want none", conflicts)
+	}
+	o.hasWaitingComplaints(0)
+}
+
 func TestTheAuditFindsAWrongIndexAndTheNodeMakesItAgain(t *testing.T) {
 	o := newOffice(t)
 	o.filesComplaint()
