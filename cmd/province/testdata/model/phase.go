@@ -173,7 +173,7 @@ func signs(event string) bool {
 
 var endings = map[string]string{
 	"refused": "refused", "stopped": "stopped", "discontinued": "stopped", "procedure_changed": "procedure_changed",
-	"returned": "returned", "collected": "returned", "served": "served",
+	"returned": "returned", "served": "served",
 }
 
 // followOwn follows an event of the office that has the dossier.
