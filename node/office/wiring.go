@@ -124,7 +124,7 @@ func assemble(c Config) *Office {
 			Rights: &o.Rights, Staff: &o.Staff, Looks: &o.Looks, Plots: onLand, Auditor: &o.Auditor, Batches: batches,
 			Trays: &o.Trays, Issuer: &o.Issuer, Files: &o.Mender, Pointers: &o.Whom.Pointers,
 			Fees: corrector{&o.Acts}, Outgoing: register, Ledger: &o.Ledger,
-			Post: &o.Post, Wake: func(to replication.Name) { o.Post.Wake(to) },
+			Post: wakingPost{&o.Post},
 		})
 	)
 	*o = Office{
@@ -444,3 +444,8 @@ func (o *Office) centrePortal() string {
 	}
 	return node.Portal
 }
+
+// wakingPost offers the post's courier as a method.
+type wakingPost struct{ *Post }
+
+func (p wakingPost) Wake(to replication.Name) { p.Post.Wake(to) }

@@ -1,7 +1,6 @@
 package personfact
 
 import (
-	"bytes"
 	"cmp"
 	"context"
 	"encoding/json"
@@ -24,8 +23,8 @@ import (
 // ready, and it is safe for concurrent use.
 type Finder struct {
 	mu     sync.Mutex
-	offers []byte // the annex that the table was made with
-	table  table
+	offers string // the annex that the table was made with
+	table  *table
 	name   string // of the table's terms in the index
 }
 
@@ -38,14 +37,14 @@ func (x *Finder) current(o Office) (table, subjects.Follower) {
 
 	x.mu.Lock()
 	defer x.mu.Unlock()
-	if x.name == "" || !bytes.Equal(offers.Body, x.offers) {
-		x.offers = offers.Body
-		x.table = tableWith(offers.Body)
+	if x.name == "" || string(offers.Body) != x.offers {
+		x.offers = string(offers.Body)
+		x.table = new(tableWith(offers.Body))
 		sources, _ := json.Marshal(x.table.Sources) // plain data
 		x.name = "persons/" + digest.Of(append(sources, termPrefix...)).Short()
 	}
 
-	t := x.table
+	t := *x.table
 	terms := func(row store.Row) ([]string, int64, error) {
 		all, err := o.termsOf(t, row)
 		return all, 0, err

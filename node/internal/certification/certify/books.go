@@ -76,11 +76,11 @@ type Config struct {
 		CompareIfUnsure(context.Context) error
 		FoundOld(context.Context) error
 	}
-	// Post packs a message, and Wake has it carried once it is committed.
+	// Post packs a message, and has it carried once it is committed.
 	Post interface {
 		Send(ctx context.Context, c *ledger.Change, to, topic string, body any, files ...dossier.Attachment) error
+		Wake(replication.Name)
 	}
-	Wake    func(replication.Name)
 	Batches interface {
 		Do(ctx context.Context, actor directory.Account, k act.Kind, chain digest.Digest, token string,
 			decide func(*ledger.Batch, dossier.Act) error) error

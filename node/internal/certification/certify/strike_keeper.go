@@ -33,7 +33,7 @@ func (b *Books) tellWriter(ctx context.Context, fact struck) (message ledger.Cha
 
 func (b *Books) wakeWriter() {
 	if b.from != "" {
-		b.Wake(replication.Name(b.from))
+		b.Post.Wake(replication.Name(b.from))
 	}
 }
 
