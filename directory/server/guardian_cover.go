@@ -13,7 +13,7 @@ import (
 )
 
 const (
-	// coverAge is for how long after its enrolment a machine waits for the directory's backup.
+	// coverAge is for how long after its enrolment or change of keys a machine waits for the directory's backup.
 	coverAge = 2 * watchLatest
 	// coverTime bounds that wait. The machine gives up after two minutes.
 	coverTime = time.Minute
@@ -21,6 +21,7 @@ const (
 
 // coverMachine backs the directory up before a machine that has just enrolled fetches its office's backup. A restored
 // office skips numbers for each earlier machine, so a directory that forgets one lets it repeat them.
+// It does the same before a machine signs with other keys, which a directory that lacks them takes for damage.
 // A failure is only logged: a full store must not keep an office closed.
 func (w *storeWatch) coverMachine(ctx context.Context, store, office replication.Name) {
 	s, _ := w.policy.get(false).Store(store)
@@ -30,7 +31,7 @@ func (w *storeWatch) coverMachine(ctx context.Context, store, office replication
 	var index uint64
 	w.policy.store.lookOrLog("nodes", func(r state.Reader) error {
 		n, _, err := state.NodeOf(r, directory.OfficeCode(office))
-		if err != nil || w.policy.now().Sub(time.Unix(n.Enrolled, 0)) > coverAge {
+		if err != nil || w.policy.now().Sub(time.Unix(max(n.Enrolled, n.Rotated), 0)) > coverAge {
 			return err
 		}
 		index, err = state.PublicIndex(r)

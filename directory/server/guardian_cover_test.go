@@ -20,6 +20,7 @@ import (
 	"motcua/directory/server"
 	"motcua/replication"
 	"motcua/replication/guardian"
+	"motcua/replication/link"
 )
 
 // pilot is one server that keeps the directory's backup on a disk.
@@ -245,5 +246,31 @@ func TestDossiersAreBackedUpHourlyAndAllElseAtOnce(t *testing.T) {
 		must[server.Published](p.world, "dir-1", http.MethodPost, "/publish", tables)
 		time.Sleep(time.Minute)
 		wantAll("a publication")
+	})
+}
+
+func TestTheDirectorysBackupHasAKeyBeforeThatSignsInTheStore(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		p := newPilot(t)
+		n := p.join(commune, 1)
+		time.Sleep(time.Hour + time.Second)
+
+		next := newIdentity(t)
+		rotation, err := directory.SignRotation(p.genesis.Digest(), commune, n.id, next)
+		p.check(err)
+		_, err = n.Rotate(t.Context(), rotation)
+		p.check(err)
+		before := p.newest()
+
+		n.link.Close()
+		n.link, err = link.New(link.Config{
+			Name: replication.Name(commune), Identity: next, Resolver: n.replica, Conn: p.net.Listen("10.0.1.9:7400"),
+		})
+		p.check(err)
+		time.Sleep(3 * time.Second) // for the edition with that key
+		p.check(n.reachStore("dir-1"))
+		if p.newest() == before {
+			t.Errorf("the newest backup is %v, as before the key", before)
+		}
 	})
 }
