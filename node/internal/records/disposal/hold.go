@@ -115,7 +115,7 @@ func (j *judge) hold(t *store.Tx, r store.Row) (Reason, error) {
 		return Ordered, err
 	case j.disputed[r.Code] || j.disputed[r.Alias]:
 		return Disputed, nil
-	case !dossier.Status(r.Status).Ended():
+	case !dossier.Status(r.Status).Ended(), ledger.ClockRuns(&r): // a certification may still be unsigned
 		return Open, nil
 	case j.unpaid(r):
 		return Unpaid, nil

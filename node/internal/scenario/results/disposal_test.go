@@ -517,3 +517,13 @@ func TestADestroyedDossierCountsOnceAtItsOfficeInCharge(t *testing.T) {
 		}
 	}
 }
+
+func TestAnUnsignedCertificationIsNotDestroyed(t *testing.T) {
+	s := newStory(t)
+	s.Certifying().CertifiesCopies("Học bạ")
+	s.on("2030-03-02")
+
+	if due := s.due()[dossiers]; due.Free != 0 || due.Held != 1 {
+		t.Errorf("due = %+v, want one dossier that is held", due)
+	}
+}
