@@ -147,8 +147,21 @@ func (r *deskRun) signIn(ctx context.Context) error {
 	}
 	r.browser = https.ClientOptions{Redirects: true, Cookies: jar}.Client()
 	form := url.Values{"login": {string(officerID(0))}, "password": {r.password}}
-	return r.load(ctx, deskPage{path: "/sign-in", form: form})
+	if err := r.load(ctx, deskPage{path: "/sign-in", form: form}); err != nil {
+		return err
+	}
+
+	r.Progress("wait while the node indexes what was filled in")
+	for end := time.Now().Add(time.Minute + time.Duration(r.size)*indexTime); ; pause(ctx, time.Second) {
+		err := r.load(ctx, deskPage{path: "/offers", sums: true})
+		if err == nil || ctx.Err() != nil || time.Now().After(end) {
+			return err
+		}
+	}
 }
+
+// indexTime bounds the indexing of one dossier.
+const indexTime = 5 * time.Millisecond
 
 // deskPage is a path below the desk, with the form that is sent there, if any.
 type deskPage struct {
