@@ -27,8 +27,11 @@ func guardians(b guardian.Status) (out []Finding) {
 	switch {
 	case b.MoveProblem != "":
 		out = append(out, Found("guardian", Doubt,
-			Say("the change of backup target waits: %s", "việc đổi nơi giữ bản sao lưu đang chờ: %s", b.MoveProblem),
+			Say("a full backup or a change of target waits: %s",
+				"việc sao lưu toàn bộ hoặc đổi nơi giữ đang chờ: %s", b.MoveProblem),
 			Say("see manual/province/backup-and-recovery.md", "xem manual/province/backup-and-recovery.md")))
+	case b.MovingTo != "" && b.MovingTo == b.Guardian:
+		out = append(out, Found("guardian", Fine, Say("a full backup is on its way", "đang gửi bản sao lưu toàn bộ")))
 	case b.MovingTo != "":
 		out = append(out, Found("guardian", Fine,
 			Say("the backup is moving to %s", "bản sao lưu đang chuyển sang %s", b.MovingTo)))

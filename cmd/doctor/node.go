@@ -190,7 +190,7 @@ func backup(b guardian.Status, now time.Time) Finding {
 			Say("if it stays so, the province has none and makes one: motcua recovery init",
 				"nếu vẫn vậy thì tỉnh chưa có khóa và cần tạo: motcua recovery init"))
 	case b.Until.IsZero():
-		return Found("backup", Doubt, Say("not begun", "chưa bắt đầu"), todo)
+		return Found("backup", Doubt, Say("not complete yet", "chưa hoàn tất"), todo)
 	case b.Problem != "" && old > tooOldBackup:
 		return Found("backup", Wrong, words, todo)
 	case b.Problem != "":

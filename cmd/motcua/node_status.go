@@ -120,14 +120,18 @@ func backupWords(b guardian.Status) string {
 	case b.Key == 0:
 		return "none: the province has no key for backups yet (motcua recovery init)"
 	case b.Until.IsZero():
-		return "not begun: " + cli.Dash(b.Problem)
+		return "not complete yet: " + cli.Dash(b.Problem)
 	}
 	until := b.Until
 	if b.Files.After(until) { // nothing was written in between
 		until = b.Files
 	}
 	words := fmt.Sprintf("at %s, up to %s", b.Guardian, shortTime(until))
-	if b.MovingTo != "" {
+	switch b.MovingTo {
+	case "":
+	case b.Guardian:
+		words += "; a full backup is on its way"
+	default:
 		words += "; moving to " + string(b.MovingTo)
 	}
 	if b.FullIn != nil {

@@ -96,6 +96,9 @@ func (v overview) print(w io.Writer) {
 		if o.FullIn != nil {
 			full = strconv.Itoa(*o.FullIn) + " days"
 		}
+		if o.MovingTo == o.Guardian && o.Guardian != "" {
+			o.MovingTo = "(full backup)"
+		}
 		fmt.Fprintf(t, "%s\t%s\t%s\t%.1f\t%s\t%s\n", o.Office, cli.Dash(o.Guardian), cli.Dash(o.MovingTo),
 			float64(o.Bytes)/(1<<30), full, o.Name)
 	}
