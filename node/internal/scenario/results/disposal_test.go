@@ -520,10 +520,10 @@ func TestADestroyedDossierCountsOnceAtItsOfficeInCharge(t *testing.T) {
 
 func TestAnUnsignedCertificationIsNotDestroyed(t *testing.T) {
 	s := newStory(t)
-	s.Certifying().CertifiesCopies("Học bạ")
+	entry := s.Certifying().CertifiesCopies("Học bạ")
 	s.on("2030-03-02")
 
-	if due := s.due()[dossiers]; due.Free != 0 || due.Held != 1 {
-		t.Errorf("due = %+v, want one dossier that is held", due)
+	if fate, _, err := s.n.Disposal.FateOf(entry.Chain); fate.Hold != disposal.Open || err != nil {
+		t.Errorf("hold = %q, %v; want %q", fate.Hold, err, disposal.Open)
 	}
 }
