@@ -72,7 +72,7 @@ const hardwarePage = manualFolder + "province/installing.md"
 func TestTheHardwareHasTheMeasuredMemory(t *testing.T) {
 	sources := map[string]string{
 		"a commune":                              "evening: anonymous memory of a commune",
-		"a large ward":                           "export to Parquet: peak memory",
+		"a large ward":                           "rewrite: peak memory",
 		"a host of 80 communes":                  "memory of the host in the evening",
 		"each directory server, without backups": "evening: memory of a directory server",
 	}
