@@ -62,7 +62,7 @@ func (y Years) Measure(ctx context.Context, c Config, emit func(Measure) error) 
 	}
 	parts := []func(context.Context) error{r.fill}
 	if y.Pages {
-		parts = append(parts, r.signIn, r.starts, r.pages, r.crash)
+		parts = append(parts, r.prepare, r.starts, r.pages, r.crash)
 	}
 	if y.Readings {
 		parts = append(parts, r.readings)
@@ -136,18 +136,22 @@ func (r *deskRun) crash(ctx context.Context) error {
 		Measure{Name: "first act after a crash", Unit: "s", Value: round(time.Since(began).Seconds())})
 }
 
-// signIn comes before the last start, so that it prepares nothing for the first request.
 func (r *deskRun) signIn(ctx context.Context) error {
-	if _, err := r.start(); err != nil {
-		return err
-	}
 	jar, err := cookiejar.New(nil)
 	if err != nil {
 		return err
 	}
 	r.browser = https.ClientOptions{Redirects: true, Cookies: jar}.Client()
 	form := url.Values{"login": {string(officerID(0))}, "password": {r.password}}
-	if err := r.load(ctx, deskPage{path: "/sign-in", form: form}); err != nil {
+	return r.load(ctx, deskPage{path: "/sign-in", form: form})
+}
+
+// prepare comes before the last start, so that it leaves nothing in memory for the first request.
+func (r *deskRun) prepare(ctx context.Context) error {
+	if _, err := r.start(); err != nil {
+		return err
+	}
+	if err := r.signIn(ctx); err != nil {
 		return err
 	}
 
