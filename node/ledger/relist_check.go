@@ -14,6 +14,10 @@ func (l *Ledger) Mislisted(t *store.Tx, stored store.Row) (bool, error) {
 		return false, err
 	}
 
+	if l.HasClosed() && hasEnded(&stored) { // it is about to leave, and the closing has ended its bill without an event
+		return false, nil
+	}
+
 	want, err := l.listingOf(t, stored, following)
 	if err != nil || want.carried || keeperIn(&want.Row) != string(l.Code) || isRerouted(&stored, &want.Row) {
 		return false, UnlessDamaged(err) // the chain has its own check
