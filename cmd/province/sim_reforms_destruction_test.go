@@ -100,6 +100,10 @@ func (t *turn) approveList() {
 	d := pick(t, t.dossiers, func(d *toldDossier) bool {
 		return !d.ended.IsZero() && !d.doomed && !isLasting(d.procedure)
 	})
+	t.try(func() { // an unsigned certification holds its dossier
+		keeper, _ := t.booksOf(d.keeper)
+		t.signPiles(keeper, func(string) bool { return true })
+	})
 	if due := directory.Date(fmt.Sprint(d.ended.Year()+shortRetentionYears+1, "-01-04")); today() < due {
 		t.sleepUntil(due)
 	}
