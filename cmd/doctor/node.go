@@ -85,8 +85,9 @@ func reach(s server.Status) Finding {
 	case !s.Line:
 		return Found("line", Doubt, Say(
 			"disconnected by hand, as a drill", "đang ngắt để diễn tập"), verbatim("motcua demo heal"))
-	case len(s.Connected) == 0 && s.Seen == 0:
-		return Found("line", Wrong, Say("no other machine answers", "không máy nào khác trả lời"), todo)
+	case len(s.Connected) == 0:
+		return Found("line", Wrong,
+			Say("offline: no other machine answers", "mất kết nối: không máy nào khác trả lời"), todo)
 	case !s.Directory:
 		return Found("line", Doubt, Say("%d machines answer, and no server of the directory",
 			"%d máy trả lời, nhưng không có máy chủ danh bạ nào", s.Seen), todo)

@@ -77,6 +77,9 @@ func nextRun(j job.Status, now time.Time) string {
 }
 
 func lastError(j job.Status, now time.Time) string {
+	if j.Offline {
+		return "waits for the connection"
+	}
 	switch j.Failures {
 	case 0:
 		return fmt.Sprintf("%s ago, over: %s", inOneUnit(now.Sub(j.ErrorAt)), j.Error)

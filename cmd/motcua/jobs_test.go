@@ -38,3 +38,24 @@ notices/sms    20 s ago  running 0 s  FAILED: refused
 		t.Error(got)
 	}
 }
+
+func TestAnOfflineNodeSaysSoOnce(t *testing.T) {
+	s := healthyNode()
+	s.Connected, s.Directory = nil, false // gossip has not noticed yet
+	s.Jobs = []job.Status{
+		{Name: "accounts/staff", Failures: 2, Error: "no server can be reached", Offline: true},
+		{Name: "store/tend", Failures: 1, Error: "the disk is full"},
+	}
+	var out strings.Builder
+	printNodeStatus(&out, s)
+
+	got := strings.Join(strings.Fields(out.String()), " ")
+	for _, want := range []string{"ERROR: connection: offline", "connection offline", "job store/tend: FAILED"} {
+		if !strings.Contains(got, want) {
+			t.Errorf("the status lacks %q:\n%s", want, &out)
+		}
+	}
+	if strings.Contains(got, "accounts/staff") {
+		t.Errorf("the status names a job that only waits for the connection:\n%s", &out)
+	}
+}

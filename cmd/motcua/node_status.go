@@ -60,7 +60,7 @@ func printNodeStatus(w io.Writer, s server.Status) {
 	}
 	fmt.Fprintf(t, "running since\t%s\n", time.Unix(s.Started, 0).In(directory.Zone).Format("02/01/2006 15:04"))
 	fmt.Fprintf(t, "portal\t%s\nfingerprint\t%s\n", s.Portal, s.Fingerprint)
-	fmt.Fprintf(t, "connection\t%s\n", upOrDown(true, s.Line))
+	fmt.Fprintf(t, "connection\t%s\n", upOrDown(true, s.Line && len(s.Connected) > 0))
 	fmt.Fprintf(t, "connected to\t%s\n", cli.Dash(strings.Join(s.Connected, " ")))
 	fmt.Fprintf(t, "edition\t%d\ntransfers waiting\t%d\n", s.Edition, s.Waiting)
 	if s.Keys.Revoked {
@@ -98,7 +98,7 @@ func nodeProblems(s server.Status, now time.Time) []string {
 		}
 	}
 	for _, j := range s.Jobs {
-		if j.Failures > 0 {
+		if j.Failures > 0 && !j.Offline {
 			warnings = append(warnings, "WARNING: job "+j.Name+": "+lastError(j, now))
 		}
 	}

@@ -11,6 +11,9 @@ import (
 
 // Runner runs jobs and tells how they are. It is safe for concurrent use.
 type Runner struct {
+	// Offline tells whether a job's error only says that the machine is offline. It may be nil. Set it before any use.
+	Offline func(error) bool
+
 	log   *slog.Logger
 	fatal func() bool
 
@@ -52,7 +55,7 @@ func (r *Runner) add(j Job) *record {
 	if r.records[j.Name] != nil {
 		panic("job: two jobs are named " + j.Name)
 	}
-	r.records[j.Name] = &record{log: r.log, quiet: j.Quiet, status: Status{Name: j.Name}}
+	r.records[j.Name] = &record{log: r.log, quiet: j.Quiet, offline: r.Offline, status: Status{Name: j.Name}}
 	return r.records[j.Name]
 }
 

@@ -27,6 +27,8 @@ type Status struct {
 	// Error is the last error, on one line and cut short, and ErrorAt its time. They stay after a success.
 	Error   string    `json:"error,omitempty"`
 	ErrorAt time.Time `json:"errorAt,omitzero"`
+	// Offline is set if the last pass has failed only because the machine was offline: see [Runner.Offline].
+	Offline bool `json:"offline,omitempty"`
 }
 
 const (
@@ -36,12 +38,14 @@ const (
 
 // record keeps the status of one job, and logs its failures.
 type record struct {
-	log   *slog.Logger
-	quiet bool
-	hurry Signal
+	log     *slog.Logger
+	quiet   bool
+	offline func(error) bool
+	hurry   Signal
 
 	mu     sync.Mutex
 	status Status
+	err    error // of the last pass that failed
 	// What was logged since the last success.
 	logged   string
 	loggedAt time.Time
@@ -51,8 +55,12 @@ type record struct {
 func (r *record) read() Status {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	return r.status
+	s := r.status
+	s.Offline = s.Failures > 0 && (s.Offline || r.isOffline()) // a job may fail before the outage is noticed
+	return s
 }
+
+func (r *record) isOffline() bool { return r.offline != nil && r.offline(r.err) }
 
 func (r *record) plan(next time.Time) {
 	r.mu.Lock()
@@ -96,6 +104,8 @@ func (r *record) fail(err error) {
 	if len(text) > maxError {
 		text = append(text[:maxError-1], '…')
 	}
+	r.err = err
+	r.status.Offline = r.isOffline()
 	r.status.Failures++
 	r.status.Error, r.status.ErrorAt = string(text), r.status.Last
 }

@@ -42,6 +42,7 @@ func (r *Reach) NoteDown(cut bool) {
 	r.line.watched, r.line.cut = true, cut
 	if r.line.down.IsZero() {
 		r.line.down = time.Now()
+		r.Log.Warn("offline: the directory does not answer")
 	}
 }
 
@@ -54,6 +55,7 @@ func (r *Reach) noteWord(who replication.Name) {
 	}
 	if _, isOffice := r.Directory.Office(directory.OfficeCode(who)); !isOffice {
 		r.line.down = time.Time{}
+		r.Log.Info("online again")
 		r.Poke()
 	}
 }

@@ -1,9 +1,12 @@
 package server
 
 import (
+	"errors"
 	"slices"
 
 	"motcua/crypto/identity"
+	"motcua/directory"
+	"motcua/replication/link"
 )
 
 // Revoked tells whether this machine's key is revoked: by the edition at hand, or by what a server of the directory
@@ -19,8 +22,20 @@ func (n *Server) Reach() (up, known int) {
 	if _, enrolled := n.replica.Node(n.enrolment.Office); enrolled {
 		known--
 	}
+	if len(n.link.Connected()) == 0 {
+		return 0, known
+	}
 	return n.gossip.Count(), known
 }
 
-// DirectoryInReach tells whether a server of the directory answers at present.
-func (n *Server) DirectoryInReach() bool { return slices.ContainsFunc(n.servers(), n.gossip.IsUp) }
+// DirectoryInReach tells whether a server of the directory answers at present. It goes by the open connections,
+// because gossip takes minutes to notice an outage.
+func (n *Server) DirectoryInReach() bool {
+	return slices.ContainsFunc(n.link.Connected(), n.replica.IsMember)
+}
+
+// isOutage tells whether an error only says that this node is offline.
+func (n *Server) isOutage(err error) bool {
+	unanswered := errors.Is(err, link.ErrUnreachable) || directory.CodeOf(err) == directory.NoLeader
+	return unanswered && !n.DirectoryInReach()
+}

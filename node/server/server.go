@@ -113,10 +113,12 @@ type parts struct {
 }
 
 func newServer(p *parts, g *gossip.Gossip, keys *rotation, opened closers) *Server {
-	return &Server{
+	n := &Server{
 		parts: p, gossip: g, rotation: keys, settings: settings{p}, tools: tools{p},
 		jobs: job.NewStrictRunner(p.log, p.updates.OnProbation), ready: make(chan struct{}), opened: opened,
 	}
+	n.jobs.Offline = n.isOutage
+	return n
 }
 
 // Prove signs a session anew, in which a second factor was just shown.

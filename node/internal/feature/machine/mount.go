@@ -38,8 +38,9 @@ func Mount(h *site.Host, atDesk *desk.Feature) {
 	atDesk.Slots.Today.Add(p.addLines)
 }
 
-// cards has one card for each finding of a grade. Known is false before the server was judged.
-func (p *pages) cards(c *site.Request, grade health.Grade) (cards []ui.Card, known bool) {
+// cards has one card for each finding of a grade, except those with some English names. Known is false before the
+// server was judged.
+func (p *pages) cards(c *site.Request, grade health.Grade, except ...string) (cards []ui.Card, known bool) {
 	var all []health.Finding
 	if node, ok := p.line.(judged); ok {
 		all, known = node.Findings()
@@ -47,7 +48,7 @@ func (p *pages) cards(c *site.Request, grade health.Grade) (cards []ui.Card, kno
 
 	lang := string(c.Lang)
 	for _, f := range all {
-		if f.Grade != grade {
+		if f.Grade != grade || slices.Contains(except, f.Name.EN) {
 			continue
 		}
 		card := ui.Card{Title: capital(f.Name.In(lang)), Lines: []string{capital(f.Words.In(lang))}}
@@ -75,7 +76,7 @@ func (p *pages) addLines(c *site.Request, s desk.StaffSlot[desk.Today]) error {
 	}
 
 	add := func(lines *[]ui.Link, grade health.Grade, key string) {
-		cards, _ := p.cards(c, grade)
+		cards, _ := p.cards(c, grade, "connection") // every page says that it is offline
 		var names []string
 		for _, card := range cards {
 			names = append(names, card.Title)
