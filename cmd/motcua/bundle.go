@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -37,6 +38,13 @@ func addNodeFlags(c *cli.Command) nodeFlags {
 	}
 }
 
+// addBundleFlags are the flags of a node, whose folder may also be a directory server's.
+func addBundleFlags(c *cli.Command) nodeFlags {
+	f := addNodeFlags(c)
+	c.Flags.Lookup("data").Usage = "`folder` of the running node, or of a directory server"
+	return f
+}
+
 // nodeClient adds the flags that name a node, for the commands of other packages.
 func nodeClient(c *cli.Command) func(context.Context, string) (*admin.Client, error) {
 	return addNodeFlags(c).client
@@ -58,9 +66,11 @@ func bundleWriteCommand() *cli.Command {
 	c := cli.New("bundle write", "FOLDER",
 		"write what waits for other offices, and the receipts owed to them, onto a USB drive",
 		"motcua bundle write --data /var/lib/motcua/node /media/usb\n"+
-			"motcua bundle write --data /var/lib/motcua/node --size 7000 --part 2 /media/usb")
-	node := addNodeFlags(c)
-	to := c.Flags.String("to", "", "only for these `offices`, separated by commas (default: all)")
+			"motcua bundle write --data /var/lib/motcua/node --size 7000 --part 2 /media/usb\n"+
+			"motcua bundle write --data /var/lib/motcua/directory --to H32.22651 /media/usb")
+	node := addBundleFlags(c)
+	to := c.Flags.String("to", "",
+		"only for these `offices`, separated by commas (default: all; a directory server needs one)")
 	size := c.Flags.Int("size", 0,
 		"divide it among several USB drives that hold so many `MiB` each (default: one bundle)")
 	part := c.Flags.Int("part", 1, "which `number` of them to write")
@@ -115,10 +125,17 @@ func (f nodeFlags) offices(ctx context.Context, to string) ([]string, error) {
 func writeBundle(
 	ctx context.Context, std cli.Stdio, tool *admin.Client, what url.Values, dir string,
 ) (path string, rep bundle.Report, err error) {
-	var s server.Status
+	var s struct { // of a node or a directory server
+		Office, Name string
+		Servers      []struct{}
+	}
 	if err := tool.Get(ctx, "/status", &s); err != nil {
 		return "", rep, err
 	}
+	if len(s.Servers) > 1 {
+		fmt.Fprintln(std.Err, "Other directory servers may keep further transfers: repeat this on each.")
+	}
+
 	body, size, err := tool.Stream(ctx, http.MethodGet, "/bundle?"+what.Encode(), "", nil)
 	if err != nil {
 		return "", rep, err
@@ -126,13 +143,15 @@ func writeBundle(
 	defer body.Close()
 	b := provincecmd.NewBar(std, "writing, KiB", int((max(size, 0)+1023)>>10))
 	defer b.End()
-	return bundle.Save(dir, replication.Name(s.Office), time.Now().In(directory.Zone), &barred{r: body, bar: b})
+	writer := replication.Name(cmp.Or(s.Office, s.Name))
+	return bundle.Save(dir, writer, time.Now().In(directory.Zone), &barred{r: body, bar: b})
 }
 
 func bundleReadCommand() *cli.Command {
-	c := cli.New("bundle read", "FILE|FOLDER…", "import this office's transfers from a USB drive",
+	c := cli.New("bundle read", "FILE|FOLDER…",
+		"import transfers from a USB drive, and send on those of an offline office",
 		"motcua bundle read --data /var/lib/motcua/node /media/usb")
-	node := addNodeFlags(c)
+	node := addBundleFlags(c)
 	asJSON := c.Flags.Bool("json", false, "print JSON, for programs")
 	c.Run = func(ctx context.Context, std cli.Stdio, args []string) error {
 		if len(args) == 0 {
@@ -204,6 +223,9 @@ func readBundles(ctx context.Context, std cli.Stdio, tool *admin.Client, files [
 		}
 		if !asJSON && rep.Files > 0 {
 			fmt.Fprintf(std.Out, "%d form files or earlier versions taken\n", rep.Files)
+		}
+		if !asJSON && rep.Roster {
+			fmt.Fprintln(std.Out, "accounts of the staff updated")
 		}
 		for _, f := range rep.Faults {
 			errs = append(errs, fmt.Errorf("%s: %s", path, f))

@@ -475,9 +475,11 @@ func (j *journey) carry(from, to string) {
 			j.t.Fatalf("motcua %s: exit %d, want exit 0 and %q\n%s%s", strings.Join(step.line, " "), code, step.says, out, errs)
 		}
 	}
-	if code, _, errs := typed(j.t, "bundle", "read", "--data", j.demo.Folder(third), stick); code != 1 ||
-		!strings.Contains(errs, "nothing in it is for this office") {
-		j.t.Errorf("the stick at an office it is not for: exit %d, %s", code, errs)
+	if from != commune { // what the offline commune has written, another office may send on
+		code, _, errs := typed(j.t, "bundle", "read", "--data", j.demo.Folder(third), stick)
+		if code != 1 || !strings.Contains(errs, "nothing in it is for this office") {
+			j.t.Errorf("the stick at an office it is not for: exit %d, %s", code, errs)
+		}
 	}
 	if code, _, errs := typed(j.t, "bundle", "write", "--data", j.demo.Folder(from), "--to", "H32.999",
 		stick); code != 1 || !strings.Contains(errs, "no office H32.999") {

@@ -14,6 +14,7 @@ import (
 	"motcua/directory/edition"
 	"motcua/directory/health"
 	"motcua/directory/state"
+	"motcua/replication/bundle"
 	"motcua/replication/gossip"
 )
 
@@ -137,6 +138,7 @@ func (s *Server) Admin() http.Handler {
 	depotRoutes(mux, s.depot)
 	catalogueFiles{s.store}.routes(mux)
 	s.custody.adminRelay(mux)
+	bundle.Handler{Gather: s.bundleFor, Take: s.takeBundle, Log: s.log}.Mount(mux)
 	s.custody.adminGuardian(mux)
 	mux.HandleFunc("POST /breach", answer(s.inquire))
 	mux.HandleFunc("GET /breach/runs", answer(s.inquiries))

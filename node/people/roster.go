@@ -3,6 +3,7 @@ package people
 import (
 	"context"
 	"errors"
+	"fmt"
 	"slices"
 	"strings"
 
@@ -21,7 +22,7 @@ const staffName = "staff"
 // staffHere are the accounts that have a role here today, by name. An account that this office has lost is not among
 // them.
 func (rt *Rights) staffHere() (out []directory.Account, err error) {
-	all, err := rt.everyStaff()
+	all, err := rt.EveryStaff()
 	for _, a := range all {
 		if len(rt.Roles(a)) > 0 {
 			out = append(out, a)
@@ -33,8 +34,8 @@ func (rt *Rights) staffHere() (out []directory.Account, err error) {
 // Staff lists the accounts that have a role here today.
 func (rt *Rights) Staff() ([]directory.Account, error) { return rt.staffHere() }
 
-// everyStaff are the accounts that have, or ever had, a role here, disabled ones too, by name.
-func (rt *Rights) everyStaff() (out []directory.Account, err error) {
+// EveryStaff lists the accounts that have, or ever had, a role here, disabled ones too, by name.
+func (rt *Rights) EveryStaff() (out []directory.Account, err error) {
 	err = rt.Store.View(func(t *store.Tx) error {
 		ids, err := staffIDs(t)
 		for _, id := range ids {
@@ -116,6 +117,24 @@ func (rt *Rights) keepStaff(ctx context.Context, list client.Roster) error {
 	})
 }
 
+// UpdateStaff keeps the accounts from a USB drive that are later than their copies, and tells whether there were any.
+// A drive may be old, so it lifts no bar, and does not count as word from the directory for the offline limit.
+func (rt *Rights) UpdateStaff(ctx context.Context, staff []directory.Account) (changed bool, err error) {
+	err = rt.Store.UpdateEvenIfFull(ctx, func(t *store.Tx) error {
+		for _, a := range staff {
+			if held, _, err := t.Accounts().ByID(a.ID); err == nil && held.Version >= a.Version {
+				continue
+			}
+			if err := errors.Join(putCopy(t, a), listAsStaff(t, a.ID)); err != nil {
+				return fmt.Errorf("update account %s: %w", a.ID, err)
+			}
+			changed = true
+		}
+		return nil
+	})
+	return changed, err
+}
+
 // setNew is Set for a value that seldom changes: the one that is there is not written again.
 func setNew(t *store.Tx, name string, value []byte) error {
 	if old, ok, err := t.Get(name); ledger.UnlessDamaged(err) != nil || ok && string(old) == string(value) {
@@ -126,7 +145,7 @@ func setNew(t *store.Tx, name string, value []byte) error {
 
 // isStaffOf tells whether somebody has, or once had, a role here.
 func (ac *Accounts) isStaffOf(id directory.AccountID) (a directory.Account, ok bool) {
-	all, err := ac.Rights.everyStaff()
+	all, err := ac.Rights.EveryStaff()
 	if err != nil {
 		return a, false
 	}

@@ -30,7 +30,7 @@ func (s *Staff) Members(actor directory.Account) ([]directory.Account, error) {
 	if err := s.Rights.RequireAdmin("staff", actor); err != nil {
 		return nil, err
 	}
-	all, err := s.Rights.everyStaff()
+	all, err := s.Rights.EveryStaff()
 	return slices.DeleteFunc(all, func(a directory.Account) bool { return !a.Disabled && !s.serves(a) }), err
 }
 

@@ -3,12 +3,10 @@ package server
 import (
 	"context"
 	"encoding/json"
-	"errors"
 	"fmt"
 	"io"
 	"net/http"
 	"slices"
-	"strconv"
 	"time"
 
 	"motcua/crypto/job"
@@ -187,8 +185,7 @@ func (n *Server) Admin() http.Handler {
 	mux.HandleFunc("GET /offices", n.tools.adminOffices)
 	mux.HandleFunc("GET /edition", n.tools.adminWriteEdition)
 	mux.HandleFunc("POST /edition", n.tools.adminInstallEdition)
-	mux.HandleFunc("GET /bundle", n.adminWriteBundle)
-	mux.HandleFunc("POST /bundle", n.adminReadBundle)
+	bundle.Handler{Gather: n.contents, Take: n.readBundle, Log: n.log}.Mount(mux)
 	mux.HandleFunc("GET /records", n.tools.adminRecords)
 	mux.HandleFunc("GET /relay", n.tools.adminRelay)
 	mux.HandleFunc("GET /guardian", n.tools.adminGuardian)
@@ -223,68 +220,8 @@ func (tl *tools) adminLine(w http.ResponseWriter, r *http.Request) {
 	answer(w, map[string]bool{"up": in.Up}, nil)
 }
 
-// adminWriteBundle streams a bundle for the offices of the query's "to", or for every office something waits for.
-func (n *Server) adminWriteBundle(w http.ResponseWriter, r *http.Request) {
-	q := r.URL.Query()
-	part, most := max(1, number(q.Get("part"))), int64(number(q.Get("size")))<<20
-	c, err := n.bundlePart(q["to"], part, most)
-	size := int64(0)
-	if err == nil {
-		size, err = c.Size()
-	}
-	if err != nil {
-		answer(w, nil, err)
-		return
-	}
-	w.Header().Set("Content-Type", "application/octet-stream")
-	w.Header().Set("Content-Length", strconv.FormatInt(size, 10))
-	w.Header().Set("X-Bundle-Name", bundle.FileName(c.From, c.Created))
-	if err := bundle.Write(w, c); err != nil {
-		n.log.Error("bundle not written", "err", err)
-		panic(http.ErrAbortHandler) // the reader must not take half a bundle for a whole one
-	}
-}
-
-// number reads a number of a query, 0 where there is none.
-func number(s string) int {
-	n, err := strconv.Atoi(s)
-	if err != nil || n < 0 {
-		return 0
-	}
-	return n
-}
-
-func (n *Server) adminReadBundle(w http.ResponseWriter, r *http.Request) {
-	rep, err := n.readBundle(r.Context(), r.Body)
-	out := BundleReport{
-		From: string(rep.Index.From), Parcels: rep.Parcels, Receipts: rep.Receipts, Passed: rep.Passed,
-		Edition: rep.Edition, Complete: rep.Complete, Files: rep.Files,
-	}
-	for _, f := range rep.Faults {
-		if errors.Is(f.Err, replication.ErrMalformed) { // the stick, rather than the sender: it checks what it writes
-			f.Err = fmt.Errorf("%w; %w", f.Err, bundle.ErrDamaged)
-		}
-		out.Faults = append(out.Faults, f.Err.Error())
-	}
-	if err != nil {
-		out.Error, out.Foreign = err.Error(), errors.Is(err, bundle.ErrForeign)
-	}
-	answer(w, out, nil)
-}
-
-// BundleReport says what was taken from a bundle. Error is why the reading stopped before the end.
-type BundleReport struct {
-	From     string   `json:"from"`
-	Parcels  int      `json:"parcels"`
-	Receipts int      `json:"receipts"`
-	Passed   int      `json:"passed"` // for other offices, or taken before
-	Edition  bool     `json:"edition"`
-	Complete bool     `json:"complete"`
-	Faults   []string `json:"faults,omitempty"`
-	Error    string   `json:"error,omitempty"`
-	Foreign  bool     `json:"foreign,omitempty"` // nothing in it is for this office
-	Files    int      `json:"files,omitempty"`   // of the catalogue
-}
+// BundleReport says what was taken from a bundle.
+type BundleReport = bundle.Summary
 
 func answer(w http.ResponseWriter, v any, err error) {
 	if err != nil {
@@ -308,20 +245,8 @@ func bundleShare(offices int) int { return max(1, min(maxBundleOne, maxBundleAll
 
 // Bundle tells the name of a bundle for offices, or for every office something waits for, and returns what writes it.
 func (n *Server) Bundle(to []string) (name string, write func(io.Writer) error, err error) {
-	c, err := n.bundlePart(to, 1, 0)
-	return bundle.FileName(c.From, c.Created), func(w io.Writer) error { return bundle.Write(w, c) }, err
-}
-
-// bundlePart is what goes into one of several bundles, for sticks that hold so many bytes.
-func (n *Server) bundlePart(to []string, part int, most int64) (bundle.Contents, error) {
 	c, err := n.contents(to)
-	if err == nil {
-		var parts int
-		if c, parts = c.Part(part, most); part > parts {
-			err = fmt.Errorf("write bundle: part %d of %d: that is all there is", part, parts)
-		}
-	}
-	return c, err
+	return bundle.FileName(c.From, c.Created), func(w io.Writer) error { return bundle.Write(w, c) }, err
 }
 
 // contents gathers what waits for the offices, and the receipts they may not have got: those for the parcels they sent
@@ -362,7 +287,7 @@ func (n *Server) contents(to []string) (c bundle.Contents, err error) {
 				return err
 			}
 		}
-		return nil
+		return n.relay.AddTo(&c, names...)
 	})
 	return c, err
 }

@@ -40,7 +40,7 @@ func TestWhomABundleIsFor(t *testing.T) {
 		{"for others", bundle.Index{To: []replication.Name{"H32.7", "H32.8"}, Edition: 1}, "carry it to H32.7, H32.8"},
 		{"an edition that is here", bundle.Index{Edition: 1}, "an edition alone"},
 	} {
-		err := sink{n}.Index(c.index)
+		err := sink{n: n}.Index(c.index)
 		if errors.Is(err, bundle.ErrForeign) != (c.foreign != "") ||
 			err != nil && !strings.Contains(err.Error(), c.foreign) {
 			t.Errorf("%s: %v", c.what, err)

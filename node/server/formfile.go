@@ -35,13 +35,13 @@ func (n *Server) formFilesJob() job.Job {
 // bundleFiles are what a bundle for some offices carries of the catalogue's files, and asks for.
 func (n *Server) bundleFiles(to []replication.Name) bundle.Files {
 	files := formfile.Of(n.store).ForBundle(to, n.replica.Files(), n.cfg.Now())
-	files.Asks = !slices.ContainsFunc(n.link.Connected(), n.replica.IsMember) // gossip takes minutes to notice
+	files.Asks = !n.DirectoryInReach()
 	return files
 }
 
 // readBundle takes in a bundle with its files.
 func (n *Server) readBundle(ctx context.Context, r io.Reader) (bundle.Report, error) {
-	s := &fileSink{sink: sink{n}, folder: formfile.Of(n.store), named: sync.OnceValue(n.replica.Files)}
+	s := &fileSink{sink: sink{n: n}, folder: formfile.Of(n.store), named: sync.OnceValue(n.replica.Files)}
 	rep, err := bundle.Read(ctx, r, s)
 	if err == nil && s.useless != nil {
 		return bundle.Report{Index: rep.Index}, s.useless
@@ -55,6 +55,8 @@ type fileSink struct {
 	folder formfile.Folder
 	named  func() []digest.Digest // first called after the bundle's edition is installed
 	from   replication.Name
+	// addressed is set if the index names this office.
+	addressed bool
 	// useless refuses a bundle that is for nobody, unless it turns out to ask for files that are here.
 	useless error
 }
@@ -62,7 +64,11 @@ type fileSink struct {
 // Index reads on in a bundle for nobody.
 func (s *fileSink) Index(i bundle.Index) error {
 	s.from = i.From
+	s.addressed = slices.Contains(i.To, s.n.self())
 	if len(i.To) > 0 {
+		if s.n.sendsOnFor(i.From) {
+			s.onward = s.n.relay.Sink()
+		}
 		return s.sink.Index(i)
 	}
 	s.useless = s.sink.Index(i)

@@ -14,6 +14,8 @@
 //	4  parcel: wire encoding of a record. Its chunks follow.
 //	5  chunk: ciphertext of the parcel before it, in order.
 //	6  end: empty. A file without it was cut off.
+//	9  roster: wire encoding of a record, see [Contents.SealRoster]. It is last before the end, so release 0.6 takes
+//	   all else, and then asks for its upgrade.
 //
 // An appendix with [Files] may follow, which has an end of its own. Release 0.3 does not read past the first end.
 //

@@ -28,6 +28,7 @@ const (
 	kindEnd     kind = 6
 	kindRetired kind = 7
 	kindWanted  kind = 8
+	kindRoster  kind = 9
 
 	// Those of the appendix.
 	kindHeld kind = 32
@@ -54,7 +55,7 @@ func (k kind) max() (bytes uint32, known bool) {
 		return replication.MaxRecord, true
 	case kindChunk:
 		return replication.ChunkSize + 16, true
-	case kindHeld, kindFile, kindRetired, kindWanted:
+	case kindHeld, kindFile, kindRetired, kindWanted, kindRoster:
 		return maxFile, true
 	case kindEnd:
 		return 0, true

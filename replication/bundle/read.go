@@ -45,6 +45,7 @@ type Report struct {
 	Faults   []Fault
 	Complete bool // the end was reached
 	Files    int  // taken
+	Roster   bool // taken
 }
 
 // Read takes in a bundle part by part; a chunk is in memory at a time. The error is or wraps ErrNotBundle, ErrNewer,
@@ -149,6 +150,10 @@ func (b *reader) part(k kind, n uint32) error {
 	}
 	if k == kindParcel {
 		return b.parcel(rec)
+	}
+	if k == kindRoster {
+		b.roster(rec)
+		return nil
 	}
 	if err := b.sink.Receipt(b.ctx, rec); err != nil {
 		b.fault(digest.Digest{}, err)

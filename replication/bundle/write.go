@@ -38,6 +38,9 @@ type Contents struct {
 	EditionNumber uint64
 	Files         Files
 	Retired       Retired
+
+	roster    record.Record
+	rosterFor replication.Name // "": there is none
 }
 
 // fit leaves out what is more than a number of parcels or receipts.
@@ -122,6 +125,9 @@ func (c Contents) index() (Index, error) {
 		ix.To = append(ix.To, c.Files.To...)
 	}
 	ix.To = append(ix.To, c.Retired.To...)
+	if c.rosterFor != "" {
+		ix.To = append(ix.To, c.rosterFor)
+	}
 	slices.Sort(ix.To)
 	ix.To = slices.Compact(ix.To)
 	return ix, ix.validate()
@@ -186,6 +192,9 @@ func (c Contents) write(out io.Writer, chunks func(replication.Parcel) error) er
 		if err == nil {
 			err = chunks(p)
 		}
+	}
+	if c.rosterFor != "" {
+		put(kindRoster, c.roster)
 	}
 	if err == nil {
 		err = writeSection(out, kindEnd, nil)

@@ -11,6 +11,8 @@
 //   - [Quota] limits the space per sender, per recipient and in total.
 //   - It cannot read a parcel. It knows only who sends to whom, when, and how much.
 //
+// An office that stays offline exchanges the same on a USB drive: see [Relay.AddTo] and [Relay.Sink].
+//
 // # Nobody has to trust a relay
 //
 // The sender's outbox holds a parcel until the recipient's own signature arrives. If a relay loses a parcel, or only

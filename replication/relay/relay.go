@@ -178,16 +178,25 @@ func (r *Relay) keep(from replication.Name, s *link.Stream, o replication.Offer)
 	if a, known, err := r.known(p); known || err != nil {
 		return a, err
 	}
+	if r.cfg.Serves != nil && !r.cfg.Serves(from, p.Manifest.To) {
+		return reply{}, deny(NotServed, nil)
+	}
+	err = r.store(from, p, func(t *spool.Partial) error { return collect(s, t, p, o.Eager) })
+	return reply{Kept: true}, err
+}
+
+// store checks a parcel, has fill bring its chunks, and keeps it for its recipient.
+func (r *Relay) store(from replication.Name, p replication.Parcel, fill func(*spool.Partial) error) error {
 	if err := r.judge(from, p); err != nil {
-		return reply{}, err
+		return err
 	}
 	leave, err := r.enter(p)
 	if err != nil {
-		return reply{}, err
+		return err
 	}
 	defer leave()
-	if err := r.take(s, p, o.Eager); err != nil {
-		return reply{}, err
+	if err := r.take(p, fill); err != nil {
+		return err
 	}
 	// A crash before this leaves chunks that nobody has said yes about: they are swept, or go on with the next offer.
 	err = r.shelf.write(p.ID(), entry{
@@ -195,11 +204,11 @@ func (r *Relay) keep(from replication.Name, s *link.Stream, o replication.Offer)
 		Expires: p.Manifest.Expires, Parcel: &p.Record,
 	})
 	if err != nil {
-		return reply{}, deny(Failed, err)
+		return deny(Failed, err)
 	}
 	r.log.Info("parcel kept", "peer", from, "parcel", p.ID().Short(), "to", p.Manifest.To, "bytes", p.Manifest.Bytes())
 	r.courier.Wake(p.Manifest.To)
-	return reply{Kept: true}, nil
+	return nil
 }
 
 // known answers for a parcel that was here before.
@@ -229,8 +238,6 @@ func (r *Relay) judge(from replication.Name, p replication.Parcel) error {
 		return deny(NotSender, nil)
 	case err != nil || !to.Revoked.IsZero() || m.To == r.cfg.Self || m.To == m.From:
 		return deny(NotServed, err)
-	case r.cfg.Serves != nil && !r.cfg.Serves(m.From, m.To):
-		return deny(NotServed, nil)
 	}
 	sender, err := replication.SignerOf(r.cfg.Resolver, m.From, p.Record.Signer)
 	if err == nil {
@@ -266,10 +273,10 @@ func (r *Relay) enter(p replication.Parcel) (leave func(), err error) {
 }
 
 // take receives the chunks that are not here yet, and makes them durable.
-func (r *Relay) take(s *link.Stream, p replication.Parcel, eager []byte) error {
+func (r *Relay) take(p replication.Parcel, fill func(*spool.Partial) error) error {
 	t, err := r.spool.Receive(p)
 	if err == nil {
-		err = collect(s, t, p, eager)
+		err = fill(t)
 	}
 	if err == nil {
 		err = r.spool.Keep(p.ID())

@@ -28,7 +28,8 @@ func accountCloseCommand(open bool) *cli.Command {
 			if done, err := changeAccount(ctx, std, tool, "/account/close", q, &a); !done {
 				return err
 			}
-			fmt.Fprintf(std.Out, "%s %s. An office that is offline learns of it when it reconnects.\n", a.Login, said)
+			fmt.Fprintf(std.Out, "%s %s. An office that is offline learns of it when it reconnects, "+
+				"or by a USB drive from motcua bundle write.\n", a.Login, said)
 			return nil
 		})
 	reason = c.Flags.String("reason", "", "`why`; the person can read it")

@@ -53,11 +53,11 @@ func Folder(w io.Writer, c *cli.Command, args []string, root string) error {
 		found := slices.DeleteFunc(servers(words[0], data.Usage, args), func(name string) bool {
 			return !installed(filepath.Join(root, name))
 		})
-		if len(found) > 1 {
+		if len(found) > 1 && words[0] != "bundle" { // as released, that means the node
 			return cli.Usagef("%s: this machine has a node and a directory server; choose with --data %s or --data %s",
 				c.Name, filepath.Join(root, found[0]), filepath.Join(root, found[1]))
 		}
-		if len(found) == 1 {
+		if len(found) > 0 {
 			dir, using = filepath.Join(root, found[0]), "Using %s, the folder of the installed service."
 		}
 	}
