@@ -72,7 +72,8 @@ func (th *theft) tryDirectoryReads() {
 	th.ops(v.code, "OpLookup")
 	th.ops(client.Proof{Code: v.code, Check: directory.TrackCheck(v.code, v.lastFour())}, "OpProve")
 	th.ops([]directory.Probe{{Office: victimsOffice}}, "OpFollow")
-	th.ops(victimsOffice, "OpStaff", "OpRoster", "OpRosterWithRules", "OpRosterWithSafeguards")
+	th.ops(victimsOffice, "OpStaff", "OpRoster", "OpRosterWithRules", "OpRosterWithSafeguards",
+		"OpRosterWithShell")
 	th.ops(fields{}, "OpAppointments", "OpOwnTracks")
 	th.ops(directory.DepositQuery{}, "OpDeposits")
 	th.ops(client.ErasedAfter{}, "OpErased")

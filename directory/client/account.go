@@ -31,6 +31,9 @@ const OpRosterWithRules Op = 126
 // OpRosterWithSafeguards is OpRosterWithRules with the rules of upgrade level 10, in the same way.
 const OpRosterWithSafeguards Op = 127
 
+// OpRosterWithShell is OpRosterWithSafeguards with [Roster.Shell].
+const OpRosterWithShell Op = 128
+
 // Device is where somebody signs in, as an office tells devices apart. Tries are counted by it, so that strangers who
 // guess at a login elsewhere do not keep its owner out.
 type Device struct {
@@ -53,6 +56,8 @@ type Roster struct {
 	// Accounts are those with a role in the office, with verifiers and factors, and without them those that once had one.
 	Accounts []directory.Account    `cbor:"1,keyasint"`
 	Policy   directory.FactorPolicy `cbor:"2,keyasint"`
+	// Shell are the signatories and replacement machines that a server's shell has lately given the office.
+	Shell []directory.Operation `cbor:"3,keyasint,omitempty"`
 }
 
 // AccountChange is a command on accounts; the office of who asks is the connection's.
@@ -110,7 +115,7 @@ func (c *Client) Enter(
 func (c *Client) Roster(ctx context.Context, office directory.OfficeCode) (Roster, error) {
 	var out Roster
 	var err error
-	for _, op := range []Op{OpRosterWithSafeguards, OpRosterWithRules, OpRoster} {
+	for _, op := range []Op{OpRosterWithShell, OpRosterWithSafeguards, OpRosterWithRules, OpRoster} {
 		err = c.ask(ctx, "roster", op, office, &out)
 		if directory.CodeOf(err) != directory.Newer {
 			break

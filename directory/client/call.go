@@ -97,7 +97,8 @@ func (r *race) run(ctx context.Context) (attempt, bool) {
 			a.response, a.err = a.raw.response()
 		}
 		needsAllUpgraded := r.q.Op.WithProofs() || r.q.Op.ofDeposits() || r.q.Op == OpVouch || r.q.Op == OpRosterWithRules ||
-			r.q.Op == OpRestrictAgain || r.q.Op == OpAppointments || r.q.Op == OpRosterWithSafeguards
+			r.q.Op == OpRestrictAgain || r.q.Op == OpAppointments || r.q.Op == OpRosterWithSafeguards ||
+			r.q.Op == OpRosterWithShell
 		if a.conclusive() || needsAllUpgraded && directory.CodeOf(a.err) == directory.Newer {
 			return a, true
 		}

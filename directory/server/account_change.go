@@ -5,6 +5,7 @@ import (
 	"crypto/rand"
 	"encoding/hex"
 	"errors"
+	"time"
 
 	"motcua/crypto/wire"
 	"motcua/directory"
@@ -214,7 +215,7 @@ func (s *accountService) proposeAccount(
 }
 
 // roll answers who works in an office, as the caller's version can read it.
-func roll(t state.Reader, c caller, office directory.OfficeCode) (any, error) {
+func roll(t state.Reader, c caller, office directory.OfficeCode, now time.Time) (any, error) {
 	if office != c.office {
 		return nil, directory.Errorf("staff", directory.Denied, "%s may read the staff of its own office alone", c.office)
 	}
@@ -225,7 +226,11 @@ func roll(t state.Reader, c caller, office directory.OfficeCode) (any, error) {
 			err = errPolicy
 		}
 		p.Rules = readableRules(p.Rules, c.q.Op, office)
-		return client.Roster{Accounts: all, Policy: p}, err
+		roster := client.Roster{Accounts: all, Policy: p}
+		if err == nil && c.q.Op == client.OpRosterWithShell {
+			roster.Shell, err = typedAbout(t, office, now)
+		}
+		return roster, err
 	}
 	for i, a := range all {
 		all[i] = older(a)

@@ -78,11 +78,12 @@ func (s *nodeService) respondTo(ctx context.Context, addr string, c caller) (cli
 
 // isProbe tells a question for the staff of no office. By its refusal a node learns cheaply that a server answers.
 func (c caller) isProbe() bool {
-	if c.q.Op != client.OpRosterWithSafeguards && c.q.Op != client.OpRosterWithRules && c.q.Op != client.OpRoster {
-		return false
+	switch c.q.Op {
+	case client.OpRoster, client.OpRosterWithRules, client.OpRosterWithSafeguards, client.OpRosterWithShell:
+		var office directory.OfficeCode
+		return wire.Unmarshal(c.q.Body, &office) == nil && office == ""
 	}
-	var office directory.OfficeCode
-	return wire.Unmarshal(c.q.Body, &office) == nil && office == ""
+	return false
 }
 
 // logEvent writes a node's question about an account to the journal.

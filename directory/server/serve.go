@@ -289,9 +289,10 @@ func (s *nodeService) read(t state.Reader, c caller) (any, error) {
 		})
 	case client.OpAppointments:
 		return appointments(t, c.office, directory.DateOf(s.limits.now()))
-	case client.OpStaff, client.OpRoster, client.OpRosterWithRules, client.OpRosterWithSafeguards:
+	case client.OpStaff, client.OpRoster, client.OpRosterWithRules, client.OpRosterWithSafeguards,
+		client.OpRosterWithShell:
 		return find(c, "staff", "", func(office directory.OfficeCode) (any, bool, error) {
-			v, err := roll(t, c, office)
+			v, err := roll(t, c, office, s.limits.now())
 			return v, true, err
 		})
 	case client.OpFigures:

@@ -11,6 +11,7 @@ import (
 	"motcua/directory"
 	"motcua/directory/command"
 	"motcua/directory/input"
+	"motcua/directory/state"
 	"motcua/directory/steward"
 )
 
@@ -28,7 +29,7 @@ var typedCommands = map[string]string{
 	"/rotate": "rotate server's keys", "/line": "switch line", "/release": "store program",
 	"/publish": "publish", "/offices": "change offices", "/calendar": "publish calendar", "/proposals": "propose",
 	"/secret": "deposit secret", "/authority": "make certificate authority", "/machines": "admit machine",
-	"/join/token": "issue server's token", "/files": "store files",
+	"/bundle": "read bundle", "/join/token": "issue server's token", "/files": "store files",
 }
 
 func commandOf(path string) string {
@@ -68,6 +69,7 @@ func subjectOf(body []byte) (about string, dryRun bool) {
 			Grants []directory.Grant
 		}
 		Add, Remove []directory.Grant
+		Grant       directory.Grant // of a delegation
 		Terms       struct{ Decision string }
 		Card        []byte
 		DryRun      bool `json:"dry_run"`
@@ -78,6 +80,9 @@ func subjectOf(body []byte) (about string, dryRun bool) {
 		q.Office, q.Who, q.Account.Login, q.Name, joining.Name, q.From, q.To, q.Survivor, q.Merged, q.ID, q.Parcel,
 		q.Label, q.Decision, q.Terms.Decision,
 	}
+	if q.Grant.Role != "" {
+		q.Add = append(q.Add, q.Grant)
+	}
 	for _, g := range slices.Concat(q.Account.Grants, q.Add) {
 		words = append(words, fmt.Sprintf("+%s@%s", g.Role, g.Office))
 	}
@@ -86,4 +91,30 @@ func subjectOf(body []byte) (about string, dryRun bool) {
 	}
 	words = slices.DeleteFunc(words, func(w string) bool { return w == "" || len(w) > maxSubject })
 	return longNumber.ReplaceAllString(strings.Join(words, " "), "…$1"), q.DryRun
+}
+
+// typedDays is for how long an office is told of what was typed about it.
+const typedDays = 90
+
+// typedAbout returns the recent commands of a shell that have given an office a signatory, or a token for another
+// machine. Those before its first enrolment have only set the office up.
+func typedAbout(r state.Reader, office directory.OfficeCode, now time.Time) ([]directory.Operation, error) {
+	nodes, err := state.Nodes(r)
+	if err != nil {
+		return nil, err
+	}
+	enrolled := now.Unix()
+	for _, n := range nodes {
+		if n.Office == office {
+			enrolled = min(enrolled, n.Enrolled)
+		}
+	}
+
+	from := max(enrolled+1, now.AddDate(0, 0, -typedDays).Unix())
+	lines, err := state.OperationsBetween(r, from*1000, now.UnixMilli())
+	return slices.DeleteFunc(lines, func(o directory.Operation) bool {
+		replaces := o.Command == typedCommands["/token"] && o.About == string(office)
+		appoints := slices.Contains(strings.Fields(o.About), fmt.Sprintf("+%s@%s", directory.Signatory, office))
+		return !replaces && !appoints
+	}), err
 }

@@ -227,3 +227,16 @@ func Machines(r Reader) ([]directory.Machine, error) { return list[directory.Mac
 func Operations(r Reader) ([]directory.Operation, error) {
 	return list[directory.Operation](r, "operation/")
 }
+
+// OperationsBetween returns the lines of a period, oldest first, and perhaps later ones. Times are Unix milliseconds.
+func OperationsBetween(r Reader, from, to int64) (all []directory.Operation, _ error) {
+	const span = 1_000_000_000 // the keys of 11 days have their first six digits in common
+	for prefix := from / span; prefix <= to/span; prefix++ {
+		lines, err := list[directory.Operation](r, fmt.Sprintf("operation/%06d", prefix))
+		if err != nil {
+			return nil, err
+		}
+		all = append(all, lines...)
+	}
+	return slices.DeleteFunc(all, func(o directory.Operation) bool { return o.By.At < from }), nil
+}

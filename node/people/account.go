@@ -29,6 +29,7 @@ type Accounts struct {
 	unchecked limit.Limiter
 
 	appointments atom.Pointer[appointments]
+	lastRoster   atom.Pointer[client.Roster]
 }
 
 // Passwords makes and checks verifiers.

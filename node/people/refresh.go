@@ -9,6 +9,7 @@ import (
 	"motcua/crypto/job"
 	"motcua/directory"
 	"motcua/directory/client"
+	"motcua/node/internal/base/atom"
 	"motcua/node/premises"
 )
 
@@ -75,8 +76,17 @@ func (ac *Accounts) refreshStaff(ctx context.Context) error {
 	} else if !ac.noteCurrent(ctx, mark, list.Accounts...) {
 		ac.current.staffDue.Send()
 	}
+	atom.Store(&ac.lastRoster, &list)
 	err = errors.Join(err, ac.followPolicy(ctx, list.Accounts...))
 	return errors.Join(err, ac.reportSpent(ctx), ac.refreshAppointments(ctx, list.Accounts))
+}
+
+// ShellChanges returns [client.Roster.Shell] as last heard. The caller must not change it.
+func (ac *Accounts) ShellChanges() []directory.Operation {
+	if last := atom.Load(&ac.lastRoster); last != nil {
+		return last.Shell
+	}
+	return nil
 }
 
 func (ac *Accounts) roster(ctx context.Context) (r client.Roster, err error) {

@@ -102,7 +102,7 @@ func TestKeys(t *testing.T) {
 	made = append(made, "reform.done", "reform.looked") // of commands alone
 	made = append(made, "outage.fault.", "raised.un", "why.", "search.topic.")
 	made = append(made, "proof.by.", "code.title.", "card.do.", "card.hint.", "card.seen.")
-	made = append(made, "behalf.kind.", "signinlog.way.", "money.is.", "money.do.")
+	made = append(made, "behalf.kind.", "review.", "signinlog.way.", "money.is.", "money.do.")
 	made = append(made, "round.how.", "round.app.", "holder.")
 	made = append(made, "result.", "signature.", "signer.", "liaison.how", "liaison.verdict")
 	made = append(made, "liaison.back_", "liaison.count_")

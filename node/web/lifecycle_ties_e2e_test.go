@@ -65,7 +65,7 @@ var neverShown = map[string][]string{
 	"only a command shows it":            {"breach/runs", "key uses", "signing/uses"},
 	"only the node reads it":             {"deposits/all", "persons/hint/", "reuse/leaving", "offers/since-merger"},
 	"it only serves to send a notice":    {"behalf/unsent"},
-	"it only follows staff accounts":     {"behalf/staff"},
+	"it only follows staff accounts":     {"behalf/staff", "behalf/reviews"},
 	"the operation itself writes it":     {"hand-over", "erasure/certificates"},
 }
 

@@ -40,6 +40,7 @@ func mountBehalf(h *site.Host, p confirmationPages) {
 		n := len(p.behalf.Waiting(a)) + p.members.toConfirm(a)
 		return []ui.Count{{Label: c.Lang.T("behalf.list"), URL: c.Base() + confirmationsPath, N: n, Alarm: true}}, nil
 	}
+	h.Menu.Attend(4, p.countReviews)
 	h.Menu.Add(site.Entry{
 		Group: site.MenuCounter, Rank: 90, Label: "behalf.list", About: "behalf.about", Path: confirmationsPath,
 		Icon: "check", Count: h.Menu.Attend(5, count),
@@ -170,7 +171,18 @@ func (p confirmationPages) confirmations(c *site.Request, a directory.Account) e
 	if err != nil {
 		return err
 	}
-	if v != nil && p.behalf.Confirm(a, v.Get("request")) {
+	if v.Has("review") {
+		if err := p.behalf.Settle(c.R.Context(), a, v.Get("review")); err != nil {
+			return err
+		}
+		return c.RedirectDone(confirmationsPath, "review_settled")
+	}
+
+	confirmed, err := p.behalf.Confirm(c.R.Context(), a, v.Get("request"))
+	if err != nil {
+		return err
+	}
+	if confirmed {
 		return c.RedirectDone(confirmationsPath, "seconded")
 	}
 
@@ -194,6 +206,13 @@ func (p confirmationPages) confirmations(c *site.Request, a directory.Account) e
 			page.Text = c.Lang.T("behalf.list_lead")
 		}
 		page.Parts = append(page.Parts, confirmationForm(c.Lang, r))
+	}
+	reviews, err := p.behalf.Reviews(a)
+	if err != nil {
+		return err
+	}
+	for _, r := range reviews {
+		page.Parts = append(page.Parts, p.reviewForm(c, r))
 	}
 	if page.Parts == nil {
 		page.Text = c.Lang.T("behalf.none")

@@ -6,6 +6,8 @@
 //
 // A second officer confirms refunds, strikes and statements in the same way: see [Service.CheckStep].
 //
+// What nobody at the office has agreed to is shown to its signatories afterwards: see [Review].
+//
 // Requests that wait are in memory. After a restart the officer asks again.
 package behalf
 

@@ -24,6 +24,7 @@ func (s *Service) Module() module.Module {
 func (s *Service) jobs() []job.Job {
 	return []job.Job{
 		{Name: "behalf/staff", Do: s.watchStaff, Delay: 10 * time.Second, Every: time.Minute, Quiet: true},
+		{Name: "behalf/reviews", Do: s.openReviews, Delay: 10 * time.Second, Every: 30 * time.Second},
 		{Name: "behalf/relay", Do: s.relay, Delay: time.Minute, Every: time.Minute, Quiet: true},
 		{Name: "behalf/tell", Do: s.tell, Every: time.Minute, Wake: s.queued.Sent, Quiet: true},
 	}
@@ -32,8 +33,11 @@ func (s *Service) jobs() []job.Job {
 func tables() []lifecycle.Table {
 	staff := lifecycle.Cache(lifecycle.Book(watchedStaff))
 	staff.Persons = lifecycle.Staff
+	toReview := lifecycle.Cache(lifecycle.Book(reviews), lifecycle.Book(confirmations))
+	toReview.Persons = lifecycle.Staff
 	return []lifecycle.Table{
 		staff,
+		toReview,
 		{
 			Place: lifecycle.Book(records),
 			Title: directory.Text{VI: "Việc cán bộ làm thay", EN: "Actions in a person’s name"},

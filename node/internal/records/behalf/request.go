@@ -15,6 +15,7 @@ import (
 	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/casework/vouched"
 	"motcua/node/people"
+	"motcua/node/store"
 	"motcua/node/text"
 )
 
@@ -123,12 +124,24 @@ func (s *Service) Waiting(second directory.Account) []Request {
 }
 
 // Confirm takes a second officer's word. It is false if no such request waits for that officer.
-func (s *Service) Confirm(second directory.Account, id string) bool {
-	waits := slices.ContainsFunc(s.Waiting(second), func(r Request) bool { return r.ID == id })
-	if waits {
-		s.change(id, func(r *Request) { r.second = second })
+func (s *Service) Confirm(ctx context.Context, second directory.Account, id string) (bool, error) {
+	waiting := s.Waiting(second)
+	i := slices.IndexFunc(waiting, func(r Request) bool { return r.ID == id })
+	if i < 0 {
+		return false, nil
 	}
-	return waits
+
+	r := waiting[i]
+	noted := PastEvent{At: s.Now().UnixMilli(), Words: "behalf.kind." + string(r.Kind), Colleague: r.Officer.Name}
+	err := s.Store.UpdateEvenIfFull(ctx, func(t *store.Tx) error {
+		return confirmations.Put(t, fmt.Sprint(second.ID, "/", r.Officer.ID, "/", r.Kind), noted)
+	})
+	if err != nil {
+		return false, fmt.Errorf("note a confirmation: %w", err)
+	}
+
+	s.change(id, func(r *Request) { r.second = second })
+	return true, nil
 }
 
 // Do records a confirmed request and calls act, or returns [ErrUnconfirmed]. A confirmation serves one success.

@@ -1,6 +1,7 @@
 package results_test
 
 import (
+	"context"
 	"strings"
 	"testing"
 
@@ -46,11 +47,11 @@ func (w strictWard) confirms(step func() error, second directory.Account, others
 	}
 
 	for _, a := range append(others, waiting[0].Officer) {
-		if w.desk.Confirm(a, waiting[0].ID) {
+		if ot.MustOf(w.desk.Confirm(context.Background(), a, waiting[0].ID)) {
 			w.t.Errorf("%s has confirmed", a.Name)
 		}
 	}
-	w.desk.Confirm(second, waiting[0].ID)
+	ot.MustOf(w.desk.Confirm(context.Background(), second, waiting[0].ID))
 }
 
 // takesTwo also repeats the step, and finds its record.
