@@ -15,6 +15,7 @@ import (
 	"motcua/node/dossier"
 	"motcua/node/internal/base/atom"
 	"motcua/node/internal/base/bilingual"
+	"motcua/node/internal/casework/serial"
 	"motcua/node/internal/records/lifecycle"
 	"motcua/node/ledger"
 	"motcua/node/premises"
@@ -188,6 +189,10 @@ func (cs *Credits) Turn(ctx context.Context) error {
 
 // bookOpen tries a credit for a month: its fee may be charged after it came.
 func (cs *Credits) bookOpen(ctx context.Context) error {
+	if serial.AwaitsAnswer(cs.Store, cs.Now()) { // its receipt would skip numbers
+		return nil
+	}
+
 	all, err := list(cs.Till.Books(""), open, "")
 	for _, c := range all {
 		if c.Why.VI == "" || len(c.Uses) == 0 && cs.Now().Sub(time.UnixMilli(c.Notice.At)) < 31*24*time.Hour {

@@ -189,13 +189,15 @@ func (a *Auditor) FoundOld(ctx context.Context) error { return a.foundOld(ctx, 0
 // foundOld notes that the directory remembers more than this node, and has all offices asked what they keep.
 // Reports is the directory's count, 0 if unknown.
 func (a *Auditor) foundOld(ctx context.Context, reports int64) error {
-	a.Log.Warn("the data folder is an old copy of itself: the directory or a counter remembers later work")
+	a.Log.Warn("the data folder is an old copy of itself: the directory, a counter or an officer remembers later work")
 	err := a.Store.Update(ctx, func(t *store.Tx) error {
-		err := errors.Join(ledger.SetRestored(t, a.Now()), noteOldCopy(t, a.Now()))
-		if a.Directory.Predecessors(a.Code, a.Today()) == 0 || reports == 0 { // else it has a range of its own
-			err = errors.Join(err, a.setNumbersApart(t))
-		} else {
-			err = errors.Join(err, a.skipSheetNumbers(t, a.Now()))
+		err := noteOldCopy(t, a.Now())
+		switch hasOwnRange := a.Directory.Predecessors(a.Code, a.Today()) > 0 && reports > 0; {
+		case isKnownOld(t):
+		case hasOwnRange:
+			err = errors.Join(err, ledger.SetRestored(t, a.Now()), a.skipSheetNumbers(t, a.Now()))
+		default:
+			err = errors.Join(err, ledger.SetRestored(t, a.Now()), a.setNumbersApart(t))
 		}
 		return errors.Join(err, changeBookmark(t, func(m *bookmark) error {
 			m.Reports = max(m.Reports, reports)

@@ -76,6 +76,7 @@ func (rg *Regainer) AwaitChain(ctx context.Context, chain digest.Digest) {
 func (rg *Regainer) ExpectBackup() {
 	rg.round.mu.Lock()
 	defer rg.round.mu.Unlock()
+	rg.round.lostAt = time.Now() // an officer may have told of the loss long before
 	rg.round.backup, rg.round.taken = context.WithTimeout(context.Background(), takeAskTime)
 }
 
@@ -171,6 +172,10 @@ func (rg *Regainer) PutBack(ctx context.Context, until time.Time) error {
 // noteLoss notes that something was lost, so that what others answer to it waits rather than being refused, that the
 // numbers of today are not to be relied on, and that everybody is to be asked, unless they are.
 func (rg *Regainer) noteLoss(t *store.Tx, since int64) error {
+	if isKnownOld(t) {
+		return askEverybody(t, since)
+	}
+
 	known, err := rg.Ledger.RestoredLately(t)
 	if err == nil && !known {
 		err = noteOldCopy(t, rg.Now())

@@ -6,41 +6,17 @@ import (
 	"errors"
 	"time"
 
-	"motcua/directory"
+	"motcua/node/internal/casework/serial"
 	"motcua/node/ledger"
 	"motcua/node/store"
 )
 
 // Without its backup target, a node cannot tell a restart from the start of an old disk image. But it knows how long
-// its data have lain still, and only in that time can other numbers have been given. See [store.Doubt].
+// its data have lain still, and only in that time can other numbers have been given. So it asks an officer: see
+// [store.Doubt] and [Auditor.Answer].
 
 // aliveName names the last time at which these data are known to have been the office's, in Unix milliseconds.
 const aliveName = numbersPrefix + "alive"
-
-// What one series can give.
-const (
-	doubtLeast  = 20              // at once
-	busyPace    = time.Minute / 2 // for a number, from Monday to Saturday between these hours
-	opens, ends = 7, 17
-	quietPace   = 20 * time.Minute
-)
-
-// doubtGap returns how many numbers of a year's series may have been given between two times.
-func doubtGap(since, now time.Time) uint32 {
-	newYear := time.Date(now.In(directory.Zone).Year(), time.January, 1, 0, 0, 0, 0, directory.Zone)
-	numbers := float64(doubtLeast)
-	for at := latest(since, newYear).In(directory.Zone); at.Before(now); {
-		pace := quietPace
-		if at.Weekday() != time.Sunday && opens <= at.Hour() && at.Hour() < ends {
-			pace = busyPace
-		}
-
-		next := at.Truncate(time.Hour).Add(time.Hour)
-		numbers += float64(min(next.Sub(at), now.Sub(at))) / float64(pace)
-		at = next
-	}
-	return uint32(numbers)
-}
 
 func latest(a, b time.Time) time.Time {
 	if a.After(b) {
@@ -54,6 +30,7 @@ func (a *Auditor) BeginDoubt(ctx context.Context) error { return a.doubt(ctx, fa
 
 func (a *Auditor) doubt(ctx context.Context, waitsAnew bool) error {
 	now, day := a.Now(), a.Today()
+	year := day.Time().Year()
 	return a.Store.UpdateEvenIfFull(ctx, func(t *store.Tx) error {
 		since, errSince := lastAlive(t, now)
 		_, used, errUsed := (&count{}).standing(t, a.Premises, day)
@@ -66,8 +43,8 @@ func (a *Auditor) doubt(ctx context.Context, waitsAnew bool) error {
 			d.Since = now.UnixMilli()
 		}
 		d.Day = day
-		d.Codes = used + doubtGap(latest(since, day.Time()), now)
-		d.Gap += doubtGap(since, now)
+		d.Codes = used + serial.Gap(year, latest(since, day.Time()), now, 0)
+		d.Gap += serial.Gap(year, since, now, 0)
 		return errors.Join(d.Put(t), noteAlive(t, now))
 	})
 }

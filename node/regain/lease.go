@@ -62,6 +62,16 @@ func (l lease) unsafeOn(day directory.Date, run uint64) uint32 {
 	return l.LeftOut
 }
 
+// releaseLease frees the codes that another run than this one has leased, and is known not to have given.
+func releaseLease(t *store.Tx, run uint64) error {
+	l, err := readLease(t)
+	if err != nil || l.Run == 0 || l.Run == run {
+		return err
+	}
+	l.Run = 0
+	return leases.Put(t, "", l)
+}
+
 // leasing is what one run knows of its comparisons and its lease.
 type leasing struct {
 	wake job.Signal

@@ -2,6 +2,7 @@ package regain
 
 import (
 	"motcua/directory"
+	"motcua/node/internal/casework/serial"
 	"motcua/node/internal/module"
 	"motcua/node/internal/records/lifecycle"
 	"motcua/node/store"
@@ -16,24 +17,35 @@ const (
 
 // Module declares the comparison with the directory, and the codes that are reserved.
 func (a *Auditor) Module() module.Module {
+	title := directory.Text{VI: "Số đã cấp", EN: "Numbers given"}
+	lost := lifecycle.Lost(directory.Text{
+		VI: "Đối chiếu các số đã cấp với bản giấy.",
+		EN: "Compare the numbers given with the printed sheets.",
+	})
 	return module.Module{Name: "regain/auditor", Jobs: a.Jobs, Tables: []lifecycle.Table{
 		lifecycle.Cache(store.SettingPlace(bookmarkName), store.SettingPlace(placeName)),
 		lifecycle.Cache(lifecycle.Book(leases), store.SettingPlace(numbersPrefix)),
 		{
+			Place:   lifecycle.Book(serial.Answers),
+			Title:   title,
+			Owner:   lifecycle.Office,
+			Persons: lifecycle.Staff,
+			Kept:    lifecycle.Permanent,
+			Merger:  lifecycle.NotNeeded,
+			Loss:    lost,
+		},
+		{
 			Place:   store.SettingPlace(reservedPrefix),
-			Title:   directory.Text{VI: "Số đã cấp", EN: "Numbers given"},
+			Title:   title,
 			Owner:   lifecycle.Dossier(lifecycle.ByName),
 			Persons: lifecycle.Nobody,
 			Kept:    lifecycle.WithOwner,
 			Merger:  lifecycle.NotNeeded,
-			Loss: lifecycle.Lost(directory.Text{
-				VI: "Đối chiếu các số đã cấp với bản giấy.",
-				EN: "Compare the numbers given with the printed sheets.",
-			}),
+			Loss:    lost,
 		},
 		{
 			Place:   lifecycle.Book(store.ResumedSeries),
-			Title:   directory.Text{VI: "Số đã cấp", EN: "Numbers given"},
+			Title:   title,
 			Owner:   lifecycle.Office,
 			Persons: lifecycle.Nobody,
 			Kept:    lifecycle.Permanent,

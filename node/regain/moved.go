@@ -11,12 +11,8 @@ import (
 // MarkMoved notes that the store is a whole copy of one that has stopped for good. So the next start does not take it
 // for an old one, and all numbers go on without a gap. Place is the store's.
 func MarkMoved(t *store.Tx, place string) error {
-	l, err := readLease(t)
-	if err == nil && l.Run != 0 { // the old machine was fenced before it could end its lease
-		l.Run = 0
-		err = leases.Put(t, "", l)
-	}
-	return errors.Join(err, t.Set(placeName, []byte(place)))
+	// The old machine was fenced before it could end its lease.
+	return errors.Join(releaseLease(t, 0), t.Set(placeName, []byte(place)))
 }
 
 // MarkReplayed is [MarkTakenOver] for a backup that takes the place of an old copy. Its report is a warning, unless an

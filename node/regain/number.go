@@ -188,8 +188,8 @@ func (a *Auditor) NotePlace() {
 // receipts that people hold, and perhaps nobody else knows them either: from now on the numbers of this day are from a
 // range that begins the higher, the later it is.
 func (a *Auditor) setNumbersApart(t *store.Tx) error {
-	at := a.Now().In(directory.Zone)
-	from := uint32(numbersBefore + numbersAMinute*(60*at.Hour()+at.Minute()))
+	at, morning := a.Now(), a.Today().Time()
+	from := serial.Gap(morning.Year(), morning, at, 1) // below numbersOfMachine; the lease allows for repeated losses
 	if err := t.Set(numbersFrom(a.Today()), binary.BigEndian.AppendUint32(nil, from)); err != nil {
 		return err
 	}
@@ -202,18 +202,13 @@ func (a *Auditor) skipSheetNumbers(t *store.Tx, now time.Time) error {
 	if ledger.UnlessDamaged(err) != nil {
 		return err
 	}
-	gap, err := serial.Gap(t, m.At, now.UnixMilli())
+	year := now.In(directory.Zone).Year()
+	gap, err := serial.GapAfterLoss(t, year, m.At, now.UnixMilli())
 	if err != nil {
 		return err
 	}
-	return t.Prints().LeaveOut(string(a.Code), now.In(directory.Zone).Year(), gap)
+	return t.Prints().LeaveOut(string(a.Code), year, gap)
 }
 
 // numbersFrom names the setting that says after which number those of a day begin.
 func numbersFrom(day directory.Date) string { return numbersPrefix + string(day) }
-
-// The numbers of a day on which data were lost, all below numbersOfMachine.
-const (
-	numbersBefore  = 1000 // are for the day before that
-	numbersAMinute = 2    // may be given until data are lost once more
-)

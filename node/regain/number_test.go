@@ -5,6 +5,7 @@ import (
 
 	"motcua/directory"
 	"motcua/node/dossier"
+	"motcua/node/internal/casework/serial"
 	"motcua/node/office/officetest"
 	"motcua/node/store"
 )
@@ -48,8 +49,8 @@ func TestDataPutBackGiveNoCodeTwice(t *testing.T) {
 		t.Fatal(err)
 	}
 	o.Auditor.NotePlace()
-	after := 1000 + 2*(60*o.Now().In(directory.Zone).Hour()+o.Now().In(directory.Zone).Minute())
-	if next, want := accept(), dossier.NewCode(xa, "2026-11-25", uint32(after+3)); next != want {
+	after := serial.Gap(2026, o.Today().Time(), o.Now(), 1)
+	if next, want := accept(), dossier.NewCode(xa, "2026-11-25", after+3); next != want {
 		t.Errorf("the code after the data were put back is %s, want %s", next, want)
 	}
 }

@@ -10,13 +10,14 @@ import (
 )
 
 // Doubt lasts from a start until the backup target answers. The disk may be an old image, so a series that gives a
-// number in that time first skips some. A series that gives none skips none. Keys are append only.
+// number in that time first skips some, unless an officer has answered for all series. A series that gives none skips
+// none. Keys are append only.
 type Doubt struct {
 	Since  int64             `cbor:"1,keyasint"` // from when [DoubtWait] counts, Unix milliseconds
 	Day    directory.Date    `cbor:"2,keyasint"` // of the last one
 	Codes  uint32            `cbor:"3,keyasint"` // how many dossier codes of that day are not free
 	Gap    uint32            `cbor:"4,keyasint"` // of any other series, for all those starts
-	Passed map[string]uint32 `cbor:"5,keyasint"` // how much of Gap a series has skipped
+	Passed map[string]uint32 `cbor:"5,keyasint"` // how much of Gap a series has skipped; "" stands for all
 }
 
 // DoubtWait is for how long the node puts off what the backup may show to be done already.
@@ -55,7 +56,7 @@ func (d Doubt) Skip(series string, year int) uint32 {
 	if d.Gap == 0 || d.Day.Time().Year() != year {
 		return 0
 	}
-	return d.Gap - d.Passed[series]
+	return d.Gap - max(d.Passed[series], d.Passed[""])
 }
 
 // PassDoubt notes that a series has skipped its numbers, or was told its last one. It returns [Doubt.Skip] as it was.

@@ -59,8 +59,7 @@ func (ps Prints) Under(prefix string, n int) ([][]byte, error) {
 // milliseconds.
 func (ps Prints) Next(office string, k letter.Kind, at int64) (uint32, error) {
 	year := time.UnixMilli(at).In(directory.Zone).Year()
-	series := seriesKey(office, year, k)
-	n, _, err := load[uint32](ps.tx, series)
+	n, err := ps.Last(office, year, k)
 	if err != nil {
 		return 0, ps.tx.fail(err)
 	}
@@ -77,7 +76,13 @@ func (ps Prints) Next(office string, k letter.Kind, at int64) (uint32, error) {
 	if gap > 0 {
 		err = ps.depositResumed(Resumed{Office: office, Year: year, Kind: k, Number: n}, at)
 	}
-	return n, errors.Join(err, ps.tx.put(series, n))
+	return n, errors.Join(err, ps.tx.put(seriesKey(office, year, k), n))
+}
+
+// Last is the last number that an office's series for a kind of sheet has given in a year, 0 for none.
+func (ps Prints) Last(office string, year int, k letter.Kind) (uint32, error) {
+	n, _, err := load[uint32](ps.tx, seriesKey(office, year, k))
+	return n, err
 }
 
 func seriesKey(office string, year int, k letter.Kind) key {

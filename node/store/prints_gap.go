@@ -76,13 +76,12 @@ func (ps Prints) RestoreResumed(name string, r Resumed) error {
 	if _, passed, err := ResumedSeries.Get(ps.tx, name); err != nil || passed {
 		return err
 	}
-	series := seriesKey(r.Office, r.Year, r.Kind)
-	last, _, err := load[uint32](ps.tx, series)
+	last, err := ps.Last(r.Office, r.Year, r.Kind)
 	if err != nil {
 		return err
 	}
 	return errors.Join(
-		ps.tx.put(series, max(last, r.Number)),
+		ps.tx.put(seriesKey(r.Office, r.Year, r.Kind), max(last, r.Number)),
 		ps.setGap(gapName(r.Office, r.Year, r.Kind), 0),
 		ResumedSeries.Put(ps.tx, name, r))
 }

@@ -114,7 +114,7 @@ func TestKeys(t *testing.T) {
 	made = append(made, "word.about.", "word.loses.")
 	made = append(made, "online.level.", "online.why.", "unsure.mark.", "agency.", "editor.per.", "editor.by.")
 	made = append(made, "editor.absence.", "refresh.kind.", "refresh.part.", "refresh.hint.")
-	made = append(made, "import.is.")
+	made = append(made, "import.is.", "numbers.agrees", "numbers.differs")
 	made = append(made, "movein.column.", "movein.sheet.", "movein.status.", "movein.guide.", "movein.tool.")
 	made = append(made, "certify.fault.", "certify.kind.", "certify.book.", "certify.way.", "certify.outcome.",
 		"certify.persons.", "certify.run.", "certify.layout.", "certify.formulas.", "certify.choice.", "certify.remark.")

@@ -5,24 +5,18 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"time"
 
 	"motcua/directory"
 	"motcua/node/ereceipt"
 	"motcua/node/form"
+	"motcua/node/internal/casework/serial"
 	"motcua/node/ledger"
 	"motcua/node/store"
 )
 
 // A number is taken in the commit of its payment, so a crash neither loses nor doubles one. A node that was restored
 // from a backup does not know which numbers it gave since. It leaves out more than it can have given, and records that
-// as a Gap. An admin who knows the last number says so, and then nothing more is left out.
-
-// How many numbers are left out after a loss. The later the loss, the more. See also [ledger.GapsAfterLoss].
-const (
-	leftOut        = 1000
-	leftOutAMinute = 5
-)
+// as a Gap. Somebody who knows the last number says so, and then nothing more is left out.
 
 // Setup is how an admin has set up electronic receipts.
 type Setup struct {
@@ -78,9 +72,7 @@ func (s Setup) numbering(t *store.Tx, day directory.Date) (numbering, error) {
 	}
 	loss, errLoss := ledger.LastLoss(t)
 	if loss != c.Loss && loss >= newYear {
-		var times uint32
-		times, errLoss = ledger.GapsAfterLoss(t, c.At)
-		n.lost = times * (leftOut + leftOutAMinute*uint32(max(loss-c.At, 0)/time.Minute.Milliseconds()))
+		n.lost, errLoss = serial.GapAfterLoss(t, day.Time().Year(), c.At, loss)
 	}
 	n.count = count{max(c.Last, s.Issuer.First-1), c.At, loss}
 
@@ -171,6 +163,9 @@ func (tl *Till) SetUpAs(ctx context.Context, by string, ch Change) error {
 func (s Setup) recount(t *store.Tx, day directory.Date, used *uint32) error {
 	series := s.Issuer.Series(day)
 	c, begun, err := counts.Get(t, series)
+	if err == nil && used != nil && *used < c.Last {
+		c.Last, err = takeBackGap(t, series, c.Last)
+	}
 	n := numbering{count: count{Last: cmp.Or(c.Last, s.Issuer.First-1)}, series: series}
 	switch {
 	case err != nil:
@@ -183,4 +178,15 @@ func (s Setup) recount(t *store.Tx, day directory.Date, used *uint32) error {
 		_, err = store.PassDoubt(t, series, day.Time().Year())
 	}
 	return errors.Join(err, n.skipTo(t, max(c.Last, s.Issuer.First-1), s.At, s.By), counts.Put(t, series, c))
+}
+
+// takeBackGap undoes a last number that somebody has set, unless a receipt has followed. It returns the one before.
+func takeBackGap(t *store.Tx, series string, last uint32) (uint32, error) {
+	all, err := gaps.List(t, series+" ", maxListed)
+	for _, g := range all {
+		if g.Last == last && g.By != "" {
+			return g.First.Number - 1, gaps.Delete(t, g.First.String())
+		}
+	}
+	return last, err
 }

@@ -12,31 +12,40 @@ import (
 // nextOfDay numbers a cash closing or a summary within its day. A day can be closed or reported later, so every day
 // that began before a loss of data leaves a gap, once for that loss.
 func nextOfDay(t *store.Tx, series string, day directory.Date) (int, error) {
-	if err := errors.Join(skipLostNumbers(t, series, day), skipDoubtedNumbers(t, series, day)); err != nil {
-		return 0, err
+	skip, errLoss := lostOfDay(t, series, day)
+	doubted, errDoubt := doubtedOfDay(t, series, day)
+	last, err := t.LastNumber(series, string(day))
+	if skip += doubted; skip > 0 {
+		err = errors.Join(err, t.RaiseNumber(skippedCounter(series), string(day), last+skip))
 	}
-	n, err := t.NextNumber(series, string(day))
-	return int(n), err
+
+	next := last + skip + 1
+	return int(next), errors.Join(errLoss, errDoubt, err, t.RaiseNumber(series, string(day), next))
 }
 
-func skipLostNumbers(t *store.Tx, series string, day directory.Date) error {
-	began := day.Time().UnixMilli()
-	loss, err := ledger.LastLoss(t)
-	if err != nil || loss < began {
-		return err
-	}
+// lostOfDay returns how many numbers a series has yet to skip for the last loss, and notes that it has.
+func lostOfDay(t *store.Tx, series string, day directory.Date) (uint32, error) {
+	began := day.Time()
 	lossCounter := series + "/loss" // the last loss that the series allows for, Unix seconds
-	second := uint32(loss / 1000)
+	loss, errLoss := ledger.LastLoss(t)
 	allowed, err := t.LastNumber(lossCounter, string(day))
-	if err != nil || allowed >= second {
-		return err
+	second := uint32(loss / 1000)
+	if err = errors.Join(errLoss, err); err != nil || loss < began.UnixMilli() || allowed >= second {
+		return 0, err
 	}
-	last, errLast := t.LastNumber(series, string(day))
-	gap, err := serial.Gap(t, began, loss)
-	if err = errors.Join(errLast, err, ledger.NoteGap(t, series+"/"+string(day))); err != nil {
-		return err
+
+	gap, err := serial.GapAfterLoss(t, began.Year(), began.UnixMilli(), loss)
+	err = errors.Join(err, ledger.NoteGap(t, series+"/"+string(day)))
+	return gap, errors.Join(err, t.RaiseNumber(lossCounter, string(day), second))
+}
+
+// doubtedOfDay is [lostOfDay] for a [store.Doubt].
+func doubtedOfDay(t *store.Tx, series string, day directory.Date) (uint32, error) {
+	doubt, err := store.DoubtOf(t)
+	if err != nil || doubt.Day < day {
+		return 0, err
 	}
-	return errors.Join(t.RaiseNumber(series, string(day), last+gap), t.RaiseNumber(lossCounter, string(day), second))
+	return store.PassDoubt(t, series+"/"+string(day), doubt.Day.Time().Year())
 }
 
 // keeperGap sets a keeper's summaries apart from those that the closed office made, and could not hand over.
@@ -57,26 +66,5 @@ func nextSummary(t *store.Tx, day directory.Date) (int, error) {
 	return last + step, errors.Join(err, errStep)
 }
 
-func skipDoubtedNumbers(t *store.Tx, series string, day directory.Date) error {
-	doubt, err := store.DoubtOf(t)
-	if err != nil || doubt.Day < day {
-		return err
-	}
-
-	skip, err := store.PassDoubt(t, series+"/"+string(day), doubt.Day.Time().Year())
-	if err != nil || skip == 0 {
-		return err
-	}
-	last, err := t.LastNumber(series, string(day))
-	if err != nil {
-		return err
-	}
-
-	return errors.Join(
-		t.RaiseNumber(series, string(day), last+skip),
-		t.RaiseNumber(skippedCounter(series), string(day), last+skip),
-	)
-}
-
-// skippedCounter names the counter of the last number that a series has skipped in a [store.Doubt].
+// skippedCounter names the counter of the last number that a series has skipped.
 func skippedCounter(series string) string { return series + "/skipped" }

@@ -17,6 +17,7 @@ import (
 	"motcua/node/internal/base/atom"
 	"motcua/node/internal/base/bilingual"
 	"motcua/node/internal/base/sorting"
+	"motcua/node/internal/casework/serial"
 	"motcua/node/internal/records/lifecycle"
 	"motcua/node/ledger"
 	"motcua/node/signer"
@@ -101,7 +102,8 @@ func (rp *Reporter) Work(ctx context.Context) error {
 	if rp.Now().In(directory.Zone).Hour() < eveningHour {
 		until = until.AddDays(-1)
 	}
-	if lifecycle.AwaitsBackup(rp.Store, rp.Now()) { // it may show that the receipts are reported
+	// The backup may show that the receipts are reported.
+	if lifecycle.AwaitsBackup(rp.Store, rp.Now()) || serial.AwaitsAnswer(rp.Store, rp.Now()) {
 		until = "" // before every day
 	}
 	err := rp.Receipts.signWaiting(ctx)

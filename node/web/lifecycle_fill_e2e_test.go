@@ -42,6 +42,7 @@ var neverFilled = map[string][]string{
 		"lost/", "code/", "troubles", "handover/early", "messaging/declined", "till/incomplete",
 		"bridge/mended", "persons/inquiries", "ledger/forgotten-losses", "prints/resumed",
 	},
+	"needs an offline start": {"numbers/answers"},
 	"needs a barred account": {"people/local-access"},
 	"only the server writes it": {
 		"update/served", "drills", "backup", "backup/settings", "backup/work", "upkeep",

@@ -28,7 +28,7 @@ func (d Document) IsOther() bool { return d.Chain.IsZero() && d.Clerk != "" }
 // MayNumberOther tells whether somebody takes numbers for other documents. Without a records clerk, all staff do.
 func (r *Register) MayNumberOther(a directory.Account) bool {
 	s, err := r.Settings()
-	return r.MaySetLast(a) || err == nil && len(s.Clerks) == 0 && len(r.Roles(a)) > 0
+	return r.Leads(a) || r.IsClerk(a) || err == nil && len(s.Clerks) == 0 && len(r.Roles(a)) > 0
 }
 
 // NumberOther gives a document the next number of its kind. A repeat with the same token gets the same number.

@@ -64,8 +64,11 @@ func (r *Register) MayIssue(a directory.Account) bool {
 	return r.IsClerk(a) || err == nil && len(s.Clerks) == 0 && r.Leads(a)
 }
 
-// MaySetLast tells whether somebody may set the last number of a series.
-func (r *Register) MaySetLast(a directory.Account) bool { return r.Leads(a) || r.IsClerk(a) }
+// MaySetLast tells whether somebody may set the last number of a series. While the data are known to be old and
+// the backup has not answered, all staff may: the counter waits for nobody.
+func (r *Register) MaySetLast(a directory.Account) bool {
+	return r.Leads(a) || r.IsClerk(a) || len(r.Roles(a)) > 0 && serial.QuestionOf(r.Store).IsOld()
+}
 
 // ErrDenied refuses somebody who neither leads the office nor, where that is enough, is its records clerk.
 var ErrDenied = directory.Errorf("outgoing register", directory.Denied, "this is for the head or the records clerk")

@@ -2,7 +2,6 @@ package serial
 
 import (
 	"errors"
-	"math"
 	"slices"
 	"time"
 
@@ -30,20 +29,9 @@ func (l losses) leftOutIn(year int) uint32 {
 	return l.LeftOut
 }
 
-// Gap is how many numbers a yearly series leaves out, if all between two times in Unix milliseconds may be lost. It is
-// more than an office gives of one kind: 380 for an hour, 1,081 for a day, 2,533 for a week. See also
-// [ledger.GapsAfterLoss].
-func Gap(t *store.Tx, written, loss int64) (uint32, error) {
-	newYear := time.Date(yearOf(loss), time.January, 1, 0, 0, 0, 0, directory.Zone).UnixMilli()
-	written = max(written, newYear)
-	seconds := max(loss-written, 0) / 1000
-	gaps, err := ledger.GapsAfterLoss(t, written)
-	return gaps * (200 + uint32(3*math.Sqrt(float64(seconds)))), err
-}
-
 // after adds a gap for all that may have been given since the book was last written.
 func (l losses) after(t *store.Tx, at int64) (losses, error) {
-	gap, err := Gap(t, l.At, at)
+	gap, err := GapAfterLoss(t, yearOf(at), l.At, at)
 	return losses{At: at, Loss: l.Loss, LeftOut: l.leftOutIn(yearOf(at)) + gap, Year: yearOf(at)}, err
 }
 

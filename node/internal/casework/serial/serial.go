@@ -6,8 +6,10 @@
 //     a duplicate.
 //   - No number is entered twice in a series. An entry is removed only at the end of its retention: see [Book.Walk].
 //   - A series goes on from the last number of a paper book.
-//   - After data were lost, a series skips more numbers than it can have issued since. Somebody who knows the last
-//     number can set it instead. Each skipped number can be entered once from its document: see [Book.CheckLost].
+//   - After data were lost, a series skips more numbers than it can have issued since: see [Gap]. Somebody who knows
+//     the last number can set it instead. Each skipped number can be entered once from its document: see
+//     [Book.CheckLost].
+//   - While the data may be old, a series skips likewise, unless an officer has answered the [Question].
 //
 // The package checks no rights and reads no clock. A caller that needs the number before its commit holds a lock from
 // [Book.Next] to [Book.Take].
@@ -189,7 +191,7 @@ func (b Book[T]) Replace(t *store.Tx, s Series, number uint32, of T) error {
 func (b Book[T]) Last(t *store.Tx, s Series) (last, safe uint32, err error) {
 	stored, _, errStored := b.counts().Get(t, s.name())
 	c, _, err := b.standing(t, s)
-	return stored.Last, c.Last, errors.Join(errStored, err)
+	return max(stored.Last, stored.Given), max(c.Last, stored.Given), errors.Join(errStored, err)
 }
 
 // IsStale tells whether a last number would undo what its writer has not seen. Safe is that of [Book.Last], and shown

@@ -4,6 +4,7 @@ import (
 	"context"
 	"slices"
 	"strings"
+	"sync"
 	"time"
 
 	"motcua/directory"
@@ -15,9 +16,11 @@ import (
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
 	"motcua/node/people"
+	"motcua/node/regain"
 	"motcua/node/signer"
 	"motcua/node/signing"
 	"motcua/node/store"
+	"motcua/node/till"
 )
 
 // signerTime is for how long a page waits for the signing program.
@@ -36,6 +39,10 @@ type checklistPages struct {
 	finder   *finder.Finder
 	openFees func(*site.Request) payment.FeeCount
 	inCharge func(directory.Procedure, directory.OfficeCode) bool
+	auditor  *regain.Auditor
+	reporter *till.Reporter
+
+	asked sync.Map // by account: the start about which it was last asked
 }
 
 // check returns a card for each task. That of a task which is left says what is missing. One that the office
@@ -92,7 +99,7 @@ func (p *checklistPages) checkFees(c *site.Request) (ui.Card, error) {
 
 func (p *checklistPages) checkNumbers(c *site.Request) (ui.Card, error) {
 	card := ui.Card{Title: c.Lang.T("golive.numbers"), URL: c.Base() + numbersPath}
-	all, err := p.allSeries(c)
+	all, err := p.allSeries(c, false)
 	if err != nil {
 		return card, err
 	}

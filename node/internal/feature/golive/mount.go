@@ -1,5 +1,7 @@
 // Package golive is the admin's list of what is left before an office goes live, with the pages of the office's
 // details and last numbers. Nothing on the list is ticked by hand: each line is computed from what the office has.
+//
+// It also asks any officer about the last numbers, when the node cannot know whether its data are current.
 package golive
 
 import (
@@ -24,6 +26,7 @@ func Mount(h *site.Host, fees *payment.Feature) {
 		details: mountDetails(h, fees), edition: h.Edition,
 		offices: h.Offices, rights: &o.Rights, staff: &o.Staff, books: o.Reception.Books, outgoing: o.Results.Outgoing,
 		keys: &o.Signing, store: o.Store, openFees: fees.OpenFees, inCharge: o.Drafts.InCharge, finder: h.Finder,
+		auditor: &o.Auditor, reporter: &o.Reporter,
 	}
 	h.Desk("GET "+path, p.show)
 	h.Menu.Add(site.Entry{
@@ -37,6 +40,14 @@ func Mount(h *site.Host, fees *payment.Feature) {
 	h.Menu.Add(site.Entry{
 		Group: site.MenuOffice, Rank: 32, Label: "golive.last_numbers", Path: numbersPath, Icon: "book",
 		About: "golive.numbers_about", For: p.outgoing.MaySetLast,
+	})
+
+	h.Desk("GET POST "+questionPath, p.question)
+	h.DetourSlot.Add(p.leadToQuestion)
+	h.FrameSlot.Add(p.remindOfQuestion)
+	h.Menu.Add(site.Entry{
+		Group: site.MenuOffice, Rank: 33, Label: "numbers.title", Path: questionPath, Icon: "check",
+		About: "numbers.about",
 	})
 }
 

@@ -1,11 +1,13 @@
 package golive
 
 import (
+	"errors"
 	"net/url"
 	"strconv"
 
 	"motcua/directory"
 	"motcua/directory/input"
+	"motcua/node/ereceipt"
 	"motcua/node/internal/casework/outgoing"
 	"motcua/node/internal/casework/serial"
 	"motcua/node/internal/certification/certify"
@@ -37,7 +39,7 @@ func (p *checklistPages) numbers(c *site.Request, a directory.Account) error {
 		return p.showNumbers(c, a, nil, nil, 0)
 	}
 
-	all, err := p.allSeries(c)
+	all, err := p.allSeries(c, serial.QuestionOf(p.store).IsOld())
 	if err != nil {
 		return err
 	}
@@ -84,11 +86,15 @@ func (p *checklistPages) setLast(c *site.Request, a directory.Account, s series,
 		return []ui.Problem{{Text: s.name + ": " + c.Lang.T("certify.answered")}}, nil
 	}
 
+	most := int64(serial.MaxNumber)
+	if s.issuer != nil {
+		most = int64(s.issuer.Last) - 1
+	}
 	var faults []ui.Problem
 	read := func(prefix string, least int64) uint32 {
 		n, ok := input.Whole(in.Get(prefix + s.id))
-		inRange := least <= n && n <= serial.MaxNumber
-		words := c.Lang.T("golive.bad_number", least, serial.MaxNumber)
+		inRange := least <= n && n <= most
+		words := c.Lang.T("golive.bad_number", least, most)
 		faults = append(faults, site.FaultIf(!ok || !inRange, prefix+s.id, words)...)
 		return uint32(n)
 	}
@@ -105,10 +111,16 @@ func (p *checklistPages) setLast(c *site.Request, a directory.Account, s series,
 	}
 
 	var err error
-	if s.book != nil {
+	switch {
+	case s.book != nil:
 		answer.Series = s.book.Series
 		err = p.books.GoOn(c.R.Context(), a, answer)
-	} else {
+	case s.issuer != nil:
+		err = p.reporter.SetIssuerAs(c.R.Context(), a.Name, *s.issuer, &answer.Last)
+		if errors.Is(err, ereceipt.ErrUsed) {
+			return []ui.Problem{{Field: lastPrefix + s.id, Text: c.Lang.T("outgoing.behind")}}, nil
+		}
+	default:
 		err = p.outgoing.GoOnAsShown(c.R.Context(), a, s.id, answer.Last, answer.Shown)
 	}
 	if refused := site.RefusedAt(c, err, lastPrefix+s.id); refused != nil {
@@ -120,7 +132,7 @@ func (p *checklistPages) setLast(c *site.Request, a directory.Account, s series,
 func (p *checklistPages) showNumbers(
 	c *site.Request, a directory.Account, in url.Values, faults []ui.Problem, saved int,
 ) error {
-	all, err := p.allSeries(c)
+	all, err := p.allSeries(c, serial.QuestionOf(p.store).IsOld())
 	if err != nil {
 		return err
 	}
@@ -139,6 +151,7 @@ func (p *checklistPages) showNumbers(
 	heads := []string{l.T("golive.register"), l.T("golive.stored"), l.T("outgoing.last"), l.T("certify.volume")}
 	books := ui.GridGroup{Title: l.T("golive.books"), Heads: heads}
 	needed := ui.GridGroup{Title: l.T("outgoing.title"), Heads: heads[:3]}
+	receipts := ui.GridGroup{Title: l.T("numbers.receipts"), Heads: heads[:3]}
 	others := ui.GridGroup{Title: l.T("golive.other_kinds"), Heads: heads[:3], Folded: true}
 	for _, s := range all {
 		page.Hidden = append(page.Hidden, ui.Row{Label: shownPrefix + s.id, Value: strconv.Itoa(int(s.safe))})
@@ -147,6 +160,8 @@ func (p *checklistPages) showNumbers(
 			if p.books.MayGoOn(a, *s.book) {
 				books.Rows = append(books.Rows, s.row(l, in))
 			}
+		case s.issuer != nil:
+			receipts.Rows = append(receipts.Rows, s.row(l, in))
 		case s.needed || s.id == c.R.URL.Query().Get("kind"):
 			needed.Rows = append(needed.Rows, s.row(l, in))
 		default:
@@ -154,7 +169,7 @@ func (p *checklistPages) showNumbers(
 		}
 	}
 
-	page.Groups = []ui.GridGroup{books, needed, others}
+	page.Groups = []ui.GridGroup{receipts, books, needed, others}
 	return c.Show(page)
 }
 

@@ -4,7 +4,10 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"strconv"
+	"strings"
 
+	"motcua/node/ereceipt"
 	"motcua/node/internal/casework/outgoing"
 	"motcua/node/internal/casework/resultdoc"
 	"motcua/node/internal/casework/resultkind"
@@ -13,10 +16,11 @@ import (
 	"motcua/node/internal/site"
 )
 
-// series is this year's numbers of a book of certification, or of one kind of outgoing document.
+// series is this year's numbers of a book of certification, of one kind of outgoing document, or of receipts.
 type series struct {
 	id, name string
-	book     *certify.Standing // nil for outgoing documents
+	book     *certify.Standing // of certifications, else nil
+	issuer   *ereceipt.Issuer  // of receipts, else nil
 	needed   bool              // the office will draw on it
 	begun    bool              // it is kept here, and not on paper
 	next     string            // the next number, as people write it
@@ -28,8 +32,8 @@ func (s series) settled() bool { return s.begun && s.safe == s.known }
 
 func thisYear(c *site.Request) int { return c.Date().Time().Year() }
 
-// allSeries lists the office's books of certification, and then all kinds of outgoing documents.
-func (p *checklistPages) allSeries(c *site.Request) (all []series, _ error) {
+// allSeries lists the office's books of certification, all kinds of outgoing documents, and perhaps its own receipts.
+func (p *checklistPages) allSeries(c *site.Request, withReceipts bool) (all []series, _ error) {
 	for _, book := range certbook.Books() {
 		s, err := p.books.Standing(p.books.Current(book))
 		if err != nil {
@@ -63,7 +67,21 @@ func (p *checklistPages) allSeries(c *site.Request) (all []series, _ error) {
 			next: s.Next, known: s.Last, safe: s.Safe,
 		})
 	}
-	return all, nil
+	if !withReceipts {
+		return all, nil
+	}
+
+	s, err := p.reporter.Standing()
+	if err != nil || !s.NumbersItself() {
+		return all, err
+	}
+	id, digits, _ := strings.Cut(s.Next, " ")
+	next, err := strconv.Atoi(digits)
+	safe := uint32(next - 1)
+	return append(all, series{
+		id: id, name: c.Lang.T("numbers.receipt", id), issuer: &s.Setup.Issuer, needed: true, begun: true,
+		next: s.Next, known: safe - s.Skipping, safe: safe,
+	}), err
 }
 
 func (p *checklistPages) certifiesIn(c *site.Request, book certbook.Book) bool {

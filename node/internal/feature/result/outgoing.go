@@ -201,7 +201,7 @@ func (h *outgoingPages) facts(c *site.Request, s shownSeries) (out []ui.Row, err
 	if len(settings.Clerks) > 0 {
 		by = c.Lang.T("outgoing.by_clerk", cmp.Or(strings.Join(clerks, ", "), "–"))
 	}
-	if s.Year == c.Date().Time().Year() && s.own.Next != "" {
+	if s.Year == c.Date().Time().Year() && s.own.Next != "" && !serial.QuestionOf(h.register.Store).IsOpen() {
 		out = append(out, ui.Row{Label: c.Lang.T("outgoing.next"), Value: s.own.Next})
 	}
 	return append(out, ui.Row{Label: c.Lang.T("outgoing.given_by"), Value: by}), errors.Join(errSettings, err)

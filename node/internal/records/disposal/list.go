@@ -228,10 +228,11 @@ func (s *Service) Propose(ctx context.Context, a directory.Account, names []stri
 		}
 	}
 	return l.Number, s.Store.Update(ctx, func(t *store.Tx) error {
+		_, err := store.PassDoubt(t, s.dayPrefix(), s.Today().Time().Year())
 		if token != "" {
-			return errors.Join(putList(t, l), t.SetOnce(token, l.Number))
+			err = errors.Join(err, t.SetOnce(token, l.Number))
 		}
-		return putList(t, l)
+		return errors.Join(err, putList(t, l))
 	})
 }
 

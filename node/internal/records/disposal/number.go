@@ -11,26 +11,31 @@ import (
 	"motcua/node/store"
 )
 
+// dayPrefix begins the numbers of today's lists, and names their series.
+func (s *Service) dayPrefix() string { return "HTL-" + s.Today().Time().Format("060102") + "-" }
+
 // nextNumber numbers a list within its day. On the day of a loss of data it leaves a gap, for a lost list may have
-// been printed.
+// been printed. So it does on the day of a doubt that nobody has answered.
 func (s *Service) nextNumber() (number string, err error) {
-	prefix := "HTL-" + strings.ReplaceAll(string(s.Today()), "-", "")[2:] + "-"
-	morning := s.Today().Time().UnixMilli()
+	prefix, morning := s.dayPrefix(), s.Today().Time()
 	err = s.Store.View(func(t *store.Tx) error {
-		last := 0
+		var last uint32
 		loss, err := ledger.LastLoss(t)
-		if err == nil && loss >= morning {
-			var gap uint32
-			gap, err = serial.Gap(t, morning, loss)
-			last = int(gap)
+		if err == nil && loss >= morning.UnixMilli() {
+			last, err = serial.GapAfterLoss(t, morning.Year(), morning.UnixMilli(), loss)
 		}
 		errLists := lists.Each(t, prefix, "", func(_ string, l List) (bool, error) {
 			n, err := strconv.Atoi(strings.TrimPrefix(l.Number, prefix))
-			last = max(last, n)
+			last = max(last, uint32(n))
 			return true, err
 		})
+		doubt, errDoubt := store.DoubtOf(t)
+		if doubt.Day == s.Today() {
+			last += doubt.Skip(prefix, morning.Year())
+		}
+
 		number = fmt.Sprintf("%s%02d", prefix, last+1)
-		return errors.Join(err, errLists)
+		return errors.Join(err, errLists, errDoubt)
 	})
 	return number, err
 }

@@ -15,6 +15,7 @@ import (
 	"motcua/node/counter"
 	"motcua/node/credit"
 	"motcua/node/dossier"
+	"motcua/node/internal/casework/serial"
 	"motcua/node/ledger"
 	"motcua/node/national/nationmock"
 	ot "motcua/node/office/officetest"
@@ -163,6 +164,20 @@ func TestARestoreGivesNoSecondReceiptByItself(t *testing.T) {
 	d.Credits.Connect(gateway(t, d.bank))
 	ot.Must(t, d.Credits.Assign(ctx, d.officer, d.stands(s, 0, "before a restore"), s.Code))
 	d.stands(s, 8000, "")
+}
+
+func TestATransferWaitsForTheAnswerAboutTheNumbers(t *testing.T) {
+	d, ctx := newBankDesk(t), t.Context()
+	d.SetUpReceipts()
+	s := d.receive()
+	d.bank.Transfer(account, 8000, purpose(s))
+	ot.Must(t, d.Auditor.BeginDoubt(ctx), d.Credits.Turn(ctx))
+
+	ot.Must(t, d.Auditor.Answer(ctx, "Lan", serial.Agrees))
+	d.stands(s, 8000, "")
+	if next := ot.MustOf(d.Reporter.Standing()).Next; next != "26TAA 00000002" {
+		t.Errorf("next receipt = %s, want the second", next)
+	}
 }
 
 func TestATransferToAClosedOfficeIsBookedAtItsSuccessor(t *testing.T) {

@@ -97,17 +97,17 @@ func TestARestoreDoublesNoNumberAndSaysWhatItSkips(t *testing.T) {
 
 	d.wait(10 * time.Minute)
 	restore()
-	d.warns("the next receipt is 26TAA 00001052")
-	d.pay("26TAA 00001052")
-	d.pay("26TAA 00001053")
+	d.warns("the next receipt is 26TAA 00000222")
+	d.pay("26TAA 00000222")
+	d.pay("26TAA 00000223")
 	must(t, d.Reporter.ReportNow(t.Context(), d.officer))
-	if note := d.reports()[0].Summary.Lines[1].Note; !strings.Contains(note, "00000002 đến 00001051") {
+	if note := d.reports()[0].Summary.Lines[1].Note; !strings.Contains(note, "00000002 đến 00000221") {
 		t.Errorf("the tax office is told %q", note)
 	}
 
 	d.wait(10 * time.Minute)
 	restore()
-	d.pay("26TAA 00001102")
+	d.pay("26TAA 00000242")
 
 	for used, doubled := range map[uint32]bool{2: false, 1: true} { // the admin knows the last number, or errs
 		restore()
@@ -163,7 +163,7 @@ func TestTwoRestoresInARowDoubleNoNumber(t *testing.T) {
 	d.pay("26TAA 00000001")
 	restore := d.backup()
 	var replaced []int64
-	for _, next := range []string{"26TAA 00001002", "26TAA 00004002", "26TAA 00007002"} {
+	for _, next := range []string{"26TAA 00000202", "26TAA 00000802", "26TAA 00001402"} {
 		d.wait(time.Second)
 		replaced = append(replaced, d.Now().Unix())
 		restore()

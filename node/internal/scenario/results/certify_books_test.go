@@ -265,7 +265,7 @@ func TestARestoredBookAsksForItsLastNumber(t *testing.T) {
 		w.refuses(err, certify.RuleNumber, "restored")
 		must(t, w.books().GoOn(t.Context(), w.clerk, certify.GoOn{Series: series, Last: 4, Unknown: !known}))
 		w.certify(w.copyOf("Học bạ"))
-		w.reads(2026, 11, map[bool]string{true: "1 2-4:lost 5", false: "1 2-385:unknown 386"}[known])
+		w.reads(2026, 11, map[bool]string{true: "1 2-4:lost 5", false: "1 2-326:unknown 327"}[known])
 	}
 }
 

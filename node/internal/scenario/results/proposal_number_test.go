@@ -113,5 +113,5 @@ func TestADiskThatWasPutBackGivesNoNumberTwice(t *testing.T) {
 	c.Dir, c.Province.Now = kept, c.Province.Now.Add(time.Hour)
 	c.Open(c.Code)
 	c.signs(1, second)
-	c.reads("QĐ", "1-380:lost 381")
+	c.reads("QĐ", "1-320:lost 321")
 }

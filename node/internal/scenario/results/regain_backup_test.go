@@ -21,6 +21,7 @@ import (
 	"motcua/node/guardian"
 	"motcua/node/internal/base/clock"
 	"motcua/node/internal/casework/outgoing"
+	"motcua/node/internal/casework/serial"
 	"motcua/node/internal/certification/certbook"
 	"motcua/node/internal/certification/certify"
 	"motcua/node/internal/certification/plots"
@@ -262,17 +263,26 @@ func TestAnImageWithAnOldDoubtStillAwaitsItsBackup(t *testing.T) {
 	o.ConnectSigner()
 	o.serves("Bốn")
 	day := o.Today()
+	answers := true
 	startsAfter := func(d time.Duration) (summaries int) {
 		o.Province.Now = o.Province.Now.Add(d)
-		must(t, o.Auditor.BeginDoubt(t.Context()), o.Reporter.Work(t.Context()))
+		must(t, o.Auditor.BeginDoubt(t.Context()))
+		if answers {
+			must(t, o.Auditor.Answer(t.Context(), "Lan", serial.Agrees))
+		}
+		must(t, o.Reporter.Work(t.Context()))
 		isOther := func(r till.Report) bool { return r.Summary.Day != day }
 		return len(slices.DeleteFunc(of(o.Reporter.Reports(o.head, day)), isOther))
 	}
 
 	got := []int{startsAfter(0), startsAfter(72 * time.Hour), startsAfter(20 * time.Hour)}
 	must(t, o.Auditor.ExtendDoubt(t.Context())) // the office is told the time, and waits anew
-	got = append(got, startsAfter(20*time.Hour), startsAfter(5*time.Hour))
-	if want := []int{0, 0, 0, 0, 1}; !slices.Equal(got, want) {
+	got = append(got, startsAfter(20*time.Hour))
+	answers = false // a summary would skip numbers
+	got = append(got, startsAfter(5*time.Hour))
+	answers = true
+	got = append(got, startsAfter(0))
+	if want := []int{0, 0, 0, 0, 0, 1}; !slices.Equal(got, want) {
 		t.Errorf("summaries after each start = %v, want %v", got, want)
 	}
 }

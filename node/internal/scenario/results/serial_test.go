@@ -104,10 +104,10 @@ func TestALossLeavesNumbersOutOnce(t *testing.T) {
 		d.takes(series, 1, nil)
 		d.gets(nil, ledger.SetRestored(d.tx, noon.Add(time.Hour)))
 		d.gets(serial.ErrTaken, book.Take(d.tx, series, entry(2)))
-		d.takes(series, 382, nil)
-		d.takes(series, 383, nil)
-		d.reads("1 2-381:lost 382 383")
-		d.takes(serial.Series{Year: 2026, Kind: "TB"}, 381, nil) // the lost work may have begun it
+		d.takes(series, 322, nil)
+		d.takes(series, 323, nil)
+		d.reads("1 2-321:lost 322 323")
+		d.takes(serial.Series{Year: 2026, Kind: "TB"}, 321, nil) // the lost work may have begun it
 		d.takes(serial.Series{Year: 2027, Kind: "QĐ"}, 1, nil)
 		known := serial.Series{Year: 2026, Kind: "GP"}
 		d.gets(nil, book.GoOnFrom(d.tx, known, 7, serial.Paper, "Hoa", noon))
@@ -151,7 +151,7 @@ func TestDestroyedNumbersAreAccountedForAndNeverGivenAgain(t *testing.T) {
 
 func TestASecondRestoreBeginsAboveTheFirst(t *testing.T) {
 	replaced := []int64{noon.AddDate(0, -1, 0).Unix()} // a loss of long ago does not count
-	for _, next := range []uint32{382, 1522} {
+	for _, next := range []uint32{322, 1282} {
 		replaced = append(replaced, noon.Add(time.Hour).Unix())
 		atDesk(t, false, func(d desk) {
 			d.takes(series, 1, nil)

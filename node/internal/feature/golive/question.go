@@ -1,0 +1,139 @@
+package golive
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"net/http"
+	"net/url"
+	"strings"
+	"time"
+
+	"motcua/directory"
+	"motcua/node/internal/casework/serial"
+	"motcua/node/internal/site"
+	"motcua/node/internal/ui"
+	"motcua/node/letter"
+	"motcua/node/store"
+	"motcua/node/text"
+)
+
+// questionPath is the page that asks any officer whether the paper agrees with the last numbers.
+const questionPath = numbersPath + "/check"
+
+// leadToQuestion shows an open question once to each officer. Programs and forms pass, and their numbers skip.
+func (p *checklistPages) leadToQuestion(c *site.Request, d *site.Detour) error {
+	navigates := c.R.Method == http.MethodGet && strings.Contains(c.R.Header.Get("Accept"), "application/xhtml+xml")
+	if !navigates || d.Path != "" || site.PathOf(c) == "/desk/resume" {
+		return nil
+	}
+	q := serial.QuestionOf(p.store)
+	if !q.IsOpen() || c.Clock.Ready() != nil {
+		return nil
+	}
+
+	start := fmt.Sprint(q.Since, q.Gap)
+	if before, _ := p.asked.Swap(d.Account.ID, start); before != start {
+		d.Path = questionPath + "?next=" + url.QueryEscape(c.R.URL.RequestURI())
+	}
+	return nil
+}
+
+// remindOfQuestion puts an open question above every other page of the desk.
+func (p *checklistPages) remindOfQuestion(c *site.Request, f *ui.Frame) error {
+	if c.AtWork && site.PathOf(c) != questionPath && serial.QuestionOf(p.store).IsOpen() {
+		to := ui.Link{URL: c.Base() + questionPath, Label: c.Lang.T("numbers.title")}
+		f.Alarms = append(f.Alarms, ui.Alarm{Text: c.Lang.T("numbers.open"), Do: to})
+	}
+	return nil
+}
+
+// question takes an answer. One can be changed for as long as the doubt lasts.
+func (p *checklistPages) question(c *site.Request, a directory.Account) error {
+	in, err := site.PostedForm(c)
+	if err != nil {
+		return err
+	}
+
+	q, say := serial.QuestionOf(p.store), serial.Say(in.Get("say"))
+	switch {
+	case q.Gap == 0, in.Get("shown") != fmt.Sprint(q.Gap): // each start adds to it, so no answer counts for a later one
+		return p.showQuestion(c, q, nil)
+	case say != serial.Agrees && say != serial.Differs:
+		return p.showQuestion(c, q, []ui.Problem{{Field: "say", Text: c.Lang.T("numbers.choose")}})
+	}
+
+	if err := p.auditor.Answer(c.R.Context(), a.Name, say); err != nil {
+		return err
+	}
+	if say == serial.Differs {
+		return c.RedirectDone(numbersPath, "old_copy")
+	}
+	next := cmp.Or(strings.TrimPrefix(c.Next(in.Get("next")), c.Base()), "/desk")
+	return c.Redirect(next)
+}
+
+func (p *checklistPages) showQuestion(c *site.Request, q serial.Question, faults []ui.Problem) error {
+	l := c.Lang
+	rows, errRows := p.lastNumbers(c)
+	answers, err := p.answers(l)
+	if err = errors.Join(errRows, err); err != nil {
+		return err
+	}
+
+	page := ui.TillPage{Heading: l.T("numbers.title"), Text: l.T("numbers.sure"), Rows: rows, Lists: answers}
+	if q.Gap != 0 {
+		say := ui.Field{Name: "say", Label: l.T("numbers.question"), Kind: ui.RadioField, Options: []ui.Option{
+			{Value: string(serial.Agrees), Label: l.T("numbers.agrees")},
+			{Value: string(serial.Differs), Label: l.T("numbers.differs")},
+		}}
+		page.Text = l.T("numbers.unsure")
+		page.Ask = &ui.TillForm{Button: l.T("numbers.do"), Fields: []ui.Field{say}, Hidden: []ui.Row{
+			{Label: "shown", Value: fmt.Sprint(q.Gap)}, {Label: "next", Value: c.R.FormValue("next")},
+		}}
+	}
+	return site.ShowTill(c, page, faults)
+}
+
+// answers lists the last ten, with who gave them.
+func (p *checklistPages) answers(l text.Lang) ([]ui.TillList, error) {
+	var latest []serial.Answer
+	err := p.store.View(func(t *store.Tx) (err error) { latest, err = serial.Answers.List(t, "", 10); return err })
+	if len(latest) == 0 {
+		return nil, err
+	}
+
+	list := ui.TillList{
+		Title: l.T("numbers.answers"), Heads: []string{l.T("numbers.when"), l.T("numbers.who"), l.T("numbers.answer")},
+	}
+	for _, a := range latest {
+		when, said := l.Time(time.UnixMilli(a.At)), l.T("numbers."+string(a.Say))
+		list.Rows = append(list.Rows, []ui.Cell{{Text: when}, {Text: a.By}, {Text: said}})
+	}
+	return []ui.TillList{list}, err
+}
+
+// lastNumbers lists the series that have given a number this year, and today's dossier codes.
+func (p *checklistPages) lastNumbers(c *site.Request) (rows []ui.Row, _ error) {
+	add := func(name string, last uint32) {
+		if last > 0 {
+			rows = append(rows, ui.Row{Label: name, Value: fmt.Sprint(last)})
+		}
+	}
+
+	all, errSeries := p.allSeries(c, true)
+	for _, s := range all {
+		add(s.name, s.known)
+	}
+	err := p.store.View(func(t *store.Tx) error {
+		code, err := p.auditor.LastCode(t)
+		add(c.Lang.T("numbers.code"), code)
+		for _, k := range append(letter.Kinds(), letter.Rectified) {
+			last, errSlip := t.Prints().Last(string(c.Here), thisYear(c), k)
+			add(c.Lang.T("letter."+string(k)), last)
+			err = errors.Join(err, errSlip)
+		}
+		return err
+	})
+	return rows, errors.Join(errSeries, err)
+}
