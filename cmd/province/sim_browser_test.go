@@ -60,6 +60,7 @@ func (s *simulation) transportFrom(addr string) *http.Transport {
 
 // desk is a member of staff who has just signed in.
 func (t *turn) desk(code directory.OfficeCode, p post) *browser {
+	t.compareNumbers(code)
 	b := t.guest(code)
 	b.officer = p
 	return b.signIn("motcua-desk-"+string(code), p.at(code).ID)

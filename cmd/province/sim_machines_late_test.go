@@ -30,6 +30,8 @@ func (t *turn) takeLateBackup() {
 	t.changeRecords(code, shared, lostDisk)
 	time.Sleep(backupLag + time.Second)
 
+	t.hardware.inHaste = t.dice%3 == 0
+	defer func() { t.hardware.inHaste = false }()
 	t.startCutOff(image)
 	t.must(func(t *turn) { // the laws may not meet the old disk alone
 		t.serveVisitors(code, 1)

@@ -17,6 +17,9 @@ type machinesRecord struct {
 	forked   []*toldDossier // that people have changed on both disks of a late backup
 	shares   []recovery.Share
 	bought   int // machines for moves and standbys
+
+	inHaste    bool                   // nobody answers the question about the last numbers
+	unanswered []directory.OfficeCode // may have given numbers before its answer
 }
 
 // machinesTheme breaks connections, clocks, disks and machines, and repairs them as the manual says.
@@ -32,6 +35,8 @@ func machinesTheme() theme {
 			{name: "bad-weather", weight: 2, do: (*turn).spoilWeather},
 			{name: "cut", weight: 6, do: (*turn).cutOffice},
 			{name: "kill", weight: 4, do: (*turn).killNode},
+			{name: "weekend", weight: 3, do: (*turn).closeForWeekend},
+			{name: "storm", weight: 3, do: (*turn).sufferStorm},
 			{name: "kill-server", weight: 2, do: (*turn).killServers},
 			{name: "wrong-clock", weight: 3, do: (*turn).spoilClock},
 			{name: "old-disk", weight: 4, do: (*turn).rollBackDisk},
@@ -48,13 +53,15 @@ func machinesTheme() theme {
 		},
 		laws: []law{
 			{name: "no machine stops by itself", check: (*turn).checkMachinesRun},
+			{name: "registers have no gaps", check: (*turn).checkNoGaps},
 			{name: "the province comes to rest", atRest: true, check: (*turn).awaitRest},
 			{name: "nothing is damaged", atRest: true, check: (*turn).checkDamage},
 			{name: "the census", atRest: true, check: (*turn).checkCensus},
 		},
-		morning:  (*turn).tendMachines,
-		mend:     (*turn).mendMachines,
-		explains: (*turn).explainsByLoss,
+		afterStep: (*turn).compareAllNumbers,
+		morning:   (*turn).tendMachines,
+		mend:      (*turn).mendMachines,
+		explains:  (*turn).explainsByLoss,
 	}
 }
 
@@ -150,6 +157,7 @@ func (t *turn) tendMachines() {
 	t.endOutages(func(o *outage) bool { return o.until <= today() })
 	for _, code := range t.running() {
 		t.confirmTime(code)
+		t.compareNumbers(code)
 		if !t.isOnline(code) {
 			t.checkCounter(code)
 		}

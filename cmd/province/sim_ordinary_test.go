@@ -48,6 +48,7 @@ var everydayMoves = map[string]int{
 	"two-officers": 6, "two-cashiers": 2,
 	"wrong-officer": 4, "wrong-cashier": 2, "wrong-reader": 2, "wrong-citizen": 2, "wrong-key": 2, "wrong-second": 1,
 	"jobs": 1, "repair": 4, "usb-drive": 1, "cut": 1, "kill": 1, "kill-server": 1, "bad-weather": 1,
+	"weekend": 2, "storm": 2,
 	"certify": 3, "sign-entries": 1, "pay": 4, "bank-statement": 2, "refund": 2, "close-cash": 3, "report-receipts": 1,
 	"charge": 1, "replace-receipt": 1, "careless-transfer": 2, "report-all-receipts": 1,
 	"book-appointment": 2, "change-appointment": 2, "file-listed": 4, "post-result": 3, "carrier-news": 2,
