@@ -205,10 +205,18 @@ func (c checker) segment(ctx context.Context, office replication.Name, h Head) (
 		c.signed(r, office, SegmentLabel), c.file(ctx, s.File, true), sleep(ctx, recordCost*time.Second/checkPace))
 }
 
-// signed does not judge a record whose key is not known: the guardian's edition may be old.
+// signed does not judge a record whose key is not known: the guardian's edition may be old, or the directory may have
+// been restored. A record that names such a key and verifies under the office's own is damaged in that name.
 func (c checker) signed(r record.Record, office replication.Name, label string) error {
 	signer, err := replication.SignerOf(c.g.cfg.Resolver, office, r.Signer)
-	if err == nil && signer.Keys != nil && r.Verify(signer.Keys.Sign, label) != nil {
+	if err != nil || signer.Keys == nil {
+		return nil
+	}
+
+	key := signer.Keys.Sign
+	namesKey := r.Signer == key.ID()
+	r.Signer = key.ID()
+	if verifies := r.Verify(key, label) == nil; verifies != namesKey {
 		return errAltered
 	}
 	return nil
