@@ -175,6 +175,7 @@ func dueFields(carried, have []directory.Field) (out []directory.Field) {
 func (u *updater) procedure(p directory.Procedure) {
 	versions := u.versions[p.Code]
 	if len(versions) == 0 {
+		p.Version += u.have.VersionFloor
 		u.Procedures = append(u.Procedures, p)
 		return
 	}
@@ -192,7 +193,7 @@ func (u *updater) procedure(p directory.Procedure) {
 		return
 	}
 	u.followFees(newest, p)
-	p.Version, p.Valid.From = newest.Version+1, u.from
+	p.Version, p.Valid.From = u.have.NextVersion(newest.Version), u.from
 	u.Procedures = append(u.Procedures, p)
 }
 

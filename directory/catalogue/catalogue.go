@@ -116,7 +116,12 @@ type Tables struct {
 	On directory.Date
 	// Meanings explain the unknown headings and words of a file that is read against these tables. It may be nil.
 	Meanings *Meanings `json:"-"`
+	// VersionFloor is the highest number that a restored directory may have given and forgotten, else 0.
+	VersionFloor uint32 `json:"-"`
 }
+
+// NextVersion returns the number of the version that follows the newest of a procedure, which is 0 if it has none.
+func (t Tables) NextVersion(newest uint32) uint32 { return max(newest, t.VersionFloor) + 1 }
 
 // With returns the tables with those of a file added: the file's rows win.
 func (t Tables) With(c Catalogue) Tables {

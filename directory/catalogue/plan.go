@@ -126,7 +126,8 @@ func planOne(
 	p directory.Procedure, known life, t Tables, from directory.Date, decision string,
 ) (directory.Procedure, Change) {
 	first, newest := max(p.Valid.From, from), known.newest()
-	c := Change{Kind: Added, Code: p.Code, Name: p.Name, Old: newest.Version, Version: newest.Version + 1, From: first}
+	c := Change{Kind: Added, Code: p.Code, Name: p.Name, Old: newest.Version, From: first}
+	c.Version = t.NextVersion(c.Old)
 	if c.Old > 0 {
 		c.Kind = Changed
 		today := known.asToday(p, t)

@@ -89,7 +89,7 @@ func (r Revision) restate(l life, phases []phase, t Tables, n Touched) (out []Ch
 			continue
 		}
 		newest = p.holds
-		newest.Version, newest.Valid = c.Old+1, directory.Period{From: p.from}
+		newest.Version, newest.Valid = t.NextVersion(c.Old), directory.Period{From: p.from}
 		c.Kind, c.Name, c.Version, c.next = Revived, newest.Name, newest.Version, newest
 		if was := l.phase(p.from, t); was.holds.Version > 0 {
 			c.Kind, c.Differs = Changed, Diff(was.holds, p.holds, t)

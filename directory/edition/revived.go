@@ -33,3 +33,14 @@ func Revived(lost, present []directory.Node) (out []directory.Node) {
 	}
 	return out
 }
+
+// VersionFloor is the highest number that a version of a procedure can have had before the recovery of an epoch, 0 for
+// no recovery. Later versions count on from it. That epoch grows by one a second, and no procedure changes every
+// minute.
+func VersionFloor(recovered uint64) uint32 {
+	const lead, epochsAMinute = 1000, 60
+	if recovered == 0 {
+		return 0
+	}
+	return lead + uint32(recovered/epochsAMinute)
+}

@@ -42,6 +42,7 @@ type publicAdmin struct {
 	now    func() time.Time
 
 	sightings func(context.Context) map[directory.OfficeCode]health.Sighting
+	watch     *storeWatch
 }
 
 func (s *publicAdmin) routes(mux *http.ServeMux) {
@@ -72,9 +73,14 @@ func (s *publicAdmin) publish(ctx context.Context, p Publication) (out Published
 	if err := s.checkReaders(ctx, &all); err != nil {
 		return out, err
 	}
+	s.watch.passOnce(ctx)
+
 	// or some parts would be in, and the others not
 	fits := func(r state.Reader, _ uint64) error {
 		if err := checkFiles(r, &all); err != nil {
+			return err
+		}
+		if err := state.CheckVersions(r, all.Procedures); err != nil {
 			return err
 		}
 		return state.FitsEdition(r, &all)
@@ -136,6 +142,9 @@ func (s *publicAdmin) catalogue(ctx context.Context, since directory.Date) (out 
 		}
 		out.Levels, out.Offices, out.Fields, out.Procedures = c.Levels, c.Offices, c.Fields, c.Procedures
 		out.Withdrawn, out.Calendar, out.Annexes = c.Withdrawn, c.Calendar, c.Annexes
+		if out.VersionFloor, err = state.VersionFloor(r); err != nil {
+			return err
+		}
 		out.Open, err = state.OpenDossiers(r)
 		return err
 	})

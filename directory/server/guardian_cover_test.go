@@ -107,6 +107,18 @@ func TestAnOldImageLeavesItsLaterBackupAlone(t *testing.T) {
 		if stores := p.statusOf("dir-1").Stores; !stores[0].Superseded {
 			t.Errorf("stores = %+v, want one with a later directory", stores)
 		}
+		refusesChanges := func(when string) {
+			_, _, said := admin[server.Published](p.world, "dir-1", http.MethodPost, "/publish", publication())
+			if !strings.Contains(said, "motcua restore") {
+				t.Errorf("a publication %s: %.200q, want a refusal with the remedy", when, said)
+			}
+		}
+		refusesChanges("with the disk")
+		p.check(os.Rename(p.disk, p.disk+".away"))
+		time.Sleep(time.Minute)
+		refusesChanges("without the disk")
+		p.check(os.Rename(p.disk+".away", p.disk))
+
 		all, err = p.backups.List(t.Context())
 		p.check(err)
 		if all[0] != later {

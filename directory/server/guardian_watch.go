@@ -120,7 +120,19 @@ func (w *storeWatch) pass(ctx context.Context, index uint64) (failed error) {
 		all = append(all, v)
 	}
 	w.last.Store(&all)
+
+	// A store that does not answer takes nothing back.
+	if behind := errors.Is(failed, errSuperseded); behind || failed == nil {
+		w.policy.store.behind.Store(behind)
+	}
 	return failed
+}
+
+// passOnce tends the stores unless that was done since the start. A server may have started on an old disk image.
+func (w *storeWatch) passOnce(ctx context.Context) {
+	if w.last.Load() == nil {
+		w.pass(ctx, 0) // the status shows what has failed
+	}
 }
 
 // tend tries a store. If that keeps the directory's backup, tend adds one unless the newest reaches a log index

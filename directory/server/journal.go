@@ -22,12 +22,19 @@ var routine = []command.Kind{
 
 // submit proposes a change that somebody has asked for, and writes its outcome to the journal.
 func (s *store) submit(ctx context.Context, id command.RequestID, cmd command.Command) (state.Result, error) {
+	isRoutine := slices.Contains(routine, cmd.Kind())
+	if s.behind.Load() && !isRoutine { // the code lets offices keep their changes, and try again
+		return state.Result{}, directory.Errorf(cmd.Kind().String(), directory.NoLeader,
+			"this server takes no changes, because a backup target has the backup of a later directory: "+
+				"run motcua restore, or stop this server for good if the directory was restored elsewhere")
+	}
+
 	proposed, err := attributed(ctx, cmd)
 	if err != nil {
 		return state.Result{}, err
 	}
 	r, err := s.cluster.Propose(ctx, id, proposed)
-	if slices.Contains(routine, cmd.Kind()) {
+	if isRoutine {
 		return r, err
 	}
 

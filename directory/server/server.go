@@ -216,6 +216,7 @@ func (s *Server) serve() (err error) {
 		File: filepath.Join(s.cfg.Dir, sightingsFile), Link: s.link, Gossip: s.gossip, Now: s.cfg.Now, Log: s.log,
 	}
 	s.publicAdmin.sightings = s.monitor.Sightings
+	s.publicAdmin.watch = s.custody.watch
 	s.duties.retirer.monitor = s.monitor
 	s.depot = depot.New(depot.Config{
 		Dir: filepath.Join(s.cfg.Dir, depotFolder), Recovery: s.cfg.Genesis.Recovery, Link: s.link,

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"log/slog"
 	"slices"
+	"sync/atomic"
 
 	"motcua/directory"
 	"motcua/directory/cluster"
@@ -19,6 +20,8 @@ type store struct {
 	log     *slog.Logger
 
 	listeners listeners
+	// behind is set while a backup target shows a later directory. A change would take numbers that are given.
+	behind atomic.Bool
 }
 
 // look reads the tables as this server has them.

@@ -126,3 +126,30 @@ func (t memberTable) replaceServers(v *edition.Succession) error {
 	}
 	return errors.Join(append(errs, t.putServers(now))...)
 }
+
+// VersionFloor returns the [edition.VersionFloor] of the last recovery.
+func VersionFloor(r Reader) (uint32, error) {
+	base, err := versionBase(r)
+	return edition.VersionFloor(base / versionsAnEpoch), err
+}
+
+// CheckVersions refuses a version that the tables lack, if its number may have been given before the last recovery.
+func CheckVersions(r Reader, versions []directory.Procedure) error {
+	floor, err := VersionFloor(r)
+	if err != nil {
+		return err
+	}
+
+	for _, p := range versions {
+		published, err := versionBytes(r, p.Code, p.Version)
+		if err != nil {
+			return err
+		}
+		if published == nil && p.Version <= floor {
+			return directory.Errorf("publish", directory.Conflict,
+				"version %d of %s may have been published before the directory was restored: prepare the publication "+
+					"again with this release, which numbers it above %d", p.Version, p.Code, floor)
+		}
+	}
+	return nil
+}

@@ -19,6 +19,8 @@ type Catalogue struct {
 	Open []directory.OpenDossiers `json:"open"`
 	// Nodes are the offices that have a node in use: those of them not in Open have said nothing yet.
 	Nodes []directory.OfficeCode `json:"nodes"`
+	// VersionFloor is below the number of every further version. It is 0 until the directory is restored.
+	VersionFloor uint32 `json:"version_floor,omitempty"`
 }
 
 // OfficeRequest is what POST /offices takes. With DryRun nothing is changed. A decision that somebody should think

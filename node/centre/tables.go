@@ -55,6 +55,6 @@ func readTables(
 	err := t.Get(ctx, path, &c)
 	return catalogue.Tables{
 		Levels: c.Levels, Offices: c.Offices, Fields: c.Fields, Procedures: c.Procedures, Withdrawn: c.Withdrawn,
-		Annexes: c.Annexes, Open: c.Open, Calendar: c.Calendar, On: on,
+		Annexes: c.Annexes, Open: c.Open, Calendar: c.Calendar, On: on, VersionFloor: c.VersionFloor,
 	}, c.Nodes, err
 }

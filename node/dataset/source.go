@@ -10,6 +10,7 @@ import (
 
 	"motcua/crypto/digest"
 	"motcua/directory"
+	"motcua/directory/edition"
 	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/catalogue/codelist"
 	"motcua/node/internal/catalogue/local"
@@ -304,9 +305,13 @@ func (b *builder) layout(p directory.Procedure) formLayout {
 	name := fmt.Sprint(p.Code, " ", p.Version)
 	if _, known := b.layouts[name]; !known {
 		var versions []directory.Procedure
-		for v := uint32(0); v < p.Version && !local.IsVersion(p.Version); v++ {
-			if earlier, ok := b.Catalogue.Procedure(p.Code, v); ok {
+		for v := uint32(1); v < p.Version && !local.IsVersion(p.Version); v++ {
+			earlier, ok := b.Catalogue.Procedure(p.Code, v)
+			if ok {
 				versions = append(versions, earlier)
+			}
+			if earlier.Code == "" { // the numbers jump when the directory is restored
+				v = max(v, edition.VersionFloor(b.Reach.Recovery()))
 			}
 		}
 		b.layouts[name] = layOut(b.tables[p.Field], append(versions, p))
