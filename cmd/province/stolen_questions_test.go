@@ -172,6 +172,7 @@ func (th *theft) tryOfficesTopics() {
 	each(fields{1: v.inInbox, 2: th.officer.Name}, "inbox/accept", "inbox/read")
 	th.question("AskInbox", peer.Question{Blob: v.file}, fields{1: v.inInbox, 2: th.officer.Name})
 	th.topic("local/entries", "")
+	th.topic("local/version", fields{1: funeral, 2: 1})
 	th.topic("national/checkout", fields{1: "1", 2: v.code, 3: victimsOffice, 4: 1000})
 	th.topic("national/differences", 0)
 	th.topic("offers/trial", fields{1: []byte{}, 2: firstDay})

@@ -332,6 +332,10 @@ func (l *Ledger) putListing(t *store.Tx, stored *store.Row, next *listing) error
 		}
 	}
 
+	if err := l.bindTerms(t, stored, &next.Row); err != nil {
+		return fmt.Errorf("keep its terms: %w", err)
+	}
+
 	retold, err := putTrack(t, next)
 	if err != nil || next.hasEvents {
 		return err

@@ -44,6 +44,9 @@ type Premises struct {
 	LifeCycles *lifecycle.Registry // of all tables in Store
 	Warnings   *warning.Checks     // of all services
 
+	// Kept binds Catalogue to the terms of the office's dossiers. It is nil where no edition replaces the catalogue.
+	Kept *localversions.Kept
+
 	// SecondOfficer holds refunds, strikes and statements back where the security policy asks for two persons.
 	SecondOfficer trail.Gate
 
@@ -94,6 +97,11 @@ func New(c Config) *Premises {
 		Now: c.Now, Clock: c.Clock, Log: c.Log, Reach: &Reach{Premises: pr}, Routes: &Routes{Premises: pr},
 		LifeCycles: new(lifecycle.Registry), Warnings: &warning.Checks{Log: c.Log}, builtinCards: c.BuiltinCards,
 		vouchers: cache.NewLRU[string, verifiedVoucher](maxVouchers),
+	}
+
+	if editions, ok := c.Catalogue.(localversions.Editions); ok {
+		pr.Kept = localversions.NewKept(editions, c.Store, c.Log, pr.Reach.Recovery)
+		pr.Catalogue = withLocal{pr.Kept, pr}
 	}
 	return pr
 }

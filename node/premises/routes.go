@@ -20,7 +20,7 @@ type Routes struct {
 
 // PlanNow places the steps of a submission's procedure, as if this office accepted it today.
 func (r *Routes) PlanNow(s dossier.Submission) (dossier.Plan, error) {
-	p, err := r.procedure(s.Procedure, s.ProcVersion, s.Local)
+	p, err := r.procedure(s.Procedure, s.ProcVersion, s.Local, s.Portal)
 	if err != nil {
 		return dossier.Plan{}, err
 	}
@@ -39,7 +39,7 @@ func (r *Routes) PlanOf(root dossier.State) (dossier.Plan, error) {
 	if root.Status == dossier.StatusSubmitted {
 		return dossier.Plan{}, nil
 	}
-	p, err := r.procedure(root.Procedure, root.ProcVersion, root.Submission.Local)
+	p, err := r.procedure(root.Procedure, root.ProcVersion, root.Submission.Local, root.Office, root.Origin)
 	if err != nil {
 		return dossier.Plan{}, err
 	}
@@ -137,8 +137,11 @@ func (r *Routes) placed(
 	return pl, err
 }
 
-// procedure is the one that a submission has brought along, or else the catalogue's.
-func (r *Routes) procedure(code string, version uint32, entered *local.Entry) (directory.Procedure, error) {
+// procedure is the one that a submission has brought along, or else the catalogue's. One that the directory has lost
+// is fetched from the offices that have the dossier.
+func (r *Routes) procedure(
+	code string, version uint32, entered *local.Entry, offices ...string,
+) (directory.Procedure, error) {
 	if entered != nil {
 		return r.entered.Learn(entered), nil
 	}
@@ -148,6 +151,7 @@ func (r *Routes) procedure(code string, version uint32, entered *local.Entry) (d
 		return p, errRetired(&p)
 	}
 	if !ok {
+		r.Kept.Want(code, version, offices...)
 		return p, directory.Errorf("find procedure", directory.NotFound,
 			"version %d of procedure %s is not in this node's edition %d: connect it to the directory, "+
 				"or read a newer edition from a USB drive", version, code,

@@ -88,6 +88,7 @@ func (sh *Sheets) View(s sheet.Sheet) Dossier {
 		v.Procedure = s.Local.Procedure()
 	}
 	if v.Procedure.Code == "" {
+		sh.Kept.Want(s.ProcCode, s.ProcVersion, string(s.Office.Code))
 		v.Procedure.Code, v.Procedure.Version, v.Procedure.Name.VI = s.ProcCode, s.ProcVersion, s.ProcCode
 	}
 	v.Terms = sh.Routes.Terms(v.Procedure, situationOf(s))

@@ -88,6 +88,7 @@ func Declare(o *office.Office, ocr textlayer.Finder) *Services {
 			Ledger: &o.Ledger, Asker: &o.Asker, Add: o.Acts.Add, Commit: o.Post.Commit, CallOff: o.Endings.Watch().Step,
 		}).Module(),
 		localmemory.Module(o.Premises),
+		(&localmemory.Memory{Premises: o.Premises, Asker: &o.Asker}).KeptModule(),
 		{Name: "longread", Jobs: s.longReads},
 		malware.Module(),
 		meanings.Module(),

@@ -167,7 +167,10 @@ func (s *Service) fetch(ctx context.Context, office string, chain digest.Digest)
 	}
 
 	// A crash before this commit leaves files that a sweep removes.
-	return s.Store.Update(ctx, func(t *store.Tx) error { return e.put(t, fetched) })
+	return s.Store.Update(ctx, func(t *store.Tx) error {
+		told := &e.Snapshot.Sheet
+		return errors.Join(e.put(t, fetched), s.Kept.Bind(t, told.ProcCode, told.ProcVersion, s.Today()))
+	})
 }
 
 // fetchLetter adds the words of a letter to fetched, unless they are stored. It is false if the office does not give

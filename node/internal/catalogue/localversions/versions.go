@@ -1,6 +1,6 @@
-// Package localversions finds the procedures that offices have entered, by code and version. It has each that this
-// office has entered, and each of a dossier that it holds. A row outlives its dossiers, because their statistics and
-// payments do.
+// Package localversions keeps the versions of procedures in an office's store, by code and number: each that the
+// office has entered, and each of a dossier that it holds, be it entered or published. A row outlives its dossiers,
+// because their statistics and payments do.
 package localversions
 
 import (
@@ -26,13 +26,16 @@ func Keep(t *store.Tx, e *local.Entry) error {
 	if err := e.Validate(); err != nil {
 		return err
 	}
+	return putOnce(t, versions, nameOf(e.Code, e.Version()), e)
+}
 
-	name := nameOf(e.Code, e.Version())
-	_, known, err := versions.Get(t, name)
+// putOnce replaces only a damaged value.
+func putOnce[T any](t *store.Tx, b store.Book[T], name string, v *T) error {
+	_, known, err := b.Get(t, name)
 	if known || err != nil && !errors.Is(err, store.ErrDamaged) {
 		return err
 	}
-	return versions.Put(t, name, *e)
+	return b.Put(t, name, *v)
 }
 
 // KeepOf stores the entry with which a chain begins, if it has one. Call it for a chain that comes from elsewhere.
@@ -62,7 +65,8 @@ func Table(title directory.Text) lifecycle.Table {
 
 	return lifecycle.Table{
 		Place: lifecycle.Book(versions), Title: title, Owner: lifecycle.Office, Persons: lifecycle.Nobody,
-		Kept: lifecycle.Permanent, Merger: lifecycle.Joined("local/versions", pack, take), Loss: lifecycle.Regained,
+		Parts: []store.Place{lifecycle.Book(keptVersions), lifecycle.Book(keptTables)},
+		Kept:  lifecycle.Permanent, Merger: lifecycle.Joined("local/versions", pack, take), Loss: lifecycle.Regained,
 	}
 }
 
