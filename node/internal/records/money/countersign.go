@@ -58,6 +58,9 @@ func (s Service) Countersign(ctx context.Context, a directory.Account, chosen fu
 					Code: m.Code, What: m.What(), Reason: reason, Account: a.ID, By: a.Name, At: s.Office.Now().UnixMilli(),
 				}
 				err = errors.Join(err, trail.Countersignatures.Put(t.Inherited(m.Books), m.ID(), signed))
+				if m.Kind == TermsEnded {
+					err = errors.Join(err, trail.Countersignatures.Delete(t.Inherited(m.Books), endedPrefix+m.Chain.String()))
+				}
 			}
 			return err
 		})

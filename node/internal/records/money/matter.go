@@ -2,8 +2,8 @@
 // officer.
 //
 // What it finds is an open matter, not a difference: the records may agree with each other. Matters are derived from
-// the dossiers whenever somebody asks, so a remedy ends them at once. Only countersignatures are stored, and the steps
-// that nobody could confirm.
+// the dossiers whenever somebody asks, so a remedy ends them at once. Only countersignatures are stored, the steps
+// that nobody could confirm, and the dossiers that were accepted offline under terms that had ended.
 package money
 
 import (
@@ -26,6 +26,7 @@ type Kind string
 // The kinds of matters. The last three are actions after the hand-out; a refund also counts before it.
 const (
 	DoneAlone          Kind = "done_alone"
+	TermsEnded         Kind = "terms_ended"
 	CashUnclosed       Kind = "cash_unclosed"
 	TransferUnreported Kind = "transfer_unreported"
 	FeeKept            Kind = "fee_kept"
@@ -48,7 +49,7 @@ type Matter struct {
 	Books   string        // the closed office in whose books it is; "" for this office
 
 	event digest.Digest
-	step  directory.Text // what was done alone
+	step  directory.Text // what was done alone, or which terms had ended
 }
 
 // ID names the matter in a form, and its countersignature in the store.
@@ -57,8 +58,8 @@ func (m Matter) ID() string { return string(m.Day) + "/" + m.event.String() + "/
 // What describes the matter. It names no person.
 func (m Matter) What() directory.Text {
 	words := func(l text.Lang) string {
-		if m.Kind == DoneAlone {
-			return l.T("money.is.done_alone", m.step.In(string(l)), l.Day(m.Day))
+		if m.step.VI != "" {
+			return l.T("money.is."+string(m.Kind), m.step.In(string(l)), l.Day(m.Day))
 		}
 		return l.T("money.is."+string(m.Kind), l.Number(m.Amount), l.Day(m.Day))
 	}

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"maps"
 	"slices"
+	"strings"
 
 	"motcua/crypto/digest"
 	"motcua/directory"
@@ -144,8 +145,8 @@ func isCountersigned(t *store.Tx, m Matter) (bool, error) {
 	return false, nil
 }
 
-// addDoneAlone adds the steps that nobody could confirm, from own and inherited books.
-func (s *search) addDoneAlone() error {
+// addStored adds the steps that nobody could confirm and the ended terms, from own and inherited books.
+func (s *search) addStored() error {
 	if s.office.HasClosed() {
 		return nil
 	}
@@ -158,6 +159,11 @@ func (s *search) addDoneAlone() error {
 					Kind: DoneAlone, Day: finding.Day(x.At), Code: x.Code, Books: t.InheritedFrom(),
 					Officer: dossier.Actor{Account: x.Account, Name: x.By}, event: digest.Of([]byte(name)), step: x.What,
 				}
+				if chain, isEnded := strings.CutPrefix(name, endedPrefix); isEnded {
+					m.Kind = TermsEnded
+					m.Chain, _ = digest.Parse(chain) // compareTerms has written it
+				}
+
 				stage, err := s.stageOf(t, m)
 				if stage == due {
 					s.add(m)
@@ -165,6 +171,7 @@ func (s *search) addDoneAlone() error {
 				return true, err
 			}
 			err = errors.Join(err, trail.Countersignatures.Each(t, trail.Alone, "", add))
+			err = errors.Join(err, trail.Countersignatures.Each(t, endedPrefix, "", add))
 		}
 		return err
 	})

@@ -9,7 +9,9 @@ import (
 	"motcua/crypto/digest"
 	"motcua/node/internal/base/bilingual"
 	"motcua/node/internal/base/sorting"
+	"motcua/node/internal/catalogue/localversions"
 	"motcua/node/internal/module"
+	"motcua/node/internal/records/lifecycle"
 	"motcua/node/internal/records/reconcile"
 	"motcua/node/internal/records/reconcile/finding"
 	"motcua/node/internal/records/selfaudit"
@@ -23,15 +25,18 @@ const CheckName = "money"
 // Service finds and ends the open matters of an office. It has no state of its own.
 type Service struct{ Office *office.Office }
 
-// Module declares the check.
+// Module declares the check, and the search for ended terms.
 func (s Service) Module() module.Module {
 	check := reconcile.Check{Name: CheckName, Title: bilingual.Text("money.check"), Run: s.audit}
-	return module.Module{Name: "money", Audits: []reconcile.Check{check}}
+	offline := lifecycle.DossierCache(lifecycle.Book(localversions.Offline), lifecycle.Dossier(lifecycle.ByName))
+	return module.Module{
+		Name: "money", Audits: []reconcile.Check{check}, Jobs: s.jobs, Tables: []lifecycle.Table{offline},
+	}
 }
 
 func (s Service) audit(_ context.Context, scope reconcile.Scope, f *reconcile.Findings) error {
 	found := s.newSearch()
-	err := errors.Join(scope.Chains(found.visit), found.addDoneAlone())
+	err := errors.Join(scope.Chains(found.visit), found.addStored())
 
 	Report(f, found.sorted())
 	f.Compared = found.compared
@@ -50,7 +55,7 @@ func (s Service) Open(ctx context.Context) (_ []Matter, complete bool, _ error) 
 
 	found := s.newSearch()
 	if err == nil {
-		err = errors.Join(scope.Chains(found.visit), found.addDoneAlone())
+		err = errors.Join(scope.Chains(found.visit), found.addStored())
 	}
 	if err != nil {
 		return nil, false, fmt.Errorf("find open matters of money: %w", err)
@@ -87,7 +92,7 @@ func (s Service) Glance() ([]Matter, error) {
 	})
 
 	found := s.newSearch()
-	err = errors.Join(err, found.addDoneAlone())
+	err = errors.Join(err, found.addStored())
 	sorting.SortFunc(chains, func(a, b digest.Digest) int { return slices.Compare(a[:], b[:]) })
 	for _, chain := range slices.Compact(chains) {
 		err = errors.Join(err, found.visit(chain))

@@ -8,7 +8,9 @@ import (
 	"motcua/directory"
 	"motcua/node/dossier"
 	"motcua/node/internal/records/money"
+	"motcua/node/internal/records/money/trail"
 	ot "motcua/node/office/officetest"
+	"motcua/node/store"
 	"motcua/node/till"
 )
 
@@ -115,4 +117,20 @@ func TestASuccessorInheritsOnlyTheMattersThatAreOpen(t *testing.T) {
 
 	ot.Must(t, heir.countersign(heir.officer))
 	heir.names("")
+}
+
+func TestALeaderSettlesEndedTerms(t *testing.T) {
+	d := newBankDesk(t)
+	s := d.receive()
+	found := trail.Countersignature{Code: s.Code, What: directory.Text{VI: "Phí đã đổi."}, At: s.Begun}
+	ot.Must(t, d.Store.Update(t.Context(), func(t *store.Tx) error {
+		return trail.Countersignatures.Put(t, "ended/"+s.Chain.String(), found)
+	}))
+	d.names("terms_ended")
+
+	if d.countersign(d.Province.Staff("thu", ot.Commune, directory.DeskOfficer)) == nil {
+		t.Error("a clerk has countersigned")
+	}
+	ot.Must(t, d.countersign(d.Province.Admin(ot.Commune)))
+	d.names("")
 }

@@ -1,0 +1,75 @@
+package money
+
+import (
+	"context"
+	"errors"
+	"time"
+
+	"motcua/crypto/digest"
+	"motcua/crypto/job"
+	"motcua/node/internal/base/bilingual"
+	"motcua/node/internal/catalogue/localversions"
+	"motcua/node/internal/records/money/trail"
+	"motcua/node/ledger"
+	"motcua/node/store"
+	"motcua/node/text"
+)
+
+// endedPrefix comes before the chain of a [TermsEnded] among the countersignatures, until somebody settles it.
+const endedPrefix = "ended/"
+
+func (s Service) jobs() []job.Job {
+	if s.Office.Kept == nil {
+		return nil
+	}
+	return []job.Job{{Name: "versions/ended", Do: s.findEndedTerms, Wake: s.Office.Kept.Watch, Every: 24 * time.Hour}}
+}
+
+// findEndedTerms compares the dossiers that were accepted offline with the edition in use.
+func (s Service) findEndedTerms(ctx context.Context) error {
+	offline := map[string]localversions.DayTerms{}
+	err := s.Office.Store.View(func(t *store.Tx) error {
+		return localversions.Offline.Each(t, "", "", func(name string, then localversions.DayTerms) (bool, error) {
+			offline[name] = then
+			return true, nil
+		})
+	})
+
+	for name, then := range offline {
+		compare := func(t *store.Tx) error { return s.compareTerms(t, name, then) }
+		err = errors.Join(err, ledger.UnlessGone(s.Office.Store.Update(ctx, compare)))
+	}
+	return err
+}
+
+// compareTerms makes a matter of a dossier whose terms had ended. One that is younger than the edition waits for the
+// next: that may still tell of its day.
+func (s Service) compareTerms(t *store.Tx, name string, then localversions.DayTerms) error {
+	chain, _ := digest.Parse(name) // the ledger has written it
+	events, root, err := ledger.ReadChain(t, chain)
+	if err != nil {
+		return err
+	}
+
+	cut := s.Office.Kept.Cut() // first, so that the terms are at least as late
+	now := s.Office.Kept.DayTerms(&root.Submission, s.Office.Routes.Tariffs(root.Submission.FeeDay()))
+	if now == then && cut < root.Begun {
+		return nil
+	}
+	if err := localversions.Offline.Delete(t, name); err != nil || now == then {
+		return err
+	}
+
+	words := func(l text.Lang) string {
+		switch {
+		case now.Version == 0:
+			return l.T("money.ended.withdrawn")
+		case now.Fees != then.Fees && then.Version != 0:
+			return l.T("money.ended.fees", l.Number(int64(then.Fees)), l.Number(int64(now.Fees)))
+		}
+		return l.T("money.ended.version")
+	}
+	matter := trail.Countersignature{Code: root.Code, What: bilingual.From(words), By: events[0].Event.Actor.Name}
+	matter.At = root.Begun
+	return trail.Countersignatures.Put(t, endedPrefix+name, matter)
+}
