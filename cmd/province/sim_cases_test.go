@@ -39,6 +39,7 @@ func casesTheme() theme {
 		},
 		laws: []law{
 			{name: "a dossier is as people were told", check: (*turn).checkDossiers},
+			{name: "a dossier's terms never change", check: (*turn).checkTermsStay},
 			{name: "an outgoing number is given once", check: (*turn).checkOutgoing},
 			{name: "a dossier has one story", atRest: true, check: (*turn).checkOneStory},
 		},
@@ -53,6 +54,7 @@ type casesRecord struct {
 	done     int // the actions at the pages of dossiers
 
 	revisions []revision
+	versions  map[string][]byte // as an office first showed each, by code and number
 
 	readable []*toldDossier // at the last [turn.eachDossier]
 }

@@ -15,9 +15,10 @@ var revisedProcedures = []string{"1.014027", buildingPermit, landCertificate, "1
 
 // A revision is a later version of a procedure, which every office has had from a moment on.
 type revision struct {
-	since   time.Time
-	version uint32
-	terms   model.Procedure
+	since    time.Time
+	replaced uint32
+	version  uint32
+	terms    model.Procedure
 }
 
 // reviseProcedure gives the procedure of some dossier a longer time limit, and waits until the old version has left
@@ -27,17 +28,7 @@ func (t *turn) reviseProcedure() {
 	t.repairAll()
 	before := t.lookUp(d)
 
-	p := t.current(landDepartment, d.procedure)
-	p.Version++
-	p.Valid.From = today()
-	p.Limit.Amount += 2
-	admin[server.Published](t.world, "dir-1", "/publish", server.Publication{Procedures: []directory.Procedure{p}})
-	t.say("version %d of %s", p.Version, p.Code)
-
-	terms := t.published().Procedure(p.Code)
-	terms.Limit.Amount = int(p.Limit.Amount)
-	t.cases.revisions = append(t.cases.revisions, revision{since: time.Now(), version: p.Version, terms: terms})
-	t.awaitRetiring(p)
+	t.publishRevision(d.procedure, 2)
 
 	v := t.lookUp(d)
 	t.desk(v.at, head).get(v.page()).shows(v.Code)
@@ -48,6 +39,22 @@ func (t *turn) reviseProcedure() {
 	if untouched && !bytes.Equal(v.Terms, before.Terms) {
 		t.fail("%s had the terms %s, and has %s since its version has retired", v.Code, before.Terms, v.Terms)
 	}
+}
+
+// publishRevision publishes a version with a longer time limit, and waits until the earlier ones have retired.
+func (t *turn) publishRevision(code string, longer uint16) {
+	p := t.current(landDepartment, code)
+	replaced := p.Version
+	p.Version = t.nextVersion(replaced)
+	p.Valid.From = today()
+	p.Limit.Amount += longer
+	admin[server.Published](t.world, "dir-1", "/publish", server.Publication{Procedures: []directory.Procedure{p}})
+	t.say("version %d of %s", p.Version, p.Code)
+
+	terms := t.published().Procedure(p.Code)
+	terms.Limit.Amount = int(p.Limit.Amount)
+	t.cases.revisions = append(t.cases.revisions, revision{time.Now(), replaced, p.Version, terms})
+	t.awaitRetiring(p)
 }
 
 // awaitRetiring waits until the edition of each running office has a version of a procedure, and no earlier one.
@@ -85,7 +92,7 @@ func (t *turn) checkVersion(d *toldDossier, v chainView) {
 		return
 	}
 
-	want := t.cases.revisions[first].version - 1
+	want := t.cases.revisions[first].replaced
 	if r, found := t.revisionOf(d); found {
 		want = r.version
 	}

@@ -111,7 +111,7 @@ func (t *turn) bootNode(code directory.OfficeCode) {
 func (t *turn) killServers() {
 	for _, i := range t.Perm(len(servers))[:oneOf(t, 1, 2, 3)] {
 		if m := t.machines[servers[i]]; m.on() {
-			t.powerCut(m.name)
+			t.powerCut(servers[i])
 			t.beginOutage("", m.name, oneOf(t, 1, 1, 3), func(t *turn) { t.start(m) })
 		}
 	}

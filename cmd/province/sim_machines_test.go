@@ -43,6 +43,7 @@ func machinesTheme() theme {
 			{name: "old-disk-online", weight: 2, do: (*turn).rollBackOnline},
 			{name: "late-backup", weight: 3, do: (*turn).takeLateBackup},
 			{name: "restore", weight: 3, do: (*turn).restoreLatest},
+			{name: "restore-directory", weight: 1, do: (*turn).restoreEarlierDirectory},
 			{name: "restore-earlier", weight: 1, do: (*turn).restoreEarlier},
 			{name: "loss-offline", weight: 3, do: (*turn).loseOffline},
 			{name: "rotate-keys", weight: 1, do: (*turn).rotateKeys},

@@ -3,18 +3,13 @@
 package province_test
 
 import (
-	"bytes"
 	"encoding/json"
 	"fmt"
 	"net/http"
-	"os"
-	"path/filepath"
 	"testing"
 	"time"
 
-	"motcua/crypto/identity"
 	"motcua/directory"
-	"motcua/directory/cluster"
 	"motcua/directory/command"
 	"motcua/directory/directorytest"
 	"motcua/directory/server"
@@ -128,51 +123,11 @@ func TestEndedAccessStaysEndedAfterARestore(t *testing.T) {
 	})
 }
 
-func (w *world) recoveryOf(m *machine) server.Recovery {
-	return server.Recovery{Dir: m.dir, Identity: w.ids[m.name], Key: w.recovery, Now: time.Now()}
-}
-
 func (w *world) recoverDirectory() {
 	m := w.machines["dir-1"]
 	w.fatal(server.Recover(w.recoveryOf(m)))
 	w.start(m)
 	w.ready("dir-1")
-}
-
-// restoreDirectory begins anew in the place of dir-1, and carries the first edition to one office.
-func (w *world) restoreDirectory(backup []byte) {
-	m, member := w.newServer("dir-1", 7)
-	b, err := cluster.ReadBackup(bytes.NewReader(backup), w.recovery)
-	w.fatal(err)
-	w.fatal(server.Restore(w.recoveryOf(m), member, b))
-	w.start(m)
-	w.fatal(eventually(time.Minute, "an edition on a stick", func() error {
-		edition, err := w.ask("dir-1", http.MethodGet, "/edition", nil)
-		if err == nil {
-			_, err = w.ask(string(locTho), http.MethodPost, "/edition", edition)
-		}
-		return err
-	}))
-}
-
-// newServer is a machine with a name of its own, which the world goes on to know by that of the lost one.
-func (w *world) newServer(lost string, number int) (*machine, directory.Member) {
-	id, err := identity.Generate()
-	w.fatal(err)
-	m := &machine{name: fmt.Sprint("dir-", number), addr: fmt.Sprintf("10.0.0.%d:7400", number), dir: w.t.TempDir()}
-	w.ids[m.name], w.machines[lost] = id, m
-	return m, directory.Member{Name: m.name, Identity: id.Public(), Addr: m.addr}
-}
-
-func (w *world) joinServer(lost string, number int) {
-	m, member := w.newServer(lost, number)
-	card, err := server.WriteCard(member)
-	w.fatal(err)
-	a := admin[server.JoinAnswer](w, "dir-1", "/join", server.JoinRequest{Card: card})
-	w.fatal(os.WriteFile(filepath.Join(m.dir, server.WelcomeFile), a.Welcome, 0o600))
-	w.start(m)
-	w.ready(lost)
-	w.fatal(w.machines["dir-1"].server.AwaitServer(w.t.Context(), m.name, directory.Voting.String()))
 }
 
 // replaceMachine enrols another machine for an office whose node runs.
