@@ -36,7 +36,7 @@ func (t *turn) restoreEarlierDirectory() {
 	// The offices' backups were on the lost servers.
 	for _, code := range t.running() {
 		t.discardImages(code, time.Time{})
-		t.makeFirstBackup(code)
+		t.try(func() { t.makeFirstBackup(code) }) // an office with a standby gets no image
 	}
 }
 
