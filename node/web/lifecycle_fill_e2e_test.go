@@ -33,7 +33,7 @@ import (
 
 // neverFilled are the tables that this test leaves empty, by the reason.
 var neverFilled = map[string][]string{
-	"needs the directory's own servers": {"centre/heads", "revocation/entries", "people/seen", "retold"},
+	"needs the directory's own servers": {"centre/heads", "revocation/entries", "people/seen", "retold", "local/offline"},
 	"needs a provider that is not connected here": {
 		"sso/outcomes", "signing/revoked", "bridge/pushes", "bridge/pushed", "malware/cursor", "malware/verdicts",
 		"malware/whole",
