@@ -6,6 +6,7 @@ import (
 	"io"
 	"slices"
 	"strings"
+	"sync"
 
 	"motcua/directory"
 	"motcua/directory/fold"
@@ -28,6 +29,8 @@ type Map struct {
 
 	top         directory.Office                // the province's committee
 	usualOffice map[string]directory.OfficeCode // by field: the office with most of its procedures
+
+	listedOffices func() map[string]directory.OfficeCode // see [Tables.listedOffices]
 }
 
 type named struct {
@@ -41,7 +44,7 @@ func NewMap(t Tables) *Map {
 		levels: map[string]directory.LevelID{}, fields: map[string]string{}, offices: map[string]directory.OfficeCode{},
 		agencies: map[string]string{}, subjects: map[string]string{}, units: map[string]string{}, tables: t,
 		fresh: map[string]directory.Field{}, inForce: map[string]directory.Procedure{},
-		usualOffice: map[string]directory.OfficeCode{},
+		usualOffice: map[string]directory.OfficeCode{}, listedOffices: sync.OnceValue(t.listedOffices),
 	}
 
 	count := map[[2]string]int{}

@@ -10,8 +10,8 @@ import (
 	"motcua/directory/internal/lazy"
 )
 
-// readPlace finds who is in charge: the agency where it is recognised, else that of the published version, else the
-// level.
+// readPlace finds who is in charge: the agency where it is recognised, else that of the published version or of the
+// listed entry, else the level.
 func (e *Entry) readPlace(s source, m *Map) {
 	levels, unknown := e.readLevels(s, m)
 	agencies := m.divided(agenciesOf(s))
@@ -32,11 +32,12 @@ func (e *Entry) readPlace(s source, m *Map) {
 		unrecognised = unrecognised || !ok
 	}
 
-	old := m.inForce[e.Code]
+	old, listed := m.placeSoFar(e.Code)
 	central := centralAgency().MatchString(fold.Fold(strings.Join(agencies, " ")))
+	ofOldTier := func(l directory.LevelID) bool { return m.sameTier(l, old.level) }
 	switch {
 	case len(found) > 0:
-		e.choosePlace(found, place{office: old.Office, level: old.Level}, m.placeOf(m.usualOffice[e.Field]))
+		e.choosePlace(found, old, m.placeOf(m.usualOffice[e.Field]))
 		elsewhere := func(l directory.LevelID) bool { return !m.sameTier(l, e.Level) }
 		if len(found) > 1 || unrecognised {
 			e.find(SeveralAgencies, "office", strings.Join(agencies, "; "))
@@ -45,9 +46,9 @@ func (e *Entry) readPlace(s source, m *Map) {
 			e.find(otherLevel, "level", excerpt(s.text("level")))
 			e.mark(MarkOffice)
 		}
-	case !central && slices.ContainsFunc(levels, func(l directory.LevelID) bool { return m.sameTier(l, old.Level) }):
-		e.Level, e.Office = old.Level, old.Office
-		e.find(officeGuessed, "office", cmp.Or(string(old.Office), string(old.Level)))
+	case listed, !central && slices.ContainsFunc(levels, ofOldTier):
+		e.Level, e.Office = old.level, old.office
+		e.find(officeGuessed, "office", cmp.Or(string(old.office), string(old.level)))
 		e.mark(MarkOffice)
 		return
 	case len(levels) > 0 && (len(agencies) == 0 || described):
@@ -66,8 +67,17 @@ func (e *Entry) readPlace(s source, m *Map) {
 	}
 
 	if e.Office != "" && e.Office == m.top.Code {
-		e.guessDepartment(s, m, described || len(agencies) == 0)
+		e.guessDepartment(s, m, old.office, described || len(agencies) == 0)
 	}
+}
+
+// placeSoFar returns who is in charge of a code today, and whether it is the department of a listed entry.
+func (m *Map) placeSoFar(code string) (_ place, listed bool) {
+	if office := m.listedOffices()[code]; office != "" {
+		return m.placeOf(office), true
+	}
+	p := m.inForce[code]
+	return place{office: p.Office, level: p.Level}, false
 }
 
 // choosePlace takes one of the places that a record names: that of the published version, that of most procedures of
@@ -109,12 +119,11 @@ func (m *Map) isDescription(agency string) bool {
 	return !mapped && describedAgency().MatchString(w) && !centralAgency().MatchString(w)
 }
 
-// guessDepartment replaces the province's committee by the department of the published version. If the record leaves
+// guessDepartment replaces the province's committee by the office that is in charge so far. If the record leaves
 // the body open, the department with most procedures of its field or the namesake of its ministry will do too.
-func (e *Entry) guessDepartment(s source, m *Map, open bool) {
+func (e *Entry) guessDepartment(s source, m *Map, office directory.OfficeCode, open bool) {
 	e.mark(MarkOffice) // a record that names the committee says who decides, and seldom who takes the dossier
 
-	office := m.inForce[e.Code].Office
 	if open {
 		namesake, _ := m.agency(strings.Replace(Clean(s.text("ministry")), "Bộ ", "Sở ", 1))
 		office = cmp.Or(office, m.usualOffice[e.Field], namesake.office, m.byInitials(e.Decision), e.Office)

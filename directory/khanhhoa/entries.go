@@ -12,6 +12,7 @@ import (
 
 	"motcua/directory"
 	"motcua/directory/card"
+	"motcua/directory/reform"
 )
 
 // fieldFile is a file of 2025/procedures. Its name is the id of the field.
@@ -117,6 +118,7 @@ func readAnnexes2025() []directory.Annex {
 	return slices.Concat([]directory.Annex{
 		written("cases"), written("courses"), written("guides"), annex("marks", map[string]any{"marks": marked}),
 		annex(nationalAnnex, map[string]any{"bridge": centre, "elsewhere": elsewhere}), written("words"),
+		written(reform.DepartmentsAnnex),
 	}, cards2025(fields).Annexes(), list2025().Annexes())
 }
 

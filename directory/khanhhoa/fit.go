@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"motcua/directory"
+	"motcua/directory/reform"
 )
 
 // local is 2025/local.json: what does not hold in every province.
@@ -100,6 +101,9 @@ func (p Province) Annexes(embedded []directory.Annex) (out []directory.Annex) {
 		if a.Name == nationalAnnex {
 			a = annex(a.Name, map[string]any{"bridge": p.ofKind[centre], "elsewhere": []system{}})
 		}
+		if a.Name == reform.DepartmentsAnnex {
+			a = p.departments(a)
+		}
 		a.Body = json.RawMessage(words.Replace(string(compact(a.Body))))
 		for _, code := range absent {
 			a.Body = withoutLines(a.Body, code)
@@ -117,6 +121,17 @@ func (p Province) Annexes(embedded []directory.Annex) (out []directory.Annex) {
 		out = append(out, annex(directory.BranchesAnnex, branches))
 	}
 	return out
+}
+
+// departments gives each field and procedure of that table to the province's own office of the kind.
+func (p Province) departments(embedded directory.Annex) directory.Annex {
+	table := reform.ReadDepartments(embedded)
+	for _, lines := range [][]reform.Assignment{table.Fields, table.Procedures} {
+		for i := range lines {
+			lines[i].Office = p.ofKind[lines[i].Office]
+		}
+	}
+	return annex(embedded.Name, table)
 }
 
 // hasAllOf tells whether the province has each office of Khánh Hòa that a table names.

@@ -1,6 +1,7 @@
 package reform
 
 import (
+	"cmp"
 	"encoding/json"
 	"slices"
 	"strings"
@@ -71,8 +72,9 @@ type Matter struct {
 // Map answers who has the work of whom on a day.
 type Map struct {
 	Rules
-	On   directory.Date
-	Find func(directory.OfficeCode) (directory.Office, bool)
+	Departments Departments
+	On          directory.Date
+	Find        func(directory.OfficeCode) (directory.Office, bool)
 }
 
 // Heir returns the office that has a matter of another: that office itself while it is open, or if nobody takes over.
@@ -197,11 +199,12 @@ func (m Map) ofLevel(l directory.LevelID, x Matter) (directory.LevelID, director
 	return l, ""
 }
 
-// InCharge returns the level that is in charge of a procedure, and the office if it is one alone.
+// InCharge returns the level that is in charge of a procedure, and the office if it is one alone: the procedure's
+// own, else the one that the [Departments] name, or whoever has taken over. It reads code, field, level and office.
 func (m Map) InCharge(p directory.Procedure) (directory.LevelID, directory.OfficeCode) {
 	x := Matter{Procedure: p.Code, Field: p.Field}
-	if p.Office != "" {
-		return p.Level, m.Heir(p.Office, x)
+	if office := cmp.Or(p.Office, m.Departments.of(&p)); office != "" {
+		return p.Level, m.Heir(office, x)
 	}
 	return m.ofLevel(p.Level, x)
 }

@@ -14,6 +14,7 @@ import (
 	"motcua/directory/course"
 	"motcua/directory/guarding"
 	"motcua/directory/law"
+	"motcua/directory/reform"
 	"motcua/directory/release"
 	"motcua/directory/search"
 	"motcua/directory/tariff"
@@ -83,6 +84,7 @@ func AnnexKinds() []AnnexKind {
 		{Name: catalogue.MarksAnnex, builtin: catalogue.BuiltinMarks, lint: catalogue.LintMarks},
 		{Name: law.Annex, builtin: law.Builtin, lint: law.Lint},
 		{Name: release.Annex, builtin: release.Builtin, lint: release.Lint},
+		{Name: reform.DepartmentsAnnex, builtin: noDepartments, lint: lintDepartments},
 		{Name: guide.Annex, builtin: guide.Builtin, lint: guide.Lint},
 		{Name: paperkind.Annex, Dated: true, builtin: paperkind.Builtin, lint: paperkind.Lint},
 		{Name: search.Annex, builtin: search.Builtin, lint: search.Lint},

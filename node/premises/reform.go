@@ -14,6 +14,9 @@ func (r *Routes) Heirs() reform.Map {
 	if a, published := r.Catalogue.Annex(reform.Annex, m.On); published {
 		m.Rules = parsed(&r.rules, a.Body, func() reform.Rules { return reform.ReadRules(a) })
 	}
+	if a, published := r.Catalogue.Annex(reform.DepartmentsAnnex, m.On); published {
+		m.Departments = parsed(&r.departments, a.Body, func() reform.Departments { return reform.ReadDepartments(a) })
+	}
 	return m
 }
 

@@ -15,7 +15,7 @@ import (
 type Routes struct {
 	*Premises
 
-	rules annexCache
+	rules, departments annexCache
 }
 
 // PlanNow places the steps of a submission's procedure, as if this office accepted it today.

@@ -179,7 +179,7 @@ func (h *ProcedurePages) Hits(c *site.Request, hits []search.Hit) (out []ui.Serv
 func (h *ProcedurePages) listedService(c *site.Request, l card.Listed) ui.Service {
 	var levels []string
 	for _, id := range l.Levels {
-		levels = append(levels, h.level(c, id))
+		levels = append(levels, h.decides(c, directory.Procedure{Code: l.Code, Field: l.Field, Level: id}))
 	}
 
 	name := l.Card.Name(l.Name)

@@ -1,0 +1,37 @@
+package catalogue
+
+import (
+	"slices"
+
+	"motcua/directory"
+	"motcua/directory/card"
+	"motcua/directory/reform"
+)
+
+// heirs tells who has the work of whom on the day of the tables.
+func (t Tables) heirs() reform.Map {
+	rules, _ := directory.AnnexOn(t.Annexes, reform.Annex, t.On)
+	departments, _ := directory.AnnexOn(t.Annexes, reform.DepartmentsAnnex, t.On)
+	find := func(code directory.OfficeCode) (directory.Office, bool) {
+		i := slices.IndexFunc(t.Offices, func(o directory.Office) bool { return o.Code == code })
+		if i < 0 {
+			return directory.Office{}, false
+		}
+		return t.Offices[i], true
+	}
+
+	return reform.Map{
+		Rules: reform.ReadRules(rules), Departments: reform.ReadDepartments(departments), On: t.On, Find: find,
+	}
+}
+
+// listedOffices returns the offices in charge of the listed entries that have one, by code.
+func (t Tables) listedOffices() map[string]directory.OfficeCode {
+	heirs, offices := t.heirs(), map[string]directory.OfficeCode{}
+	for _, l := range card.Read(t.Annexes, t.On, nil).Listed(t.Current(t.On)) {
+		if l.Agency == "" {
+			_, offices[l.Code] = heirs.InCharge(directory.Procedure{Code: l.Code, Field: l.Field, Level: l.Level})
+		}
+	}
+	return offices
+}
