@@ -6,7 +6,6 @@ import (
 	"cmp"
 	"context"
 	"errors"
-	"fmt"
 	"slices"
 	"strings"
 	"sync"
@@ -25,7 +24,7 @@ import (
 	"motcua/node/store"
 )
 
-// Memory is that of one office. Its callers check who may change it.
+// Memory is that of one office. Whoever may accept the dossiers of a procedure may change its entry.
 type Memory struct {
 	*premises.Premises
 	Asker *peer.Asker // only [Memory.Ask] needs it
@@ -56,10 +55,13 @@ func Module(here *premises.Premises) module.Module {
 	table := lifecycle.Setting(title, lifecycle.Book(latest))
 	table.Merger = lifecycle.Joined("local/latest", pack, take)
 
+	authors := lifecycle.Setting(title, lifecycle.Book(changes))
+	authors.Persons = lifecycle.Staff
+
 	return module.Module{
 		Name:      "local",
 		Questions: peer.Topics{topic: peer.Serving(m.answer)},
-		Tables:    []lifecycle.Table{table, localversions.Table(title)},
+		Tables:    []lifecycle.Table{table, authors, localversions.Table(title)},
 	}
 }
 
@@ -93,33 +95,6 @@ func (m *Memory) List() (all []Remembered, err error) {
 		return err
 	})
 	return all, err
-}
-
-// Save stores an entry in the place of the one with a code, which may be another code or none.
-func (m *Memory) Save(ctx context.Context, e local.Entry, replaces string) error {
-	err := m.Store.Update(ctx, func(t *store.Tx) error {
-		if err := latest.Delete(t, cmp.Or(replaces, e.Code)); err != nil {
-			return err
-		}
-
-		all, err := latest.List(t, "", maxRemembered)
-		if err != nil {
-			return err
-		}
-		if len(all) == maxRemembered {
-			return ErrFull
-		}
-		return put(t, Remembered{e, m.Today()})
-	})
-	if err != nil {
-		return fmt.Errorf("save entered procedure %s: %w", e.Code, err)
-	}
-	return nil
-}
-
-// Forget drops the entry of a code.
-func (m *Memory) Forget(ctx context.Context, code string) error {
-	return m.Store.Update(ctx, func(t *store.Tx) error { return latest.Delete(t, code) })
 }
 
 // Overruled tells whether the catalogue has a procedure in the place of an entry, has withdrawn it, or lists it

@@ -3,6 +3,7 @@ package counter
 import (
 	"cmp"
 	"errors"
+	"net/http"
 	"net/url"
 	"slices"
 	"strconv"
@@ -16,12 +17,13 @@ import (
 	"motcua/node/internal/catalogue/localmemory"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
-	"motcua/node/people"
 	"motcua/node/text"
 )
 
 const (
 	enterPath = "/desk/counter/enter"
+	// changedParameter shows the form again after a colleague's change, with what the colleague has saved.
+	changedParameter = "changed"
 	// spareLines is how many empty lines follow the last document.
 	spareLines = 3
 )
@@ -29,8 +31,11 @@ const (
 // Enter asks for the documents, the time limit and the fee of a procedure that the catalogue only lists, or lacks.
 type Enter struct {
 	ui.Form
-	Name      string       // of a listed procedure
-	Action    string       // the form's address
+	Name      string // of a listed procedure
+	Action    string // the form's address
+	Back      string
+	Seen      uint64       // see [localmemory.Seen]
+	Author    string       // says who has saved the entry, if that is known
 	About     []ui.Field   // the procedure, its decision and its result
 	Documents [][]ui.Field // a line for each
 	Terms     []ui.Field   // the time limit and the fee
@@ -47,6 +52,8 @@ type entryForm struct {
 	remembered []localmemory.Remembered
 	listed     *card.Listed // nil for a procedure that the catalogue lacks
 	before     local.Entry  // zero for none
+	seen       localmemory.Seen
+	author     string
 	entry      local.Entry
 }
 
@@ -62,42 +69,59 @@ func (h *counterPages) enter(c *site.Request, a directory.Account) error {
 		return err
 	}
 
-	back := "/desk/counter?" + enteredParameter + "="
-	if f.Posts && f.Values.Has("forget") && f.before.Code != "" {
-		if err := h.memory.Forget(c.R.Context(), f.before.Code); err != nil {
-			return err
-		}
-		return c.Redirect(back)
+	query := url.Values{"code": {code}}
+	back := func(code string) string { return "/desk/counter?" + enteredParameter + "=" + code }
+	if submission := c.R.URL.Query().Get("submission"); submission != "" {
+		query.Set("submission", submission)
+		back = func(string) string { return "/desk/submissions/" + url.PathEscape(submission) }
 	}
+	here := enterPath + "?" + query.Encode()
 
-	out := Enter{Action: c.Base() + enterPath + "?code=" + code, Saved: f.before.Code != ""}
+	out := Enter{
+		Action: c.Base() + here, Back: c.Base() + back(""), Saved: f.before.Code != "", Seen: f.seen.Change,
+		Author: f.author, About: f.askAbout(), Documents: f.askDocuments(), Terms: f.askTerms(),
+	}
 	if f.listed != nil {
 		out.Name = c.In(f.listed.Name)
 	}
-	out.About = f.askAbout()
-	out.Documents = f.askDocuments()
-	out.Terms = f.askTerms()
 
-	if f.Stores() {
-		err := h.memory.Save(c.R.Context(), f.entry, f.before.Code)
-		if err == nil {
-			return c.Redirect(back + f.entry.Code)
-		}
-		if !errors.Is(err, localmemory.ErrFull) {
-			return err
-		}
+	switch saved, stored, err := f.store(); {
+	case errors.Is(err, localmemory.ErrChanged):
+		return c.Redirect(here + "&" + changedParameter)
+	case errors.Is(err, localmemory.ErrFull):
 		f.Fault(true, "", "local.full")
+	case err != nil:
+		return err
+	case stored:
+		return c.Redirect(back(saved))
 	}
 
 	if !f.Posts || f.Values.Has("look") {
 		f.Faults = nil
 	}
+	f.Fault(c.R.URL.Query().Has(changedParameter), "", "local.changed")
 	out.Form = f.Finish("").Form // it marks the wrong fields, which the page shares
 	return c.Show(out)
 }
 
+// store forgets or saves the entry, if the post asks for that and has no fault. It returns the code that was saved.
+func (f *entryForm) store() (saved string, stored bool, _ error) {
+	ctx := f.Call.R.Context()
+	switch {
+	case f.Posts && f.Values.Has("forget"):
+		return "", true, f.memory.Forget(ctx, f.actor, f.seen)
+	case f.Stores():
+		return f.entry.Code, true, f.memory.Save(ctx, f.actor, f.entry, f.seen)
+	}
+	return "", false, nil
+}
+
 // load finds what the catalogue and the office have of a code, and fills an empty form in with the office's entry.
-func (f *entryForm) load(code string) (err error) {
+func (f *entryForm) load(code string) error {
+	last, highest, err := f.memory.LastChange(code)
+	if err != nil {
+		return err
+	}
 	if f.remembered, err = f.memory.List(); err != nil {
 		return err
 	}
@@ -110,6 +134,14 @@ func (f *entryForm) load(code string) (err error) {
 		if e.Code == code || renamed && e.Level == f.listed.Level && f.before.Code == "" {
 			f.before = e
 		}
+		if e.Code == code && last.Version == e.Version() {
+			f.author = f.Lang.T("local.author", last.By.Name, f.Lang.Day(r.On))
+		}
+	}
+
+	f.seen = localmemory.Seen{Code: f.before.Code, Change: highest}
+	if posted, err := strconv.ParseUint(f.Values.Get("seen"), 10, 64); err == nil { // forms of release 0.6 lack it
+		f.seen.Change = posted
 	}
 
 	field := f.before.Field
@@ -119,18 +151,14 @@ func (f *entryForm) load(code string) (err error) {
 	case f.listed != nil, code != "" && f.before.Code == "":
 		return site.ErrNotFound
 	}
-	if field != "" && !f.receivesIn(field) {
-		return &people.NotMine{Field: field, Op: "enter procedure"}
+	if field != "" && !f.memory.MayChange(f.actor, code, field) {
+		return &site.Refusal{Code: http.StatusForbidden, Page: ui.BrokenRule(f.Lang, f.Lang.T("local.not_yours"))}
 	}
 
 	if len(f.Values) == 0 && f.before.Code != "" {
 		f.Values = entryValues(f.before)
 	}
 	return nil
-}
-
-func (f *entryForm) receivesIn(field string) bool {
-	return slices.Contains(f.roles(f.actor.In(field)), directory.DeskOfficer)
 }
 
 func entryValues(e local.Entry) url.Values {
@@ -211,7 +239,7 @@ func (f *entryForm) askUnlisted() {
 
 	var fields []ui.Option
 	for _, field := range f.all.Fields {
-		if f.receivesIn(field.ID) {
+		if f.memory.MayChange(f.actor, e.Code, field.ID) {
 			fields = append(fields, ui.Option{Value: field.ID, Label: f.Call.In(field.Name)})
 		}
 	}

@@ -31,6 +31,7 @@ func sampleEnter(s *sampler.Sampler) {
 	})
 	s.AddDesk("counter-enter", Enter{
 		Form: ui.Form{Once: "sample"}, Name: "Cấp Giấy phép bán lẻ rượu", Action: "/x", Saved: true,
+		Back: "/x", Author: s.Lang.T("local.author", "Lê Thị Nhận", s.Lang.Day("2026-11-25")),
 		About: f.askAbout(), Documents: f.askDocuments(), Terms: f.askTerms(),
 	})
 }

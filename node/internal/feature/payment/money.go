@@ -63,7 +63,7 @@ func matterList(c *site.Request, title string, all []money.Matter) ui.TillList {
 
 	for _, m := range all[:min(len(all), reconcile.MaxListed)] {
 		amount := l.Number(m.Amount)
-		if m.Kind == money.DoneAlone || m.Kind == money.TermsEnded { // its words have the amounts
+		if m.IsStep() { // its words have the amounts
 			amount = ""
 		}
 		out.Rows = append(out.Rows, []ui.Cell{

@@ -3,7 +3,7 @@
 //
 // What it finds is an open matter, not a difference: the records may agree with each other. Matters are derived from
 // the dossiers whenever somebody asks, so a remedy ends them at once. Only countersignatures are stored, the steps
-// that nobody could confirm, and the dossiers that were accepted offline under terms that had ended.
+// that nobody could confirm, changes of entered fees, and dossiers accepted offline under terms that had ended.
 package money
 
 import (
@@ -27,6 +27,7 @@ type Kind string
 const (
 	DoneAlone          Kind = "done_alone"
 	TermsEnded         Kind = "terms_ended"
+	FeeChanged         Kind = "fee_changed" // of a procedure that the office has entered
 	CashUnclosed       Kind = "cash_unclosed"
 	TransferUnreported Kind = "transfer_unreported"
 	FeeKept            Kind = "fee_kept"
@@ -41,7 +42,7 @@ const (
 type Matter struct {
 	Kind    Kind
 	Day     directory.Date
-	Chain   digest.Digest // zero for what was done alone, and for a cashier's day of unclosed cash
+	Chain   digest.Digest // zero for a step, and for a cashier's day of unclosed cash
 	Code    string        // of that dossier
 	Amount  int64         // đồng
 	Officer dossier.Actor // who answers for it
@@ -49,16 +50,19 @@ type Matter struct {
 	Books   string        // the closed office in whose books it is; "" for this office
 
 	event digest.Digest
-	step  directory.Text // what was done alone, or which terms had ended
+	step  directory.Text // what was done, or which terms had ended
 }
 
 // ID names the matter in a form, and its countersignature in the store.
 func (m Matter) ID() string { return string(m.Day) + "/" + m.event.String() + "/" + string(m.Kind) }
 
+// IsStep tells a matter that is stored with its words from one that follows from a dossier. It has no Amount.
+func (m Matter) IsStep() bool { return m.step.VI != "" }
+
 // What describes the matter. It names no person.
 func (m Matter) What() directory.Text {
 	words := func(l text.Lang) string {
-		if m.step.VI != "" {
+		if m.IsStep() {
 			return l.T("money.is."+string(m.Kind), m.step.In(string(l)), l.Day(m.Day))
 		}
 		return l.T("money.is."+string(m.Kind), l.Number(m.Amount), l.Day(m.Day))
@@ -69,7 +73,7 @@ func (m Matter) What() directory.Text {
 // Remedy says what ends the matter.
 func (m Matter) Remedy() directory.Text {
 	switch m.Kind {
-	case DoneAlone, FeeRefunded, FeeLowered, MeansChanged:
+	case DoneAlone, FeeChanged, FeeRefunded, FeeLowered, MeansChanged:
 		return bilingual.Text("money.do.countersign")
 	case CashUnclosed, TransferUnreported:
 		if m.Books != "" { // inherited books take no closing and no statement

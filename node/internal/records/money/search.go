@@ -5,7 +5,6 @@ import (
 	"errors"
 	"maps"
 	"slices"
-	"strings"
 
 	"motcua/crypto/digest"
 	"motcua/directory"
@@ -145,8 +144,8 @@ func isCountersigned(t *store.Tx, m Matter) (bool, error) {
 	return false, nil
 }
 
-// addStored adds the steps that nobody could confirm and the ended terms, from own and inherited books.
-func (s *search) addStored() error {
+// addSteps adds the stored matters, from own and inherited books.
+func (s *search) addSteps() error {
 	if s.office.HasClosed() {
 		return nil
 	}
@@ -154,26 +153,28 @@ func (s *search) addStored() error {
 	return s.office.Store.View(func(t *store.Tx) error {
 		books, err := t.WithInherited()
 		for _, t := range books {
-			add := func(name string, x trail.Countersignature) (bool, error) {
-				m := Matter{
-					Kind: DoneAlone, Day: finding.Day(x.At), Code: x.Code, Books: t.InheritedFrom(),
-					Officer: dossier.Actor{Account: x.Account, Name: x.By}, event: digest.Of([]byte(name)), step: x.What,
-				}
-				if chain, isEnded := strings.CutPrefix(name, endedPrefix); isEnded {
-					m.Kind = TermsEnded
-					m.Chain, _ = digest.Parse(chain) // compareTerms has written it
-				}
-
-				stage, err := s.stageOf(t, m)
-				if stage == due {
-					s.add(m)
-				}
-				return true, err
-			}
-			err = errors.Join(err, trail.Countersignatures.Each(t, trail.Alone, "", add))
-			err = errors.Join(err, trail.Countersignatures.Each(t, endedPrefix, "", add))
+			err = errors.Join(err, s.addStored(t, trail.Alone, DoneAlone), s.addStored(t, trail.EnteredFee, FeeChanged),
+				s.addStored(t, endedPrefix, TermsEnded))
 		}
 		return err
+	})
+}
+
+func (s *search) addStored(t *store.Tx, prefix string, kind Kind) error {
+	return trail.Countersignatures.Each(t, prefix, "", func(name string, x trail.Countersignature) (bool, error) {
+		m := Matter{
+			Kind: kind, Day: finding.Day(x.At), Code: x.Code, Books: t.InheritedFrom(),
+			Officer: dossier.Actor{Account: x.Account, Name: x.By}, event: digest.Of([]byte(name)), step: x.What,
+		}
+		if kind == TermsEnded {
+			m.Chain, _ = digest.Parse(name[len(prefix):]) // compareTerms has written it
+		}
+
+		stage, err := s.stageOf(t, m)
+		if stage == due {
+			s.add(m)
+		}
+		return true, err
 	})
 }
 

@@ -36,7 +36,7 @@ func (s Service) Module() module.Module {
 
 func (s Service) audit(_ context.Context, scope reconcile.Scope, f *reconcile.Findings) error {
 	found := s.newSearch()
-	err := errors.Join(scope.Chains(found.visit), found.addStored())
+	err := errors.Join(scope.Chains(found.visit), found.addSteps())
 
 	Report(f, found.sorted())
 	f.Compared = found.compared
@@ -55,7 +55,7 @@ func (s Service) Open(ctx context.Context) (_ []Matter, complete bool, _ error) 
 
 	found := s.newSearch()
 	if err == nil {
-		err = errors.Join(scope.Chains(found.visit), found.addStored())
+		err = errors.Join(scope.Chains(found.visit), found.addSteps())
 	}
 	if err != nil {
 		return nil, false, fmt.Errorf("find open matters of money: %w", err)
@@ -92,7 +92,7 @@ func (s Service) Glance() ([]Matter, error) {
 	})
 
 	found := s.newSearch()
-	err = errors.Join(err, found.addStored())
+	err = errors.Join(err, found.addSteps())
 	sorting.SortFunc(chains, func(a, b digest.Digest) int { return slices.Compare(a[:], b[:]) })
 	for _, chain := range slices.Compact(chains) {
 		err = errors.Join(err, found.visit(chain))
