@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"net/http"
+	"net/url"
 	"slices"
 	"strings"
 
@@ -13,6 +14,7 @@ import (
 	"motcua/node/centre"
 	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/catalogue/local"
+	"motcua/node/internal/catalogue/localmemory"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
 	"motcua/node/internal/ui/present"
@@ -59,7 +61,7 @@ func askEntered(s stewardRequest) (all []*enteredVersion, asked, answered int) {
 	return all, len(offices), answered
 }
 
-// showEntered lists what offices have entered. A post makes a draft of one entry.
+// showEntered lists what offices have entered. A post adopts one entry.
 func showEntered(s stewardRequest) error {
 	if !s.has(directory.Editor) {
 		return site.ErrNotFound
@@ -67,8 +69,14 @@ func showEntered(s stewardRequest) error {
 
 	all, asked, answered := askEntered(s)
 	var faults []ui.Problem
+	var posted url.Values
 	if s.posted() {
-		id, err := adoptEntered(s, all)
+		var err error
+		if posted, err = s.Post(); err != nil {
+			return err
+		}
+
+		id, err := adoptEntered(s, all, posted)
 		if err == nil {
 			return s.Redirect(site.ProvincePath + "/drafts/" + id)
 		}
@@ -80,12 +88,12 @@ func showEntered(s stewardRequest) error {
 
 	b := ui.Board{Heading: s.Lang.T("adoption.title"), Answer: s.Lang.T("adoption.sum", len(all), answered, asked)}
 	for _, v := range all[:min(len(all), maxListed)] {
-		b.Sections = append(b.Sections, enteredSection(s, v))
+		b.Sections = append(b.Sections, enteredSection(s, v, posted))
 	}
 	return s.board(b, "", faults)
 }
 
-func enteredSection(s stewardRequest, v *enteredVersion) ui.BoardSection {
+func enteredSection(s stewardRequest, v *enteredVersion, posted url.Values) ui.BoardSection {
 	e, l := &v.entry, s.Lang
 	var offices, documents []string
 	for _, code := range v.offices {
@@ -99,13 +107,6 @@ func enteredSection(s stewardRequest, v *enteredVersion) ui.BoardSection {
 		documents = append(documents, line)
 	}
 
-	fee := l.T("fee.free")
-	if e.FeeByRule {
-		fee = l.T("local.fee.by_rule")
-	} else if e.Fee > 0 {
-		fee = l.Money(e.Fee)
-	}
-
 	out := ui.BoardSection{
 		Title: s.In(e.Name), Text: strings.Join(offices, ", "),
 		Rows: []ui.Row{
@@ -113,37 +114,83 @@ func enteredSection(s stewardRequest, v *enteredVersion) ui.BoardSection {
 			{Label: l.T("local.decision"), Value: e.Decision},
 			{Label: l.T("local.documents"), Value: strings.Join(documents, "\n")},
 			{Label: l.T("procedure.limit"), Value: l.Limit(e.Limit)},
-			{Label: l.T("local.fee"), Value: fee},
+			{Label: l.T("local.fee"), Value: localmemory.FeeOf(e).In(l)},
 			{Label: l.T("procedure.result"), Value: e.Result},
 		},
-		Action: s.url("/entered?adopt=" + v.id), Button: l.T("adoption.adopt"),
+		Action: s.url("/entered?adopt=" + v.id), Button: l.T("adoption.adopt"), Fields: adoptionFields(s, v, posted),
 	}
-	if local.IsStandIn(e.Code) {
-		out.Fields = []ui.Field{{Name: "code-" + v.id, Label: l.T("adoption.code"), Kind: ui.TextField, Width: "m"}}
-	} else {
+	if _, office := s.Routes.Heirs().InCharge(e.Procedure()); office != "" {
+		out.Rows = slices.Insert(out.Rows, 1, ui.Row{Label: l.T("centre.f.office"), Value: s.officeName(office)})
+	}
+	if !local.IsStandIn(e.Code) {
 		out.Title = e.Code + " " + out.Title
 	}
 	return out
 }
 
-// adoptEntered begins a draft with the entry that the post names, and marks all its parts as still to be checked.
-func adoptEntered(s stewardRequest, all []*enteredVersion) (draft string, _ error) {
-	posted, err := s.Post()
-	if err != nil {
-		return "", err
+// adoptionFields ask for what an entry lacks. Their names end in its id, because one page has all entries.
+func adoptionFields(s stewardRequest, v *enteredVersion, posted url.Values) (out []ui.Field) {
+	add := func(name, label string, kind ui.FieldKind) *ui.Field {
+		name += "-" + v.id
+		out = append(out, ui.Field{Name: name, Label: s.Lang.T(label), Kind: kind, Value: site.Multiline(posted, name)})
+		return &out[len(out)-1]
 	}
+
+	if local.IsStandIn(v.entry.Code) {
+		add("code", "adoption.code", ui.TextField).Width = "m"
+	}
+	add("legal", "centre.f.legal", ui.AreaField).Hint = s.Lang.T("adoption.legal")
+	who := add("subjects", "centre.f.subjects", ui.TicksField)
+	for _, id := range applicantKinds {
+		who.Options = append(who.Options, ui.Option{
+			Value: id, Label: s.Lang.T("subject." + id), Chosen: slices.Contains(posted[who.Name], id),
+		})
+	}
+	add("propose", "adoption.propose", ui.CheckField)
+	return out
+}
+
+var applicantKinds = []string{"citizen", "business", "organisation"}
+
+// adopted makes the procedure of an entry and the editor's answers. What nobody has compared is marked to be checked.
+func adopted(s stewardRequest, v *enteredVersion, posted url.Values) (editing.Entry, error) {
+	e := editing.Entry{Procedure: v.entry.Procedure(), Check: []editing.Mark{editing.MarkRoute, editing.MarkForm}}
+	e.Version = 1
+	e.Level, e.Office = s.Routes.Heirs().InCharge(e.Procedure)
+	if field := "code-" + v.id; local.IsStandIn(e.Code) {
+		e.Code = site.TypedCode(posted, field)
+		if !local.IsNational(e.Code) || s.memory.IsPublished(e.Code) {
+			return e, s.fault(field, "adoption.bad_code")
+		}
+	}
+
+	lines := strings.Split(site.Multiline(posted, "legal-"+v.id), "\n")
+	e.LegalBasis = slices.DeleteFunc(lines, func(line string) bool { return line == "" })
+	e.Subjects = slices.DeleteFunc(slices.Clone(applicantKinds), func(id string) bool {
+		return !slices.Contains(posted["subjects-"+v.id], id)
+	})
+
+	switch {
+	case !posted.Has("propose-" + v.id):
+		e.Check = append(e.Check, editing.MarkOffice, editing.MarkLimit, editing.MarkFee, editing.MarkRequirements)
+	case len(e.LegalBasis) == 0:
+		return e, s.fault("legal-"+v.id, "centre.missing", s.Lang.T("centre.f.legal"))
+	case len(e.Subjects) == 0:
+		return e, s.fault("subjects-"+v.id, "centre.missing", s.Lang.T("centre.f.subjects"))
+	}
+	return e, nil
+}
+
+// adoptEntered makes a draft of the entry that the post names, and proposes it if the editor says so. A draft with
+// errors is not proposed: its page lists them.
+func adoptEntered(s stewardRequest, all []*enteredVersion, posted url.Values) (draft string, _ error) {
 	i := slices.IndexFunc(all, func(v *enteredVersion) bool { return v.id == s.R.URL.Query().Get("adopt") })
 	if i < 0 {
 		return "", s.fault("", "adoption.gone")
 	}
-
-	p := all[i].entry.Procedure()
-	p.Version = 1
-	if field := "code-" + all[i].id; local.IsStandIn(p.Code) {
-		p.Code = site.TypedCode(posted, field)
-		if !local.IsNational(p.Code) || s.memory.IsPublished(p.Code) {
-			return "", s.fault(field, "adoption.bad_code")
-		}
+	e, err := adopted(s, all[i], posted)
+	if err != nil {
+		return "", err
 	}
 
 	id, err := s.centre.Begin(s.ctx, s.who, directory.Editor, s.Once(posted))
@@ -151,12 +198,27 @@ func adoptEntered(s stewardRequest, all []*enteredVersion) (draft string, _ erro
 		return "", err
 	}
 	d, err := s.centre.Open(s.who, id)
-	if err != nil {
-		return "", err
+	if err != nil || d.Proposal != "" { // the post is a repeat
+		return id, err
 	}
-	d.Put(editing.Entry{Procedure: p, Check: []editing.Mark{
-		editing.MarkOffice, editing.MarkLimit, editing.MarkFee, editing.MarkRequirements, editing.MarkRoute,
-		editing.MarkForm,
-	}})
-	return id, s.centre.Save(s.ctx, s.who, d)
+
+	d.Put(e)
+	d.Terms.Decision = e.Decision
+	if err := s.centre.Save(s.ctx, s.who, d); err != nil || !posted.Has("propose-"+all[i].id) {
+		return id, err
+	}
+	return id, proposeSound(s, id)
+}
+
+// proposeSound proposes a saved draft, unless it has errors.
+func proposeSound(s stewardRequest, id string) error {
+	d, err := s.centre.Open(s.who, id)
+	if err != nil {
+		return err
+	}
+	p, err := d.Prepare(s.ctx, s.tool, s.Now())
+	if err != nil || !p.Sound() {
+		return err
+	}
+	return s.centre.Propose(s.ctx, s.who, d, p.Order)
 }
