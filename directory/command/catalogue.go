@@ -1,6 +1,7 @@
 package command
 
 import (
+	"encoding/json"
 	"errors"
 	"fmt"
 	"slices"
@@ -69,6 +70,9 @@ func (c *ReportFigures) Level() uint32 {
 // Level is that of what it brings: the record of a publication, and offices, levels and calendars with a past, came
 // with 2, hours of acknowledgement with 4, annexes with LevelAnnex, minutes of steps with levelMinutes.
 func (c *Publish) Level() uint32 {
+	if slices.ContainsFunc(c.Annexes, takesAllOnline) {
+		return levelAllOnline
+	}
 	if len(c.Edits) > 0 {
 		return LevelEdits
 	}
@@ -136,4 +140,13 @@ func (c *ReportFigures) Validate() error {
 		return err
 	}
 	return c.Office.Validate()
+}
+
+// levelAllOnline is from which level on listed procedures are filed online. Release 0.6 cannot open their dossiers.
+const levelAllOnline = 11
+
+// takesAllOnline tells whether an annex turns that on.
+func takesAllOnline(a directory.Annex) bool {
+	var inbox struct{ All bool }
+	return a.Name == "inbox" && json.Unmarshal(a.Body, &inbox) == nil && inbox.All
 }

@@ -155,3 +155,12 @@ func TestMinutesOfAStepWaitForAllServers(t *testing.T) {
 		t.Errorf("level = %d, want 9", got)
 	}
 }
+
+func TestTakingAllOnlineWaitsForTheUpgrade(t *testing.T) {
+	for body, want := range map[string]uint32{`{"all": true}`: 11, `{"all": false}`: 6, `{"centre": "H32.01"}`: 6} {
+		publish := &command.Publish{Annexes: []directory.Annex{{Name: "inbox", Body: []byte(body)}}}
+		if got := command.LevelOf(publish); got != want {
+			t.Errorf("level of %s = %d, want %d", body, got, want)
+		}
+	}
+}

@@ -11,6 +11,7 @@ import (
 	"motcua/directory/input"
 	"motcua/node/bridge"
 	"motcua/node/internal/catalogue/formprint"
+	entered "motcua/node/internal/catalogue/local"
 )
 
 // Search finds the procedures in force on a day, the best first. Without words it finds all; a field narrows them.
@@ -129,7 +130,7 @@ func (s *service) findProcedure(in procedurePath) (directory.Procedure, error) {
 	if in.Version > 0 {
 		p, ok = s.office.Catalogue.Procedure(input.Code(in.Code), in.Version)
 	}
-	if !ok || len(p.Route) == 0 {
+	if !ok || len(p.Route) == 0 || p.Version == entered.Unentered {
 		return p, refuse(http.StatusNotFound, "not_found", "this node has no such procedure or version")
 	}
 	return p, nil

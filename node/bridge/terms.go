@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"motcua/directory"
+	"motcua/directory/card"
 	"motcua/directory/catalogue"
 	"motcua/directory/input"
 	"motcua/node/internal/base/sorting"
@@ -80,9 +81,12 @@ func Lint(body []byte, t catalogue.Tables) (out []catalogue.Finding) {
 			found(catalogue.BadAnnex, "codes", fmt.Sprintf("no office has the code %q", own))
 		}
 	}
+	listed := card.Read(t.Annexes, t.On, nil).Listed(nil)
 	for i, e := range terms.Elsewhere {
 		at := fmt.Sprintf("elsewhere[%d].", i)
-		if !slices.ContainsFunc(t.Procedures, func(p directory.Procedure) bool { return p.Code == e.Procedure }) {
+		isListed := slices.ContainsFunc(listed, func(l card.Listed) bool { return l.Code == e.Procedure })
+		isFull := slices.ContainsFunc(t.Procedures, func(p directory.Procedure) bool { return p.Code == e.Procedure })
+		if !isListed && !isFull {
 			found(catalogue.NotInCatalogue, at+"procedure", e.Procedure)
 		}
 		if e.System == "" {

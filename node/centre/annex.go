@@ -94,9 +94,10 @@ func AnnexKinds() []AnnexKind {
 	}, slices.Concat(cardKinds(), fileKinds(), listKinds())...)
 }
 
-// InboxAt is the table by which an office receives what is filed online for the departments.
+// InboxAt is the table by which a province takes all its procedures online, and an office receives those of the
+// departments. The centre may be "".
 func InboxAt(centre directory.OfficeCode) directory.Annex {
-	return directory.Annex{Name: inbox.Annex, Body: inbox.Naming(centre)}
+	return directory.Annex{Name: inbox.Annex, Body: inbox.Naming(centre, true)}
 }
 
 // AnnexNames lists their names.

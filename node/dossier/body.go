@@ -117,18 +117,6 @@ func (s Submission) Validate() error {
 		s.Changed.validate(), s.validLocal(), validFiles(s.Attachments))
 }
 
-func (s Submission) validLocal() error {
-	switch {
-	case s.Local == nil:
-		return nil
-	case s.Intake == nil:
-		return errors.New("submission: only a counter enters a procedure")
-	case s.Local.Code != s.Procedure || s.Local.Version() != s.ProcVersion:
-		return errors.New("submission: the entered procedure has another code or version")
-	}
-	return s.Local.Validate()
-}
-
 func validFiles(as []Attachment) error {
 	if len(as) > MaxAttachments {
 		return fmt.Errorf("%d files, at most %d", len(as), MaxAttachments)

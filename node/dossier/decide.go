@@ -11,6 +11,7 @@ import (
 	"motcua/crypto/wire"
 	"motcua/directory"
 	"motcua/node/act"
+	"motcua/node/internal/catalogue/local"
 )
 
 // Act is who does something, when and where. The functions of this package decide on it without touching a store: each
@@ -55,7 +56,9 @@ func Accept(state State, submission record.Record, plan Plan, by Act, in Accepta
 	if err != nil {
 		return Event{}, err
 	}
-	if plan.Procedure.Code != filed.Procedure || plan.Procedure.Version != filed.ProcVersion {
+	version, lacksTerms := plan.Procedure.Version, filed.ProcVersion == local.Unentered
+	fits := version != local.Unentered && (lacksTerms || version == filed.ProcVersion)
+	if plan.Procedure.Code != filed.Procedure || !fits {
 		return Event{}, rule(RuleProcedure)
 	}
 	if code, err := ParseCode(in.Code); err != nil || string(code.Office) != by.Office {
@@ -63,6 +66,10 @@ func Accept(state State, submission record.Record, plan Plan, by Act, in Accepta
 	}
 
 	body := Accepted{Code: in.Code, Submission: submission, Due: in.Due, Calendar: in.Calendar, Case: plan.Case}
+	if lacksTerms {
+		body.ProcVersion = version
+		body.Local = plan.Local
+	}
 	if earlier := filed.Changed; earlier != nil { // its clock has run under another procedure
 		body.Due = min(in.Due, cmp.Or(earlier.Missed, in.Due))
 	} else if startsOnArrival(filed, plan, by.Office) {

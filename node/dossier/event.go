@@ -170,7 +170,8 @@ type Submission struct {
 	// Chosen are the answers about the case: the ids of options, by question.
 	Chosen map[string]string `cbor:"500,keyasint,omitempty"`
 
-	// Local is the procedure as the office has entered it, where the catalogue does not have it.
+	// Local is the procedure as the office has entered it, where the catalogue does not have it. That of an online
+	// filing has no terms: in a [State], those of [Accepted] take its place.
 	Local *local.Entry `cbor:"980,keyasint,omitempty"`
 
 	// InCharge is the department for which the provincial centre receives an online filing. See ForAnother.
@@ -190,6 +191,11 @@ type Accepted struct {
 	// node would refuse the event for good.
 	OnArrival bool  `cbor:"5,keyasint,omitempty"`
 	Case      *Case `cbor:"6,keyasint,omitempty"`
+
+	// ProcVersion is set for a submission that was filed without terms. It is the version of Local, or else one of the
+	// catalogue.
+	ProcVersion uint32       `cbor:"981,keyasint,omitempty"`
+	Local       *local.Entry `cbor:"980,keyasint,omitempty"`
 }
 
 // Refused ends the chain of a submission that was not accepted, and starts it where Submitted has not.

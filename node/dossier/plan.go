@@ -9,6 +9,7 @@ import (
 	"motcua/directory/course"
 	"motcua/directory/tariff"
 	"motcua/node/act"
+	"motcua/node/internal/catalogue/local"
 )
 
 // Plan is a procedure with the office of each step of its route, as it is for one root office.
@@ -23,6 +24,8 @@ type Plan struct {
 	WithoutNode map[string]string
 	// OwnCounter tells [Accept] that the root office is the counter of the office in charge, so the clock starts at once.
 	OwnCounter bool
+	// Local tells [Accept] the entry of Procedure, where the submission has no terms.
+	Local *local.Entry
 }
 
 // NewPlan places the steps of a procedure for a root office. Ancestor returns the office above the root at a level; a

@@ -301,7 +301,10 @@ func foldAccepted(s State, e Signed, b Accepted) (State, error) {
 	}
 	s.Code, s.Due, s.Calendar, s.Status = b.Code, b.Due, b.Calendar, StatusAccepted
 	s.Case = b.Case
-	if s, err = s.take(e, b.Submission); err == nil && b.OnArrival && s.Submission.ForAnother() == "" {
+	if s, err = s.take(e, b.Submission); err != nil {
+		return s, err
+	}
+	if s, err = s.underTerms(b); err == nil && b.OnArrival && s.Submission.ForAnother() == "" {
 		err = fmt.Errorf("only what is received for another office has no due date: %w", ErrChain)
 	}
 	return s.Submission.Earlier.resume(s), err

@@ -118,6 +118,7 @@ func PortalRow(r store.Row, copied dossier.State, tr directory.Track, bill *doss
 	r.Kind, r.Code, r.Bucket = store.RowRoot, copied.Code, ""
 	r.Root, r.Holder = string(tr.Root), string(tr.Holder)
 	r.Accepted, r.Updated = copied.AcceptedAt(), tr.AsOf
+	r.ProcVersion = copied.ProcVersion // the acceptance gives a listed procedure its version
 
 	summary := status.FromRecord(TrackRecord(tr))
 	if copied.Ended() && copied.Status == summary.Code {

@@ -17,6 +17,7 @@ import (
 	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/casework/inbox"
 	"motcua/node/internal/casework/vouched"
+	"motcua/node/internal/catalogue/local"
 	"motcua/node/internal/provider/techid"
 	"motcua/node/internal/records/quota"
 	"motcua/node/internal/records/retention"
@@ -126,7 +127,7 @@ func (dr *Drafts) StartAll(ctx context.Context, c premises.Citizen, all []NewDra
 }
 
 func (dr *Drafts) newDraft(n NewDraft) (d ledger.Draft, err error) {
-	p, ok := dr.Catalogue.Current(n.Procedure, dr.Today())
+	p, ok := inbox.Offered(dr.Premises, n.Procedure)
 	if !ok {
 		return d, directory.Errorf("start", directory.NotFound, "procedure %s is not in force today", n.Procedure)
 	}
@@ -134,7 +135,7 @@ func (dr *Drafts) newDraft(n NewDraft) (d ledger.Draft, err error) {
 		return d, directory.Errorf("start", directory.Invalid, "office %s is not in charge of procedure %s",
 			n.Office, n.Procedure)
 	}
-	if _, err := dr.Directory.Resolve(replication.Name(n.Office)); err != nil && n.Office != dr.Code {
+	if !inbox.Reaches(dr.Premises, p, string(n.Office)) {
 		return d, directory.Errorf("start", directory.NotFound,
 			"office %s has no node in edition %d, so nothing can be handed in to it from here; go to its desk",
 			n.Office, dr.Directory.Number())
@@ -250,7 +251,7 @@ func (dr *Drafts) draftView(c premises.Citizen, d ledger.Draft, kept store.Draft
 	v.Missing = demands.Missing(func(id string) bool {
 		return slices.ContainsFunc(v.Papers, func(file sheet.File) bool { return file.Requirement == id })
 	})
-	if due, x, err := dr.Due(dr.Now(), v.Procedure.Limit); err == nil {
+	if due, x, err := dr.Due(dr.Now(), v.Procedure.Limit); err == nil && d.ProcVersion != local.Unentered {
 		v.IfToday, v.Explanation = due, x
 	}
 	return v, nil

@@ -7,6 +7,7 @@ import (
 	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/node/dossier"
+	"motcua/node/internal/casework/inbox"
 	"motcua/node/internal/casework/stated"
 	"motcua/node/internal/catalogue/terms"
 	"motcua/node/ledger"
@@ -39,7 +40,7 @@ func (dr *Drafts) markOf(d ledger.Draft, t terms.Terms) string {
 		return d.Mark().Short()
 	}
 
-	current, _ := dr.Catalogue.Current(d.Procedure, dr.Today())
+	current, _ := inbox.Offered(dr.Premises, d.Procedure)
 	checked := fmt.Appendln(nil, d.Mark(), current.Version, t.Chosen(), t.Procedure.Limit, t.Fees.Total())
 	return digest.Of(checked).Short()
 }

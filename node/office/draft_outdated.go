@@ -10,6 +10,7 @@ import (
 	"motcua/directory"
 	"motcua/node/dossier"
 	"motcua/node/form"
+	"motcua/node/internal/casework/inbox"
 	"motcua/node/ledger"
 	"motcua/node/premises"
 	"motcua/node/view"
@@ -33,7 +34,7 @@ var (
 
 // whyOutdated returns one of the reasons, or false. A reply or correction keeps the version of its dossier.
 func (dr *Drafts) whyOutdated(d ledger.Draft) (directory.Text, bool) {
-	current, inForce := dr.Catalogue.Current(d.Procedure, dr.Today())
+	current, inForce := inbox.Offered(dr.Premises, d.Procedure)
 	switch {
 	case d.Reply != nil:
 	case !inForce:

@@ -84,7 +84,7 @@ func (dr *Drafts) Edit(ctx context.Context, c premises.Citizen, id string, chang
 // Renew makes a draft of an older one, with a code of its own, for the procedure and office as they are today. It
 // drops the answers that today's form does not take, and where papers came from: the old one may be anybody's file.
 func (dr *Drafts) Renew(old ledger.Draft) (ledger.Draft, error) {
-	p, _ := dr.Catalogue.Current(old.Procedure, dr.Today())
+	p, _ := inbox.Offered(dr.Premises, old.Procedure)
 	_, office := dr.Routes.Heirs().InCharge(p)
 	office = cmp.Or(office, dr.Routes.StandsFor(directory.OfficeCode(old.Office)))
 	d, err := dr.newDraft(NewDraft{Procedure: old.Procedure, Office: office, Case: old.Case})

@@ -10,6 +10,7 @@ import (
 	"motcua/directory"
 	"motcua/node/act"
 	"motcua/node/dossier"
+	"motcua/node/internal/catalogue/localmemory"
 	"motcua/node/ledger"
 	"motcua/node/people"
 	"motcua/node/premises"
@@ -45,10 +46,15 @@ func (ac *Acts) accept(
 	if err != nil {
 		return "", err
 	}
-	plan, err := ac.Routes.PlanNow(waiting.Submission)
+	filed, err := (&localmemory.Memory{Premises: ac.Premises}).WithTerms(waiting.Submission)
 	if err != nil {
 		return "", err
 	}
+	plan, err := ac.Routes.PlanNow(filed)
+	if err != nil {
+		return "", err
+	}
+	plan.Local = filed.Local
 	by, err := actOn(plan.Procedure)
 	if err != nil {
 		return "", err

@@ -8,9 +8,11 @@ import (
 
 	"motcua/crypto/record"
 	"motcua/directory"
+	"motcua/directory/card"
 	"motcua/node/content"
 	"motcua/node/dossier"
 	"motcua/node/internal/casework/inbox"
+	"motcua/node/internal/catalogue/local"
 	"motcua/node/internal/catalogue/terms"
 	"motcua/node/internal/records/quota"
 	"motcua/node/ledger"
@@ -184,6 +186,9 @@ func (dr *Drafts) signSubmission(
 		Office: draft.Office, Portal: string(dr.Code), At: dr.Now().UnixMilli(), Edition: dr.Directory.Number(),
 		Answers: draft.Answers, Attachments: draft.Papers, Reused: draft.StillReused(),
 		Lang: lang, Delivery: demands.Delivery.Granted(draft.Delivery),
+	}
+	if p := &demands.Procedure; p.Version == local.Unentered {
+		submission.Local = local.Named(&card.Listed{Code: p.Code, Name: p.Name, Field: p.Field, Level: p.Level})
 	}
 	inbox.Address(dr.Premises, &submission)
 	submission.Applicant, submission.Filer = draft.For.People(citizen)

@@ -1,9 +1,15 @@
 package premises
 
 import (
+	"fmt"
+
 	"motcua/directory"
+	"motcua/directory/card"
 	"motcua/node/internal/catalogue/local"
 )
+
+// maxListed bounds the listed entries that are cached. Making their whole list takes a megabyte.
+const maxListed = 128
 
 // withLocal is a catalogue that also finds the versions which offices have entered. None of them is ever current.
 type withLocal struct {
@@ -17,6 +23,9 @@ func (c withLocal) Procedure(code string, version uint32) (directory.Procedure, 
 	if !local.IsVersion(version) {
 		return c.Catalogue.Procedure(code, version)
 	}
+	if version == local.Unentered {
+		return local.Named(c.named(code)).Procedure(), true
+	}
 
 	p, known, err := c.here.entered.Find(code, version)
 	if err != nil {
@@ -26,13 +35,34 @@ func (c withLocal) Procedure(code string, version uint32) (directory.Procedure, 
 		return p, true
 	}
 
-	if now, inForce := c.Current(code, c.here.Today()); inForce {
-		return directory.Procedure{Code: code, Version: version, Name: now.Name, Field: now.Field}, false
-	}
-	for _, l := range c.here.Routes.Cards().Listed(nil) {
-		if l.Code == code {
-			return directory.Procedure{Code: code, Version: version, Name: l.Name, Field: l.Field}, false
-		}
+	if l := c.named(code); l.Field != "" {
+		return directory.Procedure{Code: code, Version: version, Name: l.Name, Field: l.Field}, false
 	}
 	return p, false
+}
+
+// named returns the name and the field that the catalogue has for a code. Only a listed entry that the province's own
+// offices handle has a level. For an unknown code, the code is the name.
+func (c withLocal) named(code string) *card.Listed {
+	today := c.here.Today()
+	if now, inForce := c.Current(code, today); inForce {
+		return &card.Listed{Code: code, Name: now.Name, Field: now.Field}
+	}
+
+	key := fmt.Sprintln(c.here.Directory.Number(), today, code)
+	if found, ok := c.here.listed.Get(key); ok {
+		return found
+	}
+
+	found := card.Listed{Code: code, Name: directory.Text{VI: code}}
+	for _, l := range c.here.Routes.Cards().Listed(nil) {
+		if l.Code == code {
+			found = l
+		}
+	}
+	if found.Agency != "" {
+		found.Level = ""
+	}
+	c.here.listed.Add(key, &found)
+	return &found
 }

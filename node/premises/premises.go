@@ -57,6 +57,7 @@ type Premises struct {
 
 	builtinCards func() map[string][]card.Builtin
 	entered      *localversions.Index
+	listed       cache.LRU[string, *card.Listed]
 	vouchers     cache.LRU[string, verifiedVoucher]
 
 	mu       sync.Mutex
@@ -96,7 +97,7 @@ func New(c Config) *Premises {
 		Catalogue: withLocal{c.Catalogue, pr}, entered: localversions.NewIndex(c.Store),
 		Now: c.Now, Clock: c.Clock, Log: c.Log, Reach: &Reach{Premises: pr}, Routes: &Routes{Premises: pr},
 		LifeCycles: new(lifecycle.Registry), Warnings: &warning.Checks{Log: c.Log}, builtinCards: c.BuiltinCards,
-		vouchers: cache.NewLRU[string, verifiedVoucher](maxVouchers),
+		vouchers: cache.NewLRU[string, verifiedVoucher](maxVouchers), listed: cache.NewLRU[string, *card.Listed](maxListed),
 	}
 
 	if editions, ok := c.Catalogue.(localversions.Editions); ok {

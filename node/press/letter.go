@@ -49,6 +49,9 @@ func (p *Press) about(s dossier.State, k letter.Kind, office string, at time.Tim
 	if local.IsStandIn(sub.Procedure) {
 		d.values["procedure_code"] = text.VI.T("letter.no_code")
 	}
+	if procedure.Version == local.Unentered {
+		d.values["limit"] = ""
+	}
 	if in := sub.Handing(); in != nil {
 		addIntake(d.values, *in)
 	}

@@ -15,6 +15,7 @@ import (
 	"motcua/node/dossier"
 	"motcua/node/internal/casework/memo"
 	"motcua/node/internal/casework/status"
+	"motcua/node/internal/catalogue/local"
 	"motcua/node/internal/catalogue/terms"
 	"motcua/node/ledger"
 	"motcua/node/letter"
@@ -107,7 +108,8 @@ func (dk *Desk) Submission(ctx context.Context, actor directory.Account, code st
 		dk.cannotAccept(&v)
 		return v, dk.markLost(ctx, &v)
 	}
-	if due, x, err := dk.Due(dk.Now(), pl.Procedure.Limit); err == nil && (w.ForAnother() == "" || w.InCharge != "") {
+	hasDate := w.ProcVersion != local.Unentered && (w.ForAnother() == "" || w.InCharge != "")
+	if due, x, err := dk.Due(dk.Now(), pl.Procedure.Limit); err == nil && hasDate {
 		v.Due, v.Explanation = sheet.SecondsOf(due), x // if it is accepted now
 	}
 	return v, dk.markLost(ctx, &v)

@@ -20,7 +20,7 @@ func inboxProvince(t *testing.T, table string) (p *province, applicant, clerk, d
 	return p, p.nodes[firstWard].registered(t, "an.le"), p.nodes[theCentre].officer(t, "tam"), department
 }
 
-var centreReceives = string(inbox.Naming(theCentre))
+var centreReceives = string(inbox.Naming(theCentre, false))
 
 // filesInvestment returns the submission code.
 func (b *browser) filesInvestment() string {

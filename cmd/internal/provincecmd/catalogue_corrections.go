@@ -86,8 +86,8 @@ func foundingRates(have catalogue.Tables, first server.Publication) []directory.
 	return centre.Corrections(catalogue.Tables{Procedures: first.Procedures, Annexes: have.Annexes}, "").Annexes
 }
 
-// foundingInbox lets the centre of a new province receive online filings. It is empty for any later publication,
-// and where the province has no centre.
+// foundingInbox lets a new province take all its procedures online, and its centre receive them if it has one. It is
+// empty for any later publication.
 func foundingInbox(have catalogue.Tables, first server.Publication) []directory.Annex {
 	if len(have.Procedures) > 0 {
 		return nil
@@ -103,7 +103,7 @@ func foundingInbox(have catalogue.Tables, first server.Publication) []directory.
 		return nil
 	}
 	if !slices.ContainsFunc(slices.Concat(have.Offices, first.Offices), isCentre) {
-		return nil
+		terms.Bridge = ""
 	}
 	return []directory.Annex{centre.InboxAt(terms.Bridge)}
 }

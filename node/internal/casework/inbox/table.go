@@ -17,7 +17,9 @@ import (
 	"motcua/directory/catalogue"
 	"motcua/node/dossier"
 	"motcua/node/internal/casework/incharge"
+	"motcua/node/internal/catalogue/local"
 	"motcua/node/premises"
+	"motcua/replication"
 )
 
 // Annex is the name of the configuration table.
@@ -27,17 +29,19 @@ const Annex = "inbox"
 type table struct {
 	Centre directory.OfficeCode   `json:"centre"` // "" for each department itself
 	Except []directory.OfficeCode `json:"except"` // departments that receive their own
+	// All lets listed procedures be filed online, and lets the centre receive for every office without a node.
+	All bool `json:"all"`
 }
 
 // Validate leaves the checks to [Lint]: a code that names no office has no effect.
 func (table) Validate() error { return nil }
 
 // Builtin is the table of a province that has published none.
-func Builtin() []byte { return Naming("") }
+func Builtin() []byte { return Naming("", false) }
 
-// Naming is the table by which a centre receives for all departments.
-func Naming(centre directory.OfficeCode) []byte {
-	body, _ := json.Marshal(table{Centre: centre, Except: []directory.OfficeCode{}}) // it has only strings
+// Naming is the table by which a centre receives for all departments. With all, it takes whatever can be filed online.
+func Naming(centre directory.OfficeCode, all bool) []byte {
+	body, _ := json.Marshal(table{Centre: centre, Except: []directory.OfficeCode{}, All: all}) // plain values
 	return body
 }
 
@@ -63,23 +67,53 @@ func Lint(body []byte, tables catalogue.Tables) (out []catalogue.Finding) {
 	return out
 }
 
+func tableAt(here *premises.Premises) table {
+	if _, published := here.Catalogue.Annex(Annex, here.Today()); !published {
+		return table{}
+	}
+	return premises.AnnexOn[table](here, Annex, here.Today(), nil)
+}
+
 // For is the office that receives today what is filed online for an office: the centre, or that office itself.
 func For(here *premises.Premises, office string) string {
-	today, code := here.Today(), directory.OfficeCode(office)
-	if _, published := here.Catalogue.Annex(Annex, today); !published {
-		return office
-	}
-
-	t := premises.AnnexOn[table](here, Annex, today, Builtin())
-	if t.Centre == "" || slices.Contains(t.Except, code) {
+	t, code := tableAt(here), directory.OfficeCode(office)
+	if t.Centre == "" {
 		return office
 	}
 
 	centre := here.Routes.StandsFor(t.Centre)
-	if here.Routes.Receives(string(centre)) && incharge.OwnCounter(centre, code, today, here.Directory.Office) {
+	isServed := !slices.Contains(t.Except, code) && incharge.OwnCounter(centre, code, here.Today(), here.Directory.Office)
+	if here.Routes.Receives(string(centre)) && (isServed || t.All && hasNoNode(here, office)) {
 		return string(centre)
 	}
 	return office
+}
+
+// hasNoNode tells whether an office has never had a node, and so gets its dossiers on paper.
+func hasNoNode(here *premises.Premises, office string) bool {
+	_, err := here.Directory.Resolve(replication.Name(office))
+	return err != nil && office != string(here.Code)
+}
+
+// Reaches tells whether an online filing gets to an office: to its node, or on paper from the centre. What is done
+// while the person waits does not travel on paper.
+func Reaches(here *premises.Premises, p directory.Procedure, office string) bool {
+	return !hasNoNode(here, office) || TakesAll(here) && For(here, office) != office && !dossier.AtOnce(p)
+}
+
+// TakesAll tells whether the province has turned on the filing of listed procedures, and for offices without a node.
+func TakesAll(here *premises.Premises) bool { return tableAt(here).All }
+
+// Offered returns the version of a procedure under which it is filed online today, false for none. That of a listed
+// procedure is [local.Unentered].
+func Offered(here *premises.Premises, code string) (directory.Procedure, bool) {
+	p, inForce := here.Catalogue.Current(code, here.Today())
+	if isPublished := p.Code == code; isPublished || !TakesAll(here) {
+		return p, inForce
+	}
+
+	p, _ = here.Catalogue.Procedure(code, local.Unentered)
+	return p, p.Level != ""
 }
 
 // Address addresses an online filing to the centre, if that receives for its office.

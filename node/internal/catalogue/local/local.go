@@ -35,6 +35,8 @@ type Entry struct {
 	// Fee is in đồng. FeeByRule says that each dossier has its own amount. With neither, the procedure is free.
 	Fee       uint64 `cbor:"9,keyasint,omitempty"`
 	FeeByRule bool   `cbor:"10,keyasint,omitempty"`
+	// NoTerms marks what [Named] makes. The key makes an older node wait for its upgrade.
+	NoTerms bool `cbor:"11,keyasint,omitempty"`
 }
 
 // Document is one that the applicant hands in.
@@ -70,8 +72,8 @@ func IsNational(code string) bool {
 // IsStandIn tells whether a code stands in for a national one that is not known.
 func IsStandIn(code string) bool { return codeForm().MatchString(code) && !IsNational(code) }
 
-// Validate checks form and bounds.
-func (e *Entry) Validate() error {
+// ValidateName checks what an entry has even without terms.
+func (e *Entry) ValidateName() error {
 	switch {
 	case !codeForm().MatchString(e.Code):
 		return fmt.Errorf("entered procedure: malformed code %.20q", e.Code)
@@ -79,6 +81,19 @@ func (e *Entry) Validate() error {
 		return errors.New("entered procedure: its name is missing or too long")
 	case !isText(e.Field, maxID), !isText(string(e.Level), maxID):
 		return errors.New("entered procedure: no field or level")
+	}
+	return nil
+}
+
+// Validate checks form and bounds. It refuses an entry without terms.
+func (e *Entry) Validate() error {
+	if err := e.ValidateName(); err != nil {
+		return err
+	}
+
+	switch {
+	case e.NoTerms:
+		return errors.New("entered procedure: no terms")
 	case !isText(e.Decision, maxText), !isText(e.Result, maxText):
 		return errors.New("entered procedure: its decision or result is missing or too long")
 	case e.Limit.Amount > MaxLimit, !slices.Contains(Units(), e.Limit.Unit):
@@ -107,9 +122,13 @@ func IsVersion(version uint32) bool { return version >= firstVersion }
 
 // Version is the same for equal entries, whichever office has made them.
 func (e *Entry) Version() uint32 {
+	if e.NoTerms {
+		return Unentered
+	}
+
 	b, _ := wire.Marshal(e) // plain values, which never fail
 	sum := digest.Of(b)
-	return firstVersion + binary.BigEndian.Uint32(sum[:])%firstVersion
+	return max(firstVersion+binary.BigEndian.Uint32(sum[:])%firstVersion, Unentered+1)
 }
 
 // form only asks what is wanted: the prescribed form is one of the documents.
@@ -129,6 +148,9 @@ func (e *Entry) Procedure() directory.Procedure {
 			{ID: "decide", Kind: directory.StepDecide, Name: directory.Text{VI: "Phê duyệt, ký kết quả", EN: "Decide"}},
 			{ID: "return", Kind: directory.StepReturn, Name: directory.Text{VI: "Trả kết quả", EN: "Return the result"}},
 		},
+	}
+	if e.NoTerms {
+		return withoutTerms(p)
 	}
 
 	for i, d := range e.Documents {

@@ -27,7 +27,7 @@ import (
 // Memory is that of one office. Whoever may accept the dossiers of a procedure may change its entry.
 type Memory struct {
 	*premises.Premises
-	Asker *peer.Asker // only [Memory.Ask] needs it
+	Asker *peer.Asker // only [Memory.Ask] and [Memory.Of] need it
 }
 
 // Remembered is an entry, and the day on which it was saved.
@@ -136,8 +136,12 @@ func SameName(a, b directory.Text) bool {
 	return strings.EqualFold(strings.TrimPrefix(a.VI, "Thủ tục "), strings.TrimPrefix(b.VI, "Thủ tục "))
 }
 
-// answer tells any office the latest entries: they repeat published decisions, and name nobody.
-func (m *Memory) answer(context.Context, string, string) ([]Remembered, error) {
+// answer tells any office the latest entries, or that of a code: they repeat published decisions, and name nobody.
+func (m *Memory) answer(_ context.Context, _, code string) ([]Remembered, error) {
+	if code != "" {
+		return m.find(code)
+	}
+
 	all, err := m.List()
 	all = slices.DeleteFunc(all, func(r Remembered) bool { return m.IsPublished(r.Entry.Code) })
 	sorting.SortStableFunc(all, func(a, b Remembered) int { return cmp.Compare(b.On, a.On) })

@@ -49,6 +49,12 @@ func KeepOf(t *store.Tx, chain []dossier.Signed) error {
 	if err != nil || s.Local == nil {
 		return err
 	}
+	if s.Local.NoTerms { // they come with the acceptance
+		root, err := dossier.Replay(chain)
+		if s = root.Submission; err != nil || s.Local == nil || s.Local.NoTerms {
+			return err
+		}
+	}
 	return Keep(t, s.Local)
 }
 
