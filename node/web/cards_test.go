@@ -84,8 +84,8 @@ func TestListedEntriesAreReadAndNotFiled(t *testing.T) {
 	t.Parallel()
 	n := withCards(t).nodes[commune]
 	b := n.registered(t, "hai")
-	b.seeks("nuôi đà điểu").sees("Chỉ có thông tin").link("/procedures/L.000001").
-		sees("đến nộp tại Bộ phận Một cửa").omits("L.000001")
+	b.seeks("nuôi đà điểu").sees("Thời hạn và phí: cơ quan cho biết").link("/procedures/L.000001").
+		sees("Chưa nộp được trên trang này").omits("L.000001")
 	b.seeks("thông hành").sees("Cơ quan Công an").link("/procedures/1.099992")
 	if b.sees("Phòng xuất nhập cảnh", "Hai ảnh chân dung"); b.countLinks("example.org/apply") != 1 ||
 		b.countLinks("/start") != 0 {

@@ -10,6 +10,7 @@ import (
 	"motcua/directory/fold"
 	"motcua/directory/search"
 	"motcua/node/finder"
+	"motcua/node/internal/casework/inbox"
 	"motcua/node/internal/casework/incharge"
 	"motcua/node/internal/catalogue/local"
 	"motcua/node/internal/catalogue/localmemory"
@@ -64,11 +65,15 @@ func (g *Form) resumeEntered() {
 }
 
 // levelsHere are the levels whose procedures this counter may enter: its own, and those of the offices for which
-// it is the counter.
+// it is the counter or receives online filings.
 func (h *counterPages) levelsHere(c *site.Request) (levels []directory.LevelID) {
 	for _, o := range h.offices.Offices(c.Date()) {
+		if slices.Contains(levels, o.Level) {
+			continue
+		}
+
 		served := o.Code == c.Here || incharge.OwnCounter(c.Here, o.Code, c.Date(), h.offices.Office)
-		if served && !slices.Contains(levels, o.Level) {
+		if served || inbox.For(h.memory.Premises, string(o.Code)) == string(c.Here) {
 			levels = append(levels, o.Level)
 		}
 	}

@@ -20,14 +20,15 @@ func (f *visitForm) officesInCharge() []directory.Office {
 		return nil
 	}
 
-	withNode := f.inCharge(f.Call, f.procedure)
+	onPaper := func(o directory.Office) bool { return !f.lookup.Enrolled(f.Call, o.Code) }
+	withNode := slices.DeleteFunc(f.inCharge(f.Call, f.procedure), onPaper)
 	if dossier.AtOnce(f.procedure) {
 		return withNode
 	}
 
 	var others []directory.Office
 	for _, o := range f.offices.Offices(f.Call.Date()) {
-		if !f.lookup.Enrolled(f.Call, o.Code) && f.reception.Drafts.InCharge(f.procedure, o.Code) {
+		if onPaper(o) && f.reception.Drafts.InCharge(f.procedure, o.Code) {
 			others = append(others, o)
 		}
 	}

@@ -36,7 +36,14 @@ type Acceptance struct {
 	Once, Action string
 	Revisions    int     // how often its applicant has corrected it
 	Due          *ui.Due // the due date if it is accepted now
+
+	// Of a listed procedure: the page on which its terms are entered, and those that it would be accepted under.
+	Enter string
+	Terms []ui.Row
 }
+
+// LacksTerms tells that the terms must be entered before the acceptance.
+func (a *Acceptance) LacksTerms() bool { return a.Enter != "" && a.Terms == nil }
 
 // Script is the address of the page's script.
 func (DeskDossier) Script() string { return ui.ScriptNamed("case").Path }

@@ -12,6 +12,8 @@ import (
 	"motcua/node/act"
 	"motcua/node/dossier"
 	"motcua/node/internal/casework/warned"
+	"motcua/node/internal/catalogue/local"
+	"motcua/node/internal/catalogue/localmemory"
 	"motcua/node/internal/feature/account"
 	"motcua/node/internal/records/behalf"
 	"motcua/node/internal/site"
@@ -83,9 +85,33 @@ func addAcceptance(c *site.Request, v view.Dossier, out *DeskDossier) {
 		out.Unaccepted = c.Lang.T("submission.barred", c.In(why.Message))
 	} else {
 		out.Accept = &Acceptance{Once: site.NewOnce(), Action: at + "/accept", Revisions: revisions(v), Due: out.Due}
+		addEnteredTerms(c, &v, out.Accept)
 	}
 	if deny == nil {
 		out.Acts = append(out.Acts, ui.Act{Label: c.Lang.T("act.refuse"), URL: at + "/refuse"})
+	}
+}
+
+// addEnteredTerms shows what a filing without terms would be accepted under, or where to enter that.
+func addEnteredTerms(c *site.Request, v *view.Dossier, out *Acceptance) {
+	if v.ProcVersion != local.Unentered {
+		return
+	}
+	out.Enter = c.Base() + "/desk/counter/enter?" + url.Values{"code": {v.ProcCode}, "submission": {v.Alias}}.Encode()
+
+	memory := localmemory.Memory{Premises: c.Routes.Premises}
+	filed, err := memory.WithTerms(dossier.Submission{Procedure: v.ProcCode, ProcVersion: v.ProcVersion})
+	if err != nil {
+		return
+	}
+	if filed.Local == nil { // the catalogue has it by now
+		out.Enter = ""
+	}
+
+	p, _ := memory.Catalogue.Procedure(filed.Procedure, filed.ProcVersion)
+	out.Terms = present.EnteredRows(c, &p)
+	if due, why, err := memory.Due(c.Now(), p.Limit); err == nil && filed.Local != nil {
+		out.Due = c.Due(due, present.ExplainDue(c.Lang, due, why), false)
 	}
 }
 

@@ -6,6 +6,7 @@ import (
 
 	"motcua/directory"
 	"motcua/node/dossier"
+	"motcua/node/internal/casework/inbox"
 	"motcua/node/internal/catalogue/terms"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
@@ -26,7 +27,7 @@ func (h *StartPages) changeOffice(c *site.Request, who premises.Citizen) error {
 	}
 
 	at := "/drafts/" + d.ID
-	p, inForce := h.drafts.Catalogue.Current(d.Procedure.Code, c.Date())
+	p, inForce := inbox.Offered(h.drafts.Premises, d.Procedure.Code)
 	if !inForce || d.Code != "" {
 		return c.Redirect(at)
 	}

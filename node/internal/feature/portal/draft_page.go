@@ -76,6 +76,9 @@ type Papers struct {
 	Spare          map[string]bool // the slots that are folded away while they are optional and unused
 
 	Record string // the address of the national record, "" for none
+
+	Terms  []ui.Row // of a listed procedure, as an office has entered them
+	Source string   // names that office
 }
 
 // Held is a paper that an office holds, and that one button puts into a draft.

@@ -57,6 +57,7 @@ func (f *Feature) fillDrafts(inSearch *search.Feature) {
 		}
 		return nil
 	})
+	f.fillListed(inSearch.Pages)
 	f.Slots.Dossier.Add(func(c *site.Request, s DossierSlot) error {
 		if v := s.Dossier; v.Accepted != 0 {
 			s.Page.ResultTimes = inSearch.Pages.ResultTimes(c, v.Terms, directory.DateOf(v.Accepted.Time()))
@@ -68,7 +69,7 @@ func (f *Feature) fillDrafts(inSearch *search.Feature) {
 func (f *Feature) mountStart(h *site.Host, inSearch *search.Feature) {
 	o, applicant := h.Office, h.Auth.Applicant
 	start := &StartPages{
-		drafts: &o.Drafts, lookup: h.Lookup, Offices: h.Offices, portalPages: inSearch.Pages, repeats: h.Repeats,
+		drafts: &o.Drafts, Offices: h.Offices, portalPages: inSearch.Pages, repeats: h.Repeats,
 		slots: f.Slots, draftPages: f.Drafts,
 	}
 	life := &lifePages{

@@ -7,6 +7,7 @@ import (
 
 	"motcua/directory"
 	"motcua/directory/fold"
+	"motcua/node/internal/casework/inbox"
 	"motcua/node/internal/feature/search"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
@@ -18,7 +19,6 @@ import (
 type StartPages struct {
 	drafts      *office.Drafts
 	draftPages  *draftPages
-	lookup      *site.Lookup
 	Offices     site.OfficeTables
 	portalPages *search.ProcedurePages
 	repeats     *site.Repeats
@@ -37,7 +37,7 @@ func (h *StartPages) start(c *site.Request, who premises.Citizen) error {
 }
 
 func (h *StartPages) showStart(c *site.Request, who premises.Citizen, whom string, faults []ui.Problem) error {
-	p, err := h.portalPages.Current(c)
+	p, err := h.portalPages.Offered(c)
 	if err != nil {
 		return err
 	}
@@ -142,14 +142,14 @@ func (h *StartPages) startDo(c *site.Request, who premises.Citizen) error {
 	if code == "" || code.Validate() != nil {
 		return h.showStart(c, who, v.Get("for"), []ui.Problem{{Field: "office", Text: c.Lang.T("fault.office")}})
 	}
-	if o, ok := h.Offices.Office(code); ok && !h.lookup.Enrolled(c, code) {
+	p, err := h.portalPages.Offered(c)
+	if err != nil {
+		return err
+	}
+	if o, ok := h.Offices.Office(code); ok && !inbox.Reaches(h.drafts.Premises, p, string(code)) {
 		page := ui.Absent(c.Lang, c.In(o.NameOn(c.Date())))
 		page.Do = c.Lang.T("problem.absent.start")
 		return &site.Refusal{Code: http.StatusConflict, Page: page}
-	}
-	p, err := h.portalPages.Current(c)
-	if err != nil {
-		return err
 	}
 	b := &Beginning{Owner: who, Procedure: p, Whom: v.Get("for")}
 	if err := h.slots.Begin.Fill(c, b); err != nil {

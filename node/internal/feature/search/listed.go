@@ -6,8 +6,11 @@ import (
 
 	"motcua/directory"
 	"motcua/directory/card"
+	"motcua/node/internal/casework/inbox"
+	"motcua/node/internal/catalogue/local"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
+	"motcua/node/internal/ui/present"
 	"motcua/node/text"
 )
 
@@ -42,7 +45,7 @@ func summaryOf(c *site.Request, legal directory.Text, k card.Card, unsure ui.Uns
 	return s
 }
 
-// Listed is the page of what is published as information, and cannot be filed here.
+// Listed is the page of a procedure of which the catalogue has no terms.
 type Listed struct {
 	Code, Name, Field string // Code is "" where the national one is not known
 	Summary           Summary
@@ -52,6 +55,11 @@ type Listed struct {
 	Where, URL string
 	Papers     []string
 	Back       string
+
+	Way Way
+	// Limit and Fee are "" while they are not known. Source names the office that has entered them, and Papers.
+	Limit, Fee, Source string
+
 	// Record finds it on the National Portal. Transcribed tells that a model copied it, and nobody has checked that.
 	Record      string
 	Transcribed bool
@@ -88,5 +96,42 @@ func (h *ProcedurePages) showListed(c *site.Request, ix *index, l card.Listed) e
 	for _, paper := range l.Papers {
 		out.Papers = append(out.Papers, c.In(paper))
 	}
+
+	if out.Way = h.wayOfListed(c, &l); !out.Way.NoOffice && !out.Agency {
+		h.addEntered(c, &l, &out)
+	}
 	return c.Show(out)
+}
+
+// addEntered adds the terms at the only office in charge, or at this one if it is among several.
+func (h *ProcedurePages) addEntered(c *site.Request, l *card.Listed, out *Listed) {
+	out.Limit = c.Lang.T("unentered.later")
+	out.Fee = out.Limit
+
+	offices := h.InCharge(c, local.Named(l).Procedure())
+	if len(offices) == 0 || len(offices) > 1 && offices[0].Code != c.Here {
+		return
+	}
+	if p, source := h.Entered(c, offices[0].Code, l.Code); p != nil {
+		out.Limit, out.Fee, out.Papers = present.EnteredTerms(c, p)
+		out.Source = source
+	}
+}
+
+// Entered returns a listed procedure as it was entered by the desk that receives for an office, and a sentence that
+// names this desk. The procedure is nil if nothing is entered, or that desk's node does not answer.
+func (h *ProcedurePages) Entered(
+	c *site.Request, office directory.OfficeCode, code string,
+) (p *directory.Procedure, source string) {
+	desk := inbox.For(h.drafts.Premises, string(office))
+	if desk != string(c.Here) {
+		c.ValidWhile(func() bool { return false }) // another node's word
+	}
+
+	r, has := h.memory.Of(c.R.Context(), desk, code)
+	if !has {
+		return nil, ""
+	}
+	name := h.lookup.OfficeName(c, directory.OfficeCode(desk))
+	return new(r.Entry.Procedure()), c.Lang.T("unentered.source", name, c.Lang.Day(r.On), r.Entry.Decision)
 }

@@ -4,6 +4,7 @@ package search
 
 import (
 	"motcua/directory/law"
+	"motcua/node/internal/catalogue/localmemory"
 	"motcua/node/internal/catalogue/terms"
 	"motcua/node/internal/catalogue/topic"
 	"motcua/node/internal/site"
@@ -39,7 +40,8 @@ func Mount(h *site.Host) *Feature {
 		Catalogue: &Catalogue{finder: h.Finder, misses: &o.Misses, offices: h.Offices}, days: o.Days,
 		drafts: &o.Drafts, heirs: o.Routes.Heirs, lookup: h.Lookup, offices: h.Offices,
 		procedures: h.Procedures, slots: slots, course: o.Routes.Course,
-		acts: site.NewAnnex(h.Edition, law.Annex, indexActs), topics: site.NewAnnex(h.Edition, topic.Annex, newTaxonomy),
+		memory: &localmemory.Memory{Premises: o.Premises, Asker: &o.Asker},
+		acts:   site.NewAnnex(h.Edition, law.Annex, indexActs), topics: site.NewAnnex(h.Edition, topic.Annex, newTaxonomy),
 	}
 	guides := &GuidePages{catalogue: p.Catalogue, auth: h.Auth, portalPages: p, procedures: h.Procedures}
 	h.Shared("/{$}", p.home)

@@ -7,6 +7,7 @@ import (
 	"motcua/directory"
 	"motcua/directory/card"
 	"motcua/directory/tariff"
+	"motcua/node/internal/catalogue/local"
 	"motcua/node/internal/catalogue/terms"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
@@ -85,6 +86,10 @@ func (h *GuidePages) FeeRows(c *site.Request, t terms.Terms, at directory.Office
 
 // HasFee tells whether something may have to be paid for a submission.
 func (h *GuidePages) HasFee(c *site.Request, v view.Dossier) bool {
+	if v.ProcVersion == local.Unentered {
+		return false // nobody knows yet
+	}
+
 	on := directory.DateOf(v.Submitted.Time())
 	offer := proposal(c, v.Terms, v.Office.Code)
 	copies := h.copiesOffer(c, v.Office.Code, on, CopiesWanted(v.Answers))

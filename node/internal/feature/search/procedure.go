@@ -15,6 +15,7 @@ import (
 	"motcua/node/dossier"
 	"motcua/node/internal/base/cache"
 	"motcua/node/internal/base/sorting"
+	"motcua/node/internal/catalogue/localmemory"
 	"motcua/node/internal/catalogue/terms"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
@@ -31,6 +32,7 @@ type ProcedurePages struct {
 	days       func() (*calendar.Calendar, error)
 	dueDates   cache.Map[dueKey, dueDate]
 	lookup     *site.Lookup
+	memory     *localmemory.Memory
 	procedures site.ProcedureTables
 	heirs      func() reform.Map
 	acts       *site.Annex[*law.Index]
@@ -105,7 +107,7 @@ func (h *ProcedurePages) procedure(c *site.Request) error {
 
 	out := Procedure{
 		Back: cameFrom(c), Field: ix.fieldName(c, p.Field),
-		Elsewhere: way.Elsewhere, Start: way.Start, NoOffice: way.NoOffice,
+		Elsewhere: way.Elsewhere, Start: way.Start, NoOffice: way.NoOffice, Obstacle: way.Obstacle,
 		Summary: summaryOf(c, p.Name, ix.Cards.Of(p), ix.unsure(c, p)),
 		Code:    p.Code, Name: c.In(d.Card.Name(p.Name)), Where: h.decides(c, p), Limit: limit,
 		Today:  h.IfToday(c, limit),
@@ -175,8 +177,8 @@ func subjectWords(l text.Lang, ids []string) string {
 	return text.Address(names...)
 }
 
-// InCharge lists the offices that may be handed a procedure and have a node to send it to. This one comes first, or
-// its successors.
+// InCharge lists the offices that may be handed a procedure, and that an online filing gets to. This one comes first,
+// or its successors.
 func (h *ProcedurePages) InCharge(c *site.Request, p directory.Procedure) (out []directory.Office) {
 	if o, ok := h.offices.Office(p.Office); ok && h.takes(c, p, o.Code) && o.Valid.Contains(c.Date()) {
 		return []directory.Office{o} // the plot selects among its branches

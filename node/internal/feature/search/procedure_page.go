@@ -46,6 +46,7 @@ func (p Search) PageTitle(l text.Lang) string {
 // Procedure is all there is to know before filing.
 type Procedure struct {
 	Elsewhere ui.Link // as in [Way]
+	Obstacle  Obstacle
 	Start     string
 	NoOffice  bool
 

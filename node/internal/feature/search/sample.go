@@ -155,7 +155,15 @@ func sampleListed(s *sampler.Sampler) {
 		Name: s.Say("Xin mở nhóm trẻ tư thục", "Open a private nursery group"), Who: s.Say("Cấp xã", "Commune"),
 		Field: s.Say("Giáo dục", "Education"), Summary: Summary{Unsure: ui.Unsure{Summary: true}},
 	}
+	named.Way = Way{Obstacle: NotOnline, NoOffice: true}
 	s.Add("listed-name", "", named)
+
+	entered := named
+	entered.Way = Way{Start: "/procedures/L.000001/start"}
+	entered.Limit, entered.Fee = s.Lang.Limit(directory.Limit{Amount: 20, Unit: directory.Day}), s.Lang.Money(50_000)
+	entered.Papers = []string{"Tờ trình đề nghị thành lập"}
+	entered.Source = s.Lang.T("unentered.source", named.Who, s.Lang.Day(directory.DateOf(s.Now)), "12/QĐ-UBND")
+	s.Add("listed-entered", "", entered)
 	s.Add("listed-agency", "", Listed{
 		Code: "1.004222", Name: s.Say("Đăng ký thường trú", "Register permanent residence"), Agency: true,
 		Field: s.Say("Cư trú", "Residence"), Who: s.Lang.T("agency.police"), URL: "https://example.org/",

@@ -10,6 +10,7 @@ import (
 	"motcua/directory/catalogue"
 	"motcua/node/dossier"
 	"motcua/node/guide"
+	"motcua/node/internal/catalogue/local"
 	"motcua/node/internal/catalogue/terms"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
@@ -47,6 +48,10 @@ func limitInList(c *site.Request, d terms.Definition) string {
 
 // LimitWords is the limit of some terms, with the place that has lengthened it.
 func LimitWords(c *site.Request, t terms.Terms) string {
+	if t.Procedure.Version == local.Unentered {
+		return c.Lang.T("unentered.later")
+	}
+
 	limit := c.Lang.Limit(t.Procedure.Limit)
 	if t.Case != nil && t.Case.Place.VI != "" {
 		return limit + " (" + c.In(t.Case.Place) + ")"

@@ -1,0 +1,164 @@
+package web
+
+import (
+	"net/http"
+	"strings"
+	"testing"
+	"time"
+
+	"motcua/directory"
+	"motcua/node/internal/casework/inbox"
+)
+
+const (
+	tradeOffice directory.OfficeCode = "H32.09"
+
+	officeLicence = "2.000063" // a representative office, which the catalogue only lists
+	officeName    = "Văn phòng đại diện"
+)
+
+// inventsNothing checks that a page gives neither a fee nor a date, not even that of a free or immediate procedure.
+func (b *browser) inventsNothing() *browser {
+	b.t.Helper()
+	for _, words := range []string{"Miễn phí", "Trong ngày", "Theo quy định", "có thu phí", "hạn trả là", "hôm nay,"} {
+		b.omits(words)
+	}
+	return b
+}
+
+// listedProvince has a centre that takes everything online, and some more offices with a node.
+func listedProvince(t *testing.T, more ...directory.OfficeCode) (p *province, applicant, clerk *browser) {
+	p, applicant, clerk = onlyOffice(t, theCentre, directory.Annex{Name: inbox.Annex, Body: inbox.Naming(theCentre, true)})
+	p.addNodes(more...)
+	return p, applicant, clerk
+}
+
+// draftsListed returns the address of a draft with one upload.
+func (b *browser) draftsListed(code string, office directory.OfficeCode) string {
+	b.t.Helper()
+	draft := b.get("/vi/procedures/"+code).link("/start").fill("/start", "office", string(office)).sees().path
+	b.postsForm(draft, "request", "Xin cấp phép")
+
+	upload := b.get(draft + "/papers").sees("sẽ báo nếu còn thiếu").form("/papers")
+	upload.file = "file-at_hand"
+	b.attach(upload, "don.pdf", pdf).sees("don.pdf")
+	return draft
+}
+
+func (b *browser) filesListed(code string, office directory.OfficeCode) (alias string) {
+	b.t.Helper()
+	draft := b.draftsListed(code, office)
+	return submissionCode.FindString(b.get(draft + "/check").fill("/submit").sees("Đã nộp hồ sơ").text())
+}
+
+// entersAndAccepts returns the dossier's code.
+func (b *browser) entersAndAccepts(alias string) string {
+	b.t.Helper()
+	b.get("/vi/desk/submissions/" + alias).link("/counter/enter").enter(licenceTerms...)
+	return b.sees(alias, "200.000", "09/12/2026").fill("/accept").sees("Đã tiếp nhận").first(`(H32\.[\d.]+-\d{6}-\d{4})`)
+}
+
+func TestAListedFilingHasNoTermsUntilAClerkEntersThem(t *testing.T) {
+	t.Parallel()
+	p, applicant, clerk := listedProvince(t, tradeOffice)
+	applicant.get("/vi/procedures/"+officeLicence).sees("báo khi tiếp nhận", "sẽ báo nếu còn thiếu").inventsNothing()
+
+	draft := applicant.draftsListed(officeLicence, tradeOffice)
+	applicant.get(draft + "/check").sees("được báo khi tiếp nhận").inventsNothing()
+	first := submissionCode.FindString(applicant.fill("/submit").sees("Đã nộp hồ sơ").inventsNothing().text())
+	second := applicant.filesListed(officeLicence, tradeOffice)
+	applicant.get("/vi/submissions/" + first + "/receipt").sees(officeName).inventsNothing()
+	applicant.get("/vi/dossiers/"+first).sees(officeName, "don.pdf").inventsNothing()
+	clerk.get("/vi/desk/submissions/"+first).sees("Xin cấp phép", "chỉ cần ghi một lần").inventsNothing()
+
+	program := p.nodes[theCentre].apiClient(t)
+	waiting := program.call(t, "/dossiers?list=new", "", http.StatusOK).Items[0]
+	program.call(t, "/dossiers/"+waiting.ID+"/accept", "{}", http.StatusConflict)
+	program.call(t, "/procedures/"+officeLicence+"?version=1073741824", "", http.StatusNotFound)
+
+	code := clerk.entersAndAccepts(first)
+	applicant.get("/vi/dossiers/"+code).sees("09/12/2026", "don.pdf")
+	applicant.get("/vi/dossiers/" + second).sees().omits("09/12/2026")
+	applicant.get("/vi/procedures/"+officeLicence).
+		sees("Hợp đồng thuê địa điểm", "10 ngày làm việc", "200.000", "do Trung tâm", "1234/QĐ-UBND")
+
+	clerk.get("/vi/desk/submissions/"+second).sees("200.000", "09/12/2026").fill("/accept").sees("Đã tiếp nhận")
+	at := clerk.first(`(/vi/desk/dossiers/\w+)`)
+	clerk.slipSays(at, officeName, "10 ngày làm việc", "1234/QĐ-UBND", "don.pdf")
+	check(t, p.nodes[theCentre].browser(t), clerk.get(at).link("/desk/evidence/").body, "", nil).sees("Hợp lệ", officeName)
+
+	p.carry()
+	p.staff("ct", tradeOffice)
+	department := p.nodes[tradeOffice].officer(t, "ct")
+	department.get("/vi/desk/list?view=todo&scope=all").sees(code).link("/desk/dossiers/").sees("Xin cấp phép", "don.pdf")
+}
+
+func TestAListedFilingIsAskedForMoreOrRefusedWithoutTerms(t *testing.T) {
+	t.Parallel()
+	_, applicant, clerk := listedProvince(t, tradeOffice)
+	alias := applicant.filesListed(officeLicence, tradeOffice)
+	at := "/vi/desk/submissions/" + alias
+
+	doesAct(clerk.get(at), "/ask", "title-0", "Hộ chiếu", "other-0", "Chưa có").sees("Đã gửi yêu cầu bổ sung")
+	applicant.get("/vi/dossiers/" + alias).sees("Hộ chiếu").inventsNothing().fill("/reply").link("/papers")
+	applicant.attach(applicant.forms[uploadForm(applicant)], "ho chieu.pdf", pdf)
+	applicant.fill("/papers", "continue", "true").fill("/submit").sees("Đã gửi")
+
+	doesAct(clerk.get(at), "/refuse", "reason", "Sai thẩm quyền").sees()
+	applicant.get("/vi/dossiers/"+alias).sees("Sai thẩm quyền", officeName).inventsNothing()
+	again := applicant.fill("/again").sees().path
+	applicant.get(strings.TrimSuffix(again, "/check")+"/check").sees("Xin cấp phép", "don.pdf")
+}
+
+func TestAnotherPortalFilesAListedProcedureWhileTheCentreIsOff(t *testing.T) {
+	t.Parallel()
+	p, _, clerk := listedProvince(t, tradeOffice, firstWard)
+	applicant := p.nodes[firstWard].registered(t, "an.le")
+
+	p.setLine(theCentre, false)
+	alias := applicant.filesListed(officeLicence, tradeOffice)
+	p.setLine(theCentre, true)
+	p.later(time.Minute)
+	p.carry()
+
+	code := clerk.entersAndAccepts(alias)
+	p.carry()
+	draft := applicant.draftsListed(officeLicence, tradeOffice)
+	applicant.get(draft+"/check").sees("Hợp đồng thuê địa điểm", "200.000", "do Trung tâm")
+
+	p.setLine(theCentre, false)
+	applicant.get("/vi/dossiers/"+code).sees("09/12/2026", "don.pdf")
+}
+
+func TestALoneWardTakesItsOwnListedProcedures(t *testing.T) {
+	t.Parallel()
+	_, applicant, clerk := onlyOffice(t, firstWard, directory.Annex{Name: inbox.Annex, Body: inbox.Naming("", true)})
+	code := applicant.seeks(alcoholWords).first(`/vi/procedures/([L\d]\.\d{6})"`)
+	clerk.entersAndAccepts(applicant.filesListed(code, firstWard))
+	applicant.get("/vi/procedures/"+code).sees("200.000", "Hợp đồng thuê địa điểm")
+
+	applicant.get("/vi/procedures/" + officeLicence).sees("chưa dùng phần mềm này").omits("báo khi tiếp nhận")
+	if n := applicant.countLinks("/start"); n != 0 {
+		t.Errorf("links to begin a department's procedure = %d, want 0", n)
+	}
+}
+
+func TestTheCentreReceivesForAnOfficeWithoutANode(t *testing.T) {
+	t.Parallel()
+	_, applicant, clerk := listedProvince(t)
+	alcohol := applicant.seeks(alcoholWords).first(`/vi/procedures/([L\d]\.\d{6})"`)
+	clerk.entersAndAccepts(applicant.filesListed(alcohol, firstWard))
+	clerk.get(clerk.first(`(/vi/desk/dossiers/\w+)`)).sees("Chuyển bằng giấy")
+
+	alias := applicant.filesInvestment()
+	clerk.get("/vi/desk/submissions/" + alias).fill("/accept").sees("Đã tiếp nhận")
+	clerk.get(clerk.first(`(/vi/desk/dossiers/\w+)`)).sees("Chuyển bằng giấy", "Sở Tài chính")
+}
+
+func TestAnUpgradedProvinceTakesNothingMoreUntilItSaysSo(t *testing.T) {
+	t.Parallel()
+	_, applicant, _, _ := inboxProvince(t, `{"centre": "H32.01", "except": []}`)
+	applicant.get("/vi/procedures/" + officeLicence).sees("Chưa nộp được trên trang này")
+	applicant.get("/vi/procedures/" + officeLicence + "/start").isRefused(http.StatusNotFound)
+	applicant.get("/vi/procedures/1.004363").sees("chưa dùng phần mềm này")
+}
