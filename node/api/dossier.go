@@ -12,6 +12,7 @@ import (
 	"motcua/node/apikey"
 	"motcua/node/dossier"
 	"motcua/node/internal/casework/warned"
+	entered "motcua/node/internal/catalogue/local"
 	"motcua/node/sheet"
 	"motcua/node/view"
 )
@@ -253,7 +254,7 @@ func (c *call) detailOf(v view.Dossier) dossierDetail {
 		Exchanges: each(v.Exchanges, c.exchangeOf), Parts: each(v.Parts, partialResultOf),
 		Steps: each(v.Steps, stepOf), History: each(v.History, c.lineOf), Allowed: []string{},
 	}
-	if len(out.Answers) > 0 {
+	if len(out.Answers) > 0 && v.ProcVersion != entered.Unentered {
 		out.Terms = new(termsOf(v.Terms))
 	}
 	if len(out.Wants) == 0 {

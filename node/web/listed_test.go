@@ -2,12 +2,16 @@ package web
 
 import (
 	"net/http"
+	"reflect"
+	"slices"
 	"strings"
 	"testing"
 	"time"
 
 	"motcua/directory"
-	"motcua/node/internal/casework/inbox"
+	"motcua/node/bridge"
+	"motcua/node/centre"
+	"motcua/node/internal/catalogue/local"
 )
 
 const (
@@ -28,7 +32,7 @@ func (b *browser) inventsNothing() *browser {
 
 // listedProvince has a centre that takes everything online, and some more offices with a node.
 func listedProvince(t *testing.T, more ...directory.OfficeCode) (p *province, applicant, clerk *browser) {
-	p, applicant, clerk = onlyOffice(t, theCentre, directory.Annex{Name: inbox.Annex, Body: inbox.Naming(theCentre, true)})
+	p, applicant, clerk = onlyOffice(t, theCentre, centre.InboxAt(theCentre))
 	p.addNodes(more...)
 	return p, applicant, clerk
 }
@@ -73,6 +77,9 @@ func TestAListedFilingHasNoTermsUntilAClerkEntersThem(t *testing.T) {
 
 	program := p.nodes[theCentre].apiClient(t)
 	waiting := program.call(t, "/dossiers?list=new", "", http.StatusOK).Items[0]
+	if read := program.call(t, "/dossiers/"+waiting.ID, "", http.StatusOK); !reflect.ValueOf(read.Terms).IsZero() {
+		t.Errorf("terms = %+v, want none", read.Terms)
+	}
 	program.call(t, "/dossiers/"+waiting.ID+"/accept", "{}", http.StatusConflict)
 	program.call(t, "/procedures/"+officeLicence+"?version=1073741824", "", http.StatusNotFound)
 
@@ -84,6 +91,7 @@ func TestAListedFilingHasNoTermsUntilAClerkEntersThem(t *testing.T) {
 
 	clerk.get("/vi/desk/submissions/"+second).sees("200.000", "09/12/2026").fill("/accept").sees("Đã tiếp nhận")
 	at := clerk.first(`(/vi/desk/dossiers/\w+)`)
+	clerk.get(at).sees("Xem trong “Giấy tờ khác”").omits("Thiếu giấy tờ")
 	clerk.slipSays(at, officeName, "10 ngày làm việc", "1234/QĐ-UBND", "don.pdf")
 	check(t, p.nodes[theCentre].browser(t), clerk.get(at).link("/desk/evidence/").body, "", nil).sees("Hợp lệ", officeName)
 
@@ -130,9 +138,25 @@ func TestAnotherPortalFilesAListedProcedureWhileTheCentreIsOff(t *testing.T) {
 	applicant.get("/vi/dossiers/"+code).sees("09/12/2026", "don.pdf")
 }
 
+func TestAWaitingFilingIsAcceptedUnderTheProcedureThatTheEditorPublishes(t *testing.T) {
+	t.Parallel()
+	p, applicant, clerk := listedProvince(t, tradeOffice)
+	alias := applicant.filesListed(officeLicence, tradeOffice)
+
+	adopted := (&local.Entry{
+		Code: officeLicence, Name: directory.Text{VI: officeName}, Field: "trade", Level: "department",
+		Limit: directory.Limit{Amount: 10, Unit: directory.WorkingDay},
+	}).Procedure()
+	adopted.Version = 1
+	p.Locked(func() { p.full.Procedures = append(slices.Clone(p.full.Procedures), adopted) })
+
+	clerk.get("/vi/desk/submissions/" + alias).sees("10 ngày làm việc").fill("/accept").sees("Đã tiếp nhận")
+	applicant.get("/vi/dossiers/"+alias).sees("09/12/2026", "don.pdf")
+}
+
 func TestALoneWardTakesItsOwnListedProcedures(t *testing.T) {
 	t.Parallel()
-	_, applicant, clerk := onlyOffice(t, firstWard, directory.Annex{Name: inbox.Annex, Body: inbox.Naming("", true)})
+	_, applicant, clerk := onlyOffice(t, firstWard, centre.InboxAt(""))
 	code := applicant.seeks(alcoholWords).first(`/vi/procedures/([L\d]\.\d{6})"`)
 	clerk.entersAndAccepts(applicant.filesListed(code, firstWard))
 	applicant.get("/vi/procedures/"+code).sees("200.000", "Hợp đồng thuê địa điểm")
@@ -153,6 +177,19 @@ func TestTheCentreReceivesForAnOfficeWithoutANode(t *testing.T) {
 	alias := applicant.filesInvestment()
 	clerk.get("/vi/desk/submissions/" + alias).fill("/accept").sees("Đã tiếp nhận")
 	clerk.get(clerk.first(`(/vi/desk/dossiers/\w+)`)).sees("Chuyển bằng giấy", "Sở Tài chính")
+}
+
+func TestAListedProcedureKeepsTheLinkToAMinistry(t *testing.T) {
+	t.Parallel()
+	national := `{"bridge": "H32.01", "elsewhere":
+		[{"procedure": "2.000063", "system": "Hệ thống của Bộ", "url": "https://example.org/apply"}]}`
+	_, applicant, _ := onlyOffice(t, theCentre, centre.InboxAt(theCentre),
+		directory.Annex{Name: bridge.Annex, Body: []byte(national)})
+
+	applicant.get("/vi/procedures/" + officeLicence).sees("Hệ thống của Bộ")
+	if n := applicant.countLinks("example.org/apply"); n != 1 {
+		t.Errorf("links to the ministry = %d, want 1", n)
+	}
 }
 
 func TestAnUpgradedProvinceTakesNothingMoreUntilItSaysSo(t *testing.T) {

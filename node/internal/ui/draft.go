@@ -28,6 +28,7 @@ type Slot struct {
 	Served                       bool // the work was done at the counter, so it cannot be missing
 	Typed                        bool // it is the form, and its answers were entered
 	Shown                        bool // it is only shown, and so not missing
+	Unsorted                     bool // it may be among the other documents
 	Files                        []Download
 
 	Closed   bool // it takes no more files

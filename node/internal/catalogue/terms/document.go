@@ -8,6 +8,7 @@ import (
 	"motcua/directory"
 	"motcua/directory/catalogue"
 	"motcua/node/dossier"
+	"motcua/node/internal/catalogue/local"
 )
 
 // Use is what an applicant does with a document.
@@ -29,6 +30,8 @@ type Document struct {
 	Typed bool
 	// Undecided tells that it depends on a question without an answer.
 	Undecided bool
+	// Unsorted tells that the applicant uploaded before there was a list, so any file may be this document.
+	Unsorted bool
 	// Due tells that the dossier is incomplete without it.
 	Due bool
 }
@@ -48,7 +51,8 @@ func (d Definition) documents(t Terms, channel dossier.Channel, answers *formAns
 		doc.Undecided = r.Optional && d.Rules.Documents[r.ID] != nil
 
 		cannotBeShown := doc.Use == Shown && channel != dossier.InPerson
-		doc.Due = !r.Optional && !doc.Typed && !cannotBeShown
+		doc.Unsorted = !r.Optional && channel == dossier.Online && local.IsVersion(t.Procedure.Version)
+		doc.Due = !r.Optional && !doc.Typed && !cannotBeShown && !doc.Unsorted
 		all = append(all, doc)
 	}
 	return all

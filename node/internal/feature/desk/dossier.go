@@ -319,7 +319,7 @@ func PapersOf(c *site.Request, v view.Dossier) (out []ui.Slot) {
 	for _, s := range present.PaperSlots(c, v.Procedure.Requirements, v.Papers, FileURL(c, v.Chain)) {
 		document, ofCase := v.Terms.Document(s.ID)
 		handed, received := present.ReceivedPaper(v, s.ID)
-		s.Typed, s.Served = document.Typed, served
+		s.Typed, s.Served, s.Unsorted = document.Typed, served, document.Unsorted
 		s.Shown = document.Use == terms.Shown && (handed.Shown || !received && !document.Due)
 		s.OnPaper = received && !s.Shown
 
