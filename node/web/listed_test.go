@@ -9,6 +9,8 @@ import (
 	"time"
 
 	"motcua/directory"
+	"motcua/directory/card"
+	"motcua/directory/khanhhoa"
 	"motcua/node/bridge"
 	"motcua/node/centre"
 	"motcua/node/internal/catalogue/local"
@@ -93,7 +95,8 @@ func TestAListedFilingHasNoTermsUntilAClerkEntersThem(t *testing.T) {
 	at := clerk.first(`(/vi/desk/dossiers/\w+)`)
 	clerk.get(at).sees("Xem trong “Giấy tờ khác”").omits("Thiếu giấy tờ")
 	clerk.slipSays(at, officeName, "10 ngày làm việc", "1234/QĐ-UBND", "don.pdf")
-	check(t, p.nodes[theCentre].browser(t), clerk.get(at).link("/desk/evidence/").body, "", nil).sees("Hợp lệ", officeName)
+	evidence := clerk.get(at).link("/desk/evidence/").body
+	check(t, p.nodes[theCentre].browser(t), evidence, "", nil).sees("Hợp lệ", officeName)
 
 	p.carry()
 	p.staff("ct", tradeOffice)
@@ -183,10 +186,11 @@ func TestAListedProcedureKeepsTheLinkToAMinistry(t *testing.T) {
 	t.Parallel()
 	national := `{"bridge": "H32.01", "elsewhere":
 		[{"procedure": "2.000063", "system": "Hệ thống của Bộ", "url": "https://example.org/apply"}]}`
-	_, applicant, _ := onlyOffice(t, theCentre, centre.InboxAt(theCentre),
-		directory.Annex{Name: bridge.Annex, Body: []byte(national)})
+	p := provinceOf(t, khanhhoa.Offices2025(), theCentre)
+	p.Annexes = slices.Concat(card.List{Embedded: true}.Annexes(),
+		[]directory.Annex{centre.InboxAt(theCentre), {Name: bridge.Annex, Body: []byte(national)}})
 
-	applicant.get("/vi/procedures/" + officeLicence).sees("Hệ thống của Bộ")
+	applicant := p.nodes[theCentre].browser(t).get("/vi/procedures/" + officeLicence).sees("Hệ thống của Bộ")
 	if n := applicant.countLinks("example.org/apply"); n != 1 {
 		t.Errorf("links to the ministry = %d, want 1", n)
 	}
