@@ -174,12 +174,16 @@ func TestTheCentreReceivesForAnOfficeWithoutANode(t *testing.T) {
 	t.Parallel()
 	_, applicant, clerk := listedProvince(t)
 	alcohol := applicant.seeks(alcoholWords).first(`/vi/procedures/([L\d]\.\d{6})"`)
-	clerk.entersAndAccepts(applicant.filesListed(alcohol, firstWard))
-	clerk.get(clerk.first(`(/vi/desk/dossiers/\w+)`)).sees("Chuyển bằng giấy")
+	listed := applicant.filesListed(alcohol, firstWard)
+	clerk.get("/vi/desk/submissions/" + listed).link("/counter/enter").enter(licenceTerms...)
 
-	alias := applicant.filesInvestment()
-	clerk.get("/vi/desk/submissions/" + alias).fill("/accept").sees("Đã tiếp nhận")
-	clerk.get(clerk.first(`(/vi/desk/dossiers/\w+)`)).sees("Chuyển bằng giấy", "Sở Tài chính")
+	for alias, office := range map[string]string{listed: "Diên Khánh", applicant.filesInvestment(): "Sở Tài chính"} {
+		clerk.get("/vi/desk/submissions/" + alias).fill("/accept").sees("Đã tiếp nhận")
+		at := clerk.first(`(/vi/desk/dossiers/\w+)`)
+		clerk.mainAction(at).sees(office).fill("/dispatch")
+		clerk.comesBack(at, "1", "number", "12/2026").sees("Đã có kết quả")
+		applicant.get("/vi/dossiers/" + alias).sees("Đã có kết quả")
+	}
 }
 
 func TestAListedProcedureKeepsTheLinkToAMinistry(t *testing.T) {
