@@ -12,7 +12,9 @@ import (
 	"motcua/directory/catalogue"
 	"motcua/directory/khanhhoa"
 	"motcua/directory/tariff"
+	"motcua/node/bridge"
 	"motcua/node/internal/base/sorting"
+	"motcua/node/internal/casework/inbox"
 	"motcua/node/internal/catalogue/formfile"
 )
 
@@ -57,9 +59,19 @@ func Records(t catalogue.Tables) (out []Record) {
 	return out
 }
 
-// OnlineShare counts the procedures in force by how much of them is done online.
+// OnlineShare counts all of the province's own procedures by how much of them is done online. Those that its tables
+// keep from the portals count as neither. It does not know which offices a portal cannot reach.
 func OnlineShare(t catalogue.Tables) card.Share {
-	return khanhhoa.Cards(t.Annexes, t.On).Share(t.Current(t.On))
+	var national bridge.Terms
+	kind, _ := AnnexKindOf(bridge.Annex)
+	_ = json.Unmarshal(kind.BodyOn(t, t.On), &national) // one that cannot be read sends nobody elsewhere
+
+	cards, full, takesListed := khanhhoa.Cards(t.Annexes, t.On), t.Current(t.On), inbox.TakesAllIn(t)
+	return inbox.Share(cards, full, cards.Listed(full), func(code string) bool {
+		isFull := slices.ContainsFunc(full, func(p directory.Procedure) bool { return p.Code == code })
+		isElsewhere := slices.ContainsFunc(national.Elsewhere, func(e bridge.Elsewhere) bool { return e.Procedure == code })
+		return (isFull || takesListed) && !isElsewhere
+	})
 }
 
 // Edits are single changes to the annexes of cards, marks, tariffs and files. They are laid over the published annexes

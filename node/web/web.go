@@ -92,7 +92,7 @@ func mountFeatures(h *site.Host) error {
 	queue.Mount(h, catalogue, applicants)
 	archive.Mount(h)
 	integration.Mount(h)
-	console.Mount(h)
+	console.Mount(h, catalogue)
 	selfcheck.Mount(h, staff, leaders)
 	machine.Mount(h, staff)
 	golive.Mount(h, fees)

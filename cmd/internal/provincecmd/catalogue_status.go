@@ -78,11 +78,12 @@ func statusOf(t catalogue.Tables, top uint) catalogueStatus {
 
 func (e *Editor) printStatus(w io.Writer, s catalogueStatus) {
 	l, n := text.Lang(*e.Lang), s.Online
-	fmt.Fprintf(w, e.say("Thủ tục: %d; chỉ có thông tin: %d\n", "Procedures: %d; listed only: %d\n"),
+	fmt.Fprintf(w, e.say("Thủ tục của tỉnh: %d; mục chỉ có tên, kể cả ngành dọc: %d\n",
+		"Procedures of the province: %d; listed entries, with those of vertical agencies: %d\n"),
 		n.Procedures, s.Listed)
-	fmt.Fprintf(w, e.say("Trực tuyến toàn trình: %d (%s); một phần: %d; chưa rõ: %d\n",
-		"Wholly online: %d (%s); partly: %d; not known: %d\n"),
-		n.Whole, l.Share(n.Whole, n.Procedures), n.Partly, n.Unknown)
+	fmt.Fprintf(w, e.say("Trực tuyến toàn trình: %d (%s); một phần: %d; chưa rõ: %d; cổng không nhận: %d\n",
+		"Wholly online: %d (%s); partly: %d; not known: %d; not taken by the portals: %d\n"),
+		n.Whole, l.Share(n.Whole, n.Procedures), n.Partly, n.Unknown, n.Procedures-n.Whole-n.Partly-n.Unknown)
 	for _, why := range card.Reasons() {
 		if n.Why[why] > 0 {
 			fmt.Fprintf(w, "%6d  %s\n", n.Why[why], l.T("online.why."+string(why)))

@@ -104,6 +104,13 @@ func Reaches(here *premises.Premises, p directory.Procedure, office string) bool
 // TakesAll tells whether the province has turned on the filing of listed procedures, and for offices without a node.
 func TakesAll(here *premises.Premises) bool { return tableAt(here).All }
 
+// TakesAllIn is [TakesAll] for an editor's tables.
+func TakesAllIn(tables catalogue.Tables) bool {
+	var t table
+	a, _ := directory.AnnexOn(tables.Annexes, Annex, tables.On)
+	return json.Unmarshal(a.Body, &t) == nil && t.All
+}
+
 // Offered returns the version of a procedure under which it is filed online today, false for none. That of a listed
 // procedure is [local.Unentered].
 func Offered(here *premises.Premises, code string) (directory.Procedure, bool) {

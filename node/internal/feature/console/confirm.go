@@ -237,7 +237,7 @@ func onlineWords(s stewardRequest, why card.Why) string {
 
 // shareTiles are the figures above the list, and why procedures are not wholly online.
 func shareTiles(k checkRequest, open int) (tiles []ui.Row, reasons []ui.Row) {
-	s, number := centre.OnlineShare(k.tables), func(n int) string { return k.Lang.Number(int64(n)) }
+	s, number := k.share(k.Request), func(n int) string { return k.Lang.Number(int64(n)) }
 	for _, why := range card.Reasons() {
 		if n := s.Why[why]; n > 0 {
 			reasons = append(reasons, ui.Row{Label: k.Lang.T("online.why." + string(why)), Value: number(n)})

@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"motcua/directory"
+	"motcua/directory/card"
 	xlsx "motcua/directory/catalogue/sheet"
 	plans "motcua/directory/reform/workbook"
 	"motcua/directory/steward"
@@ -35,6 +36,7 @@ type consolePages struct {
 	statistics *below.Service
 	memory     *localmemory.Memory
 	finder     *finder.Finder
+	share      func(*site.Request) card.Share
 	records    func() centre.Inheritance
 	importers  map[string]*site.Importer // by the kind of table
 	refreshed  *refreshCache

@@ -8,14 +8,15 @@ import (
 	"motcua/directory"
 	"motcua/node/centre"
 	"motcua/node/internal/catalogue/localmemory"
+	"motcua/node/internal/feature/search"
 	"motcua/node/internal/site"
 )
 
 // Mount mounts the console, where the province's stewards edit the catalogue and watch the machines.
-func Mount(h *site.Host) {
+func Mount(h *site.Host, inSearch *search.Feature) {
 	p := &consolePages{
 		centre: &h.Office.Centre, offices: h.Offices, made: h.Downloads, outreach: &h.Office.Outreach,
-		statistics: h.Services.Below, finder: h.Finder,
+		statistics: h.Services.Below, finder: h.Finder, share: inSearch.Pages.Share,
 		memory:    &localmemory.Memory{Premises: h.Office.Premises, Asker: &h.Office.Asker},
 		importers: newImporters(), refreshed: new(refreshCache),
 		records: func() centre.Inheritance { return centre.InheritanceOf(h.Office.LifeCycles.All()) },

@@ -17,7 +17,7 @@ import (
 // Mount mounts the pages.
 func Mount(h *site.Host, catalogue *search.Feature, applicants *portal.Feature, sheets *verification.Feature) {
 	o := h.Office
-	figures := &figurePages{lookup: h.Lookup, service: &o.Public, finder: h.Finder}
+	figures := &figurePages{lookup: h.Lookup, service: &o.Public, share: catalogue.Pages.Share}
 	times := &timesTaken{figures: &o.Figures}
 	checks := &checkPages{
 		auth: h.Auth, lookup: h.Lookup, limiter: h.Limiter, service: &o.Public, sheets: sheets, checker: &o.Checker,

@@ -131,7 +131,7 @@ func (h *figurePages) province(c *site.Request) error {
 	}
 	entrants, without := h.entrants(c, s, m)
 	out := Province{Month: all.month(m, s.goals(m)), Covers: covers(c.Lang, entrants, without)}
-	out.Online = onlineWords(c.Lang, s.online())
+	out.Online = onlineWords(c.Lang, h.online(c, s))
 	out.Goals = goalWords(c.Lang, s.plan)
 	out.showFirst(c.Lang, Rank(c.Lang, entrants), all.URL(m)+"/offices")
 	return c.Show(out)

@@ -6,7 +6,6 @@ import (
 	"motcua/directory"
 	"motcua/directory/card"
 	"motcua/node/audit"
-	"motcua/node/finder"
 	"motcua/node/internal/site"
 	"motcua/node/internal/statistics/goals"
 	"motcua/node/internal/statistics/publish"
@@ -17,7 +16,7 @@ import (
 type figurePages struct {
 	lookup  *site.Lookup
 	service *publish.Service
-	finder  *finder.Finder
+	share   func(*site.Request) card.Share
 
 	cached struct {
 		sync.Mutex
@@ -34,8 +33,10 @@ type summary struct {
 	months []audit.Month
 	totals map[audit.Month]total
 	goals  func(audit.Month) report.Goals
-	plan   report.Goals      // of today
-	online func() card.Share // of today's procedures
+	plan   report.Goals // of today
+
+	counted sync.Once
+	online  card.Share // of today's procedures; see [figurePages.online]
 
 	csv, json func() (download, error)
 }
@@ -73,14 +74,16 @@ func (h *figurePages) current(c *site.Request) (*summary, error) {
 	}
 	out.goals = func(m audit.Month) report.Goals { return byMonth[m]() }
 	out.plan = goals.On(s.Premises, today)
-	out.online = sync.OnceValue(func() card.Share {
-		catalogue := h.finder.At(today)
-		return catalogue.Cards.Share(catalogue.Procedures)
-	})
 	out.csv = sync.OnceValues(func() (download, error) { return csvOf(h.dataRows(out)) })
 	out.json = sync.OnceValues(func() (download, error) { return jsonOf(h.dataRows(out)) })
 	h.cached.summary = out
 	return out, nil
+}
+
+// online counts the procedures once for a summary.
+func (h *figurePages) online(c *site.Request, s *summary) card.Share {
+	s.counted.Do(func() { s.online = h.share(c) })
+	return s.online
 }
 
 func (s *summary) anyHas(m audit.Month) bool {

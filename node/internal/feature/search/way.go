@@ -36,6 +36,12 @@ func (h *ProcedurePages) Obstacle(c *site.Request, code string) Obstacle {
 	return NotOnline
 }
 
+// Share counts the province's procedures by how much of them is done online at this portal.
+func (h *ProcedurePages) Share(c *site.Request) card.Share {
+	ix := h.Catalogue.At(c.Date())
+	return inbox.Share(ix.Cards, ix.Procedures, ix.Listed, func(code string) bool { return h.Obstacle(c, code) == "" })
+}
+
 // Way is how to file a procedure. A page recommends one: the other system while that works, else this portal, else
 // the desk.
 type Way struct {
