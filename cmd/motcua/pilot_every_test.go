@@ -6,6 +6,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"maps"
+	"net"
 	"net/http"
 	"net/url"
 	"path"
@@ -32,17 +33,21 @@ func TestEveryProcedureIsFiledOnlineOrSaysWhyNot(t *testing.T) {
 	t.Parallel()
 	p := startPilot(t, provincialCentre, agriculture, homeAffairs)
 	clerk := p.clerkWithoutBrowser(provincialCentre)
-	guest := p.fillerAt(provincialCentre).get("/guest")
-	guest.fill("/guest", "name", everyApplicant.Name, "identity", everyApplicant.Number, "phone", "0905111222")
+	guest := p.guestNumber(1)
 
 	all := everyProcedure()
 	guest.readsTheShare(p, all)
 
 	const sampleOneIn = 40
-	outcomes := map[string]int{}
+	const perGuest = 400 // one person and one address may have only so much that waits
+	outcomes, visited := map[string]int{}, 0
 	for i, v := range all {
 		if !testenv.Long() && (uint64(i)+testenv.Seed())%sampleOneIn != 0 {
 			continue
+		}
+		visited++
+		if visited%perGuest == 0 {
+			guest = p.guestNumber(1 + visited/perGuest)
 		}
 		t.Run(v.Code, func(t *testing.T) {
 			guest.t, clerk.t = t, t
@@ -95,7 +100,7 @@ func everyProcedure() (all []anyProcedure) {
 	}
 
 	for _, l := range cards.Listed(full) {
-		v := directory.Procedure{Code: l.Code}
+		v := directory.Procedure{Code: l.Code, Name: l.Name}
 		all = append(all, anyProcedure{Procedure: v, online: l.Card.Online, agency: l.Agency})
 	}
 	return all
@@ -127,6 +132,16 @@ func (p *plainPilot) fillerAt(office string) *formFiller {
 	transport.DisableKeepAlives = false
 	b.portal, b.client.Transport = p.portalOf(office), transport
 	return b
+}
+
+// guestNumber is a guest at the centre's portal, with a telephone and a loopback address of her own.
+func (p *plainPilot) guestNumber(n int) *formFiller {
+	b := p.fillerAt(provincialCentre)
+	from := net.Dialer{LocalAddr: &net.TCPAddr{IP: net.IPv4(127, 0, 1, byte(n))}}
+	b.client.Transport.(*http.Transport).DialContext = from.DialContext
+
+	phone := fmt.Sprintf("0905111%03d", n)
+	return b.get("/guest").fill("/guest", "name", everyApplicant.Name, "identity", everyApplicant.Number, "phone", phone)
 }
 
 func (p *plainPilot) clerkWithoutBrowser(office string) *formFiller {
