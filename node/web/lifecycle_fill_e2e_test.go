@@ -359,6 +359,7 @@ func (w *fullProvince) receiveForIsland() {
 
 func (w *fullProvince) enterProcedure() {
 	w.clerk.entersKite("national", "1.099990").sees(kiteName)
+	w.expect("local/changes", deskPage("/counter/enter?code=1.099990"), "ghi lần cuối")
 }
 
 func (w *fullProvince) useHall() {

@@ -89,6 +89,6 @@ func StepName(day directory.Date, id digest.Digest) string {
 // Alone comes before the StepName of a step that nobody could confirm. That record names the officer.
 const Alone = "alone/"
 
-// EnteredFee begins the name of a record that an officer has changed the fee of an entered procedure. That record names
-// the officer, and has the procedure's name as its Code.
+// EnteredFee begins the name of a record that an officer has changed the fee of an entered procedure. That record
+// names the officer, and has the procedure's name as its Code.
 const EnteredFee = "entered/"
