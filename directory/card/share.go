@@ -12,7 +12,7 @@ type Share struct {
 	Why map[Why]int `json:"why"`
 }
 
-// Share counts some procedures. Listed entries cannot be filed, and so do not count.
+// Share counts some procedures by their cards. A listed entry counts if it is among them, by code and name.
 func (b Book) Share(procedures []directory.Procedure) Share {
 	s := Share{Procedures: len(procedures), Why: map[Why]int{}}
 	for _, p := range procedures {

@@ -9,7 +9,9 @@ import (
 
 // Share counts all of the province's own procedures, also the listed ones, but not those of vertical agencies. Only
 // those that a portal takes count as wholly or partly online, or as not known.
-func Share(cards card.Book, full []directory.Procedure, listed []card.Listed, takes func(code string) bool) card.Share {
+func Share(
+	cards card.Book, full []directory.Procedure, listed []card.Listed, takes func(code string) bool,
+) card.Share {
 	own := slices.Clone(full)
 	for i := range listed {
 		if l := &listed[i]; l.Agency == "" {
