@@ -123,13 +123,11 @@ func (p Province) Annexes(embedded []directory.Annex) (out []directory.Annex) {
 	return out
 }
 
-// departments gives each field and procedure of that table to the province's own office of the kind.
+// departments gives each line of that table to the province's own office of the kind.
 func (p Province) departments(embedded directory.Annex) directory.Annex {
 	table := reform.ReadDepartments(embedded)
-	for _, lines := range [][]reform.Assignment{table.Fields, table.Procedures} {
-		for i := range lines {
-			lines[i].Office = p.ofKind[lines[i].Office]
-		}
+	for i, line := range table.Offices {
+		table.Offices[i].Office = p.ofKind[line.Office]
 	}
 	return annex(embedded.Name, table)
 }

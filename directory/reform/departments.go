@@ -13,18 +13,18 @@ const DepartmentsAnnex = "departments"
 // Departments names the office in charge of the procedures of one level that name none themselves: those that are only
 // listed, and those that a clerk has entered. The catalogue's editor keeps it, and [Map.InCharge] applies it.
 type Departments struct {
-	Level  directory.LevelID `json:"level"`
-	Fields []Assignment      `json:"fields"`
-	// Procedures are the exceptions, for a field that several departments share.
-	Procedures []Assignment `json:"procedures"`
+	Level   directory.LevelID `json:"level"`
+	Offices []Assignment      `json:"offices"`
 	// ModelWritten is set while a language model's assignments stand, and no editor has confirmed them.
 	ModelWritten bool `json:"model_written,omitempty"`
 }
 
-// Assignment gives a field or a procedure to an office.
+// Assignment gives fields of work to an office.
 type Assignment struct {
-	ID     string               `json:"id"` // of the field, or the procedure's code
-	Office directory.OfficeCode `json:"office"`
+	Office directory.OfficeCode `json:"code"`
+	Fields []string             `json:"fields,omitempty"`
+	// Procedures are the codes of exceptions: the office has them although another has their field.
+	Procedures []string `json:"procedures,omitempty"`
 }
 
 // ReadDepartments reads the configuration table. One that is missing or cannot be read names no office.
@@ -40,11 +40,15 @@ func (d Departments) of(p *directory.Procedure) directory.OfficeCode {
 	if p.Level != d.Level {
 		return ""
 	}
-	if i := slices.IndexFunc(d.Procedures, func(a Assignment) bool { return a.ID == p.Code }); i >= 0 {
-		return d.Procedures[i].Office
+
+	var ofField directory.OfficeCode
+	for _, a := range d.Offices {
+		if slices.Contains(a.Procedures, p.Code) {
+			return a.Office
+		}
+		if slices.Contains(a.Fields, p.Field) {
+			ofField = a.Office
+		}
 	}
-	if i := slices.IndexFunc(d.Fields, func(a Assignment) bool { return a.ID == p.Field }); i >= 0 {
-		return d.Fields[i].Office
-	}
-	return ""
+	return ofField
 }

@@ -78,3 +78,26 @@ func TestAKeyIsRevokedOnlyWhenNobodyNeedsItsMachine(t *testing.T) {
 		}
 	}
 }
+
+func TestAProcedureWithoutAnOfficeGetsThatOfItsField(t *testing.T) {
+	_, m := district()
+	m.Departments = reform.ReadDepartments(directory.Annex{Body: []byte(`{"level": "department",
+		"offices": [{"code": "A", "fields": ["trade"]}, {"code": "B", "procedures": ["1.000001"]},
+			{"code": "D", "fields": ["land"]}]}`)})
+
+	for name, c := range map[string]struct {
+		p    directory.Procedure
+		want directory.OfficeCode
+	}{
+		"by field":       {directory.Procedure{Level: "department", Field: "trade"}, "A"},
+		"by code":        {directory.Procedure{Level: "department", Field: "trade", Code: "1.000001"}, "B"},
+		"after a merger": {directory.Procedure{Level: "department", Field: "land"}, "L"},
+		"its own office": {directory.Procedure{Level: "department", Field: "trade", Office: "B"}, "B"},
+		"another level":  {directory.Procedure{Level: "commune", Field: "trade", Code: "1.000001"}, ""},
+		"another field":  {directory.Procedure{Level: "department", Field: "sport"}, ""},
+	} {
+		if _, got := m.InCharge(c.p); got != c.want {
+			t.Errorf("%s: office = %q, want %q", name, got, c.want)
+		}
+	}
+}

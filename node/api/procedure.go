@@ -88,8 +88,10 @@ type procedureDetail struct {
 
 func (s *service) procedureLines(all ...directory.Procedure) []procedureLine {
 	cards, elsewhere := s.office.Routes.Cards(), bridge.TermsAt(s.office.Premises).Elsewhere
+	heirs := s.office.Routes.Heirs()
 	return each(all, func(p directory.Procedure) procedureLine {
 		c := cards.Of(p)
+		p.Level, p.Office = heirs.InCharge(p)
 		l := procedureLine{
 			Code: p.Code, Version: p.Version, Name: p.Name, Field: p.Field, Level: p.Level, Office: p.Office,
 			Limit: p.Limit, Short: c.Short, Purpose: c.Purpose, Online: c.Online, Why: c.Why, Written: c.ModelWritten,

@@ -190,6 +190,13 @@ func (lk *Lookup) OwnFieldOptions(c *Request, chosen []string) []ui.Option {
 		}
 	}
 
+	heirs := c.Routes.Heirs()
+	for _, f := range lk.Procedures.Fields(c.Date()) {
+		if _, office := heirs.InCharge(directory.Procedure{Field: f.ID, Level: here.Level}); office == c.Here {
+			own.Fields = append(own.Fields, f.ID)
+		}
+	}
+
 	options := lk.FieldOptions(c, []directory.Grant{own}, "")
 	for i, o := range options {
 		options[i].Chosen = slices.Contains(chosen, o.Value)
