@@ -78,7 +78,7 @@ func TestTheTableOfDepartmentsIsChecked(t *testing.T) {
 	for lines, want := range map[string]string{
 		`{"code": "H32.09", "fields": ["kites"]}`: "no such field",
 		`{"code": "H32.99", "fields": ["trade"]}`: "no such office",
-		trade + "," + trade:                         "named twice",
+		trade + "," + trade:                       "named twice",
 	} {
 		a := directory.Annex{Name: kind.Name, Body: []byte(`{"level": "department", "offices": [` + lines + `]}`)}
 		found := centre.AnnexFindings([]centre.AnnexFile{{Annex: a, Kind: kind}}, p.Tables)
