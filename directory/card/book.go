@@ -128,7 +128,12 @@ func (b Book) Listed(procedures []directory.Procedure) []Listed {
 	for i := range entries {
 		entries[i].Levels = []directory.LevelID{entries[i].Level}
 	}
-	return b.withRows(entries, procedures)
+
+	entries = b.withRows(entries, procedures)
+	for i := range entries {
+		entries[i].translate()
+	}
+	return entries
 }
 
 // Body returns the cards of procedures as an annex would hold them.

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+	"strings"
 	"testing"
 
 	"motcua/directory"
@@ -95,5 +96,34 @@ func TestAnAdoptedEntryKeepsItsCardAndItsAddress(t *testing.T) {
 	}
 	if got := book.Aliases([]directory.Procedure{adopted})[entry.Code]; got != adopted.Code {
 		t.Errorf("%s leads to %q, want %s", entry.Code, got, adopted.Code)
+	}
+}
+
+func TestEveryEmbeddedRowHasItsWords(t *testing.T) {
+	book := card.Read(card.List{Embedded: true}.Annexes(), "2026-11-25", nil)
+	for _, l := range book.Listed(nil) {
+		if l.Name.EN == "" || !l.Translated {
+			t.Errorf("%s: English name %q, marked: %t", l.Code, l.Name.EN, l.Translated)
+		}
+
+		said := book.Sayings(l.Code)
+		if len(said) < 2 || slices.ContainsFunc(said, func(s string) bool { return strings.Contains(s, "en:") }) {
+			t.Errorf("%s: sayings = %q, want at least two, without a prefix", l.Code, said)
+		}
+	}
+}
+
+func TestAnEntryKeepsItsOwnEnglishName(t *testing.T) {
+	const named, unnamed = "2.001955", "2.001631"
+	own := directory.Text{VI: "Của tỉnh", EN: "The province's"}
+	cards := card.Body{Listed: []card.Listed{
+		{Code: named, Name: own, Field: "a", Level: "commune"},
+		{Code: unnamed, Name: directory.Text{VI: own.VI}, Field: "a", Level: "commune"},
+	}}
+
+	for _, l := range card.Read(cards.Annexes(), "2026-11-25", nil).Listed(nil) {
+		if l.Translated != (l.Code == unnamed) || l.Translated == (l.Name == own) {
+			t.Errorf("%s: name = %v, marked: %t", l.Code, l.Name, l.Translated)
+		}
 	}
 }

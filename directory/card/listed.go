@@ -35,6 +35,8 @@ type Listed struct {
 	Former string `json:"-"`
 	// FromList is set for an entry that only the list has. It has no short name, and no Where or URL of an agency.
 	FromList bool `json:"-"`
+	// Translated is set if the English name is one that the program carries. A language model wrote it.
+	Translated bool `json:"-"`
 }
 
 // Agency is a central authority with offices of its own in the province (cơ quan ngành dọc). Append only.
