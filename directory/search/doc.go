@@ -17,8 +17,11 @@
 // A card adds its short name and other names as lines, its sentence as a weak text, and a small bonus if it is among
 // the most used. Listed entries are ranked like procedures.
 //
-// The entries that only the province's list has are many and seldom sought. They have an index of their own, so they
-// change no procedure's score. They are shown only if they match well, and first only if they match clearly better.
+// The entries that only the province's list has are many and seldom sought, so they score a little less. Their sayings
+// come from package card, unless the [Words] have some.
+//
+// Before any score counts the name: first comes an entry whose name is the question, then those whose names hold its
+// words in a row. A short question that says just what a saying says ranks with these.
 //
 // The papers that a procedure asks for give no features. They would mislead: a marriage asks for a divorce judgment.
 // But a procedure that holds every word of a question, in its papers or elsewhere, is listed behind the others, unless
@@ -29,6 +32,7 @@
 // A procedure fits if it shares a subject with the question, or much of its words. Where none fits, or a [Matter] of
 // another authority scores higher than all, the [Result] says so. A question about the portal itself has a [Topic].
 // Where the first three fit only weakly, they are listed all the same, and the result is marked as unsure.
+// It is marked as clear where the first hit leaves no doubt.
 //
 // The built-in words were written by a language model. A province replaces them by publishing the annex "words".
 package search

@@ -1,6 +1,7 @@
 package search
 
 import (
+	"hash/crc32"
 	"math"
 	"slices"
 )
@@ -32,6 +33,9 @@ type feature struct {
 	// doubt is above 0 for a term that is little more than a guess. It covers a line so much less.
 	doubt float32
 }
+
+// id stands for the key in the index. Of a province's features, a handful share their id with another.
+func (f feature) id() uint32 { return crc32.ChecksumIEEE([]byte(f.key)) }
 
 // features is a set; of two with one key the heavier stays.
 type features []feature
@@ -134,8 +138,8 @@ func (x *lexicon) readLine(words []word) features {
 	return out
 }
 
-// readQuestion returns the features of what somebody asks. The syllables of a phrase do not count by themselves, so
-// that "ly hôn" has nothing in common with "kết hôn".
+// readQuestion returns the features of what somebody asks. The syllables of a phrase are only an echo, so that
+// "ly hôn" has next to nothing in common with "kết hôn".
 func (ix *Index) readQuestion(words []word) features {
 	spans := ix.lexicon.spans(words, wrongMark)
 	roles := rolesOf(words, spans)
@@ -144,7 +148,7 @@ func (ix *Index) readQuestion(words []word) features {
 	out := ix.lexicon.features(words, spans, roles)
 	for i, w := range words {
 		switch {
-		case roles[i] == alone:
+		case roles[i] == alone, roles[i] == inPhrase:
 			out.add(feature{key: w.bare, weight: echoWeight, echo: true})
 		case roles[i] != free:
 		case len(w.typed) > 3 && !syllable.MatchString(w.typed): // an English word says as much as two syllables

@@ -4,6 +4,8 @@ import (
 	"cmp"
 	"math"
 	"slices"
+	"sort"
+	"strings"
 
 	"motcua/directory"
 	"motcua/directory/card"
@@ -14,7 +16,7 @@ type Source struct {
 	// Procedures are those in force. Their order is the last resort of ranking.
 	Procedures []directory.Procedure
 	// Listed are found like procedures, and come after them where all else is equal. Those that only the province's
-	// list has must match well.
+	// list has are seldom sought, and score less.
 	Listed []card.Listed
 	Cards  card.Book
 	Fields []directory.Field
@@ -35,9 +37,7 @@ type Index struct {
 	matters    []Matter
 	events     []Event
 
-	listed []*card.Listed
-	// rare is the index of the entries that only the province's list has; see rare.go. It shares lexicon and speller.
-	rare *Index
+	listed []card.Listed
 
 	lexicon  *lexicon
 	spelling *speller
@@ -45,11 +45,12 @@ type Index struct {
 	topics   topicFinder
 	names    nameWords
 	byCode   map[string]int
-	byName   map[string][]int
+	titles   []string // by document: all its names, as [title] writes them
 	common   []int
 	mostUsed []int // those whose card has a rank
 	lines    []line
-	postings map[string]*posting
+	inDocs   postings // with how much a feature says of a document, up to 1
+	inLines  postings // with the weight of a feature in a line
 }
 
 // line is one name or saying of a document.
@@ -58,16 +59,28 @@ type line struct {
 	mass float32 // the weight of its features together
 }
 
-// posting says where a feature occurs.
-type posting struct {
-	rarity float32
-	docs   []occurrence // with how much it says of the document, up to 1
-	lines  []occurrence // with its weight there
-}
+// postings say where features occur. They are one sorted list, because most features occur only once or twice: a map
+// of lists takes far more memory.
+type postings []occurrence
 
 type occurrence struct {
-	at     int32
-	weight float32
+	feature uint32 // see [feature.id]
+	at      int32
+	weight  float32
+}
+
+func (p postings) sorted() postings {
+	slices.SortFunc(p, func(a, b occurrence) int {
+		return cmp.Or(cmp.Compare(a.feature, b.feature), cmp.Compare(a.at, b.at))
+	})
+	return slices.Clone(p)
+}
+
+// of returns the occurrences of one feature.
+func (p postings) of(feature uint32) postings {
+	from := sort.Search(len(p), func(i int) bool { return p[i].feature >= feature })
+	to := sort.Search(len(p), func(i int) bool { return p[i].feature > feature })
+	return p[from:to]
 }
 
 // How much one line says of its document. Lines add up towards 1.
@@ -90,24 +103,20 @@ type builder struct {
 	*Index
 	texts   splitter
 	aliases map[string]string // see [card.Book.Aliases]
+	latest  map[uint32]int    // by feature: its last place in inDocs
 }
 
-// New makes an index. It keeps the procedures, which must not change afterwards.
+// New makes an index. It keeps the procedures and listed entries, which must not change afterwards.
 func New(s Source) *Index {
-	var described, rare []*card.Listed
-	for i := range s.Listed {
-		if l := &s.Listed[i]; l.FromList {
-			rare = append(rare, l)
-		} else {
-			described = append(described, l)
-		}
+	b := builder{texts: splitter{}, aliases: s.Cards.Aliases(s.Procedures), latest: map[uint32]int{}}
+	b.Index = &Index{
+		procedures: withListed(s.Procedures, s.Listed), listed: s.Listed, events: s.Events, spelling: newSpeller(),
+		byCode: map[string]int{}, literal: literalIndex{docs: map[string][]int32{}},
 	}
-
-	b := builder{texts: splitter{}, aliases: s.Cards.Aliases(s.Procedures), Index: emptyIndex(s.Procedures, described)}
-	b.events, b.spelling = s.Events, newSpeller()
 	b.lexicon = newLexicon(s.Words, b.texts, b.spelling)
 	b.topics = newTopicFinder(b.texts, b.spelling)
 	b.names = newNameWords(b.texts)
+
 	b.addProcedures(s)
 	b.common = b.docsOf(s.Words.Common)
 	for _, m := range s.Words.Matters {
@@ -119,23 +128,15 @@ func New(s Source) *Index {
 	for i, e := range s.Events {
 		b.addLines(len(b.procedures)+len(b.matters)+i, nameStrength, e.Said...)
 	}
+
 	b.weigh()
 	b.literal.finish()
-	b.rare = b.indexOfRare(s, rare)
 	b.spelling.finish()
 	return b.Index
 }
 
-func emptyIndex(procedures []directory.Procedure, listed []*card.Listed) *Index {
-	return &Index{
-		procedures: withListed(procedures, listed), listed: listed,
-		byCode: map[string]int{}, byName: map[string][]int{}, postings: map[string]*posting{},
-		literal: literalIndex{docs: map[string][]int32{}},
-	}
-}
-
 // withListed returns the procedures, followed by a stand-in for each listed entry.
-func withListed(procedures []directory.Procedure, listed []*card.Listed) []directory.Procedure {
+func withListed(procedures []directory.Procedure, listed []card.Listed) []directory.Procedure {
 	all := slices.Grow(slices.Clip(procedures), len(listed))
 	for _, l := range listed {
 		p := directory.Procedure{Code: l.Code, Name: l.Name, Field: l.Field, Level: l.Level}
@@ -147,27 +148,26 @@ func withListed(procedures []directory.Procedure, listed []*card.Listed) []direc
 	return all
 }
 
-// listedAt returns the listed entry of a document, nil for a procedure.
+// listedAt returns the listed entry of a document, nil for any other.
 func (ix *Index) listedAt(doc int) *card.Listed {
-	if i := doc - (len(ix.procedures) - len(ix.listed)); i >= 0 {
-		return ix.listed[i]
+	if i := doc - (len(ix.procedures) - len(ix.listed)); i >= 0 && i < len(ix.listed) {
+		return &ix.listed[i]
 	}
 	return nil
 }
 
 // addNames adds the legal name of a document, its short name and its other names, each once.
 func (b builder) addNames(doc int, p directory.Procedure, c card.Card) {
-	var seen []string
+	titles := ""
 	for _, name := range append([]string{p.Name.VI, p.Name.EN, c.Short.VI, c.Short.EN}, c.AlsoNamed...) {
 		words := b.texts.split(name)
-		key := joined(words)
-		if key == "" || slices.Contains(seen, key) {
-			continue
-		}
-		seen, b.byName[key] = append(seen, key), append(b.byName[key], doc)
-		b.addLines(doc, nameStrength, name)
 		b.literal.add(doc, words)
+		if key := title(words); len(words) > 0 && !strings.Contains(titles, key) {
+			titles += key
+			b.addLines(doc, nameStrength, name)
+		}
 	}
+	b.titles = append(b.titles, titles)
 }
 
 func (b builder) addProcedures(s Source) {
@@ -193,6 +193,9 @@ func (b builder) addProcedures(s Source) {
 		b.addText(doc, purposeStrength, c.Purpose.VI, maxWords)
 		b.addText(doc, purposeStrength, c.Purpose.EN, maxWords)
 		sayings := slices.Concat(p.Synonyms, said[p.Code])
+		if len(sayings) == 0 {
+			sayings = s.Cards.Sayings(p.Code)
+		}
 		slices.Sort(sayings)
 		b.addLines(doc, sayingStrength, slices.Compact(sayings)...)
 		for _, text := range hints[p.Code] {
@@ -223,8 +226,8 @@ func (b builder) addLines(doc int, strength float32, texts ...string) {
 			continue
 		}
 		for _, f := range b.addText(doc, strength, text, maxWords) {
-			if p := b.postings[f.key]; !f.echo {
-				p.lines = append(p.lines, occurrence{int32(len(b.lines)), f.weight})
+			if !f.echo {
+				b.inLines = append(b.inLines, occurrence{f.id(), int32(len(b.lines)), f.weight})
 			}
 		}
 		b.lines = append(b.lines, line{doc: int32(doc)})
@@ -237,44 +240,49 @@ func (b builder) addText(doc int, strength float32, text string, most int) featu
 	b.spelling.learn(words)
 	all := b.lexicon.readLine(words)
 	for _, f := range all {
-		p := b.postings[f.key]
-		if p == nil {
-			p = &posting{}
-			b.postings[f.key] = p
+		i, seen := b.latest[f.id()]
+		if !seen || b.inDocs[i].at != int32(doc) {
+			i = len(b.inDocs)
+			b.latest[f.id()] = i
+			b.inDocs = append(b.inDocs, occurrence{feature: f.id(), at: int32(doc)})
 		}
-		if n := len(p.docs); n == 0 || p.docs[n-1].at != int32(doc) {
-			p.docs = append(p.docs, occurrence{at: int32(doc)})
-		}
-		last := &p.docs[len(p.docs)-1]
-		last.weight += (1 - last.weight) * strength
+		b.inDocs[i].weight += (1 - b.inDocs[i].weight) * strength
 	}
 	return all
 }
 
-// weigh gives features their rarity and lines their mass.
+// weigh sorts the postings, and gives lines their mass.
 func (b builder) weigh() {
-	masses := make([]float64, len(b.lines)) // wide enough that the order of the map does not show in the sums
-	for _, p := range b.postings {
-		var docs float32
-		for _, o := range p.docs {
-			docs += o.weight
+	b.inDocs, b.inLines = b.inDocs.sorted(), b.inLines.sorted()
+
+	var rarity float32
+	for i, o := range b.inLines {
+		if i == 0 || o.feature != b.inLines[i-1].feature {
+			rarity = b.rarity(b.inDocs.of(o.feature))
 		}
-		p.rarity = b.rarity(docs)
-		for _, o := range p.lines {
-			masses[o.at] += float64(o.weight * p.rarity)
-		}
-	}
-	for i, m := range masses {
-		b.lines[i].mass = float32(m)
+		b.lines[o.at].mass += o.weight * rarity
 	}
 }
 
 func (ix *Index) size() int { return len(ix.procedures) + len(ix.matters) + len(ix.events) }
 
-// rarity is the inverse document frequency of a feature that so many documents have. It is flattened at the rare end,
+// rarity is the inverse document frequency of a feature that some documents have. It is flattened at the rare end,
 // where a chance word of one name would outweigh the subject of five.
-func (ix *Index) rarity(docs float32) float32 {
-	return float32(math.Log(1 + float64(ix.size())/float64(docs+3)))
+func (ix *Index) rarity(docs postings) float32 {
+	count := float32(3)
+	for _, o := range docs {
+		if ix.isRare(int(o.at)) {
+			o.weight *= rareCount
+		}
+		count += o.weight
+	}
+	return float32(math.Log(1 + float64(ix.size())/float64(count)))
+}
+
+// isRare tells whether a document is an entry that only the province's list has.
+func (ix *Index) isRare(doc int) bool {
+	l := ix.listedAt(doc)
+	return l != nil && l.FromList
 }
 
 // docsOf returns the documents of those codes that the catalogue has.

@@ -92,10 +92,8 @@ func (l *linter) codes(path string, codes ...string) bool {
 
 // entry returns the procedure, or the stand-in of the listed entry, to which a code leads. It is zero for none.
 func (l *linter) entry(code string) directory.Procedure {
-	for _, ix := range []*Index{l.index, l.index.rare} {
-		if doc, ok := ix.byCode[code]; ok {
-			return ix.procedures[doc]
-		}
+	if doc, ok := l.index.byCode[code]; ok {
+		return l.index.procedures[doc]
 	}
 	return directory.Procedure{}
 }

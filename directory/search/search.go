@@ -21,8 +21,10 @@ type Result struct {
 	// Near is set if nothing fits the question: Hits are then the nearest three. Beside a matter they are only
 	// those that it names as related, or that match well.
 	Near bool
-	// Unsure is set if the hits fit only weakly, so that the catalogue may lack what is sought. Near is not set then.
-	Unsure  bool
+	// Unsure is set if the hits fit only weakly. Near is not set then.
+	Unsure bool
+	// Clear is set if the first hit matches well and no other comes near it, so that a page may choose it.
+	Clear   bool
 	Matters []Matter
 	Events  []string // ids
 	// Topics are what the question asks about the portal itself, the likeliest first.
@@ -52,12 +54,15 @@ const MaxFound = 200
 // The measures of ranking.
 const (
 	nearest      = 3
-	quotedWords  = 5   // so many words are seldom all in one procedure by chance
-	quotedShare  = 0.6 // of its distance to the best score, which such a procedure gains
+	quotedWords  = 5 // so many words are seldom all in one procedure by chance
 	commonBonus  = 1.08
 	usedBonus    = 1.04 // for a rank among the most used
 	lineShare    = 0.5  // what the best line adds
 	generalOnly  = 0.7  // what is left of a score that rests on general terms alone
+	rareShare    = 0.9  // what is left of the score of an entry that only the province's list has
+	rareCount    = 0.3  // how much such an entry counts against the rarity of a feature
+	saidShare    = 0.8  // of the best score, from which a saying ranks like a name
+	clearShare   = 0.7  // of the first score, below which the second leaves no doubt
 	listedShare  = 0.25 // of the best score, from which a procedure is listed
 	asideShare   = 0.65 // of the best score, from which a matter or an event is shown
 	asideCover   = 0.75 // how much of one of its lines the question must hold
@@ -65,7 +70,7 @@ const (
 	generalShare = 0.3  // how much a general term or an unknown pair counts towards fitShare
 	fitShare     = 0.6  // of a question, which a procedure must match if it shares no subject with it
 	leastCover   = 0.35 // of one of its lines, which the question must then hold
-	sureEvidence = 2.3  // see [match.sure]
+	sureEvidence = 2.55 // see [match.sure]
 	keywords     = 2    // so few words name a subject, and ask for no one procedure
 )
 
@@ -77,24 +82,35 @@ type match struct {
 	cover float32 // the most that the question holds of one line
 	// evidence adds up how much of the question it has, how much of a line the question has, and how rare that is.
 	evidence float32
+	naming   naming
 
+	inRow   bool // a name holds the words of the question in a row
 	subject bool // they share a subject
 	paired  bool // they share two words in a row
 	touched bool // they share more than general terms
 	foreign bool // they share a subject that no procedure has
 }
 
+// naming is how closely a question names a document. It ranks before the score.
+type naming int8
+
+const (
+	unnamed naming = iota
+	inName         // a name holds its words in a row, or it is short and says just what a line says
+	isName
+)
+
 func (m match) fits() bool {
 	holdsLine := m.cover >= fitCover && m.touched
 	quoted := m.share >= fitCover && m.paired
-	return m.subject || holdsLine || quoted || m.share >= fitShare && m.cover >= leastCover
+	return m.inRow || m.subject || holdsLine || quoted || m.share >= fitShare && m.cover >= leastCover
 }
 
 // named tells whether the question is mostly about the document, whatever else it asks.
 func (m match) named() bool { return m.share >= fitShare && (m.subject || m.cover >= asideCover) }
 
 // sure tells whether a document matches well. One shared subject is too little: a sailor's book is no land book.
-func (m match) sure() bool { return m.whole() || m.evidence >= sureEvidence }
+func (m match) sure() bool { return m.inRow || m.whole() || m.evidence >= sureEvidence }
 
 // whole tells whether the question and a line of the document say the same.
 func (m match) whole() bool { return m.share >= fitCover && m.cover >= fitCover }
@@ -108,36 +124,36 @@ func (ix *Index) Search(query, field string) Result {
 	query = strings.ToValidUTF8(query[:min(len(query), fold.MaxQuery)], " ")
 	words := splitter{}.split(query)
 	if len(words) == 0 {
-		return resultOf(slices.Concat(ix.hitsIn(field, ix.all()), ix.rare.hitsIn(field, ix.rare.all())))
+		return resultOf(ix.hitsIn(field, ix.all()))
 	}
 
-	coded := slices.Concat(ix.hitsIn(field, ix.coded(query)), ix.rare.hitsIn(field, ix.rare.coded(query)))
-	if len(coded) > 0 {
-		return resultOf(coded[:min(len(coded), MaxFound)])
+	if coded := ix.hitsIn(field, ix.coded(query)); len(coded) > 0 {
+		r := resultOf(coded[:min(len(coded), MaxFound)])
+		r.Clear = len(coded) == 1
+		return r
 	}
-
-	repaired := ix.spelling.repair(shortened(words))
-	r, best := ix.answer(words, repaired, field)
-	r = ix.rare.addRare(r, best, words, repaired, field)
-	r.Hits = r.Hits[:min(len(r.Hits), MaxFound)]
-	r.Procedures = proceduresOf(r.Hits)
-	return r
+	return ix.answer(words, field)
 }
 
-// answer finds the words among procedures and described entries. It also returns the best match of the first hits.
-func (ix *Index) answer(words, repaired []word, field string) (r Result, best match) {
+// answer finds the words of a question.
+func (ix *Index) answer(words []word, field string) (r Result) {
+	repaired := ix.spelling.repair(shortened(words))
 	outside := ix.outside(field)
 	literal := slices.DeleteFunc(ix.literal.find(ix.lexicon.withMarks(words), len(ix.procedures)), outside)
 	matches := ix.match(words, repaired, literal)
 	docs := ranked(matches[:len(ix.procedures)], outside)
 	fits, onlyTopics := match.fits, false
-	if r.Topics, onlyTopics = ix.topicsOf(repaired); onlyTopics && ix.byName[joined(words)] == nil {
+	if r.Topics, onlyTopics = ix.topicsOf(repaired); onlyTopics {
 		fits = match.named
 	}
 	fit := slices.ContainsFunc(docs[:min(len(docs), nearest)], func(doc int) bool { return fits(matches[doc]) })
 	lead := behind
 	if fit || !onlyTopics { // "mật khẩu" is one slip from "cắt khẩu"
 		lead = ix.addAsides(&r, matches)
+	}
+	// A matter may have been written while the catalogue lacked what the province's list adds.
+	if fit && (matches[docs[0]].naming == isName || matches[docs[0]].naming == inName && ix.isRare(docs[0])) {
+		lead = behind
 	}
 	if lead != behind {
 		r.Topics = slices.DeleteFunc(r.Topics, Topic.othersHave)
@@ -163,13 +179,24 @@ func (ix *Index) answer(words, repaired []word, field string) (r Result, best ma
 		return matches[doc].sure() || matches[doc].hasKeywords(len(words))
 	})
 
-	for _, doc := range docs[:min(len(docs), nearest)] {
-		if matches[doc].evidence > best.evidence {
-			best = matches[doc]
-		}
+	r.Clear = !r.Near && len(r.Matters) == 0 && isClear(docs, matches)
+
+	r.Hits = ix.hitsIn(field, docs[:min(len(docs), MaxFound)])
+	r.Procedures = proceduresOf(r.Hits)
+	return r
+}
+
+// isClear tells whether the first of some ranked documents is surely the one that is sought.
+func isClear(docs []int, matches []match) bool {
+	first, second := matches[docs[0]], match{}
+	if len(docs) > 1 {
+		second = matches[docs[1]]
 	}
-	r.Hits = ix.hitsIn(field, docs)
-	return r, best
+
+	if first.inRow {
+		return first.naming > second.naming || first.touched && first.whole() && !second.whole()
+	}
+	return first.sure() && second.naming == unnamed && second.score < first.score*clearShare
 }
 
 // outside returns the test of whether a document is left out of a search in a field.
@@ -187,16 +214,15 @@ func shortened(words []word) []word {
 
 // followedBy appends those of more documents that are not listed yet, best first.
 func followedBy(docs, more []int, matches []match) []int {
-	if len(docs) >= MaxFound {
-		return docs
-	}
 	more = slices.DeleteFunc(more, func(doc int) bool { return slices.Contains(docs, doc) })
 	sortByScore(more, matches)
 	return append(docs, more...)
 }
 
 func sortByScore(docs []int, matches []match) {
-	slices.SortFunc(docs, func(a, b int) int { return cmp.Or(cmp.Compare(matches[b].score, matches[a].score), a-b) })
+	slices.SortFunc(docs, func(a, b int) int {
+		return cmp.Or(int(matches[b].naming-matches[a].naming), cmp.Compare(matches[b].score, matches[a].score), a-b)
+	})
 }
 
 func (ix *Index) all() []int {
@@ -258,20 +284,19 @@ func (ix *Index) coded(query string) []int {
 func (ix *Index) match(words, repaired []word, literal []int) []match {
 	asked := ix.readQuestion(repaired)
 	matches := make([]match, ix.size())
-	ix.matchDocs(asked, matches)
-	ix.matchLines(asked, matches)
+	ix.matchFeatures(asked, matches)
+
 	best := float32(0)
-	for i := range matches {
-		matches[i].score += lineShare * matches[i].line
-		if !matches[i].touched {
-			matches[i].score *= generalOnly
+	for doc := range matches {
+		m := &matches[doc]
+		m.score += lineShare * m.line
+		if !m.touched {
+			m.score *= generalOnly
 		}
-		best = max(best, matches[i].score)
-	}
-	if len(words) >= quotedWords {
-		for _, doc := range literal {
-			matches[doc].score += (best - matches[doc].score) * quotedShare
+		if ix.isRare(doc) {
+			m.score *= rareShare
 		}
+		best = max(best, m.score)
 	}
 	for _, doc := range ix.mostUsed {
 		matches[doc].score *= usedBonus
@@ -279,11 +304,10 @@ func (ix *Index) match(words, repaired []word, literal []int) []match {
 	for _, doc := range ix.common {
 		matches[doc].score *= commonBonus
 	}
-	for _, doc := range ix.byName[joined(words)] {
-		matches[doc].score, matches[doc].share = best*commonBonus*usedBonus+1, 1
-	}
 
-	rarest := ix.rarity(0)
+	ix.matchNames(words, literal, matches, best)
+
+	rarest := ix.rarity(nil)
 	for i := range matches {
 		m := &matches[i]
 		m.evidence = m.share + lineShare*m.cover + m.score/rarest
@@ -291,46 +315,60 @@ func (ix *Index) match(words, repaired []word, literal []int) []match {
 	return matches
 }
 
-func (ix *Index) matchDocs(asked features, matches []match) {
-	var whole float32
-	for _, f := range asked {
-		p := ix.postings[f.key]
-		if p == nil {
-			p = &posting{rarity: ix.rarity(0)}
+// matchNames marks the documents that a question names. best is the highest score.
+func (ix *Index) matchNames(words []word, literal []int, matches []match, best float32) {
+	name := title(words)
+	for _, doc := range literal {
+		switch m := &matches[doc]; {
+		case strings.Contains(ix.titles[doc], name):
+			m.naming, m.inRow, m.share, m.cover = isName, true, 1, 1
+		case len(words) > 1 && strings.Contains(ix.titles[doc], strings.Trim(name, "|")):
+			m.naming, m.inRow = inName, true
 		}
-		weight := f.weight * p.rarity
+	}
+
+	// A few words are in many names. These must not push away the procedure for which people say just those words.
+	for doc := range ix.procedures {
+		if m := &matches[doc]; len(words) < quotedWords && m.whole() && m.score >= best*saidShare {
+			m.naming = max(m.naming, inName)
+		}
+	}
+}
+
+// matchFeatures notes what each document, and the best of its lines, shares with a question.
+func (ix *Index) matchFeatures(asked features, matches []match) {
+	var whole float32
+	shared := make([]struct{ asked, held float32 }, len(ix.lines))
+	for _, f := range asked {
+		docs := ix.inDocs.of(f.id())
+		rarity := ix.rarity(docs)
+		weight := f.weight * rarity
 		part := weight
 		switch {
 		case f.echo:
 			part = 0
-		case f.general, len(p.docs) == 0 && strings.Contains(f.key, " "): // most pairs of a sentence are chance
+		case f.general, len(docs) == 0 && strings.Contains(f.key, " "): // most pairs of a sentence are chance
 			part *= generalShare
 		}
 		whole += part
-		for _, o := range p.docs {
+
+		for _, o := range docs {
 			m := &matches[o.at]
 			m.score += weight * o.weight
 			m.share += part
 			m.touched = m.touched || !f.general && !f.echo
 			m.paired = m.paired || f.pair && !f.echo
 			m.subject = m.subject || f.subject && o.weight >= nameStrength
-			m.foreign = m.foreign || f.subject && int(p.docs[0].at) >= len(ix.procedures)
+			m.foreign = m.foreign || f.subject && int(docs[0].at) >= len(ix.procedures)
+		}
+		for _, o := range ix.inLines.of(f.id()) {
+			shared[o.at].asked += weight
+			shared[o.at].held += o.weight * rarity * (1 - f.doubt)
 		}
 	}
+
 	for i := range matches {
 		matches[i].share /= cmp.Or(whole, 1)
-	}
-}
-
-func (ix *Index) matchLines(asked features, matches []match) {
-	shared := make([]struct{ asked, held float32 }, len(ix.lines))
-	for _, f := range asked {
-		if p := ix.postings[f.key]; p != nil {
-			for _, o := range p.lines {
-				shared[o.at].asked += f.weight * p.rarity
-				shared[o.at].held += o.weight * p.rarity * (1 - f.doubt)
-			}
-		}
 	}
 	for i, s := range shared {
 		if s.held > 0 {
@@ -349,7 +387,7 @@ func ranked(matches []match, skip func(doc int) bool) (docs []int) {
 		}
 	}
 	for doc, m := range matches {
-		if m.score > best*listedShare && !skip(doc) {
+		if (m.score > best*listedShare || m.naming > unnamed) && !skip(doc) {
 			docs = append(docs, doc)
 		}
 	}

@@ -115,10 +115,12 @@ var syllable = regexp.MustCompile(`^(ngh?|[cgknpt]h|tr|qu|gi|[bcdghklmnprstvx])?
 // pair is two words in a row, without their marks.
 func pair(a, b word) string { return a.bare + " " + b.bare }
 
-func joined(words []word) string {
+// title writes the words of a name so that [strings.Contains] finds whole words in a row: "| khai sinh |". It leaves
+// out a leading "Thủ tục", which only some legal names have.
+func title(words []word) string {
 	var b strings.Builder
 	for _, w := range words {
 		b.WriteString(w.bare + " ")
 	}
-	return b.String()
+	return "| " + strings.TrimPrefix(b.String(), "thu tuc ") + "|"
 }

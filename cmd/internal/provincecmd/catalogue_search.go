@@ -96,8 +96,7 @@ func (e *Editor) printFound(std cli.Stdio, r search.Result) error {
 		fmt.Fprintf(&lines, "%s: %s\n", m.Name.In(*e.Lang), m.Whose.In(*e.Lang))
 	}
 	if r.Unsure {
-		lines.WriteString(e.say("Danh mục có thể không có việc này. Gần nhất:\n",
-			"The catalogue may lack this. The nearest:\n"))
+		lines.WriteString(e.say("Không có thủ tục khớp hẳn. Gần nhất:\n", "No close match. The nearest:\n"))
 	}
 	if r.Near && len(r.Hits) > 0 {
 		lines.WriteString(e.say("Không có thủ tục phù hợp. Gần nhất:\n", "No procedure fits. The nearest:\n"))
