@@ -132,3 +132,30 @@ func TestAnEmbeddedRowSaysThatNobodyHasCheckedIt(t *testing.T) {
 	p.staff("xa", commune)
 	p.nodes[commune].browser(t).get("/vi/procedures/2.001955").sees("nội quy lao động", "do máy chép")
 }
+
+func TestAListedEntryIsFoundInEnglishUnderAMarkedName(t *testing.T) {
+	t.Parallel()
+	const marked = "A language model wrote this English name"
+	p := newProvince(t)
+	p.Annexes = card.List{Embedded: true}.Annexes()
+	p.staff("xa", commune)
+	b := p.nodes[commune].browser(t)
+
+	b.get("/en/search?q=representative+office").sees(marked).link("/procedures/2.000063")
+	b.sees(marked, "Legal name: Cấp Giấy phép thành lập Văn phòng đại diện của thương nhân")
+	b.get("/vi/procedures/2.000063").omits("Tên tiếng Anh").omits("Tên chính thức")
+}
+
+func TestTheCounterTicksOnlyWhatIsClear(t *testing.T) {
+	t.Parallel()
+	const unlisted = "Thủ tục khác"
+	p := newProvince(t)
+	p.Annexes = card.List{Embedded: true}.Annexes()
+	p.staff("xa", commune)
+	b := p.nodes[commune].officer(t, "xa").get(counterPath).enter("identity", haiCard)
+
+	b.enter("q", "Giải quyết chế độ mai táng phí đối với dân công hỏa tuyến")
+	b.holds("procedure", "").sees("dân công hỏa tuyến tham gia", unlisted)
+	b.enter("q", "mai táng").holds("procedure", "").sees("cựu chiến binh", unlisted)
+	b.enter("q", "mai táng phí đối với cựu chiến binh").holds("procedure", "2.002307").sees(unlisted)
+}

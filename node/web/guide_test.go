@@ -33,8 +33,8 @@ func TestSearchNeverShowsAnEmptyPage(t *testing.T) {
 		}
 	}
 	b.seeks("ly hôn").sees("Tòa án", "Thủ tục có liên quan").omits("Các thủ tục gần nhất")
-	b.seeks("khai sinh").omits("có thể không có việc này")
-	b.seeks("chứng chỉ hành nghề kiểm toán").sees("có thể không có việc này", "Các thủ tục gần nhất")
+	b.seeks("khai sinh").omits("khớp hẳn")
+	b.seeks("chứng chỉ hành nghề kiểm toán").sees("khớp hẳn", "Các thủ tục gần nhất")
 	b.get("/en/search?q=identity+card").sees("police")
 	for query, event := range map[string]string{
 		"a child is born": "birth", "somebody has died": "death", "I open a shop": "shop", "I build a house": "house",
@@ -68,7 +68,7 @@ func TestAQuestionAboutThePortalIsAnsweredWithItsPage(t *testing.T) {
 			b.get(to[1]).sees()
 		}
 	}
-	b.seeks("xyzzy").sees("Danh mục của tỉnh không có việc này")
+	b.seeks("xyzzy").sees("gọi việc này bằng tên khác")
 }
 
 func TestALifeEventFillsItsApplicationsFromOneForm(t *testing.T) {

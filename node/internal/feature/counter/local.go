@@ -120,13 +120,15 @@ func (h *counterPages) withLocal(
 		hit := search.Hit{Procedure: new(e.Procedure())}
 		switch {
 		case e.Code == words, fits && found.Near:
-			found = search.Result{Hits: []search.Hit{hit}}
+			found = search.Result{Hits: []search.Hit{hit}, Clear: true}
 		case at >= 0:
 			found.Hits[at] = hit
 		case exact, found.Unsure:
 			found.Hits = slices.Insert(found.Hits, 0, hit)
+			found.Clear = exact
 		default: // the catalogue's best stays first
 			found.Hits = slices.Insert(found.Hits, min(len(found.Hits), 1), hit)
+			found.Clear = false
 		}
 	}
 
@@ -153,8 +155,9 @@ func hasWords(name, words string) bool {
 
 // enterable are the listed entries among the best hits that this counter may receive.
 func (h *counterPages) enterable(c *site.Request, found search.Result) (out []ui.Option) {
+	related := !found.Near || len(found.Matters) > 0
 	for _, hit := range found.Hits[:min(len(found.Hits), maxHits)] {
-		if l := hit.Listed; l != nil && !found.Near && h.mayEnter(c, l) {
+		if l := hit.Listed; l != nil && related && h.mayEnter(c, l) {
 			out = append(out, ui.Option{Value: l.Code, Label: c.In(l.Card.Name(l.Name))})
 		}
 	}

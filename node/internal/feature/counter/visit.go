@@ -162,7 +162,8 @@ func (f *visitForm) askProcedure() bool {
 	return true
 }
 
-// search finds the procedures of some words. For words that have changed it chooses the best, if one fits.
+// search finds the procedures of some words. For words that have changed it chooses the best, unless that is
+// doubtful.
 func (f *visitForm) search(words string) (found search.Result) {
 	changed, ix := f.changed("q", words), f.catalogue.At(f.Call.Date())
 	if len(fold.Words(words)) == 0 || len(words) > fold.MaxQuery || idcard.IsScan(words) {
@@ -179,7 +180,7 @@ func (f *visitForm) search(words string) (found search.Result) {
 	if changed {
 		f.Values.Del("procedure")
 	}
-	if changed && fits && found.Hits[0].Listed == nil {
+	if changed && found.Clear && found.Hits[0].Listed == nil {
 		f.Values.Set("procedure", found.Procedures[0].Code)
 	}
 

@@ -189,6 +189,9 @@ func (h *ProcedurePages) listedService(c *site.Request, l card.Listed) ui.Servic
 	if c.Lang == text.EN && name.EN == "" && s.Purpose == "" {
 		s.Purpose = c.Lang.T("listed.untranslated")
 	}
+	if c.Lang == text.EN && l.Translated {
+		s.Purpose = strings.TrimSpace(s.Purpose + " " + c.Lang.T("listed.translated"))
+	}
 	if l.Agency != "" {
 		s.Level = c.Lang.T("agency." + string(l.Agency))
 	}

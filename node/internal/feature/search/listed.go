@@ -86,6 +86,9 @@ func (h *ProcedurePages) showListed(c *site.Request, ix *index, l card.Listed) e
 		Back: cameFrom(c),
 	}
 	out.Summary.Purpose = s.Purpose
+	if l.Translated && s.Name != l.Name.VI {
+		out.Summary.Legal = l.Name.VI
+	}
 	if l.FromList {
 		out.Summary.Unsure, out.Transcribed = ui.Unsure{}, l.Card.ModelWritten
 		out.Record = nationalSearch + l.Code
