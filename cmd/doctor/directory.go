@@ -12,7 +12,7 @@ func Directory(s server.Status, now time.Time) []Finding {
 	return slices.Concat([]Finding{
 		running(s.Version, s.Started, now), tables(s), address(s), Servers(s), upgrades(s), Edition(s),
 		calendar(s.Calendar), DirectoryBackup(s.Backup, now), logs(s.Nodes, now), offices(s.Nodes),
-	}, hosts(s), unheard(s), unusual(s), backupTargets(s), listedContacts(s.NoContact))
+	}, WayBack(s), hosts(s), unheard(s), unusual(s), backupTargets(s), listedContacts(s.NoContact))
 }
 
 func tables(s server.Status) Finding {
@@ -92,6 +92,17 @@ func upgrades(s server.Status) Finding {
 		}
 	}
 	return Found("program", Fine, Say("the same everywhere", "mọi máy như nhau"))
+}
+
+// WayBack tells until when an upgrade can be taken back; nothing once it cannot.
+func WayBack(s server.Status) []Finding {
+	if s.WayBackUntil.IsZero() {
+		return nil
+	}
+	return []Finding{Found("way back", Fine, Say(
+		"to the release of upgrade level %d until %s, or until motcua directory finish-upgrade",
+		"quay lại được bản có mức nâng cấp %d đến %s, hoặc đến khi chạy motcua directory finish-upgrade",
+		s.Level, moment(s.WayBackUntil)))}
 }
 
 // Edition judges how full editions are: every public table has to fit in one.

@@ -111,4 +111,5 @@ var checksVI = map[string]string{
 	"tables":        "bảng dữ liệu",
 	"UDP buffers":   "bộ đệm UDP",
 	"updates":       "cập nhật",
+	"way back":      "quay về bản cũ",
 }

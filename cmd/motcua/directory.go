@@ -28,7 +28,7 @@ import (
 func directoryCommands() []*cli.Command {
 	return []*cli.Command{
 		directoryInitCommand(), directoryFoundCommand(), directoryServeCommand(), directoryJoinCommand(),
-		directoryLeaveCommand(),
+		directoryLeaveCommand(), directoryFinishUpgradeCommand(),
 		directoryTransferCommand(), directoryRotateCommand(), directoryStatusCommand(), directoryDoctorCommand(),
 		directoryBackupCommand(), directoryRestoreCommand(),
 		directoryRecoverCommand(), directoryEditionCommand(),
@@ -285,6 +285,9 @@ func printDirectoryStatus(w io.Writer, s server.Status) {
 		s.Province, s.Prefix, s.Fingerprint, cmp.Or(s.Leader, "none just now"), warning(doctor.Servers(s)),
 		warning(doctor.Edition(s)), upOrDown(true, s.Line), s.Started.In(directory.Zone).Format("02/01/2006 15:04"))
 	fmt.Fprintf(t, "calendar\t%s\nupgrade level\t%d\n", provincecmd.ReachWords(s.Calendar), s.Level)
+	for _, f := range doctor.WayBack(s) {
+		fmt.Fprintf(t, "way back\t%s\n", warning(f))
+	}
 	if s.Vouchers.Demanded {
 		fmt.Fprintln(t, "vouchers\tdemanded")
 	} else if len(s.Vouchers.WaitsFor) > 0 {

@@ -141,6 +141,26 @@ func directoryTransferCommand() *cli.Command {
 	return c
 }
 
+func directoryFinishUpgradeCommand() *cli.Command {
+	c := cli.New("directory finish-upgrade", "", "raise the upgrade level before its week is over; there is no way back",
+		"motcua directory finish-upgrade --data /var/lib/motcua/directory")
+	dir := c.Flags.String("data", "", provincecmd.DirectoryFolder)
+	c.Run = func(ctx context.Context, std cli.Stdio, _ []string) error {
+		tool, err := provincecmd.DirectoryTool(c.Name, *dir)
+		if err != nil {
+			return err
+		}
+
+		var level uint32
+		if err := tool.Post(ctx, "/upgrade/finish", struct{}{}, &level); err != nil {
+			return err
+		}
+		fmt.Fprintf(std.Out, "The upgrade level is %d. No server can go back to an earlier release.\n", level)
+		return nil
+	}
+	return c
+}
+
 func directoryRotateCommand() *cli.Command {
 	c := cli.New("directory rotate", "", "give a running directory server new keys under its own name",
 		"motcua directory rotate --data /var/lib/motcua/directory")

@@ -66,7 +66,9 @@ func nodeUpdateBackCommand() *cli.Command {
 		}
 		folder, order := update.Folder(*dir), update.Back{Why: "a person has asked to roll back", SetAside: *setAside}
 		if s, err := folder.State(); err != nil || s.Before == nil {
-			return fmt.Errorf("%s: %w", c.Name, errors.Join(err, update.ErrNoWayBack))
+			return fmt.Errorf("%s: %w; on a pilot, motcua directory status says until when the previous release can be "+
+				`installed again: see "Going back" in manual/reference/compatibility.md`,
+				c.Name, errors.Join(err, update.ErrNoWayBack))
 		}
 		switch err := folder.Edit(func(s *update.State) error { return s.OrderBack(order) }); {
 		case err == nil:

@@ -47,19 +47,19 @@ func (u *upgrade) fileThree(portal, o *upgradeOffice) {
 	u.work(u.file(portal, o, birth, local), 1)
 	u.work(u.file(portal, o, funeralGrant, local), len(local)) // the catalogue's update changes its form
 	land := u.file(portal, o, landCertificate, interlinked)
-	land.payByBank()
+	land.payByBank(directory.DateOf(time.Now().Add(u.ahead)))
 	u.work(land, 3)
 }
 
 const feeAccount = "0011002200"
 
 // payByBank has the office book a transfer with the reference that the portal shows.
-func (d *crossing) payByBank() {
+func (d *crossing) payByBank(on directory.Date) {
 	staff, citizen := d.office.staff, d.portal.citizen
 	staff.get(d.pages[d.office]+"/charge").fill("/charge", "fee-0", "8000")
 	reference := regexp.MustCompile(`HS\d\w+`).FindString(citizen.awaitWords("/dossiers/"+d.code, feeAccount).page.Text())
 	const layout = "Số tài khoản: %s\nNgày giao dịch;Số tham chiếu;Ghi nợ;Ghi có;Nội dung\n%s;%s;;8000;%s\n"
-	statement := fmt.Sprintf(layout, feeAccount, directory.DateOf(time.Now()), d.alias, reference)
+	statement := fmt.Sprintf(layout, feeAccount, on, d.alias, reference)
 	staff.send(staff.get("/desk/statement").form("/statement"), "sao-ke.csv", statement)
 	staff.fill("/statement/", "checked", "true")
 	if !strings.Contains(reference, "Z") { // an older portal shows no check letters, so an upgraded office lists it

@@ -8,7 +8,6 @@ import (
 	"testing"
 
 	"motcua/cmd/child"
-	raftcommand "motcua/directory/command"
 )
 
 // The pilot's machine gets the package, and the ward's an offer. Dossiers are open during each step. Last, the pilot's
@@ -28,6 +27,7 @@ func upgradePilotOf(t *testing.T, from earlierRelease) {
 	u.upgradeOffice(u.late)
 	u.crossDossiers()
 
+	u.must("directory", "finish-upgrade", "--data", u.directory)
 	u.publishCatalogue()
 	u.restorePilot()
 	u.returnAll()
@@ -102,7 +102,7 @@ func (u *pilotUpgrade) upgradePilot() {
 	p.release = ""
 	p.servePatiently(p.restarting()...)
 	u.awaitPortals()
-	awaitWords(u.t, `"level": `+itoa(int(raftcommand.Level)), "directory", "status", "--json", "--data", u.directory)
+	awaitWords(u.t, `"level": `+itoa(sixthRelease.level), "directory", "status", "--json", "--data", u.directory)
 
 	const findings = 3 // a test's disk is not encrypted
 	if code, out := ran(u.t, "doctor", "--lang", "en", "--data", p.root); code != 0 && code != findings {
@@ -121,19 +121,30 @@ func (u *pilotUpgrade) restorePilot() {
 
 	p.stop(os.Interrupt)
 	noError(u.t, os.RemoveAll(p.root))
-	p.servePatiently(p.restoring()...)
+	u.restoreFromKit()
+}
+
+func (u *pilotUpgrade) restoreFromKit() {
+	u.pilot.servePatiently(u.pilot.restoring()...)
 	u.awaitPortals()
 
 	// The ward does not know the restored server until somebody carries its edition there.
 	u.must("directory", "edition", "--data", u.directory, u.data("edition"))
 	u.must("node", "edition", "install", "--data", u.late.Dir, u.data("edition"))
+	u.signAllInAgain() // no session outlasts the lost server
+}
 
-	for _, o := range u.all() { // no session outlasts the lost server
+func (u *pilotUpgrade) signAllInAgain() {
+	for _, o := range u.all() {
 		u.await(o.Name+" reaches the directory", func() bool { return u.status(o).Directory })
-		o.staff, o.citizen = u.visitorOf(o.Name), u.visitorOf(o.Name)
-		o.staff.get("/desk/sign-in").fill("/sign-in", "login", o.officer, "password", chosenPassword)
-		o.citizen.get("/sign-in").fill("/sign-in", "login", o.applicant, "password", chosenPassword)
+		u.signInAgain(o)
 	}
+}
+
+func (u *pilotUpgrade) signInAgain(o *upgradeOffice) {
+	o.staff, o.citizen = u.visitorOf(o.Name), u.visitorOf(o.Name)
+	o.staff.get("/desk/sign-in").fill("/sign-in", "login", o.officer, "password", chosenPassword)
+	o.citizen.get("/sign-in").fill("/sign-in", "login", o.applicant, "password", chosenPassword)
 }
 
 func (u *pilotUpgrade) awaitPortals() {

@@ -91,7 +91,7 @@ func (u *upgrade) upgradeAllButOneOffice() {
 		u.upgradeServer(s)
 		u.crossDossiers()
 	}
-	u.awaitLevel(int(raftcommand.Level))
+	u.awaitLevel(sixthRelease.level) // the next waits for a week
 
 	u.signRelease()
 	u.upgradeOffice(u.department)
@@ -100,8 +100,12 @@ func (u *upgrade) upgradeAllButOneOffice() {
 	u.crossDossiers()
 }
 
-// finish upgrades the last office, ends all dossiers and checks the records.
+// finish raises the level, upgrades the last office, ends all dossiers and checks the records.
 func (u *upgrade) finish() {
+	u.must("directory", "finish-upgrade", "--data", u.directory)
+	u.awaitLevel(int(raftcommand.Level))
+	u.crossDossiers()
+
 	u.upgradeOffice(u.late)
 	u.crossDossiers()
 	u.await("the cases are published", func() bool { return !strings.Contains(u.publishCatalogue(), casesWait) })
@@ -135,7 +139,8 @@ type upgrade struct {
 
 	department, early, late *upgradeOffice // the land department and two communes
 
-	visited int // offices where people have signed in
+	ahead   time.Duration // of the machines' clocks
+	visited int           // offices where people have signed in
 	open    []*crossing
 	said    census.Promises
 }

@@ -89,8 +89,11 @@ type joining struct {
 // run has the server give what the machine needs, judges and keeps it, and then has the server make the machine the
 // office's.
 func (j joining) run(ctx context.Context, q EnrolRequest) (Welcome, error) {
-	s, err := j.dial(ctx, EnrolProtocol)
-	if r, ok := errors.AsType[*link.Refused](err); ok && (r.Why == link.NotAllowed || r.Why == link.UnknownProtocol) {
+	s, err := j.dial(ctx, EnrolProtocolV3)
+	if lacksProtocol(err) {
+		s, err = j.dial(ctx, EnrolProtocol)
+	}
+	if lacksProtocol(err) {
 		// A server of an earlier version enrols first and gives then.
 		if s, err = j.dial(ctx, OldEnrolProtocol); err != nil {
 			return Welcome{}, err
@@ -112,6 +115,11 @@ func (j joining) run(ctx context.Context, q EnrolRequest) (Welcome, error) {
 	}
 	last, err := j.ask(ctx, s, first.held, first)
 	return last.Welcome, err
+}
+
+func lacksProtocol(err error) bool {
+	r, ok := errors.AsType[*link.Refused](err)
+	return ok && (r.Why == link.NotAllowed || r.Why == link.UnknownProtocol)
 }
 
 func (j joining) dial(ctx context.Context, proto string) (*link.Stream, error) {

@@ -16,6 +16,8 @@ const (
 	// EnrolProtocol is for whoever holds a token: EnrolRequest → EnrolResponse, with which the machine can work; the
 	// edition.Held that it has kept → EnrolResponse, with an edition that knows it.
 	EnrolProtocol = "enrol/2"
+	// EnrolProtocolV3 is the same exchange. A machine that speaks it runs release 0.7 or later.
+	EnrolProtocolV3 = "enrol/3"
 	// OldEnrolProtocol is that of earlier versions, which have only the second answer.
 	OldEnrolProtocol = "enrol/1"
 )

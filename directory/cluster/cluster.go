@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"log/slog"
+	"path/filepath"
 	"sync"
 	"time"
 
@@ -132,6 +133,7 @@ func (c *Cluster) open() (err error) {
 	if c.places, err = openPlaces(logs, c.folder.key); err != nil {
 		return err
 	}
+	c.reconciler.wayBack.load(filepath.Join(c.places.dir, wayBackFile))
 	if c.contacts.witness, err = openWitness(c.cfg.Dir); err != nil {
 		return err
 	}
@@ -256,7 +258,7 @@ func (c *Cluster) closeAll() (err error) {
 		stopped := c.raft.Shutdown()
 		err = c.trans.Close() // first: Raft may be in the middle of reading a snapshot from a peer that is away
 		c.work.Wait()
-		err = errors.Join(err, stopped.Error(), c.contacts.witness.save())
+		err = errors.Join(err, stopped.Error(), c.contacts.witness.save(), c.reconciler.wayBack.save())
 	} else if c.trans.NetworkTransport != nil {
 		err = c.trans.Close()
 	}
@@ -297,6 +299,8 @@ type Status struct {
 	SyncFirst bool   `json:"sync_first,omitempty"` // as in Config
 	// KeyApart tells that the data folder does not hold the key of its tables and log.
 	KeyApart bool `json:"key_apart,omitempty"`
+	// WayBackUntil is when the upgrade level rises, if the servers run until then. It is zero unless the level waits.
+	WayBackUntil time.Time `json:"way_back_until,omitzero"`
 }
 
 // Status returns the state of this server.
@@ -310,6 +314,9 @@ func (c *Cluster) Status() Status {
 	}
 	if err != nil {
 		s.Failure = err.Error()
+	}
+	if level := c.Level(); level >= lastPromptLevel && level < c.cfg.Level {
+		s.WayBackUntil = c.cfg.Now().Add(c.reconciler.wayBack.left())
 	}
 	return s
 }

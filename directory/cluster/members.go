@@ -41,6 +41,9 @@ func (c *Cluster) tend() {
 				c.log.Warn("the file witness could not be written", "err", err)
 			}
 		}
+		if err := c.reconciler.wayBack.count(c.Level(), c.reconciler.commonLevel(c.roster.servers())); err != nil {
+			c.log.Warn("the time since the upgrade could not be stored", "err", err)
+		}
 		if _, self := c.Leader(); self {
 			if err := c.reconciler.reconcile(); err != nil && c.ctx.Err() == nil {
 				c.log.Debug("a change of the servers was not made; tried again", "err", err)

@@ -100,7 +100,9 @@ func openPlaces(logs string, key vault.Key) (*places, error) {
 	}
 	parts, err := filepath.Glob(filepath.Join(s.dir, "*"+partSuffix))
 	for _, p := range parts {
-		err = errors.Join(err, os.Remove(p)) // a crash left it
+		if filepath.Base(p) != wayBackFile {
+			err = errors.Join(err, os.Remove(p)) // a crash left it
+		}
 	}
 	b, readErr := os.ReadFile(filepath.Join(s.dir, placeFile))
 	if err = errors.Join(err, readErr); errors.Is(readErr, os.ErrNotExist) {

@@ -17,6 +17,7 @@ type reconciler struct {
 	contacts   *contacts
 	leadership *leadership
 
+	wayBack   wayBack
 	settledAt uint64 // the index at which the tables last called for no succession
 }
 
@@ -109,9 +110,15 @@ func (rc *reconciler) nextCommand(rows []directory.Server, in map[string]raft.Se
 			}
 		}
 	}
-	if level := rc.commonLevel(rows); level > rc.roster.level() {
+
+	level := rc.commonLevel(rows)
+	if rc.wayBack.left() > 0 {
+		level = min(level, lastPromptLevel)
+	}
+	if level > rc.roster.level() {
 		return rc.decide(&command.SetLevel{Level: level})
 	}
+
 	var due, waits bool
 	var epoch uint64
 	err := rc.local(func(r state.Reader, index uint64) (err error) {

@@ -133,7 +133,8 @@ func (ro *roster) mayPropose(cmd command.Command) error {
 	if need > have {
 		return directory.Errorf(cmd.Kind().String(), directory.Conflict,
 			"not before every server is upgraded: it needs upgrade level %d, the directory is at %d; "+
-				"see motcua directory status", need, have)
+				"see motcua directory status, and after the last upgrade run motcua directory finish-upgrade",
+			need, have)
 	}
 	return nil
 }

@@ -34,7 +34,8 @@ import "motcua/directory"
 //	10 old versions leave the editions: see Retire
 //	   a deposit has room for a pilot's settings
 //	   the security policy asks for two persons and for vouchers at the desk, and limits sign-in offline
-const Level = 10
+//	11 release 0.6 need not open the data any more; after an upgrade, this level and each later one wait for a week
+const Level = 11
 
 // levelMinutes is from which level on a step has minutes.
 const levelMinutes = 9

@@ -167,6 +167,7 @@ func (s *Server) adminMembers(mux *http.ServeMux) {
 	mux.HandleFunc("POST /join/token", answer(s.joins.issue))
 	mux.HandleFunc("POST /leave", answer(s.letLeave))
 	mux.HandleFunc("POST /transfer", answer(s.transfer))
+	mux.HandleFunc("POST /upgrade/finish", answer(s.finishUpgrade))
 	mux.HandleFunc("GET /backup", s.sendBackup)
 	mux.HandleFunc("POST /rotate", answer(func(ctx context.Context, _ struct{}) (struct{}, error) {
 		return struct{}{}, s.member.Rotate(ctx)

@@ -2,6 +2,7 @@ package server
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"log/slog"
 	"time"
@@ -55,6 +56,31 @@ func (s *enrolService) enrol(ctx context.Context, from link.Caller, st *link.Str
 	}
 	s.admit(ctx, from, st, a, &held)
 }
+
+// levelRefusesOld is from which upgrade level on a machine may be too old to enrol. Before it, release 0.6 must pass.
+const levelRefusesOld = 11
+
+// unlessTooOld refuses machines before release 0.7 once versions of procedures have retired. Those before 0.6 would
+// lack the versions of their dossiers, and nothing in an application tells them from 0.6.
+func (s *enrolService) unlessTooOld(serve link.Handler) link.Handler {
+	return func(ctx context.Context, from link.Caller, st *link.Stream) {
+		var retired bool
+		err := s.store.look(func(r state.Reader) (err error) {
+			retired, err = state.HasRetired(r)
+			return err
+		})
+		if err == nil && (!retired || s.store.cluster.Level() < levelRefusesOld) {
+			serve(ctx, from, st)
+			return
+		}
+
+		_, unheard := s.hear(ctx, from, st)
+		s.refuse(from, st, cmp.Or(err, unheard, error(errTooOld)))
+	}
+}
+
+var errTooOld = directory.Errorf("enrol", directory.Newer,
+	"the program on this machine is too old for the province: install release 0.7 or later, and use the token again")
 
 // enrolAtOnce serves machines of an earlier version, which say nothing before they are the office's. They do not know
 // the recovery key, and could not use what they get.

@@ -14,7 +14,6 @@ import (
 	"time"
 
 	"motcua/directory"
-	"motcua/directory/command"
 	"motcua/directory/replica"
 	"motcua/directory/server"
 )
@@ -88,12 +87,7 @@ func TestRollingUpgrade(t *testing.T) {
 			w.restart(name)
 			writer.reaches(before + 5)
 		}
-		for range 100 {
-			if must[server.Status](w, "dir-2", http.MethodGet, "/status", nil).Level == command.Level {
-				break
-			}
-			time.Sleep(100 * time.Millisecond)
-		}
+		w.wantWayBack("dir-2", sixthLevel, week)
 		w.grow("dir-1", "dir-5")
 		writer.check(t)
 		w.stop("dir-3")

@@ -225,8 +225,9 @@ func (s *Server) serve() (err error) {
 	depot.ServeFiles(s.link, catalogueFiles{s.store}.local)
 	s.keyAdmin = &keyAdmin{store: s.store, member: s.member, link: s.link, gossip: s.gossip, now: s.cfg.Now}
 	enrolments := &enrolService{store: s.store, member: s.member, keyAdmin: s.keyAdmin, shelf: s.shelf, log: s.log}
-	s.link.Handle(client.EnrolProtocol, link.Anyone, enrolments.enrol)
-	s.link.Handle(client.OldEnrolProtocol, link.Anyone, enrolments.enrolAtOnce)
+	s.link.Handle(client.EnrolProtocolV3, link.Anyone, enrolments.enrol)
+	s.link.Handle(client.EnrolProtocol, link.Anyone, enrolments.unlessTooOld(enrolments.enrol))
+	s.link.Handle(client.OldEnrolProtocol, link.Anyone, enrolments.unlessTooOld(enrolments.enrolAtOnce))
 	s.link.Handle(joinProtocol, link.Anyone, s.joins.serve)
 	door := stewardDoor{s.store, s.member, s.limits, s.log, s.cfg.Now, s.Admin()}
 	s.link.Handle(steward.Protocol, link.Anyone, door.serve)

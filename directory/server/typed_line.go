@@ -30,6 +30,7 @@ var typedCommands = map[string]string{
 	"/publish": "publish", "/offices": "change offices", "/calendar": "publish calendar", "/proposals": "propose",
 	"/secret": "deposit secret", "/authority": "make certificate authority", "/machines": "admit machine",
 	"/bundle": "read bundle", "/join/token": "issue server's token", "/files": "store files",
+	"/upgrade/finish": "finish upgrade",
 }
 
 func commandOf(path string) string {

@@ -129,7 +129,8 @@ func (s Server) judgeWith(ctx context.Context, adrift bool) ([]Item, error) {
 	switch {
 	case !s.onPilot():
 	case s.Kind == Host:
-		items = append(items, slices.DeleteFunc(all.judge(ctx, s.beside(Directory)), Item.isFine)...)
+		routine := func(it Item) bool { return it.isFine() && it.Check != "way back" }
+		items = append(items, slices.DeleteFunc(all.judge(ctx, s.beside(Directory)), routine)...)
 		if all.directory.Started.IsZero() { // that is why the offices are offline, and not the network
 			items = slices.DeleteFunc(items, func(it Item) bool { return it.Check == "line" })
 		}
