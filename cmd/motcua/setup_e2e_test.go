@@ -50,11 +50,11 @@ func TestSetupGoesOnAfterAKillAtEveryStep(t *testing.T) {
 	kit += "-moved"
 	printed := p.serve(append(again, "--kit", kit)...)
 	passwords := regexp.MustCompile(`(?s)First password: +(\S+).*First password: +(\S+)`).FindStringSubmatch(printed)[1:]
-	for path, want := range map[string]bool{kit + "/README.txt": true, root + "/setup/plan.json": false} {
+	for _, path := range []string{kit + "/README.txt", kit + "/plan.json", root + "/setup/plan.json"} {
 		b, err := os.ReadFile(path)
 		for _, password := range passwords {
-			if got := strings.Contains(string(b), password); err != nil || got != want {
-				t.Errorf("%s has the password: %t, want %t (%v)", path, got, want, err)
+			if err != nil || strings.Contains(string(b), password) {
+				t.Errorf("%s has a first password, or is missing (%v)", path, err)
 			}
 		}
 	}

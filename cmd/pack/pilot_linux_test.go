@@ -99,7 +99,7 @@ func TestTheFirstDayAsWritten(t *testing.T) {
 	}
 	pilot.ends(3, "motcua host doctor", "one machine", "fire, theft", "recovery kit")
 	pc.run("mv motcua-kit /root")
-	pilot.run("motcua setup --lang en", pilotPortal+"/en/desk", "see README.txt")
+	pilot.run("motcua setup --lang en", pilotPortal+"/en/desk", "motcua account reset quantri")
 
 	d.add("dir-2", "192.168.1.3")
 	d.add("dir-3", "192.168.1.4")

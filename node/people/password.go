@@ -22,7 +22,7 @@ var (
 // passwordUse is what this node knows of the present password of one of its staff.
 type passwordUse struct {
 	Params string `cbor:"1,keyasint"` // of its verifier; the salt tells passwords apart
-	Since  int64  `cbor:"2,keyasint"` // when it was first seen under a rule, Unix seconds
+	Since  int64  `cbor:"2,keyasint"` // when it was first seen under a rule or as a first password, Unix seconds
 	// Below is a length that it was found not to have, 0 for none, or foundWeak.
 	Below int `cbor:"3,keyasint,omitempty"`
 }
@@ -30,11 +30,24 @@ type passwordUse struct {
 // foundWeak stands in passwordUse.Below for a password that is easy to guess. Release 0.5 passes over it.
 const foundWeak = -1
 
+// firstPasswordDays is for how long a password that somebody else has set opens the desk, from when this node saw it.
+const firstPasswordDays = 14
+
+// FirstPasswordExpired tells whether an account still has a password that somebody else has set, for too long.
+func (ac *Accounts) FirstPasswordExpired(a directory.Account) bool {
+	if !a.MustChange {
+		return false
+	}
+
+	st, _ := ac.SignIns.standing(a.ID) // without a standing, no session holds anyway
+	return st.Password.Params == session.Params(a.Verifier) && ac.daysPassed(st.Password.Since, firstPasswordDays)
+}
+
 // followPassword notes a password that has changed, and forgets what no rule needs.
 func (ac *Accounts) followPassword(st *standing, a directory.Account, rules directory.SecurityRules) (changed bool) {
 	was := *st
 	params := session.Params(a.Verifier)
-	if rules.PasswordLength == 0 && rules.PasswordDays == 0 {
+	if rules.PasswordLength == 0 && rules.PasswordDays == 0 && !a.MustChange {
 		st.Password = passwordUse{}
 	} else if params != "" && params != st.Password.Params {
 		st.Password = passwordUse{Params: params, Since: ac.Now().Unix()}

@@ -270,3 +270,31 @@ func TestTheDeskOpensFromItsNetworks(t *testing.T) {
 		opens(clerk, "/vi/desk", "203.0.113.7", false)
 	})
 }
+
+func TestAFirstPasswordExpires(t *testing.T) {
+	t.Parallel()
+	const day, expired = 24 * time.Hour, "phải được đổi trong 14 ngày"
+	p, n := officeWithRules(t, directory.SecurityRules{})
+	a := p.Accounts["hoa"]
+	a.MustChange = true
+	a.Version++
+	p.putAccount(a)
+	n.Accounts.RefreshStaff(t.Context())
+
+	p.later(13 * day)
+	n.triesDesk(t, "hoa", password).isAt("/vi/desk/account/password")
+
+	p.later(2 * day)
+	hoa := n.triesDesk(t, "hoa", password).says(expired)
+	hoa.get("/vi/desk/account/password").says(expired)
+	p.whileDirectoryIsDown(func() { hoa.get("/vi/desk").sees("Hôm nay") }) // nobody could give her a code
+
+	const chosen = "gió lùa khe 1"
+	p.staff("lan", commune)
+	n.Accounts.RefreshStaff(t.Context())
+	lan := n.officer(t, "lan")
+	issued := n.officer(t, "quan.tri").get("/vi/desk/staff/id-hoa/reset").fill("/reset").confirmedBy(lan)
+	code := codeText.FindString(issued.text())
+	hoa.get("/vi/desk/reset").fill("/reset", "login", "hoa", "code", code, "new", chosen, "again", chosen)
+	n.triesDesk(t, "hoa", chosen).sees("Hôm nay")
+}

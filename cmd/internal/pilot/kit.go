@@ -43,7 +43,6 @@ Máy chủ ngày đầu / First machine: %s
 Nơi sao lưu ngày đầu / First backups: %s
 Dấu vân tay của tỉnh, để công bố / The province's fingerprint, to publish: %s
 Quản trị viên đầu tiên / First admin: %s
-Mật khẩu đầu / First password: %s
 Cách khôi phục / How to restore: motcua restore KIT (manual/province/restore.md)
 `
 
@@ -193,12 +192,7 @@ func (s *setup) describeKit(dir string) error {
 	if err != nil {
 		return err
 	}
-	text := fmt.Appendf(nil, kitWords, s.Address, s.Backups, g.Charter().Fingerprint(), firstLogin, s.Password)
-	for _, office := range s.Offices {
-		if password := s.SignatoryPasswords[office]; password != "" {
-			text = fmt.Appendf(text, "Người ký duyệt / Signatory %s: %s\n", s.signatoryLogin(office), password)
-		}
-	}
+	text := fmt.Appendf(nil, kitWords, s.Address, s.Backups, g.Charter().Fingerprint(), firstLogin)
 	if err := disk.WriteFile(filepath.Join(dir, "README.txt"), text); err != nil {
 		return err
 	}

@@ -278,7 +278,7 @@ func (s *setup) reportLogin(login, password string) {
 	if password != "" {
 		std.Lang.Sayf(std.Out, "First password:  %s", password)
 	} else {
-		std.Lang.Sayf(std.Out, "First password:  see README.txt in the recovery kit")
+		std.Lang.Sayf(std.Out, "If its password is lost or has expired: motcua account reset %s", login)
 	}
 }
 
@@ -325,6 +325,9 @@ func (s *setup) report(ctx context.Context) error {
 	s.reportDesk(hosted.Offices)
 	s.reportLogin(firstLogin, s.Password)
 	s.reportSignatories()
+	if s.Password != "" {
+		std.Lang.Sayf(std.Out, "First passwords are shown only here, and expire in 14 days.")
+	}
 	if exists(s.Kit) {
 		std.Lang.Sayf(std.Out, "Recovery kit:    %s", s.Kit)
 	}

@@ -95,7 +95,7 @@ func addAccount(ctx context.Context, std cli.Stdio, tool *admin.Client, a direct
 	if err := AddStaffAccount(ctx, std, tool, a, password); err != nil {
 		return err
 	}
-	fmt.Fprintf(std.Out, "%s\nThis password is shown once; its owner chooses another at the first sign-in.\n", password)
+	fmt.Fprintf(std.Out, "%s\nThis password is shown once; its owner chooses another within 14 days.\n", password)
 	return nil
 }
 

@@ -50,6 +50,10 @@ func (auth *Auth) applyPolicy(c *Request, a directory.Account, stage Stage) erro
 		return err
 	}
 
+	if online && auth.Accounts.FirstPasswordExpired(a) {
+		return &Refusal{Code: http.StatusForbidden, Page: ui.Worded(c.Lang, "first_password")}
+	}
+
 	dormant := auth.Accounts.Dormant(a)
 	if dormant && online {
 		days := auth.Accounts.SecurityPolicy().Security().DormantDays
