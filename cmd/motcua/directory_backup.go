@@ -195,10 +195,13 @@ func verifyServerBackup(std cli.Stdio, keyFile, from string) error {
 	if keyFile == "" || from == "" {
 		return cli.Usagef("directory restore --verify: give --from and --recovery-key")
 	}
-	if err := mayRestore(std, keyFile, from); err != nil {
+	made, err := mayRestore(std, keyFile, from)
+	if err != nil {
 		return fmt.Errorf("verify backup: %w", err)
 	}
 	fmt.Fprintln(std.Out, "The backup is whole, and this key opens it.")
+	fmt.Fprintf(std.Out, "It is of %s, %s ago, and lacks every later change of accounts, offices and catalogue.\n",
+		shortTime(made), inOneUnit(time.Since(made)))
 	return nil
 }
 
@@ -207,7 +210,7 @@ func restoreServer(std cli.Stdio, f recoveryFlags, from, name, addr string) (err
 	if left, err := os.ReadDir(*f.dir); err == nil && len(left) > 0 {
 		return fmt.Errorf("directory restore: %s is not empty: name an empty folder", *f.dir)
 	}
-	if err := mayRestore(std, *f.key, from); err != nil {
+	if _, err := mayRestore(std, *f.key, from); err != nil {
 		return fmt.Errorf("directory restore: %w", err)
 	}
 	defer func() {
@@ -248,13 +251,14 @@ func empty(dir string) error {
 	return err
 }
 
-// mayRestore reads the whole backup and holds the key against it, before anything is made.
-func mayRestore(std cli.Stdio, keyFile, from string) error {
+// mayRestore reads the whole backup and holds the key against it, before anything is made. It returns its date.
+func mayRestore(std cli.Stdio, keyFile, from string) (made time.Time, _ error) {
 	key, err := readRecoveryKey(keyFile)
 	if err != nil {
-		return err
+		return made, err
 	}
-	return readThrough(std, from, func(r io.Reader) error {
+
+	err = readThrough(std, from, func(r io.Reader) error {
 		b, err := cluster.ReadBackup(r, key)
 		if err != nil {
 			return err
@@ -263,8 +267,10 @@ func mayRestore(std cli.Stdio, keyFile, from string) error {
 		if err != nil {
 			return err
 		}
+		made = time.UnixMilli(b.Head.Created)
 		return cmp.Or(b.Check(), server.CheckRecoveryKey(g, key))
 	})
+	return made, err
 }
 
 const recoverWarning = `directory recover: this makes the server of %s the only one of the directory.

@@ -53,12 +53,14 @@ func printDrill(std cli.Stdio, r drill.Report, asJSON bool) (err error) {
 		err = cli.PrintJSON(std.Out, r)
 	case !r.Until.IsZero():
 		t := tabwriter.NewWriter(std.Out, 0, 0, 2, ' ', 0)
-		fmt.Fprintf(t, "backup up to\t%s\nrows read\t%d\nsignatures verified\t%d\ndossiers replayed\t%d\n",
-			shortTime(r.Until), r.Rows, r.Signed, r.Dossiers)
+		fmt.Fprintf(t, "backup up to\t%s, %s ago\nlacks\t%s\n", shortTime(r.Until), inOneUnit(r.At.Sub(r.Until)), lacks(r))
+		fmt.Fprintf(t, "rows read\t%d\nsignatures verified\t%d\ndossiers replayed\t%d\n", r.Rows, r.Signed, r.Dossiers)
 		fmt.Fprintf(t, "documents\t%d: %d read, %d missing, %d not streamed yet\ntook\t%s\n",
 			r.Papers, r.Fetched, r.Missing, r.Pending, time.Duration(r.Seconds)*time.Second)
 		if r.Passed && r.Lacking != "" {
 			fmt.Fprintf(t, "The records restore, but the backup LACKS files that the settings name: %s\n", r.Lacking)
+		} else if r.Passed && r.Absent+r.Behind > 0 {
+			fmt.Fprintf(t, "The backup restores, but it LACKS %s. If that stays so, run: motcua doctor\n", lacks(r))
 		} else if r.Passed {
 			fmt.Fprintln(t, "The backup restores. The office's data were not changed.")
 		}
@@ -68,4 +70,15 @@ func printDrill(std cli.Stdio, r drill.Report, asJSON bool) (err error) {
 		return fmt.Errorf("verify backup: %s", r.Problem)
 	}
 	return err
+}
+
+// lacks says what a restore from the backup would lose.
+func lacks(r drill.Report) string {
+	switch {
+	case !r.Compared:
+		return "all work after that time"
+	case r.Absent+r.Behind == 0:
+		return "no dossier, and no action"
+	}
+	return fmt.Sprintf("%d of the office's dossiers, and the latest actions of %d others", r.Absent, r.Behind)
 }

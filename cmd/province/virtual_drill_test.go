@@ -24,6 +24,10 @@ func TestADrillReportsAndAnEarlierTimeComesBack(t *testing.T) {
 		w.process(a, dienAn, act.Accepted, act.StepDone, act.Requested)
 		w.process(a, dienKhanh, act.Received, act.Decided, act.Reported)
 		w.process(a, dienAn, act.Returned)
+		w.touch(dienAn)
+		w.streamed(dienAn)
+		withOne := time.Now()
+		time.Sleep(time.Second)
 
 		open := w.apply(funeral, dienAn, dienAn)
 		w.process(open, dienAn, act.Accepted)
@@ -35,6 +39,10 @@ func TestADrillReportsAndAnEarlierTimeComesBack(t *testing.T) {
 		if r := hold(); !r.Passed || r.Dossiers < 2 || r.Signed < 8 || r.Papers == 0 || r.Fetched != r.Papers {
 			t.Fatalf("%+v", r)
 		}
+		if r := admin[drill.Report](w, string(dienAn), "/drill", drill.Order{At: withOne}); r.Absent != 1 {
+			t.Errorf("the first backup lacks %d dossiers, want 1", r.Absent)
+		}
+
 		papers, _ := filepath.Glob(w.machines[string(dienKhanh)].dir + "/guardian/*/files/*/*")
 		for _, path := range papers {
 			w.fatal(os.Remove(path))
@@ -59,9 +67,13 @@ func TestADrillReportsAndAnEarlierTimeComesBack(t *testing.T) {
 		time.Sleep(time.Second)
 		w.process(open, dienAn, act.StepDone, act.Requested)
 		w.process(open, dienKhanh, act.Received)
+		if r := hold(); !r.Compared || r.Absent+r.Behind > 0 {
+			t.Errorf("the newest backup lacks something: %+v", r)
+		}
+		if r := admin[drill.Report](w, string(dienAn), "/drill", drill.Order{At: then}); r.Absent != 0 || r.Behind != 1 {
+			t.Errorf("the earlier backup lacks %d dossiers and the actions of %d, want 0 and 1", r.Absent, r.Behind)
+		}
 
-		w.touch(dienAn)
-		w.streamed(dienAn)
 		w.burn(dienAn)
 		if out := w.restoreTo(then, dienAn, shares); out.Until.After(then) {
 			t.Errorf("restored %+v, want %v", out, then)

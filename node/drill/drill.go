@@ -23,7 +23,7 @@ import (
 
 // Driller holds the drills of a node. All fields but Options are required.
 type Driller struct {
-	Dir      string // the scratch folder: it is removed before and after each drill
+	Dir      string // the scratch folder: it is emptied before and after each drill, but for "backup"
 	Self     replication.Name
 	Resolver replication.Resolver
 	Keys     upkeep.Keys
@@ -61,7 +61,7 @@ func (d *Driller) holdIfDue(ctx context.Context) error {
 	case record.Last().IsZero():
 		return d.save(ctx, Record{Since: d.Now()})
 	case !record.due(d.Now()):
-		return os.RemoveAll(d.Dir) // a power cut may have left it
+		return d.clear() // a power cut may have left something
 	}
 	_, err := d.hold(ctx, Order{})
 	return err
@@ -112,11 +112,22 @@ func (d *Driller) save(ctx context.Context, r Record) error {
 	return d.Store.UpdateEvenIfFull(ctx, func(t *store.Tx) error { return t.Set(recordName, b) })
 }
 
+// clear empties the scratch folder, but for the streamer's part.
+func (d *Driller) clear() (err error) {
+	entries, _ := os.ReadDir(d.Dir) // it may not be there
+	for _, e := range entries {
+		if e.Name() != "backup" {
+			err = errors.Join(err, os.RemoveAll(filepath.Join(d.Dir, e.Name())))
+		}
+	}
+	return err
+}
+
 func (d *Driller) restore(ctx context.Context, o Order, r *Report) error {
-	if err := errors.Join(os.RemoveAll(d.Dir), os.MkdirAll(d.Dir, 0o700)); err != nil {
+	if err := errors.Join(d.clear(), os.MkdirAll(d.Dir, 0o700)); err != nil {
 		return fmt.Errorf("make scratch folder: %w", err)
 	}
-	defer os.RemoveAll(d.Dir)
+	defer d.clear()
 	into := guardian.Opening{
 		Dir: d.Dir, Store: filepath.Join(d.Dir, "store"), Self: d.Self, Resolver: d.Resolver, Options: d.Options,
 	}
@@ -128,6 +139,9 @@ func (d *Driller) restore(ctx context.Context, o Order, r *Report) error {
 	papers, err := r.Examine(ctx, into.Store, into.Options, d.Keys)
 	if err != nil {
 		return err
+	}
+	if err := r.compare(ctx, d.Store, into.Store, into.Options); err != nil {
+		return fmt.Errorf("compare backup with the office: %w", err)
 	}
 	return d.checkPapers(ctx, papers, o.AllPapers, r)
 }

@@ -27,6 +27,11 @@ type Report struct {
 	Pending int `json:"papers_pending"`
 	// Lacking lists the files that the settings name and the backup does not have. The records pass without them.
 	Lacking string `json:"lacking,omitempty"`
+	// Compared tells that the backup was held against the running office. Absent are the dossiers that only the office
+	// has, and Behind those of which the backup lacks the latest actions.
+	Compared bool `json:"compared,omitempty"`
+	Absent   int  `json:"dossiers_absent,omitempty"`
+	Behind   int  `json:"dossiers_behind,omitempty"`
 }
 
 // Record is what a node remembers of its drills.

@@ -1,6 +1,7 @@
 package guardian
 
 import (
+	"cmp"
 	"errors"
 	"os"
 	"path/filepath"
@@ -77,7 +78,7 @@ func (s *Streamer) goesOn(st state) (bool, error) {
 
 // beginning tells whether the next segment of a stream is its first, or is cut by comparing with the first.
 func (s *Streamer) beginning(st state) bool {
-	_, err := os.Stat(s.path(firstFile))
+	_, err := os.Stat(s.scratch(firstFile))
 	return st.Start != nil && (st.Head.Number == 0 || st.Head.Number == 1 && err == nil)
 }
 
@@ -97,7 +98,7 @@ func (s *Streamer) dropWaiting(st state) error {
 		return err
 	}
 
-	if err := errors.Join(s.remove(segmentFile), s.remove(firstFile), s.remove(proofFolder)); err != nil {
+	if err := errors.Join(s.remove(segmentFile), s.dropFirst(), os.RemoveAll(s.scratch(proofFolder))); err != nil {
 		return err
 	}
 	s.droppedAt = done
@@ -107,6 +108,12 @@ func (s *Streamer) dropWaiting(st state) error {
 func (s *Streamer) path(name string) string { return filepath.Join(s.cfg.Dir, name) }
 
 func (s *Streamer) remove(name string) error { return os.RemoveAll(s.path(name)) }
+
+func (s *Streamer) scratch(name string) string {
+	return filepath.Join(cmp.Or(s.cfg.Scratch, s.cfg.Dir), name)
+}
+
+func (s *Streamer) dropFirst() error { return os.RemoveAll(s.scratch(firstFile)) }
 
 // announce notes the second stream in the state of the present one, before a record of it leaves for their common
 // guardian. Otherwise the folder would take itself for an old copy.

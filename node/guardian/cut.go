@@ -79,7 +79,7 @@ func (s *Streamer) signer() digest.Digest { return s.cfg.Ring.Now().Sign.Public(
 // cut makes the next segment of what was written since the last, false if there is nothing.
 func (s *Streamer) cut(ctx context.Context, st *state) (bool, error) {
 	if s.cfg.Store.Unchanged(st.Until) {
-		return false, s.remove(firstFile)
+		return false, s.dropFirst()
 	}
 	done, err := s.rewrites()
 	if err != nil {
@@ -93,7 +93,7 @@ func (s *Streamer) cut(ctx context.Context, st *state) (bool, error) {
 	rand.Read(seg.Salt[:])
 	d, err := s.write(ctx, *st, &seg)
 	if seg.Number == 2 && errors.Is(blame(err), ErrBroken) { // the disk has damaged the first
-		return false, cmp.Or(s.remove(firstFile), errNewer)
+		return false, cmp.Or(s.dropFirst(), errNewer)
 	}
 	if err != nil {
 		return false, err
@@ -102,7 +102,7 @@ func (s *Streamer) cut(ctx context.Context, st *state) (bool, error) {
 		return false, cmp.Or(err, errNewer)
 	}
 	if d.rows == 0 {
-		return false, s.remove(firstFile)
+		return false, s.dropFirst()
 	}
 
 	r, err := sign(s.cfg.Ring.Now().Sign, guardian.SegmentLabel, seg)
@@ -182,7 +182,7 @@ func (s *Streamer) dump(ctx context.Context, w io.Writer, st state) (until uint6
 		return s.cfg.Store.Dump(ctx, w, st.Until)
 	}
 
-	f, first, err := openSegment(s.path(firstFile), st.Key, guardian.Segment{Number: 1, Salt: s.firstOf(st).Salt})
+	f, first, err := openSegment(s.scratch(firstFile), st.Key, guardian.Segment{Number: 1, Salt: s.firstOf(st).Salt})
 	if err != nil {
 		return 0, 0, err
 	}

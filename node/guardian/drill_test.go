@@ -25,8 +25,8 @@ func (o *office) morning(day int) drill.Record {
 	ctx, cancel := context.WithTimeout(o.w.t.Context(), 65*time.Minute)
 	defer cancel()
 	job.Run(ctx, d.Log, d.Jobs()...)
-	if _, err := os.Stat(d.Dir); err == nil {
-		o.w.t.Error("the scratch folder is left")
+	if left, _ := os.ReadDir(d.Dir); len(left) > 0 {
+		o.w.t.Errorf("the scratch folder has %v", left)
 	}
 	r, err := drill.RecordOf(o.store)
 	o.w.fatal(err)

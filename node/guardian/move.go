@@ -68,6 +68,7 @@ func (s *Streamer) mover() *Streamer {
 	cfg := s.cfg
 	cfg.Dir, cfg.Wanted, cfg.Before = filepath.Join(cfg.Dir, moveFolder), nil, nil
 	cfg.Current = nil
+	cfg.Scratch = s.scratch(moveFolder)
 	cfg.Guardians = func() []replication.Name { return []replication.Name{s.movingTo()} }
 	return &Streamer{visiting: newTurn(), forgetting: newTurn(), cfg: cfg, log: s.log, well: time.Now(), found: s.found}
 }
@@ -214,7 +215,7 @@ func (s *Streamer) endMove(ctx context.Context, arrived bool) error {
 		s.keepPatience()
 		s.anew.Store(false)
 		moved := renameIfThere(s.next.path(firstNote), s.path(firstNote))
-		if err := errors.Join(moved, s.remove(segmentFile), s.remove(firstFile)); err != nil {
+		if err := errors.Join(moved, s.remove(segmentFile), s.dropFirst()); err != nil {
 			return err
 		}
 
@@ -223,7 +224,8 @@ func (s *Streamer) endMove(ctx context.Context, arrived bool) error {
 			time.Sleep(time.Second)
 		}
 	}
-	if err := errors.Join(os.RemoveAll(s.next.cfg.Dir), disk.SyncDir(s.cfg.Dir)); err != nil {
+	err = errors.Join(os.RemoveAll(s.next.cfg.Scratch), os.RemoveAll(s.next.cfg.Dir), disk.SyncDir(s.cfg.Dir))
+	if err != nil {
 		return err
 	}
 	s.setTarget("")

@@ -15,10 +15,9 @@ import (
 	"motcua/replication/guardian"
 )
 
-// These are in the [Config.Dir].
 const (
-	proofFolder = "proof"  // the segments that are being read back
-	provedFile  = "proved" // the point up to which a stream has read back whole
+	proofFolder = "proof"  // the segments that are being read back; in [Config.Scratch]
+	provedFile  = "proved" // the point up to which a stream has read back whole; in [Config.Dir]
 )
 
 var errDamaged = errors.New(
@@ -62,7 +61,7 @@ func (r *recall) readThrough(ctx context.Context) error {
 	}
 
 	note, _ := os.ReadFile(r.s.path(provedFile)) // without it, all are read
-	from := Source{Dir: r.s.path(proofFolder)}
+	from := Source{Dir: r.s.scratch(proofFolder)}
 	if err := os.MkdirAll(from.Dir, 0o700); err != nil {
 		return err
 	}

@@ -209,9 +209,9 @@ func isDenial(err error, why guardian.Denial) bool {
 
 func (s *Streamer) advance(st *state) (err error) {
 	if st.Head.Number == 0 {
-		err = renameIfThere(s.path(segmentFile), s.path(firstFile))
+		err = errors.Join(os.MkdirAll(s.scratch(""), 0o700), renameIfThere(s.path(segmentFile), s.scratch(firstFile)))
 	} else {
-		err = errors.Join(os.WriteFile(s.path(segmentFile), nil, 0o600), s.remove(firstFile))
+		err = errors.Join(os.WriteFile(s.path(segmentFile), nil, 0o600), s.dropFirst())
 	}
 	if err != nil {
 		return err

@@ -81,7 +81,7 @@ func (s state) newest() int64 { return max(s.Newest, s.Head.Made) }
 const (
 	stateFile   = "state"
 	segmentFile = "segment" // the one that waits
-	firstFile   = "first"   // the first, from its arrival until that of the second
+	firstFile   = "first"   // the first, from its arrival until that of the second; in [Config.Scratch]
 	firstNote   = "first.json"
 )
 

@@ -93,6 +93,8 @@ type Config struct {
 	Restart func(ctx context.Context, prepare func() bool) bool
 	// RolledBack is when the data were returned to an earlier state on purpose. No backup up to then is replayed.
 	RolledBack time.Time
+	// Scratch is the folder for copies of segments that have arrived, on the file system of Dir. Default: Dir.
+	Scratch string
 }
 
 // Streamer streams this node's backup. It is safe for concurrent use.

@@ -89,7 +89,8 @@ func (n *folder) openBackups(l *link.Link, o *office.Office) (backups, error) {
 	own, err := guardian.New(guardian.Config{
 		Dir: n.path(backupFolder), Self: n.self(), Ring: n.ring, Link: l, Guardians: g.guardians, Key: key,
 		Store: n.store, Blobs: n.blobs, Now: n.cfg.Now, Log: n.log, PutBack: putBack,
-		Former: func() []replication.Name { return g.everGuarding(n.enrolment.Office) }, Local: others,
+		Scratch: filepath.Join(n.path(drillFolder), backupFolder),
+		Former:  func() []replication.Name { return g.everGuarding(n.enrolment.Office) }, Local: others,
 		Closed: func() ([]guardian.Closed, error) { return n.closedBefore(o, g) }, Rewrites: n.rewrites,
 		Via: g.via, Wanted: g.wanted, Before: n.copySettings, Current: o.Auditor.EndDoubt, RolledBack: n.rolledBack(),
 		Admit: func(ctx context.Context) error {

@@ -22,7 +22,8 @@ import (
 	"motcua/node/store"
 )
 
-// drillFolder is scratch.
+// drillFolder is scratch, also of the backup. Release 0.6 empties it within hours of its start, so after going back
+// no segment stays that would outlive a destruction.
 const drillFolder = "drill"
 
 func (n *folder) newDriller(o *office.Office, backup *guardian.Streamer) *drill.Driller {

@@ -29,7 +29,6 @@ var (
 	ofTheMachine = []string{
 		primaryFile, ownFolder, "update", "drill", "restore", "backup/segment", "spool/in", "clock.json", "log",
 		"lost+found", "identity.pem.spare", "enrolment.spare", "backup/move/segment", "backup/replay", "backup/ahead",
-		"backup/first", "backup/proof", "backup/move/first", "backup/move/proof",
 	}
 	// seldom are large, and hold what belongs to others. They are looked through once in seldomEvery.
 	seldom = []string{"guardian", "relay", "formfiles"}
