@@ -1,7 +1,7 @@
 // Package card holds the summaries of procedures: what lists, headings and the search say of each. It is pure.
 //
 // A [Card] gives a procedure an everyday name and one sentence, and says how much of it is done online. A procedure
-// works without one. A [Listed] entry is information only: no dossier of it can be filed.
+// works without one. A [Listed] entry has no terms: the office that receives it enters them.
 //
 // Both travel in ten annexes, "cards_0" to "cards_9", because one annex is too small for a whole catalogue. The last
 // digit of a code names its annex, so a card stays where it is when its procedure changes name, field or office.
