@@ -37,7 +37,7 @@ func stepsOf(page string) (all []step) {
 
 const (
 	firstDayPage = "../../deploy/manual/start/first-day.md"
-	ceremonyPage = "../../deploy/manual/province/ceremony.md"
+	ceremonyPage = "../../deploy/manual/reference/ceremony.md"
 	ownMachine   = "\n## An office with its own machine"
 )
 

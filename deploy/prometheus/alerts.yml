@@ -1,5 +1,5 @@
 # Made by: motcua province alerts
-# The remedies in full: manual/province/troubleshooting.md
+# See manual/province/monitoring.md
 groups:
   - name: motcua
     rules:

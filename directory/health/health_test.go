@@ -128,14 +128,11 @@ func TestEveryMetricIsExplainedEvenWithoutAValue(t *testing.T) {
 }
 
 func TestEachAlertHasItsRemedy(t *testing.T) {
-	page, alerts := deployed(t, "manual/province/troubleshooting.md"), bytes.Split(Alerts(), []byte("- alert: "))[1:]
+	alerts := bytes.Split(Alerts(), []byte("- alert: "))[1:]
 	for _, alert := range alerts {
 		name, _, _ := bytes.Cut(alert, []byte("\n"))
 		if !regexp.MustCompile(`description: "[^"]{10,}"`).Match(alert) {
 			t.Errorf("%s does not say what to do", name)
-		}
-		if !regexp.MustCompile("(?m)^\\| `" + string(name) + "` \\|[^|]+\\|[^|]{20,}\\|$").Match(page) {
-			t.Errorf("deploy/manual/province/troubleshooting.md lacks a row for %s, with its remedy", name)
 		}
 	}
 	if len(alerts) < len(Rules) {

@@ -53,7 +53,7 @@ func (p Province) Metrics() []byte {
 // Alerts are the Rules as a rule file of Prometheus.
 func Alerts() []byte {
 	b := bytes.NewBufferString("# Made by: motcua province alerts\n" +
-		"# The remedies in full: manual/province/troubleshooting.md\n" +
+		"# See manual/province/monitoring.md\n" +
 		"groups:\n  - name: motcua\n    rules:\n")
 	alert := func(r Rule, expr, who string) {
 		severity := map[Grade]string{Wrong: "critical", Doubt: "warning"}[r.Grade]
