@@ -12,8 +12,8 @@ import (
 	"motcua/directory"
 )
 
-// Listed is a procedure that is published as information. Either only its name is known, and people ask at a desk
-// of its level; or a vertical agency handles it.
+// Listed is a procedure that is published without terms. Either only its name is known, and the office that receives
+// it enters the rest; or a vertical agency handles it.
 type Listed struct {
 	// Code is the national code. Where none is known it is "L." and six digits that no other entry has.
 	Code  string            `json:"code"`

@@ -7,7 +7,7 @@ type Service struct {
 	Free, Interlinked   bool
 	// Elsewhere says which system handles it, if that is not the province's.
 	Elsewhere Link
-	// Listed is set for what is published as information and cannot be filed here.
+	// Listed is set for what is published without terms.
 	Listed bool
 	// FreeInTime tells that only who applies late pays.
 	FreeInTime bool
