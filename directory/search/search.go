@@ -144,7 +144,7 @@ func (ix *Index) answer(words []word, field string) (r Result) {
 	docs := ranked(matches[:len(ix.procedures)], outside)
 	fits, onlyTopics := match.fits, false
 	if r.Topics, onlyTopics = ix.topicsOf(repaired); onlyTopics {
-		fits = match.named
+		fits = func(m match) bool { return m.named() && m.sure() }
 	}
 	fit := slices.ContainsFunc(docs[:min(len(docs), nearest)], func(doc int) bool { return fits(matches[doc]) })
 	lead := behind

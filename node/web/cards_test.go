@@ -156,6 +156,6 @@ func TestTheCounterTicksOnlyWhatIsClear(t *testing.T) {
 
 	b.enter("q", "Giải quyết chế độ mai táng phí đối với dân công hỏa tuyến")
 	b.holds("procedure", "").sees("dân công hỏa tuyến tham gia", unlisted)
-	b.enter("q", "mai táng").holds("procedure", "").sees("cựu chiến binh", unlisted)
+	b.enter("q", "trợ cấp").holds("procedure", "").sees("Thủ tục tìm thấy", unlisted)
 	b.enter("q", "mai táng phí đối với cựu chiến binh").holds("procedure", "2.002307").sees(unlisted)
 }
