@@ -74,6 +74,7 @@ type onSiteOffice struct {
 	pilot        *plainPilot
 	data, portal string
 	serving      []string // the command that starts it
+	ready        string   // what that prints once it serves
 	stop         func(os.Signal)
 }
 
@@ -85,6 +86,7 @@ func (p *plainPilot) addOnSite(office string) *onSiteOffice {
 	o := &onSiteOffice{
 		pilot: p, serving: []string{"setup", "serve", "--lang", "en", "--data", p.dir + "/" + office},
 		data: firstMatch(p.t, `--data (\S+)`, command), portal: "https://" + firstMatch(p.t, `--https (\S+)`, command),
+		ready: pilotServes,
 	}
 	p.onSite = map[string]string{office: o.portal}
 	o.switchOn()
@@ -92,7 +94,7 @@ func (p *plainPilot) addOnSite(office string) *onSiteOffice {
 }
 
 func (o *onSiteOffice) switchOn() {
-	_, o.stop = o.pilot.runUntil(pilotServes, o.serving...)
+	_, o.stop = o.pilot.runUntil(o.ready, o.serving...)
 	o.pilot.awaitPortal(o.portal)
 }
 
