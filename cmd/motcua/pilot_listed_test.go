@@ -56,7 +56,8 @@ func TestAForeignFirmGetsAListedLicence(t *testing.T) {
 
 // findsTheLicence returns the address of its page.
 func (u user) findsTheLicence() string {
-	u.open(u.portal + "/en/procedures/2.000063")
+	u.open(u.portal + "/en/search?q=representative+office")
+	u.open(u.eval(`document.querySelector('main a[href$="/2.000063"]').href`))
 	u.sees("The office will tell you what is missing", "The office tells you on accepting")
 	u.checksPage("listed")
 	return u.eval("location.href")
