@@ -9,6 +9,7 @@ import (
 	"fmt"
 	"os"
 	"os/exec"
+	"path"
 	"path/filepath"
 	"regexp"
 	"slices"
@@ -18,7 +19,9 @@ import (
 	"time"
 
 	"motcua/cmd/admin"
+	"motcua/cmd/bench/census"
 	"motcua/crypto/testdata/testenv"
+	"motcua/directory"
 	raftcommand "motcua/directory/command"
 	"motcua/directory/server"
 )
@@ -67,6 +70,7 @@ func TestAnUpgradedPilotWorksForThreeDaysAndGoesBack(t *testing.T) {
 	u.startDay(current, 4)
 	u.returnAll()
 	u.finishUpgrade()
+	u.noteCertifications()
 	u.checkRecords()
 	u.earlierReleaseIsRefused()
 }
@@ -330,6 +334,24 @@ func (u *wayBack) finishUpgrade() {
 	u.must("directory", "finish-upgrade", "--data", u.directory)
 	if s := u.directoryStatus(); s.Level != raftcommand.Level || !s.WayBackUntil.IsZero() {
 		u.t.Errorf("level = %d with a way back until %v, want %d and none", s.Level, s.WayBackUntil, raftcommand.Level)
+	}
+}
+
+// noteCertifications tells the census of the dossiers that were not filed online: one for each certified copy.
+func (u *wayBack) noteCertifications() {
+	filed := len(u.said.Handed)
+	all := u.records()
+	for place, value := range all {
+		dossier, isAlias := strings.CutSuffix(place, ".submission_code")
+		if alias, _ := value.(string); isAlias && u.said.Accepted[alias] == "" {
+			office := directory.OfficeCode(strings.Fields(place)[0])
+			u.said.Handed = append(u.said.Handed, census.Handed{Alias: alias, Portal: office, Office: office})
+			u.said.Accepted[alias] = path.Base(dossier)
+		}
+	}
+
+	if got, want := len(u.said.Handed)-filed, len(u.certified[u.early])+len(u.certified[u.late]); got != want {
+		u.t.Errorf("dossiers of certifications = %d, want %d", got, want)
 	}
 }
 
