@@ -280,6 +280,6 @@ func (r *Replica) Calendar() (directory.Calendar, bool) {
 
 // IsMember tells whether a name is that of a directory server.
 func (r *Replica) IsMember(name replication.Name) bool {
-	_, ok := directory.MemberNamed(r.Members(), string(name))
+	_, ok := directory.MemberNamed(r.now.Load().e.Members, string(name))
 	return ok
 }

@@ -30,9 +30,7 @@ func (n *Server) Reach() (up, known int) {
 
 // DirectoryInReach tells whether a server of the directory answers at present. It goes by the open connections,
 // because gossip takes minutes to notice an outage.
-func (n *Server) DirectoryInReach() bool {
-	return slices.ContainsFunc(n.link.Connected(), n.replica.IsMember)
-}
+func (n *Server) DirectoryInReach() bool { return n.link.ConnectedToAny(n.replica.IsMember) }
 
 // isOutage tells whether an error only says that this node is offline.
 func (n *Server) isOutage(err error) bool {

@@ -275,7 +275,18 @@ func (l *Link) Recheck() {
 }
 
 // Connected lists the known peers with an open connection, in order.
-func (l *Link) Connected() []replication.Name { return l.namesOf(l.pool.keys()) }
+func (l *Link) Connected() []replication.Name { return l.namesOf(l.pool.appendKeys(nil)) }
+
+// ConnectedToAny tells whether a connection is open to a peer that is wanted. It is cheap enough for every page.
+func (l *Link) ConnectedToAny(wanted func(replication.Name) bool) bool {
+	var usual [32]digest.Digest
+	for _, id := range l.pool.appendKeys(usual[:0]) {
+		if p, err := l.cfg.Resolver.Identify(id); err == nil && wanted(p.Name) {
+			return true
+		}
+	}
+	return false
+}
 
 // TurnedAway returns the peers that said, when they were last dialled, that this machine's key is revoked.
 func (l *Link) TurnedAway() []replication.Name {

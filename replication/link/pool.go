@@ -1,7 +1,6 @@
 package link
 
 import (
-	"maps"
 	"slices"
 	"sync"
 	"time"
@@ -79,11 +78,16 @@ func (p *pool) all() []*conn {
 	return all
 }
 
-// keys lists the keys to which a connection is open.
-func (p *pool) keys() []digest.Digest {
+// appendKeys appends the keys to which a connection is open.
+func (p *pool) appendKeys(keys []digest.Digest) []digest.Digest {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	return slices.Collect(maps.Keys(p.conns))
+
+	keys = slices.Grow(keys, len(p.conns))
+	for id := range p.conns {
+		keys = append(keys, id)
+	}
+	return keys
 }
 
 func (p *pool) setStays(ids map[digest.Digest]bool) {
