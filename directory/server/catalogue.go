@@ -80,7 +80,7 @@ func (s *publicAdmin) publish(ctx context.Context, p Publication) (out Published
 		if err := checkFiles(r, &all); err != nil {
 			return err
 		}
-		if err := state.CheckVersions(r, all.Procedures); err != nil {
+		if err := checkVersions(r, all.Procedures); err != nil {
 			return err
 		}
 		return state.FitsEdition(r, &all)
@@ -200,4 +200,25 @@ func (s *publicAdmin) sendEdition(w http.ResponseWriter, _ *http.Request) {
 	}
 	w.Header().Set("Content-Type", "application/octet-stream")
 	w.Write(b)
+}
+
+// checkVersions refuses a version that the tables lack, if its number may have been given before the last recovery.
+func checkVersions(r state.Reader, versions []directory.Procedure) error {
+	floor, err := state.VersionFloor(r)
+	if err != nil {
+		return err
+	}
+
+	for _, p := range versions {
+		published, err := state.HasVersion(r, p.Code, p.Version)
+		if err != nil {
+			return err
+		}
+		if !published && p.Version <= floor {
+			return directory.Errorf("publish", directory.Conflict,
+				"version %d of %s may have been published before the directory was restored: prepare the publication "+
+					"again with this release, which numbers it above %d", p.Version, p.Code, floor)
+		}
+	}
+	return nil
 }

@@ -133,23 +133,8 @@ func VersionFloor(r Reader) (uint32, error) {
 	return edition.VersionFloor(base / versionsAnEpoch), err
 }
 
-// CheckVersions refuses a version that the tables lack, if its number may have been given before the last recovery.
-func CheckVersions(r Reader, versions []directory.Procedure) error {
-	floor, err := VersionFloor(r)
-	if err != nil {
-		return err
-	}
-
-	for _, p := range versions {
-		published, err := versionBytes(r, p.Code, p.Version)
-		if err != nil {
-			return err
-		}
-		if published == nil && p.Version <= floor {
-			return directory.Errorf("publish", directory.Conflict,
-				"version %d of %s may have been published before the directory was restored: prepare the publication "+
-					"again with this release, which numbers it above %d", p.Version, p.Code, floor)
-		}
-	}
-	return nil
+// HasVersion tells whether the tables have a version of a procedure.
+func HasVersion(r Reader, code string, version uint32) (bool, error) {
+	published, err := versionBytes(r, code, version)
+	return published != nil, err
 }
