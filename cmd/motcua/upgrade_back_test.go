@@ -123,9 +123,10 @@ func (u *wayBack) startWardOffline(program string, day int) {
 	u.ward.switchOn()
 	u.signInAgain(u.late)
 
-	if staff := u.late.staff; staff.finds("/desk/numbers/check") {
-		staff.fill("/check", "say", "agrees")
+	if !u.late.staff.finds("/desk/numbers/check") {
+		u.t.Fatal("after an offline start, the desk does not ask about its last numbers")
 	}
+	u.late.staff.fill("/check", "say", "agrees")
 }
 
 // connectWard starts the pilot's machine.

@@ -174,4 +174,5 @@ func (th *theft) tryOtherRoles() {
 	})}
 	th.speak("enrol/1", enrol, 1)
 	th.speak("enrol/2", enrol, 1)
+	th.speak("enrol/3", enrol, 1)
 }
