@@ -1,4 +1,4 @@
-package inbox
+package intake_test
 
 import (
 	"reflect"
@@ -6,6 +6,7 @@ import (
 
 	"motcua/directory"
 	"motcua/directory/card"
+	"motcua/node/internal/casework/inbox"
 )
 
 func TestTheShareIsOfAllOwnProceduresAndCountsOnlyWhatIsTaken(t *testing.T) {
@@ -22,7 +23,7 @@ func TestTheShareIsOfAllOwnProceduresAndCountsOnlyWhatIsTaken(t *testing.T) {
 	full := []directory.Procedure{{Code: "1.000001"}, {Code: refused}}
 	entries := append(cards.Listed(full), card.Listed{Code: "1.000005", Agency: "police"})
 
-	got := Share(cards, full, entries, func(code string) bool { return code != refused })
+	got := inbox.Share(cards, full, entries, func(code string) bool { return code != refused })
 	if want := (card.Share{Procedures: 4, Whole: 2, Unknown: 1, Why: map[card.Why]int{}}); !reflect.DeepEqual(got, want) {
 		t.Errorf("share = %+v, want %+v", got, want)
 	}
