@@ -157,6 +157,34 @@ func TestAWaitingFilingIsAcceptedUnderTheProcedureThatTheEditorPublishes(t *test
 	applicant.get("/vi/dossiers/"+alias).sees("09/12/2026", "don.pdf")
 }
 
+func TestNobodyAcceptsUnderTermsThatThePageHasNotShown(t *testing.T) {
+	t.Parallel()
+	p, applicant, clerk := listedProvince(t, tradeOffice)
+	p.staff("ct", tradeOffice)
+	p.staff("nam", theCentre)
+	department, colleague := p.nodes[tradeOffice].officer(t, "ct"), p.nodes[theCentre].officer(t, "nam")
+	enters := func(amount string) {
+		colleague.get("/vi/desk/counter/enter?code=" + officeLicence)
+		colleague.enter(append(slices.Clone(licenceTerms), "amount", amount)...).sees()
+	}
+
+	first := applicant.filesListed(officeLicence, tradeOffice)
+	department.get("/vi/desk/submissions/" + first).sees("gửi quyết định công bố").omits("cấp mã hồ sơ").inventsNothing()
+
+	for alias, officer := range map[string]*browser{
+		first: department, applicant.filesListed(officeLicence, tradeOffice): clerk,
+	} {
+		enters("200.000")
+		officer.get("/vi/desk/submissions/"+alias).sees("200.000", "10 ngày làm việc")
+		enters("900.000")
+		officer.fill("/accept").sees("Chưa tiếp nhận", "900.000")
+		applicant.get("/vi/dossiers/" + alias).sees().omits("900.000")
+
+		officer.fill("/accept").sees("Đã tiếp nhận")
+		applicant.get("/vi/dossiers/" + alias).sees("900.000")
+	}
+}
+
 func TestALoneWardTakesItsOwnListedProcedures(t *testing.T) {
 	t.Parallel()
 	_, applicant, clerk := onlyOffice(t, firstWard, centre.InboxAt(""))

@@ -38,8 +38,9 @@ type Acceptance struct {
 	Due          *ui.Due // the due date if it is accepted now
 
 	// Of a listed procedure: the page on which its terms are entered, and those that it would be accepted under.
-	Enter string
-	Terms []ui.Row
+	Enter   string
+	Terms   []ui.Row
+	Version uint32
 }
 
 // LacksTerms tells that the terms must be entered before the acceptance.

@@ -7,9 +7,11 @@ import (
 	"motcua/directory"
 	"motcua/node/dossier"
 	"motcua/node/internal/casework/inbox"
+	"motcua/node/internal/catalogue/local"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
 	"motcua/node/internal/ui/present"
+	"motcua/node/peer"
 	"motcua/node/premises"
 	"motcua/node/store"
 	"motcua/node/text"
@@ -31,6 +33,10 @@ type Inboxed struct {
 	Action, Back   string
 	Groups         []ui.Group
 	Files          []ui.Download
+
+	// Of a listed procedure: the terms that the centre would accept it under.
+	Terms   []ui.Row
+	Version uint32
 }
 
 func (Inboxed) PageFile() string               { return "inboxed" }
@@ -113,8 +119,20 @@ func (h *inboxPages) show(c *site.Request, a directory.Account, found store.Row)
 		page.Barred = c.In(why.Message)
 	} else if v.Summary().Phase.Asked() {
 		page.Barred = c.Lang.T("inbox.asked")
+	} else if found.ProcVersion == local.Unentered {
+		page.addTerms(c, h.inbox.Asker, &found)
 	}
 	return c.Show(page)
+}
+
+// addTerms shows the terms of a listed procedure, or says who must enter them.
+func (p *Inboxed) addTerms(c *site.Request, asker *peer.Asker, found *store.Row) {
+	terms, has := termsAt(c, asker, found.Root, found.Procedure)
+	if !has {
+		p.Barred = c.Lang.T("inbox.unentered", p.Centre)
+		return
+	}
+	p.Terms, p.Version = present.EnteredRows(c, &terms), terms.Version
 }
 
 func (h *inboxPages) file(c *site.Request, a directory.Account) error {
@@ -139,6 +157,9 @@ func (h *inboxPages) accept(c *site.Request, a directory.Account, found store.Ro
 	v, err := c.Post()
 	if err != nil {
 		return err
+	}
+	if found.Kind == store.RowSubmission && termsChanged(c, h.inbox.Asker, found.Root, found.Procedure, v) {
+		return c.RedirectDone(submissionPath(found.Alias), "terms_since")
 	}
 
 	_, err = h.inbox.Accept(c.R.Context(), a, found, c.Token(a, v))

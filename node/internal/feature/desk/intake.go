@@ -3,6 +3,7 @@ package desk
 import (
 	"cmp"
 	"errors"
+	"fmt"
 	"net/http"
 	"net/url"
 	"strconv"
@@ -20,6 +21,7 @@ import (
 	"motcua/node/internal/ui"
 	"motcua/node/internal/ui/present"
 	"motcua/node/office"
+	"motcua/node/peer"
 	"motcua/node/view"
 )
 
@@ -99,20 +101,38 @@ func addEnteredTerms(c *site.Request, v *view.Dossier, out *Acceptance) {
 	}
 	out.Enter = c.Base() + "/desk/counter/enter?" + url.Values{"code": {v.ProcCode}, "submission": {v.Alias}}.Encode()
 
-	memory := localmemory.Memory{Premises: c.Routes.Premises}
-	filed, err := memory.WithTerms(dossier.Submission{Procedure: v.ProcCode, ProcVersion: v.ProcVersion})
-	if err != nil {
+	p, has := termsAt(c, nil, string(c.Here), v.ProcCode)
+	if !has {
 		return
 	}
-	if filed.Local == nil { // the catalogue has it by now
-		out.Enter = ""
-	}
 
-	p, _ := memory.Catalogue.Procedure(filed.Procedure, filed.ProcVersion)
-	out.Terms = present.EnteredRows(c, &p)
-	if due, why, err := memory.Due(c.Now(), p.Limit); err == nil && filed.Local != nil {
+	out.Terms, out.Version = present.EnteredRows(c, &p), p.Version
+	if !local.IsVersion(p.Version) { // the catalogue has it by now
+		out.Enter = ""
+	} else if due, why, err := c.Routes.Premises.Due(c.Now(), p.Limit); err == nil {
 		out.Due = c.Due(due, present.ExplainDue(c.Lang, due, why), false)
 	}
+}
+
+// termsAt returns the procedure under which an office would accept a filing without terms today, false for none.
+// Only another office needs the asker.
+func termsAt(c *site.Request, asker *peer.Asker, office, code string) (directory.Procedure, bool) {
+	memory := localmemory.Memory{Premises: c.Routes.Premises, Asker: asker}
+	if p, inForce := memory.Catalogue.Current(code, c.Date()); inForce {
+		return p, true
+	}
+
+	r, has := memory.Of(c.R.Context(), office, code)
+	return r.Entry.Procedure(), has
+}
+
+// termsChanged tells whether an office would accept under other terms than the officer's page has shown.
+func termsChanged(c *site.Request, asker *peer.Asker, office, code string, posted url.Values) bool {
+	if !posted.Has("terms") {
+		return false
+	}
+	p, _ := termsAt(c, asker, office, code)
+	return posted.Get("terms") != fmt.Sprint(p.Version)
 }
 
 func (h *intakePages) askRefusal(c *site.Request, a directory.Account, v view.Dossier) error {
@@ -138,8 +158,8 @@ func (h *intakePages) accept(c *site.Request, a directory.Account) error {
 	if err != nil {
 		return err
 	}
-	if h.correctedSince(c, a, v) {
-		return c.RedirectDone(submissionPath(c.R.PathValue("code")), "corrected_since")
+	if notice := h.changedSince(c, a, v); notice != "" {
+		return c.RedirectDone(submissionPath(c.R.PathValue("code")), notice)
 	}
 	code, err := h.acceptConfirmed(c, a, v)
 	if errors.Is(err, account.ErrAsked) {
@@ -202,8 +222,8 @@ func (h *intakePages) refuse(c *site.Request, a directory.Account) error {
 	if err != nil {
 		return err
 	}
-	if h.correctedSince(c, a, v) {
-		return c.RedirectDone(submissionPath(c.R.PathValue("code")), "corrected_since")
+	if notice := h.changedSince(c, a, v); notice != "" {
+		return c.RedirectDone(submissionPath(c.R.PathValue("code")), notice)
 	}
 	reason := WithGround(v, site.Multiline(v, "reason"))
 	if reason == "" {
@@ -267,8 +287,16 @@ func revisions(v view.Dossier) (n int) {
 	return n
 }
 
-// correctedSince tells whether the applicant has corrected a submission since the officer's page of it was shown.
-func (h *intakePages) correctedSince(c *site.Request, a directory.Account, v url.Values) bool {
+// changedSince names what has changed in a submission since the officer's page of it was shown, "" for nothing.
+func (h *intakePages) changedSince(c *site.Request, a directory.Account, v url.Values) (notice string) {
 	s, err := h.desk.Submission(c.R.Context(), a, c.R.PathValue("code"))
-	return err == nil && v.Has("revisions") && v.Get("revisions") != strconv.Itoa(revisions(s))
+	switch {
+	case err != nil:
+		return ""
+	case v.Has("revisions") && v.Get("revisions") != strconv.Itoa(revisions(s)):
+		return "corrected_since"
+	case termsChanged(c, nil, string(c.Here), s.ProcCode, v):
+		return "terms_since"
+	}
+	return ""
 }
