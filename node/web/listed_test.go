@@ -185,6 +185,27 @@ func TestNobodyAcceptsUnderTermsThatThePageHasNotShown(t *testing.T) {
 	}
 }
 
+func TestAWaitingFilingIsAcceptedAfterTheCatalogueHasReplacedItsCode(t *testing.T) {
+	t.Parallel()
+	p, applicant, clerk := onlyOffice(t, firstWard, centre.InboxAt(""))
+	code := applicant.seeks(alcoholWords).first(`/vi/procedures/(L\.\d{6})"`)
+	alias := applicant.filesListed(code, firstWard)
+
+	listed := p.nodes[firstWard].Routes.Cards().Listed(nil)
+	entry := local.Named(&listed[slices.IndexFunc(listed, func(l card.Listed) bool { return l.Code == code })])
+	published := entry.Procedure()
+	published.Code, published.Version = "2.999999", 1
+	p.Locked(func() { p.full.Procedures = append(slices.Clone(p.full.Procedures), published) })
+	p.later(24 * time.Hour)
+	clerk = p.nodes[firstWard].officer(t, "xa")
+	clerk.get("/vi/desk/counter/enter?code=" + code).isRefused(http.StatusNotFound)
+
+	clerk.get("/vi/desk/submissions/" + alias).link("/counter/enter").sees("Lưu và về hồ sơ").enter(licenceTerms...)
+	clerk.fill("/accept").sees("Đã tiếp nhận")
+	at := clerk.first(`(/vi/desk/dossiers/\w+)`)
+	clerk.get(at + "/ask").sees("Hợp đồng thuê địa điểm").omits("Chưa nộp")
+}
+
 func TestALoneWardTakesItsOwnListedProcedures(t *testing.T) {
 	t.Parallel()
 	_, applicant, clerk := onlyOffice(t, firstWard, centre.InboxAt(""))

@@ -40,6 +40,7 @@ type Enter struct {
 	Documents [][]ui.Field // a line for each
 	Terms     []ui.Field   // the time limit and the fee
 	Saved     bool         // the office has an entry, which it may forget
+	Online    bool         // it leads back to a filing, which the officer accepts next
 }
 
 func (Enter) PageFile() string             { return "counter-enter" }
@@ -65,13 +66,14 @@ func (h *counterPages) enter(c *site.Request, a directory.Account) error {
 	}
 	f := &entryForm{Form: g, all: h.catalogue.At(c.Date()).Catalogue}
 	code := c.R.URL.Query().Get("code")
-	if err := f.load(code); err != nil {
+	submission := c.R.URL.Query().Get("submission")
+	if err := f.load(code, submission); err != nil {
 		return err
 	}
 
 	query := url.Values{"code": {code}}
 	back := func(code string) string { return "/desk/counter?" + enteredParameter + "=" + code }
-	if submission := c.R.URL.Query().Get("submission"); submission != "" {
+	if submission != "" {
 		query.Set("submission", submission)
 		back = func(string) string { return "/desk/submissions/" + url.PathEscape(submission) }
 	}
@@ -80,6 +82,7 @@ func (h *counterPages) enter(c *site.Request, a directory.Account) error {
 	out := Enter{
 		Action: c.Base() + here, Back: c.Base() + back(""), Saved: f.before.Code != "", Seen: f.seen.Change,
 		Author: f.author, About: f.askAbout(), Documents: f.askDocuments(), Terms: f.askTerms(),
+		Online: submission != "",
 	}
 	if f.listed != nil {
 		out.Name = c.In(f.listed.Name)
@@ -117,7 +120,7 @@ func (f *entryForm) store() (saved string, stored bool, _ error) {
 }
 
 // load finds what the catalogue and the office have of a code, and fills an empty form in with the office's entry.
-func (f *entryForm) load(code string) error {
+func (f *entryForm) load(code, submission string) error {
 	last, highest, err := f.memory.LastChange(code)
 	if err != nil {
 		return err
@@ -126,7 +129,7 @@ func (f *entryForm) load(code string) error {
 		return err
 	}
 
-	f.listed = listedIn(f.all, code)
+	f.listed = cmp.Or(listedIn(f.all, code), f.filedAs(code, submission))
 	for _, r := range f.remembered {
 		e := r.Entry
 		// The catalogue may have listed it, or given it its national code, since it was entered.
@@ -159,6 +162,20 @@ func (f *entryForm) load(code string) error {
 		f.Values = entryValues(f.before)
 	}
 	return nil
+}
+
+// filedAs returns the listed entry that a waiting filing names, nil for none. The catalogue may have dropped its code.
+func (f *entryForm) filedAs(code, submission string) *card.Listed {
+	if submission == "" {
+		return nil
+	}
+
+	waiting, err := f.reception.Ledger.LoadUndecided("enter", submission)
+	e := waiting.Submission.Local
+	if err != nil || e == nil || e.Code != code {
+		return nil
+	}
+	return &card.Listed{Code: code, Name: e.Name, Field: e.Field, Level: e.Level}
 }
 
 func entryValues(e local.Entry) url.Values {

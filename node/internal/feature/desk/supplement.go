@@ -37,6 +37,10 @@ func askFields(x *ActRequest) []ui.Field {
 	var papers, answers []ui.Field
 	for _, r := range v.Procedure.Requirements {
 		f := ui.Field{Name: "paper-" + r.ID, Label: c.In(r.Name), Hint: c.Lang.T("ask.has_not")}
+		if document, _ := v.Terms.Document(r.ID); document.Unsorted {
+			f.Hint = c.Lang.T("papers.unsorted")
+		}
+
 		var names []string
 		for _, file := range v.Papers {
 			if file.Requirement == r.ID {
