@@ -64,8 +64,11 @@ func (r Route) open(ctx context.Context, to replication.Name, protocol string, o
 			continue
 		}
 		best = relevance(err)
-		// The cause is not wrapped: that a server is revoked or too old says nothing of the store.
+		// Only an outage is wrapped: that a server is revoked or too old says nothing of the store.
 		failed = fmt.Errorf("no server of the directory reaches the store; the log of %s may say why (%v)", server, err)
+		if errors.Is(err, link.ErrUnreachable) {
+			failed = fmt.Errorf("no server of the directory reaches the store: %w", err)
+		}
 	}
 	return nil, failed
 }
