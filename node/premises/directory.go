@@ -79,22 +79,23 @@ var errRevoked = errors.New("its key was revoked before it signed this")
 
 // Days returns the calendar in force.
 func (pr *Premises) Days() (*calendar.Calendar, error) {
+	edition := pr.Directory.Number() // a restored directory can give a calendar's version twice
 	pub, ok := pr.Catalogue.Calendar()
 	if !ok {
 		return nil, directory.Errorf("due date", directory.NotFound,
 			"no calendar in edition %d: connect this node to the directory, or read a newer edition from a USB drive",
-			pr.Directory.Number())
+			edition)
 	}
 	pr.mu.Lock()
 	defer pr.mu.Unlock()
-	if pr.calendar != nil && pr.raw == pub.Version {
+	if pr.calendar != nil && pr.calendar.Version() == pub.Version && pr.edition == edition {
 		return pr.calendar, nil
 	}
 	c, err := calendar.New(pub)
 	if err != nil {
 		return nil, fmt.Errorf("due date: %w; have the directory publish a calendar", err)
 	}
-	pr.calendar, pr.raw = c, pub.Version
+	pr.calendar, pr.edition = c, edition
 	return c, nil
 }
 

@@ -61,8 +61,8 @@ type Premises struct {
 	vouchers     cache.LRU[string, verifiedVoucher]
 
 	mu       sync.Mutex
-	calendar *calendar.Calendar // of the version in it
-	raw      uint32
+	calendar *calendar.Calendar
+	edition  uint64 // that the calendar was read from
 	lists    annexCache
 	tariffs  annexCache
 	courses  annexCache
