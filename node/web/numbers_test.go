@@ -41,6 +41,7 @@ func TestAYesKeepsTheRegistersWhole(t *testing.T) {
 	b.get("/vi/desk").sees("Chưa ai đối chiếu") // a program is not led away
 	b.client.Transport = navigator{}
 	b.get(certifyPath).sees("Thông báo 1", "Biên lai 26TAA 1", "mã hồ sơ hôm nay 1")
+	b.sees("xác nhận thu phí, lệ phí 1").omits("Giấy tiếp nhận") // a slip carries only its dossier's code
 	stale := b.form("/check").values.Get("shown")
 	b.fill("/check").says("Hãy chọn")
 

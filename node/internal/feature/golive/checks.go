@@ -16,6 +16,7 @@ import (
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
 	"motcua/node/people"
+	"motcua/node/press"
 	"motcua/node/regain"
 	"motcua/node/signer"
 	"motcua/node/signing"
@@ -41,6 +42,7 @@ type checklistPages struct {
 	inCharge func(directory.Procedure, directory.OfficeCode) bool
 	auditor  *regain.Auditor
 	reporter *till.Reporter
+	press    *press.Press
 
 	asked sync.Map // by account: the start about which it was last asked
 }

@@ -125,10 +125,14 @@ func (p *checklistPages) lastNumbers(c *site.Request) (rows []ui.Row, _ error) {
 	for _, s := range all {
 		add(s.name, s.known)
 	}
+	forms := p.press.Forms(c.Date()).Forms
 	err := p.store.View(func(t *store.Tx) error {
 		code, err := p.auditor.LastCode(t)
 		add(c.Lang.T("numbers.code"), code)
 		for _, k := range append(letter.Kinds(), letter.Rectified) {
+			if !strings.Contains(forms[k].Number, "{n}") { // no paper shows its count
+				continue
+			}
 			last, errSlip := t.Prints().Last(string(c.Here), thisYear(c), k)
 			add(c.Lang.T("letter."+string(k)), last)
 			err = errors.Join(err, errSlip)
