@@ -42,7 +42,7 @@ func TestARefundOfSignedWorkWaitsForASecondOfficer(t *testing.T) {
 	replace("2")
 	payment()
 	lan.get(page+"/charge").fill("/charge", "fee-0", "14.000", "reason", "Giảm").sees()
-	vinh.get("/vi/desk").sees("3 khoản tiền cần kiểm tra").omits(agrees)
+	vinh.get("/vi/desk").sees("3 khoản tiền hoặc hồ sơ cần kiểm tra").omits(agrees)
 	vinh.link("/desk/audit").sees("Hoàn hoặc hủy 3.000", "hình thức nộp của 16.000", "Giảm mức thu 2.000").omits(agrees)
 	vinh.get(certifyPath+"/books").sees("được hoàn 3.000", "Thu thừa")
 	lan.get(matters).sees("Thu thừa").omits("Xác nhận đã kiểm tra")
