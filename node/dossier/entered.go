@@ -39,6 +39,7 @@ func (s State) underTerms(b Accepted) (State, error) {
 		return s, fmt.Errorf("the acceptance of a listed procedure names its terms: %w", ErrChain)
 	}
 
+	s.FiledWithoutTerms = true
 	s.ProcVersion = b.ProcVersion
 	s.Submission.ProcVersion = b.ProcVersion
 	s.Submission.Local = b.Local

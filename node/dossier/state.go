@@ -110,6 +110,8 @@ type State struct {
 	Cause       Cause           // of the end without a result
 	Bill        Bill            // what officers have said and recorded of the fee; see Plan.Bill
 
+	FiledWithoutTerms bool // its acceptance has named documents, time limit and fee
+
 	Corrections []Correction // by the office, oldest first; Submission has the values of now
 
 	Messages []RecordedMessage // between the applicant and the officers, oldest first

@@ -75,6 +75,8 @@ type Sheet struct {
 	Local *local.Entry `cbor:"980,keyasint,omitempty"` // the procedure, where the office has entered it
 
 	InCharge string `cbor:"990,keyasint,omitempty"` // as in a submission
+
+	FiledWithoutTerms bool `cbor:"-"` // as in the state; it does not travel, since release 0.6 refuses unknown keys
 }
 
 // ForAnother is [dossier.Submission.ForAnother].
@@ -143,6 +145,7 @@ func Of(s dossier.State, pl dossier.Plan, chain []dossier.Signed, kids map[diges
 	out.Outcome, out.Reason, out.Cause, out.Arrived = s.Outcome, s.Reason, s.Cause, Millis(s.ArrivedAt)
 	out.Corrections, out.Messages = s.Corrections, Messages(s)
 	out.Case = s.Case
+	out.FiledWithoutTerms = s.FiledWithoutTerms
 	out.ChangedTo = s.ChangedTo
 	if c := s.Submission.Changed; c != nil {
 		out.ChangedFrom = c.Code

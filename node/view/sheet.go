@@ -119,10 +119,13 @@ func (sh *Sheets) View(s sheet.Sheet) Dossier {
 }
 
 func situationOf(s sheet.Sheet) terms.Situation {
-	return terms.Recorded(dossier.State{Code: s.Code, Case: s.Case, Submission: dossier.Submission{
+	filed := dossier.Submission{
 		At: int64(s.Submitted), Office: string(s.Office.Code), Intake: s.Intake, Filer: s.Filer, Earlier: s.Earlier,
 		Chosen: s.Chosen, Answers: s.Answers, InCharge: s.InCharge,
-	}})
+	}
+	return terms.Recorded(dossier.State{
+		Code: s.Code, Case: s.Case, Submission: filed, FiledWithoutTerms: s.FiledWithoutTerms,
+	})
 }
 
 // putNames names offices and steps. Steps that the procedure does not have here are left out.

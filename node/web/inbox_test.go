@@ -60,6 +60,15 @@ func TestTheCentreReceivesAnOnlineFilingForItsDepartment(t *testing.T) {
 	department.get("/vi/desk/list?view=requests").link("/desk/dossiers/").sees("Bản đồ.pdf")
 }
 
+func TestTheReceiptNamesTheDepartmentForWhichTheCentreReceives(t *testing.T) {
+	t.Parallel()
+	_, applicant, _, _ := inboxProvince(t, centreReceives)
+	alias := applicant.filesInvestment()
+
+	applicant.sees("Cơ quan giải quyết Sở Tài chính")
+	applicant.get("/vi/submissions/"+alias+"/receipt").sees("Cơ quan giải quyết Sở Tài chính", "Nơi tiếp nhận Trung tâm")
+}
+
 func TestADepartmentCanAcceptWhatWaitsAtTheCentre(t *testing.T) {
 	t.Parallel()
 	p, applicant, clerk, department := inboxProvince(t, centreReceives)

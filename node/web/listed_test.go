@@ -149,12 +149,21 @@ func TestAWaitingFilingIsAcceptedUnderTheProcedureThatTheEditorPublishes(t *test
 	adopted := (&local.Entry{
 		Code: officeLicence, Name: directory.Text{VI: officeName}, Field: "trade", Level: "department",
 		Limit: directory.Limit{Amount: 10, Unit: directory.WorkingDay},
+
+		Documents: []local.Document{{Name: "Đơn đề nghị cấp phép", Originals: 1}},
 	}).Procedure()
 	adopted.Version = 1
 	p.Locked(func() { p.full.Procedures = append(slices.Clone(p.full.Procedures), adopted) })
 
 	clerk.get("/vi/desk/submissions/" + alias).sees("10 ngày làm việc").fill("/accept").sees("Đã tiếp nhận")
 	applicant.get("/vi/dossiers/"+alias).sees("09/12/2026", "don.pdf")
+
+	p.carry()
+	p.staff("ct", tradeOffice)
+	department := p.nodes[tradeOffice].officer(t, "ct").get("/vi/desk/list?view=todo&scope=all")
+	for _, officer := range []*browser{clerk, department} {
+		officer.get(officer.first(`(/vi/desk/dossiers/\w+)`)).sees("Xem trong “Giấy tờ khác”").omits("Thiếu giấy tờ")
+	}
 }
 
 func TestNobodyAcceptsUnderTermsThatThePageHasNotShown(t *testing.T) {
@@ -183,6 +192,31 @@ func TestNobodyAcceptsUnderTermsThatThePageHasNotShown(t *testing.T) {
 		officer.fill("/accept").sees("Đã tiếp nhận")
 		applicant.get("/vi/dossiers/" + alias).sees("900.000")
 	}
+}
+
+func TestBothDesksAreToldThatTheDepartmentHasEnteredOtherTerms(t *testing.T) {
+	t.Parallel()
+	p, applicant, clerk := listedProvince(t, tradeOffice)
+	p.staff("ct", tradeOffice)
+	department := p.nodes[tradeOffice].officer(t, "ct")
+	enters := func(officer *browser, amount string) {
+		officer.get("/vi/desk/counter/enter?code=" + officeLicence)
+		officer.enter(append(slices.Clone(licenceTerms), "amount", amount)...).sees()
+	}
+	const warning = "đã ghi cho quầy của mình"
+	at := "/vi/desk/submissions/" + applicant.filesListed(officeLicence, tradeOffice)
+	clerk.get(at).sees().omits(warning)
+
+	enters(department, "111.000")
+	clerk.get(at).sees(warning, "111.000", "Hợp đồng thuê địa điểm")
+
+	enters(clerk, "900.000")
+	clerk.get(at).sees(warning, "111.000", "900.000")
+	department.get(at).sees(warning, "111.000", "900.000")
+
+	enters(clerk, "111.000")
+	clerk.get(at).sees("111.000").omits(warning)
+	department.get(at).sees("111.000").omits(warning)
 }
 
 func TestAWaitingFilingIsAcceptedAfterTheCatalogueHasReplacedItsCode(t *testing.T) {

@@ -36,8 +36,9 @@ type Document struct {
 	Due bool
 }
 
-func (d Definition) documents(t Terms, channel dossier.Channel, answers *formAnswers) (all []Document) {
-	onPaper := channel == dossier.InPerson || channel == dossier.Postal
+func (d Definition) documents(t Terms, s Situation, answers *formAnswers) (all []Document) {
+	onPaper := s.Channel == dossier.InPerson || s.Channel == dossier.Postal
+	hadNoList := s.FiledWithoutTerms || s.Channel == dossier.Online && local.IsVersion(t.Procedure.Version)
 	for _, r := range t.Procedure.Requirements {
 		if t.Case != nil && slices.Contains(t.Case.RulesOut, r.ID) {
 			continue
@@ -50,8 +51,8 @@ func (d Definition) documents(t Terms, channel dossier.Channel, answers *formAns
 		doc.Typed = doc.Use == TheForm && (!onPaper || answers.complete())
 		doc.Undecided = r.Optional && d.Rules.Documents[r.ID] != nil
 
-		cannotBeShown := doc.Use == Shown && channel != dossier.InPerson
-		doc.Unsorted = !r.Optional && channel == dossier.Online && local.IsVersion(t.Procedure.Version)
+		cannotBeShown := doc.Use == Shown && s.Channel != dossier.InPerson
+		doc.Unsorted = !r.Optional && hadNoList
 		doc.Due = !r.Optional && !doc.Typed && !cannotBeShown && !doc.Unsorted
 		all = append(all, doc)
 	}

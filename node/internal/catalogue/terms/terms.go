@@ -33,6 +33,8 @@ type Situation struct {
 	// Accepted says that Kept counts in the place of Chosen, also where it is nil.
 	Accepted bool
 	Kept     *dossier.Case
+
+	FiledWithoutTerms bool
 }
 
 // Filed is the situation of a submission that nobody has accepted.
@@ -53,6 +55,7 @@ func Filed(s dossier.Submission) Situation {
 // Recorded is the situation of a root chain.
 func Recorded(root dossier.State) Situation {
 	s := Filed(root.Submission)
+	s.FiledWithoutTerms = root.FiledWithoutTerms
 	if root.Code != "" {
 		s.Accepted, s.Kept = true, root.Case
 	}
@@ -95,7 +98,7 @@ func Of(d Definition, s Situation) Terms {
 	t.Procedure = Adjust(d.Procedure, s.Filer, selected)
 	t.HasCases = len(d.Questions)+len(d.Rules.Longer) > 0
 	t.Questions = d.ask(chosen, answers)
-	t.Documents = d.documents(t, s.Channel, answers)
+	t.Documents = d.documents(t, s, answers)
 	t.Delivery = d.delivery()
 	return t
 }

@@ -16,6 +16,7 @@ import (
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
 	"motcua/node/internal/ui/present"
+	"motcua/node/peer"
 	"motcua/node/sheet"
 	"motcua/node/text"
 	"motcua/node/view"
@@ -30,6 +31,7 @@ type DossierPages struct {
 	lookup *site.Lookup
 	team   *teamPages
 	trails *Trails
+	asker  *peer.Asker
 }
 
 // DossierBar tells which dossier a page of the desk is about.
@@ -141,6 +143,7 @@ func (h *DossierPages) Page(c *site.Request, a directory.Account, v view.Dossier
 	out.Open, out.Others = cmp.Or(c.R.URL.Query().Get("tab"), tabAfter(c.Notice())), otherCases(c, others)
 	if isSubmission(v) {
 		addAcceptance(c, v, &out)
+		out.Warnings = append(out.Warnings, h.otherTerms(c, &v)...)
 	}
 	if err := h.addCase(c, v, &out); err != nil {
 		return out, err

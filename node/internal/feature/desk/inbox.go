@@ -33,6 +33,7 @@ type Inboxed struct {
 	Action, Back   string
 	Groups         []ui.Group
 	Files          []ui.Download
+	Warnings       []string
 
 	// Of a listed procedure: the terms that the centre would accept it under.
 	Terms   []ui.Row
@@ -114,6 +115,8 @@ func (h *inboxPages) show(c *site.Request, a directory.Account, found store.Row)
 		Form: ui.Form{Once: site.NewOnce()}, Bar: DossierBar(c, v), Centre: c.OfficeName(v.Office),
 		Action: at + "/accept", Back: officeList("new").url(c), Groups: h.dossiers.groups(c, v),
 		Files: present.FileRows(c, v.Papers, func(blob digest.Digest) string { return at + "/files/" + blob.String() }),
+
+		Warnings: h.dossiers.otherTerms(c, &v),
 	}
 	if why := h.inbox.Forbidden(a, found); why != nil {
 		page.Barred = c.In(why.Message)

@@ -6,7 +6,9 @@ import (
 	"fmt"
 	"net/http"
 	"net/url"
+	"slices"
 	"strconv"
+	"strings"
 
 	"motcua/crypto/digest"
 	"motcua/directory"
@@ -124,6 +126,28 @@ func termsAt(c *site.Request, asker *peer.Asker, office, code string) (directory
 
 	r, has := memory.Of(c.R.Context(), office, code)
 	return r.Entry.Procedure(), has
+}
+
+// otherTerms warns if a department has entered other terms for its counter than the centre, under whose entry a filing
+// without terms is accepted.
+func (h *DossierPages) otherTerms(c *site.Request, v *view.Dossier) []string {
+	if v.ProcVersion != local.Unentered || v.InCharge == "" {
+		return nil
+	}
+
+	office := c.Routes.StandsFor(directory.OfficeCode(v.InCharge))
+	own, has := termsAt(c, h.asker, string(office), v.ProcCode)
+	if !has {
+		return nil
+	}
+	centres, has := termsAt(c, h.asker, string(v.Office.Code), v.ProcCode)
+	if has && slices.Equal(present.EnteredRows(c, &own), present.EnteredRows(c, &centres)) {
+		return nil
+	}
+
+	limit, fee, documents := present.EnteredTerms(c, &own)
+	return []string{c.Lang.T("inbox.other_terms",
+		c.Lookup.OfficeName(c, office), limit, fee, strings.Join(documents, "; "), c.OfficeName(v.Office))}
 }
 
 // termsChanged tells whether an office would accept under other terms than the officer's page has shown.

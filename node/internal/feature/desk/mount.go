@@ -28,6 +28,7 @@ func Mount(h *site.Host, accounts *account.Feature) *Feature {
 	}
 	dossiers := &DossierPages{
 		branch: &o.Branch, desk: &o.Desk, lists: &o.Lists, lookup: h.Lookup, slots: slots, team: team, trails: trails,
+		asker: &o.Asker,
 	}
 	acts := NewActPages(&o.Acts, &o.Results, dossiers)
 	f := &Feature{Slots: slots, Dossiers: dossiers, Trails: trails, Acts: acts}

@@ -134,8 +134,9 @@ func (p Check) PageTitle(l text.Lang) string {
 type Confirmation struct {
 	Code, Procedure, Office string
 	At                      time.Time
-	Local                   bool // the office in charge is this one
-	Fee                     bool // there is one to pay, or may be
+	InCharge                string // the office that decides; Office receives
+	Local                   bool   // the receiving office is this one
+	Fee                     bool   // there is one to pay, or may be
 
 	Contacts []ui.Office
 	Complain string // address of the form

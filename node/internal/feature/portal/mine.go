@@ -45,6 +45,7 @@ func (h *myPages) confirmation(c *site.Request, who premises.Citizen) error {
 	}
 	out := Confirmation{
 		Code: v.Alias, Procedure: c.Short(v.Procedure), Office: c.OfficeName(v.Office), At: v.Submitted.Time(),
+		InCharge: c.Lookup.OfficeName(c, inCharge(&v)),
 		Local:    v.Office.Code == c.Here,
 		Contacts: h.lookup.Contacts(c, v.Office),
 		InPerson: c.In(v.Terms.Delivery.InPerson),
@@ -56,6 +57,11 @@ func (h *myPages) confirmation(c *site.Request, who premises.Citizen) error {
 		return err
 	}
 	return c.Show(out)
+}
+
+// inCharge is the office that decides. The centre may receive for it.
+func inCharge(v *view.Receipt) directory.OfficeCode {
+	return cmp.Or(directory.OfficeCode(v.ForAnother()), v.Office.Code)
 }
 
 // secretOf returns the secret of what a guest has filed at this portal. It is "" without the rule DeskVouchers.
@@ -85,18 +91,21 @@ func (h *myPages) receiptOf(c *site.Request, who premises.Citizen) (Receipt, err
 		return Receipt{}, err
 	}
 	vi := text.VI
-	out := Receipt{
-		Code: v.Alias, Portal: letter.HeadAt(v.Portal.Code, v.Submitted.Time(), h.offices.Office).Name, QR: qr,
+	name := func(office directory.OfficeCode) string {
+		return letter.HeadAt(office, v.Submitted.Time(), h.offices.Office).Name
 	}
+	out := Receipt{Code: v.Alias, Portal: name(v.Portal.Code), QR: qr}
 	sender := v.Applicant
 	if v.Filer != nil {
 		sender, out.Rows = v.Filer.Person, []ui.Row{{Label: vi.T("counter.subject"), Value: v.Applicant.Name}}
 	}
 	out.Rows = append(out.Rows,
 		ui.Row{Label: vi.T("label.procedure"), Value: v.Procedure.Name.VI},
-		ui.Row{
-			Label: vi.T("label.office"), Value: letter.HeadAt(v.Office.Code, v.Submitted.Time(), h.offices.Office).Name,
-		},
+		ui.Row{Label: vi.T("label.office"), Value: name(inCharge(&v))})
+	if v.ForAnother() != "" {
+		out.Rows = append(out.Rows, ui.Row{Label: vi.T("label.root"), Value: name(v.Office.Code)})
+	}
+	out.Rows = append(out.Rows,
 		ui.Row{Label: vi.T("label.submitted"), Value: vi.Time(v.Submitted.Time())},
 		ui.Row{Label: vi.T("check.applicant"), Value: sender.Name},
 		ui.Row{Label: vi.T("register.phone"), Value: sender.Phone})

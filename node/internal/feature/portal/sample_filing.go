@@ -56,7 +56,7 @@ func sampleFiling(s *sampler.Sampler) {
 	sampleChecks(s, name)
 	done := Confirmation{
 		Code: "N4K7-Q2MX-8RTD", Procedure: sampler.Draft(s).Procedure, Office: sampler.Draft(s).Office,
-		At: s.Now, Local: false,
+		InCharge: sampler.Draft(s).Office, At: s.Now, Local: false,
 		Fee: true, Contacts: sampler.Contacts(s), Complain: "/x",
 	}
 	s.Add("confirmation", name, done)

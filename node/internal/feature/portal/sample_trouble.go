@@ -15,7 +15,7 @@ func sampleMutes(s *sampler.Sampler) {
 	s.Mute("confirmation",
 		Confirmation{
 			Code: "N4K7-Q2MX-8RTD", Procedure: sampler.Draft(s).Procedure, Office: sampler.Draft(s).Office,
-			At: s.Now, Local: true,
+			InCharge: sampler.Draft(s).Office, At: s.Now, Local: true,
 			Fee: false, Contacts: nil, Complain: "",
 		})
 	s.Mute("trouble", ui.NewTrouble(s.Lang, 500))
