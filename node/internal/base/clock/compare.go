@@ -110,14 +110,14 @@ func (c *Clock) compare(ctx context.Context, o Others, servers []replication.Nam
 		return comparison{}
 	}
 
-	hadNone := c.Status().Source == None
-	if hadNone {
+	mayBeTold := len(heard) > 0 && c.Status().Source == None
+	if mayBeTold {
 		c.telling.Add(1)
 		defer c.telling.Add(-1)
 	}
 	x.settled = c.hear(heard)
 	x.source = c.Status().Source
-	if hadNone && x.source != None {
+	if mayBeTold && x.source != None {
 		c.told()
 	}
 	return x
