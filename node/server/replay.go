@@ -8,6 +8,7 @@ import (
 	"motcua/crypto/job"
 	"motcua/node/damage"
 	"motcua/node/guardian"
+	"motcua/node/internal/catalogue/localversions"
 	"motcua/node/internal/recovery/revocation"
 	"motcua/node/internal/recovery/settingscopy"
 	"motcua/node/office"
@@ -144,7 +145,7 @@ func (n *Server) takeSettings(ctx context.Context, base, later *store.Store) (wh
 // revocation itself also changes the table of its credential.
 func housekeeping(o *office.Office) func(store.Place) bool {
 	counts := revocation.Module().Tables[0].Place
-	return func(p store.Place) bool { return p == counts || o.LifeCycles.IsRebuilt(p) }
+	return func(p store.Place) bool { return p == counts || localversions.IsCopy(p) || o.LifeCycles.IsRebuilt(p) }
 }
 
 // rolledBack is when an update was rolled back, if that was the last change of program. Otherwise it is zero.

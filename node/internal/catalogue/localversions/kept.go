@@ -13,6 +13,7 @@ import (
 	"motcua/directory/tariff"
 	"motcua/node/internal/base/cache"
 	"motcua/node/internal/casework/resultkind"
+	"motcua/node/internal/records/lifecycle"
 	"motcua/node/store"
 )
 
@@ -20,6 +21,12 @@ const (
 	keptVersions store.Book[directory.Procedure] = "local/published" // by nameOf
 	keptTables   store.Book[directory.Annex]     = "local/tables"    // by name and first day
 )
+
+// IsCopy tells whether a place holds copies from editions. A node makes them by itself, also at its first start after an
+// upgrade, so they are nobody's work.
+func IsCopy(p store.Place) bool {
+	return p == lifecycle.Book(keptVersions) || p == lifecycle.Book(keptTables)
+}
 
 // tableNames are those of the tables that an accepted dossier is read by. What the others say is in its signed case.
 var tableNames = []string{tariff.Annex, course.Annex, resultkind.Annex}
