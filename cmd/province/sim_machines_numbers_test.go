@@ -33,6 +33,7 @@ func (t *turn) stopUntil(code directory.OfficeCode, day directory.Date, stop fun
 	t.hits(code)
 	t.serveVisitors(code, 0)
 
+	hasBackup := t.nodeStatus(code).Backup.Segments > 0 // without one, nothing could end the doubt
 	stop(t.machines[string(code)])
 	if day > today() {
 		t.sleepUntil(day)
@@ -41,7 +42,7 @@ func (t *turn) stopUntil(code directory.OfficeCode, day directory.Date, stop fun
 	t.cut(string(code))
 	t.beginOutage(code, "the connection", 1, func(t *turn) { t.heal(string(code)) })
 	t.bootNode(code)
-	if !t.asksNumbers(code) {
+	if hasBackup && !t.asksNumbers(code) {
 		t.fail("%s has started offline, and asks nothing", code)
 	}
 	t.serveVisitors(code, 1)
