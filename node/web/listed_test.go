@@ -221,7 +221,7 @@ func TestBothDesksAreToldThatTheDepartmentHasEnteredOtherTerms(t *testing.T) {
 
 func TestAWaitingFilingIsAcceptedAfterTheCatalogueHasReplacedItsCode(t *testing.T) {
 	t.Parallel()
-	p, applicant, clerk := onlyOffice(t, firstWard, centre.InboxAt(""))
+	p, applicant, _ := onlyOffice(t, firstWard, centre.InboxAt(""))
 	code := applicant.seeks(alcoholWords).first(`/vi/procedures/(L\.\d{6})"`)
 	alias := applicant.filesListed(code, firstWard)
 
@@ -231,7 +231,7 @@ func TestAWaitingFilingIsAcceptedAfterTheCatalogueHasReplacedItsCode(t *testing.
 	published.Code, published.Version = "2.999999", 1
 	p.Locked(func() { p.full.Procedures = append(slices.Clone(p.full.Procedures), published) })
 	p.later(24 * time.Hour)
-	clerk = p.nodes[firstWard].officer(t, "xa")
+	clerk := p.nodes[firstWard].officer(t, "xa")
 	clerk.get("/vi/desk/counter/enter?code=" + code).isRefused(http.StatusNotFound)
 
 	clerk.get("/vi/desk/submissions/" + alias).link("/counter/enter").sees("Lưu và về hồ sơ").enter(licenceTerms...)

@@ -39,7 +39,7 @@ type Acceptance struct {
 
 	// Of a listed procedure: the page on which its terms are entered, and those that it would be accepted under.
 	Enter   string
-	Terms   []ui.Row
+	Terms   *[]ui.Row // a pointer keeps this released type comparable
 	Version uint32
 }
 
