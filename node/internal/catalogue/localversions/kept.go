@@ -22,8 +22,8 @@ const (
 	keptTables   store.Book[directory.Annex]     = "local/tables"    // by name and first day
 )
 
-// IsCopy tells whether a place holds copies from editions. A node makes them by itself, also at its first start after an
-// upgrade, so they are nobody's work.
+// IsCopy tells whether a place holds copies from editions. A node makes them by itself, also at its first start after
+// an upgrade, so they are nobody's work.
 func IsCopy(p store.Place) bool {
 	return p == lifecycle.Book(keptVersions) || p == lifecycle.Book(keptTables)
 }
