@@ -69,16 +69,21 @@ func (f Folder) keyOf(file string) string {
 	return filepath.ToSlash(key)
 }
 
-// makeFolder is a durable [os.MkdirAll].
-func makeFolder(dir string) error {
+// makeFolder is a durable [os.MkdirAll] inside the store.
+// It never makes the store's own folder, which is missing when its disk has gone.
+func (f Folder) makeFolder(dir string) error {
+	if dir == f.path("") {
+		return f.Present()
+	}
 	if _, err := os.Stat(dir); !errors.Is(err, fs.ErrNotExist) {
 		return err
 	}
-	if err := makeFolder(filepath.Dir(dir)); err != nil {
+
+	if err := f.makeFolder(filepath.Dir(dir)); err != nil {
 		return err
 	}
-	if err := os.MkdirAll(dir, 0o700); err != nil {
-		return err
+	if err := os.Mkdir(dir, 0o700); err != nil && !errors.Is(err, fs.ErrExist) {
+		return cmp.Or(f.Present(), err)
 	}
 	return disk.SyncDir(filepath.Dir(dir))
 }
@@ -92,7 +97,7 @@ func (f Folder) newPart(large bool) (*os.File, error) {
 			return nil, err
 		}
 	}
-	if err := makeFolder(f.path(partsFolder)); err != nil {
+	if err := f.makeFolder(f.path(partsFolder)); err != nil {
 		return nil, err
 	}
 	return os.CreateTemp(f.path(partsFolder), "")
@@ -111,7 +116,7 @@ func (f Folder) Put(_ context.Context, key string, r io.Reader, size int64) erro
 	}
 	// A crash here leaves a part, which Tend deletes.
 	file := f.path(key)
-	if err := makeFolder(filepath.Dir(file)); err != nil {
+	if err := f.makeFolder(filepath.Dir(file)); err != nil {
 		return err
 	}
 	if err := os.Rename(part.Name(), file); err != nil {

@@ -3,6 +3,7 @@ package bucket
 import (
 	"errors"
 	"io/fs"
+	"os"
 	"slices"
 	"strings"
 	"testing"
@@ -57,6 +58,25 @@ func TestADiskThatIsNotMountedIsNoEmptyStore(t *testing.T) {
 		if !errors.Is(err, ErrUnmarked) {
 			t.Errorf("request %d: %v", i, err)
 		}
+	}
+}
+
+// unplugging is an object's content, during which the disk goes away.
+type unplugging string
+
+func (folder unplugging) Read(b []byte) (int, error) {
+	return len(b), os.Rename(string(folder), string(folder)+".away")
+}
+
+func TestADiskThatGoesDuringAWriteLeavesNoFolderBehind(t *testing.T) {
+	f := markedFolder(t)
+
+	err := f.Put(t.Context(), "a/b/c", unplugging(f), 1)
+	if !errors.Is(err, ErrUnmarked) {
+		t.Errorf("Put = %v, want %v", err, ErrUnmarked)
+	}
+	if _, err := os.Stat(string(f)); err == nil {
+		t.Error("the store's folder was made again, where the disk had been")
 	}
 }
 
