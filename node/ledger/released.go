@@ -10,6 +10,7 @@ import (
 	"motcua/directory"
 	"motcua/node/content"
 	"motcua/node/dossier"
+	"motcua/node/internal/casework/party"
 	"motcua/node/internal/casework/status"
 	"motcua/node/store"
 )
@@ -118,3 +119,8 @@ func putReleased(t *store.Tx, rows []store.Row) (err error) {
 	}
 	return err
 }
+
+// RowAbout lists the persons whom a row's dossier is about, without identity numbers.
+//
+// Deprecated: nothing here calls it.
+func RowAbout(r store.Row) []party.Person { return party.OfRow(r).Persons }

@@ -46,7 +46,7 @@ func (pt *Portal) putCentreCopy(c premises.Citizen, m *Track) {
 	}
 
 	v := pt.Sheets.View(copied.Sheet)
-	m.Procedure, m.Subject = pt.Routes.Cards().Name(v.Procedure), v.Applicant.Name
+	m.Procedure, m.Subject = pt.Routes.Cards().Name(v.Procedure), v.Concerns()
 	if v.Bill != nil {
 		m.Owed = v.Bill.Owed()
 	}

@@ -1,12 +1,11 @@
 package view
 
 import (
-	"cmp"
 	"context"
-	"encoding/json"
 
 	"motcua/directory"
 	"motcua/node/dossier"
+	"motcua/node/internal/casework/party"
 	"motcua/node/peer"
 	"motcua/node/premises"
 )
@@ -34,11 +33,9 @@ func (pt *Portal) ProcedureOf(
 	return p, true
 }
 
-// Concerns names whom a dossier is for: the child or the deceased of its form, or else its applicant.
+// Concerns says in one line whom and what a dossier is about.
 func (v Dossier) Concerns() string {
-	var named struct{ Child, Deceased struct{ Name string } }
-	json.Unmarshal(v.Answers, &named) // a form without these groups names nobody
-	return cmp.Or(named.Child.Name, named.Deceased.Name, v.Applicant.Name)
+	return party.About(dossier.Submission{Applicant: v.Applicant, Answers: v.Answers}).String()
 }
 
 // Concerns is [Dossier.Concerns] for a line of a citizen's list. It is "" where this node does not have the dossier.
@@ -47,6 +44,5 @@ func (pt *Portal) Concerns(c premises.Citizen, code string) string {
 	if err != nil {
 		return ""
 	}
-	s, _ := pt.OwnSheet(row) // the dossier's own page says why it cannot be read
-	return Dossier{Sheet: s}.Concerns()
+	return party.OfRow(row).String()
 }

@@ -11,6 +11,7 @@ import (
 	"motcua/crypto/wire"
 	"motcua/directory"
 	"motcua/node/internal/base/sorting"
+	"motcua/node/internal/casework/party"
 	"motcua/node/internal/casework/slip"
 	"motcua/node/internal/casework/status"
 	"motcua/node/internal/casework/unpaid"
@@ -170,7 +171,7 @@ func (pt *Portal) refreshLine(ctx context.Context, c premises.Citizen, m *Track)
 
 func (pt *Portal) mineRow(r store.Row) Track {
 	m := pt.lineTrack(r)
-	m.Subject = r.Applicant
+	m.Subject = party.OfRow(r).String()
 	if bill, _ := ledger.RowBill(r); bill != nil {
 		m.Owed = unpaid.WithForked(pt.Store, r.Chain, *bill).Owed()
 	}

@@ -10,6 +10,7 @@ import (
 
 	"motcua/crypto/digest"
 	"motcua/directory/fold"
+	"motcua/node/internal/casework/party"
 	"motcua/node/ledger"
 	"motcua/node/store"
 )
@@ -106,7 +107,7 @@ func (rd *reading) rank(rows []*store.Row, o Order) []ranked {
 		case ByCode:
 			out[i].text = ledger.LineCode(*r)
 		case ByApplicant:
-			out[i].text = givenFirst(r.Applicant)
+			out[i].text = givenFirst(party.OfRow(*r).Whom())
 		case ByProcedure:
 			out[i].text = rd.factsOf(r).procedure.Name.In(o.Lang)
 		case ByStep:

@@ -29,7 +29,7 @@ type Track struct {
 	ProcCode    string // with ProcVersion, only from Portal.Track
 	ProcVersion uint32
 
-	Subject string // the person concerned; only in a citizen's own list, and where this node has the dossier
+	Subject string // what it is about; only in a citizen's own list, and where this node has the dossier
 
 	Owed       uint64 // the đồng that this node knows to be owed
 	FeeUnset   bool   // no officer has said what is owed; only from Portal.Track

@@ -46,13 +46,17 @@ func personAt(answers eligibility.Answers, id string) Person {
 	return Person{}
 }
 
-// answersWithRows reads the texts of a form as if it had no groups or lists: "_members_0_name".
+// answersWithRows reads the texts of a form as if it had no groups or lists: "members_0_name". A commune is its name.
 func answersWithRows(stored []byte) eligibility.Answers {
 	out := eligibility.Answers{}
 	var add func(id string, answer any)
 	add = func(id string, answer any) {
 		switch v := answer.(type) {
 		case map[string]any:
+			if strings.HasSuffix(id, "_commune") {
+				add(id, v["name"])
+				return
+			}
 			for name, part := range v {
 				add(id+"_"+name, part)
 			}
@@ -62,10 +66,15 @@ func answersWithRows(stored []byte) eligibility.Answers {
 			}
 		case string:
 			out[id] = v
+		case float64:
+			out[id] = strconv.FormatFloat(v, 'f', -1, 64)
 		}
 	}
-	var form any
+
+	var form map[string]any
 	_ = json.Unmarshal(stored, &form) // a dossier on paper has none
-	add("", form)
+	for id, answer := range form {
+		add(id, answer)
+	}
 	return out
 }

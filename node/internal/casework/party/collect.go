@@ -8,14 +8,6 @@ import (
 	"motcua/node/internal/catalogue/meaning"
 )
 
-// About lists whom a dossier is about besides its applicant: the child, the deceased, the other spouse.
-func About(s dossier.Submission) []Person {
-	applicant := Person{Name: s.Applicant.Name, Identity: s.Applicant.Identity}
-	return slices.DeleteFunc(Of(s), func(p Person) bool {
-		return !p.Role.Concerned() || p.Name == "" || p.is(applicant)
-	})
-}
-
 // Entitled lists who may collect a result without a further document: the applicant, the filer, and whoever acts in
 // the form. The deceased never does, even where the dossier is in that name.
 func Entitled(s dossier.Submission) []dossier.Collector {

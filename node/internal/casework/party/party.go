@@ -1,5 +1,5 @@
-// Package party says whom a dossier is about, and in which role. It knows the persons of a form by the meanings of its
-// questions.
+// Package party says whom and what a dossier is about. It knows the persons, plots and business of a form by the
+// meanings of its questions.
 package party
 
 import (

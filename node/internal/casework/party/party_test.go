@@ -6,6 +6,8 @@ import (
 	"testing"
 
 	"motcua/node/dossier"
+	"motcua/node/internal/certification/land"
+	"motcua/node/store"
 )
 
 func TestWhoMustBeAlive(t *testing.T) {
@@ -56,7 +58,7 @@ func TestWhomADossierIsAboutAndWhoMayCollect(t *testing.T) {
 	)
 	for answers, want := range map[string][2]string{
 		`{}`: {"", "Thọ"},
-		`{"husband": ` + tho + `, "wife": ` + sen + `}`:              {"Sen", "Thọ, Sen Bên nữ"},
+		`{"husband": ` + tho + `, "wife": ` + sen + `}`:              {"Sen, Thọ", "Thọ, Sen Bên nữ"},
 		`{"requester": ` + sen + `, "wife": ` + sen + `}`:            {"Sen", "Thọ, Sen Người yêu cầu"},
 		`{"person": {"name": "Thọ"}}`:                                {"", "Thọ"},
 		`{"child": {"name": "Thơ"}, "mother": ` + sen + `}`:          {"Thơ", "Thọ"},
@@ -68,7 +70,7 @@ func TestWhomADossierIsAboutAndWhoMayCollect(t *testing.T) {
 		s.Applicant = dossier.Applicant{Name: "Thọ", Identity: "056045007777"}
 
 		var about, entitled []string
-		for _, p := range About(s) {
+		for _, p := range About(s).Persons {
 			about = append(about, p.Name)
 		}
 		for _, c := range Entitled(s) {
@@ -77,5 +79,43 @@ func TestWhomADossierIsAboutAndWhoMayCollect(t *testing.T) {
 		if got := [2]string{strings.Join(about, ", "), strings.Join(entitled, ", ")}; got != want {
 			t.Errorf("%s: about and entitled = %q, want %q", answers, got, want)
 		}
+	}
+}
+
+func TestOneLineSaysWhatADossierIsAbout(t *testing.T) {
+	const site = `{"street": "Thôn Trung", "commune": {"code": "22651", "name": "Xã Diên Khánh"}}`
+	for answers, want := range map[string]string{
+		``: "Thọ",
+		`{"deceased": {"name": "Tám"}, "requester": {"name": "Thọ"}}`:    "Tám",
+		`{"child_name": "Huy", "mother_name": "Sen"}`:                    "Huy",
+		`{"wife": {"name": "Sen"}, "husband": {"name": "Thọ"}}`:          "Sen và Thọ",
+		`{"business": {"name": "Quán Gió", "code": "41A8"}}`:             "Thọ · Quán Gió",
+		`{"parcel": {"number": "Thửa số 214", "sheet": "37"}}`:           "Thọ · thửa 214, tờ bản đồ 37",
+		`{"parcel": "214", "map_sheet": "37"}`:                           "Thọ · thửa 214, tờ bản đồ 37",
+		`{"site": {"parcel": "214", "place": ` + site + `}}`:             "Thọ · thửa 214",
+		`{"parcel": {"site": ` + site + `}}`:                             "Thọ · thửa đất tại Thôn Trung",
+		`{"parcel": {"site": {"commune": {"code": "1", "name": "Xã"}}}}`: "Thọ",
+		`{"old": [{"number": "5", "sheet": "9"}, {"number": "6"}]}`:      "Thọ · thửa 5, tờ bản đồ 9, …",
+	} {
+		m := About(dossier.Submission{Applicant: dossier.Applicant{Name: "Thọ"}, Answers: []byte(answers)})
+		if got := m.String(); got != want {
+			t.Errorf("%s: line = %q, want %q", answers, got, want)
+		}
+
+		row := store.Row{Applicant: "Thọ", Terms: append([]string{"tho", "~of a1"}, m.Terms()...)}
+		if got := OfRow(row).String(); got != want {
+			t.Errorf("%s: line of the row = %q, want %q", answers, got, want)
+		}
+	}
+}
+
+func TestPlotsAreReadWhole(t *testing.T) {
+	s := dossier.Submission{Answers: []byte(`{"parcels": [{"number": "5", "sheet": "9", "area": 1250.5,
+		"site": {"street": "Thôn Trung", "commune": {"code": "22651", "name": "Xã Diên Khánh"}}}, {"area": 80}]}`)}
+	want := []land.Plot{
+		{Parcel: "5", Sheet: "9", Area: "1250,5", Address: "Thôn Trung", Commune: "Xã Diên Khánh"}, {Area: "80"},
+	}
+	if got := Plots(s); !slices.Equal(got, want) {
+		t.Errorf("Plots = %v, want %v", got, want)
 	}
 }

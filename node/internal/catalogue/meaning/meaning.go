@@ -27,6 +27,7 @@ const (
 	Date     Kind = "date"
 	Count    Kind = "count"
 	Choice   Kind = "choice"
+	Text     Kind = "text"
 )
 
 // The ids of the meanings that are no fact of a person. Package tariff reads the first three by itself.
@@ -36,6 +37,11 @@ const (
 	Pages       = "pages"
 	Relation    = "requester_relation"
 	PlotCommune = "parcel_site_commune"
+	PlotStreet  = "parcel_site_street"
+	PlotNumber  = "parcel_number"
+	PlotSheet   = "parcel_sheet"
+	PlotArea    = "parcel_area"
+	Business    = "business_name"
 )
 
 // The ids of two questions that tell which group of a land form is the applicant's. [All] does not offer them.
@@ -94,6 +100,11 @@ var vocabulary = sync.OnceValue(func() (all []Meaning) {
 
 	add(Commune, "", "Xã, phường có thửa đất", "Commune of the plot",
 		PlotCommune, "property_site_commune", "site_place_commune")
+	add(Text, "", "Địa chỉ thửa đất", "Address of the plot", PlotStreet, "property_site_street", "site_place_street")
+	add(Text, "", "Thửa đất số", "Parcel number", PlotNumber, "parcel", "property_parcel", "site_parcel")
+	add(Text, "", "Tờ bản đồ số", "Map sheet", PlotSheet, "map_sheet", "property_sheet", "site_sheet")
+	add(Text, "", "Diện tích đất (m²)", "Area of the plot (m²)", PlotArea, "site_area")
+	add(Text, "", "Tên cơ sở kinh doanh", "Name of the business", Business, "business", "company", "trader")
 	add(Count, "", "Số bản", "Number of copies", Copies)
 	add(Count, "", "Số trang mỗi bản", "Pages of each copy", Pages)
 	return all

@@ -23,8 +23,8 @@ func (t Terms) Parties() []Party {
 	return partiesOf(f)
 }
 
-// Identifying are the few questions that say whom a dossier is about, and the place on which limit or office depend.
-// A counter asks them even where the form is on paper.
+// Identifying are the few questions that say whom and what a dossier is about, and the place on which limit or office
+// depend. A counter asks them even where the form is on paper.
 func (d Definition) Identifying() (all []form.Field) {
 	f := d.form()
 	if f == nil {
@@ -33,6 +33,13 @@ func (d Definition) Identifying() (all []form.Field) {
 
 	for _, p := range partiesOf(f) {
 		all = append(all, p.Questions...)
+	}
+
+	for _, q := range f.Fields() {
+		switch m, _ := meaning.Of(q.ID); m.ID {
+		case meaning.PlotNumber, meaning.PlotSheet, meaning.Business:
+			all = append(all, q)
+		}
 	}
 
 	places := []string{d.PlotField}

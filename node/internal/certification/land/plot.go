@@ -128,6 +128,15 @@ func (p Plot) String() string {
 	return ground + worded(", theo Giấy chứng nhận ", paper, "")
 }
 
+// Brief names the plot in a list: by its numbers, or else by its street.
+func (p Plot) Brief() string {
+	p = p.Clean()
+	if p.Parcel == "" {
+		return worded("thửa đất tại ", p.Address, "")
+	}
+	return "thửa " + p.Parcel + worded(", tờ bản đồ ", p.Sheet, "")
+}
+
 func worded(before, value, after string) string {
 	if value == "" {
 		return ""

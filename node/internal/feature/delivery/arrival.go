@@ -11,6 +11,7 @@ import (
 	"motcua/node/delivery"
 	"motcua/node/dossier"
 	"motcua/node/internal/casework/mailroom"
+	"motcua/node/internal/casework/party"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
 	"motcua/node/ledger"
@@ -99,7 +100,7 @@ func (h *mailPages) awaited(c *site.Request, a directory.Account) (all []awaited
 
 func ownLine(c *site.Request, i *mailroom.Item, about string) MailLine {
 	code := ui.Link{URL: ReturnURL(c, i.Row.Chain), Label: i.Row.Code}
-	return MailLine{ID: i.Row.Chain.String(), Name: i.Row.Applicant, About: about, Code: code}
+	return MailLine{ID: i.Row.Chain.String(), Name: party.OfRow(i.Row).String(), About: about, Code: code}
 }
 
 // arrivals shows the originals that are on their way here. A post confirms one by its code, those that are ticked, or

@@ -14,6 +14,7 @@ import (
 	"motcua/node/idcard"
 	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/casework/match"
+	"motcua/node/internal/casework/party"
 	"motcua/node/internal/casework/status"
 	"motcua/node/internal/feature/desk"
 	"motcua/node/internal/site"
@@ -213,7 +214,7 @@ func (h *returnPages) withParties(c *site.Request, a directory.Account, s sought
 func ownEntry(c *site.Request, l view.Line) entry {
 	e := entry{chain: l.Chain, person: ledger.SubjectOf(l.Row), stage: inProgress, Waiting: Waiting{
 		Name: l.Applicant, Apart: l.Row.Place, Procedure: c.In(l.Procedure), Code: l.Code,
-		Tag: present.StatusTag(c, l.Summary), About: desk.AboutWords(c, l.Row),
+		Tag: present.StatusTag(c, l.Summary), About: party.OfRow(l.Row).Beside(),
 	}}
 
 	if l.Row.Born > 0 {

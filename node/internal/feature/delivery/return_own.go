@@ -32,14 +32,14 @@ func (r *returning) chooseOwn(chain digest.Digest) error {
 
 	summary := v.Summary()
 	out := &Handover{
-		Name: v.Applicant.Name, Procedure: r.Short(v.Procedure),
+		Name: v.Concerns(), Procedure: r.Short(v.Procedure),
 		Tag:  present.StatusTag(r.Request, summary),
 		Code: ui.Link{URL: r.Base() + desk.DossierPath(v), Label: cmp.Or(v.Code, v.Alias)},
 		Rows: present.FilledRows(r.Lang, "return.identity", v.Applicant.Identity),
 	}
 	filed := dossier.Submission{Applicant: v.Applicant, Intake: v.Intake, Filer: v.Filer, Answers: v.Answers}
-	for _, p := range party.About(filed) {
-		out.Rows = append(out.Rows, ui.Row{Label: r.In(p.Role.Name()), Value: p.Name})
+	if len(party.About(filed).Persons) > 0 {
+		out.Rows = slices.Insert(out.Rows, 0, ui.Row{Label: r.Lang.T("counter.subject"), Value: v.Applicant.Name})
 	}
 	r.entitled = party.Entitled(filed)
 
@@ -209,7 +209,7 @@ func cameBackRows(c *site.Request, v view.Dossier) (rows []ui.Row) {
 func givenOf(c *site.Request, v view.Dossier) ui.Given {
 	out := ui.Given{
 		Heading: c.Lang.T("return.done"), Code: v.Code, URL: c.Base() + desk.DossierPath(v),
-		Facts: []string{v.Applicant.Name, c.Short(v.Procedure)},
+		Facts: []string{v.Concerns(), c.Short(v.Procedure)},
 	}
 	if v.Summary().Phase != status.Returned {
 		out.Heading = c.Lang.T("return.done_partly")

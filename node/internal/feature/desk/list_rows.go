@@ -8,6 +8,7 @@ import (
 
 	"motcua/directory"
 	"motcua/directory/catalogue/sheet"
+	"motcua/node/internal/casework/party"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
 	"motcua/node/internal/ui/present"
@@ -142,7 +143,7 @@ func clockRuns(l view.Line) bool {
 
 // AboutWords name whom a dossier is about besides its applicant, each with the role.
 func AboutWords(c *site.Request, r store.Row) (words string) {
-	for _, p := range ledger.RowAbout(r) {
+	for _, p := range party.OfRow(r).Persons {
 		words = text.Address(words, c.In(p.Role.Name())+": "+p.Name)
 	}
 	return words

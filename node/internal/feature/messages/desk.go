@@ -10,6 +10,7 @@ import (
 	"motcua/directory"
 	"motcua/node/act"
 	"motcua/node/internal/casework/messaging"
+	"motcua/node/internal/casework/party"
 	"motcua/node/internal/feature/desk"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
@@ -46,7 +47,7 @@ func (h *deskPages) list(c *site.Request, a directory.Account) error {
 	for _, w := range all {
 		p, _ := h.messages.Catalogue.Procedure(w.Row.Procedure, w.Row.ProcVersion)
 		out.Table.Rows = append(out.Table.Rows, ui.TableRow{Cells: []ui.Cell{
-			{Text: w.Row.Applicant, URL: c.Base() + deskPath(w.Row.Chain) + toLast},
+			{Text: party.OfRow(w.Row).String(), URL: c.Base() + deskPath(w.Row.Chain) + toLast},
 			{Text: c.Short(p)},
 			{Text: c.Lang.Moment(w.Since, c.Now())},
 			{Text: c.Lang.Number(int64(w.Count))},

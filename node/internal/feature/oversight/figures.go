@@ -1,6 +1,7 @@
 package oversight
 
 import (
+	"cmp"
 	"net/url"
 	"slices"
 	"strconv"
@@ -10,6 +11,7 @@ import (
 	"motcua/directory"
 	"motcua/directory/catalogue/sheet"
 	"motcua/node/figures"
+	"motcua/node/internal/casework/party"
 	"motcua/node/internal/feature/desk"
 	"motcua/node/internal/feature/national"
 	"motcua/node/internal/site"
@@ -345,7 +347,8 @@ func (fp *figurePages) counted(c *site.Request, a directory.Account) error {
 
 func (fp *figurePages) countedCase(c *site.Request, l figures.CountedLine) CountedCase {
 	out := CountedCase{
-		Code: l.Code, URL: c.Base() + "/desk/dossiers/" + l.Chain.String(), Applicant: l.Applicant,
+		Code: l.Code, URL: c.Base() + "/desk/dossiers/" + l.Chain.String(),
+		Applicant: cmp.Or(party.OfRow(l.Row).String(), l.Applicant),
 		Procedure: c.In(l.Line.Procedure),
 		Begun:     time.UnixMilli(l.Begun), Late: l.Late,
 	}

@@ -11,6 +11,7 @@ import (
 	"motcua/node/figures"
 	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/casework/outgoing"
+	"motcua/node/internal/casework/party"
 	"motcua/node/internal/casework/status"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
@@ -157,7 +158,8 @@ type lateWords struct{ code, applicant, procedure, behind, state, cause string }
 func (h *whyPages) lateness(c *site.Request, chain digest.Digest, at time.Time) lateWords {
 	x, err := h.courseAt(chain, at)
 	out := lateWords{
-		code: ledger.LineCode(x.Row), applicant: x.Row.Applicant, procedure: c.Short(x.Procedure), behind: behind(c, x, at),
+		code: ledger.LineCode(x.Row), applicant: party.OfRow(x.Row).String(),
+		procedure: c.Short(x.Procedure), behind: behind(c, x, at),
 		state: c.Lang.T("figures.not_done"), cause: h.cause(c, x),
 	}
 	if err != nil {

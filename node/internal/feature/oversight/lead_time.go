@@ -9,6 +9,7 @@ import (
 	"motcua/directory"
 	"motcua/node/figures"
 	"motcua/node/internal/base/sorting"
+	"motcua/node/internal/casework/party"
 	"motcua/node/internal/site"
 	"motcua/node/internal/statistics/goals"
 	"motcua/node/internal/ui"
@@ -145,7 +146,8 @@ func (h *leadPages) stage(c *site.Request, a directory.Account, in figures.Query
 		}
 		took, most := all.Each[i].Times[stage], all.Each[places[0]].Times[stage]
 		s.Lines = append(s.Lines, ui.TableRow{Cells: []ui.Cell{
-			{Text: cmp.Or(x.Row.Applicant, "–"), URL: whyURL(c, x.Row.Chain)}, {Text: c.Short(x.Procedure)},
+			{Text: cmp.Or(party.OfRow(x.Row).String(), "–"), URL: whyURL(c, x.Row.Chain)},
+			{Text: c.Short(x.Procedure)},
 			{Text: c.Lang.Spent(took), Part: int(took.Minutes()), Whole: int(most.Minutes())},
 			{Text: ledger.LineCode(x.Row), Code: true},
 		}})

@@ -8,6 +8,7 @@ import (
 	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/node/complaint"
+	"motcua/node/internal/casework/party"
 	"motcua/node/internal/casework/status"
 	"motcua/node/internal/casework/urge"
 	"motcua/node/internal/feature/desk"
@@ -163,7 +164,7 @@ func (h *EscalationPages) ownSection(c *site.Request, all []watch.Raised, leads 
 		Heads: []string{c.Lang.T("col.applicant"), c.Lang.T("raised.what"), c.Lang.T("lead.officer")},
 	}
 	for _, x := range all {
-		first := ui.Cell{Text: x.Row.Applicant, Small: x.Code, URL: raisedURL(c, x)}
+		first := ui.Cell{Text: party.OfRow(*x.Row).String(), Small: x.Code, URL: raisedURL(c, x)}
 		if x.Stall.Kind == stall.Unheeded {
 			first.Text, first.Small, x.Holder = raisedName(c, x.Case), "", c.Lang.Role(directory.Signatory)
 		}

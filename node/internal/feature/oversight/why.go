@@ -9,6 +9,7 @@ import (
 	"motcua/directory"
 	"motcua/node/act"
 	"motcua/node/figures"
+	"motcua/node/internal/casework/party"
 	"motcua/node/internal/feature/desk"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
@@ -129,7 +130,7 @@ func (h *whyPages) show(c *site.Request, a directory.Account) error {
 	}
 	code, at := ledger.LineCode(x.Row), dossierURL(c, v.Chain)
 	out := ui.Board{
-		Over: c.Short(x.Procedure) + " – " + x.Row.Applicant, Heading: c.Lang.T("why.title", code), Back: at,
+		Over: c.Short(x.Procedure) + " – " + party.OfRow(x.Row).String(), Heading: c.Lang.T("why.title", code), Back: at,
 		Sections: []ui.BoardSection{h.parts(c, x), h.legs(c, x), dueSection(c, v)},
 		Links:    []ui.Link{{URL: at, Label: c.Lang.T("why.open")}},
 	}

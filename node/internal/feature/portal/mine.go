@@ -168,7 +168,7 @@ func (h *myPages) filed(c *site.Request, who premises.Citizen, t view.Track) Fil
 	name := cmp.Or(c.In(t.Procedure), c.Lang.T("label.dossier")+" "+t.Code)
 	summary := t.Summary()
 	out := Filed{
-		Code: t.Code, Procedure: present.WithSubject(name, cmp.Or(h.portal.Concerns(who, t.Code), t.Subject), who),
+		Code: t.Code, Procedure: present.WithSubject(name, t.Subject, who),
 		Holder: present.HolderName(c, summary, t.Holder),
 		Tag:    present.StatusTag(c, summary),
 		GoesOn: c.Lang.Continuation(summary),

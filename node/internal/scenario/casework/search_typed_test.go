@@ -14,7 +14,6 @@ import (
 	"motcua/node/dossier"
 	"motcua/node/internal/casework/party"
 	"motcua/node/internal/casework/subjects"
-	"motcua/node/ledger"
 	ot "motcua/node/office/officetest"
 	"motcua/node/store"
 	"motcua/node/view"
@@ -107,7 +106,7 @@ func TestRowsOfEarlierReleasesLearnWhomTheyAreAbout(t *testing.T) {
 	chain := filedAbout(n, "Lê Văn An", "056090001111", "Lê Bé Na").Chain
 	about := func() []party.Person {
 		page := ot.MustOf(n.Lists.List(t.Context(), p.Officer(xa), view.Filter{Open: true, All: true}))
-		return ledger.RowAbout(page.Lines[0].Row)
+		return party.OfRow(page.Lines[0].Row).Persons
 	}
 	want := []party.Person{{Role: "child", Name: "Lê Bé Na"}}
 

@@ -3,6 +3,7 @@ package present
 import (
 	"cmp"
 	"slices"
+	"strings"
 
 	"motcua/directory"
 	"motcua/node/dossier"
@@ -50,9 +51,12 @@ func SubjectOf(who premises.Citizen, d view.Draft) string {
 	return ""
 }
 
-// WithSubject adds to the name of a procedure for whom it was filed, if that is known and somebody else.
+// WithSubject adds to the name of a procedure what the dossier is about, but for the reader's own name.
 func WithSubject(procedure, subject string, who premises.Citizen) string {
-	if subject == "" || persons.SameName(subject, who.Person().Name) {
+	if name, object, _ := strings.Cut(subject, " · "); persons.SameName(name, who.Person().Name) {
+		subject = object
+	}
+	if subject == "" {
 		return procedure
 	}
 	return procedure + " – " + subject

@@ -1,0 +1,87 @@
+package party
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"motcua/node/dossier"
+	"motcua/node/internal/catalogue/meaning"
+	"motcua/node/store"
+	"motcua/node/text"
+)
+
+// Matter is what a dossier is about. Only staff and the applicant may be told.
+type Matter struct {
+	Applicant string
+	// Persons are the child, the deceased or the couple. It is empty where the form concerns only the applicant.
+	Persons []Person
+	// Object briefly names the first plot of land, or the business.
+	Object string
+}
+
+const maxPersons = 2
+
+// About reads the matter from the answers of a dossier.
+func About(s dossier.Submission) Matter {
+	persons := slices.DeleteFunc(Of(s), func(p Person) bool { return !p.Role.Concerned() || p.Name == "" })
+	if len(persons) == 1 && persons[0].is(Person{Name: s.Applicant.Name, Identity: s.Applicant.Identity}) {
+		persons = nil
+	}
+
+	answers := meaning.Read(answersWithRows(s.Answers))
+	m := Matter{s.Applicant.Name, persons[:min(len(persons), maxPersons)], answers.Get(meaning.Business)}
+	if plots := plotsIn(answers); len(plots) > 0 {
+		m.Object = plots[0].Brief()
+		if len(plots) > 1 && m.Object != "" {
+			m.Object += ", …"
+		}
+	}
+	return m
+}
+
+// Whom names the persons concerned, or else the applicant.
+func (m Matter) Whom() string { return cmp.Or(m.names(), m.Applicant) }
+
+func (m Matter) names() string {
+	var names []string
+	for _, p := range m.Persons {
+		names = append(names, p.Name)
+	}
+	return strings.Join(names, " và ")
+}
+
+// String is the one line of lists and headings: "Đinh Thị Quế · thửa 214, tờ bản đồ 37". Like an address, it is
+// Vietnamese on every page.
+func (m Matter) String() string { return text.Address(m.Whom(), m.Object) }
+
+// Beside is the line for a place that names the applicant already. It may be empty.
+func (m Matter) Beside() string { return text.Address(m.names(), m.Object) }
+
+// Terms are what a row keeps for [OfRow]: a role and a name each, and the object without a role. A row has no field
+// for them, because an earlier release could not read it after a rollback.
+func (m Matter) Terms() (terms []string) {
+	for _, p := range m.Persons {
+		terms = append(terms, store.MarkAbout+string(p.Role)+" "+p.Name)
+	}
+	if m.Object != "" {
+		terms = append(terms, store.MarkAbout+" "+m.Object)
+	}
+	return terms
+}
+
+// OfRow is [About] of a row's dossier, without identity numbers.
+func OfRow(r store.Row) Matter {
+	m := Matter{Applicant: r.Applicant}
+	for _, term := range r.Terms {
+		rest, marked := strings.CutPrefix(term, store.MarkAbout)
+		role, name, _ := strings.Cut(rest, " ")
+		switch {
+		case marked && role == "":
+			m.Object = name
+		case marked:
+			m.Persons = append(m.Persons, Person{Role: Role(role), Name: name})
+		}
+	}
+	return m
+}
