@@ -133,7 +133,7 @@ func TestALaterHolidayLosesNoAppointment(t *testing.T) {
 	t.Parallel()
 	p, clerk := withAppointments(t)
 	guest := p.nodes[district].browser(t).get(timesOf(26)).books(26, 8, "name", "Lê Thị Sáu", "phone", "0905001234")
-	clerk.get("/vi/desk/appointments").omits("Cần đổi giờ")
+	clerk.get("/vi/desk/appointments").omits("Cần gọi báo")
 
 	p.publish(func() {
 		days := &p.full.Calendar
@@ -145,5 +145,59 @@ func TestALaterHolidayLosesNoAppointment(t *testing.T) {
 	})
 	clerk.get("/vi/desk/appointments").link("day=clashes").sees("Lê Thị Sáu", "0905001234")
 	guest.get(guest.path).sees("không còn làm việc").link("/move").link("day=2026-11-27").books(27, 8).sees("Đã đặt")
-	clerk.get("/vi/desk/appointments").omits("Cần đổi giờ")
+	clerk.get("/vi/desk/appointments").omits("Cần gọi báo")
+}
+
+func TestAnOfficeClosesOneDayAndOpensItAgain(t *testing.T) {
+	t.Parallel()
+	p, clerk := withAppointments(t)
+	guest := p.nodes[district].browser(t).get(timesOf(26)).books(26, 8, "name", "Lê Thị Sáu", "phone", "0905001234")
+	own := guest.path
+	clerk.get("/vi/desk/appointments").omits("Cần gọi báo")
+
+	closes := func(days string) *browser {
+		return clerk.get("/vi/desk/hall/appointments").fill("/appointments", "closed", days)
+	}
+	closes("26/11/2026, 31/11/2026").says("31/11/2026")
+	closes("26/11/2025").says("từ hôm nay trở đi")
+	closes("26/11/2026; 30/11/2026").sees("Cần gọi báo").link("day=clashes").sees("Lê Thị Sáu", "0905001234")
+	clerk.get("/vi/desk/hall/appointments").fill("/appointments", "places", "2").sees("Cần gọi báo")
+	guest.get(own).sees("không còn làm việc").get(timesOf(27)).sees("27/11/2026").omits("26/11/2026", "30/11/2026")
+
+	closes("").sees().omits("Cần gọi báo")
+	guest.get(own).sees("Đã đặt")
+}
+
+func TestWhoCancelsAnothersAppointmentIsNamedAndTellsThem(t *testing.T) {
+	t.Parallel()
+	p, clerk := withAppointments(t)
+	hai := p.nodes[district].registered(t, "hai").get(timesOf(26)).books(26, 8).sees("Đã đặt")
+	atDesk, officer := "/vi/desk/appointments/"+path.Base(hai.path), p.Accounts["xa"].Name
+	clerk.get("/vi/desk/appointments").omits("Cần gọi báo")
+
+	clerk.get(atDesk).link("/cancel").sees("Báo việc hủy lịch cho Nguyễn Văn Hải").fill("/cancel", "told", "no")
+	clerk.get("/vi/desk/appointments").link("day=clashes").sees("Nguyễn Văn Hải", "Đã hủy")
+	hai.get(timesOf(27)).sees("– Đã hủy").link("/appointments/LH").sees("Cơ quan đã hủy", "Công chức đã hủy "+officer)
+
+	clerk.get(atDesk).fill("/cancel").sees("Công chức đã hủy " + officer).omits("Đã gọi báo")
+	clerk.get("/vi/desk/appointments").omits("Cần gọi báo")
+
+	hai.get(timesOf(27)).books(27, 8).link("/cancel").fill("/cancel").sees("Đã hủy").omits("Công chức đã hủy")
+	clerk.get("/vi/desk/appointments").omits("Cần gọi báo")
+}
+
+func TestTwoBookingsOfOneTelephoneGetTwoTickets(t *testing.T) {
+	t.Parallel()
+	p, clerk := withAppointments(t)
+	for hour, name := range map[int]string{10: "Lê Văn Chồng", 11: "Trần Thị Vợ"} {
+		clerk.get("/vi/desk/appointments/new").books(25, hour, "name", name, "phone", "0905111222").sees()
+	}
+
+	kiosk := p.nodes[commune].officer(t, "xa").get("/vi/desk/hall").fill("/hall/kiosk")
+	his := kiosk.get("/vi/hall/arrive").form("/arrive")
+	for range 2 { // a double tap
+		kiosk.send(his, "", nil, "phone", "0905111222").sees("A001", "từ 10:00")
+	}
+	kiosk.get("/vi/hall/arrive").fill("/arrive", "phone", "0905111222").sees("A002", "từ 11:00")
+	kiosk.get("/vi/hall/arrive").fill("/arrive", "phone", "0905111222").sees("A001")
 }

@@ -36,8 +36,8 @@ var ties = [][]string{
 	{`/desk/(takings|receipts|summaries)|/receipts`, "receipt"},
 	{`/desk/inventory`, "dossiers", "accounts", "restored"}, // it counts the rows of all tables
 	{`/desk/data`, "restored"},
-	{`/desk/appointments`, "booking/bookings", "booking/plan", "hall-lines"},
-	{`/desk/hall/appointments`, "booking/plan"},
+	{`/desk/appointments`, "booking/bookings", "booking/cancellations", "booking/closed", "booking/plan", "hall-lines"},
+	{`/desk/hall/appointments`, "booking/closed", "booking/plan"},
 	{`/desk/hall`, "hall-lines"},
 	{`/desk/archive`, "archive/hand-overs", "dossiers"},
 	{`/desk/cash`, "closing"},

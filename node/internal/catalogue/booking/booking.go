@@ -36,6 +36,14 @@ type Booking struct {
 	Ticket    string `cbor:"12,keyasint,omitempty"` // given on arrival
 	// Clashes says that the booking is open, and the office does not work at its time. It is set on reading.
 	Clashes bool `cbor:"13,keyasint,omitempty"`
+	// AtDesk is zero unless an officer has cancelled the booking. It is set on reading.
+	AtDesk Cancellation `cbor:"14,keyasint,omitzero"`
+}
+
+// Cancellation names the officer who has cancelled a booking.
+type Cancellation struct {
+	By   string `cbor:"1,keyasint"`
+	Told bool   `cbor:"2,keyasint,omitempty"` // the person knows of it
 }
 
 // Time is when the appointment begins.
@@ -47,6 +55,12 @@ func (b *Booking) Day() directory.Date { return directory.DateOf(b.Time()) }
 // IsOpen tells whether the office still expects the person. That lasts until the end of the appointment's day.
 func (b *Booking) IsOpen(today directory.Date) bool {
 	return !b.Cancelled && b.Ticket == "" && b.Day() >= today
+}
+
+// NeedsCall tells whether the person would come in vain, unless the office telephones.
+func (b *Booking) NeedsCall(today directory.Date) bool {
+	untold := b.AtDesk.By != "" && !b.AtDesk.Told
+	return b.Clashes || untold && b.Day() >= today
 }
 
 // Refusal is why an office says no. It crosses the wire, so its values never change.

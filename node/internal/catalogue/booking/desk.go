@@ -1,6 +1,7 @@
 package booking
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"slices"
@@ -43,13 +44,13 @@ func (s *Service) List(actor directory.Account) ([]Booking, error) {
 	return d.all, nil
 }
 
-// Clashes counts the open bookings outside working time. Only another calendar or closing day makes new ones, so the
-// table is not read again while there are none.
-func (s *Service) Clashes() (n int, _ error) {
+// Calls counts the bookings whose people must be telephoned. While there are none, the table is read again only under
+// another calendar or closing day, or after a change at the desk.
+func (s *Service) Calls() (n int, _ error) {
 	published, known := s.Catalogue.Calendar()
 	office, _ := s.Directory.Office(s.Code)
 	under := fmt.Sprint(published.Version, " ", office.Valid.To)
-	if last := atom.Load(&s.noClashUnder); !known || last != nil && *last == under {
+	if last := atom.Load(&s.noCallUnder); !known || last != nil && *last == under {
 		return 0, nil
 	}
 
@@ -58,13 +59,13 @@ func (s *Service) Clashes() (n int, _ error) {
 		return 0, err
 	}
 	for _, b := range d.all {
-		if b.Clashes {
+		if b.NeedsCall(s.Today()) {
 			n++
 		}
 	}
 
 	if n == 0 {
-		atom.Store(&s.noClashUnder, &under)
+		atom.Store(&s.noCallUnder, &under)
 	}
 	return n, nil
 }
@@ -82,7 +83,11 @@ func (s *Service) ChangeAtDesk(ctx context.Context, actor directory.Account, c C
 	if err := s.RequireStaff("change an appointment", actor); err != nil {
 		return Booking{}, err
 	}
-	return s.change(ctx, c, true)
+
+	if c.Cancel {
+		defer atom.Store(&s.noCallUnder, nil)
+	}
+	return s.change(ctx, c, &actor)
 }
 
 // Arrive gives a booking of today its ticket, as a clerk. A repeat gets the same ticket. The error may be
@@ -94,24 +99,27 @@ func (s *Service) Arrive(ctx context.Context, actor directory.Account, code stri
 	return s.arrive(ctx, code)
 }
 
-// ArriveAtKiosk is Arrive for a telephone number that is typed at a kiosk. It takes that number's booking of today
-// that is nearest to now. The caller has checked the device.
+// ArriveAtKiosk is Arrive for a telephone number that is typed at a kiosk. Of that number's bookings of today it takes
+// the nearest to now that has no ticket. Once all have one, it gives the nearest again. The caller has checked the
+// device.
 func (s *Service) ArriveAtKiosk(ctx context.Context, phone string) (ticket string, _ error) {
 	d, err := s.read()
 	if err != nil {
 		return "", err
 	}
 
-	var nearest Booking
-	for _, b := range d.on(s.Today(), "") {
-		nearer := d.now.Sub(b.Time()).Abs() < d.now.Sub(nearest.Time()).Abs()
-		if b.Phone == phone && !b.Cancelled && nearer {
-			nearest = b
-		}
-	}
-	if nearest.Code == "" {
+	own := slices.DeleteFunc(d.on(s.Today(), ""), func(b Booking) bool { return b.Phone != phone || b.Cancelled })
+	if len(own) == 0 {
 		return "", ErrNotToday
 	}
+
+	wait := func(b Booking) time.Duration {
+		if b.Ticket != "" {
+			return 24*time.Hour + d.now.Sub(b.Time()).Abs()
+		}
+		return d.now.Sub(b.Time()).Abs()
+	}
+	nearest := slices.MinFunc(own, func(a, b Booking) int { return cmp.Compare(wait(a), wait(b)) })
 
 	b, err := s.arrive(ctx, nearest.Code)
 	return b.Ticket, err

@@ -13,6 +13,8 @@ type Plan struct {
 	Minutes int  `cbor:"2,keyasint"` // of one appointment
 	Places  int  `cbor:"3,keyasint"` // at one time
 	Days    int  `cbor:"4,keyasint"` // calendar days after today
+
+	Closed []directory.Date `cbor:"-"` // working days on which the office keeps no appointments
 }
 
 // The bounds of a plan.
@@ -20,11 +22,13 @@ const (
 	MinMinutes, MaxMinutes = 10, 120
 	MaxPlaces              = 10
 	MaxDays                = 30
+	MaxClosed              = 60
 )
 
 func (p Plan) isValid() bool {
 	within := func(n, least, most int) bool { return least <= n && n <= most }
-	return within(p.Minutes, MinMinutes, MaxMinutes) && within(p.Places, 1, MaxPlaces) && within(p.Days, 1, MaxDays)
+	return within(p.Minutes, MinMinutes, MaxMinutes) && within(p.Places, 1, MaxPlaces) && within(p.Days, 1, MaxDays) &&
+		len(p.Closed) <= MaxClosed
 }
 
 const (
@@ -42,9 +46,13 @@ type diary struct {
 	all      []Booking
 }
 
+func (d *diary) isOpenOn(day directory.Date) bool {
+	return d.working(day) && !slices.Contains(d.Closed, day)
+}
+
 // grid lists the times of a day, free or not. Each ends within its session.
 func (d *diary) grid(day directory.Date) (times []int64) {
-	if !d.working(day) {
+	if !d.isOpenOn(day) {
 		return nil
 	}
 
@@ -135,7 +143,7 @@ func (d *diary) exceedsShare(b *Booking) bool {
 	return 2*held >= places || made >= 2*places
 }
 
-// clashes tells whether an open booking is outside working time, as after a holiday was published.
+// clashes tells whether an open booking is outside working time, as after a holiday was published or a day closed.
 func (d *diary) clashes(b *Booking) bool {
 	if !b.IsOpen(directory.DateOf(d.now)) {
 		return false
@@ -143,5 +151,5 @@ func (d *diary) clashes(b *Booking) bool {
 
 	begins := uint16((b.At - b.Day().Time().UnixMilli()) / minute)
 	inSession := func(s directory.Session) bool { return s.From <= begins && begins < s.To }
-	return !d.working(b.Day()) || !slices.ContainsFunc(d.sessions, inSession)
+	return !d.isOpenOn(b.Day()) || !slices.ContainsFunc(d.sessions, inSession)
 }

@@ -33,7 +33,9 @@ func (s *Service) Module() module.Module {
 		},
 		Tables: []lifecycle.Table{
 			lifecycle.Setting(settings, lifecycle.Book(plans)),
+			lifecycle.Setting(settings, lifecycle.Book(closedDays)),
 			table(),
+			cancellationsTable(),
 		},
 	}
 }
@@ -68,6 +70,14 @@ func table() lifecycle.Table {
 	}
 }
 
+// cancellationsTable shares the life of the bookings, but names only officers.
+func cancellationsTable() lifecycle.Table {
+	t := table()
+	t.Place = lifecycle.Book(cancellations)
+	t.Persons = lifecycle.Staff
+	return t
+}
+
 // recordsOf names a booking by its time: its code would open it to whoever reads a report.
 func recordsOf(_ *store.Tx, b Booking) ([]lifecycle.Record, error) {
 	return []lifecycle.Record{{
@@ -89,5 +99,13 @@ func (s *Service) Expire(ctx context.Context) error {
 		b, err := store.Decode[Booking](row)
 		return err == nil && b.Day() < oldest, nil // a damaged row waits for its repair
 	}
-	return lifecycle.DeleteWhere(ctx, s.Store, lifecycle.Book(bookings), isDue, lifecycle.NoteExpiry)
+	if err := lifecycle.DeleteWhere(ctx, s.Store, lifecycle.Book(bookings), isDue, lifecycle.NoteExpiry); err != nil {
+		return err
+	}
+
+	isOrphan := func(t *store.Tx, row store.Stored) (bool, error) {
+		_, found, err := bookings.Get(t, row.Name)
+		return err == nil && !found, nil
+	}
+	return lifecycle.DeleteWhere(ctx, s.Store, lifecycle.Book(cancellations), isOrphan, lifecycle.NoteExpiry)
 }

@@ -122,10 +122,10 @@ func (s *Service) Change(ctx context.Context, c Change) (Booking, error) {
 }
 
 func (s *Service) serveChange(ctx context.Context, _ string, c Change) (answer, error) {
-	return answerOf(s.change(ctx, c, false))
+	return answerOf(s.change(ctx, c, nil))
 }
 
-// Mine returns the open bookings that an account has made at an office.
+// Mine returns the bookings that an account has made at an office, and still counts on.
 func (s *Service) Mine(ctx context.Context, office string, id directory.AccountID) ([]Booking, error) {
 	return ask(ctx, s, office, mineTopic, id, s.serveMine)
 }
@@ -137,7 +137,7 @@ func (s *Service) serveMine(_ context.Context, _ string, id directory.AccountID)
 	}
 
 	for _, b := range d.all {
-		if b.Account == id && b.IsOpen(s.Today()) {
+		if b.Account == id && (b.IsOpen(s.Today()) || b.NeedsCall(s.Today())) {
 			out = append(out, forPortal(b))
 		}
 	}

@@ -3,6 +3,7 @@ package booking
 import (
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"slices"
 	"unicode/utf8"
@@ -23,6 +24,10 @@ const (
 	plans    store.Book[Plan]    = "booking/plan"     // one row
 	planRow                      = "plan"
 
+	// These stand beside plan and bookings, because release 0.6 reads those and refuses unknown keys.
+	closedDays    store.Book[[]directory.Date] = "booking/closed"        // one row
+	cancellations store.Book[Cancellation]     = "booking/cancellations" // by code
+
 	maxRows = 20_000 // nearly twice what the largest plan gives
 	// MaxName bounds a person's name, in characters.
 	MaxName = 100
@@ -34,7 +39,7 @@ type Service struct {
 	Lobby *lobby.Lobby
 	Asker *peer.Asker
 
-	noClashUnder atom.Pointer[string] // see Clashes
+	noCallUnder atom.Pointer[string] // see Calls
 }
 
 // Wish asks for a booking.
@@ -67,6 +72,7 @@ type Change struct {
 	From   int64  `cbor:"2,keyasint,omitempty"` // the time that the sender saw: a late repeat undoes no later move
 	To     int64  `cbor:"3,keyasint,omitempty"`
 	Cancel bool   `cbor:"4,keyasint,omitempty"`
+	Told   bool   `cbor:"-"` // a clerk says that the person knows of the cancellation
 }
 
 // Plan returns what the office offers. It is off until an admin has set it.
@@ -80,9 +86,11 @@ func (s *Service) Plan() (p Plan, err error) {
 
 func readPlan(t *store.Tx) (Plan, error) {
 	p, set, err := plans.Get(t, planRow)
-	if !set {
-		p = Plan{Minutes: 30, Places: 1, Days: 14}
+	if err != nil || !set {
+		return Plan{Minutes: 30, Places: 1, Days: 14}, err
 	}
+
+	p.Closed, _, err = closedDays.Get(t, planRow)
 	return p, err
 }
 
@@ -93,9 +101,13 @@ func (s *Service) SetPlan(ctx context.Context, actor directory.Account, p Plan) 
 		return err
 	}
 	if !p.isValid() {
-		return directory.Errorf(op, directory.Invalid, "minutes, places or days are out of bounds")
+		return directory.Errorf(op, directory.Invalid, "minutes, places, days or closed days are out of bounds")
 	}
-	return s.Store.Update(ctx, func(t *store.Tx) error { return plans.Put(t, planRow, p) })
+
+	defer atom.Store(&s.noCallUnder, nil)
+	return s.Store.Update(ctx, func(t *store.Tx) error {
+		return errors.Join(plans.Put(t, planRow, p), closedDays.Put(t, planRow, p.Closed))
+	})
 }
 
 // emptyDiary has the working time, without plan and bookings. An office has none after its closing day.
@@ -126,18 +138,29 @@ func (d *diary) load(t *store.Tx) (err error) {
 	return nil
 }
 
-// read returns the diary, with its clashes marked.
+// complete sets what a booking's row does not hold.
+func (d *diary) complete(t *store.Tx, b *Booking) (err error) {
+	b.Clashes = d.clashes(b)
+	if b.Cancelled {
+		b.AtDesk, _, err = cancellations.Get(t, b.Code)
+	}
+	return err
+}
+
+// read returns the diary, with its bookings completed.
 func (s *Service) read() (*diary, error) {
 	d, err := s.emptyDiary()
 	if err != nil {
 		return nil, err
 	}
 
-	err = s.Store.View(d.load)
-	for i := range d.all {
-		d.all[i].Clashes = d.clashes(&d.all[i])
-	}
-	return d, err
+	return d, s.Store.View(func(t *store.Tx) error {
+		err := d.load(t)
+		for i := range d.all {
+			err = errors.Join(err, d.complete(t, &d.all[i]))
+		}
+		return err
+	})
 }
 
 // update decides on the booking with a code and stores it, in one transaction. Decide gets a zero booking for a new
@@ -160,12 +183,15 @@ func (s *Service) update(
 		}
 
 		b = before
-		if err := decide(t, d, &b); err != nil || b == before {
+		err = decide(t, d, &b)
+		if err == nil && b != before {
+			err = bookings.Put(t, code, b)
+		}
+		if err != nil {
 			return err
 		}
-		return bookings.Put(t, code, b)
+		return d.complete(t, &b)
 	})
-	b.Clashes = err == nil && d.clashes(&b)
 	return b, err
 }
 
@@ -209,27 +235,32 @@ func (s *Service) book(ctx context.Context, portal string, w Wish) (Booking, err
 	})
 }
 
-// change moves or cancels a booking. After a refusal it keeps its time.
-func (s *Service) change(ctx context.Context, c Change, byClerk bool) (Booking, error) {
+// change moves or cancels a booking. After a refusal it keeps its time. The clerk is nil at a portal.
+func (s *Service) change(ctx context.Context, c Change, clerk *directory.Account) (Booking, error) {
 	found, err := s.find(c.Code)
 	if err != nil || c.To == 0 && !c.Cancel {
 		return found, err
 	}
 
-	return s.update(ctx, c.Code, func(_ *store.Tx, d *diary, b *Booking) error {
+	return s.update(ctx, c.Code, func(t *store.Tx, d *diary, b *Booking) error {
 		switch {
+		case c.Cancel && b.Cancelled && c.Told && found.AtDesk.By != "":
+			return cancellations.Put(t, b.Code, Cancellation{By: found.AtDesk.By, Told: true})
 		case c.Cancel && b.Cancelled, !b.Cancelled && b.At == c.To: // a repeat
 			return nil
 		case !b.IsOpen(directory.DateOf(d.now)) || b.At != c.From:
 			return ErrChanged
 		case c.Cancel:
 			b.Cancelled = true
-			return nil
+			if clerk == nil {
+				return nil
+			}
+			return cancellations.Put(t, b.Code, Cancellation{By: clerk.Name, Told: c.Told})
 		}
 
 		b.At = c.To
 		b.Minutes = d.Minutes
-		return d.admit(b, byClerk)
+		return d.admit(b, clerk != nil)
 	})
 }
 
@@ -240,8 +271,13 @@ func (s *Service) find(code string) (b Booking, err error) {
 	}
 
 	err = s.Store.View(func(t *store.Tx) (err error) {
-		b, _, err = bookings.Get(t, code)
-		return err
+		if d.Plan, err = readPlan(t); err != nil {
+			return err
+		}
+		if b, _, err = bookings.Get(t, code); err != nil {
+			return err
+		}
+		return d.complete(t, &b)
 	})
 	if err != nil {
 		return b, fmt.Errorf("read an appointment: %w", err)
@@ -249,7 +285,5 @@ func (s *Service) find(code string) (b Booking, err error) {
 	if b.Code == "" {
 		return b, ErrUnknown
 	}
-
-	b.Clashes = d.clashes(&b)
 	return b, nil
 }

@@ -46,7 +46,7 @@ func bookAtDesk(c *booker) error {
 	return c.newBooking(p, string(c.Here), deskBookingsPath+"/new?")
 }
 
-// list shows the bookings of a day, those that clash, or those that a posted search finds on any day.
+// list shows the bookings of a day, those whose people must be called, or those that a posted search finds on any day.
 func (p *deskBookings) list(r *site.Request, a directory.Account) error {
 	c, l, at := p.booker(r, a), r.Lang, r.Base()+deskBookingsPath
 	all, err := p.service.List(a)
@@ -77,9 +77,9 @@ func (p *deskBookings) list(r *site.Request, a directory.Account) error {
 	if p.rights.IsAdmin(a) {
 		out.Buttons = append(out.Buttons, ui.Link{URL: r.Base() + planPath, Label: l.T("booking.plan")})
 	}
-	if slices.ContainsFunc(all, func(b booking.Booking) bool { return b.Clashes }) {
+	if slices.ContainsFunc(all, func(b booking.Booking) bool { return b.NeedsCall(r.Date()) }) {
 		out.Warnings = []string{l.T("booking.call_them")}
-		out.Links = append(out.Links, ui.Link{URL: at + "?day=clashes", Label: l.T("booking.clashes")})
+		out.Links = append(out.Links, ui.Link{URL: at + "?day=clashes", Label: l.T("booking.to_call")})
 	}
 
 	title, isListed := filterOf(r, sought)
@@ -88,7 +88,7 @@ func (p *deskBookings) list(r *site.Request, a directory.Account) error {
 		if isListed(&b) {
 			out.List.Rows = append(out.List.Rows, []ui.Cell{
 				{Text: l.Time(b.Time())}, {Text: b.Name, URL: at + "/" + b.Code}, {Text: b.Phone}, {Text: b.Matter},
-				{Text: c.stateOf(&b).Label, Late: b.Clashes},
+				{Text: c.stateOf(&b).Label, Late: b.NeedsCall(r.Date())},
 			})
 		}
 	}
@@ -108,7 +108,7 @@ func filterOf(c *site.Request, sought string) (string, func(*booking.Booking) bo
 
 	day := directory.Date(c.R.URL.Query().Get("day"))
 	if day == "clashes" {
-		return c.Lang.T("booking.clashes"), func(b *booking.Booking) bool { return b.Clashes }
+		return c.Lang.T("booking.to_call"), func(b *booking.Booking) bool { return b.NeedsCall(c.Date()) }
 	}
 	if day.Time().IsZero() {
 		day = c.Date()
@@ -148,6 +148,11 @@ func (p *deskBookings) show(r *site.Request, a directory.Account) error {
 		}
 
 		switch today := b.Day() == c.Date(); {
+		case b.Cancelled && b.NeedsCall(c.Date()):
+			out.Ask = &ui.TillForm{
+				Action: c.Base() + own + "/cancel", Text: l.T("booking.tell", b.Name, b.Phone), Button: l.T("booking.told"),
+				Hidden: []ui.Row{{Label: "told", Value: "yes"}},
+			}
 		case today && b.IsOpen(c.Date()):
 			out.Ask = &ui.TillForm{Action: c.Base() + own, Button: l.T("booking.arrive")}
 		case today && b.Ticket != "":
@@ -191,6 +196,10 @@ func (p *deskBookings) plan(c *site.Request, a directory.Account) error {
 		ask.Fields = append(ask.Fields, field)
 		faults = append(faults, fault...)
 	}
+
+	closed, fault := readClosed(c, v, &plan)
+	ask.Fields = append(ask.Fields, closed)
+	faults = append(faults, fault...)
 	if v == nil || faults != nil {
 		return c.AskForm(ask, faults)
 	}
@@ -199,6 +208,34 @@ func (p *deskBookings) plan(c *site.Request, a directory.Account) error {
 		return err
 	}
 	return c.RedirectDone(deskBookingsPath, "saved")
+}
+
+// readClosed sets the closed days from a post that has their field, and returns that field. Days that are over are
+// forgotten.
+func readClosed(c *site.Request, v url.Values, plan *booking.Plan) (ui.Field, []ui.Problem) {
+	l := c.Lang
+	f := ui.Field{Name: "closed", Label: l.T("booking.closed"), Hint: l.T("booking.closed_hint"), Optional: true}
+	if !v.Has(f.Name) {
+		var days []string
+		for _, day := range plan.Closed {
+			if day >= c.Date() {
+				days = append(days, text.VI.Day(day))
+			}
+		}
+		f.Value = strings.Join(days, ", ")
+		return f, nil
+	}
+
+	f.Value = site.Typed(v, f.Name)
+	plan.Closed = nil
+	for typed := range strings.FieldsFuncSeq(f.Value, func(r rune) bool { return strings.ContainsRune(",; ", r) }) {
+		day, ok := input.Date(typed)
+		if !ok || directory.Date(day) < c.Date() || len(plan.Closed) == booking.MaxClosed {
+			return f, []ui.Problem{{Field: f.Name, Text: l.T("booking.closed_wrong", typed, booking.MaxClosed)}}
+		}
+		plan.Closed = append(plan.Closed, directory.Date(day))
+	}
+	return f, nil
 }
 
 // planNumber is one number of a plan, with its bounds.
@@ -224,6 +261,6 @@ func (n planNumber) read(l text.Lang, v url.Values) (ui.Field, []ui.Problem) {
 }
 
 func (p *deskBookings) count(*site.Request, directory.Account) (ui.Count, error) {
-	n, err := p.service.Clashes()
+	n, err := p.service.Calls()
 	return ui.Count{N: n, Alarm: true}, err
 }

@@ -69,6 +69,7 @@ func (c *booker) docket(b *booking.Booking) ui.Docket {
 		{Label: l.T("booking.matter"), Value: b.Matter},
 		{Label: l.T("register.name"), Value: b.Name},
 		{Label: l.T("register.phone"), Value: b.Phone},
+		{Label: l.T("booking.cancelled_by"), Value: b.AtDesk.By},
 	}, func(r ui.Row) bool { return r.Value == "" })
 
 	if b.Clashes {
@@ -129,7 +130,8 @@ func (c *booker) cancel(b *booking.Booking) error {
 	own := c.path + "/" + b.Code
 	var faults []ui.Problem
 	if v != nil {
-		_, err := c.change(c.R.Context(), booking.Change{Code: b.Code, From: postedTime(v, "from"), Cancel: true})
+		told := c.Site == ui.Desk && v.Get("told") == "yes"
+		_, err := c.change(c.R.Context(), booking.Change{Code: b.Code, From: postedTime(v, "from"), Cancel: true, Told: told})
 		if err == nil {
 			return c.Redirect(own)
 		}
@@ -138,8 +140,17 @@ func (c *booker) cancel(b *booking.Booking) error {
 		}
 	}
 
-	return c.AskForm(ui.Ask{
-		Heading: c.Lang.T("booking.cancel"), Text: b.Name + ": " + when(c.Lang, b.Time()), Back: c.Base() + own,
-		Button: c.Lang.T("booking.cancel"), Danger: true, Hidden: seenTime(b),
-	}, faults)
+	l := c.Lang
+	ask := ui.Ask{
+		Heading: l.T("booking.cancel"), Text: b.Name + ": " + when(l, b.Time()), Back: c.Base() + own,
+		Button: l.T("booking.cancel"), Danger: true, Hidden: seenTime(b),
+	}
+	if c.Site == ui.Desk {
+		ask.Fields = []ui.Field{{
+			Name: "told", Label: l.T("booking.tell", b.Name, b.Phone), Kind: ui.RadioField, Options: []ui.Option{
+				{Value: "yes", Label: l.T("booking.knows")}, {Value: "no", Label: l.T("booking.call_later")},
+			},
+		}}
+	}
+	return c.AskForm(ask, faults)
 }

@@ -82,7 +82,11 @@ func bookAtPortal(c *booker) error {
 		mine, _ := c.service.Mine(c.R.Context(), office, c.person.ID) // the offer tells of an office that is silent
 		for _, b := range mine {
 			at := c.Base() + bookingsPath + "/" + url.PathEscape(b.Code)
-			p.Links = append(p.Links, ui.Link{URL: at, Label: l.T("booking.yours", when(l, b.Time()))})
+			label := l.T("booking.yours", when(l, b.Time()))
+			if b.NeedsCall(c.Date()) {
+				label += " – " + c.stateOf(&b).Label
+			}
+			p.Links = append(p.Links, ui.Link{URL: at, Label: label})
 		}
 	}
 	return c.newBooking(p, office, bookingsPath+"?office="+url.QueryEscape(office)+"&")
@@ -112,6 +116,10 @@ func showAtPortal(c *booker, b *booking.Booking) error {
 	out.Back += "?office=" + url.QueryEscape(officeOf(b))
 	if b.IsOpen(c.Date()) && !b.Clashes {
 		out.Text = c.Lang.T("booking.keep", int(booking.Grace/time.Minute))
+	}
+	if b.AtDesk.By != "" {
+		out.Text = c.Lang.T("booking.cancelled_text")
+		out.Buttons = []ui.Link{{URL: out.Back, Label: c.Lang.T("booking.book")}}
 	}
 	return c.Show(out)
 }
