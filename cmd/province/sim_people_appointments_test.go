@@ -139,6 +139,9 @@ func (t *turn) changeAppointment() {
 	case a.day() == today() && t.oneIn(2):
 		t.desk(a.office, clerk).get("/desk" + page).fill(a.code).ok().shows(arrivedWords)
 		a.arrived = true
+	case t.dice%4 == 0:
+		t.desk(a.office, clerk).get("/desk"+page+"/cancel").sendChange(a, "/cancel").shows(cancelledWords)
+		a.cancelled = true
 	case t.oneIn(3):
 		t.guest(t.someCommune()).get(page+"/cancel").sendChange(a, "/cancel").shows(cancelledWords)
 		a.cancelled = true

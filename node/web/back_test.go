@@ -132,3 +132,40 @@ func TestAPageWithAMistakeIsReloadedOnlyByItsReader(t *testing.T) {
 	p.later(time.Hour)
 	hai.get(shown).isAt(draft + "/form").sees().omits("cần sửa")
 }
+
+// sendsTwice sends a form twice, and fails unless both get the same page with the same words.
+func (b *browser) sendsTwice(f formSeen, typed ...string) *browser {
+	b.t.Helper()
+	b.send(f, "", nil, typed...).sees()
+	path, words := b.path, b.text()
+
+	if b.send(f, "", nil, typed...).sees().isAt(path); b.text() != words {
+		b.t.Errorf("the repeat is answered with\n%s\nwant\n%s", b.text(), words)
+	}
+	return b
+}
+
+func TestARepeatedPostGetsItsFirstAnswer(t *testing.T) {
+	t.Parallel()
+	t.Run("entering and forgetting a procedure", func(t *testing.T) {
+		t.Parallel()
+		_, _, b := onlyOffice(t, firstWard)
+		typed := slices.Concat(licenceTerms, []string{"name", kiteName, "field", "civil_status", "national", "1.099990"})
+		b.sendsTwice(*b.get("/vi/desk/counter/enter").last(), typed...)
+		b.sendsTwice(*b.get(kiteEntry).last(), "forget", "1")
+	})
+	t.Run("a scanned arrival", func(t *testing.T) {
+		t.Parallel()
+		b := signedAtDistrict(t, 2).clerk
+		b.sendsTwice(b.get(arrivals).form("/arrivals"), "code", firstCode).sees("Đã ghi nhận")
+	})
+	t.Run("a setting that is changed back is no repeat", func(t *testing.T) {
+		t.Parallel()
+		_, b := withAppointments(t)
+		plan := b.get("/vi/desk/hall/appointments").form("/appointments")
+		for _, on := range []string{"no", "yes", "no"} {
+			b.send(plan, "", nil, "on", on).sees("Đã lưu")
+		}
+		b.get("/vi/appointments").sees("không nhận lịch hẹn")
+	})
+}

@@ -162,7 +162,8 @@ func TestAnOfficeClosesOneDayAndOpensItAgain(t *testing.T) {
 	closes("26/11/2025").says("từ hôm nay trở đi")
 	closes("26/11/2026; 30/11/2026").sees("Cần gọi báo").link("day=clashes").sees("Lê Thị Sáu", "0905001234")
 	clerk.get("/vi/desk/hall/appointments").fill("/appointments", "places", "2").sees("Cần gọi báo")
-	guest.get(own).sees("không còn làm việc").get(timesOf(27)).sees("27/11/2026").omits("26/11/2026", "30/11/2026")
+	guest.get(own).sees("không còn làm việc").get(timesOf(27)).sees("27/11/2026").omits("26/11/2026")
+	guest.omits("30/11/2026")
 
 	closes("").sees().omits("Cần gọi báo")
 	guest.get(own).sees("Đã đặt")

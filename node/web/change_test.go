@@ -41,8 +41,10 @@ func TestAChangedProcedureKeepsWhatCameToTheCounter(t *testing.T) {
 	}
 
 	sent := *b.enter("name", "Nguyễn Văn Hải", "look", "1").last()
-	b.send(sent, "", nil).sees("Đã tiếp nhận " + changedCode)
-	b.send(sent, "", nil).isAt(wrong).sees("Đã đổi thủ tục", "Xem hồ sơ "+changedCode)
+	for range 2 {
+		b.send(sent, "", nil).sees("Đã tiếp nhận " + changedCode)
+	}
+	b.get(wrong).sees("Đã đổi thủ tục", "Xem hồ sơ "+changedCode)
 	b.get("/vi/desk/return?dossier="+n.roots()[0].Chain.String()).says("Đã đổi thủ tục", changedCode)
 	all := n.roots()
 	if len(all) != 2 {

@@ -455,6 +455,14 @@ func (w *fullProvince) bookTime() {
 	hai := w.node.portalOf(w.t, "hai").get("/vi/appointments" + query)
 	hai.fill(query[1:], "at", hai.first(`<option value="(\d{13})"`)).sees("Đã đặt")
 	w.expect("booking/bookings", deskPage("/appointments"+query), "Nguyễn Văn Hải")
+
+	own := "/appointments/" + path.Base(hai.path)
+	w.clerk.get("/vi/desk" + own + "/cancel").fill("/cancel").sees("Đã hủy")
+	w.expect("booking/cancellations", deskPage(own), "Công chức đã hủy")
+
+	closed := day.AddDate(1, 0, 0).Format("02/01/2006")
+	w.clerk.get("/vi/desk/hall/appointments").fill("/appointments", "closed", closed).sees("Đã lưu")
+	w.expect("booking/closed", deskPage("/hall/appointments"), closed)
 }
 
 func (w *fullProvince) beginDraft() {

@@ -76,7 +76,8 @@ func TestAnOldFormUndoesNoColleaguesChange(t *testing.T) {
 	old := *b.get(kiteEntry).last()
 	b.send(old, "", nil, "amount", "60000").send(old, "", nil, "amount", "60000").sees().omits("Chưa lưu")
 	colleague.get(kiteEntry).enter("amount", "70000")
-	b.send(old, "", nil, "amount", "60000").says("Chưa lưu", "Lê Thị Nhận").holds("amount", "70000")
+	b.send(old, "", nil, "amount", "60000").get(kiteEntry).holds("amount", "70000")
+	b.send(old, "", nil, "amount", "65000").says("Chưa lưu", "Lê Thị Nhận").holds("amount", "70000")
 	b.send(old, "", nil, "forget", "1").says("Chưa lưu").holds("amount", "70000")
 	b.enter("amount", "60000").get(kiteEntry).holds("amount", "60000")
 

@@ -26,6 +26,7 @@ func NewOnce() string {
 const MaxOnce = 64
 
 // Post reads the values of a form without files. It fails where the token is missing, or was used for other values.
+// It also fails for a repeat, which is answered like the first post when the handler returns that error.
 func (c *Request) Post() (url.Values, error) {
 	v, err := c.Query()
 	if err != nil {

@@ -15,7 +15,7 @@
 //     the browser that set out for it.
 //   - A POST that changes something answers with a redirect; one that finds a fault shows the page again with the
 //     values typed. A browser gets that page by a redirect too, so that Back and reload work.
-//   - Every POST form bears a token, so that sending it again has no second effect. With other values it is another
+//   - Every POST form bears a token, so that sending it again gets the first answer. With other values it is another
 //     action ([Request.PostID]), or is held back and shown again ([Request.Once]).
 //   - A form that comes after its session has ended is kept with its files, for the account that opened it alone,
 //     and is shown again after the sign-in ([motcua/node/unsent]).

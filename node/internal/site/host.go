@@ -91,7 +91,8 @@ func NewHost(o *office.Office, n Node) (*Host, error) {
 		FrameSlot: &frames.slot, AgentSlot: &auth.agents, DetourSlot: &auth.detours,
 		log: visitor.Hide(o.Log), framer: frames, kept: kept, failures: &errorPages{auth: auth, lookup: lookup},
 		pages: pages, programs: http.NewServeMux(),
-		posts: &posts{store: o.Store, secret: kept.Stamps.Secret}, shown: &shownPages{auth: auth},
+		posts: &posts{store: o.Store, secret: kept.Stamps.Secret, latest: NewRepeats()},
+		shown: &shownPages{auth: auth},
 		saves: &ownSaves{prefix: NewOnce()[:8], marks: NewRepeats()},
 	}
 	h.cache.current = h.stamp
@@ -206,7 +207,7 @@ func (h *Host) handle(l text.Lang, side ui.Site, serve Handler) http.Handler {
 			serve = h.Auth.fromDeskNetwork(serve)
 		}
 		if err := serve(c); err != nil {
-			h.failures.fail(c, err)
+			h.failures.fail(c, c.repeatOr(err))
 		}
 	})
 }

@@ -9,6 +9,8 @@ import (
 	"fmt"
 	"maps"
 	"net/url"
+	"slices"
+	"strings"
 
 	"motcua/crypto/digest"
 	"motcua/directory"
@@ -19,19 +21,26 @@ import (
 
 // posts decides for all forms whether a post repeats an earlier one. A browser's Back brings a used form back with its
 // token, so the token alone does not tell a double click from a correction.
+//
+// A repeat gets the first answer, and does not reach its handler. Only an answer that sets a cookie is made again,
+// because no cookie is kept.
 type posts struct {
 	store   *store.Store
 	secret  []byte
 	running cache.Map[string, chan struct{}] // by account and token: a channel that is closed when the post has ended
+	// latest has the last sentPost of each sender's token, for forms that do not use up their token. Their repeats come
+	// within minutes, so they cost no commit.
+	latest *Repeats
 }
 
-// sentPost is stored for a post that has used its token. It holds nothing that was typed.
+// sentPost is kept for a post that has been answered by a redirect. It holds nothing that was typed.
 type sentPost struct {
 	Form   string `json:"f"` // the fingerprint of its path: the forms of one page share a token
 	Sum    string `json:"s"` // the fingerprint of its values and files
 	At     int64  `json:"t"` // Unix seconds
 	Next   string `json:"n"` // the page that it led to
 	Notice string `json:"d,omitempty"`
+	Cookie bool   `json:"c,omitempty"` // its answer has set one
 }
 
 // postState is what a request knows of its own post.
@@ -39,6 +48,8 @@ type postState struct {
 	id      string // see [Request.PostID]
 	key     string // of its sentPost
 	ownOnce string // stands for the token, if another form of the page has used that
+	sender  string // its key among the latest; "" for a form with files
+	cookies int    // how many the answer had before the post was read
 	notice  string
 	acts    bool // the handler has taken the token
 	repeats bool
@@ -47,7 +58,8 @@ type postState struct {
 }
 
 // Once returns the token of a form whose action must happen once. If the handler then redirects, the token is used up.
-// The same post may come again, but one with other values or files is held back: see [Request.HeldBack].
+// Its repeat is then known after a restart too, and a post with other values or files is held back: see
+// [Request.HeldBack].
 func (c *Request) Once(v url.Values) string {
 	c.post.acts = true
 	if c.post.ownOnce != "" {
@@ -67,9 +79,6 @@ func (c *Request) PostID() string {
 	c.post.key = c.postKey(c.post.id)
 	return c.post.id
 }
-
-// Repeated reports whether this very post has used its token before.
-func (c *Request) Repeated() bool { return c.post.repeats }
 
 // NotDone leaves the token unused, though the handler redirects: the action waits for another step.
 func (c *Request) NotDone() { c.post.ignored = true }
@@ -91,17 +100,35 @@ func (c *Request) checkRepeat(v url.Values, whole bool) error {
 		}
 	}
 
+	c.post.cookies = len(c.W.Header()["Set-Cookie"])
 	first, found, err := c.earlierPost(once)
+	if !found && c.Parts.Values == nil {
+		c.post.sender = c.postKey(once) + string(c.Visit.ID)
+		first, found = c.posts.last(c.post.sender)
+		found = found && first.Sum == c.postSum()
+	}
 	if err != nil || !found {
 		return err
 	}
 
 	again := c.resend(first)
 	c.post.repeats = first.Sum == c.postSum()
-	if c.post.repeats && c.Parts.Values == nil {
-		return nil // the handler finds its first answer
+	if c.post.repeats && first.Cookie && c.Parts.Values == nil {
+		return nil
 	}
 	return again
+}
+
+func (p *posts) last(sender string) (last sentPost, found bool) {
+	encoded, found := p.latest.Get(sender)
+	return last, found && json.Unmarshal([]byte(encoded), &last) == nil
+}
+
+// setsCookie tells whether the handler has set another cookie than the notice's.
+func (c *Request) setsCookie() bool {
+	return slices.ContainsFunc(c.W.Header()["Set-Cookie"][c.post.cookies:], func(line string) bool {
+		return !strings.HasPrefix(line, noticeCookie+"=")
+	})
 }
 
 // earlierPost finds the post that has used the token in this form, and sets the key under which this one is stored.
@@ -137,17 +164,22 @@ func loadPost(t *store.Tx, key string) (p sentPost, found bool, err error) {
 	return p, found, err
 }
 
-// useToken stores a post that has acted, before it is answered. A crash before this commit leaves an action whose
-// repeat has no second effect, but is not compared here. Fees and the counter's dossiers are safe even then: their
-// libraries refuse a reused token to every caller.
-func (c *Request) useToken(next string) error {
-	uses := c.post.acts && !c.post.ignored && !c.post.repeats
-	if !uses || c.post.key == "" {
+// keepAnswer keeps a post's answer before it is sent, and uses up the token if the handler has taken it. A crash before
+// that commit leaves an action whose repeat has no second effect, but is not compared here. Fees and the counter's
+// dossiers are safe even then: their libraries refuse a reused token to every caller.
+func (c *Request) keepAnswer(next string) error {
+	isKept := c.post.acts || c.post.sender != ""
+	if !isKept || c.post.ignored || c.post.repeats || c.post.key == "" {
 		return nil
 	}
 
-	own := sentPost{shortDigest(PathOf(c)), c.postSum(), c.Now().Unix(), next, c.post.notice}
+	own := sentPost{shortDigest(PathOf(c)), c.postSum(), c.Now().Unix(), next, c.post.notice, c.setsCookie()}
 	encoded, _ := json.Marshal(own) // texts and a number
+	if !c.post.acts {
+		c.posts.latest.Put(c.post.sender, string(encoded))
+		return nil
+	}
+
 	var first sentPost
 	var found bool
 	err := c.posts.store.UpdateEvenIfFull(context.WithoutCancel(c.R.Context()), func(t *store.Tx) (err error) {

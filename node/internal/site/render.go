@@ -139,7 +139,7 @@ func (c *Request) Redirect(path string) error {
 	if c.showsResent() { // the form is gone, and the next page would not say that the post was held back
 		return c.Show(ui.Worded(c.Lang, "resent"))
 	}
-	if err := c.useToken(path); err != nil {
+	if err := c.keepAnswer(path); err != nil {
 		return err
 	}
 

@@ -8,8 +8,8 @@ import (
 	"motcua/node/blob"
 )
 
-// Repeats makes acts idempotent that have no stored identity of their own, such as beginning a draft or adding a
-// file. It remembers the latest answers in memory: a repeated request comes within minutes.
+// Repeats remembers the latest answers in memory. It makes idempotent what is no whole post, such as adding one of a
+// form's files or sending a code. Whole posts need nothing: see [Request.Post].
 type Repeats struct {
 	mu      sync.Mutex
 	answers map[string]string

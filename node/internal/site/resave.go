@@ -30,6 +30,7 @@ func (c *Request) AnswersOnce() string {
 // SeeOwnSaves makes a post count as seen what its own page has saved before. Before are the marks of the stored
 // answers. Call saved with their marks after the save.
 func (c *Request) SeeOwnSaves(posted url.Values, before string) (saved func(after string)) {
+	c.NotDone() // the marks tell a repeat from a correction that another window has overtaken
 	once, seen := posted.Get("once"), []byte(posted.Get(form.SeenField))
 	if _, stamped := c.Unsent.Stamps.OwnerOf(once); !stamped || len(seen) != len(before) {
 		return func(string) {}

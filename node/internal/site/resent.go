@@ -1,6 +1,7 @@
 package site
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"maps"
@@ -42,8 +43,23 @@ func (c *Request) resend(first sentPost) *resent {
 // that error: the form is then shown again as it was typed, below what the first post has done. A handler that asks
 // shows its form itself, with another token, and must store nothing.
 func (c *Request) HeldBack(err error) bool {
-	c.resent, _ = errors.AsType[*resent](err)
+	if !c.post.repeats {
+		c.resent, _ = errors.AsType[*resent](err)
+	}
 	return c.resent != nil
+}
+
+// repeatOr is for a handler that has failed before it has read its post, as when the first one has deleted what the
+// address names. It returns the *resent of a repeat, and otherwise the failure.
+func (c *Request) repeatOr(failure error) error {
+	isUnread := c.R.Method == http.MethodPost && c.post.id == "" && c.Parts.Values == nil
+	if !isUnread || c.Session.Account == "" {
+		return failure
+	}
+	if _, err := c.Post(); c.post.repeats {
+		return cmp.Or(err, failure)
+	}
+	return failure
 }
 
 // answerResent answers a double click like the first, and shows any other post's form again.

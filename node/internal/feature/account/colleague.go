@@ -4,14 +4,12 @@ import (
 	"cmp"
 	"context"
 	"errors"
-	"fmt"
 	"net/url"
 	"slices"
 	"strings"
 	"sync"
 	"time"
 
-	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/directory/catalogue"
 	"motcua/directory/catalogue/sheet"
@@ -27,7 +25,6 @@ type colleaguePages struct {
 	lookup  *site.Lookup
 	made    *site.Downloads
 	offices site.OfficeTables
-	repeats *site.Repeats
 
 	previews site.Previews[colleague.List]
 	importer *site.Importer
@@ -135,18 +132,15 @@ func (h *colleaguePages) add(c *site.Request, a directory.Account, v url.Values,
 	if len(faults) > 0 {
 		return h.showForm(c, a, v, colleagueFaults(c, append(faults, list.Hidden...)...))
 	}
-	token := string(a.ID) + c.PostID() + digest.Of(fmt.Append(nil, list)).String() // the list may be a file's
-	_, err = h.repeats.Once(c.R.Context(), token, func() (string, error) {
-		// If the browser goes away, no account is left without its letter.
-		if h.maker.Make(context.WithoutCancel(c.R.Context()), a, all); len(all) == 1 && all[0].Err != nil {
-			return "", all[0].Err
-		}
-		h.keep(c, a, all, list.Hidden)
-		return "", nil
-	})
-	if err != nil {
-		return h.showForm(c, a, v, []ui.Problem{{Text: unmadeWords(c, err)}})
+
+	// If the browser goes away, no account is left without its letter.
+	c.Once(v)
+	h.maker.Make(context.WithoutCancel(c.R.Context()), a, all)
+	if len(all) == 1 && all[0].Err != nil {
+		return h.showForm(c, a, v, []ui.Problem{{Text: unmadeWords(c, all[0].Err)}})
 	}
+
+	h.keep(c, a, all, list.Hidden)
 	return c.Redirect(ColleaguesPath + "/letters")
 }
 

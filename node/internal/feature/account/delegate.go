@@ -80,7 +80,8 @@ func (h *delegatePages) delegateDo(c *site.Request, a directory.Account) error {
 	}
 	d, faults := h.typedDelegation(c, a, v)
 	if len(faults) == 0 {
-		err := h.members.onlyOnce(c, a, v, func() error { return h.staff.Delegate(c.R.Context(), a, d) })
+		c.Once(v)
+		err := h.staff.Delegate(c.R.Context(), a, d)
 		if err == nil {
 			return c.RedirectDone("/desk/account", "delegated")
 		}

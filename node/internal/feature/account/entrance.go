@@ -59,9 +59,9 @@ func newEntrance(h *site.Host, factors *factorPages, slots *Slots) *entrance {
 		},
 		cards: cardPages{
 			codes: session.NewShelf[people.ResetCode](o.Now, people.AccountFresh), door: &e.door, links: &o.Links,
-			proofs: &o.Proofs, repeats: h.Repeats, roles: o.Roles, behalf: &e.behalf,
+			proofs: &o.Proofs, roles: o.Roles, behalf: &e.behalf,
 		},
-		tools: newToolPages(tools, &e.door, h.Auth, h.Repeats),
+		tools: newToolPages(tools, &e.door, h.Auth),
 	}
 	return e
 }

@@ -18,13 +18,12 @@ import (
 
 // cardPages let any desk officer find the account of somebody who shows the card, prove it, and give it back.
 type cardPages struct {
-	behalf  *BehalfPages
-	codes   *session.Shelf[people.ResetCode]
-	door    *frontPages
-	links   adopter
-	proofs  *people.Proofs
-	repeats *site.Repeats
-	roles   func(directory.Account) []directory.Role
+	behalf *BehalfPages
+	codes  *session.Shelf[people.ResetCode]
+	door   *frontPages
+	links  adopter
+	proofs *people.Proofs
+	roles  func(directory.Account) []directory.Role
 }
 
 func (h *cardPages) atDesk(a directory.Account) bool {
@@ -74,8 +73,6 @@ func cardHolder(c *site.Request, a directory.Account, v url.Values) ui.Ways {
 	return p
 }
 
-var errOtherAccount = errors.New("another account has got the number since the page was shown")
-
 func (h *cardPages) serve(c *site.Request, officer, a directory.Account, v url.Values) error {
 	p, do := cardHolder(c, a, v), v.Get("do")
 	s := people.Shown{Way: directory.Way(v.Get("seen")), Identity: v.Get("identity"), Name: site.Typed(v, "name")}
@@ -95,26 +92,23 @@ func (h *cardPages) serve(c *site.Request, officer, a directory.Account, v url.V
 		return refusedWays(c, p, "do", directory.ErrVoucher)
 	}
 
-	code, err := h.repeats.Once(c.R.Context(), "card/"+string(officer.ID)+c.PostID(), func() (code string, err error) {
-		if string(a.ID) != v.Get("found") {
-			return "", errOtherAccount
-		}
-		err = h.behalf.Do(c, officer, cardAction(do, a, s, to), func() (err error) {
-			if do == CardOpen {
-				if a, err = h.proofs.Open(c.R.Context(), s, to, ""); err != nil {
-					return err
-				}
+	if string(a.ID) != v.Get("found") {
+		return showWays(c, p, ui.Problem{Text: c.Lang.T("card.changed")})
+	}
+
+	var code string
+	err := h.behalf.Do(c, officer, cardAction(do, a, s, to), func() (err error) {
+		if do == CardOpen {
+			if a, err = h.proofs.Open(c.R.Context(), s, to, ""); err != nil {
+				return err
 			}
-			code, err = h.prove(c, officer, a, s, do != CardProve)
-			return err
-		})
-		return code, err
+		}
+		code, err = h.prove(c, officer, a, s, do != CardProve)
+		return err
 	})
 	switch {
 	case errors.Is(err, ErrAsked):
 		return nil
-	case errors.Is(err, errOtherAccount):
-		return showWays(c, p, ui.Problem{Text: c.Lang.T("card.changed")})
 	case directory.CodeOf(err) == directory.Exhausted:
 		return showWays(c, p, ui.Problem{Text: c.Lang.T("card.many", directory.MaxDeskResets)})
 	case err != nil:

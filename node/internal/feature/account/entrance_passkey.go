@@ -146,18 +146,17 @@ func (h *passkeyPages) keep(c *site.Request, a directory.Account, v url.Values, 
 	if faults := ui.Overlong(c.Lang, LabelField(c.Lang, label)); faults != nil {
 		return faults, nil
 	}
-	_, err := h.factors.repeats.Once(c.R.Context(), "passkey/"+c.Token(a, v), func() (string, error) {
-		k := h.ceremonies.Take(v.Get("ceremony"), a.ID)
-		if k == nil {
-			return "", session.ErrKey
-		}
-		key, err := k.EndKey(v.Get("answer"))
-		if err != nil {
-			return "", err
-		}
+
+	c.Once(v)
+	k := h.ceremonies.Take(v.Get("ceremony"), a.ID)
+	if k == nil {
+		return []ui.Problem{{Text: c.Lang.T("passkey.refused")}}, nil
+	}
+	key, err := k.EndKey(v.Get("answer"))
+	if err == nil {
 		key.Label = label
-		return "", h.proofs.AddPasskey(c.R.Context(), a, key)
-	})
+		err = h.proofs.AddPasskey(c.R.Context(), a, key)
+	}
 	switch {
 	case errors.Is(err, session.ErrKey):
 		return []ui.Problem{{Text: c.Lang.T("passkey.refused")}}, nil

@@ -27,14 +27,13 @@ type toolPages struct {
 	auth     *site.Auth
 	made     *session.Shelf[[]ui.Row] // id and secret, until they are shown
 	provider *openid.Provider[session.Session]
-	repeats  *site.Repeats
 	tools    *sso.Tools
 }
 
-func newToolPages(tools *sso.Tools, door *frontPages, auth *site.Auth, r *site.Repeats) *toolPages {
+func newToolPages(tools *sso.Tools, door *frontPages, auth *site.Auth) *toolPages {
 	h := new(toolPages) // the provider calls back
 	*h = toolPages{
-		door: door, auth: auth, made: session.NewShelf[[]ui.Row](tools.Now, time.Hour), repeats: r, tools: tools,
+		door: door, auth: auth, made: session.NewShelf[[]ui.Row](tools.Now, time.Hour), tools: tools,
 		provider: &openid.Provider[session.Session]{
 			Now: tools.Now, Issuer: h.issuer, Key: tools.Key, Client: tools.Client, Scopes: sso.Scopes(), Ask: h.ask,
 			Claims: h.claims,
@@ -196,13 +195,12 @@ func (h *toolPages) list(c *site.Request, admin directory.Account) (err error) {
 	); len(faults) > 0 {
 		return showWays(c, p, faults...)
 	}
-	made, err := h.repeats.Once(c.R.Context(), "tool/"+string(admin.ID)+c.PostID(), func() (string, error) {
-		id, secret, err := h.tools.Add(c.R.Context(), admin, t)
-		return h.made.Put([]ui.Row{{Label: "client_id", Value: id}, {Label: "client_secret", Value: secret}}), err
-	})
+
+	id, secret, err := h.tools.Add(c.R.Context(), admin, t)
 	if err != nil {
 		return refusedWays(c, p, "", err)
 	}
+	made := h.made.Put([]ui.Row{{Label: "client_id", Value: id}, {Label: "client_secret", Value: secret}})
 	return c.Redirect("/desk/tools?made=" + made)
 }
 

@@ -54,9 +54,7 @@ func (h *CodePages) undo(c *site.Request) error {
 		return showWays(c, p, ui.Problem{Field: "code", Text: l.T("fault.too_many")})
 	}
 
-	_, err = h.Repeats.Once(c.R.Context(), "undo/"+c.PostID(), func() (string, error) {
-		return "", h.national.proofs.Undo(c.R.Context(), code)
-	})
+	err = h.national.proofs.Undo(c.R.Context(), code)
 	switch directory.CodeOf(err) {
 	case "":
 		return c.RedirectDone("/sign-in", "recovery_stopped")

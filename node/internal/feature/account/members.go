@@ -1,8 +1,6 @@
 package account
 
 import (
-	"net/url"
-
 	"motcua/directory"
 	"motcua/node/internal/site"
 	"motcua/node/people"
@@ -10,9 +8,8 @@ import (
 
 // members finds members of staff and says what they did and delegated.
 type members struct {
-	lookup  *site.Lookup
-	repeats *site.Repeats
-	staff   *people.Staff
+	lookup *site.Lookup
+	staff  *people.Staff
 }
 
 // delegations are those that an account acts by and those it has made, as far as they are of this office and not over.
@@ -54,10 +51,4 @@ func (mb *members) changedBy(c *site.Request, a directory.Account, by directory.
 // about is whom a page of the admin's is about.
 func (mb *members) about(c *site.Request, a directory.Account) (directory.Account, error) {
 	return mb.staff.Member(a, directory.AccountID(c.R.PathValue("id")))
-}
-
-// onlyOnce does an act of a form that has no identity at the directory, unless the form was sent before.
-func (mb *members) onlyOnce(c *site.Request, a directory.Account, v url.Values, act func() error) error {
-	_, err := mb.repeats.Once(c.R.Context(), "account/"+c.Token(a, v), func() (string, error) { return "", act() })
-	return err
 }

@@ -37,7 +37,7 @@ type Recovered struct {
 // Mount mounts the ways to sign in, a user's own account, and the admin's pages for staff.
 func Mount(h *site.Host) *Feature {
 	o, secrets := h.Office, site.NewRepeats() // shown once, by account and form
-	staff := &members{lookup: h.Lookup, repeats: h.Repeats, staff: &o.Staff}
+	staff := &members{lookup: h.Lookup, staff: &o.Staff}
 	log := h.Services.SignInLog
 	factors := &factorPages{
 		accounts: &o.Accounts, ceremonies: session.NewCeremonies(o.Now), limiter: h.Limiter, lookup: h.Lookup,
@@ -150,7 +150,7 @@ func mountStaff(h *site.Host, delegation *delegatePages, p *staffPages) {
 func mountColleagues(h *site.Host) {
 	o := h.Office
 	p := &colleaguePages{
-		maker: colleague.Maker{Staff: &o.Staff}, lookup: h.Lookup, made: h.Downloads, offices: h.Offices, repeats: h.Repeats,
+		maker: colleague.Maker{Staff: &o.Staff}, lookup: h.Lookup, made: h.Downloads, offices: h.Offices,
 		last: map[directory.AccountID]lastList{}, importer: staffImporter(),
 	}
 	route := func(method, below string, do func(*site.Request, directory.Account) error) {

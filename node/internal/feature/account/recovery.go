@@ -1,7 +1,7 @@
 package account
 
 import (
-	"net/http"
+	"net/url"
 	"strings"
 
 	"motcua/directory"
@@ -65,16 +65,10 @@ func (fp *factorPages) recoveryDo(c *site.Request, a directory.Account) error {
 		return err
 	}
 	key := c.Token(a, v)
-	_, err = fp.repeats.Once(c.R.Context(), "recovery/"+key, func() (string, error) {
-		codes, err := fp.accounts.NewRecovery(c.R.Context(), a)
-		if err == nil {
-			fp.secrets.Put(key, strings.Join(codes, "\n"))
-		}
-		return "", err
-	})
+	codes, err := fp.accounts.NewRecovery(c.R.Context(), a)
 	if err == nil {
-		http.Redirect(c.W, c.R, c.Base()+"/desk/account/codes?of="+c.Once(v), http.StatusSeeOther)
-		return nil
+		fp.secrets.Put(key, strings.Join(codes, "\n"))
+		return c.Redirect("/desk/account/codes?of=" + url.QueryEscape(c.Once(v)))
 	}
 	faults, err := changeFault(c.Lang, "", err)
 	if err != nil {

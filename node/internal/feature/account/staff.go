@@ -280,7 +280,8 @@ func (h *staffPages) performMemberAct(
 	if m == "delegate" {
 		d, faults := h.delegatePages.typedDelegation(c, x, v)
 		if len(faults) == 0 {
-			err = h.members.onlyOnce(c, a, v, func() error { return h.staff.Delegate(ctx, a, d) })
+			c.Once(v)
+			err = h.staff.Delegate(ctx, a, d)
 		}
 		return faults, "delegated", err
 	}
@@ -295,9 +296,8 @@ func (h *staffPages) performMemberAct(
 			return faults, "role_proposed", err
 		}
 		if len(faults) == 0 {
-			err = h.members.onlyOnce(c, a, v, func() error {
-				return h.staff.Grant(ctx, a, x.ID, []directory.Grant{g}, nil, reason)
-			})
+			c.Once(v)
+			err = h.staff.Grant(ctx, a, x.ID, []directory.Grant{g}, nil, reason)
 		}
 		return faults, "granted", err
 	case "ungrant":

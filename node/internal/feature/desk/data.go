@@ -116,7 +116,7 @@ func (h *dataPages) settleDamage(c *site.Request, a directory.Account) error {
 		return h.askSettlement(c, d, ui.Problem{Field: "reason", Text: fault})
 	case errors.Is(err, upkeep.ErrNotOpen) && d.Code != "":
 		return h.askSettlement(c, d, ui.Problem{Field: "code", Text: c.Lang.T("data.no_code")})
-	case err != nil && !errors.Is(err, upkeep.ErrNotOpen): // a form that is sent again finds nothing open
+	case err != nil && !errors.Is(err, upkeep.ErrNotOpen): // a colleague may have settled it
 		return err
 	}
 	return c.Redirect("/desk/data")

@@ -19,7 +19,6 @@ import (
 // keyPages let the admin make and revoke the keys of programs, and a signatory give them a mandate.
 type keyPages struct {
 	lookup   *site.Lookup
-	repeats  *site.Repeats
 	secrets  *site.Repeats // shown once, by account and key
 	keys     *apikey.Keys
 	webhooks *feed.Webhooks
@@ -210,19 +209,17 @@ func (h *keyPages) makeDo(c *site.Request, a directory.Account) error {
 	if len(faults) > 0 {
 		return h.askTerms(c, v, faults)
 	}
-	_, err = h.repeats.Once(c.R.Context(), "key/"+c.Token(a, v), func() (string, error) {
-		k, secret, err := h.keys.Make(c.R.Context(), a, terms)
-		if err == nil {
-			h.secrets.Put(string(a.ID)+"/"+k.ID, secret)
-		}
-		return "", err
-	})
+
+	c.Once(v)
+	k, secret, err := h.keys.Make(c.R.Context(), a, terms)
 	if directory.CodeOf(err) == directory.Exhausted {
 		return h.askTerms(c, v, []ui.Problem{{Text: c.Lang.T("keys.too_many")}})
 	}
 	if err != nil {
 		return err
 	}
+
+	h.secrets.Put(string(a.ID)+"/"+k.ID, secret)
 	return c.Redirect(keysPath)
 }
 
@@ -254,17 +251,17 @@ func (h *keyPages) changeDo(c *site.Request, a directory.Account) error {
 		return err
 	}
 	ctx, id, change := c.R.Context(), c.R.PathValue("id"), c.R.PathValue("change")
-	_, err = h.repeats.Once(ctx, change+"/"+id+"/"+c.Token(a, v), func() (string, error) {
-		switch change {
-		case "revoke":
-			return "", h.keys.Revoke(ctx, a, id)
-		case "mandate":
-			return "", h.mandates.GiveMandate(ctx, a, id, site.Typed(v, "decision"))
-		case "end-mandate":
-			return "", h.mandates.EndMandate(ctx, a, id)
-		}
-		return "", site.ErrNotFound
-	})
+	c.Once(v)
+	switch change {
+	case "revoke":
+		err = h.keys.Revoke(ctx, a, id)
+	case "mandate":
+		err = h.mandates.GiveMandate(ctx, a, id, site.Typed(v, "decision"))
+	case "end-mandate":
+		err = h.mandates.EndMandate(ctx, a, id)
+	default:
+		return site.ErrNotFound
+	}
 	if directory.CodeOf(err) == directory.Invalid {
 		fault := ui.Problem{Field: "decision", Text: c.Lang.T("keys.bad_decision")}
 		return h.askChange(c, a, site.Typed(v, "decision"), []ui.Problem{fault})

@@ -93,7 +93,7 @@ func (h *strayPages) do(c *site.Request, a directory.Account, field string,
 	if faults != nil {
 		return h.showWith(c, a, v, faults)
 	}
-	if err != nil && directory.CodeOf(err) != directory.NotFound { // else the form was sent twice
+	if err != nil && directory.CodeOf(err) != directory.NotFound { // else a colleague was faster
 		return err
 	}
 	return c.Redirect("/desk/national")

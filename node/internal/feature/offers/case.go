@@ -62,7 +62,7 @@ func (p deskPages) oneCase(c *site.Request, a directory.Account) error {
 	if errors.Is(err, account.ErrAsked) {
 		return nil
 	}
-	if errors.Is(err, outreach.ErrOutdated) { // as when a form is sent twice
+	if errors.Is(err, outreach.ErrOutdated) {
 		return c.Redirect(c.OwnPath)
 	}
 	faults, err := faultsOf(c, err)

@@ -25,7 +25,7 @@ func checkedMark(who premises.Citizen, d view.Draft) string {
 // sentElsewhere answers the check of a draft that another page has sent, perhaps with other answers.
 func (dp *draftPages) sentElsewhere(c *site.Request, who premises.Citizen) (answered bool, _ error) {
 	code, reply, sent, err := dp.drafts.Submitted(who, c.R.PathValue("id"))
-	if err != nil || !sent || c.Repeated() {
+	if err != nil || !sent {
 		return false, err
 	}
 	if reply {

@@ -197,6 +197,7 @@ func (dp *draftPages) holdBack(c *site.Request, who premises.Citizen, posted url
 		return false, nil // it may be handed in already
 	}
 	if posted.Has(form.SeenField) && posted.Get(form.SeenField) != checkedMark(who, draft) {
+		c.NotDone()
 		return true, c.RedirectDone("/drafts/"+draft.ID+"/check", "draft_changed")
 	}
 	if !head.Asked() {

@@ -22,7 +22,6 @@ type lifePages struct {
 	guidePages  *search.GuidePages
 	offices     site.OfficeTables
 	procedures  site.ProcedureTables
-	repeats     *site.Repeats
 	portalPages *search.ProcedurePages
 }
 
@@ -156,15 +155,10 @@ func (h *lifePages) startDo(c *site.Request, who premises.Citizen) error {
 		if len(faults) > 0 {
 			return h.showForm(c, who, k, parts, posted, faults)
 		}
-		key := "life/" + string(who.ID) + "/" + c.PostID()
-		plan, err := h.repeats.Once(c.R.Context(), key, func() (string, error) {
-			err := h.begin(c, who, k, parts, drafts)
-			return afterStart(c, k), err
-		})
-		if err != nil {
+		if err := h.begin(c, who, k, parts, drafts); err != nil {
 			return err
 		}
-		return c.Redirect(plan)
+		return c.Redirect(afterStart(c, k))
 	})
 }
 

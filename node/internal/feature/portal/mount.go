@@ -69,12 +69,12 @@ func (f *Feature) fillDrafts(inSearch *search.Feature) {
 func (f *Feature) mountStart(h *site.Host, inSearch *search.Feature) {
 	o, applicant := h.Office, h.Auth.Applicant
 	start := &StartPages{
-		drafts: &o.Drafts, Offices: h.Offices, portalPages: inSearch.Pages, repeats: h.Repeats,
+		drafts: &o.Drafts, Offices: h.Offices, portalPages: inSearch.Pages,
 		slots: f.Slots, draftPages: f.Drafts,
 	}
 	life := &lifePages{
 		drafts: &o.Drafts, guidePages: inSearch.Guides, offices: h.Offices, portalPages: inSearch.Pages,
-		procedures: h.Procedures, repeats: h.Repeats,
+		procedures: h.Procedures,
 	}
 	h.Portal("GET /procedures/{code}/start", applicant(start.start))
 	h.Portal("POST /procedures/{code}/start", applicant(start.startDo))

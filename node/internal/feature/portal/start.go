@@ -21,7 +21,6 @@ type StartPages struct {
 	draftPages  *draftPages
 	Offices     site.OfficeTables
 	portalPages *search.ProcedurePages
-	repeats     *site.Repeats
 	slots       *Slots
 }
 
@@ -158,17 +157,14 @@ func (h *StartPages) startDo(c *site.Request, who premises.Citizen) error {
 	if b.Faults != nil {
 		return h.showStart(c, who, b.Whom, b.Faults)
 	}
-	key := "start/" + string(who.ID) + "/" + c.PostID()
-	id, err := h.repeats.Once(c.R.Context(), key, func() (string, error) {
-		id, err := h.drafts.Start(c.R.Context(), b.Owner, p.Code, code)
-		if chosen := givenCase(c, p, v); err == nil && len(chosen) > 0 {
-			err = h.drafts.SaveCase(c.R.Context(), b.Owner, id, chosen)
-		}
-		if err == nil && b.Then != nil {
-			err = b.Then(id)
-		}
-		return id, err
-	})
+
+	id, err := h.drafts.Start(c.R.Context(), b.Owner, p.Code, code)
+	if chosen := givenCase(c, p, v); err == nil && len(chosen) > 0 {
+		err = h.drafts.SaveCase(c.R.Context(), b.Owner, id, chosen)
+	}
+	if err == nil && b.Then != nil {
+		err = b.Then(id)
+	}
 	if err != nil {
 		return err
 	}

@@ -65,7 +65,7 @@ func (p *pages) closeAtDesk(c *site.Request, clerk directory.Account) error {
 		return nil
 	case err == nil:
 		return c.RedirectDone(homeOf(c), "account_closed")
-	case directory.CodeOf(err) == directory.NotFound: // the form was sent twice
+	case directory.CodeOf(err) == directory.NotFound: // it was closed meanwhile
 		return c.Redirect(homeOf(c))
 	default:
 		return p.visiting(personal.View, func(c *site.Request, who personal.Person) error {
