@@ -54,12 +54,17 @@ func (w *cutOff) allIsInView(at string) {
 	t := w.t
 	for _, scripts := range []bool{false, true} {
 		w.k.SetScripts(scripts)
-		k := w.k.open(at).shows("h1", ".case-main", "[aria-current=step]", "#form dd", "iframe")
+		k := w.k.open(at).shows("h1", ".case-main", "[aria-current=step]", "#form dd")
 		if k.eval(`(e => e.scrollHeight > 3*e.clientHeight)(document.querySelector("#form"))`) != "true" {
 			t.Error("the application is too short to prove anything")
 		}
-		k.await(`frames.viewer.document.querySelector("#stage img, #stage object")`)
-		k.points(".tabs [href='#history']").shows("#history .due", "iframe")
+		k.await(`!document.querySelector("iframe")`)
+		if scripts { // else the scan opens in a window of its own
+			k.points(".case-foot [target=viewer]").shows("iframe", "#form dd", ".case-main")
+			k.await(`frames.viewer.document.querySelector("#stage img, #stage object")`)
+			k.points(".case-scan > button").await(`!document.querySelector("iframe")`)
+		}
+		k.points(".tabs [href='#history']").shows("#history .due", ".case-main")
 		k.points(".tabs [href='#form']").shows("#form dd")
 		k.points("#acts > summary").opens("#acts [href$='/note']").shows("h1", "#notes h2", "#f-note", ".act-foot button")
 		k.opens(".act-foot button").shows(".case-act .errors", "#notes h2")

@@ -23,7 +23,8 @@ func TestEveryOfferedActOpensBesideItsDossier(t *testing.T) {
 	t.Parallel()
 	_, an, _, _ := threeAccepted(t)
 	at := an.get(workList).link("/dossiers/").path
-	menu := an.part(`class="tools no-print"`, "case-prints").body
+	heading := an.first(`<h1>(.*?)</h1>`)
+	menu := an.part(`class="tools no-print"`, "case-prints").body + an.first(`(case-main" href="[^"]+")`)
 	acts := regexp.MustCompile(`href="([^"]+)"`).FindAllStringSubmatch(menu, -1)
 	if n := strings.Count(an.body, "case-main"); n != 1 || len(acts) < 9 {
 		t.Fatalf("%d main buttons and %d acts", n, len(acts))
@@ -37,13 +38,28 @@ func TestEveryOfferedActOpensBesideItsDossier(t *testing.T) {
 			continue
 		}
 		an.get(a[1]).hasViewer().openAct().first(`(<form method="post"|<form class="[^"]*" method="post")`)
-		if title := an.sees().first(`<h1>(.*?)</h1>`); title != "Nguyễn Văn Hải" {
+		if title := an.sees().first(`<h1>(.*?)</h1>`); title != heading {
 			t.Errorf("%s is headed %q", a[1], title)
 		}
 	}
 	an.get(at).part("case-acts", "case-prints").says("Chưa làm được", "Trả kết quả")
 	if hash := regexp.MustCompile(`\b[0-9a-f]*[a-f][0-9a-f]{7,}\b`).FindString(an.text()); hash != "" {
 		t.Errorf("the page shows %s", hash)
+	}
+}
+
+func TestADossierShowsWhatExistsInThreeTabs(t *testing.T) {
+	t.Parallel()
+	_, b := atCounter(t)
+	at := b.takesIn(1, funeral)
+	b.get(at).part(`class="tabs`, "</nav>").says("Hồ sơ Trao đổi Nhật ký")
+	b.part(`id="form"`, `id="talk"`).omits("Không có")
+	b.part(`aria-current="step"`, "</li>").first(`(case-main)`)
+
+	for section, tab := range map[string]string{"papers": "form", "notes": "talk", "history": "history"} {
+		if open := b.get(at + "?tab=" + section).first(`case-tab open" id="(\w+)"`); open != tab {
+			t.Errorf("?tab=%s opens %q, want %q", section, open, tab)
+		}
 	}
 }
 

@@ -63,7 +63,7 @@ func TestADraftIsProposedInThreeClicks(t *testing.T) {
 	t.Parallel()
 	_, b, _ := newProvince(t).atDistrict(t, 1)
 	b.get(firstPage).link("/desk/dossiers/").link("/draft").proposes("", nil, "number", "7/QĐ-UBND")
-	b.get(firstPage).railed("/signing").sees("1 hồ sơ chờ ký").link("&all").typesInto("pin")
+	b.get(firstPage).link("/desk/signing").sees("1 hồ sơ chờ ký").link("&all").typesInto("pin")
 }
 
 func TestTheCashIsClosedInThreeClicks(t *testing.T) {

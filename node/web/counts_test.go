@@ -29,7 +29,7 @@ var countingPages = []string{
 }
 
 // mixedPages have a count that adds up several of their lists.
-var mixedPages = []string{"/vi/desk/outbox"}
+var mixedPages = []string{"/vi/desk", "/vi/desk/outbox"}
 
 func TestEveryCountEqualsItsList(t *testing.T) {
 	t.Parallel()

@@ -145,7 +145,7 @@ func TestEndingAComplaintThatWasRight(t *testing.T) {
 	s.dao.get("/vi/desk/complaints/" + path.Base(at)).stuck(http.StatusNotFound)
 
 	s.xa.get("/vi/desk").link("/desk/complaints").link("/complaints/PA").sees("Thôn 1")
-	s.xa.railCounts("/desk/complaints", "1")
+	s.xa.filterCounts("/desk/complaints", "1")
 	s.xa.link("/take_up").fill("/take_up")
 	s.xa.link("/answer").fill("/answer", "words", "Sẽ giải quyết lại").says("Chọn kết luận")
 	s.xa.fill("/answer", "finding", "right", "words", "Sẽ giải quyết lại").link("/desk/dossiers/").link("/reopen")

@@ -46,7 +46,7 @@ func TestABirthIsEnteredInItsRegisterAndNeverDrafted(t *testing.T) {
 	b.get("/vi/procedures/1.004873").sees("do cơ quan giải quyết")
 	at := b.takesIn(1, birthAlone)
 	b.get("/vi/desk").sees("Chờ nhập lên bộ").link(result.EntriesPath).sees("1 hồ sơ", firstCode)
-	b.railCounts(result.EntriesPath, "1")
+	b.filterCounts(result.EntriesPath, "1")
 	b.link("/register").sees("Thứ tự theo tờ khai", "Tờ khai chưa được nhập", "Nguyễn Văn Hải", numberOf(1))
 
 	b.get(at + "/draft").sees("không soạn tại đây").lacks(`name="content"`)

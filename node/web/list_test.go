@@ -73,7 +73,7 @@ func TestColleaguesShareAList(t *testing.T) {
 	an.get(first).sees("<b>Gọi lại</b>").get("/vi/desk").omits("Có ghi chú mới")
 	applicant.get("/vi/dossiers/H32.22327-261125-0001").sees("0001").omits("Gọi lại")
 
-	binh.get(workList).sees("2 hồ sơ", "Của tôi 2", "Cả cơ quan 3").tickAll("assign").sees("Đang giữ 1")
+	binh.get(workList).sees("2 hồ sơ", "Việc của tôi: 2").tickAll("assign").sees("Đang giữ 1")
 	binh.fill(binh.path).says("Chọn một đồng nghiệp").fill(binh.path, "to", "id-an").sees("0 hồ sơ")
 	an.get("/vi/desk/menu").link("/team").fill("/team", "deputy", "id-binh", "until", "1/1/2020").says("Ngày cuối phải")
 	an.fill("/team", "until", "30/11/2026").omits("một đợt dài hơn")

@@ -10,16 +10,16 @@ import (
 	"motcua/node/internal/casework/messaging"
 )
 
-var railMessages = regexp.MustCompile(`(?s)href="/vi/desk/messages".*?</a>`)
+var messagesFilter = regexp.MustCompile(`(?s)href="/vi/desk/messages".*?</a>`)
 
-// unanswered checks the count in the rail, and that the list has as many dossiers.
+// unanswered checks the count in the work list, and that the list has as many dossiers.
 func (b *browser) unanswered(want int) *browser {
 	b.t.Helper()
 	b.get("/vi/desk/messages").sees()
-	count := regexp.MustCompile(`>(\d+)<`).FindStringSubmatch(railMessages.FindString(b.body))
+	count := regexp.MustCompile(`>(\d+)<`).FindStringSubmatch(messagesFilter.FindString(b.body))
 	rows := strings.Count(b.body, "/messages#last-message")
 	if rows != want || want > 0 && (count == nil || count[1] != string(rune('0'+want))) || want == 0 && count != nil {
-		b.t.Fatalf("the rail counts %q and the list has %d, want %d", count, rows, want)
+		b.t.Fatalf("the work list counts %q and the list has %d, want %d", count, rows, want)
 	}
 	return b
 }

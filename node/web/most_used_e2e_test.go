@@ -259,9 +259,6 @@ func (w *cutOff) fromPortal(c aCase) string {
 	code := k.eval(`document.querySelector("main").innerText.match(/\w{4}-\w{4}-\w{4}/)[0]`)
 	w.byStick()
 	k = w.at(c.office, "/vi/desk/submissions/"+code)
-	if k.eval(`document.querySelector("#papers").checkVisibility()`) != "true" { // without scans they stand beside it
-		k.tab("papers")
-	}
 	k.sees(typed...).activates("form[action$='/accept'] button")
 	return strings.TrimSuffix(k.path(), "/charge") // where the fee is not known, the desk is asked for it
 }

@@ -103,7 +103,7 @@ func TestMoneyFindsItsFeeThroughThePages(t *testing.T) {
 	j.nation.Transfer("0123456789", 4000, "nop le phi")
 	j.pass()
 	xa.get("/vi/desk").sees("chưa khớp hồ sơ: 1").link("/desk/credits").sees("nop le phi").link("/desk/credits/")
-	xa.railCounts("/desk/credits", "1")
+	xa.filterCounts("/desk/credits", "1")
 	xa.fill(xa.path).says("chỉ một trong hai").fill(xa.path, "code", "HS223272611250009").says("Không thấy mã hồ sơ")
 	xa.fill(xa.path, "code", "hs223272611250001").sees("Đã thu 4.000")
 

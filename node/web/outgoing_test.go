@@ -40,7 +40,7 @@ func TestARecordsClerkIssuesFromTheList(t *testing.T) {
 	p.nodes[district].officer(t, "pho").get(paths[0]+"/decide").
 		fill("/decide", "outcome", "rejected", "reason", "Không đủ", "pin", trial.PIN).says("không sửa được")
 	clerk.get("/vi/desk").sees("Chờ cấp số").link(result.IssuePath).sees("2 văn bản chờ").link(result.IssuePath + "/")
-	clerk.railCounts(result.IssuePath, "2")
+	clerk.filterCounts(result.IssuePath, "2")
 	clerk.fill("/back", "reason", "Sai thể thức").sees("Đã trả lại hồ sơ vừa xem", "1 văn bản chờ")
 	clerk.link("?all").fill(result.IssuePath).sees("Đã ban hành 1 văn bản", "01/QĐ-UBND").link("/desk/dossiers/")
 	signed := clerk.sees("Chữ ký số hợp lệ").link("/proof").body

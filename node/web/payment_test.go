@@ -93,7 +93,7 @@ func TestAStatementIsPreviewedAndTakenOnce(t *testing.T) {
 	upload(head+first+second).sees("Nhận 1 khoản, 5.000", "Không có mã")
 	desk.fill(desk.path)
 	must(t, p.nodes[commune].Credits.Turn(t.Context()))
-	desk.get("/vi/desk/credits").sees("Đã thu 20.000", "Chưa ghi thu 5.000").railCounts("/desk/credits", "1")
+	desk.get("/vi/desk/credits").sees("Đã thu 20.000", "Chưa ghi thu 5.000").filterCounts("/desk/credits", "1")
 	if strings.Contains(desk.body, "<b>le phi") {
 		t.Error("a payer's text has become markup")
 	}

@@ -43,10 +43,16 @@ func TestPapersInABrowser(t *testing.T) {
 	k.Sees("4 trang · 12/TLKT · 04/03/2020")
 
 	const viewer = "frames.viewer.document"
-	k.open(at).Press(chromium.ArrowRight)
+	opensScan := func(page string) {
+		k.open(page).Click(chromium.CSS("#papers [target=viewer]"))
+		k.Await(`frames.viewer?.document.readyState == "complete" && frames.viewer.document.querySelector("#next")`)
+	}
+	opensScan(at)
+	k.Press(chromium.ArrowRight)
 	k.Await(viewer + ".body.innerText.includes('trang 1/4')")
 	k.Shot("dossier")
-	k.open(at + "/step#papers").focus("textarea").Press("ro rang")
+	opensScan(at + "/step")
+	k.focus("textarea").Press("ro rang")
 	k.Eval("document.activeElement.blur()")
 	k.Press(strings.Repeat(chromium.ArrowRight, 3) + chromium.ArrowLeft + "r")
 	k.Await("(m => m.naturalWidth > m.naturalHeight)(" + viewer + ".querySelector('main img'))")

@@ -30,15 +30,19 @@ func (b *browser) rail() (all []string, here string) {
 	return all, here
 }
 
-// railCounts fails unless the rail has a page with a count.
-func (b *browser) railCounts(at, want string) *browser {
+var filtersPart = regexp.MustCompile(`(?s)<nav class="chips attention.*?</nav>`)
+
+// filterCounts fails unless the work list has a filter that leads to a page, with a count.
+func (b *browser) filterCounts(at, want string) *browser {
 	b.t.Helper()
-	for _, link := range countLinks(b.t, &browser{t: b.t, status: b.status, body: railPart.FindString(b.body)}) {
+	work := *b
+	filters := filtersPart.FindString(work.get(firstPage).body)
+	for _, link := range countLinks(b.t, &browser{t: b.t, status: work.status, body: filters}) {
 		if link.to == "/vi"+at && strconv.Itoa(link.n) == want {
 			return b
 		}
 	}
-	b.t.Errorf("the rail does not count %s at %s: %s", want, at, railPart.FindString(b.body))
+	b.t.Errorf("the work list does not count %s at %s: %s", want, at, filters)
 	return b
 }
 
@@ -66,14 +70,15 @@ func TestTheRailHasTheWorkOfOnesRoles(t *testing.T) {
 				t.Errorf("%s: %s in the rail %q", role, at, rail)
 			}
 		}
-		// Whatever the rail and the two lists of pages offer opens, and the rail says where one is.
+		// Whatever the rail and the two lists of pages offer opens, and a page of the rail is marked there.
 		for _, list := range []string{"/vi/desk/menu", "/vi/desk/settings"} {
 			for _, at := range b.get(list).links {
-				if !strings.HasPrefix(at, "/vi/desk/") {
+				below, atDesk := strings.CutPrefix(at, "/vi/desk/")
+				if !atDesk {
 					continue
 				}
 				_, here := b.get(at).sees().rail()
-				if here != strings.TrimPrefix(at, "/vi/desk") && here != "/settings" && b.path == at {
+				if slices.Contains(rail, "/"+below) && here != "/"+below && b.path == at {
 					t.Errorf("%s: at %s the rail marks %q", role, at, here)
 				}
 			}
@@ -152,13 +157,13 @@ func TestOneBoxFindsByAnything(t *testing.T) {
 func TestTheBoxSuggestsDossiersAndPages(t *testing.T) {
 	t.Parallel()
 	_, an, _, _ := threeAccepted(t)
-	suggested := func(b *browser, typed string) (hits []struct{ Name, URL string }) {
+	suggested := func(b *browser, typed string) (hits []struct{ About, URL string }) {
 		f := b.get("/vi/desk").form("/find")
 		f.action += "/suggest"
 		must(t, json.Unmarshal([]byte(b.send(f, "", nil, "find", typed).body), &hits))
 		return hits
 	}
-	if hits := suggested(an, "van hai"); len(hits) != 3 || hits[0].Name != "Nguyễn Văn Hải" {
+	if hits := suggested(an, "van hai"); len(hits) != 3 || !strings.Contains(hits[0].About, "Nguyễn Văn Hải") {
 		t.Errorf("a name suggests %v", hits)
 	}
 	if hits := suggested(an, "chot qu"); len(hits) != 1 || hits[0].URL != "/vi/desk/cash" {

@@ -137,13 +137,6 @@ func (k *keyboard) act(name string) *keyboard {
 	return k.menuAct(name)
 }
 
-// tab opens a tab of a dossier's page.
-func (k *keyboard) tab(id string) *keyboard {
-	k.t.Helper()
-	k.focus(".tabs [href='#" + id + "']").press("\n").await(`document.querySelector("#` + id + `").checkVisibility()`)
-	return k
-}
-
 // fills takes pairs of a control's name and a value. That of a file is its path.
 func (k *keyboard) fills(typed ...string) *keyboard {
 	k.t.Helper()

@@ -14,11 +14,11 @@ type rankedAttention struct {
 	count attention
 }
 
-// attention counts what waits for an officer. It runs for every first page, so it reads little.
+// attention counts what waits for an officer. It runs for every page of the work list, so it reads little.
 type attention func(*Request, directory.Account) ([]ui.Count, error)
 
-// Attend adds lines to the top of the first page, where lower ranks come first. A line is shown only while its number
-// is not 0.
+// Attend adds filters to the work list, where lower ranks come first. One is shown only while its number is not 0; -1
+// stands for a number that is not known.
 // It returns the first line as the [Entry.Count] of the page that this leads to. A page counts once for both.
 func (m *Menu) Attend(rank int, count attention) func(*Request, directory.Account) (ui.Count, error) {
 	key := new(int)
@@ -43,21 +43,31 @@ func (m *Menu) Attend(rank int, count attention) func(*Request, directory.Accoun
 	}
 }
 
-// Waiting returns the counts of all features, alarms first. If one feature fails, the others are still shown.
-func (m *Menu) Waiting(c *Request, a directory.Account) []ui.Count {
-	var alarms, others []ui.Count
+// filters returns the queues that have work: those of [Menu.Attend], and then the counted entries that these lack. If
+// one feature fails, the others are still shown.
+func (m *Menu) filters(c *Request, a directory.Account, entries []ui.Count) (out []ui.View) {
+	add := func(n ui.Count) {
+		here := n.URL == c.R.URL.RequestURI()
+		out = append(out, ui.View{Label: n.Label, URL: n.URL, N: n.N, Alarm: n.Alarm, Here: here})
+	}
+
 	for _, source := range m.sources {
 		lines, err := source.count(c, a)
 		if err != nil {
-			c.Log.Error("a count of the first page is not known", "err", err)
+			c.Log.Error("a count of the work list is not known", "err", err)
 		}
-		for _, l := range lines {
-			if l.N > 0 && l.Alarm {
-				alarms = append(alarms, l)
-			} else if l.N > 0 {
-				others = append(others, l)
+		for _, n := range lines {
+			if n.N != 0 {
+				add(n)
 			}
 		}
 	}
-	return slices.Concat(alarms, others)
+
+	for _, n := range entries {
+		listed := slices.ContainsFunc(out, func(v ui.View) bool { return v.URL == n.URL })
+		if !listed && n.URL != c.Base()+WorkPath {
+			add(n)
+		}
+	}
+	return out
 }

@@ -200,6 +200,6 @@ const ProvincePath = "/desk/province"
 
 // openToStewards tells whether a page of the desk is for somebody without a role in the office.
 func openToStewards(c *Request) bool {
-	open := []string{ProvincePath, "/desk/account", "/desk/confirm", settingsPath, ClockPath}
+	open := []string{ProvincePath, "/desk/account", "/desk/confirm", morePath, settingsPath, ClockPath}
 	return slices.ContainsFunc(open, func(at string) bool { return strings.HasPrefix(PathOf(c), at) })
 }

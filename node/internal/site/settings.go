@@ -15,20 +15,43 @@ func (m *Menu) mount(h *Host) {
 	h.Desk("POST "+settingsPath, setTextSize)
 }
 
-// showPages lists what the reader needs besides the rail, and folds all other pages below.
+// showPages lists the pages that the sidebar lacks. It folds the queues, which the work list shows once they have
+// work, and what the office does not use.
 func (m *Menu) showPages(c *Request, a directory.Account) error {
 	open := m.Open(c, a)
-	roles := m.allRoles(c, a)
-	list := func(often bool) []ui.RailGroup {
-		return grouped(c, workGroups[1:], open, func(e Entry) (ui.RailLink, bool) {
-			return e.Link(c), e.isOften(a, roles) == often
-		})
+	daily := m.sidebar(c, a, open)
+
+	var shown, folded []Entry
+	for _, e := range open {
+		switch {
+		case indexOf(daily, e.Path) >= 0:
+		case e.Group == MenuWork || !e.isUsed(a):
+			folded = append(folded, e)
+		default:
+			shown = append(shown, e)
+		}
 	}
-	return c.Show(ui.Pages{Groups: list(true), Folded: list(false)})
+	return c.Show(ui.Pages{Groups: grouped(c, workGroups, shown), Folded: grouped(c, workGroups, folded)})
+}
+
+// grouped puts entries under their headings.
+func grouped(c *Request, groups []Group, entries []Entry) (out []ui.RailGroup) {
+	for _, g := range groups {
+		group := ui.RailGroup{Title: c.Lang.T(string(g))}
+		for _, e := range entries {
+			if e.Group == g {
+				group.Links = append(group.Links, e.Link(c))
+			}
+		}
+		if len(group.Links) > 0 {
+			out = append(out, group)
+		}
+	}
+	return out
 }
 
 func (m *Menu) showSettings(c *Request, a directory.Account) error {
-	all := grouped(c, settingGroups, m.Open(c, a), func(e Entry) (ui.RailLink, bool) { return e.Link(c), true })
+	all := grouped(c, settingGroups, m.Open(c, a))
 	return c.Show(ui.Pages{Form: ui.Form{Once: NewOnce()}, Settings: true, Groups: all})
 }
 

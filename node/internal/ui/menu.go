@@ -7,7 +7,7 @@ type Pages struct {
 	Form
 	Settings bool
 	Groups   []RailGroup
-	Folded   []RailGroup // what is in the rail, or seldom needed
+	Folded   []RailGroup // the queues of the work list, and what the office does not use
 }
 
 func (Pages) PageFile() string { return "menu" }

@@ -8,7 +8,9 @@ import (
 // Shell surrounds the pages of staff who are signed in. The zero value has no rail and no box.
 type Shell struct {
 	Rail     []RailGroup
-	Foot     []RailLink // below the rail: all other pages, and the settings
+	Foot     []RailLink // below the rail: the settings
+	Filters  []View     // of the work list, on its pages
+	Tabs     Chips      // the pages that share one entry of the rail, on each of them
 	Finds    bool       // the box that finds dossiers is shown
 	Typed    string     // what stands in that box
 	TextSize string     // one of [TextSizes]
@@ -24,7 +26,7 @@ type IdleLock struct {
 // TextSizes are the sizes of the desk's text, the usual one first.
 var TextSizes = []string{"usual", "large", "largest"}
 
-// RailGroup is a part of the rail. The first has no title.
+// RailGroup is the links of the rail, or a headed part of a list of pages.
 type RailGroup struct {
 	Title string
 	Links []RailLink

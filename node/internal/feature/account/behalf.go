@@ -42,9 +42,8 @@ func mountBehalf(h *site.Host, p confirmationPages) {
 	}
 	h.Menu.Attend(4, p.countReviews)
 	h.Menu.Add(site.Entry{
-		Group: site.MenuCounter, Rank: 90, Label: "behalf.list", About: "behalf.about", Path: confirmationsPath,
+		Group: site.MenuWork, Rank: 90, Label: "behalf.list", About: "behalf.about", Path: confirmationsPath,
 		Icon: "check", Count: h.Menu.Attend(5, count),
-		Often: site.Roles(directory.Admin),
 	})
 }
 

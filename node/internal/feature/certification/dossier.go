@@ -75,7 +75,6 @@ func (p *pages) onDossier(c *site.Request, s desk.DossierSlot[desk.DeskDossier])
 func (p *pages) showEntries(c *site.Request, s desk.DossierSlot[desk.DeskDossier], held certify.Case) error {
 	served := slices.ContainsFunc(s.Dossier.History, func(e sheet.Event) bool { return e.Kind == act.Served })
 	if served && s.Dossier.Status.Ended() && len(held.Entries) > 0 {
-		s.Page.Brief = true
 		s.Page.Steps = nil
 	}
 	s.Page.News = append(s.Page.News, p.warningsOf(c, s.Actor, held.Entries...)...)

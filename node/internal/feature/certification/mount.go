@@ -9,7 +9,6 @@ import (
 	"motcua/node/internal/feature/oversight"
 	"motcua/node/internal/feature/payment"
 	"motcua/node/internal/feature/plots"
-	"motcua/node/internal/feature/result"
 	"motcua/node/internal/feature/scanning"
 	"motcua/node/internal/site"
 	"motcua/node/papers"
@@ -40,7 +39,6 @@ type pages struct {
 	land      *plots.Feature
 	scans     *scanning.Feature
 	kinds     *papers.Kinds
-	menu      *site.Menu
 	open      func(*site.Request, directory.Account) (*counter.Form, error)
 }
 
@@ -52,7 +50,7 @@ func Mount(
 	o := h.Office
 	p := &pages{
 		books: o.Reception.Books, desk: &o.Desk, till: &o.Till, downloads: h.Downloads, land: onLand, open: atCounter.Open,
-		receipts: &o.Receipts, scans: scans, kinds: &o.Whom.Kinds, menu: h.Menu,
+		receipts: &o.Receipts, scans: scans, kinds: &o.Whom.Kinds,
 	}
 	route := func(pattern string, serve handler) { h.Desk(pattern, p.witnessed(serve)) }
 	route("GET POST "+visitPath, p.visit)
@@ -97,12 +95,12 @@ func Mount(
 		About: "about.certify", For: p.certifiesAtCounter, Daily: site.Roles(directory.DeskOfficer),
 	})
 	h.Menu.Add(site.Entry{
-		Group: site.MenuWork, Rank: 52, Label: "certify.pile", Path: pilePath, Icon: "stamp", TabOf: result.SigningPath,
-		About: "about.certify_pile", For: p.books.MaySign, Daily: site.Roles(directory.Signatory), Count: p.countPile,
+		Group: site.MenuWork, Rank: 52, Label: "certify.pile", Path: pilePath, Icon: "stamp",
+		About: "about.certify_pile", For: p.books.MaySign, Count: p.countPile,
 	})
 	h.Menu.Add(site.Entry{
 		Group: site.MenuBooks, Rank: 30, Label: "certify.books", Path: booksPath, Icon: "book",
-		About: "about.certify_books", For: p.books.MayRead, Daily: site.Roles(directory.DeskOfficer),
+		About: "about.certify_books", For: p.books.MayRead, Daily: site.Roles(directory.DeskOfficer), TabOf: "/desk/cash",
 	})
 	h.Menu.Attend(15, p.counts)
 	h.Menu.Attend(16, p.countUnscanned)

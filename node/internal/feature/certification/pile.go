@@ -11,7 +11,6 @@ import (
 	"motcua/directory"
 	"motcua/node/internal/certification/certbook"
 	"motcua/node/internal/certification/certify"
-	"motcua/node/internal/feature/result"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
 	"motcua/node/signing"
@@ -24,9 +23,8 @@ type Pile struct {
 	Done       string // what the post before has done
 	Papers     []Piled
 	Place      signing.Place // of the signer's key
-	Tabs       []ui.View
-	Unattended string      // says what waits for signers on leave
-	Shown      ui.Warnings // only the IDs, each behind its entry
+	Unattended string        // says what waits for signers on leave
+	Shown      ui.Warnings   // only the IDs, each behind its entry
 }
 
 // Piled is a paper of a [Pile].
@@ -88,7 +86,6 @@ func (p *pages) showPile(
 	if signed > 0 || c.R.URL.Query().Has("signed") {
 		out.Done = c.Lang.T("certify.confirmed", signed)
 	}
-	out.Tabs = p.menu.Tabs(c, a, result.SigningPath)
 	if err := p.describeLeave(c, a, &out); err != nil {
 		return err
 	}

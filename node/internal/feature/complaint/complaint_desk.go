@@ -22,16 +22,9 @@ func (h *complaintPages) counts(c *site.Request, a directory.Account) ([]ui.Coun
 	n, at := len(all), c.Base()+deskComplaintsPath
 	late := slices.DeleteFunc(all, func(k complaint.Case) bool { return !k.Overdue(c.Now()) })
 	return []ui.Count{
-		{Label: c.Lang.T("complaint.overdue"), URL: at, N: len(late), Alarm: true},
 		{Label: c.Lang.T("complaint.title"), URL: at, N: n},
+		{Label: c.Lang.T("complaint.overdue"), URL: at, N: len(late), Alarm: true},
 	}, err
-}
-
-// railCount is all that waits. It is an alarm while any of it is overdue.
-func (h *complaintPages) railCount(c *site.Request, a directory.Account) (ui.Count, error) {
-	all, err := h.register.Waiting(a)
-	late := slices.ContainsFunc(all, func(k complaint.Case) bool { return k.Overdue(c.Now()) })
-	return ui.Count{N: len(all), Alarm: late}, err
 }
 
 // list shows the cases that wait, or all of a period.

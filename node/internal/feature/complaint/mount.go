@@ -33,13 +33,11 @@ func Mount(
 	h.Menu.Add(site.Entry{
 		Group: site.MenuCounter, Rank: 90, Label: "complaint.enter", Path: deskComplaintsPath + "/new", Icon: "message",
 		About: "about.complaint_enter",
-		Often: site.Roles(directory.DeskOfficer),
 	})
 	h.Menu.Add(site.Entry{
 		Group: site.MenuLead, Rank: 50, Label: "complaint.title", Path: deskComplaintsPath, Icon: "message",
-		About: "about.complaint", For: o.Rights.Leads, Daily: site.Roles(directory.Signatory), Count: p.railCount,
+		About: "about.complaint", For: o.Rights.Leads, Count: h.Menu.Attend(100, p.counts),
 	})
-	h.Menu.Attend(100, p.counts)
 	offerComplaining(atPortal.Slots)
 	atPortal.Slots.Wallet.Add(p.fillWallet)
 	atPortal.Slots.Needs.Add(p.addNeeds)

@@ -6,21 +6,35 @@
   // The style sheet shows the tab that the address names. Changing it adds nothing to the browser's history.
   const tabs = all(".case-body > .tabs a");
   function markTab() {
-    const shown = tabs.find(tab => tab.hash === location.hash) ?? tabs.find(tab => tab.parentNode.matches(".open"));
+    const named = document.getElementById(location.hash.slice(1))?.closest(".case-tab");
+    const shown = tabs.find(tab => named ? tab.hash === "#" + named.id : tab.parentNode.matches(".open"));
     for (const tab of tabs) tab === shown ? tab.setAttribute("aria-current", "true") : tab.removeAttribute("aria-current");
   }
   addEventListener("hashchange", markTab);
   markTab();
+
+  // A scan opens when it is asked for. Once it is open, links reach its frame by their target.
+  const scan = document.getElementById("scan");
+  let opener;
   document.addEventListener("click", event => {
     const link = event.target.closest("a");
     if (!link || event.ctrlKey || event.metaKey || event.shiftKey) return;
     if (tabs.includes(link)) {
       event.preventDefault();
       location.replace(link.hash);
-    } else if (link.target === "viewer" && document.querySelector("#papers > iframe")) {
-      location.replace("#papers");
-      document.getElementById("papers").scrollTop = 0;
+    } else if (link.target === "viewer" && scan && !document.querySelector(".case-scan")) {
+      event.preventDefault();
+      const opened = scan.content.firstElementChild.cloneNode(true);
+      opened.querySelector("iframe").src = link.href;
+      scan.after(opened);
+      opener = link;
+      opened.querySelector("button").focus();
     }
+  });
+  document.addEventListener("click", ({target}) => {
+    if (!target.closest(".case-scan > button")) return;
+    target.closest(".case-scan").remove();
+    opener?.focus();
   });
 
   // Browsers ignore the access key of what is in a closed menu.

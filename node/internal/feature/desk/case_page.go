@@ -1,6 +1,7 @@
 package desk
 
 import (
+	"cmp"
 	"path"
 	"slices"
 
@@ -8,26 +9,32 @@ import (
 	"motcua/node/text"
 )
 
-// Tab is a part of a dossier's page. A later feature adds one to [DeskDossier.Tabs], in [Slots.Dossier]. The addresses
-// "#ID" and "?tab=ID" open it.
+// Tab is a tab of a dossier's page, or a section of one. A later feature adds a section to [DeskDossier.Tabs], in
+// [Slots.Dossier]. The addresses "#ID" and "?tab=ID" open it.
 type Tab struct {
 	ID, Label string
-	Count     int    // 0 shows none
+	In        string // the ID of the tab that has this section; "" is [FormTab]
+	Count     int    // what it adds to the number on [TalkTab]
 	Alarm     bool   // something in it waits for the reader
 	Template  string // names the template that shows it
-	Data      any    // that template's dot
+	Data      any    // that template's dot; of a tab, its sections
 	Open      bool   // set by the page
 }
 
-// The IDs of the page's own tabs.
+// The IDs of the three tabs.
 const (
 	FormTab    = "form"
+	TalkTab    = "talk"
+	HistoryTab = "history"
+)
+
+// The IDs of the page's own sections.
+const (
 	PapersTab  = "papers"
 	ResultsTab = "results"
 	FeeTab     = "fee"
 	LiaisonTab = "others"
 	NotesTab   = "notes"
-	HistoryTab = "history"
 	PersonTab  = "person"
 )
 
@@ -49,52 +56,109 @@ func (a *Acceptance) LacksTerms() bool { return a.Enter != "" && a.Terms == nil 
 // Script is the address of the page's script.
 func (DeskDossier) Script() string { return ui.ScriptNamed("case").Path }
 
-// AllTabs are the tabs that have something to show. The papers have none where they stand beside the tabs, which
-// is so when no viewer and no act takes that place.
-func (p DeskDossier) AllTabs(l text.Lang, viewer string, act ui.Page) (out []Tab) {
-	add := func(shown bool, id, label, template string, data any, count int) {
+// AllTabs are the tabs that have something to show. The section that is asked for comes first in its tab.
+func (p DeskDossier) AllTabs(l text.Lang, _ string, _ ui.Page) (out []Tab) {
+	all := p.sections(l)
+	for _, id := range []string{FormTab, TalkTab, HistoryTab} {
+		tab := Tab{ID: id, Label: l.T("case.tab." + id), Open: id == p.Open}
+		var sections []Tab
+		for _, s := range all {
+			if cmp.Or(s.In, FormTab) != id {
+				continue
+			}
+
+			at := len(sections)
+			if s.ID != "" && s.ID == p.Open {
+				at, tab.Open = 0, true
+			}
+			sections = slices.Insert(sections, at, s)
+			tab.Count += s.Count
+			tab.Alarm = tab.Alarm || s.Alarm
+		}
+
+		if sections != nil {
+			tab.Data = sections
+			out = append(out, tab)
+		}
+	}
+
+	out[max(0, slices.IndexFunc(out, func(t Tab) bool { return t.Open }))].Open = true
+	return out
+}
+
+// sections are those that have something to show. One without a label has its own headings.
+func (p DeskDossier) sections(l text.Lang) (out []Tab) {
+	add := func(shown bool, s Tab) {
 		if shown {
-			out = append(out, Tab{ID: id, Label: l.T(label), Template: template, Data: data, Count: count})
+			out = append(out, s)
 		}
 	}
+	facts, handed, intake := p.splitGroups(l)
+	documents := p.documents(handed)
 	liaison := len(p.Liaison.Parts) + len(p.Liaison.Exchanges)
-	add(true, FormTab, "case.tab.form", "groups", p.Groups, 0)
-	add(viewer != "" || act != nil, PapersTab, "case.tab.papers", "case-papers", p, p.countPapers())
-	add(len(p.Results)+len(p.Delivery) > 0, ResultsTab, "case.tab.results", "case-results", p, len(p.Results))
-	if add(p.Bill != nil, FeeTab, "case.tab.fee", "case-fee", p.Bill, 0); p.Bill != nil {
-		out[len(out)-1].Alarm = slices.ContainsFunc(p.Bill.Acts, isMain)
-	}
-	add(liaison > 0, LiaisonTab, "case.tab.others", "case-liaison", p.Liaison, liaison)
+
+	add(len(p.Results) > 0, Tab{ID: ResultsTab, Label: l.T("case.tab.results"), Template: "files", Data: p.Results})
+	add(true, Tab{Template: "case-facts", Data: slices.Concat(facts, p.Delivery)})
+	add(documents != nil, Tab{ID: PapersTab, Label: l.T("case.tab.papers"), Template: "case-papers", Data: documents})
+	add(p.Bill != nil, Tab{
+		ID: FeeTab, Label: l.T("fee.title"), Template: "case-fee", Data: p.Bill,
+		Alarm: slices.ContainsFunc(p.feeActs(), isMain),
+	})
+	add(true, Tab{In: HistoryTab, Template: "case-history", Data: p})
+	add(true, Tab{In: HistoryTab, Template: "case-facts", Data: intake})
+	add(len(p.Others) > 0, Tab{
+		ID: PersonTab, In: HistoryTab, Label: l.T("case.others_title"), Template: "case-others", Data: p.Others,
+	})
+	add(liaison > 0, Tab{
+		ID: LiaisonTab, In: TalkTab, Label: l.T("liaison.title"), Template: "case-liaison", Data: p.Liaison, Count: liaison,
+	})
 	out = append(out, p.Tabs...)
-	add(p.Team.At != "", NotesTab, "case.tab.notes", "case-journal", p.Team, p.countNotes())
-	add(true, HistoryTab, "case.tab.history", "case-history", p, 0)
-	add(len(p.Others) > 0, PersonTab, "case.tab.person", "case-others", p.Others, len(p.Others))
-	if p.Brief {
-		out = p.briefTabs(out)
-	}
-	out[max(0, slices.IndexFunc(out, func(t Tab) bool { return t.ID == p.Open }))].Open = true
+	add(p.Team.At != "", Tab{
+		ID: NotesTab, In: TalkTab, Label: l.T("work.notes"), Template: "case-journal", Data: p.Team, Count: p.countNotes(),
+	})
 	return out
 }
 
-func (p DeskDossier) briefTabs(all []Tab) (out []Tab) {
-	for _, t := range all {
-		switch {
-		case t.ID == ResultsTab:
-			out = slices.Insert(out, 0, t)
-		case slices.Contains([]string{FormTab, FeeTab, HistoryTab, p.Open}, t.ID), t.Count > 0 && t.ID != PersonTab:
-			out = append(out, t)
+// splitGroups parts what was filed from the documents that a counter has received, and from how it received them.
+func (p DeskDossier) splitGroups(l text.Lang) (facts []ui.Group, handed []ui.Row, intake []ui.Group) {
+	for _, g := range p.Groups {
+		switch g.Title {
+		case l.T("counter.papers"):
+			handed = slices.Clone(g.Rows)
+		case l.T("counter.title"):
+			intake = append(intake, g)
+		default:
+			facts = append(facts, g)
 		}
 	}
-	return out
+	return facts, handed, intake
 }
 
-func (p DeskDossier) countPapers() (n int) {
+// document is a line of a dossier's documents.
+type document struct {
+	ui.Slot
+	Handed string // what a counter has received of it
+}
+
+// documents are those that the office has, and the required ones that it lacks.
+func (p DeskDossier) documents(handed []ui.Row) (out []document) {
 	for _, s := range p.Slots {
-		if n += len(s.Files); len(s.Files) == 0 && s.OnPaper {
-			n++
+		d := document{Slot: s}
+		if i := slices.IndexFunc(handed, func(r ui.Row) bool { return r.Label == s.Name }); i >= 0 {
+			d.Handed = handed[i].Value
+			handed = slices.Delete(handed, i, i+1)
+		}
+
+		exists := len(s.Files) > 0 || s.OnPaper || d.Handed != ""
+		if exists || !s.Optional && !s.Unsorted {
+			out = append(out, d)
 		}
 	}
-	return n
+
+	for _, r := range handed {
+		out = append(out, document{ui.Slot{Name: r.Label, Optional: true}, r.Value})
+	}
+	return out
 }
 
 func (p DeskDossier) countNotes() (n int) {
@@ -171,7 +235,7 @@ func (p DeskDossier) waits() bool {
 	return p.Bar.Tag.Tone == text.Wait || p.Bill != nil && p.Bill.State.Tone == text.Wait
 }
 
-// shortcutActs are asked for while reading the application, so they stand below it as well as in the menu.
+// shortcutActs are asked for while reading the application, so they stand below the steps as well as in the menu.
 var shortcutActs = []string{"ask", "send_back", "refuse", "consult"}
 
 // Shortcuts are those of shortcutActs that are possible, and the note.

@@ -9,12 +9,9 @@ import (
 	"motcua/node/text"
 )
 
-// Today is the officer's first page.
+// Today is the officer's first page: the work list before a filter is chosen.
 type Today struct {
-	Counts []ui.Count // of the reader's own work
-	Office []ui.Count // of all that the reader may see
-	Sight  string     // names that
-	Lists  []Worklist
+	Lists []Worklist
 	// Audit is the verdict of the last self-audit, for those who lead. Its N is not used.
 	Audit ui.Count
 	// Failures name the server's errors, and Troubles its warnings, for those who lead.
@@ -26,8 +23,12 @@ type Today struct {
 	// Closing says that the office closes, "" where it does not; HandOver is the address of the page about it.
 	Closing, HandOver string
 	Absences          []string   // of the reader, and of those for whom the reader stands in
-	Attention         []ui.Count // what else waits for the reader
-	Menu              ui.Menu    // Deprecated: the rail has the pages.
+	Attention         []ui.Count // what could not be sent
+
+	// Deprecated: the sidebar has the pages, and the filters of the work list have the numbers.
+	Menu           ui.Menu
+	Counts, Office []ui.Count
+	Sight          string
 }
 
 // Worklist is a headed table.
@@ -49,19 +50,28 @@ type Case struct {
 	Who string
 
 	// Only a WorkTable shows the rest.
-	Received                          time.Time
-	Step, Officer, About, News, Notes string
-	Tick                              string    // the value of its tick, "" for none
-	Proceed                           string    // the address of its next action, "" for none
-	Fault                             string    // why an act on it was refused
-	Reply                             bool      // Due is the day by which the applicant is to reply
-	Tone                              text.Tone // of Left
-	Ticked, Here                      bool      // Here marks the row whose details stand beside the table
+	Received                   time.Time
+	About                      string // whom and what it is about; "" is the applicant
+	Step, Officer, News, Notes string
+	Tick                       string    // the value of its tick, "" for none
+	Proceed                    string    // the address of its next action, "" for none
+	Fault                      string    // why an act on it was refused
+	Reply                      bool      // Due is the day by which the applicant is to reply
+	Tone                       text.Tone // of Left
+	Ticked, Here               bool      // Here marks the row whose details stand beside the table
 
 	Viewers string // a released name that lists do not show
 }
 
-// Whole says in lines what a row of one line cuts off or leaves out.
+// FiledBy names the applicant of a dossier that is about somebody else. It is "" for other dossiers.
+func (k Case) FiledBy(l text.Lang) string {
+	if k.About == "" || strings.Contains(k.About, k.Applicant) {
+		return ""
+	}
+	return l.T("work.filed_by", k.Applicant)
+}
+
+// Whole says in lines all that is known of a row, also what its table leaves out.
 func (k Case) Whole(l text.Lang) string {
 	lines := []string{
 		k.Applicant, k.Who, k.Procedure, k.About, k.Code, k.Step, text.Address(k.Holder, k.Officer), k.News, k.Notes,
@@ -94,11 +104,11 @@ func (HandOver) PageTitle(l text.Lang) string { return l.T("handover.title") }
 
 // DeskDossier is a dossier as the desk sees it: a submission, the root, or a child of it.
 type DeskDossier struct {
-	// Brief is for work that has ended at the counter: its results come first, and empty tabs are left out.
+	// Deprecated: results always come first, and empty sections are left out.
 	Brief bool
 
-	Tabs    []Tab  // of later features
-	Open    string // the ID of the tab that is open; the first for ""
+	Tabs    []Tab  // the sections of later features
+	Open    string // the ID of the tab or section that is open; the first for ""
 	Others  []Case // of the same person
 	Request bool   // another office has asked for it
 	Child   bool   // the state is that of this office's part, which the applicant does not see

@@ -36,10 +36,10 @@ type DossierPages struct {
 
 // DossierBar tells which dossier a page of the desk is about.
 func DossierBar(c *site.Request, v view.Dossier) ui.Bar {
-	phone, summary := dossier.Contact(v.Applicant, v.Filer.Or(nil)).Phone, v.Summary()
+	summary := v.Summary()
 	b := ui.Bar{
-		Heading: c.Lang.T("label.dossier"), Code: v.Code, Procedure: c.Short(v.Procedure), Applicant: v.Applicant.Name,
-		Detail: phone, Tag: present.StatusTag(c, summary), Due: v.Due.Time(),
+		Heading: c.Lang.T("label.dossier"), Code: v.Code, Procedure: c.Short(v.Procedure), Applicant: v.Concerns(),
+		Tag: present.StatusTag(c, summary), Due: v.Due.Time(),
 	}
 
 	switch {
@@ -47,10 +47,10 @@ func DossierBar(c *site.Request, v view.Dossier) ui.Bar {
 		if v.ForAnother() != string(c.Here) {
 			b.Heading = c.Lang.T("label.request")
 		}
-		b.Detail = text.Address(phone, c.Lang.T("label.root")+": "+c.OfficeName(v.Office))
+		b.Detail = c.Lang.T("label.root") + ": " + c.OfficeName(v.Office)
 	case v.Accepted.IsZero():
 		b.Heading, b.Code, b.Due = c.Lang.T("label.submission"), v.Alias, time.Time{}
-		b.Detail = text.Address(phone, c.Lang.T("submission.from", c.OfficeName(v.Portal), c.Lang.Time(v.Submitted.Time())))
+		b.Detail = c.Lang.T("submission.from", c.OfficeName(v.Portal), c.Lang.Time(v.Submitted.Time()))
 		if v.InCharge != "" {
 			b.Detail = text.Address(b.Detail, c.Lang.T("inbox.for", c.Lookup.OfficeName(c, directory.OfficeCode(v.InCharge))))
 		}
@@ -80,15 +80,7 @@ func (h *DossierPages) groups(c *site.Request, v view.Dossier) []ui.Group {
 			applicant.Rows[i].Label = c.Lang.T("case.identity")
 		}
 	}
-	var filed, received []ui.Group // how it was received is read last
-	for _, g := range present.FiledGroups(c, v) {
-		if g.Title == c.Lang.T("counter.title") || g.Title == c.Lang.T("counter.papers") {
-			received = append(received, g)
-		} else {
-			filed = append(filed, g)
-		}
-	}
-	return slices.Concat([]ui.Group{applicant}, filed, received)
+	return append([]ui.Group{applicant}, present.FiledGroups(c, v)...)
 }
 
 // FileURL links to a file of a chain where its bytes are here.
@@ -118,7 +110,7 @@ func (h *DossierPages) show(c *site.Request, a directory.Account, v view.Dossier
 	return c.Show(p)
 }
 
-// ShowBeside shows the page of an act inside that of its dossier, where the tab with an ID is open.
+// ShowBeside shows the page of an act inside that of its dossier, where the tab or section with an ID is open.
 func (h *DossierPages) ShowBeside(
 	c *site.Request, a directory.Account, v view.Dossier, tab string, act ui.Page,
 ) error {
@@ -173,7 +165,7 @@ func isRecalled(v view.Dossier) bool {
 	return len(v.Results) > 0 && (v.Summary().Phase.HasResult() || v.Summary().Phase.StepsDone())
 }
 
-// tabAfter is the tab that shows what an act has just done, by the name of its notice; "" for the first.
+// tabAfter is the section that shows what an act has just done, by the name of its notice; "" for the first.
 func tabAfter(done string) string {
 	switch e, _ := act.Named(done); {
 	case done == "note_kept" || done == "assigned":

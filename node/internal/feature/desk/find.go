@@ -140,11 +140,9 @@ func (f finder) suggest(c *site.Request, a directory.Account) error {
 			return err
 		}
 		for _, l := range found {
-			hits = append(hits, hit{
-				Name:  l.Applicant,
-				About: text.Address(c.In(l.Procedure), AboutWords(c, l.Row), apartWords(c, l.Row), l.Code),
-				State: stateOf(c, l).Label, URL: c.Base() + rowPath(l.Row),
-			})
+			k := caseRow(c, l)
+			about := text.Address(k.Procedure, k.FiledBy(c.Lang), apartWords(c, l.Row), k.Code)
+			hits = append(hits, hit{Name: k.About, About: about, State: k.Tag.Label, URL: k.URL})
 		}
 		typed := match.Typed(words)
 		if len(found) == 0 || typed.Rank(found[0].Applicant) == match.OtherMarks {

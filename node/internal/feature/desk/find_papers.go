@@ -2,6 +2,7 @@ package desk
 
 import (
 	"motcua/directory"
+	"motcua/node/internal/casework/party"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
 	"motcua/node/store"
@@ -35,7 +36,7 @@ func (s SearchSlot) Add(hit PaperHit) {
 func (s SearchSlot) AddDossier(c *site.Request, row store.Row, where, url string) {
 	l := s.lists.Line(row)
 	s.Add(PaperHit{
-		Name: l.Applicant, About: text.Address(c.In(l.Procedure), l.Code), URL: c.Base() + rowPath(row),
+		Name: party.OfRow(row).String(), About: text.Address(c.In(l.Procedure), l.Code), URL: c.Base() + rowPath(row),
 		Page: ui.Link{URL: url, Label: where},
 	})
 }

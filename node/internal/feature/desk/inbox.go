@@ -66,9 +66,6 @@ func (h *inboxPages) onList(c *site.Request, s StaffSlot[List]) error {
 
 // countWaiting adds the filings that wait at the centre to the numbers above the list.
 func countWaiting(c *site.Request, page *List, waiting int) {
-	for i := range page.Scopes {
-		page.Scopes[i].N += waiting
-	}
 	for i := range page.Views {
 		if chip := &page.Views[i]; chip.Here && waiting > 0 {
 			chip.N += waiting

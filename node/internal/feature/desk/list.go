@@ -11,6 +11,7 @@ import (
 	"motcua/directory"
 	"motcua/node/bridge"
 	"motcua/node/handover"
+	"motcua/node/internal/casework/inbox"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
 	"motcua/node/ledger"
@@ -25,6 +26,7 @@ type listPages struct {
 	slots  *Slots
 
 	giver    *handover.Giver
+	inbox    *inbox.Service
 	lists    *view.Lists
 	taker    *handover.Taker
 	lookup   *site.Lookup
@@ -77,12 +79,11 @@ func (l listing) title(c *site.Request) string {
 	return l.at.queue().title(c)
 }
 
-// hasScopes tells whether the reader's own work is a part of the list. What has ended is nobody's.
-func (l listing) hasScopes() bool {
-	return !l.at.Has("find") && !l.filter.Taken && l.at.Get("view") != "all"
+// isOwn tells whether the list has only the reader's own work. What has ended is nobody's.
+func (l listing) isOwn() bool {
+	withEnded := l.at.Has("find") || l.filter.Taken || l.at.Get("view") == "all"
+	return !withEnded && !l.filter.All && l.filter.Holder == ""
 }
-
-func (l listing) isOwn() bool { return l.hasScopes() && !l.filter.All && l.filter.Holder == "" }
 
 // heading says whose dossiers the list has.
 func (l listing) heading(c *site.Request) string {

@@ -27,29 +27,20 @@ func count(c *site.Request, lists *view.Lists, a directory.Account, all ...listA
 	return out, nil
 }
 
-// The queues that have a chip, among one's own work and among the office's. A menu has the others.
-var (
-	ownChips    = []string{"todo", "overdue", "today", "tomorrow", "news"}
-	officeChips = []string{"progress", "overdue", "today", "tomorrow", "return"}
-)
+// officeChips are the queues that have a chip among the office's dossiers. A menu has the others.
+var officeChips = []string{"progress", "overdue", "today", "tomorrow", "return"}
 
-// addCounted offers the other queues and scopes of a list, each with its length.
+// addCounted offers the other queues of a list, each with its length.
 func (h *listPages) addCounted(c *site.Request, a directory.Account, l listing, out *List) error {
 	if out.Menus = l.filterMenus(c, out.Filters); l.at.Has("find") { // a search looks through all queues
 		return nil
 	}
 	others := h.otherQueues(l)
-	views, err := h.countWithRail(c, a, slices.Concat(others, l.scopes()))
+	views, err := count(c, h.lists, a, others...)
 	if err != nil {
 		return err
 	}
-	l.addChips(c, others, views[:len(others)], out)
-	if l.hasScopes() {
-		out.Scopes = views[len(others):]
-		own, all := &out.Scopes[0], &out.Scopes[1]
-		own.Label, own.Here, own.Alarm = c.Lang.T("list.scope_mine"), l.isOwn(), false
-		all.Label, all.Here, all.Alarm = h.sight(c, a), !l.isOwn() && l.filter.Holder == "", false
-	}
+	l.addChips(c, others, views, out)
 	return nil
 }
 
@@ -67,22 +58,13 @@ func (h *listPages) otherQueues(l listing) (all []listAddress) {
 	return all
 }
 
-// scopes are the same list of one's own work and of the office's.
-func (l listing) scopes() []listAddress {
-	if !l.hasScopes() {
-		return nil
-	}
-	at := l.at.firstPage().with("holder", "")
-	return []listAddress{at.with("scope", ""), at.with("scope", "all")}
-}
-
 // addChips gives some queues a chip, and puts the others into the first menu.
 func (l listing) addChips(c *site.Request, all []listAddress, views []ui.View, out *List) {
-	chips := ownChips
-	if !l.isOwn() {
-		chips = officeChips
-	}
-	if !slices.Contains(chips, out.View) { // it takes the place of the last, so that the chips keep to one line
+	chips := officeChips
+	out.OfWork = l.isOwn() || l.filter.Unclaimed || l.filter.Holder != "" && !l.filter.All
+	if out.OfWork {
+		chips = nil
+	} else if !slices.Contains(chips, out.View) { // it takes the place of the last, so that the chips keep to one line
 		chips = chips[:len(chips)-1]
 	}
 	others := ui.Pop{Label: c.Lang.T("list.others"), Chip: true}
@@ -95,14 +77,6 @@ func (l listing) addChips(c *site.Request, all []listAddress, views []ui.View, o
 		}
 	}
 	out.Menus = append([]ui.Pop{others}, out.Menus...)
-}
-
-// sight names all that an officer may see: the whole office, or only some fields of work.
-func (h *listPages) sight(c *site.Request, a directory.Account) string {
-	if h.team.team.Rights.Sees(a, directory.Procedure{}) {
-		return c.Lang.T("list.scope_all")
-	}
-	return c.Lang.T("list.scope_fields")
 }
 
 // filterMenus put the most used filters one click away.

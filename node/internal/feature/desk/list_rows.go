@@ -40,7 +40,7 @@ func caseRow(c *site.Request, l view.Line) Case {
 		Code: l.Code, URL: c.Base() + rowPath(l.Row), Applicant: l.Applicant, Procedure: c.In(l.Procedure),
 		Tag: stateOf(c, l), Due: l.Due, Late: l.Overdue, Left: left.Label, Tone: left.Tone,
 		Received: time.UnixMilli(l.Row.Received()), Officer: l.Officer, News: newsWords(c.Lang, l.Row),
-		About: AboutWords(c, l.Row),
+		About: cmp.Or(party.OfRow(l.Row).String(), l.Applicant),
 	}
 
 	k.Step = cmp.Or(c.Lang.Continuation(l.Summary), c.In(stepOf(l)))
@@ -139,14 +139,6 @@ func newsWords(l text.Lang, r store.Row) string {
 // clockRuns tells whether the working time that is left of a line means something.
 func clockRuns(l view.Line) bool {
 	return !l.Due.IsZero() && ledger.ClockRuns(&l.Row) && (l.Overdue || l.Left >= 0)
-}
-
-// AboutWords name whom a dossier is about besides its applicant, each with the role.
-func AboutWords(c *site.Request, r store.Row) (words string) {
-	for _, p := range party.OfRow(r).Persons {
-		words = text.Address(words, c.In(p.Role.Name())+": "+p.Name)
-	}
-	return words
 }
 
 // apartWords tells people of one name apart.

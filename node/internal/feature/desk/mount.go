@@ -51,8 +51,8 @@ func (f *Feature) mountLists(h *site.Host, team *teamPages) {
 	}
 	lists := &listPages{
 		branch: &o.Branch, giver: &o.Giver, lists: &o.Lists, taker: &o.Taker, lookup: h.Lookup, made: h.Downloads,
-		many: many, menu: h.Menu, searches: site.NewRepeats(), slots: f.Slots, team: team, trails: f.Trails,
-		roles: o.Roles, scans: site.NewRepeats(),
+		many: many, inbox: &o.CentreInbox, menu: h.Menu, searches: site.NewRepeats(), slots: f.Slots, team: team,
+		trails: f.Trails, roles: o.Roles, scans: site.NewRepeats(),
 	}
 	mountFind(h, lists)
 	mountSubjects(h, f.Slots)
@@ -64,11 +64,7 @@ func (f *Feature) mountLists(h *site.Host, team *teamPages) {
 	h.Desk("GET /desk/list/many/{id}", many.chosen(many.form))
 	h.Desk("POST /desk/list/many/{id}", many.chosen(many.do))
 	h.Desk("GET /desk/next/{chain}", f.Trails.next)
-	h.Menu.Add(site.Entry{
-		Group: site.MenuTop, Rank: 10, Label: "nav.today", Path: "/desk", Icon: "home",
-		Daily: site.AllRoles(),
-	})
-	lists.mountRail(h.Menu)
+	lists.mountMenu(h.Menu)
 }
 
 func (f *Feature) mountDossiers(h *site.Host, behalf *account.BehalfPages) {
@@ -110,7 +106,7 @@ func mountTeam(h *site.Host, p *teamPages, dossiers *DossierPages) {
 	h.Desk("POST /desk/work/{chain}/note", p.about(dossiers, teamRequest.note))
 	h.Menu.Add(site.Entry{
 		Group: site.MenuLead, Rank: 40, Label: "work.team", Path: teamPath, Icon: "people",
-		About: "about.work_team", Daily: site.Roles(directory.Signatory), Often: site.AllRoles(),
+		About: "about.work_team", Daily: site.Roles(directory.Signatory),
 	})
 	h.Menu.Add(site.Entry{
 		Group: site.MenuOffice, Rank: 29, Label: "heads.title", Path: headsPath, Icon: "people",

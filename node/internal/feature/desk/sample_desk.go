@@ -12,21 +12,22 @@ import (
 func sampleDeskPages(s *sampler.Sampler) {
 	l := s.Lang
 	more := ui.Link{URL: "/x", Label: l.N("today.all", 9)}
-	today := Today{Counts: sampler.Counts(s, true)[:4], Lists: []Worklist{
+	today := Today{Lists: []Worklist{
 		{Title: l.T("work.news"), More: more, Table: sampleWorkTable(s, dossier.StatusProcessing, 2)},
 		{Title: l.T("today.waiting"), More: more, Table: sampleWorkTable(s, dossier.StatusWaiting, 4)},
 	}}
-	today.Office, today.Sight = sampler.Counts(s, true)[2:6], l.T("list.scope_all")
 	today.Lists[0].Table.Rows[0].Proceed = "/x"
-	today.Attention = sampler.Counts(s, true)[3:5]
+	today.Attention = sampler.Counts(s)[6:]
 	pages := []ui.RailGroup{{Title: s.Lang.T("menu.system"), Links: []ui.RailLink{
 		{Count: ui.Count{Label: s.Lang.T("outbox.title"), URL: "/x"}, Icon: "send", About: s.Lang.T("about.outbox")},
 		{Count: ui.Count{Label: s.Lang.T("data.title"), URL: "/y"}, Icon: "disk", About: s.Lang.T("about.data")},
 	}}}
 	s.AddDesk("settings", ui.Pages{Form: ui.Form{Once: "once"}, Settings: true, Groups: pages})
 	s.AddDesk("menu", ui.Pages{Groups: pages, Folded: pages})
-	s.AddDesk("today", today)
-	s.AddDesk("today-empty", Today{Counts: sampler.Counts(s, false)[:4]})
+	f := s.Frame(ui.Desk, "Lê Quang Minh")
+	f.Shell.Filters = []ui.View{{Label: l.T("list.mine"), URL: "/x", N: 16}, {Label: l.T("work.nobody"), URL: "/y", N: 2}}
+	s.Put("today", f, today)
+	s.AddDesk("today-empty", Today{})
 	s.Cut("today-cut", ui.Desk, today)
 	sampleHandOver(s, today)
 	sampleLists(s)

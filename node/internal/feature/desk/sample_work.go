@@ -20,7 +20,7 @@ func sampleWorkTable(s *sampler.Sampler, status dossier.Status, n int) WorkTable
 		}
 	}
 	t.Rows[0].News = s.Lang.T("work.news_back")
-	t.Rows[1].Notes, t.Rows[1].About = s.Lang.N("work.note_count", 2), "Người con: Lê Quang Minh"
+	t.Rows[1].Notes, t.Rows[1].About = s.Lang.N("work.note_count", 2), "Lê Gia Huy"
 	return t
 }
 
@@ -29,16 +29,12 @@ func sampleLists(s *sampler.Sampler) {
 	p := List{
 		Form: ui.Form{Once: "l1"}, Heading: l.T("list.mine"), View: "work", Total: l.N("list.total", 3000), More: "/x",
 		Table: sampleWorkTable(s, dossier.StatusProcessing, 8), Screen: "/x", Clear: "/x",
-		Scopes: []ui.View{
-			{Label: l.T("list.scope_mine"), URL: "/x", N: 27, Here: true},
-			{Label: l.T("list.scope_all"), URL: "/x", N: 214, Here: false},
-		},
 		Filters: []ui.Field{
 			{Name: "since", Label: l.T("work.since"), Kind: ui.DateField, Value: "01/11/2026"},
 			{Name: "holder", Label: l.T("work.col_holder"), Kind: ui.SelectField},
 		},
 	}
-	for i, c := range sampler.Counts(s, true)[:len(p.Table.Heads)] {
+	for i, c := range sampler.Counts(s)[:len(p.Table.Heads)] {
 		p.Views = append(p.Views, ui.View{Label: c.Label, URL: c.URL, N: c.N, Here: i == 2, Alarm: c.Alarm})
 		p.Table.Heads[i].URL = "/x"
 	}
@@ -93,7 +89,7 @@ func sampleTeamwork(s *sampler.Sampler, p DeskDossier) {
 		Viewers: []string{l.T("work.also_open", who, l.Clock(s.Now))},
 	}
 	s.Put("case-shared", f, p)
-	counts := sampler.Counts(s, true)
+	counts := sampler.Counts(s)
 	s.AddDesk("team", Team{
 		Form: ui.Form{Once: "t2"}, Fields: []ui.Field{
 			{Name: "deputy", Label: l.T("work.deputy"), Kind: ui.SelectField},

@@ -20,18 +20,11 @@ func (h *listPages) today(c *site.Request, a directory.Account) error {
 	if err != nil {
 		return err
 	}
-	out := Today{Attention: h.menu.Waiting(c, a), Lists: h.worklists(c, a, v), Sight: h.sight(c, a)}
-	if v.Tally.Held > 0 {
-		held := ui.Count{Label: c.Lang.T("work.held"), URL: heldList("open", a.ID).url(c), N: v.Tally.Held}
-		out.Attention = append(out.Attention, held)
-	}
+	out := Today{Lists: h.worklists(c, a, v)}
 	if n := v.Parcels + len(v.Untold); n > 0 {
 		out.Attention = append(out.Attention, ui.Count{
 			Label: c.Lang.T("today.sync"), URL: c.Base() + "/desk/outbox", N: n, Alarm: len(v.Untold) > 0 || v.Alarming,
 		})
-	}
-	if err := h.addCounts(c, a, &out); err != nil {
-		return err
 	}
 	if out.Absences, err = h.team.standing(c, a); err != nil {
 		return err
@@ -43,20 +36,6 @@ func (h *listPages) today(c *site.Request, a directory.Account) error {
 		return err
 	}
 	return c.Show(out)
-}
-
-// addCounts sets the reader's own numbers beside the office's.
-func (h *listPages) addCounts(c *site.Request, a directory.Account, out *Today) error {
-	views, err := h.countWithRail(c, a, []listAddress{
-		ownList("todo"), ownList("overdue"), ownList("today"), ownList("tomorrow"),
-		officeList("progress"), officeList("overdue"), officeList("today"), officeList("tomorrow"),
-	})
-	var all []ui.Count
-	for _, v := range views {
-		all = append(all, ui.Count{Label: v.Label, URL: v.URL, N: v.N, Alarm: v.Alarm})
-	}
-	out.Counts, out.Office = all[:len(all)/2], all[len(all)/2:]
-	return err
 }
 
 // worklists are the first lines of each queue that has any of the reader's, what cannot wait first. No dossier is

@@ -16,7 +16,8 @@ type List struct {
 
 	Heading, View, Query string
 	Views                []ui.View
-	Scopes               []ui.View // one's own work, or all that one may see
+	Scopes               []ui.View // Deprecated: the sidebar leads to one's own work and to the office's.
+	OfWork               bool      // the filters of the work list stand for the chips of Views
 	Menus                []ui.Pop  // the other queues, and the most used filters
 	Suggested            []ui.Link // procedures that the words may mean
 	Warning              string
@@ -49,13 +50,15 @@ type Scanned struct {
 func (List) PageFile() string             { return "list" }
 func (p List) PageTitle(text.Lang) string { return p.Heading }
 
-// ViewChips and ScopeChips are the two rows of chips.
+// ViewChips are the queues that have a chip.
 func (p List) ViewChips(l text.Lang) ui.Chips {
 	return ui.Chips{Label: l.T("list.views"), Views: p.Views}
 }
-func (p List) ScopeChips(l text.Lang) ui.Chips {
-	return ui.Chips{Label: l.T("list.scope"), Views: p.Scopes}
-}
+
+// ScopeChips are the chips of Scopes.
+//
+// Deprecated: no page shows them.
+func (p List) ScopeChips(text.Lang) ui.Chips { return ui.Chips{Views: p.Scopes} }
 
 // Prints is the menu of the tools.
 func (p List) Prints(l text.Lang) ui.Pop {

@@ -64,7 +64,7 @@ func listHeads(l text.Lang) []string {
 	}
 }
 
-// tabID names the tab of a dossier's page.
+// tabID names the section of a dossier's page.
 const tabID = "messages"
 
 // tab is the thread of a dossier with the reply box.
@@ -78,7 +78,7 @@ func (h *deskPages) tab(c *site.Request, a directory.Account, v view.Dossier, la
 		Means: c.Lang.T("messages.for_officer"), Instead: requestLink(c, v),
 	}
 	tab := desk.Tab{
-		ID: tabID, Label: c.Lang.T("messages.title"), Count: len(talk.Messages), Template: "conversation",
+		ID: tabID, In: desk.TalkTab, Label: c.Lang.T("messages.title"), Count: len(talk.Messages), Template: "conversation",
 		Alarm: t.Unanswered() > 0 && t.Closed == nil,
 	}
 	if tab.Alarm {

@@ -2,7 +2,6 @@
 package messages
 
 import (
-	"motcua/directory"
 	"motcua/node/internal/feature/desk"
 	"motcua/node/internal/feature/portal"
 	"motcua/node/internal/site"
@@ -24,6 +23,6 @@ func Mount(h *site.Host, atPortal *portal.Feature, atDesk *desk.Feature) {
 	atDesk.Slots.Dossier.Add(staff.onDossier)
 	h.Menu.Add(site.Entry{
 		Group: site.MenuWork, Rank: 30, Label: "messages.title", About: "messages.list_lead", Path: listPath,
-		Icon: "message", Daily: site.Roles(directory.DeskOfficer, directory.Specialist), Count: staff.count,
+		Icon: "message", Count: staff.count,
 	})
 }

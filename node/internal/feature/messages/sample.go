@@ -78,7 +78,7 @@ func sampleDesk(s *sampler.Sampler) {
 	p := desk.SampleLateDossier(s)
 	p.Open = tabID
 	p.Tabs = []desk.Tab{
-		{ID: tabID, Label: l.T("messages.title"), Count: 1, Alarm: true, Template: "conversation", Data: talk},
+		{ID: tabID, In: desk.TalkTab, Label: l.T("messages.title"), Alarm: true, Template: "conversation", Data: talk},
 	}
 	s.AddDesk("messages-tab", answerPage{DeskDossier: p})
 

@@ -35,7 +35,7 @@ func Mount(h *site.Host, inSearch *search.Feature, atPortal *portal.Feature, atD
 	h.Desk("GET "+ministriesPath+"/{code}", f.Ministries.one)
 	h.Desk("POST "+ministriesPath+"/{code}", f.Ministries.hand)
 	h.Menu.Add(site.Entry{
-		Group: site.MenuWork, Rank: 80, Label: "ministry.title", Path: ministriesPath, Icon: "globe",
+		Group: site.MenuBooks, Rank: 60, Label: "ministry.title", Path: ministriesPath, Icon: "globe",
 		About: "about.ministry",
 		Used: func(directory.Account) bool {
 			systems, _ := bridge.Lists{Premises: o.Premises}.Systems() // without them the page is only folded away

@@ -62,7 +62,6 @@ func mountDesk(h *site.Host, p deskPages) {
 		Count: func(_ *site.Request, a directory.Account) (ui.Count, error) {
 			return ui.Count{N: service.DueCount(a)}, nil
 		},
-		Often: site.Roles(directory.Specialist),
 	})
 	h.Menu.Add(site.Entry{
 		Group: site.MenuLead, Rank: 57, Label: "offers.figures", About: "offers.figures_about", Path: figuresPath,

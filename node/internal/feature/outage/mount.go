@@ -2,7 +2,6 @@
 package outage
 
 import (
-	"motcua/directory"
 	"motcua/node/internal/site"
 )
 
@@ -18,6 +17,5 @@ func Mount(h *site.Host) {
 	h.Menu.Add(site.Entry{
 		Group: site.MenuLead, Rank: 60, Label: "outage.title", Path: "/desk/outages", Icon: "alert",
 		About: "about.outage",
-		Often: site.Roles(directory.Signatory, directory.Admin),
 	})
 }

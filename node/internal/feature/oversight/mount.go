@@ -43,9 +43,8 @@ func Mount(h *site.Host, atPortal *portal.Feature, atDesk *desk.Feature, nation 
 	h.Desk("POST /desk/work/{chain}/urge", raised.sendUrge)
 	h.Desk("GET /desk/time/{chain}", why.show)
 	h.Menu.Add(site.Entry{
-		Group: site.MenuLead, Rank: 30, Label: "raised.title", Path: "/desk/raised", Icon: "clock",
+		Group: site.MenuWork, Rank: 85, Label: "raised.title", Path: "/desk/raised", Icon: "clock",
 		About: "about.raised", For: o.Figures.MaySee,
-		Often: site.Roles(directory.Signatory),
 	})
 	h.Menu.Attend(40, raised.counts)
 	onLead := new(site.Slot[desk.StaffSlot[Lead]])

@@ -3,7 +3,6 @@
 package plots
 
 import (
-	"motcua/directory"
 	"motcua/node/internal/certification/plots"
 	"motcua/node/internal/site"
 )
@@ -35,7 +34,6 @@ func Mount(h *site.Host) *Feature {
 	h.Menu.Add(site.Entry{
 		Group: site.MenuBooks, Rank: 71, Label: "plots.stops", Path: stopsPath, Icon: "alert",
 		About: "about.plots_stops", For: f.Register.MayLook,
-		Often: site.Roles(directory.Specialist, directory.Signatory),
 	})
 	return f
 }

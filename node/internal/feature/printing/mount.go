@@ -52,7 +52,7 @@ func mountRegisters(h *site.Host) {
 	h.Desk("POST /desk/registers/hand-over", p.handOverDo)
 	h.Menu.Add(site.Entry{
 		Group: site.MenuBooks, Rank: 20, Label: "registers.title", Path: "/desk/registers", Icon: "book",
-		About: "about.registers", Daily: site.Roles(directory.DeskOfficer),
+		About: "about.registers", Daily: site.Roles(directory.DeskOfficer), TabOf: "/desk/cash",
 	})
 }
 

@@ -32,7 +32,7 @@ func Mount(h *site.Host, inSearch *search.Feature, atPortal *portal.Feature) {
 	})
 	h.Menu.Add(site.Entry{
 		Group: site.MenuCounter, Rank: 40, Label: "hall.title", Path: "/desk/hall", Icon: "bell",
-		About: "about.hall", Daily: site.Roles(directory.DeskOfficer),
+		About: "about.hall", Daily: site.Roles(directory.DeskOfficer), TabOf: "/desk/counter",
 		Used: func(directory.Account) bool { return o.Lobby.InUse() },
 	})
 	mountPortalBookings(h, inSearch, atPortal)
@@ -71,7 +71,7 @@ func mountDeskBookings(h *site.Host) {
 
 	h.Menu.Add(site.Entry{
 		Group: site.MenuCounter, Rank: 41, Label: "booking.list", Path: deskBookingsPath, Icon: "calendar",
-		About: "about.bookings", Daily: site.Roles(directory.DeskOfficer), Count: p.count,
+		About: "about.bookings", Daily: site.Roles(directory.DeskOfficer), Count: p.count, TabOf: "/desk/counter",
 		Used: func(directory.Account) bool { return p.service.InUse() },
 	})
 	h.Menu.Add(site.Entry{

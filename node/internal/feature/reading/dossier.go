@@ -167,7 +167,7 @@ func (p *pages) addDifferences(c *site.Request, s desk.DossierSlot[desk.DeskDoss
 
 func differencesTab(l text.Lang, all []Difference) desk.Tab {
 	return desk.Tab{
-		ID: "differences", Label: l.T("read.tab"), Count: len(all), Alarm: true, Template: "read-differences", Data: all,
+		ID: "differences", Label: l.T("read.tab"), Alarm: true, Template: "read-differences", Data: all,
 	}
 }
 

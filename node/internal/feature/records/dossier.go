@@ -58,5 +58,8 @@ func termTab(l text.Lang, f disposal.Fate, code string, who reader) desk.Tab {
 		query := url.Values{"code": {code}}.Encode()
 		t.Links = append(t.Links, ui.Link{URL: address(l, ordersPath+"/new?"+query), Label: l.T("records.hold")})
 	}
-	return desk.Tab{ID: "retention", Label: l.T("records.tab"), Alarm: f.List.Open(), Template: "records-tab", Data: t}
+	return desk.Tab{
+		ID: "retention", In: desk.HistoryTab, Label: l.T("records.tab"), Alarm: f.List.Open(), Template: "records-tab",
+		Data: t,
+	}
 }

@@ -29,7 +29,6 @@ type HandPile struct {
 	ui.Form
 	Papers []HandPiled
 	All    ui.HandSigning
-	Tabs   []ui.View
 	Rest   string // the address that prints all but the files which the problems name
 }
 
@@ -48,18 +47,17 @@ func (HandPile) PageTitle(l text.Lang) string { return l.T("by_hand.pile") }
 // handPages print the unsigned results, and confirm their sheets.
 type handPages struct {
 	sheets handsign.Service
-	menu   *site.Menu
 }
 
 func mountByHand(h *site.Host, atDesk *desk.Feature) {
-	p := &handPages{handsign.Service{Drafts: h.Office.Proposals.Drafts}, h.Menu}
+	p := &handPages{handsign.Service{Drafts: h.Office.Proposals.Drafts}}
 	h.Desk("GET "+byHandPath, func(c *site.Request, a directory.Account) error { return p.show(c, a, nil) })
 	h.Desk("POST "+byHandPath, p.confirm)
 	h.Desk("GET "+byHandPath+"/print", p.print)
 	h.Desk("GET "+byHandPath+"/{chain}/{ref}", p.scan)
 	h.Desk("POST "+byHandPath+"/{chain}/{ref}", p.scan)
 	h.Menu.Add(site.Entry{
-		Group: site.MenuWork, Rank: 51, Label: "by_hand.pile", Path: byHandPath, Icon: "pen", TabOf: SigningPath,
+		Group: site.MenuWork, Rank: 51, Label: "by_hand.pile", Path: byHandPath, Icon: "pen",
 		About: "about.by_hand", For: p.hasPile, Count: h.Menu.Attend(15, p.counts),
 	})
 
@@ -158,7 +156,7 @@ func (h *handPages) pile(c *site.Request, a directory.Account) (HandPile, error)
 		return HandPile{}, err
 	}
 
-	out := HandPile{All: handSigning(sheets), Tabs: h.menu.Tabs(c, a, SigningPath)}
+	out := HandPile{All: handSigning(sheets)}
 	for _, s := range sheets {
 		chain := s.Row.Chain
 		out.Papers = append(out.Papers, HandPiled{

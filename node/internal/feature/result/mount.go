@@ -24,9 +24,9 @@ func Mount(h *site.Host, inSearch *search.Feature, atDesk *desk.Feature) {
 	h.Desk("GET "+EntriesPath, entries.list)
 	h.Menu.Add(site.Entry{
 		Group: site.MenuWork, Rank: 70, Label: "entry.list", Path: EntriesPath, Icon: "globe",
-		About: "about.entry_list", Count: h.Menu.Attend(30, entries.counts),
-		Often: site.Roles(directory.Specialist),
+		About: "about.entry_list",
 	})
+	h.Menu.Attend(30, entries.counts)
 	mountResultActs(atDesk, &resultActs{results: &o.Results, queue: q, entries: entries})
 	proposals.mount(h)
 	mountSigning(h)
@@ -79,7 +79,7 @@ func mountSigning(h *site.Host) {
 		return slices.ContainsFunc(o.Roles(a), func(r directory.Role) bool { return r != directory.DeskOfficer })
 	}
 	signing := &signingPages{
-		queue: q, made: h.Downloads, team: &o.Team, batches: site.NewRepeats(), menu: h.Menu,
+		queue: q, made: h.Downloads, team: &o.Team, batches: site.NewRepeats(),
 		book:   &outgoingPages{register: q.Drafts.Outgoing, made: h.Downloads},
 		toSign: &signable{queue: q, known: map[directory.AccountID]signableRows{}},
 	}
@@ -87,9 +87,9 @@ func mountSigning(h *site.Host) {
 	h.Desk("POST "+SigningPath, signing.sign)
 	h.Menu.Add(site.Entry{
 		Group: site.MenuWork, Rank: 50, Label: "proposal.queue", Path: SigningPath, Icon: "pen",
-		About: "about.proposal_queue", For: beyondDesk, Daily: site.Roles(directory.Signatory),
-		Count: h.Menu.Attend(10, signing.counts),
+		About: "about.proposal_queue", For: beyondDesk,
 	})
+	h.Menu.Attend(10, signing.counts)
 	h.Menu.Attend(10, signing.countReviews)
 	mountOutgoing(h, signing)
 
@@ -126,10 +126,9 @@ func mountOutgoing(h *site.Host, signing *signingPages) {
 	h.Menu.Add(site.Entry{
 		Group: site.MenuWork, Rank: 60, Label: "clerk.title", Path: IssuePath, Icon: "stamp",
 		About: "about.clerk", For: book.register.IsClerk, Count: h.Menu.Attend(20, clerk.counts),
-		Daily: site.Roles(directory.DeskOfficer, directory.Specialist, directory.Admin),
 	})
 	h.Menu.Add(site.Entry{
 		Group: site.MenuBooks, Rank: 40, Label: "outgoing.title", Path: OutgoingPath, Icon: "book",
-		About: "about.outgoing", Daily: site.Roles(directory.Specialist),
+		About: "about.outgoing", Daily: site.Roles(directory.Specialist), TabOf: "/desk/cash",
 	})
 }

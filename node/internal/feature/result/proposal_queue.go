@@ -33,7 +33,6 @@ type signingPages struct {
 	book    *outgoingPages
 	batches *site.Repeats // what each officer's last batch has done, for the page that follows
 	toSign  *signable
-	menu    *site.Menu
 }
 
 // counts returns what the reader can sign, and the reader's drafts that were sent back.
@@ -262,7 +261,6 @@ func (h *signingPages) queueOf(c *site.Request, a directory.Account, ticked tick
 	}
 	at := func(from int) string { return c.Base() + SigningPath + "?from=" + strconv.Itoa(from) + only }
 	out := SignQueue{Sign: signForm(c, by, "proposal.sign"), All: at(from) + "&all", None: at(from) + "&none"}
-	out.Tabs = h.menu.Tabs(c, a, SigningPath)
 	if out.Once, out.OnlyBack = site.NewOnce(), onlyBack; to < len(all) {
 		out.More = at(to)
 	}

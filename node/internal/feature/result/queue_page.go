@@ -26,7 +26,7 @@ type SignQueue struct {
 	First         string // address of the first proposal that is not ticked
 	All, None     string // addresses that tick and untick
 	More          string
-	Tabs          []ui.View
+	Tabs          []ui.View // Deprecated: the filters of the work list lead to the other queues.
 
 	Shown   ui.Warnings // the IDs of those in all lines
 	LeftOut int         // lines with a warning that are not ticked

@@ -25,21 +25,15 @@ func TypedLine(s *Sampler, name, label, value string) ui.Field {
 	return ui.Field{Name: name, Label: s.Lang.T(label), Kind: ui.TextField, Value: value}
 }
 
-// Counts are the numbers at the top of an officer's first page.
-func Counts(s *Sampler, busy bool) []ui.Count {
-	out := []ui.Count{
+// Counts are numbers of an officer's lists.
+func Counts(s *Sampler) []ui.Count {
+	return []ui.Count{
 		{Label: s.Lang.T("today.new"), URL: "/x", N: 4, Alarm: false}, {Label: s.Lang.T("today.requests"), URL: "/x", N: 1,
 			Alarm: false}, {Label: s.Lang.T("today.work"), URL: "/x", N: 27, Alarm: false},
 		{Label: s.Lang.T("today.overdue"), URL: "/x", N: 2, Alarm: true},
 		{Label: s.Lang.T("today.waiting"), URL: "/x", N: 9, Alarm: false}, {Label: s.Lang.T("today.return"), URL: "/x", N: 3,
 			Alarm: false}, {Label: s.Lang.T("today.sync"), URL: "/x", N: 1, Alarm: true},
 	}
-	for i := range out {
-		if !busy {
-			out[i].N = 0
-		}
-	}
-	return out
 }
 
 // Bar heads the pages of a dossier in a status.

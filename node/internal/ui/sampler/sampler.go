@@ -45,15 +45,14 @@ func (s *Sampler) Frame(site ui.Site, user string) ui.Frame {
 
 func (s *Sampler) shell() ui.Shell {
 	link := func(label, icon string, n int) ui.RailLink {
-		return ui.RailLink{Count: ui.Count{Label: s.Lang.T(label), URL: "/x/" + label, N: n, Alarm: n == 2}, Icon: icon}
+		return ui.RailLink{Count: ui.Count{Label: s.Lang.T(label), URL: "/x/" + label, N: n}, Icon: icon}
 	}
-	out := ui.Shell{Finds: true, TextSize: ui.TextSizes[0], Rail: []ui.RailGroup{
-		{Links: []ui.RailLink{link("nav.today", "home", 0)}},
-		{Title: s.Lang.T("menu.counter"), Links: []ui.RailLink{link("nav.counter", "in", 2)}},
-		{Title: s.Lang.T("menu.work"), Links: []ui.RailLink{link("nav.list", "list", 1266)}},
-	}, Foot: []ui.RailLink{link("menu.title", "grid", 0), link("menu.settings", "settings", 0)}}
-	out.Rail[2].Links[0].Here = true
-	return out
+	links := []ui.RailLink{link("nav.counter", "in", 0), link("today.title", "person", 16), link("nav.list", "list", 0)}
+	links[1].Here = true
+	return ui.Shell{
+		Rail: []ui.RailGroup{{Links: links}}, Foot: []ui.RailLink{link("menu.settings", "settings", 0)},
+		Finds: true, TextSize: ui.TextSizes[0],
+	}
 }
 
 // Say picks the words of the sample's language.
