@@ -186,9 +186,9 @@ func (p *placing) submission(ctx context.Context, f national.Filing) (s dossier.
 		At: f.Filed.Millis(), Applicant: dossier.Applicant{
 			Name: input.Line(f.Applicant), Identity: directory.NormalIdentity(f.Identity),
 			Phone: directory.NormalPhone(f.Phone), Email: directory.NormalEmail(f.Email),
-			Address: input.Line(f.Address),
 		},
 	}
+	s.Applicant.Address, _ = p.Routes.SharedLists().Address(input.Line(f.Address))
 	questions, err := p.FormOf(proc)
 	if err != nil {
 		return s, p.stray(NoProcedure, proc.Code)

@@ -135,10 +135,14 @@ func (r *Reception) submission(f *filing, p directory.Procedure) dossier.Submiss
 		in.Helper = dossier.Applicant{Account: f.by.Account, Name: f.by.Name}
 	}
 	in.CardSeen = in.CardSeen && in.Channel != dossier.Postal
+
+	who := f.Applicant
+	who.Address, _ = r.Routes.SharedLists().Address(who.Address)
+
 	return dossier.Submission{
 		Version: 1, Code: dossier.SubmissionCode([8]byte(f.name[:])), Procedure: p.Code, ProcVersion: p.Version,
 		Office: string(r.Code), Portal: string(r.Code), At: f.by.At, Edition: f.by.Edition,
-		Applicant: f.Applicant, Answers: f.Answers, Attachments: f.Papers, Lang: cmp.Or(f.Lang, "vi"), Intake: &in,
+		Applicant: who, Answers: f.Answers, Attachments: f.Papers, Lang: cmp.Or(f.Lang, "vi"), Intake: &in,
 		Reused: f.Reused, Chosen: f.Chosen, Changed: f.changed, Local: f.Local,
 	}
 }

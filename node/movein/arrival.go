@@ -58,6 +58,7 @@ func (a *arrival) isOurs(offices func() *rowoffice.Chart) bool {
 // prepare makes submission, plan and move. It is false where they cannot be made.
 func (a *arrival) prepare(o Order) bool {
 	by := a.room.System()
+	a.Applicant.Address, _ = a.room.Routes.SharedLists().Address(a.Applicant.Address)
 	a.submission = dossier.Submission{
 		Version: 1, Code: a.alias(), Office: by.Office, Portal: by.Office, At: by.At, Edition: by.Edition,
 		Applicant: a.Applicant, Answers: []byte("{}"), Lang: "vi",

@@ -192,6 +192,7 @@ func (dr *Drafts) signSubmission(
 	}
 	inbox.Address(dr.Premises, &submission)
 	submission.Applicant, submission.Filer = draft.For.People(citizen)
+	submission.Applicant.Address, _ = dr.Routes.SharedLists().Address(submission.Applicant.Address)
 	if dr.signsCase() {
 		submission.Chosen = demands.Chosen()
 	}

@@ -228,4 +228,5 @@ func TestTheResultFollowsACorrectedAddress(t *testing.T) {
 	b.link("/rectify").enter("address", "Tổ 9, Diên An, Diên Khánh, Khánh Hòa", "reason", "Theo dữ liệu dân cư")
 	b.sees("Đã đính chính", "Nơi cư trú 3 Lê Lợi, Phường Nha Trang") // the officer has typed that one
 	b.get(at+"/draft").holds("field-residence", "Tổ 9, Xã Diên Khánh, tỉnh Khánh Hòa")
+	b.get(at).sees("Tổ 9, xã Diên Khánh, tỉnh Khánh Hòa")
 }

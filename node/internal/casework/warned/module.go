@@ -20,7 +20,7 @@ func Module(here *premises.Premises) module.Module {
 		Warnings: []warning.Check{
 			whileOpen(c.otherCase), whileOpen(feesOfOtherCases), c.outdatedBill,
 			whileOpen(c.ofOthers), whileOpen(c.missingDocuments), whileOpen(c.twoNames), c.twoNamesOfEntry,
-			whileOpen(birthYears), whileOpen(twoRoles), whileOpen(c.unnamed),
+			whileOpen(birthYears), whileOpen(twoRoles), whileOpen(c.unnamed), whileOpen(c.unsureAddress),
 		},
 		Tables: []lifecycle.Table{{
 			Place:   lifecycle.Book(records),

@@ -1,6 +1,7 @@
 package codelist_test
 
 import (
+	"cmp"
 	"strings"
 	"testing"
 
@@ -25,6 +26,32 @@ func TestSplitAddressResolvesOnlyWhatIsSure(t *testing.T) {
 	} {
 		if street, commune := communes.SplitAddress(address); [2]string{street, commune} != want {
 			t.Errorf("%q is %q in %q, want %q", address, street, commune, want)
+		}
+	}
+}
+
+func TestAnAddressNamesThePresentCommune(t *testing.T) {
+	lists, err := codelist.Read(codelist.Builtin())
+	if err != nil {
+		t.Fatal(err)
+	}
+	for read, want := range map[string][2]string{ // "" for an address that stays; what is unsure
+		"Thôn 1, Diên An, Diên Khánh, Khánh Hòa":         {"Thôn 1, xã Diên Khánh, tỉnh Khánh Hòa"},
+		"Thôn 1, Diên Lạc, Diên Khánh, Khánh Hòa":        {"Thôn 1, xã Diên Lạc, tỉnh Khánh Hòa"},
+		"P. Lộc Thọ, TP. Nha Trang":                      {"phường Nha Trang, tỉnh Khánh Hòa"},
+		"Tổ 2, Mỹ Bình, Phan Rang-Tháp Chàm, Ninh Thuận": {"Tổ 2, phường Đông Hải, tỉnh Khánh Hòa"},
+		"5 Hàng Bông, Cửa Nam, Hoàn Kiếm, Hà Nội":        {"", "Cửa Nam, Hoàn Kiếm, Hà Nội"},
+		"Thôn 1, Xã Diên Khánh, Khánh Hòa":               {},
+		"Thôn 1, xã Tân Thành":                           {},
+		"12 Trần Phú, Nha Trang, Khánh Hòa":              {},
+		"":                                               {},
+	} {
+		want[0] = cmp.Or(want[0], read)
+		if address, unsure := lists.Address(read); [2]string{address, unsure} != want {
+			t.Errorf("%q is %q, unsure of %q; want %q", read, address, unsure, want)
+		}
+		if again, _ := lists.Address(want[0]); again != want[0] {
+			t.Errorf("%q is converted again, to %q", want[0], again)
 		}
 	}
 }

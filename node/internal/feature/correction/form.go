@@ -114,7 +114,8 @@ func (f *detailsForm) askPerson(prefix string, who *dossier.Applicant) {
 		}
 	}
 	in, faults := site.TypedContact(f.Lang, given, false)
-	for way, clean := range map[string]string{"phone": in.Phone, "email": in.Email} {
+	in.Address, _ = f.Call.Lists().Address(in.Address)
+	for way, clean := range map[string]string{"phone": in.Phone, "email": in.Email, "address": in.Address} {
 		if given.Has(way) {
 			*ways[way] = clean
 		}

@@ -40,6 +40,7 @@ func (g *Form) Person(prefix, numberLabel, nameLabel string) (who Attendee) {
 	name := prefix + "identity"
 	g.takeScan(prefix)
 	card, fault := site.TypedCard(g.Values.Get(name))
+	card.Address, _ = g.Call.Lists().Address(card.Address)
 	who.Identity, who.scanned = card.Identity, idcard.IsScan(g.Values.Get(name))
 	who.filer = prefix == "filer-"
 	g.keepCard(prefix, g.Values.Get(name), card, &who)
@@ -49,6 +50,7 @@ func (g *Form) Person(prefix, numberLabel, nameLabel string) (who Attendee) {
 	if card.Identity != "" && g.Err == nil {
 		g.Call.LogSearch(card.Identity)
 		who.known, g.Err = g.register.Find(g.Call.R.Context(), g.actor, card.Identity)
+		who.known.Address, _ = g.Call.Lists().Address(who.known.Address)
 	}
 	if !who.known.Declared {
 		who.checked = who.known.Applicant
