@@ -47,7 +47,11 @@ func (ds *Drafts) allowanceWarnings(c *Case, in Content) (found warning.List) {
 	}
 	if amount, off := a.OffRate(entries, facts.Today); off {
 		rate := facts.Rate
-		found = append(found, warning.New(offRate, text.VI.Money(amount), text.VI.Money(rate.Amount), rate.Basis))
+		lawful := text.VI.Money(rate.Amount)
+		if rate.Most > 0 {
+			lawful = text.VI.Money(rate.Least) + " – " + text.VI.Money(rate.Most)
+		}
+		found = append(found, warning.New(offRate, text.VI.Money(amount), lawful, rate.Basis))
 	}
 	return found
 }

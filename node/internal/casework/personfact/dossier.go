@@ -35,6 +35,8 @@ func (o Office) stated(t table, own, root *dossier.State) ([]fact, error) {
 	day := directory.DateOf(time.UnixMilli(at))
 	if entry, ok := entryOf(own); ok {
 		day = entry.Day
+	} else if at == 0 { // it is about to be accepted
+		day = o.Today()
 	}
 
 	all := t.factsOf(code, formOf(root.Submission, typed))

@@ -58,6 +58,12 @@ func (p person) mayBe(q person) bool {
 		return false
 	}
 
+	// No family gives two children one name, so there the birthdays do not count.
+	isShared := func(number string) bool { return number != "" && slices.Contains(q.relatives, number) }
+	if p.role == meaning.Child && q.role == meaning.Child && slices.ContainsFunc(p.relatives, isShared) {
+		return sameName(p.name, q.name)
+	}
+
 	a, b := cmp.Or(p.born, eligibility.BirthYear(p.identity)), cmp.Or(q.born, eligibility.BirthYear(q.identity))
 	return sameName(p.name, q.name) && (strings.HasPrefix(a, b) || strings.HasPrefix(b, a))
 }
@@ -101,15 +107,17 @@ func (f form) first(questions string) string {
 	return ""
 }
 
+var dayInText = lazy.Regexp(`\b\d\d?(/|-|\.| tháng )\d\d?(/|-|\.| năm )\d{4}\b`)
+
+// date also finds the day in the citation of a document.
 func (f form) date(questions string) string {
 	typed := f.first(questions)
+	typed = cmp.Or(dayInText().FindString(typed), typed)
 	if day, ok := input.Date(typed); ok {
 		return day
 	}
-	if partial, ok := input.PartialDate(typed); ok {
-		return partial
-	}
-	return ""
+	partial, _ := input.PartialDate(typed)
+	return partial
 }
 
 // count counts the questions that have one of the given answers.
@@ -160,11 +168,12 @@ func (f form) person(role meaning.Role) person {
 		p.name = cmp.Or(f.first("draft.deceased draft.veteran"), p.name)
 		p.born = cmp.Or(f.date("draft.deceased_born draft.veteran_born"), p.born)
 		p.died = f.date("draft.died death.day " + meaning.DayOfDeath)
+	case "mother":
+		if p.name == "" && f.first("requester.relation") == "mother" {
+			p.name, p.identity = f.applicant.Name, f.applicant.Identity
+		}
 	case meaning.Child:
 		mother := f.person("mother")
-		if mother.name == "" && f.first("requester.relation") == "mother" {
-			mother.name, mother.identity = f.applicant.Name, f.applicant.Identity
-		}
 		p.relatives = append(p.relatives, mother.identity, f.person("father").identity)
 		if mother.name != "" {
 			p.mother = &mother

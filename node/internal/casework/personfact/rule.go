@@ -3,6 +3,8 @@ package personfact
 import (
 	"cmp"
 	"slices"
+	"strconv"
+	"time"
 
 	"motcua/directory"
 	"motcua/node/internal/casework/warning"
@@ -13,7 +15,11 @@ import (
 const (
 	Died       warning.Kind = "died"        // the name and the identity number of somebody who acts
 	askedTwice warning.Kind = "asked_twice" // the person
+	UnderAge   warning.Kind = "under_age"   // the person, and the lowest age
 )
+
+// twinDays is how far apart the birthdays of twins may be.
+const twinDays = 1
 
 // standing is how far a dossier has come.
 type standing uint8
@@ -28,9 +34,8 @@ const (
 // fact is what one dossier states of one person.
 type fact struct {
 	source
-	person, other person
-	excused       bool
-	since, until  directory.Date // "" where unknown
+	person, other       person
+	since, until, ended directory.Date // "" where unknown
 
 	standing standing
 	at       int64 // of the decision, or else of the acceptance; Unix milliseconds
@@ -39,13 +44,24 @@ type fact struct {
 
 func (f fact) holds() bool { return f.standing >= entered }
 
+// isUnderAge takes somebody whose birthday is not known as born on the first day of the year.
+func (f fact) isUnderAge() bool {
+	born := cmp.Or(f.person.born, eligibility.BirthYear(f.person.identity))
+	years := f.Ages[f.person.role]
+	return years > 0 && born > f.dossier.Day.Time().AddDate(-years, 0, 0).Format(time.DateOnly)
+}
+
 // known lists what the office's other dossiers state of a person, sorted by [inOrder].
 type known func(person) []fact
 
 // judge finds what speaks against the facts of a dossier, and against those who act in it.
 func (t table) judge(own []fact, acting []person, about known) (found warning.List) {
 	for _, f := range own {
-		if !f.Once && f.Denies == nil {
+		if f.isUnderAge() {
+			found = append(found, warning.New(UnderAge, f.person.String(), strconv.Itoa(f.Ages[f.person.role])))
+		}
+		canConflict := f.Once || f.Denies != nil || f.Ended != "" || t.Kinds[f.Fact].Apart > 0
+		if !canConflict {
 			continue
 		}
 		if f.Once && f.person.role.Acts() {
@@ -79,23 +95,39 @@ func (t table) judge(own []fact, acting []person, about known) (found warning.Li
 
 // conflict says how a fact repeats or contradicts that of another dossier, "" if it does not.
 func (t table) conflict(f, other fact, later []fact, about known) warning.Kind {
+	k := t.Kinds[other.Fact]
 	repeats := f.Once && other.Fact == f.Fact
+	needsEnd := repeats || f.Ended != "" && f.Fact == k.EndedBy
 	switch {
+	case other.Fact == f.Fact && other.standing != void && areTooClose(f.since, other.since, k.Apart):
+		return k.Warning
 	case other.standing == open && repeats && other.Once && !f.holds():
 		return askedTwice
 	case !other.holds():
 		return ""
-	case repeats && !f.excused && !t.hasEnded(other, later, about):
-		return t.Kinds[other.Fact].Warning
+	case needsEnd && f.ended <= other.since && !t.hasEnded(other, later, about):
+		return k.Warning
 	case slices.Contains(f.Denies, other.Fact) && (f.Until == "" || other.since != "" && other.since < f.until):
-		return t.Kinds[other.Fact].Warning
+		return k.Warning
 	}
 	return ""
 }
 
+func areTooClose(a, b directory.Date, days int) bool {
+	if a.Validate() != nil || b.Validate() != nil {
+		return false
+	}
+	first, last := min(a, b), max(a, b)
+	return first.AddDays(twinDays) < last && last < first.AddDays(days)
+}
+
 func (t table) hasEnded(f fact, later []fact, about known) bool {
 	k := t.Kinds[f.Fact]
-	if k.EndedBy != "" && slices.ContainsFunc(later, func(o fact) bool { return o.holds() && o.Fact == k.EndedBy }) {
+	ends := func(o fact) bool {
+		cameBefore := o.Since != "" && o.since != "" && o.since <= f.since
+		return o.holds() && o.Fact == k.EndedBy && !cameBefore
+	}
+	if k.EndedBy != "" && slices.ContainsFunc(later, ends) {
 		return true
 	}
 	if !k.Mutual {

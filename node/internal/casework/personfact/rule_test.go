@@ -26,6 +26,7 @@ var applicants = map[string]dossier.Applicant{
 	"Năm": {Name: "Hồ Văn Năm", Identity: "056090222111"},
 	"Sáu": {Name: "Mai Thị Sáu", Identity: "056192222222"},
 	"Cụ":  {Name: "Phan Văn Cụ", Identity: "056040000111"},
+	"Trẻ": {Name: "Lê Văn Trẻ", Identity: "056207000111"},
 	"Con": {Name: "Phan Văn Cụ", Identity: "056070000999"},
 }
 
@@ -50,6 +51,7 @@ func factsIn(t table, n int, said string, is standing) []fact {
 	all := t.factsOf(national(procedure), formOf(dossier.Submission{Applicant: by, Answers: stored}, nil))
 	for i := range all {
 		all[i].standing, all[i].at, all[i].dossier.Code = is, int64(n), fmt.Sprint(n)
+		all[i].dossier.Day = "2026-11-25"
 		if all[i].Since == "" {
 			all[i].since = "2026-11-25"
 		}
@@ -76,6 +78,8 @@ func judged(t table, dossiers []string, subject int) string {
 
 func TestTheLastDossierIsHeldAgainstTheOthers(t *testing.T) {
 	const onPaper = "1.001193 by=Sáu; child.name=Lê An"
+	const hers = birth + "; mother.paper.number=056192222222; child.born="
+	const again = marriage + "; by=Con; wife.status=divorced; wife.judgment.day="
 	const named = " deceased_name=Phan Văn Cụ; deceased_on=2026-11-01"
 	for name, c := range map[string][]string{ // the warnings, then the dossiers
 		"second birth":         {"second_birth:0", birth, birth},
@@ -84,15 +88,23 @@ func TestTheLastDossierIsHeldAgainstTheOthers(t *testing.T) {
 		"twin":                 {"", birth, birth + "; child.name=Lê Thị Thủy"},
 		"another mother":       {"", birth, birth + "; mother.name=Võ Thị Ba"},
 		"another mother files": {"", birth, birth + "; mother.name=; requester.relation=mother"},
-		"another day":          {"", birth + "; by=Sáu", birth + "; by=Sáu; child.born=2024-01-01"},
-		"a name alone":         {"", "1.001193 child.name=Lê An", "1.001193 child.name=Lê An"},
-		"nobody named":         {"", "1.000656 by=Sáu", "1.000656 by=Sáu"},
-		"birth again":          {"", birth, "1.004884" + birth[8:]},
-		"rejected":             {"", birth + "; is=void", birth},
-		"both open":            {"asked_twice:0", birth + "; is=open", birth},
-		"decided before open":  {"second_birth:0", birth, birth + "; is=open", birth},
-		"entered, then asked":  {"", birth + "; is=open", birth + "; is=entered"},
-		"both entered":         {"second_birth:0", birth + "; is=entered", birth + "; is=entered"},
+		"another day":          {"second_birth:0", birth + "; by=Sáu", birth + "; by=Sáu; child.born=2024-01-01"},
+		"a namesake":           {"", birth, birth + "; child.born=2026-10-01"},
+		"her next child":       {"", hers + "2025-11-01", hers + "2026-11-01; child.name=Lê An"},
+		"three months younger": {"close_births:0", hers + "2026-08-01", hers + "2026-11-01; child.name=Lê An"},
+		"twins at midnight":    {"", hers + "2026-10-31", hers + "2026-11-01; child.name=Lê An"},
+		"one day off":          {"second_birth:0", hers + "2026-10-31", hers + "2026-11-01"},
+		"she files herself": {
+			"close_births:0", hers + "2026-08-01; is=open", onPaper + "; requester.relation=mother; child.born=2026-06-01",
+		},
+		"a name alone":        {"", "1.001193 child.name=Lê An", "1.001193 child.name=Lê An"},
+		"nobody named":        {"", "1.000656 by=Sáu", "1.000656 by=Sáu"},
+		"birth again":         {"", birth, "1.004884" + birth[8:]},
+		"rejected":            {"", birth + "; is=void", birth},
+		"both open":           {"asked_twice:0", birth + "; is=open", birth},
+		"decided before open": {"second_birth:0", birth, birth + "; is=open", birth},
+		"entered, then asked": {"", birth + "; is=open", birth + "; is=entered"},
+		"both entered":        {"second_birth:0", birth + "; is=entered", birth + "; is=entered"},
 
 		"second death":         {"second_death:0", "1.000656" + father, "2.002622" + father},
 		"funeral after death":  {"", "1.000656" + father, "1.001731" + father},
@@ -112,17 +124,32 @@ func TestTheLastDossierIsHeldAgainstTheOthers(t *testing.T) {
 		"single in the draft":  {"married:0", marriage, certified + "married; draft.status=single"},
 		"married in the draft": {"", marriage, certified + "never; draft.status=married"},
 		"status not typed":     {"", marriage, certified},
-		"divorced":             {"", marriage, certified + "divorced"},
-		"for her sister":       {"", marriage, certified + "never; requester.relation=sibling"},
-		"about to marry":       {"", marriage + "; is=open", certified + "never"},
-		"single, then marries": {"", certified + "never", marriage + "; wife.status=never"},
-		"before the marriage":  {"", marriage, certified + "never; past=true; period.until=2026-11-25"},
-		"into the marriage":    {"married:0", marriage, certified + "never; draft.time=past; draft.last_day=26/11/2026"},
-		"divorced, then never": {"was_married:0", certified + "divorced", certified + "never"},
-		"second marriage":      {"married:0", marriage, marriage + "; by=Con"},
-		"declared divorce":     {"", marriage, marriage + "; by=Con; wife.status=divorced"},
-		"only hers declared":   {"married:0", marriage, marriage + "; wife.status=divorced"},
-		"certified divorce":    {"", marriage, certified + "divorced", marriage + "; by=Con"},
+		"divorced":             {"", marriage, certified + "divorced; judgment.day=2026-12-01"},
+		"divorced before":      {"married:0", marriage, certified + "divorced; judgment.day=2019-05-10"},
+		"widowed before":       {"married:0", marriage, certified + "widowed; death_record.day=2019-05-10"},
+		"divorced, but when":   {"married:0", marriage, certified + "divorced"},
+		"divorced in the draft": {
+			"", marriage, certified + "divorced; draft.judgment=số 12/2026/HNGĐ-ST ngày 1 tháng 12 năm 2026 của Tòa án",
+		},
+		"for her sister":         {"", marriage, certified + "never; requester.relation=sibling"},
+		"about to marry":         {"", marriage + "; is=open", certified + "never"},
+		"single, then marries":   {"", certified + "never", marriage + "; wife.status=never"},
+		"before the marriage":    {"", marriage, certified + "never; past=true; period.until=2026-11-25"},
+		"into the marriage":      {"married:0", marriage, certified + "never; draft.time=past; draft.last_day=26/11/2026"},
+		"divorced, then never":   {"was_married:0", certified + "divorced", certified + "never"},
+		"second marriage":        {"married:0", marriage, marriage + "; by=Con"},
+		"declared divorce":       {"", marriage, again + "2026-12-01"},
+		"only hers declared":     {"married:0", marriage, again + "2026-12-01; by=Năm"},
+		"an older divorce":       {"married:0", marriage, again + "2019-05-10"},
+		"a second, she says":     {"married:0", marriage, marriage + "; by=Con; wife.nth=2"},
+		"an older one certified": {"married:0", marriage, certified + "divorced; judgment.day=2019-05-10", again},
+		"an old marriage":        {"", "1.004746" + marriage[8:] + "; former.day=2005-01-01", again + "2019-05-10"},
+		"certified as married":   {"married:0", certified + "married; marriage.day=2005-01-01", again + "2019-05-10"},
+		"a bride of 17":          {"under_age:", marriage + "; wife.born=2008-11-26"},
+		"a bride of 18":          {"", marriage + "; wife.born=2008-11-25"},
+		"a bride by her number":  {"under_age:", marriage + "; wife.paper.number=056310222222"},
+		"a groom of 19":          {"under_age:", marriage + "; by=Trẻ"},
+		"certified divorce":      {"", marriage, certified + "divorced", marriage + "; by=Con"},
 		"widow": {
 			"", marriage, "1.000656 deceased.paper.number=056090222111", marriage + "; by=Con",
 		},
@@ -181,7 +208,7 @@ func TestEachConflictHasItsSentence(t *testing.T) {
 		for _, fact := range s.Denies {
 			kinds = append(kinds, builtin().Kinds[fact].Warning)
 		}
-		if s.Once {
+		if s.Once || builtin().Kinds[s.Fact].Apart > 0 {
 			kinds = append(kinds, builtin().Kinds[s.Fact].Warning)
 		}
 	}

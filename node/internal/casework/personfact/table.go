@@ -30,6 +30,7 @@ type kind struct {
 	Warning warning.Kind `json:"warning"` // its fact is the person
 	EndedBy string       `json:"ended_by"`
 	Mutual  bool         `json:"mutual"` // it ends with the death of the dossier's other person
+	Apart   int          `json:"apart"`  // two facts of one person fall on one day, or lie at least so many days apart
 }
 
 // source says what the dossiers of some procedures state of each person in some roles. Wherever it names a question,
@@ -41,10 +42,12 @@ type source struct {
 	When       answered       `json:"when"`   // all of these
 	Unless     answered       `json:"unless"` // any of these
 
-	Fact    string   `json:"fact"`
-	Since   string   `json:"since"`   // the question with its day; without one, it holds from the decision
-	Once    bool     `json:"once"`    // it must not hold already, nor be asked for twice
-	Excused answered `json:"excused"` // any of these declares that an earlier one has ended
+	Fact  string `json:"fact"`
+	Since string `json:"since"` // the question with its day; without one, it holds from the decision
+	Once  bool   `json:"once"`  // it must not hold already, nor be asked for twice
+	Ended string `json:"ended"` // the question with the day on which an earlier fact is said to have ended
+
+	Ages map[meaning.Role]int `json:"ages"` // the lowest that the law allows, in years
 
 	Denies []string `json:"denies"` // facts that must never have held
 	Until  string   `json:"until"`  // the question with the day up to which they are denied
@@ -77,7 +80,7 @@ func tableWith(offers []byte) table {
 		role, _ := meaning.RoleOf(s.Person)
 		t.Sources = append(t.Sources, source{
 			Procedures: slices.DeleteFunc(s.Procedures, builtin().reads), Roles: []meaning.Role{role},
-			When: s.When, Fact: s.Fact, Once: conflicts, Excused: answered{"request_kind": {"change"}},
+			When: s.When, Fact: s.Fact, Once: conflicts, Unless: answered{"request_kind": {"change"}},
 		})
 	}
 	return t
@@ -124,8 +127,9 @@ func (t table) factsOf(procedure string, f form) (all []fact) {
 				continue
 			}
 
-			x := fact{source: s, person: persons[i], excused: f.count(s.Excused, role) > 0}
+			x := fact{source: s, person: persons[i]}
 			x.since, x.until = directory.Date(f.date(s.Since)), directory.Date(f.date(s.Until))
+			x.ended = directory.Date(f.date(strings.ReplaceAll(s.Ended, "ROLE", string(role))))
 			if len(persons) == 2 {
 				x.other = persons[1-i]
 			}

@@ -21,7 +21,14 @@ type Allowance struct {
 type Rate struct {
 	From   directory.Date `json:"from"`
 	Amount uint64         `json:"amount"` // đồng
-	Basis  string         `json:"basis"`
+	// Least and Most stand in its place where the amount depends on the person.
+	Least uint64 `json:"least,omitempty"`
+	Most  uint64 `json:"most,omitempty"`
+	Basis string `json:"basis"`
+}
+
+func (r Rate) allows(amount uint64) bool {
+	return amount == r.Amount || r.Least <= amount && amount <= r.Most
 }
 
 // Age is the lowest age of a group of beneficiaries.
@@ -72,14 +79,14 @@ func FirstMonth(entries []Entry, today directory.Date) string {
 	return parts[1] + "/" + parts[0]
 }
 
-// OffRate tells whether the amount is neither today's rate nor that of the first month.
+// OffRate tells whether the amount fits neither today's rate nor that of the first month.
 func (a Allowance) OffRate(entries []Entry, today directory.Date) (amount uint64, off bool) {
 	amount, err := strconv.ParseUint(readOf(entries, AmountField), 10, 64)
-	rate := a.RateOn(today).Amount
-	if err != nil || rate == 0 {
+	rate := a.RateOn(today)
+	if err != nil || rate == (Rate{}) {
 		return amount, false
 	}
-	return amount, amount != rate && amount != a.RateOn(firstMonthsEnd(entries, today)).Amount
+	return amount, !rate.allows(amount) && !a.RateOn(firstMonthsEnd(entries, today)).allows(amount)
 }
 
 // TooYoung tells whether the person does not reach the age of the group by the end of the first month. Somebody whose
@@ -106,7 +113,8 @@ func (l *linter) allowance(path, procedure string, a Allowance) {
 	for i, r := range a.Rates {
 		at := fmt.Sprintf("%s.rates[%d]", path, i)
 		l.require(r.From.Validate() == nil && r.From > before, at+".from", "give a day after that of the rate before")
-		l.require(r.Amount > 0 && r.Amount < 1e15 && isPlain(r.Basis), at, "give an amount and its legal basis")
+		isOne := (r.Amount > 0) != (r.Most > 0) && r.Least <= r.Most && max(r.Amount, r.Most) < 1e15
+		l.require(isOne && isPlain(r.Basis), at, "give an amount, or least and most, and the legal basis")
 		before = r.From
 	}
 	for i, age := range a.Ages {

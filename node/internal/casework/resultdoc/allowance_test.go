@@ -40,3 +40,20 @@ func TestAPensionIsHeldAgainstItsRateAndAge(t *testing.T) {
 		}
 	}
 }
+
+func TestAnAmountThatDependsOnThePersonHasBounds(t *testing.T) {
+	const allowance, today = "1.001776", directory.Date("2026-12-10")
+	document, _ := builtin().For(allowance)
+	rule := builtin().AllowanceFor(allowance)
+	for amount, want := range map[string]bool{"750.000": false, "1.620.000": false, "7.500.000": true, "75.000": true} {
+		entries := document.Entries(Facts{Today: today}, map[string]string{"amount": amount})
+		if _, off := rule.OffRate(entries, today); off != want {
+			t.Errorf("%s: off the rate = %v", amount, off)
+		}
+	}
+
+	entries := document.Entries(Facts{Today: today, Rate: rule.RateOn(today)}, nil)
+	if got := readOf(entries, AmountField); got != "" {
+		t.Errorf("the amount is guessed: %s", got)
+	}
+}

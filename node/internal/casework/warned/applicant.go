@@ -8,6 +8,7 @@ import (
 	"motcua/directory/fold"
 	"motcua/node/dossier"
 	"motcua/node/internal/casework/party"
+	"motcua/node/internal/casework/personfact"
 	"motcua/node/internal/casework/warning"
 	"motcua/node/ledger"
 )
@@ -22,7 +23,7 @@ func Contradictions(ctx context.Context, l *ledger.Ledger, s dossier.Submission)
 		if w.Kind == TwoNames {
 			return countNames(s, w.Facts[0]) < 2
 		}
-		return !slices.Contains([]warning.Kind{BirthYear, TooYoung, TwoRoles}, w.Kind)
+		return !slices.Contains([]warning.Kind{BirthYear, TooYoung, TwoRoles, personfact.UnderAge}, w.Kind)
 	})
 }
 
