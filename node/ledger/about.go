@@ -1,15 +1,19 @@
 package ledger
 
 import (
+	"strconv"
+
 	"motcua/node/dossier"
 	"motcua/node/internal/casework/party"
+	"motcua/node/internal/offers/eligibility"
 	"motcua/node/store"
 )
 
 // putPersons names the applicant in a row that has its other terms, and adds what [party.OfRow] reads.
 func putPersons(r *store.Row, s dossier.Submission) {
 	r.Applicant = s.Applicant.Name
-	r.Born, r.Place = toldApart(s.Applicant)
+	r.Place = s.Applicant.Address
+	r.Born, _ = strconv.Atoi(eligibility.BirthYear(s.Applicant.Identity)) // 0 without a personal number
 
 	for _, term := range party.About(s).Terms() {
 		addTerm(r, term)

@@ -76,16 +76,6 @@ func RowsOfPhone(t *store.Tx, phone string, n int) ([]store.Row, error) {
 	return t.Rows().ByTerm(phoneTerm(phone), n)
 }
 
-// toldApart is what tells applicants of one name apart: year of birth and address. The fourth digit of a personal
-// number stands for century and sex, from 0 for a man of the 20th century, and the next two are the year.
-func toldApart(a dossier.Applicant) (born int, place string) {
-	if len(a.Identity) != 12 || strings.Trim(a.Identity, "0123456789") != "" {
-		return 0, a.Address
-	}
-	digit := func(i int) int { return int(a.Identity[i] - '0') }
-	return 1900 + digit(3)/2*100 + digit(4)*10 + digit(5), a.Address
-}
-
 // RowsOf returns at most n rows of the submissions and root chains that concern a person or organisation, the last
 // changed first. Copies of other offices' dossiers are among them.
 func RowsOf(t *store.Tx, identity string, n int) ([]store.Row, error) {

@@ -103,6 +103,6 @@ func (p *Press) Words(ctx context.Context, root digest.Digest, w letter.Which) (
 		return printout.Sheet{}, "", err
 	}
 
-	s, err := p.worded(ctx, d.name, func() (printout.Sheet, error) { return p.word(d) })
+	s, err := p.worded(ctx, d.name, p.wording(d))
 	return s, fileName(d.values["code"], d.kind), err
 }

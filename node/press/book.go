@@ -12,6 +12,7 @@ import (
 	"motcua/node/dossier"
 	"motcua/node/formset"
 	"motcua/node/internal/base/sorting"
+	"motcua/node/internal/casework/party"
 	"motcua/node/internal/casework/status"
 	"motcua/node/ledger"
 	"motcua/node/letter"
@@ -98,6 +99,7 @@ func (p *Press) entry(s dossier.State) formset.Values {
 	d := p.about(s, letter.Book, s.Office, premises.Millis(s.AcceptedAt()))
 	v, ended := d.values, brief(premises.Millis(s.EndedAt))
 	v["received"], v["due"] = brief(d.at), brief(d.due)
+	v["procedure"] = text.Address(v["procedure"], party.About(s.Submission).Beside())
 	if !s.Ended() {
 		return v
 	}
@@ -205,7 +207,8 @@ func (p *Press) Candidates(actor directory.Account, n int) (out []Candidate, err
 	for _, r := range rows {
 		procedure, _ := p.Catalogue.Procedure(r.Procedure, r.ProcVersion)
 		c := Candidate{
-			Code: ledger.LineCode(r), Applicant: r.Applicant, Procedure: procedure.Name, ProcedureCode: r.Procedure,
+			Code: ledger.LineCode(r), Applicant: party.OfRow(r).String(),
+			Procedure: procedure.Name, ProcedureCode: r.Procedure,
 		}
 		last, err := p.issued(carriedName(rootOf(r)), 1)
 		if err != nil {

@@ -54,7 +54,7 @@ func (p *Press) Sheet(ctx context.Context, actor directory.Account, chain digest
 	if err != nil {
 		return printout.Sheet{}, err
 	}
-	return p.worded(ctx, d.name, func() (printout.Sheet, error) { return p.word(d) })
+	return p.worded(ctx, d.name, p.wording(d))
 }
 
 // Print is the same sheet as PDF.
@@ -76,7 +76,7 @@ func (p *Press) print(ctx context.Context, root digest.Digest, w letter.Which, p
 }
 
 func printDraft(ctx context.Context, p *Press, d draft, paper printout.Paper) (File, error) {
-	b, err := p.Keep(ctx, d.name, paper, func() (printout.Sheet, error) { return p.word(d) })
+	b, err := p.Keep(ctx, d.name, paper, p.wording(d))
 	return File{fileName(d.values["code"], d.kind), b}, err
 }
 
@@ -88,12 +88,15 @@ func (p *Press) head(d *draft) (head letter.Head, err error) {
 	return letter.HeadAt(directory.OfficeCode(d.office), d.at, contact.Finder(p.Premises)), err
 }
 
-func (p *Press) word(d draft) (printout.Sheet, error) {
-	head, err := p.head(&d)
-	if err != nil {
-		return printout.Sheet{}, err
+// wording returns what words a draft, for when no sheet of its name is kept.
+func (p *Press) wording(d draft) func() (printout.Sheet, error) {
+	return func() (printout.Sheet, error) {
+		head, err := p.head(&d)
+		if err != nil {
+			return printout.Sheet{}, err
+		}
+		return p.fill(d, head)
 	}
-	return p.fill(d, head)
 }
 
 // fill fills the form and stamps it. Of the applicant, the stamp gets only values that the form shows.

@@ -18,16 +18,14 @@ func (p *Press) PrintForm(
 	ctx context.Context, name string, k letter.Kind, office string, at time.Time, v formset.Values,
 ) (File, error) {
 	d := draft{name: string(k) + "/" + name, kind: k, office: office, at: at, values: v}
-	word := func() (printout.Sheet, error) { return p.word(d) }
-	first, err := p.worded(ctx, d.name, word)
+	first, err := p.worded(ctx, d.name, p.wording(d))
 	if err != nil {
 		return File{}, err
 	}
 	if first.At != at.Unix() {
 		d.name += fmt.Sprint("-", at.Unix())
 	}
-	b, err := p.Keep(ctx, d.name, printout.A4, word)
-	return File{fileName(v["code"], k), b}, err
+	return printDraft(ctx, p, d, printout.A4)
 }
 
 // DropForms deletes the sheets of [Press.PrintForm] whose names begin with a prefix.

@@ -12,6 +12,7 @@ import (
 	"motcua/node/audit"
 	"motcua/node/dossier"
 	"motcua/node/formset"
+	"motcua/node/internal/casework/party"
 	"motcua/node/internal/casework/resultdoc"
 	"motcua/node/internal/casework/slip"
 	"motcua/node/internal/catalogue/local"
@@ -55,13 +56,34 @@ func (p *Press) about(s dossier.State, k letter.Kind, office string, at time.Tim
 	if in := sub.Handing(); in != nil {
 		addIntake(d.values, *in)
 	}
-	if c := sub.Changed; c != nil {
-		d.values["subject"] = strings.TrimPrefix(d.values["subject"]+". "+text.VI.T("change.from", c.Code), ". ")
-	}
-	if sub.Earlier != nil {
-		d.values["subject"] = text.VI.T("earlier.moved", sub.Earlier.Code)
-	}
+	d.values["subject"] = subject(sub, k)
 	return d
+}
+
+// subject follows the name of the procedure. It says whom and what the dossier is about, and then what the counter has
+// noted. A notice that hangs in public names no further person.
+func subject(s dossier.Submission, k letter.Kind) (said string) {
+	matter := party.About(s)
+	for _, p := range matter.Persons {
+		if k != letter.Posting {
+			said = sentences(said, p.Role.Name().VI+": "+p.Name)
+		}
+	}
+	for _, plot := range matter.Plots {
+		said = sentences(said, text.Upper(resultdoc.InAddresses(plot.String())))
+	}
+	if matter.Plots == nil {
+		said = sentences(said, matter.Object)
+	}
+
+	said = sentences(said, dossier.DetailsOf(s, nil).Subject)
+	switch {
+	case s.Earlier != nil:
+		return sentences(said, text.VI.T("earlier.moved", s.Earlier.Code))
+	case s.Changed != nil:
+		return sentences(said, text.VI.T("change.from", s.Changed.Code))
+	}
+	return said
 }
 
 func twoDigits(n uint32) string { return fmt.Sprintf("%02d", n) }
@@ -82,7 +104,7 @@ func (p *Press) fieldName(id string) string {
 
 func addIntake(v formset.Values, in dossier.Intake) {
 	vi, f, a := text.VI, in.Filer, in.Authority
-	v["subject"], v["post_item"], v["helper"] = in.Subject, in.PostItem, in.Helper.Name
+	v["post_item"], v["helper"] = in.PostItem, in.Helper.Name
 	v["sets"] = twoDigits(uint32(max(in.Sets, 1)))
 	if f.Name == "" {
 		return

@@ -48,6 +48,12 @@ func draftOfChain(p *Press, chain digest.Digest, w letter.Which) (draft, error) 
 		"silence": r.Silence, "officer": e.Actor.Name,
 	})
 	d.rows = dispatchRows(r.Question)
+
+	// A letter follows corrections until it is answered. From then on it prints as it was sent.
+	h.Root.Corrections = slices.DeleteFunc(slices.Clone(h.Root.Corrections), func(c dossier.Correction) bool {
+		return !r.Open() && c.At > r.ClosedAt
+	})
+	d.name += correctedName(h.Root)
 	return d, nil
 }
 
@@ -66,7 +72,7 @@ func dispatchRows(question string) (rows []formset.Values) {
 	return rows
 }
 
-// draftPosting drafts the notice that hangs in public. Of the applicant it has the name alone.
+// draftPosting drafts the notice that hangs in public. Of the applicant it has the name alone, beside the plot.
 func draftPosting(p *Press, h ledger.Held) (draft, error) {
 	days, err := p.Days()
 	if err != nil {
@@ -77,7 +83,7 @@ func draftPosting(p *Press, h ledger.Held) (draft, error) {
 		return draft{}, noSuchSheet()
 	}
 	d := p.about(h.Root, letter.Posting, h.State.Office, premises.Millis(dossier.AtStepSince(h.State)))
-	d.name += string(posted.From + "/" + posted.To)
+	d.name += string(posted.From+"/"+posted.To) + correctedName(h.Root)
 	d.values["from"], d.values["to"] = text.VI.Day(posted.From), text.VI.Day(posted.To)
 	return d, nil
 }

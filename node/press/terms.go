@@ -1,7 +1,6 @@
 package press
 
 import (
-	"cmp"
 	"slices"
 	"strings"
 
@@ -28,23 +27,7 @@ func (p *Press) addTerms(d *draft, s dossier.State) {
 	if e := s.Submission.Local; e != nil {
 		v["subject"] = sentences(v["subject"], text.VI.T("letter.entered", e.Decision))
 	}
-	v["subject"] = sentences(v["subject"], p.landCertificate(s))
 	v["subject"] = sentences(v["subject"], strings.Join(t.Facts(), ". "))
-}
-
-// landCertificate names the land certificate that a dossier's form is about, "" for none.
-func (p *Press) landCertificate(s dossier.State) string {
-	f, err := p.FormOf(p.procedure(s))
-	if err != nil {
-		return "" // the slip is given without it
-	}
-
-	said := f.Say(s.Submission.Answers)
-	serial := cmp.Or(said["certificate.serial"].VI, said["property.serial"].VI)
-	if serial == "" {
-		return ""
-	}
-	return text.VI.T("letter.certificate", serial)
 }
 
 // typedRows name the form of a dossier that has none on paper, unless it came as a file too.

@@ -49,7 +49,7 @@ func TestPrintedSheetsReachDeskApplicantAndStranger(t *testing.T) {
 	xa.fill("/hand-over", "codes", code+"9").says(code+"9", "không phải mã")
 	xa.fill("/hand-over", "codes", scanned+"\r\n").link("handover-").printed(code, "Phòng Kinh tế")
 	xa.get("/vi/desk/registers/book").fill("/book", "to", "01/10/2026").says("không được trước")
-	xa.fill("/book", "to", "30/11/2026").link("paper=80").printed("SỔ THEO DÕI", code)
+	xa.fill("/book", "to", "30/11/2026").link("/registers/book-").printed("SỔ THEO DÕI", code)
 
 	xa.get(at+"/stop").sees(ground).fill("/stop", "cause", "1", "standard", ground, "requester", "Lê Thị Hường")
 	hai.get("/vi/dossiers/"+code).link("/sheets/stop").printed(ground, "Lê Thị Hường")

@@ -7,6 +7,7 @@ import (
 
 	"motcua/node/dossier"
 	"motcua/node/internal/catalogue/meaning"
+	"motcua/node/internal/certification/land"
 	"motcua/node/store"
 	"motcua/node/text"
 )
@@ -18,6 +19,8 @@ type Matter struct {
 	Persons []Person
 	// Object briefly names the first plot of land, or the business.
 	Object string
+	// Plots are all plots in full. A row does not have them.
+	Plots []land.Plot
 }
 
 const maxPersons = 2
@@ -29,13 +32,13 @@ func About(s dossier.Submission) Matter {
 		persons = nil
 	}
 
-	answers := meaning.Read(answersWithRows(s.Answers))
-	m := Matter{s.Applicant.Name, persons[:min(len(persons), maxPersons)], answers.Get(meaning.Business)}
-	if plots := plotsIn(answers); len(plots) > 0 {
-		m.Object = plots[0].Brief()
-		if len(plots) > 1 && m.Object != "" {
-			m.Object += ", …"
-		}
+	answers := answersOf(s)
+	m := Matter{s.Applicant.Name, persons[:min(len(persons), maxPersons)], answers.Get(meaning.Business), plotsIn(answers)}
+	if m.Plots != nil {
+		m.Object = m.Plots[0].Brief()
+	}
+	if len(m.Plots) > 1 && m.Object != "" {
+		m.Object += ", …"
 	}
 	return m
 }

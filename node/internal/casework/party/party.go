@@ -6,7 +6,6 @@ import (
 	"slices"
 
 	"motcua/directory"
-	"motcua/directory/fold"
 	"motcua/node/dossier"
 	"motcua/node/internal/catalogue/meaning"
 	"motcua/node/internal/offers/eligibility"
@@ -31,7 +30,7 @@ type Person struct {
 
 // Of lists the persons of a dossier, once for each role.
 func Of(s dossier.Submission) []Person {
-	answers := meaning.Read(eligibility.ReadAnswers(s.Answers))
+	answers := answersOf(s)
 	all := []Person{{Applicant, s.Applicant.Name, s.Applicant.Identity, true}}
 	if in := s.Handing(); in != nil {
 		all[0].Acts = !in.Organisation
@@ -43,11 +42,16 @@ func Of(s dossier.Submission) []Person {
 		p := Person{role, answers.Get(role.ID(meaning.Name)), identity, role.Acts()}
 		if mayBeDead(role, answers) {
 			p.Acts = false
-			all[0].Acts = all[0].Acts && !p.standsFor(all[0])
+			isUnnamed := role == meaning.Person && p.Name+p.Identity == "" // then it is the applicant
+			all[0].Acts = all[0].Acts && !isUnnamed && !p.is(all[0])
 		}
 		all = append(all, p)
 	}
 	return slices.DeleteFunc(all, func(p Person) bool { return p.Name == "" && p.Identity == "" })
+}
+
+func answersOf(s dossier.Submission) meaning.Answers {
+	return meaning.Read(eligibility.ReadAnswers(s.Answers))
 }
 
 // mayBeDead tells whether a death is an ordinary cause of the dossier. That is so for the end of an allowance, and for
@@ -57,15 +61,4 @@ func mayBeDead(role Role, answers meaning.Answers) bool {
 		return role == meaning.Deceased
 	}
 	return answers.EndsAllowance() || answers.ForAnother()
-}
-
-// standsFor tells whether the dossier is in the name of a person of its form.
-func (p Person) standsFor(applicant Person) bool {
-	switch {
-	case p.Identity != "":
-		return p.Identity == applicant.Identity
-	case p.Name != "":
-		return fold.Name(p.Name) == fold.Name(applicant.Name)
-	}
-	return p.Role == meaning.Person
 }

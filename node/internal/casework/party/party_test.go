@@ -115,7 +115,7 @@ func TestPlotsAreReadWhole(t *testing.T) {
 	want := []land.Plot{
 		{Parcel: "5", Sheet: "9", Area: "1250,5", Address: "Thôn Trung", Commune: "Xã Diên Khánh"}, {Area: "80"},
 	}
-	if got := Plots(s); !slices.Equal(got, want) {
+	if got := About(s).Plots; !slices.Equal(got, want) {
 		t.Errorf("Plots = %v, want %v", got, want)
 	}
 }

@@ -2,39 +2,32 @@ package party
 
 import (
 	"cmp"
-	"fmt"
+	"strconv"
 	"strings"
 
-	"motcua/node/dossier"
 	"motcua/node/internal/catalogue/meaning"
 	"motcua/node/internal/certification/land"
 )
 
-// Plots lists the plots of land that a form names.
-func Plots(s dossier.Submission) []land.Plot {
-	return plotsIn(meaning.Read(answersWithRows(s.Answers)))
-}
-
-// plotsIn reads the form's own plot, and then the rows of its table of plots.
+// plotsIn reads the plot of a form, or the rows of its table of plots.
 func plotsIn(a meaning.Answers) (all []land.Plot) {
-	add := func(get func(id string) string) bool {
+	for {
+		get := func(id string) string {
+			cell := strings.Replace(id, "parcel", strconv.Itoa(len(all)), 1)
+			if all == nil && a.Get(id) != "" {
+				return a.Get(id)
+			}
+			return cmp.Or(a["parcels_"+cell], a["old_"+cell])
+		}
+
 		p := land.Plot{
-			Parcel: get(meaning.PlotNumber), Sheet: get(meaning.PlotSheet),
-			Address: get(meaning.PlotStreet), Commune: get(meaning.PlotCommune),
+			Parcel: get(meaning.PlotNumber), Sheet: get(meaning.PlotSheet), Serial: get(meaning.Serial),
+			Address: get(meaning.PlotStreet), Commune: get(meaning.PlotCommuneName),
 			Area: strings.Replace(get(meaning.PlotArea), ".", ",", 1),
 		}
-		if !p.IsZero() {
-			all = append(all, p)
+		if p.IsZero() {
+			return all
 		}
-		return !p.IsZero()
+		all = append(all, p)
 	}
-
-	add(a.Get)
-	for row, more := 0, true; more; row++ {
-		more = add(func(id string) string {
-			cell := fmt.Sprintf("_%d%s", row, strings.TrimPrefix(id, "parcel"))
-			return cmp.Or(a["parcels"+cell], a["old"+cell])
-		})
-	}
-	return all
 }

@@ -32,16 +32,18 @@ const (
 
 // The ids of the meanings that are no fact of a person. Package tariff reads the first three by itself.
 const (
-	DayOfDeath  = "deceased_on"
-	Copies      = "copies"
-	Pages       = "pages"
-	Relation    = "requester_relation"
-	PlotCommune = "parcel_site_commune"
-	PlotStreet  = "parcel_site_street"
-	PlotNumber  = "parcel_number"
-	PlotSheet   = "parcel_sheet"
-	PlotArea    = "parcel_area"
-	Business    = "business_name"
+	DayOfDeath      = "deceased_on"
+	Copies          = "copies"
+	Pages           = "pages"
+	Relation        = "requester_relation"
+	PlotCommune     = "parcel_site_commune"
+	PlotStreet      = "parcel_site_street"
+	PlotNumber      = "parcel_number"
+	PlotSheet       = "parcel_sheet"
+	PlotArea        = "parcel_area"
+	PlotCommuneName = PlotCommune + "_name" // no question: it is stored beside the commune's code
+	Serial          = "certificate_serial"
+	Business        = "business_name"
 )
 
 // The ids of two questions that tell which group of a land form is the applicant's. [All] does not offer them.
@@ -100,6 +102,9 @@ var vocabulary = sync.OnceValue(func() (all []Meaning) {
 
 	add(Commune, "", "Xã, phường có thửa đất", "Commune of the plot",
 		PlotCommune, "property_site_commune", "site_place_commune")
+	add(Text, "", "Tên xã có thửa đất", "Name of the plot's commune",
+		PlotCommuneName, "property_site_commune_name", "site_place_commune_name")
+	add(Text, "", "Số phát hành Giấy chứng nhận", "Serial of the certificate", Serial, "property_serial")
 	add(Text, "", "Địa chỉ thửa đất", "Address of the plot", PlotStreet, "property_site_street", "site_place_street")
 	add(Text, "", "Thửa đất số", "Parcel number", PlotNumber, "parcel", "property_parcel", "site_parcel")
 	add(Text, "", "Tờ bản đồ số", "Map sheet", PlotSheet, "map_sheet", "property_sheet", "site_sheet")

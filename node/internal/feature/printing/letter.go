@@ -32,21 +32,21 @@ type letterPages struct {
 	press *press.Press
 }
 
-// printLink offers a sheet on both papers. N is 0 for the last of its kind.
-func printLink(label, address string, n int) ui.Print {
-	if n == 0 {
-		return ui.Print{Label: label, A4: address, Roll: address + "?paper=80"}
+// printLink offers a sheet on A4, and a slip for the counter's printer also on a roll. N is 0 for the last of its kind.
+func printLink(label, address string, k letter.Kind, n int) ui.Print {
+	out := ui.Print{Label: label, A4: address, Roll: address + "?paper=80"}
+	if n > 0 {
+		out.A4 += "?n=" + strconv.Itoa(n)
+		out.Roll = out.A4 + "&paper=80"
 	}
-	address += "?n=" + strconv.Itoa(n)
-	return ui.Print{Label: label, A4: address, Roll: address + "&paper=80"}
-}
-
-func DeskPrint(c *site.Request, chain digest.Digest, k letter.Kind, n int) ui.Print {
-	out := printLink(c.Lang.T("letter."+string(k)), c.Base()+"/desk/sheets/"+chain.String()+"/"+string(k), n)
-	if k == letter.Control || k == letter.Cover { // they are filed with the dossier
+	if !slices.Contains([]letter.Kind{letter.Receipt, letter.Rectified, letter.Paid, letter.Refunded}, k) {
 		out.Roll = ""
 	}
 	return out
+}
+
+func DeskPrint(c *site.Request, chain digest.Digest, k letter.Kind, n int) ui.Print {
+	return printLink(c.Lang.T("letter."+string(k)), c.Base()+"/desk/sheets/"+chain.String()+"/"+string(k), k, n)
 }
 
 // letterLabel names a letter. Several of one kind have number and time.
@@ -112,7 +112,8 @@ func myLetterLinks(c *site.Request, code string, v view.Dossier) (out []ui.Print
 	}
 	for _, l := range withoutPlainRejection(v, all) {
 		label, _ := letterLabel(c, all, l)
-		out = append(out, printLink(label, c.Base()+"/dossiers/"+url.PathEscape(code)+"/sheets/"+string(l.Kind), l.N))
+		address := c.Base() + "/dossiers/" + url.PathEscape(code) + "/sheets/" + string(l.Kind)
+		out = append(out, printLink(label, address, l.Kind, l.N))
 	}
 	return out
 }

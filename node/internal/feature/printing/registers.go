@@ -53,7 +53,7 @@ func (h *registerPages) list(c *site.Request, a directory.Account) error {
 	}
 	all, out.Pages = site.Paged(c, registersPath, "page", all)
 	for _, r := range all {
-		p := printLink(r.Title+" – "+r.Number, c.Base()+registersPath+"/"+r.ID, 0)
+		p := ui.Print{Label: r.Title + " – " + r.Number, A4: c.Base() + registersPath + "/" + r.ID}
 		p.Hint = text.Address(r.About, c.Lang.N("registers.count", r.Count), r.By, c.Lang.Time(r.Time()))
 		if out.Issued = append(out.Issued, p); r.ID == c.R.URL.Query().Get("made") {
 			out.Made = &p

@@ -62,7 +62,7 @@ func sampleRegisters(s *sampler.Sampler) {
 		{Name: "Sổ theo dõi hồ sơ, Mẫu số 08", Unconfirmed: true},
 	}}
 	s.AddDesk("registers-empty", p)
-	p.Made = &ui.Print{Label: "Sổ theo dõi hồ sơ – Số: 03/STD-TTPVHCC", Hint: "Hộ tịch", A4: "/x", Roll: "/x?paper=80"}
+	p.Made = &ui.Print{Label: "Sổ theo dõi hồ sơ – Số: 03/STD-TTPVHCC", Hint: "Hộ tịch", A4: "/x"}
 	p.Issued = []ui.Print{*p.Made}
 	s.AddDesk("registers", p)
 	book := BookForm(s.Lang, []ui.Option{{Value: "x", Label: s.Say("Hộ tịch", "Civil status")}},

@@ -6,17 +6,19 @@ import (
 	"encoding/json"
 	"fmt"
 	"maps"
+	"strconv"
 	"strings"
 
 	"motcua/node/internal/base/sorting"
 )
 
-// Answers are those of a form, as texts by the ids of their questions. The entry of a list is its code.
+// Answers are those of a form, as texts by the ids of their questions. The entry of a list is its code, and has
+// the parts "code" and "name". The rows of a table count from 0: "members.0.name".
 type Answers map[string]string
 
-// ReadAnswers reads the answers of a dossier. It leaves out tables and ticks, and whatever cannot be read.
+// ReadAnswers reads the answers of a dossier. It leaves out whatever cannot be read.
 func ReadAnswers(stored []byte) Answers {
-	var tree map[string]any
+	var tree any
 	d := json.NewDecoder(bytes.NewReader(stored))
 	d.UseNumber()
 	out := Answers{}
@@ -26,18 +28,21 @@ func ReadAnswers(stored []byte) Answers {
 	return out
 }
 
-func (a Answers) add(prefix string, group map[string]any) {
-	for name, value := range group {
-		switch v := value.(type) {
-		case map[string]any:
-			if code, listed := v["code"].(string); listed && len(v) == 2 && v["name"] != nil {
-				a[prefix+name] = code
-			} else {
-				a.add(prefix+name+".", v)
-			}
-		case string, bool, json.Number:
-			a[prefix+name] = fmt.Sprint(v)
+func (a Answers) add(id string, answer any) {
+	switch v := answer.(type) {
+	case map[string]any:
+		if len(v) == 2 && v["name"] != nil {
+			a.add(id, v["code"])
 		}
+		for name, part := range v {
+			a.add(id+"."+name, part)
+		}
+	case []any:
+		for i, row := range v {
+			a.add(id+"."+strconv.Itoa(i), row)
+		}
+	case string, bool, json.Number:
+		a[strings.TrimPrefix(id, ".")] = fmt.Sprint(v)
 	}
 }
 
