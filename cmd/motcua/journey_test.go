@@ -390,7 +390,6 @@ func (j *journey) decide(code string) {
 	j.again(b, j.url(district, "/vi/desk"), code)
 	j.shot(b, "30-district-today")
 	b.press(code)
-	b.click("Giấy tờ")
 	b.sees("Lê Thị Hường", "giay-chung-tu.pdf")
 	j.approve(code)
 }

@@ -126,7 +126,6 @@ func (u user) proposesTheLicence(d *pilotDossier) {
 	page := u.eval("location.href")
 	u.inChromium().Until(func() error {
 		u.open(page)
-		u.click("Phí")
 		return u.inChromium().says("Đã nộp đủ")
 	})
 	u.checksPage("department")

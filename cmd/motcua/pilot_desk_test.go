@@ -27,9 +27,9 @@ func (u user) takesUp(d *pilotDossier) {
 // seesWhatWasFiled checks the form's answers, and that the viewer beside them shows the photo.
 func (u user) seesWhatWasFiled(d *pilotDossier) {
 	u.sees(d.applicant.identity, d.about)
-	u.click("Giấy tờ")
 	u.sees(d.photo)
-	u.Await(`[...frames.viewer.document.images].some(picture => picture.naturalWidth > 0)`)
+	u.click("Xem giấy tờ")
+	u.Await(`[...frames.viewer?.document.images ?? []].some(picture => picture.naturalWidth > 0)`)
 }
 
 func (u user) accepts(d *pilotDossier) {

@@ -247,7 +247,7 @@ func TestDecidingAsksAgain(t *testing.T) {
 		t.Errorf("just shown, asked again: %s", b.path)
 	}
 	p.later(people.SignFresh + time.Minute)
-	if b.get("/vi/desk/list").sees("Hồ sơ"); !asked() {
+	if b.get("/vi/desk/list").sees("Tất cả hồ sơ"); !asked() {
 		t.Error("not asked again")
 	}
 	b.says("Xác nhận lại")

@@ -20,7 +20,7 @@ func TestFiguresLeadToTheirDossiers(t *testing.T) {
 	hai := p.nodes[commune].registered(t, "hai.nguyen")
 	alias := file(t, hai, "Vĩnh Hòa")
 	xa, huyen := p.nodes[commune].officer(t, "xa"), p.nodes[district].officer(t, "huyen")
-	xa.get("/vi/desk").link("/desk/figures").sees("Số liệu giải quyết", "Quý IV/2026",
+	xa.get("/vi/desk/menu").link("/desk/figures").sees("Số liệu giải quyết", "Quý IV/2026",
 		"Không có hồ sơ nào trong thời gian này")
 	xa.get("/vi/desk/submissions/" + alias).fill("/accept")
 	xa.link("/step").fill("/step").link("/forward").fill("/forward")

@@ -29,11 +29,11 @@ func TestSearchFindsWhomADossierIsAbout(t *testing.T) {
 		b.seeksInBox("Trần Văn Thọ").omits(code)
 		must(t, subjects.Index{Store: n.Store}.CatchUp(t.Context()))
 	}
-	b.get(workList).sees("Người chết: Huỳnh Văn Thọ").get(returnPath).looksFor("056045007777").omits(code)
+	b.get(workList).sees("Huỳnh Văn Thọ", "Người nộp: ").get(returnPath).looksFor("056045007777").omits(code)
 	b.looksFor("Huỳnh Văn Thọ").sees(code, "Người chết Huỳnh Văn Thọ")
 	b.get(at+"/rectify").enter("form-deceased.name", "Huỳnh Văn Lộc", "reason", "Nhầm tên").sees()
 	b.seeksInBox("Huỳnh Văn Thọ").omits(code).seeksInBox("Huỳnh Văn Lộc").sees(code)
-	b.get(workList).sees("Người chết: Huỳnh Văn Lộc").omits("Huỳnh Văn Thọ")
+	b.get(workList).sees("Huỳnh Văn Lộc").omits("Huỳnh Văn Thọ")
 
 	b.get(counterPath).enter("identity", code).isAt(at)
 }

@@ -183,6 +183,6 @@ func TestDueTomorrowIsTheNextWorkingDay(t *testing.T) {
 		{0, "view=overdue", "Quá hạn: 1 hồ sơ"},
 	} {
 		p.later(day.later)
-		p.nodes[commune].officer(t, "xa").link(day.chip).sees(day.wants)
+		p.nodes[commune].officer(t, "xa").link("view=todo").link(day.chip).sees(day.wants)
 	}
 }

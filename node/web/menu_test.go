@@ -10,7 +10,7 @@ import (
 
 func TestTheListOfPagesFoldsWhatOneDoesNotUse(t *testing.T) {
 	t.Parallel()
-	const most = 12
+	const most = 13
 	p := newProvince(t)
 	for role, want := range map[directory.Role]struct{ open, folded, absent []string }{
 		directory.DeskOfficer: {

@@ -60,7 +60,7 @@ func TestAHeadLearnsWhyInTwoClicks(t *testing.T) {
 	p.sweepAfter(t, 17*24*time.Hour)
 	p.setLine(commune, false)
 	const cause = "thành phố Nha Trang: mất 12 ngày 6 giờ, trong khi quy định là"
-	xa = p.nodes[commune].officer(t, "xa").get("/vi/desk")
+	xa = p.nodes[commune].officer(t, "xa").get("/vi/desk/menu") // with all roles, the sidebar has no room for it
 	xa.link("/desk/lead").link("/lead/index").sees("Tiến độ giải quyết 0 / 20", "Tổng cộng 0 / 40 100")
 	xa.get("/vi/desk/lead").sees("thành phố Nha Trang đã 12 ngày 6 giờ (quy định", "Xin lỗi, hẹn lại")
 	xa.link("/desk/time/").sees(cause, "Gián đoạn: Điện lưới 2 giờ", "Tổng cộng 13 ngày", "hạn trả được lùi từ")

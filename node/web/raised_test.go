@@ -93,7 +93,8 @@ func TestWhatThePoliceKeepsIsNotLateHere(t *testing.T) {
 	t.Parallel()
 	p := newProvince(t)
 	b := doesAct(receivedAt(t, p, commune, "2.000986"), "/step")
-	doesAct(doesAct(doesWithFile(b, "/decide", "outcome", "approved"), "/refer"), "/refer")
+	at := doesAct(doesWithFile(b, "/decide", "outcome", "approved"), "/refer").path
+	b.get(at + "/refer").fill("/refer")
 	p.later(40 * 24 * time.Hour)
 	p.nodes[commune].officer(t, "chu").get("/vi/desk/figures/list?cell=late-elsewhere").sees(firstCode)
 }

@@ -117,8 +117,8 @@ func TestADistrictSendsBackThroughThePages(t *testing.T) {
 		"Để đối chiếu").sees("Đã trả lại cơ quan tiếp nhận hồ sơ", "Trả lại để yêu cầu bổ sung")
 	p.carry()
 	xa.get(dossier).sees("đề nghị yêu cầu người nộp bổ sung", "Để đối chiếu", "Nhận lại hồ sơ để yêu cầu bổ sung")
-	if ask, on := strings.Index(xa.body, "/ask\""), strings.Index(xa.body, "/forward\""); ask < 0 || on < ask {
-		t.Errorf("the act that the district waits for does not come first: %d, %d", ask, on)
+	if next := xa.first(`case-main" href="([^"]+)"`); !strings.HasSuffix(next, "/ask") {
+		t.Errorf("the main button leads to %s, not to the act that the district waits for", next)
 	}
 	if f := xa.link("/ask").form("/ask"); f.values.Get("title-0") != "Sổ hộ khẩu" ||
 		f.values.Get("other-0") != "Để đối chiếu" {

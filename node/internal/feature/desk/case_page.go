@@ -150,7 +150,7 @@ func (p DeskDossier) documents(handed []ui.Row) (out []document) {
 		}
 
 		exists := len(s.Files) > 0 || s.OnPaper || d.Handed != ""
-		if exists || !s.Optional && !s.Unsorted {
+		if exists || !s.Optional {
 			out = append(out, d)
 		}
 	}
