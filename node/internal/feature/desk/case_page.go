@@ -149,7 +149,7 @@ func (p DeskDossier) documents(handed []ui.Row) (out []document) {
 			handed = slices.Delete(handed, i, i+1)
 		}
 
-		exists := len(s.Files) > 0 || s.OnPaper || d.Handed != ""
+		exists := len(s.Files) > 0 || s.OnPaper || s.Typed || d.Handed != ""
 		if exists || !s.Optional {
 			out = append(out, d)
 		}
