@@ -105,12 +105,12 @@ func (u user) approvesWithoutToken(d *pilotDossier) {
 func (u user) signsByHand(d *pilotDossier) {
 	u.sees("In 1 văn bản để ký")
 	u.visit("/desk")
-	u.press("Kết quả chờ ký tay")
+	u.press("Chờ ký tay")
 	u.sees(d.code, d.applicant.name, "In 1 văn bản để ký")
 	u.checksPage("by-hand")
 
 	u.press("Xác nhận 1 văn bản đã ký, đóng dấu")
-	u.sees("Đã ghi nhận văn bản đã ký", "Không có kết quả nào chờ ký tay")
+	u.sees("Đã ghi nhận văn bản đã ký", "Không có văn bản nào chờ ký tay")
 }
 
 // confirmsArrival scans the code of an original that another office has signed.

@@ -61,6 +61,9 @@ func (c *casePage) do(name string) {
 		}
 		c.confirmHandSigning()
 	}
+	if name == "register" {
+		c.confirmHandSigning()
+	}
 	if event != "" && (name != "rectify" || c.chain.Root == "") { // a part only asks the root to rectify
 		c.dossier.actions = append(c.dossier.actions, toldAction{c.t.toldAt(c.office), c.chain.ID, event, form})
 	}
@@ -101,10 +104,10 @@ func (c *casePage) fillAction(name string, f webclient.Form) {
 	case "answer", "correct_answer", "came_back":
 		file = t.uniquePDF("file")
 	case "register":
-		if len(c.chain.Results) == 0 || !c.wayward {
+		if (len(c.chain.Results) == 0 || !c.wayward) && t.dice%4 != 0 {
 			file = t.uniquePDF("file")
 		}
-		typed = append(typed, "number", fmt.Sprint(1+t.IntN(99999)), "day", text.VI.Day(today()))
+		typed = append(typed, "issued", "yes", "number", fmt.Sprint(1+t.IntN(99999)), "day", text.VI.Day(today()))
 	case "scan":
 		f = c.send(f, t.uniquePicture("file"), "do", "add").ok().form("/scan")
 		typed = []string{"do", "save", "paper", "-", "title", note, "keep", "true"}

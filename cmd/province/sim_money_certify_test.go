@@ -237,14 +237,15 @@ func (t *turn) signEntries() {
 }
 
 func (t *turn) signPiles(code directory.OfficeCode, ticks func(ref string) bool) (signed int) {
-	for _, signer := range []post{deputy, head} {
-		b := t.desk(code, signer).get("/desk/certify/pile")
-		for _, f := range b.page.Main().Forms() {
-			f.Values["entry"] = slices.DeleteFunc(f.Choices["entry"], func(ref string) bool { return !ticks(ref) })
-			if len(f.Values["entry"]) > 0 {
-				signed += amountIn(b.send(f, nil, "pin", trial.PIN).ok().url.Query().Get("signed"))
-				t.noteSigned(code, f.Values["entry"])
-			}
+	for _, holder := range []post{oneOf(t, clerk, deputy), deputy, head} { // only its signer signs an electronic copy
+		b := t.desk(code, holder).get(handPile)
+		f, waits := b.page.Main().FindForm(handPile)
+		refs := slices.DeleteFunc(f.Choices["entry"], func(ref string) bool { return !isEntryRef(ref) || !ticks(ref) })
+		if waits && len(refs) > 0 {
+			f.Values["entry"] = refs
+			b.send(f, nil, "pin", trial.PIN).ok()
+			t.noteSigned(code, refs)
+			signed += len(refs)
 		}
 	}
 	return signed

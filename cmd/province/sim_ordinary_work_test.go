@@ -192,10 +192,16 @@ func (c *casePage) confirmHandSigning() {
 		return
 	}
 
-	const pile = "/desk/by-hand"
-	b := c.t.desk(c.office, head).get(pile).ok()
-	if f, waits := b.page.Main().FindForm(pile); waits {
-		b.complete(f, nil, "all", "shown")
+	b := c.t.desk(c.office, head).get(handPile).ok()
+	f, waits := b.page.Main().FindForm(handPile)
+	if sheets := slices.DeleteFunc(f.Choices["entry"], isEntryRef); waits && len(sheets) > 0 {
+		f.Values["entry"] = sheets
+		b.send(f, nil).ok()
 		c.t.say("by hand")
 	}
 }
+
+const handPile = "/desk/by-hand"
+
+// isEntryRef tells a certification in that pile from the sheet of a result.
+func isEntryRef(ref string) bool { return strings.Contains(ref, "-") }

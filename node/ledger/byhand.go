@@ -38,10 +38,12 @@ func UnsignedRows(l *Ledger) (rows []store.Row, err error) {
 	})
 
 	slices.Reverse(rows)
-	return slices.DeleteFunc(rows, func(r store.Row) bool {
-		ownPart := r.Kind == store.RowChild && r.Holder == string(l.Code)
-		return !ownPart && !l.AnswersFor(r)
-	}), err
+	return slices.DeleteFunc(rows, func(r store.Row) bool { return !l.writes(r) }), err
+}
+
+// writes tells whether the chain of a row is this office's: a dossier, or a part that it was asked for.
+func (l *Ledger) writes(r store.Row) bool {
+	return l.AnswersFor(r) || r.Kind == store.RowChild && r.Holder == string(l.Code)
 }
 
 // MarkPrints gives [dossier.PaperPrint] to the prints that older nodes have stored without it. It may read the files.

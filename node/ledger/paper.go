@@ -20,6 +20,10 @@ const (
 	CameBack     PaperList = "~came_back" // the carrier has brought it back
 )
 
+// PaperToSend lists the originals that must leave for another desk. The chain of an asked office is not told of their
+// arrival, and stays in it.
+const PaperToSend PaperList = "~to_send"
+
 // SentOn lists what the carrier has got on a day, whatever has become of it.
 func SentOn(day directory.Date) PaperList { return PaperList("~sent/" + day) }
 
@@ -32,10 +36,12 @@ func paperListOf(s *dossier.State, pl *dossier.Plan, summary status.Summary) Pap
 		return CameBack
 	case summary.Phase == status.Ready && dossier.DeliveryOf(*s).Method == dossier.ByPost:
 		return ToPost
-	case !dossier.PaperTravels(s) || dossier.ReturnDesk(s) != s.Office:
-		return ""
-	case summary.Phase == status.OnItsWay, slices.ContainsFunc(pl.Parts(*s), dossier.Part.Waits):
+	case !dossier.PaperTravels(s):
+	case summary.Phase != status.OnItsWay && !slices.ContainsFunc(pl.Parts(*s), dossier.Part.Waits):
+	case dossier.ReturnDesk(s) == s.Office:
 		return PaperAwaited
+	case dossier.PaperHolder(s) == s.Office:
+		return PaperToSend
 	}
 	return ""
 }
@@ -48,5 +54,5 @@ func PaperRows(l *Ledger, list PaperList, n int) (rows []store.Row, err error) {
 	})
 
 	slices.Reverse(rows)
-	return slices.DeleteFunc(rows, func(r store.Row) bool { return !l.AnswersFor(r) }), err
+	return slices.DeleteFunc(rows, func(r store.Row) bool { return !l.writes(r) }), err
 }

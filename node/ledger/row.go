@@ -105,6 +105,10 @@ func (l *Ledger) ChildRow(root dossier.State, c dossier.Child, child dossier.Sta
 	}
 
 	markUnsigned(&r, child)
+	signedHere := summary.Phase == status.Reported && slices.ContainsFunc(child.Issues, dossier.Issue.IsSignedPaper)
+	if signedHere && dossier.ReturnDesk(&root) != r.Holder {
+		addTerm(&r, string(PaperToSend))
+	}
 	if len(child.Former) > 0 || child.Keeper == string(l.Code) {
 		r.Terms = append(r.Terms, TakenTerm)
 	}

@@ -76,6 +76,9 @@ func (ds *Drafts) Save(ctx context.Context, actor directory.Account, chain diges
 		if err := ds.editMemo(ctx, c, &e); err != nil {
 			return "", err
 		}
+		if err := e.fits(c); err != nil {
+			return "", err
+		}
 		if e.Outcome == dossier.Rejected {
 			return ds.saveRejection(ctx, actor, c, e)
 		}
@@ -94,15 +97,24 @@ func (ds *Drafts) Save(ctx context.Context, actor directory.Account, chain diges
 	return err
 }
 
-func (e *Edit) check(c *Case) error {
-	if e.File != nil {
-		e.Source = FromFile
-	}
+// fits refuses an edit of any outcome that is stale, too long, or proposed too early.
+func (e *Edit) fits(c *Case) error {
 	switch {
 	case e.Version != c.Proposal.Version, e.Propose && e.Checks < c.Checks:
 		return wrongField("", "proposal.other_saved")
 	case len(e.Typed) > maxTyped:
 		return wrongField("", "draft_field.too_long")
+	case e.Propose && c.Checks > 1:
+		return wrongField("", "proposal.checks_left")
+	}
+	return nil
+}
+
+func (e *Edit) check(c *Case) error {
+	if e.File != nil {
+		e.Source = FromFile
+	}
+	switch {
 	case e.Outcome != dossier.Approved:
 		return wrongField("outcome", "fault.outcome")
 	case e.Source == FromFile && (e.File != nil || c.Proposal.Own), e.Source == NoDraft && !c.Final:
@@ -110,11 +122,7 @@ func (e *Edit) check(c *Case) error {
 	case e.Source != FromTemplate:
 		return wrongField("file", "proposal.need_file")
 	}
-	switch {
-	case !e.Propose:
-	case c.Checks > 1:
-		return wrongField("", "proposal.checks_left")
-	case e.HasDraft() && e.Title == "":
+	if e.Propose && e.HasDraft() && e.Title == "" {
 		return wrongField("title", "proposal.need_title")
 	}
 	return nil
@@ -126,11 +134,6 @@ func (ds *Drafts) edited(ctx context.Context, c *Case, e Edit) (Proposal, error)
 	p.Content, p.Doubts = e.Content, nil
 	if p.Outcome == dossier.Approved {
 		p.Reason = "" // that of a rejection which was proposed before
-	}
-	if p.Source == FromRegister {
-		var err error
-		p.Doubts, err = ds.proofreadEntry(ctx, c)
-		return p, err
 	}
 	if !p.HasDraft() {
 		return p, nil

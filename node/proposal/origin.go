@@ -122,7 +122,8 @@ func (ds *Drafts) MayDraft(actor directory.Account, p directory.Procedure) bool 
 	return ds.mayDraft(actor, p)
 }
 
-// ProposeEntry proposes to approve a dossier with the file that was recorded from its register.
+// ProposeEntry proposes to approve a dossier with the file that was recorded from its register. It serves
+// released programs: the pages give that result without a second approval.
 func (ds *Drafts) ProposeEntry(ctx context.Context, actor directory.Account, chain digest.Digest, token string) error {
 	c, err := ds.Case(actor, chain)
 	if err != nil {

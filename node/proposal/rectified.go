@@ -17,7 +17,7 @@ import (
 const (
 	OldValue        Doubt = "old_value"        // the draft bears a value that the dossier has corrected
 	OldFile         Doubt = "old_file"         // the uploaded draft is older than a correction
-	OldEntry        Doubt = "old_entry"        // the register's file is older than a change of the dossier
+	OldEntry        Doubt = "old_entry"        // Deprecated: the dossier itself warns "entry_changed"
 	CorrectionWaits Doubt = "correction_waits" // this office has sent a correction that the root has not answered
 )
 
@@ -44,9 +44,6 @@ func (c *Case) judgeCorrections(t *store.Tx) (err error) {
 		if slices.ContainsFunc(since, rectify.Change.OfSubstance) {
 			p.Stage = Outdated
 		}
-	}
-	if p.Source == FromRegister && c.Origin.Entered() && c.changedSinceEntry() {
-		p.Doubts = append(p.Doubts, OldEntry)
 	}
 	if !c.State.IsChild {
 		return nil

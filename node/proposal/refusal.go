@@ -21,6 +21,8 @@ import (
 	"motcua/node/ledger"
 	"motcua/node/letter"
 	"motcua/node/result"
+	"motcua/node/signer"
+	"motcua/node/signing"
 	"motcua/node/text"
 )
 
@@ -116,14 +118,7 @@ func (ds *Drafts) rightToComplain(head letter.Head) string {
 
 // saveRejection is [Drafts.Save] for a rejection. What was drafted for an approval stays, unless a file replaces it.
 func (ds *Drafts) saveRejection(ctx context.Context, actor directory.Account, c *Case, e Edit) (string, error) {
-	switch {
-	case e.Version != c.Proposal.Version, e.Propose && e.Checks < c.Checks:
-		return "", wrongField("", "proposal.other_saved")
-	case len(e.Typed) > maxTyped:
-		return "", wrongField("", "draft_field.too_long")
-	case e.Propose && c.Checks > 1:
-		return "", wrongField("", "proposal.checks_left")
-	case e.Propose && e.Reason == "":
+	if e.Propose && e.Reason == "" {
 		return "", wrongField("reason", "proposal.need_reason")
 	}
 	next := c.rejected(e.Reason, e.Number)
@@ -203,6 +198,9 @@ func (q *Queue) rejecting(actor directory.Account, chain digest.Digest, r Reject
 	if err != nil {
 		return nil, err
 	}
+	if c.IsMemo() {
+		return nil, ErrNoDecision
+	}
 	in := dossier.Decision{Outcome: dossier.Rejected, Reason: r.Reason}
 	if _, err := dossier.Decide(c.State, c.Plan, q.Drafts.actAt(actor, c.Held), in); err != nil {
 		return nil, err
@@ -226,7 +224,8 @@ func (q *Queue) NoticePDF(
 	return q.Drafts.PDF(ctx, actor, c, q.Signatory(ctx, actor))
 }
 
-// Reject signs a rejection that nobody has proposed, with its notice. The same token has no second effect.
+// Reject signs a rejection that nobody has proposed, with its notice. Without the PIN of a key at the node, the
+// notice is to be signed by hand. The same token has no second effect.
 func (q *Queue) Reject(
 	ctx context.Context, actor directory.Account, chain digest.Digest, r Rejection, token string,
 ) (Done, error) {
@@ -245,6 +244,9 @@ func (q *Queue) Reject(
 		b, err := q.newBatch(ctx, actor, r.PIN)
 		if err != nil {
 			return "", err
+		}
+		if r.PIN == "" && b.by.Place == signing.AtNode {
+			b.by.Refusal = signer.ErrNoKey
 		}
 		return b.sign(ctx, c, token)
 	})

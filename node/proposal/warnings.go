@@ -12,7 +12,6 @@ import (
 	"motcua/node/dossier"
 	"motcua/node/internal/base/heavy"
 	"motcua/node/internal/casework/party"
-	"motcua/node/internal/casework/warned"
 	"motcua/node/internal/casework/warning"
 	"motcua/node/internal/module"
 	"motcua/node/ledger"
@@ -23,7 +22,6 @@ import (
 // The kinds of warnings. Each other [Doubt] is the kind "draft_DOUBT".
 const (
 	entryChanged  warning.Kind = "entry_changed"
-	entryOfOther  warning.Kind = "entry_person"
 	draftOutdated warning.Kind = "draft_outdated"
 )
 
@@ -78,32 +76,13 @@ func (c *Case) warnings() (found warning.List) {
 	if p.Stage == Outdated && p.Source != FromRegister && c.changedSinceDraft() {
 		found = append(found, warning.New(draftOutdated))
 	}
-	for _, d := range p.Doubts {
-		kind := warning.Kind(warned.OfDraft + d)
-		switch {
-		case d == OldEntry:
-			kind = entryChanged
-		case d == OtherPerson && p.Source == FromRegister:
-			kind = entryOfOther
-		}
-		found = append(found, warning.New(kind))
-	}
-	return found
+	return append(found, doubtWarnings(p.Doubts)...)
 }
 
 func (c *Case) changedSinceDraft() bool {
 	since := c.Chain[min(c.Proposal.Length, len(c.Chain)):]
 	supplements := func(e dossier.Signed) bool { return e.Event.Kind == act.Supplemented }
 	return c.Proposal.Corrections < len(c.Root.Corrections) || slices.ContainsFunc(since, supplements)
-}
-
-// proofreadEntry finds a register's file that names nobody of the dossier. One without readable text passes.
-func (ds *Drafts) proofreadEntry(ctx context.Context, c *Case) ([]Doubt, error) {
-	other, err := ds.StoredNamesNobody(ctx, c.Origin.Entry.File, c.Root)
-	if !other {
-		return nil, err
-	}
-	return []Doubt{OtherPerson}, nil
 }
 
 // StoredNamesNobody is [Drafts.NamesNobody] for a stored file of any type.

@@ -1,14 +1,12 @@
 package result
 
 import (
-	"fmt"
 	"image"
-	"maps"
 
+	"motcua/node/internal/base/pagecode"
 	"motcua/node/internal/base/qrcode"
 	"motcua/node/pades"
 	"motcua/node/pdf"
-	"motcua/node/printout"
 	"motcua/node/stamp"
 )
 
@@ -17,9 +15,9 @@ import (
 const (
 	codeLeft     = 32 * mm
 	codeSide     = 28 * mm
-	codeQuiet    = 2 * mm // is kept free around it
-	captionWidth = 26 * mm
-	captionSize  = 8
+	codeQuiet    = pagecode.Quiet
+	captionWidth = pagecode.CaptionWidth
+	captionSize  = pagecode.CaptionSize
 	leastMargin  = 7 * mm // printers reach no further
 )
 
@@ -43,7 +41,7 @@ func findRoom(file []byte, signatory string) (room codeRoom, found bool) {
 	if err != nil || at.gap == 0 || at.seal(nil, nil).X < codeLeft+codeSide+captionWidth {
 		return room, false
 	}
-	f, page, err := openPage(file, at.page)
+	f, page, err := pagecode.OpenPage(file, at.page)
 	if err != nil || len(f.Dict(f.Dict(page.Dict["Resources"])["XObject"])) > 0 {
 		return room, false
 	}
@@ -62,88 +60,23 @@ func findRoom(file []byte, signatory string) (room codeRoom, found bool) {
 	return codeRoom{at, square}, square.Y >= leastMargin
 }
 
-func openPage(file []byte, n int) (*pdf.File, pdf.Page, error) {
-	f, err := pdf.Open(file)
-	if err != nil {
-		return nil, pdf.Page{}, err
-	}
-	pages, err := f.Pages()
-	if err != nil {
-		return nil, pdf.Page{}, err
-	}
-	return f, pages[n], nil
-}
-
-func (is *Issuer) encode(c stamp.Claim) (*qrcode.Code, error) {
+// withCode draws the code and its caption in a further revision of a draft.
+func (is *Issuer) withCode(draft []byte, room codeRoom, c stamp.Claim) ([]byte, error) {
 	signed, err := stamp.Sign(is.Key(), c)
 	if err != nil {
 		return nil, err
 	}
-	return qrcode.Encode(signed)
-}
-
-// withCode draws the code and its caption in a further revision of a draft.
-func (is *Issuer) withCode(draft []byte, room codeRoom, c stamp.Claim) ([]byte, error) {
-	code, err := is.encode(c)
-	if err != nil {
-		return nil, err
-	}
-	f, page, err := openPage(draft, room.at.page)
-	if err != nil {
-		return nil, err
-	}
-	u, err := f.Update()
-	if err != nil {
-		return nil, err
-	}
-	caption, err := captionOf(u, c.Mark())
-	if err != nil {
-		return nil, err
-	}
-	resources := pdf.Dict{}
-	maps.Copy(resources, f.Dict(page.Dict["Resources"]))
-	resources["XObject"] = pdf.Dict{"Caption": u.Add(caption)}
-	contents := pdf.Array{u.Add(pdf.Deflate(pdf.Dict{}, []byte("q\n")))}
-	contents = append(contents, f.List(page.Dict["Contents"])...)
-	edited := u.Edit(page.Ref)
-	edited["Resources"] = resources
-	edited["Contents"] = append(contents, u.Add(pdf.Deflate(pdf.Dict{}, drawCode(code, room.square))))
-	return u.Bytes(), nil
-}
-
-func captionOf(u *pdf.Update, mark string) (pdf.Stream, error) {
-	spans := []printout.Span{{Text: mark, Look: printout.Look{Size: captionSize}}}
-	parts := []printout.Part{{Paragraph: printout.Paragraph{Spans: spans, Size: captionSize}}}
-	file, err := printout.Document{Width: captionWidth, Height: codeSide, Parts: parts}.PDF()
-	if err != nil {
-		return pdf.Stream{}, err
-	}
-	f, err := pdf.Open(file)
-	if err != nil {
-		return pdf.Stream{}, err
-	}
-	return u.FormOf(f)
-}
-
-// drawCode first restores the graphics state from before the page's own content.
-func drawCode(code *qrcode.Code, r pdf.Rect) []byte {
-	unit := r.W / float64(code.Size)
-	b := fmt.Appendf(nil, "\nQ q 1 0 0 1 %.2f %.2f cm /Caption Do Q\n", r.X+r.W+codeQuiet, r.Y)
-	b = fmt.Appendf(b, "q %.4f 0 0 %.4f %.2f %.2f cm 0 g\n", unit, -unit, r.X, r.Y+r.H)
-	for y := range code.Size {
-		for x := range code.Size {
-			if code.Black(x, y) {
-				b = fmt.Appendf(b, "%d %d 1 1 re\n", x, y)
-			}
-		}
-	}
-	return append(b, "f Q\n"...)
+	return pagecode.Draw(draft, room.at.page, room.square, signed, c.Mark())
 }
 
 // codeEntries show the code and its caption with a signature, in a file that is signed already.
 func (is *Issuer) codeEntries(c stamp.Claim, r pdf.Rect) ([]pades.Entry, error) {
 	const pixels = 6 // of a module
-	code, err := is.encode(c)
+	signed, err := stamp.Sign(is.Key(), c)
+	if err != nil {
+		return nil, err
+	}
+	code, err := qrcode.Encode(signed)
 	if err != nil {
 		return nil, err
 	}

@@ -42,7 +42,7 @@ func TestAResultIsReadyOnceItsSheetIsConfirmed(t *testing.T) {
 	confirm := b.form(handPile)
 	b.link("/by-hand/print").showsPDF()
 
-	b.get("/vi/desk").sees("Kết quả chờ ký tay")
+	b.get("/vi/desk").sees("Chờ ký tay")
 	b.get("/vi/desk/list?view=return").sees("Chờ ký tay")
 	b.get(at).sees(unsignedSays).omits("Người nộp thấy")
 	b.link("/by-hand?").sees("7-QĐ-UBND").fill(handPile).says("Đánh dấu những văn bản")
@@ -67,6 +67,19 @@ func TestAResultIsReadyOnceItsSheetIsConfirmed(t *testing.T) {
 	hai.get(file + "/check").sees("Không phải bản chính").omits("Hợp lệ")
 }
 
+func TestConfirmingLeadsOnlyOnceASheetIsPrinted(t *testing.T) {
+	t.Parallel()
+	const filled = `<button name="all" value="shown">`
+	_, b, _ := approvedWithoutKey(t)
+	b.lacks(filled)
+	b.get(handPile).lacks(filled)
+
+	b.link("/by-hand/print").showsPDF()
+	if !strings.Contains(b.get(handPile).body, filled) {
+		t.Error("the printed sheet has no filled button that confirms it")
+	}
+}
+
 func TestAScanTakesThePlaceOfThePrint(t *testing.T) {
 	t.Parallel()
 	hai, b, at := approvedWithoutKey(t)
@@ -74,7 +87,7 @@ func TestAScanTakesThePlaceOfThePrint(t *testing.T) {
 
 	scan = b.get(handPile).link(scan).path
 	b.attach(b.form(scan), "", nil).says("Chọn bản quét")
-	b.attach(b.form(scan), "quet.pdf", pdf).sees("Đã lưu bản quét", "Không có kết quả nào chờ")
+	b.attach(b.form(scan), "quet.pdf", pdf).sees("Đã lưu bản quét", "Không có văn bản nào chờ")
 
 	if hai.get(handDossier).sees("Bản quét của bản giấy").link("/open").body != string(pdf) {
 		t.Error("the applicant does not get the scan")

@@ -43,18 +43,28 @@ func (p *province) formulaSays(id, want string) {
 	}
 }
 
+func TestTheClerkConfirmsACopyThatSheHolds(t *testing.T) {
+	t.Parallel()
+	_, b, _ := withOpenBooks(t)
+	const entry = certifyPath + "/entries/2026-copies-1"
+	b.enter(oneCopy...).enter().get(entry).link("/desk/dossiers/").link("/by-hand?").sees("Học bạ", "Cán bộ vinh")
+
+	b.enter("all", "shown").sees("Đã ghi nhận văn bản", "Không có văn bản nào")
+	b.get(entry).sees("Đã ký, xác nhận lúc", "Cán bộ vinh", "Người xác nhận đã ký")
+}
+
 func TestAStopNoticeReachesTheSigner(t *testing.T) {
 	t.Parallel()
 	_, b, vinh := withOpenBooks(t)
 	b.enter(oneCopy...).enter()
 	b.link("/certify/deed").enter(sale...).enter().sees("Giao dịch: số 01")
-	stale := *vinh.get(signersPile).sees("Tôi đã ký cả 2").omits("15/QĐ").last()
+	stale := *vinh.get(signersPile).sees("Xác nhận 2 văn bản").omits("15/QĐ").last()
 	b.get("/vi/desk/plots/stops/new").fill("/stops/new", "issuer", "Tòa án", "number", "15/QĐ", "day", "20/11/2026",
 		"reason", "Tranh chấp", "plot1-serial", "CS 123456").sees("01 quyển số 01/2026-SCT/GD")
 	vinh.send(stale, "", nil, "entry", "2026-transactions-1").says("Có cảnh báo phát sinh")
-	vinh.get(signersPile).sees("15/QĐ").enter("all", "shown").sees("Đã ghi nhận 1", "15/QĐ").omits("Học bạ")
+	vinh.get(signersPile).sees("15/QĐ").enter("all", "shown").sees("Đã ghi nhận văn bản", "15/QĐ").omits("Học bạ")
 	b.get(firstSale).sees("Chờ ký", "15/QĐ").omits("Cảnh báo khi ký")
-	vinh.enter("entry", "2026-transactions-1").sees("Không có giấy tờ nào")
+	vinh.enter("entry", "2026-transactions-1").sees("Không có văn bản nào")
 	b.get(firstSale).sees("Cảnh báo khi ký", "Đã hiển thị", "15/QĐ").omits("Cảnh báo khi vào sổ")
 }
 
@@ -80,7 +90,7 @@ func TestACorrectedNameReachesTheBook(t *testing.T) {
 	vinh.get(signersPile).sees("đã đính chính thành “Nguyễn Thị Hồng")
 	b.get(page).link("-1/strike").enter("why", "Sai tên").link("/certify?dossier=").enter().enter()
 	p.formulaSays("2026-signatures-2", "Ông/bà Nguyễn Thị Hồng")
-	vinh.get(signersPile).sees("Tôi đã ký giấy tờ này").enter("all", "shown")
+	vinh.get(signersPile).sees("Xác nhận 1 văn bản").enter("all", "shown")
 
 	finds := func(identity string) *browser {
 		return b.get(certifyPath+"/books").fill("/certify/books", "q", identity)
@@ -190,14 +200,14 @@ func TestASignersLeaveReachesFormulaAndPile(t *testing.T) {
 	b.enter(oneCopy...).enter()
 	p.setLine(commune, true)
 	p.staff("tam", commune)
-	tam := n.officer(t, "tam").get("/vi/desk/signing").sees("Chứng thực chờ ký (0)")
+	tam := n.officer(t, "tam").get(handPile).sees("Xác nhận 1 văn bản").omits("đang vắng")
 	days := directory.Period{From: n.Today(), To: n.Today()}
 	leave := team.Absence{Officer: "id-vinh", Deputy: "id-tam", Days: days}
 	must(t, n.Team.Away(t.Context(), p.Accounts["vinh"], leave, ""))
 	b.enter(oneCopy...).holds("signer", "id-tam").enter()
-	tam.get("/vi/desk/signing").sees("Chứng thực chờ ký (2)").link("/certify/pile").sees("Cán bộ vinh đang vắng")
+	tam.get(handPile).sees("Người ký đang vắng, còn 1 giấy tờ")
 	p.formulaSays("2026-copies-1", "Cán bộ vinh")
-	tam.fill("/pile/take").sees("In lời chứng", "Tôi đã ký cả 2").omits("đang vắng")
+	tam.fill("/pile/take").sees("in lại lời chứng", "Xác nhận 2 văn bản").omits("đang vắng")
 	p.formulaSays("2026-copies-1", "Cán bộ tam")
 }
 
@@ -241,6 +251,6 @@ func TestAnUnsignedContractIsDeclinedAfterTheClosing(t *testing.T) {
 	lan, vinh := n.officer(t, "lan"), n.officer(t, "vinh")
 	lan.get(deed).enter(sale...).sees(cited)
 	vinh.get(firstSale).sees("Chờ ký").link("/recall").enter("why", "Tranh chấp").sees("Đã từ chối ký", "Từ chối ký ngày")
-	vinh.get(signersPile).sees("Không có giấy tờ nào")
+	vinh.get(signersPile).sees("Không có văn bản nào")
 	lan.get(deed).enter(sale...).omits(cited)
 }

@@ -429,7 +429,7 @@ func (d *certifyingDay) tally(s certbook.Series) (holding, struck int) {
 // signAndClose has the signer confirm the pile, close the old year, and read its report.
 func (d *certifyingDay) signAndClose() {
 	k := (&node{url: d.machine.url}).inTab(d.t, d.clerks[0].NewPerson()).open(certifyPath + "/pile").signIn(wardSigner)
-	for _, words := range []string{"Đã ghi nhận 200 giấy tờ", "Không có giấy tờ nào"} {
+	for _, words := range []string{"Đã ghi nhận văn bản", "Không có văn bản nào"} {
 		k.eval(`document.querySelector("button[name=all]").focus()`)
 		k.asks("\n").sees(words)
 	}

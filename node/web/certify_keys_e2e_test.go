@@ -29,5 +29,5 @@ func TestAKnownPersonWithOnePaperTakesFewKeys(t *testing.T) {
 	}
 	k.open(certifyPath + "/books").shot("certify-book").open(certifyPath +
 		"/entries/2026-transactions-2").shot("certify-entry")
-	p.nodes[commune].keyboard(t, "vinh").open(certifyPath + "/pile").sees("Tôi đã ký 4 giấy").shot("certify-pile")
+	p.nodes[commune].keyboard(t, "vinh").open(certifyPath + "/pile").sees("Xác nhận 4 văn bản").shot("certify-pile")
 }

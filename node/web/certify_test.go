@@ -81,9 +81,9 @@ func TestOneVisitIsOneScreen(t *testing.T) {
 	b.get(certifyPath+"/books").sees("2 việc, từ số 7431 đến số 7432", "01 – 7430", "Số tiếp theo: 7433")
 	b.fill("/desk/certify/books", "q", haiCard).sees("Tìm thấy 3 việc", "Giấy ủy quyền")
 
-	vinh := n.officer(t, "vinh").get("/vi/desk").link("/certify/pile").sees("Nguyễn Văn Hải", "Học bạ, 10 trang × 1 bản")
-	vinh.enter("entry", "2026-copies-7432").sees("Đã ghi nhận 1 giấy tờ").enter("all",
-		"shown").sees("Không có giấy tờ nào")
+	vinh := n.officer(t, "vinh").get("/vi/desk").link("/by-hand").sees("Nguyễn Văn Hải", "Học bạ, 10 trang × 1 bản")
+	vinh.enter("entry", "2026-copies-7432").sees("Đã ghi nhận văn bản", "Xác nhận 2 văn bản").enter("all",
+		"shown").sees("Không có văn bản nào")
 }
 
 func TestNothingIsCertifiedThatTheClerkHasNotSeen(t *testing.T) {
@@ -228,7 +228,8 @@ func TestTheBooksAreForThoseWhoCertify(t *testing.T) {
 	p.limit("tam", "construction")
 	tam := p.nodes[commune].officer(t, "tam")
 	for _, path := range []string{"/books", "/entries/2026-copies-1", "/entries/2026-copies-1/strike", "/pile"} {
-		if tam.get(certifyPath + path).omits("Nguyễn Văn Hải"); tam.status != http.StatusForbidden && path != "/books" {
+		isEntry := strings.HasPrefix(path, "/entries")
+		if tam.get(certifyPath + path).omits("Nguyễn Văn Hải"); isEntry && tam.status != http.StatusForbidden {
 			t.Errorf("%s answers %d", path, tam.status)
 		}
 	}

@@ -159,7 +159,7 @@ func TestAnElectronicCopyIsSignedWithTheLineCutAndOnlyItIsKept(t *testing.T) {
 		t.Errorf("a wrong PIN is shown again, or was tried more than once: %v", uses)
 	}
 	sent := *w.chair.get(ecopyPile).last()
-	w.chair.send(sent, "", nil, "all", "shown", "pin", trial.PIN).sees("Đã ghi nhận 2").omits("Thẻ căn cước")
+	w.chair.send(sent, "", nil, "all", "shown", "pin", trial.PIN).sees("Đã ghi nhận văn bản").omits("Thẻ căn cước")
 	w.chair.send(sent, "", nil, "all", "shown", "pin", trial.PIN).sees()
 	w.keeps(2)
 	for _, gone := range []string{picture, w.entry(125) + "/draft"} {

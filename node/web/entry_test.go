@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"motcua/node/blob"
+	"motcua/node/dossier"
 	"motcua/node/internal/feature/result"
 	"motcua/node/outage"
 )
@@ -29,14 +30,21 @@ func (b *browser) takesIn(person int, procedure string, typed ...string) string 
 	return b.sees("Đã tiếp nhận").first(`(/vi/desk/dossiers/\w+)`)
 }
 
-func (b *browser) records(at string, file []byte, number, day string) *browser {
+// issues presses the button of the page that records what a register has issued.
+func (b *browser) issues(at string, file []byte, number string) *browser {
+	b.t.Helper()
+	return b.records(at, file, number, "25/11/2026", "issued", "yes")
+}
+
+// records posts that page as a released script does. With a file, it proposes the approval.
+func (b *browser) records(at string, file []byte, number, day string, typed ...string) *browser {
 	b.t.Helper()
 	name := ""
 	if file != nil {
 		name = "khai sinh.pdf"
 	}
 	form := b.get(at + "/register").form("/register")
-	return b.attach(form, name, file, "number", number, "volume", "01/2026", "day", day)
+	return b.attach(form, name, file, append(typed, "number", number, "volume", "01/2026", "day", day)...)
 }
 
 func TestABirthIsEnteredInItsRegisterAndNeverDrafted(t *testing.T) {
@@ -63,18 +71,17 @@ func TestABirthIsEnteredInItsRegisterAndNeverDrafted(t *testing.T) {
 		"role", "Chủ tịch", "pin", "123456").says("không soạn tại đây")
 
 	issued := append(pdf[:len(pdf):len(pdf)], "\n% as the register has signed it\n"...)
-	b.records(at, nil, "125", "25/11/2026").says("Chọn tệp mà hệ thống của bộ đã cấp")
 	b.records(at, pdf, "", "25/11/2026").says("Nhập số mà hệ thống")
 	b.records(at, pdf, "125", "26/11/2026").says("không được sau hôm nay")
-	b.records(at, pdf, "152", "25/11/2026").sees("Đã ghi số và tệp")
-	b.records(at, issued, "152", "25/11/2026").records(at, nil, "125", "25/11/2026")
-	const cited = "Số 125, quyển số 01/2026, ngày 25/11/2026"
-	b.sees(cited, "Số 152", "khai sinh.pdf").get("/vi" + result.EntriesPath).sees("Không còn hồ sơ nào")
-	if seen := b.get(at + "/review").sees(cited).link("/draft/entry").body; seen != string(issued) {
+	b.records(at, pdf, "152", "25/11/2026").sees("Đã ghi số từ hệ thống")
+	if seen := b.get(at + "/review").sees("Số 152").link("/draft/entry").body; seen != string(pdf) {
 		t.Errorf("the signatory is shown %.40q", seen)
 	}
-	b.get(at+"/review").fill(result.SigningPath).sees("Đã chấp thuận 1").get(at+"/return").fill("/return", "method",
-		"desk")
+	b.issues(at, issued, "152").sees("Chờ trả").records(at, nil, "125", "25/11/2026")
+	const cited = "Số 125, quyển số 01/2026, ngày 25/11/2026"
+	b.sees(cited, "Số 152", "khai sinh.pdf").get("/vi" + result.EntriesPath).sees("Không còn hồ sơ nào")
+	b.get(queuePage).lacks(`name="pick"`)
+	b.get(at+"/return").fill("/return", "method", "desk")
 	s := p.nodes[commune].roots()[0]
 	if len(s.Results) != 1 || !s.Ended() {
 		t.Fatalf("%s with %d results", s.Status, len(s.Results))
@@ -83,6 +90,34 @@ func TestABirthIsEnteredInItsRegisterAndNeverDrafted(t *testing.T) {
 		t.Errorf("the applicant gets %.40q", got)
 	}
 	check(t, p.nodes[island].browser(t), b.get("/vi/desk/evidence/"+s.Chain.String()).body, "", nil).sees(cited)
+}
+
+func TestANumberAloneGivesARegistersResult(t *testing.T) {
+	t.Parallel()
+	p, b := atCounter(t)
+	at := b.takesIn(1, birthAlone)
+	b.issues(at, nil, "125").sees(unsignedSays, "chưa lưu tệp")
+	b.get(queuePage).lacks(`name="pick"`)
+	b.get(handPile).sees("Số 125, quyển số 01/2026").lacks("/by-hand/print")
+	b.fill(handPile, "all", "shown").get(at + "/return").lacks(`value="electronic"`)
+	b.fill("/return", "method", "desk").sees("Đã trả kết quả")
+
+	scan := b.get(at).link("/by-hand/").path
+	b.attach(b.form(scan), "quet.pdf", pdf).sees("Đã lưu bản quét")
+	issues := p.nodes[commune].roots()[0].Issues
+	if got := issues[0].Files[0]; len(issues) != 1 || got.Requirement != dossier.PaperScan || got.Name != "Kết quả.pdf" {
+		t.Errorf("results = %+v, want the scan alone", issues)
+	}
+}
+
+func TestARefusedBirthGetsItsNoticeAndWaitsForThePen(t *testing.T) {
+	t.Parallel()
+	_, b := atCounter(t)
+	at := b.takesIn(1, birthAlone)
+	b.get(at+"/step").fill("/step").get(at+"/decide").fill("/decide", "outcome", "rejected", "reason", "Sai nơi đăng ký")
+
+	b.sees(unsignedSays).lacks("/reject")
+	b.get(handPile).sees("01-TB").link("/by-hand/print").showsPDF()
 }
 
 func TestWhatWasNotEnteredDuringAnOutageIsListed(t *testing.T) {

@@ -7,8 +7,11 @@ import (
 	"testing"
 	"time"
 
+	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/directory/khanhhoa"
+	"motcua/node/dossier"
+	"motcua/node/office/officetest"
 )
 
 // handedOut keeps every paper of a dossier as it was first printed, by its address.
@@ -124,10 +127,10 @@ func TestARejectionByAnotherOfficeHasItsLetter(t *testing.T) {
 	xa := acceptedAtCommune(t, p).link("/step").fill("/step").link("/forward").fill("/forward")
 	p.carry()
 	b := p.nodes[district].officer(t, "huyen").link("/desk/dossiers/").link("/receive").fill("/receive")
-	b.link("/decide")
-	bare := b.form("/decide").asReleased() // the page itself would make a notice
-	bare.values.Del("number")
-	b.attach(bare, "", nil, "outcome", "rejected", "reason", "Đã hưởng").link("/report").fill("/report")
+	part := officetest.MustOf(digest.Parse(b.first(`/desk/dossiers/(\w+)`)))
+	acts := &p.nodes[district].Acts // as a program does: the pages make a notice
+	must(t, acts.Decide(t.Context(), p.Accounts["huyen"], part, dossier.Rejected, "Đã hưởng", nil, ""))
+	b.get("/vi/desk/dossiers/" + part.String() + "/report").fill("/report")
 	p.carry()
 	xa.get(xa.path).link("/reject").sees("Nha Trang thông báo không chấp thuận", "Đã hưởng", "Cán bộ huyen")
 }

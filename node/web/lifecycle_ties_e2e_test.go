@@ -24,7 +24,7 @@ var ties = [][]string{
 
 	// These have a remark or link that depends on the dossier.
 	{`/desk/certify/settle/`, "dossiers"},
-	{`/desk/certify/pile`, "certify/entries", "dossiers"}, // its other tab counts the dossiers to sign
+	{`/desk/certify/pile|/desk/by-hand$`, "certify/entries", "dossiers"}, // it lists both
 	{`/desk/credits/`, "credit/all", "dossiers"},
 	{`/desk/certify/entries/(2026-copies-12[56]|.*/strike)$`, "certify/entries", "dossiers"},
 	{`/desk/outgoing\?kind=TB&year`, "outgoing/entries", "dossiers", "restored"},

@@ -55,5 +55,5 @@ func TestARefusalReachesItsApplicantSigned(t *testing.T) {
 	b.attach(b.get(paths[2]+"/decide").form("/decide"), "", nil, reject...).says("Nhập mã PIN ký số")
 	bare := b.get(paths[2] + "/decide").form("/decide").asReleased()
 	bare.values.Del("number")
-	b.attach(bare, "", nil, reject...).sees("chưa có chữ ký").omits("TB-UBND")
+	b.attach(bare, "", nil, reject...).sees("chưa có chữ ký", "03-TB-UBND")
 }

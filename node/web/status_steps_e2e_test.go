@@ -386,7 +386,7 @@ func (d *rowDossier) enterCopy() *rowDossier {
 }
 
 func (d *rowDossier) signEntry() *rowDossier {
-	d.m.nodes[commune].officer(d.m.t, "vinh").get(certifyPath+"/pile").enter("entry", d.entry).sees("Đã ghi nhận 1")
+	d.m.nodes[commune].officer(d.m.t, "vinh").get(certifyPath+"/pile").enter("entry", d.entry).sees("Đã ghi nhận văn bản")
 	return d.settle()
 }
 

@@ -149,7 +149,7 @@ func TestARegistersFileOfAStrangerWarns(t *testing.T) {
 	enters := func(name string) *browser {
 		return b.records(at, officetest.MustOf(printout.PDF(printout.Sheet{Title: name}, printout.A4)), "9", "25/11/2026")
 	}
-	enters("Lê Thị Khác").sees("Có nhầm tệp không?").ticksInAll(0)
+	enters("Lê Thị Khác").says("Có nhầm tệp không?").get(at).omits("Số 9")
 	enters("NGUYỄN BẢO AN").ticksInAll(1)
 }
 

@@ -100,7 +100,7 @@ func (w *week) serveCopies(people int) {
 func (w *week) proposeAll() {
 	for _, at := range w.toPropose {
 		if at != w.rejected || w.complaint != "" {
-			w.byForms(weekSpecialist).records(at, pdf, w.nextNumber(), "30/11/2026").sees("Đã ghi số và tệp")
+			w.byForms(weekSpecialist).records(at, pdf, w.nextNumber(), "30/11/2026").sees("Đã ghi số từ hệ thống")
 			continue
 		}
 		typed := []string{"outcome", "rejected", "reason", "Thiếu văn bản cử người giám hộ"}
@@ -156,8 +156,6 @@ func (w *week) theBirthIsRegistered() {
 	k := w.as(weekSpecialist, w.birth)
 	k.mainAct("/register").shot("week-entry").submits("number", "1/2026", "day", "30/11/2026", "file", weekPaper)
 	w.until(11)
-	w.as(weekChairman, w.birth).mainAct("/review").shot("week-review").focus(".review summary").press("\n")
-	k.fills("pin", trial.PIN).asks("\n").sees("Đã chấp thuận 1 hồ sơ")
 	w.byForms(weekChairman).get(handPile).fill(handPile, "all", "shown").sees("Đã ghi nhận văn bản đã ký")
 }
 

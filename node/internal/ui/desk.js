@@ -15,6 +15,13 @@
   addEventListener("keydown", () => (taken = false), true);
   addEventListener("keypress", (event) => taken && event.preventDefault(), true);
 
+  // Once its papers are printed, confirming them is the next action.
+  document.addEventListener("click", (event) => {
+    const print = event.target.closest?.("[data-prints]");
+    print?.classList.add("second");
+    print?.closest("form").elements.all.classList.remove("second");
+  });
+
   // listbox makes a list of choices that belongs to a field, and that the arrow keys walk.
   function listbox(field, id, label, take) {
     const list = make("ul", { id }, { role: "listbox", "aria-label": label });

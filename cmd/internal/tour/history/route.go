@@ -114,10 +114,7 @@ func (s *story) interrupt(o *Office, h ledger.Held) (done bool, err error) {
 func (s *story) propose(o *Office, chain digest.Digest) error {
 	drafts, by := o.Proposals.Drafts, s.specialist(o).Account
 	if s.entry.Title != "" {
-		if err := s.register(o, chain); err != nil {
-			return err
-		}
-		return drafts.ProposeEntry(s.ctx, by, chain, s.token())
+		return s.register(o, chain)
 	}
 	c, err := drafts.Case(by, chain)
 	if err != nil {
@@ -155,7 +152,7 @@ func (s *story) register(o *Office, chain digest.Digest) error {
 	if err != nil {
 		return err
 	}
-	return o.Registry.Record(s.ctx, s.specialist(o).Account, chain, in, upload, s.token())
+	return o.Registry.Issue(s.ctx, s.specialist(o).Account, chain, in, upload, s.token())
 }
 
 // decide has the signatory sign what was proposed, or send it back once.
@@ -192,6 +189,10 @@ func (s *story) decide(o *Office, h ledger.Held) error {
 // confirmSigned records that the sheet from a ministry's register is signed. Its picture shows the seal, so it is the
 // scan too.
 func (s *story) confirmSigned(o *Office, h ledger.Held) error {
+	if err := s.pause(signature, 5*hour); err != nil {
+		return err
+	}
+
 	is := h.State.Issues[len(h.State.Issues)-1]
 	picture, err := o.Blobs.Open(s.ctx, is.Files[0].Blob, is.Files[0].Key)
 	if err != nil {

@@ -3,6 +3,7 @@
 package handsign
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"io"
@@ -17,6 +18,8 @@ import (
 	"motcua/node/dossier"
 	"motcua/node/form"
 	"motcua/node/internal/base/heavy"
+	"motcua/node/internal/base/pagecode"
+	"motcua/node/internal/casework/registry"
 	"motcua/node/ledger"
 	"motcua/node/pdf"
 	"motcua/node/people"
@@ -24,6 +27,7 @@ import (
 	"motcua/node/proposal"
 	"motcua/node/scan"
 	"motcua/node/store"
+	"motcua/node/text"
 )
 
 // Service is safe for concurrent use.
@@ -34,21 +38,38 @@ type Sheet struct {
 	Row     store.Row
 	Ref     string
 	Files   []dossier.Attachment // that are to be signed; at least one
-	Decided dossier.Event        // its actor signs
+	Decided dossier.Event        // its actor signs, or has recorded what a ministry issued
+	Entry   string               // cites the entry of a ministry's paper, "" for the office's own
 }
 
 func sheetOf(h ledger.Held, is dossier.Issue) (Sheet, bool) {
 	files := slices.DeleteFunc(slices.Clone(is.Files), func(a dossier.Attachment) bool { return !a.OnPaper() })
-	return Sheet{h.Row, is.Ref, files, h.Chain[is.Seq].Event}, len(files) > 0
+	s := Sheet{Row: h.Row, Ref: is.Ref, Files: files, Decided: h.Chain[is.Seq].Event}
+	if entry, entered := dossier.EntryOf(h.State, is.Step); entered && h.Plan.Registers(h.State, is) {
+		s.Entry = entry.Reference()
+	}
+	return s, len(files) > 0
 }
 
 // Title is the kind and number of the document.
-func (s Sheet) Title() string { return strings.TrimSuffix(s.Files[0].Name, path.Ext(s.Files[0].Name)) }
+func (s Sheet) Title() string {
+	if !s.Printable() {
+		return text.VI.T("entry.result")
+	}
+	return strings.TrimSuffix(s.Files[0].Name, path.Ext(s.Files[0].Name))
+}
 
-// May tells whether somebody confirms the sheets of a procedure: its signatories and desk, and any records clerk.
+// Printable is false for a ministry's paper whose file is not stored: that is printed from the ministry's system.
+func (s Sheet) Printable() bool { return !registry.IsNote(s.Files[0].Name) }
+
+// May tells whether somebody confirms the sheets of a procedure: its signatories and desk, any records clerk, and
+// the specialists who print them from a ministry's system.
 func (sv Service) May(a directory.Account, p directory.Procedure) bool {
 	has := sv.Replacements().Has
-	return has(a, directory.Signatory, p) || has(a, directory.DeskOfficer, p) || sv.Outgoing.IsClerk(a)
+	if has(a, directory.Signatory, p) || has(a, directory.DeskOfficer, p) || sv.Outgoing.IsClerk(a) {
+		return true
+	}
+	return has(a, directory.Specialist, p) && sv.Routes.Register(p, sv.Today()).Step != ""
 }
 
 // Waiting lists the chains that have a sheet in somebody's pile.
@@ -93,7 +114,7 @@ const maxPrinted = 64 << 20
 
 // Print binds sheets of the actor's pile into one PDF, and records the access to each. It leaves out, and returns
 // apart, the files that only their own program prints: Word files, and PDFs that are locked or cannot be read. The
-// PDF is nil if that leaves nothing.
+// PDF is nil if that leaves nothing. Each of the office's own documents gets the code of its dossier.
 func (sv Service) Print(
 	ctx context.Context, a directory.Account, sheets []Sheet,
 ) (bound []byte, apart []dossier.Attachment, _ error) {
@@ -103,10 +124,7 @@ func (sv Service) Print(
 			return nil, nil, form.Wrong("", "by_hand.too_large")
 		}
 
-		root := s.Row.Chain
-		if s.Row.Kind == store.RowChild {
-			root = s.Row.Parent
-		}
+		root := cmp.Or(s.Row.Parent, s.Row.Chain)
 		if err := sv.Looks.Record(ctx, root, a, sv.Looks.AtDesk(ledger.LookFile)); err != nil {
 			return nil, nil, err
 		}
@@ -115,6 +133,9 @@ func (sv Service) Print(
 			files++
 			open := func() (io.ReadCloser, error) { return sv.Templates.Files.OpenWhole(ctx, f) }
 			err := sv.Blobs.Heavy.Read(ctx, f.Size, open, func(turn *heavy.Turn, file []byte) error {
+				if s.Entry == "" { // a ministry's form stays as it is
+					file = withCode(file, ledger.LineCode(s.Row))
+				}
 				if bindPages(all, turn, file) != nil && turn.Err() == nil {
 					apart = append(apart, f)
 				}
@@ -130,6 +151,19 @@ func (sv Service) Print(
 		return nil, apart, nil
 	}
 	return all.Bytes(), apart, nil
+}
+
+// codeSquare lies at the foot of the left margin, which Decree 30/2020 makes 30 mm wide.
+var codeSquare = pdf.Rect{X: 22, Y: 28, W: 48, H: 48}
+
+// withCode draws a dossier's code on the first page of a PDF, for the desks that receive and return the original. The
+// code claims nothing, because the sheet is not signed yet. Any other file stays as it is.
+func withCode(file []byte, code string) []byte {
+	coded, err := pagecode.Draw(file, 0, codeSquare, code, "")
+	if err != nil {
+		return file
+	}
+	return coded
 }
 
 // bindPages adds the pages of a PDF or a picture.

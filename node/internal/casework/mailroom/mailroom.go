@@ -65,6 +65,19 @@ func (s Service) Rows(actor directory.Account, list ledger.PaperList) ([]store.R
 	return slices.DeleteFunc(rows, func(r store.Row) bool { return !s.Rights.SeesRow(actor, r) }), nil
 }
 
+// maxToSend bounds the originals that [Service.ToSend] looks at, the newest: the first page of the desk counts them.
+const maxToSend = 100
+
+// ToSend lists the originals that this office has to send to another desk, the oldest first. One that it has signed
+// for another office's dossier stays listed until that office tells of its return.
+func (s Service) ToSend(actor directory.Account) ([]store.Row, error) {
+	rows, err := ledger.PaperRows(s.Ledger, ledger.PaperToSend, maxToSend)
+	return slices.DeleteFunc(rows, func(r store.Row) bool {
+		heard, _ := s.Heard(r.Parent) // without it, the line stands a little longer
+		return heard.Method != "" || !s.Rights.SeesRow(actor, r)
+	}), err
+}
+
 // Items reads the chains of some rows.
 func (s Service) Items(rows []store.Row) ([]Item, error) {
 	items := make([]Item, len(rows))

@@ -1,8 +1,8 @@
 // Package registry handles entries in ministries' registers: civil status, land and business. No program connects to
 // those systems, and this package works offline. An officer copies the answers there ([Items]), and records the number
-// and the file that come back ([Registry.Record]). [Registry.Waiting] lists what is not entered yet.
+// that comes back ([Registry.Issue]). [Registry.Waiting] lists what is not entered yet.
 //
-// The entry is a signed event of the dossier. The file is kept byte for byte, and the approval gives it as the result.
+// The entry is a signed event of the dossier. Its file is kept byte for byte, and is given as the result.
 package registry
 
 import (
@@ -23,8 +23,10 @@ import (
 	"motcua/node/ledger"
 	"motcua/node/people"
 	"motcua/node/premises"
+	"motcua/node/printout"
 	"motcua/node/store"
 	"motcua/node/team"
+	"motcua/node/text"
 )
 
 // Registry records entries and lists what waits for one. It is safe for concurrent use.
@@ -39,28 +41,86 @@ type Registry struct {
 	}
 }
 
-// Record records the number, volume, day and note of an entry, with its file or nil. Actor, token and errors are as
-// with office.Acts. The file stays unread where anything else is wrong.
+// Record records the number, volume, day and note of an entry, with its file or nil. A first entry without a file
+// gets a note in its place: see [IsNote]. Actor, token and errors are as with office.Acts. The file stays unread where
+// anything else is wrong.
 func (rg *Registry) Record(
 	ctx context.Context, actor directory.Account, chain digest.Digest, in dossier.Registered, file *blob.Upload,
 	token string,
 ) error {
 	return rg.Acts.Do(ctx, actor, act.Registered, chain, token, func(b *ledger.Batch, by dossier.Act) error {
-		if b.State.Ended() && rg.HasClosed() {
-			return directory.Errorf("register", directory.Conflict, "the office has closed, and the dossier has ended")
-		}
-		e, err := dossier.RecordEntry(b.State, b.Plan, by, in)
-		rule, _ := errors.AsType[*dossier.Rule](err)
-		if file != nil && (err == nil || rule != nil && rule.Code == dossier.RuleResult) {
-			if in.File, err = rg.Acts.Seal(ctx, *file); err == nil {
-				e, err = dossier.RecordEntry(b.State, b.Plan, by, in)
-			}
-		}
-		if err != nil {
+		return rg.record(ctx, b, by, in, file)
+	})
+}
+
+// Issue is [Registry.Record] for what the register has issued. Nobody approves that again: the same commit finishes
+// the check at hand and gives the result, in the name of who records it. Where a rule forbids either, as during a
+// posting, the entry stands alone, and a later Issue gives the result.
+func (rg *Registry) Issue(
+	ctx context.Context, actor directory.Account, chain digest.Digest, in dossier.Registered, file *blob.Upload,
+	token string,
+) error {
+	return rg.Acts.Do(ctx, actor, act.Registered, chain, token, func(b *ledger.Batch, by dossier.Act) error {
+		if err := rg.record(ctx, b, by, in, file); err != nil || !b.Plan.EntryAhead(b.State) {
 			return err
 		}
-		return rg.Acts.Add(ctx, b, e)
+		recorder := b.Chain[len(b.Chain)-1].Event.Actor
+
+		checking := rg.Rights.ActOn(actor, people.WorkAt(b.Plan, b.State))
+		if checked, why := dossier.Record(act.StepDone, b.State, b.Plan, checking, ""); why == nil {
+			if err := rg.Acts.Add(ctx, b, checked); err != nil {
+				return err
+			}
+		}
+
+		// Every rule of a decision holds but that of its role: the signatory has decided in the ministry's system.
+		by.Roles = []directory.Role{directory.Signatory}
+		approved, why := dossier.Decide(b.State, b.Plan, by, dossier.Decision{Outcome: dossier.Approved})
+		if why != nil {
+			return nil
+		}
+		approved.Actor = recorder
+		return rg.Acts.Add(ctx, b, approved)
 	})
+}
+
+func (rg *Registry) record(
+	ctx context.Context, b *ledger.Batch, by dossier.Act, in dossier.Registered, file *blob.Upload,
+) error {
+	if b.State.Ended() && rg.HasClosed() {
+		return directory.Errorf("register", directory.Conflict, "the office has closed, and the dossier has ended")
+	}
+
+	e, err := dossier.RecordEntry(b.State, b.Plan, by, in)
+	rule, _ := errors.AsType[*dossier.Rule](err)
+	if rule != nil && rule.Code == dossier.RuleResult {
+		err = nil
+		if file == nil {
+			file, err = note(b.Root.Code, b.Plan.Register.Name)
+		}
+	}
+	if err == nil && file != nil {
+		if in.File, err = rg.Acts.Seal(ctx, *file); err == nil {
+			e, err = dossier.RecordEntry(b.State, b.Plan, by, in)
+		}
+	}
+	if err != nil {
+		return err
+	}
+	return rg.Acts.Add(ctx, b, e)
+}
+
+// IsNote tells by its name whether a file only stands for a register's paper. Every release reads it as the print of
+// a result that is signed by hand, so it is delivered, reused and reported like none. A scan takes its place.
+func IsNote(fileName string) bool { return fileName == text.VI.T("entry.note_file") }
+
+// note says where the original is. It bears no number, which may be corrected later.
+func note(code, register string) (*blob.Upload, error) {
+	file, err := printout.PDF(printout.Sheet{
+		Title: text.VI.T("entry.note_title"), QR: code, Caption: code,
+		Blocks: []printout.Block{{Text: text.VI.T("entry.note_text", code, register)}},
+	}, printout.A4)
+	return &blob.Upload{Name: text.VI.T("entry.note_file"), Body: bytes.NewReader(file)}, err
 }
 
 // owed has the dossiers that were approved without an entry, by chain. They may have ended, and be in no other list.

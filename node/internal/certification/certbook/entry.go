@@ -38,7 +38,7 @@ type Entry struct {
 	Clerk Official `cbor:"16,keyasint"`
 	// Signer is zero where the clerk's form did not ask for one. Whoever then confirms the entry is its signer.
 	Signer   Official `cbor:"17,keyasint,omitzero"`
-	SignedAt int64    `cbor:"18,keyasint,omitempty"` // when the signer confirmed it
+	SignedAt int64    `cbor:"18,keyasint,omitempty"` // when the signature was confirmed
 
 	Struck *Strike `cbor:"19,keyasint,omitempty"`
 	// Typed says that a clerk took the number from a paper book, or from the stamp of a lost entry.
@@ -57,6 +57,8 @@ type Entry struct {
 	Contract Contract `cbor:"-" json:",omitzero"`  // of an amendment
 	Remarks  []Remark `cbor:"-" json:",omitempty"` // the oldest first
 	Warnings Warnings `cbor:"-" json:"-"`
+	// ConfirmedBy is the name of who confirmed the signature, "" for the signer.
+	ConfirmedBy string `cbor:"-" json:",omitempty"`
 	// LostOn is the day on the stamp of a lost entry, while it is entered again under its number. It is not stored.
 	LostOn directory.Date `cbor:"-" json:",omitempty"`
 	// Shown are the IDs of the warnings on the clerk's form. They are not stored.

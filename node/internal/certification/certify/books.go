@@ -7,7 +7,7 @@
 //   - A book never guesses its next number. It asks for the last one when it is first used, and when the office's data
 //     turn out to be an old copy. The counters' browsers remember the last numbers that they have seen, so they find
 //     an old copy out even with the line cut: see [Books.Witness].
-//   - A wrong entry is struck out and keeps its number. A closed year changes only by a signer's confirmation.
+//   - A wrong entry is struck out and keeps its number. A closed year changes only when a signature is confirmed.
 //   - A dossier's statistics and its track change in the commit that makes, signs or voids its entry.
 //   - An entry changes in the commit that changes its bill. [Books.Compare] lists what is left to be settled.
 //   - Of an electronic copy only the signed file is kept, for its person: see [ECopy].

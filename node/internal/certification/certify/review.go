@@ -17,13 +17,13 @@ func recorded(list warning.List, shown []string) (out []certbook.Warning) {
 	return out
 }
 
-// Review comes before a signature. Decide gets the warnings of each entry that waits for the signer, and says which
-// were shown and whether it is to be signed. Review records that, and returns the entries to sign.
+// Review comes before a signature is made or confirmed. Decide gets the warnings of each entry that is
+// [Books.Confirmable], and says which were shown and whether to go on. Review records that, and returns those entries.
 func (b *Books) Review(
-	ctx context.Context, signer directory.Account, refs []certbook.Ref,
+	ctx context.Context, actor directory.Account, refs []certbook.Ref,
 	decide func(certbook.Ref, warning.List) (shown []string, sign bool),
 ) (out []certbook.Ref, _ error) {
-	entries, err := b.waitingFor(signer, refs)
+	entries, err := b.toConfirm(actor, refs)
 	if err != nil {
 		return nil, err
 	}
@@ -31,7 +31,7 @@ func (b *Books) Review(
 		b.Plots.AskAll(ctx)
 	}
 	for _, e := range entries {
-		list := b.WarningsOf(ctx, signer, e)
+		list := b.WarningsOf(ctx, actor, e)
 		shown, sign := decide(e.Ref, list)
 		if !sign {
 			continue
@@ -54,24 +54,4 @@ func (b *Books) Review(
 		}
 	}
 	return out, nil
-}
-
-func (b *Books) waitingFor(signer directory.Account, refs []certbook.Ref) (out []certbook.Entry, err error) {
-	if len(refs) > MaxListed {
-		return nil, refusal(RuleEntry, "certify.too_many", MaxListed)
-	}
-	maySign := b.MaySign(signer)
-	err = b.read(func(t *store.Tx) error {
-		for _, r := range refs {
-			e, err := find(t, r)
-			if err != nil {
-				return err
-			}
-			if Waits(e) && (e.Signer.Account == signer.ID || e.Signer.Account == "" && maySign) {
-				out = append(out, e)
-			}
-		}
-		return nil
-	})
-	return out, err
 }

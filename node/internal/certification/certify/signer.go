@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"slices"
+	"sync"
 
 	"motcua/directory"
 	"motcua/node/internal/base/formality"
@@ -140,81 +141,117 @@ func takesPart(a directory.Account, e certbook.Entry) bool {
 // pileKey begins with the signer's account, which is "" for an entry that names none.
 func pileKey(e certbook.Entry) string { return string(e.Signer.Account) + "/" + keyOf(e.Ref) }
 
-// Pile lists at most [MaxListed] entries that wait for a signer, the oldest first. Those that name no signer are in
-// the pile of everybody who may sign them.
-func (b *Books) Pile(signer directory.Account) (out []certbook.Entry, err error) {
-	var unnamed []certbook.Entry
+// Pile lists at most [MaxListed] entries that wait for a signature and that somebody may confirm, the oldest first.
+// A signer's own are never left out for those of others.
+func (b *Books) Pile(a directory.Account) (out []certbook.Entry, err error) {
+	var all []certbook.Entry
 	err = b.Store.View(func(t *store.Tx) error {
 		var errOwn error
-		out, errOwn = listed(t, piles, string(signer.ID)+"/", MaxListed)
-		unnamed, err = listed(t, piles, "/", MaxListed)
+		out, errOwn = listed(t, piles, string(a.ID)+"/", MaxListed)
+		all, err = listed(t, piles, "", MaxListed)
 		return errors.Join(errOwn, err)
 	})
-	for _, book := range certbook.Books() {
-		inBook := func(e certbook.Entry) bool { return e.Ref.Book == book }
-		if slices.ContainsFunc(unnamed, inBook) && !b.MaySignIn(signer, book) {
-			unnamed = slices.DeleteFunc(unnamed, inBook)
+
+	for _, e := range b.Confirmable(a, all) {
+		if e.Signer.Account != a.ID && len(out) < MaxListed {
+			out = append(out, e)
 		}
 	}
-	out = append(out, unnamed...)
 	sorting.SortStableFunc(out, byTime)
-	return out[:min(len(out), MaxListed)], err
+	return out, err
 }
 
-// Confirm records that a signer has signed these papers. It passes over those that do not wait for that signer, and
-// returns how many it has confirmed.
-func (b *Books) Confirm(ctx context.Context, actor directory.Account, refs []certbook.Ref) (n int, err error) {
-	as := map[certbook.Book]certbook.Official{}
-	for _, book := range certbook.Books() {
-		as[book], _ = b.signerOf(actor, book) // zero for a book that is not the actor's
+// Confirmable are those of some entries that wait for a signature, and whose paper somebody may hold: as a signer, a
+// desk officer or the records clerk. An entry that names no signer is only for those who may sign it.
+func (b *Books) Confirmable(a directory.Account, entries []certbook.Entry) (out []certbook.Entry) {
+	holdsPapers := sync.OnceValue(func() bool {
+		atDesk := slices.Contains(b.Roles(a), directory.DeskOfficer) && b.MayRead(a)
+		return atDesk || b.MaySign(a) || b.Outgoing.IsClerk(a)
+	})
+
+	for _, e := range entries {
+		var may bool
+		switch e.Signer.Account {
+		case a.ID: // also after the role has ended
+			may = true
+		case "":
+			may = b.MaySignIn(a, e.Ref.Book) && !takesPart(a, e)
+		default:
+			may = holdsPapers()
+		}
+		if may && Waits(e) && e.From == "" {
+			out = append(out, e)
+		}
 	}
+	return out
+}
+
+// toConfirm reads the entries of some numbers that are [Books.Confirmable].
+func (b *Books) toConfirm(a directory.Account, refs []certbook.Ref) ([]certbook.Entry, error) {
 	if len(refs) > MaxListed {
-		return 0, refusal(RuleEntry, "certify.too_many", MaxListed)
+		return nil, refusal(RuleEntry, "certify.too_many", MaxListed)
 	}
 
-	for some := range slices.Chunk(refs, confirmAtOnce) {
-		confirmed, err := b.confirmSome(ctx, actor, as, some)
-		if err != nil {
-			return n, err
+	entries := make([]certbook.Entry, len(refs))
+	err := b.read(func(t *store.Tx) (err error) {
+		for i := 0; err == nil && i < len(refs); i++ {
+			entries[i], err = find(t, refs[i])
 		}
-		n += confirmed
+		return err
+	})
+	if err != nil {
+		return nil, err
 	}
-	return n, nil
+	return b.Confirmable(a, entries), nil
 }
 
 // confirmAtOnce bounds the papers of one commit: each has its dossier counted again. A repeat finishes what a failure
 // has left.
 const confirmAtOnce = 20
 
-// confirmSome is Confirm in one commit. As is the actor's signature for each book.
-func (b *Books) confirmSome(
-	ctx context.Context, actor directory.Account, as map[certbook.Book]certbook.Official, refs []certbook.Ref,
-) (n int, err error) {
-	err = b.update(ctx, func(t *store.Tx) error {
-		n = 0
-		for _, r := range refs {
-			e, err := find(t, r)
-			if err != nil {
-				return err
+// Confirm records that these papers are signed, and who says so. It passes over those that are not
+// [Books.Confirmable], and over electronic copies, which only their signature confirms. It returns how many it has
+// confirmed.
+func (b *Books) Confirm(ctx context.Context, actor directory.Account, refs []certbook.Ref) (n int, _ error) {
+	entries, err := b.toConfirm(actor, refs)
+	if err != nil {
+		return 0, err
+	}
+
+	by := b.official(actor)
+	for some := range slices.Chunk(entries, confirmAtOnce) {
+		before := n
+		err := b.update(ctx, func(t *store.Tx) error {
+			n = before // a transaction may run again
+			for _, seen := range some {
+				e, err := find(t, seen.Ref)
+				if err != nil {
+					return err
+				}
+				if e.Electronic || !Waits(e) || e.Signer != seen.Signer {
+					continue
+				}
+
+				e.Signer = cmp.Or(e.Signer, by)
+				e.SignedAt = b.Now().UnixMilli()
+				if e.Signer.Account != actor.ID {
+					e.ConfirmedBy = actor.Name
+				}
+				if err := errors.Join(putAdditions(t, e), b.replaceAndCount(t, e)); err != nil {
+					return err
+				}
+				n++
 			}
-			own := e.Signer.Account == actor.ID // who was named may confirm after the role has ended
-			if e.Electronic {                   // only its signature confirms it
-				continue
-			}
-			if !Waits(e) || !own && (e.Signer.Account != "" || as[r.Book].Account == "" || takesPart(actor, e)) {
-				continue
-			}
-			e.Signer, e.SignedAt, n = cmp.Or(e.Signer, as[r.Book]), b.Now().UnixMilli(), n+1
-			if err := b.replaceAndCount(t, e); err != nil {
-				return err
-			}
+			return nil
+		})
+		if err != nil {
+			return before, err
 		}
-		return nil
-	})
-	return n, err
+	}
+	return n, nil
 }
 
-// Waits tells whether an entry is in a signer's pile.
+// Waits tells whether an entry waits for its signature.
 func Waits(e certbook.Entry) bool { return e.SignedAt == 0 && e.Void() == nil && !e.Typed }
 
 // Reassign names another signer for an entry that still waits. Its formula must then be printed again.

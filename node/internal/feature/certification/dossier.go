@@ -9,6 +9,7 @@ import (
 	"motcua/node/internal/certification/certbook"
 	"motcua/node/internal/certification/certify"
 	"motcua/node/internal/feature/desk"
+	"motcua/node/internal/feature/result"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
 	"motcua/node/sheet"
@@ -78,6 +79,9 @@ func (p *pages) showEntries(c *site.Request, s desk.DossierSlot[desk.DeskDossier
 		s.Page.Steps = nil
 	}
 	s.Page.News = append(s.Page.News, p.warningsOf(c, s.Actor, held.Entries...)...)
+	if len(p.books.Confirmable(s.Actor, held.Entries)) > 0 {
+		result.LeadToPile(c, s, "by_hand.confirm_link")
+	}
 	for _, e := range held.Entries {
 		at := entryURL(c, e.Ref)
 		number := " (" + certbook.Digits(e.Ref.Number) + ")"

@@ -118,11 +118,7 @@ func (p *pages) slip(c *site.Request, a directory.Account) error {
 	if err != nil {
 		return err
 	}
-	file, err := printout.PDF(sheet, paper)
-	if err != nil {
-		return err
-	}
-	return site.SendPDF(c, text.VI.T("ecopy.slip_title")+".pdf", file)
+	return site.SendSheet(c, text.VI.T("ecopy.slip_title"), sheet, paper)
 }
 
 // describeECopy adds to the page of an entry how far its electronic copy has come.

@@ -1,6 +1,7 @@
 package certification
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"net/url"
@@ -12,6 +13,8 @@ import (
 	"motcua/node/dossier"
 	"motcua/node/internal/certification/certbook"
 	"motcua/node/internal/certification/certify"
+	"motcua/node/internal/feature/desk"
+	"motcua/node/internal/feature/result"
 	"motcua/node/internal/feature/scanning"
 	"motcua/node/internal/feature/signature"
 	"motcua/node/internal/site"
@@ -22,59 +25,38 @@ import (
 	"motcua/node/text"
 )
 
-// PiledScan is what the signer sees of an electronic copy.
-type PiledScan struct {
-	ID    string // of the scan, which the form sends back; "" while there is none
-	Draft string // the address of the whole file
-	Pages []ui.Link
-	Count int
-}
-
 // shownPages bounds the pictures of one scan in the pile.
 const shownPages = 6
 
-// withScan adds to a line of the pile the first pages of its scan.
-func withScan(l text.Lang, line Piled, e certbook.Entry, c certify.ECopy) Piled {
-	if line.Scan = new(PiledScan); !c.Scanned() {
-		line.Warning = l.T("ecopy.unscanned")
+// withScan adds the first pages of its scan to a line of the pile. Only its signer can tick it.
+func withScan(
+	l text.Lang, line result.HandPiled, e certbook.Entry, c certify.ECopy, reader directory.AccountID,
+) result.HandPiled {
+	switch {
+	case !c.Scanned():
+		line.Barred = l.T("ecopy.unscanned")
 		return line
-	}
-	line.Scan = &PiledScan{ID: c.Scan.Blob.String(), Draft: line.URL + "/draft", Count: c.Pages}
-	for i := range min(c.Pages, shownPages) {
-		line.Scan.Pages = append(line.Scan.Pages, ui.Link{
-			URL: fmt.Sprintf("%s/page?page=%d", line.URL, i+1), Label: l.T("ecopy.page_of", i+1, line.Number),
-		})
-	}
-	if c.Pages != int(e.Pages) {
+	case e.Signer.Account != reader:
+		line.Barred = l.T("ecopy.for_signer")
+		return line
+	case c.Pages != int(e.Pages):
 		line.Warning = l.T("ecopy.differs", c.Pages, e.Pages)
+	}
+
+	line.Copy = &result.PiledCopy{ID: c.Scan.Blob.String(), Count: c.Pages}
+	for i := range min(c.Pages, shownPages) {
+		line.Copy.Pages = append(line.Copy.Pages, ui.Link{
+			URL: fmt.Sprintf("%s/page?page=%d", line.URL, i+1), Label: l.T("ecopy.page_of", i+1, certbook.Digits(e.Ref.Number)),
+		})
 	}
 	return line
 }
 
-// Signable tells whether the line can be ticked.
-func (p Piled) Signable() bool { return p.Scan == nil || p.Scan.ID != "" }
-
-// Signable counts the lines that "sign all" takes.
-func (p Pile) Signable() (n int) {
-	for _, line := range p.Papers {
-		if line.Signable() && len(line.Warnings.Lines) == 0 {
-			n++
-		}
-	}
-	return n
-}
-
-// PIN is the field for the signer's PIN, nil where no scan waits.
-func (p Pile) PIN(l text.Lang) *ui.Field {
-	for _, line := range p.Papers {
-		if line.Scan != nil && line.Signable() {
-			return new(signature.KeyField(l, p.Place, ui.Field{
-				Name: site.PINControl, Label: l.T("result.pin"), Kind: ui.PassField, Max: 64, Width: "m",
-				Auto: "one-time-code", Error: p.Fault(site.PINControl), // no browser may try the password on the token
-			}))
-		}
-	}
-	return nil
+func pinField(l text.Lang, key signing.Place, fault string) *ui.Field {
+	pin := result.PINField(l)
+	pin.Hint = ""
+	pin.Error = fault
+	return new(signature.KeyField(l, key, pin))
 }
 
 // chosenScans are the electronic copies among some entries, with the scans that the page has shown.
@@ -87,29 +69,28 @@ func chosenScans(in url.Values, refs []certbook.Ref) (out []certify.Choice) {
 	return out
 }
 
-// provesAgain asks a signer who has a second factor for it, as before the signing of results.
-func provesAgain(c *site.Request, a directory.Account, scans []certify.Choice) (sent bool, err error) {
-	if len(scans) == 0 || !a.SecondFactor() {
-		return false, nil
-	}
-	return c.RequireRecent(a, people.SignFresh)
-}
-
-// errAwaited tells that the signer was sent to the page that waits for a key that is elsewhere.
-var errAwaited = errors.New("the copies wait for a key")
-
-// signScans signs with one PIN or confirmation, and words why some were not signed.
+// signScans signs with one PIN or confirmation, and words why some were not signed. A signer who has a second factor
+// is asked for it first, as before the signing of results.
 func (p *pages) signScans(
 	c *site.Request, a directory.Account, scans []certify.Choice, in url.Values,
 ) (signed int, faults []ui.Problem, _ error) {
-	pin := strings.TrimSpace(in.Get(site.PINControl))
-	if len(scans) == 0 || pin == "" && p.books.Issuer.Keys.PlaceOf(a.ID) == signing.AtNode {
-		return 0, site.FaultIf(len(scans) > 0, site.PINControl, c.Lang.T("ecopy.need_pin")), nil
+	if len(scans) == 0 {
+		return 0, nil, nil
 	}
+	if a.SecondFactor() {
+		if sent, err := c.RequireRecent(a, people.SignFresh); sent {
+			return 0, nil, cmp.Or(err, desk.ErrAnswered)
+		}
+	}
+	pin := strings.TrimSpace(in.Get(site.PINControl))
+	if pin == "" && p.books.Issuer.Keys.PlaceOf(a.ID) == signing.AtNode {
+		return 0, []ui.Problem{{Field: site.PINControl, Text: c.Lang.T("ecopy.need_pin")}}, nil
+	}
+
 	signed, left, err := p.books.SignECopies(c.R.Context(), a, scans, pin)
-	answered, err := signature.Await(c, err, c.Base()+pilePath, in)
+	answered, err := signature.Await(c, err, c.Base()+result.ByHandPath, in)
 	if answered {
-		return signed, nil, errAwaited
+		return signed, nil, desk.ErrAnswered
 	}
 	for _, one := range left {
 		why := ui.NewTrouble(c.Lang, site.StatusOf(one.Why)).Heading
@@ -159,9 +140,5 @@ func (p *pages) draft(c *site.Request, a directory.Account) error {
 	if err != nil {
 		return err
 	}
-	var file []byte
-	if err := site.InPool(c, func() (err error) { file, err = draft.Preview(); return err }); err != nil {
-		return err
-	}
-	return site.SendPDF(c, ref.String()+".pdf", file)
+	return site.SendPrinted(c, ref.String(), draft.Preview)
 }

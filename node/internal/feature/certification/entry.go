@@ -1,6 +1,7 @@
 package certification
 
 import (
+	"context"
 	"errors"
 	"net/url"
 	"slices"
@@ -123,6 +124,7 @@ func entryPage(l text.Lang, wording formula.Set, e certbook.Entry) ui.Docket {
 	}
 	add("certify.place", e.Place)
 	add("certify.signer", nameAndTitle(e.Signer))
+	add("certify.confirmed_by", e.ConfirmedBy)
 	add("certify.clerk", e.Clerk.Name)
 	add("counter.fee", l.Money(e.Fee))
 	add("certify.receipt", certify.ReceiptWords(l, e.Receipt))
@@ -160,27 +162,20 @@ func (p *pages) strike(c *site.Request, a directory.Account) error {
 	if err != nil {
 		return err
 	}
-	warning := c.Lang.T("certify.strike_warning")
-	if e.Electronic {
-		warning += " " + c.Lang.T("ecopy.strike_warning")
-	}
-	form := func(in url.Values) ui.Ask {
-		return ui.Ask{
-			Heading: p.titled(c, c.Lang.T("certify.strike_of", p.books.Wording(e.Day()).Number(e))),
-			Action:  p.link(c, site.PathOf(c)), Text: e.Names() + ": " + e.Paper,
-			Warning: warning, Button: c.Lang.T("certify.strike"), Danger: true,
-			Fields: []ui.Field{{
-				Name: "why", Label: c.Lang.T("certify.why"), Kind: ui.TextField, Value: site.Typed(in, "why"), Focus: true,
-			}},
-		}
-	}
 	back := withOffice(entriesPath+"/"+e.Ref.String(), e.From)
 	balance, err := p.balanceWithout(a, e)
 	if err != nil {
 		return err
 	}
-	withRefund := func(in url.Values) ui.Ask { return p.offerRefund(c.Lang, a, balance, in, form(in)) }
-	return submit(c, back, "why", withRefund, func(in url.Values) ([]ui.Problem, error) {
+	form := func(in url.Values) ui.Ask {
+		words := voidingWords{button: "certify.strike", heading: "certify.strike_of", warning: "certify.strike_warning"}
+		out := p.voidingForm(c, e, words, in)
+		if e.Electronic {
+			out.Warning += " " + c.Lang.T("ecopy.strike_warning")
+		}
+		return p.offerRefund(c.Lang, a, balance, in, out)
+	}
+	return site.Submit(c, back, "why", form, func(in url.Values) ([]ui.Problem, error) {
 		err := p.books.Strike(c.R.Context(), a, e.Ref, site.Typed(in, "why"))
 		if err != nil || in.Get("then") != "refund" {
 			return nil, err
@@ -190,16 +185,27 @@ func (p *pages) strike(c *site.Request, a directory.Account) error {
 	})
 }
 
-// signerField offers those who may sign an entry today.
-func (p *pages) signerField(l text.Lang, e certbook.Entry) (ui.Field, error) {
+// askSigner serves a form that offers those who may sign an entry today, and gives the chosen one to do.
+func (p *pages) askSigner(
+	c *site.Request, a directory.Account, e certbook.Entry, page ui.Ask,
+	do func(context.Context, directory.Account, certbook.Ref, directory.AccountID) error,
+) error {
 	may, err := p.books.Signers(e.Clerk.Account, e.Kind)
-	f := ui.Field{Name: "signer", Label: l.T("certify.signer"), Kind: ui.RadioField}
+	if err != nil {
+		return err
+	}
+	f := ui.Field{Name: "signer", Label: c.Lang.T("certify.signer"), Kind: ui.RadioField}
 	for _, o := range may {
 		f.Options = append(f.Options, ui.Option{
 			Value: string(o.Account), Label: nameAndTitle(o), Chosen: o.Account == e.Signer.Account,
 		})
 	}
-	return f, err
+
+	page.Fields = []ui.Field{f}
+	form := func(url.Values) ui.Ask { return page }
+	return site.Submit(c, entriesPath+"/"+e.Ref.String(), "signer", form, func(in url.Values) ([]ui.Problem, error) {
+		return nil, do(c.R.Context(), a, e.Ref, directory.AccountID(in.Get("signer")))
+	})
 }
 
 func (p *pages) reassign(c *site.Request, a directory.Account) error {
@@ -207,19 +213,9 @@ func (p *pages) reassign(c *site.Request, a directory.Account) error {
 	if err != nil {
 		return err
 	}
-	f, err := p.signerField(c.Lang, e)
-	if err != nil {
-		return err
-	}
-	form := func(url.Values) ui.Ask {
-		return ui.Ask{
-			Heading: c.Lang.T("certify.reassign"), Text: c.Lang.T("certify.reassign_text"), Fields: []ui.Field{f},
-			Button: c.Lang.T("certify.save"),
-		}
-	}
-	return submit(c, entriesPath+"/"+e.Ref.String(), "signer", form, func(in url.Values) ([]ui.Problem, error) {
-		return nil, p.books.Reassign(c.R.Context(), a, e.Ref, directory.AccountID(in.Get("signer")))
-	})
+	return p.askSigner(c, a, e, ui.Ask{
+		Heading: c.Lang.T("certify.reassign"), Text: c.Lang.T("certify.reassign_text"), Button: c.Lang.T("certify.save"),
+	}, p.books.Reassign)
 }
 
 func (p *pages) checkDoubled(c *site.Request, a directory.Account) error {

@@ -1,4 +1,5 @@
-// Package certification is the pages of certification: the counter's screens, the signer's pile, and the four books.
+// Package certification is the pages of certification: the counter's screens, what waits for a signature, and
+// the four books.
 package certification
 
 import (
@@ -9,6 +10,7 @@ import (
 	"motcua/node/internal/feature/oversight"
 	"motcua/node/internal/feature/payment"
 	"motcua/node/internal/feature/plots"
+	"motcua/node/internal/feature/result"
 	"motcua/node/internal/feature/scanning"
 	"motcua/node/internal/site"
 	"motcua/node/papers"
@@ -39,23 +41,25 @@ type pages struct {
 	land      *plots.Feature
 	scans     *scanning.Feature
 	kinds     *papers.Kinds
+	pen       *result.Pen
 	open      func(*site.Request, directory.Account) (*counter.Form, error)
 }
 
 // Mount mounts certification.
 func Mount(
 	h *site.Host, atDesk *desk.Feature, atCounter *counter.Feature, onLand *plots.Feature, leaders *oversight.Feature,
-	scans *scanning.Feature, fees *payment.Feature,
+	scans *scanning.Feature, fees *payment.Feature, pen *result.Pen,
 ) {
 	o := h.Office
 	p := &pages{
 		books: o.Reception.Books, desk: &o.Desk, till: &o.Till, downloads: h.Downloads, land: onLand, open: atCounter.Open,
-		receipts: &o.Receipts, scans: scans, kinds: &o.Whom.Kinds,
+		receipts: &o.Receipts, scans: scans, kinds: &o.Whom.Kinds, pen: pen,
 	}
 	route := func(pattern string, serve handler) { h.Desk(pattern, p.witnessed(serve)) }
 	route("GET POST "+visitPath, p.visit)
 	route("GET POST "+deedPath, p.deed)
-	route("GET POST "+pilePath, p.pile)
+	pen.Certifications = p
+	route("GET POST "+pilePath, pen.Serve)
 	route("POST "+pilePath+"/take", p.takeOver)
 	route("GET POST "+booksPath, p.inBooks((*pages).book))
 	route("GET "+booksPath+"/{series}", p.inBooks((*pages).book))
@@ -93,10 +97,6 @@ func Mount(
 	h.Menu.Add(site.Entry{
 		Group: site.MenuCounter, Rank: 20, Label: "certify.title", Path: visitPath, Icon: "stamp",
 		About: "about.certify", For: p.certifiesAtCounter, Daily: site.Roles(directory.DeskOfficer),
-	})
-	h.Menu.Add(site.Entry{
-		Group: site.MenuWork, Rank: 52, Label: "certify.pile", Path: pilePath, Icon: "stamp",
-		About: "about.certify_pile", For: p.books.MaySign, Count: p.countPile,
 	})
 	h.Menu.Add(site.Entry{
 		Group: site.MenuBooks, Rank: 30, Label: "certify.books", Path: booksPath, Icon: "book",

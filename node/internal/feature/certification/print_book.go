@@ -57,15 +57,6 @@ func (b *Binder) note(lines []certify.Line) {
 	}
 }
 
-// sendFromPool makes a PDF in the pool of heavy work, and sends it.
-func sendFromPool(c *site.Request, name string, create func() ([]byte, error)) error {
-	var pdf []byte
-	if err := site.InPool(c, func() (err error) { pdf, err = create(); return err }); err != nil {
-		return err
-	}
-	return site.SendPDF(c, name+".pdf", pdf)
-}
-
 // printMonth sends a month for binding. Of one that has several parts, it first lists those.
 func (p *pages) printMonth(c *site.Request, a directory.Account) error {
 	q := c.R.URL.Query()
@@ -86,7 +77,7 @@ func (p *pages) printMonth(c *site.Request, a directory.Account) error {
 	if part < 1 || part > parts {
 		return site.ErrNotFound
 	}
-	return sendFromPool(c, fmt.Sprintf("%s-%02d-%d", b.Series, month, part), func() ([]byte, error) {
+	return site.SendPrinted(c, fmt.Sprintf("%s-%02d-%d", b.Series, month, part), func() ([]byte, error) {
 		lines, err := p.books.Month(a, b.Series, month)
 		if err == nil {
 			err = site.RecordList(c, p.downloads, partOf(lines, part, parts), chainOf)
@@ -167,7 +158,7 @@ func (p *pages) printCover(c *site.Request, a directory.Account) error {
 	if err != nil {
 		return err
 	}
-	return sendFromPool(c, b.Series.String()+"-cover", func() ([]byte, error) {
+	return site.SendPrinted(c, b.Series.String()+"-cover", func() ([]byte, error) {
 		_, errRead := p.readYear(a, &b)
 		pdf, err := certprint.Cover(b.Head.Name, b.Wording.Books[b.Book], b.Wording.Cover(b.Year, b.Head.Name)).PDF()
 		return pdf, errors.Join(errRead, err)
@@ -180,7 +171,7 @@ func (p *pages) printClosing(c *site.Request, a directory.Account) error {
 	if err != nil || b.Closing == nil {
 		return cmp.Or[error](err, site.ErrNotFound)
 	}
-	return sendFromPool(c, b.Series.String()+"-closing", func() ([]byte, error) {
+	return site.SendPrinted(c, b.Series.String()+"-closing", func() ([]byte, error) {
 		passed, err := p.readYear(a, &b)
 		if err != nil {
 			return nil, err

@@ -132,7 +132,7 @@ func (p *pages) usualLayouts(c *site.Request, a directory.Account) error {
 		}
 		return out
 	}
-	return submit(c, settingsPath, "short", form, func(in url.Values) ([]ui.Problem, error) {
+	return site.Submit(c, settingsPath, "short", form, func(in url.Values) ([]ui.Problem, error) {
 		return nil, p.books.SetLayouts(c.R.Context(), a, certify.Layouts{
 			Short: certprint.Layout(in.Get("short")), Long: certprint.Layout(in.Get("long")),
 		})

@@ -57,9 +57,5 @@ func (p *pages) printPosting(c *site.Request, a directory.Account) error {
 	day := e.Deed.Posting.From
 	sheet := p.books.Wording(day).Posting(e, p.headAt("", day.Time()))
 	sheet.At = c.Now().Unix()
-	pdf, err := printout.PDF(sheet, printout.A4)
-	if err != nil {
-		return err
-	}
-	return site.SendPDF(c, v.Code+"-posting.pdf", pdf)
+	return site.SendSheet(c, v.Code+"-posting", sheet, printout.A4)
 }

@@ -10,10 +10,12 @@ import (
 	"motcua/node/internal/certification/certify"
 	"motcua/node/internal/certification/land"
 	"motcua/node/internal/feature/plots"
+	"motcua/node/internal/feature/result"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
 	"motcua/node/internal/ui/sampler"
 	"motcua/node/paperkind"
+	"motcua/node/signing"
 )
 
 // Samples adds the feature's pages in each of their states.
@@ -25,29 +27,26 @@ func Samples(s *sampler.Sampler) {
 	other := printChoices(s.Lang, both, certify.Layouts{}, nil)
 	other.Once, other.Action = "sample", "/x"
 	s.AddDesk("certify-print", other)
-	pile := Pile{Form: ui.Form{Once: "sample"}, Done: s.Lang.T("certify.confirmed", 12)}
-	s.AddDesk("certify-pile-empty", pile)
-	for _, e := range sampleEntries(s.Now) {
+	samplePile(s)
+	sampleScan(s)
+}
+
+func samplePile(s *sampler.Sampler) {
+	pile := result.HandPile{PIN: pinField(s.Lang, signing.AtNode, "")}
+	for i, e := range sampleEntries(s.Now) {
 		line := piled(s.Lang, e, "/x", s.Now)
 		if e.Deed != nil {
 			line.Warnings = ui.WarningsOf(s.Lang, warning.List{warning.New(certify.LandOutside, "xã Diên Khánh")})
 		}
+		if i%4 == 2 { // the storybook has no pictures of papers
+			line = withScan(s.Lang, line, e, certify.ECopy{Scan: dossier.Attachment{Size: int64(i - 2)}}, "")
+		}
 		pile.Papers = append(pile.Papers, line)
 	}
 	s.AddDesk("certify-pile", pile)
-	sampleECopies(s, pile)
 }
 
-func sampleECopies(s *sampler.Sampler, pile Pile) {
-	pile.Papers = nil
-	scanned := certify.ECopy{Scan: dossier.Attachment{Size: 1}, Pages: 3}
-	for i, e := range sampleEntries(s.Now)[2:5] {
-		e.Electronic, e.Copies = true, uint32(i+1)
-		line := withScan(s.Lang, piled(s.Lang, e, "/x", s.Now), e, []certify.ECopy{scanned, {}, scanned}[i])
-		line.Scan.Pages = nil // the storybook has no pictures of papers
-		pile.Papers = append(pile.Papers, line)
-	}
-	s.AddDesk("certify-pile-electronic", pile)
+func sampleScan(s *sampler.Sampler) {
 	kinds, _ := paperkind.Read(paperkind.Builtin()) // a test reads it
 	form := scanForm{lang: s.Lang, entry: sampleEntries(s.Now)[0], kinds: kinds}
 	form.entry.Code = "H32.22327-261124-0007"

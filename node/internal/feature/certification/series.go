@@ -1,8 +1,6 @@
 package certification
 
 import (
-	"cmp"
-	"net/http"
 	"net/url"
 	"strconv"
 	"time"
@@ -89,36 +87,6 @@ func nextAfter(s certify.Standing, answer certify.GoOn) uint32 {
 	return answer.Last + 1
 }
 
-// submit serves a small form. Do carries out a post, and returns the faults of what was typed; a rule that it returns
-// as its error is shown at a field. Back is where the form leads, below the language.
-func submit(
-	c *site.Request, back, field string, form func(url.Values) ui.Ask, do func(url.Values) ([]ui.Problem, error),
-) (err error) {
-	var in url.Values
-	var faults []ui.Problem
-	if c.R.Method == http.MethodPost {
-		if in, err = c.Post(); err != nil {
-			return err
-		}
-		faults, err = do(in)
-		if refused := site.RefusedAt(c, err, field); refused != nil {
-			faults = refused
-		} else if err != nil {
-			return err
-		}
-		if len(faults) == 0 {
-			return c.Redirect(back)
-		}
-	}
-	out := form(in)
-	out.Form, out.Back = ui.Form{Once: site.NewOnce(), Problems: faults}, c.Base()+back
-	out.Action = cmp.Or(out.Action, c.Base()+site.PathOf(c))
-	for i, f := range out.Fields {
-		out.Fields[i].Error = out.Fault(f.Name)
-	}
-	return c.Show(out)
-}
-
 // goOn asks for the last number of a series.
 func (p *pages) goOn(c *site.Request, a directory.Account) error {
 	s, err := p.standingAsked(c, a)
@@ -135,7 +103,7 @@ func (p *pages) goOn(c *site.Request, a directory.Account) error {
 			Fields: goOnFields(c.Lang, s, "", in),
 		}
 	}
-	return submit(c, seriesPath(s.Series), "last", form, func(in url.Values) ([]ui.Problem, error) {
+	return site.Submit(c, seriesPath(s.Series), "last", form, func(in url.Values) ([]ui.Problem, error) {
 		answer, faults := readGoOn(c.Lang, s, "", in)
 		if len(faults) > 0 {
 			return faults, nil
@@ -169,7 +137,7 @@ func (p *pages) close(c *site.Request, a directory.Account) error {
 			Findings: findings,
 		}
 	}
-	return submit(c, seriesPath(s.Series), "", form, func(url.Values) ([]ui.Problem, error) {
+	return site.Submit(c, seriesPath(s.Series), "", form, func(url.Values) ([]ui.Problem, error) {
 		return nil, p.books.Close(c.R.Context(), a, s.Series)
 	})
 }

@@ -117,7 +117,7 @@ func (p *pages) signer(c *site.Request, a directory.Account) error {
 		}
 		return signerForm(c, staff[i].Name, in)
 	}
-	return submit(c, settingsPath, "basis", form, func(in url.Values) ([]ui.Problem, error) {
+	return site.Submit(c, settingsPath, "basis", form, func(in url.Values) ([]ui.Problem, error) {
 		unticked := func(b certbook.Book) bool { return !slices.Contains(in["books"], string(b)) }
 		return nil, p.books.SetSigner(c.R.Context(), a, certify.Signer{
 			Account: id, Title: site.Typed(in, "title"), Basis: site.Typed(in, "basis"),
@@ -159,7 +159,7 @@ func (p *pages) translator(c *site.Request, a directory.Account) error {
 		_, listed := s.Translator(site.Typed(in, "identity"))
 		return translatorForm(c, in, listed)
 	}
-	return submit(c, settingsPath, "", form, func(in url.Values) ([]ui.Problem, error) {
+	return site.Submit(c, settingsPath, "", form, func(in url.Values) ([]ui.Problem, error) {
 		card, fault := site.TypedCard(in.Get("identity"))
 		if fault != "" {
 			return site.FaultIf(true, "identity", c.Lang.T(fault)), nil

@@ -160,7 +160,7 @@ func (p *pages) settle(c *site.Request, a directory.Account) error {
 			Fields: p.settleFields(c.Lang, a, account.Balance, in), Button: c.Lang.T("settle.title"),
 		}
 	}
-	return submit(c, "/desk/dossiers/"+chain.String(), "", form, func(in url.Values) ([]ui.Problem, error) {
+	return site.Submit(c, "/desk/dossiers/"+chain.String(), "", form, func(in url.Values) ([]ui.Problem, error) {
 		return p.settleAsTyped(c, a, chain, in)
 	})
 }

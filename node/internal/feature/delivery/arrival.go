@@ -1,6 +1,7 @@
 package delivery
 
 import (
+	"cmp"
 	"errors"
 	"net/http"
 	"net/url"
@@ -58,9 +59,15 @@ func (h *mailPages) attention(c *site.Request, a directory.Account) (out []ui.Co
 		out = append(out, ui.Count{Label: c.Lang.T(l.label), URL: c.Base() + l.path, N: len(rows)})
 	}
 
-	sent, err := h.awaitedOnShelf(a)
+	sent, errShelf := h.awaitedOnShelf(a)
 	out[0].N += len(sent)
-	return out, err
+	if h.require(a) != nil {
+		return out, errShelf
+	}
+
+	leaving, err := h.mailroom.ToSend(a)
+	out = append(out, ui.Count{Label: c.Lang.T("arrival.to_send"), URL: c.Base() + arrivalPath + "#send", N: len(leaving)})
+	return out, errors.Join(errShelf, err)
 }
 
 func (h *mailPages) awaitedOnShelf(a directory.Account) ([]delivery.Item, error) {
@@ -132,7 +139,35 @@ func (h *mailPages) arrivals(c *site.Request, a directory.Account) error {
 	for _, w := range all[:min(len(all), maxLines)] {
 		lines = append(lines, w.MailLine)
 	}
-	return c.Show(arrivalsPage(c.Lang, c.Base(), lines, faults))
+
+	page := arrivalsPage(c.Lang, c.Base(), lines, faults)
+	leaving, err := h.toSend(c, a)
+	if err != nil {
+		return err
+	}
+	if len(leaving) > 0 {
+		page.Sections = append(page.Sections, MailSection{
+			ID: "send", Title: c.Lang.T("arrival.to_send"), Text: c.Lang.T("arrival.to_send_how"), Lines: leaving,
+		})
+	}
+	return c.Show(page)
+}
+
+// toSend are the originals that must leave this office, each with the desk that awaits it.
+func (h *mailPages) toSend(c *site.Request, a directory.Account) (out []MailLine, _ error) {
+	rows, err := h.mailroom.ToSend(a)
+	for _, r := range rows {
+		_, root, err := h.mailroom.Ledger.ChainHere(cmp.Or(r.Parent, r.Chain))
+		if err != nil {
+			return nil, err
+		}
+		to := c.Lookup.OfficeName(c, directory.OfficeCode(dossier.ReturnDesk(&root)))
+		out = append(out, MailLine{
+			Name: party.OfRow(r).String(), About: c.Lang.T("arrival.to", to),
+			Code: ui.Link{URL: c.Base() + "/desk/dossiers/" + r.Chain.String(), Label: root.Code},
+		})
+	}
+	return out, err
 }
 
 func arrivalsPage(l text.Lang, base string, lines []MailLine, faults []ui.Problem) Mailroom {

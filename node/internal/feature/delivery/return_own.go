@@ -10,6 +10,7 @@ import (
 	"motcua/node/act"
 	"motcua/node/dossier"
 	"motcua/node/internal/casework/party"
+	"motcua/node/internal/casework/registry"
 	"motcua/node/internal/casework/status"
 	"motcua/node/internal/feature/desk"
 	"motcua/node/internal/feature/payment"
@@ -88,7 +89,7 @@ func (r *returning) askSignature(out *Handover, v view.Dossier) {
 	out.ByHand = ui.HandSigning{Once: site.NewOnce(), Return: v.Chain.String()}
 	for _, f := range v.Given {
 		if f.OnPaper() && f.AwaitsSignature() {
-			out.ByHand.Refs = append(out.ByHand.Refs, f.Ref)
+			out.ByHand.Add(f.Ref, !registry.IsNote(f.Name))
 		}
 	}
 }

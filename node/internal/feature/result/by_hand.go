@@ -1,7 +1,10 @@
 package result
 
 import (
+	"cmp"
+	"errors"
 	"net/http"
+	"net/url"
 	"slices"
 	"strings"
 
@@ -10,7 +13,10 @@ import (
 	"motcua/node/act"
 	"motcua/node/dossier"
 	"motcua/node/form"
+	"motcua/node/internal/base/cache"
 	"motcua/node/internal/casework/handsign"
+	"motcua/node/internal/casework/party"
+	"motcua/node/internal/certification/certify"
 	"motcua/node/internal/feature/desk"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
@@ -22,43 +28,76 @@ import (
 	"motcua/node/text"
 )
 
-const byHandPath = "/desk/by-hand"
+// ByHandPath is the one pile of all that waits for a pen: decisions, refusals, ministries' papers and certifications.
+const ByHandPath = "/desk/by-hand"
 
-// HandPile lists the results that wait for a pen and the seal.
+// HandPile lists what waits for a pen and the seal.
 type HandPile struct {
 	ui.Form
-	Papers []HandPiled
-	All    ui.HandSigning
-	Rest   string // the address that prints all but the files which the problems name
+	Papers     []HandPiled
+	All        ui.HandSigning
+	Rest       string      // the address that prints all but the files which the problems name
+	Unattended string      // says what waits for signers on leave
+	Shown      ui.Warnings // only the IDs, each behind its line's reference
+	PIN        *ui.Field   // nil unless an electronic copy can be signed
 }
 
-// HandPiled is a line of a [HandPile], with the fields of the widget "pile-line".
+// HandPiled is a line of a [HandPile].
 type HandPiled struct {
-	Ref, URL, Number, Book string
-	Persons, Paper, Clerk  string
-	Time, Warning, Scan    string
+	Ref, URL, Number       string
+	Persons, Paper, Signer string
+	Time, Warning          string
+	Print, Scan            string // addresses; "" for none
+	Barred                 string // why it cannot be ticked
 	Warnings               ui.Warnings
-	Signable, Ticked       bool
+	Copy                   *PiledCopy // nil unless the reader signs it digitally
+
+	Ticked    bool
+	NeedsTick bool // the button for all leaves it out
+	Unprinted bool
+}
+
+// PiledCopy is the scan of an electronic copy, as its signer sees it.
+type PiledCopy struct {
+	ID    string // which the form sends back
+	Pages []ui.Link
+	Count int
 }
 
 func (HandPile) PageFile() string             { return "by_hand" }
 func (HandPile) PageTitle(l text.Lang) string { return l.T("by_hand.pile") }
 
-// handPages print the unsigned results, and confirm their sheets.
-type handPages struct {
-	sheets handsign.Service
+// Certifications are the entries in the books of certification that wait in the pile. Their feature is mounted later.
+type Certifications interface {
+	// AddLines adds those of one dossier, or all for zero.
+	AddLines(c *site.Request, a directory.Account, only digest.Digest, to *HandPile) error
+	// Confirm passes over other references. It fails with [desk.ErrAnswered] once it has led to another page.
+	Confirm(c *site.Request, a directory.Account, refs []string, form url.Values) (int, []ui.Problem, error)
 }
 
-func mountByHand(h *site.Host, atDesk *desk.Feature) {
-	p := &handPages{handsign.Service{Drafts: h.Office.Proposals.Drafts}}
-	h.Desk("GET "+byHandPath, func(c *site.Request, a directory.Account) error { return p.show(c, a, nil) })
-	h.Desk("POST "+byHandPath, p.confirm)
-	h.Desk("GET "+byHandPath+"/print", p.print)
-	h.Desk("GET "+byHandPath+"/{chain}/{ref}", p.scan)
-	h.Desk("POST "+byHandPath+"/{chain}/{ref}", p.scan)
+// Pen prints what is to be signed by hand, and confirms it.
+type Pen struct {
+	Certifications Certifications
+
+	sheets  handsign.Service
+	books   *certify.Books
+	printed cache.LRU[string, bool] // by reference; a restart only makes the pile offer the print first again
+}
+
+// maxPrinted bounds the sheets that are remembered as printed.
+const maxPrinted = 10 * proposal.MaxBatch
+
+func mountByHand(h *site.Host, atDesk *desk.Feature) *Pen {
+	p := &Pen{
+		sheets: handsign.Service{Drafts: h.Office.Proposals.Drafts}, books: h.Office.Reception.Books,
+		printed: cache.NewLRU[string, bool](maxPrinted),
+	}
+	h.Desk("GET POST "+ByHandPath, p.Serve)
+	h.Desk("GET "+ByHandPath+"/print", p.print)
+	h.Desk("GET POST "+ByHandPath+"/{chain}/{ref}", p.scan)
 	h.Menu.Add(site.Entry{
-		Group: site.MenuWork, Rank: 51, Label: "by_hand.pile", Path: byHandPath, Icon: "pen",
-		About: "about.by_hand", For: p.hasPile, Count: h.Menu.Attend(15, p.counts),
+		Group: site.MenuWork, Rank: 51, Label: "by_hand.pile", Path: ByHandPath, Icon: "pen",
+		About: "about.by_hand", Count: h.Menu.Attend(15, p.counts),
 	})
 
 	atDesk.Slots.Dossier.Add(p.addButtons)
@@ -69,32 +108,27 @@ func mountByHand(h *site.Host, atDesk *desk.Feature) {
 		}
 		return nil
 	})
+	return p
 }
 
-func (h *handPages) hasPile(a directory.Account) bool {
-	rows, err := h.sheets.Waiting(a)
-	return err != nil || len(rows) > 0 // the page tells the error
-}
+// counts turns red once a paper has waited overnight.
+func (h *Pen) counts(c *site.Request, a directory.Account) ([]ui.Count, error) {
+	rows, errRows := h.sheets.Waiting(a)
+	entries, err := h.books.Pile(a)
 
-// counts turns red once a sheet has waited overnight.
-func (h *handPages) counts(c *site.Request, a directory.Account) ([]ui.Count, error) {
-	rows, err := h.sheets.Waiting(a)
-	if len(rows) == 0 {
-		return nil, err
-	}
-
-	old := slices.ContainsFunc(rows, func(r store.Row) bool {
-		return directory.DateOf(premises.Millis(r.Updated)) < c.Date()
-	})
-	return []ui.Count{{Label: c.Lang.T("by_hand.pile"), URL: c.Base() + byHandPath, N: len(rows), Alarm: old}}, nil
+	today := c.Date().Time().UnixMilli()
+	old := slices.ContainsFunc(rows, func(r store.Row) bool { return r.Updated < today }) ||
+		len(entries) > 0 && entries[0].At < today
+	count := ui.Count{Label: c.Lang.T("by_hand.pile"), URL: c.Base() + ByHandPath, N: len(rows) + len(entries), Alarm: old}
+	return []ui.Count{count}, errors.Join(errRows, err)
 }
 
 func scanURL(c *site.Request, chain digest.Digest, ref string) string {
-	return c.Base() + byHandPath + "/" + chain.String() + "/" + ref
+	return c.Base() + ByHandPath + "/" + chain.String() + "/" + ref
 }
 
 // addButtons makes signing the next action of a dossier, and offers to scan what is on paper.
-func (h *handPages) addButtons(c *site.Request, s desk.DossierSlot[desk.DeskDossier]) error {
+func (h *Pen) addButtons(c *site.Request, s desk.DossierSlot[desk.DeskDossier]) error {
 	v := s.Dossier
 	reported := v.IsChild && v.Status.Ended()
 	unsigned := false
@@ -108,24 +142,16 @@ func (h *handPages) addButtons(c *site.Request, s desk.DossierSlot[desk.DeskDoss
 			s.Page.Acts = append(s.Page.Acts, ui.Act{Label: label, URL: scanURL(c, v.Chain, f.Ref), Rare: true})
 		}
 	}
-	if !unsigned {
-		return nil
+	if unsigned {
+		LeadToPile(c, s, "by_hand.do")
 	}
-
-	for i := range s.Page.Acts {
-		s.Page.Acts[i].Main = false
-	}
-	at := c.Base() + byHandPath + "?dossier=" + v.Chain.String()
-	s.Page.Acts = slices.Insert(s.Page.Acts, 0, ui.Act{Label: c.Lang.T("by_hand.do"), URL: at, Main: true})
 	return nil
 }
 
-func handSigning(sheets []handsign.Sheet) ui.HandSigning {
-	out := ui.HandSigning{Once: site.NewOnce()}
-	for _, s := range sheets {
-		out.Refs = append(out.Refs, s.Ref)
-	}
-	return out
+// LeadToPile makes its lines of the pile the next action of a dossier. Label is the key of the button's text.
+func LeadToPile(c *site.Request, s desk.DossierSlot[desk.DeskDossier], label string) {
+	at := c.Base() + ByHandPath + "?dossier=" + s.Dossier.Chain.String()
+	s.Page.Acts = leading(s.Page.Acts, ui.Act{Label: c.Lang.T(label), URL: at, Main: true})
 }
 
 // toSignByHand offers the sheets of a batch that was just approved or issued.
@@ -136,47 +162,75 @@ func (h *signingPages) toSignByHand(c *site.Request, a directory.Account, done [
 	if err != nil { // the page must still say what the batch has done
 		c.Log.Error("unsigned results not read", "err", err)
 	}
-	return handSigning(sheets)
+
+	out := ui.HandSigning{Once: site.NewOnce()}
+	for _, s := range sheets {
+		out.Add(s.Ref, s.Printable())
+	}
+	return out
 }
 
-func (h *handPages) show(c *site.Request, a directory.Account, faults []ui.Problem) error {
-	page, err := h.pile(c, a)
+// Serve shows the pile, or confirms what a post names.
+func (h *Pen) Serve(c *site.Request, a directory.Account) error {
+	if c.R.Method == http.MethodPost {
+		return h.confirm(c, a)
+	}
+	return h.Show(c, a, nil)
+}
+
+// Show shows the pile with the faults of a post.
+func (h *Pen) Show(c *site.Request, a directory.Account, faults []ui.Problem) error {
+	return h.show(c, a, HandPile{Form: ui.Form{Problems: faults}}, nil)
+}
+
+func (h *Pen) show(c *site.Request, a directory.Account, out HandPile, ticked []string) error {
+	only, _ := digest.Parse(c.R.URL.Query().Get("dossier")) // zero for all
+	sheets, err := h.sheets.Pile(a, func(s handsign.Sheet) bool { return only.IsZero() || only == s.Row.Chain })
 	if err != nil {
 		return err
 	}
 
-	page.Problems = faults
-	return c.Show(page)
+	for _, s := range sheets {
+		out.Papers = append(out.Papers, h.lineOf(c, a, s))
+	}
+	if err := h.Certifications.AddLines(c, a, only, &out); err != nil {
+		return err
+	}
+
+	out.All.Once = site.NewOnce()
+	for i, line := range out.Papers {
+		out.Papers[i].Ticked = slices.Contains(ticked, line.Ref)
+		if line.Barred == "" && !line.NeedsTick {
+			out.All.Add(line.Ref, line.Unprinted)
+		}
+	}
+	return c.Show(out)
 }
 
-func (h *handPages) pile(c *site.Request, a directory.Account) (HandPile, error) {
-	only := c.R.URL.Query().Get("dossier")
-	sheets, err := h.sheets.Pile(a, func(s handsign.Sheet) bool { return only == "" || only == s.Row.Chain.String() })
-	if err != nil {
-		return HandPile{}, err
+func (h *Pen) lineOf(c *site.Request, a directory.Account, s handsign.Sheet) HandPiled {
+	chain := s.Row.Chain
+	line := HandPiled{
+		Ref: s.Ref, URL: c.Base() + "/desk/dossiers/" + chain.String(), Number: ledger.LineCode(s.Row),
+		Persons: party.OfRow(s.Row).String(), Paper: cmp.Or(s.Entry, s.Title()), Signer: s.Decided.Actor.Name,
+		Time: c.Lang.Moment(premises.Millis(s.Decided.At), c.Now()), Scan: scanURL(c, chain, s.Ref),
+		Warnings: desk.Warnings(c, h.sheets.Ledger, a, chain),
 	}
-
-	out := HandPile{All: handSigning(sheets)}
-	for _, s := range sheets {
-		chain := s.Row.Chain
-		out.Papers = append(out.Papers, HandPiled{
-			Ref: s.Ref, URL: c.Base() + "/desk/dossiers/" + chain.String(), Number: ledger.LineCode(s.Row),
-			Persons: s.Row.Applicant, Paper: s.Title(), Clerk: s.Decided.Actor.Name, Signable: true,
-			Time: c.Lang.Moment(premises.Millis(s.Decided.At), c.Now()), Scan: scanURL(c, chain, s.Ref),
-			Warnings: desk.Warnings(c, h.sheets.Ledger, a, chain),
-		})
+	if s.Printable() {
+		line.Print = c.Base() + ByHandPath + "/print?shown=" + s.Ref
+		_, printed := h.printed.Get(s.Ref)
+		line.Unprinted = !printed
 	}
-	return out, nil
+	return line
 }
 
 // named are the sheets of the pile with some references.
-func (h *handPages) named(a directory.Account, refs []string) ([]handsign.Sheet, error) {
+func (h *Pen) named(a directory.Account, refs []string) ([]handsign.Sheet, error) {
 	return h.sheets.Pile(a, func(s handsign.Sheet) bool { return slices.Contains(refs, s.Ref) })
 }
 
 func shownRefs(shown string) []string { return strings.Fields(strings.ReplaceAll(shown, ",", " ")) }
 
-func (h *handPages) print(c *site.Request, a directory.Account) error {
+func (h *Pen) print(c *site.Request, a directory.Account) error {
 	sheets, err := h.named(a, shownRefs(c.R.URL.Query().Get("shown")))
 	if err != nil {
 		return err
@@ -186,29 +240,33 @@ func (h *handPages) print(c *site.Request, a directory.Account) error {
 	}
 
 	bound, apart, err := h.sheets.Print(c.R.Context(), a, sheets)
-	switch {
-	case err != nil:
+	if err != nil {
 		return h.showFault(c, a, err)
+	}
+
+	for _, s := range sheets {
+		if len(apart) == 0 || len(sheets) == 1 {
+			h.printed.Add(s.Ref, true)
+		}
+	}
+	switch {
 	case len(apart) == 0, bound != nil && c.R.URL.Query().Has("rest"):
 		return site.SendPDF(c, "ky-tay-"+string(c.Date())+".pdf", bound)
 	case bound == nil && len(apart) == 1:
 		return h.download(c, apart[0])
 	}
 
-	page, err := h.pile(c, a)
-	if err != nil {
-		return err
-	}
+	var page HandPile
 	for _, f := range apart {
 		page.Problems = append(page.Problems, ui.Problem{Text: c.Lang.T("by_hand.apart", f.Name)})
 	}
 	if bound != nil {
 		page.Rest = c.R.URL.RequestURI() + "&rest"
 	}
-	return c.Show(page)
+	return h.show(c, a, page, nil)
 }
 
-func (h *handPages) download(c *site.Request, f dossier.Attachment) error {
+func (h *Pen) download(c *site.Request, f dossier.Attachment) error {
 	body, err := h.sheets.Templates.Files.OpenWhole(c.R.Context(), f)
 	if err != nil {
 		return err
@@ -219,23 +277,25 @@ func (h *handPages) download(c *site.Request, f dossier.Attachment) error {
 	return site.SendFile(c, f.Blob, peer.File{Name: name, MediaType: f.MediaType, Size: f.Size}, body)
 }
 
-func (h *handPages) showFault(c *site.Request, a directory.Account, err error) error {
+func (h *Pen) showFault(c *site.Request, a directory.Account, err error) error {
 	faults, err := proposalFault(c, err)
 	if err != nil {
 		return err
 	}
-	return h.show(c, a, faults)
+	return h.Show(c, a, faults)
 }
 
-// confirm records the ticked sheets, or all that were shown. A result that has replaced one of them stays unsigned.
-func (h *handPages) confirm(c *site.Request, a directory.Account) error {
+// confirm records the ticked papers, or all that were shown. A result that has replaced one of them stays unsigned.
+func (h *Pen) confirm(c *site.Request, a directory.Account) error {
 	in, err := c.Post()
 	if err != nil {
 		return err
 	}
 	refs := in["entry"]
 	if in.Has("all") {
-		refs = shownRefs(in.Get("shown"))
+		refs = slices.Concat(refs, shownRefs(in.Get("shown")))
+		slices.Sort(refs)
+		refs = slices.Compact(refs)
 	}
 	if len(refs) == 0 {
 		return h.showFault(c, a, form.Wrong("", "by_hand.need_tick"))
@@ -251,17 +311,27 @@ func (h *handPages) confirm(c *site.Request, a directory.Account) error {
 		}
 	}
 
+	certified, faults, err := h.Certifications.Confirm(c, a, refs, in)
+	switch {
+	case errors.Is(err, desk.ErrAnswered):
+		return nil
+	case err != nil:
+		return h.showFault(c, a, err)
+	case len(faults) > 0:
+		return h.show(c, a, HandPile{Form: ui.Form{Problems: faults}}, in["entry"])
+	}
+
 	if chain, err := digest.Parse(in.Get("return")); err == nil {
 		return c.Redirect("/desk/return?dossier=" + chain.String())
 	}
-	if len(sheets) < len(refs) {
-		return c.RedirectDone(byHandPath, "hand_signed_rest")
+	if len(sheets)+certified < len(refs) {
+		return c.RedirectDone(ByHandPath, "hand_signed_rest")
 	}
-	return c.RedirectDone(byHandPath, "hand_signed")
+	return c.RedirectDone(ByHandPath, "hand_signed")
 }
 
 // scan asks for the picture of a signed sheet. Storing it confirms the sheet.
-func (h *handPages) scan(c *site.Request, a directory.Account) error {
+func (h *Pen) scan(c *site.Request, a directory.Account) error {
 	chain, err := digest.Parse(c.R.PathValue("chain"))
 	if err != nil {
 		return site.ErrNotFound
@@ -278,19 +348,18 @@ func (h *handPages) scan(c *site.Request, a directory.Account) error {
 			return err
 		}
 		if len(faults) == 0 {
-			return c.RedirectDone(byHandPath, "hand_scanned")
+			return c.RedirectDone(ByHandPath, "hand_scanned")
 		}
 	}
 
-	file := ui.Field{Name: "file", Label: text.Address(s.Title(), s.Row.Applicant), Kind: ui.FileField}
-	return c.Show(ui.Ask{
-		Form: ui.Form{Once: site.NewOnce(), Problems: faults}, Heading: c.Lang.T("by_hand.scan"),
-		Text: c.Lang.T("by_hand.scan_how"), Button: c.Lang.T("by_hand.scan_do"), Back: c.Base() + byHandPath,
-		Action: scanURL(c, chain, s.Ref), Fields: ui.Beside([]ui.Field{file}, faults),
-	})
+	file := ui.Field{Name: "file", Label: text.Address(s.Title(), party.OfRow(s.Row).String()), Kind: ui.FileField}
+	return c.AskForm(ui.Ask{
+		Heading: c.Lang.T("by_hand.scan"), Text: c.Lang.T("by_hand.scan_how"), Button: c.Lang.T("by_hand.scan_do"),
+		Back: c.Base() + ByHandPath, Fields: []ui.Field{file},
+	}, faults)
 }
 
-func (h *handPages) storeScan(c *site.Request, a directory.Account, s handsign.Sheet) error {
+func (h *Pen) storeScan(c *site.Request, a directory.Account, s handsign.Sheet) error {
 	defer c.Drain()
 	in, file, err := c.Upload()
 	if err != nil {

@@ -97,7 +97,7 @@ func (h *resultActs) signFromTemplate(ctx context.Context, x *desk.ActRequest, t
 	return err
 }
 
-// templateFault words why a result from the template was not signed.
+// templateFault words why a result from the template, or a notice, was not signed.
 func templateFault(x *desk.ActRequest, err error) []ui.Problem {
 	if unfilled, ok := errors.AsType[*proposal.Unfilled](err); ok {
 		return draftFieldProblems(x.Lang, unfilled.Entries, true)

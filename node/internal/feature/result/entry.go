@@ -12,11 +12,14 @@ import (
 	"motcua/node/form"
 	"motcua/node/internal/casework/registry"
 	"motcua/node/internal/casework/resultkind"
+	"motcua/node/internal/casework/warned"
+	"motcua/node/internal/casework/warning"
 	"motcua/node/internal/feature/desk"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
 	"motcua/node/internal/ui/formpage"
 	"motcua/node/internal/ui/present"
+	"motcua/node/office"
 	"motcua/node/proposal"
 	"motcua/node/text"
 	"motcua/node/view"
@@ -52,8 +55,8 @@ func (h *entryPages) entryFields(x *desk.ActRequest) []ui.Field {
 	if k, err := h.drafts.Case(x.Actor, x.Dossier.Chain); err != nil || k.Origin.Kind != resultkind.Register {
 		return slices.DeleteFunc(out, func(f ui.Field) bool { return f.Name == "file" }) // the result was given
 	}
-	if file := ui.Named(out, "file"); again {
-		file.Optional, file.Hint = true, x.Lang.T("entry.file_kept")
+	if again {
+		ui.Named(out, "file").Hint = x.Lang.T("entry.file_kept")
 	}
 	return out
 }
@@ -63,27 +66,58 @@ func readEntry(x *desk.ActRequest) (faults []ui.Problem) {
 	return faults
 }
 
-// recordEntry records the entry, and proposes the approval where nothing else is left to check. A crash between the
-// two leaves an entry without a proposal, which the draft's page then offers.
+// recordEntry records what the register has issued, and so gives the result.
 func (h *entryPages) recordEntry(ctx context.Context, x *desk.ActRequest, token string) error {
+	ctx, err := h.checkFile(ctx, x)
+	if err != nil {
+		return err
+	}
+
+	chain, file := x.Dossier.Chain, x.Input.File
 	in := dossier.Registered{
 		Number: site.Typed(x.Typed, "number"), Volume: site.Typed(x.Typed, "volume"), Day: x.Input.Day, Note: x.Input.Note,
 	}
-	if err := h.registry.Record(ctx, x.Actor, x.Dossier.Chain, in, x.Input.File, token); err != nil {
+	gives := h.givesResult(x)
+	if gives && (file == nil || x.Typed.Has("issued")) {
+		return h.registry.Issue(ctx, x.Actor, chain, in, file, token)
+	}
+
+	if err := h.registry.Record(ctx, x.Actor, chain, in, file, token); err != nil || !gives {
 		return err
 	}
-	if !h.proposesEntry(x) {
-		return nil
-	}
-	err := h.drafts.ProposeEntry(x.R.Context(), x.Actor, x.Dossier.Chain, token) // the entry has recorded the warnings
+
+	// A released script sends a file without the page's button, and expects a proposal in the signatory's queue.
+	err = h.drafts.ProposeEntry(x.R.Context(), x.Actor, chain, token) // the entry has recorded the warnings
 	if errors.As(err, new(form.Problems)) || errors.As(err, new(*dossier.Rule)) {
 		return nil // the entry stands, and the dossier's page says what is left to do
 	}
 	return err
 }
 
-// proposesEntry tells whether the register's decision is at hand, or follows the check at hand.
-func (h *entryPages) proposesEntry(x *desk.ActRequest) bool {
+// checkFile refuses a file that names nobody of the dossier, until the page has warned of it. Nobody reads it again.
+func (h *entryPages) checkFile(ctx context.Context, x *desk.ActRequest) (context.Context, error) {
+	k, err := h.drafts.Case(x.Actor, x.Dossier.Chain)
+	if err != nil || x.Input.File == nil { // without a decision ahead, the entry takes no file
+		return ctx, nil
+	}
+	file, err := x.Parts.Files[0].Peek(office.MaxResult)
+	if err != nil {
+		return ctx, err
+	}
+
+	other, err := h.drafts.NamesNobody(ctx, file, k.Root)
+	if !other {
+		return ctx, err
+	}
+	entered(x).warnings = warning.List{warning.New(entryOfOther)}
+	return warned.WithDocument(ctx, entered(x).warnings)
+}
+
+// entryOfOther warns of such a file.
+const entryOfOther warning.Kind = "entry_person"
+
+// givesResult tells whether the register's decision is at hand, or follows the check at hand.
+func (h *entryPages) givesResult(x *desk.ActRequest) bool {
 	k, err := h.drafts.Case(x.Actor, x.Dossier.Chain)
 	return err == nil && k.Origin.Kind == resultkind.Register && k.Checks <= 1 && !k.State.Paused()
 }
@@ -100,22 +134,19 @@ func (h *entryPages) showEntry(x *desk.ActRequest, form desk.Do) error {
 		out.Warnings = append(out.Warnings, x.Lang.T("entry.on_paper"))
 	}
 	if e, ok := ownEntry(v); ok {
-		out.Recorded = entryRows(x.Lang, e)[1:]
+		out.Recorded = append(entryRows(x.Lang, e)[1:], ui.Row{Label: x.Lang.T("entry.file"), Value: e.File.Name})
 	}
-	if h.proposesEntry(x) {
-		out.Text += " " + x.Lang.T("entry.proposes")
-		if why, _ := desk.Allowed(v, act.StepDone); why == nil && v.Next != nil {
-			out.Text += " " + x.Lang.T("proposal.finishes", x.In(v.Next.Step.Name))
-		}
+	if h.givesResult(x) {
+		out.Text += " " + x.Lang.T("entry.gives")
 		out.Links = append(out.Links, ui.Link{URL: form.Back + "/draft", Label: x.Lang.T("origin.otherwise")})
 	}
 	if at := desk.ActURL(x.Request, v, act.Rectified); at != "" {
 		out.Links = append(out.Links, ui.Link{URL: at, Label: x.Lang.T(act.Of(act.Rectified).Words().Label)})
 	}
-	entered := x.Base() + "/desk/ministries/entered/" + v.Chain.String()
-	out.Links = append(out.Links, ui.Link{URL: entered, Label: x.Lang.T("entered.title")})
+	elsewhere := x.Base() + "/desk/ministries/entered/" + v.Chain.String()
+	out.Links = append(out.Links, ui.Link{URL: elsewhere, Label: x.Lang.T("entered.title")})
 	out.Links = append(out.Links, ui.Link{URL: x.Base() + EntriesPath, Label: x.Lang.T("entry.list")})
-	return x.ShowBeside(out)
+	return x.ShowWarned(out, entered(x).warnings)
 }
 
 // entryParts are the answers as they are now, and then who has filed. It is false where the form is on paper.
@@ -150,7 +181,6 @@ func entryRows(l text.Lang, e view.Entry) []ui.Row {
 	return slices.Concat(
 		present.FilledRows(l, "entry.system", e.Register), present.FilledRows(l, "entry.number", e.Number),
 		present.FilledRows(l, "entry.volume", e.Volume), present.FilledRows(l, "entry.day", l.Day(e.Day)),
-		present.FilledRows(l, "entry.file", e.File.Name),
 	)
 }
 
@@ -162,20 +192,6 @@ func entryGroups(c *site.Request, v view.Dossier) (out []ui.Group) {
 		})
 	}
 	return out
-}
-
-// entryResultFields take the place of the fields for signing, where a register issues the decision at hand. They are
-// nil for any other.
-func (h *entryPages) entryResultFields(x *desk.ActRequest) []ui.Field {
-	k, err := h.drafts.Case(x.Actor, x.Dossier.Chain)
-	if err != nil || x.Entry.Kind != act.Decided || k.Origin.Kind != resultkind.Register {
-		return nil
-	}
-	file := ResultFileField(x.Lang)
-	if file.Hint = x.Lang.T("origin.no_imitation", k.Plan.Register.Name); k.Origin.Entered() {
-		file.Optional, file.Hint = true, x.Lang.T("entry.decides", k.Origin.Entry.Reference())
-	}
-	return []ui.Field{file}
 }
 
 // ResultKindWords say where the result of a procedure comes from.

@@ -7,6 +7,7 @@ import (
 
 	"motcua/directory"
 	"motcua/node/act"
+	"motcua/node/internal/casework/party"
 	"motcua/node/internal/casework/registry"
 	outagepages "motcua/node/internal/feature/outage"
 	"motcua/node/internal/site"
@@ -69,7 +70,7 @@ func (h *entryPages) cells(c *site.Request, a directory.Account, l registry.Line
 	r, rg := l.Row, h.registry
 	p, _ := rg.Catalogue.Procedure(r.Procedure, r.ProcVersion)
 	accepted := time.UnixMilli(r.Accepted)
-	who := ui.PersonCell(r.Applicant, ledger.LineCode(*r), c.Base()+"/desk/dossiers/"+r.Chain.String())
+	who := ui.PersonCell(party.OfRow(*r).String(), ledger.LineCode(*r), c.Base()+"/desk/dossiers/"+r.Chain.String())
 	if h.drafts.MayDraft(a, p) {
 		who.URL += "/" + act.Of(act.Registered).Name
 	}

@@ -34,6 +34,6 @@ func entryPageFields(l text.Lang, typed func(string) string) []ui.Field {
 	volume := line("volume", "entry.volume")
 	volume.Optional = true
 	return []ui.Field{line("number", "entry.number"), volume, ui.DayField(l, "day", "entry.day", typed("day")), {
-		Name: "file", Label: l.T("entry.file"), Hint: l.T("entry.file_how"), Kind: ui.FileField,
+		Name: "file", Label: l.T("entry.file"), Hint: l.T("entry.file_how"), Kind: ui.FileField, Optional: true,
 	}}
 }

@@ -14,7 +14,7 @@ import (
 )
 
 // Mount mounts the making of a result: its draft, review, signature and number, or its entry in a register.
-func Mount(h *site.Host, inSearch *search.Feature, atDesk *desk.Feature) {
+func Mount(h *site.Host, inSearch *search.Feature, atDesk *desk.Feature) *Pen {
 	o, q := h.Office, &h.Office.Proposals
 	entries := &entryPages{registry: &o.Registry, drafts: q.Drafts, outages: &o.Outages}
 	proposals := &proposalPages{
@@ -27,7 +27,7 @@ func Mount(h *site.Host, inSearch *search.Feature, atDesk *desk.Feature) {
 		About: "about.entry_list",
 	})
 	h.Menu.Attend(30, entries.counts)
-	mountResultActs(atDesk, &resultActs{results: &o.Results, queue: q, entries: entries})
+	mountResultActs(atDesk, &resultActs{results: &o.Results, queue: q}, entries)
 	proposals.mount(h)
 	mountSigning(h)
 	atDesk.Slots.Search.Add(findOutgoing(o.Results.Outgoing))
@@ -42,17 +42,17 @@ func Mount(h *site.Host, inSearch *search.Feature, atDesk *desk.Feature) {
 		s.Page.Acts = proposals.withButton(c, s.Actor, s.Dossier, s.Page.Acts)
 		return nil
 	})
-	mountByHand(h, atDesk)
+	return mountByHand(h, atDesk)
 }
 
-func mountResultActs(atDesk *desk.Feature, h *resultActs) {
+func mountResultActs(atDesk *desk.Feature, h *resultActs, entries *entryPages) {
 	atDesk.Acts.Handle(act.Decided, h.withResult(h.decideResult))
 	atDesk.Acts.Handle(act.Corrected, h.withResult(h.correctResult))
 	atDesk.Acts.Handle(act.Recalled, desk.ActHandler{Do: h.recallResult})
-	atDesk.Acts.Handle(act.Registered, desk.ActHandler{Do: h.entries.recordEntry, Show: h.entries.showEntry})
+	atDesk.Acts.Handle(act.Registered, desk.ActHandler{Do: entries.recordEntry, Show: entries.showEntry})
 	atDesk.Acts.Field(act.Result, desk.ActField{Show: h.resultFields, Read: h.readResult, Files: true})
 	atDesk.Acts.Field(act.ResultGiven, desk.ActField{Show: givenFields, Read: readGiven})
-	atDesk.Acts.Field(act.RegisterEntry, desk.ActField{Show: h.entries.entryFields, Read: readEntry, Files: true})
+	atDesk.Acts.Field(act.RegisterEntry, desk.ActField{Show: entries.entryFields, Read: readEntry, Files: true})
 	atDesk.Slots.Act.Add(func(_ *site.Request, s desk.ActSlot) error {
 		s.Page.Preview = slices.ContainsFunc(s.Page.Fields, func(f ui.Field) bool { return f.Name == site.PINControl })
 		return nil
@@ -79,9 +79,9 @@ func mountSigning(h *site.Host) {
 		return slices.ContainsFunc(o.Roles(a), func(r directory.Role) bool { return r != directory.DeskOfficer })
 	}
 	signing := &signingPages{
-		queue: q, made: h.Downloads, team: &o.Team, batches: site.NewRepeats(),
+		queue: q, made: h.Downloads, team: &o.Team, batches: new(lastBatches),
 		book:   &outgoingPages{register: q.Drafts.Outgoing, made: h.Downloads},
-		toSign: &signable{queue: q, known: map[directory.AccountID]signableRows{}},
+		toSign: &signable{queue: q},
 	}
 	h.Desk("GET "+SigningPath, signing.list)
 	h.Desk("POST "+SigningPath, signing.sign)
@@ -110,10 +110,8 @@ func mountOutgoing(h *site.Host, signing *signingPages) {
 	h.Desk("GET "+OutgoingPath+"/pdf", book.pdf)
 	h.Desk("GET "+otherPath, book.other)
 	h.Desk("POST "+otherPath, book.otherDo)
-	h.Desk("GET "+strikePath, book.strike)
-	h.Desk("POST "+strikePath, book.strikeDo)
-	h.Desk("GET "+OutgoingPath+"/settings", book.settings)
-	h.Desk("POST "+OutgoingPath+"/settings", book.settingsDo)
+	h.Desk("GET POST "+strikePath, book.strike)
+	h.Desk("GET POST "+OutgoingPath+"/settings", book.settings)
 	h.Menu.Add(site.Entry{
 		Group: site.MenuOffice, Rank: 31, Label: "outgoing.settings", Path: OutgoingPath + "/settings", Icon: "book",
 		About: "about.outgoing_settings", For: book.register.Leads,

@@ -10,6 +10,7 @@ import (
 	"motcua/directory"
 	"motcua/node/act"
 	"motcua/node/dossier"
+	"motcua/node/internal/casework/party"
 	"motcua/node/internal/casework/rectify"
 	"motcua/node/internal/casework/replacement"
 	"motcua/node/internal/casework/status"
@@ -53,7 +54,7 @@ func (h *outdatedPages) addTasks(c *site.Request, s desk.StaffSlot[desk.List]) e
 	for _, l := range all[:min(len(all), shownTasks)] {
 		s.Page.Tasks = append(s.Page.Tasks, ui.Link{
 			URL:   c.Base() + "/desk/dossiers/" + l.Row.Chain.String() + "?tab=" + desk.ResultsTab,
-			Label: c.Lang.T("replacement.task") + ": " + text.Address(l.Row.Applicant, ledger.LineCode(l.Row)),
+			Label: c.Lang.T("replacement.task") + ": " + text.Address(party.OfRow(l.Row).String(), ledger.LineCode(l.Row)),
 		})
 	}
 	return err
@@ -91,11 +92,8 @@ func (h *outdatedPages) addButtons(c *site.Request, s desk.DossierSlot[desk.Desk
 	acts := append(s.Page.Acts, stands)
 	if at := desk.ActURL(c, v, act.Corrected); at != "" && status.Outdated[0].Own {
 		acts = slices.DeleteFunc(acts, func(a ui.Act) bool { return a.URL == at })
-		for i := range acts {
-			acts[i].Main = false
-		}
 		at += "?result=" + status.Outdated[0].File.Blob.String()
-		acts = slices.Insert(acts, 0, ui.Act{Label: c.Lang.T("act.correct"), URL: at, Main: true})
+		acts = leading(acts, ui.Act{Label: c.Lang.T("act.correct"), URL: at, Main: true})
 	}
 	s.Page.Acts = acts
 	return nil

@@ -11,7 +11,6 @@ import (
 
 	"motcua/crypto/digest"
 	"motcua/directory"
-	"motcua/node/dossier"
 	"motcua/node/internal/casework/outgoing"
 	"motcua/node/internal/casework/serial"
 	"motcua/node/internal/site"
@@ -347,17 +346,10 @@ func (h *outgoingPages) pdf(c *site.Request, a directory.Account) error {
 		Issuer: s.issuer, Nation: vi.T("sheet.nation"), Motto: vi.T("sheet.motto"), Wide: true,
 		Title: vi.T("outgoing.book"), Subtitle: s.title(vi), Blocks: []printout.Block{{Table: table}}, At: c.Now().Unix(),
 	}
-	var file []byte
-	if err := site.InPool(c, func() (err error) {
-		file, err = printout.PDF(sheet, printout.A4)
-		return err
-	}); err != nil {
-		return err
-	}
 	if err := site.RecordList(c, h.made, s.lines, documentChain); err != nil {
 		return err
 	}
-	return site.SendPDF(c, sheet.Title+" "+sheet.Subtitle+".pdf", file)
+	return site.SendSheet(c, sheet.Title+" "+sheet.Subtitle, sheet, printout.A4)
 }
 
 // warnings say before a signing that a series is about to begin, or to leave numbers out. Titles are those of the
@@ -377,12 +369,4 @@ func (h *outgoingPages) warnings(c *site.Request, titles []string) (out []string
 		}
 	}
 	return out, err
-}
-
-// ruleFault puts a rule beside a control; any other error stays one.
-func ruleFault(c *site.Request, control string, err error) ([]ui.Problem, error) {
-	if rule, ok := errors.AsType[*dossier.Rule](err); ok {
-		return []ui.Problem{{Field: control, Text: c.In(rule.Message)}}, nil
-	}
-	return nil, err
 }

@@ -3,11 +3,11 @@ package result
 import (
 	"errors"
 	"net/http"
-	"slices"
 
 	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/node/blob"
+	"motcua/node/internal/base/cache"
 	"motcua/node/internal/feature/desk"
 	"motcua/node/internal/feature/scanning"
 	"motcua/node/internal/site"
@@ -37,7 +37,8 @@ func (h clerkPages) list(c *site.Request, a directory.Account) error {
 		return err
 	}
 	if q.Has("issued") {
-		h.tellIssued(c, a, &out, h.lastDone(a))
+		done, _ := cache.Load(h.batches, a.ID)
+		h.tellDone(c, a, &out, done)
 	}
 	return c.Show(out)
 }
@@ -75,22 +76,6 @@ func signedLine(c *site.Request, k *proposal.Case) QueueLine {
 	return line
 }
 
-func (h clerkPages) tellIssued(c *site.Request, a directory.Account, out *SignQueue, done []proposal.Done) {
-	if len(done) > 0 {
-		out.Also = []doneList{{Heading: c.Lang.N("clerk.issued", len(done)), Links: h.doneLinks(c, a, done)}}
-	}
-	printed := slices.DeleteFunc(slices.Clone(done), func(d proposal.Done) bool { return d.How != proposal.SentPrint })
-	if len(printed) > 0 {
-		out.Also = append(out.Also, doneList{Heading: c.Lang.T("memo.sent_print"), Links: h.doneLinks(c, a, printed)})
-	}
-	byHand := slices.DeleteFunc(slices.Clone(done), func(d proposal.Done) bool { return d.How != proposal.Recorded })
-	if len(byHand) > 0 {
-		out.ByHand = h.toSignByHand(c, a, byHand)
-		heading := c.Lang.N("proposal.by_hand", len(byHand))
-		out.Also = append(out.Also, doneList{Heading: heading, Links: h.doneLinks(c, a, byHand)})
-	}
-}
-
 func (h clerkPages) issue(c *site.Request, a directory.Account) error {
 	if a.SecondFactor() { // it uses the office's seal
 		if sent, err := c.RequireRecent(a, people.SignFresh); sent {
@@ -102,24 +87,9 @@ func (h clerkPages) issue(c *site.Request, a directory.Account) error {
 		return err
 	}
 	done, stopped := h.queue.Issue(desk.Showing(c, a, picked), a, choices)
-	if stopped == nil && len(done.Left) == 0 {
-		h.keepDone(a, done.Done)
-		return c.Redirect(IssuePath + "?issued")
-	}
-	faults, err := proposalFault(c, stopped)
-	if err != nil {
-		return err
-	}
-	out, err := h.queueOf(c, a, asPosted(picked))
-	if err != nil {
-		return err
-	}
-	for _, f := range faults {
-		out.Problems = append(out.Problems, ui.Problem{Text: f.Text}) // this form has no PIN to stand beside
-	}
-	out.Problems = append(out.Problems, h.leftWords(c, a, "clerk.left", done.Left)...)
-	h.tellIssued(c, a, &out, done.Done)
-	return c.Show(out)
+	return h.finish(c, a, batch{done, stopped, IssuePath + "?issued", "clerk.left"}, func() (SignQueue, error) {
+		return h.queueOf(c, a, asPosted(picked))
+	})
 }
 
 func (h clerkPages) load(c *site.Request, a directory.Account) (*proposal.Case, error) {

@@ -1,6 +1,7 @@
 package result
 
 import (
+	"cmp"
 	"fmt"
 	"net/url"
 	"slices"
@@ -84,11 +85,11 @@ func (h *outgoingPages) otherDo(c *site.Request, a directory.Account) error {
 		return h.askOther(c, a, v, faults)
 	}
 	number, err := h.register.NumberOther(c.R.Context(), a, document, c.Token(a, v))
-	switch faults, err := ruleFault(c, "kind", err); {
-	case err != nil:
-		return err
-	case len(faults) > 0:
+	if faults := site.RefusedAt(c, err, "kind"); faults != nil {
 		return h.askOther(c, a, v, faults)
+	}
+	if err != nil {
+		return err
 	}
 
 	to := fmt.Sprintf("%s?kind=%s&number=%d", OutgoingPath, url.QueryEscape(document.Kind), number)
@@ -142,52 +143,28 @@ func (h *outgoingPages) showOther(c *site.Request, a directory.Account, s shownS
 	}
 }
 
-func strikeField(l text.Lang, v url.Values) ui.Field {
-	return ui.Field{Name: "reason", Label: l.T("outgoing.strike_why"), Value: site.Typed(v, "reason"), Max: 300}
-}
-
-// toStrike finds the number that the address names.
-func (h *outgoingPages) toStrike(c *site.Request, a directory.Account) (shownSeries, outgoing.Line, error) {
+// strike asks why the number that the address names is struck out.
+func (h *outgoingPages) strike(c *site.Request, a directory.Account) error {
 	s, err := h.asked(c, a)
 	l, asked := s.otherAsked(c)
-	if err == nil && (!asked || s.from != "") {
-		err = site.ErrNotFound
+	if err != nil || !asked || s.from != "" {
+		return cmp.Or[error](err, site.ErrNotFound)
 	}
-	return s, l, err
-}
 
-func (h *outgoingPages) strike(c *site.Request, a directory.Account) error {
-	return h.askStrike(c, a, nil, nil)
-}
-
-func (h *outgoingPages) askStrike(c *site.Request, a directory.Account, v url.Values, faults []ui.Problem) error {
-	s, l, err := h.toStrike(c, a)
-	if err != nil {
-		return err
-	}
 	heading := c.Lang.T("outgoing.strike", l.Of.Number)
-	return c.AskForm(ui.Ask{
-		Heading: heading, Text: c.Lang.T("outgoing.strike_how", l.Of.Title), Button: heading,
-		Action: s.numberURL(c, strikePath, l.Number), Back: s.numberURL(c, OutgoingPath, l.Number),
-		Fields: []ui.Field{strikeField(c.Lang, v)},
-	}, faults)
-}
-
-func (h *outgoingPages) strikeDo(c *site.Request, a directory.Account) error {
-	v, err := c.Post()
-	if err != nil {
-		return err
+	form := func(in url.Values) ui.Ask {
+		return ui.Ask{
+			Heading: heading, Text: c.Lang.T("outgoing.strike_how", l.Of.Title), Button: heading,
+			Action: s.numberURL(c, strikePath, l.Number), Fields: []ui.Field{
+				{Name: "reason", Label: c.Lang.T("outgoing.strike_why"), Value: site.Typed(in, "reason"), Max: 300},
+			},
+		}
 	}
-	s, l, err := h.toStrike(c, a)
-	if err != nil {
-		return err
-	}
-	reason := strikeField(c.Lang, v)
-	if faults := requiredFaults(c.Lang, reason); len(faults) > 0 {
-		return h.askStrike(c, a, v, faults)
-	}
-	if err := h.register.StrikeOther(c.R.Context(), a, s.Series, l.Number, reason.Value); err != nil {
-		return err
-	}
-	return c.RedirectDone(OutgoingPath+"?"+s.values(s.Kind).Encode(), "outgoing")
+	back := OutgoingPath + "?" + s.values(s.Kind).Encode()
+	return site.Submit(c, back, "reason", form, func(in url.Values) ([]ui.Problem, error) {
+		if faults := requiredFaults(c.Lang, form(in).Fields...); len(faults) > 0 {
+			return faults, nil
+		}
+		return saved(c, back, h.register.StrikeOther(c.R.Context(), a, s.Series, l.Number, site.Typed(in, "reason")))
+	})
 }

@@ -1,37 +1,54 @@
 package result
 
 import (
+	"errors"
+	"net/url"
 	"slices"
 
 	"motcua/directory"
 	"motcua/node/internal/casework/outgoing"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
+	"motcua/node/text"
 )
 
 // clerkPrefix begins the name of a records clerk's tick; the login follows.
 const clerkPrefix = "clerk-"
 
+// settings asks for the office's sign, and for its records clerks.
 func (h *outgoingPages) settings(c *site.Request, a directory.Account) error {
-	s, err := h.register.Settings()
-	if err != nil {
-		return err
-	}
-	return h.askSettings(c, a, s, nil)
-}
-
-func (h *outgoingPages) askSettings(
-	c *site.Request, a directory.Account, s outgoing.Settings, faults []ui.Problem,
-) error {
 	if !h.register.Leads(a) {
 		return outgoing.ErrDenied
 	}
+	s, errSettings := h.register.Settings()
 	staff, err := h.register.Staff()
-	if err != nil {
+	if err = errors.Join(errSettings, err); err != nil {
 		return err
 	}
+
+	form := func(url.Values) ui.Ask { return settingsForm(c.Lang, s, staff) }
+	return site.Submit(c, OutgoingPath, "sign", form, func(in url.Values) ([]ui.Problem, error) {
+		s = outgoing.Settings{Office: site.Typed(in, "sign")}
+		for _, x := range staff {
+			if in.Get(clerkPrefix+x.Login) != "" {
+				s.Clerks = append(s.Clerks, x.ID)
+			}
+		}
+		return saved(c, OutgoingPath, h.register.Set(c.R.Context(), a, s))
+	})
+}
+
+// saved lets the page that follows say that the register has taken a change, unless it has failed.
+func saved(c *site.Request, next string, err error) ([]ui.Problem, error) {
+	if err == nil {
+		c.SetNotice(c.Base()+next, "outgoing")
+	}
+	return nil, err
+}
+
+func settingsForm(l text.Lang, s outgoing.Settings, staff []directory.Account) ui.Ask {
 	fields := []ui.Field{
-		{Name: "sign", Label: c.Lang.T("outgoing.sign"), Hint: c.Lang.T("outgoing.sign_how"), Value: s.Office, Width: "m"},
+		{Name: "sign", Label: l.T("outgoing.sign"), Hint: l.T("outgoing.sign_how"), Value: s.Office, Width: "m"},
 	}
 	for i, x := range staff {
 		f := ui.Field{Name: clerkPrefix + x.Login, Label: x.Name, Hint: x.Login, Kind: ui.CheckField}
@@ -39,36 +56,11 @@ func (h *outgoingPages) askSettings(
 			f.Value = "true"
 		}
 		if i == 0 {
-			f.Section = c.Lang.T("outgoing.clerks")
+			f.Section = l.T("outgoing.clerks")
 		}
 		fields = append(fields, f)
 	}
-	return c.AskForm(ui.Ask{
-		Heading: c.Lang.T("outgoing.settings"), Text: c.Lang.T("outgoing.clerks_how"), Button: c.Lang.T("outgoing.save"),
-		Back: c.Base() + OutgoingPath, Fields: fields,
-	}, faults)
-}
-
-func (h *outgoingPages) settingsDo(c *site.Request, a directory.Account) error {
-	v, err := c.Post()
-	if err != nil {
-		return err
+	return ui.Ask{
+		Heading: l.T("outgoing.settings"), Text: l.T("outgoing.clerks_how"), Button: l.T("outgoing.save"), Fields: fields,
 	}
-	staff, err := h.register.Staff()
-	if err != nil {
-		return err
-	}
-	s := outgoing.Settings{Office: site.Typed(v, "sign")}
-	for _, x := range staff {
-		if v.Get(clerkPrefix+x.Login) != "" {
-			s.Clerks = append(s.Clerks, x.ID)
-		}
-	}
-	switch faults, err := ruleFault(c, "sign", h.register.Set(c.R.Context(), a, s)); {
-	case err != nil:
-		return err
-	case len(faults) > 0:
-		return h.askSettings(c, a, s, faults)
-	}
-	return c.RedirectDone(OutgoingPath, "outgoing")
 }

@@ -78,9 +78,6 @@ func (h *proposalPages) withButton(c *site.Request, a directory.Account, v view.
 	}
 	stage := k.Proposal.Stage
 	button := ui.Act{Label: draftHeading(c.Lang, k), URL: c.Base() + proposalPath(k)}
-	if k.Origin.Entered() {
-		button.Label = c.Lang.T("origin.propose")
-	}
 	if k.Reviewable() {
 		button.Label = c.Lang.T("proposal.head_review")
 	}
@@ -96,15 +93,25 @@ func (h *proposalPages) withButton(c *site.Request, a directory.Account, v view.
 		return slices.Insert(acts, min(1, len(acts)), button)
 	}
 	mayDecide := stage == proposal.Missing && k.WhyNotDecide == nil && !k.IsMemo() && !k.Proposal.Own
-	if len(acts) > 0 && (k.Checks > 1 || stepWaits(v) || mayDecide || k.State.Paused() || len(v.Wished) > 0) {
+	if len(acts) > 0 && (mayDecide || stepsFirst(k, v)) {
 		return slices.Insert(acts, 1, button)
-	}
-	for i := range acts {
-		acts[i].Main = false
 	}
 	withActor := k.Signable() || k.Reviewable() && k.AwaitsReview()
 	button.Main = stage != proposal.Proposed && stage != proposal.Signed || withActor
-	return slices.Insert(acts, 0, button)
+	return leading(acts, button)
+}
+
+// leading puts some buttons before those of a dossier, none of which stays its main one.
+func leading(acts []ui.Act, first ...ui.Act) []ui.Act {
+	for i := range acts {
+		acts[i].Main = false
+	}
+	return slices.Insert(acts, 0, first...)
+}
+
+// stepsFirst tells whether something else must happen before the result of a case can be proposed or recorded.
+func stepsFirst(k *proposal.Case, v view.Dossier) bool {
+	return k.Checks > 1 || stepWaits(v) || k.State.Paused() || len(v.Wished) > 0
 }
 
 // stepWaits tells that proposing cannot finish the step at hand: a posting lasts, or another body has to answer.

@@ -70,11 +70,7 @@ func (x *proposalRequest) showWithoutDraft(typed url.Values, faults []ui.Problem
 
 func (x *proposalRequest) fieldsWithoutDraft(typed url.Values) []ui.Field {
 	k := x.item.Case
-	first := ui.Option{Value: string(proposal.FromTemplate), Label: x.Lang.T("origin.type")}
-	if k.Origin.Kind == resultkind.Register {
-		first = ui.Option{Value: string(proposal.FromRegister), Label: x.Lang.T("origin.from_register")}
-	}
-	sources := []ui.Option{first}
+	sources := []ui.Option{{Value: string(proposal.FromTemplate), Label: x.Lang.T("origin.type")}}
 	if k.Proposal.Own {
 		sources = append(sources, ui.Option{Value: string(proposal.FromFile), Label: k.Proposal.File.Name})
 	}
@@ -130,24 +126,22 @@ func (x *proposalRequest) entryFile() error {
 	return scanning.ShowBytes(x.Request, blob.PDF, b)
 }
 
-// withEntryFirst lets the entry in the register lead the buttons of a dossier, until it is recorded or something is
-// proposed. It is false for any other dossier.
+// withEntryFirst lets the entry in the register lead the buttons of a dossier, until something is proposed. It is
+// false for any other dossier.
 func withEntryFirst(c *site.Request, k *proposal.Case, v view.Dossier, acts []ui.Act) ([]ui.Act, bool) {
 	i := slices.IndexFunc(acts, func(a ui.Act) bool { return strings.HasSuffix(a.URL, desk.ActPath(v, act.Registered)) })
 	p := k.Proposal
-	untouched := p.Stage == proposal.Missing || p.Stage == proposal.Outdated && p.Source == proposal.FromRegister
-	if i < 0 || k.Origin.Kind != resultkind.Register || k.Origin.Entered() || !untouched {
+	untouched := p.Stage == proposal.Missing || p.Stage != proposal.Proposed && p.Source == proposal.FromRegister
+	if i < 0 || k.Origin.Kind != resultkind.Register || !untouched {
 		return acts, false
 	}
+
 	enter := acts[i]
 	acts = slices.Delete(acts, i, i+1)
-	other := ui.Act{Label: c.Lang.T("origin.propose"), URL: c.Base() + desk.DossierPath(v) + "/draft"}
-	if len(acts) > 0 && (k.Checks > 1 || stepWaits(v) || k.State.Paused() || len(v.Wished) > 0) {
+	other := ui.Act{Label: c.Lang.T("origin.otherwise"), URL: c.Base() + desk.DossierPath(v) + "/draft"}
+	if len(acts) > 0 && stepsFirst(k, v) {
 		return slices.Insert(acts, 1, enter, other), true
 	}
-	for i := range acts {
-		acts[i].Main = false
-	}
 	enter.Main, enter.Rare = true, false
-	return slices.Insert(acts, 0, enter, other), true
+	return leading(acts, enter, other), true
 }

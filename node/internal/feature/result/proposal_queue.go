@@ -12,6 +12,9 @@ import (
 	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/node/dossier"
+	"motcua/node/internal/base/cache"
+	"motcua/node/internal/base/sorting"
+	"motcua/node/internal/casework/party"
 	"motcua/node/internal/casework/warned"
 	"motcua/node/internal/feature/desk"
 	"motcua/node/internal/feature/signature"
@@ -31,7 +34,7 @@ type signingPages struct {
 	made    *site.Downloads
 	team    *team.Team
 	book    *outgoingPages
-	batches *site.Repeats // what each officer's last batch has done, for the page that follows
+	batches *lastBatches
 	toSign  *signable
 }
 
@@ -112,73 +115,35 @@ func (h *signingPages) list(c *site.Request, a directory.Account) error {
 		out.Sign.Fields[0].Focus = true
 	}
 	if q.Has("signed") {
-		h.tellSigned(c, a, &out, h.lastDone(a))
+		done, _ := cache.Load(h.batches, a.ID)
+		h.tellDone(c, a, &out, done)
 	}
 	return c.Show(out)
 }
 
-func (h *signingPages) keepDone(a directory.Account, all []proposal.Done) {
-	var lines strings.Builder
-	for _, d := range all {
-		lines.WriteString(d.Chain.String() + " " + string(d.How) + " " + d.Number + "\n")
-	}
-	h.batches.Put(string(a.ID), lines.String())
-}
+// lastBatches has what each officer's last batch has done, for the page that follows.
+type lastBatches = cache.Map[directory.AccountID, []proposal.Done]
 
-func (h *signingPages) lastDone(a directory.Account) (out []proposal.Done) {
-	lines, _ := h.batches.Get(string(a.ID))
-	for line := range strings.Lines(lines) {
-		parts := strings.SplitN(strings.TrimSuffix(line, "\n"), " ", 3)
-		chain, _ := digest.Parse(parts[0])
-		out = append(out, proposal.Done{Chain: chain, How: proposal.How(parts[1]), Number: parts[2]})
-	}
-	return out
-}
-
-// tellSigned says what a batch has done. It calls signed only what bears digital signatures.
-func (h *signingPages) tellSigned(c *site.Request, a directory.Account, out *SignQueue, all []proposal.Done) {
+// tellDone says what a batch has done. It calls signed only what bears digital signatures.
+func (h *signingPages) tellDone(c *site.Request, a directory.Account, out *SignQueue, all []proposal.Done) {
 	out.ByHand = h.toSignByHand(c, a, all)
 
-	var recorded, entered, byHand, passed, sent, printed []ui.Link
-	for i, link := range h.doneLinks(c, a, all) {
-		switch d := all[i]; {
-		case d.How == proposal.Sealed:
-			out.Decided = append(out.Decided, link)
-		case d.How == proposal.Sent:
-			sent = append(sent, link)
-		case d.How == proposal.SentPrint:
-			printed = append(printed, link)
-		case d.How == proposal.AtClerk:
-			passed = append(passed, link)
-		case d.How == proposal.Entered:
-			entered = append(entered, link)
-		case d.Number != "":
-			byHand = append(byHand, link)
-		default: // the office gives no document of its own
-			recorded = append(recorded, link)
-		}
-	}
-	for _, list := range []doneList{
-		{Heading: c.Lang.N("proposal.recorded", len(recorded)), Links: recorded},
-		{Heading: c.Lang.N("entry.given", len(entered)), Links: entered},
-		{Heading: c.Lang.N("proposal.by_hand", len(byHand)), Links: byHand},
-		{Heading: c.Lang.T("memo.sent"), Links: sent},
-		{Heading: c.Lang.T("memo.sent_print"), Links: printed},
-		{Heading: c.Lang.N("clerk.passed", len(passed)), Links: passed},
-	} {
-		if len(list.Links) > 0 {
-			out.Also = append(out.Also, list)
-		}
-	}
-}
-
-func (h *signingPages) doneLinks(c *site.Request, a directory.Account, all []proposal.Done) (out []ui.Link) {
+	lists := map[string][]ui.Link{} // by the key of their heading
 	for _, d := range all {
 		link := h.link(c, a, d.Chain)
 		link.Label = text.Address(d.Number, link.Label)
-		out = append(out, link)
+		key := "done." + string(d.How)
+		switch {
+		case d.How == proposal.Recorded && d.Number != "":
+			key = "done.by_hand"
+		case out.Issuing && d.How != proposal.SentPrint:
+			key = "done.issued"
+		}
+		lists[key] = append(lists[key], link)
 	}
-	return out
+	for _, key := range sorting.Keys(lists) {
+		out.Done = append(out.Done, doneList{Heading: c.Lang.N(key, len(lists[key])), Links: lists[key]})
+	}
 }
 
 // warn says what the register is about to do with the numbers of some cases.
@@ -230,7 +195,7 @@ func (h *signingPages) export(c *site.Request, a directory.Account) error {
 func (h *signingPages) link(c *site.Request, a directory.Account, chain digest.Digest) ui.Link {
 	link := ui.Link{URL: c.Base() + "/desk/dossiers/" + chain.String(), Label: chain.Short()}
 	if row, err := h.team.Row(a, chain); err == nil {
-		link.Label = ledger.LineCode(row) + ", " + row.Applicant
+		link.Label = ledger.LineCode(row) + ", " + party.OfRow(row).String()
 	}
 	return link
 }
@@ -240,7 +205,7 @@ func (h *signingPages) queueOf(c *site.Request, a directory.Account, ticked tick
 	if err != nil {
 		return SignQueue{}, err
 	}
-	h.toSign.forget(a) // the rail agrees with what is listed here
+	cache.Delete(&h.toSign.known, a.ID) // the rail agrees with what is listed here
 	only, onlyBack := "", c.R.URL.Query().Has("back")
 	if onlyBack {
 		all, only = sentBackTo(a, all), "&back"
@@ -293,7 +258,7 @@ func (h *signingPages) queueOf(c *site.Request, a directory.Account, ticked tick
 func queueLine(c *site.Request, k *proposal.Case, by proposal.Signatory) QueueLine {
 	p, left := k.Proposal, present.TimeLeft(c, ledger.RowSummary(&k.Row))
 	line := QueueLine{
-		URL: c.Base() + proposalPath(k), Code: k.Root.Code, Applicant: k.Root.Submission.Applicant.Name,
+		URL: c.Base() + proposalPath(k), Code: k.Root.Code, Applicant: party.About(k.Root.Submission).String(),
 		Procedure: c.Short(k.Plan.Procedure), Tag: stageTag(c.Lang, p.Stage), Warnings: proposalWarnings(c.Lang, p),
 		Note: p.By.Name, Left: left.Label, Late: left.Tone == text.Bad, Tone: left.Tone, By: p.By.Name,
 	}
@@ -336,21 +301,49 @@ func (h *signingPages) sign(c *site.Request, a directory.Account) error {
 	if answered {
 		return stopped
 	}
-	if stopped == nil && len(done.Left) == 0 {
-		h.keepDone(a, done.Done)
-		return c.Redirect(SigningPath + "?signed")
+	return h.finish(c, a, batch{done, stopped, SigningPath + "?signed", "proposal.left"}, func() (SignQueue, error) {
+		return h.queueOf(c, a, asPosted(v))
+	})
+}
+
+// batch is what signing or issuing has come to.
+type batch struct {
+	proposal.Outcome
+	stopped error  // why it has ended early
+	next    string // the page that says what was done
+	leftKey string // words why a dossier was left
+}
+
+// finish leads on after a batch that has done all. After any other it shows the queue again, and says what was left.
+func (h *signingPages) finish(c *site.Request, a directory.Account, b batch, queue func() (SignQueue, error)) error {
+	if b.stopped == nil && len(b.Left) == 0 {
+		cache.Store(h.batches, a.ID, b.Done)
+		return c.Redirect(b.next)
 	}
-	faults, err := proposalFault(c, stopped)
+
+	faults, err := proposalFault(c, b.stopped)
 	if err != nil {
 		return err
 	}
-	out, err := h.queueOf(c, a, asPosted(v))
+	out, err := queue()
 	if err != nil {
 		return err
 	}
-	out.Problems = append(faults, h.leftWords(c, a, "proposal.left", done.Left)...)
-	h.tellSigned(c, a, &out, done.Done)
 	out.Sign.Fields = ui.Beside(out.Sign.Fields, faults)
+	if out.Issuing && len(faults) > 0 { // its form has no PIN to stand beside
+		faults[0].Field = ""
+	}
+
+	for _, left := range b.Left {
+		why, err := proposalFault(c, left.Why)
+		if err != nil {
+			c.Log.Warn("a proposal was not signed", "chain", left.Chain.Short(), "err", err)
+			why[0].Text = ui.NewTrouble(c.Lang, site.StatusOf(err)).Heading
+		}
+		faults = append(faults, ui.Problem{Text: c.Lang.T(b.leftKey, h.link(c, a, left.Chain).Label, why[0].Text)})
+	}
+	out.Problems = faults
+	h.tellDone(c, a, &out, b.Done)
 	return c.Show(out)
 }
 
@@ -367,19 +360,4 @@ func postedChoices(c *site.Request) (url.Values, []proposal.Choice, error) {
 		}
 	}
 	return v, choices, nil
-}
-
-// leftWords say of each dossier why it was left, in the words of a key.
-func (h *signingPages) leftWords(
-	c *site.Request, a directory.Account, key string, all []proposal.Left,
-) (out []ui.Problem) {
-	for _, left := range all {
-		why, err := proposalFault(c, left.Why)
-		if err != nil {
-			c.Log.Warn("a proposal was not signed", "chain", left.Chain.Short(), "err", err)
-			why[0].Text = ui.NewTrouble(c.Lang, site.StatusOf(err)).Heading
-		}
-		out = append(out, ui.Problem{Text: c.Lang.T(key, h.link(c, a, left.Chain).Label, why[0].Text)})
-	}
-	return out
 }

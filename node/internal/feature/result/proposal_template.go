@@ -37,7 +37,12 @@ func templateQuery(procedure string) string { return "?procedure=" + url.QueryEs
 
 func (h *templatePages) list(c *site.Request, a directory.Account) error { return h.show(c, a, nil) }
 
-func (h *templatePages) show(c *site.Request, a directory.Account, faults []ui.Problem) error {
+// show shows the templates, and why a request has failed if it has.
+func (h *templatePages) show(c *site.Request, a directory.Account, failure error) error {
+	faults, err := proposalFault(c, failure)
+	if err != nil {
+		return err
+	}
 	all, err := h.templates.List()
 	if err != nil {
 		return err
@@ -118,22 +123,16 @@ func (h *templatePages) put(c *site.Request, a directory.Account) error {
 		err = h.templates.Put(c.R.Context(), a, p, file)
 	}
 	c.Drain()
-	switch faults, err := proposalFault(c, err); {
-	case err != nil:
-		return err
-	case faults != nil:
-		return h.show(c, a, faults)
+	if err != nil {
+		return h.show(c, a, err)
 	}
 	return c.RedirectDone(TemplatesPath+templateQuery(p.Code), "template")
 }
 
 func (h *templatePages) file(c *site.Request, a directory.Account) error {
 	b, err := h.templates.For(c.R.Context(), h.chosen(c).Code)
-	switch faults, err := proposalFault(c, err); {
-	case err != nil:
-		return err
-	case faults != nil:
-		return h.show(c, a, faults)
+	if err != nil {
+		return h.show(c, a, err)
 	}
 	return h.made.Send(c, "mau-ket-qua.docx", blob.DOCX, b)
 }

@@ -2,11 +2,10 @@ package result
 
 import (
 	"slices"
-	"sync"
 	"time"
 
 	"motcua/directory"
-	"motcua/node/blob"
+	"motcua/node/internal/base/cache"
 	"motcua/node/internal/site"
 	"motcua/node/proposal"
 	"motcua/node/store"
@@ -38,11 +37,9 @@ func (h *signingPages) draftOf(
 	c *site.Request, a directory.Account, line QueueLine, k *proposal.Case, by proposal.Signatory,
 ) *QueueDraft {
 	out := &QueueDraft{QueueLine: line, Memos: memoLinks(c, h.queue.Drafts, k)}
-	switch p, entry := k.Proposal, k.Origin.Entry; {
-	case p.Source == proposal.FromRegister && k.Origin.Entered() && !p.HasDocument():
-		if out.NoDraft = c.Lang.T("origin.as_it_is", entry.Reference()); entry.File.MediaType == blob.PDF {
-			out.PDF = c.Base() + "/desk/dossiers/" + k.State.Chain.String() + "/draft/entry"
-		}
+	switch p := k.Proposal; {
+	case p.Source == proposal.FromRegister: // its review page shows the file
+		out.NoDraft = c.Lang.T("origin.as_it_is", k.Origin.Entry.Reference())
 	case !p.HasDocument():
 		out.NoDraft = c.Lang.T("proposal.no_draft")
 	default:
@@ -66,8 +63,7 @@ func (h *signingPages) draftOf(
 type signable struct {
 	queue *proposal.Queue
 
-	mu    sync.Mutex
-	known map[directory.AccountID]signableRows
+	known cache.Map[directory.AccountID, signableRows]
 }
 
 type signableRows struct {
@@ -79,9 +75,7 @@ type signableRows struct {
 const signableFor = time.Minute
 
 func (s *signable) count(a directory.Account, all []proposal.Waiting, now time.Time) (int, error) {
-	s.mu.Lock()
-	before := s.known[a.ID]
-	s.mu.Unlock()
+	before, _ := cache.Load(&s.known, a.ID)
 	if now.Sub(before.since).Abs() > signableFor {
 		before = signableRows{since: now}
 	}
@@ -98,15 +92,6 @@ func (s *signable) count(a directory.Account, all []proposal.Waiting, now time.T
 			rows[w.Row] = true
 		}
 	}
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	s.known[a.ID] = signableRows{before.since, rows}
+	cache.Store(&s.known, a.ID, signableRows{before.since, rows})
 	return len(rows), nil
-}
-
-// forget makes the next count look at every proposal.
-func (s *signable) forget(a directory.Account) {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	delete(s.known, a.ID)
 }

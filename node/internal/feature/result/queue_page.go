@@ -15,8 +15,7 @@ type SignQueue struct {
 	ui.Form
 	Issuing       bool           // it is the records clerk's list
 	OnlyBack      bool           // it has only the reader's drafts that were sent back
-	Decided       []ui.Link      // and signed, by the batch before
-	Also          []doneList     // what else that batch has done
+	Done          []doneList     // what the batch before has done
 	ByHand        ui.HandSigning // its sheets
 	Warnings      []string       // about the numbers that will be given
 	Register      string         // address of the register of outgoing documents

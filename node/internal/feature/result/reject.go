@@ -3,16 +3,16 @@ package result
 import (
 	"cmp"
 	"context"
-	"errors"
 	"strings"
 
 	"motcua/node/act"
 	"motcua/node/dossier"
+	"motcua/node/form"
 	"motcua/node/internal/feature/desk"
 	"motcua/node/internal/site"
-	"motcua/node/internal/ui"
 	"motcua/node/proposal"
 	"motcua/node/result"
+	"motcua/node/signing"
 )
 
 // wantsNotice tells whether the form of a decision asks to sign or show the notice of a rejection. With a text or a
@@ -34,19 +34,11 @@ func (h *resultActs) rejectWithNotice(ctx context.Context, x *desk.ActRequest, t
 		}
 		return cmp.Or(site.SendPDF(x.Request, result.RefusalTitle()+".pdf", file), desk.ErrAnswered)
 	}
+	if in := entered(x); fromPage(x) && in.role != "" && in.place == signing.AtNode && r.PIN == "" {
+		return form.Wrong(site.PINControl, "proposal.need_pin") // else it would be signed by hand
+	}
+
 	done, err := h.queue.Reject(ctx, x.Actor, x.Dossier.Chain, r, token)
 	x.Input.Done = map[proposal.How]string{proposal.AtClerk: "at_clerk", proposal.Recorded: "rejected_unsigned"}[done.How]
 	return err
-}
-
-// noticeFault says why a notice was not signed, nil for any other error.
-func noticeFault(x *desk.ActRequest, err error) []ui.Problem {
-	if _, isRule := errors.AsType[*dossier.Rule](err); isRule || !wantsNotice(x) {
-		return nil
-	}
-	faults, err := proposalFault(x.Request, err)
-	if err != nil {
-		return nil
-	}
-	return faults
 }

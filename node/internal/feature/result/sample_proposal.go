@@ -83,7 +83,7 @@ func sampleProposals(s *sampler.Sampler) {
 	q := SignQueue{Form: ui.Form{Once: "once"}, Sign: sign, First: at, All: at, None: at, More: at}
 	for i, c := range desk.SampleCases(s, dossier.StatusProcessing, 3) {
 		line := QueueLine{URL: c.URL, Code: c.Code, Applicant: c.Applicant, Procedure: c.Procedure, Tag: back}
-		q.Others, q.Decided = append(q.Others, line), append(q.Decided, ui.Link{URL: c.URL, Label: c.Code})
+		q.Others = append(q.Others, line)
 		line.Choice, line.Ticked, line.Tag, line.Draft = c.Code, i > 0, good,
 			ui.Link{URL: at, Label: "Quyết định 125/QĐ-UBND"}
 		q.Ready = append(q.Ready, line)
@@ -94,7 +94,7 @@ func sampleProposals(s *sampler.Sampler) {
 
 	s.AddDesk("proposal-issue-empty", SignQueue{Issuing: true})
 	q.Issuing, q.Others, q.First, q.More, q.Register = true, nil, "", "", at
-	q.Also, q.Decided = []doneList{{Heading: l.N("clerk.issued", len(q.Decided)), Links: q.Decided}}, nil
+	q.Done = []doneList{{Heading: l.N("done.issued", 1), Links: p.Links}}
 	q.Warnings = []string{l.T("outgoing.lost", "415/QĐ-UBND")}
 	q.Sign = ProposalForm{
 		Action: at, Text: l.T("clerk.how"), Buttons: []ProposalButton{{Label: l.T("clerk.issue")}},

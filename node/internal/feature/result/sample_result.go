@@ -38,8 +38,8 @@ func sampleHandPile(s *sampler.Sampler) {
 	s.AddDesk("by-hand-empty", HandPile{})
 
 	line := HandPiled{
-		Ref: "A", URL: "/x", Scan: "/x", Number: "H32.22651-270111-0003", Persons: "Trần Văn Già", Signable: true,
-		Paper: "Quyết định 12-QĐ-UBND", Clerk: "Phạm Minh", Time: s.Lang.Moment(s.Now, s.Now),
+		Ref: "A", URL: "/x", Scan: "/x", Number: "H32.22651-270111-0003", Persons: "Trần Văn Già", Print: "/x",
+		Paper: "Quyết định 12-QĐ-UBND", Signer: "Phạm Minh", Time: s.Lang.Moment(s.Now, s.Now),
 	}
-	s.AddDesk("by-hand", HandPile{Papers: []HandPiled{line}, All: ui.HandSigning{Once: "sample", Refs: []string{"A"}}})
+	s.AddDesk("by-hand", HandPile{Papers: []HandPiled{line}, All: ui.HandSigning{Once: "sample", Unprinted: []string{"A"}}})
 }

@@ -33,7 +33,6 @@ import (
 type resultActs struct {
 	results *office.Results
 	queue   *proposal.Queue
-	entries *entryPages
 }
 
 // resultInput is what their fields have read.
@@ -52,18 +51,16 @@ func entered(x *desk.ActRequest) *resultInput { return desk.InputOf[resultInput]
 const printedControl = "printed"
 
 // wantsSignature tells whether the form asks for a signature. Without that, a file is attached as it is. A rejection
-// without a file gets a notice, which is signed like any result. Only a released script's post can leave that out.
+// without a file gets a notice, which is signed like any result.
 func wantsSignature(x *desk.ActRequest) bool {
 	t := x.Typed
-	bareRejection := x.Input.File == nil && desk.TypedOutcome(t) == dossier.Rejected
-	if fromPage(x) { // its title and text are filled in beforehand
-		pin := site.Typed(t, site.PINControl)
-		return bareRejection || wantsPreview(x) || pin != "" || entered(x).role != "" && site.Typed(t, "number") != ""
+	if wantsPreview(x) || x.Input.File == nil && desk.TypedOutcome(t) == dossier.Rejected {
+		return true
 	}
-
-	hasNoPIN := entered(x).place != signing.AtNode
-	typed := strings.TrimSpace(t.Get("title") + t.Get("number") + t.Get("content") + t.Get(site.PINControl))
-	return bareRejection && hasNoPIN || wantsPreview(x) || typed != ""
+	if fromPage(x) { // its title and text are filled in beforehand
+		return site.Typed(t, site.PINControl) != "" || entered(x).role != "" && site.Typed(t, "number") != ""
+	}
+	return strings.TrimSpace(t.Get("title")+t.Get("number")+t.Get("content")+t.Get(site.PINControl)) != ""
 }
 
 func wantsPreview(x *desk.ActRequest) bool { return x.R.URL.Query().Has("preview") }
@@ -89,11 +86,8 @@ func (h *resultActs) headsPost() string {
 // resultFields ask for a result that comes as a file.
 func (h *resultActs) resultFields(x *desk.ActRequest) []ui.Field {
 	h.noteKey(x)
-	if fromPage(x) || wantsSignature(x) {
+	if fromPage(x) || wantsSignature(x) && !wantsNotice(x) {
 		return signFields(x, x.Typed)
-	}
-	if fields := h.entries.entryResultFields(x); fields != nil {
-		return fields
 	}
 	role, err := h.results.Issuer.Role(x.R.Context(), x.Actor)
 	if err == nil {
@@ -183,7 +177,10 @@ func (h *resultActs) withResult(do func(context.Context, *desk.ActRequest, strin
 			return err
 		}
 		if wantsNotice(x) {
-			return awaitKey(x, h.rejectWithNotice(ctx, x, token))
+			err := h.rejectWithNotice(ctx, x, token)
+			if wantsPreview(x) || !errors.Is(err, proposal.ErrNoDecision) { // else another body has rejected it
+				return awaitKey(x, err)
+			}
 		}
 		if !wantsPreview(x) {
 			return awaitKey(x, do(ctx, x, token))
@@ -216,9 +213,6 @@ func awaitKey(x *desk.ActRequest, err error) error {
 }
 
 func (h *resultActs) decideResult(ctx context.Context, x *desk.ActRequest, token string) error {
-	if g := entered(x).given; x.Input.Outcome == dossier.Rejected && g.Draft == nil && g.File == nil {
-		x.Input.Done = "rejected_unsigned"
-	}
 	return h.results.Decide(ctx, x.Actor, x.Dossier.Chain, x.Input.Outcome, x.Input.Reason,
 		entered(x).given, token)
 }
@@ -277,11 +271,11 @@ func readGiven(x *desk.ActRequest) []ui.Problem {
 // resultFault words why a result was not given. A fault of its number stands beside the number that was typed.
 func resultFault(x *desk.ActRequest, err error) []ui.Problem {
 	rule, ok := errors.AsType[*dossier.Rule](err)
-	if fromTemplate(x) && !ok {
+	if (fromTemplate(x) || wantsNotice(x)) && !ok {
 		return templateFault(x, err)
 	}
 	if ok && desk.RuleControls[rule.Code] == "number" && entered(x).given.Number != "" && !fromPage(x) {
 		return []ui.Problem{{Field: printedControl, Text: x.In(rule.Message)}}
 	}
-	return append(signingFault(x, err), noticeFault(x, err)...)
+	return signingFault(x, err)
 }

@@ -47,7 +47,7 @@ func TestWhoSignsIsAPersonWhoMay(t *testing.T) {
 	w.refuses(w.signedBy(w.chair, paper), certify.RuleSigner, "takes part")
 }
 
-func TestASignerConfirmsOnlyTheirOwnPile(t *testing.T) {
+func TestWhoeverHoldsAPaperConfirmsIt(t *testing.T) {
 	w, ctx := newWard(t).open(certbook.Copies, 0), t.Context()
 	deputy := w.staff("minh", directory.Signatory)
 	var refs []certbook.Ref
@@ -56,13 +56,23 @@ func TestASignerConfirmsOnlyTheirOwnPile(t *testing.T) {
 	}
 	must(t, w.books().Reassign(ctx, w.clerk, refs[0], deputy.ID),
 		w.books().Strike(ctx, w.chair, refs[1], "bản chính tẩy xóa"))
-	for _, c := range []struct {
-		who  directory.Account
-		want int
-	}{{w.clerk, 0}, {w.chair, 1}, {w.chair, 0}, {deputy, 1}} {
-		waited := len(officetest.MustOf(w.books().Pile(c.who)))
-		if n := officetest.MustOf(w.books().Confirm(ctx, c.who, refs)); n != c.want || waited != c.want {
-			t.Errorf("%s confirms %d of %d, want %d", c.who.Login, n, waited, c.want)
+	if n := officetest.MustOf(w.books().Confirm(ctx, w.staff("tin", directory.Admin), refs)); n != 0 {
+		t.Errorf("an admin confirms %d, want 0", n)
+	}
+	if n := officetest.MustOf(w.books().Confirm(ctx, deputy, refs[:1])); n != 1 {
+		t.Errorf("its signer confirms %d, want 1", n)
+	}
+	for _, want := range []int{1, 0} {
+		waited := len(officetest.MustOf(w.books().Pile(w.clerk)))
+		if n := officetest.MustOf(w.books().Confirm(ctx, w.clerk, refs)); n != want || waited != want {
+			t.Errorf("the clerk confirms %d of %d, want %d", n, waited, want)
+		}
+	}
+
+	for i, want := range map[int][2]string{0: {deputy.Name, ""}, 2: {w.chair.Name, w.clerk.Name}} {
+		e := officetest.MustOf(w.books().Entry(ctx, w.chair, refs[i]))
+		if got := [2]string{e.Signer.Name, e.ConfirmedBy}; got != want {
+			t.Errorf("entry %d is signed and confirmed by %q, want %q", i, got, want)
 		}
 	}
 	w.refuses(w.books().Reassign(ctx, w.clerk, refs[2], deputy.ID), certify.RuleSigner, "just been signed")
