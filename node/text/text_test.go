@@ -93,7 +93,7 @@ func TestKeys(t *testing.T) {
 	made = append(made, "national.state.", "national.cause.", "national.field.", "national.kind.")
 	made = append(made, "counter.for.", "counter.channel.", "counter.ground.", "counter.count.", "counter.return.",
 		"counter.outcome.", "local.unit.", "local.fee.")
-	made = append(made, "proposal.stage.", "docx.", "template.field.")
+	made = append(made, "proposal.stage.", "done.", "docx.", "template.field.")
 	made = append(made, "draft_field.how.", "draft_field.fault.")
 	made = append(made, "colleague.column.", "colleague.does.")
 	made = append(made, "reform.act.", "reform.does.", "reform.count.", "reform.gap.", "reform.stage.", "reform.fault.")

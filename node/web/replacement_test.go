@@ -111,7 +111,8 @@ func TestAnOutdatedResultIsReplacedFromItsTemplateAndCollected(t *testing.T) {
 	f.hasWarnings(1)
 	f.xa.get(returnPath).omits(replacementWaits)
 
-	f.huyen.get("/vi/desk").sees(compareTask).get("/vi/desk/list?view=todo").sees(compareTask+": ", "H32.22327-261125-0001")
+	f.huyen.get("/vi/desk").sees(compareTask)
+	f.huyen.get("/vi/desk/list?view=todo").sees(compareTask+": ", "H32.22327-261125-0001")
 	f.huyen.link(f.part).link("/correct?result=").fill("/correct", "pin", trial.PIN).says("Nhập lý do")
 	f.huyen.fill("/correct", "reason", "Sai tên", "pin", trial.PIN).sees("Đã cấp bản thay thế", "02-QĐ")
 	f.huyen.resultSays(f.part, "Nguyễn Văn Hài", "10.800.000", "Thôn Đông",

@@ -9,7 +9,8 @@ import (
 )
 
 // Submit serves a small form, which gets nil until it is posted. Do carries out a post, and returns the faults of what
-// was typed; a rule that it returns as its error is shown at a field. Back is where the form leads, below the language.
+// was typed; a rule that it returns as its error is shown at a field. Back is where the form leads, below the
+// language.
 func Submit(
 	c *Request, back, field string, form func(url.Values) ui.Ask, do func(url.Values) ([]ui.Problem, error),
 ) (err error) {

@@ -117,7 +117,7 @@ func IsNote(fileName string) bool { return fileName == text.VI.T("entry.note_fil
 // note says where the original is. It bears no number, which may be corrected later.
 func note(code, register string) (*blob.Upload, error) {
 	file, err := printout.PDF(printout.Sheet{
-		Title: text.VI.T("entry.note_title"), QR: code, Caption: code,
+		Title: text.VI.T("entry.note_title"), QR: code,
 		Blocks: []printout.Block{{Text: text.VI.T("entry.note_text", code, register)}},
 	}, printout.A4)
 	return &blob.Upload{Name: text.VI.T("entry.note_file"), Body: bytes.NewReader(file)}, err

@@ -78,7 +78,9 @@ func piled(l text.Lang, e certbook.Entry, url string, now time.Time) result.Hand
 }
 
 // Confirm confirms the papers among some references, and signs the electronic copies.
-func (p *pages) Confirm(c *site.Request, a directory.Account, names []string, in url.Values) (int, []ui.Problem, error) {
+func (p *pages) Confirm(
+	c *site.Request, a directory.Account, names []string, in url.Values,
+) (int, []ui.Problem, error) {
 	var refs []certbook.Ref
 	for _, name := range names {
 		if ref, ok := certbook.ParseRef(name); ok {

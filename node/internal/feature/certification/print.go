@@ -118,11 +118,7 @@ func (p *pages) printFormulas(c *site.Request, a directory.Account) error {
 	if faults = append(faults, printFaults(c.Lang, err)...); len(faults) > 0 {
 		return showChoices(c, entries, settings.Layouts, faults)
 	}
-	pdf, err := document.PDF()
-	if err != nil {
-		return err
-	}
-	return site.SendPDF(c, entries[0].Ref.String()+".pdf", pdf)
+	return site.SendPrinted(c, first.Ref.String(), document.PDF)
 }
 
 func nothingToPrint(c *site.Request) error {

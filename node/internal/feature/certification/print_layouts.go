@@ -71,13 +71,10 @@ func namedIn(c *site.Request) url.Values {
 
 func showChoices(c *site.Request, entries []certbook.Entry, usual certify.Layouts, faults []ui.Problem) error {
 	out := printChoices(c.Lang, entries, usual, c.R.URL.Query())
-	out.Form, out.Text = ui.Form{Once: site.NewOnce(), Problems: faults}, entries[0].Names()
+	out.Text = entries[0].Names()
 	out.Action = c.Base() + choosePath + "?" + namedIn(c).Encode()
 	out.Back = withOffice(entryURL(c, entries[0].Ref), entries[0].From)
-	for i, f := range out.Fields {
-		out.Fields[i].Error = out.Fault(f.Name)
-	}
-	return c.Show(out)
+	return c.AskForm(out, faults)
 }
 
 // chooseLayout asks how a single print is laid out, and leads to it.

@@ -66,8 +66,8 @@ func (h *mailPages) attention(c *site.Request, a directory.Account) (out []ui.Co
 	}
 
 	leaving, err := h.mailroom.ToSend(a)
-	out = append(out, ui.Count{Label: c.Lang.T("arrival.to_send"), URL: c.Base() + arrivalPath + "#send", N: len(leaving)})
-	return out, errors.Join(errShelf, err)
+	count := ui.Count{Label: c.Lang.T("arrival.to_send"), URL: c.Base() + arrivalPath + "#send", N: len(leaving)}
+	return append(out, count), errors.Join(errShelf, err)
 }
 
 func (h *mailPages) awaitedOnShelf(a directory.Account) ([]delivery.Item, error) {

@@ -14,6 +14,7 @@ import (
 	"motcua/node/dossier"
 	"motcua/node/form"
 	"motcua/node/internal/base/cache"
+	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/casework/handsign"
 	"motcua/node/internal/casework/party"
 	"motcua/node/internal/certification/certify"
@@ -119,8 +120,9 @@ func (h *Pen) counts(c *site.Request, a directory.Account) ([]ui.Count, error) {
 	today := c.Date().Time().UnixMilli()
 	old := slices.ContainsFunc(rows, func(r store.Row) bool { return r.Updated < today }) ||
 		len(entries) > 0 && entries[0].At < today
-	count := ui.Count{Label: c.Lang.T("by_hand.pile"), URL: c.Base() + ByHandPath, N: len(rows) + len(entries), Alarm: old}
-	return []ui.Count{count}, errors.Join(errRows, err)
+	return []ui.Count{
+		{Label: c.Lang.T("by_hand.pile"), URL: c.Base() + ByHandPath, N: len(rows) + len(entries), Alarm: old},
+	}, errors.Join(errRows, err)
 }
 
 func scanURL(c *site.Request, chain digest.Digest, ref string) string {
@@ -294,8 +296,7 @@ func (h *Pen) confirm(c *site.Request, a directory.Account) error {
 	refs := in["entry"]
 	if in.Has("all") {
 		refs = slices.Concat(refs, shownRefs(in.Get("shown")))
-		slices.Sort(refs)
-		refs = slices.Compact(refs)
+		refs = slices.Compact(sorting.Sorted(refs))
 	}
 	if len(refs) == 0 {
 		return h.showFault(c, a, form.Wrong("", "by_hand.need_tick"))

@@ -41,5 +41,7 @@ func sampleHandPile(s *sampler.Sampler) {
 		Ref: "A", URL: "/x", Scan: "/x", Number: "H32.22651-270111-0003", Persons: "Trần Văn Già", Print: "/x",
 		Paper: "Quyết định 12-QĐ-UBND", Signer: "Phạm Minh", Time: s.Lang.Moment(s.Now, s.Now),
 	}
-	s.AddDesk("by-hand", HandPile{Papers: []HandPiled{line}, All: ui.HandSigning{Once: "sample", Unprinted: []string{"A"}}})
+	s.AddDesk("by-hand", HandPile{
+		Papers: []HandPiled{line}, All: ui.HandSigning{Once: "sample", Unprinted: []string{"A"}},
+	})
 }
