@@ -15,7 +15,7 @@ const (
 	onTimeDays = 15
 )
 
-// Days is the term after a death or birth within which a filing earns the relief. It is 0 for a relief that needs proof.
+// Days is the term after a death or birth within which a filing earns the relief, 0 for one that needs proof.
 func (r Relief) Days() int {
 	if r.ID == onTime {
 		return onTimeDays

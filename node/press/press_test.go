@@ -65,7 +65,7 @@ func visit() counter.Visit {
 		Procedure: "1.010803",
 		Applicant: dossier.Applicant{
 			Name: "Nguyễn Văn Hải", Identity: "056085001234", Phone: "0905123456",
-			Address: "12 Trần Phú, phường Vĩnh Hòa, tỉnh Khánh Hòa",
+			Address: "12 Trần Phú, phường Nha Trang, tỉnh Khánh Hòa",
 		},
 		Intake: dossier.Intake{Channel: dossier.InPerson},
 	}

@@ -33,7 +33,8 @@ func About(s dossier.Submission) Matter {
 	}
 
 	answers := answersOf(s)
-	m := Matter{s.Applicant.Name, persons[:min(len(persons), maxPersons)], answers.Get(meaning.Business), plotsIn(answers)}
+	persons = persons[:min(len(persons), maxPersons)]
+	m := Matter{s.Applicant.Name, persons, answers.Get(meaning.Business), plotsIn(answers)}
 	if m.Plots != nil {
 		m.Object = m.Plots[0].Brief()
 	}

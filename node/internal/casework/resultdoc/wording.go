@@ -54,7 +54,7 @@ func (f Facts) sexOf(name string, values map[string]string) string {
 }
 
 // A commune stands before its province. A street may be named "Xã Đàn".
-var communeInside = lazy.Regexp(`, (Xã|Phường|Đặc khu) [^,\n]+, (?i:tỉnh|thành phố) `)
+var communeInside = lazy.Regexp(`(?:,|tại) (Xã|Phường|Đặc khu) [^,\n]+, (?i:tỉnh|thành phố) `)
 
 // InAddresses writes the kind of a commune in small letters inside the addresses of a text.
 func InAddresses(s string) string {

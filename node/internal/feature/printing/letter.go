@@ -32,7 +32,7 @@ type letterPages struct {
 	press *press.Press
 }
 
-// printLink offers a sheet on A4, and a slip for the counter's printer also on a roll. N is 0 for the last of its kind.
+// printLink offers a sheet on A4, and a slip or receipt also on a roll. N is 0 for the last of its kind.
 func printLink(label, address string, k letter.Kind, n int) ui.Print {
 	out := ui.Print{Label: label, A4: address, Roll: address + "?paper=80"}
 	if n > 0 {
