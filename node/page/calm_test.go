@@ -34,11 +34,11 @@ func linksIn(n *html.Node) (links int) {
 	return links
 }
 
-// add counts an element and all that it holds, except for closed menus.
+// add counts an element and all that it holds, except for closed menus and the verdict on each signed file.
 func (c *clutter) add(n *html.Node) {
 	isButton := n.Type == html.ElementNode && n.Data == "button" || hasAnyClass(n, "button")
 	switch {
-	case hasAnyClass(n, "pop", "bar-top"):
+	case hasAnyClass(n, "pop", "bar-top", "signature"):
 		return
 	case hasAnyClass(n, "rail"):
 		c.entries += linksIn(n)

@@ -363,7 +363,6 @@ func (h *scanPages) showStrike(c *site.Request, a directory.Account, reason stri
 	if i < 0 || desk.ActURL(c, v, act.Struck) == "" {
 		return site.ErrNotFound
 	}
-	c.Viewer = viewerURL(c, v.Chain, v.Papers[i].Blob)
 	form := desk.NewDo(c, v, c.R.URL.EscapedPath(), faults, strikeReason(c, reason))
 	form.Heading, form.Text = c.Lang.T("act.strike"), c.Lang.T("scan.strike", v.Papers[i].Name)
 	form.Button, form.Danger, form.Stays = c.Lang.T("act.strike_do"), true, true

@@ -34,9 +34,9 @@ type viewerPages struct {
 	slots        *Slots
 }
 
-// viewPapers gives the dossier's page its viewer, if there is anything to look at and no file is chosen yet.
+// viewPapers gives the dossier's page its viewer, if there is anything to look at.
 func viewPapers(c *site.Request, v view.Dossier) {
-	if c.Viewer == "" && len(viewable(v)) > 0 {
+	if len(viewable(v)) > 0 {
 		c.Viewer = c.Base() + "/desk/view/" + v.Chain.String()
 	}
 }
