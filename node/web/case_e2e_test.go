@@ -86,8 +86,8 @@ func (w *cutOff) jobsTakeThreeClicks(at string) {
 	k := dossier().opens("#form [href$='/rectify']")
 	k.eval("document.activeElement.select()")
 	k.press("Nguyễn Thị Hường").points("#f-reason").types("Theo thẻ căn cước\n")
-	if name := k.eval(`document.querySelector("h1").innerText`); name != "Nguyễn Thị Hường" {
-		t.Errorf("the dossier is that of %s", name)
+	if name := k.eval(`document.querySelector("#form dd").innerText`); name != "Nguyễn Thị Hường" {
+		t.Errorf("the applicant is %s", name)
 	}
 
 	dossier().opens(".case-foot [href$='/consult']").press("Xin ý kiến về họ tên\tS\t").types("02/12/2026\n")
