@@ -9,7 +9,6 @@ import (
 	"testing"
 
 	"motcua/directory"
-	"motcua/node/internal/feature/result"
 )
 
 const returnPath = "/vi/desk/return"
@@ -19,7 +18,10 @@ func cardOf(person int) string { return strings.Replace(haiCard, haiNumber, numb
 // decides gives a dossier of a register its result.
 func (b *browser) decides(at, number string, file []byte) {
 	b.t.Helper()
-	b.records(at, file, number, "25/11/2026").get(at + "/review").fill(result.SigningPath).sees("Đã chấp thuận 1")
+	if b.issues(at, file, number); strings.Contains(b.body, "Có nhầm tệp không?") { // it names nobody
+		b.attach(b.form("/register"), "khai sinh.pdf", file, "issued", "yes")
+	}
+	b.sees("Đã ghi số từ hệ thống")
 }
 
 // looksFor scans or types into the page that returns results.

@@ -10,6 +10,8 @@ import (
 	"motcua/node/blob"
 	"motcua/node/dossier"
 	"motcua/node/internal/casework/rectify"
+	"motcua/node/internal/casework/warned"
+	"motcua/node/internal/casework/warning"
 	"motcua/node/office"
 	"motcua/node/office/officetest"
 	"motcua/node/proposal"
@@ -47,15 +49,16 @@ func TestARejectedBirthIsNotOwedToTheRegister(t *testing.T) {
 	c.reads("TB", "01! 02")
 }
 
-// A doubt keeps a proposal out of "choose all" in the signatory's queue.
+// A warning keeps a proposal out of "choose all" in the signatory's queue.
 func TestAnEntryFromBeforeACorrectionIsDoubted(t *testing.T) {
 	c, ctx := newCommune(t), t.Context()
 	chain := c.received(khanhhoa.TwoTiers, birth, "")
 	doubted := func(want bool) {
 		t.Helper()
 		must(t, c.Proposals.Drafts.ProposeEntry(ctx, c.specialist, chain, ""))
-		if all := c.item(chain).Proposal.Doubts; slices.Contains(all, proposal.OldEntry) != want {
-			t.Errorf("doubts: %v", all)
+		all := warned.Of(ctx, &c.Ledger, c.head, chain)
+		if slices.ContainsFunc(all, func(w warning.Warning) bool { return w.Kind == "entry_changed" }) != want {
+			t.Errorf("warnings: %v", all)
 		}
 	}
 	must(t, c.enter(chain))
