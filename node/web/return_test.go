@@ -125,7 +125,8 @@ func TestTheBrideCollectsWhatTheGroomHasFiled(t *testing.T) {
 		return at
 	}
 	first, second := marries(1, 2, "1"), marries(3, 4, "2")
-	b.get(returnPath).sees("Lê Thị Sen và Nguyễn Văn Hải").looksFor("0001").sees("Lê Thị Sen · Bên nữ").holds("collector", "")
+	b.get(returnPath).sees("Lê Thị Sen và Nguyễn Văn Hải")
+	b.looksFor("0001").sees("Lê Thị Sen · Bên nữ").holds("collector", "")
 	b.enter("collector", numberOf(4)).says("không phải của chủ hồ sơ")
 
 	b.looksFor(cardOf(2)).holds("collector", numberOf(2)).enter().sees("Đã ghi nhận trả kết quả", "-0001")
