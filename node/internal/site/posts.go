@@ -164,9 +164,9 @@ func loadPost(t *store.Tx, key string) (p sentPost, found bool, err error) {
 	return p, found, err
 }
 
-// keepAnswer keeps a post's answer before it is sent, and uses up the token if the handler has taken it. A crash before
-// that commit leaves an action whose repeat has no second effect, but is not compared here. Fees and the counter's
-// dossiers are safe even then: their libraries refuse a reused token to every caller.
+// keepAnswer keeps a post's answer before it is sent, and uses up the token if the handler has taken it. A crash
+// before that commit leaves an action whose repeat has no second effect, but is not compared here. Fees and the
+// counter's dossiers are safe even then: their libraries refuse a reused token to every caller.
 func (c *Request) keepAnswer(next string) error {
 	isKept := c.post.acts || c.post.sender != ""
 	if !isKept || c.post.ignored || c.post.repeats || c.post.key == "" {

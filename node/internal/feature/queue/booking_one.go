@@ -130,8 +130,9 @@ func (c *booker) cancel(b *booking.Booking) error {
 	own := c.path + "/" + b.Code
 	var faults []ui.Problem
 	if v != nil {
-		told := c.Site == ui.Desk && v.Get("told") == "yes"
-		_, err := c.change(c.R.Context(), booking.Change{Code: b.Code, From: postedTime(v, "from"), Cancel: true, Told: told})
+		change := booking.Change{Code: b.Code, From: postedTime(v, "from"), Cancel: true}
+		change.Told = c.Site == ui.Desk && v.Get("told") == "yes"
+		_, err := c.change(c.R.Context(), change)
 		if err == nil {
 			return c.Redirect(own)
 		}

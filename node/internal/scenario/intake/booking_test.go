@@ -168,12 +168,12 @@ func TestBookingsAfterAClosingAreCountedAndAllExpire(t *testing.T) {
 	ctx, officer := t.Context(), p.Officer(xa)
 	officetest.MustOf(own.BookAtDesk(ctx, officer, wishFor(1, 1)))
 	officetest.MustOf(own.BookAtDesk(ctx, officer, wishFor(2, 7*24)))
-	if n := officetest.MustOf(own.Clashes()); n != 0 {
+	if n := officetest.MustOf(own.Calls()); n != 0 {
 		t.Errorf("clashes = %d, want 0", n)
 	}
 
 	p.CloseOffices(map[directory.OfficeCode]directory.OfficeCode{xa: officetest.Successor})
-	if n := officetest.MustOf(own.Clashes()); n != 1 {
+	if n := officetest.MustOf(own.Calls()); n != 1 {
 		t.Errorf("clashes after the closing = %d, want 1", n)
 	}
 
