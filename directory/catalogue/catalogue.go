@@ -30,6 +30,7 @@ type Entry struct {
 	directory.Procedure
 	// Check are the marks of what a person must still look at. Append only: see the Mark constants.
 	Check []Mark `json:"check,omitempty"`
+	Details
 	// Retention is the id of the procedure's class in the annex "retention". An export shows it; no file changes it.
 	Retention string `json:"retention,omitempty"`
 	// Raw are the texts that could not be read, by the path of their field.
@@ -39,6 +40,31 @@ type Entry struct {
 	// Place is where the record stands; Places where its parts do, by path ("requirements[2]").
 	Place  Place            `json:"-"`
 	Places map[string]Place `json:"-"`
+}
+
+// Details are what reading a record has found besides the procedure.
+type Details struct {
+	// Doubts say on which row each mark is, and why. One counts only while its mark is in [Entry.Check].
+	Doubts []Doubt `json:"doubts,omitempty"`
+	// Cases are published in the configuration table "cases".
+	Cases []Case `json:"cases,omitempty"`
+	// Files are the names of the prescribed Word files, by the id of their document.
+	Files map[string][]string `json:"files,omitempty"`
+}
+
+// Doubt is the reason for a mark.
+type Doubt struct {
+	Mark Mark `json:"mark"`
+	// Row is the id of a document, or the Vietnamese name of a fee or a case. It is empty for the part as a whole.
+	Row string         `json:"row,omitempty"`
+	Why directory.Text `json:"why"`
+}
+
+// Case is a situation with a time limit or documents of its own.
+type Case struct {
+	Name      string          `json:"name"`
+	Limit     directory.Limit `json:"limit,omitzero"`      // zero for that of the procedure
+	Documents []string        `json:"documents,omitempty"` // ids of the optional documents that it needs
 }
 
 // Mark names something of an entry that was filled in or chosen, and that a person must look at.
