@@ -46,8 +46,12 @@ type Entry struct {
 type Details struct {
 	// Doubts say on which row each mark is, and why. One counts only while its mark is in [Entry.Check].
 	Doubts []Doubt `json:"doubts,omitempty"`
-	// Cases are published in the configuration table "cases".
-	Cases []Case `json:"cases,omitempty"`
+	// Cases and Longer are published in the configuration table "cases". If Cases is nil, that table stays as it is.
+	Cases []Case `json:"cases,omitzero"`
+	// Longer is how many days remote communes add to the time limit.
+	Longer uint8 `json:"longer,omitempty"`
+	// Wording is what the record says, by row: "office", "limit", "fees", or "requirements/" and a document's id.
+	Wording map[string]string `json:"wording,omitempty"`
 	// Files are the names of the prescribed Word files, by the id of their document.
 	Files map[string][]string `json:"files,omitempty"`
 }
