@@ -1,6 +1,7 @@
 package catalogue
 
 import (
+	"cmp"
 	"regexp"
 	"slices"
 	"strconv"
@@ -64,6 +65,12 @@ func (r *bookReader) procedure(x row) {
 	if f := r.long[key+"/form"]; f != "" {
 		e.Form = completeForm([]byte(f))
 		delete(r.long, key+"/form")
+	}
+	if details := r.long[key+"/details"]; details != "" {
+		if err := DecodeStrictly([]byte(details), &e.Details); err != nil {
+			e.find(Invalid, "details", err.Error())
+		}
+		delete(r.long, key+"/details")
 	}
 	r.entry(e, key)
 	r.more(key, x)
@@ -200,7 +207,6 @@ func (e *Entry) office(level, office string, m *Map) {
 	e.Office = p.office
 	if p.unit != "" {
 		e.find(UnitOfOffice, "office", excerpt(p.unit), string(e.Office))
-		e.mark(MarkOffice)
 	}
 }
 
@@ -211,15 +217,10 @@ func (e *Entry) limitCell(s, unit string) {
 		e.tellLimit(r)
 		return
 	}
-	if r.fault == LimitNoUnit {
-		if n, err := strconv.ParseUint(s, 10, 16); err == nil {
-			e.Limit.Amount = uint16(n)
-		}
+	if s != "" {
+		s = strings.TrimSpace(s + " " + unit)
 	}
-	if r.fault != NoLimit || s != "" {
-		e.keep("limit", strings.TrimSpace(s+" "+unit))
-	}
-	e.find(r.fault, "limit", filled(r.fault, excerpt(r.text))...)
+	e.refuseLimit(r, s)
 }
 
 // filled gives a fault the argument that it tells, where it tells one.
@@ -231,10 +232,7 @@ func filled(f Fault, arg string) []string {
 }
 
 func (e *Entry) marksCell(s string) {
-	for _, part := range strings.FieldsFunc(s, func(r rune) bool { return r == '\n' || r == ';' }) {
-		if part = strings.TrimSpace(part); part == "" {
-			continue
-		}
+	for _, part := range splitLines(s) {
 		m, ok := ParseMark(part)
 		if !ok {
 			e.find(UnknownMark, "check", part)
@@ -350,10 +348,7 @@ func (r *bookReader) fee(e *Entry, key string, x row) {
 	f.ByRule, _ = YesNo(x.get("by_rule"))
 	amount := x.get("amount")
 	n, inText, ok := Amount(amount)
-	currency := x.get("currency")
-	if currency == "" {
-		currency = inText
-	}
+	currency := cmp.Or(x.get("currency"), inText)
 	switch {
 	case amount == "" || none(amount) == "":
 	case !ok:
@@ -367,7 +362,6 @@ func (r *bookReader) fee(e *Entry, key string, x row) {
 		f.ByRule = true
 		f.Note.VI = strings.TrimSpace(amount + " " + currency + " " + f.Note.VI)
 		e.find(FeeForeign, at+".currency", amount+" "+currency)
-		e.mark(MarkFee)
 	default:
 		f.Amount = n
 	}
@@ -387,11 +381,10 @@ func (r *bookReader) finish(i int) {
 				e.Places = map[string]Place{}
 			}
 			e.Places[path("requirements", i)] = e.Place
-			e.mark(MarkRequirements)
 		}
 	}
 	if text := strings.TrimSpace(strings.Join(r.fees[key], "\n")); text != "" {
-		e.feesCell(parseFees(text))
+		e.addFees(parseFees(text))
 	}
 	e.tidy(false)
 	if inOneCell {
@@ -412,31 +405,6 @@ func (r *bookReader) keepUnsaid(e *Entry, key string) {
 	}
 	if len(e.Fees) == 0 && len(r.fees[key]) == 0 {
 		e.Fees = slices.Clone(old.Fees)
-	}
-}
-
-// feesCell adds what the sheet of procedures says of fees to what the sheet of fees does: a fee of an amount that
-// stands there already is the same.
-func (e *Entry) feesCell(f feeReading) {
-	type price struct {
-		byRule bool
-		amount uint64
-	}
-	has := map[price]bool{}
-	for _, x := range e.Fees {
-		has[price{x.ByRule, x.Amount}] = true
-	}
-	for _, x := range f.fees {
-		if p := (price{x.ByRule, x.Amount}); !has[p] {
-			e.Fees, has[p] = append(e.Fees, x), true
-		}
-	}
-	for _, x := range f.faults {
-		e.find(x.Code, "fees", x.Args...)
-		e.mark(MarkFee)
-	}
-	if f.raw != "" {
-		e.keep("fees", f.raw)
 	}
 }
 

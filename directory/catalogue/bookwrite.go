@@ -1,6 +1,7 @@
 package catalogue
 
 import (
+	"encoding/json"
 	"slices"
 	"strconv"
 	"strings"
@@ -136,8 +137,12 @@ func (w *bookWriter) entry(e *Entry) {
 		"faults": strings.Join(faults, "\n"), "raw": e.Raw[""],
 	})
 	w.parts()
-	if len(e.Form) > 0 && !(slices.Contains(e.Check, MarkForm) && sameForm(e.Form, formFor(e.Fees))) {
+	isDefault := w.m.inForce[e.Code].Form == nil && sameForm(e.Form, formFor(e.Fees))
+	if !isDefault {
 		w.long("form", string(e.Form))
+	}
+	if details, _ := json.Marshal(e.Details); string(details) != "{}" { // it holds only texts and numbers
+		w.long("details", string(details))
 	}
 }
 

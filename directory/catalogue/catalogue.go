@@ -59,15 +59,15 @@ type Details struct {
 // Doubt is the reason for a mark.
 type Doubt struct {
 	Mark Mark `json:"mark"`
-	// Row is the id of a document, or the Vietnamese name of a fee or a case. It is empty for the part as a whole.
+	// Row is the id of a document, or the Vietnamese name of a fee. It is empty for the part as a whole.
 	Row string         `json:"row,omitempty"`
 	Why directory.Text `json:"why"`
 }
 
-// Case is a situation with a time limit or documents of its own.
+// Case is a situation with a time limit of its own, or else with documents. A dossier is in one of each kind.
 type Case struct {
 	Name      string          `json:"name"`
-	Limit     directory.Limit `json:"limit,omitzero"`      // zero for that of the procedure
+	Limit     directory.Limit `json:"limit,omitzero"`
 	Documents []string        `json:"documents,omitempty"` // ids of the optional documents that it needs
 }
 

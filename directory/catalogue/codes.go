@@ -2,6 +2,8 @@ package catalogue
 
 import (
 	"fmt"
+	"maps"
+	"slices"
 
 	"motcua/directory/fold"
 )
@@ -147,6 +149,9 @@ const (
 	otherLevel    Fault = "other-level"
 	otherProvince Fault = "other-province"
 	remarkMoved   Fault = "remark-moved"
+	conditionOpen Fault = "condition-open"
+	longerUnclear Fault = "longer-unclear"
+	feeNotDong    Fault = "fee-not-dong"
 )
 
 type faultWords struct {
@@ -302,8 +307,8 @@ var faults = map[Fault]faultWords{
 		"this row repeats %s, and counts once; if both are meant, make them differ",
 	},
 	FeeSeveral: {
-		Warning, "ô phí ghi nhiều mức thu: %q; mỗi mức là một khoản, hoặc ghi là theo quy định",
-		"the cell names several amounts: %q; each is a fee of its own, or the text is kept as a rule",
+		Warning, "có nhiều mức thu: %q; hãy ghi rõ mỗi mức áp dụng khi nào",
+		"several amounts are named: %q; say when each is charged",
 	},
 	DateOrder: {Warning, "không rõ %q ghi ngày hay tháng trước, vì bảng này có %q; hãy ghi mọi ngày theo ngày/tháng/năm",
 		"%q may have the month first, as %q on this sheet has; write all dates as day/month/year"},
@@ -403,8 +408,8 @@ var faults = map[Fault]faultWords{
 		"the cells of a web page ran together and were divided; compare the legal basis and the result"},
 	limitGuessed: {Warning, "không ghi rõ thời hạn; tạm lấy %s%.0s theo phần khác của bản ghi hoặc bản đang công bố",
 		"no clear time limit; %.0s%s is taken from the rest of the record or from the published version"},
-	limitByCase: {Warning, "bản ghi còn nêu thời hạn khác (%s); nếu tùy trường hợp, hãy ghi vào phụ lục cases",
-		"the record names other time limits too (%s); enter those of cases in the configuration table “cases”"},
+	limitByCase: {Warning, "bản ghi còn nêu thời hạn khác (%s); thời hạn nào đúng?",
+		"the record names other time limits too (%s); which one holds?"},
 	officeGuessed: {Warning, "bản ghi không nêu rõ cơ quan nào của tỉnh giải quyết; tạm ghi %s",
 		"the record leaves open which of the province's offices is in charge; %s is assumed"},
 	otherLevel: {Warning, "bản ghi nêu cấp thực hiện %q; bản nháp chỉ ghi một nơi giải quyết",
@@ -413,6 +418,12 @@ var faults = map[Fault]faultWords{
 		"%q may belong to another province; check that the procedure applies here"},
 	remarkMoved: {Warning, "%q là lời lưu ý, không phải giấy tờ; đã chuyển vào yêu cầu, điều kiện",
 		"%q is a remark and no document; it was moved to the conditions"},
+	conditionOpen: {Warning, "dòng này có thể gồm nhiều giấy tờ, hoặc điều kiện chỉ đúng cho một phần; ai phải nộp?",
+		"the row may hold several documents, or its condition may be for a part of it; who must bring it?"},
+	longerUnclear: {Warning, "thời gian tăng thêm cho xã miền núi, hải đảo không đọc được thành một số ngày; hãy xem phụ lục cases",
+		"the days that remote communes add cannot be read as one number; check the configuration table “cases”"},
+	feeNotDong: {Warning, "mức thu dưới 1.000 có thể là tỷ lệ hoặc ngoại tệ; tạm ghi thu theo quy định",
+		"an amount under 1,000 may be a rate or a foreign price; noted as set by rule"},
 	BadAnnex:  {Error, "phụ lục không hợp lệ: %s", "the configuration table is not valid: %s"},
 	BadTariff: {Error, "%s%.0s", "%.0s%s"}, // the reason in both languages
 	LongDivided: {Warning, "tên dài được chia: phần sau nằm ở ghi chú",
@@ -420,13 +431,7 @@ var faults = map[Fault]faultWords{
 }
 
 // Faults are all codes, for whoever documents or tests them.
-func Faults() []Fault {
-	var out []Fault
-	for f := range faults {
-		out = append(out, f)
-	}
-	return out
-}
+func Faults() []Fault { return slices.Collect(maps.Keys(faults)) }
 
 // Severity is how much the fault weighs.
 func (f Fault) Severity() Severity { return faults[f].severity }

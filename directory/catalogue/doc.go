@@ -9,11 +9,11 @@
 // Every record becomes an [Entry], so none is lost. A record that cannot be read is kept in [Entry.Raw], with a
 // [Finding] that says why. Reading never panics.
 //
-// # Guesses are marked
+// # Doubts are marked
 //
-// A record seldom has all that a procedure needs. The package fills in defaults, such as a route or a form. It also
-// chooses among readings, such as a time limit that differs by channel. Each guess is marked in [Entry.Check] until a
-// person has checked it and removed the mark. The package invents nothing: a missing unit of time is an error.
+// A record seldom has all that a procedure needs, so the package fills in a default route and form. Where it must
+// choose among readings, such as a time limit that differs by channel, it adds a [Doubt] to that row, and marks the
+// part in [Entry.Check] until a person removes the mark. It invents nothing: a missing unit of time is an error.
 //
 // # Faults
 //
@@ -24,9 +24,12 @@
 // # Repairs on import
 //
 // A row such as "B. CẤP XÃ" applies to the rows below it, and "-nt-" repeats the cell above. In a list of documents,
-// pieces of a sentence and alternatives are joined, and headings go to the notes. A sheet with a row for each
-// document is taken as typed. The office follows from the agency, never from the ministry. A fee "by rule" is never
-// taken as free. A published procedure keeps the route, form and search words that the source does not mention.
+// pieces of a sentence and alternatives are joined, headings go to the notes, and remarks to the conditions. A
+// document with a condition is optional. Groups of documents, and limits that name a situation, become a [Case] each.
+// A sheet with a row for each document is taken as typed.
+//
+// The office follows from the agency, never from the ministry. A fee "by rule" is never taken as free. A published
+// procedure keeps the route, form and search words that the source does not mention.
 //
 // # Limits
 //

@@ -11,59 +11,42 @@ import (
 	"motcua/directory/internal/lazy"
 )
 
-// These match folded names of documents and of their groups. The first two allow for a label such as "b.1)".
+// These match the names of rows that are no documents, folded. They allow for a label such as "b.1)".
 var (
-	remarkStart = lazy.Regexp(`^(?:(?:\w|\d+|[ivx]+) )*(?:luu y|ghi chu|chu y|vi du|so luong (?:bo )?ho so)\b`)
-	caseStart   = lazy.Regexp(`^(?:(?:\w|\d+|[ivx]+) )*(?:(?:trong )?truong hop|(?:ho so )?doi voi|neu|rieng)\b`)
-	// caseWords may limit the whole document to some applicants, or only a part of it.
-	caseWords = lazy.Regexp(`\b(?:truong hop|doi voi|neu|khi|mot trong|ap dung|danh cho|khong (?:phai|bat buoc|can))\b`)
-	// commonGroup is a heading for everybody's documents, unless it has caseWords.
-	commonGroup = lazy.Regexp(`phai nop|xuat trinh|^ho so cua|^(?:(?:\w|thanh phan|ho so|giay to|chung|bao|gom|co)\b ?)*$`)
+	// remarkRow tells how a dossier is made up or handed in. An interactive form is no document either.
+	remarkRow = lazy.Regexp(`^(?:(?:\w|\d+|[ivx]+) )*(?:luu y|ghi chu|chu y|vi du|so luong (?:bo )?ho so|` +
+		`mau (?:ho tich )?dien tu tuong tac|nguoi (?:co |di )?(?:yeu cau|tiep nhan|uy quyen|dang ky)|` +
+		`truong hop (?:gui|nop) ho so|` +
+		`(?:doi voi |trong )?truong hop .* thi (?:\w+ ){0,20}(?:khong (?:phai|can) (?:nop|tai|xuat)|khong bao gom|` +
+		`phai the hien|chi (?:can|nop)|yeu cau nguoi))\b`)
+	// leadInRow announces the documents of everybody.
+	leadInRow = lazy.Regexp(`^(?:nguoi .* giay to sau)?$`)
 )
 
-// severalInRow matches where a second item or sentence begins in a document's name.
-var severalInRow = lazy.Regexp(`\pL\pL\)?[;:]\s+\S|\S{4}\.\s+[-+(\p{Lu}]|\n`)
-
-// readDocuments reads the documents to hand in. Those of one case are optional, with the case in their note. The
-// Portal's flag "required" is mostly left unset, so it counts only in a record that sets it somewhere.
+// readDocuments reads the documents to hand in. The Portal's flag "required" is mostly left unset, so it counts only in
+// a record that sets it somewhere.
 func (e *Entry) readDocuments(s source) {
 	rows := e.withoutRemarks(s.objects("documents"))
 	flagged := slices.ContainsFunc(rows, func(d source) bool { return d.is("required") })
-	grouped := len(rows) > 1 && slices.ContainsFunc(rows[1:], func(d source) bool {
-		return d.is("begins_case") || d.text("case") != rows[0].text("case")
-	})
 
 	for i, d := range rows {
 		at := path("requirements", i)
-		q := directory.Requirement{Name: directory.Text{VI: d.text("name")}}
+		q := directory.Requirement{Name: directory.Text{VI: d.text("name")}, Optional: flagged && !d.is("required")}
 		q.Originals = e.count(at+".originals", d, "originals", "original", "originalQty")
 		q.Copies = e.count(at+".copies", d, "copies", "copy", "copyQty")
-		q.Note.VI = noteOf(d)
-		if d.text("count_was_glued") == "true" {
+		if form := d.text("form"); form != "" && !phrase.IsFile(form) { // a citizen cannot open the Portal's file
+			q.Note.VI = "Mẫu: " + form
+		}
+		if d.is("count_was_glued") {
 			e.find(CountGlued, at+".name.vi", excerpt(q.Name.VI))
-			e.mark(MarkRequirements)
-		}
-		if q.Originals+q.Copies == 0 {
-			q.Optional = true
-			e.find(NoPaperAsked, at, excerpt(q.Name.VI))
-			e.mark(MarkRequirements)
-		}
-
-		name, group := fold.Fold(q.Name.VI), fold.Fold(d.text("case"))
-		ownGroup := grouped && (caseWords().MatchString(group) || !commonGroup().MatchString(group))
-		ofCase := ownGroup || caseStart().MatchString(group) || caseStart().MatchString(name)
-		voluntary := strings.HasSuffix(name, " neu co") && !strings.Contains(strings.TrimRight(q.Name.VI, ";. "), ";")
-		if flagged {
-			voluntary = !d.is("required")
-		}
-		q.Optional = q.Optional || ofCase || voluntary
-
-		unclear := caseWords().MatchString(name+" "+group) || severalInRow().MatchString(Clean(q.Name.VI))
-		if q.Optional || grouped || unclear {
-			e.mark(MarkRequirements)
 		}
 		e.Requirements = append(e.Requirements, q)
 	}
+
+	e.tidy(true)
+	papers := e.mendPapers()
+	e.identify()
+	e.sortByCase(rows, papers)
 }
 
 // withoutRemarks moves the rows that are remarks, or stand under the heading "Lưu ý", to the conditions. If there are
@@ -72,11 +55,11 @@ func (e *Entry) withoutRemarks(rows []source) (documents []source) {
 	var remarks []string
 	for _, d := range rows {
 		name := d.text("name")
-		isRemark := remarkStart().MatchString(fold.Fold(name)) && !phrase.IsHeading(name)
-		if isRemark || fold.Fold(d.text("case")) == "luu y" {
+		switch words := fold.Fold(name); {
+		case leadInRow().MatchString(words):
+		case remarkRow().MatchString(words) && !phrase.IsHeading(name), fold.Fold(d.text("case")) == "luu y":
 			remarks = append(remarks, name)
-			e.mark(MarkRequirements)
-		} else {
+		default:
 			documents = append(documents, d)
 		}
 	}
@@ -107,16 +90,4 @@ func (e *Entry) count(at string, d source, keys ...string) uint8 {
 		return uint8(n)
 	}
 	return 0
-}
-
-// noteOf says in which case a paper is asked for, and which form it has.
-func noteOf(d source) string {
-	var parts []string
-	if c := strings.TrimLeft(d.text("case"), "*- "); c != "" {
-		parts = append(parts, c)
-	}
-	if f := d.text("form"); f != "" && !phrase.IsFile(f) { // a citizen cannot open the portal's file
-		parts = append(parts, "Mẫu: "+f)
-	}
-	return strings.Join(parts, "\n")
 }

@@ -5,7 +5,6 @@ import (
 	"slices"
 	"strconv"
 	"strings"
-	"unicode/utf8"
 
 	"motcua/directory"
 	"motcua/directory/tariff"
@@ -60,7 +59,7 @@ func formFor(fees []directory.Fee) json.RawMessage {
 	return json.RawMessage(insert.Replace(string(defaultForm)))
 }
 
-// complete fills in the route and the form that a record does not have, and marks both. What a workbook of ours says
+// complete fills in the route and the form that a record does not have. What a workbook of ours says
 // (its rows have a version) a person has looked at: a form that is not in it was the default one.
 func (e *Entry) complete(old directory.Procedure) {
 	ours := e.Version > 0
@@ -69,16 +68,12 @@ func (e *Entry) complete(old directory.Procedure) {
 	}
 	if len(e.Route) == 0 {
 		e.Route = defaultRoute()
-		e.mark(MarkRoute)
 	}
 	if len(e.Form) == 0 {
 		e.Form = old.Form
 	}
 	if len(e.Form) == 0 {
 		e.Form = formFor(e.Fees)
-		if !ours {
-			e.mark(MarkForm)
-		}
 	}
 	if !ours {
 		e.Version = max(1, old.Version) // the one that it is to follow
@@ -132,36 +127,11 @@ func identify[T any](all []T, of func(*T) (id *string, name string)) {
 
 // The bounds of texts, in characters.
 const (
-	maxName      = 2000
-	maxRequired  = 1000
-	maxShort     = 500 // names of steps and fees, subjects
-	maxLong      = 20_000
-	dividedShort = 300
+	maxName     = 2000
+	maxRequired = 1000
+	maxShort    = 500 // names of steps and fees, subjects
+	maxLong     = 20_000
 )
-
-// divide cuts a long name at the end of a sentence, a clause or a word, and puts the rest before the note.
-func divide(name, note string) (string, string, bool) {
-	if utf8.RuneCountInString(name) <= maxRequired {
-		return name, note, false
-	}
-	head := string([]rune(name)[:dividedShort])
-	cut := strings.LastIndexAny(head, ".;\n")
-	if cut < len(head)/3 {
-		cut = strings.LastIndex(head, " ")
-	}
-	if cut < len(head)/3 {
-		cut = len(head) - 1
-		for !utf8.RuneStart(head[cut]) {
-			cut--
-		}
-		cut--
-	}
-	rest := strings.TrimSpace(name[cut+1:])
-	if note != "" {
-		rest += "\n" + note
-	}
-	return strings.TrimSpace(name[:cut+1]), rest, true
-}
 
 // tidy cleans every text of an entry. What was broken and could be mended is told. With markup, the tags of web pages
 // are taken out first.
@@ -173,11 +143,9 @@ func (e *Entry) tidy(markup bool) {
 		}
 		if marked {
 			e.find(Markup, t.path)
-			e.mark(MarkText)
 		}
 		if better, ok := mend(s); ok {
 			e.find(EncodingMended, t.path, excerpt(better))
-			e.mark(MarkText)
 			s = better
 		}
 		*t.text = Clean(s)
@@ -186,7 +154,7 @@ func (e *Entry) tidy(markup bool) {
 
 // excerpt is the beginning of a text, for a message.
 func excerpt(s string) string {
-	s = strings.Join(strings.Fields(s), " ")
+	s = oneLine(s)
 	if r := []rune(s); len(r) > 80 {
 		return string(r[:79]) + "…"
 	}

@@ -14,6 +14,7 @@ import (
 var (
 	feeName    = directory.Text{VI: "Phí", EN: "Fee"}
 	leviedName = directory.Text{VI: "Lệ phí", EN: "Administrative fee"}
+	priceName  = directory.Text{VI: "Giá dịch vụ", EN: "Service charge"}
 	ruleNote   = directory.Text{VI: "Theo quy định về phí, lệ phí hiện hành", EN: "As the rules on fees in force say"}
 )
 
@@ -65,12 +66,18 @@ const maxAmount = 1_000_000_000_000
 type feeReading struct {
 	fees   []directory.Fee
 	free   bool
-	faults []Finding // Path empty
-	raw    string    // what could not be read
+	blank  []directory.Fee // entered as a bare 0
+	said   []string        // the source's words
+	faults []Finding
+	raw    string // what could not be read
 }
 
 func (f *feeReading) find(code Fault, args ...string) {
-	f.faults = append(f.faults, Finding{Code: code, Args: args})
+	at := "fees"
+	if code.Severity() != Error { // it is about the fee that was just added
+		at = path(at, len(f.fees)-1)
+	}
+	f.faults = append(f.faults, Finding{Code: code, Path: at, Args: args})
 }
 
 // ReadFees reads what a text says: one fee for each "Phí : …" in it, none where it says that nothing is charged. What
@@ -84,7 +91,7 @@ func ReadFees(s string) (fees []directory.Fee, faults []Fault) {
 }
 
 func parseFees(s string) feeReading {
-	var out feeReading
+	out := feeReading{said: []string{s}}
 	s = Clean(s)
 	starts := feeParts().FindAllStringIndex(s, -1)
 	if len(starts) == 0 {
@@ -112,7 +119,7 @@ func (f *feeReading) each(name, s string) {
 		f.add(name, s)
 		return
 	}
-	parts := strings.FieldsFunc(s, func(r rune) bool { return r == ';' || r == '\n' })
+	parts := splitLines(s)
 	if bounded().MatchString(fold.Line(s)) || slices.ContainsFunc(parts, func(p string) bool {
 		return priceCount(p) != 1
 	}) {
@@ -152,9 +159,15 @@ func priceCount(s string) int {
 	return len(found)
 }
 
+// leviedKind matches what people, the Portal's web API and LayThuTuc call a lệ phí, folded.
+var leviedKind = lazy.Regexp(`^(?:le|service_fee|2$)`)
+
 func feeOf(name, s string) directory.Fee {
-	if strings.HasPrefix(fold.Line(name), "le") || strings.HasPrefix(fold.Line(s), "le phi") {
+	switch {
+	case leviedKind().MatchString(fold.Line(name)), strings.HasPrefix(fold.Line(s), "le phi"):
 		return directory.Fee{Name: leviedName}
+	case name == "PRICE_LEVEL":
+		return directory.Fee{Name: priceName}
 	}
 	return directory.Fee{Name: feeName}
 }
@@ -210,11 +223,7 @@ func (f *feeReading) rule(fee directory.Fee, note string, why Fault) {
 		fee.Note = directory.Text{VI: note}
 	}
 	f.fees = append(f.fees, fee)
-	if why == FeeForeign || why == FeeSeveral {
-		f.find(why, note)
-		return
-	}
-	f.find(why)
+	f.find(why, filled(why, note)...)
 }
 
 // tail is what follows an amount and its currency.

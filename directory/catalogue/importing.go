@@ -71,28 +71,25 @@ type Tally struct {
 
 // TallyOf counts findings by fault: errors first, then the most frequent.
 func TallyOf(all []Finding) []Tally {
-	by, last := map[Fault]*Tally{}, map[Fault]string{}
-	var out []*Tally
+	var out []Tally
+	last := map[Fault]string{}
 	for _, f := range all {
-		t := by[f.Code]
-		if t == nil {
-			t = &Tally{Code: f.Code, Severity: f.Code.Severity()}
-			by[f.Code] = t
-			out = append(out, t)
+		i := slices.IndexFunc(out, func(t Tally) bool { return t.Code == f.Code })
+		if i < 0 {
+			i = len(out)
+			out = append(out, Tally{Code: f.Code, Severity: f.Code.Severity()})
 		}
-		t.Findings++
-		if t.Records == 0 || last[f.Code] != f.Procedure || f.Procedure == "" {
-			t.Records++
+
+		out[i].Findings++
+		if last[f.Code] != f.Procedure || f.Procedure == "" {
+			out[i].Records++
 		}
 		last[f.Code] = f.Procedure
 	}
+
 	rank := map[Severity]int{Error: 0, Warning: 1, Check: 2}
-	slices.SortStableFunc(out, func(a, b *Tally) int {
+	slices.SortStableFunc(out, func(a, b Tally) int {
 		return cmp.Or(rank[a.Severity]-rank[b.Severity], b.Records-a.Records, cmp.Compare(a.Code, b.Code))
 	})
-	var flat []Tally
-	for _, t := range out {
-		flat = append(flat, *t)
-	}
-	return flat
+	return out
 }

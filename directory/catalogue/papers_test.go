@@ -45,7 +45,7 @@ func TestTheOfficeIsReadFromTheAgency(t *testing.T) {
 		"Văn phòng Đăng ký đất đai":                                      "H32.05 unit-of-office",
 		"Chi nhánh Văn phòng đăng ký đất đai, Văn phòng đăng ký đất đai": "H32.05 unit-of-office",
 		"Văn phòng đăng ký đất đai, Ủy ban nhân dân cấp xã":              "H32.05 several-agencies unit-of-office",
-		"Cục Hành chính tư pháp, Sở Tư pháp":                             "H32.02 several-agencies",
+		"Cục Hành chính tư pháp, Sở Tư pháp":                             "H32.02 ",
 		"Công an tỉnh": " unknown-agency",
 	} {
 		e, faults := imported(t, agency, `{"name": "Đơn", "originals": 1}`)

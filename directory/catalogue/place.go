@@ -19,17 +19,17 @@ func (e *Entry) readPlace(s source, m *Map) {
 		agencies = []string{"Cơ quan ngành dọc"}
 	}
 
+	e.Wording["office"] = strings.Join(slices.Concat(agencies, s.texts("level")), "; ")
 	e.checkProvince(s, agencies, m)
 
 	var found []place
-	described, unrecognised := false, false
+	described := false
 	for _, a := range agencies {
 		p, ok := m.agency(a)
 		if ok && !slices.ContainsFunc(found, p.is) {
 			found = append(found, p)
 		}
 		described = described || m.isDescription(a)
-		unrecognised = unrecognised || !ok
 	}
 
 	old, listed := m.placeSoFar(e.Code)
@@ -39,21 +39,17 @@ func (e *Entry) readPlace(s source, m *Map) {
 	case len(found) > 0:
 		e.choosePlace(found, old, m.placeOf(m.usualOffice[e.Field]))
 		elsewhere := func(l directory.LevelID) bool { return !m.sameTier(l, e.Level) }
-		if len(found) > 1 || unrecognised {
+		if len(found) > 1 {
 			e.find(SeveralAgencies, "office", strings.Join(agencies, "; "))
-			e.mark(MarkOffice)
-		} else if len(unknown) > 0 || slices.ContainsFunc(levels, elsewhere) {
+		} else if slices.ContainsFunc(levels, elsewhere) {
 			e.find(otherLevel, "level", excerpt(s.text("level")))
-			e.mark(MarkOffice)
 		}
 	case listed, !central && slices.ContainsFunc(levels, ofOldTier):
 		e.Level, e.Office = old.level, old.office
 		e.find(officeGuessed, "office", cmp.Or(string(old.office), string(old.level)))
-		e.mark(MarkOffice)
 		return
 	case len(levels) > 0 && (len(agencies) == 0 || described):
 		e.Level, e.Office = levels[0], m.head(levels[0])
-		e.mark(MarkOffice)
 		if len(levels) > 1 {
 			e.find(SeveralLevels, "level", s.text("level"))
 		}
@@ -92,7 +88,6 @@ func (e *Entry) choosePlace(found []place, published, usual place) {
 
 	if p.unit != "" {
 		e.find(UnitOfOffice, "office", excerpt(p.unit), string(e.Office))
-		e.mark(MarkOffice)
 	}
 }
 
@@ -122,15 +117,12 @@ func (m *Map) isDescription(agency string) bool {
 // guessDepartment replaces the province's committee by the office that is in charge so far. If the record leaves
 // the body open, the department with most procedures of its field or the namesake of its ministry will do too.
 func (e *Entry) guessDepartment(s source, m *Map, office directory.OfficeCode, open bool) {
-	e.mark(MarkOffice) // a record that names the committee says who decides, and seldom who takes the dossier
-
 	if open {
 		namesake, _ := m.agency(strings.Replace(Clean(s.text("ministry")), "Bộ ", "Sở ", 1))
 		office = cmp.Or(office, m.usualOffice[e.Field], namesake.office, m.byInitials(e.Decision), e.Office)
-	} else if office == "" || office == e.Office {
-		return
 	}
 
+	office = cmp.Or(office, e.Office) // a record that names the committee says who decides, and seldom who receives
 	e.Level, e.Office = m.placeOf(office).level, office
 	e.find(officeGuessed, "office", string(office))
 }
@@ -151,11 +143,10 @@ func (m *Map) byInitials(decision string) (office directory.OfficeCode) {
 	return office
 }
 
-// checkProvince marks a procedure that some province has made, or whose agency is named after another province.
+// checkProvince marks a procedure that another province may have made, or whose agency is named after another province.
 func (e *Entry) checkProvince(s source, agencies []string, m *Map) {
-	if s.is("local") {
+	if s.is("local") && s.text("author") != string(m.top.Code) {
 		e.find(otherProvince, "office", excerpt(cmp.Or(e.Decision, e.Code)))
-		e.mark(MarkOffice)
 		return
 	}
 
@@ -163,7 +154,6 @@ func (e *Entry) checkProvince(s source, agencies []string, m *Map) {
 		named := namedProvince().FindStringSubmatch(a)
 		if named != nil && !hasWords(fold.Fold(m.top.Place.VI), fold.Fold(named[1])) {
 			e.find(otherProvince, "office", excerpt(a))
-			e.mark(MarkOffice)
 			return
 		}
 	}
@@ -172,11 +162,11 @@ func (e *Entry) checkProvince(s source, agencies []string, m *Map) {
 // readLevels returns the levels that are known, nearest to the citizen first, and the words for others.
 func (e *Entry) readLevels(s source, m *Map) (known []directory.LevelID, unknown []string) {
 	for _, w := range s.texts("level") {
-		for _, part := range strings.FieldsFunc(w, func(r rune) bool { return r == ',' || r == ';' || r == '\n' }) {
+		for _, part := range splitLines(strings.ReplaceAll(w, ",", ";")) {
 			id, ok := m.Level(part)
 			switch {
 			case !ok:
-				unknown = append(unknown, strings.TrimSpace(part))
+				unknown = append(unknown, part)
 			case !slices.Contains(known, id):
 				known = append(known, id)
 			}
@@ -198,7 +188,7 @@ func agenciesOf(s source) (out []string) {
 	}
 	for _, k := range []string{"executing", "competent", "listed"} {
 		for _, text := range plains(a[k]) {
-			for _, name := range strings.FieldsFunc(text, func(r rune) bool { return r == '\n' || r == ';' }) {
+			for _, name := range splitLines(text) {
 				if name = none(Clean(name)); name != "" {
 					out = append(out, name)
 				}

@@ -51,10 +51,10 @@ func fromAPI(s source) object {
 	common := source{object{"profileComponents": s.fields["profileComponents"]}}
 	for _, c := range slices.Concat([]source{common}, s.objects("executionCases"), s.objects("cases")) {
 		heading := c.text("name")
-		for i, d := range c.objects("profileComponents") {
+		for _, d := range c.objects("profileComponents") {
 			documents = append(documents, object{
 				"name": d.text("name"), "originals": d.text("originalQty"), "copies": d.text("copyQty"),
-				"required": d.is("required"), "case": heading, "begins_case": i == 0,
+				"required": d.is("required"), "case": heading, "files": d.column("attachments", "fileName"),
 			})
 		}
 	}
@@ -80,13 +80,16 @@ func fromAPI(s source) object {
 		"results": s.fields["resultsDetails"], "subjects": s.fields["subjectTypesDetails"], "remarks": remarks,
 		"conditions": s.fields["requirementsAndConditions"], "steps": s.column("executionSteps", "description"),
 		"description": s.text("description"), "legal_titles": s.text("legalBasisesDetails"),
-		"local": strings.HasPrefix(s.text("departmentPromulgateCode"), "H"), // ministries have G
+		"local":  strings.HasPrefix(s.text("departmentPromulgateCode"), "H"), // ministries have G
+		"author": s.text("departmentPromulgateCode"),
 	}
 }
 
 func apiFees(s source) (fees []any) {
 	for _, f := range s.objects("fees") {
-		fees = append(fees, rateOf(f.text("value"), f.text("currencyName"), f.text("description")))
+		fee := rateOf(f.text("value"), f.text("currencyName"), f.text("description"))
+		fee["kind"] = f.text("type")
+		fees = append(fees, fee)
 	}
 	return fees
 }
@@ -103,10 +106,10 @@ func fromService(s source) object {
 
 	for _, c := range s.objects("THANHPHANHOSO") {
 		heading := c.text("TRUONGHOP")
-		for i, d := range c.objects("GIAYTO") {
+		for _, d := range c.objects("GIAYTO") {
 			documents = append(documents, object{
 				"name": d.text("TENGIAYTO"), "originals": d.text("SOBANCHINH"), "copies": d.text("SOBANSAO"),
-				"case": heading, "begins_case": i == 0,
+				"case": heading,
 			})
 		}
 	}
@@ -141,9 +144,7 @@ func serviceMethods(s source) []any {
 			var fees []any
 			for _, f := range t.objects("PHILEPHI") {
 				fee := rateOf(f.text("SOTIEN"), f.text("DONVI"), f.text("MOTA"))
-				if f.text("MAPHILEPHI") == "2" {
-					fee["kind"] = leviedName.VI
-				}
+				fee["kind"] = f.text("MAPHILEPHI")
 				fees = append(fees, fee)
 			}
 			methods = append(methods,
@@ -255,10 +256,8 @@ func (e *Entry) readState(s source) {
 
 	for _, remark := range s.texts("remarks") {
 		e.find(recordRemark, "conditions", excerpt(remark))
-		e.mark(MarkText)
 	}
 	if s.is("from_page") {
 		e.find(pageDivided, "legal_basis")
-		e.mark(MarkText)
 	}
 }

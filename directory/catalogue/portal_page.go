@@ -129,7 +129,7 @@ func pageDocuments(tables string) (documents []any) {
 
 			documents = append(documents, object{
 				"name": name, "originals": table[at[2]:at[3]], "copies": copies, "case": heading,
-				"begins_case": from == 0, "count_was_glued": strings.TrimRight(end, "0123456789") != end,
+				"count_was_glued": strings.TrimRight(end, "0123456789") != end,
 			})
 			from = at[1]
 		}

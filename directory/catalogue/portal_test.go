@@ -58,9 +58,7 @@ func termsOf(e catalogue.Entry) string {
 			s += "?"
 		}
 	}
-	return fmt.Sprint(s, " ", slices.DeleteFunc(slices.Clone(e.Check), func(m catalogue.Mark) bool {
-		return m == catalogue.MarkRoute || m == catalogue.MarkForm
-	}))
+	return fmt.Sprint(s, " ", e.Check)
 }
 
 func TestEveryShapeOfThePortalGivesTheSameDraft(t *testing.T) {
@@ -127,19 +125,26 @@ func TestWhatARecordLeavesOpenIsMarked(t *testing.T) {
 		{channel(0, "OTHER", "", free) + `, "cases": [{"processingDay": {"qty": 8, "type": "DAY"}}]`, "8 day", "limit"},
 		{channel(0, "DAY", "Cấp mới 10 ngày; cấp lại 3 ngày", free) +
 			`, "cases": [{"processingDay": {"qty": 30, "type": "DAY"}}]`, "10 day", "limit"},
-		{channel(1, "OTHER", "Ngay trong ngày tiếp nhận", free), " 0 working_day", "limit"},
+		{channel(1, "OTHER", "Ngay trong ngày tiếp nhận", free), " 0 working_day", ""},
 		{channel(1, "OTHER", "", free) + steps("Báo trong 01 ngày. Cấp trong 9 ngày kể từ ngày nhận đủ hồ sơ"),
 			"9 day", "limit"},
 		{channel(20, "OTHER", "", free) + steps("17 ngày làm việc, rồi 03 ngày làm việc"), "20 working_day", "limit"},
 		{channel(1, "YEAR", "", free), "365 day", "limit"},
-		{channel(5, "DAY", "05 ngày làm việc", free), "5 day", "limit"},
+		{channel(5, "DAY", "05 ngày làm việc", free), "5 working_day", ""},
+		{channel(5, "WORKING_DAY", "Không quá 05 ngày", free), "5 day", "limit"},
 		{`"cases": [{"processingDay": {"qty": 30, "type": "DAY"}}]`, "5 working_day", "limit"},
 
 		{fees(free), "day 1+0", ""},
 		{fees(`{"value": 0, "description": "Không có"}`), "day 1+0", ""},
+		{fees(`{"value": 0, "description": "(Miễn lệ phí. Phí cấp bản sao theo Thông tư 281)"}`) + steps("Nộp lệ phí"),
+			"day 1+0", ""},
+		{fees(`{"value": 0, "description": "Miễn lệ phí cho hộ nghèo"}`), "by rule", ""},
+		{fees(`{"type": "SERVICE_FEE", "value": 50000}`), "[Administrative fee: 50.000", ""},
+		{fees(`{"type": "PRICE_LEVEL", "description": "Theo hợp đồng"}`), "[Service charge: set by rule", ""},
+		{fees(`{"value": null}`), "by rule", "fee"},
 		{fees(""), "by rule", "fee"},
 		{fees(free) + steps("Người yêu cầu nộp lệ phí"), "by rule", "fee"},
-		{fees(`{"value": 0, "description": "Do HĐND tỉnh quy định"}`), "by rule", "fee"},
+		{fees(`{"value": 0, "description": "Do HĐND tỉnh quy định"}`), "by rule", ""},
 		{fees(`{"value": 20}`), "by rule", "fee"},
 		{fees(`{"value": 2000, "currencyName": "USD"}`), "by rule", "fee"},
 		{fees(`{"value": 7000}, {"value": 5000}`), "5.000", "fee"},
@@ -147,16 +152,20 @@ func TestWhatARecordLeavesOpenIsMarked(t *testing.T) {
 
 		{`"isProvince": true`, "commune:", "office"},
 		{`"departmentPromulgateCode": "H26"`, "commune:", "office"},
+		{`"departmentPromulgateCode": "H32"`, "commune:", ""},
 		{`"isWard": false, "isProvince": true, "unitGroupsExecuting": [], "decisionNo": "9/QĐ-BXD"`, "H32.06", "office"},
 		{province + `"unitGroupsExecuting": ["Sở Xây dựng"]`, "department:H32.06", ""},
 		{province + `"unitGroupsExecuting": ["Sở Xây dựng - tỉnh Quảng Ninh"]`, "department:H32.06", "office"},
 		{province + `"unitGroupsExecuting": ["Cơ quan được UBND cấp tỉnh giao"]`, "department:H32.06", "office"},
 
-		{second("b) Hồ sơ cấp lại:", "Giấy cũ"), "1+0 0+1? ", "requirements"},
-		{second("* Giấy tờ phải xuất trình:", "Căn cước"), "1+0 0+1 ", "requirements"},
-		{second("* Lưu ý:", "Bản chụp phải rõ nét"), "1+0 [", "requirements"},
-		{second("", "Giấy ủy quyền (nếu có);"), "1+0 0+1? ", "requirements"},
-		{second("", "Ví dụ: sổ đỏ"), "1+0 [", "requirements"},
+		{second("b) Hồ sơ cấp lại:", "Giấy cũ"), "1+0 0+1? ", ""},
+		{second("* Giấy tờ phải xuất trình:", "Căn cước"), "1+0 0+1 ", ""},
+		{second("* Lưu ý:", "Bản chụp phải rõ nét"), "1+0 [", ""},
+		{second("", "Giấy ủy quyền (nếu có);"), "1+0 0+1? ", ""},
+		{second("", "Ví dụ: sổ đỏ"), "1+0 [", ""},
+		{second("", "Người yêu cầu nộp các giấy tờ sau:"), "1+0 [", ""},
+		{second("", "Trường hợp đã có dữ liệu thì không phải tải lên"), "1+0 [", ""},
+		{second("", "Bản vẽ; hợp đồng đối với trường hợp thuê"), "1+0 0+1? ", "requirements"},
 		{`"note": "Chỉ áp dụng đến hết năm"`, "commune:", "text"},
 	} {
 		_, j := read(t, changedRecord(t, c.members))

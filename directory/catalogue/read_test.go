@@ -101,7 +101,7 @@ func TestEachKindOfMessHasItsFault(t *testing.T) {
 		"1.000003": "limit-no-unit",
 		"1.000004": "count-glued end-removed fee-by-rule limit-by-channel several-agencies",
 		"1.000005": "asks-nothing new-field no-decision no-legal-basis no-result no-subject time-fee-glued unknown-level",
-		"1.000006": "fee-foreign-currency limit-converted no-paper-asked",
+		"1.000006": "fee-foreign-currency fee-several limit-converted no-paper-asked",
 		"1.000007": "fee-unstated limit-converted no-subject unknown-agency unknown-subject",
 	} {
 		if got := strings.Join(codes(j.Findings, code), " "); got != want {
@@ -129,7 +129,7 @@ func TestARecordBecomesADraft(t *testing.T) {
 		q[1].Originals != 2 {
 		t.Errorf("requirements %+v", q)
 	}
-	if !slices.Equal(p.Check, []catalogue.Mark{catalogue.MarkRequirements, catalogue.MarkRoute, catalogue.MarkForm}) {
+	if len(p.Check) > 0 {
 		t.Errorf("marks %v", p.Check)
 	}
 	for _, e := range j.Drafts.Entries {

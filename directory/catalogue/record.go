@@ -9,7 +9,9 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"unicode/utf8"
 
+	"motcua/directory/catalogue/internal/phrase"
 	"motcua/directory/fold"
 	"motcua/directory/internal/lazy"
 )
@@ -25,6 +27,7 @@ func (r *reader) record(raw []byte, row int) Entry {
 		return r.broken(raw, row, fmt.Errorf("want a JSON object: %v", err))
 	}
 	e := Entry{Place: Place{File: r.file, Row: row}}
+	e.Details = Details{Cases: []Case{}, Wording: map[string]string{}, Files: map[string][]string{}}
 	s := source{PortalRecord(fields)}
 	if err := checkRows(s); err != nil {
 		return r.broken(raw, row, err)
@@ -50,7 +53,6 @@ func (r *reader) record(raw []byte, row int) Entry {
 	e.readDocuments(s)
 	r.leave(s)
 	e.tidy(true)
-	e.mendPapers()
 	e.finish(r.m)
 	return e
 }
@@ -81,7 +83,7 @@ var used = []string{
 	"code", "name", "decision", "conditions", "results", "legal_basis", "legal_basis_text", "field", "subjects",
 	"level", "level_text", "agency",
 	"methods", "methods_text", "documents", "source", "quality", "detail", "era", "accepts_online",
-	"state", "remarks", "vertical", "case_limits", "fees", "from_page", "local", "legal_titles",
+	"state", "remarks", "vertical", "case_limits", "fees", "from_page", "local", "author", "legal_titles",
 }
 
 // leave counts what a record says and a procedure has no place for, so that the editor is told what stays in the
@@ -101,17 +103,16 @@ func (r *reader) leave(s source) {
 func (e *Entry) finish(m *Map) {
 	for i := range e.Requirements {
 		q := &e.Requirements[i]
-		if name, note, divided := divide(q.Name.VI, q.Note.VI); divided {
-			q.Name.VI, q.Note.VI = name, note
+		if utf8.RuneCountInString(q.Name.VI) > maxRequired {
+			name, rest := phrase.Shorten(q.Name.VI)
+			q.Name.VI, q.Note.VI = name, linesOf(rest, q.Note.VI)
 			e.find(LongDivided, path("requirements", i)+".name.vi")
-			e.mark(MarkText)
 		}
 	}
 	e.LegalBasis = slices.DeleteFunc(e.LegalBasis, func(s string) bool { return s == "" })
 	e.complete(m.inForce[e.Code])
 	e.identify()
-	all := Marks()
-	slices.SortFunc(e.Check, func(a, b Mark) int { return slices.Index(all, a) - slices.Index(all, b) })
+	e.markDoubts()
 }
 
 // decodeAny reads one JSON value, numbers as they are written.
@@ -256,7 +257,6 @@ func (e *Entry) readName(s string) {
 	e.Name.VI = s
 	if better := numbering().ReplaceAllString(s, ""); better != s && better != "" {
 		e.Name.VI = better
-		e.mark(MarkText)
 	}
 }
 
@@ -268,7 +268,6 @@ func (e *Entry) mendField(name string) string {
 	}
 	if better != name {
 		e.find(EncodingMended, "field", excerpt(better))
-		e.mark(MarkText)
 	}
 	return better
 }
@@ -300,7 +299,6 @@ func (e *Entry) readSubjects(texts []string, m *Map) {
 		switch {
 		case !ok:
 			e.find(UnknownSubject, path("subjects", i), s)
-			e.mark(MarkSubjects)
 		case !slices.Contains(e.Subjects, id):
 			e.Subjects = append(e.Subjects, id)
 		}
@@ -308,7 +306,6 @@ func (e *Entry) readSubjects(texts []string, m *Map) {
 	if len(e.Subjects) == 0 {
 		e.Subjects = slices.Clone(subjectIDs)
 		e.find(NoSubject, "subjects")
-		e.mark(MarkSubjects)
 	}
 }
 

@@ -34,6 +34,9 @@ func (e *Entry) texts() (out []textAt) {
 		both(path("requirements", i)+".name", &e.Requirements[i].Name, maxRequired)
 		both(path("requirements", i)+".note", &e.Requirements[i].Note, maxLong)
 	}
+	for i := range e.Cases {
+		one(path("cases", i), &e.Cases[i].Name, maxName)
+	}
 	for i := range e.Route {
 		both(path("route", i)+".name", &e.Route[i].Name, maxShort)
 	}

@@ -21,6 +21,7 @@ import (
 	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/catalogue/formprint"
 	"motcua/node/internal/catalogue/refresh"
+	cases "motcua/node/internal/catalogue/terms"
 )
 
 // Draft is a change that one steward prepares. Its role says which parts it has.
@@ -259,6 +260,7 @@ func (d *Draft) catalogueOrder(
 	if d.Refreshing != nil {
 		annexes = d.Refreshing.Annexes(annexes, d.Catalogue.Entries, d.Ended, plan, t)
 	}
+	annexes = cases.WithCases(annexes, t.Annexes, d.Catalogue.Entries, terms.From)
 	o, err = OrderOf(plan, ended, terms)
 	for _, a := range d.withLaw(annexes, t) {
 		a.From = max(a.From, terms.From)

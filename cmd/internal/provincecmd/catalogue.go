@@ -45,7 +45,8 @@ type Editor struct {
 	state   *khanhhoa.State
 	answers *Answers
 
-	province string // the flag of catalogue publish
+	province string          // the flag of catalogue publish
+	cases    centre.Prepared // the tables that its files change
 
 	Tool  *admin.Client
 	Nodes []directory.OfficeCode

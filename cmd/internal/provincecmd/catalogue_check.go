@@ -142,10 +142,6 @@ func (e *Editor) printImport(std cli.Stdio, cat catalogue.Catalogue, j catalogue
 	for _, o := range j.Outcomes {
 		n[o]++
 	}
-	if sum := n[catalogue.Imported] + n[catalogue.WithWarnings] + n[catalogue.HeldBack]; sum != len(cat.Entries) {
-		return cli.Errorf("import: %d records read, %d accounted for: this is a bug, report it with the file",
-			len(cat.Entries), sum)
-	}
 	if *e.Json {
 		return cli.PrintJSON(std.Out, map[string]any{
 			"records": len(cat.Entries), "imported": n[catalogue.Imported], "with_warnings": n[catalogue.WithWarnings],

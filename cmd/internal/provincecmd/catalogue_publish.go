@@ -2,6 +2,7 @@ package provincecmd
 
 import (
 	"bufio"
+	"cmp"
 	"context"
 	"fmt"
 	"maps"
@@ -218,7 +219,14 @@ func (e *Editor) plan(
 				"look at each and remove it (column “Cần kiểm tra”, or member \"check\"), or give --accept-marks", n)
 	}
 	e.reviewForms(ctx, std, &plan, t)
-	return plan, fits(t, plan)
+
+	// The cases of imported records change their table, as they do in a draft of the console.
+	d := centre.Draft{Head: centre.Head{Role: directory.Editor}, Terms: terms}
+	d.Catalogue.Entries = slices.DeleteFunc(cat.Entries, func(e catalogue.Entry) bool { return e.Cases == nil })
+	if len(d.Catalogue.Entries) > 0 {
+		e.cases, err = d.Prepare(ctx, e.Tool, time.Now())
+	}
+	return plan, cmp.Or(err, fits(t, plan))
 }
 
 // reviewForms words what a plan changes inside forms, and warns of what would go wrong with them.
@@ -290,7 +298,7 @@ func (e *Editor) publishPlan(
 	if !*e.Json {
 		e.printPlan(std, plan)
 	}
-	if *p.Dry || len(plan.Changes)+len(plan.Fields)+len(plan.Levels)+len(plan.Offices) == 0 {
+	if *p.Dry || len(plan.Changes)+len(plan.Fields)+len(plan.Levels)+len(plan.Offices)+len(e.cases.Order.Annexes) == 0 {
 		return nil
 	}
 	if err := e.Confirm(std, *p.Yes,
@@ -300,12 +308,14 @@ func (e *Editor) publishPlan(
 	}
 	if e.Tool.Remote {
 		order, err := centre.OrderOf(plan, ended, terms)
+		order.Annexes, order.Edits = e.cases.Order.Annexes, e.cases.Order.Edits
 		return FirstError(err, func() error { return Propose(ctx, std, e.Tool, order, *e.Json) })
 	}
 	var out server.Published
-	if len(plan.Procedures())+len(plan.Fields)+len(plan.Levels)+len(plan.Offices) > 0 {
+	if len(plan.Procedures())+len(plan.Fields)+len(plan.Levels)+len(plan.Offices)+len(e.cases.Order.Annexes) > 0 {
 		all := server.Publication{
 			Levels: plan.Levels, Offices: plan.Offices, Fields: plan.Fields, Procedures: plan.Procedures(), Terms: &terms,
+			Annexes: e.cases.Order.Annexes,
 		}
 		if err := e.Tool.Post(ctx, "/publish", all, &out); err != nil {
 			return err
@@ -377,6 +387,9 @@ func (e *Editor) printPlan(std cli.Stdio, plan catalogue.Plan) {
 	for _, o := range plan.Offices {
 		fmt.Fprintf(std.Out, e.say("+ cơ quan: %s\n", "+ office: %s\n"),
 			catalogue.OfficeCell(o, directory.DateOf(time.Now())))
+	}
+	for _, a := range e.cases.Order.Annexes {
+		fmt.Fprintf(std.Out, e.say("* phụ lục %s\n", "* configuration table %s\n"), a.Name)
 	}
 	kinds := map[catalogue.ChangeKind]int{}
 	for _, c := range plan.Changes {

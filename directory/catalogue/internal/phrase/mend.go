@@ -18,13 +18,15 @@ type Paper struct {
 	Rows []int
 	// Joined says that it took in a piece or a heading. Shortened says that part of its name went to the note.
 	Joined, Shortened bool
+	// Unclear says that its condition may be for a part of it, or that it may be several papers.
+	Unclear bool
 	// Removed is what was taken off the name: names of files, or an end that led nowhere.
 	Removed string
 }
 
 // Mend makes papers of the rows of a source, whose texts are in NFC. It joins the pieces of a sentence and the
-// alternatives, moves headings to the notes of the papers below them, and shortens long names. Rows that say "none",
-// and headings with nothing below them, are left out. What it cannot mend stays as it is.
+// alternatives, moves headings to the notes of the papers below them, reads conditions, and shortens long names. Rows
+// that say "none", and headings with nothing below them, are left out. What it cannot mend stays as it is.
 func Mend(rows []directory.Requirement) (out []Paper) {
 	var heading directory.Requirement
 	for _, p := range join(rows) {
@@ -42,9 +44,10 @@ func Mend(rows []directory.Requirement) (out []Paper) {
 			p.Note.VI, p.Joined = lines(p.Note.VI, text), true
 			p.Optional = p.Optional || condition().MatchString(text)
 		}
+		p.readCondition()
 		p.finish()
 		if i := slices.IndexFunc(out, func(q Paper) bool { return q.Requirement == p.Requirement }); i >= 0 {
-			out[i].Rows, out[i].Joined = append(out[i].Rows, p.Rows...), true
+			out[i].Rows = append(out[i].Rows, p.Rows...)
 		} else {
 			out = append(out, p)
 		}
@@ -64,7 +67,7 @@ func join(rows []directory.Requirement) (out []Paper) {
 			out[n].take(p, rows[i-1].Originals)
 			continue
 		}
-		if name := bare(p.Name.VI); name != "" {
+		if name := Bare(p.Name.VI); name != "" {
 			p.Name.VI = name
 		}
 		out = append(out, p)
@@ -72,8 +75,8 @@ func join(rows []directory.Requirement) (out []Paper) {
 	return out
 }
 
-// bare is a name without the labels and stray punctuation before it.
-func bare(name string) string { return unlabelled(strings.TrimLeft(unlabelled(name), ".,;:) ")) }
+// Bare is a name without the labels and stray punctuation before it.
+func Bare(name string) string { return unlabelled(strings.TrimLeft(unlabelled(name), ".,;:) ")) }
 
 // belongsTo tells whether a row goes on with the name before it.
 func belongsTo(before, row string) bool {
@@ -82,7 +85,7 @@ func belongsTo(before, row string) bool {
 	if halfCount().MatchString(end) && (lower || openBrackets(before) > 0 || countAlone().MatchString(end)) {
 		return true
 	}
-	rest := bare(row)
+	rest := Bare(row)
 	return Continues(row) && (Continues(rest) || condition().MatchString(rest))
 }
 
@@ -135,10 +138,8 @@ func (p *Paper) finish() {
 	if strings.HasSuffix(name, "(nếu có") {
 		name += ")"
 	}
-	short, rest, byCase := shorten(name)
-	if rest != "" {
-		p.Note.VI, p.Shortened, p.Optional = lines(rest, p.Note.VI), true, p.Optional || byCase
-	}
+	short, rest := Shorten(name)
+	p.Note.VI, p.Shortened = lines(rest, p.Note.VI), rest != ""
 	if trimmed := strings.TrimRight(short, ";,: "); trimmed != "" && !IsCutOff(trimmed) {
 		short = trimmed
 	}
@@ -171,7 +172,7 @@ func withoutFiles(name string) (text, files string) {
 		return name, ""
 	}
 	end := fileType().FindStringIndex(name)[0]
-	from := max(end-maxFile, len(name)-len(bare(name)))
+	from := max(end-maxFile, len(name)-len(Bare(name)))
 	for from < end && !utf8.RuneStart(name[from]) {
 		from++
 	}

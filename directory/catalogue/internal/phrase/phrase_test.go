@@ -39,23 +39,49 @@ func TestMend(t *testing.T) {
 		{[]string{"- 0", "văn bản đăng ký"}, "01 bản chính văn bản đăng ký"},
 		{[]string{"Hóa đơn: 0", ";", "Vận đơn: 0", "b) Ảnh"}, "Hóa đơn: 01 bản chính | Vận đơn | Ảnh"},
 		{[]string{"Hộ chiếu;", "Hoặc thẻ căn cước"}, "Hộ chiếu hoặc thẻ căn cước"},
-		{[]string{"Giấy phép.", "(nếu có)"}, "Giấy phép (nếu có)"},
+		{[]string{"Giấy phép.", "(nếu có)"}, "Giấy phép (nếu có)?"},
 		{[]string{"(i) Đơn", "; c) Thông báo", "+) Ảnh", "- Đơn"}, "Đơn | Thông báo | Ảnh"},
 		{[]string{"Đơn", "Trường hợp ủy quyền:", "Giấy ủy quyền"}, "Đơn | Giấy ủy quyền [Trường hợp ủy quyền]?"},
 		{[]string{"Không có."}, ""},
 		{[]string{"Đề án bao gồm các nội dung sau:", "Tờ khai hải quan...", "Ảnh (nếu có"},
-			"Đề án | Tờ khai hải quan | Ảnh (nếu có)"},
+			"Đề án | Tờ khai hải quan | Ảnh (nếu có)?"},
 		{[]string{"Đơn theo Nghị định số 33/2026/NĐ-CPMẫu số 37.docxMẫu số 38.doc"}, "Đơn theo Nghị định số 33/2026/NĐ-CP"},
 		{[]string{"Văn bản đề nghị cấp phép (Mẫu số 02 của Thông tư"}, "Văn bản đề nghị cấp phép [(Mẫu số 02 của Thông tư]"},
 		{[]string{"Bản vẽ thiết kế xây dựng, gồm: " + long}, "Bản vẽ thiết kế xây dựng [Gồm: " + long + "]"},
 		{[]string{"Văn bản đồng ý xóa đăng ký trong trường hợp " + long},
 			"Văn bản đồng ý xóa đăng ký [Trong trường hợp " + long + "]?"},
 		{[]string{"Trường hợp " + long + " thì nộp giấy ủy quyền"}, "Giấy ủy quyền [Trường hợp " + long + "]?"},
-		{[]string{"Trường hợp có nhiều bên, " + long}, "Trường hợp có nhiều bên, " + long},
+		{[]string{"Trường hợp có nhiều bên, " + long}, "Trường hợp có nhiều bên, " + long + "?"},
 		{[]string{"hoặc bản sao"}, "hoặc bản sao"}, // for lint to refuse
 	} {
 		if got := mended(c.rows...); got != c.want {
 			t.Errorf("%q\n got %s\nwant %s", c.rows, got, c.want)
+		}
+	}
+}
+
+func TestAConditionCountsWhereverItStands(t *testing.T) {
+	type reading struct{ optional, unclear bool }
+	required, optional, asked := reading{}, reading{optional: true}, reading{true, true}
+
+	for name, want := range map[string]reading{
+		"Mảnh trích đo đối với trường hợp có nhu cầu đo đạc":                  optional,
+		"Mẫu số 25. Báo cáo rà soát (trường hợp là tổ chức)":                  optional,
+		"Văn bản góp ý đối với nơi có tổ chức đại diện":                       optional,
+		"Sơ đồ nhà ở, trừ trường hợp đã nộp":                                  optional,
+		"Văn bản ủy quyền theo quy định":                                      optional,
+		"Đơn tách thửa; bản vẽ đối với trường hợp phải tách thửa":             asked,
+		"Giấy chứng nhận. Trường hợp bị mất thì không phải nộp":               asked,
+		"Bản sao các giấy tờ nêu trên":                                        required,
+		"Giấy tờ chuyển quyền đối với phần diện tích tăng thêm":               required,
+		"Giấy chứng sinh; trường hợp không có thì nộp giấy cam đoan":          required,
+		"Tờ khai theo mẫu (nếu nộp hồ sơ theo hình thức trực tiếp)":           required,
+		"Tờ khai thuế; hóa đơn đối với trường hợp tổ chức chuyển nhượng":      required,
+		"Văn bản đề nghị chấp thuận; - Giấy tờ về đất đai; - Bản vẽ thiết kế": {unclear: true},
+	} {
+		p := Mend([]directory.Requirement{{Name: directory.Text{VI: name}}})[0]
+		if got := (reading{p.Optional, p.Unclear}); got != want {
+			t.Errorf("%s: %+v, want %+v", name, got, want)
 		}
 	}
 }

@@ -28,11 +28,11 @@ var joints = []func() *regexp.Regexp{
 var afterCase = lazy.Regexp(`(?::|,? thì|,)\s+(?:(?:phải |cần )?(?:nộp|có|xuất trình)(?: thêm| bổ sung)?:? )?|` +
 	`\s(?:phải |cần )?(?:nộp|xuất trình|phải có)(?: thêm| bổ sung)?:? `)
 
-// shorten divides a name that is too long, or whose last bracket is never closed. The name stays whole where it has
-// no joint. If the rest is the case in which the paper is needed, byCase is true.
-func shorten(name string) (short, rest string, byCase bool) {
+// Shorten divides a name that is too long, or whose last bracket is never closed. The name stays whole where it has
+// no joint.
+func Shorten(name string) (short, rest string) {
 	if utf8.RuneCountInString(name) <= maxName && !IsCutOff(name) {
-		return name, "", false
+		return name, ""
 	}
 	if condition().MatchString(name) {
 		return shortenCase(name)
@@ -40,30 +40,26 @@ func shorten(name string) (short, rest string, byCase bool) {
 	for _, most := range []int{maxName, 2 * maxName, 4 * maxName} {
 		for _, joint := range joints {
 			if cut := firstJoint(name, joint(), most); cut > 0 {
-				short, rest = divideAt(name, cut)
-				return short, rest, name[cut] == ' ' && namesCase().MatchString(rest)
+				return divideAt(name, cut)
 			}
 		}
 	}
-	return name, "", false
+	return name, ""
 }
-
-var namesCase = lazy.Regexp(`^(?:Trong trường hợp|Đối với (?:các )?trường hợp|Nếu)\s`)
 
 // shortenCase shortens a name that begins with a case. A case alone names no paper, so a sentence in which none is
 // found stays whole.
-func shortenCase(name string) (short, rest string, byCase bool) {
+func shortenCase(name string) (short, rest string) {
 	for _, at := range afterCase().FindAllStringIndex(name, 20) {
-		if paper := bare(name[at[1]:]); isPaper().MatchString(paper) && openBrackets(name[:at[0]]) == 0 {
-			short, rest, _ = shorten(withFirst(paper, unicode.ToUpper))
-			return short, lines(name[:at[0]], rest), true
+		if paper := Bare(name[at[1]:]); isPaper().MatchString(paper) && openBrackets(name[:at[0]]) == 0 {
+			short, rest = Shorten(withFirst(paper, unicode.ToUpper))
+			return short, lines(name[:at[0]], rest)
 		}
 	}
 	if cut := firstJoint(name, sentenceEnd(), 4*maxName); cut > 0 {
-		short, rest = divideAt(name, cut)
-		return short, rest, true
+		return divideAt(name, cut)
 	}
-	return name, "", false
+	return name, ""
 }
 
 var sentenceEnd = lazy.Regexp(`[\p{Ll})P]\.\s+[-+(\p{Lu}]`)
