@@ -420,7 +420,7 @@ var faults = map[Fault]faultWords{
 		"%q is a remark and no document; it was moved to the conditions"},
 	conditionOpen: {Warning, "dòng này có thể gồm nhiều giấy tờ, hoặc điều kiện chỉ đúng cho một phần; ai phải nộp?",
 		"the row may hold several documents, or its condition may be for a part of it; who must bring it?"},
-	longerUnclear: {Warning, "thời gian tăng thêm cho xã miền núi, hải đảo không đọc được thành một số ngày; hãy xem phụ lục cases",
+	longerUnclear: {Warning, "không rõ xã miền núi, hải đảo được thêm bao nhiêu ngày; hãy xem phụ lục cases",
 		"the days that remote communes add cannot be read as one number; check the configuration table “cases”"},
 	feeNotDong: {Warning, "mức thu dưới 1.000 có thể là tỷ lệ hoặc ngoại tệ; tạm ghi thu theo quy định",
 		"an amount under 1,000 may be a rate or a foreign price; noted as set by rule"},

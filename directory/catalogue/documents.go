@@ -16,11 +16,11 @@ var (
 	// remarkRow tells how a dossier is made up or handed in. An interactive form is no document either.
 	remarkRow = lazy.Regexp(`^(?:(?:\w|\d+|[ivx]+) )*(?:luu y|ghi chu|chu y|vi du|so luong (?:bo )?ho so|` +
 		`mau (?:ho tich )?dien tu tuong tac|nguoi (?:co |di )?(?:yeu cau|tiep nhan|uy quyen|dang ky)|` +
-		`truong hop (?:gui|nop) ho so|` +
+		`truong hop (?:gui|nop) ho so|gia tri su dung cua|` +
 		`(?:doi voi |trong )?truong hop .* thi (?:\w+ ){0,20}(?:khong (?:phai|can) (?:nop|tai|xuat)|khong bao gom|` +
 		`phai the hien|chi (?:can|nop)|yeu cau nguoi))\b`)
-	// leadInRow announces the documents of everybody.
-	leadInRow = lazy.Regexp(`^(?:nguoi .* giay to sau)?$`)
+	// leadInRow only announces other rows. The Portal shuffles rows, so it is no heading of those below it.
+	leadInRow = lazy.Regexp(`^(?:(?:nguoi|ngoai|cac tai lieu) .* (?:giay to sau|sau day|bao gom))?$`)
 )
 
 // readDocuments reads the documents to hand in. The Portal's flag "required" is mostly left unset, so it counts only in

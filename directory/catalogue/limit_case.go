@@ -15,7 +15,8 @@ var (
 	clauseEnd   = lazy.Regexp(`(?i)[;,]\s((?:không quá )?\d+ ngày|trường hợp)`)
 	// otherTime is the time of a step or of another office, or one that does not count.
 	otherTime = lazy.Regexp(`(?i)\([^()]*\d ngày[^()]*\)?|(?:không bao gồm|không tính|trong đó|cụ thể).*|` +
-		`.*(?:cơ quan thuế|thực hiện (?:tại|bước)|thời gian ủy ban|trong khoảng|tiếp theo|kéo dài|thông báo (?:giải quyết|cho|bằng)|bổ sung hồ sơ).*|` +
+		`.*(?:cơ quan thuế|thực hiện (?:tại|bước)|thời gian ủy ban|trong khoảng|tiếp theo|kéo dài|` +
+		`thông báo (?:giải quyết|cho|bằng)|bổ sung hồ sơ).*|` +
 		`^(?:\S+ )?thời gian \D*$|đối với (?:các xã,? (?:phường )?thông thường|hồ sơ hợp lệ|các trường hợp sau)`)
 	remoteCommunes = lazy.Regexp(`(?i)miền núi|vùng sâu|hải đảo`)
 	// caseName has the name in its group.

@@ -72,6 +72,8 @@ func TestAConditionCountsWhereverItStands(t *testing.T) {
 		"Văn bản ủy quyền theo quy định":                                      optional,
 		"Đơn tách thửa; bản vẽ đối với trường hợp phải tách thửa":             asked,
 		"Giấy chứng nhận. Trường hợp bị mất thì không phải nộp":               asked,
+		"Công dân đã ly hôn ở nước ngoài phải nộp trích lục":                  optional,
+		"Tờ khai trong trường hợp là cá nhân hoặc văn bản của tổ chức":        asked,
 		"Bản sao các giấy tờ nêu trên":                                        required,
 		"Giấy tờ chuyển quyền đối với phần diện tích tăng thêm":               required,
 		"Giấy chứng sinh; trường hợp không có thì nộp giấy cam đoan":          required,

@@ -28,7 +28,8 @@ func importedEntry() catalogue.Entry {
 
 func casesTable(procedures string) []directory.Annex {
 	const island = `{"id": "island", "name": {"vi": "Đảo"}, "offices": ["H32.99"]}`
-	return []directory.Annex{{Name: Annex, Body: []byte(`{"places": [` + island + `], "procedures": [` + procedures + `]}`)}}
+	body := `{"places": [` + island + `], "procedures": [` + procedures + `]}`
+	return []directory.Annex{{Name: Annex, Body: []byte(body)}}
 }
 
 func TestTheCasesOfARecordSelectLimitAndDocuments(t *testing.T) {
@@ -38,7 +39,8 @@ func TestTheCasesOfARecordSelectLimitAndDocuments(t *testing.T) {
 		t.Fatalf("tables = %d, want 1", len(annexes))
 	}
 
-	tables := catalogue.Tables{Procedures: []directory.Procedure{e.Procedure}, Offices: []directory.Office{{Code: "H32.99"}}}
+	tables := catalogue.Tables{Procedures: []directory.Procedure{e.Procedure}}
+	tables.Offices = []directory.Office{{Code: "H32.99"}}
 	if found := Lint(annexes[0].Body, tables); found != nil {
 		t.Errorf("findings = %v", found)
 	}
