@@ -76,6 +76,7 @@ func TestLimitsAreReadByCase(t *testing.T) {
 		{5, "Không quá 05 ngày làm việc đối với trường hợp cấp đổi; không quá 8 ngày làm việc đối với trường hợp mất.",
 			"8 +0 [] đối với trường hợp cấp đổi=5 đối với trường hợp mất=8"},
 		{9, "9 ngày làm việc (hoặc 7 ngày làm việc đối với nhà ở)", "9 +0 [] đối với nhà ở=7 Trường hợp khác=9"},
+		{15, "Không quá 15 ngày làm việc. Xã ở xa được kéo dài thêm 20 ngày.", "15 +0 [limit]"},
 		{15, "Không quá 10 ngày làm việc", "10 +0 [limit]"},
 		{0, "Không quá 7,5 ngày làm việc. " + remote + "được tăng thêm 10 ngày.", "60 +0 [limit]"},
 	} {

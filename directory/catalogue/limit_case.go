@@ -15,10 +15,11 @@ var (
 	clauseEnd   = lazy.Regexp(`(?i)[;,]\s((?:không quá )?\d+ ngày|trường hợp)`)
 	// otherTime is the time of a step or of another office, or one that does not count.
 	otherTime = lazy.Regexp(`(?i)\([^()]*\d ngày[^()]*\)?|(?:không bao gồm|không tính|trong đó|cụ thể).*|` +
-		`.*(?:cơ quan thuế|thực hiện (?:tại|bước)|thời gian ủy ban|trong khoảng|tiếp theo|kéo dài|` +
+		`.*(?:cơ quan thuế|thực hiện (?:tại|bước)|thời gian ủy ban|trong khoảng|tiếp theo|` +
 		`thông báo (?:giải quyết|cho|bằng)|bổ sung hồ sơ).*|` +
 		`^(?:\S+ )?thời gian \D*$|đối với (?:các xã,? (?:phường )?thông thường|hồ sơ hợp lệ|các trường hợp sau)`)
-	remoteCommunes = lazy.Regexp(`(?i)miền núi|vùng sâu|hải đảo`)
+	// addedTime is that of remote communes, or an extension.
+	addedTime = lazy.Regexp(`(?i)miền núi|vùng sâu|hải đảo|kéo dài`)
 	// caseName has the name in its group.
 	caseName = lazy.Regexp(`(?i)((?:đối với|trường hợp) .+?)` +
 		`(?:[,:]? (?:thì |là )?(?:thời gian (?:thực hiện|giải quyết)|thời hạn giải quyết|không quá \d|\d+ ngày).*|[.:;) ]*)$`)
@@ -98,7 +99,7 @@ func (e *Entry) readLimitRow(x method, cases []Case) (_ []Case, stated bool) {
 	for sentence := range strings.Lines(sentenceEnd().ReplaceAllString(Clean(prose), "\n$1$2")) {
 		sentence = otherTime().ReplaceAllString(strings.TrimSpace(sentence), "")
 		clauses := strings.Split(clauseEnd().ReplaceAllString(sentence, "\n$1"), "\n")
-		if remoteCommunes().MatchString(sentence) {
+		if addedTime().MatchString(sentence) {
 			remote = append(remote, clauses[0])
 			continue
 		}
@@ -136,6 +137,7 @@ func (e *Entry) readLimitRow(x method, cases []Case) (_ []Case, stated bool) {
 			days -= int(usual.Amount)
 		}
 		isDays := days >= 0 && days <= maxLonger && usual.Unit != directory.WorkingHour
+		isDays = isDays && !strings.Contains(sentence, "kéo dài") // an extension is for a case, and not for a place
 		if !isDays || e.Longer > 0 && days != int(e.Longer) {
 			e.find(longerUnclear, "limit")
 		} else {

@@ -1,7 +1,6 @@
 package catalogue
 
 import (
-	"bufio"
 	"bytes"
 	"cmp"
 	"encoding/json"
@@ -239,10 +238,10 @@ func envelopeContent(raw []byte) (inside []json.RawMessage, isEnvelope bool) {
 
 // lines reads records one a line; a blank line is none.
 func (r *reader) lines(b []byte) (Catalogue, error) {
-	s := bufio.NewScanner(bytes.NewReader(b))
-	s.Buffer(make([]byte, 64<<10), MaxFile)
-	for row := 1; s.Scan(); row++ {
-		line := bytes.TrimSpace(s.Bytes())
+	row := 0
+	for line := range bytes.Lines(b) {
+		row++
+		line = bytes.TrimSpace(line)
 		if len(line) == 0 {
 			continue
 		}
@@ -250,7 +249,7 @@ func (r *reader) lines(b []byte) (Catalogue, error) {
 			return r.out, err
 		}
 	}
-	return r.out, s.Err()
+	return r.out, nil
 }
 
 // entry reads one record, whichever it is: a procedure names its texts by language.
