@@ -34,10 +34,7 @@ func (r *bookReader) procedure(x row) {
 	if padded(code) != code {
 		e.find(CodeMended, "code", code)
 	}
-	key := x.get("key")
-	if key == "" {
-		key = e.Code
-	}
+	key := cmp.Or(x.get("key"), e.Code)
 	text := func(id string) string { return r.text(key, id, x, id) }
 	if raw := text("raw"); raw != "" && x.get("name") == "" {
 		e.keep("", raw)
@@ -107,29 +104,18 @@ func values(x row) (out []string) {
 
 // padded gives a code back the zeros, or takes off the noise, that a cell with a number costs it.
 func padded(s string) string {
-	if power().MatchString(s) {
-		if v, err := strconv.ParseFloat(s, 64); err == nil {
-			return strconv.FormatFloat(v, 'f', 6, 64)
-		}
+	if v, err := strconv.ParseFloat(s, 64); err == nil && noisyCode().MatchString(s) {
+		return strconv.FormatFloat(v, 'f', 6, 64)
 	}
 	if points := strings.ReplaceAll(s, ",", "."); shortCode().MatchString(points) {
-		s = points
-	}
-	switch {
-	case shortCode().MatchString(s):
-		return s + strings.Repeat("0", 8-len(s))
-	case longCode().MatchString(s):
-		if v, err := strconv.ParseFloat(s, 64); err == nil {
-			return strconv.FormatFloat(v, 'f', 6, 64)
-		}
+		return points + strings.Repeat("0", 8-len(s))
 	}
 	return s
 }
 
 var (
-	power     = lazy.Regexp(`^[0-9](\.[0-9]+)?[eE][+-]?0+$`)
+	noisyCode = lazy.Regexp(`^[0-9](?:(?:\.[0-9]+)?[eE][+-]?0+|\.[0-9]{9,})$`)
 	shortCode = lazy.Regexp(`^[0-9]\.[0-9]{1,5}$`)
-	longCode  = lazy.Regexp(`^[0-9]\.[0-9]{9,}$`)
 )
 
 // items are the lines of a cell.
@@ -244,9 +230,6 @@ func (e *Entry) marksCell(s string) {
 // part reads a row of the sheets of requirements, steps and fees.
 func (r *bookReader) part(i int, k SheetKind, x row) {
 	e, key := &r.out.Entries[i], r.keys[i]
-	if e.Places == nil {
-		e.Places = map[string]Place{}
-	}
 	e.tell(x.found)
 	switch k {
 	case Requirements:
@@ -377,9 +360,6 @@ func (r *bookReader) finish(i int) {
 	if inOneCell {
 		for i, line := range items(strings.Join(r.papers[key], "\n")) {
 			e.Requirements = append(e.Requirements, paperLine(line))
-			if e.Places == nil {
-				e.Places = map[string]Place{}
-			}
 			e.Places[path("requirements", i)] = e.Place
 		}
 	}
@@ -409,14 +389,13 @@ func (r *bookReader) keepUnsaid(e *Entry, key string) {
 }
 
 var (
-	bullet    = lazy.Regexp(`^\s*([-+*•]|\d{1,2}[.)]|[a-zđ][.)])\s*`)
 	originals = lazy.Regexp(`(?i)\(?0?(\d{1,2})\s*(?:\([^)]*\)\s*)?(?:bản|bộ)?\s*(?:chính|gốc)\)?`)
 	copies    = lazy.Regexp(`(?i)\(?0?(\d{1,2})\s*(?:\([^)]*\)\s*)?(?:bản|bộ)?\s*(?:sao|chụp|photo)\)?`)
 )
 
 // paperLine reads one paper of a list in a cell: "- Đơn đề nghị (01 bản chính)".
 func paperLine(s string) directory.Requirement {
-	q := directory.Requirement{Name: directory.Text{VI: strings.TrimRight(bullet().ReplaceAllString(s, ""), "; ")}}
+	q := directory.Requirement{Name: directory.Text{VI: s}}
 	number := func(re *regexp.Regexp) uint8 {
 		m := re.FindStringSubmatch(s)
 		if m == nil {

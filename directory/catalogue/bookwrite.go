@@ -108,7 +108,7 @@ func safeCut(text string, at int) int {
 
 func (w *bookWriter) entry(e *Entry) {
 	w.e = e
-	marks := []string{}
+	var marks []string
 	for _, m := range e.Check {
 		marks = append(marks, MarkWords(m, "vi"))
 	}

@@ -111,12 +111,8 @@ func ParseLimit(amount, unit, text string) (directory.Limit, Fault) {
 }
 
 func readLimit(amount, unit, text string) reading {
-	joined := strings.TrimSpace(strings.TrimSpace(amount) + " " + strings.TrimSpace(unit))
-	if strings.TrimSpace(amount) == "" {
-		joined = ""
-	}
-	r := readText(joined)
-	if other := readText(text); joined == "" || !r.ok() && other.ok() {
+	r, other := readText(amount+" "+unit), readText(text)
+	if strings.TrimSpace(amount) == "" || !r.ok() && other.ok() {
 		return other
 	}
 	return r
@@ -132,20 +128,20 @@ func readText(s string) reading {
 	f := fold.Line(s)
 	f = strings.TrimSuffix(strings.TrimSpace(withoutClock(f)), ".")
 	found := amounts().FindAllStringSubmatch(f, -1)
-	switch {
-	case len(found) == 0 && unstated().MatchString(f):
-		r.fault = NoLimit
-		return r
-	case len(found) == 0 && bare().MatchString(f):
-		r.fault = LimitNoUnit
-		return r
-	case len(found) == 0 && sameDay().MatchString(f):
-		r.limit = directory.Limit{Unit: directory.WorkingDay}
-		return r
-	case len(found) == 0:
-		r.fault = LimitUnreadable
+	if len(found) == 0 {
+		switch {
+		case unstated().MatchString(f):
+			r.fault = NoLimit
+		case bare().MatchString(f):
+			r.fault = LimitNoUnit
+		case sameDay().MatchString(f):
+			r.limit.Unit = directory.WorkingDay
+		default:
+			r.fault = LimitUnreadable
+		}
 		return r
 	}
+
 	r = r.longest(found)
 	single := r.fault == "" || r.fault == LimitConverted
 	if single && r.limit.Unit == directory.WorkingHour && r.limit.Amount > dayHours && sameDay().MatchString(f) {

@@ -169,6 +169,8 @@ func TestAWorkbookLosesNothing(t *testing.T) {
 }
 
 func FuzzRead(f *testing.F) {
+	f.Add([]byte(`{` + byCases + `, ` + channel(9, "DAY", "9 ngày (hoặc 7 ngày đối với nhà ở). Xã miền núi: 19 ngày",
+		`{"value": 45}, {"value": 0}`) + `}`))
 	for _, record := range []string{apiRecord, serviceRecord, pageRecord, `{"data": [` + apiRecord + "]}"} {
 		f.Add([]byte(record))
 	}

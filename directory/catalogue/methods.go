@@ -192,7 +192,7 @@ func listedFees(x source) (r feeReading) {
 			}
 		}
 	}
-	if len(r.fees) == 0 && len(r.faults) == 0 && len(r.blank) == 0 && !r.free {
+	if r.said == nil {
 		r.rule(directory.Fee{Name: feeName}, x.text("fee_note"), FeeUnstated)
 	}
 	return r

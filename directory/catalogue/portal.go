@@ -87,9 +87,7 @@ func fromAPI(s source) object {
 
 func apiFees(s source) (fees []any) {
 	for _, f := range s.objects("fees") {
-		fee := rateOf(f.text("value"), f.text("currencyName"), f.text("description"))
-		fee["kind"] = f.text("type")
-		fees = append(fees, fee)
+		fees = append(fees, rateOf(f.text("type"), f.text("value"), f.text("currencyName"), f.text("description")))
 	}
 	return fees
 }
@@ -143,9 +141,7 @@ func serviceMethods(s source) []any {
 		for _, t := range way.objects("THOIGIAN") {
 			var fees []any
 			for _, f := range t.objects("PHILEPHI") {
-				fee := rateOf(f.text("SOTIEN"), f.text("DONVI"), f.text("MOTA"))
-				fee["kind"] = f.text("MAPHILEPHI")
-				fees = append(fees, fee)
+				fees = append(fees, rateOf(f.text("MAPHILEPHI"), f.text("SOTIEN"), f.text("DONVI"), f.text("MOTA")))
 			}
 			methods = append(methods,
 				methodOf(way.text("KENH"), t.text("THOIGIANGIAIQUYET"), t.text("DONVITINH"), t.text("MOTA"), fees))
@@ -186,11 +182,11 @@ func methodOf(channel, amount, unit, description string, fees []any) object {
 }
 
 // rateOf is one fee. The Portal shows an amount without a currency as đồng.
-func rateOf(amount, currency, note string) object {
+func rateOf(kind, amount, currency, note string) object {
 	if currency == "" || vnd[fold.Fold(currency)] {
 		currency = "VND"
 	}
-	return object{"amount": numberOrText(amount), "currency": currency, "note": note}
+	return object{"kind": kind, "amount": numberOrText(amount), "currency": currency, "note": note}
 }
 
 var wholeForm = lazy.Regexp(`^(0|[1-9]\d*)$`)

@@ -78,9 +78,9 @@ func pageFees(row string) (fees []any, rest string) {
 		var note string
 		note, row = cutBracket(row[len(m[0]):])
 		if m[1] != "" { // the page says "free" for every amount of 0
-			fees = append(fees, rateOf("0", "", note))
+			fees = append(fees, rateOf("", "0", "", note))
 		} else if m[2] != "" {
-			fees = append(fees, rateOf(m[2], m[3], note))
+			fees = append(fees, rateOf("", m[2], m[3], note))
 		}
 	}
 }

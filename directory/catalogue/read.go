@@ -86,8 +86,7 @@ func placed(b []byte, err error) error {
 		return err
 	}
 	before := b[:min(max(at.Offset-1, 0), int64(len(b)))]
-	if bytes.HasPrefix(bytes.TrimSpace(b[len(before):]), []byte("}")) ||
-		bytes.HasPrefix(bytes.TrimSpace(b[len(before):]), []byte("]")) {
+	if bytes.IndexAny(bytes.TrimSpace(b[len(before):]), "}]") == 0 {
 		if cut := bytes.TrimRight(before, " \t\r\n"); bytes.HasSuffix(cut, []byte(",")) {
 			before, err = cut[:len(cut)-1], errors.New("there is a comma too many, before the end of a list or object")
 		}

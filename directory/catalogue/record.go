@@ -254,10 +254,7 @@ func oneLine(s string) string { return strings.Join(strings.Fields(s), " ") }
 
 // readName takes the number of a list off a name.
 func (e *Entry) readName(s string) {
-	e.Name.VI = s
-	if better := numbering().ReplaceAllString(s, ""); better != s && better != "" {
-		e.Name.VI = better
-	}
+	e.Name.VI = cmp.Or(numbering().ReplaceAllString(s, ""), s)
 }
 
 // mendField brings the name of a field to Unicode before it becomes an id. No later step looks at it.
