@@ -70,8 +70,9 @@ func TestTwoMonthsOfRecordsArePublished(t *testing.T) {
 		portalRecord(nests, "Hộ tịch", 4, "Sơ đồ nhà yến", form), portalRecord(plots, "Đất đai", 2, form))
 	hoa.says(0, "Needs repair: "+plots, refresh+"--dry-run "+august)
 	hoa.says(0, "Changed: 0. Ended: 0.", refresh+"--department H32.01 "+august)
-	nam.says(0, "published", approve+proposes("keeps “3 working days”; the Portal has “4 working days”", august))
-	hoa.says(0, "Changed: 0. Ended: 0. Completed: 0. New: 0. Yours stays: 0. Needs repair: 1.", refresh+august)
+	nam.says(0, "published", approve+proposes("from 3 working days to 4 working days", august))
+	hoa.says(0, "Changed: 0. Ended: 0. Completed: 0. New: 0. Yours stays: 1. Needs repair: 1.", refresh+august)
+	hoa.says(0, nests+" still differs from the National Portal: time limit", "catalogue status --lang en")
 
 	all := published(t, root.dir)
 	got := catalogue.Tables{Procedures: all.Procedures}.Newest()[nests]

@@ -35,6 +35,10 @@ type Entry struct {
 	Retention string `json:"retention,omitempty"`
 	// Raw are the texts that could not be read, by the path of their field.
 	Raw map[string]string `json:"raw,omitempty"`
+	// Updated is when the Portal last changed the record, in Unix milliseconds; 0: not known.
+	Updated int64 `json:"updated,omitempty"`
+	// Passages are the record's own texts, by which a later record is told from it.
+	Passages []Passage `json:"-"`
 	// Found are the faults of reading. They are told again by Lint.
 	Found []Finding `json:"-"`
 	// Place is where the record stands; Places where its parts do, by path ("requirements[2]").

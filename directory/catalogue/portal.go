@@ -81,7 +81,7 @@ func fromAPI(s source) object {
 		"conditions": s.fields["requirementsAndConditions"], "steps": s.column("executionSteps", "description"),
 		"description": s.text("description"), "legal_titles": s.text("legalBasisesDetails"),
 		"local":  strings.HasPrefix(s.text("departmentPromulgateCode"), "H"), // ministries have G
-		"author": s.text("departmentPromulgateCode"),
+		"author": s.text("departmentPromulgateCode"), "updated_at": s.fields["updatedAt"],
 	}
 }
 

@@ -42,6 +42,7 @@ func (r *reader) record(raw []byte, row int) Entry {
 	if len(e.LegalBasis) == 0 {
 		e.LegalBasis = splitLines(s.text("legal_basis_text"))
 	}
+	e.keepPassages(s)
 	e.readState(s)
 	e.readField(s, r.m)
 	e.readSubjects(s.texts("subjects"), r.m)
@@ -82,7 +83,7 @@ func checkRows(s source) error {
 var used = []string{
 	"code", "name", "decision", "conditions", "results", "legal_basis", "legal_basis_text", "field", "subjects",
 	"level", "level_text", "agency",
-	"methods", "methods_text", "documents", "source", "quality", "detail", "era", "accepts_online",
+	"methods", "methods_text", "documents", "source", "quality", "detail", "era", "accepts_online", "updated_at",
 	"state", "remarks", "vertical", "case_limits", "fees", "from_page", "local", "author", "legal_titles",
 }
 

@@ -11,7 +11,6 @@ import (
 	"motcua/directory"
 	"motcua/directory/catalogue"
 	"motcua/directory/course"
-	"motcua/directory/khanhhoa"
 	"motcua/directory/steward"
 	"motcua/directory/tariff"
 	"motcua/node/guide"
@@ -43,7 +42,7 @@ func RefreshOf(
 	}
 
 	t = t.With(catalogue.Catalogue{Fields: records.Fields})
-	all := refresh.Compare(records.Entries, ended, t, khanhhoa.TwoTiers.Procedures())
+	all := refresh.Compare(records.Entries, ended, t)
 	r := Refresh{fields: records.Fields}
 	r.Changes = slices.DeleteFunc(all, func(c refresh.Change) bool { return waiting[c.Code] })
 	r.Waiting = len(all) - len(r.Changes)
@@ -190,11 +189,17 @@ func (r Refresh) Of(department directory.OfficeCode) Refresh {
 	return r
 }
 
+// Refusal says in which parts a procedure does not follow the National Portal.
+type Refusal = refresh.Refusal
+
+// Declined lists the procedures that do not follow the last record that was read of them.
+func Declined(t catalogue.Tables) []Refusal { return refresh.Declined(t) }
+
 // Summary counts the changes by their kind, in one sentence.
 func (r Refresh) Summary(l text.Lang) string {
 	n := refresh.Count(r.Changes)
 	return l.T("refresh.summary", n[refresh.Changed], n[refresh.Ended], n[refresh.Completed], n[refresh.Added],
-		n[refresh.Kept], n[refresh.Held], n[refresh.Unchanged], n[refresh.Foreign], r.Waiting)
+		n[refresh.Kept], n[refresh.Held], n[refresh.Unchanged], n[refresh.Older], n[refresh.Foreign], r.Waiting)
 }
 
 // Draft makes a draft of what is due, with at most so many procedures. It is nil if nothing is due.

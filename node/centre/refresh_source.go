@@ -127,14 +127,14 @@ func (c *Centre) PortalSources() (map[string]time.Time, error) {
 }
 
 // PortalRecords reads what this node's bridge has fetched, and what editors have uploaded in the last 30 days.
-// Where both have a record of a code, the later one counts.
+// A fetched record has the date of its fetch, because the service gives none and answers with what holds.
 func (c *Centre) PortalRecords(t catalogue.Tables) (records catalogue.Catalogue, ended []string, _ error) {
 	files, err := c.recentUploads()
 	if err != nil {
 		return records, nil, fmt.Errorf("read uploaded records: %w", err)
 	}
 
-	m, uploaded := catalogue.NewMap(t), map[string]int64{}
+	m := catalogue.NewMap(t)
 	for _, u := range files {
 		if u.Records == nil {
 			ended = u.Ended
@@ -147,27 +147,20 @@ func (c *Centre) PortalRecords(t catalogue.Tables) (records catalogue.Catalogue,
 		if err != nil {
 			return records, nil, fmt.Errorf("read uploaded records: %w", err)
 		}
-		for i := range records.Entries {
-			uploaded[records.Entries[i].Code] = u.At
-		}
 	}
 
-	var fetched []catalogue.Entry
-	err = bridge.EachRecord(c.Store, func(code string, record []byte, at time.Time) error {
-		if uploaded[code] >= at.UnixMilli() {
-			return nil
-		}
-		delete(uploaded, code)
+	err = bridge.EachRecord(c.Store, func(_ string, record []byte, at time.Time) error {
 		one, err := catalogue.Read("", record, m, nil)
-		fetched = append(fetched, one.Entries...)
+		for _, e := range one.Entries {
+			e.Updated = at.UnixMilli()
+			records.Entries = append(records.Entries, e)
+		}
 		return err
 	})
 	if err != nil {
 		return records, nil, fmt.Errorf("read the bridge's records: %w", err)
 	}
 
-	isReplaced := func(e catalogue.Entry) bool { return uploaded[e.Code] == 0 }
-	records.Entries = append(slices.DeleteFunc(records.Entries, isReplaced), fetched...)
 	records.Fields = append(records.Fields, m.Fresh()...)
 	return records, ended, nil
 }

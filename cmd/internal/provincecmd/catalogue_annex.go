@@ -198,11 +198,7 @@ func (e *Editor) sendAnnexes(
 	if e.Tool.Remote {
 		return Propose(ctx, std, e.Tool, steward.Order{Terms: terms, Annexes: all, Edits: centre.EditsOf(all, t)}, *e.Json)
 	}
-	var out server.Published
-	if err := e.Tool.Post(ctx, "/publish", server.Publication{Terms: &terms, Annexes: all}, &out); err != nil {
-		return err
-	}
-	return e.PrintPublished(std, out)
+	return e.post(ctx, std, "/publish", server.Publication{Terms: &terms, Annexes: all})
 }
 
 // exportAnnex writes the annex that holds on a date: the published one, or else the built-in one.

@@ -55,11 +55,7 @@ func (e *Editor) publishCorrections(ctx context.Context, std cli.Stdio, p Publis
 	if all.Calendar != nil {
 		all.Calendar.Decision = terms.Decision
 	}
-	var out server.Published
-	if err := e.Tool.Post(ctx, "/publish", all, &out); err != nil {
-		return err
-	}
-	return e.PrintPublished(std, out)
+	return e.post(ctx, std, "/publish", all)
 }
 
 func (e *Editor) printCorrections(w io.Writer, o steward.Order, t catalogue.Tables) {

@@ -311,16 +311,12 @@ func (e *Editor) publishPlan(
 		order.Annexes, order.Edits = e.cases.Order.Annexes, e.cases.Order.Edits
 		return FirstError(err, func() error { return Propose(ctx, std, e.Tool, order, *e.Json) })
 	}
-	var out server.Published
 	if len(plan.Procedures())+len(plan.Fields)+len(plan.Levels)+len(plan.Offices)+len(e.cases.Order.Annexes) > 0 {
 		all := server.Publication{
 			Levels: plan.Levels, Offices: plan.Offices, Fields: plan.Fields, Procedures: plan.Procedures(), Terms: &terms,
 			Annexes: e.cases.Order.Annexes,
 		}
-		if err := e.Tool.Post(ctx, "/publish", all, &out); err != nil {
-			return err
-		}
-		if err := e.PrintPublished(std, out); err != nil {
+		if err := e.post(ctx, std, "/publish", all); err != nil {
 			return err
 		}
 	}
@@ -333,19 +329,21 @@ const withdrawAtOnce = 200
 func (e *Editor) withdraw(
 	ctx context.Context, std cli.Stdio, all []directory.Withdrawal, terms directory.Terms,
 ) error {
-	for len(all) > 0 {
-		n := min(withdrawAtOnce, len(all))
-		var out server.Published
-		if err := e.Tool.Post(ctx, "/withdraw", server.WithdrawRequest{Withdrawals: all[:n], Terms: terms},
-			&out); err != nil {
+	for some := range slices.Chunk(all, withdrawAtOnce) {
+		if err := e.post(ctx, std, "/withdraw", server.WithdrawRequest{Withdrawals: some, Terms: terms}); err != nil {
 			return err
 		}
-		if err := e.PrintPublished(std, out); err != nil {
-			return err
-		}
-		all = all[n:]
 	}
 	return nil
+}
+
+// post publishes on a server, and prints its answer.
+func (e *Editor) post(ctx context.Context, std cli.Stdio, path string, request any) error {
+	var out server.Published
+	if err := e.Tool.Post(ctx, path, request, &out); err != nil {
+		return err
+	}
+	return e.PrintPublished(std, out)
 }
 
 func (e *Editor) PrintPublished(std cli.Stdio, out server.Published) error {

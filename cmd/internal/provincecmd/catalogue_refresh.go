@@ -53,11 +53,9 @@ func catalogueRefreshCommand() *cli.Command {
 		}
 		r = r.Of(office)
 		draft := r.Draft("", terms, catalogue.MaxRecords)
-		if draft == nil || *p.Dry {
-			return e.printRefresh(std, r, t)
-		}
-		if !*e.Json {
-			if err := e.printRefresh(std, r, t); err != nil {
+		isPreview := draft == nil || *p.Dry
+		if isPreview || !*e.Json {
+			if err := e.printRefresh(std, r, t); err != nil || isPreview {
 				return err
 			}
 		}
@@ -163,12 +161,8 @@ func (e *Editor) takeRefresh(ctx context.Context, std cli.Stdio, draft *centre.D
 
 	// Readings follow their procedures. If this is cut off, the same command does the rest.
 	if len(o.Procedures)+len(o.Annexes) > 0 {
-		var out server.Published
 		all := server.Publication{Terms: &o.Terms, Fields: o.Fields, Procedures: o.Procedures, Annexes: o.Annexes}
-		if err := e.Tool.Post(ctx, "/publish", all, &out); err != nil {
-			return err
-		}
-		if err := e.PrintPublished(std, out); err != nil {
+		if err := e.post(ctx, std, "/publish", all); err != nil {
 			return err
 		}
 	}

@@ -11,6 +11,7 @@ import (
 	"motcua/directory"
 	"motcua/directory/card"
 	"motcua/directory/catalogue"
+	"motcua/directory/input"
 	"motcua/directory/khanhhoa"
 	"motcua/node/centre"
 	"motcua/node/text"
@@ -24,6 +25,8 @@ type catalogueStatus struct {
 	ToConfirm   []toConfirm `json:"to_confirm"`
 	// Absent are the codes that the editor must check because they may have ended.
 	Absent map[card.Absence][]string `json:"absent,omitempty"`
+	// Declined are the procedures that do not follow the National Portal's last record.
+	Declined []centre.Refusal `json:"declined,omitempty"`
 }
 
 type toConfirm struct {
@@ -59,7 +62,7 @@ func catalogueStatusCommand() *cli.Command {
 
 func statusOf(t catalogue.Tables, top uint) catalogueStatus {
 	items := centre.Records(t)
-	s := catalogueStatus{Online: centre.OnlineShare(t), ToConfirm: []toConfirm{}}
+	s := catalogueStatus{Online: centre.OnlineShare(t), ToConfirm: []toConfirm{}, Declined: centre.Declined(t)}
 	s.Listed = len(khanhhoa.Cards(t.Annexes, t.On).Listed(t.Current(t.On)))
 	s.Absent = map[card.Absence][]string{}
 	for _, i := range items {
@@ -97,6 +100,9 @@ func (e *Editor) printStatus(w io.Writer, s catalogueStatus) {
 				fmt.Fprintln(w, " ", strings.Join(line, " "))
 			}
 		}
+	}
+	for _, r := range s.Declined {
+		fmt.Fprintln(w, input.Line(l.T("refresh.declined", r.Code, r.Words(l))))
 	}
 	fmt.Fprintf(w, e.say("Cần xác nhận: %d\n", "To confirm: %d\n"), s.Unconfirmed)
 	for _, i := range s.ToConfirm {

@@ -2,7 +2,9 @@ package refresh
 
 import (
 	"cmp"
+	"fmt"
 	"slices"
+	"strings"
 
 	"motcua/directory"
 	"motcua/directory/card"
@@ -21,9 +23,10 @@ const (
 	Completed Kind = "completed" // it was only listed
 	Changed   Kind = "changed"
 	Ended     Kind = "ended"
-	Kept      Kind = "kept" // it differs, and the province's text stays
+	Kept      Kind = "kept" // it differs in what was declined, or what the province has changed
 	Held      Kind = "held" // an editor must repair something first
 	Unchanged Kind = "unchanged"
+	Older     Kind = "older"   // a later record was read
 	Foreign   Kind = "foreign" // no office of the province handles it
 )
 
@@ -38,39 +41,38 @@ type Change struct {
 	Department  directory.OfficeCode // left to the caller
 	Differences []catalogue.Difference
 	Notes       []catalogue.Finding
-	// Reading is to be published with the change. It is empty if the published one holds, or the record is unusable.
+	// Reading is to be published with the change. It is empty if the last one holds, or the record is unusable.
 	Reading string
 	// Listed is set if the catalogue has the procedure as information only.
 	Listed bool
+
+	declined *Change // for Kept: the change with every difference taken
 }
 
-// HasVersion tells whether the entry would be published, at once or after a repair.
-func (c *Change) HasVersion() bool {
-	return len(c.Differences) > 0 || c.Reading != "" && c.Kind != Kept && c.Kind != Unchanged
-}
+// HasVersion tells whether the entry would go into a draft, at once or after a repair.
+func (c *Change) HasVersion() bool { return c.Reading != "" && c.Kind != Kept && c.Kind != Unchanged }
 
 // IsShown tells whether an editor must look at the change.
 func (c *Change) IsShown() bool { return slices.Contains(Kinds(), c.Kind) }
 
 // IsDue tells whether the change goes into its department's draft.
-func (c *Change) IsDue() bool { return c.IsShown() && c.Kind != Held }
+func (c *Change) IsDue() bool { return c.IsShown() && c.Kind != Held && c.Kind != Kept }
 
-// ToRepair returns a change that is held back as one for a draft. What could not be read becomes a mark and a warning.
+// ToRepair returns a change that is held back or was declined as one for a draft.
+// What could not be read becomes a mark and a warning.
 func (c *Change) ToRepair() Change {
-	out := *c
-	if c.Kind != Held || !c.HasVersion() {
+	out := *cmp.Or(c.declined, c)
+	if c.Kind != Held && c.Kind != Kept || !out.HasVersion() {
 		return out
 	}
 
 	out.Kind = Changed
-	for _, f := range c.Found {
+	for _, f := range out.Found {
+		if i := slices.IndexFunc(parts, func(p part) bool { return p.isUnknownBy(f) }); i >= 0 {
+			mark(&out.Entry, cmp.Or(parts[i].mark, catalogue.MarkText))
+		}
 		if f.Code.Severity() == catalogue.Error {
 			out.Notes = append(slices.Clip(out.Notes), Note(c.Code, func(l text.Lang) string { return f.Words(string(l)) }))
-		}
-	}
-	for _, p := range parts {
-		if slices.ContainsFunc(c.Found, p.isUnknownBy) && p.mark != "" && !slices.Contains(out.Check, p.mark) {
-			out.Check = append(slices.Clip(out.Check), p.mark)
 		}
 	}
 	return out
@@ -105,16 +107,16 @@ type comparison struct {
 	cards    card.Book
 	marks    catalogue.OpenMarks
 	newest   map[string]procedure
-	first    map[string]*procedure
+	versions map[string][]procedure // the oldest first
 	listed   map[string]card.Listed
 	aliases  map[string]string
 	readings map[string]string
 }
 
 // Compare returns one change for each code among records and ended, in the order of the codes. The tables must have
-// every version. Embedded are the procedures that the program carries. What the records omit is left alone.
-func Compare(records []catalogue.Entry, ended []string, t catalogue.Tables, embedded []procedure) (out []Change) {
-	c := newComparison(t, embedded)
+// every version. What the records omit is left alone.
+func Compare(records []catalogue.Entry, ended []string, t catalogue.Tables) (out []Change) {
+	c := newComparison(t)
 	byCode := map[string][]*catalogue.Entry{}
 	for i := range records {
 		code := c.ownCode(records[i].Code)
@@ -132,10 +134,13 @@ func Compare(records []catalogue.Entry, ended []string, t catalogue.Tables, embe
 	return out
 }
 
-func newComparison(t catalogue.Tables, embedded []procedure) *comparison {
+func newComparison(t catalogue.Tables) *comparison {
 	c := &comparison{
 		tables: t, cards: khanhhoa.Cards(t.Annexes, t.On), marks: t.OpenMarks(), newest: t.Newest(),
-		first: firstVersions(t.Procedures, embedded), listed: map[string]card.Listed{}, readings: readingsOf(t.Annexes),
+		versions: map[string][]procedure{}, listed: map[string]card.Listed{}, readings: readingsOf(t.Annexes),
+	}
+	for _, p := range t.Procedures {
+		c.versions[p.Code] = append(c.versions[p.Code], p)
 	}
 
 	current := t.Current(t.On)
@@ -149,40 +154,6 @@ func newComparison(t catalogue.Tables, embedded []procedure) *comparison {
 		c.listed[l.Code] = l
 	}
 	return c
-}
-
-// firstVersions returns the version of each procedure that came with the program, or else its oldest.
-func firstVersions(published, embedded []procedure) map[string]*procedure {
-	carried, first := map[string]*procedure{}, map[string]*procedure{}
-	for i := range embedded {
-		carried[embedded[i].Code] = &embedded[i]
-	}
-	for i := range published {
-		if p := &published[i]; first[p.Code] == nil || p.Version < first[p.Code].Version {
-			first[p.Code] = p
-		}
-	}
-
-	for i, p := range published {
-		if e := carried[p.Code]; e != nil && p.Version > 1 {
-			p.Office = e.Office // its code differs between provinces
-			if readingOf(&p) == readingOf(e) {
-				first[p.Code] = &published[i]
-			}
-		}
-	}
-	return first
-}
-
-// readingOf is the reading of a record that is taken whole.
-func readingOf(record *procedure) string {
-	r := reading{}
-	for _, p := range parts {
-		for _, it := range p.items(record) {
-			r[p.letter] = append(r[p.letter], link{it.fingerprint, it.fingerprint})
-		}
-	}
-	return r.String()
 }
 
 // nationalCode cuts off a province's suffix.
@@ -216,7 +187,12 @@ func (c *comparison) change(code string, records []*catalogue.Entry) Change {
 		return Change{Entry: catalogue.Entry{Procedure: published}, Kind: Unchanged}
 	}
 
-	records = slices.DeleteFunc(records, hasEnded)
+	// Of the records with one national code the latest counts. The procedure may go on under another code.
+	sorting.SortStableFunc(records, func(a, b *catalogue.Entry) int { return cmp.Compare(b.Updated, a.Updated) })
+	records = slices.DeleteFunc(slices.Clone(records), func(e *catalogue.Entry) bool {
+		isLater := func(other *catalogue.Entry) bool { return other.Code == e.Code && other.Updated > e.Updated }
+		return hasEnded(e) || slices.ContainsFunc(records, isLater)
+	})
 	if len(records) == 0 {
 		return c.end(code)
 	}
@@ -225,35 +201,35 @@ func (c *comparison) change(code string, records []*catalogue.Entry) Change {
 	if notes := unusable(records); notes != nil {
 		return Change{Entry: record, Kind: Held, Notes: notes}
 	}
-	if isPublished {
-		return c.update(published, &record)
+
+	out := c.update(published, &record)
+	if !isPublished {
+		return c.add(record, out)
 	}
-	return c.add(record)
+	return out
 }
 
 // unusable says why nothing can be taken of the records of one code.
 func unusable(records []*catalogue.Entry) (notes []catalogue.Finding) {
+	isUnread := func(f catalogue.Finding) bool {
+		return (f.Path == "" || f.Path == "valid") && f.Code.Severity() == catalogue.Error
+	}
 	for _, e := range records {
-		say := func(key string, arg any) {
-			notes = append(notes, Note(e.Code, func(l text.Lang) string {
-				return e.Place.String() + ": " + l.T(key, arg)
-			}))
+		why := func(l text.Lang) string {
+			switch i := slices.IndexFunc(e.Found, isUnread); {
+			case i >= 0:
+				return e.Found[i].Words(string(l))
+			case !codeForm().MatchString(e.Code):
+				return l.T("refresh.no_code", shorten(e.Code))
+			case max(len(e.Requirements), len(e.Fees), len(e.LegalBasis), len(e.Passages)) > maxItems:
+				return l.T("refresh.too_long", maxItems)
+			case e.Updated == records[0].Updated && recordDigest(e) != recordDigest(records[0]):
+				return l.T("refresh.twice", records[0].Place.String())
+			}
+			return ""
 		}
-		isUnread := func(f catalogue.Finding) bool {
-			return (f.Path == "" || f.Path == "valid") && f.Code.Severity() == catalogue.Error
-		}
-
-		switch i := slices.IndexFunc(e.Found, isUnread); {
-		case i >= 0:
-			notes = append(notes, Note(e.Code, func(l text.Lang) string {
-				return e.Place.String() + ": " + e.Found[i].Words(string(l))
-			}))
-		case !codeForm().MatchString(e.Code):
-			say("refresh.no_code", shorten(e.Code))
-		case max(len(e.Requirements), len(e.Fees), len(e.LegalBasis)) > maxItems:
-			say("refresh.too_long", maxItems)
-		case e != records[0] && readingOf(&e.Procedure) != readingOf(&records[0].Procedure):
-			say("refresh.twice", records[0].Place.String())
+		if why(text.EN) != "" {
+			notes = append(notes, Note(e.Code, func(l text.Lang) string { return e.Place.String() + ": " + why(l) }))
 		}
 	}
 	return notes
@@ -274,44 +250,84 @@ func (c *comparison) end(code string) Change {
 	return out
 }
 
-func (c *comparison) add(record catalogue.Entry) Change {
+// add proposes a record whole. Merged is what it changes of an empty procedure.
+func (c *comparison) add(record catalogue.Entry, merged Change) Change {
 	l, isListed := c.listed[record.Code]
-	out := Change{Entry: record, Kind: Added, Listed: isListed, Reading: readingOf(&record.Procedure)}
+	out := Change{Entry: record, Kind: Added, Listed: isListed, Reading: cmp.Or(merged.declined, &merged).Reading}
 	isElsewhere := func(f catalogue.Finding) bool { return f.Code == catalogue.UnknownLevel }
 
 	switch {
 	case l.Agency != "" || !isListed && slices.ContainsFunc(record.Found, isElsewhere):
-		out.Kind = Foreign
-		out.Reading = ""
+		return Change{Entry: record, Kind: Foreign}
 	case isListed:
 		out.Kind = Completed
 		out.Field = l.Field
 		out.Name.EN = cmp.Or(out.Name.EN, l.Name.EN)
-	case out.Reading == c.readings[record.Code]: // an editor has declined it
-		out.Kind = Unchanged
-		out.Reading = ""
+	}
+	if merged.Kind != Changed { // an editor has declined it
+		return Change{Entry: record, Kind: merged.Kind, declined: &out}
 	}
 	return out
 }
 
-func (c *comparison) update(published procedure, record *catalogue.Entry) Change {
-	before := c.readings[published.Code]
-	m := merger{
-		next:   catalogue.Entry{Procedure: published, Check: c.marks.Of(published)},
-		record: record, first: c.first[published.Code], reading: parseReading(before),
+// recordDigest stands for all that a record says, in one of its shapes.
+func recordDigest(e *catalogue.Entry) string {
+	if e.Passages == nil { // a catalogue's own file
+		return versionDigest(&e.Procedure)
 	}
-	m.merge()
-	m.noteUnread()
+	return digestOf(fmt.Sprint(e.Passages, e.Name.VI, e.LegalBasis, e.Decision))
+}
 
-	out := Change{Entry: m.next, Kind: Unchanged, Notes: m.notes}
-	out.Differences = catalogue.Diff(published, out.Procedure, c.tables)
-	if after := m.reading.String(); after != before {
-		out.Reading = after
+// maxSeen is how many records of a procedure are recognised without a date.
+const maxSeen = 12
+
+func (c *comparison) update(published procedure, record *catalogue.Entry) Change {
+	m := merger{
+		record: record, last: lastReading(strings.Fields(c.readings[record.Code]), c.versions[record.Code]),
+		next: c.entryOf(published), whole: c.entryOf(published), changed: map[string]bool{},
 	}
-	if len(out.Differences) > 0 {
-		out.Kind = Changed
-	} else if len(out.Notes) > 0 {
-		out.Kind = Kept
+	for _, p := range parts {
+		m.mergePart(p)
+	}
+	m.describe(&m.next)
+	m.describe(&m.whole)
+
+	date, digest, seen := fmt.Sprint(record.Updated), recordDigest(record), m.last.words(seenSign)
+	isSeen, isChanged := slices.Contains(seen, digest), len(m.changed) > 0
+	isOlder := date < m.last.date()
+	if record.Updated == 0 || m.last.date() == "0" {
+		isOlder = isSeen
+	}
+	if isOlder && isChanged {
+		return Change{Entry: *record, Kind: Older}
+	}
+
+	if !isSeen {
+		seen = append(seen[max(0, len(seen)-maxSeen):], digest)
+	}
+	m.reading = append(m.reading, dateSign+max(date, m.last.date()), seenSign+strings.Join(seen, " "+seenSign))
+	out := Change{Entry: m.next, Kind: Changed, Notes: m.notes, Reading: strings.Join(m.reading, " ")}
+	out.Differences = catalogue.Diff(published, out.Procedure, c.tables)
+	whole := Change{Entry: m.whole, Kind: Changed, Notes: m.notes, Reading: out.Reading}
+	for _, d := range catalogue.Diff(out.Procedure, whole.Procedure, c.tables) {
+		words := func(l text.Lang) string { return l.T("refresh.differs", d.Words(string(l))) }
+		out.Notes = append(out.Notes, Note(record.Code, words))
+	}
+
+	switch {
+	case isChanged:
+	case out.Notes != nil:
+		out.Kind, out.Reading, out.declined = Kept, "", &whole
+	case isSeen:
+		out.Kind, out.Reading = Unchanged, ""
+	default:
+		out.Kind = Unchanged
 	}
 	return out
+}
+
+// entryOf returns a version with its marks, and with lists that may be changed.
+func (c *comparison) entryOf(p procedure) catalogue.Entry {
+	p.Fees, p.Requirements, p.LegalBasis = slices.Clone(p.Fees), slices.Clone(p.Requirements), slices.Clone(p.LegalBasis)
+	return catalogue.Entry{Procedure: p, Check: c.marks.Of(p)}
 }

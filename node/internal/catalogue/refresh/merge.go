@@ -2,39 +2,63 @@ package refresh
 
 import (
 	"cmp"
+	"maps"
 	"slices"
 	"strings"
 
-	"motcua/directory"
 	"motcua/directory/catalogue"
-	"motcua/node/internal/base/sorting"
 	"motcua/node/text"
 )
 
 // merger merges a record into a published procedure.
 type merger struct {
-	next    catalogue.Entry // begins as the published version
-	record  *catalogue.Entry
-	first   *procedure // stands in for a reading
-	reading reading
-	notes   []catalogue.Finding
+	// Both begin as the published version. Next takes what is proposed, and whole every difference.
+	next, whole   catalogue.Entry
+	record        *catalogue.Entry
+	last, reading reading
+	changed       map[string]bool // the paths of the parts that the Portal has changed
+	notes         []catalogue.Finding
 }
 
-func (m *merger) merge() {
-	m.next.Fees = slices.Clone(m.next.Fees)
-	m.next.Requirements = slices.Clone(m.next.Requirements)
-	m.next.LegalBasis = slices.Clone(m.next.LegalBasis)
+// row is one text of a record, with the items that were made of it.
+type row struct {
+	digests []string // the first is stored; the others are known from other shapes, or from a first version
+	items   []item
+}
 
-	for _, p := range parts {
-		theirs := p.items(&m.record.Procedure)
-		if len(theirs) == 0 || slices.ContainsFunc(m.record.Found, p.isUnknownBy) {
-			continue // a record that is silent about a part does not remove it
+// rows returns what a record says of a part. Names, acts and decisions have no passages, and neither has a
+// catalogue's own file: there each item is a row.
+func (p part) rows(record *catalogue.Entry, items []item) (rows []row) {
+	var texts []item
+	for _, passage := range record.Passages {
+		isDocument := passage.Path == "document" && p.path == "requirements"
+		if passage.Path != p.path && !isDocument {
+			continue
 		}
-		if m.reading[p.letter] == nil {
-			m.reading[p.letter] = m.firstLinks(p, theirs)
+		if strings.TrimSpace(passage.Texts[0]) == "" {
+			return nil
 		}
-		m.mergePart(p, theirs)
+
+		if isDocument || p.drop == nil { // no item is made of a whole list
+			texts = append(texts, newItem(passage.Texts[0], ""))
+			texts[len(texts)-1].place = len(rows)
+		}
+		var r row
+		for _, text := range passage.Texts {
+			r.digests = append(r.digests, newItem(text, "").fingerprint)
+		}
+		rows = append(rows, r)
 	}
+
+	for _, it := range items {
+		i := it.closest(texts).place
+		if i < 0 {
+			i = len(rows)
+			rows = append(rows, row{})
+		}
+		rows[i] = row{append(rows[i].digests, it.fingerprint), append(rows[i].items, it)}
+	}
+	return rows
 }
 
 // isUnknownBy tells whether a finding says that the record lacks the part, or that it could not be read.
@@ -44,145 +68,171 @@ func (p part) isUnknownBy(f catalogue.Finding) bool {
 	return isAbout && (isDefault || f.Code.Severity() == catalogue.Error)
 }
 
-// mergePart applies what the Portal has changed in a part to the items that the province has left alone.
-func (m *merger) mergePart(p part, theirs []item) {
-	ours := p.items(&m.next.Procedure)
-	links, outdated := settle(m.reading[p.letter], ours, theirs)
-	follows := func(it item) bool {
-		leadsToIt := func(l link) bool { return l.published == it.fingerprint }
-		return !it.isSettled() && slices.ContainsFunc(outdated, leadsToIt)
-	}
-	same := pair(ours, theirs, func(a, b item) float64 {
-		if p.drop == nil {
-			return 1
-		}
-		return a.likeness(b)
-	})
-
-	own := p.unrecognised(ours, same, follows, len(outdated))
-	kept := own
-	var refused []item
-	for j, it := range theirs {
-		l := link{it.fingerprint, it.fingerprint}
-		switch i := same[j]; {
-		case it.isSettled():
-			continue
-		case i >= 0 && ours[i].fingerprint == it.fingerprint:
-		case i < 0 && own != nil: // it could be asked for twice
-			refused = append(refused, it)
-			l.published = ""
-		case i < 0 || follows(ours[i]):
-			p.take(&m.next.Procedure, i, &m.record.Procedure, j)
-			m.markGuess(p)
-		default:
-			kept = append(kept, ours[i])
-			refused = append(refused, it)
-			l.published = ""
-		}
-		links = append(links, l)
-	}
-
-	for i, it := range slices.Backward(ours) {
-		if p.drop != nil && follows(it) && !slices.Contains(same, i) {
-			p.drop(&m.next.Procedure, i)
-		}
-	}
-
-	m.reading[p.letter] = links
-	m.conflict(p, "refresh.conflict", kept, refused)
+// difference is an item of the record that is not settled, or one of the catalogue that the record has lost.
+type difference struct {
+	digest       string
+	ours, theirs item
+	isNew        bool // it was not declined before
 }
 
-// unrecognised returns the province's own texts, if the Portal has changed more items than are found among ours.
-// One of them may be such an item in other words.
-func (p part) unrecognised(ours []item, same []int, follows func(item) bool, changed int) (own []item) {
-	for i, it := range ours {
-		if slices.Contains(same, i) || follows(it) {
-			changed--
-		} else if !it.isSettled() {
-			own = append(own, it)
+func (m *merger) mergePart(p part) {
+	ours, theirs, known := p.items(&m.next.Procedure), p.items(&m.record.Procedure), m.last.links(p)
+	if slices.ContainsFunc(m.record.Found, p.isUnknownBy) {
+		theirs = nil
+	}
+	rows := p.rows(m.record, theirs)
+	isSilent := rows == nil || theirs == nil && p.drop != nil
+	if isSilent { // that removes nothing
+		for _, l := range known {
+			m.reading.link(p, l)
 		}
-	}
-	if changed <= 0 || !p.prose {
-		return nil
-	}
-	return own
-}
-
-// settle blanks the items that the Portal has not changed, on both sides. It returns their links, and the others.
-func settle(all []link, ours, theirs []item) (unchanged, outdated []link) {
-	blank := func(items []item, fingerprint string) bool {
-		i := slices.IndexFunc(items, func(it item) bool { return !it.isSettled() && it.fingerprint == fingerprint })
-		if i >= 0 {
-			items[i] = item{}
-		}
-		return i >= 0
-	}
-	for _, l := range all {
-		if blank(theirs, l.record) {
-			blank(ours, l.published)
-			unchanged = append(unchanged, l)
-		} else {
-			outdated = append(outdated, l)
-		}
-	}
-	return unchanged, outdated
-}
-
-func (it item) isSettled() bool { return it.fingerprint == "" }
-
-// pair returns for each of their items the place of ours that is most like it, or -1. It uses none twice.
-func pair(ours, theirs []item, likeness func(a, b item) float64) []int {
-	type candidate struct {
-		i, j  int
-		score float64
-	}
-	var all []candidate
-	for i, a := range ours {
-		for j, b := range theirs {
-			if a.isSettled() || b.isSettled() {
-				continue
-			}
-			if score := likeness(a, b); score > 0 {
-				all = append(all, candidate{i, j, score})
-			}
-		}
-	}
-	sorting.SortStableFunc(all, func(a, b candidate) int { return cmp.Compare(b.score, a.score) })
-
-	same := slices.Repeat([]int{-1}, len(theirs))
-	for _, c := range all {
-		if same[c.j] < 0 && !slices.Contains(same, c.i) {
-			same[c.j] = c.i
-		}
-	}
-	return same
-}
-
-// markGuess marks a part that was taken, if the reader has guessed it or its English may be outdated.
-func (m *merger) markGuess(p part) {
-	hasEnglish := m.next.Name.EN != "" && (p.prose || p.path == "name")
-	isDue := hasEnglish || slices.Contains(m.record.Check, p.mark)
-	if isDue && !slices.Contains(m.next.Check, p.mark) {
-		m.next.Check = append(slices.Clip(m.next.Check), p.mark)
-	}
-}
-
-// conflict notes items that stay although the record differs. The province's own decision is no conflict.
-func (m *merger) conflict(p part, key string, ours, theirs []item) {
-	if len(ours)+len(theirs) == 0 || p.path == "decision" {
 		return
 	}
-	m.notes = append(m.notes, Note(m.next.Code, func(l text.Lang) string {
-		return l.T(key, l.T("refresh.part."+p.path), quote(l, ours), quote(l, theirs))
-	}))
+
+	pending, rest, isReworded := m.settle(p, rows, ours, known)
+	for _, d := range pending {
+		d.ours = d.theirs.closest(rest)
+		if p.drop != nil && !p.isSame(d.ours, d.theirs) {
+			d.ours = absent
+		}
+		rest = slices.DeleteFunc(rest, func(it item) bool { return it.place == d.ours.place })
+		m.differ(p, d, known)
+	}
+
+	for _, it := range slices.Backward(rest) { // the province's own have no link, and stay
+		isNew := slices.ContainsFunc(known, func(l link) bool { return l.key == it.key() && l.record != "" })
+		if isNew || slices.Contains(known, link{key: it.key(), before: it.fingerprint}) {
+			m.differ(p, difference{"", it, absent, isNew}, known)
+		}
+	}
+
+	// Tables of cases and tariffs may rest on words of which the procedure shows nothing.
+	isOfRecords := m.last.date() != "" && m.record.Passages != nil
+	if isReworded && isOfRecords && p.hasTables && !m.changed[p.path] {
+		m.changed[p.path] = true
+		m.note("refresh.reworded", p)
+	}
 }
 
-func quote(l text.Lang, items []item) string {
-	var all []string
-	for _, it := range items {
-		all = append(all, "“"+shorten(it.shown.In(string(l)))+"”")
+// settle keeps the links of the rows that have not changed. It returns the items of the other rows, and ours that
+// follow none of the settled ones.
+func (m *merger) settle(p part, rows []row, ours []item, known []link) (pending []difference, rest []item, isNew bool) {
+	rest = slices.Clone(ours)
+	for _, r := range rows {
+		links := slices.DeleteFunc(slices.Clone(known), func(l link) bool { return !slices.Contains(r.digests, l.record) })
+		if len(links) == 0 || slices.ContainsFunc(links, func(l link) bool { return l.isOpen(ours) }) {
+			isNew = isNew || len(links) == 0
+			for _, it := range r.items {
+				pending = append(pending, difference{r.digests[0], absent, it, len(links) == 0})
+			}
+			if r.items == nil {
+				m.reading.link(p, link{record: r.digests[0]})
+			}
+			continue
+		}
+
+		for _, l := range links {
+			l.record = r.digests[0]
+			m.reading.link(p, l)
+			rest = slices.DeleteFunc(rest, func(it item) bool { return it.key() == l.key })
+		}
 	}
-	return cmp.Or(strings.Join(all, ", "), "–")
+	return pending, rest, isNew
+}
+
+// differ proposes a difference, unless it was declined or the province has changed the item, and links it.
+func (m *merger) differ(p part, d difference, known []link) {
+	follows := d.ours.place < 0 || slices.ContainsFunc(known, func(l link) bool { return l.taken == d.ours.fingerprint })
+	isOwnDecision := p.path == "decision" && d.isNew && !follows
+	l := link{record: d.digest}
+
+	if d.ours.fingerprint != d.theirs.fingerprint && !isOwnDecision {
+		l.before = d.ours.fingerprint
+		if d.isNew {
+			m.changed[p.path] = true
+		}
+		m.apply(&m.whole, p, d)
+		if d.isNew && follows {
+			m.apply(&m.next, p, d)
+		}
+	}
+
+	if d.ours.place < 0 {
+		all := p.items(&m.whole.Procedure)
+		d.ours = all[len(all)-1]
+	}
+	if d.theirs.place >= 0 {
+		l.taken = d.theirs.fingerprint
+	}
+	l.key = d.ours.key()
+	m.reading.link(p, l)
+}
+
+// apply takes a difference into an entry, with the reader's doubts about it. The English may be outdated then.
+func (m *merger) apply(e *catalogue.Entry, p part, d difference) {
+	switch {
+	case d.theirs.place >= 0:
+		p.take(&e.Procedure, d.ours.place, &m.record.Procedure, d.theirs.place)
+	case p.drop != nil:
+		p.drop(&e.Procedure, d.ours.place)
+		return
+	default:
+		if e == &m.whole {
+			m.note("refresh.unread", p)
+		}
+		return
+	}
+
+	for _, doubt := range m.record.Doubts {
+		if doubt.Row == d.theirs.id && doubt.Row != "" || doubt.Mark == p.mark && p.drop == nil {
+			doubt.Row = cmp.Or(d.ours.id, doubt.Row)
+			e.Doubts = append(e.Doubts, doubt)
+			mark(e, doubt.Mark)
+		}
+	}
+	if e.Name.EN != "" && p.isProse {
+		mark(e, catalogue.MarkText)
+	}
+}
+
+func mark(e *catalogue.Entry, m catalogue.Mark) {
+	if !slices.Contains(e.Check, m) {
+		e.Check = append(slices.Clip(e.Check), m)
+	}
+}
+
+// describe gives an entry the record's date, words and files, and its cases if they may have changed.
+func (m *merger) describe(e *catalogue.Entry) {
+	r := m.record
+	e.Updated, e.Wording, e.Files = r.Updated, map[string]string{}, map[string][]string{}
+	maps.Copy(e.Wording, r.Wording)
+	if m.changed["limit"] || m.changed["requirements"] {
+		e.Cases, e.Longer = slices.Clone(r.Cases), r.Longer
+	}
+	for i := range e.Cases {
+		e.Cases[i].Documents = nil
+	}
+
+	theirs := documentItems(&r.Procedure)
+	for _, it := range documentItems(&e.Procedure) {
+		from := it.closest(theirs)
+		if !it.rewords(from) {
+			continue
+		}
+
+		e.Wording["requirements/"+it.id], e.Files[it.id] = r.Wording["requirements/"+from.id], r.Files[from.id]
+		for i, c := range e.Cases {
+			if e.Requirements[it.place].Optional && slices.Contains(r.Cases[i].Documents, from.id) {
+				e.Cases[i].Documents = append(c.Documents, it.id)
+			}
+		}
+	}
+}
+
+func (m *merger) note(key string, p part) {
+	m.notes = append(m.notes, Note(m.record.Code, func(l text.Lang) string {
+		return l.T(key, l.T("refresh.part."+p.path))
+	}))
 }
 
 func shorten(s string) string {
@@ -198,25 +248,4 @@ func shorten(s string) string {
 func Note(code string, words func(text.Lang) string) catalogue.Finding {
 	args := []string{words(text.VI), words(text.EN)}
 	return catalogue.Finding{Code: catalogue.NotRefreshed, Procedure: code, Args: args}
-}
-
-// unreadLetter stands in a reading for what could not be read.
-const unreadLetter = 'u'
-
-// noteUnread names what could not be read of the record, unless the last reading had the same error.
-func (m *merger) noteUnread() {
-	told := m.reading[unreadLetter]
-	m.reading[unreadLetter] = nil
-
-	for _, f := range m.record.Found {
-		if f.Code.Severity() != catalogue.Error {
-			continue
-		}
-		id := newItem(directory.Text{}, strings.Join(f.Args, " "), "", string(f.Code)).fingerprint
-		m.reading[unreadLetter] = append(m.reading[unreadLetter], link{id, id})
-		if !slices.Contains(told, link{id, id}) {
-			words := func(l text.Lang) string { return l.T("refresh.unread", f.Words(string(l))) }
-			m.notes = append(m.notes, Note(m.next.Code, words))
-		}
-	}
 }

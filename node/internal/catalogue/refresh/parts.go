@@ -17,11 +17,12 @@ type procedure = directory.Procedure
 
 // part is something that records say of a procedure.
 type part struct {
-	letter byte           // in stored readings
-	path   string         // in the reader's findings, and in the key of its label
-	mark   catalogue.Mark // that the reader sets where it has guessed
-	prose  bool           // the catalogue may have it in fewer words
-	// items is empty if the procedure says nothing of the part.
+	letter    string         // in stored readings
+	path      string         // in the reader's findings and passages, and in the key of its label
+	mark      catalogue.Mark // that the reader sets where it has guessed
+	isProse   bool           // it may have a translation
+	hasTables bool           // cases or tariffs may build on it
+	// items is nil if the procedure says nothing of the part.
 	items func(p *procedure) []item
 	// take makes item i of p what item j of the record is. For i < 0 it adds one.
 	take func(p *procedure, i int, record *procedure, j int)
@@ -30,91 +31,58 @@ type part struct {
 }
 
 var parts = []part{
-	{letter: 'n', path: "name", mark: catalogue.MarkText, items: nameItems,
-		take: func(p *procedure, _ int, r *procedure, _ int) { p.Name.VI = r.Name.VI }},
-	{letter: 'o', path: "office", mark: catalogue.MarkOffice, items: officeItems,
-		take: func(p *procedure, _ int, r *procedure, _ int) { p.Level, p.Office = r.Level, r.Office }},
-	{letter: 'l', path: "limit", mark: catalogue.MarkLimit, items: limitItems,
-		take: func(p *procedure, _ int, r *procedure, _ int) { p.Limit = r.Limit }},
-	{letter: 'f', path: "fees", mark: catalogue.MarkFee, items: feeItems, take: takeFees},
-	{letter: 'd', path: "requirements", mark: catalogue.MarkRequirements, prose: true, items: documentItems,
-		take: takeDocument,
+	{letter: "n", path: "name", isProse: true,
+		items: func(p *procedure) []item { return oneItem(card.NameKey(p.Name.VI)) },
+		take:  func(p *procedure, _ int, r *procedure, _ int) { p.Name.VI = r.Name.VI }},
+	{letter: "o", path: "office", mark: catalogue.MarkOffice,
+		items: func(p *procedure) []item { return oneItem(cmp.Or(string(p.Office), string(p.Level))) },
+		take:  func(p *procedure, _ int, r *procedure, _ int) { p.Level, p.Office = r.Level, r.Office }},
+	{letter: "l", path: "limit", mark: catalogue.MarkLimit, hasTables: true,
+		items: func(p *procedure) []item { return oneItem(fmt.Sprint(p.Limit.Amount, p.Limit.Unit)) },
+		take:  func(p *procedure, _ int, r *procedure, _ int) { p.Limit = r.Limit }},
+	{letter: "f", path: "fees", mark: catalogue.MarkFee, hasTables: true, items: feeItems, take: takeFees},
+	{letter: "d", path: "requirements", isProse: true, hasTables: true, items: documentItems, take: takeDocument,
 		drop: func(p *procedure, i int) { p.Requirements = slices.Delete(p.Requirements, i, i+1) }},
-	{letter: 'b', path: "legal_basis", items: actItems,
+	{letter: "b", path: "legal_basis", items: actItems,
 		take: func(p *procedure, _ int, r *procedure, j int) { p.LegalBasis = append(p.LegalBasis, r.LegalBasis[j]) },
 		drop: func(p *procedure, i int) { p.LegalBasis = slices.Delete(p.LegalBasis, i, i+1) }},
-	{letter: 'r', path: "result", mark: catalogue.MarkText, prose: true,
-		items: func(p *procedure) []item { return textItems(p.Result) },
+	{letter: "r", path: "result", isProse: true,
+		items: func(p *procedure) []item { return oneItem(p.Result.VI) },
 		take:  func(p *procedure, _ int, r *procedure, _ int) { p.Result.VI = r.Result.VI }},
-	{letter: 'c', path: "conditions", mark: catalogue.MarkText, prose: true,
-		items: func(p *procedure) []item { return textItems(p.Conditions) },
+	{letter: "c", path: "conditions", mark: catalogue.MarkText, isProse: true,
+		items: func(p *procedure) []item { return oneItem(p.Conditions.VI) },
 		take:  func(p *procedure, _ int, r *procedure, _ int) { p.Conditions.VI = r.Conditions.VI }},
-	{letter: 's', path: "subjects", mark: catalogue.MarkSubjects, items: subjectItems,
-		take: func(p *procedure, _ int, r *procedure, _ int) { p.Subjects = r.Subjects }},
-	{letter: 'q', path: "decision", items: decisionItems,
-		take: func(p *procedure, _ int, r *procedure, _ int) { p.Decision = r.Decision }},
+	{letter: "s", path: "subjects", mark: catalogue.MarkSubjects,
+		items: func(p *procedure) []item { return oneItem(strings.Join(p.Subjects, " ")) },
+		take:  func(p *procedure, _ int, r *procedure, _ int) { p.Subjects = r.Subjects }},
+	{letter: "q", path: "decision",
+		items: func(p *procedure) []item { return oneItem(actKey(p.Decision)) },
+		take:  func(p *procedure, _ int, r *procedure, _ int) { p.Decision = r.Decision }},
 }
 
-// oneItem is a part that is compared exactly.
-func oneItem(exact string, words func(lang string) string) []item {
-	if exact == "" {
-		return nil
+// oneItem is nil for a text without words. A limit that is not set is "0".
+func oneItem(text string) []item {
+	if it := newItem(text, ""); strings.Join(it.words, "") != "" {
+		return []item{it}
 	}
-	return []item{newItem(directory.Text{VI: words("vi"), EN: words("en")}, "", "", exact)}
+	return nil
 }
 
-func textItems(t directory.Text) []item {
-	if t.VI == "" {
-		return nil
-	}
-	return []item{newItem(directory.Text{VI: t.VI}, t.VI, "", "")}
+// isSame tells whether two items of a list are one act, or one document that may be reworded.
+func (p part) isSame(a, b item) bool {
+	return a.fingerprint == b.fingerprint || p.isProse && a.rewords(b)
 }
 
-func nameItems(p *procedure) []item {
-	return oneItem(strings.Join(wordsOf(card.NameKey(p.Name.VI)), " "), func(string) string { return p.Name.VI })
-}
-
-func officeItems(p *procedure) []item {
-	place := cmp.Or(string(p.Office), string(p.Level))
-	return oneItem(place, func(string) string { return place })
-}
-
-func limitItems(p *procedure) []item {
-	if p.Limit.Unit == "" {
-		return nil
-	}
-	words := func(lang string) string { return catalogue.LimitWords(p.Limit, lang) }
-	return oneItem(fmt.Sprint(p.Limit.Amount, p.Limit.Unit), words)
-}
-
-func subjectItems(p *procedure) []item {
-	return oneItem(setOf(slices.Clone(p.Subjects)), func(lang string) string {
-		var names []string
-		for _, id := range p.Subjects {
-			names = append(names, catalogue.SubjectWords(id, lang))
-		}
-		return strings.Join(names, ", ")
-	})
-}
-
-func setOf(all []string) string { return strings.Join(slices.Compact(sorting.Sorted(all)), " ") }
-
-func priceOf(f directory.Fee) string { return fmt.Sprint(f.Amount, f.ByRule) }
+func priceOf(f directory.Fee) string { return fmt.Sprintf("%d%t", f.Amount, f.ByRule) }
 
 // feeItems makes one item of all fees: merged one by one, a corrected fee and the Portal's could both be charged.
 // Fees are compared by their amounts, because records give them no names.
 func feeItems(p *procedure) []item {
-	var prices []string
+	prices := []string{"fees"}
 	for _, f := range p.Fees {
 		prices = append(prices, priceOf(f))
 	}
-	return oneItem(cmp.Or(setOf(prices), "free"), func(lang string) string {
-		var names []string
-		for _, f := range p.Fees {
-			names = append(names, catalogue.FeeWords(f, lang))
-		}
-		return cmp.Or(strings.Join(names, "; "), "0 đồng")
-	})
+	return oneItem(strings.Join(slices.Compact(sorting.Sorted(prices)), " "))
 }
 
 // takeFees keeps the fees whose amounts stay. If one amount replaces another, the fee keeps its name for the tariffs.
@@ -136,11 +104,9 @@ func takeFees(p *procedure, _ int, record *procedure, _ int) {
 }
 
 func documentItems(p *procedure) (out []item) {
-	for _, q := range p.Requirements {
-		count := fmt.Sprintf("%d+%d", q.Originals, q.Copies)
-		shown := directory.Text{VI: shorten(q.Name.VI) + " (" + count + ") " + q.Note.VI}
-		it := newItem(shown, q.Name.VI, q.Note.VI, fmt.Sprint(count, q.Optional))
-		it.exact = count // editors decide what is optional, where a record leaves it open
+	for i, q := range p.Requirements {
+		it := newItem(q.Name.VI, fmt.Sprintf("%s %d%t%d", q.Note.VI, q.Originals, q.Optional, q.Copies))
+		it.id, it.place = q.ID, i
 		out = append(out, it)
 	}
 	return out
@@ -170,16 +136,14 @@ var actNumber = lazy.Regexp(`\d[\d.]*\pL?\s*/\s*(\d{4}\s*/\s*)?\pL[\pL\d]*(\s?-\
 
 // actKey is the same for all citations of an act that give its number.
 func actKey(citation string) string {
-	return strings.Join(wordsOf(cmp.Or(actNumber().FindString(strings.ToUpper(citation)), citation)), " ")
+	return cmp.Or(actNumber().FindString(strings.ToUpper(citation)), citation)
 }
 
 func actItems(p *procedure) (out []item) {
-	for _, act := range p.LegalBasis {
-		out = append(out, newItem(directory.Text{VI: act}, "", "", actKey(act)))
+	for i, act := range p.LegalBasis {
+		it := newItem(actKey(act), "")
+		it.id, it.place = it.fingerprint, i
+		out = append(out, it)
 	}
 	return out
-}
-
-func decisionItems(p *procedure) []item {
-	return oneItem(actKey(p.Decision), func(string) string { return p.Decision })
 }

@@ -1,18 +1,15 @@
 package refresh
 
 import (
-	"encoding/base64"
+	"cmp"
+	_ "embed"
 	"encoding/json"
-	"maps"
 	"slices"
 	"strings"
 
-	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/directory/card"
 	"motcua/directory/catalogue"
-	"motcua/directory/fold"
-	"motcua/node/internal/base/sorting"
 )
 
 // annexPrefix begins the names of the ten configuration tables of readings. As for cards, a code's last digit follows.
@@ -35,8 +32,7 @@ func Builtin() []byte { return []byte(`{"readings": {}}`) }
 
 // Table is the body of such a table.
 type Table struct {
-	// Readings has a word for each item of a record, by code: the letter of its part and its fingerprint. If the
-	// catalogue words the item otherwise, ":" and that fingerprint follow; nothing follows ":" for the province's own.
+	// Readings are by code. Each has the words of a [reading].
 	Readings map[string]string `json:"readings"`
 }
 
@@ -49,106 +45,103 @@ func Lint(body []byte, _ catalogue.Tables) []catalogue.Finding {
 }
 
 func readingsOf(annexes []directory.Annex) map[string]string {
-	all := map[string]string{}
+	all := Table{map[string]string{}}
 	for _, a := range annexes {
-		var t Table
-		if IsAnnex(a.Name) && json.Unmarshal(a.Body, &t) == nil {
-			maps.Copy(all, t.Readings)
+		if IsAnnex(a.Name) {
+			_ = json.Unmarshal(a.Body, &all) // it was checked when it was published
 		}
 	}
-	return all
+	return all.Readings
 }
 
-// link joins an item of the record with the published item that follows it, by their fingerprints.
-type link struct{ record, published string }
+// reading is what is remembered of the records of a procedure: words, each after a sign. Words without one of these
+// signs are those of 0.6, which compared drafts. Each version passes over the other's.
+type reading []string
 
-// reading holds the links of a procedure, by the letter of their part.
-type reading map[byte][]link
-
-func parseReading(stored string) reading {
-	r := reading{}
-	for word := range strings.FieldsSeq(stored) {
-		record, published, differs := strings.Cut(word[1:], ":")
-		if !differs {
-			published = record
-		}
-		r[word[0]] = append(r[word[0]], link{record, published})
-	}
-	return r
-}
-
-func (r reading) String() string {
-	var words []string
-	for letter, links := range r {
-		for _, l := range links {
-			word := string(letter) + l.record
-			if l.published != l.record {
-				word += ":" + l.published
-			}
-			words = append(words, word)
-		}
-	}
-	return strings.Join(sorting.Sorted(words), " ")
-}
-
-// item is what is compared as one: a document, a legal act, or all of any other part.
-type item struct {
-	shown       directory.Text
-	name, words []string // sorted; words are those of name and note
-	exact       string   // amounts and codes
-	fingerprint string
-}
-
-// newItem ignores case, accents, punctuation and order. Fingerprints are stored, so their recipe must not change.
-func newItem(shown directory.Text, name, note, exact string) item {
-	it := item{shown: shown, name: wordsOf(name), words: wordsOf(name + " " + note), exact: exact}
-	sum := digest.Of([]byte(strings.Join(it.words, " ") + "|" + exact))
-	it.fingerprint = base64.RawURLEncoding.EncodeToString(sum[:])[:5]
-	return it
-}
-
-func wordsOf(text string) []string {
-	words := fold.AlikeWords(text)
-	for i, w := range words {
-		words[i] = strings.TrimLeft(w, "0")
-	}
-	return sorting.Sorted(words)
-}
-
-// share is how much of some words is among others, from 0 to 1.
-func share(words, others []string) float64 {
-	found := 0
-	for _, w := range words {
-		if _, ok := slices.BinarySearch(others, w); ok {
-			found++
-		}
-	}
-	return float64(found) / float64(max(1, len(words)))
-}
-
-// Shares of words.
 const (
-	abridged = 0.85 // of a text that only shortens another
-	related  = 0.7  // of a document's name that was reworded
+	dateSign   = "@" // the latest date of a record, in Unix milliseconds
+	seenSign   = "~" // the digest of a whole record that was read
+	reasonSign = "#" // why an editor has declined the last one, in base64url
+	linkSign   = "+" // a link: the letter of its part, and its members with ":" between them
 )
 
-// abridges tells whether an item says what another says, perhaps in fewer words, and with no other number.
-func (it item) abridges(full item) bool {
-	isOtherNumber := func(w string) bool { return w != "" && w[0] <= '9' && !slices.Contains(full.words, w) }
-	return it.exact == full.exact && share(it.name, full.words) >= abridged &&
-		!slices.ContainsFunc(it.words, isOtherNumber)
+// link joins a text of a record with the item of the catalogue that was made of it.
+type link struct {
+	record string // the text's digest; empty if the record has lost the item
+	key    string // the item's key; empty if nothing was made of the text
+	taken  string // the item's fingerprint as long as it follows the record
+	before string // the item's fingerprint when a difference was found; empty if there was none
 }
 
-// likeness is 0 for items that are not the same document or act, and grows with what they have in common.
-func (it item) likeness(other item) float64 {
-	const identical = 5
-	if it.fingerprint == other.fingerprint {
-		return identical
+// isOpen tells whether the difference was declined: the item is still as it was.
+func (l link) isOpen(ours []item) bool { return l.before == itemOf(ours, l.key).fingerprint }
+
+func (r reading) words(sign string) (out []string) {
+	for _, word := range r {
+		if rest, ok := strings.CutPrefix(word, sign); ok {
+			out = append(out, rest)
+		}
+	}
+	return out
+}
+
+// date is empty for a reading of 0.6, and "0" if no record had one.
+func (r reading) date() string { return cmp.Or(r.words(dateSign)...) }
+
+func (r reading) links(p part) (out []link) {
+	for _, word := range r.words(linkSign + p.letter) {
+		if f := strings.Split(word, ":"); len(f) == 4 {
+			out = append(out, link{f[0], f[1], f[2], f[3]})
+		}
+	}
+	return out
+}
+
+func (r *reading) link(p part, l link) {
+	word := linkSign + p.letter + strings.Join([]string{l.record, l.key, l.taken, l.before}, ":")
+	if !slices.Contains(*r, word) {
+		*r = append(*r, word)
+	}
+}
+
+// sources has a line for each embedded procedure whose record is known: its code, its [versionDigest], and the reading.
+// It keeps the lines of earlier releases, whose procedures a province may still have.
+//
+//go:embed sources.txt
+var sources string
+
+// versionDigest tells an embedded procedure in any province. So it leaves out the office and the conditions.
+func versionDigest(v *procedure) string {
+	var all string
+	for _, p := range parts {
+		for _, it := range p.items(v) {
+			if p.path != "office" && p.path != "conditions" {
+				all += it.fingerprint
+			}
+		}
+	}
+	return digestOf(all)
+}
+
+// lastReading returns the published reading of a procedure, or that of an embedded version if it is of a later record.
+// The first of the versions stands in for a record that is not known.
+func lastReading(published reading, versions []procedure) (r reading) {
+	for i := range versions {
+		if _, rest, ok := strings.Cut(sources, "\n"+versions[i].Code+" "+versionDigest(&versions[i])); ok {
+			line, _, _ := strings.Cut(rest, "\n")
+			r = strings.Fields(line)
+		}
+	}
+	if published.date() != "" && published.date() >= r.date() {
+		return published
 	}
 
-	forth, back := share(it.name, other.name), share(other.name, it.name)
-	if max(forth, back) < related {
-		return 0
+	if r.words(linkSign) == nil && versions != nil {
+		for _, p := range parts {
+			for _, it := range p.items(&versions[0]) {
+				r.link(p, link{record: it.fingerprint, key: it.key(), taken: it.fingerprint})
+			}
+		}
 	}
-	return forth + back + share(it.words, other.words) + share(other.words, it.words)
+	return r
 }

@@ -34,20 +34,30 @@ func sample(change edit) catalogue.Entry {
 	return e
 }
 
-// take compares a record, and publishes what is proposed.
-func take(t *catalogue.Tables, record catalogue.Entry) Change {
-	c := Compare([]catalogue.Entry{record}, nil, *t, nil)[0]
+// publish publishes a change with its reading.
+func publish(t *catalogue.Tables, c Change) {
 	if c.HasVersion() {
-		c.Version++
+		c.Version = t.Newest()[c.Code].Version + 1
 		t.Procedures = append(t.Procedures, c.Procedure)
 	}
 	taken := NewTaken()
 	taken.Add(&c)
 	t.Annexes = taken.Annexes(t.Annexes, []catalogue.Entry{c.Entry}, nil, catalogue.Plan{}, *t)
+}
+
+func compare(t catalogue.Tables, record catalogue.Entry) Change {
+	return Compare([]catalogue.Entry{record}, nil, t)[0]
+}
+
+// take compares a record, and publishes what is proposed.
+func take(t *catalogue.Tables, record catalogue.Entry) Change {
+	c := compare(*t, record)
+	publish(t, c)
 	return c
 }
 
 func TestThreeSidesAreMerged(t *testing.T) {
+	const open = "! not taken from the National Portal: "
 	days := func(n uint16) edit { return func(e *catalogue.Entry) { e.Limit.Amount = n } }
 	fee := func(n uint64) edit { return func(e *catalogue.Entry) { e.Fees[0].Amount = n } }
 	reword := func(e *catalogue.Entry) { e.Requirements[1].Name.VI += " tự thuật" }
@@ -57,32 +67,33 @@ func TestThreeSidesAreMerged(t *testing.T) {
 	for name, c := range map[string]struct {
 		ours, theirs edit
 		want         string // in the only line
+		stays        bool
 	}{
-		"their limit":          {nil, days(4), "from 5 days to 4 days"},
-		"our limit":            {days(3), nil, ""},
-		"both limits":          {days(3), days(4), "keeps “3 days”; the Portal has “4 days”"},
-		"the same limit":       {days(4), days(4), ""},
-		"their fee":            {days(3), fee(8000), "to Phí: 8.000"},
-		"both fees":            {fee(6000), fee(8000), "keeps “Phí: 6.000"},
-		"beside our wording":   {reword, insert, "new requirement “Ảnh”"},
-		"beside our removal":   {drop, insert, "new requirement “Ảnh”"},
-		"their removal":        {nil, drop, "“Sơ yếu lý lịch” removed"},
-		"removed and reworded": {reword, drop, "keeps “Sơ yếu lý lịch tự thuật"},
+		"their limit":          {nil, days(4), "from 5 days to 4 days", false},
+		"our limit":            {days(3), nil, "", false},
+		"both limits":          {days(3), days(4), "from 3 days to 4 days", true},
+		"the same limit":       {days(4), days(4), "", false},
+		"their fee":            {days(3), fee(8000), "to Phí: 8.000", false},
+		"both fees":            {fee(6000), fee(8000), "to Phí: 8.000", true},
+		"beside our wording":   {reword, insert, "new requirement “Ảnh”", false},
+		"beside our removal":   {drop, insert, "new requirement “Ảnh”", false},
+		"their removal":        {nil, drop, "“Sơ yếu lý lịch” removed", false},
+		"removed and reworded": {reword, drop, "“Sơ yếu lý lịch tự thuật” removed", true},
 		"reworded by both": {reword, func(e *catalogue.Entry) {
-			e.Requirements[1].Name.VI = "Bản khai cá nhân"
-		}, "the Portal has “Bản khai cá nhân"},
+			e.Requirements[1].Name.VI += " có ảnh"
+		}, "Sơ yếu lý lịch có ảnh", true},
 		"another act": {nil, func(e *catalogue.Entry) {
 			e.LegalBasis = append(e.LegalBasis, "5/2026/TT-BNNMT")
-		}, "adds “5/2026/TT-BNNMT”"},
+		}, "adds “5/2026/TT-BNNMT”", false},
 		"spelling and order": {nil, func(e *catalogue.Entry) {
 			e.Name.VI = "Thủ tục đăng kí nhà yến."
 			e.Requirements = []directory.Requirement{document("x", "SƠ YẾU LÍ LỊCH;"), document("y", "Đơn (theo mẫu 1)")}
 			e.LegalBasis = []string{"3/2020/ND-CP", "Luật số 32/2018/QH14"}
-		}, ""},
+		}, "", false},
 		"silence": {nil, func(e *catalogue.Entry) {
 			e.Procedure = procedure{Code: code}
 			e.Found = []catalogue.Finding{{Code: catalogue.FeeUnstated, Path: "fees"}}
-		}, ""},
+		}, "", false},
 	} {
 		for _, hasReading := range []bool{false, true} {
 			tables := catalogue.Tables{On: today, Procedures: []procedure{sample(nil).Procedure}}
@@ -95,11 +106,20 @@ func TestThreeSidesAreMerged(t *testing.T) {
 
 			got := take(&tables, sample(c.theirs))
 			lines := got.Words(text.EN)
-			if len(lines) != min(1, len(c.want)) || !strings.Contains(strings.Join(lines, ""), c.want) {
+			words := strings.Join(lines, "")
+			if len(lines) != min(1, len(c.want)) || !strings.Contains(words, c.want) {
 				t.Errorf("%s, reading %t: %q, want %q", name, hasReading, lines, c.want)
 			}
-			if again := take(&tables, sample(c.theirs)); again.Kind != Unchanged || again.Reading != "" {
-				t.Errorf("%s, reading %t: the second time is %s", name, hasReading, again.Kind)
+			if strings.HasPrefix(words, open) != c.stays {
+				t.Errorf("%s, reading %t: %q, want ours to stay: %t", name, hasReading, lines, c.stays)
+			}
+
+			want := map[bool]Kind{false: Unchanged, true: Kept}[c.stays]
+			if again := take(&tables, sample(c.theirs)); again.Kind != want || again.Reading != "" {
+				t.Errorf("%s, reading %t: the second time is %s, want %s", name, hasReading, again.Kind, want)
+			}
+			if got := len(Declined(tables)) > 0; got != c.stays {
+				t.Errorf("%s, reading %t: declined = %t, want %t", name, hasReading, got, c.stays)
 			}
 		}
 	}
@@ -118,26 +138,6 @@ func TestADocumentKeepsItsIDAndEnglish(t *testing.T) {
 	}
 }
 
-func TestFormsThatEditorsJoinedAreNotAskedForTwice(t *testing.T) {
-	tables := catalogue.Tables{On: today, Procedures: []procedure{sample(nil).Procedure}}
-	got := take(&tables, sample(func(e *catalogue.Entry) {
-		e.Requirements = append(e.Requirements, document("c", "Sơ yếu lý lịch"))
-		e.Requirements[2].Note = vi("Của người nước ngoài")
-	}))
-	if words := strings.Join(got.Words(text.EN), ""); got.Kind != Kept || !strings.Contains(words, "nước ngoài") {
-		t.Errorf("%s: %s, want it kept, and the note that differs shown", got.Kind, words)
-	}
-}
-
-func TestADocumentThatEditorsSplitOffStays(t *testing.T) {
-	tables := catalogue.Tables{On: today, Procedures: []procedure{sample(nil).Procedure}}
-	tables.Procedures[0].Requirements[0].Note = vi("Kèm theo sơ yếu lý lịch")
-	got := take(&tables, sample(func(e *catalogue.Entry) { e.Requirements = tables.Procedures[0].Requirements[:1] }))
-	if words := strings.Join(got.Words(text.EN), ""); got.Kind != Kept || !strings.Contains(words, "Sơ yếu lý lịch") {
-		t.Errorf("%s: %s, want it kept, and the document shown", got.Kind, words)
-	}
-}
-
 func TestWhatARecordMeans(t *testing.T) {
 	const listed = "1.099002"
 	list := card.List{Rows: []card.Row{{Code: listed, Name: "A", Field: "a", Levels: []directory.LevelID{"commune"}}}}
@@ -150,8 +150,8 @@ func TestWhatARecordMeans(t *testing.T) {
 		Unchanged: {nil, named(code + ".000.00.00.H32")},
 		Held:      {nil, func(e *catalogue.Entry) { e.Limit.Amount++ }},
 		Ended:     {func(e *catalogue.Entry) { e.Found = []catalogue.Finding{{Code: catalogue.NotInForce}} }},
-		Kept: {func(e *catalogue.Entry) { // it lacks the decree that the catalogue follows
-			e.LegalBasis = e.LegalBasis[:1]
+		Changed: {func(e *catalogue.Entry) { e.Updated = 1 }, func(e *catalogue.Entry) { // the later one counts
+			e.Updated = 2
 			e.Limit.Amount++
 		}},
 	} {
@@ -159,13 +159,13 @@ func TestWhatARecordMeans(t *testing.T) {
 		for _, e := range edits {
 			records = append(records, sample(e))
 		}
-		if got := Compare(records, nil, tables, nil); len(got) != 1 || got[0].Kind != want {
+		if got := Compare(records, nil, tables); len(got) != 1 || got[0].Kind != want {
 			t.Errorf("changes = %v, want one that is %s", Count(got), want)
 		}
 	}
 
 	for _, want := range []Kind{Ended, Unchanged} {
-		if got := Compare(nil, []string{listed}, tables, nil)[0].Kind; got != want {
+		if got := Compare(nil, []string{listed}, tables)[0].Kind; got != want {
 			t.Errorf("a listed entry that has ended is %s, want %s", got, want)
 		}
 		tables.Annexes = NewTaken().Annexes(tables.Annexes, nil, []string{listed}, catalogue.Plan{}, tables)
@@ -197,6 +197,7 @@ func TestAListOfEndedProcedures(t *testing.T) {
 
 func FuzzAnyReadingSettles(f *testing.F) {
 	f.Add("l: d:abcde u n nx:y", "Đơn theo mẫu 02")
+	f.Add("@0 ~ #? +d:::- +l: +labcde:47DEQ::", "Đơn theo mẫu 02")
 	f.Fuzz(func(t *testing.T, stored, name string) {
 		tables := catalogue.Tables{On: today, Procedures: []procedure{sample(nil).Procedure}}
 		taken := Taken{Always: map[string]string{code: stored}}
@@ -204,7 +205,7 @@ func FuzzAnyReadingSettles(f *testing.F) {
 		record := sample(func(e *catalogue.Entry) { e.Requirements[0].Name.VI = name })
 
 		take(&tables, record)
-		if again := take(&tables, record); again.Kind != Unchanged {
+		if again := take(&tables, record); again.IsDue() {
 			t.Errorf("the second time is %s", again.Kind)
 		}
 	})

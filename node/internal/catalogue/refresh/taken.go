@@ -1,7 +1,10 @@
 package refresh
 
 import (
+	"cmp"
+	"encoding/base64"
 	"encoding/json"
+	"fmt"
 	"maps"
 	"slices"
 
@@ -9,28 +12,35 @@ import (
 	"motcua/directory/card"
 	"motcua/directory/catalogue"
 	"motcua/directory/khanhhoa"
-	"motcua/node/internal/base/sorting"
 )
 
 // Taken is what a draft remembers of the records that it was made of: their readings, by code.
 type Taken struct {
-	// WithEntry are published only if the draft still has the procedure. So a change that is removed comes again.
+	// WithEntry are published if the draft still has the procedure, or declines it. One that is removed comes again.
 	WithEntry map[string]string `json:"with_entry"`
 	Always    map[string]string `json:"always"`
+	// Declined are the reasons for which an editor takes nothing of some changes.
+	Declined map[string]string `json:"declined,omitempty"`
 }
 
 // NewTaken returns an empty one.
-func NewTaken() *Taken { return &Taken{map[string]string{}, map[string]string{}} }
+func NewTaken() *Taken { return &Taken{WithEntry: map[string]string{}, Always: map[string]string{}} }
 
 // Add notes a change that goes into the draft.
 func (k *Taken) Add(c *Change) {
-	switch {
-	case c.Reading == "":
-	case c.HasVersion() && c.Kind != Added:
+	if c.HasVersion() {
 		k.WithEntry[c.Code] = c.Reading
-	default:
+	} else if c.Reading != "" {
 		k.Always[c.Code] = c.Reading
 	}
+}
+
+// Decline notes that nothing is taken of a change, and why.
+func (k *Taken) Decline(code, reason string) {
+	if k.Declined == nil {
+		k.Declined = map[string]string{}
+	}
+	k.Declined[code] = reason
 }
 
 // Annexes adds to a draft's own configuration tables what follows from its entries and ended codes: the readings,
@@ -38,6 +48,7 @@ func (k *Taken) Add(c *Change) {
 func (k *Taken) Annexes(
 	own []directory.Annex, entries []catalogue.Entry, ended []string, plan catalogue.Plan, t catalogue.Tables,
 ) []directory.Annex {
+	k = cmp.Or(k, NewTaken())
 	e := annexEditor{t, slices.Clone(own)}
 	readings, checks := maps.Clone(k.Always), map[string][]catalogue.Mark{}
 	for i := range entries {
@@ -45,6 +56,11 @@ func (k *Taken) Annexes(
 		checks[code] = entries[i].Check
 		if r := k.WithEntry[code]; r != "" {
 			readings[code] = r
+		}
+	}
+	for code, reason := range k.Declined {
+		if r := k.WithEntry[code]; r != "" {
+			readings[code] = r + " " + reasonSign + base64.RawURLEncoding.EncodeToString([]byte(shorten(reason)))
 		}
 	}
 
@@ -76,18 +92,13 @@ func (e *annexEditor) edit(name string, body any, change func()) {
 }
 
 func (e *annexEditor) putReadings(all map[string]string) {
-	byTable := map[string][]string{}
-	for code := range all {
-		byTable[AnnexOf(code)] = append(byTable[AnnexOf(code)], code)
-	}
-	for _, name := range sorting.Keys(byTable) {
-		var table Table
+	for digit := range 10 {
+		name, table := fmt.Sprint(annexPrefix, digit), Table{map[string]string{}}
 		e.edit(name, &table, func() {
-			if table.Readings == nil {
-				table.Readings = map[string]string{}
-			}
-			for _, code := range byTable[name] {
-				table.Readings[code] = all[code]
+			for code, reading := range all {
+				if AnnexOf(code) == name {
+					table.Readings[code] = reading
+				}
 			}
 		})
 	}
@@ -129,9 +140,9 @@ func (e *annexEditor) unlist(ended []string) {
 
 		list := card.List{Rows: []card.Row{}}
 		e.edit(card.ListOf(l.Code), &list, func() {
-			list.Removed = slices.DeleteFunc(list.Removed, func(code string) bool { return code == l.Code })
-			list.Unlisted = slices.DeleteFunc(list.Unlisted, func(code string) bool { return code == l.Code })
-			list.Without = slices.DeleteFunc(list.Without, func(code string) bool { return code == l.Code })
+			for _, codes := range []*[]string{&list.Removed, &list.Unlisted, &list.Without} {
+				*codes = slices.DeleteFunc(*codes, func(code string) bool { return code == l.Code })
+			}
 			if l.FromList {
 				list.Rows = slices.DeleteFunc(list.Rows, func(r card.Row) bool { return r.Code == l.Code })
 				list.Without = append(list.Without, l.Code)

@@ -1,0 +1,206 @@
+package refresh
+
+import (
+	"fmt"
+	"maps"
+	"os"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+	"unicode"
+
+	"motcua/directory/catalogue"
+	"motcua/directory/fold"
+	"motcua/directory/khanhhoa"
+)
+
+func embeddedTables() catalogue.Tables {
+	s := khanhhoa.TwoTiers
+	return catalogue.Tables{
+		On: today, Levels: s.Levels(), Offices: s.Offices(), Fields: s.Fields(), Procedures: s.Procedures(),
+		Annexes: s.Annexes(),
+	}
+}
+
+// TestEmbeddedSources checks that no embedded procedure has lost its line of sources.txt. With MOTCUA_RECORDS it first
+// writes the lines of the procedures that have a record in that folder. Several files may hold one record, in different
+// shapes. Those in the folder "earlier" inside it are older than what the procedure was written from.
+func TestEmbeddedSources(t *testing.T) {
+	tables := embeddedTables()
+	if folder := os.Getenv("MOTCUA_RECORDS"); folder != "" {
+		writeSources(t, folder, tables)
+	}
+
+	for _, p := range tables.Procedures {
+		if strings.Contains(sources, "\n"+p.Code+" ") && !strings.Contains(sources, "\n"+lineKey(&p)) {
+			t.Errorf("%s has changed: run this test with its record in the folder MOTCUA_RECORDS; "+
+				"if it follows the same record as before, copy its last line, and begin the copy with %q", p.Code, lineKey(&p))
+		}
+	}
+	if got := strings.Count(sources, " "+linkSign+"n"); got < len(tables.Procedures)*3/4 {
+		t.Errorf("lines with a record = %d, want most of %d procedures", got, len(tables.Procedures))
+	}
+}
+
+func lineKey(p *procedure) string { return p.Code + " " + versionDigest(p) }
+
+func writeSources(t *testing.T, folder string, tables catalogue.Tables) {
+	records, earlier := readFolder(t, folder, tables), readFolder(t, filepath.Join(folder, "earlier"), tables)
+	lines := strings.Split(strings.TrimSpace(sources), "\n")
+
+	for _, p := range tables.Procedures {
+		if records[p.Code] == nil && earlier[p.Code] == nil {
+			continue
+		}
+		r := sourceOf(&p, records[p.Code])
+		for _, e := range slices.Concat(earlier[p.Code], records[p.Code]) {
+			if word := seenSign + recordDigest(e); !slices.Contains(r, word) {
+				r = append(r, word)
+			}
+		}
+		lines = slices.DeleteFunc(lines, func(line string) bool { return strings.HasPrefix(line, lineKey(&p)) })
+		lines = append(lines, lineKey(&p)+" "+strings.Join(r, " "))
+	}
+
+	slices.SortStableFunc(lines, func(a, b string) int { return strings.Compare(a[:8], b[:8]) })
+	sources = strings.Join(lines, "\n") + "\n"
+	if err := os.WriteFile("sources.txt", []byte(sources), 0o644); err != nil {
+		t.Fatal(err)
+	}
+}
+
+func readFolder(t *testing.T, folder string, tables catalogue.Tables) map[string][]*catalogue.Entry {
+	byCode := map[string][]*catalogue.Entry{}
+	names, _ := filepath.Glob(filepath.Join(folder, "*.json*"))
+	m := catalogue.NewMap(tables)
+	for _, name := range names {
+		b, err := os.ReadFile(name)
+		if err != nil {
+			t.Fatal(err)
+		}
+		read, err := catalogue.Read(name, b, m, nil)
+		if err != nil {
+			t.Fatal(err)
+		}
+		for _, e := range read.Entries {
+			byCode[e.Code] = append(byCode[e.Code], &e)
+		}
+	}
+	return byCode
+}
+
+// sourceOf links a procedure with the copies of the record that it was written from.
+func sourceOf(v *procedure, copies []*catalogue.Entry) reading {
+	if copies == nil {
+		return nil
+	}
+
+	var date int64
+	for _, e := range copies {
+		date = max(date, e.Updated)
+	}
+	r := reading{fmt.Sprint(dateSign, date)}
+
+	for _, p := range parts {
+		ours := p.items(v)
+		var all []map[string][]item
+		found := make([]int, len(ours)) // in how many copies
+		for _, e := range copies {
+			texts := textsOf(p, ours, e)
+			all = append(all, texts)
+			linked := slices.Concat(slices.Collect(maps.Values(texts))...)
+			for i, it := range ours {
+				if itemOf(linked, it.key()).place >= 0 {
+					found[i]++
+				}
+			}
+		}
+
+		for _, texts := range all {
+			for digest, items := range texts {
+				// An item that some copy lacks is the editors' own, or that copy would remove it.
+				items = slices.DeleteFunc(items, func(it item) bool { return p.drop != nil && found[it.place] < len(copies) })
+				for _, it := range items {
+					r.link(p, link{record: digest, key: it.key(), taken: it.fingerprint})
+				}
+				if len(items) == 0 {
+					r.link(p, link{record: digest})
+				}
+			}
+		}
+		if p.drop == nil && ours != nil && r.links(p) == nil { // the record may speak of it later
+			r.link(p, link{key: ours[0].key(), taken: ours[0].fingerprint})
+		}
+	}
+	slices.Sort(r)
+	return r
+}
+
+// textsOf returns the digests of what a record says of a part, each with our items that were written from it.
+func textsOf(p part, ours []item, e *catalogue.Entry) map[string][]item {
+	out := map[string][]item{}
+	for _, r := range p.rows(e, p.items(&e.Procedure)) {
+		out[r.digests[0]] = slices.Clone(ours)
+		if p.drop != nil {
+			out[r.digests[0]] = nil
+		}
+		if it := itemOf(ours, digestOf(r.digests[0])); p.path == "legal_basis" && it.place >= 0 {
+			out[r.digests[0]] = []item{it}
+		}
+	}
+	if p.path != "requirements" {
+		return out
+	}
+
+	var rows []item
+	for i, passage := range e.Passages {
+		if passage.Path == "document" {
+			rows = append(rows, newItem(passage.Texts[0], ""))
+			rows[len(rows)-1].place = i
+		}
+	}
+	for _, it := range ours {
+		if row := it.closest(rows); share(it.name, row.words) >= 0.5 {
+			out[row.fingerprint] = append(out[row.fingerprint], it)
+		}
+	}
+	for _, row := range rows {
+		for _, text := range withoutFile(e.Passages[row.place].Texts[0]) {
+			out[newItem(text, "").fingerprint] = slices.Clone(out[row.fingerprint])
+		}
+	}
+	return out
+}
+
+var (
+	// printedRow matches a row of a page that ends with the name of a file. Its groups are the text and the counts.
+	printedRow = regexp.MustCompile(`(?is)^(.*)\.(?:docx?|pdf|xlsx?)( \S+ )$`)
+	syllable   = regexp.MustCompile(`^(?:[^aeiouy0-9 ]{0,3}[aeiouy]+(?:c|ch|m|n|ng|nh|p|t)?|[0-9]+)$`)
+)
+
+// withoutFile lists how a row may read in the shapes that do not print its file: it ends inside some glued word.
+func withoutFile(row string) (texts []string) {
+	m := printedRow.FindStringSubmatch(row)
+	if m == nil {
+		return nil
+	}
+
+	const mostWords = 12 // of a file's name
+	words := strings.Fields(m[1])
+	for i := max(0, len(words)-mostWords); i < len(words); i++ {
+		if syllable.MatchString(fold.Fold(words[i])) {
+			continue
+		}
+		letters := []rune(words[i])
+		for n := 1; n < len(letters); n++ {
+			end := string(letters[:n])
+			endsAbbreviation := n > 1 && unicode.IsUpper(letters[n-2]) && unicode.IsUpper(letters[n-1])
+			if endsAbbreviation || syllable.MatchString(fold.Fold(end)) {
+				texts = append(texts, strings.Join(words[:i], " ")+" "+end+m[2])
+			}
+		}
+	}
+	return texts
+}
