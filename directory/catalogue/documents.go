@@ -23,8 +23,8 @@ var (
 	leadInRow = lazy.Regexp(`^(?:(?:nguoi|ngoai|cac tai lieu) .* (?:giay to sau|sau day|bao gom))?$`)
 )
 
-// readDocuments reads the documents to hand in. The Portal's flag "required" is mostly left unset, so it counts only in
-// a record that sets it somewhere.
+// readDocuments reads the documents to hand in. The Portal's flag "required" is mostly left unset, so it counts only
+// in a record that sets it somewhere.
 func (e *Entry) readDocuments(s source) {
 	rows := e.withoutRemarks(s.objects("documents"))
 	flagged := slices.ContainsFunc(rows, func(d source) bool { return d.is("required") })

@@ -28,8 +28,8 @@ var (
 // otherCase is the choice of whoever is in none of a record's exceptions.
 const otherCase = "Trường hợp khác"
 
-// readLimits reads the limits of the first channel that has any. The procedure's own is the one without a case, or else
-// the longest: the office is never promised less than it has.
+// readLimits reads the limits of the first channel that has any. The procedure's own is the one without a case, or
+// else the longest: the office is never promised less than it has.
 func (e *Entry) readLimits(all []method, s source, published directory.Limit) {
 	var cases []Case
 	var said, fields []string

@@ -143,7 +143,7 @@ func (m *Map) byInitials(decision string) (office directory.OfficeCode) {
 	return office
 }
 
-// checkProvince marks a procedure that another province may have made, or whose agency is named after another province.
+// checkProvince marks a procedure that another province may have made, or whose agency is named after one.
 func (e *Entry) checkProvince(s source, agencies []string, m *Map) {
 	if s.is("local") && s.text("author") != string(m.top.Code) {
 		e.find(otherProvince, "office", excerpt(cmp.Or(e.Decision, e.Code)))
