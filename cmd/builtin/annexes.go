@@ -122,7 +122,7 @@ func (u *updater) merge(carried, old directory.Annex) bool {
 	merged, left := merge.Merge(u.baseOf(carried, theirs), ours, theirs, func(line string, o, t any) bool {
 		return closed(line) || isAboutIDs(old.Name) && (u.isOfKept(o) || u.isOfKept(t))
 	})
-	if old.Name == guide.Annex {
+	if isAboutIDs(old.Name) {
 		askAll(merged, theirs, ours)
 	}
 	next := directory.Annex{Name: old.Name, From: old.From, Body: merged.JSON()}
@@ -216,10 +216,10 @@ func (u *updater) findOwnLines(carried []directory.Annex) {
 	}
 }
 
-// askAll gives merged guides every question and option that their lines name: one side may have removed what a line
-// of the other still asks.
-func askAll(guides merge.Document, sides ...merge.Document) {
-	used, questions := textOf(guides["checks"])+textOf(guides["events"]), guides.List("questions")
+// askAll gives merged guides or cases every question and option that their lines name: one side may have removed
+// what a line of the other still asks. Such a question outlasts that line.
+func askAll(annex merge.Document, sides ...merge.Document) {
+	used, questions := textOf(annex), annex.List("questions")
 	for _, side := range sides {
 		for _, q := range side.List("questions") {
 			id := regexp.QuoteMeta(merge.Key(q))
@@ -235,7 +235,7 @@ func askAll(guides merge.Document, sides ...merge.Document) {
 		}
 	}
 	if len(questions) > 0 {
-		guides["questions"] = questions
+		annex["questions"] = questions
 	}
 }
 

@@ -106,7 +106,7 @@ func (u *updater) findDropped(state server.Publication) {
 	of2025 := func(old directory.Procedure) bool { return old.Valid.From == khanhhoa.ReformDay }
 	notes := map[string]directory.Text{}
 	for _, l := range card.Read(state.Annexes, u.from, nil).Listed(nil) {
-		notes[l.Code] = l.Card.Purpose
+		notes[cmp.Or(l.Former, l.Code)] = l.Card.Purpose
 	}
 	for _, p := range without(u.have.Current(u.from), state.Procedures, procedureCode) {
 		if slices.ContainsFunc(u.carried[p.Code], of2025) {

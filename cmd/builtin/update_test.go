@@ -78,6 +78,24 @@ func (p *province) update(state server.Publication, waiting ...string) Update {
 	return u
 }
 
+// questionsOfDropped are the lines that only dropped procedures asked. A province keeps them: see askAll.
+var questionsOfDropped = []string{
+	"questions[closed_area]", "questions[exploring_begun]", "questions[mine_exchange]", "questions[mine_group]",
+	"questions[minerals_wish]", "questions[mining_begun]",
+}
+
+// withdrawDropped withdraws what an update has named as dropped, and publishes again.
+func (p *province) withdrawDropped(u Update) Update {
+	p.t.Helper()
+	for _, k := range u.Kept {
+		if k.Why == Dropped {
+			w := directory.Withdrawal{Code: k.Published.Code, Version: k.Published.Version, From: someDay}
+			p.Withdrawn = append(p.Withdrawn, w)
+		}
+	}
+	return p.update(carriedNow())
+}
+
 func kept(u Update) string {
 	var all []string
 	for _, k := range u.Kept {
@@ -148,6 +166,7 @@ func (p *province) hasTheState() {
 	}
 	for _, a := range carriedNow().Annexes {
 		other := merge.Differing(annexOf(p.Annexes, a.Name).Lines(), merge.Read(a.Body).Lines())
+		other = slices.DeleteFunc(other, func(line string) bool { return slices.Contains(questionsOfDropped, line) })
 		if a.Name != catalogue.MarksAnnex && len(other) > 0 {
 			p.t.Errorf("the annex %s differs in %v", a.Name, other)
 		}
@@ -158,7 +177,7 @@ func TestAProvinceOfAnEarlierProgramComesToTheState(t *testing.T) {
 	for program := range earlier() {
 		p := releasedProvince(t, program)
 		before := p.Procedures
-		if u := p.update(carriedNow()); kept(u) != "" || len(u.KeptLines) > 0 {
+		if u := p.withdrawDropped(p.update(carriedNow())); kept(u) != "" || len(u.KeptLines) > 0 {
 			t.Errorf("program %d: kept are %s %v", program, kept(u), u.KeptLines)
 		}
 		p.hasTheState()
@@ -210,9 +229,14 @@ func TestAllVersionsFitTheDirectory(t *testing.T) {
 		t.Fatal(err, all.Validate())
 	}
 	p.publish(u.Publication)
-	b, _ := wire.Marshal(command.Publish{Procedures: p.Procedures, Annexes: p.Annexes})
-	if t.Logf("%d commands, %d bytes", len(parts), len(b)); len(b) > edition.MaxBody*2/3 {
-		t.Errorf("%d bytes leave too little of an edition for the nodes and the province's own versions", len(b))
+
+	// The worst case: the province has retired no version, and writes its own of every procedure.
+	const publishable, nodes = edition.MaxBody - 1<<20, 512 << 10
+	own := p.Current(someDay)
+	b, _ := wire.Marshal(command.Publish{Procedures: slices.Concat(p.Procedures, own), Annexes: p.Annexes})
+	t.Logf("%d commands, %d bytes", len(parts), len(b))
+	if len(b)+nodes > publishable {
+		t.Errorf("%d bytes and the nodes' %d exceed the %d at which publishing stops", len(b), nodes, publishable)
 	}
 }
 
@@ -293,7 +317,7 @@ func TestCasesThatWaitComeWithTheNextPublication(t *testing.T) {
 		t.Error("the cases are published although they wait")
 	}
 
-	p.update(carriedNow())
+	p.withdrawDropped(p.update(carriedNow()))
 	p.hasTheState()
 }
 
@@ -348,6 +372,23 @@ func TestAnOwnGuideKeepsWhatItNames(t *testing.T) {
 	}
 }
 
+func TestADroppedProcedureKeepsItsCasesUntilItIsWithdrawn(t *testing.T) {
+	const cases, question = "procedures[1.014266]", "questions[mine_group]"
+	p := releasedProvince(t, 5)
+
+	u := p.update(carriedNow())
+	for _, line := range []string{cases, question} {
+		if p.line(casesAnnex, line) == "null" {
+			t.Errorf("%s is gone while the procedure is in force", line)
+		}
+	}
+
+	p.withdrawDropped(u)
+	if got := p.line(casesAnnex, cases); got != "null" {
+		t.Errorf("%s = %s, want it gone", cases, got)
+	}
+}
+
 func TestAProcedureThatTheStateHasDroppedIsNamed(t *testing.T) {
 	state := corrected(birth, func(v *directory.Procedure) { v.Code = "1.999999" })
 	u := releasedProvince(t, 0).update(state)
@@ -365,9 +406,13 @@ func TestAnEndedProcedureIsNamedWithItsCauseAlsoWhereTheProvinceChangedIt(t *tes
 			notes[k.Published.Code] = k.Note.EN
 		}
 	}
-	if len(notes) != 2 || !strings.Contains(notes["1.013234"], "217/2026") ||
-		!strings.Contains(notes["1.013223"], "212/2026") {
-		t.Errorf("dropped: %v", notes)
+	if len(notes) != 20 {
+		t.Errorf("%d are dropped, want 20", len(notes))
+	}
+	for code, cause := range map[string]string{"1.013234": "217/2026", "1.013223": "212/2026", "1.014266": "1.116660"} {
+		if !strings.Contains(notes[code], cause) {
+			t.Errorf("the note of %s is %q, want it to name %s", code, notes[code], cause)
+		}
 	}
 }
 
@@ -441,8 +486,8 @@ func TestAProvinceOfRelease05GetsTheListAndKeepsItsOwnEntries(t *testing.T) {
 	p := releasedProvince(t, 4)
 	p.set(card.AnnexOf(local), "listed", `{"code": "`+local+`", "name": {"vi": "Hội tự giải thể"}, `+
 		`"field": "association", "level": "commune", "card": {"short": {"vi": "Tên của tỉnh"}}}`)
-	if u := p.update(carriedNow()); len(u.Procedures)+len(u.KeptLines) > 0 {
-		t.Errorf("%d procedures come and %v are kept, want none", len(u.Procedures), u.KeptLines)
+	if u := p.withdrawDropped(p.update(carriedNow())); len(u.KeptLines) > 0 {
+		t.Errorf("%v are kept, want none", u.KeptLines)
 	}
 
 	listed := khanhhoa.Cards(p.Annexes, someDay).Listed(p.Current(someDay))

@@ -156,8 +156,9 @@ func (b Book) Absence(code string) Absence {
 	return ""
 }
 
-// Aliases maps other codes of procedures and listed entries to those that they have in the catalogue. An "L." code
-// leads to the national one. A national code leads to the procedure that is published under a former or longer code.
+// Aliases maps other codes of procedures and listed entries to those that they have in the catalogue. An "L." code,
+// or a former one that is not published, leads to the national one. A national code leads to the procedure that is
+// published under a former or longer code.
 func (b Book) Aliases(procedures []directory.Procedure) map[string]string {
 	filed, aliases := byNationalCode(procedures), map[string]string{}
 	for _, r := range b.provinceList().Rows {
@@ -165,7 +166,7 @@ func (b Book) Aliases(procedures []directory.Procedure) map[string]string {
 		if code != r.Code {
 			aliases[r.Code] = code
 		}
-		if strings.HasPrefix(r.KnownAs, localPrefix) && filed[r.KnownAs] == "" {
+		if r.KnownAs != "" && filed[r.KnownAs] == "" {
 			aliases[r.KnownAs] = code
 		}
 	}

@@ -34,7 +34,7 @@ func TestTheListJoinsEntriesAndProcedures(t *testing.T) {
 	}{
 		"no procedure": {
 			listed:  []string{"1.000011 a 2", "L.000002 a 1", "1.000012 b 2", "1.000013 b 2"},
-			aliases: map[string]string{"L.000001": "1.000011"},
+			aliases: map[string]string{"L.000001": "1.000011", "2.000013": "1.000013"},
 		},
 		"procedures under national, longer and former codes": {
 			procedures: []string{"1.000011", "1.000012.000.00.00.H32", "2.000013"},

@@ -50,11 +50,23 @@ func TestWhatTheListLacksIsMarkedAndStays(t *testing.T) {
 	for _, p := range TwoTiers.Procedures() {
 		count[book.Absence(p.Code)]++
 	}
-	if count[card.Removed] != 18 {
-		t.Errorf("removed = %d, want 18", count[card.Removed])
+	if count[card.Removed] != 0 {
+		t.Errorf("%d procedures have left the Portal and are still offered", count[card.Removed])
 	}
 	if count[card.Unlisted] != 94 {
 		t.Errorf("unlisted = %d, want 94", count[card.Unlisted])
+	}
+}
+
+func TestACodeThatHasLeftThePortalLeadsToItsSuccessor(t *testing.T) {
+	book, procedures := Cards(TwoTiers.Annexes(), today), TwoTiers.Procedures()
+	aliases, listed := book.Aliases(procedures), book.Listed(procedures)
+
+	for _, code := range list2025().Removed {
+		i := slices.IndexFunc(listed, func(l card.Listed) bool { return l.Code == aliases[code] })
+		if i < 0 || listed[i].Former != code {
+			t.Errorf("%s leads to %q, want the entry that replaces it", code, aliases[code])
+		}
 	}
 }
 
