@@ -28,8 +28,11 @@ func TestAnEditorBuildsAFormInABrowser(t *testing.T) {
 		t.Errorf("the review shows JSON, or takes a node of this version for an earlier one:\n%s", text)
 	}
 	j.shot(editor, "198-form-review")
+	editor.press("Chấp nhận và xem tiếp")
 	j.proposes(editor, "Quyết định 31/QĐ-UBND")
-	j.approves(second, "Danh mục thủ tục:", "thêm “Chủ hộ”")
+	second.open(editor.eval("location.href") + "/procedures/1.001193")
+	second.sees("thêm “Chủ hộ”")
+	j.approves(second, "Danh mục thủ tục:", "1.001193")
 	second.press("Soạn và duyệt")
 	second.press("Tờ khai cần đối chiếu")
 	second.sees("Giấy đề nghị", "1.001193", "Chưa thấy công báo")
@@ -133,7 +136,7 @@ func (j stewardJourney) mergesAndTakesOver(b *browser, outline string) {
 	b.settings(outline, "/question/-")
 	b.enters(saveDraft, "Câu hỏi", "Giờ sinh", "Kiểu trả lời", "Giờ trong ngày")
 	b.press("So với bản đang áp dụng")
-	b.sees("CHÚ Ý", "bỏ “Chủ hộ”")
+	b.sees("Người khác đã công bố", "bỏ “Chủ hộ”")
 	b.press("Gộp thay đổi")
 	b.enters("Gộp thay đổi")
 	if b.sees("thêm “Giờ sinh”"); strings.Contains(b.text(), "bỏ “Chủ hộ”") {

@@ -93,8 +93,16 @@ func (j stewardJourney) followsThePortal(b, second *browser) {
 	b.press("Sở Tư pháp")
 	b.press("1.099021")
 	b.enters("Đưa vào bản nháp")
+	b.press("Xem từng thủ tục")
+	b.sees("Cổng Dịch vụ công quốc gia", "Cần chọn")
+	j.shot(b, "198-decide")
+	b.choose("Đúng như đang ghi") // the record says nothing of a fee
+	b.enters("Chấp nhận và xem tiếp")
 	j.proposes(b, "Quyết định 24/QĐ-UBND")
-	j.approves(second, "Danh mục thủ tục: 1.099021", "Sơ đồ nhà yến", "đã đối chiếu: 1")
+	second.open(b.eval("location.href") + "/procedures/1.099021")
+	second.sees("Sơ đồ nhà yến", "Đúng như đang ghi")
+	j.shot(second, "199-decided")
+	j.approves(second, "Danh mục thủ tục: 1.099021", "đã đối chiếu: 1")
 
 	b.press(page)
 	b.sees("Thêm mới: 0.", "Đang chờ duyệt: 0.")

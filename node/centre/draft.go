@@ -21,6 +21,7 @@ import (
 	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/catalogue/formprint"
 	"motcua/node/internal/catalogue/refresh"
+	"motcua/node/internal/catalogue/review"
 	cases "motcua/node/internal/catalogue/terms"
 )
 
@@ -45,6 +46,8 @@ type Draft struct {
 	Correcting bool `json:"correcting,omitempty"`
 	// Refreshing is set for a draft that was made of a [Refresh].
 	Refreshing *refresh.Taken `json:"refreshing,omitempty"`
+	// Decisions are what the editor has decided about its procedures.
+	Decisions review.Decisions `json:"decisions,omitempty"`
 }
 
 // Findings are the errors for which a file or a form was not taken into a draft.
@@ -201,8 +204,29 @@ func (r Review) Doubtful() bool {
 		r.Offices != nil && r.Offices.Preview.Blocked() || slices.ContainsFunc(r.Reform, reform.Preview.Doubtful)
 }
 
+// decided returns a copy of the draft with the editor's answers, and without what is declined.
+func (d *Draft) decided() *Draft {
+	out := *d
+	out.Catalogue.Entries = nil
+	if d.Refreshing != nil {
+		out.Refreshing = new(*d.Refreshing)
+		out.Refreshing.Declined = nil
+	}
+
+	for i := range d.Catalogue.Entries {
+		e := &d.Catalogue.Entries[i]
+		if decision := d.Decisions.Of(e); decision.Declined == "" {
+			out.Catalogue.Entries = append(out.Catalogue.Entries, decision.Settle(e))
+		} else if d.Refreshing != nil {
+			out.Refreshing.Decline(e.Code, decision.Declined)
+		}
+	}
+	return &out
+}
+
 // Prepare numbers and dates what the draft changes, and examines that.
 func (d *Draft) Prepare(ctx context.Context, t steward.Tool, now time.Time) (p Prepared, err error) {
+	d = d.decided()
 	var plan catalogue.Plan
 	p.Order.Terms = d.Terms
 	p.Order.Terms.Decision = cmp.Or(d.Terms.Decision, "…") // a draft is looked at before its decree is signed
@@ -257,9 +281,11 @@ func (d *Draft) catalogueOrder(
 	if err != nil {
 		return o, plan, err
 	}
+	var unlisted []string
 	if d.Refreshing != nil {
-		annexes = d.Refreshing.Annexes(annexes, d.Catalogue.Entries, d.Ended, plan, t)
+		unlisted = d.Ended
 	}
+	annexes = d.Refreshing.Annexes(annexes, d.Catalogue.Entries, unlisted, plan, t) // open marks go on in any draft
 	annexes = cases.WithCases(annexes, t.Annexes, d.Catalogue.Entries, terms.From)
 	o, err = OrderOf(plan, ended, terms)
 	for _, a := range d.withLaw(annexes, t) {

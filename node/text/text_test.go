@@ -99,7 +99,7 @@ func TestKeys(t *testing.T) {
 	made = append(made, "reform.act.", "reform.does.", "reform.count.", "reform.gap.", "reform.stage.", "reform.fault.")
 	made = append(made, "law.f.", "law.h.", "law.tile.", "law.standing.", "law.is.", "law.how.",
 		"law.count.", "law.in.")
-	made = append(made, "reform.done", "reform.looked") // of commands alone
+	made = append(made, "reform.done", "reform.looked", "refresh.declined") // of commands alone
 	made = append(made, "outage.fault.", "raised.un", "why.", "search.topic.")
 	made = append(made, "proof.by.", "code.title.", "card.do.", "card.hint.", "card.seen.")
 	made = append(made, "behalf.kind.", "review.", "signinlog.way.", "money.is.", "money.do.")
@@ -114,6 +114,7 @@ func TestKeys(t *testing.T) {
 	made = append(made, "word.about.", "word.loses.")
 	made = append(made, "online.level.", "online.why.", "unsure.mark.", "agency.", "editor.per.", "editor.by.")
 	made = append(made, "editor.absence.", "refresh.kind.", "refresh.part.", "refresh.hint.")
+	made = append(made, "decide.", "centre.warning")
 	made = append(made, "import.is.", "numbers.agrees", "numbers.differs")
 	made = append(made, "movein.column.", "movein.sheet.", "movein.status.", "movein.guide.", "movein.tool.")
 	made = append(made, "certify.fault.", "certify.kind.", "certify.book.", "certify.way.", "certify.outcome.",

@@ -112,21 +112,17 @@ func actChoices(d draftRequest, t editing.Tables) optionLists {
 }
 
 func pickProcedure(d draftRequest, act, code string, t editing.Tables) (next string, _ error) {
-	p, current := t.Newest()[code], t.Current(t.On)
-	i := slices.IndexFunc(current, func(p directory.Procedure) bool { return p.Code == code })
-	if i >= 0 {
-		p = current[i]
-	}
 	if act == "attach" {
 		return attachPath(code), nil
 	}
 	if act == "edit" {
 		if d.draft.Entry(code) == nil {
+			p := publishedOn(t, code, t.On)
 			d.draft.Put(editing.Entry{Procedure: p, Check: t.OpenMarks().Of(p)})
 		}
 		return "/procedures/" + code, nil
 	}
-	if i < 0 {
+	if !slices.ContainsFunc(t.Current(t.On), func(p directory.Procedure) bool { return p.Code == code }) {
 		return "", d.fault("procedure", "centre.not_in_force")
 	}
 	d.draft.Remove(code)

@@ -35,12 +35,7 @@ func withAttached(serve func(attachRequest) error) func(draftRequest) error {
 		}
 		code := d.R.PathValue("procedure")
 		day := max(t.On, d.draft.Terms.From)
-		a := attachRequest{d, t.Newest()[code], map[string]formfile.File{}, attachPath(code)}
-		for _, p := range t.Current(day) {
-			if p.Code == code {
-				a.procedure = p
-			}
-		}
+		a := attachRequest{d, publishedOn(t, code, day), map[string]formfile.File{}, attachPath(code)}
 		if e := d.draft.Entry(code); e != nil {
 			a.procedure = e.Procedure
 		}
@@ -102,11 +97,10 @@ func attachFile(a attachRequest) (err error) {
 		}
 		a.Drain()
 	}
-	control := a.fields(site.FileControl, nil, nil)
-	control[0].Kind = ui.FileField
-	control[0].Hint = a.Lang.T("formfile.hint", formfile.MaxSize>>20)
 	b := a.heading("formfile.attach")
-	b.Sections = []ui.BoardSection{{Title: name, Action: a.action(), Button: a.Lang.T("centre.save"), Fields: control}}
+	hint := a.Lang.T("formfile.hint", formfile.MaxSize>>20)
+	b.Sections = []ui.BoardSection{a.uploadForm(a.action(), "centre.save", hint)}
+	b.Sections[0].Title = name
 	if f := a.files[id]; !f.ID.IsZero() {
 		b.Sections[0].Text = a.Lang.T("formfile.replaces", f.Name)
 		b.Links = []ui.Link{a.link("formfile.remove", a.at+a.below+"/"+id+"/remove")}

@@ -143,7 +143,7 @@ func buildForm(b builderRequest) (err error) {
 	p.Links = []ui.Link{
 		{Label: b.Lang.T("builder.add"), URL: b.partURL(newItem)}, {Label: b.Lang.T("builder.about"), URL: b.partURL("")},
 		{Label: b.Lang.T("builder.take"), URL: b.here("/take")}, b.link("centre.try", b.at+"/try/"+b.entry.Code),
-		b.link("centre.compare", b.at),
+		b.link("centre.compare", b.at+b.below),
 	}
 	p.Preview.Links = append(p.Preview.Links, ui.Link{Label: b.Lang.T("builder.blank"), URL: b.here("/blank")})
 	if _, ok := formprint.OriginalOf(b.entry.Form); ok {
@@ -256,7 +256,7 @@ func mergeEntry(e entryRequest) error {
 		if !centre.Merge(e.entry, newer, t) {
 			return "", e.fault("", "builder.merge_clash")
 		}
-		return "", nil
+		return e.below, nil
 	}
 	return e.ask(f)
 }

@@ -9,7 +9,6 @@ import (
 
 	"motcua/directory"
 	"motcua/directory/card"
-	editing "motcua/directory/catalogue"
 	"motcua/directory/fold"
 	"motcua/directory/input"
 	"motcua/node/centre"
@@ -25,33 +24,6 @@ func entryItem(e entryRequest, items []centre.Record) centre.Record {
 		return centre.Record{Procedure: e.entry.Procedure}
 	}
 	return items[i]
-}
-
-// cardSection shows the card of a procedure as the draft leaves it.
-func cardSection(e entryRequest, t editing.Tables) ui.BoardSection {
-	item := entryItem(e, centre.Records(t))
-	edit, _ := e.draft.Edits.Of(item.Code)
-	c := edit.Apply(item.Card)
-	out := ui.BoardSection{Title: e.Lang.T("editor.card"), More: e.link("editor.card_do", e.at+e.below+"/card")}
-	row := func(key, value string) {
-		if value != "" {
-			out.Rows = append(out.Rows, ui.Row{Label: e.Lang.T(key), Value: value})
-		}
-	}
-	row("centre.f.short", c.Short.VI)
-	row("centre.f.short_en", c.Short.EN)
-	row("centre.f.purpose", c.Purpose.VI)
-	row("centre.f.purpose_en", c.Purpose.EN)
-	row("centre.f.online", onlineWords(e.stewardRequest, c.Why))
-	row("centre.f.result_codes", strings.Join(c.ResultCodes, ", "))
-	row("editor.source", c.Source)
-	row("editor.doubts", e.In(c.Doubts))
-	if c.ModelWritten {
-		out.Text = e.Lang.T("editor.written_text")
-	} else if c.Short.VI == "" {
-		out.Text = e.Lang.T("editor.no_card")
-	}
-	return out
 }
 
 func editCard(e entryRequest) error {

@@ -2,8 +2,6 @@ package console
 
 import (
 	"cmp"
-	"errors"
-	"net/http"
 	"net/url"
 	"slices"
 	"strconv"
@@ -50,14 +48,6 @@ func withItems(serve func(checkRequest) error) func(stewardRequest) error {
 		k.departments = departmentsOf(k.items, k.tables)
 		return serve(k)
 	}
-}
-
-func (k checkRequest) save() error {
-	err := k.centre.Save(k.ctx, k.who, k.draft)
-	if errors.Is(err, centre.ErrTooMany) {
-		return &site.Refusal{Code: http.StatusConflict, Page: ui.BrokenRule(k.Lang, k.Lang.T("centre.too_many"))}
-	}
-	return err
 }
 
 // self is the path of this page with its filter.
@@ -116,9 +106,6 @@ func confirmList(k checkRequest) error {
 		next, err := pressRow(k)
 		if err == nil {
 			return k.Redirect(next)
-		}
-		if _, refused := errors.AsType[*site.Refusal](err); refused {
-			return err
 		}
 		faults = k.faults(err)
 	}
@@ -195,7 +182,7 @@ func pressRow(k checkRequest) (next string, _ error) {
 		edit.Confirmed = false
 		k.draft.Edits.Put(edit)
 	}
-	return next, k.save()
+	return next, k.centre.Save(k.ctx, k.who, k.draft)
 }
 
 func confirmRowOf(k checkRequest, i centre.Record) confirmRow {

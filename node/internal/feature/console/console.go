@@ -58,9 +58,13 @@ func (h *consolePages) admit(serve func(stewardRequest) error) func(*site.Reques
 			return directory.Errorf("open page", directory.Denied, "it is for a steward with a second factor")
 		}
 
-		err := serve(stewardRequest{c, h, c.R.Context(), a, a.StewardRoles(c.Here, c.Date()), h.centre.As(a)})
+		s := stewardRequest{c, h, c.R.Context(), a, a.StewardRoles(c.Here, c.Date()), h.centre.As(a)}
+		err := serve(s)
 		if e, ok := errors.AsType[*directory.Error](err); ok && e.Op == directory.ErrVoucher.Op {
 			return c.SendToSignIn("/desk/sign-in") // the session began offline
+		}
+		if errors.Is(err, centre.ErrTooMany) || errors.Is(err, centre.ErrTooLarge) {
+			return &site.Refusal{Code: http.StatusConflict, Page: ui.BrokenRule(c.Lang, s.faults(err)[0].Text)}
 		}
 		return err
 	}
@@ -138,6 +142,8 @@ func (s stewardRequest) faults(err error) (out []ui.Problem) {
 		words = s.Lang.T("colleague.refused", refusal.Why.In(string(s.Lang)))
 	case errors.Is(err, centre.ErrTooLarge):
 		words = s.Lang.T("centre.too_large")
+	case errors.Is(err, centre.ErrTooMany):
+		words = s.Lang.T("centre.too_many")
 	case errors.Is(err, heavy.ErrBusy):
 		words = s.Lang.T("fault.busy")
 	case directory.CodeOf(err) == directory.NoLeader:
@@ -212,9 +218,7 @@ func beginDraft(s stewardRequest, role directory.Role, next string) error {
 		return site.ErrNotFound
 	}
 	id, err := s.centre.Begin(s.ctx, s.who, role, s.Once(v))
-	if errors.Is(err, centre.ErrTooMany) {
-		return &site.Refusal{Code: http.StatusConflict, Page: ui.BrokenRule(s.Lang, s.Lang.T("centre.too_many"))}
-	} else if err != nil {
+	if err != nil {
 		return err
 	}
 	return s.Redirect(site.ProvincePath + "/drafts/" + id + next)
@@ -318,7 +322,7 @@ func proposalFacts(s stewardRequest, p directory.Proposal) (out ui.BoardSection)
 }
 
 func showProposed(s stewardRequest, v url.Values, faults []ui.Problem) error {
-	c, err := openProposed(s, s.R.PathValue("id"))
+	d, c, err := openAsDraft(s)
 	if err != nil {
 		return err
 	}
@@ -326,12 +330,12 @@ func showProposed(s stewardRequest, v url.Values, faults []ui.Problem) error {
 	if err != nil {
 		return err
 	}
-	at := "/proposals/" + c.ID
+	at := d.at
 	s.OwnPath = site.ProvincePath + at
 	b := ui.Board{
 		Over: s.of(c.Role), Heading: cmp.Or(Title(s.Lang, c.Title), c.ID), Back: s.url(""),
 		Answer:   s.Lang.T("centre.state." + string(c.State)),
-		Sections: append([]ui.BoardSection{proposalFacts(s, c.Proposal)}, reviewSections(s, at, c.Order, r)...),
+		Sections: append([]ui.BoardSection{proposalFacts(s, c.Proposal)}, reviewSections(d, c.Order, r)...),
 	}
 	approveText := "centre.approve_text"
 	if c.Operation != nil {

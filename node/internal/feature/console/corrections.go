@@ -1,8 +1,6 @@
 package console
 
 import (
-	"errors"
-	"net/http"
 	"strings"
 
 	"motcua/directory"
@@ -71,9 +69,7 @@ func beginCorrections(s stewardRequest) error {
 	}
 
 	id, err := s.centre.BeginCorrecting(s.ctx, s.who, o, s.Once(v))
-	if errors.Is(err, centre.ErrTooMany) {
-		return &site.Refusal{Code: http.StatusConflict, Page: ui.BrokenRule(s.Lang, s.Lang.T("centre.too_many"))}
-	} else if err != nil {
+	if err != nil {
 		return err
 	}
 	return s.Redirect(site.ProvincePath + "/drafts/" + id)

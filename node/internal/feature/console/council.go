@@ -2,7 +2,6 @@ package console
 
 import (
 	"cmp"
-	"errors"
 	"net/url"
 	"slices"
 	"strconv"
@@ -49,12 +48,9 @@ func councilFees(k checkRequest) error {
 	if values == nil {
 		values = draftedRates(k, fees)
 	} else if faults = takeRates(k, fees); faults == nil {
-		err := k.save()
+		err := k.centre.Save(k.ctx, k.who, k.draft)
 		if err == nil {
 			return k.Redirect(k.self("/fees"))
-		}
-		if _, refused := errors.AsType[*site.Refusal](err); refused {
-			return err
 		}
 		faults = k.faults(err)
 	}

@@ -18,6 +18,7 @@ import (
 	"motcua/node/internal/casework/resultdoc"
 	"motcua/node/internal/catalogue/formfile"
 	"motcua/node/internal/catalogue/refresh"
+	"motcua/node/internal/catalogue/review"
 	"motcua/node/internal/offers/eligibility"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
@@ -27,9 +28,10 @@ import (
 // draftRequest is a request about a steward's draft.
 type draftRequest struct {
 	stewardRequest
-	draft    *centre.Draft
-	at       string // its path below site.ProvincePath
-	returned directory.Proposal
+	draft      *centre.Draft
+	at         string // its path below site.ProvincePath
+	returned   directory.Proposal
+	isProposal bool // see openAsDraft
 }
 
 // withDraft opens the draft of the address. While a second person has it, it leads to the proposal.
@@ -39,7 +41,7 @@ func withDraft(serve func(draftRequest) error) func(stewardRequest) error {
 		if err != nil {
 			return err
 		}
-		d := draftRequest{stewardRequest: s, draft: draft, at: "/drafts/" + draft.ID}
+		d := reviewOf(s, draft, "/drafts/"+draft.ID)
 		if draft.Proposal != "" {
 			c, err := openProposed(s, draft.Proposal)
 			if err != nil && directory.CodeOf(err) != directory.NotFound { // the directory may be from a backup
@@ -136,8 +138,7 @@ func showChange(d draftRequest) error {
 	}
 	f.Board = ui.Board{
 		Heading: d.Lang.T("centre.draft"), Back: d.url(""), Links: []ui.Link{d.link("centre.drop", d.at+"/drop")},
-		Sections: append([]ui.BoardSection{changeContents(d)},
-			reviewSections(d.stewardRequest, d.at, p.Order, p.Review)...),
+		Sections: append([]ui.BoardSection{changeContents(d)}, reviewSections(d, p.Order, p.Review)...),
 		Meanings: tableQuestions(d),
 	}
 	if r := d.returned; r.ID != "" {
@@ -175,9 +176,6 @@ func changeContents(d draftRequest) ui.BoardSection {
 		remove := ui.Cell{Text: d.Lang.T("centre.remove"), URL: d.url(d.at + "/remove/" + url.PathEscape(code))}
 		what := ui.Cell{Text: name, URL: link, Small: d.Lang.T("centre.act." + act)}
 		out.Lines = append(out.Lines, lineOfCells(what, remove))
-	}
-	for _, e := range d.draft.Catalogue.Entries {
-		item(e.Code, e.Code+" "+d.In(e.Name), "entry", d.url(d.at+"/procedures/"+e.Code))
 	}
 	for _, code := range d.draft.Ended {
 		item(code, code, "withdraw", "")
@@ -227,13 +225,18 @@ func checkChange(d draftRequest) error {
 	}
 	send := ui.BoardSection{Title: d.Lang.T("centre.propose"), Text: d.Lang.T("centre.unsound")}
 	send.Links = unconfirmedWords(d)
-	if p.Sound() {
+	if _, marked := procedureList(d, p.Review); marked > 0 {
+		send.Text = d.Lang.N("decide.marks_first", marked)
+	} else if p.Sound() {
 		send.Text, send.Action, send.Button = d.Lang.T("centre.propose_text"), d.action(), send.Title
 	}
+
+	// No tick answers a mark: it is answered on its row, or published as open.
+	p.Findings = slices.DeleteFunc(p.Findings, func(f editing.Finding) bool { return f.Code == editing.ToCheck })
 	if p.Doubtful() {
 		send.Fields = d.fields("looked", nil, nil)
 	}
-	if d.posted() && p.Sound() {
+	if d.posted() && send.Action != "" {
 		if err = proposeChange(d, p); err == nil {
 			return d.Redirect(site.ProvincePath + "/proposals/" + d.draft.Proposal)
 		}
@@ -241,7 +244,7 @@ func checkChange(d draftRequest) error {
 	return d.board(ui.Board{
 		Over: d.of(d.draft.Role), Heading: d.Lang.T("centre.to_check"), Back: d.url(d.at),
 		Sections: slices.Concat([]ui.BoardSection{{Rows: decreeRows(d.stewardRequest, p.Order.Terms)}},
-			reviewSections(d.stewardRequest, d.at, p.Order, p.Review), []ui.BoardSection{send}),
+			reviewSections(d, p.Order, p.Review), []ui.BoardSection{send}),
 	}, commandOfChange(d), d.faults(err))
 }
 
@@ -253,6 +256,12 @@ func proposeChange(d draftRequest, p centre.Prepared) error {
 		return d.fault("", "centre.changed")
 	case p.Doubtful() && !v.Has("looked"):
 		return d.fault("looked", "centre.look_first")
+	}
+
+	for _, e := range d.draft.Catalogue.Entries {
+		if d.decision(&e).Of == "" { // it has no mark
+			d.decide(&e, review.Decision{})
+		}
 	}
 	return d.centre.Propose(d.ctx, d.who, d.draft, p.Order)
 }
@@ -295,11 +304,9 @@ func fileForChange(d draftRequest) (err error) {
 		current.Links = append(current.Links,
 			ui.Link{Label: annexName(d.Lang, k.Name), URL: d.url("/export?annex=" + k.Name)})
 	}
-	control := d.fields(site.FileControl, nil, nil)
-	control[0].Kind = ui.FileField
 	return d.board(ui.Board{
 		Over: d.of(d.draft.Role), Heading: d.Lang.T("centre.act.file"), Back: d.url(d.at),
-		Sections: []ui.BoardSection{{Action: d.action(), Button: d.Lang.T("centre.save"), Fields: control}, current},
+		Sections: []ui.BoardSection{d.uploadForm(d.action(), "centre.save", ""), current},
 		Meanings: tableQuestions(d),
 	}, "catalogue export | import | lint", d.faults(err))
 }

@@ -2,16 +2,13 @@ package console
 
 import (
 	"cmp"
-	"errors"
 	"fmt"
-	"net/http"
 	"net/url"
 	"slices"
 	"strings"
 
 	"motcua/directory"
 	editing "motcua/directory/catalogue"
-	"motcua/node/centre"
 	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/catalogue/local"
 	"motcua/node/internal/catalogue/localmemory"
@@ -79,9 +76,6 @@ func showEntered(s stewardRequest) error {
 		id, err := adoptEntered(s, all, posted)
 		if err == nil {
 			return s.Redirect(site.ProvincePath + "/drafts/" + id)
-		}
-		if errors.Is(err, centre.ErrTooMany) {
-			return &site.Refusal{Code: http.StatusConflict, Page: ui.BrokenRule(s.Lang, s.Lang.T("centre.too_many"))}
 		}
 		faults = s.faults(err)
 	}
@@ -154,7 +148,7 @@ var applicantKinds = []string{"citizen", "business", "organisation"}
 
 // adopted makes the procedure of an entry and the editor's answers. What nobody has compared is marked to be checked.
 func adopted(s stewardRequest, v *enteredVersion, posted url.Values) (editing.Entry, error) {
-	e := editing.Entry{Procedure: v.entry.Procedure(), Check: []editing.Mark{editing.MarkRoute, editing.MarkForm}}
+	e := editing.Entry{Procedure: v.entry.Procedure()}
 	e.Version = 1
 	e.Level, e.Office = s.Routes.Heirs().InCharge(e.Procedure)
 	if field := "code-" + v.id; local.IsStandIn(e.Code) {

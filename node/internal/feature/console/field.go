@@ -87,3 +87,9 @@ func checkedDate(v url.Values, name string) directory.Date {
 func typedPair(v url.Values, name string) directory.Text {
 	return directory.Text{VI: site.Typed(v, name), EN: site.Typed(v, name+"_en")}
 }
+
+// uploadForm asks for one file.
+func (s stewardRequest) uploadForm(action, button, hint string) ui.BoardSection {
+	file := ui.Field{Name: site.FileControl, Kind: ui.FileField, Label: s.Lang.T("centre.f.file"), Hint: hint}
+	return ui.BoardSection{Action: action, Button: s.Lang.T(button), Fields: []ui.Field{file}}
+}

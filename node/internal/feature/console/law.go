@@ -84,15 +84,15 @@ func lawContents(d draftRequest) (out []ui.TableRow) {
 }
 
 // reviewActs words what an order does to the list of acts. In a draft each act leads to its form.
-func reviewActs(w *reviewWords, at string, r centre.Review) []ui.BoardSection {
+func reviewActs(w *reviewWords, r centre.Review) []ui.BoardSection {
 	if r.Law == nil {
 		return nil
 	}
 	p := lawBoardsOf(w.stewardRequest, r.Law.Report, r.Tables.Procedures)
 	for _, a := range r.Law.Entered {
 		name := ui.Cell{Text: law.Name(a.Number, string(w.Lang))}
-		if strings.HasPrefix(at, "/drafts/") {
-			name.URL = w.url(at + actPath(a.Number))
+		if !w.isProposal {
+			name.URL = w.url(w.at + actPath(a.Number))
 		}
 		head := lineOfCells(name, ui.Cell{Text: a.Title})
 		head.Sum = true

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"cmp"
 	"encoding/json"
+	"fmt"
 	"maps"
 	"net/url"
 	"slices"
@@ -16,7 +17,6 @@ import (
 	"motcua/node/centre"
 	"motcua/node/form"
 	"motcua/node/internal/base/sorting"
-	"motcua/node/internal/catalogue/formedit"
 	"motcua/node/internal/catalogue/formprint"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
@@ -49,6 +49,27 @@ func withEntry(serve func(entryRequest) error) func(draftRequest) error {
 	}
 }
 
+// withProposed opens one procedure of a proposal.
+func withProposed(serve func(entryRequest) error) func(stewardRequest) error {
+	return func(s stewardRequest) error {
+		d, _, err := openAsDraft(s)
+		if err != nil {
+			return err
+		}
+		return withEntry(serve)(d)
+	}
+}
+
+// publishedOn is the version that holds on a day, or else the newest. It is zero if there is none.
+func publishedOn(t editing.Tables, code string, day directory.Date) directory.Procedure {
+	for _, p := range t.Current(day) {
+		if p.Code == code {
+			return p
+		}
+	}
+	return t.Newest()[code]
+}
+
 func (e entryRequest) heading(key string) ui.Board {
 	over := strings.TrimSpace(e.entry.Code + " " + e.Short(e.entry.Procedure))
 	return ui.Board{Over: over, Heading: e.Lang.T(key), Back: e.url(e.at + e.below)}
@@ -65,86 +86,24 @@ func sheetFields(kind editing.SheetKind) string {
 	}[kind]
 }
 
-// procedureSections show a procedure whole. With an address its parts lead to their forms.
-func procedureSections(s stewardRequest, p directory.Procedure, t editing.Tables, at string) (out []ui.BoardSection) {
-	sheets := centre.SheetsOf(p, t)
-	for _, kind := range []editing.SheetKind{editing.Procedures, editing.Requirements, editing.Fees, editing.Steps} {
-		name := "centre.sheet." + string(kind)
-		section := ui.BoardSection{Title: s.Lang.T(name), Heads: s.heads("centre.f.name", "centre.details")}
-		link := func(row int) string {
-			if at == "" {
-				return ""
-			}
-			return s.url(at + "/" + string(kind) + "/" + strconv.Itoa(row))
-		}
-		for i, cells := range sheets[kind] {
-			var details []string
-			for _, f := range s.fields(sheetFields(kind), nil, nil) {
-				value := strings.ReplaceAll(cells[f.Name], "\n", "; ")
-				if value != "" && kind == editing.Procedures {
-					section.Rows = append(section.Rows, ui.Row{Label: f.Label, Value: value})
-				} else if value != "" && f.Name != "name" {
-					details = append(details, f.Label+": "+value)
-				}
-			}
-			if kind != editing.Procedures {
-				section.Lines = append(section.Lines, lineOfCells(ui.Cell{Text: cells["name"], URL: link(i)},
-					ui.Cell{Text: strings.Join(details, " · ")}))
-			}
-		}
-		if section.More = (ui.Link{Label: s.Lang.T(name + "_do"), URL: link(len(section.Lines))}); section.Rows == nil {
-			section.Empty = s.Lang.T("centre.none")
-		}
-		out = append(out, section)
+// editingLinks lead to the forms that have no row of their own. The second person can only try the form.
+func editingLinks(e entryRequest) []ui.Link {
+	links, at := []ui.Link{e.link("centre.try", e.at+"/try/"+e.entry.Code)}, e.at+e.below
+	if e.isProposal {
+		return links
 	}
-	out[0].Rows = append(out[0].Rows, resultKindRow(s, p, t))
-	return out
-}
 
-func entryParts(e entryRequest) error {
-	t, err := tablesInForce(e.stewardRequest)
-	if err != nil {
-		return err
+	add := func(kind editing.SheetKind, row int) ui.Link {
+		return e.link("centre.sheet."+string(kind)+"_do", fmt.Sprint(at, "/", kind, "/", row))
 	}
-	at := e.at + e.below
-	b := ui.Board{
-		Over: e.entry.Code + " · " + e.Lang.T("centre.draft"), Heading: e.Short(e.entry.Procedure), Back: e.url(e.at),
-		Terms: []ui.View{{Label: e.Lang.T("centre.compare"), URL: e.url(e.at)}},
-		Sections: append(procedureSections(e.stewardRequest, e.entry.Procedure, t.With(e.draft.Catalogue), at),
-			termsSection(e.stewardRequest, e.entry.Procedure, t, e.pending(), nil), formSection(e)),
-	}
-	b.Terms = append(b.Terms, ui.View{Label: e.Lang.T("centre.act.attach"), URL: e.url(e.at + attachPath(e.entry.Code))})
-	b.Sections = slices.Insert(b.Sections, 1, cardSection(e, t))
-	if newer := centre.Newer(*e.entry, t, e.draft.Terms.From); newer.Code != "" {
-		b.Answer = e.Lang.T("builder.newer", newer.Version)
-		b.Terms = append(b.Terms, ui.View{Label: e.Lang.T("builder.merge"), URL: e.here("/merge")})
-	}
-	b.Terms = append(b.Terms, wordLinks(e)...)
-	return e.board(b, "catalogue export", nil)
-}
-
-// formSection lists the outermost parts of the form, and leads to the builder.
-func formSection(e entryRequest) ui.BoardSection {
-	at := e.at + e.below
-	out := ui.BoardSection{
-		Title: e.Lang.T("centre.form"), Heads: e.heads("builder.f.question", "centre.details"),
-		Links: []ui.Link{
-			e.link("builder.title", at+"/form"), e.link("centre.add_question", at+"/question/"+newItem),
-			e.link("centre.try", e.at+"/try/"+e.entry.Code), e.link("centre.f.schema", at+"/schema"),
-		},
-	}
-	f, err := formedit.Open(e.entry.Form, e.Lang)
-	if err != nil { // the draft names the fault
-		return out
-	}
-	for _, x := range f.Outline() {
-		out.Lines = append(out.Lines, lineOfCells(ui.Cell{Text: x.Label, URL: e.partURL(x.ID)},
-			ui.Cell{Text: strings.Join(x.Facts, " · ")}))
-	}
-	for _, d := range f.Doubts() {
-		out.Notes = append(out.Notes, e.Lang.T("builder.doubts")+" – "+d.Label+": "+d.Note)
-	}
-	return out
+	links = append(links,
+		add(editing.Procedures, 0), add(editing.Requirements, len(e.entry.Requirements)),
+		add(editing.Fees, len(e.entry.Fees)), add(editing.Steps, len(e.entry.Route)),
+		e.link("editor.card_do", at+"/card"), e.link("builder.title", at+"/form"),
+		e.link("centre.add_question", at+"/question/"+newItem), e.link("centre.f.schema", at+"/schema"),
+		e.link("centre.act.attach", e.at+attachPath(e.entry.Code)),
+		e.link("centre.remove", e.at+"/remove/"+e.entry.Code))
+	return append(links, wordLinks(e)...)
 }
 
 // editRow is the form of one row of the procedure's workbook. The row after the last is one to be added.
@@ -237,6 +196,7 @@ func putRow(
 		return "", e.fault("code", "centre.code_taken")
 	}
 	next.Check = slices.Compact(sorting.Sorted(append(next.Check, e.entry.Check...)))
+	next.Details, next.Updated = e.entry.Details, e.entry.Updated
 	e.draft.Put(next)
 	return "/procedures/" + next.Code, nil
 }
@@ -258,29 +218,16 @@ func editSchema(e entryRequest) error {
 	})
 }
 
-func tryEntry(e entryRequest) error {
-	return tryForm(e.stewardRequest, e.entry.Procedure, e.at, e.pending())
-}
-
-func tryProposed(s stewardRequest) error {
-	c, err := openProposed(s, s.R.PathValue("id"))
-	for _, p := range slices.Backward(c.Order.Procedures) {
-		if p.Code == s.R.PathValue("procedure") {
-			return tryForm(s, p, "/proposals/"+c.ID, pending{c.Order.Fields, c.Order.Annexes, c.Order.Terms.From})
-		}
-	}
-	return cmp.Or[error](err, site.ErrNotFound)
-}
-
 // tryForm asks and checks a procedure's form with the portal's own code, and keeps nothing.
-func tryForm(s stewardRequest, p directory.Procedure, back string, with pending) error {
+func tryForm(e entryRequest) error {
+	s, p := e.stewardRequest, e.entry.Procedure
 	f, err := form.Compile(p.Form)
 	t, errTables := tablesInForce(s)
 	if err = cmp.Or(err, errTables); err != nil {
 		return err
 	}
 	b := ui.Board{
-		Over: s.Lang.T("centre.try"), Heading: s.Short(p), Back: s.url(back), Answer: s.Lang.T("centre.trial"),
+		Over: s.Lang.T("centre.try"), Heading: s.Short(p), Back: e.here(""), Answer: s.Lang.T("centre.trial"),
 	}
 	var v url.Values
 	var faults []ui.Problem
@@ -294,7 +241,7 @@ func tryForm(s stewardRequest, p directory.Procedure, back string, with pending)
 		faults = site.AnswerFaults(s.Request, "", problems)
 		if faults == nil {
 			b.Answer = s.Lang.T("centre.trial_good")
-			b.Sections = append(b.Sections, termsSection(s, p, t, with, answers))
+			b.Sections = append(b.Sections, termsSection(e, t, answers))
 			for _, g := range present.AnswerGroups(s.Request, p, answers, "") {
 				b.Sections = append(b.Sections, ui.BoardSection{Title: g.Title, Rows: g.Rows})
 			}
@@ -302,8 +249,6 @@ func tryForm(s stewardRequest, p directory.Procedure, back string, with pending)
 	}
 	asked := ui.BoardSection{Action: s.R.URL.EscapedPath(), Button: s.Lang.T("centre.trial_do")}
 	asked.Fields = []ui.Field{site.FormField(s.Request, site.FormWidget(f, nil, v))}
-	whole := procedureSections(s, p, t.With(editing.Catalogue{Fields: with.fields}), "")
-	whole = append(whole, termsSection(s, p, t, with, nil))
-	b.Sections = append(append(b.Sections, asked), whole...)
+	b.Sections = append(b.Sections, asked, termsSection(e, t, nil))
 	return s.board(b, "catalogue lint", faults)
 }

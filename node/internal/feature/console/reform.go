@@ -131,11 +131,9 @@ func fileForReform(d draftRequest) (fault error) {
 	for _, p := range plans {
 		help.Links = append(help.Links, planLink(d.stewardRequest, p))
 	}
-	control := d.fields(site.FileControl, nil, nil)
-	control[0].Kind, control[0].Hint = ui.FileField, d.Lang.T("reform.file_hint")
 	return d.board(ui.Board{
 		Over: d.of(d.draft.Role), Heading: d.Lang.T("reform.file"), Back: d.url(d.at),
-		Sections: []ui.BoardSection{{Action: d.action(), Button: d.Lang.T("centre.save"), Fields: control}, help},
+		Sections: []ui.BoardSection{d.uploadForm(d.action(), "centre.save", d.Lang.T("reform.file_hint")), help},
 		Meanings: tableQuestions(d),
 	}, "reform export | check | preview", d.faults(cmp.Or(fault, err)))
 }

@@ -6,10 +6,10 @@ import (
 	"encoding/json"
 	"errors"
 	"io"
-	"net/http"
 	"net/url"
 	"slices"
 	"strconv"
+	"strings"
 	"sync"
 
 	"motcua/crypto/digest"
@@ -141,12 +141,8 @@ func refreshDraft(s stewardRequest, r centre.Refresh) *centre.Draft {
 }
 
 func saveRefresh(s stewardRequest, d *centre.Draft) error {
-	switch err := s.centre.Save(s.ctx, s.who, d); {
-	case errors.Is(err, centre.ErrTooMany):
-		return &site.Refusal{Code: http.StatusConflict, Page: ui.BrokenRule(s.Lang, s.Lang.T("centre.too_many"))}
-	case errors.Is(err, centre.ErrTooLarge):
-		return &site.Refusal{Code: http.StatusConflict, Page: ui.BrokenRule(s.Lang, s.Lang.T("centre.too_large"))}
-	case err != nil && !errors.Is(err, centre.ErrChanged): // a repeated post finds its draft
+	err := s.centre.Save(s.ctx, s.who, d)
+	if err != nil && !errors.Is(err, centre.ErrChanged) { // a repeated post finds its draft
 		return err
 	}
 	return s.Redirect(site.ProvincePath + "/drafts/" + d.ID)
@@ -158,7 +154,7 @@ func refreshBoard(s stewardRequest, r centre.Refresh, isDue bool) ui.Board {
 	b := ui.Board{Heading: s.Lang.T("refresh.title"), Answer: s.Lang.T("refresh.lead")}
 
 	var list ui.BoardSection
-	if department := directory.OfficeCode(q.Get("department")); department == "" {
+	if department := directory.OfficeCode(q.Get("department")); department == "" && !q.Has("code") {
 		list = refreshDepartments(s, shown)
 		list.Notes = []string{r.Summary(s.Lang)}
 	} else {
@@ -210,10 +206,10 @@ func refreshChanges(s stewardRequest, all []refresh.Change) ui.BoardSection {
 	for _, c := range page {
 		name := ui.Cell{Text: s.Lang.T("refresh.kind."+string(c.Kind)) + ": " + c.Code + " " + s.In(c.Name)}
 		name.URL = departmentURL(s, c.Department) + "&code=" + url.QueryEscape(c.Code)
-		out.Lines = append(out.Lines, ui.TableRow{Cells: []ui.Cell{name}, Sum: true})
-		for _, words := range c.Words(s.Lang) {
-			out.Lines = append(out.Lines, lineOfCells(ui.Cell{Text: words}))
+		if !c.IsDue() { // the others are read on their screens
+			name.Small = strings.Join(c.Words(s.Lang), " ")
 		}
+		out.Lines = append(out.Lines, lineOfCells(name))
 	}
 	return out
 }
@@ -234,10 +230,7 @@ func uploadForRefresh(s stewardRequest) (err error) {
 		}
 	}
 
-	control := s.fields(site.FileControl, nil, nil)
-	control[0].Kind = ui.FileField
-	control[0].Hint = s.Lang.T("refresh.hint." + kind)
-	form := ui.BoardSection{Action: s.url(refreshPath + "/" + kind), Button: s.Lang.T("refresh.open"), Fields: control}
+	form := s.uploadForm(s.url(refreshPath+"/"+kind), "refresh.open", s.Lang.T("refresh.hint."+kind))
 	return s.board(ui.Board{
 		Heading: s.Lang.T("refresh.upload." + kind), Back: s.url(refreshPath), Sections: []ui.BoardSection{form},
 	}, "catalogue refresh", s.faults(err))

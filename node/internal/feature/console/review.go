@@ -15,14 +15,16 @@ import (
 	"motcua/node/internal/casework/resultdoc"
 	"motcua/node/internal/catalogue/formfile"
 	"motcua/node/internal/catalogue/refresh"
+	"motcua/node/internal/catalogue/terms"
 	"motcua/node/internal/ui"
 	"motcua/node/text"
 )
 
 // reviewWords puts a review into three tables: what to look at, what changes, and who is affected.
 type reviewWords struct {
-	stewardRequest
+	draftRequest
 	doubts, changes, affected reviewTable
+	folded                    reviewTable // marks and cases of the procedures, which their screens tell in words
 }
 
 type reviewTable []ui.TableRow
@@ -31,8 +33,9 @@ func (t *reviewTable) add(subject, words string) {
 	*t = append(*t, lineOfCells(ui.Cell{Text: subject}, ui.Cell{Text: words}))
 }
 
-func reviewSections(s stewardRequest, at string, o steward.Order, r centre.Review) (out []ui.BoardSection) {
-	w := &reviewWords{stewardRequest: s}
+// reviewSections tell what an order changes. A procedure has one line, which leads to its screen.
+func reviewSections(d draftRequest, o steward.Order, r centre.Review) (out []ui.BoardSection) {
+	w := &reviewWords{draftRequest: d}
 	reviewFindings(w, r)
 	switch {
 	case r.Offices != nil:
@@ -42,25 +45,26 @@ func reviewSections(s stewardRequest, at string, o steward.Order, r centre.Revie
 		reviewCalendar(w, *o.Calendar, r)
 		fallthrough // it may come with a change of the catalogue
 	default:
-		reviewProcedures(w, at, r)
+		reviewProcedures(w, r)
 		reviewOriginals(w, o)
-		reviewResults(w, at, o, r)
+		reviewResults(w, o, r)
 		reviewAnnexes(w, o, r)
 	}
-	touched := reviewActs(w, at, r)
-	section := func(title string, lines reviewTable) ui.BoardSection {
-		return ui.BoardSection{
-			Title: s.Lang.T(title), Heads: s.heads("centre.what", "centre.details"), Lines: lines,
-			Empty: s.Lang.T("centre.none"),
+	touched := reviewActs(w, r)
+	heads := d.heads("centre.what", "centre.details")
+	add := func(title string, lines reviewTable) {
+		if len(lines) > 0 {
+			out = append(out, ui.BoardSection{Title: d.Lang.T(title), Heads: heads, Lines: lines})
 		}
 	}
-	if len(w.doubts) > 0 {
-		out = append(out, section("centre.doubts", w.doubts))
-	}
-	if o.Empty() || o.Reform != nil {
-		return append(out, previewSections(s, r.Reform)...)
-	}
-	out = append(out, section("centre.compare", w.changes), section("centre.affected", w.affected))
+
+	add("centre.doubts", w.doubts)
+	list, _ := procedureList(d, r)
+	out = append(out, list...)
+	out = append(out, ui.BoardSection{Folded: d.Lang.T("decide.tables"), Heads: heads, Lines: w.folded})
+	add("centre.compare", w.changes)
+	add("centre.affected", w.affected)
+	out = append(out, previewSections(d.stewardRequest, r.Reform)...)
 	return append(out, touched...)
 }
 
@@ -88,49 +92,30 @@ func reviewFindings(w *reviewWords, r centre.Review) {
 	if r.Refusal != "" {
 		w.doubts.add(fault, w.Lang.T("centre.refused", r.Refusal))
 	}
+
+	// Other warnings about a procedure are only on its screen.
+	grave := []editing.Fault{editing.FormUnread, editing.FormInUse, editing.FormLoses, editing.FileKept}
 	said := map[string]bool{}
-	for i, label := range w.heads("centre.error", "centre.to_look", "centre.warning") {
-		severity := []editing.Severity{editing.Error, editing.Check, editing.Warning}[i]
+	for _, severity := range []editing.Severity{editing.Error, editing.Warning} {
 		for _, f := range r.Findings {
-			if words := FindingWords(w.Lang, f); f.Code.Severity() == severity && !said[f.Procedure+words] {
+			isListed := severity == editing.Error || w.draft.Entry(f.Procedure) == nil || slices.Contains(grave, f.Code)
+			if words := FindingWords(w.Lang, f); isListed && f.Code.Severity() == severity && !said[f.Procedure+words] {
 				said[f.Procedure+words] = true
-				w.doubts.add(label+": "+findingPlace(f), words)
+				w.doubts.add(w.Lang.T("centre."+string(severity))+": "+findingPlace(f), words)
 			}
 		}
 	}
 }
 
-func reviewProcedures(w *reviewWords, at string, r centre.Review) {
+// reviewProcedures tells what no procedure's screen does, or what nobody may miss.
+func reviewProcedures(w *reviewWords, r centre.Review) {
 	for _, f := range r.Plan.Fields {
 		w.changes.add(w.Lang.T("centre.f.field"), "+ "+w.In(f.Name))
 	}
 	for _, c := range r.Plan.Changes {
-		words := c.Words(string(w.Lang))
-		if c.Old > 0 { // the last line is about dossiers in progress
-			words = words[:len(words)-1]
-			w.affected.add(c.Code, c.Touches.Words(string(w.Lang)))
-		}
-		head := lineOfCells(ui.Cell{Text: words[0][2:]}, ui.Cell{})
-		if head.Sum = true; c.Kind != editing.Ended {
-			head.Cells[1] = ui.Cell{Text: w.Lang.T("centre.try"), URL: w.url(at + "/try/" + c.Code)}
-		}
-		w.changes = append(w.changes, head)
-		for _, line := range words[1:] {
-			w.changes.add("", strings.TrimSpace(line))
-		}
 		if c.Base > 0 { // only a draft knows it
-			merge := ui.Cell{Text: w.Lang.T("builder.merge"), URL: w.url(at + "/procedures/" + c.Code + "/merge")}
-			w.changes = append(w.changes, lineOfCells(ui.Cell{}, merge))
+			w.doubts.add(c.Code, w.Lang.T("builder.newer", c.Since))
 		}
-	}
-	for _, p := range r.Plan.Procedures() {
-		n := 0
-		for _, o := range r.Tables.Offices {
-			if o.Valid.Contains(p.Valid.From) && (o.Code == p.Office || p.Office == "" && o.Level == p.Level) {
-				n++
-			}
-		}
-		w.affected.add(p.Code, w.Lang.T("centre.in_charge", n))
 	}
 }
 
@@ -144,13 +129,19 @@ func reviewAnnexes(w *reviewWords, o steward.Order, r centre.Review) {
 		if strings.HasPrefix(c.Path, editing.MarksAnnex+".") && strings.HasSuffix(c.Path, ".version") {
 			continue // the marks go on with the next version
 		}
+
+		table := &w.changes
+		isDerived := strings.HasPrefix(c.Path, editing.MarksAnnex) || strings.HasPrefix(c.Path, terms.Annex)
+		if isDerived && len(o.Procedures) > 0 {
+			table = &w.folded
+		}
 		if subject, words := editWords(w.stewardRequest, c); words != "" {
-			w.changes.add(subject, words)
+			table.add(subject, words)
 			continue
 		}
 		_, isResult := resultdoc.ProcedureOf(c.Path)
 		if !isResult && !strings.HasPrefix(c.Path, law.Annex+".") { // see reviewResults and reviewActs
-			w.changes.add(c.Path, cmp.Or(c.Old, "–")+" → "+cmp.Or(c.New, "–"))
+			table.add(c.Path, cmp.Or(c.Old, "–")+" → "+cmp.Or(c.New, "–"))
 		}
 	}
 	if r.Readings > 0 {

@@ -16,7 +16,7 @@ import (
 )
 
 // reviewResults tells what fills each blank of an order's result templates.
-func reviewResults(w *reviewWords, at string, o steward.Order, r centre.Review) {
+func reviewResults(w *reviewWords, o steward.Order, r centre.Review) {
 	after := r.Tables
 	after.Procedures = slices.Concat(after.Procedures, o.Procedures)
 	for _, a := range o.Annexes {
@@ -33,8 +33,8 @@ func reviewResults(w *reviewWords, at string, o steward.Order, r centre.Review) 
 		w.changes.add(subject, t.Title)
 		file := originalCell(w.stewardRequest, t.Original.File, "ket-qua-"+code)
 		w.changes = append(w.changes, lineOfCells(ui.Cell{}, file))
-		if strings.HasPrefix(at, "/proposals/") { // a draft has its trial print on the check page
-			trial := ui.Cell{Text: w.Lang.T("word.trial", "PDF"), URL: w.url(at + "/result/" + code)}
+		if w.isProposal { // a draft has its trial print on the check page
+			trial := ui.Cell{Text: w.Lang.T("word.trial", "PDF"), URL: w.url(w.at + "/result/" + code)}
 			w.changes = append(w.changes, lineOfCells(ui.Cell{}, trial))
 		}
 		before, _ := directory.AnnexOn(after.Annexes, a.Name, cmp.Or(a.From, after.On))

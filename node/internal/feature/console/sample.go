@@ -6,8 +6,8 @@ import "motcua/node/internal/ui/sampler"
 func Samples(s *sampler.Sampler) {
 	sampleTrial(s)
 	sampleLaw(s)
-	sampleReform(s)
 	sampleBuilder(s)
 	sampleWord(s)
 	sampleConfirm(s)
+	sampleDecide(s)
 }

@@ -13,24 +13,12 @@ import (
 	"motcua/node/internal/ui"
 )
 
-// pending is what a draft or a proposal would publish beside a procedure.
-type pending struct {
-	fields  []directory.Field
-	annexes []directory.Annex
-	from    directory.Date
-}
-
-func (d draftRequest) pending() pending {
-	return pending{d.draft.Catalogue.Fields, d.draft.Annexes, d.draft.Terms.From}
-}
-
 // termsSection previews what the portal would demand: for some answers of the form, or without them for each case.
-func termsSection(
-	s stewardRequest, p directory.Procedure, t editing.Tables, with pending, answers []byte,
-) ui.BoardSection {
-	day := max(with.from, s.Date())
+func termsSection(s entryRequest, t editing.Tables, answers []byte) ui.BoardSection {
+	p := s.entry.Procedure
+	day := max(s.draft.Terms.From, s.Date())
 	annexes := slices.Clone(t.Annexes)
-	for _, a := range with.annexes {
+	for _, a := range terms.WithCases(s.draft.Annexes, t.Annexes, []editing.Entry{*s.entry}, day) {
 		a.From = day
 		annexes = append(annexes, a)
 	}
@@ -60,7 +48,7 @@ func termsSection(
 	return out
 }
 
-func termsCells(s stewardRequest, t terms.Terms) []ui.Cell {
+func termsCells(s entryRequest, t terms.Terms) []ui.Cell {
 	var chosen, documents []string
 	for _, q := range t.Questions {
 		if o, ok := q.Choice(q.Chosen); ok {

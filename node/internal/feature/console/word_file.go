@@ -57,9 +57,9 @@ func (w wordRequest) withFile(job func(file []byte) error) error {
 }
 
 // wordLinks lead from a procedure to its Word files.
-func wordLinks(e entryRequest) (out []ui.View) {
+func wordLinks(e entryRequest) (out []ui.Link) {
 	for _, purpose := range wordPurposes {
-		link := ui.View{Label: e.Lang.T("word.title." + string(purpose)), URL: e.here(wordPath(purpose))}
+		link := ui.Link{Label: e.Lang.T("word.title." + string(purpose)), URL: e.here(wordPath(purpose))}
 		if e.draft.Word(e.entry.Code, purpose) != nil {
 			link.URL += "/check"
 		}
