@@ -30,7 +30,8 @@ func (e *Entry) keepPassages(s source) {
 		}
 	}
 	for _, d := range s.objects("documents") {
-		terms := fmt.Sprintf(" %s/%tx%s ", cmp.Or(d.text("originals"), "0"), d.is("required"), cmp.Or(d.text("copies"), "0"))
+		originals, copies := cmp.Or(d.text("originals"), "0"), cmp.Or(d.text("copies"), "0")
+		terms := fmt.Sprintf(" %s/%tx%s ", originals, d.is("required"), copies)
 		row := d.text("name") + terms
 		withFiles := d.text("name") + strings.Join(d.texts("files"), "") + terms
 		keep("document", row, withFiles)

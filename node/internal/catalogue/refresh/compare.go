@@ -68,7 +68,7 @@ func (c *Change) ToRepair() Change {
 
 	out.Kind = Changed
 	for _, f := range out.Found {
-		if i := slices.IndexFunc(parts, func(p part) bool { return p.isUnknownBy(f) }); i >= 0 {
+		if i := slices.IndexFunc(parts, func(p part) bool { return p.isUnreadBy(f) }); i >= 0 {
 			mark(&out.Entry, cmp.Or(parts[i].mark, catalogue.MarkText))
 		}
 		if f.Code.Severity() == catalogue.Error {

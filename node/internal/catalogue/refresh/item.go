@@ -14,7 +14,7 @@ import (
 type item struct {
 	id          string   // of a document or an act
 	place       int      // among the items of its part, -1 for none
-	name, words []string // sorted; words are those of name and note
+	name, words []string // sorted: the first words of the name, and all of name and note
 	fingerprint string
 }
 
@@ -23,8 +23,10 @@ var absent = item{place: -1, fingerprint: "-"}
 
 // newItem ignores case, accents, punctuation and order. Fingerprints are stored, so their recipe must not change.
 func newItem(name, note string) item {
-	words := wordsOf(name + " " + note)
-	return item{name: wordsOf(name), words: words, fingerprint: digestOf(strings.Join(words, " "))}
+	const leading = 12 // words; the rest of a long name may speak of other documents
+	first, words := wordsOf(name), sorting.Sorted(wordsOf(name+" "+note))
+	first = sorting.Sorted(first[:min(leading, len(first))])
+	return item{name: first, words: words, fingerprint: digestOf(strings.Join(words, " "))}
 }
 
 func digestOf(text string) string {
@@ -47,7 +49,7 @@ func wordsOf(text string) []string {
 	for i, w := range words {
 		words[i] = strings.TrimLeft(w, "0")
 	}
-	return sorting.Sorted(words)
+	return words
 }
 
 // share is how much of some words is among others, from 0 to 1.
@@ -65,7 +67,8 @@ func share(words, others []string) float64 {
 func (it item) closest(all []item) item {
 	found, best := absent, -1.0
 	for _, other := range all {
-		if score := share(it.name, other.words) + share(it.words, other.words) + share(other.words, it.words); score > best {
+		score := share(it.name, other.name) + share(it.words, other.words) + share(other.words, it.words)
+		if score > best {
 			found, best = other, score
 		}
 	}
@@ -75,5 +78,5 @@ func (it item) closest(all []item) item {
 // rewords tells whether two items are the same document.
 func (it item) rewords(other item) bool {
 	const most = 0.6
-	return max(share(it.name, other.words), share(other.name, it.words)) >= most
+	return max(share(it.name, other.name), share(other.name, it.name)) >= most
 }

@@ -61,11 +61,10 @@ func (p part) rows(record *catalogue.Entry, items []item) (rows []row) {
 	return rows
 }
 
-// isUnknownBy tells whether a finding says that the record lacks the part, or that it could not be read.
-func (p part) isUnknownBy(f catalogue.Finding) bool {
+// isUnreadBy tells whether a finding says that the part could not be read.
+func (p part) isUnreadBy(f catalogue.Finding) bool {
 	isAbout := strings.HasPrefix(f.Path, p.path) || p.path == "office" && f.Path == "level"
-	isDefault := f.Code == catalogue.FeeUnstated || f.Code == catalogue.NoSubject
-	return isAbout && (isDefault || f.Code.Severity() == catalogue.Error)
+	return isAbout && f.Code.Severity() == catalogue.Error
 }
 
 // difference is an item of the record that is not settled, or one of the catalogue that the record has lost.
@@ -77,7 +76,7 @@ type difference struct {
 
 func (m *merger) mergePart(p part) {
 	ours, theirs, known := p.items(&m.next.Procedure), p.items(&m.record.Procedure), m.last.links(p)
-	if slices.ContainsFunc(m.record.Found, p.isUnknownBy) {
+	if slices.ContainsFunc(m.record.Found, p.isUnreadBy) {
 		theirs = nil
 	}
 	rows := p.rows(m.record, theirs)
@@ -116,7 +115,9 @@ func (m *merger) mergePart(p part) {
 
 // settle keeps the links of the rows that have not changed. It returns the items of the other rows, and ours that
 // follow none of the settled ones.
-func (m *merger) settle(p part, rows []row, ours []item, known []link) (pending []difference, rest []item, isNew bool) {
+func (m *merger) settle(
+	p part, rows []row, ours []item, known []link,
+) (pending []difference, rest []item, isNew bool) {
 	rest = slices.Clone(ours)
 	for _, r := range rows {
 		links := slices.DeleteFunc(slices.Clone(known), func(l link) bool { return !slices.Contains(r.digests, l.record) })

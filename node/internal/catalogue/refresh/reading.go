@@ -104,7 +104,7 @@ func (r *reading) link(p part, l link) {
 	}
 }
 
-// sources has a line for each embedded procedure whose record is known: its code, its [versionDigest], and the reading.
+// sources has a line for each embedded procedure whose record is known: its code, [versionDigest] and reading.
 // It keeps the lines of earlier releases, whose procedures a province may still have.
 //
 //go:embed sources.txt

@@ -149,6 +149,14 @@ func TestALaterRecordIsProposedAndAnOlderOneIsNot(t *testing.T) {
 	wantKind(t, "the Portal goes back", compare(tables, back.read(t)), Changed)
 }
 
+func TestALongRowIsNotTheDocumentThatItMentions(t *testing.T) {
+	const proxy = "Văn bản ủy quyền của chủ nhà cho người khác nộp thay các giấy tờ, kể cả đơn đề nghị đăng ký nhà yến"
+	c := compare(writtenFromJuly(t), apiRecord{2000, "5", "", []string{proxy, "Đơn theo mẫu 02", plan}}.read(t))
+	if got := documentIDs(c.Procedure); len(got) != 5 || slices.Contains(got, "form") {
+		t.Errorf("documents = %v, want the power of attorney, and the other application in place of the form", got)
+	}
+}
+
 func TestARemovedRowTakesTheDocumentsThatWereWrittenFromIt(t *testing.T) {
 	c := compare(writtenFromJuly(t), apiRecord{2000, "5", "", []string{application}}.read(t))
 	if got, want := documentIDs(c.Procedure), []string{"form", "own"}; !slices.Equal(got, want) {

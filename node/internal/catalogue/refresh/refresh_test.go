@@ -92,7 +92,7 @@ func TestThreeSidesAreMerged(t *testing.T) {
 		}, "", false},
 		"silence": {nil, func(e *catalogue.Entry) {
 			e.Procedure = procedure{Code: code}
-			e.Found = []catalogue.Finding{{Code: catalogue.FeeUnstated, Path: "fees"}}
+			e.Passages = []catalogue.Passage{{Path: "fees", Texts: []string{""}}}
 		}, "", false},
 	} {
 		for _, hasReading := range []bool{false, true} {

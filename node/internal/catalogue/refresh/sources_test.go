@@ -36,7 +36,7 @@ func TestEmbeddedSources(t *testing.T) {
 	for _, p := range tables.Procedures {
 		if strings.Contains(sources, "\n"+p.Code+" ") && !strings.Contains(sources, "\n"+lineKey(&p)) {
 			t.Errorf("%s has changed: run this test with its record in the folder MOTCUA_RECORDS; "+
-				"if it follows the same record as before, copy its last line, and begin the copy with %q", p.Code, lineKey(&p))
+				"if it follows the same record, copy its last line, and begin the copy with %q", p.Code, lineKey(&p))
 		}
 	}
 	if got := strings.Count(sources, " "+linkSign+"n"); got < len(tables.Procedures)*3/4 {
@@ -162,7 +162,15 @@ func textsOf(p part, ours []item, e *catalogue.Entry) map[string][]item {
 		}
 	}
 	for _, it := range ours {
-		if row := it.closest(rows); share(it.name, row.words) >= 0.5 {
+		// Most ids are the beginning of the row that the document was written from.
+		begun := slices.DeleteFunc(slices.Clone(rows), func(row item) bool {
+			return !strings.HasPrefix(fold.Fold(e.Passages[row.place].Texts[0]), strings.ReplaceAll(it.id, "_", " "))
+		})
+		row := it.closest(rows)
+		if len(begun) > 0 && share(it.name, row.words) < 1 {
+			row = it.closest(begun)
+		}
+		if len(begun) > 0 || share(it.name, row.words) >= 0.5 {
 			out[row.fingerprint] = append(out[row.fingerprint], it)
 		}
 	}
