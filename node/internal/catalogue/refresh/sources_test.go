@@ -25,8 +25,8 @@ func embeddedTables() catalogue.Tables {
 }
 
 // TestEmbeddedSources checks that no embedded procedure has lost its line of sources.txt. With MOTCUA_RECORDS it first
-// writes the lines of the procedures that have a record in that folder. Several files may hold one record, in different
-// shapes. Those in the folder "earlier" inside it are older than what the procedure was written from.
+// writes the lines of the procedures that have a record in that folder. One record may be there in several shapes.
+// Those in the folder "earlier" inside it are older than what the procedure was written from.
 func TestEmbeddedSources(t *testing.T) {
 	tables := embeddedTables()
 	if folder := os.Getenv("MOTCUA_RECORDS"); folder != "" {
