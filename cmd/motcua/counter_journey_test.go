@@ -24,9 +24,9 @@ func (j *journey) counterKnows(open string, signatory, elsewhere *browser, offic
 	b.shot("50-counter")
 	b.choose("Dùng họ và tên tự khai")
 	b.press("Xác nhận đã nhận tờ khai")
-	b.press("Đủ giấy tờ bắt buộc: tiếp nhận")
+	b.press("Đủ giấy tờ, tiếp nhận")
 	if !strings.Contains(b.text(), "In giấy tiếp nhận") { // it shows the name first
-		b.press("Đủ giấy tờ bắt buộc: tiếp nhận")
+		b.press("Đủ giấy tờ, tiếp nhận")
 	}
 	b.sees("In giấy tiếp nhận")
 	code := dossierCode.FindString(b.text())

@@ -53,7 +53,7 @@ func (j *journey) workInTheDark() string {
 	b.fill("Mã hoặc tên thủ tục", "chung thuc di chuc")
 	b.press("Tiếp tục")
 	b.press("Xác nhận đã nhận tờ khai")
-	b.press("Đủ giấy tờ bắt buộc: tiếp nhận")
+	b.press("Đủ giấy tờ, tiếp nhận")
 	b.sees("In giấy tiếp nhận")
 	code := dossierCode.FindString(b.text())
 

@@ -208,7 +208,7 @@ func (u user) receivesAndAsks(d *pilotDossier) (secret string) {
 	u.Await(`document.querySelector("[name=pay-means]") && !document.querySelector("[aria-busy]")`)
 	u.eval(`document.querySelector(".pane-end .quiet:has([name=pay-means]) summary")?.click(), ""`) // without a rate
 	u.choose("Thu sau")
-	u.click("Đủ giấy tờ bắt buộc: tiếp nhận")
+	u.click("Đủ giấy tờ, tiếp nhận")
 	u.sees("Đã tiếp nhận")
 	d.code = u.reads(u.who.office + `-\d{6}-\d{4}`)
 

@@ -74,7 +74,7 @@ func (u countedUser) receivesPapersOf(card, procedure, receipt string) string {
 		u.fill("Ký hiệu biên lai", u.eval(`new Date(Date.now() + 7*3600e3).getUTCFullYear() % 100 + "TAA"`))
 	}
 	u.fill("Số biên lai", receipt)
-	u.click("Đủ giấy tờ bắt buộc: tiếp nhận")
+	u.click("Đủ giấy tờ, tiếp nhận")
 	u.sees("Đã tiếp nhận", "Đã thu 15.000")
 
 	u.prints("In tất cả")

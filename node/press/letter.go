@@ -242,7 +242,7 @@ func paperRows(p directory.Procedure, s dossier.State) (rows []formset.Values) {
 	all := slices.Clone(s.Details().Papers)
 	files, names := map[string]int{}, map[string]string{}
 	for _, r := range p.Requirements {
-		names[r.ID] = r.Name.VI
+		names[r.ID] = party.WithSerial(r.Name.VI, s.Submission.Answers)
 	}
 	var others []formset.Values
 	for _, a := range s.Papers() {

@@ -98,7 +98,7 @@ func TestTheCopiesOfABirthAreCharged(t *testing.T) {
 func TestPayingLaterKeepsTheButtonThatConfirmsDocuments(t *testing.T) {
 	t.Parallel()
 	_, b := atCounter(t)
-	const confirms = "Đủ giấy tờ bắt buộc: tiếp nhận"
+	const confirms = "Đủ giấy tờ, tiếp nhận"
 	b.enter("identity", haiCard, "q", "1.000894").sees(confirms)
 	b.enter("pay-means", "0", "look", "stay").sees(confirms)
 	b.enter("look", "next").sees(confirms)

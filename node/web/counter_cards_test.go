@@ -1,9 +1,11 @@
 package web
 
 import (
+	"slices"
 	"strings"
 	"testing"
 
+	"motcua/node/dossier"
 	"motcua/node/form"
 )
 
@@ -23,7 +25,7 @@ func TestEachPersonsFieldTakesACard(t *testing.T) {
 		{"name", "Lê Văn Hùng" + brideCard},
 	} {
 		b.get(counterPath).enter("identity", groomCard, "q", marriageCode).holds("has-identity", "")
-		b.enter(scan...).omits("Chưa xác nhận giấy tờ nào").holds("has-identity", "true")
+		b.enter(scan...).omits("Chưa xác nhận giấy tờ").holds("has-identity", "true")
 		b.holds("form-wife.name", "Trịnh Thị Yến", "form-husband.name", "Lê Văn Hùng")
 		b.confirms("twice", "true").stores()
 
@@ -60,16 +62,54 @@ func TestNothingAtTheCounterVanishesUnannounced(t *testing.T) {
 	b.holds("form-person.name", "Lê Thị Bảy").enter("q", funeral).sees(changed)
 }
 
-func TestNoDocumentsIsATickOfItsOwn(t *testing.T) {
+func TestOnlyTheMainButtonConfirmsTheDocuments(t *testing.T) {
 	t.Parallel()
 	p, b := atCounter(t)
 	b.enter("identity", haiCard, "q", funeral)
 	for range 3 {
-		b.enter("pressed", "enter").sees("Chưa xác nhận giấy tờ nào", "Đủ giấy tờ bắt buộc: tiếp nhận").omits(firstCode)
+		b.enter("pressed", "enter").sees("Chưa xác nhận giấy tờ", "Đủ giấy tờ, tiếp nhận").omits(firstCode)
 	}
-	b.enter("no-papers", "true", "look", "stay").sees("Tiếp nhận, không có giấy tờ")
-	b.enter("confirm", "store").sees(firstCode) // as the button posts without a script
-	if papers := p.nodes[commune].roots()[0].Submission.Intake.Papers; len(papers) != 0 {
-		t.Errorf("recorded %+v", papers)
+	b.enter("has-pension_stopped", "true", "pressed", "enter").sees("Chưa xác nhận giấy tờ").omits("Còn thiếu")
+	b.enter("confirm", "store").sees(firstCode)
+
+	got := recordedDocuments(p.nodes[commune].roots()[0])
+	if !slices.Contains(got, "death_record") || !slices.Contains(got, "pension_stopped") {
+		t.Errorf("documents = %v, want the required and the added one", got)
 	}
+}
+
+func recordedDocuments(s dossier.State) (ids []string) {
+	for _, h := range s.Submission.Intake.Papers {
+		ids = append(ids, h.Requirement)
+	}
+	return ids
+}
+
+func TestADocumentThatIsNotThereIsNotRecorded(t *testing.T) {
+	t.Parallel()
+	p, b := atCounter(t)
+	for i, control := range []string{"lacks-has-death_record", "no-papers"} { // release 0.6 posts the second
+		b.get(counterPath).enter("identity", cardOf(i), "q", funeral)
+		b.enter(control, "true", "look", "stay").sees("Thiếu giấy tờ, vẫn tiếp nhận")
+		b.enter("confirm", "store").sees("Đã tiếp nhận").link("/desk/dossiers/").sees("Còn thiếu")
+
+		got := recordedDocuments(p.nodes[commune].roots()[i])
+		if slices.Contains(got, "death_record") || control == "no-papers" && got != nil {
+			t.Errorf("documents after %s = %v", control, got)
+		}
+	}
+}
+
+func TestALandCertificateIsNamedWithItsSerialNumber(t *testing.T) {
+	t.Parallel()
+	p, b := wardWithBranches(t)
+	b.beginsVisit(hoaCard, "1.013831").hasControls("form-certificate.serial", 1)
+	b.holds("form-parcel.site.commune", "Xã Diên Khánh, tỉnh Khánh Hòa")
+	b.confirms("form-certificate.serial", "DA 482913", "pay-means", "0").stores()
+
+	b.get("/vi/desk/slips/" + p.nodes[firstWard].roots()[0].Code).sees("(sổ đỏ, sổ hồng), số phát hành DA 482913")
+
+	_, b = clerkAlone(t)
+	at := b.takesPapers(1, mortgageOfLand, "has-certificate", "true", "form-property.serial", "CS 104127")
+	b.mainAction(at).says("(sổ đỏ, sổ hồng), số phát hành CS 104127: 1 bản chính")
 }

@@ -44,7 +44,7 @@ func TestCounterDay(t *testing.T) {
 	d := &officersDay{keyboard: p.nodes[commune].keyboard(t, "xa"), p: p, each: 10 * time.Hour / time.Duration(total)}
 	p.setLine(commune, false)
 
-	d.types(d.nextCard() + "\n" + funeral + "\n" + chromium.F2 + "\n").sees("Đã tiếp nhận " + firstCode)
+	d.types(d.nextCard() + "\n" + funeral + "\n" + accept).sees("Đã tiếp nhận " + firstCode)
 	d.scanByPhone()
 	d.unusualOnes()
 	for copies := 0; d.people < total; {
@@ -54,7 +54,7 @@ func TestCounterDay(t *testing.T) {
 			continue
 		}
 		c := twenty[(d.people*7+d.people/12+3)%len(twenty)]
-		d.types(d.nextCard() + "\n" + c.code + "\n" + chromium.F2 + c.keys).sees("In giấy tiếp nhận")
+		d.types(d.nextCard() + "\n" + c.code + "\n" + c.keys).sees("In giấy tiếp nhận")
 		d.takeCash()
 	}
 	d.open("/vi/desk/cash").tabTo("counted").press(fmt.Sprint(d.cash)).tabTo("to").types("Thủ quỹ\n")
@@ -99,14 +99,14 @@ func (d *officersDay) scanByPhone() {
 // unusualOnes are a letter, two authorisations, a dossier for another commune, and the first person once more.
 func (d *officersDay) unusualOnes() {
 	d.types(d.nextCard()[:12] + "\n").press("Lê Văn Bảy").tabTo("channel").asks(chromium.ArrowRight)
-	d.types("\tRB123456789VN\n" + funeral + "\n" + chromium.F2 + "\n").sees("-0002")
+	d.types("\tRB123456789VN\n" + funeral + "\n" + accept).sees("-0002")
 	for range 2 {
 		d.types(d.nextCard()).tabTo("for").asks(chromium.ArrowRight).tabTo("filer-identity").types(sauCard + "\n")
 		d.tabTo("right-number").types("12/UQ\t20112026\n2.001035\n").shot("authorised").
-			types(chromium.F2 + "\n").sees("Đã thu 50.000")
+			types(accept).sees("Đã thu 50.000")
 		d.takeCash()
 	}
-	d.types(d.nextCard() + "\n1.014027\n").press(chromium.F2).tabTo("office").press(chromium.ArrowDown).types("\n\n")
+	d.types(d.nextCard() + "\n1.014027\n").tabTo("office").press(chromium.ArrowDown).types("\n" + accept)
 	d.sees("-0005", "10 ngày làm việc, tính từ khi", "Trường Sa")
 
 	d.nextCard()

@@ -11,29 +11,32 @@ import (
 	"motcua/node/testdata/chromium"
 )
 
-// twenty are procedures of a commune, with the keys between confirming its papers and its code. Half are found
+// accept is the key that confirms the documents and receives the dossier.
+const accept = chromium.F2
+
+// twenty are procedures of a commune, with the keys between choosing each and its code. Half are found
 // by words.
 var twenty = []struct{ code, words, keys string }{
-	{"1.001193", "dang ky khai sinh", "\n"},
-	{"1.000894", "dang ky ket hon", "\n"},
-	{"1.000656", "dang ky khai tu", "\n"},
-	{"1.004873", "tinh trang hon nhan", "\n"},
-	{"1.004837", "giam ho", "\n"},
-	{"2.001019", "di chuc", "\n"},
-	{"1.012812", "tranh chap dat", "\n"},
-	{"1.014027", "huu tri xa hoi", "\n"},
-	{"1.010803", "tho cung liet si", "\n"},
-	{"2.001263", "nuoi con nuoi", "\n"},
-	{"2.000815", "", "3\t2\n\n"}, // pages and copies
-	{"2.000635", "", "2\n\n"},    // copies
-	{"2.000884", "", "\n"},
-	{"1.001731", "", "\n"},
-	{"1.001776", "", "\t2\n"},                // two originals
-	{"1.013978", "", "\t\t\t\t \t0\t1\t0\n"}, // a further paper, as a certified copy
-	{"1.011607", "", "\n"},
-	{"1.004859", "", "\n"},
-	{"1.001699", "", "\n"},
-	{"2.001035", "", "\n"},
+	{"1.001193", "dang ky khai sinh", accept},
+	{"1.000894", "dang ky ket hon", accept},
+	{"1.000656", "dang ky khai tu", accept},
+	{"1.004873", "tinh trang hon nhan", accept},
+	{"1.004837", "giam ho", accept},
+	{"2.001019", "di chuc", accept},
+	{"1.012812", "tranh chap dat", accept},
+	{"1.014027", "huu tri xa hoi", accept},
+	{"1.010803", "tho cung liet si", accept},
+	{"2.001263", "nuoi con nuoi", accept},
+	{"2.000815", "", "3\t2\n" + accept}, // pages and copies
+	{"2.000635", "", "2\n" + accept},    // copies
+	{"2.000884", "", accept},
+	{"1.001731", "", accept},
+	{"1.001776", "", "\n\t2" + accept}, // two originals
+	{"1.013978", "", accept},
+	{"1.011607", "", accept},
+	{"1.004859", "", accept},
+	{"1.001699", "", accept},
+	{"2.001035", "", accept},
 }
 
 // TestCounterTwentyProceduresByKeyboard types everything, the identity number too: no scanner helps.
@@ -52,7 +55,7 @@ func TestCounterTwentyProceduresByKeyboard(t *testing.T) {
 			if k.types(numberOf((i+round)%len(twenty)) + "\n"); round == 0 {
 				k.types("Nguyễn Thị Hường\t0905123456\tThôn Văn Đăng, Vĩnh Lương\n")
 			}
-			k.types(cmp.Or(c.words, c.code) + "\n" + chromium.F2 + c.keys)
+			k.types(cmp.Or(c.words, c.code) + "\n" + c.keys)
 			k.sees("Đã tiếp nhận "+dossier.NewCode(commune, n.Today(), uint32(round*len(twenty)+i+1)),
 				"In giấy tiếp nhận")
 			strokes = append(strokes, k.strokes)
@@ -78,8 +81,8 @@ func TestCounterTwentyProceduresByKeyboard(t *testing.T) {
 	}
 	slowAndLostAnswers(k)
 	k.SetScripts(false)
-	k.open(counterPath).types(numberOf(5) + "\n" + funeral + "\n\n").sees("Chưa xác nhận giấy tờ nào")
-	k.reach("#confirm").types("\n\n").sees("Đã tiếp nhận H32.22327-261125-0042")
+	k.open(counterPath).types(numberOf(5) + "\n" + funeral + "\n\n").sees("Chưa xác nhận giấy tờ")
+	k.reach(".send > button").types("\n").sees("Đã tiếp nhận H32.22327-261125-0042")
 	if all := n.roots(); len(all[len(all)-1].Submission.Intake.Papers) == 0 {
 		t.Error("without script, the button has confirmed no paper")
 	}
@@ -94,12 +97,11 @@ func slowAndLostAnswers(k *keyboard) {
 	k.eval("scrollTo({top: -1, behavior: 'instant'}), document.querySelector('.handed').style.marginTop = '200vh'")
 	k.press(chromium.F2).sees("nhấn F2").eval("document.querySelector('.handed').style.marginTop = ''")
 	k.eval("document.querySelector('.handed').scrollIntoView({behavior: 'instant'})")
-	k.press(chromium.F2).sees("Chưa lưu").shot("ready")
 	staysPut := k.StaysPut(chromium.CSS(".send > button"))
 	k.press("12|A B\n").sees("Có thẻ khác được quét khi hồ sơ này chưa xong") // the next person's card, too soon
 	staysPut("after a warning")
 	k.eval(`window.fetch = (...all) => real(...all).then(() => { window.fetch = real; throw "lost" })`)
-	k.press("\n").sees("không trả lời")
+	k.press(accept).sees("không trả lời")
 	staysPut("after a lost answer")
-	k.types("\n").sees("Đã tiếp nhận H32.22327-261125-0041").shot("received")
+	k.types(accept).sees("Đã tiếp nhận H32.22327-261125-0041").shot("received")
 }

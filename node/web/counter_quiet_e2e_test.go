@@ -3,6 +3,7 @@
 package web
 
 import (
+	"slices"
 	"strconv"
 	"strings"
 	"testing"
@@ -22,7 +23,7 @@ func TestTheCounterFollowsWhatIsTypedWithoutAnEnter(t *testing.T) {
 	k := n.keyboard(t, "xa").onOfficeScreen()
 
 	// A price that stands on the screen needs no second press.
-	k.types(sauCard + "\n\n2.000635\n").press(chromium.F2 + "3\t").sees("24.000")
+	k.types(sauCard + "\n\n2.000635\n").press("3\t").sees("24.000")
 	k.clicksThrough(".send > button").sees("In giấy tiếp nhận")
 
 	// A card replaces the person wherever the caret is.
@@ -38,37 +39,38 @@ func TestAWardsMorningByKeyboardAndScanner(t *testing.T) {
 	p, n := officialProvince(t)
 	n.makeReceipts()
 	k := n.keyboard(t, "xa").onOfficeScreen()
-	const button = "Đủ giấy tờ bắt buộc: tiếp nhận"
+	const button = "Đủ giấy tờ, tiếp nhận"
 
 	k.types(hoaCard + "\n\n" + statusCode + "\n").shot("status").onOfficeScreen()
-	const most = 26 // with the tick that asks other offices
+	const most = 20 // with the tick that asks other offices
 	if n, _ := strconv.Atoi(k.eval(controlsJS)); n == 0 || n > most {
 		t.Errorf("marital status shows %d controls, want at most %d", n, most)
 	}
-	k.tabTo("phone").types("0905123456\n\n\n").sees("Chưa xác nhận giấy tờ nào", button)
+	k.tabTo("phone").types("0905123456\n").press("\n\n").sees("Chưa xác nhận giấy tờ", button)
 	k.clicksThrough(".send > button").sees("In giấy tiếp nhận")
 
 	k.types(groomCard + "\n\n" + marriageCode + "\n" + brideCard + "\n").shot("marriage").onOfficeScreen()
-	k.types(chromium.F2 + "\n").sees("In giấy tiếp nhận")
+	k.types(accept).sees("In giấy tiếp nhận")
 
-	k.types(sauCard + "\n\n2.000635\n").types(chromium.F2 + "3\n").sees("24.000")
+	k.types(sauCard + "\n\n2.000635\n").types("3\n").sees("24.000")
 	if k.eval(`document.querySelector("[name=form-_keep]").checkVisibility()`) != "false" {
 		t.Error("the number of copies has unfolded the whole form")
 	}
-	k.open(counterPath).types(sauCard + "\n\n" + funeral + "\n").tabTo("no-papers").asks(" ")
-	k.sees("Tiếp nhận, không có giấy tờ").types("\n").sees("In giấy tiếp nhận")
+	k.open(counterPath).types(sauCard + "\n\n" + funeral + "\n")
+	k.clicks("#f-has-death_record").tabTo("lacks-has-death_record").asks(" ")
+	k.sees("Thiếu giấy tờ, vẫn tiếp nhận").types(accept).sees("In giấy tiếp nhận")
 
 	// Tab leads through what is folded.
-	k.types(haiCard + "\n").press("\t\thai@example.com\t\t").asks(chromium.ArrowRight)
-	k.types("\tRB123456789VN\n" + funeral + "\n" + chromium.F2 + "\n").sees("In giấy tiếp nhận")
+	k.types(haiCard + "\n").press("\thai@example.com\t\t").asks(chromium.ArrowRight)
+	k.types("\tRB123456789VN\n" + funeral + "\n" + accept).sees("In giấy tiếp nhận")
 
 	all := p.nodes[n.code].roots()
 	if len(all) != 4 {
 		t.Fatalf("%d dossiers, want 4", len(all))
 	}
-	for i, want := range []bool{true, true, false, true} {
-		if got := all[i].Submission.Intake.Papers; len(got) > 0 != want {
-			t.Errorf("%s has the documents %+v", all[i].Code, got)
+	for i, s := range all {
+		if got := recordedDocuments(s); got == nil && i != 2 || i == 2 && slices.Contains(got, "death_record") {
+			t.Errorf("%s has the documents %v", s.Code, got)
 		}
 	}
 	answers := string(all[1].Submission.Answers)

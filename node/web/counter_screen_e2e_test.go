@@ -53,14 +53,42 @@ func TestTheMostUsedProceduresFitTheCountersScreen(t *testing.T) {
 		}
 		p, _ := w.full.Procedure(code)
 		for _, r := range p.Requirements {
-			k.sees(strings.Join(strings.Fields(r.Name.VI), " "))
+			if !r.Optional {
+				k.sees(strings.Join(strings.Fields(r.Name.VI), " "))
+			}
 		}
-		if k.sees("Hạn trả kết quả").fits(code); k.eval(`document.querySelector(".handed :checked:not([name=has-identity])")`) != "null" {
+		k.sees("Hạn trả kết quả").fits(code)
+		if k.eval(`document.querySelector(".handed :is(:checked, [type=hidden]):not([name=has-identity])")`) != "null" {
 			t.Errorf("%s has a paper ticked in advance, beside the scanned card", code)
 		}
 	}
 	k.open(certifyPath).fits("the empty certification").types(hongsCard + "\n1\t2\t3\n2\t1\t2\n").fits("two copies")
 	k.open(certifyPath + "/deed").fits("the empty deed")
+}
+
+func TestALandDossierIsReceivedOnASmallScreen(t *testing.T) {
+	p, _ := wardWithBranches(t)
+	k := p.nodes[firstWard].keyboard(t, "xa")
+	k.Resize(1024, 700)
+	const tiles = `[...document.querySelectorAll("[name=pick]")].map(e => e.value + " " + e.offsetTop).join()`
+	before := k.fits("the empty counter").eval(tiles)
+
+	k.types(hoaCard + "\n\n1.013831\n").fits("a transfer of land")
+	if k.eval(`document.querySelector("[name=name]").checkVisibility()`) != "false" {
+		t.Error("the scanned name is a field")
+	}
+
+	const commune = "form-parcel.site.commune"
+	k.eval(`document.getElementsByName("` + commune + `")[0].select()`)
+	k.focus(`[name="` + commune + `"]`).press("Diên Lạc").await(`document.querySelector("#q-found-0")`)
+	k.clicks("#q-found-0")
+	if got := k.eval(`document.getElementsByName("` + commune + `")[0].value`); !strings.HasPrefix(got, "Xã Diên Lạc") {
+		t.Errorf("commune = %q, want the first suggestion", got)
+	}
+
+	if after := k.types("\n" + accept).sees("In giấy tiếp nhận").eval(tiles); after != before {
+		t.Errorf("tiles after a dossier = %s, want %s", after, before)
+	}
 }
 
 func TestSuggestionsAreTakenByArrowAndEnterOrByMouse(t *testing.T) {
@@ -73,7 +101,7 @@ func TestSuggestionsAreTakenByArrowAndEnterOrByMouse(t *testing.T) {
 	staysPut("below suggestions")
 	k.sees("Nguyễn Văn Hải").asks(chromium.ArrowDown+"\n").sees("Đã có thông tin tại cơ quan", firstCode)
 	k.press("dang ky ket h").await(offered)
-	k.clicksThrough(".suggested [role=option]").sees("1.000894", "(F2)")
+	k.clicksThrough(".suggested [role=option]").sees("1.000894", "nhấn F2")
 	k.open(counterPath).tabTo("name").press("Nguyễn Văn Hải").await(offered)
 	if k.asks("\n").eval(`document.querySelector("[name=identity]").value`) != "" {
 		t.Error("Enter has taken a namesake whom nobody marked")
@@ -85,12 +113,13 @@ func TestADossierIsReceivedInThreeClicks(t *testing.T) {
 	n := p.nodes[commune]
 	k := n.keyboard(t, "xa").open("/vi/desk").onOfficeScreen()
 	k.clicksThrough(`.rail [href$="/desk/counter"]`).types(haiCard + "\n").clicksThrough(`[name=pick][value="1.000894"]`)
-	k.sees("Đủ giấy tờ bắt buộc: tiếp nhận").clicksThrough(".send > button").sees("Đã tiếp nhận " + firstCode)
+	k.sees("Đủ giấy tờ, tiếp nhận").clicksThrough(".send > button").sees("Đã tiếp nhận " + firstCode)
 	if len(n.roots()[0].Submission.Intake.Papers) == 0 {
 		t.Error("the button has confirmed no paper")
 	}
-	k.types(sauCard + "\n").clicksThrough(`[name=pick][value="1.000894"]`).focus(".handed input").press(" ")
-	if words := k.eval(`document.querySelector(".send > button").innerText`); words != "Đủ giấy tờ bắt buộc: tiếp nhận" {
+	k.types(sauCard + "\n").clicksThrough(`[name=pick][value="1.000894"]`)
+	k.clicks(".adding > summary").focus(".adding [type=checkbox]").press(" ")
+	if words := k.eval(`document.querySelector(".send > button").innerText`); words != "Đủ giấy tờ, tiếp nhận" {
 		t.Errorf("after a tick by hand, the button says %q", words)
 	}
 }

@@ -41,7 +41,7 @@ func TestTheCounterSuggestsPersonsAndProcedures(t *testing.T) {
 		}
 	}
 	for range 3 { // a button never stores, and ticks no paper
-		b.enter("pick", "1.000894").holds("procedure", "1.000894").sees("(F2)").omits("In giấy")
+		b.enter("pick", "1.000894").holds("procedure", "1.000894").sees("nhấn F2").omits("In giấy")
 	}
 	b.enter("confirm", "store").sees("In giấy tiếp nhận")
 	if len(p.nodes[commune].roots()[2].Submission.Intake.Papers) == 0 {

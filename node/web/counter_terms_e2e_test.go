@@ -27,7 +27,7 @@ func TestChoicesAtTheDeskShowTheirEffectAtOnce(t *testing.T) {
 	choose("form-requester.relation", "other").showsControl("form-requester.relation_other", true)
 
 	begin("1.013225").sees("còn tùy").shot("counter-permit")
-	k.press(chromium.ArrowDown).await(`!document.querySelector(".pane-end .tag")`)
+	k.press(chromium.ArrowDown).await(`!document.querySelector(".pane-end .tag-wait")`)
 
 	k.open(at+"/draft").showsControl("field-account", false)
 	choose("field-request", "grant")

@@ -43,7 +43,7 @@ func TestADeathOnPaperNamesTheDeceased(t *testing.T) {
 	t.Parallel()
 	p, _, b := onlyOffice(t, firstWard)
 
-	b.beginsVisit(hoaCard, "1.000656").sees(namesNobody).typesInto("form-deceased.name")
+	b.beginsVisit(hoaCard, "1.000656").omits(namesNobody).typesInto("form-deceased.name")
 	b.hasControls("form-deceased.name", 1)
 	b.confirms("form-deceased.name", "Trần Thị Sáu", "form-deceased.paper.number", sauCard[:12],
 		"form-death.day", "20/11/2026")
@@ -70,9 +70,10 @@ func TestADossierThatNamesNobodyWarnsUntilItIsCorrected(t *testing.T) {
 	b.get(at+"/rectify").enter("form-deceased.name", "Trần Thị Sáu", "reason", "Theo tờ khai").sees()
 	b.get(at+"/register").sees("Trần Thị Sáu", "Tờ khai chưa được nhập").lacks(anyWarning)
 
-	b.beginsVisit(hoaCard, marriageCode).sees(namesNobody + ": Bên nam").omits(namesNobody + ": Bên nữ")
+	b.beginsVisit(hoaCard, marriageCode).typesInto("form-husband.name")
 	for _, ownMatter := range []string{statusCode, "1.014027", "1.004884", "1.013225"} {
-		b.beginsVisit(hoaCard, ownMatter).omits(namesNobody)
+		at := b.beginsVisit(hoaCard, ownMatter).enter("confirm", "store").first(`(/vi/desk/dossiers/\w+)`)
+		b.get(at).omits(namesNobody)
 	}
 }
 

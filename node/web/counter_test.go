@@ -49,10 +49,10 @@ func (b *browser) enter(typed ...string) *browser {
 	return b.send(*b.last(), "", nil, typed...)
 }
 
-// confirms presses the button that confirms the list of papers.
+// confirms confirms the list of papers and stores nothing, as a form of release 0.6 does.
 func (b *browser) confirms(typed ...string) *browser {
 	b.t.Helper()
-	return b.says("(F2)").enter(append(typed, "confirm", "papers")...)
+	return b.says("Đủ giấy tờ, tiếp nhận").enter(append(typed, "confirm", "papers")...)
 }
 
 // holds fails unless the fields of the last form have these values.
@@ -233,7 +233,8 @@ func TestCounterCopiesForSeveralPeople(t *testing.T) {
 		"series", "AA/26", "number", "0099").sees("Người thứ 1: 10.000", "Người thứ 4")
 	b.enter().says("Có nội dung cần sửa").enter("p3-copies", "4", "p3-transfer", "true").sees("18.000", "0100: Lê Ba")
 	sent := *b.last()
-	b.send(sent, "", nil).send(sent, "", nil).sees(firstCode, "Đã thu 8.000").holds("number", "0101").prints()
+	b.send(sent, "", nil).send(sent, "", nil).sees(firstCode, "Đã thu 8.000").prints()
+	b.holds("number", "").sees("Dùng số kế tiếp: 0101")
 	all := p.nodes[commune].roots()
 	if len(all) != 2 || !all[0].Ended() || all[0].Bill.Received() != 10_000 ||
 		all[1].Bill.Payments[0].Means != dossier.Transfer {

@@ -104,12 +104,13 @@ func TestWhatIsOwedIsPaidWhereTheResultIsReturned(t *testing.T) {
 		"0000016").
 		says("Có nội dung cần sửa").fill("/return", payment.SettleAmount, "10.000").says("20.000").holds(payment.FeePrefix+
 		"means", "")
-	form := b.form("/return")
+	const number = payment.FeePrefix + "number"
+	form := b.holds(number, "").says("Dùng số kế tiếp: 0000017").form("/return")
 	for range 2 { // sent twice, taken once
-		b.send(form, "", nil, payment.FeePrefix+"means", "1").sees("Đã trả kết quả")
+		b.send(form, "", nil, payment.FeePrefix+"means", "1", number, "0000017").sees("Đã trả kết quả")
 	}
 	ready(unsaid).fill("/return", "method", "desk", payment.FeePrefix+"means", "2").says("Nhập số tiền")
-	b.fill("/return", payment.FeePrefix+"fee-0", "15.000").sees("Đã trả kết quả", "0000018")
+	b.fill("/return", payment.FeePrefix+"fee-0", "15.000", number, "0000018").sees("Đã trả kết quả", "0000018")
 	billsAre(t, p.nodes[commune], [2]uint64{30_000, 30_000}, [2]uint64{15_000, 15_000})
 	for _, s := range p.nodes[commune].roots() {
 		if s.Status != dossier.StatusReturned || !strings.HasPrefix(s.Bill.Payments[0].Series, "AA") {

@@ -211,9 +211,6 @@ func (w *cutOff) fromPaper(c aCase) string {
 	k.focus("[name=q]").types(c.Code+"\n").answers(c.typed, payment.FormPrefix)
 	fromCard := k.filledIn()
 	for range 4 { // she has had this procedure before, and the answers' case may demand more documents
-		if k.eval(`!!document.querySelector("#confirm")`) == "true" {
-			k.Click(chromium.CSS("#confirm"))
-		}
 		if k.mends().activates(".send button"); strings.Contains(k.eval("location.search"), "done=") {
 			break
 		}

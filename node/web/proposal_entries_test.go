@@ -11,7 +11,7 @@ func TestThePageNamesTheEmptyFields(t *testing.T) {
 		f.action += "?propose"
 		return b.attach(f, "", nil, typed...)
 	}
-	b.get(at).sees("còn mục trống hoặc sai", "Lấy từ hồ sơ", "[chưa điền: Mức hỗ trợ]").omits("chấp thuận giải quyết")
+	b.get(at).sees("Đã có từ hồ sơ", "[chưa điền: Mức hỗ trợ]").omits("chấp thuận giải quyết")
 	b.hasControls("field-wallet", 1) // hidden until its option is chosen
 	propose("number", "7/QĐ-UBND", "field-deceased_born", "31/02/1941").
 		says("Chưa điền: Mức hỗ trợ", "Ngày sinh của người chết: nhập ngày có thật")

@@ -108,10 +108,10 @@ func TestTheCounterTypesAFormByKeyboard(t *testing.T) {
 		k.open(counterPath).types(hoaCard + "\n0905123456\n").focus("[name=q]").types(code + "\n")
 		k.reach("details:has(.q) > summary").press(" ").showsControl(counter.KeepControl, true).shot("counter-" + code)
 	}
-	k.reach("#confirm").press("\n")
 	k.reach("[name='form-seat.site.commune']").press("loc tho nha tr").await(`document.querySelector("[role=option]")`)
 	k.press("\n").reach("[name='form-lines.1.name']").press("Bán phở bò\t \t5610\t\t\nGiữ xe máy")
-	k.types("\n").await(`document.querySelector("#given, .errors")`)
+	k.press(accept) // the first press brings the documents into sight
+	k.types(accept).await(`document.querySelector("#given, .errors")`)
 	for _, want := range []string{"Lê Thị Hoa", "Phường Nha Trang", `"main":true`, `{"name":"Giữ xe máy"}`} {
 		if k.sees("Đã tiếp nhận"); !strings.Contains(n.answersOf(0), want) {
 			t.Errorf("%s is not among %s", want, n.answersOf(0))

@@ -40,7 +40,7 @@ func TestOneTypedReceiptCoversAVisit(t *testing.T) {
 	b.get("/vi/desk/list?q=00000007").sees(visit[0].Code, visit[1].Code)
 	b.get("/vi/desk/cash").omits("sai lệch")
 
-	b.copyAndSignature(haiCard).holds("series", "26TBB", "number", "00000008")
+	b.copyAndSignature(haiCard).holds("series", "26TBB", "number", "").sees("Dùng số kế tiếp: 00000008")
 	b.enter("number", "7").says("đã ghi cho hồ sơ")
 
 	// The number is free only when both dossiers have given it up.
@@ -49,6 +49,22 @@ func TestOneTypedReceiptCoversAVisit(t *testing.T) {
 		b.get("/vi/desk/receipts/"+s.Bill.Payments[0].ID.String()).link("/number/").enter("number", "8").sees("00000008")
 	}
 	b.copyAndSignature(baCard).enter("number", "7").sees("In lời chứng")
+}
+
+func TestAGuessedNumberIsStoredOnlyIfItIsTaken(t *testing.T) {
+	t.Parallel()
+	p, b := typingNumbers(t)
+	b.copyAndSignature(haiCard).enter("series", "26TBB", "number", "7").sees("In lời chứng")
+
+	const guess = "00000008"
+	b.beginsVisit(sauCard, "2.000635").confirms("form-copies", "1").sees("Dùng số kế tiếp: " + guess).stores()
+	b.copyAndSignature(baCard).sees("Dùng số kế tiếp: " + guess).enter().sees("In lời chứng")
+	for _, s := range p.nodes[commune].roots()[2:] {
+		b.get("/vi/desk/dossiers/" + s.Chain.String()).omits(guess)
+		if got := len(s.Bill.Payments); got != 1 {
+			t.Errorf("payments of %s = %d, want 1", s.Code, got)
+		}
+	}
 }
 
 func TestANumberLeftForLaterIsTypedFromTheList(t *testing.T) {

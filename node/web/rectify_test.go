@@ -17,7 +17,7 @@ func TestNoPaperIsRecordedThatNobodyConfirmed(t *testing.T) {
 	t.Parallel()
 	p, b := atCounter(t)
 	b.enter("identity", haiCard, "q", funeral, "confirm", "papers").holds("has-death_record", "") // not yet on the screen
-	b.enter().sees("Chưa xác nhận giấy tờ nào").enter().sees(firstCode)
+	b.enter().sees("Chưa xác nhận giấy tờ").enter().sees(firstCode)
 	if in := p.nodes[commune].roots()[0].Submission.Intake; len(in.Papers) != 0 {
 		t.Errorf("recorded %+v", in.Papers)
 	}

@@ -14,7 +14,6 @@ import (
 	"motcua/node/internal/feature/result"
 	"motcua/node/internal/ui/present"
 	"motcua/node/signer/trial"
-	"motcua/node/testdata/chromium"
 )
 
 const (
@@ -130,7 +129,7 @@ func (w *week) returnResults() {
 }
 
 func (w *week) receive(procedure string) string {
-	k := w.as(weekDesk, counterPath).types(w.nextCard() + "\n\n" + procedure + "\n" + chromium.F2 + "\n")
+	k := w.as(weekDesk, counterPath).types(w.nextCard() + "\n\n" + procedure + "\n" + accept)
 	k.sees("Đã tiếp nhận")
 	return strings.TrimSuffix(k.eval(`document.querySelector('#given [href$="/scan"]').pathname`), "/scan")
 }

@@ -18,7 +18,7 @@ type Growing struct {
 	Advice string // stands in the place of Ready while no paper is confirmed
 	Warns  bool   // Advice is a warning
 
-	Confirms Row // words and value of the button while it also confirms the papers; zero where it does not
+	Confirms Row // its value is posted by the button if that also confirms the papers
 }
 
 // Script is the address of [CounterScript].
@@ -42,14 +42,18 @@ type Part struct {
 	Folded bool   // behind its title
 	Quiet  bool   // the Tab key unfolds it
 	Key    string // the access key that unfolds it, "" for none
-	// Confirm names the ticks that one button sets, with blanks between them; "" for no such button.
+	Pane   int    // in which section of the screen it stands, from 0
+	// Hint stands beside the title of a folded part. That of a quiet part says what its fields hold, a fact a line.
+	Hint string
+
+	// Deprecated: the page does not show what follows.
 	Confirm string
-	Instead *Field // the tick beside that button
-	Pane    int    // in which of the screen's panes it stands, from 0
-	Hint    string // beside the title of a folded part
+	Instead *Field
 }
 
-// HeadsPapers tells whether the title stands in the row that names the counts of the papers.
+// HeadsPapers tells whether the part is open and begins with a counted paper.
+//
+// Deprecated: the page does not ask it.
 func (p Part) HeadsPapers() bool {
 	return !p.Folded && len(p.Papers) > 0 && len(p.Papers[0].Counts) > 0
 }
@@ -65,7 +69,9 @@ type PaperRow struct {
 	Counts []Field
 	Held   string // address of what the office has already; then there are no Counts
 
-	Shown bool // it is usually given back, so the Counts wait until the officer comes to its row
+	Shown bool // it is given back: all Counts are 0
+	// Lacks is set for a paper that the main button confirms. The row is then text, and this tick takes it out.
+	Lacks *Field
 
 	FormFile Link // the prescribed form
 }

@@ -53,7 +53,7 @@ const (
 type Field struct {
 	Name, Label, Hint, Error, Value string
 	Kind                            FieldKind
-	Options                         []Option
+	Options                         []Option // of a text field: guesses, which count only if they are taken
 	Optional                        bool
 	Max, MaxBytes                   int    // characters, and bytes where it is stored; 0 for no bound: see Overlong
 	Auto                            string // autocomplete token of HTML

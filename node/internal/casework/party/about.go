@@ -44,6 +44,16 @@ func About(s dossier.Submission) Matter {
 	return m
 }
 
+// WithSerial adds to the name of an original land certificate the serial number that the answers give. The catalogue
+// marks such a document only by its name.
+func WithSerial(document string, answers []byte) string {
+	serial := answersOf(dossier.Submission{Answers: answers}).Get(meaning.Serial)
+	if serial == "" || !strings.HasPrefix(document, "Bản gốc Giấy chứng nhận") {
+		return document
+	}
+	return document + ", số phát hành " + serial
+}
+
 // Whom names the persons concerned, or else the applicant.
 func (m Matter) Whom() string { return cmp.Or(m.names(), m.Applicant) }
 

@@ -37,7 +37,7 @@ func (d Definition) Identifying() (all []form.Field) {
 
 	for _, q := range f.Fields() {
 		switch m, _ := meaning.Of(q.ID); m.ID {
-		case meaning.PlotNumber, meaning.PlotSheet, meaning.Business:
+		case meaning.PlotNumber, meaning.PlotSheet, meaning.PlotArea, meaning.Serial, meaning.Business:
 			all = append(all, q)
 		}
 	}

@@ -10,6 +10,7 @@ import (
 
 	"motcua/node/act"
 	"motcua/node/dossier"
+	"motcua/node/internal/casework/party"
 	"motcua/node/internal/feature/desk"
 	"motcua/node/internal/feature/printing"
 	"motcua/node/internal/site"
@@ -155,7 +156,7 @@ func (h *liaisonActs) dispatchFields(x *desk.ActRequest) []ui.Field {
 func unlistedCertificate(v view.Dossier) string {
 	for _, r := range v.Procedure.Requirements {
 		if strings.Contains(r.Name.VI, "Giấy chứng nhận (sổ đỏ") && !strings.Contains(documentsOf(v), r.Name.VI) {
-			return r.Name.VI
+			return party.WithSerial(r.Name.VI, v.Answers)
 		}
 	}
 	return ""
@@ -165,7 +166,7 @@ func unlistedCertificate(v view.Dossier) string {
 func documentsOf(v view.Dossier) string {
 	names := map[string]string{}
 	for _, r := range v.Procedure.Requirements {
-		names[r.ID] = r.Name.VI
+		names[r.ID] = party.WithSerial(r.Name.VI, v.Answers)
 	}
 
 	var lines []string

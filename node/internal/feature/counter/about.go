@@ -3,13 +3,11 @@ package counter
 import (
 	"cmp"
 	"slices"
-	"strings"
 
-	"motcua/node/dossier"
 	"motcua/node/form"
+	"motcua/node/internal/catalogue/codelist"
 	"motcua/node/internal/catalogue/meaning"
 	"motcua/node/internal/ui"
-	"motcua/node/text"
 )
 
 // askIdentifying asks whom a dossier on paper is about. The applicant is left to [visitForm.askUsual].
@@ -25,7 +23,7 @@ func askIdentifying(f *visitForm, t *typedForm) {
 		if m, ok := meaning.Of(q.ID); ok && q.Within.VI != "" { // its own label needs that of its group
 			field.Label = f.Call.In(m.Name)
 		}
-		if f.scanned && field.Value == "" {
+		if (f.another || f.scanned) && field.Value == "" {
 			f.rest = cmp.Or(f.rest, field.Name)
 		}
 		nest.Parts = append(nest.Parts, field)
@@ -40,26 +38,16 @@ func askIdentifying(f *visitForm, t *typedForm) {
 
 	f.Begin("")
 	f.Add(all)
-	if f.accepts() {
-		noteUnnamed(f, t)
-	}
 }
 
-// noteUnnamed says below their fields which persons have no name yet. Typing, or a scan, begins at the first.
-func noteUnnamed(f *visitForm, t *typedForm) {
-	typed := dossier.Submission{Applicant: f.visit.Applicant, Answers: f.visit.Answers, Intake: &f.visit.Intake}
-	for _, role := range f.terms.Unnamed(typed) {
-		words := f.Lang.T("warning.unnamed", f.Call.In(role.Name()))
-
-		for _, q := range t.identifying {
-			if f.another && meaning.Is(q.ID, role.ID(meaning.Name)) {
-				f.rest = cmp.Or(f.rest, t.Prefix+q.ID)
-			}
-			if meaning.Is(q.ID, role.ID(meaning.Identity)) {
-				words += " " + f.Lang.T("counter.or_scan")
-			}
+// presetCommune answers where the plot lies with the office's own commune, once the procedure is chosen.
+func presetCommune(f *visitForm, t *typedForm) {
+	here, _ := f.offices.Office(f.Call.Here)
+	for _, q := range t.identifying {
+		if f.another && q.List == codelist.Communes {
+			commune, _ := q.Entries().ByCode(here.Unit)
+			t.Values[q.ID] = cmp.Or(t.Values[q.ID], commune.Name.VI)
 		}
-		f.Note(ui.Tag{Label: words, Tone: text.Wait})
 	}
 }
 
@@ -74,18 +62,9 @@ func (f *visitForm) usually(words string, fields ...ui.Field) {
 	f.seldom.fields = append(f.seldom.fields, fields...)
 }
 
-// askUsual puts the office, the person concerned and the questions that only select documents behind one line, which
-// says what they hold.
+// askUsual shows the office and the person concerned as text.
 func (f *visitForm) askUsual() {
-	cases := f.caseFields(false)
-	if len(cases) > 0 {
-		f.seldom.words = append(f.seldom.words, f.Lang.T("counter.case"))
+	if len(f.seldom.words) > 0 {
+		f.showFacts(f.seldom.words, f.seldom.fields)
 	}
-	if len(f.seldom.words) == 0 {
-		return
-	}
-
-	answered := slices.ContainsFunc(cases, func(q ui.Field) bool { return q.Value != "" })
-	f.BeginQuiet(strings.Join(f.seldom.words, " · "), !answered)
-	f.Add(slices.Concat(cases, f.seldom.fields)...)
 }

@@ -70,6 +70,7 @@ func readAnswers(f *visitForm, d terms.Definition) *typedForm {
 			return slices.ContainsFunc(q.Shown, func(c form.Condition) bool { return !c.Holds(t.Values) })
 		})
 	}
+	presetCommune(f, t)
 	keepCards(f, t, scans)
 	noteCleared(f, sent, t.Values)
 

@@ -109,8 +109,8 @@ func (h *counterPages) receive(c *site.Request, a directory.Account) error {
 	if blank && !g.Posts {
 		g.GoTo("identity")
 	}
-	out := Counter{Growing: g.Finish(f.rest), Parts: g.Parts, Warnings: warnings}
-	out.Known, out.Open, out.Brought = f.subject.Identity != "", f.openDossiers(), f.draft.id != ""
+	out := Counter{Growing: g.Finish(f.rest), Parts: g.Parts, Warnings: warnings, Heading: f.heading}
+	out.Open, out.Brought = f.openDossiers(), f.draft.id != ""
 	if f.visit.Local != nil {
 		out.Entered = f.visit.Procedure
 	}
@@ -123,27 +123,24 @@ func (h *counterPages) receive(c *site.Request, a directory.Account) error {
 	return g.Answer(&out, &out.Growing, blank, allGiven)
 }
 
-// showButton words the main button. Its words change only by a choice of the officer's: another outcome, or no
-// documents. While no document is ticked, it ticks those that the list proposes.
+// showButton words the main button. Its words change only by a choice of the officer's: another outcome, or a
+// document that is missing.
 func (f *visitForm) showButton(out *ui.Growing) {
 	switch {
 	case f.outcome == "":
 		return
 	case f.outcome != "accept":
 		out.Button = f.Lang.T("counter.outcome." + f.outcome)
-	case f.noPapers:
+	case f.incomplete:
 		out.Button = f.Lang.T("counter.accept_without")
 	default:
 		out.Button = f.Lang.T("counter.confirm_accept")
 	}
-	if !f.unconfirmed || f.noPapers || !f.accepts() {
-		return
+	if f.confirms() {
+		out.Confirms.Value = confirmAndStore
 	}
 
-	if f.outcome == "accept" {
-		out.Confirms = ui.Row{Label: out.Button, Value: confirmAndStore}
-	}
-	if out.Ready {
+	if f.unconfirmed && out.Ready {
 		out.Ready, out.Advice, out.Warns = false, f.Lang.T("counter.confirm_next"), f.warned
 	}
 	if out.Warns {

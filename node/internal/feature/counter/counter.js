@@ -8,6 +8,7 @@
   const hasNewNumber = (control) =>
     control.value !== control.defaultValue &&
     (/\d{12}\|/.test(control.value) || (/identity$/.test(control.id) && !control.closest(".q")));
+  const sumsOf = (page) => [...page.querySelectorAll(".totals")].map((sum) => sum.textContent).join(" ");
   if (!form()) return;
 
   const live = Object.assign(document.createElement("p"), { className: "hide" });
@@ -36,16 +37,16 @@
   async function followSums() {
     const [turn, own] = [latest, ++latestSums];
     const { page } = await post(values(), "look=stay");
-    const sums = page?.querySelector(".totals");
-    if (turn !== latest || own !== latestSums || !sums) return;
+    const sums = [...page?.querySelectorAll(".totals") ?? []];
+    if (turn !== latest || own !== latestSums || !sums.length) return;
 
     find(".send > .warning")?.remove();
     find(".send").prepend(...page.querySelectorAll(".send > .warning"));
-    if (sums.textContent === find(".totals")?.textContent) return;
+    if (sumsOf(page) === sumsOf(document)) return;
 
-    find(".totals")?.replaceWith(sums);
+    document.querySelectorAll(".totals").forEach((old, i) => old.replaceWith(sums[i] ?? ""));
     for (const seen of page.querySelectorAll("[name=was-shown]")) find("[name=was-shown]")?.replaceWith(seen);
-    live.textContent = sums.textContent;
+    live.textContent = sumsOf(document);
   }
 
   // send posts the form. "enter" may store it; "next" and "stay" only look up, and "stay" leaves the focus alone.
@@ -82,17 +83,17 @@
     find("main").before(...page.querySelectorAll(".fresh"));
     for (const part of [".rail-work", ".line-dot", "main"]) find(part).replaceWith(page.querySelector(part));
     shown = String(values());
-    live.textContent = find("#given")?.textContent ?? (find(".totals")?.textContent ?? "") + find(".send").textContent;
+    live.textContent = find("#given")?.textContent ?? sumsOf(document) + find(".send").textContent;
     if (find("#given")) scrollTo({ top: 0, behavior: "instant" });
     focus(document.getElementById(focusedId) || find("[autofocus]"));
-    if (!focusedId && find(".handed")) { // F2 confirms the papers, so they must be in sight
-      find("#f-q").closest(".part").scrollIntoView({ behavior: "instant", block: "nearest" });
-      document.activeElement.scrollIntoView({ behavior: "instant", block: "nearest" });
+    if (focusedId) return;
+    for (const e of [...document.querySelectorAll(".listed"), find(":focus")]) { // F2 confirms only what is in sight
+      e?.scrollIntoView({ behavior: "instant", block: "nearest" });
     }
   }
 
   function focus(control) {
-    for (let e = control; e; e = e.parentElement) if (e.matches("details")) e.open = true;
+    for (let e = control?.matches("summary") ? null : control; e; e = e.parentElement) if (e.matches("details")) e.open = true;
     control?.focus();
     control?.select?.();
   }
@@ -122,42 +123,26 @@
     ahead = null;
   }
 
-  // confirmPapers ticks what the list proposes. A list that is not on the screen is first brought there.
-  function confirmPapers(clicked) {
-    const button = find("#confirm");
+  // pressConfirm presses the button that confirms the documents. One that has not been on the screen is first shown.
+  function pressConfirm() {
+    const button = find(".send > [name=confirm]");
     if (!button || ahead) return;
-    const ticks = button.dataset.ticks.split(" ").map((name) => form().elements[name]);
-    const pane = button.closest(".pane").getBoundingClientRect();
-    const hidden = ticks.find((tick) => {
-      const box = tick.getBoundingClientRect();
-      if (box.top >= Math.max(0, pane.top) && box.bottom <= Math.min(innerHeight, pane.bottom)) tick.seen = true;
-      return !tick.seen;
+    const unseen = [...document.querySelectorAll(".handed.listed")].find((row) => {
+      const [box, pane] = [row, row.closest(".pane")].map((e) => e.getBoundingClientRect());
+      if (box.top >= Math.max(0, pane.top) - 1 && box.top + 20 <= Math.min(innerHeight, pane.bottom)) row.seen = true;
+      return !row.seen;
     });
-    if (hidden && !clicked) return hidden.scrollIntoView({ behavior: "instant", block: "start" });
-    for (const tick of ticks) tick.checked = true;
-    Object.assign(find("#state"), { className: "small", textContent: button.dataset.done });
-    if (document.activeElement === button) focus(ticks[0]);
-    leavePapersAlone();
-    button.parentElement.remove();
+    if (unseen) unseen.scrollIntoView({ behavior: "instant", block: "start" });
+    else button.click();
   }
 
-  // Once the officer has ticked a paper, the main button adds none: the server says if one is missing.
-  function leavePapersAlone() {
-    find(".send [name=confirm]")?.removeAttribute("name");
-    const none = find("[name=no-papers]");
-    if (!none?.checked) return;
-    none.checked = false;
-    send("stay");
-  }
-
-  // stepInPapers moves to the same control of the next paper above or below.
+  // stepInPapers moves to the document above or below, or to the line that adds some.
   function stepInPapers(event, step) {
-    const rows = [...document.querySelectorAll(".handed[role]")].map((row) => [...row.querySelectorAll("input")]);
-    const i = rows.findIndex((row) => row.includes(event.target));
+    const rows = [...document.querySelectorAll(".handed, .adding > summary")].filter((row) => row.checkVisibility());
+    const i = rows.findIndex((row) => row.contains(event.target));
     if (i < 0 || !rows[i + step]) return;
     event.preventDefault();
-    const same = rows[i + step][rows[i].indexOf(event.target)];
-    focus(same && visible(same) ? same : rows[i + step][0]);
+    focus(rows[i + step].querySelector("summary, input:not([type=hidden])") ?? rows[i + step]);
   }
 
   // Suggestions stand below the field of a procedure, a name or a number. None is marked until an arrow key marks it,
@@ -238,7 +223,7 @@
       ahead.push(key);
     } else if (key === "F2") {
       event.preventDefault();
-      if (!event.repeat) confirmPapers(false);
+      if (!event.repeat) pressConfirm();
     } else if (key === "Tab" && !event.shiftKey && hasNewNumber(target)) {
       event.preventDefault(); // some scanners end with Tab
       send("next");
@@ -288,8 +273,7 @@
     if (event.target !== form() || event.submitter?.name === "print") return; // that opens a tab of its own
     event.preventDefault();
     if (ahead || astray) return;
-    if (event.submitter?.id === "confirm") return confirmPapers(true);
-    if (event.submitter?.name === "confirm" && !find("[name=no-papers]:checked")) confirmPapers(true);
+    if (event.submitter?.name === "confirm") return send("enter", { confirm: event.submitter.value });
     if (event.submitter?.matches(".usual *, [name=_add], [name=enter]")) {
       return send("next", { [event.submitter.name]: event.submitter.value });
     }
@@ -304,21 +288,25 @@
     if (sheet) localStorage.paper = sheet.dataset.paper;
   });
 
+  // A link stands for the title of a folded part elsewhere on the page.
+  document.addEventListener("click", (event) => {
+    if (!event.target.matches("[data-opens]")) return;
+    event.preventDefault();
+    focus(find(event.target.hash));
+  });
+
   // Who unfolds the procedure's form sees what is filled in there, and so keeps it.
   document.addEventListener("click", ({ target }) => {
-    const fold = target.closest("summary")?.parentNode;
-    if (!fold?.querySelector(".q") || fold.open) return;
+    const fold = target.closest("summary[accesskey]")?.parentNode;
+    if (!fold || fold.open) return;
     for (const keep of fold.querySelectorAll("[name=form-_keep]")) keep.checked = true;
     target.focus();
     setTimeout(() => fold.scrollIntoView({ behavior: "instant" }));
   });
 
   document.addEventListener("input", ({ target }) => {
-    const tick = target.closest(".handed")?.querySelector("[type=checkbox]");
-    if (tick && tick !== target) tick.checked = true;
-    if (tick) leavePapersAlone();
     if (/^pay-fee-\d/.test(target.name)) find(".pane-end .quiet:has([name=pay-means])")?.setAttribute("open", "");
-    const decides = target.matches("[type=radio], select[name^=a-], [name=no-papers]");
+    const decides = target.matches("[type=radio], select[name^=a-], [name^=lacks-]");
     if (decides && target.form === form() && !target.closest(".q") && !ahead) send("stay");
   });
 })();

@@ -9,23 +9,26 @@ import (
 type Counter struct {
 	ui.Growing
 	Parts []ui.Part
-	Known bool // a person was looked up
 	Open  []OpenDossier
 	Print *ui.Print // of the procedure's form, by a button; nil until there is a procedure
 
 	Chosen  bool        // there is a procedure
+	Heading ui.Option   // its name, and as the hint its code, time limit and level
 	Brought bool        // the form goes on with a draft that the person has brought
 	Usual   []ui.Option // the procedures that are buttons until then
 	Listed  []ui.Option // the listed entries that were found, and that the office has not entered
 	Entered string      // the code of the chosen procedure, if the office has entered it
 
-	Changes string // the heading, where the procedure of a dossier is changed
-	FiledAt string // a released name that the page does not read: Parts say it
+	Changes string // says whose procedure is changed, "" for a new dossier
 
 	Warnings ui.Warnings
+
+	// Deprecated: the page does not read what follows.
+	Known   bool
+	FiledAt string
 }
 
-// Pane returns the parts of a pane: the person, the procedure with its papers, and the outcome with the fee.
+// Pane returns the parts of a section. From 0, they are: person, matter, documents, due date, fee and outcome.
 func (p Counter) Pane(n int) []ui.Part { return ui.InPane(p.Parts, n) }
 
 // OpenDossier is a dossier of the person at the counter that has not ended.

@@ -3,7 +3,6 @@ package counter
 import (
 	"cmp"
 	"maps"
-	"net/http"
 	"net/url"
 	"slices"
 	"strconv"
@@ -235,12 +234,12 @@ func (f *visitForm) releaseBrought() {
 }
 
 // atCounter lets an officer of the counter use a handler of drafts, as the owner of those that were brought.
-func (h *broughtPages) atCounter(
+func (h *counterPages) atCounter(
 	serve func(*site.Request, premises.Citizen) error,
 ) func(*site.Request, directory.Account) error {
 	return func(c *site.Request, a directory.Account) error {
-		if !slices.Contains(h.roles(a), directory.DeskOfficer) {
-			return &site.Refusal{Code: http.StatusForbidden, Page: ui.BrokenRule(c.Lang, c.Lang.T("counter.desk_only"))}
+		if err := h.requireOfficer(c, a); err != nil {
+			return err
 		}
 		return serve(c, premises.Citizen{Account: a})
 	}

@@ -36,7 +36,7 @@ func (f *visitForm) askFee() {
 		f.fee = f.Lang.Money(sum)
 	}
 
-	// Without a payment, a typed number would be lost. A proposed number says nothing.
+	// Without a payment, a typed number would be lost. One that can be guessed is not.
 	typed := payment.AsksReceipt(offer) && offer.Number == "" && choice.Number != ""
 	moved := f.wrong != nil && f.wrong.State.Bill.Received() > 0
 	f.Fault(typed && !moved && choice.Means == 0, payment.FeePrefix+"number", "till.number_unpaid")
@@ -55,7 +55,7 @@ func (f *visitForm) addFee(fields []ui.Field, choice till.Choice, offer till.Off
 	}
 
 	var rest []ui.Field
-	f.Begin(f.Lang.T("counter.fee"))
+	f.Begin("")
 	f.Add(f.counts...)
 	for _, field := range fields {
 		name := strings.TrimPrefix(field.Name, payment.FeePrefix)
@@ -68,22 +68,15 @@ func (f *visitForm) addFee(fields []ui.Field, choice till.Choice, offer till.Off
 			rest = append(rest, field)
 		}
 	}
-	if len(f.Part().Fields) == 0 {
-		f.Part().Title = ""
-	}
 	if len(rest) == 0 {
 		return
 	}
 
 	typed := slices.ContainsFunc(rest, func(field ui.Field) bool {
-		proposed := field.Kind == ui.RadioField || field.Value == offer.Series || field.Value == offer.Number
+		proposed := field.Kind == ui.RadioField || field.Value == offer.Series
 		return field.Value != "" && !proposed
 	})
-	title := f.Lang.T("counter.fee_more")
-	if !owes {
-		title = f.Lang.T("counter.fee_all")
-	}
-	f.BeginQuiet(title, !typed && choice.Relief == "")
+	f.BeginQuiet(f.Lang.T("counter.fee_more"), !typed && choice.Relief == "")
 	f.Add(rest...)
 }
 

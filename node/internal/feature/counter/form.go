@@ -139,6 +139,13 @@ func (g *GrowingForm) BeginQuiet(title string, folded bool) {
 // NextPane puts the parts that follow into the screen's next pane.
 func (g *GrowingForm) NextPane() { g.pane++ }
 
+// showFacts adds fields that seldom change as text. They wait behind it to be corrected.
+func (g *GrowingForm) showFacts(lines []string, fields []ui.Field) {
+	g.BeginQuiet(g.Lang.T("change"), true)
+	g.Part().Hint = strings.Join(lines, "\n")
+	g.Add(fields...)
+}
+
 func (g *GrowingForm) Part() *ui.Part { return &g.Parts[len(g.Parts)-1] }
 
 func (g *GrowingForm) Add(fields ...ui.Field) { g.Part().Fields = append(g.Part().Fields, fields...) }
@@ -270,6 +277,7 @@ func (g *GrowingForm) AskCounts(paper ui.Field) (_ dossier.Handed, n [3]uint8) {
 		g.Fault(!ok || count < 0 || count > MaxCount, paper.Name, "counter.bad_number", field.Label, 0, MaxCount)
 		n[i], row.Counts = uint8(count), append(row.Counts, field)
 	}
+	row.Shown = n == [3]uint8{}
 	g.Part().Papers = append(g.Part().Papers, row)
-	return dossier.Handed{Originals: n[0], Certified: n[1], Copies: n[2], Shown: n == [3]uint8{}}, n
+	return dossier.Handed{Originals: n[0], Certified: n[1], Copies: n[2], Shown: row.Shown}, n
 }

@@ -53,9 +53,9 @@ func Mount(
 	h.Desk("GET POST "+enterPath, p.enter)
 	h.Desk("GET POST /desk/counter/copies", p.copies)
 	h.Desk("GET POST /desk/counter/account", p.confirmAccount)
-	h.Desk("GET /desk/counter/draft", brought.atCounter(brought.ask))
-	h.Desk("POST /desk/counter/draft", brought.atCounter(brought.open))
-	h.Desk("GET /desk/counter/draft/{id}/{blob}", brought.atCounter(atPortal.Carry.Paper))
+	h.Desk("GET /desk/counter/draft", p.atCounter(brought.ask))
+	h.Desk("POST /desk/counter/draft", p.atCounter(brought.open))
+	h.Desk("GET /desk/counter/draft/{id}/{blob}", p.atCounter(atPortal.Carry.Paper))
 	atDesk.Slots.Dossier.Add(p.offerCopies)
 	return &Feature{Open: p.open}
 }

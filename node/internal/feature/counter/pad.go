@@ -48,7 +48,6 @@ func (g *Form) AskPad(offer till.Offer, visits []counter.Visit, amounts []uint64
 func (g *Form) askFirstReceipt(offer till.Offer, visits []counter.Visit) (series, number string) {
 	if !g.Values.Has("number") {
 		g.Values.Set("series", offer.Series)
-		g.Values.Set("number", offer.Number)
 	}
 
 	title, label := "copies.pad", "copies.first"
@@ -65,6 +64,6 @@ func (g *Form) askFirstReceipt(offer till.Offer, visits []counter.Visit) (series
 	g.Begin(g.Lang.T(title))
 	series = input.Plain(g.Line("series", "fee.series"))
 	number = input.Plain(g.Line("number", label))
-	ui.Named(g.Part().Fields, "number").Hint = payment.NumberHint(g.Lang, offer)
+	payment.OfferNumber(g.Lang, offer, ui.Named(g.Part().Fields, "number"))
 	return series, number
 }

@@ -22,15 +22,14 @@ const (
 )
 
 // askPapers asks what was handed in. Only a scanned card is ticked in advance. The list proposes what the case
-// requires, with the numbers that it names, or what the office has already; one key or button confirms that.
+// requires, with the numbers that it names, or what the office has already. The main button confirms that.
 func (f *visitForm) askPapers() {
 	held, err := f.holdings.Offer(f.Call.R.Context(), f.actor, f.subject.Identity, f.procedure)
 	f.Err = cmp.Or(f.Err, err)
 	findElsewhere(f)
-	if len(f.procedure.Requirements) > 0 {
-		f.Begin(f.Lang.T("counter.papers"))
-	}
+	f.Begin("")
 	f.tickScanned()
+	f.untickLacking()
 	nameRelationPapers(f)
 	files := f.Call.FormFiles(f.procedure.Code)
 	for _, r := range f.procedure.Requirements {
@@ -49,8 +48,9 @@ func (f *visitForm) askPapers() {
 		}
 		f.askRequired(doc, has, files[r.ID])
 	}
+	conditional := f.listPapers()
+	f.Begin("")
 	askConsent(f)
-	list := len(f.Parts) - 1
 
 	f.Begin(f.Lang.T("counter.other_papers"))
 	if len(held) > 0 {
@@ -64,59 +64,92 @@ func (f *visitForm) askPapers() {
 		}
 	}
 	f.FoldIfEmpty()
-	offerConfirmation(f, &f.Parts[list])
-}
-
-// proposePaper notes a tick that confirming the list sets. Only a list that was shown before can be confirmed.
-func proposePaper(f *visitForm, document, tick string) {
-	shownBefore := !f.another && !f.subject.fresh && !slices.Contains(f.unseen, document)
-	none := f.Values.Get(noPapersControl) != "" && f.Values.Get("confirm") == confirmAndStore
-	if f.Values.Has("confirm") && shownBefore && !none {
-		f.Values.Set(tick, "true")
-	}
-	if f.Values.Get(tick) == "" {
-		f.proposed = append(f.proposed, tick)
-	}
+	f.Part().Papers = append(conditional, f.Part().Papers...)
+	f.Add(f.caseFields(false)...)
+	f.awaitConfirmation()
 }
 
 const (
-	// confirmAndStore is the value of the main button while no document is ticked.
+	// confirmAndStore is the value of the main button. Any other confirms the list and stores nothing.
 	confirmAndStore = "store"
+	// lacksPrefix, before the name of a document's tick, names the tick that takes it off the list.
+	lacksPrefix = "lacks-"
+	// noPapersControl takes all proposed documents off the list. Only forms of release 0.6 have it.
 	noPapersControl = "no-papers"
 	// pressedControl comes with each Enter in a browser. A program that posts the form presses nothing.
 	pressedControl = "pressed"
 )
 
-// offerConfirmation adds the button that confirms the list, and the tick that says that nothing was handed in. Without
-// either, Enter stores nothing. A released program knows no such tick: it is told once, and its next post is stored.
-func offerConfirmation(f *visitForm, list *ui.Part) {
-	f.Grew = f.Grew || f.Values.Has("confirm") && f.Values.Get("confirm") != confirmAndStore
-	if len(f.proposed) == 0 || f.wrong != nil { // a change has ticked what was handed in
-		return
+// untickLacking forgets the ticks and numbers of the documents that the officer has taken off the list.
+func (f *visitForm) untickLacking() {
+	for name := range f.Values {
+		if tick, ok := strings.CutPrefix(name, lacksPrefix); ok && f.Values.Get(name) != "" {
+			f.Values.Del(tick)
+			f.Forget(tick + "-")
+		}
+	}
+}
+
+// proposePaper notes a tick that confirming the list sets. Only a list that was shown before can be confirmed.
+func (f *visitForm) proposePaper(doc terms.Document, tick string) {
+	shownBefore := !f.another && !f.subject.fresh && !slices.Contains(f.unseen, doc.ID)
+	switch {
+	case f.Values.Get(lacksPrefix+tick) != "" || f.Values.Get(noPapersControl) != "":
+		f.Values.Set(lacksPrefix+tick, "true")
+		f.incomplete = f.incomplete || doc.Due
+	case f.Values.Has("confirm") && shownBefore:
+		f.Values.Set(tick, "true")
+	default:
+		f.proposed = append(f.proposed, tick)
+	}
+}
+
+// listPapers turns the rows that the main button confirms into text. It takes out those of other cases, and returns
+// them.
+func (f *visitForm) listPapers() (conditional []ui.PaperRow) {
+	var listed []ui.PaperRow
+	for _, row := range f.Part().Papers {
+		lacks := f.Field(lacksPrefix+row.Paper.Name, f.Lang.T("counter.lacks"), ui.CheckField)
+		concerns := row.Paper.Value+lacks.Value != "" || slices.Contains(f.proposed, row.Paper.Name)
+		if concerns && f.confirms() {
+			row.Lacks = &lacks
+		}
+
+		if concerns || !row.Paper.Optional {
+			listed = append(listed, row)
+		} else {
+			conditional = append(conditional, row)
+		}
 	}
 
-	list.Confirm = strings.Join(f.proposed, " ")
-	f.unconfirmed = !slices.ContainsFunc(f.visit.Intake.Papers, func(h dossier.Handed) bool {
+	f.Part().Papers = listed
+	return conditional
+}
+
+// confirms tells whether the main button confirms the list. A change of procedure has ticked what was handed in.
+func (f *visitForm) confirms() bool { return f.accepts() && f.wrong == nil }
+
+// awaitConfirmation keeps Enter from storing a list that nobody has confirmed. A released program ticks documents by
+// itself. If it ticks none, it is told once, and its next post is stored.
+func (f *visitForm) awaitConfirmation() {
+	f.Grew = f.Grew || f.Values.Has("confirm") && f.Values.Get("confirm") != confirmAndStore
+	byProgram := !f.Values.Has(pressedControl) && !f.Values.Has("look")
+	ticked := slices.ContainsFunc(f.visit.Intake.Papers, func(h dossier.Handed) bool {
 		return "has-"+h.Requirement != f.cardTick
 	})
-	if !f.unconfirmed || !f.accepts() {
+	if len(f.proposed) == 0 || !f.confirms() || byProgram && ticked {
 		return
 	}
 
-	tick := f.Field(noPapersControl, f.Lang.T("counter.no_papers"), ui.CheckField)
-	list.Instead = &tick
-	if f.noPapers = tick.Value != ""; f.noPapers {
-		return
-	}
-
+	f.unconfirmed = true
 	f.rest = cmp.Or(f.rest, f.proposed[0])
+	f.Grew = f.Grew || f.Values.Has(pressedControl)
 	if f.another || f.subject.fresh || f.scanned || f.Values.Get("waived") != "" {
 		return
 	}
 	if f.warned = f.Values.Get("was-unconfirmed") != "" || !f.Values.Has("look"); f.warned {
 		f.changed("unconfirmed", "1")
 	}
-	f.Grew = f.Grew || f.Values.Has(pressedControl)
 }
 
 // askRequired asks for one paper of the procedure. Held is zero where the office has none that fits.
@@ -127,9 +160,6 @@ func (f *visitForm) askRequired(doc terms.Document, held papers.Held, formFile u
 		usual = [3]uint8{}
 	}
 
-	if f.another {
-		f.rest = cmp.Or(f.rest, name)
-	}
 	listedBefore := f.Values.Has(name) || f.Values.Has(name+"-"+present.CountNames[0])
 	if !listedBefore {
 		for i, n := range usual {
@@ -140,19 +170,18 @@ func (f *visitForm) askRequired(doc terms.Document, held papers.Held, formFile u
 	switch {
 	case f.Values.Get(name) != "" || f.Values.Get("held-"+held.ID) != "":
 	case held.ID != "" && !held.Maybe:
-		proposePaper(f, r.ID, "held-"+held.ID)
+		f.proposePaper(doc, "held-"+held.ID)
 	case f.draft.has(r.ID) || f.elsewhere.proposes(r):
 	case doc.Due, doc.Use == terms.TheForm && f.visit.Intake.Channel != dossier.Assisted:
-		proposePaper(f, r.ID, name)
+		f.proposePaper(doc, name)
 	}
 	tick := f.Field(name, f.Call.In(r.Name), ui.CheckField)
-	if r.Optional {
+	if tick.Optional = r.Optional; r.Optional {
 		tick.Hint = " " + cmp.Or(f.Call.In(r.Note), f.Lang.T("optional"))
 	}
 	h, counts := f.AskCounts(tick)
 	rows := f.Part().Papers
 	rows[len(rows)-1].FormFile = formFile
-	rows[len(rows)-1].Shown = doc.Use == terms.Shown && h.Shown
 	if tick.Value == "" {
 		f.Fault(counts != usual && !h.Shown, name, "counter.not_ticked", tick.Label)
 		h = dossier.Handed{}

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"maps"
 	"net/url"
+	"slices"
 
 	"motcua/directory"
 	"motcua/node/dossier"
@@ -216,7 +217,7 @@ func (g *Form) contact(who *Attendee, prefix string, ways ...string) {
 
 // askPeople asks whose dossier it is, how it comes, and who brings it.
 func (f *visitForm) askPeople() {
-	f.Begin(f.Lang.T("counter.subject"))
+	f.Begin("")
 	f.subject = f.Person("", "counter.identity", "counter.name")
 	f.contact(&f.subject, "", "phone", "address", "email")
 	f.Need(f.subject.Name == "", "name", "counter.no_name")
@@ -228,6 +229,9 @@ func (f *visitForm) askPeople() {
 	fields := f.Part().Fields
 	f.Part().Fields = fields[:len(fields)-1]
 	email := fields[len(fields)-1]
+	if f.subject.Name != "" {
+		f.showSubject()
+	}
 	f.BeginQuiet(f.Lang.T("counter.unusual"), false)
 	f.Add(email)
 
@@ -260,6 +264,18 @@ func (f *visitForm) askPeople() {
 		f.Begin("")
 		f.Note(site.Tag(f.Lang, "counter.no_track", text.Wait))
 	}
+}
+
+// showSubject turns what is known of the person concerned into text. Empty fields stay fields.
+func (f *visitForm) showSubject() {
+	who, asked := f.subject, f.Parts[0]
+	hasValue := func(field ui.Field) bool { return field.Value != "" }
+	known := slices.DeleteFunc(slices.Clone(asked.Fields), func(field ui.Field) bool { return !hasValue(field) })
+	asked.Fields = slices.DeleteFunc(asked.Fields, hasValue)
+
+	f.Parts = nil
+	f.showFacts([]string{who.Name, text.Address(who.Identity, who.Phone), who.Address}, known)
+	f.Parts = append(f.Parts, asked)
 }
 
 // askFiler asks who hands in for another, and by what right. An organisation's letter needs nobody.

@@ -1,6 +1,7 @@
 package counter
 
 import (
+	"net/url"
 	"strconv"
 
 	"motcua/directory"
@@ -9,6 +10,7 @@ import (
 	"motcua/node/internal/catalogue/local"
 	"motcua/node/internal/feature/account"
 	"motcua/node/internal/feature/portal"
+	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
 	"motcua/node/internal/ui/sampler"
 	"motcua/node/text"
@@ -36,42 +38,30 @@ func sampleEnter(s *sampler.Sampler) {
 	})
 }
 
-func sampleCounterChoice(s *sampler.Sampler, name string, values ...string) ui.Field {
-	f := ui.Field{Name: name, Label: s.Lang.T("counter." + name), Kind: ui.RadioField}
-	for i, v := range values {
-		f.Options = append(f.Options, ui.Option{Value: v, Label: s.Lang.T("counter." + name + "." + v), Chosen: i == 0})
-	}
-	return f
-}
+// sampleTop is a form of the counter with its person and its search.
+func sampleTop(s *sampler.Sampler, typed url.Values, notes ...ui.Tag) *GrowingForm {
+	g := &GrowingForm{Lang: s.Lang, Values: typed}
+	g.Begin("")
+	g.Line("identity", "counter.identity")
+	g.Line("name", "counter.name")
+	g.Choice("for", "counter.for", "self", "another", "organisation")
+	g.Part().Notes = notes
 
-func sampleCounterTop(s *sampler.Sampler, identity, name, words string, notes ...ui.Tag) []ui.Part {
-	return []ui.Part{
-		{Title: s.Lang.T("counter.subject"), Notes: notes, Fields: []ui.Field{
-			sampler.TypedLine(s, "identity", "counter.identity", identity),
-			sampler.TypedLine(s, "name", "counter.name", name),
-			sampler.TypedLine(s, "phone", "register.phone", ""),
-			sampler.TypedLine(s, "address", "register.address", ""),
-		}},
-		{Fields: []ui.Field{
-			sampleCounterChoice(s, "for", "self", "another", "organisation"),
-			sampleCounterChoice(s, "channel", "counter", "post", "assisted"),
-		}},
-		{
-			Title: s.Lang.T("label.procedure"), Pane: 1,
-			Fields: []ui.Field{sampler.TypedLine(s, "q", "counter.search", words)},
-		},
-	}
+	g.NextPane()
+	g.Begin("")
+	g.Line("q", "counter.search")
+	return g
 }
 
 func sampleCounter(s *sampler.Sampler) {
 	form := ui.Growing{Form: ui.Form{Once: "sample"}, Button: s.Lang.T("counter.next")}
-	s.AddDesk("counter-empty", Counter{Growing: form, Parts: sampleCounterTop(s, "", "", ""), Usual: []ui.Option{
+	empty := sampleTop(s, nil).Parts
+	s.AddDesk("counter-empty", Counter{Growing: form, Parts: empty, Usual: []ui.Option{
 		{Value: "1.001193", Label: s.Say("Làm giấy khai sinh", "Register a birth")},
 		{Value: "1.000894", Label: s.Say("Đăng ký kết hôn", "Register a marriage")},
 	}})
-	s.AddDesk("counter-garbled", Counter{Growing: form, Known: true,
-		Parts: sampleCounterTop(s, "056090123456", "Nguyn Vn Hi", "",
-			ui.Tag{Label: s.Lang.T("counter.scan_garbled"), Tone: text.Wait})})
+	garbled := sampleTop(s, url.Values{"name": {"Nguyn Vn Hi"}}, site.Tag(s.Lang, "counter.scan_garbled", text.Wait))
+	s.AddDesk("counter-garbled", Counter{Growing: form, Parts: garbled.Parts})
 	sampleCounterFilled(s, form)
 	form.Given = []ui.Given{{
 		Heading: s.Lang.T("counter.received"), Code: sampler.CounterCode, URL: "/x",
@@ -80,7 +70,7 @@ func sampleCounter(s *sampler.Sampler) {
 			{Label: s.Lang.T("counter.print_receipt"), A4: "/x", Roll: "/x"}, *sampler.FormPrint(s, "formprint.to_sign"),
 		},
 	}}
-	s.AddDesk("counter-received", Counter{Growing: form, Parts: sampleCounterTop(s, "", "", "")})
+	s.AddDesk("counter-received", Counter{Growing: form, Parts: empty})
 	copies := Copies{Growing: form}
 	for i := range 3 {
 		n := strconv.Itoa(i)
@@ -103,30 +93,19 @@ func sampleCounter(s *sampler.Sampler) {
 
 func sampleCounterFilled(s *sampler.Sampler, form ui.Growing) {
 	l, title := s.Lang, s.Say("Giấy chứng sinh", "Birth notice")
-	paper := ui.PaperRow{Paper: ui.Field{Name: "has", Label: title, Kind: ui.CheckField, Value: "true"}}
-	for _, kind := range []string{"originals", "certified", "plain"} {
-		paper.Counts = append(paper.Counts, sampler.TypedLine(s, kind, "counter.count."+kind, "1"))
-	}
-	held := ui.PaperRow{
-		Paper: ui.Field{Name: "held", Label: l.T("counter.held", title), Kind: ui.CheckField}, Held: "/x",
-	}
-	form.Button, form.Ready = l.T("counter.outcome.accept"), true
+	g := sampleTop(s, url.Values{"name": {"Nguyễn Văn Hải"}, "has-plain": {"1"}})
+	g.showFacts([]string{l.T("counter.decided_here")}, nil)
+	g.NextPane()
+	g.Begin("")
+	g.AskCounts(g.Field("has", title, ui.CheckField))
+	g.AskCounts(g.Field("extra", l.T("counter.held", title), ui.CheckField))
+	g.Part().Papers[0].Lacks = new(g.Field("lacks", l.T("counter.lacks"), ui.CheckField))
+
+	form.Button, form.Ready = l.T("counter.confirm_accept"), true
 	form.Sums = []ui.Row{
 		{Label: l.T("due.title"), Value: l.Time(s.Now)}, {Label: l.T("counter.fee"), Value: l.T("fee.free")},
 	}
-	p := Counter{Growing: form, Known: true, Print: sampler.FormPrint(s, "formprint.to_sign"), Parts: append(
-		sampleCounterTop(s, "056090123456", "Nguyễn Văn Hải", "khai sinh", ui.Tag{
-			Label: l.T("counter.known"), Tone: text.Good,
-		}),
-		ui.Part{Title: l.T("counter.papers"), Papers: []ui.PaperRow{paper, held}, Confirm: "held", Pane: 1},
-		ui.Part{
-			Title: l.T("counter.more"), Folded: true, Pane: 1, Fields: []ui.Field{
-				sampler.TypedLine(s, "helper", "counter.helper", ""),
-			},
-		},
-		ui.Part{Pane: 2, Fields: []ui.Field{sampleCounterChoice(s, "outcome", "accept", "ask", "refuse")}},
-	)}
-	p.Chosen = true
+	p := Counter{Growing: form, Chosen: true, Print: sampler.FormPrint(s, "formprint.to_sign"), Parts: g.Parts}
 	s.AddDesk("counter-ready", p)
 	p.Ready, p.Problems = false, []ui.Problem{{Field: "twice", Text: l.T("counter.duplicate", sampler.CounterCode)}}
 	twice := ui.Field{Name: "twice", Label: l.T("counter.twice"), Kind: ui.CheckField}

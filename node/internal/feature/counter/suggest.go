@@ -23,7 +23,7 @@ const pickControl, knownControl = "pick", "known"
 
 // The bounds of what is offered.
 const (
-	maxUsual      = 18
+	maxUsual      = 16
 	maxSuggested  = 7
 	maxByName     = 4 // of those
 	leastOfPerson = 3 // characters that are typed before persons are suggested
@@ -114,16 +114,18 @@ func (f *visitForm) takePick() {
 }
 
 // usual are the most used procedures that this office decides, and then those that it only receives. Certifications
-// have a screen of their own.
+// have screens of their own. They are left out also before their books are opened, so that no button ever moves.
 func (f *visitForm) usual() []ui.Option {
 	var own, others []ui.Option
 	ix := f.catalogue.At(f.Call.Date())
+	wording := f.reception.Books.Wording(f.Call.Date())
 	for _, p := range ix.Procedures { // the most used come first
 		if ix.Cards.Of(p).Rank == 0 {
 			break
 		}
+		_, certifies := wording.KindOf(p.Code)
 		switch o := (ui.Option{Value: p.Code, Label: f.Call.Short(p)}); {
-		case f.reception.Books.Keeps(p):
+		case certifies:
 		case f.reception.OfficeFor(p) == f.Call.Here:
 			own = append(own, o)
 		default:

@@ -41,6 +41,7 @@ type visitForm struct {
 	filer      Attendee
 	whom       string // for whom it is handed in
 	procedure  directory.Procedure
+	heading    ui.Option
 	another    bool // the procedure is not that of the form before
 	terms      terms.Terms
 	plotInForm bool                    // a question outside the folded form asks for the commune of the plot
@@ -60,9 +61,9 @@ type visitForm struct {
 
 	proposed    []string // the ticks that confirming the list would set
 	unseen      []string // documents that the case needs, if the page before had another case
-	unconfirmed bool     // papers are proposed, and the officer has ticked none
-	noPapers    bool     // the officer has ticked that none was handed in
-	warned      bool     // the page says that none is ticked
+	unconfirmed bool     // the proposed papers wait for the main button
+	incomplete  bool     // the officer has taken a required paper off the list
+	warned      bool     // the page says that the list is not confirmed
 	cardTick    string   // the tick that a scan has set
 	scanned     bool     // this post has brought a card for the form
 	partyCards  int      // scanned for other persons of the form
@@ -98,15 +99,22 @@ func (f *visitForm) ask() {
 	askIdentifying(f, answers)
 	followPlot(f, definition)
 	f.askUsual()
-	f.askPapers()
 	askAnswers(f, answers)
-	f.askFacts()
+
+	f.NextPane()
+	f.askPapers()
 
 	f.NextPane()
 	f.noteOpenCase()
-	if f.askOutcome(); f.accepts() {
+	f.askFacts()
+
+	f.NextPane()
+	if f.accepts() {
 		f.askFee()
 	}
+
+	f.NextPane()
+	f.askOutcome()
 	in := f.visit.Intake
 	f.Shows(f.whom, in.Channel, in.Authority.Kind, f.visit.InCharge, f.outcome, f.fee, f.procedure.Limit)
 }
@@ -118,7 +126,7 @@ func (f *visitForm) accepts() bool {
 // askProcedure searches by code or words, and tells whether a procedure is chosen.
 func (f *visitForm) askProcedure() bool {
 	f.takePick()
-	f.Begin(f.Lang.T("label.procedure"))
+	f.Begin("")
 	words := f.Line("q", "counter.search")
 	found := f.search(words)
 	hits, list := found.Procedures, ui.Field{Name: "procedure", Label: f.Lang.T("counter.hits"), Kind: ui.RadioField}
@@ -136,6 +144,7 @@ func (f *visitForm) askProcedure() bool {
 		s, chosen := f.services.Service(f.Call, p), p.Code == f.Values.Get("procedure")
 		hint := " " + strings.TrimPrefix(shownCode(p.Code)+" · "+s.Limit+" · "+s.Level, " · ")
 		if chosen {
+			f.heading = ui.Option{Label: s.Name, Hint: hint}
 			f.procedure, f.visit.Procedure, elsewhere = p, p.Code, s.Elsewhere
 			if elsewhere.Label == "" {
 				f.filedAt = filedat.Words(f.Lang, p)
@@ -149,6 +158,10 @@ func (f *visitForm) askProcedure() bool {
 	if f.Need(f.visit.Procedure == "", "procedure", "counter.no_procedure"); f.visit.Procedure == "" {
 		return false
 	}
+
+	search := f.Part()
+	search.Title, search.Quiet, search.Folded = f.Lang.T("counter.other_procedure"), true, true
+	f.Begin("")
 	f.useEntered()
 	if elsewhere.Label != "" {
 		f.Note(ui.Tag{Label: elsewhere.Label, Tone: text.Wait})
@@ -291,7 +304,7 @@ func (f *visitForm) askOutcome() {
 		(!f.reception.Books.Keeps(f.procedure) || f.Values.Get("outcome") == "serve") {
 		outcomes = slices.Insert(outcomes, 1, "serve")
 	}
-	if f.Begin(""); slices.Equal(outcomes, []string{"accept", "ask", "refuse"}) {
+	if f.Begin(""); f.wrong == nil && !slices.Contains(outcomes, "serve") {
 		f.BeginQuiet(f.Lang.T("counter.not_yet"), f.accepts())
 	}
 	f.outcome = f.Choice("outcome", "counter.outcome", outcomes...)
@@ -308,12 +321,13 @@ func (f *visitForm) askOutcome() {
 		f.visit.Refusal = desk.WithGround(f.Values, own)
 		f.Need(f.visit.Refusal == "", "reason", "fault.reason")
 	}
-	if f.accepts() && len(f.missing) > 0 && (!f.unconfirmed || f.Values.Get("waived") != "") {
+	if f.accepts() && len(f.missing) > 0 && (!f.unconfirmed || f.incomplete || f.Values.Get("waived") != "") {
 		if f.wrong != nil { // the right dossier warns of it, and can ask for it
 			f.Note(ui.Tag{Label: f.Lang.T("change.missing", f.Call.In(f.missing[0].Name)), Tone: text.Wait})
 			return
 		}
-		f.Need(!f.Tick("waived", "counter.waived"), "outcome", "counter.incomplete", f.Call.In(f.missing[0].Name))
+		waived := f.Tick("waived", "counter.waived")
+		f.Need(!waived && !f.incomplete, "outcome", "counter.incomplete", f.Call.In(f.missing[0].Name))
 	}
 }
 

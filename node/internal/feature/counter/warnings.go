@@ -13,7 +13,7 @@ import (
 )
 
 // warn returns the warnings of the visits. The form is stored only once it has shown them. Missing documents stand in
-// the form's own list of documents, and have their own confirmation. Missing names stand below their fields.
+// the form's own list of documents, and have their own confirmation. A missing name is an empty field.
 func (g *Form) warn(p directory.Procedure, visits ...counter.Visit) ui.Warnings {
 	var all warning.List
 	for _, v := range visits {

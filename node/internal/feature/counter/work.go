@@ -16,7 +16,7 @@ import (
 // stand only below a procedure.
 var (
 	ofProcedure = []string{
-		"office", "twice", "waived", noPapersControl, "outcome", "paper-", "has-", "held-", casePrefix,
+		"office", "twice", "waived", lacksPrefix, "outcome", "paper-", "has-", "held-", casePrefix,
 		payment.FeePrefix, payment.FormPrefix,
 	}
 	ofVisit = []string{

@@ -260,9 +260,9 @@ func NextReceiptFields(l text.Lang, o till.Offer, in url.Values) []ui.Field {
 	if !AsksReceipt(o) {
 		return nil
 	}
-	out := PayFields(l, "", "", cmp.Or(in.Get("series"), o.Series), cmp.Or(in.Get("number"), o.Number))[2:]
+	out := PayFields(l, "", "", cmp.Or(in.Get("series"), o.Series), in.Get("number"))[2:]
 	out[0].Hint = l.T("refund.receipt_hint")
-	out[1].Hint = NumberHint(l, o)
+	OfferNumber(l, o, &out[1])
 	return out
 }
 

@@ -65,8 +65,8 @@ func CounterFeeFields(c *site.Request, o till.Offer, in url.Values, prefix strin
 	out = append(out, means)
 
 	if AsksReceipt(o) {
-		number := field("number", c.Lang.T("fee.number"), o.Number, ui.NumberField)
-		number.Hint = NumberHint(c.Lang, o)
+		number := field("number", c.Lang.T("fee.number"), "", ui.NumberField)
+		OfferNumber(c.Lang, o, &number)
 		out = append(out, field("series", c.Lang.T("fee.series"), o.Series, ui.TextField), number)
 	}
 
@@ -78,15 +78,15 @@ func CounterFeeFields(c *site.Request, o till.Offer, in url.Values, prefix strin
 // AsksReceipt tells whether clerks type the numbers of receipts: from a paper pad, or from a provider's own program.
 func AsksReceipt(o till.Offer) bool { return !o.Electronic || o.Provider == ereceipt.Typed }
 
-// NumberHint says that the number of a receipt may be left for later. It is "" where it may not.
-func NumberHint(l text.Lang, o till.Offer) string {
-	if o.Provider != ereceipt.Typed {
-		return ""
+// OfferNumber offers the guessed number of a receipt beside its field, while that is empty. It is posted only if the
+// officer takes it.
+func OfferNumber(l text.Lang, o till.Offer, number *ui.Field) {
+	if o.Provider == ereceipt.Typed {
+		number.Hint = l.T("bl.number_later")
 	}
-	if o.Number != "" {
-		return l.T("bl.number_next")
+	if number.Value == "" && o.Number != "" {
+		number.Options = []ui.Option{{Value: o.Number, Label: l.T("bl.number_next", o.Number)}}
 	}
-	return l.T("bl.number_later")
 }
 
 // countsToAsk names the counts that a fee depends on and the procedure's form does not ask for.

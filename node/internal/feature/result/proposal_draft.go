@@ -7,6 +7,7 @@ import (
 	"errors"
 	"fmt"
 	"net/url"
+	"slices"
 
 	"motcua/node/blob"
 	"motcua/node/dossier"
@@ -71,13 +72,17 @@ func (x *proposalRequest) showDraft(v url.Values, unfilled *proposal.Unfilled, f
 			{Label: x.Lang.T("proposal.propose"), Action: x.url("/draft?propose"), Main: true, Key: "S"},
 		},
 	}
+	ui.Named(form.Fields, "number").Hint = x.Lang.T("outgoing.number_how", free)
 	addEntries(x.Request, k, &form, in, entries, "note")
 	form.Fields = ui.Beside(form.Fields, faults)
+	if slices.ContainsFunc(entries, k.InDocument) { // else the specialist's text is the document
+		note := slices.IndexFunc(form.Fields, func(f ui.Field) bool { return f.Name == "note" })
+		form.Fields, form.Rest = form.Fields[:note], form.Fields[note:]
+	}
 	if x.Around.Next != "" {
 		next := ProposalButton{Label: x.Lang.T("work.propose_next"), Action: x.url("/draft?propose&onward"), Key: "X"}
 		form.Buttons = append(form.Buttons, next)
 	}
-	ui.Named(form.Fields, "number").Hint = x.Lang.T("outgoing.number_how", free)
 	switch {
 	case k.Proposal.Stage == proposal.Signed:
 		form = ProposalForm{Action: form.Action, Text: x.Lang.T("clerk.no_change")}
@@ -91,12 +96,8 @@ func (x *proposalRequest) showDraft(v url.Values, unfilled *proposal.Unfilled, f
 		template := x.Base() + TemplatesPath + templateQuery(k.State.Procedure)
 		links = []ui.Link{{URL: template, Label: x.Lang.T("template.title")}}
 	}
-	if k.Proposal.Outcome == dossier.Rejected && unfilled == nil {
-		entries = nil // they are those of an approval, and the notice is shown
-	}
 	return x.showBeside(Proposal{
-		Heading: draftHeading(x.Lang, k), Back: x.url(""), Forms: []ProposalForm{form},
-		Links: links, Unfilled: openEntries(x.Lang, entries),
+		Heading: draftHeading(x.Lang, k), Back: x.url(""), Forms: []ProposalForm{form}, Links: links,
 	}, proposal.Signatory{Day: x.Date()}, x.url("/draft/pdf"), faults)
 }
 

@@ -36,7 +36,7 @@ func typedEntries(before proposal.Typed, v url.Values) proposal.Typed {
 	return proposal.TypedOf(all)
 }
 
-// addEntries puts the fields of a draft before the field with a name.
+// addEntries puts the fields of a draft before the field with a name. Those that the dossier answers become Known.
 func addEntries(
 	c *site.Request, k *proposal.Case, form *ProposalForm, in proposal.Content, entries []proposal.Entry, before string,
 ) {
@@ -46,11 +46,16 @@ func addEntries(
 	for _, e := range reveals.arrange(entries) {
 		if e.ID != proposal.TextEntry {
 			f := draftField(c.Lang, e)
-			isOpen := e.Fault != "" && hasEntry(entries, e.ID)
-			if isOpen && !focused { // typing begins at the first that is left to be filled in
+			printed := hasEntry(entries, e.ID)
+			if printed && e.Fault != "" && !focused { // typing begins at the first that is left to be filled in
 				f.Focus, focused = true, true
 			}
-			fields = append(fields, reveals.tie(e.ID, f))
+
+			if isKnown := e.Fault == "" && e.Value == e.Taken; printed && isKnown {
+				form.Known = append(form.Known, reveals.tie(e.ID, f))
+			} else {
+				fields = append(fields, reveals.tie(e.ID, f))
+			}
 			form.Hidden = append(form.Hidden, ui.Row{Label: takenPrefix + e.ID, Value: e.Taken})
 		}
 		hasDocument = hasDocument || k.InDocument(e)
@@ -68,10 +73,7 @@ func addEntries(
 	case k.WholeText(in):
 		content.Hint = c.Lang.T("draft_field.whole_text")
 	}
-	if len(fields) > 0 {
-		fields[0].Section = c.Lang.T("draft_field.section")
-		ui.Named(form.Fields, before).Section = c.Lang.T("draft_field.rest")
-	}
+
 	at := slices.IndexFunc(form.Fields, func(f ui.Field) bool { return f.Name == before })
 	form.Fields = slices.Insert(form.Fields, at, fields...)
 }
@@ -90,18 +92,4 @@ func draftFieldProblems(l text.Lang, entries []proposal.Entry, proposing bool) (
 		out = append(out, ui.Problem{Field: control, Text: why})
 	}
 	return out
-}
-
-// openEntries tells which fields keep a draft from being proposed; "" for none.
-func openEntries(l text.Lang, entries []proposal.Entry) string {
-	var labels []string
-	for _, e := range entries {
-		if e.Fault != "" {
-			labels = append(labels, e.Label.In(string(l)))
-		}
-	}
-	if labels == nil {
-		return ""
-	}
-	return l.T("draft_field.open", strings.Join(labels, "; "))
 }

@@ -12,7 +12,7 @@ import (
 // draftFieldPrefix begins the name of the control of a draft's field.
 const draftFieldPrefix = "field-"
 
-// draftField asks for a field of a draft, and says where its value is from.
+// draftField asks for a field of a draft, and says what the dossier has if that differs.
 func draftField(l text.Lang, e resultdoc.Entry) ui.Field {
 	f := ui.Field{Name: draftFieldPrefix + e.ID, Label: e.Label.In(string(l)), Kind: ui.TextField, Value: e.Value}
 	hints := []string{e.Hint.In(string(l))}
@@ -42,9 +42,7 @@ func draftField(l text.Lang, e resultdoc.Entry) ui.Field {
 	if e.Optional && e.Fault == resultdoc.Empty && e.Kind != resultdoc.Choice {
 		hints = append(hints, l.T("draft_field.strike"))
 	}
-	if e.Taken != "" && e.Value == e.Taken {
-		hints = []string{l.T("draft_field.taken")}
-	} else if e.Taken != "" {
+	if e.Taken != "" && e.Value != e.Taken {
 		hints = append(hints, l.T("draft_field.differs", draftFieldWords(l, e, e.Taken)))
 	}
 	f.Hint = strings.TrimSpace(strings.Join(hints, " "))

@@ -24,11 +24,11 @@ type Proposal struct {
 	Instead       ui.Link            // what to do where no draft is offered
 	Pages         []printout.Drawing // of the PDF; without them the browser shows it
 	Links         []ui.Link
-	Unfilled      string // names the fields of the draft that are empty
 
 	// Deprecated: the page does not show what follows.
-	Groups  []ui.Group
-	Liaison ui.Liaison
+	Groups   []ui.Group
+	Liaison  ui.Liaison
+	Unfilled string
 }
 
 // ProposalForm is one thing to do with a proposal. With a Title it is folded away until it has a fault.
@@ -36,6 +36,8 @@ type ProposalForm struct {
 	Title, Action, Text string
 	Hidden              []ui.Row // name and value
 	Fields              []ui.Field
+	Known               []ui.Field // shown as text; one fold corrects them
+	Rest                []ui.Field // seldom needed, and folded
 	Buttons             []ProposalButton
 	AskTitle            string // where a signatory without a title enters it; "" for one who has it
 }
@@ -49,7 +51,7 @@ type ProposalButton struct {
 }
 
 // Upload tells whether the form takes a file.
-func (f ProposalForm) Upload() bool { return ui.TakesFile(f.Fields) }
+func (f ProposalForm) Upload() bool { return ui.TakesFile(slices.Concat(f.Fields, f.Rest)) }
 
 // Open tells whether a folded form has something to show.
 func (f ProposalForm) Open() bool {

@@ -20,14 +20,15 @@ func withDraftFields(l text.Lang, p Proposal) Proposal {
 		Answers: map[string]string{"deceased_name": "Nguyễn Văn Tám", "deceased_on": "02/11/2026"}, Today: "2026-11-25",
 	}
 	form := p.Forms[0]
-	form.Fields = nil
+	form.Fields, form.Rest = nil, form.Fields
 	for _, e := range d.Entries(facts, map[string]string{"died": "03/11/2026"}) {
 		form.Fields = append(form.Fields, draftField(l, e))
 	}
+	form.Known, form.Fields = form.Fields[:1], form.Fields[1:]
 	amount := ui.Named(form.Fields, draftFieldPrefix+"amount")
 	amount.Error = l.T("draft_field.fault.empty", amount.Label)
 	p.Problems = []ui.Problem{{Field: amount.Name, Text: amount.Error}}
-	p.Forms, p.Unfilled = []ProposalForm{form}, l.T("draft_field.open", amount.Label)
+	p.Forms = []ProposalForm{form}
 	return p
 }
 
