@@ -208,12 +208,15 @@ func TestCounterAsksAndRefuses(t *testing.T) {
 	t.Parallel()
 	_, b := atCounter(t)
 	b.enter("identity", haiCard, "q", funeral).confirms().enter("has-death_record", "", "outcome", "ask")
-	b.holds("paper-death_record", "Chưa nộp; cần 1 bản sao").enter().sees("Đã yêu cầu bổ sung", "In phiếu bổ sung").
-		prints()
+	b.holds("paper-death_record", "Chưa nộp; cần 1 bản sao").enter().sees("Đã yêu cầu bổ sung", "In phiếu bổ sung")
+	asked := *b
+	asked.link("/desk/sheets/").printed()
 	b.enter("identity", haiNumber).link("/desk/dossiers/").sees("Chưa nộp; cần 1 bản sao")
 	b.get(counterPath).enter("identity", sauCard, "q", funeral).enter("outcome", "refuse").holds("was-focus", "reason")
-	b.enter("reason", "Không thuộc đối tượng").sees("Đã từ chối").prints().
-		link("/desk/dossiers/").sees("Không thuộc đối tượng")
+	b.enter("reason", "Không thuộc đối tượng").sees("Đã từ chối")
+	refused := *b
+	refused.link("/desk/sheets/").printed()
+	b.link("/desk/dossiers/").sees("Không thuộc đối tượng")
 }
 
 func TestCounterKeepsItsFormOverASignIn(t *testing.T) {
