@@ -3,9 +3,10 @@ package ui
 // HandSigning offers to print some unsigned papers, and to confirm that they are signed. Confirming is the filled
 // button only once something is on paper.
 type HandSigning struct {
-	Once               string
-	Unprinted, OnPaper []string // references
-	Return             string   // the chain whose return page follows; "" for the pile
+	Once      string
+	Refs      []string // of the papers that are printed
+	Unprinted []string
+	Return    string // the chain whose return page follows; "" for the pile
 }
 
 // Add adds a paper.
@@ -13,14 +14,14 @@ func (h *HandSigning) Add(ref string, toPrint bool) {
 	if toPrint {
 		h.Unprinted = append(h.Unprinted, ref)
 	} else {
-		h.OnPaper = append(h.OnPaper, ref)
+		h.Refs = append(h.Refs, ref)
 	}
 }
 
-// Refs are what the button for all confirms. Beside papers that are printed, it leaves out those that nobody holds.
-func (h HandSigning) Refs() []string {
-	if len(h.OnPaper) > 0 {
-		return h.OnPaper
+// Confirmed are what the button for all confirms. Beside papers that are printed, it leaves out those that nobody holds.
+func (h HandSigning) Confirmed() []string {
+	if len(h.Refs) > 0 {
+		return h.Refs
 	}
 	return h.Unprinted
 }

@@ -20,9 +20,18 @@ func (b *Books) deputies() (map[directory.AccountID]directory.AccountID, error) 
 	return out, nil
 }
 
-// Unattended are the entries of somebody's [Books.Pile] that wait for signers on leave, in the open books in which
+// Unattended is [Books.UnattendedIn] for a caller who has not read the pile.
+func (b *Books) Unattended(a directory.Account) ([]certbook.Entry, error) {
+	pile, err := b.Pile(a)
+	if err != nil {
+		return nil, err
+	}
+	return b.UnattendedIn(a, pile)
+}
+
+// UnattendedIn are the entries of somebody's [Books.Pile] that wait for signers on leave, in the open books in which
 // he or she may sign. Their formulas name the absent signer, so they move only by [Books.Reassign].
-func (b *Books) Unattended(a directory.Account, pile []certbook.Entry) (out []certbook.Entry, _ error) {
+func (b *Books) UnattendedIn(a directory.Account, pile []certbook.Entry) (out []certbook.Entry, _ error) {
 	away, err := b.deputies()
 	if err != nil || away[a.ID] != "" {
 		return nil, err

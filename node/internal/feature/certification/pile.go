@@ -54,7 +54,7 @@ func (p *pages) AddLines(c *site.Request, a directory.Account, only digest.Diges
 		out.Papers = append(out.Papers, line)
 	}
 
-	unattended, err := p.books.Unattended(a, entries)
+	unattended, err := p.books.UnattendedIn(a, entries)
 	if len(unattended) > 0 && only.IsZero() {
 		out.Unattended = c.Lang.T("certify.unattended", len(unattended))
 	}
@@ -102,9 +102,8 @@ func (p *pages) Confirm(
 
 // takeOver moves to the reader all that waits for signers on leave. If it can move nothing, it says why.
 func (p *pages) takeOver(c *site.Request, a directory.Account) error {
-	pile, errPile := p.books.Pile(a)
-	entries, err := p.books.Unattended(a, pile)
-	if err = errors.Join(errPile, err); err != nil {
+	entries, err := p.books.Unattended(a)
+	if err != nil {
 		return err
 	}
 

@@ -142,7 +142,7 @@ func (h *signingPages) tellDone(c *site.Request, a directory.Account, out *SignQ
 		lists[key] = append(lists[key], link)
 	}
 	for _, key := range sorting.Keys(lists) {
-		out.Done = append(out.Done, doneList{Heading: c.Lang.N(key, len(lists[key])), Links: lists[key]})
+		out.Also = append(out.Also, doneList{Heading: c.Lang.N(key, len(lists[key])), Links: lists[key]})
 	}
 }
 

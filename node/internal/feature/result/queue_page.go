@@ -15,7 +15,8 @@ type SignQueue struct {
 	ui.Form
 	Issuing       bool           // it is the records clerk's list
 	OnlyBack      bool           // it has only the reader's drafts that were sent back
-	Done          []doneList     // what the batch before has done
+	Also          []doneList     // what the batch before has done
+	Decided       []ui.Link      // Deprecated: Also lists them.
 	ByHand        ui.HandSigning // its sheets
 	Warnings      []string       // about the numbers that will be given
 	Register      string         // address of the register of outgoing documents

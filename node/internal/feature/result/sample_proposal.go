@@ -95,7 +95,7 @@ func sampleProposals(s *sampler.Sampler) {
 
 	s.AddDesk("proposal-issue-empty", SignQueue{Issuing: true})
 	q.Issuing, q.Others, q.First, q.More, q.Register = true, nil, "", "", at
-	q.Done = []doneList{{Heading: l.N("done.issued", 1), Links: p.Links}}
+	q.Also = []doneList{{Heading: l.N("done.issued", 1), Links: p.Links}}
 	q.Warnings = []string{l.T("outgoing.lost", "415/QĐ-UBND")}
 	q.Sign = ProposalForm{
 		Action: at, Text: l.T("clerk.how"), Buttons: []ProposalButton{{Label: l.T("clerk.issue")}},
