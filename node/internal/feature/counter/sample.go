@@ -128,10 +128,7 @@ func sampleNested(s *sampler.Sampler) {
 	w.Dense = true
 	s.AddDesk("counter-nested", Counter{
 		Growing: ui.Growing{Form: wrong, Button: s.Lang.T("counter.next")},
-		Parts: []ui.Part{
-			{Title: s.Lang.T("counter.form"), Pane: 1, Fields: []ui.Field{w.Field().With(wrong.Problems)}},
-		},
-		Chosen: true,
+		Parts:   []ui.Part{{Pane: 1, Fields: []ui.Field{w.Field().With(wrong.Problems)}}},
 	})
 }
 
