@@ -66,13 +66,9 @@ func (s *simulation) orderOf(d *toldDossier, actions int) model.Order {
 		Pages:   amountIn(filing.Form.Get("pages")),
 	}
 	died := cmp.Or(filing.Form.Get("death.day"), filing.Form.Get("deceased_on"))
-	born := filing.Form.Get("child.born")
 	for _, layout := range []string{bookDay, time.DateOnly} {
 		if day, err := time.ParseInLocation(layout, died, directory.Zone); err == nil {
 			o.Died = day
-		}
-		if day, err := time.ParseInLocation(layout, born, directory.Zone); err == nil {
-			o.Born = day
 		}
 	}
 	return o

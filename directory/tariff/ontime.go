@@ -9,13 +9,13 @@ import (
 )
 
 // onTime is the ID of the relief for a death that is registered within onTimeDays (Law on Civil Status 60/2014,
-// art. 33). Another term stands in the ID: a birth has "on_time_60" (art. 15).
+// art. 33). A province gives another term in the ID, as in "on_time_30".
 const (
 	onTime     = "on_time"
 	onTimeDays = 15
 )
 
-// Days is the term after a death or birth within which a filing earns the relief, 0 for one that needs proof.
+// Days is the term after a death within which a filing earns the relief. It is 0 for a relief that needs proof.
 func (r Relief) Days() int {
 	if r.ID == onTime {
 		return onTimeDays
@@ -32,15 +32,14 @@ func (c Case) earns(r Relief) bool {
 	return r.Days() > 0 && c.Died != "" && c.Died <= c.On && c.On <= c.Died.AddDays(r.Days())
 }
 
-// registeredDay reads the answer "death.day", "deceased_on" or "child.born". It is "" unless that is a whole date.
-func registeredDay(answers []byte) directory.Date {
+// dayOfDeath reads the answer "death.day" or "deceased_on". It is "" unless that is a whole date.
+func dayOfDeath(answers []byte) directory.Date {
 	var form struct {
 		Death      struct{ Day directory.Date }
 		DeceasedOn directory.Date `json:"deceased_on"`
-		Child      struct{ Born directory.Date }
 	}
 	_ = json.Unmarshal(answers, &form) // an answer of another type stays empty
-	for _, day := range []directory.Date{form.Death.Day, form.DeceasedOn, form.Child.Born} {
+	for _, day := range []directory.Date{form.Death.Day, form.DeceasedOn} {
 		if day != "" && day.Validate() == nil {
 			return day
 		}

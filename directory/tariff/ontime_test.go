@@ -6,7 +6,7 @@ import (
 	"motcua/directory"
 )
 
-func TestTheDayOfADeathOrBirthEarnsItsExemption(t *testing.T) {
+func TestTheDayOfADeathEarnsItsExemption(t *testing.T) {
 	for _, c := range []struct {
 		relief, answers string
 		want            bool
@@ -18,8 +18,6 @@ func TestTheDayOfADeathOrBirthEarnsItsExemption(t *testing.T) {
 		{"on_time", `{"death": {"day": "2026"}}`, false},
 		{"on_time", `{}`, false},
 		{"on_time_30", `{"death": {"day": "2026-11-09"}}`, true},
-		{"on_time_60", `{"child": {"born": "2026-09-26"}}`, true},
-		{"on_time_60", `{"child": {"born": "2026-09-25"}}`, false},
 		{"30", `{"death": {"day": "2026-11-25"}}`, false},
 		{"poor", `{"death": {"day": "2026-11-25"}}`, false},
 	} {

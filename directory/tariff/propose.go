@@ -14,7 +14,7 @@ type Case struct {
 	Channel              Channel
 	Copies, Pages, Cases uint64
 	Relief               string         // its ID, "" for none
-	Died                 directory.Date // of the death, or else the birth, that is registered, "" for none
+	Died                 directory.Date // of the death that is registered, "" for none
 	// These have a bit for each fee of the procedure, the lowest for the first. They say which fees the dossier's
 	// case has, which are those of other cases, and which depend on a case that nobody has stated.
 	Owes, Spared, Undecided uint64
@@ -25,13 +25,13 @@ func (c Case) Spares(place int) bool { return c.Spared>>place&1 == 1 }
 
 func (c Case) owes(place int) bool { return c.Owes>>place&1 == 1 }
 
-// WithAnswers takes the counts "copies" and "pages", and the day of a death or birth, from the answers of a form.
+// WithAnswers takes the counts "copies" and "pages", and the day of a death, from the answers of a form.
 func (c Case) WithAnswers(answers []byte) Case {
 	var n struct{ Copies, Pages uint64 }
 	if json.Unmarshal(answers, &n) == nil {
 		c.Copies, c.Pages = cmp.Or(n.Copies, c.Copies), cmp.Or(n.Pages, c.Pages)
 	}
-	c.Died = cmp.Or(registeredDay(answers), c.Died)
+	c.Died = cmp.Or(dayOfDeath(answers), c.Died)
 	return c
 }
 

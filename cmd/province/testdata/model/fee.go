@@ -40,7 +40,7 @@ type Relief struct {
 type Order struct {
 	Case                 Case
 	Day                  time.Time // of filing, at midnight
-	Died, Born           time.Time // the same for a death or birth that is registered; else zero
+	Died                 time.Time // the same for a death that is registered; else zero
 	Channel              string    // "direct", "online" or "postal"
 	Copies, Pages, Cases int       // 0 where nobody has counted them
 }
@@ -190,12 +190,8 @@ func (t Tariffs) Total(o Order, prices Prices, relief string) (total int) {
 	return total
 }
 
-// Earned is the id of the relief that needs no proof, or "": a death is registered within 15 days, or a birth
-// within 60.
+// Earned is the id of the relief that needs no proof, or "": a death is registered within 15 days.
 func (o Order) Earned() string {
-	if !o.Day.After(o.Born.AddDate(0, 0, 60)) {
-		return "on_time_60"
-	}
 	if o.Day.After(o.Died.AddDate(0, 0, 15)) {
 		return ""
 	}
