@@ -119,7 +119,6 @@ func birthMatter(r *dice, today directory.Date, _ *person) matter {
 	x, born := pick(r, male, female), today.AddDays(-r.between(4, 35))
 	child := father.familyName() + " " + r.word(map[sex]string{male: boysNames, female: girlsNames}[x])
 	m := matter{who: mother, subject: "Khai sinh cho " + child, answers: answers{"requester.relation": "mother"}}
-	m.fee.Relief = "on_time_60"
 	if r.percent(55) {
 		m.who, m.answers["requester.relation"] = father, "father"
 	}

@@ -80,7 +80,7 @@ func (d *director) openOffice(o *Office, today directory.Date) error {
 // waiveUnknownFees enters a rate of nothing for each fee that the catalogue leaves to the province's council. The tour
 // invents no amount.
 func (d *director) waiveUnknownFees(o *Office, today directory.Date) error {
-	for _, x := range []procedure{birth, death, maritalStatus, landSale, landExchange, building, shop} {
+	for _, x := range []procedure{death, maritalStatus, landSale, landExchange, building, shop} {
 		p, err := d.current(x)
 		for _, fee := range p.Fees {
 			if fee.ByRule && err == nil {
