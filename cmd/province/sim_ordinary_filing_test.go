@@ -91,7 +91,7 @@ func (b *browser) finishVisit(d *toldDossier, typed ...string) {
 		t.claimRelief(f, "pay-relief")
 	}
 	if documents := b.page.Main().Addresses("input", "name", "has-"); len(documents) > 0 {
-		f.Fill(documents[0], "true") // some procedures need any one of theirs
+		f.Fill(strings.TrimSuffix(documents[0], "-originals"), "true") // some procedures need any one of theirs
 	}
 
 	typed = append([]string{"confirm", "store", "pay-means", "0"}, typed...)
