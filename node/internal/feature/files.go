@@ -9,7 +9,7 @@
 //
 //   - words.txt: see package text;
 //   - NAME.html: the template of a page; _NAME.html: parts of templates. See package ui;
-//   - portal-NAME.css: styles for portal and desk; desk-NAME.css: styles for the desk alone;
+//   - portal-NAME.css: styles for portal and desk; front-NAME.css and desk-NAME.css: for one of them alone;
 //   - NAME.js: a script, which [motcua/node/internal/ui.ScriptNamed] finds.
 //
 // The names of templates, styles and scripts are common to all features.

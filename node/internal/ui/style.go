@@ -16,7 +16,7 @@ type Style struct {
 // styles has one sheet for each site: a citizen's phone loads none of the rules that only the desk needs.
 var styles = sync.OnceValue(func() []Style {
 	return []Style{
-		Portal: joinStyles("style.css", "front.css", "portal-*.css"),
+		Portal: joinStyles("style.css", "front.css", "portal-*.css", "front-*.css"),
 		Desk:   joinStyles("style.css", "portal-*.css", "desk-*.css"),
 	}
 })
