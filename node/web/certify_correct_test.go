@@ -193,6 +193,26 @@ func TestABanksContractIsCancelled(t *testing.T) {
 	lookUp().omits("Hủy bỏ giao dịch")
 }
 
+func TestAnUnconfirmedCopyIsOverdueForTheHeadAndInTheList(t *testing.T) {
+	t.Parallel()
+	p, b, _ := withOpenBooks(t)
+	b.enter(oneCopy...).enter()
+	p.setLine(commune, true)
+	p.sweepAfter(t, 14*24*time.Hour)
+
+	head := p.nodes[commune].officer(t, "vinh")
+	overdueAre := func(want int) {
+		t.Helper()
+		head.get("/vi/desk/lead").sees(fmt.Sprint("Đang quá hạn ", want))
+		if got := head.get("/vi/desk/list?view=overdue&scope=all").listed(); got != want {
+			t.Errorf("the list has %d overdue dossiers, want %d", got, want)
+		}
+	}
+	overdueAre(1)
+	head.link("/desk/dossiers/").link("/by-hand?").enter("all", "shown").sees("Đã ghi nhận văn bản")
+	overdueAre(0)
+}
+
 func TestASignersLeaveReachesFormulaAndPile(t *testing.T) {
 	t.Parallel()
 	p, b, _ := withOpenBooks(t)
