@@ -47,7 +47,7 @@ func TestTheCentreIsTheDepartmentsOwnCounter(t *testing.T) {
 	part := department.sees("27/11/2026", "Đang thẩm định").path
 
 	p.sendsHome(t, fisheriesOffice)
-	clerk.get(clerk.path).sees("Đang thực hiện · Sở Nông nghiệp").omits("Đã chuyển, chờ nhận")
+	clerk.get(clerk.path).sees("Đang thực hiện Sở Nông nghiệp").omits("Đã chuyển, chờ nhận")
 
 	department.get(part).link("/scan").sees()
 	department.get(part).link("/extend").fill("/extend", "until", "09/12/2026", "reason", "Chờ đăng kiểm")

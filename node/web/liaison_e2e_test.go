@@ -13,7 +13,7 @@ func TestLiaisonPagesOfABirth(t *testing.T) {
 	at := b.path
 	doesWithFile(doesAct(b, "/step"), "/decide", "outcome", "approved").sees("Đã có, có thể nhận ngay")
 	doesAct(b, "/return_part", "method", "desk", "reason", "Hẹn nộp sau").sees("Đã trả trước một kết quả")
-	doesAct(doesAct(b, "/refer"), "/refer").sees("Công an cấp xã", "Bảo hiểm xã hội cơ sở", "Đang chờ trả lời")
+	doesAct(doesAct(b, "/refer"), at+"/refer").sees("Công an cấp xã", "Bảo hiểm xã hội cơ sở", "Đang chờ trả lời")
 	b.lacks("Soạn dự thảo")
 	b.get(strings.Replace(at, "/dossiers/", "/sheets/", 1)+"/refer?n=1").printed("Công an cấp xã", "10/12/2026")
 	police := b.get(at + "/answer").first(`name="of" value="([^"]+)"`)
