@@ -90,7 +90,7 @@ func (u countedUser) proposesMaritalStatus(code string) {
 
 func (u user) draftsMaritalStatus() {
 	u.fill("Dân tộc", "Kinh")
-	u.fill("Quốc tịch", "Việt Nam")
+	u.sees("Quốc tịch\nViệt Nam") // it follows from the card
 	u.setValue("[name=field-time]", "now")
 	u.setValue("[name=field-status]", "single")
 	u.setValue("[name=field-purpose]", "other")
