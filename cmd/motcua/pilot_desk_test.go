@@ -106,7 +106,7 @@ func (u user) signsByHand(d *pilotDossier) {
 	u.sees("In 1 văn bản để ký")
 	u.visit("/desk")
 	u.press("Chờ ký tay")
-	u.sees(d.code, d.applicant.name, "In 1 văn bản để ký")
+	u.sees(d.code, cmp.Or(d.concerns, d.applicant.name), "In 1 văn bản để ký")
 	u.checksPage("by-hand")
 
 	u.press("Xác nhận 1 văn bản đã ký, đóng dấu")

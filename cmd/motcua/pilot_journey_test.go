@@ -22,7 +22,8 @@ func playMainJob(t *testing.T, atPhone func(*plainPilot, person) user) {
 	applicant := atPhone(p, person{
 		name: "Lê Thị Hường", login: "huong", office: nhaTrang, identity: "056185000123", phone: "0905111222",
 	})
-	d := &pilotDossier{applicant: applicant.who, title: "Trợ cấp thờ cúng liệt sĩ", about: "Lê Văn Thành"}
+	const martyr = "Lê Văn Thành"
+	d := &pilotDossier{applicant: applicant.who, title: "Trợ cấp thờ cúng liệt sĩ", about: martyr, concerns: martyr}
 
 	// At home.
 	applicant.registers()
@@ -64,6 +65,7 @@ type pilotDossier struct {
 	applicant person
 	title     string // of its procedure
 	about     string // the person whom its form names
+	concerns  string // whom lists name, if not the applicant
 
 	photo      string // the name of the file
 	submission string // its code until it is accepted
