@@ -1,25 +1,6 @@
 package web
 
-import (
-	"path"
-	"testing"
-)
-
-func TestSheetsNameThePlotAndFollowItsCorrection(t *testing.T) {
-	t.Parallel()
-	_, b := clerkAlone(t)
-	at := b.takesPapers(1, saleOfLand, "form-parcel.number", "7319", "form-parcel.sheet", "9")
-	sheets := "/vi/desk/sheets/" + path.Base(at)
-	b.get(sheets + "/receipt").printed("Thửa đất số 7319, tờ bản đồ số 9")
-
-	b.get(at+"/dispatch").fill("/dispatch", "body", registryBranch)
-	b.get(sheets + "/dispatch").printed("Thửa đất số 7319")
-
-	b.get(at+"/rectify").enter("form-parcel.number", "7391", "reason", "Nhập nhầm số thửa")
-	b.get(sheets + "/dispatch").printed("Thửa đất số 7391")
-	b.get(sheets + "/receipt").printed("Thửa đất số 7319")
-	b.get("/vi/desk/registers/hand-over").sees("thửa 7391, tờ bản đồ 9")
-}
+import "testing"
 
 func TestAnOldCardGivesThePresentCommuneOrWarns(t *testing.T) {
 	t.Parallel()

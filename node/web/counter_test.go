@@ -77,6 +77,15 @@ func (b *browser) prints() *browser {
 	return b
 }
 
+// printsLetter opens the page's first letter in another tab, which must show a PDF.
+func (b *browser) printsLetter() *browser {
+	b.t.Helper()
+	if tab := *b; !strings.HasPrefix(tab.link("/desk/sheets/").body, "%PDF") {
+		b.t.Errorf("%s is no PDF: %d", tab.path, tab.status)
+	}
+	return b
+}
+
 // roots are the dossiers that an office has begun, by their codes.
 func (n *node) roots() (out []dossier.State) {
 	must(n.p.t, n.Store.View(func(t *store.Tx) error {
@@ -209,14 +218,10 @@ func TestCounterAsksAndRefuses(t *testing.T) {
 	_, b := atCounter(t)
 	b.enter("identity", haiCard, "q", funeral).confirms().enter("has-death_record", "", "outcome", "ask")
 	b.holds("paper-death_record", "Chưa nộp; cần 1 bản sao").enter().sees("Đã yêu cầu bổ sung", "In phiếu bổ sung")
-	asked := *b
-	asked.link("/desk/sheets/").printed()
-	b.enter("identity", haiNumber).link("/desk/dossiers/").sees("Chưa nộp; cần 1 bản sao")
+	b.printsLetter().enter("identity", haiNumber).link("/desk/dossiers/").sees("Chưa nộp; cần 1 bản sao")
 	b.get(counterPath).enter("identity", sauCard, "q", funeral).enter("outcome", "refuse").holds("was-focus", "reason")
 	b.enter("reason", "Không thuộc đối tượng").sees("Đã từ chối")
-	refused := *b
-	refused.link("/desk/sheets/").printed()
-	b.link("/desk/dossiers/").sees("Không thuộc đối tượng")
+	b.printsLetter().link("/desk/dossiers/").sees("Không thuộc đối tượng")
 }
 
 func TestCounterKeepsItsFormOverASignIn(t *testing.T) {

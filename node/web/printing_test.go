@@ -4,6 +4,7 @@ package web
 
 import (
 	"net/http"
+	"path"
 	"strings"
 	"testing"
 
@@ -66,6 +67,22 @@ func TestPrintedSheetsReachDeskApplicantAndStranger(t *testing.T) {
 	if !strings.Contains(b.get("/en/verify/pocket?save=1").body, keys.All[0].Name) {
 		t.Errorf("the page for phones lacks a key: status %d", b.status)
 	}
+}
+
+func TestSheetsNameThePlotAndFollowItsCorrection(t *testing.T) {
+	t.Parallel()
+	_, b := clerkAlone(t)
+	at := b.takesPapers(1, saleOfLand, "form-parcel.number", "7319", "form-parcel.sheet", "9")
+	sheets := "/vi/desk/sheets/" + path.Base(at)
+	b.get(sheets + "/receipt").printed("Thửa đất số 7319, tờ bản đồ số 9")
+
+	b.get(at+"/dispatch").fill("/dispatch", "body", registryBranch)
+	b.get(sheets + "/dispatch").printed("Thửa đất số 7319")
+
+	b.get(at+"/rectify").enter("form-parcel.number", "7391", "reason", "Nhập nhầm số thửa")
+	b.get(sheets + "/dispatch").printed("Thửa đất số 7391")
+	b.get(sheets + "/receipt").printed("Thửa đất số 7319")
+	b.get("/vi/desk/registers/hand-over").sees("thửa 7391, tờ bản đồ 9")
 }
 
 func TestPrintedRefusalHasTheStandardReasonAndThePhone(t *testing.T) {
