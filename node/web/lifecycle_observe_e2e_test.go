@@ -116,12 +116,22 @@ var mainPart = regexp.MustCompile(`(?s)<main.*</main>`)
 // dossierButtons lead from a record to its dossier, and go with that.
 var dossierButtons = regexp.MustCompile(` (Mở hồ sơ|Lập biên lai thay thế|Hoàn tiền)`)
 
+var (
+	// queueFilters stand above every queue, and count all the others. They are compared on the first page.
+	queueFilters = regexp.MustCompile(`(?s)<nav class="chips attention.*?</nav>`)
+	// closedDays are shown only as the value of their field.
+	closedDays = regexp.MustCompile(`<input[^>]* name="closed"[^>]*>`)
+)
+
 // contentOf is the text of a page's main part, of a sheet, or of the files in an archive.
 func contentOf(b *browser) string {
 	switch {
 	case strings.Contains(b.body, "<main") && b.links != nil:
 		main := browser{body: mainPart.FindString(b.body)}
-		return dossierButtons.ReplaceAllString(main.text(), "")
+		if b.path != "/vi/desk" {
+			main.body = queueFilters.ReplaceAllString(main.body, "")
+		}
+		return dossierButtons.ReplaceAllString(main.text(), "") + closedDays.FindString(main.body)
 	case strings.HasPrefix(b.body, "%PDF") && b.body != string(pdf) && b.body != string(officetest.PDF):
 		return strings.Join(printtest.Pages(b.t, []byte(b.body)), " ")
 	case strings.HasPrefix(b.body, "PK"):
