@@ -68,9 +68,12 @@ func (w *cutOff) allIsInView(at string) {
 		k.points(".tabs [href='#form']").shows("#form dd")
 		k.points("#acts > summary").opens("#acts [href$='/note']").shows("h1", "#notes h2", "#f-note", ".act-foot button")
 		k.opens(".act-foot button").shows(".case-act .errors", "#notes h2")
-		for _, act := range []string{"/step", "/ask", "/consult", "/rectify", "/register", "/draft"} {
+		for _, act := range []string{"/step", "/ask", "/consult", "/rectify", "/register"} {
 			k.open(at+act).shows("h1", ".tabs", "#act-title", ".act-foot button")
 		}
+		const submit = ".act-end button:not(.second)"
+		k.open(at+"/draft").shows("h1", "#draft", "#act-title", submit) // the paper stands in place of the tabs
+		k.points("#draft [href='#form']").shows(".tabs", "#form dd", submit)
 		k.open(at + "/ask").points(".want [type=checkbox]").shows(".want [type=text]")
 		if n := k.eval(`[...document.querySelectorAll(".want-why")].filter(e => e.checkVisibility()).length`); n != "1" {
 			t.Errorf("one paper is ticked, and %s reasons are asked", n)
