@@ -47,7 +47,7 @@ func (v visitor) picturesOfTheCounter() {
 	v.fill("Quét thẻ, số định danh", "056185000123")
 	v.EvalOn(chromium.Labelled("Họ và tên"), `e.value = "Nguyễn Thị Lan"`)
 	v.click("Giấy xác nhận độc thân")
-	v.Await(`document.querySelector('[data-ticks]') && !document.querySelector('[aria-busy]')`)
+	v.Await(`document.querySelector('.handed.listed') && !document.querySelector('[aria-busy]')`)
 	v.takes("vi/anh/tiep-nhan")
 
 	v.opensAtHome("/vi/desk/return")

@@ -47,8 +47,12 @@ func (j stewardJourney) signIn(first *browser, login string) *browser {
 	b.press("Tôi đã cất các mã")
 	b.open(j.url(centreSlug, "/vi/desk/account"))
 	b.sees(login)
-	b.open(j.url(centreSlug, "/vi/desk/list"))
+	b.press("Việc khác")
 	b.sees("Máy cá nhân")
+	b.open(j.url(centreSlug, "/vi/desk/list"))
+	if at := b.eval("location.pathname"); !strings.HasPrefix(at, "/vi/desk/province") {
+		j.t.Fatalf("the list of dossiers leads %s to %s, want the province's pages", login, at)
+	}
 	return b
 }
 
