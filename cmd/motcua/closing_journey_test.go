@@ -92,8 +92,9 @@ func (j *journey) takenOver(b *browser, code string) {
 	b.press("Đăng nhập")
 	j.again(b, j.url(heir, "/vi/desk"), code)
 	b.press(code)
+	b.sees("Lê Thị Hường")
 	b.click("Nhật ký")
 	b.click("Thao tác")
-	b.sees("Lê Thị Hường", "Tiếp nhận bàn giao hồ sơ", "Hoàn thành bước")
+	b.sees("Lê Văn Thành", "Tiếp nhận bàn giao hồ sơ", "Hoàn thành bước")
 	j.shot(b, "72-dossier-taken-over")
 }
