@@ -1,7 +1,6 @@
 package result
 
 import (
-	"cmp"
 	"errors"
 	"net/http"
 	"net/url"
@@ -213,9 +212,13 @@ func (h *Pen) lineOf(c *site.Request, a directory.Account, s handsign.Sheet) Han
 	chain := s.Row.Chain
 	line := HandPiled{
 		Ref: s.Ref, URL: c.Base() + "/desk/dossiers/" + chain.String(), Number: ledger.LineCode(s.Row),
-		Persons: party.OfRow(s.Row).String(), Paper: cmp.Or(s.Entry, s.Title()), Signer: s.Decided.Actor.Name,
+		Persons: party.OfRow(s.Row).String(), Paper: s.Title(), Signer: s.Decided.Actor.Name,
 		Time: c.Lang.Moment(premises.Millis(s.Decided.At), c.Now()), Scan: scanURL(c, chain, s.Ref),
 		Warnings: desk.Warnings(c, h.sheets.Ledger, a, chain),
+	}
+	if s.Entry != "" {
+		p, _ := h.sheets.Ledger.Catalogue.Procedure(s.Row.Procedure, s.Row.ProcVersion)
+		line.Paper = text.Address(c.Short(p), s.Entry)
 	}
 	if s.Printable() {
 		line.Print = c.Base() + ByHandPath + "/print?shown=" + s.Ref

@@ -176,7 +176,7 @@ func (h *signingPages) export(c *site.Request, a directory.Account) error {
 			h.addWarnings(c, a, it.Case, &line)
 			what := append([]string{line.Draft.Label, line.Note}, line.Warnings...)
 			rows = append(rows, []any{
-				line.Code, line.Applicant, line.Procedure, c.Lang.Time(time.Unix(it.State.Due, 0)),
+				line.Code, line.About, line.Procedure, c.Lang.Time(time.Unix(it.State.Due, 0)),
 				caseTag(c.Lang, it.Case).Label, strings.TrimSpace(strings.Join(what, "\n")),
 			})
 		}
@@ -258,9 +258,10 @@ func (h *signingPages) queueOf(c *site.Request, a directory.Account, ticked tick
 func queueLine(c *site.Request, k *proposal.Case, by proposal.Signatory) QueueLine {
 	p, left := k.Proposal, present.TimeLeft(c, ledger.RowSummary(&k.Row))
 	line := QueueLine{
-		URL: c.Base() + proposalPath(k), Code: k.Root.Code, Applicant: party.About(k.Root.Submission).String(),
+		URL: c.Base() + proposalPath(k), Code: k.Root.Code, Applicant: k.Root.Submission.Applicant.Name,
 		Procedure: c.Short(k.Plan.Procedure), Tag: stageTag(c.Lang, p.Stage), Warnings: proposalWarnings(c.Lang, p),
 		Note: p.By.Name, Left: left.Label, Late: left.Tone == text.Bad, Tone: left.Tone, By: p.By.Name,
+		About: party.About(k.Root.Submission).String(),
 	}
 	for _, file := range []dossier.Attachment{p.File, k.Origin.Entry.File} {
 		if c.Unscanned(file.Blob) {

@@ -47,6 +47,7 @@ type QueueLine struct {
 	Warnings                                []string
 	Ticked, Late                            bool
 
+	About string    // whom and what it is about; "" is the applicant
 	Tone  text.Tone // of Left
 	By    string    // who has proposed it
 	Show  string    // the address that shows its draft beside the queue, "" for none
@@ -82,6 +83,7 @@ func (SignQueue) Table(l text.Lang, lines []QueueLine) desk.WorkTable {
 			Code: line.Code, URL: cmp.Or(line.Show, line.URL), Applicant: line.Applicant, Procedure: line.Procedure,
 			Tag: line.Tag, Left: line.Left, Late: line.Late, Tone: line.Tone, Officer: line.By, Step: line.Draft.Label,
 			Tick: line.Choice, Ticked: line.Ticked, Here: line.Shown, Fault: strings.Join(line.Warnings, " "),
+			About: line.About,
 		})
 	}
 	if t.Ticks { // nothing of it is decided yet
