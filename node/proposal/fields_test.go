@@ -12,3 +12,14 @@ func TestTwoTypedValuesSideBySideMakeNoField(t *testing.T) {
 		}
 	}
 }
+
+func TestCircularsAreCitedOnlyWhereNothingStandsAboveThem(t *testing.T) {
+	for laws, want := range map[string]string{
+		"52/2014/QH13 85/2019/TT-BTC 123/2015/NĐ-CP": "52/2014/QH13 123/2015/NĐ-CP",
+		"85/2019/TT-BTC": "85/2019/TT-BTC",
+	} {
+		if got := strings.Join(withoutCirculars(strings.Fields(laws)), " "); got != want {
+			t.Errorf("%s: %s are cited, want %s", laws, got, want)
+		}
+	}
+}

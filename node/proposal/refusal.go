@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	_ "embed"
+	"slices"
 	"strings"
 	"time"
 	"unicode"
@@ -16,6 +17,7 @@ import (
 	"motcua/node/formset"
 	"motcua/node/internal/base/formality"
 	"motcua/node/internal/casework/outgoing"
+	"motcua/node/internal/casework/party"
 	"motcua/node/internal/casework/resultdoc"
 	"motcua/node/internal/casework/warned"
 	"motcua/node/ledger"
@@ -66,8 +68,12 @@ func (ds *Drafts) noticeFields(c *Case) (out []Field) {
 	if who.Address != "" {
 		person = append(person, vi.T("refusal.address", resultdoc.InAddresses(who.Address)))
 	}
+	subject := p.Name.VI
+	if matter := party.About(root.Submission).Beside(); matter != "" {
+		subject += ": " + matter
+	}
 	about := vi.T("refusal.text", root.Code, strings.Join(person, ", "), vi.Date(time.UnixMilli(root.AcceptedAt())),
-		p.Name.VI, head.Name)
+		subject, head.Name)
 	for _, f := range [][2]string{
 		{"cơ quan chủ quản", above}, {"địa danh", text.Upper(head.Place)},
 		{"cơ quan ban hành", issuer},
@@ -83,9 +89,19 @@ func (ds *Drafts) noticeFields(c *Case) (out []Field) {
 func (ds *Drafts) legalBasis(c *Case) string {
 	laws := c.document.Bases
 	if laws == nil {
-		laws = c.Plan.Procedure.LegalBasis
+		laws = withoutCirculars(c.Plan.Procedure.LegalBasis)
 	}
 	return ds.Templates.cite(laws)
+}
+
+// withoutCirculars shortens the catalogue's list, which names every circular on forms and fees and would fill a page.
+// A procedure that rests on circulars alone keeps them.
+func withoutCirculars(laws []string) []string {
+	higher := slices.DeleteFunc(slices.Clone(laws), func(law string) bool { return strings.Contains(law, "/TT-") })
+	if len(higher) == 0 {
+		return laws
+	}
+	return higher
 }
 
 func (ts *Templates) cite(laws []string) string {
