@@ -34,6 +34,9 @@ func (f *visitForm) askFee() {
 	f.visit.Fee, f.Faults, f.fee = choice, append(f.Faults, faults...), payment.FeeSum(f.Lang, offer.Proposal)
 	if sum, said := ChargedSum(choice, offer); said {
 		f.fee = f.Lang.Money(sum)
+		if sum == 0 {
+			f.means = ""
+		}
 	}
 
 	// Without a payment, a typed number would be lost. One that can be guessed is not.
