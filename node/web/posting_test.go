@@ -28,6 +28,7 @@ func TestAPostingWaitsForTheWorkingDaysOfTheCalendar(t *testing.T) {
 	p := newProvince(t)
 	p.nodes[commune].Catalogue = withPosting{laterCalendar{p.tables()}}
 	xa := acceptedAtCommune(t, p).sees(until)
+	xa.part(`aria-current="step"`, "</li>").sees("Thông báo niêm yết công khai")
 	at := xa.path
 	step := formSeen{action: at + "/step", post: true, values: url.Values{"once": {site.NewOnce()}}}
 	xa.send(step, "", nil).stuck(http.StatusConflict, until)
