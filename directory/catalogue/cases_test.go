@@ -103,3 +103,35 @@ func TestAWorkbookKeepsCasesAndReasons(t *testing.T) {
 		t.Errorf("details = %+v\nwant %+v", got, e.Details)
 	}
 }
+
+func TestTheWordingOfALimitHasNoCodes(t *testing.T) {
+	units := map[string]string{"WORKING_DAY": "ngày làm việc", "DAY": "ngày", "HOUR": "giờ", "MONTH": "tháng"}
+	for unit, words := range units {
+		e := draftOf(t, fmt.Sprintf(`"executionMethods": [{"processingTime": 6, "processingTimeUnit": %q}]`, unit))
+		if got := e.Wording["limit"]; got != "6 "+words {
+			t.Errorf("wording of %s = %q", unit, got)
+		}
+	}
+}
+
+func TestAnotherProvincesProcedureIsNamedWithoutAMark(t *testing.T) {
+	e := draftOf(t, `"departmentPromulgateCode": "H24", "departmentPromulgateName": "UBND Thành phố Hải Phòng"`)
+
+	namesIt := func(f catalogue.Finding) bool {
+		return strings.Contains(f.Words("en"), "by UBND Thành phố Hải Phòng")
+	}
+	if !slices.ContainsFunc(e.Found, namesIt) {
+		t.Errorf("findings = %v", e.Found)
+	}
+	if slices.Contains(e.Check, catalogue.MarkOffice) {
+		t.Errorf("doubts = %v", e.Doubts)
+	}
+}
+
+func TestTheNameOfACaseEndsBeforeTheDayFromWhichItCounts(t *testing.T) {
+	e := draftOf(t, `"executionMethods": [{"description": "10 ngày làm việc đối với công trình `+
+		`(hoặc 7 ngày làm việc đối với nhà ở riêng lẻ) kể từ ngày nhận đủ hồ sơ hợp lệ."}]`)
+	if len(e.Cases) != 2 || e.Cases[1].Name != "đối với nhà ở riêng lẻ" {
+		t.Errorf("cases = %+v", e.Cases)
+	}
+}

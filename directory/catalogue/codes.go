@@ -140,18 +140,19 @@ const (
 	UnitOfOffice     Fault = "unit-of-office"
 	NotInForce       Fault = "not-in-force"
 
-	unknownState  Fault = "unknown-state"
-	recordRemark  Fault = "record-remark"
-	pageDivided   Fault = "page-divided"
-	limitGuessed  Fault = "limit-guessed"
-	limitByCase   Fault = "limit-by-case"
-	officeGuessed Fault = "office-guessed"
-	otherLevel    Fault = "other-level"
-	otherProvince Fault = "other-province"
-	remarkMoved   Fault = "remark-moved"
-	conditionOpen Fault = "condition-open"
-	longerUnclear Fault = "longer-unclear"
-	feeNotDong    Fault = "fee-not-dong"
+	unknownState       Fault = "unknown-state"
+	recordRemark       Fault = "record-remark"
+	pageDivided        Fault = "page-divided"
+	limitGuessed       Fault = "limit-guessed"
+	limitByCase        Fault = "limit-by-case"
+	officeGuessed      Fault = "office-guessed"
+	otherLevel         Fault = "other-level"
+	otherProvince      Fault = "other-province"
+	publishedElsewhere Fault = "published-elsewhere"
+	remarkMoved        Fault = "remark-moved"
+	conditionOpen      Fault = "condition-open"
+	longerUnclear      Fault = "longer-unclear"
+	feeNotDong         Fault = "fee-not-dong"
 )
 
 type faultWords struct {
@@ -416,6 +417,8 @@ var faults = map[Fault]faultWords{
 		"the record gives the level as %q; the draft has one place in charge"},
 	otherProvince: {Warning, "%q có thể là của tỉnh khác; hãy xem thủ tục có áp dụng ở tỉnh mình không",
 		"%q may belong to another province; check that the procedure applies here"},
+	publishedElsewhere: {Warning, "đây là thủ tục riêng của địa phương khác, do %s công bố",
+		"this is another province's own procedure, published by %s"},
 	remarkMoved: {Warning, "%q là lời lưu ý, không phải giấy tờ; đã chuyển vào yêu cầu, điều kiện",
 		"%q is a remark and no document; it was moved to the conditions"},
 	conditionOpen: {Warning, "dòng này có thể gồm nhiều giấy tờ, hoặc điều kiện chỉ đúng cho một phần; ai phải nộp?",

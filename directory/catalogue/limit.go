@@ -115,8 +115,15 @@ func readLimit(amount, unit, text string) reading {
 	if strings.TrimSpace(amount) == "" || !r.ok() && other.ok() {
 		return other
 	}
+
+	if words := codedUnits[strings.ToLower(unit)]; words != "" {
+		r.text = amount + " " + words
+	}
 	return r
 }
+
+// codedUnits are what an editor is shown for the units of the National Portal's API.
+var codedUnits = map[string]string{"working_day": "ngày làm việc", "day": "ngày", "hour": "giờ", "month": "tháng"}
 
 // dayHours are the working hours of a day.
 const dayHours = 8

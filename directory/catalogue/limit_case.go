@@ -22,7 +22,8 @@ var (
 	addedTime = lazy.Regexp(`(?i)miền núi|vùng sâu|hải đảo|kéo dài`)
 	// caseName has the name in its group.
 	caseName = lazy.Regexp(`(?i)((?:đối với|trường hợp) .+?)` +
-		`(?:[,:]? (?:thì |là )?(?:thời gian (?:thực hiện|giải quyết)|thời hạn giải quyết|không quá \d|\d+ ngày).*|[.:;) ]*)$`)
+		`(?:[,:]? (?:thì |là )?(?:thời gian (?:thực hiện|giải quyết)|thời hạn giải quyết|không quá \d|\d+ ngày).*|` +
+		`[),]* kể từ ngày nhận.*|[.:;) ]*)$`)
 )
 
 // otherCase is the choice of whoever is in none of a record's exceptions.

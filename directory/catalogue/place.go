@@ -143,10 +143,15 @@ func (m *Map) byInitials(decision string) (office directory.OfficeCode) {
 	return office
 }
 
-// checkProvince marks a procedure that another province may have made, or whose agency is named after one.
+// checkProvince tells which other province has published a procedure. It marks one of which the record leaves that
+// open, or whose agency is named after another province.
 func (e *Entry) checkProvince(s source, agencies []string, m *Map) {
-	if s.is("local") && s.text("author") != string(m.top.Code) {
+	if s.is("local") && s.text("author") == "" {
 		e.find(otherProvince, "office", excerpt(cmp.Or(e.Decision, e.Code)))
+		return
+	}
+	if s.is("local") && s.text("author") != string(m.top.Code) {
+		e.find(publishedElsewhere, "office", s.text("ministry"))
 		return
 	}
 

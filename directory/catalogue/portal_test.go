@@ -151,7 +151,7 @@ func TestWhatARecordLeavesOpenIsMarked(t *testing.T) {
 		{fees(`{"value": 8000, "description": "Cấp lại 4.000 đồng"}`), "8.000", "fee"},
 
 		{`"isProvince": true`, "commune:", "office"},
-		{`"departmentPromulgateCode": "H26"`, "commune:", "office"},
+		{`"departmentPromulgateCode": "H26"`, "commune:", ""},
 		{`"departmentPromulgateCode": "H32"`, "commune:", ""},
 		{`"isWard": false, "isProvince": true, "unitGroupsExecuting": [], "decisionNo": "9/QĐ-BXD"`, "H32.06", "office"},
 		{province + `"unitGroupsExecuting": ["Sở Xây dựng"]`, "department:H32.06", ""},

@@ -254,7 +254,9 @@ func (c *comparison) end(code string) Change {
 func (c *comparison) add(record catalogue.Entry, merged Change) Change {
 	l, isListed := c.listed[record.Code]
 	out := Change{Entry: record, Kind: Added, Listed: isListed, Reading: cmp.Or(merged.declined, &merged).Reading}
-	isElsewhere := func(f catalogue.Finding) bool { return f.Code == catalogue.UnknownLevel }
+	isElsewhere := func(f catalogue.Finding) bool {
+		return f.Code == catalogue.UnknownLevel || f.Code == "published-elsewhere" // by another province
+	}
 
 	switch {
 	case l.Agency != "" || !isListed && slices.ContainsFunc(record.Found, isElsewhere):

@@ -221,7 +221,10 @@ func (m *merger) describe(e *catalogue.Entry) {
 			continue
 		}
 
-		e.Wording["requirements/"+it.id], e.Files[it.id] = r.Wording["requirements/"+from.id], r.Files[from.id]
+		e.Wording["requirements/"+it.id] = r.Wording["requirements/"+from.id]
+		if files := r.Files[from.id]; files != nil {
+			e.Files[it.id] = files
+		}
 		for i, c := range e.Cases {
 			if e.Requirements[it.place].Optional && slices.Contains(r.Cases[i].Documents, from.id) {
 				e.Cases[i].Documents = append(c.Documents, it.id)

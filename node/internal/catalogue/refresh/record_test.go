@@ -132,6 +132,9 @@ func TestALaterRecordIsProposedAndAnOlderOneIsNot(t *testing.T) {
 	if c.Limit.Amount != 4 || !slices.Contains(c.Check, catalogue.MarkLimit) {
 		t.Errorf("limit = %d with the marks %v, want 4 and marked", c.Limit.Amount, c.Check)
 	}
+	if len(c.Files) > 0 {
+		t.Errorf("files = %v, want none: the record names none", c.Files)
+	}
 	want := []string{"form", "plan", "sound", "own", "hop_dong_thue_nha"}
 	if got := documentIDs(c.Procedure); !slices.Equal(got, want) {
 		t.Errorf("documents = %v, want %v", got, want)
@@ -267,5 +270,13 @@ func TestTheDigestsStayTheSame(t *testing.T) {
 	const want = "cdlb6 73Mek dEAU6 77PoJ V4Ylu yIwki y6iPC 8wbqa JbSFM GevJJ WoBOA"
 	if got := strings.Join(got, " "); got != want {
 		t.Errorf("digests = %q, want %q", got, want)
+	}
+}
+
+func TestAnotherProvincesOwnProcedureIsNotProposed(t *testing.T) {
+	for author, want := range map[string]Kind{"G10": Added, "H24": Foreign} {
+		record := readRecord(t, fmt.Sprintf(`{"code": "1.099001", "name": "Đăng ký nhà yến", "isWard": true,
+			"departmentPromulgateCode": %q}`, author))
+		wantKind(t, author, Compare([]catalogue.Entry{record}, nil, catalogue.Tables{On: today})[0], want)
 	}
 }
