@@ -139,9 +139,12 @@ func (d *Draft) AddFile(name string, b []byte, t catalogue.Tables) error {
 		return err
 	}
 	d.Catalogue.Fields = append(d.Catalogue.Fields, plan.Fields...)
+	published := cases.BookOn(t.Annexes, t.On)
 	for _, e := range c.Entries {
 		d.Remove(e.Code)
-		if slices.ContainsFunc(plan.Changes, func(x catalogue.Change) bool { return x.Code == e.Code }) {
+		isPlanned := slices.ContainsFunc(plan.Changes, func(x catalogue.Change) bool { return x.Code == e.Code })
+		isToCompare := len(e.Cases) > 0 && published.IsByHand(e.Code)
+		if isPlanned || isToCompare || e.Cases != nil && published.Put(e) {
 			d.Put(e)
 		}
 	}

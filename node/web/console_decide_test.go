@@ -274,3 +274,19 @@ func TestADeclinedChangeStaysVisibleAndIsTakenLater(t *testing.T) {
 		t.Errorf("days = %d, want 2", days())
 	}
 }
+
+func TestTheScreenShowsTheCasesThatWouldBePublished(t *testing.T) {
+	t.Parallel()
+	e := twoEditors(t)
+	next := nests("1.099001")
+	e.Procedures = []directory.Procedure{next.Procedure}
+	next.Cases = []catalogue.Case{
+		{Name: "Cấp lại", Limit: directory.Limit{Amount: 3, Unit: directory.WorkingDay}},
+	}
+	screen := e.drafts(next) + "/procedures/" + next.Code
+
+	e.author.get(screen).sees("Cấp lại", "Accept and go on").omits("are not taken")
+
+	e.Annexes = []directory.Annex{{Name: "cases", Body: []byte(`{"procedures": [{"procedure": "1.099001"}]}`)}}
+	e.author.get(screen).sees("are not taken").omits("Cấp lại")
+}

@@ -28,26 +28,42 @@ func WithCases(own, published []directory.Annex, entries []catalogue.Entry, on d
 		table, _ = directory.AnnexOn(published, Annex, on)
 		table.From = on
 	}
-	book, _ := Read(table.Body)     // one that is not published is empty
-	before, _ := json.Marshal(book) // it was read from JSON
-
-	for i := range entries {
-		book.putCases(&entries[i])
+	book, _ := Read(table.Body) // one that is not published is empty
+	if !book.Put(entries...) {
+		return own
 	}
 
 	table.Name = Annex
 	table.Body, _ = json.Marshal(book)
-	if slices.Equal(before, table.Body) {
-		return own
-	}
 	return append(slices.DeleteFunc(slices.Clone(own), isCases), table)
+}
+
+// BookOn returns the table that is published for a day.
+func BookOn(published []directory.Annex, day directory.Date) *Book {
+	table, _ := directory.AnnexOn(published, Annex, day)
+	book, _ := Read(table.Body) // one that is not published is empty
+	return &book
+}
+
+// IsByHand tells whether an editor has written a procedure's rules. The cases of its record are not published then.
+func (b *Book) IsByHand(code string) bool {
+	return slices.ContainsFunc(b.Procedures, func(r Rules) bool { return r.Procedure == code && r.Source != fromRecord })
+}
+
+// Put takes in the cases of entries, and tells whether the table has changed.
+func (b *Book) Put(entries ...catalogue.Entry) bool {
+	before, _ := json.Marshal(b) // it was read from JSON
+	for i := range entries {
+		b.putCases(&entries[i])
+	}
+	after, _ := json.Marshal(b)
+	return !slices.Equal(before, after)
 }
 
 // putCases replaces the rules that an earlier record gave. It asks one question for the limits, one for the documents.
 func (b *Book) putCases(e *catalogue.Entry) {
 	isOwn := func(r Rules) bool { return r.Procedure == e.Code }
-	old, found := find(b.Procedures, isOwn)
-	if e.Cases == nil || found && old.Source != fromRecord {
+	if e.Cases == nil || b.IsByHand(e.Code) {
 		return
 	}
 
@@ -62,8 +78,10 @@ func (b *Book) putCases(e *catalogue.Entry) {
 			rules.Limits = append(rules.Limits, LimitRule{When: guide.Condition{q.ID: {option}}, Limit: c.Limit})
 		}
 		q.Options = append(q.Options, guide.Option{ID: option, Text: directory.Text{VI: c.Name}})
-		for _, document := range c.Documents {
-			rules.Documents[document] = guide.Condition{q.ID: append(rules.Documents[document][q.ID], option)}
+		for _, d := range e.Requirements { // an editor may have removed a document, or required it of everybody
+			if d.Optional && slices.Contains(c.Documents, d.ID) {
+				rules.Documents[d.ID] = guide.Condition{q.ID: append(rules.Documents[d.ID][q.ID], option)}
+			}
 		}
 	}
 	for _, place := range b.Places {

@@ -82,3 +82,15 @@ func TestARecordChangesOnlyItsOwnRules(t *testing.T) {
 		t.Errorf("a record without cases leaves %+v", book)
 	}
 }
+
+func TestCasesLeaveOutADocumentThatIsRemovedOrRequiredOfEverybody(t *testing.T) {
+	e := importedEntry()
+	e.Requirements = []directory.Requirement{{ID: "deed"}}
+	annexes := WithCases(nil, casesTable(""), []catalogue.Entry{e}, importDay)
+
+	tables := catalogue.Tables{Procedures: []directory.Procedure{e.Procedure}}
+	tables.Offices = []directory.Office{{Code: "H32.99"}}
+	if found := Lint(annexes[0].Body, tables); found != nil {
+		t.Errorf("findings = %v", found)
+	}
+}

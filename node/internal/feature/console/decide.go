@@ -12,6 +12,7 @@ import (
 	"motcua/node/centre"
 	"motcua/node/internal/catalogue/refresh"
 	"motcua/node/internal/catalogue/review"
+	"motcua/node/internal/catalogue/terms"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
 	"motcua/node/text"
@@ -103,6 +104,10 @@ func showProcedure(e entryRequest) error {
 		return err
 	}
 
+	if len(e.entry.Cases) > 0 && terms.BookOn(r.Tables.Annexes, next.Valid.From).IsByHand(next.Code) {
+		page.Entry.Cases = nil
+		page.Links = []ui.Link{e.link("decide.cases_by_hand", e.at+"/try/"+next.Code)}
+	}
 	page.addRows(e, r, posted)
 	page.addNotes(e, r)
 	return e.Show(page)
@@ -117,7 +122,7 @@ func (p *decidePage) addRows(e entryRequest, r centre.Review, posted url.Values)
 	if form := formRow(e, c); form.Open {
 		rows = append(rows, form)
 	}
-	isDue := len(c.Differs) > 0 || e.draft.Refreshing != nil
+	isDue := len(c.Differs) > 0 || e.draft.Refreshing != nil || e.entry.Cases != nil
 	if isDue && !e.isProposal {
 		p.Of = review.Fingerprint(e.entry)
 	}
