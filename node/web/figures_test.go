@@ -29,12 +29,13 @@ func TestFiguresLeadToTheirDossiers(t *testing.T) {
 	const figures = "/vi/desk/figures?from=15/9/2026&to=14/12/2026"
 	xa.get(figures).sees("Bảo trợ xã hội", "Tổng cộng 1 1 0 0 0 0 0 0 1 1 0", "Số liệu tính đến 25/11/2026",
 		"100,0 % = 1 / 1", "Người lập biểu", "Thủ trưởng đơn vị")
+	const deceased = haiNumber // the form's name is answered with it
 	xa.link("cell=in-time").sees("Đang giải quyết cuối kỳ, trong hạn ban đầu", "1 hồ sơ", "H32.22327-261125-0001",
-		"Nguyễn Văn Hải").link("/desk/dossiers/").sees("H32.22327-261125-0001")
+		"Chủ hồ sơ", deceased).link("/desk/dossiers/").sees("H32.22327-261125-0001")
 	xa.get(figures).link("/figures?field=").sees("Xem tất cả lĩnh vực", "mai táng").keeps("field",
 		"social_protection").link("procedure=").sees("1 hồ sơ", "H32.22327-261125-0001")
 	huyen.get(figures).sees("Không có hồ sơ nào trong thời gian này", "Việc cơ quan khác chuyển đến",
-		"Đang giải quyết cuối kỳ, tổng số: 1").link("requests=1").sees("1 hồ sơ", "Nguyễn Văn Hải")
+		"Đang giải quyết cuối kỳ, tổng số: 1").link("requests=1").sees("1 hồ sơ", deceased)
 
 	p.later(18 * 24 * time.Hour)
 	xa = p.nodes[commune].officer(t, "xa")

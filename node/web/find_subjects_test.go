@@ -30,7 +30,7 @@ func TestSearchFindsWhomADossierIsAbout(t *testing.T) {
 		must(t, subjects.Index{Store: n.Store}.CatchUp(t.Context()))
 	}
 	b.get(workList).sees("Huỳnh Văn Thọ", "Người nộp: ").get(returnPath).looksFor("056045007777").omits(code)
-	b.looksFor("Huỳnh Văn Thọ").sees(code, "Người chết Huỳnh Văn Thọ")
+	b.looksFor("Huỳnh Văn Thọ").sees(code, "Huỳnh Văn Thọ Đang giải quyết", "Chủ hồ sơ Nguyễn Văn Hải")
 	b.get(at+"/rectify").enter("form-deceased.name", "Huỳnh Văn Lộc", "reason", "Nhầm tên").sees()
 	b.seeksInBox("Huỳnh Văn Thọ").omits(code).seeksInBox("Huỳnh Văn Lộc").sees(code)
 	b.get(workList).sees("Huỳnh Văn Lộc").omits("Huỳnh Văn Thọ")

@@ -93,7 +93,8 @@ type CountedCase struct {
 // Table returns Rows as a table.
 func (p Counted) Table(l text.Lang) ui.Table {
 	t := ui.Table{Book: true, Heads: []string{
-		l.T("col.applicant"), l.T("col.procedure"), l.T("figures.begun"), l.T("figures.first_due"), l.T("figures.done"),
+		l.T("work.col_applicant"), l.T("col.procedure"), l.T("figures.begun"), l.T("figures.first_due"),
+		l.T("figures.done"),
 		l.T("col.code"),
 	}}
 	for _, x := range p.Rows {

@@ -136,7 +136,7 @@ func (h *leadPages) late(c *site.Request, a directory.Account, in figures.Query)
 	s := ui.BoardSection{
 		ID: "late", Empty: c.Lang.T("lead.none_late"), Pages: &pages, Text: c.Lang.T("lead.late_how"),
 		Heads: []string{
-			c.Lang.T("col.applicant"), c.Lang.T("figures.late"), c.Lang.T("lead.cause"), c.Lang.T("col.code"),
+			c.Lang.T("work.col_applicant"), c.Lang.T("figures.late"), c.Lang.T("lead.cause"), c.Lang.T("col.code"),
 		},
 	}
 	for _, d := range all {

@@ -137,7 +137,9 @@ func (h *leadPages) stage(c *site.Request, a directory.Account, in figures.Query
 	shown, pages := site.PagedOrWhole(c, "/desk/lead/stage", "list", places)
 	s := ui.BoardSection{
 		ID: "list", Pages: &pages, Empty: c.Lang.T("figures.none"), Text: stagesChart(c, in, all).Note,
-		Heads: []string{c.Lang.T("col.applicant"), c.Lang.T("col.procedure"), c.Lang.T("why.time"), c.Lang.T("col.code")},
+		Heads: []string{
+			c.Lang.T("work.col_applicant"), c.Lang.T("col.procedure"), c.Lang.T("why.time"), c.Lang.T("col.code"),
+		},
 	}
 	for _, i := range shown {
 		x, err := h.figures.CourseOf(all.Chains[i])

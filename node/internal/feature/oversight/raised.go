@@ -161,7 +161,7 @@ func (h *EscalationPages) list(c *site.Request, a directory.Account) error {
 func (h *EscalationPages) ownSection(c *site.Request, all []watch.Raised, leads bool) ui.BoardSection {
 	s := ui.BoardSection{
 		ID: "raised", Empty: c.Lang.T("raised.none"),
-		Heads: []string{c.Lang.T("col.applicant"), c.Lang.T("raised.what"), c.Lang.T("lead.officer")},
+		Heads: []string{c.Lang.T("work.col_applicant"), c.Lang.T("raised.what"), c.Lang.T("lead.officer")},
 	}
 	for _, x := range all {
 		first := ui.Cell{Text: party.OfRow(*x.Row).String(), Small: x.Code, URL: raisedURL(c, x)}

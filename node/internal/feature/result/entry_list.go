@@ -47,7 +47,7 @@ func (h *entryPages) list(c *site.Request, a directory.Account) error {
 		return err
 	}
 	list := ui.TillList{Title: c.Lang.N("entry.count", len(lines)), Empty: c.Lang.T("entry.none"), Heads: []string{
-		c.Lang.T("col.applicant"), c.Lang.T("col.procedure"), c.Lang.T("entry.accepted"), c.Lang.T("col.due"),
+		c.Lang.T("work.col_applicant"), c.Lang.T("col.procedure"), c.Lang.T("entry.accepted"), c.Lang.T("col.due"),
 	}}
 	some, pages := site.Paged(c, EntriesPath, "page", lines)
 	for _, l := range some {
