@@ -50,7 +50,8 @@ func (w *clockWorld) restart(off time.Duration) *realNode {
 // receivesToday takes a dossier in at the counter, and returns what its evidence says of its dates.
 func (b *browser) receivesToday() evidence.Told {
 	b.t.Helper()
-	b.get("/en/desk/counter").enter("identity", haiCard).enter("q", "1.004873").confirms().enter()
+	b.get("/en/desk/counter").enter("identity", haiCard).enter("q", "1.004873")
+	b.says("Documents complete: receive").enter("confirm", "store")
 	b.sees(string(commune) + "-" + time.Now().In(directory.Zone).Format("060102") + "-0001").link("/desk/dossiers/")
 	e, err := evidence.Read([]byte(b.get(strings.Replace(b.path, "dossiers", "evidence", 1)).body))
 	must(b.t, err)
