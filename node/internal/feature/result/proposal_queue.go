@@ -185,7 +185,7 @@ func (h *signingPages) export(c *site.Request, a directory.Account) error {
 		return err
 	}
 	return h.made.SendTable(c, c.Lang.T("proposal.queue"), []string{
-		c.Lang.T("col.code"), c.Lang.T("col.applicant"), c.Lang.T("col.procedure"), c.Lang.T("col.due"),
+		c.Lang.T("col.code"), c.Lang.T("work.col_applicant"), c.Lang.T("col.procedure"), c.Lang.T("col.due"),
 		c.Lang.T("col.state"),
 		c.Lang.T("col.what"),
 	}, rows)
