@@ -45,7 +45,8 @@ func TestPrintedSheetsReachDeskApplicantAndStranger(t *testing.T) {
 	}
 	xa.fill("/find", "find", scanned[:len(scanned)/2]).says("chưa được đọc đủ")
 
-	xa.get("/vi/desk").link("/desk/cash").link("/registers").sees("chưa đối chiếu").link("/registers/hand-over").sees(code)
+	xa.get("/vi/desk").link("/desk/cash").link("/registers").sees("chưa đối chiếu").
+		link("/registers/hand-over").sees(code)
 	xa.fill("/hand-over").says("Nhập bên nhận").fill("/hand-over", "taker", "Phòng Kinh tế").says("ít nhất một")
 	xa.fill("/hand-over", "codes", code+"9").says(code+"9", "không phải mã")
 	xa.fill("/hand-over", "codes", scanned+"\r\n").link("handover-").printed(code, "Phòng Kinh tế")

@@ -18,7 +18,7 @@ func (h *HandSigning) Add(ref string, toPrint bool) {
 	}
 }
 
-// Confirmed are what the button for all confirms. Beside papers that are printed, it leaves out those that nobody holds.
+// Confirmed are what the button for all confirms. Beside printed papers, it leaves out those that nobody holds.
 func (h HandSigning) Confirmed() []string {
 	if len(h.Refs) > 0 {
 		return h.Refs
