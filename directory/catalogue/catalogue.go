@@ -37,6 +37,8 @@ type Entry struct {
 	Raw map[string]string `json:"raw,omitempty"`
 	// Updated is when the Portal last changed the record, in Unix milliseconds; 0: not known.
 	Updated int64 `json:"updated,omitempty"`
+	// Decided is the date of the record's decision, likewise. The Portal changes it without changing Updated.
+	Decided int64 `json:"-"`
 	// Passages are the record's own texts, by which a later record is told from it.
 	Passages []Passage `json:"-"`
 	// Found are the faults of reading. They are told again by Lint.

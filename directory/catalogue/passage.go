@@ -16,9 +16,10 @@ type Passage struct {
 	Texts []string
 }
 
-// keepPassages keeps the record's date and passages.
+// keepPassages keeps the record's dates and passages.
 func (e *Entry) keepPassages(s source) {
 	e.Updated, _ = strconv.ParseInt(s.text("updated_at"), 10, 64) // pages have no date
+	e.Decided, _ = strconv.ParseInt(s.text("decided_at"), 10, 64)
 	keep := func(path string, texts ...string) { e.Passages = append(e.Passages, Passage{path, texts}) }
 
 	var limits, fees, documents, printed string

@@ -82,6 +82,7 @@ func fromAPI(s source) object {
 		"description": s.text("description"), "legal_titles": s.text("legalBasisesDetails"),
 		"local":  strings.HasPrefix(s.text("departmentPromulgateCode"), "H"), // ministries have G
 		"author": s.text("departmentPromulgateCode"), "updated_at": s.fields["updatedAt"],
+		"decided_at": s.first("procedureProposal", "decisionDate"),
 	}
 }
 

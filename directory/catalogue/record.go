@@ -84,6 +84,7 @@ var used = []string{
 	"code", "name", "decision", "conditions", "results", "legal_basis", "legal_basis_text", "field", "subjects",
 	"level", "level_text", "agency",
 	"methods", "methods_text", "documents", "source", "quality", "detail", "era", "accepts_online", "updated_at",
+	"decided_at",
 	"state", "remarks", "vertical", "case_limits", "fees", "from_page", "local", "author", "legal_titles",
 }
 

@@ -26,7 +26,7 @@ const (
 	Kept      Kind = "kept" // it differs in what was declined, or what the province has changed
 	Held      Kind = "held" // an editor must repair something first
 	Unchanged Kind = "unchanged"
-	Older     Kind = "older"   // a later record was read
+	Older     Kind = "older"   // a later record was read, or the procedure was written later
 	Foreign   Kind = "foreign" // no office of the province handles it
 )
 
@@ -284,30 +284,25 @@ func recordDigest(e *catalogue.Entry) string {
 const maxSeen = 12
 
 func (c *comparison) update(published procedure, record *catalogue.Entry) Change {
-	m := merger{
-		record: record, last: lastReading(strings.Fields(c.readings[record.Code]), c.versions[record.Code]),
-		next: c.entryOf(published), whole: c.entryOf(published), changed: map[string]bool{},
-	}
+	m := merger{record: record, next: c.entryOf(published), whole: c.entryOf(published), changed: map[string]bool{}}
+	m.last, m.hasRecord = lastReading(strings.Fields(c.readings[record.Code]), c.versions[record.Code])
 	for _, p := range parts {
 		m.mergePart(p)
 	}
 	m.describe(&m.next)
 	m.describe(&m.whole)
 
-	date, digest, seen := fmt.Sprint(record.Updated), recordDigest(record), m.last.words(seenSign)
-	isSeen, isChanged := slices.Contains(seen, digest), len(m.changed) > 0
-	isOlder := date < m.last.date()
-	if record.Updated == 0 || m.last.date() == "0" {
-		isOlder = isSeen
-	}
-	if isOlder && isChanged {
+	isChanged := len(m.changed) > 0
+	if isChanged && m.last.supersedes(record) {
 		return Change{Entry: *record, Kind: Older}
 	}
 
+	date, digest, seen := max(record.Updated, m.last.date()), recordDigest(record), m.last.words(seenSign)
+	isSeen := slices.Contains(seen, digest)
 	if !isSeen {
 		seen = append(seen[max(0, len(seen)-maxSeen):], digest)
 	}
-	m.reading = append(m.reading, dateSign+max(date, m.last.date()), seenSign+strings.Join(seen, " "+seenSign))
+	m.reading = append(m.reading, fmt.Sprint(dateSign, date), seenSign+strings.Join(seen, " "+seenSign))
 	out := Change{Entry: m.next, Kind: Changed, Notes: m.notes, Reading: strings.Join(m.reading, " ")}
 	out.Differences = catalogue.Diff(published, out.Procedure, c.tables)
 	whole := Change{Entry: m.whole, Kind: Changed, Notes: m.notes, Reading: out.Reading}

@@ -8,5 +8,5 @@
 //
 // The digests of a record are its reading. Readings are published with the proposal, so every node and command sees
 // the same ones, and they are restored with the directory. Those of the embedded procedures are in sources.txt.
-// Where no record is known, the procedure's first version stands in for one.
+// Where no record is known, the procedure's first version stands in for one, with the date of its sources.
 package refresh

@@ -16,6 +16,7 @@ type merger struct {
 	next, whole   catalogue.Entry
 	record        *catalogue.Entry
 	last, reading reading
+	hasRecord     bool            // last is that of a record, not of a first version
 	changed       map[string]bool // the paths of the parts that the Portal has changed
 	notes         []catalogue.Finding
 }
@@ -81,7 +82,9 @@ func (m *merger) mergePart(p part) {
 	}
 	rows := p.rows(m.record, theirs)
 	isSilent := rows == nil || theirs == nil && p.drop != nil
-	if isSilent { // that removes nothing
+	isOpen := func(l link) bool { return l.isOpen(ours) }
+	goesBack := p.path == "decision" && m.last.supersedesDecision(m.record) && !slices.ContainsFunc(known, isOpen)
+	if isSilent || goesBack { // that removes nothing
 		for _, l := range known {
 			m.reading.link(p, l)
 		}
@@ -106,7 +109,7 @@ func (m *merger) mergePart(p part) {
 	}
 
 	// Tables of cases and tariffs may rest on words of which the procedure shows nothing.
-	isOfRecords := m.last.date() != "" && m.record.Passages != nil
+	isOfRecords := m.hasRecord && m.record.Passages != nil
 	if isReworded && isOfRecords && p.hasTables && !m.changed[p.path] {
 		m.changed[p.path] = true
 		m.note("refresh.reworded", p)

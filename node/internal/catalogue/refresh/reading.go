@@ -5,7 +5,9 @@ import (
 	_ "embed"
 	"encoding/json"
 	"slices"
+	"strconv"
 	"strings"
+	"time"
 
 	"motcua/directory"
 	"motcua/directory/card"
@@ -59,7 +61,7 @@ func readingsOf(annexes []directory.Annex) map[string]string {
 type reading []string
 
 const (
-	dateSign   = "@" // the latest date of a record, in Unix milliseconds
+	dateSign   = "@" // until when the records are known, in Unix milliseconds
 	seenSign   = "~" // the digest of a whole record that was read
 	reasonSign = "#" // why an editor has declined the last one, in base64url
 	linkSign   = "+" // a link: the letter of its part, and its members with ":" between them
@@ -85,8 +87,26 @@ func (r reading) words(sign string) (out []string) {
 	return out
 }
 
-// date is empty for a reading of 0.6, and "0" if no record had one.
-func (r reading) date() string { return cmp.Or(r.words(dateSign)...) }
+// date is 0 for a reading of 0.6, and if no record had one.
+func (r reading) date() int64 {
+	date, _ := strconv.ParseInt(cmp.Or(r.words(dateSign)...), 10, 64)
+	return date
+}
+
+// supersedes tells whether the reading knows something later than a record. One without a date must have been read.
+func (r reading) supersedes(record *catalogue.Entry) bool {
+	if slices.Contains(r.words(seenSign), recordDigest(record)) {
+		return record.Updated <= r.date()
+	}
+	return record.Updated != 0 && max(record.Updated, record.Decided) < r.date()
+}
+
+// supersedesDecision tells whether a record has gone back to a decision that was issued long before the last record.
+// The Portal does that, also in a record that is otherwise the latest.
+func (r reading) supersedesDecision(record *catalogue.Entry) bool {
+	const delay = 90 * 24 * time.Hour // within which the Portal shows a decision
+	return record.Decided != 0 && record.Decided+delay.Milliseconds() < r.date()
+}
 
 func (r reading) links(p part) (out []link) {
 	for _, word := range r.words(linkSign + p.letter) {
@@ -104,7 +124,8 @@ func (r *reading) link(p part, l link) {
 	}
 }
 
-// sources has a line for each embedded procedure whose record is known: its code, [versionDigest] and reading.
+// sources has a line for each embedded procedure: its code, [versionDigest] and reading. The reading's date is the
+// day on which the procedure's sources were copied, and it has no links if no record is at hand.
 // It keeps the lines of earlier releases, whose procedures a province may still have.
 //
 //go:embed sources.txt
@@ -124,24 +145,25 @@ func versionDigest(v *procedure) string {
 }
 
 // lastReading returns the published reading of a procedure, or that of an embedded version if it is of a later record.
-// The first of the versions stands in for a record that is not known.
-func lastReading(published reading, versions []procedure) (r reading) {
+// If neither knows a record, the first of the versions stands in for one.
+func lastReading(published reading, versions []procedure) (r reading, hasRecord bool) {
 	for i := range versions {
 		if _, rest, ok := strings.Cut(sources, "\n"+versions[i].Code+" "+versionDigest(&versions[i])); ok {
 			line, _, _ := strings.Cut(rest, "\n")
 			r = strings.Fields(line)
 		}
 	}
-	if published.date() != "" && published.date() >= r.date() {
-		return published
+	if published.words(dateSign) != nil && published.date() >= r.date() {
+		return published, true
 	}
 
-	if r.words(linkSign) == nil && versions != nil {
+	hasRecord = r.words(linkSign) != nil
+	if !hasRecord && versions != nil {
 		for _, p := range parts {
 			for _, it := range p.items(&versions[0]) {
 				r.link(p, link{record: it.fingerprint, key: it.key(), taken: it.fingerprint})
 			}
 		}
 	}
-	return r
+	return r, hasRecord
 }

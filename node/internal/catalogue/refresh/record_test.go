@@ -82,7 +82,7 @@ func writtenFromJuly(t *testing.T) catalogue.Tables {
 
 	carried := sources
 	t.Cleanup(func() { sources = carried })
-	words := append(sourceOf(&p, []*catalogue.Entry{&page}), seenSign+recordDigest(&page))
+	words := append(sourceOf(&p, july.updated, []*catalogue.Entry{&page}), seenSign+recordDigest(&page))
 	sources = "\n" + lineKey(&p) + " " + strings.Join(words, " ")
 	return catalogue.Tables{On: today, Procedures: []procedure{p}}
 }
@@ -150,6 +150,64 @@ func TestALaterRecordIsProposedAndAnOlderOneIsNot(t *testing.T) {
 	back := july
 	back.updated = 3000
 	wantKind(t, "the Portal goes back", compare(tables, back.read(t)), Changed)
+}
+
+// The Portal's dates, in Unix milliseconds.
+const (
+	inMarch     = 1_774_000_000_000
+	inJune      = 1_781_000_000_000
+	inSeptember = 1_789_000_000_000
+	inNovember  = 1_795_000_000_000
+)
+
+func TestARecordFromBeforeTheSourcesNeverWins(t *testing.T) {
+	page := readRecord(t, julyPage)
+	for name, copies := range map[string][]*catalogue.Entry{"a page without a date": {&page}, "no record": nil} {
+		tables := writtenFromJuly(t)
+		p := &tables.Procedures[0]
+		sources = "\n" + lineKey(p) + " " + strings.Join(sourceOf(p, inJune, copies), " ")
+
+		wantKind(t, name+", March", compare(tables, apiRecord{inMarch, "9", "", july.documents}.read(t)), Older)
+
+		c := compare(tables, apiRecord{inSeptember, "4", "", july.documents}.read(t))
+		wantKind(t, name+", September", c, Changed)
+		if c.Limit.Amount != 4 {
+			t.Errorf("%s: limit = %d, want 4", name, c.Limit.Amount)
+		}
+	}
+}
+
+func TestAFirstVersionThatSaysTheSameIsUnchanged(t *testing.T) {
+	record := apiRecord{inSeptember, "5", "", july.documents}.read(t)
+	p := record.Procedure
+	tables := writtenFromJuly(t)
+	tables.Procedures = []procedure{p}
+	sources = "\n" + lineKey(&p) + " " + strings.Join(sourceOf(&p, inJune, nil), " ")
+
+	wantKind(t, "September", compare(tables, record), Unchanged)
+}
+
+func TestADecisionOnlyGoesForward(t *testing.T) {
+	decided := func(updated int64, days, number string, date int64) catalogue.Entry {
+		e := apiRecord{updated, days, "", july.documents}.read(t)
+		d := readRecord(t, fmt.Sprintf(`{"code": %q, "isWard": true,
+			"procedureProposal": {"proposalNumber": %q, "decisionDate": %d}}`, code, number, date))
+		e.Decision, e.Decided = d.Decision, d.Decided
+		return e
+	}
+	tables := writtenFromJuly(t)
+	take(&tables, decided(inJune, "5", "68/QĐ-BNNMT", inMarch))
+
+	second, third := decided(inMarch, "5", "2/QĐ-BNNMT", inSeptember), decided(inMarch, "5", "3/QĐ-BNNMT", inNovember)
+	wantKind(t, "a later decision under an old date", take(&tables, second), Changed)
+	wantKind(t, "the next decision", take(&tables, third), Changed)
+	wantKind(t, "the one before", compare(tables, second), Older)
+
+	c := take(&tables, decided(inNovember, "4", "1/QĐ-BNN", inMarch-1e11))
+	if c.Limit.Amount != 4 || c.Decision != third.Decision {
+		t.Errorf("a later record with an old decision gives %d days and %q, want 4 and %q",
+			c.Limit.Amount, c.Decision, third.Decision)
+	}
 }
 
 func TestALongRowIsNotTheDocumentThatItMentions(t *testing.T) {

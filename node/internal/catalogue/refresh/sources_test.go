@@ -9,6 +9,7 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"time"
 	"unicode"
 
 	"motcua/directory/catalogue"
@@ -24,9 +25,10 @@ func embeddedTables() catalogue.Tables {
 	}
 }
 
-// TestEmbeddedSources checks that no embedded procedure has lost its line of sources.txt. With MOTCUA_RECORDS it first
-// writes the lines of the procedures that have a record in that folder. One record may be there in several shapes.
-// Those in the folder "earlier" inside it are older than what the procedure was written from.
+// TestEmbeddedSources checks that every embedded procedure has a dated line in sources.txt. With MOTCUA_RECORDS it first
+// writes the lines of the procedures in that folder's days.txt. Each line there has a code, and the day on which the
+// procedure's latest source was copied, as in "1.000047 2026-06-10". The folder has the latest record at hand of each,
+// perhaps in several shapes. Older ones are in the folder "earlier" inside it.
 func TestEmbeddedSources(t *testing.T) {
 	tables := embeddedTables()
 	if folder := os.Getenv("MOTCUA_RECORDS"); folder != "" {
@@ -34,8 +36,8 @@ func TestEmbeddedSources(t *testing.T) {
 	}
 
 	for _, p := range tables.Procedures {
-		if strings.Contains(sources, "\n"+p.Code+" ") && !strings.Contains(sources, "\n"+lineKey(&p)) {
-			t.Errorf("%s has changed: run this test with its record in the folder MOTCUA_RECORDS; "+
+		if r, _ := lastReading(nil, []procedure{p}); r.date() == 0 {
+			t.Errorf("%s has no dated line: run this test with its record in the folder MOTCUA_RECORDS; "+
 				"if it follows the same record, copy its last line, and begin the copy with %q", p.Code, lineKey(&p))
 		}
 	}
@@ -49,12 +51,13 @@ func lineKey(p *procedure) string { return p.Code + " " + versionDigest(p) }
 func writeSources(t *testing.T, folder string, tables catalogue.Tables) {
 	records, earlier := readFolder(t, folder, tables), readFolder(t, filepath.Join(folder, "earlier"), tables)
 	lines := strings.Split(strings.TrimSpace(sources), "\n")
+	days := readDays(t, folder)
 
 	for _, p := range tables.Procedures {
-		if records[p.Code] == nil && earlier[p.Code] == nil {
+		if days[p.Code] == 0 {
 			continue
 		}
-		r := sourceOf(&p, records[p.Code])
+		r := sourceOf(&p, days[p.Code], records[p.Code])
 		for _, e := range slices.Concat(earlier[p.Code], records[p.Code]) {
 			if word := seenSign + recordDigest(e); !slices.Contains(r, word) {
 				r = append(r, word)
@@ -69,6 +72,25 @@ func writeSources(t *testing.T, folder string, tables catalogue.Tables) {
 	if err := os.WriteFile("sources.txt", []byte(sources), 0o644); err != nil {
 		t.Fatal(err)
 	}
+}
+
+// readDays returns the beginning of each procedure's day in Vietnam, in Unix milliseconds.
+func readDays(t *testing.T, folder string) map[string]int64 {
+	b, err := os.ReadFile(filepath.Join(folder, "days.txt"))
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	days := map[string]int64{}
+	for line := range strings.Lines(string(b)) {
+		code, day, _ := strings.Cut(strings.TrimSpace(line), " ")
+		start, err := time.Parse(time.DateOnly+"Z07", day+"+07")
+		if err != nil {
+			t.Fatal(err)
+		}
+		days[code] = start.UnixMilli()
+	}
+	return days
 }
 
 func readFolder(t *testing.T, folder string, tables catalogue.Tables) map[string][]*catalogue.Entry {
@@ -91,17 +113,15 @@ func readFolder(t *testing.T, folder string, tables catalogue.Tables) map[string
 	return byCode
 }
 
-// sourceOf links a procedure with the copies of the record that it was written from.
-func sourceOf(v *procedure, copies []*catalogue.Entry) reading {
-	if copies == nil {
-		return nil
-	}
-
-	var date int64
+// sourceOf links a procedure with the copies of the record that it was written from, on a date.
+func sourceOf(v *procedure, date int64, copies []*catalogue.Entry) reading {
 	for _, e := range copies {
 		date = max(date, e.Updated)
 	}
 	r := reading{fmt.Sprint(dateSign, date)}
+	if copies == nil {
+		return r
+	}
 
 	for _, p := range parts {
 		ours := p.items(v)
@@ -130,8 +150,11 @@ func sourceOf(v *procedure, copies []*catalogue.Entry) reading {
 				}
 			}
 		}
-		if p.drop == nil && ours != nil && r.links(p) == nil { // the record may speak of it later
-			r.link(p, link{key: ours[0].key(), taken: ours[0].fingerprint})
+		for _, it := range ours {
+			isLinked := slices.ContainsFunc(r.links(p), func(l link) bool { return l.key == it.key() })
+			if !isLinked && p.path != "legal_basis" { // a later record may speak of it
+				r.link(p, link{key: it.key(), taken: it.fingerprint})
+			}
 		}
 	}
 	slices.Sort(r)
