@@ -59,11 +59,14 @@ func (e *Entry) sortByCase(rows []source, papers []phrase.Paper) {
 		e.Wording["requirements/"+q.ID] = linesOf(said...)
 
 		lacks := func(heading string) bool { return !slices.Contains(headings, heading) }
-		if cases != nil && !slices.ContainsFunc(cases, lacks) {
-			continue
+		isInEveryCase := cases != nil && !slices.ContainsFunc(cases, lacks)
+		if !isInEveryCase {
+			q.Note.VI = linesOf(groupNote.Replace(linesOf(headings...)), q.Note.VI)
 		}
-		q.Note.VI = linesOf(groupNote.Replace(linesOf(headings...)), q.Note.VI)
-		if slices.ContainsFunc(headings, isCommon) {
+		if isInEveryCase || slices.ContainsFunc(headings, isCommon) {
+			if p.Unclear { // elsewhere the heading tells that not everybody must bring it
+				e.find(conditionOpen, path("requirements", i)+".name.vi")
+			}
 			continue
 		}
 		for j, heading := range cases {

@@ -30,7 +30,7 @@ func draftOf(t *testing.T, members string) catalogue.Entry {
 func TestGroupsOfDocumentsBecomeCases(t *testing.T) {
 	e := draftOf(t, byCases)
 
-	if got := termsOf(e); !strings.HasSuffix(got, " 1+0 1+0? 0+1? [requirements]") {
+	if got := termsOf(e); !strings.HasSuffix(got, " 1+0 1+0? 0+1? []") {
 		t.Errorf("terms = %s", got)
 	}
 	want := []catalogue.Case{
@@ -49,7 +49,9 @@ func TestGroupsOfDocumentsBecomeCases(t *testing.T) {
 
 func TestAMarkIsOnItsRowAndSaysWhy(t *testing.T) {
 	fees := `{"type": "FEE", "value": 9000}, {"type": "SERVICE_FEE", "value": 45}`
-	e := draftOf(t, byCases+", "+channel(5, "WORKING_DAY", "", fees))
+	const documents = `"executionCases": [{"profileComponents": [{"name": "Đơn", "originalQty": 1},
+		{"name": "Sơ đồ; bản vẽ đối với trường hợp tách thửa", "copyQty": 1}]}], `
+	e := draftOf(t, documents+channel(5, "WORKING_DAY", "", fees))
 
 	var rows []string
 	for _, d := range e.Doubts {
@@ -58,7 +60,7 @@ func TestAMarkIsOnItsRowAndSaysWhy(t *testing.T) {
 			t.Errorf("reason = %+v", d.Why)
 		}
 	}
-	if want := []string{"fee Lệ phí", "requirements " + e.Requirements[2].ID}; !slices.Equal(rows, want) {
+	if want := []string{"fee Lệ phí", "requirements " + e.Requirements[1].ID}; !slices.Equal(rows, want) {
 		t.Errorf("doubtful rows = %q, want %q", rows, want)
 	}
 }

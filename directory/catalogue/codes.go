@@ -153,6 +153,8 @@ const (
 	conditionOpen      Fault = "condition-open"
 	longerUnclear      Fault = "longer-unclear"
 	feeNotDong         Fault = "fee-not-dong"
+	feeZeroButPaid     Fault = "fee-zero-but-paid"
+	casesFull          Fault = "cases-full"
 )
 
 type faultWords struct {
@@ -425,6 +427,10 @@ var faults = map[Fault]faultWords{
 		"the row may hold several documents, or its condition may be for a part of it; who must bring it?"},
 	longerUnclear: {Warning, "không rõ thời hạn được thêm bao nhiêu ngày, và khi nào; hãy xem phụ lục cases",
 		"it is unclear how many days are added to the limit, and when; check the configuration table “cases”"},
+	feeZeroButPaid: {Warning, "bản ghi để 0 đồng nhưng có nói đến việc nộp phí; tạm ghi thu theo quy định",
+		"the record has 0 đồng, but speaks of paying; noted as set by rule"},
+	casesFull: {Error, "bảng các trường hợp sẽ vượt 192 KiB; hãy bỏ bớt thủ tục khỏi bản nháp, hoặc rút gọn bảng",
+		"the table of cases would exceed its 192 KiB; take procedures out of the draft, or shorten the table"},
 	feeNotDong: {Warning, "mức thu dưới 1.000 có thể là tỷ lệ hoặc ngoại tệ; tạm ghi thu theo quy định",
 		"an amount under 1,000 may be a rate or a foreign price; noted as set by rule"},
 	BadAnnex:  {Error, "phụ lục không hợp lệ: %s", "the configuration table is not valid: %s"},

@@ -7,14 +7,15 @@ import (
 	"strings"
 )
 
-// doubtful are the faults of reading that only a person can settle. The others tell what was done, beyond doubt.
+// doubtful are the faults of reading that only a person can settle. The others tell what was done: beyond doubt,
+// or because the record leaves nothing to choose from.
 var doubtful = []Fault{
 	SeveralAgencies, SeveralLevels, otherLevel, officeGuessed, otherProvince,
 	LimitRange, LimitByChannel, LimitConverted, limitGuessed, limitByCase, longerUnclear,
-	FeeUnstated, FeeSeveral, FeeForeign, feeNotDong,
+	feeZeroButPaid, FeeSeveral, FeeForeign, feeNotDong,
 	NoSubject, UnknownSubject,
-	conditionOpen, CountGlued, PapersJoined, EndRemoved,
-	EncodingMended, recordRemark, pageDivided,
+	conditionOpen, CountGlued, PapersJoined,
+	EncodingMended, recordRemark,
 }
 
 // partMarks are the marks for the first word of a path. Any other part has [MarkText].

@@ -136,7 +136,7 @@ func (e *Entry) compareFees(s source, blank []directory.Fee, free bool) {
 	isPaid := priced().MatchString(Clean(descriptions)) || feeIsPaid().MatchString(prose)
 	if e.Fees == nil && blank != nil && isPaid {
 		e.Fees = []directory.Fee{{Name: blank[0].Name, ByRule: true, Note: ruleNote}}
-		e.find(FeeUnstated, "fees[0]")
+		e.find(feeZeroButPaid, "fees[0]")
 	}
 }
 

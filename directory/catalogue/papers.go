@@ -33,9 +33,6 @@ func (e *Entry) mendPapers() []phrase.Paper {
 		if p.Shortened {
 			e.find(LongDivided, at)
 		}
-		if p.Unclear {
-			e.find(conditionOpen, at)
-		}
 	}
 	return papers
 }

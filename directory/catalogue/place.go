@@ -39,7 +39,8 @@ func (e *Entry) readPlace(s source, m *Map) {
 	case len(found) > 0:
 		e.choosePlace(found, old, m.placeOf(m.usualOffice[e.Field]))
 		elsewhere := func(l directory.LevelID) bool { return !m.sameTier(l, e.Level) }
-		if len(found) > 1 {
+		isCommittee := func(p place) bool { return p.office == m.top.Code } // it decides what a department receives
+		if len(slices.DeleteFunc(found, isCommittee)) > 1 {
 			e.find(SeveralAgencies, "office", strings.Join(agencies, "; "))
 		} else if slices.ContainsFunc(levels, elsewhere) {
 			e.find(otherLevel, "level", excerpt(s.text("level")))

@@ -141,8 +141,8 @@ func TestWhatARecordLeavesOpenIsMarked(t *testing.T) {
 		{fees(`{"value": 0, "description": "Miễn lệ phí cho hộ nghèo"}`), "by rule", ""},
 		{fees(`{"type": "SERVICE_FEE", "value": 50000}`), "[Administrative fee: 50.000", ""},
 		{fees(`{"type": "PRICE_LEVEL", "description": "Theo hợp đồng"}`), "[Service charge: set by rule", ""},
-		{fees(`{"value": null}`), "by rule", "fee"},
-		{fees(""), "by rule", "fee"},
+		{fees(`{"value": null}`), "by rule", ""},
+		{fees(""), "by rule", ""},
 		{fees(free) + steps("Người yêu cầu nộp lệ phí"), "by rule", "fee"},
 		{fees(`{"value": 0, "description": "Do HĐND tỉnh quy định"}`), "by rule", ""},
 		{fees(`{"value": 20}`), "by rule", "fee"},
@@ -156,6 +156,8 @@ func TestWhatARecordLeavesOpenIsMarked(t *testing.T) {
 		{`"isWard": false, "isProvince": true, "unitGroupsExecuting": [], "decisionNo": "9/QĐ-BXD"`, "H32.06", "office"},
 		{province + `"unitGroupsExecuting": ["Sở Xây dựng"]`, "department:H32.06", ""},
 		{province + `"unitGroupsExecuting": ["Sở Xây dựng - tỉnh Quảng Ninh"]`, "department:H32.06", "office"},
+		{province + `"unitGroupsExecuting": ["Sở Xây dựng", "Ủy ban nhân dân cấp tỉnh"]`, "department:H32.06", ""},
+		{province + `"unitGroupsExecuting": ["Sở Xây dựng", "Sở Tư pháp"]`, "department:", "office"},
 		{province + `"unitGroupsExecuting": ["Cơ quan được UBND cấp tỉnh giao"]`, "department:H32.06", "office"},
 
 		{second("b) Hồ sơ cấp lại:", "Giấy cũ"), "1+0 0+1? ", ""},
@@ -166,6 +168,8 @@ func TestWhatARecordLeavesOpenIsMarked(t *testing.T) {
 		{second("", "Người yêu cầu nộp các giấy tờ sau:"), "1+0 [", ""},
 		{second("", "Trường hợp đã có dữ liệu thì không phải tải lên"), "1+0 [", ""},
 		{second("", "Bản vẽ; hợp đồng đối với trường hợp thuê"), "1+0 0+1? ", "requirements"},
+		{second("b) Hồ sơ cấp lại:", "Bản vẽ; hợp đồng đối với trường hợp thuê"), "1+0 0+1? ", ""},
+		{second("", "Giấy chứng nhận quyền sở hữu nhà được cấp theo luật qua các thời kỳ"), "1+0 0+1? ", ""},
 		{`"note": "Chỉ áp dụng đến hết năm"`, "commune:", "text"},
 	} {
 		_, j := read(t, changedRecord(t, c.members))

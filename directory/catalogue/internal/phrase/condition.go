@@ -15,15 +15,14 @@ var (
 		`đối với (?:phần|thửa|diện tích|khu đất|quyền|tài sản)|` +
 		`^((?:hồ sơ kê khai|tờ khai (?:lệ phí|thuế))[^;]*);(?s:.*)|` +
 		`[.;,(]\s*(?:trong )?(?:trường hợp|nếu) không có (?s:.*)|trường hợp[^.]*không phải nộp bản giấy`)
-	// conditionFirst matches a name whose first item has a condition, or is for some applicants by its nature.
+	// conditionFirst matches a name whose first item has a condition, or is for some applicants by its nature, as
+	// each of the kinds of land certificates is.
 	conditionFirst = lazy.Regexp(`^(?:[^;.]|\.\S|(?:^.?|\d)\.)*(?:trường h[ợơ]p|nếu |đối với|khi có |` +
 		`\((?:khi|trừ|tổ chức|người|điểm|thửa) )|^\W*các (?:văn bản|giấy tờ).{0,10} khác|` +
-		`^(?:công dân|người) [^;.]* phải nộp|` +
+		`^(?:công dân|người) [^;.]* phải nộp|^giấy chứng nhận quyền [^;]* được cấp theo [^;]* qua các thời kỳ|` +
 		`^[^,;]{0,45}(?:(?:ủy|uỷ) quyền|việc đại diện|miễn,? giảm)`)
-	// conditionLater matches a condition on a later item, a sentence that spares some applicants, or one of the
-	// kinds of land certificates.
-	conditionLater = lazy.Regexp(`;[^.]*(?:(?:đối với|trong) trường hợp)|không (?:phải|cần) nộp|` +
-		`^giấy chứng nhận quyền [^;]* được cấp theo [^;]* qua các thời kỳ`)
+	// conditionLater matches a condition on a later item, or a sentence that spares some applicants.
+	conditionLater = lazy.Regexp(`;[^.]*(?:(?:đối với|trong) trường hợp)|không (?:phải|cần) nộp`)
 	// conditionUnclear matches a condition that may hold for a part of the row, as on an application,
 	// and rows of several documents.
 	conditionUnclear = lazy.Regexp(`^[^:]*(?:[.;]\s+- |\n\s*-)|^[^;]*\(nếu có\),? (?:để|và|hoặc|kèm) |` +
