@@ -70,6 +70,9 @@ func (c *ReportFigures) Level() uint32 {
 // Level is that of what it brings: the record of a publication, and offices, levels and calendars with a past, came
 // with 2, hours of acknowledgement with 4, annexes with LevelAnnex, minutes of steps with levelMinutes.
 func (c *Publish) Level() uint32 {
+	if len(c.Draft) > 0 {
+		return LevelDrafts
+	}
 	if slices.ContainsFunc(c.Annexes, takesAllOnline) {
 		return levelAllOnline
 	}

@@ -39,6 +39,9 @@ type Publish struct {
 	Annexes []directory.Annex `cbor:"7,keyasint,omitempty"`
 	// Edits limit some of the annexes to their edited lines. They need LevelEdits.
 	Edits []directory.AnnexEdit `cbor:"575,keyasint,omitempty"`
+	// Draft is a piece of what the author of a proposal has seen and decided. It waits with the proposal for the second
+	// person, and is never published. It needs LevelDrafts.
+	Draft []byte `cbor:"576,keyasint,omitempty"`
 }
 
 // PutAccount makes or replaces an account, by province IT. The version is set by the directory.
@@ -220,6 +223,9 @@ func (c *Publish) Split() ([]*Publish, error) {
 			p.Annexes = append(p.Annexes, a)
 			p.Edits = append(p.Edits, edits...)
 		})
+	}
+	for piece := range slices.Chunk(c.Draft, directory.MaxAnnex/4) {
+		s.add(piece, func(p *Publish) { p.Draft = append(p.Draft, piece...) })
 	}
 	return s.parts, s.err
 }

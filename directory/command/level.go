@@ -35,7 +35,11 @@ import "motcua/directory"
 //	   a deposit has room for a pilot's settings
 //	   the security policy asks for two persons and for vouchers at the desk, and limits sign-in offline
 //	11 release 0.6 need not open the data any more; after an upgrade, this level and each later one wait for a week
+//	   a proposal holds its author's draft: see LevelDrafts
 const Level = 11
+
+// LevelDrafts is from which level on a proposal holds its author's draft.
+const LevelDrafts = 11
 
 // levelMinutes is from which level on a step has minutes.
 const levelMinutes = 9

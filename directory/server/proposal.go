@@ -98,6 +98,9 @@ func (h stewardAdmin) propose(ctx context.Context, o steward.Order) (p directory
 	if h.store.cluster.Level() < command.LevelEdits {
 		o.Edits = nil
 	}
+	if h.store.cluster.Level() < command.LevelDrafts {
+		o.Draft = nil
+	}
 	b, err := json.Marshal(o)
 	if err != nil {
 		return p, err

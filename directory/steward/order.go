@@ -26,6 +26,9 @@ type Order struct {
 	Calendar    *directory.Calendar    `json:"calendar,omitempty"`
 	// Edits limit some of the annexes to their edited lines. Until all servers understand that, they count whole.
 	Edits []directory.AnnexEdit `json:"edits,omitempty"`
+	// Draft tells the second person what the author has seen and decided, in a form that only nodes read. It is never
+	// published. Until all servers understand it, it is left out.
+	Draft []byte `json:"draft,omitempty"`
 }
 
 // Case is what GET /proposal answers: a proposal, and what of it is not in force yet.
@@ -75,7 +78,9 @@ func (o Order) Empty() bool {
 
 // Rows are the rows that the order adds to the catalogue.
 func (o Order) Rows() *command.Publish {
-	return &command.Publish{Fields: o.Fields, Procedures: o.Procedures, Annexes: o.Annexes, Edits: o.Edits}
+	return &command.Publish{
+		Fields: o.Fields, Procedures: o.Procedures, Annexes: o.Annexes, Edits: o.Edits, Draft: o.Draft,
+	}
 }
 
 // Commands cuts the order into the parts of the proposal of an id.
@@ -132,6 +137,7 @@ func CaseOf(p directory.Proposal, parts []command.Inner) (Case, error) {
 			o.Fields, o.Annexes = append(o.Fields, c.Fields...), append(o.Annexes, c.Annexes...)
 			o.Procedures = append(o.Procedures, c.Procedures...)
 			o.Edits = append(o.Edits, c.Edits...)
+			o.Draft = append(o.Draft, c.Draft...)
 		case *command.Withdraw:
 			o.Withdrawals = append(o.Withdrawals, c.Withdrawals...)
 		case *command.ChangeOffices:

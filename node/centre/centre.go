@@ -150,11 +150,15 @@ func (c *Centre) Drop(ctx context.Context, a directory.Account, id string) error
 	})
 }
 
-// Propose hands the order of a draft to the directory. A crash before the draft is saved leaves its revision, so that
-// proposing it again leads to the same proposal.
+// Propose hands the order of a draft to the directory. Its procedures go along as the author has seen them.
+// A crash before the draft is saved leaves its revision, so that proposing it again leads to the same proposal.
 func (c *Centre) Propose(ctx context.Context, a directory.Account, d *Draft, o steward.Order) error {
 	if err := refuseRival(ctx, c.As(a), o, c.Today()); err != nil {
 		return err
+	}
+
+	if len(d.Catalogue.Entries) > 0 {
+		o.Draft, _ = json.Marshal(d) // a draft is stored as JSON
 	}
 	var p directory.Proposal
 	if err := c.As(a).Post(ctx, "/proposals", o, &p); err != nil {

@@ -2,10 +2,10 @@ package console
 
 import (
 	"cmp"
+	"encoding/json"
 	"slices"
 	"strings"
 
-	"motcua/directory"
 	editing "motcua/directory/catalogue"
 	"motcua/directory/steward"
 	"motcua/node/centre"
@@ -30,19 +30,14 @@ func reviewOf(s stewardRequest, draft *centre.Draft, at string) draftRequest {
 }
 
 // openAsDraft lets the second person go through a proposal as its author did. The procedures are always those of the
-// order. The record's words and the decisions are in the author's draft, so another node shows neither.
+// order. The record's words and the decisions are those of the draft that has come with it.
 func openAsDraft(s stewardRequest) (d draftRequest, c steward.Case, err error) {
 	if c, err = openProposed(s, s.R.PathValue("id")); err != nil {
 		return d, c, err
 	}
-	draft, author := new(centre.Draft), directory.Account{ID: c.Author.Account}
-	heads, err := s.centre.Drafts(s.ctx, author, nil)
-	for _, h := range heads {
-		if h.Proposal == c.ID && c.State == directory.ProposalWaits {
-			draft, err = s.centre.Open(author, h.ID)
-		}
-	}
 
+	draft := new(centre.Draft)
+	_ = json.Unmarshal(c.Order.Draft, draft) // without it, the order is shown alone
 	for _, p := range c.Order.Procedures {
 		e := cmp.Or(draft.Entry(p.Code), new(editing.Entry))
 		e.Procedure = p
@@ -51,7 +46,7 @@ func openAsDraft(s stewardRequest) (d draftRequest, c steward.Case, err error) {
 	draft.Terms, draft.Annexes, draft.Catalogue.Fields = c.Terms, c.Order.Annexes, c.Order.Fields
 	d = reviewOf(s, draft, "/proposals/"+c.ID)
 	d.isProposal = true
-	return d, c, err
+	return d, c, nil
 }
 
 // decision does not lapse in a proposal, whose procedures differ from the draft's by their numbers and dates.
