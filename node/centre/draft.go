@@ -144,7 +144,7 @@ func (d *Draft) AddFile(name string, b []byte, t catalogue.Tables) error {
 		d.Remove(e.Code)
 		isPlanned := slices.ContainsFunc(plan.Changes, func(x catalogue.Change) bool { return x.Code == e.Code })
 		isToCompare := len(e.Cases) > 0 && published.IsByHand(e.Code)
-		if isPlanned || isToCompare || e.Cases != nil && published.Put(e) {
+		if isPlanned || isToCompare || published.Put(e) {
 			d.Put(e)
 		}
 	}

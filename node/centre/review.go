@@ -165,7 +165,6 @@ func (r *Review) catalogue(ctx context.Context, tool steward.Tool, o steward.Ord
 	after.Annexes = slices.Concat(t.Annexes, o.Annexes)
 	r.Tables, r.Findings = t.With(c), catalogue.Lint(c, after, formprint.Lint, nil)
 	r.Plan, r.Stale = catalogue.PlanOfVersions(o.Procedures, o.Withdrawals, r.Tables, nodes)
-	r.Stale = r.Stale || conflict != ""
 	r.Plan.Fields = o.Fields
 	WordForms(&r.Plan, r.Tables)
 	r.Findings = append(r.Findings, formWarnings(ctx, tool, c, t, nodes)...)
@@ -178,6 +177,7 @@ func (r *Review) catalogue(ctx context.Context, tool steward.Tool, o steward.Ord
 			r.Refusal = err.Error()
 			return nil
 		}
+		r.Stale = r.Stale || a.Name == conflict && len(a.Body) <= directory.MaxAnnex // a lint names one that is too large
 		a.From = cmp.Or(a.From, today)
 		changes, err := catalogue.DiffAnnex(kind.BodyOn(t, a.From), a)
 		if err != nil {

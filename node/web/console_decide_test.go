@@ -14,6 +14,7 @@ import (
 	"motcua/directory/khanhhoa"
 	"motcua/directory/steward"
 	"motcua/node/centre"
+	"motcua/node/internal/catalogue/terms"
 )
 
 // editingDirectory has a catalogue of its own, and keeps, returns and publishes proposals.
@@ -161,6 +162,8 @@ func TestAMarkIsAnsweredOnItsRowAndByNoTick(t *testing.T) {
 		t.Errorf("the answered mark is published: %s", o.Annexes[0].Body)
 	}
 
+	// The second person may work on a node that has never had the draft.
+	must(t, e.p.nodes[firstWard].Centre.Drop(t.Context(), e.p.Accounts["bientap"], "d"))
 	second := e.second.get("/en/desk/province/proposals/1").sees("Accepted").link("/procedures/" + marked)
 	second.sees("khi nộp thay", "It is unclear → Only in some cases", "Mau-01.docx").omits("Accept and go on")
 	second.link("/procedures/"+plain).sees("2/2", "Back to the list")
@@ -289,4 +292,56 @@ func TestTheScreenShowsTheCasesThatWouldBePublished(t *testing.T) {
 
 	e.Annexes = []directory.Annex{{Name: "cases", Body: []byte(`{"procedures": [{"procedure": "1.099001"}]}`)}}
 	e.author.get(screen).sees("are not taken").omits("Cấp lại")
+}
+
+// withCases gives a procedure a limit for a reissue, and a document for tenants.
+func withCases(e catalogue.Entry, reissue uint16) catalogue.Entry {
+	lease := directory.Requirement{ID: "lease", Name: directory.Text{VI: "Hợp đồng thuê"}, Originals: 1, Optional: true}
+	e.Requirements = append(e.Requirements, lease)
+	e.Cases = []catalogue.Case{
+		{Name: "Cấp lại", Limit: directory.Limit{Amount: reissue, Unit: directory.WorkingDay}},
+		{Name: "Nhà thuê", Documents: []string{"lease"}}, {Name: "Nhà riêng"},
+	}
+	e.Wording = map[string]string{"limit": fmt.Sprintf("Cấp lại không quá 0%d ngày", reissue)}
+	return e
+}
+
+func TestBothEditorsReadAChangeOfCasesAloneInWords(t *testing.T) {
+	t.Parallel()
+	e := twoEditors(t)
+	old := withCases(nests("1.099001"), 3)
+	e.Procedures = []directory.Procedure{old.Procedure}
+	e.Annexes = terms.WithCases(nil, nil, []catalogue.Entry{old}, "2025-07-01")
+	draft := e.drafts(withCases(nests(old.Code), 2))
+
+	readsList := func(b *browser) {
+		b.sees("Cấp lại: 2 working days", "Nhà thuê + Hợp đồng thuê").omits("1_099001")
+	}
+	readsScreen := func(b *browser) {
+		b.link("/procedures/"+old.Code).part("decide-sheet", "rows are unchanged").
+			says("không quá 02 ngày", "Cấp lại: 2 working days In force: Cấp lại: 3 working days").omits("Nhà thuê")
+	}
+	readsList(e.author.get(draft + "/check"))
+	readsScreen(e.author)
+	e.proposes(draft)
+	readsList(e.second.get("/en/desk/province/proposals/1"))
+	readsScreen(e.second)
+
+	// What the draft does not explain is still told.
+	table := &e.cases[0].Order.Annexes[0]
+	table.Body = []byte(strings.Replace(string(table.Body), `"source"`, `"ways":["desk"],"source"`, 1))
+	e.second.get("/en/desk/province/proposals/1").sees("cases.procedures[1.099001].ways")
+}
+
+func TestADraftThatOverfillsTheTableOfCasesSaysSo(t *testing.T) {
+	t.Parallel()
+	e := twoEditors(t)
+	e.Annexes = []directory.Annex{{Name: terms.Annex, Body: terms.Builtin()}}
+	next := withCases(nests("1.099001"), 2)
+	for i := range 100 {
+		next.Cases = append(next.Cases, catalogue.Case{Name: fmt.Sprint(i, strings.Repeat("x", 1990))})
+	}
+
+	e.author.get(e.drafts(next)+"/check").sees("would exceed its 192 KiB", "take procedures out").
+		omits("Somebody has published").omits("Nothing changes until")
 }

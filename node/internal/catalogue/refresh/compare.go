@@ -11,6 +11,7 @@ import (
 	"motcua/directory/catalogue"
 	"motcua/directory/khanhhoa"
 	"motcua/node/internal/base/sorting"
+	"motcua/node/internal/catalogue/terms"
 	"motcua/node/text"
 )
 
@@ -101,11 +102,15 @@ func Count(all []Change) map[Kind]int {
 // maxItems bounds the documents, fees and acts of a record, because each is compared with each.
 const maxItems = 300
 
+// lastDay comes after all that is published.
+const lastDay = "9999-12-31"
+
 // comparison is the catalogue that records are compared with. Its maps are by code.
 type comparison struct {
 	tables   catalogue.Tables
 	cards    card.Book
 	marks    catalogue.OpenMarks
+	cases    *terms.Book
 	newest   map[string]procedure
 	versions map[string][]procedure // the oldest first
 	listed   map[string]card.Listed
@@ -138,6 +143,7 @@ func newComparison(t catalogue.Tables) *comparison {
 	c := &comparison{
 		tables: t, cards: khanhhoa.Cards(t.Annexes, t.On), marks: t.OpenMarks(), newest: t.Newest(),
 		versions: map[string][]procedure{}, listed: map[string]card.Listed{}, readings: readingsOf(t.Annexes),
+		cases: terms.BookOn(t.Annexes, lastDay),
 	}
 	for _, p := range t.Procedures {
 		c.versions[p.Code] = append(c.versions[p.Code], p)
@@ -182,7 +188,7 @@ func hasEnded(e *catalogue.Entry) bool {
 // change decides about one code. Without a record in force, the procedure has ended.
 func (c *comparison) change(code string, records []*catalogue.Entry) Change {
 	published, isPublished := c.newest[code]
-	withdraws := func(w directory.Withdrawal) bool { return w.Covers(published, "9999-12-31") }
+	withdraws := func(w directory.Withdrawal) bool { return w.Covers(published, lastDay) }
 	if isPublished && slices.ContainsFunc(c.tables.Withdrawn, withdraws) {
 		return Change{Entry: catalogue.Entry{Procedure: published}, Kind: Unchanged}
 	}
@@ -291,6 +297,7 @@ func (c *comparison) update(published procedure, record *catalogue.Entry) Change
 	}
 	m.describe(&m.next)
 	m.describe(&m.whole)
+	m.mergeCases(c.cases)
 
 	isChanged := len(m.changed) > 0
 	if isChanged && m.last.supersedes(record) {

@@ -8,6 +8,7 @@ import (
 
 	"motcua/directory/catalogue"
 	"motcua/node/internal/base/sorting"
+	"motcua/node/internal/catalogue/terms"
 	"motcua/node/text"
 )
 
@@ -20,7 +21,7 @@ type Refusal struct {
 
 // Declined returns the refusals of the published catalogue, by code. It needs no record.
 func Declined(t catalogue.Tables) (out []Refusal) {
-	newest, readings := t.Newest(), readingsOf(t.Annexes)
+	newest, readings, cases := t.Newest(), readingsOf(t.Annexes), terms.BookOn(t.Annexes, lastDay)
 	for _, code := range sorting.Keys(readings) {
 		published, r := newest[code], reading(strings.Fields(readings[code]))
 		reason, _ := base64.RawURLEncoding.DecodeString(cmp.Or(r.words(reasonSign)...)) // what cannot be read is not told
@@ -31,6 +32,9 @@ func Declined(t catalogue.Tables) (out []Refusal) {
 			if slices.ContainsFunc(r.links(p), isOpen) {
 				refusal.Parts = append(refusal.Parts, p.path)
 			}
+		}
+		if slices.Contains(r, casesWord(cases, code)) {
+			refusal.Parts = append(refusal.Parts, terms.Annex)
 		}
 		if refusal.Parts != nil {
 			out = append(out, refusal)

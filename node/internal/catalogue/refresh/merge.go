@@ -205,14 +205,12 @@ func mark(e *catalogue.Entry, m catalogue.Mark) {
 	}
 }
 
-// describe gives an entry the record's date, words and files, and its cases if they may have changed.
+// describe gives an entry the record's date, words, files and cases.
 func (m *merger) describe(e *catalogue.Entry) {
 	r := m.record
 	e.Updated, e.Wording, e.Files = r.Updated, map[string]string{}, map[string][]string{}
 	maps.Copy(e.Wording, r.Wording)
-	if m.changed["limit"] || m.changed["requirements"] {
-		e.Cases, e.Longer = slices.Clone(r.Cases), r.Longer
-	}
+	e.Cases, e.Longer = slices.Clone(r.Cases), r.Longer
 	for i := range e.Cases {
 		e.Cases[i].Documents = nil
 	}

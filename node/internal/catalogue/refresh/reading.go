@@ -64,6 +64,7 @@ const (
 	dateSign   = "@" // until when the records are known, in Unix milliseconds
 	seenSign   = "~" // the digest of a whole record that was read
 	reasonSign = "#" // why an editor has declined the last one, in base64url
+	casesSign  = "^" // the digest of the catalogue's cases when the record's were found to differ
 	linkSign   = "+" // a link: the letter of its part, and its members with ":" between them
 )
 

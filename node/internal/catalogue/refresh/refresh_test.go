@@ -8,6 +8,7 @@ import (
 	"motcua/directory"
 	"motcua/directory/card"
 	"motcua/directory/catalogue"
+	"motcua/node/internal/catalogue/terms"
 	"motcua/node/text"
 )
 
@@ -43,6 +44,7 @@ func publish(t *catalogue.Tables, c Change) {
 	taken := NewTaken()
 	taken.Add(&c)
 	t.Annexes = taken.Annexes(t.Annexes, []catalogue.Entry{c.Entry}, nil, catalogue.Plan{}, *t)
+	t.Annexes = terms.WithCases(t.Annexes, nil, []catalogue.Entry{c.Entry}, today)
 }
 
 func compare(t catalogue.Tables, record catalogue.Entry) Change {

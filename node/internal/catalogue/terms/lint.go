@@ -36,6 +36,7 @@ func Lint(body []byte, t catalogue.Tables) []catalogue.Finding {
 	}
 	l := linter{tables: TablesOn(t.Annexes, t.On, card.Book{}), seen: map[string]bool{}}
 	l.tables.Cases = book
+	l.want(len(body) <= directory.MaxAnnex, "cases-full", Annex)
 
 	for _, q := range book.Questions {
 		path := l.named("questions", q.ID, q.Text)

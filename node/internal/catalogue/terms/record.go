@@ -29,7 +29,11 @@ func WithCases(own, published []directory.Annex, entries []catalogue.Entry, on d
 		table.From = on
 	}
 	book, _ := Read(table.Body) // one that is not published is empty
-	if !book.Put(entries...) {
+	changed := false
+	for _, e := range entries {
+		changed = book.Put(e) || changed
+	}
+	if !changed {
 		return own
 	}
 
@@ -50,23 +54,21 @@ func (b *Book) IsByHand(code string) bool {
 	return slices.ContainsFunc(b.Procedures, func(r Rules) bool { return r.Procedure == code && r.Source != fromRecord })
 }
 
-// Put takes in the cases of entries, and tells whether the table has changed.
-func (b *Book) Put(entries ...catalogue.Entry) bool {
-	before, _ := json.Marshal(b) // it was read from JSON
-	for i := range entries {
-		b.putCases(&entries[i])
-	}
-	after, _ := json.Marshal(b)
-	return !slices.Equal(before, after)
+// Of returns the rules that a procedure has from its record, and their questions.
+func (b *Book) Of(code string) (Rules, []guide.Question) {
+	rules, _ := find(b.Procedures, func(r Rules) bool { return r.Procedure == code && r.Source == fromRecord })
+	return rules, Tables{Cases: *b}.questions(rules.Questions)
 }
 
-// putCases replaces the rules that an earlier record gave. It asks one question for the limits, one for the documents.
-func (b *Book) putCases(e *catalogue.Entry) {
+// Put replaces the rules that an earlier record gave, and tells whether they have changed. It asks one question for the
+// limits, and one for the documents.
+func (b *Book) Put(e catalogue.Entry) bool {
 	isOwn := func(r Rules) bool { return r.Procedure == e.Code }
 	if e.Cases == nil || b.IsByHand(e.Code) {
-		return
+		return false
 	}
 
+	before := fmt.Sprint(b.Of(e.Code))
 	id := strings.ToLower(strings.ReplaceAll(e.Code, ".", "_"))
 	byLimit := guide.Question{ID: "limit_" + id, Text: whichLimit}
 	byDocuments := guide.Question{ID: "documents_" + id, Text: whichDocuments}
@@ -97,6 +99,7 @@ func (b *Book) putCases(e *catalogue.Entry) {
 		}
 	}
 	b.Procedures = replace(b.Procedures, isOwn, rules, len(e.Cases)+len(rules.Longer) > 0)
+	return fmt.Sprint(b.Of(e.Code)) != before
 }
 
 // replace puts an item in the place of the old one, or at the end. If it is not needed, the old one only goes.

@@ -104,20 +104,24 @@ func showProcedure(e entryRequest) error {
 		return err
 	}
 
-	if len(e.entry.Cases) > 0 && terms.BookOn(r.Tables.Annexes, next.Valid.From).IsByHand(next.Code) {
-		page.Entry.Cases = nil
+	table := terms.BookOn(slices.Concat(r.Tables.Annexes, e.draft.Annexes), next.Valid.From)
+	if len(e.entry.Cases) > 0 && table.IsByHand(next.Code) {
 		page.Links = []ui.Link{e.link("decide.cases_by_hand", e.at+"/try/"+next.Code)}
 	}
-	page.addRows(e, r, posted)
+	if !e.isProposal || decision.Declined != "" { // a proposal's table has the accepted cases
+		table.Put(page.Entry)
+	}
+
+	page.addRows(e, r, table, posted)
 	page.addNotes(e, r)
 	return e.Show(page)
 }
 
-func (p *decidePage) addRows(e entryRequest, r centre.Review, posted url.Values) {
+func (p *decidePage) addRows(e entryRequest, r centre.Review, cases *terms.Book, posted url.Values) {
 	t, c := r.Tables, r.Plan.Changes[0]
-	rows, old := rowsOf(e, p.Entry, t), publishedOn(t, c.Code, c.From)
+	rows, old := rowsOf(e, p.Entry, t, cases), publishedOn(t, c.Code, c.From)
 	if p.IsNew = c.Old == 0; !p.IsNew {
-		rows = compareRows(rows, rowsOf(e, editing.Entry{Procedure: old}, t))
+		rows = compareRows(rows, rowsOf(e, editing.Entry{Procedure: old}, t, terms.BookOn(t.Annexes, c.From)))
 	}
 	if form := formRow(e, c); form.Open {
 		rows = append(rows, form)
@@ -145,11 +149,14 @@ func (p *decidePage) addRows(e entryRequest, r centre.Review, posted url.Values)
 	}
 
 	for _, row := range rows {
+		list := &p.Folded
 		if row.Open {
-			p.Open = append(p.Open, row)
-		} else {
-			p.Folded = append(p.Folded, row)
+			list = &p.Open
 		}
+		if n := len(*list); n > 0 && (*list)[n-1].key == row.key { // all fees have one wording, and all limits
+			row.Record = ""
+		}
+		*list = append(*list, row)
 	}
 }
 

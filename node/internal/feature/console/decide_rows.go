@@ -8,6 +8,7 @@ import (
 
 	editing "motcua/directory/catalogue"
 	"motcua/node/centre"
+	"motcua/node/internal/catalogue/terms"
 	"motcua/node/internal/feature/result"
 	"motcua/node/internal/ui"
 	"motcua/node/internal/ui/present"
@@ -26,15 +27,12 @@ type decideRow struct {
 }
 
 // rowsOf lays out all that is published of a procedure, but its form. What the importer has to guess is open.
-func rowsOf(e entryRequest, p editing.Entry, t editing.Tables) (rows []decideRow) {
+func rowsOf(e entryRequest, p editing.Entry, t editing.Tables, cases *terms.Book) (rows []decideRow) {
 	sheets := centre.SheetsOf(p.Procedure, t)
 	general, edit, open := sheets[editing.Procedures][0], "/procedures/0", true
 	add := func(label, key, text string, notes ...string) {
-		r := decideRow{Label: e.Lang.T(label), Text: text, Open: open, key: key}
+		r := decideRow{Label: e.Lang.T(label), Text: text, Record: p.Wording[key], Open: open, key: key}
 		r.Note = strings.Join(slices.DeleteFunc(notes, func(n string) bool { return n == "" }), " · ")
-		if len(rows) == 0 || rows[len(rows)-1].key != key { // all fees have one wording
-			r.Record = p.Wording[key]
-		}
 		if !e.isProposal {
 			r.Edit = e.here(edit)
 		}
@@ -45,11 +43,7 @@ func rowsOf(e entryRequest, p editing.Entry, t editing.Tables) (rows []decideRow
 
 	add("centre.f.office", "office", cmp.Or(general["office"], general["level"]))
 	add("centre.f.limit", "limit", e.Lang.Limit(p.Limit))
-	for _, c := range p.Cases {
-		if c.Limit.Unit != "" {
-			add("decide.case", c.Name, e.Lang.Limit(c.Limit), c.Name)
-		}
-	}
+	rows = append(rows, caseRows(e.Lang, p, cases)...)
 
 	edit = "/fees/0"
 	if p.Free() {

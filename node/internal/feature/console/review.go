@@ -24,7 +24,7 @@ import (
 type reviewWords struct {
 	draftRequest
 	doubts, changes, affected reviewTable
-	folded                    reviewTable // marks and cases of the procedures, which their screens tell in words
+	folded                    reviewTable // marks and cases of the procedures, which their screens tell too
 }
 
 type reviewTable []ui.TableRow
@@ -122,6 +122,13 @@ func reviewProcedures(w *reviewWords, r centre.Review) {
 func reviewAnnexes(w *reviewWords, o steward.Order, r centre.Review) {
 	reviewAttached(w, o, r)
 	w.changes = append(w.changes, BranchChanges(w.Lang, o, r.Tables)...)
+	for _, a := range o.Annexes {
+		if a.Name == terms.Annex {
+			isOfTable := func(c editing.AnnexChange) bool { return strings.HasPrefix(c.Path, a.Name) }
+			r.Annexes = append(slices.DeleteFunc(r.Annexes, isOfTable), reviewCases(w, a, r.Tables)...)
+		}
+	}
+
 	for _, c := range r.Annexes {
 		if strings.HasPrefix(c.Path, formfile.AnnexPrefix) || strings.HasPrefix(c.Path, directory.BranchesAnnex) {
 			continue
@@ -131,8 +138,7 @@ func reviewAnnexes(w *reviewWords, o steward.Order, r centre.Review) {
 		}
 
 		table := &w.changes
-		isDerived := strings.HasPrefix(c.Path, editing.MarksAnnex) || strings.HasPrefix(c.Path, terms.Annex)
-		if isDerived && len(o.Procedures) > 0 {
+		if strings.HasPrefix(c.Path, editing.MarksAnnex) && len(o.Procedures) > 0 {
 			table = &w.folded
 		}
 		if subject, words := editWords(w.stewardRequest, c); words != "" {
