@@ -60,8 +60,8 @@ func (b *Book) Of(code string) (Rules, []guide.Question) {
 	return rules, Tables{Cases: *b}.questions(rules.Questions)
 }
 
-// Put replaces the rules that an earlier record gave, and tells whether they have changed. It asks one question for the
-// limits, and one for the documents.
+// Put replaces the rules that an earlier record gave, and tells whether they have changed. It asks one question for
+// the limits, and one for the documents.
 func (b *Book) Put(e catalogue.Entry) bool {
 	isOwn := func(r Rules) bool { return r.Procedure == e.Code }
 	if e.Cases == nil || b.IsByHand(e.Code) {

@@ -3,9 +3,12 @@ package console
 import (
 	"encoding/json"
 	"slices"
+	"strings"
 
 	"motcua/directory"
 	editing "motcua/directory/catalogue"
+	"motcua/directory/steward"
+	"motcua/node/centre"
 	"motcua/node/internal/catalogue/terms"
 	"motcua/node/text"
 )
@@ -24,7 +27,8 @@ func caseRows(l text.Lang, e editing.Entry, table *terms.Book) (rows []decideRow
 	}
 	for _, q := range slices.Backward(questions) { // the limits first
 		for _, o := range q.Options {
-			key, words, documents := o.Text.VI, o.Text.VI, ""
+			words, documents := o.Text.VI, ""
+			key := words
 			for _, rule := range rules.Limits {
 				if slices.Contains(rule.When[q.ID], o.ID) {
 					key = "limit"
@@ -42,18 +46,25 @@ func caseRows(l text.Lang, e editing.Entry, table *terms.Book) (rows []decideRow
 	return rows
 }
 
-// reviewCases tells in words the cases of an order's procedures. It returns the other changes of the proposed table.
-func reviewCases(w *reviewWords, proposed directory.Annex, t editing.Tables) []editing.AnnexChange {
-	table := terms.BookOn(t.Annexes, proposed.From)
+// reviewCases tells in words the cases of an order's procedures. It returns the tables' changes that are left.
+func reviewCases(w *reviewWords, o steward.Order, r centre.Review) []editing.AnnexChange {
+	table, isChanged := terms.BookOn(r.Tables.Annexes, o.Terms.From), false
 	for _, e := range w.draft.Catalogue.Entries {
 		if decision := w.decision(&e); decision.Declined == "" && table.Put(decision.Settle(&e)) {
+			isChanged = true
 			for _, row := range caseRows(w.Lang, e, table) {
 				w.folded.add(e.Code, row.Text+" "+row.Note)
 			}
 		}
 	}
+	if !isChanged {
+		return r.Annexes
+	}
 
 	told, _ := json.Marshal(table) // it was read from JSON
+	proposed, _ := directory.AnnexOn(o.Annexes, terms.Annex, "9999-12-31")
 	rest, _ := editing.DiffAnnex(told, proposed)
-	return rest
+	return append(rest, slices.DeleteFunc(r.Annexes, func(c editing.AnnexChange) bool {
+		return strings.HasPrefix(c.Path, terms.Annex)
+	})...)
 }

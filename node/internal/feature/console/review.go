@@ -15,7 +15,6 @@ import (
 	"motcua/node/internal/casework/resultdoc"
 	"motcua/node/internal/catalogue/formfile"
 	"motcua/node/internal/catalogue/refresh"
-	"motcua/node/internal/catalogue/terms"
 	"motcua/node/internal/ui"
 	"motcua/node/text"
 )
@@ -122,14 +121,7 @@ func reviewProcedures(w *reviewWords, r centre.Review) {
 func reviewAnnexes(w *reviewWords, o steward.Order, r centre.Review) {
 	reviewAttached(w, o, r)
 	w.changes = append(w.changes, BranchChanges(w.Lang, o, r.Tables)...)
-	for _, a := range o.Annexes {
-		if a.Name == terms.Annex {
-			isOfTable := func(c editing.AnnexChange) bool { return strings.HasPrefix(c.Path, a.Name) }
-			r.Annexes = append(slices.DeleteFunc(r.Annexes, isOfTable), reviewCases(w, a, r.Tables)...)
-		}
-	}
-
-	for _, c := range r.Annexes {
+	for _, c := range reviewCases(w, o, r) {
 		if strings.HasPrefix(c.Path, formfile.AnnexPrefix) || strings.HasPrefix(c.Path, directory.BranchesAnnex) {
 			continue
 		}
