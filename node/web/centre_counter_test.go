@@ -72,4 +72,5 @@ func TestAResultReturnsByItselfOnceItIsSigned(t *testing.T) {
 	clerk.get(clerk.path).sees("7-QĐ").link("/return")
 	department.get(part + "/report").fill("/report").sees("Đã báo kết quả")
 	department.get("/vi/desk/return/arrivals").sees("Bản giấy gửi đi", "Võ Biển", "gửi đến Trung tâm")
+	department.link("/control").showsPDF()
 }

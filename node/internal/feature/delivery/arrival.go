@@ -13,9 +13,11 @@ import (
 	"motcua/node/dossier"
 	"motcua/node/internal/casework/mailroom"
 	"motcua/node/internal/casework/party"
+	"motcua/node/internal/feature/printing"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
 	"motcua/node/ledger"
+	"motcua/node/letter"
 	"motcua/node/stamp"
 	"motcua/node/text"
 )
@@ -165,6 +167,7 @@ func (h *mailPages) toSend(c *site.Request, a directory.Account) (out []MailLine
 		out = append(out, MailLine{
 			Name: party.OfRow(r).String(), About: c.Lang.T("arrival.to", to),
 			Code: ui.Link{URL: c.Base() + "/desk/dossiers/" + r.Chain.String(), Label: root.Code},
+			Slip: printing.DeskPrint(c, r.Chain, letter.Control, 0),
 		})
 	}
 	return out, err

@@ -32,7 +32,8 @@ type MailLine struct {
 	ID          string // of its chain; the form sends it as "shown"
 	Name, About string
 	Code        ui.Link
-	Ticks       bool // it has a box
+	Slip        ui.Print // travels with an original, and bears the dossier's code
+	Ticks       bool     // it has a box
 	Fields      []ui.Field
 }
 
