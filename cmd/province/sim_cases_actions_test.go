@@ -107,7 +107,7 @@ func (c *casePage) fillAction(name string, f webclient.Form) {
 		if (len(c.chain.Results) == 0 || !c.wayward) && t.dice%4 != 0 {
 			file = t.uniquePDF("file")
 		}
-		typed = append(typed, "issued", "yes", "number", fmt.Sprint(1+t.IntN(99999)), "day", text.VI.Day(today()))
+		typed = append(typed, "number", fmt.Sprint(1+t.IntN(99999)), "day", text.VI.Day(today()))
 	case "scan":
 		f = c.send(f, t.uniquePicture("file"), "do", "add").ok().form("/scan")
 		typed = []string{"do", "save", "paper", "-", "title", note, "keep", "true"}

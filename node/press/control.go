@@ -11,6 +11,7 @@ import (
 	"motcua/node/act"
 	"motcua/node/dossier"
 	"motcua/node/formset"
+	"motcua/node/internal/casework/resultkind"
 	"motcua/node/ledger"
 	"motcua/node/letter"
 	"motcua/node/premises"
@@ -138,6 +139,9 @@ func (p *Press) moveOf(t ledger.Tree, e dossier.Event, f dossier.Facts) (m move,
 		}
 		if f.Outcome != 0 {
 			m.remark = text.Upper(text.VI.Outcome(f.Outcome))
+		}
+		if resultkind.IsRecorded(e.Kind, e.Actor.Role) {
+			m.remark = text.VI.T("step.ministry")
 		}
 	default:
 		return m, by, false

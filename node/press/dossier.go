@@ -13,6 +13,7 @@ import (
 	"motcua/directory"
 	"motcua/node/dossier"
 	"motcua/node/formset"
+	"motcua/node/internal/casework/registry"
 	"motcua/node/internal/casework/slip"
 	"motcua/node/internal/casework/status"
 	"motcua/node/internal/catalogue/contact"
@@ -209,7 +210,11 @@ func (p *Press) cover(t ledger.Tree) draft {
 	}
 	var files []byte
 	for _, a := range valid {
-		d.rows = append(d.rows, formset.Values{"item": premises.FileName(a.Name, a.MediaType)})
+		item := premises.FileName(a.Name, a.MediaType)
+		if registry.IsNote(a.Name) { // the applicant signs for the paper
+			item = text.VI.T("entry.original")
+		}
+		d.rows = append(d.rows, formset.Values{"item": item})
 		files = append(files, a.Plain[:]...)
 	}
 	if n := s.Choices + s.Reopenings; n > 0 {

@@ -3,14 +3,19 @@ package web
 import (
 	"bytes"
 	"fmt"
+	"path"
 	"strings"
 	"testing"
 	"time"
 
+	"motcua/crypto/digest"
+	"motcua/directory"
 	"motcua/node/blob"
 	"motcua/node/dossier"
 	"motcua/node/internal/feature/result"
+	"motcua/node/office/officetest"
 	"motcua/node/outage"
+	"motcua/node/printout"
 )
 
 const (
@@ -30,21 +35,40 @@ func (b *browser) takesIn(person int, procedure string, typed ...string) string 
 	return b.sees("Đã tiếp nhận").first(`(/vi/desk/dossiers/\w+)`)
 }
 
-// issues presses the button of the page that records what a register has issued.
+// issues records what a register has issued today.
 func (b *browser) issues(at string, file []byte, number string) *browser {
 	b.t.Helper()
-	return b.records(at, file, number, "25/11/2026", "issued", "yes")
+	return b.records(at, file, number, "25/11/2026")
 }
 
-// records posts that page as a released script does. With a file, it proposes the approval.
-func (b *browser) records(at string, file []byte, number, day string, typed ...string) *browser {
+// records sends the form that records an entry.
+func (b *browser) records(at string, file []byte, number, day string) *browser {
 	b.t.Helper()
 	name := ""
 	if file != nil {
 		name = "khai sinh.pdf"
 	}
 	form := b.get(at + "/register").form("/register")
-	return b.attach(form, name, file, append(typed, "number", number, "volume", "01/2026", "day", day)...)
+	return b.attach(form, name, file, "number", number, "volume", "01/2026", "day", day)
+}
+
+// proposesOwnFile proposes to approve a register's dossier with the office's file, as a released script does.
+func (b *browser) proposesOwnFile(at string) *browser {
+	b.t.Helper()
+	typed := []string{"outcome", "approved", "title", "Giấy khai sinh", "number", "12/2026"}
+	code := b.get(at).first(`(H32[.\d]+-\d{6}-\d{4})`)
+	file := officetest.MustOf(printout.PDF(printout.Sheet{Title: code + " 12/2026"}, printout.A4))
+	return b.get(at+"/draft").proposes("khai sinh.pdf", file, typed...)
+}
+
+// entersAlone records an entry as the API does: it gives no result.
+func (n *node) entersAlone(t *testing.T, at, number string) digest.Digest {
+	t.Helper()
+	chain := officetest.MustOf(digest.Parse(path.Base(at)))
+	entry := dossier.Registered{Number: number, Day: n.Today()}
+	file := &blob.Upload{Name: "khai sinh.pdf", Body: bytes.NewReader(pdf)}
+	must(t, n.Registry.Record(t.Context(), n.p.Accounts["xa"], chain, entry, file, ""))
+	return chain
 }
 
 func TestABirthIsEnteredInItsRegisterAndNeverDrafted(t *testing.T) {
@@ -57,15 +81,15 @@ func TestABirthIsEnteredInItsRegisterAndNeverDrafted(t *testing.T) {
 	b.filterCounts(result.EntriesPath, "1")
 	b.link("/register").sees("Thứ tự theo tờ khai", "Tờ khai chưa được nhập", "Nguyễn Văn Hải", numberOf(1))
 
-	b.get(at + "/draft").sees("không soạn tại đây").lacks(`name="content"`)
-	b.lacks("/draft/source")
-	b.proposes("", nil, "title", "GIẤY KHAI SINH", "number", "1/GKS", "content", "Tên: A").says("không soạn tại đây")
-	b.proposes("", nil, "title", "Quyết định", "source", "register").says("Chưa ghi số và tệp")
-	template := []byte(b.get("/vi" + result.TemplatesPath + "/file").body)
-	b.get(at+"/draft").proposes("mau.docx", template, "title", "Giấy khai sinh", "number", "1").says("không soạn từ mẫu")
-	for _, below := range []string{"/draft/pdf", "/draft/source"} {
-		b.get(at + below).says("không soạn tại đây")
+	b.get(at+"/draft").sees("THÔNG BÁO").holds("outcome", "rejected").lacks(`value="approved"`)
+	b.get(at + "/draft/pdf").showsPDF()
+	approves := func(name string, file []byte, typed ...string) *browser {
+		return b.get(at+"/draft").proposes(name, file, append(typed, "outcome", "approved")...)
 	}
+	approves("", nil, "title", "GIẤY KHAI SINH", "number", "1/GKS", "content", "Tên: A").says("không soạn tại đây")
+	approves("", nil, "title", "Quyết định", "source", "register").says("Chưa ghi số và tệp")
+	template := []byte(b.get("/vi" + result.TemplatesPath + "/file").body)
+	approves("mau.docx", template, "title", "Giấy khai sinh", "number", "1").says("không soạn từ mẫu")
 	decide := b.get(at + "/step").fill("/step").get(at + "/decide").form("/decide")
 	b.send(decide, "", nil, "outcome", "approved", "title", "Quyết định", "number", "1", "content", "Họ và tên: A",
 		"role", "Chủ tịch", "pin", "123456").says("không soạn tại đây")
@@ -73,10 +97,6 @@ func TestABirthIsEnteredInItsRegisterAndNeverDrafted(t *testing.T) {
 	issued := append(pdf[:len(pdf):len(pdf)], "\n% as the register has signed it\n"...)
 	b.records(at, pdf, "", "25/11/2026").says("Nhập số mà hệ thống")
 	b.records(at, pdf, "125", "26/11/2026").says("không được sau hôm nay")
-	b.records(at, pdf, "152", "25/11/2026").sees("Đã ghi số từ hệ thống")
-	if seen := b.get(at + "/review").sees("Số 152").link("/draft/entry").body; seen != string(pdf) {
-		t.Errorf("the signatory is shown %.40q", seen)
-	}
 	b.issues(at, issued, "152").sees("Chờ trả").records(at, nil, "125", "25/11/2026")
 	const cited = "Số 125, quyển số 01/2026, ngày 25/11/2026"
 	b.sees(cited, "Số 152", "khai sinh.pdf").get("/vi" + result.EntriesPath).sees("Không còn hồ sơ nào")
@@ -92,6 +112,39 @@ func TestABirthIsEnteredInItsRegisterAndNeverDrafted(t *testing.T) {
 	check(t, p.nodes[island].browser(t), b.get("/vi/desk/evidence/"+s.Chain.String()).body, "", nil).sees(cited)
 }
 
+func TestAnEntryThatAReleaseHasProposedIsStillSigned(t *testing.T) {
+	t.Parallel()
+	p, b := atCounter(t)
+	at := b.takesIn(1, birthAlone)
+	chain := p.nodes[commune].entersAlone(t, at, "152")
+	//lint:ignore SA1019 it stores what releases up to 0.6 have stored
+	must(t, p.nodes[commune].Proposals.Drafts.ProposeEntry(t.Context(), p.Accounts["xa"], chain, ""))
+
+	if seen := b.get(at + "/review").sees("Số 152").link("/draft/entry").body; seen != string(pdf) {
+		t.Errorf("the signatory is shown %.40q", seen)
+	}
+	b.approvesAlone(at).get(at).sees("Chờ trả").omits(byMinistry)
+}
+
+const byMinistry = "Cấp trên hệ thống của bộ"
+
+func TestWhoeverRecordsAnEntryIsNotShownAsApprovingIt(t *testing.T) {
+	t.Parallel()
+	p, b := atCounter(t)
+	at := b.takesIn(1, birthAlone)
+	tam := p.Staff("tam", commune, directory.Specialist)
+	tam.Verifier = p.Accounts["xa"].Verifier
+	p.putAccount(tam)
+	p.setLine(commune, true)
+	specialist := p.nodes[commune].officer(t, "tam")
+
+	specialist.issues(at, pdf, "125").sees("Chờ trả")
+	if got := strings.Count(specialist.text(), byMinistry); got != 2 {
+		t.Errorf("the ministry is named %d times, want in the step and in the history: %s", got, specialist.text())
+	}
+	b.get(strings.Replace(at, "/dossiers/", "/letters/", 1) + "/control").sees(byMinistry)
+}
+
 func TestANumberAloneGivesARegistersResult(t *testing.T) {
 	t.Parallel()
 	p, b := atCounter(t)
@@ -101,6 +154,7 @@ func TestANumberAloneGivesARegistersResult(t *testing.T) {
 	b.get(handPile).sees("Số 125, quyển số 01/2026").lacks("/by-hand/print")
 	b.fill(handPile, "all", "shown").get(at + "/return").lacks(`value="electronic"`)
 	b.fill("/return", "method", "desk").sees("Đã trả kết quả")
+	b.get(strings.Replace(at, "/dossiers/", "/letters/", 1) + "/cover").sees("Bản chính (bản giấy)").omits("Phiếu kèm")
 
 	scan := b.get(at).link("/by-hand/").path
 	b.attach(b.form(scan), "quet.pdf", pdf).sees("Đã lưu bản quét")
@@ -141,7 +195,7 @@ func TestWhatWasNotEnteredDuringAnOutageIsListed(t *testing.T) {
 	b.records(onPaper, nil, "7", "25/11/2026").sees("Số 7", "viet tay.pdf")
 	b.get("/vi" + result.EntriesPath).sees("1 hồ sơ").lacks(onPaper)
 
-	b.records(waits, pdf, "8", "25/11/2026").get(waits + "/review").fill(result.SigningPath).sees("Đã chấp thuận 1")
+	b.issues(waits, pdf, "8").sees("Chờ trả")
 	b.get(waits+"/undo_decision").fill("/undo_decision", "reason", "Nhầm người")
 	b.get("/vi"+result.EntriesPath).sees("1 hồ sơ").get(waits+"/decide").fill("/decide", "outcome", "approved").
 		says("Có nội dung cần sửa") // the file was recalled with its decision
@@ -150,17 +204,18 @@ func TestWhatWasNotEnteredDuringAnOutageIsListed(t *testing.T) {
 func TestTheCorrectedValueIsCopied(t *testing.T) {
 	t.Parallel()
 	const stale = "được sửa hoặc bổ sung sau khi ghi số"
-	_, b := atCounter(t)
+	p, b := atCounter(t)
 	at := b.takesIn(1, birthAlone)
 	corrects := func(name string) *browser {
 		return b.get(at+"/register").link("/rectify").enter("form-child_name", name, "reason", "Theo giấy chứng sinh")
 	}
-	corrects("Nguyễn Bảo Ann").records(at, pdf, "9", "25/11/2026").omits(stale)
-	corrects("Nguyễn Bảo An").get(at).sees(stale).get(at + "/review").sees(stale)
-	b.get(at + "/decide").sees(stale)
+	corrects("Nguyễn Bảo Ann")
+	p.nodes[commune].entersAlone(t, at, "9")
+	b.get(at).omits(stale)
+	corrects("Nguyễn Bảo An").get(at).sees(stale)
+	b.get(at + "/step").fill("/step").get(at + "/decide").sees(stale)
 	b.get(at + "/register").sees(stale).openAct().sees("Nguyễn Bảo An Chép").omits("Bảo Ann")
-	b.records(at, pdf, "9", "25/11/2026").sees("Cảnh báo khi ghi số").get(queuePage).omits(stale)
-	b.get(at + "/review").fill(result.SigningPath).sees("Đã chấp thuận 1")
+	b.records(at, pdf, "9", "25/11/2026").sees("Cảnh báo khi ghi số", "Chờ trả").lacks(anyWarning)
 }
 
 func TestAResultThatIsNotKnownHasNoDraft(t *testing.T) {

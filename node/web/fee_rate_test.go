@@ -8,7 +8,6 @@ import (
 
 	"motcua/node/dossier"
 	"motcua/node/internal/feature/payment"
-	"motcua/node/internal/feature/result"
 	"motcua/node/office/officetest"
 )
 
@@ -92,7 +91,7 @@ func TestWhatIsOwedIsPaidWhereTheResultIsReturned(t *testing.T) {
 	t.Parallel()
 	p, b := atCounter(t)
 	ready := func(at string) *browser {
-		b.records(at, pdf, "1", "25/11/2026").get(at + "/review").fill(result.SigningPath).sees("Đã chấp thuận 1")
+		b.issues(at, pdf, "1").sees("Chờ trả")
 		return b.get(at + "/return")
 	}
 	later, unsaid := b.takesIn(1, marriageAgain, payment.FeePrefix+"fee-0", "30.000", payment.FeePrefix+"means", "0"),

@@ -14,7 +14,7 @@ func TestSearchFindsWhomADossierIsAbout(t *testing.T) {
 	const code = "H32.22651-261125-0001"
 	at := b.takesIn(1, "1.000656", "confirm", "store", "pay-means", "0", "form-deceased.name", "Huỳnh Văn Thọ",
 		"form-deceased.paper.kind", "card", "form-deceased.paper.number", "056045007777")
-	b.records(at, []byte("%PDF-1.4\n%%EOF\n"), "061", "25/11/2026")
+	n.entersAlone(t, at, "061")
 	p.setLine(firstWard, true)
 	p.staff("dat", firstWard)
 	for i := range p.Accounts["dat"].Grants {

@@ -309,7 +309,7 @@ func (w *fullProvince) leaveWorkOpen() {
 	draft := sau.get("/vi/dossiers/" + alias).fill("/reply").path
 	sau.attach(sau.link("/papers").form("/papers"), "bản vẽ.pdf", pdf).get(draft + "/check").fill("/submit").sees()
 	at := b.takesIn(3, birthAlone)
-	b.records(at, pdf, "3", "25/11/2026").get(at + "/review").fill("/tick").sees()
+	b.proposesOwnFile(at).get(at + "/review").fill("/tick").sees()
 }
 
 func (w *fullProvince) declareOutage() {
@@ -340,8 +340,7 @@ func (w *fullProvince) workOnPaper() {
 	b := w.head(island)
 	b.get(counterPath+"/copies").enter("p1-name", "Lê Ba", "p1-pages", "1", "p1-copies", "1", "p1-book", "1",
 		"series", "26TBB", "number", "7").enter()
-	at := b.takesIn(7, birthAlone)
-	b.get(at+"/draft").proposes("khai sinh.pdf", registersPDF(w.t), "title", "Giấy khai sinh", "number", "12/2026")
+	b.proposesOwnFile(b.takesIn(7, birthAlone))
 	b.get(b.takesIn(8, birthAlone)+"/draft").
 		proposes("", nil, "outcome", "rejected", "reason", "Đã đăng ký", "number", "05/TB-UBND")
 	account := vietqr.Account{Bank: "970436", Number: "0987654321", Holder: "UBND"}

@@ -77,7 +77,8 @@ func TestAMinistrysResultTakesNoNumberButItsRefusalDoes(t *testing.T) {
 	p := newProvince(t)
 	b := receivedAt(t, p, commune, "2.000986")
 	at := b.path
-	b.get(at+"/draft").proposes("khai sinh.pdf", registersPDF(t), "title", "Giấy khai sinh", "number", "12/2026")
+	b.get(at+"/draft").proposes("khai sinh.pdf", registersPDF(t),
+		"outcome", "approved", "title", "Giấy khai sinh", "number", "12/2026")
 	b.get(at + "/review").fill(queuePage).sees("12/2026").get(bookPage + "?kind=CV").sees("Chưa có văn bản")
 	b = receivedAt(t, p, commune, "2.000986")
 	b.get(b.path+"/draft").proposes("", nil, "outcome", "rejected", "reason", "Trẻ đã được đăng ký khai sinh")

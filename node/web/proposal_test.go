@@ -110,3 +110,24 @@ func TestAnOutdatedProposalIsNotCounted(t *testing.T) {
 	b.get(paths[0]).link("/undo_decision").fill("/undo_decision", "reason", "Ký nhầm").sees("cần trình lại")
 	b.get("/vi/desk").omits("Chờ tôi ký")
 }
+
+func TestTheDraftPageHasThePaperOfEitherOutcome(t *testing.T) {
+	t.Parallel()
+	_, b := wardAlone(t)
+	at := b.takesWhole(1, "1.014027")
+	papers := func(shown, chosen, other string) {
+		t.Helper()
+		first, second, _ := strings.Cut(b.body, `class="sheets other if-`+chosen)
+		if !strings.Contains(first, shown) || strings.Contains(first, other) || !strings.Contains(second, other) {
+			t.Errorf("want %s, and %s once %s is chosen: %s", shown, other, chosen, b.text())
+		}
+	}
+	const decision, notice = ">QUYẾT ĐỊNH<", ">THÔNG BÁO<"
+
+	b.get(at + "/draft")
+	papers(decision, "rejected", notice)
+	b.attach(b.form("/draft"), "", nil, "outcome", "rejected", "reason", "Chưa đủ tuổi")
+	papers(notice, "approved", decision)
+	b.get(at + "/step").fill("/step").get(at + "/decide")
+	papers(decision, "rejected", notice)
+}

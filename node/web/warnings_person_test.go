@@ -23,10 +23,9 @@ func TestASecondBirthNamesTheFirstUntilThatIsCorrected(t *testing.T) {
 	second := b.takesWhole(2, birthAlone, child...)
 	b.get(first).sees(askedTwice).get(second).sees(askedTwice, "Xem hồ sơ "+code)
 
-	b.records(first, pdf, "61", "24/11/2026").ticksInAll(1).approvesAlone(first)
-	b.records(second, pdf, "62", "25/11/2026").ticksInAll(0)
-	b.sees(registered, "Xem hồ sơ "+code+" ngày 24/11/2026 (Thủ tục đăng ký khai sinh)")
-	b.get(first).lacks(anyWarning)
+	b.records(first, pdf, "61", "24/11/2026").sees("Chờ trả")
+	b.get(second+"/register").sees(registered, "Xem hồ sơ "+code+" ngày 24/11/2026 (Thủ tục đăng ký khai sinh)")
+	b.issues(second, pdf, "62").sees("Cảnh báo khi ghi số")
 
 	chain := officetest.MustOf(digest.Parse(second[strings.LastIndex(second, "/")+1:]))
 	records := fmt.Sprint(officetest.MustOf(warned.Records(p.nodes[firstWard].Store, chain)))

@@ -25,17 +25,17 @@ func (b *browser) takesWhole(person int, procedure string, typed ...string) stri
 	return b.takesIn(person, procedure, append(typed, "confirm", "store", "pay-means", "0")...)
 }
 
-// proposesEntry takes a dossier whose result a register issues, and brings it to the signatory.
-func (b *browser) proposesEntry(person int, procedure string, typed ...string) string {
+// registers takes a dossier whose result a register issues, and records that result.
+func (b *browser) registers(person int, procedure string, typed ...string) string {
 	b.t.Helper()
 	at := b.takesWhole(person, procedure, typed...)
 	b.records(at, pdf, "61", "25/11/2026").sees()
 	return at
 }
 
-func (b *browser) proposesDeathOf(person int) string {
+func (b *browser) registersDeathOf(person int) string {
 	b.t.Helper()
-	return b.proposesEntry(9, "1.000656", "form-deceased.name", "Nguyễn Văn Hải",
+	return b.registers(9, "1.000656", "form-deceased.name", "Nguyễn Văn Hải",
 		"form-deceased.paper.kind", "card", "form-deceased.paper.number", numberOf(person))
 }
 
@@ -55,18 +55,18 @@ func (b *browser) ticksInAll(want int) *browser {
 func TestADeathWarnsWhoeverAcceptsSignsOrHandsOver(t *testing.T) {
 	t.Parallel()
 	_, b := wardAlone(t)
-	his := b.proposesEntry(1, birthAlone)
-	stale := b.get(his + "/review").fill("/tick").ticksInAll(1).form(queuePage)
+	his := b.takesWhole(1, birthAlone)
+	stale := b.proposesOwnFile(his).get(his + "/review").fill("/tick").ticksInAll(1).form(queuePage)
 	b.get(his).lacks(anyWarning)
-	death := b.proposesDeathOf(1)
-	b.approvesAlone(death).get(death).lacks(anyWarning)
+	death := b.registersDeathOf(1)
+	b.get(death).lacks(anyWarning)
 	b.ticksInAll(0).sees(hasDied, "chưa được chọn: 1")
 	b.send(stale, "", nil).says(warningArrived, hasDied)
 	for _, page := range []string{"", "/register", "/draft", "/decide", "/review"} {
 		b.get(his + page).sees(hasDied).omits("Cảnh báo khi")
 	}
-	b.fill("/tick").ticksInAll(1).fill(queuePage).sees("Đã chấp thuận 1")
-	b.get(his).sees("Cảnh báo khi ra quyết định", "Đã hiển thị: Nguyễn Văn Hải").omits("Không được hiển thị")
+	b.fill("/tick").ticksInAll(1).fill(queuePage).sees("Đã ghi nhận 1 quyết định")
+	b.fill(handPile, "all", "shown").get(his).sees("Cảnh báo khi ra quyết định", "Đã hiển thị: Nguyễn Văn Hải").omits("Không được hiển thị")
 
 	form := *b.get(returnPath).looksFor(cardOf(1)).sees(hasDied).last()
 	b.send(form, "", nil, ui.ShownField, "", "reason", "Miễn").says(warningArrived)
@@ -85,8 +85,8 @@ func TestADeathStopsWarningAfterACorrectionOrAnUndo(t *testing.T) {
 	t.Parallel()
 	_, b := wardAlone(t)
 	first, second := b.takesWhole(1, "1.014027"), b.takesWhole(2, "1.014027")
-	death := b.proposesDeathOf(1)
-	b.approvesAlone(death).get(first).sees(hasDied).get(second).omits(hasDied)
+	death := b.registersDeathOf(1)
+	b.get(first).sees(hasDied).get(second).omits(hasDied)
 	b.get(death+"/rectify").enter("form-deceased.paper.number", numberOf(2), "reason", "Nhầm số").sees()
 	b.get(first).omits(hasDied).get(second).sees(hasDied)
 	b.get(death+"/undo_decision").fill("/undo_decision", "reason", "Nhầm người").sees()
@@ -95,12 +95,13 @@ func TestADeathStopsWarningAfterACorrectionOrAnUndo(t *testing.T) {
 
 func TestADeathWarnsFromItsRegistrationUntilItIsRejected(t *testing.T) {
 	t.Parallel()
-	_, b := wardAlone(t)
-	his := b.proposesEntry(1, birthAlone)
+	p, b := wardAlone(t)
 	death := b.takesWhole(9, "1.000656", "form-deceased.paper.kind", "card", "form-deceased.paper.number", numberOf(1))
+	his := b.takesWhole(1, birthAlone)
 	b.get(his).omits(hasDied)
-	b.records(death, pdf, "62", "25/11/2026").ticksInAll(1).get(his).sees(hasDied)
-	b.get(death+"/decide").fill("/decide", "outcome", "rejected", "reason", "Nhầm người").sees()
+	p.nodes[firstWard].entersAlone(t, death, "62")
+	b.get(his).sees(hasDied)
+	b.get(death+"/step").fill("/step").get(death+"/decide").fill("/decide", "outcome", "rejected", "reason", "Nhầm người").sees()
 	b.get(his).omits(hasDied)
 }
 
@@ -150,7 +151,7 @@ func TestARegistersFileOfAStrangerWarns(t *testing.T) {
 		return b.records(at, officetest.MustOf(printout.PDF(printout.Sheet{Title: name}, printout.A4)), "9", "25/11/2026")
 	}
 	enters("Lê Thị Khác").says("Có nhầm tệp không?").get(at).omits("Số 9")
-	enters("NGUYỄN BẢO AN").ticksInAll(1)
+	enters("NGUYỄN BẢO AN").sees("Số 9")
 }
 
 func TestAnOrdinaryDossierHasNoWarning(t *testing.T) {
@@ -170,12 +171,12 @@ func TestAnotherDeskIsToldTheWarnings(t *testing.T) {
 	p.setLine(commune, true)
 	p.staff("dao", island)
 	dao := p.nodes[island].officer(t, "dao")
-	b.approvesAlone(b.proposesEntry(1, birthAlone))
+	b.registers(1, birthAlone)
 	p.carry()
 	shelf := dao.get("/vi/desk/returns").fill("/returns", "code", firstCode, "number", numberOf(1)).sees().path
 	p.carry()
 	dao.get(shelf).lacks(anyWarning)
-	b.approvesAlone(b.proposesEntry(9, "1.000656", "form-deceased_id", numberOf(1)))
+	b.registers(9, "1.000656", "form-deceased_id", numberOf(1))
 	dao.fill(shelf, "collector", numberOf(1), "reason", "Miễn").says(warningArrived, hasDied)
 	dao.fill(shelf).sees("Đã ghi nhận trả kết quả").get(shelf).sees("Cảnh báo khi trả kết quả")
 }

@@ -107,18 +107,12 @@ func (w *week) proposeAll() {
 	}
 }
 
-// signAll takes the chairman two links and one PIN, however many wait.
+// signAll leaves the chairman the refusal alone: what the ministry's system has issued is not approved again.
 func (w *week) signAll() {
-	k := w.as(weekChairman, "/vi/desk").follows(result.SigningPath).follows("&all")
-	if w.complaint == "" && w.nodes[commune].Line() {
-		k.shot("week-queue")
+	if w.complaint == "" && slices.Contains(w.toPropose, w.rejected) {
+		k := w.as(weekChairman, "/vi/desk").follows(result.SigningPath).follows("&all").shot("week-queue")
+		k.submits("pin", trial.PIN).sees("Đã ký 1 quyết định")
 	}
-	approved := len(w.toPropose)
-	if k.submits("pin", trial.PIN); w.complaint == "" && slices.Contains(w.toPropose, w.rejected) {
-		approved--
-		k.sees("Đã ký 1 quyết định")
-	}
-	k.sees(fmt.Sprintf("Đã chấp thuận %d hồ sơ", approved))
 	w.toReturn, w.toPropose = w.toPropose, nil
 }
 

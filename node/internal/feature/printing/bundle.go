@@ -15,6 +15,7 @@ import (
 	"motcua/node/counter"
 	"motcua/node/dossier"
 	"motcua/node/internal/base/heavy"
+	"motcua/node/internal/casework/registry"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
 	"motcua/node/letter"
@@ -65,7 +66,9 @@ func PaidToday(c *site.Request, v view.Dossier) (out []int) {
 }
 
 // InBundle tells whether a result is part of the bundle of its return.
-func InBundle(f sheet.File) bool { return f.Amended.IsZero() && f.MediaType == blob.PDF && !f.Lost }
+func InBundle(f sheet.File) bool {
+	return f.Amended.IsZero() && f.MediaType == blob.PDF && !f.Lost && !registry.IsNote(f.Name)
+}
 
 // HasRejection tells whether a dossier is answered by the plain letter of a rejection.
 func HasRejection(v view.Dossier) bool {

@@ -219,6 +219,7 @@ func (h *Pen) lineOf(c *site.Request, a directory.Account, s handsign.Sheet) Han
 	if s.Entry != "" {
 		p, _ := h.sheets.Ledger.Catalogue.Procedure(s.Row.Procedure, s.Row.ProcVersion)
 		line.Paper = text.Address(c.Short(p), s.Entry)
+		line.Signer = c.Lang.T("step.recorded_by", line.Signer)
 	}
 	if s.Printable() {
 		line.Print = c.Base() + ByHandPath + "/print?shown=" + s.Ref

@@ -126,6 +126,10 @@ func (h *resultActs) showDirect(x *desk.ActRequest, do desk.Do) error {
 	if err != nil {
 		return err
 	}
+	if x.Entry.Kind == act.Decided {
+		out.Other = drawOther(x.Request, h.queue.Drafts, x.Actor, k, by)
+	}
+
 	form := ProposalForm{
 		Action: do.Action, Text: do.Text, Fields: directFields(x, k, by, do.Fields), AskTitle: askTitle(x.Request, by),
 		Hidden: append(do.Hidden, ui.Row{Label: seenControl, Value: seen}),

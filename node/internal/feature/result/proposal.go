@@ -187,6 +187,21 @@ func proposalFault(c *site.Request, err error) ([]ui.Problem, error) {
 // maxDrawn bounds the pages of a draft that are part of the page. A longer one is left to the browser's PDF viewer.
 const maxDrawn = 6
 
+// drawOther draws what a case would give with the other outcome.
+func drawOther(
+	c *site.Request, ds *proposal.Drafts, a directory.Account, k *proposal.Case, by proposal.Signatory,
+) *otherPaper {
+	other := *k
+	p, out := &other.Proposal, &otherPaper{Outcome: "rejected"}
+	p.Outcome, p.Stage, p.Number = dossier.Rejected, proposal.Outdated, "" // so it is made afresh
+	if k.Proposal.Outcome == dossier.Rejected {
+		p.Outcome, out.Outcome = dossier.Approved, "approved"
+	}
+
+	out.Pages, _ = ds.Drawings(c.R.Context(), a, &other, by) // saving says what is wrong with it
+	return out
+}
+
 // showBeside shows a page with its draft, beside the dossier. The draft is shown as by would sign it, and seen is
 // the address of that PDF; "" shows none.
 func (x *proposalRequest) showBeside(out Proposal, by proposal.Signatory, seen string, faults []ui.Problem) error {
@@ -215,7 +230,7 @@ func (x *proposalRequest) showBeside(out Proposal, by proposal.Signatory, seen s
 	if draft := x.item.Case.Proposal.File; x.Unscanned(draft.Blob) {
 		out.Warnings = append(out.Warnings, x.MarkUnscanned(draft.Blob, draft.Name))
 	}
-	x.Embeds, x.InlinePictures = out.Pages == nil, out.Pages != nil
+	x.Embeds, x.InlinePictures = out.Pages == nil, true
 	return x.dossierPages.ShowBeside(x.Request, x.actor, x.shown, desk.FormTab, out)
 }
 
@@ -235,6 +250,8 @@ func (x *proposalRequest) pdf() error {
 			return x.refuse(proposal.ErrChanged)
 		}
 	}
+
+	x.presetRefusal()
 	b, err := x.drafts.PDF(ctx, x.actor, x.item.Case, by)
 	if err != nil {
 		return x.refuse(err)
@@ -243,6 +260,7 @@ func (x *proposalRequest) pdf() error {
 }
 
 func (x *proposalRequest) source() error {
+	x.presetRefusal()
 	name, b, err := x.drafts.Source(x.R.Context(), x.actor, x.item.Case)
 	if err != nil {
 		return x.refuse(err)

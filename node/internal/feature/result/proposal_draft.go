@@ -18,9 +18,8 @@ import (
 )
 
 func (x *proposalRequest) draft() error {
-	if offersNoDraft(x.item.Case) {
-		return x.showWithoutDraft(nil, nil)
-	}
+	x.presetRefusal()
+
 	p, outcome := x.item.Proposal, "approved"
 	if p.Outcome == dossier.Rejected {
 		outcome = "rejected"
@@ -36,16 +35,24 @@ func (x *proposalRequest) draft() error {
 
 func (x *proposalRequest) draftFields(v url.Values) []ui.Field {
 	sources := []ui.Option{{Value: string(proposal.FromTemplate), Label: x.Lang.T("proposal.from_template")}}
+	if offersNoDraft(x.item.Case) {
+		sources[0].Label = x.Lang.T("origin.type")
+	}
 	if p := x.item.Proposal; p.Own {
 		sources = append(sources, ui.Option{Value: string(proposal.FromFile), Label: p.File.Name})
 	}
 	if !x.item.Final {
 		sources = append(sources, ui.Option{Value: string(proposal.NoDraft), Label: x.Lang.T("proposal.from_none")})
 	}
+
+	all := ProposalFields(x.Lang, v, sources)
 	if x.item.IsMemo() {
-		return x.memoFields(ProposalFields(x.Lang, v, sources), v)
+		return x.memoFields(all, v)
 	}
-	return ProposalFields(x.Lang, v, sources)
+	if offersNoDraft(x.item.Case) {
+		askForFile(x.Lang, all)
+	}
+	return all
 }
 
 // showDraft shows the form as v has it. Unfilled is why it was not proposed, if that was for its fields.
@@ -59,9 +66,12 @@ func (x *proposalRequest) showDraft(v url.Values, unfilled *proposal.Unfilled, f
 	if k.IsMemo() {
 		in.Outcome = dossier.Approved // whatever it concludes
 	}
-	entries, _ := x.drafts.Entries(x.R.Context(), k, in) // the preview says what is wrong with the template
+
+	var entries []proposal.Entry
 	if unfilled != nil {
 		entries = unfilled.Entries
+	} else if !onlyRefuses(k) {
+		entries, _ = x.drafts.Entries(x.R.Context(), k, in) // the preview says what is wrong with the template
 	}
 	faults = append(faults, draftFieldProblems(x.Lang, entries, unfilled != nil)...)
 	form := ProposalForm{
@@ -75,7 +85,10 @@ func (x *proposalRequest) showDraft(v url.Values, unfilled *proposal.Unfilled, f
 	ui.Named(form.Fields, "number").Hint = x.Lang.T("outgoing.number_how", free)
 	addEntries(x.Request, k, &form, in, entries, "note")
 	form.Fields = ui.Beside(form.Fields, faults)
-	if slices.ContainsFunc(entries, k.InDocument) { // else the specialist's text is the document
+	if onlyRefuses(k) {
+		askForRefusal(&form)
+	}
+	if onlyRefuses(k) || slices.ContainsFunc(entries, k.InDocument) { // else the specialist's text is the document
 		note := slices.IndexFunc(form.Fields, func(f ui.Field) bool { return f.Name == "note" })
 		form.Fields, form.Rest = form.Fields[:note], form.Fields[note:]
 	}
@@ -91,14 +104,23 @@ func (x *proposalRequest) showDraft(v url.Values, unfilled *proposal.Unfilled, f
 	case k.Proposal.Stage == proposal.Proposed:
 		form.Text = x.Lang.T("proposal.takes_back")
 	}
-	var links []ui.Link
-	if !k.IsMemo() {
+
+	out, by := Proposal{Heading: draftHeading(x.Lang, k), Back: x.url("")}, proposal.Signatory{Day: x.Date()}
+	switch {
+	case onlyRefuses(k):
+		out.Heading = x.Lang.T("origin.otherwise")
+		out.Links = []ui.Link{{URL: x.url("/register"), Label: x.Lang.T("act.register")}}
+	case !k.IsMemo():
+		out.Other = drawOther(x.Request, x.drafts, x.actor, k, by)
 		template := x.Base() + TemplatesPath + templateQuery(k.State.Procedure)
-		links = []ui.Link{{URL: template, Label: x.Lang.T("template.title")}}
+		out.Links = []ui.Link{{URL: template, Label: x.Lang.T("template.title")}}
+		if offersNoDraft(k) {
+			out.Instead = ui.Link{URL: template, Label: x.Lang.T("origin.put_template")}
+		}
 	}
-	return x.showBeside(Proposal{
-		Heading: draftHeading(x.Lang, k), Back: x.url(""), Forms: []ProposalForm{form}, Links: links,
-	}, proposal.Signatory{Day: x.Date()}, x.url("/draft/pdf"), faults)
+
+	out.Forms = []ProposalForm{form}
+	return x.showBeside(out, by, x.url("/draft/pdf"), faults)
 }
 
 // tellChecks says what stands before the decision. While that cannot be finished, the form only saves.
@@ -162,11 +184,10 @@ func (x *proposalRequest) save() error {
 		faults, err = proposalFault(x.Request, err)
 	}
 	x.Unsent.EndUpload(x.Request, err == nil && len(faults) > 0 && faults[0].Field != "file")
+	x.presetRefusal()
 	switch {
 	case err != nil:
 		return err
-	case len(faults) > 0 && offersNoDraft(x.item.Case):
-		return x.showWithoutDraft(v, faults)
 	case len(faults) > 0:
 		return x.showDraft(v, nil, faults)
 	case !e.Propose:

@@ -1,8 +1,6 @@
 package result
 
 import (
-	"fmt"
-	"net/url"
 	"slices"
 	"strings"
 
@@ -15,10 +13,32 @@ import (
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
 	"motcua/node/proposal"
+	"motcua/node/text"
 	"motcua/node/view"
 )
 
 // The draft's page where no draft is offered: a ministry's register issues the result, or nobody knows its form.
+
+// onlyRefuses tells whether a refusal is all that the page proposes: what a register issues is recorded, and nobody
+// approves it again. An uploaded draft that a released version has stored can still be changed.
+func onlyRefuses(k *proposal.Case) bool {
+	return k.Origin.Kind == resultkind.Register && !k.Proposal.Own
+}
+
+// presetRefusal makes the notice the draft of such a case, also before anything is saved.
+func (x *proposalRequest) presetRefusal() {
+	if onlyRefuses(x.item.Case) {
+		x.item.Proposal.Outcome = dossier.Rejected
+	}
+}
+
+// askForRefusal leaves out what only an approval asks for.
+func askForRefusal(form *ProposalForm) {
+	form.Hidden = append(form.Hidden, ui.Row{Label: "outcome", Value: "rejected"})
+	form.Fields = slices.DeleteFunc(form.Fields, func(f ui.Field) bool {
+		return slices.Contains([]string{"outcome", "title", "source", "content"}, f.Name)
+	})
+}
 
 // offersNoDraft tells whether a case has neither a template nor a text that an officer has typed.
 func offersNoDraft(k *proposal.Case) bool {
@@ -30,67 +50,12 @@ func offersNoDraft(k *proposal.Case) bool {
 	return o.Kind == resultkind.Register || o.Kind == resultkind.Unknown && !o.HasTemplate && !typed
 }
 
-// showWithoutDraft asks for a proposal with the register's file or the office's own. Typed is nil until the form
-// was sent.
-func (x *proposalRequest) showWithoutDraft(typed url.Values, faults []ui.Problem) error {
-	k, p := x.item.Case, x.item.Proposal
-	if k.WhyNotDraft != nil {
-		return k.WhyNotDraft
-	}
-	if typed == nil {
-		typed = url.Values{
-			"outcome": {"approved"}, "note": {p.Note}, "title": {p.Title}, "number": {p.Number},
-			"source": {string(p.Source)}, "content": {p.Text},
-		}
-	}
-	form := ProposalForm{
-		Action: x.url("/draft"), Fields: ui.Beside(x.fieldsWithoutDraft(typed), faults),
-		Hidden: []ui.Row{{Label: "version", Value: fmt.Sprintf("%d.%d", p.Version, k.Checks)}},
-		Buttons: []ProposalButton{
-			{Label: x.Lang.T("proposal.save")},
-			{Label: x.Lang.T("proposal.propose"), Action: x.url("/draft?propose"), Main: true, Key: "S"},
-		},
-	}
-	x.tellChecks(&form, k.Checks)
-	out := Proposal{Heading: x.Lang.T("origin.propose"), Back: x.url(""), Forms: []ProposalForm{form}}
-	if k.Origin.Kind == resultkind.Register {
-		out.Instead = ui.Link{URL: x.Base() + desk.ActPath(x.shown, act.Registered), Label: x.Lang.T("act.register")}
-	} else {
-		free, err := x.drafts.Outgoing.Next(p.Title)
-		if err != nil {
-			return err
-		}
-		ui.Named(form.Fields, "number").Hint = x.Lang.T("outgoing.number_how", free)
-		out.Instead = ui.Link{
-			URL: x.Base() + TemplatesPath + templateQuery(k.State.Procedure), Label: x.Lang.T("origin.put_template"),
-		}
-	}
-	return x.showBeside(out, proposal.Signatory{Day: x.Date()}, x.url("/draft/pdf"), faults)
-}
-
-func (x *proposalRequest) fieldsWithoutDraft(typed url.Values) []ui.Field {
-	k := x.item.Case
-	sources := []ui.Option{{Value: string(proposal.FromTemplate), Label: x.Lang.T("origin.type")}}
-	if k.Proposal.Own {
-		sources = append(sources, ui.Option{Value: string(proposal.FromFile), Label: k.Proposal.File.Name})
-	}
-	if !k.Final {
-		sources = append(sources, ui.Option{Value: string(proposal.NoDraft), Label: x.Lang.T("proposal.from_none")})
-	}
-	all := ProposalFields(x.Lang, typed, sources)
-	content := *ui.Named(all, "content")
-	ui.Named(all, "file").Label = x.Lang.T("origin.file")
-	all = slices.DeleteFunc(all, func(f ui.Field) bool { return f.Name == "content" })
-	if k.Origin.Kind != resultkind.Register {
-		content.Label, content.Hint, content.Optional = x.Lang.T("origin.type"), x.Lang.T("origin.type_how"), true
-		return append(all, content)
-	}
-	// Title and number are those of a file that is signed here.
-	for _, name := range []string{"title", "number"} {
-		f := ui.Named(all, name)
-		f.Optional, f.Hint = true, x.Lang.T("origin.with_file")
-	}
-	return all
+// askForFile words the last two fields for a case without a draft, and puts the file first.
+func askForFile(l text.Lang, all []ui.Field) {
+	content := ui.Named(all, "content")
+	content.Label, content.Hint, content.Optional = l.T("origin.type"), l.T("origin.type_how"), true
+	ui.Named(all, "file").Label = l.T("origin.file")
+	slices.Reverse(all[len(all)-2:])
 }
 
 // putOrigin shows the register's file in the place of a draft, or says why there is no draft. It is false where

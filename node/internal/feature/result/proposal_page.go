@@ -23,12 +23,19 @@ type Proposal struct {
 	NoDraft       string             // why none is shown
 	Instead       ui.Link            // what to do where no draft is offered
 	Pages         []printout.Drawing // of the PDF; without them the browser shows it
+	Other         *otherPaper        // nil unless the form offers both outcomes
 	Links         []ui.Link
 
 	// Deprecated: the page does not show what follows.
 	Groups   []ui.Group
 	Liaison  ui.Liaison
 	Unfilled string
+}
+
+// otherPaper takes the place of the draft while the form has the other outcome chosen.
+type otherPaper struct {
+	Outcome string             // as the form sends it
+	Pages   []printout.Drawing // nil where it cannot be drawn yet
 }
 
 // ProposalForm is one thing to do with a proposal. With a Title it is folded away until it has a fault.
@@ -60,6 +67,9 @@ func (f ProposalForm) Open() bool {
 
 func (Proposal) PageFile() string             { return "proposal" }
 func (p Proposal) PageTitle(text.Lang) string { return p.Heading }
+
+// Script is the address of the script that marks typed values in the paper.
+func (Proposal) Script() string { return ui.ScriptNamed("marks").Path }
 
 // PINField asks for the PIN of a signing key.
 func PINField(l text.Lang) ui.Field { return *ui.Named(SignFields(l, nil), "pin") }

@@ -10,6 +10,7 @@ import (
 	"motcua/node/act"
 	"motcua/node/dossier"
 	"motcua/node/ereceipt"
+	"motcua/node/internal/casework/resultkind"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
 	"motcua/node/sheet"
@@ -88,6 +89,9 @@ func History(c *site.Request, v view.Dossier) (out []ui.Step) {
 		}
 		for _, it := range WantedItems(c, v.Procedure, e.Wants) {
 			s.Note = strings.TrimSpace(s.Note + "\n" + it.Name + ": " + it.Reason)
+		}
+		if resultkind.IsRecorded(e.Kind, e.Role) {
+			s.Where, s.By = c.Lang.T("step.ministry"), c.Lang.T("step.recorded_by", s.By)
 		}
 		if e.Actor == "" {
 			s.By = c.Lang.Role("system")

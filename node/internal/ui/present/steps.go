@@ -9,6 +9,7 @@ import (
 	"motcua/directory"
 	"motcua/node/act"
 	"motcua/node/dossier"
+	"motcua/node/internal/casework/resultkind"
 	"motcua/node/internal/casework/status"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
@@ -146,7 +147,11 @@ func StepOf(c *site.Request, v view.Dossier, s sheet.Step) ui.Step {
 		if v.Earlier != nil && s.At.IsZero() && s.Step.Kind != directory.StepReturn {
 			out.Label = c.Lang.T("earlier.done")
 		} else if s.Step.Kind == directory.StepDecide {
-			out.Label = c.Lang.Outcome(outcomeOf(v, s))
+			decision := decisionOf(v, s)
+			out.Label = c.Lang.Outcome(decision.Outcome)
+			if resultkind.IsRecorded(decision.Kind, decision.Role) {
+				s.Body = c.Lang.T("step.ministry")
+			}
 		}
 		if out.Label == c.Lang.Outcome(dossier.Rejected) {
 			out.State = ui.StepBad
@@ -186,14 +191,14 @@ func awaitsSending(v view.Dossier, s sheet.Step) bool {
 	return !asked || v.Holder.Code == v.Office.Code
 }
 
-// outcomeOf is the decision of a step, from the history.
-func outcomeOf(v view.Dossier, s sheet.Step) dossier.Outcome {
+// decisionOf is the event that has decided a step, zero for none.
+func decisionOf(v view.Dossier, s sheet.Step) sheet.Event {
 	for _, e := range slices.Backward(v.History) {
 		if e.Outcome != 0 && e.Step == s.Step.Name {
-			return e.Outcome
+			return e
 		}
 	}
-	return 0
+	return sheet.Event{}
 }
 
 // askedWords says how far the office is that was asked for a step: the last request of the history, and whether it was
