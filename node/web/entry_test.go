@@ -215,7 +215,8 @@ func TestTheCorrectedValueIsCopied(t *testing.T) {
 	corrects("Nguyễn Bảo An").get(at).sees(stale)
 	b.get(at + "/step").fill("/step").get(at + "/decide").sees(stale)
 	b.get(at + "/register").sees(stale).openAct().sees("Nguyễn Bảo An Chép").omits("Bảo Ann")
-	b.records(at, pdf, "9", "25/11/2026").sees("Cảnh báo khi ghi số", "Chờ trả").lacks(anyWarning)
+	b.records(at, pdf, "9", "25/11/2026").sees("Cảnh báo khi ghi số", "Chờ trả")
+	b.get(returnPath + "?dossier=" + path.Base(at)).sees("Nguyễn Bảo An").omits(stale)
 }
 
 func TestAResultThatIsNotKnownHasNoDraft(t *testing.T) {

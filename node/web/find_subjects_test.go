@@ -15,6 +15,7 @@ func TestSearchFindsWhomADossierIsAbout(t *testing.T) {
 	at := b.takesIn(1, "1.000656", "confirm", "store", "pay-means", "0", "form-deceased.name", "Huỳnh Văn Thọ",
 		"form-deceased.paper.kind", "card", "form-deceased.paper.number", "056045007777")
 	n.entersAlone(t, at, "061")
+	b.get(at + "/step").fill("/step")
 	p.setLine(firstWard, true)
 	p.staff("dat", firstWard)
 	for i := range p.Accounts["dat"].Grants {

@@ -48,3 +48,17 @@ func withEmblem(t *testing.T) []byte {
 	must(t, w.Close())
 	return out.Bytes()
 }
+
+func TestThePaperMarksWhatWasTypedAndFollowsARefusal(t *testing.T) {
+	p, b := wardAlone(t)
+	at := b.takesWhole(1, "1.014027")
+	b.get(at + "/draft")
+	b.attach(b.form("/draft"), "", nil, "field-request", "grant", "field-month", "11/2026")
+
+	// The month also stands in the day of acceptance.
+	k := p.nodes[firstWard].keyboard(t, "xa").open(at + "/draft").focus("[name=field-month]")
+	k.await(`document.querySelectorAll(".typed.focused").length == 1`)
+
+	k.sees("QUYẾT ĐỊNH").eval(`document.querySelector("label.plain").click()`)
+	k.await(`/THÔNG BÁO/.test(document.body.innerText) && !/QUYẾT ĐỊNH/.test(document.body.innerText)`)
+}
