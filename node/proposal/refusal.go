@@ -276,7 +276,9 @@ func (q *Queue) Reject(
 
 // rejectByMandate prints the notice for the pen of the signatory whose mandate a program has. The API answers with the
 // decision, so it does not wait for a records clerk.
-func (q *Queue) rejectByMandate(ctx context.Context, program directory.Account, c *Case, token string) (string, error) {
+func (q *Queue) rejectByMandate(
+	ctx context.Context, program directory.Account, c *Case, token string,
+) (string, error) {
 	signs := q.Drafts.actAt(program, c.Held).Acting[0].For // a program decides in no role of its own
 	by := Signatory{
 		Name: signs.Name, Title: q.Issuer.Keys.TitleOf(signs.Account), Day: q.Drafts.Today(), Refusal: signer.ErrNoKey,

@@ -66,7 +66,8 @@ func TestADeathWarnsWhoeverAcceptsSignsOrHandsOver(t *testing.T) {
 		b.get(his + page).sees(hasDied).omits("Cảnh báo khi")
 	}
 	b.fill("/tick").ticksInAll(1).fill(queuePage).sees("Đã ghi nhận 1 quyết định")
-	b.fill(handPile, "all", "shown").get(his).sees("Cảnh báo khi ra quyết định", "Đã hiển thị: Nguyễn Văn Hải").omits("Không được hiển thị")
+	b.fill(handPile, "all", "shown")
+	b.get(his).sees("Cảnh báo khi ra quyết định", "Đã hiển thị: Nguyễn Văn Hải").omits("Không được hiển thị")
 
 	form := *b.get(returnPath).looksFor(cardOf(1)).sees(hasDied).last()
 	b.send(form, "", nil, ui.ShownField, "", "reason", "Miễn").says(warningArrived)
@@ -101,7 +102,8 @@ func TestADeathWarnsFromItsRegistrationUntilItIsRejected(t *testing.T) {
 	b.get(his).omits(hasDied)
 	p.nodes[firstWard].entersAlone(t, death, "62")
 	b.get(his).sees(hasDied)
-	b.get(death+"/step").fill("/step").get(death+"/decide").fill("/decide", "outcome", "rejected", "reason", "Nhầm người").sees()
+	b.get(death + "/step").fill("/step")
+	b.get(death+"/decide").fill("/decide", "outcome", "rejected", "reason", "Nhầm người").sees()
 	b.get(his).omits(hasDied)
 }
 
