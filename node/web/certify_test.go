@@ -137,7 +137,8 @@ func TestTheSamePlotIsNotSoldTwiceUnawares(t *testing.T) {
 	t.Parallel()
 	p, b := certifying(t)
 	p.opensBooks()
-	b.link("/certify/deed").enter(sale...).holds("a1-name", "Nguyễn Văn Hải").stays().enter().sees("Giao dịch: số 01",
+	b.link("/certify/deed").holds("plot1-commune", "phường Vĩnh Hòa")
+	b.enter(sale...).holds("a1-name", "Nguyễn Văn Hải").stays().enter().sees("Giao dịch: số 01",
 		"50.000")
 	b.enter(sale...).enter("b1-identity", sauCard, "plot1-serial", "cs123456").sees("01 quyển số 01/2026-SCT/GD")
 	b.enter().enter().stays().says("Xem cảnh báo về thửa đất").enter("warned", "true")

@@ -3,6 +3,7 @@ package terms
 import (
 	"slices"
 
+	"motcua/directory"
 	"motcua/node/dossier"
 	"motcua/node/form"
 	"motcua/node/idcard"
@@ -37,8 +38,12 @@ func (d Definition) Identifying() (all []form.Field) {
 
 	for _, q := range f.Fields() {
 		switch m, _ := meaning.Of(q.ID); m.ID {
-		case meaning.PlotNumber, meaning.PlotSheet, meaning.PlotArea, meaning.Serial, meaning.Business:
+		case meaning.PlotNumber, meaning.PlotSheet, meaning.Serial, meaning.Business:
 			all = append(all, q)
+		case meaning.PlotArea: // a public notice must say it
+			if slices.ContainsFunc(d.Procedure.Route, Posts) {
+				all = append(all, q)
+			}
 		}
 	}
 
@@ -53,6 +58,12 @@ func (d Definition) Identifying() (all []form.Field) {
 		}
 	}
 	return all
+}
+
+// Posts tells whether a step posts a public notice.
+func Posts(step directory.Step) bool {
+	_, ok := dossier.Posting(step)
+	return ok
 }
 
 func partiesOf(f *form.Form) (all []Party) {

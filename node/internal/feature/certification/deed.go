@@ -1,6 +1,7 @@
 package certification
 
 import (
+	"cmp"
 	"fmt"
 	"net/url"
 	"slices"
@@ -9,6 +10,7 @@ import (
 	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/node/dossier"
+	"motcua/node/internal/catalogue/terms"
 	"motcua/node/internal/certification/certbook"
 	"motcua/node/internal/certification/certify"
 	"motcua/node/internal/certification/land"
@@ -105,19 +107,24 @@ func (s *screen) askOrganisation(prefix string) certbook.Organisation {
 
 func plotPrefix(i int) string { return fmt.Sprintf("plot%d-", i+1) }
 
-// askProperty asks for the plots, with an empty line after the last, and for other property in words.
+// askProperty asks for the plots, with an empty line after the last, and for other property in words. An empty
+// line has the office's commune.
 func (s *screen) askProperty(e *certbook.Entry) {
+	here, _ := s.Call.Lookup.Offices.Office(s.Call.Here)
+	preset := land.Plot{Commune: here.PlaceOn(s.Call.Date()).VI}
+	typed := func(i int) land.Plot { return cmp.Or(plots.Typed(s.Values, plotPrefix(i)), preset) }
+
 	lines, wrong := 1, len(s.Faults)
 	for i := range land.MaxPlots {
-		if !plots.Typed(s.Values, plotPrefix(i)).IsZero() {
+		if typed(i) != preset {
 			lines = min(i+2, land.MaxPlots)
 		}
 	}
 	for i := range lines {
-		plot := plots.Typed(s.Values, plotPrefix(i))
+		plot := typed(i)
 		s.Begin(s.Lang.T("certify.plot_n", i+1))
 		s.Add(plots.Fields(s.Lang, plotPrefix(i), plot)...)
-		if s.Part().Folded = i > 0 && plot.IsZero(); !plot.IsZero() {
+		if s.Part().Folded = i > 0 && plot == preset; plot != preset {
 			e.Deed.Plots, s.Faults = append(e.Deed.Plots, plot), append(s.Faults, plots.Faults(s.Call, plotPrefix(i), plot)...)
 		}
 	}
@@ -171,7 +178,7 @@ func (s *screen) askHelpers(e *certbook.Entry) {
 // posting can only be received; for any other the office decides whether it posts.
 func (s *screen) askOutcome(e *certbook.Entry) {
 	p, _ := s.pages.books.Procedure(e.Kind)
-	days, inRoute := s.wording.Kinds[e.Kind].PostingDays, slices.ContainsFunc(p.Route, posts)
+	days, inRoute := s.wording.Kinds[e.Kind].PostingDays, slices.ContainsFunc(p.Route, terms.Posts)
 	if s.Begin(""); s.earlier == nil {
 		outcomes := []string{"now", "later"}
 		if inRoute {
@@ -189,11 +196,6 @@ func (s *screen) askOutcome(e *certbook.Entry) {
 	e.Deed.Posting = directory.Period{
 		From: s.day("posted-from", "certify.posted_from"), To: s.day("posted-to", "certify.posted_to"),
 	}
-}
-
-func posts(step directory.Step) bool {
-	_, ok := dossier.Posting(step)
-	return ok
 }
 
 // day asks for a date that must be given.
