@@ -66,7 +66,7 @@ func subject(s dossier.Submission, k letter.Kind) (said string) {
 	matter := party.About(s)
 	for _, p := range matter.Persons {
 		if k != letter.Posting {
-			said = sentences(said, p.Role.Name().VI+": "+p.Name)
+			said = sentences(said, p.Role.Name().VI+": "+p.InLetter(s))
 		}
 	}
 	for _, plot := range matter.Plots {
@@ -242,7 +242,7 @@ func paperRows(p directory.Procedure, s dossier.State) (rows []formset.Values) {
 	all := slices.Clone(s.Details().Papers)
 	files, names := map[string]int{}, map[string]string{}
 	for _, r := range p.Requirements {
-		names[r.ID] = party.WithSerial(r.Name.VI, s.Submission.Answers)
+		names[r.ID] = party.WithSerial(r.Name.VI, s.Details())
 	}
 	var others []formset.Values
 	for _, a := range s.Papers() {

@@ -43,11 +43,18 @@ func (k *keyboard) opens(selector string) *keyboard {
 // warning that the line is cut takes some of that.
 func TestADossierFitsTheScreen(t *testing.T) {
 	w := newCutOff(t)
-	at := w.fromPortal(w.caseOf("1.001193"))
+	at := w.fromPortal(w.caseOf("1.001193"), scanStaysUntilClosed)
 	w.k.Resize(1366, 680)
 	w.allIsInView(at)
 	w.jobsTakeThreeClicks(at)
 	w.answersAreSearched(at)
+}
+
+func scanStaysUntilClosed(k *keyboard) {
+	submission := k.path()
+	k.focus(".case-foot [target=viewer]").press("\n")
+	k.open(submission).await(`document.querySelector(".case-scan iframe")`)
+	k.focus(".case-scan > button").press("\n").open(submission).await(`!document.querySelector("iframe")`)
 }
 
 func (w *cutOff) allIsInView(at string) {
@@ -86,10 +93,11 @@ func (w *cutOff) jobsTakeThreeClicks(at string) {
 	t := w.t
 	dossier := func() *keyboard { return w.at(ward, "/vi/desk").opens("main [href='" + at + "']") }
 
-	k := dossier().opens("#form [href$='/rectify']")
+	const applicant = "#form .group:nth-of-type(2)" // below the child
+	k := dossier().focus(applicant + " > a").asks("\n")
 	k.eval("document.activeElement.select()")
 	k.press("Nguyễn Thị Hường").points("#f-reason").types("Theo thẻ căn cước\n")
-	if name := k.eval(`document.querySelector("#form dd").innerText`); name != "Nguyễn Thị Hường" {
+	if name := k.eval(`document.querySelector("` + applicant + ` dd").innerText`); name != "Nguyễn Thị Hường" {
 		t.Errorf("the applicant is %s", name)
 	}
 

@@ -113,3 +113,38 @@ func TestALandCertificateIsNamedWithItsSerialNumber(t *testing.T) {
 	at := b.takesPapers(1, mortgageOfLand, "has-certificate", "true", "form-property.serial", "CS 104127")
 	b.mainAction(at).says("(sổ đỏ, sổ hồng), số phát hành CS 104127: 1 bản chính")
 }
+
+func TestAnOriginalIsNamedWithItsSerialNumberWhereNoFormAsksForIt(t *testing.T) {
+	t.Parallel()
+	_, b := clerkAlone(t)
+	for i, c := range []struct{ procedure, document, name string }{
+		{"1.012818", "2_giay_chung_nhan_da_cap_ban_goc", "Bản gốc Giấy chứng nhận đã cấp (sổ đỏ, sổ hồng)"},
+		{"1.011445", "certificate", "Bản gốc Giấy chứng nhận"},
+		{"1.013227", "permit", "Giấy phép xây dựng đã cấp"},
+	} {
+		tick := "has-" + c.document
+		at := b.takesPapers(i+1, c.procedure, tick, "true", tick+"-serial", "DA 482913", "subject", "Gấp")
+		b.get(at).sees("Bản chính: 1, số phát hành DA 482913", "Gấp; "+c.name)
+
+		b.get(at+"/rectify").enter("subject", c.name+", số phát hành DA 482931", "reason", "Nhập nhầm")
+		b.get(at).sees("Bản chính: 1, số phát hành DA 482931")
+	}
+
+	b.beginsVisit(hoaCard, "1.013831").hasControls("has-certificate-serial", 0)
+}
+
+func TestADossierShowsItsMatterAndThenItsApplicantOnce(t *testing.T) {
+	t.Parallel()
+	p, b := wardWithBranches(t)
+	b.beginsVisit(hoaCard, "1.013978").confirms("form-parcel.number", "7319", "pay-means", "0").stores()
+	filed := p.nodes[firstWard].roots()[0]
+
+	_, tab, _ := strings.Cut(b.get("/vi/desk/dossiers/"+filed.Chain.String()).body, `id="form"`)
+	tab, _, _ = strings.Cut(tab, `id="papers"`)
+	_, afterParcel, _ := strings.Cut(tab, "7319")
+	for _, fact := range []string{filed.Submission.Applicant.Name, filed.Submission.Applicant.Identity} {
+		if all, after := strings.Count(tab, fact), strings.Count(afterParcel, fact); all != 1 || after != 1 {
+			t.Errorf("%s stands %d times, %d of them after the parcel; want 1 and 1", fact, all, after)
+		}
+	}
+}

@@ -91,6 +91,29 @@ func TestALandDossierIsReceivedOnASmallScreen(t *testing.T) {
 	}
 }
 
+// A scan, the procedure, the case and F2 are four keys. Each Tab is one more.
+func TestAChosenCaseLeadsToThePlot(t *testing.T) {
+	p, _ := wardWithBranches(t)
+	n := p.nodes[firstWard]
+	k := n.keyboard(t, "xa")
+	k.Resize(1024, 700)
+	for procedure, typed := range map[string]string{
+		"1.013225": "214\t37", "1.013978": "214\t37\t186,5", "1.013831": "CS 123456\t214\t37",
+	} {
+		k.open(counterPath).types(hoaCard + "\n\n" + procedure + "\n").clicksThrough(".asked input").press(typed)
+		if k.eval(`[...document.querySelectorAll(".identifying [type=text]")].every(e => e.value)`) != "true" {
+			t.Errorf("%s asks for more than %q", procedure, typed)
+		}
+		k.types(accept).sees("In giấy tiếp nhận")
+	}
+	k.open("/vi/desk/list").sees("thửa 214, tờ bản đồ 37")
+
+	k.open(counterPath).types(hoaCard + "\n\n1.013225\n").focus(".asked input").asks(chromium.ArrowDown)
+	if got := k.eval("document.activeElement.name"); got != "a-works" {
+		t.Errorf("focus after an arrow key = %q, want the case", got)
+	}
+}
+
 func TestSuggestionsAreTakenByArrowAndEnterOrByMouse(t *testing.T) {
 	p, b := atCounter(t)
 	b.takesIn(1, funeral)

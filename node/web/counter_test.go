@@ -122,7 +122,7 @@ func TestCounterReceivesOnceAndKnowsThePersonAgain(t *testing.T) {
 		t.Fatalf("%d dossiers, want 1", n)
 	}
 	b.enter("twice", "true").sees("H32.22327-261125-0002").link("/desk/dossiers/")
-	b.sees("Chủ hồ sơ", "Trực tiếp", "Sao y: 2 Bản chụp: 1", "Đã xem thẻ")
+	b.sees("Chủ hồ sơ", "Trực tiếp", "Sao y: 2 · Bản chụp: 1", "Đã xem thẻ")
 
 	p.later(time.Minute)
 	b.get(counterPath).enter("identity", "056 185 000 123").sees(firstCode).

@@ -233,7 +233,7 @@ func (k *keyboard) filledIn() url.Values {
 }
 
 // fromPortal files online, has the desk accept, and returns the dossier's address.
-func (w *cutOff) fromPortal(c aCase) string {
+func (w *cutOff) fromPortal(c aCase, beforeAccepting ...func(*keyboard)) string {
 	k := w.at(c.office, "/vi/dossiers").open("/vi/procedures/" + c.Code + "/start")
 	if k.eval(`!!document.querySelector("[name=office][type=radio]")`) == "true" {
 		k.fills("office", string(c.office))
@@ -256,6 +256,9 @@ func (w *cutOff) fromPortal(c aCase) string {
 	code := k.eval(`document.querySelector("main").innerText.match(/\w{4}-\w{4}-\w{4}/)[0]`)
 	w.byStick()
 	k = w.at(c.office, "/vi/desk/submissions/"+code)
+	for _, check := range beforeAccepting {
+		check(k)
+	}
 	k.sees(typed...).activates("form[action$='/accept'] button")
 	return strings.TrimSuffix(k.path(), "/charge") // where the fee is not known, the desk is asked for it
 }

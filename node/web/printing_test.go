@@ -86,6 +86,15 @@ func TestSheetsNameThePlotAndFollowItsCorrection(t *testing.T) {
 	b.get("/vi/desk/registers/hand-over").sees("thửa 7391, tờ bản đồ 9")
 }
 
+func TestALetterNamesAChildWithItsDayOfBirth(t *testing.T) {
+	t.Parallel()
+	_, _, b := onlyOffice(t, firstWard)
+	at := b.takesIn(1, "2.000986", "confirm", "store",
+		"form-child.name", "Phan Gia Huy", "form-child.born", "02/11/2026")
+	b.get(at+"/refer").fill("/refer", "body", "Công an cấp xã", "note", "Đăng ký thường trú cho trẻ em")
+	b.get("/vi/desk/sheets/" + path.Base(at) + "/refer?n=1").printed("Phan Gia Huy, sinh ngày 02/11/2026")
+}
+
 func TestPrintedRefusalHasTheStandardReasonAndThePhone(t *testing.T) {
 	const ground = "Yêu cầu trùng với một hồ sơ đang được giải quyết."
 	p := newProvince(t)

@@ -72,6 +72,8 @@ type PaperRow struct {
 	Shown bool // it is given back: all Counts are 0
 	// Lacks is set for a paper that the main button confirms. The row is then text, and this tick takes it out.
 	Lacks *Field
+	// Serial asks for the number of a certificate or licence. An optional one is in sight only with the counts.
+	Serial *Field
 
 	FormFile Link // the prescribed form
 }
@@ -80,6 +82,9 @@ type PaperRow struct {
 func (p Part) Controls() (out []*Field) {
 	for i := range p.Papers {
 		out = append(out, &p.Papers[i].Paper)
+		if serial := p.Papers[i].Serial; serial != nil {
+			out = append(out, serial)
+		}
 		for j := range p.Papers[i].Counts {
 			out = append(out, &p.Papers[i].Counts[j])
 		}

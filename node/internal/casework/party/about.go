@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"motcua/directory"
 	"motcua/node/dossier"
 	"motcua/node/internal/catalogue/meaning"
 	"motcua/node/internal/certification/land"
@@ -44,14 +45,36 @@ func About(s dossier.Submission) Matter {
 	return m
 }
 
-// WithSerial adds to the name of an original land certificate the serial number that the answers give. The catalogue
-// marks such a document only by its name.
-func WithSerial(document string, answers []byte) string {
-	serial := answersOf(dossier.Submission{Answers: answers}).Get(meaning.Serial)
-	if serial == "" || !strings.HasPrefix(document, "Bản gốc Giấy chứng nhận") {
+const (
+	// LandCertificate begins the name of the document whose serial number a form asks for. The catalogue marks it in
+	// no other way.
+	LandCertificate = "Bản gốc Giấy chứng nhận"
+	// SerialWords stand between the name of a document and its serial number.
+	SerialWords = ", số phát hành "
+)
+
+// WithSerial adds to the name of a document its serial number. Where no form asks for that, the counter has noted it
+// in the subject, between semicolons: every release reads, prints and corrects a subject.
+func WithSerial(document string, d dossier.Details) string {
+	_, noted, _ := strings.Cut("; "+d.Subject, "; "+document+SerialWords)
+	serial, _, _ := strings.Cut(noted, ";")
+	if serial == "" && strings.HasPrefix(document, LandCertificate) {
+		serial = answersOf(dossier.Submission{Answers: d.Answers}).Get(meaning.Serial)
+	}
+
+	if serial == "" {
 		return document
 	}
-	return document + ", số phát hành " + serial
+	return document + SerialWords + serial
+}
+
+// InLetter is how a letter names the person. A child has no number yet, so it is known by its day of birth.
+func (p Person) InLetter(s dossier.Submission) string {
+	born := directory.Date(answersOf(s).Get(p.Role.ID(meaning.Born)))
+	if p.Role != meaning.Child || born.Validate() != nil {
+		return p.Name
+	}
+	return p.Name + ", sinh ngày " + text.VI.Day(born)
 }
 
 // Whom names the persons concerned, or else the applicant.

@@ -156,7 +156,7 @@ func (h *liaisonActs) dispatchFields(x *desk.ActRequest) []ui.Field {
 func unlistedCertificate(v view.Dossier) string {
 	for _, r := range v.Procedure.Requirements {
 		if strings.Contains(r.Name.VI, "Giấy chứng nhận (sổ đỏ") && !strings.Contains(documentsOf(v), r.Name.VI) {
-			return party.WithSerial(r.Name.VI, v.Answers)
+			return party.WithSerial(r.Name.VI, v.Details())
 		}
 	}
 	return ""
@@ -166,7 +166,7 @@ func unlistedCertificate(v view.Dossier) string {
 func documentsOf(v view.Dossier) string {
 	names := map[string]string{}
 	for _, r := range v.Procedure.Requirements {
-		names[r.ID] = party.WithSerial(r.Name.VI, v.Answers)
+		names[r.ID] = party.WithSerial(r.Name.VI, v.Details())
 	}
 
 	var lines []string

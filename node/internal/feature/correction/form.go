@@ -149,13 +149,8 @@ func (f *detailsForm) askAuthority(right *dossier.Authority) {
 // paperValues are the fields of a list of papers received. A paper that is not in it has the procedure's numbers.
 func paperValues(p directory.Procedure, papers []dossier.Handed) url.Values {
 	v, others := url.Values{}, 0
-	put := func(name string, counts ...uint8) {
-		for i, n := range counts {
-			v.Set(name+"-"+present.CountNames[i], strconv.Itoa(int(n)))
-		}
-	}
 	for _, r := range p.Requirements {
-		put("has-"+r.ID, r.Originals, 0, r.Copies)
+		counter.SetCounts(v, "has-"+r.ID, r.Originals, 0, r.Copies)
 	}
 	for _, h := range papers {
 		name, value := "has-"+h.Requirement, "true"
@@ -164,7 +159,7 @@ func paperValues(p directory.Procedure, papers []dossier.Handed) url.Values {
 			others++
 		}
 		v.Set(name, value)
-		put(name, h.Originals, h.Certified, h.Copies)
+		counter.SetCounts(v, name, h.Originals, h.Certified, h.Copies)
 	}
 	return v
 }
@@ -229,15 +224,7 @@ func (f *detailsForm) askPaperRows(before []dossier.Handed, saved url.Values) (o
 		})
 		f.Fault(tick.Value == "" && counted && !h.Shown, tick.Name, "counter.not_ticked", tick.Label)
 	}
-	for i, lines := 0, 2; i < dossier.MaxAttachments && (i < lines || f.Values.Has("extra-"+strconv.Itoa(i))); i++ {
-		name := "extra-" + strconv.Itoa(i)
-		h, _ := f.AskCounts(f.Field(name, f.Lang.T("counter.other_title"), ui.TextField))
-		if h.Title = site.Typed(f.Values, name); h.Title != "" {
-			add(h)
-			lines = i + 3
-		}
-		f.Fault(h.Title == "" && !h.Shown && !saved.Has(name), name, "fault.want_title")
-	}
+	f.AskOthers(dossier.MaxAttachments, saved, func(_ string, h dossier.Handed) { add(h) })
 	return out
 }
 

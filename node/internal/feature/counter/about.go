@@ -20,6 +20,7 @@ func askIdentifying(f *visitForm, t *typedForm) {
 	for _, q := range t.identifying {
 		field := t.Question(q)
 		field.Hint = ""
+		f.serialInForm = f.serialInForm || meaning.Is(q.ID, meaning.Serial)
 		if m, ok := meaning.Of(q.ID); ok && q.Within.VI != "" { // its own label needs that of its group
 			field.Label = f.Call.In(m.Name)
 		}

@@ -69,7 +69,10 @@ func (f *visitForm) caseFields(binding bool) (fields []ui.Field) {
 			continue
 		}
 
-		field := ui.Field{Name: casePrefix + q.ID, Label: f.Call.In(q.Text), Kind: ui.SelectField, Value: q.Chosen}
+		field := ui.Field{Name: casePrefix + q.ID, Label: f.Call.In(q.Text), Kind: ui.RadioField, Value: q.Chosen}
+		if q.ID == terms.Plot {
+			field.Kind = ui.SelectField
+		}
 		for _, o := range q.Choices() {
 			field.Options = append(field.Options, ui.Option{Value: o.ID, Label: f.Call.In(o.Text), Chosen: o.ID == q.Chosen})
 		}

@@ -145,9 +145,7 @@ func (f *visitForm) fillWrongPapers() {
 		}
 
 		f.Values.Set(field, value)
-		for i, n := range counts {
-			f.Values.Set(field+"-"+present.CountNames[i], strconv.Itoa(int(n)))
-		}
+		SetCounts(f.Values, field, counts[:]...)
 	}
 }
 

@@ -102,7 +102,8 @@
 
   // stops are the controls at which Tab stops, with those of the parts that it unfolds.
   const stops = (within) => [...within.querySelectorAll("[name]:not([type=hidden], .hide)")].filter((e) =>
-    (e.type !== "radio" || e.checked) && (e.closest(".quiet") || (visible(e) && !e.closest("details:not([open])"))));
+    (e.type !== "radio" || e.matches(":checked, :focus")) &&
+    (e.closest(".quiet") || (visible(e) && !e.closest("details:not([open])"))));
 
   // replay types the kept keys. Their Enter never stores: nobody has seen the page yet.
   function replay() {
@@ -227,7 +228,7 @@
     } else if (key === "Tab" && !event.shiftKey && hasNewNumber(target)) {
       event.preventDefault(); // some scanners end with Tab
       send("next");
-    } else if (key === "Enter" && target.matches(".counter select")) {
+    } else if (key === "Enter" && target.matches(".counter select, [name^=a-]")) {
       event.preventDefault();
       send("next");
     } else if (key === "ArrowDown" || key === "ArrowUp") {
@@ -304,7 +305,17 @@
     setTimeout(() => fold.scrollIntoView({ behavior: "instant" }));
   });
 
+  // Who has chosen the case goes on to what is still empty. Arrow keys only move among the choices.
+  let byArrow = false;
+  for (const type of ["keydown", "pointerdown"]) {
+    document.addEventListener(type, ({ key }) => (byArrow = key?.startsWith("Arrow")));
+  }
+
   document.addEventListener("input", ({ target }) => {
+    if (target.matches(".asked :not(.adding *)") && !byArrow) {
+      const open = [...document.querySelectorAll(".asked :indeterminate:not(.adding *), .identifying [type=text]")];
+      open.find((e) => visible(e) && (e.type === "radio" || !e.value))?.focus();
+    }
     if (/^pay-fee-\d/.test(target.name)) find(".pane-end .quiet:has([name=pay-means])")?.setAttribute("open", "");
     const decides = target.matches("[type=radio], select[name^=a-], [name^=lacks-]");
     if (decides && target.form === form() && !target.closest(".q") && !ahead) send("stay");

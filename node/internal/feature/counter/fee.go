@@ -100,7 +100,7 @@ func (f *visitForm) sums() []ui.Row {
 	if to != "" && !startsHere && f.lookup.Enrolled(f.Call, to) {
 		when = f.Lang.T("due.from_arrival", when, f.lookup.OfficeName(f.Call, to))
 	} else if due := f.ifToday(f.Call, f.procedure.Limit); due != nil && to != "" && !f.visit.Done {
-		when = dueWords(f.Call, due.At)
+		when = text.Upper(dueWords(f.Call, due.At))
 	}
 	return []ui.Row{
 		{Label: f.Lang.T("due.title"), Value: when}, {Label: f.Lang.T("counter.fee"), Value: text.Address(f.fee, f.means)},

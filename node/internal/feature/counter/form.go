@@ -8,6 +8,7 @@ import (
 	"net/http"
 	"net/url"
 	"slices"
+	"strconv"
 	"strings"
 
 	"motcua/crypto/digest"
@@ -268,6 +269,13 @@ func (g *GrowingForm) Finish(rest string) ui.Growing {
 	}
 }
 
+// SetCounts fills in the numbers that [GrowingForm.AskCounts] asks for.
+func SetCounts(v url.Values, paper string, counts ...uint8) {
+	for i, n := range counts {
+		v.Set(paper+"-"+present.CountNames[i], strconv.Itoa(int(n)))
+	}
+}
+
 // AskCounts adds the row of a paper. Of one that was only shown, all numbers are 0.
 func (g *GrowingForm) AskCounts(paper ui.Field) (_ dossier.Handed, n [3]uint8) {
 	row := ui.PaperRow{Paper: paper}
@@ -280,4 +288,22 @@ func (g *GrowingForm) AskCounts(paper ui.Field) (_ dossier.Handed, n [3]uint8) {
 	row.Shown = n == [3]uint8{}
 	g.Part().Papers = append(g.Part().Papers, row)
 	return dossier.Handed{Originals: n[0], Certified: n[1], Copies: n[2], Shown: row.Shown}, n
+}
+
+// AskOthers asks for documents that the procedure does not list, and hands each to add with the name of its field. Two
+// empty lines follow the last. A line that saved has may be emptied without its counts.
+func (g *GrowingForm) AskOthers(most int, saved url.Values, add func(name string, h dossier.Handed)) {
+	for i, lines := 0, 2; i < most; i++ {
+		name := "extra-" + strconv.Itoa(i)
+		if i >= lines && !g.Values.Has(name) {
+			return
+		}
+
+		h, _ := g.AskCounts(g.Field(name, g.Lang.T("counter.other_title"), ui.TextField))
+		if h.Title = site.Typed(g.Values, name); h.Title != "" {
+			add(name, h)
+			lines = i + 3
+		}
+		g.Fault(h.Title == "" && !h.Shown && !saved.Has(name), name, "fault.want_title")
+	}
 }

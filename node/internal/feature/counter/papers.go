@@ -3,12 +3,12 @@ package counter
 import (
 	"cmp"
 	"slices"
-	"strconv"
 	"strings"
 
 	"motcua/node/dossier"
+	"motcua/node/internal/base/lazy"
+	"motcua/node/internal/casework/party"
 	"motcua/node/internal/catalogue/terms"
-	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
 	"motcua/node/internal/ui/present"
 	"motcua/node/papers"
@@ -57,7 +57,10 @@ func (f *visitForm) askPapers() {
 		f.Part().Title = f.Lang.T("counter.other_held", len(held))
 	}
 	f.askBroughtPapers("")
-	f.askOthers()
+	f.AskOthers(maxOthers, nil, func(name string, h dossier.Handed) {
+		f.visit.Intake.Papers = append(f.visit.Intake.Papers, h)
+		f.changed(name, h.Title)
+	})
 	for _, h := range held[:min(len(held), maxHeldShown)] {
 		if f.askHeld(h, "") {
 			f.visit.Intake.Papers = append(f.visit.Intake.Papers, dossier.Handed{Title: h.Title, Held: true})
@@ -162,9 +165,7 @@ func (f *visitForm) askRequired(doc terms.Document, held papers.Held, formFile u
 
 	listedBefore := f.Values.Has(name) || f.Values.Has(name+"-"+present.CountNames[0])
 	if !listedBefore {
-		for i, n := range usual {
-			f.Values.Set(name+"-"+present.CountNames[i], strconv.Itoa(int(n)))
-		}
+		SetCounts(f.Values, name, usual[:]...)
 	}
 
 	switch {
@@ -182,6 +183,7 @@ func (f *visitForm) askRequired(doc terms.Document, held papers.Held, formFile u
 	h, counts := f.AskCounts(tick)
 	rows := f.Part().Papers
 	rows[len(rows)-1].FormFile = formFile
+	f.askSerial(&rows[len(rows)-1], doc)
 	if tick.Value == "" {
 		f.Fault(counts != usual && !h.Shown, name, "counter.not_ticked", tick.Label)
 		h = dossier.Handed{}
@@ -196,19 +198,26 @@ func (f *visitForm) askRequired(doc terms.Document, held papers.Held, formFile u
 	}
 }
 
-// askOthers asks for papers that the procedure does not list. Two empty lines follow the last.
-func (f *visitForm) askOthers() {
-	for i, lines := 0, 2; i < maxOthers; i++ {
-		name := "extra-" + strconv.Itoa(i)
-		if i >= lines && !f.Values.Has(name) {
-			return
-		}
-		h, _ := f.AskCounts(f.Field(name, f.Lang.T("counter.other_title"), ui.TextField))
-		if h.Title = site.Typed(f.Values, name); h.Title != "" {
-			f.visit.Intake.Papers, lines = append(f.visit.Intake.Papers, h), i+3
-		}
-		f.Fault(h.Title == "" && !h.Shown, name, "fault.want_title")
-		f.changed(name, h.Title)
+// numbered matches the names of certificates, licences and cards.
+var numbered = lazy.Regexp(`(?i)^(bản (gốc|chính) )?(giấy (chứng nhận|phép|đăng ký)|chứng chỉ|thẻ)( |$)`)
+
+// askSerial asks for the serial number of a document that the office keeps, unless the form asks for it. Where a copy
+// is usual, the field waits behind the row's link, except for a land certificate.
+func (f *visitForm) askSerial(row *ui.PaperRow, doc terms.Document) {
+	name := doc.Name.VI
+	inForm := f.serialInForm && strings.HasPrefix(name, party.LandCertificate)
+	if inForm || row.Shown || !numbered().MatchString(name) || dossier.AtOnce(f.procedure) {
+		return
+	}
+
+	field := f.Field(row.Paper.Name+"-serial", f.Lang.T("counter.serial"), ui.TextField)
+	field.Optional = doc.Originals == 0 && !strings.Contains(name, "sổ đỏ")
+	row.Serial = &field
+	if f.another && doc.Due && !field.Optional {
+		f.rest = cmp.Or(f.rest, field.Name)
+	}
+	if row.Paper.Value != "" && field.Value != "" {
+		f.serials += "; " + name + party.SerialWords + field.Value
 	}
 }
 

@@ -3,7 +3,6 @@ package counter
 import (
 	"encoding/json"
 	"slices"
-	"strconv"
 	"strings"
 	"unicode/utf8"
 
@@ -12,6 +11,7 @@ import (
 	"motcua/directory/fold"
 	"motcua/node/finder"
 	"motcua/node/idcard"
+	"motcua/node/internal/feature/desk"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
 	"motcua/node/text"
@@ -61,11 +61,7 @@ func (h *counterPages) suggest(c *site.Request, a directory.Account) error {
 			return err
 		}
 		for _, p := range found {
-			born := ""
-			if p.Born > 0 {
-				born = c.Lang.T("list.born", strconv.Itoa(p.Born))
-			}
-			out = append(out, suggestion{p.Chain.String(), p.Name, text.Address(born, p.Place)})
+			out = append(out, suggestion{p.Chain.String(), p.Name, desk.ApartWords(c, p.Born, p.Place)})
 		}
 	}
 	c.W.Header().Set("Content-Type", "application/json")

@@ -67,6 +67,9 @@ type visitForm struct {
 	cardTick    string   // the tick that a scan has set
 	scanned     bool     // this post has brought a card for the form
 	partyCards  int      // scanned for other persons of the form
+
+	serialInForm bool   // a question outside the folded form asks for the serial number of the land certificate
+	serials      string // the other documents that have one, each after a semicolon
 }
 
 const maxHits = 5
@@ -164,7 +167,7 @@ func (f *visitForm) askProcedure() bool {
 	f.Begin("")
 	f.useEntered()
 	if elsewhere.Label != "" {
-		f.Note(ui.Tag{Label: elsewhere.Label, Tone: text.Wait})
+		f.Note(ui.Tag{Label: elsewhere.Label, Tone: text.Info})
 	}
 	if f.another = f.changed("procedure", fmt.Sprint(f.procedure.Code, "/", f.procedure.Version)); f.another {
 		f.forgetWork()
@@ -278,7 +281,7 @@ func (f *visitForm) openDossiers() (out []OpenDossier) {
 func (f *visitForm) askFacts() {
 	in := &f.visit.Intake
 	f.Begin(f.Lang.T("counter.more"))
-	in.Subject = f.Line("subject", "counter.matter")
+	in.Subject = strings.TrimPrefix(f.Line("subject", "counter.matter")+f.serials, "; ")
 	in.Sets = uint8(f.Number("sets", "counter.sets", MaxCount))
 	in.Helper.Name = f.Line("helper", "counter.helper")
 	f.askReturn()

@@ -3,7 +3,6 @@ package delivery
 import (
 	"cmp"
 	"slices"
-	"strconv"
 	"strings"
 
 	"motcua/crypto/digest"
@@ -213,13 +212,10 @@ func (h *returnPages) withParties(c *site.Request, a directory.Account, s sought
 
 func ownEntry(c *site.Request, l view.Line) entry {
 	e := entry{chain: l.Chain, person: ledger.SubjectOf(l.Row), stage: inProgress, Waiting: Waiting{
-		Name: l.Applicant, Apart: l.Row.Place, Procedure: c.In(l.Procedure), Code: l.Code,
-		Tag: present.StatusTag(c, l.Summary), About: party.OfRow(l.Row).Beside(),
+		Name: l.Applicant, Apart: desk.ApartWords(c, l.Row.Born, l.Row.Place), Procedure: c.In(l.Procedure),
+		Code: l.Code, Tag: present.StatusTag(c, l.Summary), About: party.OfRow(l.Row).Beside(),
 	}}
 
-	if l.Row.Born > 0 {
-		e.Apart = text.Address(c.Lang.T("list.born", strconv.Itoa(l.Row.Born)), e.Apart)
-	}
 	switch {
 	case l.Summary.Post == status.CameBack:
 		e.stage, e.since = ready, l.Updated.UnixMilli()

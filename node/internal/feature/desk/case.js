@@ -16,6 +16,18 @@
   // A scan opens when it is asked for. Once it is open, links reach its frame by their target.
   const scan = document.getElementById("scan");
   let opener;
+  function openScan(link) {
+    const opened = scan.content.firstElementChild.cloneNode(true);
+    opened.querySelector("iframe").src = link.href;
+    scan.after(opened);
+    opener = link;
+    return opened;
+  }
+
+  // Who checks one submission after the other asks once: the scan stays open until it is closed.
+  const ofSubmission = document.querySelector(".case-next:has(#accept) .case-foot [target=viewer]");
+  if (ofSubmission && sessionStorage.scan) openScan(ofSubmission);
+
   document.addEventListener("click", event => {
     const link = event.target.closest("a");
     if (!link || event.ctrlKey || event.metaKey || event.shiftKey) return;
@@ -24,16 +36,14 @@
       location.replace(link.hash);
     } else if (link.target === "viewer" && scan && !document.querySelector(".case-scan")) {
       event.preventDefault();
-      const opened = scan.content.firstElementChild.cloneNode(true);
-      opened.querySelector("iframe").src = link.href;
-      scan.after(opened);
-      opener = link;
-      opened.querySelector("button").focus();
+      openScan(link).querySelector("button").focus();
+      if (ofSubmission) sessionStorage.scan = "open";
     }
   });
   document.addEventListener("click", ({target}) => {
     if (!target.closest(".case-scan > button")) return;
     target.closest(".case-scan").remove();
+    delete sessionStorage.scan;
     opener?.focus();
   });
 

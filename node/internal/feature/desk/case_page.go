@@ -98,12 +98,13 @@ func (p DeskDossier) sections(l text.Lang) (out []Tab) {
 	liaison := len(p.Liaison.Parts) + len(p.Liaison.Exchanges)
 
 	add(len(p.Results) > 0, Tab{ID: ResultsTab, Label: l.T("case.tab.results"), Template: "files", Data: p.Results})
-	add(true, Tab{Template: "case-facts", Data: slices.Concat(facts, p.Delivery)})
+	add(true, Tab{Template: "case-facts", Data: facts})
 	add(documents != nil, Tab{ID: PapersTab, Label: l.T("case.tab.papers"), Template: "case-papers", Data: documents})
 	add(p.Bill != nil, Tab{
 		ID: FeeTab, Label: l.T("fee.title"), Template: "case-fee", Data: p.Bill,
 		Alarm: slices.ContainsFunc(p.feeActs(), isMain),
 	})
+	add(true, Tab{Template: "case-facts", Data: p.Delivery})
 	add(true, Tab{In: HistoryTab, Template: "case-history", Data: p})
 	add(true, Tab{In: HistoryTab, Template: "case-facts", Data: intake})
 	add(len(p.Others) > 0, Tab{
@@ -121,8 +122,11 @@ func (p DeskDossier) sections(l text.Lang) (out []Tab) {
 
 // splitGroups parts what was filed from the documents that a counter has received, and from how it received them.
 func (p DeskDossier) splitGroups(l text.Lang) (facts []ui.Group, handed []ui.Row, intake []ui.Group) {
+	var people []ui.Group // they follow the first group, which is the matter
 	for _, g := range p.Groups {
 		switch g.Title {
+		case l.T("check.applicant"), l.T("counter.subject"), l.T("counter.filer"):
+			people = append(people, g)
 		case l.T("counter.papers"):
 			handed = slices.Clone(g.Rows)
 		case l.T("counter.title"):
@@ -131,7 +135,7 @@ func (p DeskDossier) splitGroups(l text.Lang) (facts []ui.Group, handed []ui.Row
 			facts = append(facts, g)
 		}
 	}
-	return facts, handed, intake
+	return slices.Insert(facts, min(1, len(facts)), people...), handed, intake
 }
 
 // document is a line of a dossier's documents.

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"errors"
 	"slices"
+	"strings"
 	"time"
 
 	"motcua/crypto/digest"
@@ -75,12 +76,28 @@ func (h *DossierPages) groups(c *site.Request, v view.Dossier) []ui.Group {
 	if v.Intake != nil || v.Filer != nil {
 		applicant.Title = c.Lang.T("counter.subject")
 	}
-	for i, r := range applicant.Rows {
-		if r.Label == c.Lang.T("register.identity") { // that label instructs who types the number
-			applicant.Rows[i].Label = c.Lang.T("case.identity")
-		}
+	if who.Identity != "" { // it follows the name, and its usual label instructs who types it
+		applicant.Rows[1].Label = c.Lang.T("case.identity")
 	}
-	return append([]ui.Group{applicant}, present.FiledGroups(c, v)...)
+
+	filed := slices.DeleteFunc(present.FiledGroups(c, v), func(g ui.Group) bool { return absorb(&applicant, g, who) })
+	return append([]ui.Group{applicant}, filed...)
+}
+
+// absorb takes a group of answers into that of the applicant, if it has the applicant's name and number. The group's
+// title becomes the label of the name, and what both say stands once.
+func absorb(applicant *ui.Group, g ui.Group, who dossier.Applicant) bool {
+	hasNumber := func(r ui.Row) bool { return strings.Contains(r.Value, who.Identity) }
+	if who.Identity == "" || !slices.ContainsFunc(g.Rows, hasNumber) || g.Rows[0].Value != who.Name {
+		return false
+	}
+
+	g.Rows[0].Label = g.Title
+	own := slices.DeleteFunc(applicant.Rows[1:], func(r ui.Row) bool {
+		return r.Value == who.Identity || slices.Contains(g.Rows, r)
+	})
+	applicant.Rows = append(g.Rows, own...)
+	return true
 }
 
 // FileURL links to a file of a chain where its bytes are here.

@@ -141,7 +141,7 @@ func (f finder) suggest(c *site.Request, a directory.Account) error {
 		}
 		for _, l := range found {
 			k := caseRow(c, l)
-			about := text.Address(k.Procedure, k.FiledBy(c.Lang), apartWords(c, l.Row), k.Code)
+			about := text.Address(k.Procedure, k.FiledBy(c.Lang), ApartWords(c, l.Row.Born, l.Row.Place), k.Code)
 			hits = append(hits, hit{Name: k.About, About: about, State: k.Tag.Label, URL: k.URL})
 		}
 		typed := match.Typed(words)

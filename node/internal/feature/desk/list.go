@@ -180,7 +180,7 @@ func (l listing) table(c *site.Request) WorkTable {
 		head.URL = l.at.firstPage().with("sort", sort).url(c)
 	}
 	for i := 0; l.filter.Search != "" && i < len(t.Rows); i++ {
-		t.Rows[i].Who = apartWords(c, l.Lines[i].Row)
+		t.Rows[i].Who = ApartWords(c, l.Lines[i].Row.Born, l.Lines[i].Row.Place)
 	}
 	return t
 }

@@ -141,13 +141,12 @@ func clockRuns(l view.Line) bool {
 	return !l.Due.IsZero() && ledger.ClockRuns(&l.Row) && (l.Overdue || l.Left >= 0)
 }
 
-// apartWords tells people of one name apart.
-func apartWords(c *site.Request, r store.Row) string {
-	born := ""
-	if r.Born > 0 {
-		born = c.Lang.T("list.born", strconv.Itoa(r.Born))
+// ApartWords tells people of one name apart, by their year of birth and their place.
+func ApartWords(c *site.Request, born int, place string) string {
+	if born == 0 {
+		return place
 	}
-	return text.Address(born, r.Place)
+	return text.Address(c.Lang.T("list.born", strconv.Itoa(born)), place)
 }
 
 // listWorkbook has what the page of a list shows, with dates as dates and hours as numbers.

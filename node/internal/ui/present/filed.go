@@ -4,9 +4,11 @@ import (
 	"cmp"
 	"slices"
 	"strconv"
+	"strings"
 
 	"motcua/directory"
 	"motcua/node/dossier"
+	"motcua/node/internal/casework/party"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
 	"motcua/node/papers"
@@ -38,8 +40,11 @@ func FiledGroups(c *site.Request, v view.Dossier) []ui.Group {
 func handedGroup(c *site.Request, v view.Dossier) ui.Group {
 	out := ui.Group{Title: c.Lang.T("counter.papers")}
 	for _, h := range v.Details().Papers {
-		name := cmp.Or(h.Title, c.In(papers.Requirement(v.Procedure, h.Requirement).Name), h.Requirement)
-		out.Rows = append(out.Rows, ui.Row{Label: name, Value: HandedWords(c.Lang, h)})
+		name := papers.Requirement(v.Procedure, h.Requirement).Name
+		serial := strings.TrimPrefix(party.WithSerial(name.VI, v.Details()), name.VI)
+		out.Rows = append(out.Rows, ui.Row{
+			Label: cmp.Or(h.Title, c.In(name), h.Requirement), Value: HandedWords(c.Lang, h) + serial,
+		})
 	}
 	return out
 }
