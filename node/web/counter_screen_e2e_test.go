@@ -94,12 +94,12 @@ func TestALandDossierIsReceivedOnASmallScreen(t *testing.T) {
 // A scan, the procedure, the case and F2 are four keys. Each Tab is one more.
 func TestAChosenCaseLeadsToThePlot(t *testing.T) {
 	p, _ := wardWithBranches(t)
-	n := p.nodes[firstWard]
-	k := n.keyboard(t, "xa")
+	k := p.nodes[firstWard].keyboard(t, "xa")
 	k.Resize(1024, 700)
-	for procedure, typed := range map[string]string{
-		"1.013225": "214\t37", "1.013978": "214\t37\t186,5", "1.013831": "CS 123456\t214\t37",
+	for _, job := range [][2]string{
+		{"1.013831", "CS 123456\t214\t37"}, {"1.013978", "214\t37\t186,5"}, {"1.013225", "214\t37"},
 	} {
+		procedure, typed := job[0], job[1]
 		k.open(counterPath).types(hoaCard + "\n\n" + procedure + "\n").clicksThrough(".asked input").press(typed)
 		if k.eval(`[...document.querySelectorAll(".identifying [type=text]")].every(e => e.value)`) != "true" {
 			t.Errorf("%s asks for more than %q", procedure, typed)
