@@ -56,7 +56,11 @@ func checkHistory(t *testing.T, seed uint64) {
 		for i := range clients {
 			work.Go(func() { r.client(i, end) })
 		}
-		for start := time.Now(); time.Since(start) < historyTime; {
+		start := time.Now()
+		for time.Since(start) < historyTime {
+			r.trouble()
+		}
+		for !r.telling() && time.Since(start) < 4*historyTime { // clients may have waited long at cut servers
 			r.trouble()
 		}
 		close(end)

@@ -135,21 +135,27 @@ func (h *history) ackedBefore(key string, at time.Time) (v uint64) {
 	return v
 }
 
-// check fails the test unless the history could be one machine's.
-func (h *history) check(t *testing.T) {
-	t.Helper()
+// telling reports whether enough was answered to tell anything.
+func (h *history) telling() bool {
 	h.mu.Lock()
 	defer h.mu.Unlock()
+
 	known := 0
 	for _, o := range h.ops {
 		if o.Output.(output).known {
 			known++
 		}
 	}
-	t.Logf("%d operations, %d of them answered", len(h.ops), known)
-	if known < len(h.ops)/2 || known < 50 {
-		t.Error("too little was answered to tell anything")
+	return known >= len(h.ops)/2 && known >= 50
+}
+
+// check fails the test unless the history could be one machine's.
+func (h *history) check(t *testing.T) {
+	t.Helper()
+	if !h.telling() {
+		t.Errorf("too little of %d operations was answered to tell anything", len(h.ops))
 	}
+
 	switch result, info := porcupine.CheckOperationsVerbose(model(), h.ops, 20*time.Second); result {
 	case porcupine.Illegal:
 		path := t.TempDir() + "/history.html"
