@@ -75,9 +75,12 @@ func (w *cutOff) allIsInView(at string) {
 		k.points(".tabs [href='#form']").shows("#form dd")
 		k.points("#acts > summary").opens("#acts [href$='/note']").shows("h1", "#notes h2", "#f-note", ".act-foot button")
 		k.opens(".act-foot button").shows(".case-act .errors", "#notes h2")
-		for _, act := range []string{"/step", "/ask", "/consult", "/rectify", "/register"} {
+		for _, act := range []string{"/step", "/ask", "/consult", "/rectify"} {
 			k.open(at+act).shows("h1", ".tabs", "#act-title", ".act-foot button")
 		}
+		k.open(at+"/register").shows("h1", ".entry h2", "#act-title", ".act-foot button") // the answers hide the tabs
+		k.points(".entry [href='#form']").shows(".tabs", "#form dd")
+
 		const submit = ".act-end button:not(.second)"
 		k.open(at+"/draft").shows("h1", "#draft", "#act-title", submit) // the paper stands in place of the tabs
 		k.points("#draft [href='#form']").shows(".tabs", "#form dd", submit)
