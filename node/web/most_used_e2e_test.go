@@ -336,6 +336,9 @@ func (w *cutOff) do(page string) {
 		w.entries++
 		k.eval(fmt.Sprintf("window.given = {number: %q, day: %q}", fmt.Sprint(w.entries),
 			w.clock().Format("02/01/2006")))
+		if path.Base(page) == "register" { // it does not demand the file
+			k.fills("file", weekPaper)
+		}
 		k.mends().activates("main form[method=post] button:not(.second):not(.hide)")
 		if !strings.HasPrefix(k.eval("document.title"), "Lỗi") {
 			return
