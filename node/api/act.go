@@ -14,11 +14,9 @@ import (
 	"motcua/node/apikey"
 	"motcua/node/blob"
 	"motcua/node/dossier"
-	"motcua/node/form"
 	"motcua/node/internal/casework/warned"
 	"motcua/node/ledger"
 	"motcua/node/office"
-	"motcua/node/proposal"
 	"motcua/node/store"
 	"motcua/node/text"
 )
@@ -208,17 +206,9 @@ func (x *actCall) decide(in decisionInput) (err error) {
 		}
 	}
 	return x.atStep(in.Step, func(a directory.Account) error {
-		outcome, reason := numberOf(outcomes, in.Outcome), input.Text(in.Reason)
-		if outcome == dossier.Rejected && result == nil {
-			_, err := x.service.office.Proposals.Reject(x.ctx, a, x.row.Chain, proposal.Rejection{Reason: reason}, x.token)
-			// A reason that no font prints is taken without a notice. Any other refusal is worded by the rules below.
-			if !errors.Is(err, proposal.ErrNoDecision) && !errors.As(err, new(form.Problems)) {
-				return err
-			}
-		}
-
+		outcome := numberOf(outcomes, in.Outcome)
 		given := office.Given{File: result, Number: input.Line(in.Number)}
-		return x.service.office.Results.Decide(x.ctx, a, x.row.Chain, outcome, reason, given, x.token)
+		return x.service.office.Results.Decide(x.ctx, a, x.row.Chain, outcome, input.Text(in.Reason), given, x.token)
 	})
 }
 

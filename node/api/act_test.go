@@ -14,7 +14,6 @@ import (
 	"motcua/node/ledger"
 	ot "motcua/node/office/officetest"
 	"motcua/node/peer"
-	"motcua/node/result"
 	"motcua/node/text"
 	"motcua/node/view"
 )
@@ -337,32 +336,4 @@ func TestAProgramIsNotToldToReloadAPage(t *testing.T) {
 			t.Errorf("detail = %q", r.at("detail"))
 		}
 	}
-}
-
-func TestAProgramsRejectionGetsItsNoticeAndWaitsForThePen(t *testing.T) {
-	p := ot.NewProvince(t)
-	commune, district := newProgram(p, ot.Commune), newProgram(p, ot.District).mandated()
-	_, child := atTheDistrict(commune, district)
-	district.post(child+"/decide", `{"step": "check", "outcome": "rejected", "reason": "Sai"}`).is(409)
-	district.post(child+"/decide", `{"step": "approve", "outcome": "rejected"}`).is(409, "rule", "reason")
-	district.post(child+"/decide", `{"step": "approve", "outcome": "rejected", "reason": "Không đủ tuổi"}`).
-		is(200, "unsigned", "true")
-
-	notice := district.get(child).is(200, "outcome", "rejected", "results.0.paper", "print")
-	file := district.get(child + "/files/" + notice.at("results.0.id")).is(200).Body.Bytes()
-	words := ot.MustOf(result.Words(file))
-	for _, want := range []string{"01/TB", "Không đủ tuổi", p.Officer(ot.District).Name} {
-		if !strings.Contains(strings.Join(strings.Fields(words), ""), strings.ReplaceAll(want, " ", "")) {
-			t.Errorf("the notice lacks %q: %s", want, words)
-		}
-	}
-	district.post(child+"/signed", `{"reference": "`+notice.at("results.0.reference")+`"}`).is(200, "unsigned", "")
-}
-
-func TestAProgramsRejectionIsTakenInAnyScript(t *testing.T) {
-	p := ot.NewProvince(t)
-	commune, district := newProgram(p, ot.Commune), newProgram(p, ot.District).mandated()
-	_, child := atTheDistrict(commune, district)
-	district.post(child+"/decide", `{"step": "approve", "outcome": "rejected", "reason": "Tên 阮文海 sai"}`).is(200)
-	district.get(child).is(200, "outcome", "rejected", "reason", "Tên 阮文海 sai")
 }

@@ -12,7 +12,6 @@ import (
 	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/node/act"
-	"motcua/node/apikey"
 	"motcua/node/docx"
 	"motcua/node/dossier"
 	"motcua/node/formset"
@@ -242,7 +241,7 @@ func (q *Queue) NoticePDF(
 }
 
 // Reject signs a rejection that nobody has proposed, with its notice. Without the PIN of a key at the node, the
-// notice is to be signed by hand, as is that of a program. The same token has no second effect.
+// notice is to be signed by hand. The same token has no second effect.
 func (q *Queue) Reject(
 	ctx context.Context, actor directory.Account, chain digest.Digest, r Rejection, token string,
 ) (Done, error) {
@@ -252,14 +251,10 @@ func (q *Queue) Reject(
 		if err == nil {
 			err = warned.RequireStep(ctx, c.Held)
 		}
+		if err == nil {
+			err = q.Drafts.proofreadNotice(ctx, c)
+		}
 		if err != nil {
-			return "", err
-		}
-		if actor.Kind == apikey.Kind {
-			return q.rejectByMandate(ctx, actor, c, token)
-		}
-
-		if err := q.Drafts.proofreadNotice(ctx, c); err != nil {
 			return "", err
 		}
 		b, err := q.newBatch(ctx, actor, r.PIN)
@@ -272,19 +267,4 @@ func (q *Queue) Reject(
 		return b.sign(ctx, c, token)
 	})
 	return doneOf(chain, answer), err
-}
-
-// rejectByMandate prints the notice for the pen of the signatory whose mandate a program has. The API answers with the
-// decision, so it does not wait for a records clerk.
-func (q *Queue) rejectByMandate(
-	ctx context.Context, program directory.Account, c *Case, token string,
-) (string, error) {
-	signs := q.Drafts.actAt(program, c.Held).Acting[0].For // a program decides in no role of its own
-	by := Signatory{
-		Name: signs.Name, Title: q.Issuer.Keys.TitleOf(signs.Account), Day: q.Drafts.Today(), Refusal: signer.ErrNoKey,
-	}
-
-	c.clerks = false
-	b := batch{Queue: q, actor: program, by: by}
-	return b.sign(ctx, c, token)
 }
