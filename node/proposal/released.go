@@ -1,13 +1,9 @@
 package proposal
 
 import (
-	"context"
 	"errors"
 	"strings"
 
-	"motcua/crypto/digest"
-	"motcua/directory"
-	"motcua/node/dossier"
 	"motcua/node/form"
 )
 
@@ -37,18 +33,4 @@ func atField(field string, err error) error {
 		return wrongField(field, r.Key, r.Detail)
 	}
 	return err
-}
-
-// ProposeEntry proposes to approve a dossier with the file that was recorded from its register.
-//
-// Deprecated: recording the entry gives the result, without a second approval.
-func (ds *Drafts) ProposeEntry(ctx context.Context, actor directory.Account, chain digest.Digest, token string) error {
-	c, err := ds.Case(actor, chain)
-	if err != nil {
-		return err
-	}
-	return ds.Save(ctx, actor, chain, Edit{
-		Content: Content{Outcome: dossier.Approved, Source: FromRegister, Note: c.Origin.Entry.Reference()},
-		Version: c.Proposal.Version, Checks: c.Checks, Propose: true, Token: token,
-	})
 }

@@ -49,7 +49,7 @@ func (b *browser) records(at string, file []byte, number, day string) *browser {
 		name = "khai sinh.pdf"
 	}
 	form := b.get(at + "/register").form("/register")
-	return b.attach(form, name, file, "number", number, "volume", "01/2026", "day", day)
+	return b.attach(form, name, file, "number", number, "volume", "01/2026", "day", day, "issued", "yes")
 }
 
 // proposesOwnFile proposes to approve a register's dossier with the office's file, as a released script does.
@@ -127,6 +127,16 @@ func TestAnEntryThatAReleaseHasProposedIsStillSigned(t *testing.T) {
 }
 
 const byMinistry = "Cấp trên hệ thống của bộ"
+
+func TestAReleasedScriptsEntryReachesTheSignatory(t *testing.T) {
+	t.Parallel()
+	_, b := atCounter(t)
+	at := b.takesIn(1, birthAlone)
+
+	form := b.get(at + "/register").form("/register")
+	b.attach(form, "khai sinh.pdf", pdf, "number", "125", "day", "25/11/2026").omits("Chờ trả kết quả")
+	b.get(at + "/review").fill(result.SigningPath).sees("Đã chấp thuận 1")
+}
 
 func TestWhoeverRecordsAnEntryIsNotShownAsApprovingIt(t *testing.T) {
 	t.Parallel()

@@ -19,7 +19,7 @@ func cardOf(person int) string { return strings.Replace(haiCard, haiNumber, numb
 func (b *browser) decides(at, number string, file []byte) {
 	b.t.Helper()
 	if b.issues(at, file, number); strings.Contains(b.body, "Có nhầm tệp không?") { // it names nobody
-		b.attach(b.form("/register"), "khai sinh.pdf", file)
+		b.attach(b.form("/register"), "khai sinh.pdf", file, "issued", "yes")
 	}
 	b.sees("Đã ghi số từ hệ thống")
 }

@@ -1,5 +1,3 @@
-//lint:file-ignore SA1019 It proposes entries, as releases up to 0.6 do.
-
 package results_test
 
 import (
