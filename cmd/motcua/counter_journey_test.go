@@ -23,7 +23,6 @@ func (j *journey) counterKnows(open string, signatory, elsewhere *browser, offic
 	b.sees(open, "Thông tin tự khai trực tuyến")
 	b.shot("50-counter")
 	b.choose("Dùng họ và tên tự khai")
-	b.press("Xác nhận đã nhận tờ khai")
 	b.press("Đủ giấy tờ, tiếp nhận")
 	if !strings.Contains(b.text(), "In giấy tiếp nhận") { // it shows the name first
 		b.press("Đủ giấy tờ, tiếp nhận")

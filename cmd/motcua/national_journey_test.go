@@ -52,7 +52,6 @@ func (j *journey) workInTheDark() string {
 	b.fill("Quét thẻ", "056190000123||Người Đến Quầy|01011990|Nữ|Diên An, Khánh Hòa|01012022")
 	b.fill("Mã hoặc tên thủ tục", "chung thuc di chuc")
 	b.press("Tiếp tục")
-	b.press("Xác nhận đã nhận tờ khai")
 	b.press("Đủ giấy tờ, tiếp nhận")
 	b.sees("In giấy tiếp nhận")
 	code := dossierCode.FindString(b.text())

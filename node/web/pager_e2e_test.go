@@ -49,7 +49,7 @@ func TestLongListsAreWholeAndInOrder(t *testing.T) {
 		return tx.Parcels().PutOutgoing(parcel, placeChain(i), "request")
 	})
 	xa.readsAll("/vi/desk/outbox")
-	if !strings.Contains(xa.get("/vi/desk").body, `alarm" href="/vi/desk/outbox">Chưa gửi được: <b class="n">3.000`) {
+	if !strings.Contains(xa.get("/vi/desk").body, `tone-bad"><p><a href="/vi/desk/outbox">Chưa gửi được: 3.000`) {
 		t.Error("the first page does not count all parcels, or does not see the late ones")
 	}
 	if all, _, err := n.Sendings.Unsettled(); err != nil || len(all) != manyRows || all[0].Code != placeCode(0) {

@@ -294,11 +294,7 @@ func (r *phaseReading) workbook() {
 func (r *phaseReading) dossierPage() {
 	r.each(func(c phaseCell) {
 		heading := wordsOf(c.ofClass(parsed(c.officer().get(c.page()).sees()), "case-name"))
-		if strings.Contains(heading, c.want.label) {
-			c.says(heading, c.want.label)
-		} else {
-			c.says(heading, cmp.Or(c.want.listed, c.want.label))
-		}
+		c.says(heading, c.want.listed, c.want.label) // the desk's words, and what the applicant reads
 	})
 }
 
@@ -320,11 +316,15 @@ func (r *phaseReading) returnDesk() {
 func (r *phaseReading) counter() {
 	r.each(func(c phaseCell) {
 		b := c.officer().get(counterPath).enter("identity", c.person.Identity)
-		open := c.ofClass(parsed(b), "pane-open")
+		page := parsed(b)
 		if c.want.turn != "" && c.want.status != "returned" {
-			c.says(wordsOf(c.line(open)), c.want.label)
-		} else if c.want.turn == "" && strings.Contains(wordsOf(open), c.code) {
-			c.t.Errorf("it has ended, and is listed as open: %s", wordsOf(open))
+			c.says(wordsOf(c.line(c.ofClass(page, "pane-open"))), c.want.label)
+		}
+
+		for _, open := range elements(page, func(n *html.Node) bool { return hasClass(n, "pane-open") }) {
+			if c.want.turn == "" && strings.Contains(wordsOf(open), c.code) {
+				c.t.Errorf("it has ended, and is listed as open: %s", wordsOf(open))
+			}
 		}
 	})
 }

@@ -147,7 +147,8 @@ func (w *week) theIslandIsAsked() {
 
 func (w *week) theBirthIsRegistered() {
 	k := w.as(weekSpecialist, w.birth)
-	k.mainAct("/register").shot("week-entry").submits("number", "1/2026", "day", "30/11/2026", "file", weekPaper)
+	k.mainAct("/register").shot("week-entry").submits("number", "1/2026", "day", "30/11/2026", "file", weekPaper).
+		sees(strangersFile).submits()
 	w.until(11)
 	w.byForms(weekChairman).get(handPile).fill(handPile, "all", "shown").sees("Đã ghi nhận văn bản đã ký")
 }
