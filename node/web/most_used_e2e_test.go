@@ -332,6 +332,10 @@ func (w *cutOff) do(page string) {
 		k.activates(sign + " button")
 		return
 	}
+	if path.Base(page) == "by-hand" { // its main button prints
+		k.activates("main button[name=all]")
+		return
+	}
 	for range 5 {
 		w.entries++
 		k.eval(fmt.Sprintf("window.given = {number: %q, day: %q}", fmt.Sprint(w.entries),

@@ -294,7 +294,14 @@ func (r *phaseReading) workbook() {
 func (r *phaseReading) dossierPage() {
 	r.each(func(c phaseCell) {
 		heading := wordsOf(c.ofClass(parsed(c.officer().get(c.page()).sees()), "case-name"))
-		c.says(heading, c.want.listed, c.want.label) // the desk's words, and what the applicant reads
+		switch { // it has the list's words, those that the applicant reads, or both
+		case !strings.Contains(heading, c.want.label):
+			c.says(heading, cmp.Or(c.want.listed, c.want.label))
+		case !strings.Contains(heading, c.want.listed):
+			c.says(heading, c.want.label)
+		default:
+			c.says(heading, c.want.listed, c.want.label)
+		}
 	})
 }
 

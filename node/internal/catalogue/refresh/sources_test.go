@@ -25,10 +25,10 @@ func embeddedTables() catalogue.Tables {
 	}
 }
 
-// TestEmbeddedSources checks that every embedded procedure has a dated line in sources.txt. With MOTCUA_RECORDS it
-// first writes the lines of the procedures in that folder's days.txt. Each line there has a code, and the day on which
-// the procedure's latest source was copied, as in "1.000047 2026-06-10". The folder has the latest record at hand of
-// each, perhaps in several shapes. Older ones are in the folder "earlier" inside it.
+// TestEmbeddedSources checks that every embedded procedure has a dated line in sources.txt.
+// With MOTCUA_RECORDS it first writes the lines of the procedures in that folder's days.txt. Each line there has a
+// code, and the day on which the procedure's latest source was copied, as in "1.000047 2026-06-10". The folder has the
+// latest record at hand of each, perhaps in several shapes. Older ones are in the folder "earlier" inside it.
 func TestEmbeddedSources(t *testing.T) {
 	tables := embeddedTables()
 	if folder := os.Getenv("MOTCUA_RECORDS"); folder != "" {
