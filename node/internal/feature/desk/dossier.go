@@ -94,7 +94,8 @@ func absorb(applicant *ui.Group, g ui.Group, who dossier.Applicant) bool {
 
 	g.Rows[0].Label = g.Title
 	own := slices.DeleteFunc(applicant.Rows[1:], func(r ui.Row) bool {
-		return r.Value == who.Identity || slices.Contains(g.Rows, r)
+		saysTheSame := func(answer ui.Row) bool { return answer.Value == r.Value }
+		return r.Value == who.Identity || slices.ContainsFunc(g.Rows, saysTheSame)
 	})
 	applicant.Rows = append(g.Rows, own...)
 	return true
