@@ -76,8 +76,10 @@ func (h *DossierPages) groups(c *site.Request, v view.Dossier) []ui.Group {
 	if v.Intake != nil || v.Filer != nil {
 		applicant.Title = c.Lang.T("counter.subject")
 	}
-	if who.Identity != "" { // it follows the name, and its usual label instructs who types it
-		applicant.Rows[1].Label = c.Lang.T("case.identity")
+	for i, r := range applicant.Rows {
+		if r.Label == c.Lang.T("register.identity") { // that label instructs who types the number
+			applicant.Rows[i].Label = c.Lang.T("case.identity")
+		}
 	}
 
 	filed := slices.DeleteFunc(present.FiledGroups(c, v), func(g ui.Group) bool { return absorb(&applicant, g, who) })
