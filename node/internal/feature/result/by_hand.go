@@ -5,6 +5,7 @@ import (
 	"net/http"
 	"net/url"
 	"slices"
+	"strconv"
 	"strings"
 
 	"motcua/crypto/digest"
@@ -329,10 +330,13 @@ func (h *Pen) confirm(c *site.Request, a directory.Account) error {
 	if chain, err := digest.Parse(in.Get("return")); err == nil {
 		return c.Redirect("/desk/return?dossier=" + chain.String())
 	}
-	if len(sheets)+certified < len(refs) {
-		return c.RedirectDone(ByHandPath, "hand_signed_rest")
+
+	signed := len(sheets) + certified
+	pile := ByHandPath + "?signed=" + strconv.Itoa(signed) // released scripts read the count
+	if signed < len(refs) {
+		return c.RedirectDone(pile, "hand_signed_rest")
 	}
-	return c.RedirectDone(ByHandPath, "hand_signed")
+	return c.RedirectDone(pile, "hand_signed")
 }
 
 // scan asks for the picture of a signed sheet. Storing it confirms the sheet.
