@@ -82,7 +82,13 @@ func (h *DossierPages) groups(c *site.Request, v view.Dossier) []ui.Group {
 		}
 	}
 
-	filed := slices.DeleteFunc(present.FiledGroups(c, v), func(g ui.Group) bool { return absorb(&applicant, g, who) })
+	filed := present.FiledGroups(c, v)
+	for i, g := range filed {
+		if absorb(&applicant, g, who) { // a further role of hers, as the mother, keeps its group
+			filed = slices.Delete(filed, i, i+1)
+			break
+		}
+	}
 	return append([]ui.Group{applicant}, filed...)
 }
 
