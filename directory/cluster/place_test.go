@@ -53,8 +53,8 @@ func openFollower(t *testing.T, dir string) *follower {
 	if err := f.log.fit(); err != nil {
 		t.Fatal(err)
 	}
-	at, line := raft.NewInmemTransport("")
-	_, f.leader = raft.NewInmemTransport("")
+	at, line := raft.NewInmemTransportWithTimeout("", time.Minute)
+	_, f.leader = raft.NewInmemTransportWithTimeout("", time.Minute)
 	f.leader.Connect(at, line)
 	r, err := raft.NewRaft(conf, m, f.log, w, s, line)
 	if err != nil {
