@@ -16,6 +16,7 @@ type cases struct {
 
 type place struct {
 	ID                string
+	Name              struct{ VI string }
 	Communes, Offices []string
 }
 
@@ -92,7 +93,8 @@ func (t *Tables) CaseOf(f Filing) Case {
 	for _, longer := range rules.Longer {
 		area := first(t.cases.Places, func(p place) bool { return p.ID == longer.Place })
 		commune := cmp.Or(f.Form.Get(longer.Field), c.Answers["plot_commune"])
-		if slices.Contains(area.Communes, commune) || commune == "" && slices.Contains(area.Offices, f.Office) {
+		inArea := slices.Contains(area.Communes, commune) || strings.HasPrefix(commune, area.Name.VI+",") // as typed
+		if inArea || commune == "" && slices.Contains(area.Offices, f.Office) {
 			c.Limit.Amount += longer.Days
 		}
 	}
