@@ -101,6 +101,11 @@ func (t *turn) countsOf(code directory.OfficeCode, from, to directory.Date) coun
 			continue
 		}
 
+		if _, readable := t.booksOf(d.keeper); !readable && d.seen.ID == "" {
+			c.doubt("its counter could not be read since it was received")
+			continue
+		}
+
 		if d.seen.Accepted.IsZero() { // its acceptance is lost
 			continue
 		}
