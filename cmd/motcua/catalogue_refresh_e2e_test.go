@@ -88,7 +88,10 @@ func (j stewardJourney) followsThePortal(b, second *browser) {
 	const page = "Cập nhật từ Cổng quốc gia"
 	b.press(page)
 	b.press("Tải lên tệp dữ liệu thủ tục")
-	b.attach("Tệp", fileOfLines(j.t, "cong.jsonl", portalRecord("1.099021", "Hộ tịch", 5, "Sơ đồ nhà yến")))
+	const methods = `"executionMethods": [`
+	const online = `{"submissionMethod": "ONLINE", "processingTime": 3, "processingTimeUnit": "WORKING_DAY"},`
+	record := strings.Replace(portalRecord("1.099021", "Hộ tịch", 5, "Sơ đồ nhà yến"), methods, methods+online, 1)
+	b.attach("Tệp", fileOfLines(j.t, "cong.jsonl", record))
 	b.enters("Xem đề xuất")
 	b.press("Sở Tư pháp")
 	b.press("1.099021")
@@ -96,7 +99,7 @@ func (j stewardJourney) followsThePortal(b, second *browser) {
 	b.press("Xem từng thủ tục")
 	b.sees("Cổng Dịch vụ công quốc gia", "Cần chọn")
 	j.shot(b, "198-decide")
-	b.choose("Đúng như đang ghi") // the record says nothing of a fee
+	b.choose("Đúng như đang ghi") // the record has two limits
 	b.enters("Chấp nhận và xem tiếp")
 	j.proposes(b, "Quyết định 24/QĐ-UBND")
 	second.open(b.eval("location.href") + "/procedures/1.099021")
