@@ -322,7 +322,10 @@ func (w *caseOffice) agrees(t *testing.T, id string, want promise) {
 		w.clerk.omits(q.Text.VI)
 	}
 	if want.serial != "" {
-		w.clerk.sees(", số phát hành " + want.serial)
+		w.clerk.sees(want.serial)
+		if strings.Contains(w.clerk.text(), "Bản gốc Giấy chứng nhận") { // a lost one is not handed in
+			w.clerk.sees(", số phát hành " + want.serial)
+		}
 	}
 
 	// All cases are about the same persons, so the next one would rightly be warned of this dossier.
