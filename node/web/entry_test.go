@@ -117,7 +117,6 @@ func TestAnEntryThatAReleaseHasProposedIsStillSigned(t *testing.T) {
 	p, b := atCounter(t)
 	at := b.takesIn(1, birthAlone)
 	chain := p.nodes[commune].entersAlone(t, at, "152")
-	//lint:ignore SA1019 it stores what releases up to 0.6 have stored
 	must(t, p.nodes[commune].Proposals.Drafts.ProposeEntry(t.Context(), p.Accounts["xa"], chain, ""))
 
 	if seen := b.get(at + "/review").sees("Số 152").link("/draft/entry").body; seen != string(pdf) {
