@@ -83,6 +83,7 @@ func TestLimitsAreReadByCase(t *testing.T) {
 		{0, "Không quá 7,5 ngày làm việc. " + remote + "được tăng thêm 10 ngày.", "60 +0 [limit]"},
 	} {
 		e := draftOf(t, channel(c.number, "WORKING_DAY", c.prose, `{"value": 0}`))
+
 		got := fmt.Sprintf("%d +%d %v", e.Limit.Amount, e.Longer, e.Check)
 		for _, x := range e.Cases {
 			got += fmt.Sprintf(" %s=%d", x.Name, x.Limit.Amount)

@@ -2,7 +2,6 @@ package provincecmd
 
 import (
 	"bufio"
-	"cmp"
 	"context"
 	"fmt"
 	"maps"
@@ -224,9 +223,11 @@ func (e *Editor) plan(
 	d := centre.Draft{Head: centre.Head{Role: directory.Editor}, Terms: terms}
 	d.Catalogue.Entries = slices.DeleteFunc(cat.Entries, func(e catalogue.Entry) bool { return e.Cases == nil })
 	if len(d.Catalogue.Entries) > 0 {
-		e.cases, err = d.Prepare(ctx, e.Tool, time.Now())
+		if e.cases, err = d.Prepare(ctx, e.Tool, time.Now()); err != nil {
+			return plan, err
+		}
 	}
-	return plan, cmp.Or(err, fits(t, plan))
+	return plan, fits(t, plan)
 }
 
 // reviewForms words what a plan changes inside forms, and warns of what would go wrong with them.
