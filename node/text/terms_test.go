@@ -1,7 +1,6 @@
 package text
 
 import (
-	"io/fs"
 	"regexp"
 	"slices"
 	"strings"
@@ -73,11 +72,7 @@ func wordsOf(t *testing.T, features []string) map[string]phrase {
 	}
 	all := map[string]phrase{}
 	for _, name := range features {
-		b, err := fs.ReadFile(feature.Files, name+"/words.txt")
-		if err == nil {
-			err = addWords(all, string(b))
-		}
-		if err != nil {
+		if err := addFiles(all, feature.Files, name+"/words*.txt"); err != nil {
 			t.Fatal(err)
 		}
 	}

@@ -26,7 +26,7 @@ func lookup(key string) (phrase, bool) {
 // phrases are the words of all files. The files are compiled in, so a fault in one panics in every test.
 var phrases = sync.OnceValue(func() map[string]phrase {
 	all := make(map[string]phrase, 4096)
-	err := errors.Join(addFiles(all, shared, "words/*.txt"), addFiles(all, feature.Files, "*/words.txt"))
+	err := errors.Join(addFiles(all, shared, "words/*.txt"), addFiles(all, feature.Files, "*/words*.txt"))
 	if err != nil {
 		panic(err)
 	}

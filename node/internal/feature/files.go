@@ -7,7 +7,7 @@
 //
 // Its files are found by their names, so nothing is registered:
 //
-//   - words.txt: see package text;
+//   - words.txt, and words-NAME.txt where a feature has several jobs: see package text;
 //   - NAME.html: the template of a page; _NAME.html: parts of templates. See package ui;
 //   - portal-NAME.css: styles for portal and desk; front-NAME.css and desk-NAME.css: for one of them alone;
 //   - NAME.js: a script, which [motcua/node/internal/ui.ScriptNamed] finds.
@@ -19,5 +19,5 @@ import "embed"
 
 // Files has those files, by FEATURE/NAME.
 //
-//go:embed */words.txt */*.html */*.css */*.js
+//go:embed */words*.txt */*.html */*.css */*.js
 var Files embed.FS
