@@ -127,7 +127,7 @@ func (k Kind) OfMessages() bool { return k >= MessageReceived && k <= MessageSet
 func (k Kind) Asks() bool { return k == Requested || k == Consulted }
 
 // OfPost tells whether an event follows a result through the public post.
-func (k Kind) OfPost() bool { return k >= Mailed && k <= Undelivered }
+func (k Kind) OfPost() bool { return k >= Mailed && k <= StillMailed }
 
 // Amends tells whether an event corrects or recalls a result.
 func (k Kind) Amends() bool { return k == Corrected || k == Recalled }

@@ -52,6 +52,8 @@ const (
 	Mailed       Kind = 431 // root: the public post has the result, or has given it a tracking number
 	Delivered    Kind = 432 // root: the post has delivered it
 	Undelivered  Kind = 433 // root: it has come back
+	Lost         Kind = 434 // root: the post has lost it
+	StillMailed  Kind = 435 // root: the post still has it; the outcome before was wrong
 )
 
 // Rectified is the kind by which an office corrects or completes person, contact, answers or papers received.

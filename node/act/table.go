@@ -245,6 +245,8 @@ var table = []Entry{
 		Needs:  []Need{IsRoot, SentByPost},
 		Notice: "undelivered",
 	},
+	{Kind: Lost, Event: "lost", Place: BeyondEnd, Roles: roles{desk}, Needs: []Need{IsRoot, SentByPost}},
+	{Kind: StillMailed, Event: "still_mailed", Place: BeyondEnd, Roles: roles{desk}, Needs: []Need{IsRoot, SentByPost}},
 
 	{
 		Kind: Scanned, Event: "scanned", Name: "scan", On: Root, Group: Papers, Place: BeyondEnd,

@@ -35,7 +35,7 @@ func init() {
 	sampleBodies[act.MemoIssued] = Memo{"H32", "decide", opinion, []Attachment{document}, "Điều 1."}
 	sampleBodies[act.MemoReturned] = memoReturned{"Chưa rõ vốn"}
 	sampleBodies[act.PaperArrived] = paperArrived{"H32.01", "Nhận trực tiếp", "Lê Thị Lan"}
-	for _, kind := range []act.Kind{act.Mailed, act.Delivered, act.Undelivered} {
+	for _, kind := range []act.Kind{act.Mailed, act.Delivered, act.Undelivered, act.Lost, act.StillMailed} {
 		sampleBodies[kind] = mailed{Item: "EB123456789VN"}
 	}
 	scan := files[0]

@@ -52,6 +52,8 @@ var bodies = map[act.Kind]bodyType{
 	act.Mailed:       foldedBy(foldMail),
 	act.Delivered:    foldedBy(foldMail),
 	act.Undelivered:  foldedBy(foldMail),
+	act.Lost:         foldedBy(foldMail),
+	act.StillMailed:  foldedBy(foldMail),
 
 	act.ProcedureChanged: foldedBy(foldProcedureChanged),
 

@@ -156,6 +156,9 @@ func foldMail(s State, e Signed, b mailed) (State, error) {
 		s.Mail.SentAt = e.Event.At
 	}
 	s.Mail.Last = kind
+	if kind == act.StillMailed {
+		s.Mail.Last = act.Mailed
+	}
 	s.Mail.Item = cmp.Or(b.Item, s.Mail.Item)
 	s.Mail.Address = cmp.Or(b.Address, s.Mail.Address)
 	s.Mail.events++

@@ -45,6 +45,9 @@ func OfChain(s *dossier.State, pl *dossier.Plan) Summary {
 	case act.Undelivered:
 		out.Post = CameBack
 		out.Turn = Applicant
+	case act.Lost:
+		out.Post = Lost
+		out.Turn = Desk
 	}
 	return out
 }

@@ -112,6 +112,7 @@ var phases = map[Phase]row{
 var postWords = map[Post]Words{
 	InThePost: said("state.in_the_post", "info"),
 	CameBack:  said("state.came_back", "wait"),
+	Lost:      said("state.lost", "wait"),
 }
 
 // row is that of a phase. One that a later version has written reads as in progress, and its words say so.

@@ -42,6 +42,7 @@ type Post string
 const (
 	InThePost Post = "sent"
 	CameBack  Post = "came_back"
+	Lost      Post = "lost"
 )
 
 // Holder is who has a dossier. It is zero after the end, and where that is not known.
