@@ -39,7 +39,7 @@ func sampleSupplements(s *sampler.Sampler) {
 	s.Add("dossier-asked", name, d)
 	sent := *asked
 	sent.Sent, d.Ask, d.Unheard = l.T("ask.sent", root), &sent, l.T("reply.lost", l.Time(s.Now), root)
-	d.Standing = text.StateWords{Label: l.T("ask.replied"), Tone: text.Info}
+	d.Standing = text.StateWords{Label: l.T("headline.replied"), Tone: text.Info}
 	s.Add("dossier-replied", name, d)
 	draft := sampler.Draft(s)
 	draft.Reply = d.Code

@@ -278,7 +278,7 @@ func notInAccount(c *site.Request) ui.Trouble {
 }
 
 // repliedTag stands for the status of a dossier whose office has yet to record the reply that was sent from here.
-func repliedTag(l text.Lang) ui.Tag { return ui.Tag{Label: l.T("ask.replied"), Tone: text.Info} }
+func repliedTag(l text.Lang) ui.Tag { return ui.Tag{Label: l.T("headline.replied"), Tone: text.Info} }
 
 // showAsReplied keeps a dossier's page from asking for a reply that is on its way.
 func showAsReplied(l text.Lang, page *Dossier) {

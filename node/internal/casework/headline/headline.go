@@ -1,0 +1,166 @@
+// Package headline says in one line what has become of a dossier, or what its applicant must do. It is pure.
+//
+// The applicant's page, list and messages all put the [Headline] of [Of] into words. It tells a grant from a refusal,
+// so it is only for those who may open the dossier. That is why it is no part of [status.Summary], which trackers, the
+// directory and other offices read.
+package headline
+
+import (
+	"slices"
+	"time"
+
+	"motcua/node/dossier"
+	"motcua/node/internal/casework/status"
+	"motcua/node/sheet"
+	"motcua/node/text"
+)
+
+// Kind is what a headline is about.
+type Kind uint8
+
+// The kinds.
+const (
+	Other         Kind = iota // the words of the phase say it: recalled, void, or not known here
+	Filed                     // it waits to be accepted
+	InProgress                // at whichever office; until Day, if one is promised
+	Late                      // Day was promised, and has passed
+	Send                      // the applicant is asked for something
+	Replied                   // the reply is on its way to the office
+	Pay                       // a fee of Amount
+	PayDuty                   // the tax office's notice is to be paid
+	Granted                   // also while its original is on its way, and after the return
+	PartlyGranted             // one of its results is granted, and another is not
+	NotGranted                // the decision is a rejection
+	NotAccepted               // the desk has refused it
+	Result                    // there is a result, and its outcome is not known here
+	Undelivered               // the post has brought the result back, or lost it
+	Stopped                   // it has ended without a result
+	GoesOn                    // under another code, or in another system
+)
+
+// Facts are all that decides a headline.
+type Facts struct {
+	Summary status.Summary  // as [status.Summary.ForApplicant] gives it
+	Outcome dossier.Outcome // 0 where there is none, or it is not known here
+	Mixed   bool            // some of its results are granted, and some rejected
+	Owed    uint64          // đồng
+	Replied bool            // the reply to what is asked for was sent, and the office has yet to record it
+}
+
+// FactsOf reads the facts from a sheet. Only a portal knows Replied.
+func FactsOf(s *sheet.Sheet) Facts {
+	f := Facts{Summary: s.Summary().ForApplicant(), Outcome: s.Outcome}
+	if s.Bill != nil {
+		f.Owed = s.Bill.Owed()
+	}
+
+	granted := slices.ContainsFunc(s.Parts, func(p sheet.Part) bool {
+		return p.Part.Ready && !isRejected(s, p.Part.Step)
+	})
+	rejected := slices.ContainsFunc(s.Parts, func(p sheet.Part) bool { return isRejected(s, p.Part.Step) })
+	f.Mixed = granted && (rejected || s.Outcome == dossier.Rejected)
+	return f
+}
+
+// isRejected tells whether the last decision of a step is a rejection.
+func isRejected(s *sheet.Sheet, step string) bool {
+	for _, e := range slices.Backward(s.History) {
+		if e.StepID == step && e.Outcome != 0 {
+			return e.Outcome == dossier.Rejected
+		}
+	}
+	return false
+}
+
+// Headline is the one thing that an applicant reads first.
+type Headline struct {
+	Kind   Kind
+	Tone   text.Tone
+	Key    string    // of its words, which take Amount or Day if one of them is set
+	Amount uint64    // đồng
+	Day    time.Time // zero for none
+}
+
+// Of returns the headline at a moment. An outcome is told only once its result is signed. A rejected dossier is never
+// headed by its fee.
+func Of(f Facts, now time.Time) Headline {
+	s := f.Summary.At(now)
+	rejected := f.Outcome == dossier.Rejected
+
+	switch phase := s.Phase; {
+	case phase == status.Refused:
+		return ofPhase(NotAccepted, s)
+	case phase == status.Stopped:
+		return ofPhase(Stopped, s)
+	case phase.Replaced():
+		return ofPhase(GoesOn, s)
+	case phase.WithoutResult(), phase == status.Recalled, !phase.Known():
+		return ofPhase(Other, s)
+	case phase.Asked():
+		return ofRequest(f, s)
+	case phase.HasResult() && rejected && !f.Mixed:
+		return Headline{Kind: NotGranted, Tone: text.Bad, Key: "headline.not_granted"}
+	case s.Post != "" && s.Post != status.InThePost:
+		return ofPhase(Undelivered, s)
+	case f.Owed > 0 && !rejected:
+		return Headline{Kind: Pay, Tone: text.Wait, Key: "headline.pay", Amount: f.Owed}
+	case phase.HasResult():
+		return ofResult(f, s)
+	case phase.Filed():
+		return ofPhase(Filed, s)
+	case phase.InProgress() && phase != status.Uncertified:
+		return ofProgress(s, now)
+	default:
+		return ofPhase(Other, s)
+	}
+}
+
+// ofPhase is a headline in the words that everybody reads.
+func ofPhase(kind Kind, s status.Summary) Headline {
+	words := s.Words()
+	return Headline{Kind: kind, Tone: text.Tone(words.Tone), Key: words.Label}
+}
+
+func ofRequest(f Facts, s status.Summary) Headline {
+	if f.Replied {
+		return Headline{Kind: Replied, Tone: text.Info, Key: "headline.replied"}
+	}
+	return ofPhase(Send, s)
+}
+
+func ofResult(f Facts, s status.Summary) Headline {
+	switch {
+	case f.Mixed:
+		return Headline{Kind: PartlyGranted, Tone: text.Wait, Key: "headline.partly_granted"}
+	case f.Outcome == dossier.Approved:
+		return Headline{Kind: Granted, Tone: text.Good, Key: "headline.granted"}
+	default:
+		return ofPhase(Result, s)
+	}
+}
+
+// ofProgress does not tell which office has the dossier: the applicant has one door.
+func ofProgress(s status.Summary, now time.Time) Headline {
+	switch {
+	case s.Turn == status.Applicant:
+		return Headline{Kind: PayDuty, Tone: text.Wait, Key: "headline.pay_duty"}
+	case s.Overdue(now):
+		return Headline{Kind: Late, Tone: text.Bad, Key: "headline.late", Day: s.DueTime()}
+	case s.Clock == status.Running:
+		return Headline{Kind: InProgress, Tone: text.Info, Key: "headline.until", Day: s.DueTime()}
+	default:
+		return Headline{Kind: InProgress, Tone: text.Info, Key: "state.processing"}
+	}
+}
+
+// In puts the headline into words.
+func (h Headline) In(l text.Lang) string {
+	switch {
+	case h.Amount > 0:
+		return l.T(h.Key, l.Money(h.Amount))
+	case !h.Day.IsZero():
+		return l.T(h.Key, l.Date(h.Day))
+	default:
+		return l.T(h.Key)
+	}
+}
