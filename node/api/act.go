@@ -143,11 +143,6 @@ func (x *actCall) atStep(id string, do func(directory.Account) error) error {
 	return err
 }
 
-func (x *actCall) accept(none) error {
-	_, err := x.acts.Accept(x.ctx, x.actor, ledger.LineCode(x.row), x.token)
-	return err
-}
-
 type reasonInput struct {
 	Reason string `json:"reason" min:"1" doc:"The applicant reads it."`
 }

@@ -26,19 +26,6 @@ func (s *service) atCentre(c *call, id string) (row store.Row, found bool, _ err
 	return row, err == nil, nil
 }
 
-func (s *service) accept(c *call, in actInput[none]) (state, error) {
-	row, found, err := s.atCentre(c, in.ID)
-	if err != nil {
-		return state{}, err
-	}
-	if !found {
-		return s.runAct(c, act.Accepted, in.ID, func(x *actCall) error { return x.accept(in.Body) })
-	}
-
-	row, err = s.office.CentreInbox.Accept(c.ctx, s.office.Keys.Actor(c.key), row, c.token)
-	return s.stateOf(row), err
-}
-
 // addWaiting adds the filings at the centre to the first page of the list of submissions.
 func (s *service) addWaiting(c *call, q dossierQuery, page *dossierPage) {
 	dated := q.From != "" || q.To != "" || q.Overdue

@@ -13,6 +13,7 @@ import (
 	"motcua/node/act"
 	"motcua/node/credit"
 	"motcua/node/dossier"
+	"motcua/node/internal/base/bilingual"
 	"motcua/node/internal/certification/certify"
 	"motcua/node/ledger"
 	"motcua/node/people"
@@ -176,17 +177,25 @@ func (bs Batches) Settle(
 	})
 }
 
-// chargeOwnRates says what a dossier that was just accepted owes, where the office's own rates tell that.
-func (bs Batches) chargeOwnRates(ctx context.Context, b *ledger.Batch, by dossier.Act) error {
-	owed, known := till.StandingCharge(b.State, b.Plan)
-	if !known {
+// chargeAccepted says what a dossier that was just accepted owes: as its officer chose, or else by its terms. Where
+// neither gives an amount, it is left to be said later.
+func (ac *Acts) chargeAccepted(ctx context.Context, b *ledger.Batch, by dossier.Act, ch till.Choice) error {
+	isChosen := ch.Relief != "" || len(ch.Amounts) > 0 || ch.Copies+ch.Pages+ch.Cases > 0
+	if _, known := till.StandingCharge(b.State, b.Plan); !known && !isChosen {
 		return nil
 	}
-	e, err := dossier.Impose(b.State, b.Plan, by, owed)
-	if err != nil {
-		return err
+	for place := range ch.Amounts {
+		if _, owed := b.Plan.Propose(b.State).Line(place); !owed {
+			return bilingual.Refusal(dossier.RuleFree, "till.not_owed")
+		}
 	}
-	return bs.Add(ctx, b, e)
+
+	ch.Means = 0 // nobody is at the desk to pay, so the drawer makes no receipt
+	_, err := ac.Till.Drawer().Take(ctx, b.State, b.Plan, by, ch, func(e dossier.Event) (dossier.State, error) {
+		err := ac.Add(ctx, b, e)
+		return b.State, err
+	})
+	return err
 }
 
 // ReplaceReceipt takes a payment back and records it anew, in one commit. The new receipt replaces the wrong one.

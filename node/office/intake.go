@@ -15,20 +15,28 @@ import (
 	"motcua/node/people"
 	"motcua/node/premises"
 	"motcua/node/store"
+	"motcua/node/till"
 	"motcua/node/view"
 )
 
-// Accept accepts a submission by its code, and returns the dossier's code.
+// Accept accepts a submission by its code, charges its fee if that is known, and returns the dossier's code.
 func (ac *Acts) Accept(ctx context.Context, actor directory.Account, code, token string) (string, error) {
+	return ac.AcceptWithFee(ctx, actor, code, till.Choice{}, token)
+}
+
+// AcceptWithFee is Accept with what the officer says of the fee. It takes no money.
+func (ac *Acts) AcceptWithFee(
+	ctx context.Context, actor directory.Account, code string, fee till.Choice, token string,
+) (string, error) {
 	token = ledger.ActToken(act.Of(act.Accepted).Name, token)
 	asOfficer := func(p directory.Procedure) (dossier.Act, error) {
 		return ac.Rights.ActOn(actor, people.Accepting(p)), ac.Rights.RequireSight("accept", actor, p.Code, p.Version)
 	}
-	return ac.Ledger.OnlyOnce(token, func() (string, error) { return ac.accept(ctx, asOfficer, code, token) })
+	return ac.Ledger.OnlyOnce(token, func() (string, error) { return ac.accept(ctx, asOfficer, code, fee, token) })
 }
 
-// acceptAs is Accept for an officer of the office in charge, whose node has checked the officer's rights.
-func (ac *Acts) acceptAs(ctx context.Context, officer, code, token string) (string, error) {
+// acceptAs is AcceptWithFee for an officer of the office in charge, whose node has checked the officer's rights.
+func (ac *Acts) acceptAs(ctx context.Context, officer, code string, fee till.Choice, token string) (string, error) {
 	token = ledger.ActToken("accept for", token)
 	asOfficer := func(directory.Procedure) (dossier.Act, error) {
 		by := ac.System()
@@ -36,11 +44,12 @@ func (ac *Acts) acceptAs(ctx context.Context, officer, code, token string) (stri
 		by.Roles = []directory.Role{directory.DeskOfficer}
 		return by, nil
 	}
-	return ac.Ledger.OnlyOnce(token, func() (string, error) { return ac.accept(ctx, asOfficer, code, token) })
+	return ac.Ledger.OnlyOnce(token, func() (string, error) { return ac.accept(ctx, asOfficer, code, fee, token) })
 }
 
 func (ac *Acts) accept(
-	ctx context.Context, actOn func(directory.Procedure) (dossier.Act, error), code, token string,
+	ctx context.Context, actOn func(directory.Procedure) (dossier.Act, error),
+	code string, fee till.Choice, token string,
 ) (string, error) {
 	waiting, err := ac.Ledger.LoadUndecided("accept", code)
 	if err != nil {
@@ -65,7 +74,7 @@ func (ac *Acts) accept(
 	if err := ac.Admit(ctx, batch, by, waiting.Record, waiting.Record.ID()); err != nil {
 		return "", err
 	}
-	if err := (Batches{ac}).chargeOwnRates(ctx, batch, by); err != nil {
+	if err := ac.chargeAccepted(ctx, batch, by, fee); err != nil {
 		return "", err
 	}
 	if err := ac.SendOn(ctx, batch, by); err != nil {

@@ -137,14 +137,15 @@ func (r OwnRate) Rate() tariff.Rate {
 	return out
 }
 
-// StandingCharge is what an accepted dossier owes by the office's own rates. It is false unless they leave nothing
-// to an officer.
+// StandingCharge is what an accepted dossier owes by its terms. It is false where they leave something to an officer,
+// and where the bill says as much already.
 func StandingCharge(s dossier.State, pl dossier.Plan) (dossier.Charged, bool) {
-	p := terms.OfDossier(pl, s).Fees
-	typed := func(l tariff.Line) bool { return !l.Own || l.Rate.Per != tariff.Once && l.Count == 0 }
-	if s.Bill.Said || slices.ContainsFunc(p.Lines, typed) {
+	fees := terms.OfDossier(pl, s).Fees
+	isSaid := s.Bill.Said || pl.Bill(s).Said && fees.Earned == ""
+	if isSaid || !terms.FeesKnown(fees) {
 		return dossier.Charged{}, false
 	}
-	owed, said, err := Choice{}.Charged(p)
-	return owed, said && err == nil
+
+	owed, said, err := Choice{}.Charged(fees)
+	return owed, said && err == nil && owed.Validate() == nil
 }

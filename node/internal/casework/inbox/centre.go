@@ -16,6 +16,7 @@ import (
 	"motcua/node/premises"
 	"motcua/node/sheet"
 	"motcua/node/store"
+	"motcua/node/till"
 )
 
 // Service is one office's part: as the centre, or as a department.
@@ -33,7 +34,7 @@ type Service struct {
 		RequireSight(op string, a directory.Account, procedure string, version uint32) error
 	}
 	// AcceptAs accepts a submission of this office in the name of an officer of another, and returns its code.
-	AcceptAs func(ctx context.Context, officer, code, token string) (string, error)
+	AcceptAs func(ctx context.Context, officer, code string, fee till.Choice, token string) (string, error)
 }
 
 const (
@@ -103,6 +104,30 @@ type request struct {
 	Officer string `cbor:"2,keyasint,omitempty"` // the name of who asks; without it, only the line is told
 	Login   string `cbor:"3,keyasint,omitempty"` // the id of that officer's account, for the access log
 	Token   string `cbor:"4,keyasint,omitempty"`
+	Fee     fee    `cbor:"5,keyasint,omitzero"` // a centre of release 0.6 refuses it until its upgrade
+}
+
+// fee is the part of a [till.Choice] that an acceptance takes.
+type fee struct {
+	Amounts map[int]uint64 `cbor:"1,keyasint,omitempty"`
+	Relief  string         `cbor:"2,keyasint,omitempty"`
+	Reason  string         `cbor:"3,keyasint,omitempty"`
+	Copies  uint64         `cbor:"4,keyasint,omitempty"`
+	Pages   uint64         `cbor:"5,keyasint,omitempty"`
+	Cases   uint64         `cbor:"6,keyasint,omitempty"`
+}
+
+func feeOf(ch till.Choice) fee {
+	if len(ch.Amounts) == 0 {
+		ch.Amounts = nil // else the fee would not be zero, and be sent
+	}
+	return fee{ch.Amounts, ch.Relief, ch.Reason, ch.Copies, ch.Pages, ch.Cases}
+}
+
+func (f fee) choice() till.Choice {
+	return till.Choice{
+		Amounts: f.Amounts, Relief: f.Relief, Reason: f.Reason, Copies: f.Copies, Pages: f.Pages, Cases: f.Cases,
+	}
 }
 
 type answer struct {
@@ -180,7 +205,7 @@ func (s *Service) serveAccept(ctx context.Context, department string, q request)
 	}
 
 	officer := fmt.Sprintf("%s (%s)", q.Officer, s.Ref(department, s.Today()).Name.VI)
-	_, err = s.AcceptAs(ctx, officer, ledger.LineCode(row), department+"/"+q.Token)
+	_, err = s.AcceptAs(ctx, officer, ledger.LineCode(row), q.Fee.choice(), department+"/"+q.Token)
 	if why, refused := errors.AsType[*dossier.Rule](err); refused {
 		return answer{Refusal: why.Message}, nil
 	}

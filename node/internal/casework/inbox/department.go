@@ -19,6 +19,7 @@ import (
 	"motcua/node/premises"
 	"motcua/node/sheet"
 	"motcua/node/store"
+	"motcua/node/till"
 	"motcua/replication"
 )
 
@@ -144,13 +145,14 @@ func (s *Service) Forbidden(actor directory.Account, found store.Row) *dossier.R
 // Accept has the centre accept a row of [Service.Find], and returns the row of the dossier. This office's part
 // arrives soon after. The same token has no second effect.
 func (s *Service) Accept(
-	ctx context.Context, actor directory.Account, found store.Row, token string,
+	ctx context.Context, actor directory.Account, found store.Row, fee till.Choice, token string,
 ) (store.Row, error) {
 	if why := s.Forbidden(actor, found); why != nil {
 		return store.Row{}, why
 	}
 
 	q := requestOf(actor, found)
+	q.Fee = feeOf(fee)
 	q.Token = cmp.Or(token, rand.Text())
 	a, err := s.ask(ctx, found.Root, topicAccept, q)
 	if err == nil && a.Refusal.VI != "" {

@@ -2,6 +2,7 @@ package terms
 
 import (
 	"cmp"
+	"slices"
 
 	"motcua/directory"
 	"motcua/directory/tariff"
@@ -53,6 +54,15 @@ func (t Terms) AtAnotherOffice() Terms {
 	t.tariffs.Own = nil
 	t.Fees = t.FeesFor(t.Pricing)
 	return t
+}
+
+// FeesKnown tells whether some fees come to one amount without an officer. That amount may be 0. A dossier counts as
+// one case, but nobody guesses its copies or pages.
+func FeesKnown(fees tariff.Proposal) bool {
+	return !slices.ContainsFunc(fees.Grant(fees.Earned).Lines, func(l tariff.Line) bool {
+		lacksCopies := l.Rate.Per == tariff.PerCopy && l.Count == 0 && l.Amount > 0
+		return l.Open || l.LacksPages() || lacksCopies
+	})
 }
 
 // Free tells that the case has no fee.

@@ -48,6 +48,8 @@ type Acceptance struct {
 	Enter   string
 	Terms   *[]ui.Row // a pointer keeps this released type comparable
 	Version uint32
+
+	Fee *AcceptedFee // nil for none
 }
 
 // LacksTerms tells that the terms must be entered before the acceptance.

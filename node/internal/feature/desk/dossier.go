@@ -163,6 +163,9 @@ func (h *DossierPages) Page(c *site.Request, a directory.Account, v view.Dossier
 		addAcceptance(c, v, &out)
 		out.Warnings = append(out.Warnings, h.otherTerms(c, &v)...)
 	}
+	if out.Accept != nil {
+		out.Accept.Fee = h.slots.Fee.ask(c, waitingTerms(c, h.desk.Ledger, v.Alias), nil)
+	}
 	if err := h.addCase(c, v, &out); err != nil {
 		return out, err
 	}

@@ -2,12 +2,16 @@ package desk
 
 import (
 	"errors"
+	"net/url"
+	"strconv"
 
 	"motcua/crypto/digest"
 	"motcua/directory"
+	"motcua/directory/tariff"
 	"motcua/node/dossier"
 	"motcua/node/internal/casework/inbox"
 	"motcua/node/internal/catalogue/local"
+	"motcua/node/internal/catalogue/terms"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
 	"motcua/node/internal/ui/present"
@@ -15,6 +19,7 @@ import (
 	"motcua/node/premises"
 	"motcua/node/store"
 	"motcua/node/text"
+	"motcua/node/till"
 	"motcua/node/view"
 )
 
@@ -34,6 +39,7 @@ type Inboxed struct {
 	Groups         []ui.Group
 	Files          []ui.Download
 	Warnings       []string
+	Fee            *AcceptedFee // nil for none
 
 	// Of a listed procedure: the terms that the centre would accept it under.
 	Terms   []ui.Row
@@ -99,6 +105,12 @@ func (h *inboxPages) orAtCentre(
 }
 
 func (h *inboxPages) show(c *site.Request, a directory.Account, found store.Row) error {
+	return h.showTyped(c, a, found, nil, nil)
+}
+
+func (h *inboxPages) showTyped(
+	c *site.Request, a directory.Account, found store.Row, typed url.Values, faults []ui.Problem,
+) error {
 	filed, err := h.inbox.Read(c.R.Context(), a, found)
 	if directory.CodeOf(err) == directory.Conflict {
 		return c.RedirectDone("/desk", "inbox_settled")
@@ -109,7 +121,7 @@ func (h *inboxPages) show(c *site.Request, a directory.Account, found store.Row)
 
 	v, at := h.sheets.View(filed), c.Base()+submissionPath(found.Alias)
 	page := Inboxed{
-		Form: ui.Form{Once: site.NewOnce()}, Bar: DossierBar(c, v), Centre: c.OfficeName(v.Office),
+		Form: ui.Form{Once: site.NewOnce(), Problems: faults}, Bar: DossierBar(c, v), Centre: c.OfficeName(v.Office),
 		Action: at + "/accept", Back: officeList("new").url(c), Groups: h.dossiers.groups(c, v),
 		Files: present.FileRows(c, v.Papers, func(blob digest.Digest) string { return at + "/files/" + blob.String() }),
 
@@ -121,18 +133,48 @@ func (h *inboxPages) show(c *site.Request, a directory.Account, found store.Row)
 		page.Barred = c.Lang.T("inbox.asked")
 	} else if found.ProcVersion == local.Unentered {
 		page.addTerms(c, h.inbox.Asker, &found)
+		v.Terms = c.Routes.Terms(h.procedureOf(c, &found), terms.Situation{Day: c.Date(), Channel: dossier.Online})
 	}
+
+	if typed == nil {
+		typed = ownAmounts(c.Lang, v.Terms.Fees)
+	}
+	page.Fee = h.dossiers.slots.Fee.ask(c, v.Terms.AtAnotherOffice(), typed)
 	return c.Show(page)
+}
+
+// procedureOf is the procedure that the centre would accept a filing under.
+func (h *inboxPages) procedureOf(c *site.Request, found *store.Row) (p directory.Procedure) {
+	if found.ProcVersion == local.Unentered {
+		p, _ = termsAt(c, h.inbox.Asker, found.Root, found.Procedure)
+	} else {
+		p, _ = h.inbox.Catalogue.Procedure(found.Procedure, found.ProcVersion)
+	}
+	return p
+}
+
+// ownAmounts fills in the department's own rates, which the centre does not have.
+func ownAmounts(l text.Lang, fees tariff.Proposal) url.Values {
+	filled := url.Values{}
+	for _, line := range fees.Lines {
+		if line.Own && terms.FeesKnown(fees) {
+			filled.Set("fee-"+strconv.Itoa(line.Place), l.Number(int64(line.Full)))
+		}
+		if line.Own && line.Full == 0 {
+			filled.Set("fee-reason", till.ZeroRateWords(line.Rate))
+		}
+	}
+	return filled
 }
 
 // addTerms shows the terms of a listed procedure, or says who must enter them.
 func (p *Inboxed) addTerms(c *site.Request, asker *peer.Asker, found *store.Row) {
-	terms, has := termsAt(c, asker, found.Root, found.Procedure)
+	entered, has := termsAt(c, asker, found.Root, found.Procedure)
 	if !has {
 		p.Barred = c.Lang.T("inbox.unentered", p.Centre)
 		return
 	}
-	p.Terms, p.Version = present.EnteredRows(c, &terms), terms.Version
+	p.Terms, p.Version = present.EnteredRows(c, &entered), entered.Version
 }
 
 func (h *inboxPages) file(c *site.Request, a directory.Account) error {
@@ -162,8 +204,17 @@ func (h *inboxPages) accept(c *site.Request, a directory.Account, found store.Ro
 		return c.RedirectDone(submissionPath(found.Alias), "terms_since")
 	}
 
-	_, err = h.inbox.Accept(c.R.Context(), a, found, c.Token(a, v))
-	if _, refused := errors.AsType[*dossier.Rule](err); !refused && directory.CodeOf(err) == directory.Conflict {
+	fee, faults := h.dossiers.slots.Fee.Read(c.Lang, h.procedureOf(c, &found), v, "")
+	if faults != nil {
+		return h.showTyped(c, a, found, v, faults)
+	}
+
+	_, err = h.inbox.Accept(c.R.Context(), a, found, fee, c.Token(a, v))
+	rule, refused := errors.AsType[*dossier.Rule](err)
+	if refused && (len(fee.Amounts) > 0 || fee.Relief != "") {
+		return h.showTyped(c, a, found, v, []ui.Problem{{Field: "fee-reason", Text: c.In(rule.Message)}})
+	}
+	if !refused && directory.CodeOf(err) == directory.Conflict {
 		return c.RedirectDone("/desk", "inbox_settled")
 	}
 	if err != nil {

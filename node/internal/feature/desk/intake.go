@@ -24,6 +24,7 @@ import (
 	"motcua/node/internal/ui/present"
 	"motcua/node/office"
 	"motcua/node/peer"
+	"motcua/node/till"
 	"motcua/node/view"
 )
 
@@ -35,6 +36,7 @@ type intakePages struct {
 	desk         *view.Desk
 	dossierPages *DossierPages
 	lists        *view.Lists
+	slots        *Slots
 }
 
 func submissionPath(code string) string { return "/desk/submissions/" + url.PathEscape(code) }
@@ -185,7 +187,17 @@ func (h *intakePages) accept(c *site.Request, a directory.Account) error {
 	if notice := h.changedSince(c, a, v); notice != "" {
 		return c.RedirectDone(submissionPath(c.R.PathValue("code")), notice)
 	}
-	code, err := h.acceptConfirmed(c, a, v)
+
+	demands := waitingTerms(c, h.acts.Ledger, c.R.PathValue("code"))
+	fee, faults := h.slots.Fee.Read(c.Lang, demands.Procedure, v, "")
+	if faults != nil {
+		return h.askFeeAgain(c, a, demands, v, faults)
+	}
+
+	code, err := h.acceptConfirmed(c, a, v, fee)
+	if faults := feeFaults(c, err); faults != nil {
+		return h.askFeeAgain(c, a, demands, v, faults)
+	}
 	if errors.Is(err, account.ErrAsked) {
 		return nil
 	}
@@ -199,14 +211,16 @@ func (h *intakePages) accept(c *site.Request, a directory.Account) error {
 	if err != nil || len(p.Lines) == 0 {
 		return c.RedirectDone("/desk", act.Of(act.Accepted).Name)
 	}
-	return h.afterAcceptance(c, a, p.Lines[0].Chain)
+	return h.afterAcceptance(c, a, p.Lines[0].Chain, v.Has(feeShown))
 }
 
 // acceptConfirmed asks for a confirmation if the officer has sent the offer by whose code the submission was filed.
-func (h *intakePages) acceptConfirmed(c *site.Request, a directory.Account, v url.Values) (code string, err error) {
+func (h *intakePages) acceptConfirmed(
+	c *site.Request, a directory.Account, v url.Values, fee till.Choice,
+) (code string, err error) {
 	alias := c.R.PathValue("code")
 	accept := func() (err error) {
-		code, err = h.acts.Accept(Showing(c, a, v), a, alias, c.Token(a, v))
+		code, err = h.acts.AcceptWithFee(Showing(c, a, v), a, alias, fee, c.Token(a, v))
 		return err
 	}
 	var sender string
@@ -277,14 +291,14 @@ func (h *intakePages) refuseAgain(c *site.Request, a directory.Account, typed ur
 	return h.showRefusal(c, a, s, typed, []ui.Problem{{Field: "reason", Text: fault}})
 }
 
-// afterAcceptance is where an acceptance leads: to the fee where somebody has to say what it is, else to the dossier.
-func (h *intakePages) afterAcceptance(c *site.Request, a directory.Account, chain digest.Digest) error {
+// afterAcceptance is where an acceptance leads: to the dossier, unless a post has passed the fee over.
+func (h *intakePages) afterAcceptance(c *site.Request, a directory.Account, chain digest.Digest, sawFee bool) error {
 	done := act.Of(act.Accepted).Name
 	v, err := h.desk.Dossier(c.R.Context(), a, chain)
 	if err != nil {
 		return c.RedirectDone("/desk/dossiers/"+chain.String(), done)
 	}
-	if why, ok := Allowed(v, act.Charged); ok && why == nil && v.Bill != nil && !v.Bill.Said {
+	if !sawFee && expectsChargePage(&v) {
 		return c.RedirectDone(ActPath(v, act.Charged), done)
 	}
 	return h.trails.SeeDone(c, a, v, done)

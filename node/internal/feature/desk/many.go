@@ -19,6 +19,7 @@ import (
 	"motcua/node/office"
 	"motcua/node/store"
 	"motcua/node/team"
+	"motcua/node/till"
 	"motcua/node/view"
 )
 
@@ -85,6 +86,7 @@ type ticked struct {
 	list  listAddress
 	rows  []store.Row
 	ticks []string
+	fees  map[digest.Digest]till.Choice // that were typed for an acceptance, by chain
 }
 
 func (t ticked) path() string { return "/desk/list/many/" + url.PathEscape(t.id) }
@@ -199,6 +201,10 @@ func (h *manyPages) show(c *site.Request, a directory.Account, t ticked, v url.V
 	switch {
 	case t.name == "assign":
 		out.Fields, err = assignFields(c, h.team, roster.Members, v)
+	case t.kind == act.Accepted:
+		if out.Fields = h.feeFields(c, t, v); len(out.Fields) > 0 {
+			out.Text += " " + c.Lang.T("submission.fee_unknown")
+		}
 	case t.kind == act.Extended:
 		out.Text, out.Fields = c.Lang.T("work.extend_lead"), apologyFields(c, v)
 	case act.Of(t.kind).Form.Text == "note":
@@ -219,6 +225,8 @@ func (h *manyPages) do(c *site.Request, a directory.Account, t ticked) error {
 	switch t.name {
 	case "assign":
 		faults = assignFaults(c, v)
+	case "accept":
+		t.fees, faults = h.typedFees(c, t, v)
 	case "extend":
 		faults = apologyFaults(c, v)
 	case "print":
@@ -282,7 +290,7 @@ func (h *manyPages) one(ctx context.Context, a directory.Account, t ticked, chai
 	case !slices.Contains(t.ticks, tickOf(row)):
 		return store.ErrHeadMoved
 	case t.kind == act.Accepted:
-		_, err := h.acts.Accept(ctx, a, ledger.LineCode(row), token)
+		_, err := h.acts.AcceptWithFee(ctx, a, ledger.LineCode(row), t.fees[chain], token)
 		return err
 	case t.kind == act.Received:
 		return h.acts.Receive(ctx, a, chain, token)

@@ -71,6 +71,7 @@ func (f *Feature) mountDossiers(h *site.Host, behalf *account.BehalfPages) {
 	o := h.Office
 	intake := &intakePages{
 		acts: &o.Acts, desk: &o.Desk, dossierPages: f.Dossiers, lists: &o.Lists, trails: f.Trails, behalf: behalf,
+		slots: f.Slots,
 	}
 	centre := &inboxPages{inbox: &o.CentreInbox, sheets: o.Desk.Sheets, dossiers: f.Dossiers}
 	f.Slots.List.Add(centre.onList)

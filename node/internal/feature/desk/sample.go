@@ -13,5 +13,8 @@ func Samples(s *sampler.Sampler) {
 	s.AddDesk("inboxed", Inboxed{
 		Form: ui.Form{Once: "x"}, Bar: ui.Bar{Code: "N4K7-Q2MX-8RTD", Procedure: s.Say("Đầu tư", "Investment")},
 		Centre: s.Frame(ui.Portal, "").Office.Name, Action: "/x", Back: "/x",
+		Fee: &AcceptedFee{Text: s.Lang.T("submission.fee_unknown"), Fields: []ui.Field{
+			{Name: "fee-0", Label: s.Lang.T("fee.title"), Kind: ui.NumberField, Width: "m"},
+		}},
 	})
 }

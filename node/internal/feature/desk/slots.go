@@ -13,6 +13,7 @@ type Slots struct {
 	Dossier site.Slot[DossierSlot[DeskDossier]] // of a submission too, and beside every act
 	Act     site.Slot[ActSlot]
 	Search  site.Slot[SearchSlot] // adds what has the words in a scan, a form or a register
+	Fee     FeeForm               // in the forms that accept
 	// Results binds the valid results of a dossier into one PDF, nil if it has none.
 	Results func(*site.Request, directory.Account, view.Dossier) ([]byte, error)
 }

@@ -42,6 +42,7 @@ type checklistPages struct {
 	inCharge func(directory.Procedure, directory.OfficeCode) bool
 	auditor  *regain.Auditor
 	reporter *till.Reporter
+	till     *till.Till
 	press    *press.Press
 
 	asked sync.Map // by account: the start about which it was last asked
@@ -51,8 +52,8 @@ type checklistPages struct {
 // can do without has only advice.
 func (p *checklistPages) check(c *site.Request) (left, optional, done []ui.Card, _ error) {
 	for _, task := range []func(*site.Request) (ui.Card, error){
-		p.details.check, p.checkStaff, p.checkFees, p.checkNumbers, p.checkCalendar, p.checkKey, p.checkDrill,
-		p.checkAddress,
+		p.details.check, p.checkStaff, p.checkFees, p.checkAccount, p.checkNumbers, p.checkCalendar, p.checkKey,
+		p.checkDrill, p.checkAddress,
 	} {
 		card, err := task(c)
 		if err != nil {
@@ -97,6 +98,21 @@ func (p *checklistPages) checkFees(c *site.Request) (ui.Card, error) {
 		card.Advice = c.Lang.T("golive.open_fees", n.Open)
 	}
 	return card, nil
+}
+
+// checkAccount asks for the bank account. An office that takes no transfers says so on the same page.
+func (p *checklistPages) checkAccount(c *site.Request) (ui.Card, error) {
+	card := ui.Card{Title: c.Lang.T("golive.account"), URL: c.Base() + "/desk/fee-account"}
+	all, doubtful, err := p.till.FeeAccounts()
+	switch {
+	case len(all) == 0:
+		card.Lines = []string{c.Lang.T("golive.no_account")}
+	case doubtful:
+		card.Lines = []string{c.Lang.T("giro.doubtful_desk")}
+	case all[0].Number == "":
+		card.Advice = c.Lang.T("golive.no_account")
+	}
+	return card, err
 }
 
 func (p *checklistPages) checkNumbers(c *site.Request) (ui.Card, error) {

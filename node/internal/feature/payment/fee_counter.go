@@ -12,6 +12,7 @@ import (
 	"motcua/directory/tariff"
 	"motcua/node/dossier"
 	"motcua/node/ereceipt"
+	"motcua/node/internal/catalogue/terms"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
 	"motcua/node/text"
@@ -29,26 +30,8 @@ func CounterFeeFields(c *site.Request, o till.Offer, in url.Values, prefix strin
 	if len(o.Lines) == 0 {
 		return nil
 	}
-	field := func(name, label, initial string, kind ui.FieldKind) ui.Field {
-		if in.Has(prefix + name) {
-			initial = in.Get(prefix + name)
-		}
-		return ui.Field{Name: prefix + name, Label: label, Kind: kind, Value: initial, Width: "m", Auto: "off"}
-	}
-	labels := map[string]string{"copies": "till.copies", "pages": "till.pages", "cases": "till.cases"}
-	for _, name := range countsToAsk(o) {
-		out = append(out, field("fee-"+name, c.Lang.T(labels[name]), "", ui.NumberField))
-	}
-	for _, l := range o.Lines {
-		f := field("fee-"+strconv.Itoa(l.Place), c.In(l.Fee.Name), "", ui.NumberField)
-		if f.Hint = rateWords(c, l); !l.Open {
-			f.Hint = c.Lang.T("till.by_rate", f.Hint)
-		} else if l.Fee.ByRule {
-			f.Hint = strings.TrimPrefix(strings.TrimSuffix(f.Hint, ".")+". "+c.Lang.T("own_rate.once"), ". ")
-		}
-		out = append(out, f)
-	}
-	out = append(out, proposedReliefs(c, o.Proposal, prefix+"relief", in)...)
+	field := fieldsOf(in, prefix)
+	out = append(amountFields(c, o, field), proposedReliefs(c, o.Proposal, prefix+"relief", in)...)
 	means := field("means", c.Lang.T("fee.means"), "0", ui.RadioField)
 	cash, unchosen := [2]string{"1", "fee.in_cash"}, !in.Has(means.Name) || means.Value == CashIfTyped
 	switch {
@@ -70,9 +53,56 @@ func CounterFeeFields(c *site.Request, o till.Offer, in url.Values, prefix strin
 		out = append(out, field("series", c.Lang.T("fee.series"), o.Series, ui.TextField), number)
 	}
 
+	return append(out, reasonField(c, field))
+}
+
+// acceptingFields ask for the [till.Choice] of an acceptance: only for an exemption where the fee is known.
+func acceptingFields(c *site.Request, t terms.Terms, in url.Values, prefix string) []ui.Field {
+	reliefs := proposedReliefs(c, t.Fees, prefix+"relief", in)
+	if terms.FeesKnown(t.Fees) {
+		return reliefs
+	}
+
+	field := fieldsOf(in, prefix)
+	amounts := amountFields(c, till.Offer{Proposal: t.Fees, Procedure: t.Procedure}, field)
+	return append(append(amounts, reliefs...), reasonField(c, field))
+}
+
+// newField makes a field with what was typed into it, or else its initial value.
+type newField func(name, label, initial string, kind ui.FieldKind) ui.Field
+
+func fieldsOf(in url.Values, prefix string) newField {
+	return func(name, label, initial string, kind ui.FieldKind) ui.Field {
+		if in.Has(prefix + name) {
+			initial = in.Get(prefix + name)
+		}
+		return ui.Field{Name: prefix + name, Label: label, Kind: kind, Value: initial, Width: "m", Auto: "off"}
+	}
+}
+
+// amountFields ask for the counts that the fees depend on, and for each fee's amount.
+func amountFields(c *site.Request, o till.Offer, field newField) (out []ui.Field) {
+	labels := map[string]string{"copies": "till.copies", "pages": "till.pages", "cases": "till.cases"}
+	for _, name := range countsToAsk(o) {
+		out = append(out, field("fee-"+name, c.Lang.T(labels[name]), "", ui.NumberField))
+	}
+
+	for _, l := range o.Lines {
+		f := field("fee-"+strconv.Itoa(l.Place), c.In(l.Fee.Name), "", ui.NumberField)
+		if f.Hint = rateWords(c, l); !l.Open {
+			f.Hint = c.Lang.T("till.by_rate", f.Hint)
+		} else if l.Fee.ByRule {
+			f.Hint = strings.TrimPrefix(strings.TrimSuffix(f.Hint, ".")+". "+c.Lang.T("own_rate.once"), ". ")
+		}
+		out = append(out, f)
+	}
+	return out
+}
+
+func reasonField(c *site.Request, field newField) ui.Field {
 	reason := field("fee-reason", c.Lang.T("fee.relief"), "", ui.TextField)
 	reason.Width, reason.Max, reason.Optional = "", 1000, true
-	return append(out, reason)
+	return reason
 }
 
 // AsksReceipt tells whether clerks type the numbers of receipts: from a paper pad, or from a provider's own program.

@@ -40,6 +40,7 @@ func Mount(h *site.Host, inSearch *search.Feature, atPortal *portal.Feature, atD
 	atDesk.Acts.Field(act.Charges, desk.ActField{Show: chargeFields, Read: readCharges})
 	atDesk.Acts.Field(act.Payment, desk.ActField{Show: acts.payFields, Read: readPaid})
 	atDesk.Acts.Field(act.PaymentMade, desk.ActField{Show: acts.refundFields, Read: readPayment})
+	atDesk.Slots.Fee = desk.FeeForm{Fields: acceptingFields, Read: TypedFeeChoice}
 	fillPayment(o, inSearch, atPortal, atDesk)
 	rates := mountFees(h)
 	tax := &taxPages{made: h.Downloads, receipts: &o.Receipts, reporter: &o.Reporter, standing: &o.Reporter}

@@ -1,0 +1,62 @@
+package api
+
+import (
+	"motcua/directory/input"
+	"motcua/node/act"
+	"motcua/node/internal/casework/unpaid"
+	"motcua/node/internal/catalogue/terms"
+	"motcua/node/ledger"
+	"motcua/node/store"
+	"motcua/node/text"
+	"motcua/node/till"
+)
+
+type acceptInput struct {
+	Fees   []acceptedFee `json:"fees,omitempty" max:"64" doc:"Known ones are charged anyway; else the warning is fee_unset."`
+	Reason string        `json:"reason,omitempty" doc:"Required for an exemption, or another amount than the catalogue's."`
+}
+
+type acceptedFee struct {
+	Fee    uint16 `json:"fee" max:"63" doc:"Its place among the fees of the procedure, from 0."`
+	Amount uint64 `json:"amount" doc:"Đồng."`
+}
+
+func (in acceptInput) choice() till.Choice {
+	ch := till.Choice{Amounts: map[int]uint64{}, Reason: input.Text(in.Reason)}
+	for _, f := range in.Fees {
+		ch.Amounts[int(f.Fee)] = f.Amount
+	}
+	return ch
+}
+
+// accept accepts a submission, here or at the centre. Its answer asks for a fee that is left without an amount.
+func (s *service) accept(c *call, in actInput[acceptInput]) (out state, _ error) {
+	row, atCentre, err := s.atCentre(c, in.ID)
+	if err != nil {
+		return out, err
+	}
+
+	var unset bool
+	if atCentre {
+		unset = len(in.Body.Fees) == 0 && s.lacksFeeAtCentre(c, row)
+		row, err = s.office.CentreInbox.Accept(c.ctx, s.office.Keys.Actor(c.key), row, in.Body.choice(), c.token)
+		out = s.stateOf(row)
+	} else {
+		out, err = s.runAct(c, act.Accepted, in.ID, func(x *actCall) error {
+			_, err := x.acts.AcceptWithFee(x.ctx, x.actor, ledger.LineCode(x.row), in.Body.choice(), x.token)
+			return err
+		})
+		unset = err == nil && unpaid.OfChain(&s.office.Ledger, out.ID).Unset
+	}
+
+	if unset {
+		out.Warnings = append(out.Warnings, warning{"fee_unset", text.EN.T("fee.unset_warning")})
+	}
+	return out, err
+}
+
+// lacksFeeAtCentre tells whether the terms of a filing that waits at the centre leave its fee to an officer.
+func (s *service) lacksFeeAtCentre(c *call, row store.Row) bool {
+	filed, err := s.office.CentreInbox.Read(c.ctx, s.office.Keys.Reader(c.key), row)
+	return err == nil && !terms.FeesKnown(s.office.Desk.Sheets.View(filed).Terms.AtAnotherOffice().Fees)
+}
