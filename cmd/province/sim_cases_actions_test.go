@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"maps"
+	"net/url"
 	"regexp"
 	"slices"
 	"strings"
@@ -39,7 +40,11 @@ func (c *casePage) do(name string) {
 	case address == "":
 		c.t.pass("%s is not among %v", name, c.offered())
 	case name == "accept":
-		c.complete(c.get(c.chain.page()).form("/accept"), nil)
+		f := c.get(c.chain.page()).form("/accept")
+		if c.t.ordinary && !f.Values.Has("fee-0") { // the fee is known
+			c.t.claimRelief(f, "relief")
+		}
+		c.complete(f, nil)
 		if c.waitsForSecond() {
 			c.t.pass("the clerk has sent the offer herself")
 		}
@@ -67,8 +72,8 @@ func (c *casePage) do(name string) {
 	if event != "" && (name != "rectify" || c.chain.Root == "") { // a part only asks the root to rectify
 		c.dossier.actions = append(c.dossier.actions, toldAction{c.t.toldAt(c.office), c.chain.ID, event, form})
 	}
-	if name == "accept" && c.t.ordinary {
-		c.chargeAsProposed()
+	if name == "accept" && form.Get("relief") != "" {
+		c.note("charged", url.Values{"relief": form["relief"]})
 	}
 }
 

@@ -74,7 +74,7 @@ func (s *simulation) orderOf(d *toldDossier, actions int) model.Order {
 	return o
 }
 
-// firstCharge is that of the filing. Only a counter says it at once.
+// firstCharge is that of the filing. Its acceptance says it, if it is known.
 func (s *simulation) firstCharge(d *toldDossier) charge {
 	o := s.orderOf(d, 0)
 	o.Copies = cmp.Or(o.Copies, amountIn(d.filed.Get("pay-fee-copies")))
@@ -85,7 +85,7 @@ func (s *simulation) firstCharge(d *toldDossier) charge {
 	c := charge{relief: cmp.Or(d.filed.Get("pay-relief"), o.Earned())}
 	c.prices = tariffs.Prices(o)
 	c.total = tariffs.Total(o, c.prices, c.relief)
-	c.said = d.channel != online && c.total != model.ByOfficer
+	c.said = (d.channel != online || d.code != "") && c.total != model.ByOfficer
 	return c
 }
 

@@ -1,7 +1,6 @@
 package province_test
 
 import (
-	"maps"
 	"net/url"
 	"slices"
 	"strings"
@@ -165,25 +164,6 @@ func (t *turn) fileThroughCentre() {
 		part.addScan()
 		t.openCase(d, root, clerk).chooseAnotherCase()
 	})
-}
-
-// chargeAsProposed confirms the fee where an acceptance has led to its form, and no amount is left open.
-func (c *casePage) chargeAsProposed() {
-	f, asked := c.page.Main().FindForm("/charge")
-	isAmount := func(control string, _ []string) bool { return strings.HasPrefix(control, "fee-") }
-	for control, values := range f.Values {
-		if isAmount(control, values) && values[0] == "" {
-			return
-		}
-	}
-	if !asked {
-		return
-	}
-
-	c.t.claimRelief(f, "relief")
-	c.send(f, nil).ok()
-	maps.DeleteFunc(c.sent, isAmount) // the page has proposed them
-	c.note("charged", c.sent)
 }
 
 // confirmHandSigning confirms that the sheets which wait for a pen are signed and stamped.

@@ -192,9 +192,6 @@ func (f *filledForm) noteConfirmed() {
 	switch f.action {
 	case "accept":
 		t.tellCode(d, f.find(dossierCode))
-		if t.ordinary {
-			t.try(f.chargeAsProposed) // the other officer may have stopped it
-		}
 	case "decide", "undo_decision", "recall", "reopen":
 		d.correct = false
 	}

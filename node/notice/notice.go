@@ -2,8 +2,9 @@
 //
 // # What it promises
 //
-//   - A notice says the code of the dossier, what to do and until when. It names neither the person nor the procedure,
-//     and its link signs nobody in. A stranger who reads it learns only that somebody has a dossier.
+//   - A notice says the code of the dossier, its outcome, what to do and until when. It names neither the person nor the
+//     procedure, and its link signs nobody in. The only typed text in it is the office's reason for a later date, and
+//     only in an e-mail.
 //   - Its id is derived from its event. A notice that is sent again, because an answer was lost, has the same id. That
 //     is the Message-ID of an e-mail, or the id of an SMS.
 //   - An error says either that this one notice was refused ([Refusal]), or that the connection cannot be used any
@@ -24,6 +25,7 @@ import (
 	"time"
 
 	"motcua/crypto/digest"
+	"motcua/node/internal/casework/headline"
 	"motcua/node/text"
 )
 
@@ -62,7 +64,7 @@ const (
 	Returned  News = 7  // the result is with him
 	Stopped   News = 8  // ended without a result
 	Moved     News = 9  // another office has taken over
-	Arrived   News = 10 // at the office in charge, which gives it its due date
+	Arrived   News = 10 // it has its due date; applicants read it as Accepted
 	Amended   News = 11 // a result was corrected or recalled
 	Rectified News = 12 // the office has corrected what the dossier says
 	Message   News = 13 // an officer has written
@@ -82,13 +84,14 @@ const (
 	PartReady News = 110 // one of several results is there
 	DutySet   News = 111 // the tax office has given its notice
 	Resumed   News = 112 // the clock goes on after a financial duty
+	FeeDue    News = 113 // a fee is to be paid, or another amount than before
 
 	trial News = 255 // of the settings; never stored
 )
 
 // names are the words for the news in keys of package text and in settings.
 var names = map[News]string{
-	PartReady: "part", DutySet: "duty", Resumed: "resumed", Undelivered: "undelivered",
+	PartReady: "part", DutySet: "duty", Resumed: "resumed", Undelivered: "undelivered", FeeDue: "fee",
 	Filed: "filed", Complained: "complained", Changed: "changed", Reminded: "reminded", Unanswered: "unanswered",
 	Accepted: "accepted", Refused: "refused", Asked: "asked", Completed: "completed", Extended: "extended",
 	Ready: "ready", Returned: "returned",
@@ -122,6 +125,13 @@ type Notice struct {
 	NoAccount bool
 	Guest     bool   // it was filed online without an account: Code and the telephone number open it
 	Phone     string // of the office, "" if that is not known
+
+	Heading headline.Headline // of the applicant's page; zero where the notice is about no accepted dossier
+	Reason  string            // for a later date
+	Owed    uint64            // đồng
+	// Transfer names bank, account and purpose, and Holder the account's holder. Both are "" without an account.
+	Transfer, Holder string
+	PaysOnline       bool // the dossier's page offers the national payment platform
 }
 
 // Wording is a message that its sender has worded. The text should fit one SMS. A provider that works by templates

@@ -12,13 +12,20 @@ import (
 )
 
 // providerLine sends by VNPT, Viettel, eSMS or Zalo.
-type providerLine struct{ sms.Client }
+type providerLine struct {
+	sms.Client
+	gateway Gateway
+}
 
 // Send implements Line.
 func (l providerLine) Send(ctx context.Context, to string, n Notice) error {
-	isReminder := n.News == Reminded || n.News == Unanswered
-	if isReminder && l.Settings.NeedsIDs() && l.Settings.Templates[n.News.String()] == "" {
+	lacks := func(news News) bool { return l.Settings.NeedsIDs() && l.Settings.Templates[news.String()] == "" }
+	addedLater := n.News == Reminded || n.News == Unanswered || n.News == FeeDue
+	if addedLater && lacks(n.News) {
 		return &Refusal{Code: "no template " + n.News.String()} // other notices do not wait for it
+	}
+	if read := n.asRead(); l.gateway.needs(read.News) && !lacks(read.News) {
+		n.News = read.News
 	}
 
 	err := l.Client.Send(ctx, n.message(to, l.Settings))

@@ -104,6 +104,9 @@ func TestEveryKindOfMessageFitsItsRegisteredTemplate(t *testing.T) {
 			key := strings.NewReplacer("code_", "code.to_", "mandate_", "mandate.told_", "offer", "offers.told").Replace(r.Kind)
 			key = strings.Replace(key, "on_behalf", "behalf.told", 1)
 			key = strings.Replace(key, "undo", "undo.told", 1)
+			if n.News == notice.Arrived { // it reads as an acceptance, and Viettel sends the same text only once
+				n.Until = asked.Until
+			}
 			if r.Kind == "trial" {
 				n = notice.Trial(text.VI, n.Office, "", asked.At)
 			} else if n.News == notice.None {
@@ -386,7 +389,7 @@ func TestAProvidersSettingsAreChangedAndChecked(t *testing.T) {
 
 func TestOnlyTheTemplatesOfTheChosenNewsAreNeeded(t *testing.T) {
 	g := notice.Gateway{URL: "vnpt+https://a.vn#template.asked=5", News: []string{"asked", "ready"}}
-	want := "ready arrived reminded unanswered complaint complained filed trial on_behalf code_allow code_confirm " +
+	want := "ready arrived reminded unanswered fee complaint complained filed trial on_behalf code_allow code_confirm " +
 		"code_open code_phone code_recover mandate_ended mandate_given offer undo"
 	if got := strings.Join(g.Unregistered(), " "); got != want {
 		t.Errorf("got %s", got)

@@ -52,7 +52,7 @@ type Gateway struct {
 }
 
 // DefaultSMS is what an SMS is paid for unless the settings say otherwise: what the applicant has to act on.
-func DefaultSMS() []News { return []News{Asked, Ready, Amended, DutySet, Refused} }
+func DefaultSMS() []News { return []News{Asked, Ready, Amended, DutySet, Refused, FeeDue} }
 
 // Takes tells whether news goes by a channel.
 func (s Settings) Takes(c Channel, n News) bool {
@@ -65,7 +65,7 @@ func (s Settings) Takes(c Channel, n News) bool {
 		return true
 	case n == Complaint, n == Complained: // its sender may have no account
 		return true
-	case (n == Reminded || n == Unanswered) && s.Takes(SMS, Asked):
+	case (n == Reminded || n == Unanswered) && s.Takes(SMS, Asked), n == FeeDue && s.Takes(SMS, Ready):
 		return true
 	case len(s.SMS.News) == 0:
 		return slices.Contains(DefaultSMS(), n)

@@ -37,7 +37,7 @@ func (p *Post) openGateway(g Gateway) (Line, error) {
 	case err != nil:
 		return nil, fmt.Errorf("SMS gateway: %w", err)
 	case c.Provider != "":
-		return providerLine{c}, nil
+		return providerLine{c, g}, nil
 	}
 	return &smsLine{g.URL, c.Secret, c.HTTP}, nil
 }

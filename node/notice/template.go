@@ -47,6 +47,12 @@ func wordingTemplate(key string) Template {
 func newsTemplate(n News) Template {
 	l, key := text.VI, "told."+n.String()
 	t := Template{Kind: n.String(), Params: []string{"office", "code"}}
+	if n == FeeDue {
+		t.Text = "{office}: " + l.T("told.about", "{code}", l.T("told.fee.amount", "{amount}")) + ". {how}"
+		t.Params = append(t.Params, "amount", "how")
+		return t
+	}
+
 	t.Text = "{office}: " + l.T("told.about", "{code}", n.In(l))
 	if by, err := l.Message(key+".by", "{date}"); err == nil {
 		t.Text, t.Params = t.Text+", "+by, append(t.Params, "date")
@@ -81,9 +87,11 @@ func allKinds() (kinds []string) {
 }
 
 // needed are the templates of all that the gateway may be given.
-func (g Gateway) needed() []Template {
+func (g Gateway) needed() []Template { return templates(g.needs) }
+
+func (g Gateway) needs(n News) bool {
 	s := Settings{SMS: &g}
-	return templates(func(n News) bool { return s.TakesAll() || s.Takes(SMS, n) })
+	return s.TakesAll() || s.Takes(SMS, n)
 }
 
 // Registration is a template as an office registers it.
@@ -146,8 +154,12 @@ func (n Notice) value(name string) string {
 		return abbreviated(n.Office)
 	case name == "code":
 		return n.Code
-	case name == "pickup":
-		return cmp.Or(abbreviated(n.Pickup), text.VI.T("told.ready.sms"))
+	case name == "pickup": // it carries the outcome too, so that registered templates stay as they are
+		return strings.TrimPrefix(n.outcome()+". "+cmp.Or(n.shortPickup(), text.VI.T("told.ready.sms")), ". ")
+	case name == "amount":
+		return text.VI.Number(int64(n.Owed))
+	case name == "how":
+		return n.shortPayment()
 	case n.Until.IsZero():
 		return text.VI.T("told.no_date")
 	}

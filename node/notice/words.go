@@ -2,21 +2,50 @@ package notice
 
 import (
 	"cmp"
+	"slices"
 	"strings"
 	"time"
 
 	"motcua/crypto/digest"
 	"motcua/directory/fold"
+	"motcua/node/internal/casework/headline"
+	"motcua/node/internal/provider/sms"
 	"motcua/node/text"
 )
 
 // Subject says it in one line.
 func (n Notice) Subject() string {
-	return cmp.Or(n.Words.Subject, n.Lang.T("told.about", n.Code, n.what()))
+	return cmp.Or(n.Words.Subject, n.Lang.T("told.about", n.Code, n.asRead().what()))
 }
 
-// what is the news with its date, if it has one.
+// asRead is the notice as its applicant reads it. That the dossier has gone from office to office is not her concern.
+func (n Notice) asRead() Notice {
+	if n.News == Arrived {
+		n.News = Accepted
+	}
+	return n
+}
+
+// outcome says whether the result that the news is about is a grant. It is "" for other news, and before the fee.
+func (n Notice) outcome() string {
+	outcomes := []headline.Kind{headline.Granted, headline.PartlyGranted, headline.NotGranted}
+	if n.News != Ready && n.News != Returned || !slices.Contains(outcomes, n.Heading.Kind) {
+		return ""
+	}
+	return n.Heading.In(n.Lang)
+}
+
+func (n Notice) isRejection() bool { return n.outcome() != "" && n.Heading.Kind == headline.NotGranted }
+
+// what is the news with its outcome, amount or date, if it has one.
 func (n Notice) what() string {
+	if outcome := n.outcome(); outcome != "" {
+		return n.News.In(n.Lang) + ": " + text.Lower(outcome)
+	}
+	if n.News == FeeDue {
+		return n.Lang.T("told.fee.amount", n.Lang.Number(int64(n.Owed)))
+	}
+
 	by, err := n.Lang.Message("told."+n.News.String()+".by", n.Lang.Date(n.Until))
 	if err != nil || n.Until.IsZero() {
 		return n.News.In(n.Lang)
@@ -29,14 +58,20 @@ func (n Notice) Text() string {
 	if n.Words.Text != "" {
 		return n.Lang.T("told.dear") + "\n\n" + n.Words.Text + "\n\n" + n.Office + "\n"
 	}
+
+	n = n.asRead()
 	l, key := n.Lang, "told."+n.News.String()
+	if n.isRejection() {
+		key = "told.not_granted"
+	}
 	parts := []string{
 		l.T("told.dear"), l.T("told.code", n.Code) + "\n" + l.T("told.news", n.what()), l.T(key + ".means"),
-		n.advice(key + ".do"),
 	}
-	if n.Pickup != "" {
-		parts = append(parts, n.Pickup)
+	if n.Reason != "" {
+		parts = append(parts, l.T("told.reason", n.Reason))
 	}
+	parts = append(parts, n.task(key), n.Pickup, n.payment())
+	parts = slices.DeleteFunc(parts, func(p string) bool { return p == "" })
 	if n.Portal != "" {
 		parts = append(parts, n.advice("told.see", n.page("track")))
 	}
@@ -48,6 +83,53 @@ func (n Notice) Text() string {
 		sender += "\n" + n.Desk
 	}
 	return strings.Join(append(parts, sender, "-- \n"+l.T("told.auto")), "\n\n") + "\n"
+}
+
+// task says what to do. Some news leaves nothing to do, but nobody who has to pay or reply is told so.
+func (n Notice) task(key string) string {
+	isIdle := slices.Contains([]News{Accepted, Completed, Extended, Resumed}, n.News)
+	switch kind := n.Heading.Kind; {
+	case isIdle && (kind == headline.Send || kind == headline.PayDuty):
+		return n.Heading.In(n.Lang) + "."
+	case isIdle && n.Owed > 0:
+		return ""
+	case n.News == FeeDue && kind == headline.Pay && n.Until.After(n.At):
+		return n.Lang.T("told.fee.until", n.Lang.Date(n.Until)) + " " + n.advice(key+".do")
+	}
+	return n.advice(key + ".do")
+}
+
+// payment says how much is owed and how to pay it, "" where nothing is.
+func (n Notice) payment() string {
+	if n.Owed == 0 {
+		return ""
+	}
+
+	l := n.Lang
+	lines := []string{l.T("headline.pay", l.Money(n.Owed)) + ":", l.T("told.pay_desk")}
+	if n.Transfer != "" {
+		lines = append(lines, l.T("told.pay_transfer", n.Transfer, n.Holder))
+	}
+	if n.PaysOnline && !n.NoAccount {
+		lines = append(lines, l.T("told.pay_online"))
+	}
+	return strings.Join(lines, "\n")
+}
+
+// shortPayment says in a few words how to pay.
+func (n Notice) shortPayment() string {
+	if how := n.Lang.T("told.fee.transfer", n.Transfer); n.Transfer != "" && len([]rune(how)) <= sms.MaxValue {
+		return how
+	}
+	return n.Lang.T("told.fee.sms")
+}
+
+// shortPickup is Pickup for an SMS. After a rejection, what can be done next matters more than how it comes.
+func (n Notice) shortPickup() string {
+	if n.isRejection() {
+		return n.Lang.T("told.not_granted.sms")
+	}
+	return abbreviated(n.Pickup)
 }
 
 // advice is a phrase, or its wording for people without an account where it has one.
@@ -85,7 +167,9 @@ func (n Notice) Short() string {
 	if s := gsm(n.Words.Text); s != "" {
 		return s[:min(len(s), maxShort)]
 	}
-	what := strings.TrimSpace(n.Subject() + ". " + abbreviated(n.Pickup))
+
+	n = n.asRead()
+	what := strings.TrimSpace(n.Subject() + ". " + n.shortPickup())
 	who, where := abbreviated(n.Office)+": ", ""
 	if n.Portal != "" {
 		where = " " + n.Lang.T("told.sms_at") + " " + n.page("track")
@@ -93,6 +177,10 @@ func (n Notice) Short() string {
 	s := ""
 	do, call := n.shortAdvice()
 	all := what + do + call
+	if n.Transfer != "" && len(gsm(what+do)) > maxShort { // an account or a purpose is never cut short
+		n.Transfer = ""
+		return n.Short()
+	}
 	for _, try := range []string{who + all + where, all + where, what + do + where, who + all, all, what + do, what} {
 		if s = gsm(try); len(s) <= maxShort {
 			return s
@@ -104,8 +192,11 @@ func (n Notice) Short() string {
 // shortAdvice says in a few words what to do and whom to call, where there is something to do.
 func (n Notice) shortAdvice() (do, call string) {
 	do, err := n.Lang.Message("told." + n.News.String() + ".sms")
-	if err != nil || n.Pickup != "" {
+	if err != nil || n.shortPickup() != "" {
 		return "", ""
+	}
+	if n.News == FeeDue {
+		do = n.shortPayment()
 	}
 	if n.Phone != "" && n.News != Filed && n.News != Complained {
 		call = " " + n.Lang.T("told.sms_call", strings.ReplaceAll(n.Phone, " ", ""))

@@ -15,6 +15,7 @@ import (
 	"motcua/node/ledger"
 	"motcua/node/notice"
 	"motcua/node/premises"
+	"motcua/node/sheet"
 	"motcua/node/store"
 )
 
@@ -42,6 +43,10 @@ type Notifier struct {
 	WithContacts func(context.Context, directory.Account, directory.Ground) directory.Account
 	// CheckUnanswered fails while the reply to a dossier may be on its way. It may be nil.
 	CheckUnanswered func(context.Context, dossier.State) error
+	// SheetOf returns a dossier as its applicant sees it. Without it, notices say neither outcome nor fee.
+	SheetOf func(store.Row) (sheet.Sheet, error)
+	// PaysOnline tells whether the national platform takes payments. It may be nil.
+	PaysOnline func() bool
 
 	ways  [notice.SMS + 1]way // by channel
 	codes limit.Limiter
@@ -111,18 +116,29 @@ func progressNews(before, next dossier.State, pl dossier.Plan) notice.News {
 
 // Notices are those about the event that has led from one state of a root chain to the next, to be stored with it.
 func (nt *Notifier) Notices(before, next dossier.State, pl dossier.Plan, e dossier.Event) (out []store.Notice) {
-	news := newsOf(before, next, pl, e)
-	// he was there
-	if nt.Carrier == nil || news == notice.None || news == notice.Returned && next.Method == dossier.AtDesk &&
-		next.Collected.Collector.Authority == (dossier.Authority{}) {
+	if nt.Carrier == nil {
 		return nil
 	}
-	in := next.Submission.Intake
-	hasSlip := news == notice.Accepted && in != nil && in.Channel != dossier.Postal
 
-	return slices.DeleteFunc(nt.noticesOf(next, next.Head, e.At, news), func(n store.Notice) bool {
+	fee := nt.feeNotices(&before, &next, &pl, e.At)
+	news := newsOf(before, next, pl, e)
+	// he was there
+	if news == notice.None || news == notice.Returned && next.Method == dossier.AtDesk &&
+		next.Collected.Collector.Authority == (dossier.Authority{}) {
+		return fee
+	}
+	hasSlip := news == notice.Accepted && wasAtCounter(&next)
+
+	out = slices.DeleteFunc(nt.noticesOf(next, next.Head, e.At, news), func(n store.Notice) bool {
 		return hasSlip && !nt.Carrier.Takes(notice.Channel(n.Channel), news)
 	})
+	return append(out, fee...)
+}
+
+// wasAtCounter tells whether somebody has handed a dossier in, and got its slip.
+func wasAtCounter(s *dossier.State) bool {
+	in := s.Submission.Intake
+	return in != nil && in.Channel != dossier.Postal
 }
 
 // noticesOf tell the applicant of a dossier, and its agents, of an event or a last day.

@@ -5,7 +5,6 @@ import (
 	"context"
 	"errors"
 	"slices"
-	"strings"
 	"time"
 
 	"motcua/crypto/digest"
@@ -14,7 +13,6 @@ import (
 	"motcua/node/dossier"
 	"motcua/node/internal/base/atom"
 	"motcua/node/internal/casework/status"
-	"motcua/node/internal/casework/unpaid"
 	"motcua/node/internal/catalogue/contact"
 	"motcua/node/notice"
 	"motcua/node/premises"
@@ -221,11 +219,15 @@ func (nt *Notifier) written(
 	}
 	pl, _ := nt.Routes.PlanOf(s) // what was refused may have none
 	msg = nt.message(n, s, now)
-	if msg.News == notice.Ready || msg.News == notice.PartReady { // the fee comes first: an SMS may be cut short
-		msg.Pickup = strings.TrimSpace(unpaid.OfChain(nt.Ledger, s.Chain).ShortWords(msg.Lang) + " " + msg.Pickup)
+	if isReminder(n) && !nt.reminderHolds(n, &s, now) || !isReminder(n) && overtaken(chain, pl, n) {
+		return msg, "", store.NoticeOvertaken, nil
 	}
+	if err := nt.addHeading(&msg, &s); err != nil {
+		return msg, "", store.NoticeWaits, err
+	}
+
 	switch {
-	case isReminder(n) && !nt.reminderHolds(n, &s, now), !isReminder(n) && overtaken(chain, pl, eventOf(n)):
+	case msg.News == notice.FeeDue && msg.Owed == 0, nt.isToldWithFee(n, &msg):
 		return msg, "", store.NoticeOvertaken, nil
 	case msg.News == notice.Unanswered && nt.CheckUnanswered != nil && nt.CheckUnanswered(ctx, s) != nil:
 		return msg, "", store.NoticeWaits, errNotYet
@@ -239,7 +241,12 @@ func (nt *Notifier) written(
 
 // overtaken tells whether something has come after an event that its applicant heard of or is to hear, or another
 // office answers to him now.
-func overtaken(chain []dossier.Signed, pl dossier.Plan, event digest.Digest) bool {
+func overtaken(chain []dossier.Signed, pl dossier.Plan, n store.Notice) bool {
+	event := eventOf(n)
+	if notice.News(n.News) == notice.FeeDue {
+		return feeOvertaken(chain, pl, event)
+	}
+
 	var s dossier.State
 	past, told := false, act.Kind(0)
 	for _, e := range chain {

@@ -128,5 +128,5 @@ func (nt *Notifier) Unheard(t *store.Tx, n store.Notice) (row store.Row, unheard
 		return row, false, err
 	}
 	pl, _ := nt.Routes.PlanOf(s)
-	return row, !overtaken(chain, pl, eventOf(n)), nil
+	return row, !overtaken(chain, pl, n), nil
 }

@@ -215,6 +215,7 @@ func assemble(c Config) *Office {
 			CheckUnanswered: copies.CheckUnanswered,
 			Premises:        here, Ledger: &o.Ledger, Carrier: c.Carrier, Portal: c.Portal, Complaints: &o.Complaints,
 			Accounts: &o.Proofs, Mandates: &o.Whom.Mandates, WithContacts: o.Proofs.WithContacts,
+			SheetOf: o.Portal.OwnSheet, PaysOnline: func() bool { return o.Checkout.Offered() || o.Branch.Joined() },
 		},
 		Ratings: Ratings{
 			Premises: here, Ledger: &o.Ledger, Asker: &o.Asker, Lists: &o.Lists, Portal: &o.Portal, Rights: &o.Rights,

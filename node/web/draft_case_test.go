@@ -112,7 +112,6 @@ func TestADeathInTimeIsFreeAtPortalAndDesk(t *testing.T) {
 		}
 		clerk.get("/vi/desk/list").link("/desk/submissions/").fill("/accept").sees()
 		at := clerk.get("/vi/desk/list").first(`(/vi/desk/dossiers/\w+)`)
-		clerk.get(at + "/charge").fill("/charge").sees()
 		check(clerk.get(at), "khai tử đúng hạn (")
 		at = clerk.takesWhole(1, "1.000656", "form-death.day", day)
 		check(clerk.get(at), "khai tử đúng hạn (")

@@ -37,8 +37,8 @@ func TestMoneyFromTheTariffToTheTaxOffice(t *testing.T) {
 	xa.fill("/setup", "tax_code", "12", "address", "Khánh Hòa").says("Mã số thuế có")
 	xa.fill("/setup", "tax_code", "0000 000 000 001").says("Nhập số cuối cùng")
 	xa.fill("/setup", "used", "0").sees("26TAA 00000001", "chưa ký số được")
-	xa.get("/vi/desk/submissions/"+alias).fill("/accept").sees("18.000").fill("/charge", "relief", "half")
-	xa.link("/desk/dossiers/").link("/charge").fill("/charge", "relief", "half", "reason", "Xem lại") // not twice
+	xa.get("/vi/desk/submissions/"+alias).sees("18.000").fill("/accept", "relief", "half").sees("9.000")
+	xa.link("/charge").fill("/charge", "relief", "half", "reason", "Xem lại") // not twice
 	xa.sees("Còn phải nộp: 9.000", "tự lập biên lai").fill("/pay", "means", "1").sees("26TAA 00000001", "học sinh")
 	p.carry()
 
@@ -81,7 +81,7 @@ func TestMoneyFromTheTariffToTheTaxOffice(t *testing.T) {
 
 	alias = fileCopies(t, hai)
 	p.carry()
-	xa.get("/vi/desk/submissions/" + alias).fill("/accept").fill("/charge")
+	xa.get("/vi/desk/submissions/" + alias).fill("/accept").link("/pay")
 	xa.fill("/pay", "means", "2", "series", "26TBB", "number", "7").link("/pdf?number=7")
 	if !strings.Contains(xa.path, "/paid") || !strings.HasPrefix(xa.body, "%PDF") {
 		t.Errorf("a receipt made elsewhere leads to %s, status %d", xa.path, xa.status)

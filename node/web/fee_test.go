@@ -54,10 +54,9 @@ func TestAFeeIsPaidThroughThePages(t *testing.T) {
 	xa.get("/vi/desk/settings").link("/fee-account").sees("Tài khoản thu phí").fill("/fee-account", "bank", "970436",
 		"number", "12", "holder", "UBND phường Vĩnh Hòa").says("Số tài khoản có từ 4")
 	xa.fill("/fee-account", "number", "0123 456 789").sees("Đã lưu tài khoản thu phí")
-	xa.get("/vi/desk/submissions/"+alias).fill("/accept").sees("Xác định số tiền phải nộp", "H32.22327-261125-0001",
-		"Phí cấp bản sao", "Mức trong danh mục: 8.000")
-	dossier := strings.TrimSuffix(xa.path, "/charge")
-	xa.get(dossier).sees("Phí, lệ phí", "Chưa xác định số tiền").link("/charge")
+	xa.get("/vi/desk/submissions/"+alias).sees("mức phí 24.000").hasControls("fee-0", 0)
+	dossier := xa.fill("/accept").sees("H32.22327-261125-0001", "Còn phải nộp 24.000").path
+	xa.link("/charge").sees("Xác định số tiền phải nộp", "Phí cấp bản sao", "Mức trong danh mục: 8.000")
 	xa.fill("/charge", "fee-0", "hai tư nghìn").says("Nhập số tiền bằng chữ số")
 	xa.fill("/charge", "fee-0", "").says("Nhập số tiền phải nộp, hoặc ghi lý do miễn, giảm")
 	xa.fill("/charge", "fee-0", "24.000").sees("Đã lưu số tiền phải nộp", "Còn phải nộp: 24.000")
@@ -162,7 +161,7 @@ func TestAPovertyExemptionIsWrittenDown(t *testing.T) {
 	hai := p.nodes[commune].registered(t, "hai.nguyen")
 	alias := fileCopies(t, hai)
 	xa := p.nodes[commune].officer(t, "xa")
-	xa.get("/vi/desk/submissions/"+alias).fill("/accept").fill("/charge", "fee-0", "", "reason",
+	xa.get("/vi/desk/submissions/"+alias).fill("/accept").link("/charge").fill("/charge", "fee-0", "", "reason",
 		"Hộ nghèo").sees("Không phải nộp", "Hộ nghèo")
 	hai.get("/vi/dossiers").link("/dossiers/H32").sees("Không phải nộp",
 		"Lý do miễn, giảm hoặc điều chỉnh mức thu: Hộ nghèo")
@@ -182,10 +181,10 @@ func TestAWithdrawnDossierCostsNothingMore(t *testing.T) {
 	xa := p.nodes[commune].officer(t, "xa")
 	xa.get("/vi/desk/settings").link("/fee-account").fill("/fee-account", "bank", "970436", "number", "0123456789",
 		"holder", "UBND")
-	at := xa.get("/vi/desk/submissions/"+alias).fill("/accept").fill("/charge", "fee-0", "24.000").path
+	at := xa.get("/vi/desk/submissions/" + alias).fill("/accept").path
 	hai.get("/vi/dossiers").link("/dossiers/H32").sees("Nộp phí, lệ phí còn thiếu").link("/withdraw").fill("/withdraw")
 	hai.get("/vi/dossiers").link("/dossiers/H32").sees("Đã dừng giải quyết", "Nếu vẫn có nhu cầu", "Không thu thêm")
-	for _, b := range []*browser{hai, xa.get(strings.TrimSuffix(at, "/pay")), xa.get("/vi/desk/list?view=all")} {
+	for _, b := range []*browser{hai, xa.get(at), xa.get("/vi/desk/list?view=all")} {
 		if s := b.text(); strings.Contains(s, "còn thiếu") || strings.Contains(s, "0123456789") ||
 			strings.Contains(s, "Còn phải nộp") {
 			t.Errorf("money is asked for after the withdrawal: %s", s)

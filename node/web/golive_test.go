@@ -47,6 +47,13 @@ func TestWhatIsLeftBeforeGoingLiveFollowsTheFacts(t *testing.T) {
 	b.link("/desk/numbers").enter("last-QĐ", "0").sees("Đã lưu số cuối", "01/QĐ-UBND")
 	b.get(page).sees("không cấp trùng số", "Thông báo;", "Giấy xác nhận;").omits("Quyết định;").omits("Tờ trình")
 
+	const noAccount = "Chưa có tài khoản ngân hàng"
+	if left, _, _ := strings.Cut(b.text(), "Không bắt buộc"); !strings.Contains(left, noAccount) {
+		t.Errorf("the bank account is not left to do: %s", left)
+	}
+	b.link("/fee-account").fill("/fee-account", "bank", "970436", "number", "0123456789", "holder", "UBND")
+	b.get(page).omits(noAccount)
+
 	var zeros []string
 	for name := range b.get(numbersPage).last().values {
 		if strings.HasPrefix(name, "last-") && name != "last-TTr" {

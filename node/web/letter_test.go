@@ -75,8 +75,8 @@ func TestWhatWasHandedOutPrintsTheSame(t *testing.T) {
 		given.reprint(xa.attach(xa.link("/complete").form("/complete"), "scan.pdf", pdf))
 	}
 	ask("Chưa nộp")
-	at := strings.TrimSuffix(xa.get("/vi/desk/submissions/"+alias).fill("/accept").path, "/charge")
-	given.reprint(xa.get(at)).link("/charge").fill("/charge")
+	at := xa.get("/vi/desk/submissions/" + alias).fill("/accept").path
+	given.reprint(xa.get(at)).link("/pay")
 	given.reprint(xa.fill("/pay", "means", "1", "series", "AA", "number", "7"))
 	ask("Bị mờ")
 	given.reprint(xa.link("/extend").fill("/extend", "until", "25/12/2026", "reason", "Chờ xác minh"))
@@ -140,7 +140,7 @@ func TestNoChoiceIsMadeForAnOfficer(t *testing.T) {
 	p := newProvince(t)
 	p.staff("xa", commune)
 	alias := fileCopies(t, p.nodes[commune].registered(t, "hai.nguyen"))
-	xa := p.nodes[commune].officer(t, "xa").get("/vi/desk/submissions/" + alias).fill("/accept").fill("/charge")
+	xa := p.nodes[commune].officer(t, "xa").get("/vi/desk/submissions/" + alias).fill("/accept").link("/pay")
 	xa.fill("/pay", "amount", "8000", "means", "1", "series", "AA", "number", "7")
 	at := xa.link("/step").fill("/step").path
 	for _, act := range []string{"/pay", "/refund", "/decide", "/stop"} {
@@ -157,7 +157,8 @@ func TestAFeeForEachCopyIsProposedForAllCopies(t *testing.T) {
 	p := newProvince(t)
 	p.staff("xa", commune)
 	alias := fileCopies(t, p.nodes[commune].registered(t, "hai.nguyen"))
-	xa := p.nodes[commune].officer(t, "xa").get("/vi/desk/submissions/" + alias).fill("/accept").sees("3 bản: 24.000")
+	xa := p.nodes[commune].officer(t, "xa").get("/vi/desk/submissions/" + alias).fill("/accept")
+	xa.link("/charge").sees("3 bản: 24.000")
 	if got := xa.form("/charge").values.Get("fee-0"); got != "24.000" {
 		t.Errorf("three copies of 8.000 are proposed at %s", got)
 	}
@@ -177,7 +178,7 @@ func afterTwoMoreCopies(t *testing.T, amount string) *browser {
 	hai := p.nodes[commune].registered(t, "hai.nguyen").get("/en/procedures/2.000635").sees("₫ a copy")
 	alias := fileCopies(t, hai)
 	xa := p.nodes[commune].officer(t, "xa").get("/vi/desk/submissions/" + alias).fill("/accept")
-	xa.fill("/charge", "fee-0", amount).sees()
+	xa.link("/charge").fill("/charge", "fee-0", amount).sees()
 	open := func() *browser { return xa.get("/vi/desk/list?view=all").link("/dossiers/") }
 	open().link("/ask").fill("/ask", "answer-copies", "Cần mấy bản?").sees()
 	hai.get("/vi/dossiers/"+alias).fill("/reply").link("/form").fill("/form", "copies", "5")

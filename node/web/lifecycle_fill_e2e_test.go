@@ -156,7 +156,7 @@ func (w *fullProvince) payOnline() {
 	hai := w.citizen("hai")
 	alias := fileCopies(w.t, hai)
 	w.settle()
-	xa := w.clerk.get("/vi/desk/submissions/"+alias).fill("/accept").fill("/charge", "fee-0", "24.000")
+	xa := w.clerk.get("/vi/desk/submissions/" + alias).fill("/accept")
 	at := xa.first(`(/vi/desk/dossiers/\w+)`)
 	w.settle()
 	address := hai.get("/vi/dossiers/" + alias).link("/pay").fill("/pay").first(`(http://[^"]+/platform/pay/\w+)`)

@@ -109,7 +109,7 @@ func TestTheHomePageDoesNotWaitForADeadLine(t *testing.T) {
 	owing := fileCopies(t, hai)
 	p.carry()
 	xa := p.nodes[commune].officer(t, "xa")
-	xa.get("/vi/desk/submissions/"+owing).fill("/accept").fill("/charge", "fee-0", "24.000")
+	xa.get("/vi/desk/submissions/" + owing).fill("/accept")
 	p.carry()
 
 	dead.Store(true)
@@ -129,7 +129,7 @@ func TestMyDossiersBeginWithWhatNeedsMe(t *testing.T) {
 
 	hai.get(startFuneral).fill("/start", "office", string(commune))
 	xa := p.nodes[commune].officer(t, "xa")
-	xa.get("/vi/desk/submissions/"+owing).fill("/accept").fill("/charge", "fee-0", "24.000")
+	xa.get("/vi/desk/submissions/" + owing).fill("/accept")
 	xa.get("/vi/desk/submissions/" + lacking).link("/ask")
 	xa.fill("/ask", wantPaper(t, xa, "/ask"), "Thiếu chữ ký")
 	p.carry()

@@ -260,7 +260,7 @@ func (w *cutOff) fromPortal(c aCase, beforeAccepting ...func(*keyboard)) string 
 		check(k)
 	}
 	k.sees(typed...).activates("form[action$='/accept'] button")
-	return strings.TrimSuffix(k.path(), "/charge") // where the fee is not known, the desk is asked for it
+	return k.path()
 }
 
 // finish works on a dossier until its result is returned, and reads form and result.

@@ -99,7 +99,7 @@ func TestMoneyFindsItsFeeThroughThePages(t *testing.T) {
 		n.Till.SetFeeAccount(t.Context(), admin, vietqr.Account{Bank: "970436", Number: "0123456789", Holder: "UBND"}))
 	alias := fileCopies(t, hai)
 	j.carry()
-	xa.get("/vi/desk/submissions/"+alias).fill("/accept").fill("/charge", "fee-0", "24.000")
+	xa.get("/vi/desk/submissions/" + alias).fill("/accept")
 	j.nation.Transfer("0123456789", 4000, "nop le phi")
 	j.pass()
 	xa.get("/vi/desk").sees("chưa khớp hồ sơ: 1").link("/desk/credits").sees("nop le phi").link("/desk/credits/")

@@ -195,8 +195,8 @@ func (d *badDay) file() {
 	b.attach(b.forms[uploadForm(b)], "can cuoc.pdf", pdf).fill("/papers", "continue", "true")
 	alias := b.fill("/submit").sees("Đã nộp hồ sơ").first(`(\w{4}-\w{4}-\w{4})<`)
 	d.carry()
-	d.dossier = strings.TrimSuffix(d.clerk.get("/vi/desk/submissions/"+alias).fill("/accept").path, "/charge")
-	d.clerk.fill("/charge", "fee-0", "8.000").sees("Còn phải nộp: 8.000")
+	d.dossier = d.clerk.get("/vi/desk/submissions/"+alias).fill("/accept", "fee-0", "8.000").path
+	d.clerk.link("/pay").sees("Còn phải nộp: 8.000")
 	d.adapter.loses("DongBoHoSoMC", "CapNhatTienDoHoSoMC")
 	for range 3 {
 		d.wait(time.Minute)

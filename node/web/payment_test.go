@@ -43,7 +43,7 @@ func owingProvince(t *testing.T) (p *province, desk, citizen *browser) {
 		n.Till.SetFeeAccount(t.Context(), admin, vietqr.Account{Bank: "970436", Number: "0123456789", Holder: "UBND"}))
 	alias := fileCopies(t, citizen)
 	p.carry()
-	desk.get("/vi/desk/submissions/"+alias).fill("/accept").fill("/charge", "fee-0", "24.000")
+	desk.get("/vi/desk/submissions/" + alias).fill("/accept").link("/pay")
 	p.carry()
 	return p, desk, citizen
 }

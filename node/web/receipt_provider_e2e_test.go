@@ -22,7 +22,7 @@ func paidWithProvider(t *testing.T, provider string) (p *province, payer, clerk 
 	clerk.get("/vi/desk/receipts/setup").sees("định dạng chưa được xác nhận", "Quyết định 1233")
 	clerk.fill("/setup", "provider", "other", "tax_code", "0000000000", "address", "Khánh Hòa").says("Chọn một nơi")
 	clerk.fill("/setup", "provider", provider).sees("Nơi cấp số biên lai").omits("Số biên lai tiếp theo")
-	clerk.get("/vi/desk/submissions/" + alias).fill("/accept").fill("/charge")
+	clerk.get("/vi/desk/submissions/" + alias).fill("/accept").link("/pay")
 	clerk.fill("/pay", "means", "1").sees("mã thu", "đang chờ cấp số").omits("MA-THU")
 	p.carry()
 	return p, payer, clerk.get("/vi/desk/receipts/" + clerk.first(`/desk/receipts/(\w{64})`))

@@ -224,9 +224,6 @@ func (w *caseOffice) fileOnline(t *testing.T, c drawnCase) {
 	want.isOn(w.citizen.get(check).sees(text.VI.Date(want.due)).omits(text.VI.T("check.warn")))
 	alias := w.citizen.fill("/submit").sees("Đã nộp hồ sơ").first(`(\w{4}-\w{4}-\w{4})<`)
 	w.clerk.get("/vi/desk/submissions/" + alias).sees(text.VI.Date(want.due)).fill("/accept").sees()
-	if _, known := want.fee(); known && strings.Contains(w.clerk.path, "/charge") {
-		w.clerk.fill("/charge").sees() // as it is proposed
-	}
 	w.agrees(t, w.clerk.first(`/vi/desk/dossiers/(\w{64})`), want)
 }
 

@@ -61,7 +61,7 @@ func fillPayment(o *office.Office, inSearch *search.Feature, atPortal *portal.Fe
 		putTariffs(c, s.Page, s.Definition)
 		return nil
 	})
-	fillPortal(atPortal.Slots, &o.Till, &o.Checkout, func() bool { return o.Checkout.Offered() || o.Branch.Joined() })
+	fillPortal(atPortal.Slots, &o.Till, &o.Checkout, o.Notifier.PaysOnline)
 	atDesk.Slots.Dossier.Add(func(c *site.Request, s desk.DossierSlot[desk.DeskDossier]) error {
 		s.Page.Bill = deskBill(c, &o.Till, s.Dossier)
 		return nil
