@@ -509,7 +509,7 @@ func TestTheDateIsToldWhenTheDossierHasArrived(t *testing.T) {
 	b.says()
 	p.Carry()
 	tellAll(here, t.Context())
-	b.says(s.Code + " da den co quan giai quyet, hen tra ket qua ngay 09/12/2026")
+	b.says(s.Code + " da duoc tiep nhan, hen tra ket qua ngay 09/12/2026")
 }
 
 // TestAMessageIsToldBesideTheDossiersNews: neither takes the other's place, and the notice bears no text of it.
