@@ -228,9 +228,9 @@ func (u user) receivesAndAsks(d *pilotDossier) (secret string) {
 func (u user) opensWithSlip(d *pilotDossier, secret string) {
 	u.visit("/open")
 	u.fill("Mã hồ sơ hoặc mã nộp hồ sơ", d.code)
-	u.fill("Mã bí mật trên giấy hẹn", secret)
+	u.fill("Số điện thoại, hoặc mã bí mật trên giấy hẹn", secret)
 	u.checksPage("open")
 
-	u.press("Mở hồ sơ")
+	u.press("Tra cứu")
 	u.sees(d.code, "thông tin đến")
 }

@@ -19,6 +19,7 @@ func casesTheme() theme {
 			{name: "file-as-guest", weight: 2, do: filing((*turn).fileAsGuest)},
 			{name: "file-by-api", weight: 2, do: filing((*turn).fileByAPI)},
 			{name: "file-listed", weight: 2, do: (*turn).receiveListed},
+			{name: "void-slip", weight: 2, do: (*turn).voidSlip},
 			{name: "applicant-acts", weight: 3, do: (*turn).applicantActs},
 			{name: "work", weight: 8, basic: true, do: (*turn).workSomeSteps},
 			{name: "any-action", weight: 12, do: (*turn).takeAnyAction},
@@ -41,6 +42,7 @@ func casesTheme() theme {
 			{name: "a dossier is as people were told", check: (*turn).checkDossiers},
 			{name: "a dossier's terms never change", check: (*turn).checkTermsStay},
 			{name: "an outgoing number is given once", check: (*turn).checkOutgoing},
+			{name: "a void slip opens nothing", check: (*turn).checkVoidSlips},
 			{name: "a dossier has one story", atRest: true, check: (*turn).checkOneStory},
 		},
 		mend: (*turn).endAllDossiers,
@@ -51,6 +53,7 @@ type casesRecord struct {
 	apiKeys  map[directory.OfficeCode]string
 	codes    []string // all that were told
 	outgoing []toldDocument
+	voided   []voidSlip
 	done     int // the actions at the pages of dossiers
 
 	revisions []revision

@@ -19,7 +19,7 @@ var (
 	scanning = &limit.Rate{Burst: 500, Every: 10 * time.Second} // pages of an office's own tracks
 	tracing  = &limit.Rate{Burst: 500, Every: time.Second / 5}  // lines in the log about an office's dossiers
 	showing  = &limit.Rate{Burst: 2, Every: 5 * time.Minute}    // editions from before a recovery
-	tryCode  = &limit.Rate{Burst: 10, Every: 6 * time.Minute}   // wrong numbers for a code
+	tryCode  = &limit.Rate{Burst: 40, Every: 3 * time.Minute}   // wrong numbers of an office for a code
 )
 
 // limits bounds what nodes and guessers may take. It is kept in memory, by each server for itself.

@@ -308,7 +308,7 @@ func (s *nodeService) read(t state.Reader, c caller) (any, error) {
 	case client.OpProve:
 		return find(c, "prove", "no dossier has this code, or it was not reported yet",
 			func(p client.Proof) (bool, bool, error) {
-				return s.prove(t, p)
+				return s.prove(t, c.office, p)
 			})
 	}
 	return nil, directory.Errorf("answer", directory.Newer,
@@ -336,20 +336,23 @@ func openTrack(t state.Reader, code string) (directory.Track, bool, error) {
 	return v, ok, err
 }
 
-// prove compares what somebody typed with the checks of a code. Wrong guesses are counted by code: ten thousand
-// numbers are soon tried.
-func (s *nodeService) prove(t state.Reader, p client.Proof) (right, found bool, err error) {
+// prove compares what somebody typed with the checks of a code. Wrong guesses are counted by office and code: ten
+// thousand numbers are soon tried, but guesses at one portal must not close the others.
+func (s *nodeService) prove(
+	t state.Reader, asker directory.OfficeCode, p client.Proof,
+) (right, found bool, err error) {
 	v, ok, err := state.TrackOf(t, p.Code)
 	if err != nil || !ok {
 		return false, ok, err
 	}
-	if !s.limits.tries.Allow(s.limits.now(), tryCode.Of(v.Code)) {
+	tries := tryCode.Of(string(asker) + " " + v.Code)
+	if !s.limits.tries.Allow(s.limits.now(), tries) {
 		return false, true, directory.Errorf("prove", directory.Exhausted,
 			"too many wrong numbers for this code: try again in an hour, or sign in")
 	}
 	for _, d := range v.Checks {
 		if d == p.Check && d != (digest.Digest{}) {
-			s.limits.tries.Undo(s.limits.now(), tryCode.Of(v.Code))
+			s.limits.tries.Undo(s.limits.now(), tries)
 			return true, true, nil
 		}
 	}

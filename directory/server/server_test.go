@@ -154,13 +154,16 @@ func tracks(t *testing.T, a, b *node) {
 		t.Errorf("prove: %v, %v", ok, err)
 	}
 	var err error
-	for range 40 {
+	for range 50 {
 		if _, err = b.Prove(ctx, submission.Code, "9999"); err != nil {
 			break
 		}
 	}
 	if directory.CodeOf(err) != directory.Exhausted {
-		t.Errorf("forty guesses: %v, want exhausted", err)
+		t.Errorf("fifty guesses: %v, want exhausted", err)
+	}
+	if ok, err := a.Prove(ctx, submission.Code, "1234"); err != nil || !ok {
+		t.Errorf("another office, after those guesses: %v, %v", ok, err)
 	}
 }
 

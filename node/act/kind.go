@@ -62,6 +62,9 @@ const Rectified Kind = 340
 // CaseCorrected is the kind by which an office gives a dossier another case, with its documents, fees and due date.
 const CaseCorrected Kind = 341
 
+// SlipRenewed is the kind by which a desk gives another slip, and makes the earlier ones void.
+const SlipRenewed Kind = 343
+
 // ProcedureChanged ends a dossier that is received again under the right procedure.
 const ProcedureChanged Kind = 360
 

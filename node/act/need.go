@@ -24,6 +24,7 @@ const (
 	OnItsWay      Need = "it was received for another office, and has not arrived there"
 	ClockStarted  Need = "it has a due date"
 	Rectifiable   Need = "it is no consultation, and has not ended unless a signatory acts"
+	HasSlip       Need = "it is in no account"
 	AtOnce        Need = "it is work that the counter which received it finishes by itself"
 )
 

@@ -272,6 +272,13 @@ var table = []Entry{
 		Form:   Form{Fields: []Field{CaseAnswers, Reason}, Text: "reason", Lead: true},
 		Detail: DueDate, Letter: "rectified", Notice: "case", Portal: true,
 	},
+	{
+		Kind: SlipRenewed, Event: "slip_renewed", Name: "new_slip", On: Root, Group: Aside, Place: BeyondEnd,
+		Roles:  roles{desk},
+		Needs:  []Need{IsRoot, HasCode, HasSlip},
+		Form:   Form{Fields: []Field{Reason}, Text: "reason", Lead: true},
+		Letter: "receipt",
+	},
 
 	{
 		Kind: Registered, Event: "registered", Name: "register", On: Root | Child, Group: Aside, Place: BeyondEnd,

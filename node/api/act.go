@@ -46,6 +46,7 @@ func (s *service) addActs() {
 	addAct(s, act.Struck, "strikePaper", (*actCall).strike)
 	addAct(s, act.Rectified, "correctDetails", (*actCall).rectify)
 	addAct(s, act.CaseCorrected, "correctCase", (*actCall).correctCase)
+	addAct(s, act.SlipRenewed, "renewSlip", (*actCall).record)
 	addAct(s, act.Corrected, "correctResult", (*actCall).correct)
 	addAct(s, act.Recalled, "recallResult", (*actCall).recall)
 	addAct(s, act.StepUndone, "undoStep", (*actCall).undo)

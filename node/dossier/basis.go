@@ -11,6 +11,7 @@ import (
 func BearsOnDecision(k act.Kind) bool {
 	immaterial := []act.Kind{
 		act.Extended, act.Apologised, act.Interrupted, act.Linked, act.DeliveryChosen, act.PartReturned,
+		act.SlipRenewed,
 	}
 	return !k.OfFee() && !k.OfMessages() && !slices.Contains(immaterial, k)
 }

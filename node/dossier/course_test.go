@@ -44,6 +44,7 @@ func init() {
 		Step: signedMark + "ABCDEFGHIJKLMNOP", Register: "Bản giấy", Number: "ABCDEFGHIJKLMNOP",
 		Day: "2026-12-01", File: scan,
 	}
+	sampleBodies[act.SlipRenewed] = slipRenewed{"Mất giấy hẹn"}
 	sampleBodies[act.Remarked] = Remarked{"post", "Ranh giới sai"}
 }
 

@@ -71,6 +71,7 @@ var bodies = map[act.Kind]bodyType{
 	act.Remarked:     foldedBy(foldRemarked),
 
 	act.CaseCorrected:  foldedBy(foldCaseCorrected),
+	act.SlipRenewed:    foldedBy(foldSlipRenewed),
 	act.Rescheduled:    foldedBy(foldRescheduled),
 	act.Registered:     foldedBy(foldRegistered),
 	act.HandSigned:     foldedBy(foldHandSigned),

@@ -147,6 +147,7 @@ var checks = map[act.Need]needCheck{
 	act.OnItsWay:      func(t *attempt) *Rule { return unless(t.OnItsWay(), RuleBegun) },
 	act.ClockStarted:  clockStarted,
 	act.AtOnce:        doneAtOnce,
+	act.HasSlip:       hasSlip,
 	act.Rectifiable:   rectifiable,
 	act.ReplyAwaited: func(t *attempt) *Rule {
 		return unless(!t.LastAsk.IsZero() && (t.Paused() || t.by.Account == ""), RuleNotAsked)

@@ -162,6 +162,9 @@ func foldRectified(s State, e Signed, b Rectified) (State, error) {
 	if b.From.Officer != "" {
 		c.By = b.From.Officer
 	}
+	if s.Submission.Intake != nil && (isAnother(was.Applicant, b.Now.Applicant) || isAnother(was.Filer, b.Now.Filer)) {
+		s.SlipFrom = e.Event.Seq
+	}
 	s.Submission, s.Corrections = s.Submission.with(b.Now), append(slices.Clip(s.Corrections), c)
 	return s, nil
 }

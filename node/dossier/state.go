@@ -113,6 +113,8 @@ type State struct {
 	FiledWithoutTerms bool // its acceptance has named documents, time limit and fee
 
 	Corrections []Correction // by the office, oldest first; Submission has the values of now
+	// SlipFrom is the Seq of the event that last made the slips before it void, 0 for none.
+	SlipFrom uint64
 
 	Messages []RecordedMessage // between the applicant and the officers, oldest first
 

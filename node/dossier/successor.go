@@ -38,7 +38,7 @@ func byKeeper(k act.Kind) bool {
 }
 
 // amendsDetails tells whether an event changes the persons, answers, scans or account of a dossier.
-func amendsDetails(k act.Kind) bool { return k.OfPapers() || k == act.Linked }
+func amendsDetails(k act.Kind) bool { return k.OfPapers() || k == act.Linked || k == act.SlipRenewed }
 
 // ErrKeeper says that an office has amended an ended chain, and is not known as a successor of its last writer.
 var ErrKeeper = fmt.Errorf("its office is not known to have taken the chain over: %w", ErrChain)

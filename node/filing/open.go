@@ -33,6 +33,13 @@ type Proof struct {
 	Secret string `cbor:"3,keyasint,omitempty"`
 }
 
+// secretQuestion asks another office whether it has given a secret.
+type secretQuestion struct {
+	Proof
+	// SlipFrom is that of the asker's chain, which may be the longer one. Release 0.6 cannot read it, and says no.
+	SlipFrom uint64 `cbor:"500,keyasint,omitempty"`
+}
+
 // Opened is what a proof leads to.
 type Opened struct {
 	Office string            `cbor:"-"`
@@ -87,7 +94,7 @@ func (g *Guests) Open(ctx context.Context, p Proof, hint string) (Opened, error)
 			case directory.NoLeader:
 				unreached = err
 			case "":
-				return g.confirmed(ctx, p, found), nil
+				return g.confirmed(ctx, p, found)
 			default:
 				return found, err
 			}
@@ -122,26 +129,30 @@ func (g *Guests) officeOf(ctx context.Context, p Proof) (directory.OfficeCode, e
 }
 
 // confirmed asks the office that answers for a dossier of which this portal has a copy: an account may have claimed
-// it elsewhere. Without an answer, the copy holds.
-func (g *Guests) confirmed(ctx context.Context, p Proof, found Opened) Opened {
+// it elsewhere, or its slip may be void. Without an answer, the copy holds.
+func (g *Guests) confirmed(ctx context.Context, p Proof, found Opened) (Opened, error) {
 	if found.Withheld {
-		return found
+		return found, nil
+	}
+	row, err := g.Portal.OwnRow("open", g.AsCitizen(found.Who), p.Code)
+	if err != nil || row.Root == found.Office {
+		return found, nil
 	}
 
-	row, err := g.Portal.OwnRow("open", g.AsCitizen(found.Who), p.Code)
-	if err == nil && row.Root != found.Office {
-		if latest, err := ask(ctx, g.Asker, row.Root, topicOpen, p, g.open); err == nil {
-			if latest.Withheld && !found.BySecret && !g.Notifier.SendsCodes(found.Who) {
-				latest.Office = row.Root
-				return latest
-			}
-			if !latest.Withheld {
-				found.Who = latest.Who
-			}
-			found.Reached = found.Reached || latest.Reached
-		}
+	latest, err := ask(ctx, g.Asker, row.Root, topicOpen, p, g.open)
+	switch {
+	case directory.CodeOf(err) == directory.Denied:
+		return Opened{}, err
+	case err != nil:
+		return found, nil
+	case !latest.Withheld:
+		found.Who = latest.Who
+	case !found.BySecret && (latest.Reached || found.Submission == "" || !g.Notifier.SendsCodes(found.Who)):
+		latest.Office = row.Root
+		return latest, nil
 	}
-	return found
+	found.Reached = found.Reached || latest.Reached
+	return found, nil
 }
 
 // open answers a portal. Another office's word that a one-time code was typed does not count.
@@ -172,7 +183,8 @@ func (g *Guests) find(ctx context.Context, from string, p Proof) (Opened, error)
 
 // isSecretOf asks the offices that give secrets for a dossier: its own, and the one where it was filed.
 func (g *Guests) isSecretOf(ctx context.Context, row store.Row, typed string) bool {
-	if own, _ := slip.Secrets(g.Premises, row.Chain); slip.Fits(own, typed) {
+	q := secretQuestion{Proof{Code: row.Alias, Secret: typed}, g.slipFrom(row)}
+	if own, _ := slip.Secrets(g.Premises, row.Chain, q.SlipFrom); slip.Fits(own, typed) {
 		return true
 	}
 
@@ -181,47 +193,58 @@ func (g *Guests) isSecretOf(ctx context.Context, row store.Row, typed string) bo
 		if office == string(g.Code) || !g.hasNode(office) {
 			return false
 		}
-		fits, _ := peer.Call[bool](ctx, g.Asker, office, topicSecret, Proof{Code: row.Alias, Secret: typed})
+		fits, _ := peer.Call[bool](ctx, g.Asker, office, topicSecret, q)
 		return fits
 	})
 }
 
-// checkSecret tells another office whether this one has given a secret.
-func (g *Guests) checkSecret(_ context.Context, from string, p Proof) (bool, error) {
-	_, row, err := g.filerOf(p.Code)
+// slipFrom is 0 for a submission, which has no chain.
+func (g *Guests) slipFrom(row store.Row) uint64 {
+	_, s, _ := g.Ledger.ChainHere(row.Chain)
+	return s.SlipFrom
+}
+
+// checkSecret tells another office whether this one has given a secret. Nobody guesses 50 bits, so tries are free.
+func (g *Guests) checkSecret(_ context.Context, _ string, q secretQuestion) (bool, error) {
+	_, row, err := g.filerOf(q.Code)
 	if err != nil {
 		return false, err
 	}
-	tries := view.Guessing.Of(from + " " + row.Alias)
-	if !g.guesses.Allow(g.Now(), tries) {
-		return false, errManyTries
-	}
 
-	own, err := slip.Secrets(g.Premises, row.Chain)
-	if err != nil || !slip.Fits(own, p.Secret) {
+	own, err := slip.Secrets(g.Premises, row.Chain, max(q.SlipFrom, g.slipFrom(row)))
+	if err != nil || !slip.Fits(own, q.Secret) {
 		return false, cmp.Or[error](err, errNoFit)
 	}
-	g.guesses.Undo(g.Now(), tries)
 	return true, nil
 }
 
-// judge compares a proof with the draft or dossier that has its code. Each office has tries of its own.
+// checkPhone compares a telephone number. Each other office has tries of its own: see [view.Guessing].
+func (g *Guests) checkPhone(from, submission, typed, right string) error {
+	tries := view.Guessing.Of(from + " " + submission)
+	switch {
+	case typed == "":
+		return errNoFit
+	case from != string(g.Code) && !g.guesses.Allow(g.Now(), tries):
+		return errManyTries
+	case typed != right:
+		return errNoFit
+	}
+	g.guesses.Undo(g.Now(), tries)
+	return nil
+}
+
+// judge compares a proof with the draft or dossier that has its code.
 func (g *Guests) judge(
 	ctx context.Context, from string, p Proof, found Opened, submission string, secretFits func() bool,
 ) (Opened, error) {
-	tries := view.Guessing.Of(from + " " + submission)
-	if !g.guesses.Allow(g.Now(), tries) {
-		return Opened{}, errManyTries
+	found.BySecret = p.Secret != "" && secretFits()
+	if !found.BySecret {
+		if err := g.checkPhone(from, submission, p.Phone, found.Who.Phone); err != nil {
+			return Opened{}, err
+		}
 	}
 
 	owner := found.Who.Account
-	found.BySecret = p.Secret != "" && secretFits()
-	if phoneFits := p.Phone != "" && p.Phone == found.Who.Phone; !phoneFits && !found.BySecret {
-		return Opened{}, errNoFit
-	}
-	if found.BySecret || p.Secret == "" {
-		g.guesses.Undo(g.Now(), tries)
-	}
 	if found.Draft == "" && !owner.IsGuest() {
 		return Opened{}, nil
 	}

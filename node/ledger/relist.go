@@ -266,7 +266,7 @@ func (l *Ledger) keepNoted(r, before *store.Row, s *dossier.State) {
 // keepClaim carries over the account that has claimed a guest's dossier. The copy at a portal lacks that event.
 func keepClaim(r, before *store.Row) {
 	unclaimed := r.Account == "" || directory.AccountID(r.Account).IsGuest()
-	if r.Copy && unclaimed {
+	if r.Copy && unclaimed && !directory.AccountID(before.Account).IsGuest() {
 		r.Account = cmp.Or(before.Account, r.Account)
 	}
 }

@@ -431,7 +431,10 @@ func NoteField(l text.Lang, value string) Field { return ui.NoteField(l, value) 
 func OpenAtDesk(l text.Lang, code, phone string) Ask { return counter.OpenAtDesk(l, code, phone) }
 
 // Deprecated: it is internal to the node's pages.
-func OpenByCode(l text.Lang, code, phone string) Ask { return portal.OpenByCode(l, code, phone) }
+func OpenByCode(l text.Lang, code, phone string) Ask {
+	fields := []Field{ui.TrackFields(l, code, "")[0], portal.ProofField(l, "phone", phone)}
+	return Ask{Heading: l.T("track.title"), Button: l.T("open.do"), Fields: fields}
+}
 
 // Deprecated: it is internal to the node's pages.
 func OpenConfirm(l text.Lang, submission string, values map[string]string) Ask {

@@ -57,6 +57,7 @@ type Codes struct {
 	limiter *session.Limiter
 	sent    sendings
 	daily   *limit.Limiter
+	last    *lastCodes
 }
 
 // sendings is a [session.Shelf]. As a field, that type would be compiled again in every importer.
@@ -73,6 +74,7 @@ type sending struct {
 	way     directory.Way
 	codes   map[string]directory.Account
 	tries   atomic.Int32
+	last    *lastCode // of a code that opens a dossier
 }
 
 const (
@@ -92,7 +94,7 @@ func (s *sending) ground() directory.Ground {
 func NewCodes(pf *Proofs, c Carrier, l *session.Limiter) *Codes {
 	return &Codes{
 		proofs: pf, carrier: c, limiter: l, sent: session.NewShelf[*sending](pf.Accounts.Now, codeLife),
-		daily: &limit.Limiter{},
+		daily: &limit.Limiter{}, last: &lastCodes{byTo: map[string]*lastCode{}},
 	}
 }
 

@@ -66,7 +66,7 @@ func WorksFor(k act.Kind, pl dossier.Plan, s dossier.State) []directory.Work {
 	if k.Corrects() || k.OfMessages() || k == act.MemoIssued {
 		return routeWork(pl.Procedure)
 	}
-	if k.OfPapers() {
+	if k.OfPapers() || k == act.SlipRenewed {
 		return append(feeWork(pl.Procedure), WorkAt(pl, s))
 	}
 	if k == act.Reopened || k == act.Discontinued || k == act.Registered || k == act.HandSigned {

@@ -43,6 +43,7 @@ type draft struct {
 	amount     uint64
 	ref        string        // finds the dossier in the published figures; the stamp of its receipt has it
 	secretOf   digest.Digest // the dossier whose secret it bears; zero for none
+	slipFrom   uint64        // which of its secrets
 
 	edition string           // of a letter that is given anew; it follows the subtitle
 	more    []printout.Block // follow those of the form
@@ -114,7 +115,7 @@ func (p *Press) fill(d draft, head letter.Head) (printout.Sheet, error) {
 		p.entitle(&f.Signs[i], d, head)
 	}
 	if !d.secretOf.IsZero() {
-		secret, err := slip.Issue(context.Background(), p.Premises, d.secretOf)
+		secret, err := slip.Issue(context.Background(), p.Premises, d.secretOf, d.slipFrom)
 		if err != nil {
 			return printout.Sheet{}, err
 		}
@@ -173,7 +174,11 @@ func (p *Press) draft(root digest.Digest, w letter.Which) (draft, error) {
 		return draft{}, err
 	}
 	all := letter.All(t.Chain, t.Kids)
-	switch l, ok := letter.Find(all, w.Kind, w.N); {
+	l, ok := letter.Find(all, w.Kind, w.N)
+	if ok && l.Kind == letter.Receipt && w.N == 0 && uint64(l.Length) <= t.Root.SlipFrom {
+		l, ok = letter.Find(all, letter.Rectified, 0) // the last receipt names another person
+	}
+	switch {
 	case ok && l.Kind == letter.Rectified:
 		return correctedLetter(p, t, all, l)
 	case ok:

@@ -152,8 +152,9 @@ func letterAsOf(p *Press, t ledger.Tree, l letter.Letter, then dossier.State) (d
 	if l.Deputy {
 		v["deputy"] = text.VI.T("letter.deputy")
 	}
-	if (l.Kind == letter.Receipt || l.Kind == letter.Ask) && slip.HasSecret(p.Premises, p.Notifier, &t.Root) {
-		d.secretOf = t.Root.Chain
+	isVoid := then.SlipFrom != t.Root.SlipFrom
+	if (l.Kind == letter.Receipt || l.Kind == letter.Ask) && !isVoid && slip.HasSecret(p.Premises, p.Notifier, &t.Root) {
+		d.secretOf, d.slipFrom = t.Root.Chain, then.SlipFrom
 		if t.Root.Submission.Applicant.Account.IsGuest() { // a print from before the rule DeskVouchers has none
 			d.name += "/secret"
 		}

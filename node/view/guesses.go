@@ -6,6 +6,6 @@ import (
 	"motcua/crypto/limit"
 )
 
-// Guessing bounds how often the digits that go with one code may be tried here. A try counts before it is checked; the
-// right one is undone.
-var Guessing = &limit.Quota{Most: 8, Per: time.Hour}
+// Guessing bounds how often another office may try the digits that go with one code. A try counts before it is
+// checked; the right one is undone. Portals slow down each address, which gets less than half of these tries.
+var Guessing = &limit.Quota{Most: 40, Per: time.Hour}

@@ -46,7 +46,7 @@ func (pt *Portal) MyDossiers(ctx context.Context, c premises.Citizen) (out []Tra
 		return nil, false, err
 	}
 	if code, isSlip := slip.CodeOf(c.ID); isSlip {
-		if row, err := pt.OwnRow("dossiers", c, code); err == nil {
+		if row, err := pt.OwnRow("dossiers", c, code); err == nil && row.Account == "" {
 			rows = append(rows, row)
 		}
 	}
@@ -69,6 +69,7 @@ func (pt *Portal) MyDossiers(ctx context.Context, c premises.Citizen) (out []Tra
 		out = pt.mergeTrack(out, tr)
 	}
 	pt.refreshMine(ctx, c, out, asked)
+	out = slices.DeleteFunc(out, func(m Track) bool { return m.Code == "" })
 	for i := range out {
 		if !out[i].Fresh {
 			pt.putCentreCopy(c, &out[i])
@@ -95,7 +96,7 @@ func urgency(phase status.Phase) int {
 func (pt *Portal) tracksOf(ctx context.Context, c premises.Citizen) ([]directory.Track, error) {
 	if code, isSlip := slip.CodeOf(c.ID); isSlip { // the directory does not know its holder
 		tr, err := pt.lookup(ctx, code, "", true)
-		if directory.CodeOf(err) == directory.Denied {
+		if directory.CodeOf(err) == directory.Denied || err == nil && pt.isVoid(ctx, c, tr) {
 			return nil, nil
 		}
 		return slices.DeleteFunc([]directory.Track{tr}, func(tr directory.Track) bool { return tr.Code == "" }), err
@@ -111,6 +112,21 @@ func (pt *Portal) tracksOf(ctx context.Context, c premises.Citizen) ([]directory
 	out, _, err := premises.Glance(ctx, pt.Reach, fmt.Sprintln("tracks", c.ID, c.Local), ask)
 	// Under a code that was given twice, servers of release 0.1 list the other person's dossier.
 	return slices.DeleteFunc(slices.Clone(out), func(tr directory.Track) bool { return !c.Is(tr.Applicant) }), err
+}
+
+// isVoid tells whether the office of a track says that a guest does not hold its slip.
+func (pt *Portal) isVoid(ctx context.Context, c premises.Citizen, tr directory.Track) bool {
+	_, err := pt.OwnRow("dossiers", c, tr.Code)
+	if tr.Root != pt.Code && err != nil {
+		_, _, err = pt.glance(ctx, c, string(tr.Root), askingAll(peer.Question{Kind: peer.AskLine, Code: tr.Code}))
+	}
+	return isDenial(err)
+}
+
+// isDenial tells whether an office says no more than that the asker has no such dossier.
+func isDenial(err error) bool {
+	_, destroyed := ledger.AsDestroyed(err)
+	return directory.CodeOf(err) == directory.NotFound && !destroyed && !ledger.SaysLost(err)
 }
 
 // glance asks an office about a citizen's dossier, for as long as a page waits. The answer is the caller's own.
@@ -157,6 +173,9 @@ func (pt *Portal) refreshLine(ctx context.Context, c premises.Citizen, m *Track)
 	q := askingAll(peer.Question{Kind: peer.AskLine, Code: m.Code})
 	a, _, err := pt.glance(ctx, c, string(m.Office.Code), q)
 	m.Unanswered = err != nil && premises.OutOfReach(err) && !errors.Is(err, premises.ErrLate)
+	if c.ID.IsGuest() && acceptedCode(*m) != "" && isDenial(err) { // a copy does not know that its slip is void
+		*m = Track{}
+	}
 	if err != nil || a.Track == nil {
 		return
 	}

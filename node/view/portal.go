@@ -117,6 +117,9 @@ func (pt *Portal) MyDossier(ctx context.Context, c premises.Citizen, code string
 		v.Freshness = Freshness{AsOf: s.Written.Time(), Fresh: fresh, Source: FromHolder}
 		return v, nil
 	}
+	if c.ID.IsGuest() && rowErr == nil && row.Kind == store.RowRoot && isDenial(err) { // the slip is void
+		return Dossier{}, err
+	}
 	if rowErr != nil && !known { // only the centre's copy names the office, and that denies the dossier
 		return Dossier{}, cmp.Or(err, rowErr)
 	}

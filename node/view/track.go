@@ -16,24 +16,16 @@ import (
 )
 
 // Track tells somebody who is not signed in where a dossier is, for its code and the last four digits of the
-// applicant's phone or identity number.
+// applicant's phone or identity number. The caller slows down whoever guesses.
 func (pt *Portal) Track(ctx context.Context, code, lastFour string) (Track, error) {
-	normal, ok := dossier.NormalCode(code)
+	_, ok := dossier.NormalCode(code)
 	if !ok {
-		normal, ok = dossier.EarlierAlias(code)
+		_, ok = dossier.EarlierAlias(code)
 	}
 	if !ok {
 		return Track{}, directory.Errorf("track", directory.Invalid, "this is no dossier code or submission code")
 	}
-	if !pt.guesses.Allow(pt.Now(), Guessing.Of(normal)) {
-		return Track{}, directory.Errorf("track", directory.Exhausted,
-			"the digits were wrong too often; try again in an hour")
-	}
-	v, err := pt.trackAnyCode(ctx, code, lastFour)
-	if directory.CodeOf(err) != directory.Denied {
-		pt.guesses.Undo(pt.Now(), Guessing.Of(normal))
-	}
-	return v, err
+	return pt.trackAnyCode(ctx, code, lastFour)
 }
 
 func (pt *Portal) track(ctx context.Context, code, lastFour string) (Track, error) {

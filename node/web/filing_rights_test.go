@@ -6,6 +6,7 @@ import (
 	"regexp"
 	"strings"
 	"testing"
+	"time"
 
 	"motcua/crypto/testdata/testenv"
 	"motcua/node/internal/feature/mandate"
@@ -62,7 +63,8 @@ func TestFilingOpensToNeitherStaffNorTheOwnerOfAMistypedPhone(t *testing.T) {
 	for _, try := range [][2]string{{"", last}, {"1234", last}, {right, ""}, {right, last[3:]}, {right, "3456"}} {
 		other.enter("code", try[0], "last", try[1]).says("không đúng")
 	}
-	other.enter("code", right, "last", last).says("quá nhiều lần")
+	p.later(time.Minute) // the address has had to wait
+	other.enter("code", right, "last", last).says("nhập sai quá nhiều lần")
 	other.get("/vi/dossiers/" + code).isRefused(http.StatusNotFound)
 
 	back := n.browser(t).opens(code, haiPhone)

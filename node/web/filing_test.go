@@ -64,7 +64,11 @@ func (b *browser) addsPaper(name string) *browser {
 
 func (b *browser) opens(code, phone string) *browser {
 	b.t.Helper()
-	return b.get("/vi/track").link("/open").fill("/open", "code", code, "phone", phone)
+	b.get("/vi/track").fill("/track", "code", code, "last", phone)
+	if b.hasControl("phone") && b.path == "/vi/track" { // it is tracked, and no draft
+		return b.fill("/open")
+	}
+	return b
 }
 
 // hasThePaper fails unless the first file of the page is the one that was uploaded.
@@ -121,7 +125,7 @@ func TestFilingBoundsTheTriesOfAPhoneNumber(t *testing.T) {
 	n := filingProvince(t).nodes[commune]
 	_, code := n.asGuest(t).drafts()
 	b := n.browser(t)
-	for i := range 8 {
+	for i := range 5 {
 		b.opens(code, fmt.Sprint("090512340", i)).says("Không có hồ sơ nào khớp")
 	}
 	b.opens(code, haiPhone).says("quá nhiều")

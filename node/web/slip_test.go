@@ -54,7 +54,10 @@ func secretOnSlip(clerk *browser) string {
 
 func (b *browser) opensSlip(typed ...string) *browser {
 	b.t.Helper()
-	return b.get("/vi/open?code="+firstCode).fill("/open", typed...)
+	if len(typed) == 2 && typed[0] == "secret" {
+		return b.get("/vi/open?code="+firstCode).isAt("/vi/track").fill("/track", "last", typed[1])
+	}
+	return b.post("/vi/open", append([]string{"code", firstCode}, typed...)...) // as release 0.6 sends it
 }
 
 func (b *browser) sendsDocument() *browser {
@@ -70,7 +73,7 @@ func TestASlipOpensItsDossierAtAnyPortal(t *testing.T) {
 		p, clerk := askedAtCounter(t, nil)
 		b := p.nodes[portal].browser(t)
 		b.get("/vi/track").fill("/track", "code", firstCode, "last", slipPhone[6:]).sees().omits("Giấy chứng tử")
-		b.link("/open").fill("/open", "phone", haiPhone).says("nhập đúng mã bí mật")
+		b.fill("/open", "phone", haiPhone).says("nhập đúng mã bí mật")
 		b.opensSlip("secret", "AAAAA-AAAAA").says("Không có hồ sơ nào khớp")
 		b.opensSlip("secret", "AAAAA-AAAAA", "phone", haiPhone).says("nhập đúng mã bí mật")
 		b.get("/vi/dossiers/" + firstCode).isAt("/vi/sign-in")
@@ -166,8 +169,8 @@ func TestASlipPutsItsDossierIntoItsOwnersAccount(t *testing.T) {
 	secret := secretOnSlip(clerk)
 
 	b := p.nodes[island].registered(t, "hai.nguyen")
-	b.get("/vi/dossiers/" + firstCode).says("mở bằng mã trên giấy hẹn").link("/open")
-	b.fill("/open", "secret", secret).sees("đã được đưa vào tài khoản")
+	b.get("/vi/dossiers/" + firstCode).says("mở bằng mã trên giấy hẹn").link("/track?code=")
+	b.fill("/track", "last", secret).sees("đã được đưa vào tài khoản")
 	p.Report()
 	b.get("/vi/dossiers").sees(firstCode).get("/vi/dossiers/" + firstCode).sendsDocument()
 

@@ -33,7 +33,7 @@ func TestAForeignerRegistersFilesAndTracks(t *testing.T) {
 	b.get("/en/account").sees("C01X00T47 (passport, Germany)", "+4930901820", "hai@vidu.vn")
 	code := "\ufeff" + strings.ReplaceAll(file(t, b, "Vĩnh Hòa"), "-", "–")
 	for _, last := range []string{"1820", "１８ ２０", "+49 30 901820", "0t47"} {
-		b.get("/vi/track").fill("/track", "code", code, "last", last).sees("mai táng")
+		b.get("/vi/track").fill("/track", "code", code, "last", last).sees("Xem chi tiết")
 	}
 	b.get("/vi/track").refuses("/track", "last", "18205", "Nhập bốn chữ số")
 }

@@ -134,11 +134,11 @@ func (s *Service) snapshotOf(chain digest.Digest) (*Snapshot, error) {
 func (s *Service) secretsOf(chain digest.Digest) ([]string, error) {
 	_, state, err := s.Ledger.ChainHere(chain) // a submission has no chain, and no slip
 	if err == nil && slip.HasSecret(s.Premises, s.Notifier, &state) {
-		if _, err := slip.Issue(context.Background(), s.Premises, chain); err != nil {
+		if _, err := slip.Issue(context.Background(), s.Premises, chain, state.SlipFrom); err != nil {
 			return nil, err
 		}
 	}
-	return slip.Secrets(s.Premises, chain)
+	return slip.Secrets(s.Premises, chain, state.SlipFrom)
 }
 
 // toldPart names each field that is copied, so that one which is added to sheets stays at the office.

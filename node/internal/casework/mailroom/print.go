@@ -24,7 +24,8 @@ func (s Service) sender() (name, address string) {
 	return s.Ref(string(s.Code), s.Today()).Name.VI, text.Address(own.Address.VI, own.Phone)
 }
 
-// Labels prints an address label for each item. A label does not name the procedure: anybody reads an envelope.
+// Labels prints an address label for each item. Anybody reads an envelope, so a label has no procedure, and only
+// the end of the dossier code: the whole code would track the dossier, together with the telephone number.
 func (s Service) Labels(items []Item) ([]byte, error) {
 	office, officeAddress := s.sender()
 	line := func(words string, size, before float64, bold bool) printout.Part {
@@ -39,6 +40,7 @@ func (s Service) Labels(items []Item) ([]byte, error) {
 		row := printout.Part{Least: labelHeight, Whole: true}
 		for column, item := range pair {
 			to := item.Recipient()
+			codeEnd := "…" + item.Row.Code[max(0, len(item.Row.Code)-4):]
 			row.Cells = append(row.Cells, printout.Cell{
 				X: float64(column) * labelWidth, Width: labelWidth, Left: labelInset, Right: labelInset,
 				Borders: [4]bool{true, true, true, true},
@@ -47,7 +49,7 @@ func (s Service) Labels(items []Item) ([]byte, error) {
 					line(text.VI.T("post.to", to.Name), 13, labelInset, true),
 					line(to.Address, 12, 2, false),
 					line(to.Phone, 12, 2, false),
-					line(text.VI.T("post.code", item.Row.Code), 10, labelInset, false),
+					line(text.VI.T("post.code", codeEnd), 10, labelInset, false),
 				},
 			})
 		}

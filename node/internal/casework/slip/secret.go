@@ -19,6 +19,7 @@ import (
 )
 
 // secrets are by root chain. A successor may have several: its own, and the closed office's.
+// Those of a later slip begin with its [dossier.State.SlipFrom] and a colon.
 const secrets store.Book[[]string] = "slip/secrets"
 
 // Table declares the secrets.
@@ -50,32 +51,50 @@ func addSecret(t *store.Tx, chain digest.Digest, secret string) error {
 	return secrets.Put(t, chain.String(), append(all, secret))
 }
 
-// Secrets returns those that this office has given for a dossier. They are random, and are in no event or evidence.
-func Secrets(here *premises.Premises, chain digest.Digest) (all []string, err error) {
+// Secrets returns those that this office has given for the slip that holds from an event on. They are random, and
+// are in no event or evidence.
+func Secrets(here *premises.Premises, chain digest.Digest, from uint64) (found []string, err error) {
 	err = here.Store.View(func(t *store.Tx) error {
-		all, _, err = secrets.Get(t, chain.String())
+		found, err = secretsIn(t, chain, from)
 		return err
 	})
-	return all, ledger.UnlessDamaged(err)
+	return found, err
 }
 
-// Issue returns the secret that this office prints for a dossier, and makes it if there is none.
-func Issue(ctx context.Context, here *premises.Premises, chain digest.Digest) (string, error) {
-	all, err := Secrets(here, chain)
-	if err == nil && len(all) == 0 {
+func secretsIn(t *store.Tx, chain digest.Digest, from uint64) (found []string, _ error) {
+	all, _, err := secrets.Get(t, chain.String())
+	for _, stored := range all {
+		if secret, ok := strings.CutPrefix(stored, tagOf(from)); ok && !strings.Contains(secret, ":") {
+			found = append(found, secret)
+		}
+	}
+	return found, ledger.UnlessDamaged(err)
+}
+
+func tagOf(from uint64) string {
+	if from == 0 {
+		return ""
+	}
+	return fmt.Sprintf("%d:", from)
+}
+
+// Issue returns the secret that this office prints on that slip, and makes it if there is none.
+func Issue(ctx context.Context, here *premises.Premises, chain digest.Digest, from uint64) (string, error) {
+	found, err := Secrets(here, chain, from)
+	if err == nil && len(found) == 0 {
 		err = here.Store.UpdateEvenIfFull(ctx, func(t *store.Tx) (err error) {
-			all, _, err = secrets.Get(t, chain.String()) // the slip and the centre's copy may be made at once
-			if ledger.UnlessDamaged(err) != nil || len(all) > 0 {
+			found, err = secretsIn(t, chain, from) // the slip and the centre's copy may be made at once
+			if err != nil || len(found) > 0 {
 				return err
 			}
-			all = []string{newSecret()}
-			return secrets.Put(t, chain.String(), all)
+			found = []string{newSecret()}
+			return addSecret(t, chain, tagOf(from)+found[0])
 		})
 	}
 	if err != nil {
 		return "", fmt.Errorf("issue the secret of %s: %w", chain.Short(), err)
 	}
-	return all[0], nil
+	return found[0], nil
 }
 
 // newSecret returns 50 random bits in two groups. It leaves out I, L, O and U, as submission codes do.
@@ -87,11 +106,17 @@ func newSecret() string {
 // Fits tells whether somebody has typed one of some secrets. Case, spaces and hyphens do not count, nor O for 0, I or
 // L for 1.
 func Fits(secrets []string, typed string) bool {
-	plain := strings.NewReplacer("O", "0", "I", "1", "L", "1", "-", "", ".", "")
-	got := []byte(plain.Replace(input.Code(typed)))
+	got := plain(typed)
 	return len(got) > 0 && slices.ContainsFunc(secrets, func(secret string) bool {
-		return subtle.ConstantTimeCompare([]byte(plain.Replace(secret)), got) == 1
+		return subtle.ConstantTimeCompare(plain(secret), got) == 1
 	})
+}
+
+// IsSecret tells whether what was typed has the length of a secret.
+func IsSecret(typed string) bool { return len(plain(typed)) == len("AAAAAAAAAA") }
+
+func plain(typed string) []byte {
+	return []byte(strings.NewReplacer("O", "0", "I", "1", "L", "1", "-", "", ".", "").Replace(input.Code(typed)))
 }
 
 // Notifier tells whether an office can send a person a one-time code.
@@ -102,7 +127,7 @@ type Notifier interface{ SendsCodes(dossier.Applicant) bool }
 func HasSecret(here *premises.Premises, n Notifier, s *dossier.State) bool {
 	filed := &s.Submission
 	atCounter := filed.Intake != nil && filed.Applicant.Account == ""
-	asGuest := filed.Applicant.Account.IsGuest() && here.DeskVouchers()
+	asGuest := filed.Applicant.Account.IsGuest() && (here.DeskVouchers() || s.SlipFrom > 0)
 	isAsked := s.Holds(string(here.Code)) || filed.Portal == string(here.Code)
 	if n == nil || s.Served || !isAsked || !atCounter && !asGuest {
 		return false

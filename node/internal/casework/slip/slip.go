@@ -3,14 +3,17 @@
 // The holder of a slip is a guest whose id belongs to that one dossier. The id follows from the signature of the
 // submission, and only a node can use it. What a person types is a one-time code, or one of the [Secrets].
 //
+// Another slip, or a correction to another person, makes the slips before it void: see [dossier.State.SlipFrom].
+// The holder then has another id, so the old visits end at every portal, and the old secrets do not count.
+//
 // Once the dossier is in an account, its slip opens nothing.
 package slip
 
 import (
+	"encoding/binary"
 	"slices"
 	"strings"
 
-	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/node/dossier"
 	"motcua/node/ledger"
@@ -18,11 +21,8 @@ import (
 	"motcua/node/store"
 )
 
-// An id is the prefix, the submission code, a dot, and 128 bits in hex.
-const (
-	prefix   = directory.GuestPrefix + "slip."
-	idDigits = 32
-)
+// prefix begins the ids of [dossier.SlipHolder].
+const prefix = directory.GuestPrefix + "slip."
 
 // Holder is the id of who holds the slip of a root chain. It is "" unless a counter has received the dossier, and
 // no account has it.
@@ -32,8 +32,11 @@ func Holder(chain []dossier.Signed, s *dossier.State) directory.AccountID {
 	}
 
 	filed, _ := dossier.SubmissionOf(chain[0]) // the first event of every root has it
-	key := digest.Of(slices.Concat([]byte("motcua slip id v1\n"), s.Chain[:], filed.Signature))
-	return directory.AccountID(prefix + s.Submission.Code + "." + key.String()[:idDigits])
+	key := slices.Concat(s.Chain[:], filed.Signature)
+	if s.SlipFrom > 0 {
+		key = binary.BigEndian.AppendUint64(key, s.SlipFrom)
+	}
+	return dossier.SlipHolder(s.Submission.Code, key)
 }
 
 // CodeOf is the submission code in the id of a slip's holder, false for any other id.

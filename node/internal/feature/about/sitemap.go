@@ -33,7 +33,7 @@ func fixedPages(l text.Lang) []Section {
 			link("/appointments", "booking.title"),
 		}},
 		{l.T("sitemap.yours"), []ui.Link{
-			link("/track", "nav.track"), link("/dossiers", "nav.mine"), link("/open", "open.title"),
+			link("/track", "nav.track"), link("/dossiers", "nav.mine"),
 			link("/open/file", "open.file"), link("/copies", "ecopy.pickup"), link("/receipts", "bl.lookup"),
 			link("/results", "wallet.title"), link("/mandates", "mandate.title"), link("/account", "account.title"),
 		}},

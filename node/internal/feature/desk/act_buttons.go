@@ -94,7 +94,7 @@ func isRare(v view.Dossier, k act.Kind, now time.Time) bool {
 	case act.Extended:
 		forAnother := !v.IsChild && v.ForAnother() != ""
 		return forAnother && v.Holder.Code != v.Office.Code || v.Due.Time().Sub(now) > 24*time.Hour
-	case act.Stopped, act.Discontinued, act.Reopened, act.CaseCorrected:
+	case act.Stopped, act.Discontinued, act.Reopened, act.CaseCorrected, act.SlipRenewed:
 		return true
 	}
 	return k.Amends() || k.Undoes()

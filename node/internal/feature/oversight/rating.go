@@ -85,9 +85,6 @@ func (h *ratingPages) rateDo(c *site.Request) error {
 	if err != nil || grade < uint64(peer.VerySatisfied) || grade > uint64(peer.Dissatisfied) {
 		faults = append([]ui.Problem{{Field: "grade", Text: c.Lang.T("fault.grade")}}, faults...)
 	}
-	if len(faults) == 0 && h.limiter.Ask(c.Address()) > 0 {
-		faults = []ui.Problem{{Text: c.Lang.T("fault.too_many")}}
-	}
 	if len(faults) > 0 {
 		return askOpinion(c, v, faults)
 	}
@@ -97,7 +94,7 @@ func (h *ratingPages) rateDo(c *site.Request) error {
 			out.Complaints |= x.what
 		}
 	}
-	err = h.ratings.Rate(c.R.Context(), code, last, out)
+	err = site.Guess(c, h.limiter, code, func() error { return h.ratings.Rate(c.R.Context(), code, last, out) })
 	switch directory.CodeOf(err) {
 	case directory.Conflict:
 		return askOpinion(c, v, []ui.Problem{{Field: "code", Text: c.Lang.T("fault.not_ended")}})

@@ -49,27 +49,18 @@ func GuestDetails(l text.Lang, values map[string]string, next string) ui.Ask {
 	}
 }
 
-// OpenByCode asks for the code and phone of what was begun or filed without an account, or for its secret.
-func OpenByCode(l text.Lang, code, phone string) ui.Ask {
-	return ui.Ask{
-		Heading: l.T("open.title"), Text: l.T("open.text"), Button: l.T("open.do"), Help: l.T("open.lost"),
-		Fields: []ui.Field{
-			{Name: "code", Label: l.T("open.code"), Hint: l.T("open.code_hint"), Kind: ui.TextField, Value: code,
-				Width: "m", Auto: "off"},
-			{Name: "phone", Label: l.T("register.phone"), Kind: ui.TelField, Value: phone, Width: "m", Auto: "tel"},
-			{Name: "secret", Label: l.T("open.secret"), Hint: l.T("open.secret_hint"), Kind: ui.TextField, Width: "m",
-				Auto: "off", Optional: true},
-		},
-	}
+// ProofField asks for the telephone number, or for the secret of the slip.
+func ProofField(l text.Lang, name, value string) ui.Field {
+	return ui.Field{Name: name, Label: l.T("open.proof"), Kind: ui.TextField, Value: value, Width: "m", Auto: "off"}
 }
 
-// OpenConfirm asks for the one-time code that follows [OpenByCode], and for the end of the identity number.
+// OpenConfirm asks for the one-time code that follows a telephone number, and for the end of the identity number.
 func OpenConfirm(l text.Lang, submission string, values map[string]string) ui.Ask {
 	code := ui.CodeField(l, "code.label", "")
 	code.Value = values["code"]
 	return ui.Ask{
 		Heading: l.T("open.confirm"), Text: l.T("open.confirm_text"), Button: l.T("open.do"),
-		Help: l.T("open.no_code"), Back: "/" + string(l) + "/open?code=" + submission,
+		Help: l.T("open.no_code"), Back: "/" + string(l) + "/track?code=" + submission,
 		Fields: []ui.Field{code, {
 			Name: "last", Label: l.T("open.last"), Hint: l.T("open.last_hint"), Kind: ui.TextField, Value: values["last"],
 			Width: "s", Auto: "off",

@@ -48,5 +48,5 @@ func centrePortal(portal *view.Portal, offices site.OfficeTables) string {
 
 // openURL is where a dossier is opened without an account.
 func openURL(c *site.Request, code string) string {
-	return c.Base() + "/open?code=" + url.QueryEscape(code)
+	return c.Base() + "/track?code=" + url.QueryEscape(code)
 }

@@ -19,8 +19,11 @@ func (Track) PageTitle(l text.Lang) string { return l.T("track.title") }
 // Tracked is what anyone with the code and the four digits may see. No name, no content.
 type Tracked struct {
 	Additions
-	Short string  // the short name of the procedure, where it is known
-	Do    ui.Link // where the applicant does what is needed; zero for nothing
+	Short string  // not shown: a tracker does not learn the procedure
+	Do    ui.Link // to the dossier that goes on in its place; zero for none
+
+	Open  []ui.Field // asks for the proof that opens the dossier
+	Typed string     // the code that goes with that proof
 
 	Untold string // where to find the fee and the way of delivery, which a track may lack
 	Fee    string // says what the result waits for, "" for nothing

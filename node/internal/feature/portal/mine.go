@@ -69,7 +69,7 @@ func (h *myPages) secretOf(c *site.Request, who premises.Citizen, v *view.Receip
 	if !who.ID.IsGuest() || v.Portal.Code != c.Here || !h.portal.DeskVouchers() {
 		return "", nil
 	}
-	return slip.Issue(c.R.Context(), h.portal.Premises, v.Chain)
+	return slip.Issue(c.R.Context(), h.portal.Premises, v.Chain, 0)
 }
 
 func (h *myPages) receipt(c *site.Request, who premises.Citizen) error {
@@ -273,7 +273,7 @@ func notInAccount(c *site.Request) ui.Trouble {
 	code, _ := dossier.NormalCode(c.R.PathValue("code"))
 	return ui.Trouble{
 		Heading: c.Lang.T("open.not_yours"), What: c.Lang.T("open.not_yours_text"),
-		Link: ui.Link{URL: openURL(c, code), Label: c.Lang.T("open.title")},
+		Link: ui.Link{URL: openURL(c, code), Label: c.Lang.T("track.title")},
 	}
 }
 

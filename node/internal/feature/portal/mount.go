@@ -35,7 +35,7 @@ func Mount(h *site.Host, accounts *account.Feature, inSearch *search.Feature) *F
 	f.mountDrafts(h)
 	f.mountDossiers(h, inSearch)
 	f.mountThumbnails(h)
-	mountGuests(h, accounts)
+	f.mountGuests(h, accounts)
 	return f
 }
 
@@ -122,7 +122,6 @@ func (f *Feature) mountDossiers(h *site.Host, inSearch *search.Feature) {
 	f.Slots.Dossier.Add(mine.whileUnreachable)
 	replies := &replyPages{drafts: &o.Drafts, portal: &o.Portal}
 	calendar := &calendarPages{lookup: h.Lookup, portal: &o.Portal}
-	tracking := &trackPages{auth: h.Auth, limiter: h.Limiter, lookup: h.Lookup, portal: &o.Portal, slots: f.Slots}
 	h.Portal("GET /submissions/{code}", applicant(mine.confirmation))
 	h.Portal("GET /submissions/{code}/receipt", applicant(mine.receipt))
 	h.Portal("GET /submissions/{code}/receipt.pdf", applicant(mine.receiptPDF))
@@ -138,8 +137,6 @@ func (f *Feature) mountDossiers(h *site.Host, inSearch *search.Feature) {
 	h.Portal("POST /dossiers/{code}/reply", applicant(replies.reply))
 	h.Portal("GET /dossiers/{code}/withdraw", applicant(replies.withdraw))
 	h.Portal("POST /dossiers/{code}/withdraw", applicant(replies.withdrawDo))
-	h.Portal("GET /track", tracking.track)
-	h.Portal("POST /track", tracking.trackDo)
 }
 
 func (f *Feature) mountThumbnails(h *site.Host) {
@@ -151,7 +148,7 @@ func (f *Feature) mountThumbnails(h *site.Host) {
 	h.Portal("GET /dossiers/{code}/files/{blob}/small", h.Auth.Applicant(p.ofDossier))
 }
 
-func mountGuests(h *site.Host, accounts *account.Feature) {
+func (f *Feature) mountGuests(h *site.Host, accounts *account.Feature) {
 	o := h.Office
 	p := &guestPages{
 		auth: h.Auth, guests: &o.Filing.Guests, limiter: h.Limiter, mover: &o.Filing.Mover, codes: accounts.Codes,
@@ -159,6 +156,10 @@ func mountGuests(h *site.Host, accounts *account.Feature) {
 	}
 	h.Portal("GET /guest", p.details)
 	h.Portal("POST /guest", p.detailsDo)
+
+	tracking := &trackPages{guestPages: p, lookup: h.Lookup, portal: &o.Portal, slots: f.Slots}
+	h.Portal("GET /track", tracking.track)
+	h.Portal("POST /track", tracking.trackDo)
 	h.Portal("GET /open", p.open)
 	h.Portal("POST /open", p.openDo)
 	h.Portal("GET POST /open/code/{ticket}", p.confirm)

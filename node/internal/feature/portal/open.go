@@ -1,11 +1,13 @@
 package portal
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"net/http"
 	"net/url"
 	"slices"
+	"strings"
 
 	"motcua/directory"
 	"motcua/node/dossier"
@@ -20,9 +22,9 @@ import (
 	"motcua/node/text"
 )
 
+// open is a released address.
 func (h *guestPages) open(c *site.Request) error {
-	h.auth.Greet(c)
-	return c.AskForm(OpenByCode(c.Lang, site.Typed(c.R.URL.Query(), "code"), ""), nil)
+	return c.Redirect(strings.TrimSuffix("/track?"+c.R.URL.RawQuery, "?"))
 }
 
 func (h *guestPages) openDo(c *site.Request) error {
@@ -31,41 +33,58 @@ func (h *guestPages) openDo(c *site.Request) error {
 	if err != nil {
 		return err
 	}
-	proof, faults := typedProof(c.Lang, v)
-	if len(faults) == 0 && h.limiter.Ask(c.Address()) > 0 {
-		faults = []ui.Problem{{Text: c.Lang.T("fault.too_many")}}
-	}
-	if len(faults) == 0 {
-		refused := h.find(c, proof, v.Get("once"))
-		if faults, err = OpenFault(c.Lang, refused); len(faults) == 0 {
-			return err
-		}
-		if errors.Is(refused, filing.ErrNeedsSecret) && h.guests.DeskVouchers() {
-			faults = []ui.Problem{{Field: "secret", Text: c.Lang.T("open.only_secret")}}
-		}
-		if at := centrePortal(h.guests.Portal, h.offices); at != "" && premises.OutOfReach(refused) {
-			faults = append(faults, ui.Problem{Text: c.Lang.T("open.at_centre", at)})
-		}
-	}
-
-	page := OpenByCode(c.Lang, site.Typed(v, "code"), site.Typed(v, "phone"))
-	ui.Named(page.Fields, "secret").Value = site.Typed(v, "secret")
-	return c.AskForm(page, faults)
+	return h.openBy(c, v)
 }
 
-// typedProof reads either code of a dossier, with the telephone number or the secret of the slip.
+// openBy opens the draft or dossier of a code, or says why it does not.
+func (h *guestPages) openBy(c *site.Request, v url.Values) error {
+	code, typed := site.Typed(v, "code"), cmp.Or(site.Typed(v, "secret"), site.Typed(v, "phone"))
+	proof, faults := typedProof(c.Lang, v)
+	if len(faults) > 0 {
+		return askCode(c, code, typed, faults)
+	}
+
+	refused := site.Guess(c, h.limiter, proof.Code, func() error { return h.find(c, proof, v.Get("once")) })
+	return h.sayRefusal(c, code, typed, refused)
+}
+
+// sayRefusal asks for the code again, and says why it has opened nothing. It does nothing for nil.
+func (h *guestPages) sayRefusal(c *site.Request, code, typed string, refused error) error {
+	faults, err := OpenFault(c.Lang, refused)
+	if len(faults) == 0 {
+		return err
+	}
+
+	if errors.Is(refused, filing.ErrNeedsSecret) && h.guests.DeskVouchers() {
+		faults = []ui.Problem{{Field: "last", Text: c.Lang.T("open.only_secret")}}
+	}
+	if at := centrePortal(h.guests.Portal, h.offices); at != "" && premises.OutOfReach(refused) {
+		faults = append(faults, ui.Problem{Text: c.Lang.T("open.at_centre", at)})
+	}
+	return askCode(c, code, typed, faults)
+}
+
+// typedProof reads either code of a dossier, with the telephone number or the secret of the slip. The field of the
+// number takes the secret too.
 func typedProof(l text.Lang, v url.Values) (filing.Proof, []ui.Problem) {
 	code, valid := dossier.NormalCode(stamp.CodeIn(site.Typed(v, "code")))
-	p := filing.Proof{Code: code, Phone: directory.NormalPhone(v.Get("phone")), Secret: site.TypedCode(v, "secret")}
-	needsPhone := p.Secret == "" && !directory.ValidPhone(p.Phone)
+	p := filing.Proof{Code: code, Phone: directory.NormalPhone(v.Get("phone"))}
+	if !directory.ValidPhone(p.Phone) {
+		p.Phone = ""
+	}
+
+	secret := site.TypedCode(v, "secret")
+	if p.Phone == "" {
+		secret = cmp.Or(secret, site.TypedCode(v, "phone"))
+	}
+	if slip.IsSecret(secret) {
+		p.Secret = secret
+	}
+
 	return p, slices.Concat(
 		site.FaultIf(!valid, "code", l.T("fault.code")),
-		site.FaultIf(needsPhone, "phone", l.T("fault.phone")),
-		site.FaultIf(len(p.Secret) > maxSecret, "secret", l.T("open.no_fit")))
+		site.FaultIf(p.Phone == "" && p.Secret == "", "last", l.T("open.no_proof")))
 }
-
-// maxSecret bounds what is typed as a secret, in bytes.
-const maxSecret = 40
 
 // opening is a proof that waits for its one-time code.
 type opening struct {
@@ -128,11 +147,12 @@ func (h *guestPages) confirm(c *site.Request) error {
 	}
 	o, ok := h.openings.Get(c.R.PathValue("ticket"))
 	if !ok {
-		return c.Redirect("/open")
+		return c.Redirect("/track")
 	}
 	var faults []ui.Problem
 	if v != nil {
-		if faults, err = OpenFault(c.Lang, h.takeCode(c, o, v)); len(faults) == 0 {
+		refused := site.Guess(c, h.limiter, o.proof.Code, func() error { return h.takeCode(c, o, v) })
+		if faults, err = OpenFault(c.Lang, refused); len(faults) == 0 {
 			return err
 		}
 	}
@@ -152,6 +172,9 @@ func (h *guestPages) takeCode(c *site.Request, o opening, v url.Values) error {
 		}
 		return "", err
 	})
+	if errors.Is(err, people.ErrWrongCode) {
+		return errors.Join(directory.Errorf("open", directory.Denied, "a wrong try"), err)
+	}
 	if err != nil {
 		return err
 	}

@@ -16,8 +16,6 @@ func sampleCarrying(s *sampler.Sampler) {
 	guest.Guest = true
 	SampleCarryForm(s, "guest", s.Frame(ui.Portal, ""), GuestDetails(l, nil, "/x"),
 		ui.Problem{Field: "phone", Text: l.T("fault.phone")})
-	SampleCarryForm(s, "open", s.Frame(ui.Portal, ""), OpenByCode(l, "", ""),
-		ui.Problem{Field: "code", Text: l.T("open.bad_code")})
 	SampleCarryForm(s, "confirm", s.Frame(ui.Portal, ""), OpenConfirm(l, d.Code, nil),
 		ui.Problem{Field: "", Text: l.T("open.wrong")})
 	SampleCarryForm(s, "file", guest, ui.OpenFile(l), ui.Problem{Field: "file", Text: l.T("open.unreadable")})

@@ -153,6 +153,7 @@ func sampleFollowing(s *sampler.Sampler) {
 	tracked := Tracked{
 		Code: "H32.22327-261120-0007", Procedure: sampler.Draft(s).Procedure, Root: root, Holder: district,
 		Standing: sampler.Words(s, status.Waiting), Due: sampler.Due(s, false), AsOf: s.Now.Add(-time.Hour),
+		Open: []ui.Field{ProofField(l, "phone", "")}, Once: "k2",
 	}
 	s.Add("tracked", "", tracked)
 	moved := tracked

@@ -3,93 +3,170 @@ package portal
 import (
 	"errors"
 	"net/url"
+	"slices"
 
 	"motcua/directory"
 	"motcua/directory/input"
 	"motcua/node/dossier"
+	"motcua/node/internal/casework/slip"
 	"motcua/node/internal/casework/status"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
 	"motcua/node/internal/ui/present"
 	"motcua/node/ledger"
-	"motcua/node/session"
+	"motcua/node/premises"
 	"motcua/node/stamp"
 	"motcua/node/text"
 	"motcua/node/view"
 )
 
-// trackPages tell how far a dossier is to whoever has its code and a proof.
+// trackPages are the one way to a dossier for whoever has its code. Four digits show how far it is. The secret of its
+// slip, or the whole telephone number, opens it.
 type trackPages struct {
+	*guestPages
 	slots *Slots
 
-	auth    *site.Auth
-	limiter *session.Limiter
-	lookup  *site.Lookup
-	portal  *view.Portal
+	lookup *site.Lookup
+	portal *view.Portal
 }
 
 func (h *trackPages) track(c *site.Request) error {
 	h.auth.Greet(c)
-	code := site.Typed(c.R.URL.Query(), "code")
-	return c.Show(Track{Form: ui.Form{Once: site.NewOnce()}, Fields: ui.TrackFields(c.Lang, code, "")})
+	code := stamp.CodeIn(site.Typed(c.R.URL.Query(), "code"))
+	if code == "" {
+		return askCode(c, "", "", nil)
+	}
+
+	path, err := h.pathOf(c, code, true)
+	if err != nil {
+		return err
+	}
+	if path != "" {
+		return c.Redirect(path)
+	}
+	return askCode(c, code, "", nil)
 }
 
-// trackDo shows where a dossier is. It changes nothing, so it answers by itself: the four digits belong in no address.
+func askCode(c *site.Request, code, proof string, faults []ui.Problem) error {
+	c.OwnPath = "/track"
+	if code != "" {
+		c.OwnPath += "?code=" + url.QueryEscape(code)
+	}
+
+	fields := ui.TrackFields(c.Lang, code, "")
+	fields[1] = ProofField(c.Lang, "last", proof)
+	fields[1].Hint = c.Lang.T("track.proof_hint")
+	fields[1].Focus = code != "" && len(faults) == 0
+	return c.Show(Track{Form: ui.Form{Once: site.NewOnce(), Problems: faults}, Fields: ui.Beside(fields, faults)})
+}
+
+// pathOf is where a code leads without a proof, "" for nowhere: to a booking, complaint or offer, or to one of the
+// reader's own dossiers.
+func (h *trackPages) pathOf(c *site.Request, typed string, orOwn bool) (string, error) {
+	other := &OtherCode{Code: typed}
+	if err := h.slots.OtherCode.Fill(c, other); err != nil || other.Path != "" || !orOwn {
+		return other.Path, err
+	}
+
+	code, _ := dossier.NormalCode(typed)
+	who, known := h.auth.SignedIn(c)
+	if visit, visiting := h.auth.Guest(c); visiting {
+		who, known = h.guests.OwnerOfDossier(c.R.Context(), visit, code), true
+	}
+	if !known || code == "" {
+		return "", nil
+	}
+
+	own, _, err := h.portal.MyDossiers(c.R.Context(), who)
+	if slices.ContainsFunc(own, func(t view.Track) bool { return t.Code == code || t.Alias == code }) {
+		return "/dossiers/" + code, nil
+	}
+	return "", err
+}
+
+// trackDo shows where a dossier is. It answers by itself: the four digits belong in no address.
 func (h *trackPages) trackDo(c *site.Request) error {
 	h.auth.Greet(c)
 	v, err := c.Post()
 	if err != nil {
 		return err
 	}
-	other := &OtherCode{Code: stamp.CodeIn(site.Typed(v, "code"))}
-	if err := h.slots.OtherCode.Fill(c, other); err != nil {
-		return err
-	}
-	if other.Path != "" {
-		return c.Redirect(other.Path)
-	}
+
+	typed := site.Typed(v, "last")
 	code, last, faults := TypedProof(c.Lang, v)
-	alias, mayBeEarlier := dossier.EarlierAlias(code)
+	if i := len(faults) - 1; i >= 0 && faults[i].Field == "last" {
+		faults[i].Text = c.Lang.T("track.no_proof")
+	}
+
+	path, err := h.pathOf(c, code, typed == "")
+	switch {
+	case err != nil:
+		return err
+	case path != "":
+		return c.Redirect(path)
+	case slip.IsSecret(typed) && len(faults) > 0:
+		return h.openBy(c, url.Values{"code": {code}, "secret": {typed}, "once": v["once"]})
+	}
+
 	var misshapen []ui.Problem // said only if the system before did not give this code either
-	if mayBeEarlier && len(faults) == 1 && faults[0].Field == "code" {
-		misshapen, faults = append(faults, ui.Problem{Field: "last", Text: c.Lang.T("earlier.check")}), nil
+	if _, mayBeEarlier := dossier.EarlierAlias(code); mayBeEarlier && len(faults) == 1 && faults[0].Field == "code" {
+		misshapen = append(faults, ui.Problem{Field: "last", Text: c.Lang.T("earlier.check")})
+	} else if len(faults) > 0 {
+		return askCode(c, code, typed, faults)
 	}
-	if len(faults) == 0 && h.limiter.Ask(c.Address()) > 0 {
-		faults = []ui.Problem{{Text: c.Lang.T("fault.too_many")}}
-	}
+
+	draft, notOfDraft := TypedCodeAndPhone(c.Lang, url.Values{"code": {code}, "phone": {typed}})
 	var t view.Track
-	if len(faults) == 0 {
+	var asDraft bool
+	err = site.Guess(c, h.limiter, code, func() (err error) {
 		t, err = h.portal.Track(c.R.Context(), code, last)
-		if misshapen != nil && directory.CodeOf(err) == directory.Denied {
-			faults = misshapen
-		} else if err != nil {
-			if faults, err = TrackFault(c.Lang, err); err != nil {
-				return err
-			}
-			faults = append(faults, misshapen...)
+		unknown := directory.CodeOf(err) == directory.Denied || premises.OutOfReach(err)
+		if asDraft = unknown && len(notOfDraft) == 0; asDraft {
+			return h.find(c, draft, v.Get("once"))
 		}
-	}
-	if len(faults) > 0 {
-		return c.Show(Track{
-			Form:   ui.Form{Once: site.NewOnce(), Problems: faults},
-			Fields: ui.Beside(ui.TrackFields(c.Lang, code, last), faults),
-		})
-	}
-	if v.Has("calendar") {
+		return err
+	})
+
+	switch {
+	case asDraft:
+		return h.sayRefusal(c, code, typed, err)
+	case misshapen != nil && directory.CodeOf(err) == directory.Denied:
+		return askCode(c, code, typed, misshapen)
+	case err != nil:
+		if faults, err = TrackFault(c.Lang, err); err != nil {
+			return err
+		}
+		return askCode(c, code, typed, append(faults, misshapen...))
+	case v.Has("calendar"):
 		return sendCalendar(c, t, h.lookup)
 	}
+	return h.show(c, t, code, last, typed)
+}
+
+func (h *trackPages) show(c *site.Request, t view.Track, code, last, typed string) error {
 	out := h.tracked(c, t)
-	if t.Alias == alias && t.Code != input.Code(code) {
+	out.Once = site.NewOnce()
+	out.Contacts = h.lookup.Contacts(c, t.Office, t.Holder)
+	if alias, _ := dossier.EarlierAlias(code); t.Alias == alias && t.Code != input.Code(code) {
 		out.Earlier, code = input.Code(code), t.Code
 	}
-	if out.Contacts = h.lookup.Contacts(c, t.Office, t.Holder); hasDate(t) {
-		out.Calendar, out.Once = []ui.Row{{Label: "code", Value: code}, {Label: "last", Value: last}}, site.NewOnce()
+
+	if !directory.ValidPhone(directory.NormalPhone(typed)) {
+		typed = ""
 	}
-	if err := h.slots.Tracked.Fill(c, TrackedSlot{code, t, &out}); err != nil {
-		return err
+	out.Open = []ui.Field{ProofField(c.Lang, "phone", typed)}
+	out.Typed = code
+
+	proof := []ui.Row{{Label: "code", Value: code}, {Label: "last", Value: last}}
+	if hasDate(t) {
+		out.Calendar = proof
 	}
 	if phase := t.Summary().Phase; phase.Ended() && !phase.Replaced() {
-		out.Rate, out.Once = []ui.Row{{Label: "code", Value: code}, {Label: "last", Value: last}}, site.NewOnce()
+		out.Rate = proof
+	}
+
+	if err := h.slots.Tracked.Fill(c, TrackedSlot{code, t, &out}); err != nil {
+		return err
 	}
 	return c.Show(out)
 }
@@ -155,17 +232,8 @@ func (h *trackPages) tracked(c *site.Request, t view.Track) Tracked {
 		standing.Do += " " + c.Lang.T("track.if_sent")
 	}
 
-	var do ui.Link
-	if summary.Phase.Asked() {
-		do = ui.Link{URL: openURL(c, t.Code), Label: c.Lang.T("track.reply")}
-	}
-	short := ""
-	if p, ok := h.portal.Catalogue.Procedure(t.ProcCode, t.ProcVersion); ok {
-		short = c.Short(p)
-	}
 	return Tracked{
-		Short: short, Do: do, Steps: TrackedSteps(c, t), Untold: untold,
-		Code: t.Code, Procedure: c.In(t.Procedure), Root: c.OfficeName(t.Office), Holder: holder,
+		Steps: TrackedSteps(c, t), Untold: untold, Code: t.Code, Root: c.OfficeName(t.Office), Holder: holder,
 		Standing: standing,
 		Due:      due, AsOf: t.AsOf, Fresh: t.Fresh, Corrected: t.Corrected,
 		Closed: h.lookup.ClosedElsewhere(c, t.Office.Code),

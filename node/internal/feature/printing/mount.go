@@ -3,6 +3,7 @@ package printing
 
 import (
 	"motcua/directory"
+	"motcua/node/act"
 	"motcua/node/internal/feature/desk"
 	"motcua/node/internal/feature/portal"
 	"motcua/node/internal/feature/search"
@@ -19,6 +20,9 @@ func Mount(h *site.Host, inSearch *search.Feature, atPortal *portal.Feature, atD
 	h.Desk("GET /desk/letters/{chain}/{letter}", letters.letter)
 	h.Desk("GET /desk/sheets/{chain}/{letter}", letters.pdf)
 	atDesk.Slots.Search.Add(letters.find)
+	atDesk.Acts.Handle(act.SlipRenewed, desk.ActHandler{
+		Next: func(x *desk.ActRequest) string { return "/desk/slips/" + x.Dossier.SlipCode() },
+	})
 
 	forms := &formPrints{
 		desk: &o.Desk, drafts: &o.Drafts, portal: &o.Portal, offices: h.Offices, procedures: h.Procedures,

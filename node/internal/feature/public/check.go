@@ -144,13 +144,15 @@ func (h *checkPages) byCode(c *site.Request) error {
 		return err
 	}
 	code, last, faults := portal.TypedProof(c.Lang, v)
-	if len(faults) == 0 && h.limiter.Ask(c.Address()) > 0 {
-		faults = []ui.Problem{{Text: c.Lang.T("fault.too_many")}}
-	}
 	if len(faults) > 0 {
 		return h.askAgain(c, code, faults...)
 	}
-	claim, err := h.service.ClaimOf(c.R.Context(), code, last)
+
+	var claim audit.Claim
+	err = site.Guess(c, h.limiter, code, func() (err error) {
+		claim, err = h.service.ClaimOf(c.R.Context(), code, last)
+		return err
+	})
 	switch {
 	case err == nil:
 		return h.show(c, claim)

@@ -27,7 +27,7 @@ var (
 	aside = []act.Kind{
 		act.PartReturned, act.SentBack, act.Asked, act.Consulted, act.Lapsed, act.Extended, act.Stopped,
 		act.Discontinued, act.Reopened, act.DeliveryChosen, act.Corrected, act.Recalled, act.StepUndone,
-		act.DecisionUndone, act.Scanned, act.Rectified, act.PaperArrived,
+		act.DecisionUndone, act.Scanned, act.Rectified, act.PaperArrived, act.SlipRenewed,
 	}
 )
 
@@ -60,7 +60,7 @@ func (w *walk) do(p part, k act.Kind, wild bool) error {
 		return p.takePaper()
 	case act.DutySettled:
 		return n.Liaison.Settle(p.ctx, p.On, settlement, words, nil)
-	case act.StepDone, act.Reported, act.PaperArrived:
+	case act.StepDone, act.Reported, act.PaperArrived, act.SlipRenewed:
 		return n.Acts.Record(p.ctx, p.Actor, k, p.Chain, words, "")
 	case act.Decided:
 		if odd {

@@ -1,7 +1,6 @@
 package casework_test
 
 import (
-	"fmt"
 	"testing"
 
 	"motcua/crypto/digest"
@@ -12,26 +11,6 @@ import (
 	"motcua/node/view"
 	"motcua/replication"
 )
-
-// TestGuessing: the four digits of a code cannot be tried out.
-func TestGuessing(t *testing.T) {
-	p := officetest.NewProvince(t)
-	alias := p.Submit(xa, p.Citizen("anh"))
-	for i := range view.Guessing.Most {
-		if _, err := p.Offices[xa].Portal.Track(t.Context(), alias,
-			fmt.Sprintf("9%03d", i)); directory.CodeOf(err) != directory.Denied {
-			t.Fatal(err)
-		}
-	}
-	if _, err := p.Offices[xa].Portal.Track(t.Context(), alias, "4567"); directory.CodeOf(err) != directory.Exhausted {
-		t.Errorf("after %d wrong guesses: %v", view.Guessing.Most, err)
-	}
-	p.Now = p.Now.Add(2 * view.Guessing.Per)
-	if v, err := p.Offices[xa].Portal.Track(t.Context(), alias, "4567"); err != nil ||
-		v.Status != dossier.StatusSubmitted {
-		t.Errorf("two hours later: %+v %v", v, err)
-	}
-}
 
 // TestGuessingElsewhere: an office's node that uses up its tries of a code locks out itself alone.
 func TestGuessingElsewhere(t *testing.T) {

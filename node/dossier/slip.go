@@ -1,0 +1,55 @@
+package dossier
+
+import (
+	"slices"
+
+	"motcua/crypto/digest"
+	"motcua/directory"
+)
+
+// slipRenewed ends what the slips and receipts before it have opened.
+type slipRenewed struct {
+	Reason string `cbor:"1,keyasint"`
+}
+
+// Validate checks form and bounds.
+func (b slipRenewed) Validate() error { return validText("reason", b.Reason, true) }
+
+func (b slipRenewed) facts() Facts { return Facts{Note: b.Reason} }
+
+func (slipRenewed) fromText(_ State, _ Plan, text string) (eventBody, *Rule) {
+	return slipRenewed{text}, unless(text != "", RuleReason)
+}
+
+func foldSlipRenewed(s State, e Signed, _ slipRenewed) (State, error) {
+	s.SlipFrom = e.Event.Seq
+	if s.Submission.Applicant.Account.IsGuest() { // the visits of who filed it end too
+		id := e.ID()
+		s.Submission.Applicant.Account = SlipHolder(s.Submission.Code, id[:])
+	}
+	return s, nil
+}
+
+// SlipHolder is the id of the guest who holds a dossier's slip: a prefix, the submission code, a dot, and 128 bits in
+// hex. These follow from a key that only holders of the chain know.
+func SlipHolder(submission string, key []byte) directory.AccountID {
+	sum := digest.Of(slices.Concat([]byte("motcua slip id v1\n"), key))
+	return directory.AccountID(directory.GuestPrefix + "slip." + submission + "." + sum.String()[:32])
+}
+
+// hasSlip allows an action for a dossier that is in no account.
+func hasSlip(t *attempt) *Rule {
+	if id := t.Submission.Applicant.Account; id == "" || id.IsGuest() {
+		return nil
+	}
+	return said(RuleFixed, "Hồ sơ nằm trong một tài khoản, nên giấy hẹn không mở được hồ sơ.",
+		"The dossier is in an account, so its slip opens nothing.")
+}
+
+// isAnother tells whether a correction puts another person in the place of one. A number that is added is no such case.
+func isAnother(was, now Applicant) bool {
+	if was.Identity == "" {
+		return was.Name != "" && was.Name != now.Name
+	}
+	return was.Identity != now.Identity
+}

@@ -1,0 +1,181 @@
+package web
+
+import (
+	"fmt"
+	"log/slog"
+	"net/http"
+	"net/http/cookiejar"
+	"net/http/httptest"
+	"regexp"
+	"testing"
+	"time"
+
+	"motcua/directory"
+	"motcua/node/internal/base/middleware"
+	"motcua/node/notice/mailbox"
+)
+
+// isShutOut checks that a browser has lost the first dossier: its page and its line in the list.
+func (b *browser) isShutOut() {
+	b.t.Helper()
+	b.get("/vi/dossiers/" + firstCode).says("Không tìm thấy hồ sơ này").isRefused(http.StatusNotFound)
+	b.get("/vi/dossiers").sees().omits(firstCode)
+}
+
+func TestAVoidSlipOpensNothing(t *testing.T) {
+	t.Parallel()
+	for name, makeVoid := range map[string]func(clerk *browser){
+		"another slip": func(clerk *browser) {
+			clerk.link("/new_slip").fill("/new_slip", "reason", "Mất giấy").sees("Giấy hẹn cũ đã hủy", "Nguyễn Văn Hải")
+		},
+		"another applicant": func(clerk *browser) {
+			clerk.link("/rectify").enter("name", "Đỗ Thị Khác", "identity", "056191000777", "reason", "Nhầm thẻ").sees()
+			clerk.get("/vi/desk/slips/" + firstCode).sees("Đỗ Thị Khác")
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			p, clerk := askedAtCounter(t, nil)
+			old := secretOnSlip(clerk)
+			var visits []*browser
+			for _, n := range p.nodes {
+				visits = append(visits, n.browser(t).opensSlip("secret", old).sees("Giấy chứng tử"))
+			}
+
+			makeVoid(clerk.get(clerk.path))
+			p.Report()
+			must(t, p.nodes[commune].Portal.Copies.Update(t.Context()))
+			secret := secretOnSlip(clerk)
+			if secret == "" || secret == old {
+				t.Fatalf("the secret is %q, and was %q", secret, old)
+			}
+			clerk.get("/vi/desk/slips/" + firstCode + "?n=1").sees().omits(secret)
+
+			for _, b := range visits {
+				b.isShutOut()
+				b.get("/vi/dossiers/" + firstCode + "/sheets/receipt").isRefused(http.StatusNotFound)
+				b.opensSlip("secret", old).says("Chỉ giấy hẹn cấp sau cùng")
+				b.opensSlip("secret", secret).sees("Giấy chứng tử")
+			}
+
+			p.setLine(commune, false)
+			b := p.nodes[district].browser(t)
+			b.opensSlip("secret", old).says("Không có hồ sơ nào khớp")
+			b.opensSlip("secret", secret).sendsDocument()
+			p.setLine(commune, true)
+			p.carry()
+			p.nodes[commune].browser(t).opensSlip("secret", secret).sees("Giấy chứng tử.pdf")
+		})
+	}
+}
+
+func TestACorrectedNameKeepsTheSlip(t *testing.T) {
+	t.Parallel()
+	p, clerk := askedAtCounter(t, nil)
+	secret := secretOnSlip(clerk)
+	clerk.link("/rectify").enter("name", "Nguyễn Văn Hai", "phone", "0905000111", "reason", "Theo thẻ").sees()
+	p.nodes[commune].browser(t).opensSlip("secret", secret).sees("Nguyễn Văn Hai")
+}
+
+func TestAnotherSlipEndsTheCodeOfAGuest(t *testing.T) {
+	t.Parallel()
+	p := newProvince(t)
+	p.staff("xa", commune)
+	guest := p.nodes[island].asGuest(t)
+	alias := fileWhole(t, guest, "Vĩnh Hòa")
+	p.carry()
+	clerk := p.nodes[commune].officer(t, "xa").get("/vi/desk/submissions/" + alias).fill("/accept")
+	p.carry()
+	finder := p.nodes[commune].browser(t).opensSlip("code", alias, "phone", haiPhone).sees(firstCode)
+
+	clerk.get("/vi/desk/dossiers/" + p.nodes[commune].roots()[0].Chain.String())
+	clerk.link("/new_slip").fill("/new_slip", "reason", "Mất biên nhận").sees()
+	p.carry()
+	p.Report()
+
+	guest.isShutOut()
+	finder.isShutOut()
+	for _, n := range p.nodes {
+		n.browser(t).opens(alias, haiPhone).says("nhập đúng mã bí mật")
+		b := n.browser(t).opensSlip("secret", secretOnSlip(clerk)).sees(firstCode, "Nguyễn Văn Hải")
+		b.get("/vi/dossiers").sees(firstCode)
+	}
+}
+
+// atAddresses returns browsers that reach a node from an address each.
+func atAddresses(t *testing.T, p *province, office directory.OfficeCode) func(int) *browser {
+	h, err := p.pagesOf(p.nodes[office])
+	must(t, err)
+	srv := httptest.NewServer(middleware.BehindProxy(h, slog.Default()))
+	t.Cleanup(srv.Close)
+
+	return func(i int) *browser {
+		jar, _ := cookiejar.New(nil)
+		way := &plainProxy{from: fmt.Sprint("203.0.113.", i)}
+		return &browser{t: t, base: srv.URL, client: &http.Client{Transport: way, Jar: jar}}
+	}
+}
+
+// plainProxy adds where each request comes from.
+type plainProxy struct{ from string }
+
+func (p *plainProxy) RoundTrip(r *http.Request) (*http.Response, error) {
+	r = r.Clone(r.Context())
+	r.Header.Set("X-Forwarded-For", p.from)
+	return http.DefaultTransport.RoundTrip(r)
+}
+
+func TestWrongTriesSlowOnlyWhoMakesThem(t *testing.T) {
+	t.Parallel()
+	for portal, strangers := range map[directory.OfficeCode]int{commune: 12, island: 3} {
+		p, clerk := askedAtCounter(t, nil)
+		from := atAddresses(t, p, portal)
+		for i := range 3 * strangers {
+			wrong := [][]string{{"/vi/track", "last", "0000"}, {"/vi/open", "phone", "0905000000"},
+				{"/vi/track", "last", "AAAAA-AAAAA"}}[i%3]
+			for range 5 {
+				from(i).post(wrong[0], "code", firstCode, wrong[1], wrong[2]).says("Không có hồ sơ nào khớp")
+			}
+			from(i).post("/vi/track", "code", firstCode, "last", slipPhone[6:]).says("Quá nhiều lần thử")
+		}
+
+		owner := from(200)
+		owner.get("/vi/track").fill("/track", "code", firstCode, "last", slipPhone[6:]).sees(firstCode)
+		owner.fill("/open", "phone", slipPhone).says("nhập đúng mã bí mật")
+		owner.opensSlip("secret", secretOnSlip(clerk)).sees("Giấy chứng tử")
+	}
+}
+
+func TestAStrangerCannotUseUpTheOneTimeCodes(t *testing.T) {
+	t.Parallel()
+	var sent <-chan mailbox.Message
+	p, _ := askedAtCounter(t, func(p *province) { sent = p.nodes[commune].sendsSMS(t) })
+	for range 8 {
+		p.nodes[commune].browser(t).opensSlip("phone", slipPhone).sees("Nhập mã xác nhận")
+	}
+
+	var codes []string
+	for len(sent) > 0 {
+		codes = append(codes, regexp.MustCompile(`\b\d{8}\b`).FindAllString((<-sent).Text, 1)...)
+	}
+	if len(codes) != 4 {
+		t.Fatalf("%d codes were sent, want 4", len(codes))
+	}
+
+	p.later(30 * time.Second)
+	owner := p.nodes[island].browser(t).opensSlip("phone", slipPhone).sees("mã nhận được gần nhất")
+	stranger := p.nodes[commune].browser(t).opensSlip("phone", slipPhone)
+	owner.fill("", "code", codes[3], "last", haiNumber[8:]).sees("Giấy chứng tử")
+	stranger.fill("", "code", codes[3], "last", haiNumber[8:]).says("hết hạn")
+}
+
+func TestOneBoxLeadsToADossier(t *testing.T) {
+	t.Parallel()
+	p, clerk := askedAtCounter(t, nil)
+	b := p.nodes[island].browser(t)
+	b.get("/vi/track?code=" + firstCode).omits("Chờ bổ sung")
+
+	b.fill("/track", "last", slipPhone[6:]).sees(firstCode).omits("mai táng").omits("Nguyễn")
+	b.fill("/open", "phone", secretOnSlip(clerk)).sees("mai táng", "Nguyễn Văn Hải")
+	b.get("/vi/track?code=" + firstCode).isAt("/vi/dossiers/" + firstCode)
+}
