@@ -70,6 +70,7 @@ func TestFilingOpensToNeitherStaffNorTheOwnerOfAMistypedPhone(t *testing.T) {
 	back := n.browser(t).opens(code, haiPhone)
 	form, right := *back.last(), oneTime()
 	for range 2 {
+		p.later(time.Minute)
 		back.send(form, "", nil, "code", right, "last", last).hasThePaper()
 	}
 	_, second := hai.drafts()

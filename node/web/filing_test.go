@@ -128,7 +128,7 @@ func TestFilingBoundsTheTriesOfAPhoneNumber(t *testing.T) {
 	for i := range 5 {
 		b.opens(code, fmt.Sprint("090512340", i)).says("Không có hồ sơ nào khớp")
 	}
-	b.opens(code, haiPhone).says("quá nhiều")
+	b.opens(code, haiPhone).says("Quá nhiều lần thử")
 }
 
 func TestFilingGoesOnAtAnotherOffice(t *testing.T) {

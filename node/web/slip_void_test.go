@@ -136,7 +136,7 @@ func TestWrongTriesSlowOnlyWhoMakesThem(t *testing.T) {
 			for range 5 {
 				from(i).post(wrong[0], "code", firstCode, wrong[1], wrong[2]).says("Không có hồ sơ nào khớp")
 			}
-			from(i).post("/vi/track", "code", firstCode, "last", slipPhone[6:]).says("Quá nhiều lần thử")
+			from(i).post(wrong[0], "code", firstCode, wrong[1], wrong[2]).says("uá nhiều lần")
 		}
 
 		owner := from(200)

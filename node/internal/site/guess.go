@@ -6,19 +6,32 @@ import (
 	"motcua/node/session"
 )
 
-// Guess checks a proof that goes with a dossier's code. A wrong one, which check reports as Denied, slows down the
-// address that has tried it, and nobody else. The error's code is Exhausted while that address must wait.
-func Guess(c *Request, l *session.Limiter, code string, check func() error) error {
+// Proof is a kind of proof that goes with a dossier's code. Each has tries of its own, so that mistakes at one step
+// do not delay the next.
+type Proof string
+
+// The kinds of proof.
+const (
+	FourDigits    Proof = "digits"
+	PhoneOrSecret Proof = "secret"
+	OneTimeCode   Proof = "code"
+)
+
+// Guess checks a proof. A wrong one, which check reports as Denied, slows down the address that has tried it, and
+// nobody else. The error's code is Exhausted while that address must wait.
+func Guess(c *Request, l *session.Limiter, kind Proof, code string, check func() error) error {
 	if normal, ok := dossier.NormalCode(code); ok {
 		code = normal
 	}
-	if l.Ask(c.Address()) > 0 || l.TryReset(code, c.Address()) > 0 {
+
+	tried := string(kind) + " " + code
+	if l.Ask(c.Address()) > 0 || l.TryReset(tried, c.Address()) > 0 {
 		return directory.Errorf("guess", directory.Exhausted, "too many wrong tries from this address")
 	}
 
 	err := check()
 	if directory.CodeOf(err) != directory.Denied {
-		l.VoidReset(code, c.Address())
+		l.VoidReset(tried, c.Address())
 	}
 	return err
 }

@@ -94,7 +94,9 @@ func (h *ratingPages) rateDo(c *site.Request) error {
 			out.Complaints |= x.what
 		}
 	}
-	err = site.Guess(c, h.limiter, code, func() error { return h.ratings.Rate(c.R.Context(), code, last, out) })
+	err = site.Guess(c, h.limiter, site.FourDigits, code, func() error {
+		return h.ratings.Rate(c.R.Context(), code, last, out)
+	})
 	switch directory.CodeOf(err) {
 	case directory.Conflict:
 		return askOpinion(c, v, []ui.Problem{{Field: "code", Text: c.Lang.T("fault.not_ended")}})

@@ -44,7 +44,9 @@ func (h *guestPages) openBy(c *site.Request, v url.Values) error {
 		return askCode(c, code, typed, faults)
 	}
 
-	refused := site.Guess(c, h.limiter, proof.Code, func() error { return h.find(c, proof, v.Get("once")) })
+	refused := site.Guess(c, h.limiter, site.PhoneOrSecret, proof.Code, func() error {
+		return h.find(c, proof, v.Get("once"))
+	})
 	return h.sayRefusal(c, code, typed, refused)
 }
 
@@ -151,7 +153,9 @@ func (h *guestPages) confirm(c *site.Request) error {
 	}
 	var faults []ui.Problem
 	if v != nil {
-		refused := site.Guess(c, h.limiter, o.proof.Code, func() error { return h.takeCode(c, o, v) })
+		refused := site.Guess(c, h.limiter, site.OneTimeCode, o.proof.Code, func() error {
+			return h.takeCode(c, o, v)
+		})
 		if faults, err = OpenFault(c.Lang, refused); len(faults) == 0 {
 			return err
 		}

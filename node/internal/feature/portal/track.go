@@ -118,7 +118,7 @@ func (h *trackPages) trackDo(c *site.Request) error {
 	draft, notOfDraft := TypedCodeAndPhone(c.Lang, url.Values{"code": {code}, "phone": {typed}})
 	var t view.Track
 	var asDraft bool
-	err = site.Guess(c, h.limiter, code, func() (err error) {
+	err = site.Guess(c, h.limiter, site.FourDigits, code, func() (err error) {
 		t, err = h.portal.Track(c.R.Context(), code, last)
 		unknown := directory.CodeOf(err) == directory.Denied || premises.OutOfReach(err)
 		if asDraft = unknown && len(notOfDraft) == 0; asDraft {

@@ -149,7 +149,7 @@ func (h *checkPages) byCode(c *site.Request) error {
 	}
 
 	var claim audit.Claim
-	err = site.Guess(c, h.limiter, code, func() (err error) {
+	err = site.Guess(c, h.limiter, site.FourDigits, code, func() (err error) {
 		claim, err = h.service.ClaimOf(c.R.Context(), code, last)
 		return err
 	})
