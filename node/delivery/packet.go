@@ -77,6 +77,10 @@ func offerOf(t ledger.Tree) (Offer, bool) {
 		o.Outcome, o.Results = dossier.Approved, partsOf(t, o.Parts...).Results
 		return o, len(o.Parts) > 0
 	}
+	isGranted := func(step string) bool { return step != s.Done }
+	if s.Outcome == dossier.Rejected && len(o.OnPaper) == 0 && !slices.ContainsFunc(o.Parts, isGranted) {
+		o.Unsettled, o.Owed = false, 0 // a rejection does not wait for its fee
+	}
 	o.Parts = nil
 	if s.Outcome == dossier.Approved && len(t.Issues())+len(o.OnPaper) == 0 && len(s.Referrals) > 0 { // nobody scanned it
 		o.OnPaper = []directory.Text{t.Plan.Procedure.Name}

@@ -270,14 +270,17 @@ func answers(asker State, asked Child, child State) *Rule {
 	return nil
 }
 
-// Return hands the result to the applicant. Where the fee is not settled the note says why.
+// Return hands the result to the applicant. Where the fee is not settled the note says why, unless
+// all that is handed over is a rejection.
 func Return(state State, plan Plan, by Act, method, note string) (Event, error) {
 	if why := permit(act.Returned, state, plan, by); why != nil {
 		return Event{}, why
 	}
 
 	note = strings.TrimSpace(note)
-	if !plan.Bill(state).Settled() && note == "" {
+	grants := state.Outcome != Rejected ||
+		slices.ContainsFunc(plan.Parts(state), func(p Part) bool { return p.Waits() && p.Step != state.Done })
+	if grants && !plan.Bill(state).Settled() && note == "" {
 		return Event{}, rule(RuleOwed)
 	}
 	return by.event(state, act.Returned, Returned{Method: method, Note: note})
