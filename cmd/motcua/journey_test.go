@@ -435,6 +435,7 @@ func (j *journey) follow(code string) {
 	j.again(b, j.url(third, "/vi/dossiers"), code)
 	j.shot(b, "50-mine")
 	b.open(j.url(third, "/vi/dossiers/"+code))
+	b.unfold()
 	b.sees(code, "Đã trả kết quả", "Kiểm tra hồ sơ, xác nhận đề nghị hỗ trợ", "Thẩm định, quyết định hỗ trợ",
 		"huyện Diên Khánh")
 	j.shot(b, "51-dossier")

@@ -44,12 +44,12 @@ func TestAnInvestorDealsOnlyWithTheCentre(t *testing.T) {
 	director.approvesWithoutToken(d)
 	director.signsByHand(d)
 
-	investor.follows(d, "Kết quả đang chuyển đến nơi trả")
+	investor.follows(d, grantedSays, "Kết quả đang chuyển đến nơi trả")
 	clerk.confirmsArrival(d)
 	clerk.postsResult(d, "EB123456789VN")
-	investor.follows(d, "Đã gửi qua bưu chính", "EB123456789VN")
+	investor.follows(d, grantedSays, "Đã gửi qua bưu chính", "EB123456789VN")
 	clerk.readsCarriersFile("Số hiệu bưu gửi;Trạng thái\nEB123456789VN;Phát thành công\n")
-	investor.follows(d, "Đã trả kết quả")
+	investor.follows(d, grantedSays, "Đã trả kết quả")
 	investor.awaits("/dossiers/"+d.code, "Bưu chính đã phát")
 
 	p.recordsAgree(provincialCentre, agriculture)

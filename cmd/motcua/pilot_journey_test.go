@@ -37,10 +37,10 @@ func playMainJob(t *testing.T, atPhone func(*plainPilot, person) user) {
 	// At the ward.
 	clerk.accepts(d)
 	clerk.printsSlip(d)
-	applicant.follows(d, "Đã tiếp nhận", d.due, clerk.who.name)
+	applicant.follows(d, "Đang giải quyết, hẹn trả "+d.due, "Đã tiếp nhận", clerk.who.name)
 	specialist.finishesStep(d)
 	specialist.forwards(d, "Sở Nội vụ")
-	applicant.follows(d, "Chờ cơ quan khác", d.due, "Sở Nội vụ")
+	applicant.follows(d, "Đang giải quyết, hẹn trả "+d.due, "Sở Nội vụ")
 
 	// At the department.
 	appraiser.receives(d)
@@ -49,16 +49,20 @@ func playMainJob(t *testing.T, atPhone func(*plainPilot, person) user) {
 	director.signsByHand(d)
 
 	// At the ward again.
-	applicant.follows(d, "Kết quả đang chuyển đến nơi trả")
+	applicant.follows(d, grantedSays, "Kết quả đang chuyển đến nơi trả")
 	clerk.confirmsArrival(d)
-	applicant.follows(d, "Đã có kết quả", "Phê duyệt", director.who.name, "đến nhận bản giấy", "chỉ để đọc")
+	applicant.follows(d, grantedSays, "Đã có kết quả", "Phê duyệt", director.who.name,
+		"đến nhận bản giấy", "chỉ để đọc")
 	clerk.handsOver(d)
-	applicant.follows(d, "Đã trả kết quả")
+	applicant.follows(d, grantedSays, "Đã trả kết quả")
 	applicant.readsResult(d, "1.400.000 đồng", director.who.name)
 	applicant.findsInAccessLog(d, clerk, specialist, appraiser, director)
 
 	p.recordsAgree(nhaTrang, homeAffairs)
 }
+
+// grantedSays is the headline of a grant.
+const grantedSays = "Đã được chấp thuận"
 
 // A pilotDossier is what people know of one dossier. Later steps check what earlier ones were told.
 type pilotDossier struct {

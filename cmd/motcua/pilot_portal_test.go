@@ -93,13 +93,15 @@ func (u user) submits(d *pilotDossier) {
 	d.submission = u.reads(`Mã nộp hồ sơ\s+(\S+)`)
 }
 
-// follows waits until the list of dossiers shows a state. The dossier's own page must say the same, and more.
-func (u user) follows(d *pilotDossier, state string, more ...string) {
+// follows waits until the list of dossiers has a headline. The dossier's own page must say the same, and more.
+func (u user) follows(d *pilotDossier, headline string, more ...string) {
 	u.t.Helper()
-	u.awaits("/dossiers", state)
+	u.awaits("/dossiers", headline)
 	u.press(d.title)
-	u.sees(d.code, state)
-	u.sees(more...)
+	u.sees(d.code, headline)
+	for _, phrase := range more {
+		u.awaits("/dossiers/"+d.code, phrase)
+	}
 	u.checksPage("dossier")
 }
 

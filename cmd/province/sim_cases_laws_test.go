@@ -7,6 +7,7 @@ import (
 
 	"motcua/directory"
 	"motcua/node/dataset"
+	"motcua/node/dossier"
 	"motcua/node/text"
 )
 
@@ -123,7 +124,7 @@ func (t *turn) checkOneStory() {
 		last := d.applicant.Identity[8:]
 		t.guest(portal).get("/track").fill("/track", "code", v.Code, "last", last).shows(v.Code, state).showsDue(d, v)
 		if d.hasAccount && !d.applicant.closed {
-			t.portal(portal, d.applicant).get("/dossiers/"+d.alias).shows(v.Code, state).showsDue(d, v)
+			t.portal(portal, d.applicant).get("/dossiers/"+d.alias).shows(v.Code, v.ownersLabel()).showsDue(d, v)
 		}
 	})
 }
@@ -133,12 +134,23 @@ func (v chainView) label() string {
 	switch {
 	case v.Phase == "on_its_way":
 		return "Kết quả đang chuyển đến nơi trả"
+	case v.Status == dossier.StatusWaiting:
+		return "Đang giải quyết"
 	case v.Post == withCarrier:
 		return "Đã gửi qua bưu chính"
 	case v.Post == broughtBack:
 		return "Bưu chính chuyển hoàn"
 	}
 	return text.VI.State(v.Status).Label
+}
+
+// ownersLabel is what only those read who may open the dossier. A rejection, whole or in part, is their heading.
+func (v chainView) ownersLabel() string {
+	hasResult := v.Status == dossier.StatusDone || v.Status == dossier.StatusReturned
+	if hasResult && v.Outcome == "rejected" {
+		return "chấp thuận"
+	}
+	return v.label()
 }
 
 // checkCountedOnce wants a dossier in the statistics of exactly one of the offices that have had it.

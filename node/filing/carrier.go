@@ -219,7 +219,7 @@ func (cr *Carrier) Again(
 		return "", false, err
 	case v.Chain.IsZero(), v.LacksForm():
 		return "", false, premises.NoAnswerFrom("office " + string(v.Office.Code))
-	case !v.Status.Ended():
+	case !v.Status.Ended() && !(v.Summary().Phase.HasResult() && v.Outcome == dossier.Rejected):
 		return "", false, directory.Errorf("hand in again", directory.Conflict, "the dossier has not ended")
 	}
 	d := ledger.Draft{Procedure: v.ProcCode, Answers: v.Answers, Delivery: v.Delivery}

@@ -59,6 +59,7 @@ type Answers struct {
 		LineAnswer(store.Row) peer.Answer
 		OpenOwn(context.Context, digest.Digest, []dossier.Attachment, digest.Digest) (peer.File, io.ReadCloser, error)
 		OwnSheet(store.Row) (sheet.Sheet, error)
+		PackHeadline(store.Row) []byte
 		ServeTrack(replication.Name, peer.Question) (peer.Answer, error)
 	}
 	Press interface {
@@ -192,7 +193,11 @@ func (an *Answers) serveApplicant(
 			"office %s has asked for %d people within an hour; try again later", from, peer.MaxAskedFor)
 	}
 	if q.Kind == peer.AskLine {
-		return an.Portal.LineAnswer(row).For(q), nil, nil
+		a := an.Portal.LineAnswer(row).For(q)
+		if an.demandVoucher(ctx, from, peer.AskSheet, b.Account, row) == nil { // the outcome is not for any agent
+			a.Body = an.Portal.PackHeadline(row)
+		}
+		return a, nil, nil
 	}
 	who := an.looker(b, row)
 	if err := an.Looks.Record(ctx, row.Chain, who, ledger.LookOrigin{

@@ -100,7 +100,7 @@ type Answer struct {
 	Chain       []record.Record  `cbor:"9,keyasint,omitempty"`
 	Submission  *record.Record   `cbor:"10,keyasint,omitempty"`
 	Confirmed   *Confirmed       `cbor:"35,keyasint,omitempty"`
-	Body        []byte           `cbor:"80,keyasint,omitempty"` // for AskTopic; of a track, its unpaid fee
+	Body        []byte           `cbor:"80,keyasint,omitempty"` // for AskTopic; a track's fee; a line's headline
 	// Corrected is when the dossier of a track was last corrected, Unix milliseconds. See [WithCorrections].
 	Corrected int64 `cbor:"340,keyasint,omitempty"`
 	// Certification is what the books of certification say of the dossier of a track. See [WithCertification].

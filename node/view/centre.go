@@ -57,6 +57,9 @@ func (pt *Portal) putCentreCopy(c premises.Citizen, m *Track) {
 		m.Certification = v.Certification()
 		m.Source = FromCentre
 	}
+	if v.Summary().ForDirectory() == m.Summary().ForDirectory() {
+		m.row, m.told = nil, v.HeadlineFacts()
+	}
 	if copiedIsLater {
 		m.AsOf, m.Holder = v.AsOf, v.Holder
 	}

@@ -182,6 +182,8 @@ func (pt *Portal) refreshLine(ctx context.Context, c premises.Citizen, m *Track)
 
 	answered := pt.answeredTrack(a)
 	answered.Procedure, answered.Subject, answered.Owed = m.Procedure, m.Subject, m.Owed
+	answered.row = m.row
+	answered.putTold(a.Body)
 	*m = answered
 	if p, _ := pt.Catalogue.Procedure(a.Procedure, a.ProcVersion); p.Name.VI != "" {
 		m.Procedure = pt.Routes.Cards().Name(p)
@@ -190,7 +192,7 @@ func (pt *Portal) refreshLine(ctx context.Context, c premises.Citizen, m *Track)
 
 func (pt *Portal) mineRow(r store.Row) Track {
 	m := pt.lineTrack(r)
-	m.Subject = party.OfRow(r).String()
+	m.row, m.Subject = &r, party.OfRow(r).String()
 	if bill, _ := ledger.RowBill(r); bill != nil {
 		m.Owed = unpaid.WithForked(pt.Store, r.Chain, *bill).Owed()
 	}
@@ -210,6 +212,7 @@ func (pt *Portal) mergeTrack(out []Track, tr directory.Track) []Track {
 		m.Procedure, m.Subject, m.Owed, m.Unanswered = out[i].Procedure, out[i].Subject, out[i].Owed, out[i].Unanswered
 		if known := out[i].Summary(); known.Explains(m.Summary()) {
 			m.putSummary(known)
+			m.row = out[i].row
 		}
 		if m.Alias == "" {
 			m.Alias = out[i].Alias

@@ -6,6 +6,7 @@ import (
 
 	"motcua/directory"
 	"motcua/node/dossier"
+	"motcua/node/internal/casework/headline"
 	"motcua/node/internal/casework/status"
 	"motcua/node/internal/certification/certbook"
 	"motcua/node/ledger"
@@ -43,6 +44,10 @@ type Track struct {
 	Certification certbook.State // see [Lists.Certification]
 
 	summary status.Summary // zero for a track that was not made here
+
+	// What [Portal.HeadlineFacts] reads in a citizen's own list: the row of this node, or else what another has told.
+	row  *store.Row
+	told headline.Facts
 }
 
 // Summary says where the dossier stands, as its applicant is told.

@@ -47,7 +47,7 @@ func TestAResultIsReadyOnceItsSheetIsConfirmed(t *testing.T) {
 	b.get(at).sees(unsignedSays).omits("Người nộp thấy")
 	b.link("/by-hand?").sees("7-QĐ-UBND").fill(handPile).says("Đánh dấu những văn bản")
 	hai.get(handDossier).sees("Đã có quyết định").omits("7-QĐ-UBND")
-	hai.get("/vi/dossiers").sees("Đã có quyết định")
+	hai.get("/vi/dossiers").sees("Đang giải quyết")
 
 	b.send(confirm, "", nil, "all", "shown").sees("Đã ghi nhận văn bản đã ký")
 	b.get(at).sees("Xác nhận đã ký tay", "chỉ để đọc").omits(unsignedSays)

@@ -83,7 +83,8 @@ func TestANewSubmissionOfAClosedOfficeThroughThePages(t *testing.T) {
 		"Ghi nhận hồ sơ mới nộp, chưa tiếp nhận")
 	for p.carry() > 0 {
 	}
-	hai.get("/vi/dossiers").link("/dossiers/H32.22736-261201-0001").sees("Trường Sa", alias)
+	hai.get("/vi/dossiers").link("/dossiers/H32.22736-261201-0001").sees("Trường Sa")
+	hai.get("/vi/dossiers/" + alias).sees("H32.22736-261201-0001")
 }
 
 // TestAnOldDossierThroughThePages: it had ended when its office closed. The page of the hand-over counts it; the

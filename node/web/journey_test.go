@@ -65,7 +65,7 @@ func TestJourney(t *testing.T) {
 		"electronic").sees("Đã ghi nhận trả kết quả", "Mở lại hồ sơ")
 	p.carry()
 	third := hai.at(p.nodes[district]).get("/vi/dossiers").sees("H32.22327-261125-0001",
-		"Đã trả kết quả").link("/dossiers/H32")
+		"Đã được chấp thuận").link("/dossiers/H32")
 	third.sees("Đã đối chiếu bản chính", "quyết định.pdf", "Phê duyệt", "Tiếp nhận lúc 25/11/2026").link("/files/")
 	if !bytes.Equal([]byte(third.body), pdf) {
 		t.Fatalf("the result is another: %d bytes, %d", len(third.body), third.status)

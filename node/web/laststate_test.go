@@ -60,7 +60,7 @@ func TestAPageWithOnlyTheLastStateCallsNoStepUndone(t *testing.T) {
 
 	p.setLine(commune, false)
 	hai.get(mine).sees("Đã trả kết quả", unseen).callsNothingUndone()
-	hai.at(p.nodes[district]).get(mine).sees("Tình trạng: Đã trả kết quả", unseen).callsNothingUndone() // by the track
+	hai.at(p.nodes[district]).get(mine).isHeaded("Đã trả kết quả").sees(unseen).callsNothingUndone() // by the track
 	p.setLine(district, false)
 	hai.at(p.nodes[district]).get(mine).sees(unknown, unseen).callsNothingUndone() // the copy of the request
 	huyen.get(atDistrict).sees(unknown, unseen, "Lý do Không thuộc diện trợ cấp").callsNothingUndone()

@@ -29,7 +29,8 @@ type phaseRow struct {
 	want expected
 	part expected // of what the district was asked for; zero for nothing
 
-	applicant     bilingual
+	applicant     bilingual // what whoever tracks it reads
+	headline      bilingual // how the heading begins for whoever may open it; zero for the same
 	fromDirectory bilingual // what the applicant reads when only the directory answers; zero for the same
 	cell          string    // of the periodic report; "" where it is not counted
 	notice        notice.News
@@ -61,6 +62,15 @@ func phaseRows() []phaseRow {
 
 // closedAtOffice is all that the directory can tell of a dossier that has ended without a result.
 var closedAtOffice = bilingual{"Đã kết thúc tại cơ quan tiếp nhận", "Closed at its office"}
+
+// The headlines that several rows have.
+var (
+	inTime  = bilingual{"Đang giải quyết, hẹn trả", "In progress, until"}
+	tooLate = bilingual{"Đang giải quyết, đã quá hẹn", "In progress, overdue since"}
+	granted = bilingual{"Đã được chấp thuận", "Granted"}
+)
+
+var inProgress = bilingual{"Đang giải quyết", "In progress"}
 
 func rowsBeforeAcceptance() []phaseRow {
 	return []phaseRow{{
@@ -99,6 +109,7 @@ func rowsInProgress() []phaseRow {
 			label: "Đã tiếp nhận", listed: "Đang thẩm định",
 		},
 		applicant: bilingual{"Đã tiếp nhận", "Accepted"},
+		headline:  inTime,
 		cell:      "in-time", notice: notice.Accepted, national: national.Accepted,
 	}, {
 		name:      "checked and forgotten",
@@ -107,7 +118,8 @@ func rowsInProgress() []phaseRow {
 			phase: "processing", status: "processing", turn: "officer", holder: commune,
 			label: "Đang giải quyết", listed: "Chờ quyết định",
 		},
-		applicant: bilingual{"Đang giải quyết", "In progress"},
+		applicant: inProgress,
+		headline:  tooLate,
 		cell:      "overdue", notice: notice.Accepted, national: national.Processing,
 	}, {
 		name:   "checked while an opinion is awaited",
@@ -116,7 +128,8 @@ func rowsInProgress() []phaseRow {
 			phase: "processing", status: "processing", turn: "officer", holder: commune,
 			label: "Đang giải quyết", listed: "Đang thẩm định",
 		},
-		applicant: bilingual{"Đang giải quyết", "In progress"},
+		applicant: inProgress,
+		headline:  inTime,
 		cell:      "in-time", notice: notice.Accepted, national: national.Processing,
 	}, {
 		name:      "asked for a supplement",
@@ -143,7 +156,8 @@ func rowsInProgress() []phaseRow {
 		want: expected{
 			phase: "waiting", status: "waiting", turn: "applicant", holder: commune, label: "Chờ cơ quan khác",
 		},
-		applicant: bilingual{"Chờ cơ quan khác", "Waiting for another office"},
+		applicant: inProgress,
+		headline:  bilingual{"Cần nộp tiền theo thông báo thuế", "Pay the tax notice"},
 		cell:      "in-time", notice: notice.DutySet, national: national.Paying,
 	}, {
 		name:   "decided, with a step left",
@@ -153,6 +167,7 @@ func rowsInProgress() []phaseRow {
 			label: "Đã có quyết định", listed: "Đang thẩm định",
 		},
 		applicant: bilingual{"Đã có quyết định", "Decided"},
+		headline:  inTime,
 		cell:      "in-time", notice: notice.Accepted, national: national.Processing,
 	}, {
 		name:      "rejected in time, and left unsigned",
@@ -162,6 +177,7 @@ func rowsInProgress() []phaseRow {
 			label: "Đã có kết quả, chưa ký", listed: "Chờ ký tay",
 		},
 		applicant: bilingual{"Đã có quyết định", "Decided"},
+		headline:  tooLate,
 		cell:      "overdue", notice: notice.Accepted, national: national.Processing,
 	}, {
 		name:      "approved in time, and left unsigned",
@@ -171,6 +187,7 @@ func rowsInProgress() []phaseRow {
 			label: "Đã có kết quả, chưa ký", listed: "Chờ ký tay",
 		},
 		applicant: bilingual{"Đã có quyết định", "Decided"},
+		headline:  tooLate,
 		cell:      "overdue", notice: notice.Accepted, national: national.Processing,
 	}}
 }
@@ -185,7 +202,8 @@ func rowsElsewhere() []phaseRow {
 			phase: "requested", status: "requested", turn: "desk", holder: district,
 			label: "Đã chuyển, chờ nhận", listed: "Chờ nhận",
 		},
-		applicant: bilingual{waiting, "Waiting for another office"},
+		applicant: inProgress,
+		headline:  inTime,
 		cell:      "in-time", notice: notice.Accepted, national: national.Processing,
 	}, {
 		name:   "sent back by the district",
@@ -195,7 +213,8 @@ func rowsElsewhere() []phaseRow {
 			label: "Đang giải quyết", listed: "Chờ chuyển đi",
 		},
 		part:      expected{phase: "sent_back", status: "reported", label: "Trả lại để yêu cầu bổ sung"},
-		applicant: bilingual{"Đang giải quyết", "In progress"},
+		applicant: inProgress,
+		headline:  inTime,
 		cell:      "in-time", notice: notice.Accepted, national: national.Processing,
 	}, {
 		name:   "on paper at an office without a node",
@@ -204,13 +223,15 @@ func rowsElsewhere() []phaseRow {
 			phase: "waiting", status: "waiting", turn: "other", holder: departmentWithoutNode, onPaperAt: departmentName,
 			label: waiting,
 		},
-		applicant: bilingual{waiting, "Waiting for another office"},
+		applicant: inProgress,
+		headline:  inTime,
 		cell:      "in-time", notice: notice.Accepted, national: national.Processing,
 	}, {
 		name:      "on paper at an outside body",
 		wednesday: func(d *rowDossier) { d.accept(byPolice).do("/refer") },
 		want:      expected{phase: "waiting", status: "waiting", turn: "other", onPaperAt: policeName, label: waiting},
-		applicant: bilingual{waiting, "Waiting for another office"},
+		applicant: inProgress,
+		headline:  tooLate,
 		cell:      "overdue", notice: notice.Accepted, national: national.Processing,
 	}, {
 		name:   "asked for a supplement while on paper",
@@ -233,13 +254,22 @@ func rowsWithResult() []phaseRow {
 		wednesday: func(d *rowDossier) { d.accept(funeral).approveDraft().sign() },
 		want:      ready,
 		applicant: bilingual{"Đã có kết quả", "Result ready"},
+		headline:  granted,
 		cell:      "before", notice: notice.Ready, national: national.Done,
+	}, {
+		name:      "rejected in time, and signed",
+		wednesday: func(d *rowDossier) { d.accept(funeral).rejectDirectly().sign() },
+		want:      ready,
+		applicant: bilingual{"Đã có kết quả", "Result ready"},
+		headline:  bilingual{"Không được chấp thuận", "Not granted"},
+		cell:      "before", notice: notice.Ready, national: national.Stopped,
 	}, {
 		name:      "approved in time, and signed late",
 		wednesday: func(d *rowDossier) { d.accept(funeral).approveDraft() },
 		monday:    func(d *rowDossier) { d.sign() },
 		want:      ready,
 		applicant: bilingual{"Đã có kết quả", "Result ready"},
+		headline:  granted,
 		cell:      "late", notice: notice.Ready, national: national.Done,
 	}, {
 		name:   "signed by hand at the district, and on its way",
@@ -250,6 +280,7 @@ func rowsWithResult() []phaseRow {
 		},
 		part:          expected{phase: "reported", status: "reported", label: "Đã báo kết quả"},
 		applicant:     bilingual{"Kết quả đang chuyển đến nơi trả", "Result on its way"},
+		headline:      granted,
 		fromDirectory: bilingual{"Đã có quyết định", "Decided"},
 		cell:          "before", notice: notice.Accepted, national: national.Done,
 	}, {
@@ -258,6 +289,7 @@ func rowsWithResult() []phaseRow {
 		want:      ready,
 		part:      expected{phase: "reported", status: "reported", label: "Đã báo kết quả"},
 		applicant: bilingual{"Đã có kết quả", "Result ready"},
+		headline:  granted,
 		cell:      "before", notice: notice.Ready, national: national.Done,
 	}, {
 		name:   "recalled before the return",
@@ -275,6 +307,7 @@ func rowsWithResult() []phaseRow {
 			phase: "recalled", status: "done", turn: "signatory", holder: commune, label: "Kết quả bị thu hồi",
 		},
 		applicant: bilingual{"Đã có quyết định", "Decided"},
+		headline:  tooLate,
 		cell:      "overdue", notice: notice.Accepted, national: national.Processing,
 	}, {
 		name:      "signed in time, and collected late",
@@ -282,6 +315,7 @@ func rowsWithResult() []phaseRow {
 		monday:    func(d *rowDossier) { d.handOver() },
 		want:      expected{phase: "returned", status: "returned", label: "Đã trả kết quả"},
 		applicant: bilingual{"Đã trả kết quả", "Result returned"},
+		headline:  granted,
 		cell:      "before", notice: notice.Ready, book: "Tại Bộ phận Một cửa", national: national.Returned,
 	}}
 }
@@ -325,6 +359,7 @@ func rowsOfCertification() []phaseRow {
 		monday:    func(d *rowDossier) { d.enterCopy().signEntry() },
 		want:      expected{phase: "returned", status: "returned", label: "Đã trả kết quả"},
 		applicant: bilingual{"Đã trả kết quả", "Result returned"},
+		headline:  granted,
 		cell:      "on-time", book: "Tại Bộ phận Một cửa", national: national.Returned,
 	}, {
 		name:      "entered in the book, and left unsigned",

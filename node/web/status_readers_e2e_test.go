@@ -151,7 +151,8 @@ func (r *phaseReading) callAPI(path string, into any) {
 var phaseLabels = sync.OnceValue(func() (all []string) {
 	for _, row := range phaseRows() {
 		all = append(all, row.want.label, row.want.listed, row.part.label, row.part.listed,
-			row.applicant.vi, row.applicant.en, row.fromDirectory.vi, row.fromDirectory.en)
+			row.applicant.vi, row.applicant.en, row.fromDirectory.vi, row.fromDirectory.en,
+			row.headline.vi, row.headline.en)
 	}
 
 	slices.SortFunc(all, func(a, b string) int { return cmp.Or(len(b)-len(a), strings.Compare(a, b)) })
@@ -574,42 +575,53 @@ func (r *phaseReading) personalData() {
 		}
 		c.equal("phase", phases[c.code], c.applicantsPhase())
 
-		if !strings.Contains(files["index.html"], c.applicant.vi) {
-			c.t.Errorf("the index lacks %q", c.applicant.vi)
+		if !strings.Contains(files["index.html"], c.exportedLabel()) {
+			c.t.Errorf("the index lacks %q", c.exportedLabel())
 		}
 	})
 }
 
-// applicantsPhase is that whose label the applicant reads.
-func (d *rowDossier) applicantsPhase() string {
-	rows := phaseRows()
-	return rows[slices.IndexFunc(rows, func(row phaseRow) bool { return row.want.label == d.applicant.vi })].want.phase
+// exportedLabel is that of an applicant's own data, which do tell that another office has the dossier.
+func (d *rowDossier) exportedLabel() string {
+	if d.want.phase == "waiting" {
+		return d.want.label
+	}
+	return d.applicant.vi
 }
 
-// inBothLanguages reads with each language and the applicant's label in it.
-func (r *phaseReading) inBothLanguages(check func(c phaseCell, base, label string)) {
+// applicantsPhase is that whose label is exported.
+func (d *rowDossier) applicantsPhase() string {
+	rows := phaseRows()
+	return rows[slices.IndexFunc(rows, func(row phaseRow) bool { return row.want.label == d.exportedLabel() })].want.phase
+}
+
+// inBothLanguages reads with each language, and with a row's label in it.
+func (r *phaseReading) inBothLanguages(labelOf func(phaseRow) bilingual, check func(c phaseCell, base, label string)) {
 	r.each(func(c phaseCell) {
-		check(c, "/vi", c.applicant.vi)
-		check(c, "/en", c.applicant.en)
+		check(c, "/vi", labelOf(c.phaseRow).vi)
+		check(c, "/en", labelOf(c.phaseRow).en)
 	})
 }
 
+func (row phaseRow) ownersLabel() bilingual   { return cmp.Or(row.headline, row.applicant) }
+func (row phaseRow) trackersLabel() bilingual { return row.applicant }
+
 func (r *phaseReading) applicantsList() {
-	r.inBothLanguages(func(c phaseCell, base, label string) {
-		line := wordsOf(c.line(parsed(c.citizen(c.person.Login).get(base + "/dossiers").sees())))
-		c.says(line, label)
-		c.namesHolder(line)
+	r.inBothLanguages(phaseRow.ownersLabel, func(c phaseCell, base, label string) {
+		c.says(wordsOf(c.line(parsed(c.citizen(c.person.Login).get(base+"/dossiers").sees()))), label)
 	})
 }
 
 func (r *phaseReading) applicantsPage() {
-	r.inBothLanguages(func(c phaseCell, base, label string) {
-		c.checkStatePage(c.citizen(c.person.Login).get(base+"/dossiers/"+c.code), label)
+	r.inBothLanguages(phaseRow.ownersLabel, func(c phaseCell, base, label string) {
+		page := parsed(c.citizen(c.person.Login).get(base + "/dossiers/" + c.code).sees())
+		c.says(wordsOf(c.find(page, "heading", func(n *html.Node) bool { return n.Data == "h1" })), label)
+		c.namesHolder(definitionOf(page, "Nơi đang giải quyết") + definitionOf(page, "Now being worked on at"))
 	})
 }
 
 func (r *phaseReading) tracking() {
-	r.inBothLanguages(func(c phaseCell, base, label string) {
+	r.inBothLanguages(phaseRow.trackersLabel, func(c phaseCell, base, label string) {
 		r.m.later(10 * time.Second) // strangers at one address may ask only so often
 		b := r.node.browser(c.t).get(base + "/track")
 		c.checkStatePage(b.fill("/track", "code", c.code, "last", c.person.Identity[8:]), label)
@@ -630,8 +642,7 @@ func (c phaseCell) checkStatePage(b *browser, label string) {
 func (r *phaseReading) agentsList() {
 	r.each(func(c phaseCell) {
 		line := wordsOf(c.line(parsed(c.citizen("lan").get("/vi/for/" + string(c.person.ID)).sees())))
-		c.says(line, c.applicant.vi)
-		c.namesHolder(line)
+		c.says(line, c.ownersLabel().vi)
 	})
 }
 

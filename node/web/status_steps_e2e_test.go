@@ -191,6 +191,15 @@ func (m *phaseMatrix) asDirectoryTells() (all []*rowDossier) {
 			told.applicant = d.fromDirectory
 		}
 
+		switch isDecided := d.fromDirectory.en == "Decided"; {
+		case isDecided && d.wednesday != nil:
+			told.headline = tooLate
+		case isDecided:
+			told.headline = inTime
+		case d.headline != inTime && d.headline != tooLate:
+			told.headline = bilingual{} // the directory knows no outcome
+		}
+
 		told.want.onPaperAt = ""
 		switch {
 		case d.want.status == "waiting" && d.want.holder != district:

@@ -20,7 +20,7 @@ type Kind uint8
 
 // The kinds.
 const (
-	Other         Kind = iota // the words of the phase say it: recalled, void, or not known here
+	Other         Kind = iota // the words of the phase say it: unsigned in a book, void, or not known here
 	Filed                     // it waits to be accepted
 	InProgress                // at whichever office; until Day, if one is promised
 	Late                      // Day was promised, and has passed
@@ -34,17 +34,21 @@ const (
 	NotAccepted               // the desk has refused it
 	Result                    // there is a result, and its outcome is not known here
 	Undelivered               // the post has brought the result back, or lost it
+	Recalled                  // no result holds
 	Stopped                   // it has ended without a result
 	GoesOn                    // under another code, or in another system
 )
 
-// Facts are all that decides a headline.
+// Facts are all that decides a headline. An office sends them with the line of an applicant's list, so the keys are
+// append only.
 type Facts struct {
-	Summary status.Summary  // as [status.Summary.ForApplicant] gives it
-	Outcome dossier.Outcome // 0 where there is none, or it is not known here
-	Mixed   bool            // some of its results are granted, and some rejected
-	Owed    uint64          // đồng
-	Replied bool            // the reply to what is asked for was sent, and the office has yet to record it
+	Summary status.Summary `cbor:"-"` // as [status.Summary.ForApplicant] gives it
+	Replied bool           `cbor:"-"` // the reply to a request was sent, and the office has yet to record it
+
+	Outcome  dossier.Outcome `cbor:"1,keyasint,omitempty"` // 0 where there is none, or it is not known here
+	Mixed    bool            `cbor:"2,keyasint,omitempty"` // some of its results are granted, and some rejected
+	Recalled bool            `cbor:"3,keyasint,omitempty"` // its result was recalled after the return
+	Owed     uint64          `cbor:"4,keyasint,omitempty"` // đồng
 }
 
 // FactsOf reads the facts from a sheet. Only a portal knows Replied.
@@ -54,16 +58,19 @@ func FactsOf(s *sheet.Sheet) Facts {
 		f.Owed = s.Bill.Owed()
 	}
 
-	granted := slices.ContainsFunc(s.Parts, func(p sheet.Part) bool {
-		return p.Part.Ready && !isRejected(s, p.Part.Step)
-	})
-	rejected := slices.ContainsFunc(s.Parts, func(p sheet.Part) bool { return isRejected(s, p.Part.Step) })
+	granted := slices.ContainsFunc(s.Parts, func(p sheet.Part) bool { return p.Part.Ready && !Rejects(s, p.Part.Step) })
+	rejected := slices.ContainsFunc(s.Parts, func(p sheet.Part) bool { return Rejects(s, p.Part.Step) })
 	f.Mixed = granted && (rejected || s.Outcome == dossier.Rejected)
+
+	if last := len(s.Results) - 1; last >= 0 && s.Returned != 0 && !granted {
+		holds := slices.ContainsFunc(s.Results, func(file sheet.File) bool { return file.Amended.IsZero() })
+		f.Recalled = !holds && !s.Results[last].Amended.Corrected
+	}
 	return f
 }
 
-// isRejected tells whether the last decision of a step is a rejection.
-func isRejected(s *sheet.Sheet, step string) bool {
+// Rejects tells whether the last decision of a step is a rejection.
+func Rejects(s *sheet.Sheet, step string) bool {
 	for _, e := range slices.Backward(s.History) {
 		if e.StepID == step && e.Outcome != 0 {
 			return e.Outcome == dossier.Rejected
@@ -86,6 +93,7 @@ type Headline struct {
 func Of(f Facts, now time.Time) Headline {
 	s := f.Summary.At(now)
 	rejected := f.Outcome == dossier.Rejected
+	mayBeRejected := rejected || f.Outcome == 0 && s.Phase.HasResult()
 
 	switch phase := s.Phase; {
 	case phase == status.Refused:
@@ -94,15 +102,17 @@ func Of(f Facts, now time.Time) Headline {
 		return ofPhase(Stopped, s)
 	case phase.Replaced():
 		return ofPhase(GoesOn, s)
-	case phase.WithoutResult(), phase == status.Recalled, !phase.Known():
+	case phase.WithoutResult(), !phase.Known():
 		return ofPhase(Other, s)
+	case phase == status.Recalled, phase == status.Returned && f.Recalled:
+		return Headline{Kind: Recalled, Tone: text.Bad, Key: "state.recalled"}
 	case phase.Asked():
 		return ofRequest(f, s)
 	case phase.HasResult() && rejected && !f.Mixed:
 		return Headline{Kind: NotGranted, Tone: text.Bad, Key: "headline.not_granted"}
 	case s.Post != "" && s.Post != status.InThePost:
 		return ofPhase(Undelivered, s)
-	case f.Owed > 0 && !rejected:
+	case f.Owed > 0 && !mayBeRejected:
 		return Headline{Kind: Pay, Tone: text.Wait, Key: "headline.pay", Amount: f.Owed}
 	case phase.HasResult():
 		return ofResult(f, s)

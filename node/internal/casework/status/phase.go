@@ -89,9 +89,10 @@ var phases = map[Phase]row{
 	Uncertified: {inProgress, Signatory, Running, said("state.uncertified", "wait"), Words{}},
 	Recalled:    {inProgress, Signatory, Over, said("state.recalled", "bad"), Words{}},
 
+	// A result may be a rejection, so its words are not green.
 	OnItsWay: {ready, Desk, Over, said("state.on_its_way", "wait"), listed("row.on_its_way", "wait")},
-	Ready:    {ready, Applicant, Over, said("state.done", "good"), listed("row.return", "good")},
-	Returned: {handedOut, Nobody, Over, said("state.returned", "good"), Words{}},
+	Ready:    {ready, Applicant, Over, said("state.done", "info"), listed("row.return", "good")},
+	Returned: {handedOut, Nobody, Over, said("state.returned", "info"), Words{}},
 
 	Refused: {failed, Nobody, Over, said("state.refused", "bad"), Words{}},
 	Stopped: {failed, Nobody, Over, said("state.stopped", "quiet"), Words{}},

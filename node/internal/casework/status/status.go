@@ -123,6 +123,14 @@ func (s Summary) ForApplicant() Summary {
 	return s
 }
 
+// AtOneDoor is the summary for words that an applicant reads: a dossier is in progress at whichever office it is.
+func (s Summary) AtOneDoor() Summary {
+	if s.Phase == Waiting {
+		s.Phase = Processing
+	}
+	return s
+}
+
 // ForDirectory is the status code that the directory is told. It keeps nothing else of a phase, so what is
 // unsigned, recalled or void must not read as ready or returned there.
 func (s Summary) ForDirectory() dossier.Status {

@@ -105,11 +105,14 @@ func Given(d ledger.Tree) []dossier.Issue {
 // Explain tells an applicant that a result is ready and waits for the fee. It is "" where none does.
 func Explain(l text.Lang, s *sheet.Sheet) string {
 	approved := s.Summary().Phase.ToReturn() && s.Outcome != dossier.Rejected
-	partWaits := slices.ContainsFunc(s.Parts, func(p sheet.Part) bool { return p.Part.Waits() })
+	fee := OfSheet(s)
+	partWaits := slices.ContainsFunc(s.Parts, func(p sheet.Part) bool {
+		return p.Part.Waits() && fee.Withholds(s.History, p.Part.Step)
+	})
 	if !approved && !partWaits {
 		return ""
 	}
-	return OfSheet(s).Words(l)
+	return fee.Words(l)
 }
 
 // Words say on a page what opens the result. They are "" for the zero Fee.

@@ -8,6 +8,7 @@ import (
 	"motcua/node/act"
 	"motcua/node/content"
 	"motcua/node/dossier"
+	"motcua/node/internal/casework/headline"
 	"motcua/node/internal/casework/status"
 	"motcua/node/internal/feature/printing"
 	"motcua/node/internal/site"
@@ -77,13 +78,11 @@ func dutyNotice(l text.Lang, d dossier.Duty) ui.LiaisonNotice {
 
 func partStep(c *site.Request, v view.Dossier, p sheet.Part) ui.Step {
 	out := ui.Step{Title: c.In(p.Part.Name), State: ui.StepDone}
-	rejected := slices.ContainsFunc(v.History, func(e sheet.Event) bool {
-		return e.StepID == p.Part.Step && e.Outcome == dossier.Rejected
-	})
+	rejected := headline.Rejects(&v.Sheet, p.Part.Step)
 	switch at := cmp.Or(sheet.Millis(p.Part.ReturnedAt), v.Returned); {
-	case p.Part.Ready && at != 0:
+	case p.Part.Ready && !rejected && at != 0:
 		out.Label, out.At = c.Lang.T("liaison.part_returned"), at.Time()
-	case p.Part.Ready:
+	case p.Part.Ready && !rejected:
 		out.Label = c.Lang.T("liaison.part_ready")
 	case !rejected && v.LastStateOnly:
 		out.State = ui.StepUnknown

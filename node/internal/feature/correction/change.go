@@ -68,7 +68,7 @@ func (p changePages) atPortal(c *site.Request, s portal.DossierSlot) error {
 			code = right.Alias
 		}
 	}
-	s.Page.Buttons = []portal.Button{{URL: c.Base() + "/dossiers/" + code, Label: c.Lang.T("change.open", code)}}
+	s.Page.Main = ui.Link{URL: c.Base() + "/dossiers/" + code, Label: c.Lang.T("change.open", code)}
 	return nil
 }
 

@@ -12,7 +12,7 @@ import (
 	"motcua/directory"
 	"motcua/node/dossier"
 	"motcua/node/internal/base/sorting"
-	"motcua/node/internal/casework/status"
+	"motcua/node/internal/casework/headline"
 	"motcua/node/internal/feature/account"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
@@ -20,6 +20,7 @@ import (
 	"motcua/node/mandate"
 	"motcua/node/premises"
 	"motcua/node/text"
+	"motcua/node/view"
 )
 
 // mandatePages let people give, see, use and end mandates, at the portal and at a desk.
@@ -29,6 +30,7 @@ type mandatePages struct {
 	catalogue premises.Catalogue
 	Desk      mandate.Desk
 	lookup    *site.Lookup
+	portal    *view.Portal
 	register  *mandate.Register
 	visits    *site.Repeats // the numbers that officers have looked up, which stay out of addresses
 }
@@ -100,15 +102,12 @@ func (h *mandatePages) shelf(c *site.Request, who premises.Citizen) error {
 	sent := ui.CardSection{Title: c.Lang.T("mine.sent"), Empty: c.Lang.T("mandate.shelf_none")}
 	s.Dossiers, out.Pages = site.Paged(c, "/for/"+url.PathEscape(giver), "page", s.Dossiers)
 	for _, t := range s.Dossiers {
-		summary := t.Summary()
-		lines := []string{present.HolderName(c, summary, t.Holder), c.Lang.Continuation(summary)}
-		if due := present.DueIn(c, summary); due != nil && summary.Clock != status.Over {
-			lines = append(lines, cmp.Or(due.Label, c.Lang.T("due.title"))+" "+c.Lang.Date(t.Due))
-		}
+		head := headline.Of(h.portal.HeadlineFacts(t), c.Now())
+		lines := []string{c.OfficeName(t.Office), present.LineDetail(c, t, head)}
 
 		sent.Cards = append(sent.Cards, ui.Card{
 			Title: cmp.Or(c.In(t.Procedure), c.Lang.T("label.dossier")), URL: c.Base() + "/dossiers/" + t.Code,
-			Code: t.Code, Tag: present.StatusTag(c, summary),
+			Code: t.Code, Tag: present.HeadlineTag(c, head),
 			Lines: slices.DeleteFunc(lines, func(line string) bool { return line == "" }),
 		})
 	}

@@ -19,7 +19,7 @@ func Mount(h *site.Host, accounts *account.Feature, atPortal *portal.Feature) *F
 	w, citizen := &h.Office.Whom, h.Auth.Citizen
 	p := &mandatePages{
 		access: &w.Access, catalogue: h.Office.Catalogue, Desk: mandate.Desk{Register: &w.Mandates}, lookup: h.Lookup,
-		register: &w.Mandates, visits: site.NewRepeats(), behalf: accounts.Behalf,
+		register: &w.Mandates, visits: site.NewRepeats(), behalf: accounts.Behalf, portal: &h.Office.Portal,
 	}
 	h.Portal("GET /mandates", citizen(p.list))
 	h.Portal("GET POST /mandates/give", citizen(p.give))

@@ -80,6 +80,12 @@ func fillPortal(slots *portal.Slots, tl *till.Till, platform *checkout.Service, 
 		}
 		return ""
 	}
+	slots.Headline.Add(func(_ *site.Request, s portal.HeadlineSlot) error {
+		if s.Facts.Owed > 0 && hasPaid(s.Dossier) {
+			s.Facts.Owed = 0
+		}
+		return nil
+	})
 	slots.Dossier.Add(func(c *site.Request, s portal.DossierSlot) error {
 		v, bill := s.Dossier, BillOf(c, tl, s.Dossier)
 		if why := unpaid.Explain(c.Lang, &v.Sheet); why != "" {
@@ -101,15 +107,12 @@ func fillPortal(slots *portal.Slots, tl *till.Till, platform *checkout.Service, 
 		if bill.Online != "" {
 			bill.Advice = c.Lang.T("fee.or_desk")
 		}
-		if phase := v.Summary().Phase; !phase.Asked() && !phase.HasResult() {
-			s.Page.Standing.Do = "" // it says that there is nothing to do
-		}
 		return nil
 	})
 	slots.Tracked.Add(putUnpaid)
 	slots.Needs.Add(func(c *site.Request, s portal.NeedsSlot) error {
 		for _, v := range s.Open {
-			if v.Bill == nil || v.Bill.Owed() == 0 || hasPaid(v) {
+			if v.Bill == nil || v.Bill.Owed() == 0 || hasPaid(v) || v.Outcome == dossier.Rejected {
 				continue
 			}
 			n := portal.Need{
@@ -128,12 +131,15 @@ func fillPortal(slots *portal.Slots, tl *till.Till, platform *checkout.Service, 
 	})
 }
 
-// putUnpaid tells whoever tracks a dossier of the fee that its result waits for. One that is not set is no news before
-// the result is ready.
+// putUnpaid tells whoever tracks a dossier of a fee that is not settled. It does not say that the result waits for
+// it: only a grant does, and a tracker learns no outcome. A fee that is not set is no news before there is a result.
 func putUnpaid(c *site.Request, s portal.TrackedSlot) error {
-	fee := unpaid.Fee{Owed: s.Track.Owed, Unset: s.Track.FeeUnset && s.Track.Summary().Phase == status.Ready}
-	if fee.Holds() && !s.Track.Status.Ended() {
-		s.Page.Fee = fee.Words(c.Lang)
+	switch t := s.Track; {
+	case t.Status.Ended():
+	case t.Owed > 0:
+		s.Page.Fee = c.Lang.T("unpaid.tracked", c.Lang.Money(t.Owed))
+	case t.FeeUnset && t.Summary().Phase == status.Ready:
+		s.Page.Fee = c.Lang.T("unpaid.tracked_unset")
 	}
 	return nil
 }

@@ -9,7 +9,6 @@ import (
 	"motcua/directory"
 	"motcua/node/dossier"
 	"motcua/node/filing"
-	"motcua/node/internal/casework/status"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
 	"motcua/node/office"
@@ -173,10 +172,9 @@ func (h *carryPages) again(c *site.Request, who premises.Citizen) error {
 // onward is how an applicant can go on from the page of a dossier.
 func onward(c *site.Request, v view.Dossier) Onward {
 	phase := v.Summary().Phase
-	over := phase.Ended() && !phase.Replaced()
+	over := phase.Ended() && !phase.Replaced() || phase.HasResult() && v.Outcome == dossier.Rejected
 	return Onward{
 		Once: site.NewOnce(), Back: site.CameFrom(c, "/dossiers?"), Correct: v.Correctable(), Calendar: hasDate(v.AsTrack()),
-		Again:  over && !v.Chain.IsZero(),
-		Failed: phase != status.Returned || v.Outcome == dossier.Rejected,
+		Again: over && !v.Chain.IsZero(),
 	}
 }

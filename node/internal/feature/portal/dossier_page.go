@@ -1,8 +1,11 @@
 package portal
 
 import (
+	"cmp"
+	"strings"
 	"time"
 
+	"motcua/node/internal/casework/headline"
 	"motcua/node/internal/ui"
 	"motcua/node/text"
 )
@@ -101,11 +104,13 @@ type Begun struct {
 
 // Filed is a dossier in the list of its applicant.
 type Filed struct {
-	Code, Procedure, Holder string
-	Tag                     ui.Tag
-	Due                     time.Time
-	DueLabel                string // what is due then, "" for the result
-	GoesOn                  string // in which other system, and under which code
+	Code, Procedure, Holder string // Holder is the office that answers to the applicant
+	Tag                     ui.Tag // the headline
+	Detail                  string
+
+	// Deprecated: Tag and Detail say these.
+	Due              time.Time
+	DueLabel, GoesOn string
 }
 
 func (Dossiers) PageFile() string             { return "dossiers" }
@@ -114,6 +119,16 @@ func (Dossiers) PageTitle(l text.Lang) string { return l.T("mine.title") }
 // Dossier is everything its applicant may see of a dossier.
 type Dossier struct {
 	Additions
+
+	// The heading, and what the card below it says first.
+	Headline ui.Tag
+	kind     headline.Kind
+	Name     string      // of the applicant, unless Procedure has it
+	Main     ui.Link     // the filled button; zero where the card has a form, a fee, or nothing to do
+	Moved    string      // why the due date was last moved
+	Notice   *ui.Print   // the letter that says why it has failed, where no result does
+	Desk     []ui.Office // where to pay or collect
+
 	Over    bool          // the due date has stopped running
 	Faulted []ui.Download // the files of the papers that are asked for again
 
@@ -129,7 +144,7 @@ type Dossier struct {
 	News     []string // of a stop or a reopening
 	Delivery []ui.Group
 
-	Code, Alias, Procedure, Root, Holder string // Alias: submission code of an accepted dossier
+	Code, Alias, Procedure, Root, Holder string // Alias is not shown
 	Accepted                             bool
 	Submitted, AcceptedAt                time.Time
 	Standing                             text.StateWords
@@ -159,6 +174,58 @@ type Dossier struct {
 
 	ResultTimes []ui.Row // of the results that have a limit of their own
 	InPerson    string   // who must come
+}
+
+// Heading is the Headline, or else the label of the state.
+func (p Dossier) Heading() ui.Tag {
+	return cmp.Or(p.Headline, ui.Tag{Label: p.Standing.Label, Tone: p.Standing.Tone})
+}
+
+// Icon stands before the heading.
+func (p Dossier) Icon() string {
+	switch tone := p.Heading().Tone; {
+	case p.kind == headline.Pay, p.kind == headline.PayDuty:
+		return "money"
+	case p.Onward.Failed:
+		return "close"
+	case tone == text.Good:
+		return "check"
+	case tone == text.Wait, tone == text.Bad:
+		return "alert"
+	default:
+		return "clock"
+	}
+}
+
+// State is the label of the state, "" where the heading says as much.
+func (p Dossier) State() string {
+	if strings.HasPrefix(p.Heading().Label, p.Standing.Label) {
+		return ""
+	}
+	return p.Standing.Label
+}
+
+// DueDay is the due date without its explanation, which is among the steps.
+func (p Dossier) DueDay() ui.Due {
+	day := *p.Due
+	day.Lines = nil
+	return day
+}
+
+// HeadedByFee tells whether the heading asks for the fee.
+func (p Dossier) HeadedByFee() bool { return p.kind == headline.Pay }
+
+// AsksFee tells whether the card says how to pay. The fee of a failed dossier is among its receipts.
+func (p Dossier) AsksFee() bool { return p.Bill != nil && p.Bill.Owed > 0 && !p.Onward.Failed }
+
+// OffersAgain tells whether the card's button files the dossier again.
+func (p Dossier) OffersAgain() bool { return p.Onward.Again && p.Onward.Failed }
+
+// HasButton tells whether the card has its filled button.
+func (p Dossier) HasButton() bool {
+	replies := p.Ask != nil && p.Ask.Sent == ""
+	pays := p.HeadedByFee() && p.AsksFee() && p.Bill.Online != ""
+	return p.Main.URL != "" || replies || pays || p.OffersAgain()
 }
 
 // Look is one look at a dossier.

@@ -2,7 +2,6 @@ package portal
 
 import (
 	"cmp"
-	"net/http"
 	"slices"
 	"sync"
 	"time"
@@ -10,6 +9,7 @@ import (
 	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/node/dossier"
+	"motcua/node/internal/casework/headline"
 	"motcua/node/internal/casework/slip"
 	"motcua/node/internal/casework/status"
 	"motcua/node/internal/site"
@@ -43,6 +43,10 @@ func (h *myPages) confirmation(c *site.Request, who premises.Citizen) error {
 	if err != nil {
 		return err
 	}
+	if !v.Summary().Phase.Filed() { // what it says of the next steps is out of date
+		return c.Redirect("/dossiers/" + v.Alias)
+	}
+
 	out := Confirmation{
 		Code: v.Alias, Procedure: c.Short(v.Procedure), Office: c.OfficeName(v.Office), At: v.Submitted.Time(),
 		InCharge: c.Lookup.OfficeName(c, inCharge(&v)),
@@ -140,12 +144,7 @@ func (h *myPages) dossiers(c *site.Request, who premises.Citizen) error {
 	var lines []view.Track
 	lines, out.Pages = site.Paged(c, "/dossiers", "page", a.dossiers)
 	for _, t := range lines {
-		row := h.filed(c, who, t)
-		if a.replied[t.Code] {
-			row.Tag = repliedTag(c.Lang)
-			row.Due = time.Time{} // it was the last day to reply
-		}
-		out.Rows = append(out.Rows, row)
+		out.Rows = append(out.Rows, h.filed(c, who, t, a.headlines))
 	}
 	out.AsOf, out.Unreached = a.gaps(c.Lang), unreached(c, slices.DeleteFunc(lines, func(t view.Track) bool {
 		return !t.Unanswered
@@ -164,102 +163,18 @@ func (a affairs) gaps(l text.Lang) string {
 	return ""
 }
 
-func (h *myPages) filed(c *site.Request, who premises.Citizen, t view.Track) Filed {
+// filed is a line of the list. Known has the headlines of the dossiers that were read.
+func (h *myPages) filed(c *site.Request, who premises.Citizen, t view.Track, known headlines) Filed {
+	head, read := known[t.Code]
+	if !read {
+		head = headline.Of(h.portal.HeadlineFacts(t), c.Now())
+	}
+
 	name := cmp.Or(c.In(t.Procedure), c.Lang.T("label.dossier")+" "+t.Code)
-	summary := t.Summary()
-	out := Filed{
-		Code: t.Code, Procedure: present.WithSubject(name, t.Subject, who),
-		Holder: present.HolderName(c, summary, t.Holder),
-		Tag:    present.StatusTag(c, summary),
-		GoesOn: c.Lang.Continuation(summary),
+	return Filed{
+		Code: t.Code, Procedure: present.WithSubject(name, t.Subject, who), Holder: c.OfficeName(t.Office),
+		Tag: present.HeadlineTag(c, head), Detail: present.LineDetail(c, t, head),
 	}
-
-	if summary.Clock != status.Over {
-		out.Due = t.Due
-	}
-	if summary.Phase.Asked() {
-		out.DueLabel = present.ReplyLabel(c, t.Due)
-	}
-	return out
-}
-
-func (h *myPages) dossier(c *site.Request, who premises.Citizen) error {
-	if _, ok := dossier.NormalCode(c.R.PathValue("code")); !ok {
-		return site.ErrNotFound
-	}
-	v, err := h.portal.MyDossier(c.R.Context(), who, c.R.PathValue("code"))
-	if directory.CodeOf(err) == directory.NoLeader {
-		return &site.Refusal{Code: http.StatusServiceUnavailable, Page: ui.Unreached(c.Lang)}
-	}
-	if isUnknown(err) && !who.Local {
-		return &site.Refusal{Code: http.StatusNotFound, Page: notInAccount(c)}
-	}
-	if err != nil {
-		return err
-	}
-	code := v.Code
-	if code == "" {
-		code = v.Alias
-	}
-
-	present.TranslateReasons(c, &v)
-	summary := v.Summary()
-	out := Dossier{
-		Code: code, Procedure: TitleOf(c, who, v), Root: c.OfficeName(v.Office),
-		Holder:    present.HolderName(c, summary, v.Holder),
-		Accepted:  v.Code != "" && v.Code != v.Alias,
-		Submitted: v.Submitted.Time(), AcceptedAt: v.Accepted.Time(),
-		Standing: present.StatusWords(c, summary),
-
-		Due:  present.DueOf(c, v),
-		AsOf: v.AsOf, Fresh: v.Fresh, Steps: applicantsSteps(c, v), Groups: present.FiledGroups(c, v),
-	}
-	out.Standing = withLateAdvice(c.Lang, out.Standing, out.Due)
-	out.Groups = append(caseGroups(c, v.Terms, ""), out.Groups...)
-	if !v.Status.Ended() && v.Outcome != dossier.Rejected {
-		out.InPerson = c.In(v.Terms.Delivery.InPerson)
-	}
-	out.Contacts, out.Onward = h.lookup.Contacts(c, v.Office, v.Holder), onward(c, v)
-	out.Forgotten, out.Unseen = present.Forgotten(c.Lang, v), present.UnseenWords(c, v)
-	v.Looks, out.LookPages = site.Paged(c, "/dossiers/"+code, "looks", v.Looks)
-	for _, l := range v.Looks {
-		out.Looks = append(out.Looks, Look{
-			At: premises.Millis(l.At), Where: c.OfficeName(l.ShownBy),
-			By: present.WhoLooked(c, l), Why: present.WhyLooked(c, l),
-		})
-	}
-	out.Closed = h.lookup.ClosedElsewhere(c, v.Office.Code)
-	if out.Accepted {
-		out.Alias = v.Alias
-	}
-	if summary.Phase.Ended() {
-		out.Holder = ""
-		out.Rate = !summary.Phase.Replaced()
-	}
-	if out.Ask, err = h.offered(c, who, code, v); err != nil {
-		return err
-	}
-	if out.Ask != nil && out.Ask.Sent != "" {
-		showAsReplied(c.Lang, &out)
-	}
-	if out.Unheard, err = h.unheard(c, who, v); err != nil {
-		return err
-	}
-	if v.Status != "" && len(v.Steps)+len(v.Papers) > 0 { // more than where it is was found
-		out.Evidence = c.Base() + "/dossiers/" + code + "/evidence"
-	}
-	if v.Withdrawable() && who.May(directory.MaySend) == nil {
-		out.Withdraw = c.Base() + "/dossiers/" + code + "/withdraw"
-	}
-	if summary.Phase.Failed() || v.Outcome == dossier.Rejected {
-		out.Reason = present.EndReason(c.Lang, v)
-	}
-	out.Papers, out.Results = namedPapers(c, v), resultFiles(c, who, v)
-	out.Faulted, out.Over = faulted(out.Papers, v.Ask.Wants), summary.Clock == status.Over
-	if err := h.slots.Dossier.Fill(c, DossierSlot{who, v, &out}); err != nil {
-		return err
-	}
-	return c.Show(out)
 }
 
 // isUnknown tells whether an error says no more than that the reader has no such dossier.
@@ -277,22 +192,8 @@ func notInAccount(c *site.Request) ui.Trouble {
 	}
 }
 
-// repliedTag stands for the status of a dossier whose office has yet to record the reply that was sent from here.
-func repliedTag(l text.Lang) ui.Tag { return ui.Tag{Label: l.T("headline.replied"), Tone: text.Info} }
-
-// showAsReplied keeps a dossier's page from asking for a reply that is on its way.
-func showAsReplied(l text.Lang, page *Dossier) {
-	tag := repliedTag(l)
-	page.Standing = text.StateWords{Label: tag.Label, Tone: tag.Tone}
-	for i, step := range page.Steps {
-		if step.State == ui.StepNow {
-			page.Steps[i].Label = tag.Label
-		}
-	}
-}
-
 // applicantsSteps are the steps of a dossier. While it waits for a supplement, the step at hand says so. An office
-// is named where it changes.
+// is named where it changes, and what the offices hand over to each other is work in progress.
 func applicantsSteps(c *site.Request, v view.Dossier) []ui.Step {
 	steps := present.StepsOf(c, v)
 	for i, s := range slices.Backward(steps) {
@@ -301,6 +202,8 @@ func applicantsSteps(c *site.Request, v view.Dossier) []ui.Step {
 		}
 		if s.State == ui.StepNow && v.Summary().Phase.Asked() {
 			steps[i].Label = c.Lang.T("step.waits")
+		} else if s.State == ui.StepNow && v.Summary().Phase == status.Waiting {
+			steps[i].Label, steps[i].Due = "", time.Time{}
 		}
 	}
 	return steps
@@ -345,19 +248,6 @@ func (h *myPages) file(c *site.Request, who premises.Citizen) error {
 	}
 	defer body.Close()
 	return site.SendFile(c, b, info, body)
-}
-
-// offered adds to what an applicant is asked for how to reply, or that he has.
-func (h *myPages) offered(c *site.Request, who premises.Citizen, code string, v view.Dossier) (*ui.Asked, error) {
-	out := present.WantedOf(c, v)
-	if out == nil {
-		return nil, nil
-	}
-	sent, err := h.drafts.ReplyStands(who, v.Chain, v.Ask.ID)
-	if out.Once, out.Begin = site.NewOnce(), c.Base()+"/dossiers/"+code+"/reply"; sent {
-		out.Sent = c.Lang.T("ask.sent", c.OfficeName(v.Office))
-	}
-	return out, err
 }
 
 // unheard says what an applicant must know of his last reply, or of the question to it; "" for nothing.

@@ -11,6 +11,7 @@ import (
 	"motcua/directory"
 	"motcua/node/dossier"
 	"motcua/node/internal/base/sorting"
+	"motcua/node/internal/casework/headline"
 	"motcua/node/internal/casework/status"
 	"motcua/node/internal/feature/search"
 	"motcua/node/internal/records/retention"
@@ -51,8 +52,11 @@ type affairs struct {
 	complete bool // the directory has answered
 	mandated bool // see [NeedsSlot]
 
-	replied map[string]bool // by code, the dossiers whose reply is on its way; needsOf fills it
+	headlines headlines // needsOf fills it
 }
+
+// headlines are those of the dossiers that were read, by the codes of their lines.
+type headlines map[string]headline.Headline
 
 func (h *myPages) affairsOf(c *site.Request, who premises.Citizen) (affairs, error) {
 	mine, complete, errMine := h.portal.MyDossiers(c.R.Context(), who)
@@ -62,7 +66,7 @@ func (h *myPages) affairsOf(c *site.Request, who premises.Citizen) (affairs, err
 		complete = true // the connection is up, and the page's warning says what is missing
 	}
 	a := affairs{dossiers: append(mine, filed...), drafts: append(drafts, begun...), complete: complete && whole}
-	a.replied = map[string]bool{}
+	a.headlines = headlines{}
 	return a, cmp.Or(errMine, errDrafts, err)
 }
 
@@ -156,28 +160,26 @@ func (h *myPages) needsOf(c *site.Request, who premises.Citizen, a affairs, most
 	open := h.read(c, who, lines[:min(len(lines), most)])
 	asked := map[string]bool{}
 	for i, v := range open {
-		if !v.Summary().Phase.Asked() {
-			continue
-		}
-		sent, err := h.drafts.ReplyStands(h.ownerOf(c, who, lines[i]), v.Chain, v.Ask.ID)
+		head, err := h.headlineOf(c, h.ownerOf(c, who, lines[i]), v)
 		if err != nil {
 			return nil, err
+		}
+		if !v.Chain.IsZero() { // else its line may know more
+			a.headlines[lines[i].Code] = head
 		}
 		if !v.Ask.ID.IsZero() { // without its request, the need has no button that opens the reply
 			asked[v.Alias] = true
 		}
-		a.replied[lines[i].Code] = sent
-		if !sent {
-			needs = append(needs, supplementNeed(c, who, v))
+
+		switch {
+		case head.Kind == headline.Send:
+			needs = append(needs, supplementNeed(c, who, v, head))
+		case head.Kind != headline.Pay && head.Kind != headline.Replied && v.Summary().Turn == status.Applicant:
+			needs = append(needs, h.resultNeed(c, who, v, head))
 		}
 	}
 	if err := h.slots.Needs.Fill(c, NeedsSlot{who, a.dossiers, open, &needs, a.mandated}); err != nil {
 		return nil, err
-	}
-	for _, v := range open {
-		if v.Summary().Phase == status.Ready {
-			needs = append(needs, h.collectNeed(c, who, v))
-		}
 	}
 	for _, d := range a.drafts {
 		if !asked[d.Alias] { // else the supplement's button opens it
@@ -187,9 +189,9 @@ func (h *myPages) needsOf(c *site.Request, who premises.Citizen, a affairs, most
 	return needs, nil
 }
 
-func supplementNeed(c *site.Request, who premises.Citizen, v view.Dossier) Need {
+func supplementNeed(c *site.Request, who premises.Citizen, v view.Dossier, head headline.Headline) Need {
 	n := Need{
-		Text: present.StatusTag(c, v.Summary()).Label, About: TitleOf(c, who, v), Page: DossierURL(c, v),
+		Text: head.In(c.Lang), About: TitleOf(c, who, v), Page: DossierURL(c, v),
 		Button: c.Lang.T("need.open"), rank: rankSupplement, until: cmp.Or(v.Ask.Until, v.Due).Time(),
 	}
 	if !n.until.IsZero() {
@@ -202,12 +204,17 @@ func supplementNeed(c *site.Request, who premises.Citizen, v view.Dossier) Need 
 	return n
 }
 
-// collectNeed says where a result waits, or how it will come.
-func (h *myPages) collectNeed(c *site.Request, who premises.Citizen, v view.Dossier) Need {
+// resultNeed leads to a dossier that waits for its applicant. Of a result it says where that waits, or how it comes.
+func (h *myPages) resultNeed(c *site.Request, who premises.Citizen, v view.Dossier, head headline.Headline) Need {
 	n := Need{
-		Text: present.StatusTag(c, v.Summary()).Label, About: TitleOf(c, who, v), Page: DossierURL(c, v),
-		Button: c.Lang.T("need.collect"), rank: rankResult,
+		Text: head.In(c.Lang), About: TitleOf(c, who, v), Page: DossierURL(c, v),
+		Button: c.Lang.T("need.open"), rank: rankResult,
 	}
+	if v.Summary().Phase != status.Ready || head.Kind == headline.NotGranted {
+		return n
+	}
+
+	n.Button = c.Lang.T("need.collect")
 	switch wish := v.Delivery.Wished(v.Applicant, v.Intake); {
 	case v.Chain.IsZero(): // only its state is known
 	case wish.Method == dossier.ByPost:

@@ -45,5 +45,5 @@ func (h *myPages) needsAs(c *site.Request, role premises.Citizen, most int) ([]N
 	if err != nil {
 		return nil, err
 	}
-	return h.needsOf(c, role, affairs{dossiers: lines, mandated: true, replied: map[string]bool{}}, most)
+	return h.needsOf(c, role, affairs{dossiers: lines, mandated: true, headlines: headlines{}}, most)
 }

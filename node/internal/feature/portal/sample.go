@@ -9,6 +9,7 @@ func Samples(s *sampler.Sampler) {
 	sampleWhom(s)
 	sampleUnsent(s)
 	sampleFollowing(s)
+	sampleHeadlines(s)
 	sampleWallet(s)
 	sampleWays(s)
 	sampleTrouble(s)

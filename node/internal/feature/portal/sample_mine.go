@@ -4,6 +4,7 @@ import (
 	"time"
 
 	"motcua/node/internal/casework/status"
+	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
 	"motcua/node/internal/ui/sampler"
 	"motcua/node/sheet"
@@ -23,7 +24,7 @@ func sampleNeeds(s *sampler.Sampler) []Need {
 			Button: l.T("need.pay_do"),
 		},
 		{
-			Text: sampler.Words(s, status.Ready).Label, About: sampler.Services(s)[4].Name, Page: "/x/3",
+			Text: l.T("headline.granted"), About: sampler.Services(s)[4].Name, Page: "/x/3",
 			Detail: l.T("told.collect_at", draft.Office), Button: l.T("need.collect"),
 		},
 		{
@@ -31,6 +32,28 @@ func sampleNeeds(s *sampler.Sampler) []Need {
 			Detail: text.Address(draft.Office, l.T("mine.saved", l.Time(s.Now))),
 		},
 	}
+}
+
+// sampleHeadlines are a dossier that is granted, and one that is not.
+func sampleHeadlines(s *sampler.Sampler) {
+	const name = "Nguyễn Văn Hải"
+	l := s.Lang
+	d := Dossier{
+		Code: "H32.22327-261120-0007", Procedure: sampler.Draft(s).Procedure, Name: name, Root: sampler.Draft(s).Office,
+		Accepted: true, Fresh: true, AsOf: s.Now, Steps: sampler.Steps(s), Complain: "/x/complain",
+		Results: []ui.Download{{File: sheet.File{Name: "1234.pdf", Size: 91_000}, URL: "/x/r1", Type: "PDF"}},
+	}
+
+	granted := d
+	granted.Headline = site.Tag(l, "headline.granted", text.Good)
+	granted.Standing, granted.Desk = sampler.Words(s, status.Ready), sampler.Contacts(s)[:1]
+	granted.Main = ui.Link{URL: "/x/r1", Label: l.T("dossier.download")}
+	s.Add("dossier-granted", name, granted)
+
+	d.Headline = site.Tag(l, "headline.not_granted", text.Bad)
+	d.Reason = s.Say("Nhà xưởng chưa có hệ thống xử lý nước thải.", "The works do not treat their waste water.")
+	d.Onward = Onward{Once: "a1", Again: true, Failed: true}
+	s.Add("dossier-not-granted", name, d)
 }
 
 func sampleWallet(s *sampler.Sampler) {

@@ -2,6 +2,7 @@ package portal
 
 import (
 	"motcua/directory"
+	"motcua/node/internal/casework/headline"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
 	"motcua/node/internal/ui/formpage"
@@ -27,6 +28,7 @@ type Slots struct {
 	Dossiers     site.Slot[DossiersSlot]
 	Needs        site.Slot[NeedsSlot]
 	Wallet       site.Slot[WalletSlot]
+	Headline     site.Slot[HeadlineSlot]
 	Dossier      site.Slot[DossierSlot]
 	OtherCode    site.Slot[*OtherCode]
 	Tracked      site.Slot[TrackedSlot]
@@ -101,6 +103,12 @@ type WalletSlot struct {
 	Who  premises.Citizen
 	All  []view.Track
 	Page *Wallet
+}
+
+// HeadlineSlot has the facts of a dossier's headline. Fillers add what this portal knows before the office does.
+type HeadlineSlot struct {
+	Dossier view.Dossier
+	Facts   *headline.Facts
 }
 
 // DossierSlot is a dossier as its applicant sees it. See [Additions].

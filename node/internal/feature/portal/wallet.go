@@ -3,12 +3,14 @@ package portal
 import (
 	"cmp"
 	"slices"
+	"strings"
 	"time"
 
 	"motcua/crypto/digest"
 	"motcua/node/blob"
 	"motcua/node/dossier"
 	"motcua/node/internal/base/sorting"
+	"motcua/node/internal/casework/headline"
 	"motcua/node/internal/casework/unpaid"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
@@ -82,9 +84,11 @@ func resultOf(c *site.Request, who premises.Citizen, v view.Dossier) Result {
 		Code: v.Code, Title: TitleOf(c, who, v), URL: DossierURL(c, v), Office: c.OfficeName(v.Office),
 		At: cmp.Or(v.Decided, v.Returned, v.Accepted).Time(), Files: resultFiles(c, who, v),
 	}
+
+	head := headline.Of(v.HeadlineFacts(), c.Now())
 	switch out.Note = unpaid.Explain(c.Lang, &v.Sheet); {
-	case v.Outcome == dossier.Rejected:
-		out.Note = c.Lang.Outcome(v.Outcome)
+	case head.Kind == headline.NotGranted, head.Kind == headline.PartlyGranted:
+		out.Note = strings.TrimSpace(head.In(c.Lang) + ". " + out.Note)
 	case len(out.Files) > 0 || out.Note != "":
 	case v.Fresh:
 		out.Note = c.Lang.T("wallet.no_file")

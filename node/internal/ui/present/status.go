@@ -5,6 +5,7 @@ import (
 
 	"motcua/directory"
 	"motcua/node/dossier"
+	"motcua/node/internal/casework/headline"
 	"motcua/node/internal/casework/status"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
@@ -13,15 +14,30 @@ import (
 	"motcua/node/view"
 )
 
-// StatusWords say where a dossier stands at this moment, what that means, and what its applicant should do.
+// StatusWords tell an applicant, or whoever tracks a dossier, where it stands at this moment, what that means, and what
+// to do. They do not tell a grant from a refusal.
 func StatusWords(c *site.Request, s status.Summary) text.StateWords {
-	return c.Lang.Summary(s.At(c.Now()))
+	return c.Lang.Summary(s.At(c.Now()).AtOneDoor())
 }
 
-// StatusTag is the label of [StatusWords].
+// StatusTag tells staff where a dossier stands at this moment.
 func StatusTag(c *site.Request, s status.Summary) ui.Tag {
-	words := StatusWords(c, s)
+	words := c.Lang.Summary(s.At(c.Now()))
 	return ui.Tag{Label: words.Label, Tone: words.Tone}
+}
+
+// HeadlineTag puts a headline into words.
+func HeadlineTag(c *site.Request, h headline.Headline) ui.Tag {
+	return ui.Tag{Label: h.In(c.Lang), Tone: h.Tone}
+}
+
+// LineDetail is what a line of an applicant's list says beside its headline: the last day for a reply, or where the
+// dossier goes on.
+func LineDetail(c *site.Request, t view.Track, h headline.Headline) string {
+	if h.Kind == headline.Send && !t.Due.IsZero() {
+		return ReplyLabel(c, t.Due) + " " + c.Lang.Date(t.Due)
+	}
+	return c.Lang.Continuation(t.Summary())
 }
 
 // HolderName names who has a dossier, or had it last. Last is the node at which it is, with its name at that time.

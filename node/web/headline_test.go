@@ -1,0 +1,88 @@
+package web
+
+import (
+	"regexp"
+	"strings"
+	"testing"
+)
+
+var filledButton = regexp.MustCompile(`<button>|class="button"`)
+
+// isHeaded wants a heading on an applicant's page of a dossier, at most one filled button, and three folds.
+func (b *browser) isHeaded(want string) *browser {
+	b.t.Helper()
+	if got := b.sees().part("<h1>", "</h1>").text(); !strings.Contains(got, want) {
+		b.t.Errorf("heading = %q, want %q", got, want)
+	}
+
+	_, main, _ := strings.Cut(b.body, "<main")
+	if n := len(filledButton.FindAllString(main, -1)); n > 1 {
+		b.t.Errorf("filled buttons = %d, want at most 1", n)
+	}
+	if n := strings.Count(main, "<details"); n != 3 {
+		b.t.Errorf("folds = %d, want 3", n)
+	}
+	return b
+}
+
+// decidesOwing decides the dossier of [owingProvince], has the result signed, and returns the desk's page.
+func decidesOwing(p *province, desk *browser, typed ...string) string {
+	page := desk.get("/vi/desk/list?view=all").link("/dossiers/").path
+	desk.link("/step").fill("/step").sees()
+	desk.attach(desk.get(page+"/decide").form("/decide"), "giay.pdf", pdf, typed...).sees()
+	if desk.get("/vi/desk/by-hand"); strings.Contains(desk.body, `name="all"`) {
+		desk.enter("all", "shown").sees()
+	}
+	p.carry()
+	return page
+}
+
+func TestARefusalDoesNotWaitForItsFee(t *testing.T) {
+	t.Parallel()
+	const mine, notGranted = "/vi/dossiers/" + firstCode, "Không được chấp thuận"
+	p, desk, citizen := owingProvince(t)
+	citizen.get(mine).isHeaded("Cần nộp phí 24.000")
+	citizen.get("/vi/dossiers").sees("Cần nộp phí 24.000")
+
+	page := decidesOwing(p, desk, "outcome", "rejected", "reason", "Bản chính bị tẩy xóa")
+	citizen.get("/vi/dossiers").sees(notGranted).omits("Cần nộp phí").omits("Nhận kết quả")
+	citizen.get(mine).isHeaded(notGranted).omits("chỉ được mở")
+	citizen.part("mine-card", "<details").sees("Bản chính bị tẩy xóa", "giay.pdf", "Nộp lại", "Khiếu nại").omits("24.000")
+	if got := citizen.link("/files/").body; got != string(pdf) {
+		t.Errorf("the notice = %.40q, want its file", got)
+	}
+
+	citizen.get(mine).fill("/again").sees("Đã lập bản nháp")
+	desk.get(page+"/return").fill("/return", "method", "desk").sees("Đã trả kết quả")
+	p.carry()
+	citizen.get(mine).isHeaded(notGranted)
+	citizen.get("/vi/dossiers").sees(notGranted)
+}
+
+func TestTrackingReadsTheSameForAGrantAndARefusal(t *testing.T) {
+	t.Parallel()
+	tracked := func(typed ...string) string {
+		p, desk, citizen := owingProvince(t)
+		decidesOwing(p, desk, typed...)
+		return citizen.get("/vi/track").fill("/track", "code", firstCode, "last", "3456").sees("Đã có kết quả").text()
+	}
+
+	grant, refusal := tracked("outcome", "approved"), tracked("outcome", "rejected", "reason", "Tẩy xóa")
+	if grant != refusal {
+		t.Errorf("a tracker reads of a grant:\n%s\nand of a refusal:\n%s", grant, refusal)
+	}
+}
+
+func TestAMovedDateGivesItsReason(t *testing.T) {
+	t.Parallel()
+	p := newProvince(t)
+	p.staff("xa", commune)
+	hai := p.nodes[commune].registered(t, "hai.nguyen")
+	alias := file(t, hai, "Vĩnh Hòa")
+	xa := p.nodes[commune].officer(t, "xa")
+	page := xa.get("/vi/desk/submissions/" + alias).fill("/accept").path
+	xa.get(page+"/extend").fill("/extend", "until", "28/12/2026", "reason", "Phải xác minh thêm").sees()
+
+	hai.get("/vi/submissions/" + alias).isHeaded("Đang giải quyết, hẹn trả 28/12/2026")
+	hai.part("mine-card", "<details").sees("Phải xác minh thêm")
+}
