@@ -118,7 +118,7 @@ func TestAFeeIsChargedAndPaid(t *testing.T) {
 func TestAFeeMayBeSettledAfterTheEnd(t *testing.T) {
 	s := paying(t, fees...).run(
 		"xa accept\nxa step\nxa forward\nhuyen receive\nhuyen step\nhuyen reject\nhuyen report\nxa note\n" +
-			"xa return !owed\nxa return unpaid")
+			"xa return") // a rejection does not wait for its fee
 	ended := s.root.EndedAt
 	s.run("xa charge\nxa pay\nxa step !ended\nxa refund\nxa hand over !ended")
 	if s.root.Status != StatusReturned || s.root.EndedAt != ended || ended == 0 || s.root.At == ended {
