@@ -179,6 +179,7 @@ func TestASlipIsEnoughWhileTheCommuneIsOff(t *testing.T) {
 	secret := officer.receivesAndAsks(d)
 	commune.switchOff()
 	man.opensWithSlip(d, secret)
+	man.sees("thông tin đến")
 	man.repliesWithPhoto(d, "Giấy tờ chứng minh nơi cư trú")
 	man.paysOnline("15.000", payPages)
 	man.awaits("/dossiers/"+d.code, "không cần nộp lại")
@@ -194,27 +195,37 @@ func TestASlipIsEnoughWhileTheCommuneIsOff(t *testing.T) {
 	commune.switchOff()
 	man = p.atDevice(man.who, touchScreen)
 	man.opensWithSlip(d, secret)
-	man.sees("Đã có kết quả")
+	man.sees(grantedSays, "Đã có kết quả", "thông tin đến")
 	man.checksPage("result-by-slip")
 	man.readsResult(d)
 	p.recordsAgree(provincialCentre)
 }
 
-// receivesAndAsks takes no fee. It returns the secret on the slip.
-func (u user) receivesAndAsks(d *pilotDossier) (secret string) {
+const secretOnSlip = `người khác\):?\s+(\w{5}-\w{5})`
+
+// receivesOnPaper receives an application for the marital status. It returns the secret on the slip.
+func (u user) receivesOnPaper(d *pilotDossier, card string, paysLater bool) string {
 	u.visit("/desk/counter")
-	u.fill("Quét thẻ", "056060000456||Trần Văn Sáu|07051960|Nam|12 Trần Phú, Diên Khánh, Khánh Hòa|15042021\r")
+	u.fill("Quét thẻ", card+"\r")
 	u.fill("Mã hoặc tên thủ tục", "1.004873\r")
 	u.Await(`document.querySelector("[name=pay-means]") && !document.querySelector("[aria-busy]")`)
-	u.eval(`document.querySelector(".pane-end .quiet:has([name=pay-means]) summary")?.click(), ""`) // without a rate
-	u.choose("Thu sau")
+	if paysLater {
+		u.eval(`document.querySelector(".pane-end .quiet:has([name=pay-means]) summary")?.click(), ""`) // without a rate
+		u.choose("Thu sau")
+	}
 	u.click("Đủ giấy tờ, tiếp nhận")
 	u.sees("Đã tiếp nhận")
 	d.code = u.reads(u.who.office + `-\d{6}-\d{4}`)
 
 	u.visit("/desk/slips/" + d.code)
 	u.checksPage("slip-with-secret")
-	secret = u.reads(`người khác\):?\s+(\w{5}-\w{5})`)
+	return u.reads(secretOnSlip)
+}
+
+// receivesAndAsks takes no fee. It returns the secret on the slip.
+func (u user) receivesAndAsks(d *pilotDossier) (secret string) {
+	const card = "056060000456||Trần Văn Sáu|07051960|Nam|12 Trần Phú, Diên Khánh, Khánh Hòa|15042021"
+	secret = u.receivesOnPaper(d, card, true)
 
 	u.takesUp(d)
 	u.act("Yêu cầu bổ sung")
@@ -232,5 +243,5 @@ func (u user) opensWithSlip(d *pilotDossier, secret string) {
 	u.checksPage("open")
 
 	u.press("Tra cứu")
-	u.sees(d.code, "thông tin đến")
+	u.sees(d.code)
 }

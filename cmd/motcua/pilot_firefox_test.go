@@ -10,6 +10,11 @@ func TestTheMainJobInFirefox(t *testing.T) {
 	playMainJob(t, (*plainPilot).atFirefox)
 }
 
+func TestTheFirstScreenSaysWhatHappenedInFirefox(t *testing.T) {
+	t.Parallel()
+	playFourApplicants(t, (*plainPilot).atFirefox)
+}
+
 // atFirefox gives a person a Firefox with the width of a small phone. Nobody is signed in there.
 func (p *plainPilot) atFirefox(who person) user {
 	p.t.Helper()

@@ -125,6 +125,9 @@ func TestAFeeMayBeSettledAfterTheEnd(t *testing.T) {
 		t.Errorf("after the end: %+v", s.root)
 	}
 	paying(t, fees...).run("xa refuse\nxa charge !not_begun")
+	paying(t, fees...).run(
+		"xa accept\nxa step\nxa forward\nhuyen receive\nhuyen step\nhuyen approve\nhuyen report\nxa note\n" +
+			"xa return !owed\nxa return unpaid")
 }
 
 // TestTheCatalogueSaysWhatIsOwed where it leaves nothing to be said by an officer.
