@@ -81,14 +81,12 @@ func (u user) appliesForAFactory(d *pilotDossier) {
 
 func (u user) acceptsForTheDepartment(d *pilotDossier) {
 	u.takesUp(d)
-	u.sees("thuộc thẩm quyền Sở Nông nghiệp")
+	u.sees("thuộc thẩm quyền Sở Nông nghiệp", "6.000.000")
 	u.checksPage("inbox")
 
 	u.press("Tiếp nhận và cấp mã hồ sơ")
 	d.code = u.reads(u.who.office + `-\d{6}-\d{4}`)
-	u.sees("6.000.000")
-	u.press("Lưu")
-	u.sees("Đã lưu số tiền phải nộp")
+	u.sees("Còn phải nộp", "6.000.000")
 }
 
 func (u user) findsTheMapMissing(d *pilotDossier) {
