@@ -329,7 +329,10 @@ func (d *badDay) hasEachMessageOnce() {
 	}
 	const head = "84905000041 UBND phuong Vinh Hoa: Ho so " + badDayCode
 	d.equal("messages", texts, []string{
-		head + " da duoc tiep nhan, hen tra ket qua ngay 30/11/2026.", head + " da co ket qua. Nhan theo cach da chon.",
+		head + " da duoc tiep nhan, hen tra ket qua ngay 30/11/2026.",
+		head + " can nop phi 8.000 dong. Nop tai quay hoac chuyen khoan Vietcombank 0123456789, noi dung " +
+			"HS223272611250001ZCM",
+		head + " da co ket qua. Da duoc chap thuan. Nhan theo cach da chon.",
 	})
 	d.clerk.get(d.dossier).omits("Chưa báo được")
 }

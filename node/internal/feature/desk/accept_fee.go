@@ -34,6 +34,11 @@ type AcceptedFee struct {
 	Fields []ui.Field
 }
 
+// Part returns the optional fields, or the others.
+func (f *AcceptedFee) Part(optional bool) []ui.Field {
+	return slices.DeleteFunc(slices.Clone(f.Fields), func(x ui.Field) bool { return x.Optional != optional })
+}
+
 // feeShown names the hidden field of a form that has shown the fee.
 const feeShown = "fee"
 
