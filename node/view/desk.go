@@ -85,6 +85,7 @@ func (dk *Desk) Submission(ctx context.Context, actor directory.Account, code st
 	}
 	v := dk.Sheets.View(s)
 	v.Alias, v.Letters = w.Exact, letter.All(w.Chain, nil)
+	v.Lang = w.Submission.Lang
 	v.Freshness = Freshness{AsOf: dk.Now(), Fresh: true, Source: FromHolder}
 	err = dk.Store.View(func(t *store.Tx) (err error) {
 		v.Told, err = dk.Notifier.ToldOf(t, v.Chain, dossier.Contact(v.Applicant, v.Filer.Or(v.Intake)))
@@ -144,6 +145,7 @@ func (dk *Desk) Dossier(ctx context.Context, actor directory.Account, chain dige
 	}
 	v = dk.Sheets.View(dk.Sheets.sheetOf(d))
 	v.Papers = append(v.Papers, SafeNames(sheet.Files(d.MemoFiles()))...)
+	v.Lang = d.Root.Submission.Lang
 	dk.addOwnParts(&v, d)
 	for _, e := range d.Entries() {
 		file := SafeNames(sheet.Files([]dossier.Attachment{e.File}))

@@ -66,6 +66,8 @@ type Dossier struct {
 	Repeatable []directory.Step
 	// EndedAt is the office that has closed since and whose ended dossier this one keeps; zero for none.
 	EndedAt sheet.Ref
+	// Lang is the language in which it was filed, and in which its applicant gets messages.
+	Lang string
 }
 
 // Entry is an entry in a ministry's register, without the key of its file.

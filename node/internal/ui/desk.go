@@ -24,6 +24,7 @@ type Bar struct {
 	Due                                         time.Time
 	Left                                        string
 	Late                                        bool
+	English                                     bool // the applicant reads English
 }
 
 // Told is what the applicant was told by e-mail and SMS, and what did not reach him.

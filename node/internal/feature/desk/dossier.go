@@ -40,7 +40,7 @@ func DossierBar(c *site.Request, v view.Dossier) ui.Bar {
 	summary := v.Summary()
 	b := ui.Bar{
 		Heading: c.Lang.T("label.dossier"), Code: v.Code, Procedure: c.Short(v.Procedure), Applicant: v.Concerns(),
-		Tag: present.StatusTag(c, summary), Due: v.Due.Time(),
+		Tag: present.StatusTag(c, summary), Due: v.Due.Time(), English: v.Lang == string(text.EN),
 	}
 
 	switch {
