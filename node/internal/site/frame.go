@@ -2,6 +2,7 @@ package site
 
 import (
 	"log/slog"
+	"slices"
 	"time"
 
 	"motcua/directory"
@@ -44,6 +45,7 @@ func (fr *framer) frame(c *Request) ui.Frame {
 	}
 	if done := c.Notice(); done != "" {
 		f.Notice = c.Lang.T("notice." + done)
+		f.Cautions = slices.Contains(cautions, done)
 		c.SetNotice("", "")
 	}
 	if page := premises.PageOf(c.R.Context()); page != nil && f.Notice == "" && c.Site == ui.Portal {

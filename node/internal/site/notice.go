@@ -15,6 +15,13 @@ const (
 	noticeLife   = 60 // seconds: of a redirect over a slow line
 )
 
+// cautions are the notices that say what is not done or not confirmed. They do not have the colour of success.
+var cautions = []string{
+	"phone_unsent", "phone_skipped", "welcome_unconfirmed", "profile_unconfirmed", "complained_unconfirmed", "in_store",
+	"unclaimed", "claim_later", "from_code", "not_joined", "not_joined_busy", "kept", "not_kept", "sent_before",
+	"page_gone", "draft_changed", "correction_waits", "person_replaced", "begun_partly",
+}
+
 func noticeFor(uri, done string) string { return done + "." + digest.Of([]byte(uri)).Short() }
 
 // SetNotice makes the next page at uri show the notice "notice.DONE". An empty done removes the notice.

@@ -38,6 +38,7 @@ type Frame struct {
 	Admin    bool   // an admin of the office is signed in
 	Now      time.Time
 	Notice   string // what the act before has done, said once
+	Cautions bool   // Notice says that something is not done, or not confirmed
 	Unsent   Unsent
 
 	Shell  Shell
