@@ -188,8 +188,8 @@ func (j *journey) file() (code string) {
 	b.choose("Ủy ban nhân dân xã Diên An")
 	j.shot(b, "05-office")
 	b.press("Tiếp tục")
-	b.sees("Các phần cần hoàn thành", "Chưa làm")
-	j.shot(b, "06-tasks")
+	b.sees("Trang 1/2", "xã Diên An")
+	j.shot(b, "06-form")
 	j.answer(b)
 	j.papers(b)
 	b.press("Tiếp tục")
@@ -209,7 +209,6 @@ func (j *journey) file() (code string) {
 }
 
 func (j *journey) answer(b *browser) {
-	b.press("Tờ khai")
 	b.fill("Họ và tên người chết", "Lê Văn Thành")
 	b.press("Lưu và tiếp tục")
 	b.sees("Có nội dung cần sửa")
@@ -218,15 +217,11 @@ func (j *journey) answer(b *browser) {
 	b.choose("Trợ cấp xã hội hằng tháng")
 	b.press("Lưu và tiếp tục")
 	b.choose("Con")
-	b.choose("Tôi cam đoan")
 	b.press("Lưu và tiếp tục")
 }
 
 // papers attaches a file of a wrong type first, then the right one.
 func (j *journey) papers(b *browser) {
-	if strings.Contains(b.text(), "Các phần cần hoàn thành") {
-		b.press("Giấy tờ kèm theo")
-	}
 	wrong := filepath.Join(j.t.TempDir(), "chuong-trinh.exe")
 	if err := os.WriteFile(wrong, []byte("MZ\x90\x00 no paper"), 0o600); err != nil {
 		j.t.Fatal(err)

@@ -62,9 +62,7 @@ func (u user) appliesForAFactory(d *pilotDossier) {
 	u.press("Tiếp tục")
 	draft := u.eval("location.origin + location.pathname")
 
-	u.press("Tờ khai")
 	u.fill("Nội dung đề nghị", "Nhà máy tại Suối Dầu")
-	u.choose("Tôi cam đoan")
 	u.press("Lưu và tiếp tục")
 
 	u.open(draft + "/delivery")

@@ -73,8 +73,7 @@ func (u user) filesWhatItHas(d *pilotDossier) {
 	u.press("Continue")
 
 	u.press("Continue")
-	u.checksPage("tasks")
-	u.press("Form")
+	u.checksPage("form")
 	u.fill("What you ask for", "A representative office of "+d.about)
 	u.press("Save and continue")
 
@@ -91,7 +90,7 @@ func (u user) filesWhatItHas(d *pilotDossier) {
 func (u user) uploads(document string) {
 	photo := writePhoto(u.t)
 	u.attach("Choose a file – "+document, photo)
-	u.press("Upload – " + document)
+	u.press("See or remove – " + document)
 	u.sees(filepath.Base(photo))
 }
 

@@ -205,15 +205,15 @@ func (u user) entersBankAccount() {
 func (u user) appliesForMaritalStatus(d *pilotDossier) {
 	u.visit("/procedures/1.004873/start")
 	u.press("Tiếp tục")
+	u.press("Quay lại")
 	u.press("Khai tất cả trên một trang")
 	u.setValue(`[name="requester.residence.commune"]`, "xã Diên Khánh, Khánh Hòa")
 	u.fill("Ngày, tháng, năm sinh", "03/02/1985")
 	u.fill("Dân tộc", "Kinh")
 	u.fill("Quốc tịch", "Việt Nam")
-	for _, choice := range []string{"[value=never]", "[value=loan]", "[name=declaration]"} {
+	for _, choice := range []string{"[value=never]", "[value=loan]"} {
 		u.Click(chromium.CSS("input" + choice))
 	}
-	u.setValue(`[name="requester.relation"]`, "self")
 	u.press("Lưu và tiếp tục")
 
 	u.press("Tiếp tục")

@@ -54,13 +54,14 @@ func (u user) beginsDraft(d *pilotDossier, office string) {
 	u.checksPage("procedure")
 
 	u.press("Nộp hồ sơ")
-	u.choose(office)
+	if u.eval(`String(!!document.querySelector("[name=office][type=radio]"))`) == "true" {
+		u.choose(office)
+	}
 	u.press("Tiếp tục")
-	u.sees("Các phần cần hoàn thành", office)
+	u.sees("Trang 1/2", office)
 }
 
 func (u user) answersAboutTheMartyr(d *pilotDossier) {
-	u.press("Tờ khai")
 	u.fill("Họ và tên liệt sĩ", d.about)
 	u.fill("Số Bằng", "TQ-1968")
 	u.fill("Quê quán của liệt sĩ", "Diên Khánh")
@@ -68,7 +69,6 @@ func (u user) answersAboutTheMartyr(d *pilotDossier) {
 	u.press("Lưu và tiếp tục")
 
 	u.choose("Cháu")
-	u.choose("Tôi cam đoan")
 	u.press("Lưu và tiếp tục")
 	u.sees("Đã lưu")
 }
@@ -78,7 +78,7 @@ func (u user) photographs(d *pilotDossier, document string) {
 	d.photo = filepath.Base(photo)
 
 	u.attach("Chọn tệp – "+document, photo)
-	u.press("Tải tệp lên – " + document)
+	u.press("Xem hoặc xóa – " + document)
 	u.sees("Đã lưu tệp", d.photo)
 	u.checksPage("photo")
 }

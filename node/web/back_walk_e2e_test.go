@@ -60,7 +60,7 @@ func (w *formWalk) begin() {
 	w.SetScripts(true)
 	w.window = w.world.nodes[c.office].browser(w.t).get("/vi/sign-in").signInAs("hong")
 	w.draft = w.window.get("/vi/procedures/"+c.Code+"/start").fill("/start", "office", string(c.office)).sees().path
-	w.world.at(c.office, w.draft+"/form").answers(c.typed, "").activates("main .do button")
+	w.world.at(c.office, w.draft+"/form").answers(c.online(), "").activates("main .do button")
 	w.first = w.open(w.draft + "/questions/1").eval(historyEntry)
 }
 

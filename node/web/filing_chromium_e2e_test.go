@@ -92,9 +92,9 @@ func (h *handset) finds(words string) *handset {
 
 // answers goes from those details to the page of papers.
 func (h *handset) answers() *handset {
-	h.goes(sendButton).goes(sendButton).goes("[href$=form]")
+	h.goes(sendButton).goes(sendButton)
 	h.writes("deceased_name", "Nguyễn Thị Tư", "deceased_on", "01112026")
-	return h.touch("#f-deceased_group", " ").touch("#f-relation", " ").touch("#f-declaration", " ").goes(sendButton)
+	return h.touch("#f-deceased_group", " ").goes(sendButton).touch("#f-relation", " ").goes(sendButton)
 }
 
 // paperOf downloads the first paper of a submission at the commune.
@@ -199,5 +199,14 @@ func TestUploadsMoveNoButton(t *testing.T) {
 	staysPut("after the upload")
 	h.sees("Không nhận loại").Await(`(box => box.querySelector(".fault").offsetTop - box.scrollTop < 20)(
 		document.querySelector(".progress"))`) // the refusal is in sight
-	h.shot("upload")
+	h.sees("Đã nhận tệp image.jpg", "Thêm tệp").shot("upload").Resize(360, 640)
+	if h.eval(`getComputedStyle(document.querySelector("#f-death_record")).opacity`) != "0" {
+		t.Error("the emptied control is in sight, and says that no file is chosen")
+	}
+
+	h.touch("[name=requirement][value=death_record]", "") // the page stays once for the refusal
+	h.goes("[name=requirement][value=death_record]", "Đã lưu tệp", "Xóa").shot("uploaded")
+	if h.eval(`document.querySelector("#f-death_record").checkVisibility()`) != "false" {
+		t.Error("a document that has arrived shows its upload box")
+	}
 }

@@ -9,6 +9,7 @@ import (
 	"io"
 	"net/http"
 	"regexp"
+	"slices"
 	"strings"
 	"sync/atomic"
 	"testing"
@@ -191,7 +192,7 @@ func TestASecondFilingOffersWhatTheFirstWasTold(t *testing.T) {
 	first := sau.beginsFor("me", oldAgePension, commune).sendsPension()
 	draft := sau.beginsFor("me", oldAgePension, commune).path
 	got := sau.link("/form").sees("Điền sẵn theo hồ sơ trước", first).form("/form").values
-	if got.Get("born") != "02/03/1950" || got.Get("declaration") != "" {
+	if got.Get("born") != "02/03/1950" || slices.Contains(sau.asked(), "declaration") {
 		t.Errorf("the form has %v", got)
 	}
 	lan := p.nodes[commune].portalOf(t, "lan")

@@ -120,6 +120,13 @@ type aCase struct {
 	words   []string // of the texts among them
 }
 
+// online are the answers that the portal asks. The declaration is made by sending.
+func (c aCase) online() url.Values {
+	typed := maps.Clone(c.typed)
+	typed.Del("declaration")
+	return typed
+}
+
 func (w *cutOff) caseOf(code string) aCase {
 	c := aCase{office: ward}
 	if c.Procedure, _ = w.full.Procedure(code); c.Office != "" {
@@ -239,9 +246,10 @@ func (w *cutOff) fromPortal(c aCase, beforeAccepting ...func(*keyboard)) string 
 		k.fills("office", string(c.office))
 	}
 	draft := k.submits().path()
-	k.open(draft+"/form").answers(c.typed, "").activates("main .do button").open(draft + "/papers")
+	k.open(draft+"/form").answers(c.online(), "").activates("main .do button").open(draft + "/papers")
 	for _, r := range c.Requirements {
 		if !r.Optional {
+			k.eval(`document.querySelectorAll("main details").forEach(d => d.open = true)`)
 			k.fills("file-"+r.ID, weekPaper).focus(fmt.Sprintf("[name=requirement][value=%q]", r.ID)).press("\n")
 			k.await(fmt.Sprintf(`document.querySelector("[aria-labelledby='s-%s'] .kept:not(.on-offer)")`, r.ID))
 		}

@@ -50,7 +50,7 @@ func TestPagesAreSavedOneByOneAndChangedFromTheCheck(t *testing.T) {
 	p, n := officialProvince(t)
 	answers := append(p.sampleOf(birthCode, ""), "requester.relation", "mother")
 	for _, b := range []*browser{n.registered(t, "hai"), n.asGuest(t)} {
-		draft, _, _ := strings.Cut(b.opensPages(birthCode).sees("Trang 1/", "điền sẵn").path, "/questions/")
+		draft, _, _ := strings.Cut(b.opensPages(birthCode).sees("Trang 1/", "Sửa thông tin trên").path, "/questions/")
 		b.fill(b.path, "requester.name", "").says("Có nội dung cần sửa").omits("Người mẹ")
 		b.answersPage(answers)
 		second := b.path
@@ -128,7 +128,7 @@ func TestPagesOfALifeEventAskEachFactOnce(t *testing.T) {
 	for skipped, want := range map[string]int{"": 3, "1_000656-to-office": 2} {
 		hai.get("/vi/life/death/plan").link("/offices").enter(skipped, "-").holds("requester.name", "Nguyễn Văn Hải")
 		first := hai.path
-		hai.loseSession().fill(first, "requester.name", "Võ Mai").signInAs("hai").holds("requester.name", "Võ Mai")
+		hai.link("all=1").loseSession().enter("requester.name", "Võ Mai").signInAs("hai").holds("requester.name", "Võ Mai")
 		times := hai.answersPages(append(slices.Clone(answers), "person.name", "Trần Văn Ba", "person.identity", ""))
 		if times["requester.name"] != 1 || times["death.day"] != 1 || times["record"] != 0 {
 			t.Errorf("asked were %v", times)

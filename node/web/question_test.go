@@ -190,12 +190,12 @@ func TestALifeEventAsksSharedGroupsOnce(t *testing.T) {
 		]}]}`)}}
 	hai := n.registered(t, "hai.nguyen")
 	hai.get("/vi/life/death/start")
-	for _, id := range []string{"requester.name", "deceased.residence.commune", "death.day", "declaration"} {
+	for _, id := range []string{"requester.name", "deceased.residence.commune", "death.day"} {
 		if got := strings.Count(hai.body, "-"+id+`" name=`); got != 1 {
 			t.Errorf("%s is asked %d times", id, got)
 		}
 	}
-	hai.holds("1_000656-requester.name", "Nguyễn Văn Hải").enter(p.sampleOf("1.000656", "1_000656-")...)
+	hai.omits("cam đoan").holds("1_000656-requester.name", "Nguyễn Văn Hải").enter(p.sampleOf("1.000656", "1_000656-")...)
 	drafts := slices.DeleteFunc(slices.Clone(hai.links), func(l string) bool { return !strings.Contains(l, "/drafts/") })
 	if len(drafts) != 3 {
 		t.Fatalf("the drafts are %v: %s", drafts, hai.text())

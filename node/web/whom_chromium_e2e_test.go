@@ -65,8 +65,8 @@ func TestForAnotherPersonInABrowser(t *testing.T) {
 	h.SetScripts(false)
 	h.becomes("hai", p.nodes[commune], "/vi/procedures/"+oldAgePension+"/start").meetsBar().ticks(reuse.ForAnother)
 	h.goes(sendButton).ticks("grandparent").goes(sendButton).goes(sendButton, "Nhập tên").meetsBar()
-	h.writes("name", sauName, "identity", sauNumber).goes(sendButton, "Làm thay cho: "+sauName).goes("[href$=form]")
-	h.writes("born", "02031950").ticks("female", "none", "cash", "true").goes(sendButton, "chứng minh quan hệ")
+	h.writes("name", sauName, "identity", sauNumber).goes(sendButton, "Làm thay cho: "+sauName)
+	h.writes("born", "02031950").ticks("female", "none", "cash").goes(sendButton, "chứng minh quan hệ")
 	h.attaches("identity", "by_kinship", "by_identity").goes("[name=continue]", sauNumber, "Cháu").goes(sendButton)
 	p.nodes[commune].officer(t, "xa").link("/desk/submissions/").sees("Cháu", "by_kinship.pdf").fill("/accept")
 	if s := p.nodes[commune].roots()[0].Submission; s.Applicant.Identity != sauNumber ||
@@ -77,10 +77,11 @@ func TestForAnotherPersonInABrowser(t *testing.T) {
 
 	h.becomes("hai", p.nodes[island], "/vi/procedures/"+disabilityCard+"/start").ticks(reuse.ForAnother)
 	h.goes(sendButton, sauName).meetsBar().ticks(firstCode).goes(sendButton).goes(sendButton)
+	h.sees("Điền sẵn theo hồ sơ trước").open(h.eval("location.pathname")) // the list of tasks
 	h.goes("[href$=reuse]", "by_kinship.pdf", "by_identity.pdf", "Ngày sinh").meetsBar().goes(sendButton, "Đã đưa vào")
 	h.goes("[href$=form]").writes("difficulties", "Đi lại khó khăn")
 	h.ticks("mobility")
-	h.touch("#f-declaration", "").goes(sendButton).goes("[name=continue]", "02/03/1950", "Nữ", "by_kinship.pdf")
+	h.goes(sendButton).goes("[name=continue]", "02/03/1950", "Nữ", "by_kinship.pdf")
 	h.goes(sendButton).goes("[href*='/dossiers/']").unfolds("answers").sees("Từ hồ sơ " + firstCode)
 	h.goes("[href$=dossiers]")
 	h.goes("[href$=papers]", sauName).meetsBar().goes("[href$='" + firstCode + "']").unfolds("looks").sees("có sự đồng ý")
@@ -104,7 +105,7 @@ func TestACompanyWithTwoClerksInABrowser(t *testing.T) {
 
 	h.becomes("hai", here, "/en/mandates").goes("[href$=take]").writes("code", code).goes(sendButton, "In force")
 	h.open("/en/procedures/" + housePermit + "/start")
-	h.ticks(code).goes(sendButton, "For: "+firmName).goes("[href$=form]").ticks("class4", "true")
+	h.ticks(code).goes(sendButton, "For: "+firmName).ticks("class4")
 	h.writes("address", "12 Trần Phú", "lot", "90", "built", "60", "floors", "2", "height", "8").goes(sendButton)
 	h.attaches("land_papers", "drawings").goes("[name=continue]", "You may prepare it, but not send it")
 	must(t, here.Filing.Pointers.Announce(t.Context()))

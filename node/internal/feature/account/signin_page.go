@@ -43,7 +43,8 @@ func (SignIn) PageTitle(l text.Lang) string { return l.T("sign_in.title") }
 // Files tells whether the sign-in leads on to a filing, for which nobody needs an account.
 func (p SignIn) Files() bool {
 	path, _, _ := strings.Cut(p.Next, "?")
-	return strings.HasSuffix(path, "/start") || strings.HasSuffix(path, "/open/file")
+	begins := strings.HasSuffix(path, "/start") || strings.Contains(path, "/life/") && strings.HasSuffix(path, "/offices")
+	return begins || strings.HasSuffix(path, "/open/file")
 }
 
 func (p SignIn) PageKey() *ui.KeyAsk { return p.Key }

@@ -9,6 +9,7 @@ import (
 	"motcua/node/form"
 	"motcua/node/guide"
 	"motcua/node/internal/base/sorting"
+	"motcua/node/internal/catalogue/local"
 	"motcua/node/internal/catalogue/terms"
 	"motcua/node/internal/feature/search"
 	"motcua/node/internal/site"
@@ -16,6 +17,16 @@ import (
 	"motcua/node/premises"
 	"motcua/node/view"
 )
+
+// filesOneself is the id of the question about the case that "for whom?" answers.
+const filesOneself = "self"
+
+func yesOrNo(yes bool) string {
+	if yes {
+		return "yes"
+	}
+	return "no"
+}
 
 // caseQuestions are the questions about a draft's case that its form does not ask. Replies and corrections have none.
 func caseQuestions(c *site.Request, d view.Draft) (open, answered []ui.Field) {
@@ -52,6 +63,7 @@ func slotsOfCase(c *site.Request, d view.Draft, all []ui.Slot) (kept []ui.Slot) 
 			s.Count = search.UseWords(c.Lang, doc)
 			s.Optional = doc.Optional || doc.Typed
 			s.Typed = doc.Typed && d.FormDone
+			s.Shown = doc.Use == terms.Shown
 		}
 		if ofCase || len(s.Files) > 0 {
 			kept = append(kept, s)
@@ -71,6 +83,12 @@ func documentsThat(d view.Draft, are func(terms.Document) bool) map[string]bool 
 
 // lacksAnyDocument tells that some document is needed, and there is none.
 func lacksAnyDocument(d view.Draft) bool { return len(d.Papers) == 0 && d.Terms.NeedsSomeDocument() }
+
+// needsNoDocument tells that a draft has no document and lacks none, as far as its case is known.
+func needsNoDocument(d view.Draft) bool {
+	hasList := d.Procedure.Version != local.Unentered
+	return hasList && len(d.Missing)+len(d.Papers) == 0 && !lacksAnyDocument(d)
+}
 
 // documentsTask is the step of a draft that asks for its case and its documents.
 func documentsTask(c *site.Request, d view.Draft, at string) ui.Task {
@@ -121,9 +139,9 @@ func givenCase(c *site.Request, p directory.Procedure, v url.Values) guide.Answe
 }
 
 // saveCase adds the answers among the values to a draft. It tells whether they ask for a further document.
-func (h *paperPages) saveCase(c *site.Request, who premises.Citizen, v url.Values) (asksMore bool, _ error) {
+func (dp *draftPages) saveCase(c *site.Request, who premises.Citizen, v url.Values) (asksMore bool, _ error) {
 	ctx, id := c.R.Context(), c.R.PathValue("id")
-	before, err := h.drafts.View(ctx, who, id)
+	before, err := dp.drafts.View(ctx, who, id)
 	if err != nil || before.Code != "" {
 		return false, err
 	}
@@ -134,20 +152,20 @@ func (h *paperPages) saveCase(c *site.Request, who premises.Citizen, v url.Value
 	if maps.Equal(answers, before.Case) {
 		return false, nil
 	}
-	if err := h.drafts.SaveCase(ctx, who, id, answers); err != nil {
+	if err := dp.drafts.SaveCase(ctx, who, id, answers); err != nil {
 		return false, err
 	}
 
-	after, err := h.drafts.View(ctx, who, id)
+	after, err := dp.drafts.View(ctx, who, id)
 	wasDue := documentsThat(before, func(doc terms.Document) bool { return doc.Due })
 	return slices.ContainsFunc(after.Missing, func(r directory.Requirement) bool { return !wasDue[r.ID] }), err
 }
 
-// prefillCase makes the choices of a form that follow from what the applicant has told a guide.
-func prefillCase(c *site.Request, s DraftSlot[BlankForm]) error {
-	d, w := s.Draft, s.Page.Widget
-	if d.FormDone || len(d.Case) == 0 {
-		return nil
+// caseAnswers are the choices of a form that follow from what the applicant has told a guide.
+func caseAnswers(c *site.Request, d view.Draft, f *form.Form) map[string]string {
+	out := map[string]string{}
+	if len(d.Case) == 0 {
+		return out
 	}
 
 	for question, readings := range c.Routes.Define(d.Procedure, c.Date()).Rules.FromForm {
@@ -158,14 +176,12 @@ func prefillCase(c *site.Request, s DraftSlot[BlankForm]) error {
 		}
 
 		for id, values := range readings[0].When {
-			field, _ := w.Form.Field(id)
-			follows := field.Kind == form.Choice && len(values) == 1 && values[0] != terms.Any
-			if follows && w.Values[id] == "" {
-				w.Values[id] = values[0]
+			if field, _ := f.Field(id); field.Kind == form.Choice && len(values) == 1 && values[0] != terms.Any {
+				out[id] = values[0]
 			}
 		}
 	}
-	return nil
+	return out
 }
 
 // carryCase carries the answers of "Is this for me?" on to the draft.

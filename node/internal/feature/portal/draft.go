@@ -5,14 +5,15 @@ import (
 	"errors"
 	"net/http"
 	"net/url"
+	"slices"
 
 	"motcua/directory"
 	"motcua/node/filing"
 	"motcua/node/form"
-	"motcua/node/internal/catalogue/terms"
 	"motcua/node/internal/feature/search"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
+	"motcua/node/internal/ui/formpage"
 	"motcua/node/internal/ui/present"
 	"motcua/node/office"
 	"motcua/node/premises"
@@ -77,6 +78,12 @@ func (dp *draftPages) draft(c *site.Request, who premises.Citizen) error {
 		return dp.showOutdated(c, draft, head)
 	}
 
+	if p, ok := dp.pages(c, who, draft, head); ok && c.R.URL.Query().Has(Begin) {
+		first := p.stops()[0]
+		p.Pager, _ = p.Pass(first)
+		return p.ask(c, first)
+	}
+
 	at := c.Base() + "/drafts/" + draft.ID
 	page := Tasks{Form: ui.Form{Once: site.NewOnce()}, Draft: head, Tasks: draftTasks(c, draft, at)}
 	page.KeptUntil = keptUntil(c, dp.drafts.Premises, draft)
@@ -132,7 +139,6 @@ func (dp *draftPages) check(c *site.Request, who premises.Citizen) error {
 		Form: ui.Form{Once: site.NewOnce()}, Draft: head, Ready: draft.FormDone && (draft.Changed || !draft.Corrects),
 		Seen:  checkedMark(who, draft),
 		Slots: draftSlots(c, draft),
-		Shown: documentsThat(draft, func(doc terms.Document) bool { return doc.Use == terms.Shown }),
 		Today: c.Due(draft.IfToday, present.ExplainDue(c.Lang, draft.IfToday, draft.Explanation), false),
 	}
 
@@ -144,11 +150,26 @@ func (dp *draftPages) check(c *site.Request, who premises.Citizen) error {
 		applicant.Change = c.Base() + "/guest?next=" + url.QueryEscape(c.R.URL.Path)
 	}
 	page.Groups = append([]ui.Group{applicant}, answersToCheck(c, draft)...)
+	moveDeclaration(c, draft, &page)
 
 	for _, paper := range draft.Missing {
 		page.Warnings = append(page.Warnings, c.Lang.T("check.missing", c.In(paper.Name)))
 	}
 	return dp.showCheck(c, who, draft, page)
+}
+
+// moveDeclaration takes the form's declaration out of the answers, and puts it above the button that makes it.
+func moveDeclaration(c *site.Request, draft view.Draft, page *Check) {
+	compiled, err := site.CompileForm(c, draft.Procedure)
+	if err != nil { // the draft's view has compiled the form
+		return
+	}
+	page.Declares = c.In(formpage.Declaration(compiled).Label)
+
+	for i, group := range page.Groups {
+		page.Groups[i].Rows = slices.DeleteFunc(group.Rows, func(r ui.Row) bool { return r.Label == page.Declares })
+	}
+	page.Groups = slices.DeleteFunc(page.Groups, func(group ui.Group) bool { return len(group.Rows) == 0 })
 }
 
 func (dp *draftPages) showCheck(c *site.Request, who premises.Citizen, draft view.Draft, page Check) error {

@@ -52,11 +52,17 @@ func showQuestions(
 	}
 	widget.Ticks = draft.Ticks
 
+	var hidden []ui.Row
+	if id := formpage.Declaration(widget.Form).ID; id != "" && !head.Asked() {
+		widget.Asks = func(other string) bool { return other != id }
+		hidden = []ui.Row{{Label: id, Value: "true"}}
+	}
+
 	field := site.FormField(c, widget).With(faults)
 	field.Hint = cmp.Or(hint, field.Hint)
 	return c.Show(Questions{
 		Form: ui.Form{Once: c.AnswersOnce(), Problems: faults}, Draft: head, Seen: widget.Form.Seen(draft.Answers),
-		Fields: []ui.Field{field},
+		Fields: []ui.Field{field}, Hidden: hidden,
 	})
 }
 
@@ -66,13 +72,17 @@ func (dp *draftPages) questionsDo(c *site.Request, who premises.Citizen) error {
 	if err != nil {
 		return err
 	}
-	before, _, err := dp.OpenDraft(c, who)
+	before, head, err := dp.OpenDraft(c, who)
 	if err != nil {
 		return err
 	}
 	compiled, err := site.CompileForm(c, before.Procedure)
 	if err != nil {
 		return err
+	}
+
+	if !head.Asked() {
+		formpage.Declare(compiled, posted)
 	}
 
 	noteSaved := c.SeeOwnSaves(posted, compiled.Seen(before.Answers))

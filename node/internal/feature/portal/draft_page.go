@@ -7,13 +7,14 @@ import (
 	"motcua/node/text"
 )
 
-// Start asks which office is in charge.
+// Start asks which office is in charge and for whom a draft is, where there is a choice.
 type Start struct {
 	ui.Form
 	Procedure    ui.Service
 	Query, Place string
 	Places       []ui.Option // areas to narrow the list by
 	Offices      ui.Field    // one radio button an office
+	Only         bool        // no other office is in charge, so none is chosen
 	For          ui.Field
 	Case         []ui.Row // hidden fields
 	More         int      // offices that match but are not shown
@@ -22,8 +23,17 @@ type Start struct {
 	Draft ui.Draft // whose office is changed; it has no ID where one is begun
 }
 
-func (Start) PageFile() string             { return "start" }
-func (Start) PageTitle(l text.Lang) string { return l.T("start.title") }
+func (Start) PageFile() string { return "start" }
+
+func (p Start) PageTitle(l text.Lang) string {
+	switch {
+	case p.Only && p.Draft.ID != "":
+		return l.T("start.choose")
+	case p.Only:
+		return l.T("start.begin")
+	}
+	return l.T("start.title")
+}
 
 // Tasks lists what is left to do before sending.
 type Tasks struct {
@@ -50,6 +60,7 @@ type Questions struct {
 	Draft   ui.Draft
 	Heading string
 	Fields  []ui.Field
+	Hidden  []ui.Row
 
 	Seen string // names the answers that are shown
 }
@@ -104,6 +115,7 @@ type Check struct {
 	Groups   []ui.Group
 	Slots    []ui.Slot
 	Warnings []string // what is missing but may be sent all the same
+	Declares string   // the words of the form's own declaration, "" for none
 	Ready    bool
 	NotReady string // why, if not for the form
 	Today    *ui.Due
@@ -116,7 +128,6 @@ type Check struct {
 
 	ResultTimes []ui.Row // of the results that have a limit of their own
 
-	Shown    map[string]bool // the slots of documents that are only shown
 	Limit    string
 	OpenCase ui.Link // what date and price still depend on, and where it is answered
 }

@@ -1,6 +1,7 @@
 package portal
 
 import (
+	"cmp"
 	"maps"
 	"time"
 
@@ -11,6 +12,7 @@ import (
 	"motcua/node/internal/casework/warning"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
+	"motcua/node/internal/ui/formpage"
 	"motcua/node/premises"
 	"motcua/node/view"
 )
@@ -22,14 +24,14 @@ const pensionAge, pensionAgeOfPoor = 75, 70
 const domesticMarriage = "1.000894"
 
 // impliedAnswers are the values that follow from what the applicant has said already, by question.
-func impliedAnswers(c *site.Request, d view.Draft, f *form.Form) map[string]string {
+func impliedAnswers(c *site.Request, d view.Draft, f *form.Form, values map[string]string) map[string]string {
 	out := map[string]string{}
 	if d.Procedure.Code == domesticMarriage {
 		out["wife.nationality"] = "Việt Nam"
 		out["husband.nationality"] = "Việt Nam"
 	}
 
-	born := f.Values(d.Answers)["person.born"] // it may be a year alone
+	born := values["person.born"] // it may be a year alone
 	today, _ := time.Parse(time.DateOnly, string(c.Date()))
 	reached := func(age int) bool { return born != "" && born <= today.AddDate(-age, 0, 0).Format(time.DateOnly) }
 	switch {
@@ -46,15 +48,50 @@ func impliedAnswers(c *site.Request, d view.Draft, f *form.Form) map[string]stri
 	return out
 }
 
-// prefillImplied proposes the implied answers where a form has none.
+// followingAnswers are the implied answers, and those that follow from the case and from "for whom?".
+func followingAnswers(
+	c *site.Request, who premises.Citizen, d view.Draft, f *form.Form, values map[string]string,
+) map[string]string {
+	out := caseAnswers(c, d, f)
+	maps.Copy(out, impliedAnswers(c, d, f, values))
+	if !d.For.Open() {
+		subject, filer := d.For.People(who)
+		maps.Copy(out, formpage.Relation(f, values, formpage.Person{Applicant: subject}, filer))
+	}
+	return out
+}
+
+// toldAnswers are all answers that the applicant has given before the form. Its pages do not ask for them again.
+func toldAnswers(
+	c *site.Request, who premises.Citizen, d view.Draft, f *form.Form, values map[string]string,
+) map[string]string {
+	out := followingAnswers(c, who, d, f, values)
+	if d.For.Open() {
+		return out
+	}
+
+	subject, filer := d.For.People(who)
+	var other *formpage.Person
+	if filer != nil {
+		other = &formpage.Person{Applicant: filer.Person}
+	}
+	maps.Copy(out, formpage.OwnKnown(f, values, formpage.Person{Applicant: subject}, other))
+	return out
+}
+
+// prefillImplied proposes the answers that follow from earlier ones, where an unfinished form has none.
 func prefillImplied(c *site.Request, s DraftSlot[BlankForm]) error {
-	w := s.Page.Widget
-	for id, value := range impliedAnswers(c, s.Draft, w.Form) {
-		if w.Values[id] == "" && s.Draft.Code == "" {
-			w.Values[id] = value
-		}
+	if w := s.Page.Widget; s.Draft.Code == "" && !s.Draft.FormDone {
+		propose(w.Values, followingAnswers(c, s.Who, s.Draft, w.Form, w.Values))
 	}
 	return nil
+}
+
+// propose puts answers where the values have none.
+func propose(values, answers map[string]string) {
+	for id, answer := range answers {
+		values[id] = cmp.Or(values[id], answer)
+	}
 }
 
 // contradictions words what does not agree within a draft. It may be sent all the same.
@@ -80,7 +117,8 @@ func (dp *draftPages) contradictions(c *site.Request, who premises.Citizen, d vi
 		}
 	}
 
-	implied, given := impliedAnswers(c, d, f), f.Values(d.Answers)
+	given := f.Values(d.Answers)
+	implied := impliedAnswers(c, d, f, given)
 	for _, id := range sorting.Keys(implied) {
 		if q, _ := f.Field(id); given[id] != "" && given[id] != implied[id] {
 			out = append(out, c.Lang.T("check.contradicts", c.In(q.FullLabel())))

@@ -57,8 +57,8 @@ func (h *lifePages) start(c *site.Request, who premises.Citizen) error {
 	})
 }
 
-// stepFields are the questions of one part, and apart from them its declarations. Before the first post, they hold
-// what the account knows.
+// stepFields are the questions of one part, and apart from them the boxes that must be ticked. Before the first post,
+// they hold what the account knows.
 func stepFields(c *site.Request, who premises.Citizen, part guide.Part, posted url.Values) (ui.Field, []ui.Field) {
 	w := formpage.Widget{
 		Lang: c.Lang, Form: part.Form(), Prefix: part.Name(""), Values: part.Values(posted), Posted: posted,
@@ -69,9 +69,11 @@ func stepFields(c *site.Request, who premises.Citizen, part guide.Part, posted u
 	asked := map[string]bool{}
 	for _, q := range part.Asks {
 		q.ID = strings.TrimPrefix(q.ID, w.Prefix)
-		if q.Kind == form.Boolean && q.Required && len(q.Shown) == 0 && q.Within.VI == "" {
+		switch {
+		case q.ID == formpage.Declaration(part.Form()).ID:
+		case q.Kind == form.Boolean && q.Required && len(q.Shown) == 0 && q.Within.VI == "":
 			declarations = append(declarations, w.Question(q))
-		} else {
+		default:
 			asked[q.ID] = true
 		}
 	}
@@ -104,7 +106,9 @@ func (h *lifePages) showForm(
 	var fields, declarations []ui.Field
 	for _, part := range parts {
 		questions, more := stepFields(c, who, part, posted)
-		fields, declarations = append(fields, h.officeField(c, part, posted), questions), append(declarations, more...)
+		fields = append(fields, h.officeFields(c, part, len(parts) > 1, posted)...)
+		fields = append(fields, questions)
+		declarations = append(declarations, more...)
 	}
 	if len(declarations) > 0 {
 		declarations[0].Section = c.Lang.T("guide.for_all")
@@ -116,22 +120,33 @@ func (h *lifePages) showForm(
 	})
 }
 
-// The field that chooses the office of a part, and its value for leaving the part out. No form has such an id.
+// The fields that choose the office of a part, or leave the part out. No form has such ids.
 const (
 	partOffice = "to-office"
-	skipPart   = "-"
+	skipPart   = "-"         // a value of partOffice
+	partLater  = "to-nobody" // the box that stands for it where only one office is in charge
 )
 
-// officeField offers the offices in charge. This one, the one above it, or the only one is chosen at first.
-func (h *lifePages) officeField(c *site.Request, part guide.Part, posted url.Values) ui.Field {
+// officeFields offer the offices in charge, with this one or the one above it chosen at first. The only one is named.
+func (h *lifePages) officeFields(c *site.Request, part guide.Part, maySkip bool, posted url.Values) []ui.Field {
 	f := ui.Field{
 		Name: part.Name(partOffice), Section: c.Short(part.Procedure), Label: c.Lang.T("guide.office"),
 		Kind: ui.SelectField, Hint: h.portalPages.Service(c, part.Procedure).Elsewhere.Label,
 	}
 	all, chosen := h.portalPages.InCharge(c, part.Procedure), posted.Get(f.Name)
+	if len(all) == 1 {
+		f.Kind = ui.InfoField
+		f.Label = strings.TrimSpace(c.Lang.T("start.only", c.In(all[0].NameOn(c.Date()))) + " " + f.Hint)
+		if !maySkip {
+			return []ui.Field{f}
+		}
+		name := part.Name(partLater)
+		return []ui.Field{f, {Name: name, Label: c.Lang.T("guide.skip"), Kind: ui.CheckField, Value: posted.Get(name)}}
+	}
+
 	here, _ := h.offices.Office(c.Here)
 	for _, o := range all {
-		if chosen == "" && (len(all) == 1 || o.Code == c.Here || o.Code == here.ParentOn(c.Date())) {
+		if chosen == "" && (o.Code == c.Here || o.Code == here.ParentOn(c.Date())) {
 			chosen = string(o.Code)
 		}
 		f.Options = append(f.Options, ui.Option{
@@ -139,7 +154,7 @@ func (h *lifePages) officeField(c *site.Request, part guide.Part, posted url.Val
 		})
 	}
 	f.Options = append(f.Options, ui.Option{Value: skipPart, Label: c.Lang.T("guide.skip"), Chosen: chosen == skipPart})
-	return f
+	return []ui.Field{f}
 }
 
 func (h *lifePages) startDo(c *site.Request, who premises.Citizen) error {
@@ -166,10 +181,21 @@ func (h *lifePages) typedDrafts(
 	c *site.Request, parts []guide.Part, posted url.Values,
 ) (drafts []office.NewDraft, faults []ui.Problem) {
 	for _, part := range parts {
+		if id := formpage.Declaration(part.Form()).ID; id != "" {
+			posted.Set(part.Name(id), "true")
+		}
+
+		all := h.portalPages.InCharge(c, part.Procedure)
 		to := directory.OfficeCode(posted.Get(part.Name(partOffice)))
+		if posted.Get(part.Name(partLater)) != "" {
+			to = skipPart
+		} else if to == "" && len(all) == 1 {
+			to = all[0].Code
+		}
+
 		answers, wrong := part.Answers(posted)
 		chosen := func(o directory.Office) bool { return o.Code == to }
-		if slices.ContainsFunc(h.portalPages.InCharge(c, part.Procedure), chosen) {
+		if slices.ContainsFunc(all, chosen) {
 			drafts = append(drafts, office.NewDraft{
 				Procedure: part.Procedure.Code, Office: to, Answers: answers, AsksWhom: part.Unnamed(answers),
 			})

@@ -23,6 +23,10 @@ func (h *lifePages) begin(
 	for _, d := range drafts {
 		d.Case = k.CaseFor(d.Procedure, k.Answers)
 		part := parts[slices.IndexFunc(parts, func(p guide.Part) bool { return p.Procedure.Code == d.Procedure })]
+		if d.Case[filesOneself] == "" && !part.ForAnother() && who.Agent == nil {
+			d.Case[filesOneself] = yesOrNo(true)
+		}
+
 		id := k.Query.Get(search.EarlierPrefix + d.Procedure)
 		k.Query.Del(search.EarlierPrefix + d.Procedure)
 		switch kept, err := h.adapt(c, who, id, part, d); {

@@ -42,7 +42,6 @@ func Mount(h *site.Host, accounts *account.Feature, inSearch *search.Feature) *F
 // fillDrafts puts the case, the price and the time limits on the pages of a draft and its dossier.
 func (f *Feature) fillDrafts(inSearch *search.Feature) {
 	f.Slots.Start.Add(carryCase)
-	f.Slots.Form.Add(prefillCase)
 	f.Slots.Form.Add(prefillImplied)
 	f.Slots.Confirmation.Add(func(c *site.Request, s ConfirmationSlot) error {
 		s.Page.Fee = inSearch.Guides.HasFee(c, s.Receipt.Dossier)

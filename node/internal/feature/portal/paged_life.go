@@ -49,7 +49,7 @@ func (h *lifePages) askOffices(
 		Back: k.Address(c, k.Path()+"/plan"), Action: k.Address(c, k.Path()+search.OfficesPath),
 	}
 	for _, part := range parts {
-		out.Fields = append(out.Fields, h.officeField(c, part, posted).With(faults))
+		out.Fields = append(out.Fields, ui.Beside(h.officeFields(c, part, len(parts) > 1, posted), faults)...)
 		if hint := formpage.FixedHint(c.Lang, part); hint != "" {
 			out.Fields = append(out.Fields, ui.Field{Kind: ui.InfoField, Name: part.Name("_fixed"), Label: hint})
 		}
@@ -175,10 +175,16 @@ func (h *lifePages) formPage(c *site.Request, who premises.Citizen) error {
 		i = slices.IndexFunc(j.parts, func(p guide.Part) bool { return !j.drafts[p.Procedure.Code].FormDone })
 		return c.Redirect(j.address(max(0, i), resumePage))
 	}
-	p := j.pages(c, i)
+	p, me := j.pages(c, i), premises.Details(who.Person())
+	p.Told = func(values map[string]string) map[string]string {
+		told := formpage.KnownOfPart(j.role(i), values, me)
+		maps.Copy(told, impliedAnswers(c, p.draft, p.Form, values))
+		return told
+	}
 	p.prefill = func(d view.Draft, b *BlankForm) error {
-		b.Filled = !d.FormDone && formpage.FillPart(j.role(i), b.Widget.Values, premises.Details(who.Person()))
-		return prefillImplied(c, DraftSlot[BlankForm]{who, d, b})
+		b.Filled = !d.FormDone && formpage.FillPart(j.role(i), b.Widget.Values, me)
+		propose(b.Widget.Values, impliedAnswers(c, d, p.Form, b.Widget.Values))
+		return nil
 	}
 	p.save = func(whole url.Values) (pagedForm, []form.Problem, error) {
 		before := j
@@ -188,7 +194,9 @@ func (h *lifePages) formPage(c *site.Request, who premises.Citizen) error {
 		for n := i; err == nil && n < len(j.parts); n++ {
 			err = h.share(c, who, j, n, before.values(n))
 		}
-		return j.pages(c, i), problems, err
+		saved := j.pages(c, i)
+		saved.Told = p.Told
+		return saved, problems, err
 	}
 	return p.serve(c)
 }

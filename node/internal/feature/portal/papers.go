@@ -82,7 +82,7 @@ func (h *paperPages) attach(c *site.Request, who premises.Citizen) error {
 	}
 	asksMore := false
 	if err == nil {
-		asksMore, err = h.saveCase(c, who, v)
+		asksMore, err = h.draftPages.saveCase(c, who, v)
 	}
 	at, some := "/drafts/"+c.R.PathValue("id"), len(c.Parts.Files) > 0 || v.Has("uploaded")
 	here := at + "/papers"

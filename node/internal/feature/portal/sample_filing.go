@@ -44,6 +44,11 @@ func sampleFiling(s *sampler.Sampler) {
 		Form: ui.Form{Once: "o1", Problems: none}, Procedure: sampler.Services(s)[1], Places: places,
 		Offices: field.With(none),
 	})
+	only := field
+	only.Options = field.Options[:1]
+	s.Add("start-only", name, Start{
+		Form: ui.Form{Once: "o1"}, Procedure: sampler.Services(s)[1], Offices: only, Only: true,
+	})
 	s.Add("start-none", name, Start{Procedure: sampler.Services(s)[1], Places: places, Query: "zzz"})
 	s.Add("start-absent", name, Start{Procedure: sampler.Services(s)[1]})
 	s.Add("tasks", name, Tasks{Form: ui.Form{Once: "t1"}, Draft: sampler.Draft(s), Tasks: []ui.Task{
@@ -130,7 +135,7 @@ func samplePapers(s *sampler.Sampler, name string) {
 func sampleChecks(s *sampler.Sampler, name string) {
 	s.Add("check", name, Check{
 		Form: ui.Form{Once: "c1"}, Draft: sampler.Draft(s), Groups: sampler.Groups(s),
-		Slots: sampler.Slots(s, true), Ready: true,
+		Slots: sampler.Slots(s, true), Ready: true, Declares: s.Say("Tôi cam đoan", "I declare"),
 		Today: sampler.Due(s, false), Print: sampler.FormPrint(s, "formprint.draft"),
 	})
 	s.Add("check-warn", name, Check{

@@ -56,6 +56,7 @@ func sampleForms(s *sampler.Sampler) {
 	page := FormPage{
 		Form: ui.Form{Once: "q1"}, Draft: sampler.Draft(s), Heading: s.Say("Trụ sở", "Seat"), Back: "/x", Action: "/x",
 		Number: 2, Count: 5, Optional: true, Field: w.Field(),
+		Settled: Settled{Rows: sampler.Groups(s)[0].Rows, Change: "/x"},
 	}
 	s.Add("paged", name, page)
 	w, wrong := SampleWrongAnswers(s)

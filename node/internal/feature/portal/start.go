@@ -3,6 +3,7 @@ package portal
 import (
 	"cmp"
 	"net/http"
+	"slices"
 	"strings"
 
 	"motcua/directory"
@@ -23,6 +24,10 @@ type StartPages struct {
 	portalPages *search.ProcedurePages
 	slots       *Slots
 }
+
+// Begin names the button that begins a draft. In the address of a draft, it shows the first open question in the place
+// of the list of tasks.
+const Begin = "begin"
 
 // hasDetails tells whether this node has the account's details, which a submission must carry. A session of another
 // node alone does not: then the person signs in here once more.
@@ -64,6 +69,7 @@ func (h *StartPages) officeChoice(c *site.Request, p directory.Procedure, faults
 	}
 	out.Places = h.places(c, all, place)
 	found := h.Narrow(c, all, query, place)
+	out.Only = len(all) == 1 && len(found) == 1 && !slices.ContainsFunc(faults, isOfOffice)
 	out.More = max(0, len(found)-maxOffices)
 	out.Offices = ui.Field{Name: "office", Label: c.Lang.T("start.choose"), Kind: ui.RadioField}
 	here := directory.Standing(c.Here, c.Date(), h.Offices.Office)
@@ -80,6 +86,8 @@ func (h *StartPages) officeChoice(c *site.Request, p directory.Procedure, faults
 	out.Offices = out.Offices.With(faults)
 	return out
 }
+
+func isOfOffice(p ui.Problem) bool { return p.Field == "office" }
 
 // places are the areas above the offices, to narrow the list by; none where there is only one.
 func (h *StartPages) places(c *site.Request, all []directory.Office, chosen string) (out []ui.Option) {
@@ -158,6 +166,10 @@ func (h *StartPages) startDo(c *site.Request, who premises.Citizen) error {
 		return h.showStart(c, who, b.Whom, b.Faults)
 	}
 
+	if name := search.AnswerPrefix + filesOneself; !v.Has(name) {
+		v.Set(name, yesOrNo(b.FirstStep == "" && b.Owner.Agent == nil))
+	}
+
 	id, err := h.drafts.Start(c.R.Context(), b.Owner, p.Code, code)
 	if chosen := givenCase(c, p, v); err == nil && len(chosen) > 0 {
 		err = h.drafts.SaveCase(c.R.Context(), b.Owner, id, chosen)
@@ -168,5 +180,10 @@ func (h *StartPages) startDo(c *site.Request, who premises.Citizen) error {
 	if err != nil {
 		return err
 	}
-	return c.Redirect("/drafts/" + id + b.FirstStep)
+
+	next := "/drafts/" + id + b.FirstStep
+	if v.Has(Begin) {
+		next += "?" + Begin
+	}
+	return c.Redirect(next)
 }

@@ -78,8 +78,9 @@
       fault = form.dataset.waits;
       leaveToForm(input, bytes.length < file.size ? file : new File([bytes], file.name));
     }
-    line.className = fault ? "fault" : "";
-    say(fault ? `${file.name}: ${fault}` : `✓ ${file.name}`);
+    line.className = fault ? "fault" : "arrived";
+    say(fault ? `${file.name}: ${fault}` : `✓ ${form.dataset.arrived} ${file.name}`);
+    if (!fault) input.labels[0].firstChild.data = form.dataset.another;
     if (refused.has(input)) reveal([...line.parentNode.querySelectorAll(".fault")].pop() || line);
   }
 
@@ -105,6 +106,7 @@
       line.innerText = `${form.dataset.sending} ${file.name}`;
       document.getElementById("u-" + slotOf(input)).append(line);
 
+      input.closest(".upload").classList.add("used");
       refused.delete(input);
       waiting.push(line);
       queue = queue.then(() => upload(input, file, reading, line)).then(() => waiting.shift());
@@ -112,7 +114,16 @@
     input.value = "";
   }
 
-  for (const input of inputs) input.addEventListener("change", () => take(input));
+  // The control is emptied at once, and would say "No file chosen". So its label stands for it, and the button that
+  // would send the file leads to its picture.
+  for (const input of inputs) {
+    const box = input.closest(".upload"), button = box.querySelector("button");
+    box.classList.add("at-once");
+    input.labels[0].className = "button second";
+    button.className = "plain";
+    button.firstChild.data = form.dataset.review;
+    input.addEventListener("change", () => take(input));
+  }
   inputs.forEach(take); // chosen before this script came
   window.addEventListener("beforeunload", (event) => { if (waiting.length) event.preventDefault(); });
   form.addEventListener("click", (event) => { pressed = event.target.closest("button") || pressed; });

@@ -112,7 +112,7 @@ func (h *WhomPages) choose(c *site.Request, who premises.Citizen) error {
 		if err := h.drafts.Pass(c.R.Context(), who, role, d.ID); err != nil {
 			return err
 		}
-		return c.RedirectDone("/drafts/"+d.ID, "saved")
+		return c.RedirectDone(onward(c, "/drafts/"+d.ID), "saved")
 	}
 	f := ui.Field{Name: "for", Label: c.Lang.T("whom.choose"), Kind: ui.RadioField}
 	f.Options = h.mandateOptions(c, who, d.Procedure, "")
@@ -134,13 +134,13 @@ func (h *WhomPages) choose(c *site.Request, who premises.Citizen) error {
 	case chosen == ForMe:
 		return h.name(c, who, d, nil)
 	case next[chosen] != "":
-		return c.Redirect("/drafts/" + d.ID + "/for/" + next[chosen])
+		return c.Redirect(onward(c, "/drafts/"+d.ID+"/for/"+next[chosen]))
 	case len(relations) == 0:
 		f.Hint = c.Lang.T("whom.in_person")
 	}
 	return c.AskForm(ui.Ask{
 		Heading: c.Lang.T("whom.title"), Text: c.Short(d.Procedure), Fields: []ui.Field{f}, Button: c.Lang.T("continue"),
-		Back: c.Base() + "/drafts/" + d.ID, Help: c.Lang.T("whom.help"),
+		Back: c.Base() + "/drafts/" + d.ID, Help: c.Lang.T("whom.help"), Action: onward(c, c.R.URL.EscapedPath()),
 	}, site.FaultIf(v != nil, "for", c.Lang.T("whom.no_choice")))
 }
 
@@ -155,7 +155,18 @@ func (h *WhomPages) name(c *site.Request, who premises.Citizen, d view.Draft, wh
 	if err := h.drafts.Name(c.R.Context(), who, d.ID, whom); err != nil {
 		return err
 	}
-	return c.RedirectDone("/drafts/"+d.ID, "saved")
+	return c.RedirectDone(onward(c, "/drafts/"+d.ID), "saved")
+}
+
+// onward keeps [portal.Begin] in the next address, so that a draft that is being begun goes on to its form.
+func onward(c *site.Request, path string) string {
+	switch {
+	case !c.R.URL.Query().Has(portal.Begin):
+		return path
+	case strings.Contains(path, "?"):
+		return path + "&" + portal.Begin
+	}
+	return path + "?" + portal.Begin
 }
 
 // details asks who the person or organisation concerned is.
@@ -169,7 +180,8 @@ func (h *WhomPages) details(c *site.Request, who premises.Citizen) error {
 	whom := ledger.Whom{Filer: h.Book().Filer(r, p, who.Proved())}
 	out := ui.Ask{
 		Heading: c.In(r.Label), Text: c.Lang.T("whom.lead"), Button: c.Lang.T("save_continue"),
-		Back: c.Base() + "/drafts/" + d.ID + "/for", Help: proofWords(c, whom.Filer),
+		Back: c.Base() + onward(c, "/drafts/"+d.ID+"/for"), Help: proofWords(c, whom.Filer),
+		Action: onward(c, c.R.URL.EscapedPath()),
 	}
 	if v == nil {
 		out.Fields = subjectFields(c.Lang, r, subjectValues(c.Lang, h.known(c, who, d, r)))

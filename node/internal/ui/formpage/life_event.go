@@ -8,14 +8,18 @@ import (
 	"motcua/node/text"
 )
 
-// FillPart fills in the role that a life event gives the account, and tells whether that changes any value.
-func FillPart(part guide.Part, values map[string]string, owner dossier.Applicant) (filled bool) {
+// KnownOfPart is [OwnKnown] for the role that a life event gives the account.
+func KnownOfPart(part guide.Part, values map[string]string, owner dossier.Applicant) map[string]string {
 	me := Person{Applicant: owner}
 	if part.ForAnother() {
-		filled = FillOwn(part.Form(), values, Person{}, &me)
-	} else {
-		filled = FillOwn(part.Form(), values, me, nil)
+		return OwnKnown(part.Form(), values, Person{}, &me)
 	}
+	return OwnKnown(part.Form(), values, me, nil)
+}
+
+// FillPart fills in the role that a life event gives the account, and tells whether that changes any value.
+func FillPart(part guide.Part, values map[string]string, owner dossier.Applicant) bool {
+	filled := Fill(part.Form(), values, nil, KnownOfPart(part, values, owner))
 	for _, id := range part.OwnNames() {
 		if values[id] == "" && !part.Shares(id) {
 			values[id] = owner.Name

@@ -16,6 +16,9 @@ type Pager struct {
 	Saved map[string]string // see [form.Form.Values]
 	Given map[string]bool   // the ids of questions that no page asks, because they are answered elsewhere
 	Ticks []string          // the ids of the ticked shortcuts
+
+	// Told returns the answers that the applicant has given before the form, by what is answered so far. It may be nil.
+	Told func(values map[string]string) map[string]string
 }
 
 // NewPager splits a form.
@@ -23,18 +26,25 @@ func NewPager(f *form.Form, answers []byte) Pager {
 	return Pager{Form: f, Pages: Split(f), Saved: f.Values(answers)}
 }
 
-// Asked returns the ids of a page's questions, without those that an answer of another page rules out.
-func (p Pager) Asked(page int) (ids []string) {
+// Asked returns the ids of a page's questions, without those that an answer of another page rules out. No page
+// asks the [Declaration].
+func (p Pager) Asked(page int) []string { return p.askedBut(page, nil) }
+
+func (p Pager) askedBut(page int, settled []string) (ids []string) {
 	if p.isLeftOut(page) {
 		return nil
 	}
 	rulesOut := func(c form.Condition) bool { return !c.Holds(p.Saved) && !slices.Contains(ids, c.Field) }
 	for _, q := range p.Pages[page].Questions {
-		if !p.Given[q.ID] && !slices.ContainsFunc(q.Shown, rulesOut) {
+		if !p.isGiven(q.ID) && !slices.Contains(settled, q.ID) && !slices.ContainsFunc(q.Shown, rulesOut) {
 			ids = append(ids, q.ID)
 		}
 	}
 	return ids
+}
+
+func (p Pager) isGiven(id string) bool {
+	return p.Given[id] || id == declarationID && Declaration(p.Form).ID != ""
 }
 
 // isLeftOut tells whether a page continues an optional group that was not begun.
@@ -115,7 +125,7 @@ func (p Pager) ByPage(all []form.Problem) map[int][]form.Problem {
 		asked := p.Asked(page)
 		for _, q := range p.Pages[page].Questions {
 			for _, problem := range all {
-				if !p.Given[q.ID] && Among(problem.Field, []string{q.ID}) {
+				if !p.isGiven(q.ID) && Among(problem.Field, []string{q.ID}) {
 					at := p.fixedAt(q, page, asked)
 					out[at] = append(out[at], problem)
 				}
@@ -159,9 +169,10 @@ func hasAny(values map[string]string, ids []string) bool {
 }
 
 // Without returns the saved answers as a post, without those to some questions. It has no copies either: when "same
-// as" ends, one person's details must not stay in the place of another's.
+// as" ends, one person's details must not stay in the place of another's. It has the [Declaration].
 func (p Pager) Without(ids []string) url.Values {
 	out := form.AsPosted(p.Saved)
+	Declare(p.Form, out)
 	for _, id := range p.Ticks {
 		out.Set(id, "true")
 	}

@@ -12,7 +12,7 @@ import (
 // FillOwn fills the empty answers with what is [Known] of the people, and tells whether that changes any. A group gets
 // nothing if the answers so far say that it is about somebody else.
 func FillOwn(f *form.Form, values map[string]string, subject Person, filer *Person) bool {
-	return Fill(f, values, nil, ownKnown(f, values, subject, filer))
+	return Fill(f, values, nil, OwnKnown(f, values, subject, filer))
 }
 
 // Refill is [FillOwn] for a page that was filled before, when the people or the answers were others. It takes back
@@ -21,7 +21,7 @@ func Refill(f *form.Form, values, before map[string]string, subject Person, file
 	renamed := maps.Clone(values)
 	Fill(f, renamed, before, Known(f, subject, filer))
 
-	known := ownKnown(f, renamed, subject, filer)
+	known := OwnKnown(f, renamed, subject, filer)
 	Fill(f, values, before, known)
 
 	// A document with another number is not the card that was scanned.
@@ -41,8 +41,8 @@ func forgetKind(values, before map[string]string, id string) {
 	}
 }
 
-// ownKnown is [Known] without the groups that the answers give to somebody else.
-func ownKnown(f *form.Form, values map[string]string, subject Person, filer *Person) map[string]string {
+// OwnKnown is [Known] without the groups that the answers give to somebody else.
+func OwnKnown(f *form.Form, values map[string]string, subject Person, filer *Person) map[string]string {
 	known := Known(f, subject, filer)
 	forAnother := filer == nil && filesForAnother(f, values)
 	for _, q := range knownParts(f.Parts()) {

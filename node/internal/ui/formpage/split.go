@@ -32,7 +32,7 @@ func Split(f *form.Form) (pages []Page) {
 		if isDivisible(topic[0]) && !topic[0].Required {
 			page.Optional = topic[0].ID
 		}
-		for _, parts := range spread(divided(topic)) {
+		for _, parts := range withBoxesFirst(spread(divided(topic))) {
 			page.Questions = questionsOf(f, parts)
 			pages = append(pages, page)
 			page.Continued = true
@@ -87,6 +87,25 @@ func spread(parts []form.Field) [][]form.Field {
 		best = tighter
 	}
 	return best
+}
+
+// withBoxesFirst moves a box to the first page of its topic, where all else on its page is asked only in some cases.
+// Most people would otherwise get a page for that box alone.
+func withBoxesFirst(pages [][]form.Field) [][]form.Field {
+	isAlways := func(q form.Field) bool { return len(q.Shown) == 0 }
+	for i := 1; i < len(pages); i++ {
+		at := slices.IndexFunc(pages[i], isAlways)
+		if at < 0 || pages[i][at].Kind != form.Boolean {
+			continue
+		}
+
+		rest := slices.Concat(pages[i][:at], pages[i][at+1:])
+		if len(rest) > 0 && !slices.ContainsFunc(rest, isAlways) {
+			pages[0] = slices.Concat(pages[0], pages[i][at:at+1])
+			pages[i] = rest
+		}
+	}
+	return pages
 }
 
 // pack fills one page after the other.
