@@ -46,9 +46,9 @@ func TestAnInvestorDealsOnlyWithTheCentre(t *testing.T) {
 
 	investor.follows(d, grantedSays, "Kết quả đang chuyển đến nơi trả")
 	clerk.confirmsArrival(d)
-	clerk.postsResult(d, "EB123456789VN")
-	investor.follows(d, grantedSays, "Đã gửi qua bưu chính", "EB123456789VN")
-	clerk.readsCarriersFile("Số hiệu bưu gửi;Trạng thái\nEB123456789VN;Phát thành công\n")
+	clerk.postsResult(d, "EB123456785VN")
+	investor.follows(d, grantedSays, "Đã gửi qua bưu chính", "EB123456785VN")
+	clerk.readsCarriersFile("Số hiệu bưu gửi;Trạng thái\nEB123456785VN;Phát thành công\n")
 	investor.follows(d, grantedSays, "Đã trả kết quả")
 	investor.awaits("/dossiers/"+d.code, "Bưu chính đã phát")
 
@@ -152,7 +152,9 @@ func (u user) postsResult(d *pilotDossier, number string) {
 
 func (u user) readsCarriersFile(text string) {
 	u.attach("Bảng tính hoặc CSV", writeText(u.t, u.t.TempDir(), "buu-dien.csv", text))
-	u.press("Đọc và ghi nhận")
+	u.press("Xem trước")
+	u.checksPage("carrier-preview")
+	u.press("Ghi nhận")
 	u.sees("có tin mới: 1")
 }
 

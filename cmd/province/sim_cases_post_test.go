@@ -67,12 +67,14 @@ func (t *turn) followPosted(d *toldDossier) {
 	if news.inFile != "" && t.oneIn(2) {
 		table := fmt.Appendf(nil, "Mã hồ sơ;Trạng thái;Lần\n%s;%s;%d\n", v.Code, news.inFile, t.Uint32())
 		f := b.form("/post/file")
-		if !b.send(f, upload("file", "buu-dien.csv", table)).ok().says("có tin mới: 1") && !t.hasTime(v.at) {
+		b.send(f, upload("file", "buu-dien.csv", table)).ok()
+		if !b.fill(b.url.Path).ok().says("có tin mới: 1") && !t.hasTime(v.at) {
 			t.pass("%s doubts its clock", v.at)
 		}
+		f.Values.Del("preview") // as a script sends it
 		b.send(f, upload("file", "buu-dien.csv", table))
 	} else {
-		number := fmt.Sprintf("EB%09dVN", t.IntN(1e9))
+		number := fmt.Sprintf("VT%09d", t.IntN(1e9))
 		b.complete(b.form("/post/news"), nil, "number-"+v.ID, number, "outcome-"+v.ID, news.choice)
 	}
 

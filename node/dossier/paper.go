@@ -12,7 +12,7 @@ import (
 )
 
 // An original that is signed by hand has to reach the desk that returns the result. Until that desk confirms it, the
-// applicant is not called. A result that goes by post is followed until it is delivered, or has come back.
+// applicant is not called. A result that goes by post is followed until it is delivered, back or lost.
 
 // RuleNoPaper refuses to follow an original that is not on its way.
 const RuleNoPaper RuleCode = "no_paper"
@@ -103,7 +103,7 @@ func (m Mail) WasSentAs(number string) bool {
 	return number != m.Item && slices.Contains(strings.Fields(m.former), number)
 }
 
-// SendAgain records that the carrier has got a result which had come back. Address is "" for the same as before.
+// SendAgain records that the carrier has got a result which was back or lost. Address is "" for the same as before.
 func SendAgain(s State, pl Plan, a Act, number, address string) (Event, error) {
 	if why := cmp.Or(permit(act.Mailed, s, pl, a), unless(s.Mail.events < maxMailEvents, RuleOften)); why != nil {
 		return Event{}, why

@@ -18,6 +18,7 @@ const (
 	ToPost       PaperList = "~to_post"   // the result is ready, and wished by post
 	InThePost    PaperList = "~in_post"   // the carrier has it
 	CameBack     PaperList = "~came_back" // the carrier has brought it back
+	LostInPost   PaperList = "~lost"      // the carrier has lost it
 )
 
 // PaperToSend lists the originals that must leave for another desk. The chain of an asked office is not told of their
@@ -34,6 +35,8 @@ func paperListOf(s *dossier.State, pl *dossier.Plan, summary status.Summary) Pap
 		return InThePost
 	case summary.Post == status.CameBack:
 		return CameBack
+	case summary.Post == status.Lost:
+		return LostInPost
 	case summary.Phase == status.Ready && dossier.DeliveryOf(*s).Method == dossier.ByPost:
 		return ToPost
 	case !dossier.PaperTravels(s):

@@ -61,6 +61,14 @@ func feeWork(p directory.Procedure) []directory.Work {
 	return out
 }
 
+// returning is the work of the last step, which returns the result.
+func returning(p directory.Procedure) directory.Work {
+	if len(p.Route) == 0 { // the catalogue lacks the procedure
+		return workOn(p, directory.Step{Kind: directory.StepReturn})
+	}
+	return workOn(p, p.Route[len(p.Route)-1])
+}
+
 // WorksFor is the work that an act on a chain is part of.
 func WorksFor(k act.Kind, pl dossier.Plan, s dossier.State) []directory.Work {
 	if k.Corrects() || k.OfMessages() || k == act.MemoIssued {
@@ -77,8 +85,11 @@ func WorksFor(k act.Kind, pl dossier.Plan, s dossier.State) []directory.Work {
 		checking.Kind = directory.StepCheck
 		return append(feeWork(pl.Procedure), WorkAt(pl, s), checking)
 	}
-	if k.OfFee() || k == act.DeliveryChosen || k == act.PaperArrived || k.OfPost() {
+	if k.OfFee() || k == act.DeliveryChosen || k == act.PaperArrived {
 		return feeWork(pl.Procedure)
+	}
+	if k.OfPost() {
+		return []directory.Work{returning(pl.Procedure)}
 	}
 	for _, st := range pl.Procedure.Route {
 		if k.Undoes() && st.ID == dossier.LastUndoable(s).Step {

@@ -132,6 +132,8 @@ func postRemark(m dossier.Mail) string {
 	switch {
 	case m.Last == act.Undelivered:
 		return text.VI.T("book.came_back")
+	case m.Last == act.Lost:
+		return text.VI.T("book.lost")
 	case m.Last == 0 && m.SentAt != 0:
 		return text.VI.T("book.collected")
 	}

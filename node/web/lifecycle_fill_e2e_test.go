@@ -170,6 +170,7 @@ func (w *fullProvince) payOnline() {
 	must(w.t, w.node.Credits.Turn(w.t.Context()))
 	xa.decides(at, "7", pdf)
 	xa.get(at+"/return").fill("/return", "method", "post", "item", "ED123VN").sees()
+	xa.previewsFile("Số hiệu,Trạng thái\nED123VN,Chuyển hoàn\n").recordsFile().sees("có tin mới: 1")
 	w.expect("credit/all", deskPage("/credits?day=25/11/2026"), "Le Van Tam nop", "24.000")
 }
 

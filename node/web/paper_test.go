@@ -24,6 +24,7 @@ type paperProvince struct {
 	t                        *testing.T
 	applicant, clerk, signer *browser
 	told                     *toldLog
+	firstPart                string // the district's page of the first dossier
 }
 
 // toldLog is a gateway for SMS that keeps the news.
@@ -64,7 +65,10 @@ func signedAtDistrict(t *testing.T, n int, delivery ...string) paperProvince {
 
 		doesAct(x.signer.get("/vi/desk/list?view=requests").link("/desk/dossiers/"), "/receive")
 		x.signer.approvesOnPaper()
-		doesAct(x.signer, "/report").sees()
+		part := doesAct(x.signer, "/report").sees().path
+		if strings.Contains(x.signer.body, firstCode) {
+			x.firstPart = part
+		}
 		p.carry()
 	}
 	return x
@@ -182,8 +186,8 @@ func TestAResultIsFollowedThroughThePost(t *testing.T) {
 
 	id := x.clerk.get(thePost).first(`dossier=(\w{64})">` + firstCode)
 	x.clerk.fill("/news", "number-"+id, "1,2E+12").says("Số hiệu bưu gửi gồm")
-	x.clerk.fill("/news", "number-"+id, " eb123456789vn").sees("Đã lưu")
-	x.applicant.get(page).sees("EB123456789VN")
+	x.clerk.fill("/news", "number-"+id, " eb123456785vn").sees("Đã lưu")
+	x.applicant.get(page).sees("EB123456785VN")
 
 	x.clerk.fill("/news", "outcome-"+id, "came_back").sees("Đã lưu")
 	x.applicant.get(page).sees("Bưu chính không phát được")
@@ -195,7 +199,7 @@ func TestAResultIsFollowedThroughThePost(t *testing.T) {
 	again := x.clerk.get(thePost).form("/news")
 	x.clerk.send(again, "", nil, "do", "labels", "address-"+id, "77 Lê Lợi").showsPDF()
 	x.clerk.get(thePost).fill("/news", "outcome-"+id, "again", "address-"+id, "77 Lê Lợi").sees("Đã lưu", "77 Lê Lợi")
-	x.applicant.get(page).sees("Đã gửi qua bưu chính").omits("EB123456789VN")
+	x.applicant.get(page).sees("Đã gửi qua bưu chính").omits("EB123456785VN")
 
 	x.clerk.fill("/news", "outcome-"+id, "came_back").get("/vi/desk").sees("Bưu chính chuyển hoàn")
 	x.clerk.get("/vi/desk/return?dossier="+id).fill("/came_back", "collector", "056185000999").says("không phải của chủ")
@@ -207,20 +211,20 @@ func TestAResultIsFollowedThroughThePost(t *testing.T) {
 func TestACarriersFileSaysWhatBecameOfTheItems(t *testing.T) {
 	t.Parallel()
 	x := inThePost(t)
-	upload := func(csv string) *browser {
-		return x.clerk.attach(x.clerk.get(thePost).form("/file"), "buu dien.csv", []byte(csv))
-	}
+	upload := x.clerk.previewsFile
 
 	upload("tên;tuổi\nA;3\n").says("Không tìm thấy bảng")
-	const numbers = "\ufeffBẢNG KÊ;;\nSTT;MÃ HỒ SƠ;Số hiệu bưu gửi\n1;h32.22327-261125-0001;EB000000001VN\n" +
-		"2;H32.22327-261125-0002;EB000000002VN\n3;H32.22327-261125-0003;EB000000003VN\n4;H32.22327-261125-0044;EB4VN\n"
+	upload("Số hiệu,Trạng thái\nEB000000014VN,\n").sees("Dòng 2 không có trạng thái")
+	const numbers = "\ufeffBẢNG KÊ;;\nSTT;MÃ HỒ SƠ;Số hiệu bưu gửi\n1;h32.22327-261125-0001;EB000000014VN\n" +
+		"2;H32.22327-261125-0002;EB000000028VN\n3;H32.22327-261125-0003;EB000000031VN\n4;H32.22327-261125-0044;EB4VN\n"
 	upload(numbers).sees("có tin mới: 3", "Dòng 6 không thuộc")
+	upload(numbers).sees("có tin mới: 3").recordsFile().sees("có tin mới: 3", "Dòng 6 không thuộc")
 	upload(numbers).sees("có tin mới: 0")
 
-	upload("Mã vận đơn,Trạng thái\nEB000000001VN,Phát thành công\nEB000000002VN,Phát không thành công\n"+
-		"EB000000003VN,Về bưu cục gốc\n").sees("có tin mới: 1", "Chưa ghi nhận dòng 4")
+	upload("Mã vận đơn,Trạng thái\nEB000000014VN,Phát thành công\nEB000000028VN,Phát không thành công\n"+
+		"EB000000031VN,Về bưu cục gốc\n").sees("có tin mới: 1", "Chưa ghi nhận dòng 4")
 	question := x.clerk.first(`name="(postal_state\.\w+)"`)
-	x.clerk.fill("?answers", question, "came_back").sees("có tin mới: 1")
+	x.clerk.fill("?answers", question, "came_back").recordsFile().sees("có tin mới: 2")
 
 	for code, want := range map[string]string{
 		firstCode: "Bưu chính đã phát", "H32.22327-261125-0002": "Đã gửi qua bưu chính",
@@ -233,19 +237,19 @@ func TestACarriersFileSaysWhatBecameOfTheItems(t *testing.T) {
 func TestACarriersFileTellsOfEarlierAttemptsToo(t *testing.T) {
 	t.Parallel()
 	const (
-		first = "Mã hồ sơ,Số hiệu,Trạng thái\n" + firstCode + ",EA111111111VN,Phát hoàn thành công\n"
-		both  = first + firstCode + ",EA999999999VN,Phát thành công\n"
+		first = "Mã hồ sơ,Số hiệu,Trạng thái\n" + firstCode + ",EA111111115VN,Phát hoàn thành công\n"
+		both  = first + firstCode + ",EA999999995VN,Phát thành công\n"
 	)
-	for _, sentAgain := range [][]string{nil, {"outcome-", "again"}, {"number-", "EA999999999VN"}} {
+	for _, sentAgain := range [][]string{nil, {"outcome-", "again"}, {"number-", "EA999999995VN"}} {
 		x := inThePost(t)
 		id := x.clerk.get(thePost).first(`dossier=(\w{64})">` + firstCode)
-		x.clerk.attach(x.clerk.form("/file"), "1.csv", []byte(first)).sees("có tin mới: 1")
+		x.clerk.previewsFile(first).recordsFile().sees("có tin mới: 1")
 		if sentAgain != nil {
 			x.clerk.get(thePost).fill("/news", sentAgain[0]+id, sentAgain[1]).sees("Đã lưu")
 		}
 
-		x.clerk.attach(x.clerk.get(thePost).form("/file"), "2.csv", []byte(both)).sees("có tin mới: 1")
-		x.applicant.get("/vi/dossiers/"+firstCode).sees("Bưu chính đã phát", "EA999999999VN")
+		x.clerk.previewsFile(both).recordsFile().sees("có tin mới: 1")
+		x.applicant.get("/vi/dossiers/"+firstCode).sees("Bưu chính đã phát", "EA999999995VN")
 	}
 }
 

@@ -12,6 +12,7 @@ import (
 	"motcua/node/guardian"
 	"motcua/node/internal/casework/answercheck"
 	"motcua/node/internal/casework/homeward"
+	"motcua/node/internal/casework/mailroom"
 	"motcua/node/internal/casework/subjects"
 	"motcua/node/internal/casework/urge"
 	"motcua/node/internal/catalogue/booking"
@@ -90,6 +91,7 @@ func Declare(o *office.Office, ocr textlayer.Finder) *Services {
 		localmemory.Module(o.Premises),
 		(&localmemory.Memory{Premises: o.Premises, Asker: &o.Asker}).KeptModule(),
 		{Name: "longread", Jobs: s.longReads},
+		mailroom.Module(),
 		malware.Module(),
 		meanings.Module(),
 		money.Service{Office: o}.Module(),

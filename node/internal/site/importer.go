@@ -1,6 +1,7 @@
 package site
 
 import (
+	"cmp"
 	"io"
 	"net/url"
 	"slices"
@@ -21,6 +22,8 @@ type Importer struct {
 	MaxBytes int64
 	// Choices are the answers for a word in a column, or for a heading if the column is "".
 	Choices func(l text.Lang, column string) []ui.Option
+	// Label words a question of the importer's own. It may be nil, and returns "" for the usual words.
+	Label func(l text.Lang, q catalogue.Question) string
 
 	files Previews[Imported]
 }
@@ -110,6 +113,9 @@ func (im *Importer) field(l text.Lang, q catalogue.Question) ui.Field {
 	if q.Column == "" {
 		f.Label = l.T("import.column", q.Text)
 		f.Options = []ui.Option{{Value: catalogue.Ignored, Label: l.T("import.ignore")}}
+	}
+	if im.Label != nil {
+		f.Label = cmp.Or(im.Label(l, q), f.Label)
 	}
 
 	f.Options = append(f.Options, im.Choices(l, q.Column)...)

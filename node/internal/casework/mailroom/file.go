@@ -1,162 +1,172 @@
 package mailroom
 
 import (
+	"cmp"
 	"errors"
 	"slices"
+	"strings"
+	"time"
 
 	"motcua/directory/catalogue"
 	"motcua/directory/catalogue/sheet"
-	"motcua/directory/fold"
 	"motcua/directory/input"
-	"motcua/node/act"
-	"motcua/node/dossier"
 )
-
-// No real file of a carrier has been read. The headings and states are the words of the carriers' public tracking
-// pages. Any other is asked about.
-
-// The columns of a carrier's file. Their values are the answers to a question about a heading.
-const (
-	codeColumn   = "dossier_code"
-	numberColumn = "tracking_number"
-	stateColumn  = "postal_state"
-)
-
-// The answers to a question about a state.
-const (
-	underWay    = "under_way"
-	delivered   = "delivered"
-	undelivered = "came_back"
-)
-
-var headings = map[string][]string{
-	codeColumn: {"ma ho so", "so ho so", "ma so ho so", "ma don hang", "dossier code", "dossier"},
-	numberColumn: {
-		"so hieu buu gui", "ma buu gui", "so hieu", "ma van don", "so van don", "ma vach", "tracking number",
-	},
-	stateColumn: {"trang thai", "tinh trang", "trang thai phat", "ket qua phat", "status", "state"},
-}
-
-var states = map[string][]string{
-	delivered: {
-		"phat thanh cong", "da phat", "da phat thanh cong", "giao thanh cong", "da giao", "giao hang thanh cong",
-		"delivered",
-	},
-	undelivered: {"da phat hoan", "phat hoan thanh cong", "chuyen hoan thanh cong", "da hoan", "returned to sender"},
-	underWay: {
-		"da chap nhan", "chap nhan gui", "dang van chuyen", "dang phat", "dang giao", "phat khong thanh cong",
-		"chuyen hoan", "dang chuyen hoan", "in transit",
-	},
-}
-
-// meaningIn returns the key under which a table has some words, "" for none.
-func meaningIn(table map[string][]string, words string) string {
-	folded := fold.Fold(words)
-	for meaning, all := range table {
-		if slices.Contains(all, folded) {
-			return meaning
-		}
-	}
-	return ""
-}
-
-// Answers are those that a question about a state takes, or about a heading if the column is "".
-func Answers(column string) []string {
-	if column == "" {
-		return []string{codeColumn, numberColumn, stateColumn}
-	}
-	return []string{underWay, delivered, undelivered}
-}
 
 // Line is a row of a carrier's file.
 type Line struct {
-	News
-	Row     int    // from 0
-	Code    string // of the dossier, as it is written
-	Unknown string // a state whose meaning nobody has said; the row is not to be taken
+	Row          int    // from 0
+	Code, Number string // the dossier's code as it is written, and the tracking number
+	State        State
+	First        State     // of the first attempt, where the row has that too
+	At           time.Time // of the State; zero if it is not told
+	Unknown      bool      // nobody has said what its state means
 }
 
-// Index finds the items that the lines of a file are about.
-type Index struct{ byCode, byNumber map[string][]*Item }
+// Blank tells that a line only names its item.
+func (l Line) Blank() bool { return l.State == "" && !l.Unknown && (l.Code == "" || l.Number == "") }
 
-// IndexOf indexes some items. Several may have gone in one envelope, under one number.
-func IndexOf(items []Item) Index {
-	x := Index{map[string][]*Item{}, map[string][]*Item{}}
-	for i := range items {
-		item := &items[i]
-		x.byCode[item.Row.Code] = append(x.byCode[item.Row.Code], item)
-		if number := item.State.Mail.Item; number != "" {
-			x.byNumber[number] = append(x.byNumber[number], item)
-		}
-	}
-	return x
-}
-
-// Named are the items of a line's dossier code, or else of its tracking number.
-func (x Index) Named(l Line) []*Item {
-	if code, valid := dossier.NormalCode(l.Code); valid {
-		return x.byCode[code]
-	}
-	return x.byNumber[l.Number]
+// Report is what was read of a carrier's file.
+type Report struct {
+	Lines []Line
+	Left  catalogue.Omissions // the rows that are no part of a table
+	// Undecided tells that a table is not read, until somebody says which of its columns of one meaning counts.
+	Undecided bool
+	// MonthFirst tells that dates are not read, because some have the month before the day.
+	MonthFirst bool
 }
 
 // ErrNoTable says that a file has no table with two of the columns.
 var ErrNoTable = errors.New("the file has no table of dossier codes, tracking numbers and states")
 
-// ReadFile reads a carrier's file in any format of package sheet. Left has the rows that are no part of a table. The
-// error is [ErrNoTable], or wraps a *[sheet.Refusal].
-func ReadFile(file []byte, m *catalogue.Meanings) (lines []Line, left catalogue.Omissions, _ error) {
+type table = catalogue.Table[column]
+
+// ReadFile reads a carrier's file in any format of package sheet. The error is [ErrNoTable], or wraps a
+// *[sheet.Refusal].
+func ReadFile(file []byte, m *catalogue.Meanings) (r Report, _ error) {
 	book, err := sheet.Read("carrier", file, sheet.Upload())
 	if err != nil {
-		return nil, nil, err
+		return r, err
 	}
 
-	layout := catalogue.Layout[string]{
-		Column:   func(heading string) string { return meaningIn(headings, heading) },
-		Required: []string{codeColumn},
-		Instead:  map[string][]string{codeColumn: {numberColumn}},
+	layout := catalogue.Layout[column]{
+		Column:   columnOf,
+		Required: []column{codeColumn},
+		Instead:  map[column][]column{codeColumn: {numberColumn}},
 	}
-	named := func(_, answer string) string {
+	named := func(_, answer string) column {
 		if answer == catalogue.Ignored {
 			return ""
 		}
-		return answer
+		return column(answer)
 	}
 
 	found := false
 	for _, s := range book.Sheets {
 		s.Decode()
 		tables, omitted := catalogue.FindAsking(m, s, named, layout)
-		left = append(left, omitted...)
+		r.Left = append(r.Left, omitted...)
 		for _, t := range tables {
-			found = found || t.Whole() && !s.Hidden.Sheet
-			for _, row := range t.Records {
-				lines = append(lines, lineOf(t, row, m))
+			if t.Whole() && !s.Hidden.Sheet && tellsNews(t) {
+				found = true
+				r.read(t, m)
 			}
 		}
 	}
 	if !found {
-		return nil, nil, ErrNoTable
+		return Report{}, ErrNoTable
 	}
-	return lines, left, nil
+	return r, nil
 }
 
-func lineOf(t *catalogue.Table[string], row int, m *catalogue.Meanings) Line {
-	l := Line{Row: row, Code: t.Value(row, codeColumn)}
-	l.Number = input.Code(t.Value(row, numberColumn))
+// tellsNews tells whether a table has more than one way to name its items.
+func tellsNews(t *table) bool {
+	has := func(c column) bool { return t.At(c) != nil }
+	return has(codeColumn) && has(numberColumn) || has(stateColumn) || has(firstState) || has(lastState)
+}
 
-	state := t.Value(row, stateColumn)
-	meaning := meaningIn(states, state)
-	if meaning == "" {
-		meaning = m.Ask(stateColumn, state)
+func (r *Report) read(t *table, m *catalogue.Meanings) {
+	at, decided := chooseColumns(t, m)
+	if !decided {
+		r.Undecided = true
+		return
 	}
-	switch meaning {
-	case delivered:
-		l.Outcome = act.Delivered
-	case undelivered:
-		l.Outcome = act.Undelivered
-	case "":
-		l.Unknown = state
+
+	if dates := t.CountDates(dayColumn, firstDay, lastDay); dates.Swapped() || dates.MonthFirst() {
+		r.MonthFirst = true
+		delete(at, dayColumn)
+		delete(at, firstDay)
+		delete(at, lastDay)
+	}
+	for _, row := range t.Records {
+		r.Lines = append(r.Lines, lineOf(t, at, row, m))
+	}
+}
+
+// twicePrefix begins the column of a question about columns of one meaning. Their letters follow, with hyphens.
+const twicePrefix = "twice-"
+
+// Rivals are the letters of the columns between which a question lets the officer choose; nil for any other question.
+func Rivals(questionColumn string) []string {
+	letters, ok := strings.CutPrefix(questionColumn, twicePrefix)
+	if !ok {
+		return nil
+	}
+	return strings.Split(letters, "-")
+}
+
+// chooseColumns finds the one column of each meaning. It asks where a table has several.
+func chooseColumns(t *table, m *catalogue.Meanings) (at map[column]int, decided bool) {
+	at, decided = map[column]int{}, true
+	for j, c := range t.Columns {
+		rivals := t.At(c)
+		if c == "" || c == unneeded || rivals[0] != j {
+			continue
+		}
+
+		at[c] = j
+		if len(rivals) == 1 {
+			continue
+		}
+
+		var letters, headings []string
+		for _, rival := range rivals {
+			letters = append(letters, catalogue.ColumnName(rival))
+			headings = append(headings, catalogue.ColumnName(rival)+" “"+t.Headings[rival]+"”")
+		}
+		answer := m.Ask(twicePrefix+strings.Join(letters, "-"), strings.Join(headings, ", "))
+		if chosen := slices.Index(letters, answer); chosen >= 0 {
+			at[c] = rivals[chosen]
+		} else {
+			decided = false
+		}
+	}
+	return at, decided
+}
+
+// lineOf reads the result of the last attempt, or else the only one that the row has.
+func lineOf(t *table, at map[column]int, row int, m *catalogue.Meanings) Line {
+	cell := func(c column) string {
+		if j, has := at[c]; has {
+			return t.Cell(row, j)
+		}
+		return ""
+	}
+
+	l := Line{Row: row, Code: cell(codeColumn), Number: input.Code(cell(numberColumn))}
+	words := cmp.Or(cell(lastState), cell(stateColumn), cell(firstState))
+	l.First = stateOf(cmp.Or(cell(firstState), cell(stateColumn)))
+	l.State = stateOf(words)
+	if l.State == "" {
+		l.State = State(m.Ask(string(stateColumn), words))
+		l.Unknown = l.State == "" && words != ""
+	}
+
+	days := []column{lastDay, dayColumn}
+	if cell(lastState)+cell(stateColumn) == "" {
+		days = append(days, firstDay)
+	}
+	if n := slices.IndexFunc(days, func(c column) bool { return cell(c) != "" }); n >= 0 {
+		l.At, _ = t.Moment(row, at[days[n]]) // a line without a time is compared by its place in the file
 	}
 	return l
 }

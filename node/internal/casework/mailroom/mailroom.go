@@ -1,5 +1,5 @@
 // Package mailroom follows results that travel on paper: originals on their way to this desk, and results that go by
-// public post. It stores nothing itself: each step is an event of the dossier.
+// public post. Each step is an event of the dossier.
 //
 // It calls no carrier. The carrier gets labels and a dispatch list, and tells the tracking numbers and what became of
 // the items, on paper or in a file.
@@ -19,7 +19,6 @@ import (
 	"motcua/node/dossier"
 	"motcua/node/internal/base/bilingual"
 	"motcua/node/internal/base/formtoken"
-	"motcua/node/internal/base/lazy"
 	"motcua/node/internal/casework/party"
 	"motcua/node/ledger"
 	"motcua/node/store"
@@ -30,6 +29,7 @@ type Service struct {
 	*delivery.Returns
 	Rights interface {
 		SeesRow(directory.Account, store.Row) bool
+		ActOn(directory.Account, ...directory.Work) dossier.Act
 	}
 }
 
@@ -37,6 +37,7 @@ type Service struct {
 type Item struct {
 	Row   store.Row
 	State dossier.State
+	Heard Heard
 }
 
 // Recipient is whom the post brings the result: the applicant's name, and the address that was given for it.
@@ -52,7 +53,8 @@ func (i *Item) Recipient() dossier.Applicant {
 // MaxItems bounds a list. Older items are left out.
 const MaxItems = 2000
 
-// Rows lists the dossiers of a list that an officer works on, the oldest first. Only the desk has any.
+// Rows lists the dossiers of a list that an officer works on, the oldest first. Only the desk has any, and the
+// lists of the post are for whoever may return the result.
 func (s Service) Rows(actor directory.Account, list ledger.PaperList) ([]store.Row, error) {
 	if !slices.Contains(s.Roles(actor), directory.DeskOfficer) {
 		return nil, nil
@@ -62,7 +64,90 @@ func (s Service) Rows(actor directory.Account, list ledger.PaperList) ([]store.R
 	if err != nil {
 		return nil, fmt.Errorf("list %s: %w", list, err)
 	}
-	return slices.DeleteFunc(rows, func(r store.Row) bool { return !s.Rights.SeesRow(actor, r) }), nil
+
+	return slices.DeleteFunc(rows, func(r store.Row) bool {
+		switch list {
+		case ledger.PaperAwaited:
+			return !s.Rights.SeesRow(actor, r)
+		case ledger.CameBack, ledger.LostInPost: // of a recalled result, nothing is left to send or to hand over
+			_, recalled := errors.AsType[*dossier.Rule](ledger.CheckReturn(s.Ledger, r.Chain))
+			return recalled || !s.mayPostRow(actor, r)
+		}
+		return !s.mayPostRow(actor, r)
+	}), nil
+}
+
+// recentDays is for how long after its dispatch a file can correct a delivered item. A page corrects any.
+const recentDays = 60
+
+// Recent lists what the carrier has got lately, whatever has become of it. The newest comes first.
+func (s Service) Recent(actor directory.Account) (all []store.Row, _ error) {
+	for back := 0; back < recentDays && len(all) < MaxItems; back++ {
+		rows, err := s.Rows(actor, ledger.SentOn(s.Today().AddDays(-back)))
+		if err != nil {
+			return nil, err
+		}
+		slices.Reverse(rows)
+		all = append(all, rows...)
+	}
+	return all, nil
+}
+
+// Followed lists the items that a carrier's file can tell of: the open ones, and the [Service.Recent] ones.
+func (s Service) Followed(actor directory.Account) ([]Item, error) {
+	rows, err := s.Recent(actor)
+	if err != nil {
+		return nil, err
+	}
+	for _, list := range []ledger.PaperList{ledger.InThePost, ledger.CameBack, ledger.LostInPost} {
+		open, err := s.Rows(actor, list)
+		if err != nil {
+			return nil, err
+		}
+		rows = append(rows, open...)
+	}
+
+	seen := map[digest.Digest]bool{}
+	rows = slices.DeleteFunc(rows, func(r store.Row) bool {
+		twice := seen[r.Chain]
+		seen[r.Chain] = true
+		return twice
+	})
+
+	items, err := s.Items(rows)
+	return slices.DeleteFunc(items, func(i Item) bool { return i.Place() == "" }), err
+}
+
+// Posted returns the item of a dossier, in whatever state. It is false unless the officer follows it in the post.
+func (s Service) Posted(actor directory.Account, chain digest.Digest) (Item, bool, error) {
+	var row store.Row
+	err := s.Store.View(func(t *store.Tx) (err error) {
+		row, err = t.Rows().Get(chain)
+		return err
+	})
+	if errors.Is(err, store.ErrNotFound) || errors.Is(err, store.ErrDestroyed) {
+		return Item{}, false, nil
+	}
+	if err != nil || !s.Ledger.AnswersFor(row) || !s.mayPostRow(actor, row) {
+		return Item{}, false, err
+	}
+
+	items, err := s.Items([]store.Row{row})
+	if err != nil {
+		return Item{}, false, err
+	}
+	return items[0], items[0].Place() != "", nil
+}
+
+// Recalled tells whether the envelope holds a result that is void: it was recalled or replaced after the dispatch.
+func (s Service) Recalled(i *Item) (bool, error) {
+	tree, err := s.Ledger.ReadTree("post", i.Row.Chain)
+	if err != nil {
+		return false, err
+	}
+
+	amended := func(is dossier.Issue) bool { return !is.Amended.IsZero() && is.Amended.At >= i.State.Mail.SentAt }
+	return tree.AllRecalled() || slices.ContainsFunc(tree.Issues(), amended), nil
 }
 
 // maxToSend bounds the originals that [Service.ToSend] looks at, the newest: the first page of the desk counts them.
@@ -86,7 +171,11 @@ func (s Service) Items(rows []store.Row) ([]Item, error) {
 		if err != nil {
 			return nil, fmt.Errorf("read dossier %s: %w", row.Code, err)
 		}
-		items[i] = Item{row, state}
+		heard, err := s.heardOf(row.Chain, &state)
+		if err != nil {
+			return nil, fmt.Errorf("read the news of %s: %w", row.Code, err)
+		}
+		items[i] = Item{row, state, heard}
 	}
 	return items, nil
 }
@@ -100,23 +189,17 @@ func (s Service) List(actor directory.Account, list ledger.PaperList) ([]Item, e
 	return s.Items(rows)
 }
 
-// record does an action that takes one text. One token serves the actions of a whole list.
-func (s Service) record(
-	ctx context.Context, actor directory.Account, kind act.Kind, chain digest.Digest, text, token string,
-) error {
-	decide := func(b *ledger.Batch, by dossier.Act) (dossier.Event, error) {
-		return dossier.Record(kind, b.State, b.Plan, by, text)
-	}
-	return s.Perform(ctx, actor, kind, chain, tokenFor(token, kind, chain, text), decide)
-}
-
+// tokenFor makes one token serve the actions of a whole list.
 func tokenFor(token string, kind act.Kind, chain digest.Digest, text string) string {
 	return formtoken.Inherit(digest.Of(fmt.Append(nil, token, " ", kind, " ", chain, " ", text)).String(), token)
 }
 
 // ConfirmArrival records that the original of a dossier of [ledger.PaperAwaited] is here. Its applicant is called.
 func (s Service) ConfirmArrival(ctx context.Context, a directory.Account, chain digest.Digest, token string) error {
-	return s.record(ctx, a, act.PaperArrived, chain, "", token)
+	decide := func(b *ledger.Batch, by dossier.Act) (dossier.Event, error) {
+		return dossier.Record(act.PaperArrived, b.State, b.Plan, by, "")
+	}
+	return s.Perform(ctx, a, act.PaperArrived, chain, tokenFor(token, act.PaperArrived, chain, ""), decide)
 }
 
 func refusal(key string) *dossier.Rule {
@@ -137,88 +220,17 @@ func (s Service) Dispatch(ctx context.Context, actor directory.Account, i *Item,
 	return err
 }
 
-// News is what the carrier says of an item.
-type News struct {
-	Number  string   // the tracking number, "" if it is not told
-	Outcome act.Kind // Delivered, Undelivered, Mailed for one that is sent again, or 0 for none
-	Address string   // of one that is sent again, "" for the same
-}
-
-var numberForm = lazy.Regexp(`^[A-Z0-9][A-Z0-9./_-]{3,39}$`)
-
-// scientific is what a spreadsheet makes of a long number.
-var scientific = lazy.Regexp(`^\d[.,]\d+E\+?\d+$`)
-
-// Follow records news of an item of [ledger.InThePost] or [ledger.CameBack], and brings the item up to date.
-func (s Service) Follow(
-	ctx context.Context, actor directory.Account, i *Item, news News, token string,
-) (changed bool, err error) {
-	known := i.State.Mail
-	if news.Number == known.Item && news.Outcome != act.Mailed {
-		news.Number = ""
-	}
-	if news.Number != "" && (!numberForm().MatchString(news.Number) || scientific().MatchString(news.Number)) {
-		return false, refusal("post.bad_number")
-	}
-
-	kind := cmp.Or(news.Outcome, act.Mailed) // a number for what has come back sends it again
-	if news.Number == "" && (news.Outcome == 0 || kind == known.Last) {
-		return false, nil
-	}
-
-	if kind == act.Mailed && news.Address != "" && news.Address != i.Recipient().Address {
-		err = s.sendElsewhere(ctx, actor, i.Row.Chain, news, token)
-	} else {
-		err = s.record(ctx, actor, kind, i.Row.Chain, news.Number, token)
-	}
-	if err != nil {
-		return false, err
-	}
-
-	_, i.State, err = s.Ledger.ChainHere(i.Row.Chain)
-	return i.State.Mail != known, err
-}
-
-func (s Service) sendElsewhere(
-	ctx context.Context, actor directory.Account, chain digest.Digest, news News, token string,
-) error {
-	decide := func(b *ledger.Batch, by dossier.Act) (dossier.Event, error) {
-		return dossier.SendAgain(b.State, b.Plan, by, news.Number, news.Address)
-	}
-	return s.Perform(ctx, actor, act.Mailed, chain, tokenFor(token, act.Mailed, chain, news.Number), decide)
-}
-
-// Take is [Service.Follow] for a line of a carrier's file. Such a file repeats what is known, and tells of earlier
-// attempts too. Neither changes anything.
-func (s Service) Take(
-	ctx context.Context, actor directory.Account, i *Item, news News, token string,
-) (changed bool, err error) {
-	known := i.State.Mail
-	if known.WasSentAs(news.Number) {
-		return false, nil
-	}
-
-	anotherNumber := news.Number != "" && known.Item != "" && news.Number != known.Item
-	if known.Last == act.Undelivered && anotherNumber {
-		if changed, err = s.Follow(ctx, actor, i, News{Number: news.Number, Outcome: act.Mailed}, token); err != nil {
-			return false, err
-		}
-	}
-	if i.State.Mail.Last != act.Mailed {
-		return false, nil
-	}
-
-	told, err := s.Follow(ctx, actor, i, news, token)
-	return changed || told, err
-}
-
-// HandOver hands a result that has come back to whoever may collect it. The zero collector is the applicant.
+// HandOver hands a result that has come back, or another print of a lost one, to whoever may collect it. The zero
+// collector is the applicant.
 func (s Service) HandOver(
 	ctx context.Context, actor directory.Account, chain digest.Digest, who dossier.Collector, token string,
 ) error {
 	decide := func(b *ledger.Batch, by dossier.Act) (_ dossier.Event, err error) {
-		if b.State.Mail.Last != act.Undelivered {
+		if last := b.State.Mail.Last; last != act.Undelivered && last != act.Lost {
 			return dossier.Event{}, refusal("post.gone")
+		}
+		if err := ledger.CheckReturn(s.Ledger, chain); err != nil {
+			return dossier.Event{}, err
 		}
 
 		taken := dossier.Collected{Desk: by.Office, Officer: by.Name, At: by.At}

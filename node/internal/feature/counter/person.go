@@ -7,8 +7,10 @@ import (
 	"slices"
 
 	"motcua/directory"
+	"motcua/directory/input"
 	"motcua/node/dossier"
 	"motcua/node/idcard"
+	"motcua/node/internal/casework/mailroom"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
 	"motcua/node/internal/ui/formpage"
@@ -257,6 +259,9 @@ func (f *visitForm) askPeople() {
 	}
 	if in.Channel == dossier.Postal {
 		in.PostItem = f.Line("item", "counter.item")
+		if mailroom.Mistyped(input.Code(in.PostItem)) {
+			f.Note(site.Tag(f.Lang, "counter.check_digit", text.Wait))
+		}
 	} else {
 		in.CardSeen = f.Tick(prefix+"card", "counter.card")
 	}

@@ -28,6 +28,7 @@ type mailPages struct {
 	shelf    *delivery.Shelf
 	made     *site.Downloads
 	importer *site.Importer
+	previews site.Previews[carrierReport]
 }
 
 const (
@@ -53,6 +54,7 @@ func (h *mailPages) attention(c *site.Request, a directory.Account) (out []ui.Co
 		{ledger.PaperAwaited, "arrival.title", arrivalPath},
 		{ledger.ToPost, "post.to_post", postPath},
 		{ledger.CameBack, "post.came_back", postPath + "#back"},
+		{ledger.LostInPost, "act.lost", postPath + "#lost"},
 	} {
 		rows, err := h.mailroom.Rows(a, l.list)
 		if err != nil {

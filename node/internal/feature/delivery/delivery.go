@@ -190,7 +190,15 @@ func sayWay(c *site.Request, v view.Dossier, state *text.StateWords) {
 	switch way := deliveryFormOf(v).now.At(string(v.Office.Code)); {
 	case v.Summary().Phase == status.OnItsWay && way.Method == dossier.ByPost:
 		state.Do = c.Lang.T("told.by_post")
+	case v.Summary().Post != "" && allRecalled(v):
+		state.Label = c.Lang.T("state.recalled")
+		state.Means = c.Lang.T("post.void")
+		state.Do = c.Lang.T("state.recalled.do")
+		state.Tone = text.Bad
 	case v.Summary().Post == status.InThePost:
+		if slices.ContainsFunc(attempts(v.History), isSentAgain) {
+			state.Means = c.Lang.T("post.sent_again")
+		}
 		if number := trackingNumber(v.History); number != "" {
 			state.Means += " " + c.Lang.T("post.head_number") + ": " + number + "."
 		}
@@ -202,6 +210,10 @@ func sayWay(c *site.Request, v view.Dossier, state *text.StateWords) {
 	case v.OnPaper():
 		state.Do = c.Lang.T("by_hand.fetch")
 	}
+}
+
+func allRecalled(v view.Dossier) bool {
+	return len(v.Results) > 0 && !slices.ContainsFunc(v.Results, func(f sheet.File) bool { return f.Amended.IsZero() })
 }
 
 func (h *deliveryPages) ofDossier(c *site.Request, who premises.Citizen) error {
@@ -266,12 +278,12 @@ func deliveryGroups(c *site.Request, v view.Dossier, change string) []ui.Group {
 // postedGroup is returnedGroup with what has become of the result since: the later events.
 func postedGroup(c *site.Request, in dossier.Collected, later []sheet.Event) ui.Group {
 	var rows []ui.Row
-	for _, e := range later {
-		if e.Kind == act.Mailed {
-			rows = nil
-		} else if e.Kind.OfPost() || e.Kind == act.Collected {
-			rows = append(rows, ui.Row{Label: c.Lang.Act(e.Kind), Value: c.Lang.Time(e.At.Time())})
+	for _, e := range attempts(later) {
+		label := c.Lang.Act(e.Kind)
+		if isSentAgain(e) {
+			label = c.Lang.T("import.is.again")
 		}
+		rows = append(rows, ui.Row{Label: label, Value: c.Lang.Time(e.At.Time())})
 	}
 
 	if slices.ContainsFunc(later, func(e sheet.Event) bool { return e.Kind.OfPost() }) {
@@ -283,22 +295,38 @@ func postedGroup(c *site.Request, in dossier.Collected, later []sheet.Event) ui.
 	return g
 }
 
-// trackingNumber is that of the last attempt to post a result, "" if it is not known.
-func trackingNumber(history []sheet.Event) string {
-	for i, e := range slices.Backward(history) {
-		begins := e.Kind == act.Returned || e.Kind == act.Undelivered && hasMailed(history[i:])
+// attempts are the events since the last return that tell an outcome, or that the result was sent again.
+func attempts(history []sheet.Event) (out []sheet.Event) {
+	for _, e := range history {
 		switch {
-		case begins:
-			return ""
-		case e.Kind.OfPost() && e.Note != "":
-			return e.Note
+		case e.Kind == act.Returned:
+			out = nil
+		case e.Kind == act.Mailed && (out == nil || !hasFailed(out[len(out)-1])): // it only gives a number
+		case e.Kind.OfPost(), e.Kind == act.Collected:
+			out = append(out, e)
 		}
 	}
-	return ""
+	return out
 }
 
-func hasMailed(events []sheet.Event) bool {
-	return slices.ContainsFunc(events, func(e sheet.Event) bool { return e.Kind == act.Mailed })
+func hasFailed(e sheet.Event) bool { return e.Kind == act.Undelivered || e.Kind == act.Lost }
+
+// isSentAgain judges an event of [attempts].
+func isSentAgain(e sheet.Event) bool { return e.Kind == act.Mailed }
+
+// trackingNumber is that of the last attempt to post a result, "" if it is not known.
+func trackingNumber(history []sheet.Event) (number string) {
+	failed := false
+	for _, e := range history {
+		if e.Kind == act.Returned || e.Kind == act.Mailed && failed {
+			number = ""
+		}
+		if e.Kind.OfPost() {
+			number = cmp.Or(e.Note, number)
+			failed = hasFailed(e)
+		}
+	}
+	return number
 }
 
 // returnDesk names the office whose desk returns the result.

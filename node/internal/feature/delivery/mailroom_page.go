@@ -21,6 +21,7 @@ type Mailroom struct {
 type MailSection struct {
 	ID, Title, Text, Empty string
 	Action                 string
+	Hidden                 string // names a control that the form sends as 1
 	Fields                 []ui.Field
 	Lines                  []MailLine
 	Buttons                []MailButton // Enter presses the first
@@ -31,6 +32,7 @@ type MailSection struct {
 type MailLine struct {
 	ID          string // of its chain; the form sends it as "shown"
 	Name, About string
+	Marks       []string // what is wrong with it
 	Code        ui.Link
 	Slip        ui.Print // travels with an original, and bears the dossier's code
 	Ticks       bool     // it has a box

@@ -94,10 +94,13 @@ func mountMailroom(h *site.Host, service mailroom.Service) {
 	p := &mailPages{mailroom: service, shelf: &h.Office.Shelf, made: h.Downloads, importer: carrierImporter()}
 	h.Desk("GET "+arrivalPath, p.arrivals)
 	h.Desk("POST "+arrivalPath, p.arrivals)
-	h.Desk("GET "+postPath, p.post)
-	h.Desk("POST "+postPath, p.post)
-	h.Desk("GET "+dispatchPath, p.dispatchList)
-	h.Desk("POST "+newsPath, p.news)
-	h.Desk("POST "+carrierPath, p.carrierFile)
+	h.Desk("GET "+postPath, p.forPoster(p.post))
+	h.Desk("POST "+postPath, p.forPoster(p.post))
+	h.Desk("GET "+dispatchPath, p.forPoster(p.dispatchList))
+	h.Desk("GET "+correctPath, p.forPoster(p.correct))
+	h.Desk("POST "+newsPath, p.forPoster(p.news))
+	h.Desk("POST "+carrierPath, p.forPoster(p.carrierFile))
+	h.Desk("GET "+carrierPath+"/{id}", p.forPoster(p.preview))
+	h.Desk("POST "+carrierPath+"/{id}", p.forPoster(p.preview))
 	h.Menu.Attend(40, p.attention)
 }

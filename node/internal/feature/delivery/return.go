@@ -204,6 +204,8 @@ func (r *returning) show() error {
 	case s.words == "":
 		p.Over, p.Empty = r.Lang.T("delivery.waiting"), r.Lang.T("delivery.none")
 	}
+	p.Posts = r.mailroom.MayPost(r.actor)
+
 	found, more, err := r.find(r.Request, r.actor, s)
 	if err != nil {
 		return err

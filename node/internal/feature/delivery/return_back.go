@@ -31,9 +31,9 @@ func (h *returnPages) withCameBack(c *site.Request, a directory.Account, s sough
 	return found, err
 }
 
-// askCameBack adds the form that hands such a result over.
+// askCameBack adds the form that hands such a result over, or another print of a lost one.
 func (r *returning) askCameBack(out *Handover, v view.Dossier) {
-	if v.Summary().Post != status.CameBack {
+	if post := v.Summary().Post; post != status.CameBack && post != status.Lost {
 		return
 	}
 
@@ -66,6 +66,7 @@ func (h *returnPages) handOverEnded(
 	if who == (dossier.Collector{}) { // the applicant in person
 		faults = nil
 	}
+	faults = append(faults, itemDoubt(r.Lang, r.typed)...)
 	faults = append(faults, ui.Overlong(r.Lang, handingFields(r.Lang, r.typed)...)...)
 	if len(faults) == 0 {
 		if faults, err = ruleAsFault(c, record(r, chain, who)); err != nil {

@@ -217,7 +217,7 @@ func ownEntry(c *site.Request, l view.Line) entry {
 	}}
 
 	switch {
-	case l.Summary.Post == status.CameBack:
+	case l.Summary.Post == status.CameBack, l.Summary.Post == status.Lost:
 		e.stage, e.since = ready, l.Updated.UnixMilli()
 	case l.Status.Ended():
 		e.stage = ended

@@ -72,6 +72,11 @@ func (r *returning) chooseOwn(chain digest.Digest) error {
 	if out.Action != "" {
 		return nil
 	}
+	if _, posted, err := r.mailroom.Posted(r.actor, chain); err != nil {
+		return err
+	} else if posted {
+		out.Again = ui.Link{URL: r.Base() + correctPath + "?dossier=" + chain.String(), Label: r.Lang.T("post.correct")}
+	}
 	if !v.Status.Ended() && !summary.Phase.StepsDone() {
 		out.Warnings = append(out.Warnings, r.Lang.T("return.not_ready"))
 	}

@@ -17,6 +17,7 @@ type Returning struct {
 
 	Over, Empty string // the title of the list, and what stands in the place of an empty one
 	Narrowed    bool   // the list is not all that waits
+	Posts       bool   // the officer may open the page of the post
 	Lines       []Waiting
 	Pages       ui.Pager
 	Export      ui.Link

@@ -2,11 +2,15 @@ package delivery
 
 import (
 	"motcua/directory"
+	"motcua/node/act"
 	"motcua/node/dossier"
+	"motcua/node/internal/casework/mailroom"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
 	"motcua/node/internal/ui/sampler"
+	"motcua/node/ledger"
 	"motcua/node/sheet"
+	"motcua/node/store"
 )
 
 // Samples adds the feature's pages in each of their states.
@@ -23,31 +27,46 @@ func Samples(s *sampler.Sampler) {
 
 func sampleMailroom(s *sampler.Sampler) {
 	l := s.Lang
-	lines := func(id string, outcomes ...string) []MailLine {
+	lines := func(id string, place mailroom.State, marks ...string) []MailLine {
 		line := MailLine{
 			ID: id, Name: "Nguyễn Văn Hải", About: "Thôn Văn Đăng", Code: ui.Link{URL: "/x", Label: sampler.CounterCode},
+			Ticks: place == "", Marks: marks,
 		}
-		if len(outcomes) > 0 {
-			line.Fields = newsFields(l, id, "EB123456789VN", nil, outcomes...)
+		if place != "" {
+			line.Fields = newsFields(l, id, "EB123456785VN", place, nil)
 		}
 		return []MailLine{line}
 	}
 
-	s.AddDesk("arrivals", arrivalsPage(l, "/x", lines("a"), nil))
+	s.AddDesk("arrivals", arrivalsPage(l, "/x", lines("a", ""), nil))
 	s.AddDesk("arrivals-wrong", arrivalsPage(l, "/x", nil, []ui.Problem{{Field: "code", Text: l.T("arrival.unknown")}}))
 
-	read := Mailroom{Done: l.T("post.file_done", "2"), Notes: []string{l.T("post.rows_strange", "7")}}
-	s.AddDesk("post", postPage(l, "/x", read, postLists{
-		toPost: lines("a"), sent: lines("b", "delivered", "came_back"), back: lines("c", "again"),
+	s.AddDesk("post", postPage(l, "/x", Mailroom{}, postLists{
+		lines: map[ledger.PaperList][]MailLine{
+			ledger.ToPost: lines("a", ""), ledger.InThePost: lines("b", mailroom.UnderWay, l.T("post.recalled")),
+			ledger.CameBack: lines("c", mailroom.CameBack), ledger.LostInPost: lines("d", mailroom.Lost),
+		},
 		days: []directory.Date{directory.DateOf(s.Now)},
 	}))
+
+	item := &mailroom.Item{Row: store.Row{Code: sampler.CounterCode}}
+	item.State.Submission.Applicant.Name = "Nguyễn Văn Hải"
+	item.State.Mail = dossier.Mail{Last: act.Mailed, Item: "EB123456785VN"}
+	changes, strange := mailroom.Compare([]mailroom.Item{*item}, []mailroom.Line{
+		{Row: 1, Number: "EB123456785VN", State: mailroom.Returning, At: s.Now},
+		{Row: 2, Number: "EB123456785VN", State: mailroom.Delivered, At: s.Now},
+		{Row: 3, Number: "EB123456789VN", State: mailroom.Lost},
+	})
+	preview := previewPage(l, "/x", carrierReport{name: "bưu điện.xlsx"}, changes, strange)
+	preview.Once = "x"
+	s.AddDesk("post-preview", preview)
 }
 
 func sampleReturn(s *sampler.Sampler) {
 	l, birth := s.Lang, s.Say("Làm giấy khai sinh", "Register a birth")
 	page := Returning{
 		Form: ui.Form{Once: "x"}, Search: ui.Field{Name: "q", Label: l.T("return.search")},
-		Over: l.T("delivery.waiting"), Empty: l.T("delivery.none"),
+		Over: l.T("delivery.waiting"), Empty: l.T("delivery.none"), Posts: true,
 	}
 	s.AddDesk("return-empty", page)
 	for _, name := range []string{"Nguyễn Văn Hải", "Trần Thị Sáu", "Lê Thị Cúc"} {

@@ -313,18 +313,26 @@ func collectorFields(x *desk.ActRequest) []ui.Field { return handingFields(x.Lan
 func handingFields(l text.Lang, typed url.Values) []ui.Field {
 	who := CollectorFields(l, typed.Get)
 	who[0].Optional, who[0].Hint = true, who[0].Hint+" "+l.T("delivery.in_person")
-	return append([]ui.Field{{
-		Name: "item", Label: l.T("delivery.item"), Value: typed.Get("item"), Optional: true, Max: 40, Width: "m",
-	}}, who...)
+	item := ui.Field{Name: "item", Label: l.T("delivery.item"), Optional: true, Max: 40, Width: "m"}
+	return append([]ui.Field{numberField(l, item, typed)}, who...)
+}
+
+// itemDoubt asks about the tracking number of a form of [handingFields]. A script that sends the number without the
+// other fields has no page on which it could answer.
+func itemDoubt(l text.Lang, typed url.Values) []ui.Problem {
+	if !typed.Has("collector_name") {
+		return nil
+	}
+	return numberDoubt(l, typed, "item")
 }
 
 func readCollector(x *desk.ActRequest) (faults []ui.Problem) {
 	in := entered(x)
 	in.collector, faults = typedCollector(x.Lang, x.Typed)
 	if in.collector == (dossier.Collector{}) {
-		return nil
+		faults = nil
 	}
-	return faults
+	return append(faults, itemDoubt(x.Lang, x.Typed)...)
 }
 
 func (h *deliveryPages) returnResult(ctx context.Context, x *desk.ActRequest, token string) error {

@@ -1,10 +1,14 @@
 package casework_test
 
 import (
+	"strings"
 	"testing"
+	"time"
 
+	"motcua/directory"
 	"motcua/directory/catalogue"
 	"motcua/node/act"
+	"motcua/node/dossier"
 	"motcua/node/internal/casework/mailroom"
 )
 
@@ -13,16 +17,114 @@ func FuzzACarriersFile(f *testing.F) {
 	f.Add([]byte(head + "H32.22651-270104-0001;EB123456789VN;Phát thành công\n;EB1VN;Chuyển hoàn\n;EB2VN;Lưu kho\n"))
 	f.Add([]byte("<table><tr><th>Mã vận đơn<th>Tình trạng<tr><td>EB1VN<td>Đã hoàn</table>"))
 	f.Fuzz(func(t *testing.T, file []byte) {
-		lines, _, err := mailroom.ReadFile(file, &catalogue.Meanings{})
-		if err != nil && lines != nil {
-			t.Fatalf("a refused file has %d lines", len(lines))
+		report, err := mailroom.ReadFile(file, &catalogue.Meanings{})
+		if err != nil && report.Lines != nil {
+			t.Fatalf("a refused file has %d lines", len(report.Lines))
 		}
 
-		for _, l := range lines {
-			ended := l.Outcome == act.Delivered || l.Outcome == act.Undelivered
-			if ended && l.Unknown != "" {
-				t.Errorf("the unknown state %q ends the delivery of row %d", l.Unknown, l.Row)
+		for _, l := range report.Lines {
+			if l.Unknown && l.State != "" {
+				t.Errorf("an unknown state is read as %q in row %d", l.State, l.Row)
 			}
 		}
+		mailroom.Compare([]mailroom.Item{{State: dossier.State{Mail: dossier.Mail{Item: "EB1VN"}}}}, report.Lines)
 	})
+}
+
+func TestVietnamPostsLayoutsAreReadWithoutAQuestion(t *testing.T) {
+	for name, file := range map[string]string{
+		"attempts in brackets": "Số hiệu BG,Số hiệu của KH,Người nhận,Ngày chấp nhận,Kết quả phát (Lần 1)," +
+			"Ngày phát (Lần 1),Kết quả phát (Hiện tại),Ngày phát (Hiện tại),Vị trí cuối cùng\n" +
+			"EB000000028VN,,Trần Văn Bình,02/01/2027,Chưa phát được,03/01/2027,Đã phát thành công,04/01/2027,650000\n",
+		"a last state": "STT,Mã bưu gửi,Ngày phát lần đầu,Giờ phát lần đầu,Kết quả phát,Trạng thái cuối," +
+			"Thời gian phát lần cuối (ngày giờ)\n" +
+			"1,EB000000028VN,03/01/2027,09:00:00,Phát không thành công,Phát thành công,04/01/2027 09:00:00\n",
+		"headings in two rows": "STT,Số hiệu BG,Ngày chấp nhận,Thông tin phát lần đầu,,Thông tin phát cuối cùng,\n" +
+			",,,Ngày phát,Kết quả phát,Ngày phát,Kết quả phát\n" +
+			"1,EB000000028VN,02/01/2027,03/01/2027,Chưa phát được,04/01/2027,Đã phát thành công\n",
+		"only a first attempt": "Số hiệu BG,Kết quả phát lần 1,Ngày phát lần 1,Kết quả phát cuối,Ngày phát cuối\n" +
+			"EB000000028VN,Phát thành công,04/01/2027,,\n",
+	} {
+		var m catalogue.Meanings
+		report, err := mailroom.ReadFile([]byte(file), &m)
+		if err != nil || len(report.Lines) != 1 {
+			t.Errorf("%s: lines = %+v, %v", name, report.Lines, err)
+			continue
+		}
+
+		l := report.Lines[0]
+		if l.Number != "EB000000028VN" || l.State != mailroom.Delivered || directory.DateOf(l.At) != "2027-01-04" {
+			t.Errorf("%s: line = %+v, want a delivery on 4 January", name, l)
+		}
+		if m.Asked != nil {
+			t.Errorf("%s: asked %v", name, m.Asked)
+		}
+	}
+}
+
+func TestOnlyNumbersOfTheUPUHaveACheckDigit(t *testing.T) {
+	for number, want := range map[string]bool{
+		"EB123456785VN": false, "EB123456789VN": true, "EB000000031VN": false, "EB000000301VN": true,
+		"EB000000005VN": false, "EB000000080VN": false, // the remainders 0 and 1
+		"1234567890123": false, "ED123VN": false, "": false,
+	} {
+		if got := mailroom.Mistyped(number); got != want {
+			t.Errorf("Mistyped(%q) = %t, want %t", number, got, want)
+		}
+	}
+}
+
+func TestACarriersFileIsComparedWithWhatIsRecorded(t *testing.T) {
+	const (
+		delivered = "Phát thành công\n"
+		back      = "Phát hoàn thành công\n"
+		returning = "Chuyển hoàn\n"
+		moving    = "Đang vận chuyển\n"
+
+		third, fourth, fifth, undated = "EB1VN,03/01/2027,", "EB1VN,04/01/2027,", "EB1VN,05/01/2027,", "EB1VN,,"
+	)
+	recordedAt := directory.Date("2027-01-04").Time().Add(10 * time.Hour)
+
+	for name, c := range map[string]struct {
+		recorded act.Kind
+		rows     string
+		to       mailroom.State // "" for no change
+		doubt    mailroom.Doubt
+		holds    bool
+	}{
+		"a second try":   {act.Mailed, third + "Chưa phát được\n" + fourth + delivered, mailroom.Delivered, "", true},
+		"back after all": {act.Mailed, third + delivered + fourth + back, mailroom.CameBack, "in_file", true},
+		"the newest first": {
+			act.Mailed, fourth + back + fourth + delivered + third + moving, mailroom.CameBack, "in_file", true,
+		},
+		"the way back":       {act.Mailed, third + returning + fifth + delivered, mailroom.Delivered, "way_back", false},
+		"moving back":        {act.Mailed, third + returning + fourth + moving, mailroom.Returning, "", true},
+		"unknown at last":    {act.Mailed, third + delivered + fourth + "Lưu kho\n", "", "", false},
+		"a later file":       {act.Delivered, fifth + back, mailroom.CameBack, "overrules", true},
+		"of the same day":    {act.Delivered, fourth + back, mailroom.CameBack, "overrules", true},
+		"later on its way":   {act.Delivered, fifth + returning, mailroom.Returning, "overrules", true},
+		"undated on its way": {act.Delivered, undated + moving, mailroom.UnderWay, "undated", false},
+		"an older file":      {act.Undelivered, third + delivered, mailroom.Delivered, "older", false},
+		"undated, and here":  {act.Undelivered, undated + delivered, mailroom.Delivered, "undated", false},
+		"answered before":    {act.Undelivered, third + returning + fifth + delivered, "", "", false},
+		"found":              {act.Lost, undated + delivered, mailroom.Delivered, "overrules", true},
+	} {
+		item := mailroom.Item{State: dossier.State{Mail: dossier.Mail{Last: c.recorded, Item: "EB1VN"}}}
+		if c.recorded != act.Mailed {
+			item.Heard.At = recordedAt.UnixMilli()
+		}
+		report, err := mailroom.ReadFile([]byte("Số hiệu,Ngày,Trạng thái\n"+c.rows), &catalogue.Meanings{})
+		if err != nil {
+			t.Fatalf("%s: %v", name, err)
+		}
+
+		var got mailroom.Change
+		if changes, _ := mailroom.Compare([]mailroom.Item{item}, report.Lines); changes != nil {
+			got = changes[0]
+		}
+		got.Doubt = mailroom.Doubt(strings.TrimPrefix(string(got.Doubt), "post.doubt."))
+		if got.To != c.to || got.Doubt != c.doubt || got.Holds != c.holds {
+			t.Errorf("%s: got %q, %q, %t; want %q, %q, %t", name, got.To, got.Doubt, got.Holds, c.to, c.doubt, c.holds)
+		}
+	}
 }
