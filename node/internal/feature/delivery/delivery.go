@@ -14,6 +14,7 @@ import (
 	"motcua/node/delivery"
 	"motcua/node/dossier"
 	"motcua/node/ending"
+	"motcua/node/internal/casework/headline"
 	"motcua/node/internal/casework/status"
 	"motcua/node/internal/catalogue/terms"
 	"motcua/node/internal/feature/desk"
@@ -190,7 +191,7 @@ func sayWay(c *site.Request, v view.Dossier, state *text.StateWords) {
 	switch way := deliveryFormOf(v).now.At(string(v.Office.Code)); {
 	case v.Summary().Phase == status.OnItsWay && way.Method == dossier.ByPost:
 		state.Do = c.Lang.T("told.by_post")
-	case v.Summary().Post != "" && allRecalled(v):
+	case v.Summary().Post != "" && headline.FactsOf(&v.Sheet).Recalled:
 		state.Label = c.Lang.T("state.recalled")
 		state.Means = c.Lang.T("post.void")
 		state.Do = c.Lang.T("state.recalled.do")
@@ -210,10 +211,6 @@ func sayWay(c *site.Request, v view.Dossier, state *text.StateWords) {
 	case v.OnPaper():
 		state.Do = c.Lang.T("by_hand.fetch")
 	}
-}
-
-func allRecalled(v view.Dossier) bool {
-	return len(v.Results) > 0 && !slices.ContainsFunc(v.Results, func(f sheet.File) bool { return f.Amended.IsZero() })
 }
 
 func (h *deliveryPages) ofDossier(c *site.Request, who premises.Citizen) error {
