@@ -24,12 +24,13 @@ func previewPage(
 
 	proposed := 0
 	for _, change := range changes {
-		list.Rows = append(list.Rows, changeRow(l, &change))
 		if isProposed(&change) {
 			proposed++
 		}
 		if doubtWords(l, &change) != "" && !change.Stale() && len(ask.Fields) < maxLines {
 			ask.Fields = append(ask.Fields, doubtField(l, &change))
+		} else {
+			list.Rows = append(list.Rows, changeRow(l, &change))
 		}
 	}
 
@@ -50,13 +51,17 @@ func previewPage(
 			harmless = append(harmless, o.Words().In(string(l)))
 		}
 	}
-	return ui.TillPage{
+	page := ui.TillPage{
 		Heading: l.T("import.preview") + ": " + report.name, Back: base + postPath,
 		Text:     strings.Join(said, " "),
 		Warnings: unreadWords(l, report.Report, strange),
 		Rows:     present.FilledRows(l, "import.left_out", strings.Join(harmless, " ")),
-		Ask:      ask, Lists: []ui.TillList{list},
+		Ask:      ask,
 	}
+	if list.Rows != nil || changes == nil {
+		page.Lists = []ui.TillList{list}
+	}
+	return page
 }
 
 // isProposed tells whether the preview records a change unless the officer says otherwise.

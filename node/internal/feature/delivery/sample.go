@@ -49,13 +49,15 @@ func sampleMailroom(s *sampler.Sampler) {
 		days: []directory.Date{directory.DateOf(s.Now)},
 	}))
 
-	item := &mailroom.Item{Row: store.Row{Code: sampler.CounterCode}}
+	item := mailroom.Item{Row: store.Row{Code: sampler.CounterCode}}
 	item.State.Submission.Applicant.Name = "Nguyễn Văn Hải"
 	item.State.Mail = dossier.Mail{Last: act.Mailed, Item: "EB123456785VN"}
-	changes, strange := mailroom.Compare([]mailroom.Item{*item}, []mailroom.Line{
+	other := item
+	other.State.Mail.Item = "EB000000014VN"
+	changes, strange := mailroom.Compare([]mailroom.Item{item, other}, []mailroom.Line{
 		{Row: 1, Number: "EB123456785VN", State: mailroom.Returning, At: s.Now},
 		{Row: 2, Number: "EB123456785VN", State: mailroom.Delivered, At: s.Now},
-		{Row: 3, Number: "EB123456789VN", State: mailroom.Lost},
+		{Row: 3, Number: "EB000000014VN", State: mailroom.Lost},
 	})
 	preview := previewPage(l, "/x", carrierReport{name: "bưu điện.xlsx"}, changes, strange)
 	preview.Once = "x"
