@@ -8,6 +8,7 @@ import (
 	"motcua/directory"
 	"motcua/node/act"
 	"motcua/node/dossier"
+	"motcua/node/internal/base/sorting"
 )
 
 // State is where a carrier says that an item is. Its values are stored as the answers about a carrier's words.
@@ -123,7 +124,7 @@ func inOrder(lines []Line) []Line {
 	if lines[0].At.After(lines[len(lines)-1].At) { // the newest stands first, so also within a day
 		slices.Reverse(lines)
 	}
-	slices.SortStableFunc(lines, func(a, b Line) int { return a.At.Compare(b.At) })
+	sorting.SortStableFunc(lines, func(a, b Line) int { return a.At.Compare(b.At) })
 	return lines
 }
 

@@ -91,7 +91,9 @@ func (h *mailPages) namedIn(a directory.Account, v url.Values) (items []mailroom
 }
 
 // follow records what a form says of one item, or says why not.
-func (h *mailPages) follow(c *site.Request, a directory.Account, i *mailroom.Item, v url.Values) ([]ui.Problem, error) {
+func (h *mailPages) follow(
+	c *site.Request, a directory.Account, i *mailroom.Item, v url.Values,
+) ([]ui.Problem, error) {
 	id := i.Row.Chain.String()
 	outcome := v.Get(outcomePrefix + id)
 	news := mailroom.News{

@@ -1,10 +1,10 @@
 package delivery
 
 import (
-	"slices"
 	"strings"
 
 	"motcua/directory/catalogue"
+	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/casework/mailroom"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
@@ -137,7 +137,7 @@ func rowList(lines []mailroom.Line, fits func(mailroom.Line) bool) string {
 			rows = append(rows, line.Row)
 		}
 	}
-	slices.Sort(rows)
+	sorting.Sort(rows)
 	return catalogue.RowList(rows)
 }
 
