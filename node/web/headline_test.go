@@ -47,7 +47,7 @@ func TestARefusalDoesNotWaitForItsFee(t *testing.T) {
 	page := decidesOwing(p, desk, "outcome", "rejected", "reason", "Bản chính bị tẩy xóa")
 	citizen.get("/vi/dossiers").sees(notGranted).omits("Cần nộp phí").omits("Nhận kết quả")
 	citizen.get(mine).isHeaded(notGranted).omits("chỉ được mở")
-	citizen.part("mine-card", "<details").sees("Bản chính bị tẩy xóa", "giay.pdf", "Nộp lại", "Khiếu nại").omits("24.000")
+	citizen.part("mine-card", "<details").sees("Bản chính bị tẩy xóa", "giay.pdf", "Nộp lại", "khiếu nại").omits("24.000")
 	if got := citizen.link("/files/").body; got != string(pdf) {
 		t.Errorf("the notice = %.40q, want its file", got)
 	}
@@ -85,4 +85,23 @@ func TestAMovedDateGivesItsReason(t *testing.T) {
 
 	hai.get("/vi/submissions/" + alias).isHeaded("Đang giải quyết, hẹn trả 28/12/2026")
 	hai.part("mine-card", "<details").sees("Phải xác minh thêm")
+}
+
+func TestABirthWithoutItsInsuranceCardIsPartlyGranted(t *testing.T) {
+	t.Parallel()
+	p := newProvince(t)
+	clerk := receivedAt(t, p, commune, "2.000986")
+	at := clerk.path
+	mother := p.nodes[commune].browser(t).opensSlip("secret", secretOnSlip(clerk))
+
+	doesWithFile(doesAct(clerk, "/step"), "/decide", "outcome", "approved").sees()
+	doesAct(doesAct(clerk, "/refer"), at+"/refer").sees()
+	police := clerk.get(at + "/answer").first(`name="of" value="([^"]+)"`)
+	clerk.attach(clerk.form("/answer"), "ct08.pdf", pdf, "of", police, "verdict", "1").sees()
+	doesWithFile(clerk, "/answer", "verdict", "2", "reason", "Đã có thẻ").sees()
+	doesAct(clerk, "/return", "method", "desk", "reason", "Được miễn").sees()
+
+	mother.get("/vi/dossiers").sees("Được chấp thuận một phần")
+	mother.get("/vi/dossiers/" + firstCode).isHeaded("Được chấp thuận một phần")
+	mother.part("mine-card", "<details").sees("Đã có thẻ", "Không được cấp", "Tải kết quả")
 }
