@@ -127,7 +127,7 @@ func TestAFeeMayBeSettledAfterTheEnd(t *testing.T) {
 	paying(t, fees...).run("xa refuse\nxa charge !not_begun")
 	paying(t, fees...).run(
 		"xa accept\nxa step\nxa forward\nhuyen receive\nhuyen step\nhuyen approve\nhuyen report\nxa note\n" +
-			"xa return !owed\nxa return unpaid")
+			"xa forward\ntinh receive\ntinh approve\ntinh report\nxa note\nxa return !owed\nxa return unpaid")
 }
 
 // TestTheCatalogueSaysWhatIsOwed where it leaves nothing to be said by an officer.
