@@ -133,7 +133,7 @@ func TestInEnglishWithAPassportByKeyboardAlone(t *testing.T) {
 	h.goes(sendButton, "phone").writes("phone", "+353 87 123 4567").answers().picks(pdf)
 	h.goes("[name=continue]", "PA1234567", "Ireland").goes(sendButton, "Your dossier is submitted")
 	h.goes("[href*='/dossiers/']").goes("[action$=correct] button").goes("[href*='form?back']")
-	h.writes("bank_account", "IE12 3456").goes(sendButton).goes(sendButton).unfolds("answers").sees("IE12 3456")
+	h.writes("bank_account", "IE12 3456").goes(sendButton).goes(sendButton).unfolds("papers").sees("IE12 3456")
 	p.nodes[commune].officer(t, "xa").link("/desk/submissions/").sees("Zoë O'Brien", "PA1234567", "IE12 3456")
 }
 
