@@ -113,3 +113,15 @@ func TestPrintedRefusalHasTheStandardReasonAndThePhone(t *testing.T) {
 	admin.fill("/phone", "phone", "0258 3727 000").sees("0258 3727 000")
 	hai.get("/vi/dossiers/"+alias).link("/sheets/refuse").printed(ground, "điện thoại 0258 3727 000", "Số: 01/PTC")
 }
+
+func TestAnEnvelopeOpensNothing(t *testing.T) {
+	t.Parallel()
+	x := signedAtDistrict(t, 1, "method", "post", "address", "12 Trần Phú, Nha Trang")
+	x.clerk.send(x.clerk.get(arrivals).lastForm("/arrivals"), "", nil, "do", "all")
+
+	labels := []byte(x.clerk.get(thePost).fill("/post", "do", "labels").body)
+	printtest.Says(t, labels, "12 Trần Phú", "…0001")
+	if said := strings.Join(printtest.Pages(t, labels), " "); strings.Contains(said, "261125") {
+		t.Errorf("the label has the dossier's code: %s", said)
+	}
+}
