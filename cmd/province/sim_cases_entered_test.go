@@ -2,8 +2,10 @@ package province_test
 
 import (
 	"fmt"
+	"path"
 	"slices"
 	"sync"
+	"time"
 
 	"motcua/cmd/province/testdata/model"
 	"motcua/directory/card"
@@ -42,6 +44,41 @@ func (t *turn) receiveListed() {
 	t.try(func() { t.workOn(d, oneOf(t, 0, 1, 2, allSteps)) })
 }
 
+// fileListedOnline hands in a request and a file under a listed procedure. Whoever accepts it enters the terms, unless
+// the office remembers them.
+func (t *turn) fileListedOnline() {
+	listed := oneOf(t, listedProcedures()...)
+	d := &toldDossier{applicant: t.newApplicant(), keeper: t.someCommune(), procedure: listed.Code}
+	d.inCharge = d.keeper
+	d.channel = online
+	d.entered = t.rememberedTerms(d)
+	if t.lossSince(time.Time{}) || len(t.reforms.plans) > 0 {
+		t.pass("what the office remembers is not known")
+	}
+
+	t.insist(d.keeper, func() {
+		b := t.enterPortal(d, d.keeper).get("/procedures/" + d.procedure + "/start")
+		draft := b.fill("/start", "office", string(d.keeper)).ok().draftPath()
+		d.filed = b.complete(b.get(draft+"/form").form("/form"), nil, "request", t.uniqueNote()).sent
+		b.submitDraft(draft)
+		d.told = t.toldAt(d.keeper)
+		d.alias = path.Base(b.shows("Đã nộp hồ sơ").url.Path)
+		t.say("%s of %s at %s", d.alias, d.procedure, d.keeper)
+
+		desk := t.desk(d.keeper, clerk).get("/desk/submissions/" + d.alias)
+		if d.entered == nil {
+			d.entered = desk.link("/counter/enter").enterTerms(listed)
+		}
+		t.dossiers = append(t.dossiers, d)
+		t.workOn(d, 1)
+	})
+
+	v := t.lookUp(d)
+	t.checkFee(d, v)
+	t.checkDue(d, v)
+	t.try(func() { t.workOn(d, oneOf(t, 0, 1, 2, allSteps)) })
+}
+
 // rememberedTerms are those that a dossier's office has last entered for its procedure. They are nil if there are
 // none, or if a loss or a reform may have changed them.
 func (s *simulation) rememberedTerms(d *toldDossier) *model.Procedure {
@@ -57,7 +94,7 @@ func (s *simulation) rememberedTerms(d *toldDossier) *model.Procedure {
 	return nil
 }
 
-// enterTerms types a time limit and a fee by the dice, and returns them. It leads back to the counter's form.
+// enterTerms types a time limit and a fee by the dice, and returns them. It leads back to the page before.
 func (b *browser) enterTerms(listed card.Listed) *model.Procedure {
 	t := b.t
 	terms := &model.Procedure{Code: listed.Code, Field: listed.Field}

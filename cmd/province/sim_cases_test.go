@@ -19,6 +19,7 @@ func casesTheme() theme {
 			{name: "file-as-guest", weight: 2, do: filing((*turn).fileAsGuest)},
 			{name: "file-by-api", weight: 2, do: filing((*turn).fileByAPI)},
 			{name: "file-listed", weight: 2, do: (*turn).receiveListed},
+			{name: "file-listed-online", weight: 2, do: (*turn).fileListedOnline},
 			{name: "void-slip", weight: 2, do: (*turn).voidSlip},
 			{name: "applicant-acts", weight: 3, do: (*turn).applicantActs},
 			{name: "work", weight: 8, basic: true, do: (*turn).workSomeSteps},

@@ -10,14 +10,18 @@ import (
 
 const onlineList = "/desk/list?view=new&scope=all&rows=200"
 
-// publishInbox lets the centre receive what is filed online for the departments, but for one in some stories.
+// publishInbox lets listed procedures be filed online. In ordinary stories the centre receives what is filed online
+// for the departments, but for one in some of them.
 func (t *turn) publishInbox(p *server.Publication) {
-	except := []directory.OfficeCode{}
+	inbox := map[string]any{"centre": "", "all": true}
+	if t.ordinary {
+		inbox["centre"] = centre
+	}
 	if t.ownInbox != "" {
-		except = append(except, t.ownInbox)
+		inbox["except"] = []directory.OfficeCode{t.ownInbox}
 	}
 
-	body, err := json.Marshal(map[string]any{"centre": centre, "except": except})
+	body, err := json.Marshal(inbox)
 	t.fatal(err)
 	p.Annexes = append(p.Annexes, directory.Annex{Name: "inbox", From: firstDay, Body: body})
 }

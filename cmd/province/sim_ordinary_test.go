@@ -52,7 +52,7 @@ var everydayMoves = map[string]int{
 	"certify": 3, "sign-entries": 1, "pay": 4, "bank-statement": 2, "refund": 2, "close-cash": 3, "report-receipts": 1,
 	"charge": 1, "replace-receipt": 1, "careless-transfer": 2, "report-all-receipts": 1,
 	"book-appointment": 2, "change-appointment": 2, "file-listed": 4, "post-result": 3, "carrier-news": 2,
-	"revise-procedure": 1, "void-slip": 3,
+	"revise-procedure": 1, "void-slip": 3, "file-listed-online": 3,
 }
 
 func ordinaryMoves() (moves []move) {

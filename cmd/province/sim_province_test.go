@@ -132,8 +132,8 @@ func (t *turn) foundProvince() {
 	tables := t.simulatedTables()
 	if t.ordinary {
 		t.publishRates(&tables)
-		t.publishInbox(&tables)
 	}
+	t.publishInbox(&tables)
 	t.tables, err = json.Marshal(tables)
 	t.fatal(err)
 	admin[server.Published](t.world, "dir-1", "/publish", tables)
