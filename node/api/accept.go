@@ -12,7 +12,7 @@ import (
 )
 
 type acceptInput struct {
-	Fees   []acceptedFee `json:"fees,omitempty" max:"64" doc:"Those that are not known. Without them, it warns: fee_unset."`
+	Fees   []acceptedFee `json:"fees,omitempty" max:"64" doc:"Those that are not known. Else it warns: fee_unset."`
 	Reason string        `json:"reason,omitempty" doc:"Required for an exemption, or another amount than the catalogue's."`
 }
 

@@ -2,9 +2,9 @@
 //
 // # What it promises
 //
-//   - A notice says the code of the dossier, its outcome, what to do and until when. It names neither the person nor the
-//     procedure, and its link signs nobody in. The only typed text in it is the office's reason for a later date, and
-//     only in an e-mail.
+//   - A notice says the code of the dossier, its outcome, what to do and until when. It names neither the person nor
+//     the procedure, and its link signs nobody in. The only typed text in it is the office's reason for a later date,
+//     and only in an e-mail.
 //   - Its id is derived from its event. A notice that is sent again, because an answer was lost, has the same id. That
 //     is the Message-ID of an e-mail, or the id of an SMS.
 //   - An error says either that this one notice was refused ([Refusal]), or that the connection cannot be used any

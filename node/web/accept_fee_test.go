@@ -181,7 +181,8 @@ func TestWhoeverAcceptsIsAskedForAFeeThatIsNotKnown(t *testing.T) {
 
 func TestADepartmentsAcceptanceChargesAKnownFee(t *testing.T) {
 	t.Parallel()
-	p, applicant, clerk, department := inboxWithFee(t, directory.Fee{Amount: 6_000_000, Note: directory.Text{VI: "Mỗi lần"}})
+	fee := directory.Fee{Amount: 6_000_000, Note: directory.Text{VI: "Mỗi lần"}}
+	p, applicant, clerk, department := inboxWithFee(t, fee)
 	alias := applicant.filesInvestment()
 	p.carry()
 

@@ -195,13 +195,12 @@ func (s *story) accept() (err error) {
 	if s.root = row.Chain; err != nil || s.fee.Means == 0 {
 		return err
 	}
-	transfer := till.Choice{Copies: s.fee.Copies, Means: dossier.Transfer}
 	if s.twist == unpaid {
-		transfer.Means = 0
-		if _, err := s.at.Drafts.Start(s.ctx, s.account, birth.code, s.at.Code); err != nil {
-			return err
-		}
+		_, err := s.at.Drafts.Start(s.ctx, s.account, birth.code, s.at.Code)
+		return err
 	}
+
+	transfer := till.Choice{Copies: s.fee.Copies, Means: dossier.Transfer}
 	return office.Batches{Acts: &s.at.Acts}.Settle(s.ctx, s.clerk.Account, s.root, transfer, 0, s.token())
 }
 
