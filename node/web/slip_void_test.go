@@ -179,3 +179,12 @@ func TestOneBoxLeadsToADossier(t *testing.T) {
 	b.fill("/open", "phone", secretOnSlip(clerk)).sees("mai táng", "Nguyễn Văn Hải")
 	b.get("/vi/track?code=" + firstCode).isAt("/vi/dossiers/" + firstCode)
 }
+
+func TestTheHolderOfASlipWithoutATelephoneCanSignOut(t *testing.T) {
+	t.Parallel()
+	p, clerk := askedAtCounter(t, nil)
+	clerk.link("/rectify").enter("phone", "", "reason", "Không có điện thoại").sees()
+
+	b := p.nodes[commune].browser(t).opensSlip("secret", secretOnSlip(clerk)).sees("Giấy chứng tử")
+	b.fill("/sign-out").get("/vi/dossiers/" + firstCode).isAt("/vi/sign-in")
+}

@@ -10,6 +10,7 @@
 package slip
 
 import (
+	"cmp"
 	"encoding/binary"
 	"slices"
 	"strings"
@@ -76,8 +77,8 @@ func Opener(s *sheet.Sheet) dossier.Applicant {
 	switch {
 	case s.Filer != nil:
 		return s.Filer.Person
-	case s.Applicant.Account == "":
-		return dossier.Contact(s.Applicant, s.Intake)
+	case s.Applicant.Account == "": // somebody who came alone, and has no telephone, is no contact
+		return cmp.Or(dossier.Contact(s.Applicant, s.Intake), s.Applicant)
 	case s.ChangedFrom != "" && s.Intake != nil && s.Intake.Filer.Name != "": // a guest had filed the wrong one
 		return s.Intake.Filer
 	}
