@@ -44,7 +44,7 @@ type state struct {
 	Updated time.Time      `json:"updated"`
 	// Certification qualifies the status "returned".
 	Certification string      `json:"certification,omitempty" doc:"Once returned: unsigned, signed, void or unknown."`
-	Post          status.Post `json:"post,omitempty" doc:"Returned by post, and not delivered: sent, came_back or lost."`
+	Post          status.Post `json:"post,omitempty" doc:"Posted, and not delivered: sent, came_back, lost or recalled."`
 	Unsigned      bool        `json:"unsigned,omitempty" doc:"A result waits to be signed by hand."`
 
 	ChangedTo string `json:"changed_to,omitempty" doc:"Its code under the right procedure. Count only that dossier."`

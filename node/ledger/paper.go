@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"motcua/directory"
+	"motcua/node/act"
 	"motcua/node/dossier"
 	"motcua/node/internal/casework/status"
 	"motcua/node/store"
@@ -31,7 +32,7 @@ func SentOn(day directory.Date) PaperList { return PaperList("~sent/" + day) }
 // paperListOf is "" for a dossier that stands in no such list.
 func paperListOf(s *dossier.State, pl *dossier.Plan, summary status.Summary) PaperList {
 	switch {
-	case summary.Post == status.InThePost:
+	case s.Mail.Last == act.Mailed: // a recalled result too, until the carrier has done with it
 		return InThePost
 	case summary.Post == status.CameBack:
 		return CameBack

@@ -147,6 +147,8 @@ func TestAResultThatIsRecalledInThePostIsMarked(t *testing.T) {
 
 	x.clerk.get(thePost).sees("đã bị thu hồi")
 	x.firstPage().sees("thu hồi").omits("chuyển đến địa chỉ")
+	tracker := x.nodes[commune].browser(t).get("/vi/track")
+	tracker.post("/vi/track", "code", firstCode, "last", haiNumber[8:]).sees("thu hồi").omits("Đã gửi qua bưu chính")
 
 	x.clerk.fill("/news", "outcome-"+id, "came_back").sees("Đã lưu").omits(firstCode)
 	x.clerk.get(thePost+"/correct?dossier="+id).fill("/news", "outcome-"+id, "again").says("thu hồi").omits("Đã lưu")

@@ -66,12 +66,8 @@ func (s Service) Rows(actor directory.Account, list ledger.PaperList) ([]store.R
 	}
 
 	return slices.DeleteFunc(rows, func(r store.Row) bool {
-		switch list {
-		case ledger.PaperAwaited:
+		if list == ledger.PaperAwaited {
 			return !s.Rights.SeesRow(actor, r)
-		case ledger.CameBack, ledger.LostInPost: // of a recalled result, nothing is left to send or to hand over
-			_, recalled := errors.AsType[*dossier.Rule](ledger.CheckReturn(s.Ledger, r.Chain))
-			return recalled || !s.mayPostRow(actor, r)
 		}
 		return !s.mayPostRow(actor, r)
 	}), nil

@@ -143,6 +143,10 @@ func (s Summary) withDuty(duty dossier.Duty) Summary {
 // since, and not signed the correction yet; or recalled it, so that nothing is left to return.
 func (s Summary) WithResults(root *dossier.State, pl *dossier.Plan, all []dossier.Issue) Summary {
 	switch {
+	case s.Post != "" && AllRecalled(root, pl, all):
+		s.Post = PostVoid
+		s.Turn = Nobody
+		return s
 	case !s.Phase.StepsDone():
 		return s
 	case AllRecalled(root, pl, all):

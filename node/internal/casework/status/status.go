@@ -43,6 +43,7 @@ const (
 	InThePost Post = "sent"
 	CameBack  Post = "came_back"
 	Lost      Post = "lost"
+	PostVoid  Post = "recalled" // every result was recalled before it was delivered
 )
 
 // Holder is who has a dossier. It is zero after the end, and where that is not known.

@@ -14,7 +14,6 @@ import (
 	"motcua/node/delivery"
 	"motcua/node/dossier"
 	"motcua/node/ending"
-	"motcua/node/internal/casework/headline"
 	"motcua/node/internal/casework/status"
 	"motcua/node/internal/catalogue/terms"
 	"motcua/node/internal/feature/desk"
@@ -191,11 +190,6 @@ func sayWay(c *site.Request, v view.Dossier, state *text.StateWords) {
 	switch way := deliveryFormOf(v).now.At(string(v.Office.Code)); {
 	case v.Summary().Phase == status.OnItsWay && way.Method == dossier.ByPost:
 		state.Do = c.Lang.T("told.by_post")
-	case v.Summary().Post != "" && headline.FactsOf(&v.Sheet).Recalled:
-		state.Label = c.Lang.T("state.recalled")
-		state.Means = c.Lang.T("post.void")
-		state.Do = c.Lang.T("state.recalled.do")
-		state.Tone = text.Bad
 	case v.Summary().Post == status.InThePost:
 		if slices.ContainsFunc(attempts(v.History), isSentAgain) {
 			state.Means = c.Lang.T("post.sent_again")
