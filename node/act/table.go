@@ -245,7 +245,12 @@ var table = []Entry{
 		Needs:  []Need{IsRoot, SentByPost},
 		Notice: "undelivered",
 	},
-	{Kind: Lost, Event: "lost", Place: BeyondEnd, Roles: roles{desk}, Needs: []Need{IsRoot, SentByPost}},
+	{
+		Kind: Lost, Event: "lost", Place: BeyondEnd,
+		Roles:  roles{desk},
+		Needs:  []Need{IsRoot, SentByPost},
+		Notice: "lost",
+	},
 	{Kind: StillMailed, Event: "still_mailed", Place: BeyondEnd, Roles: roles{desk}, Needs: []Need{IsRoot, SentByPost}},
 
 	{

@@ -75,6 +75,7 @@ const (
 	Unanswered News = 17 // it has passed
 
 	Undelivered News = 18 // the post has brought the result back
+	lost        News = 19 // the post has lost it
 
 	Reopened   News = 130
 	Complaint  News = 131 // the office has acted on feedback or a complaint
@@ -91,7 +92,7 @@ const (
 
 // names are the words for the news in keys of package text and in settings.
 var names = map[News]string{
-	PartReady: "part", DutySet: "duty", Resumed: "resumed", Undelivered: "undelivered", FeeDue: "fee",
+	PartReady: "part", DutySet: "duty", Resumed: "resumed", Undelivered: "undelivered", lost: "lost", FeeDue: "fee",
 	Filed: "filed", Complained: "complained", Changed: "changed", Reminded: "reminded", Unanswered: "unanswered",
 	Accepted: "accepted", Refused: "refused", Asked: "asked", Completed: "completed", Extended: "extended",
 	Ready: "ready", Returned: "returned",

@@ -20,7 +20,7 @@ type providerLine struct {
 // Send implements Line.
 func (l providerLine) Send(ctx context.Context, to string, n Notice) error {
 	lacks := func(news News) bool { return l.Settings.NeedsIDs() && l.Settings.Templates[news.String()] == "" }
-	addedLater := n.News == Reminded || n.News == Unanswered || n.News == FeeDue
+	addedLater := n.News == Reminded || n.News == Unanswered || n.News == FeeDue || n.News == lost
 	if addedLater && lacks(n.News) {
 		return &Refusal{Code: "no template " + n.News.String()} // other notices do not wait for it
 	}

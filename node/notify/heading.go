@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"strings"
 
+	"motcua/node/act"
 	"motcua/node/dossier"
 	"motcua/node/internal/casework/headline"
 	"motcua/node/internal/casework/unpaid"
@@ -48,4 +49,10 @@ func (nt *Notifier) addHeading(msg *notice.Notice, root *dossier.State) error {
 		msg.Holder = g.Holder
 	}
 	return nil
+}
+
+// isOfRecalledLetter tells whether a notice would offer a letter again whose result does not hold.
+func isOfRecalledLetter(msg *notice.Notice) bool {
+	ofPost := msg.News == notice.Undelivered || msg.News == notice.ParseNews(act.Of(act.Lost).Notice)
+	return ofPost && msg.Heading.Kind == headline.Recalled
 }

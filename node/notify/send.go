@@ -227,7 +227,7 @@ func (nt *Notifier) written(
 	}
 
 	switch {
-	case msg.News == notice.FeeDue && msg.Owed == 0, nt.isToldWithFee(n, &msg):
+	case msg.News == notice.FeeDue && msg.Owed == 0, nt.isToldWithFee(n, &msg), isOfRecalledLetter(&msg):
 		return msg, "", store.NoticeOvertaken, nil
 	case msg.News == notice.Unanswered && nt.CheckUnanswered != nil && nt.CheckUnanswered(ctx, s) != nil:
 		return msg, "", store.NoticeWaits, errNotYet

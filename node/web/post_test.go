@@ -80,6 +80,7 @@ func TestADeliveryIsTakenBackAndALostLetterIsSentAgain(t *testing.T) {
 
 	x.clerk.get("/vi/desk/return?dossier="+id).link("/post/correct").fill("/news", "outcome-"+id, "lost").sees("Đã lưu")
 	x.firstPage().sees("Bưu gửi bị thất lạc")
+	x.hasTold(notice.ParseNews("lost"), 1)
 	x.clerk.get("/vi/desk").sees("Bưu gửi bị thất lạc")
 
 	x.clerk.get(thePost).fill("/news", "outcome-"+id, "again", "number-"+id, "EB000000028VN").sees("Đã lưu")
