@@ -46,7 +46,7 @@ func hasSlip(t *attempt) *Rule {
 		"The dossier is in an account, so its slip opens nothing.")
 }
 
-// isAnother tells whether a correction puts another person in the place of one. A number that is added is no such case.
+// isAnother tells whether a correction puts another person in the place of one. Adding a number does not.
 func isAnother(was, now Applicant) bool {
 	if was.Identity == "" {
 		return was.Name != "" && was.Name != now.Name

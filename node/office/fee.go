@@ -14,6 +14,7 @@ import (
 	"motcua/node/credit"
 	"motcua/node/dossier"
 	"motcua/node/internal/base/bilingual"
+	"motcua/node/internal/catalogue/terms"
 	"motcua/node/internal/certification/certify"
 	"motcua/node/ledger"
 	"motcua/node/people"
@@ -185,7 +186,7 @@ func (ac *Acts) chargeAccepted(ctx context.Context, b *ledger.Batch, by dossier.
 		return nil
 	}
 	for place := range ch.Amounts {
-		if _, owed := b.Plan.Propose(b.State).Line(place); !owed {
+		if _, owed := terms.OfDossier(b.Plan, b.State).Fees.Line(place); !owed {
 			return bilingual.Refusal(dossier.RuleFree, "till.not_owed")
 		}
 	}

@@ -344,8 +344,8 @@ func (h *deliveryPages) returnResult(ctx context.Context, x *desk.ActRequest, to
 
 func returnLead(x *desk.ActRequest, key string) string {
 	lead := x.Lang.T(key)
-	if b := x.Dossier.Bill; b != nil && !b.Settled() {
-		lead = x.Lang.T("fee.unpaid", text.Lower(payment.BillTag(x.Lang, *b).Label))
+	if waitsForFee(&x.Dossier) {
+		lead = x.Lang.T("fee.unpaid", text.Lower(payment.BillTag(x.Lang, *x.Dossier.Bill).Label))
 	}
 	if x.Dossier.Summary().Phase == status.OnItsWay {
 		lead = x.Lang.T("arrival.not_yet") + " " + lead
@@ -362,12 +362,19 @@ func (h *deliveryPages) returnFields(x *desk.ActRequest) []ui.Field {
 		out[0] = present.MethodField(x.Request, v, cmp.Or(in.Get("method"), wish.Method))
 		out[0].Hint = l.T("delivery.wished", deliveryWords(x.Request, wish, v.Office.Code)) + "."
 	}
-	if v.Bill != nil && !v.Bill.Settled() {
+	out = append(out, h.fees.SettleFields(x)...)
+	if waitsForFee(&v) {
 		why := unpaidField(l, in)
 		why.Hint = l.T("own_rate.why_only")
-		out = append(append(out, h.fees.SettleFields(x)...), why)
+		out = append(out, why)
 	}
 	return out
+}
+
+// waitsForFee tells whether a result needs its fee settled, or a reason. A rejection needs neither.
+func waitsForFee(v *view.Dossier) bool {
+	facts := v.HeadlineFacts()
+	return v.Bill != nil && !v.Bill.Settled() && (facts.Outcome != dossier.Rejected || facts.Mixed)
 }
 
 func readReturn(x *desk.ActRequest) []ui.Problem {

@@ -14,8 +14,8 @@ import (
 	"motcua/node/view"
 )
 
-// StatusWords tell an applicant, or whoever tracks a dossier, where it stands at this moment, what that means, and what
-// to do. They do not tell a grant from a refusal.
+// StatusWords tell an applicant, or whoever tracks a dossier, where it stands at this moment, what that means, and
+// what to do. They do not tell a grant from a refusal.
 func StatusWords(c *site.Request, s status.Summary) text.StateWords {
 	return c.Lang.Summary(s.At(c.Now()).AtOneDoor())
 }
