@@ -148,7 +148,9 @@ func TestTheRelationToAnotherPersonIsAskedOnce(t *testing.T) {
 	t.Parallel()
 	p, b, _ := onlyOffice(t, firstWard)
 	for _, c := range []struct{ procedure, relation, want string }{
-		{"1.004873", "parent", "Con"}, {"2.000635", "authorised", "Người được ủy quyền"}, {"1.001193", "child", "Mẹ"},
+		{"1.004873", "parent", "đăng ký Con"},
+		{"2.000635", "authorised", "đăng ký Người được ủy quyền"},
+		{"1.001193", "child", "khai sinh Mẹ"},
 	} {
 		b.get("/vi/procedures/"+c.procedure+"/start").begins("for", reuse.ForAnother).enter("for", c.relation)
 		b.enter("name", sauName, "identity", sauNumber, "date", "01/11/2026").sees("Trang 1/")
@@ -156,7 +158,7 @@ func TestTheRelationToAnotherPersonIsAskedOnce(t *testing.T) {
 		var w walk
 		answers := append(p.sampleOf(c.procedure, ""), "child.name", sauName, "mother.born", "1985",
 			"person.residence.commune", nhaTrang)
-		w.toTheCheck(b, answers...).sees("Quan hệ với người được đăng ký " + c.want)
+		w.toTheCheck(b, answers...).sees("Quan hệ với người được " + c.want)
 		w.neverAsked(t, "requester.relation", "requester.name", "requester.paper.number", "person.name", "declaration")
 	}
 }

@@ -106,7 +106,8 @@ func TestACompanyWithTwoClerksInABrowser(t *testing.T) {
 	h.becomes("hai", here, "/en/mandates").goes("[href$=take]").writes("code", code).goes(sendButton, "In force")
 	h.open("/en/procedures/" + housePermit + "/start")
 	h.ticks(code).goes(sendButton, "For: "+firmName).ticks("class4")
-	h.writes("address", "12 Trần Phú", "lot", "90", "built", "60", "floors", "2", "height", "8").goes(sendButton)
+	h.writes("address", "12 Trần Phú", "lot", "90", "built", "60").goes(sendButton)
+	h.writes("floors", "2", "height", "8").goes(sendButton)
 	h.attaches("land_papers", "drawings").goes("[name=continue]", "You may prepare it, but not send it")
 	must(t, here.Filing.Pointers.Announce(t.Context()))
 
