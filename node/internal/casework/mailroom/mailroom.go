@@ -124,7 +124,7 @@ func (s Service) Posted(actor directory.Account, chain digest.Digest) (Item, boo
 	if errors.Is(err, store.ErrNotFound) || errors.Is(err, store.ErrDestroyed) {
 		return Item{}, false, nil
 	}
-	if err != nil || !s.Ledger.AnswersFor(row) || !s.mayPostRow(actor, row) {
+	if err != nil || row.Kind != store.RowRoot || !s.Ledger.AnswersFor(row) || !s.mayPostRow(actor, row) {
 		return Item{}, false, err
 	}
 
