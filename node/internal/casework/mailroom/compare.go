@@ -56,6 +56,7 @@ const (
 	older       Doubt = "post.doubt.older"     // it contradicts what is recorded, and is older
 	undated     Doubt = "post.doubt.undated"   // it contradicts the recorded outcome, and may be older
 	otherNumber Doubt = "post.doubt.number"    // it has another tracking number
+	shared      Doubt = "post.doubt.shared"    // its tracking number is also that of a letter to another address
 	// WayBack is a delivery after the way back has begun. Some carriers report the return to the sender so.
 	WayBack Doubt = "post.doubt.way_back"
 )
@@ -108,7 +109,13 @@ func Compare(items []Item, lines []Line) (changes []Change, strange []Line) {
 	}
 
 	for _, i := range named {
-		if c := changeOf(i, inOrder(linesOf[i])); c.To != i.Place() || c.Number != "" {
+		c := changeOf(i, inOrder(linesOf[i]))
+		goesElsewhere := func(other *Item) bool { return other.Recipient().Address != i.Recipient().Address }
+		if c.Doubt == "" && c.Number == "" && slices.ContainsFunc(byNumber[i.State.Mail.Item], goesElsewhere) {
+			c.Doubt = shared
+			c.Holds = false
+		}
+		if c.To != i.Place() || c.Number != "" {
 			changes = append(changes, c)
 		}
 	}

@@ -128,3 +128,20 @@ func TestACarriersFileIsComparedWithWhatIsRecorded(t *testing.T) {
 		}
 	}
 }
+
+func TestOneNumberForTwoAddressesIsAskedAbout(t *testing.T) {
+	report, err := mailroom.ReadFile([]byte("Số hiệu,Trạng thái\nEB1VN,Phát thành công\n"), &catalogue.Meanings{})
+	if err != nil {
+		t.Fatal(err)
+	}
+	sentTo := func(address string) mailroom.Item {
+		return mailroom.Item{State: dossier.State{Mail: dossier.Mail{Last: act.Mailed, Item: "EB1VN", Address: address}}}
+	}
+
+	for address, want := range map[string]bool{"Thôn 1": true, "Thôn 2": false} {
+		changes, _ := mailroom.Compare([]mailroom.Item{sentTo("Thôn 1"), sentTo(address)}, report.Lines)
+		if len(changes) != 2 || changes[0].Holds != want || changes[1].Holds != want {
+			t.Errorf("the second goes to %s: %+v, want two that hold: %t", address, changes, want)
+		}
+	}
+}
