@@ -26,7 +26,7 @@ func (n Notice) asRead() Notice {
 	return n
 }
 
-// outcome says whether the result that the news is about is a grant. It is "" for other news, and before the fee.
+// outcome says whether the result that the news is about is a grant. It is "" for other news.
 func (n Notice) outcome() string {
 	outcomes := []headline.Kind{headline.Granted, headline.PartlyGranted, headline.NotGranted}
 	if n.News != Ready && n.News != Returned || !slices.Contains(outcomes, n.Heading.Kind) {
@@ -67,6 +67,9 @@ func (n Notice) Text() string {
 	parts := []string{
 		l.T("told.dear"), l.T("told.code", n.Code) + "\n" + l.T("told.news", n.what()), l.T(key + ".means"),
 	}
+	if n.isRejection() && n.News == Returned {
+		parts = append(parts, l.T("told.returned.means"))
+	}
 	if n.Reason != "" {
 		parts = append(parts, l.T("told.reason", n.Reason))
 	}
@@ -91,7 +94,7 @@ func (n Notice) task(key string) string {
 	switch kind := n.Heading.Kind; {
 	case isIdle && (kind == headline.Send || kind == headline.PayDuty):
 		return n.Heading.In(n.Lang) + "."
-	case isIdle && n.Owed > 0:
+	case (isIdle || n.News == Ready) && n.Owed > 0:
 		return ""
 	case n.News == FeeDue && kind == headline.Pay && n.Until.After(n.At):
 		return n.Lang.T("told.fee.until", n.Lang.Date(n.Until)) + " " + n.advice(key+".do")
@@ -148,9 +151,6 @@ func (n Notice) ends() bool { return n.News == Refused || n.News == Returned || 
 
 // page is the address of a page that asks for the code and something that only its applicant knows.
 func (n Notice) page(name string) string {
-	if n.Guest && name == "track" {
-		name = "open"
-	}
 	if n.News == Complained {
 		name = "complaints"
 	}

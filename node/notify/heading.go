@@ -3,6 +3,7 @@ package notify
 import (
 	"fmt"
 	"strings"
+	"time"
 
 	"motcua/node/act"
 	"motcua/node/dossier"
@@ -27,7 +28,14 @@ func (nt *Notifier) addHeading(msg *notice.Notice, root *dossier.State) error {
 	}
 
 	facts := headline.FactsOf(&s)
-	msg.Heading = headline.Of(facts, msg.At)
+	told := facts
+	if msg.News == notice.Ready { // no later notice would say the outcome
+		told.Owed = 0
+	}
+	msg.Heading = headline.Of(told, msg.At)
+	if facts.Summary.Phase.HasResult() {
+		msg.Until = time.Time{}
+	}
 	if moves := sheet.Moves(s.History); msg.News == notice.Extended && len(moves) > 0 {
 		msg.Reason = moves[len(moves)-1].Reason
 	}

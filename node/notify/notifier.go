@@ -80,6 +80,8 @@ func newsOf(before, next dossier.State, pl dossier.Plan, e dossier.Event) notice
 		return notice.Ready
 	case e.Kind.Undoes() && !wasReady && dossier.FactsOf(e).Amends == "", amendsUnseen(before, e):
 		return notice.None // the applicant has neither heard of that decision nor a file of it
+	case e.Kind == act.Mailed && (before.Mail.Last == act.Undelivered || before.Mail.Last == act.Lost):
+		return notice.Returned // it is sent again
 	case news == notice.Accepted && next.Submission.Changed != nil:
 		return notice.Changed
 	case news == notice.Stopped && unseen:

@@ -138,6 +138,9 @@ func putUnpaid(c *site.Request, s portal.TrackedSlot) error {
 	case t.Status.Ended():
 	case t.Owed > 0:
 		s.Page.Fee = c.Lang.T("unpaid.tracked", c.Lang.Money(t.Owed))
+		if due := s.Page.Due; t.Summary().Phase.InProgress() && (due == nil || !due.Late) {
+			s.Page.Standing.Do = "" // it says that there is nothing to do
+		}
 	case t.FeeUnset && t.Summary().Phase == status.Ready:
 		s.Page.Fee = c.Lang.T("unpaid.tracked_unset")
 	}

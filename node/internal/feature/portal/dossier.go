@@ -135,7 +135,7 @@ func (h *myPages) fillCard(c *site.Request, v view.Dossier, out *Dossier) {
 		showAsReplied(c, v, out)
 	case headline.Pay:
 		out.Desk = h.lookup.Contacts(c, v.Office)
-		if !summary.Phase.HasResult() { // its words say that there is nothing to do
+		if !summary.Phase.Ended() { // its words say to wait, or to fetch the result
 			out.Standing.Means, out.Standing.Do = "", ""
 		}
 	case headline.PayDuty:

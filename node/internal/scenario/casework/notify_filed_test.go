@@ -27,7 +27,7 @@ func TestAPhoneAloneIsToldAll(t *testing.T) {
 	p.Carry()
 	must(t, root.Acts.Refuse(ctx, p.Officer(xa), refused, "Không đúng đối tượng", "a"))
 	tellAll(root, ctx)
-	b.says("khong duoc tiep nhan. Xem ly do roi nop lai. Xem: https://motcua.khanhhoa.example.vn/vi/open")
+	b.says("khong duoc tiep nhan. Xem ly do roi nop lai. Xem: https://motcua.khanhhoa.example.vn/vi/track")
 	_, err = root.Acts.Accept(ctx, p.Officer(xa), accepted, "b")
 	must(t, err)
 	tellAll(root, ctx)
