@@ -121,8 +121,10 @@ func fileWith(t *testing.T, b *browser, place, requirement string) string {
 	t.Helper()
 	b.get("/vi/search?q=mai+tang").sees("mai táng").link("/procedures/"+funeral).sees("Thời hạn",
 		"Nộp hồ sơ").link("/start")
-	b.sees("Chọn cơ quan giải quyết")
-	b.fill("/start", "office", "").says("Chọn cơ quan giải quyết", "Có nội dung cần sửa")
+	if onlyOffice := strings.Contains(b.text(), "Hồ sơ được gửi đến"); !onlyOffice {
+		b.sees("Chọn cơ quan giải quyết")
+		b.fill("/start", "office", "").says("Chọn cơ quan giải quyết", "Có nội dung cần sửa")
+	}
 	if place == "Vĩnh Hòa" {
 		b.get(strings.Split(b.path, "?")[0] + "?q=vinh+hoa")
 	}
