@@ -106,6 +106,11 @@ func Correcting(root State, in Rectified, account func(Applicant) directory.Acco
 		was.Answers, now.Answers = nil, nil
 	}
 	in.Was, in.Now = was, now
+
+	// With name, number and telephone, the mailbox was the other person's too. Codes and outcomes must not go there.
+	if in.ReplacesPerson() && now.Applicant.Phone != was.Applicant.Phone && now.Applicant.Email == was.Applicant.Email {
+		in.Now.Applicant.Email = ""
+	}
 	return in, againstCorrection(root, in)
 }
 

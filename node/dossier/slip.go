@@ -46,10 +46,27 @@ func hasSlip(t *attempt) *Rule {
 		"The dossier is in an account, so its slip opens nothing.")
 }
 
-// isAnother tells whether a correction puts another person in the place of one. Adding a number does not.
+// isAnother tells whether a correction may put another person in the place of one. Adding a number does not.
 func isAnother(was, now Applicant) bool {
 	if was.Identity == "" {
-		return was.Name != "" && was.Name != now.Name
+		return was.Name != now.Name && was.Phone != "" && was.Phone != now.Phone
 	}
 	return was.Identity != now.Identity
+}
+
+// ReplacesPerson tells whether the dossier was another person's before, as after the scan of a wrong card. Its
+// applicant is then shown nothing of what it said until then.
+func (b Rectified) ReplacesPerson() bool {
+	was, now := b.Was.Applicant, b.Now.Applicant
+	return was.Name != now.Name && isAnother(was, now)
+}
+
+// OwnFrom is the Seq of the last correction that has replaced the person, 0 for none.
+func OwnFrom(all []Correction) uint64 {
+	for _, c := range slices.Backward(all) {
+		if c.ReplacesPerson() {
+			return c.Seq
+		}
+	}
+	return 0
 }

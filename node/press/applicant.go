@@ -58,7 +58,15 @@ func (p *Press) printMine(ctx context.Context, c premises.Citizen, row store.Row
 	if err := p.Looks.RecordApplicant(ctx, row.Chain, c); err != nil {
 		return File{}, err
 	}
-	return p.print(ctx, row.Chain, w, paper)
+	return p.printOwn(ctx, row.Chain, w, paper)
+}
+
+// printOwn refuses a letter that was written to somebody whom a correction has replaced.
+func (p *Press) printOwn(ctx context.Context, root digest.Digest, w letter.Which, paper printout.Paper) (File, error) {
+	if d, err := p.draft(root, w); err == nil && d.toFormer {
+		return File{}, noSuchSheet()
+	}
+	return p.print(ctx, root, w, paper)
 }
 
 // fetch asks the office that answers for a dossier. The row is zero where this node has none.
@@ -88,7 +96,7 @@ func (p *Press) Serve(ctx context.Context, root digest.Digest, q peer.Printed) (
 	if !ok || !w.Kind.ForApplicant() {
 		return peer.File{}, nil, noSuchSheet()
 	}
-	f, err := p.print(ctx, root, w, paper)
+	f, err := p.printOwn(ctx, root, w, paper)
 	if err != nil {
 		return peer.File{}, nil, err
 	}

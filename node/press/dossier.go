@@ -44,6 +44,7 @@ type draft struct {
 	ref        string        // finds the dossier in the published figures; the stamp of its receipt has it
 	secretOf   digest.Digest // the dossier whose secret it bears; zero for none
 	slipFrom   uint64        // which of its secrets
+	toFormer   bool          // it names a person whom a correction has replaced
 
 	edition string           // of a letter that is given anew; it follows the subtitle
 	more    []printout.Block // follow those of the form
@@ -175,7 +176,8 @@ func (p *Press) draft(root digest.Digest, w letter.Which) (draft, error) {
 	}
 	all := letter.All(t.Chain, t.Kids)
 	l, ok := letter.Find(all, w.Kind, w.N)
-	if ok && l.Kind == letter.Receipt && w.N == 0 && uint64(l.Length) <= t.Root.SlipFrom {
+	holdsFrom := max(t.Root.SlipFrom, dossier.OwnFrom(t.Root.Corrections))
+	if ok && l.Kind == letter.Receipt && w.N == 0 && uint64(l.Length) <= holdsFrom {
 		l, ok = letter.Find(all, letter.Rectified, 0) // the last receipt names another person
 	}
 	switch {

@@ -152,6 +152,11 @@ func letterAsOf(p *Press, t ledger.Tree, l letter.Letter, then dossier.State) (d
 	if l.Deputy {
 		v["deputy"] = text.VI.T("letter.deputy")
 	}
+	if l.Kind == letter.Receipt && l.N > 1 {
+		d.edition = text.VI.T("letter.given_again", l.N-1)
+	}
+
+	d.toFormer = dossier.OwnFrom(then.Corrections) != dossier.OwnFrom(t.Root.Corrections)
 	isVoid := then.SlipFrom != t.Root.SlipFrom
 	if (l.Kind == letter.Receipt || l.Kind == letter.Ask) && !isVoid && slip.HasSecret(p.Premises, p.Notifier, &t.Root) {
 		d.secretOf, d.slipFrom = t.Root.Chain, then.SlipFrom

@@ -36,8 +36,10 @@ func correctedLetter(p *Press, t ledger.Tree, all []letter.Letter, l letter.Lett
 	d.more = []printout.Block{{
 		Label: vi.T("rectify.slip_label"),
 		Text:  vi.T("rectify.slip_text", vi.Date(first.At), vi.Time(l.At), by, l.Reason),
-		Table: changeTable(p.procedure(then), then.Corrections, first.Length),
 	}}
+	if dossier.OwnFrom(then.Corrections) < uint64(first.Length) { // else the old values are another person's
+		d.more[0].Table = changeTable(p.procedure(then), then.Corrections, first.Length)
+	}
 	return d, nil
 }
 

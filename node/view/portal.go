@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"io"
+	"slices"
 	"sync"
 	"time"
 
@@ -195,6 +196,7 @@ func (pt *Portal) OwnSheet(row store.Row) (sheet.Sheet, error) {
 			s.Bill = new(unpaid.WithForked(pt.Store, row.Chain, *s.Bill))
 		}
 		hideUnsigned(&s, d)
+		hideFormerPerson(&s)
 		pt.hideUnpaid(&s, d, row)
 		s.Office = sheet.RefTo(row.Root) // it may have been handed over since
 		return s, nil
@@ -217,6 +219,19 @@ func (pt *Portal) OwnSheet(row store.Row) (sheet.Sheet, error) {
 	out := sheet.OfSubmission(row.Chain, s)
 	out.LookLog = looks
 	return out, err
+}
+
+// hideFormerPerson takes out of the applicant's sheet what it said of somebody whom a correction has replaced.
+func hideFormerPerson(s *sheet.Sheet) {
+	from := dossier.OwnFrom(s.Corrections)
+	if from == 0 {
+		return
+	}
+
+	s.Corrections = slices.DeleteFunc(slices.Clone(s.Corrections), func(c dossier.Correction) bool { return c.Seq < from })
+	first := &s.Corrections[0]
+	first.Was = first.Now
+	first.Was.Applicant.Name, first.Was.Applicant.Identity = "***", "***"
 }
 
 // copyOf shows the last that is known here of a dossier that another office answers for. The look is recorded here.

@@ -26,7 +26,7 @@ func TestAVoidSlipOpensNothing(t *testing.T) {
 	t.Parallel()
 	for name, makeVoid := range map[string]func(clerk *browser){
 		"another slip": func(clerk *browser) {
-			clerk.link("/new_slip").fill("/new_slip", "reason", "Mất giấy").sees("Giấy hẹn cũ đã hủy", "Nguyễn Văn Hải")
+			clerk.link("/new_slip").fill("/new_slip", "reason", "Mất giấy").sees("Giấy hẹn cũ đã hủy", "cấp lại lần 1")
 		},
 		"another applicant": func(clerk *browser) {
 			clerk.link("/rectify").enter("name", "Đỗ Thị Khác", "identity", "056191000777", "reason", "Nhầm thẻ").sees()
@@ -66,6 +66,30 @@ func TestAVoidSlipOpensNothing(t *testing.T) {
 			p.carry()
 			p.nodes[commune].browser(t).opensSlip("secret", secret).sees("Giấy chứng tử.pdf")
 		})
+	}
+}
+
+func TestTheRightPersonLearnsNothingOfTheWrongOne(t *testing.T) {
+	t.Parallel()
+	p, clerk := askedAtCounter(t, nil)
+	at := clerk.path
+	clerk.link("/rectify").enter("email", "hai@example.vn", "reason", "Thêm thư").sees()
+	p.later(time.Minute)
+	clerk.link("/rectify").enter("name", "Đỗ Thị Khác", "identity", "056191000777", "phone", "0905000777",
+		"reason", "Nhầm thẻ").sees("giấy hẹn cũ đã hủy")
+	if got := p.nodes[commune].roots()[0].Submission.Applicant.Email; got != "" {
+		t.Errorf("e-mail = %q, want none", got)
+	}
+
+	clerk.get("/vi/desk/slips/" + firstCode).sees("Đỗ Thị Khác").omits(haiNumber).omits("Hải")
+	clerk.get(at).sees(haiNumber)
+	for _, portal := range []directory.OfficeCode{commune, island} {
+		b := p.nodes[portal].browser(t).opensSlip("secret", secretOnSlip(clerk)).sees("Nhầm thẻ")
+		b.omits(haiNumber).omits("Văn Hải").omits(slipPhone).omits("hai@example.vn")
+		if links := b.linksWith("/sheets/receipt"); len(links) > 0 {
+			t.Errorf("the first slip is offered: %v", links)
+		}
+		b.get("/vi/dossiers/" + firstCode + "/sheets/receipt?n=1").isRefused(http.StatusNotFound)
 	}
 }
 
@@ -136,7 +160,7 @@ func TestWrongTriesSlowOnlyWhoMakesThem(t *testing.T) {
 			for range 5 {
 				from(i).post(wrong[0], "code", firstCode, wrong[1], wrong[2]).says("Không có hồ sơ nào khớp")
 			}
-			from(i).post(wrong[0], "code", firstCode, wrong[1], wrong[2]).says("uá nhiều lần")
+			from(i).post(wrong[0], "code", firstCode, wrong[1], wrong[2]).says("Quá nhiều lần thử")
 		}
 
 		owner := from(200)

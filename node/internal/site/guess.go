@@ -17,8 +17,11 @@ const (
 	OneTimeCode   Proof = "code"
 )
 
+// ErrSlowDown says that an address must wait before its next try.
+var ErrSlowDown = directory.Errorf("guess", directory.Exhausted, "too many wrong tries from this address")
+
 // Guess checks a proof. A wrong one, which check reports as Denied, slows down the address that has tried it, and
-// nobody else. The error's code is Exhausted while that address must wait.
+// nobody else. It returns [ErrSlowDown] while that address must wait.
 func Guess(c *Request, l *session.Limiter, kind Proof, code string, check func() error) error {
 	if normal, ok := dossier.NormalCode(code); ok {
 		code = normal
@@ -26,7 +29,7 @@ func Guess(c *Request, l *session.Limiter, kind Proof, code string, check func()
 
 	tried := string(kind) + " " + code
 	if l.Ask(c.Address()) > 0 || l.TryReset(tried, c.Address()) > 0 {
-		return directory.Errorf("guess", directory.Exhausted, "too many wrong tries from this address")
+		return ErrSlowDown
 	}
 
 	err := check()

@@ -122,7 +122,7 @@ func (s *Service) snapshotOf(chain digest.Digest) (*Snapshot, error) {
 
 	tree, err := s.Ledger.ReadTree("copy", chain)
 	for _, l := range letter.All(tree.Chain, tree.Kids) {
-		if l.Kind.ForApplicant() {
+		if l.Kind.ForApplicant() && uint64(l.Length) > dossier.OwnFrom(whole.Corrections) {
 			which := peer.Printed{Kind: string(l.Kind), N: l.N, Paper: string(printout.A4)}
 			out.Files = append(out.Files, file{l.Event, which})
 		}

@@ -123,7 +123,8 @@ func plain(typed string) []byte {
 type Notifier interface{ SendsCodes(dossier.Applicant) bool }
 
 // HasSecret tells whether the slip that this office prints bears a secret: no account, one-time code or submission
-// code opens the dossier. Only its office and the one where it was filed are asked about a secret.
+// code opens the dossier, or the slip replaces a void one. Only its office and the one where it was filed are asked
+// about a secret.
 func HasSecret(here *premises.Premises, n Notifier, s *dossier.State) bool {
 	filed := &s.Submission
 	atCounter := filed.Intake != nil && filed.Applicant.Account == ""
@@ -134,5 +135,5 @@ func HasSecret(here *premises.Premises, n Notifier, s *dossier.State) bool {
 	}
 
 	who := dossier.Contact(filed.Applicant, filed.Handing())
-	return !TakesCode(who) || !n.SendsCodes(who)
+	return s.SlipFrom > 0 || !TakesCode(who) || !n.SendsCodes(who)
 }

@@ -57,7 +57,7 @@ func (h *correctionPages) rectify(c *site.Request, a directory.Account) (err err
 	if f.ask(); f.Stores() {
 		e := rectify.Edit{Was: v.Details(), Now: f.now, Reason: site.Multiline(typed, "reason")}
 		if err = h.correct(c, a, v, e, c.Token(a, typed)); err == nil {
-			return c.RedirectDone(desk.DossierPath(v), rectifiedNotice(v))
+			return c.RedirectDone(desk.DossierPath(v), rectifiedNotice(v, e))
 		}
 		if errors.Is(err, account.ErrAsked) {
 			return nil
@@ -93,9 +93,12 @@ func (h *correctionPages) rectify(c *site.Request, a directory.Account) (err err
 	return h.dossiers.ShowBeside(c, a, v, desk.PapersTab, out)
 }
 
-func rectifiedNotice(v view.Dossier) string {
+func rectifiedNotice(v view.Dossier, e rectify.Edit) string {
 	if v.IsChild {
 		return "rectify_sent"
+	}
+	if v.Intake != nil && (dossier.Rectified{Was: e.Was, Now: e.Now}).ReplacesPerson() {
+		return "rectify_person"
 	}
 	return act.Of(act.Rectified).Name
 }

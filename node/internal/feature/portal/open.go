@@ -17,7 +17,6 @@ import (
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
 	"motcua/node/people"
-	"motcua/node/premises"
 	"motcua/node/stamp"
 	"motcua/node/text"
 )
@@ -60,7 +59,7 @@ func (h *guestPages) sayRefusal(c *site.Request, code, typed string, refused err
 	if errors.Is(refused, filing.ErrNeedsSecret) && h.guests.DeskVouchers() {
 		faults = []ui.Problem{{Field: "last", Text: c.Lang.T("open.only_secret")}}
 	}
-	if at := centrePortal(h.guests.Portal, h.offices); at != "" && premises.OutOfReach(refused) {
+	if at := centrePortal(h.guests.Portal, h.offices); at != "" && directory.CodeOf(refused) == directory.NoLeader {
 		faults = append(faults, ui.Problem{Text: c.Lang.T("open.at_centre", at)})
 	}
 	return askCode(c, code, typed, faults)
@@ -245,7 +244,7 @@ func OpenFault(l text.Lang, err error) ([]ui.Problem, error) {
 	for cause, words := range map[error]string{
 		filing.ErrUnreadable: "open.unreadable", people.ErrNotSent: "open.not_sent", people.ErrManyCodes: "code.many",
 		people.ErrWrongCode: "open.wrong", people.ErrOldCode: "code.old",
-		filing.ErrNeedsSecret: "open.needs_secret",
+		filing.ErrNeedsSecret: "open.needs_secret", site.ErrSlowDown: "fault.too_many",
 	} {
 		if errors.Is(err, cause) {
 			key = words

@@ -110,7 +110,11 @@ func myLetterLinks(c *site.Request, code string, v view.Dossier) (out []ui.Print
 			}
 		}
 	}
+
 	for _, l := range withoutPlainRejection(v, all) {
+		if dossier.OwnFrom(v.Corrections) > 0 && l.At.Before(premises.Millis(v.Corrections[0].At)) {
+			continue // it was written to another person
+		}
 		label, _ := letterLabel(c, all, l)
 		address := c.Base() + "/dossiers/" + url.PathEscape(code) + "/sheets/" + string(l.Kind)
 		out = append(out, printLink(label, address, l.Kind, l.N))
