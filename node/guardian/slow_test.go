@@ -101,7 +101,7 @@ func TestALongOfferGoesOnWhereItWas(t *testing.T) {
 		o.ahead += 2 * time.Hour
 		w.fatal(o.round(time.Hour))
 		o.ahead += 7 * 24 * time.Hour
-		o.link.SetCeilings(link.Ceilings{All: 200})
+		o.link.SetCeilings(link.Ceilings{All: 250}) // any slower, and the pause after 4 KiB counts as a stall
 		done := make(chan error, 1)
 		go func() { done <- o.round(time.Hour) }()
 		for begun := o.now(); len(done) == 0; time.Sleep(time.Second) {
