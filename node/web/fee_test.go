@@ -102,7 +102,7 @@ func TestAFeeIsPaidThroughThePages(t *testing.T) {
 	xa.get(dossier).link("/step").fill("/step").link("/decide")
 	xa.attach(xa.form("/decide"), "trích lục.pdf", pdf, "outcome", "approved")
 	p.carry()
-	hai.get("/vi/dossiers").link("/dossiers/H32").sees("mang theo giấy hẹn", "Nộp phí, lệ phí còn thiếu")
+	hai.get("/vi/dossiers").link("/dossiers/H32").sees("Cần nộp phí 16.000", "Nộp phí, lệ phí tại").omits("mang theo")
 	xa.link("/return").sees("chưa thu đủ phí", "còn phải nộp 16.000")
 	xa.fill("/return", "method", "desk").says("Thu phí trước, hoặc ghi lý do")
 	xa.fill("/return", "method", "desk", "reason", "Chuyển khoản trong ngày").sees("Đã ghi nhận trả kết quả",

@@ -327,11 +327,13 @@ func (d *badDay) hasEachMessageOnce() {
 	for _, m := range d.gateway.Sent() {
 		texts = append(texts, m.To+" "+m.Text)
 	}
+	slices.Sort(texts[:min(2, len(texts))]) // the acceptance and its fee are of one moment
+
 	const head = "84905000041 UBND phuong Vinh Hoa: Ho so " + badDayCode
 	d.equal("messages", texts, []string{
-		head + " da duoc tiep nhan, hen tra ket qua ngay 30/11/2026.",
 		head + " can nop phi 8.000 dong. Nop tai quay hoac chuyen khoan Vietcombank 0123456789, noi dung " +
 			"HS223272611250001ZCM",
+		head + " da duoc tiep nhan, hen tra ket qua ngay 30/11/2026.",
 		head + " da co ket qua. Da duoc chap thuan. Nhan theo cach da chon.",
 	})
 	d.clerk.get(d.dossier).omits("Chưa báo được")

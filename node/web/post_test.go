@@ -85,7 +85,7 @@ func TestADeliveryIsTakenBackAndALostLetterIsSentAgain(t *testing.T) {
 
 	x.clerk.get(thePost).fill("/news", "outcome-"+id, "again", "number-"+id, "EB000000028VN").sees("Đã lưu")
 	x.firstPage().sees("Đã gửi lại", "EB000000028VN").omits(firstNumber)
-	x.hasTold(notice.Returned, 2)
+	x.hasTold(notice.Returned, 3) // two are of the other letters
 
 	x.clerk.previewsFile("Số hiệu,Trạng thái\nEB000000028VN,Thất lạc\n").recordsFile().sees("có tin mới: 1")
 	x.clerk.get("/vi/desk/return?dossier=" + id)
