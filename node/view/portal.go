@@ -228,7 +228,8 @@ func hideFormerPerson(s *sheet.Sheet) {
 		return
 	}
 
-	s.Corrections = slices.DeleteFunc(slices.Clone(s.Corrections), func(c dossier.Correction) bool { return c.Seq < from })
+	isEarlier := func(c dossier.Correction) bool { return c.Seq < from }
+	s.Corrections = slices.DeleteFunc(slices.Clone(s.Corrections), isEarlier)
 	first := &s.Corrections[0]
 	first.Was = first.Now
 	first.Was.Applicant.Name, first.Was.Applicant.Identity = "***", "***"
