@@ -205,8 +205,7 @@ func (n *Server) adminStatus(w http.ResponseWriter, _ *http.Request) {
 // adminLine pulls the cable or plugs it in again: {"up": false}.
 func (tl *tools) adminLine(w http.ResponseWriter, r *http.Request) {
 	var in struct{ Up bool }
-	if err := json.NewDecoder(http.MaxBytesReader(w, r.Body, 1024)).Decode(&in); err != nil {
-		http.Error(w, "switch line: malformed request", http.StatusBadRequest)
+	if !readRequest(w, r, "switch line", 1024, &in) {
 		return
 	}
 	tl.link.SetLine(in.Up)
@@ -222,6 +221,20 @@ func (tl *tools) adminLine(w http.ResponseWriter, r *http.Request) {
 
 // BundleReport says what was taken from a bundle.
 type BundleReport = bundle.Summary
+
+// decodeRequest reads a request's JSON body, of at most limit bytes.
+func decodeRequest(w http.ResponseWriter, r *http.Request, limit int64, v any) error {
+	return json.NewDecoder(http.MaxBytesReader(w, r.Body, limit)).Decode(v)
+}
+
+// readRequest is decodeRequest for a handler that cannot go on without the body. It answers a malformed one itself.
+func readRequest(w http.ResponseWriter, r *http.Request, op string, limit int64, v any) (ok bool) {
+	if decodeRequest(w, r, limit, v) != nil {
+		http.Error(w, op+": malformed request", http.StatusBadRequest)
+		return false
+	}
+	return true
+}
 
 func answer(w http.ResponseWriter, v any, err error) {
 	if err != nil {

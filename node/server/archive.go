@@ -2,7 +2,6 @@ package server
 
 import (
 	"context"
-	"encoding/json"
 	"errors"
 	"net/http"
 	"sync"
@@ -70,7 +69,7 @@ func inTurn[In, Out any](a *archiveTools, do func(context.Context, In) (Out, err
 	return func(w http.ResponseWriter, r *http.Request) {
 		var in In
 		var out Out
-		err := json.NewDecoder(http.MaxBytesReader(w, r.Body, 8<<10)).Decode(&in)
+		err := decodeRequest(w, r, 8<<10, &in)
 		if err == nil {
 			a.busy.Lock()
 			defer a.busy.Unlock()
@@ -120,7 +119,7 @@ func (a *archiveTools) finish(ctx context.Context, q ArchiveRequest) (map[string
 // write answers with the next package as a tar stream.
 func (a *archiveTools) write(w http.ResponseWriter, r *http.Request) {
 	var q ArchiveRequest
-	if err := json.NewDecoder(http.MaxBytesReader(w, r.Body, 8<<10)).Decode(&q); err != nil {
+	if err := decodeRequest(w, r, 8<<10, &q); err != nil {
 		answer(w, nil, err)
 		return
 	}
@@ -139,7 +138,7 @@ func (a *archiveTools) write(w http.ResponseWriter, r *http.Request) {
 // writeAll answers with the books and all dossiers as a tar stream.
 func (a *archiveTools) writeAll(w http.ResponseWriter, r *http.Request) {
 	var terms dataset.Terms
-	err := json.NewDecoder(http.MaxBytesReader(w, r.Body, 8<<10)).Decode(&terms)
+	err := decodeRequest(w, r, 8<<10, &terms)
 	terms.Purpose = dataset.Register
 	if err = errors.Join(err, terms.Validate()); err != nil {
 		answer(w, nil, err)

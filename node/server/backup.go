@@ -3,7 +3,6 @@ package server
 import (
 	"cmp"
 	"context"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"net"
@@ -171,7 +170,7 @@ func (tl *tools) adminGuardian(w http.ResponseWriter, _ *http.Request) {
 // adminForgetBackup takes {"office": "a closed office, or empty for this one", "reason": "why"}.
 func (tl *tools) adminForgetBackup(w http.ResponseWriter, r *http.Request) {
 	var q struct{ Office, Reason string }
-	if err := json.NewDecoder(http.MaxBytesReader(w, r.Body, 4096)).Decode(&q); err != nil || q.Reason == "" {
+	if err := decodeRequest(w, r, 4096, &q); err != nil || q.Reason == "" {
 		http.Error(w, "give up backup: malformed request", http.StatusBadRequest)
 		return
 	}
@@ -187,8 +186,7 @@ func (tl *tools) adminForgetBackup(w http.ResponseWriter, r *http.Request) {
 // adminBackupKey takes {"record": …}, the record of a recovery.Key: {"newer": true} where it was.
 func (tl *tools) adminBackupKey(w http.ResponseWriter, r *http.Request) {
 	var q struct{ Record []byte }
-	if err := json.NewDecoder(http.MaxBytesReader(w, r.Body, 2*recovery.MaxKey)).Decode(&q); err != nil {
-		http.Error(w, "take key for backups: malformed request", http.StatusBadRequest)
+	if !readRequest(w, r, "take key for backups", 2*recovery.MaxKey, &q) {
 		return
 	}
 	newer, err := tl.backupKey.TakeBytes(q.Record)

@@ -1,7 +1,6 @@
 package server
 
 import (
-	"encoding/json"
 	"net/http"
 
 	"motcua/directory/breach"
@@ -11,7 +10,7 @@ import (
 // adminBreach answers with the report of an inquiry into a breach.
 func (tl *tools) adminBreach(w http.ResponseWriter, r *http.Request) {
 	var q breach.Query
-	if err := json.NewDecoder(http.MaxBytesReader(w, r.Body, 4096)).Decode(&q); err != nil {
+	if err := decodeRequest(w, r, 4096, &q); err != nil {
 		answer(w, nil, err)
 		return
 	}

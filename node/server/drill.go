@@ -2,7 +2,6 @@ package server
 
 import (
 	"context"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"net/http"
@@ -37,8 +36,7 @@ func (n *folder) newDriller(o *office.Office, backup *guardian.Streamer) *drill.
 // adminDrill takes a drill.Order, and answers with the report when the drill has ended.
 func (tl *tools) adminDrill(w http.ResponseWriter, r *http.Request) {
 	var o drill.Order
-	if err := json.NewDecoder(http.MaxBytesReader(w, r.Body, 1024)).Decode(&o); err != nil {
-		http.Error(w, "verify backup: malformed request", http.StatusBadRequest)
+	if !readRequest(w, r, "verify backup", 1024, &o) {
 		return
 	}
 	report, err := tl.drills.Hold(r.Context(), o)

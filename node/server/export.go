@@ -1,7 +1,6 @@
 package server
 
 import (
-	"encoding/json"
 	"net/http"
 
 	"motcua/node/dataset"
@@ -18,7 +17,7 @@ func (tl *tools) tables() dataset.Source {
 // adminExportTerms settles the terms with which an export begins.
 func (tl *tools) adminExportTerms(w http.ResponseWriter, r *http.Request) {
 	var t dataset.Terms
-	err := json.NewDecoder(http.MaxBytesReader(w, r.Body, maxExportRequest)).Decode(&t)
+	err := decodeRequest(w, r, maxExportRequest, &t)
 	if err == nil {
 		t, err = tl.tables().Settle(t)
 	}
@@ -31,7 +30,7 @@ func (tl *tools) adminExportTerms(w http.ResponseWriter, r *http.Request) {
 // adminExport answers with the next batch of an export.
 func (tl *tools) adminExport(w http.ResponseWriter, r *http.Request) {
 	var in dataset.Request
-	if err := json.NewDecoder(http.MaxBytesReader(w, r.Body, maxExportRequest)).Decode(&in); err != nil {
+	if err := decodeRequest(w, r, maxExportRequest, &in); err != nil {
 		answer(w, nil, err)
 		return
 	}

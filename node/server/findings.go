@@ -1,7 +1,6 @@
 package server
 
 import (
-	"encoding/json"
 	"net/http"
 
 	"motcua/directory/health"
@@ -21,7 +20,7 @@ func (n *Server) Findings() (all []health.Finding, judged bool) {
 
 func (n *Server) adminFindings(w http.ResponseWriter, r *http.Request) {
 	var all []health.Finding
-	err := json.NewDecoder(http.MaxBytesReader(w, r.Body, maxFindings)).Decode(&all)
+	err := decodeRequest(w, r, maxFindings, &all)
 	if err == nil {
 		atom.Store(&n.findings, &all)
 	}

@@ -3,7 +3,6 @@ package server
 import (
 	"cmp"
 	"context"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"log/slog"
@@ -206,8 +205,7 @@ func (s *Standby) Admin() http.Handler {
 	mux.HandleFunc("GET /status", func(w http.ResponseWriter, _ *http.Request) { answer(w, s.Status(), nil) })
 	mux.HandleFunc("POST /take-over", func(w http.ResponseWriter, r *http.Request) {
 		var q standby.Order
-		if err := json.NewDecoder(http.MaxBytesReader(w, r.Body, 1024)).Decode(&q); err != nil {
-			http.Error(w, "take over: malformed request", http.StatusBadRequest)
+		if !readRequest(w, r, "take over", 1024, &q) {
 			return
 		}
 		answer(w, struct{}{}, s.follower.TakeOver(q))

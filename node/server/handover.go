@@ -1,7 +1,6 @@
 package server
 
 import (
-	"encoding/json"
 	"fmt"
 	"net/http"
 
@@ -73,8 +72,7 @@ func (tl *tools) adminOrderHandOver(w http.ResponseWriter, r *http.Request) {
 		To    directory.OfficeCode
 		Codes []string
 	}
-	if err := json.NewDecoder(http.MaxBytesReader(w, r.Body, maxHandOverRequest)).Decode(&in); err != nil {
-		http.Error(w, "hand over: malformed request", http.StatusBadRequest)
+	if !readRequest(w, r, "hand over", maxHandOverRequest, &in) {
 		return
 	}
 	var err error

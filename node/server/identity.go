@@ -1,7 +1,6 @@
 package server
 
 import (
-	"encoding/json"
 	"net/http"
 	"strings"
 
@@ -25,8 +24,7 @@ type IdentityStatus struct {
 
 func (st *settings) adminIdentity(w http.ResponseWriter, r *http.Request) {
 	var in IdentityChange
-	if err := json.NewDecoder(http.MaxBytesReader(w, r.Body, 16<<10)).Decode(&in); err != nil {
-		http.Error(w, "national identity: malformed request", http.StatusBadRequest)
+	if !readRequest(w, r, "national identity", 16<<10, &in) {
 		return
 	}
 	national := sso.National{Premises: st.office.Premises}

@@ -2,7 +2,6 @@ package server
 
 import (
 	"context"
-	"encoding/json"
 	"maps"
 	"net/http"
 
@@ -68,7 +67,7 @@ func withMoveOrder[O, T any](do func(context.Context, O) (T, error)) http.Handle
 	return func(w http.ResponseWriter, r *http.Request) {
 		var in O
 		var out T
-		err := json.NewDecoder(http.MaxBytesReader(w, r.Body, maxMoveOrder)).Decode(&in)
+		err := decodeRequest(w, r, maxMoveOrder, &in)
 		if err == nil {
 			out, err = do(r.Context(), in)
 		}

@@ -72,7 +72,7 @@ func (o outside) connect() {
 
 func (o outside) adminBridge(w http.ResponseWriter, r *http.Request) {
 	var in BridgeOrder
-	err := json.NewDecoder(http.MaxBytesReader(w, r.Body, 16<<10)).Decode(&in)
+	err := decodeRequest(w, r, 16<<10, &in)
 	if err == nil && in.Connect != nil {
 		err = o.changeBridge(r.Context(), *in.Connect)
 	}

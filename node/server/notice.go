@@ -2,7 +2,6 @@ package server
 
 import (
 	"context"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"net/http"
@@ -53,8 +52,7 @@ func (st *settings) adminShowNotices(w http.ResponseWriter, _ *http.Request) {
 // adminNotices puts settings in force and keeps them.
 func (st *settings) adminNotices(w http.ResponseWriter, r *http.Request) {
 	var s setup.Change
-	if err := json.NewDecoder(http.MaxBytesReader(w, r.Body, maxNoticeRequest)).Decode(&s); err != nil {
-		http.Error(w, "notices: malformed request", http.StatusBadRequest)
+	if !readRequest(w, r, "notices", maxNoticeRequest, &s) {
 		return
 	}
 	if err := st.setup.ChangeNotices(s); err != nil {
@@ -70,8 +68,7 @@ const tryTime = time.Minute
 // adminTryNotices sends a notice about nothing to an address or telephone: {"to": "an@example.vn"}.
 func (st *settings) adminTryNotices(w http.ResponseWriter, r *http.Request) {
 	var in struct{ To string }
-	if err := json.NewDecoder(http.MaxBytesReader(w, r.Body, 1024)).Decode(&in); err != nil {
-		http.Error(w, "try notices: malformed request", http.StatusBadRequest)
+	if !readRequest(w, r, "try notices", 1024, &in) {
 		return
 	}
 	ctx, cancel := context.WithTimeout(r.Context(), tryTime)

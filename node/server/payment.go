@@ -3,7 +3,6 @@ package server
 import (
 	"cmp"
 	"context"
-	"encoding/json"
 	"fmt"
 	"net/http"
 	"slices"
@@ -46,7 +45,7 @@ func (o outside) connectPlatform() {
 // adminPayment sets the platform, unless the request is null.
 func (o outside) adminPayment(w http.ResponseWriter, r *http.Request) {
 	var s *PaymentSettings
-	err := json.NewDecoder(http.MaxBytesReader(w, r.Body, 64<<10)).Decode(&s)
+	err := decodeRequest(w, r, 64<<10, &s)
 	status, errStatus := o.office.Checkout.Status()
 	if err = cmp.Or(err, errStatus); err == nil && s != nil {
 		if err = o.changePlatform(*s, status.Bridge); err == nil {
@@ -104,7 +103,7 @@ func (o outside) connectBank() {
 // adminBank sets the bank, unless the request is null.
 func (o outside) adminBank(w http.ResponseWriter, r *http.Request) {
 	var s *BankSettings
-	err := json.NewDecoder(http.MaxBytesReader(w, r.Body, 16<<10)).Decode(&s)
+	err := decodeRequest(w, r, 16<<10, &s)
 	switch {
 	case err != nil || s == nil:
 	case s.Provider != "":

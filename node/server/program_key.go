@@ -1,7 +1,6 @@
 package server
 
 import (
-	"encoding/json"
 	"net/http"
 	"strconv"
 
@@ -17,8 +16,7 @@ type ProgramKey struct {
 // adminProgramKey makes a key of apikey.Terms.
 func (tl *tools) adminProgramKey(w http.ResponseWriter, r *http.Request) {
 	var terms apikey.Terms
-	if err := json.NewDecoder(http.MaxBytesReader(w, r.Body, 64<<10)).Decode(&terms); err != nil {
-		http.Error(w, "make key: malformed request", http.StatusBadRequest)
+	if !readRequest(w, r, "make key", 64<<10, &terms) {
 		return
 	}
 	if days, err := strconv.Atoi(r.URL.Query().Get("days")); err == nil {

@@ -3,7 +3,6 @@ package server
 import (
 	"cmp"
 	"context"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"net/http"
@@ -99,8 +98,7 @@ func (st *settings) changeProvider(ctx context.Context, issuer IssuerChange, in 
 
 func (st *settings) adminReceipts(w http.ResponseWriter, r *http.Request) {
 	var in ReceiptChange
-	if err := json.NewDecoder(http.MaxBytesReader(w, r.Body, 16<<10)).Decode(&in); err != nil {
-		http.Error(w, "receipts: malformed request", http.StatusBadRequest)
+	if !readRequest(w, r, "receipts", 16<<10, &in) {
 		return
 	}
 	err := st.changeTaxGateway(in.Gateway)

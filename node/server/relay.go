@@ -3,7 +3,6 @@ package server
 import (
 	"bytes"
 	"crypto/sha256"
-	"encoding/json"
 	"net/http"
 
 	"motcua/directory"
@@ -64,8 +63,7 @@ func (tl *tools) adminRelay(w http.ResponseWriter, _ *http.Request) { answer(w, 
 // adminRelayDrop takes {"parcel": "first digits of its id", "reason": "why"}.
 func (tl *tools) adminRelayDrop(w http.ResponseWriter, r *http.Request) {
 	var q struct{ Parcel, Reason string }
-	if err := json.NewDecoder(http.MaxBytesReader(w, r.Body, 4096)).Decode(&q); err != nil {
-		http.Error(w, "drop parcel: malformed request", http.StatusBadRequest)
+	if !readRequest(w, r, "drop parcel", 4096, &q) {
 		return
 	}
 	i, err := tl.relay.Drop(q.Parcel, q.Reason)

@@ -1,7 +1,6 @@
 package server
 
 import (
-	"encoding/json"
 	"fmt"
 	"math"
 	"net/http"
@@ -72,7 +71,7 @@ func (st *settings) adminShowSigning(w http.ResponseWriter, r *http.Request) {
 // adminSigning keeps settings and puts them in force.
 func (st *settings) adminSigning(w http.ResponseWriter, r *http.Request) {
 	var s SigningSettings
-	err := json.NewDecoder(http.MaxBytesReader(w, r.Body, 16<<10)).Decode(&s)
+	err := decodeRequest(w, r, 16<<10, &s)
 	if err == nil && s.Folder != "" {
 		_, err = os.ReadDir(s.Folder)
 	}

@@ -2,7 +2,6 @@ package server
 
 import (
 	"context"
-	"encoding/json"
 	"errors"
 	"io"
 	"net/http"
@@ -58,8 +57,7 @@ func standbyRoutes(mux *http.ServeMux, n *folder) {
 	p := n.primary
 	mux.HandleFunc("POST /standby/invite", func(w http.ResponseWriter, r *http.Request) {
 		var q struct{ Move bool }
-		if err := json.NewDecoder(http.MaxBytesReader(w, r.Body, 1024)).Decode(&q); err != nil {
-			http.Error(w, "invite a machine: malformed request", http.StatusBadRequest)
+		if !readRequest(w, r, "invite a machine", 1024, &q) {
 			return
 		}
 		n.copySettings(r.Context()) // their secrets travel in the store
@@ -70,7 +68,7 @@ func standbyRoutes(mux *http.ServeMux, n *folder) {
 	})
 	mux.HandleFunc("POST /standby/drop", func(w http.ResponseWriter, r *http.Request) {
 		var q struct{ RiskTwoWriters bool }
-		if err := json.NewDecoder(http.MaxBytesReader(w, r.Body, 1024)).Decode(&q); err != nil && err != io.EOF {
+		if err := decodeRequest(w, r, 1024, &q); err != nil && err != io.EOF {
 			http.Error(w, "drop standby: malformed request", http.StatusBadRequest)
 			return
 		}

@@ -1,7 +1,6 @@
 package server
 
 import (
-	"encoding/json"
 	"errors"
 	"fmt"
 	"net/http"
@@ -73,8 +72,7 @@ func unix(t time.Time) int64 {
 // adminRetry has what waits for an office tried now, or everything: {"to": "H32.22327"}.
 func (st *settings) adminRetry(w http.ResponseWriter, r *http.Request) {
 	var in struct{ To directory.OfficeCode }
-	if err := json.NewDecoder(http.MaxBytesReader(w, r.Body, 1024)).Decode(&in); err != nil {
-		http.Error(w, "retry: malformed request", http.StatusBadRequest)
+	if !readRequest(w, r, "retry", 1024, &in) {
 		return
 	}
 	if in.To != "" {
@@ -89,8 +87,7 @@ func (st *settings) adminRetry(w http.ResponseWriter, r *http.Request) {
 // adminLimits puts limits in force and keeps them.
 func (st *settings) adminLimits(w http.ResponseWriter, r *http.Request) {
 	var l courier.Limits
-	if err := json.NewDecoder(http.MaxBytesReader(w, r.Body, 64<<10)).Decode(&l); err != nil {
-		http.Error(w, "limits: malformed request", http.StatusBadRequest)
+	if !readRequest(w, r, "limits", 64<<10, &l) {
 		return
 	}
 	l.Zone = directory.Zone

@@ -2,7 +2,6 @@ package server
 
 import (
 	"context"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"net"
@@ -76,7 +75,7 @@ func updateRoutes(mux *http.ServeMux, t *update.Taker) {
 	})
 	mux.HandleFunc("POST /update/back", func(w http.ResponseWriter, r *http.Request) {
 		var b update.Back
-		err := json.NewDecoder(http.MaxBytesReader(w, r.Body, 1024)).Decode(&b)
+		err := decodeRequest(w, r, 1024, &b)
 		if err == nil {
 			err = t.Back(update.Back{Why: b.Why, SetAside: b.SetAside})
 		}

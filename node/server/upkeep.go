@@ -2,7 +2,6 @@ package server
 
 import (
 	"context"
-	"encoding/json"
 	"net/http"
 
 	"motcua/node/guardian"
@@ -27,7 +26,7 @@ func (tl *tools) adminCheck(w http.ResponseWriter, _ *http.Request) {
 // adminSettle settles damage: {"kind": "paper", "code": …, "reason": …}. It answers {"settled": how many}.
 func (tl *tools) adminSettle(w http.ResponseWriter, r *http.Request) {
 	var d upkeep.Decision
-	if err := json.NewDecoder(http.MaxBytesReader(w, r.Body, 16<<10)).Decode(&d); err != nil {
+	if err := decodeRequest(w, r, 16<<10, &d); err != nil {
 		http.Error(w, "settle damage: "+err.Error(), http.StatusBadRequest)
 		return
 	}
