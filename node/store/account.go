@@ -104,21 +104,12 @@ func (as Accounts) ByLogin(login string) (a directory.Account, provisional bool,
 
 // List returns at most n accounts in the order of their ids, after the given one.
 func (as Accounts) List(after directory.AccountID, n int) ([]directory.Account, error) {
+	rows, err := collect[accountRow](as.tx, tAccount.key(), keyAfter(tAccount, string(after)), n)
+
 	var out []directory.Account
-	start := key(nil)
-	if after != "" {
-		start = append(tAccount.named(string(after)), 0)
+	for _, row := range rows {
+		out = append(out, row.Account)
 	}
-	err := as.tx.scan(tAccount.key(), start, func(k key) (bool, error) {
-		if len(out) >= n {
-			return false, nil
-		}
-		row, ok, err := load[accountRow](as.tx, k)
-		if ok {
-			out = append(out, row.Account)
-		}
-		return true, err
-	})
 	return out, err
 }
 

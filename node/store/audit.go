@@ -90,12 +90,9 @@ func (rs Rows) miscounts(list string) (map[string]int, error) {
 
 // From returns at most n tracks, sent or not, in the order of their codes. It begins at a code, or at a part of one.
 func (ts Tracks) From(code string, n int) (out []directory.Track, err error) {
-	err = ts.tx.scan(tTrack.key(), append(tTrack.key(), code...), func(k key) (bool, error) {
-		r, stored, err := load[trackRow](ts.tx, k)
-		if stored {
-			out = append(out, r.Track)
-		}
-		return len(out) < n, err
-	})
+	rows, err := collect[trackRow](ts.tx, tTrack.key(), append(tTrack.key(), code...), max(n, 1))
+	for _, r := range rows {
+		out = append(out, r.Track)
+	}
 	return out, err
 }

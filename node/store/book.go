@@ -29,7 +29,7 @@ func (b Book[T]) Delete(t *Tx, name string) error { return t.set(nameKey(t, stri
 //
 //go:noinline
 func (b Book[T]) List(t *Tx, prefix string, n int) ([]T, error) {
-	return collect[T](t, nameKey(t, string(b), prefix), n)
+	return collect[T](t, nameKey(t, string(b), prefix), nil, n)
 }
 
 // Each calls fn with the values whose names begin with a prefix, from the name start on, until it returns false.

@@ -189,13 +189,5 @@ func (t *Tx) ChainFrom(chain digest.Digest, seq uint64) ([]record.Record, error)
 
 // Forks returns the events that contradict a chain, at most n; none when all is well.
 func (t *Tx) Forks(chain digest.Digest, n int) ([]record.Record, error) {
-	var out []record.Record
-	err := t.scan(tFork.of(chain), nil, func(k key) (bool, error) {
-		r, ok, err := load[record.Record](t, k)
-		if ok {
-			out = append(out, r)
-		}
-		return len(out) < n, err
-	})
-	return out, err
+	return collect[record.Record](t, tFork.of(chain), nil, max(n, 1))
 }

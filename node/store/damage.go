@@ -72,7 +72,7 @@ func (t *Tx) NoteDamage(d damage.Damage) error {
 
 // roomForDamage tells whether one more of a kind fits, and removes the one that was mended first if that makes room.
 func (t *Tx) roomForDamage(kind damage.Kind) (bool, error) {
-	all, err := collect[damageRow](t, append(tDamage.key(), byte(kind)), MaxDamages)
+	all, err := collect[damageRow](t, append(tDamage.key(), byte(kind)), nil, MaxDamages)
 	if err != nil || len(all) < MaxDamages {
 		return err == nil, err
 	}
@@ -103,7 +103,7 @@ func (t *Tx) MendDamage(k damage.Kind, key string, at time.Time) error {
 
 // Damages returns what is noted, mended or not, by kind and key.
 func (t *Tx) Damages() ([]damage.Damage, error) {
-	rows, err := collect[damageRow](t, tDamage.key(), 256*MaxDamages)
+	rows, err := collect[damageRow](t, tDamage.key(), nil, 256*MaxDamages)
 	if err != nil {
 		return nil, fmt.Errorf("damages: %w", err)
 	}

@@ -128,14 +128,7 @@ func (f Feed) After(after uint64, n int) (out []FeedEntry, err error) {
 	if err != nil || after >= s.Last.Number {
 		return nil, err
 	}
-	err = f.tx.scan(tFeed.key(), tFeed.key().number(max(after, s.Void)+1), func(k key) (bool, error) {
-		e, ok, err := load[FeedEntry](f.tx, k)
-		if ok {
-			out = append(out, e)
-		}
-		return len(out) < n, err
-	})
-	return out, err
+	return collect[FeedEntry](f.tx, tFeed.key(), tFeed.key().number(max(after, s.Void)+1), max(n, 1))
 }
 
 // Chains returns the next n ids of chains and submissions above an id, sorted.
@@ -300,7 +293,7 @@ func (f Feed) startOver() error {
 	if err != nil {
 		return err
 	}
-	runs, err := collect[uint64](f.tx, tFeedRun.key(), math.MaxInt)
+	runs, err := collect[uint64](f.tx, tFeedRun.key(), nil, math.MaxInt)
 	if err != nil {
 		return err
 	}
@@ -335,6 +328,6 @@ func (f Feed) Webhook(key string) (Webhook, error) {
 
 // Webhooks returns those that are set.
 func (f Feed) Webhooks() ([]Webhook, error) {
-	all, err := collect[Webhook](f.tx, tWebhook.key(), math.MaxInt)
+	all, err := collect[Webhook](f.tx, tWebhook.key(), nil, math.MaxInt)
 	return slices.DeleteFunc(all, func(w Webhook) bool { return w.URL == "" }), err
 }

@@ -22,15 +22,5 @@ func (us KeyUses) Add(at int64, r record.Record) error {
 
 // Until returns at most n records up to a time, the newest first.
 func (us KeyUses) Until(at int64, n int) (out []record.Record, err error) {
-	err = us.tx.scan(tKeyUse.key(), tKeyUse.key().late(at), func(k key) (bool, error) {
-		if len(out) >= n {
-			return false, nil
-		}
-		r, ok, err := load[record.Record](us.tx, k)
-		if ok {
-			out = append(out, r)
-		}
-		return true, err
-	})
-	return out, err
+	return collect[record.Record](us.tx, tKeyUse.key(), tKeyUse.key().late(at), n)
 }

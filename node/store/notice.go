@@ -65,7 +65,7 @@ func (n Notice) entry() key {
 
 // Of returns the notices about a chain, at most n.
 func (ns Notices) Of(chain digest.Digest, n int) ([]Notice, error) {
-	return collect[Notice](ns.tx, tNotice.of(chain), n)
+	return collect[Notice](ns.tx, tNotice.of(chain), nil, n)
 }
 
 // Due returns at most n notices of a channel that are to be tried before a time, the earliest first.

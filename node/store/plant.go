@@ -8,7 +8,6 @@ import (
 
 	"github.com/dgraph-io/badger/v4"
 
-	"motcua/crypto/wire"
 	"motcua/node/internal/base/sorting"
 )
 
@@ -68,7 +67,7 @@ func (p *planter) add(r Row) {
 
 func (p *planter) put(k key, v any) {
 	if p.err == nil {
-		p.values[string(k)], p.err = wire.Append([]byte{format}, v)
+		p.values[string(k)], p.err = EncodeBytes(v)
 	}
 }
 

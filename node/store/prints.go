@@ -52,7 +52,7 @@ func (ps Prints) Each(prefix string, fn func([]byte) error) error {
 
 // Under returns what is kept under the first n names that begin with a prefix.
 func (ps Prints) Under(prefix string, n int) ([][]byte, error) {
-	return collect[[]byte](ps.tx, append(tPrint.key(), clean(prefix)...), n)
+	return collect[[]byte](ps.tx, append(tPrint.key(), clean(prefix)...), nil, n)
 }
 
 // Next takes the next number of an office's series for a kind of sheet. Each year begins with 1. At is in Unix

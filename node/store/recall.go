@@ -60,7 +60,7 @@ func withRecall(e dossier.Event, add func(Recall) error) error {
 // List returns the recalls of a reference, and all for "".
 func (rs Recalls) List(ref string) ([]Recall, error) {
 	if ref == "" {
-		return collect[Recall](rs.tx, tRecall.key(), math.MaxInt)
+		return collect[Recall](rs.tx, tRecall.key(), nil, math.MaxInt)
 	}
-	return collect[Recall](rs.tx, tRecall.named(ref), math.MaxInt)
+	return collect[Recall](rs.tx, tRecall.named(ref), nil, math.MaxInt)
 }

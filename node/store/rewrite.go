@@ -14,7 +14,6 @@ import (
 
 	"motcua/crypto/dbfiles"
 	"motcua/crypto/disk"
-	"motcua/crypto/wire"
 	"motcua/node/internal/base/atom"
 )
 
@@ -247,7 +246,7 @@ func (c *copier) finish() error {
 		return err
 	}
 	e.Covered, e.Rewrites, e.Version = c.before.Wanted, e.Rewrites+1, c.until
-	v, err := wire.Append([]byte{format}, e)
+	v, err := EncodeBytes(e)
 	if err != nil {
 		return err
 	}

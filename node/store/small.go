@@ -1,7 +1,6 @@
 package store
 
 import (
-	"bytes"
 	"fmt"
 
 	"motcua/crypto/digest"
@@ -80,15 +79,15 @@ func (t *Tx) PutLook(l sheet.Look) error {
 
 // Looks returns at most n looks at a dossier, newest first.
 func (t *Tx) Looks(chain digest.Digest, n int) ([]sheet.Look, error) {
-	return collect[sheet.Look](t, tLook.of(chain), n)
+	return collect[sheet.Look](t, tLook.of(chain), nil, n)
 }
 
-// collect reads at most n values under a prefix.
+// collect reads at most n values under a prefix, from start on.
 //
 //go:noinline
-func collect[T any](t *Tx, prefix key, n int) ([]T, error) {
+func collect[T any](t *Tx, prefix, start key, n int) ([]T, error) {
 	var out []T
-	err := eachValue(t, prefix, n, func(value []byte) error {
+	err := eachValue(t, prefix, start, n, func(value []byte) error {
 		var v T
 		err := decodeInto(value, &v)
 		if err == nil {
@@ -99,9 +98,9 @@ func collect[T any](t *Tx, prefix key, n int) ([]T, error) {
 	return out, err
 }
 
-// eachValue calls fn with at most n values under a prefix.
-func eachValue(t *Tx, prefix key, n int, fn func(value []byte) error) error {
-	return t.scan(prefix, nil, func(k key) (bool, error) {
+// eachValue calls fn with at most n values under a prefix, from start on.
+func eachValue(t *Tx, prefix, start key, n int, fn func(value []byte) error) error {
+	return t.scan(prefix, start, func(k key) (bool, error) {
 		if n <= 0 {
 			return false, nil
 		}
@@ -113,6 +112,14 @@ func eachValue(t *Tx, prefix key, n int, fn func(value []byte) error) error {
 		n--
 		return true, fn(value)
 	})
+}
+
+// keyAfter is the first key of a table behind the row with a name. It is nil, the table's first, for "".
+func keyAfter(tb table, name string) key {
+	if name == "" {
+		return nil
+	}
+	return append(tb.named(name), 0)
 }
 
 // trackRow is a track with whether the directory has been told.
@@ -138,16 +145,9 @@ func (ts Tracks) Queue(tr directory.Track) error {
 // code; after "" are all.
 func (ts Tracks) Pending(after string, n int) ([]directory.Track, error) {
 	var out []directory.Track
-	var from key
-	if after != "" {
-		from = tTrackWaits.named(after)
-	}
-	err := ts.tx.scan(tTrackWaits.key(), from, func(k key) (bool, error) {
+	err := ts.tx.scan(tTrackWaits.key(), keyAfter(tTrackWaits, after), func(k key) (bool, error) {
 		if len(out) >= n {
 			return false, nil
-		}
-		if from != nil && bytes.Equal(k, from) {
-			return true, nil
 		}
 		r, ok, err := load[trackRow](ts.tx, append(tTrack.key(), k[1:]...))
 		if ok && r.Waits {
@@ -179,18 +179,7 @@ func (ts Tracks) Sent(sent []directory.Track) error {
 // Requeue has at most n tracks after a code told to the directory again, those after "" first. It returns the code to
 // go on after, "" at the end.
 func (ts Tracks) Requeue(after string, n int) (next string, err error) {
-	var all []trackRow
-	start := tTrack.key()
-	if after != "" {
-		start = append(tTrack.named(after), 0)
-	}
-	err = ts.tx.scan(tTrack.key(), start, func(k key) (bool, error) {
-		r, ok, err := load[trackRow](ts.tx, k)
-		if ok {
-			all = append(all, r)
-		}
-		return len(all) < n, err
-	})
+	all, err := collect[trackRow](ts.tx, tTrack.key(), keyAfter(tTrack, after), max(n, 1))
 	for _, r := range all {
 		if err == nil {
 			err = ts.Queue(r.Track)
@@ -210,7 +199,7 @@ func (t *Tx) PutTicket(day string, n hall.Ticket) error {
 
 // Tickets returns the numbers of a day.
 func (t *Tx) Tickets(day string) (hall.Queue, error) {
-	return collect[hall.Ticket](t, tTicket.named(day), hall.MaxLines*hall.MaxNumber)
+	return collect[hall.Ticket](t, tTicket.named(day), nil, hall.MaxLines*hall.MaxNumber)
 }
 
 // Once returns the answer given to the bearer of a token before, false if there was none.

@@ -14,7 +14,6 @@ import (
 	"motcua/crypto/dbfiles"
 	"motcua/crypto/digest"
 	"motcua/crypto/record"
-	"motcua/crypto/wire"
 	"motcua/node/act"
 	"motcua/node/dossier"
 	"motcua/node/internal/base/cache"
@@ -93,7 +92,7 @@ func (e Entry) Record() (record.Record, error) { return decode[record.Record](e.
 // events are among them.
 func EntriesOf(records []record.Record) (out []Entry) {
 	add := func(k key, r record.Record) {
-		if v, err := wire.Append([]byte{format}, r); err == nil {
+		if v, err := EncodeBytes(r); err == nil {
 			out = append(out, Entry{string(k), v})
 		}
 	}
