@@ -14,9 +14,7 @@ import (
 // Books are copied between offices as their stored bytes, by code that does not know their types.
 
 // BookRow addresses a row of a [Book]. The row need not exist.
-func BookRow(t *Tx, book, name string) Stored {
-	return Stored{name, t, append(bookKey(t.inheritedFrom, book), name...)}
-}
+func BookRow(t *Tx, book, name string) Stored { return Stored{name, t, nameKey(t, book, name)} }
 
 // SetBytes stores what [Stored.Bytes] has returned. Nil deletes the row.
 func (s Stored) SetBytes(value []byte) error { return s.tx.set(s.key, value) }

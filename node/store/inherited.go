@@ -79,19 +79,13 @@ func (t *Tx) WithInherited() ([]*Tx, error) {
 // withAllBooks includes those that are [Withdrawn].
 func (t *Tx) withAllBooks() ([]*Tx, error) {
 	all := []*Tx{t.Inherited("")}
-	prefix := append(tBook.key(), inheritedPrefix...)
-	for from := prefix; from != nil; {
-		start := from
-		from = nil
-		err := t.scan(prefix, start, func(k key) (bool, error) {
-			office, _ := splitInherited(placeOfKey(k).name)
-			all = append(all, EvenIfWithdrawn(t, office))
-			from = end(append(tBook.key(), inheritedPrefix+office+"/"...))
-			return false, nil
-		})
-		if err != nil {
-			return nil, err
-		}
+	err := t.skipScan(append(tBook.key(), inheritedPrefix...), func(k key) key {
+		office, _ := splitInherited(placeOfKey(k).name)
+		all = append(all, EvenIfWithdrawn(t, office))
+		return end(append(tBook.key(), inheritedPrefix+office+"/"...))
+	})
+	if err != nil {
+		return nil, err
 	}
 	return all, nil
 }

@@ -112,26 +112,20 @@ func placeOfKey(k key) Place {
 
 // Occupied lists the narrowest places that have a row. An inherited book counts as the book.
 func Occupied(t *Tx) (all []Place, err error) {
-	seen := map[Place]bool{}
-	for from := (key{1}); from != nil && err == nil; {
-		start := from
-		from = nil
-		err = t.scan(nil, start, func(k key) (bool, error) {
-			p := placeOfKey(k)
-			from = end(k[:1])
-			if !p.IsCore() {
-				from = end(p.area.named(p.name))
-			}
-			if p.IsBook() {
-				_, p.name = splitInherited(p.name)
-			}
-			if !seen[p] {
-				all = append(all, p)
-			}
-			seen[p] = true
-			return false, nil
-		})
-	}
+	err = t.skipScan(key{}, func(k key) key {
+		p := placeOfKey(k)
+		next := end(k[:1])
+		if !p.IsCore() {
+			next = end(p.area.named(p.name))
+		}
+		if p.IsBook() {
+			_, p.name = splitInherited(p.name)
+		}
+		if !slices.Contains(all, p) {
+			all = append(all, p)
+		}
+		return next
+	})
 	return all, err
 }
 

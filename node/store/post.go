@@ -246,19 +246,15 @@ func (ps Parcels) ReceiptsTo(to replication.Name, n int) ([]record.Record, error
 
 // ReceiptPeers returns the names of all that this node has given a receipt to.
 func (ps Parcels) ReceiptPeers() (out []replication.Name, err error) {
-	for start := tReceiptTo.key(); start != nil; {
-		found := ""
-		err := ps.tx.scan(tReceiptTo.key(), start, func(k key) (bool, error) {
-			found, _, _ = strings.Cut(string(k[1:]), "\x00")
-			return false, nil
-		})
-		if err != nil || found == "" {
-			return out, err
+	err = ps.tx.skipScan(tReceiptTo.key(), func(k key) key {
+		name, _, _ := strings.Cut(string(k[1:]), "\x00")
+		if name == "" {
+			return nil
 		}
-		out = append(out, replication.Name(found))
-		start = end(tReceiptTo.named(found))
-	}
-	return out, nil
+		out = append(out, replication.Name(name))
+		return end(tReceiptTo.named(name))
+	})
+	return out, err
 }
 
 // Outbox returns the outbox as the courier uses it. Package office may wrap Settle to act on refusals.

@@ -7,7 +7,6 @@ import (
 	"maps"
 	"os"
 	"path/filepath"
-	"slices"
 
 	"motcua/crypto/disk"
 	"motcua/node/internal/base/atom"
@@ -93,8 +92,7 @@ func makeRoom(dir string) error {
 		return nil
 	}
 	need := int64(ballastStep)
-	files, _ := os.ReadDir(filepath.Join(dir, "db")) // a new folder has none
-	if slices.ContainsFunc(files, func(e os.DirEntry) bool { return filepath.Ext(e.Name()) == ".mem" }) {
+	if hasOpenLog(dir) {
 		need += flushRoom
 	}
 	return shrinkBallast(dir, func() error {

@@ -218,18 +218,15 @@ const maxCoders = 2000
 // have given them. It reads one key for each.
 func (rs Rows) Coders(province string) (offices []string, err error) {
 	table := tRowCode.key()
-	prefix := slices.Concat(table, key(clean(province)))
-	for start := prefix; start != nil && len(offices) < maxCoders; {
-		next, err := rs.some(prefix, start, 1)
-		if err != nil || len(next) == 0 {
-			return offices, err
-		}
-
-		office, _, _ := bytes.Cut(next[0][len(table):], []byte("-"))
+	err = rs.tx.skipScan(slices.Concat(table, key(clean(province))), func(k key) key {
+		office, _, _ := bytes.Cut(k[len(table):], []byte("-"))
 		offices = append(offices, string(office))
-		start = end(slices.Concat(table, office, key("-")))
-	}
-	return offices, nil
+		if len(offices) == maxCoders {
+			return nil
+		}
+		return end(slices.Concat(table, office, key("-")))
+	})
+	return offices, err
 }
 
 func (rs Rows) lookup(k key) (digest.Digest, bool, error) {

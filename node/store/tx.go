@@ -272,6 +272,18 @@ func (t *Tx) scan(prefix, start key, fn func(k key) (more bool, err error)) erro
 	}
 }
 
+// skipScan reads one key of each group under a prefix. Fn returns where the next group begins, or nil to stop.
+func (t *Tx) skipScan(prefix key, fn func(first key) (next key)) error {
+	for start := prefix; start != nil; {
+		keys, err := t.Rows().some(prefix, start, 1)
+		if err != nil || len(keys) == 0 {
+			return err
+		}
+		start = fn(keys[0])
+	}
+	return nil
+}
+
 // nextKey takes the smaller of the next stored and the next pending key, and steps past it in both.
 func nextKey(it *badger.Iterator, prefix key, pending *[]string) key {
 	var stored key

@@ -248,21 +248,15 @@ func (s *searching) lastWays(part string) (out []key, err error) {
 // longer are the other words that begin with what was typed.
 func (s *searching) longer(begin string) (out []key, err error) {
 	table := s.g.table(tRowTerm)
-	prefix := slices.Concat(table, key(clean(begin)))
-	for start := prefix; start != nil; {
-		next, err := s.t.Rows().some(prefix, start, 1)
-		if err != nil || len(next) == 0 {
-			return out, err
-		}
-		n := bytes.IndexByte(next[0][len(table):], 0)
-		word := next[0][:len(table)+n+1]
-		// which is in codes of release 0.1
-		if w := string(word[len(table) : len(word)-1]); w != s.last[0] && !strings.Contains(w, "-") {
+	err = s.t.skipScan(slices.Concat(table, key(clean(begin))), func(k key) key {
+		word := k[:len(table)+bytes.IndexByte(k[len(table):], 0)+1]
+		// A hyphen is in codes of release 0.1.
+		if w := string(s.wordOf(word)); w != s.last[0] && !strings.Contains(w, "-") {
 			out = append(out, word)
 		}
-		start = end(word)
-	}
-	return out, nil
+		return end(word)
+	})
+	return out, err
 }
 
 // fits tells whether an entry under a word is of a row that is looked for, and the one of its entries in this part
