@@ -59,18 +59,20 @@ type Acts struct {
 }
 
 // decider makes the event of an act, and names the files that come with it.
-type decider = func(ledger.Held, dossier.Act) (dossier.Event, []dossier.Attachment, error)
+type decider = func(ledger.Held, dossier.Act) (dossier.Event, error)
 
 // perform is the shape of every act on a chain of this office: load, decide, sign, append.
 func (ac *Acts) perform(
 	ctx context.Context, actor directory.Account, kind act.Kind, chain digest.Digest, token string, decide decider,
 ) error {
 	return Batches{ac}.Do(ctx, actor, kind, chain, token, func(batch *ledger.Batch, by dossier.Act) error {
-		event, files, err := decide(batch.Held, by)
-		if err == nil {
-			batch.Change, err = ac.following(ctx, batch.Held, event)
+		event, err := decide(batch.Held, by)
+		if err != nil {
+			return err
 		}
-		batch.Change.Files = files
+
+		batch.Change, err = ac.following(ctx, batch.Held, event)
+		batch.Change.Files = dossier.AttachmentsOf(dossier.Signed{Event: event})
 		return err
 	})
 }
@@ -90,7 +92,7 @@ func (ac *Acts) loadFor(actor directory.Account, op string, chain digest.Digest)
 
 // append signs an event and stores it with everything that follows from it.
 func (ac *Acts) append(
-	ctx context.Context, held ledger.Held, event dossier.Event, files []dossier.Attachment, token string,
+	ctx context.Context, held ledger.Held, event dossier.Event, token string,
 ) error {
 	change, err := ac.following(ctx, held, event)
 	if err != nil {
@@ -99,7 +101,6 @@ func (ac *Acts) append(
 
 	change.Token = token
 	change.Answer = "done"
-	change.Files = files
 	_, err = ac.Post.Commit(ctx, change)
 	return err
 }
@@ -112,13 +113,12 @@ func (ac *Acts) Record(
 		return ac.Books.Serve(ctx, actor, chain, premises.Visible(text), token)
 	}
 
-	decide := func(held ledger.Held, by dossier.Act) (dossier.Event, []dossier.Attachment, error) {
+	decide := func(held ledger.Held, by dossier.Act) (dossier.Event, error) {
 		if kind == act.MemoReturned && !memo.MayReturn(ac.Premises, held.Plan, held.State) {
-			return dossier.Event{}, nil, noMemoToReturn()
+			return dossier.Event{}, noMemoToReturn()
 		}
 
-		event, err := dossier.Record(kind, held.State, held.Plan, by, premises.Visible(text))
-		return event, nil, err
+		return dossier.Record(kind, held.State, held.Plan, by, premises.Visible(text))
 	}
 	err := ac.perform(ctx, actor, kind, chain, token, decide)
 	if err != nil && kind == act.Reported && ac.reportedByNode(actor, chain) {
@@ -151,22 +151,21 @@ func (ac *Acts) Decide(
 	ctx context.Context, actor directory.Account, chain digest.Digest, outcome dossier.Outcome, reason string,
 	result *blob.Upload, token string,
 ) error {
-	decide := func(held ledger.Held, by dossier.Act) (dossier.Event, []dossier.Attachment, error) {
+	decide := func(held ledger.Held, by dossier.Act) (dossier.Event, error) {
 		decision := dossier.Decision{Outcome: outcome, Reason: premises.Visible(reason)}
 		if result != nil {
 			if err := checkBeforeUpload(held, by, decision); err != nil {
-				return dossier.Event{}, nil, err
+				return dossier.Event{}, err
 			}
 
 			file, err := sealResult(ctx, ac.Blobs, *result)
 			if err != nil {
-				return dossier.Event{}, nil, err
+				return dossier.Event{}, err
 			}
 			decision.Results = []dossier.Attachment{file}
 		}
 
-		event, err := dossier.Decide(held.State, held.Plan, by, decision)
-		return event, decision.Results, err
+		return dossier.Decide(held.State, held.Plan, by, decision)
 	}
 	return ac.perform(ctx, actor, act.Decided, chain, token, decide)
 }
@@ -218,15 +217,15 @@ func (ac *Acts) Return(ctx context.Context, actor directory.Account, chain diges
 func (ac *Acts) ReturnUnpaid(
 	ctx context.Context, actor directory.Account, chain digest.Digest, method, reason, token string,
 ) error {
-	decide := func(held ledger.Held, by dossier.Act) (dossier.Event, []dossier.Attachment, error) {
+	decide := func(held ledger.Held, by dossier.Act) (dossier.Event, error) {
 		event, err := dossier.Return(held.State, held.Plan, by, method, premises.Visible(reason))
 		if err != nil {
-			return event, nil, err
+			return event, err
 		}
 		if err := ac.Routes.CheckDelivery(held.State, dossier.Delivery{Method: method}); err != nil {
-			return event, nil, err
+			return event, err
 		}
-		return event, nil, ledger.CheckReturn(ac.Ledger, chain)
+		return event, ledger.CheckReturn(ac.Ledger, chain)
 	}
 	return ac.perform(ctx, actor, act.Returned, chain, token, decide)
 }

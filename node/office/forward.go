@@ -101,7 +101,7 @@ func (ac *Acts) receive(ctx context.Context, actor directory.Account, child dige
 		return ac.Rights.NameWhoMay(err, act.Received, works...)
 	}
 
-	return ac.append(ctx, ledger.Held{Plan: plan}, event, nil, token)
+	return ac.append(ctx, ledger.Held{Plan: plan}, event, token)
 }
 
 // rootOfRequest reads the copy of the root chain that came with a request.

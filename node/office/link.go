@@ -13,5 +13,5 @@ func (ac *Acts) Link(ctx context.Context, h ledger.Held, by dossier.Act, to doss
 	if err != nil {
 		return err
 	}
-	return ac.append(ctx, h, e, nil, "")
+	return ac.append(ctx, h, e, "")
 }

@@ -130,7 +130,7 @@ func (ar *Arrivals) startClock(ctx context.Context, chain digest.Digest, at int6
 		return nil // it runs already; or the chain was handed over, and the report starts it at the successor
 	}
 	if err == nil {
-		err = ar.Acts.append(ctx, h, e, nil, "")
+		err = ar.Acts.append(ctx, h, e, "")
 	}
 	if directory.CodeOf(err) == directory.Conflict {
 		return store.ErrHeadMoved

@@ -22,16 +22,14 @@ import (
 func (ac *Acts) AddScan(
 	ctx context.Context, actor directory.Account, chain digest.Digest, in dossier.Scanned, token string,
 ) error {
-	decide := func(h ledger.Held, a dossier.Act) (dossier.Event, []dossier.Attachment, error) {
+	decide := func(h ledger.Held, a dossier.Act) (dossier.Event, error) {
 		if why := ac.Desk.FeeClosed(act.Scanned, h.State); why != nil {
-			return dossier.Event{}, nil, why
+			return dossier.Event{}, why
 		}
 		if h.State.IsChild && incharge.WorksOn(h.Root, h.State) {
-			e, err := dossier.AddScanInCharge(h.Root, h.State, h.Plan, a, in)
-			return e, []dossier.Attachment{in.File}, err
+			return dossier.AddScanInCharge(h.Root, h.State, h.Plan, a, in)
 		}
-		e, err := dossier.AddScan(h.State, h.Plan, a, in)
-		return e, []dossier.Attachment{in.File}, err
+		return dossier.AddScan(h.State, h.Plan, a, in)
 	}
 	return ac.perform(ctx, actor, act.Scanned, chain, token, decide)
 }
@@ -40,12 +38,11 @@ func (ac *Acts) AddScan(
 func (ac *Acts) Strike(
 	ctx context.Context, actor directory.Account, chain digest.Digest, in dossier.Struck, token string,
 ) error {
-	decide := func(h ledger.Held, a dossier.Act) (dossier.Event, []dossier.Attachment, error) {
+	decide := func(h ledger.Held, a dossier.Act) (dossier.Event, error) {
 		if why := ac.Desk.FeeClosed(act.Struck, h.State); why != nil {
-			return dossier.Event{}, nil, why
+			return dossier.Event{}, why
 		}
-		e, err := dossier.Strike(h.State, h.Plan, a, in)
-		return e, nil, err
+		return dossier.Strike(h.State, h.Plan, a, in)
 	}
 	return ac.perform(ctx, actor, act.Struck, chain, token, decide)
 }

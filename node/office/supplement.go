@@ -73,9 +73,8 @@ func (ac *Acts) lastMoment(d directory.Date, within int) (int64, error) {
 // Ask asks the applicant of a dossier, or of a submission, for what is missing.
 func (ac *Acts) Ask(ctx context.Context, actor directory.Account, chain digest.Digest, in Demand, token string) error {
 	return ac.perform(ctx, actor, act.Asked, chain,
-		token, func(h ledger.Held, a dossier.Act) (dossier.Event, []dossier.Attachment, error) {
-			e, err := ac.Asking(h, a, in.Wants, in.Note, in.Until)
-			return e, nil, err
+		token, func(h ledger.Held, a dossier.Act) (dossier.Event, error) {
+			return ac.Asking(h, a, in.Wants, in.Note, in.Until)
 		})
 }
 
@@ -113,12 +112,11 @@ func (ac *Acts) SendBack(
 	ctx context.Context, actor directory.Account, chain digest.Digest, wants []dossier.Want, note, token string,
 ) error {
 	return ac.perform(ctx, actor, act.SentBack, chain,
-		token, func(h ledger.Held, a dossier.Act) (dossier.Event, []dossier.Attachment, error) {
+		token, func(h ledger.Held, a dossier.Act) (dossier.Event, error) {
 			if err := known(h.Plan.Procedure, wants); err != nil {
-				return dossier.Event{}, nil, err
+				return dossier.Event{}, err
 			}
-			e, err := dossier.SendBack(h.State, h.Plan, a, visibleWants(wants), premises.Visible(note))
-			return e, nil, err
+			return dossier.SendBack(h.State, h.Plan, a, visibleWants(wants), premises.Visible(note))
 		})
 }
 
@@ -127,17 +125,15 @@ func (ac *Acts) Extend(
 	ctx context.Context, actor directory.Account, chain digest.Digest, to directory.Date, reason, token string,
 ) error {
 	return ac.perform(ctx, actor, act.Extended, chain,
-		token, func(h ledger.Held, a dossier.Act) (dossier.Event, []dossier.Attachment, error) {
+		token, func(h ledger.Held, a dossier.Act) (dossier.Event, error) {
 			due, err := ac.lastMoment(to, maxExtendDays)
 			if err != nil {
-				return dossier.Event{}, nil, err
+				return dossier.Event{}, err
 			}
 			if h.State.IsChild && incharge.WorksOn(h.Root, h.State) {
-				e, err := dossier.ExtendInCharge(h.Root, h.State, h.Plan, a, due, premises.Visible(reason))
-				return e, nil, err
+				return dossier.ExtendInCharge(h.Root, h.State, h.Plan, a, due, premises.Visible(reason))
 			}
-			e, err := dossier.Extend(h.State, h.Plan, a, due, premises.Visible(reason))
-			return e, nil, err
+			return dossier.Extend(h.State, h.Plan, a, due, premises.Visible(reason))
 		})
 }
 
@@ -147,7 +143,7 @@ func (ac *Acts) Stop(
 	ctx context.Context, actor directory.Account, chain digest.Digest, cause dossier.Cause, reason, token string,
 ) error {
 	return ac.perform(ctx, actor, act.Stopped, chain,
-		token, func(h ledger.Held, a dossier.Act) (e dossier.Event, _ []dossier.Attachment, err error) {
+		token, func(h ledger.Held, a dossier.Act) (e dossier.Event, err error) {
 			if cause == dossier.Unanswered {
 				e, err = dossier.GiveUp(h.State, h.Plan, a, premises.Visible(reason))
 				if err == nil {
@@ -156,7 +152,7 @@ func (ac *Acts) Stop(
 			} else {
 				e, err = dossier.Withdraw(h.State, h.Plan, a, premises.Visible(reason), nil)
 			}
-			return e, nil, err
+			return e, err
 		})
 }
 
@@ -335,8 +331,7 @@ func visibleWants(ws []dossier.Want) []dossier.Want {
 func (ac *Acts) StopFor(ctx context.Context, actor directory.Account, chain digest.Digest,
 	by, reason, token string) error {
 	return ac.perform(ctx, actor, act.Stopped, chain,
-		token, func(h ledger.Held, a dossier.Act) (dossier.Event, []dossier.Attachment, error) {
-			e, err := dossier.WithdrawFor(h.State, h.Plan, a, premises.Visible(by), premises.Visible(reason))
-			return e, nil, err
+		token, func(h ledger.Held, a dossier.Act) (dossier.Event, error) {
+			return dossier.WithdrawFor(h.State, h.Plan, a, premises.Visible(by), premises.Visible(reason))
 		})
 }

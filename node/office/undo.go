@@ -15,9 +15,8 @@ import (
 func (rs *Results) Undo(
 	ctx context.Context, actor directory.Account, k act.Kind, chain digest.Digest, step, reason, token string,
 ) error {
-	decide := func(h ledger.Held, a dossier.Act) (dossier.Event, []dossier.Attachment, error) {
-		e, err := dossier.Undo(k, h.State, h.Plan, a, step, premises.Visible(reason))
-		return e, nil, err
+	decide := func(h ledger.Held, a dossier.Act) (dossier.Event, error) {
+		return dossier.Undo(k, h.State, h.Plan, a, step, premises.Visible(reason))
 	}
 	return rs.Acts.perform(ctx, actor, k, chain, token, decide)
 }
