@@ -33,8 +33,7 @@ func (ps *Post) followKept(
 	if s.Office == string(ps.Code) || ps.Routes.IsGone(s.Office) {
 		return nil
 	}
-	var below [][]dossier.Signed
-	err := ps.Store.View(func(t *store.Tx) (err error) { below, err = ledger.Below(t, s, brought...); return err })
+	below, err := chainsBelow(ps, s, brought...)
 	if err != nil {
 		return err
 	}

@@ -7,7 +7,6 @@ import (
 	"motcua/node/act"
 	"motcua/node/dossier"
 	"motcua/node/ledger"
-	"motcua/node/store"
 )
 
 // paperAt is [dossier.Event.PaperAt] for an event by which a root takes note of another office's work. It is "" for
@@ -23,22 +22,18 @@ func (ac *Acts) paperAt(held *ledger.Held, event dossier.Event) (string, error) 
 		return "", err
 	}
 
-	signers := held.Brought
 	switch concluded := onlyDeskWorkLeft(&next, &held.Plan); {
 	case event.Kind == act.Progressed && !hasMoreParts(&held.State, &next):
 		return "", nil
 	case event.Kind == act.Noted && !concluded:
 		return "", nil
 	case event.Kind == act.Noted && held.State.PaperAt == "": // an office that has reported earlier may have signed one
-		err = ac.Store.View(func(t *store.Tx) error {
-			stored, err := ledger.Below(t, held.State)
-			signers = slices.Concat(held.Brought, stored)
-			return err
-		})
+		stored, err := chainsBelow(ac.Post, held.State)
+		return signerOnPaper(slices.Concat(held.Brought, stored), &next), err
 	case event.Kind == act.AmendmentNoted && !concluded && held.State.PaperAt == "":
 		return "", nil
 	}
-	return signerOnPaper(signers, &next), err
+	return signerOnPaper(held.Brought, &next), nil
 }
 
 // onlyDeskWorkLeft tells whether no office has anything left to decide, and no other office anything to do.

@@ -151,10 +151,7 @@ func (ps *Post) sweepSpool() {
 		err := ps.Store.View(func(t *store.Tx) error {
 			out, err := t.Parcels().Outgoing(id)
 			keep = err == nil && out.Waits()
-			if errors.Is(err, store.ErrNotFound) {
-				return nil
-			}
-			return err
+			return ledger.UnlessNotFound(err)
 		})
 		return keep || err != nil
 	})

@@ -8,6 +8,7 @@ import (
 	"motcua/directory"
 	"motcua/node/dossier"
 	"motcua/node/ledger"
+	"motcua/node/papers"
 	"motcua/node/text"
 	"motcua/node/view"
 )
@@ -19,12 +20,7 @@ const OnPaper = "on-paper-"
 // PaperKinds are the ways in which a paper that was asked for can be handed in: as many as the procedure names of
 // that sort, else one.
 func PaperKinds(p directory.Procedure, w dossier.Want) map[string]dossier.Handed {
-	var r directory.Requirement
-	for _, listed := range p.Requirements {
-		if listed.ID == w.Requirement {
-			r = listed
-		}
-	}
+	r := papers.Requirement(p, w.Requirement)
 	id, title := w.Requirement, w.Title
 	return map[string]dossier.Handed{
 		"originals": {Requirement: id, Title: title, Originals: max(r.Originals, 1)},

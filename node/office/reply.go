@@ -188,17 +188,8 @@ func (dr *Drafts) sendReply(
 	}
 	ch.Token, ch.Answer = token, answer
 	follow := ch.Extra
-	ch.Extra = func(t *store.Tx) error {
-		for _, f := range []func(*store.Tx) error{extra, follow} {
-			if f == nil {
-				continue
-			}
-			if err := f(t); err != nil {
-				return err
-			}
-		}
-		return nil
-	}
+	ch.Extra = extra
+	ch.Also(follow)
 	return dr.Post.Commit(ctx, ch)
 }
 

@@ -79,8 +79,8 @@ func (ps *Post) followScan(ctx context.Context, c *ledger.Change, root dossier.S
 
 // chainsBelow are the chains of a dossier's children that are here. They go with a correction: an office that has done
 // its part learns from the root chain which of them have ended, and its evidence must have those ends.
-func chainsBelow(ps *Post, root dossier.State) (kids [][]dossier.Signed, err error) {
-	err = ps.Store.View(func(t *store.Tx) (err error) { kids, err = ledger.Below(t, root); return err })
+func chainsBelow(ps *Post, s dossier.State, brought ...[]dossier.Signed) (kids [][]dossier.Signed, err error) {
+	err = ps.Store.View(func(t *store.Tx) (err error) { kids, err = ledger.Below(t, s, brought...); return err })
 	return kids, err
 }
 
