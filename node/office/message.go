@@ -89,14 +89,6 @@ func (ps *Post) messageTo(ctx context.Context, w store.Waiting) string {
 	return to
 }
 
-func (ps *Post) sentMessage(w store.Waiting) (m ledger.SentMessage, err error) {
-	err = ps.Store.View(func(t *store.Tx) (err error) {
-		m, err = ledger.MessageOf(t, w.About)
-		return err
-	})
-	return m, err
-}
-
 func (ar *Arrivals) takeMessage(ctx context.Context, from string, m content.Message) (ledger.Change, error) {
 	read := ar.Topics[m.Topic]
 	if read == nil {
@@ -127,7 +119,11 @@ func (ar *Arrivals) refuseIfLost(why error, sent int64) error {
 }
 
 func (ps *Post) messageAnew(ctx context.Context, w store.Waiting) (ledger.Outgoing, error) {
-	m, err := ps.sentMessage(w)
+	var m ledger.SentMessage
+	err := ps.Store.View(func(t *store.Tx) (err error) {
+		m, err = ledger.MessageOf(t, w.About)
+		return err
+	})
 	if err != nil {
 		return ledger.Outgoing{}, premises.AsNotFound("send again", err)
 	}

@@ -25,7 +25,7 @@ func (ac *Acts) followSupplement(ctx context.Context, batch *ledger.Batch, befor
 	}
 
 	for lackedDocument(&batch.Held) {
-		if sent, err := ac.forwardByNode(ctx, batch, ""); !sent {
+		if sent, err := ac.forwardByNode(ctx, batch); !sent {
 			return err
 		}
 	}
@@ -59,14 +59,14 @@ func lackedDocument(held *ledger.Held) bool {
 
 // forwardByNode asks the office of the step at hand, in nobody's name. Where a rule forbids that, the office has no
 // node, or a file is lost, it adds nothing and returns false: the dossier stays on this office's list.
-func (ac *Acts) forwardByNode(ctx context.Context, batch *ledger.Batch, note string) (sent bool, _ error) {
+func (ac *Acts) forwardByNode(ctx context.Context, batch *ledger.Batch) (sent bool, _ error) {
 	by := ac.System()
 	due, err := ac.childDue(batch.Held, by.At)
 	if err != nil {
 		return false, err
 	}
 
-	event, err := dossier.Forward(batch.State, batch.Plan, by, note, due)
+	event, err := dossier.Forward(batch.State, batch.Plan, by, "", due)
 	if err == nil {
 		err = ac.Add(ctx, batch, event)
 	}
@@ -116,6 +116,6 @@ func (ac *Acts) followReturnedMemo(ctx context.Context, batch *ledger.Batch, chi
 	}
 	batch.Plan = plan.Asked(batch.State)
 
-	_, err = ac.forwardByNode(ctx, batch, "")
+	_, err = ac.forwardByNode(ctx, batch)
 	return err
 }
