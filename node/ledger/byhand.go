@@ -32,13 +32,7 @@ func addTerm(r *store.Row, term string) {
 
 // UnsignedRows lists the chains whose results this office has still to sign by hand, the oldest first.
 func UnsignedRows(l *Ledger) (rows []store.Row, err error) {
-	err = l.Store.View(func(t *store.Tx) error {
-		rows, err = t.Rows().ByTerm(unsignedTerm, math.MaxInt)
-		return err
-	})
-
-	slices.Reverse(rows)
-	return slices.DeleteFunc(rows, func(r store.Row) bool { return !l.writes(r) }), err
+	return PaperRows(l, unsignedTerm, math.MaxInt)
 }
 
 // writes tells whether the chain of a row is this office's: a dossier, or a part that it was asked for.

@@ -32,7 +32,7 @@ func (ls *Looks) RecordList(ctx context.Context, a directory.Account, from LookO
 		done := map[digest.Digest]bool{{}: true}
 		for _, chain := range chains {
 			row, err := t.Rows().Get(chain)
-			if err = UnlessDamaged(UnlessNotFound(err)); err != nil {
+			if err = UnlessGone(err); err != nil {
 				return err
 			}
 			if chain = cmp.Or(row.Parent, chain); done[chain] {
@@ -65,6 +65,5 @@ func (ls *Looks) RecordList(ctx context.Context, a directory.Account, from LookO
 }
 
 func sameDay(a, b sheet.Look) bool {
-	return a.Account == b.Account && a.Purpose == b.Purpose && a.Office == b.Office && a.SignedIn == b.SignedIn &&
-		directory.DateOf(premises.Millis(a.At)) == directory.DateOf(premises.Millis(b.At))
+	return sameReader(a, b) && directory.DateOf(premises.Millis(a.At)) == directory.DateOf(premises.Millis(b.At))
 }

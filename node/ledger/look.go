@@ -59,9 +59,7 @@ func (ls *Looks) Record(ctx context.Context, chain digest.Digest, a directory.Ac
 	err := ls.Store.View(func(t *store.Tx) error {
 		recent, err := t.Looks(chain, MaxLooks)
 		fresh = !slices.ContainsFunc(recent, func(r sheet.Look) bool {
-			return r.Account == l.Account && r.Purpose == l.Purpose && r.Office == l.Office &&
-				r.SignedIn == l.SignedIn &&
-				l.At-r.At < lookAgain.Milliseconds()
+			return sameReader(r, l) && l.At-r.At < lookAgain.Milliseconds()
 		})
 		return err
 	})
@@ -175,4 +173,9 @@ func (ls *Looks) WithOwn(brought []sheet.Look, chain digest.Digest) (out []sheet
 // ToCarry chooses the looks that go with a parcel, so that everybody who looked is among them.
 func ToCarry(looks []sheet.Look, err error) ([]sheet.Look, error) {
 	return FairShare(looks, MaxCarried, func(l sheet.Look) string { return l.Account }), err
+}
+
+// sameReader reports whether two accesses are of one account, from one place and for one purpose.
+func sameReader(a, b sheet.Look) bool {
+	return a.Account == b.Account && a.Purpose == b.Purpose && a.Office == b.Office && a.SignedIn == b.SignedIn
 }

@@ -137,12 +137,9 @@ func transferTables() []lifecycle.Table {
 			Loss:   lifecycle.Rebuilt,
 		},
 		{
-			Place: store.SettingPlace(troublesName),
-			Parts: []store.Place{store.SettingPlace(troublesName + "/")},
-			Title: directory.Text{
-				VI: "Dữ liệu trao đổi giữa các cơ quan",
-				EN: "Transfers between offices",
-			},
+			Place:   store.SettingPlace(troublesName),
+			Parts:   []store.Place{store.SettingPlace(troublesName + "/")},
+			Title:   title,
 			Owner:   lifecycle.Office,
 			Persons: lifecycle.Nobody,
 			Kept:    lifecycle.Permanent,

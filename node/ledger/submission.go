@@ -1,8 +1,6 @@
 package ledger
 
 import (
-	"errors"
-
 	"motcua/crypto/digest"
 	"motcua/crypto/record"
 	"motcua/directory"
@@ -35,10 +33,8 @@ func (l *Ledger) LoadUndecided(op, code string) (w Undecided, err error) {
 		if w.Record, err = t.Submission(row.Chain); err != nil {
 			return err
 		}
-		if w.Chain, w.State, err = ReadChain(t, row.Chain); errors.Is(err, store.ErrNotFound) {
-			err = nil
-		}
-		return err
+		w.Chain, w.State, err = ReadChain(t, row.Chain)
+		return UnlessNotFound(err)
 	})
 	if err != nil {
 		return w, premises.AsNotFound(op, err)

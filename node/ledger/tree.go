@@ -5,7 +5,6 @@ import (
 	"slices"
 
 	"motcua/crypto/digest"
-	"motcua/crypto/record"
 	"motcua/node/act"
 	"motcua/node/blob"
 	"motcua/node/dossier"
@@ -118,11 +117,7 @@ func (l *Ledger) FilesOf(chain digest.Digest) (files []dossier.Attachment, root 
 			files = append(files, d.all()...)
 			return nil
 		}
-		var sub record.Record
-		if sub, err = t.Submission(root); err != nil {
-			return err
-		}
-		s, err := dossier.ReadSubmission(sub)
+		s, err := SubmissionOf(t, root)
 		files = append(files, s.Attachments...)
 		return err
 	})

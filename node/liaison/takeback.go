@@ -31,7 +31,7 @@ func (l *Liaison) TakeBackStranded(ctx context.Context) error {
 		if ctx.Err() != nil {
 			return ctx.Err()
 		}
-		failed = cmp.Or(failed, ledger.UnlessDamaged(ledger.UnlessNotFound(err)))
+		failed = cmp.Or(failed, ledger.UnlessGone(err))
 	}
 	return failed
 }

@@ -155,11 +155,8 @@ func (p *Press) tree(root digest.Digest) (ledger.Tree, error) {
 		return d, err
 	}
 	d = ledger.Tree{Root: dossier.State{Chain: root}}
-	missing := p.Store.View(func(t *store.Tx) error {
-		r, err := t.Submission(root)
-		if err == nil {
-			d.Root.Submission, err = dossier.ReadSubmission(r)
-		}
+	missing := p.Store.View(func(t *store.Tx) (err error) {
+		d.Root.Submission, err = ledger.SubmissionOf(t, root)
 		return err
 	})
 	if errors.Is(missing, store.ErrNotFound) {
