@@ -55,14 +55,19 @@ func SignAmong(key *record.Key, e Event, giveWay func()) (Signed, error) {
 
 // SignSubmission encodes and signs a submission.
 func SignSubmission(key *record.Key, s Submission) (record.Record, error) {
-	if err := s.Validate(); err != nil {
-		return record.Record{}, fmt.Errorf("sign submission: %w", err)
+	return signValid(key, SubmissionLabel, "submission", s)
+}
+
+// signValid validates, encodes and signs a body. The name is for errors.
+func signValid(key *record.Key, label, name string, body validated) (record.Record, error) {
+	if err := body.Validate(); err != nil {
+		return record.Record{}, fmt.Errorf("sign %s: %w", name, err)
 	}
-	b, err := wire.Marshal(s)
+	b, err := wire.Marshal(body)
 	if err != nil {
-		return record.Record{}, fmt.Errorf("sign submission: %w", err)
+		return record.Record{}, fmt.Errorf("sign %s: %w", name, err)
 	}
-	return record.SignOne(key, SubmissionLabel, b)
+	return record.SignOne(key, label, b)
 }
 
 // ReadSubmission decodes and validates the submission of a record, without checking the signature.

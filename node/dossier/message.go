@@ -57,11 +57,7 @@ func (m Message) Validate() error {
 
 // SignMessage encodes and signs a message.
 func SignMessage(key *record.Key, m Message) (record.Record, error) {
-	b, err := wire.Marshal(m)
-	if err = errors.Join(err, m.Validate()); err != nil {
-		return record.Record{}, fmt.Errorf("sign message: %w", err)
-	}
-	return record.SignOne(key, MessageLabel, b)
+	return signValid(key, MessageLabel, "message", m)
 }
 
 // ReadMessage decodes and validates the message of a record, without checking the signature.

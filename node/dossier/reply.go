@@ -43,14 +43,7 @@ type Reply struct {
 
 // SignReply encodes and signs a reply.
 func SignReply(key *record.Key, r Reply) (record.Record, error) {
-	if err := r.Validate(); err != nil {
-		return record.Record{}, fmt.Errorf("sign reply: %w", err)
-	}
-	b, err := wire.Marshal(r)
-	if err != nil {
-		return record.Record{}, fmt.Errorf("sign reply: %w", err)
-	}
-	return record.SignOne(key, ReplyLabel, b)
+	return signValid(key, ReplyLabel, "reply", r)
 }
 
 // ReadReply decodes and validates the reply of a record, without checking the signature.
