@@ -13,6 +13,7 @@ import (
 	"motcua/node/internal/module"
 	"motcua/node/ledger"
 	"motcua/node/peer"
+	"motcua/node/people"
 	"motcua/node/premises"
 	"motcua/node/sheet"
 	"motcua/node/store"
@@ -28,11 +29,7 @@ type Service struct {
 		OwnSheet(store.Row) (sheet.Sheet, error)
 		OpenOwn(context.Context, digest.Digest, []dossier.Attachment, digest.Digest) (peer.File, io.ReadCloser, error)
 	}
-	Rights interface {
-		ActOn(directory.Account, ...directory.Work) dossier.Act
-		NameRules([]dossier.Action, ...directory.Work) []dossier.Action
-		RequireSight(op string, a directory.Account, procedure string, version uint32) error
-	}
+	Rights *people.Rights
 	// AcceptAs accepts a submission of this office in the name of an officer of another, and returns its code.
 	AcceptAs func(ctx context.Context, officer, code string, fee till.Choice, token string) (string, error)
 }

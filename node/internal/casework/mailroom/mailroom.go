@@ -21,16 +21,14 @@ import (
 	"motcua/node/internal/base/formtoken"
 	"motcua/node/internal/casework/party"
 	"motcua/node/ledger"
+	"motcua/node/people"
 	"motcua/node/store"
 )
 
 // Service is the mailroom of an office. Actor, token and errors are as with office.Acts.
 type Service struct {
 	*delivery.Returns
-	Rights interface {
-		SeesRow(directory.Account, store.Row) bool
-		ActOn(directory.Account, ...directory.Work) dossier.Act
-	}
+	Rights *people.Rights
 }
 
 // Item is a dossier in a list of the mailroom.
