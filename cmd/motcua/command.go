@@ -106,5 +106,5 @@ func execute(ctx context.Context, std cli.Stdio, c *cli.Command, args []string, 
 		std, stop = cli.Busy(std, c.Name)
 		defer stop()
 	}
-	return forOwner(c, func() error { return c.Run(ctx, std, args) })
+	return forOwner(c, func() error { return c.Execute(ctx, std, args) })
 }

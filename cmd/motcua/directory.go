@@ -38,13 +38,10 @@ func directoryCommands() []*cli.Command {
 func directoryInitCommand() *cli.Command {
 	c := cli.New("directory init", "", "make the identity of a directory server, and its card",
 		"motcua directory init --data /var/lib/motcua/directory --name dir-1 --addr dir-1.example.vn:8600")
-	dir := c.Flags.String("data", "", "`folder` for the server's data (made if missing)")
+	dir := c.DataFlag("`folder` for the server's data (made if missing)")
 	name := c.Flags.String("name", "", "`name` of the server: a-z, 0-9, -, as in dir-1")
 	addr := c.Flags.String("addr", "", "`host:port` (UDP) at which other machines reach it")
 	c.Run = func(_ context.Context, std cli.Stdio, _ []string) error {
-		if err := cli.RequireData(c.Name, *dir); err != nil {
-			return err
-		}
 		if *name == "" || *addr == "" {
 			return cli.Usagef("directory init: give --name and --addr")
 		}
@@ -164,7 +161,7 @@ func found(
 func directoryServeCommand() *cli.Command {
 	c := cli.New("directory serve", "", "run a directory server",
 		"motcua directory serve --data /var/lib/motcua/directory --listen :8600 --genesis genesis")
-	dir := c.Flags.String("data", "", "`folder` with the server's data")
+	dir := c.DataFlag("`folder` with the server's data")
 	listen := c.Flags.String("listen", "127.0.0.1:8600",
 		"`host:port` for other machines: UDP, and TCP where that does not pass")
 	genesis := c.Flags.String("genesis", "",
@@ -180,9 +177,6 @@ func directoryServeCommand() *cli.Command {
 	debug := c.Flags.Bool("debug", false, "log more")
 	untilEOF := c.Flags.Bool("until-eof", false, "stop when standard input closes, for a parent process")
 	c.Run = func(ctx context.Context, std cli.Stdio, _ []string) error {
-		if err := cli.RequireData(c.Name, *dir); err != nil {
-			return err
-		}
 		if *rate < 1 || *rate > maxOfficeRate {
 			return cli.Usagef("directory serve: --office-rate is %d, want 1 to %d", *rate, maxOfficeRate)
 		}

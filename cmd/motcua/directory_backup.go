@@ -285,10 +285,8 @@ func directoryRecoverCommand() *cli.Command {
 			"--yes-i-lost-the-majority")
 	f := addRecoveryFlags(c, "`file` to write the server's data key to, if that is lost")
 	yes := c.Flags.Bool("yes-i-lost-the-majority", false, "you have read what this does, and mean it")
+	c.NeedData()
 	c.Run = func(_ context.Context, std cli.Stdio, _ []string) error {
-		if err := cli.RequireData(c.Name, *f.dir); err != nil {
-			return err
-		}
 		fmt.Fprintf(std.Err, recoverWarning, *f.dir)
 		if !*yes || *f.key == "" {
 			return cli.Usagef("directory recover: give --recovery-key and --yes-i-lost-the-majority if you mean it")

@@ -28,11 +28,8 @@ const ownFolder = "`folder` on your own machine"
 func engineerInitCommand() *cli.Command {
 	c := cli.New("engineer init", "", "make a key on your own machine, to run the directory's commands from there",
 		"motcua engineer init --data ~/.motcua")
-	dir := c.Flags.String("data", "", ownFolder)
+	dir := c.DataFlag(ownFolder)
 	c.Run = func(_ context.Context, std cli.Stdio, _ []string) error {
-		if err := cli.RequireData(c.Name, *dir); err != nil {
-			return err
-		}
 		key, err := engineer.Folder(*dir).Init()
 		if err != nil {
 			return fmt.Errorf("%s: %w", c.Name, err)

@@ -37,10 +37,8 @@ func hostServeCommand() *cli.Command {
 	proxies := envFlag(c, "trusted-proxies", host.ProxiesVariable, host.ProxiesHelp)
 	healthAt := envFlag(c, "health", "MOTCUA_HOST_HEALTH", healthHelp)
 	untilEOF := c.Flags.Bool("until-eof", false, "stop when standard input closes, for a parent process")
+	c.NeedData()
 	c.Run = func(ctx context.Context, std cli.Stdio, _ []string) (err error) {
-		if err := cli.RequireData(c.Name, cfg.Dir); err != nil {
-			return err
-		}
 		if *secure == "" || cfg.Patience < time.Second {
 			return cli.Usagef("%s: give --https, and a --patience of 1s or more, as in: %s", c.Name, c.Example)
 		}

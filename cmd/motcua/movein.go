@@ -67,12 +67,8 @@ type publisher func(context.Context, cli.Stdio) error
 func moveCommand(verb, short, more string) *cli.Command {
 	c := cli.New("movein "+verb, moveKinds+" FILE…", short,
 		"motcua movein "+verb+" dossiers --data /var/lib/motcua/node"+more+" ho-so.xlsx")
-	m := &move{verb: verb, Editor: &provincecmd.Editor{
-		C:    c,
-		Data: c.Flags.String("data", "", "`folder` of the running directory server; for dossiers, of the node"),
-		Lang: c.Flags.String("lang", "vi", "`language` of the output: vi or en"),
-		Json: c.Flags.Bool("json", false, "print JSON"),
-	}}
+	m := &move{verb: verb, Editor: provincecmd.EditorFlags(c)}
+	m.Data = c.Flags.String("data", "", "`folder` of the running directory server; for dossiers, of the node")
 	c.Flags.StringVar(&m.office, "office", "", "dossiers: an `office` of the running demo, instead of --data")
 	c.Flags.StringVar(&m.scans, "scans", "",
 		"dossiers: `folder` of the documents' files (default: that of the workbook)")

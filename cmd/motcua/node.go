@@ -34,7 +34,7 @@ func nodeCommands() []*cli.Command {
 func nodeServeCommand() *cli.Command {
 	c := cli.New("node serve", "", "run the node of this office, by hand or under "+notifies,
 		"motcua node serve --data /var/lib/motcua/node --listen :8600 --http 127.0.0.1:8080")
-	dir := c.Flags.String("data", "", "`folder` with the node's data")
+	dir := c.DataFlag("`folder` with the node's data")
 	listen := c.Flags.String("listen", "127.0.0.1:8600",
 		"`host:port` for other machines: UDP, and TCP where that does not pass")
 	pages := c.Flags.String("http", "127.0.0.1:8080", "TCP `host:port` for people's browsers; it may be that of --listen")
@@ -97,9 +97,6 @@ func nodeServeCommand() *cli.Command {
 		})
 	}
 	c.Run = func(ctx context.Context, std cli.Stdio, _ []string) error {
-		if err := cli.RequireData(c.Name, *dir); err != nil {
-			return err
-		}
 		return launch(ctx, std, c, *dir, func(program string, watchdog *service.Watchdog) error {
 			return serveAs(ctx, std, program, watchdog)
 		})

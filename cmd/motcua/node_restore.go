@@ -31,7 +31,7 @@ func nodeRestoreCommand() *cli.Command {
 			"--portal https://dien-khanh.example.vn TOKEN\n"+
 			"motcua node restore --data /var/lib/motcua/node --answer answer\n"+
 			"motcua node restore --data /var/lib/motcua/node --verify")
-	dir := c.Flags.String("data", "", "`folder` for the node's data (made if missing)")
+	dir := c.DataFlag("`folder` for the node's data (made if missing)")
 	from := c.Flags.Bool("from-guardian", false,
 		"fetch the backup, still encrypted; repeat it to resume after a failure")
 	answer := c.Flags.String("answer", "", "`file` of the officials' answer: open what was fetched")
@@ -46,9 +46,6 @@ func nodeRestoreCommand() *cli.Command {
 	point := c.Flags.String("backup", "", "restore exactly this `ID:SEGMENT`, as a fetch lists them")
 	asJSON := c.Flags.Bool("json", false, "print JSON, for programs")
 	c.Run = func(ctx context.Context, std cli.Stdio, args []string) error {
-		if err := cli.RequireData(c.Name, *dir); err != nil {
-			return err
-		}
 		at, err := provincecmd.PastTime(*when, time.Now())
 		switch {
 		case err != nil:

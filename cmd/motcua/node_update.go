@@ -37,11 +37,8 @@ func printUpdate(w io.Writer, s update.Status) {
 func nodeUpdateNowCommand() *cli.Command {
 	c := cli.New("node update now", "", "take the offered version at once; the pages pause for it",
 		"motcua node update now --data /var/lib/motcua/node")
-	dir := c.Flags.String("data", "", "`folder` of the running node")
+	dir := c.DataFlag("`folder` of the running node")
 	c.Run = func(ctx context.Context, std cli.Stdio, _ []string) error {
-		if err := cli.RequireData(c.Name, *dir); err != nil {
-			return err
-		}
 		s, err := orderChange(ctx, *dir, "/update", nil)
 		if err != nil {
 			return fmt.Errorf("%s: %w", c.Name, err)
@@ -58,12 +55,9 @@ func nodeUpdateNowCommand() *cli.Command {
 func nodeUpdateBackCommand() *cli.Command {
 	c := cli.New("node update back", "", "roll back to the previous version, if that loses nothing",
 		"motcua node update back --data /var/lib/motcua/node")
-	dir := c.Flags.String("data", "", "`folder` with the node's data")
+	dir := c.DataFlag("`folder` with the node's data")
 	setAside := c.Flags.Bool("set-aside", false, "if need be, return to the snapshot and set the later work aside")
 	c.Run = func(ctx context.Context, std cli.Stdio, _ []string) error {
-		if err := cli.RequireData(c.Name, *dir); err != nil {
-			return err
-		}
 		folder, order := update.Folder(*dir), update.Back{Why: "a person has asked to roll back", SetAside: *setAside}
 		if s, err := folder.State(); err != nil || s.Before == nil {
 			return fmt.Errorf("%s: %w; on a pilot, motcua directory status says until when the previous release can be "+

@@ -124,12 +124,9 @@ func identityPath(dir string) string { return filepath.Join(dir, identityFile) }
 // JSON.
 func showCommand[T any](name, path, short, example string, show func(io.Writer, T)) *cli.Command {
 	c := cli.New(name, "", short, example)
-	dir := c.Flags.String("data", "", "`folder` with the server's data")
+	dir := c.DataFlag("`folder` with the server's data")
 	asJSON := c.Flags.Bool("json", false, "print JSON, for programs")
 	c.Run = func(ctx context.Context, std cli.Stdio, _ []string) error {
-		if err := cli.RequireData(c.Name, *dir); err != nil {
-			return err
-		}
 		tool, err := admin.NewClient(*dir)
 		if err != nil {
 			return err

@@ -46,10 +46,8 @@ func Command() *cli.Command {
 	c.Flags.StringVar(&o.sheet, "sheet", "", "also write the report as a workbook into this `file`")
 	c.Flags.BoolVar(&o.asJSON, "json", false, "print JSON, for programs")
 	c.Flags.BoolVar(&o.runs, "runs", false, "list the inquiries that were made on this machine, and end")
+	c.NeedData()
 	c.Run = func(ctx context.Context, std cli.Stdio, _ []string) error {
-		if err := cli.RequireData(c.Name, o.dir); err != nil {
-			return err
-		}
 		tool, err := admin.NewClient(o.dir)
 		if err != nil {
 			return err

@@ -23,6 +23,8 @@ type Command struct {
 	Example string
 	Flags   *flag.FlagSet
 	Run     func(ctx context.Context, std Stdio, args []string) error
+
+	checks []func() error // see [Command.Before]
 }
 
 // New makes a command. Its maker adds the flags, and Run, which reads them.
@@ -32,6 +34,30 @@ func New(name, args, short, example string) *Command {
 	}
 	c.Flags.SetOutput(io.Discard)
 	return c
+}
+
+// Before adds a check of the flags that must pass before Run is called. Checks are made in the order of these calls.
+func (c *Command) Before(check func() error) { c.checks = append(c.checks, check) }
+
+// NeedData makes the command refuse to run while its flag --data is empty.
+func (c *Command) NeedData() {
+	c.Before(func() error { return RequireData(c.Name, c.Flags.Lookup("data").Value.String()) })
+}
+
+// DataFlag adds --data to a command that cannot run without it.
+func (c *Command) DataFlag(usage string) *string {
+	c.NeedData()
+	return c.Flags.String("data", "", usage)
+}
+
+// Execute makes the command's checks, and runs it if they pass.
+func (c *Command) Execute(ctx context.Context, std Stdio, args []string) error {
+	for _, check := range c.checks {
+		if err := check(); err != nil {
+			return err
+		}
+	}
+	return c.Run(ctx, std, args)
 }
 
 // GarbledFlag names a flag whose text would be stored with U+FFFD in place of a letter. A path may have any bytes.

@@ -76,11 +76,8 @@ func awaitDirectory(ctx context.Context, dir string) error {
 func waitCommand() *cli.Command {
 	c := cli.New("directory wait", "", "wait up to four minutes until this server votes and the directory takes changes",
 		"motcua directory wait")
-	dir := c.Flags.String("data", "", provincecmd.DirectoryFolder)
+	dir := c.DataFlag(provincecmd.DirectoryFolder)
 	c.Run = func(ctx context.Context, _ cli.Stdio, _ []string) error {
-		if err := cli.RequireData(c.Name, *dir); err != nil {
-			return err
-		}
 		return awaitDirectory(ctx, *dir)
 	}
 	return c

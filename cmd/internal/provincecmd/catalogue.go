@@ -53,14 +53,27 @@ type Editor struct {
 }
 
 func newEditor(c *cli.Command) *Editor {
+	e := uncheckedEditor(c)
+	c.Before(e.Check)
+	return e
+}
+
+// uncheckedEditor is [newEditor] for a command that calls [Editor.Check] itself, after a check of its own.
+func uncheckedEditor(c *cli.Command) *Editor {
+	e := EditorFlags(c)
+	e.Data = c.Flags.String("data", "", "`folder` of a running directory server, for what is published")
+	e.mapping = c.Flags.String("map", "",
+		"CSV `file` that says what a source's words for levels, fields, agencies and units mean")
+	e.state = StateFlag(c)
+	return e
+}
+
+// EditorFlags adds --lang and --json, and returns an editor that has no other flag yet.
+func EditorFlags(c *cli.Command) *Editor {
 	return &Editor{
 		C:    c,
-		Data: c.Flags.String("data", "", "`folder` of a running directory server, for what is published"),
-		mapping: c.Flags.String("map", "",
-			"CSV `file` that says what a source's words for levels, fields, agencies and units mean"),
-		Lang:  c.Flags.String("lang", "vi", "`language` of the output: vi or en"),
-		Json:  c.Flags.Bool("json", false, "print JSON"),
-		state: StateFlag(c),
+		Lang: c.Flags.String("lang", "vi", "`language` of the output: vi or en"),
+		Json: c.Flags.Bool("json", false, "print JSON"),
 	}
 }
 

@@ -31,7 +31,7 @@ func catalogueActCommand() *cli.Command {
 			"motcua catalogue act --data /var/lib/motcua/directory --text nd-217.txt --confirm 2,4 --out law.json\n"+
 			`motcua catalogue act --number 216/2026/NĐ-CP --title "Lý lịch tư pháp" --from 2026-07-01 `+
 			"--repeals 111/2010/NĐ-CP --out law.json")
-	e, f := newEditor(c), newActFlags(c)
+	e, f := uncheckedEditor(c), newActFlags(c)
 	c.Run = func(ctx context.Context, std cli.Stdio, args []string) error {
 		if *f.out == "" && (*f.text == "" || *f.confirm != "" || f.changes != nil) {
 			return cli.Usagef("%s: give --text alone to read an act, or --out to write the list with it", c.Name)

@@ -18,21 +18,12 @@ func catalogueAttachCommand() *cli.Command {
 	c := cli.New("catalogue attach", "FOLDER",
 		"attach a folder of prescribed forms to required documents, by the procedures' codes in their names",
 		"motcua catalogue attach --data /var/lib/motcua/directory --dry-run mau-don")
-	e := &Editor{
-		C:    c,
-		Data: c.Flags.String("data", "", "`folder` of a running directory server"),
-		Lang: c.Flags.String("lang", "vi", "`language` of the output: vi or en"),
-		Json: c.Flags.Bool("json", false, "print JSON"),
-	}
+	e := EditorFlags(c)
+	c.Before(e.Check)
+	e.Data = c.DataFlag("`folder` of a running directory server")
 	p := NewPublishing(c)
 	guesses := c.Flags.Bool("accept-guesses", false, "attach also the files whose document the plan has guessed")
 	c.Run = func(ctx context.Context, std cli.Stdio, args []string) error {
-		if err := e.Check(); err != nil {
-			return err
-		}
-		if err := cli.RequireData(c.Name, *e.Data); err != nil {
-			return err
-		}
 		if len(args) != 1 {
 			return cli.Usagef("%s: name one folder of forms", c.Name)
 		}

@@ -21,8 +21,8 @@ func catalogueLintCommand() *cli.Command {
 		"motcua catalogue lint thu-tuc.xlsx\nmotcua catalogue lint --data /var/lib/motcua/directory --json procedures.jsonl")
 	e := newEditor(c)
 	c.Run = func(ctx context.Context, std cli.Stdio, args []string) error {
-		if err := e.Check(); err != nil || len(args) == 0 {
-			return orUsage(err, c)
+		if len(args) == 0 {
+			return wantFile(c)
 		}
 		if slices.ContainsFunc(args, isAnnexFile) {
 			return e.lintAnnexes(ctx, std, args)
@@ -46,10 +46,8 @@ func catalogueLintCommand() *cli.Command {
 	return c
 }
 
-func orUsage(err error, c *cli.Command) error {
-	if err != nil {
-		return err
-	}
+// wantFile is the error of a command that was given no file.
+func wantFile(c *cli.Command) error {
 	return cli.Usagef("%s: name a file, as in: %s", c.Name, strings.Split(c.Example, "\n")[0])
 }
 
@@ -92,8 +90,8 @@ func catalogueImportCommand() *cli.Command {
 	report := c.Flags.String("report", "",
 		"`file` for the records that are held back: .xlsx or .json (default: beside --out)")
 	c.Run = func(ctx context.Context, std cli.Stdio, args []string) error {
-		if err := e.Check(); err != nil || len(args) == 0 || *out == "" {
-			return orUsage(err, c)
+		if len(args) == 0 || *out == "" {
+			return wantFile(c)
 		}
 		if *report == "" {
 			*report = strings.TrimSuffix(*out, filepath.Ext(*out)) + "-held" + filepath.Ext(*out)

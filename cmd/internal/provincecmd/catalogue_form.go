@@ -23,14 +23,11 @@ type draftedFile struct {
 func catalogueFormCommand() *cli.Command {
 	c := cli.New("catalogue form", "FILE…", "make draft forms of Word files (DOCX); nothing is published",
 		"motcua catalogue form mau-04.docx\nmotcua catalogue form --json mau-04.docx mau-05.docx")
-	e := &Editor{
-		C:    c,
-		Lang: c.Flags.String("lang", "vi", "`language` of the output: vi or en"),
-		Json: c.Flags.Bool("json", false, "print JSON"),
-	}
+	e := EditorFlags(c)
+	c.Before(e.Check)
 	c.Run = func(ctx context.Context, std cli.Stdio, args []string) error {
-		if err := e.Check(); err != nil || len(args) == 0 {
-			return orUsage(err, c)
+		if len(args) == 0 {
+			return wantFile(c)
 		}
 		return e.draftForms(ctx, std, args)
 	}

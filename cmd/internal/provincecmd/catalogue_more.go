@@ -22,7 +22,7 @@ func catalogueDiffCommand() *cli.Command {
 		"motcua catalogue diff --data /var/lib/motcua/directory nhap.xlsx\n"+
 			"motcua catalogue diff --data /var/lib/motcua/directory --state 2025\n"+
 			"motcua catalogue diff --lang en --against published.json nhap.xlsx")
-	e := newEditor(c)
+	e := uncheckedEditor(c)
 	against := c.Flags.String("against", "", "exported `file` to compare with, in place of what is published")
 	whole := c.Flags.Bool("whole", false, "the files are the whole catalogue: what they do not name is withdrawn")
 	from := c.Flags.String("from", "", "`date` from which the change is to hold (default today)")
@@ -32,8 +32,11 @@ func catalogueDiffCommand() *cli.Command {
 		if e.province != "" && !embedded {
 			return cli.Usagef("%s: --province needs --state 2025", c.Name)
 		}
-		if err := e.Check(); err != nil || len(args) == 0 && !embedded {
-			return orUsage(err, c)
+		if err := e.Check(); err != nil {
+			return err
+		}
+		if len(args) == 0 && !embedded {
+			return wantFile(c)
 		}
 		if embedded {
 			return e.diffEmbedded(ctx, std, *from)
@@ -106,9 +109,6 @@ func catalogueExportCommand() *cli.Command {
 		"write the configuration table of this `name` in place of procedures: "+centre.AnnexNames())
 	xlsx := c.Flags.Bool("xlsx", false, "write a workbook, whatever the name of the file")
 	c.Run = func(ctx context.Context, std cli.Stdio, _ []string) error {
-		if err := e.Check(); err != nil {
-			return err
-		}
 		if *annex != "" {
 			return e.exportAnnex(ctx, std, *annex, *date, *out)
 		}
@@ -196,8 +196,8 @@ func catalogueWithdrawCommand() *cli.Command {
 			"định 1234/QĐ-UBND\" --from 01/01/2027 1.001193")
 	e, p := newEditor(c), NewPublishing(c)
 	c.Run = func(ctx context.Context, std cli.Stdio, args []string) error {
-		if err := e.Check(); err != nil || len(args) == 0 {
-			return orUsage(err, c)
+		if len(args) == 0 {
+			return wantFile(c)
 		}
 		if err := cli.RequireData(c.Name, *e.Data); err != nil {
 			return err
@@ -235,9 +235,6 @@ func catalogueHistoryCommand() *cli.Command {
 		"motcua catalogue history --data /var/lib/motcua/directory")
 	e := newEditor(c)
 	c.Run = func(ctx context.Context, std cli.Stdio, _ []string) error {
-		if err := e.Check(); err != nil {
-			return err
-		}
 		tool, err := DirectoryTool(c.Name, *e.Data)
 		if err != nil {
 			return err

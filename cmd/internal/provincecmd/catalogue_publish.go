@@ -94,13 +94,8 @@ func cataloguePublishCommand() *cli.Command {
 		"with --yes: publish also what was edited from an older version than the one in force; without files: "+
 			"publish also forms that some node cannot read")
 	c.Flags.StringVar(&e.province, "province", "", "with --state 2025: "+ProvinceHelp)
+	c.NeedData()
 	c.Run = func(ctx context.Context, std cli.Stdio, args []string) error {
-		if err := e.Check(); err != nil {
-			return err
-		}
-		if err := cli.RequireData(c.Name, *e.Data); err != nil {
-			return err
-		}
 		if e.province != "" && *e.state != khanhhoa.TwoTiers {
 			return cli.Usagef("%s: --province needs --state 2025", c.Name)
 		}

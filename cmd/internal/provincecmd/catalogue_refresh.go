@@ -27,10 +27,8 @@ func catalogueRefreshCommand() *cli.Command {
 	ended := c.Flags.String("ended", "", "`spreadsheet` with the codes of procedures that have ended")
 	department := c.Flags.String("department", "", "`code` of the office whose part to take (default all)")
 
+	c.NeedData()
 	c.Run = func(ctx context.Context, std cli.Stdio, files []string) error {
-		if err := FirstError(e.Check(), func() error { return cli.RequireData(c.Name, *e.Data) }); err != nil {
-			return err
-		}
 		if len(files) == 0 && *ended == "" {
 			return cli.Usagef("%s: give files of records, or --ended", c.Name)
 		}

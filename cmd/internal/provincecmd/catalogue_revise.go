@@ -27,9 +27,6 @@ func catalogueReviseCommand(kind directory.ActKind, days, short string) *cli.Com
 	c.Flags.Lookup("from").Usage = "the same as --on `day`"
 	to, all := revisionFlags(c, kind), c.Flags.Bool("all", false, "all procedures of that day, in place of codes")
 	c.Run = func(ctx context.Context, std cli.Stdio, codes []string) error {
-		if err := e.Check(); err != nil {
-			return err
-		}
 		if *e.Data == "" || *p.From == "" || *all == (len(codes) > 0) {
 			return cli.Usagef("%s: give --data, --on, and either codes or --all, as in: %s", name, c.Example)
 		}

@@ -17,9 +17,6 @@ func catalogueMissedCommand() *cli.Command {
 	e := newEditor(c)
 	top := c.Flags.Uint("top", 100, "list at most this `number` of phrases")
 	c.Run = func(ctx context.Context, std cli.Stdio, _ []string) error {
-		if err := e.Check(); err != nil {
-			return err
-		}
 		tool, err := DirectoryTool(c.Name, *e.Data)
 		if err != nil {
 			return err
@@ -51,9 +48,6 @@ func catalogueSearchCommand() *cli.Command {
 	words := c.Flags.String("words", "",
 		"`file` of the configuration table “words” to try in place of the published one")
 	c.Run = func(ctx context.Context, std cli.Stdio, args []string) error {
-		if err := e.Check(); err != nil {
-			return err
-		}
 		if len(args) == 0 {
 			return cli.Usagef("catalogue search: give a question, as in: motcua catalogue search mở quán phở")
 		}

@@ -43,9 +43,6 @@ func catalogueStatusCommand() *cli.Command {
 	e := newEditor(c)
 	top := c.Flags.Uint("top", 20, "list at most this `number` of unconfirmed entries, the most used first")
 	c.Run = func(ctx context.Context, std cli.Stdio, _ []string) error {
-		if err := e.Check(); err != nil {
-			return err
-		}
 		_, t, err := e.readAnnexes(ctx, nil, "")
 		if err != nil {
 			return err

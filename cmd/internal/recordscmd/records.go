@@ -25,12 +25,9 @@ func Commands() []*cli.Command {
 	c := cli.New("records status", "",
 		"show what has reached the end of its retention, what is held, and what is destroyed",
 		"motcua records status --data /var/lib/motcua/node")
-	dir := c.Flags.String("data", "", "`folder` of a running node")
+	dir := c.DataFlag("`folder` of a running node")
 	asJSON := c.Flags.Bool("json", false, "print JSON, for programs")
 	c.Run = func(ctx context.Context, std cli.Stdio, _ []string) error {
-		if err := cli.RequireData(c.Name, *dir); err != nil {
-			return err
-		}
 		tool, err := admin.NewClient(*dir)
 		if err != nil {
 			return err

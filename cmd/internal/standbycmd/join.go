@@ -148,10 +148,8 @@ func move() *cli.Command {
 		"motcua node move --data /var/lib/motcua/host/H32.22651\n"+
 			"motcua node move --data /var/lib/motcua/node --addr node.dien-khanh.example.vn:8600 -")
 	e := addFlags(c, true)
+	c.NeedData()
 	c.Run = func(ctx context.Context, std cli.Stdio, args []string) error {
-		if err := cli.RequireData(c.Name, *e.dir); err != nil {
-			return err
-		}
 		if e.invites(args) {
 			return e.invite(ctx, std)
 		}
@@ -234,10 +232,8 @@ func standby() *cli.Command {
 	e := addFlags(c, false)
 	drop := c.Flags.Bool("drop", false, "at the office: do without its standby, or call a move off")
 	risk := c.Flags.Bool(riskFlag, false, "with --drop, offline: the standby has not taken over, and is switched off")
+	c.NeedData()
 	c.Run = func(ctx context.Context, std cli.Stdio, args []string) error {
-		if err := cli.RequireData(c.Name, *e.dir); err != nil {
-			return err
-		}
 		switch {
 		case *drop:
 			return e.drop(ctx, std, *risk)

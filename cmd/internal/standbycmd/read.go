@@ -14,12 +14,9 @@ import (
 func read() *cli.Command {
 	c := cli.New("node read", "", "show the desk of a folder that its office has left, for reading only",
 		"motcua node read --data /var/lib/motcua/node")
-	dir := c.Flags.String("data", "", "`folder` of the stopped node")
+	dir := c.DataFlag("`folder` of the stopped node")
 	pages := c.Flags.String("http", "127.0.0.1:8081", "TCP `host:port` for the browser (plain HTTP)")
 	c.Run = func(ctx context.Context, std cli.Stdio, _ []string) error {
-		if err := cli.RequireData(c.Name, *dir); err != nil {
-			return err
-		}
 		l, err := net.Listen("tcp", *pages)
 		if err != nil {
 			return fmt.Errorf("%s: %w; choose another address with --http", c.Name, err)

@@ -25,13 +25,10 @@ const riskFlag = "risk-two-writers"
 func takeOver() *cli.Command {
 	c := cli.New("node take-over", "", "let this standby take its office over",
 		"motcua node take-over --data /var/lib/motcua/node")
-	dir := c.Flags.String("data", "", "`folder` with the node's data")
+	dir := c.DataFlag("`folder` with the node's data")
 	force := c.Flags.Bool("force", false, "go on if the office's machine does not answer, and lose what was not fetched")
 	risk := c.Flags.Bool(riskFlag, false, "with --force, on a barred standby: the office's machine is off, and stays off")
 	c.Run = func(ctx context.Context, std cli.Stdio, _ []string) error {
-		if err := cli.RequireData(c.Name, *dir); err != nil {
-			return err
-		}
 		if *risk && !*force {
 			return cli.Usagef("%s: --%s needs --force", c.Name, riskFlag)
 		}
@@ -128,12 +125,9 @@ func await(ctx context.Context, tool *admin.Client) (last server.StandbyStatus, 
 func wipe() *cli.Command {
 	c := cli.New("node wipe", "", "delete the data that an office has left behind, or a standby's copy",
 		"motcua node wipe --data /var/lib/motcua/host/H32.22651")
-	dir := c.Flags.String("data", "", "`folder` to delete; that of a working office is refused")
+	dir := c.DataFlag("`folder` to delete; that of a working office is refused")
 	force := c.Flags.Bool("force", false, "the office works on another machine: delete what could be its only copy")
 	c.Run = func(_ context.Context, std cli.Stdio, _ []string) error {
-		if err := cli.RequireData(c.Name, *dir); err != nil {
-			return err
-		}
 		if err := server.Wipe(*dir, *force); err != nil {
 			return fmt.Errorf("wipe %s: %w", *dir, err)
 		}
