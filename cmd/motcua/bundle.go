@@ -29,10 +29,14 @@ func bundleCommands() []*cli.Command {
 }
 
 // nodeFlags name a running node: by its folder, or, in a demo, by the office.
-type nodeFlags struct{ dir, office *string }
+type nodeFlags struct {
+	c           *cli.Command
+	dir, office *string
+}
 
 func addNodeFlags(c *cli.Command) nodeFlags {
 	return nodeFlags{
+		c,
 		c.Flags.String("data", "", "`folder` of the running node"),
 		c.Flags.String("office", "", "an `office` of the running demo, instead of --data"),
 	}
@@ -45,17 +49,18 @@ func addBundleFlags(c *cli.Command) nodeFlags {
 	return f
 }
 
-// nodeClient adds the flags that name a node, for the commands of other packages.
-func nodeClient(c *cli.Command) func(context.Context, string) (*admin.Client, error) {
-	return addNodeFlags(c).client
-}
+// nodeServer adds the flags that name a node, and returns that node.
+func nodeServer(c *cli.Command) provincecmd.Server { return addNodeFlags(c).client }
+
+// nodeClient is [nodeServer] for the packages that do not know its type.
+func nodeClient(c *cli.Command) func(context.Context) (*admin.Client, error) { return nodeServer(c) }
 
 // client reaches the node that the flags name.
-func (f nodeFlags) client(ctx context.Context, name string) (*admin.Client, error) {
+func (f nodeFlags) client(ctx context.Context) (*admin.Client, error) {
 	dir := *f.dir
 	switch {
 	case dir == "" && *f.office == "":
-		return nil, cli.Usagef("%s: name the node with --data, or an office of the demo with --office", name)
+		return nil, cli.Usagef("%s: name the node with --data, or an office of the demo with --office", f.c.Name)
 	case dir == "":
 		return demoNode(ctx, *f.office)
 	}
@@ -81,7 +86,7 @@ func bundleWriteCommand() *cli.Command {
 		if len(args) != 1 {
 			return cli.Usagef("bundle write: name the folder of the USB drive, as in: %s", c.Example)
 		}
-		tool, err := node.client(ctx, c.Name)
+		tool, err := node.client(ctx)
 		if err != nil {
 			return err
 		}
@@ -157,7 +162,7 @@ func bundleReadCommand() *cli.Command {
 		if len(args) == 0 {
 			return cli.Usagef("bundle read: name bundles or the folder of the USB drive, as in: %s", c.Example)
 		}
-		tool, err := node.client(ctx, c.Name)
+		tool, err := node.client(ctx)
 		if err != nil {
 			return err
 		}

@@ -16,13 +16,13 @@ import (
 func directoryJoinCommand() *cli.Command {
 	c := cli.New("directory join", "CARD", "let a new server join the directory",
 		"motcua directory join --data /var/lib/motcua/directory --out dir-4.welcome dir-4.card")
-	dir := c.Flags.String("data", "", provincecmd.DirectoryFolder)
+	reach := provincecmd.DirectoryFlag(c)
 	out := c.Flags.String("out", "", "`file` to write the welcome to (default: the server's name and .welcome)")
 	c.Run = func(ctx context.Context, std cli.Stdio, args []string) error {
 		if len(args) != 1 {
 			return cli.Usagef("directory join: name one card, as in: %s", c.Example)
 		}
-		tool, err := provincecmd.DirectoryTool(c.Name, *dir)
+		tool, err := reach(ctx)
 		if err != nil {
 			return err
 		}
@@ -64,13 +64,13 @@ func directoryLeaveCommand() *cli.Command {
 	c := cli.New("directory leave", "NAME",
 		"have a server leave the directory: one that is broken, or no longer needed",
 		"motcua directory leave --data /var/lib/motcua/directory --reason \"máy hỏng\" dir-3")
-	dir := c.Flags.String("data", "", provincecmd.DirectoryFolder+" that stays")
+	reach := provincecmd.ServerFlag(c, provincecmd.DirectoryFolder+" that stays")
 	reason := c.Flags.String("reason", "", "`why`; the server is told")
 	c.Run = func(ctx context.Context, std cli.Stdio, args []string) error {
 		if len(args) != 1 {
 			return cli.Usagef("directory leave: name one server, as in: %s", c.Example)
 		}
-		tool, err := provincecmd.DirectoryTool(c.Name, *dir)
+		tool, err := reach(ctx)
 		if err != nil {
 			return err
 		}
@@ -116,14 +116,10 @@ func awaitGone(ctx context.Context, std cli.Stdio, tool *admin.Client, name stri
 func directoryTransferCommand() *cli.Command {
 	c := cli.New("directory transfer", "[NAME]", "make another server the leader, for example before maintenance",
 		"motcua directory transfer --data /var/lib/motcua/directory dir-2")
-	dir := c.Flags.String("data", "", provincecmd.DirectoryFolder)
+	tool := provincecmd.DirectoryFlag(c)
 	c.Run = func(ctx context.Context, std cli.Stdio, args []string) error {
 		if len(args) > 1 {
 			return cli.Usagef("directory transfer: name at most one server, as in: %s", c.Example)
-		}
-		tool, err := provincecmd.DirectoryTool(c.Name, *dir)
-		if err != nil {
-			return err
 		}
 		var q server.TransferRequest
 		if len(args) == 1 {
@@ -144,13 +140,8 @@ func directoryTransferCommand() *cli.Command {
 func directoryFinishUpgradeCommand() *cli.Command {
 	c := cli.New("directory finish-upgrade", "", "raise the upgrade level before its week is over; there is no way back",
 		"motcua directory finish-upgrade --data /var/lib/motcua/directory")
-	dir := c.Flags.String("data", "", provincecmd.DirectoryFolder)
+	tool := provincecmd.DirectoryFlag(c)
 	c.Run = func(ctx context.Context, std cli.Stdio, _ []string) error {
-		tool, err := provincecmd.DirectoryTool(c.Name, *dir)
-		if err != nil {
-			return err
-		}
-
 		var level uint32
 		if err := tool.Post(ctx, "/upgrade/finish", struct{}{}, &level); err != nil {
 			return err
@@ -164,12 +155,8 @@ func directoryFinishUpgradeCommand() *cli.Command {
 func directoryRotateCommand() *cli.Command {
 	c := cli.New("directory rotate", "", "give a running directory server new keys under its own name",
 		"motcua directory rotate --data /var/lib/motcua/directory")
-	dir := c.Flags.String("data", "", provincecmd.DirectoryFolder)
+	tool := provincecmd.DirectoryFlag(c)
 	c.Run = func(ctx context.Context, std cli.Stdio, _ []string) error {
-		tool, err := provincecmd.DirectoryTool(c.Name, *dir)
-		if err != nil {
-			return err
-		}
 		if err := tool.Post(ctx, "/rotate", struct{}{}, nil); err != nil {
 			return err
 		}

@@ -20,12 +20,12 @@ func directoryEditionCommand() *cli.Command {
 	c := cli.New("directory edition", "FILE",
 		"write the newest edition to a file, for offices that are offline",
 		"motcua directory edition --data /var/lib/motcua/directory /media/usb/edition")
-	dir := c.Flags.String("data", "", provincecmd.DirectoryFolder)
+	reach := provincecmd.DirectoryFlag(c)
 	c.Run = func(ctx context.Context, std cli.Stdio, args []string) error {
 		if len(args) != 1 {
 			return cli.Usagef("directory edition: name the file, as in: %s", c.Example)
 		}
-		tool, err := provincecmd.DirectoryTool(c.Name, *dir)
+		tool, err := reach(ctx)
 		if err != nil {
 			return err
 		}
@@ -42,7 +42,7 @@ func nodeEditionCommand() *cli.Command {
 		if len(args) != 1 {
 			return cli.Usagef("node edition: name the file, as in: %s", c.Example)
 		}
-		tool, err := node.client(ctx, c.Name)
+		tool, err := node.client(ctx)
 		if err != nil {
 			return err
 		}
@@ -82,7 +82,7 @@ func nodeEditionInstallCommand() *cli.Command {
 		if len(args) != 1 {
 			return cli.Usagef("node edition install: name the file, as in: %s", c.Example)
 		}
-		tool, err := node.client(ctx, c.Name)
+		tool, err := node.client(ctx)
 		if err != nil {
 			return err
 		}

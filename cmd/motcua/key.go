@@ -25,13 +25,9 @@ func shortTime(t time.Time) string { return t.In(directory.Zone).Format("02/01/2
 func keyListCommand() *cli.Command {
 	c := cli.New("key list", "[OFFICE…]", "list the keys of offices' nodes: in use, retired and revoked",
 		"motcua key list --data /var/lib/motcua/directory H32.22651")
-	dir := c.Flags.String("data", "", provincecmd.DirectoryFolder)
+	tool := provincecmd.DirectoryFlag(c)
 	asJSON := c.Flags.Bool("json", false, "print JSON, for programs")
 	c.Run = func(ctx context.Context, std cli.Stdio, args []string) error {
-		tool, err := provincecmd.DirectoryTool(c.Name, *dir)
-		if err != nil {
-			return err
-		}
 		var s server.Status
 		if err := tool.Get(ctx, "/status", &s); err != nil {
 			return err
@@ -76,17 +72,13 @@ func keyState(n server.NodeStatus) string {
 func keyRevokeCommand() *cli.Command {
 	c := cli.New("key revoke", "OFFICE", "stop trusting the key of an office's node",
 		"motcua key revoke --data /var/lib/motcua/directory --reason \"máy bị mất\" H32.22651")
-	dir := c.Flags.String("data", "", provincecmd.DirectoryFolder)
+	tool := provincecmd.DirectoryFlag(c)
 	reason := c.Flags.String("reason", "", "`why`; everyone can read it")
 	key := c.Flags.String("key", "",
 		"only this retired `key`, by its first digits as key list shows them (default: the one in use and all before it)")
 	c.Run = func(ctx context.Context, std cli.Stdio, args []string) error {
 		if len(args) != 1 || *reason == "" {
 			return cli.Usagef("key revoke: give --reason and the office's code, as in: %s", c.Example)
-		}
-		tool, err := provincecmd.DirectoryTool(c.Name, *dir)
-		if err != nil {
-			return err
 		}
 		q := server.RevokeRequest{Office: directory.OfficeCode(args[0]), Reason: *reason, Key: *key}
 		var n server.NodeStatus
@@ -107,15 +99,11 @@ func keyRevokeCommand() *cli.Command {
 func keyRotateCommand() *cli.Command {
 	c := cli.New("key rotate", "", "give this office's running node new keys, while it runs",
 		"motcua key rotate --data /var/lib/motcua/node")
-	flags := addNodeFlags(c)
+	tool := nodeServer(c)
 	asJSON := c.Flags.Bool("json", false, "print JSON, for programs")
 	c.Run = func(ctx context.Context, std cli.Stdio, args []string) error {
 		if len(args) > 0 {
 			return cli.Usagef("key rotate takes no %q; see motcua key rotate --help", args[0])
-		}
-		tool, err := flags.client(ctx, c.Name)
-		if err != nil {
-			return err
 		}
 		var s node.KeyStatus
 		if err := tool.Post(ctx, "/rotate", struct{}{}, &s); err != nil {

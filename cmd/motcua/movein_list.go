@@ -28,7 +28,7 @@ func (m *move) loadAnswers(ctx context.Context) (err error) {
 	if kind == movein.OfDossiers && fileAlone {
 		return nil
 	}
-	if m.Tool, err = (nodeFlags{m.Data, &m.office}).client(ctx, m.C.Name); err != nil {
+	if m.Tool, err = (nodeFlags{m.C, m.Data, &m.office}).client(ctx); err != nil {
 		return err
 	}
 

@@ -7,6 +7,7 @@ import (
 	"path/filepath"
 
 	"motcua/cmd/internal/cli"
+	"motcua/cmd/internal/connectcmd"
 	"motcua/cmd/internal/findings"
 	"motcua/cmd/internal/nodepages"
 	"motcua/cmd/internal/paymentcmd"
@@ -21,10 +22,10 @@ import (
 func nodeCommands() []*cli.Command {
 	return []*cli.Command{
 		nodeEnrolCommand(), nodeServeCommand(), nodeStatusCommand(), nodeDoctorCommand(), nodeRetryCommand(),
-		nodeLimitsCommand(), nodeNoticesCommand(), nodeNoticesTryCommand(), nodeNoticesTemplatesCommand(),
+		nodeLimitsCommand(), nodeNoticesCommand(), nodeNoticesTryCommand(), connectcmd.TemplatesCommand(nodeClient),
 		nodeEditionCommand(), nodeEditionInstallCommand(), nodeRestoreCommand(), nodeHandOverCommand(),
 		nodeInventoryCommand(), nodeAuditCommand(),
-		nodeProgramKeyCommand(), nodeBridgeCommand(), paymentcmd.Payment(nodeClient), paymentcmd.Bank(nodeClient),
+		nodeProgramKeyCommand(), nodeBridgeCommand(), paymentcmd.Payment(nodeServer), paymentcmd.Bank(nodeServer),
 		nodeReceiptsCommand(), nodeSigningCommand(), nodeSigningUsesCommand(),
 		nodeCheckCommand(), nodeSettleCommand(), nodeExportCommand(), nodeIdentityCommand(), nodeConnectionsCommand(),
 		recordscmd.Archive(nodeClient), recordscmd.ForgetBackup(nodeClient),

@@ -17,18 +17,15 @@ import (
 func nodeAuditCommand() *cli.Command {
 	c := cli.New("node audit", "", "check that the office's dossiers, books, receipts and statistics agree",
 		"motcua node audit --data /var/lib/motcua/node")
-	node := addNodeFlags(c)
+	node := nodeServer(c)
 	lang := c.Language("en")
 	asJSON := c.Flags.Bool("json", false, "print JSON, for programs")
 	c.Run = func(ctx context.Context, std cli.Stdio, _ []string) error {
-		tool, err := node.client(ctx, c.Name)
-		if err != nil {
-			return err
-		}
 		var report server.AuditReport
-		if err := tool.Get(ctx, "/audit", &report); err != nil {
+		if err := node.Get(ctx, "/audit", &report); err != nil {
 			return err
 		}
+		var err error
 		if *asJSON {
 			err = cli.PrintJSON(std.Out, report)
 		} else {

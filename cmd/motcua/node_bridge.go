@@ -44,7 +44,7 @@ func nodeBridgeCommand() *cli.Command {
 		case *s != server.BridgeSettings{}:
 			return cli.Usagef("node bridge: settings are given all at once, with --url and --secret, or --url and --front")
 		}
-		tool, err := node.client(ctx, c.Name)
+		tool, err := node.client(ctx)
 		if err != nil {
 			return err
 		}

@@ -13,19 +13,15 @@ import (
 func nodeConnectionsCommand() *cli.Command {
 	c := cli.New("node connections", "", "try every outside system with harmless calls, and say what differs",
 		"motcua node connections --data /var/lib/motcua/node --report connections.txt")
-	node := addNodeFlags(c)
+	node := nodeServer(c)
 	file := c.Flags.String("report", "", "also write it to this new `file`; it has no secrets and no personal data")
 	asJSON := c.Flags.Bool("json", false, "print and write JSON, for programs")
 	c.Run = func(ctx context.Context, std cli.Stdio, _ []string) error {
 		if *file != "" && exists(*file) {
 			return cli.Usagef("node connections: %s exists; name another file", *file)
 		}
-		tool, err := node.client(ctx, c.Name)
-		if err != nil {
-			return err
-		}
 		var r server.Connections
-		if err := tool.Post(ctx, "/connections", nil, &r); err != nil {
+		if err := node.Post(ctx, "/connections", nil, &r); err != nil {
 			return err
 		}
 		text := bytes.NewBufferString(r.String())

@@ -12,13 +12,9 @@ import (
 func nodeCheckCommand() *cli.Command {
 	c := cli.New("node check", "", "check the integrity of all stored data now; the node does so once a week",
 		"motcua node check --data /var/lib/motcua/node")
-	node := addNodeFlags(c)
+	node := nodeServer(c)
 	c.Run = func(ctx context.Context, std cli.Stdio, _ []string) error {
-		tool, err := node.client(ctx, c.Name)
-		if err != nil {
-			return err
-		}
-		if err := tool.Post(ctx, "/check", struct{}{}, nil); err != nil {
+		if err := node.Post(ctx, "/check", struct{}{}, nil); err != nil {
 			return err
 		}
 		fmt.Fprintln(std.Out, "The node is reading its data. See what it finds with: motcua node status")
@@ -30,7 +26,7 @@ func nodeCheckCommand() *cli.Command {
 func nodeSettleCommand() *cli.Command {
 	c := cli.New("node settle", "", "end the alarm about damage that cannot be repaired; it stays on record",
 		`motcua node settle --data /var/lib/motcua/node --kind paper --reason "The applicant has brought it again."`)
-	node := addNodeFlags(c)
+	node := nodeServer(c)
 	kind := c.Flags.String("kind", "", fmt.Sprint("`kind` of the damage, one of ", damage.Kinds()))
 	code := c.Flags.String("code", "", "only the damage of the dossier with this `code` (default: all of the kind)")
 	reason := c.Flags.String("reason", "", "`text` that says what the office has done about it")
@@ -42,12 +38,8 @@ func nodeSettleCommand() *cli.Command {
 		if err := d.Kind.UnmarshalText([]byte(*kind)); err != nil {
 			return cli.Usagef("node settle: --kind: %v", err)
 		}
-		tool, err := node.client(ctx, c.Name)
-		if err != nil {
-			return err
-		}
 		var out struct{ Settled int }
-		if err := tool.Post(ctx, "/settle", d, &out); err != nil {
+		if err := node.Post(ctx, "/settle", d, &out); err != nil {
 			return err
 		}
 		fmt.Fprintf(std.Out, "Settled: %d. The desk and motcua node status keep the record.\n", out.Settled)

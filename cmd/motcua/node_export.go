@@ -50,7 +50,7 @@ func nodeExportCommand() *cli.Command {
 		}
 		job.Target.Every = cmp.Or(*every, job.Target.Every)
 
-		tool, err := node.client(ctx, c.Name)
+		tool, err := node.client(ctx)
 		if err != nil {
 			return err
 		}

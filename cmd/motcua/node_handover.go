@@ -27,7 +27,7 @@ func nodeHandOverCommand() *cli.Command {
 		if *to == "" && len(codes) > 0 {
 			return cli.Usagef("node hand-over: say with --to which office takes these dossiers over")
 		}
-		tool, err := node.client(ctx, c.Name)
+		tool, err := node.client(ctx)
 		if err != nil {
 			return err
 		}

@@ -22,7 +22,7 @@ func nodeIdentityCommand() *cli.Command {
 		"motcua node identity --data /var/lib/motcua/node --issuer https://sso.example.vn "+
 			"--client motcua --secret vneid\n"+
 			"motcua node identity --data /var/lib/motcua/node --preset national --client ID --secret vneid --levels LIST")
-	node := addNodeFlags(c)
+	node := nodeServer(c)
 	service := connectcmd.AddIdentityFlags(c)
 	asJSON := c.Flags.Bool("json", false, "print JSON, for programs")
 	c.Run = func(ctx context.Context, std cli.Stdio, _ []string) error {
@@ -30,12 +30,8 @@ func nodeIdentityCommand() *cli.Command {
 		if err != nil {
 			return err
 		}
-		tool, err := node.client(ctx, c.Name)
-		if err != nil {
-			return err
-		}
 		var now server.IdentityStatus
-		if err := tool.Post(ctx, "/identity", server.IdentityChange{Service: s}, &now); err != nil {
+		if err := node.Post(ctx, "/identity", server.IdentityChange{Service: s}, &now); err != nil {
 			return err
 		}
 		if *asJSON {

@@ -13,16 +13,12 @@ import (
 func nodeInventoryCommand() *cli.Command {
 	c := cli.New("node inventory", "", "list the personal data that the office holds, and how long they are kept",
 		"motcua node inventory --data /var/lib/motcua/node --lang vi")
-	node := addNodeFlags(c)
+	node := nodeServer(c)
 	lang := c.Language("en")
 	asJSON := c.Flags.Bool("json", false, "print JSON, for programs")
 	c.Run = func(ctx context.Context, std cli.Stdio, _ []string) error {
-		tool, err := node.client(ctx, c.Name)
-		if err != nil {
-			return err
-		}
 		var v server.Inventory
-		if err := tool.Get(ctx, "/inventory?lang="+*lang, &v); err != nil {
+		if err := node.Get(ctx, "/inventory?lang="+*lang, &v); err != nil {
 			return err
 		}
 		if *asJSON {

@@ -47,7 +47,7 @@ func nodeNoticesCommand() *cli.Command {
 		"`news` worth an SMS, separated by commas: "+strings.Join(notice.Words(), " "))
 	asJSON := c.Flags.Bool("json", false, "print JSON, for programs")
 	c.Run = func(ctx context.Context, std cli.Stdio, _ []string) error {
-		tool, err := node.client(ctx, c.Name)
+		tool, err := node.client(ctx)
 		if err != nil {
 			return err
 		}
@@ -139,24 +139,16 @@ func printNotices(w io.Writer, s notice.Settings) {
 	fmt.Fprintln(w, "Try it with: motcua node notices try ADDRESS")
 }
 
-func nodeNoticesTemplatesCommand() *cli.Command {
-	return connectcmd.TemplatesCommand(func(c *cli.Command) connectcmd.Node { return addNodeFlags(c).client })
-}
-
 func nodeNoticesTryCommand() *cli.Command {
 	c := cli.New("node notices try", "ADDRESS|TELEPHONE",
 		"send a test by e-mail or SMS, and say what the server answers",
 		"motcua node notices try --data /var/lib/motcua/node an@example.vn")
-	node := addNodeFlags(c)
+	node := nodeServer(c)
 	c.Run = func(ctx context.Context, std cli.Stdio, args []string) error {
 		if len(args) != 1 {
 			return cli.Usagef("node notices try: name one e-mail address or mobile telephone, as in: %s", c.Example)
 		}
-		tool, err := node.client(ctx, c.Name)
-		if err != nil {
-			return err
-		}
-		if err := tool.Post(ctx, "/notices/try", map[string]string{"To": args[0]}, nil); err != nil {
+		if err := node.Post(ctx, "/notices/try", map[string]string{"To": args[0]}, nil); err != nil {
 			return err
 		}
 		fmt.Fprintln(std.Out, "The server has taken it. See whether it arrives.")

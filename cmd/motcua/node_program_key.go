@@ -16,7 +16,7 @@ func nodeProgramKeyCommand() *cli.Command {
 	c := cli.New("node program-key", "", "create an API key and print it; the desk lists and revokes keys",
 		`motcua node program-key --data /var/lib/motcua/node --name "Sổ hộ tịch" --purpose "ghi sổ hộ tịch" `+
 			`--fields civil_status --roles specialist --personal all`)
-	node := addNodeFlags(c)
+	node := nodeServer(c)
 	name := c.Flags.String("name", "", "`name` of the program, which histories show")
 	purpose := c.Flags.String("purpose", "", "`text` that applicants read in the access log")
 	fields := c.Flags.String("fields", "", "`ids` of fields of work, with commas, or all")
@@ -38,12 +38,8 @@ func nodeProgramKeyCommand() *cli.Command {
 		for _, r := range list(*roles) {
 			terms.Roles = append(terms.Roles, directory.Role(r))
 		}
-		tool, err := node.client(ctx, c.Name)
-		if err != nil {
-			return err
-		}
 		var made server.ProgramKey
-		if err := tool.Post(ctx, fmt.Sprint("/program-key?days=", *days), terms, &made); err != nil {
+		if err := node.Post(ctx, fmt.Sprint("/program-key?days=", *days), terms, &made); err != nil {
 			return err
 		}
 		fmt.Fprintln(std.Out, made.Secret)

@@ -23,7 +23,7 @@ func nodeReceiptsCommand() *cli.Command {
 			"motcua node receipts --data /var/lib/motcua/node --tax-code 0000000000 --provider own "+
 			"--letters AA --used 0 "+address+
 			"motcua node receipts --data /var/lib/motcua/node --gateway https://lgsp.example.vn/receipts --secret tax")
-	node := addNodeFlags(c)
+	node := nodeServer(c)
 	var in server.ReceiptChange
 	addIssuerFlags(c, &in.Issuer)
 	var account server.ProviderChange
@@ -49,12 +49,8 @@ func nodeReceiptsCommand() *cli.Command {
 		if !account.Provider.IsOnline() && account != (server.ProviderChange{Provider: account.Provider}) {
 			return cli.Usagef("node receipts: the flags of an account need --provider vnpt or --provider viettel")
 		}
-		tool, err := node.client(ctx, c.Name)
-		if err != nil {
-			return err
-		}
 		var s till.Standing
-		if err := tool.Post(ctx, "/receipts", in, &s); err != nil {
+		if err := node.Post(ctx, "/receipts", in, &s); err != nil {
 			return err
 		}
 		if *asJSON {

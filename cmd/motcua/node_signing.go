@@ -27,7 +27,7 @@ func nodeSigningCommand() *cli.Command {
 	outside := addSigningFlags(c)
 	asJSON := c.Flags.Bool("json", false, "print JSON, for programs")
 	c.Run = func(ctx context.Context, std cli.Stdio, _ []string) error {
-		tool, err := node.client(ctx, c.Name)
+		tool, err := node.client(ctx)
 		if err != nil {
 			return err
 		}
@@ -111,7 +111,7 @@ func printSigning(w io.Writer, s server.Signing) {
 func nodeSigningUsesCommand() *cli.Command {
 	c := cli.New("node signing uses", "", "list the recorded uses of the certified keys, newest first",
 		"motcua node signing uses --data /var/lib/motcua/node --last 200 --until 2026-12-31")
-	node := addNodeFlags(c)
+	node := nodeServer(c)
 	last := c.Flags.Int("last", 50, "`number` of uses")
 	until := c.Flags.String("until", "", "last `day` to list, YYYY-MM-DD (default: today)")
 	asJSON := c.Flags.Bool("json", false, "print JSON, for programs")
@@ -120,13 +120,9 @@ func nodeSigningUsesCommand() *cli.Command {
 		if err != nil || *last < 1 || *last > server.MaxKeyUses {
 			return cli.Usagef("node signing uses: --until is a day like 2026-12-31, --last from 1 to %d", server.MaxKeyUses)
 		}
-		tool, err := node.client(ctx, c.Name)
-		if err != nil {
-			return err
-		}
 		var uses []signing.Use
 		path := fmt.Sprintf("/signing/uses?last=%d&until=%d", *last, day.AddDate(0, 0, 1).UnixMilli()-1)
-		if err := tool.Get(ctx, path, &uses); err != nil {
+		if err := node.Get(ctx, path, &uses); err != nil {
 			return err
 		}
 		if *asJSON {

@@ -19,16 +19,12 @@ import (
 func nodeStatusCommand() *cli.Command {
 	c := cli.New("node status", "", "show the state of the running node, problems first",
 		"motcua node status --data /var/lib/motcua/node\nmotcua node status --office dien-khanh --jobs")
-	node := addNodeFlags(c)
+	node := nodeServer(c)
 	asJSON := c.Flags.Bool("json", false, "print JSON, for programs")
 	allJobs := c.Flags.Bool("jobs", false, "list every background job, also the healthy ones")
 	c.Run = func(ctx context.Context, std cli.Stdio, _ []string) error {
-		tool, err := node.client(ctx, c.Name)
-		if err != nil {
-			return err
-		}
 		var s server.Status
-		if err := tool.Get(ctx, "/status", &s); err != nil {
+		if err := node.Get(ctx, "/status", &s); err != nil {
 			return err
 		}
 		if *asJSON {

@@ -22,7 +22,7 @@ func nodeRetryCommand() *cli.Command {
 	node := addNodeFlags(c)
 	to := c.Flags.String("to", "", "only what waits for this `office` (default: all)")
 	c.Run = func(ctx context.Context, std cli.Stdio, _ []string) error {
-		tool, err := node.client(ctx, c.Name)
+		tool, err := node.client(ctx)
 		if err != nil {
 			return err
 		}
@@ -56,7 +56,7 @@ func nodeLimitsCommand() *cli.Command {
 	province := c.Flags.Bool("province", false, "drop the office's own limits, and take those of the province")
 	asJSON := c.Flags.Bool("json", false, "print JSON, for programs")
 	c.Run = func(ctx context.Context, std cli.Stdio, _ []string) error {
-		tool, err := node.client(ctx, c.Name)
+		tool, err := node.client(ctx)
 		if err != nil {
 			return err
 		}

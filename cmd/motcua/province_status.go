@@ -26,17 +26,13 @@ func monitoringCommands() []*cli.Command {
 func provinceTraceCommand() *cli.Command {
 	c := cli.New("province trace", "CODE", "print the id under which all machines log a dossier",
 		"motcua province trace --data /var/lib/motcua/directory H32.22366-261125-0001")
-	dir := c.Flags.String("data", "", provincecmd.DirectoryFolder+"; not needed for a submission code")
+	tool := provincecmd.ServerFlag(c, provincecmd.DirectoryFolder+"; not needed for a submission code")
 	c.Run = func(ctx context.Context, std cli.Stdio, args []string) error {
 		code, ok := dossier.NormalCode(strings.Join(args, " "))
 		if !ok {
 			return cli.Usagef("province trace: give one dossier code or submission code")
 		}
 		if _, err := dossier.ParseCode(code); err == nil {
-			tool, err := provincecmd.DirectoryTool(c.Name, *dir)
-			if err != nil {
-				return err
-			}
 			var t directory.Track
 			if err := tool.Get(ctx, "/lookup?code="+url.QueryEscape(code), &t); err != nil {
 				return err

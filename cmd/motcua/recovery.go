@@ -9,10 +9,10 @@ import (
 	"strings"
 	"time"
 
-	"motcua/cmd/admin"
 	"motcua/cmd/ceremony"
 	"motcua/cmd/internal/cli"
 	"motcua/cmd/internal/hostcmd"
+	"motcua/cmd/internal/provincecmd"
 	"motcua/crypto/disk"
 	"motcua/crypto/record"
 	"motcua/crypto/recovery"
@@ -87,15 +87,12 @@ func recoveryPublishCommand() *cli.Command {
 	c := cli.New("recovery publish", "FILE",
 		"give the public key for backups to a server of the directory, which hands it on to all nodes",
 		"motcua recovery publish --data /var/lib/motcua/directory ceremony/backup.key")
-	dir := c.Flags.String("data", "", "`folder` of a running directory server, or of a node that reaches none")
+	reach := provincecmd.ServerFlag(c, "`folder` of a running directory server, or of a node that reaches none")
 	c.Run = func(ctx context.Context, std cli.Stdio, args []string) error {
 		if len(args) != 1 {
 			return cli.Usagef("recovery publish: give the file of the key, as in: %s", c.Example)
 		}
-		if err := cli.RequireData(c.Name, *dir); err != nil {
-			return err
-		}
-		tool, err := admin.NewClient(*dir)
+		tool, err := reach(ctx)
 		if err != nil {
 			return err
 		}

@@ -7,8 +7,8 @@ import (
 	"io"
 	"text/tabwriter"
 
-	"motcua/cmd/admin"
 	"motcua/cmd/internal/cli"
+	"motcua/cmd/internal/provincecmd"
 	"motcua/replication/relay"
 )
 
@@ -17,24 +17,13 @@ func relayCommands() []*cli.Command { return []*cli.Command{relayListCommand(), 
 
 const relayFolder = "`folder` of a running directory server, or of a node"
 
-func relayTool(name, dir string) (*admin.Client, error) {
-	if err := cli.RequireData(name, dir); err != nil {
-		return nil, err
-	}
-	return admin.NewClient(dir)
-}
-
 func relayListCommand() *cli.Command {
 	c := cli.New("relay list", "", "list the encrypted transfers kept here for unreachable offices",
 		"motcua relay list --data /var/lib/motcua/directory --overdue")
-	dir := c.Flags.String("data", "", relayFolder)
+	tool := provincecmd.ServerFlag(c, relayFolder)
 	overdue := c.Flags.Bool("overdue", false, "only those that have waited too long: a person decides about them")
 	asJSON := c.Flags.Bool("json", false, "print JSON, for programs")
 	c.Run = func(ctx context.Context, std cli.Stdio, _ []string) error {
-		tool, err := relayTool(c.Name, *dir)
-		if err != nil {
-			return err
-		}
 		var l relay.List
 		if err := tool.Get(ctx, "/relay", &l); err != nil {
 			return err
@@ -84,16 +73,12 @@ func relayDropCommand() *cli.Command {
 	c := cli.New("relay drop", "PARCEL",
 		"take a transfer off this relay; its sender still has it, and is told why it is not here",
 		"motcua relay drop --data /var/lib/motcua/directory --reason \"cơ quan nhận đã giải thể\" 9f27bb6d8c76")
-	dir := c.Flags.String("data", "", relayFolder)
+	tool := provincecmd.ServerFlag(c, relayFolder)
 	reason := c.Flags.String("reason", "", "`why`")
 	asJSON := c.Flags.Bool("json", false, "print JSON, for programs")
 	c.Run = func(ctx context.Context, std cli.Stdio, args []string) error {
 		if len(args) != 1 || *reason == "" {
 			return cli.Usagef("relay drop: give --reason and the first digits of the transfer, as in: %s", c.Example)
-		}
-		tool, err := relayTool(c.Name, *dir)
-		if err != nil {
-			return err
 		}
 		q := struct {
 			Parcel string `json:"parcel"`

@@ -13,6 +13,7 @@ import (
 
 	"motcua/cmd/admin"
 	"motcua/cmd/internal/cli"
+	"motcua/cmd/internal/provincecmd"
 )
 
 // identityFile is kept in every data folder.
@@ -124,13 +125,9 @@ func identityPath(dir string) string { return filepath.Join(dir, identityFile) }
 // JSON.
 func showCommand[T any](name, path, short, example string, show func(io.Writer, T)) *cli.Command {
 	c := cli.New(name, "", short, example)
-	dir := c.DataFlag("`folder` with the server's data")
+	tool := provincecmd.ServerFlag(c, "`folder` with the server's data")
 	asJSON := c.Flags.Bool("json", false, "print JSON, for programs")
 	c.Run = func(ctx context.Context, std cli.Stdio, _ []string) error {
-		tool, err := admin.NewClient(*dir)
-		if err != nil {
-			return err
-		}
 		var s T
 		if err := tool.Get(ctx, path, &s); err != nil {
 			return err

@@ -39,7 +39,7 @@ func (f ProviderFlags) Resolve(typed *string, before string) (err error) {
 }
 
 // Node reaches the node that a command's flags name. It takes the command's name, for its errors.
-type Node func(context.Context, string) (*admin.Client, error)
+type Node = func(context.Context) (*admin.Client, error)
 
 // TemplatesCommand makes motcua node notices templates.
 func TemplatesCommand(addNodeFlags func(*cli.Command) Node) *cli.Command {
@@ -53,7 +53,7 @@ func TemplatesCommand(addNodeFlags func(*cli.Command) Node) *cli.Command {
 	c.Run = func(ctx context.Context, std cli.Stdio, _ []string) error {
 		g, err := plannedGateway(*provider, list(*news))
 		if *provider+*news == "" {
-			g, err = gatewayOf(ctx, node, c.Name)
+			g, err = gatewayOf(ctx, node)
 		}
 		if err != nil {
 			return err
@@ -82,9 +82,9 @@ func plannedGateway(provider string, news []string) (g notice.Gateway, err error
 	return g, nil
 }
 
-func gatewayOf(ctx context.Context, node Node, command string) (notice.Gateway, error) {
+func gatewayOf(ctx context.Context, node Node) (notice.Gateway, error) {
 	var s notice.Settings
-	tool, err := node(ctx, command)
+	tool, err := node(ctx)
 	if err == nil {
 		err = tool.Get(ctx, "/notices", &s)
 	}

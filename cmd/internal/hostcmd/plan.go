@@ -73,7 +73,7 @@ func planCommand() *cli.Command {
 	c := cli.New("host plan", "SERVER…", "share the offices without a machine out over servers, as a table to fill in",
 		"motcua host plan --data /var/lib/motcua/directory --domain motcua.example.vn --out offices.xlsx "+
 			"host-1.example.vn host-2.example.vn")
-	dir := c.Flags.String("data", "", provincecmd.DirectoryFolder)
+	reach := provincecmd.DirectoryFlag(c)
 	domain := c.Flags.String("domain", "", "`domain` below which each office gets a name, with :PORT unless that is 443")
 	out := c.Flags.String("out", "offices.xlsx", "`file` for the table, a workbook; it must not exist")
 	only := c.Flags.String("offices", "", "only these `offices`, by code or name, separated by commas")
@@ -87,7 +87,7 @@ func planCommand() *cli.Command {
 				return cli.Usagef("%s: %v", c.Name, err)
 			}
 		}
-		tool, err := provincecmd.DirectoryTool(c.Name, *dir)
+		tool, err := reach(ctx)
 		if err != nil {
 			return err
 		}

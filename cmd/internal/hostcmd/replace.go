@@ -22,7 +22,7 @@ import (
 func replaceCommand() *cli.Command {
 	c := cli.New("host replace", "SERVER", "revoke the keys of a lost host's offices, and invite its replacement",
 		"motcua host replace --data /var/lib/motcua/directory --reason fire host-1.example.vn")
-	dir := c.Flags.String("data", "", provincecmd.DirectoryFolder)
+	reach := provincecmd.DirectoryFlag(c)
 	var r Replacement
 	c.Flags.StringVar(&r.Reason, "reason", "", "`why`; everyone can read it")
 	c.Flags.StringVar(&r.By, "by", "", "`name` or IP address of the replacement (default: that of the lost host)")
@@ -36,7 +36,7 @@ func replaceCommand() *cli.Command {
 		if err := host.CheckServer(r.By); err != nil {
 			return cli.Usagef("%s: %v", c.Name, err)
 		}
-		tool, err := provincecmd.DirectoryTool(c.Name, *dir)
+		tool, err := reach(ctx)
 		if err != nil {
 			return err
 		}

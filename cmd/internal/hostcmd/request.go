@@ -79,12 +79,12 @@ func (all Request) Answer(key *seal.PrivateKey) (answer []byte, leftOut error) {
 func vouchCommand() *cli.Command {
 	c := cli.New("host vouch", "REQUEST", "check a request of host restore at the directory, for the officials",
 		"motcua host vouch --data /var/lib/motcua/directory request")
-	dir := c.Flags.String("data", "", provincecmd.DirectoryFolder)
+	reach := provincecmd.DirectoryFlag(c)
 	c.Run = func(ctx context.Context, std cli.Stdio, args []string) error {
 		if len(args) != 1 {
 			return cli.Usagef("%s: name the request, as in: %s", c.Name, c.Example)
 		}
-		tool, err := provincecmd.DirectoryTool(c.Name, *dir)
+		tool, err := reach(ctx)
 		if err != nil {
 			return err
 		}

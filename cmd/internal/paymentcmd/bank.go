@@ -27,12 +27,8 @@ func Bank(addNode NodeFlags) *cli.Command {
 		if err != nil {
 			return err
 		}
-		tool, err := reach(ctx, c.Name)
-		if err != nil {
-			return err
-		}
 		var contact credit.Contact
-		if err := tool.Post(ctx, "/bank", in, &contact); err != nil {
+		if err := reach.Post(ctx, "/bank", in, &contact); err != nil {
 			return err
 		}
 		if *asJSON {

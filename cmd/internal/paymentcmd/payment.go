@@ -22,7 +22,7 @@ import (
 )
 
 // NodeFlags adds the flags that name a node to a command, and returns what reaches that node.
-type NodeFlags func(*cli.Command) func(ctx context.Context, command string) (*admin.Client, error)
+type NodeFlags func(*cli.Command) provincecmd.Server
 
 const secretUsage = "; a name without a folder is a credential of systemd"
 
@@ -45,7 +45,7 @@ func Payment(addNode NodeFlags) *cli.Command {
 		if (*code == "") != (*out == "") || *code != "" && in != nil {
 			return cli.Usagef("node payment: give --receipt and --out together, and without settings")
 		}
-		tool, err := reach(ctx, c.Name)
+		tool, err := reach(ctx)
 		if err != nil {
 			return err
 		}

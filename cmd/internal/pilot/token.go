@@ -100,14 +100,10 @@ func (t token) servers() []directory.TokenServer {
 func serverTokenCommand() *cli.Command {
 	c := cli.New("directory token", "NAME…", "write NAME.token, with which one machine joins as a directory server",
 		"motcua directory token dir-2 dir-3")
-	dir := c.Flags.String("data", "", "`folder` of a running directory server")
+	tool := provincecmd.ServerFlag(c, "`folder` of a running directory server")
 	c.Run = func(ctx context.Context, std cli.Stdio, names []string) error {
 		if len(names) == 0 {
 			return cli.Usagef("%s: want arguments, as in: %s", c.Name, c.Example)
-		}
-		tool, err := provincecmd.DirectoryTool(c.Name, *dir)
-		if err != nil {
-			return err
 		}
 		for _, name := range names {
 			var t token
@@ -132,7 +128,7 @@ func serverTokenCommand() *cli.Command {
 func hostTokenCommand() *cli.Command {
 	c := cli.New("host token", "OFFICE…", "print a token with which one machine becomes the host of these offices",
 		`motcua host token --admin "Nguyễn Thị Hoa" "Diên Thọ" "Suối Hiệp" > host.token`)
-	dir := c.Flags.String("data", "", provincecmd.DirectoryFolder)
+	reach := provincecmd.DirectoryFlag(c)
 	name := c.Flags.String("admin", "", "full `name` of the admin of those offices that have none")
 	domain := c.Flags.String("domain", "", domainHelp)
 	c.Run = func(ctx context.Context, std cli.Stdio, args []string) error {
@@ -148,7 +144,7 @@ func hostTokenCommand() *cli.Command {
 		if err := host.CheckPortal("https://office." + *domain); *domain != "" && err != nil {
 			return cli.Usagef("--domain: %w", err)
 		}
-		tool, err := provincecmd.DirectoryTool(c.Name, *dir)
+		tool, err := reach(ctx)
 		if err != nil {
 			return err
 		}

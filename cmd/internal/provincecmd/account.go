@@ -35,12 +35,12 @@ func AccountTool(
 	run func(ctx context.Context, std cli.Stdio, tool *admin.Client, args []string) error,
 ) *cli.Command {
 	c := cli.New(name, args, short, example)
-	dir := c.Flags.String("data", "", DirectoryFolder)
+	reach := DirectoryFlag(c)
 	c.Run = func(ctx context.Context, std cli.Stdio, args []string) error {
 		if len(args) != want {
 			return cli.Usagef("%s: want %s, as in: %s", c.Name, c.Args, c.Example)
 		}
-		tool, err := DirectoryTool(c.Name, *dir)
+		tool, err := reach(ctx)
 		if err != nil {
 			return err
 		}

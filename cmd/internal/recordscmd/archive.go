@@ -38,7 +38,7 @@ func Archive(node NodeFlags) *cli.Command {
 		if *size < 1 || *size > 1<<20 {
 			return cli.Usagef("node archive: --size: give 1 to %d MiB", 1<<20)
 		}
-		if h.Node, err = reach(ctx, c.Name); err != nil {
+		if h.Node, err = reach(ctx); err != nil {
 			return err
 		}
 		if lists {

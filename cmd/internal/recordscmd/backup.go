@@ -23,7 +23,7 @@ func ForgetBackup(node NodeFlags) *cli.Command {
 			return cli.Usagef("node forget-backup: what only those backups hold is lost for good: " +
 				"give --reason and --yes-for-good; motcua node status names them")
 		}
-		tool, err := reach(ctx, c.Name)
+		tool, err := reach(ctx)
 		if err != nil {
 			return err
 		}

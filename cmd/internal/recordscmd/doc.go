@@ -10,4 +10,4 @@ import (
 )
 
 // NodeFlags adds the flags that name a node to a command. The function that it returns reaches that node.
-type NodeFlags func(*cli.Command) func(ctx context.Context, command string) (*admin.Client, error)
+type NodeFlags func(*cli.Command) func(context.Context) (*admin.Client, error)

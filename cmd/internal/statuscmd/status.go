@@ -22,7 +22,7 @@ func Command() *cli.Command {
 	c := cli.New("province status", "", "show all offices, worst first",
 		"motcua province status --data /var/lib/motcua/directory\nmotcua province status --only doubt --watch")
 	var f Filter
-	dir := c.Flags.String("data", "", provincecmd.DirectoryFolder)
+	reach := provincecmd.DirectoryFlag(c)
 	c.Flags.StringVar(&f.Only, "only", "",
 		"only offices in this `state`: wrong, doubt (a warning or worse), away (unreachable), or a trouble such as DiskLow")
 	c.Flags.StringVar(&f.Offices, "office", "", "only these `offices`, separated by commas")
@@ -37,7 +37,7 @@ func Command() *cli.Command {
 		if *every < time.Second {
 			return cli.Usagef("%s: --every: give 1s or more, because each update asks all offices", c.Name)
 		}
-		tool, err := provincecmd.DirectoryTool(c.Name, *dir)
+		tool, err := reach(ctx)
 		if err != nil {
 			return err
 		}
