@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"io"
 	"strings"
-	"text/tabwriter"
 
 	"motcua/cmd/internal/cli"
 )
@@ -22,7 +21,7 @@ func GradeIn(g Grade, lang string) string {
 // Table lays out findings in a language: each on a line that begins with its grade, and its remedy below.
 func Table(found []Finding, lang string) string {
 	var b strings.Builder
-	t := tabwriter.NewWriter(&b, 0, 0, 2, ' ', 0)
+	t := cli.Columns(&b)
 	for _, f := range found {
 		f = f.In(lang)
 		fmt.Fprintf(t, "%s\t%s\t%s\n", GradeIn(f.Grade, lang), f.Check, f.Words)

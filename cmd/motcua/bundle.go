@@ -157,7 +157,7 @@ func bundleReadCommand() *cli.Command {
 		"import transfers from a USB drive, and send on those of an offline office",
 		"motcua bundle read --data /var/lib/motcua/node /media/usb")
 	node := addBundleFlags(c)
-	asJSON := c.Flags.Bool("json", false, "print JSON, for programs")
+	asJSON := c.JSONFlag()
 	c.Run = func(ctx context.Context, std cli.Stdio, args []string) error {
 		if len(args) == 0 {
 			return cli.Usagef("bundle read: name bundles or the folder of the USB drive, as in: %s", c.Example)

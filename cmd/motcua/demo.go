@@ -6,7 +6,6 @@ import (
 	"io"
 	"net"
 	"os"
-	"text/tabwriter"
 	"time"
 
 	"motcua/cmd/internal/cli"
@@ -79,7 +78,7 @@ func printProvince(w io.Writer, d *province.Demo, took time.Duration) {
 	fmt.Fprintf(w, "A small province is ready (%.1f s): %d directory servers, %d offices.\n",
 		took.Seconds(), len(p.Servers), len(p.Offices))
 	fmt.Fprintf(w, "State: %s.\n\n", p.State.Title())
-	t := tabwriter.NewWriter(w, 0, 0, 2, ' ', 0)
+	t := cli.Columns(w)
 	fmt.Fprintln(t, "OFFICE\tPORTAL (desk: /vi/desk)\tNAME FOR COMMANDS")
 	for _, o := range p.Offices {
 		fmt.Fprintf(t, "%s\t%s\t%s\n", o.Name, o.Portal(), o.Slug)
@@ -89,7 +88,7 @@ func printProvince(w io.Writer, d *province.Demo, took time.Duration) {
 		fmt.Fprint(w, "\nResumed: accounts and passwords are those of the first start.\n")
 	} else {
 		fmt.Fprint(w, "\nAccounts (random passwords, shown this once):\n\n")
-		t = tabwriter.NewWriter(w, 0, 0, 2, ' ', 0)
+		t = cli.Columns(w)
 		fmt.Fprintln(t, "LOGIN\tPASSWORD\tWHO")
 		for _, a := range d.Accounts {
 			fmt.Fprintf(t, "%s\t%s\t%s\n", a.Login, a.Password, a.Who)
@@ -118,7 +117,7 @@ func demoStatusCommand() *cli.Command {
 	c := cli.New("demo status", "", "show which servers run, which are offline, and what waits to be sent",
 		"motcua demo status --json")
 	dir := c.Flags.String("data", "", "`folder` of the demo (default: the one started last)")
-	asJSON := c.Flags.Bool("json", false, "print JSON, for programs")
+	asJSON := c.JSONFlag()
 	c.Run = func(ctx context.Context, std cli.Stdio, _ []string) error {
 		s, err := province.GetStatus(ctx, *dir)
 		if err != nil {
@@ -134,7 +133,7 @@ func demoStatusCommand() *cli.Command {
 }
 
 func printStatus(w io.Writer, s province.Status) {
-	t := tabwriter.NewWriter(w, 0, 0, 2, ' ', 0)
+	t := cli.Columns(w)
 	fmt.Fprintln(t, "SERVER\tSTATE\tFOLLOWS\tEDITION")
 	for _, v := range s.Servers {
 		fmt.Fprintf(t, "%s\t%s\t%s\t%s\n", v.Name, upOrDown(v.Up, v.Line), cli.Dash(v.Leader), number(v.Up, v.Edition))

@@ -9,7 +9,6 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
-	"text/tabwriter"
 	"time"
 
 	"motcua/cmd/doctor"
@@ -273,7 +272,7 @@ func directoryStatusCommand() *cli.Command {
 }
 
 func printDirectoryStatus(w io.Writer, s server.Status) {
-	t := tabwriter.NewWriter(w, 0, 0, 2, ' ', 0)
+	t := cli.Columns(w)
 	fmt.Fprintf(t,
 		"province\t%s (%s)\nfingerprint\t%s\nleader\t%s\nservers\t%s\nedition\t%s\nconnection\t%s\nrunning since\t%s\n",
 		s.Province, s.Prefix, s.Fingerprint, cmp.Or(s.Leader, "none just now"), warning(doctor.Servers(s)),
@@ -326,7 +325,7 @@ func saysOfItself(n server.NodeStatus) string {
 
 // printServers shows each of the directory's servers on a line.
 func printServers(w io.Writer, s server.Status) {
-	t := tabwriter.NewWriter(w, 0, 0, 2, ' ', 0)
+	t := cli.Columns(w)
 	fmt.Fprintln(t, "\nserver\taddress\tstate\trole\tbehind\theard\tversion\tlevel")
 	for _, m := range s.Servers {
 		role, heard := m.Role, "never"

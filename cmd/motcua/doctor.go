@@ -39,7 +39,7 @@ func doctorCommand(name, short, example string) *cli.Command {
 	if kind == "" {
 		c.Flags.Lookup("data").Usage = pilot.AnyFolderHelp
 	}
-	asJSON := c.Flags.Bool("json", false, "print JSON, for programs")
+	asJSON := c.JSONFlag()
 	lang := c.Language("en")
 	orders := addDoctorFlags(c)
 	var forApproval bool

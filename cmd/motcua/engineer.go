@@ -4,7 +4,6 @@ import (
 	"context"
 	"fmt"
 	"strings"
-	"text/tabwriter"
 
 	"motcua/cmd/admin"
 	"motcua/cmd/engineer"
@@ -103,7 +102,7 @@ func engineerListCommand() *cli.Command {
 			if err := tool.Get(ctx, "/machines", &all); err != nil || *asJSON {
 				return provincecmd.FirstError(err, func() error { return cli.PrintJSON(std.Out, all) })
 			}
-			t := tabwriter.NewWriter(std.Out, 0, 0, 2, ' ', 0)
+			t := cli.Columns(std.Out)
 			for _, m := range all.Machines {
 				state := "until " + provincecmd.Day(m.Until)
 				if m.Revoked {

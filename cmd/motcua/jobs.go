@@ -4,9 +4,9 @@ import (
 	"fmt"
 	"io"
 	"strings"
-	"text/tabwriter"
 	"time"
 
+	"motcua/cmd/internal/cli"
 	"motcua/crypto/job"
 )
 
@@ -40,7 +40,7 @@ func printJobs(w io.Writer, jobs []job.Status, now time.Time) {
 			failed = append(failed, row+"\t"+lastError(j, now))
 		}
 	}
-	t := tabwriter.NewWriter(w, 0, 0, 2, ' ', 0)
+	t := cli.Columns(w)
 	if len(sound) > 0 {
 		fmt.Fprintf(t, "\n%s\t\t%s\n", head, head)
 		half := (len(sound) + 1) / 2

@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"io"
 	"slices"
-	"text/tabwriter"
 	"time"
 
 	"motcua/cmd/internal/cli"
@@ -26,7 +25,7 @@ func keyListCommand() *cli.Command {
 	c := cli.New("key list", "[OFFICE…]", "list the keys of offices' nodes: in use, retired and revoked",
 		"motcua key list --data /var/lib/motcua/directory H32.22651")
 	tool := provincecmd.DirectoryFlag(c)
-	asJSON := c.Flags.Bool("json", false, "print JSON, for programs")
+	asJSON := c.JSONFlag()
 	c.Run = func(ctx context.Context, std cli.Stdio, args []string) error {
 		var s server.Status
 		if err := tool.Get(ctx, "/status", &s); err != nil {
@@ -48,7 +47,7 @@ func keyListCommand() *cli.Command {
 }
 
 func printKeys(w io.Writer, keys []server.NodeStatus) {
-	t := tabwriter.NewWriter(w, 0, 0, 2, ' ', 0)
+	t := cli.Columns(w)
 	for _, n := range keys {
 		since := n.Enrolled
 		if n.Rotated != nil {
@@ -100,7 +99,7 @@ func keyRotateCommand() *cli.Command {
 	c := cli.New("key rotate", "", "give this office's running node new keys, while it runs",
 		"motcua key rotate --data /var/lib/motcua/node")
 	tool := nodeServer(c)
-	asJSON := c.Flags.Bool("json", false, "print JSON, for programs")
+	asJSON := c.JSONFlag()
 	c.Run = func(ctx context.Context, std cli.Stdio, args []string) error {
 		if len(args) > 0 {
 			return cli.Usagef("key rotate takes no %q; see motcua key rotate --help", args[0])

@@ -7,7 +7,6 @@ import (
 	"io"
 	"slices"
 	"strings"
-	"text/tabwriter"
 
 	"motcua/cmd/internal/cli"
 	"motcua/node/server"
@@ -19,7 +18,7 @@ func nodeAuditCommand() *cli.Command {
 		"motcua node audit --data /var/lib/motcua/node")
 	node := nodeServer(c)
 	lang := c.Language("en")
-	asJSON := c.Flags.Bool("json", false, "print JSON, for programs")
+	asJSON := c.JSONFlag()
 	c.Run = func(ctx context.Context, std cli.Stdio, _ []string) error {
 		var report server.AuditReport
 		if err := node.Get(ctx, "/audit", &report); err != nil {
@@ -49,7 +48,7 @@ func auditVerdict(s server.AuditSummary) error {
 
 func printAudit(w io.Writer, l text.Lang, report server.AuditReport) {
 	lang := string(l)
-	table := tabwriter.NewWriter(w, 0, 0, 2, ' ', 0)
+	table := cli.Columns(w)
 	fmt.Fprintf(table, "%s\t%s\t%s\n", l.T("selfcheck.check"), l.T("selfcheck.compared"), l.T("selfcheck.result"))
 	for _, r := range report.Checks {
 		fmt.Fprintf(table, "%s\t%s\t%s\n", r.Title.In(lang), l.Number(int64(r.Compared)), r.Verdict(l))

@@ -33,7 +33,7 @@ func nodeBridgeCommand() *cli.Command {
 	catalogue := c.Flags.String("catalogue", "",
 		"write the nation's procedures that differ to a `file`, for catalogue import")
 	records := c.Flags.String("records", "", "write the records of the weekly fetch to a `file`, for catalogue refresh")
-	asJSON := c.Flags.Bool("json", false, "print JSON, for programs")
+	asJSON := c.JSONFlag()
 	c.Run = func(ctx context.Context, std cli.Stdio, _ []string) error {
 		in := server.BridgeOrder{Mend: *mend, Page: *page - 1}
 		switch {

@@ -4,7 +4,6 @@ import (
 	"context"
 	"fmt"
 	"os"
-	"text/tabwriter"
 	"time"
 
 	"motcua/cmd/admin"
@@ -52,7 +51,7 @@ func printDrill(std cli.Stdio, r drill.Report, asJSON bool) (err error) {
 	case asJSON:
 		err = cli.PrintJSON(std.Out, r)
 	case !r.Until.IsZero():
-		t := tabwriter.NewWriter(std.Out, 0, 0, 2, ' ', 0)
+		t := cli.Columns(std.Out)
 		fmt.Fprintf(t, "backup up to\t%s, %s ago\nlacks\t%s\n", shortTime(r.Until), inOneUnit(r.At.Sub(r.Until)), lacks(r))
 		fmt.Fprintf(t, "rows read\t%d\nsignatures verified\t%d\ndossiers replayed\t%d\n", r.Rows, r.Signed, r.Dossiers)
 		fmt.Fprintf(t, "documents\t%d: %d read, %d missing, %d not streamed yet\ntook\t%s\n",

@@ -6,7 +6,6 @@ import (
 	"io"
 	"slices"
 	"strings"
-	"text/tabwriter"
 	"time"
 
 	"motcua/cmd/admin"
@@ -22,7 +21,7 @@ func nodeHandOverCommand() *cli.Command {
 			"motcua node hand-over --data /var/lib/motcua/node --to H32.22366 H32.22651-270520-0031 H32.22651-270611-0007")
 	node := addNodeFlags(c)
 	to := c.Flags.String("to", "", "`office` that takes over by the directory's edition")
-	asJSON := c.Flags.Bool("json", false, "print JSON, for programs")
+	asJSON := c.JSONFlag()
 	c.Run = func(ctx context.Context, std cli.Stdio, codes []string) error {
 		if *to == "" && len(codes) > 0 {
 			return cli.Usagef("node hand-over: say with --to which office takes these dossiers over")
@@ -94,7 +93,7 @@ func printHandOver(w io.Writer, h server.HandOver) {
 	if h.Past {
 		when = "closed after"
 	}
-	t := tabwriter.NewWriter(w, 0, 0, 2, ' ', 0)
+	t := cli.Columns(w)
 	fmt.Fprintf(t, "%s\t%s, by %s\ntaken over by\t%s\nordered to\t%s\nunfinished here\t%d\n  not accepted yet\t%d\n"+
 		"not acknowledged\t%d\ntaken over\t%d\nended, not taken over\t%d\nended, taken over\t%d\n",
 		when, h.Closed, h.Decision, cli.Dash(strings.Join(h.Successors, " ")), cli.Dash(h.To), h.Left, h.Submissions,

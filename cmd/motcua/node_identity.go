@@ -24,7 +24,7 @@ func nodeIdentityCommand() *cli.Command {
 			"motcua node identity --data /var/lib/motcua/node --preset national --client ID --secret vneid --levels LIST")
 	node := nodeServer(c)
 	service := connectcmd.AddIdentityFlags(c)
-	asJSON := c.Flags.Bool("json", false, "print JSON, for programs")
+	asJSON := c.JSONFlag()
 	c.Run = func(ctx context.Context, std cli.Stdio, _ []string) error {
 		s, err := service()
 		if err != nil {

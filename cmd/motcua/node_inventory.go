@@ -15,7 +15,7 @@ func nodeInventoryCommand() *cli.Command {
 		"motcua node inventory --data /var/lib/motcua/node --lang vi")
 	node := nodeServer(c)
 	lang := c.Language("en")
-	asJSON := c.Flags.Bool("json", false, "print JSON, for programs")
+	asJSON := c.JSONFlag()
 	c.Run = func(ctx context.Context, std cli.Stdio, _ []string) error {
 		var v server.Inventory
 		if err := node.Get(ctx, "/inventory?lang="+*lang, &v); err != nil {

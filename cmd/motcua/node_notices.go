@@ -45,7 +45,7 @@ func nodeNoticesCommand() *cli.Command {
 	c.Flags.StringVar(&in.smsSecret, "sms-secret", "", "`file` with the gateway's token, or none")
 	c.Flags.StringVar(&in.smsNews, "sms-news", "",
 		"`news` worth an SMS, separated by commas: "+strings.Join(notice.Words(), " "))
-	asJSON := c.Flags.Bool("json", false, "print JSON, for programs")
+	asJSON := c.JSONFlag()
 	c.Run = func(ctx context.Context, std cli.Stdio, _ []string) error {
 		tool, err := node.client(ctx)
 		if err != nil {

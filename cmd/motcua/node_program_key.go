@@ -3,7 +3,6 @@ package main
 import (
 	"context"
 	"fmt"
-	"strings"
 	"time"
 
 	"motcua/cmd/internal/cli"
@@ -20,13 +19,12 @@ func nodeProgramKeyCommand() *cli.Command {
 	name := c.Flags.String("name", "", "`name` of the program, which histories show")
 	purpose := c.Flags.String("purpose", "", "`text` that applicants read in the access log")
 	fields := c.Flags.String("fields", "", "`ids` of fields of work, with commas, or all")
-	roles := c.Flags.String("roles", "", "`roles` with commas: desk, specialist (default: it only reads)")
+	roles := c.Flags.String("roles", "", "`roles` with commas: desk, speciacli.List(default: it only reads)")
 	personal := c.Flags.String("personal", "none", "personal `data` that it sees: none, name or all")
 	days := c.Flags.Int("days", 365, fmt.Sprint("`number` of days after which it ends, at most ", apikey.MaxDays))
 	c.Run = func(ctx context.Context, std cli.Stdio, _ []string) error {
-		list := func(s string) []string { return strings.Fields(strings.ReplaceAll(s, ",", " ")) }
 		terms := apikey.Terms{
-			Name: *name, Purpose: *purpose, Fields: list(*fields), Personal: apikey.Personal(*personal),
+			Name: *name, Purpose: *purpose, Fields: cli.List(*fields), Personal: apikey.Personal(*personal),
 			Until: directory.DateOf(time.Now()).AddDays(*days), // for a node that does not read the days
 		}
 		if *name == "" || *purpose == "" || len(terms.Fields) == 0 {
@@ -35,7 +33,7 @@ func nodeProgramKeyCommand() *cli.Command {
 		if *fields == "all" {
 			terms.Fields = nil
 		}
-		for _, r := range list(*roles) {
+		for _, r := range cli.List(*roles) {
 			terms.Roles = append(terms.Roles, directory.Role(r))
 		}
 		var made server.ProgramKey

@@ -31,7 +31,7 @@ func nodeReceiptsCommand() *cli.Command {
 	gateway := c.Flags.String("gateway", "", "`URL` to which the day's summaries are sent, or none")
 	secret := c.Flags.String("secret", "", "`file` with its token; a name without a folder is a credential of systemd")
 	sender := c.Flags.String("sender", "", "`code` of the sender in the tax office's envelope: V or K, and a tax code")
-	asJSON := c.Flags.Bool("json", false, "print JSON, for programs")
+	asJSON := c.JSONFlag()
 	c.Run = func(ctx context.Context, std cli.Stdio, _ []string) error {
 		switch {
 		case *gateway == "none":

@@ -8,7 +8,6 @@ import (
 	"os"
 	"path/filepath"
 	"strings"
-	"text/tabwriter"
 	"time"
 
 	"motcua/cmd/enrol"
@@ -44,7 +43,7 @@ func nodeRestoreCommand() *cli.Command {
 	when := c.Flags.String("at", "", "restore to this `time`, as in \"24/11/2026 16:30\" (default: the newest)")
 	newest := c.Flags.Bool("newest", false, "take the newest backup, even that of a machine that began empty")
 	point := c.Flags.String("backup", "", "restore exactly this `ID:SEGMENT`, as a fetch lists them")
-	asJSON := c.Flags.Bool("json", false, "print JSON, for programs")
+	asJSON := c.JSONFlag()
 	c.Run = func(ctx context.Context, std cli.Stdio, args []string) error {
 		at, err := provincecmd.PastTime(*when, time.Now())
 		switch {
@@ -173,7 +172,7 @@ func printGuarding(w io.Writer, g directorysrv.Guarding) {
 }
 
 func printKept(w io.Writer, all []guardian.Kept) {
-	t := tabwriter.NewWriter(w, 0, 0, 2, ' ', 0)
+	t := cli.Columns(w)
 	for _, k := range all {
 		until := "nothing yet"
 		if k.Streams > 0 {

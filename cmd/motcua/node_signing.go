@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"io"
 	"path/filepath"
-	"text/tabwriter"
 	"time"
 
 	"motcua/cmd/doctor"
@@ -25,7 +24,7 @@ func nodeSigningCommand() *cli.Command {
 	socket := c.Flags.String("socket", "", "`path` at which motcua-signer answers, or none (default: as before)")
 	roots := c.Flags.String("roots", "", "`folder` with the certificates and revocation lists of authorities, or none")
 	outside := addSigningFlags(c)
-	asJSON := c.Flags.Bool("json", false, "print JSON, for programs")
+	asJSON := c.JSONFlag()
 	c.Run = func(ctx context.Context, std cli.Stdio, _ []string) error {
 		tool, err := node.client(ctx)
 		if err != nil {
@@ -114,7 +113,7 @@ func nodeSigningUsesCommand() *cli.Command {
 	node := nodeServer(c)
 	last := c.Flags.Int("last", 50, "`number` of uses")
 	until := c.Flags.String("until", "", "last `day` to list, YYYY-MM-DD (default: today)")
-	asJSON := c.Flags.Bool("json", false, "print JSON, for programs")
+	asJSON := c.JSONFlag()
 	c.Run = func(ctx context.Context, std cli.Stdio, _ []string) error {
 		day, err := time.ParseInLocation(time.DateOnly, cmp.Or(*until, "9999-01-01"), directory.Zone)
 		if err != nil || *last < 1 || *last > server.MaxKeyUses {
@@ -128,7 +127,7 @@ func nodeSigningUsesCommand() *cli.Command {
 		if *asJSON {
 			return cli.PrintJSON(std.Out, uses)
 		}
-		t := tabwriter.NewWriter(std.Out, 0, 0, 2, ' ', 0)
+		t := cli.Columns(std.Out)
 		fmt.Fprintln(t, "TIME\tKEY OF\tASKED BY\tFOR\tREFUSED")
 		for _, u := range uses {
 			fmt.Fprintf(t, "%s\t%s\t%s\t%s %s\t%s\n", time.UnixMilli(u.At).In(directory.Zone).Format(time.DateTime),

@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"io"
 	"strings"
-	"text/tabwriter"
 	"time"
 
 	"motcua/cmd/doctor"
@@ -20,7 +19,7 @@ func nodeStatusCommand() *cli.Command {
 	c := cli.New("node status", "", "show the state of the running node, problems first",
 		"motcua node status --data /var/lib/motcua/node\nmotcua node status --office dien-khanh --jobs")
 	node := nodeServer(c)
-	asJSON := c.Flags.Bool("json", false, "print JSON, for programs")
+	asJSON := c.JSONFlag()
 	allJobs := c.Flags.Bool("jobs", false, "list every background job, also the healthy ones")
 	c.Run = func(ctx context.Context, std cli.Stdio, _ []string) error {
 		var s server.Status
@@ -47,7 +46,7 @@ func printNodeStatus(w io.Writer, s server.Status) {
 	}
 	fmt.Fprintf(w, "%s\n\n", strings.Join(problems, "\n"))
 
-	t := tabwriter.NewWriter(w, 0, 0, 2, ' ', 0)
+	t := cli.Columns(w)
 	fmt.Fprintf(t, "office\t%s\nprogram\t%s\n", s.Office, s.Version)
 	if s.Standby != nil && s.Standby.Here {
 		printHealthy(t, doctor.Standby(s.Standby, now))

@@ -6,7 +6,6 @@ import (
 	"io"
 	"strconv"
 	"strings"
-	"text/tabwriter"
 	"time"
 
 	"motcua/cmd/internal/cli"
@@ -54,7 +53,7 @@ func nodeLimitsCommand() *cli.Command {
 	to := c.Flags.String("to", "", "`OFFICE=kbit/s` for single offices, separated by commas; 0 removes a limit")
 	hours := c.Flags.String("hours", "", "`HH:MM-HH:MM` at which large transfers go, or any (default: as before)")
 	province := c.Flags.Bool("province", false, "drop the office's own limits, and take those of the province")
-	asJSON := c.Flags.Bool("json", false, "print JSON, for programs")
+	asJSON := c.JSONFlag()
 	c.Run = func(ctx context.Context, std cli.Stdio, _ []string) error {
 		tool, err := node.client(ctx)
 		if err != nil {
@@ -147,7 +146,7 @@ const shownParcels = 200
 
 // printUnsent lists what waits and what was refused.
 func printUnsent(w io.Writer, s server.Status) {
-	t := tabwriter.NewWriter(w, 0, 0, 2, ' ', 0)
+	t := cli.Columns(w)
 	if len(s.Unsent) > 0 {
 		fmt.Fprintln(t, "\nTRANSFER\tTO\tWHAT\tSINCE\tSENT\tATTEMPTS\tBY\tWHY\tNEXT\t")
 	}

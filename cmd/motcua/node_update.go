@@ -7,7 +7,6 @@ import (
 	"io"
 	"net/url"
 	"os/exec"
-	"strings"
 	"time"
 
 	"motcua/cmd/admin"
@@ -131,7 +130,7 @@ func nodeUpdateFromCommand() *cli.Command {
 			return err
 		}
 		out, err := exec.CommandContext(ctx, args[0], "version").Output()
-		words := strings.Fields(strings.ReplaceAll(string(out), ",", " "))
+		words := cli.List(string(out))
 		if err != nil || len(words) < 2 || words[0] != "motcua" {
 			return errors.Join(fmt.Errorf("%s: %s does not answer as motcua", c.Name, args[0]), err)
 		}

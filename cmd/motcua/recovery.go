@@ -120,7 +120,7 @@ func recoveryCheckCommand() *cli.Command {
 		"tell whether shares are whole, and whether they open backups together; nothing is written",
 		"motcua recovery check ceremony/share-1.txt ceremony/share-4.txt ceremony/share-5.txt\n"+
 			"motcua recovery check - - -     # three shares, typed from their sheets")
-	asJSON := c.Flags.Bool("json", false, "print JSON, for programs")
+	asJSON := c.JSONFlag()
 	c.Run = func(_ context.Context, std cli.Stdio, args []string) error {
 		if len(args) == 0 {
 			return cli.Usagef("recovery check: give files of shares, or - for each that is typed from paper")

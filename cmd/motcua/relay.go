@@ -5,7 +5,6 @@ import (
 	"context"
 	"fmt"
 	"io"
-	"text/tabwriter"
 
 	"motcua/cmd/internal/cli"
 	"motcua/cmd/internal/provincecmd"
@@ -22,7 +21,7 @@ func relayListCommand() *cli.Command {
 		"motcua relay list --data /var/lib/motcua/directory --overdue")
 	tool := provincecmd.ServerFlag(c, relayFolder)
 	overdue := c.Flags.Bool("overdue", false, "only those that have waited too long: a person decides about them")
-	asJSON := c.Flags.Bool("json", false, "print JSON, for programs")
+	asJSON := c.JSONFlag()
 	c.Run = func(ctx context.Context, std cli.Stdio, _ []string) error {
 		var l relay.List
 		if err := tool.Get(ctx, "/relay", &l); err != nil {
@@ -49,7 +48,7 @@ func relayListCommand() *cli.Command {
 func printRelay(w io.Writer, l relay.List) {
 	fmt.Fprintf(w, "%d transfers wait here for their recipients, %d MiB of at most %d transfers and %d MiB\n", l.Parcels,
 		l.Bytes>>20, l.Most, l.Largest>>20)
-	t := tabwriter.NewWriter(w, 0, 0, 2, ' ', 0)
+	t := cli.Columns(w)
 	for _, i := range l.Items {
 		fmt.Fprintf(t, "%.12s\t%s → %s\t%d KiB\tsince %s\t%s\n", i.Parcel, i.From, i.To, (i.Bytes+1023)>>10,
 			shortTime(i.Kept), relayState(i))
@@ -75,7 +74,7 @@ func relayDropCommand() *cli.Command {
 		"motcua relay drop --data /var/lib/motcua/directory --reason \"cơ quan nhận đã giải thể\" 9f27bb6d8c76")
 	tool := provincecmd.ServerFlag(c, relayFolder)
 	reason := c.Flags.String("reason", "", "`why`")
-	asJSON := c.Flags.Bool("json", false, "print JSON, for programs")
+	asJSON := c.JSONFlag()
 	c.Run = func(ctx context.Context, std cli.Stdio, args []string) error {
 		if len(args) != 1 || *reason == "" {
 			return cli.Usagef("relay drop: give --reason and the first digits of the transfer, as in: %s", c.Example)

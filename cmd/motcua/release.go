@@ -146,7 +146,7 @@ func newOffering(c *cli.Command) offering {
 func releaseEditor(c *cli.Command) *provincecmd.Editor {
 	return &provincecmd.Editor{
 		C: c, Data: c.Flags.String("data", "", provincecmd.DirectoryFolder), Lang: new("en"),
-		Json: c.Flags.Bool("json", false, "print JSON, for programs"),
+		Json: c.JSONFlag(),
 	}
 }
 
@@ -190,7 +190,7 @@ func releaseOfferCommand() *cli.Command {
 }
 
 func officeList(text string) (codes []directory.OfficeCode) {
-	for word := range strings.FieldsSeq(strings.ReplaceAll(text, ",", " ")) {
+	for _, word := range cli.List(text) {
 		codes = append(codes, directory.OfficeCode(strings.ToUpper(word)))
 	}
 	return codes

@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"io"
 	"slices"
-	"text/tabwriter"
 	"time"
 
 	"motcua/cmd/internal/cli"
@@ -104,7 +103,7 @@ func printRollout(w io.Writer, r rollout) error {
 	default:
 		fmt.Fprintf(w, "The turns for %s:\n", r.Version)
 	}
-	t := tabwriter.NewWriter(w, 0, 0, 2, ' ', 0)
+	t := cli.Columns(w)
 	for _, o := range r.Offices {
 		turn := "-"
 		if !o.Turn.IsZero() {

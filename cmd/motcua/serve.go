@@ -126,7 +126,7 @@ func identityPath(dir string) string { return filepath.Join(dir, identityFile) }
 func showCommand[T any](name, path, short, example string, show func(io.Writer, T)) *cli.Command {
 	c := cli.New(name, "", short, example)
 	tool := provincecmd.ServerFlag(c, "`folder` with the server's data")
-	asJSON := c.Flags.Bool("json", false, "print JSON, for programs")
+	asJSON := c.JSONFlag()
 	c.Run = func(ctx context.Context, std cli.Stdio, _ []string) error {
 		var s T
 		if err := tool.Get(ctx, path, &s); err != nil {

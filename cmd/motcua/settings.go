@@ -10,7 +10,6 @@ import (
 	"io"
 	"reflect"
 	"strings"
-	"text/tabwriter"
 	"time"
 
 	"motcua/cmd/admin"
@@ -46,7 +45,7 @@ func settingsShowCommand() *cli.Command {
 		"motcua settings show --data /var/lib/motcua/directory")
 	dir := c.Flags.String("data", "", provincecmd.DirectoryFolder)
 	root := c.Flags.Bool("authority", false, "print the certificate of the province's authority, for PCs to trust")
-	asJSON := c.Flags.Bool("json", false, "print JSON, for programs")
+	asJSON := c.JSONFlag()
 	c.Run = func(ctx context.Context, std cli.Stdio, _ []string) error {
 		_, s, err := publishedSettings(ctx, c.Name, *dir)
 		switch {
@@ -65,7 +64,7 @@ func settingsShowCommand() *cli.Command {
 }
 
 func printSettings(w io.Writer, s common.Settings) error {
-	t := tabwriter.NewWriter(w, 0, 0, 2, ' ', 0)
+	t := cli.Columns(w)
 	line := func(name string, words ...string) {
 		fmt.Fprintf(t, "%s\t%s\n", name, cli.Dash(strings.Join(strings.Fields(strings.Join(words, " ")), " ")))
 	}

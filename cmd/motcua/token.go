@@ -3,7 +3,6 @@ package main
 import (
 	"context"
 	"fmt"
-	"text/tabwriter"
 
 	"motcua/cmd/admin"
 	"motcua/cmd/internal/cli"
@@ -74,7 +73,7 @@ func listTokens(ctx context.Context, std cli.Stdio, tool *admin.Client, asJSON b
 	if asJSON {
 		return cli.PrintJSON(std.Out, all)
 	}
-	w := tabwriter.NewWriter(std.Out, 0, 0, 2, ' ', 0)
+	w := cli.Columns(std.Out)
 	open := 0
 	for _, t := range all {
 		if t.State == server.TokenOpen {

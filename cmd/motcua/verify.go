@@ -37,7 +37,7 @@ func verifyCommand() *cli.Command {
 			"; or the key file of a portal (/vi/verify/keys), which also lists recalled results")
 	roots := c.Flags.String("roots", "", "`folder` or file with the authorities and revocation lists for a signed PDF")
 	lang := c.Flags.String("lang", "vi", "`language` of the output: vi or en")
-	asJSON := c.Flags.Bool("json", false, "print JSON, for programs")
+	asJSON := c.JSONFlag()
 	c.Run = func(_ context.Context, std cli.Stdio, args []string) error {
 		l, ok := text.ParseLang(*lang)
 		if len(args) == 0 || !ok {

@@ -5,7 +5,6 @@ import (
 	"io"
 	"slices"
 	"strings"
-	"text/tabwriter"
 	"time"
 
 	"motcua/cmd/internal/cli"
@@ -62,7 +61,7 @@ func limits(r breach.Report) (out []string) {
 }
 
 func printReport(w io.Writer, r breach.Report, workbook string) error {
-	t := tabwriter.NewWriter(w, 0, 0, 2, ' ', 0)
+	t := cli.Columns(w)
 	fmt.Fprintln(t, strings.Join(summary(r), "\n"))
 	seen, others := split(r.Persons)
 	printPersons(t, "Accessed", seen)

@@ -12,6 +12,7 @@ import (
 	"os"
 	"slices"
 	"strings"
+	"text/tabwriter"
 	"unicode/utf8"
 )
 
@@ -49,6 +50,9 @@ func (c *Command) DataFlag(usage string) *string {
 	c.NeedData()
 	return c.Flags.String("data", "", usage)
 }
+
+// JSONFlag adds --json with its usual help.
+func (c *Command) JSONFlag() *bool { return c.Flags.Bool("json", false, "print JSON, for programs") }
 
 // Execute makes the command's checks, and runs it if they pass.
 func (c *Command) Execute(ctx context.Context, std Stdio, args []string) error {
@@ -133,3 +137,9 @@ func Dash(s string) string {
 	}
 	return s
 }
+
+// Columns returns a writer that aligns cells which end in a tab, two spaces apart. It writes to w when it is flushed.
+func Columns(w io.Writer) *tabwriter.Writer { return tabwriter.NewWriter(w, 0, 0, 2, ' ', 0) }
+
+// List splits what was typed at commas and white space.
+func List(typed string) []string { return strings.Fields(strings.ReplaceAll(typed, ",", " ")) }

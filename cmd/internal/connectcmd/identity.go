@@ -42,8 +42,6 @@ func AddIdentityFlags(c *cli.Command) func() (*openid.Service, error) {
 	return f.service
 }
 
-func list(s string) []string { return strings.Fields(strings.ReplaceAll(s, ",", " ")) }
-
 func (f *identityFlags) service() (*openid.Service, error) {
 	s := openid.Service{Issuer: f.issuer}
 	switch preset := strings.ToLower(strings.TrimSpace(f.preset)); {
@@ -62,10 +60,10 @@ func (f *identityFlags) service() (*openid.Service, error) {
 		return nil, cli.Usagef("node identity: give all settings at once, --issuer among them")
 	}
 	s.Client, s.Secret, s.Claim = f.client, f.secret, cmp.Or(f.claim, s.Claim)
-	s.Levels, s.Scopes = list(f.levels), list(f.scopes)
+	s.Levels, s.Scopes = cli.List(f.levels), cli.List(f.scopes)
 	s.NoProfile, s.NoPKCE = s.NoProfile || f.noProfile, f.noPKCE
 	if f.acr != "" {
-		s.ACR = list(f.acr)
+		s.ACR = cli.List(f.acr)
 	}
 	e, typed := &s.Endpoints, f.endpoints
 	e.Authorize, e.Token = cmp.Or(typed.Authorize, e.Authorize), cmp.Or(typed.Token, e.Token)
@@ -86,7 +84,7 @@ func claimWords() string {
 
 // nameClaims takes "name=fullName,kind=". An empty name takes a claim of the preset away.
 func nameClaims(c *openid.Claims, typed string) error {
-	for _, pair := range list(typed) {
+	for _, pair := range cli.List(typed) {
 		word, claim, ok := strings.Cut(pair, "=")
 		at := claimsByWord(c)[strings.ToLower(word)]
 		if !ok || at == nil {

@@ -49,9 +49,9 @@ func TemplatesCommand(addNodeFlags func(*cli.Command) Node) *cli.Command {
 	node := addNodeFlags(c)
 	provider := c.Flags.String("sms-provider", "", "`name` of a provider, instead of a node's settings")
 	news := c.Flags.String("sms-news", "", "with that: the `news` worth an SMS (default: all)")
-	asJSON := c.Flags.Bool("json", false, "print JSON, for programs")
+	asJSON := c.JSONFlag()
 	c.Run = func(ctx context.Context, std cli.Stdio, _ []string) error {
-		g, err := plannedGateway(*provider, list(*news))
+		g, err := plannedGateway(*provider, cli.List(*news))
 		if *provider+*news == "" {
 			g, err = gatewayOf(ctx, node)
 		}

@@ -9,7 +9,6 @@ import (
 	"slices"
 	"strconv"
 	"strings"
-	"text/tabwriter"
 
 	"motcua/cmd/internal/cli"
 	"motcua/cmd/internal/provincecmd"
@@ -36,7 +35,7 @@ func showCommand() *cli.Command {
 	c := cli.New("guardian show", "", "show who keeps each office's backup, the limits and the stores",
 		"motcua guardian show --data /var/lib/motcua/directory")
 	dir := c.Flags.String("data", "", provincecmd.DirectoryFolder)
-	asJSON := c.Flags.Bool("json", false, "print JSON, for programs")
+	asJSON := c.JSONFlag()
 	c.Run = func(ctx context.Context, std cli.Stdio, _ []string) error {
 		p, err := open(ctx, c.Name, *dir)
 		if err != nil {
@@ -63,7 +62,7 @@ func showCommand() *cli.Command {
 }
 
 func printPolicy(w io.Writer, p guarding.Policy) {
-	t := tabwriter.NewWriter(w, 0, 0, 2, ' ', 0)
+	t := cli.Columns(w)
 	quota, reserve := p.Limits()
 	fmt.Fprintf(t, "quota\t%d GiB for each office\nreserve\t%d GiB of a backup target's disk\n", quota>>30, reserve>>30)
 	fmt.Fprintf(t, "share\t%d offices for each node\n", cmp.Or(p.Share, guarding.DefaultShare))
@@ -89,7 +88,7 @@ func (v overview) print(w io.Writer) {
 				"see manual/province/backup-and-recovery.md\n", s.Name)
 		}
 	}
-	t := tabwriter.NewWriter(w, 0, 0, 2, ' ', 0)
+	t := cli.Columns(w)
 	fmt.Fprintln(t, "\nOFFICE\tBACKUP TARGET\tMOVING TO\tGiB\tFULL IN\tNAME")
 	for _, o := range v.Offices {
 		full := "-"

@@ -8,7 +8,6 @@ import (
 	"slices"
 	"strings"
 	"sync"
-	"text/tabwriter"
 	"time"
 
 	"motcua/cmd/admin"
@@ -230,7 +229,7 @@ func orderCommand(verb, args, short, example string, want host.State) *cli.Comma
 
 // PrintStatus prints a line for each office.
 func PrintStatus(w io.Writer, s host.Status) {
-	t := tabwriter.NewWriter(w, 0, 0, 2, ' ', 0)
+	t := cli.Columns(w)
 	fmt.Fprintln(t, "office\tstate\tsince\tportal\taddress\tnote")
 	running := 0
 	for _, o := range s.Offices {

@@ -21,7 +21,7 @@ func Bank(addNode NodeFlags) *cli.Command {
 	c.Flags.StringVar(&s.URL, "url", "", "`address` of the bank's gateway, or none; a provider has its own")
 	c.Flags.StringVar(&s.Secret, "secret", "", "`file` with the secret"+secretUsage)
 	c.Flags.BoolVar(&s.Alone, "alone", false, "ask the provider more often: no other office has this node's IP address")
-	asJSON := c.Flags.Bool("json", false, "print JSON, for programs")
+	asJSON := c.JSONFlag()
 	c.Run = func(ctx context.Context, std cli.Stdio, _ []string) error {
 		in, err := bankOrder(s)
 		if err != nil {

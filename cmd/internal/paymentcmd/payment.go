@@ -36,7 +36,7 @@ func Payment(addNode NodeFlags) *cli.Command {
 	reach, s := addNode(c), addPaymentFlags(c)
 	code := c.Flags.String("receipt", "", "fetch the platform's receipt for the dossier with this `code`")
 	out := c.Flags.String("out", "", "`file` for that receipt")
-	asJSON := c.Flags.Bool("json", false, "print JSON, for programs")
+	asJSON := c.JSONFlag()
 	c.Run = func(ctx context.Context, std cli.Stdio, _ []string) error {
 		in, err := paymentOrder(s)
 		if err != nil {

@@ -6,7 +6,6 @@ import (
 	"io"
 	"net/url"
 	"strings"
-	"text/tabwriter"
 	"time"
 
 	"motcua/cmd/admin"
@@ -154,7 +153,7 @@ func accountsPath(office, since string, twins, resets bool) (string, error) {
 }
 
 func PrintResets(std cli.Stdio, all []directory.DeskReset, login Logins) error {
-	t := tabwriter.NewWriter(std.Out, 0, 0, 2, ' ', 0)
+	t := cli.Columns(std.Out)
 	for _, r := range all {
 		fmt.Fprintf(t, "%s\t%s\t%s\tby %s\n", when(r.At/1000), r.Office, login(r.Account), login(r.By))
 	}
@@ -165,7 +164,7 @@ func PrintResets(std cli.Stdio, all []directory.DeskReset, login Logins) error {
 }
 
 func printAccounts(w io.Writer, all []directory.Account) error {
-	t := tabwriter.NewWriter(w, 0, 0, 2, ' ', 0)
+	t := cli.Columns(w)
 	for _, a := range all {
 		fmt.Fprintf(t, "%s\t%s\t%s\t%s\n", a.Login, a.Name, standing(a), strings.Join(grantsText(a.Grants), "; "))
 	}
@@ -234,7 +233,7 @@ func loginsOf(ctx context.Context, tool *admin.Client) Logins {
 }
 
 func printAccount(w io.Writer, a directory.Account, login Logins) error {
-	t := tabwriter.NewWriter(w, 0, 0, 2, ' ', 0)
+	t := cli.Columns(w)
 	fmt.Fprintf(t, "id\t%s\nlogin\t%s\nname\t%s\nkind\t%s\nstanding\t%s\n", a.ID, a.Login, a.Name, a.Kind, standing(a))
 	for _, f := range [][2]string{{"identity", a.Identity}, {"phone", a.Phone}, {"email", a.Email},
 		{"address", a.Address}, {"merged into", login(a.Merged)}} {
@@ -335,7 +334,7 @@ func accountHistoryCommand() *cli.Command {
 }
 
 func printHistory(w io.Writer, lines []directory.Change, login Logins) error {
-	t := tabwriter.NewWriter(w, 0, 0, 2, ' ', 0)
+	t := cli.Columns(w)
 	for _, l := range lines {
 		by := "province IT"
 		if !l.By.Province() {

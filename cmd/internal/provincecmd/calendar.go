@@ -10,7 +10,6 @@ import (
 	"os"
 	"slices"
 	"strings"
-	"text/tabwriter"
 	"time"
 
 	"motcua/cmd/internal/cli"
@@ -37,7 +36,7 @@ func calendarShowCommand() *cli.Command {
 		"motcua calendar show --data /var/lib/motcua/directory --year 2026")
 	dir := c.Flags.String("data", "", DirectoryFolder)
 	version := c.Flags.Uint("version", 0, "`version` to show as it was published; otherwise the days that offices count")
-	year, asJSON := c.Flags.Int("year", 0, "one `year` alone"), c.Flags.Bool("json", false, "print JSON, for programs")
+	year, asJSON := c.Flags.Int("year", 0, "one `year` alone"), c.JSONFlag()
 	c.Run = func(ctx context.Context, std cli.Stdio, _ []string) error {
 		cal, err := ReadCalendar(ctx, c.Name, *dir, *version)
 		if err != nil {
@@ -65,7 +64,7 @@ func ReadCalendar(ctx context.Context, name, dir string, version uint) (c direct
 }
 
 func printCalendar(w io.Writer, c directory.Calendar, only int) {
-	t := tabwriter.NewWriter(w, 0, 0, 2, ' ', 0)
+	t := cli.Columns(w)
 	fmt.Fprintf(t, "version\t%d\t%s\n", c.Version, c.Decision)
 	for _, s := range c.Sessions {
 		fmt.Fprintf(t, "worked\t%02d:%02d to %02d:%02d\n", s.From/60, s.From%60, s.To/60, s.To%60)

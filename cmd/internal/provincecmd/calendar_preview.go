@@ -4,7 +4,6 @@ import (
 	"context"
 	"fmt"
 	"io"
-	"text/tabwriter"
 	"time"
 
 	"motcua/cmd/internal/cli"
@@ -19,7 +18,7 @@ func calendarPreviewCommand() *cli.Command {
 		"motcua calendar preview --data /var/lib/motcua/directory --file calendar.json")
 	dir, file := c.Flags.String("data", "", DirectoryFolder),
 		c.Flags.String("file", "calendar.json", "`file` with the draft")
-	asJSON := c.Flags.Bool("json", false, "print JSON, for programs")
+	asJSON := c.JSONFlag()
 	c.Run = func(ctx context.Context, std cli.Stdio, _ []string) error {
 		draft, err := ReadDraft(c.Name, *file)
 		if err != nil {
@@ -74,7 +73,7 @@ func openDossiers(ctx context.Context, std cli.Stdio, name, dir string) (all []s
 }
 
 func PrintCalendarPreview(w io.Writer, p centre.CalendarPreview) {
-	t := tabwriter.NewWriter(w, 0, 0, 2, ' ', 0)
+	t := cli.Columns(w)
 	fmt.Fprintf(t, "version %d, compared with the one in force, from %s on\n", p.Version, Day(p.From))
 	for _, d := range p.Days {
 		word := "off"

@@ -122,7 +122,7 @@ func (f *actFlags) act(r law.Reading, b law.Book) (a law.Act, err error) {
 	if a.To, err = parseDate(*f.to, a.To); err != nil {
 		return a, cli.Errorf("--to: %w", err)
 	}
-	for item := range strings.FieldsSeq(strings.ReplaceAll(*f.confirm, ",", " ")) {
+	for _, item := range cli.List(*f.confirm) {
 		i, _ := strconv.Atoi(item)
 		if i < 1 || i > len(r.Found) {
 			return a, cli.Errorf("--confirm: there is no item %q; %d were found in the text", item, len(r.Found))

@@ -9,7 +9,6 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
-	"text/tabwriter"
 
 	"motcua/cmd/builtin"
 	"motcua/cmd/internal/cli"
@@ -73,7 +72,7 @@ func printFounded(std cli.Stdio, found *movein.Founded) {
 		"province": cli.Errorf("province"), "department": cli.Errorf("department"), "commune": cli.Errorf("commune"),
 		"": cli.Errorf("level unknown"),
 	}
-	w := tabwriter.NewWriter(std.Err, 0, 0, 2, ' ', 0)
+	w := cli.Columns(std.Err)
 	list := func(offices []directory.Office, status error) {
 		for _, o := range offices {
 			level := std.Lang.Translate(levels[o.Level])

@@ -30,7 +30,7 @@ func changeCommand(name, args, short, example string, setup func(c *cli.Command)
 		decision: c.Flags.String("decision", "", "the `decision` that it follows"),
 		DryRun:   c.Flags.Bool("dry-run", false, "say what it would do, and do nothing"),
 		Anyway:   c.Flags.Bool("anyway", false, "do it although procedures cannot be accepted then, or the day is past"),
-		AsJSON:   c.Flags.Bool("json", false, "print JSON, for programs"),
+		AsJSON:   c.JSONFlag(),
 	}
 	plan := setup(c)
 	c.Run = func(ctx context.Context, std cli.Stdio, words []string) error {

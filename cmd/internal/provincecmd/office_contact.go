@@ -23,7 +23,7 @@ func officeContactCommand() *cli.Command {
 	f := ChangeFlags{
 		Dir: c.Flags.String("data", "", DirectoryFolder), Anyway: new(false),
 		DryRun: c.Flags.Bool("dry-run", false, "check it, and change nothing"),
-		AsJSON: c.Flags.Bool("json", false, "print JSON, for programs"),
+		AsJSON: c.JSONFlag(),
 	}
 	phone := c.Flags.String("phone", "", "telephone `number`")
 	address, english := c.Flags.String("address", "", "`address`"), c.Flags.String("address-en", "", "it in `English`")

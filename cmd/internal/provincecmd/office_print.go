@@ -7,7 +7,6 @@ import (
 	"maps"
 	"slices"
 	"strings"
-	"text/tabwriter"
 	"time"
 
 	"motcua/cmd/internal/cli"
@@ -175,7 +174,7 @@ func officeListCommand() *cli.Command {
 	dir, on := c.Flags.String("data", "", DirectoryFolder), c.Flags.String("on", "", "`day`; today, unless given")
 	level, all := c.Flags.String("level", "", "of this `level` alone, by its id or name"),
 		c.Flags.Bool("all", false, "those too that are not there on the day")
-	asJSON := c.Flags.Bool("json", false, "print JSON, for programs")
+	asJSON := c.JSONFlag()
 	c.Run = func(ctx context.Context, std cli.Stdio, _ []string) error {
 		on, err := onOrToday(c.Name, *on)
 		if err != nil {
@@ -194,7 +193,7 @@ func officeListCommand() *cli.Command {
 		if *asJSON {
 			return cli.PrintJSON(std.Out, chart.Offices)
 		}
-		t := tabwriter.NewWriter(std.Out, 0, 0, 2, ' ', 0)
+		t := cli.Columns(std.Out)
 		for _, o := range chart.Offices {
 			node := ""
 			if slices.Contains(chart.Nodes, o.Code) {
@@ -246,7 +245,7 @@ func officeShowCommand() *cli.Command {
 	c := cli.New("office show", "OFFICE",
 		"show an office with its history: names, offices above, decisions, successors",
 		"motcua office show --data /var/lib/motcua/directory H32.22366")
-	dir, asJSON := c.Flags.String("data", "", DirectoryFolder), c.Flags.Bool("json", false, "print JSON, for programs")
+	dir, asJSON := c.Flags.String("data", "", DirectoryFolder), c.JSONFlag()
 	c.Run = func(ctx context.Context, std cli.Stdio, args []string) error {
 		if len(args) != 1 {
 			return cli.Usagef("office show: name one office by its code, as in: %s", c.Example)
@@ -269,7 +268,7 @@ func officeShowCommand() *cli.Command {
 }
 
 func printOffice(w io.Writer, chart server.Chart, o directory.Office) {
-	t := tabwriter.NewWriter(w, 0, 0, 2, ' ', 0)
+	t := cli.Columns(w)
 	fmt.Fprintf(t, "office\t%s\nlevel\t%s\nunit\t%s\nthere\t%s\n", o.Code, o.Level, cli.Dash(o.Unit), period(o.Valid))
 	fmt.Fprintf(t, "phone\t%s\naddress\t%s\n", cli.Dash(o.Phone), cli.Dash(o.Address.VI))
 	for _, n := range o.Names {
@@ -299,7 +298,7 @@ func printOffice(w io.Writer, chart server.Chart, o directory.Office) {
 func levelListCommand() *cli.Command {
 	c := cli.New("office level list", "", "list the levels of administration, nearest to the citizen first",
 		"motcua office level list --data /var/lib/motcua/directory")
-	dir, asJSON := c.Flags.String("data", "", DirectoryFolder), c.Flags.Bool("json", false, "print JSON, for programs")
+	dir, asJSON := c.Flags.String("data", "", DirectoryFolder), c.JSONFlag()
 	c.Run = func(ctx context.Context, std cli.Stdio, _ []string) error {
 		chart, err := readChart(ctx, c.Name, *dir)
 		if err != nil {
@@ -308,7 +307,7 @@ func levelListCommand() *cli.Command {
 		if *asJSON {
 			return cli.PrintJSON(std.Out, chart.Levels)
 		}
-		t := tabwriter.NewWriter(std.Out, 0, 0, 2, ' ', 0)
+		t := cli.Columns(std.Out)
 		for _, l := range chart.Levels {
 			fmt.Fprintf(t, "%s\t%s\trank %d\t%s\n", l.ID, l.Name.VI, l.Rank, period(l.Valid))
 		}

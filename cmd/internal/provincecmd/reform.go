@@ -61,7 +61,7 @@ func newReformTool(
 			return FirstError(r.Check(), func() error { return run(ctx, r, args) })
 		})
 	r.Lang = r.C.Flags.String("lang", "vi", "`language` of the output: vi or en")
-	r.Json = r.C.Flags.Bool("json", false, "print JSON, for programs")
+	r.Json = r.C.JSONFlag()
 	return r
 }
 

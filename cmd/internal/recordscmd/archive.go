@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"io"
 	"strings"
-	"text/tabwriter"
 	"time"
 
 	"motcua/cmd/admin"
@@ -29,7 +28,7 @@ func Archive(node NodeFlags) *cli.Command {
 	size := c.Flags.Int64("size", 4000, "most `MiB` of one package")
 	c.Flags.BoolVar(&h.AcceptDamage, "accept-damage", false,
 		"hand damaged dossiers over with what is whole; packages and record name what is missing")
-	asJSON := c.Flags.Bool("json", false, "print JSON, for programs")
+	asJSON := c.JSONFlag()
 	c.Run = func(ctx context.Context, std cli.Stdio, args []string) (err error) {
 		lists := len(args) == 0 && h.Order == server.ArchiveOrder{}
 		if !lists && (len(args) != 1 || h.Order.Year == 0) {
@@ -66,7 +65,7 @@ func listYears(ctx context.Context, node *admin.Client, w io.Writer, asJSON bool
 	if asJSON {
 		return cli.PrintJSON(w, all)
 	}
-	t := tabwriter.NewWriter(w, 0, 0, 2, ' ', 0)
+	t := cli.Columns(w)
 	if len(all.Years) == 0 {
 		fmt.Fprintln(t, "No closed dossier is for the archive.")
 	} else {

@@ -9,7 +9,6 @@ import (
 	"io"
 	"maps"
 	"slices"
-	"text/tabwriter"
 	"time"
 
 	"motcua/cmd/admin"
@@ -26,7 +25,7 @@ func Commands() []*cli.Command {
 		"show what has reached the end of its retention, what is held, and what is destroyed",
 		"motcua records status --data /var/lib/motcua/node")
 	dir := c.DataFlag("`folder` of a running node")
-	asJSON := c.Flags.Bool("json", false, "print JSON, for programs")
+	asJSON := c.JSONFlag()
 	c.Run = func(ctx context.Context, std cli.Stdio, _ []string) error {
 		tool, err := admin.NewClient(*dir)
 		if err != nil {
@@ -46,7 +45,7 @@ func Commands() []*cli.Command {
 
 // PrintStatus prints what is due for destruction, the lists for it, and what waits to be erased.
 func PrintStatus(out io.Writer, s server.Records) error {
-	w := tabwriter.NewWriter(out, 0, 0, 2, ' ', 0)
+	w := cli.Columns(out)
 	if len(s.Due) == 0 {
 		fmt.Fprintln(w, "Nothing has reached the end of its retention.")
 	} else {

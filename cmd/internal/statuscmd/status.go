@@ -132,7 +132,7 @@ func (f Filter) passes(o health.Office) bool {
 
 // Apply leaves the offices that pass. It refuses the code of an office that has no node.
 func (f Filter) Apply(p health.Province) (View, error) {
-	codes := strings.Fields(strings.ToUpper(strings.ReplaceAll(f.Offices, ",", " ")))
+	codes := cli.List(strings.ToUpper(f.Offices))
 	for _, code := range codes {
 		if !slices.ContainsFunc(p.Offices, func(o health.Office) bool { return string(o.Code) == code }) {
 			return View{}, cli.Errorf("province status: %s is no office with a node; motcua office list shows them", code)

@@ -4,10 +4,10 @@ import (
 	"cmp"
 	"fmt"
 	"strings"
-	"text/tabwriter"
 	"time"
 
 	"motcua/cmd/doctor"
+	"motcua/cmd/internal/cli"
 	"motcua/directory"
 	"motcua/directory/health"
 )
@@ -24,7 +24,7 @@ func (v View) Text(lang string) string {
 	if found := doctor.Province(v.Province); len(found) > 0 {
 		b.WriteString(doctor.Table(found, lang) + "\n")
 	}
-	t := tabwriter.NewWriter(&b, 0, 0, 2, ' ', 0)
+	t := cli.Columns(&b)
 	if len(v.Offices) > 0 {
 		fmt.Fprintln(t, doctor.Say(
 			"\tOFFICE\tNODE\tEDITION\tUNSENT\tBACKUP\tDISK\tCLOCK\tOVERDUE\tCERTIFICATE\tKEY\tVERSION\tNAME",

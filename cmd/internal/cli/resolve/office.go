@@ -149,7 +149,7 @@ var keywords = []string{"", "none", "all", "any", "auto", "default", "province"}
 // areCodes tells whether a text is codes alone, between spaces or commas. A name has a word without a digit, or
 // letters that no code has.
 func areCodes(text string) bool {
-	return !slices.ContainsFunc(strings.Fields(strings.ReplaceAll(text, ",", " ")), func(word string) bool {
+	return !slices.ContainsFunc(cli.List(text), func(word string) bool {
 		word, _, _ = strings.Cut(input.Code(word), "=")
 		return directory.OfficeCode(word).Validate() != nil || !strings.ContainsAny(word, "0123456789")
 	})
