@@ -145,41 +145,45 @@ func (s *accountAdmin) putAccount(ctx context.Context, q AccountRequest) (out ac
 }
 
 func (s *accountAdmin) getAccount(w http.ResponseWriter, r *http.Request) {
-	answer(func(ctx context.Context, _ struct{}) (directory.Account, error) {
-		return s.store.who(ctx, r.FormValue("who"))
-	})(w, r)
+	a, err := s.store.who(r.Context(), r.FormValue("who"))
+	reply(w, a, err)
 }
 
 func (s *accountAdmin) listAccounts(w http.ResponseWriter, r *http.Request) {
-	answer(func(ctx context.Context, _ struct{}) (out AccountList, err error) {
-		err = s.store.consult(ctx, cluster.Leader, func(t state.Reader, _ uint64) (err error) {
-			office := directory.OfficeCode(r.FormValue("office"))
-			switch {
-			case r.FormValue("twins") != "":
-				out.Twins, err = state.Twins(t)
-			case r.FormValue("resets") != "":
-				out.Resets, err = state.DeskResets(t, office, directory.Date(r.FormValue("since")))
-			default:
-				out.Accounts, err = state.StaffOf(t, office)
-			}
-			return err
-		})
-		return out, err
-	})(w, r)
+	var out AccountList
+	err := s.store.consult(r.Context(), cluster.Leader, func(t state.Reader, _ uint64) (err error) {
+		office := directory.OfficeCode(r.FormValue("office"))
+		switch {
+		case r.FormValue("twins") != "":
+			out.Twins, err = state.Twins(t)
+		case r.FormValue("resets") != "":
+			out.Resets, err = state.DeskResets(t, office, directory.Date(r.FormValue("since")))
+		default:
+			out.Accounts, err = state.StaffOf(t, office)
+		}
+		return err
+	})
+	reply(w, out, err)
 }
 
 func (s *accountAdmin) getHistory(w http.ResponseWriter, r *http.Request) {
-	answer(func(ctx context.Context, _ struct{}) (lines []directory.Change, err error) {
-		a, err := s.store.who(ctx, r.FormValue("who"))
-		if err != nil {
-			return nil, err
-		}
-		err = s.store.consult(ctx, cluster.Leader, func(t state.Reader, _ uint64) (err error) {
-			lines, err = state.HistoryOf(t, a)
-			return err
-		})
-		return lines, err
-	})(w, r)
+	a, err := s.store.who(r.Context(), r.FormValue("who"))
+	if err != nil {
+		fail(w, err)
+		return
+	}
+
+	lines, err := s.history(r.Context(), a)
+	reply(w, lines, err)
+}
+
+// history returns the changes of an account, as the leader knows them.
+func (s *accountAdmin) history(ctx context.Context, a directory.Account) (lines []directory.Change, err error) {
+	err = s.store.consult(ctx, cluster.Leader, func(t state.Reader, _ uint64) error {
+		lines, err = state.HistoryOf(t, a)
+		return err
+	})
+	return lines, err
 }
 
 func (s *accountAdmin) editAccount(ctx context.Context, q EditRequest) (out accountAnswer, _ error) {

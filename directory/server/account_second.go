@@ -6,7 +6,6 @@ import (
 	"time"
 
 	"motcua/directory"
-	"motcua/directory/cluster"
 	"motcua/directory/command"
 	"motcua/directory/state"
 )
@@ -36,11 +35,7 @@ func (s *accountAdmin) requireSecondOperator(ctx context.Context, c command.Comm
 	if operator == "" || id == "" {
 		return nil
 	}
-	var history []directory.Change
-	err := s.store.consult(ctx, cluster.Leader, func(t state.Reader, _ uint64) (err error) {
-		history, err = state.HistoryOf(t, directory.Account{ID: id})
-		return err
-	})
+	history, err := s.history(ctx, directory.Account{ID: id})
 	since := s.now().Add(-secondOperatorFor).UnixMilli()
 	for _, x := range history {
 		if x.At > since && x.By.Account == operator && isOther(x) {

@@ -190,18 +190,24 @@ func answer[Q, A any](f func(context.Context, Q) (A, error)) http.HandlerFunc {
 			}
 		}
 		a, err := f(r.Context(), q)
-		if err != nil {
-			fail(w, err)
-			return
-		}
-		w.Header().Set("Content-Type", "application/json")
-		json.NewEncoder(w).Encode(a)
+		reply(w, a, err)
 	}
 }
 
+// reply sends a as JSON, or fails with err.
+func reply(w http.ResponseWriter, a any, err error) {
+	if err != nil {
+		fail(w, err)
+		return
+	}
+
+	w.Header().Set("Content-Type", "application/json")
+	json.NewEncoder(w).Encode(a)
+}
+
 func fail(w http.ResponseWriter, err error) {
-	if reply, ok := w.(*replyWriter); ok {
-		reply.Failure = asFailure(err)
+	if to, ok := w.(*replyWriter); ok {
+		to.Failure = asFailure(err)
 		return
 	}
 	status := map[directory.Code]int{

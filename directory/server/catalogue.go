@@ -121,8 +121,8 @@ func (s *publicAdmin) withdraw(ctx context.Context, q WithdrawRequest) (out Publ
 
 // sendCatalogue answers GET /catalogue. With ?since=DAY it leaves out what was replaced before that day.
 func (s *publicAdmin) sendCatalogue(w http.ResponseWriter, r *http.Request) {
-	since := directory.Date(r.FormValue("since"))
-	answer(func(ctx context.Context, _ struct{}) (Catalogue, error) { return s.catalogue(ctx, since) })(w, r)
+	c, err := s.catalogue(r.Context(), directory.Date(r.FormValue("since")))
+	reply(w, c, err)
 }
 
 func (s *publicAdmin) catalogue(ctx context.Context, since directory.Date) (out Catalogue, err error) {
@@ -177,16 +177,15 @@ func (s *publicAdmin) sought(ctx context.Context, _ struct{}) (out []directory.S
 
 func (s *publicAdmin) lookup(w http.ResponseWriter, r *http.Request) {
 	code := r.FormValue("code")
-	answer(func(context.Context, struct{}) (t directory.Track, err error) {
-		err = s.store.look(func(r state.Reader) error {
-			var ok bool
-			if t, ok, err = openTrack(r, code); err == nil && !ok {
-				err = directory.Errorf("lookup", directory.NotFound, "no dossier has this code, or it was not reported yet")
-			}
-			return err
-		})
-		return t, err
-	})(w, r)
+	var t directory.Track
+	err := s.store.look(func(r state.Reader) (err error) {
+		var ok bool
+		if t, ok, err = openTrack(r, code); err == nil && !ok {
+			err = directory.Errorf("lookup", directory.NotFound, "no dossier has this code, or it was not reported yet")
+		}
+		return err
+	})
+	reply(w, t, err)
 }
 
 func (s *publicAdmin) sendEdition(w http.ResponseWriter, _ *http.Request) {

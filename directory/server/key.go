@@ -60,9 +60,7 @@ type keyAdmin struct {
 func (s *keyAdmin) routes(mux *http.ServeMux) {
 	mux.HandleFunc("POST /token", answer(s.issueToken))
 	mux.HandleFunc("POST /revoke", answer(s.revoke))
-	mux.HandleFunc("GET /tokens", answer(func(ctx context.Context, _ struct{}) ([]TokenStatus, error) {
-		return s.tokens(ctx)
-	}))
+	mux.HandleFunc("GET /tokens", answer(s.tokens))
 	mux.HandleFunc("POST /void", answer(s.voidToken))
 }
 
@@ -124,7 +122,7 @@ func keyOf(r state.Reader, q RevokeRequest) (directory.Node, error) {
 }
 
 // tokens lists the enrolment tokens, those that expire last first.
-func (s *keyAdmin) tokens(ctx context.Context) (out []TokenStatus, err error) {
+func (s *keyAdmin) tokens(ctx context.Context, _ struct{}) (out []TokenStatus, err error) {
 	var all []state.Token
 	err = s.store.consult(ctx, cluster.Leader, func(r state.Reader, _ uint64) (err error) {
 		all, err = state.Tokens(r)

@@ -22,14 +22,14 @@ type Chart struct {
 }
 
 func (s *publicAdmin) handleOffices(mux *http.ServeMux) {
-	mux.HandleFunc("GET /offices", answer(func(context.Context, struct{}) (Chart, error) { return s.chart() }))
+	mux.HandleFunc("GET /offices", answer(s.chart))
 	mux.HandleFunc("POST /offices", answer(s.changeOffices))
 	mux.HandleFunc("GET /calendar", s.sendCalendar)
 	mux.HandleFunc("POST /calendar", answer(s.publishCalendar))
 	mux.HandleFunc("POST /tracks/open", answer(s.openTracks))
 }
 
-func (s *publicAdmin) chart() (out Chart, err error) {
+func (s *publicAdmin) chart(context.Context, struct{}) (out Chart, err error) {
 	var nodes []directory.Node
 	err = s.store.look(func(r state.Reader) error {
 		c, err := state.ChartOf(r)
@@ -94,17 +94,16 @@ func (s *publicAdmin) sendCalendar(w http.ResponseWriter, r *http.Request) {
 		fail(w, directory.Errorf("calendar", directory.Invalid, "malformed version: want a number"))
 		return
 	}
-	answer(func(context.Context, struct{}) (c directory.Calendar, err error) {
-		err = s.store.look(func(r state.Reader) error {
-			var ok bool
-			if c, ok, err = state.Calendar(r, uint32(version)); err == nil && !ok {
-				err = directory.Errorf("calendar", directory.NotFound,
-					"version %d of the calendar is not kept here, or none is published yet", version)
-			}
-			return err
-		})
-		return c, err
-	})(w, r)
+	var c directory.Calendar
+	err = s.store.look(func(r state.Reader) error {
+		var ok bool
+		if c, ok, err = state.Calendar(r, uint32(version)); err == nil && !ok {
+			err = directory.Errorf("calendar", directory.NotFound,
+				"version %d of the calendar is not kept here, or none is published yet", version)
+		}
+		return err
+	})
+	reply(w, c, err)
 }
 
 func (s *publicAdmin) publishCalendar(ctx context.Context, c directory.Calendar) (directory.CalendarReach, error) {

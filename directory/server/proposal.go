@@ -29,9 +29,8 @@ func (h stewardAdmin) routes(mux *http.ServeMux) {
 	mux.HandleFunc("GET /proposals", answer(h.list))
 	mux.HandleFunc("POST /proposals", answer(h.propose))
 	mux.HandleFunc("GET /proposal", func(w http.ResponseWriter, r *http.Request) {
-		answer(func(ctx context.Context, _ struct{}) (steward.Case, error) {
-			return h.one(ctx, r.FormValue("id"))
-		})(w, r)
+		c, err := h.one(r.Context(), r.FormValue("id"))
+		reply(w, c, err)
 	})
 	mux.HandleFunc("POST /proposal/approve", answer(h.approve))
 	mux.HandleFunc("POST /proposal/return", answer(h.giveBack))
