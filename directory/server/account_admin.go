@@ -151,7 +151,7 @@ func (s *accountAdmin) getAccount(w http.ResponseWriter, r *http.Request) {
 
 func (s *accountAdmin) listAccounts(w http.ResponseWriter, r *http.Request) {
 	var out AccountList
-	err := s.store.consult(r.Context(), cluster.Leader, func(t state.Reader, _ uint64) (err error) {
+	err := s.store.consult(r.Context(), cluster.Leader, func(t state.Reader) (err error) {
 		office := directory.OfficeCode(r.FormValue("office"))
 		switch {
 		case r.FormValue("twins") != "":
@@ -179,7 +179,7 @@ func (s *accountAdmin) getHistory(w http.ResponseWriter, r *http.Request) {
 
 // history returns the changes of an account, as the leader knows them.
 func (s *accountAdmin) history(ctx context.Context, a directory.Account) (lines []directory.Change, err error) {
-	err = s.store.consult(ctx, cluster.Leader, func(t state.Reader, _ uint64) error {
+	err = s.store.consult(ctx, cluster.Leader, func(t state.Reader) error {
 		lines, err = state.HistoryOf(t, a)
 		return err
 	})
@@ -290,7 +290,7 @@ func (s *accountAdmin) removeFactor(ctx context.Context, q FactorRequest) (out a
 }
 
 func (s *accountAdmin) factorPolicy(ctx context.Context, _ struct{}) (p directory.FactorPolicy, err error) {
-	err = s.store.consult(ctx, cluster.Leader, func(r state.Reader, _ uint64) (err error) {
+	err = s.store.consult(ctx, cluster.Leader, func(r state.Reader) (err error) {
 		p, err = state.FactorPolicy(r)
 		return err
 	})

@@ -179,7 +179,7 @@ func (s *accountService) resetPassword(ctx context.Context, c caller) (client.Re
 // is set already may be asked for again: its answer was lost.
 func (s *accountService) holderOf(ctx context.Context, q client.Reset) (id directory.AccountID, err error) {
 	fits := false
-	err = s.store.cluster.Read(ctx, cluster.Leader, func(r state.Reader, _ uint64) error {
+	err = s.store.read(ctx, cluster.Leader, func(r state.Reader) error {
 		all, err := state.AccountsByName(r, q.Login)
 		for _, a := range all {
 			issued, errIssued := state.ResetIssued(r, a.ID, directory.ResetHash(q.Code))

@@ -31,7 +31,7 @@ func (s *Server) inquire(ctx context.Context, q breach.Query) (out breach.Report
 	}
 	path := filepath.Join(s.cfg.Dir, inquiriesFile)
 	source := breach.Source{Name: "directory", At: s.cfg.Now(), Recorded: "the server's log, and " + path}
-	err = s.store.cluster.Read(ctx, cluster.Local, func(r state.Reader, _ uint64) (err error) {
+	err = s.store.read(ctx, cluster.Local, func(r state.Reader) (err error) {
 		out, err = breach.FromTables(r, q, a, source)
 		return err
 	})

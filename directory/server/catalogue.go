@@ -37,9 +37,8 @@ type PublicationRows struct {
 
 // publicAdmin serves province IT's commands about the catalogue, the offices and the calendar.
 type publicAdmin struct {
-	store  *store
-	limits *limits
-	now    func() time.Time
+	store *store
+	now   func() time.Time
 
 	sightings func(context.Context) map[directory.OfficeCode]health.Sighting
 	watch     *storeWatch
@@ -76,7 +75,7 @@ func (s *publicAdmin) publish(ctx context.Context, p Publication) (out Published
 	s.watch.passOnce(ctx)
 
 	// or some parts would be in, and the others not
-	fits := func(r state.Reader, _ uint64) error {
+	fits := func(r state.Reader) error {
 		if err := checkFiles(r, &all); err != nil {
 			return err
 		}
@@ -126,7 +125,7 @@ func (s *publicAdmin) sendCatalogue(w http.ResponseWriter, r *http.Request) {
 }
 
 func (s *publicAdmin) catalogue(ctx context.Context, since directory.Date) (out Catalogue, err error) {
-	err = s.store.consult(ctx, cluster.Linearizable, func(r state.Reader, _ uint64) error {
+	err = s.store.consult(ctx, cluster.Linearizable, func(r state.Reader) error {
 		c, err := state.CatalogueSince(r, since)
 		if err != nil {
 			return err
@@ -152,7 +151,7 @@ func (s *publicAdmin) catalogue(ctx context.Context, since directory.Date) (out 
 }
 
 func (s *publicAdmin) publications(ctx context.Context, _ struct{}) (out []PublicationRows, err error) {
-	err = s.store.consult(ctx, cluster.Linearizable, func(r state.Reader, _ uint64) error {
+	err = s.store.consult(ctx, cluster.Linearizable, func(r state.Reader) error {
 		all, err := state.Publications(r)
 		for _, p := range all {
 			rows, err := state.PublishedRows(r, p.Number)
@@ -167,12 +166,10 @@ func (s *publicAdmin) publications(ctx context.Context, _ struct{}) (out []Publi
 }
 
 // sought answers GET /sought with sums over all offices. No tool is told where something was sought.
-func (s *publicAdmin) sought(ctx context.Context, _ struct{}) (out []directory.Sought, err error) {
-	err = s.store.consult(ctx, cluster.Linearizable, func(r state.Reader, _ uint64) error {
-		out, err = state.Sought(r, directory.DateOf(s.limits.now()))
-		return err
+func (s *publicAdmin) sought(ctx context.Context, _ struct{}) ([]directory.Sought, error) {
+	return readFresh(ctx, s.store, func(r state.Reader) ([]directory.Sought, error) {
+		return state.Sought(r, directory.DateOf(s.now()))
 	})
-	return out, err
 }
 
 func (s *publicAdmin) lookup(w http.ResponseWriter, r *http.Request) {

@@ -26,8 +26,8 @@ func (s *accountService) declare(ctx context.Context, c caller) (client.Response
 	}
 	cmd.Office = c.office
 
-	admit := func(t state.Reader, _ uint64) error { return s.admitDeclaration(t, c, cmd) }
-	if err := s.store.cluster.Read(ctx, cluster.AtLeast(c.q.AtLeast), admit); err != nil {
+	admit := func(t state.Reader) error { return s.admitDeclaration(t, c, cmd) }
+	if err := s.store.read(ctx, cluster.AtLeast(c.q.AtLeast), admit); err != nil {
 		return client.Response{}, err
 	}
 

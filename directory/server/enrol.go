@@ -64,11 +64,7 @@ const levelRefusesOld = 11
 // lack the versions of their dossiers, and nothing in an application tells them from 0.6.
 func (s *enrolService) unlessTooOld(serve link.Handler) link.Handler {
 	return func(ctx context.Context, from link.Caller, st *link.Stream) {
-		var retired bool
-		err := s.store.look(func(r state.Reader) (err error) {
-			retired, err = state.HasRetired(r)
-			return err
-		})
+		retired, err := readLocal(s.store, state.HasRetired)
 		if err == nil && (!retired || s.store.cluster.Level() < levelRefusesOld) {
 			serve(ctx, from, st)
 			return
@@ -98,14 +94,12 @@ func (s *enrolService) enrolAtOnce(ctx context.Context, from link.Caller, st *li
 }
 
 func (s *enrolService) neverRecovered() error {
-	return s.store.look(func(r state.Reader) error {
-		at, err := state.StandingOf(r)
-		if err == nil && !at.Recovered.IsZero() {
-			err = directory.Errorf("enrol", directory.Newer,
-				"the program on this machine is too old for a recovered directory: upgrade it, and use the token again")
-		}
-		return err
-	})
+	at, err := readLocal(s.store, state.StandingOf)
+	if err == nil && !at.Recovered.IsZero() {
+		err = directory.Errorf("enrol", directory.Newer,
+			"the program on this machine is too old for a recovered directory: upgrade it, and use the token again")
+	}
+	return err
 }
 
 // hear takes an application in and judges it. Nothing changes.
@@ -212,7 +206,7 @@ func (s *enrolService) checkApplication(from link.Caller, q client.EnrolRequest)
 // awaitEdition waits for a complete edition of the public tables as they were at the index, or later.
 func (s *enrolService) awaitEdition(ctx context.Context, index uint64) error {
 	var public uint64
-	err := s.store.cluster.Read(ctx, cluster.AtLeast(index), func(r state.Reader, _ uint64) (err error) {
+	err := s.store.read(ctx, cluster.AtLeast(index), func(r state.Reader) (err error) {
 		public, err = state.PublicIndex(r)
 		return err
 	})

@@ -102,17 +102,12 @@ type Guarding struct {
 }
 
 func (s *custody) everEnrolled() (names []replication.Name, err error) {
-	err = s.store.look(func(r state.Reader) error {
-		nodes, err := state.Nodes(r)
-		seen := map[directory.OfficeCode]bool{}
-		for _, n := range nodes {
-			if !seen[n.Office] {
-				seen[n.Office] = true
-				names = append(names, replication.Name(n.Office))
-			}
+	nodes, err := readLocal(s.store, state.Nodes)
+	for _, n := range nodes {
+		if name := replication.Name(n.Office); !slices.Contains(names, name) {
+			names = append(names, name)
 		}
-		return err
-	})
+	}
 	return names, err
 }
 
@@ -135,11 +130,7 @@ func (s *custody) guarding(ctx context.Context, _ struct{}) (g Guarding, err err
 func (s *custody) keepSettings(ctx context.Context, parts map[string][]byte) (changed bool, _ error) {
 	for _, name := range slices.Sorted(maps.Keys(parts)) {
 		deposit := &command.Deposit{Name: "pilot/" + name, Value: parts[name]}
-		var kept []byte
-		err := s.store.look(func(r state.Reader) (err error) {
-			kept, err = state.Deposited(r, deposit.Name)
-			return err
-		})
+		kept, err := s.store.deposited(deposit.Name)
 		if err != nil {
 			return changed, err
 		}

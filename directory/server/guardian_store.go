@@ -72,8 +72,7 @@ func (p *guardianPolicy) bucket(name replication.Name) (guardian.Bucket, error) 
 	if b := p.clients[s]; b != nil {
 		return b, nil
 	}
-	var deposit []byte
-	err := p.store.look(func(r state.Reader) (err error) { deposit, err = state.Deposited(r, s.Deposit()); return err })
+	deposit, err := p.store.deposited(s.Deposit())
 	if err != nil {
 		return nil, err
 	}

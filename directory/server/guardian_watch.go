@@ -204,11 +204,8 @@ func (w *storeWatch) stillServes(
 // position names a backup that begins at this moment. That has at least so much.
 func (w *storeWatch) position() (bucket.Backup, error) {
 	v := bucket.Backup{Index: w.policy.store.cluster.Status().Applied, Day: directory.DateOf(w.policy.now())}
-	err := w.policy.store.look(func(r state.Reader) error {
-		at, err := state.StandingOf(r)
-		v.Epoch = at.Epoch
-		return err
-	})
+	at, err := readLocal(w.policy.store, state.StandingOf)
+	v.Epoch = at.Epoch
 	return v, err
 }
 

@@ -111,8 +111,7 @@ func (s *Server) Health(ctx context.Context) (health.Province, error) {
 		At: s.cfg.Now(), Directory: directoryHealth(st, s.cfg), Offices: []health.Office{},
 		WithoutNode: []directory.OfficeCode{},
 	}
-	var chart state.Chart
-	err = s.store.look(func(r state.Reader) (err error) { chart, err = state.ChartOf(r); return err })
+	chart, err := readLocal(s.store, state.ChartOf)
 	nodes, today := map[directory.OfficeCode]NodeStatus{}, directory.DateOf(p.At)
 	for _, n := range slices.Backward(st.Nodes) { // the node in use comes before those that it replaced
 		nodes[n.Office] = n

@@ -82,7 +82,7 @@ func nodeStatus(n directory.Node, here map[string]bool) NodeStatus {
 
 func (s *keyAdmin) revoke(ctx context.Context, q RevokeRequest) (NodeStatus, error) {
 	var n directory.Node
-	read := func(r state.Reader, _ uint64) (err error) {
+	read := func(r state.Reader) (err error) {
 		n, err = keyOf(r, q)
 		return err
 	}
@@ -124,7 +124,7 @@ func keyOf(r state.Reader, q RevokeRequest) (directory.Node, error) {
 // tokens lists the enrolment tokens, those that expire last first.
 func (s *keyAdmin) tokens(ctx context.Context, _ struct{}) (out []TokenStatus, err error) {
 	var all []state.Token
-	err = s.store.consult(ctx, cluster.Leader, func(r state.Reader, _ uint64) (err error) {
+	err = s.store.consult(ctx, cluster.Leader, func(r state.Reader) (err error) {
 		all, err = state.Tokens(r)
 		return err
 	})
@@ -148,11 +148,7 @@ func (s *keyAdmin) tokenState(t state.Token) string {
 }
 
 func (s *keyAdmin) voidToken(ctx context.Context, q VoidRequest) (TokenStatus, error) {
-	var found []state.Token
-	err := s.store.consult(ctx, cluster.Linearizable, func(r state.Reader, _ uint64) (err error) {
-		found, err = state.Tokens(r)
-		return err
-	})
+	found, err := readFresh(ctx, s.store, state.Tokens)
 	if err != nil {
 		return TokenStatus{}, err
 	}

@@ -45,7 +45,7 @@ func (s *Server) letJoin(ctx context.Context, q JoinRequest) (out JoinAnswer, er
 	if w.Genesis, err = s.cfg.Genesis.Bytes(); err != nil {
 		return out, err
 	}
-	err = s.store.consult(ctx, cluster.AtLeast(r.Index), func(r state.Reader, _ uint64) (err error) {
+	err = s.store.consult(ctx, cluster.AtLeast(r.Index), func(r state.Reader) (err error) {
 		w.Chain, err = state.Chain(r)
 		return err
 	})

@@ -58,7 +58,7 @@ func (s *publicAdmin) chart(context.Context, struct{}) (out Chart, err error) {
 }
 
 func (s *publicAdmin) changeOffices(ctx context.Context, q OfficeRequest) (out OfficeAnswer, err error) {
-	err = s.store.consult(ctx, cluster.Linearizable, func(r state.Reader, _ uint64) (err error) {
+	err = s.store.consult(ctx, cluster.Linearizable, func(r state.Reader) (err error) {
 		if out.Preview, err = state.PreviewOffices(r, &q.ChangeOffices, s.now().UnixMilli()); err != nil ||
 			len(q.Ended) == 0 {
 			return err
@@ -117,10 +117,8 @@ func (s *publicAdmin) publishCalendar(ctx context.Context, c directory.Calendar)
 	return c.Reach(directory.DateOf(s.now())), nil
 }
 
-func (s *publicAdmin) openTracks(ctx context.Context, q TracksRequest) (out []state.OpenTracks, err error) {
-	err = s.store.look(func(r state.Reader) error {
-		out, err = state.CountOpen(ctx, r, q.Ended, q.Root)
-		return err
+func (s *publicAdmin) openTracks(ctx context.Context, q TracksRequest) ([]state.OpenTracks, error) {
+	return readLocal(s.store, func(r state.Reader) ([]state.OpenTracks, error) {
+		return state.CountOpen(ctx, r, q.Ended, q.Root)
 	})
-	return out, err
 }

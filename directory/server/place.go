@@ -9,7 +9,6 @@ import (
 
 	"motcua/directory"
 	"motcua/directory/command"
-	"motcua/directory/state"
 	"motcua/replication"
 	"motcua/replication/gossip"
 )
@@ -33,11 +32,7 @@ func (s *membership) tellPlace(ctx context.Context) error {
 	if s.addr == "" || s.placed || s.store.cluster.Level() < command.LevelRelocate {
 		return nil
 	}
-	var all []directory.Server
-	err := s.store.look(func(r state.Reader) (err error) {
-		all, err = s.servers(r)
-		return err
-	})
+	all, err := readLocal(s.store, s.servers)
 	if err != nil {
 		return err
 	}

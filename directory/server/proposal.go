@@ -137,7 +137,7 @@ func (h stewardAdmin) check(ctx context.Context, o steward.Order, first command.
 	if err := h.publicAdmin.checkReaders(ctx, o.Rows()); err != nil {
 		return err
 	}
-	return h.store.consult(ctx, cluster.Linearizable, func(r state.Reader, _ uint64) error {
+	return h.store.consult(ctx, cluster.Linearizable, func(r state.Reader) error {
 		if err := checkFiles(r, o.Rows()); err != nil {
 			return err
 		}

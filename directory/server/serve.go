@@ -138,8 +138,8 @@ func (s *nodeService) answerChange(ctx context.Context, c caller) (client.Respon
 		defer s.accounts.raiseAlarms()
 	}
 	if give, ok := cmd.(*command.GiveMandate); ok {
-		check := func(t state.Reader, _ uint64) error { return s.checkGiver(t, c, give.Mandate) }
-		if err := s.store.cluster.Read(ctx, cluster.AtLeast(c.q.AtLeast), check); err != nil {
+		check := func(t state.Reader) error { return s.checkGiver(t, c, give.Mandate) }
+		if err := s.store.read(ctx, cluster.AtLeast(c.q.AtLeast), check); err != nil {
 			return client.Response{}, err
 		}
 	}
@@ -221,7 +221,7 @@ func (s *nodeService) answerRead(ctx context.Context, c caller) (r client.Respon
 	if err != nil {
 		return r, err
 	}
-	err = s.store.cluster.Read(ctx, fresh, func(t state.Reader, _ uint64) error {
+	err = s.store.read(ctx, fresh, func(t state.Reader) error {
 		v, err := s.read(t, c)
 		if err != nil {
 			return err

@@ -120,7 +120,7 @@ func newServer(cfg Config) *Server {
 		tokens:   cfg.Tokens, passwords: passwordChecker{slots: make(chan struct{}, hashesAtOnce)},
 	}
 	s.accountAdmin = &accountAdmin{store: s.store, log: s.log, now: cfg.Now}
-	s.publicAdmin = &publicAdmin{store: s.store, limits: s.limits, now: cfg.Now}
+	s.publicAdmin = &publicAdmin{store: s.store, now: cfg.Now}
 	s.joins = &joinService{member: s.member, admit: s.letJoin, log: s.log, now: cfg.Now}
 	return s
 }

@@ -146,7 +146,7 @@ func (v *session) readTogether(ctx context.Context, group []numbered) {
 	fresh, err := v.s.freshness(ctx, strictest)
 	done := 0
 	if err == nil {
-		err = v.s.store.cluster.Read(ctx, fresh, func(t state.Reader, _ uint64) error {
+		err = v.s.store.read(ctx, fresh, func(t state.Reader) error {
 			for _, n := range group {
 				r, err := v.s.readOne(t, n.caller)
 				v.answer(n, r, err)

@@ -86,11 +86,7 @@ func (k *shelf) updateFrom(t *stock, held edition.Held) ([]byte, error) {
 func (k *shelf) newest(than uint64) (*stock, error) {
 	k.mu.Lock()
 	defer k.mu.Unlock()
-	var h state.Head
-	err := k.store.look(func(r state.Reader) (err error) {
-		h, err = state.Complete(r)
-		return err
-	})
+	h, err := readLocal(k.store, state.Complete)
 	if err != nil || h.Number <= than {
 		return nil, err
 	}

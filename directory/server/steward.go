@@ -131,7 +131,7 @@ func (d stewardDoor) identify(ctx context.Context, from link.Caller, call stewar
 	if local {
 		fresh = cluster.Local
 	}
-	err := d.store.consult(ctx, fresh, func(r state.Reader, _ uint64) (err error) {
+	err := d.store.consult(ctx, fresh, func(r state.Reader) (err error) {
 		a.Steward, err = state.StewardOf(r, d.now().UnixMilli(), a.credential)
 		if err != nil || from.Peer.Name == "" {
 			return err

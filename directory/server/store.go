@@ -26,7 +26,7 @@ type store struct {
 
 // look reads the tables as this server has them.
 func (s *store) look(f func(r state.Reader) error) error {
-	return s.cluster.Read(context.Background(), cluster.Local, func(r state.Reader, _ uint64) error { return f(r) })
+	return s.read(context.Background(), cluster.Local, f)
 }
 
 // lookOrLog is look for callers that go on without an answer. It logs nothing while a snapshot replaces the tables,
@@ -48,6 +48,11 @@ func (s *store) complete() (h state.Head) {
 	return h
 }
 
+// deposited returns the secret that was deposited under name, if any.
+func (s *store) deposited(name string) ([]byte, error) {
+	return readLocal(s, func(r state.Reader) ([]byte, error) { return state.Deposited(r, name) })
+}
+
 // propose makes a change of the server's own. That another did it first is no error; that there is no room is.
 func (s *store) propose(ctx context.Context, c command.Command) error {
 	ctx, cancel := context.WithTimeout(ctx, proposeTime)
@@ -66,7 +71,7 @@ func (s *store) propose(ctx context.Context, c command.Command) error {
 
 // await waits until this server's tables include a change.
 func (s *store) await(ctx context.Context, index uint64) error {
-	return s.cluster.Read(ctx, cluster.AtLeast(index), func(state.Reader, uint64) error { return nil })
+	return s.read(ctx, cluster.AtLeast(index), func(state.Reader) error { return nil })
 }
 
 // change proposes and reads a failure as an error.
@@ -81,16 +86,28 @@ func (s *store) change(ctx context.Context, c command.Command) (state.Result, er
 }
 
 // consult reads for a tool, which sets no time of its own: without a majority nothing would ever end the wait.
-func (s *store) consult(
-	ctx context.Context, f cluster.Freshness, read func(r state.Reader, index uint64) error,
-) error {
+func (s *store) consult(ctx context.Context, f cluster.Freshness, read func(state.Reader) error) error {
 	ctx, cancel := context.WithTimeout(ctx, proposeTime)
 	defer cancel()
-	return s.cluster.Read(ctx, f, read)
+	return s.read(ctx, f, read)
+}
+
+// read calls f with the tables, once they are as fresh as asked.
+func (s *store) read(ctx context.Context, fresh cluster.Freshness, f func(state.Reader) error) error {
+	return s.cluster.Read(ctx, fresh, func(r state.Reader, _ uint64) error { return f(r) })
 }
 
 func readFresh[T any](ctx context.Context, s *store, read func(state.Reader) (T, error)) (out T, err error) {
-	err = s.consult(ctx, cluster.Linearizable, func(r state.Reader, _ uint64) (err error) {
+	err = s.consult(ctx, cluster.Linearizable, func(r state.Reader) (err error) {
+		out, err = read(r)
+		return err
+	})
+	return out, err
+}
+
+// readLocal returns what read finds in the tables as this server has them.
+func readLocal[T any](s *store, read func(state.Reader) (T, error)) (out T, err error) {
+	err = s.look(func(r state.Reader) error {
 		out, err = read(r)
 		return err
 	})
@@ -136,7 +153,7 @@ func (s *store) amend(
 	if err != nil {
 		return nil, 0, err
 	}
-	err = s.cluster.Read(ctx, cluster.AtLeast(r.Index), func(t state.Reader, _ uint64) error {
+	err = s.read(ctx, cluster.AtLeast(r.Index), func(t state.Reader) error {
 		for _, id := range v.IDs {
 			a, _, err := state.AccountByID(t, id)
 			if err != nil {
@@ -154,7 +171,7 @@ func (s *store) amend(
 
 // who finds an account by what province IT calls it.
 func (s *store) who(ctx context.Context, name string) (a directory.Account, err error) {
-	err = s.consult(ctx, cluster.Leader, func(r state.Reader, _ uint64) error {
+	err = s.consult(ctx, cluster.Leader, func(r state.Reader) error {
 		for _, find := range []func(state.Reader) (directory.Account, bool, error){
 			func(r state.Reader) (directory.Account, bool, error) { return state.AccountByLogin(r, name) },
 			func(r state.Reader) (directory.Account, bool, error) {

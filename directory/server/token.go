@@ -75,7 +75,7 @@ func (s *keyAdmin) marksTokens() bool {
 // machineOf returns the machine that an office has, nil if it has none whose key is trusted.
 func (s *keyAdmin) machineOf(ctx context.Context, office directory.OfficeCode) (*NodeStatus, error) {
 	var n directory.Node
-	err := s.store.consult(ctx, cluster.Linearizable, func(r state.Reader, _ uint64) (err error) {
+	err := s.store.consult(ctx, cluster.Linearizable, func(r state.Reader) (err error) {
 		n, _, err = state.NodeOf(r, office)
 		return err
 	})
@@ -105,7 +105,7 @@ func inUse(op string, n NodeStatus) error {
 // the token was not meant to replace it.
 func (s *keyAdmin) mayEnrol(ctx context.Context, a client.Application) error {
 	var t state.Token
-	err := s.store.consult(ctx, cluster.Linearizable, func(r state.Reader, _ uint64) (err error) {
+	err := s.store.consult(ctx, cluster.Linearizable, func(r state.Reader) (err error) {
 		if err = state.Would(r, s.now().UnixMilli(), enrolment(a)); err == nil {
 			t, err = state.TokenOf(r, a.Token)
 		}

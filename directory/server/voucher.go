@@ -36,7 +36,7 @@ func (s *nodeService) vouch(ctx context.Context, c caller) (client.Response, err
 
 	var a directory.Account
 	var ruled bool
-	err := s.store.cluster.Read(ctx, cluster.AtLeast(c.q.AtLeast), func(t state.Reader, _ uint64) (err error) {
+	err := s.store.read(ctx, cluster.AtLeast(c.q.AtLeast), func(t state.Reader) (err error) {
 		if ruled, err = deskVouchers(t); err != nil {
 			return err
 		}

@@ -128,11 +128,7 @@ func (s *nodeService) checkToken(
 		return "", errUnproven
 	}
 
-	var annexes []directory.Annex
-	err := s.store.look(func(t state.Reader) (err error) {
-		annexes, err = state.Annexes(t)
-		return err
-	})
+	annexes, err := readLocal(s.store, state.Annexes)
 	if err != nil {
 		return "", err
 	}

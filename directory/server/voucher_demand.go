@@ -70,7 +70,7 @@ func (s *nodeService) admitChange(ctx context.Context, c caller) error {
 	}
 
 	var strict bool
-	err = s.store.cluster.Read(ctx, cluster.AtLeast(c.q.AtLeast), func(t state.Reader, _ uint64) (err error) {
+	err = s.store.read(ctx, cluster.AtLeast(c.q.AtLeast), func(t state.Reader) (err error) {
 		strict, err = state.Strict(t)
 		if r, ok := cmd.(*command.Recover); ok && err == nil && !isByToken(r) {
 			return c.requireCentre(t, s.now())
