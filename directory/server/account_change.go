@@ -97,20 +97,12 @@ func (s *accountService) joinAsBefore(ctx context.Context, c caller, a directory
 		return client.Response{},
 			directory.Errorf("make account", directory.Invalid, "account: e-mail address has the wrong form")
 	}
-	r, err := s.store.submit(ctx, c.q.ID, &command.RegisterAccount{Account: a, From: c.office})
-	if err != nil {
-		return client.Response{}, err
-	}
-	return client.Response{Failure: r.Failure, Body: r.Value, Index: r.Index}, nil
+	return responseOf(s.store.submit(ctx, c.q.ID, &command.RegisterAccount{Account: a, From: c.office}))
 }
 
 // changeAccount makes one of the changes that somebody who signed in at an office may ask for.
 func (s *accountService) changeAccount(ctx context.Context, c caller) (client.Response, error) {
-	var q client.AccountChange
-	if err := wire.Unmarshal(c.q.Body, &q); err != nil {
-		return client.Response{}, err
-	}
-	cmd, err := command.Open(q.Kind, q.Body)
+	cmd, err := c.accountCommand()
 	if err != nil {
 		return client.Response{}, err
 	}

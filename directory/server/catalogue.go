@@ -130,14 +130,8 @@ func (s *publicAdmin) catalogue(ctx context.Context, since directory.Date) (out 
 		if err != nil {
 			return err
 		}
-		nodes, err := state.Nodes(r)
-		if err != nil {
+		if out.Nodes, err = unrevoked(r); err != nil {
 			return err
-		}
-		for _, n := range nodes {
-			if n.Revoked == 0 {
-				out.Nodes = append(out.Nodes, n.Office)
-			}
 		}
 		out.Levels, out.Offices, out.Fields, out.Procedures = c.Levels, c.Offices, c.Fields, c.Procedures
 		out.Withdrawn, out.Calendar, out.Annexes = c.Withdrawn, c.Calendar, c.Annexes

@@ -130,21 +130,22 @@ func (s *keyAdmin) tokens(ctx context.Context, _ struct{}) (out []TokenStatus, e
 	})
 	slices.SortFunc(all, func(a, b state.Token) int { return int(b.Expires - a.Expires) })
 	for _, t := range all {
-		out = append(out, TokenStatus{t.Hash.Short(), t.Office, time.Unix(t.Expires, 0), s.tokenState(t)})
+		out = append(out, s.tokenStatus(t))
 	}
 	return out, err
 }
 
-func (s *keyAdmin) tokenState(t state.Token) string {
+func (s *keyAdmin) tokenStatus(t state.Token) TokenStatus {
+	now := TokenOpen
 	switch {
 	case !t.Node.IsZero():
-		return TokenUsed
+		now = TokenUsed
 	case t.Void:
-		return TokenVoid
+		now = TokenVoid
 	case t.Expires <= s.now().Unix():
-		return TokenExpired
+		now = TokenExpired
 	}
-	return TokenOpen
+	return TokenStatus{t.Hash.Short(), t.Office, time.Unix(t.Expires, 0), now}
 }
 
 func (s *keyAdmin) voidToken(ctx context.Context, q VoidRequest) (TokenStatus, error) {
@@ -165,5 +166,5 @@ func (s *keyAdmin) voidToken(ctx context.Context, q VoidRequest) (TokenStatus, e
 		return TokenStatus{}, err
 	}
 	t.Void = true
-	return TokenStatus{t.Hash.Short(), t.Office, time.Unix(t.Expires, 0), s.tokenState(t)}, nil
+	return s.tokenStatus(t), nil
 }

@@ -121,16 +121,7 @@ func Recover(q Recovery) error {
 	if err := cluster.Recover(q.folder(), m.Name, q.drawUp(m, &signed)); err != nil {
 		return err
 	}
-	return s.keepRecovery(m, signed)
-}
-
-// keepRecovery notes in the folder who the members are now, for the next start.
-func (s *membership) keepRecovery(m directory.Member, signed edition.SignedSuccession) error {
-	g, err := s.genesis.Bytes()
-	if err != nil {
-		return err
-	}
-	return s.keepWelcome(Welcome{Version: 1, Genesis: g, Chain: []edition.SignedSuccession{signed}, Self: m})
+	return s.keepChain(m, signed)
 }
 
 // Restore makes the folder of a new server, the only member of its directory, from a backup that was checked.
@@ -156,7 +147,7 @@ func Restore(q Recovery, m directory.Member, b *cluster.Backup) error {
 		return fmt.Errorf("restore: %w", err)
 	}
 	s := &membership{dir: q.Dir, genesis: g, identity: q.Identity}
-	if err := s.keepRecovery(m, signed); err != nil {
+	if err := s.keepChain(m, signed); err != nil {
 		return err
 	}
 	return disk.WriteFile(filepath.Join(q.Dir, GenesisFile), b.Head.Genesis)

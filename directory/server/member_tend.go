@@ -78,9 +78,10 @@ func (s *membership) tendMembers(ctx context.Context) error {
 		return err
 	}
 	if d.epoch != s.keptEpoch && d.self.Member.Name != "" {
-		if err := s.keepChain(d); err != nil {
-			return err
+		if err := s.keepChain(d.self.Member, d.chain...); err != nil {
+			return fmt.Errorf("keep the successions: %w", err)
 		}
+		s.keptEpoch = d.epoch
 	}
 	if d.renewed {
 		return s.takeNext()
@@ -123,17 +124,12 @@ func (s *membership) cosignSuccession(ctx context.Context, k *record.Key, p stat
 }
 
 // keepChain keeps what the next start needs to know of the members before it has opened its tables.
-func (s *membership) keepChain(d memberDuty) error {
+func (s *membership) keepChain(self directory.Member, chain ...edition.SignedSuccession) error {
 	g, err := s.genesis.Bytes()
 	if err != nil {
 		return err
 	}
-	self := d.self.Member
-	if err := s.keepWelcome(Welcome{Version: 1, Genesis: g, Chain: d.chain, Self: self}); err != nil {
-		return fmt.Errorf("keep the successions: %w", err)
-	}
-	s.keptEpoch = d.epoch
-	return nil
+	return s.keepWelcome(Welcome{Version: 1, Genesis: g, Chain: chain, Self: self})
 }
 
 // takeNext puts the next identity in the place of the present one and has the server end.

@@ -3,6 +3,7 @@ package server
 import (
 	"cmp"
 	"context"
+	"maps"
 	"net/http"
 	"slices"
 	"strconv"
@@ -30,31 +31,33 @@ func (s *publicAdmin) handleOffices(mux *http.ServeMux) {
 }
 
 func (s *publicAdmin) chart(context.Context, struct{}) (out Chart, err error) {
-	var nodes []directory.Node
+	var c state.Chart
 	err = s.store.look(func(r state.Reader) error {
-		c, err := state.ChartOf(r)
-		if err != nil {
+		if c, err = state.ChartOf(r); err != nil {
 			return err
 		}
-		for _, l := range c.Levels {
-			out.Levels = append(out.Levels, l)
-		}
-		for _, o := range c.Offices {
-			out.Offices = append(out.Offices, o)
-		}
-		nodes, err = state.Nodes(r)
+		out.Nodes, err = unrevoked(r)
 		return err
 	})
-	for _, n := range nodes {
-		if n.Revoked == 0 {
-			out.Nodes = append(out.Nodes, n.Office)
-		}
-	}
-	slices.SortFunc(out.Levels, func(a, b directory.Level) int {
+
+	out.Levels = slices.SortedFunc(maps.Values(c.Levels), func(a, b directory.Level) int {
 		return cmp.Or(cmp.Compare(a.Rank, b.Rank), cmp.Compare(a.ID, b.ID))
 	})
-	slices.SortFunc(out.Offices, func(a, b directory.Office) int { return cmp.Compare(a.Code, b.Code) })
+	out.Offices = slices.SortedFunc(maps.Values(c.Offices), func(a, b directory.Office) int {
+		return cmp.Compare(a.Code, b.Code)
+	})
 	return out, err
+}
+
+// unrevoked returns the office of each key that is not revoked.
+func unrevoked(r state.Reader) (offices []directory.OfficeCode, err error) {
+	nodes, err := state.Nodes(r)
+	for _, n := range nodes {
+		if n.Revoked == 0 {
+			offices = append(offices, n.Office)
+		}
+	}
+	return offices, err
 }
 
 func (s *publicAdmin) changeOffices(ctx context.Context, q OfficeRequest) (out OfficeAnswer, err error) {
@@ -79,11 +82,7 @@ func (s *publicAdmin) changeOffices(ctx context.Context, q OfficeRequest) (out O
 	if out.Blocked = out.Preview.Blocked() && !q.Anyway; out.Blocked {
 		return out, nil
 	}
-	r, err := s.store.change(ctx, &q.ChangeOffices)
-	if err != nil {
-		return out, err
-	}
-	v, err := decodeValue[state.Published](r)
+	v, err := s.publishPart(ctx, &q.ChangeOffices)
 	out.Changed = int(v.Changed)
 	return out, err
 }

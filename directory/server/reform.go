@@ -3,7 +3,6 @@ package server
 import (
 	"context"
 	"errors"
-	"log/slog"
 	"net/http"
 	"slices"
 	"time"
@@ -21,11 +20,10 @@ import (
 type reformAdmin struct {
 	store   *store
 	monitor *monitor.Monitor
-	log     *slog.Logger
 	now     func() time.Time
 }
 
-func (s *Server) reformAdmin() reformAdmin { return reformAdmin{s.store, s.monitor, s.log, s.cfg.Now} }
+func (s *Server) reformAdmin() reformAdmin { return reformAdmin{s.store, s.monitor, s.cfg.Now} }
 
 func (h reformAdmin) routes(mux *http.ServeMux) {
 	mux.HandleFunc("GET /reforms", answer(func(ctx context.Context, _ struct{}) ([]reform.Record, error) {

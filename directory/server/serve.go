@@ -150,7 +150,11 @@ func (s *nodeService) answerChange(ctx context.Context, c caller) (client.Respon
 		return client.Response{}, directory.Errorf("announce", directory.Exhausted,
 			"%s moves too often, and every move makes an edition: wait a minute", c.office)
 	}
-	r, err := s.store.submit(ctx, c.q.ID, cmd)
+	return responseOf(s.store.submit(ctx, c.q.ID, cmd))
+}
+
+// responseOf passes the result of a command on to the node that asked.
+func responseOf(r state.Result, err error) (client.Response, error) {
 	if err != nil {
 		return client.Response{}, err
 	}
@@ -163,8 +167,19 @@ func (c caller) change() (command.Command, error) {
 	case client.OpReport:
 		cmd := &command.Report{From: c.office}
 		return cmd, wire.Unmarshal(c.q.Body, &cmd.Tracks)
-	case client.OpGiveMandate, client.OpChangeMandate, client.OpPoint:
-		return c.personsChange()
+	case client.OpGiveMandate:
+		cmd := new(command.GiveMandate)
+		err := wire.Unmarshal(c.q.Body, &cmd.Mandate)
+		cmd.Mandate.Given.Office = c.office
+		return cmd, err
+	case client.OpChangeMandate:
+		cmd := new(command.ChangeMandate)
+		err := wire.Unmarshal(c.q.Body, cmd)
+		cmd.By.Office = c.office
+		return cmd, err
+	case client.OpPoint:
+		cmd := &command.Point{Office: c.office}
+		return cmd, wire.Unmarshal(c.q.Body, &cmd.Pointers)
 	case client.OpFileDestruction:
 		cmd := &command.FileDestruction{From: c.office}
 		return cmd, wire.Unmarshal(c.q.Body, &cmd.Certificate)
@@ -222,11 +237,7 @@ func (s *nodeService) answerRead(ctx context.Context, c caller) (r client.Respon
 		return r, err
 	}
 	err = s.store.read(ctx, fresh, func(t state.Reader) error {
-		v, err := s.read(t, c)
-		if err != nil {
-			return err
-		}
-		r, err = respond(v, 0)
+		r, err = respondTo(s.read(t, c))
 		return err
 	})
 	return r, err

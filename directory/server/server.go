@@ -116,7 +116,6 @@ func newServer(cfg Config) *Server {
 	s.nodes = &nodeService{
 		store: s.store, member: s.member, limits: s.limits, log: s.log, now: cfg.Now,
 		accounts: &accountService{store: s.store, limits: s.limits, log: s.log},
-		sessions: sessionCount{open: map[directory.OfficeCode]int{}},
 		tokens:   cfg.Tokens, passwords: passwordChecker{slots: make(chan struct{}, hashesAtOnce)},
 	}
 	s.accountAdmin = &accountAdmin{store: s.store, log: s.log, now: cfg.Now}

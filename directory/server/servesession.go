@@ -165,11 +165,7 @@ func (s *nodeService) readOne(t state.Reader, c caller) (client.Response, error)
 	if err := s.allow(c); err != nil {
 		return client.Response{}, err
 	}
-	v, err := s.read(t, c)
-	if err != nil {
-		return client.Response{}, err
-	}
-	return respond(v, 0)
+	return respondTo(s.read(t, c))
 }
 
 // answer queues the answer to a call.

@@ -114,8 +114,9 @@ func readLocal[T any](s *store, read func(state.Reader) (T, error)) (out T, err 
 	return out, err
 }
 
-// newest reads the newest complete edition; number 0 if there is none.
-func (s *store) newest() (signed edition.Signed, number uint64, err error) {
+// newestBytes are those of the newest complete edition, whole, for a reader that knows only the genesis.
+func (s *store) newestBytes() (b []byte, number uint64, err error) {
+	var signed edition.Signed
 	err = s.look(func(r state.Reader) error {
 		h, err := state.Complete(r)
 		if err != nil || h.Number == 0 {
@@ -125,12 +126,7 @@ func (s *store) newest() (signed edition.Signed, number uint64, err error) {
 		signed, _, err = state.SignedEdition(r, h.Number)
 		return err
 	})
-	return signed, number, err
-}
 
-// newestBytes are those of the newest complete edition, whole, for a reader that knows only the genesis.
-func (s *store) newestBytes() (b []byte, number uint64, err error) {
-	signed, number, err := s.newest()
 	if err == nil && number > 0 {
 		b, err = lacking(signed, 0).Encode()
 	}
