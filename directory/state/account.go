@@ -40,9 +40,6 @@ func keepNewer(a, old directory.Account) directory.Account {
 // register answers with the account as it now stands.
 func (t accountTable) register(c *command.RegisterAccount) (any, error) {
 	a := c.Account
-	if _, err := t.nodes().activeNode(c.From); err != nil {
-		return nil, err
-	}
 	old, known, err := get[directory.Account](t, "account/"+string(a.ID))
 	if err != nil {
 		return nil, err

@@ -202,9 +202,6 @@ type recoveries struct {
 // recoverAccount takes the office's word, for the directory sends no codes. So the number a day is bounded, and the
 // account waits. The server has checked the token of a national identity.
 func (t accessTable) recoverAccount(c *command.Recover) (any, error) {
-	if _, err := t.nodes().activeNode(c.Office); err != nil {
-		return nil, err
-	}
 	s, key := t.accounts().sheet(directory.Actor{Office: c.Office}), "recoveries/"+string(c.Office)
 	d, err := s.account(c.ID)
 	if err != nil {

@@ -24,9 +24,6 @@ const restrictFor = 30 * 24 * 60 * 60
 
 // restrictAgain answers with the accounts whose erasure waits for another day.
 func (t accountTable) restrictAgain(c *command.RestrictAgain) (any, error) {
-	if _, err := t.nodes().activeNode(c.From); err != nil {
-		return nil, err
-	}
 	last, err := lastRecoveryOf(t)
 	if err != nil {
 		return nil, err

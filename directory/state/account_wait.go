@@ -157,9 +157,6 @@ func UndoneBy(r Reader, code digest.Digest) (directory.AccountID, error) {
 
 // undo takes back what still waits. What a second office has confirmed stays.
 func (t accessTable) undo(c *command.Undo) (any, error) {
-	if _, err := t.nodes().activeNode(c.Office); err != nil {
-		return nil, err
-	}
 	u, _, err := get[undo](t, undoKey(c.ID))
 	if err := there(t.runs(u.Wait) && directory.ResetHash(u.Code) == c.Code, err, verdict.BadResetCode); err != nil {
 		return nil, err

@@ -67,6 +67,9 @@ func (t *transition) change(c command.Command) (any, error) {
 	if err := checkFormBeforeCodes(t.level, c); err != nil {
 		return nil, err
 	}
+	if err := t.nodes().checkSender(c); err != nil {
+		return nil, err
+	}
 	switch c.Kind() / 10 { // kinds are numbered in tens by what belongs together
 	case command.KindFound / 10:
 		return t.changeFirst(c)
@@ -78,7 +81,7 @@ func (t *transition) change(c command.Command) (any, error) {
 		return t.stewards().changeAsSteward(c)
 	case command.KindDeposit / 10:
 		if c, ok := c.(*command.ChangeDeposits); ok {
-			return nil, t.reports().changeDeposits(c)
+			return nil, ChangeDeposits(t, c.Office, c.Change)
 		}
 		if c, ok := c.(*command.StoreFile); ok {
 			return nil, storeFile(t, c)

@@ -15,18 +15,12 @@ func (t reportTable) forget(c command.Command) error {
 	case *command.FileDestruction:
 		return t.fileDestruction(c)
 	case *command.Unpoint:
-		if _, err := t.nodes().activeNode(c.Office); err != nil {
-			return err
-		}
 		return Unpoint(t, c.Office, c.Tags)
 	}
 	return without(c)
 }
 
 func (t reportTable) fileDestruction(c *command.FileDestruction) error {
-	if _, err := t.nodes().activeNode(c.From); err != nil {
-		return err
-	}
 	d, err := directory.ReadDestruction(c.Certificate)
 	for _, item := range d.Items {
 		err = errors.Join(err, t.dropTracks(c.From, item))

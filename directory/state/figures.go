@@ -9,9 +9,6 @@ import (
 )
 
 func (t reportTable) reportFigures(c *command.ReportFigures) error {
-	if _, err := t.nodes().activeNode(c.Office); err != nil {
-		return err
-	}
 	return put(t, "figures/"+string(c.Office), directory.OfficeFigures{Office: c.Office, At: t.at, Months: c.Months})
 }
 

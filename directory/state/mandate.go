@@ -12,19 +12,13 @@ import (
 
 // changeMandates makes the changes of mandates and pointers, for an office whose node is in use.
 func (t mandateTable) changeMandates(c command.Command) error {
-	from := func(office directory.OfficeCode, change func() error) error {
-		if _, err := t.nodes().activeNode(office); err != nil {
-			return err
-		}
-		return change()
-	}
 	switch c := c.(type) {
 	case *command.GiveMandate:
-		return from(c.Mandate.Given.Office, func() error { return t.give(c.Mandate) })
+		return t.give(c.Mandate)
 	case *command.ChangeMandate:
-		return from(c.By.Office, func() error { return t.amend(*c) })
+		return t.amend(*c)
 	case *command.Point:
-		return from(c.Office, func() error { return Point(t, c.Office, c.Pointers) })
+		return Point(t, c.Office, c.Pointers)
 	}
 	return without(c)
 }

@@ -137,6 +137,49 @@ func (t nodeTable) activeNode(office directory.OfficeCode) (directory.Node, erro
 	return n, nil
 }
 
+// checkSender refuses a command that an office sends in its own name, unless that office has a node in use.
+// A command that a person asks for is checked with that person: see [sheet.actor].
+func (t nodeTable) checkSender(c command.Command) error {
+	var office directory.OfficeCode
+	switch c := c.(type) {
+	case *command.RegisterAccount:
+		office = c.From
+	case *command.Recover:
+		office = c.Office
+	case *command.RestrictAgain:
+		office = c.From
+	case *command.Undo:
+		office = c.Office
+	case *command.Declare:
+		office = c.Office
+	case *command.Report:
+		office = c.From
+	case *command.ReportOpen:
+		office = c.Office
+	case *command.ReportFigures:
+		office = c.Office
+	case *command.ReportSought:
+		office = c.Office
+	case *command.ChangeDeposits:
+		office = c.Office
+	case *command.FileDestruction:
+		office = c.From
+	case *command.Point:
+		office = c.Office
+	case *command.Unpoint:
+		office = c.Office
+	case *command.GiveMandate:
+		office = c.Mandate.Given.Office
+	case *command.ChangeMandate:
+		office = c.By.Office
+	default:
+		return nil
+	}
+
+	_, err := t.activeNode(office)
+	return err
+}
+
 // revoke keeps the row of the node in place, marked, so that the office's name still resolves to a revoked key.
 func (t nodeTable) revoke(c *command.Revoke) error {
 	n, ok, err := get[directory.Node](t, "node/"+string(c.Office))

@@ -5,7 +5,6 @@ import (
 	"fmt"
 
 	"motcua/directory"
-	"motcua/directory/command"
 	"motcua/directory/verdict"
 )
 
@@ -20,13 +19,6 @@ func depositorKey(office directory.OfficeCode) string { return "depositor/" + st
 // depositedKey is the key of an id, or the prefix of all ids that begin with some bytes.
 func depositedKey(office directory.OfficeCode, id []byte) string {
 	return fmt.Sprintf("deposited/%s/%x", string(office), id)
-}
-
-func (t reportTable) changeDeposits(c *command.ChangeDeposits) error {
-	if _, err := t.nodes().activeNode(c.Office); err != nil {
-		return err
-	}
-	return ChangeDeposits(t, c.Office, c.Change)
 }
 
 // ChangeDeposits adds and removes deposits of an office. An office that has reached its bound can only remove.

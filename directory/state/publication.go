@@ -127,9 +127,6 @@ func (t publicTable) withdraw(c *command.Withdraw) (any, error) {
 }
 
 func (t reportTable) reportOpen(c *command.ReportOpen) error {
-	if _, err := t.nodes().activeNode(c.Office); err != nil {
-		return err
-	}
 	return put(t, "open/"+string(c.Office), directory.OpenDossiers{Office: c.Office, At: t.at, Counts: c.Counts})
 }
 

@@ -114,9 +114,6 @@ func Declared(r Reader, c command.Declare, accounts []directory.AccountID) (bool
 
 // declare answers with the account whose contacts the office may then read, if any.
 func (t accessTable) declare(c *command.Declare) (any, error) {
-	if _, err := t.nodes().activeNode(c.Office); err != nil {
-		return nil, err
-	}
 	s := t.accounts().sheet(directory.Actor{Office: c.Office})
 	a, err := s.personOf(c)
 	if err != nil {

@@ -8,9 +8,6 @@ import (
 )
 
 func (t reportTable) reportSought(c *command.ReportSought) error {
-	if _, err := t.nodes().activeNode(c.Office); err != nil {
-		return err
-	}
 	return put(t, "sought/"+string(c.Office), c.Sought)
 }
 

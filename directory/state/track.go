@@ -20,9 +20,6 @@ type Reported struct {
 }
 
 func (t reportTable) report(c *command.Report) (any, error) {
-	if _, err := t.nodes().activeNode(c.From); err != nil {
-		return nil, err
-	}
 	var out Reported
 	for _, track := range c.Tracks {
 		releases, err := t.isRelease(c.From, track)
