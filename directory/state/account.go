@@ -99,7 +99,12 @@ func staffKey(office directory.OfficeCode, id directory.AccountID) string {
 
 // AccountByLogin returns the account of a login, which is folded first.
 func AccountByLogin(r Reader, login string) (directory.Account, bool, error) {
-	id, ok, err := get[directory.AccountID](r, "login/"+directory.NormalLogin(login))
+	return accountAt(r, "login/"+directory.NormalLogin(login))
+}
+
+// accountAt returns the account that an entry of an index names.
+func accountAt(r Reader, key string) (directory.Account, bool, error) {
+	id, ok, err := get[directory.AccountID](r, key)
 	if err != nil || !ok || id == "" {
 		return directory.Account{}, false, err
 	}

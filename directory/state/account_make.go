@@ -78,7 +78,7 @@ func (t accountTable) replaceAccount(c *command.MakeAccount) (any, error) {
 // grantable checks that offices and fields are known.
 func (t accountTable) grantable(all []directory.Grant) error {
 	for _, g := range all {
-		_, ok, err := get[directory.Office](t, "office/"+string(g.Office))
+		_, ok, err := OfficeOf(t, g.Office)
 		if err := there(ok, err, verdict.NoOffice, string(g.Office)); err != nil {
 			return err
 		}

@@ -155,9 +155,5 @@ func Twins(r Reader) (out []Twin, err error) {
 
 // AccountByIdentity returns the citizen's or business's account of an identity number.
 func AccountByIdentity(r Reader, number string) (directory.Account, bool, error) {
-	id, ok, err := get[directory.AccountID](r, identityKey(number))
-	if err != nil || !ok || id == "" {
-		return directory.Account{}, false, err
-	}
-	return AccountByID(r, id)
+	return accountAt(r, identityKey(number))
 }

@@ -5,7 +5,6 @@ import (
 	"fmt"
 
 	"motcua/crypto/wire"
-	"motcua/directory"
 	"motcua/directory/command"
 	"motcua/directory/verdict"
 )
@@ -91,9 +90,7 @@ func (t *transition) change(c command.Command) (any, error) {
 		return t.changeServers(c)
 	case command.KindWithdraw / 10:
 		return t.changePublic(c)
-	case command.KindMakeAccount / 10, command.KindEndSessions / 10:
-		return t.accounts().changeAccounts(c)
-	case command.KindAddColleague / 10:
+	case command.KindMakeAccount / 10, command.KindEndSessions / 10, command.KindAddColleague / 10:
 		return t.accounts().changeAccounts(c)
 	case command.KindDemandVouchers / 10:
 		return t.public().writePublic([]row{strictRow()}, nil)
@@ -184,7 +181,7 @@ func (t *transition) changePublic(c command.Command) (any, error) {
 }
 
 func (t *transition) found(c *command.Found) error {
-	g, ok, err := get[directory.Genesis](t, "meta/genesis")
+	g, ok, err := Genesis(t)
 	if err != nil {
 		return err
 	}

@@ -2,7 +2,6 @@ package state
 
 import (
 	"slices"
-	"time"
 
 	"motcua/directory"
 	"motcua/directory/command"
@@ -20,7 +19,7 @@ func FiguresBeneath(r Reader, above directory.OfficeCode, from, to uint32) (out 
 	}
 	var fault error
 	find := func(code directory.OfficeCode) (directory.Office, bool) {
-		o, ok, err := get[directory.Office](r, "office/"+string(code))
+		o, ok, err := OfficeOf(r, code)
 		if err != nil {
 			fault = err
 		}
@@ -28,7 +27,7 @@ func FiguresBeneath(r Reader, above directory.OfficeCode, from, to uint32) (out 
 	}
 	all, err := list[directory.OfficeFigures](r, "figures/")
 	for _, f := range all {
-		if directory.Beneath(f.Office, above, directory.DateOf(time.UnixMilli(at)), find) {
+		if directory.Beneath(f.Office, above, today(at), find) {
 			f.Months = slices.DeleteFunc(f.Months, func(m directory.MonthFigures) bool {
 				return m.Month < from || m.Month > to
 			})

@@ -2,10 +2,8 @@ package state
 
 import (
 	"errors"
-	"fmt"
 
 	"motcua/crypto/digest"
-	"motcua/crypto/wire"
 	"motcua/directory"
 	"motcua/directory/command"
 	"motcua/directory/verdict"
@@ -140,9 +138,9 @@ func Tokens(r Reader) ([]Token, error) {
 	var out []Token
 	const prefix = "token/"
 	err := r.Scan(prefix, func(key string, b []byte) error {
-		var k token
-		if err := wire.UnmarshalKept(b, &k); err != nil {
-			return fmt.Errorf("row %s: %w", key, err)
+		k, err := decodeRow[token](key, b)
+		if err != nil {
+			return err
 		}
 		hash, err := digest.Parse(key[len(prefix):])
 		out = append(out, Token{hash, k.Office, k.Expires, k.Node, k.Void, k.Replace})

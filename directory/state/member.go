@@ -1,6 +1,7 @@
 package state
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"slices"
@@ -84,19 +85,9 @@ func (t memberTable) servers() ([]directory.Server, error) {
 		return nil, err
 	}
 	slices.SortFunc(all, func(a, b directory.Server) int {
-		return cmpString(a.Member.Name, b.Member.Name)
+		return cmp.Compare(a.Member.Name, b.Member.Name)
 	})
 	return all, nil
-}
-
-func cmpString(a, b string) int {
-	if a < b {
-		return -1
-	}
-	if a > b {
-		return 1
-	}
-	return 0
 }
 
 // putServers writes all rows: the first change makes rows of what was only in the genesis.

@@ -42,7 +42,7 @@ func Chain(r Reader) ([]edition.SignedSuccession, error) {
 // LastRecovery returns the signed succession of the last recovery, if there was one: the chain begins with it.
 func LastRecovery(r Reader) (s edition.SignedSuccession, ok bool, err error) {
 	at, err := StandingOf(r)
-	if err != nil || at.Recovered == (digest.Digest{}) {
+	if err != nil || at.Recovered.IsZero() {
 		return s, false, err
 	}
 	chain, err := Chain(r)
@@ -194,7 +194,7 @@ func (t memberTable) cosignSuccession(c *command.CosignSuccession) error {
 	if err := t.checkSigner(c.Record, signers(at, s), c.Epoch, p.Signed.Digest()); err != nil {
 		return err
 	}
-	if slices.ContainsFunc(p.Signed.Cosignatures, func(r record.Record) bool { return r.Signer == c.Record.Signer }) {
+	if p.Signature(c.Record.Signer) {
 		return nil
 	}
 	p.Signed.Cosignatures = append(p.Signed.Cosignatures, c.Record)

@@ -26,7 +26,7 @@ type Enrolled struct {
 }
 
 func (t nodeTable) issueToken(c *command.IssueToken) error {
-	_, ok, err := get[directory.Office](t, "office/"+string(c.Office))
+	_, ok, err := OfficeOf(t, c.Office)
 	if err != nil {
 		return err
 	}
@@ -54,7 +54,7 @@ func (t nodeTable) enrol(c *command.Enrol) (any, error) {
 	case !ok:
 		return nil, t.unknownToken(c.Hash)
 	case k.Node == id:
-		n, _, err := get[directory.Node](t, "node/"+string(k.Office))
+		n, _, err := NodeOf(t, k.Office)
 		return Enrolled{n}, err
 	case k.Void:
 		return nil, verdict.TokenVoid.Refuse()
@@ -113,7 +113,7 @@ func (t nodeTable) keyFree(p identity.Public) error {
 
 // retire moves the node an office has, if any, to the revoked keys.
 func (t nodeTable) retire(office directory.OfficeCode, reason string) error {
-	n, ok, err := get[directory.Node](t, "node/"+string(office))
+	n, ok, err := NodeOf(t, office)
 	if err != nil || !ok {
 		return err
 	}
@@ -125,7 +125,7 @@ func (t nodeTable) retire(office directory.OfficeCode, reason string) error {
 
 // activeNode returns the office's node, or the failure of one that has none in use.
 func (t nodeTable) activeNode(office directory.OfficeCode) (directory.Node, error) {
-	n, ok, err := get[directory.Node](t, "node/"+string(office))
+	n, ok, err := NodeOf(t, office)
 	switch {
 	case err != nil:
 		return n, err
@@ -182,7 +182,7 @@ func (t nodeTable) checkSender(c command.Command) error {
 
 // revoke keeps the row of the node in place, marked, so that the office's name still resolves to a revoked key.
 func (t nodeTable) revoke(c *command.Revoke) error {
-	n, ok, err := get[directory.Node](t, "node/"+string(c.Office))
+	n, ok, err := NodeOf(t, c.Office)
 	switch {
 	case err != nil:
 		return err

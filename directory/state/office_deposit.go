@@ -1,7 +1,6 @@
 package state
 
 import (
-	"errors"
 	"fmt"
 
 	"motcua/directory"
@@ -74,7 +73,7 @@ func DepositsOf(r Reader, office directory.OfficeCode, q directory.DepositQuery)
 			return nil
 		}
 		if size >= depositPage {
-			return errPageFull
+			return errEnough
 		}
 		d, err := decodeRow[directory.Deposit](key, b)
 		p.Deposits = append(p.Deposits, d)
@@ -85,8 +84,5 @@ func DepositsOf(r Reader, office directory.OfficeCode, q directory.DepositQuery)
 	for first := int(q.After[0]); first <= 0xff && err == nil; first++ {
 		err = r.Scan(depositedKey(office, []byte{byte(first)}), add)
 	}
-	if errors.Is(err, errPageFull) {
-		return p, nil
-	}
-	return p, err
+	return p, ignore(err, errEnough)
 }

@@ -259,18 +259,11 @@ func (e *editor) level(c command.LevelChange) (err error) {
 	case !known:
 		return verdict.NoLevel.Refuse(c.Level.ID)
 	case l.Valid.To != "" && l.Valid.To != last || l.Valid.From > last:
-		return verdict.LevelNotClosable.Refuse(l.ID, orEver(l.Valid.From), orEver(l.Valid.To), e.on)
+		return verdict.LevelNotClosable.Refuse(l.ID, cmp.Or(l.Valid.From, "ever"), cmp.Or(l.Valid.To, "ever"), e.on)
 	default:
 		l.Valid.To = last
 	}
 	l.Acts, err = e.act(l.Acts, c.Kind)
 	e.chart.Levels[l.ID] = l
 	return err
-}
-
-func orEver(d directory.Date) directory.Date {
-	if d == "" {
-		return "ever"
-	}
-	return d
 }

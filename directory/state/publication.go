@@ -4,7 +4,6 @@ import (
 	"encoding/hex"
 	"errors"
 	"fmt"
-	"time"
 
 	"motcua/directory"
 	"motcua/directory/command"
@@ -101,7 +100,6 @@ func withdrawnKey(w directory.Withdrawal) string {
 // withdraw ends procedures. What is withdrawn already can be given another date while that is still to come: an editor
 // who slipped must be able to mend it.
 func (t publicTable) withdraw(c *command.Withdraw) (any, error) {
-	today := directory.DateOf(time.UnixMilli(t.at))
 	var rows []row
 	for _, w := range c.Withdrawals {
 		b, err := versionBytes(t, w.Code, w.Version)
@@ -115,7 +113,7 @@ func (t publicTable) withdraw(c *command.Withdraw) (any, error) {
 		if err != nil {
 			return nil, err
 		}
-		if ok && old != w && old.From <= today {
+		if ok && old != w && old.From <= t.today() {
 			return nil, verdict.Withdrawn.Refuse(w.Code, old.From)
 		}
 		rows = append(rows, row{withdrawnKey(w), w})

@@ -165,7 +165,7 @@ func (t publicTable) checkOffice(o directory.Office, g directory.Genesis, k *kno
 	case o.Parent != "" && !k.has("office/"+string(o.Parent)):
 		return verdict.OfficeWithoutParent.Refuse(o.Code, o.Parent)
 	}
-	old, ok, err := get[directory.Office](t, "office/"+string(o.Code))
+	old, ok, err := OfficeOf(t, o.Code)
 	if err != nil || !ok {
 		return err
 	}
@@ -198,10 +198,8 @@ func (t publicTable) checkCalendar(c *directory.Calendar) error {
 	if err != nil || !ok || old.Version < c.Version {
 		return err
 	}
-	a, errA := wire.Marshal(old)
-	b, errB := wire.Marshal(*c)
-	if bytes.Equal(a, b) {
-		return errors.Join(errA, errB)
+	if same, err := equal(old, *c); same {
+		return err
 	}
 	return verdict.CalendarInForce.Refuse(old.Version, old.Version+1)
 }

@@ -96,9 +96,8 @@ func (s reformed) after(
 }
 
 func sameBytes(a, b any) bool {
-	x, errX := wire.Marshal(a)
-	y, errY := wire.Marshal(b)
-	return errX == nil && errY == nil && bytes.Equal(x, y)
+	same, err := equal(a, b)
+	return err == nil && same
 }
 
 // withAccounts finds the account of each posting, and checks that it has what the posting moves.

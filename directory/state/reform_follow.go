@@ -138,7 +138,7 @@ func (t reformTable) withoutClosed(grants []directory.Grant, but directory.Offic
 		if g.Office == but || g.OfProvince() || !slices.Contains(d.Closed, g.Office) {
 			return false
 		}
-		o, _, errOffice := get[directory.Office](t, "office/"+string(g.Office))
+		o, _, errOffice := OfficeOf(t, g.Office)
 		err = errors.Join(err, errOffice)
 		return !o.Valid.Contains(t.today())
 	})

@@ -31,8 +31,7 @@ func retiredBytesKey(id digest.Digest) string { return BulkPrefix + "retired/" +
 
 // HasRetired tells whether any version has left the editions.
 func HasRetired(r Reader) (bool, error) {
-	b, err := r.Get(retiredDayKey)
-	return b != nil, err
+	return has(r, retiredDayKey)
 }
 
 // retire takes rows out of the editions. The tables keep them for ever.

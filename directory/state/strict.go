@@ -8,6 +8,5 @@ func strictRow() row {
 
 // Strict tells whether the province demands vouchers. Once it does, it always will.
 func Strict(r Reader) (bool, error) {
-	b, err := r.Get(strictRow().key)
-	return b != nil, err
+	return has(r, strictRow().key)
 }

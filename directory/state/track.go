@@ -7,7 +7,6 @@ import (
 	"regexp"
 	"slices"
 	"strings"
-	"time"
 
 	"motcua/directory"
 	"motcua/directory/command"
@@ -129,7 +128,7 @@ func (t reportTable) mayFollow(old, n directory.Track, from directory.OfficeCode
 	case old.Root == "" && n.Root == "":
 		return old.Holder == n.Holder, nil
 	case old.Root == "": // its portal may have sent it to a successor
-		office, since = old.Holder, directory.DateOf(time.UnixMilli(old.AsOf))
+		office, since = old.Holder, today(old.AsOf)
 	}
 
 	since, err := t.narrowed("", since)
@@ -150,7 +149,7 @@ func (t reportTable) speaksFor(from, office directory.OfficeCode, given director
 	}
 	var fault error
 	heirs := directory.Holders(office, given, t.today(), func(c directory.OfficeCode) (directory.Office, bool) {
-		o, ok, err := get[directory.Office](t, "office/"+string(c))
+		o, ok, err := OfficeOf(t, c)
 		fault = errors.Join(fault, err)
 		return o, ok
 	})

@@ -3,11 +3,9 @@ package state
 import (
 	"cmp"
 	"context"
-	"fmt"
 	"slices"
 	"time"
 
-	"motcua/crypto/wire"
 	"motcua/directory"
 )
 
@@ -37,9 +35,9 @@ func CountOpen(ctx context.Context, r Reader, ended []string, root directory.Off
 	}
 	counts, seen := map[holding]int{}, 0
 	err := r.Scan(prefix, func(key string, b []byte) error {
-		var v directory.Track
-		if err := wire.UnmarshalKept(b, &v); err != nil {
-			return fmt.Errorf("row %s: %w", key, err)
+		v, err := decodeRow[directory.Track](key, b)
+		if err != nil {
+			return err
 		}
 		if v.Root != "" && v.Due > 0 && !over[v.State] {
 			counts[holding{v.Root, v.Holder, (v.Due + 7*60*60) / (24 * 60 * 60)}]++

@@ -3,11 +3,9 @@ package state
 import (
 	"bytes"
 	"errors"
-	"fmt"
 	"slices"
 	"strings"
 
-	"motcua/crypto/wire"
 	"motcua/directory"
 )
 
@@ -17,12 +15,10 @@ const ownScan = 50_000
 // afterPrefix sorts behind every character of a code.
 const afterPrefix = "~"
 
-var errPageFull = errors.New("page is full")
-
 // OwnTracks returns a page of what an office has reported since a time (Unix milliseconds) and answers for, and of its
 // reservations. A submission that has become a dossier appears as the dossier. After is "" or the Next of a page.
 func OwnTracks(r Reader, office directory.OfficeCode, since int64, after string) (p directory.TrackPage, err error) {
-	o, _, err := get[directory.Office](r, "office/"+string(office))
+	o, _, err := OfficeOf(r, office)
 	if err != nil {
 		return p, err
 	}
@@ -32,7 +28,7 @@ func OwnTracks(r Reader, office directory.OfficeCode, since int64, after string)
 			continue
 		}
 		switch err := r.Scan("track/"+prefix, s.row); {
-		case errors.Is(err, errPageFull):
+		case errors.Is(err, errEnough):
 			return directory.TrackPage{Tracks: s.found, Next: s.found[len(s.found)-1].Code}, nil
 		case err != nil:
 			return p, err
@@ -81,9 +77,9 @@ func (s *ownSearch) row(key string, b []byte) error {
 	if strings.TrimPrefix(key, "track/") <= s.after || !bytes.Contains(b, []byte(s.office)) {
 		return nil
 	}
-	var n directory.Track
-	if err := wire.UnmarshalKept(b, &n); err != nil {
-		return fmt.Errorf("row %s: %w", key, err)
+	n, err := decodeRow[directory.Track](key, b)
+	if err != nil {
+		return err
 	}
 	if n.Root != s.office || n.AsOf < s.since && !n.IsReservation() || n.Code == directory.BookmarkCode(s.office) {
 		return nil
@@ -92,7 +88,7 @@ func (s *ownSearch) row(key string, b []byte) error {
 		return err
 	}
 	if s.found = append(s.found, n); len(s.found) == directory.MaxTrackBatch {
-		return errPageFull
+		return errEnough
 	}
 	return nil
 }

@@ -2,7 +2,6 @@ package state
 
 import (
 	"errors"
-	"time"
 
 	"motcua/directory"
 	"motcua/directory/verdict"
@@ -38,7 +37,7 @@ func (t *transition) touch() error { return put(t, "meta/public", t.index) }
 
 // genesis returns the genesis, or the failure of a province that has none.
 func (t *transition) genesis() (directory.Genesis, error) {
-	g, ok, err := get[directory.Genesis](t, "meta/genesis")
+	g, ok, err := Genesis(t)
 	if err == nil && !ok {
 		err = verdict.NotFounded.Refuse()
 	}
@@ -46,7 +45,7 @@ func (t *transition) genesis() (directory.Genesis, error) {
 }
 
 // today is the civil date of the change.
-func (t *transition) today() directory.Date { return directory.DateOf(time.UnixMilli(t.at)) }
+func (t *transition) today() directory.Date { return today(t.at) }
 
 func (t *transition) seconds() int64 { return t.at / 1000 }
 
