@@ -27,7 +27,7 @@ import (
 type posts struct {
 	store   *store.Store
 	secret  []byte
-	running cache.Map[string, chan struct{}] // by account and token: a channel that is closed when the post has ended
+	running keyLocks // by account and token
 	// latest has the last sentPost of each sender's token, for forms that do not use up their token. Their repeats come
 	// within minutes, so they cost no commit.
 	latest *Repeats
@@ -94,7 +94,7 @@ func (c *Request) checkRepeat(v url.Values, whole bool) error {
 	c.post.id = formtoken.Inherit(shortDigest(PathOf(c), c.R.URL.RawQuery, encodeWithoutPIN(v)), once)
 	if whole {
 		var err error
-		c.post.unlock, err = c.posts.lock(c.R.Context(), c.postKey(once))
+		c.post.unlock, err = c.posts.running.lock(c.R.Context(), c.postKey(once))
 		if err != nil {
 			return err
 		}
@@ -216,13 +216,19 @@ func (c *Request) postKey(token string) string {
 	return "post/" + formtoken.Inherit(shortDigest(string(c.Session.Account), token), token)
 }
 
-func (p *posts) lock(ctx context.Context, key string) (unlock func(), _ error) {
+// keyLocks has a channel for each key that is locked. The channel is closed when the key is unlocked.
+type keyLocks struct {
+	running cache.Map[string, chan struct{}]
+}
+
+// lock waits until nobody else holds the key, and takes it.
+func (l *keyLocks) lock(ctx context.Context, key string) (unlock func(), _ error) {
 	ended := make(chan struct{})
 	for {
-		other, runs := cache.LoadOrStore(&p.running, key, ended)
+		other, runs := cache.LoadOrStore(&l.running, key, ended)
 		if !runs {
 			return func() {
-				cache.Delete(&p.running, key)
+				cache.Delete(&l.running, key)
 				close(ended)
 			}, nil
 		}

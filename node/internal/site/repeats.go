@@ -14,40 +14,33 @@ type Repeats struct {
 	mu      sync.Mutex
 	answers map[string]string
 	order   []string
-	running map[string]chan struct{} // closed when the act has ended
+	running keyLocks
 }
 
 const maxRepeats = 4096
 
 // NewRepeats returns an empty [Repeats].
 func NewRepeats() *Repeats {
-	return &Repeats{answers: map[string]string{}, running: map[string]chan struct{}{}}
+	return &Repeats{answers: map[string]string{}}
 }
 
 // Once does an act and remembers its answer. A repeat that comes while it is being done waits, and one that comes
 // later is given the same answer; an act that failed is done again.
 func (r *Repeats) Once(ctx context.Context, key string, act func() (string, error)) (string, error) {
-	for {
-		r.mu.Lock()
-		a, known := r.answers[key]
-		ended, running := r.running[key]
-		if !known && !running {
-			ended = make(chan struct{})
-			r.running[key] = ended
-		}
-		r.mu.Unlock()
-		switch {
-		case known:
-			return a, nil
-		case !running:
-			return r.do(key, ended, act)
-		}
-		select {
-		case <-ended:
-		case <-ctx.Done():
-			return "", ctx.Err()
-		}
+	unlock, err := r.running.lock(ctx, key)
+	if err != nil {
+		return "", err
 	}
+	defer unlock()
+
+	if answer, known := r.Get(key); known {
+		return answer, nil
+	}
+	answer, err := act()
+	if err == nil {
+		r.Put(key, answer)
+	}
+	return answer, err
 }
 
 // OnceFile is [Repeats.Once] for an act that stores a file. Other bytes under the same key are another act.
@@ -80,19 +73,6 @@ func (r *Repeats) OnceFile(c *Request, key string, f *UploadReader, act func(blo
 	upload.Body = body
 	_, err = r.Once(ctx, key+f.sum(), do)
 	return err
-}
-
-func (r *Repeats) do(key string, ended chan struct{}, act func() (string, error)) (a string, err error) {
-	defer func() {
-		r.mu.Lock()
-		delete(r.running, key)
-		r.mu.Unlock()
-		close(ended)
-	}()
-	if a, err = act(); err == nil {
-		r.Put(key, a)
-	}
-	return a, err
 }
 
 // Get returns the answer that was given, false if none was.
