@@ -23,10 +23,7 @@ func SetGuestCookie(c *Request, token string) {
 	if token == "" {
 		maxAge = -1
 	}
-	http.SetCookie(c.W, &http.Cookie{
-		Name: guestCookie(c), Value: token, Path: "/", MaxAge: maxAge, HttpOnly: true,
-		SameSite: http.SameSiteLaxMode, Secure: c.R.TLS != nil,
-	})
+	http.SetCookie(c.W, c.NewCookie(guestCookie(c), token, maxAge))
 }
 
 // Guest returns the visit of a person who uses the portal without an account, if the browser has one.

@@ -65,7 +65,7 @@ func showLocal(c *Request, err error) bool {
 // lacksOfficersVoucher tells whether a sign-in would bring the voucher that the rule DeskVouchers demands.
 func (auth *Auth) lacksOfficersVoucher(c *Request) bool {
 	lacks := auth.Accounts.DeskVouchers() && !auth.Accounts.IsOfficersVoucher(c.Voucher())
-	return lacks && auth.Line.Line() && auth.Line.DirectoryInReach()
+	return lacks && auth.online()
 }
 
 // voucherAlarm says what a desk without that voucher cannot do.

@@ -27,9 +27,7 @@ func noticeFor(uri, done string) string { return done + "." + digest.Of([]byte(u
 // SetNotice makes the next page at uri show the notice "notice.DONE". An empty done removes the notice.
 func (c *Request) SetNotice(uri, done string) {
 	c.post.notice = done
-	k := &http.Cookie{
-		Name: noticeCookie, Path: "/", MaxAge: -1, HttpOnly: true, SameSite: http.SameSiteLaxMode, Secure: c.R.TLS != nil,
-	}
+	k := c.NewCookie(noticeCookie, "", -1)
 	if done != "" {
 		k.Value, k.MaxAge = noticeFor(uri, done), noticeLife
 	}

@@ -49,35 +49,37 @@ func (c *Request) ShowAs(status int, p ui.Page) error {
 		}
 	}
 	h := c.W.Header()
+	policy := h.Get("Content-Security-Policy")
 	if ui.Scripted(p) || f.FileScript != "" {
-		h.Set("Content-Security-Policy", ScriptPolicy)
+		policy = ScriptPolicy
 	}
 	framed := h.Get("X-Frame-Options") == "SAMEORIGIN" // such a page has set its own policy
 	if ui.Asks(p) || c.AsksForm || c.staff != nil && !framed {
-		h.Set("Content-Security-Policy", FetchPolicy)
+		policy = FetchPolicy
 	}
 	if ui.Renews(p) {
-		h.Set("Content-Security-Policy", FetchPolicy)
+		policy = FetchPolicy
 		h.Del("Refresh") // the page itself comes again
 	}
 	if s, ok := p.(interface{ PageSocket() string }); ok && s.PageSocket() != "" {
-		h.Set("Content-Security-Policy", FetchPolicy+" "+s.PageSocket()) // it ends with connect-src
+		policy = FetchPolicy + " " + s.PageSocket() // it ends with connect-src
 	}
 	if c.InlinePictures {
 		const own = "img-src 'self'"
-		h.Set("Content-Security-Policy", strings.Replace(h.Get("Content-Security-Policy"), own, own+" data:", 1))
+		policy = strings.Replace(policy, own, own+" data:", 1)
 	}
 	if c.Embeds {
-		h.Set("Content-Security-Policy", h.Get("Content-Security-Policy")+"; object-src 'self'")
+		policy += "; object-src 'self'"
 	}
 	if c.Viewer != "" || c.Embeds {
-		h.Set("Content-Security-Policy", h.Get("Content-Security-Policy")+WithFrames)
+		policy += WithFrames
 	}
 	// a form's redirect may pass by it
 	if province := c.framer.address.On(c.Date()); province != "" && c.Site == ui.Portal {
 		const forms = "form-action 'self'"
-		h.Set("Content-Security-Policy", strings.Replace(h.Get("Content-Security-Policy"), forms, forms+" "+province, 1))
+		policy = strings.Replace(policy, forms, forms+" "+province, 1)
 	}
+	h.Set("Content-Security-Policy", policy)
 	h.Set("Content-Type", "text/html; charset=utf-8")
 	h.Set("Content-Language", string(c.Lang))
 	h.Set("Vary", "Accept-Encoding")
@@ -101,7 +103,7 @@ func (c *Request) pagePath() string {
 		return c.OwnPath
 	}
 	u := c.R.URL
-	path := strings.TrimPrefix(u.EscapedPath(), c.Base())
+	path := PathOf(c)
 	if !strings.HasPrefix(path, "/") {
 		return "/"
 	}

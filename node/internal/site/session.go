@@ -53,21 +53,26 @@ func (c *Request) SessionLife(s session.Session) time.Duration {
 // SetCookie sets the session cookie of the portal or the desk. A negative life deletes it.
 func (c *Request) SetCookie(token string, life time.Duration) {
 	if life < 0 && browserOf(c) != "" {
-		setBrowser(c, "", -1)
+		http.SetCookie(c.W, c.NewCookie(browserCookie, "", -1))
 	}
-	k := http.Cookie{
-		Name: c.cookieName(), Value: token, Path: "/", MaxAge: int(life / time.Second), HttpOnly: true,
-		SameSite: http.SameSiteLaxMode, Secure: c.R.TLS != nil,
-	}
-	http.SetCookie(c.W, &k)
-	c.setVoucherCookie(k)
+	k := c.NewCookie(c.cookieName(), token, int(life/time.Second))
+	http.SetCookie(c.W, k)
+	c.setVoucherCookie(*k)
 
 	k.Name, k.Value = c.stayCookie(), "1"
 	if life <= 0 {
 		k.MaxAge = -1
 	}
 	if life > 0 || c.hasStayCookie() {
-		http.SetCookie(c.W, &k)
+		http.SetCookie(c.W, k)
+	}
+}
+
+// NewCookie makes a cookie for the whole site that no script can read. maxAge is as in [http.Cookie].
+func (c *Request) NewCookie(name, value string, maxAge int) *http.Cookie {
+	return &http.Cookie{
+		Name: name, Value: value, Path: "/", MaxAge: maxAge, HttpOnly: true, SameSite: http.SameSiteLaxMode,
+		Secure: c.R.TLS != nil,
 	}
 }
 
@@ -104,7 +109,7 @@ func (auth *Auth) Session(c *Request) (session.Session, bool) {
 
 // Current returns the current account of a session, and whether the session is still valid.
 func (auth *Auth) Current(ctx context.Context, s session.Session) (directory.Account, bool) {
-	if auth.Line.Line() && auth.Line.DirectoryInReach() && !auth.signIns.Over(auth.sessions.Account(s), s) {
+	if auth.online() && !auth.signIns.Over(auth.sessions.Account(s), s) {
 		auth.sessions.Refresh(ctx, s.Account)
 	}
 	a := auth.sessions.Account(s)

@@ -74,10 +74,7 @@ func setTextSize(c *Request, _ directory.Account) error {
 		return err
 	}
 	if size := v.Get("size"); slices.Contains(ui.TextSizes, size) {
-		http.SetCookie(c.W, &http.Cookie{
-			Name: sizeCookie, Value: size, Path: "/", MaxAge: sizeLife, HttpOnly: true, SameSite: http.SameSiteLaxMode,
-			Secure: c.R.TLS != nil,
-		})
+		http.SetCookie(c.W, c.NewCookie(sizeCookie, size, sizeLife))
 	}
 	return c.Redirect(settingsPath)
 }

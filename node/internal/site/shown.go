@@ -71,7 +71,7 @@ func (s *shownPages) redirect(c *Request, status int, body []byte) {
 	}
 	if p.browser == "" {
 		p.browser = NewOnce()
-		setBrowser(c, p.browser, 0)
+		http.SetCookie(c.W, c.NewCookie(browserCookie, p.browser, 0))
 	}
 	s.add(p, c.Now())
 
@@ -158,11 +158,4 @@ func browserOf(c *Request) string {
 		return ""
 	}
 	return strings.Clone(k.Value)
-}
-
-func setBrowser(c *Request, name string, maxAge int) {
-	http.SetCookie(c.W, &http.Cookie{
-		Name: browserCookie, Value: name, Path: "/", MaxAge: maxAge, HttpOnly: true, SameSite: http.SameSiteLaxMode,
-		Secure: c.R.TLS != nil,
-	})
 }

@@ -53,8 +53,7 @@ func (auth *Auth) lacksOwnVoucher(c *Request) bool {
 	if own || !auth.Accounts.Strict() {
 		return false
 	}
-	online := auth.Line.Line() && auth.Line.DirectoryInReach()
-	return online && !auth.Accounts.Conflicted(c.R.Context(), c.Session.Account)
+	return auth.online() && !auth.Accounts.Conflicted(c.R.Context(), c.Session.Account)
 }
 
 // setVoucherCookie sets or deletes the voucher's cookie, with the attributes and the life of the session's.

@@ -94,10 +94,9 @@ const (
 
 // rememberDevice has a device keep something for as long as browsers do, from the last time on that it is said.
 func rememberDevice(c *site.Request, name, value string) {
-	http.SetCookie(c.W, &http.Cookie{
-		Name: name, Value: value, Path: "/", MaxAge: int((400 * 24 * time.Hour).Seconds()), HttpOnly: true,
-		SameSite: http.SameSiteStrictMode, Secure: c.R.TLS != nil,
-	})
+	k := c.NewCookie(name, value, int((400 * 24 * time.Hour).Seconds()))
+	k.SameSite = http.SameSiteStrictMode
+	http.SetCookie(c.W, k)
 }
 
 func (hp *queuePages) isKiosk(c *site.Request) bool {
