@@ -1,10 +1,6 @@
 package ui
 
-import (
-	"slices"
-
-	"motcua/node/text"
-)
+import "motcua/node/text"
 
 // Ask is a form of a few fields with a heading: the accounts' small changes.
 type Ask struct {
@@ -37,7 +33,7 @@ type KeyAsk struct {
 
 // Uploads tells whether the form takes a file.
 func (p Ask) Uploads() bool {
-	return slices.ContainsFunc(p.Fields, func(f Field) bool { return f.Kind == FileField })
+	return TakesFile(p.Fields)
 }
 
 // longChoice is the number of ticks above which they are searched, as desk.js has it for the options of a list.

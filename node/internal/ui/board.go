@@ -1,10 +1,6 @@
 package ui
 
-import (
-	"slices"
-
-	"motcua/node/text"
-)
+import "motcua/node/text"
 
 // Board is a page for who leads: an answer first, then what it rests on, section by section.
 type Board struct {
@@ -45,7 +41,7 @@ type BoardSection struct {
 
 // Uploads tells whether its form has a file.
 func (s BoardSection) Uploads() bool {
-	return slices.ContainsFunc(s.Fields, func(f Field) bool { return f.Kind == FileField })
+	return TakesFile(s.Fields)
 }
 
 // Table returns the table of the section.

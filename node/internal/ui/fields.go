@@ -38,16 +38,20 @@ func TrackFields(l text.Lang, code, last string) []Field {
 
 // ReasonField asks why a submission is refused.
 func ReasonField(l text.Lang, value string) Field {
-	return Field{Name: "reason", Label: l.T("act.refuse_reason"), Hint: l.T("act.refuse_hint"), Kind: AreaField,
-		Value: value, Max: 4000,
-		MaxBytes: dossier.MaxNote}
+	return noteField("reason", l.T("act.refuse_reason"), l.T("act.refuse_hint"), value, false)
 }
 
 // NoteField asks for an optional note.
 func NoteField(l text.Lang, value string) Field {
-	return Field{Name: "note", Label: l.T("act.note"), Hint: l.T("act.note_hint"), Kind: AreaField,
-		Value: value, Max: 4000,
-		MaxBytes: dossier.MaxNote, Optional: true}
+	return noteField("note", l.T("act.note"), l.T("act.note_hint"), value, true)
+}
+
+// noteField asks for a text that is recorded with an action.
+func noteField(name, label, hint, value string, optional bool) Field {
+	return Field{
+		Name: name, Label: label, Hint: hint, Kind: AreaField, Value: value, Max: 4000, MaxBytes: dossier.MaxNote,
+		Optional: optional,
+	}
 }
 
 // DecideFields ask for a decision with its reason.
@@ -57,8 +61,7 @@ func DecideFields(l text.Lang, outcome, reason string) []Field {
 			{Value: "approved", Label: l.T("outcome.approved"), Chosen: outcome == "approved"},
 			{Value: "rejected", Label: l.T("outcome.rejected"), Chosen: outcome == "rejected"},
 		}},
-		{Name: "reason", Label: l.T("act.reason"), Hint: l.T("act.reason_hint"), Kind: AreaField, Value: reason, Max: 4000,
-			MaxBytes: dossier.MaxNote},
+		noteField("reason", l.T("act.reason"), l.T("act.reason_hint"), reason, false),
 	}
 }
 

@@ -3,7 +3,6 @@ package ui
 import (
 	"time"
 
-	"motcua/node/dossier"
 	"motcua/node/text"
 )
 
@@ -27,7 +26,5 @@ func DayField(l text.Lang, name, label, value string) Field {
 
 // WhyField asks for the reason that the applicant reads.
 func WhyField(l text.Lang, value string, optional bool) Field {
-	return Field{Name: "reason", Label: l.T("act.why"), Hint: l.T("act.why_hint"), Kind: AreaField,
-		Value: value, Max: 4000,
-		MaxBytes: dossier.MaxNote, Optional: optional}
+	return noteField("reason", l.T("act.why"), l.T("act.why_hint"), value, optional)
 }

@@ -1,6 +1,7 @@
 package ui
 
 import (
+	"strconv"
 	"time"
 
 	"motcua/node/text"
@@ -18,12 +19,11 @@ func (p Trouble) PageTitle(l text.Lang) string { return p.Heading }
 
 // NewTrouble words the page for an HTTP status; Link goes home unless the caller sets another.
 func NewTrouble(l text.Lang, status int) Trouble {
-	key := map[int]string{400: "400", 403: "403", 404: "404", 409: "409", 413: "413", 429: "429", 503: "503",
-		507: "507"}[status]
-	if key == "" {
-		key = "500"
+	switch status {
+	case 400, 403, 404, 409, 413, 429, 503, 507:
+		return Worded(l, strconv.Itoa(status))
 	}
-	return Worded(l, key)
+	return Worded(l, "500")
 }
 
 // Worded makes an error page from the words under "problem.KEY". The arguments fill in what has happened.

@@ -1,8 +1,6 @@
 package delivery
 
 import (
-	"slices"
-
 	"motcua/node/internal/ui"
 	"motcua/node/text"
 )
@@ -52,7 +50,7 @@ func (l MailLine) Tick() ui.Field {
 
 // Uploads tells whether the form takes a file.
 func (s MailSection) Uploads() bool {
-	return slices.ContainsFunc(s.Fields, func(f ui.Field) bool { return f.Kind == ui.FileField })
+	return ui.TakesFile(s.Fields)
 }
 
 func (Mailroom) PageFile() string             { return "mailroom" }

@@ -331,8 +331,8 @@ func (h *mandatePages) termsForm(c *site.Request, v url.Values, most directory.P
 			Value: was["procedure"], Optional: true, Width: "s"},
 		power,
 		{Name: "papers", Label: l.T("mandate.papers"), Kind: ui.CheckField, Value: was["papers"]},
-		present.DayField(l, "from", l.T("mandate.from"), was["from"]),
-		present.DayField(l, "until", l.T("mandate.until"), was["until"]),
+		ui.DayField(l, "from", "mandate.from", was["from"]),
+		ui.DayField(l, "until", "mandate.until", was["until"]),
 	}...)
 	fields[0].Section = l.T("mandate.agent")
 	return ui.Ask{

@@ -251,7 +251,7 @@ func subjectFields(l text.Lang, r paperkind.Relation, v map[string]string) []ui.
 	add("address", l.T("register.address"), ui.TextField, "")
 	add("phone", l.T("register.phone"), ui.TelField, "m")
 	if r.Kind() == dossier.Authorised {
-		out = append(out, present.DayField(l, "date", l.T("counter.ground_date"), v["date"]))
+		out = append(out, ui.DayField(l, "date", "counter.ground_date", v["date"]))
 		add("number", l.T("counter.ground_number"), ui.TextField, "m")
 	}
 	return out

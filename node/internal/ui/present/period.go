@@ -44,8 +44,3 @@ func PeriodFields(l text.Lang, q url.Values, from, to directory.Date, faults []u
 	}
 	return ui.Beside([]ui.Field{day("from", "takings.from", from), day("to", "takings.to", to)}, faults)
 }
-
-// DayField returns a short field for a date.
-func DayField(l text.Lang, name, label, value string) ui.Field {
-	return ui.Field{Name: name, Label: label, Hint: l.T("date.order"), Kind: ui.DateField, Value: value, Width: "s"}
-}
