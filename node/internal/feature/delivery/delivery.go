@@ -352,14 +352,11 @@ func (h *deliveryPages) paperNews(c *site.Request, v view.Dossier) []string {
 
 func returnedGroup(c *site.Request, method string, in dossier.Collected) ui.Group {
 	who := text.Address(in.Collector.Name, in.Collector.Authority.Relation, in.Collector.Authority.Number)
-	rows := []ui.Row{
-		{Label: c.Lang.T("takings.at"), Value: c.Lang.Time(premises.Millis(in.At))},
-		{Label: c.Lang.T("delivery.how"), Value: deliveryWords(c, dossier.Delivery{Method: method, Desk: in.Desk}, "")},
-		{Label: c.Lang.T("delivery.collector"), Value: who},
-		{Label: c.Lang.T("counter.item"), Value: in.PostItem},
-		{Label: c.Lang.T("delivery.officer"), Value: in.Officer},
-	}
-	rows = slices.DeleteFunc(rows, func(r ui.Row) bool { return r.Value == "" })
+	rows := present.FilledRows(c.Lang,
+		"takings.at", c.Lang.Time(premises.Millis(in.At)),
+		"delivery.how", deliveryWords(c, dossier.Delivery{Method: method, Desk: in.Desk}, ""),
+		"delivery.collector", who, "counter.item", in.PostItem, "delivery.officer", in.Officer,
+	)
 	return ui.Group{Title: c.Lang.T("delivery.returned"), Rows: rows}
 }
 

@@ -68,10 +68,7 @@ func DossierBar(c *site.Request, v view.Dossier) ui.Bar {
 // groups show the applicant, and what was filed.
 func (h *DossierPages) groups(c *site.Request, v view.Dossier) []ui.Group {
 	who := v.Applicant
-	applicant := ui.Group{
-		Title: c.Lang.T("check.applicant"),
-		Rows:  present.ApplicantRows(c.Lang, who.Name, who.Identity, who.Phone, who.Email, who.Address),
-	}
+	applicant := ui.Group{Title: c.Lang.T("check.applicant"), Rows: present.PersonRows(c.Lang, who)}
 	applicant.Rows = append(applicant.Rows, present.FilledRows(c.Lang, "national.origin", h.branch.Origin(v.Alias))...)
 	if v.Intake != nil || v.Filer != nil {
 		applicant.Title = c.Lang.T("counter.subject")

@@ -3,12 +3,12 @@ package queue
 import (
 	"errors"
 	"net/http"
-	"slices"
 	"strconv"
 
 	"motcua/node/internal/catalogue/booking"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
+	"motcua/node/internal/ui/present"
 	"motcua/node/text"
 )
 
@@ -63,14 +63,10 @@ func (c *booker) stateOf(b *booking.Booking) ui.Tag {
 func (c *booker) docket(b *booking.Booking) ui.Docket {
 	l, at := c.Lang, c.Base()+c.path+"/"+b.Code
 	out := ui.Docket{Heading: l.T("booking.one"), Code: b.Code, Tag: c.stateOf(b), Back: c.Base() + c.path}
-	out.Rows = slices.DeleteFunc([]ui.Row{
-		{Label: l.T("booking.time"), Value: when(l, b.Time())},
-		{Label: l.T("booking.where"), Value: c.contact(officeOf(b))},
-		{Label: l.T("booking.matter"), Value: b.Matter},
-		{Label: l.T("register.name"), Value: b.Name},
-		{Label: l.T("register.phone"), Value: b.Phone},
-		{Label: l.T("booking.cancelled_by"), Value: b.AtDesk.By},
-	}, func(r ui.Row) bool { return r.Value == "" })
+	out.Rows = present.FilledRows(l,
+		"booking.time", when(l, b.Time()), "booking.where", c.contact(officeOf(b)), "booking.matter", b.Matter,
+		"register.name", b.Name, "register.phone", b.Phone, "booking.cancelled_by", b.AtDesk.By,
+	)
 
 	if b.Clashes {
 		out.Warnings = []string{l.T("booking.clash_text")}

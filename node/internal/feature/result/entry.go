@@ -167,7 +167,7 @@ func (h *entryPages) entryParts(x *desk.ActRequest, result resultkind.Result) (o
 	}
 
 	who := v.Applicant
-	rows := present.ApplicantRows(x.Lang, who.Name, who.Identity, who.Phone, who.Email, who.Address)
+	rows := present.PersonRows(x.Lang, who)
 	for i, r := range rows {
 		if r.Value == x.Lang.Identity(who.Identity) {
 			rows[i].Value = who.Identity
@@ -178,9 +178,8 @@ func (h *entryPages) entryParts(x *desk.ActRequest, result resultkind.Result) (o
 }
 
 func entryRows(l text.Lang, e view.Entry) []ui.Row {
-	return slices.Concat(
-		present.FilledRows(l, "entry.system", e.Register), present.FilledRows(l, "entry.number", e.Number),
-		present.FilledRows(l, "entry.volume", e.Volume), present.FilledRows(l, "entry.day", l.Day(e.Day)),
+	return present.FilledRows(l,
+		"entry.system", e.Register, "entry.number", e.Number, "entry.volume", e.Volume, "entry.day", l.Day(e.Day),
 	)
 }
 

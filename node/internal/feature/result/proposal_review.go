@@ -7,6 +7,7 @@ import (
 	"motcua/node/internal/feature/desk"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
+	"motcua/node/internal/ui/present"
 	"motcua/node/proposal"
 	"motcua/node/text"
 )
@@ -64,17 +65,12 @@ func (x *proposalRequest) showReview(reason string, faults []ui.Problem) error {
 	return x.showBeside(out, by, seen, faults)
 }
 
-func proposalRows(l text.Lang, k *proposal.Case) (out []ui.Row) {
+func proposalRows(l text.Lang, k *proposal.Case) []ui.Row {
 	p := k.Proposal
-	for _, r := range [][2]string{
-		{"proposal.outcome", k.Conclusion(l)}, {"proposal.reason", p.Reason},
-		{"proposal.source", draftName(k)}, {"proposal.note", p.Note}, {"proposal.by", handWords(l, p.By)},
-		{"proposal.back_before", p.BackFor},
-	} {
-		if r[1] != "" {
-			out = append(out, ui.Row{Label: l.T(r[0]), Value: r[1]})
-		}
-	}
+	out := present.FilledRows(l,
+		"proposal.outcome", k.Conclusion(l), "proposal.reason", p.Reason, "proposal.source", draftName(k),
+		"proposal.note", p.Note, "proposal.by", handWords(l, p.By), "proposal.back_before", p.BackFor,
+	)
 	if p.Reviewed.Account != "" {
 		out = append(out, ui.Row{Label: l.T("proposal.reviewed"), Value: handWords(l, p.Reviewed)})
 	}

@@ -283,25 +283,20 @@ var sourceWords = map[dossier.Source]string{
 }
 
 // scanRows are all that was recorded with a scan; nothing for another file.
-func scanRows(l text.Lang, f sheet.File) (out []ui.Row) {
+func scanRows(l text.Lang, f sheet.File) []ui.Row {
 	s := f.Scan
 	if s == nil {
 		return nil
 	}
-	for _, r := range [][2]string{
-		{"scan.title", s.Title}, {"scan.kind_code", s.KindCode}, {"scan.number", s.Number},
-		{"scan.date", present.OptionalDay(l, s.Date)}, {"scan.issuer", s.Issuer},
-		{"scan.until", present.OptionalDay(l, s.Until)},
-		{"scan.owner", text.Address(s.Owner, l.Identity(s.OwnerID))},
-		{"scan.by", text.Address(s.By, l.Time(f.Added.Time()))},
-		{"scan.source", text.Address(l.T(sourceWords[s.Source]), s.Origin)},
-		{"scan.flawed", pageNumbers(s.Flawed)}, {"scan.code", s.Code},
-	} {
-		if r[1] != "" {
-			out = append(out, ui.Row{Label: l.T(r[0]), Value: r[1]})
-		}
-	}
-	return out
+	return present.FilledRows(l,
+		"scan.title", s.Title, "scan.kind_code", s.KindCode, "scan.number", s.Number,
+		"scan.date", present.OptionalDay(l, s.Date), "scan.issuer", s.Issuer,
+		"scan.until", present.OptionalDay(l, s.Until),
+		"scan.owner", text.Address(s.Owner, l.Identity(s.OwnerID)),
+		"scan.by", text.Address(s.By, l.Time(f.Added.Time())),
+		"scan.source", text.Address(l.T(sourceWords[s.Source]), s.Origin),
+		"scan.flawed", pageNumbers(s.Flawed), "scan.code", s.Code,
+	)
 }
 
 func pageNumbers(ns []int) string {

@@ -57,15 +57,11 @@ func intakeGroup(c *site.Request, in *dossier.Intake) ui.Group {
 	if in.InCharge != "" {
 		inCharge = c.Lookup.OfficeName(c, directory.OfficeCode(in.InCharge))
 	}
-	return ui.Group{Title: l.T("counter.title"), Rows: []ui.Row{
-		{Label: l.T("counter.channel"), Value: l.T("counter.channel." + NameIn(Channels, in.Channel))},
-		{Label: l.T("counter.item"), Value: in.PostItem},
-		{Label: l.T("counter.officer"), Value: officer},
-		{Label: l.T("counter.helper"), Value: in.Helper.Name},
-		{Label: l.T("label.office"), Value: inCharge},
-		{Label: l.T("counter.matter"), Value: in.Subject},
-		{Label: l.T("counter.sets"), Value: strconv.Itoa(max(int(in.Sets), 1))},
-	}}
+	return ui.Group{Title: l.T("counter.title"), Rows: FilledRows(l,
+		"counter.channel", l.T("counter.channel."+NameIn(Channels, in.Channel)),
+		"counter.item", in.PostItem, "counter.officer", officer, "counter.helper", in.Helper.Name,
+		"label.office", inCharge, "counter.matter", in.Subject, "counter.sets", strconv.Itoa(max(int(in.Sets), 1)),
+	)}
 }
 
 // Channels and Grounds map the values of the counter's form to a dossier's channel and to the filer's authority. The

@@ -16,7 +16,7 @@ import (
 )
 
 func filerRows(l text.Lang, in *dossier.Intake) []ui.Row {
-	who, right, date := in.Filer, in.Authority, ""
+	who, right := in.Filer, in.Authority
 	if who.Name == "" {
 		return nil
 	}
@@ -24,14 +24,10 @@ func filerRows(l text.Lang, in *dossier.Intake) []ui.Row {
 	if right.Mandate {
 		ground = l.T("mandate.ground")
 	}
-	if right.Date != "" {
-		date = l.Day(right.Date)
-	}
-	return append(ApplicantRows(l, who.Name, who.Identity, who.Phone, who.Email, who.Address), []ui.Row{
-		{Label: l.T("counter.ground"), Value: ground},
-		{Label: l.T("counter.ground_number"), Value: right.Number}, {Label: l.T("counter.ground_date"), Value: date},
-		{Label: l.T("counter.relation"), Value: right.Relation},
-	}...)
+	return append(PersonRows(l, who), FilledRows(l,
+		"counter.ground", ground, "counter.ground_number", right.Number,
+		"counter.ground_date", OptionalDay(l, right.Date), "counter.relation", right.Relation,
+	)...)
 }
 
 // OriginWords names the dossier and office from which a reused paper or result comes.
@@ -64,17 +60,14 @@ func WithSubject(procedure, subject string, who premises.Citizen) string {
 
 // SubjectGroup shows the details of the person for whom a dossier is filed.
 func SubjectGroup(c *site.Request, who dossier.Applicant) ui.Group {
-	return ui.Group{
-		Title: c.Lang.T("counter.subject"),
-		Rows:  ApplicantRows(c.Lang, who.Name, who.Identity, who.Phone, who.Email, who.Address),
-	}
+	return ui.Group{Title: c.Lang.T("counter.subject"), Rows: PersonRows(c.Lang, who)}
 }
 
 // FilerGroup says who has filed online for another, and how much of that is proved.
 func FilerGroup(c *site.Request, f *dossier.Filer) ui.Group {
 	in := f.Or(nil)
 	in.Authority.Relation = cmp.Or(c.In(f.As), in.Authority.Relation)
-	rows := slices.DeleteFunc(filerRows(c.Lang, in), func(r ui.Row) bool { return r.Value == "" })
+	rows := filerRows(c.Lang, in)
 	proof := map[bool]string{true: c.Lang.T("whom.proved"), false: c.Lang.T("whom.unproved")}
 	rows = append(rows, ui.Row{Label: c.Lang.T("whom.filer_proof"), Value: proof[f.Proved]})
 	if f.Authority.Mandate {

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"motcua/directory"
+	"motcua/node/dossier"
 	"motcua/node/form"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
@@ -29,17 +30,16 @@ func typedAnswers(c *site.Request, v view.Dossier) []ui.Group {
 }
 
 // ApplicantRows lists the details of a person that are known.
-func ApplicantRows(l text.Lang, name, identity, phone, email, address string) (out []ui.Row) {
-	for _, r := range []ui.Row{
-		{Label: l.T("register.name"), Value: name}, {Label: l.T("register.identity"), Value: l.Identity(identity)},
-		{Label: l.T("register.phone"), Value: phone}, {Label: l.T("register.email"), Value: email},
-		{Label: l.T("register.address"), Value: address},
-	} {
-		if r.Value != "" {
-			out = append(out, r)
-		}
-	}
-	return out
+func ApplicantRows(l text.Lang, name, identity, phone, email, address string) []ui.Row {
+	return FilledRows(l,
+		"register.name", name, "register.identity", l.Identity(identity), "register.phone", phone,
+		"register.email", email, "register.address", address,
+	)
+}
+
+// PersonRows is [ApplicantRows] for a person of a dossier.
+func PersonRows(l text.Lang, who dossier.Applicant) []ui.Row {
+	return ApplicantRows(l, who.Name, who.Identity, who.Phone, who.Email, who.Address)
 }
 
 // AnswerGroups shows a form as it was filled in, a group for each section. The first group links to where it can be
