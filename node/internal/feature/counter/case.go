@@ -9,12 +9,13 @@ import (
 	"motcua/directory"
 	"motcua/node/guide"
 	"motcua/node/internal/catalogue/terms"
+	"motcua/node/internal/feature/search"
 	"motcua/node/internal/ui"
 	"motcua/node/text"
 )
 
 // casePrefix begins the name of the control of a question about the case.
-const casePrefix = "a-"
+const casePrefix = search.AnswerPrefix
 
 // readCase finds the terms for what was chosen and typed.
 func (f *visitForm) readCase(d terms.Definition) {
@@ -69,13 +70,8 @@ func (f *visitForm) caseFields(binding bool) (fields []ui.Field) {
 			continue
 		}
 
-		field := ui.Field{Name: casePrefix + q.ID, Label: f.Call.In(q.Text), Kind: ui.RadioField, Value: q.Chosen}
-		if q.ID == terms.Plot {
-			field.Kind = ui.SelectField
-		}
-		for _, o := range q.Choices() {
-			field.Options = append(field.Options, ui.Option{Value: o.ID, Label: f.Call.In(o.Text), Chosen: o.ID == q.Chosen})
-		}
+		field := search.QuestionField(f.Call, q.Question, q.Chosen)
+		field.Hint, field.Value = "", q.Chosen
 		fields = append(fields, field)
 	}
 	return fields

@@ -11,18 +11,11 @@ import (
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
 	"motcua/node/internal/ui/present"
-	"motcua/node/text"
 	"motcua/node/view"
 )
 
 func stopGroundFields(x *desk.ActRequest) []ui.Field {
-	f := ui.Field{Name: "cause", Label: x.Lang.T("act.cause"), Kind: ui.RadioField}
-	for _, g := range dossier.Grounds() {
-		n := strconv.Itoa(int(g))
-		f.Options = append(f.Options,
-			ui.Option{Value: n, Label: text.Upper(present.CauseWords(x.Lang, g)), Chosen: x.Typed.Get("cause") == n})
-	}
-	return []ui.Field{f}
+	return desk.CauseChoice(x, dossier.Grounds()...)
 }
 
 func readStopGround(x *desk.ActRequest) []ui.Problem {

@@ -174,15 +174,19 @@ func completeFields(x *ActRequest) (out []ui.Field) {
 
 // causeFields ask why a dossier is stopped.
 func causeFields(x *ActRequest) []ui.Field {
-	c, v, in := x.Request, x.Dossier, x.Typed
-	f := ui.Field{Name: "cause", Label: c.Lang.T("act.cause"), Kind: ui.RadioField}
-	for _, k := range []dossier.Cause{dossier.Withdrawn, dossier.Unanswered} {
-		if k == dossier.Unanswered && (v.Ask.ID.IsZero() || c.Now().Before(v.Ask.Until.Time())) {
-			continue
-		}
-		n := strconv.Itoa(int(k))
+	if ask := x.Dossier.Ask; ask.ID.IsZero() || x.Now().Before(ask.Until.Time()) {
+		return CauseChoice(x, dossier.Withdrawn)
+	}
+	return CauseChoice(x, dossier.Withdrawn, dossier.Unanswered)
+}
+
+// CauseChoice asks for which of some causes a dossier ends.
+func CauseChoice(x *ActRequest, causes ...dossier.Cause) []ui.Field {
+	f := ui.Field{Name: "cause", Label: x.Lang.T("act.cause"), Kind: ui.RadioField}
+	for _, cause := range causes {
+		n := strconv.Itoa(int(cause))
 		f.Options = append(f.Options, ui.Option{
-			Value: n, Label: text.Upper(c.Lang.T("act.cause_" + n)), Chosen: in.Get("cause") == n,
+			Value: n, Label: text.Upper(present.CauseWords(x.Lang, cause)), Chosen: x.Typed.Get("cause") == n,
 		})
 	}
 	return []ui.Field{f}

@@ -7,7 +7,7 @@ import (
 
 	"motcua/node/act"
 	"motcua/node/internal/casework/stated"
-	"motcua/node/internal/catalogue/terms"
+	"motcua/node/internal/feature/search"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
 	"motcua/node/office"
@@ -52,26 +52,15 @@ func (h *DossierPages) addCase(c *site.Request, v view.Dossier, out *DeskDossier
 	return nil
 }
 
-// caseControl begins the name of the control of a question about the case.
-const caseControl = "a-"
-
 // caseFields ask the questions about the case. One that the form answers offers only that answer.
 func caseFields(x *ActRequest) (fields []ui.Field) {
 	for _, q := range x.Dossier.Terms.Questions {
-		f := ui.Field{Name: caseControl + q.ID, Label: x.In(q.Text), Hint: x.In(q.Hint), Kind: ui.RadioField}
-		if q.ID == terms.Plot {
-			f.Kind = ui.SelectField
-		}
+		chosen := cmp.Or(q.ByForm, x.Typed.Get(search.AnswerPrefix+q.ID), q.Chosen)
+		f := search.QuestionField(x.Request, q.Question, chosen)
 		f.Optional = q.Chosen == "" && q.ByForm == ""
 		if q.ByForm != "" {
 			f.Hint = x.Lang.T("act.case_by_form")
-		}
-
-		chosen := cmp.Or(q.ByForm, x.Typed.Get(f.Name), q.Chosen)
-		for _, o := range q.Choices() {
-			if q.ByForm == "" || q.ByForm == o.ID {
-				f.Options = append(f.Options, ui.Option{Value: o.ID, Label: x.In(o.Text), Chosen: o.ID == chosen})
-			}
+			f.Options = slices.DeleteFunc(f.Options, func(o ui.Option) bool { return !o.Chosen })
 		}
 		fields = append(fields, f)
 	}
@@ -81,7 +70,7 @@ func caseFields(x *ActRequest) (fields []ui.Field) {
 func correctCase(ctx context.Context, x *ActRequest, token string) error {
 	chosen := map[string]string{}
 	for _, q := range x.Dossier.Terms.Questions {
-		if option := x.Typed.Get(caseControl + q.ID); option != "" {
+		if option := x.Typed.Get(search.AnswerPrefix + q.ID); option != "" {
 			chosen[q.ID] = option
 		}
 	}
