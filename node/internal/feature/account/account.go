@@ -25,7 +25,6 @@ type accountPages struct {
 	codes    *CodePages
 	door     *frontPages
 	limiter  *session.Limiter
-	lookup   *site.Lookup
 	members  *members
 	sessions *people.Sessions
 	signIns  *people.SignIns
@@ -79,7 +78,7 @@ func (h *accountPages) resetWords(c *site.Request, a directory.Account) string {
 	}
 	by := h.members.changedBy(c, a, a.Reset.By)
 	if a.Reset.By.Office != "" {
-		by = h.lookup.OfficeName(c, a.Reset.By.Office)
+		by = c.Lookup.OfficeName(c, a.Reset.By.Office)
 	}
 	at := c.Lang.Time(time.Unix(a.Reset.At, 0))
 	if a.Reset.Used == 0 {
@@ -110,7 +109,7 @@ func (h *accountPages) staffSelf(c *site.Request, a directory.Account, out *Acco
 	}
 	for _, g := range a.Grants {
 		if g.Office == c.Here && (g.Valid.To == "" || g.Valid.To >= c.Date()) {
-			out.Roles = append(out.Roles, h.lookup.Grant(c, g))
+			out.Roles = append(out.Roles, c.Lookup.Grant(c, g))
 		}
 	}
 	out.Acting, out.Given = h.members.delegations(c, a)

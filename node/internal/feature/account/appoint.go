@@ -58,7 +58,7 @@ func (mb *members) appointmentForms(c *site.Request, a directory.Account) (parts
 
 		part := ui.Way{Title: c.Lang.T("appoint.title"), Rows: []ui.Row{
 			{Label: c.Lang.T("staff.name"), Value: person},
-			{Label: c.Lang.T("staff.roles"), Value: mb.lookup.Grant(c, p.Grant)},
+			{Label: c.Lang.T("staff.roles"), Value: c.Lookup.Grant(c, p.Grant)},
 			{Label: c.Lang.T("appoint.decision"), Value: p.Proposal.Terms.Decision},
 			{Label: c.Lang.T("appoint.author"), Value: p.Proposal.Author.Name},
 		}}

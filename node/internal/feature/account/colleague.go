@@ -22,7 +22,6 @@ import (
 // colleaguePages let the office's admin make accounts, and print their first passwords.
 type colleaguePages struct {
 	maker   colleague.Maker
-	lookup  *site.Lookup
 	made    *site.Downloads
 	offices site.OfficeTables
 
@@ -58,7 +57,7 @@ func (h *colleaguePages) showForm(c *site.Request, a directory.Account, v url.Va
 	if err != nil {
 		return err
 	}
-	fields := h.lookup.OwnFieldOptions(c, v["field"])
+	fields := c.Lookup.OwnFieldOptions(c, v["field"])
 	out := AddColleague(c.Lang, v, may.Roles, fields, may.Room)
 	if strings.Contains(site.PathOf(c), "/workbook") {
 		c.OwnPath = ColleaguesPath + "/workbook"
@@ -263,7 +262,7 @@ func (h *colleaguePages) showRoles(c *site.Request, a directory.Account, faults 
 	var ticks []ui.Field
 	for _, x := range all {
 		ticks = append(ticks, ui.Field{
-			Name: "of-" + string(x.ID), Label: x.Name, Hint: h.lookup.Grants(c, grantsHere(c, x)),
+			Name: "of-" + string(x.ID), Label: x.Name, Hint: c.Lookup.Grants(c, grantsHere(c, x)),
 			Kind: ui.CheckField, Value: "true",
 		})
 	}

@@ -72,7 +72,7 @@ func (h *colleaguePages) preview(c *site.Request, a directory.Account) error {
 
 func (h *colleaguePages) accountRow(c *site.Request, e colleague.Entry, state ui.Cell) []ui.Cell {
 	return []ui.Cell{
-		{Text: e.Account.Name, Small: e.Account.Login}, {Text: h.lookup.Grants(c, grantsHere(c, e.Account))}, state,
+		{Text: e.Account.Name, Small: e.Account.Login}, {Text: c.Lookup.Grants(c, grantsHere(c, e.Account))}, state,
 	}
 }
 

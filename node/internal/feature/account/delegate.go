@@ -14,7 +14,6 @@ import (
 
 // delegatePages let staff lend a role and take it back.
 type delegatePages struct {
-	lookup  *site.Lookup
 	members *members
 	staff   *people.Staff
 }
@@ -36,13 +35,13 @@ func (h *delegatePages) askDelegate(c *site.Request, from directory.Account, v u
 	grants := h.staff.Delegable(c.Session.Account, from)
 	for i, g := range grants {
 		what = append(what, ui.Option{
-			Value: strconv.Itoa(i), Label: h.lookup.Grant(c, g), Chosen: strconv.Itoa(i) == v.Get("grant"),
+			Value: strconv.Itoa(i), Label: c.Lookup.Grant(c, g), Chosen: strconv.Itoa(i) == v.Get("grant"),
 		})
 	}
 	p := ui.Ask{
 		Heading: c.Lang.T("delegation.title"), Text: c.Lang.T("delegation.text"), Button: c.Lang.T("delegation.do"),
 		Back:   c.Base() + c.AccountPath(),
-		Fields: DelegationFields(c.Lang, v, who, what, h.lookup.FieldOptions(c, grants, v.Get("field"))),
+		Fields: DelegationFields(c.Lang, v, who, what, c.Lookup.FieldOptions(c, grants, v.Get("field"))),
 	}
 	if from.ID != c.Session.Account {
 		p.Heading, p.Back = c.Lang.T("delegation.for", from.Name), memberURL(c, from.ID)

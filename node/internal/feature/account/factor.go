@@ -22,7 +22,6 @@ type factorPages struct {
 	accounts   *people.Accounts
 	ceremonies *session.Ceremonies
 	limiter    *session.Limiter
-	lookup     *site.Lookup
 	offices    site.OfficeTables
 	repeats    *site.Repeats
 	secrets    *site.Repeats
@@ -33,7 +32,7 @@ type factorPages struct {
 // keySite is where security keys are made and used: the portal of this office, under the name that the directory has
 // for it, or this very machine. The address that a request claims is never enough: it could be a false site's.
 func (fp *factorPages) keySite(c *site.Request) session.Site {
-	s := session.Site{Name: fp.lookup.ThisOffice(c).Name}
+	s := session.Site{Name: c.Lookup.ThisOffice(c).Name}
 	own, ok := fp.offices.Node(c.Here)
 	u, err := url.Parse(own.Portal)
 	if ok && err == nil && u.Host != "" && strings.EqualFold(u.Host, c.R.Host) {
@@ -246,7 +245,7 @@ func (fp *factorPages) addTOTP(c *site.Request, a directory.Account) error {
 func (fp *factorPages) showTOTP(
 	c *site.Request, a directory.Account, secret []byte, label string, faults []ui.Problem,
 ) error {
-	qr, err := ui.NewQR(session.SecretURI(secret, "Một cửa "+fp.lookup.ThisOffice(c).Place, a.Login))
+	qr, err := ui.NewQR(session.SecretURI(secret, "Một cửa "+c.Lookup.ThisOffice(c).Place, a.Login))
 	if err != nil {
 		return err
 	}

@@ -18,7 +18,6 @@ import (
 type historyPages struct {
 	behalf   *behalf.Service
 	accounts *people.Accounts
-	lookup   *site.Lookup
 	members  *members
 	staff    *people.Staff
 }
@@ -63,10 +62,10 @@ func (h *historyPages) all(c *site.Request, a directory.Account) ([]HistoryLine,
 func (h *historyPages) by(c *site.Request, a directory.Account, x directory.Change) string {
 	switch x.Act {
 	case directory.ActProved, directory.ActRecovered, directory.ActNumberLost:
-		return h.lookup.OfficeName(c, x.By.Office)
+		return c.Lookup.OfficeName(c, x.By.Office)
 	}
 	if x.Reason == verdict.RestrictedAgain.Words() && x.By.Account == "" {
-		return h.lookup.OfficeName(c, x.By.Office)
+		return c.Lookup.OfficeName(c, x.By.Office)
 	}
 
 	confirms := x.Act == directory.ActGranted && len(x.Grants) == 1 && x.Grants[0].Role == directory.Signatory
@@ -91,9 +90,9 @@ func (h *historyPages) changed(c *site.Request, x directory.Change) string {
 	case directory.ActFactorGone:
 		return c.Lang.T(key, x.Was)
 	case directory.ActGranted, directory.ActUngranted, command.ActProposed, command.ActDeclined:
-		return c.Lang.T(key, h.lookup.Grants(c, x.Grants))
+		return c.Lang.T(key, c.Lookup.Grants(c, x.Grants))
 	case directory.ActDelegated:
-		return c.Lang.T(key, h.staff.NameOf(x.Other), h.lookup.Grants(c, x.Grants))
+		return c.Lang.T(key, h.staff.NameOf(x.Other), c.Lookup.Grants(c, x.Grants))
 	case directory.ActDelegateEnd:
 		return c.Lang.T(key, h.staff.NameOf(x.Other))
 	}

@@ -8,15 +8,14 @@ import (
 
 // members finds members of staff and says what they did and delegated.
 type members struct {
-	lookup *site.Lookup
-	staff  *people.Staff
+	staff *people.Staff
 }
 
 // delegations are those that an account acts by and those it has made, as far as they are of this office and not over.
 func (mb *members) delegations(c *site.Request, a directory.Account) (acting, given []DelegationRow) {
 	row := func(d directory.Delegation, person directory.AccountID) DelegationRow {
 		return DelegationRow{
-			ID: d.ID, From: string(d.From), Person: mb.staff.NameOf(person), What: mb.lookup.Grant(c, d.Grant),
+			ID: d.ID, From: string(d.From), Person: mb.staff.NameOf(person), What: c.Lookup.Grant(c, d.Grant),
 			Decision: d.Decision,
 		}
 	}
@@ -45,7 +44,7 @@ func (mb *members) changedBy(c *site.Request, a directory.Account, by directory.
 	case by.Office == c.Here:
 		return c.Lang.T("history.admin", mb.staff.NameOf(by.Account))
 	}
-	return c.Lang.T("history.admin", mb.lookup.OfficeName(c, by.Office))
+	return c.Lang.T("history.admin", c.Lookup.OfficeName(c, by.Office))
 }
 
 // about is whom a page of the admin's is about.

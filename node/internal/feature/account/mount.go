@@ -37,16 +37,16 @@ type Recovered struct {
 // Mount mounts the ways to sign in, a user's own account, and the admin's pages for staff.
 func Mount(h *site.Host) *Feature {
 	o, secrets := h.Office, site.NewRepeats() // shown once, by account and form
-	staff := &members{lookup: h.Lookup, staff: &o.Staff}
+	staff := &members{staff: &o.Staff}
 	log := h.Services.SignInLog
 	factors := &factorPages{
-		accounts: &o.Accounts, ceremonies: session.NewCeremonies(o.Now), limiter: h.Limiter, lookup: h.Lookup,
+		accounts: &o.Accounts, ceremonies: session.NewCeremonies(o.Now), limiter: h.Limiter,
 		offices: h.Offices, repeats: h.Repeats, secrets: secrets, signIns: &o.SignIns, signer: h.Signer, log: log,
 	}
 	f := new(Feature)
 	e := newEntrance(h, factors, &f.Slots)
 	history := &historyPages{
-		accounts: &o.Accounts, behalf: e.behalf.Service, lookup: h.Lookup, members: staff, staff: &o.Staff,
+		accounts: &o.Accounts, behalf: e.behalf.Service, members: staff, staff: &o.Staff,
 	}
 	*f = Feature{Behalf: &e.behalf, Codes: &e.codes, AtCounter: e.cards.atDesk, History: history.all}
 	f.Slots.SignOut.Add(func(c *site.Request, _ session.Session) error {
@@ -54,10 +54,10 @@ func Mount(h *site.Host) *Feature {
 		return nil
 	})
 	own := &accountPages{
-		accounts: &o.Accounts, codes: &e.codes, door: &e.door, limiter: h.Limiter, lookup: h.Lookup, members: staff,
+		accounts: &o.Accounts, codes: &e.codes, door: &e.door, limiter: h.Limiter, members: staff,
 		sessions: h.Sessions, signIns: &o.SignIns, signer: h.Signer, staff: &o.Staff,
 	}
-	delegation := &delegatePages{lookup: h.Lookup, members: staff, staff: &o.Staff}
+	delegation := &delegatePages{members: staff, staff: &o.Staff}
 
 	e.mountPortal(h)
 	e.mountDesk(h)
@@ -72,7 +72,7 @@ func Mount(h *site.Host) *Feature {
 	mountReset(h, log)
 	mountFactors(h, factors, &e.signIn)
 	mountStaff(h, delegation, &staffPages{
-		accounts: &o.Accounts, delegatePages: delegation, lookup: h.Lookup, members: staff, offices: h.Offices,
+		accounts: &o.Accounts, delegatePages: delegation, members: staff, offices: h.Offices,
 		rights: &o.Rights, secrets: secrets, staff: &o.Staff, behalf: f.Behalf,
 	})
 	mountColleagues(h)
@@ -150,7 +150,7 @@ func mountStaff(h *site.Host, delegation *delegatePages, p *staffPages) {
 func mountColleagues(h *site.Host) {
 	o := h.Office
 	p := &colleaguePages{
-		maker: colleague.Maker{Staff: &o.Staff}, lookup: h.Lookup, made: h.Downloads, offices: h.Offices,
+		maker: colleague.Maker{Staff: &o.Staff}, made: h.Downloads, offices: h.Offices,
 		last: map[directory.AccountID]lastList{}, importer: staffImporter(),
 	}
 	route := func(method, below string, do func(*site.Request, directory.Account) error) {

@@ -25,7 +25,6 @@ type staffPages struct {
 	behalf        *BehalfPages
 	accounts      *people.Accounts
 	delegatePages *delegatePages
-	lookup        *site.Lookup
 	members       *members
 	offices       site.OfficeTables
 	rights        site.Admins
@@ -51,7 +50,7 @@ func (h *staffPages) list(c *site.Request, a directory.Account) error {
 			p.Roles = append(p.Roles, c.Lang.T("staff.dormant"))
 		}
 		for _, g := range grantsHere(c, x) {
-			p.Roles = append(p.Roles, h.lookup.Grant(c, g))
+			p.Roles = append(p.Roles, c.Lookup.Grant(c, g))
 		}
 		acting, _ := h.members.delegations(c, x)
 		for _, d := range acting {
@@ -126,7 +125,7 @@ func (h *staffPages) member(c *site.Request, a directory.Account) error {
 	}
 	for i, g := range grantsHere(c, x) {
 		out.Grants = append(out.Grants, GrantRow{
-			N: i, What: h.lookup.Grant(c, g), MayTake: mayTake(g.Role) && x.ID != a.ID,
+			N: i, What: c.Lookup.Grant(c, g), MayTake: mayTake(g.Role) && x.ID != a.ID,
 		})
 	}
 	out.Acting, out.Given = h.members.delegations(c, x)
@@ -198,7 +197,7 @@ func (h *staffPages) showMemberAct(
 	switch m {
 	case "grant":
 		p.Heading, p.Button = c.Lang.T("staff.grant"), c.Lang.T("staff.grant_do")
-		p.Fields = append(GrantFields(c.Lang, v, h.lookup.OwnFieldOptions(c, v["field"])),
+		p.Fields = append(GrantFields(c.Lang, v, c.Lookup.OwnFieldOptions(c, v["field"])),
 			ui.DecisionField(c.Lang, "delegation.reason", v.Get("reason")))
 	case "ungrant":
 		g, ok := grantNumber(c, x, cmp.Or(v.Get("n"), c.R.URL.Query().Get("n")))
@@ -206,7 +205,7 @@ func (h *staffPages) showMemberAct(
 			return site.ErrNotFound
 		}
 		p.Heading, p.Button, p.Danger = c.Lang.T("staff.take_do"), c.Lang.T("staff.take_do"), true
-		p.Text, p.Fields = x.Name+". "+c.Lang.T("staff.take_text", h.lookup.Grant(c, g)), []ui.Field{why}
+		p.Text, p.Fields = x.Name+". "+c.Lang.T("staff.take_text", c.Lookup.Grant(c, g)), []ui.Field{why}
 		p.Hidden = []ui.Row{{Label: "n", Value: cmp.Or(v.Get("n"), c.R.URL.Query().Get("n"))}}
 		if g.Role == directory.Signatory {
 			p.Warning = c.Lang.T("appoint.end")

@@ -30,7 +30,6 @@ type complaintPages struct {
 	auth     *site.Auth
 	ledger   *ledger.Ledger
 	limiter  *session.Limiter
-	lookup   *site.Lookup
 	register *complaint.Register
 	raised   *oversight.EscalationPages
 }
@@ -125,7 +124,7 @@ func (h *complaintPages) show(c *site.Request, k complaint.Case, fresh bool) err
 		out.Quote.Value += "\n" + c.Lang.T("complaint.further."+string(k.Kind))
 	}
 	if !fresh && k.Open() {
-		out.Warnings = []string{c.Lang.T("complaint.stale", h.name(c, k.Holder()))}
+		out.Warnings = []string{c.Lang.T("complaint.stale", officeName(c, k.Holder()))}
 	}
 	out.Warnings = append(out.Warnings, h.raised.OfComplaint(c, k)...)
 	for _, a := range complaint.SendersActs() {
@@ -140,8 +139,8 @@ func (h *complaintPages) show(c *site.Request, k complaint.Case, fresh bool) err
 	return c.Show(out)
 }
 
-func (h *complaintPages) name(c *site.Request, office string) string {
-	return h.lookup.OfficeName(c, directory.OfficeCode(office))
+func officeName(c *site.Request, office string) string {
+	return c.Lookup.OfficeName(c, directory.OfficeCode(office))
 }
 
 func caseButton(c *site.Request, below string, k complaint.Case, a complaint.Act) ui.Link {
@@ -166,11 +165,11 @@ func caseTag(c *site.Request, k complaint.Case) ui.Tag {
 // docket is what sender and office both see of a case.
 func (h *complaintPages) docket(c *site.Request, k complaint.Case) ui.Docket {
 	l, at, first := c.Lang, c.Base()+complaintsPath+"/", k.Entries[0]
-	holder := h.lookup.Contact(c, directory.OfficeCode(k.Holder()))
+	holder := c.Lookup.Contact(c, directory.OfficeCode(k.Holder()))
 	limits, _ := h.register.Limits(k.Kind, directory.DateOf(premises.Millis(first.At)))
 	out := ui.Docket{Heading: caseKind(l, k.Kind), Code: k.Code, Tag: caseTag(c, k)}
 	out.Rows = slices.DeleteFunc([]ui.Row{
-		{Label: l.T("label.office"), Value: text.Address(h.name(c, k.Holder()), c.In(holder.Address), holder.Phone)},
+		{Label: l.T("label.office"), Value: text.Address(officeName(c, k.Holder()), c.In(holder.Address), holder.Phone)},
 		{Label: l.T("label.dossier"), Value: k.Dossier}, {Label: l.T("complaint.matter"), Value: first.Text},
 	}, func(r ui.Row) bool { return r.Value == "" })
 	if k.Suspended() {
@@ -200,9 +199,9 @@ func (h *complaintPages) docket(c *site.Request, k complaint.Case) ui.Docket {
 }
 
 func (h *complaintPages) step(c *site.Request, e complaint.Entry) ui.Step {
-	s := ui.Step{Title: e.Title(c.Lang), Where: h.name(c, e.Office), At: premises.Millis(e.At), By: e.By}
+	s := ui.Step{Title: e.Title(c.Lang), Where: officeName(c, e.Office), At: premises.Millis(e.At), By: e.By}
 	if e.To != "" {
-		s.Title += ": " + h.name(c, e.To)
+		s.Title += ": " + officeName(c, e.To)
 	}
 	if e.Late {
 		s.Title += " (" + text.Lower(c.Lang.T("complaint.late")) + ")"

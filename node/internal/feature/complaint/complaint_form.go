@@ -106,7 +106,7 @@ func (h *complaintPages) proposed(c *site.Request, who directory.Account) url.Va
 		return v
 	}
 	if k, _, err := h.register.Find(c.R.Context(), q.Get("after")); err == nil {
-		o, _ := h.lookup.Offices.Office(directory.OfficeCode(k.Holder()))
+		o, _ := c.Lookup.Offices.Office(directory.OfficeCode(k.Holder()))
 		v.Set("office", string(o.ParentOn(c.Date())))
 		v.Set("after", k.Code)
 		v.Set("code", k.Dossier)

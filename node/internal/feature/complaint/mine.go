@@ -26,7 +26,7 @@ func (h *complaintPages) fillWallet(c *site.Request, s portal.WalletSlot) error 
 	mine, err := h.register.MineAt(c.R.Context(), s.Who.ID, offices)
 	for _, k := range mine {
 		out := portal.Case{
-			Title: caseKind(c.Lang, k.Kind), URL: c.Base() + complaintsPath + "/" + k.Code, Office: h.name(c, k.Holder()),
+			Title: caseKind(c.Lang, k.Kind), URL: c.Base() + complaintsPath + "/" + k.Code, Office: officeName(c, k.Holder()),
 			Text: k.Entries[0].Text, At: premises.Millis(k.Entries[0].At), Tag: caseTag(c, k), Answer: lastLetter(c, k),
 		}
 		if words := []rune(out.Text); len(words) > maxQuoted {
@@ -56,7 +56,7 @@ func (h *complaintPages) addNeeds(c *site.Request, s portal.NeedsSlot) error {
 		if k.Takes(complaint.Add) && k.Last(complaint.AskMore, complaint.Add).Act == complaint.AskMore {
 			add := caseButton(c, complaintsPath, k, complaint.Add)
 			*s.Needs = append(*s.Needs, portal.Need{
-				Text: c.Lang.T("complaint.did.ask"), About: caseKind(c.Lang, k.Kind), Detail: h.name(c, k.Holder()),
+				Text: c.Lang.T("complaint.did.ask"), About: caseKind(c.Lang, k.Kind), Detail: officeName(c, k.Holder()),
 				Page: c.Base() + complaintsPath + "/" + k.Code, Button: add.Label, URL: add.URL,
 			})
 		}

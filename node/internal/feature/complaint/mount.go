@@ -18,7 +18,7 @@ func Mount(
 ) {
 	o := h.Office
 	p := &complaintPages{
-		quota: o.Quota, made: h.Downloads, auth: h.Auth, ledger: &o.Ledger, limiter: h.Limiter, lookup: h.Lookup,
+		quota: o.Quota, made: h.Downloads, auth: h.Auth, ledger: &o.Ledger, limiter: h.Limiter,
 		register: &o.Complaints, raised: leaders.Raised, codes: accounts.Codes,
 	}
 	h.Portal("GET POST "+complaintsPath, p.home)

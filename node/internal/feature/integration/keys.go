@@ -18,7 +18,6 @@ import (
 
 // keyPages let the admin make and revoke the keys of programs, and a signatory give them a mandate.
 type keyPages struct {
-	lookup   *site.Lookup
 	secrets  *site.Repeats // shown once, by account and key
 	keys     *apikey.Keys
 	webhooks *feed.Webhooks
@@ -60,7 +59,7 @@ func (h *keyPages) takeSecret(c *site.Request, a directory.Account, k apikey.Key
 	if !ok {
 		return nil
 	}
-	own, _ := h.lookup.Offices.Node(c.Here)
+	own, _ := c.Lookup.Offices.Node(c.Here)
 	c.ShowsSecret = true
 	return &KeySecret{Name: k.Name, Secret: secret, Address: strings.TrimSuffix(own.Portal, "/") + interfacePath}
 }
@@ -94,7 +93,7 @@ func (h *keyPages) card(c *site.Request, a directory.Account, k apikey.Key) Prog
 func (h *keyPages) rows(c *site.Request, k apikey.Key) []ui.Row {
 	var fields, roles []string
 	for _, f := range k.Fields {
-		fields = append(fields, h.lookup.FieldName(c, f))
+		fields = append(fields, c.Lookup.FieldName(c, f))
 	}
 	for _, r := range k.Roles {
 		roles = append(roles, string(r))
@@ -161,7 +160,7 @@ func (h *keyPages) askTerms(c *site.Request, v url.Values, faults []ui.Problem) 
 		return errNoKeyChange
 	}
 	var fields []ui.Option
-	for _, f := range h.lookup.Procedures.Fields(c.Date()) {
+	for _, f := range c.Lookup.Procedures.Fields(c.Date()) {
 		fields = append(fields, ui.Option{Value: f.ID, Label: c.In(f.Name)})
 	}
 	fold.Sort(fields, func(o ui.Option) string { return o.Label })
@@ -184,7 +183,7 @@ func (h *keyPages) typedTerms(c *site.Request, v url.Values) (t apikey.Terms, fa
 			t.Roles = append(t.Roles, directory.Role(role))
 		}
 	}
-	known := h.lookup.Procedures.Fields(c.Date())
+	known := c.Lookup.Procedures.Fields(c.Date())
 	for _, f := range known {
 		if v.Get("field-"+f.ID) != "" {
 			t.Fields = append(t.Fields, f.ID)

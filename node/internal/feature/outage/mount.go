@@ -7,7 +7,7 @@ import (
 
 // Mount mounts the register of outages.
 func Mount(h *site.Host) {
-	p := &outagePages{outages: &h.Office.Outages, clocks: &h.Office.Clocks, lookup: h.Lookup}
+	p := &outagePages{outages: &h.Office.Outages, clocks: &h.Office.Clocks}
 	h.Desk("GET /desk/outages", p.list)
 	h.Desk("POST /desk/outages", p.declare)
 	h.Desk("GET /desk/outages/{id}", p.one)

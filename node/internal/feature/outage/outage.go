@@ -22,7 +22,6 @@ import (
 type outagePages struct {
 	outages *outage.Register
 	clocks  *outage.Clocks
-	lookup  *site.Lookup
 }
 
 func OutagePeriod(c *site.Request, o outage.Outage) string {
@@ -151,7 +150,7 @@ func (h *outagePages) showOne(c *site.Request, a directory.Account, v url.Values
 	at := c.Base() + c.OwnPath
 	out := ui.Board{
 		Form: ui.Form{Once: site.NewOnce(), Problems: faults}, Over: c.Lang.T("outage.title"), Heading: o.System,
-		Back: c.Base() + "/desk/outages", Answer: outageClocks(c, o), Sections: []ui.BoardSection{h.facts(c, o)},
+		Back: c.Base() + "/desk/outages", Answer: outageClocks(c, o), Sections: []ui.BoardSection{outageFacts(c, o)},
 	}
 	if h.outages.IsHead(a) && o.To == 0 {
 		to := momentField(c, "to", "outage.to", cmp.Or(v.Get("to"), c.Lang.Time(c.Now())))
@@ -169,7 +168,7 @@ func (h *outagePages) showOne(c *site.Request, a directory.Account, v url.Values
 	return c.Show(out)
 }
 
-func (h *outagePages) facts(c *site.Request, o outage.Outage) (s ui.BoardSection) {
+func outageFacts(c *site.Request, o outage.Outage) (s ui.BoardSection) {
 	s.Rows = []ui.Row{
 		{Label: c.Lang.T("outage.when"), Value: OutagePeriod(c, o)},
 		{Label: c.Lang.T("outage.by"), Value: cmp.Or(o.By, c.Lang.T("outage.noticed"))},
@@ -180,7 +179,7 @@ func (h *outagePages) facts(c *site.Request, o outage.Outage) (s ui.BoardSection
 	if x := o.Order; x != nil {
 		var fields []string
 		for _, id := range x.Fields {
-			fields = append(fields, h.lookup.FieldName(c, id))
+			fields = append(fields, c.Lookup.FieldName(c, id))
 		}
 		s.Rows = append(s.Rows,
 			ui.Row{Label: c.Lang.T("outage.number"), Value: x.Number + ", " + x.By + ", " + c.Lang.Time(time.UnixMilli(x.At))},

@@ -28,7 +28,6 @@ type figurePages struct {
 	ministries *national.MinistryPages
 	figures    *figures.Counter
 	lists      *view.Lists
-	lookup     *site.Lookup
 	why        *whyPages
 	slot       site.Slot[FiguresSlot]
 }
@@ -83,7 +82,7 @@ func (fp *figurePages) overview(c *site.Request, a directory.Account) error {
 		{URL: officeListURL(c, "progress"), Label: c.Lang.N("lead.in_progress", n[0])},
 		{URL: officeListURL(c, "overdue"), Label: c.Lang.N("lead.overdue_now", n[1])},
 	}
-	if len(fp.lookup.OfficesBeneath(c)) > 0 {
+	if len(c.Lookup.OfficesBeneath(c)) > 0 {
 		out.Beneath = c.Base() + "/desk/figures/offices"
 	}
 	out.Files = filesMenu(c, in, false)
@@ -126,8 +125,8 @@ func (fp *figurePages) fill(
 	if err != nil {
 		return f, err
 	}
-	out.Heading, out.Notes = fp.lookup.PeriodHeading(c, in.From, in.To), figuresNotes(c, in, f)
-	out.Of, out.All = fp.lookup.FieldName(c, in.Field), figuresURL(c, "", figures.Query{From: in.From, To: in.To})
+	out.Heading, out.Notes = c.Lookup.PeriodHeading(c, in.From, in.To), figuresNotes(c, in, f)
+	out.Of, out.All = c.Lookup.FieldName(c, in.Field), figuresURL(c, "", figures.Query{From: in.From, To: in.To})
 	form := fp.figures.Definitions(in.To).FormOn(in.To)
 	out.FormTitle, out.Basis, out.Heads = c.In(form.Title), c.In(form.Basis), HeadsOf(c.Lang, form.Columns)
 	out.Unconfirmed = c.In(form.Unconfirmed)
@@ -334,7 +333,7 @@ func (fp *figurePages) counted(c *site.Request, a directory.Account) error {
 			c.Lang.T("takings.period", c.Lang.Day(in.From), c.Lang.Day(in.To)),
 	}
 	if in.Field != "" {
-		out.Lead = fp.lookup.FieldName(c, in.Field) + ": " + out.Lead
+		out.Lead = c.Lookup.FieldName(c, in.Field) + ": " + out.Lead
 	}
 	for _, l := range lines {
 		out.Rows = append(out.Rows, fp.countedCase(c, l))
@@ -414,10 +413,10 @@ func (fp *figurePages) statutory(
 	form := fp.figures.Definitions(in.To).FormOn(in.To)
 	h := func(key string) sheet.Heading { return sheet.Heading{Text: c.Lang.T(key), Width: 44} }
 	first, about := h("figures.field"), []string{
-		strings.ToUpper(c.In(form.Title)), fp.lookup.PeriodHeading(c, in.From, in.To),
+		strings.ToUpper(c.In(form.Title)), c.Lookup.PeriodHeading(c, in.From, in.To),
 	}
 	if in.Field != "" {
-		first, about = h("col.procedure"), append(about, c.Lang.T("figures.field")+": "+fp.lookup.FieldName(c, in.Field))
+		first, about = h("col.procedure"), append(about, c.Lang.T("figures.field")+": "+c.Lookup.FieldName(c, in.Field))
 	}
 	out := sheet.Form{
 		Name:  c.In(form.Name),

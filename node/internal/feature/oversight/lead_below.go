@@ -23,7 +23,7 @@ func belowURL(c *site.Request, in figures.Query, office directory.OfficeCode, nu
 // withNodes lists this office, and those below it that can be asked.
 func (h *officePages) withNodes(c *site.Request) []directory.OfficeCode {
 	out := []directory.OfficeCode{c.Here}
-	for _, o := range h.lookup.OfficesBeneath(c) {
+	for _, o := range c.Lookup.OfficesBeneath(c) {
 		if _, there := h.offices.Node(o.Code); there {
 			out = append(out, o.Code)
 		}
@@ -52,7 +52,7 @@ func (h *officePages) addSum(c *site.Request, a directory.Account, in figures.Qu
 			sum[name] += n
 		}
 		if !o.Fresh && !h.figures.IsClosed(o.Code) {
-			out.Offline = append(out.Offline, h.lookup.OfficeName(c, o.Code)+" ("+asOfWords(c, o)+")")
+			out.Offline = append(out.Offline, c.Lookup.OfficeName(c, o.Code)+" ("+asOfWords(c, o)+")")
 		}
 	}
 
@@ -112,7 +112,7 @@ func (h *officePages) dossiers(c *site.Request, a directory.Account, in figures.
 		if o.Fresh && o.Listed == 0 {
 			continue
 		}
-		list := BelowList{Office: h.lookup.OfficeName(c, o.Code), AsOf: asOfWords(c, o), Table: h.table(c, o), N: o.Listed}
+		list := BelowList{Office: c.Lookup.OfficeName(c, o.Code), AsOf: asOfWords(c, o), Table: h.table(c, o), N: o.Listed}
 		if next := q.Skip + len(o.Dossiers); next < o.Listed {
 			list.More = belowURL(c, in, o.Code, q.List) + "&skip=" + strconv.Itoa(next)
 		}
@@ -154,7 +154,7 @@ func (h *officePages) table(c *site.Request, o below.Office) ui.Table {
 		if item.Due != report.Never {
 			due = ui.Cell{Text: l.Time(time.UnixMilli(item.Due)), Late: item.Due < min(item.Settled, c.Now().UnixMilli())}
 		}
-		holder := h.lookup.OfficeName(c, directory.OfficeCode(d.Holder))
+		holder := c.Lookup.OfficeName(c, directory.OfficeCode(d.Holder))
 		state := ui.Cell{Text: l.T("below.urge"), URL: urgeURL(c, d.Code, d.Holder), Small: l.T("below.at", holder)}
 		if item.Marks&report.ByLetter != 0 { // its papers may be with a body that has no node
 			state.Small = l.T("below.followed", holder)

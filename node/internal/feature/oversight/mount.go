@@ -109,7 +109,7 @@ func mountReports(h *site.Host, numbers *figurePages) {
 func mountFigures(h *site.Host, why *whyPages, nation *national.Feature) *site.Slot[FiguresSlot] {
 	o := h.Office
 	p := &figurePages{
-		figures: &o.Figures, lists: &o.Lists, lookup: h.Lookup, made: h.Downloads, ministries: nation.Ministries, why: why,
+		figures: &o.Figures, lists: &o.Lists, made: h.Downloads, ministries: nation.Ministries, why: why,
 	}
 	beneath := newOfficePages(h)
 	h.Desk("GET /desk/figures", p.overview)

@@ -20,14 +20,13 @@ import (
 
 // officePages compare the figures of the offices beneath this one.
 type officePages struct {
-	lookup  *site.Lookup
 	figures *figures.Counter
 	offices site.OfficeTables
 	below   *below.Service
 }
 
 func newOfficePages(h *site.Host) *officePages {
-	return &officePages{figures: &h.Office.Figures, lookup: h.Lookup, offices: h.Offices, below: h.Services.Below}
+	return &officePages{figures: &h.Office.Figures, offices: h.Offices, below: h.Services.Below}
 }
 
 // officeColumn is a column of the offices beneath: what it shows, and the number that it is put in order by, the
@@ -185,7 +184,7 @@ func officeNumbers(c *site.Request, n report.Count) (out []string) {
 func (h *officePages) silent(c *site.Request, lines []figures.OfficeLine) (out []string) {
 	var names []string
 	absent := 0
-	for _, o := range h.lookup.OfficesBeneath(c) {
+	for _, o := range c.Lookup.OfficesBeneath(c) {
 		_, there := h.offices.Node(o.Code)
 		switch {
 		case !there:

@@ -45,7 +45,7 @@ func Mount(h *site.Host, inSearch *search.Feature, atPortal *portal.Feature, atD
 	rates := mountFees(h)
 	tax := &taxPages{made: h.Downloads, receipts: &o.Receipts, reporter: &o.Reporter, standing: &o.Reporter}
 	takings := &takingsPages{
-		lookup: h.Lookup, made: h.Downloads, till: &o.Till, tax: tax,
+		made: h.Downloads, till: &o.Till, tax: tax,
 		cash: &cashPages{cash: &o.Cash, money: money.Service{Office: o}},
 	}
 	mountCash(h, takings)

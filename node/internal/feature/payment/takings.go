@@ -27,7 +27,6 @@ import (
 // receipts.
 type takingsPages struct {
 	made    *site.Downloads
-	lookup  *site.Lookup
 	till    *till.Till
 	cash    *cashPages
 	tax     *taxPages
@@ -94,7 +93,7 @@ func (h *takingsPages) show(c *site.Request, a directory.Account, q url.Values, 
 		out.Heading = officeName(c, h.till, books.Office()) + ", " + days
 		return c.Show(out)
 	}
-	out.Heading = h.lookup.PeriodHeading(c, from, to)
+	out.Heading = c.Lookup.PeriodHeading(c, from, to)
 	all, doubtful, err := h.till.FeeAccounts()
 	if err != nil {
 		return err
