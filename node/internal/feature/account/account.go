@@ -25,11 +25,10 @@ type accountPages struct {
 	codes    *CodePages
 	door     *frontPages
 	limiter  *session.Limiter
-	members  *members
+	*members
 	sessions *people.Sessions
 	signIns  *people.SignIns
 	signer   site.Signer
-	staff    *people.Staff
 }
 
 // overview shows one's own account.
@@ -76,7 +75,7 @@ func (h *accountPages) resetWords(c *site.Request, a directory.Account) string {
 	if !resetShown(c, a) {
 		return ""
 	}
-	by := h.members.changedBy(c, a, a.Reset.By)
+	by := h.changedBy(c, a, a.Reset.By)
 	if a.Reset.By.Office != "" {
 		by = c.Lookup.OfficeName(c, a.Reset.By.Office)
 	}
@@ -112,7 +111,7 @@ func (h *accountPages) staffSelf(c *site.Request, a directory.Account, out *Acco
 			out.Roles = append(out.Roles, c.Lookup.Grant(c, g))
 		}
 	}
-	out.Acting, out.Given = h.members.delegations(c, a)
+	out.Acting, out.Given = h.delegations(c, a)
 	out.MayGive = len(h.staff.OwnGrants(a)) > 0
 	return nil
 }

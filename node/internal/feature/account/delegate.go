@@ -9,14 +9,10 @@ import (
 	"motcua/directory"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
-	"motcua/node/people"
 )
 
 // delegatePages let staff lend a role and take it back.
-type delegatePages struct {
-	members *members
-	staff   *people.Staff
-}
+type delegatePages struct{ *members }
 
 func (h *delegatePages) delegate(c *site.Request, a directory.Account) error {
 	return h.askDelegate(c, a, url.Values{}, nil)
@@ -97,7 +93,7 @@ func (h *delegatePages) endedDelegation(
 ) (from directory.Account, d directory.Delegation, err error) {
 	from = a
 	if c.R.PathValue("id") != "" {
-		if from, err = h.members.about(c, a); err != nil {
+		if from, err = h.about(c, a); err != nil {
 			return from, d, err
 		}
 	}

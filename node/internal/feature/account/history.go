@@ -18,8 +18,7 @@ import (
 type historyPages struct {
 	behalf   *behalf.Service
 	accounts *people.Accounts
-	members  *members
-	staff    *people.Staff
+	*members
 }
 
 // changes shows the history of one's own account in plain words.
@@ -72,7 +71,7 @@ func (h *historyPages) by(c *site.Request, a directory.Account, x directory.Chan
 	if x.By.Office == c.Here && (confirms || x.Act == command.ActDeclined) {
 		return h.staff.NameOf(x.By.Account) // who need not be an admin
 	}
-	return h.members.changedBy(c, a, x.By)
+	return h.changedBy(c, a, x.By)
 }
 
 // changed says one change.

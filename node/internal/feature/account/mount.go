@@ -46,8 +46,7 @@ func Mount(h *site.Host) *Feature {
 	f := new(Feature)
 	e := newEntrance(h, factors, &f.Slots)
 	history := &historyPages{
-		accounts: &o.Accounts, behalf: e.behalf.Service, members: staff, staff: &o.Staff,
-	}
+		accounts: &o.Accounts, behalf: e.behalf.Service, members: staff}
 	*f = Feature{Behalf: &e.behalf, Codes: &e.codes, AtCounter: e.cards.atDesk, History: history.all}
 	f.Slots.SignOut.Add(func(c *site.Request, _ session.Session) error {
 		signout.Tell(c.R.Context(), o, c.Voucher())
@@ -55,9 +54,8 @@ func Mount(h *site.Host) *Feature {
 	})
 	own := &accountPages{
 		accounts: &o.Accounts, codes: &e.codes, door: &e.door, limiter: h.Limiter, members: staff,
-		sessions: h.Sessions, signIns: &o.SignIns, signer: h.Signer, staff: &o.Staff,
+		sessions: h.Sessions, signIns: &o.SignIns, signer: h.Signer,
 	}
-	delegation := &delegatePages{members: staff, staff: &o.Staff}
 
 	e.mountPortal(h)
 	e.mountDesk(h)
@@ -71,9 +69,9 @@ func Mount(h *site.Host) *Feature {
 	mountLog(h, logPages{log: log, members: staff})
 	mountReset(h, log)
 	mountFactors(h, factors, &e.signIn)
-	mountStaff(h, delegation, &staffPages{
-		accounts: &o.Accounts, delegatePages: delegation, members: staff, offices: h.Offices,
-		rights: &o.Rights, secrets: secrets, staff: &o.Staff, behalf: f.Behalf,
+	mountStaff(h, &staffPages{
+		accounts: &o.Accounts, delegatePages: &delegatePages{staff}, offices: h.Offices, secrets: secrets,
+		behalf: f.Behalf,
 	})
 	mountColleagues(h)
 	return f
@@ -124,12 +122,12 @@ func mountFactors(h *site.Host, p *factorPages, signIn *SignInPages) {
 }
 
 // mountStaff mounts delegations, and the admin's pages of the office's staff.
-func mountStaff(h *site.Host, delegation *delegatePages, p *staffPages) {
-	h.Desk("GET /desk/account/delegate", site.Reauthenticated(delegation.delegate))
-	h.Desk("POST /desk/account/delegate", site.Reauthenticated(delegation.delegateDo))
+func mountStaff(h *site.Host, p *staffPages) {
+	h.Desk("GET /desk/account/delegate", site.Reauthenticated(p.delegate))
+	h.Desk("POST /desk/account/delegate", site.Reauthenticated(p.delegateDo))
 	for _, at := range []string{"/desk/account", "/desk/staff/{id}"} {
-		h.Desk("GET "+at+"/delegations/{delegation}/end", site.Reauthenticated(delegation.endDelegation))
-		h.Desk("POST "+at+"/delegations/{delegation}/end", site.Reauthenticated(delegation.endDelegationDo))
+		h.Desk("GET "+at+"/delegations/{delegation}/end", site.Reauthenticated(p.endDelegation))
+		h.Desk("POST "+at+"/delegations/{delegation}/end", site.Reauthenticated(p.endDelegationDo))
 	}
 	h.Desk("GET /desk/staff", p.list)
 	h.Menu.Attend(6, p.countBarred)

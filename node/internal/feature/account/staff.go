@@ -22,14 +22,11 @@ import (
 
 // staffPages let the office's admin manage its staff and reset passwords.
 type staffPages struct {
-	behalf        *BehalfPages
-	accounts      *people.Accounts
-	delegatePages *delegatePages
-	members       *members
-	offices       site.OfficeTables
-	rights        site.Admins
-	secrets       *site.Repeats
-	staff         *people.Staff
+	behalf   *BehalfPages
+	accounts *people.Accounts
+	*delegatePages
+	offices site.OfficeTables
+	secrets *site.Repeats
 }
 
 // list lists the people of the office, for its admin.
@@ -52,7 +49,7 @@ func (h *staffPages) list(c *site.Request, a directory.Account) error {
 		for _, g := range grantsHere(c, x) {
 			p.Roles = append(p.Roles, c.Lookup.Grant(c, g))
 		}
-		acting, _ := h.members.delegations(c, x)
+		acting, _ := h.delegations(c, x)
 		for _, d := range acting {
 			p.Roles = append(p.Roles, c.Lang.T("case.behalf", d.What, d.Person))
 		}
@@ -68,7 +65,7 @@ func (h *staffPages) isBarred(x directory.Account) bool {
 
 // countBarred reminds the admin of the accounts that the directory still takes.
 func (h *staffPages) countBarred(c *site.Request, a directory.Account) ([]ui.Count, error) {
-	if !h.rights.IsAdmin(a) {
+	if !h.staff.Rights.IsAdmin(a) {
 		return nil, nil
 	}
 
@@ -108,13 +105,13 @@ func mayTake(r directory.Role) bool {
 
 // member shows one of them, with what may be done.
 func (h *staffPages) member(c *site.Request, a directory.Account) error {
-	x, err := h.staff.Member(a, directory.AccountID(c.R.PathValue("id")))
+	x, err := h.about(c, a)
 	if err != nil {
 		return err
 	}
 	out := Member{
 		Name: x.Name, URL: memberURL(c, x.ID), Back: c.Base() + "/desk/staff", Rows: profileRows(c.Lang, x),
-		Acts: append(h.members.appointmentActs(c, x.ID), h.memberActs(c, a, x)...),
+		Acts: append(h.appointmentActs(c, x.ID), h.memberActs(c, a, x)...),
 	}
 	out.Rows = append(out.Rows, ui.Row{Label: c.Lang.T("staff.factor"), Value: h.factorTag(c, x).Label})
 	if x.Disabled {
@@ -128,7 +125,7 @@ func (h *staffPages) member(c *site.Request, a directory.Account) error {
 			N: i, What: c.Lookup.Grant(c, g), MayTake: mayTake(g.Role) && x.ID != a.ID,
 		})
 	}
-	out.Acting, out.Given = h.members.delegations(c, x)
+	out.Acting, out.Given = h.delegations(c, x)
 	for i := range out.Given {
 		out.Given[i].MayEnd = true
 	}
@@ -182,7 +179,7 @@ func (m memberAct) with(
 }
 
 func (h *staffPages) memberForm(c *site.Request, m memberAct, a directory.Account) error {
-	x, err := h.members.about(c, a)
+	x, err := h.about(c, a)
 	if err != nil {
 		return err
 	}
@@ -212,7 +209,7 @@ func (h *staffPages) showMemberAct(
 			p.Hidden = append(p.Hidden, ui.Row{Label: "role", Value: string(g.Role)})
 		}
 	case "delegate":
-		return h.delegatePages.askDelegate(c, x, v, faults)
+		return h.askDelegate(c, x, v, faults)
 	case "disable":
 		p.Heading, p.Button, p.Danger, p.Warning, p.Fields = c.Lang.T("staff.disable"), c.Lang.T("staff.disable_do"), true,
 			c.Lang.T("staff.disable_text"), []ui.Field{why}
@@ -245,7 +242,7 @@ func (h *staffPages) memberDo(c *site.Request, m memberAct, a directory.Account)
 	if err != nil {
 		return err
 	}
-	x, err := h.members.about(c, a)
+	x, err := h.about(c, a)
 	if err != nil {
 		return err
 	}
@@ -277,7 +274,7 @@ func (h *staffPages) performMemberAct(
 		return nil, "enabled", h.staff.Wake(ctx, a, x.ID)
 	}
 	if m == "delegate" {
-		d, faults := h.delegatePages.typedDelegation(c, x, v)
+		d, faults := h.typedDelegation(c, x, v)
 		if len(faults) == 0 {
 			c.Once(v)
 			err = h.staff.Delegate(ctx, a, d)
@@ -291,7 +288,7 @@ func (h *staffPages) performMemberAct(
 	case "grant":
 		g, faults := typedGrant(c, v)
 		if len(faults) == 0 && g.Role == directory.Signatory {
-			faults, err = h.members.appoint(c, a, command.Appoint{ID: x.ID, Act: command.ActProposed, Grant: g, Reason: reason})
+			faults, err = h.appoint(c, a, command.Appoint{ID: x.ID, Act: command.ActProposed, Grant: g, Reason: reason})
 			return faults, "role_proposed", err
 		}
 		if len(faults) == 0 {
@@ -309,7 +306,7 @@ func (h *staffPages) performMemberAct(
 				return []ui.Problem{{Text: c.Lang.T("appoint.conflict")}}, "", nil
 			}
 			end := command.Appoint{ID: x.ID, Act: directory.ActUngranted, Grant: g, Reason: reason}
-			faults, err = h.members.appoint(c, a, end)
+			faults, err = h.appoint(c, a, end)
 			return faults, "ungranted", err
 		}
 		return nil, "ungranted", h.staff.Grant(ctx, a, x.ID, nil, []directory.Grant{g}, reason)
@@ -402,7 +399,7 @@ func (h *staffPages) issueReset(
 		if id == "" {
 			return askCitizenReset(c, login, faults)
 		}
-		x, err := h.members.about(c, a)
+		x, err := h.about(c, a)
 		if err != nil {
 			return err
 		}
@@ -430,7 +427,7 @@ func (h *staffPages) resetPage(c *site.Request, of directory.Account) string {
 
 // citizenReset asks for whom at the desk a code is to be made, or shows the one that was just made.
 func (h *staffPages) citizenReset(c *site.Request, a directory.Account) error {
-	if !h.rights.IsAdmin(a) {
+	if !h.staff.Rights.IsAdmin(a) {
 		return directory.Errorf("reset", directory.Denied, "only the office's admin may")
 	}
 	if of := c.R.URL.Query().Get("of"); of != "" {
