@@ -140,8 +140,8 @@ func mountStaff(h *site.Host, p *staffPages) {
 	h.Desk("GET /desk/staff/{id}", p.member)
 	changes := []string{"grant", "ungrant", "delegate", "disable", "enable", "reset", "wake", "bar", "unbar"}
 	for _, change := range changes {
-		h.Desk("GET /desk/staff/{id}/"+change, site.Reauthenticated(memberAct(change).with(p.memberForm)))
-		h.Desk("POST /desk/staff/{id}/"+change, site.Reauthenticated(memberAct(change).with(p.memberDo)))
+		h.Desk("GET /desk/staff/{id}/"+change, site.Reauthenticated(p.memberForm))
+		h.Desk("POST /desk/staff/{id}/"+change, site.Reauthenticated(p.memberDo))
 	}
 }
 

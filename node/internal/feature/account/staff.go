@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"errors"
 	"net/url"
+	"path"
 	"slices"
 	"strconv"
 	"strings"
@@ -168,26 +169,19 @@ func (h *staffPages) memberActs(c *site.Request, a, x directory.Account) []ui.Ac
 	return append(out, whole("reset.issue", "reset"), whole("staff.disable", "disable"), bar)
 }
 
-// memberAct is one of the admin's acts on somebody's account.
-type memberAct string
+// memberAct returns the change that a request is about: the last word of its route.
+func memberAct(c *site.Request) string { return path.Base(c.R.URL.Path) }
 
-// with makes a handler of this act from one that serves them all.
-func (m memberAct) with(
-	h func(*site.Request, memberAct, directory.Account) error,
-) func(*site.Request, directory.Account) error {
-	return func(c *site.Request, a directory.Account) error { return h(c, m, a) }
-}
-
-func (h *staffPages) memberForm(c *site.Request, m memberAct, a directory.Account) error {
+func (h *staffPages) memberForm(c *site.Request, a directory.Account) error {
 	x, err := h.about(c, a)
 	if err != nil {
 		return err
 	}
-	return h.showMemberAct(c, m, x, url.Values{}, nil)
+	return h.showMemberAct(c, memberAct(c), x, url.Values{}, nil)
 }
 
 func (h *staffPages) showMemberAct(
-	c *site.Request, m memberAct, x directory.Account, v url.Values, faults []ui.Problem,
+	c *site.Request, m string, x directory.Account, v url.Values, faults []ui.Problem,
 ) error {
 	p := ui.Ask{Text: x.Name, Back: memberURL(c, x.ID)}
 	why := ui.DecisionField(c.Lang, "delegation.why", v.Get("reason"))
@@ -237,7 +231,8 @@ func grantNumber(c *site.Request, x directory.Account, n string) (directory.Gran
 	return gs[i], true
 }
 
-func (h *staffPages) memberDo(c *site.Request, m memberAct, a directory.Account) error {
+func (h *staffPages) memberDo(c *site.Request, a directory.Account) error {
+	m := memberAct(c)
 	v, err := c.Post()
 	if err != nil {
 		return err
@@ -251,7 +246,7 @@ func (h *staffPages) memberDo(c *site.Request, m memberAct, a directory.Account)
 	}
 	faults, done, err := h.performMemberAct(c, m, a, x, v)
 	if err != nil {
-		if faults, err = changeFault(c.Lang, map[memberAct]string{"grant": "role", "delegate": "to"}[m], err); err != nil {
+		if faults, err = changeFault(c.Lang, map[string]string{"grant": "role", "delegate": "to"}[m], err); err != nil {
 			return err
 		}
 	}
@@ -262,7 +257,7 @@ func (h *staffPages) memberDo(c *site.Request, m memberAct, a directory.Account)
 }
 
 func (h *staffPages) performMemberAct(
-	c *site.Request, m memberAct, a, x directory.Account, v url.Values,
+	c *site.Request, m string, a, x directory.Account, v url.Values,
 ) (faults []ui.Problem, done string, err error) {
 	ctx, reason := c.R.Context(), site.Typed(v, "reason")
 	switch m {
