@@ -106,10 +106,8 @@ func (h *accountPages) staffSelf(c *site.Request, a directory.Account, out *Acco
 	if from := h.accounts.NeedsFactor(a); from != "" {
 		out.MustFrom = c.Lang.T("add_factor.soon", c.Lang.Date(from.Time()))
 	}
-	for _, g := range a.Grants {
-		if g.Office == c.Here && (g.Valid.To == "" || g.Valid.To >= c.Date()) {
-			out.Roles = append(out.Roles, c.Lookup.Grant(c, g))
-		}
+	for _, g := range grantsHere(c, a) {
+		out.Roles = append(out.Roles, c.Lookup.Grant(c, g))
 	}
 	out.Acting, out.Given = h.delegations(c, a)
 	out.MayGive = len(h.staff.OwnGrants(a)) > 0

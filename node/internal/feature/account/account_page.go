@@ -30,13 +30,12 @@ func (p Factor) PageTitle(l text.Lang) string {
 
 // AddFactor offers the kinds of second factors. Must: nothing else can be done before one is there.
 type AddFactor struct {
-	Must    bool
-	Why     string // from when on it is asked for, "" for who need not
-	NoKeys  string // why no security key can be made here, "" where one can
-	TOTP    string // addresses
-	Key     string
-	SignOut string
-	Back    string
+	Must   bool
+	Why    string // from when on it is asked for, "" for who need not
+	NoKeys string // why no security key can be made here, "" where one can
+	TOTP   string // addresses
+	Key    string
+	Back   string
 }
 
 func (AddFactor) PageFile() string             { return "add_factor" }

@@ -3,7 +3,6 @@ package account
 import (
 	"errors"
 	"net/url"
-	"slices"
 	"strings"
 
 	"motcua/directory"
@@ -11,6 +10,7 @@ import (
 	"motcua/node/internal/records/behalf"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
+	"motcua/node/internal/ui/present"
 	"motcua/node/text"
 )
 
@@ -135,13 +135,11 @@ func postedAgain(v url.Values, step string) []ui.Row {
 }
 
 func requestRows(l text.Lang, r behalf.Request) []ui.Row {
-	rows := []ui.Row{
-		{Label: l.T("behalf.action"), Value: r.Kind.In(l)},
-		{Label: l.T("behalf.person"), Value: text.Address(r.Name, r.Identity)},
-		{Label: l.T("behalf.detail"), Value: r.Detail},
-		{Label: l.T("behalf.officer"), Value: text.Address(r.Officer.Name, l.Time(r.At))},
-	}
-	return slices.DeleteFunc(rows, func(row ui.Row) bool { return row.Value == "" })
+	return present.FilledRows(l,
+		"behalf.action", r.Kind.In(l),
+		"behalf.person", text.Address(r.Name, r.Identity),
+		"behalf.detail", r.Detail,
+		"behalf.officer", text.Address(r.Officer.Name, l.Time(r.At)))
 }
 
 // confirmationForm shows a request to its second officer.

@@ -3,7 +3,6 @@ package account
 import (
 	"cmp"
 	"errors"
-	"net/http"
 	"net/url"
 	"time"
 
@@ -70,8 +69,7 @@ func (clockPages) show(
 }
 
 func redirectNext(c *site.Request, next string) error {
-	http.Redirect(c.W, c.R, cmp.Or(next, c.Base()+"/desk"), http.StatusSeeOther)
-	return nil
+	return goTo(c, cmp.Or(next, c.Base()+"/desk"))
 }
 
 // usualGap is the longest time after the last record that is taken without asking again: Tết with its weekends.

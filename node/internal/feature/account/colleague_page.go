@@ -10,7 +10,7 @@ import (
 )
 
 func colleaguesURL(l text.Lang, below string) string {
-	return "/" + string(l) + "/desk/colleagues" + below
+	return "/" + string(l) + ColleaguesPath + below
 }
 
 func staffPage(l text.Lang, heading, lead string) ui.TillPage {

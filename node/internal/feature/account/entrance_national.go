@@ -5,7 +5,6 @@ import (
 	"context"
 	"crypto/rand"
 	"errors"
-	"net/http"
 	"net/url"
 	"slices"
 	"time"
@@ -261,8 +260,8 @@ func (h *nationalIdentityPages) known(do func(*site.Request, ui.Entrance, newcom
 			return h.refuse(c, site.EntranceOf(c).Next, "vneid.old")
 		}
 		n := newcomer{visitor: s}
-		if n.holder, err = h.holder(c, s); err == nil && c.R.Method == http.MethodPost {
-			n.form, err = c.Post()
+		if n.holder, err = h.holder(c, s); err == nil {
+			n.form, err = site.PostedForm(c)
 		}
 		if err != nil {
 			return err

@@ -34,10 +34,9 @@ func (h *passkeyPages) site(c *site.Request) session.Site {
 }
 
 func (h *passkeyPages) form(c *site.Request, k *session.Ceremony, action, next, button string) *ui.KeyAsk {
-	return &ui.KeyAsk{
-		Options: k.Options, Ceremony: h.ceremonies.Keep(k), Src: Script().Path, Once: site.NewOnce(), Passkey: true,
-		Action: c.Base() + action, Next: next, Button: c.Lang.T(button),
-	}
+	ask := keyForm(c, h.ceremonies, k, action, next, button)
+	ask.Passkey = true
+	return ask
 }
 
 // ask is the sign-in page's form for a passkey, nil where none can be used.

@@ -170,12 +170,10 @@ func (h *toolPages) page(c *site.Request, admin directory.Account, v url.Values)
 	return Tools(c.Lang, h.issuer(), list, made, site.TypedAll(v)), nil
 }
 
-func (h *toolPages) list(c *site.Request, admin directory.Account) (err error) {
-	var v url.Values
-	if c.R.Method == http.MethodPost {
-		if v, err = c.Post(); err != nil {
-			return err
-		}
+func (h *toolPages) list(c *site.Request, admin directory.Account) error {
+	v, err := site.PostedForm(c)
+	if err != nil {
+		return err
 	}
 	p, err := h.page(c, admin, v)
 	if err != nil {

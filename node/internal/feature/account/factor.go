@@ -1,9 +1,9 @@
 package account
 
 import (
+	"cmp"
 	"errors"
 	"net"
-	"net/http"
 	"net/url"
 	"strings"
 	"time"
@@ -55,10 +55,10 @@ func isLoopback(address string) bool {
 }
 
 // keyForm is what a page needs to ask a key.
-func (fp *factorPages) keyForm(c *site.Request, k *session.Ceremony, action, next, button string) *ui.KeyAsk {
+func keyForm(c *site.Request, in *session.Ceremonies, k *session.Ceremony, action, next, button string) *ui.KeyAsk {
 	return &ui.KeyAsk{
-		Options: k.Options, Ceremony: fp.ceremonies.Keep(k), Src: Script().Path, Once: site.NewOnce(),
-		Action: c.Base() + action, Next: next, Button: button,
+		Options: k.Options, Ceremony: in.Keep(k), Src: Script().Path, Once: site.NewOnce(),
+		Action: c.Base() + action, Next: next, Button: c.Lang.T(button),
 	}
 }
 
@@ -89,9 +89,9 @@ func (fp *factorPages) showConfirm(c *site.Request, a directory.Account, next st
 		if err != nil {
 			return err
 		}
-		out.Key = fp.keyForm(c, k, "/desk/confirm", next, c.Lang.T("factor.key_do"))
-	} else if at := keysElsewhere(a); at != "" {
-		out.KeysFor = at
+		out.Key = keyForm(c, fp.ceremonies, k, "/desk/confirm", next, "factor.key_do")
+	} else {
+		out.KeysFor = keysElsewhere(a)
 	}
 	c.OwnPath = "/desk/confirm?next=" + url.QueryEscape(next)
 	return c.Show(out)
@@ -135,17 +135,14 @@ func (fp *factorPages) confirmDo(c *site.Request, a directory.Account) error {
 		return err
 	}
 	c.SetSession(token, c.Session)
-	if next == "" {
-		next = c.Base() + "/desk"
-	}
+	next = cmp.Or(next, c.Base()+"/desk")
 	if first && done == "" {
 		done = signInNotice(c, fp.limiter, a)
 	}
 	if done != "" {
 		c.SetNotice(next, done)
 	}
-	http.Redirect(c.W, c.R, next, http.StatusSeeOther)
-	return nil
+	return goTo(c, next)
 }
 
 // showFactor checks a second factor within the bounds of guessing. The fault is the words for a no, done a notice for
@@ -343,7 +340,7 @@ func (fp *factorPages) showKey(c *site.Request, a directory.Account, label strin
 	}
 	out := AddKey{
 		Form: ui.Form{Problems: faults}, Back: c.Base() + "/desk/account/factors/add",
-		Key: fp.keyForm(c, k, "/desk/account/factors/key", "", c.Lang.T("add_key.do")),
+		Key: keyForm(c, fp.ceremonies, k, "/desk/account/factors/key", "", "add_key.do"),
 	}
 	out.Key.Make, out.Key.Label = true, new(LabelField(c.Lang, label).With(faults))
 	c.OwnPath = "/desk/account/factors/key"

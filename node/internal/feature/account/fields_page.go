@@ -44,15 +44,12 @@ func DelegationFields(l text.Lang, v url.Values, who, what, fields []ui.Option) 
 // GrantFields ask for a role with its fields, step and days.
 func GrantFields(l text.Lang, v url.Values, fields []ui.Option) []ui.Field {
 	role := ui.Field{Name: "role", Label: l.T("delegation.what"), Kind: ui.RadioField}
-	for _, r := range []directory.Role{directory.DeskOfficer, directory.Specialist} {
+	for _, r := range []directory.Role{directory.DeskOfficer, directory.Specialist, directory.Signatory} {
 		role.Options = append(role.Options, ui.Option{
 			Value: string(r), Label: l.Role(r), Chosen: string(r) == v.Get("role"),
 		})
 	}
-	role.Options = append(role.Options, ui.Option{
-		Value: string(directory.Signatory), Label: l.Role(directory.Signatory), Hint: l.T("appoint.hint"),
-		Chosen: string(directory.Signatory) == v.Get("role"),
-	})
+	role.Options[len(role.Options)-1].Hint = l.T("appoint.hint") // a signatory is appointed
 	step := ui.Field{
 		Name: "step", Label: l.T("staff.steps"), Hint: l.T("staff.all_steps"), Kind: ui.SelectField, Optional: true,
 	}
