@@ -66,12 +66,12 @@ func (h *passkeyPages) signInDo(c *site.Request) error {
 			return err
 		}
 	}
-	if fault != "" && a.ID != "" && !a.Erased() {
-		h.signIn.log.Failed(c.R.Context(), signinlog.Passkey, c.Origin(), a.ID)
-	} else if fault != "" {
-		h.signIn.log.Failed(c.R.Context(), signinlog.Passkey, c.Origin())
-	}
 	if fault != "" {
+		var meant []directory.AccountID
+		if a.ID != "" && !a.Erased() {
+			meant = append(meant, a.ID)
+		}
+		h.signIn.log.Failed(c.R.Context(), signinlog.Passkey, c.Origin(), meant...)
 		return h.signIn.show(c, "", next, ui.Problem{Text: c.Lang.T(fault)})
 	}
 	return h.signIn.enter(c, a, signinlog.Passkey, k.Claim(v.Get("answer")), next, "")

@@ -251,7 +251,7 @@ func (h *SignInPages) registerDo(c *site.Request) error {
 		return err
 	}
 	in, faults := typedRegistration(c.Lang, v)
-	again := func() error {
+	again := func(faults ...ui.Problem) error {
 		return c.Show(Register{
 			Form: ui.Form{Once: site.NewOnce(), Problems: faults}, Next: c.Next(v.Get("next")),
 			Fields: ui.Beside(ui.RegisterFields(c.Lang, site.TypedAll(v)), faults),
@@ -261,31 +261,26 @@ func (h *SignInPages) registerDo(c *site.Request) error {
 		faults = []ui.Problem{{Text: c.Lang.T("fault.too_many")}}
 	}
 	if len(faults) > 0 {
-		return again()
+		return again(faults...)
 	}
 	a, provisional, err := h.Accounts.Register(c.R.Context(), in)
 	if rule := passwordRule(c, h.Accounts, err); rule != "" {
-		faults = []ui.Problem{{Field: "password", Text: rule}}
-		return again()
+		return again(ui.Problem{Field: "password", Text: rule})
 	}
 	if directory.CodeOf(err) == directory.Invalid && a.Abroad() {
-		faults = []ui.Problem{{Text: c.Lang.T("fault.abroad_later")}}
-		return again()
+		return again(ui.Problem{Text: c.Lang.T("fault.abroad_later")})
 	}
 	if directory.CodeOf(err) == directory.Known {
-		faults = []ui.Problem{{Field: "identity", Text: c.Lang.T("fault.known")}}
-		return again()
+		return again(ui.Problem{Field: "identity", Text: c.Lang.T("fault.known")})
 	}
 	if directory.CodeOf(err) == directory.Conflict {
 		var fault string
 		typed := a
 		if a, fault, err = h.own(c, in); fault != "" {
-			faults = []ui.Problem{{Field: "login", Text: c.Lang.T(fault)}}
-			return again()
+			return again(ui.Problem{Field: "login", Text: c.Lang.T(fault)})
 		}
 		if err == nil && particularsOf(a) != particularsOf(typed) {
-			faults = []ui.Problem{{Text: c.Lang.T("fault.registered", a.Login, a.Name)}}
-			return again()
+			return again(ui.Problem{Text: c.Lang.T("fault.registered", a.Login, a.Name)})
 		}
 	}
 	if err != nil {
