@@ -110,9 +110,6 @@ func attachFile(a attachRequest) (err error) {
 
 func takeAttached(a attachRequest, requirement string) error {
 	name, b, err := uploadedFile(a.draftRequest)
-	if errors.Is(err, centre.ErrTooLarge) {
-		return formfile.ErrTooLarge
-	}
 	if err != nil {
 		return err
 	}

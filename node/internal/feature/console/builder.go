@@ -168,10 +168,8 @@ func movePart(b builderRequest) (id string, _ error) {
 
 func formFacts(b builderRequest) []ui.Row {
 	f := b.form.Compiled()
-	about, day := f.About(), ""
-	if about.From != "" {
-		day = b.Lang.Day(about.From)
-	}
+	about := f.About()
+	day := present.OptionalDay(b.Lang, about.From)
 	return []ui.Row{
 		{Label: b.Lang.T("builder.f.name"), Value: b.In(about.Name)}, {Label: b.Lang.T("builder.f.first_day"), Value: day},
 		{Label: b.Lang.T("builder.f.source"), Value: about.Source},

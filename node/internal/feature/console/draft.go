@@ -318,7 +318,7 @@ func uploadedFile(d draftRequest) (name string, _ []byte, _ error) {
 	}
 	b, err := io.ReadAll(io.LimitReader(f.Body, maxCatalogueUpload+1))
 	if err != nil || len(b) > maxCatalogueUpload {
-		return "", nil, cmp.Or(err, centre.ErrTooLarge)
+		return "", nil, cmp.Or(err, formfile.ErrTooLarge)
 	}
 	return f.Name, b, nil
 }

@@ -66,12 +66,11 @@ func showEntered(s stewardRequest) error {
 
 	all, asked, answered := askEntered(s)
 	var faults []ui.Problem
-	var posted url.Values
-	if s.posted() {
-		var err error
-		if posted, err = s.Post(); err != nil {
-			return err
-		}
+	posted, err := site.PostedForm(s.Request)
+	if err != nil {
+		return err
+	}
+	if posted != nil {
 
 		id, err := adoptEntered(s, all, posted)
 		if err == nil {

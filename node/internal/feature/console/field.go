@@ -27,9 +27,8 @@ func (s stewardRequest) fields(names string, v url.Values, lists optionLists) (o
 		switch name {
 		case "from", "day", "worked", "decided", "later":
 			f.Kind, f.Width, f.Hint = ui.DateField, "m", strings.TrimSpace(f.Hint+" "+s.Lang.T("date.hint"))
-		case "subjects", "legal", "conditions", "conditions_en", "synonyms", "schema", "note", "note_en":
-			f.Kind = ui.AreaField
-		case "purpose", "purpose_en":
+		case "subjects", "legal", "conditions", "conditions_en", "synonyms", "schema", "note", "note_en",
+			"purpose", "purpose_en":
 			f.Kind = ui.AreaField
 		case "remove", "final", "looked", "compared", "confirmed":
 			f.Kind = ui.CheckField

@@ -40,8 +40,7 @@ func showLaw(s stewardRequest) error {
 	if err != nil {
 		return err
 	}
-	board := p.overview(b)
-	return s.board(board, "catalogue law", nil)
+	return s.board(p.overview(b), "catalogue law", nil)
 }
 
 func showAct(s stewardRequest) error {

@@ -130,12 +130,12 @@ func healthLine(s stewardRequest, o health.Office) ui.TableRow {
 	return lineOfCells(name, standing, runs, unsent, backup, disk, overdue, keys)
 }
 
-func ownMachines(s stewardRequest) (err error) {
-	var v url.Values
-	if s.posted() {
-		if v, err = s.Post(); err != nil {
-			return err
-		}
+func ownMachines(s stewardRequest) error {
+	v, err := site.PostedForm(s.Request)
+	if err != nil {
+		return err
+	}
+	if v != nil {
 		if err = admitMachine(s, v); err == nil {
 			return s.Redirect(site.ProvincePath + "/machines")
 		}

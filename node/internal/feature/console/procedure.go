@@ -229,13 +229,11 @@ func tryForm(e entryRequest) error {
 	b := ui.Board{
 		Over: s.Lang.T("centre.try"), Heading: s.Short(p), Back: e.here(""), Answer: s.Lang.T("centre.trial"),
 	}
-	var v url.Values
-	var faults []ui.Problem
-	if s.posted() {
-		if v, err = s.Post(); err != nil {
-			return err
-		}
+	v, err := site.PostedForm(s.Request)
+	if err != nil {
+		return err
 	}
+	var faults []ui.Problem
 	if s.posted() && !formpage.AddsRow(v) {
 		answers, problems := f.On(s.Date()).Decode(v)
 		faults = site.AnswerFaults(s.Request, "", problems)

@@ -16,6 +16,7 @@ import (
 	"motcua/node/internal/catalogue/formfile"
 	"motcua/node/internal/catalogue/refresh"
 	"motcua/node/internal/ui"
+	"motcua/node/internal/ui/present"
 	"motcua/node/text"
 )
 
@@ -155,12 +156,7 @@ func reviewAnnexes(w *reviewWords, o steward.Order, r centre.Review) {
 }
 
 func (w *reviewWords) period(p directory.Period) string {
-	day := func(d directory.Date) string {
-		if d == "" {
-			return "…"
-		}
-		return w.Lang.Day(d)
-	}
+	day := func(d directory.Date) string { return cmp.Or(present.OptionalDay(w.Lang, d), "…") }
 	if p.Empty() {
 		return "–"
 	}

@@ -164,11 +164,7 @@ func (w wordRequest) begin(attached map[string]formfile.File, published resultdo
 // chosenFile is the stored file that the address names, or else the upload.
 func (w wordRequest) chosenFile(f formfile.File) (string, []byte, error) {
 	if query := w.R.URL.Query(); !query.Has("attached") && !query.Has("published") {
-		name, file, err := uploadedFile(w.draftRequest)
-		if errors.Is(err, centre.ErrTooLarge) {
-			err = formfile.ErrTooLarge
-		}
-		return name, file, err
+		return uploadedFile(w.draftRequest)
 	}
 	if _, err := w.Post(); err != nil {
 		return "", nil, err

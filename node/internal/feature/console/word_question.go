@@ -98,25 +98,19 @@ func kindsFor(q formdraft.Question) []formdraft.Kind {
 }
 
 func (w WordQuestions) kindField(q formdraft.Question) ui.Field {
-	f := ui.Field{Name: controlOf("kind", q), Label: w.l.T("builder.f.answer"), Kind: ui.SelectField}
-	for _, k := range kindsFor(q) {
-		o := ui.Option{Value: string(k), Label: w.l.T("word.kind." + string(k)), Chosen: k == q.Kind}
-		f.Options = append(f.Options, o)
-	}
-	return f
+	kinds := site.Choices(w.l, "word.kind.", kindsFor(q)...)
+	return wordList(controlOf("kind", q), w.l.T("builder.f.answer"), string(q.Kind), kinds...)
 }
 
 // sourceField has nothing chosen if the form has lost the answer that was.
 func (w WordQuestions) sourceField(q formdraft.Question) ui.Field {
-	chosen := w.Sources[q.ID]
-	f := ui.Field{Name: controlOf("from", q), Label: w.l.T("word.source"), Kind: ui.SelectField}
-	f.Options = []ui.Option{{Value: typedSource, Label: w.l.T("word.typed"), Chosen: chosen == resultdraft.Typed}}
+	options := []ui.Option{{Value: resultdraft.Typed, Label: w.l.T("word.typed")}}
 	for _, s := range w.sources {
 		if s.Suits(q) {
-			f.Options = append(f.Options, ui.Option{Value: s.ID, Label: s.Label.In(string(w.l)), Chosen: s.ID == chosen})
+			options = append(options, ui.Option{Value: s.ID, Label: s.Label.In(string(w.l))})
 		}
 	}
-	return f
+	return wordList(controlOf("from", q), w.l.T("word.source"), w.Sources[q.ID], options...)
 }
 
 // Apply takes all that was typed into the check, and names the texts that are too long.
