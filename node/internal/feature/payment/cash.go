@@ -223,7 +223,8 @@ func (h *cashPages) closing(c *site.Request, a directory.Account) error {
 }
 
 func (h *cashPages) showClosing(c *site.Request, a directory.Account, in url.Values, faults []ui.Problem) error {
-	x, err := chosenBooks(c, h.cash.Till).Closing(a, c.R.PathValue("name"))
+	books := chosenBooks(c, h.cash.Till)
+	x, err := books.Closing(a, c.R.PathValue("name"))
 	if err != nil {
 		return err
 	}
@@ -236,7 +237,7 @@ func (h *cashPages) showClosing(c *site.Request, a directory.Account, in url.Val
 	if len(x.Twins) > 0 {
 		out.Warnings = []string{c.Lang.T("cash.repeats", strings.Join(x.Twins, ", "))}
 	}
-	switch books := chosenBooks(c, h.cash.Till); {
+	switch {
 	case !books.AreOwn():
 		out.Text = keeperWords(c, h.cash.Till, books)
 	case x.Taken.At > 0:

@@ -40,15 +40,11 @@ func (h *cashPages) askClearance(c *site.Request, in url.Values, faults []ui.Pro
 	if !chosenBooks(c, h.cash.Till).AreOwn() {
 		notes = append(notes, c.Lang.T("cash.clear_inherited"))
 	}
-	return c.Show(ui.TillPage{
-		Form:    ui.Form{Once: site.NewOnce(), Problems: faults},
+	return showInBooks(c, ui.TillPage{
 		Heading: c.Lang.T("cash.clear"), Text: c.Lang.T("cash.clear_text"), Warnings: notes,
 		Back: inBooks(c, c.Base()+"/desk/cash"),
-		Ask: &ui.TillForm{
-			Action: inBooks(c, c.Base()+clearPath), Button: c.Lang.T("cash.clear"),
-			Fields: ui.Beside(clearFields(c, in), faults),
-		},
-	})
+		Ask:  &ui.TillForm{Button: c.Lang.T("cash.clear"), Fields: clearFields(c, in)},
+	}, faults)
 }
 
 func (h *cashPages) clear(c *site.Request, a directory.Account) error {

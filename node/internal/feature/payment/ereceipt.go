@@ -244,6 +244,11 @@ func typedTaxCode(in url.Values) string {
 	return code
 }
 
+// typedPayer reads the controls of payerFields.
+func typedPayer(in url.Values) ereceipt.Party {
+	return ereceipt.Party{Name: site.Typed(in, "payer"), TaxCode: typedTaxCode(in), Address: site.Typed(in, "address")}
+}
+
 // typedTender reads a payment and its payer.
 func typedTender(l text.Lang, in url.Values) (out till.Tender, faults []ui.Problem) {
 	need := func(ok bool, field, key string) {
@@ -256,9 +261,7 @@ func typedTender(l text.Lang, in url.Values) (out till.Tender, faults []ui.Probl
 		Amount: amount, Means: map[string]dossier.Means{"1": dossier.Cash, "2": dossier.Transfer}[in.Get("means")],
 		Series: input.Plain(in.Get("series")), Number: site.TypedCode(in, "number"),
 	}
-	out.Payer = ereceipt.Party{
-		Name: site.Typed(in, "payer"), TaxCode: typedTaxCode(in), Address: site.Typed(in, "address"),
-	}
+	out.Payer = typedPayer(in)
 	need(ok, "amount", "fault.money")
 	need(out.Means != 0, "means", "fault.means")
 	need(out.Payer.TaxCode == "" || ereceipt.IsTaxCode(out.Payer.TaxCode), "tax_code", "bl.bad_tax_code")

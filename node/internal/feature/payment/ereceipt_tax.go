@@ -23,7 +23,6 @@ import (
 // taxPages show the electronic receipts of a day, and their summaries for the tax office.
 type taxPages struct {
 	made     *site.Downloads
-	standing *till.Reporter
 	receipts *till.Receipts
 	reporter *till.Reporter
 }
@@ -33,7 +32,7 @@ func (h *taxPages) section(
 	c *site.Request, a directory.Account, day directory.Date, takings []till.Taking, out *ui.TillPage,
 ) error {
 	books := chosenBooks(c, h.receipts.Till)
-	s, err := h.standing.Standing()
+	s, err := h.reporter.Standing()
 	all, whole, errAll := books.ReceiptsOf(a, day)
 	reports, errReports := books.Reports(a, day)
 	gaps, errGaps := books.Gaps()
@@ -96,9 +95,9 @@ func (h *taxPages) warnOfInherited(c *site.Request, a directory.Account, out *ui
 }
 
 func reportForm(c *site.Request) *ui.TillForm {
-	form := &ui.TillForm{Text: c.Lang.T("bl.report_text"), Button: c.Lang.T("bl.report")}
-	form.Action = inBooks(c, c.Base()+"/desk/receipts")
-	return form
+	return &ui.TillForm{
+		Text: c.Lang.T("bl.report_text"), Button: c.Lang.T("bl.report"), Action: inBooks(c, c.Base()+"/desk/receipts"),
+	}
 }
 
 // chosen is the reporter of the books that the address names.
@@ -310,7 +309,7 @@ func (h *taxPages) showSummary(c *site.Request, a directory.Account, in url.Valu
 	if books.AreWritable() && r.IsHeld() {
 		out.Ask = heldForm(l, r, in)
 	} else if books.AreWritable() && !r.IsSettled() {
-		s, err := h.standing.Standing()
+		s, err := h.reporter.Standing()
 		if err != nil {
 			return err
 		}

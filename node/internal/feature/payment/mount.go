@@ -43,7 +43,7 @@ func Mount(h *site.Host, inSearch *search.Feature, atPortal *portal.Feature, atD
 	atDesk.Slots.Fee = desk.FeeForm{Fields: acceptingFields, Read: TypedFeeChoice}
 	fillPayment(o, inSearch, atPortal, atDesk)
 	rates := mountFees(h)
-	tax := &taxPages{made: h.Downloads, receipts: &o.Receipts, reporter: &o.Reporter, standing: &o.Reporter}
+	tax := &taxPages{made: h.Downloads, receipts: &o.Receipts, reporter: &o.Reporter}
 	takings := &takingsPages{
 		made: h.Downloads, till: &o.Till, tax: tax,
 		cash: &cashPages{cash: &o.Cash, money: money.Service{Office: o}},

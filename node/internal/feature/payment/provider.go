@@ -13,6 +13,7 @@ import (
 	"motcua/node/ereceipt"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
+	"motcua/node/internal/ui/present"
 	"motcua/node/text"
 	"motcua/node/till"
 )
@@ -234,12 +235,9 @@ func numberPage(l text.Lang, r ereceipt.Receipt, p ereceipt.Part, in url.Values)
 	if p.SentAt > 0 {
 		out.Warnings = []string{l.T("bl.may_exist", p.Provider.Words(l), p.Key)}
 	}
-	out.Rows = slices.DeleteFunc([]ui.Row{
-		{Label: l.T("bl.payer"), Value: r.Payer.Name}, {Label: l.T("bl.tax_code"), Value: r.Payer.TaxCode},
-		{Label: l.T("bl.address"), Value: r.Payer.Address}, {Label: l.T("bl.dossier"), Value: r.Code},
-		{Label: l.T("bl.fee"), Value: p.Fees()},
-		{Label: l.T("bl.total"), Value: l.Money(p.Amount()) + ", " + meansName(l, r.Means)},
-	}, func(row ui.Row) bool { return row.Value == "" })
+	out.Rows = present.FilledRows(l,
+		"bl.payer", r.Payer.Name, "bl.tax_code", r.Payer.TaxCode, "bl.address", r.Payer.Address,
+		"bl.dossier", r.Code, "bl.fee", p.Fees(), "bl.total", l.Money(p.Amount())+", "+meansName(l, r.Means))
 	field := func(name, label string, kind ui.FieldKind) ui.Field {
 		return ui.Field{Name: name, Label: l.T(label), Kind: kind, Value: in.Get(name), Width: "m", Auto: "off"}
 	}
@@ -252,8 +250,7 @@ func numberPage(l text.Lang, r ereceipt.Receipt, p ereceipt.Part, in url.Values)
 }
 
 func (h *receiptPages) retry(c *site.Request, a directory.Account, _ ereceipt.Receipt, in url.Values) error {
-	payer := ereceipt.Party{Name: site.Typed(in, "payer"), TaxCode: typedTaxCode(in), Address: site.Typed(in, "address")}
-	return h.receipts.Retry(c.R.Context(), a, c.R.PathValue("payment"), payer)
+	return h.receipts.Retry(c.R.Context(), a, c.R.PathValue("payment"), typedPayer(in))
 }
 
 func retryPage(l text.Lang, r ereceipt.Receipt, _ ereceipt.Part, in url.Values) ui.TillPage {
