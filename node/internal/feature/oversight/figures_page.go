@@ -38,8 +38,6 @@ type Figures struct {
 	Today   []ui.Link // what the lists count, which is not what the table does
 
 	// Deprecated: the page does not show what follows.
-	Terms     []ui.View
-	XLSX, CSV string
 }
 
 // FormHead is a heading that spans some rows and columns.
@@ -130,7 +128,6 @@ type Offices struct {
 	Trouble string   // why nothing is known, "" where something is
 
 	// Deprecated: the page does not show what follows.
-	Terms []ui.View
 }
 
 // SortHead is the heading of a column by which the rows can be put in order.

@@ -19,7 +19,6 @@ type Opinions struct {
 	Pages ui.Pager
 
 	// Deprecated: the page does not show what follows.
-	Sums []ui.Row
 }
 
 // Opinion is one applicant's rating.
