@@ -346,7 +346,7 @@ func (fp *figurePages) counted(c *site.Request, a directory.Account) error {
 
 func (fp *figurePages) countedCase(c *site.Request, l figures.CountedLine) CountedCase {
 	out := CountedCase{
-		Code: l.Code, URL: c.Base() + "/desk/dossiers/" + l.Chain.String(),
+		Code: l.Code, URL: dossierURL(c, l.Chain),
 		Applicant: cmp.Or(party.OfRow(l.Row).String(), l.Applicant),
 		Procedure: c.In(l.Line.Procedure),
 		Begun:     time.UnixMilli(l.Begun), Late: l.Late,

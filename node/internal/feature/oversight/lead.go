@@ -12,7 +12,6 @@ import (
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
 	"motcua/node/internal/ui/present"
-	"motcua/node/ledger"
 	"motcua/node/office"
 	"motcua/node/people"
 	"motcua/node/report"
@@ -26,7 +25,6 @@ type leadPages struct {
 	systems *national.MinistryPages
 	why     *whyPages
 	raised  *EscalationPages
-	ledger  *ledger.Ledger
 	lists   *view.Lists
 	figures *figures.Counter
 	team    *team.Team

@@ -36,7 +36,7 @@ type group struct {
 func (h *leadPages) delays(c *site.Request, a directory.Account, in figures.Query) (out []delay, err error) {
 	all, err := h.figures.Delays(a, in)
 	roster, errRoster := h.team.Roster()
-	rows, errRows := h.ledger.InProgress()
+	rows, errRows := h.figures.Ledger.InProgress()
 	if err = cmp.Or(err, errRoster, errRows); err != nil {
 		return nil, err
 	}

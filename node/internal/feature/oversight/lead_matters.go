@@ -100,7 +100,7 @@ func (h *leadPages) addApology(c *site.Request, a directory.Account, all []matte
 		}
 
 		p, _ := h.figures.Catalogue.Procedure(m.Row.Procedure, m.Row.ProcVersion)
-		if h.figures.IsHead(a.In(p.Field)) && desk.Apologises(h.ledger, m.Chain) {
+		if h.figures.IsHead(a.In(p.Field)) && desk.Apologises(h.figures.Ledger, m.Chain) {
 			out.More = append(out.More, ui.Link{URL: at, Label: c.Lang.T("lead.apologise_to", shown.Who.Label)})
 			return
 		}
@@ -109,13 +109,13 @@ func (h *leadPages) addApology(c *site.Request, a directory.Account, all []matte
 
 // overdueForOthers counts the overdue dossiers that another office answers for.
 func (h *leadPages) overdueForOthers(all []matter) (n int, err error) {
-	err = h.ledger.Store.View(func(t *store.Tx) error {
+	err = h.figures.Ledger.Store.View(func(t *store.Tx) error {
 		for _, m := range all {
 			e, err := charge.Of(t, m.Chain)
 			if err != nil {
 				return err
 			}
-			if m.Overdue && e.Office != "" && e.Office != h.ledger.Code {
+			if m.Overdue && e.Office != "" && e.Office != h.figures.Ledger.Code {
 				n++
 			}
 		}
@@ -165,15 +165,15 @@ func (h *leadPages) matterOf(c *site.Request, a directory.Account, roster *team.
 		out.Cause.Label = c.Lang.T("lead.unaccepted", c.Lang.Time(time.UnixMilli(r.Stall.Since)), holding(c, roster, &m.Row))
 		return out
 	}
+	out.Act = ui.Link{URL: out.Who.URL, Label: c.Lang.T("why.open")} // unless a remedy is known
 	x, err := h.figures.CourseOf(m.Chain)
 	if err != nil || len(x.Legs) == 0 {
 		c.Log.Error("where a dossier stands is not known", "chain", m.Chain.Short(), "err", err)
-		out.Cause.Label, out.Act = c.Lang.T("lead.unread"), ui.Link{URL: out.Who.URL, Label: c.Lang.T("why.open")}
+		out.Cause.Label = c.Lang.T("lead.unread")
 		return out
 	}
 	if m.Summary.Turn == status.Signatory {
 		out.Cause = ui.Link{URL: whyURL(c, m.Chain), Label: c.Lang.T("lead.by_signing") + "."}
-		out.Act = ui.Link{URL: out.Who.URL, Label: c.Lang.T("why.open")}
 		return out
 	}
 

@@ -64,7 +64,8 @@ func Mount(h *site.Host, atPortal *portal.Feature, atDesk *desk.Feature, nation 
 		if s.Dossier.Code == "" { // its time has not begun
 			return nil
 		}
-		s.Page.Raised, s.Page.Time = raised.atDesk(c, s.Dossier.Code), whyURL(c, s.Dossier.Chain)
+		s.Page.Raised = raised.words(c, o.Watch.Here(s.Dossier.Code))
+		s.Page.Time = whyURL(c, s.Dossier.Chain)
 		if s.Page.Bar.Late {
 			s.Page.WhyLate = why.sentence(c, s.Dossier.Chain, s.Page.Left.Label)
 		}
@@ -78,7 +79,7 @@ func Mount(h *site.Host, atPortal *portal.Feature, atDesk *desk.Feature, nation 
 func mountLead(h *site.Host, why *whyPages, nation *national.Feature, slot *site.Slot[desk.StaffSlot[Lead]]) {
 	o := h.Office
 	p := &leadPages{
-		why: why, raised: why.raised, figures: &o.Figures, team: &o.Team, ledger: &o.Ledger, lists: &o.Lists,
+		why: why, raised: why.raised, figures: &o.Figures, team: &o.Team, lists: &o.Lists,
 		ratings: &o.Ratings, rights: &o.Rights, slot: slot, beneath: newOfficePages(h), systems: nation.Ministries,
 	}
 	h.Desk("GET /desk/lead", p.inPeriod(p.overview))
@@ -101,8 +102,7 @@ func mountReports(h *site.Host, numbers *figurePages) {
 		numbers: numbers, ratings: &o.Ratings, complaints: &o.Complaints,
 		reports: h.Services.Reports,
 	}
-	h.Desk("GET "+reportPath, p.write)
-	h.Desk("POST "+reportPath, p.write)
+	h.Desk("GET POST "+reportPath, p.write)
 	h.Desk("GET "+reportPath+"/{id}", p.signed)
 }
 

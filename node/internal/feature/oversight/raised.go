@@ -77,11 +77,6 @@ func (h *EscalationPages) words(c *site.Request, all []stall.Case) (out []string
 	return out
 }
 
-// atDesk are the words on a dossier's page at the desk, which waits for no other office.
-func (h *EscalationPages) atDesk(c *site.Request, code string) []string {
-	return h.words(c, h.watch.Here(code))
-}
-
 // forApplicant are the words for somebody who has proved the right to follow a dossier.
 func (h *EscalationPages) forApplicant(
 	c *site.Request, code string, s status.Summary, root, holder sheet.Ref,
