@@ -4,8 +4,6 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
-	"net/http"
-	"net/url"
 	"slices"
 	"strconv"
 	"strings"
@@ -54,12 +52,11 @@ func (p Book) PageTitle(text.Lang) string { return p.Heading }
 
 // book shows a month. A post searches all four books: it keeps names and identity numbers out of the address.
 func (p *pages) book(c *site.Request, a directory.Account) error {
-	var in url.Values
-	if c.R.Method == http.MethodPost {
-		var err error
-		if in, err = c.Post(); err != nil {
-			return err
-		}
+	in, err := site.PostedForm(c)
+	if err != nil {
+		return err
+	}
+	if in != nil {
 		c.R.SetPathValue("series", in.Get("series"))
 	}
 	s, err := p.standingAsked(c, a)
@@ -251,8 +248,11 @@ func (p *pages) bookButtons(
 }
 
 func entryURL(c *site.Request, r certbook.Ref) string {
-	return c.Base() + entriesPath + "/" + r.String()
+	return c.Base() + entryPath(r)
 }
+
+// entryPath is the path of an entry's page, without the language.
+func entryPath(r certbook.Ref) string { return entriesPath + "/" + r.String() }
 
 // entryTable lists entries. Where they are of several books, each names its own.
 func entryTable(c *site.Request, lines []certify.Line, mixed bool) ui.Table {

@@ -190,8 +190,8 @@ func (s *screen) askOutcome(e *certbook.Entry) {
 		return
 	}
 	if today := s.Call.Date(); s.later && !s.typed("posted-", "from", "to") {
-		s.Values.Set("posted-from", text.VI.Date(today.Time()))
-		s.Values.Set("posted-to", text.VI.Date(today.AddDays(days).Time()))
+		s.Values.Set("posted-from", text.VI.Day(today))
+		s.Values.Set("posted-to", text.VI.Day(today.AddDays(days)))
 	}
 	e.Deed.Posting = directory.Period{
 		From: s.day("posted-from", "certify.posted_from"), To: s.day("posted-to", "certify.posted_to"),
@@ -266,7 +266,7 @@ func fillDeed(v url.Values, known []certbook.Entry) {
 	v.Set("amends", d.Amends)
 	if d.Posting.From != "" {
 		v.Set("posted", "true")
-		v.Set("posted-from", text.VI.Date(d.Posting.From.Time()))
-		v.Set("posted-to", text.VI.Date(d.Posting.To.Time()))
+		v.Set("posted-from", text.VI.Day(d.Posting.From))
+		v.Set("posted-to", text.VI.Day(d.Posting.To))
 	}
 }

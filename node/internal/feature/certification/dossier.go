@@ -38,7 +38,7 @@ func (p *pages) onDossier(c *site.Request, s desk.DossierSlot[desk.DeskDossier])
 	if err := p.showEntries(c, s, held); err != nil {
 		return err
 	}
-	if slices.ContainsFunc(holding(held.Entries), func(e certbook.Entry) bool { return !e.Typed && onPaper(e) }) {
+	if slices.ContainsFunc(held.Entries, hasFormula) {
 		s.Page.Prints = append(s.Page.Prints, formulasPrint(c, v.Chain))
 	}
 	s.Page.Prints = append(s.Page.Prints, postingPrints(c, v, held)...)

@@ -24,7 +24,7 @@ const (
 	pickUpPath = "/copies" // of the portal
 )
 
-func scanPath(r certbook.Ref) string { return entriesPath + "/" + r.String() + "/scan" }
+func scanPath(r certbook.Ref) string { return entryPath(r) + "/scan" }
 
 // wantsECopy tells whether a line asks for an electronic copy. It then needs no copy on paper.
 func (s *screen) wantsECopy(prefix string) bool {

@@ -38,7 +38,7 @@ func (p *pages) scan(c *site.Request, a directory.Account) error {
 		return err
 	}
 	form := scanForm{c.Lang, e, p.kinds.Book(), c.Date()}
-	next, back, query := entriesPath+"/"+e.Ref.String(), entryURL(c, e.Ref), ""
+	next, back, query := entryPath(e.Ref), entryURL(c, e.Ref), ""
 	if done := c.R.URL.Query()["done"]; len(done) > 0 {
 		query = "?" + url.Values{"done": done}.Encode()
 		next, back = visitPath+query, c.Base()+visitPath+query+"&"+laterKey

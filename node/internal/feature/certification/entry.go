@@ -57,8 +57,8 @@ func (p *pages) entry(c *site.Request, a directory.Account) error {
 	}
 	at, isOpen := entryURL(c, e.Ref), standing.Closing == nil
 	add(isOpen && isOutdated(e) && p.books.MayStrike(a, e), at+"/strike", "certify.strike_outdated")
-	add(e.Void() == nil && !e.Typed && onPaper(e), c.Base()+printPath+"?entry="+e.Ref.String(), "certify.print")
-	add(e.Void() == nil && !e.Typed && onPaper(e), c.Base()+choosePath+"?entry="+e.Ref.String(), "certify.print_other")
+	add(hasFormula(e), c.Base()+printPath+"?entry="+e.Ref.String(), "certify.print")
+	add(hasFormula(e), c.Base()+choosePath+"?entry="+e.Ref.String(), "certify.print_other")
 	add(isOpen && e.From == "" && certify.Waits(e), at+"/signer", "certify.reassign")
 	add(isOpen && !isOutdated(e) && p.books.MayStrike(a, e), at+"/strike", "certify.strike")
 	add(!isOpen && p.books.MayRecall(a, e), at+"/recall", recallWordsOf(e).button)
@@ -119,7 +119,7 @@ func entryPage(l text.Lang, wording formula.Set, e certbook.Entry) ui.Docket {
 		add("certify.persons.witnesses", personsWords(l, d.Witnesses...))
 		add("certify.interpreter", personsWords(l, d.Interpreter))
 		if d.Posting.From != "" {
-			add("certify.posting", l.Date(d.Posting.From.Time())+" – "+l.Date(d.Posting.To.Time()))
+			add("certify.posting", l.Day(d.Posting.From)+" – "+l.Day(d.Posting.To))
 		}
 	}
 	add("certify.place", e.Place)
@@ -162,7 +162,7 @@ func (p *pages) strike(c *site.Request, a directory.Account) error {
 	if err != nil {
 		return err
 	}
-	back := withOffice(entriesPath+"/"+e.Ref.String(), e.From)
+	back := withOffice(entryPath(e.Ref), e.From)
 	balance, err := p.balanceWithout(a, e)
 	if err != nil {
 		return err
@@ -203,7 +203,7 @@ func (p *pages) askSigner(
 
 	page.Fields = []ui.Field{f}
 	form := func(url.Values) ui.Ask { return page }
-	return site.Submit(c, entriesPath+"/"+e.Ref.String(), "signer", form, func(in url.Values) ([]ui.Problem, error) {
+	return site.Submit(c, entryPath(e.Ref), "signer", form, func(in url.Values) ([]ui.Problem, error) {
 		return nil, do(c.R.Context(), a, e.Ref, directory.AccountID(in.Get("signer")))
 	})
 }
@@ -226,5 +226,5 @@ func (p *pages) checkDoubled(c *site.Request, a directory.Account) error {
 	if err != nil {
 		return err
 	}
-	return c.Redirect(entriesPath + "/" + e.Ref.String())
+	return c.Redirect(entryPath(e.Ref))
 }

@@ -85,8 +85,11 @@ func (p *pages) entriesOf(c *site.Request, a directory.Account, id string) ([]ce
 
 // withFormula leaves out what is struck, what was certified in the paper book, and what is only electronic.
 func withFormula(all []certbook.Entry) []certbook.Entry {
-	return slices.DeleteFunc(holding(all), func(e certbook.Entry) bool { return e.Typed || !onPaper(e) })
+	return slices.DeleteFunc(slices.Clone(all), func(e certbook.Entry) bool { return !hasFormula(e) })
 }
+
+// hasFormula reports whether an entry holds, and its formula is printed here.
+func hasFormula(e certbook.Entry) bool { return e.Void() == nil && !e.Typed && onPaper(e) }
 
 // printFormulas sends the formulas of a visit or of one entry. Where they cannot be printed as the address says, it
 // shows the choices with the cause.

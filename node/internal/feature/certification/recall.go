@@ -38,7 +38,7 @@ func (p *pages) recall(c *site.Request, a directory.Account) error {
 		return err
 	}
 	form := func(in url.Values) ui.Ask { return p.voidingForm(c, e, recallWordsOf(e), in) }
-	back := withOffice(entriesPath+"/"+e.Ref.String(), e.From)
+	back := withOffice(entryPath(e.Ref), e.From)
 	return site.Submit(c, back, "why", form, func(in url.Values) ([]ui.Problem, error) {
 		return nil, p.books.Recall(c.R.Context(), a, e.Ref, site.Typed(in, "why"))
 	})

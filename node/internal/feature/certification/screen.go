@@ -355,7 +355,7 @@ func (p *pages) given(c *site.Request, done []view.Dossier) ([]ui.Given, error) 
 		if entries := holding(held.Entries); len(entries) > 0 {
 			g.Heading, g.Facts, g.Sheets = numbersWords(c.Lang, entries), paidFacts(c, v), g.Sheets[1:]
 			g.Sheets = slices.DeleteFunc(g.Sheets, func(x ui.Print) bool { return x.Roll == "" })
-			if slices.ContainsFunc(entries, func(e certbook.Entry) bool { return onPaper(e) && !e.Typed }) {
+			if slices.ContainsFunc(entries, hasFormula) {
 				chains = append(chains, v.Chain)
 			}
 			if err := p.giveECopies(c, &g, entries); err != nil {
