@@ -15,6 +15,7 @@ import (
 	"motcua/node/internal/records/quota"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
+	"motcua/node/internal/ui/present"
 	"motcua/node/ledger"
 	"motcua/node/premises"
 	"motcua/node/session"
@@ -168,10 +169,9 @@ func (h *complaintPages) docket(c *site.Request, k complaint.Case) ui.Docket {
 	holder := c.Lookup.Contact(c, directory.OfficeCode(k.Holder()))
 	limits, _ := h.register.Limits(k.Kind, directory.DateOf(premises.Millis(first.At)))
 	out := ui.Docket{Heading: caseKind(l, k.Kind), Code: k.Code, Tag: caseTag(c, k)}
-	out.Rows = slices.DeleteFunc([]ui.Row{
-		{Label: l.T("label.office"), Value: text.Address(officeName(c, k.Holder()), c.In(holder.Address), holder.Phone)},
-		{Label: l.T("label.dossier"), Value: k.Dossier}, {Label: l.T("complaint.matter"), Value: first.Text},
-	}, func(r ui.Row) bool { return r.Value == "" })
+	out.Rows = present.FilledRows(l,
+		"label.office", text.Address(officeName(c, k.Holder()), c.In(holder.Address), holder.Phone),
+		"label.dossier", k.Dossier, "complaint.matter", first.Text)
 	if k.Suspended() {
 		out.Rows = append(out.Rows, ui.Row{Label: l.T("complaint.due"), Value: l.T("complaint.suspended")})
 	} else if k.Open() {

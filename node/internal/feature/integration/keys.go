@@ -21,7 +21,6 @@ type keyPages struct {
 	secrets  *site.Repeats // shown once, by account and key
 	keys     *apikey.Keys
 	webhooks *feed.Webhooks
-	mandates *apikey.Keys
 }
 
 const (
@@ -104,7 +103,7 @@ func (h *keyPages) rows(c *site.Request, k apikey.Key) []ui.Row {
 	}
 	if m := k.Mandate; m != nil {
 		mandate = keyStamp(c.Lang, m.By) + "\n" + m.Decision
-		if !h.mandates.Decides(k) {
+		if !h.keys.Decides(k) {
 			mandate += "\n" + c.Lang.T("keys.mandate_lapsed")
 		}
 	}
@@ -139,7 +138,7 @@ func (h *keyPages) changes(c *site.Request, a directory.Account, k apikey.Key) (
 	switch m := k.Mandate; {
 	case !k.InForce(c.Date()):
 		return nil
-	case m == nil && h.mandates.MayMandate(a, k):
+	case m == nil && h.keys.MayMandate(a, k):
 		out = append(out, "mandate")
 	case m != nil && (c.Admin || m.By.Account == a.ID):
 		out = append(out, "end-mandate")
@@ -255,9 +254,9 @@ func (h *keyPages) changeDo(c *site.Request, a directory.Account) error {
 	case "revoke":
 		err = h.keys.Revoke(ctx, a, id)
 	case "mandate":
-		err = h.mandates.GiveMandate(ctx, a, id, site.Typed(v, "decision"))
+		err = h.keys.GiveMandate(ctx, a, id, site.Typed(v, "decision"))
 	case "end-mandate":
-		err = h.mandates.EndMandate(ctx, a, id)
+		err = h.keys.EndMandate(ctx, a, id)
 	default:
 		return site.ErrNotFound
 	}

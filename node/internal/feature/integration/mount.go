@@ -7,7 +7,7 @@ import "motcua/node/internal/site"
 func Mount(h *site.Host) {
 	o := h.Office
 	p := &keyPages{
-		keys: &o.Keys, mandates: &o.Keys, secrets: site.NewRepeats(),
+		keys: &o.Keys, secrets: site.NewRepeats(),
 		webhooks: &o.Webhooks,
 	}
 	h.Desk("GET /desk/keys", p.list)

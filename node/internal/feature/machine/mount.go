@@ -4,8 +4,6 @@ package machine
 import (
 	"slices"
 	"strings"
-	"unicode"
-	"unicode/utf8"
 
 	"motcua/directory"
 	"motcua/directory/health"
@@ -13,6 +11,7 @@ import (
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
 	"motcua/node/people"
+	"motcua/node/text"
 )
 
 const path = "/desk/server"
@@ -51,21 +50,13 @@ func (p *pages) cards(c *site.Request, grade health.Grade, except ...string) (ca
 		if f.Grade != grade || slices.Contains(except, f.Name.EN) {
 			continue
 		}
-		card := ui.Card{Title: capital(f.Name.In(lang)), Lines: []string{capital(f.Words.In(lang))}}
+		card := ui.Card{Title: text.Upper(f.Name.In(lang)), Lines: []string{text.Upper(f.Words.In(lang))}}
 		if remedy := f.Do.In(lang); remedy != "" {
 			card.Advice = c.Lang.T("machine.remedy", remedy)
 		}
 		cards = append(cards, card)
 	}
 	return cards, known
-}
-
-func capital(s string) string {
-	first, size := utf8.DecodeRuneInString(s)
-	if size == 0 {
-		return ""
-	}
-	return string(unicode.ToUpper(first)) + s[size:]
 }
 
 // addLines names the errors in one line, and the warnings in another, so that the work stays on the screen. The

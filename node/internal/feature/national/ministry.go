@@ -86,10 +86,11 @@ func (h *MinistryPages) found(c *site.Request, a directory.Account, words string
 }
 
 func (h *MinistryPages) list(c *site.Request, a directory.Account) error {
-	in, faults := present.AskedFigures(c, c.R.URL.Query())
-	cell, counted := report.ParseCell(c.R.URL.Query().Get("cell"))
-	unknown := c.R.URL.Query().Get("cell") == UnknownCell
-	system := c.R.URL.Query().Get("system")
+	q := c.R.URL.Query()
+	in, faults := present.AskedFigures(c, q)
+	cell, counted := report.ParseCell(q.Get("cell"))
+	unknown := q.Get("cell") == UnknownCell
+	system := q.Get("system")
 
 	var over string
 	var all []bridge.Mirror

@@ -7,7 +7,6 @@ import (
 	"slices"
 
 	"motcua/directory"
-	"motcua/node/dossier"
 	"motcua/node/internal/feature/account"
 	"motcua/node/internal/offers/eligibility"
 	"motcua/node/internal/offers/outreach"
@@ -91,8 +90,8 @@ func (p deskPages) counterDraft(a directory.Account, it outreach.Item, v url.Val
 
 // faultsOf words what a person can mend, and returns any other error.
 func faultsOf(c *site.Request, err error) ([]ui.Problem, error) {
-	if _, ok := errors.AsType[*dossier.Rule](err); ok {
-		return site.RefusedAt(c, err, ""), nil
+	if faults := site.RefusedAt(c, err, ""); faults != nil {
+		return faults, nil
 	}
 	return site.FieldFaults(c, err)
 }

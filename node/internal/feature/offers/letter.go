@@ -37,11 +37,7 @@ func (p deskPages) letters(c *site.Request, a directory.Account) error {
 	for _, it := range all {
 		sheets = append(sheets, letterOf(head, it, p.offers.Link(it)))
 	}
-	var file []byte
-	if err := site.InPool(c, func() (err error) { file, err = mailmerge.PDF(sheets); return err }); err != nil {
-		return err
-	}
-	return site.SendPDF(c, "thu-moi.pdf", file)
+	return site.SendPrinted(c, "thu-moi", func() ([]byte, error) { return mailmerge.PDF(sheets) })
 }
 
 // letterOf writes to the addressee of a case, in Vietnamese. It has no identity number: its digits open the offer.

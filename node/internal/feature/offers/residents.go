@@ -123,7 +123,7 @@ func residentsPage(
 		Answer: l.T("offers.no_list"),
 	}
 	if list.Day != "" {
-		page.Answer = l.T("offers.list_has", l.Number(int64(list.People)), l.Number(int64(list.Dead)))
+		page.Answer = l.T("offers.list_has", number(l, list.People), number(l, list.Dead))
 		page.Sections = append(page.Sections, heldSection(l, list))
 	}
 	file := ui.Field{

@@ -8,6 +8,7 @@ import (
 	"motcua/node/internal/offers/residents"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
+	"motcua/node/internal/ui/present"
 	"motcua/node/text"
 )
 
@@ -57,7 +58,7 @@ func previewPage(l text.Lang, path string, today directory.Date, held outreach.L
 	list := outreach.List{Day: today, Dead: read.Dead(), Columns: read.Columns}
 	page := ui.Board{
 		Heading: l.T("import.preview"), Over: l.T("import.not_stored"), Back: address(l, residentsPath),
-		Answer: l.T("offers.list_has", l.Number(int64(len(read.People))), l.Number(int64(list.Dead))),
+		Answer: l.T("offers.list_has", number(l, len(read.People)), number(l, list.Dead)),
 	}
 	if len(read.Skipped) > 0 {
 		page.Answer += " " + l.N("offers.left_out", len(read.Skipped))
@@ -66,15 +67,12 @@ func previewPage(l text.Lang, path string, today directory.Date, held outreach.L
 		Text: lacking(l, list), Action: address(l, path), Button: l.T("offers.bring_do"),
 		Rows: []ui.Row{{Label: l.T("offers.columns"), Value: columnWords(l, read.Columns)}},
 	}
-	add := func(label, value string) {
-		if value != "" {
-			summary.Rows = append(summary.Rows, ui.Row{Label: label, Value: value})
-		}
-	}
-	add(l.T("import.unread"), strings.Join(read.Unread, "; "))
-	add(l.T("import.left_out"), strings.Join(read.LeftOut.In(string(l)), " "))
+	summary.Rows = append(summary.Rows, present.FilledRows(l,
+		"import.unread", strings.Join(read.Unread, "; "),
+		"import.left_out", strings.Join(read.LeftOut.In(string(l)), " "))...)
 	if held.Day != "" {
-		add(l.T("offers.replaces"), l.T("offers.list_has", l.Number(int64(held.People)), l.Number(int64(held.Dead))))
+		has := l.T("offers.list_has", number(l, held.People), number(l, held.Dead))
+		summary.Rows = append(summary.Rows, ui.Row{Label: l.T("offers.replaces"), Value: has})
 	}
 	page.Sections = []ui.BoardSection{summary, firstPeople(l, read)}
 	return page

@@ -1,6 +1,7 @@
 package plots
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 	"time"
@@ -59,10 +60,7 @@ type officeNamer func(directory.OfficeCode, directory.Date) string
 
 func (f *Feature) officeName(c *site.Request) officeNamer {
 	return func(office directory.OfficeCode, on directory.Date) string {
-		if on == "" {
-			on = c.Date()
-		}
-		return c.OfficeName(f.Register.Ref(string(office), on))
+		return c.OfficeName(f.Register.Ref(string(office), cmp.Or(on, c.Date())))
 	}
 }
 

@@ -9,6 +9,7 @@ import (
 	"motcua/node/internal/offers/outreach"
 	"motcua/node/internal/records/personal"
 	"motcua/node/internal/ui"
+	"motcua/node/internal/ui/present"
 	"motcua/node/text"
 )
 
@@ -63,17 +64,14 @@ func (w wording) residentRows(r outreach.HeldRow) []ui.Row {
 	for _, f := range r.Facts {
 		facts = append(facts, text.Upper(w.T("offers.fact."+f)))
 	}
-	var sex, died string
+	var sex string
 	if r.Sex != "" {
 		sex = w.T("rights.sex." + r.Sex)
-	}
-	if r.Died != "" {
-		died = w.Day(r.Died)
 	}
 	row := func(column, value string) ui.Row { return ui.Row{Label: w.T("offers.column." + column), Value: value} }
 	return slices.DeleteFunc([]ui.Row{
 		row("name", r.Name), row("number", r.Identity), row("born", strings.Join(born, "/")), row("sex", sex),
 		row("ethnicity", r.Ethnicity), row("address", r.Address), row("phone", r.Phone),
-		row("status", sentences(facts...)), row("died", died),
+		row("status", sentences(facts...)), row("died", present.OptionalDay(w.Lang, r.Died)),
 	}, func(x ui.Row) bool { return x.Value == "" })
 }

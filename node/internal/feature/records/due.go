@@ -3,7 +3,6 @@ package records
 import (
 	"cmp"
 	"slices"
-	"strconv"
 	"strings"
 
 	"motcua/directory"
@@ -13,6 +12,7 @@ import (
 	"motcua/node/internal/records/retention"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
+	"motcua/node/internal/ui/present"
 	"motcua/node/text"
 )
 
@@ -141,13 +141,9 @@ func classesPage(l text.Lang, s retention.Schedule, v disposal.Survey) ui.Board 
 		if i := slices.IndexFunc(v.Stock, func(x disposal.Stock) bool { return x.Class == c.ID }); i >= 0 {
 			kept = v.Stock[i]
 		}
-		next := ""
-		if kept.Next != "" {
-			next = l.Day(kept.Next)
-		}
 		dossiers.Lines = append(dossiers.Lines, ui.TableRow{Cells: []ui.Cell{
 			{Text: cmp.Or(c.Name.In(string(l)), l.T("records.other_procedures"))}, period(l, c), {Text: c.Basis},
-			{Text: count(l, kept.Dossiers)}, {Text: next},
+			{Text: count(l, kept.Dossiers)}, {Text: present.OptionalDay(l, kept.Next)},
 		}})
 	}
 	books := ui.BoardSection{
@@ -164,5 +160,3 @@ func classesPage(l text.Lang, s retention.Schedule, v disposal.Survey) ui.Board 
 		Heading: l.T("records.classes"), Terms: views(l, classesPath), Sections: []ui.BoardSection{dossiers, books},
 	}
 }
-
-func year(n int) string { return strconv.Itoa(n) }

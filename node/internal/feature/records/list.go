@@ -243,7 +243,7 @@ func (r Review) parts(l text.Lang) ui.Table {
 		if p.Out > 0 {
 			listed.Small = l.T("records.n_out", count(l, p.Out))
 		}
-		cells := []ui.Cell{name, {Text: year(p.Year)}, kept, listed, {Text: count(l, p.Destroyed)}}
+		cells := []ui.Cell{name, {Text: strconv.Itoa(p.Year)}, kept, listed, {Text: count(l, p.Destroyed)}}
 		t.Rows = append(t.Rows, ui.TableRow{Cells: cells[:len(t.Heads)]})
 	}
 	return t

@@ -44,15 +44,9 @@ func (p *pages) sheet(c *site.Request, a directory.Account, list disposal.List) 
 		return err
 	}
 	head := letter.HeadAt(st.Office, time.UnixMilli(cmp.Or(st.At, st.Proposer.At)), p.Directory.Office)
-	var b []byte
-	err = site.InPool(c, func() (err error) {
-		b, err = printout.PDF(SheetOf(head, st, codes, r.Warnings(text.VI)), printout.A4)
-		return err
+	return site.SendPrinted(c, list.Number, func() ([]byte, error) {
+		return printout.PDF(SheetOf(head, st, codes, r.Warnings(text.VI)), printout.A4)
 	})
-	if err != nil {
-		return err
-	}
-	return site.SendPDF(c, list.Number+".pdf", b)
 }
 
 // MaxPrinted bounds the codes on a sheet: some 40 pages. More are in the workbooks and in the signed file.
@@ -112,7 +106,7 @@ func partsTable(st destruction.Statement) *printout.Table {
 	}
 	for i, p := range st.Parts {
 		row := []string{
-			strconv.Itoa(i + 1), p.Name(l), year(p.Year), p.Period(l) + "; " + p.Basis,
+			strconv.Itoa(i + 1), p.Name(l), strconv.Itoa(p.Year), p.Period(l) + "; " + p.Basis,
 			count(l, p.Listed), count(l, p.Destroyed),
 		}
 		t.Rows = append(t.Rows, row[:len(t.Columns)])
