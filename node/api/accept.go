@@ -39,7 +39,7 @@ func (s *service) accept(c *call, in actInput[acceptInput]) (out state, _ error)
 	var unset bool
 	if atCentre {
 		unset = len(in.Body.Fees) == 0 && s.lacksFeeAtCentre(c, row)
-		row, err = s.office.CentreInbox.Accept(c.ctx, s.office.Keys.Actor(c.key), row, in.Body.choice(), c.token)
+		row, err = s.office.CentreInbox.Accept(c.ctx, s.actor(c), row, in.Body.choice(), c.token)
 		out = s.stateOf(row)
 	} else {
 		out, err = s.runAct(c, act.Accepted, in.ID, func(x *actCall) error {
@@ -57,6 +57,6 @@ func (s *service) accept(c *call, in actInput[acceptInput]) (out state, _ error)
 
 // lacksFeeAtCentre tells whether the terms of a filing that waits at the centre leave its fee to an officer.
 func (s *service) lacksFeeAtCentre(c *call, row store.Row) bool {
-	filed, err := s.office.CentreInbox.Read(c.ctx, s.office.Keys.Reader(c.key), row)
+	filed, err := s.office.CentreInbox.Read(c.ctx, s.reader(c), row)
 	return err == nil && !terms.FeesKnown(s.office.Desk.Sheets.View(filed).Terms.AtAnotherOffice().Fees)
 }

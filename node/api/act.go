@@ -98,7 +98,7 @@ func (s *service) runAct(c *call, k act.Kind, dossierID string, do func(*actCall
 		return state{}, err
 	}
 
-	x := &actCall{call: c, service: s, acts: &s.office.Acts, kind: k, actor: s.office.Keys.Actor(c.key), row: row}
+	x := &actCall{call: c, service: s, acts: &s.office.Acts, kind: k, actor: s.actor(c), row: row}
 	x.procedure, _ = s.office.Catalogue.Procedure(row.Procedure, row.ProcVersion)
 	if warned.Concerns(k) {
 		x.warnings = each(warned.Of(c.ctx, x.acts.Ledger, x.actor, row.Chain), c.warningOf)

@@ -8,6 +8,7 @@ import (
 	"sync"
 
 	"motcua/crypto/limit"
+	"motcua/directory"
 	"motcua/directory/journal"
 	"motcua/node/api/schema"
 	"motcua/node/apikey"
@@ -92,6 +93,12 @@ func (c *call) close() {
 		f.Close()
 	}
 }
+
+// actor is the account as which the key of a request acts.
+func (s *service) actor(c *call) directory.Account { return s.office.Keys.Actor(c.key) }
+
+// reader is the account as which the key of a request is recorded in access logs.
+func (s *service) reader(c *call) directory.Account { return s.office.Keys.Reader(c.key) }
 
 // langOf is the language in which rules and forms speak: English, unless Vietnamese is asked for first.
 func langOf(r *http.Request) string {

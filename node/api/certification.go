@@ -191,7 +191,7 @@ type plot struct {
 // books returns the books of certification for a key of their field of work.
 func (s *service) books(c *call, in formerOffice) (*certify.Books, error) {
 	books := s.office.Reception.Books
-	if books.MayRead(s.office.Keys.Actor(c.key)) {
+	if books.MayRead(s.actor(c)) {
 		return books.Of(directory.OfficeCode(in.Office))
 	}
 	if p, ok := books.Procedure(certbook.Copy); ok {
@@ -227,7 +227,7 @@ func (s *service) getBook(c *call, in seriesPath) (bookStanding, error) {
 	now, errStanding := books.Standing(series)
 	months, errMonths := books.Months(series)
 	runs, errRuns := books.PassedOver(series)
-	signers, err := books.Signers(s.office.Keys.Actor(c.key).ID, usual)
+	signers, err := books.Signers(s.actor(c).ID, usual)
 	out := bookStanding{
 		Year: series.Year, Book: string(series.Book), Volume: now.Volume, State: string(now.Doubt),
 		Total: bookCount(months.Sum()), Months: each(months[:], func(t certbook.Tally) bookCount { return bookCount(t) }),
@@ -282,7 +282,7 @@ func (s *service) listBook(c *call, q bookQuery) (certificationPage, error) {
 	}
 	var out certificationPage
 	var entries []certbook.Entry
-	err = books.Each(s.office.Keys.Actor(c.key), series, uint32(from), func(e certbook.Entry) (bool, error) {
+	err = books.Each(s.actor(c), series, uint32(from), func(e certbook.Entry) (bool, error) {
 		if len(entries) == cmp.Or(q.Limit, 50) {
 			out.Next = strconv.Itoa(int(e.Ref.Number))
 			return false, nil
@@ -333,7 +333,7 @@ func (s *service) searchCertifications(c *call, q certificationQuery) (certifica
 	if err = cmp.Or(errKey, err); err != nil {
 		return certificationPage{}, err
 	}
-	o, reader := s.office, s.office.Keys.Reader(c.key)
+	o, reader := s.office, s.reader(c)
 	s.logSearch(c, q.Search)
 	found, more, err := books.Search(reader, query)
 	from := 1 + slices.IndexFunc(found, func(e certbook.Entry) bool { return e.Ref.String() == q.Cursor })
@@ -394,7 +394,7 @@ func (s *service) getCertification(c *call, in certificationPath) (certification
 	if err = cmp.Or(errKey, err); err != nil {
 		return certificationDetail{}, err
 	}
-	e, err := books.Entry(c.ctx, s.office.Keys.Reader(c.key), ref)
+	e, err := books.Entry(c.ctx, s.reader(c), ref)
 	if err != nil {
 		return certificationDetail{}, err
 	}
@@ -411,7 +411,7 @@ func (s *service) getCertification(c *call, in certificationPath) (certification
 	if !certify.Waits(e) {
 		return out, nil
 	}
-	for _, w := range books.WarningsOf(c.ctx, s.office.Keys.Actor(c.key), e) {
+	for _, w := range books.WarningsOf(c.ctx, s.actor(c), e) {
 		if !c.key.Sees(apikey.PersonalAll) {
 			w.Facts = nil
 		}

@@ -77,7 +77,7 @@ func (s *service) certify(c *call, in actInput[certifyInput]) (certified, error)
 	if err != nil {
 		return certified{}, err
 	}
-	if err := books.EnterFor(c.ctx, s.office.Keys.Actor(c.key), row.Chain, entries, c.token); err != nil {
+	if err := books.EnterFor(c.ctx, s.actor(c), row.Chain, entries, c.token); err != nil {
 		return certified{}, err
 	}
 	now, errState := s.getState(c, dossierPath{row.Chain.String()})
@@ -95,7 +95,7 @@ func (s *service) checkPlots(c *call, d *certbook.Deed, own []certificationLine)
 		return err
 	}
 	except := each(own, func(l certificationLine) string { return l.ID })
-	findings, err := s.office.Reception.Books.Plots.Check(c.ctx, s.office.Keys.Reader(c.key), d.Plots, except...)
+	findings, err := s.office.Reception.Books.Plots.Check(c.ctx, s.reader(c), d.Plots, except...)
 	if err != nil || len(findings.Found) == int(d.Warned) {
 		return err
 	}
@@ -206,7 +206,7 @@ func (s *service) strikeCertification(c *call, in strikeCertificationInput) (cer
 	if err = cmp.Or(errKey, err); err != nil {
 		return certificationDetail{}, err
 	}
-	if err := books.Strike(c.ctx, s.office.Keys.Reader(c.key), ref, input.Line(in.Body.Reason)); err != nil {
+	if err := books.Strike(c.ctx, s.reader(c), ref, input.Line(in.Body.Reason)); err != nil {
 		return certificationDetail{}, err
 	}
 	return s.getCertification(c, in.certificationPath)

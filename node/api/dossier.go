@@ -212,7 +212,7 @@ func (s *service) getDossier(c *call, in dossierPath) (dossierDetail, error) {
 	if err != nil {
 		return dossierDetail{}, err
 	}
-	v, err := s.office.Desk.Dossier(c.ctx, s.office.Keys.Reader(c.key), row.Chain)
+	v, err := s.office.Desk.Dossier(c.ctx, s.reader(c), row.Chain)
 	if err != nil {
 		return dossierDetail{}, err
 	}
@@ -221,7 +221,7 @@ func (s *service) getDossier(c *call, in dossierPath) (dossierDetail, error) {
 		out.Bill.Payments[i].Receipt = s.office.Till.Numbered(v.Bill.Payments[i]).Receipt()
 	}
 	out.state = s.stateOf(row)
-	out.Warnings = each(warned.Of(c.ctx, &s.office.Ledger, s.office.Keys.Reader(c.key), row.Chain), c.warningOf)
+	out.Warnings = each(warned.Of(c.ctx, &s.office.Ledger, s.reader(c), row.Chain), c.warningOf)
 	records, err := warned.Records(s.office.Store, row.Chain)
 	if err != nil {
 		return out, err

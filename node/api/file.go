@@ -170,7 +170,7 @@ type filePath struct {
 
 func (s *service) getFile(c *call, in filePath) (none, error) {
 	if waiting, found, _ := s.atCentre(c, in.ID); found && c.require(apikey.PersonalAll) == nil {
-		f, r, err := s.office.CentreInbox.File(c.ctx, s.office.Keys.Reader(c.key), waiting, in.File)
+		f, r, err := s.office.CentreInbox.File(c.ctx, s.reader(c), waiting, in.File)
 		if err == nil {
 			sendFile(c, f, r)
 		}
@@ -178,13 +178,13 @@ func (s *service) getFile(c *call, in filePath) (none, error) {
 	}
 
 	return none{}, s.download(c, in.ID, func(chain digest.Digest) (peer.File, io.ReadCloser, error) {
-		return s.office.Desk.File(c.ctx, s.office.Keys.Reader(c.key), chain, in.File)
+		return s.office.Desk.File(c.ctx, s.reader(c), chain, in.File)
 	})
 }
 
 func (s *service) getEvidence(c *call, in dossierPath) (none, error) {
 	return none{}, s.download(c, in.ID, func(chain digest.Digest) (peer.File, io.ReadCloser, error) {
-		return s.office.Prover.Evidence(c.ctx, s.office.Keys.Reader(c.key), chain)
+		return s.office.Prover.Evidence(c.ctx, s.reader(c), chain)
 	})
 }
 
@@ -198,7 +198,7 @@ type sheetPath struct {
 func (s *service) getSheet(c *call, in sheetPath) (none, error) {
 	return none{}, s.download(c, in.ID, func(chain digest.Digest) (peer.File, io.ReadCloser, error) {
 		which := letter.Which{Kind: in.Kind, N: in.N}
-		f, err := s.office.Press.Print(c.ctx, s.office.Keys.Reader(c.key), chain, which, cmp.Or(in.Paper, printout.A4))
+		f, err := s.office.Press.Print(c.ctx, s.reader(c), chain, which, cmp.Or(in.Paper, printout.A4))
 		about := peer.File{Name: f.Name, MediaType: blob.PDF, Size: int64(len(f.Bytes))}
 		return about, io.NopCloser(bytes.NewReader(f.Bytes)), err
 	})
@@ -218,7 +218,7 @@ type printPath struct {
 
 func (s *service) printForm(c *call, in printPath) (none, error) {
 	return none{}, s.download(c, in.ID, func(chain digest.Digest) (peer.File, io.ReadCloser, error) {
-		v, err := s.office.Desk.Dossier(c.ctx, s.office.Keys.Reader(c.key), chain)
+		v, err := s.office.Desk.Dossier(c.ctx, s.reader(c), chain)
 		if err != nil {
 			return peer.File{}, nil, err
 		}

@@ -19,7 +19,7 @@ func (s *service) atCentre(c *call, id string) (row store.Row, found bool, _ err
 		return row, false, nil
 	}
 
-	row, err := s.office.CentreInbox.Find(c.ctx, s.office.Keys.Actor(c.key), id)
+	row, err := s.office.CentreInbox.Find(c.ctx, s.actor(c), id)
 	if err != nil && premises.OutOfReach(err) {
 		return row, false, err
 	}
@@ -33,7 +33,7 @@ func (s *service) addWaiting(c *call, q dossierQuery, page *dossierPage) {
 		return
 	}
 
-	actor := s.office.Keys.Actor(c.key)
+	actor := s.actor(c)
 	rows, _ := s.office.CentreInbox.Waiting(c.ctx, actor) // the office's own are listed without the centre too
 	for _, r := range rows {
 		barred := q.Actionable && s.office.CentreInbox.Forbidden(actor, r) != nil
@@ -45,14 +45,14 @@ func (s *service) addWaiting(c *call, q dossierQuery, page *dossierPage) {
 }
 
 func (s *service) waitingDetail(c *call, row store.Row) (dossierDetail, error) {
-	filed, err := s.office.CentreInbox.Read(c.ctx, s.office.Keys.Reader(c.key), row)
+	filed, err := s.office.CentreInbox.Read(c.ctx, s.reader(c), row)
 	if err != nil {
 		return dossierDetail{}, err
 	}
 
 	out := c.detailOf(s.office.Desk.Sheets.View(filed))
 	out.state = s.stateOf(row)
-	if s.office.CentreInbox.Forbidden(s.office.Keys.Actor(c.key), row) == nil {
+	if s.office.CentreInbox.Forbidden(s.actor(c), row) == nil {
 		out.Allowed = append(out.Allowed, act.Of(act.Accepted).Name)
 	}
 	return out, nil

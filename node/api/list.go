@@ -155,7 +155,7 @@ func (s *service) listDossiers(c *call, q dossierQuery) (dossierPage, error) {
 	found, err := s.ofPerson(c, q)
 	recorded := found.Total > 0
 	if err == nil && !recorded {
-		found, err = s.office.Lists.List(c.ctx, s.office.Keys.Actor(c.key), view.Filter{
+		found, err = s.office.Lists.List(c.ctx, s.actor(c), view.Filter{
 			Bucket: ledger.Bucket(q.List), Search: q.Search, Procedure: q.Procedure, Overdue: q.Overdue,
 			All: !q.Actionable, From: store.Cursor(q.Cursor), N: q.Limit,
 			Received: directory.Period{From: q.From, To: q.To},
@@ -189,7 +189,7 @@ func (s *service) recordList(c *call, chains []digest.Digest) error {
 		return nil
 	}
 	o := s.office
-	return o.Looks.RecordList(c.ctx, o.Keys.Reader(c.key), o.Looks.AtDesk(ledger.LookList), chains)
+	return o.Looks.RecordList(c.ctx, s.reader(c), o.Looks.AtDesk(ledger.LookList), chains)
 }
 
 // dossierPath is the part of an input that names a dossier.
@@ -212,7 +212,7 @@ func (s *service) find(c *call, id string) (row store.Row, err error) {
 	if err != nil {
 		return row, premises.AsNotFound(op, err)
 	}
-	return row, s.office.Rights.RequireSight(op, s.office.Keys.Actor(c.key), row.Procedure, row.ProcVersion)
+	return row, s.office.Rights.RequireSight(op, s.actor(c), row.Procedure, row.ProcVersion)
 }
 
 // destroyed returns a [ledger.DossierDestroyed] if an id or a code has a grave, else nil.

@@ -79,7 +79,7 @@ type messageInput struct {
 }
 
 func (s *service) listUnanswered(c *call, _ none) (unansweredList, error) {
-	all, err := s.office.Messages.Waits(s.office.Keys.Actor(c.key))
+	all, err := s.office.Messages.Waits(s.actor(c))
 	return unansweredList{each(all, func(w messaging.Wait) unansweredLine {
 		return unansweredLine{w.Row.Chain, local(w.Since), w.Count}
 	})}, err
@@ -90,7 +90,7 @@ func (s *service) getMessages(c *call, in dossierPath) (messageThread, error) {
 	if err != nil {
 		return messageThread{}, err
 	}
-	reader := s.office.Keys.Reader(c.key)
+	reader := s.reader(c)
 	v, err := s.office.Desk.Dossier(c.ctx, reader, row.Chain)
 	if err != nil {
 		return messageThread{}, err
@@ -146,7 +146,7 @@ func (s *service) answerMessages(
 	if !c.key.Sees(apikey.PersonalAll) {
 		return messageThread{}, refuse(http.StatusForbidden, "denied", "the key does not see the messages that it answers")
 	}
-	if err := do(s.office.Keys.Actor(c.key), row.Chain); err != nil {
+	if err := do(s.actor(c), row.Chain); err != nil {
 		return messageThread{}, err
 	}
 	return s.getMessages(c, in)

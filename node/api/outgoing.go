@@ -54,7 +54,7 @@ func (s *service) listOutgoing(c *call, q outgoingQuery) (outgoingSeries, error)
 	}
 	series := serial.SeriesOn(s.office.Today(), cmp.Or(q.Kind, outgoing.Decision))
 	series.Year = cmp.Or(q.Year, series.Year)
-	lines, err := register.Lines(s.office.Keys.Actor(c.key), series)
+	lines, err := register.Lines(s.actor(c), series)
 	out := outgoingSeries{Documents: []outgoingDocument{}, Missing: []missingNumbers{}}
 	for _, l := range lines {
 		if r := l.Run; r.Cause != "" {

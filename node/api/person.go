@@ -41,7 +41,7 @@ func (s *service) ofPerson(c *call, q dossierQuery) (page view.Page, err error) 
 	if err != nil || len(rows) == 0 {
 		return page, err
 	}
-	reader := o.Keys.Reader(c.key)
+	reader := s.reader(c)
 	page.Over = len(rows) == maxOfPerson
 	rows = slices.DeleteFunc(rows, func(r store.Row) bool {
 		return !o.Rights.SeesRow(reader, r) || s.requirePart(r) != nil

@@ -81,7 +81,7 @@ func (s *service) submit(c *call, in struct{ Body submission }) (state, error) {
 	if v.Applicant.Account, err = s.office.Links.AccountOf(v.Applicant); err != nil {
 		return state{}, err
 	}
-	actor := s.office.Keys.Actor(c.key)
+	actor := s.actor(c)
 	// The counter stores what was said in the dossier's own commit. So it knows a changed repeat even after a crash.
 	received, err := s.office.Reception.Receive(warned.Showing(c.ctx, actor, warned.Shown{}), actor, v, c.keyToken)
 	if rule, ok := errors.AsType[*dossier.Rule](err); ok && rule.Code == dossier.RuleSent {
