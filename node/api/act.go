@@ -12,7 +12,6 @@ import (
 	"motcua/directory/input"
 	"motcua/node/act"
 	"motcua/node/apikey"
-	"motcua/node/blob"
 	"motcua/node/dossier"
 	"motcua/node/internal/casework/warned"
 	"motcua/node/ledger"
@@ -194,12 +193,10 @@ type numberInput struct {
 	Number string `json:"number,omitempty" max:"40" doc:"That the result bears. It is entered in the register."`
 }
 
-func (x *actCall) decide(in decisionInput) (err error) {
-	var result *blob.Upload
-	if in.Result != nil {
-		if result, err = x.service.open(x.call, *in.Result); err != nil {
-			return err
-		}
+func (x *actCall) decide(in decisionInput) error {
+	result, err := x.enclosure(in.Result)
+	if err != nil {
+		return err
 	}
 	return x.atStep(in.Step, func(a directory.Account) error {
 		outcome := numberOf(outcomes, in.Outcome)

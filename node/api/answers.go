@@ -17,7 +17,7 @@ import (
 
 // cleanAnswers returns answers as they are stored. Unless the whole form is needed, any may be left out.
 func cleanAnswers(c *call, f *form.Form, answers json.RawMessage, whole bool) ([]byte, error) {
-	typed, err := typedAnswers(f, answers)
+	typed, err := typing{}.read(f, answers)
 	if err != nil {
 		return nil, err
 	}
@@ -70,7 +70,7 @@ func (x *actCall) amended(s dossier.State, changed json.RawMessage) (url.Values,
 	if err != nil {
 		return nil, err
 	}
-	given, err := typedAnswers(f, changed)
+	given, err := typing{}.read(f, changed)
 	if err != nil {
 		return nil, err
 	}

@@ -200,26 +200,27 @@ func (s *service) books(c *call, in formerOffice) (*certify.Books, error) {
 	return nil, certify.ErrDenied
 }
 
-func (in seriesPath) parse() (certbook.Series, error) {
+func (s *service) findSeries(c *call, in seriesPath) (*certify.Books, certbook.Series, error) {
+	books, err := s.books(c, in.formerOffice)
 	series, ok := certbook.ParseSeries(strings.ToLower(in.Series))
-	if !ok {
-		return series, faultAt("series", "is no year with one of %v, such as 2026-copies", certbook.Books())
+	if err == nil && !ok {
+		err = faultAt("series", "is no year with one of %v, such as 2026-copies", certbook.Books())
 	}
-	return series, nil
+	return books, series, err
 }
 
-func (in certificationPath) parse() (certbook.Ref, error) {
+func (s *service) findEntry(c *call, in certificationPath) (*certify.Books, certbook.Ref, error) {
+	books, err := s.books(c, in.formerOffice)
 	ref, ok := certbook.ParseRef(strings.ToLower(in.ID))
-	if !ok {
-		return ref, faultAt("id", "is no year, book and number, such as 2026-copies-125")
+	if err == nil && !ok {
+		err = faultAt("id", "is no year, book and number, such as 2026-copies-125")
 	}
-	return ref, nil
+	return books, ref, err
 }
 
 func (s *service) getBook(c *call, in seriesPath) (bookStanding, error) {
-	books, errKey := s.books(c, in.formerOffice)
-	series, err := in.parse()
-	if err = cmp.Or(errKey, err); err != nil {
+	books, series, err := s.findSeries(c, in)
+	if err != nil {
 		return bookStanding{}, err
 	}
 	kinds := certbook.Kinds()
@@ -271,9 +272,8 @@ type certificationPage struct {
 
 // listBook pages by number: the cursor is the first number of a page.
 func (s *service) listBook(c *call, q bookQuery) (certificationPage, error) {
-	books, errKey := s.books(c, q.formerOffice)
-	series, err := q.parse()
-	if err = cmp.Or(errKey, err); err != nil {
+	books, series, err := s.findSeries(c, q.seriesPath)
+	if err != nil {
 		return certificationPage{}, err
 	}
 	from, err := strconv.ParseUint(cmp.Or(q.Cursor, "1"), 10, 32)
@@ -389,9 +389,8 @@ func (s *service) certificationsOf(c *call, chain digest.Digest) ([]certificatio
 }
 
 func (s *service) getCertification(c *call, in certificationPath) (certificationDetail, error) {
-	books, errKey := s.books(c, in.formerOffice)
-	ref, err := in.parse()
-	if err = cmp.Or(errKey, err); err != nil {
+	books, ref, err := s.findEntry(c, in)
+	if err != nil {
 		return certificationDetail{}, err
 	}
 	e, err := books.Entry(c.ctx, s.reader(c), ref)

@@ -201,9 +201,8 @@ type strikeCertificationInput struct {
 }
 
 func (s *service) strikeCertification(c *call, in strikeCertificationInput) (certificationDetail, error) {
-	books, errKey := s.books(c, in.formerOffice)
-	ref, err := in.parse()
-	if err = cmp.Or(errKey, err); err != nil {
+	books, ref, err := s.findEntry(c, in.certificationPath)
+	if err != nil {
 		return certificationDetail{}, err
 	}
 	if err := books.Strike(c.ctx, s.reader(c), ref, input.Line(in.Body.Reason)); err != nil {

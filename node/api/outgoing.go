@@ -6,7 +6,6 @@ import (
 
 	"motcua/crypto/digest"
 	"motcua/directory"
-	"motcua/node/apikey"
 	"motcua/node/internal/casework/outgoing"
 	"motcua/node/internal/casework/serial"
 )
@@ -62,12 +61,9 @@ func (s *service) listOutgoing(c *call, q outgoingQuery) (outgoingSeries, error)
 			continue
 		}
 		d := l.Of
-		if !c.key.Sees(apikey.PersonalName) {
-			d.Recipient = ""
-		}
 		out.Documents = append(out.Documents, outgoingDocument{
 			Number: d.Number, Date: directory.DateOf(time.UnixMilli(l.At)), Title: d.Title, Signatory: d.Signatory,
-			Recipient: d.Recipient, Dossier: d.Chain, Typed: d.Typed, Signed: d.Digital, Amended: amendmentOf(l.Amended),
+			Recipient: c.name(d.Recipient), Dossier: d.Chain, Typed: d.Typed, Signed: d.Digital, Amended: amendmentOf(l.Amended),
 		})
 	}
 	return out, cmp.Or(err, s.recordList(c, each(out.Documents, func(d outgoingDocument) digest.Digest {

@@ -1,6 +1,7 @@
 package api
 
 import (
+	"cmp"
 	"encoding/json"
 	"fmt"
 	"slices"
@@ -65,10 +66,7 @@ type valueChange struct {
 }
 
 func (x *actCall) rectify(in rectifyInput) error {
-	root := x.row.Chain
-	if !x.row.Parent.IsZero() {
-		root = x.row.Parent
-	}
+	root := cmp.Or(x.row.Parent, x.row.Chain)
 	h, err := x.service.office.Ledger.LoadOpen("rectify", root)
 	if err != nil {
 		return err

@@ -6,7 +6,6 @@ import (
 	"motcua/crypto/digest"
 	"motcua/directory/input"
 	"motcua/node/act"
-	"motcua/node/blob"
 	"motcua/node/dossier"
 	"motcua/node/office"
 )
@@ -71,12 +70,10 @@ func (s *service) addConfirmSigned() {
 	})
 }
 
-func (x *actCall) confirmSigned(in signedInput) (err error) {
-	var scan *blob.Upload
-	if in.Scan != nil {
-		if scan, err = x.service.open(x.call, *in.Scan); err != nil {
-			return err
-		}
+func (x *actCall) confirmSigned(in signedInput) error {
+	scan, err := x.enclosure(in.Scan)
+	if err != nil {
+		return err
 	}
 
 	return x.service.office.Results.ConfirmSigned(x.ctx, x.actor, x.row.Chain, in.Reference, scan, x.token)

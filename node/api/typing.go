@@ -20,10 +20,6 @@ type typing struct {
 	erases bool // null takes an answer back; otherwise it is as if left out
 }
 
-func typedAnswers(f *form.Form, answers json.RawMessage) (map[string]string, error) {
-	return typing{}.read(f, answers)
-}
-
 func (t typing) read(f *form.Form, answers json.RawMessage) (map[string]string, error) {
 	var given map[string]any
 	if len(answers) > 0 && json.Unmarshal(answers, &given) != nil {
