@@ -140,6 +140,8 @@ func (v chainView) label() string {
 		return "Đã gửi qua bưu chính"
 	case v.Post == broughtBack:
 		return "Bưu chính chuyển hoàn"
+	case v.Post == lostInPost:
+		return "Bưu gửi bị thất lạc"
 	}
 	return text.VI.State(v.Status).Label
 }

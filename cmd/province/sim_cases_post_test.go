@@ -10,8 +10,8 @@ import (
 
 const mailPage = "/desk/return/post"
 
-// Where a posted result is, as the API names it. It is at neither place once it is delivered.
-const withCarrier, broughtBack = "sent", "came_back"
+// Where a posted result is, as the API names it. It is at none of them once it is delivered.
+const withCarrier, broughtBack, lostInPost = "sent", "came_back", "lost"
 
 // A carrierNews is what became of a posted result.
 type carrierNews struct {
@@ -24,7 +24,9 @@ type carrierNews struct {
 var (
 	delivered   = carrierNews{event: "delivered", choice: "delivered", inFile: "Phát thành công"}
 	undelivered = carrierNews{event: "undelivered", choice: "came_back", inFile: "Đã phát hoàn", leadsTo: broughtBack}
+	letterLost  = carrierNews{event: "lost", choice: "lost", inFile: "Thất lạc", leadsTo: lostInPost}
 	sentAgain   = carrierNews{event: "mailed", choice: "again", leadsTo: withCarrier}
+	stillMailed = carrierNews{event: "still_mailed", choice: "under_way", leadsTo: withCarrier} // takes the last news back
 )
 
 // postResult gives a result to the carrier, whose news may come at once.
@@ -55,12 +57,12 @@ func (t *turn) hearFromCarrier() { t.followPosted(pick(t, t.dossiers, (*toldDoss
 // followPosted records what became of a posted result. The clerk types it, or uploads the carrier's file twice.
 func (t *turn) followPosted(d *toldDossier) {
 	v := t.lookUp(d)
-	news := oneOf(t, delivered, undelivered)
+	news := oneOf(t, delivered, delivered, undelivered, letterLost)
 	switch v.Post {
 	case "":
 		t.pass("%s is not in the post", v.Code)
-	case broughtBack:
-		news = sentAgain
+	case broughtBack, lostInPost:
+		news = oneOf(t, sentAgain, stillMailed)
 	}
 
 	b := t.desk(v.at, clerk).get(mailPage).ok().shows(v.Code)

@@ -8,6 +8,8 @@ import (
 	"log/slog"
 	"math"
 	"os"
+	"slices"
+	"strings"
 	"sync"
 	"testing"
 
@@ -78,8 +80,8 @@ func TestTheSimulatorKnowsTheWordsOfARepair(t *testing.T) {
 	}
 }
 
-// repairLog keeps what the job records/indexes logs of a repair. No story damages a store or upgrades a node, so a
-// repair hides a fault.
+// repairLog keeps what the job records/indexes logs of a repair. No story damages a store, so a repair hides a
+// fault, unless it follows an upgrade.
 type repairLog struct {
 	mu    sync.Mutex
 	lines []string
@@ -92,6 +94,13 @@ func (r *repairLog) Write(line []byte) (int, error) {
 		r.lines = append(r.lines, string(line))
 	}
 	return len(line), nil
+}
+
+// forget drops the repairs of one machine.
+func (r *repairLog) forget(machine string) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	r.lines = slices.DeleteFunc(r.lines, func(line string) bool { return strings.Contains(line, "machine="+machine+" ") })
 }
 
 // alsoTo has a machine's log written to w too.
