@@ -15,6 +15,7 @@ import (
 	"slices"
 	"strings"
 
+	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/provider/sms"
 )
 
@@ -138,8 +139,10 @@ func ParseNews(word string) News {
 
 // Words are those for news in settings.
 func Words() (out []string) {
-	for n := Accepted; names[n] != ""; n++ {
-		out = append(out, n.String())
+	for _, n := range sorting.Keys(names) {
+		if n != trial {
+			out = append(out, n.String())
+		}
 	}
 	return out
 }
