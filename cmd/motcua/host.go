@@ -48,7 +48,7 @@ func hostServeCommand() *cli.Command {
 		cfg.Proxies = *proxies
 
 		if cfg.HTTPS, err = listenTCP(*secure); err != nil {
-			return fmt.Errorf("%w\nif a directory server runs here too, see manual/province/hosting.md", err)
+			return fmt.Errorf("%w\nif a directory server runs here too, see manual/reference/rare-tasks.md", err)
 		}
 		defer cfg.HTTPS.Close()
 		cfg.Version, cfg.Log, cfg.Journal = version(), newLog(std, false), std.Err

@@ -14,7 +14,7 @@ func nodeConnectionsCommand() *cli.Command {
 	c := cli.New("node connections", "", "try every outside system with harmless calls, and say what differs",
 		"motcua node connections --data /var/lib/motcua/node --report connections.txt")
 	node := nodeServer(c)
-	file := c.Flags.String("report", "", "also write it to this new `file`; it has no secrets and no personal data")
+	file := c.Flags.String("report", "", "also write it to this new `file`; secrets and personal numbers are struck out")
 	asJSON := c.Flags.Bool("json", false, "print and write JSON, for programs")
 	c.Run = func(ctx context.Context, std cli.Stdio, _ []string) error {
 		if *file != "" && exists(*file) {
