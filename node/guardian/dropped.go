@@ -54,12 +54,7 @@ func (s Source) headOfPoint(c *guardian.Session, heads []guardian.Head) (guardia
 			continue
 		}
 
-		records, err := c.Read(guardian.Place{Stream: h.Stream, Number: number})
-		if err != nil {
-			return guardian.Head{}, err
-		}
-		segment, err := guardian.ReadSegment(records[0])
-		return segment.After(records[0].ID()), err
+		return headOf(c, h.Stream, number)
 	}
 	return guardian.Head{}, nil
 }

@@ -1,7 +1,6 @@
 package guardian
 
 import (
-	"log/slog"
 	"os"
 	"path/filepath"
 	"time"
@@ -16,8 +15,7 @@ func Moved(dir string, stopped time.Time) error {
 			return err
 		}
 	}
-	s := &Streamer{cfg: Config{Dir: dir, Now: time.Now}, log: slog.New(slog.DiscardHandler)}
-	old, err := s.loadState()
+	old, err := stateIn(dir)
 	if err != nil {
 		return err
 	}

@@ -151,19 +151,26 @@ func (s Source) chooseAmong(c *guardian.Session, heads []guardian.Head) (best gu
 func headAt(c *guardian.Session, last guardian.Head, at time.Time) (h guardian.Head, _ error) {
 	for low, high := uint64(0), last.Number; high-low > 1; {
 		middle := low + (high-low)/2
-		records, err := c.Read(guardian.Place{Stream: last.Stream, Number: middle})
+		then, err := headOf(c, last.Stream, middle)
 		if err != nil {
 			return h, err
 		}
-		seg, err := guardian.ReadSegment(records[0])
-		if err != nil {
-			return h, err
-		}
-		if seg.Made > at.Unix() {
+		if then.Made > at.Unix() {
 			high = middle
 		} else {
-			low, h = middle, seg.After(records[0].ID())
+			low, h = middle, then
 		}
 	}
 	return h, nil
+}
+
+// headOf reads where a stream stood after the segment with this number.
+func headOf(c *guardian.Session, stream guardian.StreamID, number uint64) (guardian.Head, error) {
+	records, err := c.Read(guardian.Place{Stream: stream, Number: number})
+	if err != nil {
+		return guardian.Head{}, err
+	}
+
+	segment, err := guardian.ReadSegment(records[0])
+	return segment.After(records[0].ID()), err
 }

@@ -304,6 +304,20 @@ func (b *backup) verify(office replication.Name, r replication.Resolver) error {
 	return nil
 }
 
+// loadBackup reads and verifies the records that were fetched into a folder.
+func loadBackup(dir string, office replication.Name, r replication.Resolver) (*backup, error) {
+	kept, err := os.ReadFile(filepath.Join(dir, recordsFile))
+	if err != nil {
+		return nil, err
+	}
+
+	b := new(backup)
+	if err := wire.Unmarshal(kept, b); err != nil {
+		return nil, err
+	}
+	return b, b.verify(office, r)
+}
+
 func (b *backup) files() (out []guardian.File) {
 	for _, s := range b.segments {
 		out = append(out, fileOf(s))
@@ -439,15 +453,8 @@ func (o Opening) open(ctx context.Context, key seal.Key) (until time.Time, err e
 		return until, fmt.Errorf(
 			"%s is there already: this node has begun to work; restore into the folder of a new one", o.Store)
 	}
-	kept, err := os.ReadFile(filepath.Join(o.Dir, recordsFile))
+	b, err := loadBackup(o.Dir, o.Self, o.Resolver)
 	if err != nil {
-		return until, err
-	}
-	var b backup
-	if err := wire.Unmarshal(kept, &b); err != nil {
-		return until, err
-	}
-	if err := b.verify(o.Self, o.Resolver); err != nil {
 		return until, err
 	}
 	fresh := o.Store + ".restoring"
@@ -469,7 +476,7 @@ func (o Opening) open(ctx context.Context, key seal.Key) (until time.Time, err e
 	if err != nil {
 		return until, err
 	}
-	if err := o.noteLineage(&b); err != nil {
+	if err := o.noteLineage(b); err != nil {
 		return until, err
 	}
 	// A crash before this leaves a folder that the next Open begins anew.

@@ -4,14 +4,10 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"log/slog"
-	"os"
-	"path/filepath"
 	"time"
 
 	"motcua/crypto/identity"
 	"motcua/crypto/seal"
-	"motcua/crypto/wire"
 	"motcua/replication"
 	"motcua/replication/guardian"
 )
@@ -48,8 +44,7 @@ func (c CatchUp) Run(ctx context.Context) (time.Time, error) {
 
 // holderOfLater is the guardian with the newest backup that the standby may lack, "" for none.
 func (c CatchUp) holderOfLater(ctx context.Context) (replication.Name, error) {
-	s := &Streamer{cfg: Config{Dir: c.State, Now: time.Now}, log: slog.New(slog.DiscardHandler)}
-	st, err := s.loadState()
+	st, err := stateIn(c.State)
 	if err != nil {
 		return "", err
 	}
@@ -73,15 +68,8 @@ func (c CatchUp) holderOfLater(ctx context.Context) (replication.Name, error) {
 
 // key opens the data key of the stream that was fetched.
 func (c CatchUp) key() (seal.Key, error) {
-	kept, err := os.ReadFile(filepath.Join(c.From.Dir, recordsFile))
+	b, err := loadBackup(c.From.Dir, c.From.Self, c.From.Resolver)
 	if err != nil {
-		return seal.Key{}, err
-	}
-	var b backup
-	if err := wire.Unmarshal(kept, &b); err != nil {
-		return seal.Key{}, err
-	}
-	if err := b.verify(c.From.Self, c.From.Resolver); err != nil {
 		return seal.Key{}, err
 	}
 	for _, id := range c.Ring.All() {

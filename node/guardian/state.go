@@ -4,10 +4,12 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
+	"log/slog"
 	"os"
 	"path/filepath"
 	"slices"
 	"syscall"
+	"time"
 
 	"motcua/crypto/digest"
 	"motcua/crypto/disk"
@@ -104,6 +106,12 @@ func (s *Streamer) loadState() (st state, err error) {
 	}
 	err = st.loadProgress(s.cfg.Dir)
 	return st, err
+}
+
+// stateIn reads the state in a folder that no streamer has open.
+func stateIn(dir string) (state, error) {
+	s := &Streamer{cfg: Config{Dir: dir, Now: time.Now}, log: slog.New(slog.DiscardHandler)}
+	return s.loadState()
 }
 
 func (s state) sum() digest.Digest {
