@@ -44,17 +44,17 @@ func (g *Giver) Closure() (c Closure, closes bool, err error) {
 	if why := atom.Load(&g.hindered); why != nil {
 		c.Hindrance = *why
 	}
-	for _, code := range g.heirs(f) {
-		c.To = append(c.To, g.Ref(string(code), max(g.Today(), c.Closed.AddDays(1))))
-	}
 	day := max(g.Today(), c.Closed.AddDays(1))
+	for _, code := range g.heirs(f) {
+		c.To = append(c.To, g.Ref(string(code), day))
+	}
 	if keeper := custody.On(g.Premises, g.Code, day).Keeper(); keeper != g.Code {
 		c.Keeper = g.Ref(string(keeper), day)
 	}
 	err = g.Store.View(func(t *store.Tx) error {
-		v, ordered, err := readOrder(t)
+		v, err := readOrder(t)
 		c.Planned, c.Counted = g.planned() && len(c.To) > 0, v.Listed
-		if c.UnderWay, c.Taken = v.Sent-v.Taken, v.Taken; ordered && v.To != "" {
+		if c.UnderWay, c.Taken = v.Sent-v.Taken, v.Taken; v.To != "" {
 			c.Ordered = g.Ref(string(v.To), g.Today())
 		}
 		ended, errEnded := countIn(t, ledger.BucketEnded)
@@ -89,24 +89,16 @@ func (g *Giver) heirs(f directory.Office) []directory.OfficeCode {
 	return directory.Standing(f.Code, max(g.Today(), f.Valid.To.AddDays(1)), g.Directory.Office)
 }
 
-// closing is the closing of this office in favour of another, as the law of the dossier wants it; false while the
-// directory does not say so.
-func (g *Giver) closing(to directory.OfficeCode) (dossier.Closing, bool) {
-	f, ok := g.Directory.Office(g.Code)
-	if !ok || f.Valid.To == "" || g.Today() <= f.Valid.To || !slices.Contains(g.heirs(f), to) {
-		return dossier.Closing{}, false
-	}
-	return dossier.Closing{Office: string(g.Code), To: string(to), Decision: closedBy(f), Closed: f.Valid.To}, true
-}
-
 // mayHandOver is the closing in favour of an office, or why nothing can be handed over to it.
 func (g *Giver) mayHandOver(to directory.OfficeCode) (dossier.Closing, error) {
-	c, ok := g.closing(to)
-	if !ok {
-		return c, directory.Errorf("hand over", directory.Conflict,
+	f, ok := g.Directory.Office(g.Code)
+	if !ok || f.Valid.To == "" || g.Today() <= f.Valid.To || !slices.Contains(g.heirs(f), to) {
+		return dossier.Closing{}, directory.Errorf("hand over", directory.Conflict,
 			"edition %d of the directory does not say that office %s has closed and %s takes over from it: "+
 				"look at it with motcua office show", g.Directory.Number(), g.Code, to)
 	}
+
+	c := dossier.Closing{Office: string(g.Code), To: string(to), Decision: closedBy(f), Closed: f.Valid.To}
 	if p, err := g.Directory.Resolve(replication.Name(to)); err != nil || p.Keys == nil {
 		return c, directory.Errorf("hand over", directory.NotFound,
 			"office %s has no enrolled node in edition %d, so nothing can be encrypted to it; ask the province",

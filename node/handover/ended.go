@@ -50,7 +50,7 @@ func (g *Giver) listEnded(ctx context.Context) error {
 }
 
 func (g *Giver) listSomeEnded(t *store.Tx) (done bool, err error) {
-	v, _, err := readOrder(t)
+	v, err := readOrder(t)
 	if err != nil || v.Listed {
 		return true, err
 	}

@@ -33,12 +33,12 @@ type order struct {
 
 const orderName = "hand-over"
 
-func readOrder(t *store.Tx) (v order, ok bool, err error) {
+func readOrder(t *store.Tx) (v order, err error) {
 	b, ok, err := t.Get(orderName)
 	if err == nil && ok {
 		err = wire.Unmarshal(b, &v)
 	}
-	return v, ok, err
+	return v, err
 }
 
 func putOrder(t *store.Tx, v order) error {
@@ -49,9 +49,9 @@ func putOrder(t *store.Tx, v order) error {
 	return t.Set(orderName, b)
 }
 
-// count changes what came of the order.
-func count(t *store.Tx, change func(*order)) error {
-	v, _, err := readOrder(t)
+// changeOrder changes the order, or what came of it.
+func changeOrder(t *store.Tx, change func(*order)) error {
+	v, err := readOrder(t)
 	if err != nil {
 		return err
 	}
@@ -60,7 +60,7 @@ func count(t *store.Tx, change func(*order)) error {
 }
 
 func (g *Giver) ordered() (v order, err error) {
-	err = g.Store.View(func(t *store.Tx) (err error) { v, _, err = readOrder(t); return err })
+	err = g.Store.View(func(t *store.Tx) (err error) { v, err = readOrder(t); return err })
 	return v, err
 }
 
@@ -82,12 +82,7 @@ func (g *Giver) orderHandOver(ctx context.Context, v order) error {
 		return err
 	}
 	err := g.Store.Update(ctx, func(t *store.Tx) error {
-		old, _, err := readOrder(t)
-		if err != nil {
-			return err
-		}
-		old.To, old.Account, old.Name = v.To, v.Account, v.Name
-		return putOrder(t, old)
+		return changeOrder(t, func(old *order) { old.To, old.Account, old.Name = v.To, v.Account, v.Name })
 	})
 	if err != nil {
 		return err
@@ -143,7 +138,7 @@ func countSent(t *store.Tx, chain digest.Digest, change func(*order)) error {
 	if _, counted, err := t.Once(takenToken(chain)); err != nil || counted {
 		return err
 	}
-	return count(t, change)
+	return changeOrder(t, change)
 }
 
 // CountTaken counts a chain that was taken over, once: its successor may have it sent anew.
@@ -152,7 +147,7 @@ func CountTaken(t *store.Tx, out store.Outgoing) error {
 	if _, counted, err := t.Once(token); err != nil || counted {
 		return err
 	}
-	return errors.Join(t.SetOnce(token, ""), count(t, func(o *order) {
+	return errors.Join(t.SetOnce(token, ""), changeOrder(t, func(o *order) {
 		if out.Kind == content.KindEnded.String() {
 			o.EndedTaken++
 		} else {
@@ -183,14 +178,11 @@ func closingToken(here *premises.Premises, office directory.OfficeCode, kind, na
 // too. After an undo, that needs an order of its own. The counts stay: receipts may still come.
 func dropOrder(ctx context.Context, s *store.Store, undone bool) error {
 	return s.Update(ctx, func(t *store.Tx) error {
-		v, _, err := readOrder(t)
-		if err != nil {
-			return err
-		}
-		v.After, v.Listed = "", false
-		if undone {
-			v.To = ""
-		}
-		return putOrder(t, v)
+		return changeOrder(t, func(v *order) {
+			v.After, v.Listed = "", false
+			if undone {
+				v.To = ""
+			}
+		})
 	})
 }

@@ -43,8 +43,7 @@ func (g *Giver) receivedFor(
 	act dossier.Act, closing dossier.Closing, row store.Row,
 ) (h ledger.Held, e dossier.Event, err error) {
 	h.Row = row
-	err = g.Store.View(func(t *store.Tx) (err error) { _, h.Root, err = ledger.ReadChain(t, row.Parent); return err })
-	if err != nil {
+	if _, h.Root, err = g.Ledger.ChainHere(row.Parent); err != nil {
 		return h, e, premises.AsNotFound("hand over", err)
 	}
 	if h.Plan, err = g.Routes.PlanOf(h.Root); err != nil {

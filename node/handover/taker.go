@@ -131,11 +131,7 @@ func (tk *Taker) readHandOver(b content.HandOver) (in handedOver, err error) {
 
 // hasTaken tells whether this office has taken the chain already. What contradicts the copy here is evidence.
 func (tk *Taker) hasTaken(in handedOver) (done bool, err error) {
-	var have []dossier.Signed
-	err = tk.Store.View(func(t *store.Tx) (err error) {
-		have, _, err = ledger.ReadChain(t, in.state.Chain)
-		return err
-	})
+	have, _, err := tk.Ledger.ChainHere(in.state.Chain)
 	if errors.Is(err, store.ErrNotFound) {
 		return false, nil
 	}

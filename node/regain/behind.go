@@ -108,9 +108,7 @@ var errBackupFirst = errors.New("this office first fetches its later work from t
 // chain. Its sender tries again.
 func (rg *Regainer) AdmitTransfer(ctx context.Context) error {
 	for begun := time.Now(); rg.round.lostWithin(transferWait); time.Sleep(takeAgain) {
-		var d store.Doubt
-		err := rg.Store.View(func(t *store.Tx) (err error) { d, err = store.DoubtOf(t); return err })
-		if err != nil || d.Gap == 0 {
+		if doubts, err := rg.Auditor.doubts(); err != nil || !doubts {
 			return err
 		}
 		if ctx.Err() != nil || time.Since(begun) > regainLonger {

@@ -104,8 +104,7 @@ func (m *Mender) Jobs() []job.Job {
 
 // lackNoted looks again for what was found earlier and is not back yet.
 func (m *Mender) lackNoted() error {
-	var all []damage.Damage
-	err := m.Store.View(func(t *store.Tx) (err error) { all, err = t.Damages(); return err })
+	all, err := m.Store.Damages()
 	for _, d := range all {
 		if name, err := digest.Parse(d.Key); err == nil && d.Kind == damage.Paper && d.Open() {
 			m.ask(name)
@@ -241,9 +240,7 @@ func whoDealt(t *store.Tx, root digest.Digest) (code string, offices []replicati
 			offices = append(offices, name)
 		}
 	}
-	if row, err := t.Rows().Get(root); err == nil {
-		code = ledger.LineCode(row)
-	}
+	code = ledger.CodeOf(t, root)
 	if s, err := ledger.SubmissionOf(t, root); err == nil {
 		add(s.Portal)
 		add(s.Office)
