@@ -13,6 +13,7 @@ import (
 	"motcua/node/credit"
 	"motcua/node/dossier"
 	"motcua/node/internal/provider/techid"
+	"motcua/node/internal/records/lifecycle"
 	"motcua/node/ledger"
 	"motcua/node/national"
 	"motcua/node/outage"
@@ -129,7 +130,7 @@ func (br *Branch) noteVisitor(ctx context.Context, from string) error {
 	if err != nil || br.Now().Sub(time.UnixMilli(last)) < time.Hour {
 		return err
 	}
-	return put(ctx, br.Line, visitors, from, br.Now().UnixMilli())
+	return lifecycle.Put(ctx, br.Store, visitors, from, br.Now().UnixMilli())
 }
 
 func (br *Branch) newsAfter(t *store.Tx, v visit) (n news, err error) {

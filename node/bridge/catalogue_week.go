@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"motcua/node/internal/base/sorting"
+	"motcua/node/internal/records/lifecycle"
 	"motcua/node/national"
 	"motcua/node/store"
 )
@@ -48,16 +49,14 @@ const (
 // EachRecord visits the records that a bridge has fetched, in JSON, with the time of each. A procedure that has left
 // the nation's list has a record that says so.
 func EachRecord(s *store.Store, visit func(code string, record []byte, at time.Time) error) error {
-	return s.View(func(t *store.Tx) error {
-		return portalRecords.Each(t, "", "", func(code string, r portalRecord) (bool, error) {
-			if r.Gone {
-				r.JSON, _ = json.Marshal(map[string]string{"code": code, "state": "INACTIVE"}) // two texts
-			}
-			if r.JSON == nil {
-				return true, nil
-			}
-			return true, visit(code, r.JSON, time.UnixMilli(r.At))
-		})
+	return lifecycle.Each(s, portalRecords, "", func(code string, r portalRecord) (bool, error) {
+		if r.Gone {
+			r.JSON, _ = json.Marshal(map[string]string{"code": code, "state": "INACTIVE"}) // two texts
+		}
+		if r.JSON == nil {
+			return true, nil
+		}
+		return true, visit(code, r.JSON, time.UnixMilli(r.At))
 	})
 }
 
@@ -164,13 +163,11 @@ func (s *shelf) noteGone(ctx context.Context, listed map[string]bool, listedBefo
 	}
 
 	isOld := map[string]bool{}
-	err := s.Store.View(func(t *store.Tx) error {
-		return portalRecords.Each(t, "", "", func(code string, r portalRecord) (bool, error) {
-			if !listed[code] && (!r.Gone || s.Now().Sub(time.UnixMilli(r.At)) > year) {
-				isOld[code] = r.Gone
-			}
-			return true, nil
-		})
+	err := lifecycle.Each(s.Store, portalRecords, "", func(code string, r portalRecord) (bool, error) {
+		if !listed[code] && (!r.Gone || s.Now().Sub(time.UnixMilli(r.At)) > year) {
+			isOld[code] = r.Gone
+		}
+		return true, nil
 	})
 	if err != nil {
 		return err

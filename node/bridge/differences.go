@@ -11,6 +11,7 @@ import (
 	"motcua/node/internal/base/atom"
 	"motcua/node/internal/base/lazy"
 	"motcua/node/internal/base/sorting"
+	"motcua/node/internal/records/lifecycle"
 	"motcua/node/national"
 	"motcua/node/premises"
 	"motcua/node/store"
@@ -219,13 +220,11 @@ func (b *Bridge) Stuck(a directory.Account) (int, error) {
 	}
 	strays, err := b.strays("")
 	n := len(strays)
-	err = cmp.Or(err, b.Store.View(func(t *store.Tx) error {
-		return waiting.Each(t, "", "", func(_ string, w Waiting) (bool, error) {
-			if w.Refused && w.Tries >= 3 {
-				n++
-			}
-			return true, nil
-		})
+	err = cmp.Or(err, lifecycle.Each(b.Store, waiting, "", func(_ string, w Waiting) (bool, error) {
+		if w.Refused && w.Tries >= 3 {
+			n++
+		}
+		return true, nil
 	}))
 	return n, err
 }

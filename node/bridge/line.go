@@ -8,6 +8,7 @@ import (
 	"motcua/crypto/wire"
 	"motcua/directory"
 	"motcua/node/dossier"
+	"motcua/node/internal/records/lifecycle"
 	"motcua/node/ledger"
 	"motcua/node/peer"
 	"motcua/node/premises"
@@ -91,13 +92,8 @@ type nothing struct{}
 const day = 24 * time.Hour
 
 // get returns a value of a book, the zero value if there is none.
-func get[T any](l *Line, b store.Book[T], name string) (v T, err error) {
-	err = l.Store.View(func(t *store.Tx) (err error) { v, _, err = b.Get(t, name); return err })
-	return v, err
-}
-
-func put[T any](ctx context.Context, l *Line, b store.Book[T], name string, v T) error {
-	return l.Store.Update(ctx, func(t *store.Tx) error { return b.Put(t, name, v) })
+func get[T any](l *Line, b store.Book[T], name string) (T, error) {
+	return lifecycle.Get(l.Store, b, name)
 }
 
 // crew runs a bounded number of jobs at once, and keeps the first error.

@@ -12,6 +12,7 @@ import (
 	"motcua/crypto/job"
 	"motcua/node/internal/base/atom"
 	"motcua/node/internal/base/sorting"
+	"motcua/node/internal/records/lifecycle"
 	"motcua/node/ledger"
 	"motcua/node/national"
 	"motcua/node/store"
@@ -55,7 +56,7 @@ func (b *Bridge) BeginAnew(ctx context.Context) error {
 	healthOf(b).mu.Lock()
 	healthOf(b).answered = 0
 	healthOf(b).mu.Unlock()
-	return errors.Join(put(ctx, b.Line, lastLetter, "", 0), put(ctx, b.Line, everAnswered, "", false))
+	return errors.Join(lifecycle.Put(ctx, b.Store, lastLetter, "", 0), lifecycle.Put(ctx, b.Store, everAnswered, "", false))
 }
 
 func (m *mail) fetch(ctx context.Context, n *Nation) error {

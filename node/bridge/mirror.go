@@ -239,13 +239,11 @@ func (ms *Mirrors) MayHandOut(a directory.Account, m Mirror) bool {
 
 func eachMirror(ms *Mirrors, b store.Book[Mirror], a directory.Account, f func(Mirror)) error {
 	sees := ms.seenBy(a)
-	return ms.Store.View(func(t *store.Tx) error {
-		return b.Each(t, "", "", func(_ string, m Mirror) (bool, error) {
-			if sees(m) {
-				f(m)
-			}
-			return true, nil
-		})
+	return lifecycle.Each(ms.Store, b, "", func(_ string, m Mirror) (bool, error) {
+		if sees(m) {
+			f(m)
+		}
+		return true, nil
 	})
 }
 

@@ -152,21 +152,13 @@ func (m Mirror) asCounted(t *store.Tx) (Mirror, bool, error) {
 }
 
 // Systems names those of which the mirror has had dossiers.
-func (l Lists) Systems() (all []string, err error) {
-	err = l.Store.View(func(t *store.Tx) (err error) {
-		all, err = sources.List(t, "", PageSize)
-		return err
-	})
-	return all, err
+func (l Lists) Systems() ([]string, error) {
+	return lifecycle.List(l.Store, sources, "", PageSize)
 }
 
 // Linked returns the mirror of one of the office's own dossiers, or the zero Mirror.
-func (l Lists) Linked(own string) (m Mirror, err error) {
-	err = l.Store.View(func(t *store.Tx) (err error) {
-		m, err = linked(t, own)
-		return err
-	})
-	return m, err
+func (l Lists) Linked(own string) (Mirror, error) {
+	return lifecycle.View(l.Store, func(t *store.Tx) (Mirror, error) { return linked(t, own) })
 }
 
 func linked(t *store.Tx, own string) (Mirror, error) {
@@ -249,13 +241,11 @@ func (l Lists) Sweep(ctx context.Context) error {
 // updateWhere changes the mirrors that fit. It asks again in the commit.
 func (l Lists) updateWhere(ctx context.Context, fits func(Mirror) bool, change func(Mirror, *store.Tx) error) error {
 	var all []Mirror
-	err := l.Store.View(func(t *store.Tx) error {
-		return mirrors.Each(t, "", "", func(code string, m Mirror) (bool, error) {
-			if fits(m) {
-				all = append(all, Mirror{Code: code})
-			}
-			return true, ctx.Err()
-		})
+	err := lifecycle.Each(l.Store, mirrors, "", func(code string, m Mirror) (bool, error) {
+		if fits(m) {
+			all = append(all, Mirror{Code: code})
+		}
+		return true, ctx.Err()
 	})
 	if err != nil {
 		return fmt.Errorf("read the mirror: %w", err)

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"motcua/directory"
+	"motcua/node/internal/records/lifecycle"
 	"motcua/node/national"
 	"motcua/node/report"
 	"motcua/node/store"
@@ -79,16 +80,14 @@ func (l Lists) Omitted(list []Mirror) (out []Mirror, _ error) {
 func (l Lists) markOmitted(ctx context.Context) error {
 	latest := map[string]directory.Date{} // by system
 	var open []Mirror
-	err := l.Store.View(func(t *store.Tx) error {
-		return mirrors.Each(t, "", "", func(_ string, m Mirror) (bool, error) {
-			if m.Listed && m.Changed > 0 {
-				latest[m.System] = max(latest[m.System], m.lastKnown())
-			}
-			if m.Listed && m.Settled == 0 && !m.Omitted {
-				open = append(open, Mirror{Code: m.Code})
-			}
-			return true, ctx.Err()
-		})
+	err := lifecycle.Each(l.Store, mirrors, "", func(_ string, m Mirror) (bool, error) {
+		if m.Listed && m.Changed > 0 {
+			latest[m.System] = max(latest[m.System], m.lastKnown())
+		}
+		if m.Listed && m.Settled == 0 && !m.Omitted {
+			open = append(open, Mirror{Code: m.Code})
+		}
+		return true, ctx.Err()
 	})
 	if err != nil {
 		return fmt.Errorf("date the lists of the mirror: %w", err)

@@ -8,6 +8,7 @@ import (
 	"sync"
 	"time"
 
+	"motcua/node/internal/records/lifecycle"
 	"motcua/node/national"
 	"motcua/node/outage"
 	"motcua/node/store"
@@ -109,7 +110,7 @@ func (h *health) judge(ctx context.Context, n *Nation) error {
 	case err != nil:
 		return err
 	case !known && answered > 0:
-		return put(ctx, h.Line, everAnswered, "", true)
+		return lifecycle.Put(ctx, h.Store, everAnswered, "", true)
 	case o.From == 0 && known && down:
 		o.From = silent
 	case o.From > 0 && answered > o.From:

@@ -13,6 +13,7 @@ import (
 	"motcua/crypto/digest"
 	"motcua/node/dossier"
 	"motcua/node/internal/base/sorting"
+	"motcua/node/internal/records/lifecycle"
 	"motcua/node/national"
 	"motcua/node/store"
 	"motcua/node/text"
@@ -75,11 +76,9 @@ func forgetPush(t *store.Tx, id string) error {
 
 // hasPushed tells whether the nation has pushed a filing with a code to this bridge.
 func (b *Bridge) hasPushed(code string) (pushed bool, err error) {
-	err = b.Store.View(func(t *store.Tx) error {
-		return seenPushes.Each(t, code+"/", "", func(_, kind string) (bool, error) {
-			pushed = kind == national.KindFiling
-			return !pushed, nil
-		})
+	err = lifecycle.Each(b.Store, seenPushes, code+"/", func(_, kind string) (bool, error) {
+		pushed = kind == national.KindFiling
+		return !pushed, nil
 	})
 	return pushed, err
 }

@@ -5,6 +5,7 @@ import (
 	"context"
 	"slices"
 
+	"motcua/node/internal/records/lifecycle"
 	"motcua/node/national"
 	"motcua/node/store"
 	"motcua/node/text"
@@ -122,7 +123,7 @@ func (s *sending) sendToFront(ctx context.Context) error {
 		healthOf(s.Bridge).note(err)
 	}
 	if inserted && sent > 0 {
-		sent, err = 0, put(ctx, s.Line, sentSteps, s.Dossier.Code, 0)
+		sent, err = 0, lifecycle.Put(ctx, s.Store, sentSteps, s.Dossier.Code, 0)
 	}
 	if err != nil {
 		return err
@@ -136,7 +137,7 @@ func (s *sending) sendSteps(ctx context.Context) error {
 	for steps := range slices.Chunk(s.lacking, national.MaxSteps) {
 		err := healthOf(s.Bridge).note(s.nation.Dossiers.AddSteps(ctx, steps))
 		if sent += len(steps); err == nil && !s.listed {
-			err = put(ctx, s.Line, sentSteps, s.Dossier.Code, sent)
+			err = lifecycle.Put(ctx, s.Store, sentSteps, s.Dossier.Code, sent)
 		}
 		if err != nil {
 			return err

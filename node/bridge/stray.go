@@ -12,6 +12,7 @@ import (
 	"motcua/node/dossier"
 	"motcua/node/internal/base/bilingual"
 	"motcua/node/internal/base/sorting"
+	"motcua/node/internal/records/lifecycle"
 	"motcua/node/ledger"
 	"motcua/node/national"
 	"motcua/node/store"
@@ -101,7 +102,7 @@ func dropStray(t *store.Tx, id string) error {
 
 // strays lists those of an office, all for "", the oldest first.
 func (b *Bridge) strays(office string) (all []Stray, err error) {
-	err = b.Store.View(func(t *store.Tx) (err error) { all, err = openStrays.List(t, "", math.MaxInt); return err })
+	all, err = lifecycle.List(b.Store, openStrays, "", math.MaxInt)
 	sorting.SortStableFunc(all, func(x, y Stray) int { return cmp.Compare(x.Since, y.Since) })
 	return slices.DeleteFunc(all, func(s Stray) bool { return office != "" && s.Office != office }), err
 }

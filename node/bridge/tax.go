@@ -14,6 +14,7 @@ import (
 	"motcua/node/act"
 	"motcua/node/dossier"
 	"motcua/node/internal/base/sorting"
+	"motcua/node/internal/records/lifecycle"
 	"motcua/node/ledger"
 	"motcua/node/national"
 	"motcua/node/peer"
@@ -104,9 +105,8 @@ func (br *Branch) othersOf(d ledger.Tree) []string {
 }
 
 // Taxes returns what this office has of a dossier's land tax, the oldest first. The caller checks the right to it.
-func (br *Branch) Taxes(root digest.Digest) (all []TaxNews, err error) {
-	err = br.Store.View(func(t *store.Tx) (err error) { all, err = taxesOf(t, root); return err })
-	return all, err
+func (br *Branch) Taxes(root digest.Digest) ([]TaxNews, error) {
+	return lifecycle.View(br.Store, func(t *store.Tx) ([]TaxNews, error) { return taxesOf(t, root) })
 }
 
 // TaxesAt is [Branch.Taxes] for an applicant to whom another office has just shown the dossier. It asks that office,
@@ -210,12 +210,10 @@ func (br *Branch) unrecordedAt(t *store.Tx, root digest.Digest) (u Unrecorded, w
 // handOverTaxes sends a closed office's news of land tax after the dossiers that it has handed over.
 func (br *Branch) handOverTaxes(ctx context.Context) error {
 	var roots []digest.Digest
-	err := br.Store.View(func(t *store.Tx) error {
-		return taxes.Each(t, "", "", func(name string, _ TaxNews) (bool, error) {
-			root, err := digest.Parse(name[:len(digest.Digest{}.String())])
-			roots = append(roots, root)
-			return true, err
-		})
+	err := lifecycle.Each(br.Store, taxes, "", func(name string, _ TaxNews) (bool, error) {
+		root, err := digest.Parse(name[:len(digest.Digest{}.String())])
+		roots = append(roots, root)
+		return true, err
 	})
 	for _, root := range slices.Compact(roots) {
 		err = errors.Join(err, br.giveTaxes(ctx, root))

@@ -12,6 +12,7 @@ import (
 	"motcua/crypto/digest"
 	"motcua/crypto/job"
 	"motcua/directory"
+	"motcua/node/internal/records/lifecycle"
 	"motcua/node/national"
 	"motcua/node/outage"
 	"motcua/node/store"
@@ -137,7 +138,7 @@ func (v *visits) read(
 ) (err error) {
 	q, reported := visit{Most: 8, First: true, Outages: outages}, map[digest.Digest]bool{}
 	if again {
-		err = put(ctx, v.Line, cursors, cursor, store.Position{})
+		err = lifecycle.Put(ctx, v.Store, cursors, cursor, store.Position{})
 	} else {
 		q.After, err = get(v.Line, cursors, cursor)
 	}
@@ -169,13 +170,11 @@ func (v *visits) read(
 // noteLost makes strays of the dossiers that an office has reported before, but not in a reading of its whole feed.
 func (v *visits) noteLost(ctx context.Context, office string, reported map[digest.Digest]bool) error {
 	var lost []*Stray
-	err := v.Store.View(func(t *store.Tx) error {
-		return records.Each(t, "", "", func(_ string, r record) (bool, error) {
-			if r.Office == office && !r.Chain.IsZero() && !reported[r.Chain] {
-				lost = append(lost, r.stray(v.Now()).because(Behind, ""))
-			}
-			return true, nil
-		})
+	err := lifecycle.Each(v.Store, records, "", func(_ string, r record) (bool, error) {
+		if r.Office == office && !r.Chain.IsZero() && !reported[r.Chain] {
+			lost = append(lost, r.stray(v.Now()).because(Behind, ""))
+		}
+		return true, nil
 	})
 	for _, s := range lost {
 		err = cmp.Or(err, v.Store.Update(ctx, s.put))

@@ -15,6 +15,7 @@ import (
 	"motcua/node/dossier"
 	"motcua/node/internal/base/atom"
 	"motcua/node/internal/base/httpclient"
+	"motcua/node/internal/records/lifecycle"
 	"motcua/node/national"
 	"motcua/node/notice"
 	"motcua/node/store"
@@ -98,8 +99,7 @@ func (cs *Credits) fetch(ctx context.Context, b Bank) error {
 }
 
 func (cs *Credits) fetchAccount(ctx context.Context, b Bank, a till.AccountSet) error {
-	var after string
-	err := cs.Store.View(func(t *store.Tx) (err error) { after, _, err = cursors.Get(t, a.Bank+a.Number); return err })
+	after, err := lifecycle.Get(cs.Store, cursors, a.Bank+a.Number)
 	if err != nil {
 		return err
 	}
@@ -118,7 +118,7 @@ func (cs *Credits) fetchAccount(ctx context.Context, b Bank, a till.AccountSet) 
 		return err
 	}
 	// After a crash here the notices come again.
-	return cs.Store.Update(ctx, func(t *store.Tx) error { return cursors.Put(t, a.Bank+a.Number, next) })
+	return lifecycle.Put(ctx, cs.Store, cursors, a.Bank+a.Number, next)
 }
 
 // Gateway is a [Bank] behind an address. The protocol is this project's own; no bank offers it. The node asks every

@@ -214,7 +214,7 @@ func list(in till.Books, index store.Book[string], prefix string) (out []Credit,
 }
 
 func get(in till.Books, name string) (c Credit, err error) {
-	err = in.View(func(t *store.Tx) (err error) { c, _, err = credits.Get(t, name); return err })
+	c, err = lifecycle.Get(in, credits, name)
 	if err == nil && c.Notice.ID == "" {
 		err = directory.Errorf("credit", directory.NotFound, "no such transfer")
 	}

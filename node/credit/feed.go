@@ -7,8 +7,8 @@ import (
 	"time"
 
 	"motcua/node/internal/base/atom"
+	"motcua/node/internal/records/lifecycle"
 	"motcua/node/national"
-	"motcua/node/store"
 	"motcua/node/till"
 )
 
@@ -61,8 +61,7 @@ func (cs *Credits) readFeed(ctx context.Context) {
 }
 
 func (cs *Credits) fetchFeed(ctx context.Context, f Feed, accounts []string) error {
-	var after string
-	err := cs.Store.View(func(t *store.Tx) (err error) { after, _, err = cursors.Get(t, f.Name()); return err })
+	after, err := lifecycle.Get(cs.Store, cursors, f.Name())
 	if err != nil {
 		return err
 	}
@@ -71,7 +70,7 @@ func (cs *Credits) fetchFeed(ctx context.Context, f Feed, accounts []string) err
 		return errors.Join(errRead, err)
 	}
 	// After a crash here the page is read again.
-	return errors.Join(errRead, cs.Store.Update(ctx, func(t *store.Tx) error { return cursors.Put(t, f.Name(), next) }))
+	return errors.Join(errRead, lifecycle.Put(ctx, cs.Store, cursors, f.Name(), next))
 }
 
 // Accounts returns the numbers of the office's account and of those that were replaced within the last month.

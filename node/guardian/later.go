@@ -11,6 +11,7 @@ import (
 
 	"motcua/crypto/digest"
 	"motcua/crypto/job"
+	"motcua/node/internal/records/lifecycle"
 	"motcua/node/store"
 	"motcua/replication"
 	"motcua/replication/guardian"
@@ -103,13 +104,11 @@ func (s *Streamer) noteLaterAt(ctx context.Context, name replication.Name, st st
 
 // untaken lists the backups that wait.
 func (s *Streamer) untaken() (all []laterStream, err error) {
-	err = s.cfg.Store.View(func(t *store.Tx) error {
-		return laterStreams.Each(t, "", "", func(_ string, l laterStream) (bool, error) {
-			if !l.Taken {
-				all = append(all, l)
-			}
-			return true, nil
-		})
+	err = lifecycle.Each(s.cfg.Store, laterStreams, "", func(_ string, l laterStream) (bool, error) {
+		if !l.Taken {
+			all = append(all, l)
+		}
+		return true, nil
 	})
 	if errors.Is(err, store.ErrDamaged) { // it must not stop the backup
 		err = nil
@@ -206,8 +205,7 @@ func (r *recall) takeFrom(ctx context.Context, from Source, l laterStream, by Ta
 		return nil, err
 	}
 
-	var theirs notes
-	err = later.Store.View(func(t *store.Tx) (err error) { theirs, err = readNotes(t); return err })
+	theirs, err := lifecycle.View(later.Store, readNotes)
 	lacked := func(h guardian.Head) bool { return slices.Contains(theirs.Spared, h.Stream) }
 	return append(slices.DeleteFunc(slices.Clone(l.Earlier), lacked), l.Head), err
 }
@@ -295,5 +293,5 @@ func (s *Streamer) noteTaken(ctx context.Context, l laterStream, whole []guardia
 	defer s.changed.Send() // the next round tells that the data are current
 	defer s.found.Send()   // the backup may have waited for another in turn
 	l.Taken = true
-	return s.cfg.Store.Update(ctx, func(t *store.Tx) error { return laterStreams.Put(t, pointOf(l.Head), l) })
+	return lifecycle.Put(ctx, s.cfg.Store, laterStreams, pointOf(l.Head), l)
 }

@@ -6,6 +6,7 @@ import (
 
 	"motcua/crypto/digest"
 	"motcua/crypto/wire"
+	"motcua/node/internal/records/lifecycle"
 	"motcua/node/store"
 	"motcua/replication"
 	"motcua/replication/guardian"
@@ -96,9 +97,8 @@ func readNotes(t *store.Tx) (n notes, err error) {
 	return n, err
 }
 
-func (s *Streamer) notes() (n notes, err error) {
-	err = s.cfg.Store.View(func(t *store.Tx) (err error) { n, err = readNotes(t); return err })
-	return n, err
+func (s *Streamer) notes() (notes, error) {
+	return lifecycle.View(s.cfg.Store, readNotes)
 }
 
 func (s *Streamer) changeNotes(ctx context.Context, change func(*notes)) error {

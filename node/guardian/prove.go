@@ -11,6 +11,7 @@ import (
 	"motcua/crypto/digest"
 	"motcua/crypto/disk"
 	"motcua/node/damage"
+	"motcua/node/internal/records/lifecycle"
 	"motcua/node/store"
 	"motcua/replication/guardian"
 )
@@ -119,8 +120,8 @@ func (r *recall) hasFiles(ctx context.Context) error {
 
 // needs tells whether a backup may need a file. One that is here and that nothing names is about to be named, or was
 // so until a moment ago.
-func (s *Streamer) needs(ctx context.Context, name digest.Digest) (held bool, err error) {
-	err = s.cfg.Store.View(func(t *store.Tx) (err error) { held, err = t.BlobHeld(name); return err })
+func (s *Streamer) needs(ctx context.Context, name digest.Digest) (bool, error) {
+	held, err := lifecycle.View(s.cfg.Store, func(t *store.Tx) (bool, error) { return t.BlobHeld(name) })
 	if err != nil || held {
 		return held, err
 	}

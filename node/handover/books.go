@@ -6,6 +6,7 @@ import (
 
 	"motcua/directory"
 	"motcua/node/internal/records/custody"
+	"motcua/node/internal/records/lifecycle"
 	"motcua/node/ledger"
 	"motcua/node/store"
 )
@@ -16,13 +17,11 @@ import (
 // booksHere lists the offices whose books this node has, its own first.
 func (g *Giver) booksHere() ([]directory.OfficeCode, error) {
 	all := []directory.OfficeCode{g.Code}
-	err := g.Store.View(func(t *store.Tx) error {
-		return custody.Copies.Each(t, "", "", func(office string, c custody.Copy) (bool, error) {
-			if office != string(g.Code) && len(c.Books) > 0 {
-				all = append(all, directory.OfficeCode(office))
-			}
-			return true, nil
-		})
+	err := lifecycle.Each(g.Store, custody.Copies, "", func(office string, c custody.Copy) (bool, error) {
+		if office != string(g.Code) && len(c.Books) > 0 {
+			all = append(all, directory.OfficeCode(office))
+		}
+		return true, nil
 	})
 	return all, err
 }

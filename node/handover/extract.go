@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"motcua/node/internal/base/sorting"
+	"motcua/node/internal/records/lifecycle"
 	"motcua/node/store"
 )
 
@@ -46,15 +47,13 @@ const rowsAtOnce = 200
 
 // replaceRows makes a book hold exactly some rows. It writes only those that differ, and uses up the map.
 func replaceRows(ctx context.Context, s *store.Store, book store.Book[[]byte], rows map[string][]byte) error {
-	err := s.View(func(t *store.Tx) error {
-		return book.Each(t, "", "", func(name string, stored []byte) (bool, error) {
-			if value, wanted := rows[name]; !wanted {
-				rows[name] = nil
-			} else if bytes.Equal(value, stored) {
-				delete(rows, name)
-			}
-			return true, nil
-		})
+	err := lifecycle.Each(s, book, "", func(name string, stored []byte) (bool, error) {
+		if value, wanted := rows[name]; !wanted {
+			rows[name] = nil
+		} else if bytes.Equal(value, stored) {
+			delete(rows, name)
+		}
+		return true, nil
 	})
 	if err != nil {
 		return fmt.Errorf("read %s: %w", book, err)

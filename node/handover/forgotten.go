@@ -10,6 +10,7 @@ import (
 	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/node/internal/records/erasure"
+	"motcua/node/internal/records/lifecycle"
 	"motcua/node/ledger"
 	"motcua/node/peer"
 	"motcua/node/store"
@@ -24,8 +25,7 @@ func (g *Giver) askFormerSuccessors(ctx context.Context) (fault error) {
 	if f, _ := g.Directory.Office(g.Code); !reopened(f, g.Today()) {
 		return nil
 	}
-	var loss int64
-	err := g.Store.View(func(t *store.Tx) (err error) { loss, err = ledger.LastLoss(t); return err })
+	loss, err := lifecycle.View(g.Store, ledger.LastLoss)
 	if err != nil || loss == 0 || g.Now().Sub(time.UnixMilli(loss)).Abs() < time.Second { // its time is in seconds
 		return err
 	}

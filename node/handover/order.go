@@ -12,6 +12,7 @@ import (
 	"motcua/directory"
 	"motcua/node/content"
 	"motcua/node/internal/records/custody"
+	"motcua/node/internal/records/lifecycle"
 	"motcua/node/ledger"
 	"motcua/node/premises"
 	"motcua/node/store"
@@ -59,9 +60,8 @@ func changeOrder(t *store.Tx, change func(*order)) error {
 	return putOrder(t, v)
 }
 
-func (g *Giver) ordered() (v order, err error) {
-	err = g.Store.View(func(t *store.Tx) (err error) { v, err = readOrder(t); return err })
-	return v, err
+func (g *Giver) ordered() (order, error) {
+	return lifecycle.View(g.Store, readOrder)
 }
 
 // Order has all that is here handed over to an office, by an admin of this one. Run does it.

@@ -7,6 +7,7 @@ import (
 
 	"motcua/directory"
 	"motcua/node/dossier"
+	"motcua/node/internal/records/lifecycle"
 	"motcua/node/ledger"
 	"motcua/node/peer"
 	"motcua/node/store"
@@ -56,10 +57,8 @@ func (r round) give(ctx context.Context, row store.Row) (err error) {
 }
 
 func (r round) heirOf(row store.Row) (directory.OfficeCode, error) {
-	var s dossier.Submission
-	err := r.Store.View(func(t *store.Tx) (err error) {
-		s, err = ledger.HandedIn(t, cmp.Or(row.Parent, row.Chain))
-		return err
+	s, err := lifecycle.View(r.Store, func(t *store.Tx) (dossier.Submission, error) {
+		return ledger.HandedIn(t, cmp.Or(row.Parent, row.Chain))
 	})
 	root := ""
 	if row.Kind == store.RowChild {

@@ -10,6 +10,7 @@ import (
 	"motcua/directory"
 	"motcua/node/content"
 	"motcua/node/internal/records/custody"
+	"motcua/node/internal/records/lifecycle"
 	"motcua/node/ledger"
 	"motcua/node/peer"
 	"motcua/node/store"
@@ -131,7 +132,7 @@ func (g *Giver) resume(ctx context.Context, h header, to directory.OfficeCode) (
 }
 
 func (g *Giver) save(ctx context.Context, s *shipment) error {
-	return g.Store.Update(ctx, func(t *store.Tx) error { return shipments.Put(t, s.name(), *s) })
+	return lifecycle.Put(ctx, g.Store, shipments, s.name(), *s)
 }
 
 // sendPage commits a page, the shipment's state and a change together.

@@ -56,12 +56,10 @@ func (tk *Taker) progress(ctx context.Context, from string, h header) (pages int
 }
 
 // isWhole answers [custody.WholeTopic].
-func (tk *Taker) isWhole(_ context.Context, _ string, office directory.OfficeCode) (whole bool, err error) {
-	err = tk.Store.View(func(t *store.Tx) (err error) {
-		whole, err = custody.IsWhole(tk.Premises, t, office)
-		return err
+func (tk *Taker) isWhole(_ context.Context, _ string, office directory.OfficeCode) (bool, error) {
+	return lifecycle.View(tk.Store, func(t *store.Tx) (bool, error) {
+		return custody.IsWhole(tk.Premises, t, office)
 	})
-	return whole, err
 }
 
 // admit tells why a sender's pages cannot be taken. That is no refusal, since a later edition may allow them.

@@ -12,6 +12,7 @@ import (
 	"motcua/crypto/job"
 	"motcua/node/content"
 	"motcua/node/dossier"
+	"motcua/node/internal/records/lifecycle"
 	"motcua/node/ledger"
 	"motcua/node/premises"
 	"motcua/node/store"
@@ -52,8 +53,7 @@ func (k *Clocks) Jobs() []job.Job {
 func (k *Clocks) CarryOut(ctx context.Context) error {
 	k.working.Lock()
 	defer k.working.Unlock()
-	var all []Outage
-	err := k.Store.View(func(t *store.Tx) (err error) { all, err = unsettled.List(t, "", maxListed); return err })
+	all, err := lifecycle.List(k.Store, unsettled, "", maxListed)
 	for _, o := range slices.Backward(all) { // the earliest first: it decides what was overdue when the next began
 		if o.To != 0 && o.Order != nil {
 			err = cmp.Or(err, k.carryOut(ctx, o))

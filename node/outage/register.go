@@ -234,8 +234,7 @@ func (r *Register) Get(a directory.Account, id string) (o Outage, err error) {
 	if err := r.RequireStaff("outage", a); err != nil {
 		return o, err
 	}
-	err = r.Store.View(func(t *store.Tx) error { o, err = get(t, id); return err })
-	return o, err
+	return lifecycle.View(r.Store, func(t *store.Tx) (Outage, error) { return get(t, id) })
 }
 
 // OpenNotice opens the announcement of an outage. Close the reader.
@@ -247,13 +246,12 @@ func (r *Register) OpenNotice(ctx context.Context, o Outage) (io.ReadCloser, err
 }
 
 // Latest returns the last hundred outages, the latest first.
-func (r *Register) Latest() (all []Outage, err error) {
-	err = r.Store.View(func(t *store.Tx) error { all, err = outages.List(t, "", maxListed); return err })
-	return all, err
+func (r *Register) Latest() ([]Outage, error) {
+	return lifecycle.List(r.Store, outages, "", maxListed)
 }
 
 // Lasting returns the outages that are not over, the latest first.
 func (r *Register) Lasting() (all []Outage, err error) {
-	err = r.Store.View(func(t *store.Tx) error { all, err = unsettled.List(t, "", maxListed); return err })
+	all, err = lifecycle.List(r.Store, unsettled, "", maxListed)
 	return slices.DeleteFunc(all, func(o Outage) bool { return o.To != 0 }), err
 }

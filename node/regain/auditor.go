@@ -11,6 +11,7 @@ import (
 	"motcua/directory"
 	"motcua/directory/client"
 	"motcua/node/damage"
+	"motcua/node/internal/records/lifecycle"
 	"motcua/node/internal/recovery/deposit"
 	"motcua/node/ledger"
 	"motcua/node/premises"
@@ -137,8 +138,7 @@ func (a *Auditor) Compare(ctx context.Context) error {
 	if silent != nil {
 		return nil
 	}
-	var m bookmark // read after theirs, so that a report in between is no loss
-	err := a.Store.View(func(t *store.Tx) (err error) { m, err = readBookmark(t); return err })
+	m, err := lifecycle.View(a.Store, readBookmark) // after theirs, so that a report in between is no loss
 	if err != nil || theirs.AsOf <= m.Reports {
 		return err
 	}

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"motcua/node/internal/casework/serial"
+	"motcua/node/internal/records/lifecycle"
 	"motcua/node/ledger"
 	"motcua/node/store"
 )
@@ -59,8 +60,7 @@ func (a *Auditor) ExtendDoubt(ctx context.Context) error {
 }
 
 func (a *Auditor) doubts() (bool, error) {
-	var d store.Doubt
-	err := a.Store.View(func(t *store.Tx) (err error) { d, err = store.DoubtOf(t); return err })
+	d, err := lifecycle.View(a.Store, store.DoubtOf)
 	return d.Gap != 0, err
 }
 

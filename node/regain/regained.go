@@ -5,6 +5,7 @@ import (
 	"errors"
 
 	"motcua/crypto/digest"
+	"motcua/node/internal/records/lifecycle"
 	"motcua/node/store"
 )
 
@@ -20,11 +21,7 @@ var ErrRecipientClosed = errors.New("a recipient has closed, and its node is not
 // A chain for which send fails is tried again at the next call, while its root or files may still come back.
 func (rg *Regainer) Resend(ctx context.Context, send func(context.Context, digest.Digest) error) error {
 	const most = 10_000
-	var chains []digest.Digest
-	err := rg.Store.View(func(t *store.Tx) (err error) {
-		chains, err = regained.List(t, "", most)
-		return err
-	})
+	chains, err := lifecycle.List(rg.Store, regained, "", most)
 	if err != nil {
 		return err
 	}

@@ -11,6 +11,7 @@ import (
 	"motcua/directory/client"
 	"motcua/node/damage"
 	"motcua/node/dossier"
+	"motcua/node/internal/records/lifecycle"
 	"motcua/node/ledger"
 	"motcua/node/premises"
 	"motcua/node/store"
@@ -28,8 +29,7 @@ const (
 
 // takeStock notes what is missing, if a loss was found since the last time. After a crash it begins again.
 func (a *Auditor) takeStock(ctx context.Context) error {
-	var m bookmark
-	err := a.Store.View(func(t *store.Tx) (err error) { m, err = readBookmark(t); return err })
+	m, err := lifecycle.View(a.Store, readBookmark)
 	if err != nil || m.Stocked == m.Losses {
 		return err
 	}

@@ -12,6 +12,7 @@ import (
 	"motcua/directory"
 	"motcua/node/content"
 	"motcua/node/dossier"
+	"motcua/node/internal/records/lifecycle"
 	"motcua/node/ledger"
 	"motcua/node/peer"
 	"motcua/node/store"
@@ -239,8 +240,9 @@ func (rg *Regainer) lacking(
 // regainFiles fetches the files of a chain that are not here. One that the other office has not either may come from
 // another.
 func (rg *Regainer) regainFiles(ctx context.Context, from replication.Name, chain digest.Digest) error {
-	var files []dossier.Attachment
-	err := rg.Store.View(func(t *store.Tx) (err error) { files, err = rg.lacking(ctx, t, chain); return err })
+	files, err := lifecycle.View(rg.Store, func(t *store.Tx) ([]dossier.Attachment, error) {
+		return rg.lacking(ctx, t, chain)
+	})
 	for _, f := range files {
 		err = rg.regainFile(ctx, from, chain, f)
 		if directory.CodeOf(err) == directory.NotFound {

@@ -8,6 +8,7 @@ import (
 	"motcua/crypto/record"
 	"motcua/directory"
 	"motcua/node/ereceipt"
+	"motcua/node/internal/records/lifecycle"
 	"motcua/node/premises"
 	"motcua/node/store"
 )
@@ -88,13 +89,8 @@ func isLost(err error) bool {
 		err != nil && directory.CodeOf(err) == directory.NotFound
 }
 
-// viewer is the store, or the [Books] of one office.
-type viewer interface {
-	View(func(*store.Tx) error) error
-}
-
 // read returns one value of a book, directory.NotFound if there is none.
-func read[T any](s viewer, book store.Book[T], name string) (v T, err error) {
+func read[T any](s lifecycle.Viewer, book store.Book[T], name string) (v T, err error) {
 	var ok bool
 	err = s.View(func(t *store.Tx) (err error) { v, ok, err = book.Get(t, name); return err })
 	if err == nil && !ok {
@@ -103,7 +99,6 @@ func read[T any](s viewer, book store.Book[T], name string) (v T, err error) {
 	return v, err
 }
 
-func list[T any](s viewer, book store.Book[T], prefix string) (all []T, err error) {
-	err = s.View(func(t *store.Tx) (err error) { all, err = book.List(t, prefix, maxListed); return err })
-	return all, err
+func list[T any](s lifecycle.Viewer, book store.Book[T], prefix string) ([]T, error) {
+	return lifecycle.List(s, book, prefix, maxListed)
 }

@@ -13,6 +13,7 @@ import (
 	"motcua/node/ereceipt"
 	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/records/custody"
+	"motcua/node/internal/records/lifecycle"
 	"motcua/node/ledger"
 	"motcua/node/store"
 )
@@ -68,12 +69,10 @@ func (b Books) update(ctx context.Context, fn func(*store.Tx) error) error {
 }
 
 // AreWhole tells whether all of them have arrived.
-func (b Books) AreWhole() (whole bool, err error) {
-	err = b.View(func(t *store.Tx) (err error) {
-		whole, err = custody.IsWhole(b.till.Premises, t, b.Office())
-		return err
+func (b Books) AreWhole() (bool, error) {
+	return lifecycle.View(b, func(t *store.Tx) (bool, error) {
+		return custody.IsWhole(b.till.Premises, t, b.Office())
 	})
-	return whole, err
 }
 
 // View reads them. The error is directory.NotFound unless they are here.
@@ -201,11 +200,7 @@ func (tl *Till) unextracted(t *store.Tx) (all []digest.Digest, _ error) {
 
 // ExtractForSplit stores the extracts of all dossiers, if the office has closed and has or had several successors.
 func (tl *Till) ExtractForSplit(ctx context.Context) error {
-	var chains []digest.Digest
-	err := tl.Store.View(func(t *store.Tx) (err error) {
-		chains, err = tl.unextracted(t)
-		return err
-	})
+	chains, err := lifecycle.View(tl.Store, tl.unextracted)
 	if err != nil {
 		return err
 	}

@@ -11,6 +11,7 @@ import (
 	"motcua/node/dossier"
 	"motcua/node/internal/base/bilingual"
 	"motcua/node/internal/catalogue/terms"
+	"motcua/node/internal/records/lifecycle"
 	"motcua/node/premises"
 	"motcua/node/store"
 )
@@ -77,7 +78,7 @@ func (tl *Till) SetRate(ctx context.Context, actor directory.Account, in OwnRate
 	}
 	in.By, in.Account, in.At = actor.Name, actor.ID, tl.Now().UnixMilli()
 	name := fmt.Sprintf("%08d", len(all))
-	if err := tl.Store.Update(ctx, func(t *store.Tx) error { return ownRates.Put(t, name, in) }); err != nil {
+	if err := lifecycle.Put(ctx, tl.Store, ownRates, name, in); err != nil {
 		return err
 	}
 	// A crash here loses nothing: the next start reads the rate.

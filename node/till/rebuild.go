@@ -14,6 +14,7 @@ import (
 	"motcua/node/dossier"
 	"motcua/node/ereceipt"
 	"motcua/node/internal/records/feekind"
+	"motcua/node/internal/records/lifecycle"
 	"motcua/node/ledger"
 	"motcua/node/premises"
 	"motcua/node/store"
@@ -72,7 +73,7 @@ func (tl *Till) RebuildTakings(ctx context.Context, transfers Source) error {
 			sources = sources[1:]
 		}
 	}
-	return tl.Store.Update(ctx, func(t *store.Tx) error { return progress.Put(t, rebuiltName, tl.Today()) })
+	return lifecycle.Put(ctx, tl.Store, progress, rebuiltName, tl.Today())
 }
 
 // fromGraves marks the periods of the dossiers without an extract. No record proves that all their payments are found.
@@ -110,12 +111,8 @@ func (tl *Till) markIncomplete(t *store.Tx, r store.Row) error {
 }
 
 // MayLack tells whether the takings of a period may lack payments of destroyed dossiers.
-func (b Books) MayLack(from, to directory.Date) (may bool, err error) {
-	err = b.View(func(t *store.Tx) (err error) {
-		may, err = mayLack(t, from, to)
-		return err
-	})
-	return may, err
+func (b Books) MayLack(from, to directory.Date) (bool, error) {
+	return lifecycle.View(b, func(t *store.Tx) (bool, error) { return mayLack(t, from, to) })
 }
 
 func mayLack(t *store.Tx, from, to directory.Date) (may bool, err error) {

@@ -22,6 +22,7 @@ import (
 	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/catalogue/contact"
 	"motcua/node/internal/provider/einvoice"
+	"motcua/node/internal/records/lifecycle"
 	"motcua/node/ledger"
 	"motcua/node/printout"
 	"motcua/node/signing"
@@ -294,10 +295,8 @@ func FileID(payment digest.Digest, format string) digest.Digest {
 
 // File returns a receipt of a dossier by its [FileID]. The caller checks who may see the dossier.
 func (rs *Receipts) File(ctx context.Context, chain, id digest.Digest) (name, mediaType string, b []byte, err error) {
-	var r ereceipt.Receipt
-	err = rs.Store.View(func(t *store.Tx) (err error) {
-		r, err = ofFile(t, chain, id)
-		return err
+	r, err := lifecycle.View(rs.Store, func(t *store.Tx) (ereceipt.Receipt, error) {
+		return ofFile(t, chain, id)
 	})
 	if err != nil {
 		return "", "", nil, err

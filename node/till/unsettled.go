@@ -45,12 +45,8 @@ func (b Books) Clear(ctx context.Context, actor directory.Account, through direc
 }
 
 // Clearance returns the one that covers a day, zero if there is none.
-func (b Books) Clearance(day directory.Date) (c Clearance, err error) {
-	err = b.View(func(t *store.Tx) (err error) {
-		c, err = clearanceOf(t, day)
-		return err
-	})
-	return c, err
+func (b Books) Clearance(day directory.Date) (Clearance, error) {
+	return lifecycle.View(b, func(t *store.Tx) (Clearance, error) { return clearanceOf(t, day) })
 }
 
 func clearanceOf(t *store.Tx, day directory.Date) (first Clearance, err error) {
@@ -165,7 +161,7 @@ func (tl *Till) checkCash(ctx context.Context) error {
 	if err = errors.Join(err, tl.Clock.Ready()); err != nil {
 		return err
 	}
-	return tl.Store.Update(ctx, func(t *store.Tx) error { return progress.Put(t, uncheckedName, from) })
+	return lifecycle.Put(ctx, tl.Store, progress, uncheckedName, from)
 }
 
 // unsettledCash names the open cash of the oldest month that has any, and of the last one.

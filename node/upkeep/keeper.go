@@ -16,6 +16,7 @@ import (
 	"motcua/crypto/record"
 	"motcua/crypto/wire"
 	"motcua/node/blob"
+	"motcua/node/internal/records/lifecycle"
 	"motcua/node/store"
 	"motcua/replication"
 )
@@ -151,9 +152,8 @@ func progressIn(t *store.Tx) (p progress, err error) {
 	return p, err
 }
 
-func progressOf(s *store.Store) (p progress, err error) {
-	err = s.View(func(t *store.Tx) (err error) { p, err = progressIn(t); return err })
-	return p, err
+func progressOf(s *store.Store) (progress, error) {
+	return lifecycle.View(s, progressIn)
 }
 
 func changeProgress(t *store.Tx, change func(*progress)) error {

@@ -11,6 +11,7 @@ import (
 	"motcua/directory"
 	"motcua/node/content"
 	"motcua/node/internal/base/sorting"
+	"motcua/node/internal/records/lifecycle"
 	"motcua/node/ledger"
 	"motcua/node/stall"
 	"motcua/node/store"
@@ -166,13 +167,11 @@ func (w *Watch) FromBelow(a directory.Account) (all []stall.Case, err error) {
 	if !w.IsHead(a) {
 		return nil, nil
 	}
-	err = w.Store.View(func(t *store.Tx) error {
-		return listsHeard.Each(t, "", "", func(from string, l List) (bool, error) {
-			if !w.Routes.IsGone(from) {
-				all = append(all, l.Cases...)
-			}
-			return true, nil
-		})
+	err = lifecycle.Each(w.Store, listsHeard, "", func(from string, l List) (bool, error) {
+		if !w.Routes.IsGone(from) {
+			all = append(all, l.Cases...)
+		}
+		return true, nil
 	})
 	return stall.Merge(slices.DeleteFunc(all, func(c stall.Case) bool { return !w.heads(a, c) })), err
 }

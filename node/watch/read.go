@@ -8,6 +8,7 @@ import (
 	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/node/internal/base/sorting"
+	"motcua/node/internal/records/lifecycle"
 	"motcua/node/peer"
 	"motcua/node/premises"
 	"motcua/node/stall"
@@ -86,8 +87,9 @@ func (w *Watch) Here(code string) (out []stall.Case) {
 		if before.cases[0].Stall.Kind == stall.Unheeded {
 			return before.cases
 		}
-		var r store.Row
-		err := w.Store.View(func(t *store.Tx) (err error) { r, err = t.Rows().Get(before.row.Chain); return err })
+		r, err := lifecycle.View(w.Store, func(t *store.Tx) (store.Row, error) {
+			return t.Rows().Get(before.row.Chain)
+		})
 		if err == nil && (r.Bucket != "" || unanswered(r)) {
 			out = append(out, w.standing(&r, before, w.Today())...)
 		}
@@ -118,7 +120,6 @@ func (w *Watch) Of(ctx context.Context, code string, offices ...directory.Office
 }
 
 // Ever returns all that was raised of a chain here, in order. The caller has checked who asks.
-func (w *Watch) Ever(chain digest.Digest) (all []stall.Case, err error) {
-	err = w.Store.View(func(t *store.Tx) error { all, err = cases.List(t, chain.String(), maxShown); return err })
-	return all, err
+func (w *Watch) Ever(chain digest.Digest) ([]stall.Case, error) {
+	return lifecycle.List(w.Store, cases, chain.String(), maxShown)
 }

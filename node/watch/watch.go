@@ -13,6 +13,7 @@ import (
 	"motcua/directory"
 	"motcua/node/complaint"
 	"motcua/node/dossier"
+	"motcua/node/internal/records/lifecycle"
 	"motcua/node/ledger"
 	"motcua/node/peer"
 	"motcua/node/premises"
@@ -158,7 +159,7 @@ func (c climb) caseOf(name string, s stall.Stall, known []stall.Case) (old stall
 	if i := slices.IndexFunc(known, func(k stall.Case) bool { return k.Stall == s }); i >= 0 {
 		return known[i], nil
 	}
-	err = c.watch.Store.View(func(t *store.Tx) error { old, _, err = cases.Get(t, name); return err })
+	old, err = lifecycle.Get(c.watch.Store, cases, name)
 	return old, ledger.UnlessDamaged(err)
 }
 

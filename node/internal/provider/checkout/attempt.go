@@ -52,20 +52,12 @@ func (a Attempt) has(transaction string) bool {
 		(transaction == "" || a.Transactions[0] == a.Reference || slices.Contains(a.Transactions, transaction))
 }
 
-// get returns an attempt, the zero value if there is none.
-func (s *Service) get(reference string) (a Attempt, err error) {
-	err = s.Store.View(func(t *store.Tx) (err error) { a, _, err = attempts.Get(t, reference); return err })
-	return a, err
-}
-
 func (s *Service) list(prefix string, wanted func(Attempt) bool) (out []Attempt, err error) {
-	err = s.Store.View(func(t *store.Tx) error {
-		return attempts.Each(t, prefix, "", func(_ string, a Attempt) (bool, error) {
-			if wanted(a) {
-				out = append(out, a)
-			}
-			return true, nil
-		})
+	err = lifecycle.Each(s.Store, attempts, prefix, func(_ string, a Attempt) (bool, error) {
+		if wanted(a) {
+			out = append(out, a)
+		}
+		return true, nil
 	})
 	return out, err
 }
@@ -74,7 +66,7 @@ func (s *Service) list(prefix string, wanted func(Attempt) bool) (out []Attempt,
 func (s *Service) take(ctx context.Context, r paygate.Result) error {
 	s.changing.Lock()
 	defer s.changing.Unlock()
-	a, err := s.get(r.Reference)
+	a, err := lifecycle.Get(s.Store, attempts, r.Reference)
 	now := s.Now().UnixMilli()
 	switch {
 	case err != nil:

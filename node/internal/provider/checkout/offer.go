@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"motcua/directory"
+	"motcua/node/internal/records/lifecycle"
 	"motcua/node/premises"
 	"motcua/node/store"
 )
@@ -19,7 +20,7 @@ const offers store.Book[offer] = "payment-offers" // by the bridge's office
 
 func (s *Service) offerOf(office string) (o offer, age time.Duration) {
 	// An offer that cannot be read is none, and the bridge repeats it.
-	_ = s.Store.View(func(t *store.Tx) (err error) { o, _, err = offers.Get(t, office); return err })
+	o, _ = lifecycle.Get(s.Store, offers, office)
 	return o, s.Now().Sub(time.UnixMilli(o.At))
 }
 
@@ -37,7 +38,7 @@ func (s *Service) serveOffer(ctx context.Context, from string, on bool) (bool, e
 		return false, err
 	}
 	o := offer{on, s.Now().UnixMilli()}
-	return true, s.Store.Update(ctx, func(t *store.Tx) error { return offers.Put(t, from, o) })
+	return true, lifecycle.Put(ctx, s.Store, offers, from, o)
 }
 
 // telling is what an office has acknowledged, and when.

@@ -9,6 +9,7 @@ import (
 
 	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/provider/paygate"
+	"motcua/node/internal/records/lifecycle"
 	"motcua/node/store"
 )
 
@@ -43,15 +44,13 @@ func (s *Service) Poll(ctx context.Context) (time.Duration, error) {
 // dueAttempts also returns the wait for the next one.
 func (s *Service) dueAttempts() (out []Attempt, wait time.Duration, err error) {
 	now, wait := s.Now(), time.Hour
-	err = s.Store.View(func(t *store.Tx) error {
-		return due.Each(t, "", "", func(_ string, a Attempt) (bool, error) {
-			if left := time.UnixMilli(a.Due).Sub(now); left > 0 {
-				wait = min(wait, max(left, time.Second))
-			} else {
-				out = append(out, a)
-			}
-			return true, nil
-		})
+	err = lifecycle.Each(s.Store, due, "", func(_ string, a Attempt) (bool, error) {
+		if left := time.UnixMilli(a.Due).Sub(now); left > 0 {
+			wait = min(wait, max(left, time.Second))
+		} else {
+			out = append(out, a)
+		}
+		return true, nil
 	})
 	sorting.SortFunc(out, func(a, b Attempt) int { return cmp.Compare(b.Begun, a.Begun) })
 	return out, wait, err
@@ -78,7 +77,7 @@ func (s *Service) query(ctx context.Context, c *paygate.Client, a Attempt) error
 func (s *Service) putOff(ctx context.Context, reference string, fault error, answered bool) error {
 	s.changing.Lock()
 	defer s.changing.Unlock()
-	a, err := s.get(reference)
+	a, err := lifecycle.Get(s.Store, attempts, reference)
 	if err != nil || a.Due == 0 {
 		return err
 	}

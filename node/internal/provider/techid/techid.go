@@ -17,6 +17,7 @@ import (
 	"motcua/node/dossier"
 	"motcua/node/internal/base/lazy"
 	"motcua/node/internal/casework/vouched"
+	"motcua/node/internal/records/lifecycle"
 	"motcua/node/ledger"
 	"motcua/node/peer"
 	"motcua/node/premises"
@@ -79,7 +80,7 @@ func (r *Register) Keep(ctx context.Context, a directory.Account, techID string)
 	if known, _ := r.Serve(ctx, "", now); known == techID || !a.Proved() || !form().MatchString(techID) {
 		return nil
 	}
-	return r.Store.Update(ctx, func(t *store.Tx) error { return accounts.Put(t, string(a.ID), now) })
+	return lifecycle.Put(ctx, r.Store, accounts, string(a.ID), now)
 }
 
 // Serve tells an office that knows both an account and its number the id, "" if there is none.

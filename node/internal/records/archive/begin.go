@@ -8,6 +8,7 @@ import (
 	"unicode/utf8"
 
 	"motcua/directory"
+	"motcua/node/internal/records/lifecycle"
 	"motcua/node/premises"
 	"motcua/node/store"
 )
@@ -121,13 +122,14 @@ func (r *Register) list(ctx context.Context, h HandOver) (HandOver, error) {
 		return h, err
 	}
 	h.Listed, h.Total = true, 0
-	err := r.Store.View(func(t *store.Tx) error {
-		return listed.Each(t, h.Number()+"/", "", func(string, Item) (bool, error) { h.Total++; return true, nil })
+	err := lifecycle.Each(r.Store, listed, h.Number()+"/", func(string, Item) (bool, error) {
+		h.Total++
+		return true, nil
 	})
 	if err != nil {
 		return h, err
 	}
-	return h, r.Store.Update(ctx, func(t *store.Tx) error { return handOvers.Put(t, h.Number(), h) })
+	return h, lifecycle.Put(ctx, r.Store, handOvers, h.Number(), h)
 }
 
 // put enters dossiers into the list of a hand-over, and stores that as it stands.

@@ -11,6 +11,7 @@ import (
 	"motcua/node/evidence"
 	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/records/custody"
+	"motcua/node/internal/records/lifecycle"
 	"motcua/node/ledger"
 	"motcua/node/premises"
 	"motcua/node/store"
@@ -113,7 +114,7 @@ func archivedHead(t *store.Tx, root digest.Digest) (_ digest.Digest, known bool,
 
 // HandOvers lists all hand-overs, the latest year and turn first.
 func (r *Register) HandOvers() (out []HandOver, err error) {
-	err = r.Store.View(func(t *store.Tx) error { out, err = handOvers.List(t, "", math.MaxInt); return err })
+	out, err = lifecycle.List(r.Store, handOvers, "", math.MaxInt)
 	sorting.SortFunc(out, func(a, b HandOver) int { return cmp.Or(b.Year-a.Year, b.Turn-a.Turn) })
 	return out, err
 }

@@ -14,6 +14,7 @@ import (
 	"motcua/node/act"
 	"motcua/node/dossier"
 	"motcua/node/internal/base/sorting"
+	"motcua/node/internal/records/lifecycle"
 	"motcua/node/ledger"
 	"motcua/node/store"
 )
@@ -70,12 +71,8 @@ func (s *Service) isToReview(r Review, a directory.Account) bool {
 	return a.HasOwn(s.Code, directory.Signatory, s.Today()) && !r.isEmpty() && !slices.Contains(r.Settled, a.ID)
 }
 
-func (s *Service) storedReviews() (all []Review, err error) {
-	err = s.Store.View(func(t *store.Tx) error {
-		all, err = reviews.List(t, "", math.MaxInt)
-		return err
-	})
-	return all, err
+func (s *Service) storedReviews() ([]Review, error) {
+	return lifecycle.List(s.Store, reviews, "", math.MaxInt)
 }
 
 // isEmpty tells a review that only notes that a disabled account has done nothing.

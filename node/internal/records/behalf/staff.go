@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"motcua/directory"
+	"motcua/node/internal/records/lifecycle"
 	"motcua/node/ledger"
 	"motcua/node/store"
 	"motcua/node/text"
@@ -40,12 +41,8 @@ func readWatched(t *store.Tx, a directory.Account) (watched, error) {
 	return w, ledger.UnlessDamaged(err)
 }
 
-func (s *Service) watchedOf(a directory.Account) (w watched, err error) {
-	err = s.Store.View(func(t *store.Tx) (err error) {
-		w, err = readWatched(t, a)
-		return err
-	})
-	return w, err
+func (s *Service) watchedOf(a directory.Account) (watched, error) {
+	return lifecycle.View(s.Store, func(t *store.Tx) (watched, error) { return readWatched(t, a) })
 }
 
 // isByOwnAdmin tells whether a change was made at this office's desk, where it needs a confirmation.

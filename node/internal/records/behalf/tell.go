@@ -10,6 +10,7 @@ import (
 	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/node/internal/casework/vouched"
+	"motcua/node/internal/records/lifecycle"
 	"motcua/node/ledger"
 	"motcua/node/notice"
 	"motcua/node/persons"
@@ -73,11 +74,9 @@ func channelOf(to string) notice.Channel {
 // tell sends the notices that wait.
 func (s *Service) tell(ctx context.Context) error {
 	waiting := map[string]message{}
-	err := s.Store.View(func(t *store.Tx) error {
-		return unsent.Each(t, "", "", func(name string, m message) (bool, error) {
-			waiting[name] = m
-			return len(waiting) < maxPerPass, nil
-		})
+	err := lifecycle.Each(s.Store, unsent, "", func(name string, m message) (bool, error) {
+		waiting[name] = m
+		return len(waiting) < maxPerPass, nil
 	})
 	if err != nil {
 		return err
@@ -105,11 +104,7 @@ func (s *Service) tell(ctx context.Context) error {
 
 // naming shows the directory the person of a record. If that cannot be read, its message waits.
 func (s *Service) naming(ctx context.Context, name string) context.Context {
-	var r Record
-	err := s.Store.View(func(t *store.Tx) (err error) {
-		r, _, err = records.Get(t, name)
-		return err
-	})
+	r, err := lifecycle.Get(s.Store, records, name)
 	if err != nil {
 		return ctx
 	}

@@ -12,6 +12,7 @@ import (
 	"motcua/node/complaint"
 	"motcua/node/dossier"
 	"motcua/node/internal/base/sorting"
+	"motcua/node/internal/records/lifecycle"
 	"motcua/node/internal/recovery/deposit"
 	"motcua/node/peer"
 	"motcua/node/reuse"
@@ -49,8 +50,7 @@ func (s *Service) serveHolds(_ context.Context, from string, _ bool) (h hearing,
 	if status, err := deposit.StatusOf(s.Store); err != nil || !status.CaughtUp() { // a hold may be missing
 		return h, directory.Errorf(op, directory.Conflict, "the office is recovering from a loss of data")
 	}
-	var all []Order
-	err = s.Store.View(func(t *store.Tx) (err error) { all, err = inForce(t); return err })
+	all, err := lifecycle.View(s.Store, inForce)
 	for _, o := range all {
 		h.Codes = append(h.Codes, o.Codes...)
 		if o.Year != 0 {
@@ -92,7 +92,7 @@ func (s *Service) hear(ctx context.Context) (int, error) {
 	reuse.EachOffice(offices, func(i int, office directory.OfficeCode) {
 		keep := func(book store.Book[hearing], h hearing) {
 			h.At = s.Now().UnixMilli()
-			err := s.Store.Update(ctx, func(t *store.Tx) error { return book.Put(t, string(office), h) })
+			err := lifecycle.Put(ctx, s.Store, book, string(office), h)
 			errs[i] = errors.Join(errs[i], err)
 		}
 		if h, err := peer.Call[hearing](ctx, s.Asker, string(office), holdsTopic, true); err == nil {

@@ -148,7 +148,7 @@ func (s *Service) Orders(a directory.Account) (all []Order, err error) {
 	if err := require(s.MayKeep(a)); err != nil {
 		return nil, err
 	}
-	err = s.Store.View(func(t *store.Tx) error { all, err = orders.List(t, "", math.MaxInt); return err })
+	all, err = lifecycle.List(s.Store, orders, "", math.MaxInt)
 	sorting.SortFunc(all, func(a, b Order) int {
 		return cmp.Or(cmp.Compare(min(a.Lifted.At, 1), min(b.Lifted.At, 1)), cmp.Compare(b.Entered.At, a.Entered.At))
 	})

@@ -8,6 +8,7 @@ import (
 	"motcua/crypto/record"
 	"motcua/crypto/wire"
 	"motcua/directory"
+	"motcua/node/internal/records/lifecycle"
 	"motcua/node/store"
 )
 
@@ -68,12 +69,10 @@ const (
 
 // Certificates returns those of a decision of this office, the oldest first.
 func (e *Eraser) Certificates(number string) (out []Certificate, err error) {
-	err = e.Store.View(func(t *store.Tx) error {
-		return own.Each(t, number+"\n", "", func(_ string, r record.Record) (bool, error) {
-			c, err := ReadCertificate(r)
-			out = append(out, c)
-			return true, err
-		})
+	err = lifecycle.Each(e.Store, own, number+"\n", func(_ string, r record.Record) (bool, error) {
+		c, err := ReadCertificate(r)
+		out = append(out, c)
+		return true, err
 	})
 	return out, err
 }
@@ -81,16 +80,14 @@ func (e *Eraser) Certificates(number string) (out []Certificate, err error) {
 // LastDestroyed tells when this office last destroyed a dossier, by the office that gave its code.
 func (e *Eraser) LastDestroyed() (map[directory.OfficeCode]time.Time, error) {
 	last := map[directory.OfficeCode]time.Time{}
-	return last, e.Store.View(func(t *store.Tx) error {
-		return own.Each(t, "", "", func(_ string, r record.Record) (bool, error) {
-			c, err := ReadCertificate(r)
-			for _, item := range c.Items {
-				office, _, _ := strings.Cut(item.Code, "-")
-				if at := time.UnixMilli(c.At); at.After(last[directory.OfficeCode(office)]) {
-					last[directory.OfficeCode(office)] = at
-				}
+	return last, lifecycle.Each(e.Store, own, "", func(_ string, r record.Record) (bool, error) {
+		c, err := ReadCertificate(r)
+		for _, item := range c.Items {
+			office, _, _ := strings.Cut(item.Code, "-")
+			if at := time.UnixMilli(c.At); at.After(last[directory.OfficeCode(office)]) {
+				last[directory.OfficeCode(office)] = at
 			}
-			return true, err
-		})
+		}
+		return true, err
 	})
 }

@@ -2,6 +2,7 @@ package erasure
 
 import (
 	"motcua/directory"
+	"motcua/node/internal/records/lifecycle"
 	"motcua/node/store"
 )
 
@@ -43,14 +44,12 @@ func (b *batch) gatherDeferred(after *string) error {
 
 // Deferred returns the first n copies that are kept although their dossiers are destroyed, and counts all.
 func (e *Eraser) Deferred(n int) (first []Deferred, all int, err error) {
-	err = e.Store.View(func(t *store.Tx) error {
-		return deferred.Each(t, "", "", func(_ string, d Deferred) (bool, error) {
-			all++
-			if all <= n {
-				first = append(first, d)
-			}
-			return true, nil
-		})
+	err = lifecycle.Each(e.Store, deferred, "", func(_ string, d Deferred) (bool, error) {
+		all++
+		if all <= n {
+			first = append(first, d)
+		}
+		return true, nil
 	})
 	return first, all, err
 }

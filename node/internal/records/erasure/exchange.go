@@ -7,6 +7,7 @@ import (
 
 	"motcua/crypto/record"
 	"motcua/directory"
+	"motcua/node/internal/records/lifecycle"
 	"motcua/node/premises"
 	"motcua/node/store"
 )
@@ -66,7 +67,7 @@ func (e *Eraser) resume(ctx context.Context) (at place, err error) {
 	if err != nil {
 		return at, err
 	}
-	return now, e.Store.Update(ctx, func(t *store.Tx) error { return heard.Put(t, "", now) })
+	return now, lifecycle.Put(ctx, e.Store, heard, "", now)
 }
 
 // inUpdates calls fn for each of many, in as many updates as that takes.

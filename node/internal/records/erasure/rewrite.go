@@ -75,7 +75,7 @@ func (e *Eraser) Rewrite(ctx context.Context) error {
 func (e *Eraser) age(millis int64) time.Duration { return e.Now().Sub(time.UnixMilli(millis)).Abs() }
 
 func (e *Eraser) noteTime(ctx context.Context, name string) error {
-	return e.Store.Update(ctx, func(t *store.Tx) error { return rewrites.Put(t, name, e.Now().UnixMilli()) })
+	return lifecycle.Put(ctx, e.Store, rewrites, name, e.Now().UnixMilli())
 }
 
 // countExpired makes all that has expired one more of the store's deletions, which exports and the copies of updates

@@ -15,6 +15,7 @@
 //	}
 //
 // No zero value is an answer: see [Table.Validate]. What follows from the rows is declared as an [Index].
+// [View], [Get], [List], [Each] and [Put] read or write a table in a transaction of their own.
 package lifecycle
 
 import (

@@ -16,11 +16,7 @@ const LastPasses store.Book[int64] = "jobs/last"
 func AtMostEvery(
 	ctx context.Context, s *store.Store, name string, period time.Duration, now time.Time, work func() error,
 ) error {
-	var last int64
-	err := s.View(func(t *store.Tx) (err error) {
-		last, _, err = LastPasses.Get(t, name)
-		return err
-	})
+	last, err := Get(s, LastPasses, name)
 	if err == nil && now.Sub(time.Unix(last, 0)).Abs() < period {
 		return nil
 	}

@@ -9,6 +9,7 @@ import (
 	"motcua/crypto/job"
 	"motcua/node/internal/base/bilingual"
 	"motcua/node/internal/catalogue/localversions"
+	"motcua/node/internal/records/lifecycle"
 	"motcua/node/internal/records/money/trail"
 	"motcua/node/ledger"
 	"motcua/node/store"
@@ -28,12 +29,11 @@ func (s Service) jobs() []job.Job {
 // findEndedTerms compares the dossiers that were accepted offline with the edition in use.
 func (s Service) findEndedTerms(ctx context.Context) error {
 	offline := map[string]localversions.DayTerms{}
-	err := s.Office.Store.View(func(t *store.Tx) error {
-		return localversions.Offline.Each(t, "", "", func(name string, then localversions.DayTerms) (bool, error) {
+	err := lifecycle.Each(s.Office.Store, localversions.Offline, "",
+		func(name string, then localversions.DayTerms) (bool, error) {
 			offline[name] = then
 			return true, nil
 		})
-	})
 
 	for name, then := range offline {
 		compare := func(t *store.Tx) error { return s.compareTerms(t, name, then) }

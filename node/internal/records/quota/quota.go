@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"motcua/crypto/digest"
+	"motcua/node/internal/records/lifecycle"
 	"motcua/node/ledger"
 	"motcua/node/premises"
 	"motcua/node/store"
@@ -67,8 +68,9 @@ func (q *Quota) load() error {
 		return nil
 	}
 	all := map[string]*charge{}
-	err := q.here.Store.View(func(t *store.Tx) error {
-		return book.Each(t, "", "", func(name string, c charge) (bool, error) { all[name] = &c; return true, nil })
+	err := lifecycle.Each(q.here.Store, book, "", func(name string, c charge) (bool, error) {
+		all[name] = &c
+		return true, nil
 	})
 	if err != nil && !errors.Is(err, store.ErrDamaged) {
 		return err

@@ -113,12 +113,8 @@ func (l Log) change(ctx context.Context, name string, edit func([]Entry) []Entry
 }
 
 // Of returns the log of an account, the newest first.
-func (l Log) Of(id directory.AccountID) (all []Entry, err error) {
-	err = l.Office.Store.View(func(t *store.Tx) error {
-		all, _, err = entries.Get(t, string(id))
-		return err
-	})
-	return all, err
+func (l Log) Of(id directory.AccountID) ([]Entry, error) {
+	return lifecycle.Get(l.Office.Store, entries, string(id))
 }
 
 func (l Log) sweep(ctx context.Context) error {

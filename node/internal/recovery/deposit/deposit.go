@@ -24,6 +24,7 @@ import (
 
 	"motcua/crypto/job"
 	"motcua/directory"
+	"motcua/node/internal/records/lifecycle"
 	"motcua/node/ledger"
 	"motcua/node/premises"
 	"motcua/node/store"
@@ -104,10 +105,8 @@ func (k *Keeper) send(ctx context.Context, key key) error {
 const changeBytes = 32 << 10
 
 func (k *Keeper) nextChange(key key) (c directory.DepositChange, err error) {
-	var queued []store.Deposit
-	err = k.Store.View(func(t *store.Tx) (err error) {
-		queued, err = store.DepositsOf(t).Queued(directory.MaxDepositBatch)
-		return err
+	queued, err := lifecycle.View(k.Store, func(t *store.Tx) ([]store.Deposit, error) {
+		return store.DepositsOf(t).Queued(directory.MaxDepositBatch)
 	})
 	if err != nil {
 		return c, err

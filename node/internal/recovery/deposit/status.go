@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"motcua/node/damage"
+	"motcua/node/internal/records/lifecycle"
 	"motcua/node/ledger"
 	"motcua/node/store"
 )
@@ -74,12 +75,8 @@ func (Progress) Awaited(t *store.Tx) (bool, error) {
 }
 
 // StatusOf returns the status of a store.
-func StatusOf(s *store.Store) (status Status, err error) {
-	err = s.View(func(t *store.Tx) error {
-		status, err = StatusIn(t)
-		return err
-	})
-	return status, err
+func StatusOf(s *store.Store) (Status, error) {
+	return lifecycle.View(s, StatusIn)
 }
 
 func changeProgress(t *store.Tx, change func(*progress)) error {

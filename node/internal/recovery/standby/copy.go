@@ -15,6 +15,7 @@ import (
 	"motcua/crypto/disk"
 	"motcua/crypto/seal"
 	"motcua/node/blob"
+	"motcua/node/internal/records/lifecycle"
 	"motcua/node/store"
 )
 
@@ -136,9 +137,8 @@ func (f *Follower) applyChanges(ctx context.Context, key seal.Key) error {
 	})
 }
 
-func isHeld(s *store.Store, paper digest.Digest) (held bool, err error) {
-	err = s.View(func(t *store.Tx) (err error) { held, err = t.BlobHeld(paper); return err })
-	return held, err
+func isHeld(s *store.Store, paper digest.Digest) (bool, error) {
+	return lifecycle.View(s, func(t *store.Tx) (bool, error) { return t.BlobHeld(paper) })
 }
 
 // stage stores changes durably, under a key of their own.

@@ -9,6 +9,7 @@ import (
 	"motcua/directory"
 	"motcua/node/dossier"
 	"motcua/node/internal/casework/incharge"
+	"motcua/node/internal/records/lifecycle"
 	"motcua/node/peer"
 	"motcua/node/report"
 	"motcua/node/store"
@@ -22,11 +23,7 @@ func (s *Service) followMergers(ctx context.Context) error {
 	}
 
 	for _, row := range rows {
-		var e Entry
-		err := s.Store.View(func(t *store.Tx) (err error) {
-			e, err = Of(t, row.Chain)
-			return err
-		})
+		e, err := lifecycle.View(s.Store, func(t *store.Tx) (Entry, error) { return Of(t, row.Chain) })
 		orphaned := e.Office != "" && e.item().Settled == report.Never && s.IsClosed(e.Office)
 		if orphaned {
 			err = s.Store.Update(ctx, func(t *store.Tx) error { return Renew(t, row.Chain, s.Now()) })

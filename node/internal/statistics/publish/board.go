@@ -13,6 +13,7 @@ import (
 	"motcua/node/dossier"
 	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/casework/status"
+	"motcua/node/internal/records/lifecycle"
 	"motcua/node/internal/statistics/charge"
 	"motcua/node/ledger"
 	"motcua/node/premises"
@@ -62,7 +63,7 @@ func (s *Service) Board(office directory.OfficeCode) (b Board, asking bool, err 
 		b, err = s.ownBoard()
 		return b, false, err
 	}
-	err = s.Store.View(func(t *store.Tx) error { b, _, err = boards.Get(t, string(office)); return err })
+	b, err = lifecycle.Get(s.Store, boards, string(office))
 	if asking = s.Now().Sub(b.AsOf()) > otherBoardAge && !s.IsClosed(office); asking {
 		s.queue.addUnlessTried(office, s.Now().Add(-otherBoardAge))
 	}

@@ -9,6 +9,7 @@ import (
 	"motcua/node/audit"
 	"motcua/node/calendar"
 	"motcua/node/dossier"
+	"motcua/node/internal/records/lifecycle"
 	"motcua/node/ledger"
 	"motcua/node/report"
 	"motcua/node/store"
@@ -59,11 +60,7 @@ func (s *Service) countRequests(t tally, days *calendar.Calendar) (n report.Coun
 
 // timeCut is the working time by which a request was due before its budget ended; 0 if it cannot be read.
 func (s *Service) timeCut(request digest.Digest, days *calendar.Calendar) time.Duration {
-	var row store.Row
-	err := s.Store.View(func(t *store.Tx) (err error) {
-		row, err = t.Rows().Get(request)
-		return err
-	})
+	row, err := lifecycle.View(s.Store, func(t *store.Tx) (store.Row, error) { return t.Rows().Get(request) })
 	if err != nil {
 		return 0
 	}

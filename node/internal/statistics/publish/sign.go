@@ -12,6 +12,7 @@ import (
 	"motcua/crypto/digest"
 	"motcua/node/audit"
 	"motcua/node/dossier"
+	"motcua/node/internal/records/lifecycle"
 	"motcua/node/internal/statistics/charge"
 	"motcua/node/ledger"
 	"motcua/node/peer"
@@ -35,8 +36,7 @@ const regainTime = 24 * time.Hour
 
 // regaining tells whether the data were restored, or found to be a copy, within regainTime.
 func (s *Service) regaining() (bool, error) {
-	var loss int64
-	err := s.Store.View(func(t *store.Tx) (err error) { loss, err = ledger.LastLoss(t); return err })
+	loss, err := lifecycle.View(s.Store, ledger.LastLoss)
 	return s.Now().Sub(time.UnixMilli(loss)).Abs() < regainTime, err
 }
 

@@ -10,6 +10,7 @@ import (
 
 	"motcua/crypto/digest"
 	"motcua/node/internal/records/archive"
+	"motcua/node/internal/records/lifecycle"
 	"motcua/node/internal/ui"
 	"motcua/node/ledger"
 	"motcua/node/sheet"
@@ -72,10 +73,8 @@ func (j *packing) writeDossiers(ctx context.Context, by sheet.Look) error {
 	}
 
 	for after := (digest.Digest{}); ; {
-		var chains []digest.Digest
-		err := j.Office.Store.View(func(t *store.Tx) (err error) {
-			chains, err = t.Feed().Chains(after, pageSize)
-			return err
+		chains, err := lifecycle.View(j.Office.Store, func(t *store.Tx) ([]digest.Digest, error) {
+			return t.Feed().Chains(after, pageSize)
 		})
 		if err != nil || len(chains) == 0 {
 			return err
@@ -92,10 +91,8 @@ func (j *packing) writeDossiers(ctx context.Context, by sheet.Look) error {
 }
 
 func (j *packing) writeDossier(ctx context.Context, chain digest.Digest, by sheet.Look) error {
-	var part ledger.Involvement
-	err := j.Office.Store.View(func(t *store.Tx) (err error) {
-		part, err = j.Office.Ledger.ReadInvolvement(t, chain)
-		return err
+	part, err := lifecycle.View(j.Office.Store, func(t *store.Tx) (ledger.Involvement, error) {
+		return j.Office.Ledger.ReadInvolvement(t, chain)
 	})
 	if ledger.UnlessNotFound(err) != nil {
 		return j.noteMissing(chain.Short(), err)

@@ -18,6 +18,7 @@ import (
 	"motcua/node/dossier"
 	"motcua/node/evidence"
 	"motcua/node/internal/records/archive"
+	"motcua/node/internal/records/lifecycle"
 	"motcua/node/ledger"
 	"motcua/node/papers"
 	"motcua/node/premises"
@@ -186,8 +187,7 @@ func (j *packing) document(
 	}
 	for _, a := range copies {
 		doc.sealed, doc.MediaType, doc.Name = a, a.MediaType, premises.FileName(a.Name, a.MediaType)
-		var held bool
-		err := j.Office.Store.View(func(t *store.Tx) (err error) { held, err = t.BlobHeld(a.Blob); return err })
+		held, err := lifecycle.View(j.Office.Store, func(t *store.Tx) (bool, error) { return t.BlobHeld(a.Blob) })
 		if err != nil {
 			return doc, err
 		}
