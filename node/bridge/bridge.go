@@ -96,11 +96,7 @@ func (b *Bridge) Systems() []probe.System {
 	system := probe.System{Name: "the National Portal", Command: "motcua node bridge"}
 	if n, err := b.connected(); err == nil {
 		system.Try = n.client.Probe
-		for _, file := range []string{n.client.Settings().Secret, n.client.Settings().PushSecret} {
-			if secret, _ := notice.ReadSecret(file); secret != "" { // the probe names one that cannot be read
-				system.Secrets = append(system.Secrets, secret)
-			}
-		}
+		system.Secrets = notice.SecretsIn(n.client.Settings().Secret, n.client.Settings().PushSecret)
 	}
 	return []probe.System{system}
 }

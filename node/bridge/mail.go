@@ -56,7 +56,10 @@ func (b *Bridge) BeginAnew(ctx context.Context) error {
 	healthOf(b).mu.Lock()
 	healthOf(b).answered = 0
 	healthOf(b).mu.Unlock()
-	return errors.Join(lifecycle.Put(ctx, b.Store, lastLetter, "", 0), lifecycle.Put(ctx, b.Store, everAnswered, "", false))
+	return errors.Join(
+		lifecycle.Put(ctx, b.Store, lastLetter, "", 0),
+		lifecycle.Put(ctx, b.Store, everAnswered, "", false),
+	)
 }
 
 func (m *mail) fetch(ctx context.Context, n *Nation) error {

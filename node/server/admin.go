@@ -121,7 +121,7 @@ func (n *Server) Status() (Status, error) {
 	here, _ := n.replica.Office(n.office.Code)
 	s.NoContact = directory.WithoutContact(n.office.Today(), contact.Apply(n.store, here))
 	days, _ := n.replica.Calendar()
-	s.Calendar = days.Reach(directory.DateOf(n.cfg.Now()))
+	s.Calendar = days.Reach(n.today())
 	for _, name := range n.link.Connected() {
 		s.Connected = append(s.Connected, string(name))
 	}
@@ -152,16 +152,16 @@ func (n *Server) Admin() http.Handler {
 	mux := http.NewServeMux()
 	mux.HandleFunc("GET /status", n.adminStatus)
 	mux.HandleFunc("GET /probe", n.adminProbe)
-	mux.HandleFunc("POST /findings", n.adminFindings)
+	mux.HandleFunc("POST /findings", withRequest(maxFindings, n.keepFindings))
 	mux.HandleFunc("POST /line", n.tools.adminLine)
 	mux.HandleFunc("POST /retry", n.settings.adminRetry)
 	mux.HandleFunc("POST /check", n.tools.adminCheck)
 	mux.HandleFunc("GET /audit", n.adminAudit)
 	mux.HandleFunc("POST /drill", n.tools.adminDrill)
 	mux.HandleFunc("POST /settle", n.tools.adminSettle)
-	mux.HandleFunc("POST /export", n.tools.adminExport)
-	mux.HandleFunc("POST /export/terms", n.tools.adminExportTerms)
-	mux.HandleFunc("POST /breach", n.tools.adminBreach)
+	mux.HandleFunc("POST /export", withRequest(maxExportRequest, n.tools.tables().Next))
+	mux.HandleFunc("POST /export/terms", withRequest(maxExportRequest, n.tools.settleExport))
+	mux.HandleFunc("POST /breach", withRequest(4096, n.tools.assessBreach))
 	mux.HandleFunc("GET /breach/runs", n.tools.adminBreachRuns)
 	mux.HandleFunc("GET /inventory", n.tools.adminInventory)
 	mux.HandleFunc("POST /limits", n.settings.adminLimits)
@@ -227,6 +227,19 @@ func decodeRequest(w http.ResponseWriter, r *http.Request, limit int64, v any) e
 	return json.NewDecoder(http.MaxBytesReader(w, r.Body, limit)).Decode(v)
 }
 
+// withRequest answers with what do makes of a request's JSON body, of at most limit bytes.
+func withRequest[In, Out any](limit int64, do func(context.Context, In) (Out, error)) http.HandlerFunc {
+	return func(w http.ResponseWriter, r *http.Request) {
+		var in In
+		var out Out
+		err := decodeRequest(w, r, limit, &in)
+		if err == nil {
+			out, err = do(r.Context(), in)
+		}
+		answer(w, out, err)
+	}
+}
+
 // readRequest is decodeRequest for a handler that cannot go on without the body. It answers a malformed one itself.
 func readRequest(w http.ResponseWriter, r *http.Request, op string, limit int64, v any) (ok bool) {
 	if decodeRequest(w, r, limit, v) != nil {
@@ -266,7 +279,7 @@ func (n *Server) Bundle(to []string) (name string, write func(io.Writer) error, 
 // last.
 func (n *Server) contents(to []string) (c bundle.Contents, err error) {
 	c = bundle.Contents{
-		From: replication.Name(n.enrolment.Office), Created: n.cfg.Now().In(directory.Zone), Chunk: n.spool.Chunk,
+		From: n.self(), Created: n.cfg.Now().In(directory.Zone), Chunk: n.spool.Chunk,
 		EditionNumber: n.replica.Number(),
 	}
 	if c.Edition, err = edition.Pack(n.replica.Bytes()); err != nil {

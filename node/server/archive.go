@@ -66,17 +66,11 @@ func archiveRoutes(mux *http.ServeMux, p pack.Packer) {
 }
 
 func inTurn[In, Out any](a *archiveTools, do func(context.Context, In) (Out, error)) http.HandlerFunc {
-	return func(w http.ResponseWriter, r *http.Request) {
-		var in In
-		var out Out
-		err := decodeRequest(w, r, 8<<10, &in)
-		if err == nil {
-			a.busy.Lock()
-			defer a.busy.Unlock()
-			out, err = do(r.Context(), in)
-		}
-		answer(w, out, err)
-	}
+	return withRequest(8<<10, func(ctx context.Context, in In) (Out, error) {
+		a.busy.Lock()
+		defer a.busy.Unlock()
+		return do(ctx, in)
+	})
 }
 
 func (a *archiveTools) begin(ctx context.Context, o ArchiveOrder) (ArchiveStanding, error) {

@@ -72,7 +72,7 @@ func (n *folder) openBackups(l *link.Link, o *office.Office) (backups, error) {
 		Serves: g.serves, Now: n.cfg.Now,
 		Succeeds: func(heir, closed replication.Name) bool {
 			return directory.Succeeds(directory.OfficeCode(heir), directory.OfficeCode(closed),
-				directory.DateOf(n.cfg.Now()), n.replica.Office)
+				n.today(), n.replica.Office)
 		},
 	})
 	if err != nil {
@@ -129,7 +129,7 @@ func (n *folder) rewrites() (done uint64, err error) {
 
 // closedBefore lists the closed offices that this one has taken over from, with who may have their backups.
 func (n *folder) closedBefore(own *office.Office, g *guardianship) (out []guardian.Closed, err error) {
-	today := directory.DateOf(n.cfg.Now())
+	today := n.today()
 	var destroyed map[directory.OfficeCode]time.Time
 	for todo := n.replica.Formerly(n.enrolment.Office); len(todo) > 0; todo = todo[1:] {
 		o := todo[0]

@@ -1,21 +1,16 @@
 package server
 
 import (
+	"context"
 	"net/http"
 
 	"motcua/directory/breach"
 	"motcua/node/internal/records/exposure"
 )
 
-// adminBreach answers with the report of an inquiry into a breach.
-func (tl *tools) adminBreach(w http.ResponseWriter, r *http.Request) {
-	var q breach.Query
-	if err := decodeRequest(w, r, 4096, &q); err != nil {
-		answer(w, nil, err)
-		return
-	}
-	report, err := exposure.Assess(r.Context(), tl.office, q)
-	answer(w, report, err)
+// assessBreach returns the report of an inquiry into a breach.
+func (tl *tools) assessBreach(ctx context.Context, q breach.Query) (breach.Report, error) {
+	return exposure.Assess(ctx, tl.office, q)
 }
 
 // adminBreachRuns lists the inquiries that were made here.

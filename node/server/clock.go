@@ -41,11 +41,10 @@ func lastRecord(s *store.Store, self directory.OfficeCode) time.Time {
 }
 
 func otherClocks(n *Server) clock.Others {
-	self := replication.Name(n.enrolment.Office)
 	return clock.Others{
 		Servers: n.servers, IsUp: n.gossip.IsUp,
 		Offices: func() []replication.Name {
-			return slices.DeleteFunc(n.offices(), func(name replication.Name) bool { return name == self })
+			return slices.DeleteFunc(n.offices(), func(name replication.Name) bool { return name == n.self() })
 		},
 		Ask: func(ctx context.Context, of replication.Name) (time.Time, error) {
 			return client.AskTime(ctx, n.link, of)

@@ -1,6 +1,7 @@
 package server
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -10,7 +11,6 @@ import (
 	"path/filepath"
 	"time"
 
-	"motcua/crypto/digest"
 	"motcua/crypto/disk"
 	"motcua/crypto/identity"
 	"motcua/crypto/wire"
@@ -71,7 +71,7 @@ func Enrol(ctx context.Context, e Enrolment) error {
 		return fmt.Errorf("enrol: %w", err)
 	}
 	l, err := link.New(link.Config{
-		Name: replication.Name(e.Token.Office), Identity: id, Resolver: nobody{}, Conn: e.Conn,
+		Name: replication.Name(e.Token.Office), Identity: id, Resolver: standby.Nobody{}, Conn: e.Conn,
 		Machine: hostOf(e.Dir).machine(),
 	})
 	if err != nil {
@@ -127,12 +127,8 @@ func (e enrolment) keep(dir string) error {
 // move notes that the node is reached elsewhere from now on; what is empty stays. The directory is told by announce.
 func (e *enrolment) move(dir, addr, portal string) error {
 	moved := *e
-	if addr != "" {
-		moved.Addr = addr
-	}
-	if portal != "" {
-		moved.Portal = portal
-	}
+	moved.Addr = cmp.Or(addr, e.Addr)
+	moved.Portal = cmp.Or(portal, e.Portal)
 	if moved.Addr == e.Addr && moved.Portal == e.Portal {
 		return nil
 	}
@@ -208,17 +204,6 @@ func loadEnrolment(dir string) (e enrolment, g directory.Genesis, err error) {
 	}
 	g, err = directory.ReadGenesis(e.Genesis)
 	return e, g, err
-}
-
-// nobody is the resolver of a machine that knows no one yet.
-type nobody struct{}
-
-func (nobody) Resolve(replication.Name) (replication.Peer, error) {
-	return replication.Peer{}, replication.ErrUnknown
-}
-
-func (nobody) Identify(digest.Digest) (replication.Peer, error) {
-	return replication.Peer{}, replication.ErrUnknown
 }
 
 // enrolTime bounds an enrolment when its context does not. An edition may come over a slow line.

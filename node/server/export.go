@@ -1,7 +1,7 @@
 package server
 
 import (
-	"net/http"
+	"context"
 
 	"motcua/node/dataset"
 )
@@ -14,26 +14,11 @@ func (tl *tools) tables() dataset.Source {
 	return dataset.Source{Premises: o.Premises, Ledger: &o.Ledger, Looks: &o.Looks, Version: tl.cfg.Version}
 }
 
-// adminExportTerms settles the terms with which an export begins.
-func (tl *tools) adminExportTerms(w http.ResponseWriter, r *http.Request) {
-	var t dataset.Terms
-	err := decodeRequest(w, r, maxExportRequest, &t)
-	if err == nil {
-		t, err = tl.tables().Settle(t)
-	}
+// settleExport settles the terms with which an export begins.
+func (tl *tools) settleExport(_ context.Context, t dataset.Terms) (dataset.Terms, error) {
+	t, err := tl.tables().Settle(t)
 	if err == nil {
 		tl.log.Info("export asked for", "to", t.Target, "purpose", t.Purpose, "fields", t.Fields)
 	}
-	answer(w, t, err)
-}
-
-// adminExport answers with the next batch of an export.
-func (tl *tools) adminExport(w http.ResponseWriter, r *http.Request) {
-	var in dataset.Request
-	if err := decodeRequest(w, r, maxExportRequest, &in); err != nil {
-		answer(w, nil, err)
-		return
-	}
-	b, err := tl.tables().Next(r.Context(), in)
-	answer(w, b, err)
+	return t, err
 }

@@ -1,7 +1,7 @@
 package server
 
 import (
-	"net/http"
+	"context"
 
 	"motcua/directory/health"
 	"motcua/node/internal/base/atom"
@@ -18,11 +18,7 @@ func (n *Server) Findings() (all []health.Finding, judged bool) {
 	return nil, false
 }
 
-func (n *Server) adminFindings(w http.ResponseWriter, r *http.Request) {
-	var all []health.Finding
-	err := decodeRequest(w, r, maxFindings, &all)
-	if err == nil {
-		atom.Store(&n.findings, &all)
-	}
-	answer(w, struct{}{}, err)
+func (n *Server) keepFindings(_ context.Context, all []health.Finding) (struct{}, error) {
+	atom.Store(&n.findings, &all)
+	return struct{}{}, nil
 }

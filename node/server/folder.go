@@ -144,3 +144,5 @@ func (s *stores) closeStore() error {
 	s.unwatch()
 	return s.store.Close()
 }
+
+func (n *folder) today() directory.Date { return directory.DateOf(n.cfg.Now()) }

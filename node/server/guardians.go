@@ -24,7 +24,7 @@ type guardianship struct {
 func (g *guardianship) now() (guarding.Policy, guarding.Plan) {
 	g.mu.Lock()
 	defer g.mu.Unlock()
-	edition, day := g.replica.Number(), directory.DateOf(g.cfg.Now())
+	edition, day := g.replica.Number(), g.today()
 	if edition != g.edition || day != g.day {
 		g.edition, g.day, g.policy = edition, day, guarding.In(g.replica.Annex(guarding.Annex, day))
 		nodes := g.replica.Nodes()

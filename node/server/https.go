@@ -8,7 +8,6 @@ import (
 	"net/url"
 	"slices"
 
-	"motcua/directory"
 	"motcua/directory/common"
 	"motcua/directory/gateway"
 	"motcua/directory/health"
@@ -34,7 +33,7 @@ type HTTPS struct {
 // common returns the province's settings with the office's choice of ACME, and when to ask again.
 func (n *folder) common() (common.Settings, <-chan struct{}) {
 	changed := n.replica.Watch()
-	s := common.In(n.replica.Annex(common.Annex, directory.DateOf(n.cfg.Now())))
+	s := common.In(n.replica.Annex(common.Annex, n.today()))
 	switch h := n.cfg.HTTPS; {
 	case h == nil, h.ACME == "":
 	case h.ACME == setup.None:

@@ -15,14 +15,15 @@ const maxMoveOrder = 2 * movein.MaxList
 
 // moveInRoutes serve motcua movein.
 func moveInRoutes(mux *http.ServeMux, m *movein.Mover) {
-	mux.HandleFunc("POST /move-in/check", withMoveOrder(m.Check))
-	mux.HandleFunc("POST /move-in", withMoveOrder(m.Move))
-	mux.HandleFunc("POST /move-in/list", withMoveOrder(func(ctx context.Context, o listOrder) (movein.Report, error) {
+	mux.HandleFunc("POST /move-in/check", withRequest(maxMoveOrder, m.Check))
+	mux.HandleFunc("POST /move-in", withRequest(maxMoveOrder, m.Move))
+	mux.HandleFunc("POST /move-in/list", withRequest(maxMoveOrder, func(ctx context.Context, o listOrder) (any, error) {
 		return o.run(ctx, m)
 	}))
-	mux.HandleFunc("POST /move-in/meanings", withMoveOrder(func(ctx context.Context, o listOrder) (any, error) {
-		return o.answers(ctx, m, movein.OfDossiers)
-	}))
+	mux.HandleFunc("POST /move-in/meanings",
+		withRequest(maxMoveOrder, func(ctx context.Context, o listOrder) (any, error) {
+			return o.answers(ctx, m, movein.OfDossiers)
+		}))
 	mux.HandleFunc("GET /move-in/province", func(w http.ResponseWriter, _ *http.Request) {
 		answer(w, m.Province(), nil)
 	})
@@ -61,16 +62,4 @@ func (o listOrder) run(ctx context.Context, m *movein.Mover) (movein.Report, err
 		return r, err
 	}
 	return r, bridge.Lists{Premises: m.Premises}.Take(ctx, news)
-}
-
-func withMoveOrder[O, T any](do func(context.Context, O) (T, error)) http.HandlerFunc {
-	return func(w http.ResponseWriter, r *http.Request) {
-		var in O
-		var out T
-		err := decodeRequest(w, r, maxMoveOrder, &in)
-		if err == nil {
-			out, err = do(r.Context(), in)
-		}
-		answer(w, out, err)
-	}
 }

@@ -30,7 +30,7 @@ type BridgeOrder struct {
 type outside struct{ *parts }
 
 func (o outside) routes(mux *http.ServeMux) {
-	mux.HandleFunc("POST /bridge", o.adminBridge)
+	mux.HandleFunc("POST /bridge", withRequest(16<<10, o.adminBridge))
 	o.paymentRoutes(mux)
 	mux.HandleFunc("GET /bridge/catalogue", func(w http.ResponseWriter, r *http.Request) {
 		all, err := o.office.Bridge.Lacking(r.Context())
@@ -70,17 +70,15 @@ func (o outside) connect() {
 	o.office.Bridge.Connect(client, cmp.Or(s.Patience, 2*time.Minute))
 }
 
-func (o outside) adminBridge(w http.ResponseWriter, r *http.Request) {
-	var in BridgeOrder
-	err := decodeRequest(w, r, 16<<10, &in)
-	if err == nil && in.Connect != nil {
-		err = o.changeBridge(r.Context(), *in.Connect)
+func (o outside) adminBridge(ctx context.Context, in BridgeOrder) (_ bridge.Differences, err error) {
+	if in.Connect != nil {
+		err = o.changeBridge(ctx, *in.Connect)
 	}
 	if err == nil && (in.Mend || in.Connect != nil) {
-		err = o.office.Bridge.Mend(r.Context(), "")
+		err = o.office.Bridge.Mend(ctx, "")
 	}
 	d, errRead := o.office.Bridge.Differences("", in.Page)
-	answer(w, d, cmp.Or(err, errRead))
+	return d, cmp.Or(err, errRead)
 }
 
 func (o outside) changeBridge(ctx context.Context, s BridgeSettings) error {

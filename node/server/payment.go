@@ -1,7 +1,6 @@
 package server
 
 import (
-	"cmp"
 	"context"
 	"fmt"
 	"net/http"
@@ -26,8 +25,8 @@ type PaymentStatus = checkout.Status
 type BankSettings = bankfeed.Settings
 
 func (o outside) paymentRoutes(mux *http.ServeMux) {
-	mux.HandleFunc("POST /bank", o.adminBank)
-	mux.HandleFunc("POST /payment", o.adminPayment)
+	mux.HandleFunc("POST /bank", withRequest(16<<10, o.adminBank))
+	mux.HandleFunc("POST /payment", withRequest(64<<10, o.adminPayment))
 	mux.HandleFunc("GET /payment/receipt", func(w http.ResponseWriter, r *http.Request) {
 		pdf, err := o.office.Checkout.Receipt(r.Context(), r.FormValue("code"))
 		answer(w, pdf, err)
@@ -43,16 +42,15 @@ func (o outside) connectPlatform() {
 }
 
 // adminPayment sets the platform, unless the request is null.
-func (o outside) adminPayment(w http.ResponseWriter, r *http.Request) {
-	var s *PaymentSettings
-	err := decodeRequest(w, r, 64<<10, &s)
-	status, errStatus := o.office.Checkout.Status()
-	if err = cmp.Or(err, errStatus); err == nil && s != nil {
-		if err = o.changePlatform(*s, status.Bridge); err == nil {
-			status, err = o.office.Checkout.Status()
-		}
+func (o outside) adminPayment(_ context.Context, s *PaymentSettings) (PaymentStatus, error) {
+	status, err := o.office.Checkout.Status()
+	if err != nil || s == nil {
+		return status, err
 	}
-	answer(w, status, err)
+	if err := o.changePlatform(*s, status.Bridge); err != nil {
+		return status, err
+	}
+	return o.office.Checkout.Status()
 }
 
 func (o outside) changePlatform(s PaymentSettings, bridge string) error {
@@ -101,11 +99,9 @@ func (o outside) connectBank() {
 }
 
 // adminBank sets the bank, unless the request is null.
-func (o outside) adminBank(w http.ResponseWriter, r *http.Request) {
-	var s *BankSettings
-	err := decodeRequest(w, r, 16<<10, &s)
+func (o outside) adminBank(_ context.Context, s *BankSettings) (_ credit.Contact, err error) {
 	switch {
-	case err != nil || s == nil:
+	case s == nil:
 	case s.Provider != "":
 		err = s.Validate()
 	case s.URL != "":
@@ -115,16 +111,16 @@ func (o outside) adminBank(w http.ResponseWriter, r *http.Request) {
 		err = bankFile.in(o.cfg.Dir).Save(s)
 		o.connectBank()
 	}
-	answer(w, o.office.Credits.Contact(), err)
+	return o.office.Credits.Contact(), err
 }
 
 func (o outside) paymentSystems() []probe.System {
 	platform := probe.System{Name: "payment platform", Command: "motcua node payment"}
 	if c := o.office.Checkout.Client(); c != nil {
-		platform.Try, platform.Secrets = c.Probe, paymentSecrets(c.Secret, c.Token, c.LookupSecret)
+		platform.Try, platform.Secrets = c.Probe, notice.SecretsIn(c.Secret, c.Token, c.LookupSecret)
 	}
 	s, feed, gateway := o.bank()
-	bank := probe.System{Name: "bank", Command: "motcua node bank", Secrets: paymentSecrets(s.Secret)}
+	bank := probe.System{Name: "bank", Command: "motcua node bank", Secrets: notice.SecretsIn(s.Secret)}
 	accounts, _ := o.office.Credits.Accounts() // without them the probe says that there is none
 	switch {
 	case feed != nil:
@@ -134,14 +130,4 @@ func (o outside) paymentSystems() []probe.System {
 		bank.Try = func(ctx context.Context) []probe.Finding { return bankfeed.ProbeGateway(ctx, gateway, accounts) }
 	}
 	return []probe.System{platform, bank}
-}
-
-// paymentSecrets reads the files that can be read.
-func paymentSecrets(files ...string) (secrets []string) {
-	for _, file := range files {
-		if secret, _ := notice.ReadSecret(file); secret != "" {
-			secrets = append(secrets, secret)
-		}
-	}
-	return secrets
 }

@@ -31,17 +31,14 @@ func (n *folder) openRelay(l *link.Link) (*relay.Relay, error) {
 
 // relaysFor returns who may keep parcels for an office: the servers of the directory, each office beginning with
 // another of them, so that they share the work; then the office above it.
-func (n *folder) relaysFor(to replication.Name) (names []replication.Name) {
-	for _, m := range n.replica.Members() {
-		names = append(names, replication.Name(m.Name))
-	}
+func (n *folder) relaysFor(to replication.Name) []replication.Name {
+	names := n.servers()
 	sorting.SortFunc(names, func(a, b replication.Name) int {
 		x, y := sha256.Sum256([]byte(to+"\x00"+a)), sha256.Sum256([]byte(to+"\x00"+b))
 		return bytes.Compare(x[:], y[:])
 	})
 	above := replication.Name(n.above(directory.OfficeCode(to)))
-	if p, err := n.replica.Resolve(above); err == nil && p.Revoked.IsZero() &&
-		above != replication.Name(n.enrolment.Office) {
+	if p, err := n.replica.Resolve(above); err == nil && p.Revoked.IsZero() && above != n.self() {
 		names = append(names, above)
 	}
 	return names
@@ -50,7 +47,7 @@ func (n *folder) relaysFor(to replication.Name) (names []replication.Name) {
 // above is the office above another today, "" for none.
 func (n *folder) above(office directory.OfficeCode) directory.OfficeCode {
 	o, _ := n.replica.Office(office)
-	return o.ParentOn(directory.DateOf(n.cfg.Now()))
+	return o.ParentOn(n.today())
 }
 
 // keepsFor tells whether parcels from one office to another are kept here: those to an office below this one.

@@ -73,14 +73,9 @@ func updateRoutes(mux *http.ServeMux, t *update.Taker) {
 	mux.HandleFunc("POST /update", func(w http.ResponseWriter, r *http.Request) {
 		answer(w, struct{}{}, t.TakeNow(r.Context()))
 	})
-	mux.HandleFunc("POST /update/back", func(w http.ResponseWriter, r *http.Request) {
-		var b update.Back
-		err := decodeRequest(w, r, 1024, &b)
-		if err == nil {
-			err = t.Back(update.Back{Why: b.Why, SetAside: b.SetAside})
-		}
-		answer(w, struct{}{}, err)
-	})
+	mux.HandleFunc("POST /update/back", withRequest(1024, func(_ context.Context, b update.Back) (struct{}, error) {
+		return struct{}{}, t.Back(update.Back{Why: b.Why, SetAside: b.SetAside})
+	}))
 }
 
 // Trial opens a copy of a data folder, reads the work in progress and shows the first pages. The node does not run:

@@ -6,7 +6,6 @@ import (
 	"errors"
 	"io"
 	"io/fs"
-	"math"
 	"os"
 	"path/filepath"
 	"time"
@@ -233,9 +232,4 @@ func (f *Follower) sweep(ctx context.Context) error {
 		}
 		return f.blobs.Remove(ctx, e.Name)
 	})
-}
-
-func countRows(ctx context.Context, s *store.Store) (int, error) {
-	_, n, err := s.DumpAndCount(ctx, io.Discard, math.MaxUint64)
-	return n, err
 }

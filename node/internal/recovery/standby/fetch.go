@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"math"
 	"slices"
 	"sync"
 	"time"
@@ -205,7 +206,7 @@ func (c *fetcher) check(ctx context.Context, whole bool, rows int) error {
 	}
 	c.checked = true
 	if !whole {
-		here, err := countRows(ctx, c.rows)
+		_, here, err := c.rows.DumpAndCount(ctx, io.Discard, math.MaxUint64) // only the count is wanted
 		if err != nil {
 			return err
 		}

@@ -218,20 +218,20 @@ func (f *Follower) open() (err error) {
 	if err != nil {
 		return err
 	}
-	if f.link, err = link.New(link.Config{Name: "standby", Identity: id, Resolver: nobody{}, Conn: conn}); err != nil {
+	if f.link, err = link.New(link.Config{Name: "standby", Identity: id, Resolver: Nobody{}, Conn: conn}); err != nil {
 		conn.Close()
 	}
 	return err
 }
 
-// nobody is the resolver of a follower: it dials by key, and admits no one.
-type nobody struct{}
+// Nobody is the resolver of a machine that has no edition, and so knows no peer.
+type Nobody struct{}
 
-func (nobody) Resolve(replication.Name) (replication.Peer, error) {
+func (Nobody) Resolve(replication.Name) (replication.Peer, error) {
 	return replication.Peer{}, replication.ErrUnknown
 }
 
-func (nobody) Identify(digest.Digest) (replication.Peer, error) {
+func (Nobody) Identify(digest.Digest) (replication.Peer, error) {
 	return replication.Peer{}, replication.ErrUnknown
 }
 
