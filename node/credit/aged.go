@@ -18,11 +18,4 @@ func Aged() store.Walk {
 }
 
 // Unsettled returns the credits with money that has paid no fee.
-func Unsettled(t *store.Tx) (out []Credit, err error) {
-	err = open.Each(t, "", "", func(_, name string) (bool, error) {
-		c, _, err := credits.Get(t, name)
-		out = append(out, c)
-		return true, err
-	})
-	return out, err
-}
+func Unsettled(t *store.Tx) ([]Credit, error) { return listIn(t, open, "") }

@@ -84,7 +84,7 @@ const (
 )
 
 func (c Credit) place() string {
-	return fmt.Sprint(directory.DateOf(time.UnixMilli(c.Notice.At)), "/", c.Notice.At, c.Notice.Name())
+	return fmt.Sprint(c.Notice.day(), "/", c.Notice.At, c.Notice.Name())
 }
 
 func (c Credit) put(t *store.Tx) error { return credits.Put(t, c.Notice.Name(), c) }
@@ -202,13 +202,15 @@ func (cs *Credits) bookOpen(ctx context.Context) error {
 	return err
 }
 
-func list(in till.Books, index store.Book[string], prefix string) (out []Credit, err error) {
-	err = in.View(func(t *store.Tx) error {
-		return index.Each(t, prefix, "", func(_, name string) (bool, error) {
-			c, _, err := credits.Get(t, name)
-			out = append(out, c)
-			return true, err
-		})
+func list(in till.Books, index store.Book[string], prefix string) ([]Credit, error) {
+	return lifecycle.View(in, func(t *store.Tx) ([]Credit, error) { return listIn(t, index, prefix) })
+}
+
+func listIn(t *store.Tx, index store.Book[string], prefix string) (out []Credit, err error) {
+	err = index.Each(t, prefix, "", func(_, name string) (bool, error) {
+		c, _, err := credits.Get(t, name)
+		out = append(out, c)
+		return true, err
 	})
 	return out, err
 }

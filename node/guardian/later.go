@@ -155,7 +155,7 @@ func (s *Streamer) TakeJob(by Taker) job.Job {
 }
 
 func (s *Streamer) take(ctx context.Context, l laterStream, by Taker) error {
-	dir := filepath.Join(s.cfg.Dir, laterFolder)
+	dir := s.path(laterFolder)
 	from := Source{Dir: dir, Self: s.cfg.Self, Resolver: by.Resolver, Blobs: s.cfg.Blobs}
 	r := &recall{s: s, st: state{Guardian: l.Guardian}}
 

@@ -50,7 +50,11 @@ func (r *recall) fetch(ctx context.Context, from Source) (b *backup, key seal.Ke
 	if err := r.connect(ctx); err != nil {
 		return nil, key, err
 	}
-	head, err := from.choose(r.c)
+	heads, _, err := r.c.Heads(nil)
+	if err != nil {
+		return nil, key, err
+	}
+	head, err := from.chooseAmong(r.c, heads)
 	switch {
 	case err != nil:
 		return nil, key, err
@@ -120,15 +124,6 @@ func (s *Streamer) CheckPaper(ctx context.Context, f guardian.File) error {
 
 // ErrTooEarly is returned for a point in time before the oldest backup that is kept.
 var ErrTooEarly = errors.New("no backup that is kept goes back to that time; name a later one")
-
-// choose returns the last segment that a guardian has, or the last that was cut by s.At. Number is 0 for none.
-func (s Source) choose(c *guardian.Session) (guardian.Head, error) {
-	heads, _, err := c.Heads(nil)
-	if err != nil {
-		return guardian.Head{}, err
-	}
-	return s.chooseAmong(c, heads)
-}
 
 func (s Source) chooseAmong(c *guardian.Session, heads []guardian.Head) (best guardian.Head, err error) {
 	if s.Point != "" {

@@ -2,7 +2,6 @@ package guardian
 
 import (
 	"context"
-	"path/filepath"
 	"slices"
 	"time"
 
@@ -41,7 +40,7 @@ type sample struct {
 }
 
 func (s *Streamer) roomFile() folder.JSONFile {
-	return folder.JSONFile{Path: filepath.Join(s.cfg.Dir, "room.json")}
+	return folder.JSONFile{Path: s.path("room.json")}
 }
 
 // measure asks the guardian how much room it has, if that is due. The backup is complete at this moment.

@@ -89,7 +89,7 @@ const (
 
 // loadState reads the state. In the place of a damaged one it returns that of a node whose next stream is to begin.
 func (s *Streamer) loadState() (st state, err error) {
-	b, err := os.ReadFile(filepath.Join(s.cfg.Dir, stateFile))
+	b, err := os.ReadFile(s.path(stateFile))
 	if errors.Is(err, fs.ErrNotExist) {
 		return state{Version: 1, Lineage: &lineage{}}, nil
 	}

@@ -2,7 +2,6 @@ package till
 
 import (
 	"cmp"
-	"slices"
 	"time"
 
 	"motcua/crypto/digest"
@@ -11,6 +10,7 @@ import (
 	"motcua/node/ereceipt"
 	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/records/feekind"
+	"motcua/node/internal/records/reconcile/finding"
 	"motcua/node/premises"
 	"motcua/node/store"
 	"motcua/node/text"
@@ -106,8 +106,7 @@ func (b Books) paidIn(t *store.Tx, from, to directory.Date) ([]digest.Digest, er
 		chains = append(chains, chain)
 		return true, nil
 	})
-	sorting.SortFunc(chains, func(a, b digest.Digest) int { return slices.Compare(a[:], b[:]) })
-	return slices.Compact(chains), err
+	return finding.SortedSet(chains), err
 }
 
 func (tl *Till) taking(t *store.Tx, x Extract, b Booking) Taking {

@@ -2,6 +2,7 @@ package bankfeed
 
 import (
 	"cmp"
+	"encoding/json"
 	"net/url"
 	"strconv"
 	"time"
@@ -40,7 +41,7 @@ func parseCasso(b []byte) (p page, err error) {
 			} `json:"records"`
 		} `json:"data"`
 	}
-	err = decode(b, &answer)
+	err = json.Unmarshal(b, &answer)
 	switch data := answer.Data; {
 	case answer.Error != nil && *answer.Error != 0: // it may come under status 200
 		return page{}, cmp.Or(statusError(*answer.Error), errFormat)

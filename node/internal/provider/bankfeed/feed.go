@@ -3,7 +3,6 @@ package bankfeed
 import (
 	"cmp"
 	"context"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"io"
@@ -182,11 +181,3 @@ func (f *Feed) request(ctx context.Context, query url.Values) (*http.Response, e
 }
 
 var errFormat = errors.New("the answer is no list of transactions")
-
-// decode hides the decoder's error, which may quote the answer.
-func decode(b []byte, v any) error {
-	if json.Unmarshal(b, v) != nil {
-		return errFormat
-	}
-	return nil
-}

@@ -1,6 +1,7 @@
 package bankfeed
 
 import (
+	"encoding/json"
 	"net/url"
 	"strconv"
 	"time"
@@ -40,7 +41,7 @@ func parseSePay(b []byte) (p page, _ error) {
 			} `json:"pagination"`
 		} `json:"meta"`
 	}
-	if decode(b, &answer) != nil || answer.Data == nil || answer.Meta.Pagination.More == nil {
+	if json.Unmarshal(b, &answer) != nil || answer.Data == nil || answer.Meta.Pagination.More == nil {
 		return page{}, errFormat
 	}
 	p.more = *answer.Meta.Pagination.More && len(answer.Data) > 0

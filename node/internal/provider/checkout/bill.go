@@ -8,7 +8,7 @@ import (
 	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/node/credit"
-	"motcua/node/dossier"
+	"motcua/node/ereceipt"
 	"motcua/node/internal/casework/unpaid"
 	"motcua/node/internal/provider/paygate"
 	"motcua/node/ledger"
@@ -72,25 +72,13 @@ func (s *Service) billOf(of sheet.Sheet, nationalCode string) bill {
 
 	office, who := string(of.Office.Code), of.Applicant
 	procedure, _ := s.Catalogue.Procedure(of.ProcCode, of.ProcVersion)
+	stillOwed := ereceipt.ItemsOf(of.Bill.Items, of.Bill.Received(), of.Bill.Total())
 	return bill{Code: of.Code, Payments: len(of.Bill.Payments), Order: paygate.Order{
 		Code: cmp.Or(nationalCode, of.Code), Office: office, OfficeName: s.Ref(office, s.Today()).Name.VI,
 		Procedure: of.ProcCode, ProcedureName: procedure.Name.VI,
-		Account: *of.FeeAccount, Items: stillOwed(*of.Bill),
+		Account: *of.FeeAccount, Items: stillOwed,
 		Payer: who.Name, Identity: who.Identity, Address: national.Cut(who.Address, 400),
 	}}
-}
-
-// stillOwed lists what is left of each fee, if payments go to the first fees first.
-func stillOwed(b dossier.Bill) (out []dossier.Charge) {
-	received := b.Received()
-	for _, item := range b.Items {
-		covered := min(received, item.Amount)
-		received -= covered
-		if item.Amount -= covered; item.Amount > 0 {
-			out = append(out, item)
-		}
-	}
-	return out
 }
 
 // takePaid also believes a former bridge, for as long as that may ask about its attempts.

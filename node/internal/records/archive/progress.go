@@ -19,11 +19,18 @@ const MaxDossiers = 500
 // change changes a hand-over that is under way, in one commit with what else f writes.
 func (r *Register) change(ctx context.Context, number string, f func(*store.Tx, *HandOver) error) error {
 	return r.Store.Update(ctx, func(t *store.Tx) error {
-		h, err := findOpen(t, number)
-		if err == nil {
-			err = f(t, &h)
+		h, err := find(t, number)
+		if err != nil {
+			return err
 		}
-		return errors.Join(err, handOvers.Put(t, number, h))
+		if !h.Open() || !h.Listed {
+			return directory.Errorf(op, directory.Conflict, "hand-over %s is not under way", number)
+		}
+
+		if err := f(t, &h); err != nil {
+			return err
+		}
+		return handOvers.Put(t, number, h)
 	})
 }
 

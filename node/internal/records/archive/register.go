@@ -141,14 +141,6 @@ func find(t *store.Tx, number string) (HandOver, error) {
 	return h, err
 }
 
-func findOpen(t *store.Tx, number string) (HandOver, error) {
-	h, err := find(t, number)
-	if err == nil && (!h.Open() || !h.Listed) {
-		err = directory.Errorf(op, directory.Conflict, "hand-over %s is not under way", number)
-	}
-	return h, err
-}
-
 // Waiting returns at most n dossiers of a hand-over that are in no package, in the order of their codes: those that
 // were found damaged, or the others.
 func (r *Register) Waiting(number string, damaged bool, n int) (out []Item, err error) {

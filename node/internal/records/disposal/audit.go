@@ -12,10 +12,6 @@ import (
 	"motcua/node/store"
 )
 
-func (s *Service) audits() []reconcile.Check {
-	return []reconcile.Check{{Name: "holds", Title: bilingual.Text("differs.in.holds"), Run: s.audit}}
-}
-
 // audit holds what was destroyed against the orders in force. Nothing brings a record back, so a difference ends when
 // a leader lifts its order, and gives the ground.
 func (s *Service) audit(_ context.Context, scope reconcile.Scope, f *reconcile.Findings) error {

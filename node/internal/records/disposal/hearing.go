@@ -41,8 +41,6 @@ const (
 // holdsTopic asks an office what its orders hold. The answer is a hearing, which tells nothing of their grounds.
 const holdsTopic = "records/holds"
 
-func (s *Service) topics() peer.Topics { return peer.Topics{holdsTopic: peer.Serving(s.serveHolds)} }
-
 func (s *Service) serveHolds(_ context.Context, from string, _ bool) (h hearing, err error) {
 	if err := reuse.RequireOffice(s.Premises, from); err != nil {
 		return h, err

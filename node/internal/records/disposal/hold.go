@@ -102,14 +102,9 @@ func (s *Service) tableHolds(t *store.Tx) (all []tableHold, _ error) {
 	return all, nil
 }
 
-// order is the first order of any office that holds a dossier.
-func (j *judge) order(t *store.Tx, r store.Row) (Order, bool, error) {
-	return j.service.firstHolding(t, j.orders, r)
-}
-
 // hold is the hold on a dossier, "" for none.
 func (j *judge) hold(t *store.Tx, r store.Row) (Reason, error) {
-	_, ordered, err := j.order(t, r)
+	_, ordered, err := j.service.firstHolding(t, j.orders, r)
 	switch {
 	case ordered || err != nil:
 		return Ordered, err

@@ -2,8 +2,11 @@ package disposal
 
 import (
 	"motcua/directory"
+	"motcua/node/internal/base/bilingual"
 	"motcua/node/internal/module"
 	"motcua/node/internal/records/lifecycle"
+	"motcua/node/internal/records/reconcile"
+	"motcua/node/peer"
 	"motcua/node/store"
 )
 
@@ -48,5 +51,11 @@ func (s *Service) Module() module.Module {
 		},
 		lifecycle.Cache(lifecycle.Book(hearings)),
 	}
-	return module.Module{Name: "disposal", Jobs: s.Jobs, Questions: s.topics(), Tables: tables, Audits: s.audits()}
+	return module.Module{
+		Name:      "disposal",
+		Jobs:      s.Jobs,
+		Questions: peer.Topics{holdsTopic: peer.Serving(s.serveHolds)},
+		Tables:    tables,
+		Audits:    []reconcile.Check{{Name: "holds", Title: bilingual.Text("differs.in.holds"), Run: s.audit}},
+	}
 }

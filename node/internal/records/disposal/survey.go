@@ -192,7 +192,7 @@ func (s *Service) countDossier(t *store.Tx, c *counting, r store.Row, names []st
 		return err
 	}
 	due.Free++
-	if len(names) > 0 && slices.Contains(names, g.Name()) {
+	if slices.Contains(names, g.Name()) {
 		c.items[g] = append(c.items[g], itemOf(r))
 	}
 	missing, err := s.unarchived(t, term.Class, r.Chain)
@@ -280,7 +280,7 @@ func (s *Service) FateOf(chain digest.Digest) (f Fate, ok bool, err error) {
 		if f.Hold, err = j.hold(t, r); err != nil {
 			return err
 		}
-		if f.Order, _, err = j.order(t, r); err == nil && f.Over(j.today) {
+		if f.Order, _, err = s.firstHolding(t, j.orders, r); err == nil && f.Over(j.today) {
 			f.List, err = listWith(t, r)
 		}
 		return err

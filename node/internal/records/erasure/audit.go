@@ -8,7 +8,6 @@ import (
 
 	"motcua/crypto/digest"
 	"motcua/crypto/record"
-	"motcua/node/internal/base/bilingual"
 	"motcua/node/internal/records/lifecycle"
 	"motcua/node/internal/records/reconcile"
 	"motcua/node/internal/records/reconcile/finding"
@@ -16,10 +15,6 @@ import (
 	"motcua/node/sheet"
 	"motcua/node/store"
 )
-
-func (e *Eraser) audits() []reconcile.Check {
-	return []reconcile.Check{{Name: "destroyed", Title: bilingual.Text("differs.in.destroyed"), Run: e.audit}}
-}
 
 // audit searches for what is left of the destroyed dossiers in the scope. Like the erasure, it reads the dossiers'
 // tables through once for each batch, and not at all on a day without a destruction.

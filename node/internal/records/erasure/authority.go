@@ -122,13 +122,6 @@ func (b *batch) doubts() (map[directory.OfficeCode][]digest.Digest, error) {
 	})
 }
 
-func (e *Eraser) topics() peer.Topics {
-	return peer.Topics{
-		ClaimsTopic:            peer.Serving(e.serveClaims),
-		custody.CodeClaimTopic: peer.Serving(e.serveCodeClaim),
-	}
-}
-
 func (e *Eraser) serveCodeClaim(ctx context.Context, from, code string) (bool, error) {
 	var row store.Row
 	err := e.Store.View(func(t *store.Tx) (err error) {

@@ -12,6 +12,7 @@ import (
 	"motcua/crypto/record"
 	"motcua/crypto/wire"
 	"motcua/directory"
+	"motcua/node/internal/records/lifecycle"
 	"motcua/node/ledger"
 	"motcua/node/store"
 	"motcua/replication"
@@ -143,11 +144,7 @@ func (b *batch) removeFiles(ctx context.Context, files []digest.Digest) error {
 		return nil
 	}
 	for _, file := range files {
-		held := true
-		err := b.Store.View(func(t *store.Tx) (err error) {
-			held, err = t.BlobHeld(file)
-			return err
-		})
+		held, err := lifecycle.View(b.Store, func(t *store.Tx) (bool, error) { return t.BlobHeld(file) })
 		if err == nil && !held {
 			err = b.Blobs.Remove(ctx, file)
 		}

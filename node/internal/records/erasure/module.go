@@ -5,8 +5,12 @@ import (
 
 	"motcua/crypto/record"
 	"motcua/directory"
+	"motcua/node/internal/base/bilingual"
 	"motcua/node/internal/module"
+	"motcua/node/internal/records/custody"
 	"motcua/node/internal/records/lifecycle"
+	"motcua/node/internal/records/reconcile"
+	"motcua/node/peer"
 	"motcua/node/store"
 )
 
@@ -27,7 +31,16 @@ func (e *Eraser) Module() module.Module {
 		lifecycle.Cache(lifecycle.Book(heard), lifecycle.Book(rewrites), lifecycle.Book(deferred)),
 		lifecycle.Cache(lifecycle.Book(announced)),
 	}
-	return module.Module{Name: "erasure", Jobs: e.Jobs, Questions: e.topics(), Tables: tables, Audits: e.audits()}
+	return module.Module{
+		Name: "erasure",
+		Jobs: e.Jobs,
+		Questions: peer.Topics{
+			ClaimsTopic:            peer.Serving(e.serveClaims),
+			custody.CodeClaimTopic: peer.Serving(e.serveCodeClaim),
+		},
+		Tables: tables,
+		Audits: []reconcile.Check{{Name: "destroyed", Title: bilingual.Text("differs.in.destroyed"), Run: e.audit}},
+	}
 }
 
 // rejoin has the certificates of a later backup carried out here, and filed again: the directory may be old too.

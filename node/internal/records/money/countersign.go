@@ -45,9 +45,9 @@ func (s Service) Countersign(ctx context.Context, a directory.Account, chosen fu
 	all = slices.DeleteFunc(all, func(m Matter) bool { return !chosen(m) || !may(m) })
 	switch {
 	case len(all) == 0:
-		return &dossier.Rule{Code: dossier.RuleSettled, Message: bilingual.Text("money.choose")}
+		return bilingual.Refusal(dossier.RuleSettled, "money.choose")
 	case reason == "" || len(reason) > dossier.MaxNote:
-		return &dossier.Rule{Code: dossier.RuleReason, Message: bilingual.Text("money.why")}
+		return bilingual.Refusal(dossier.RuleReason, "money.why")
 	}
 
 	const perCommit = 100 // a crash leaves the rest open

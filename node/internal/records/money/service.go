@@ -6,9 +6,7 @@ import (
 	"fmt"
 	"slices"
 
-	"motcua/crypto/digest"
 	"motcua/node/internal/base/bilingual"
-	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/catalogue/localversions"
 	"motcua/node/internal/module"
 	"motcua/node/internal/records/lifecycle"
@@ -93,8 +91,7 @@ func (s Service) Glance() ([]Matter, error) {
 
 	found := s.newSearch()
 	err = errors.Join(err, found.addSteps())
-	sorting.SortFunc(chains, func(a, b digest.Digest) int { return slices.Compare(a[:], b[:]) })
-	for _, chain := range slices.Compact(chains) {
+	for _, chain := range finding.SortedSet(chains) {
 		err = errors.Join(err, found.visit(chain))
 	}
 	return found.sorted(), err

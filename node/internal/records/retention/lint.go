@@ -24,7 +24,7 @@ var classID = lazy.Regexp(`^[a-z0-9_]{1,40}$`)
 // Lint checks the body of the annex that an editor has written.
 func Lint(body []byte, t catalogue.Tables) []catalogue.Finding {
 	var s Schedule
-	if err := decode(body, &s); err != nil {
+	if err := catalogue.DecodeStrictly(body, &s); err != nil {
 		return []catalogue.Finding{finding(catalogue.BadAnnex, "", err.Error())}
 	}
 	found := append(s.errors(), s.unknown(t)...)

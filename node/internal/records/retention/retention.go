@@ -9,7 +9,6 @@ package retention
 
 import (
 	_ "embed"
-	"encoding/json"
 	"fmt"
 	"slices"
 	"strings"
@@ -17,6 +16,7 @@ import (
 	"time"
 
 	"motcua/directory"
+	"motcua/directory/catalogue"
 	"motcua/node/internal/casework/status"
 	"motcua/node/store"
 )
@@ -138,16 +138,10 @@ func Read(body []byte) Schedule {
 var builtinSchedule = sync.OnceValue(func() Schedule { return read(Builtin()) })
 
 func read(body []byte) (s Schedule) {
-	if decode(body, &s) != nil || len(s.errors()) > 0 {
+	if catalogue.DecodeStrictly(body, &s) != nil || len(s.errors()) > 0 {
 		return Schedule{}
 	}
 	return s
-}
-
-func decode(body []byte, s *Schedule) error {
-	d := json.NewDecoder(strings.NewReader(string(body)))
-	d.DisallowUnknownFields()
-	return d.Decode(s)
 }
 
 func (s Schedule) find(has func(Class) bool) Class {

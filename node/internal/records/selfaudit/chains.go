@@ -1,17 +1,14 @@
 package selfaudit
 
 import (
-	"bytes"
 	"context"
 	"errors"
-	"slices"
-	"time"
 
 	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/node/dossier"
-	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/records/reconcile"
+	"motcua/node/internal/records/reconcile/finding"
 	"motcua/node/ledger"
 	"motcua/node/store"
 )
@@ -55,7 +52,7 @@ func (c *changes) add(t *store.Tx, here directory.OfficeCode, chain digest.Diges
 	for _, r := range records {
 		e, err := dossier.ReadEvent(r)
 		if err == nil && e.Event.Office == string(here) {
-			c.days = including(c.days, dayOf(e.Event.At))
+			c.days = including(c.days, finding.Day(e.Event.At))
 		}
 	}
 	return ledger.UnlessGone(err)
@@ -73,7 +70,7 @@ func (a Auditor) WholeScope(ctx context.Context) (reconcile.Scope, error) {
 			row, err := t.Rows().Get(chain)
 			for _, at := range []int64{row.Accepted, row.Updated} {
 				if at > 0 {
-					s.Period = including(s.Period, dayOf(at))
+					s.Period = including(s.Period, finding.Day(at))
 				}
 			}
 			return ledger.UnlessGone(err)
@@ -90,7 +87,7 @@ func (a Auditor) everyChain(ctx context.Context, visit func(digest.Digest) error
 		err := a.Store.View(func(t *store.Tx) error {
 			stored, errStored := t.Feed().Chains(after, batch)
 			listed, errListed := t.Rows().Chains(after, batch)
-			next = sortedSet(append(stored, listed...))
+			next = finding.SortedSet(append(stored, listed...))
 			return errors.Join(errStored, errListed)
 		})
 		if err != nil || len(next) == 0 {
@@ -115,10 +112,3 @@ func visitAll(ctx context.Context, chains []digest.Digest, visit func(digest.Dig
 	}
 	return nil
 }
-
-func sortedSet(ids []digest.Digest) []digest.Digest {
-	sorting.SortFunc(ids, func(a, b digest.Digest) int { return bytes.Compare(a[:], b[:]) })
-	return slices.Compact(ids)
-}
-
-func dayOf(millis int64) directory.Date { return directory.DateOf(time.UnixMilli(millis)) }

@@ -12,6 +12,7 @@ import (
 	"motcua/node/internal/records/custody"
 	"motcua/node/internal/records/longread"
 	"motcua/node/internal/records/reconcile"
+	"motcua/node/internal/records/reconcile/finding"
 	"motcua/node/ledger"
 	"motcua/node/store"
 )
@@ -145,7 +146,7 @@ func (s scopes) of(ctx context.Context, check string) (reconcile.Scope, error) {
 		}
 		chains = append(chains, d.Chain, d.Other)
 	}
-	chains = sortedSet(slices.DeleteFunc(chains, digest.Digest.IsZero))
+	chains = finding.SortedSet(slices.DeleteFunc(chains, digest.Digest.IsZero))
 	each := func(visit func(digest.Digest) error) error { return visitAll(ctx, chains, visit) }
 	return reconcile.Scope{Period: days, Chains: each}, nil
 }

@@ -46,10 +46,6 @@ func TotalsOf(in figures.Query, table figures.Table) Totals {
 	}
 }
 
-func (rs *Reports) audits() []reconcile.Check {
-	return []reconcile.Check{{Name: "reports", Title: bilingual.Text("differs.in.reports"), Run: rs.audit}}
-}
-
 // audit holds the reports that were signed in the scope against the register and the dossiers.
 func (rs *Reports) audit(ctx context.Context, scope reconcile.Scope, f *reconcile.Findings) error {
 	var all []Signed

@@ -2,14 +2,17 @@ package periodic
 
 import (
 	"motcua/directory"
+	"motcua/node/internal/base/bilingual"
 	"motcua/node/internal/module"
 	"motcua/node/internal/records/lifecycle"
+	"motcua/node/internal/records/reconcile"
 	"motcua/node/store"
 )
 
 // Module declares the signed reports.
 func (rs *Reports) Module() module.Module {
-	return module.Module{Name: "periodic", Audits: rs.audits(), Tables: []lifecycle.Table{{
+	audits := []reconcile.Check{{Name: "reports", Title: bilingual.Text("differs.in.reports"), Run: rs.audit}}
+	return module.Module{Name: "periodic", Audits: audits, Tables: []lifecycle.Table{{
 		Place:   lifecycle.Book(signed),
 		Parts:   []store.Place{lifecycle.Book(files), lifecycle.Book(totals)},
 		Title:   directory.Text{VI: "Báo cáo định kỳ đã ký", EN: "Signed periodic reports"},

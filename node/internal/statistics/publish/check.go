@@ -7,9 +7,7 @@ import (
 	"motcua/directory"
 	"motcua/node/audit"
 	"motcua/node/dossier"
-	"motcua/node/ledger"
 	"motcua/node/peer"
-	"motcua/node/store"
 	"motcua/replication"
 )
 
@@ -64,10 +62,6 @@ func (s *Service) refOf(q keyQuestion) (string, error) {
 		return "", err
 	}
 
-	var root dossier.State
-	err = s.Store.View(func(t *store.Tx) (err error) {
-		_, root, err = ledger.ReadChain(t, row.Chain)
-		return err
-	})
+	_, root, err := s.Ledger.ChainHere(row.Chain)
 	return audit.RefOfRoot(root), err
 }

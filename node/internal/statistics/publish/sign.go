@@ -175,9 +175,7 @@ func (s *Service) signIfChanged(ctx context.Context, t tally) error {
 	}
 	s.announce()
 	// After a crash here, the month is signed once more with the same figures.
-	return s.Store.Update(ctx, func(tx *store.Tx) error {
-		return signed.Put(tx, t.month.String(), signedMonth{f.Versions[0].ID(), t.digest()})
-	})
+	return lifecycle.Put(ctx, s.Store, signed, t.month.String(), signedMonth{f.Versions[0].ID(), t.digest()})
 }
 
 // Draft returns a month as the office would sign it at this moment.

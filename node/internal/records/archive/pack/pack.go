@@ -85,7 +85,11 @@ func (p Packer) Name(h archive.HandOver) string { return string(p.Office.Code) +
 // Write writes the next package as a tar stream, and offers it to the register before the stream ends. The stream is
 // empty if no dossier is left that can be packed.
 func (p Packer) Write(ctx context.Context, w io.Writer, q Request) error {
-	j, err := p.begin(w, q)
+	h, _, err := p.Register().Find(q.Number)
+	if err != nil {
+		return err
+	}
+	j, err := p.packingOf(w, q, h)
 	if err != nil {
 		return err
 	}
@@ -128,14 +132,6 @@ const (
 	packageRoom = 32 << 10 // tag files, README and the frames of the index
 	fileRoom    = 256      // a line of the manifest
 )
-
-func (p Packer) begin(w io.Writer, q Request) (*packing, error) {
-	h, _, err := p.Register().Find(q.Number)
-	if err != nil {
-		return nil, err
-	}
-	return p.packingOf(w, q, h)
-}
 
 func (p Packer) packingOf(w io.Writer, q Request, h archive.HandOver) (*packing, error) {
 	o := p.Office

@@ -10,6 +10,7 @@ import (
 
 	"motcua/crypto/digest"
 	"motcua/directory"
+	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/records/custody"
 	"motcua/node/internal/records/reconcile"
 	"motcua/node/internal/records/retention"
@@ -146,4 +147,10 @@ func MayLackDossiers(here *premises.Premises, t *store.Tx, since directory.Date)
 	})
 	loss, err := ledger.LastLoss(t)
 	return here.HasClosed() || reopened || Day(loss) >= since, err
+}
+
+// SortedSet sorts chains in place, and drops those that repeat.
+func SortedSet(chains []digest.Digest) []digest.Digest {
+	sorting.SortFunc(chains, func(a, b digest.Digest) int { return slices.Compare(a[:], b[:]) })
+	return slices.Compact(chains)
 }
