@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"motcua/crypto/job"
+	"motcua/node/internal/records/lifecycle"
 	"motcua/node/national"
 	"motcua/node/store"
 )
@@ -174,11 +175,8 @@ func (q *queue) advanceRounds(ctx context.Context, n *Nation) error {
 	if err == nil && !n.byFront() && (last.Over || last.Begun == 0) && q.Now().Sub(time.UnixMilli(last.Begun)) > day {
 		err = q.beginRound(ctx, "", false)
 	}
-	var all []round
-	err = cmp.Or(err, q.Store.View(func(t *store.Tx) (err error) {
-		all, err = rounds.List(t, "", math.MaxInt)
-		return err
-	}))
+	all, errList := lifecycle.List(q.Store, rounds, "", math.MaxInt)
+	err = cmp.Or(err, errList)
 	for _, r := range all {
 		if err == nil && !r.Over {
 			err = q.Store.Update(ctx, func(t *store.Tx) error { return q.advance(t, r.Office) })

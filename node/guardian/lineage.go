@@ -5,7 +5,6 @@ import (
 	"slices"
 
 	"motcua/crypto/digest"
-	"motcua/crypto/wire"
 	"motcua/node/internal/records/lifecycle"
 	"motcua/node/store"
 	"motcua/replication"
@@ -90,10 +89,7 @@ const (
 )
 
 func readNotes(t *store.Tx) (n notes, err error) {
-	b, ok, err := t.Get(notesName)
-	if err == nil && ok {
-		err = wire.Unmarshal(b, &n)
-	}
+	err = lifecycle.ReadSetting(t, notesName, &n)
 	return n, err
 }
 
@@ -108,11 +104,7 @@ func (s *Streamer) changeNotes(ctx context.Context, change func(*notes)) error {
 			return err
 		}
 		change(&n)
-		b, err := wire.Marshal(n)
-		if err != nil {
-			return err
-		}
-		return t.Set(notesName, b)
+		return lifecycle.PutSetting(t, notesName, n)
 	})
 }
 

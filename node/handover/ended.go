@@ -8,6 +8,7 @@ import (
 	"motcua/crypto/digest"
 	"motcua/node/content"
 	"motcua/node/dossier"
+	"motcua/node/internal/records/lifecycle"
 	"motcua/node/ledger"
 	"motcua/node/premises"
 	"motcua/node/store"
@@ -64,7 +65,7 @@ func (g *Giver) listSomeEnded(t *store.Tx) (done bool, err error) {
 		}
 	}
 	v.After, v.Listed = string(next), next == ""
-	return v.Listed, errors.Join(err, putOrder(t, v))
+	return v.Listed, errors.Join(err, lifecycle.PutSetting(t, orderName, v))
 }
 
 // giveEnded hands over a chain that has ended. Its row changes now, so that the successor hears of it when it asks

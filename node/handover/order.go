@@ -8,7 +8,6 @@ import (
 	"slices"
 
 	"motcua/crypto/digest"
-	"motcua/crypto/wire"
 	"motcua/directory"
 	"motcua/node/content"
 	"motcua/node/internal/records/custody"
@@ -35,19 +34,8 @@ type order struct {
 const orderName = "hand-over"
 
 func readOrder(t *store.Tx) (v order, err error) {
-	b, ok, err := t.Get(orderName)
-	if err == nil && ok {
-		err = wire.Unmarshal(b, &v)
-	}
+	err = lifecycle.ReadSetting(t, orderName, &v)
 	return v, err
-}
-
-func putOrder(t *store.Tx, v order) error {
-	b, err := wire.Marshal(v)
-	if err != nil {
-		return err
-	}
-	return t.Set(orderName, b)
 }
 
 // changeOrder changes the order, or what came of it.
@@ -57,7 +45,7 @@ func changeOrder(t *store.Tx, change func(*order)) error {
 		return err
 	}
 	change(&v)
-	return putOrder(t, v)
+	return lifecycle.PutSetting(t, orderName, v)
 }
 
 func (g *Giver) ordered() (order, error) {

@@ -7,7 +7,6 @@ import (
 	"time"
 
 	"motcua/crypto/digest"
-	"motcua/crypto/wire"
 	"motcua/directory"
 	"motcua/directory/client"
 	"motcua/node/damage"
@@ -62,10 +61,7 @@ type bookmark struct {
 }
 
 func readBookmark(t *store.Tx) (m bookmark, err error) {
-	b, ok, err := t.Get(bookmarkName)
-	if err == nil && ok {
-		err = wire.Unmarshal(b, &m)
-	}
+	err = lifecycle.ReadSetting(t, bookmarkName, &m)
 	return m, err
 }
 
@@ -77,11 +73,7 @@ func changeBookmark(t *store.Tx, change func(*bookmark) error) error {
 	if err != nil {
 		return err
 	}
-	b, err := wire.Marshal(m)
-	if err != nil {
-		return err
-	}
-	return t.Set(bookmarkName, b)
+	return lifecycle.PutSetting(t, bookmarkName, m)
 }
 
 // since is from when on acts may be missing, by any office's clock.

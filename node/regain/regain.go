@@ -14,6 +14,7 @@ import (
 	"motcua/node/dossier"
 	"motcua/node/internal/base/clock"
 	"motcua/node/internal/base/sorting"
+	"motcua/node/internal/records/lifecycle"
 	"motcua/node/ledger"
 	"motcua/node/peer"
 	"motcua/node/premises"
@@ -170,11 +171,7 @@ func putNotAsked(t *store.Tx, left map[replication.Name]int64) error {
 	for _, name := range sorting.Keys(left) {
 		list = append(list, notAsked{string(name), left[name]})
 	}
-	b, err := wire.Marshal(list)
-	if err != nil {
-		return err
-	}
-	return t.Set(regainName, b)
+	return lifecycle.PutSetting(t, regainName, list)
 }
 
 // askEverybody notes that all are to be asked what they keep since a time.

@@ -10,6 +10,7 @@ import (
 	"motcua/directory"
 	"motcua/node/dossier"
 	"motcua/node/internal/provider/paycode"
+	"motcua/node/internal/records/lifecycle"
 	"motcua/node/ledger"
 	"motcua/node/premises"
 	"motcua/node/store"
@@ -111,11 +112,8 @@ func (tl *Till) SetFeeAccount(ctx context.Context, actor directory.Account, a vi
 		if err != nil || !doubtful && len(all) > 0 && all[len(all)-1].Account == a {
 			return err
 		}
-		b, err := wire.Marshal(append(all, AccountSet{a, actor.Name, tl.Now().UnixMilli(), actor.ID}))
-		if err != nil {
-			return err
-		}
-		return t.Set(accountsName, b)
+		all = append(all, AccountSet{a, actor.Name, tl.Now().UnixMilli(), actor.ID})
+		return lifecycle.PutSetting(t, accountsName, all)
 	})
 	if err == nil {
 		tl.Log.Info("the account for fees is changed", "account", actor.ID)

@@ -162,8 +162,7 @@ func changeProgress(t *store.Tx, change func(*progress)) error {
 		return err
 	}
 	change(&p)
-	b, err := wire.Marshal(p)
-	return errors.Join(err, t.Set(progressName, b))
+	return lifecycle.PutSetting(t, progressName, p)
 }
 
 func (k *Keeper) remember(ctx context.Context, change func(*progress)) error {

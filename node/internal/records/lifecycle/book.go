@@ -3,10 +3,11 @@ package lifecycle
 import (
 	"context"
 
+	"motcua/crypto/wire"
 	"motcua/node/store"
 )
 
-// The functions here are for work that is one read or one write. Each has a transaction of its own.
+// The functions here are for work that is one read or one write. Those that take a store open their own transaction.
 
 // A Viewer is a store, or the books of one office in it.
 type Viewer interface {
@@ -43,4 +44,22 @@ func Each[T any](in Viewer, book store.Book[T], prefix string, fn func(name stri
 // Put stores a row of a book in a commit of its own.
 func Put[T any](ctx context.Context, in *store.Store, book store.Book[T], name string, v T) error {
 	return in.Update(ctx, func(t *store.Tx) error { return book.Put(t, name, v) })
+}
+
+// ReadSetting decodes the setting of that name into v, and leaves v alone if there is none.
+func ReadSetting(t *store.Tx, name string, v any) error {
+	b, ok, err := t.Get(name)
+	if !ok {
+		return err
+	}
+	return wire.Unmarshal(b, v)
+}
+
+// PutSetting stores v as the setting of that name.
+func PutSetting(t *store.Tx, name string, v any) error {
+	b, err := wire.Marshal(v)
+	if err != nil {
+		return err
+	}
+	return t.Set(name, b)
 }

@@ -66,8 +66,7 @@ func (l Loss) AndLost(advice directory.Text) Loss {
 // AwaitsBackup tells whether the disk may be an old image whose backup is still to answer. A job then puts off what
 // the backup may show to be done already.
 func AwaitsBackup(s *store.Store, now time.Time) bool {
-	var doubt store.Doubt
-	err := s.View(func(t *store.Tx) (err error) { doubt, err = store.DoubtOf(t); return err })
+	doubt, err := View(s, store.DoubtOf)
 	return err == nil && now.Sub(time.UnixMilli(doubt.Since)).Abs() < store.DoubtWait
 }
 
