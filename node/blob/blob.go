@@ -118,10 +118,8 @@ func (s *Store) put(ctx context.Context, r io.Reader, maxBytes int64) (dossier.A
 
 // sealTo returns the number of plain bytes.
 func sealTo(w io.Writer, key seal.Key, r io.Reader) (int64, error) {
-	buffer := copies.Get().(*[32 << 10]byte)
-	defer copies.Put(buffer)
 	sealed := seal.NewCipher(key).Encrypter(w, ChunkSize)
-	size, err := io.CopyBuffer(sealed, r, buffer[:])
+	size, err := copyPooled(sealed, r)
 	if err != nil {
 		return 0, err
 	}
@@ -171,9 +169,7 @@ func (s *Store) PutSealed(ctx context.Context, r io.Reader, want digest.Digest, 
 	}
 	defer p.Drop()
 	sum := sha256.New()
-	buffer := copies.Get().(*[32 << 10]byte)
-	n, err := io.CopyBuffer(io.MultiWriter(p, sum), io.LimitReader(&withContext{ctx, r}, size+1), buffer[:])
-	copies.Put(buffer)
+	n, err := copyPooled(io.MultiWriter(p, sum), io.LimitReader(&withContext{ctx, r}, size+1))
 	if err == nil && (n != size || !bytes.Equal(sum.Sum(nil), want[:])) {
 		err = ErrMismatch
 	}
@@ -189,6 +185,13 @@ func (s *Store) PutSealed(ctx context.Context, r io.Reader, want digest.Digest, 
 
 // copies are the buffers of files that are being stored.
 var copies = sync.Pool{New: func() any { return new([32 << 10]byte) }}
+
+// copyPooled is [io.Copy] with a buffer of the pool.
+func copyPooled(w io.Writer, r io.Reader) (int64, error) {
+	buffer := copies.Get().(*[32 << 10]byte)
+	defer copies.Put(buffer)
+	return io.CopyBuffer(w, r, buffer[:])
+}
 
 type withContext struct {
 	ctx context.Context

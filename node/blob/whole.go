@@ -43,9 +43,7 @@ func (s *Store) Raw(ctx context.Context, blob digest.Digest) (io.ReadSeekCloser,
 // check reads a file through, and goes back to its beginning.
 func check(ctx context.Context, f io.ReadSeeker, blob digest.Digest) error {
 	sum := sha256.New()
-	buffer := copies.Get().(*[32 << 10]byte)
-	_, err := io.CopyBuffer(sum, &withContext{ctx, f}, buffer[:])
-	copies.Put(buffer)
+	_, err := copyPooled(sum, &withContext{ctx, f})
 	switch {
 	case errors.Is(err, syscall.EIO): // a bad place of the disk
 		return errors.Join(ErrDamaged, err)
