@@ -11,11 +11,11 @@ import (
 	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/directory/edition"
-	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/catalogue/codelist"
 	"motcua/node/internal/catalogue/local"
 	"motcua/node/internal/certification/certify"
 	"motcua/node/internal/certification/formula"
+	"motcua/node/internal/records/reconcile/finding"
 	"motcua/node/ledger"
 	"motcua/node/premises"
 	"motcua/node/store"
@@ -238,9 +238,7 @@ func chainsAfter(t *store.Tx, after digest.Digest) ([]digest.Digest, error) {
 	here, errHere := t.Feed().Chains(after, batchSize)
 	certified, err := certify.ChainsAfter(t, after, batchSize)
 	paid, errPaid := till.ExtractedAfter(t, after, batchSize)
-	all := slices.Concat(here, certified, paid)
-	sorting.SortFunc(all, func(a, b digest.Digest) int { return slices.Compare(a[:], b[:]) })
-	all = slices.Compact(all)
+	all := finding.SortedSet(slices.Concat(here, certified, paid))
 	return all[:min(len(all), batchSize)], errors.Join(errHere, err, errPaid)
 }
 

@@ -38,11 +38,8 @@ func (r Receipt) SheetWith(page string) printout.Sheet {
 // none itself.
 func (r Receipt) advice(where string) printout.Sheet {
 	vi := text.VI
-	s := Letterhead(r.Issuer.Name, vi.T("bl.advice"), r.At)
+	s := r.heading("bl.advice")
 	s.Number, s.Subtitle = text.Upper(NameWords(vi, r.Name())), vi.T("bl.advice_is")
-	for _, remark := range r.Remarks(vi) {
-		s.Blocks = append(s.Blocks, printout.Block{Text: remark, Bold: true, Centre: true})
-	}
 	s.Blocks = slices.Concat(s.Blocks, r.Payer.blocks("bl.payer"), []printout.Block{
 		{Label: vi.T("bl.dossier"), Text: r.Code},
 		{Label: vi.T("bl.total"), Text: vi.T("bl.dong", vi.Number(int64(r.Amount))), Bold: true},
@@ -74,10 +71,7 @@ func LookupAt(portal string) string {
 
 func (r Receipt) body() printout.Sheet {
 	vi := text.VI
-	s := Letterhead(r.Issuer.Name, vi.T("bl.name"), r.At)
-	for _, remark := range r.Remarks(vi) {
-		s.Blocks = append(s.Blocks, printout.Block{Text: remark, Bold: true, Centre: true})
-	}
+	s := r.heading("bl.name")
 	items := &printout.Table{Columns: []printout.Column{
 		{Head: vi.T("bl.row"), Width: 2, Align: printout.Centre}, {Head: vi.T("bl.fee"), Width: 8},
 		{Head: vi.T("takings.sum"), Width: 4, Align: printout.Right},
@@ -153,4 +147,13 @@ func Grouped(code string) string {
 // TypedCode reads a lookup code as people type it. A code has no 0, 1 or 8: they are taken for O, I and B.
 func TypedCode(s string) string {
 	return strings.NewReplacer("-", "", " ", "", "0", "O", "1", "I", "8", "B").Replace(strings.ToUpper(input.Plain(s)))
+}
+
+// heading begins a sheet with the title of that key, and with the remarks.
+func (r Receipt) heading(key string) printout.Sheet {
+	s := Letterhead(r.Issuer.Name, text.VI.T(key), r.At)
+	for _, remark := range r.Remarks(text.VI) {
+		s.Blocks = append(s.Blocks, printout.Block{Text: remark, Bold: true, Centre: true})
+	}
+	return s
 }

@@ -60,7 +60,8 @@ func (ct *Counter) Quality(ctx context.Context, actor directory.Account, in Quer
 	if err != nil {
 		return out, err
 	}
-	g := gathered{reading: r, disliked: disliked, paces: map[string]*Pace{}, paidOnline: map[string]bool{}}
+	g := gather(r)
+	g.disliked = disliked
 	g.isSynced = ct.Nation.Synced(ctx)
 	if err := r.each(g.add); err != nil {
 		return out, err
@@ -123,6 +124,10 @@ type gathered struct {
 
 	sentByOthers          int // to the National Portal, by the counter that received
 	interlinked, byLetter int
+}
+
+func gather(r *reading) gathered {
+	return gathered{reading: r, paces: map[string]*Pace{}, paidOnline: map[string]bool{}}
 }
 
 func (g *gathered) add(i report.Item, s report.Cells, of *work, chain digest.Digest) error {

@@ -67,8 +67,11 @@ func (ct *Counter) reading(in Query) *reading {
 	return &reading{counter: ct, in: in, period: report.Days(in.From, in.To, now), now: now, works: map[version]*work{}}
 }
 
-// each calls fn with every item that counts, the cells that it counts in, its procedure and its chain.
-func (r *reading) each(fn func(report.Item, report.Cells, *work, digest.Digest) error) error {
+// An itemFunc is given an item, the cells that it counts in, its procedure and its chain.
+type itemFunc func(report.Item, report.Cells, *work, digest.Digest) error
+
+// each calls fn for every item that counts.
+func (r *reading) each(fn itemFunc) error {
 	return r.counter.Store.View(func(t *store.Tx) (err error) {
 		r.tx = t
 		r.ready, err = ledger.FiguresReady(t)
@@ -101,9 +104,7 @@ func (r *reading) each(fn func(report.Item, report.Cells, *work, digest.Digest) 
 }
 
 // ofRow counts the figure of a row, unless an entry of package charge stands for it.
-func (r *reading) ofRow(
-	figure []byte, chain digest.Digest, fn func(report.Item, report.Cells, *work, digest.Digest) error,
-) error {
+func (r *reading) ofRow(figure []byte, chain digest.Digest, fn itemFunc) error {
 	i, err := report.Unpack(figure)
 	if err != nil || i.Settled < r.period.From {
 		return err
@@ -140,9 +141,7 @@ func (ct *Counter) rowAtDesk(t *store.Tx, chain digest.Digest) (store.Row, error
 	return charge.Row(t, chain) // the dossier is still on its way
 }
 
-func (r *reading) one(
-	i report.Item, chain digest.Digest, fn func(report.Item, report.Cells, *work, digest.Digest) error,
-) error {
+func (r *reading) one(i report.Item, chain digest.Digest, fn itemFunc) error {
 	s := r.period.Cells(i)
 	if s == 0 {
 		return nil

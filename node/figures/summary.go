@@ -23,7 +23,7 @@ func (ct *Counter) Summary(actor directory.Account, in Query) (Summary, error) {
 	if err != nil {
 		return Summary{}, err
 	}
-	g := gathered{reading: r, paces: map[string]*Pace{}, paidOnline: map[string]bool{}}
+	g := gather(r)
 	err = r.each(g.add)
 	table := Table{Total: g.count, AsOf: r.now, Whole: !r.hidden, Ready: r.ready}
 	return Summary{table, g.all, g.interlinked, g.byLetter}, err

@@ -41,7 +41,7 @@ func (ct *Counter) EachRequest(from, to directory.Date, at time.Time, fn func(di
 
 // Pace is that of [Quality] for the whole office.
 func (ct *Counter) Pace(from, to directory.Date, at time.Time) (_ Pace, err error) {
-	g := gathered{reading: ct.wholeReading(from, to, at), paces: map[string]*Pace{}, paidOnline: map[string]bool{}}
+	g := gather(ct.wholeReading(from, to, at))
 	if g.reading.days, err = ct.Days(); err == nil {
 		err = g.reading.each(g.add)
 	}

@@ -7,6 +7,7 @@ import (
 
 	"motcua/crypto/digest"
 	"motcua/node/ledger"
+	"motcua/node/premises"
 	"motcua/node/store"
 	"motcua/replication"
 )
@@ -61,10 +62,7 @@ func (rg *Regainer) AwaitChain(ctx context.Context, chain digest.Digest) {
 	defer cancel()
 	err := rg.CatchUp(wait, chain)
 	for ; err != nil && wait.Err() == nil; err = rg.CatchUp(wait, chain) {
-		select {
-		case <-wait.Done():
-		case <-time.After(takeAgain):
-		}
+		premises.Wait(wait, takeAgain)
 	}
 	if err != nil {
 		rg.Log.Error("another office keeps more of a chain and does not tell it now: what is done here is a fork",

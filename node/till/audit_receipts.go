@@ -94,7 +94,7 @@ func (a auditor) receipt(r ereceipt.Receipt) error {
 		return ledger.UnlessGone(err)
 	}
 	row, _ := a.t.Rows().Get(r.Chain) // extractOf has read it
-	i := slices.IndexFunc(x.Payments, func(p dossier.Payment) bool { return p.ID == r.Payment })
+	i := indexOfPayment(x.Payments, r.Payment)
 	if i < 0 {
 		known, err := a.knowsPayments(row, r.Day())
 		if known {

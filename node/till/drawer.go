@@ -309,7 +309,7 @@ func issue(t *store.Tx, r ereceipt.Receipt, s dossier.State) error {
 	}
 
 	paidAt := r.At // a lost receipt is older than the event that enters it again
-	if i := slices.IndexFunc(s.Bill.Payments, func(p dossier.Payment) bool { return p.ID == r.Payment }); i >= 0 {
+	if i := indexOfPayment(s.Bill.Payments, r.Payment); i >= 0 {
 		paidAt = s.Bill.Payments[i].At
 	}
 

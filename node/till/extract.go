@@ -104,7 +104,7 @@ func (tl *Till) extractsFrom(t *store.Tx, r store.Row) (map[string]Extract, erro
 			b.Payment = refund.Payment
 			b.Reason = refund.Reason
 		}
-		i := slices.IndexFunc(s.Bill.Payments, func(p dossier.Payment) bool { return p.ID == b.Payment })
+		i := indexOfPayment(s.Bill.Payments, b.Payment)
 		b.Paid = s.Bill.Payments[i].Paid // of a chain that was folded
 		b.Fees = fees[b.Payment]
 		x.Bookings = append(x.Bookings, b)
@@ -269,4 +269,9 @@ func (tl *Till) HasDossier(chain digest.Digest) bool {
 		return err
 	})
 	return !errors.Is(err, store.ErrNotFound)
+}
+
+// indexOfPayment returns the place of the payment with that ID, or -1.
+func indexOfPayment(all []dossier.Payment, id digest.Digest) int {
+	return slices.IndexFunc(all, func(p dossier.Payment) bool { return p.ID == id })
 }

@@ -75,7 +75,7 @@ func joinForked(t *store.Tx, all []Extract, offices []string) Extract {
 // addForked counts a booking of an office in the payments. A payment that repeats it gets its time and office.
 func (x *Extract) addForked(b Booking, office string) {
 	x.Forked = append(x.Forked, b)
-	i := slices.IndexFunc(x.Payments, func(p dossier.Payment) bool { return p.ID == b.Payment })
+	i := indexOfPayment(x.Payments, b.Payment)
 	if i < 0 {
 		repeats := func(p dossier.Payment) bool { return p.Amount == b.Paid.Amount && p.SameReceipt(b.Paid) }
 		i = slices.IndexFunc(x.Payments, repeats)

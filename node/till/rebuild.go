@@ -144,7 +144,7 @@ func paymentsIn(bookings []Booking, office string) (all []dossier.Payment) {
 	for _, b := range bookings {
 		if b.sum() > 0 {
 			all = append(all, dossier.Payment{Paid: b.Paid, ID: b.Event, At: b.At, Office: office})
-		} else if i := slices.IndexFunc(all, func(p dossier.Payment) bool { return p.ID == b.Payment }); i >= 0 {
+		} else if i := indexOfPayment(all, b.Payment); i >= 0 {
 			all[i].Back = b.At
 		}
 	}

@@ -9,6 +9,7 @@ import (
 	"motcua/crypto/digest"
 	"motcua/crypto/record"
 	"motcua/node/blob"
+	"motcua/node/premises"
 	"motcua/node/store"
 )
 
@@ -49,10 +50,7 @@ func (k *Keeper) readIfDue(ctx context.Context) error {
 
 // pause waits for as long as so many bytes take at the gentle pace.
 func pause(ctx context.Context, bytes int) {
-	select {
-	case <-ctx.Done():
-	case <-time.After(time.Duration(bytes) * time.Second / pace):
-	}
+	premises.Wait(ctx, time.Duration(bytes)*time.Second/pace)
 }
 
 // pages calls each with the pages of the store from a place on.

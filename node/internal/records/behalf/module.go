@@ -48,10 +48,7 @@ func tables() []lifecycle.Table {
 			}, search()),
 			Kept:   lifecycle.Scheduled(retention.Looks, records.Walk(aged)),
 			Merger: lifecycle.ReadOnly,
-			Loss: lifecycle.Lost(directory.Text{
-				VI: "Ghi khoảng thời gian bị thiếu vào biên bản sự cố.",
-				EN: "Note the missing period in the incident report.",
-			}),
+			Loss:   lifecycle.LostLog,
 		},
 		{
 			Place: lifecycle.Book(unsent),

@@ -35,6 +35,11 @@ var (
 	Rebuilt = Loss{Kind: LossRebuilt}
 	// Regained rows come back from other offices or from the directory, or with the records that they belong to.
 	Regained = Loss{Kind: LossRegained}
+	// LostLog rows tell what happened when. They do not come back, and nobody can enter them again.
+	LostLog = Lost(directory.Text{
+		VI: "Ghi khoảng thời gian bị thiếu vào biên bản sự cố.",
+		EN: "Note the missing period in the incident report.",
+	})
 )
 
 // Lost rows do not come back. The advice tells the office what to do.

@@ -24,9 +24,6 @@ func (s *Service) Module() module.Module {
 		}, visitSearch()),
 		Kept:   lifecycle.Scheduled(retention.Looks, agedVisits()),
 		Merger: lifecycle.ReadOnly,
-		Loss: lifecycle.Lost(directory.Text{
-			VI: "Ghi khoảng thời gian bị thiếu vào biên bản sự cố.",
-			EN: "Note the missing period in the incident report.",
-		}),
+		Loss:   lifecycle.LostLog,
 	}}}
 }

@@ -26,10 +26,7 @@ func (l Log) Module() module.Module {
 		Kept:   lifecycle.Expiring(directory.Text{VI: "90 ngày", EN: "90 days"}),
 		Merger: lifecycle.NotNeeded,
 		Rejoin: rejoin,
-		Loss: lifecycle.Lost(directory.Text{
-			VI: "Ghi khoảng thời gian bị thiếu vào biên bản sự cố.",
-			EN: "Note the missing period in the incident report.",
-		}),
+		Loss:   lifecycle.LostLog,
 	}}}
 }
 
