@@ -1,11 +1,6 @@
 package store
 
-import (
-	"encoding/binary"
-	"math"
-
-	"motcua/crypto/digest"
-)
+import "motcua/crypto/digest"
 
 // Aged is a record of a book or log, as far as its retention depends on it.
 type Aged struct {
@@ -35,9 +30,8 @@ func (b Book[T]) Walk(age func(t *Tx, name string, v T) (Aged, error)) Walk {
 func WalkLooks(t *Tx, from string, fn func(string, Aged) bool) error {
 	return t.scan(tLook.key(), append(tLook.key(), from...), func(k key) (bool, error) {
 		place := string(k[1:])
-		late := math.MaxUint64 - binary.BigEndian.Uint64(k[1+digest.Size:])
 		return fn(place, Aged{
-			At: int64(late ^ 1<<63), About: []digest.Digest{digest.Digest(k[1:])},
+			At: lateIn(k[1+digest.Size:]), About: []digest.Digest{idOf(k)},
 			Delete: func() error { return t.set(append(tLook.key(), place...), nil) },
 		}), nil
 	})

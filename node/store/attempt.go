@@ -7,7 +7,6 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
-	"slices"
 	"time"
 
 	"motcua/crypto/digest"
@@ -77,7 +76,7 @@ func (s *Store) attemptRows() (rows []attemptRow) {
 		rows = append(rows, attemptRow{id, a.At.Unix(), a.Reason, a.Count})
 	}
 	sorting.SortFunc(rows, func(a, b attemptRow) int {
-		return cmp.Or(cmp.Compare(b.At, a.At), slices.Compare(a.Parcel[:], b.Parcel[:]))
+		return cmp.Or(cmp.Compare(b.At, a.At), compareIDs(a.Parcel, b.Parcel))
 	})
 	return rows[:min(len(rows), maxAttempts)]
 }

@@ -60,11 +60,12 @@ type answer struct {
 // fn must be quick, must not block and must not call Update. It runs once, on another goroutine. ctx ends the wait
 // for its turn; once fn has begun, Update waits for the true answer.
 func (s *Store) Update(ctx context.Context, fn func(*Tx) error) error {
-	return s.await(ctx, &job{fn: fn, done: make(chan answer, 1)})
+	return s.await(ctx, &job{fn: fn})
 }
 
 // submit hands a job to the committer and waits for its answer.
 func (s *Store) submit(ctx context.Context, j *job) error {
+	j.done = make(chan answer, 1)
 	select {
 	case <-s.closing:
 		return ErrClosed

@@ -2,10 +2,8 @@ package store
 
 import (
 	"bytes"
-	"encoding/binary"
 	"errors"
 	"fmt"
-	"math"
 	"slices"
 
 	"github.com/dgraph-io/badger/v4"
@@ -113,8 +111,7 @@ func draftOf(k key) (d Draft, ok bool) {
 	if !found || len(rest) < 10 {
 		return d, false
 	}
-	late := math.MaxUint64 - binary.BigEndian.Uint64(rest)
-	return Draft{ID: string(rest[8 : len(rest)-1]), Account: string(account), Updated: int64(late ^ 1<<63)}, true
+	return Draft{ID: string(rest[8 : len(rest)-1]), Account: string(account), Updated: lateIn(rest)}, true
 }
 
 // Delete removes a draft; one that is not there is no error.

@@ -244,7 +244,7 @@ func (s *Store) Blobs(f func(digest.Digest) error) error {
 	return s.View(func(t *Tx) error {
 		last := digest.Digest{}
 		return t.scan(tBlob.key(), nil, func(k key) (bool, error) {
-			name := digest.Digest(k[1 : 1+digest.Size])
+			name := idOf(k)
 			if name == last {
 				return true, nil
 			}

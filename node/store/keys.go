@@ -2,7 +2,6 @@ package store
 
 import (
 	"encoding/binary"
-	"math"
 	"strings"
 
 	"motcua/crypto/digest"
@@ -99,8 +98,8 @@ func (t table) key() key               { return key{byte(t)} }
 func (k key) id(d digest.Digest) key   { return append(k, d[:]...) }
 func (k key) text(s string) key        { return append(append(k, clean(s)...), 0) }
 func (k key) number(n uint64) key      { return binary.BigEndian.AppendUint64(k, n) }
-func (k key) time(t int64) key         { return k.number(uint64(t) ^ 1<<63) } // keeps the order of negative times
-func (k key) late(t int64) key         { return k.number(math.MaxUint64 - (uint64(t) ^ 1<<63)) }
+func (k key) time(t int64) key         { return k.number(earlyFirst(t)) }
+func (k key) late(t int64) key         { return k.number(lateFirst(t)) }
 func (t table) of(d digest.Digest) key { return t.key().id(d) }
 func (t table) named(s string) key     { return t.key().text(s) }
 
@@ -124,3 +123,11 @@ func end(prefix []byte) []byte {
 	}
 	return nil
 }
+
+// earlyFirst and lateFirst turn a time, also a negative one, into a number that sorts as they say.
+func earlyFirst(t int64) uint64 { return uint64(t) ^ 1<<63 }
+func lateFirst(t int64) uint64  { return ^earlyFirst(t) }
+
+// timeIn and lateIn read from the start of b what key.time and key.late have appended.
+func timeIn(b []byte) int64 { return int64(binary.BigEndian.Uint64(b) ^ 1<<63) }
+func lateIn(b []byte) int64 { return ^timeIn(b) }

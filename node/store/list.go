@@ -6,7 +6,6 @@ import (
 	"encoding/binary"
 	"errors"
 	"fmt"
-	"math"
 	"slices"
 	"strconv"
 	"strings"
@@ -78,15 +77,15 @@ func places(r Row) []place {
 	if r.Grave != nil {
 		return nil
 	}
-	late := math.MaxUint64 - (uint64(r.Updated) ^ 1<<63)
+	late := lateFirst(r.Updated)
 	seen := workOf(r)
 	out := []place{{ListAll, "", late, r.Chain}}
 	if r.Own() {
 		out = append(out, place{ListOwn, seen, late, r.Chain})
-		out = append(out, place{byReceipt, seen, uint64(r.Received()) ^ 1<<63, r.Chain})
+		out = append(out, place{byReceipt, seen, earlyFirst(r.Received()), r.Chain})
 	}
 	if r.Bucket != "" {
-		out = append(out, place{r.Bucket, "", uint64(r.Urgency()) ^ 1<<63, r.Chain})
+		out = append(out, place{r.Bucket, "", earlyFirst(r.Urgency()), r.Chain})
 	}
 	if r.Account != "" && r.Kind != RowChild {
 		out = append(out, place{ListOf(r.Account), "", late, r.Chain})
@@ -385,7 +384,7 @@ func (c Cursor) Place() (order int64, chain digest.Digest, err error) {
 	if len(k) == 0 {
 		return 0, chain, err
 	}
-	return int64(binary.BigEndian.Uint64(k) ^ 1<<63), tail(k), nil
+	return timeIn(k), tail(k), nil
 }
 
 // tail is where a cursor stands.

@@ -146,7 +146,7 @@ func Open(dir string, o Options) (*Store, error) {
 	}
 	s, err := openLocked(dir, o)
 	if err != nil {
-		return nil, errors.Join(err, lock.Close())
+		return nil, errors.Join(fmt.Errorf("open store: %w", err), lock.Close())
 	}
 	s.lock = lock
 	keepBallast(dir, o)
@@ -163,24 +163,24 @@ func Open(dir string, o Options) (*Store, error) {
 
 func openLocked(dir string, o Options) (*Store, error) {
 	if err := makeRoom(dir); err != nil {
-		return nil, fmt.Errorf("open store: %w", err)
+		return nil, err
 	}
 	fresh, err := checkVersion(dir)
 	if err != nil {
-		return nil, fmt.Errorf("open store: %w", err)
+		return nil, err
 	}
 	secret, err := loadKey(dir, fresh)
 	if err != nil {
-		return nil, fmt.Errorf("open store: %w", err)
+		return nil, err
 	}
 	// A crash here leaves a folder with a key and no VERSION: the next Open takes the key and goes on.
 	if fresh {
 		if err := disk.WriteFile(filepath.Join(dir, "VERSION"), []byte(version)); err != nil {
-			return nil, fmt.Errorf("open store: %w", err)
+			return nil, err
 		}
 	}
 	if err := errors.Join(dbfiles.FinishReplacement(dir), dbfiles.DropLeftovers(dir)); err != nil {
-		return nil, fmt.Errorf("open store: %w", err)
+		return nil, err
 	}
 	s := &Store{
 		dir: dir, options: o,
@@ -193,7 +193,7 @@ func openLocked(dir string, o Options) (*Store, error) {
 	s.crashed = hasOpenLog(dir)
 	quick := takeSound(dir)
 	if err := s.openDatabase(quick); err != nil {
-		return nil, fmt.Errorf("open store: %w", err)
+		return nil, err
 	}
 	if quick {
 		s.checking.Go(s.checkTables)

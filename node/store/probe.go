@@ -8,5 +8,5 @@ func (s *Store) Probe(ctx context.Context) error {
 	if s.inCheck.Load() { // updates may rightly wait for minutes
 		return nil
 	}
-	return s.submit(ctx, &job{fn: func(*Tx) error { return nil }, evenIfFull: true, done: make(chan answer, 1)})
+	return s.submit(ctx, &job{fn: func(*Tx) error { return nil }, evenIfFull: true})
 }

@@ -1,7 +1,6 @@
 package store
 
 import (
-	"bytes"
 	"cmp"
 	"context"
 	"errors"
@@ -38,7 +37,7 @@ type queued struct {
 
 func (q queued) compare(o queued) int {
 	return cmp.Or(later(q.last, o.last), later(q.large, o.large), cmp.Compare(q.created, o.created),
-		bytes.Compare(q.id[:], o.id[:]))
+		compareIDs(q.id, o.id))
 }
 
 // later orders what is behind what is not.
@@ -170,7 +169,7 @@ func (s *Store) WaitingAbout(chain digest.Digest) (out []Waiting, err error) {
 		err = s.View(func(t *Tx) (err error) { out[i].Outgoing, err = t.Parcels().Outgoing(out[i].ID); return err })
 	}
 	slices.SortFunc(out, func(a, b Waiting) int {
-		return cmp.Or(cmp.Compare(a.Created, b.Created), bytes.Compare(a.ID[:], b.ID[:]))
+		return cmp.Or(cmp.Compare(a.Created, b.Created), compareIDs(a.ID, b.ID))
 	})
 	return out, err
 }

@@ -1,10 +1,6 @@
 package store
 
-import (
-	"encoding/binary"
-
-	"motcua/crypto/digest"
-)
+import "motcua/crypto/digest"
 
 // Rating is what an applicant says of how a dossier was dealt with. peer.Opinion gives its fields their meaning.
 type Rating struct {
@@ -32,7 +28,7 @@ func (t *Tx) PutRating(r Rating) error {
 // Ratings returns those of [from, to), Unix milliseconds, the earliest first, at most n.
 func (t *Tx) Ratings(from, to int64, n int) (out []Rating, err error) {
 	err = t.scan(tRatingAt.key(), tRatingAt.key().time(from), func(k key) (bool, error) {
-		at := int64(binary.BigEndian.Uint64(k[1:]) ^ 1<<63)
+		at := timeIn(k[1:])
 		if at >= to || len(out) >= n {
 			return false, nil
 		}

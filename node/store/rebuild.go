@@ -115,7 +115,7 @@ func (rs Rows) keepRemade(made []remade) error {
 		if err = errors.Join(err, rs.tx.set(tAgain.of(chain), mark)); err != nil {
 			return err
 		}
-		if bytes.Compare(chain[:], now.After[:]) > 0 {
+		if compareIDs(chain, now.After) > 0 {
 			now.After = chain
 		}
 	}

@@ -195,7 +195,7 @@ func (c *copier) copy(to *badger.WriteBatch, item *badger.Item) error {
 // swapSoon waits for a moment without readers. Updates go on between its tries.
 func (c *copier) swapSoon(ctx context.Context) error {
 	for begun := time.Now(); time.Since(begun) < readersTime; time.Sleep(time.Millisecond) {
-		if err := c.s.await(ctx, &job{alone: c.swap, done: make(chan answer, 1)}); !errors.Is(err, errReaders) {
+		if err := c.s.await(ctx, &job{alone: c.swap}); !errors.Is(err, errReaders) {
 			return err
 		}
 	}

@@ -28,7 +28,7 @@ func (s *Store) HasRoom(bytes uint64) bool {
 // with the next commit that has room; they are lost if the process ends before. It fails with ErrFull when as much is
 // held as fits one commit.
 func (s *Store) UpdateEvenIfFull(ctx context.Context, fn func(*Tx) error) error {
-	return s.await(ctx, &job{fn: fn, evenIfFull: true, done: make(chan answer, 1)})
+	return s.await(ctx, &job{fn: fn, evenIfFull: true})
 }
 
 // writeHeld makes room for closing, and writes what is held in memory. The committer has ended.

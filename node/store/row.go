@@ -115,7 +115,7 @@ func (rs Rows) write(r Row) error {
 			return rs.tx.fail(err)
 		}
 	}
-	if now.Building != 0 && bytes.Compare(r.Chain[:], now.After[:]) <= 0 {
+	if now.Building != 0 && compareIDs(r.Chain, now.After) <= 0 {
 		if err := rs.tx.set(tAgain.of(r.Chain), mark); err != nil {
 			return err
 		}

@@ -19,7 +19,7 @@ const maxShared = 64
 // UpdateSigned is Update for an update that stores a statement: those of one commit share a signature, so that a busy
 // machine makes few. Like those of record.SignAmong, the record holds digests of its neighbours' bodies.
 func (s *Store) UpdateSigned(ctx context.Context, st Statement, fn func(*Tx, record.Record) error) error {
-	j := &job{statement: &st, done: make(chan answer, 1)}
+	j := &job{statement: &st}
 	j.fn = func(t *Tx) error {
 		if j.unsigned != nil {
 			return j.unsigned

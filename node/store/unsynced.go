@@ -17,7 +17,7 @@ const (
 // Every reader sees its writes at once. They cost no sync, and reach the disk with the next other update, or when the
 // store closes. They are not counted as work, and start no backup.
 func UpdateUnsynced(ctx context.Context, s *Store, fn func(*Tx) error) error {
-	return s.await(ctx, &job{fn: fn, unsynced: true, done: make(chan answer, 1)})
+	return s.await(ctx, &job{fn: fn, unsynced: true})
 }
 
 // mayStayInMemory reports whether nobody in a batch has been promised the disk.

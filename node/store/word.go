@@ -241,8 +241,8 @@ func (s *searching) lastWays(part string) (out []key, err error) {
 		}
 		out = append(out, some...)
 	}
-	sorting.SortFunc(out, func(a, b key) int { return bytes.Compare(a, b) })
-	return slices.CompactFunc(out, func(a, b key) bool { return bytes.Equal(a, b) }), nil
+	sorting.SortFunc(out, slices.Compare)
+	return slices.CompactFunc(out, slices.Equal), nil
 }
 
 // longer are the other words that begin with what was typed.
