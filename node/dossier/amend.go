@@ -8,7 +8,6 @@ import (
 	"strings"
 
 	"motcua/crypto/digest"
-	"motcua/directory"
 	"motcua/node/act"
 )
 
@@ -170,10 +169,9 @@ const RuleNoResult RuleCode = "no_result"
 const maxIssues = 20
 
 func noResult() *Rule {
-	return &Rule{RuleNoResult, directory.Text{
-		VI: "Kết quả này không do cơ quan mình cấp, hoặc không còn đính chính, thu hồi được nữa.",
-		EN: "This office has not given that result, or it can be corrected or recalled no further.",
-	}}
+	return said(RuleNoResult,
+		"Kết quả này không do cơ quan mình cấp, hoặc không còn đính chính, thu hồi được nữa.",
+		"This office has not given that result, or it can be corrected or recalled no further.")
 }
 
 func hasResultFor(k act.Kind) needCheck {

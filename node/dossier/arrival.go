@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"slices"
 
-	"motcua/directory"
 	"motcua/node/act"
 )
 
@@ -83,8 +82,7 @@ func clockStarted(t *attempt) *Rule {
 	if !t.OnItsWay() {
 		return nil
 	}
-	return &Rule{RuleOnItsWay, directory.Text{
-		VI: "Hồ sơ chưa đến cơ quan giải quyết nên chưa có ngày hẹn trả.",
-		EN: "The dossier has not reached the office in charge, so it has no due date yet.",
-	}}
+	return said(RuleOnItsWay,
+		"Hồ sơ chưa đến cơ quan giải quyết nên chưa có ngày hẹn trả.",
+		"The dossier has not reached the office in charge, so it has no due date yet.")
 }

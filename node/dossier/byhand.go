@@ -106,10 +106,9 @@ func ConfirmSigned(s State, a Act, ref string, scan *Attachment) (Event, error) 
 	reported := s.IsChild && s.Ended()
 	addsScan := scan != nil && !reported && s.Length <= maxUndoLength
 	if !found || !s.Issues[i].Unsigned && !addsScan {
-		return Event{}, &Rule{RuleNoResult, directory.Text{
-			VI: "Kết quả này không còn chờ ký tay. Mở hồ sơ để xem.",
-			EN: "This result does not wait for a signature. Open the dossier.",
-		}}
+		return Event{}, said(RuleNoResult,
+			"Kết quả này không còn chờ ký tay. Mở hồ sơ để xem.",
+			"This result does not wait for a signature. Open the dossier.")
 	}
 
 	b := handSigned{

@@ -90,10 +90,9 @@ func ChooseDelivery(s State, pl Plan, a Act, b DeliveryChosen) (Event, error) {
 		return Event{}, r
 	}
 	if a.Account == "" && s.Choices >= maxChoices {
-		return Event{}, &Rule{RuleOften, directory.Text{
-			VI: "Nơi nhận kết quả đã đổi quá nhiều lần. Liên hệ cơ quan đã tiếp nhận hồ sơ.",
-			EN: "The place of return was changed too often. Ask the office that accepted the dossier.",
-		}}
+		return Event{}, said(RuleOften,
+			"Nơi nhận kết quả đã đổi quá nhiều lần. Liên hệ cơ quan đã tiếp nhận hồ sơ.",
+			"The place of return was changed too often. Ask the office that accepted the dossier.")
 	}
 	return a.event(s, act.DeliveryChosen, b)
 }
@@ -146,12 +145,11 @@ func (c Collector) Checked(entitled []Collector) (Collector, error) {
 	if c.Name != "" && c.Identity != "" && shown {
 		return c, nil
 	}
-	return c, &Rule{RuleCollector, directory.Text{
-		VI: "Số giấy tờ không phải của chủ hồ sơ hay người được nhận. Kiểm tra lại số; nếu là người nhận thay, " +
+	return c, said(RuleCollector,
+		"Số giấy tờ không phải của chủ hồ sơ hay người được nhận. Kiểm tra lại số; nếu là người nhận thay, "+
 			"ghi họ tên, tư cách và giấy ủy quyền hoặc quan hệ.",
-		EN: "The number is not that of somebody who may collect. Check it. Of somebody else, give the name, " +
-			"the right to collect, and the letter of authority or the relation.",
-	}}
+		"The number is not that of somebody who may collect. Check it. Of somebody else, give the name, "+
+			"the right to collect, and the letter of authority or the relation.")
 }
 
 // Collected says who took a result, and where. The applicant in person at the root's desk needs no such event.

@@ -33,7 +33,7 @@ func MayInCharge(k act.Kind, root, child State, pl Plan, a Act) *Rule {
 		return cmp.Or(permit(act.Apologised, child, pl, a), unless(!root.Extended, RuleExtended))
 	}
 	if len(root.Scans)+len(UnrecordedScans(root, child)) >= MaxScans {
-		return scanRule(RuleManyScans)
+		return rule(RuleManyScans)
 	}
 	return permit(act.ScanAdded, child, pl, a)
 }

@@ -24,43 +24,6 @@ const (
 	RuleRemarks   RuleCode = "remarks"    // a posting ends with how its remarks were settled
 )
 
-var liaisonTexts = map[RuleCode]directory.Text{
-	RuleWhom:     {VI: "Nêu ít nhất một cơ quan khác để hỏi.", EN: "Name at least one other office or body to ask."},
-	RuleQuestion: {VI: "Nhập nội dung.", EN: "Enter what it is about."},
-	RuleTwice: {
-		VI: "Có cơ quan được chọn hai lần, hoặc đang được lấy ý kiến. Bỏ cơ quan đó ra.",
-		EN: "An office is chosen twice, or is being consulted already. Leave it out.",
-	},
-	RuleMany: {
-		VI: "Hồ sơ đã có quá nhiều lần ghi loại này. Làm bằng văn bản giấy và số hóa vào hồ sơ.",
-		EN: "This dossier has too many such records. Do it on paper, and scan that into the dossier.",
-	},
-	RuleOpinion: {
-		VI: "Yêu cầu lấy ý kiến được trả lời bằng ý kiến; các bước xử lý được trả lời bằng báo kết quả.",
-		EN: "A consultation is answered with an opinion, and a request for steps with a report.",
-	},
-	RuleOutside: {
-		VI: "Bước này do cơ quan ngoài hệ thống thực hiện. Gửi văn bản, rồi ghi nhận trả lời.",
-		EN: "A body outside the system does this step. Send the letter, then record its answer.",
-	},
-	RuleSource: {
-		VI: "Nhập số hoặc nội dung văn bản, hoặc đính kèm bản quét.",
-		EN: "Enter the number or the words of the document, or attach a scan of it.",
-	},
-	RuleDuty: {
-		VI: "Đang chờ cơ quan thuế và người nộp thực hiện nghĩa vụ tài chính.",
-		EN: "Waiting for the tax office and the applicant to settle the financial duty.",
-	},
-	RuleNoDuty: {VI: "Hồ sơ không có nghĩa vụ tài chính ở bước này.", EN: "There is no financial duty at this step."},
-	RuleNoPart: {VI: "Không có kết quả thành phần đó đang chờ trả.", EN: "No such partial result waits to go out."},
-
-	RuleNoPosting: {VI: "Hồ sơ không ở bước niêm yết.", EN: "The dossier is not being posted."},
-	RuleRemarks: {
-		VI: "Có ý kiến phản ánh trong thời gian niêm yết. Ghi rõ đã giải quyết thế nào.",
-		EN: "Remarks came during the posting. Say how they were settled.",
-	},
-}
-
 // needing makes the check of a need from its condition.
 func needing(otherwise RuleCode, condition func(*attempt) bool) needCheck {
 	return func(t *attempt) *Rule { return unless(condition(t), otherwise) }

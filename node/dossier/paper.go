@@ -47,10 +47,9 @@ func paperDue(t *attempt) *Rule {
 	if PaperTravels(&t.State) && (t.concluded() || partWaits(t)) {
 		return nil
 	}
-	return &Rule{RuleNoPaper, directory.Text{
-		VI: "Hồ sơ này không có bản giấy nào đang chuyển đến nơi trả kết quả.",
-		EN: "No original of this dossier is on its way to the desk that returns it.",
-	}}
+	return said(RuleNoPaper,
+		"Hồ sơ này không có bản giấy nào đang chuyển đến nơi trả kết quả.",
+		"No original of this dossier is on its way to the desk that returns it.")
 }
 
 // paperArrived says that a desk has the originals.
@@ -137,10 +136,9 @@ func sentByPost(t *attempt) *Rule {
 	if t.Status == StatusReturned && t.Method == ByPost {
 		return nil
 	}
-	return &Rule{RuleNoPaper, directory.Text{
-		VI: "Kết quả của hồ sơ này không gửi qua bưu chính.",
-		EN: "The result of this dossier was not sent by post.",
-	}}
+	return said(RuleNoPaper,
+		"Kết quả của hồ sơ này không gửi qua bưu chính.",
+		"The result of this dossier was not sent by post.")
 }
 
 // foldMail keeps the tracking number through an event without one, unless the result is sent again.

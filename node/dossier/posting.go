@@ -89,10 +89,9 @@ func stillPosted(s State, pl Plan, a Act) *Rule {
 		return nil
 	}
 	day := days.To.Time().Format("02/01/2006")
-	return &Rule{RulePosted, directory.Text{
-		VI: fmt.Sprintf("Đang niêm yết công khai đến hết ngày %s. Chỉ hoàn thành bước này sau ngày đó.", day),
-		EN: fmt.Sprintf("The public posting lasts until the end of %s. Finish this step after that day.", day),
-	}}
+	return said(RulePosted,
+		fmt.Sprintf("Đang niêm yết công khai đến hết ngày %s. Chỉ hoàn thành bước này sau ngày đó.", day),
+		fmt.Sprintf("The public posting lasts until the end of %s. Finish this step after that day.", day))
 }
 
 func (a Act) working(d directory.Date) bool {

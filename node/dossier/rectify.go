@@ -60,8 +60,6 @@ const (
 	RuleFixed     RuleCode = "fixed"     // this value cannot be corrected, or not now
 )
 
-func said(c RuleCode, vi, en string) *Rule { return &Rule{c, directory.Text{VI: vi, EN: en}} }
-
 // ChangedMeanwhile refuses a correction of a value that is not as its officer saw it.
 func ChangedMeanwhile() *Rule {
 	return said(RuleMeanwhile, "Nội dung này vừa được sửa ở nơi khác. Hãy xem lại hồ sơ rồi đính chính tiếp.",

@@ -145,10 +145,9 @@ func entryDue(t *attempt) *Rule {
 	case t.plan.EntryAhead(t.State), given && !(t.IsChild && t.Ended()):
 		return nil
 	}
-	return &Rule{RuleNoRegister, directory.Text{
-		VI: "Hồ sơ này hiện không có kết quả nào do cơ quan mình nhập vào hệ thống của bộ.",
-		EN: "This office has no result of this dossier to enter in a ministry's system at present.",
-	}}
+	return said(RuleNoRegister,
+		"Hồ sơ này hiện không có kết quả nào do cơ quan mình nhập vào hệ thống của bộ.",
+		"This office has no result of this dossier to enter in a ministry's system at present.")
 }
 
 // The rules about what an entry says.
@@ -168,27 +167,23 @@ func RecordEntry(s State, pl Plan, a Act, in Registered) (Event, error) {
 	given, decided := pl.given(s)
 	switch {
 	case in.Number == "" || validNames(in.Number, in.Volume) != nil:
-		return Event{}, &Rule{RuleEntryNumber, directory.Text{
-			VI: "Nhập số mà hệ thống của bộ đã cấp. Số và quyển số không quá 200 ký tự.",
-			EN: "Enter the number that the ministry's system gave. Number and volume have at most 200 letters.",
-		}}
+		return Event{}, said(RuleEntryNumber,
+			"Nhập số mà hệ thống của bộ đã cấp. Số và quyển số không quá 200 ký tự.",
+			"Enter the number that the ministry's system gave. Number and volume have at most 200 letters.")
 	case in.Day == "" || in.Day > directory.DateOf(time.UnixMilli(a.At)):
-		return Event{}, &Rule{RuleEntryDay, directory.Text{
-			VI: "Ngày đăng ký không được sau hôm nay. Nhập ngày ghi trên giấy.",
-			EN: "The day of the entry cannot lie after today. Enter the day that the document bears.",
-		}}
+		return Event{}, said(RuleEntryDay,
+			"Ngày đăng ký không được sau hôm nay. Nhập ngày ghi trên giấy.",
+			"The day of the entry cannot lie after today. Enter the day that the document bears.")
 	case decided && !in.File.Blob.IsZero():
-		return Event{}, &Rule{RuleNoResult, directory.Text{
-			VI: "Kết quả đã cấp. Chỉ ghi số và ngày; muốn thay tệp thì đính chính kết quả.",
-			EN: "The result was given. Record number and day alone; to replace the file, correct the result.",
-		}}
+		return Event{}, said(RuleNoResult,
+			"Kết quả đã cấp. Chỉ ghi số và ngày; muốn thay tệp thì đính chính kết quả.",
+			"The result was given. Record number and day alone; to replace the file, correct the result.")
 	case decided:
 		in.File = given
 	case in.File.Blob.IsZero() && before.Number == "":
-		return Event{}, &Rule{RuleResult, directory.Text{
-			VI: "Chọn tệp mà hệ thống của bộ đã cấp, hoặc bản quét của giấy đã in từ đó.",
-			EN: "Choose the file that the ministry's system issued, or a scan of the document printed from it.",
-		}}
+		return Event{}, said(RuleResult,
+			"Chọn tệp mà hệ thống của bộ đã cấp, hoặc bản quét của giấy đã in từ đó.",
+			"Choose the file that the ministry's system issued, or a scan of the document printed from it.")
 	case in.File.Blob.IsZero():
 		in.File = before.File
 	}

@@ -21,12 +21,11 @@ const (
 
 // NothingToReturn is the refusal for [RuleAllRecalled].
 func NothingToReturn() *Rule {
-	return &Rule{RuleAllRecalled, directory.Text{
-		VI: "Mọi kết quả đã bị thu hồi nên không có gì để trả. Cơ quan đã cấp cần đính chính kết quả, " +
+	return said(RuleAllRecalled,
+		"Mọi kết quả đã bị thu hồi nên không có gì để trả. Cơ quan đã cấp cần đính chính kết quả, "+
 			"hoặc người ký duyệt mở lại hồ sơ để quyết định lại hay dừng giải quyết.",
-		EN: "All results were recalled, so there is nothing to return. Their office gives a corrected one, " +
-			"or a signatory reopens the dossier to decide again or to stop it.",
-	}}
+		"All results were recalled, so there is nothing to return. Their office gives a corrected one, "+
+			"or a signatory reopens the dossier to decide again or to stop it.")
 }
 
 // Reopened has a dossier go on that was stopped, rejected or returned. It keeps its code and its history.
@@ -72,19 +71,16 @@ func reopen(s State, pl Plan, a Act, in Reopened, kids map[digest.Digest][]Signe
 	case in.Reason == "":
 		return Event{}, rule(RuleReason)
 	case from < 0 && (in.From != "" || !s.Ended()):
-		return Event{}, &Rule{RuleReopenStep, directory.Text{
-			VI: "Chọn một bước đã qua để giải quyết lại.", EN: "Choose a step that the dossier has passed.",
-		}}
+		return Event{}, said(RuleReopenStep,
+			"Chọn một bước đã qua để giải quyết lại.", "Choose a step that the dossier has passed.")
 	case from >= 0 && slices.ContainsFunc(rejections(s, kids), skipped):
-		return Event{}, &Rule{RuleReopenStep, directory.Text{
-			VI: "Hồ sơ bị từ chối ở một bước trước đó. Chọn bước đã từ chối hoặc bước sớm hơn.",
-			EN: "The dossier was rejected at an earlier step. Choose that step, or one before it.",
-		}}
+		return Event{}, said(RuleReopenStep,
+			"Hồ sơ bị từ chối ở một bước trước đó. Chọn bước đã từ chối hoặc bước sớm hơn.",
+			"The dossier was rejected at an earlier step. Choose that step, or one before it.")
 	case from >= 0 && slices.ContainsFunc(issues, holds):
-		return Event{}, &Rule{RuleResultHolds, directory.Text{
-			VI: "Kết quả đã cấp vẫn còn hiệu lực. Cơ quan đã cấp phải thu hồi kết quả trước khi giải quyết lại.",
-			EN: "A result still holds. The office that gave it must recall it before the dossier is decided again.",
-		}}
+		return Event{}, said(RuleResultHolds,
+			"Kết quả đã cấp vẫn còn hiệu lực. Cơ quan đã cấp phải thu hồi kết quả trước khi giải quyết lại.",
+			"A result still holds. The office that gave it must recall it before the dossier is decided again.")
 	case from > 0:
 		in.Done = pl.Procedure.Route[from-1].ID
 	}
@@ -130,9 +126,8 @@ func workEnded(t *attempt) *Rule {
 	if t.Ended() || t.concluded() {
 		return nil
 	}
-	return &Rule{RuleNotEnded, directory.Text{
-		VI: "Hồ sơ vẫn đang được giải quyết nên không cần mở lại.", EN: "The dossier is still being worked on.",
-	}}
+	return said(RuleNotEnded,
+		"Hồ sơ vẫn đang được giải quyết nên không cần mở lại.", "The dossier is still being worked on.")
 }
 
 // StoodSince is since when the clock of a stopped dossier stands, Unix milliseconds. It is 0 where the office itself

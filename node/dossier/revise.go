@@ -6,7 +6,6 @@ import (
 
 	"motcua/crypto/digest"
 	"motcua/crypto/record"
-	"motcua/directory"
 	"motcua/node/act"
 )
 
@@ -66,15 +65,13 @@ func againstRevision(s State, v Reply) *Rule {
 	case s.Status != StatusSubmitted:
 		return rule(RuleBegun)
 	case Revisions(s) >= maxRevisions:
-		return &Rule{Code: RuleOften, Message: directory.Text{
-			VI: "Hồ sơ đã được sửa quá nhiều lần. Hãy rút hồ sơ rồi nộp lại.",
-			EN: "The submission was corrected too often. Withdraw it and hand it in again.",
-		}}
+		return said(RuleOften,
+			"Hồ sơ đã được sửa quá nhiều lần. Hãy rút hồ sơ rồi nộp lại.",
+			"The submission was corrected too often. Withdraw it and hand it in again.")
 	case len(v.Answers) > 0 && v.Revision.Before != digest.Of(s.Submission.Answers):
-		return &Rule{Code: RuleUnasked, Message: directory.Text{
-			VI: "Tờ khai vừa được sửa ở nơi khác. Hãy mở lại hồ sơ và sửa tiếp từ đó.",
-			EN: "The form was corrected elsewhere meanwhile. Open the submission and correct it from there.",
-		}}
+		return said(RuleUnasked,
+			"Tờ khai vừa được sửa ở nơi khác. Hãy mở lại hồ sơ và sửa tiếp từ đó.",
+			"The form was corrected elsewhere meanwhile. Open the submission and correct it from there.")
 	}
 	return nil
 }

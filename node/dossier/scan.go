@@ -143,31 +143,10 @@ const (
 	RuleScanUsed  RuleCode = "scan_used"  // a decision may rest on it
 )
 
-var scanTexts = map[RuleCode]directory.Text{
-	RuleManyScans: {
-		VI: "Hồ sơ đã có số bản số hóa tối đa, không thêm được nữa.",
-		EN: "The dossier has as many scans as it can hold; no more can be added.",
-	},
-	RuleSameScan: {
-		VI: "Hồ sơ đã có đúng tệp này, không cần thêm lần nữa.",
-		EN: "The dossier has this very file already; it need not be added again.",
-	},
-	RuleNoScan: {
-		VI: "Hồ sơ không có bản số hóa này, hoặc bản này đã bị loại. Tải lại trang để xem.",
-		EN: "The dossier has no such scan, or it was struck out already. Reload the page to see it.",
-	},
-	RuleScanUsed: {
-		VI: "Bản số hóa có trước quyết định nên phải giữ lại. Hãy thêm bản đúng bên cạnh.",
-		EN: "The scan was there when the dossier was decided, so it stays. Add the right one beside it.",
-	},
-}
-
-func scanRule(c RuleCode) *Rule { return &Rule{c, scanTexts[c]} }
-
 // MayScan is the rule that forbids adding any scan, nil for none.
 func MayScan(s State, pl Plan, a Act) *Rule {
 	if len(s.Scans) >= MaxScans {
-		return scanRule(RuleManyScans)
+		return rule(RuleManyScans)
 	}
 	return permit(act.Scanned, s, pl, a)
 }
@@ -189,7 +168,7 @@ func (b Scanned) refusedAmong(papers []Attachment, pl Plan) *Rule {
 	}
 	same := func(f Attachment) bool { return f.Plain == b.File.Plain && f.Requirement == id }
 	if slices.ContainsFunc(papers, same) {
-		return scanRule(RuleSameScan)
+		return rule(RuleSameScan)
 	}
 	return nil
 }
@@ -201,9 +180,9 @@ func Strike(s State, pl Plan, a Act, in Struck) (Event, error) {
 	}
 	switch i := slices.IndexFunc(s.Scans, func(v Scan) bool { return v.ID == in.Scan && !v.Struck }); {
 	case i < 0:
-		return Event{}, scanRule(RuleNoScan)
+		return Event{}, rule(RuleNoScan)
 	case s.Scans[i].At < s.DecidedAt:
-		return Event{}, scanRule(RuleScanUsed)
+		return Event{}, rule(RuleScanUsed)
 	case in.Reason == "":
 		return Event{}, rule(RuleReason)
 	}

@@ -23,10 +23,9 @@ func (b Served) facts() Facts { return Facts{Note: b.Note} }
 
 func (b Served) fromText(s State, pl Plan, note string) (eventBody, *Rule) {
 	if !pl.Bill(s).Settled() {
-		return nil, &Rule{RuleOwed, directory.Text{
-			VI: "Thu phí hoặc ghi miễn phí trước khi trả kết quả.",
-			EN: "Take the fee, or record the exemption, before the result is handed over.",
-		}}
+		return nil, said(RuleOwed,
+			"Thu phí hoặc ghi miễn phí trước khi trả kết quả.",
+			"Take the fee, or record the exemption, before the result is handed over.")
 	}
 	return Served{Note: note}, nil
 }
@@ -57,10 +56,9 @@ func doneAtOnce(t *attempt) *Rule {
 	if EndsAtCounter(t.State, t.plan, t.by) {
 		return nil
 	}
-	return &Rule{RuleNotAtOnce, directory.Text{
-		VI: "Chỉ trả ngay tại quầy việc chứng thực, cấp bản sao nộp trực tiếp. Hãy xử lý hồ sơ này theo quy trình.",
-		EN: "Only certifications and copies asked for in person are finished at the counter. This one goes its route.",
-	}}
+	return said(RuleNotAtOnce,
+		"Chỉ trả ngay tại quầy việc chứng thực, cấp bản sao nộp trực tiếp. Hãy xử lý hồ sơ này theo quy trình.",
+		"Only certifications and copies asked for in person are finished at the counter. This one goes its route.")
 }
 
 func foldServed(s State, e Signed, _ Served) (State, error) {

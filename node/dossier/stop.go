@@ -7,7 +7,6 @@ import (
 
 	"motcua/crypto/digest"
 	"motcua/crypto/record"
-	"motcua/directory"
 	"motcua/node/act"
 )
 
@@ -188,10 +187,9 @@ func notStopping(t *attempt) *Rule {
 	if !t.Stopping.Waits() {
 		return nil
 	}
-	return &Rule{RuleStopping, directory.Text{
-		VI: "Hồ sơ đã có yêu cầu dừng, đang chờ cơ quan giữ hồ sơ xác nhận.",
-		EN: "The dossier is being stopped. The office that has it is yet to confirm.",
-	}}
+	return said(RuleStopping,
+		"Hồ sơ đã có yêu cầu dừng, đang chờ cơ quan giữ hồ sơ xác nhận.",
+		"The dossier is being stopped. The office that has it is yet to confirm.")
 }
 
 // withdrawnBy checks the applicant's own word, if there is one.

@@ -7,7 +7,6 @@ import (
 	"strings"
 
 	"motcua/crypto/digest"
-	"motcua/directory"
 	"motcua/node/act"
 )
 
@@ -104,10 +103,9 @@ func undoLast(s State, e Signed, b Undone) (_ State, err error) {
 const RuleNotLast RuleCode = "not_last"
 
 func notLast() *Rule {
-	return &Rule{RuleNotLast, directory.Text{
-		VI: "Chỉ hủy được bước vừa hoàn thành tại cơ quan mình, khi hồ sơ chưa chuyển đi. Về trang hồ sơ để xem.",
-		EN: "Only the last step of this office is taken back, before the dossier goes elsewhere. Open it again.",
-	}}
+	return said(RuleNotLast,
+		"Chỉ hủy được bước vừa hoàn thành tại cơ quan mình, khi hồ sơ chưa chuyển đi. Về trang hồ sơ để xem.",
+		"Only the last step of this office is taken back, before the dossier goes elsewhere. Open it again.")
 }
 
 // maxUndoLength keeps room in a chain for its end, however often steps were taken back: it travels in one parcel.
@@ -119,10 +117,9 @@ func undoableBy(k act.Kind) needCheck {
 			return notLast()
 		}
 		if len(t.Issues) >= maxIssues || t.Length > maxUndoLength {
-			return &Rule{RuleOften, directory.Text{
-				VI: "Hồ sơ đã sửa quá nhiều lần. Hãy dừng giải quyết và lập hồ sơ mới.",
-				EN: "The dossier was corrected too often. Stop it, and begin another.",
-			}}
+			return said(RuleOften,
+				"Hồ sơ đã sửa quá nhiều lần. Hãy dừng giải quyết và lập hồ sơ mới.",
+				"The dossier was corrected too often. Stop it, and begin another.")
 		}
 		return nil
 	}
