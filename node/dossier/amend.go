@@ -147,8 +147,7 @@ func foldAmendmentNoted(s State, _ Signed, b AmendmentNoted) (State, error) {
 	if i < 0 || !s.Children[i].Noted {
 		return s, fmt.Errorf("no such child has reported: %w", ErrChain)
 	}
-	s.Children = slices.Clone(s.Children)
-	s.Children[i].Amendment = b.Head
+	s.editChild(i).Amendment = b.Head
 	return s, nil
 }
 
@@ -206,8 +205,5 @@ func Amend(k act.Kind, s State, pl Plan, a Act, blob digest.Digest, in Decision)
 
 // NoteAmendment takes note of a verified child chain that has grown since its report.
 func NoteAmendment(root, child State, a Act) (Event, error) {
-	if r := permit(act.AmendmentNoted, root, Plan{}, a); r != nil {
-		return Event{}, r
-	}
-	return a.event(root, act.AmendmentNoted, AmendmentNoted{child.Chain, child.Head})
+	return a.permitted(root, act.AmendmentNoted, AmendmentNoted{child.Chain, child.Head})
 }

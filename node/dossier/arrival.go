@@ -3,7 +3,6 @@ package dossier
 import (
 	"errors"
 	"fmt"
-	"slices"
 
 	"motcua/node/act"
 )
@@ -44,10 +43,7 @@ func (s State) ClockFrom() int64 { return max(s.AcceptedAt(), s.ArrivedAt) }
 
 // Arrive records that the office in charge has the dossier. The node does it by itself.
 func Arrive(s State, a Act, in Arrived) (Event, error) {
-	if r := permit(act.Arrived, s, Plan{}, a); r != nil {
-		return Event{}, r
-	}
-	return a.event(s, act.Arrived, in)
+	return a.permitted(s, act.Arrived, in)
 }
 
 // ReceiveOnArrival begins the chain of the office in charge. Its node does it by itself, so that nobody can put off
@@ -73,8 +69,7 @@ func foldArrived(s State, e Signed, b Arrived) (State, error) {
 		return s, fmt.Errorf("it arrives after its acceptance, and not in the future: %w", ErrChain)
 	}
 	s.Due, s.Calendar, s.ArrivedAt = b.Due, b.Calendar, b.At*1000
-	s.Children = slices.Clone(s.Children)
-	s.Children[len(s.Children)-1].Due = b.PartDue
+	s.editChild(len(s.Children) - 1).Due = b.PartDue
 	return s, nil
 }
 

@@ -5,10 +5,8 @@ import (
 	"fmt"
 	"slices"
 	"strings"
-	"time"
 
 	"motcua/crypto/wire"
-	"motcua/directory"
 	"motcua/node/act"
 )
 
@@ -113,7 +111,7 @@ func ConfirmSigned(s State, a Act, ref string, scan *Attachment) (Event, error) 
 
 	b := handSigned{
 		Step: signedMark + ref, Register: "Bản giấy đã ký tay, đóng dấu", Number: ref,
-		Day: directory.DateOf(time.UnixMilli(a.At)), File: s.Issues[i].Files[f],
+		Day: dayOf(a.At), File: s.Issues[i].Files[f],
 	}
 	if scan != nil {
 		b.File = *scan

@@ -116,10 +116,7 @@ func (b Rescheduled) facts() Facts { return Facts{Until: b.Due} }
 
 // Reschedule gives a child chain the date that its request has. The node does it by itself.
 func Reschedule(child State, a Act, asked Child) (Event, error) {
-	if r := permit(act.Rescheduled, child, Plan{}, a); r != nil {
-		return Event{}, r
-	}
-	return a.event(child, act.Rescheduled, Rescheduled{Child: asked.ID, Due: asked.Due})
+	return a.permitted(child, act.Rescheduled, Rescheduled{Child: asked.ID, Due: asked.Due})
 }
 
 func foldRescheduled(s State, _ Signed, b Rescheduled) (State, error) {

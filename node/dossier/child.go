@@ -149,8 +149,7 @@ func foldNoted(s State, e Signed, b Noted) (State, error) {
 	if i < 0 || s.Children[i].Noted {
 		return s, fmt.Errorf("no such request is open: %w", ErrChain)
 	}
-	s.Children = slices.Clone(s.Children)
-	c := &s.Children[i]
+	c := s.editChild(i)
 	c.Noted, c.NotedAt, c.Head, c.Outcome, c.Opinion = true, e.Event.At, b.Head, b.Outcome, b.Opinion
 	if c.Consults() {
 		return s, nil
@@ -182,4 +181,10 @@ func withOutcome(s State, o Outcome, at int64) State {
 		s.Outcome, s.Status, s.DecidedAt = max(s.Outcome, o), StatusDecided, at
 	}
 	return s
+}
+
+// editChild returns a child that may be changed. It copies the list first, since earlier states share it.
+func (s *State) editChild(i int) *Child {
+	s.Children = slices.Clone(s.Children)
+	return &s.Children[i]
 }

@@ -1,6 +1,7 @@
 package dossier
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"slices"
@@ -141,10 +142,7 @@ func (q Question) silence(pl Plan) string {
 
 // Consult asks another office for its opinion. The clock runs on.
 func Consult(s State, pl Plan, a Act, q Question) (Event, error) {
-	if r := permit(act.Consulted, s, pl, a); r != nil {
-		return Event{}, r
-	}
-	if r := q.refused(a); r != nil {
+	if r := cmp.Or(permit(act.Consulted, s, pl, a), q.refused(a)); r != nil {
 		return Event{}, r
 	}
 	if slices.ContainsFunc(Pending(s), func(c Child) bool { return c.To == q.To && c.Consults() }) {
@@ -280,8 +278,7 @@ func foldLapsed(s State, e Signed, b Lapsed) (State, error) {
 	}
 	at, lawful := e.Event.At, false
 	if i := childIndex(s, b.Of); i >= 0 {
-		s.Children = slices.Clone(s.Children)
-		c := &s.Children[i]
+		c := s.editChild(i)
 		c.Noted, c.NotedAt, c.Lapsed, c.Consents = true, at, true, b.Consent
 		lawful = c.Silence != "" && at/1000 > c.Due
 	} else {

@@ -113,10 +113,15 @@ type validated interface{ Validate() error }
 
 // begin makes the first event of a chain, or that by which a submission which was handed over is decided.
 func begin(state State, chain digest.Digest, by Act, kind act.Kind, body validated) (Event, error) {
+	state.Chain = chain
+	return by.permitted(state, kind, body)
+}
+
+// permitted makes the event of an action that needs no plan, or returns the rule that forbids the action.
+func (by Act) permitted(state State, kind act.Kind, body validated) (Event, error) {
 	if why := permit(kind, state, Plan{}, by); why != nil {
 		return Event{}, why
 	}
-	state.Chain = chain
 	return by.event(state, kind, body)
 }
 

@@ -184,10 +184,7 @@ func (b Collected) facts() Facts {
 // Collect records who took the result. It is allowed in any state: a desk whose line was cut may have handed out a
 // result that the root had returned or taken back meanwhile, and the history must say so.
 func Collect(s State, a Act, b Collected) (Event, error) {
-	if r := permit(act.Collected, s, Plan{}, a); r != nil {
-		return Event{}, r
-	}
-	return a.event(s, act.Collected, b)
+	return a.permitted(s, act.Collected, b)
 }
 
 // ReturnElsewhere ends a dossier whose result another desk has handed out. The node does it by itself.

@@ -48,6 +48,7 @@ package dossier
 import (
 	"errors"
 	"fmt"
+	"time"
 
 	"motcua/crypto/digest"
 	"motcua/crypto/record"
@@ -360,3 +361,6 @@ func (e Event) format() uint8 {
 func newer(what string, value any) error {
 	return fmt.Errorf("%s %v is not known to this version: %w: %w", what, value, wire.ErrNewer, ErrMalformed)
 }
+
+// dayOf returns the day of a moment in Unix milliseconds.
+func dayOf(ms int64) directory.Date { return directory.DateOf(time.UnixMilli(ms)) }

@@ -1,8 +1,6 @@
 package dossier
 
 import (
-	"time"
-
 	"motcua/crypto/digest"
 	"motcua/crypto/record"
 	"motcua/directory"
@@ -21,7 +19,7 @@ type Closing struct {
 // allows tells whether an act may hand over: it is the closed office's, and dated after its last day.
 func (c Closing) allows(a Act) bool {
 	return c.Office == a.Office && c.To != "" && c.To != a.Office && c.Closed != "" &&
-		directory.DateOf(time.UnixMilli(a.At)) > c.Closed
+		dayOf(a.At) > c.Closed
 }
 
 // HandOver ends the office's part of a chain that is in progress, whatever it waits for: who takes over waits for it.
@@ -29,10 +27,7 @@ func HandOver(s State, a Act, c Closing) (Event, error) {
 	if !c.allows(a) {
 		return Event{}, rule(RuleOpen)
 	}
-	if r := permit(act.HandedOver, s, Plan{}, a); r != nil {
-		return Event{}, r
-	}
-	return a.event(s, act.HandedOver, HandedOver{To: c.To, Decision: c.Decision, Closed: c.Closed})
+	return a.permitted(s, act.HandedOver, HandedOver{To: c.To, Decision: c.Decision, Closed: c.Closed})
 }
 
 // ReceiveForSuccessor begins the child chain that a chain asks this office for, so that it can be handed over: the
@@ -42,11 +37,7 @@ func ReceiveForSuccessor(asker State, child digest.Digest, a Act, c Closing) (Ev
 		return Event{}, rule(RuleOpen)
 	}
 	a.Roles, a.Acting = nil, nil
-	body, r := receiving(asker, child, a)
-	if r != nil {
-		return Event{}, r
-	}
-	return a.event(State{Chain: child}, act.Received, body)
+	return a.receive(asker, child)
 }
 
 // SubmitForSuccessor begins the root chain of a submission that nobody has accepted or refused here, so that it can be
@@ -55,10 +46,7 @@ func SubmitForSuccessor(sub record.Record, a Act, c Closing) (Event, error) {
 	if !c.allows(a) {
 		return Event{}, rule(RuleOpen)
 	}
-	if _, err := toBeDecided(State{}, sub, a); err != nil {
-		return Event{}, err
-	}
-	return a.event(State{Chain: sub.ID()}, act.Submitted, Submitted{sub})
+	return Enter(sub, a)
 }
 
 // receiving is the first event of the child chain that a chain asks this office for.
@@ -86,4 +74,13 @@ func Take(s State, a Act) (Event, error) {
 		return Event{}, rule(RuleAddressee)
 	}
 	return a.event(s, act.Taken, Taken{From: s.Office})
+}
+
+// receive begins a child's chain without an officer's permission, for a node that must end it or hand it over.
+func (a Act) receive(asker State, child digest.Digest) (Event, error) {
+	body, r := receiving(asker, child, a)
+	if r != nil {
+		return Event{}, r
+	}
+	return a.event(State{Chain: child}, act.Received, body)
 }

@@ -147,8 +147,7 @@ func doneApart(s State, step string) bool {
 
 // decidedBy tells whether a letter covers a decision.
 func (p Plan) decidedBy(s State, r Referral) bool {
-	covered := p.Procedure.Route[p.FirstStepOf(s, r) : p.index(r.Step)+1]
-	return slices.ContainsFunc(covered, func(st directory.Step) bool { return st.Kind == directory.StepDecide })
+	return hasDecision(p.Procedure.Route[p.FirstStepOf(s, r) : p.index(r.Step)+1])
 }
 
 // approvedByLetter tells whether the approval in answer to a letter covers step i.

@@ -38,8 +38,5 @@ func foldLinked(s State, _ Signed, b Linked) (State, error) {
 
 // Link puts a dossier into an account. The caller has checked that it is the account of the person concerned.
 func Link(s State, a Act, b Linked) (Event, error) {
-	if r := permit(act.Linked, s, Plan{}, a); r != nil {
-		return Event{}, r
-	}
-	return a.event(s, act.Linked, b)
+	return a.permitted(s, act.Linked, b)
 }

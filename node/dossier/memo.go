@@ -53,10 +53,7 @@ func (b Memo) files() []Attachment { return b.Files }
 
 // IssueMemo records a memo. Commit it together with the event that sends it.
 func IssueMemo(s State, a Act, m Memo) (Event, error) {
-	if r := permit(act.MemoIssued, s, Plan{}, a); r != nil {
-		return Event{}, r
-	}
-	return a.event(s, act.MemoIssued, m)
+	return a.permitted(s, act.MemoIssued, m)
 }
 
 func foldMemo(s State, _ Signed, _ Memo) (State, error) { return s, s.free() }

@@ -77,11 +77,7 @@ func VerifyMessage(r record.Record, key KeyOf) (Message, error) {
 	if err != nil {
 		return m, err
 	}
-	k, err := key(m.Office, m.At, r.Signer)
-	if err != nil {
-		return m, err
-	}
-	return m, r.Verify(k, MessageLabel)
+	return m, key.verify(r, MessageLabel, m.Office, m.At)
 }
 
 // Messaged is the body of the events that record a message.
@@ -125,10 +121,7 @@ func RecordMessage(s State, a Act, r record.Record) (Event, error) {
 	if err != nil {
 		return Event{}, err
 	}
-	if why := permit(m.Kind, s, Plan{}, a); why != nil {
-		return Event{}, why
-	}
-	return a.event(s, m.Kind, Messaged{r})
+	return a.permitted(s, m.Kind, Messaged{r})
 }
 
 func foldMessaged(s State, e Signed, b Messaged) (State, error) {

@@ -144,9 +144,10 @@ func (p Plan) Time(i, j int) (sum time.Duration) {
 }
 
 // finalDecision tells whether step i is the last that decides: its approval carries the result.
-func (p Plan) finalDecision(i int) bool {
-	rest := p.Procedure.Route[i+1:]
-	return !slices.ContainsFunc(rest, func(s directory.Step) bool { return s.Kind == directory.StepDecide })
+func (p Plan) finalDecision(i int) bool { return !hasDecision(p.Procedure.Route[i+1:]) }
+
+func hasDecision(steps []directory.Step) bool {
+	return slices.ContainsFunc(steps, func(s directory.Step) bool { return s.Kind == directory.StepDecide })
 }
 
 // fits tells whether the plan is that of the chain.

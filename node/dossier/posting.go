@@ -7,7 +7,6 @@ import (
 	"slices"
 	"strconv"
 	"strings"
-	"time"
 
 	"motcua/directory"
 	"motcua/directory/fold"
@@ -63,7 +62,7 @@ func Posted(s State, pl Plan, a Act) (directory.Period, bool) {
 		return directory.Period{}, false
 	}
 	limit, ok := Posting(pl.Procedure.Route[i])
-	first := directory.DateOf(time.UnixMilli(AtStepSince(s)))
+	first := dayOf(AtStepSince(s))
 	last := first
 	for left := limit.Amount; left > 0; {
 		if last = last.AddDays(1); limit.Unit == directory.Day || a.working(last) {
@@ -85,7 +84,7 @@ func PostingAhead(s State, pl Plan) bool {
 // stillPosted forbids finishing the step at hand before the last day of its posting has passed.
 func stillPosted(s State, pl Plan, a Act) *Rule {
 	days, ok := Posted(s, pl, a)
-	if !ok || directory.DateOf(time.UnixMilli(a.At)) > days.To {
+	if !ok || dayOf(a.At) > days.To {
 		return nil
 	}
 	day := days.To.Time().Format("02/01/2006")

@@ -139,8 +139,7 @@ func foldProgressed(s State, e Signed, b Progressed) (State, error) {
 	if i < 0 || b.Length <= s.Children[i].Heard {
 		return s, fmt.Errorf("news of no child, or older than the last: %w", ErrChain)
 	}
-	s.Children = slices.Clone(s.Children)
-	c := &s.Children[i]
+	c := s.editChild(i)
 	stops := endedDuties(*c, b.Progress, e.Event.At)
 	if b.Due != 0 && (len(stops) == 0 || b.Due < s.Due) {
 		return s, fmt.Errorf("only the end of a duty moves the due date, and never forward: %w", ErrChain)

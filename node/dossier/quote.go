@@ -1,8 +1,6 @@
 package dossier
 
 import (
-	"time"
-
 	"motcua/directory"
 	"motcua/directory/tariff"
 )
@@ -21,9 +19,9 @@ func (c Channel) Tariff() tariff.Channel {
 // FeeDay is the day whose rates and reliefs hold: that of filing, or after a change of procedure the first receipt.
 func (s Submission) FeeDay() directory.Date {
 	if s.Changed != nil {
-		return directory.DateOf(time.UnixMilli(s.Changed.Accepted))
+		return dayOf(s.Changed.Accepted)
 	}
-	return directory.DateOf(time.UnixMilli(s.At))
+	return dayOf(s.At)
 }
 
 // FeeCase is what the fee of a submission depends on: its day, its channel and the counts among its answers.

@@ -144,10 +144,7 @@ func Rectify(root State, a Act, b Rectified) (Event, error) {
 	if root.IsChild {
 		return Event{}, rule(RuleRootOnly)
 	}
-	if r := MayRectify(root, a); r != nil {
-		return Event{}, r
-	}
-	return a.event(root, act.Rectified, b)
+	return a.permitted(root, act.Rectified, b)
 }
 
 func foldRectified(s State, e Signed, b Rectified) (State, error) {

@@ -1,6 +1,7 @@
 package dossier
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"slices"
@@ -108,10 +109,7 @@ func (p Plan) OutsideAct(s State) act.Kind {
 // Refer records a letter to an outside body. K is act.Referred, or act.DutyAsked, which stops the clock. The letter
 // is for the step at hand if that calls for it.
 func Refer(k act.Kind, s State, pl Plan, a Act, q Question) (Event, error) {
-	if r := permit(k, s, pl, a); r != nil {
-		return Event{}, r
-	}
-	if r := q.refused(a); r != nil {
+	if r := cmp.Or(permit(k, s, pl, a), q.refused(a)); r != nil {
 		return Event{}, r
 	}
 	b := Letter{Body: strings.TrimSpace(q.To), Question: strings.TrimSpace(q.Text), Due: q.Due}

@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"slices"
 	"strings"
-	"time"
 
 	"motcua/directory"
 	"motcua/node/act"
@@ -170,7 +169,7 @@ func RecordEntry(s State, pl Plan, a Act, in Registered) (Event, error) {
 		return Event{}, said(RuleEntryNumber,
 			"Nhập số mà hệ thống của bộ đã cấp. Số và quyển số không quá 200 ký tự.",
 			"Enter the number that the ministry's system gave. Number and volume have at most 200 letters.")
-	case in.Day == "" || in.Day > directory.DateOf(time.UnixMilli(a.At)):
+	case in.Day == "" || in.Day > dayOf(a.At):
 		return Event{}, said(RuleEntryDay,
 			"Ngày đăng ký không được sau hôm nay. Nhập ngày ghi trên giấy.",
 			"The day of the entry cannot lie after today. Enter the day that the document bears.")

@@ -117,9 +117,7 @@ func rejections(s State, kids map[digest.Digest][]Signed) (steps []string) {
 
 // approvedBefore tells whether a step before step i was approved. None of them is among the [rejections].
 func (p Plan) approvedBefore(s State, i int) bool {
-	return s.DecidedAt > 0 && slices.ContainsFunc(p.Procedure.Route[:i], func(st directory.Step) bool {
-		return st.Kind == directory.StepDecide
-	})
+	return s.DecidedAt > 0 && hasDecision(p.Procedure.Route[:i])
 }
 
 func workEnded(t *attempt) *Rule {

@@ -67,11 +67,7 @@ func VerifyReply(r record.Record, key KeyOf) (Reply, error) {
 	if err != nil {
 		return v, err
 	}
-	k, err := key(v.Portal, v.At, r.Signer)
-	if err != nil {
-		return v, err
-	}
-	return v, r.Verify(k, ReplyLabel)
+	return v, key.verify(r, ReplyLabel, v.Portal, v.At)
 }
 
 // Validate checks form and bounds.

@@ -133,7 +133,8 @@ var ruleTexts = map[RuleCode]directory.Text{
 		EN: "The applicant was asked once. Only a signatory may ask again.",
 	},
 	RuleNothing: {
-		VI: "Chọn ít nhất một nội dung cần bổ sung, hoàn thiện.", EN: "Choose at least one thing that is missing or wrong.",
+		VI: "Chọn ít nhất một nội dung cần bổ sung, hoàn thiện.",
+		EN: "Choose at least one thing that is missing or wrong.",
 	},
 	RuleDate: {VI: "Chọn ngày muộn hơn.", EN: "Choose a later date."},
 	RuleInTime: {
@@ -245,7 +246,8 @@ var ruleTexts = map[RuleCode]directory.Text{
 	RuleCodeForm:  {VI: "Mã hồ sơ không phải của cơ quan này.", EN: "The code is not one of this office."},
 	RuleAddressee: {VI: "Hồ sơ này gửi cho cơ quan khác.", EN: "It is addressed to another office."},
 	RuleRootOnly: {
-		VI: "Chỉ cơ quan tiếp nhận hồ sơ mới được thực hiện.", EN: "Only the office that accepted the dossier may do this.",
+		VI: "Chỉ cơ quan tiếp nhận hồ sơ mới được thực hiện.",
+		EN: "Only the office that accepted the dossier may do this.",
 	},
 	RuleChildOnly: {
 		VI: "Chỉ cơ quan được yêu cầu phối hợp mới được thực hiện.", EN: "Only an office that was asked may do this.",

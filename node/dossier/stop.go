@@ -112,11 +112,7 @@ func Discontinue(s State, pl Plan, a Act, ground Cause, reason string) (Event, e
 
 // ReceiveToCallOff begins the chain of a request that nobody has taken in hand, so that it can end.
 func ReceiveToCallOff(root State, child digest.Digest, a Act) (Event, error) {
-	body, r := receiving(root, child, a)
-	if r != nil {
-		return Event{}, r
-	}
-	return a.event(State{Chain: child}, act.Received, body)
+	return a.receive(root, child)
 }
 
 // tooLate tells whether a chain goes on in spite of a stop. Any decision bars a withdrawal. The office's own grounds

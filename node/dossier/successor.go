@@ -3,7 +3,6 @@ package dossier
 import (
 	"fmt"
 	"slices"
-	"time"
 
 	"motcua/directory"
 	"motcua/node/act"
@@ -48,7 +47,7 @@ func verifyKeeper(before, e Event, find func(directory.OfficeCode) (directory.Of
 		return nil
 	}
 	last, _ := find(directory.OfficeCode(before.Office))
-	heirs := Successors(last, directory.DateOf(time.UnixMilli(before.At)), directory.DateOf(time.UnixMilli(e.At)), find)
+	heirs := Successors(last, dayOf(before.At), dayOf(e.At), find)
 	if !slices.Contains(heirs, directory.OfficeCode(e.Office)) {
 		return ErrKeeper
 	}

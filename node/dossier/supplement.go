@@ -190,16 +190,9 @@ func Enter(sub record.Record, a Act) (Event, error) {
 // Ask asks the applicant to complete a dossier or submission, with everything that is missing at one go. A second time
 // it takes a signatory.
 func Ask(s State, pl Plan, a Act, in Asked) (Event, error) {
-	if r := permit(act.Asked, s, pl, a); r != nil {
+	r := cmp.Or(permit(act.Asked, s, pl, a), againstWants(in.Wants), unless(in.Until > a.At/1000, RuleDate))
+	if r != nil {
 		return Event{}, r
-	}
-	switch {
-	case len(in.Wants) == 0:
-		return Event{}, rule(RuleNothing)
-	case slices.ContainsFunc(in.Wants, func(w Want) bool { return strings.TrimSpace(w.Reason) == "" }):
-		return Event{}, rule(RuleReason)
-	case in.Until <= a.At/1000:
-		return Event{}, rule(RuleDate)
 	}
 	return a.event(s, act.Asked, in)
 }
@@ -296,14 +289,8 @@ func GiveUp(s State, pl Plan, a Act, reason string) (Event, error) {
 
 // SendBack ends a child chain because something is missing that the applicant must be asked for. The root's desk does.
 func SendBack(s State, pl Plan, a Act, wants []Want, note string) (Event, error) {
-	if r := permit(act.SentBack, s, pl, a); r != nil {
+	if r := cmp.Or(permit(act.SentBack, s, pl, a), againstWants(wants)); r != nil {
 		return Event{}, r
-	}
-	switch {
-	case len(wants) == 0:
-		return Event{}, rule(RuleNothing)
-	case slices.ContainsFunc(wants, func(w Want) bool { return strings.TrimSpace(w.Reason) == "" }):
-		return Event{}, rule(RuleReason)
 	}
 	return a.event(s, act.SentBack, SentBack{Wants: wants, Note: strings.TrimSpace(note)})
 }
@@ -420,8 +407,7 @@ func foldExtended(s State, e Signed, b Extended) (State, error) {
 		s.PutOff.At = s.Pause.At // the pause has yet to move both dates
 	}
 	if i := childIndex(s, b.From.ID); i >= 0 {
-		s.Children = slices.Clone(s.Children)
-		s.Children[i].Due = b.Due
+		s.editChild(i).Due = b.Due
 	}
 	return s, nil
 }
@@ -445,4 +431,10 @@ func foldSentBack(s State, _ Signed, b SentBack) (State, error) {
 	}
 	s.Status, s.Wished = StatusReported, b.Wants
 	return s, nil
+}
+
+// againstWants refuses a request for nothing, or for something without a reason.
+func againstWants(wants []Want) *Rule {
+	unexplained := slices.ContainsFunc(wants, func(w Want) bool { return strings.TrimSpace(w.Reason) == "" })
+	return cmp.Or(unless(len(wants) > 0, RuleNothing), unless(!unexplained, RuleReason))
 }

@@ -43,8 +43,7 @@ func foldTakenBack(s State, e Signed, b Lapsed) (_ State, err error) {
 			return s, err
 		}
 	}
-	s.Children = slices.Clone(s.Children)
-	c := &s.Children[i]
+	c := s.editChild(i)
 	c.Noted = true
 	c.NotedAt = e.Event.At
 	c.Lapsed = true

@@ -69,11 +69,7 @@ func verifyOne(chain []Signed, i int, key KeyOf) error {
 	if err := follows(prev, e.Event); err != nil {
 		return err
 	}
-	k, err := key(e.Event.Office, e.Event.At, e.Record.Signer)
-	if err != nil {
-		return err
-	}
-	if err := e.Record.Verify(k, EventLabel); err != nil {
+	if err := key.verify(e.Record, EventLabel, e.Event.Office, e.Event.At); err != nil {
 		return err
 	}
 	return verifyEnclosed(e, key)
@@ -112,11 +108,7 @@ func VerifySubmission(r record.Record, key KeyOf) (Submission, error) {
 	if err != nil {
 		return s, err
 	}
-	k, err := key(s.Portal, s.At, r.Signer)
-	if err != nil {
-		return s, err
-	}
-	return s, r.Verify(k, SubmissionLabel)
+	return s, key.verify(r, SubmissionLabel, s.Portal, s.At)
 }
 
 // ReadChain decodes the events of records. It checks neither signatures nor order.
@@ -130,4 +122,13 @@ func ReadChain(rs []record.Record) ([]Signed, error) {
 		out[i] = e
 	}
 	return out, nil
+}
+
+// verify checks that an office has signed a record with a key that it had at that time.
+func (key KeyOf) verify(r record.Record, label, office string, at int64) error {
+	k, err := key(office, at, r.Signer)
+	if err != nil {
+		return err
+	}
+	return r.Verify(k, label)
 }
