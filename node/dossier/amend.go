@@ -127,7 +127,7 @@ func (is Issue) takes(k act.Kind) bool { return !is.Undone && is.Amended.Takes(k
 func (s State) amend(e Signed, ref string, instead []Attachment) (State, error) {
 	i := slices.IndexFunc(s.Issues, func(is Issue) bool { return is.Ref == ref && is.takes(e.Event.Kind) })
 	if i < 0 {
-		return s, fmt.Errorf("no such result stands: %w", ErrChain)
+		return s, chainError("no such result stands")
 	}
 	s.Issues = slices.Clone(s.Issues)
 	a := &s.Issues[i].Amended
@@ -145,7 +145,7 @@ func foldRecalled(s State, e Signed, b Recalled) (State, error) { return s.amend
 func foldAmendmentNoted(s State, _ Signed, b AmendmentNoted) (State, error) {
 	i := childIndex(s, b.Child)
 	if i < 0 || !s.Children[i].Noted {
-		return s, fmt.Errorf("no such child has reported: %w", ErrChain)
+		return s, chainError("no such child has reported")
 	}
 	s.editChild(i).Amendment = b.Head
 	return s, nil

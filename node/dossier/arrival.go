@@ -2,7 +2,6 @@ package dossier
 
 import (
 	"errors"
-	"fmt"
 
 	"motcua/node/act"
 )
@@ -63,10 +62,10 @@ func ReceiveOnArrival(root State, a Act, due int64) (Event, error) {
 
 func foldArrived(s State, e Signed, b Arrived) (State, error) {
 	if _, open := s.Open(); !open || !s.OnItsWay() {
-		return s, fmt.Errorf("only a dossier that is on its way arrives: %w", ErrChain)
+		return s, chainError("only a dossier that is on its way arrives")
 	}
 	if b.At < min(s.Begun, e.Event.At)/1000 || b.At > e.Event.At/1000 {
-		return s, fmt.Errorf("it arrives after its acceptance, and not in the future: %w", ErrChain)
+		return s, chainError("it arrives after its acceptance, and not in the future")
 	}
 	s.Due, s.Calendar, s.ArrivedAt = b.Due, b.Calendar, b.At*1000
 	s.editChild(len(s.Children) - 1).Due = b.PartDue

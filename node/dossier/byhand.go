@@ -2,7 +2,6 @@ package dossier
 
 import (
 	"errors"
-	"fmt"
 	"slices"
 	"strings"
 
@@ -123,7 +122,7 @@ func ConfirmSigned(s State, a Act, ref string, scan *Attachment) (Event, error) 
 func foldHandSigned(s State, e Signed, b handSigned) (State, error) {
 	i, f, found := paperOf(s, strings.TrimPrefix(b.Step, signedMark))
 	if !found {
-		return s, fmt.Errorf("no such result stands on paper: %w", ErrChain)
+		return s, chainError("no such result stands on paper")
 	}
 
 	s.Results = slices.Concat(s.Results, b.files())

@@ -83,7 +83,7 @@ func (a Act) signs() bool {
 func foldCaseCorrected(s State, _ Signed, b CaseCorrected) (State, error) {
 	hasDueDate := !s.IsChild && s.Due > 0
 	if !hasDueDate || s.Extended && b.Due != s.Due {
-		return s, fmt.Errorf("a case is corrected on an accepted root, and keeps an extended due date: %w", ErrChain)
+		return s, chainError("a case is corrected on an accepted root, and keeps an extended due date")
 	}
 
 	s.Case, s.Due = &b.Case, b.Due
@@ -91,7 +91,7 @@ func foldCaseCorrected(s State, _ Signed, b CaseCorrected) (State, error) {
 	for _, r := range b.Requests {
 		i := slices.IndexFunc(s.Children, func(c Child) bool { return c.ID == r.Child && !c.Noted })
 		if i < 0 || r.Due <= 0 || r.Due > b.Due {
-			return s, fmt.Errorf("an open request is due within its dossier: %w", ErrChain)
+			return s, chainError("an open request is due within its dossier")
 		}
 		s.Children[i].Due = r.Due
 	}
@@ -121,7 +121,7 @@ func Reschedule(child State, a Act, asked Child) (Event, error) {
 
 func foldRescheduled(s State, _ Signed, b Rescheduled) (State, error) {
 	if !s.IsChild || b.Child != s.Chain {
-		return s, fmt.Errorf("only a child follows the date of its request: %w", ErrChain)
+		return s, chainError("only a child follows the date of its request")
 	}
 	s.Due = b.Due
 	return s, nil

@@ -2,7 +2,6 @@ package dossier
 
 import (
 	"errors"
-	"fmt"
 
 	"motcua/crypto/digest"
 	"motcua/node/act"
@@ -83,7 +82,7 @@ func ChangeProcedure(s State, pl Plan, a Act, code string) (Event, error) {
 
 func foldProcedureChanged(s State, e Signed, b procedureChanged) (State, error) {
 	if s.Code == "" || s.workBegun() || s.Bill.Received() > 0 {
-		return s, fmt.Errorf("a procedure is changed before work begins, and no money stays behind: %w", ErrChain)
+		return s, chainError("a procedure is changed before work begins, and no money stays behind")
 	}
 
 	s = s.goesOn(e.Event.At)

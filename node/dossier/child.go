@@ -2,7 +2,6 @@ package dossier
 
 import (
 	"cmp"
-	"fmt"
 	"slices"
 
 	"motcua/crypto/digest"
@@ -96,7 +95,7 @@ func childIndex(s State, id digest.Digest) int {
 // free refuses an act while the whole dossier is with another office.
 func (s State) free() error {
 	if c, open := s.Open(); open && !c.Parallel {
-		return fmt.Errorf("the chain waits for %s: %w", c.To, ErrChain)
+		return chainError("the chain waits for %s", c.To)
 	}
 	return nil
 }
@@ -109,7 +108,7 @@ func expectsAnswer(s State) bool {
 // allAnswered refuses to finish a chain that expects an answer.
 func allAnswered(s State) error {
 	if expectsAnswer(s) {
-		return fmt.Errorf("the chain waits for an answer: %w", ErrChain)
+		return chainError("the chain waits for an answer")
 	}
 	return nil
 }
@@ -117,10 +116,10 @@ func allAnswered(s State) error {
 // addChild enters the request that an event makes.
 func addChild(s State, e Signed, c Child) (State, error) {
 	if c.To == s.Office {
-		return s, fmt.Errorf("a chain asks another office: %w", ErrChain)
+		return s, chainError("a chain asks another office")
 	}
 	if c.ID != ChildID(s.Chain, len(s.Children)) {
-		return s, fmt.Errorf("the child's id is not that of request %d: %w", len(s.Children), ErrChain)
+		return s, chainError("the child's id is not that of request %d", len(s.Children))
 	}
 	if err := s.free(); err != nil {
 		return s, err
@@ -132,7 +131,7 @@ func addChild(s State, e Signed, c Child) (State, error) {
 
 func foldRequested(s State, e Signed, b Requested) (State, error) {
 	if s.IsChild && !s.Nests {
-		return s, fmt.Errorf("a child passes steps on only if it was asked to: %w", ErrChain)
+		return s, chainError("a child passes steps on only if it was asked to")
 	}
 	s.Status, s.Wished = StatusWaiting, nil
 	if b.Parallel {
@@ -147,7 +146,7 @@ func foldRequested(s State, e Signed, b Requested) (State, error) {
 func foldNoted(s State, e Signed, b Noted) (State, error) {
 	i := childIndex(s, b.Child)
 	if i < 0 || s.Children[i].Noted {
-		return s, fmt.Errorf("no such request is open: %w", ErrChain)
+		return s, chainError("no such request is open")
 	}
 	c := s.editChild(i)
 	c.Noted, c.NotedAt, c.Head, c.Outcome, c.Opinion = true, e.Event.At, b.Head, b.Outcome, b.Opinion

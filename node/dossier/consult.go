@@ -3,7 +3,6 @@ package dossier
 import (
 	"cmp"
 	"errors"
-	"fmt"
 	"slices"
 	"strings"
 	"time"
@@ -263,7 +262,7 @@ func foldConsulted(s State, e Signed, b Consulted) (State, error) {
 
 func foldOpined(s State, _ Signed, b Opined) (State, error) {
 	if s.Question == "" {
-		return s, fmt.Errorf("only an office that was consulted gives an opinion: %w", ErrChain)
+		return s, chainError("only an office that was consulted gives an opinion")
 	}
 	s.Status, s.Opinion = StatusReported, b.Opinion
 	return s, allAnswered(s)
@@ -274,7 +273,7 @@ func foldLapsed(s State, e Signed, b Lapsed) (State, error) {
 		return foldTakenBack(s, e, b)
 	}
 	if !slices.Contains(Lapsable(s), b.Of) {
-		return s, fmt.Errorf("no such answer is expected: %w", ErrChain)
+		return s, chainError("no such answer is expected")
 	}
 	at, lawful := e.Event.At, false
 	if i := childIndex(s, b.Of); i >= 0 {
@@ -288,7 +287,7 @@ func foldLapsed(s State, e Signed, b Lapsed) (State, error) {
 		lawful = r.Silence != "" && at/1000 > r.Due
 	}
 	if b.Consent && !lawful {
-		return s, fmt.Errorf("silence is consent only by law, and after its time: %w", ErrChain)
+		return s, chainError("silence is consent only by law, and after its time")
 	}
 	return s, nil
 }

@@ -3,7 +3,6 @@ package dossier
 import (
 	"cmp"
 	"errors"
-	"fmt"
 	"slices"
 	"strings"
 
@@ -99,7 +98,7 @@ func ChooseDelivery(s State, pl Plan, a Act, b DeliveryChosen) (Event, error) {
 
 func foldDeliveryChosen(s State, _ Signed, b DeliveryChosen) (State, error) {
 	if s.IsChild {
-		return s, fmt.Errorf("only the root office returns a result: %w", ErrChain)
+		return s, chainError("only the root office returns a result")
 	}
 	s.Submission.Delivery, s.Choices = b.Delivery, s.Choices+1
 	return s, nil
@@ -202,7 +201,7 @@ func ReturnPartElsewhere(s State, a Act, step, note string) (Event, error) {
 
 func foldCollected(s State, e Signed, b Collected) (State, error) {
 	if s.IsChild {
-		return s, fmt.Errorf("only the root office returns a result: %w", ErrChain)
+		return s, chainError("only the root office returns a result")
 	}
 	if !s.Ended() {
 		s.Collected, s.CollectedIn = b, e.ID()

@@ -3,7 +3,6 @@ package dossier
 import (
 	"cmp"
 	"errors"
-	"fmt"
 	"slices"
 	"strings"
 
@@ -157,7 +156,7 @@ func Settle(s State, pl Plan, a Act, in DutySettled, resume Resume) (Event, erro
 func foldDutySettled(s State, e Signed, b DutySettled) (State, error) {
 	i := ownDuty(s)
 	if i < 0 || b.Due < s.Due {
-		return s, fmt.Errorf("only an open duty is settled, and that brings no date forward: %w", ErrChain)
+		return s, chainError("only an open duty is settled, and that brings no date forward")
 	}
 	s.Referrals = slices.Clone(s.Referrals)
 	r := &s.Referrals[i]

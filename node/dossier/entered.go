@@ -2,7 +2,6 @@ package dossier
 
 import (
 	"errors"
-	"fmt"
 	"slices"
 
 	"motcua/node/internal/catalogue/local"
@@ -26,7 +25,7 @@ func (s Submission) validLocal() error {
 func (s State) underTerms(b Accepted) (State, error) {
 	if s.ProcVersion != local.Unentered {
 		if b.ProcVersion != 0 || b.Local != nil {
-			return s, fmt.Errorf("a dossier keeps the terms that it was filed under: %w", ErrChain)
+			return s, chainError("a dossier keeps the terms that it was filed under")
 		}
 		return s, nil
 	}
@@ -36,7 +35,7 @@ func (s State) underTerms(b Accepted) (State, error) {
 		named = e.Validate() == nil && e.Code == s.Procedure && e.Version() == b.ProcVersion
 	}
 	if !named {
-		return s, fmt.Errorf("the acceptance of a listed procedure names its terms: %w", ErrChain)
+		return s, chainError("the acceptance of a listed procedure names its terms")
 	}
 
 	s.FiledWithoutTerms = true

@@ -310,7 +310,7 @@ func (s State) standing(payment digest.Digest) int {
 // charges refuses money on a chain that answers to no applicant.
 func (s State) charges() error {
 	if s.IsChild || s.Code == "" {
-		return fmt.Errorf("only the office that accepted a dossier takes money for it: %w", ErrChain)
+		return chainError("only the office that accepted a dossier takes money for it")
 	}
 	return nil
 }
@@ -330,7 +330,7 @@ func foldPaid(s State, e Signed, b Paid) (State, error) {
 func foldRefunded(s State, e Signed, b Refunded) (State, error) {
 	i := s.standing(b.Payment)
 	if i < 0 {
-		return s, fmt.Errorf("no such payment stands: %w", ErrChain)
+		return s, chainError("no such payment stands")
 	}
 	s.Bill.Payments = slices.Clone(s.Bill.Payments)
 	p := &s.Bill.Payments[i]

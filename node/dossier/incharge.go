@@ -2,7 +2,6 @@ package dossier
 
 import (
 	"cmp"
-	"fmt"
 	"slices"
 	"strings"
 
@@ -95,7 +94,7 @@ func NoteInCharge(root, child State, pl Plan, a Act, e Signed) (out Event, noted
 
 func foldApologised(s State, e Signed, b apologised) (State, error) {
 	if !s.IsChild || s.Extended || b.Due <= s.Due || b.Due > MaxAt/1000 {
-		return s, fmt.Errorf("the office in charge puts a due date off once: %w", ErrChain)
+		return s, chainError("the office in charge puts a due date off once")
 	}
 	s.PutOff = PutOff{e.Event.At, s.Due}
 	s.Due, s.Extended = b.Due, true
@@ -104,7 +103,7 @@ func foldApologised(s State, e Signed, b apologised) (State, error) {
 
 func foldScanAdded(s State, e Signed, b Scanned) (State, error) {
 	if !s.IsChild || len(s.Scans) >= MaxScans {
-		return s, fmt.Errorf("a child adds at most %d scans: %w", MaxScans, ErrChain)
+		return s, chainError("a child adds at most %d scans", MaxScans)
 	}
 	s.Scans = append(slices.Clip(s.Scans), Scan{Scanned: b, ID: e.ID(), By: e.Event.Actor.Name, At: e.Event.At})
 	return s, nil

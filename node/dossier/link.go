@@ -2,7 +2,6 @@ package dossier
 
 import (
 	"errors"
-	"fmt"
 
 	"motcua/directory"
 	"motcua/node/act"
@@ -30,7 +29,7 @@ func (b Linked) facts() Facts { return Facts{To: b.SeenAt} }
 func foldLinked(s State, _ Signed, b Linked) (State, error) {
 	claimed := b.Guest.IsGuest() && b.Guest == s.Submission.Applicant.Account
 	if s.Submission.Intake == nil && !claimed {
-		return s, fmt.Errorf("a dossier that was filed online stays in its account: %w", ErrChain)
+		return s, chainError("a dossier that was filed online stays in its account")
 	}
 	s.Submission.Applicant.Account = b.Account
 	return s, nil

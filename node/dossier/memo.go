@@ -2,7 +2,6 @@ package dossier
 
 import (
 	"errors"
-	"fmt"
 	"slices"
 	"strings"
 	"unicode/utf8"
@@ -75,7 +74,7 @@ func (memoReturned) fromText(_ State, _ Plan, reason string) (eventBody, *Rule) 
 
 func foldMemoReturned(s State, _ Signed, _ memoReturned) (State, error) {
 	if !s.IsChild || s.Question != "" || s.Outcome != 0 {
-		return s, fmt.Errorf("only a child that has steps and no decision sends a memorandum back: %w", ErrChain)
+		return s, chainError("only a child that has steps and no decision sends a memorandum back")
 	}
 
 	s.Status, s.Wished = StatusReported, nil

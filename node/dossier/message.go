@@ -131,7 +131,7 @@ func foldMessaged(s State, e Signed, b Messaged) (State, error) {
 	case err != nil:
 		return s, err
 	case s.IsChild || !about || m.Kind != e.Event.Kind || s.HasMessage(id):
-		return s, fmt.Errorf("the message is of another chain or kind, or stands there already: %w", ErrChain)
+		return s, chainError("the message is of another chain or kind, or stands there already")
 	}
 	m.Seen = uint16(min(int(m.Seen), len(s.Messages)))
 	s.Messages = append(slices.Clip(s.Messages), RecordedMessage{m, id})

@@ -103,7 +103,7 @@ func Interrupt(s State, pl Plan, a Act, o OutageOrder, due int64) (Event, error)
 func foldInterrupted(s State, e Signed, b Interrupted) (State, error) {
 	lost := LostTo(s, b.Order)
 	if b.Was != s.Due || len(lost) == 0 || b.Order.To > e.Event.At {
-		return s, fmt.Errorf("an outage counts once, when it is over, and where the clock ran: %w", ErrChain)
+		return s, chainError("an outage counts once, when it is over, and where the clock ran")
 	}
 	s.Due, s.Down = b.Due, slices.Clip(s.Down)
 	for _, x := range lost {

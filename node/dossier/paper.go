@@ -3,7 +3,6 @@ package dossier
 import (
 	"cmp"
 	"errors"
-	"fmt"
 	"slices"
 	"strings"
 
@@ -79,7 +78,7 @@ func NoteArrival(s State, pl Plan, a Act, officer string) (Event, error) {
 
 func foldPaperArrived(s State, _ Signed, b paperArrived) (State, error) {
 	if s.IsChild {
-		return s, fmt.Errorf("only the root office returns a result: %w", ErrChain)
+		return s, chainError("only the root office returns a result")
 	}
 	s.PaperAt = b.Desk
 	return s, nil
@@ -144,7 +143,7 @@ func sentByPost(t *attempt) *Rule {
 // foldMail keeps the tracking number through an event without one, unless the result is sent again.
 func foldMail(s State, e Signed, b mailed) (State, error) {
 	if s.Status != StatusReturned || s.Method != ByPost {
-		return s, fmt.Errorf("only a result that was returned by post is followed there: %w", ErrChain)
+		return s, chainError("only a result that was returned by post is followed there")
 	}
 
 	kind := e.Event.Kind

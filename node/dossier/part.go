@@ -2,7 +2,6 @@ package dossier
 
 import (
 	"errors"
-	"fmt"
 	"maps"
 	"slices"
 	"strings"
@@ -105,7 +104,7 @@ func ReturnPart(s State, pl Plan, a Act, in PartReturned) (Event, error) {
 
 func foldPartReturned(s State, e Signed, b PartReturned) (State, error) {
 	if s.IsChild || !granted(s, b.Step) || s.PartsReturned[b.Step] != 0 {
-		return s, fmt.Errorf("the root office hands out a part that is there, once: %w", ErrChain)
+		return s, chainError("the root office hands out a part that is there, once")
 	}
 	returned := map[string]int64{b.Step: e.Event.At}
 	maps.Copy(returned, s.PartsReturned)

@@ -3,7 +3,6 @@ package dossier
 import (
 	"cmp"
 	"errors"
-	"fmt"
 	"slices"
 
 	"motcua/crypto/digest"
@@ -137,12 +136,12 @@ func endedDuties(c Child, told Progress, now int64) (out []Stretch) {
 func foldProgressed(s State, e Signed, b Progressed) (State, error) {
 	i := childIndex(s, b.Child)
 	if i < 0 || b.Length <= s.Children[i].Heard {
-		return s, fmt.Errorf("news of no child, or older than the last: %w", ErrChain)
+		return s, chainError("news of no child, or older than the last")
 	}
 	c := s.editChild(i)
 	stops := endedDuties(*c, b.Progress, e.Event.At)
 	if b.Due != 0 && (len(stops) == 0 || b.Due < s.Due) {
-		return s, fmt.Errorf("only the end of a duty moves the due date, and never forward: %w", ErrChain)
+		return s, chainError("only the end of a duty moves the due date, and never forward")
 	}
 	c.Progress, c.Heard, c.Opinion = b.Progress, b.Length, cmp.Or(c.Opinion, b.Opinion)
 	c.Due, s.Due = max(c.Due, b.PartDue), max(s.Due, b.Due)

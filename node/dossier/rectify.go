@@ -3,7 +3,6 @@ package dossier
 import (
 	"bytes"
 	"errors"
-	"fmt"
 	"slices"
 	"strings"
 
@@ -153,10 +152,10 @@ func foldRectified(s State, e Signed, b Rectified) (State, error) {
 		was.Answers = nil
 	}
 	if s.IsChild || !was.Equal(b.Was) {
-		return s, fmt.Errorf("a correction stands on the root chain, and keeps the values that it replaces: %w", ErrChain)
+		return s, chainError("a correction stands on the root chain, and keeps the values that it replaces")
 	}
 	if r := againstCorrection(s, b); r != nil {
-		return s, fmt.Errorf("the correction breaks the rule %q: %w", r.Code, ErrChain)
+		return s, chainError("the correction breaks the rule %q", r.Code)
 	}
 	c := Correction{Rectified: b, Seq: e.Event.Seq, At: e.Event.At, By: e.Event.Actor.Name}
 	if b.From.Officer != "" {

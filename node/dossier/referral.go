@@ -3,7 +3,6 @@ package dossier
 import (
 	"cmp"
 	"errors"
-	"fmt"
 	"slices"
 	"strings"
 
@@ -158,7 +157,7 @@ func Answer(s State, pl Plan, a Act, in Answered) (Event, error) {
 func foldReferred(s State, e Signed, b Letter) (State, error) {
 	r := Referral{Letter: b, ID: e.ID(), At: e.Event.At, Duty: e.Event.Kind == act.DutyAsked}
 	if r.Duty && owesDuty(s) {
-		return s, fmt.Errorf("one financial duty at a time: %w", ErrChain)
+		return s, chainError("one financial duty at a time")
 	}
 	s.Referrals, s.Status = append(slices.Clip(s.Referrals), r), StatusProcessing
 	return followDispatch(s, r), s.free()
@@ -167,7 +166,7 @@ func foldReferred(s State, e Signed, b Letter) (State, error) {
 func foldAnswered(s State, e Signed, b Answered) (State, error) {
 	i := referralIndex(s, b.Referral)
 	if i < 0 || !s.Referrals[i].Answerable() || b.Step != "" && b.Step != s.Referrals[i].Step {
-		return s, fmt.Errorf("no such letter waits for its answer: %w", ErrChain)
+		return s, chainError("no such letter waits for its answer")
 	}
 	s.Referrals = slices.Clone(s.Referrals)
 	r, at := &s.Referrals[i], e.Event.At

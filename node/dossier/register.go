@@ -2,7 +2,6 @@ package dossier
 
 import (
 	"errors"
-	"fmt"
 	"slices"
 	"strings"
 
@@ -53,7 +52,7 @@ func (b Registered) facts() Facts {
 
 func foldRegistered(s State, _ Signed, b Registered) (State, error) {
 	if s.Question != "" {
-		return s, fmt.Errorf("an office that is asked for its opinion enters nothing: %w", ErrChain)
+		return s, chainError("an office that is asked for its opinion enters nothing")
 	}
 	others := slices.DeleteFunc(slices.Clone(s.Entries), func(e Registered) bool { return e.Step == b.Step })
 	s.Entries = append(others, b)

@@ -2,7 +2,6 @@ package dossier
 
 import (
 	"errors"
-	"fmt"
 	"slices"
 	"strings"
 
@@ -144,7 +143,7 @@ func StoodSince(s State) int64 {
 
 func foldReopened(s State, e Signed, b Reopened) (State, error) {
 	if s.Code == "" || !s.Ended() && b.From == "" || b.Due < s.Due {
-		return s, fmt.Errorf("only a dossier whose work has ended is reopened, and not due earlier: %w", ErrChain)
+		return s, chainError("only a dossier whose work has ended is reopened, and not due earlier")
 	}
 	if StoodSince(s) > 0 {
 		s.Stood = append(slices.Clip(s.Stood), Stretch{s.EndedAt, e.Event.At})

@@ -1,7 +1,6 @@
 package dossier
 
 import (
-	"fmt"
 	"slices"
 
 	"motcua/crypto/digest"
@@ -82,7 +81,7 @@ func foldRevised(s State, e Signed, b Revised) (State, error) {
 		return s, err
 	}
 	if r := againstRevision(s, v); r != nil {
-		return s, fmt.Errorf("the correction breaks the rule %q: %w", r.Code, ErrChain)
+		return s, chainError("the correction breaks the rule %q", r.Code)
 	}
 	if len(v.Answers) > 0 {
 		s.Submission.Answers = v.Answers
@@ -109,7 +108,7 @@ func answersLast(s State, v Reply) bool {
 func keepOpen(s State, e Signed, b Supplemented) (State, error) {
 	unasked := func(w Want) bool { return !slices.Contains(s.Pause.Wants, w) }
 	if b.Due != s.Due || slices.ContainsFunc(b.Open, unasked) {
-		return s, fmt.Errorf("only what was asked for stays open, and the due date waits for it: %w", ErrChain)
+		return s, chainError("only what was asked for stays open, and the due date waits for it")
 	}
 	s.Partly = append(slices.Clip(s.Partly), s.LastAsk)
 	s.Pause.Ask, s.LastAsk, s.Pause.Wants = e.ID(), e.ID(), b.Open

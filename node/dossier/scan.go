@@ -117,7 +117,7 @@ func (s State) ValidScans() []Scan {
 
 func foldScanned(s State, e Signed, b Scanned) (State, error) {
 	if s.Code == "" || len(s.Scans) >= MaxScans {
-		return s, fmt.Errorf("only an accepted root chain has scans, at most %d: %w", MaxScans, ErrChain)
+		return s, chainError("only an accepted root chain has scans, at most %d", MaxScans)
 	}
 	code := fmt.Sprintf("%s-SH%02d", s.Code, len(s.Scans)+1)
 	by := cmp.Or(e.Event.Actor.Name, b.From.Officer)
@@ -128,7 +128,7 @@ func foldScanned(s State, e Signed, b Scanned) (State, error) {
 func foldStruck(s State, _ Signed, b Struck) (State, error) {
 	i := slices.IndexFunc(s.Scans, func(v Scan) bool { return v.ID == b.Scan && !v.Struck })
 	if i < 0 {
-		return s, fmt.Errorf("no such scan stands: %w", ErrChain)
+		return s, chainError("no such scan stands")
 	}
 	s.Scans = slices.Clone(s.Scans)
 	s.Scans[i].Struck = true

@@ -1,7 +1,6 @@
 package dossier
 
 import (
-	"fmt"
 	"strings"
 
 	"motcua/directory"
@@ -63,7 +62,7 @@ func doneAtOnce(t *attempt) *Rule {
 
 func foldServed(s State, e Signed, _ Served) (State, error) {
 	if !s.atCounter() {
-		return s, fmt.Errorf("only what was received at this counter ends there: %w", ErrChain)
+		return s, chainError("only what was received at this counter ends there")
 	}
 	s.Status, s.Method, s.Outcome, s.Served = StatusReturned, AtDesk, Approved, true
 	s.DecidedAt, s.DoneAt = e.Event.At, e.Event.At

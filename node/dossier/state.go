@@ -190,6 +190,11 @@ func (s State) Answers() string { return cmp.Or(s.Successor, s.Keeper, s.Office)
 // ErrChain is wrapped by every error about an event that does not follow from those before it.
 var ErrChain = errors.New("event does not follow")
 
+// chainError returns an [ErrChain] that says which rule of a chain is broken.
+func chainError(format string, args ...any) error {
+	return fmt.Errorf("%s: %w", fmt.Sprintf(format, args...), ErrChain)
+}
+
 // Apply folds the next event into the state of its chain. It refuses, with an error that wraps ErrChain or
 // ErrMalformed, an event that does not hang on the head, that another office wrote, that goes back in time without
 // saying so, or that its kind does not allow here. It does not check signatures: see Verify.
@@ -200,8 +205,7 @@ func Apply(s State, e Signed) (State, error) {
 	}
 	if v.KeptFor != "" {
 		if !s.Ended() || v.KeptFor != s.Office {
-			return s, fmt.Errorf("event %d of chain %s: it has not ended at %q: %w", v.Seq, v.Chain.Short(), v.KeptFor,
-				ErrChain)
+			return s, chainError("event %d of chain %s: it has not ended at %q", v.Seq, v.Chain.Short(), v.KeptFor)
 		}
 		s.Keeper = v.Office
 	}
@@ -237,7 +241,7 @@ func Replay(chain []Signed) (State, error) {
 		}
 	}
 	if s.Length == 0 {
-		return State{}, fmt.Errorf("empty chain: %w", ErrChain)
+		return State{}, chainError("empty chain")
 	}
 	return s, nil
 }
@@ -246,26 +250,26 @@ func Replay(chain []Signed) (State, error) {
 func follows(s State, e Event) error {
 	switch place := act.Of(e.Kind).Place; {
 	case e.Seq != s.Length:
-		return fmt.Errorf("stands at place %d, want %d: %w", e.Seq, s.Length, ErrChain)
+		return chainError("stands at place %d, want %d", e.Seq, s.Length)
 	case e.Prev != s.Head:
-		return fmt.Errorf("hangs on %s, the head is %s: %w", e.Prev.Short(), s.Head.Short(), ErrChain)
+		return chainError("hangs on %s, the head is %s", e.Prev.Short(), s.Head.Short())
 	case e.KeptFor == "" && s.Keeper != "", e.KeptFor != "" && !byKeeper(e.Kind):
-		return fmt.Errorf("a chain that was handed over after its end is only amended, by its keeper: %w", ErrChain)
+		return chainError("a chain that was handed over after its end is only amended, by its keeper")
 	case e.Office == "" || s.Length > 0 && e.Office != s.Answers() && e.KeptFor == "":
-		return fmt.Errorf("written by %q, the chain is %q's: %w", e.Office, s.Answers(), ErrChain)
+		return chainError("written by %q, the chain is %q's", e.Office, s.Answers())
 	case (e.Kind == act.Taken) != (s.Successor != ""):
-		return fmt.Errorf("a hand-over is followed by its taking, and nothing else is: %w", ErrChain)
+		return chainError("a hand-over is followed by its taking, and nothing else is")
 	case s.Length > 0 && e.Chain != s.Chain:
-		return fmt.Errorf("of another chain: %w", ErrChain)
+		return chainError("of another chain")
 	case !inPlace(s, place):
-		return fmt.Errorf("only the first event starts a chain, and a submission is accepted or refused before "+
-			"anything else: %w", ErrChain)
+		return chainError("only the first event starts a chain, and a submission is accepted or refused before " +
+			"anything else")
 	case e.At < s.Dated() && !e.Back:
-		return fmt.Errorf("dated before the event it follows: %w", ErrChain)
+		return chainError("dated before the event it follows")
 	case e.Back && (e.At <= 0 || s.Dated()-e.At <= clocksApart):
-		return fmt.Errorf("it says that the event before is dated ahead, which is not so: %w", ErrChain)
+		return chainError("it says that the event before is dated ahead, which is not so")
 	case s.Ended() && place < act.BeyondEnd:
-		return fmt.Errorf("the chain has ended: %w", ErrChain)
+		return chainError("the chain has ended")
 	}
 	return nil
 }
@@ -289,7 +293,7 @@ func (s State) take(e Signed, r record.Record) (State, error) {
 		return s, err
 	}
 	if r.ID() != s.Chain || s.Length == 0 && sub.Office != e.Event.Office {
-		return s, fmt.Errorf("the submission is of another chain or office: %w", ErrChain)
+		return s, chainError("the submission is of another chain or office")
 	}
 	if s.Length == 0 { // else it is there already, perhaps completed since
 		s.Submission, s.Procedure, s.ProcVersion = sub, sub.Procedure, sub.ProcVersion
@@ -301,7 +305,7 @@ func (s State) take(e Signed, r record.Record) (State, error) {
 func foldAccepted(s State, e Signed, b Accepted) (State, error) {
 	c, err := ParseCode(b.Code)
 	if err != nil || string(c.Office) != e.Event.Office || c.String() != b.Code {
-		return s, fmt.Errorf("code %q is not the office's: %w", b.Code, ErrChain)
+		return s, chainError("code %q is not the office's", b.Code)
 	}
 	s.Code, s.Due, s.Calendar, s.Status = b.Code, b.Due, b.Calendar, StatusAccepted
 	s.Case = b.Case
@@ -309,7 +313,7 @@ func foldAccepted(s State, e Signed, b Accepted) (State, error) {
 		return s, err
 	}
 	if s, err = s.underTerms(b); err == nil && b.OnArrival && s.Submission.ForAnother() == "" {
-		err = fmt.Errorf("only what is received for another office has no due date: %w", ErrChain)
+		err = chainError("only what is received for another office has no due date")
 	}
 	return s.Submission.Earlier.resume(s), err
 }
@@ -348,7 +352,7 @@ func foldDecided(s State, e Signed, b Decided) (State, error) {
 
 func foldReported(s State, e Signed, _ Reported) (State, error) {
 	if !s.IsChild {
-		return s, fmt.Errorf("only a child reports: %w", ErrChain)
+		return s, chainError("only a child reports")
 	}
 	s.Status, s.Wished = StatusReported, nil
 	return handedOut(s, everyStep, e.Event.At), allAnswered(s)
@@ -356,7 +360,7 @@ func foldReported(s State, e Signed, _ Reported) (State, error) {
 
 func foldReturned(s State, e Signed, b Returned) (State, error) {
 	if s.IsChild {
-		return s, fmt.Errorf("only the root office returns a result: %w", ErrChain)
+		return s, chainError("only the root office returns a result")
 	}
 	if s.Head != s.CollectedIn { // that was of a part, or of another result
 		s.Collected = Collected{}
@@ -370,7 +374,7 @@ func foldReturned(s State, e Signed, b Returned) (State, error) {
 
 func foldHandedOver(s State, _ Signed, b HandedOver) (State, error) {
 	if b.To == s.Office {
-		return s, fmt.Errorf("handed over to the office that has it: %w", ErrChain)
+		return s, chainError("handed over to the office that has it")
 	}
 	s.Successor = b.To
 	return s, nil
@@ -378,7 +382,7 @@ func foldHandedOver(s State, _ Signed, b HandedOver) (State, error) {
 
 func foldTaken(s State, e Signed, b Taken) (State, error) {
 	if b.From != s.Office {
-		return s, fmt.Errorf("taken from %q, the chain is %q's: %w", b.From, s.Office, ErrChain)
+		return s, chainError("taken from %q, the chain is %q's", b.From, s.Office)
 	}
 	s.Former = append(slices.Clip(s.Former), s.Office)
 	s.Office, s.Successor = e.Event.Office, ""

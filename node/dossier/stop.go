@@ -198,14 +198,14 @@ func withdrawnBy(s State, reply *record.Record) error {
 		return fmt.Errorf("%w: %w", ErrChain, err)
 	}
 	if !v.Withdraw || v.Chain != s.Chain {
-		return fmt.Errorf("the applicant did not withdraw this dossier: %w", ErrChain)
+		return chainError("the applicant did not withdraw this dossier")
 	}
 	return nil
 }
 
 func foldStopAsked(s State, e Signed, b Stopped) (State, error) {
 	if s.Stopping.Waits() || len(Pending(s)) == 0 {
-		return s, fmt.Errorf("a stop waits once, and only for another office: %w", ErrChain)
+		return s, chainError("a stop waits once, and only for another office")
 	}
 	s.Stopping = Stopping{Ask: e.ID(), At: e.Event.At, Stopped: b}
 	return s, withdrawnBy(s, b.Reply)
@@ -213,7 +213,7 @@ func foldStopAsked(s State, e Signed, b Stopped) (State, error) {
 
 func foldStopDeclined(s State, _ Signed, b StopDeclined) (State, error) {
 	if !s.Stopping.Waits() || b.Ask != s.Stopping.Ask {
-		return s, fmt.Errorf("no such stop waits: %w", ErrChain)
+		return s, chainError("no such stop waits")
 	}
 	s.Stopping = Stopping{}
 	return s, nil
@@ -221,7 +221,7 @@ func foldStopDeclined(s State, _ Signed, b StopDeclined) (State, error) {
 
 func foldCalledOff(s State, e Signed, b Stopped) (State, error) {
 	if !s.IsChild {
-		return s, fmt.Errorf("only a child is called off: %w", ErrChain)
+		return s, chainError("only a child is called off")
 	}
 	s.Status, s.Cause, s.Reason, s.Stopping = StatusReported, b.Cause, b.Reason, Stopping{}
 	return dropQuestions(s, e.Event.At), s.free()

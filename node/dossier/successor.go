@@ -1,7 +1,6 @@
 package dossier
 
 import (
-	"fmt"
 	"slices"
 
 	"motcua/directory"
@@ -40,7 +39,7 @@ func byKeeper(k act.Kind) bool {
 func amendsDetails(k act.Kind) bool { return k.OfPapers() || k == act.Linked || k == act.SlipRenewed }
 
 // ErrKeeper says that an office has amended an ended chain, and is not known as a successor of its last writer.
-var ErrKeeper = fmt.Errorf("its office is not known to have taken the chain over: %w", ErrChain)
+var ErrKeeper = chainError("its office is not known to have taken the chain over")
 
 func verifyKeeper(before, e Event, find func(directory.OfficeCode) (directory.Office, bool)) error {
 	if e.KeptFor == "" || e.Office == before.Office {

@@ -299,7 +299,7 @@ func SendBack(s State, pl Plan, a Act, wants []Want, note string) (Event, error)
 // answered already, only its papers count.
 func (s State) replied(v Reply) error {
 	if v.Chain != s.Chain || !answersLast(s, v) || v.Withdraw {
-		return fmt.Errorf("the reply is to something else: %w", ErrChain)
+		return chainError("the reply is to something else")
 	}
 	if len(v.Answers) == 0 || !s.Paused() {
 		return nil
@@ -325,7 +325,7 @@ func onlyWantedDiffer(wants []Want, prefix string, before, after map[string]json
 			is, isGroup := groupOf(after[name])
 			inside := func(w Want) bool { return strings.HasPrefix(w.Field, id+".") }
 			if !wasGroup || !isGroup || !slices.ContainsFunc(wants, inside) {
-				return fmt.Errorf("the answer %.60q was not asked for: %w", id, ErrChain)
+				return chainError("the answer %.60q was not asked for", id)
 			}
 			if err := onlyWantedDiffer(wants, id+".", was, is); err != nil {
 				return err
@@ -343,10 +343,10 @@ func groupOf(answer json.RawMessage) (parts map[string]json.RawMessage, ok bool)
 
 func foldAsked(s State, e Signed, b Asked) (State, error) {
 	if s.IsChild || s.Paused() {
-		return s, fmt.Errorf("only the root office asks the applicant, one thing after the other: %w", ErrChain)
+		return s, chainError("only the root office asks the applicant, one thing after the other")
 	}
 	if was := s.Submission.Earlier; b.Since != 0 && (was == nil || s.Asks > 0 || b.Since != was.DoneAt) {
-		return s, fmt.Errorf("a request is not dated back: %w", ErrChain)
+		return s, chainError("a request is not dated back")
 	}
 	s.Pause, s.LastAsk, s.Wished = Pause{Ask: e.ID(), At: cmp.Or(b.Since, e.Event.At), Asked: b}, e.ID(), nil
 	s.Partly = nil
@@ -362,17 +362,16 @@ func foldSupplemented(s State, e Signed, b Supplemented) (State, error) {
 		return s, err
 	}
 	if s.LastAsk.IsZero() {
-		return s, fmt.Errorf("the applicant was asked for nothing: %w", ErrChain)
+		return s, chainError("the applicant was asked for nothing")
 	}
 	if err := s.replied(v); err != nil {
 		return s, err
 	}
 	if s.Status == StatusSubmitted && b.Due != 0 || b.Due < s.Due || !s.Paused() && b.Due != s.Due {
-		return s, fmt.Errorf("a reply never brings the due date forward, and one that is late does not move it: %w",
-			ErrChain)
+		return s, chainError("a reply never brings the due date forward, and one that is late does not move it")
 	}
 	if b.Sent != 0 && b.Sent != max(v.At, s.Pause.At) || b.Sent > e.Event.At {
-		return s, fmt.Errorf("a reply counts from when it was sent: %w", ErrChain)
+		return s, chainError("a reply counts from when it was sent")
 	}
 	if len(v.Answers) > 0 && s.Paused() {
 		s.Submission.Answers = s.answersAfter(v)
@@ -400,7 +399,7 @@ func (s State) goesOn(at int64) State {
 func foldExtended(s State, e Signed, b Extended) (State, error) {
 	ownInPause := s.Paused() && b.From.ID.IsZero() // the office in charge may not know of the pause
 	if s.IsChild || s.Status == StatusSubmitted || ownInPause || s.Extended || b.Due <= s.Due {
-		return s, fmt.Errorf("the due date of a dossier is put off once, by its root office: %w", ErrChain)
+		return s, chainError("the due date of a dossier is put off once, by its root office")
 	}
 	s.Due, s.Extended, s.PutOff = b.Due, true, PutOff{e.Event.At, s.Due}
 	if s.Paused() {
@@ -414,7 +413,7 @@ func foldExtended(s State, e Signed, b Extended) (State, error) {
 
 func foldStopped(s State, e Signed, b Stopped) (State, error) {
 	if s.IsChild || b.Cause == Unanswered && !s.Paused() && !s.Stopping.Waits() {
-		return s, fmt.Errorf("only a dossier that waits for its applicant ends for want of a reply: %w", ErrChain)
+		return s, chainError("only a dossier that waits for its applicant ends for want of a reply")
 	}
 	if err := withdrawnBy(s, b.Reply); err != nil {
 		return s, err
@@ -427,7 +426,7 @@ func foldStopped(s State, e Signed, b Stopped) (State, error) {
 
 func foldSentBack(s State, _ Signed, b SentBack) (State, error) {
 	if !s.IsChild {
-		return s, fmt.Errorf("only a child is sent back: %w", ErrChain)
+		return s, chainError("only a child is sent back")
 	}
 	s.Status, s.Wished = StatusReported, b.Wants
 	return s, nil

@@ -1,7 +1,6 @@
 package dossier
 
 import (
-	"fmt"
 	"slices"
 
 	"motcua/crypto/digest"
@@ -36,7 +35,7 @@ func untouchedIndex(s State, child digest.Digest) int {
 func foldTakenBack(s State, e Signed, b Lapsed) (_ State, err error) {
 	i := untouchedIndex(s, b.Of)
 	if i < 0 || b.Consent || s.OnItsWay() != (b.Clock != Arrived{}) {
-		return s, fmt.Errorf("no such request can be taken back: %w", ErrChain)
+		return s, chainError("no such request can be taken back")
 	}
 	if s.OnItsWay() {
 		if s, err = foldArrived(s, e, b.Clock); err != nil {

@@ -2,7 +2,6 @@ package dossier
 
 import (
 	"errors"
-	"fmt"
 	"slices"
 	"strings"
 
@@ -84,7 +83,7 @@ func (u Undoable) result(s State) string {
 func undoLast(s State, e Signed, b Undone) (_ State, err error) {
 	u := LastUndoable(s)
 	if u.Event != b.Event || u.By != e.Event.Kind || u.result(s) != b.Ref || u.steps > len(s.Steps) {
-		return s, fmt.Errorf("only the last step is taken back, with its result: %w", ErrChain)
+		return s, chainError("only the last step is taken back, with its result")
 	}
 	if b.Ref != "" {
 		s, err = s.amend(e, b.Ref, nil)

@@ -45,7 +45,7 @@ func VerifiedAmong(
 		}
 	}
 	if len(chain) == 0 {
-		return 0, fmt.Errorf("empty chain: %w", ErrChain)
+		return 0, chainError("empty chain")
 	}
 	return len(chain), nil
 }
