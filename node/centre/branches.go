@@ -2,11 +2,11 @@ package centre
 
 import (
 	"fmt"
-	"slices"
 	"strings"
 
 	"motcua/directory"
 	"motcua/directory/catalogue"
+	"motcua/node/internal/casework/status"
 	"motcua/node/internal/catalogue/branch"
 )
 
@@ -43,7 +43,7 @@ func lintBranches(body []byte, t catalogue.Tables) (found []catalogue.Finding) {
 	procedures := t.Newest()
 	for _, kept := range m.Kept {
 		code, step, _ := strings.Cut(kept, "/")
-		if !slices.ContainsFunc(procedures[code].Route, func(s directory.Step) bool { return s.ID == step }) {
+		if status.StepIndex(procedures[code].Route, step) < 0 {
 			refuse("kept", "không có bước %s (no such PROCEDURE/STEP)", kept)
 		}
 	}

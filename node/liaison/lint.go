@@ -9,6 +9,7 @@ import (
 	"motcua/directory/catalogue"
 	"motcua/directory/course"
 	"motcua/node/dossier"
+	"motcua/node/internal/casework/status"
 )
 
 // LintCourses checks the body of the annex that an editor has written.
@@ -50,7 +51,7 @@ func LintCourses(body []byte, t catalogue.Tables) (out []catalogue.Finding) {
 func routeUpTo(t catalogue.Tables, code, step string) (route []directory.Step) {
 	var newest uint32
 	for _, p := range t.Procedures {
-		i := slices.IndexFunc(p.Route, func(s directory.Step) bool { return s.ID == step })
+		i := status.StepIndex(p.Route, step)
 		if p.Code == code && i >= 0 && p.Version > newest {
 			route, newest = p.Route[:i+1], p.Version
 		}

@@ -6,7 +6,6 @@ import (
 	"slices"
 	"time"
 
-	"motcua/directory"
 	"motcua/node/act"
 	"motcua/node/dossier"
 	"motcua/node/internal/casework/status"
@@ -22,9 +21,7 @@ func (bs Batches) requestsWith(s dossier.State, pl dossier.Plan, due int64) (mov
 		return nil, err
 	}
 
-	place := func(id string) int {
-		return slices.IndexFunc(pl.Procedure.Route, func(step directory.Step) bool { return step.ID == id })
-	}
+	route := pl.Procedure.Route
 	for _, c := range dossier.Pending(s) {
 		inherited := bs.Acts.Routes.HeirFor(c.To, s.Submission, s.Answers()) == string(bs.Acts.Code)
 		if c.Consults() || inherited {
@@ -32,7 +29,8 @@ func (bs Batches) requestsWith(s dossier.State, pl dossier.Plan, due int64) (mov
 		}
 
 		next := dossier.Rescheduled{Child: c.ID, Due: due}
-		if budget := pl.Time(place(c.First), place(c.Last)); budget > 0 && c.Due < s.Due {
+		budget := pl.Time(status.StepIndex(route, c.First), status.StepIndex(route, c.Last))
+		if budget > 0 && c.Due < s.Due {
 			asked := max(c.At, s.ClockFrom())
 			earlier := func(x dossier.Stretch) bool { return x.From < asked }
 			pauses := slices.DeleteFunc(dossier.Uncounted(s), earlier)

@@ -12,6 +12,7 @@ import (
 	"motcua/node/blob"
 	"motcua/node/dossier"
 	"motcua/node/internal/base/bilingual"
+	"motcua/node/internal/casework/status"
 	"motcua/node/ledger"
 )
 
@@ -40,11 +41,9 @@ func lackedDocument(held *ledger.Held) bool {
 		return false
 	}
 
-	place := func(step string) int {
-		return slices.IndexFunc(held.Plan.Procedure.Route, func(s directory.Step) bool { return s.ID == step })
-	}
+	route := held.Plan.Procedure.Route
 	for _, request := range slices.Backward(held.State.Children) {
-		coversStep := place(request.First) <= next && next <= place(request.Last)
+		coversStep := status.StepIndex(route, request.First) <= next && next <= status.StepIndex(route, request.Last)
 		if request.Consults() || !coversStep {
 			continue
 		}

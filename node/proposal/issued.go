@@ -4,9 +4,9 @@ import (
 	"context"
 	"slices"
 
-	"motcua/directory"
 	"motcua/node/act"
 	"motcua/node/dossier"
+	"motcua/node/internal/casework/status"
 	"motcua/node/internal/casework/warning"
 )
 
@@ -19,7 +19,7 @@ func (q *Queue) warnOfIssued(_ context.Context, s warning.Subject) (warning.List
 	}
 	ds, c := q.Drafts, &Case{Held: heldOf(s)}
 	last := c.State.Issues[len(c.State.Issues)-1]
-	step := slices.IndexFunc(c.Plan.Procedure.Route, func(s directory.Step) bool { return s.ID == last.Step })
+	step := status.StepIndex(c.Plan.Procedure.Route, last.Step)
 	if step < 0 || !isValid(last) {
 		return nil, nil
 	}

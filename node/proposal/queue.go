@@ -15,6 +15,7 @@ import (
 	"motcua/node/act"
 	"motcua/node/dossier"
 	"motcua/node/internal/base/sorting"
+	"motcua/node/internal/casework/status"
 	"motcua/node/internal/casework/warned"
 	"motcua/node/ledger"
 	"motcua/node/result"
@@ -139,7 +140,7 @@ func (q *Queue) rowTests(actor directory.Account) (listed, mayDecide func(*store
 	test := func(may func(directory.Procedure, []directory.Step) bool) func(*store.Row) bool {
 		return team.PerTask(func(r store.Row) bool {
 			p, _ := ds.Catalogue.Procedure(r.Procedure, r.ProcVersion)
-			i := slices.IndexFunc(p.Route, func(s directory.Step) bool { return s.ID == r.Step })
+			i := status.StepIndex(p.Route, r.Step)
 			return i >= 0 && decides(p.Route[i]) && may(p, p.Route[i:i+1])
 		})
 	}

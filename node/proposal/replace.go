@@ -10,6 +10,7 @@ import (
 	"motcua/node/act"
 	"motcua/node/dossier"
 	"motcua/node/internal/casework/replacement"
+	"motcua/node/internal/casework/status"
 	"motcua/node/people"
 	"motcua/node/premises"
 )
@@ -47,7 +48,7 @@ func (ds *Drafts) replacing(actor directory.Account, chain, file digest.Digest) 
 	}
 	old, _ := dossier.IssueOf(h.State.Issues, file)
 	decided, found := decisionOf(h.Chain, old)
-	i := slices.IndexFunc(h.Plan.Procedure.Route, func(s directory.Step) bool { return s.ID == old.Step })
+	i := status.StepIndex(h.Plan.Procedure.Route, old.Step)
 	if !found || i < 0 {
 		return nil, ErrNoDecision
 	}

@@ -9,6 +9,7 @@ import (
 
 	"motcua/crypto/digest"
 	"motcua/directory"
+	"motcua/node/internal/casework/status"
 	"motcua/node/ledger"
 	"motcua/node/peer"
 	"motcua/node/premises"
@@ -87,7 +88,8 @@ func (sv *Service) remindAskers(ctx context.Context) error {
 func (sv *Service) takeStep(ctx context.Context, from string, p position) (taken bool, _ error) {
 	d, err := sv.ReadTree("take step", p.Root)
 	asked, _ := d.Request(p.Child)
-	known := err == nil && (asked.Consults() || placeOf(d, cmp.Or(p.Step, asked.Last)) >= 0)
+	step := cmp.Or(p.Step, asked.Last)
+	known := err == nil && (asked.Consults() || status.StepIndex(d.Plan.Procedure.Route, step) >= 0)
 	if !known || asked.To == "" || !sv.Routes.MayHold(from, asked.To, d.Root.Code) {
 		return false, nil
 	}
@@ -106,10 +108,6 @@ func (sv *Service) takeStep(ctx context.Context, from string, p position) (taken
 	})
 }
 
-func placeOf(d ledger.Tree, step string) int {
-	return slices.IndexFunc(d.Plan.Procedure.Route, func(s directory.Step) bool { return s.ID == step })
-}
-
 // MarkSteps sets the steps that other offices have to what those last told. Names and times come with their reports.
 func MarkSteps(in *store.Store, d ledger.Tree, route []sheet.Step) error {
 	if _, away := d.Root.Open(); !away {
@@ -126,7 +124,8 @@ func MarkSteps(in *store.Store, d ledger.Tree, route []sheet.Step) error {
 
 	for _, p := range all {
 		asked, _ := d.Request(p.Child)
-		first, now := placeOf(d, asked.First), placeOf(d, cmp.Or(p.Step, asked.Last))
+		first := status.StepIndex(d.Plan.Procedure.Route, asked.First)
+		now := status.StepIndex(d.Plan.Procedure.Route, cmp.Or(p.Step, asked.Last))
 		for i := range route {
 			s := &route[i]
 			itsOwn := s.State == sheet.StepSent && s.Body == "" && string(s.Office.Code) == asked.To

@@ -11,6 +11,7 @@ import (
 	"motcua/node/act"
 	"motcua/node/dossier"
 	"motcua/node/internal/base/sorting"
+	"motcua/node/internal/casework/status"
 	"motcua/node/ledger"
 	"motcua/node/premises"
 	"motcua/node/store"
@@ -101,7 +102,7 @@ func GoesWithReport(here *premises.Premises, h ledger.Held, i int) bool {
 // MayReturn tells whether a child chain was asked for a decision where a memorandum is expected, and has not decided.
 // It is false beside parallel steps, which the route may have passed since.
 func MayReturn(here *premises.Premises, pl dossier.Plan, child dossier.State) bool {
-	first := slices.IndexFunc(pl.Procedure.Route, func(s directory.Step) bool { return s.ID == child.First })
+	first := status.StepIndex(pl.Procedure.Route, child.First)
 	if child.Outcome != 0 || Decision(pl, first) == "" {
 		return false
 	}

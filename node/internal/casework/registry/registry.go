@@ -20,6 +20,7 @@ import (
 	"motcua/node/dossier"
 	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/casework/resultkind"
+	"motcua/node/internal/casework/status"
 	"motcua/node/ledger"
 	"motcua/node/people"
 	"motcua/node/premises"
@@ -197,7 +198,7 @@ func (rg *Registry) approved() (out []Line, err error) {
 // such dossiers.
 func (rg *Registry) decidedElsewhere(r store.Row) bool {
 	p, _ := rg.Catalogue.Procedure(r.Procedure, r.ProcVersion)
-	step := rg.Routes.Register(p, directory.DateOf(premises.Millis(r.Accepted))).Step
+	step := rg.registerStep(p, r.Accepted)
 	return slices.ContainsFunc(p.Route, func(s directory.Step) bool {
 		return s.ID == step && s.Office != "" && rg.Routes.StandsFor(s.Office) != rg.Code
 	})
@@ -229,10 +230,7 @@ func (rg *Registry) annexes() func(*store.Row) directory.Date {
 // entryAhead is [dossier.Plan.EntryAhead] by a row alone: the first page of the desk must not load every chain.
 func (rg *Registry) entryAhead(r *store.Row) bool {
 	p, _ := rg.Catalogue.Procedure(r.Procedure, r.ProcVersion)
-	index := func(id string) int {
-		return slices.IndexFunc(p.Route, func(s directory.Step) bool { return s.ID == id })
-	}
-	first, last := index(r.Step), index(rg.Routes.Register(p, directory.DateOf(premises.Millis(r.Accepted))).Step)
+	first, last := status.StepIndex(p.Route, r.Step), status.StepIndex(p.Route, rg.registerStep(p, r.Accepted))
 	if first < 0 || last < first || r.Elsewhere {
 		return false
 	}
@@ -246,4 +244,9 @@ func (rg *Registry) entryAhead(r *store.Row) bool {
 		}
 		return s.Elsewhere()
 	})
+}
+
+// registerStep returns the step that a ministry's register decides, for a dossier that was accepted at that time.
+func (rg *Registry) registerStep(p directory.Procedure, accepted int64) string {
+	return rg.Routes.Register(p, directory.DateOf(premises.Millis(accepted))).Step
 }

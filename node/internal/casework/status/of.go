@@ -3,6 +3,7 @@ package status
 import (
 	"slices"
 
+	"motcua/directory"
 	"motcua/node/act"
 	"motcua/node/dossier"
 )
@@ -201,4 +202,9 @@ func (s Summary) WithoutBooks() Summary {
 		return s
 	}
 	return s.in(Returned)
+}
+
+// StepIndex returns where a step stands in a route, or -1 if the route has no such step.
+func StepIndex(route []directory.Step, id string) int {
+	return slices.IndexFunc(route, func(s directory.Step) bool { return s.ID == id })
 }

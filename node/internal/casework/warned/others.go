@@ -9,6 +9,7 @@ import (
 	"motcua/node/dossier"
 	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/casework/memo"
+	"motcua/node/internal/casework/status"
 	"motcua/node/internal/casework/warning"
 	"motcua/node/premises"
 )
@@ -142,7 +143,7 @@ func (c checks) unsigned(s warning.Subject, chains [][]dossier.Signed) warning.L
 // wantsMemorandum tells whether a request asks for a decision on its own chain's appraisal, where one is expected.
 func (c checks) wantsMemorandum(pl dossier.Plan, before []dossier.Signed, request dossier.Event) bool {
 	asked, route := dossier.FactsOf(request), pl.Procedure.Route
-	i := slices.IndexFunc(route, func(s directory.Step) bool { return s.ID == asked.First })
+	i := status.StepIndex(route, asked.First)
 	appraised := func(e dossier.Signed) bool {
 		return e.Event.Kind == act.StepDone && dossier.FactsOf(e.Event).Step == route[i-1].ID
 	}
