@@ -53,44 +53,67 @@ type AnnexKind struct {
 	Dated bool
 	// builtin returns the body that holds while none is published. It is nil for cards, which depend on the tables.
 	builtin func() []byte
-	lint    func(body []byte, t catalogue.Tables) []catalogue.Finding
+	lint    annexLint
+}
+
+// annexLint checks the body of an annex.
+type annexLint = func(body []byte, t catalogue.Tables) []catalogue.Finding
+
+// dated is the kind of an annex that earlier days keep.
+func dated(name string, builtin func() []byte, lint annexLint) AnnexKind {
+	return AnnexKind{Name: name, Dated: true, builtin: builtin, lint: lint}
+}
+
+// undated is the kind of an annex that holds as soon as it is published.
+func undated(name string, builtin func() []byte, lint annexLint) AnnexKind {
+	return AnnexKind{Name: name, builtin: builtin, lint: lint}
+}
+
+// annexIndex returns where the annex of a name stands, or -1.
+func annexIndex(annexes []directory.Annex, name string) int {
+	return slices.IndexFunc(annexes, func(a directory.Annex) bool { return a.Name == name })
+}
+
+// badAnnex is the finding that a place in an annex is wrong.
+func badAnnex(path, why string) catalogue.Finding {
+	return catalogue.Finding{Code: catalogue.BadAnnex, Path: path, Args: []string{why}}
 }
 
 // AnnexKinds are all there are, but for the procedures' result templates, and the readings of the Portal's records.
 func AnnexKinds() []AnnexKind {
 	return append([]AnnexKind{
-		{Name: tariff.Annex, Dated: true, builtin: tariff.Builtin, lint: catalogue.LintTariffs},
-		{Name: course.Annex, Dated: true, builtin: course.Builtin, lint: liaison.LintCourses},
-		{Name: terms.Annex, Dated: true, builtin: terms.Builtin, lint: terms.Lint},
-		{Name: directory.BranchesAnnex, Dated: true, builtin: branch.Builtin, lint: lintBranches},
-		{Name: formset.AnnexName, Dated: true, builtin: formset.Builtin, lint: formset.Lint},
-		{Name: resultkind.Annex, Dated: true, builtin: resultkind.Builtin, lint: resultkind.Lint},
-		{Name: resultdoc.Annex, Dated: true, builtin: resultdoc.Builtin, lint: resultdoc.Lint},
-		{Name: formula.Annex, Dated: true, builtin: formula.Builtin, lint: formula.Lint},
-		{Name: codelist.Annex, Dated: true, builtin: codelist.Builtin, lint: lintLists},
-		{Name: counter.ChannelsAnnex, Dated: true, builtin: counter.BuiltinChannels, lint: counter.LintChannels},
-		{Name: complaint.Annex, Dated: true, builtin: complaint.Builtin, lint: complaint.Lint},
-		{Name: report.Annex, Dated: true, builtin: report.Builtin, lint: report.Lint},
-		{Name: report.CertificationAnnex, Dated: true, builtin: report.BuiltinCertification, lint: report.LintCertification},
-		{Name: goals.Annex, Dated: true, builtin: goals.Builtin, lint: goals.Lint},
-		{Name: stall.Annex, Dated: true, builtin: stall.Builtin, lint: stall.Lint},
-		{Name: directory.StaffingAnnex, Dated: true, builtin: directory.BuiltinStaffing, lint: colleague.Lint},
-		{Name: bridge.Annex, Dated: true, builtin: bridge.Builtin, lint: bridge.Lint},
-		{Name: inbox.Annex, Dated: true, builtin: inbox.Builtin, lint: inbox.Lint},
-		{Name: retention.Annex, Dated: true, builtin: retention.Builtin, lint: retention.Lint},
-		{Name: eligibility.Annex, Dated: true, builtin: eligibility.Builtin, lint: eligibility.Lint},
-		{Name: common.Annex, builtin: common.Builtin, lint: setup.Lint},
-		{Name: guarding.Annex, builtin: guarding.Builtin, lint: guarding.Lint},
-		{Name: catalogue.MarksAnnex, builtin: catalogue.BuiltinMarks, lint: catalogue.LintMarks},
-		{Name: law.Annex, builtin: law.Builtin, lint: law.Lint},
-		{Name: release.Annex, builtin: release.Builtin, lint: release.Lint},
-		{Name: reform.DepartmentsAnnex, builtin: noDepartments, lint: lintDepartments},
-		{Name: guide.Annex, builtin: guide.Builtin, lint: guide.Lint},
-		{Name: paperkind.Annex, Dated: true, builtin: paperkind.Builtin, lint: paperkind.Lint},
-		{Name: search.Annex, builtin: search.Builtin, lint: search.Lint},
-		{Name: front.Annex, builtin: front.Builtin, lint: front.Lint},
-		{Name: branding.Annex, builtin: branding.Builtin, lint: branding.Lint},
-		{Name: topic.Annex, Dated: true, builtin: topic.Builtin, lint: topic.Lint},
+		dated(tariff.Annex, tariff.Builtin, catalogue.LintTariffs),
+		dated(course.Annex, course.Builtin, liaison.LintCourses),
+		dated(terms.Annex, terms.Builtin, terms.Lint),
+		dated(directory.BranchesAnnex, branch.Builtin, lintBranches),
+		dated(formset.AnnexName, formset.Builtin, formset.Lint),
+		dated(resultkind.Annex, resultkind.Builtin, resultkind.Lint),
+		dated(resultdoc.Annex, resultdoc.Builtin, resultdoc.Lint),
+		dated(formula.Annex, formula.Builtin, formula.Lint),
+		dated(codelist.Annex, codelist.Builtin, lintLists),
+		dated(counter.ChannelsAnnex, counter.BuiltinChannels, counter.LintChannels),
+		dated(complaint.Annex, complaint.Builtin, complaint.Lint),
+		dated(report.Annex, report.Builtin, report.Lint),
+		dated(report.CertificationAnnex, report.BuiltinCertification, report.LintCertification),
+		dated(goals.Annex, goals.Builtin, goals.Lint),
+		dated(stall.Annex, stall.Builtin, stall.Lint),
+		dated(directory.StaffingAnnex, directory.BuiltinStaffing, colleague.Lint),
+		dated(bridge.Annex, bridge.Builtin, bridge.Lint),
+		dated(inbox.Annex, inbox.Builtin, inbox.Lint),
+		dated(retention.Annex, retention.Builtin, retention.Lint),
+		dated(eligibility.Annex, eligibility.Builtin, eligibility.Lint),
+		undated(common.Annex, common.Builtin, setup.Lint),
+		undated(guarding.Annex, guarding.Builtin, guarding.Lint),
+		undated(catalogue.MarksAnnex, catalogue.BuiltinMarks, catalogue.LintMarks),
+		undated(law.Annex, law.Builtin, law.Lint),
+		undated(release.Annex, release.Builtin, release.Lint),
+		undated(reform.DepartmentsAnnex, noDepartments, lintDepartments),
+		undated(guide.Annex, guide.Builtin, guide.Lint),
+		dated(paperkind.Annex, paperkind.Builtin, paperkind.Lint),
+		undated(search.Annex, search.Builtin, search.Lint),
+		undated(front.Annex, front.Builtin, front.Lint),
+		undated(branding.Annex, branding.Builtin, branding.Lint),
+		dated(topic.Annex, topic.Builtin, topic.Lint),
 	}, slices.Concat(cardKinds(), fileKinds(), listKinds())...)
 }
 
@@ -117,7 +140,7 @@ func AnnexKindOf(name string) (AnnexKind, error) {
 		}
 	}
 	if refresh.IsAnnex(name) {
-		return AnnexKind{Name: name, builtin: refresh.Builtin, lint: refresh.Lint}, nil
+		return undated(name, refresh.Builtin, refresh.Lint), nil
 	}
 	if code, ok := resultdoc.ProcedureOf(name); ok {
 		return resultKind(code), nil

@@ -66,7 +66,7 @@ func fileKinds() (kinds []AnnexKind) {
 	for _, digit := range "0123456789" {
 		name := formfile.AnnexPrefix + string(digit)
 		lint := func(body []byte, t catalogue.Tables) []catalogue.Finding { return formfile.Lint(name, body, t) }
-		kinds = append(kinds, AnnexKind{Name: name, builtin: formfile.Builtin, lint: lint})
+		kinds = append(kinds, undated(name, formfile.Builtin, lint))
 	}
 	return kinds
 }
@@ -86,10 +86,7 @@ func (e Edits) withFiles(annex string, body []byte, from, today directory.Date) 
 
 // AttachedIn returns the files that annexes give a procedure on a day, by the id of the required document.
 func AttachedIn(annexes []directory.Annex, code string, on directory.Date) map[string]formfile.File {
-	find := func(name string, on directory.Date) (directory.Annex, bool) {
-		return directory.AnnexOn(annexes, name, on)
-	}
-	return formfile.Attached(find, code, on)
+	return formfile.Attached(annexList(annexes).Annex, code, on)
 }
 
 // KeptFileFindings warn of each file that stays attached while a version of its procedure renames or drops the

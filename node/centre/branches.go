@@ -14,8 +14,7 @@ import (
 func lintBranches(body []byte, t catalogue.Tables) (found []catalogue.Finding) {
 	m := branch.Map{On: t.On, Find: branch.Among(t.Offices)}
 	refuse := func(path, format string, args ...any) {
-		why := fmt.Sprintf(format, args...)
-		found = append(found, catalogue.Finding{Code: catalogue.BadAnnex, Path: path, Args: []string{why}})
+		found = append(found, badAnnex(path, fmt.Sprintf(format, args...)))
 	}
 	if err := catalogue.DecodeStrictly(body, &m.Book); err != nil {
 		refuse("", "%v", err)

@@ -37,7 +37,7 @@ type cardLint struct {
 func lintCards(name string, body []byte, t catalogue.Tables) []catalogue.Finding {
 	var b card.Body
 	if err := catalogue.DecodeStrictly(body, &b); err != nil {
-		return []catalogue.Finding{{Code: catalogue.BadAnnex, Args: []string{err.Error()}}}
+		return []catalogue.Finding{badAnnex("", err.Error())}
 	}
 	l := cardLint{annex: name, annexOf: card.AnnexOf, seen: map[string]bool{}, named: codesByShortName(t)}
 	newest := t.Newest()

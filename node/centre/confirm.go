@@ -163,7 +163,7 @@ func (d *Draft) editedAnnexes(t catalogue.Tables, on directory.Date) ([]director
 	for _, name := range d.Edits.annexNames() {
 		kind, _ := AnnexKindOf(name) // annexNames gives known ones
 		before := kind.BodyOn(t, on)
-		i := slices.IndexFunc(out, func(a directory.Annex) bool { return a.Name == name })
+		i := annexIndex(out, name)
 		if i >= 0 {
 			before = out[i].Body
 		}

@@ -17,7 +17,7 @@ func noDepartments() []byte { return []byte(`{"level": "department", "offices": 
 func lintDepartments(body []byte, t catalogue.Tables) (found []catalogue.Finding) {
 	const lastDay = "9999-12-31" // the table has no dates
 	refuse := func(path, why string) {
-		found = append(found, catalogue.Finding{Code: catalogue.BadAnnex, Path: path, Args: []string{why}})
+		found = append(found, badAnnex(path, why))
 	}
 	var table reform.Departments
 	if err := catalogue.DecodeStrictly(body, &table); err != nil {

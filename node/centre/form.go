@@ -132,7 +132,7 @@ func annexItems(o steward.Order, t catalogue.Tables) []annexItem {
 		}
 
 		body := kind.BodyOn(t, max(t.On, o.Terms.From))
-		if i := slices.IndexFunc(o.Annexes, func(a directory.Annex) bool { return a.Name == kind.Name }); i >= 0 {
+		if i := annexIndex(o.Annexes, kind.Name); i >= 0 {
 			body = o.Annexes[i].Body
 		}
 		var members map[string]json.RawMessage

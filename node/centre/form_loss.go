@@ -32,7 +32,7 @@ func lostWithForms(o steward.Order, t catalogue.Tables) (out []catalogue.Finding
 	})
 
 	annex, _ := directory.AnnexOn(t.Annexes, terms.Annex, max(t.On, o.Terms.From))
-	if i := slices.IndexFunc(o.Annexes, func(a directory.Annex) bool { return a.Name == terms.Annex }); i >= 0 {
+	if i := annexIndex(o.Annexes, terms.Annex); i >= 0 {
 		annex = o.Annexes[i]
 	}
 	cases, _ := terms.Read(annex.Body) // without the table no answer tells a case

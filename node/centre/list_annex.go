@@ -13,7 +13,7 @@ func listKinds() (kinds []AnnexKind) {
 	empty := func() []byte { return card.List{Rows: []card.Row{}}.JSON() }
 	for _, name := range card.ListNames() {
 		lint := func(body []byte, t catalogue.Tables) []catalogue.Finding { return lintList(name, body, t) }
-		kinds = append(kinds, AnnexKind{Name: name, builtin: empty, lint: lint})
+		kinds = append(kinds, undated(name, empty, lint))
 	}
 	return kinds
 }
@@ -22,7 +22,7 @@ func listKinds() (kinds []AnnexKind) {
 func lintList(name string, body []byte, t catalogue.Tables) []catalogue.Finding {
 	var list card.List
 	if err := catalogue.DecodeStrictly(body, &list); err != nil {
-		return []catalogue.Finding{{Code: catalogue.BadAnnex, Args: []string{err.Error()}}}
+		return []catalogue.Finding{badAnnex("", err.Error())}
 	}
 
 	l := cardLint{annex: name, annexOf: card.ListOf, seen: map[string]bool{}}

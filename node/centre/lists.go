@@ -9,11 +9,11 @@ import (
 func lintLists(body []byte, _ catalogue.Tables) (found []catalogue.Finding) {
 	var b codelist.Book
 	if err := catalogue.DecodeStrictly(body, &b); err != nil {
-		return []catalogue.Finding{{Code: catalogue.BadAnnex, Args: []string{err.Error()}}}
+		return []catalogue.Finding{badAnnex("", err.Error())}
 	}
 	_, faults := b.Set()
 	for _, f := range faults {
-		found = append(found, catalogue.Finding{Code: catalogue.BadAnnex, Path: f.Path, Args: []string{"want " + f.Want}})
+		found = append(found, badAnnex(f.Path, "want "+f.Want))
 	}
 	return found
 }

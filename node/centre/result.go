@@ -81,7 +81,7 @@ func lintResult(code string, body []byte, t catalogue.Tables) []catalogue.Findin
 	}
 	if imitates {
 		why := "only " + system.Name.VI + " issues this result: it takes no template"
-		found = append(found, catalogue.Finding{Code: catalogue.BadAnnex, Args: []string{why}})
+		found = append(found, badAnnex("", why))
 	}
 	return found
 }
