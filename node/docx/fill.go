@@ -81,7 +81,7 @@ func (fl *filler) paragraph(p *element) error {
 			for _, line := range lines[:len(lines)-1] {
 				again := p.Copy()
 				replace(texts(again), at[0], at[1], line)
-				p.Parent().InsertChildAt(p.Index(), again)
+				insertBefore(p, again)
 			}
 			replace(all, at[0], at[1], lines[len(lines)-1])
 		default:
@@ -114,8 +114,7 @@ func replace(all []*element, from, to int, value string) {
 	for _, t := range all {
 		old := t.Text()
 		if from < len(old) && to > 0 {
-			t.SetText(old[:max(from, 0)] + value + old[min(to, len(old)):])
-			t.CreateAttr("xml:space", "preserve")
+			setText(t, old[:max(from, 0)]+value+old[min(to, len(old)):])
 			value = ""
 		}
 		from, to = from-len(old), to-len(old)
@@ -129,7 +128,7 @@ func breakLines(t *element) {
 		before, br := t.Copy(), etree.NewElement("br")
 		before.SetText(line)
 		br.Space = t.Space
-		t.Parent().InsertChildAt(t.Index(), before)
-		t.Parent().InsertChildAt(t.Index(), br)
+		insertBefore(t, before)
+		insertBefore(t, br)
 	}
 }

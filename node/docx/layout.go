@@ -172,8 +172,7 @@ func (r *reader) add(p *printout.Paragraph, e *element, ps properties) {
 	case "footnoteRef", "endnoteRef":
 		text = r.notes.reading
 	case "sym":
-		code, _ := strconv.ParseUint(attr(e, "char"), 16, 16)
-		text = r.symbols(attr(e, "font"), string(rune(code)))
+		text = r.symbols(symbolOf(e))
 	default:
 		if text == "" {
 			r.fail(ErrFeature)
@@ -261,4 +260,10 @@ func (r *reader) symbols(font, codes string) string {
 		b.WriteString(cmp.Or(sign, " "))
 	}
 	return b.String()
+}
+
+// symbolOf reads an element "sym".
+func symbolOf(e *element) (font, character string) {
+	code, _ := strconv.ParseUint(attr(e, "char"), 16, 16)
+	return attr(e, "font"), string(rune(code))
 }

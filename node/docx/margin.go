@@ -56,7 +56,7 @@ func (r *reader) margins(f *File, sections []section, into []printout.Document) 
 		u := use{part, r.page.Width > r.page.Height}
 		if _, ok := known[u]; !ok && f.parts[part] != nil {
 			r.links = f.links[part]
-			known[u] = r.parts(withPageFields(f.parts[part].Root()), nil, r.page.Width-r.page.Left-r.page.Right)
+			known[u] = r.parts(withPageFields(f.parts[part].Root()), nil, r.textWidth())
 		}
 		return known[u]
 	}

@@ -65,7 +65,7 @@ func acceptInsertions(notes *element) {
 
 	for _, insertion := range below(notes, "ins") {
 		for _, run := range insertion.ChildElements() {
-			insertion.Parent().InsertChildAt(insertion.Index(), run)
+			insertBefore(insertion, run)
 		}
 		insertion.Parent().RemoveChild(insertion)
 	}

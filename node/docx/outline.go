@@ -62,7 +62,7 @@ func (f *File) Outline() ([]Block, error) {
 		return nil, ErrTooLarge
 	}
 	r.page = pageOf(child(f.body, "sectPr"))
-	o := outliner{reader: r, index: map[*element]int{}, width: r.page.Width - r.page.Left - r.page.Right}
+	o := outliner{reader: r, index: map[*element]int{}, width: r.textWidth()}
 	for i, p := range all {
 		o.index[p] = i
 	}
@@ -91,7 +91,7 @@ func (o outliner) outlineTable(e *element, framed bool) (out [][]Cell) {
 	const padding = 10.8 // points on both sides of a cell, as Word sets them
 	style := o.style(attr(child(e, "tblPr", "tblStyle"), "val"))
 	ps := slices.Concat(properties{e}, style).in("tblPr")
-	edges := edgesOf(e, ps, o.page.Width-o.page.Left-o.page.Right)
+	edges := edgesOf(e, ps, o.textWidth())
 	rows := content(e)
 	for i, row := range rows {
 		var line []Cell
@@ -131,7 +131,7 @@ func (o *outliner) outlineParagraph(e *element) (*Paragraph, []*element) {
 	for _, piece := range piecesOf(e) {
 		if piece.Parent() != run {
 			run = piece.Parent()
-			ps = slices.Concat(properties{run}, o.style(attr(child(run, "rPr", "rStyle"), "val")), styles).in("rPr")
+			ps = o.runLook(run, styles)
 		}
 		s.readPiece(piece.element, piece.text, ps)
 	}

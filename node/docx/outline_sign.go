@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"math"
 	"slices"
-	"strconv"
 	"strings"
 	"unicode"
 	"unicode/utf8"
@@ -68,8 +67,7 @@ func (s *signReader) readPiece(e *element, text string, ps properties) {
 	case e.Tag == "fldChar":
 		sign.Kind = TickBox
 	case e.Tag == "sym":
-		code, _ := strconv.ParseUint(attr(e, "char"), 16, 16)
-		if isBoxSymbol(attr(e, "font"), string(rune(code))) {
+		if isBoxSymbol(symbolOf(e)) {
 			sign.Kind = TickBox
 		}
 	case strings.HasSuffix(e.Tag, "noteReference"):
@@ -131,7 +129,7 @@ func (s *signReader) nextStop() printout.Tab {
 	if len(s.stops) == 0 {
 		return printout.Tab{}
 	}
-	s.x = math.Mod(s.x, max(s.page.Width-s.page.Left-s.page.Right, s.stops[len(s.stops)-1].At, 0)+1)
+	s.x = math.Mod(s.x, max(s.textWidth(), s.stops[len(s.stops)-1].At, 0)+1)
 	i := slices.IndexFunc(s.stops, func(t printout.Tab) bool { return t.At > s.x })
 	if i < 0 {
 		i = len(s.stops) - 1

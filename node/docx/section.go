@@ -33,7 +33,7 @@ func (r *reader) sections(f *File) []printout.Document {
 	out := make([]printout.Document, len(all))
 	for i, s := range all {
 		r.page = pageOf(s.setting)
-		width := r.page.Width - r.page.Left - r.page.Right
+		width := r.textWidth()
 		if len(r.page.Columns) > 0 {
 			width = r.page.Columns[0].Width
 		}
@@ -75,3 +75,6 @@ func columnsOf(e *element, width float64) (out []printout.Strand) {
 	}
 	return out
 }
+
+// textWidth is the room between the margins of the page.
+func (r *reader) textWidth() float64 { return r.page.Width - r.page.Left - r.page.Right }

@@ -51,12 +51,6 @@ func spotText(e *element) string {
 	switch e.Tag {
 	case "t":
 		return e.Text()
-	case "tab", "ptab":
-		return "\t"
-	case "br", "cr":
-		return "\n"
-	case "noBreakHyphen":
-		return "-"
 	case "sym", "drawing", "pict", "AlternateContent", "object", "footnoteReference", "endnoteReference":
 		return Object
 	case "fldChar":
@@ -64,5 +58,5 @@ func spotText(e *element) string {
 			return Object
 		}
 	}
-	return ""
+	return signs[e.Tag]
 }

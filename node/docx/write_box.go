@@ -2,7 +2,6 @@ package docx
 
 import (
 	"cmp"
-	"strconv"
 	"strings"
 	"unicode/utf8"
 )
@@ -16,12 +15,11 @@ const (
 func (s stretch) box() (stretch, bool) {
 	for i, r := range s.text() {
 		at := s.from + i
-		e, font, code := s.in.pieces[s.in.index(at)].element, s.in.font(at), r
+		e, font, code := s.in.pieces[s.in.index(at)].element, s.in.font(at), string(r)
 		if e.Tag == "sym" {
-			n, _ := strconv.ParseUint(attr(e, "char"), 16, 16)
-			font, code = attr(e, "font"), rune(n)
+			font, code = symbolOf(e)
 		}
-		if isBoxSymbol(font, string(code)) || e.Tag == "fldChar" || drawnBoxes(e) != nil {
+		if isBoxSymbol(font, code) || e.Tag == "fldChar" || drawnBoxes(e) != nil {
 			return stretch{s.in, at, at + utf8.RuneLen(r)}, true
 		}
 	}

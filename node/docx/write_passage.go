@@ -196,7 +196,7 @@ func (p *passage) mirror() {
 	own, older := below(choice, "p"), below(child(choice.Parent(), "Fallback"), "p")
 	if len(own) == len(older) {
 		twin := older[slices.Index(own, p.paragraph)]
-		twin.Parent().InsertChildAt(twin.Index(), p.paragraph.Copy())
+		insertBefore(twin, p.paragraph.Copy())
 		twin.Parent().RemoveChild(twin)
 	}
 }
@@ -258,3 +258,5 @@ func above(e *element, name string) *element {
 	}
 	return e
 }
+
+func insertBefore(e, added *element) { e.Parent().InsertChildAt(e.Index(), added) }
