@@ -24,44 +24,58 @@ func Tables() []lifecycle.Table {
 	return slices.Concat(dossierTables(), logTables(), transferTables(), applicantTables(), caches())
 }
 
+// dossierTable declares records that are kept with their dossier, and follow it.
+func dossierTable(place store.Place, title directory.Text, loss lifecycle.Loss) lifecycle.Table {
+	return lifecycle.Table{
+		Place:   place,
+		Title:   title,
+		Owner:   lifecycle.Dossier(nil),
+		Persons: lifecycle.OfDossier,
+		Kept:    lifecycle.WithOwner,
+		Merger:  lifecycle.Follows,
+		Loss:    loss,
+	}
+}
+
+// officeTable declares records that name nobody, are kept for ever, and are of no use to a successor.
+func officeTable(place store.Place, title directory.Text, loss lifecycle.Loss) lifecycle.Table {
+	return lifecycle.Table{
+		Place:   place,
+		Title:   title,
+		Owner:   lifecycle.Office,
+		Persons: lifecycle.Nobody,
+		Kept:    lifecycle.Permanent,
+		Merger:  lifecycle.NotNeeded,
+		Loss:    loss,
+	}
+}
+
 func dossierTables() []lifecycle.Table {
 	return []lifecycle.Table{
-		{ // Only those come back of which another office has a copy.
-			Place:   store.CorePlace("dossiers"),
-			Title:   directory.Text{VI: "Hồ sơ", EN: "Dossiers"},
-			Owner:   lifecycle.Dossier(nil),
-			Persons: lifecycle.OfDossier,
-			Kept:    lifecycle.WithOwner,
-			Merger:  lifecycle.Follows,
-			Loss: lifecycle.Lost(directory.Text{
+		dossierTable( // Only those come back of which another office has a copy.
+			store.CorePlace("dossiers"),
+			directory.Text{VI: "Hồ sơ", EN: "Dossiers"},
+			lifecycle.Lost(directory.Text{
 				VI: "Đối chiếu hồ sơ với giấy tiếp nhận và nhập lại phần còn thiếu.",
 				EN: "Compare the dossiers with the receipts, and enter what is missing.",
 			}),
-		},
-		{ // Indexes of events. Package till keeps what outlives a dossier.
-			Place:   store.CorePlace("payments"),
-			Title:   directory.Text{VI: "Các khoản đã thu", EN: "Fees taken"},
-			Owner:   lifecycle.Dossier(nil),
-			Persons: lifecycle.OfDossier,
-			Kept:    lifecycle.WithOwner,
-			Merger:  lifecycle.Follows,
-			Loss: lifecycle.Lost(directory.Text{
+		),
+		dossierTable( // Indexes of events. Package till keeps what outlives a dossier.
+			store.CorePlace("payments"),
+			directory.Text{VI: "Các khoản đã thu", EN: "Fees taken"},
+			lifecycle.Lost(directory.Text{
 				VI: "Ghi lại các khoản thu còn thiếu theo biên lai.",
 				EN: "Enter the missing payments again from their receipts.",
 			}),
-		},
-		{
-			Place:   store.CorePlace("numbers"),
-			Title:   directory.Text{VI: "Số đã cấp", EN: "Numbers given"},
-			Owner:   lifecycle.Office,
-			Persons: lifecycle.Nobody,
-			Kept:    lifecycle.Permanent,
-			Merger:  lifecycle.NotNeeded,
-			Loss: lifecycle.Lost(directory.Text{
+		),
+		officeTable(
+			store.CorePlace("numbers"),
+			directory.Text{VI: "Số đã cấp", EN: "Numbers given"},
+			lifecycle.Lost(directory.Text{
 				VI: "Đối chiếu các số đã cấp với bản giấy.",
 				EN: "Compare the numbers given with the printed sheets.",
 			}),
-		},
+		),
 		{
 			Place:   store.SettingPlace(lostPrefix),
 			Title:   directory.Text{VI: "Hồ sơ bị mất", EN: "Lost dossiers"},
@@ -83,15 +97,7 @@ func logTables() []lifecycle.Table {
 		EN: "Note the missing period in the incident report.",
 	})
 	return []lifecycle.Table{
-		{
-			Place:   store.CorePlace("log"),
-			Title:   directory.Text{VI: "Nhật ký của cơ quan", EN: "The office's logs"},
-			Owner:   lifecycle.Office,
-			Persons: lifecycle.Nobody,
-			Kept:    lifecycle.Permanent,
-			Merger:  lifecycle.NotNeeded,
-			Loss:    gap,
-		},
+		officeTable(store.CorePlace("log"), directory.Text{VI: "Nhật ký của cơ quan", EN: "The office's logs"}, gap),
 		{
 			Place:   store.CorePlace("access log"),
 			Title:   directory.Text{VI: "Nhật ký truy cập", EN: "Access log"},
@@ -107,15 +113,7 @@ func logTables() []lifecycle.Table {
 func transferTables() []lifecycle.Table {
 	title := directory.Text{VI: "Dữ liệu trao đổi giữa các cơ quan", EN: "Transfers between offices"}
 	return []lifecycle.Table{
-		{
-			Place:   store.CorePlace("parcels received"),
-			Title:   title,
-			Owner:   lifecycle.Office,
-			Persons: lifecycle.Nobody,
-			Kept:    lifecycle.Permanent,
-			Merger:  lifecycle.NotNeeded,
-			Loss:    lifecycle.Regained,
-		},
+		officeTable(store.CorePlace("parcels received"), title, lifecycle.Regained),
 		{
 			Place:   lifecycle.Book(sentMessages),
 			Parts:   []store.Place{lifecycle.Book(recipients)},
@@ -188,18 +186,14 @@ func applicantTables() []lifecycle.Table {
 				EN: "Ask applicants to repeat a reply that has not arrived.",
 			}),
 		},
-		{ // Destruction deletes the words and leaves the grade.
-			Place:   store.CorePlace("ratings"),
-			Title:   directory.Text{VI: "Đánh giá của người nộp", EN: "Applicants' ratings"},
-			Owner:   lifecycle.Dossier(nil),
-			Persons: lifecycle.OfDossier,
-			Kept:    lifecycle.WithOwner,
-			Merger:  lifecycle.Follows,
-			Loss: lifecycle.Lost(directory.Text{
+		dossierTable( // Destruction deletes the words and leaves the grade.
+			store.CorePlace("ratings"),
+			directory.Text{VI: "Đánh giá của người nộp", EN: "Applicants' ratings"},
+			lifecycle.Lost(directory.Text{
 				VI: "Mời người nộp đánh giá lại.",
 				EN: "Invite the applicants to rate again.",
 			}),
-		},
+		),
 	}
 }
 
