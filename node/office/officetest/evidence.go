@@ -117,9 +117,7 @@ func CheckEvidence(
 ) evidence.Report {
 	t.Helper()
 	Must(t, err)
-	defer r.Close()
-	b, err := io.ReadAll(r)
-	Must(t, err)
+	b := ReadAll(t, r)
 	if int64(len(b)) != info.Size {
 		t.Errorf("%d bytes, announced were %d", len(b), info.Size)
 	}

@@ -55,7 +55,7 @@ func (n *Node) ReceivesBirth() dossier.State {
 // BackUp returns what puts the store back to how it is at this moment.
 func (n *Node) BackUp() (restore func()) {
 	dump := n.dump()
-	return func() { n.fill(bytes.NewReader(dump)) }
+	return func() { n.fill(dump) }
 }
 
 func (n *Node) dump() []byte {
@@ -65,8 +65,9 @@ func (n *Node) dump() []byte {
 	return out.Bytes()
 }
 
-func (n *Node) fill(dump *bytes.Reader) {
+func (n *Node) fill(b []byte) {
 	t := n.Province.T
+	dump := bytes.NewReader(b)
 	n.Close()
 	dir := filepath.Join(n.Dir, "store")
 	Must(t, os.RemoveAll(dir), store.Fill(t.Context(), dir, store.Options{}, func() (io.Reader, error) {
@@ -84,7 +85,7 @@ func (n *Node) LosesEvent(chain digest.Digest) (mend func()) {
 	entries, _, err := n.Store.Care().Entries(store.Subject(chain.String()))
 	Must(t, err)
 	whole := entries[slices.IndexFunc(entries, func(e store.Entry) bool { return e.Label() == dossier.EventLabel })]
-	n.fill(bytes.NewReader(bytes.Replace(n.dump(), []byte(whole.Key), []byte("\xfe"+whole.Key[1:]), 1)))
+	n.fillWithout(n.dump(), whole.Key)
 	return func() { MustOf(n.Store.Care().Replace(t.Context(), store.Entry{Key: whole.Key}, whole)) }
 }
 
@@ -103,7 +104,7 @@ func (n *Node) LosesKey(matches func(key string) bool) {
 	if lost == "" {
 		t.Fatal("no key matches")
 	}
-	n.fill(bytes.NewReader(bytes.Replace(dump, []byte(lost), []byte("\xfe"+lost[1:]), 1)))
+	n.fillWithout(dump, lost)
 }
 
 // CannotReadSent makes the state of the last parcel of a kind about something unreadable, and opens the node again.
@@ -118,7 +119,7 @@ func (n *Node) CannotReadSent(k content.Kind, about digest.Digest) {
 		t.Fatalf("no %s was sent about %s", k, about.Short())
 	}
 	dump[at-1] = 0xff // the format of the value
-	n.fill(bytes.NewReader(dump))
+	n.fill(dump)
 }
 
 // Recalls has the district recall the result of its part, and tell the commune.
@@ -129,4 +130,9 @@ func (p *Province) Recalls(part digest.Digest) {
 	Must(p.T, n.Results.Recall(p.T.Context(), p.Officer(District), part, result.Blob, "Cấp nhầm", ""))
 	for p.Carry() > 0 {
 	}
+}
+
+// fillWithout fills the store from a dump in which one key is spoilt.
+func (n *Node) fillWithout(dump []byte, key string) {
+	n.fill(bytes.Replace(dump, []byte(key), []byte("\xfe"+key[1:]), 1))
 }

@@ -56,7 +56,7 @@ func (p *Province) freeBytes(code directory.OfficeCode) uint64 {
 type fullCalls struct{ Calls }
 
 // whileOnline runs f under the province's lock, or returns ErrLine if the office cannot reach the directory.
-func (c fullCalls) whileOnline(f func() error) error {
+func (c Calls) whileOnline(f func() error) error {
 	c.Province.mu.Lock()
 	defer c.Province.mu.Unlock()
 

@@ -81,9 +81,7 @@ func (p *Province) CarryFrom(from directory.OfficeCode) (arrived int) {
 	p.T.Helper()
 	n := p.Offices[from]
 	names, err := n.Post.Outbox().Peers(p.T.Context())
-	if err != nil {
-		p.T.Fatal(err)
-	}
+	Must(p.T, err)
 	for _, to := range names {
 		if p.isCut(from) || p.isCut(directory.OfficeCode(to)) {
 			continue
@@ -100,13 +98,7 @@ func (p *Province) CarryFrom(from directory.OfficeCode) (arrived int) {
 func (p *Province) Deliver(from, to *Node, parcel replication.Parcel) {
 	p.T.Helper()
 	ctx := p.T.Context()
-	p.copyChunks(from, to, parcel)
-	key, err := spool.OpenKey(parcel, to.Identity.Seal)
-	Must(p.T, err)
-	c, err := to.Spool.Unpack(parcel, key)
-	if err != nil {
-		p.T.Fatal(err)
-	}
+	c := p.unpack(from, to, parcel)
 	first, err := to.Arrivals.Inbox().Take(ctx, parcel, c)
 	if errors.Is(err, spool.ErrNoRoom) && p.freeBytes(to.Code) < plentyOfSpace {
 		Must(p.T, to.Spool.Drop(parcel.ID())) // the sender keeps the parcel until the test frees the disk
@@ -129,9 +121,7 @@ func (p *Province) Deliver(from, to *Node, parcel replication.Parcel) {
 	}
 	peer, _ := p.Book.Resolve(parcel.Manifest.To)
 	v, err := replication.VerifyReceipt(parcel, first, peer)
-	if err != nil {
-		p.T.Fatal(err)
-	}
+	Must(p.T, err)
 	for range 2 {
 		if err := from.Post.Outbox().Settle(ctx, parcel, first, v); err != nil &&
 			directory.CodeOf(err) != directory.Conflict {
@@ -160,21 +150,15 @@ func (p *Province) Send(
 ) (replication.Receipt, error) {
 	p.T.Helper()
 	out, err := p.Offices[from].Post.Pack(p.T.Context(), string(to), digest.Digest{}, k, body, files)
-	if err != nil {
-		p.T.Fatal(err)
-	}
+	Must(p.T, err)
 	return p.Take(from, to, out.Parcel)
 }
 
 // Take has a parcel taken and returns the receipt, of which the sender hears nothing.
 func (p *Province) Take(from, to directory.OfficeCode, parcel replication.Parcel) (replication.Receipt, error) {
 	p.T.Helper()
-	n, m := p.Offices[to], p.Offices[from]
-	p.copyChunks(m, n, parcel)
-	key, err := spool.OpenKey(parcel, n.Identity.Seal)
-	Must(p.T, err)
-	c, err := n.Spool.Unpack(parcel, key)
-	Must(p.T, err)
+	n := p.Offices[to]
+	c := p.unpack(p.Offices[from], n, parcel)
 	r, err := n.Arrivals.Inbox().Take(p.T.Context(), parcel, c)
 	if err != nil {
 		return replication.Receipt{}, err
@@ -192,4 +176,15 @@ func (p *Province) Report() {
 		}
 		n.Accounts.RefreshStaff(p.T.Context())
 	}
+}
+
+// unpack brings a parcel to a node, and opens it there.
+func (p *Province) unpack(from, to *Node, parcel replication.Parcel) replication.Content {
+	p.T.Helper()
+	p.copyChunks(from, to, parcel)
+	key, err := spool.OpenKey(parcel, to.Identity.Seal)
+	Must(p.T, err)
+	c, err := to.Spool.Unpack(parcel, key)
+	Must(p.T, err)
+	return c
 }

@@ -35,19 +35,14 @@ func (n *Node) Open(c directory.OfficeCode) {
 		options.Free = func(string) (uint64, error) { return n.Province.freeBytes(c), nil }
 	}
 	st, err := store.Open(filepath.Join(n.Dir, "store"), options)
-	if err != nil {
-		n.Province.T.Fatal(err)
-	}
+	Must(n.Province.T, err)
 	if n.Province.FirstRelease {
 		Must(n.Province.T, n.Province.figured(st, true))
 	}
 	bl, err := blob.Open(filepath.Join(n.Dir, "blob"))
-	if err != nil {
-		n.Province.T.Fatal(err)
-	}
-	if n.Spool, err = spool.Open(filepath.Join(n.Dir, "spool")); err != nil {
-		n.Province.T.Fatal(err)
-	}
+	Must(n.Province.T, err)
+	n.Spool, err = spool.Open(filepath.Join(n.Dir, "spool"))
+	Must(n.Province.T, err)
 
 	s := n.Province.Calls(c)
 	calls := office.Calls{People: people.Servers{Logins: s}, Tracks: s, Reports: s, Numbers: s}
@@ -81,9 +76,7 @@ func (n *Node) Close() {
 func (n *Node) ChainOf(code string) digest.Digest {
 	n.Province.T.Helper()
 	row, err := n.Ledger.RowByCode("test", code, func(store.Row) bool { return true })
-	if err != nil {
-		n.Province.T.Fatal(err)
-	}
+	Must(n.Province.T, err)
 	return row.Chain
 }
 

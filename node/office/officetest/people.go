@@ -69,9 +69,7 @@ func (p *Province) Citizen(login string) premises.Citizen {
 		Kind: directory.Citizen, Login: login, Password: "sóng vỗ bờ 1", Name: "Nguyễn Thị Ánh", Identity: "056199000001",
 		Phone: "0901234567",
 	})
-	if err != nil {
-		p.T.Fatal(err)
-	}
+	Must(p.T, err)
 	return premises.Citizen{Account: a, SignedInAt: Island}
 }
 

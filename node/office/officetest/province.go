@@ -115,9 +115,7 @@ func (p *Province) now() time.Time {
 // Enrol gives an office keys and a node.
 func (p *Province) Enrol(c directory.OfficeCode) {
 	id, err := identity.Generate()
-	if err != nil {
-		p.T.Fatal(err)
-	}
+	Must(p.T, err)
 	n := &Node{Dir: p.T.TempDir(), Identity: id, Province: p}
 	p.Book.Add(replication.Name(c), "", id.Public())
 	p.Offices[c] = n

@@ -12,7 +12,6 @@ func Issuer() ereceipt.Issuer {
 
 // SetUpReceipts lets the node number electronic receipts, from 1 on.
 func (n *Node) SetUpReceipts() {
-	if err := n.Till.SetIssuerAs(n.Province.T.Context(), "test", Issuer(), new(uint32)); err != nil {
-		n.Province.T.Fatal(err)
-	}
+	t := n.Province.T
+	Must(t, n.Till.SetIssuerAs(t.Context(), "test", Issuer(), new(uint32)))
 }

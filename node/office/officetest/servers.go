@@ -91,14 +91,10 @@ func (c Calls) Prove(_ context.Context, code, lastFour string) (bool, error) {
 
 // ReportOpen implements figures.Numbers.
 func (c Calls) ReportOpen(_ context.Context, counts []directory.OpenCount) error {
-	c.Province.mu.Lock()
-	defer c.Province.mu.Unlock()
-
-	if err := c.lineLocked(); err != nil {
-		return err
-	}
-	c.Province.OpenCounts = append(c.Province.OpenCounts, counts)
-	return nil
+	return c.whileOnline(func() error {
+		c.Province.OpenCounts = append(c.Province.OpenCounts, counts)
+		return nil
+	})
 }
 
 // ReportSought implements figures.Numbers. It keeps nothing.
@@ -108,18 +104,14 @@ func (c Calls) ReportSought(_ context.Context, all []directory.Sought) error {
 
 // ReportFigures implements figures.Numbers.
 func (c Calls) ReportFigures(_ context.Context, months []directory.MonthFigures) error {
-	c.Province.mu.Lock()
-	defer c.Province.mu.Unlock()
-
-	if err := c.lineLocked(); err != nil {
-		return err
-	}
-	if err := directory.ValidMonths(months); err != nil {
-		return err
-	}
-	c.Province.Months[c.From] = append(c.Province.Months[c.From], months)
-	c.Province.toldAt[c.From] = c.Province.Now
-	return nil
+	return c.whileOnline(func() error {
+		if err := directory.ValidMonths(months); err != nil {
+			return err
+		}
+		c.Province.Months[c.From] = append(c.Province.Months[c.From], months)
+		c.Province.toldAt[c.From] = c.Province.Now
+		return nil
+	})
 }
 
 // Figures implements figures.Numbers.

@@ -26,23 +26,17 @@ func (p *Province) Submit(at directory.OfficeCode, c premises.Citizen) string {
 	p.T.Helper()
 	ctx, o := p.T.Context(), p.Offices[at]
 	id, err := o.Drafts.Start(ctx, c, "1.001776", Commune)
-	if err != nil {
-		p.T.Fatal(err)
-	}
+	Must(p.T, err)
 	problems, err := o.Drafts.SaveAnswers(ctx, c, id, url.Values{"reason": {"Người cao tuổi"}})
 	if err != nil || len(problems) > 0 {
 		p.T.Fatal(problems, err)
 	}
 	body := append(slices.Clone(PDF), bytes.Repeat([]byte("giấy tờ "), 80_000)...) // several chunks
-	if err := o.Drafts.Attach(ctx, c, id, "form", blob.Upload{
+	Must(p.T, o.Drafts.Attach(ctx, c, id, "form", blob.Upload{
 		Name: `C:\giấy\tờ khai.pdf`, Body: bytes.NewReader(body),
-	}); err != nil {
-		p.T.Fatal(err)
-	}
+	}))
 	code, err := o.Drafts.Submit(ctx, c, id, "vi")
-	if err != nil {
-		p.T.Fatal(err)
-	}
+	Must(p.T, err)
 	if again, err := o.Drafts.Submit(ctx, c, id, "vi"); err != nil || again != code {
 		p.T.Fatalf("handed in again: %q %v, want %q", again, err, code)
 	}
