@@ -16,7 +16,7 @@ const offRate warning.Kind = "off_rate"
 
 // allowance is that of today: a rate may have changed since the dossier was accepted.
 func (ds *Drafts) allowance(c *Case) resultdoc.Allowance {
-	return resultdoc.On(ds.Catalogue, ds.Today()).AllowanceFor(c.Plan.Procedure.Code)
+	return ds.Templates.documents().AllowanceFor(c.Plan.Procedure.Code)
 }
 
 // warnOfAllowance reads the draft, and without one the form. It is silent once the dossier is decided.
@@ -31,7 +31,7 @@ func (q *Queue) warnOfAllowance(_ context.Context, s warning.Subject) (warning.L
 	if err := ds.readProposal(c); err != nil {
 		return nil, err
 	}
-	c.document, _ = resultdoc.On(ds.Catalogue, ds.Today()).For(c.Plan.Procedure.Code)
+	c.document, _ = ds.Templates.documents().For(c.Plan.Procedure.Code)
 	return ds.allowanceWarnings(c, c.Proposal.Content), nil
 }
 

@@ -65,7 +65,7 @@ func (ds *Drafts) caseOf(actor directory.Account, h ledger.Held) (c *Case, err e
 	if err = cmp.Or(err, ds.judgeOrigin(c), ds.Store.View(c.judgeCorrections)); err == nil {
 		err = c.readNumbering(ds)
 	}
-	if !ds.mayDraft(actor, h.Plan.Procedure) {
+	if !ds.MayDraft(actor, h.Plan.Procedure) {
 		c.WhyNotDraft = errNotSpecialist
 	}
 	if c.IsMemo() && !hasRole(ds.Rights, actor, h.Plan.Procedure, c.signedAt(), directory.Signatory) {
@@ -105,11 +105,6 @@ var errNotSpecialist = &dossier.Rule{Code: dossier.RuleRole, Message: directory.
 	VI: "Việc này do chuyên viên hoặc người ký duyệt của lĩnh vực này làm.",
 	EN: "This is for a specialist or signatory of this field of work.",
 }}
-
-// mayDraft tells whether somebody is a specialist or signatory for any step of a procedure.
-func (ds *Drafts) mayDraft(actor directory.Account, p directory.Procedure) bool {
-	return hasRole(ds.Rights, actor, p, p.Route, directory.Specialist, directory.Signatory)
-}
 
 func hasRole(
 	rt *people.Rights, actor directory.Account, p directory.Procedure, at []directory.Step, roles ...directory.Role,

@@ -173,10 +173,7 @@ func (q *Queue) SignedPDF(ctx context.Context, actor directory.Account, c *Case)
 	if s.File.Blob.IsZero() {
 		return ds.PDF(ctx, actor, c, Signatory{Name: s.By.Name, Title: s.Title, Day: ds.Today()})
 	}
-	if err := ds.Looks.Record(ctx, c.Root.Chain, actor, ds.Looks.AtDesk(ledger.LookFile)); err != nil {
-		return nil, err
-	}
-	return ds.Templates.read(ctx, s.File)
+	return ds.show(ctx, actor, c, s.File)
 }
 
 // Return is [Queue.SendBack] for the records clerk. The signature is void then, and no number was taken.

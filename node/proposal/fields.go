@@ -51,7 +51,7 @@ const blank = "…………"
 
 // titled gives the title of the office's head to a signatory who has none, or who is not known yet.
 func (ts *Templates) titled(by Signatory) Signatory {
-	by.Title = cmp.Or(by.Title, resultdoc.On(ts.Catalogue, ts.Today()).Post(ts.head().Name))
+	by.Title = cmp.Or(by.Title, ts.documents().Post(ts.head().Name))
 	return by
 }
 
@@ -72,7 +72,7 @@ func (ts *Templates) dossierFields(
 	root dossier.State, p directory.Procedure, d resultdoc.Document, in Content,
 ) []Field {
 	head, who := ts.head(), root.Submission.Applicant
-	set, laws := resultdoc.On(ts.Catalogue, ts.Today()), d.Bases
+	set, laws := ts.documents(), d.Bases
 	if laws == nil {
 		laws = p.LegalBasis
 	}
@@ -149,7 +149,7 @@ func answered(all []Field) string {
 
 // Fields are all that a template of a procedure may have.
 func (ts *Templates) Fields(p directory.Procedure) []Field {
-	d, _ := resultdoc.On(ts.Catalogue, ts.Today()).For(p.Code)
+	d, _ := ts.documents().For(p.Code)
 	all := append(signingFields("", Signatory{Day: ts.Today()}), ts.dossierFields(dossier.State{}, p, d, Content{})...)
 	for _, f := range d.Fields {
 		for _, part := range f.Parts() {
@@ -196,3 +196,6 @@ func suggestedTitle(c *Case) string {
 	}
 	return named
 }
+
+// documents are the forms of results that hold today.
+func (ts *Templates) documents() resultdoc.Set { return resultdoc.On(ts.Catalogue, ts.Today()) }

@@ -102,7 +102,7 @@ func (ds *Drafts) encloseTyped(ctx context.Context, c *Case) error {
 
 	head := letter.HeadAt(directory.OfficeCode(m.To), ds.Now(), ds.Directory.Office)
 	above, issuer := formality.Letterhead(head.Name, head.Above)
-	set, title := resultdoc.On(ds.Catalogue, ds.Today()), suggestedTitle(&Case{Held: c.Held})
+	set, title := ds.Templates.documents(), suggestedTitle(&Case{Held: c.Held})
 	in := Content{Title: text.VI.T("memo.draft_of", title), Text: m.Draft}
 	values := valuesOf(ds.Templates.dossierFields(c.Root, c.Plan.Procedure, resultdoc.Document{}, in))
 	maps.Copy(values, valuesOf(append(signingFields("", Signatory{Title: set.Post(head.Name), Day: ds.Today()}),

@@ -119,7 +119,7 @@ func (ds *Drafts) checkOrigin(ctx context.Context, c *Case, e *Edit) error {
 
 // MayDraft tells whether somebody is a specialist or signatory of a procedure.
 func (ds *Drafts) MayDraft(actor directory.Account, p directory.Procedure) bool {
-	return ds.mayDraft(actor, p)
+	return hasRole(ds.Rights, actor, p, p.Route, directory.Specialist, directory.Signatory)
 }
 
 // ProposeEntry proposes to approve a dossier with the file that was recorded from its register. It serves
@@ -140,8 +140,13 @@ func (ds *Drafts) EntryFile(ctx context.Context, actor directory.Account, c *Cas
 	if !c.Origin.Entered() {
 		return nil, wrongField("", "origin.not_entered")
 	}
+	return ds.show(ctx, actor, c, c.Origin.Entry.File)
+}
+
+// show reads a file of a dossier for somebody, and records the look.
+func (ds *Drafts) show(ctx context.Context, actor directory.Account, c *Case, a dossier.Attachment) ([]byte, error) {
 	if err := ds.Looks.Record(ctx, c.Root.Chain, actor, ds.Looks.AtDesk(ledger.LookFile)); err != nil {
 		return nil, err
 	}
-	return ds.Templates.read(ctx, c.Origin.Entry.File)
+	return ds.Templates.read(ctx, a)
 }

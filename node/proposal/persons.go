@@ -98,7 +98,7 @@ func (ds *Drafts) typedFor(own, root *dossier.State) (map[string]string, error) 
 	}
 
 	c.Plan.Procedure, _ = ds.Catalogue.Procedure(root.Procedure, root.ProcVersion)
-	c.document, _ = resultdoc.On(ds.Catalogue, ds.Today()).For(root.Procedure)
+	c.document, _ = ds.Templates.documents().For(root.Procedure)
 	if c.Proposal.Corrections < len(root.Corrections) {
 		return c.byMeaning(ds.stillTyped(c)), nil
 	}

@@ -111,7 +111,7 @@ func (q *Queue) Waiting(actor directory.Account) (out []Waiting, err error) {
 			out = append(out, Waiting{Row: r, Decides: mayDecide(r)})
 		} else if r.Proposed() || r.SentBack() { // a memo
 			p, _ := q.Drafts.Catalogue.Procedure(r.Procedure, r.ProcVersion)
-			if q.Drafts.mayDraft(actor, p) {
+			if q.Drafts.MayDraft(actor, p) {
 				out = append(out, Waiting{Row: r, Decides: hasRole(q.Drafts.Rights, actor, p, p.Route, directory.Signatory)})
 			}
 		}
@@ -144,7 +144,7 @@ func (q *Queue) rowTests(actor directory.Account) (listed, mayDecide func(*store
 			return i >= 0 && decides(p.Route[i]) && may(p, p.Route[i:i+1])
 		})
 	}
-	listed = test(func(p directory.Procedure, _ []directory.Step) bool { return ds.mayDraft(actor, p) })
+	listed = test(func(p directory.Procedure, _ []directory.Step) bool { return ds.MayDraft(actor, p) })
 	return listed, test(func(p directory.Procedure, at []directory.Step) bool {
 		return hasRole(ds.Rights, actor, p, at, directory.Signatory)
 	})

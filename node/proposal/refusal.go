@@ -59,7 +59,7 @@ func (ds *Drafts) fillNotice(ctx context.Context, c *Case, b []byte) ([]byte, er
 
 func (ds *Drafts) noticeFields(c *Case) (out []Field) {
 	vi, p, root := text.VI, c.Plan.Procedure, c.Root
-	head, who := letter.HeadAt(ds.Code, ds.Now(), ds.Directory.Office), root.Submission.Applicant
+	head, who := ds.Templates.head(), root.Submission.Applicant
 	above, issuer := formality.Letterhead(head.Name, head.Above)
 	person := []string{who.Name}
 	if who.Identity != "" {
@@ -105,7 +105,7 @@ func withoutCirculars(laws []string) []string {
 }
 
 func (ts *Templates) cite(laws []string) string {
-	basis := resultdoc.On(ts.Catalogue, ts.Today()).Cite(laws, ts.Today())
+	basis := ts.documents().Cite(laws, ts.Today())
 	for i, law := range basis {
 		basis[i] = text.VI.T("proposal.basis", withKind(law))
 	}

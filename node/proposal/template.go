@@ -48,7 +48,7 @@ func (ts *Templates) List() (all []Template, err error) {
 
 // For returns the template that holds for a procedure.
 func (ts *Templates) For(ctx context.Context, procedure string) ([]byte, error) {
-	d, _ := resultdoc.On(ts.Catalogue, ts.Today()).For(procedure)
+	d, _ := ts.documents().For(procedure)
 	return ts.choose(ctx, procedure, d, nil, Content{})
 }
 
@@ -73,7 +73,7 @@ func (ts *Templates) choose(
 	case d.Template != nil:
 		return ts.original(ctx, d.Template, entries)
 	case d.Lines == nil:
-		d = resultdoc.General(in.Title, in.Text, resultdoc.On(ts.Catalogue, ts.Today()).Head(ts.head().Name) != "")
+		d = resultdoc.General(in.Title, in.Text, ts.documents().Head(ts.head().Name) != "")
 	}
 	return docx.Pack(d.XML())
 }
