@@ -1,7 +1,6 @@
 package result
 
 import (
-	"cmp"
 	"fmt"
 	"math"
 	"slices"
@@ -36,9 +35,7 @@ type lettered struct {
 
 func pageOf(page int, letters []pdf.Letter) lettered {
 	letters = slices.DeleteFunc(letters, func(l pdf.Letter) bool { return strings.TrimSpace(l.Text) == "" })
-	sorting.SortStableFunc(letters, func(a, b pdf.Letter) int {
-		return cmp.Or(cmp.Compare(math.Round(b.Y), math.Round(a.Y)), cmp.Compare(a.X, b.X))
-	})
+	sorting.SortStableFunc(letters, readingOrder)
 	return lettered{page, letters}
 }
 

@@ -161,11 +161,7 @@ func around(a, b pdf.Rect) pdf.Rect {
 
 // fills finds the blanks of a file. There is at least one fill, for the checker expects a signature before the seal.
 func (is *Issuer) fills(u Unsealed, c stamp.Claim) (out []fill, err error) {
-	f, err := pdf.Open(u.PDF)
-	if err != nil {
-		return nil, err
-	}
-	pages, err := f.Pages()
+	f, pages, err := openPages(u.PDF)
 	if err != nil {
 		return nil, err
 	}

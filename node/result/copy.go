@@ -6,7 +6,6 @@ import (
 
 	"motcua/directory"
 	"motcua/node/internal/base/heavy"
-	"motcua/node/pdf"
 	"motcua/node/printout"
 	"motcua/node/signing"
 	"motcua/node/stamp"
@@ -57,11 +56,7 @@ func (c Copy) Preview() ([]byte, error) {
 
 // layOutCopy looks for the place of the signatures in the formula alone: the original may bear the same name.
 func layOutCopy(scan []byte, formula printout.Sheet) (file []byte, at place, err error) {
-	f, err := pdf.Open(scan)
-	if err != nil {
-		return nil, at, fmt.Errorf("open scan: %w", err)
-	}
-	pages, err := f.Pages()
+	_, pages, err := openPages(scan)
 	if err != nil {
 		return nil, at, fmt.Errorf("open scan: %w", err)
 	}

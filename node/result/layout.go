@@ -111,11 +111,7 @@ func (p place) seal(hand, seal image.Image) pdf.Rect {
 
 // findPlace finds where a name first stands by itself in the right half of a page, with a gap above it.
 func findPlace(file []byte, name string) (place, error) {
-	f, err := pdf.Open(file)
-	if err != nil {
-		return place{}, err
-	}
-	pages, err := f.Pages()
+	f, pages, err := openPages(file)
 	for i, page := range pages {
 		letters, unread := f.Letters(page)
 		if unread != nil || f.Int(page.Dict["Rotate"])%360 != 0 {
@@ -155,9 +151,7 @@ const (
 
 // runsOf joins the letters that follow each other on a line, from the top of the page down.
 func runsOf(letters []pdf.Letter) (runs []pdf.Letter) {
-	sorting.SortStableFunc(letters, func(a, b pdf.Letter) int {
-		return cmp.Or(cmp.Compare(math.Round(b.Y), math.Round(a.Y)), cmp.Compare(a.X, b.X))
-	})
+	sorting.SortStableFunc(letters, readingOrder)
 	for _, l := range letters {
 		last := &pdf.Letter{Y: math.Inf(1)}
 		if len(runs) > 0 {
@@ -172,4 +166,19 @@ func runsOf(letters []pdf.Letter) (runs []pdf.Letter) {
 		}
 	}
 	return runs
+}
+
+// readingOrder goes from the top line down, and in a line from the left.
+func readingOrder(a, b pdf.Letter) int {
+	return cmp.Or(cmp.Compare(math.Round(b.Y), math.Round(a.Y)), cmp.Compare(a.X, b.X))
+}
+
+// openPages opens a PDF. With an error there are no pages.
+func openPages(file []byte) (*pdf.File, []pdf.Page, error) {
+	f, err := pdf.Open(file)
+	if err != nil {
+		return nil, nil, err
+	}
+	pages, err := f.Pages()
+	return f, pages, err
 }

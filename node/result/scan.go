@@ -107,11 +107,7 @@ func trueCopyMark(file []byte, office string, at time.Time) (drawing []byte, r p
 	if drawing, err = page.PDF(); err != nil {
 		return nil, r, err
 	}
-	f, err := pdf.Open(file)
-	if err != nil {
-		return nil, r, err
-	}
-	pages, err := f.Pages()
+	f, pages, err := openPages(file)
 	if err != nil {
 		return nil, r, err
 	}

@@ -22,11 +22,7 @@ var unfilled = lazy.Regexp(`\{\{[^{}]{1,300}\}\}|(?i:\[chưa\s*điền:[^\]]{1,3
 // Words is the text of a PDF, as far as it can be read. A scan has none.
 // Two braces on different lines stay apart: typed text is printed as "{ {", and a line may end at that space.
 func Words(file []byte) (string, error) {
-	f, err := pdf.Open(file)
-	if err != nil {
-		return "", err
-	}
-	pages, err := f.Pages()
+	f, pages, err := openPages(file)
 	var b strings.Builder
 	var last pdf.Letter
 	for _, page := range pages[:min(len(pages), printout.MaxPages)] {
