@@ -54,21 +54,8 @@ func documentRecords(t *store.Tx, e serial.Entry[Document]) ([]lifecycle.Record,
 // findDocuments reads the years in which a person's dossiers were worked on. It decodes only rows with their codes.
 func findDocuments(t *store.Tx, who lifecycle.Subject) (all []lifecycle.Record, _ error) {
 	codes, err := codesByYear(t, who.Dossiers)
-	entries, _, _ := book.Places()
 	for _, year := range sorting.Keys(codes) {
-		prefix := fmt.Sprintf("%04d/", year)
-		err = errors.Join(err, entries.Each(t, prefix, func(row store.Stored) (bool, error) {
-			if !strings.HasPrefix(row.Name, prefix) {
-				return false, nil
-			}
-			raw, err := row.Bytes()
-			if !slices.ContainsFunc(codes[year], func(code []byte) bool { return bytes.Contains(raw, code) }) {
-				return true, err
-			}
-			e, err := store.Decode[serial.Entry[Document]](row)
-			if err != nil {
-				return false, err
-			}
+		err = errors.Join(err, eachNaming(t, year, codes[year], func(e serial.Entry[Document]) (bool, error) {
 			found, err := documentRecords(t, e)
 			all = append(all, found...)
 			return true, err
@@ -97,4 +84,25 @@ func codesByYear(t *store.Tx, dossiers []digest.Digest) (map[int][][]byte, error
 		}
 	}
 	return codes, nil
+}
+
+// eachNaming visits the entries of a year whose stored bytes hold one of some words. It decodes no others.
+func eachNaming(t *store.Tx, year int, words [][]byte, visit func(serial.Entry[Document]) (bool, error)) error {
+	entries, _, _ := book.Places()
+	prefix := fmt.Sprintf("%04d/", year)
+	return entries.Each(t, prefix, func(row store.Stored) (bool, error) {
+		if !strings.HasPrefix(row.Name, prefix) {
+			return false, nil
+		}
+		raw, err := row.Bytes()
+		if !slices.ContainsFunc(words, func(word []byte) bool { return bytes.Contains(raw, word) }) {
+			return true, err
+		}
+
+		e, err := store.Decode[serial.Entry[Document]](row)
+		if err != nil {
+			return false, err
+		}
+		return visit(e)
+	})
 }

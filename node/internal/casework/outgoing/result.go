@@ -1,9 +1,6 @@
 package outgoing
 
 import (
-	"bytes"
-	"fmt"
-	"strings"
 	"time"
 
 	"motcua/directory"
@@ -27,21 +24,11 @@ func (r *Register) OfResult(ref string, issued time.Time) (d Document, err error
 
 // documentWithRef reads one year. It decodes only rows that mention the reference.
 func documentWithRef(t *store.Tx, year int, ref string) (d Document, err error) {
-	entries, _, _ := book.Places()
-	prefix := fmt.Sprintf("%04d/", year)
-	err = entries.Each(t, prefix, func(row store.Stored) (bool, error) {
-		if !strings.HasPrefix(row.Name, prefix) {
-			return false, nil
-		}
-		raw, err := row.Bytes()
-		if !bytes.Contains(raw, []byte(ref)) {
-			return true, err
-		}
-		e, err := store.Decode[serial.Entry[Document]](row)
+	err = eachNaming(t, year, [][]byte{[]byte(ref)}, func(e serial.Entry[Document]) (bool, error) {
 		if e.Of.Ref == ref {
 			d = e.Of
 		}
-		return d.Number == "", err
+		return d.Number == "", nil
 	})
 	return d, err
 }
