@@ -92,21 +92,7 @@ func (r Report) body() (out string) {
 		out = paragraph(`<w:spacing w:before="120" w:after="120"/>`+middle, run("", r.To))
 	}
 	for i, l := range r.Lines {
-		place, look := `<w:spacing w:before="120"/><w:ind w:firstLine="567"/><w:jc w:val="both"/>`, ""
-		switch l.Style {
-		case Heading:
-			look = strong
-		case Italic:
-			look = slanted
-		}
-		if l.Style == Heading || i == len(r.Lines)-1 { // no signature stands alone on a page
-			place = keepNext + place
-		}
-		runs := run(look, l.Text)
-		if l.Label != "" {
-			runs = run(strong, l.Label+" ") + runs
-		}
-		out += paragraph(place, runs)
+		out += l.xml(running, i == len(r.Lines)-1)
 	}
 	return out
 }

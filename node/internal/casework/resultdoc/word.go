@@ -53,36 +53,23 @@ func (d Document) Body() string {
 
 // XML is the document as a Word template: its main part and its styles.
 func (d Document) XML() (main, itsStyles string) {
-	const (
-		centred = `<w:jc w:val="center"/>`
-		running = `<w:spacing w:before="120"/><w:ind w:firstLine="567"/><w:jc w:val="both"/>`
-		bold    = `<w:b/>`
-	)
 	var subject, body, recipients string
 	if d.Subject != "" {
-		subject = paragraph(centred, run(bold, inWord(d.Subject)))
+		subject = paragraph(middle, run(strong, inWord(d.Subject)))
 	}
 	for i, l := range d.Lines {
-		place, look := running, ""
+		place := running
 		switch l.Style {
 		case Heading:
-			place, look = `<w:spacing w:before="200" w:after="60"/>`+centred, bold
+			place = `<w:spacing w:before="200" w:after="60"/>` + middle
 		case addressee:
 			place = addresseePlace
-		case Italic:
-			look = `<w:i/>`
 		}
-		if l.Style == Heading || i == len(d.Lines)-1 { // no signature stands alone on a page
-			place = `<w:keepNext/>` + place
-		}
-		runs := run(look, inWord(l.Text))
-		if l.Label != "" {
-			runs = run(bold, l.Label+" ") + runs
-		}
-		body += paragraph(place, runs)
+		l.Text = inWord(l.Text)
+		body += l.xml(place, i == len(d.Lines)-1)
 	}
 	for _, r := range d.Recipients {
-		recipients += paragraph("", run(`<w:sz w:val="22"/>`, "- "+inWord(r)+";"))
+		recipients += paragraph("", run(small, "- "+inWord(r)+";"))
 	}
 	parts := strings.NewReplacer("<!--subject-->", subject, "<!--body-->", body, "<!--recipients-->", recipients)
 	return parts.Replace(frame), styles
@@ -94,4 +81,27 @@ func paragraph(place, runs string) string {
 
 func run(look, words string) string {
 	return fmt.Sprintf(`<w:r><w:rPr>%s</w:rPr><w:t xml:space="preserve">%s</w:t></w:r>`, look, html.EscapeString(words))
+}
+
+// running is the place of a paragraph of the body.
+const running = `<w:spacing w:before="120"/><w:ind w:firstLine="567"/><w:jc w:val="both"/>`
+
+// xml is a line as a paragraph in a place.
+func (l Line) xml(place string, isLast bool) string {
+	var look string
+	switch l.Style {
+	case Heading:
+		look = strong
+	case Italic:
+		look = slanted
+	}
+	if l.Style == Heading || isLast { // no signature stands alone on a page
+		place = keepNext + place
+	}
+
+	runs := run(look, l.Text)
+	if l.Label != "" {
+		runs = run(strong, l.Label+" ") + runs
+	}
+	return paragraph(place, runs)
 }
