@@ -20,6 +20,7 @@ const (
 
 // Module declares the return of results.
 func (rs *Returns) Module() module.Module {
+	title := directory.Text{VI: "Trả kết quả", EN: "Collection of results"}
 	return module.Module{
 		Name: "delivery/returns",
 		Jobs: func() []job.Job {
@@ -38,7 +39,7 @@ func (rs *Returns) Module() module.Module {
 			{
 				Place:   lifecycle.Book(placements),
 				Parts:   []store.Place{lifecycle.Book(placeMarks), lifecycle.Book(tellMarks)},
-				Title:   directory.Text{VI: "Trả kết quả", EN: "Collection of results"},
+				Title:   title,
 				Owner:   lifecycle.AnyDossier(lifecycle.ByName),
 				Persons: lifecycle.OfDossier,
 				Kept:    lifecycle.WithOwner,
@@ -47,7 +48,7 @@ func (rs *Returns) Module() module.Module {
 			},
 			{
 				Place:   lifecycle.Book(sentTo),
-				Title:   directory.Text{VI: "Trả kết quả", EN: "Collection of results"},
+				Title:   title,
 				Owner:   lifecycle.AnyDossier(lifecycle.ByName),
 				Persons: lifecycle.Nobody,
 				Kept:    lifecycle.WithOwner,
@@ -56,7 +57,7 @@ func (rs *Returns) Module() module.Module {
 			},
 			{
 				Place:   lifecycle.Book(returned),
-				Title:   directory.Text{VI: "Trả kết quả", EN: "Collection of results"},
+				Title:   title,
 				Owner:   lifecycle.AnyDossier(lifecycle.ByName),
 				Persons: lifecycle.OfDossier,
 				Kept:    lifecycle.WithOwner,

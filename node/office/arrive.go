@@ -1,6 +1,7 @@
 package office
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -298,10 +299,7 @@ func rootStatus(code string) bool {
 
 // validStatus checks that a track is of the chain it came with, and of a form that lists can show.
 func (ar *Arrivals) validStatus(root dossier.State, tr directory.Track) error {
-	code := root.Code
-	if code == "" {
-		code = root.Submission.Code
-	}
+	code := cmp.Or(root.Code, root.Submission.Code)
 	switch {
 	case tr.Code != code || tr.Holder.Validate() != nil || tr.Due < 0 || tr.AsOf < root.Begun:
 		return content.Refuse("the status does not fit its dossier", nil)
