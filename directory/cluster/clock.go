@@ -70,8 +70,8 @@ func (ld *leadership) compareClocks(ctx context.Context) (agree, differ int) {
 		}
 		all.Go(func() {
 			asked := ld.cfg.Now()
-			r, err := ld.askMember(ctx, m.Name, ask{Read: clock})
-			if err != nil {
+			var r reply
+			if ld.call(ctx, m.Name, askProtocol, ask{Read: clock}, &r, maxReply) != nil {
 				return
 			}
 			mu.Lock()

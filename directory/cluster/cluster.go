@@ -1,6 +1,7 @@
 package cluster
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -187,10 +188,7 @@ func (c *Cluster) open() (err error) {
 }
 
 func (c *Cluster) raftConfig() *raft.Config {
-	every := c.cfg.SnapshotEvery
-	if every == 0 {
-		every = 16 << 10
-	}
+	every := cmp.Or(c.cfg.SnapshotEvery, 16<<10)
 	conf := raft.DefaultConfig()
 	conf.LocalID = raft.ServerID(c.cfg.Self)
 	conf.HeartbeatTimeout, conf.ElectionTimeout = startTimeout, startTimeout // until joinElections
@@ -211,12 +209,12 @@ func (c *Cluster) bootstrap(conf *raft.Config, logs raft.LogStore, snaps raft.Sn
 	if err != nil || known || c.cfg.Join {
 		return err
 	}
-	return raft.BootstrapCluster(conf, logs, c.wal, snaps, c.trans, founders(c.cfg.Genesis))
+	return raft.BootstrapCluster(conf, logs, c.wal, snaps, c.trans, voters(c.cfg.Genesis.Members...))
 }
 
-// founders is the configuration that a province begins with.
-func founders(g directory.Genesis) (servers raft.Configuration) {
-	for _, m := range g.Members {
+// voters returns the configuration in which the members, and nobody else, vote.
+func voters(members ...directory.Member) (servers raft.Configuration) {
+	for _, m := range members {
 		servers.Servers = append(servers.Servers, raft.Server{
 			Suffrage: raft.Voter, ID: raft.ServerID(m.Name), Address: raft.ServerAddress(m.Name),
 		})

@@ -19,11 +19,11 @@ func RecoverUpTo(dir, self string, draw DrawUp, steps int) (of int, err error) {
 		return 0, err
 	}
 	if err := o.replay(); err != nil {
-		return 0, errors.Join(err, o.close())
+		return 0, errors.Join(err, o.closeFiles())
 	}
 	all, err := o.steps(self, draw)
 	for i := 0; i < min(steps, len(all)) && err == nil; i++ {
 		err = all[i]()
 	}
-	return len(all), errors.Join(err, o.close())
+	return len(all), errors.Join(err, o.closeFiles())
 }

@@ -70,17 +70,17 @@ func (m *member) wait(ctx context.Context, index uint64) error {
 	}
 }
 
-// askMember asks another server once.
-func (m *member) askMember(ctx context.Context, name string, a ask) (r reply, err error) {
-	s, err := m.cfg.Link.Dial(ctx, replication.Name(name), askProtocol)
+// call sends q to another server, on a stream of its own, and reads an answer of at most limit bytes into out.
+func (m *member) call(ctx context.Context, name, protocol string, q, out any, limit int) error {
+	s, err := m.cfg.Link.Dial(ctx, replication.Name(name), protocol)
 	if err != nil {
-		return r, err
+		return err
 	}
 	defer s.Close()
 	defer context.AfterFunc(ctx, s.Cancel)()
-	if err := s.Send(a); err != nil {
-		return r, err
+
+	if err := s.Send(q); err != nil {
+		return err
 	}
-	err = s.Receive(&r, maxReply)
-	return r, err
+	return s.Receive(out, limit)
 }

@@ -152,9 +152,6 @@ func CheckBackup(r io.Reader) (BackupSummary, error) {
 // Genesis is that of the directory that the backup is of.
 func (b *Backup) Genesis() (directory.Genesis, error) { return directory.ReadGenesis(b.Head.Genesis) }
 
-// tables is the rest of the backup, to be read once.
-func (b *Backup) tables() io.ReadCloser { return io.NopCloser(b.r) }
-
 // Check reads all tables of the backup and counts their rows, without keeping them. The backup cannot be read again.
 func (b *Backup) Check() error { return b.Scan(func(string, []byte) {}) }
 

@@ -3,6 +3,7 @@ package cluster
 import (
 	"errors"
 	"fmt"
+	"io"
 	"time"
 
 	"github.com/hashicorp/raft"
@@ -36,7 +37,7 @@ func openOffline(f Folder) (o *offline, err error) {
 	o = &offline{storage: storage{folder: u}}
 	defer func() {
 		if err != nil {
-			err = errors.Join(err, o.close())
+			err = errors.Join(err, o.closeFiles())
 		}
 	}()
 	logs, hlog := f.path(logFolder), raftlog.NewLogger(u.Log)
@@ -53,8 +54,6 @@ func openOffline(f Folder) (o *offline, err error) {
 	return o, o.openLog(logs, raftlog.DiskFiles(), hlog)
 }
 
-func (o *offline) close() error { return o.closeFiles() }
-
 // Rows calls row with each row of the tables as they are on disk, and returns where they stand in the log.
 func (f Folder) Rows(row func(key string, value []byte) error) (index uint64, err error) {
 	o, err := openOffline(f)
@@ -62,7 +61,7 @@ func (f Folder) Rows(row func(key string, value []byte) error) (index uint64, er
 		return 0, err
 	}
 	err = o.m.view(func(r state.Reader, _ uint64) error { return r.Scan("", row) })
-	return o.m.applied, errors.Join(err, o.m.t.Audit(), o.close())
+	return o.m.applied, errors.Join(err, o.m.t.Audit(), o.closeFiles())
 }
 
 // Recover makes the stopped server of a folder the only member of its directory: everything that its log holds is
@@ -80,7 +79,7 @@ func Recover(f Folder, self string, draw DrawUp) error {
 	if err = o.replay(); err == nil {
 		err = o.begin(self, draw)
 	}
-	if err = errors.Join(err, o.close()); err != nil {
+	if err = errors.Join(err, o.closeFiles()); err != nil {
 		return fmt.Errorf("recover %s: %w", dir, err)
 	}
 	return nil
@@ -103,8 +102,7 @@ func (o *offline) replay() error {
 		if err != nil {
 			return err
 		}
-		err = o.m.Restore(r)
-		if err != nil {
+		if err := o.m.Restore(r); err != nil {
 			return err
 		}
 	}
@@ -167,15 +165,7 @@ func (o *offline) steps(self string, draw DrawUp) (steps []func() error, err err
 
 // keepPlace has Raft begin at an index with one server.
 func (o *offline) keepPlace(self string, index uint64) error {
-	servers := raft.Configuration{
-		Servers: []raft.Server{{Suffrage: raft.Voter, ID: raft.ServerID(self), Address: raft.ServerAddress(self)}},
-	}
-	to, err := o.places.Create(raft.SnapshotVersionMax, index, o.term, servers, 1, nil)
-	if err != nil {
-		return err
-	}
-	to.(*sink).ours(index)
-	return to.Close()
+	return o.places.keepOwn(index, o.term, voters(directory.Member{Name: self}))
 }
 
 func (o *offline) recoverTables(index uint64, draw DrawUp) error {
@@ -205,11 +195,11 @@ func Restore(f Folder, self string, b *Backup, draw DrawUp) error {
 	if err != nil {
 		return fmt.Errorf("restore into %s: %w", dir, err)
 	}
-	if err = o.m.Restore(b.tables()); err == nil {
+	if err = o.m.Restore(io.NopCloser(b.r)); err == nil {
 		o.term = 1
 		err = o.begin(self, draw)
 	}
-	if err = errors.Join(err, o.close()); err != nil {
+	if err = errors.Join(err, o.closeFiles()); err != nil {
 		return fmt.Errorf("restore into %s: %w", dir, err)
 	}
 	return nil

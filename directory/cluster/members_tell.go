@@ -165,16 +165,7 @@ func unspoken(err error) bool {
 
 func (c *contacts) exchangeOnce(ctx context.Context, name string, mine tell) (told, error) {
 	var answer told
-	s, err := c.cfg.Link.Dial(ctx, replication.Name(name), membersProtocol)
-	if err != nil {
-		return answer, err
-	}
-	defer s.Close()
-	defer context.AfterFunc(ctx, s.Cancel)()
-	if err := s.Send(mine); err != nil {
-		return answer, err
-	}
-	if err := s.Receive(&answer, maxTold); err != nil {
+	if err := c.call(ctx, name, membersProtocol, mine, &answer, maxTold); err != nil {
 		return answer, err
 	}
 	if answer.Left > 0 && c.binds(answer) {
@@ -200,7 +191,7 @@ func (c *contacts) binds(t told) bool {
 		return false
 	}
 	mine := c.roster.founding()
-	return mine == (digest.Digest{}) || mine == t.Self.Founding || t.Recovery != nil && c.roster.recovers(*t.Recovery)
+	return mine.IsZero() || mine == t.Self.Founding || t.Recovery != nil && c.roster.recovers(*t.Recovery)
 }
 
 // errOlder: the peer runs a version that has no memory of others.

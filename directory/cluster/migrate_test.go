@@ -51,7 +51,7 @@ func clearFolder(t *testing.T) (dir string, want flat) {
 	var file bytes.Buffer
 	must(tables.WriteSnapshot(&file, want, 2))
 	p := place{Version: 1, Index: 2, Term: 1, Stands: 2, Received: int64(file.Len()), ServersIndex: 1}
-	p.Servers = raft.EncodeConfiguration(founders(directorytest.Genesis(1)))
+	p.Servers = raft.EncodeConfiguration(voters(directorytest.Genesis(1).Members...))
 	noError(t, db.Close(), os.MkdirAll(snapshots, 0o700), folder.Mark(dir, folder.ClearServer),
 		os.WriteFile(filepath.Join(snapshots, placeFile), must(p.bytes()), 0o600),
 		os.WriteFile(filepath.Join(snapshots, receivedFile), file.Bytes(), 0o600),
@@ -86,7 +86,7 @@ func migrated(t *testing.T, dir string, want flat) {
 	if found := directorytest.InClear(t, dir, secretLogin); len(found) > 0 {
 		t.Errorf("in clear: %v", found)
 	}
-	noError(t, sending.Close(), o.close())
+	noError(t, sending.Close(), o.closeFiles())
 	if left := must(filepath.Glob(filepath.Join(dir, "encrypt*"))); len(left) > 0 {
 		t.Errorf("left over: %v", left)
 	}

@@ -144,6 +144,16 @@ func (s *places) Create(
 	}}, nil
 }
 
+// keepOwn keeps a snapshot of tables that stand at index, for a server whose Raft does not run.
+func (s *places) keepOwn(index, term uint64, servers raft.Configuration) error {
+	to, err := s.Create(raft.SnapshotVersionMax, index, term, servers, 1, nil)
+	if err != nil {
+		return err
+	}
+	to.(*sink).ours(index)
+	return to.Close()
+}
+
 // List implements raft.SnapshotStore.
 func (s *places) List() ([]*raft.SnapshotMeta, error) {
 	s.mu.Lock()

@@ -383,7 +383,7 @@ func TestARecoveryHoldsToTheTablesThatCame(t *testing.T) {
 		if end, err := o.wal.LastIndex(); err != nil || end != 0 || o.stood != 9 {
 			t.Errorf("the log ended at %d; the recovery finds it to end at %d, and stands at %d: %v", last, end, o.stood, err)
 		}
-		if err := o.close(); err != nil {
+		if err := o.closeFiles(); err != nil {
 			t.Error(err)
 		}
 	}

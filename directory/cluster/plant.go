@@ -93,10 +93,5 @@ func plantLog(u *unlocked, g directory.Genesis, index uint64) error {
 	if err = errors.Join(err, openErr); err != nil {
 		return err
 	}
-	k, err := places.Create(raft.SnapshotVersionMax, index, 1, founders(g), 1, nil)
-	if err != nil {
-		return err
-	}
-	k.(*sink).ours(index)
-	return k.Close()
+	return places.keepOwn(index, 1, voters(g.Members...))
 }

@@ -44,7 +44,7 @@ func BenchmarkTracks(b *testing.B) {
 	if err != nil {
 		b.Fatal(err)
 	}
-	defer o.close()
+	defer o.closeFiles()
 	m := o.m
 	r := rand.New(rand.NewPCG(1, 2))
 	each := func(name string, read func(r state.Reader) error) {
