@@ -36,23 +36,23 @@ func (s *accountService) readAccount(t state.Reader, c caller) (any, error) {
 	}
 	switch c.q.Op.Older() {
 	case client.OpAllParams:
-		return find(c, "sign in", "", func(name string) ([]string, bool, error) { return allParams(t, name) })
+		return withBody(c, func(name string) (any, error) { return allParams(t, name) })
 	case client.OpFind:
-		return find(c, "find account", "", func(name string) ([]directory.Account, bool, error) {
+		return withBody(c, func(name string) (any, error) {
 			s.logEvent(c, "search", journal.OK, "")
 			return s.findAccounts(t, c, name)
 		})
 	case client.OpParams:
-		return find(c, "sign in", "", func(login string) (string, bool, error) { return params(t, login) })
+		return withBody(c, func(login string) (any, error) { return params(t, login) })
 	case client.OpSignIn:
-		return find(c, "sign in", "", func(q client.SignIn) (directory.Account, bool, error) {
-			a, ok, err := s.signIn(t, c, client.Entry{SignIn: q})
-			return older(a), ok, err
+		return withBody(c, func(q client.SignIn) (any, error) {
+			a, err := s.signIn(t, c, client.Entry{SignIn: q})
+			return older(a), err
 		})
 	case client.OpEnter:
-		return find(c, "sign in", "", func(q client.Entry) (directory.Account, bool, error) { return s.signIn(t, c, q) })
+		return withBody(c, func(q client.Entry) (any, error) { return s.signIn(t, c, q) })
 	case client.OpHistory:
-		return find(c, "history", "", func(by command.By) ([]directory.Change, bool, error) { return s.history(t, c, by) })
+		return withBody(c, func(by command.By) (any, error) { return s.history(t, c, by) })
 	default:
 		return find(c, "account", "there is no such account", func(id directory.AccountID) (directory.Account, bool, error) {
 			a, ok, err := s.person(t, c, id)
@@ -77,7 +77,7 @@ func older(a directory.Account) directory.Account {
 }
 
 // history is for the person alone, who signed in at the office that asks.
-func (s *accountService) history(t state.Reader, c caller, by command.By) ([]directory.Change, bool, error) {
+func (s *accountService) history(t state.Reader, c caller, by command.By) ([]directory.Change, error) {
 	by.Actor.Office = c.office
 	a, _, err := state.AccountByID(t, by.Actor.Account)
 	if err == nil && !state.Proven(a, by) {
@@ -87,43 +87,43 @@ func (s *accountService) history(t state.Reader, c caller, by command.By) ([]dir
 		err = c.requireSignIn(t, a.ID, s.limits.now())
 	}
 	if err != nil {
-		return nil, false, err
+		return nil, err
 	}
 	lines, err := state.HistoryOf(t, a)
 	if err != nil {
-		return nil, false, err
+		return nil, err
 	}
-	return lines, true, nameOfficers(t, lines)
+	return lines, nameOfficers(t, lines)
 }
 
 // params is the first of allParams. So a node that knows only logins lets people in by their numbers too.
-func params(t state.Reader, name string) (string, bool, error) {
-	all, _, err := allParams(t, name)
+func params(t state.Reader, name string) (string, error) {
+	all, err := allParams(t, name)
 	if err != nil {
-		return "", false, err
+		return "", err
 	}
-	return all[0], true, nil
+	return all[0], nil
 }
 
 // signIn hands an account to the office where somebody has shown the password.
-func (s *accountService) signIn(t state.Reader, c caller, e client.Entry) (directory.Account, bool, error) {
+func (s *accountService) signIn(t state.Reader, c caller, e client.Entry) (directory.Account, error) {
 	q, login := e.SignIn, cmp.Or(directory.Alias(e.SignIn.Login), directory.NormalLogin(e.SignIn.Login))
 	if len(q.Login) > client.MaxLogin || len(q.Verifier) > client.MaxVerifier {
-		return directory.Account{}, false, directory.Errorf("sign in", directory.Invalid, "login or verifier is too long")
+		return directory.Account{}, directory.Errorf("sign in", directory.Invalid, "login or verifier is too long")
 	}
 	if wait := s.limits.guesses.try(c.office, login, e.Device); wait > 0 {
 		s.log.Warn("too many wrong passwords", "office", c.office)
-		return directory.Account{}, false, directory.Errorf("sign in", directory.Exhausted,
+		return directory.Account{}, directory.Errorf("sign in", directory.Exhausted,
 			"too many wrong passwords for this login: try again in %s", wait)
 	}
 	right, shared, err := opened(t, e)
 	if err != nil {
-		return directory.Account{}, false, err
+		return directory.Account{}, err
 	}
 	if len(right) == 0 {
 		a, _, _ := state.AccountByLogin(t, q.Login) // for the log alone
 		s.logEvent(c, "sign_in", journal.Failed, a.ID)
-		return directory.Account{}, false,
+		return directory.Account{},
 			directory.Errorf("sign in", directory.Denied, "the login or the password is wrong")
 	}
 	if !shared { // anybody can name another's telephone, and try passwords there by making each their own
@@ -131,16 +131,16 @@ func (s *accountService) signIn(t state.Reader, c caller, e client.Entry) (direc
 	}
 	if len(right) > 1 {
 		err := directory.Errorf("sign in", directory.Conflict, "several accounts fit: sign in by identity number")
-		return directory.Account{}, false, err
+		return directory.Account{}, err
 	}
 	a := c.readable(right[0])
 	if !mayHave(c.office, a) {
 		s.logEvent(c, "sign_in", journal.Refused, a.ID)
 		err := directory.Errorf(client.NoRoleOp, directory.Denied, "the account has no role in office %s", c.office)
-		return directory.Account{}, false, err
+		return directory.Account{}, err
 	}
 	s.logEvent(c, "sign_in", journal.OK, a.ID)
-	return a, true, nil
+	return a, nil
 }
 
 // person returns an account by its id, as for somebody who signed in at another office.

@@ -104,7 +104,7 @@ func (s *accountAdmin) routes(mux *http.ServeMux) {
 	mux.HandleFunc("POST /account/reset", answer(s.issueReset))
 	mux.HandleFunc("POST /account/merge", answer(s.mergeAccounts))
 	mux.HandleFunc("POST /account/factor/remove", answer(s.removeFactor))
-	mux.HandleFunc("GET /account/policy", answer(s.factorPolicy))
+	mux.HandleFunc("GET /account/policy", query(s.factorPolicy))
 	mux.HandleFunc("POST /account/policy", answer(s.setFactorPolicy))
 }
 
@@ -178,12 +178,10 @@ func (s *accountAdmin) getHistory(w http.ResponseWriter, r *http.Request) {
 }
 
 // history returns the changes of an account, as the leader knows them.
-func (s *accountAdmin) history(ctx context.Context, a directory.Account) (lines []directory.Change, err error) {
-	err = s.store.consult(ctx, cluster.Leader, func(t state.Reader) error {
-		lines, err = state.HistoryOf(t, a)
-		return err
+func (s *accountAdmin) history(ctx context.Context, a directory.Account) ([]directory.Change, error) {
+	return readAt(ctx, s.store, cluster.Leader, func(t state.Reader) ([]directory.Change, error) {
+		return state.HistoryOf(t, a)
 	})
-	return lines, err
 }
 
 func (s *accountAdmin) editAccount(ctx context.Context, q EditRequest) (out accountAnswer, _ error) {
@@ -289,17 +287,13 @@ func (s *accountAdmin) removeFactor(ctx context.Context, q FactorRequest) (out a
 	return s.decree(ctx, &command.ChangeFactor{ID: a.ID, Remove: q.Factor})
 }
 
-func (s *accountAdmin) factorPolicy(ctx context.Context, _ struct{}) (p directory.FactorPolicy, err error) {
-	err = s.store.consult(ctx, cluster.Leader, func(r state.Reader) (err error) {
-		p, err = state.FactorPolicy(r)
-		return err
-	})
-	return p, err
+func (s *accountAdmin) factorPolicy(ctx context.Context) (directory.FactorPolicy, error) {
+	return readAt(ctx, s.store, cluster.Leader, state.FactorPolicy)
 }
 
 func (s *accountAdmin) setFactorPolicy(ctx context.Context, p directory.FactorPolicy) (directory.FactorPolicy, error) {
 	if _, err := s.store.change(ctx, &command.AccountRules{Policy: &p}); err != nil {
 		return p, err
 	}
-	return s.factorPolicy(ctx, struct{}{})
+	return s.factorPolicy(ctx)
 }

@@ -30,7 +30,7 @@ func refuseProofs(c command.Command, level uint32) error {
 }
 
 // allParams names the parameters of each verifier that a name may mean, made-up ones if it means none.
-func allParams(t state.Reader, name string) (out []string, _ bool, _ error) {
+func allParams(t state.Reader, name string) (out []string, _ error) {
 	secret, err := state.Secret(t)
 	if err == nil && len(secret) == 0 {
 		err = directory.Errorf("sign in", directory.NoLeader, "the directory is not ready yet: try again shortly")
@@ -39,7 +39,7 @@ func allParams(t state.Reader, name string) (out []string, _ bool, _ error) {
 		err = directory.Errorf("sign in", directory.Invalid, "login of %d bytes, at most %d", n, client.MaxLogin)
 	}
 	if err != nil {
-		return nil, false, err
+		return nil, err
 	}
 	all, err := state.AccountsByName(t, name)
 	for _, a := range all {
@@ -48,9 +48,9 @@ func allParams(t state.Reader, name string) (out []string, _ bool, _ error) {
 		}
 	}
 	if err != nil || len(out) > 0 {
-		return out, true, err
+		return out, err
 	}
-	return []string{directory.DecoyParams(secret, cmp.Or(directory.Alias(name), name))}, true, nil
+	return []string{directory.DecoyParams(secret, cmp.Or(directory.Alias(name), name))}, nil
 }
 
 // opened returns the accounts whose password was shown. One whose login was typed stands alone. Shared tells that
@@ -76,16 +76,16 @@ func opened(t state.Reader, e client.Entry) (out []directory.Account, shared boo
 // findAccounts serves desks, lost passwords and the national identity. Its pace is slow, and each find is logged.
 func (s *accountService) findAccounts(
 	t state.Reader, c caller, name string,
-) (out []directory.Account, _ bool, _ error) {
+) (out []directory.Account, _ error) {
 	if len(name) > client.MaxLogin {
-		return nil, true, nil
+		return nil, nil
 	}
 	w, err := c.viewer(t, s.limits.now())
 	if err != nil {
-		return nil, false, err
+		return nil, err
 	}
 	if !w.seesAll && w.known.Name == "" {
-		return nil, false, directory.ErrVoucher
+		return nil, directory.ErrVoucher
 	}
 
 	all, err := state.AccountsByName(t, name)
@@ -95,7 +95,7 @@ func (s *accountService) findAccounts(
 		}
 		if isOwner := c.tokenFits && a.Identity == directory.Alias(name); !isOwner && !w.finds(&a) {
 			if err := s.countGuess(t, c, bySearch, a.ID); err != nil {
-				return nil, false, err
+				return nil, err
 			}
 			continue
 		}
@@ -106,11 +106,11 @@ func (s *accountService) findAccounts(
 			err = s.countStranger(t, c, bySearch, string(a.ID))
 		}
 		if err != nil {
-			return nil, false, err
+			return nil, err
 		}
 		out = append(out, a)
 	}
-	return out, true, err
+	return out, err
 }
 
 // searchesByToken tells whether the national identity has signed in the bearer of the number that is sought. It asks

@@ -141,14 +141,14 @@ func (s *Server) Admin() http.Handler {
 	bundle.Handler{Gather: s.bundleFor, Take: s.takeBundle, Log: s.log}.Mount(mux)
 	s.custody.adminGuardian(mux)
 	mux.HandleFunc("POST /breach", answer(s.inquire))
-	mux.HandleFunc("GET /breach/runs", answer(s.inquiries))
+	mux.HandleFunc("GET /breach/runs", query(s.inquiries))
 	mux.HandleFunc("POST /secret", answer(s.gateway.Deposit))
 	mux.HandleFunc("POST /authority", answer(s.gateway.NewAuthority))
 	s.reformAdmin().routes(mux)
-	mux.HandleFunc("GET /forms/readers", answer(func(ctx context.Context, _ struct{}) ([]directory.OfficeCode, error) {
+	mux.HandleFunc("GET /forms/readers", query(func(ctx context.Context) ([]directory.OfficeCode, error) {
 		return officesThat(s.monitor.Sightings(ctx), func(n health.Sighting) bool { return n.NestedForms }), nil
 	}))
-	mux.HandleFunc("GET /cases/readers", answer(func(ctx context.Context, _ struct{}) ([]directory.OfficeCode, error) {
+	mux.HandleFunc("GET /cases/readers", query(func(ctx context.Context) ([]directory.OfficeCode, error) {
 		return officesThat(s.monitor.Sightings(ctx), func(n health.Sighting) bool { return n.Cases }), nil
 	}))
 	stewardAdmin{s.store, s.member, s.publicAdmin, s.typist, s.cfg.Now}.routes(mux)
@@ -156,22 +156,16 @@ func (s *Server) Admin() http.Handler {
 }
 
 func (s *Server) adminMembers(mux *http.ServeMux) {
-	mux.HandleFunc("GET /status", answer(func(ctx context.Context, _ struct{}) (Status, error) { return s.Status() }))
-	mux.HandleFunc("GET /health", answer(func(ctx context.Context, _ struct{}) (health.Province, error) {
-		return s.Health(ctx)
-	}))
-	mux.HandleFunc("GET /probe", answer(func(ctx context.Context, _ struct{}) (struct{}, error) {
-		return struct{}{}, s.Probe(ctx)
-	}))
+	mux.HandleFunc("GET /status", query(func(context.Context) (Status, error) { return s.Status() }))
+	mux.HandleFunc("GET /health", query(s.Health))
+	mux.HandleFunc("GET /probe", action(s.Probe))
 	mux.HandleFunc("POST /join", answer(s.letJoin))
 	mux.HandleFunc("POST /join/token", answer(s.joins.issue))
 	mux.HandleFunc("POST /leave", answer(s.letLeave))
 	mux.HandleFunc("POST /transfer", answer(s.transfer))
-	mux.HandleFunc("POST /upgrade/finish", answer(s.finishUpgrade))
+	mux.HandleFunc("POST /upgrade/finish", query(s.finishUpgrade))
 	mux.HandleFunc("GET /backup", s.sendBackup)
-	mux.HandleFunc("POST /rotate", answer(func(ctx context.Context, _ struct{}) (struct{}, error) {
-		return struct{}{}, s.member.Rotate(ctx)
-	}))
+	mux.HandleFunc("POST /rotate", action(s.member.Rotate))
 	mux.HandleFunc("POST /line", answer(func(_ context.Context, q LineRequest) (struct{}, error) {
 		s.SetLine(q.Up)
 		return struct{}{}, nil
@@ -192,6 +186,16 @@ func answer[Q, A any](f func(context.Context, Q) (A, error)) http.HandlerFunc {
 		a, err := f(r.Context(), q)
 		reply(w, a, err)
 	}
+}
+
+// query is answer for a request that has no parameters.
+func query[A any](f func(context.Context) (A, error)) http.HandlerFunc {
+	return answer(func(ctx context.Context, _ struct{}) (A, error) { return f(ctx) })
+}
+
+// action is query for a request that has no result either.
+func action(f func(context.Context) error) http.HandlerFunc {
+	return query(func(ctx context.Context) (struct{}, error) { return struct{}{}, f(ctx) })
 }
 
 // reply sends a as JSON, or fails with err.

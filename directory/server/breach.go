@@ -56,7 +56,7 @@ func appendRun(path string, run breach.Run) error {
 }
 
 // inquiries answers GET /breach/runs. It passes over a line that a crash has cut short: that report never left.
-func (s *Server) inquiries(context.Context, struct{}) ([]breach.Run, error) {
+func (s *Server) inquiries(context.Context) ([]breach.Run, error) {
 	b, err := os.ReadFile(filepath.Join(s.cfg.Dir, inquiriesFile))
 	if errors.Is(err, os.ErrNotExist) {
 		err = nil

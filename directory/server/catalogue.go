@@ -48,8 +48,8 @@ func (s *publicAdmin) routes(mux *http.ServeMux) {
 	mux.HandleFunc("POST /publish", answer(s.publish))
 	mux.HandleFunc("POST /withdraw", answer(s.withdraw))
 	mux.HandleFunc("GET /catalogue", s.sendCatalogue)
-	mux.HandleFunc("GET /sought", answer(s.sought))
-	mux.HandleFunc("GET /publications", answer(s.publications))
+	mux.HandleFunc("GET /sought", query(s.sought))
+	mux.HandleFunc("GET /publications", query(s.publications))
 	mux.HandleFunc("GET /edition", s.sendEdition)
 	mux.HandleFunc("GET /lookup", s.lookup)
 	s.handleOffices(mux)
@@ -144,7 +144,7 @@ func (s *publicAdmin) catalogue(ctx context.Context, since directory.Date) (out 
 	return out, err
 }
 
-func (s *publicAdmin) publications(ctx context.Context, _ struct{}) (out []PublicationRows, err error) {
+func (s *publicAdmin) publications(ctx context.Context) (out []PublicationRows, err error) {
 	err = s.store.consult(ctx, cluster.Linearizable, func(r state.Reader) error {
 		all, err := state.Publications(r)
 		for _, p := range all {
@@ -160,7 +160,7 @@ func (s *publicAdmin) publications(ctx context.Context, _ struct{}) (out []Publi
 }
 
 // sought answers GET /sought with sums over all offices. No tool is told where something was sought.
-func (s *publicAdmin) sought(ctx context.Context, _ struct{}) ([]directory.Sought, error) {
+func (s *publicAdmin) sought(ctx context.Context) ([]directory.Sought, error) {
 	return readFresh(ctx, s.store, func(r state.Reader) ([]directory.Sought, error) {
 		return state.Sought(r, directory.DateOf(s.now()))
 	})

@@ -85,12 +85,11 @@ func (s *accountService) undo(ctx context.Context, c caller) (client.Response, e
 }
 
 func readDeclared(t state.Reader, c caller) (any, error) {
-	return find(c, "check request", "", func(q client.Declared) (bool, bool, error) {
+	return withBody(c, func(q client.Declared) (any, error) {
 		if err := command.Check(&q.Request); err != nil {
-			return false, false, err
+			return nil, err
 		}
-		counted, err := state.Declared(t, q.Request, q.Accounts)
-		return counted, true, err
+		return state.Declared(t, q.Request, q.Accounts)
 	})
 }
 

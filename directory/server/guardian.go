@@ -111,7 +111,7 @@ func (s *custody) everEnrolled() (names []replication.Name, err error) {
 	return names, err
 }
 
-func (s *custody) guarding(ctx context.Context, _ struct{}) (g Guarding, err error) {
+func (s *custody) guarding(ctx context.Context) (g Guarding, err error) {
 	names, err := s.everEnrolled()
 	if err != nil {
 		return g, err
@@ -121,7 +121,7 @@ func (s *custody) guarding(ctx context.Context, _ struct{}) (g Guarding, err err
 	if err != nil {
 		return g, err
 	}
-	stores, err := s.storesKept(ctx, struct{}{})
+	stores, err := s.storesKept(ctx)
 	return Guarding{key.Number, append([]guardian.Kept{}, kept...), stores}, err
 }
 
@@ -147,12 +147,12 @@ func (s *custody) keepSettings(ctx context.Context, parts map[string][]byte) (ch
 }
 
 func (s *custody) adminGuardian(mux *http.ServeMux) {
-	mux.HandleFunc("GET /guardian", answer(s.guarding))
-	mux.HandleFunc("POST /guardian/directory", answer(func(ctx context.Context, _ struct{}) (struct{}, error) {
-		return struct{}{}, s.watch.pass(ctx, s.store.cluster.Status().Applied)
+	mux.HandleFunc("GET /guardian", query(s.guarding))
+	mux.HandleFunc("POST /guardian/directory", action(func(ctx context.Context) error {
+		return s.watch.pass(ctx, s.store.cluster.Status().Applied)
 	}))
 	mux.HandleFunc("POST /guardian/settings", answer(s.keepSettings))
-	mux.HandleFunc("GET /guardian/stores", answer(s.storesKept))
+	mux.HandleFunc("GET /guardian/stores", query(s.storesKept))
 	mux.HandleFunc("POST /backup-key", answer(func(_ context.Context, q BackupKeyRequest) (BackupKeyAnswer, error) {
 		newer, err := s.backupKey.TakeBytes(q.Record)
 		if err != nil {

@@ -161,7 +161,7 @@ type StoreKept struct {
 	KeepsVersions bool `json:"keeps_versions,omitempty"`
 }
 
-func (s *custody) storesKept(ctx context.Context, _ struct{}) ([]StoreKept, error) {
+func (s *custody) storesKept(ctx context.Context) ([]StoreKept, error) {
 	names, err := s.everEnrolled()
 	if err != nil {
 		return nil, err

@@ -60,7 +60,7 @@ type keyAdmin struct {
 func (s *keyAdmin) routes(mux *http.ServeMux) {
 	mux.HandleFunc("POST /token", answer(s.issueToken))
 	mux.HandleFunc("POST /revoke", answer(s.revoke))
-	mux.HandleFunc("GET /tokens", answer(s.tokens))
+	mux.HandleFunc("GET /tokens", query(s.tokens))
 	mux.HandleFunc("POST /void", answer(s.voidToken))
 }
 
@@ -81,12 +81,9 @@ func nodeStatus(n directory.Node, here map[string]bool) NodeStatus {
 }
 
 func (s *keyAdmin) revoke(ctx context.Context, q RevokeRequest) (NodeStatus, error) {
-	var n directory.Node
-	read := func(r state.Reader) (err error) {
-		n, err = keyOf(r, q)
-		return err
-	}
-	if err := s.store.consult(ctx, cluster.Linearizable, read); err != nil {
+	read := func(r state.Reader) (directory.Node, error) { return keyOf(r, q) }
+	n, err := readFresh(ctx, s.store, read)
+	if err != nil {
 		return NodeStatus{}, err
 	}
 	r, err := s.store.change(ctx, &command.Revoke{Office: q.Office, Key: n.Identity.ID(), Reason: q.Reason})
@@ -94,7 +91,7 @@ func (s *keyAdmin) revoke(ctx context.Context, q RevokeRequest) (NodeStatus, err
 		return NodeStatus{}, err
 	}
 	q.Key = n.Identity.ID().String()
-	if err := s.store.consult(ctx, cluster.AtLeast(r.Index), read); err != nil {
+	if n, err = readAt(ctx, s.store, cluster.AtLeast(r.Index), read); err != nil {
 		return NodeStatus{}, err
 	}
 	return nodeStatus(n, nil), nil
@@ -122,12 +119,8 @@ func keyOf(r state.Reader, q RevokeRequest) (directory.Node, error) {
 }
 
 // tokens lists the enrolment tokens, those that expire last first.
-func (s *keyAdmin) tokens(ctx context.Context, _ struct{}) (out []TokenStatus, err error) {
-	var all []state.Token
-	err = s.store.consult(ctx, cluster.Leader, func(r state.Reader) (err error) {
-		all, err = state.Tokens(r)
-		return err
-	})
+func (s *keyAdmin) tokens(ctx context.Context) (out []TokenStatus, err error) {
+	all, err := readAt(ctx, s.store, cluster.Leader, state.Tokens)
 	slices.SortFunc(all, func(a, b state.Token) int { return int(b.Expires - a.Expires) })
 	for _, t := range all {
 		out = append(out, s.tokenStatus(t))

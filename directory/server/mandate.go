@@ -9,23 +9,20 @@ import (
 // readPersons answers the questions about mandates and pointers.
 func (s *accountService) readPersons(t state.Reader, c caller) (any, error) {
 	if c.q.Op == client.OpMandates {
-		return find(c, "mandates", "", func(identity string) ([]directory.Mandate, bool, error) {
+		return withBody(c, func(identity string) (any, error) {
 			w, err := c.viewer(t, s.limits.now())
 			if err != nil {
-				return nil, false, err
+				return nil, err
 			}
 
 			all, err := state.Mandates(t, identity)
 			if err == nil && len(all) > 0 {
 				err = s.countStranger(t, c, byMandate, identity)
 			}
-			return w.mandates(all, identity, directory.DateOf(s.limits.now())), true, err
+			return w.mandates(all, identity, directory.DateOf(s.limits.now())), err
 		})
 	}
-	return find(c, "follow pointers", "", func(probes []directory.Probe) (directory.Pointed, bool, error) {
-		found, err := state.Follow(t, probes)
-		return found, true, err
-	})
+	return withBody(c, func(probes []directory.Probe) (any, error) { return state.Follow(t, probes) })
 }
 
 // checkGiver lets a mandate open an account only if its owner or manager is signed in. A desk's mandate opens no

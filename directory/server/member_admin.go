@@ -45,11 +45,7 @@ func (s *Server) letJoin(ctx context.Context, q JoinRequest) (out JoinAnswer, er
 	if w.Genesis, err = s.cfg.Genesis.Bytes(); err != nil {
 		return out, err
 	}
-	err = s.store.consult(ctx, cluster.AtLeast(r.Index), func(r state.Reader) (err error) {
-		w.Chain, err = state.Chain(r)
-		return err
-	})
-	if err != nil {
+	if w.Chain, err = readAt(ctx, s.store, cluster.AtLeast(r.Index), state.Chain); err != nil {
 		return out, err
 	}
 	if err := s.custody.watch.coverSecondServer(ctx); err != nil {

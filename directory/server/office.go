@@ -23,14 +23,14 @@ type Chart struct {
 }
 
 func (s *publicAdmin) handleOffices(mux *http.ServeMux) {
-	mux.HandleFunc("GET /offices", answer(s.chart))
+	mux.HandleFunc("GET /offices", query(s.chart))
 	mux.HandleFunc("POST /offices", answer(s.changeOffices))
 	mux.HandleFunc("GET /calendar", s.sendCalendar)
 	mux.HandleFunc("POST /calendar", answer(s.publishCalendar))
 	mux.HandleFunc("POST /tracks/open", answer(s.openTracks))
 }
 
-func (s *publicAdmin) chart(context.Context, struct{}) (out Chart, err error) {
+func (s *publicAdmin) chart(context.Context) (out Chart, err error) {
 	var c state.Chart
 	err = s.store.look(func(r state.Reader) error {
 		if c, err = state.ChartOf(r); err != nil {

@@ -26,7 +26,7 @@ type stewardAdmin struct {
 }
 
 func (h stewardAdmin) routes(mux *http.ServeMux) {
-	mux.HandleFunc("GET /proposals", answer(h.list))
+	mux.HandleFunc("GET /proposals", query(h.list))
 	mux.HandleFunc("POST /proposals", answer(h.propose))
 	mux.HandleFunc("GET /proposal", func(w http.ResponseWriter, r *http.Request) {
 		c, err := h.one(r.Context(), r.FormValue("id"))
@@ -34,8 +34,8 @@ func (h stewardAdmin) routes(mux *http.ServeMux) {
 	})
 	mux.HandleFunc("POST /proposal/approve", answer(h.approve))
 	mux.HandleFunc("POST /proposal/return", answer(h.giveBack))
-	mux.HandleFunc("GET /operations", answer(h.operations))
-	mux.HandleFunc("GET /machines", answer(h.machines))
+	mux.HandleFunc("GET /operations", query(h.operations))
+	mux.HandleFunc("GET /machines", query(h.machines))
 	mux.HandleFunc("POST /machines", answer(h.admit))
 	mux.HandleFunc("POST /machines/revoke", answer(h.revoke))
 	mux.HandleFunc("POST /offices/preview", answer(func(ctx context.Context, q OfficeRequest) (OfficeAnswer, error) {
@@ -45,13 +45,13 @@ func (h stewardAdmin) routes(mux *http.ServeMux) {
 }
 
 // list and operations answer newest first.
-func (h stewardAdmin) list(ctx context.Context, _ struct{}) ([]directory.Proposal, error) {
+func (h stewardAdmin) list(ctx context.Context) ([]directory.Proposal, error) {
 	all, err := readFresh(ctx, h.store, state.Proposals)
 	slices.SortFunc(all, func(a, b directory.Proposal) int { return cmp.Compare(b.Author.At, a.Author.At) })
 	return append([]directory.Proposal{}, all...), err
 }
 
-func (h stewardAdmin) operations(ctx context.Context, _ struct{}) ([]directory.Operation, error) {
+func (h stewardAdmin) operations(ctx context.Context) ([]directory.Operation, error) {
 	waiting := h.typist.waiting() // first: a line leaves it only once the tables have it
 	all, err := readFresh(ctx, h.store, state.Operations)
 	return joinTyped(all, waiting), err
@@ -168,7 +168,7 @@ func (h stewardAdmin) giveBack(ctx context.Context, q steward.Decision) (p direc
 	return h.head(ctx, q.ID)
 }
 
-func (h stewardAdmin) machines(ctx context.Context, _ struct{}) (steward.Machines, error) {
+func (h stewardAdmin) machines(ctx context.Context) (steward.Machines, error) {
 	all, err := readFresh(ctx, h.store, state.Machines)
 	if a := askerOf(ctx); a.Account != "" && !slices.Contains(a.Roles, directory.Operator) {
 		all = slices.DeleteFunc(all, func(m directory.Machine) bool { return m.Account != a.Account })
@@ -190,7 +190,7 @@ func (h stewardAdmin) admit(ctx context.Context, q steward.MachineRequest) (out 
 	if _, err := h.store.change(ctx, c); err != nil {
 		return out, err
 	}
-	return h.machines(ctx, struct{}{})
+	return h.machines(ctx)
 }
 
 func (h stewardAdmin) revoke(ctx context.Context, q steward.MachineRequest) (struct{}, error) {

@@ -26,10 +26,10 @@ type reformAdmin struct {
 func (s *Server) reformAdmin() reformAdmin { return reformAdmin{s.store, s.monitor, s.cfg.Now} }
 
 func (h reformAdmin) routes(mux *http.ServeMux) {
-	mux.HandleFunc("GET /reforms", answer(func(ctx context.Context, _ struct{}) ([]reform.Record, error) {
+	mux.HandleFunc("GET /reforms", query(func(ctx context.Context) ([]reform.Record, error) {
 		return readFresh(ctx, h.store, state.Reforms)
 	}))
-	mux.HandleFunc("GET /reforms/status", answer(func(ctx context.Context, _ struct{}) ([]reform.Status, error) {
+	mux.HandleFunc("GET /reforms/status", query(func(ctx context.Context) ([]reform.Status, error) {
 		all, _, err := h.status(ctx)
 		return all, err
 	}))

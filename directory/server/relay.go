@@ -35,7 +35,7 @@ type DropRequest struct {
 }
 
 func (s *custody) adminRelay(mux *http.ServeMux) {
-	mux.HandleFunc("GET /relay", answer(func(context.Context, struct{}) (relay.List, error) {
+	mux.HandleFunc("GET /relay", query(func(context.Context) (relay.List, error) {
 		return s.relay.List(), nil
 	}))
 	mux.HandleFunc("POST /relay/drop", answer(func(_ context.Context, q DropRequest) (relay.Item, error) {

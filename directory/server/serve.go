@@ -254,67 +254,54 @@ func (s *nodeService) read(t state.Reader, c caller) (any, error) {
 			return a.Version, ok, err
 		})
 	case client.OpErased:
-		return find(c, "erased accounts", "", func(q client.ErasedAfter) ([]directory.Account, bool, error) {
-			all, err := state.ErasedAfter(t, q.At, q.ID)
-			return all, true, err
-		})
+		return withBody(c, func(q client.ErasedAfter) (any, error) { return state.ErasedAfter(t, q.At, q.ID) })
 	case client.OpMandates, client.OpFollow:
 		return s.accounts.readPersons(t, c)
 	case client.OpDeclared:
 		return readDeclared(t, c)
 	case client.OpNotices:
-		return state.NoticesFor(t, c.office, s.limits.now())
+		return state.NoticesFor(t, c.office, s.now())
 	case client.OpDeposits:
-		return find(c, "deposits", "", func(q directory.DepositQuery) (directory.DepositPage, bool, error) {
-			page, err := state.DepositsOf(t, c.office, q)
-			return page, true, err
-		})
+		return withBody(c, func(q directory.DepositQuery) (any, error) { return state.DepositsOf(t, c.office, q) })
 	case client.OpDestructions:
-		return find(c, "destructions", "", func(skip uint64) (directory.DestructionPage, bool, error) {
-			page, err := state.Destructions(t, skip)
-			return page, true, err
-		})
+		return withBody(c, func(skip uint64) (any, error) { return state.Destructions(t, skip) })
 	case client.OpLookup:
 		return find(c, "lookup", "no dossier has this code, or it was not reported yet",
 			func(code string) (directory.Track, bool, error) {
 				return openTrack(t, code)
 			})
 	case client.OpMine:
-		return find(c, "mine", "", func(id directory.AccountID) ([]directory.Track, bool, error) {
+		return withBody(c, func(id directory.AccountID) (any, error) {
 			if err := s.mayList(t, c, id); err != nil {
-				return nil, false, err
+				return nil, err
 			}
 			all, err := state.TracksOfPerson(t, id)
 			for i := range all {
 				all[i].Checks = nil
 			}
-			return all, true, err
+			return all, err
 		})
 	case client.OpOwnTracks:
 		if !s.limits.take(scanning, string(c.office)) {
 			return nil, directory.Errorf("own tracks", directory.Exhausted, "asked for too often: wait a minute")
 		}
-		return find(c, "own tracks", "", func(q client.OwnTracks) (directory.TrackPage, bool, error) {
-			page, err := state.OwnTracks(t, c.office, q.Since, q.After)
-			return page, true, err
+		return withBody(c, func(q client.OwnTracks) (any, error) {
+			return state.OwnTracks(t, c.office, q.Since, q.After)
 		})
 	case client.OpAppointments:
-		return appointments(t, c.office, directory.DateOf(s.limits.now()))
+		return appointments(t, c.office, directory.DateOf(s.now()))
 	case client.OpStaff, client.OpRoster, client.OpRosterWithRules, client.OpRosterWithSafeguards,
 		client.OpRosterWithShell:
-		return find(c, "staff", "", func(office directory.OfficeCode) (any, bool, error) {
-			v, err := roll(t, c, office, s.limits.now())
-			return v, true, err
-		})
+		return withBody(c, func(office directory.OfficeCode) (any, error) { return roll(t, c, office, s.now()) })
 	case client.OpFigures:
-		return find(c, "figures", "", func(m client.Months) ([]directory.OfficeFigures, bool, error) {
+		return withBody(c, func(m client.Months) (any, error) {
 			all, err := state.FiguresBeneath(t, c.office, m.From, m.To)
 			for i := range all {
 				if !m.ByChannel {
 					all[i].Months = directory.WithoutChannels(all[i].Months)
 				}
 			}
-			return all, true, err
+			return all, err
 		})
 	case client.OpProve:
 		return find(c, "prove", "no dossier has this code, or it was not reported yet",
@@ -326,17 +313,24 @@ func (s *nodeService) read(t state.Reader, c caller) (any, error) {
 		"operation %d is not known to this version: upgrade this server", c.q.Op)
 }
 
-// find reads the body of a question and answers it, NotFound if there is nothing.
-func find[Q, A any](c caller, op, missing string, f func(Q) (A, bool, error)) (any, error) {
+// withBody decodes the body of a request and returns what f answers to it.
+func withBody[Q any](c caller, f func(Q) (any, error)) (any, error) {
 	var q Q
 	if err := wire.Unmarshal(c.q.Body, &q); err != nil {
 		return nil, err
 	}
-	a, ok, err := f(q)
-	if err == nil && !ok {
-		err = directory.Errorf(op, directory.NotFound, "%s", missing)
-	}
-	return a, err
+	return f(q)
+}
+
+// find is withBody for a request that may find nothing. It then fails with NotFound.
+func find[Q, A any](c caller, op, missing string, f func(Q) (A, bool, error)) (any, error) {
+	return withBody(c, func(q Q) (any, error) {
+		a, ok, err := f(q)
+		if err == nil && !ok {
+			err = directory.Errorf(op, directory.NotFound, "%s", missing)
+		}
+		return a, err
+	})
 }
 
 // openTrack returns a track as it may be shown: four digits could be guessed from its checks, and the applicant's id
@@ -357,13 +351,13 @@ func (s *nodeService) prove(
 		return false, ok, err
 	}
 	tries := tryCode.Of(string(asker) + " " + v.Code)
-	if !s.limits.tries.Allow(s.limits.now(), tries) {
+	if !s.limits.tries.Allow(s.now(), tries) {
 		return false, true, directory.Errorf("prove", directory.Exhausted,
 			"too many wrong numbers for this code: try again in an hour, or sign in")
 	}
 	for _, d := range v.Checks {
 		if d == p.Check && d != (digest.Digest{}) {
-			s.limits.tries.Undo(s.limits.now(), tries)
+			s.limits.tries.Undo(s.now(), tries)
 			return true, true, nil
 		}
 	}

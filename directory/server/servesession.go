@@ -175,14 +175,12 @@ func (v *session) answer(n numbered, r client.Response, err error) {
 	}
 	b, err := wire.Marshal(r)
 	if err != nil || len(b) > client.MaxSessionItem {
-		v.alone(n)
+		// It has no place in a session, so the node puts the request by itself.
+		v.queue(n, client.Answer{Number: n.number, Alone: true})
 		return
 	}
 	v.queue(n, client.Answer{Number: n.number, Response: b})
 }
-
-// alone has the node put the request by itself: it has no place in a session.
-func (v *session) alone(n numbered) { v.queue(n, client.Answer{Number: n.number, Alone: true}) }
 
 func (v *session) queue(n numbered, a client.Answer) {
 	v.mu.Lock()

@@ -97,8 +97,16 @@ func (s *store) read(ctx context.Context, fresh cluster.Freshness, f func(state.
 	return s.cluster.Read(ctx, fresh, func(r state.Reader, _ uint64) error { return f(r) })
 }
 
-func readFresh[T any](ctx context.Context, s *store, read func(state.Reader) (T, error)) (out T, err error) {
-	err = s.consult(ctx, cluster.Linearizable, func(r state.Reader) (err error) {
+// readFresh returns what read finds in tables that have every change so far.
+func readFresh[T any](ctx context.Context, s *store, read func(state.Reader) (T, error)) (T, error) {
+	return readAt(ctx, s, cluster.Linearizable, read)
+}
+
+// readAt returns what read finds in tables of the given freshness.
+func readAt[T any](
+	ctx context.Context, s *store, fresh cluster.Freshness, read func(state.Reader) (T, error),
+) (out T, err error) {
+	err = s.consult(ctx, fresh, func(r state.Reader) error {
 		out, err = read(r)
 		return err
 	})
@@ -166,24 +174,19 @@ func (s *store) amend(
 }
 
 // who finds an account by what province IT calls it.
-func (s *store) who(ctx context.Context, name string) (a directory.Account, err error) {
-	err = s.consult(ctx, cluster.Leader, func(r state.Reader) error {
-		for _, find := range []func(state.Reader) (directory.Account, bool, error){
-			func(r state.Reader) (directory.Account, bool, error) { return state.AccountByLogin(r, name) },
-			func(r state.Reader) (directory.Account, bool, error) {
-				return state.AccountByID(r, directory.AccountID(name))
-			},
-			func(r state.Reader) (directory.Account, bool, error) {
-				return state.AccountByIdentity(r, directory.NormalIdentity(name))
-			},
-		} {
-			found, ok, err := find(r)
-			if err != nil || ok {
-				a = found
-				return err
-			}
+func (s *store) who(ctx context.Context, name string) (directory.Account, error) {
+	return readAt(ctx, s, cluster.Leader, func(r state.Reader) (directory.Account, error) {
+		if a, ok, err := state.AccountByLogin(r, name); err != nil || ok {
+			return a, err
 		}
-		return directory.Errorf("account", directory.NotFound, "no account has this login, id or identity number")
+		if a, ok, err := state.AccountByID(r, directory.AccountID(name)); err != nil || ok {
+			return a, err
+		}
+
+		a, ok, err := state.AccountByIdentity(r, directory.NormalIdentity(name))
+		if err == nil && !ok {
+			err = directory.Errorf("account", directory.NotFound, "no account has this login, id or identity number")
+		}
+		return a, err
 	})
-	return a, err
 }

@@ -8,7 +8,7 @@ import (
 )
 
 // finishUpgrade raises the upgrade level to this program's at once, and returns it.
-func (s *Server) finishUpgrade(ctx context.Context, _ struct{}) (uint32, error) {
+func (s *Server) finishUpgrade(ctx context.Context) (uint32, error) {
 	for _, m := range s.store.cluster.Servers() {
 		if m.Level < command.Level && m.State != directory.Left.String() {
 			return 0, directory.Errorf("finish upgrade", directory.Conflict,
