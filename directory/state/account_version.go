@@ -20,8 +20,7 @@ const (
 // versionBase is below all versions given since the last recovery, 0 before the first. The epoch of a recovery is at
 // least the seconds since the genesis: no account changes a thousand times a second.
 func versionBase(r Reader) (uint64, error) {
-	base, _, err := get[uint64](r, basesKey)
-	return base, err
+	return getOrZero[uint64](r, basesKey)
 }
 
 // liftVersions sets the base of a recovery.

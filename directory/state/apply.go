@@ -38,8 +38,7 @@ func Apply(s Store, index uint64, entry []byte) (Result, error) {
 // does not go back with it: nothing is revoked before what was already signed in good faith. How far it may move
 // forward at once is decided before an entry is proposed.
 func Time(r Reader) (int64, error) {
-	at, _, err := get[int64](r, "meta/time")
-	return at, err
+	return getOrZero[int64](r, "meta/time")
 }
 
 // decide turns a verdict into an answer, and lets every other error stop the server. Whatever is refused has written
@@ -208,6 +207,5 @@ func (t *transition) keepSecret(secret []byte) error {
 
 // Secret returns what the servers alone know, none before the province has it.
 func Secret(r Reader) ([]byte, error) {
-	b, _, err := get[[]byte](r, "meta/secret")
-	return b, err
+	return getOrZero[[]byte](r, "meta/secret")
 }

@@ -20,9 +20,7 @@ type stepHead struct {
 
 func stepKey(number uint64) string { return fmt.Sprintf("delta/%d", number%stepSlots) }
 
-func stepPieceKey(number uint64, i int) string {
-	return fmt.Sprintf("%sdelta/%d/%05d", BulkPrefix, number%stepSlots, i)
-}
+func stepPiecesKey(number uint64) string { return BulkPrefix + stepKey(number) }
 
 // keepStep keeps what the edition cut now has changed, and returns the digest of its body. Where the change cannot be
 // told, or is too much, nothing is kept: readers of earlier editions then take the whole.
@@ -45,11 +43,7 @@ func (t editionTable) putStep(step edition.Step) error {
 		return err
 	}
 	h := stepHead{Number: step.Number, Base: step.Base, Size: uint64(len(b)), Digest: digest.Of(b)}
-	for i := 0; len(b) > 0; i++ {
-		n := min(pieceSize, len(b))
-		t.Set(stepPieceKey(step.Number, i), b[:n])
-		b = b[n:]
-	}
+	setPieces(t, stepPiecesKey(step.Number), b)
 	return put(t, stepKey(step.Number), h)
 }
 
@@ -84,16 +78,9 @@ func StepFrom(r Reader, held edition.Held, to Head) (s edition.Step, known bool,
 
 // stepOf reads a step; false if it is missing or damaged.
 func stepOf(r Reader, h stepHead) (s edition.Step, ok bool, err error) {
-	var b []byte
-	for i := 0; uint64(len(b)) < h.Size; i++ {
-		piece, err := r.Get(stepPieceKey(h.Number, i))
-		if err != nil || len(piece) == 0 {
-			return s, false, err
-		}
-		b = append(b, piece...)
-	}
-	if digest.Of(b) != h.Digest {
-		return s, false, nil
+	b, err := readPieces(r, stepPiecesKey(h.Number), h.Size)
+	if err != nil || digest.Of(b) != h.Digest {
+		return s, false, err
 	}
 	s, err = edition.ReadStep(b)
 	return s, err == nil, nil // one that a later version wrote is of no use here

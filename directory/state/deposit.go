@@ -17,6 +17,5 @@ func deposit(s Store, c command.Command) error {
 
 // Deposited returns the value of a [command.Deposit], nil for none.
 func Deposited(r Reader, name string) ([]byte, error) {
-	value, _, err := get[[]byte](r, depositKey(name))
-	return value, err
+	return getOrZero[[]byte](r, depositKey(name))
 }

@@ -144,6 +144,12 @@ func get[T any](r Reader, key string) (v T, ok bool, err error) {
 	return v, true, nil
 }
 
+// getOrZero returns a row, or the zero value if there is none.
+func getOrZero[T any](r Reader, key string) (T, error) {
+	v, _, err := get[T](r, key)
+	return v, err
+}
+
 func put(s Store, key string, v any) error {
 	b, err := wire.Marshal(v)
 	if err != nil {

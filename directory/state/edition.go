@@ -41,8 +41,17 @@ func signKey(number uint64, member string) string {
 	return fmt.Sprintf("edition/%d/sign/%s", number%slots, member)
 }
 
-func pieceKey(number uint64, i int) string {
-	return fmt.Sprintf("%sedition/%d/%05d", BulkPrefix, number%slots, i)
+func bodyKey(number uint64) string { return fmt.Sprintf("%sedition/%d", BulkPrefix, number%slots) }
+
+func pieceKey(key string, i int) string { return fmt.Sprintf("%s/%05d", key, i) }
+
+// setPieces stores b below a key, in rows of at most pieceSize bytes.
+func setPieces(s Store, key string, b []byte) {
+	for i := 0; len(b) > 0; i++ {
+		n := min(pieceSize, len(b))
+		s.Set(pieceKey(key, i), b[:n])
+		b = b[n:]
+	}
 }
 
 func (t editionTable) cut(c *command.CutEdition) error {
@@ -82,11 +91,7 @@ func (t editionTable) cut(c *command.CutEdition) error {
 	if h.Digest, err = t.keepStep(prev, h.Number, body); err != nil {
 		return err
 	}
-	for i := 0; len(body) > 0; i++ {
-		n := min(pieceSize, len(body))
-		t.Set(pieceKey(c.Number, i), body[:n])
-		body = body[n:]
-	}
+	setPieces(t, bodyKey(c.Number), body)
 	return errors.Join(put(t, headKey(c.Number), h), put(t, "meta/cut", h))
 }
 
@@ -189,8 +194,7 @@ func Due(r Reader) (h Head, changed bool, err error) {
 
 // Complete returns the newest edition with a majority of signatures, zero if none.
 func Complete(r Reader) (Head, error) {
-	h, _, err := get[Head](r, "meta/complete")
-	return h, err
+	return getOrZero[Head](r, "meta/complete")
 }
 
 // HeadOf returns the head of one of the last editions.
@@ -235,10 +239,13 @@ func SignedEdition(r Reader, number uint64) (edition.Signed, bool, error) {
 }
 
 // bodyOf puts the pieces of a body together. It returns nil if one is missing, and does not check the digest.
-func bodyOf(r Reader, h Head) ([]byte, error) {
-	body := make([]byte, 0, min(h.Size, edition.MaxBody))
-	for i := 0; uint64(len(body)) < h.Size; i++ {
-		b, err := r.Get(pieceKey(h.Number, i))
+func bodyOf(r Reader, h Head) ([]byte, error) { return readPieces(r, bodyKey(h.Number), h.Size) }
+
+// readPieces returns the size bytes that setPieces has stored below a key, or nil if a piece is missing.
+func readPieces(r Reader, key string, size uint64) ([]byte, error) {
+	body := make([]byte, 0, min(size, edition.MaxBody))
+	for i := 0; uint64(len(body)) < size; i++ {
+		b, err := r.Get(pieceKey(key, i))
 		if err != nil || len(b) == 0 {
 			return nil, err
 		}

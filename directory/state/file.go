@@ -31,8 +31,7 @@ func HasFile(r Reader, id digest.Digest) (bool, error) { return has(r, fileKey(i
 
 // FileBytes is the size of all files of the catalogue.
 func FileBytes(r Reader) (int64, error) {
-	total, _, err := get[int64](r, "meta/files")
-	return total, err
+	return getOrZero[int64](r, "meta/files")
 }
 
 // File returns a file of the catalogue, nil if there is none.

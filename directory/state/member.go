@@ -61,8 +61,7 @@ func DepartedServers(r Reader) ([]directory.Departed, error) {
 
 // MembersIndex is the place in the log of the last change to the servers, 0 if there was none.
 func MembersIndex(r Reader) (uint64, error) {
-	at, _, err := get[uint64](r, "meta/members")
-	return at, err
+	return getOrZero[uint64](r, "meta/members")
 }
 
 // Level is the upgrade level up to which commands may be proposed.

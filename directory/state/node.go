@@ -225,6 +225,5 @@ func Genesis(r Reader) (directory.Genesis, bool, error) {
 
 // PublicIndex is the place in the log of the last change to a public table.
 func PublicIndex(r Reader) (uint64, error) {
-	index, _, err := get[uint64](r, "meta/public")
-	return index, err
+	return getOrZero[uint64](r, "meta/public")
 }

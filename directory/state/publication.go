@@ -4,6 +4,7 @@ import (
 	"encoding/hex"
 	"errors"
 	"fmt"
+	"slices"
 
 	"motcua/directory"
 	"motcua/directory/command"
@@ -36,8 +37,7 @@ func partKey(number uint64, part uint32) string { return fmt.Sprintf("part/%010d
 
 // lastPublication is the number of the newest publication, 0 for none.
 func lastPublication(r Reader) (uint64, error) {
-	n, _, err := get[uint64](r, "meta/publication")
-	return n, err
+	return getOrZero[uint64](r, "meta/publication")
 }
 
 // publication returns the record that a part belongs to, a new one for the first, and whether the part has come
@@ -139,12 +139,9 @@ func Publications(r Reader) ([]directory.Publication, error) {
 }
 
 // PublishedRows returns the keys of the rows that a publication changed.
-func PublishedRows(r Reader, number uint64) (out []string, err error) {
+func PublishedRows(r Reader, number uint64) ([]string, error) {
 	parts, err := list[[]string](r, fmt.Sprintf("part/%010d/", number))
-	for _, p := range parts {
-		out = append(out, p...)
-	}
-	return out, err
+	return slices.Concat(parts...), err
 }
 
 // OpenDossiers returns what each office last said about its dossiers in progress.

@@ -26,8 +26,7 @@ type Duties struct {
 
 // ReformDuties reads them.
 func ReformDuties(r Reader) (Duties, error) {
-	d, _, err := get[Duties](r, dutiesKey)
-	return d, err
+	return getOrZero[Duties](r, dutiesKey)
 }
 
 // Due tells whether there is something to do on a day.
