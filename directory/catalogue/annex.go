@@ -100,6 +100,6 @@ func jsonText(v any) string {
 	if v == nil {
 		return ""
 	}
-	b, _ := json.Marshal(v) // it was read from JSON
+	b, _ := json.Marshal(v) // it was read from JSON, or is a plain row
 	return string(b)
 }

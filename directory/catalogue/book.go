@@ -172,9 +172,7 @@ func (r *bookReader) table(s Sheet) (table, bool) {
 	}
 	if found == nil {
 		if len(s.Rows) > 0 && s.Name != ListSheet { // offices call their own lists so, too
-			r.out.Found = append(r.out.Found, Finding{
-				Code: SkippedSheet, Place: Place{r.file, s.Name, 0}, Args: []string{s.Name},
-			})
+			r.out.Found = append(r.out.Found, Place{r.file, s.Name, 0}.finding(SkippedSheet, s.Name))
 		}
 		return table{}, false
 	}
@@ -274,9 +272,7 @@ func (r *bookReader) columns(t *Table[string]) []string {
 		case positions[folded]:
 			ids[j] = position
 		default:
-			r.out.Found = append(r.out.Found, Finding{
-				Code: UnknownColumn, Place: Place{r.file, t.Name, t.Top + 1}, Args: []string{Clean(h)},
-			})
+			r.out.Found = append(r.out.Found, Place{r.file, t.Name, t.Top + 1}.finding(UnknownColumn, Clean(h)))
 		}
 	}
 	return ids
@@ -323,7 +319,7 @@ func (r *bookReader) row(s Sheet, ids []string, i int) row {
 		}
 		v, fault := s.cell(Cell{i, j}, ids[j] == "from" || ids[j] == "to")
 		if fault != "" {
-			x.found = append(x.found, Finding{Code: fault, Place: x.place, Args: []string{ColumnName(j), v}})
+			x.found = append(x.found, x.place.finding(fault, ColumnName(j), v))
 		}
 		x.cells[ids[j]] = v
 	}
@@ -485,7 +481,7 @@ func (r *bookReader) repeats(entry int, kind SheetKind, x row) bool {
 		r.parts[key] = x.place
 		return false
 	}
-	r.out.Entries[entry].tell(append(x.found, Finding{Code: RepeatedRow, Place: x.place, Args: []string{first.String()}}))
+	r.out.Entries[entry].tell(append(x.found, x.place.finding(RepeatedRow, first.String())))
 	return true
 }
 

@@ -18,9 +18,7 @@ func (r *bookReader) procedure(x row) {
 	last := len(r.out.Entries) - 1
 	if x.goesOn || x.get("code")+x.get("name")+x.get("version") == "" { // every record that we wrote has a version
 		if last < 0 {
-			r.out.Found = append(r.out.Found, Finding{
-				Code: SkippedRow, Place: x.place, Args: []string{excerpt(strings.Join(values(x), " "))},
-			})
+			r.out.Found = append(r.out.Found, x.place.finding(SkippedRow, excerpt(strings.Join(values(x), " "))))
 			return
 		}
 		r.out.Entries[last].tell(x.found)
@@ -37,8 +35,7 @@ func (r *bookReader) procedure(x row) {
 	key := cmp.Or(x.get("key"), e.Code)
 	text := func(id string) string { return r.text(key, id, x, id) }
 	if raw := text("raw"); raw != "" && x.get("name") == "" {
-		e.keep("", raw)
-		e.find(Unreadable, "", excerpt(raw))
+		e.refuse(Unreadable, "", raw)
 	}
 	if name := text("name"); x.get("version") == "" {
 		e.readName(oneLine(name))
@@ -183,8 +180,7 @@ func (e *Entry) office(level, office string, m *Map) {
 	}
 	p, ok := m.agency(office)
 	if !ok {
-		e.keep("office", office)
-		e.find(UnknownAgency, "office", excerpt(office))
+		e.refuse(UnknownAgency, "office", office)
 		return
 	}
 	if p.office != "" || e.Level == "" {
@@ -244,13 +240,18 @@ func (r *bookReader) part(i int, k SheetKind, x row) {
 	}
 }
 
+// translated reads a column of a document, step or fee together with its English column.
+func (r *bookReader) translated(key, at string, x row, id string) directory.Text {
+	en := id + "_en"
+	return directory.Text{VI: r.text(key, at+"."+id, x, id), EN: r.text(key, at+"."+en, x, en)}
+}
+
 func (r *bookReader) requirement(e *Entry, key string, x row) {
 	at := path("requirements", len(e.Requirements))
-	text := func(id string) string { return r.text(key, at+"."+id, x, id) }
 	counts := source{map[string]any{"originals": x.get("originals"), "copies": x.get("copies")}}
 	e.Requirements = append(e.Requirements, directory.Requirement{
-		ID: x.get("id"), Name: directory.Text{VI: text("name"), EN: text("name_en")},
-		Note:      directory.Text{VI: text("note"), EN: text("note_en")},
+		ID: x.get("id"), Name: r.translated(key, at, x, "name"),
+		Note:      r.translated(key, at, x, "note"),
 		Originals: e.count(at+".originals", counts, "originals"), Copies: e.count(at+".copies", counts, "copies"),
 		Optional: isOptional(x.get("required")),
 	})
@@ -275,9 +276,8 @@ var stepKinds = []struct {
 
 func (r *bookReader) step(e *Entry, key string, x row) {
 	at := path("route", len(e.Route))
-	text := func(id string) string { return r.text(key, at+"."+id, x, id) }
 	s := directory.Step{
-		ID: x.get("id"), Name: directory.Text{VI: text("name"), EN: text("name_en")},
+		ID: x.get("id"), Name: r.translated(key, at, x, "name"),
 		Kind: directory.StepKind(x.get("kind")),
 	}
 	for _, k := range stepKinds {
@@ -311,8 +311,7 @@ func (e *Entry) hoursCell(at, s string) uint16 {
 	}
 	v, ok := fraction(s)
 	if !ok || v < 0 || v > directory.MaxAcknowledge || v != float64(uint16(v)) {
-		e.keep(at+".acknowledge", s)
-		e.find(CountUnreadable, at+".acknowledge", excerpt(s))
+		e.refuse(CountUnreadable, at+".acknowledge", s)
 		return 0
 	}
 	return uint16(v)
@@ -320,10 +319,9 @@ func (e *Entry) hoursCell(at, s string) uint16 {
 
 func (r *bookReader) fee(e *Entry, key string, x row) {
 	at := path("fees", len(e.Fees))
-	text := func(id string) string { return r.text(key, at+"."+id, x, id) }
 	f := directory.Fee{
-		Name: directory.Text{VI: text("name"), EN: text("name_en")},
-		Note: directory.Text{VI: text("note"), EN: text("note_en")},
+		Name: r.translated(key, at, x, "name"),
+		Note: r.translated(key, at, x, "note"),
 	}
 	if f.Name.VI == "" {
 		f.Name = feeName
@@ -335,8 +333,7 @@ func (r *bookReader) fee(e *Entry, key string, x row) {
 	switch {
 	case amount == "" || none(amount) == "":
 	case !ok:
-		e.keep(at+".amount", amount)
-		e.find(FeeUnreadable, at+".amount", excerpt(amount))
+		e.refuse(FeeUnreadable, at+".amount", amount)
 	case n == 0:
 	case currency == "":
 		e.keep(at+".amount", amount)

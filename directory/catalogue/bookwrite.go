@@ -1,6 +1,7 @@
 package catalogue
 
 import (
+	"cmp"
 	"encoding/json"
 	"slices"
 	"strconv"
@@ -127,8 +128,8 @@ func (w *bookWriter) entry(e *Entry) {
 	}
 	w.put(Procedures, "", map[string]string{
 		"code": e.Code, "name": e.Name.VI, "name_en": e.Name.EN, "field": w.field(e.Field),
-		"level":  w.level(e.Level, e.Raw["level"]),
-		"office": w.office(e.Office, e.Raw["office"]), "limit": limit, "unit": unit, "fees": e.Raw["fees"],
+		"level": cmp.Or(e.Raw["level"], w.level(e.Level)), "office": cmp.Or(e.Raw["office"], w.office(e.Office)),
+		"limit": limit, "unit": unit, "fees": e.Raw["fees"],
 		"subjects": w.subjects(),
 		"result":   e.Result.VI, "result_en": e.Result.EN, "conditions": e.Conditions.VI, "conditions_en": e.Conditions.EN,
 		"legal": lined(e.LegalBasis), "decision": e.Decision, "from": string(e.Valid.From), "to": string(e.Valid.To),
@@ -155,10 +156,7 @@ func lined(list []string) string {
 }
 
 // level is the name of a level where it leads back to it, else the id.
-func (w *bookWriter) level(id directory.LevelID, raw string) string {
-	if raw != "" {
-		return raw
-	}
+func (w *bookWriter) level(id directory.LevelID) string {
 	for _, l := range w.t.Levels {
 		if back, ok := w.m.Level(l.Name.VI); l.ID == id && ok && back == id {
 			return l.Name.VI
@@ -176,14 +174,9 @@ func (w *bookWriter) field(id string) string {
 	return id
 }
 
-func (w *bookWriter) office(code directory.OfficeCode, raw string) string {
-	if raw != "" {
-		return raw
-	}
-	for _, o := range w.t.Offices {
-		if o.Code == code {
-			return OfficeCell(o, w.t.On)
-		}
+func (w *bookWriter) office(code directory.OfficeCode) string {
+	if o, ok := w.t.office(code); ok {
+		return OfficeCell(o, w.t.On)
 	}
 	return string(code)
 }
@@ -253,7 +246,7 @@ func (w *bookWriter) steps() {
 		}
 		cells := map[string]string{
 			"code": w.key, "order": strconv.Itoa(i + 1), "id": s.ID, "name": s.Name.VI, "name_en": s.Name.EN, "kind": kind,
-			"level": w.level(s.Level, ""), "office": w.office(s.Office, ""),
+			"level": w.level(s.Level), "office": w.office(s.Office),
 		}
 		if s.Time() > 0 {
 			cells["days"] = budgetAsCell(s)

@@ -113,7 +113,13 @@ func (e *Entry) keep(path, text string) {
 
 // find adds a fault of reading.
 func (e *Entry) find(code Fault, path string, args ...string) {
-	e.Found = append(e.Found, Finding{Code: code, Path: path, Args: args})
+	e.Found = append(e.Found, findingAt(code, path, args...))
+}
+
+// refuse keeps a text that cannot be taken over, and reports it with an excerpt.
+func (e *Entry) refuse(code Fault, path, text string) {
+	e.keep(path, text)
+	e.find(code, path, excerpt(text))
 }
 
 // Place is where something stands in what was read. Row counts from 1, as a person does; 0: not known.
@@ -207,6 +213,16 @@ func (t Tables) Current(on directory.Date) []directory.Procedure {
 	}
 	slices.SortFunc(out, func(a, b directory.Procedure) int { return cmp.Compare(a.Code, b.Code) })
 	return out
+}
+
+// office returns the office that has a code, open or closed.
+func (t Tables) office(code directory.OfficeCode) (directory.Office, bool) {
+	for _, o := range t.Offices {
+		if o.Code == code {
+			return o, true
+		}
+	}
+	return directory.Office{}, false
 }
 
 func (t Tables) withdrawn(p directory.Procedure, on directory.Date) (directory.Withdrawal, bool) {

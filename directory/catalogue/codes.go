@@ -454,6 +454,16 @@ type Finding struct {
 	Args      []string
 }
 
+// findingAt returns a finding about a part of a record.
+func findingAt(code Fault, path string, args ...string) Finding {
+	return Finding{Code: code, Path: path, Args: args}
+}
+
+// finding returns a finding about a place in a file.
+func (p Place) finding(code Fault, args ...string) Finding {
+	return Finding{Code: code, Place: p, Args: args}
+}
+
 // Words tells the finding in a language, "vi" or "en".
 func (f Finding) Words(lang string) string {
 	w, ok := faults[f.Code]

@@ -16,7 +16,7 @@ func doubtDateOrder(rows []row) {
 	}
 	eachDate(rows, func(x *row, text string, first, second int) {
 		if first <= 12 && second <= 12 && first != second {
-			x.found = append(x.found, Finding{Code: DateOrder, Place: x.place, Args: []string{text, proof}})
+			x.found = append(x.found, x.place.finding(DateOrder, text, proof))
 		}
 	})
 }

@@ -24,7 +24,7 @@ func (r *bookReader) decode(s *Sheet) {
 				r.mended = map[Place][]Finding{}
 			}
 			at := Place{r.file, s.Name, i + 1}
-			r.mended[at] = append(r.mended[at], Finding{Code: EncodingMended, Place: at, Args: []string{excerpt(out)}})
+			r.mended[at] = append(r.mended[at], at.finding(EncodingMended, excerpt(out)))
 		}
 	}
 }

@@ -1,8 +1,6 @@
 package catalogue
 
 import (
-	"slices"
-
 	"motcua/directory"
 	"motcua/directory/card"
 	"motcua/directory/reform"
@@ -12,16 +10,9 @@ import (
 func (t Tables) heirs() reform.Map {
 	rules, _ := directory.AnnexOn(t.Annexes, reform.Annex, t.On)
 	departments, _ := directory.AnnexOn(t.Annexes, reform.DepartmentsAnnex, t.On)
-	find := func(code directory.OfficeCode) (directory.Office, bool) {
-		i := slices.IndexFunc(t.Offices, func(o directory.Office) bool { return o.Code == code })
-		if i < 0 {
-			return directory.Office{}, false
-		}
-		return t.Offices[i], true
-	}
 
 	return reform.Map{
-		Rules: reform.ReadRules(rules), Departments: reform.ReadDepartments(departments), On: t.On, Find: find,
+		Rules: reform.ReadRules(rules), Departments: reform.ReadDepartments(departments), On: t.On, Find: t.office,
 	}
 }
 

@@ -112,7 +112,7 @@ func Diff(old, p directory.Procedure, t Tables) []Difference {
 	d.one(DiffField, d.field(old.Field), d.field(p.Field))
 	d.one(DiffInCharge, d.inCharge(old.Level, old.Office), d.inCharge(p.Level, p.Office))
 	if old.Limit != p.Limit {
-		d.add(DiffLimit, directory.Text{}, inBoth(old.Limit), inBoth(p.Limit))
+		d.add(DiffLimit, noText, inBoth(old.Limit), inBoth(p.Limit))
 	}
 	d.fees(old.Fees, p.Fees)
 	d.requirements(old.Requirements, p.Requirements)
@@ -125,10 +125,13 @@ func Diff(old, p directory.Procedure, t Tables) []Difference {
 	d.one(DiffDecision, same(old.Decision), same(p.Decision))
 	d.one(DiffValid, same(period(old.Valid)), same(period(p.Valid)))
 	if !sameForm(old.Form, p.Form) {
-		d.add(DiffForm, directory.Text{}, directory.Text{}, directory.Text{})
+		d.add(DiffForm, noText, noText, noText)
 	}
 	return d.out
 }
+
+// noText stands where a difference has no item, no old value or no new one.
+var noText directory.Text
 
 type differ struct {
 	t   Tables
@@ -141,7 +144,7 @@ func (d *differ) add(what DifferenceKind, item, old, now directory.Text) {
 
 func (d *differ) one(what DifferenceKind, old, now directory.Text) {
 	if old != now {
-		d.add(what, directory.Text{}, old, now)
+		d.add(what, noText, old, now)
 	}
 }
 
@@ -149,15 +152,15 @@ func (d *differ) one(what DifferenceKind, old, now directory.Text) {
 func (d *differ) texts(what DifferenceKind, old, now directory.Text) {
 	switch {
 	case norm.NFC.String(old.VI) != norm.NFC.String(now.VI): // a workbook gives composed letters
-		d.add(what, directory.Text{}, old, now)
+		d.add(what, noText, old, now)
 	case old.EN != now.EN:
-		d.add(DiffTranslation, now, directory.Text{}, directory.Text{})
+		d.add(DiffTranslation, now, noText, noText)
 	}
 }
 
 func (d *differ) list(what DifferenceKind, old, now []string) {
 	if !slices.Equal(old, now) {
-		d.add(what, directory.Text{}, same(strings.Join(old, "; ")), same(strings.Join(now, "; ")))
+		d.add(what, noText, same(strings.Join(old, "; ")), same(strings.Join(now, "; ")))
 	}
 }
 
@@ -179,10 +182,8 @@ func (d *differ) field(id string) directory.Text {
 }
 
 func (d *differ) inCharge(level directory.LevelID, office directory.OfficeCode) directory.Text {
-	for _, o := range d.t.Offices {
-		if o.Code == office {
-			return o.NameOn(d.t.On)
-		}
+	if o, ok := d.t.office(office); ok {
+		return o.NameOn(d.t.On)
 	}
 	if office != "" {
 		return same(string(office))
@@ -204,14 +205,12 @@ func sameForm(a, b json.RawMessage) bool {
 	if json.Unmarshal(a, &x) != nil || json.Unmarshal(b, &y) != nil {
 		return false
 	}
-	l, _ := json.Marshal(x)
-	r, _ := json.Marshal(y)
-	return bytes.Equal(l, r)
+	return jsonText(x) == jsonText(y)
 }
 
 func (d *differ) fees(old, now []directory.Fee) {
 	if len(old) > 0 && len(now) == 0 {
-		d.add(BecomesFree, directory.Text{}, feesText(old), directory.Text{})
+		d.add(BecomesFree, noText, feesText(old), noText)
 		return
 	}
 
@@ -223,19 +222,19 @@ func (d *differ) fees(old, now []directory.Fee) {
 		func(i, j int) bool { return i == j && len(old) == len(now) })
 	for i, f := range old {
 		if !slices.Contains(before, i) {
-			d.add(FeeRemoved, f.Name, feeText(f), directory.Text{})
+			d.add(FeeRemoved, f.Name, feeText(f), noText)
 		}
 	}
 	for j, f := range now {
 		if i := before[j]; i < 0 {
-			d.add(FeeAdded, f.Name, directory.Text{}, feeText(f))
+			d.add(FeeAdded, f.Name, noText, feeText(f))
 		} else if old[i] != f {
 			d.add(FeeChanged, f.Name, feeText(old[i]), feeText(f))
 		}
 	}
 
 	if len(d.out) == told && !slices.Equal(old, now) { // only their order differs
-		d.add(FeeChanged, directory.Text{}, feesText(old), feesText(now))
+		d.add(FeeChanged, noText, feesText(old), feesText(now))
 	}
 }
 
@@ -287,23 +286,23 @@ func (d *differ) requirements(old, now []directory.Requirement) {
 
 	for j, q := range now {
 		if i := before[j]; i < 0 {
-			d.add(PaperAdded, q.Name, directory.Text{}, countText(q))
+			d.add(PaperAdded, q.Name, noText, countText(q))
 		} else {
 			d.requirement(old[i], q)
 		}
 	}
 	for i, q := range old {
 		if !slices.Contains(before, i) {
-			d.add(PaperRemoved, q.Name, directory.Text{}, directory.Text{})
+			d.add(PaperRemoved, q.Name, noText, noText)
 		}
 	}
 }
 
 func (d *differ) requirement(old, now directory.Requirement) {
 	if old.Name.VI != now.Name.VI {
-		d.add(PaperRenamed, directory.Text{}, old.Name, now.Name)
+		d.add(PaperRenamed, noText, old.Name, now.Name)
 	} else if old.Name.EN != now.Name.EN {
-		d.add(DiffTranslation, now.Name, directory.Text{}, directory.Text{})
+		d.add(DiffTranslation, now.Name, noText, noText)
 	}
 	if a, b := countText(old), countText(now); a != b || old.Note != now.Note {
 		d.add(PaperChanged, now.Name, withNote(a, old.Note), withNote(b, now.Note))
@@ -346,7 +345,7 @@ func (d *differ) route(old, now []directory.Step) {
 	var kept, keptNow []string
 	for _, s := range old {
 		if i := stepOf(now, s.ID); i < 0 {
-			d.add(StepRemoved, s.Name, directory.Text{}, directory.Text{})
+			d.add(StepRemoved, s.Name, noText, noText)
 		} else {
 			kept = append(kept, s.ID)
 		}
@@ -354,14 +353,14 @@ func (d *differ) route(old, now []directory.Step) {
 	for _, s := range now {
 		i := stepOf(old, s.ID)
 		if i < 0 {
-			d.add(StepAdded, s.Name, directory.Text{}, d.inCharge(s.Level, s.Office))
+			d.add(StepAdded, s.Name, noText, d.inCharge(s.Level, s.Office))
 			continue
 		}
 		keptNow = append(keptNow, s.ID)
 		d.step(old[i], s)
 	}
 	if !slices.Equal(kept, keptNow) {
-		d.add(StepOrder, directory.Text{}, directory.Text{}, directory.Text{})
+		d.add(StepOrder, noText, noText, noText)
 	}
 }
 
@@ -372,9 +371,9 @@ func stepOf(in []directory.Step, id string) int {
 func (d *differ) step(old, now directory.Step) {
 	switch {
 	case old.Name.VI != now.Name.VI:
-		d.add(StepRenamed, directory.Text{}, old.Name, now.Name)
+		d.add(StepRenamed, noText, old.Name, now.Name)
 	case old.Name.EN != now.Name.EN:
-		d.add(DiffTranslation, now.Name, directory.Text{}, directory.Text{})
+		d.add(DiffTranslation, now.Name, noText, noText)
 	}
 	if old.Kind != now.Kind {
 		d.add(StepKindChanged, now.Name, same(string(old.Kind)), same(string(now.Kind)))

@@ -83,8 +83,7 @@ func (e *Entry) count(at string, d source, keys ...string) uint8 {
 		}
 		n, err := strconv.ParseFloat(s, 64)
 		if err != nil || n < 0 || n > 99 || n != float64(uint8(n)) {
-			e.keep(at, s)
-			e.find(CountUnreadable, at, excerpt(s))
+			e.refuse(CountUnreadable, at, s)
 			return 0
 		}
 		return uint8(n)

@@ -77,7 +77,7 @@ func (f *feeReading) find(code Fault, args ...string) {
 	if code.Severity() != Error { // it is about the fee that was just added
 		at = path(at, len(f.fees)-1)
 	}
-	f.faults = append(f.faults, Finding{Code: code, Path: at, Args: args})
+	f.faults = append(f.faults, findingAt(code, at, args...))
 }
 
 // ReadFees reads what a text says: one fee for each "Phí : …" in it, none where it says that nothing is charged. What

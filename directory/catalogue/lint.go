@@ -53,7 +53,6 @@ type linter struct {
 	t       Tables
 	form    FormChecker
 	levels  map[directory.LevelID]bool
-	fields  map[string]bool
 	offices map[directory.OfficeCode]directory.Office
 	lives   map[string]life
 	past    map[directory.Date]past
@@ -67,16 +66,13 @@ type linter struct {
 
 func newLinter(t Tables, form FormChecker) *linter {
 	l := &linter{
-		t: t, form: form, levels: map[directory.LevelID]bool{}, fields: map[string]bool{},
+		t: t, form: form, levels: map[directory.LevelID]bool{},
 		offices: map[directory.OfficeCode]directory.Office{},
 		lives:   t.lives(), codes: map[string]Place{}, names: map[string]string{}, reach: map[string]bool{},
 		forms: map[string]error{}, past: map[directory.Date]past{},
 	}
 	for _, x := range t.Levels {
 		l.levels[x.ID] = true
-	}
-	for _, x := range t.Fields {
-		l.fields[x.ID] = true
 	}
 	for _, x := range t.Offices {
 		l.offices[x.Code] = x
@@ -174,10 +170,11 @@ func (l *linter) head() {
 	default:
 		l.names[fold.Fold(e.Name.VI)] = e.Code
 	}
+	isField := func(f directory.Field) bool { return f.ID == e.Field }
 	switch {
 	case e.Field == "" && !l.told("field"):
 		l.add(NoField, "field")
-	case e.Field != "" && !l.fields[e.Field]:
+	case e.Field != "" && !slices.ContainsFunc(l.t.Fields, isField):
 		l.add(UnknownField, "field", e.Field)
 	}
 	if e.Result.VI == "" {

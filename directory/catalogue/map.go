@@ -308,12 +308,8 @@ func (m *Map) committeeOf(rest string) (place, bool) {
 }
 
 func (m *Map) placeOf(code directory.OfficeCode) place {
-	for _, o := range m.tables.Offices {
-		if o.Code == code {
-			return place{office: code, level: o.Level}
-		}
-	}
-	return place{office: code}
+	o, _ := m.tables.office(code)
+	return place{office: code, level: o.Level}
 }
 
 // head is the one office of a level that has no parent there, where the others of the level belong to it; "" if there

@@ -68,11 +68,11 @@ func LintMarks(body []byte, t Tables) (out []Finding) {
 	newest := t.Newest()
 	for i, x := range all.Marks {
 		if x.Version == 0 || newest[x.Procedure].Version < x.Version {
-			out = append(out, Finding{Code: NotInCatalogue, Path: path("marks", i), Args: []string{x.Procedure}})
+			out = append(out, findingAt(NotInCatalogue, path("marks", i), x.Procedure))
 		}
 		if slices.ContainsFunc(x.Check, func(m Mark) bool { return !slices.Contains(Marks(), m) }) {
 			want := fmt.Sprint("want marks among ", Marks())
-			out = append(out, Finding{Code: BadAnnex, Path: path("marks", i), Args: []string{want}})
+			out = append(out, findingAt(BadAnnex, path("marks", i), want))
 		}
 	}
 	return out

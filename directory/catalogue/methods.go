@@ -31,8 +31,7 @@ func (e *Entry) readMethods(s source, m *Map) {
 		amount, text := x.text("time_value"), x.text("time_text")
 		if x.text("fee_kind") == "time_fee_glued" {
 			glued := text + " | " + x.text("raw")
-			e.keep("limit", glued)
-			e.find(TimeFeeGlued, "limit", excerpt(glued))
+			e.refuse(TimeFeeGlued, "limit", glued)
 			return
 		}
 

@@ -56,8 +56,7 @@ func (e *Entry) readPlace(s source, m *Map) {
 		}
 	case len(levels) > 0:
 		e.Level = levels[0]
-		e.keep("office", agencies[0])
-		e.find(UnknownAgency, "office", excerpt(agencies[0]))
+		e.refuse(UnknownAgency, "office", agencies[0])
 	case len(unknown) > 0:
 		e.keep("level", unknown[0])
 		e.find(UnknownLevel, "level", strings.Join(unknown, ", "))

@@ -1,9 +1,7 @@
 package catalogue
 
 import (
-	"bytes"
 	"cmp"
-	"encoding/json"
 	"slices"
 
 	"motcua/directory"
@@ -159,14 +157,9 @@ func planOne(
 func others[T any](a, b []T, id func(T) string) (out []T) {
 	for _, x := range b {
 		i := slices.IndexFunc(a, func(y T) bool { return id(y) == id(x) })
-		if i >= 0 {
-			l, _ := json.Marshal(a[i])
-			r, _ := json.Marshal(x)
-			if bytes.Equal(l, r) {
-				continue
-			}
+		if i < 0 || jsonText(a[i]) != jsonText(x) {
+			out = append(out, x)
 		}
-		out = append(out, x)
 	}
 	return out
 }

@@ -270,9 +270,7 @@ func (r *reader) broken(raw []byte, row int, err error) Entry {
 	e := Entry{Place: Place{File: r.file, Row: row}}
 	text := strings.ToValidUTF8(string(raw), "\uFFFD")
 	e.keep("", text)
-	if m := codeInText().FindString(text); m != "" {
-		e.Code = m
-	}
+	e.Code = codeInText().FindString(text)
 	e.find(Unreadable, "", fmt.Sprintf("%.200s", err))
 	return e
 }
@@ -286,9 +284,7 @@ const maxLoose = 500
 func decodeEntry(raw []byte) (e Entry, err error) {
 	for range maxLoose {
 		e = Entry{}
-		d := json.NewDecoder(bytes.NewReader(raw))
-		d.DisallowUnknownFields()
-		err = d.Decode(&e)
+		err = DecodeStrictly(raw, &e)
 		better, ok := wholeNumber(raw, err)
 		if !ok {
 			return e, err
@@ -318,10 +314,7 @@ func wholeNumber(raw []byte, err error) ([]byte, bool) {
 		return raw, false
 	}
 	digits, _, _ := strings.Cut(strings.Trim(string(raw[at[0]:at[1]]), "\" \t\n\r"), ".")
-	digits = strings.TrimLeft(digits, "0")
-	if digits == "" {
-		digits = "0"
-	}
+	digits = cmp.Or(strings.TrimLeft(digits, "0"), "0")
 	return slices.Concat(raw[:at[0]], []byte(digits), raw[at[1]:]), true
 }
 
@@ -341,7 +334,7 @@ func (r *reader) ownEntry(raw []byte, row int) Entry {
 		return out
 	}
 	e.Place = Place{File: r.file, Row: row}
-	if len(e.Form) > 0 && string(e.Form) == "null" {
+	if string(e.Form) == "null" {
 		e.Form = nil
 	}
 	if len(e.Form) > 0 {
@@ -387,7 +380,5 @@ func DecodeEdited(b []byte, v any) error {
 	if err := json.Unmarshal(b, new(json.RawMessage)); err != nil {
 		return placed(b, err)
 	}
-	d := json.NewDecoder(bytes.NewReader(b))
-	d.DisallowUnknownFields()
-	return d.Decode(v)
+	return DecodeStrictly(b, v)
 }

@@ -133,7 +133,7 @@ func (l *linter) budget(p directory.Procedure) []Finding {
 	if n := int(p.Limit.Amount); p.Limit.Unit == directory.Day && sum <= 4*(n/7*5+min(n%7, 5)) {
 		code = BudgetTight
 	}
-	return []Finding{{Code: code, Path: "route", Args: []string{quarters(sum), quarters(limit)}}}
+	return []Finding{findingAt(code, "route", quarters(sum), quarters(limit))}
 }
 
 // quarters writes quarters of a day as days: 2,25.

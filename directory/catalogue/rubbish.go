@@ -44,9 +44,9 @@ func (l *linter) rubbishOf(p directory.Procedure) []Finding {
 func brokenNames(p directory.Procedure) (out []Finding) {
 	cut := func(at string, t directory.Text) {
 		if phrase.IsCutOff(t.VI) {
-			out = append(out, Finding{Code: CutOff, Path: at + ".vi", Args: []string{ending(t.VI)}})
+			out = append(out, findingAt(CutOff, at+".vi", ending(t.VI)))
 		} else if phrase.IsCutOff(t.EN) {
-			out = append(out, Finding{Code: CutOff, Path: at + ".en", Args: []string{ending(t.EN)}})
+			out = append(out, findingAt(CutOff, at+".en", ending(t.EN)))
 		}
 	}
 	cut("name", p.Name)
@@ -56,9 +56,9 @@ func brokenNames(p directory.Procedure) (out []Finding) {
 		switch {
 		case name == "":
 		case phrase.IsHeading(name) || phrase.IsNone(name):
-			out = append(out, Finding{Code: NotAPaper, Path: at + ".vi", Args: []string{excerpt(name)}})
+			out = append(out, findingAt(NotAPaper, at+".vi", excerpt(name)))
 		case phrase.Continues(name):
-			out = append(out, Finding{Code: Fragment, Path: at + ".vi", Args: []string{excerpt(name)}})
+			out = append(out, findingAt(Fragment, at+".vi", excerpt(name)))
 		default:
 			cut(at, q.Name)
 		}
@@ -131,7 +131,7 @@ func (l *linter) endedBodies(p directory.Procedure) (out []Finding) {
 			body = names[j]
 		}
 		if body != "" {
-			out = append(out, Finding{Code: EndedBody, Path: path("route", i) + ".name.vi", Args: []string{body}})
+			out = append(out, findingAt(EndedBody, path("route", i)+".name.vi", body))
 		}
 	}
 	return out

@@ -61,8 +61,7 @@ func (e *Entry) budgetCell(at, cell string) (budget, minutes uint16) {
 	all, ok := minutesOf(cell)
 	inBounds := all >= 0 && all <= mostQuarters*minutesOfQuarter
 	if !ok || !inBounds || math.Mod(all, minutesOfHalfHour) != 0 {
-		e.keep(at+".budget", cell)
-		e.find(CountUnreadable, at+".budget", excerpt(cell))
+		e.refuse(CountUnreadable, at+".budget", cell)
 		return 0, 0
 	}
 	return uint16(int(all) / minutesOfQuarter), uint16(int(all) % minutesOfQuarter)

@@ -1,6 +1,7 @@
 package catalogue
 
 import (
+	"slices"
 	"strings"
 	"unicode"
 	"unicode/utf8"
@@ -44,17 +45,12 @@ func syllable(word string) bool {
 		}
 		return r
 	}, norm.NFD.String(strings.ToLower(word))))
-	if !rimes[bare] {
-		known := false
-		for _, o := range onsets {
-			if rest, ok := strings.CutPrefix(bare, o); ok && (rimes[rest] || o == "gi" && rest == "") {
-				known = true
-				break
-			}
-		}
-		if !known {
-			return false
-		}
+	begins := func(onset string) bool {
+		rest, ok := strings.CutPrefix(bare, onset)
+		return ok && (rimes[rest] || onset == "gi" && rest == "")
+	}
+	if !rimes[bare] && !slices.ContainsFunc(onsets, begins) {
+		return false
 	}
 	stop := strings.HasSuffix(bare, "c") || strings.HasSuffix(bare, "p") || strings.HasSuffix(bare, "t") ||
 		strings.HasSuffix(bare, "ch")

@@ -173,7 +173,7 @@ func ReadTariffsAsking(s Sheet, m *Meanings) (TariffTable, error) {
 				continue
 			}
 			at := Place{Sheet: s.Name, Row: t.Top + 1}
-			out.Unread = append(out.Unread, Finding{Code: UnknownColumn, Place: at, Args: []string{heading}})
+			out.Unread = append(out.Unread, at.finding(UnknownColumn, heading))
 		}
 		for _, row := range slices.Concat(t.HiddenRecords, t.Records) {
 			x := &tariffRow{table: t, row: row, meanings: m}
