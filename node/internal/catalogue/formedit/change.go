@@ -250,7 +250,7 @@ func (c *change) applySame(id string) {
 	} else if c.changed(roleSameWhen) && c.on(roleSameWhen) {
 		c.faultOf(roleSameAs, "centre.missing")
 	}
-	c.after.update(id, func(whole object) { set(whole, "x-same", same) })
+	c.after.setKeyword(id, "x-same", same)
 }
 
 // ChangeForm changes what the form says of itself.

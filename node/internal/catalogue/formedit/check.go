@@ -94,7 +94,7 @@ func (c *change) checkSigners() {
 	for _, signer := range listOf(c.after.root["x-signers"]) {
 		id := signerID(objectOf(signer))
 		named := objectOf(signer)["name"] != nil
-		if id != "" && (c.after.at(id) == nil || named && kindOf(c.after.at(id)) != kindLine) {
+		if id != "" && (c.after.at(id) == nil || named && c.after.kind(id) != kindLine) {
 			c.fault("", "builder.needed_signer", c.after.in(textOf(objectOf(signer)["x-label"])), c.before.Label(id))
 		}
 	}

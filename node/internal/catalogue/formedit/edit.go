@@ -116,7 +116,7 @@ func (f *Form) say(s Setting) string {
 		return s.Choices[i].Label
 	}
 	if s.Control == Box {
-		return f.l.T("builder.box." + orNone(s.Value))
+		return f.l.T("builder.box." + cmp.Or(s.Value, "none"))
 	}
 	return s.Value
 }

@@ -48,7 +48,7 @@ func (f *Form) Has(id string) bool {
 }
 
 // Holds tells whether an id is that of a group or table, or "" for the form.
-func (f *Form) Holds(id string) bool { return id == "" || f.Has(id) && holds(kindOf(f.at(id))) }
+func (f *Form) Holds(id string) bool { return id == "" || f.Has(id) && holds(f.kind(id)) }
 
 // AskedAs is the id under which a page asks a part, or its first question. In a table that is the first row.
 func (f *Form) AskedAs(id string) string {
@@ -107,7 +107,7 @@ func (f *Form) items(parent string) (out []Item) {
 }
 
 func (f *Form) facts(id string) []string {
-	kind := kindOf(f.at(id))
+	kind := f.kind(id)
 	if block := blockOf(f.written(id)); slices.Contains(blockKinds, block) {
 		kind = block
 	}
@@ -145,7 +145,7 @@ func (f *Form) sayCondition(c condition) string {
 			labels = append(labels, "“"+f.optionLabel(c.on, value)+"”")
 		}
 		key, args = "builder.if.is", append(args, strings.Join(labels, " "+f.l.T("builder.or")+" "))
-	} else if kindOf(f.at(c.on)) == kindBox {
+	} else if f.kind(c.on) == kindBox {
 		key = "builder.if.ticked"
 	}
 	if c.not {

@@ -37,7 +37,7 @@ func Graft(before, further []byte, parts []Part) ([]byte, error) {
 	}
 
 	t := tree{root}
-	implied := stringsOf(objectOf(root["x-print"])["implied"])
+	implied := stringsOf(t.layout()["implied"])
 	t.prune(t.needed(parts))
 	t.takeHead(added)
 
@@ -56,13 +56,13 @@ func Graft(before, further []byte, parts []Part) ([]byte, error) {
 		return nil, ErrTooLarge
 	}
 
-	set(objectOf(root["x-print"]), "implied", listFrom(implied))
+	set(t.layout(), "implied", listFrom(implied))
 	compiled, err := form.Compile(encode(root))
 	if err != nil {
 		return nil, fmt.Errorf("graft a form: %w", err)
 	}
 	fitting, _ := decode(formprint.Fit(compiled)) // it is JSON
-	set(objectOf(root["x-print"]), "implied", fitting["implied"])
+	set(t.layout(), "implied", fitting["implied"])
 	return encode(root), formprint.Lint(encode(root))
 }
 
@@ -123,7 +123,7 @@ func (t tree) prune(needed map[string]bool) {
 
 	for _, id := range t.below("") {
 		if other := t.sameAs(id); other != "" && t.common(id, other) == 0 {
-			t.update(id, func(whole object) { delete(whole, "x-same") })
+			t.setKeyword(id, "x-same", nil)
 		}
 	}
 
@@ -140,10 +140,7 @@ func (t tree) takeHead(other object) {
 		label["vi"] = other["title"]
 	}
 
-	blocks := object{}
-	maps.Copy(blocks, objectOf(other["$defs"]))
-	maps.Copy(blocks, objectOf(t.root["$defs"]))
-	t.root["$defs"] = blocks
+	t.root["$defs"] = overlay(other["$defs"], t.root["$defs"])
 }
 
 // graft puts an added part behind the last of its neighbours that is, or holds, an earlier part.
@@ -160,7 +157,7 @@ func (t tree) graft(id string, from object, earlier []Part) {
 	t.insert(id, part, at)
 	t.setListed(id, slices.Contains(stringsOf(from["required"]), id))
 	if strings.Contains(id, ".") && part["x-about"] == nil { // or its group would fill it in
-		t.update(id, func(whole object) { delete(whole, "x-known") })
+		t.setKeyword(id, "x-known", nil)
 	}
 }
 

@@ -156,9 +156,7 @@ func setKind(whole object, kind string) {
 func rulesOf(whole object) object { return objectOf(objectOf(whole["x-hint"])["rules"]) }
 
 func updateRules(whole object, change func(rules object)) {
-	hint, rules := object{}, object{}
-	maps.Copy(hint, objectOf(whole["x-hint"]))
-	maps.Copy(rules, rulesOf(whole))
+	hint, rules := overlay(whole["x-hint"]), overlay(rulesOf(whole))
 	if change(rules); whole["format"] != nil {
 		hint["rules"] = rules // even empty ones: without them a birth or death is bounded by today
 	} else {

@@ -147,7 +147,7 @@ func (t tree) candidates(id, role string) (out []string) {
 		if other == id && boundKeys[role] == "" {
 			break
 		}
-		if !under(id, other) && suits(role, kindOf(t.at(other))) && t.table(other) == table {
+		if !under(id, other) && suits(role, t.kind(other)) && t.table(other) == table {
 			out = append(out, other)
 		}
 	}

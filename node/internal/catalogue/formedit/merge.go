@@ -46,9 +46,7 @@ func unfold(versions ...object) {
 func mergeValues(key string, base, mine, theirs any) (_ any, ok bool) {
 	switch {
 	case key == "$defs": // one editor may have dropped a block that the other has begun to use
-		all := object{}
-		maps.Copy(all, objectOf(theirs))
-		maps.Copy(all, objectOf(mine))
+		all := overlay(theirs, mine)
 		for name, block := range objectOf(theirs) {
 			if was := objectOf(base)[name]; was != nil && !equal(was, block) {
 				if all[name], ok = mergeValues(name, was, objectOf(mine)[name], block); !ok {
@@ -78,8 +76,7 @@ func mergeValues(key string, base, mine, theirs any) (_ any, ok bool) {
 }
 
 func mergeObjects(base, mine, theirs object) (object, bool) {
-	out := maps.Clone(mine)
-	maps.Copy(out, theirs)
+	out := overlay(mine, theirs)
 	for key := range out {
 		was := base[key]
 		if mine[key] == nil && was != nil && onlyMoved(was, theirs[key]) ||

@@ -11,7 +11,7 @@ import (
 )
 
 // original is the Word file into which the form is printed, with its ties; nil if it has none.
-func (t tree) original() object { return objectOf(objectOf(t.root["x-print"])["original"]) }
+func (t tree) original() object { return objectOf(t.layout()["original"]) }
 
 var rowInID = lazy.Regexp(`\.\d+\.`)
 

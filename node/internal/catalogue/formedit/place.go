@@ -124,9 +124,9 @@ func (t tree) insert(id string, part object, at int) {
 	holder := t.own(parent)
 	propertiesIn(holder)[name] = part
 	for i, each := range order {
-		t.update(each, func(whole object) { whole["x-order"] = number(int64(i + 1)) })
+		t.setKeyword(each, "x-order", number(int64(i+1)))
 	}
-	if kindOf(t.at(id)) != kindBox {
+	if t.kind(id) != kindBox {
 		updateLine(holder, func(line string) string {
 			if strings.Contains(line, "{"+name+"}") {
 				return line
@@ -148,9 +148,9 @@ func (t tree) takeOut(id string) object {
 	parent, name := split(id)
 	parts := t.parts(parent)
 	if i, section := slices.Index(parts, id)+1, t.at(id)["x-section"]; i < len(parts) && section != nil &&
-		t.at(parts[i])["x-section"] == nil && !holds(kindOf(t.at(parts[i]))) {
+		t.at(parts[i])["x-section"] == nil && !holds(t.kind(parts[i])) {
 		t.update(parts[i], func(whole object) { whole["x-section"] = section })
-		t.update(id, func(whole object) { delete(whole, "x-section") })
+		t.setKeyword(id, "x-section", nil)
 	}
 	properties := propertiesIn(t.own(parent))
 	part := objectOf(properties[name])

@@ -18,7 +18,7 @@ type rewording func(wording, table string) []string
 
 // reword visits each wording of the printed layout from the top. A block without wordings goes.
 func (t tree) reword(visit rewording) {
-	layout := objectOf(t.root["x-print"])
+	layout := t.layout()
 	for _, part := range []string{"lines", "beside", "after", "annex"} {
 		if layout[part] != nil {
 			layout[part] = rewordLines(listOf(layout[part]), "", visit)
@@ -93,7 +93,7 @@ func (s *sheet) addPrint(id string) {
 		s.note = s.form.l.T("builder.note.original")
 	}
 	n := 0
-	tree{object{"x-print": clone(objectOf(s.form.root["x-print"]))}}.reword(func(wording, table string) []string {
+	tree{object{"x-print": clone(s.form.layout())}}.reword(func(wording, table string) []string {
 		akin := func(other string) bool { return other != "" && (under(other, id) || under(id, other)) }
 		if n++; id == "" && wording != "" || slices.ContainsFunc(s.form.placedBy(wording, table), akin) {
 			s.add("print."+strconv.Itoa(n), Area, wording)
@@ -119,9 +119,9 @@ func (c *change) applyPrint() {
 		return []string{wording}
 	})
 	if c.on("no_original") {
-		delete(objectOf(c.after.root["x-print"]), "original")
+		delete(c.after.layout(), "original")
 	}
-	if c.on("no_print") || c.on("no_original") && objectOf(c.after.root["x-print"])["lines"] == nil {
+	if c.on("no_print") || c.on("no_original") && c.after.layout()["lines"] == nil {
 		delete(c.after.root, "x-print")
 	}
 }
@@ -210,7 +210,7 @@ func (c *change) carryRows(v any) {
 func (c *change) checkPrint() {
 	compiled, _ := form.Compile(c.after.Schema()) // it has passed the lint of forms
 	if fitting, _ := decode(formprint.Fit(compiled)); fitting != nil {
-		set(objectOf(c.after.root["x-print"]), "implied", fitting["implied"]) // a box that cannot be implied is printed
+		set(c.after.layout(), "implied", fitting["implied"]) // a box that cannot be implied is printed
 	}
 	if formprint.Lint(c.after.Schema()) == nil || formprint.Lint(c.before.Schema()) != nil {
 		return

@@ -1,6 +1,7 @@
 package formedit
 
 import (
+	"cmp"
 	"net/url"
 	"slices"
 	"strconv"
@@ -89,16 +90,9 @@ func english(name string) string {
 func (s *sheet) addWords(name, value, prefix string, values ...string) {
 	var choices []Choice
 	for _, v := range values {
-		choices = append(choices, Choice{v, s.form.l.T(prefix + orNone(v))})
+		choices = append(choices, Choice{v, s.form.l.T(prefix + cmp.Or(v, "none"))})
 	}
 	s.add(name, Select, value, choices...)
-}
-
-func orNone(value string) string {
-	if value == "" {
-		return "none"
-	}
-	return value
 }
 
 // addList adds a list that may stay empty, and that has what the form says now. An empty list is left out.
@@ -234,7 +228,7 @@ func (s *sheet) addConditions(id string) {
 	}
 	unlike := func(other string) bool { return s.form.common(id, other) == 0 }
 	groups := slices.DeleteFunc(s.form.candidates(id, roleSameAs), unlike)
-	if len(groups) > 0 && kindOf(s.form.at(id)) == kindGroup {
+	if len(groups) > 0 && s.form.kind(id) == kindGroup {
 		s.begin("same")
 		s.addList(roleSameAs, s.form.choice(strings.Fields(s.form.sameAs(id))...), s.form.choices(groups))
 		s.addCondition(roleSameWhen, s.form.condition(id, roleSameWhen), answers)
@@ -354,7 +348,7 @@ func (f *Form) FormSettings() []Setting {
 	s.add("source", Line, stringOf(f.root["x-source"]))
 	s.addDoubt(f.root)
 	s.begin("signers")
-	names := f.choices(slices.DeleteFunc(f.below(""), func(id string) bool { return kindOf(f.at(id)) != kindLine }))
+	names := f.choices(slices.DeleteFunc(f.below(""), func(id string) bool { return f.kind(id) != kindLine }))
 	signers := listOf(f.root["x-signers"])
 	for i := range min(len(signers)+spareSigners, maxSigners) {
 		var signer object

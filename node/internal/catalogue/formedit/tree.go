@@ -38,6 +38,15 @@ func clone(o object) object {
 	return out
 }
 
+// overlay returns a new object with the members of all; a later one replaces an earlier. It is never nil.
+func overlay(all ...any) object {
+	out := object{}
+	for _, o := range all {
+		maps.Copy(out, objectOf(o))
+	}
+	return out
+}
+
 func objectOf(v any) object {
 	o, _ := v.(object)
 	return o
@@ -101,8 +110,7 @@ func textOf(v any) directory.Text {
 
 // setText writes a text, and keeps what else its object holds.
 func setText(o object, key string, t directory.Text) {
-	words := object{}
-	maps.Copy(words, objectOf(o[key]))
+	words := overlay(o[key])
 	set(words, "vi", t.VI)
 	set(words, "en", t.EN)
 	set(o, key, words)
@@ -178,6 +186,11 @@ func (t tree) written(id string) object {
 // at is all that holds for a part. The caller must not change it: it may belong to a block.
 func (t tree) at(id string) object { return t.resolve(t.written(id)) }
 
+func (t tree) kind(id string) string { return kindOf(t.at(id)) }
+
+// layout returns how the form is printed, or nil if it does not say.
+func (t tree) layout() object { return objectOf(t.root["x-print"]) }
+
 // parts are the ids of what stands directly in the form, a group or a table, in their order.
 func (t tree) parts(id string) (out []string) {
 	orders := map[string]int{}
@@ -241,6 +254,11 @@ func (t tree) update(id string, change func(whole object)) {
 	}
 	parent, name := split(id)
 	propertiesIn(t.own(parent))[name] = next
+}
+
+// setKeyword sets one keyword of a part, as update does. An empty value removes the keyword.
+func (t tree) setKeyword(id, key string, value any) {
+	t.update(id, func(whole object) { set(whole, key, value) })
 }
 
 // listed tells whether a part stands in the list "required" of its holder.
