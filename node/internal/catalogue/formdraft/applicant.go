@@ -5,7 +5,7 @@ import "slices"
 // markApplicant lets card and account fill in the first person of a form, if that is the applicant.
 // It stops at the first sign of anybody else.
 func markApplicant(items []*item) {
-	items = slices.DeleteFunc(slices.Clone(items), func(q *item) bool { return !q.isAsked() || q.Column })
+	items = askedSingly(items)
 	start := slices.IndexFunc(items, func(q *item) bool { return parties.begin(q.Label) && !q.repeats })
 	if start < 0 {
 		return

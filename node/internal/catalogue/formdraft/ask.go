@@ -196,9 +196,9 @@ func (a *asker) takeHeading(label string) {
 func (a *asker) explain(l *line) {
 	hint := wordingOf(l.text).hint
 	if last := a.last(); last.line == a.previous {
-		last.Hint = clip(join(". ", last.Hint, hint), maxHint)
+		last.Hint = joinHints(last.Hint, hint)
 	} else {
-		a.lead.hint = clip(join(". ", a.lead.hint, hint), maxHint)
+		a.lead.hint = joinHints(a.lead.hint, hint)
 	}
 }
 
@@ -214,7 +214,7 @@ func (a *asker) add(l *line, w wording, doubt Reason) *item {
 			q.Hint = join(". ", q.Hint, note)
 		}
 	}
-	q.Hint = clip(join(". ", q.Hint, a.takeItemNote(l)), maxHint)
+	q.Hint = joinHints(q.Hint, a.takeItemNote(l))
 	for _, h := range a.headings {
 		q.under = h
 		if h.section {

@@ -78,7 +78,7 @@ func (a *asker) askBlank(l *line, i int) {
 	q.same, q.repeats = n.same, n.repeats
 	if isParty(n.label) && n.label != requester && !n.repeats && n.doubt == "" && n.of == "" &&
 		(!plainNames.are(n.label) || a.owner == "") {
-		owner, _, _ := strings.Cut(withoutBrackets(namePrefix().ReplaceAllString(q.Label, "")), ":")
+		owner, _, _ := strings.Cut(withoutBrackets(withoutNamePrefix(q.Label)), ":")
 		a.setOwner(cmp.Or(owner, applicant), l)
 	}
 	if capitals.in(n.hint) && q.Ties[0].Part == "" {
@@ -96,7 +96,7 @@ func (a *asker) askColumns(l *line) {
 	}
 	for _, c := range l.columns {
 		w := wordingOf(anyDots().ReplaceAllString(c.head, " "))
-		if anyDots().MatchString(c.head) && len(w.notes) > 0 {
+		if hasDots(c.head) && len(w.notes) > 0 {
 			w.label = cmp.Or(named(a.notes[w.notes[0]]), w.label)
 		}
 		q := a.add(l, w, "")

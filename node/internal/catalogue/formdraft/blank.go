@@ -168,7 +168,7 @@ func (l *line) meansAndSoOn(from, to int) bool {
 	if to-from > len("....") || numbers.end(before) || endsLoose(before) || days.end(before) {
 		return false
 	}
-	inList := strings.Count(before, ",")+strings.Count(before, ";") >= 2 && !anyDots().MatchString(before)
+	inList := strings.Count(before, ",")+strings.Count(before, ";") >= 2 && !hasDots(before)
 	switch {
 	case strings.HasSuffix(before, ":"):
 		return false

@@ -74,7 +74,7 @@ func (a *asker) askBox(l *line, i int) {
 	}
 	q.line = l
 	q.Loose = q.Loose || a.loose[l.blanks[i].ties[0].At[0]]
-	q.Hint = clip(join(". ", q.Hint, a.optionHint(w)), maxHint)
+	q.Hint = joinHints(q.Hint, a.optionHint(w))
 	q.Options = append(q.Options, Option{Label: cmp.Or(clip(capitalise(w.label), maxHint), unnamed)})
 	q.Ties = append(q.Ties, tie(wordform.Tick, l.blanks[i].ties[0].At...))
 }
@@ -206,7 +206,7 @@ func (q *item) dropUnnamed() {
 		return
 	}
 	if len(options) == 1 {
-		q.Hint = clip(join(". ", options[0].Label, q.Hint), maxHint)
+		q.Hint = joinHints(options[0].Label, q.Hint)
 	}
 	q.Kind, q.Options = Line, nil
 }

@@ -35,7 +35,7 @@ func (p *paper) addFloats(from *docx.Paragraph) {
 func (p *paper) takeFloats(l *line, height float64, last bool) (beside []floatingBox) {
 	const edge, overhang = 2, 6 // points
 	var below []floatingBox
-	grows := len(p.floats) > 0 && anyDots().MatchString(l.text) // a long answer moves the words below, but no box
+	grows := len(p.floats) > 0 && hasDots(l.text) // a long answer moves the words below, but no box
 	for _, b := range p.floats {
 		between := !last && math.Abs(b.y-height) < edge
 		if b.y < height || last {
@@ -86,7 +86,7 @@ func (l *line) insertBoxes(boxes []floatingBox) (sure bool) {
 	for i, b := range slices.Backward(boxes) {
 		l.insert(gaps[spare+i][0], box, b.at)
 	}
-	if anyDots().MatchString(text[:gaps[len(gaps)-1][0]]) { // an answer moves the words behind it
+	if hasDots(text[:gaps[len(gaps)-1][0]]) { // an answer moves the words behind it
 		return false
 	}
 	if spare == 0 {

@@ -47,6 +47,9 @@ func (l *line) unitAfter(i int) string {
 	return m[1] + m[2]
 }
 
+// withoutNamePrefix leaves of a label whose name it asks for: "Họ và tên người khai" becomes "người khai".
+func withoutNamePrefix(label string) string { return namePrefix().ReplaceAllString(label, "") }
+
 func qualified(label, of string) string {
 	const longest = 120 // bytes
 	of = trim(withoutBrackets(of))

@@ -93,7 +93,7 @@ func (a *asker) describe(n *naming, l *line, i int) string {
 	}
 	name := named(says)
 	if b.shape == prompted || b.shape == dotted && (descriptions.begin(name) || order().MatchString(says)) {
-		n.same = strings.TrimSpace(key(namePrefix().ReplaceAllString(name, "")))
+		n.same = strings.TrimSpace(key(withoutNamePrefix(name)))
 		return name
 	}
 	return ""

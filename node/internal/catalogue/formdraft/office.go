@@ -103,7 +103,7 @@ func (a *asker) tieStretch(l *line, id string, from, to int) {
 	inside := func(b blank) bool { return b.from <= to && from <= b.to }
 	b := blank{ties: []wordform.Tie{tie("", l.room(from, to)...)}}
 	first := slices.IndexFunc(l.blanks, inside)
-	if first >= 0 && !anyDots().MatchString(l.text[from:to]) {
+	if first >= 0 && !hasDots(l.text[from:to]) {
 		b.ties = l.blanks[first].ties
 	}
 	l.blanks = slices.DeleteFunc(l.blanks, inside)

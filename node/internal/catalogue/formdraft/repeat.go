@@ -17,7 +17,7 @@ func mergeRepeats(items []*item) []*item {
 			}
 			names := []string{q.ID, q.same}
 			if namePrefix().MatchString(q.Label) {
-				names = append(names, strings.TrimSpace(key(namePrefix().ReplaceAllString(q.Label, ""))))
+				names = append(names, strings.TrimSpace(key(withoutNamePrefix(q.Label))))
 			}
 			for _, name := range names {
 				if name != "" && first[name] == nil {
@@ -26,9 +26,8 @@ func mergeRepeats(items []*item) []*item {
 			}
 		}
 	}
-	names := slices.DeleteFunc(slices.Clone(items), func(q *item) bool {
-		return q.repeats || !q.isAsked() || q.Column || q.Options != nil || !namePrefix().MatchString(q.Label) ||
-			!isParty(q.Label)
+	names := slices.DeleteFunc(askedSingly(items), func(q *item) bool {
+		return q.repeats || q.Options != nil || !namePrefix().MatchString(q.Label) || !isParty(q.Label)
 	})
 	names = names[:min(len(names), mostNames)]
 	merged := map[*item]bool{}

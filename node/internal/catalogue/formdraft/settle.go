@@ -24,9 +24,14 @@ func settleSections(items []*item) {
 
 var aboutPrefix = lazy.Regexp(`^Thông tin (?:chung |liên hệ )?(?:về |của )?`)
 
+// askedSingly returns the items that are asked and are no columns of a table.
+func askedSingly(items []*item) []*item {
+	return slices.DeleteFunc(slices.Clone(items), func(q *item) bool { return !q.isAsked() || q.Column })
+}
+
 // tellApart adds to each label that several questions have whom it is about, or else a number.
 func tellApart(items []*item) {
-	items = slices.DeleteFunc(slices.Clone(items), func(q *item) bool { return !q.isAsked() || q.Column })
+	items = askedSingly(items)
 	count := map[string]int{}
 	for _, q := range items {
 		count[q.Label]++

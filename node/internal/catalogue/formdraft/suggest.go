@@ -86,7 +86,7 @@ func blankSides(questions []Question) (all []*side) {
 				s.role = cmp.Or(s.role, roleIn(q.Owner), roleIn(q.Section))
 				s.full = wordsOf(cmp.Or(q.Table, q.Owner, q.Section))
 			} else {
-				s.full = wordsOf(namePrefix().ReplaceAllString(q.Label, ""))
+				s.full = wordsOf(withoutNamePrefix(q.Label))
 			}
 			person, byRole[s.role] = s, s
 		}
@@ -117,7 +117,7 @@ func targetSides(targets Targets) (all []*side) {
 		s.fact, s.role = factIn(label), cmp.Or(roleIn(label), roleIn(t.section))
 		if t.known() == "name" || s.fact == "name" {
 			s.fact = "name"
-			s.full = wordsOf(cmp.Or(t.field.Within.VI, namePrefix().ReplaceAllString(label, ""), t.section))
+			s.full = wordsOf(cmp.Or(t.field.Within.VI, withoutNamePrefix(label), t.section))
 			names = append(names, s)
 		}
 

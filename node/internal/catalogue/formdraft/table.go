@@ -161,7 +161,7 @@ func gridLines(head, body [][]cell, table int) (out []*line) {
 			if name >= 0 && !examples.begin(row[name].text) && !row[0].Merged {
 				out = append(out, rowLines(row)...)
 			}
-		case name == 0 && len(row[0].lines) > 1 && anyDots().MatchString(row[0].text): // it has blanks of its own
+		case name == 0 && len(row[0].lines) > 1 && hasDots(row[0].text): // it has blanks of its own
 			out = append(out, row[0].lines...)
 		case total || name == 0 && !examples.begin(row[0].text):
 			out = append(out, namedRow(head, row[name:], total && alike != nil, Cell{Grid: table, Row: i})...)
@@ -203,17 +203,17 @@ func namedRow(head [][]cell, row []cell, sum bool, at Cell) (out []*line) {
 	name := trim(anyDots().ReplaceAllString(formula().ReplaceAllString(row[0].text, ""), ""))
 	choice := &line{namedRow: true}
 	for _, c := range row[1:] {
-		switch {
-		case c.text == box || c.empty() && verdicts.are(headOf(head, c)):
+		switch column := headOf(head, c); {
+		case c.text == box || c.empty() && verdicts.are(column):
 			if choice.text == "" {
 				choice.add(name+":", c.spot())
 				out = append(out, choice)
 			}
-			choice.add(box+anyDots().ReplaceAllString(headOf(head, c), ""), c.spot())
-		case c.empty() && !signatures.in(headOf(head, c)):
-			l := &line{label: join(" – ", name, headOf(head, c))}
+			choice.add(box+anyDots().ReplaceAllString(column, ""), c.spot())
+		case c.empty() && !signatures.in(column):
+			l := &line{label: join(" – ", name, column)}
 			l.add(ellipsis, c.spot())
-			if column := headOf(head, c); !quantities.in(column) {
+			if !quantities.in(column) {
 				at.Name, at.Head = name, column
 				l.grid = at
 			}
@@ -221,8 +221,8 @@ func namedRow(head [][]cell, row []cell, sum bool, at Cell) (out []*line) {
 				l.zone = UnclearTable
 			}
 			out = append(out, l)
-		case anyDots().MatchString(c.text) || strings.Contains(c.text, box):
-			c.lines[0].label = join(" – ", name, headOf(head, c))
+		case hasDots(c.text) || strings.Contains(c.text, box):
+			c.lines[0].label = join(" – ", name, column)
 			out = append(out, c.lines...)
 		}
 	}
@@ -236,7 +236,7 @@ func rowLines(row []cell) (out []*line) {
 	for i, c := range row {
 		lines := c.lines
 		if len(lines) == 0 && c.empty() {
-			labelled := i > 0 && row[i-1].worded() && !anyDots().MatchString(row[i-1].text) &&
+			labelled := i > 0 && row[i-1].worded() && !hasDots(row[i-1].text) &&
 				!strings.Contains(row[i-1].text, box) && !signCue().MatchString(row[i-1].text)
 			l := &line{}
 			leads := i+1 < len(row) && row[i+1].worded() && !row[i+1].Ruled
@@ -261,7 +261,7 @@ func rowLines(row []cell) (out []*line) {
 			last.at = append(last.at, lines[0].at...)
 			lines = lines[1:]
 		}
-		joinsNext = mute && !anyDots().MatchString(c.text) && len(c.lines) <= 1
+		joinsNext = mute && !hasDots(c.text) && len(c.lines) <= 1
 		out = append(out, lines...)
 	}
 	return out

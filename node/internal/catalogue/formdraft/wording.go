@@ -25,7 +25,9 @@ var (
 	noteEnd     = lazy.Regexp(`[.;:] |, ví dụ| theo (?:quy định|Danh mục|Giấy)| và gửi| được ghi| đối với`)
 )
 
-func hasLetters(s string) bool        { return strings.ContainsFunc(s, unicode.IsLetter) }
+func hasLetters(s string) bool { return strings.ContainsFunc(s, unicode.IsLetter) }
+func hasDots(s string) bool    { return anyDots().MatchString(s) }
+
 func isUpper(s string) bool           { return hasLetters(s) && !strings.ContainsFunc(s, unicode.IsLower) }
 func wordCount(s string) int          { return len(strings.Fields(s)) }
 func oneLine(s string) string         { return strings.Join(strings.Fields(s), " ") }
@@ -74,6 +76,9 @@ func clip(s string, most int) string {
 	return s + "…"
 }
 
+// joinHints makes one hint of two, either of which may be empty.
+func joinHints(a, b string) string { return clip(join(". ", a, b), maxHint) }
+
 func firstWords(s string, n int) string {
 	words := strings.Fields(s)
 	return strings.Join(words[:min(n, len(words))], " ")
@@ -106,7 +111,7 @@ func wordingOf(s string) (w wording) {
 	s = itemNumber().ReplaceAllString(noteMark().ReplaceAllString(s, " "), " ")
 	s = brackets().ReplaceAllStringFunc(balanced(s), func(aside string) string {
 		if hasLetters(aside) && (instructions.begin(aside) || wordCount(aside) > longestAside) {
-			w.hint = clip(join(". ", w.hint, capitalise(trim(aside[1:len(aside)-1]))), maxHint)
+			w.hint = joinHints(w.hint, capitalise(trim(aside[1:len(aside)-1])))
 			return " "
 		}
 		return aside

@@ -112,8 +112,12 @@ func (p *paper) markZones() {
 
 // datesApproval tells whether a line has the day on which somebody other than the applicant signs.
 func (p *paper) datesApproval(i int) bool {
-	return p.lines[i].isDateline() && i+1 < len(p.lines) && p.lines[i+1].cell == p.lines[i].cell &&
-		approvals.in(firstWords(p.lines[i+1].text, 6)) && !applicantHeads.in(p.lines[i+1].text) && !p.lines[i+1].framed
+	if !p.lines[i].isDateline() || i+1 == len(p.lines) {
+		return false
+	}
+	next := p.lines[i+1]
+	return next.cell == p.lines[i].cell && !next.framed &&
+		approvals.in(firstWords(next.text, 6)) && !applicantHeads.in(next.text)
 }
 
 // markFurtherHead begins another form, unless the first has had only a cover.
