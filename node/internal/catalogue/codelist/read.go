@@ -121,10 +121,8 @@ func earlierName(cells []string, district *area) name {
 func readPlain(file string) *List {
 	var items []item
 	for cells := range rows(file) {
-		it := item{Entry: Entry{cells[0], directory.Text{VI: cells[1], EN: cells[2]}}, own: place{name: cells[1]}}
-		if it.Name.EN == "" {
-			it.Name.EN = it.Name.VI
-		}
+		name := directory.Text{VI: cells[1], EN: cmp.Or(cells[2], cells[1])}
+		it := item{Entry: Entry{cells[0], name}, own: place{name: cells[1]}}
 		for _, cell := range cells[3:] {
 			it.others = append(it.others, place{name: cell})
 		}

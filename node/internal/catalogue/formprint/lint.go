@@ -20,7 +20,7 @@ func Lint(schema []byte) error {
 	}
 	var l layout
 	if err = strict(f.Print(), &l); err == nil {
-		err = lintLines(f, l.all(), "")
+		err = lintLines(f, l.all())
 	}
 	if err == nil && l.Original != nil {
 		err = lintOriginal(f, *l.Original)
@@ -69,27 +69,26 @@ func fitting(f *form.Form, lines []line) (out []line) {
 				continue
 			}
 		}
-		if lintLines(f, []line{l}, "") == nil {
+		if lintLines(f, []line{l}) == nil {
 			out = append(out, l)
 		}
 	}
 	return out
 }
 
-func lintLines(f *form.Form, lines []line, prefix string) error {
-	if err := lintRows(f, lines, prefix); err != nil {
+func lintLines(f *form.Form, lines []line) error {
+	if err := lintRows(f, lines, ""); err != nil {
 		return err
 	}
-	for _, p := range places(lines, prefix) {
+	for _, p := range places(lines, "") {
 		q, detail := named(f, p.ids[0])
-		hasOption := slices.ContainsFunc(q.Options, func(o form.Option) bool { return o.Value == p.option })
 		switch {
 		case q.ID == "" || q.Kind == form.Group && !q.OneLine():
 			return fmt.Errorf("%.60q is no question of the form", p.ids[0])
 		case !p.box:
 		case detail != "" || p.option == "" && q.Kind != form.Boolean:
 			return fmt.Errorf("%q is no box", p.ids[0])
-		case p.option != "" && !hasOption && (p.option != allOptions || len(q.Options) == 0):
+		case p.option != "" && !hasOption(q, p.option) && (p.option != allOptions || len(q.Options) == 0):
 			return fmt.Errorf("%q has no option %.40q", q.ID, p.option)
 		}
 	}

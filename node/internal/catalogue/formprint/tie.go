@@ -6,13 +6,12 @@ import (
 	"slices"
 	"strings"
 
-	"motcua/crypto/digest"
 	"motcua/node/form"
 	"motcua/node/internal/catalogue/wordform"
 )
 
 func lintOriginal(f *form.Form, o wordform.Original) error {
-	if o.File == (digest.Digest{}) {
+	if o.File.IsZero() {
 		return errors.New("the original names no file")
 	}
 	for _, t := range o.Ties {
@@ -34,7 +33,6 @@ func lintTie(f *form.Form, t wordform.Tie, id string) error {
 	if kind, ok := unasked[id]; ok {
 		q = form.Field{ID: id, Kind: kind}
 	}
-	hasOption := slices.ContainsFunc(q.Options, func(o form.Option) bool { return o.Value == t.Option })
 	switch {
 	case q.ID == "" || q.Kind == form.Group && !q.OneLine():
 		return fmt.Errorf("%.60q is no question of the form", id)
@@ -44,10 +42,14 @@ func lintTie(f *form.Form, t wordform.Tie, id string) error {
 	case t.Part != wordform.Tick, saysNo(t, q):
 	case detail != "" || t.Option == "" && q.Kind != form.Boolean:
 		return fmt.Errorf("%q is no box", id)
-	case t.Option != "" && !hasOption:
+	case t.Option != "" && !hasOption(q, t.Option):
 		return fmt.Errorf("%q has no option %.40q", id, t.Option)
 	}
 	return nil
+}
+
+func hasOption(q form.Field, value string) bool {
+	return slices.ContainsFunc(q.Options, func(o form.Option) bool { return o.Value == value })
 }
 
 // saysNo tells whether a tie is the paper's "no" beside a question that is one box.
