@@ -124,8 +124,10 @@ func (c *Client) Roster(ctx context.Context, office directory.OfficeCode) (Roste
 	return out, err
 }
 
-// changeAccount asks for a change. It checks it first as the directory would.
-func (c *Client) changeAccount(ctx context.Context, cmd command.Asked) ([]directory.Account, error) {
+// Change asks for a change in the name of somebody who signed in here, and returns the accounts that have changed.
+// It checks it first as the directory would.
+func (c *Client) Change(ctx context.Context, by By, cmd command.Asked) ([]directory.Account, error) {
+	*cmd.Asker() = by.asks()
 	cmd.Asker().Actor.Office = "X" // the server puts the office of the connection
 	if err := cmd.Validate(); err != nil {
 		return nil, directory.Errorf(cmd.Kind().String(), directory.Invalid, "%v", err)
@@ -142,36 +144,36 @@ func (c *Client) changeAccount(ctx context.Context, cmd command.Asked) ([]direct
 
 // ChangePassword sets the asker's own password. It ends sessions of before, at every office that hears of it.
 func (c *Client) ChangePassword(ctx context.Context, by By, verifier string) ([]directory.Account, error) {
-	return c.changeAccount(ctx, &command.SetPassword{ID: by.Account, By: by.asks(), Verifier: verifier})
+	return c.Change(ctx, by, &command.SetPassword{ID: by.Account, Verifier: verifier})
 }
 
 // EditAccount changes the asker's own particulars; staff cannot change their name, login or identity number. Values
 // are in normal form (directory.NormalPhone …). A login that is taken is a Conflict, a second one within thirty days
 // Exhausted.
 func (c *Client) EditAccount(ctx context.Context, by By, p command.Profile) ([]directory.Account, error) {
-	return c.changeAccount(ctx, &command.EditAccount{ID: by.Account, By: by.asks(), Profile: p})
+	return c.Change(ctx, by, &command.EditAccount{ID: by.Account, Profile: p})
 }
 
 // AddFactor adds a second factor to the asker's own account, and with it new recovery codes, if any are given.
 func (c *Client) AddFactor(
 	ctx context.Context, by By, f directory.Factor, recovery []digest.Digest,
 ) ([]directory.Account, error) {
-	return c.changeAccount(ctx, &command.ChangeFactor{ID: by.Account, By: by.asks(), Add: &f, Recovery: recovery})
+	return c.Change(ctx, by, &command.ChangeFactor{ID: by.Account, Add: &f, Recovery: recovery})
 }
 
 // RemoveFactor removes one of the asker's own factors; with the last one the recovery codes go.
 func (c *Client) RemoveFactor(ctx context.Context, by By, factor string) ([]directory.Account, error) {
-	return c.changeAccount(ctx, &command.ChangeFactor{ID: by.Account, By: by.asks(), Remove: factor})
+	return c.Change(ctx, by, &command.ChangeFactor{ID: by.Account, Remove: factor})
 }
 
 // NewRecovery replaces the asker's recovery codes, given by directory.RecoveryHash.
 func (c *Client) NewRecovery(ctx context.Context, by By, codes []digest.Digest) ([]directory.Account, error) {
-	return c.changeAccount(ctx, &command.ChangeFactor{ID: by.Account, By: by.asks(), Recovery: codes})
+	return c.Change(ctx, by, &command.ChangeFactor{ID: by.Account, Recovery: codes})
 }
 
 // UseRecovery uses one of the asker's recovery codes up; NotFound if it is not there any more.
 func (c *Client) UseRecovery(ctx context.Context, by By, code digest.Digest) ([]directory.Account, error) {
-	return c.changeAccount(ctx, &command.ChangeFactor{ID: by.Account, By: by.asks(), Use: code})
+	return c.Change(ctx, by, &command.ChangeFactor{ID: by.Account, Use: code})
 }
 
 // ChangeGrants gives and takes the roles of desk and specialist in this office, by its admin, of other staff of the
@@ -179,13 +181,13 @@ func (c *Client) UseRecovery(ctx context.Context, by By, code digest.Digest) ([]
 func (c *Client) ChangeGrants(
 	ctx context.Context, by By, id directory.AccountID, add, remove []directory.Grant, reason string,
 ) ([]directory.Account, error) {
-	return c.changeAccount(ctx, &command.ChangeGrants{ID: id, By: by.asks(), Add: add, Remove: remove, Reason: reason})
+	return c.Change(ctx, by, &command.ChangeGrants{ID: id, Add: add, Remove: remove, Reason: reason})
 }
 
 // Delegate makes a delegation: by the delegator, or by the office's admin for others, but of a signatory's role never.
 // Its Made and By are the directory's to set. The answer has both accounts.
 func (c *Client) Delegate(ctx context.Context, by By, d directory.Delegation) ([]directory.Account, error) {
-	return c.changeAccount(ctx, &command.Delegate{Delegation: d, By: by.asks()})
+	return c.Change(ctx, by, &command.Delegate{Delegation: d})
 }
 
 // EndDelegation ends one before its time, for a reason.
@@ -193,21 +195,21 @@ func (c *Client) EndDelegation(
 	ctx context.Context, by By, from directory.AccountID, delegation, reason string,
 ) ([]directory.Account, error) {
 	d := directory.Delegation{ID: delegation, From: from}
-	return c.changeAccount(ctx, &command.Delegate{Delegation: d, By: by.asks(), End: reason})
+	return c.Change(ctx, by, &command.Delegate{Delegation: d, End: reason})
 }
 
 // Disable disables the account of somebody who serves in this office alone, by its admin.
 func (c *Client) Disable(
 	ctx context.Context, by By, id directory.AccountID, reason string,
 ) ([]directory.Account, error) {
-	return c.changeAccount(ctx, &command.CloseAccount{ID: id, By: by.asks(), Reason: reason})
+	return c.Change(ctx, by, &command.CloseAccount{ID: id, Reason: reason})
 }
 
 // Enable enables what an office's admin has disabled.
 func (c *Client) Enable(
 	ctx context.Context, by By, id directory.AccountID, reason string,
 ) ([]directory.Account, error) {
-	return c.changeAccount(ctx, &command.CloseAccount{ID: id, By: by.asks(), Open: true, Reason: reason})
+	return c.Change(ctx, by, &command.CloseAccount{ID: id, Open: true, Reason: reason})
 }
 
 // IssueReset lets the owner of an account set a new password with a code (directory.OneTimeCode) until expires, Unix
@@ -216,8 +218,8 @@ func (c *Client) Enable(
 func (c *Client) IssueReset(
 	ctx context.Context, by By, id directory.AccountID, login, code string, expires int64,
 ) ([]directory.Account, error) {
-	return c.changeAccount(ctx, &command.IssueReset{
-		ID: id, Login: directory.NormalLogin(login), By: by.asks(), Hash: directory.ResetHash(code), Expires: expires,
+	return c.Change(ctx, by, &command.IssueReset{
+		ID: id, Login: directory.NormalLogin(login), Hash: directory.ResetHash(code), Expires: expires,
 	})
 }
 

@@ -65,12 +65,6 @@ func (c *Client) Find(ctx context.Context, name string) (out []directory.Account
 	return out, err
 }
 
-// Change asks for a change in the name of somebody who signed in here, and returns the accounts that have changed.
-func (c *Client) Change(ctx context.Context, by By, cmd command.Asked) ([]directory.Account, error) {
-	*cmd.Asker() = by.asks()
-	return c.changeAccount(ctx, cmd)
-}
-
 // Recover sets a password on this office's word. It is Denied unless what was shown is confirmed or proved.
 func (c *Client) Recover(ctx context.Context, cmd command.Recover) (out directory.Account, err error) {
 	err = c.ask(ctx, "recover account", OpRecover, cmd, &out)

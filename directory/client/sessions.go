@@ -27,7 +27,7 @@ func (c *Client) AccountVersion(ctx context.Context, id directory.AccountID) (ve
 
 // EndSessions ends all sessions of the asker's own account, at every office that hears of it.
 func (c *Client) EndSessions(ctx context.Context, by By) ([]directory.Account, error) {
-	return c.changeAccount(ctx, &command.EndSessions{ID: by.Account, By: by.asks()})
+	return c.Change(ctx, by, &command.EndSessions{ID: by.Account})
 }
 
 // ErasedAfter names the last erased account that a node has heard of. An empty ID stands before all of its second.
