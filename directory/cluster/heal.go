@@ -12,7 +12,6 @@ import (
 	"syscall"
 	"time"
 
-	"motcua/crypto/digest"
 	"motcua/crypto/disk"
 	"motcua/directory/tables"
 	"motcua/replication"
@@ -182,7 +181,7 @@ func (h *healer) mayTake(o *origin) error {
 		return errors.New("it does not say which directory its tables belong to: upgrade it")
 	case o.Genesis != h.genesis:
 		return errors.New("its tables are of another genesis: give every server the same genesis file")
-	case known != (digest.Digest{}) && o.Founding != known:
+	case !known.IsZero() && o.Founding != known:
 		return errors.New("its tables are of another founding or recovery of the same province, " +
 			"whose data must not mix with this server's")
 	}

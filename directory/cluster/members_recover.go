@@ -72,14 +72,7 @@ func Recover(f Folder, self string, draw DrawUp) error {
 	if !exists(f.path(logFolder)) && !exists(f.path(readyFolder)) {
 		return fmt.Errorf("recover %s: it holds no data of a directory server: name the folder of a survivor", dir)
 	}
-	o, err := openOffline(f)
-	if err != nil {
-		return fmt.Errorf("recover %s: %w", dir, err)
-	}
-	if err = o.replay(); err == nil {
-		err = o.begin(self, draw)
-	}
-	if err = errors.Join(err, o.closeFiles()); err != nil {
+	if err := restartAlone(f, self, draw, (*offline).replay); err != nil {
 		return fmt.Errorf("recover %s: %w", dir, err)
 	}
 	return nil
@@ -129,8 +122,18 @@ func (o *offline) replay() error {
 	return nil
 }
 
-// begin puts the recovery into the tables and has Raft begin behind it with one server.
-func (o *offline) begin(self string, draw DrawUp) error {
+// restartAlone has load fill the folder's tables, puts the recovery into them, and has Raft begin behind it with one
+// server.
+func restartAlone(f Folder, self string, draw DrawUp, load func(*offline) error) (err error) {
+	o, err := openOffline(f)
+	if err != nil {
+		return err
+	}
+	defer func() { err = errors.Join(err, o.closeFiles()) }()
+
+	if err := load(o); err != nil {
+		return err
+	}
 	steps, err := o.steps(self, draw)
 	for i := 0; i < len(steps) && err == nil; i++ {
 		err = steps[i]()
@@ -156,16 +159,11 @@ func (o *offline) steps(self string, draw DrawUp) (steps []func() error, err err
 	}
 	steps = append(steps,
 		func() error { return o.recoverTables(index, draw) },
-		func() error { return o.keepPlace(self, index) })
+		func() error { return o.places.keepOwn(index, o.term, voters(directory.Member{Name: self})) })
 	if first > 0 {
 		steps = append(steps, func() error { return o.wal.DeleteRange(first, index) })
 	}
 	return append(steps, func() error { return o.wal.SetUint64([]byte("CurrentTerm"), o.term) }), nil
-}
-
-// keepPlace has Raft begin at an index with one server.
-func (o *offline) keepPlace(self string, index uint64) error {
-	return o.places.keepOwn(index, o.term, voters(directory.Member{Name: self}))
 }
 
 func (o *offline) recoverTables(index uint64, draw DrawUp) error {
@@ -191,15 +189,11 @@ func Restore(f Folder, self string, b *Backup, draw DrawUp) error {
 			return directory.Errorf("restore", directory.Conflict, "%s holds data already: name an empty folder", dir)
 		}
 	}
-	o, err := openOffline(f)
-	if err != nil {
-		return fmt.Errorf("restore into %s: %w", dir, err)
-	}
-	if err = o.m.Restore(io.NopCloser(b.r)); err == nil {
+	load := func(o *offline) error {
 		o.term = 1
-		err = o.begin(self, draw)
+		return o.m.Restore(io.NopCloser(b.r))
 	}
-	if err = errors.Join(err, o.closeFiles()); err != nil {
+	if err := restartAlone(f, self, draw, load); err != nil {
 		return fmt.Errorf("restore into %s: %w", dir, err)
 	}
 	return nil

@@ -203,7 +203,7 @@ func (c *contacts) greet(name string, t tell) error {
 	switch mine := c.roster.founding(); {
 	case t.Genesis != c.genesis:
 		err = errors.New("it has another genesis: give every server the same genesis file")
-	case mine != (digest.Digest{}) && t.Founding != (digest.Digest{}) && mine != t.Founding:
+	case !mine.IsZero() && !t.Founding.IsZero() && mine != t.Founding:
 		err = errors.New("it is of another founding or recovery of the same province, " +
 			"whose data must not mix with this one's: stop the one that is wrong")
 	}

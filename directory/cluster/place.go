@@ -156,12 +156,10 @@ func (s *places) keepOwn(index, term uint64, servers raft.Configuration) error {
 
 // List implements raft.SnapshotStore.
 func (s *places) List() ([]*raft.SnapshotMeta, error) {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	if s.newest == nil {
-		return nil, nil
+	if p := s.last(); p != nil {
+		return []*raft.SnapshotMeta{p.meta()}, nil
 	}
-	return []*raft.SnapshotMeta{s.newest.meta()}, nil
+	return nil, nil
 }
 
 // Open implements raft.SnapshotStore: tables that stand at the place or beyond.

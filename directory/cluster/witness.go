@@ -86,7 +86,7 @@ func openWitness(dir string) (*witness, error) {
 func (w *witness) know(founding digest.Digest) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
-	if founding != (digest.Digest{}) && founding != w.own {
+	if !founding.IsZero() && founding != w.own {
 		w.own, w.dirty = founding, true
 	}
 }

@@ -6,7 +6,6 @@ import (
 	"log/slog"
 	"time"
 
-	"motcua/crypto/digest"
 	"motcua/crypto/wire"
 	"motcua/directory"
 	"motcua/directory/client"
@@ -356,7 +355,7 @@ func (s *nodeService) prove(
 			"too many wrong numbers for this code: try again in an hour, or sign in")
 	}
 	for _, d := range v.Checks {
-		if d == p.Check && d != (digest.Digest{}) {
+		if d == p.Check && !d.IsZero() {
 			s.limits.tries.Undo(s.now(), tries)
 			return true, true, nil
 		}
