@@ -127,100 +127,108 @@ func open(k Kind, body []byte, read func(b []byte, v any) error) (Command, error
 	return c, nil
 }
 
+// empty returns an empty command of the type T.
+func empty[T any, P interface {
+	*T
+	Command
+}]() Command {
+	return P(new(T))
+}
+
 // kinds is what belongs to each kind: its name, and an empty command to read one into.
 var kinds = map[Kind]struct {
 	name  string
 	empty func() Command
 }{
-	KindFound:           {"found", func() Command { return new(Found) }},
-	KindPublish:         {"publish", func() Command { return new(Publish) }},
-	KindPutAccount:      {"put account", func() Command { return new(PutAccount) }},
-	KindRegisterAccount: {"register account", func() Command { return new(RegisterAccount) }},
-	KindIssueToken:      {"issue token", func() Command { return new(IssueToken) }},
-	KindEnrol:           {"enrol", func() Command { return new(Enrol) }},
-	KindRevoke:          {"revoke", func() Command { return new(Revoke) }},
-	KindAnnounce:        {"announce", func() Command { return new(Announce) }},
-	KindReport:          {"report", func() Command { return new(Report) }},
-	KindCutEdition:      {"cut edition", func() Command { return new(CutEdition) }},
-	KindCosignEdition:   {"cosign edition", func() Command { return new(CosignEdition) }},
+	KindFound:           {"found", empty[Found]},
+	KindPublish:         {"publish", empty[Publish]},
+	KindPutAccount:      {"put account", empty[PutAccount]},
+	KindRegisterAccount: {"register account", empty[RegisterAccount]},
+	KindIssueToken:      {"issue token", empty[IssueToken]},
+	KindEnrol:           {"enrol", empty[Enrol]},
+	KindRevoke:          {"revoke", empty[Revoke]},
+	KindAnnounce:        {"announce", empty[Announce]},
+	KindReport:          {"report", empty[Report]},
+	KindCutEdition:      {"cut edition", empty[CutEdition]},
+	KindCosignEdition:   {"cosign edition", empty[CosignEdition]},
 	// Members.
-	KindAdmit:            {"admit server", func() Command { return new(Admit) }},
-	KindDismiss:          {"dismiss server", func() Command { return new(Dismiss) }},
-	KindSucceed:          {"draw up succession", func() Command { return new(Succeed) }},
-	KindCosignSuccession: {"cosign succession", func() Command { return new(CosignSuccession) }},
-	KindForget:           {"forget server", func() Command { return new(Forget) }},
-	KindSetLevel:         {"set upgrade level", func() Command { return new(SetLevel) }},
-	KindRotate:           {"rotate keys", func() Command { return new(Rotate) }},
-	KindRelocate:         {"relocate server", func() Command { return new(Relocate) }},
+	KindAdmit:            {"admit server", empty[Admit]},
+	KindDismiss:          {"dismiss server", empty[Dismiss]},
+	KindSucceed:          {"draw up succession", empty[Succeed]},
+	KindCosignSuccession: {"cosign succession", empty[CosignSuccession]},
+	KindForget:           {"forget server", empty[Forget]},
+	KindSetLevel:         {"set upgrade level", empty[SetLevel]},
+	KindRotate:           {"rotate keys", empty[Rotate]},
+	KindRelocate:         {"relocate server", empty[Relocate]},
 
 	// The catalogue.
-	KindWithdraw:   {"withdraw", func() Command { return new(Withdraw) }},
-	KindReportOpen: {"report open dossiers", func() Command { return new(ReportOpen) }},
+	KindWithdraw:   {"withdraw", empty[Withdraw]},
+	KindReportOpen: {"report open dossiers", empty[ReportOpen]},
 
-	KindReportFigures: {"report figures", func() Command { return new(ReportFigures) }},
-	KindReportSought:  {"report words sought", func() Command { return new(ReportSought) }},
+	KindReportFigures: {"report figures", empty[ReportFigures]},
+	KindReportSought:  {"report words sought", empty[ReportSought]},
 
 	// Mandates and pointers.
-	KindGiveMandate:   {"give mandate", func() Command { return new(GiveMandate) }},
-	KindChangeMandate: {"change mandate", func() Command { return new(ChangeMandate) }},
-	KindPoint:         {"point", func() Command { return new(Point) }},
+	KindGiveMandate:   {"give mandate", empty[GiveMandate]},
+	KindChangeMandate: {"change mandate", empty[ChangeMandate]},
+	KindPoint:         {"point", empty[Point]},
 
 	// Offices and calendars.
-	KindChangeOffices:   {"change offices", func() Command { return new(ChangeOffices) }},
-	KindReform:          {"reform", func() Command { return new(Reform) }},
-	KindFollowReform:    {"follow reform", func() Command { return new(FollowReform) }},
-	KindPublishCalendar: {"publish calendar", func() Command { return new(PublishCalendar) }},
+	KindChangeOffices:   {"change offices", empty[ChangeOffices]},
+	KindReform:          {"reform", empty[Reform]},
+	KindFollowReform:    {"follow reform", empty[FollowReform]},
+	KindPublishCalendar: {"publish calendar", empty[PublishCalendar]},
 
 	// Accounts.
-	KindMakeAccount:   {"make account", func() Command { return new(MakeAccount) }},
-	KindEditAccount:   {"edit account", func() Command { return new(EditAccount) }},
-	KindSetPassword:   {"set password", func() Command { return new(SetPassword) }},
-	KindChangeFactor:  {"change factor", func() Command { return new(ChangeFactor) }},
-	KindChangeGrants:  {"change grants", func() Command { return new(ChangeGrants) }},
-	KindDelegate:      {"delegate", func() Command { return new(Delegate) }},
-	KindAddColleague:  {"add colleague", func() Command { return new(AddColleague) }},
-	KindAppoint:       {"appoint", func() Command { return new(Appoint) }},
-	KindEraseAccount:  {"erase account", func() Command { return new(EraseAccount) }},
-	KindRestrictAgain: {"restrict again", func() Command { return new(RestrictAgain) }},
-	KindEndSessions:   {"end sessions", func() Command { return new(EndSessions) }},
-	KindCloseAccount:  {"close account", func() Command { return new(CloseAccount) }},
-	KindIssueReset:    {"issue reset", func() Command { return new(IssueReset) }},
-	KindMergeAccounts: {"merge accounts", func() Command { return new(MergeAccounts) }},
-	KindAccountRules:  {"account rules", func() Command { return new(AccountRules) }},
+	KindMakeAccount:   {"make account", empty[MakeAccount]},
+	KindEditAccount:   {"edit account", empty[EditAccount]},
+	KindSetPassword:   {"set password", empty[SetPassword]},
+	KindChangeFactor:  {"change factor", empty[ChangeFactor]},
+	KindChangeGrants:  {"change grants", empty[ChangeGrants]},
+	KindDelegate:      {"delegate", empty[Delegate]},
+	KindAddColleague:  {"add colleague", empty[AddColleague]},
+	KindAppoint:       {"appoint", empty[Appoint]},
+	KindEraseAccount:  {"erase account", empty[EraseAccount]},
+	KindRestrictAgain: {"restrict again", empty[RestrictAgain]},
+	KindEndSessions:   {"end sessions", empty[EndSessions]},
+	KindCloseAccount:  {"close account", empty[CloseAccount]},
+	KindIssueReset:    {"issue reset", empty[IssueReset]},
+	KindMergeAccounts: {"merge accounts", empty[MergeAccounts]},
+	KindAccountRules:  {"account rules", empty[AccountRules]},
 
-	KindDemandVouchers: {"demand vouchers", func() Command { return new(DemandVouchers) }},
+	KindDemandVouchers: {"demand vouchers", empty[DemandVouchers]},
 
 	// What is destroyed.
-	KindFileDestruction: {"file destruction", func() Command { return new(FileDestruction) }},
-	KindChangeDeposits:  {"change deposits", func() Command { return new(ChangeDeposits) }},
-	KindUnpoint:         {"unpoint", func() Command { return new(Unpoint) }},
+	KindFileDestruction: {"file destruction", empty[FileDestruction]},
+	KindChangeDeposits:  {"change deposits", empty[ChangeDeposits]},
+	KindUnpoint:         {"unpoint", empty[Unpoint]},
 
-	KindRetire:    {"retire", func() Command { return new(Retire) }},
-	KindStoreFile: {"store file", func() Command { return new(StoreFile) }},
-	KindDeposit:   {"deposit", func() Command { return new(Deposit) }},
+	KindRetire:    {"retire", empty[Retire]},
+	KindStoreFile: {"store file", empty[StoreFile]},
+	KindDeposit:   {"deposit", empty[Deposit]},
 
 	// Stewards.
-	KindPropose:       {"propose", func() Command { return new(Propose) }},
-	KindApprove:       {"approve", func() Command { return new(Approve) }},
-	KindReturn:        {"return proposal", func() Command { return new(Return) }},
-	KindOperate:       {"operate", func() Command { return new(Operate) }},
-	KindAdmitMachine:  {"admit machine", func() Command { return new(AdmitMachine) }},
-	KindRevokeMachine: {"revoke machine", func() Command { return new(RevokeMachine) }},
-	KindRecordTyped:   {"record typed commands", func() Command { return new(RecordTyped) }},
+	KindPropose:       {"propose", empty[Propose]},
+	KindApprove:       {"approve", empty[Approve]},
+	KindReturn:        {"return proposal", empty[Return]},
+	KindOperate:       {"operate", empty[Operate]},
+	KindAdmitMachine:  {"admit machine", empty[AdmitMachine]},
+	KindRevokeMachine: {"revoke machine", empty[RevokeMachine]},
+	KindRecordTyped:   {"record typed commands", empty[RecordTyped]},
 
 	// Proofs.
-	KindProveIdentity: {"prove identity", func() Command { return new(ProveIdentity) }},
-	KindChangeAccess:  {"change access", func() Command { return new(ChangeAccess) }},
-	KindRecover:       {"recover account", func() Command { return new(Recover) }},
-	KindIndexContacts: {"index contacts", func() Command { return new(IndexContacts) }},
-	KindDeclare:       {"declare request", func() Command { return new(Declare) }},
-	KindNoticeSent:    {"notice sent", func() Command { return new(NoticeSent) }},
-	KindUndo:          {"undo recovery", func() Command { return new(Undo) }},
+	KindProveIdentity: {"prove identity", empty[ProveIdentity]},
+	KindChangeAccess:  {"change access", empty[ChangeAccess]},
+	KindRecover:       {"recover account", empty[Recover]},
+	KindIndexContacts: {"index contacts", empty[IndexContacts]},
+	KindDeclare:       {"declare request", empty[Declare]},
+	KindNoticeSent:    {"notice sent", empty[NoticeSent]},
+	KindUndo:          {"undo recovery", empty[Undo]},
 
 	// Keys.
-	KindTakeKeys:    {"take new keys", func() Command { return new(TakeKeys) }},
-	KindRevokeAgain: {"revoke again", func() Command { return new(RevokeAgain) }},
-	KindVoidToken:   {"void token", func() Command { return new(VoidToken) }},
+	KindTakeKeys:    {"take new keys", empty[TakeKeys]},
+	KindRevokeAgain: {"revoke again", empty[RevokeAgain]},
+	KindVoidToken:   {"void token", empty[VoidToken]},
 }
 
 func (k Kind) String() string {
