@@ -18,18 +18,25 @@ const (
 	PostingRole     Rule = "posting_role"
 )
 
-var reformRules = map[Rule]wording{
-	NoReform:        {directory.NotFound, "no plan stands for %s: motcua reform status lists them"},
-	ReformHasCome:   {directory.Conflict, "%s has come: name a later day, or see motcua reform mend and undo"},
-	ReformIsToCome:  {directory.Conflict, "%s has not come: publish its plan again, or see motcua reform cancel"},
-	ReformDayTaken:  {directory.Conflict, "%s has a plan already: put both into one workbook"},
-	ReformUnchanged: {directory.Conflict, "this is what is published already: nothing is to be done"},
-	ReformTooLarge:  {directory.Exhausted, "the plans change too much at once: divide them between several days"},
-	ReformOwns:      {directory.Conflict, "this is part of the plan of %s: see motcua reform --help"},
-	ReformOverlaps:  {directory.Conflict, "office %s closes by another decision: take that back, or leave it out"},
-	ReformOpened:    {directory.Conflict, "office %s has opened, and keeps its level and unit: open another instead"},
-	ReformAnnex: {directory.Denied,
-		"the directory writes this configuration table itself: see motcua reform --help"},
-	PostingUnknown: {directory.NotFound, "posting %s names nobody who serves at an office that closes on %s"},
-	PostingRole:    {directory.Conflict, "posting %s names the role %s, which that person does not have"},
+var reformRules = wordings{
+	directory.NotFound: {
+		NoReform:       "no plan stands for %s: motcua reform status lists them",
+		PostingUnknown: "posting %s names nobody who serves at an office that closes on %s",
+	},
+	directory.Conflict: {
+		PostingRole:     "posting %s names the role %s, which that person does not have",
+		ReformDayTaken:  "%s has a plan already: put both into one workbook",
+		ReformHasCome:   "%s has come: name a later day, or see motcua reform mend and undo",
+		ReformIsToCome:  "%s has not come: publish its plan again, or see motcua reform cancel",
+		ReformOpened:    "office %s has opened, and keeps its level and unit: open another instead",
+		ReformOverlaps:  "office %s closes by another decision: take that back, or leave it out",
+		ReformOwns:      "this is part of the plan of %s: see motcua reform --help",
+		ReformUnchanged: "this is what is published already: nothing is to be done",
+	},
+	directory.Denied: {
+		ReformAnnex: "the directory writes this configuration table itself: see motcua reform --help",
+	},
+	directory.Exhausted: {
+		ReformTooLarge: "the plans change too much at once: divide them between several days",
+	},
 }

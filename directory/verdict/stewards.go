@@ -28,27 +28,35 @@ const (
 	TokenOfOne       Rule = "token_of_one"
 )
 
-var stewardRules = map[Rule]wording{
-	NoSteward:        {directory.Denied, "this needs a role of the province: see motcua engineer --help"},
-	StewardFactor:    {directory.Denied, "choose a password of your own and add a second factor first"},
-	StewardRole:      {directory.Denied, "this is for the role %s, which your account does not have"},
-	StewardsAccount:  {directory.Denied, "accounts with a role of the province are changed on a server itself"},
-	StewardsOffice:   {directory.Denied, "people of the province sign in at %s: issue its token on a server itself"},
-	StewardElsewhere: {directory.Conflict, "an account with a role of the province serves one office: make another"},
-	MachineUntrusted: {directory.Denied, "this machine is not admitted, is revoked, or must be admitted again"},
-	MachineDenied:    {directory.Denied, "a machine is admitted by its owner on the pages, or on a server itself"},
-	MachineTaken:     {directory.Conflict, "this key is revoked or somebody else's: make another in an empty folder"},
-	NoMachine:        {directory.NotFound, "no machine has this key: motcua engineer list names them"},
-	TooManyMachines:  {directory.Exhausted, "the account has %s machines: revoke one first"},
-	NoProposal:       {directory.NotFound, "no such proposal: motcua proposal list names them"},
-	OwnProposal:      {directory.Denied, "you have proposed this: a second person must approve it"},
-	ProposalEnded:    {directory.Conflict, "the proposal is %s already"},
-	ProposalLapsed:   {directory.Conflict, "it had to be approved by %s: return it, to be proposed for a later day"},
-	EditConflict:     {directory.Conflict, "the same lines of the table %s were changed meanwhile: return it"},
-	ProposalPartial:  {directory.Conflict, "the proposal has not come whole: return it, to be proposed again"},
-	AuthorGone:       {directory.Conflict, "its author does not have the role any more: return it"},
-	TooManyProposals: {directory.Exhausted, "%s of your proposals wait: have one approved or take one back first"},
-	SecondOperator:   {directory.Denied, "the security policy asks for a second operator: repeat it, to propose it"},
-	TokenUnapproved:  {directory.Denied, "the token waits for a second operator: motcua proposal approve %s"},
-	TokenOfOne:       {directory.Denied, "a token of one operator alone replaces no node: ask for another token"},
+var stewardRules = wordings{
+	directory.NotFound: {
+		NoMachine:  "no machine has this key: motcua engineer list names them",
+		NoProposal: "no such proposal: motcua proposal list names them",
+	},
+	directory.Conflict: {
+		AuthorGone:       "its author does not have the role any more: return it",
+		EditConflict:     "the same lines of the table %s were changed meanwhile: return it",
+		MachineTaken:     "this key is revoked or somebody else's: make another in an empty folder",
+		ProposalEnded:    "the proposal is %s already",
+		ProposalLapsed:   "it had to be approved by %s: return it, to be proposed for a later day",
+		ProposalPartial:  "the proposal has not come whole: return it, to be proposed again",
+		StewardElsewhere: "an account with a role of the province serves one office: make another",
+	},
+	directory.Denied: {
+		MachineDenied:    "a machine is admitted by its owner on the pages, or on a server itself",
+		MachineUntrusted: "this machine is not admitted, is revoked, or must be admitted again",
+		NoSteward:        "this needs a role of the province: see motcua engineer --help",
+		OwnProposal:      "you have proposed this: a second person must approve it",
+		SecondOperator:   "the security policy asks for a second operator: repeat it, to propose it",
+		StewardFactor:    "choose a password of your own and add a second factor first",
+		StewardRole:      "this is for the role %s, which your account does not have",
+		StewardsAccount:  "accounts with a role of the province are changed on a server itself",
+		StewardsOffice:   "people of the province sign in at %s: issue its token on a server itself",
+		TokenOfOne:       "a token of one operator alone replaces no node: ask for another token",
+		TokenUnapproved:  "the token waits for a second operator: motcua proposal approve %s",
+	},
+	directory.Exhausted: {
+		TooManyMachines:  "the account has %s machines: revoke one first",
+		TooManyProposals: "%s of your proposals wait: have one approved or take one back first",
+	},
 }

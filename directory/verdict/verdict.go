@@ -13,7 +13,6 @@
 package verdict
 
 import (
-	"cmp"
 	"errors"
 	"fmt"
 	"slices"
@@ -31,9 +30,19 @@ type wording struct {
 	format string
 }
 
+// wordings are the sentences of rules, by their class.
+type wordings map[directory.Code]map[Rule]string
+
 // wording is zero for a rule that this version does not know.
 func (r Rule) wording() wording {
-	return cmp.Or(accountRules[r], machineRules[r], publicRules[r], stewardRules[r], reformRules[r])
+	for _, subject := range []wordings{accountRules, machineRules, publicRules, stewardRules, reformRules} {
+		for class, formats := range subject {
+			if format, ok := formats[r]; ok {
+				return wording{class: class, format: format}
+			}
+		}
+	}
+	return wording{}
 }
 
 // Verdict is the refusal of a change.
