@@ -78,7 +78,7 @@ type Edition struct {
 	Epoch uint64 `cbor:"16,keyasint,omitempty"`
 }
 
-// Statement is what a member signs.
+// Statement is what a member signs. Under a succession, which has labels of its own, Number is the epoch.
 type Statement struct {
 	Version uint8         `cbor:"1,keyasint"`
 	Number  uint64        `cbor:"2,keyasint"`
@@ -144,16 +144,27 @@ func CheckSize(body []byte) error {
 
 // Sign makes a member's signature under a body.
 func Sign(k *record.Key, number uint64, body digest.Digest) (record.Record, error) {
+	return signStatement(k, Label, number, body)
+}
+
+func signStatement(k *record.Key, label string, number uint64, body digest.Digest) (record.Record, error) {
 	b, err := wire.Marshal(Statement{Version: 1, Number: number, Body: body})
 	if err != nil {
 		return record.Record{}, err
 	}
-	return record.SignOne(k, Label, b)
+	return record.SignOne(k, label, b)
 }
 
 // CheckSignature tells whether the record is that member's signature under the body. The error wraps ErrForged.
 func CheckSignature(r record.Record, key *record.PublicKey, number uint64, body digest.Digest) error {
-	if err := r.Verify(key, Label); err != nil {
+	return checkStatement(r, key, Label, "edition", number, body)
+}
+
+// checkStatement checks a signature under a body, which is an edition or a succession, as what says.
+func checkStatement(
+	r record.Record, key *record.PublicKey, label, what string, number uint64, body digest.Digest,
+) error {
+	if err := r.Verify(key, label); err != nil {
 		return fmt.Errorf("%w: %w", ErrForged, err)
 	}
 	var s Statement
@@ -161,7 +172,7 @@ func CheckSignature(r record.Record, key *record.PublicKey, number uint64, body 
 		return fmt.Errorf("%w: %w", ErrForged, err)
 	}
 	if s.Version != 1 || s.Number != number || s.Body != body {
-		return fmt.Errorf("%w: it is about another edition", ErrForged)
+		return fmt.Errorf("%w: it is about another %s", ErrForged, what)
 	}
 	return nil
 }

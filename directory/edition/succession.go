@@ -41,13 +41,6 @@ type Succession struct {
 	Recovery bool   `cbor:"7,keyasint,omitempty"`
 }
 
-// successionStatement is what is signed.
-type successionStatement struct {
-	Version uint8         `cbor:"1,keyasint"`
-	Epoch   uint64        `cbor:"2,keyasint"`
-	Body    digest.Digest `cbor:"3,keyasint"`
-}
-
 // SignedSuccession is a succession with its signatures, as it travels and is kept.
 type SignedSuccession struct {
 	Body         []byte          `cbor:"1,keyasint"`
@@ -102,39 +95,17 @@ func ReadSuccession(b []byte) (*Succession, error) {
 
 // SignSuccession makes a member's signature under a succession.
 func SignSuccession(k *record.Key, epoch uint64, body digest.Digest) (record.Record, error) {
-	return signSuccession(k, SuccessionLabel, epoch, body)
+	return signStatement(k, SuccessionLabel, epoch, body)
 }
 
 // SignRecovery makes the signature of the province's recovery key.
 func SignRecovery(k *record.Key, epoch uint64, body digest.Digest) (record.Record, error) {
-	return signSuccession(k, RecoveryLabel, epoch, body)
-}
-
-func signSuccession(k *record.Key, label string, epoch uint64, body digest.Digest) (record.Record, error) {
-	b, err := wire.Marshal(successionStatement{Version: 1, Epoch: epoch, Body: body})
-	if err != nil {
-		return record.Record{}, err
-	}
-	return record.SignOne(k, label, b)
+	return signStatement(k, RecoveryLabel, epoch, body)
 }
 
 // CheckSuccession tells whether the record is that key's signature under a succession. The error wraps ErrForged.
 func CheckSuccession(r record.Record, key *record.PublicKey, epoch uint64, body digest.Digest) error {
-	return checkSuccession(r, key, SuccessionLabel, epoch, body)
-}
-
-func checkSuccession(r record.Record, key *record.PublicKey, label string, epoch uint64, body digest.Digest) error {
-	if err := r.Verify(key, label); err != nil {
-		return fmt.Errorf("%w: %w", ErrForged, err)
-	}
-	var s successionStatement
-	if err := wire.Unmarshal(r.Body, &s); err != nil {
-		return fmt.Errorf("%w: %w", ErrForged, err)
-	}
-	if s != (successionStatement{Version: 1, Epoch: epoch, Body: body}) {
-		return fmt.Errorf("%w: it is about another succession", ErrForged)
-	}
-	return nil
+	return checkStatement(r, key, SuccessionLabel, "succession", epoch, body)
 }
 
 // Digest names the succession.
@@ -212,7 +183,7 @@ func (t Trust) checkRecovery(epoch uint64, cosignatures []record.Record, body di
 	}
 	for _, r := range cosignatures {
 		if r.Signer == key.ID() {
-			return checkSuccession(r, key, RecoveryLabel, epoch, body)
+			return checkStatement(r, key, RecoveryLabel, "succession", epoch, body)
 		}
 	}
 	return fmt.Errorf("%w: the recovery key has not signed it", ErrMinority)
