@@ -74,21 +74,16 @@ func (f Form) CSV() ([]byte, error) {
 
 // XLSX is the form as a workbook.
 func (f Form) XLSX() ([]byte, error) {
-	x := excelize.NewFile()
-	defer x.Close()
-	p := &formWriter{f: x, sheet: f.Name, last: len(columns(f.Head, ""))}
-	var out bytes.Buffer
-	for _, step := range []func() error{
-		func() error { return x.SetSheetName("Sheet1", f.Name) }, p.styles, func() error { return p.write(f) },
-		func() error {
-			return x.Write(&out)
-		},
-	} {
-		if err := step(); err != nil {
-			return nil, fmt.Errorf("write form: %w", err)
+	return writeFile("form", func(x *excelize.File) error {
+		w := &formWriter{f: x, sheet: f.Name, last: len(columns(f.Head, ""))}
+		if err := x.SetSheetName("Sheet1", f.Name); err != nil {
+			return err
 		}
-	}
-	return out.Bytes(), nil
+		if err := w.styles(); err != nil {
+			return err
+		}
+		return w.write(f)
+	})
 }
 
 type formWriter struct {
@@ -206,12 +201,5 @@ func (w *formWriter) layout(f Form) error {
 			return err
 		}
 	}
-	across, a4, wide, tall := "landscape", 9, 1, 0
-	fit := true
-	if err := w.f.SetSheetProps(w.sheet, &excelize.SheetPropsOptions{FitToPage: &fit}); err != nil {
-		return err
-	}
-	return w.f.SetPageLayout(w.sheet, &excelize.PageLayoutOptions{
-		Orientation: &across, Size: &a4, FitToWidth: &wide, FitToHeight: &tall,
-	})
+	return fitPageWidth(w.f, w.sheet)
 }

@@ -25,15 +25,24 @@ import (
 
 // WriteXLSX writes a workbook. Tables are what the choices are taken from.
 func WriteXLSX(b catalogue.Book, t catalogue.Tables, intro []string) ([]byte, error) {
+	return writeFile("workbook", func(f *excelize.File) error {
+		w := &writer{f: f, t: t}
+		return w.write(b, intro)
+	})
+}
+
+// writeFile returns the bytes of a new workbook that fill has written. Errors call it what.
+func writeFile(what string, fill func(*excelize.File) error) ([]byte, error) {
 	f := excelize.NewFile()
 	defer f.Close()
-	w := &writer{f: f, t: t}
-	if err := w.write(b, intro); err != nil {
-		return nil, fmt.Errorf("write workbook: %w", err)
-	}
+
 	var out bytes.Buffer
-	if err := f.Write(&out); err != nil {
-		return nil, fmt.Errorf("write workbook: %w", err)
+	err := fill(f)
+	if err == nil {
+		err = f.Write(&out)
+	}
+	if err != nil {
+		return nil, fmt.Errorf("write %s: %w", what, err)
 	}
 	return out.Bytes(), nil
 }

@@ -1,8 +1,6 @@
 package sheet
 
 import (
-	"bytes"
-	"fmt"
 	"time"
 
 	"github.com/xuri/excelize/v2"
@@ -13,16 +11,7 @@ import (
 // Table writes a workbook of one sheet: headings, and rows of texts, numbers and times, with which a spreadsheet can
 // compute. A text that begins like a formula stays a text.
 func Table(name string, headings []string, widths []float64, rows [][]any) ([]byte, error) {
-	f := excelize.NewFile()
-	defer f.Close()
-	if err := table(f, name, headings, widths, rows); err != nil {
-		return nil, fmt.Errorf("write table: %w", err)
-	}
-	var out bytes.Buffer
-	if err := f.Write(&out); err != nil {
-		return nil, fmt.Errorf("write table: %w", err)
-	}
-	return out.Bytes(), nil
+	return writeFile("table", func(f *excelize.File) error { return table(f, name, headings, widths, rows) })
 }
 
 // fitPageWidth prints all columns on one A4 page, sideways.
