@@ -1,6 +1,7 @@
 package catalogue
 
 import (
+	"cmp"
 	"fmt"
 	"maps"
 	"slices"
@@ -470,10 +471,6 @@ func (f Finding) Words(lang string) string {
 	if !ok {
 		return string(f.Code)
 	}
-	text := w.vi
-	if lang == "en" {
-		text = w.en
-	}
 	args := make([]any, len(f.Args))
 	for i, a := range f.Args {
 		args[i] = a
@@ -481,10 +478,10 @@ func (f Finding) Words(lang string) string {
 			args[i] = MarkWords(Mark(a), lang)
 		}
 	}
-	return fmt.Sprintf(text, args...)
+	return fmt.Sprintf(bilingual{w.vi, w.en}.in(lang), args...)
 }
 
-var markWords = map[Mark][2]string{
+var markWords = map[Mark]bilingual{
 	MarkLimit:        {"thời hạn", "time limit"},
 	MarkFee:          {"phí, lệ phí", "fees"},
 	MarkOffice:       {"cấp và cơ quan giải quyết", "level and office in charge"},
@@ -497,14 +494,7 @@ var markWords = map[Mark][2]string{
 
 // MarkWords names a mark in a language.
 func MarkWords(m Mark, lang string) string {
-	w, ok := markWords[m]
-	switch {
-	case !ok:
-		return string(m)
-	case lang == "en":
-		return w[1]
-	}
-	return w[0]
+	return cmp.Or(markWords[m].in(lang), string(m))
 }
 
 // ParseMark reads a mark from its id or its name in either language, without regard to accents.

@@ -1,6 +1,7 @@
 package catalogue
 
 import (
+	"cmp"
 	"fmt"
 	"strings"
 	"time"
@@ -8,8 +9,18 @@ import (
 	"motcua/directory"
 )
 
+// bilingual are words in Vietnamese and in English.
+type bilingual [2]string
+
+func (w bilingual) in(lang string) string {
+	if lang == "en" {
+		return w[1]
+	}
+	return w[0]
+}
+
 // differenceWords tell a difference: %[1]s is the item, %[2]s the old, %[3]s the new.
-var differenceWords = map[DifferenceKind][2]string{
+var differenceWords = map[DifferenceKind]bilingual{
 	DiffName:     {"đổi tên từ “%[2]s” thành “%[3]s”", "renamed from “%[2]s” to “%[3]s”"},
 	DiffField:    {"chuyển lĩnh vực từ %[2]s sang %[3]s", "moved from the field %[2]s to %[3]s"},
 	DiffInCharge: {"cơ quan giải quyết: từ %[2]s thành %[3]s", "in charge: from %[2]s to %[3]s"},
@@ -44,21 +55,14 @@ var differenceWords = map[DifferenceKind][2]string{
 	DiffInFull:      {"%[1]s: %[3]s", "%[1]s: %[3]s"},
 }
 
-var subjectNames = map[string][2]string{
+var subjectNames = map[string]bilingual{
 	"citizen": {"công dân", "citizens"}, "business": {"doanh nghiệp", "businesses"},
 	"organisation": {"tổ chức", "organisations"},
 }
 
 // SubjectWords names a kind of applicant in a language.
 func SubjectWords(id, lang string) string {
-	w, ok := subjectNames[id]
-	switch {
-	case !ok:
-		return id
-	case lang == "en":
-		return w[1]
-	}
-	return w[0]
+	return cmp.Or(subjectNames[id].in(lang), id)
 }
 
 // Words tells the difference in a language, "vi" or "en".
@@ -69,11 +73,7 @@ func (d Difference) Words(lang string) string {
 		}
 	}
 
-	w := differenceWords[d.What]
-	form := w[0]
-	if lang == "en" {
-		form = w[1]
-	}
+	form := differenceWords[d.What].in(lang)
 	return strings.NewReplacer("%[1]s", excerpt(d.Item.In(lang)), "%[2]s", d.part(d.Old, lang), "%[3]s",
 		d.part(d.New, lang)).Replace(form)
 }
@@ -120,41 +120,29 @@ func (d Difference) part(t directory.Text, lang string) string {
 	return s
 }
 
+// changeWords tell a change: %[1]s is the code, %[2]s the name, %[3]d the version, %[4]s its first day.
+var changeWords = map[ChangeKind]bilingual{
+	Added:   {"+ %[1]s %[2]s: thêm mới, áp dụng từ %[4]s", "+ %[1]s %[2]s: new, from %[4]s"},
+	Changed: {"* %[1]s %[2]s: phiên bản %[3]d áp dụng từ %[4]s", "* %[1]s %[2]s: version %[3]d from %[4]s"},
+	Ended:   {"- %[1]s %[2]s: bãi bỏ từ %[4]s", "- %[1]s %[2]s: withdrawn from %[4]s"},
+	Revived: {"+ %[1]s %[2]s: khôi phục, phiên bản %[3]d áp dụng từ %[4]s",
+		"+ %[1]s %[2]s: revived, version %[3]d from %[4]s"},
+	Missing: {"  %[1]s %[2]s: đang công bố, không có trong tệp; giữ nguyên",
+		"  %[1]s %[2]s: published and not in this file; nothing happens to it"},
+}
+
 // Words tells what happens to the procedure in a language, a line for it and one for each difference.
 func (c Change) Words(lang string) []string {
-	var head string
-	switch en := lang == "en"; {
-	case c.Kind == Added && en:
-		head = fmt.Sprintf("+ %s %s: new, from %s", c.Code, c.Name.In(lang), DateWords(c.From))
-	case c.Kind == Added:
-		head = fmt.Sprintf("+ %s %s: thêm mới, áp dụng từ %s", c.Code, c.Name.In(lang), DateWords(c.From))
-	case c.Kind == Revived && en:
-		head = fmt.Sprintf("+ %s %s: revived, version %d from %s", c.Code, c.Name.In(lang), c.Version, DateWords(c.From))
-	case c.Kind == Revived:
-		head = fmt.Sprintf("+ %s %s: khôi phục, phiên bản %d áp dụng từ %s", c.Code, c.Name.In(lang), c.Version,
-			DateWords(c.From))
-	case c.Kind == Ended && en:
-		head = fmt.Sprintf("- %s %s: withdrawn from %s", c.Code, c.Name.In(lang), DateWords(c.From))
-	case c.Kind == Ended:
-		head = fmt.Sprintf("- %s %s: bãi bỏ từ %s", c.Code, c.Name.In(lang), DateWords(c.From))
-	case c.Kind == Missing && en:
-		head = fmt.Sprintf("  %s %s: published and not in this file; nothing happens to it", c.Code, c.Name.In(lang))
-	case c.Kind == Missing:
-		head = fmt.Sprintf("  %s %s: đang công bố, không có trong tệp; giữ nguyên", c.Code, c.Name.In(lang))
-	case en:
-		head = fmt.Sprintf("* %s %s: version %d from %s", c.Code, c.Name.In(lang), c.Version, DateWords(c.From))
-	default:
-		head = fmt.Sprintf("* %s %s: phiên bản %d áp dụng từ %s", c.Code, c.Name.In(lang), c.Version, DateWords(c.From))
-	}
-	out := []string{head}
+	head := cmp.Or(changeWords[c.Kind], changeWords[Changed]).in(lang)
+	out := []string{fmt.Sprintf(head, c.Code, c.Name.In(lang), c.Version, DateWords(c.From))}
 	for _, d := range c.Differs {
 		out = append(out, "    "+d.Words(lang))
 	}
 	if c.Base > 0 {
-		out = append(out, "    "+c.baseWords(lang))
+		out = append(out, "    "+fmt.Sprintf(baseWords.in(lang), c.Base, c.Since))
 	}
 	if c.Next != "" {
-		out = append(out, "    "+c.nextWords(lang))
+		out = append(out, "    "+fmt.Sprintf(nextWords.in(lang), DateWords(c.Next)))
 	}
 	if c.Old > 0 && c.Kind != Missing {
 		out = append(out, "    "+c.Touches.Words(lang))
@@ -162,23 +150,25 @@ func (c Change) Words(lang string) []string {
 	return out
 }
 
-func (c Change) baseWords(lang string) string {
-	if lang == "en" {
-		return fmt.Sprintf("WATCH OUT: this was edited from version %d, and version %d is published since: "+
-			"what that changed and is not here would be undone", c.Base, c.Since)
+// What is told beneath a change.
+var (
+	baseWords = bilingual{
+		"CHÚ Ý: dòng này sửa từ phiên bản %d, trong khi phiên bản %d đã được công bố: " +
+			"những thay đổi của phiên bản đó không có ở đây sẽ mất",
+		"WATCH OUT: this was edited from version %d, and version %d is published since: " +
+			"what that changed and is not here would be undone",
 	}
-	return fmt.Sprintf("CHÚ Ý: dòng này sửa từ phiên bản %d, trong khi phiên bản %d đã được công bố: "+
-		"những thay đổi của phiên bản đó không có ở đây sẽ mất", c.Base, c.Since)
-}
-
-func (c Change) nextWords(lang string) string {
-	if lang == "en" {
-		return fmt.Sprintf("until the day before %s: the version published for that day takes effect as decided, "+
-			"without this change", DateWords(c.Next))
+	nextWords = bilingual{
+		"đến hết ngày trước %s: từ ngày đó áp dụng phiên bản đã công bố cho ngày đó, không có thay đổi này",
+		"until the day before %s: the version published for that day takes effect as decided, without this change",
 	}
-	return fmt.Sprintf("đến hết ngày trước %s: từ ngày đó áp dụng phiên bản đã công bố cho ngày đó, "+
-		"không có thay đổi này", DateWords(c.Next))
-}
+	touchedWords = bilingual{
+		"hồ sơ đang giải quyết theo phiên bản trước: %d tại %d cơ quan, số liệu đến %s; " +
+			"các hồ sơ này giữ phiên bản cũ",
+		"dossiers in progress on earlier versions: %d at %d offices, as of %s; they stay on them",
+	}
+	unreportedWords = bilingual{" (%d cơ quan chưa báo số liệu)", " (%d offices have not reported)"}
+)
 
 // Words tells how many dossiers in progress a change touches, and what that is known from.
 func (t Touched) Words(lang string) string {
@@ -186,18 +176,9 @@ func (t Touched) Words(lang string) string {
 	if t.AsOf > 0 {
 		asOf = time.UnixMilli(t.AsOf).In(directory.Zone).Format("15:04 02/01/2006")
 	}
-	if lang == "en" {
-		s := fmt.Sprintf("dossiers in progress on earlier versions: %d at %d offices, as of %s; they stay on them",
-			t.Dossiers, t.Offices, asOf)
-		if t.Unknown > 0 {
-			s += fmt.Sprintf(" (%d offices have not reported)", t.Unknown)
-		}
-		return s
-	}
-	s := fmt.Sprintf("hồ sơ đang giải quyết theo phiên bản trước: %d tại %d cơ quan, số liệu đến %s; "+
-		"các hồ sơ này giữ phiên bản cũ", t.Dossiers, t.Offices, asOf)
+	s := fmt.Sprintf(touchedWords.in(lang), t.Dossiers, t.Offices, asOf)
 	if t.Unknown > 0 {
-		s += fmt.Sprintf(" (%d cơ quan chưa báo số liệu)", t.Unknown)
+		s += fmt.Sprintf(unreportedWords.in(lang), t.Unknown)
 	}
 	return s
 }
