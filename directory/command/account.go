@@ -242,12 +242,7 @@ func validGrants(all []directory.Grant) error {
 	if len(all) > directory.MaxGrants {
 		return fmt.Errorf("more than %d grants", directory.MaxGrants)
 	}
-	for _, g := range all {
-		if err := g.Validate(); err != nil {
-			return err
-		}
-	}
-	return nil
+	return validateEach(all)
 }
 
 // Validate checks that something is to be changed; [Check] looks at its form.

@@ -118,10 +118,8 @@ func (c *Withdraw) Validate() error {
 	if len(c.Withdrawals) == 0 || len(c.Withdrawals) > MaxWithdrawals {
 		return fmt.Errorf("%d withdrawals, want 1 to %d", len(c.Withdrawals), MaxWithdrawals)
 	}
-	for _, w := range c.Withdrawals {
-		if err := w.Validate(); err != nil {
-			return err
-		}
+	if err := validateEach(c.Withdrawals); err != nil {
+		return err
 	}
 	if c.Publication.Parts != 1 {
 		return errors.New("a withdrawal is a publication of one part")

@@ -168,10 +168,8 @@ func (c *Publish) Validate() error {
 			return fmt.Errorf("level %s: %w", l.ID, err)
 		}
 	}
-	for _, o := range c.Offices {
-		if err := o.Validate(); err != nil {
-			return err
-		}
+	if err := validateEach(c.Offices); err != nil {
+		return err
 	}
 	for _, f := range c.Fields {
 		if !plain(f.ID) || f.Name.VI == "" {
@@ -183,18 +181,24 @@ func (c *Publish) Validate() error {
 			return err
 		}
 	}
-	for _, p := range c.Procedures {
-		if err := p.Validate(); err != nil {
-			return err
-		}
+	if err := validateEach(c.Procedures); err != nil {
+		return err
 	}
-	for _, a := range c.Annexes {
-		if err := a.Validate(); err != nil {
-			return err
-		}
+	if err := validateEach(c.Annexes); err != nil {
+		return err
 	}
 	if c.Publication != nil {
 		return c.Publication.Validate()
+	}
+	return nil
+}
+
+// validateEach returns the error of the first row that has one.
+func validateEach[T interface{ Validate() error }](rows []T) error {
+	for _, row := range rows {
+		if err := row.Validate(); err != nil {
+			return err
+		}
 	}
 	return nil
 }
