@@ -31,7 +31,7 @@ var (
 func missingAnswer(f Field) directory.Text {
 	switch f.Label = f.FullLabel(); f.Kind {
 	case Boolean:
-		return mustTick(f.Label)
+		return phrase("Đánh dấu vào ô “%s”", "Tick the box “%s”", f.Label)
 	case Choice:
 		return about(f.Label, "Chọn %s", "Select %s")
 	case Ticks:
@@ -40,13 +40,6 @@ func missingAnswer(f Field) directory.Text {
 		return counted(f.Label, max(f.MinRows, 1), "Mục “%s” cần ít nhất %d dòng", "“%s” needs at least %d row(s)")
 	}
 	return about(f.Label, "Nhập %s", "Enter %s")
-}
-
-func mustTick(label directory.Text) directory.Text {
-	return directory.Text{
-		VI: fmt.Sprintf("Đánh dấu vào ô “%s”", label.VI),
-		EN: fmt.Sprintf("Tick the box “%s”", label.In("en")),
-	}
 }
 
 // malformed words a fault by the rule that was broken; the form's own x-error comes first.
@@ -88,10 +81,7 @@ func malformed(f Field, fault jsonschema.ErrorKind) directory.Text {
 // ranged puts label and bounds into a sentence, the bounds in the digits of its language.
 func (f Field) ranged(vi, en string) directory.Text {
 	low, high := f.digits(strconv.FormatInt(f.Minimum, 10)), f.digits(strconv.FormatInt(f.Maximum, 10))
-	return directory.Text{
-		VI: fmt.Sprintf(vi, f.Label.VI, low.VI, high.VI),
-		EN: fmt.Sprintf(en, f.Label.In("en"), low.EN, high.EN),
-	}
+	return phrase(vi, en, f.Label, low, high)
 }
 
 func about(label directory.Text, vi, en string) directory.Text {

@@ -44,7 +44,7 @@ func AsPosted(values map[string]string) url.Values {
 func (f Field) RowsPosted(values url.Values) (count int) {
 	seen := map[int]bool{}
 	for id := range values {
-		if n, _, ok := f.cell(id); ok && !seen[n] && !ticked(values.Get(cellID(f.ID, n, DropRow))) {
+		if n, _, ok := f.cell(id); ok && !ticked(values.Get(cellID(f.ID, n, DropRow))) {
 			seen[n] = true
 		}
 	}

@@ -261,7 +261,7 @@ func joined(sep string, texts ...directory.Text) directory.Text {
 // digits writes a canonical number for people: 1.250,5 and 1,250.5; a plain one stays as it is.
 func (f Field) digits(n string) directory.Text {
 	if f.Plain {
-		return directory.Text{VI: n, EN: n}
+		return both(n)
 	}
 	units, decimals, ok := strings.Cut(n, ".")
 	out := directory.Text{VI: grouped(units, "."), EN: grouped(units, ",")}
@@ -282,12 +282,10 @@ func (f Field) Typed(value string) string {
 func (f Field) showText(v string) directory.Text {
 	if f.Kind == Date {
 		if t, err := time.Parse(time.DateOnly, v); err == nil {
-			d := t.Format("02/01/2006")
-			return directory.Text{VI: d, EN: d}
+			return both(t.Format("02/01/2006"))
 		}
 		if t, err := time.Parse("2006-01", v); err == nil {
-			d := t.Format("01/2006")
-			return directory.Text{VI: d, EN: d}
+			return both(t.Format("01/2006"))
 		}
 	}
 	for _, o := range f.Options {
@@ -295,7 +293,7 @@ func (f Field) showText(v string) directory.Text {
 			return o.Label
 		}
 	}
-	return directory.Text{VI: v, EN: v}
+	return both(v)
 }
 
 // grouped sets a separator before every third digit from the right: 1.250.000.
