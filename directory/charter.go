@@ -5,7 +5,6 @@ import (
 	"strings"
 
 	"motcua/crypto/digest"
-	"motcua/crypto/record"
 	"motcua/crypto/wire"
 )
 
@@ -37,15 +36,7 @@ func (c Charter) Validate() error {
 	if c.Province.VI == "" || len(c.Province.VI) > 200 || len(c.Province.EN) > 200 {
 		return fmt.Errorf("charter: province name missing or over 200 bytes")
 	}
-	if err := c.Prefix.Validate(); err != nil {
-		return fmt.Errorf("charter: prefix: %w", err)
-	}
-	if len(c.Recovery) > 0 {
-		if _, err := record.ParsePublicKey(c.Recovery); err != nil {
-			return fmt.Errorf("charter: recovery key: %w", err)
-		}
-	}
-	return ValidMembers(c.Members)
+	return validFounding("charter", c.Prefix, c.Recovery, c.Members)
 }
 
 // Fingerprint names the charter, and with it the province; the zero Fingerprint if it has no encoding.

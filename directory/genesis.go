@@ -48,15 +48,20 @@ func (g Genesis) Validate() error {
 	case len(g.GossipKey) != GossipKeySize:
 		return fmt.Errorf("genesis: gossip key of %d bytes, want %d", len(g.GossipKey), GossipKeySize)
 	}
-	if err := g.Prefix.Validate(); err != nil {
-		return fmt.Errorf("genesis: prefix: %w", err)
+	return validFounding("genesis", g.Prefix, g.Recovery, g.Members)
+}
+
+// validFounding checks what a genesis and its charter have in common.
+func validFounding(what string, prefix OfficeCode, recovery []byte, members []Member) error {
+	if err := prefix.Validate(); err != nil {
+		return fmt.Errorf("%s: prefix: %w", what, err)
 	}
-	if len(g.Recovery) > 0 {
-		if _, err := record.ParsePublicKey(g.Recovery); err != nil {
-			return fmt.Errorf("genesis: recovery key: %w", err)
+	if len(recovery) > 0 {
+		if _, err := record.ParsePublicKey(recovery); err != nil {
+			return fmt.Errorf("%s: recovery key: %w", what, err)
 		}
 	}
-	return ValidMembers(g.Members)
+	return ValidMembers(members)
 }
 
 // ValidMembers checks the names, addresses and keys of the directory's servers, and that there are 1 to MaxMembers.
@@ -118,12 +123,7 @@ func (g Genesis) Digest() digest.Digest {
 
 // Member returns the member of a name.
 func (g Genesis) Member(name string) (Member, bool) {
-	for _, m := range g.Members {
-		if m.Name == name {
-			return m, true
-		}
-	}
-	return Member{}, false
+	return MemberNamed(g.Members, name)
 }
 
 // Below tells whether an office code lies within the province.

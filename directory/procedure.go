@@ -3,6 +3,7 @@ package directory
 import (
 	"encoding/json"
 	"fmt"
+	"slices"
 	"time"
 
 	"motcua/directory/internal/lazy"
@@ -119,12 +120,7 @@ type Procedure struct {
 
 // Interlinked tells whether the route crosses to another office (liên thông).
 func (p Procedure) Interlinked() bool {
-	for _, s := range p.Route {
-		if s.Elsewhere() {
-			return true
-		}
-	}
-	return false
+	return slices.ContainsFunc(p.Route, Step.Elsewhere)
 }
 
 // Free tells whether nothing is charged.
