@@ -192,7 +192,7 @@ func httpsLeft(p Province, o *Office) float64 {
 }
 
 // ofStandby is a measure of the offices that have a standby.
-func ofStandby(f func(Standby) float64) func(Province, *Office) float64 {
+func ofStandby(f func(Standby) float64) reader {
 	return told(func(x Pulse) float64 {
 		if x.Standby == nil {
 			return math.NaN()

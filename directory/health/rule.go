@@ -52,6 +52,12 @@ var TargetRemedy = both("Kiểm tra nơi giữ còn chạy và còn chỗ; motcu
 var UnusualRemedy = both("Gọi lãnh đạo cơ quan; nếu không ai biết lý do: motcua key revoke",
 	"call its head; if nobody there knows why: motcua key revoke")
 
+// The remedies of many rules.
+var (
+	doctorAtOffice = both("Chạy motcua doctor tại cơ quan", "run motcua doctor there")
+	doctorAtServer = both("Chạy motcua doctor ở máy chủ đó", "run motcua doctor there: it names the cause")
+)
+
 // Rules are all there are, the worst first.
 var Rules = []Rule{
 	{"NoMajority", "directory_servers_spare", "<", 0, Wrong, 1,
@@ -63,7 +69,7 @@ var Rules = []Rule{
 		both("Chạy motcua doctor ở từng máy chủ", "run motcua doctor on each server")},
 	{"ServerBackupLost", "directory_backup_age_seconds", ">", BackupLost.Seconds(), Wrong, 15,
 		both("Bản sao lưu danh bạ cũ hơn 7 ngày", "the directory's backup is over a week old"),
-		both("Chạy motcua doctor ở máy chủ đó", "run motcua doctor there: it names the cause")},
+		doctorAtServer},
 	{"OfficeRevoked", "office_revoked", ">", 0, Wrong, 15,
 		both("Khóa của máy đã bị thu hồi", "its key is revoked"),
 		both("Khôi phục cơ quan từ bản sao lưu: motcua restore, hoặc motcua host replace cho cả máy chủ",
@@ -76,7 +82,7 @@ var Rules = []Rule{
 		both("Gọi cơ quan: kiểm tra điện, máy và đường truyền", "call the office: check power, machine and connection")},
 	{"DataDamaged", "office_damages", ">", 0, Wrong, 15,
 		both("Dữ liệu hỏng hoặc thiếu", "data are damaged or lost"),
-		both("Chạy motcua doctor tại cơ quan", "run motcua doctor there")},
+		doctorAtOffice},
 	{"DiskFull", "office_disk_free_bytes", "<", 512 << 20, Wrong, 5,
 		both("Ổ đĩa đầy", "its disk is full"),
 		both("Dọn hoặc thay ổ đĩa: máy không nhận giấy tờ nữa",
@@ -93,15 +99,15 @@ var Rules = []Rule{
 			"check the token, and run motcua doctor there")},
 	{"BackupLost", "office_backup_age_seconds", ">", 7 * day, Wrong, 15,
 		both("Bản sao lưu cũ hơn 7 ngày", "its backup is over a week old"),
-		both("Chạy motcua doctor tại cơ quan", "run motcua doctor there")},
+		doctorAtOffice},
 	{"BackupFull", "office_backup_room_seconds", "<", BackupFullDays * day, Wrong, 15,
 		both("Nơi giữ bản sao lưu sẽ đầy trong 7 ngày", "its backup is full within 7 days"), BackupRoomRemedy},
 	{"DrillFailed", "office_drill_failed", ">", 0, Wrong, 15,
 		both("Diễn tập khôi phục không đạt", "its backup has failed the restore drill"),
-		both("Chạy motcua doctor tại cơ quan", "run motcua doctor there")},
+		doctorAtOffice},
 	{"NoHTTPS", "office_https_left_seconds", "<", 1, Wrong, 15,
 		both("Không có chứng thư HTTPS còn hạn", "its pages have no valid certificate"),
-		both("Chạy motcua doctor tại cơ quan", "run motcua doctor there")},
+		doctorAtOffice},
 	{"ServerAway", "directory_servers_away", ">", 0, Doubt, 5,
 		both("Có máy chủ danh bạ không trả lời", "a server of the directory is unreachable"),
 		both("Bật hoặc thay máy đó; xem motcua directory status",
@@ -115,10 +121,10 @@ var Rules = []Rule{
 		both("Không gửi được bản sao lưu đến nơi giữ", "backups do not reach the backup target"), TargetRemedy},
 	{"ServerBackupFailed", "directory_backup_failed", ">", 0, Doubt, 30,
 		both("Không sao lưu được danh bạ", "the directory's backup has failed"),
-		both("Chạy motcua doctor ở máy chủ đó", "run motcua doctor there: it names the cause")},
+		doctorAtServer},
 	{"ServerBackupOld", "directory_backup_age_seconds", ">", BackupOld.Seconds(), Doubt, 15,
 		both("Bản sao lưu danh bạ cũ hơn 2 ngày", "the directory's backup is over two days old"),
-		both("Chạy motcua doctor ở máy chủ đó", "run motcua doctor there: it names the cause")},
+		doctorAtServer},
 	{"NoServerBackup", "directory_backup_daily", "<", 1, Doubt, 60,
 		both("Máy chủ không sao lưu danh bạ hằng ngày", "the server writes no daily backup"),
 		both("Khởi động máy chủ với --backups THƯ_MỤC", "start it with --backups FOLDER")},
@@ -134,7 +140,7 @@ var Rules = []Rule{
 	// Whoever looks has the nodes asked, so an older pulse is a question without an answer.
 	{"OfficeMute", "office_pulse_age_seconds", ">", 20, Doubt, 15,
 		both("Có kết nối nhưng không trả lời", "it is in reach and does not answer"),
-		both("Chạy motcua doctor tại cơ quan", "run motcua doctor there")},
+		doctorAtOffice},
 	{"ParcelWaits", "office_oldest_unsent_seconds", ">", day, Doubt, 15,
 		both("Có gói chuyển chờ hơn một ngày", "a transfer has waited over a day"),
 		both("Xem Hộp gửi của cơ quan; có thể chuyển bằng USB", "see the office's outbox; a USB drive can carry it")},
@@ -155,10 +161,10 @@ var Rules = []Rule{
 		both("Bật máy dự phòng; chạy motcua doctor ở máy đó", "start the standby; run motcua doctor on it")},
 	{"DrillOverdue", "office_drill_age_seconds", ">", 40 * day, Doubt, 60,
 		both("Hơn 40 ngày chưa diễn tập khôi phục", "it has held no restore drill for 40 days"),
-		both("Chạy motcua doctor tại cơ quan", "run motcua doctor there")},
+		doctorAtOffice},
 	{"HTTPSLate", "office_https_late", ">", 0, Doubt, 60,
 		both("Chưa gia hạn được chứng thư HTTPS", "the certificate of its pages is not being renewed"),
-		both("Chạy motcua doctor tại cơ quan", "run motcua doctor there")},
+		doctorAtOffice},
 	{"DiskLow", "office_disk_free_bytes", "<", 2 << 30, Doubt, 15,
 		both("Ổ đĩa còn dưới 2 GiB", "it has under 2 GiB of disk"),
 		both("Dọn hoặc thay ổ đĩa", "free or enlarge the disk")},
@@ -167,7 +173,7 @@ var Rules = []Rule{
 		both("Bật đồng bộ giờ: timedatectl set-ntp true", "have a time service keep it: timedatectl set-ntp true")},
 	{"EditionBehind", "office_edition_lag_seconds", ">", 60 * minute, Doubt, 15,
 		both("Chưa nhận ấn bản mới nhất", "it lacks the newest edition"),
-		both("Chạy motcua doctor tại cơ quan", "run motcua doctor there")},
+		doctorAtOffice},
 	{"CertificateEnds", "office_certificate_left_seconds", "<", 60 * day, Doubt, 60,
 		both("Chứng thư số còn dưới 60 ngày", "a certificate ends within 60 days"),
 		both("Xin gia hạn ngay: thủ tục mất vài tuần", "ask its issuer for another: that takes weeks")},

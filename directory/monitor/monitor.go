@@ -70,9 +70,6 @@ func (m *Monitor) IsUpgraded(office directory.OfficeCode) bool {
 // not been in a round yet, so that a province which was just founded need not wait for one.
 func (m *Monitor) AllUpgraded(ctx context.Context, offices []directory.OfficeCode) bool {
 	defer m.takeTurn()()
-	if m.nodes == nil {
-		m.load()
-	}
 	m.look()
 
 	ctx, cancel := context.WithTimeout(ctx, askTime)
@@ -100,9 +97,6 @@ func (m *Monitor) Retires(office directory.OfficeCode) bool {
 // a moment after its enrolment, and is then switched off, keeps nothing from retiring.
 func (m *Monitor) greet(ctx context.Context) error {
 	defer m.takeTurn()()
-	if m.nodes == nil {
-		m.load()
-	}
 	m.look()
 
 	ctx, cancel := context.WithTimeout(ctx, askTime)
@@ -174,9 +168,6 @@ func (m *Monitor) Sightings(ctx context.Context) map[directory.OfficeCode]health
 
 func (m *Monitor) sightings(ctx context.Context, fresh time.Duration) map[directory.OfficeCode]health.Sighting {
 	defer m.takeTurn()()
-	if m.nodes == nil {
-		m.load()
-	}
 	m.look()
 	if m.Now().Sub(m.asked).Abs() >= fresh {
 		m.askAll(ctx)
@@ -194,6 +185,10 @@ func (m *Monitor) takeTurn() (done func()) {
 
 // look notes who is there. A node that gossip sees is, whomever it has its line to.
 func (m *Monitor) look() {
+	if m.nodes == nil {
+		m.load()
+	}
+
 	there := map[replication.Name]gossip.Meta{}
 	for _, name := range m.Link.Connected() {
 		there[name] = gossip.Meta{}
