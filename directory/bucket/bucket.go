@@ -179,10 +179,7 @@ func (b *Bucket) Delete(ctx context.Context, key string) error {
 	ctx, cancel := context.WithTimeout(ctx, requestTime)
 	defer cancel()
 	err := b.mapMissing(ctx, key, b.client.RemoveObject(ctx, b.name, b.prefix+key, minio.RemoveObjectOptions{}))
-	if errors.Is(err, fs.ErrNotExist) {
-		return nil
-	}
-	return err
+	return unlessMissing(err)
 }
 
 // Try writes, reads, lists and deletes one object. It refuses a bucket that keeps what is deleted.

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"slices"
 
 	"motcua/crypto/disk"
 	"motcua/crypto/wire"
@@ -61,7 +62,7 @@ func extend(have, brought []edition.SignedSuccession, from, to uint64) []edition
 		if v, err := edition.ReadSuccession(s.Body); err == nil && v.Recovery {
 			have = nil
 		}
-		have = append(have[:len(have):len(have)], s)
+		have = append(slices.Clip(have), s)
 	}
 	return have
 }

@@ -6,6 +6,7 @@ import (
 	"io"
 	"os"
 	"path/filepath"
+	"slices"
 
 	"motcua/crypto/disk"
 	"motcua/crypto/record"
@@ -162,7 +163,7 @@ func (r *Replica) keepChange(before stored, s edition.Signed, step edition.Step)
 		return after, false, nil
 	}
 
-	after = stored{wholeSize: before.wholeSize, steps: append(before.steps[:len(before.steps):len(before.steps)], step)}
+	after = stored{wholeSize: before.wholeSize, steps: append(slices.Clip(before.steps), step)}
 	b, err := wire.Marshal(changes{Version: 1, Steps: after.steps, Cosignatures: s.Cosignatures, Epoch: s.Epoch})
 	if err != nil || len(b) > maxChanges {
 		return after, false, err

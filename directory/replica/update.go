@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"slices"
 
 	"motcua/crypto/digest"
 	"motcua/crypto/disk"
@@ -145,7 +146,7 @@ func nextSteps(have []edition.Step, step edition.Step) []edition.Step {
 		return nil
 	}
 
-	all := append(have[:len(have):len(have)], step)
+	all := append(slices.Clip(have), step)
 	size := 0
 	for i := len(all) - 1; i >= 0; i-- {
 		b, fits, err := all[i].Encode()
