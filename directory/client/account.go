@@ -227,16 +227,14 @@ func (c *Client) IssueReset(
 // Denied.
 func (c *Client) Reset(
 	ctx context.Context, login string, from Device, code, verifier string,
-) (directory.Account, error) {
-	var out directory.Account
-	err := askWhole(ctx, c, "reset password", opResetWhole,
+) (out directory.Account, err error) {
+	err = askWhole(ctx, c, "reset password", opResetWhole,
 		Reset{directory.NormalLogin(login), code, verifier, from}, &out)
 	return out, err
 }
 
 // History returns the history of the asker's own account, newest first, at most directory.MaxHistory lines.
-func (c *Client) History(ctx context.Context, by By) ([]directory.Change, error) {
-	var out []directory.Change
-	err := c.ask(ctx, "history", OpHistory, by.asks(), &out)
+func (c *Client) History(ctx context.Context, by By) (out []directory.Change, err error) {
+	err = c.ask(ctx, "history", OpHistory, by.asks(), &out)
 	return out, err
 }

@@ -96,9 +96,8 @@ func (c *Client) ask(ctx context.Context, name string, op Op, body, out any) err
 
 // Register makes a citizen's or business's account and returns it as it now stands. A login that is taken is a
 // Conflict, an identity number that has an account already is Known; the same account again is neither.
-func (c *Client) Register(ctx context.Context, a directory.Account) (directory.Account, error) {
-	var out directory.Account
-	err := askWhole(ctx, c, "register account", opJoinWhole, a, &out)
+func (c *Client) Register(ctx context.Context, a directory.Account) (out directory.Account, err error) {
+	err = askWhole(ctx, c, "register account", opJoinWhole, a, &out)
 	return out, err
 }
 
@@ -114,9 +113,8 @@ func (c *Client) SignIn(
 
 // AccountByID returns an account without its verifier; NotFound if there is none, or if it is of staff with no role in
 // the caller's office. One that has become part of another is disabled and names the other as Merged.
-func (c *Client) AccountByID(ctx context.Context, id directory.AccountID) (directory.Account, error) {
-	var out directory.Account
-	err := askWhole(ctx, c, "account", opPersonWhole, id, &out)
+func (c *Client) AccountByID(ctx context.Context, id directory.AccountID) (out directory.Account, err error) {
+	err = askWhole(ctx, c, "account", opPersonWhole, id, &out)
 	return out, err
 }
 
@@ -161,25 +159,22 @@ func (c *Client) Figures(ctx context.Context, m Months) ([]directory.OfficeFigur
 
 // Lookup returns the track of a dossier or submission code, without its checks and applicant; NotFound if there is
 // none.
-func (c *Client) Lookup(ctx context.Context, code string) (directory.Track, error) {
-	var out directory.Track
-	err := c.ask(ctx, "lookup", OpLookup, code, &out)
+func (c *Client) Lookup(ctx context.Context, code string) (out directory.Track, err error) {
+	err = c.ask(ctx, "lookup", OpLookup, code, &out)
 	return out, err
 }
 
 // Prove tells whether the last four digits that a person who is not signed in has typed fit the code. Too many wrong
 // answers for a code are Exhausted for an hour.
-func (c *Client) Prove(ctx context.Context, code, lastFour string) (bool, error) {
-	var out bool
-	err := c.ask(ctx, "prove", OpProve, Proof{code, directory.TrackCheck(code, lastFour)}, &out)
+func (c *Client) Prove(ctx context.Context, code, lastFour string) (out bool, err error) {
+	err = c.ask(ctx, "prove", OpProve, Proof{code, directory.TrackCheck(code, lastFour)}, &out)
 	return out, err
 }
 
 // Mine returns the tracks of an applicant's dossiers at all offices, newest first, at most state.MaxMine. An office
 // may name anybody as applicant: what a track says is only certain once its root office has confirmed it.
-func (c *Client) Mine(ctx context.Context, id directory.AccountID) ([]directory.Track, error) {
-	var out []directory.Track
-	err := c.ask(ctx, "mine", OpMine, id, &out)
+func (c *Client) Mine(ctx context.Context, id directory.AccountID) (out []directory.Track, err error) {
+	err = c.ask(ctx, "mine", OpMine, id, &out)
 	return out, err
 }
 

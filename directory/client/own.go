@@ -14,8 +14,7 @@ type OwnTracks struct {
 
 // OwnTracks returns a page of what this office has reported since a time, with applicants and checks: see
 // state.OwnTracks. It is for a node that has lost data. Servers before upgrade level 6 do not answer it: NoLeader.
-func (c *Client) OwnTracks(ctx context.Context, q OwnTracks) (directory.TrackPage, error) {
-	var out directory.TrackPage
-	err := c.ask(ctx, "own tracks", OpOwnTracks, q, &out)
+func (c *Client) OwnTracks(ctx context.Context, q OwnTracks) (out directory.TrackPage, err error) {
+	err = c.ask(ctx, "own tracks", OpOwnTracks, q, &out)
 	return out, err
 }
