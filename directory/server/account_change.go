@@ -7,7 +7,6 @@ import (
 	"errors"
 	"time"
 
-	"motcua/crypto/wire"
 	"motcua/directory"
 	"motcua/directory/client"
 	"motcua/directory/cluster"
@@ -59,7 +58,7 @@ func normal(a directory.Account) directory.Account {
 // login, which is what it can tell people.
 func (s *accountService) join(ctx context.Context, c caller) (client.Response, error) {
 	var a directory.Account
-	if err := wire.Unmarshal(c.q.Body, &a); err != nil {
+	if err := c.decode(&a); err != nil {
 		return client.Response{}, err
 	}
 	a = normal(a)
@@ -137,7 +136,7 @@ func (s *accountService) changeAccount(ctx context.Context, c caller) (client.Re
 // does not fit comes neither into the log nor among the changes of the office.
 func (s *accountService) resetPassword(ctx context.Context, c caller) (client.Response, error) {
 	var q client.Reset
-	if err := wire.Unmarshal(c.q.Body, &q); err != nil {
+	if err := c.decode(&q); err != nil {
 		return client.Response{}, err
 	}
 	if len(q.Login) > client.MaxLogin || len(q.Code) > client.MaxCode {

@@ -5,7 +5,6 @@ import (
 	"context"
 	"crypto/subtle"
 
-	"motcua/crypto/wire"
 	"motcua/directory"
 	"motcua/directory/client"
 	"motcua/directory/command"
@@ -117,7 +116,7 @@ func (s *accountService) findAccounts(
 // only where an account has that number under another name.
 func (s *nodeService) searchesByToken(ctx context.Context, c caller) bool {
 	var typed string
-	if c.q.Token == nil || c.q.Known == nil || wire.Unmarshal(c.q.Body, &typed) != nil {
+	if c.q.Token == nil || c.q.Known == nil || c.decode(&typed) != nil {
 		return false
 	}
 
@@ -137,7 +136,7 @@ func (s *nodeService) searchesByToken(ctx context.Context, c caller) bool {
 
 func (s *accountService) recoverAccount(ctx context.Context, c caller) (client.Response, error) {
 	var cmd command.Recover
-	if err := wire.Unmarshal(c.q.Body, &cmd); err != nil {
+	if err := c.decode(&cmd); err != nil {
 		return client.Response{}, err
 	}
 	cmd.Office = c.office

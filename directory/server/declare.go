@@ -7,7 +7,6 @@ import (
 	"time"
 
 	"motcua/crypto/limit"
-	"motcua/crypto/wire"
 	"motcua/directory"
 	"motcua/directory/client"
 	"motcua/directory/cluster"
@@ -21,7 +20,7 @@ var alarms = &limit.Rate{Burst: 1, Every: 24 * time.Hour}
 
 func (s *accountService) declare(ctx context.Context, c caller) (client.Response, error) {
 	var cmd command.Declare
-	if err := wire.Unmarshal(c.q.Body, &cmd); err != nil {
+	if err := c.decode(&cmd); err != nil {
 		return client.Response{}, err
 	}
 	cmd.Office = c.office
@@ -66,7 +65,7 @@ func (s *accountService) admitDeclaration(t state.Reader, c caller, cmd command.
 // undo keeps wrong codes out of the log, and out of the office's share of changes.
 func (s *accountService) undo(ctx context.Context, c caller) (client.Response, error) {
 	var code string
-	if err := wire.Unmarshal(c.q.Body, &code); err != nil {
+	if err := c.decode(&code); err != nil {
 		return client.Response{}, err
 	}
 	hash := directory.ResetHash(code)

@@ -5,7 +5,6 @@ import (
 	"slices"
 	"strings"
 
-	"motcua/crypto/wire"
 	"motcua/directory"
 	"motcua/directory/client"
 	"motcua/directory/command"
@@ -88,7 +87,7 @@ func (c caller) isProbe() bool {
 	switch c.q.Op {
 	case client.OpRoster, client.OpRosterWithRules, client.OpRosterWithSafeguards, client.OpRosterWithShell:
 		var office directory.OfficeCode
-		return wire.Unmarshal(c.q.Body, &office) == nil && office == ""
+		return c.decode(&office) == nil && office == ""
 	}
 	return false
 }

@@ -104,7 +104,7 @@ func (s *sights) take(
 // word can be had from any server that is up.
 func (s *nodeService) see(c caller) (client.Response, error) {
 	var q client.Showing
-	if err := wire.Unmarshal(c.q.Body, &q); err != nil {
+	if err := c.decode(&q); err != nil {
 		return client.Response{}, err
 	}
 	if q.Log.Size == 0 {
@@ -112,8 +112,7 @@ func (s *nodeService) see(c caller) (client.Response, error) {
 	}
 	var node directory.Node
 	if err := s.store.look(func(r state.Reader) (err error) {
-		node, _,
-			err = state.NodeOf(r, c.office)
+		node, _, err = state.NodeOf(r, c.office)
 		return err
 	}); err != nil {
 		return client.Response{}, err

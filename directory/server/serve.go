@@ -27,6 +27,9 @@ type caller struct {
 	tokenFits bool // see searchesByToken
 }
 
+// decode reads the body of the question.
+func (c caller) decode(into any) error { return wire.Unmarshal(c.q.Body, into) }
+
 // nodeService answers the requests of enrolled nodes.
 type nodeService struct {
 	store    *store
@@ -165,50 +168,50 @@ func (c caller) change() (command.Command, error) {
 	switch c.q.Op {
 	case client.OpReport:
 		cmd := &command.Report{From: c.office}
-		return cmd, wire.Unmarshal(c.q.Body, &cmd.Tracks)
+		return cmd, c.decode(&cmd.Tracks)
 	case client.OpGiveMandate:
 		cmd := new(command.GiveMandate)
-		err := wire.Unmarshal(c.q.Body, &cmd.Mandate)
+		err := c.decode(&cmd.Mandate)
 		cmd.Mandate.Given.Office = c.office
 		return cmd, err
 	case client.OpChangeMandate:
 		cmd := new(command.ChangeMandate)
-		err := wire.Unmarshal(c.q.Body, cmd)
+		err := c.decode(cmd)
 		cmd.By.Office = c.office
 		return cmd, err
 	case client.OpPoint:
 		cmd := &command.Point{Office: c.office}
-		return cmd, wire.Unmarshal(c.q.Body, &cmd.Pointers)
+		return cmd, c.decode(&cmd.Pointers)
 	case client.OpFileDestruction:
 		cmd := &command.FileDestruction{From: c.office}
-		return cmd, wire.Unmarshal(c.q.Body, &cmd.Certificate)
+		return cmd, c.decode(&cmd.Certificate)
 	case client.OpChangeDeposits:
 		cmd := &command.ChangeDeposits{Office: c.office}
-		return cmd, wire.Unmarshal(c.q.Body, &cmd.Change)
+		return cmd, c.decode(&cmd.Change)
 	case client.OpRestrictAgain:
 		cmd := &command.RestrictAgain{From: c.office}
-		return cmd, wire.Unmarshal(c.q.Body, &cmd.Accounts)
+		return cmd, c.decode(&cmd.Accounts)
 	case client.OpNoticeSent:
 		cmd := &command.NoticeSent{Office: c.office}
-		return cmd, wire.Unmarshal(c.q.Body, &cmd.ID)
+		return cmd, c.decode(&cmd.ID)
 	case client.OpUnpoint:
 		cmd := &command.Unpoint{Office: c.office}
-		return cmd, wire.Unmarshal(c.q.Body, &cmd.Tags)
+		return cmd, c.decode(&cmd.Tags)
 	case client.OpReportOpen:
 		cmd := &command.ReportOpen{Office: c.office}
-		return cmd, wire.Unmarshal(c.q.Body, &cmd.Counts)
+		return cmd, c.decode(&cmd.Counts)
 	case client.OpReportSought:
 		cmd := &command.ReportSought{Office: c.office}
-		return cmd, wire.Unmarshal(c.q.Body, &cmd.Sought)
+		return cmd, c.decode(&cmd.Sought)
 	case client.OpReportFigures:
 		cmd := &command.ReportFigures{Office: c.office}
-		return cmd, wire.Unmarshal(c.q.Body, &cmd.Months)
+		return cmd, c.decode(&cmd.Months)
 	case client.OpRotate:
 		cmd := &command.TakeKeys{Office: c.office}
-		return cmd, wire.Unmarshal(c.q.Body, &cmd.Rotation)
+		return cmd, c.decode(&cmd.Rotation)
 	default:
 		var p client.Place
-		err := wire.Unmarshal(c.q.Body, &p)
+		err := c.decode(&p)
 		return &command.Announce{Office: c.office, Addr: p.Addr, Portal: p.Portal}, err
 	}
 }
@@ -315,7 +318,7 @@ func (s *nodeService) read(t state.Reader, c caller) (any, error) {
 // withBody decodes the body of a request and returns what f answers to it.
 func withBody[Q any](c caller, f func(Q) (any, error)) (any, error) {
 	var q Q
-	if err := wire.Unmarshal(c.q.Body, &q); err != nil {
+	if err := c.decode(&q); err != nil {
 		return nil, err
 	}
 	return f(q)

@@ -6,7 +6,6 @@ import (
 	"time"
 
 	"motcua/crypto/limit"
-	"motcua/crypto/wire"
 	"motcua/directory"
 	"motcua/directory/client"
 	"motcua/directory/cluster"
@@ -30,7 +29,7 @@ func (s *nodeService) vouch(ctx context.Context, c caller) (client.Response, err
 	}
 
 	var claim client.Claim
-	if err := wire.Unmarshal(c.q.Body, &claim); err != nil {
+	if err := c.decode(&claim); err != nil {
 		return client.Response{}, err
 	}
 

@@ -7,7 +7,6 @@ import (
 
 	"motcua/crypto/identity"
 	"motcua/crypto/limit"
-	"motcua/crypto/wire"
 	"motcua/directory"
 	"motcua/directory/client"
 	"motcua/directory/cluster"
@@ -115,10 +114,10 @@ func (c caller) accountCommand() (command.Command, error) {
 	switch c.q.Op.Older() {
 	case client.OpRecover:
 		cmd := new(command.Recover)
-		return cmd, wire.Unmarshal(c.q.Body, cmd)
+		return cmd, c.decode(cmd)
 	case client.OpChangeAccount:
 		var q client.AccountChange
-		if err := wire.Unmarshal(c.q.Body, &q); err != nil {
+		if err := c.decode(&q); err != nil {
 			return nil, err
 		}
 		return command.Open(q.Kind, q.Body)
