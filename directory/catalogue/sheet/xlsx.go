@@ -165,9 +165,9 @@ func (x *xlsx) readStyles() error {
 		switch {
 		case len(custom) > maxStyles || len(x.forms) > maxStyles:
 			return tooIntricate.with()
-		case e.name == "numFmt" && e.in("numFmts"):
+		case e.is("numFmt", "numFmts"):
 			custom[e.count("numFmtId")] = dateForm(e.attr("formatCode"))
-		case e.name == "xf" && e.in("cellXfs"):
+		case e.is("xf", "cellXfs"):
 			form, own := custom[e.count("numFmtId")]
 			if !own {
 				form = builtinDateForm(e.count("numFmtId"))

@@ -37,13 +37,13 @@ func (x *xlsx) readSheet(t tab) (catalogue.Sheet, error) {
 // start takes the attributes. A filter and a collapsed group hide their rows by the same one as a person does.
 func (s *xlsxSheet) start(e *element) error {
 	switch {
-	case e.name == "c" && e.in("row"):
+	case e.is("c", "row"):
 		return s.startCell(e)
-	case e.name == "is" && e.in("c"): // it counts, not a value before it
+	case e.is("is", "c"): // it counts, not a value before it
 		s.text = s.text[:0]
-	case e.name == "v" && e.in("c") || isText(e):
+	case e.is("v", "c") || isText(e):
 		e.into = &s.text
-	case e.name == "row" && e.in("sheetData"):
+	case e.is("row", "sheetData"):
 		s.at = catalogue.Cell{Row: min(s.at.Row+1, farthest), Column: -1}
 		if n := e.count("r"); n > 0 {
 			s.at.Row = n - 1
@@ -87,7 +87,7 @@ func (s *xlsxSheet) startCell(e *element) error {
 }
 
 func (s *xlsxSheet) end(e *element) error {
-	if e.name != "c" || !e.in("row") || len(s.text) == 0 {
+	if !e.is("c", "row") || len(s.text) == 0 {
 		return nil
 	}
 	switch text := string(s.text); s.kind {

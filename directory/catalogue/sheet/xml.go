@@ -26,6 +26,9 @@ func (e *element) attr(name string) string {
 	return ""
 }
 
+// is tells whether the element has a name and is a child of one named parent.
+func (e *element) is(name, parent string) bool { return e.name == name && e.in(parent) }
+
 // in tells whether the element is a child of one with this name.
 func (e *element) in(name string) bool { return e.parent != nil && e.parent.name == name }
 

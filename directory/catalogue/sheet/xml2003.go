@@ -36,12 +36,12 @@ func (x *xml2003) start(e *element) error {
 	switch {
 	case e.name == "Style":
 		x.style = e.attr("ID")
-	case e.name == "NumberFormat" && e.in("Style"):
+	case e.is("NumberFormat", "Style"):
 		x.forms[x.style] = namedDateForm(e.attr("Format"))
 		if len(x.forms) > maxStyles {
 			return tooIntricate.with()
 		}
-	case e.name == "Worksheet" && e.in("Workbook"):
+	case e.is("Worksheet", "Workbook"):
 		if len(x.sheets) == maxSheets {
 			return tooManySheets.with(maxSheets)
 		}
@@ -73,23 +73,23 @@ func place(e *element, next *int, span string) (first, last int) {
 
 func (x *xml2003) startInSheet(e *element) error {
 	switch {
-	case e.name == "Column" && e.in("Table"):
+	case e.is("Column", "Table"):
 		first, last := place(e, &x.nextDef, "Span")
 		if e.flag("Hidden") || below(e.attr("Width"), leastPoints) {
 			return x.grid.hideColumns(first, last)
 		}
-	case e.name == "Row" && e.in("Table"):
+	case e.is("Row", "Table"):
 		x.at.Row, _ = place(e, &x.nextRow, "Span") // the further rows are empty
 		x.nextCol = 0
 		if e.flag("Hidden") || below(e.attr("Height"), leastPoints) {
 			x.grid.hideRow(x.at.Row)
 		}
-	case e.name == "Cell" && e.in("Row"):
+	case e.is("Cell", "Row"):
 		first, last := place(e, &x.nextCol, "MergeAcross")
 		x.at.Column, x.form = first, x.forms[e.attr("StyleID")]
 		row := x.at.Row
 		return x.grid.merge(catalogue.Area{Top: row, Left: first, Bottom: row + e.count("MergeDown"), Right: last})
-	case e.name == "Data" && e.in("Cell"), e.name == "Visible" && e.in("WorksheetOptions"):
+	case e.is("Data", "Cell"), e.is("Visible", "WorksheetOptions"):
 		x.kind, x.text, e.into = e.attr("Type"), x.text[:0], &x.text
 	}
 	return nil
@@ -98,11 +98,11 @@ func (x *xml2003) startInSheet(e *element) error {
 func (x *xml2003) end(e *element) error {
 	switch {
 	case x.grid == nil:
-	case e.name == "Data" && e.in("Cell"):
+	case e.is("Data", "Cell"):
 		return x.putData(string(x.text))
-	case e.name == "Visible" && e.in("WorksheetOptions"):
+	case e.is("Visible", "WorksheetOptions"):
 		x.grid.Hidden.Sheet = bytes.Contains(x.text, []byte("Hidden")) // SheetHidden or SheetVeryHidden
-	case e.name == "Worksheet" && e.in("Workbook"):
+	case e.is("Worksheet", "Workbook"):
 		s, err := x.grid.finish()
 		x.sheets, x.grid = append(x.sheets, s), nil
 		return err
