@@ -79,18 +79,13 @@ func (c *Publish) Level() uint32 {
 	if len(c.Edits) > 0 {
 		return LevelEdits
 	}
-	for _, p := range c.Procedures {
-		if slices.ContainsFunc(p.Route, func(s directory.Step) bool { return s.Minutes > 0 }) {
-			return levelMinutes
-		}
+	if c.hasStep(func(s directory.Step) bool { return s.Minutes > 0 }) {
+		return levelMinutes
 	}
 	if len(c.Annexes) > 0 {
 		return LevelAnnex
 	}
-	hours := func(s directory.Step) bool { return s.Acknowledge > 0 }
-	if slices.ContainsFunc(c.Procedures, func(p directory.Procedure) bool {
-		return slices.ContainsFunc(p.Route, hours)
-	}) {
+	if c.hasStep(func(s directory.Step) bool { return s.Acknowledge > 0 }) {
 		return 4
 	}
 	past := slices.ContainsFunc(c.Offices, func(o directory.Office) bool {
@@ -102,6 +97,13 @@ func (c *Publish) Level() uint32 {
 		return 2
 	}
 	return 1
+}
+
+// hasStep tells whether the route of any procedure has such a step.
+func (c *Publish) hasStep(such func(directory.Step) bool) bool {
+	return slices.ContainsFunc(c.Procedures, func(p directory.Procedure) bool {
+		return slices.ContainsFunc(p.Route, such)
+	})
 }
 
 // Kind returns KindWithdraw.

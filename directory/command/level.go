@@ -72,16 +72,18 @@ type leveled interface{ Level() uint32 }
 
 // LevelOf returns the upgrade level that a command needs. SetLevel needs none: it is proposed when all understand it.
 func LevelOf(c Command) uint32 {
-	if p, ok := c.(*Propose); ok && p.Change.Kind == KindPublish { // every server reads what is proposed
-		if change, err := p.Change.Open(); err == nil {
-			return max(LevelStewards, LevelOf(change))
+	if p, ok := c.(*Propose); ok {
+		if p.Change.Kind == KindPublish { // every server reads what is proposed
+			if change, err := p.Change.Open(); err == nil {
+				return max(LevelStewards, LevelOf(change))
+			}
 		}
-	}
-	if p, ok := c.(*Propose); ok && p.Change.Kind == KindPublishCalendar && p.Proposal.Role == directory.Editor {
-		return LevelEdits
-	}
-	if p, ok := c.(*Propose); ok && p.Proposal.Role == directory.Operator {
-		return LevelTwoOperators
+		if p.Change.Kind == KindPublishCalendar && p.Proposal.Role == directory.Editor {
+			return LevelEdits
+		}
+		if p.Proposal.Role == directory.Operator {
+			return LevelTwoOperators
+		}
 	}
 	if ofStewards(c) {
 		return LevelStewards
