@@ -24,7 +24,10 @@ type Client struct {
 func (c Client) Obstacle(ctx context.Context, o release.Offer) (obstacle string, err error) {
 	q := request{Version: o.Version, From: o.From, First: o.First, Hold: o.Hold}
 	err = c.anyServer(func(server replication.Name) error {
-		return c.ask(ctx, server, q, func(r reply, _ io.Reader) error { obstacle = r.Refusal; return nil })
+		return ask(ctx, c.Link, server, protocol, q, func(r reply, _ io.Reader) error {
+			obstacle = r.Refusal
+			return nil
+		})
 	})
 	return obstacle, err
 }
@@ -56,7 +59,8 @@ func (c Client) complete(ctx context.Context, server replication.Name, want rele
 	if err != nil || have >= want.Size {
 		return err
 	}
-	return c.ask(ctx, server, request{File: want.Digest, Offset: have}, func(r reply, rest io.Reader) error {
+	q := request{File: want.Digest, Offset: have}
+	return ask(ctx, c.Link, server, protocol, q, func(r reply, rest io.Reader) error {
 		if r.Refusal != "" {
 			return fmt.Errorf("%.200s", r.Refusal)
 		}
@@ -77,8 +81,11 @@ func (c Client) anyServer(try func(replication.Name) error) error {
 	return all
 }
 
-func (c Client) ask(ctx context.Context, to replication.Name, q request, read func(reply, io.Reader) error) error {
-	s, err := c.Link.Dial(ctx, to, protocol)
+// ask sends q to a machine, and hands read its reply and the bytes that follow.
+func ask[R any](
+	ctx context.Context, l *link.Link, to replication.Name, protocol string, q any, read func(R, io.Reader) error,
+) error {
+	s, err := l.Dial(ctx, to, protocol)
 	if err != nil {
 		return err
 	}
@@ -88,7 +95,7 @@ func (c Client) ask(ctx context.Context, to replication.Name, q request, read fu
 	if err := s.Send(q); err != nil {
 		return err
 	}
-	var r reply
+	var r R
 	if err := s.Receive(&r, maxMessage); err != nil {
 		return err
 	}

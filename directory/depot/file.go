@@ -42,34 +42,17 @@ func ServeFiles(l *link.Link, read func(digest.Digest) []byte) {
 
 // File fetches a file of the catalogue, and checks its digest.
 func (c Client) File(ctx context.Context, id digest.Digest) (file []byte, err error) {
-	err = c.anyServer(func(server replication.Name) (err error) {
-		file, err = c.fileFrom(ctx, server, id)
-		return err
-	})
+	read := func(size uint32, rest io.Reader) error {
+		b := make([]byte, min(size, command.MaxFile))
+		if _, err := io.ReadFull(rest, b); err != nil {
+			return err
+		}
+		if digest.Of(b) != id {
+			return ErrNoFile
+		}
+		file = b
+		return nil
+	}
+	err = c.anyServer(func(server replication.Name) error { return ask(ctx, c.Link, server, fileProtocol, id, read) })
 	return file, err
-}
-
-func (c Client) fileFrom(ctx context.Context, server replication.Name, id digest.Digest) ([]byte, error) {
-	s, err := c.Link.Dial(ctx, server, fileProtocol)
-	if err != nil {
-		return nil, err
-	}
-	defer s.Cancel()
-	defer context.AfterFunc(ctx, s.Cancel)()
-	s.SetStall(stallTime)
-	if err := s.Send(id); err != nil {
-		return nil, err
-	}
-	var size uint32
-	if err := s.Receive(&size, maxMessage); err != nil {
-		return nil, err
-	}
-	file := make([]byte, min(size, command.MaxFile))
-	if _, err := io.ReadFull(s, file); err != nil {
-		return nil, err
-	}
-	if digest.Of(file) != id {
-		return nil, ErrNoFile
-	}
-	return file, nil
 }
