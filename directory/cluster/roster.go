@@ -1,7 +1,6 @@
 package cluster
 
 import (
-	"crypto/sha256"
 	"slices"
 	"sync/atomic"
 
@@ -102,11 +101,7 @@ func (ro *roster) founding() (d digest.Digest) {
 		if err != nil {
 			return err
 		}
-		h := sha256.New()
-		h.Write([]byte("motcua founding v1\n"))
-		h.Write(secret)
-		h.Write(at.Recovered[:])
-		d = digest.Digest(h.Sum(nil))
+		d = digest.Of(slices.Concat([]byte("motcua founding v1\n"), secret, at.Recovered[:]))
 		ro.founded.Store(&founded{members, d})
 		return nil
 	})
