@@ -12,6 +12,7 @@ import (
 	"motcua/directory"
 	"motcua/directory/holiday"
 	"motcua/directory/steward"
+	"motcua/node/internal/records/lifecycle"
 	"motcua/node/premises"
 	"motcua/node/store"
 )
@@ -58,11 +59,7 @@ func nameOf(a directory.Account, id string) string { return string(a.ID) + "/" +
 
 // Drafts lists a person's drafts that are not with a second person. It forgets those that were published.
 func (c *Centre) Drafts(ctx context.Context, a directory.Account, all []directory.Proposal) (out []Head, err error) {
-	var mine []Head
-	err = c.Store.View(func(t *store.Tx) (err error) {
-		mine, err = heads.List(t, nameOf(a, ""), maxDrafts)
-		return err
-	})
+	mine, err := lifecycle.List(c.Store, heads, nameOf(a, ""), maxDrafts)
 	for _, h := range mine {
 		switch i := slices.IndexFunc(all, func(p directory.Proposal) bool { return p.ID == h.Proposal }); {
 		case i < 0 || all[i].State == directory.ProposalReturned:

@@ -15,6 +15,7 @@ import (
 	"motcua/directory/catalogue/sheet"
 	"motcua/node/bridge"
 	"motcua/node/internal/catalogue/refresh"
+	"motcua/node/internal/records/lifecycle"
 	"motcua/node/store"
 )
 
@@ -95,14 +96,11 @@ func splitValues(b []byte) [][]byte {
 
 func (c *Centre) keep(ctx context.Context, kind string, u upload) error {
 	u.At = c.Now().UnixMilli()
-	return c.Store.Update(ctx, func(t *store.Tx) error { return uploads.Put(t, kind, u) })
+	return lifecycle.Put(ctx, c.Store, uploads, kind, u)
 }
 
 func (c *Centre) recentUploads() (all []upload, err error) {
-	err = c.Store.View(func(t *store.Tx) error {
-		all, err = uploads.List(t, "", 2)
-		return err
-	})
+	all, err = lifecycle.List(c.Store, uploads, "", 2)
 	return slices.DeleteFunc(all, func(u upload) bool { return c.Now().Sub(time.UnixMilli(u.At)) > uploadLife }), err
 }
 

@@ -127,8 +127,7 @@ func casesOf(t *store.Tx, id directory.AccountID, n int) (all []Case, _ error) {
 
 // All returns every case that this node has. The caller shows their contents to nobody.
 func (r *Register) All() (all []Case, err error) {
-	err = r.Store.View(func(t *store.Tx) (err error) { all, err = cases.List(t, "", math.MaxInt); return err })
-	return all, err
+	return lifecycle.List(r.Store, cases, "", math.MaxInt)
 }
 
 // Count is what the index of service quality needs.

@@ -15,6 +15,7 @@ import (
 	"motcua/node/content"
 	"motcua/node/dossier"
 	"motcua/node/internal/casework/party"
+	"motcua/node/internal/records/lifecycle"
 	"motcua/node/ledger"
 	"motcua/node/sheet"
 	"motcua/node/store"
@@ -132,7 +133,7 @@ func (rs *Returns) Watch() ledger.Watch {
 // place sees to it that the chosen desk has the present offer, and no other desk has any.
 func (rs *Returns) place(ctx context.Context, chain digest.Digest) (done bool, err error) {
 	var was, next placed
-	err = rs.Store.View(func(t *store.Tx) (err error) { was, _, err = placements.Get(t, chain.String()); return err })
+	was, err = lifecycle.Get(rs.Store, placements, chain.String())
 	if err != nil {
 		return false, err
 	}

@@ -163,7 +163,7 @@ func (sh *Shelf) Fetch(ctx context.Context, a directory.Account, code, number st
 
 // Item shows a result on the shelf, and records the look. It is NotFound before it came, and once it is taken back.
 func (sh *Shelf) Item(ctx context.Context, a directory.Account, chain digest.Digest) (i Item, err error) {
-	err = sh.Store.View(func(t *store.Tx) (err error) { i, _, err = items.Get(t, chain.String()); return err })
+	i, err = lifecycle.Get(sh.Store, items, chain.String())
 	switch {
 	case err != nil:
 		return Item{}, err

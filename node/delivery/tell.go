@@ -10,6 +10,7 @@ import (
 	"motcua/directory"
 	"motcua/node/act"
 	"motcua/node/dossier"
+	"motcua/node/internal/records/lifecycle"
 	"motcua/node/ledger"
 	"motcua/node/peer"
 	"motcua/node/premises"
@@ -75,11 +76,10 @@ func (rs *Returns) Hear(ctx context.Context, from string, m Returned) (bool, err
 	case m.Method != "" && dossier.Returned{Method: m.Method}.Validate() != nil:
 		return false, directory.Errorf("returned", directory.Newer, "this way of returning is not known here")
 	}
-	return true, rs.Store.Update(ctx, func(t *store.Tx) error { return returned.Put(t, m.Chain.String(), m) })
+	return true, lifecycle.Put(ctx, rs.Store, returned, m.Chain.String(), m)
 }
 
 // Heard is what the root office has told of a dossier; zero for nothing.
 func (rs *Returns) Heard(root digest.Digest) (m Returned, err error) {
-	err = rs.Store.View(func(t *store.Tx) (err error) { m, _, err = returned.Get(t, root.String()); return err })
-	return m, err
+	return lifecycle.Get(rs.Store, returned, root.String())
 }

@@ -7,6 +7,7 @@ import (
 	"motcua/directory"
 	"motcua/node/internal/casework/warned"
 	"motcua/node/internal/casework/warning"
+	"motcua/node/internal/records/lifecycle"
 	"motcua/node/peer"
 	"motcua/node/premises"
 	"motcua/node/store"
@@ -20,10 +21,7 @@ func (rs *Returns) tellWarnings(ctx context.Context, from, name string) (warning
 	var at placed
 	chain, err := digest.Parse(name)
 	if err == nil {
-		err = rs.Store.View(func(t *store.Tx) (err error) {
-			at, _, err = placements.Get(t, chain.String())
-			return err
-		})
+		at, err = lifecycle.Get(rs.Store, placements, chain.String())
 	}
 	if err != nil {
 		return nil, err

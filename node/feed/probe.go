@@ -7,14 +7,16 @@ import (
 
 	"motcua/node/internal/base/cache"
 	"motcua/node/internal/provider/probe"
+	"motcua/node/internal/records/lifecycle"
 	"motcua/node/store"
 )
 
 // Systems lists the webhooks for a connectivity check. The path of an address may hold a token, and is left out.
 func (ws *Webhooks) Systems() (systems []probe.System) {
 	const command = "a program sets its own through the API"
-	var all []store.Webhook
-	err := ws.Feed.Store.View(func(t *store.Tx) (err error) { all, err = t.Feed().Webhooks(); return err })
+	all, err := lifecycle.View(ws.Feed.Store, func(t *store.Tx) ([]store.Webhook, error) {
+		return t.Feed().Webhooks()
+	})
 	if err != nil {
 		unread := probe.Finding{
 			Check: "listing them", Verdict: probe.Differs, Says: err.Error(), Remedy: "Run motcua doctor.",

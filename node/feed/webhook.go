@@ -13,6 +13,7 @@ import (
 	"motcua/node/apikey"
 	"motcua/node/cloudevent"
 	"motcua/node/internal/base/cache"
+	"motcua/node/internal/records/lifecycle"
 	"motcua/node/store"
 )
 
@@ -107,7 +108,9 @@ func (ws *Webhooks) check(ctx context.Context, key string) error {
 
 // Get returns the webhook of a key, which has no URL if there is none. Its Failure is zero while all is well.
 func (ws *Webhooks) Get(key string) (w store.Webhook, f Failure, err error) {
-	err = ws.Feed.Store.View(func(t *store.Tx) error { w, err = t.Feed().Webhook(key); return err })
+	w, err = lifecycle.View(ws.Feed.Store, func(t *store.Tx) (store.Webhook, error) {
+		return t.Feed().Webhook(key)
+	})
 	f, _ = cache.Load(&ws.failures, revisionOf(w))
 	return w, f, err
 }
@@ -116,8 +119,9 @@ func (ws *Webhooks) Get(key string) (w store.Webhook, f Failure, err error) {
 func (ws *Webhooks) Jobs() []job.Job {
 	running := map[revision]func(){}
 	do := func(ctx context.Context) error {
-		var all []store.Webhook
-		err := ws.Feed.Store.View(func(t *store.Tx) (err error) { all, err = t.Feed().Webhooks(); return err })
+		all, err := lifecycle.View(ws.Feed.Store, func(t *store.Tx) ([]store.Webhook, error) {
+			return t.Feed().Webhooks()
+		})
 		if err == nil {
 			ws.stopOthers(running, all)
 			ws.startMissing(ctx, running, all)

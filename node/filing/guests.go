@@ -10,6 +10,7 @@ import (
 	"motcua/crypto/limit"
 	"motcua/directory"
 	"motcua/node/dossier"
+	"motcua/node/internal/records/lifecycle"
 	"motcua/node/internal/recovery/revocation"
 	"motcua/node/ledger"
 	"motcua/node/peer"
@@ -95,8 +96,7 @@ func (g *Guests) Visitor(token string) (premises.Citizen, bool) {
 
 // Visit returns the visit of a token, false if it is over.
 func (g *Guests) Visit(token string) (Visit, bool) {
-	var v visit
-	err := g.Store.View(func(t *store.Tx) (err error) { v, _, err = visits.Get(t, visitName(token)); return err })
+	v, err := lifecycle.Get(g.Store, visits, visitName(token))
 	began := v.Until - int64(VisitLife/time.Second)
 	if err != nil || g.isOver(v) || g.Revocations.MayHaveEnded(revocation.Visits, began) {
 		return Visit{}, false

@@ -11,6 +11,7 @@ import (
 	"motcua/directory"
 	"motcua/node/dossier"
 	"motcua/node/internal/records/custody"
+	"motcua/node/internal/records/lifecycle"
 	"motcua/node/ledger"
 	"motcua/node/peer"
 	"motcua/node/store"
@@ -89,8 +90,7 @@ func (p *Pointers) takeDraft(t *store.Tx, _ digest.Digest, in handedDraft) error
 
 // releaseInherited asks closed offices to drop the drafts that are here. One that does not answer is asked next time.
 func (p *Pointers) releaseInherited(ctx context.Context) error {
-	var all []takenDraft
-	err := p.Store.View(func(t *store.Tx) (err error) { all, err = takenDrafts.List(t, "", math.MaxInt); return err })
+	all, err := lifecycle.List(p.Store, takenDrafts, "", math.MaxInt)
 
 	silent := map[string]bool{}
 	for _, d := range all {

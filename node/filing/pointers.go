@@ -14,6 +14,7 @@ import (
 	"motcua/crypto/wire"
 	"motcua/directory"
 	"motcua/node/internal/base/sorting"
+	"motcua/node/internal/records/lifecycle"
 	"motcua/node/ledger"
 	"motcua/node/peer"
 	"motcua/node/premises"
@@ -168,10 +169,8 @@ func (p *Pointers) Jobs() []job.Job {
 
 // Announce tells the keepers of each draft that they have not heard of for a day. Calls must not overlap.
 func (p *Pointers) Announce(ctx context.Context) error {
-	var all []store.Draft
-	err := p.Store.View(func(t *store.Tx) (err error) {
-		all, err = t.Drafts().Old(math.MaxInt64, math.MaxInt)
-		return err
+	all, err := lifecycle.View(p.Store, func(t *store.Tx) ([]store.Draft, error) {
+		return t.Drafts().Old(math.MaxInt64, math.MaxInt)
 	})
 	told := map[string]time.Time{}
 	for _, k := range all {

@@ -7,6 +7,7 @@ import (
 
 	"motcua/directory"
 	"motcua/node/dossier"
+	"motcua/node/internal/records/lifecycle"
 	"motcua/node/ledger"
 	"motcua/node/premises"
 	"motcua/node/store"
@@ -155,10 +156,8 @@ func (g *Guests) PassVisit(ctx context.Context, v Visit, to premises.Citizen) (e
 }
 
 func (g *Guests) passDrafts(ctx context.Context, v Visit, owner, to premises.Citizen) error {
-	var all []store.Draft
-	err := g.Store.View(func(t *store.Tx) (err error) {
-		all, err = t.Drafts().Of(string(owner.ID), ledger.MaxDrafts)
-		return err
+	all, err := lifecycle.View(g.Store, func(t *store.Tx) ([]store.Draft, error) {
+		return t.Drafts().Of(string(owner.ID), ledger.MaxDrafts)
 	})
 	for i := 0; err == nil && i < len(all); i++ {
 		err = g.Store.Update(ctx, func(t *store.Tx) error {

@@ -10,6 +10,7 @@ import (
 	"motcua/node/dossier"
 	"motcua/node/internal/catalogue/terms"
 	"motcua/node/internal/certification/certbook"
+	"motcua/node/internal/records/lifecycle"
 	"motcua/node/premises"
 	"motcua/node/store"
 )
@@ -118,8 +119,7 @@ func (l *Ledger) enter(op string, id digest.Digest) (h Held, err error) {
 
 // EntryEvent decides the event that begins the chain of a submission which nobody has accepted.
 func (l *Ledger) EntryEvent(act dossier.Act, closing dossier.Closing, id digest.Digest) (dossier.Event, error) {
-	var sub record.Record
-	err := l.Store.View(func(t *store.Tx) (err error) { sub, err = t.Submission(id); return err })
+	sub, err := lifecycle.View(l.Store, func(t *store.Tx) (record.Record, error) { return t.Submission(id) })
 	if err != nil {
 		return dossier.Event{}, premises.AsNotFound("hand over", err)
 	}

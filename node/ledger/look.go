@@ -11,6 +11,7 @@ import (
 	"motcua/directory"
 	"motcua/node/dossier"
 	"motcua/node/internal/base/sorting"
+	"motcua/node/internal/records/lifecycle"
 	"motcua/node/premises"
 	"motcua/node/sheet"
 	"motcua/node/store"
@@ -156,7 +157,9 @@ func (ls *Looks) Put(t *store.Tx, root digest.Digest, looks []sheet.Look, office
 
 // WithOwn adds the looks that this office's node has recorded to those that another brought, newest first.
 func (ls *Looks) WithOwn(brought []sheet.Look, chain digest.Digest) (out []sheet.Look, err error) {
-	err = ls.Store.View(func(t *store.Tx) (err error) { out, err = ls.RecordedHere(t, chain); return err })
+	out, err = lifecycle.View(ls.Store, func(t *store.Tx) ([]sheet.Look, error) {
+		return ls.RecordedHere(t, chain)
+	})
 	here := map[sheet.Look]bool{}
 	for _, l := range out {
 		here[l] = true

@@ -7,6 +7,7 @@ import (
 	"motcua/node/act"
 	"motcua/node/dossier"
 	"motcua/node/internal/casework/status"
+	"motcua/node/internal/records/lifecycle"
 	"motcua/node/store"
 )
 
@@ -52,9 +53,8 @@ func paperListOf(s *dossier.State, pl *dossier.Plan, summary status.Summary) Pap
 
 // PaperRows returns the newest n rows of a list, the oldest first.
 func PaperRows(l *Ledger, list PaperList, n int) (rows []store.Row, err error) {
-	err = l.Store.View(func(t *store.Tx) error {
-		rows, err = t.Rows().ByTerm(string(list), n)
-		return err
+	rows, err = lifecycle.View(l.Store, func(t *store.Tx) ([]store.Row, error) {
+		return t.Rows().ByTerm(string(list), n)
 	})
 
 	slices.Reverse(rows)

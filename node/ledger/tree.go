@@ -11,6 +11,7 @@ import (
 	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/casework/status"
 	"motcua/node/internal/certification/certbook"
+	"motcua/node/internal/records/lifecycle"
 	"motcua/node/premises"
 	"motcua/node/sheet"
 	"motcua/node/store"
@@ -76,7 +77,7 @@ func (d Tree) all() []dossier.Attachment {
 
 // ReadTree reads a dossier by its root chain, as far as this node holds it.
 func (l *Ledger) ReadTree(op string, root digest.Digest) (d Tree, err error) {
-	err = l.Store.View(func(t *store.Tx) error { d, err = l.tree(t, root); return err })
+	d, err = lifecycle.View(l.Store, func(t *store.Tx) (Tree, error) { return l.tree(t, root) })
 	return d, premises.AsNotFound(op, err)
 }
 

@@ -16,6 +16,7 @@ import (
 	"motcua/node/internal/casework/slip"
 	"motcua/node/internal/casework/vouched"
 	"motcua/node/internal/module"
+	"motcua/node/internal/records/lifecycle"
 	"motcua/node/internal/records/personal"
 	"motcua/node/ledger"
 	"motcua/node/peer"
@@ -245,8 +246,9 @@ func (an *Answers) looker(b peer.Behalf, row store.Row) directory.Account {
 		who.ID, who.Name = b.Agent.Account, b.Agent.Name
 		return who
 	}
-	var s dossier.Submission
-	err := an.Store.View(func(t *store.Tx) (err error) { s, err = ledger.HandedIn(t, row.Chain); return err })
+	s, err := lifecycle.View(an.Store, func(t *store.Tx) (dossier.Submission, error) {
+		return ledger.HandedIn(t, row.Chain)
+	})
 	if err == nil && s.Filer != nil && s.Filer.Person.Account == s.Applicant.Account {
 		who.Name = s.Filer.Person.Name
 	}

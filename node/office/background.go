@@ -79,8 +79,7 @@ func (o *Office) sweepRecent(ctx context.Context) error {
 }
 
 func (o *Office) isHeld(file digest.Digest) (held bool, err error) {
-	err = o.Store.View(func(t *store.Tx) error { held, err = t.BlobHeld(file); return err })
-	return held, err
+	return lifecycle.View(o.Store, func(t *store.Tx) (bool, error) { return t.BlobHeld(file) })
 }
 
 func (o *Office) sweepOrphans(ctx context.Context) error {

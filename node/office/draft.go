@@ -19,6 +19,7 @@ import (
 	"motcua/node/internal/casework/vouched"
 	"motcua/node/internal/catalogue/local"
 	"motcua/node/internal/provider/techid"
+	"motcua/node/internal/records/lifecycle"
 	"motcua/node/internal/records/quota"
 	"motcua/node/internal/records/retention"
 	"motcua/node/ledger"
@@ -370,8 +371,9 @@ func (dr *Drafts) File(
 // sweepDrafts throws away drafts that nobody has touched for the days of their class, with their papers.
 func (dr *Drafts) sweepDrafts(ctx context.Context) error {
 	before := dr.Now().AddDate(0, 0, -retention.On(dr.Catalogue, dr.Today()).DraftDays()).UnixMilli()
-	var old []store.Draft
-	err := dr.Store.View(func(t *store.Tx) (err error) { old, err = t.Drafts().Old(before, sweptDrafts); return err })
+	old, err := lifecycle.View(dr.Store, func(t *store.Tx) ([]store.Draft, error) {
+		return t.Drafts().Old(before, sweptDrafts)
+	})
 	for _, k := range old { // one by one: a long draft has a hundred parts
 		err = errors.Join(err, dr.Store.Update(ctx, func(t *store.Tx) error { return expire(t, k, before) }))
 	}

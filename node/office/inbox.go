@@ -10,6 +10,7 @@ import (
 	"motcua/crypto/digest"
 	"motcua/crypto/record"
 	"motcua/node/content"
+	"motcua/node/internal/records/lifecycle"
 	"motcua/node/ledger"
 	"motcua/node/store"
 	"motcua/replication"
@@ -157,11 +158,7 @@ func (in Inbox) settle(
 func (ar *Arrivals) receipt(
 	parcel replication.Parcel, why replication.Refusal, note string, change ledger.Change,
 ) (replication.Receipt, store.Statement, error) {
-	var head replication.LogHead
-	err := ar.Store.View(func(t *store.Tx) (err error) {
-		head, err = t.LogHead()
-		return err
-	})
+	head, err := lifecycle.View(ar.Store, func(t *store.Tx) (replication.LogHead, error) { return t.LogHead() })
 	if err != nil {
 		return replication.Receipt{}, store.Statement{}, err
 	}

@@ -11,6 +11,7 @@ import (
 	"motcua/directory"
 	"motcua/node/content"
 	"motcua/node/dossier"
+	"motcua/node/internal/records/lifecycle"
 	"motcua/node/internal/statistics/charge"
 	"motcua/node/ledger"
 	"motcua/node/premises"
@@ -119,10 +120,8 @@ func (ar *Arrivals) refuseIfLost(why error, sent int64) error {
 }
 
 func (ps *Post) messageAnew(ctx context.Context, w store.Waiting) (ledger.Outgoing, error) {
-	var m ledger.SentMessage
-	err := ps.Store.View(func(t *store.Tx) (err error) {
-		m, err = ledger.MessageOf(t, w.About)
-		return err
+	m, err := lifecycle.View(ps.Store, func(t *store.Tx) (ledger.SentMessage, error) {
+		return ledger.MessageOf(t, w.About)
 	})
 	if err != nil {
 		return ledger.Outgoing{}, premises.AsNotFound("send again", err)

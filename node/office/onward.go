@@ -8,6 +8,7 @@ import (
 	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/node/content"
+	"motcua/node/internal/records/lifecycle"
 	"motcua/node/ledger"
 	"motcua/node/store"
 	"motcua/replication"
@@ -38,8 +39,9 @@ func (ar *Arrivals) heldBy(holder string) error {
 func (ar *Arrivals) sendOn(
 	ctx context.Context, p replication.Parcel, settle func(*store.Tx) (bool, error), to string,
 ) (bool, error) {
-	var out store.Outgoing
-	err := ar.Store.View(func(t *store.Tx) (err error) { out, err = t.Parcels().Outgoing(p.ID()); return err })
+	out, err := lifecycle.View(ar.Store, func(t *store.Tx) (store.Outgoing, error) {
+		return t.Parcels().Outgoing(p.ID())
+	})
 	f, _ := ar.Directory.Office(directory.OfficeCode(out.To))
 	if err == nil && !out.Waits() {
 		return true, nil

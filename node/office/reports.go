@@ -6,6 +6,7 @@ import (
 
 	"motcua/crypto/job"
 	"motcua/directory"
+	"motcua/node/internal/records/lifecycle"
 	"motcua/node/internal/recovery/revocation"
 	"motcua/node/premises"
 	"motcua/node/store"
@@ -49,8 +50,9 @@ func (o *Office) ReportTracks(ctx context.Context) error {
 		}
 	}
 	pending := func(after string, n int) (page []directory.Track, err error) {
-		err = o.Store.View(func(t *store.Tx) (err error) { page, err = t.Tracks().Pending(after, n); return err })
-		return page, err
+		return lifecycle.View(o.Store, func(t *store.Tx) ([]directory.Track, error) {
+			return t.Tracks().Pending(after, n)
+		})
 	}
 	if first, err := pending("", 1); err != nil || len(first) == 0 {
 		return err

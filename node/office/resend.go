@@ -9,6 +9,7 @@ import (
 	"motcua/node/act"
 	"motcua/node/content"
 	"motcua/node/dossier"
+	"motcua/node/internal/records/lifecycle"
 	"motcua/node/ledger"
 	"motcua/node/regain"
 	"motcua/node/store"
@@ -82,10 +83,8 @@ func (ps *Post) mayReopen(office string) bool {
 
 // resendSubmission is resend for what was handed in at this portal, and has no chain yet.
 func (ps *Post) resendSubmission(ctx context.Context, id digest.Digest) error {
-	var s dossier.Submission
-	err := ps.Store.View(func(t *store.Tx) (err error) {
-		s, err = ledger.SubmissionOf(t, id)
-		return err
+	s, err := lifecycle.View(ps.Store, func(t *store.Tx) (dossier.Submission, error) {
+		return ledger.SubmissionOf(t, id)
 	})
 	if err != nil {
 		return err

@@ -13,6 +13,7 @@ import (
 	"motcua/node/dossier"
 	"motcua/node/internal/casework/incharge"
 	"motcua/node/internal/casework/replacement"
+	"motcua/node/internal/records/lifecycle"
 	"motcua/node/ledger"
 	"motcua/node/store"
 	"motcua/replication"
@@ -80,8 +81,9 @@ func (ps *Post) followScan(ctx context.Context, c *ledger.Change, root dossier.S
 // chainsBelow are the chains of a dossier's children that are here. They go with a correction: an office that has done
 // its part learns from the root chain which of them have ended, and its evidence must have those ends.
 func chainsBelow(ps *Post, s dossier.State, brought ...[]dossier.Signed) (kids [][]dossier.Signed, err error) {
-	err = ps.Store.View(func(t *store.Tx) (err error) { kids, err = ledger.Below(t, s, brought...); return err })
-	return kids, err
+	return lifecycle.View(ps.Store, func(t *store.Tx) ([][]dossier.Signed, error) {
+		return ledger.Below(t, s, brought...)
+	})
 }
 
 // toTell are the requests of a chain whose offices are sent a root chain that has just grown.

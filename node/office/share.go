@@ -7,6 +7,7 @@ import (
 
 	"motcua/crypto/digest"
 	"motcua/node/dossier"
+	"motcua/node/internal/records/lifecycle"
 	"motcua/node/ledger"
 	"motcua/node/premises"
 	"motcua/node/store"
@@ -28,8 +29,9 @@ func (dr *Drafts) handedInBefore(
 	if len(wanted) == 0 {
 		return nil
 	}
-	var earlier []dossier.Attachment
-	err := dr.Store.View(func(t *store.Tx) (err error) { earlier, err = papersOf(t, c); return err })
+	earlier, err := lifecycle.View(dr.Store, func(t *store.Tx) ([]dossier.Attachment, error) {
+		return papersOf(t, c)
+	})
 	if err != nil {
 		dr.Log.Warn("earlier papers of an applicant not read", "err", err)
 	}

@@ -13,6 +13,7 @@ import (
 	"motcua/node/dossier"
 	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/casework/unpaid"
+	"motcua/node/internal/records/lifecycle"
 	"motcua/node/ledger"
 	"motcua/node/paperkind"
 	"motcua/node/premises"
@@ -117,10 +118,8 @@ func (h *Holdings) dossiersOf(
 	if err := h.RequireStaff("held papers", actor); err != nil || identity == "" {
 		return nil, copies, err
 	}
-	var rows []store.Row
-	err = h.Store.View(func(t *store.Tx) (err error) {
-		rows, err = ledger.AcceptedOf(t, identity, maxDossiers)
-		return err
+	rows, err := lifecycle.View(h.Store, func(t *store.Tx) ([]store.Row, error) {
+		return ledger.AcceptedOf(t, identity, maxDossiers)
 	})
 	if err == nil {
 		copies, err = h.copiesOf(identity, rows)

@@ -16,6 +16,7 @@ import (
 	"motcua/node/internal/casework/personfact"
 	"motcua/node/internal/casework/resultdoc"
 	"motcua/node/internal/casework/warned"
+	"motcua/node/internal/records/lifecycle"
 	"motcua/node/ledger"
 	"motcua/node/people"
 	"motcua/node/premises"
@@ -330,6 +331,5 @@ func (ds *Drafts) Drawings(
 
 // LastNumber is the number that was proposed last for a procedure, "" for none.
 func (ds *Drafts) LastNumber(procedure string) (number string, err error) {
-	err = ds.Store.View(func(t *store.Tx) error { number, _, err = latest.Get(t, procedure); return err })
-	return number, err
+	return lifecycle.Get(ds.Store, latest, procedure)
 }

@@ -8,6 +8,7 @@ import (
 
 	"motcua/crypto/digest"
 	"motcua/directory"
+	"motcua/node/internal/records/lifecycle"
 	"motcua/node/ledger"
 	"motcua/node/store"
 )
@@ -31,11 +32,7 @@ func (ds *Drafts) ReturnOutdated(ctx context.Context, changed digest.Digest) err
 }
 
 func (ds *Drafts) returnIfOutdated(ctx context.Context, r *store.Row) error {
-	var stored Proposal
-	err := ds.Store.View(func(t *store.Tx) (err error) {
-		stored, _, err = proposals.Get(t, r.Chain.String())
-		return err
-	})
+	stored, err := lifecycle.Get(ds.Store, proposals, r.Chain.String())
 	stepsDone := r.Step == "" && stored.Step != store.OpinionStep
 	if err != nil || stored.By.Account == "" || stored.Step == r.Handling.Back || stepsDone {
 		return err

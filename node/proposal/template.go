@@ -11,6 +11,7 @@ import (
 	"motcua/node/docx"
 	"motcua/node/dossier"
 	"motcua/node/internal/casework/resultdoc"
+	"motcua/node/internal/records/lifecycle"
 	"motcua/node/people"
 	"motcua/node/premises"
 	"motcua/node/store"
@@ -42,8 +43,7 @@ func templateName(procedure string) string { return "/" + procedure }
 
 // List returns the office's own templates.
 func (ts *Templates) List() (all []Template, err error) {
-	err = ts.Store.View(func(t *store.Tx) error { all, err = templates.List(t, "", math.MaxInt); return err })
-	return all, err
+	return lifecycle.List(ts.Store, templates, "", math.MaxInt)
 }
 
 // For returns the template that holds for a procedure.

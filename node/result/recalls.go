@@ -14,6 +14,7 @@ import (
 	"motcua/node/dossier"
 	"motcua/node/evidence"
 	"motcua/node/internal/base/sorting"
+	"motcua/node/internal/records/lifecycle"
 	"motcua/node/internal/recovery/deposit"
 	"motcua/node/ledger"
 	"motcua/node/peer"
@@ -88,8 +89,9 @@ func (rc *Recalls) ForStamps() (out []stamp.Recall, err error) {
 }
 
 func (rc *Recalls) list(ref string) (all []store.Recall, err error) {
-	err = rc.Store.View(func(t *store.Tx) error { all, err = store.RecallsOf(t).List(ref); return err })
-	return all, err
+	return lifecycle.View(rc.Store, func(t *store.Tx) ([]store.Recall, error) {
+		return store.RecallsOf(t).List(ref)
+	})
 }
 
 // heirs answer for an office's results: itself, or those that have taken over from it. After an undo the former

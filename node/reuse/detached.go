@@ -10,6 +10,7 @@ import (
 	"motcua/directory"
 	"motcua/node/dossier"
 	"motcua/node/internal/base/sorting"
+	"motcua/node/internal/records/lifecycle"
 	"motcua/node/ledger"
 	"motcua/node/persons"
 	"motcua/node/premises"
@@ -82,11 +83,9 @@ func (h *Holder) chainOf(code string) (chain digest.Digest, err error) {
 	if !ok {
 		return chain, errNotHeld
 	}
-	err = h.Store.View(func(t *store.Tx) error {
-		chain, err = kept.ChainOf(t, code)
-		return err
+	return lifecycle.View(h.Store, func(t *store.Tx) (digest.Digest, error) {
+		return kept.ChainOf(t, code)
 	})
-	return chain, err
 }
 
 // ownersTold is how far the directory has been told of the owners of certified copies.
@@ -131,5 +130,5 @@ func (p *Pointers) pointOwners(ctx context.Context, secret Secret) error {
 	if err := p.Servers.Point(call, batch); err != nil {
 		return err
 	}
-	return p.Store.Update(ctx, func(t *store.Tx) error { return ownersTold.Put(t, "", now) })
+	return lifecycle.Put(ctx, p.Store, ownersTold, "", now)
 }

@@ -15,6 +15,7 @@ import (
 
 	"motcua/crypto/job"
 	"motcua/directory"
+	"motcua/node/internal/records/lifecycle"
 	"motcua/node/ledger"
 	"motcua/node/peer"
 	"motcua/node/premises"
@@ -141,8 +142,7 @@ func (p *Pointers) Tell(ctx context.Context) error {
 }
 
 func (p *Pointers) point(ctx context.Context, secret Secret) error {
-	var was progress
-	err := p.Store.View(func(t *store.Tx) (err error) { was, _, err = told.Get(t, ""); return err })
+	was, err := lifecycle.Get(p.Store, told, "")
 	if ledger.UnlessDamaged(err) != nil {
 		return err
 	}
@@ -245,7 +245,7 @@ func (p *Pointers) follow(ctx context.Context, identity string) (found directory
 func (p *Pointers) learn(ctx context.Context, office directory.OfficeCode) bool {
 	s, err := peer.Call[Secret](ctx, p.Asker, string(office), SecretTopic, struct{}{})
 	if err == nil {
-		err = p.Store.Update(ctx, func(t *store.Tx) error { return secrets.Put(t, string(office), s) })
+		err = lifecycle.Put(ctx, p.Store, secrets, string(office), s)
 	}
 	if err != nil {
 		p.Log.Debug("secret of pointers not learnt yet", "peer", office, "err", err)

@@ -14,6 +14,7 @@ import (
 	"motcua/directory/fold"
 	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/provider/remotesign"
+	"motcua/node/internal/records/lifecycle"
 	"motcua/node/pades"
 	"motcua/node/signer"
 	"motcua/node/store"
@@ -65,8 +66,7 @@ func (h Holder) Chain() ([]*x509.Certificate, error) { return h.key().Chain() }
 
 // HolderOf returns the zero Holder for an account that no certificate is bound to.
 func (ks *Keys) HolderOf(id directory.AccountID) (h Holder, err error) {
-	err = ks.Store.View(func(t *store.Tx) error { h, _, err = holders.Get(t, string(id)); return err })
-	return h, err
+	return lifecycle.Get(ks.Store, holders, string(id))
 }
 
 // PlaceOf tells a page what to ask of an official. A store that fails gives AtNode; the signing then reports it.
@@ -77,8 +77,7 @@ func (ks *Keys) PlaceOf(id directory.AccountID) Place {
 
 // Holders lists all who have a certificate bound, also those who have left the office.
 func (ks *Keys) Holders() (all []Holder, err error) {
-	err = ks.Store.View(func(t *store.Tx) error { all, err = holders.List(t, "", math.MaxInt); return err })
-	return all, err
+	return lifecycle.List(ks.Store, holders, "", math.MaxInt)
 }
 
 // ownKeys are the keys that sign for the office. With an error, they are those that could be read.

@@ -8,6 +8,7 @@ import (
 
 	"motcua/directory"
 	"motcua/node/internal/base/formality"
+	"motcua/node/internal/records/lifecycle"
 	"motcua/node/signer"
 	"motcua/node/store"
 )
@@ -54,7 +55,7 @@ func (ks *Keys) SetTitle(ctx context.Context, actor directory.Account, id direct
 	if title == "" {
 		return nil
 	}
-	return ks.Store.Update(ctx, func(t *store.Tx) error { return titles.Put(t, string(id), title) })
+	return lifecycle.Put(ctx, ks.Store, titles, string(id), title)
 }
 
 // programTitle is the title in the signing program's last answer.

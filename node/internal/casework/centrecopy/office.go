@@ -10,6 +10,7 @@ import (
 	"motcua/crypto/digest"
 	"motcua/crypto/job"
 	"motcua/directory"
+	"motcua/node/internal/records/lifecycle"
 	"motcua/node/internal/recovery/deposit"
 	"motcua/node/ledger"
 	"motcua/node/peer"
@@ -36,11 +37,7 @@ func (s *Service) callJob() job.Job {
 	var told digest.Digest
 	var called time.Time
 	call := func(ctx context.Context) error {
-		var last store.Position
-		err := s.Store.View(func(t *store.Tx) (err error) {
-			last, err = t.Feed().Last()
-			return err
-		})
+		last, err := lifecycle.View(s.Store, func(t *store.Tx) (store.Position, error) { return t.Feed().Last() })
 		centre, joined := s.OtherCentre()
 		if err != nil || !joined {
 			return err

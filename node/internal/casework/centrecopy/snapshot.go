@@ -12,6 +12,7 @@ import (
 	"motcua/node/dossier"
 	"motcua/node/form"
 	"motcua/node/internal/casework/slip"
+	"motcua/node/internal/records/lifecycle"
 	"motcua/node/letter"
 	"motcua/node/peer"
 	"motcua/node/printout"
@@ -77,11 +78,7 @@ func (s *Service) isCopied(row store.Row) bool {
 }
 
 func (s *Service) rowOf(chain digest.Digest) (row store.Row, err error) {
-	err = s.Store.View(func(t *store.Tx) (err error) {
-		row, err = t.Rows().Get(chain)
-		return err
-	})
-	return row, err
+	return lifecycle.View(s.Store, func(t *store.Tx) (store.Row, error) { return t.Rows().Get(chain) })
 }
 
 // snapshotOf returns nil for a dossier of which the centre is to have no copy.

@@ -10,6 +10,7 @@ import (
 	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/node/internal/casework/status"
+	"motcua/node/internal/records/lifecycle"
 	"motcua/node/ledger"
 	"motcua/node/peer"
 	"motcua/node/premises"
@@ -113,11 +114,7 @@ func MarkSteps(in *store.Store, d ledger.Tree, route []sheet.Step) error {
 	if _, away := d.Root.Open(); !away {
 		return nil
 	}
-	var all []position
-	err := in.View(func(t *store.Tx) (err error) {
-		all, _, err = steps.Get(t, d.Root.Chain.String())
-		return err
-	})
+	all, err := lifecycle.Get(in, steps, d.Root.Chain.String())
 	if err != nil {
 		return fmt.Errorf("read the steps of %s: %w", d.Root.Chain.Short(), err)
 	}

@@ -11,6 +11,7 @@ import (
 	"motcua/directory"
 	"motcua/node/dossier"
 	"motcua/node/internal/module"
+	"motcua/node/internal/records/lifecycle"
 	"motcua/node/ledger"
 	"motcua/node/peer"
 	"motcua/node/people"
@@ -86,10 +87,8 @@ func (s *Service) serveList(_ context.Context, department, _ string) (lines []li
 
 // isFor tells whether this office has received the filing of a row for a department, or for its predecessor.
 func (s *Service) isFor(department string, r store.Row) bool {
-	var filed dossier.Submission
-	err := s.Store.View(func(t *store.Tx) (err error) {
-		filed, err = ledger.SubmissionOf(t, r.Chain)
-		return err
+	filed, err := lifecycle.View(s.Store, func(t *store.Tx) (dossier.Submission, error) {
+		return ledger.SubmissionOf(t, r.Chain)
 	})
 	return err == nil && filed.InCharge != "" && s.Ledger.AnswersFor(r) &&
 		s.Routes.HeirFor(filed.InCharge, filed, "") == department
@@ -139,10 +138,7 @@ func (s *Service) rowFor(department, id string) (row store.Row, err error) {
 		return s.Ledger.RowByCode("inbox", id, func(r store.Row) bool { return s.isFor(department, r) })
 	}
 
-	err = s.Store.View(func(t *store.Tx) (err error) {
-		row, err = t.Rows().Get(chain)
-		return err
-	})
+	row, err = lifecycle.View(s.Store, func(t *store.Tx) (store.Row, error) { return t.Rows().Get(chain) })
 	if err == nil && !s.isFor(department, row) {
 		err = store.ErrNotFound
 	}

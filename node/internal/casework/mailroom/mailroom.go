@@ -20,6 +20,7 @@ import (
 	"motcua/node/internal/base/bilingual"
 	"motcua/node/internal/base/formtoken"
 	"motcua/node/internal/casework/party"
+	"motcua/node/internal/records/lifecycle"
 	"motcua/node/ledger"
 	"motcua/node/people"
 	"motcua/node/store"
@@ -114,11 +115,7 @@ func (s Service) Followed(actor directory.Account) ([]Item, error) {
 
 // Posted returns the item of a dossier, in whatever state. It is false unless the officer follows it in the post.
 func (s Service) Posted(actor directory.Account, chain digest.Digest) (Item, bool, error) {
-	var row store.Row
-	err := s.Store.View(func(t *store.Tx) (err error) {
-		row, err = t.Rows().Get(chain)
-		return err
-	})
+	row, err := lifecycle.View(s.Store, func(t *store.Tx) (store.Row, error) { return t.Rows().Get(chain) })
 	if errors.Is(err, store.ErrNotFound) || errors.Is(err, store.ErrDestroyed) {
 		return Item{}, false, nil
 	}

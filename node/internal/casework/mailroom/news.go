@@ -9,6 +9,7 @@ import (
 	"motcua/directory"
 	"motcua/node/act"
 	"motcua/node/dossier"
+	"motcua/node/internal/records/lifecycle"
 	"motcua/node/ledger"
 	"motcua/node/store"
 )
@@ -118,7 +119,7 @@ func (s Service) recordNews(ctx context.Context, actor directory.Account, i *Ite
 
 func (s Service) remember(ctx context.Context, i *Item, h Heard) error {
 	i.Heard = h
-	err := s.Store.Update(ctx, func(t *store.Tx) error { return heard.Put(t, i.Row.Chain.String(), h) })
+	err := lifecycle.Put(ctx, s.Store, heard, i.Row.Chain.String(), h)
 	if err != nil {
 		return fmt.Errorf("remember the news of %s: %w", i.Row.Code, err)
 	}

@@ -13,6 +13,7 @@ import (
 	"motcua/node/internal/base/bilingual"
 	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/records/custody"
+	"motcua/node/internal/records/lifecycle"
 	"motcua/node/ledger"
 	"motcua/node/premises"
 	"motcua/node/sheet"
@@ -160,8 +161,7 @@ func (s *Service) name(m *sheet.Message) {
 func (s *Service) MarkRead(ctx context.Context, c premises.Citizen, t Thread) error {
 	last, _ := lastAnswer(t.recorded)
 	kept := Copy{Chain: t.chain, Code: t.code, Account: c.ID, Root: string(t.Root.Code)}
-	var old Copy
-	err := s.Store.View(func(tx *store.Tx) (err error) { old, _, err = copies.Get(tx, kept.name()); return err })
+	old, err := lifecycle.Get(s.Store, copies, kept.name())
 	if err != nil || old.Read == last.ID && len(old.Messages) >= len(t.recorded) || last.ID.IsZero() {
 		return err
 	}

@@ -129,14 +129,14 @@ func (r *Register) Number(ctx context.Context, d Document) (n Number, err error)
 	if err != nil {
 		return n, err
 	}
-	err = r.Store.View(func(t *store.Tx) error { n, err = r.number(t, d); return err })
-	return n, err
+	return lifecycle.View(r.Store, func(t *store.Tx) (Number, error) { return r.number(t, d) })
 }
 
 // Next is the number that a document with a title would get now.
 func (r *Register) Next(title string) (string, error) {
-	var n Number
-	err := r.Store.View(func(t *store.Tx) (err error) { n, err = r.number(t, Document{Title: title}); return err })
+	n, err := lifecycle.View(r.Store, func(t *store.Tx) (Number, error) {
+		return r.number(t, Document{Title: title})
+	})
 	return n.Text(), err
 }
 

@@ -10,6 +10,7 @@ import (
 
 	"motcua/directory"
 	"motcua/node/internal/casework/serial"
+	"motcua/node/internal/records/lifecycle"
 	"motcua/node/letter"
 	"motcua/node/store"
 )
@@ -39,8 +40,7 @@ func (r *Register) settings(t *store.Tx) (Settings, error) {
 
 // Settings reads the settings.
 func (r *Register) Settings() (s Settings, err error) {
-	err = r.Store.View(func(t *store.Tx) error { s, err = r.settings(t); return err })
-	return s, err
+	return lifecycle.View(r.Store, r.settings)
 }
 
 // Staff lists who may be made a records clerk.
@@ -92,7 +92,7 @@ func (r *Register) Set(ctx context.Context, actor directory.Account, s Settings)
 		return err
 	}
 	defer unlock()
-	return r.Store.Update(ctx, func(t *store.Tx) error { return settings.Put(t, "", s) })
+	return lifecycle.Put(ctx, r.Store, settings, "", s)
 }
 
 // GoOnFrom sets the last number that this year's series of a kind has given outside the register. A number below one

@@ -13,6 +13,7 @@ import (
 	"motcua/node/content"
 	"motcua/node/dossier"
 	"motcua/node/internal/base/bilingual"
+	"motcua/node/internal/records/lifecycle"
 	"motcua/node/ledger"
 	"motcua/node/store"
 )
@@ -58,8 +59,7 @@ func Open(t *store.Tx, child digest.Digest) (Request, error) {
 
 // Open is [Open] outside a transaction. The caller has checked who may see the chain.
 func (cs *Corrections) Open(child digest.Digest) (r Request, err error) {
-	err = cs.Store.View(func(t *store.Tx) (err error) { r, err = Open(t, child); return err })
-	return r, err
+	return lifecycle.View(cs.Store, func(t *store.Tx) (Request, error) { return Open(t, child) })
 }
 
 // request sends a correction from a child chain to the root. One waits at a time, for the next would build on it.

@@ -9,6 +9,7 @@ import (
 	"motcua/directory"
 	"motcua/node/act"
 	"motcua/node/dossier"
+	"motcua/node/internal/records/lifecycle"
 	"motcua/node/ledger"
 	"motcua/node/store"
 )
@@ -76,10 +77,7 @@ func (sv Service) updateTask(ctx context.Context, chain digest.Digest) (done boo
 	}
 	mayGetResult := !s.State.Ended() && len(dossier.Pending(s.State)) > 0
 	done = next == task{} && !(mayGetResult && sv.keeps(s.State))
-	err = sv.Store.View(func(t *store.Tx) (err error) {
-		stored, _, err = tasks.Get(t, chain.String())
-		return err
-	})
+	stored, err = lifecycle.Get(sv.Store, tasks, chain.String())
 	if err != nil || stored == next {
 		return done, err
 	}

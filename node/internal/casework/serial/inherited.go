@@ -6,6 +6,7 @@ import (
 
 	"motcua/directory"
 	"motcua/node/internal/records/custody"
+	"motcua/node/internal/records/lifecycle"
 	"motcua/node/premises"
 	"motcua/node/store"
 )
@@ -46,9 +47,7 @@ func (b Book[T]) Choose(here *premises.Premises, office directory.OfficeCode) (d
 
 // IsWhole tells whether all of the books of an office have arrived. Those of "" are this office's own.
 func IsWhole(here *premises.Premises, office directory.OfficeCode) (whole bool, err error) {
-	err = here.Store.View(func(t *store.Tx) error {
-		whole, err = custody.IsWhole(here, t, cmp.Or(office, here.Code))
-		return err
+	return lifecycle.View(here.Store, func(t *store.Tx) (bool, error) {
+		return custody.IsWhole(here, t, cmp.Or(office, here.Code))
 	})
-	return whole, err
 }

@@ -54,11 +54,9 @@ func addSecret(t *store.Tx, chain digest.Digest, secret string) error {
 // Secrets returns those that this office has given for the slip that holds from an event on. They are random, and
 // are in no event or evidence.
 func Secrets(here *premises.Premises, chain digest.Digest, from uint64) (found []string, err error) {
-	err = here.Store.View(func(t *store.Tx) error {
-		found, err = secretsIn(t, chain, from)
-		return err
+	return lifecycle.View(here.Store, func(t *store.Tx) ([]string, error) {
+		return secretsIn(t, chain, from)
 	})
-	return found, err
 }
 
 func secretsIn(t *store.Tx, chain digest.Digest, from uint64) (found []string, _ error) {

@@ -8,6 +8,7 @@ import (
 	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/node/dossier"
+	"motcua/node/internal/records/lifecycle"
 	"motcua/node/store"
 )
 
@@ -41,10 +42,7 @@ func From(root digest.Digest, selected dossier.Case) Case {
 
 // Of returns the case of a dossier that was handed in at a portal. It is zero if that portal has sent none.
 func Of(s *store.Store, root digest.Digest, portal string) (k Case, err error) {
-	err = s.View(func(t *store.Tx) (err error) {
-		k, _, err = cases.Get(t, root.String())
-		return err
-	})
+	k, err = lifecycle.Get(s, cases, root.String())
 	if k.Portal != portal {
 		return Case{}, err
 	}

@@ -11,6 +11,7 @@ import (
 	"motcua/crypto/digest"
 	"motcua/node/act"
 	"motcua/node/dossier"
+	"motcua/node/internal/records/lifecycle"
 	"motcua/node/ledger"
 	"motcua/node/sheet"
 	"motcua/node/store"
@@ -61,8 +62,7 @@ func WithForked(in *store.Store, root digest.Digest, bill dossier.Bill) dossier.
 		return bill
 	}
 
-	var all []till.Extract
-	err := in.View(func(t *store.Tx) (err error) { all, err = till.ExtractsOf(t, root); return err })
+	all, err := lifecycle.View(in, func(t *store.Tx) ([]till.Extract, error) { return till.ExtractsOf(t, root) })
 	if err != nil || len(all) == 0 || len(all[0].Forked) == 0 {
 		return bill // package upkeep reports damage
 	}

@@ -11,6 +11,7 @@ import (
 	"motcua/directory"
 	"motcua/node/content"
 	"motcua/node/internal/base/sorting"
+	"motcua/node/internal/records/lifecycle"
 	"motcua/node/ledger"
 	"motcua/node/peer"
 	"motcua/node/premises"
@@ -28,8 +29,7 @@ type Shown struct {
 // List returns the urges that stand here, and to a signatory those about dossiers below, the newest first.
 // With the code "" it lists those of all dossiers.
 func (s Service) List(a directory.Account, code string) (out []Shown, err error) {
-	var all []Record
-	err = s.Office.Store.View(func(t *store.Tx) (err error) { all, err = records.List(t, code, math.MaxInt); return err })
+	all, err := lifecycle.List(s.Office.Store, records, code, math.MaxInt)
 	if err != nil || len(all) == 0 {
 		return nil, ledger.UnlessDamaged(err)
 	}

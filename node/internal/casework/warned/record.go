@@ -14,6 +14,7 @@ import (
 	"motcua/node/dossier"
 	"motcua/node/internal/base/bilingual"
 	"motcua/node/internal/casework/warning"
+	"motcua/node/internal/records/lifecycle"
 	"motcua/node/ledger"
 	"motcua/node/store"
 )
@@ -64,11 +65,7 @@ func put(t *store.Tx, chain digest.Digest, r Record) error {
 
 // Records lists those of a chain, the oldest first.
 func Records(s *store.Store, chain digest.Digest) (all []Record, err error) {
-	err = s.View(func(t *store.Tx) error {
-		all, err = records.List(t, chain.String(), math.MaxInt)
-		return err
-	})
-	return all, err
+	return lifecycle.List(s, records, chain.String(), math.MaxInt)
 }
 
 // Reviewed tells whether a signatory has agreed to a proposal with all warnings of a list in view.

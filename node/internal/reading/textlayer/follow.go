@@ -12,6 +12,7 @@ import (
 	"motcua/node/dossier"
 	"motcua/node/internal/base/heavy"
 	"motcua/node/internal/reading/ocr"
+	"motcua/node/internal/records/lifecycle"
 	"motcua/node/ledger"
 	"motcua/node/papers"
 	"motcua/node/premises"
@@ -55,7 +56,7 @@ func (s *Service) followDossiers(ctx context.Context) (more bool, err error) {
 		}
 		seen[root], at = true, after[i]
 	}
-	return true, s.Store.Update(ctx, func(t *store.Tx) error { return cursors.Put(t, "", after[len(after)-1]) })
+	return true, lifecycle.Put(ctx, s.Store, cursors, "", after[len(after)-1])
 }
 
 // nextChains returns the cursor, the chains that are next, and the cursor behind each. If only the cursor is to move,

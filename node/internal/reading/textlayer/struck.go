@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"motcua/crypto/digest"
+	"motcua/node/internal/records/lifecycle"
 	"motcua/node/store"
 )
 
@@ -46,6 +47,6 @@ func (s *Service) dropStruck(ctx context.Context) (more bool, err error) {
 			}
 		}
 	}
-	err = s.Store.Update(ctx, func(t *store.Tx) error { return cursors.Put(t, struckCursor, at) })
+	err = lifecycle.Put(ctx, s.Store, cursors, struckCursor, at)
 	return len(entries) == batch, err
 }
