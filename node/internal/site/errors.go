@@ -73,23 +73,17 @@ func StatusOf(err error) int {
 	return http.StatusInternalServerError
 }
 
-// errorPages show what went wrong with a request.
-type errorPages struct {
-	auth   *Auth
-	lookup *Lookup
-}
-
 // notFound handles unknown addresses. At the portal the page still names who is signed in.
-func (h *errorPages) notFound(c *Request) error {
+func (h *Host) notFound(c *Request) error {
 	if c.Site == ui.Portal {
-		h.auth.Greet(c)
+		h.Auth.Greet(c)
 	}
 	return ErrNotFound
 }
 
 // fail shows the page for an error. An internal error is logged with a reference, which the page shows too. The log
 // has the route's pattern, never the address.
-func (h *errorPages) fail(c *Request, err error) {
+func (c *Request) fail(err error) {
 	if errors.Is(err, context.Canceled) {
 		return // nobody is there to see it
 	}
@@ -102,7 +96,7 @@ func (h *errorPages) fail(c *Request, err error) {
 		return
 	}
 	if f, ok := errors.AsType[*people.NotMine](err); ok {
-		showTrouble(c, http.StatusForbidden, ui.OtherField(c.Lang, h.lookup.FieldName(c, f.Field)))
+		showTrouble(c, http.StatusForbidden, ui.OtherField(c.Lang, c.Lookup.FieldName(c, f.Field)))
 		return
 	}
 	if _, ok := errors.AsType[*ledger.FileLost](err); ok {

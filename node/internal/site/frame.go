@@ -18,9 +18,7 @@ import (
 
 // framer makes what surrounds every page: the office, the state of the line, and alarms.
 type framer struct {
-	edition  Edition
 	line     Line
-	lookup   *Lookup
 	brand    *Annex[brand]
 	address  *Annex[string]
 	menu     *Menu
@@ -33,8 +31,8 @@ type framer struct {
 // frame builds the frame of a request's page.
 func (fr *framer) frame(c *Request) ui.Frame {
 	f := ui.Frame{
-		Lang: c.Lang, Site: c.Site, Path: c.pagePath(), Province: c.In(fr.edition.Genesis().Province), User: c.User,
-		Admin: c.Admin, Now: c.Now(), CSS: ui.CSS(c.Site).Path, Office: fr.lookup.ThisOffice(c),
+		Lang: c.Lang, Site: c.Site, Path: c.pagePath(), Province: c.In(c.Lookup.Edition.Genesis().Province), User: c.User,
+		Admin: c.Admin, Now: c.Now(), CSS: ui.CSS(c.Site).Path, Office: c.Lookup.ThisOffice(c),
 	}
 	if c.Site == ui.Portal {
 		f.Brand = fr.brand.On(c.Date()).in(c)

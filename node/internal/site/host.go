@@ -55,7 +55,6 @@ type Host struct {
 	posts    *posts
 	saves    *ownSaves
 	shown    *shownPages
-	failures *errorPages
 	pages    *http.ServeMux
 	programs *http.ServeMux
 }
@@ -79,7 +78,7 @@ func NewHost(o *office.Office, n Node) (*Host, error) {
 		uses: &deskUses{last: map[[8]byte]deskUse{}},
 	}
 	frames := &framer{
-		edition: n.Edition, line: n.Line, lookup: lookup, sendings: &o.Sendings, store: o.Store, quota: o.Quota,
+		line: n.Line, sendings: &o.Sendings, store: o.Store, quota: o.Quota,
 		menu:    &Menu{roles: o.Roles},
 		brand:   NewAnnex(n.Edition, branding.Annex, readBrand),
 		address: NewAnnex(n.Edition, front.Annex, readAddress),
@@ -89,7 +88,7 @@ func NewHost(o *office.Office, n Node) (*Host, error) {
 		Node: n, Office: o, Services: declared, Auth: auth, Lookup: lookup, Limiter: declared.Limiter,
 		Sessions: sessions, Repeats: NewRepeats(), Downloads: &Downloads{looks: &o.Looks}, Menu: frames.menu,
 		FrameSlot: &frames.slot, AgentSlot: &auth.agents, DetourSlot: &auth.detours,
-		log: visitor.Hide(o.Log), framer: frames, kept: kept, failures: &errorPages{auth: auth, lookup: lookup},
+		log: visitor.Hide(o.Log), framer: frames, kept: kept,
 		pages: pages, programs: http.NewServeMux(),
 		posts: &posts{store: o.Store, secret: kept.Stamps.Secret, latest: NewRepeats()},
 		shown: &shownPages{auth: auth},
@@ -103,10 +102,10 @@ func NewHost(o *office.Office, n Node) (*Host, error) {
 func (h *Host) mountBasics() {
 	for _, l := range text.Langs() {
 		base := "/" + string(l)
-		h.pages.Handle(base+"/desk/", h.handle(l, ui.Desk, h.failures.notFound))
-		h.pages.Handle(base+"/", h.handle(l, ui.Portal, h.failures.notFound))
+		h.pages.Handle(base+"/desk/", h.handle(l, ui.Desk, h.notFound))
+		h.pages.Handle(base+"/", h.handle(l, ui.Portal, h.notFound))
 	}
-	h.pages.Handle("/", h.handle(text.VI, ui.Portal, h.failures.notFound))
+	h.pages.Handle("/", h.handle(text.VI, ui.Portal, h.notFound))
 	h.pages.HandleFunc("GET /{$}", leadToLanguage)
 	h.pages.Handle("GET /vi", http.RedirectHandler("/vi/", http.StatusSeeOther))
 	h.pages.Handle("GET /en", http.RedirectHandler("/en/", http.StatusSeeOther))
@@ -207,7 +206,7 @@ func (h *Host) handle(l text.Lang, side ui.Site, serve Handler) http.Handler {
 			serve = h.Auth.fromDeskNetwork(serve)
 		}
 		if err := serve(c); err != nil {
-			h.failures.fail(c, c.repeatOr(err))
+			c.fail(c.repeatOr(err))
 		}
 	})
 }

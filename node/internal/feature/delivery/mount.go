@@ -63,7 +63,7 @@ func (h *deliveryPages) mountActs(acts *desk.ActPages) {
 func mountReturn(h *site.Host, atDesk *desk.Feature) {
 	o := h.Office
 	p := &returnPages{
-		acts: atDesk.Acts, desk: &o.Desk, lists: &o.Lists, shelf: &o.Shelf, lookup: h.Lookup, made: h.Downloads,
+		acts: atDesk.Acts, desk: &o.Desk, lists: &o.Lists, shelf: &o.Shelf, made: h.Downloads,
 		searches: site.NewRepeats(), replacements: o.Proposals.Drafts.Replacements(), subjects: h.Services.Subjects,
 	}
 	p.mailroom = mailroom.Service{Returns: &o.Returns, Rights: &o.Rights}

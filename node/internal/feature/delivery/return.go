@@ -27,7 +27,6 @@ type returnPages struct {
 	desk     *view.Desk
 	lists    *view.Lists
 	shelf    *delivery.Shelf
-	lookup   *site.Lookup
 	made     *site.Downloads
 	searches *site.Repeats
 	subjects subjects.Index

@@ -235,7 +235,7 @@ func ownEntry(c *site.Request, l view.Line) entry {
 
 func (h *returnPages) shelfEntry(c *site.Request, i delivery.Item) entry {
 	e := entry{chain: i.Chain, onShelf: true, since: i.Arrived, Waiting: Waiting{
-		Name: i.Offer.Applicant, Apart: c.Lang.T("return.sent_by", h.rootOf(c, i)), Procedure: h.procedure(c, i.Offer),
+		Name: i.Offer.Applicant, Apart: c.Lang.T("return.sent_by", rootOf(c, i)), Procedure: h.procedure(c, i.Offer),
 		Code: i.Offer.Code, Since: c.Lang.Date(premises.Millis(i.Arrived)), Tag: shelfTag(c.Lang, i),
 	}}
 	if i.Offer.Owed > 0 {

@@ -31,8 +31,8 @@ import (
 
 const shelfPath = "/desk/returns"
 
-func (h *returnPages) rootOf(c *site.Request, i delivery.Item) string {
-	return h.lookup.OfficeName(c, directory.OfficeCode(i.Root))
+func rootOf(c *site.Request, i delivery.Item) string {
+	return c.Lookup.OfficeName(c, directory.OfficeCode(i.Root))
 }
 
 func (h *returnPages) procedure(c *site.Request, o delivery.Offer) string {
@@ -141,7 +141,7 @@ func (r *returning) chooseSent(chain digest.Digest) error {
 	}
 	out := &Handover{
 		Name: i.Offer.Applicant, Procedure: r.procedure(r.Request, i.Offer), Code: ui.Link{Label: i.Offer.Code},
-		Tag: shelfTag(r.Lang, i), Rows: r.rows(r.Request, i), Files: sentFiles(r.Request, i),
+		Tag: shelfTag(r.Lang, i), Rows: shelfRows(r.Request, i), Files: sentFiles(r.Request, i),
 	}
 	r.chosen, r.identity, r.page.Chosen = chain, identityOf(i.Offer), out
 	r.entitled = i.Offer.Entitled
@@ -168,11 +168,11 @@ func (r *returning) chooseSent(chain digest.Digest) error {
 		out.Owed = r.Lang.T("till.open")
 	}
 	out.arrange(fields, r.page.Problems)
-	out.Action, out.Button, out.Warnings = at, r.Lang.T("act.return_do"), r.warnings(r.Request, i)
+	out.Action, out.Button, out.Warnings = at, r.Lang.T("act.return_do"), shelfWarnings(r.Request, i)
 	against, whole := r.shelf.WarningsOf(r.R.Context(), r.actor, i)
 	out.Against = ui.WarningsOf(r.Lang, against)
 	if !whole {
-		out.Warnings = append(out.Warnings, r.Lang.T("delivery.warnings_unknown", r.rootOf(r.Request, i)))
+		out.Warnings = append(out.Warnings, r.Lang.T("delivery.warnings_unknown", rootOf(r.Request, i)))
 	}
 	out.Hidden = []ui.Row{{Label: "seen", Value: strconv.FormatUint(i.Length, 10)}}
 	return nil
@@ -217,8 +217,8 @@ func (r *returning) giveSent(i delivery.Item) (identity string) {
 	return identityOf(i.Offer)
 }
 
-func (h *returnPages) warnings(c *site.Request, i delivery.Item) (out []string) {
-	root := h.rootOf(c, i)
+func shelfWarnings(c *site.Request, i delivery.Item) (out []string) {
+	root := rootOf(c, i)
 	if i.Offer.Unsettled {
 		out = append(out, c.Lang.T("delivery.unpaid", root))
 	}
@@ -238,9 +238,9 @@ func unpaidField(l text.Lang, v url.Values) ui.Field {
 	return ui.Field{Name: "reason", Label: l.T("fee.why_unpaid"), Max: 1000, Value: v.Get("reason")}
 }
 
-func (h *returnPages) rows(c *site.Request, i delivery.Item) []ui.Row {
+func shelfRows(c *site.Request, i delivery.Item) []ui.Row {
 	return []ui.Row{
-		{Label: c.Lang.T("label.root"), Value: h.rootOf(c, i)},
+		{Label: c.Lang.T("label.root"), Value: rootOf(c, i)},
 		{Label: c.Lang.T("act.outcome"), Value: c.Lang.Outcome(i.Offer.Outcome)},
 		entitledRow(c.Lang, i.Offer.Entitled),
 		{Label: c.Lang.T("delivery.arrived"), Value: c.Lang.Time(premises.Millis(i.Arrived))},

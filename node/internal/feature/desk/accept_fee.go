@@ -100,7 +100,7 @@ func (h *intakePages) askFeeAgain(
 			form.Hidden = append(form.Hidden, ui.Row{Label: name, Value: typed.Get(name)})
 		}
 	}
-	return h.dossierPages.ShowBeside(c, a, v, FormTab, form)
+	return h.ShowBeside(c, a, v, FormTab, form)
 }
 
 // expectsChargePage tells whether a script for release 0.6 posts a fee after its acceptance. That release has charged

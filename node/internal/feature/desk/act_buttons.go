@@ -122,7 +122,7 @@ func GoesByLetter(v view.Dossier) bool { return v.OutsideAct == act.Referred && 
 
 // unreachable tells whether an act is for the step of another office, and that office has no node.
 func (h *DossierPages) unreachable(c *site.Request, v view.Dossier, e act.Entry) bool {
-	return slices.Contains(e.Needs, act.StepElsewhere) && !h.lookup.Enrolled(c, v.Forward.Code)
+	return slices.Contains(e.Needs, act.StepElsewhere) && !c.Lookup.Enrolled(c, v.Forward.Code)
 }
 
 // ActURL is the address of an act's page, "" where the reader may not do it.

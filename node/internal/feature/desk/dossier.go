@@ -29,7 +29,6 @@ type DossierPages struct {
 	lists  *view.Lists
 	branch *bridge.Branch
 	slots  *Slots
-	lookup *site.Lookup
 	team   *teamPages
 	trails *Trails
 	asker  *peer.Asker

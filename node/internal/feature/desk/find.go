@@ -22,19 +22,6 @@ import (
 	"motcua/node/view"
 )
 
-// finder answers the box at the top of every page. It takes a card, a receipt's QR code, a code, a name or a phone.
-type finder struct {
-	*listPages
-	menu *site.Menu
-}
-
-func mountFind(h *site.Host, lists *listPages) {
-	f := finder{lists, h.Menu}
-	h.Desk("GET /desk/find", f.findCode)
-	h.Desk("POST /desk/find", f.find)
-	h.Desk("POST /desk/find/suggest", f.suggest)
-}
-
 // sought turns what was typed or scanned into the words of a search.
 func (h *listPages) sought(c *site.Request, typed string) (words string, faults []ui.Problem) {
 	c.LogSearch(typed)
@@ -53,25 +40,25 @@ func (h *listPages) sought(c *site.Request, typed string) (words string, faults 
 }
 
 // find opens the dossier whose code was given, and otherwise the list of what was found.
-func (f finder) find(c *site.Request, a directory.Account) error {
+func (h *listPages) find(c *site.Request, a directory.Account) error {
 	v, err := c.Query()
 	if err != nil {
 		return err
 	}
-	return f.findTyped(c, a, v.Get("find"))
+	return h.findTyped(c, a, v.Get("find"))
 }
 
 // findCode is find for a link. It takes only a code, because names and numbers of people belong in no address.
-func (f finder) findCode(c *site.Request, a directory.Account) error {
+func (h *listPages) findCode(c *site.Request, a directory.Account) error {
 	code, ok := dossier.NormalCode(c.R.URL.Query().Get("q"))
 	if !ok {
 		return c.Redirect("/desk/list")
 	}
-	return f.findTyped(c, a, code)
+	return h.findTyped(c, a, code)
 }
 
-func (f finder) findTyped(c *site.Request, a directory.Account, typed string) error {
-	words, faults := f.sought(c, typed)
+func (h *listPages) findTyped(c *site.Request, a directory.Account, typed string) error {
+	words, faults := h.sought(c, typed)
 	if faults != nil {
 		c.OwnPath = "/desk/list"
 		return c.Show(List{Form: ui.Form{Once: site.NewOnce(), Problems: faults}, Heading: c.Lang.T("work.found")})
@@ -79,7 +66,7 @@ func (f finder) findTyped(c *site.Request, a directory.Account, typed string) er
 	if words == "" {
 		return c.Redirect("/desk/list")
 	}
-	found, err := f.first(c, a, words)
+	found, err := h.first(c, a, words)
 	if err != nil {
 		return err
 	}
@@ -87,9 +74,9 @@ func (f finder) findTyped(c *site.Request, a directory.Account, typed string) er
 		return c.Redirect(rowPath(found[0].Row))
 	}
 	id := site.NewOnce()
-	f.searches.Put(string(a.ID)+"/"+id, words)
+	h.searches.Put(string(a.ID)+"/"+id, words)
 	if idcard.IsScan(typed) {
-		f.scans.Put(string(a.ID)+"/"+id, typed)
+		h.scans.Put(string(a.ID)+"/"+id, typed)
 	}
 	return c.Redirect(listAddressOf(url.Values{"find": {id}}).path())
 }
@@ -111,8 +98,8 @@ const (
 )
 
 // first returns the first dossiers that some words find.
-func (f finder) first(c *site.Request, a directory.Account, words string) ([]view.Line, error) {
-	p, err := f.lists.List(c.R.Context(), a, view.Filter{Search: words, N: suggestedDossiers})
+func (h *listPages) first(c *site.Request, a directory.Account, words string) ([]view.Line, error) {
+	p, err := h.lists.List(c.R.Context(), a, view.Filter{Search: words, N: suggestedDossiers})
 	if errors.Is(err, store.ErrTooMany) { // the list says so
 		return nil, nil
 	}
@@ -128,14 +115,14 @@ type hit struct {
 }
 
 // suggest answers the script of the box with dossiers, and with pages of the desk that have the words in their names.
-func (f finder) suggest(c *site.Request, a directory.Account) error {
+func (h *listPages) suggest(c *site.Request, a directory.Account) error {
 	v, err := c.Query()
 	if err != nil {
 		return err
 	}
 	hits := []hit{}
-	if words, faults := f.sought(c, v.Get("find")); faults == nil && words != "" {
-		found, err := f.first(c, a, words)
+	if words, faults := h.sought(c, v.Get("find")); faults == nil && words != "" {
+		found, err := h.first(c, a, words)
 		if err != nil {
 			return err
 		}
@@ -146,7 +133,7 @@ func (f finder) suggest(c *site.Request, a directory.Account) error {
 		}
 		typed := match.Typed(words)
 		if len(found) == 0 || typed.Rank(found[0].Applicant) == match.OtherMarks {
-			inPapers, err := f.inPapers(c, SearchSlot{Actor: a, Words: words, Most: suggestedDossiers, Quick: true})
+			inPapers, err := h.inPapers(c, SearchSlot{Actor: a, Words: words, Most: suggestedDossiers, Quick: true})
 			if err != nil {
 				return err
 			}
@@ -157,15 +144,15 @@ func (f finder) suggest(c *site.Request, a directory.Account) error {
 			}
 			hits = hits[:min(len(hits), suggestedDossiers)]
 		}
-		hits = append(hits, f.pagesNamed(c, a, words)...)
+		hits = append(hits, h.pagesNamed(c, a, words)...)
 	}
 	c.W.Header().Set("Content-Type", "application/json")
 	return json.NewEncoder(c.W).Encode(hits)
 }
 
-func (f finder) pagesNamed(c *site.Request, a directory.Account, words string) (out []hit) {
+func (h *listPages) pagesNamed(c *site.Request, a directory.Account, words string) (out []hit) {
 	typed := fold.Words(words)
-	for _, e := range f.menu.Open(c, a) {
+	for _, e := range h.menu.Open(c, a) {
 		l := e.Link(c)
 		name := " " + fold.Fold(l.Label)
 		lacks := func(word string) bool { return !strings.Contains(name, " "+word) }

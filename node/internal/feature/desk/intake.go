@@ -30,13 +30,9 @@ import (
 
 // intakePages let the desk accept or refuse a submission.
 type intakePages struct {
-	behalf       *account.BehalfPages
-	trails       *Trails
-	acts         *office.Acts
-	desk         *view.Desk
-	dossierPages *DossierPages
-	lists        *view.Lists
-	slots        *Slots
+	*DossierPages
+	behalf *account.BehalfPages
+	acts   *office.Acts
 }
 
 func submissionPath(code string) string { return "/desk/submissions/" + url.PathEscape(code) }
@@ -176,7 +172,7 @@ func (h *intakePages) showRefusal(
 	form := NewDo(c, v, c.Base()+submissionPath(v.Alias)+"/refuse", faults, fields...)
 	form.Heading, form.Button, form.Danger = c.Lang.T("act.refuse"), c.Lang.T("act.refuse_do"), true
 	form.Hidden = []ui.Row{{Label: "revisions", Value: strconv.Itoa(revisions(v))}}
-	return h.dossierPages.ShowBeside(c, a, v, PapersTab, form)
+	return h.ShowBeside(c, a, v, PapersTab, form)
 }
 
 func (h *intakePages) accept(c *site.Request, a directory.Account) error {
@@ -245,7 +241,7 @@ func (h *intakePages) acceptConfirmed(
 
 // showArrived shows a submission again, with a warning that its page lacked.
 func (h *intakePages) showArrived(c *site.Request, a directory.Account, v view.Dossier) error {
-	p, err := h.dossierPages.Page(c, a, v)
+	p, err := h.Page(c, a, v)
 	if err != nil {
 		return err
 	}

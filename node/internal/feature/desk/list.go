@@ -29,7 +29,6 @@ type listPages struct {
 	inbox    *inbox.Service
 	lists    *view.Lists
 	taker    *handover.Taker
-	lookup   *site.Lookup
 	made     *site.Downloads
 	many     *manyPages
 	menu     *site.Menu
@@ -139,7 +138,7 @@ func (h *listPages) show(c *site.Request, a directory.Account, l listing) error 
 	out := List{
 		Form: ui.Form{Once: site.NewOnce(), Problems: l.faults}, Heading: l.heading(c), View: l.at.Get("view"),
 		Query: l.filter.Search, Warning: l.warning, Total: totalWords(c.Lang, l.Page), Self: l.at.Encode(),
-		Filters: ui.Beside(h.filterFields(c, l.at, l.Choices), l.faults), Table: l.table(c),
+		Filters: ui.Beside(filterFields(c, l.at, l.Choices), l.faults), Table: l.table(c),
 		Whole: l.filter.Whole && len(l.Lines) > 0, Screen: l.at.url(c),
 	}
 	if l.warning != "" || l.faults != nil {

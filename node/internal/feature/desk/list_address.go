@@ -164,7 +164,7 @@ func (at listAddress) filter(c *site.Request) (f view.Filter, faults []ui.Proble
 }
 
 // filterFields offers the values that occur in the list.
-func (h *listPages) filterFields(c *site.Request, at listAddress, in view.Choices) (out []ui.Field) {
+func filterFields(c *site.Request, at listAddress, in view.Choices) (out []ui.Field) {
 	choice := func(name, label string, options []ui.Option) {
 		if len(options) > 0 || at.Has(name) {
 			out = append(out, selectField(name, c.Lang.T(label), at.Get(name), options))
@@ -172,7 +172,7 @@ func (h *listPages) filterFields(c *site.Request, at listAddress, in view.Choice
 	}
 	fields := map[string]directory.Text{}
 	for id := range in.Fields {
-		fields[id] = directory.Text{VI: h.lookup.FieldName(c, id)}
+		fields[id] = directory.Text{VI: c.Lookup.FieldName(c, id)}
 	}
 	var due, orders []ui.Option
 	received := ColumnHead{Name: string(view.ByReceived), Label: c.Lang.T("work.col_received")}

@@ -27,7 +27,7 @@ func Mount(h *site.Host, accounts *account.Feature) *Feature {
 		shown: map[directory.AccountID][]trail{}, left: map[directory.AccountID]ui.Link{},
 	}
 	dossiers := &DossierPages{
-		branch: &o.Branch, desk: &o.Desk, lists: &o.Lists, lookup: h.Lookup, slots: slots, team: team, trails: trails,
+		branch: &o.Branch, desk: &o.Desk, lists: &o.Lists, slots: slots, team: team, trails: trails,
 		asker: &o.Asker,
 	}
 	acts := NewActPages(&o.Acts, &o.Results, dossiers)
@@ -50,11 +50,13 @@ func (f *Feature) mountLists(h *site.Host, team *teamPages) {
 		desk: &o.Desk, roles: o.Roles, slots: f.Slots,
 	}
 	lists := &listPages{
-		branch: &o.Branch, giver: &o.Giver, lists: &o.Lists, taker: &o.Taker, lookup: h.Lookup, made: h.Downloads,
+		branch: &o.Branch, giver: &o.Giver, lists: &o.Lists, taker: &o.Taker, made: h.Downloads,
 		many: many, inbox: &o.CentreInbox, menu: h.Menu, searches: site.NewRepeats(), slots: f.Slots, team: team,
 		trails: f.Trails, roles: o.Roles, scans: site.NewRepeats(),
 	}
-	mountFind(h, lists)
+	h.Desk("GET /desk/find", lists.findCode)
+	h.Desk("POST /desk/find", lists.find)
+	h.Desk("POST /desk/find/suggest", lists.suggest)
 	mountSubjects(h, f.Slots)
 	h.Desk("GET /desk", lists.today)
 	h.Desk("GET /desk/list", lists.list)
@@ -69,10 +71,7 @@ func (f *Feature) mountLists(h *site.Host, team *teamPages) {
 
 func (f *Feature) mountDossiers(h *site.Host, behalf *account.BehalfPages) {
 	o := h.Office
-	intake := &intakePages{
-		acts: &o.Acts, desk: &o.Desk, dossierPages: f.Dossiers, lists: &o.Lists, trails: f.Trails, behalf: behalf,
-		slots: f.Slots,
-	}
+	intake := &intakePages{DossierPages: f.Dossiers, acts: &o.Acts, behalf: behalf}
 	centre := &inboxPages{inbox: &o.CentreInbox, sheets: o.Desk.Sheets, dossiers: f.Dossiers}
 	f.Slots.List.Add(centre.onList)
 	h.Desk("GET /desk/submissions/{code}", centre.orAtCentre(intake.undecided(f.Dossiers.show), centre.show))
@@ -120,7 +119,7 @@ func mountTeam(h *site.Host, p *teamPages, dossiers *DossierPages) {
 func mountHousekeeping(h *site.Host) {
 	o := h.Office
 	outbox := &outboxPages{
-		edition: h.Edition, line: h.Line, lists: &o.Lists, post: &o.Post, sendings: &o.Sendings, sticks: h.Sticks,
+		line: h.Line, lists: &o.Lists, post: &o.Post, sendings: &o.Sendings, sticks: h.Sticks,
 	}
 	h.Desk("GET /desk/outbox", outbox.outbox)
 	h.Desk("POST /desk/outbox/retry", outbox.retry)

@@ -21,7 +21,6 @@ import (
 
 // outboxPages show what waits for other offices, and carry it on a stick.
 type outboxPages struct {
-	edition  site.Edition
 	line     site.Line
 	lists    *view.Lists
 	post     *office.Post
@@ -42,8 +41,8 @@ func (op *outboxPages) showOutbox(c *site.Request, a directory.Account, fault st
 	base := c.Base() + "/desk/outbox"
 	out := Outbox{
 		Form: ui.Form{Once: site.NewOnce()},
-		Line: site.Tag(c.Lang, "outbox.up", text.Good), Edition: op.edition.Number(),
-		EditionAt: time.UnixMilli(op.edition.Cut()), Retry: base + "/retry", Stick: base + "/stick",
+		Line: site.Tag(c.Lang, "outbox.up", text.Good), Edition: c.Lookup.Edition.Number(),
+		EditionAt: time.UnixMilli(c.Lookup.Edition.Cut()), Retry: base + "/retry", Stick: base + "/stick",
 	}
 	if fault != "" {
 		out.Problems = []ui.Problem{{Field: "stick", Text: fault}}

@@ -11,7 +11,6 @@ import (
 	"motcua/node/filing"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
-	"motcua/node/office"
 	"motcua/node/peer"
 	"motcua/node/premises"
 	"motcua/node/view"
@@ -19,16 +18,13 @@ import (
 
 // carryPages take a draft elsewhere, and begin one with what is there already.
 type carryPages struct {
-	carrier    *filing.Carrier
-	catalogue  premises.Catalogue
-	draftPages *draftPages
-	drafts     *office.Drafts
-	lookup     *site.Lookup
-	mover      *filing.Mover
+	*draftPages
+	carrier   *filing.Carrier
+	catalogue premises.Catalogue
 }
 
 func (h *carryPages) carry(c *site.Request, who premises.Citizen) error {
-	d, head, err := h.draftPages.OpenDraft(c, who)
+	d, head, err := h.OpenDraft(c, who)
 	if err != nil {
 		return err
 	}
@@ -114,7 +110,7 @@ func (h *carryPages) elsewhere(c *site.Request, who premises.Citizen) (out []Awa
 		p, _ := h.catalogue.Procedure(d.Procedure, d.ProcVersion)
 		out = append(out, Away{Holder: d.Holder, Once: site.NewOnce(), Begun: Begun{
 			ID: d.ID, Procedure: cmp.Or(c.Short(p), d.Procedure), At: premises.Millis(d.Updated),
-			Office: h.lookup.OfficeName(c, directory.OfficeCode(d.Holder)),
+			Office: c.Lookup.OfficeName(c, directory.OfficeCode(d.Holder)),
 		}})
 	}
 	return out
@@ -127,7 +123,7 @@ func (h *carryPages) bring(c *site.Request, who premises.Citizen) error {
 	if err != nil {
 		return err
 	}
-	if _, ok := h.lookup.Offices.Node(directory.OfficeCode(v.Get("office"))); !ok || !DraftID.MatchString(v.Get("id")) {
+	if _, ok := c.Lookup.Offices.Node(directory.OfficeCode(v.Get("office"))); !ok || !DraftID.MatchString(v.Get("id")) {
 		return site.ErrMalformed
 	}
 	id, err := h.mover.Bring(c.R.Context(), who, v.Get("office"), v.Get("id"))

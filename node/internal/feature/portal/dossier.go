@@ -88,7 +88,7 @@ func (h *myPages) dossierPage(c *site.Request, who premises.Citizen, v view.Doss
 		Groups: append(caseGroups(c, v.Terms, ""), present.FiledGroups(c, v)...),
 		Papers: namedPapers(c, v), Results: resultFiles(c, who, v),
 
-		Contacts: h.lookup.Contacts(c, v.Office, v.Holder), Closed: h.lookup.ClosedElsewhere(c, v.Office.Code),
+		Contacts: c.Lookup.Contacts(c, v.Office, v.Holder), Closed: c.Lookup.ClosedElsewhere(c, v.Office.Code),
 		Onward: onward(c, v), Rate: summary.Phase.Ended() && !summary.Phase.Replaced(),
 	}
 	out.Standing = withLateAdvice(c.Lang, present.StatusWords(c, summary), out.Due)
@@ -134,19 +134,19 @@ func (h *myPages) fillCard(c *site.Request, v view.Dossier, out *Dossier) {
 	case headline.Replied:
 		showAsReplied(c, v, out)
 	case headline.Pay:
-		out.Desk = h.lookup.Contacts(c, v.Office)
+		out.Desk = c.Lookup.Contacts(c, v.Office)
 		if !summary.Phase.Ended() { // its words say to wait, or to fetch the result
 			out.Standing.Means, out.Standing.Do = "", ""
 		}
 	case headline.PayDuty:
 		out.Standing.Means = ""
 	case headline.Undelivered:
-		out.Desk = h.lookup.Contacts(c, v.Office)
+		out.Desk = c.Lookup.Contacts(c, v.Office)
 	case headline.Granted, headline.PartlyGranted, headline.Result:
 		out.Main = downloadOf(c, v, out.Results)
 		wish := v.Delivery.Wished(v.Applicant, v.Intake)
 		if summary.Phase == status.Ready && wish.Method == dossier.AtDesk {
-			out.Desk = h.lookup.Contacts(c, sheet.RefTo(cmp.Or(wish.Desk, string(v.Office.Code))))
+			out.Desk = c.Lookup.Contacts(c, sheet.RefTo(cmp.Or(wish.Desk, string(v.Office.Code))))
 		}
 	case headline.NotGranted:
 		if summary.Post == "" {

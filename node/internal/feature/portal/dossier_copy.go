@@ -20,7 +20,7 @@ func (h *myPages) whileUnreachable(c *site.Request, s DossierSlot) error {
 		if s.Who.ID.IsGuest() { // a visit holds at one portal
 			path = openURL(c, v.Alias)
 		}
-		if at := centrePortal(h.portal, h.offices); at != "" && h.portal.Copies.Centre() != v.Office.Code {
+		if at := centrePortal(c, h.portal); at != "" && h.portal.Copies.Centre() != v.Office.Code {
 			out.AtCentre = at + path
 		}
 		return nil
@@ -38,9 +38,9 @@ func (h *myPages) whileUnreachable(c *site.Request, s DossierSlot) error {
 }
 
 // centrePortal is the address of the centre's portal, "" if there is none or this is the centre.
-func centrePortal(portal *view.Portal, offices site.OfficeTables) string {
+func centrePortal(c *site.Request, portal *view.Portal) string {
 	centre, joined := portal.Copies.OtherCentre()
-	if node, _ := offices.Node(centre); joined {
+	if node, _ := c.Lookup.Offices.Node(centre); joined {
 		return strings.TrimSuffix(node.Portal, "/")
 	}
 	return ""

@@ -1,7 +1,6 @@
 package portal
 
 import (
-	"context"
 	"errors"
 	"net/http"
 	"net/url"
@@ -23,13 +22,11 @@ import (
 
 // draftPages let a citizen fill in a draft, check it and submit it.
 type draftPages struct {
-	drafts  *office.Drafts
-	explain func(ctx context.Context, c premises.Citizen, id, why string) error
-	mover   *filing.Mover
-	auth    *site.Auth
-	lookup  *site.Lookup
-	slots   *Slots
-	guides  *search.GuidePages
+	drafts *office.Drafts
+	mover  *filing.Mover
+	auth   *site.Auth
+	slots  *Slots
+	guides *search.GuidePages
 }
 
 // maxOffices bounds the radio buttons of one page.
@@ -233,7 +230,7 @@ func (dp *draftPages) holdBack(c *site.Request, who premises.Citizen, posted url
 		c.OwnPath = "/drafts/" + draft.ID + "/check"
 		return true, dp.checkReply(c, who, draft, head, faults)
 	}
-	return false, dp.explain(c.R.Context(), who, draft.ID, draft.Note)
+	return false, dp.drafts.Explain(c.R.Context(), who, draft.ID, draft.Note)
 }
 
 // unsent words why a draft could not be handed in, where its office has no node.
@@ -243,7 +240,7 @@ func (dp *draftPages) unsent(c *site.Request, who premises.Citizen, err error) e
 		return err
 	}
 
-	err = dp.lookup.Absent(c, draft.Office, err)
+	err = c.Lookup.Absent(c, draft.Office, err)
 	if refusal, ok := errors.AsType[*site.Refusal](err); ok {
 		refusal.Page.Do = c.Lang.T("problem.absent.filing")
 	}

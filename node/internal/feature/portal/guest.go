@@ -23,7 +23,6 @@ type guestPages struct {
 	guests  *filing.Guests
 	limiter *session.Limiter
 	mover   *filing.Mover
-	offices site.OfficeTables
 
 	codes    *account.CodePages
 	openings *session.Shelf[opening]

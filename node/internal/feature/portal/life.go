@@ -20,8 +20,6 @@ import (
 type lifePages struct {
 	drafts      *office.Drafts
 	guidePages  *search.GuidePages
-	offices     site.OfficeTables
-	procedures  site.ProcedureTables
 	portalPages *search.ProcedurePages
 }
 
@@ -39,7 +37,7 @@ func (h *lifePages) withForm(
 	joint := k.JointForm()
 	joint.Lists = c.Lists()
 	for _, s := range k.StepsFor(k.Answers) {
-		if p, ok := h.procedures.Current(s.Procedure, c.Date()); ok && len(h.portalPages.InCharge(c, p)) > 0 {
+		if p, ok := c.Lookup.Procedures.Current(s.Procedure, c.Date()); ok && len(h.portalPages.InCharge(c, p)) > 0 {
 			if err := joint.Add(s, p, c.Date()); err != nil {
 				return err
 			}
@@ -144,7 +142,7 @@ func (h *lifePages) officeFields(c *site.Request, part guide.Part, maySkip bool,
 		return []ui.Field{f, {Name: name, Label: c.Lang.T("guide.skip"), Kind: ui.CheckField, Value: posted.Get(name)}}
 	}
 
-	here, _ := h.offices.Office(c.Here)
+	here, _ := c.Lookup.Offices.Office(c.Here)
 	for _, o := range all {
 		if chosen == "" && (o.Code == c.Here || o.Code == here.ParentOn(c.Date())) {
 			chosen = string(o.Code)

@@ -27,13 +27,11 @@ import (
 
 // myPages show citizens their own dossiers.
 type myPages struct {
-	auth      *site.Auth
-	drafts    *office.Drafts
-	elsewhere func(*site.Request, premises.Citizen) []Away
-	lookup    *site.Lookup
-	mandates  *mandate.Access
-	offices   site.OfficeTables
-	portal    *view.Portal
+	auth     *site.Auth
+	drafts   *office.Drafts
+	carry    *carryPages
+	mandates *mandate.Access
+	portal   *view.Portal
 
 	slots *Slots
 }
@@ -51,7 +49,7 @@ func (h *myPages) confirmation(c *site.Request, who premises.Citizen) error {
 		Code: v.Alias, Procedure: c.Short(v.Procedure), Office: c.OfficeName(v.Office), At: v.Submitted.Time(),
 		InCharge: c.Lookup.OfficeName(c, inCharge(&v)),
 		Local:    v.Office.Code == c.Here,
-		Contacts: h.lookup.Contacts(c, v.Office),
+		Contacts: c.Lookup.Contacts(c, v.Office),
 		InPerson: c.In(v.Terms.Delivery.InPerson),
 	}
 	if out.Secret, err = h.secretOf(c, who, &v); err != nil {
@@ -96,7 +94,7 @@ func (h *myPages) receiptOf(c *site.Request, who premises.Citizen) (Receipt, err
 	}
 	vi := text.VI
 	name := func(office directory.OfficeCode) string {
-		return letter.HeadAt(office, v.Submitted.Time(), h.offices.Office).Name
+		return letter.HeadAt(office, v.Submitted.Time(), c.Lookup.Offices.Office).Name
 	}
 	out := Receipt{Code: v.Alias, Portal: name(v.Portal.Code), QR: qr}
 	sender := v.Applicant
@@ -131,7 +129,7 @@ func (h *myPages) dossiers(c *site.Request, who premises.Citizen) error {
 	out := Dossiers{Advice: site.EntranceOf(c).Advice(who.Account), Local: who.Local}
 	var asking sync.WaitGroup
 	var errSlot error
-	asking.Go(func() { out.Away = h.elsewhere(c, who) })
+	asking.Go(func() { out.Away = h.carry.elsewhere(c, who) })
 	asking.Go(func() { errSlot = h.slots.Dossiers.Fill(c, DossiersSlot{who, &out}) })
 	a, err := h.affairsOf(c, who)
 	asking.Wait()

@@ -23,13 +23,10 @@ type Feature struct {
 func Mount(h *site.Host, accounts *account.Feature, inSearch *search.Feature) *Feature {
 	o, slots := h.Office, new(Slots)
 	drafts := &draftPages{
-		drafts: &o.Drafts, explain: o.Drafts.Explain, auth: h.Auth, lookup: h.Lookup, mover: &o.Filing.Mover,
+		drafts: &o.Drafts, auth: h.Auth, mover: &o.Filing.Mover,
 		slots: slots, guides: inSearch.Guides,
 	}
-	f := &Feature{slots, drafts, &carryPages{
-		carrier: &o.Filing.Carrier, catalogue: o.Catalogue, draftPages: drafts, drafts: &o.Drafts, lookup: h.Lookup,
-		mover: &o.Filing.Mover,
-	}}
+	f := &Feature{slots, drafts, &carryPages{draftPages: drafts, carrier: &o.Filing.Carrier, catalogue: o.Catalogue}}
 	f.fillDrafts(inSearch)
 	f.mountStart(h, inSearch)
 	f.mountDrafts(h)
@@ -72,8 +69,7 @@ func (f *Feature) mountStart(h *site.Host, inSearch *search.Feature) {
 		slots: f.Slots, draftPages: f.Drafts,
 	}
 	life := &lifePages{
-		drafts: &o.Drafts, guidePages: inSearch.Guides, offices: h.Offices, portalPages: inSearch.Pages,
-		procedures: h.Procedures,
+		drafts: &o.Drafts, guidePages: inSearch.Guides, portalPages: inSearch.Pages,
 	}
 	h.Portal("GET /procedures/{code}/start", applicant(start.start))
 	h.Portal("POST /procedures/{code}/start", applicant(start.startDo))
@@ -88,9 +84,7 @@ func (f *Feature) mountStart(h *site.Host, inSearch *search.Feature) {
 
 func (f *Feature) mountDrafts(h *site.Host) {
 	o, applicant, draft := h.Office, h.Auth.Applicant, f.Drafts.OrSubmitted
-	papers := &paperPages{
-		draftPages: f.Drafts, drafts: &o.Drafts, repeats: h.Repeats, slots: f.Slots, uploads: &o.Filing.Uploads,
-	}
+	papers := &paperPages{draftPages: f.Drafts, repeats: h.Repeats, uploads: &o.Filing.Uploads}
 	h.Portal("GET /drafts/{id}", draft(f.Drafts.draft))
 	h.Portal("GET POST /drafts/{id}/questions/{page}", draft(f.Drafts.formPage))
 	h.Portal("GET /drafts/{id}/form", draft(f.Drafts.questions))
@@ -114,13 +108,11 @@ func (f *Feature) mountDrafts(h *site.Host) {
 func (f *Feature) mountDossiers(h *site.Host, inSearch *search.Feature) {
 	o, applicant := h.Office, h.Auth.Applicant
 	mine := &myPages{
-		drafts: &o.Drafts, elsewhere: f.Carry.elsewhere, lookup: h.Lookup, offices: h.Offices, portal: &o.Portal,
+		drafts: &o.Drafts, carry: f.Carry, portal: &o.Portal,
 		auth: h.Auth, slots: f.Slots, mandates: &o.Whom.Access,
 	}
 	inSearch.Slots.Home.Add(mine.onHome)
 	f.Slots.Dossier.Add(mine.whileUnreachable)
-	replies := &replyPages{drafts: &o.Drafts, portal: &o.Portal}
-	calendar := &calendarPages{lookup: h.Lookup, portal: &o.Portal}
 	h.Portal("GET /submissions/{code}", applicant(mine.confirmation))
 	h.Portal("GET /submissions/{code}/receipt", applicant(mine.receipt))
 	h.Portal("GET /submissions/{code}/receipt.pdf", applicant(mine.receiptPDF))
@@ -130,12 +122,12 @@ func (f *Feature) mountDossiers(h *site.Host, inSearch *search.Feature) {
 	h.Portal("GET /dossiers/{code}/files/{blob}", applicant(mine.file))
 	h.Portal("GET /dossiers/{code}/files/{blob}/open", applicant(mine.openResult))
 	h.Portal("GET /results", applicant(mine.wallet))
-	h.Portal("GET /dossiers/{code}/calendar.ics", applicant(calendar.mine))
+	h.Portal("GET /dossiers/{code}/calendar.ics", applicant(mine.calendar))
 	h.Portal("POST /dossiers/{code}/correct", applicant(f.Carry.correct))
 	h.Portal("POST /dossiers/{code}/again", applicant(f.Carry.again))
-	h.Portal("POST /dossiers/{code}/reply", applicant(replies.reply))
-	h.Portal("GET /dossiers/{code}/withdraw", applicant(replies.withdraw))
-	h.Portal("POST /dossiers/{code}/withdraw", applicant(replies.withdrawDo))
+	h.Portal("POST /dossiers/{code}/reply", applicant(mine.reply))
+	h.Portal("GET /dossiers/{code}/withdraw", applicant(mine.withdraw))
+	h.Portal("POST /dossiers/{code}/withdraw", applicant(mine.withdrawDo))
 }
 
 func (f *Feature) mountThumbnails(h *site.Host) {
@@ -151,12 +143,12 @@ func (f *Feature) mountGuests(h *site.Host, accounts *account.Feature) {
 	o := h.Office
 	p := &guestPages{
 		auth: h.Auth, guests: &o.Filing.Guests, limiter: h.Limiter, mover: &o.Filing.Mover, codes: accounts.Codes,
-		openings: session.NewShelf[opening](o.Now, time.Hour), offices: h.Offices,
+		openings: session.NewShelf[opening](o.Now, time.Hour),
 	}
 	h.Portal("GET /guest", p.details)
 	h.Portal("POST /guest", p.detailsDo)
 
-	tracking := &trackPages{guestPages: p, lookup: h.Lookup, portal: &o.Portal, slots: f.Slots}
+	tracking := &trackPages{guestPages: p, portal: &o.Portal, slots: f.Slots}
 	h.Portal("GET /track", tracking.track)
 	h.Portal("POST /track", tracking.trackDo)
 	h.Portal("GET /open", p.open)

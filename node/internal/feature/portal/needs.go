@@ -221,7 +221,7 @@ func (h *myPages) resultNeed(c *site.Request, who premises.Citizen, v view.Dossi
 		n.Detail = c.Lang.T("told.by_post")
 	case wish.Method == dossier.AtDesk:
 		desk := cmp.Or(directory.OfficeCode(wish.Desk), v.Office.Code)
-		n.Detail = c.Lang.T("told.collect_at", h.lookup.OfficeName(c, desk))
+		n.Detail = c.Lang.T("told.collect_at", c.Lookup.OfficeName(c, desk))
 	}
 	if v.Decided != 0 {
 		n.Detail = strings.TrimSpace(c.Lang.T("need.decided", c.Lang.Date(v.Decided.Time())) + " " + n.Detail)

@@ -59,7 +59,7 @@ func (h *guestPages) sayRefusal(c *site.Request, code, typed string, refused err
 	if errors.Is(refused, filing.ErrNeedsSecret) && h.guests.DeskVouchers() {
 		faults = []ui.Problem{{Field: "last", Text: c.Lang.T("open.only_secret")}}
 	}
-	if at := centrePortal(h.guests.Portal, h.offices); at != "" && directory.CodeOf(refused) == directory.NoLeader {
+	if at := centrePortal(c, h.guests.Portal); at != "" && directory.CodeOf(refused) == directory.NoLeader {
 		faults = append(faults, ui.Problem{Text: c.Lang.T("open.at_centre", at)})
 	}
 	return askCode(c, code, typed, faults)

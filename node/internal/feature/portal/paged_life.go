@@ -94,7 +94,7 @@ func (h *lifePages) allParts(c *site.Request, j jointDrafts) (map[string]guide.P
 	out, joint := map[string]guide.Part{}, j.JointForm()
 	joint.Lists = c.Lists()
 	for _, s := range j.StepsFor(j.Answers) {
-		p, current := h.procedures.Current(s.Procedure, c.Date())
+		p, current := c.Lookup.Procedures.Current(s.Procedure, c.Date())
 		if d, begun := j.drafts[s.Procedure]; begun {
 			p = d.Procedure
 		} else if !current {

@@ -19,11 +19,9 @@ import (
 
 // paperPages attach papers to a draft and remove them.
 type paperPages struct {
-	draftPages *draftPages
-	drafts     *office.Drafts
-	repeats    *site.Repeats
-	slots      *Slots
-	uploads    *filing.Uploads
+	*draftPages
+	repeats *site.Repeats
+	uploads *filing.Uploads
 }
 
 func (h *paperPages) papers(c *site.Request, who premises.Citizen) error {
@@ -31,7 +29,7 @@ func (h *paperPages) papers(c *site.Request, who premises.Citizen) error {
 }
 
 func (h *paperPages) showPapers(c *site.Request, who premises.Citizen, faults []ui.Problem) error {
-	d, head, err := h.draftPages.OpenDraft(c, who)
+	d, head, err := h.OpenDraft(c, who)
 	if err != nil {
 		return err
 	}
@@ -82,7 +80,7 @@ func (h *paperPages) attach(c *site.Request, who premises.Citizen) error {
 	}
 	asksMore := false
 	if err == nil {
-		asksMore, err = h.draftPages.saveCase(c, who, v)
+		asksMore, err = h.saveCase(c, who, v)
 	}
 	at, some := "/drafts/"+c.R.PathValue("id"), len(c.Parts.Files) > 0 || v.Has("uploaded")
 	here := at + "/papers"
@@ -109,7 +107,7 @@ func (h *paperPages) attach(c *site.Request, who premises.Citizen) error {
 }
 
 func (h *paperPages) useHeld(c *site.Request, who premises.Citizen, item string) ([]ui.Problem, error) {
-	d, _, err := h.draftPages.OpenDraft(c, who)
+	d, _, err := h.OpenDraft(c, who)
 	if err != nil {
 		return nil, err
 	}

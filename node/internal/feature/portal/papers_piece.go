@@ -63,7 +63,7 @@ func (h *paperPages) piece(c *site.Request, who premises.Citizen) error {
 func (h *paperPages) join(c *site.Request, who premises.Citizen) (notice string) {
 	ctx, cancel := context.WithTimeoutCause(c.R.Context(), heavy.VisitorTime, heavy.ErrBusy) // for all papers together
 	defer cancel()
-	d, _, err := h.draftPages.OpenDraft(c, who)
+	d, _, err := h.OpenDraft(c, who)
 	for _, s := range draftSlots(c, d) {
 		words := strings.Fields(strings.ReplaceAll(s.Name, "/", "-"))
 		name := strings.TrimRight(strings.Join(words[:min(len(words), 12)], " "), ",.;:")

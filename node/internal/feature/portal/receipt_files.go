@@ -18,13 +18,7 @@ import (
 	"motcua/node/view"
 )
 
-// calendarPages give the next date of a dossier to the applicant's calendar.
-type calendarPages struct {
-	lookup *site.Lookup
-	portal *view.Portal
-}
-
-func (h *calendarPages) mine(c *site.Request, who premises.Citizen) error {
+func (h *myPages) calendar(c *site.Request, who premises.Citizen) error {
 	v, err := h.portal.MyDossier(c.R.Context(), who, c.R.PathValue("code"))
 	if err != nil {
 		return err
@@ -33,14 +27,14 @@ func (h *calendarPages) mine(c *site.Request, who premises.Citizen) error {
 	if desk := v.Delivery.Wished(v.Applicant, v.Intake).Desk; desk != "" && v.Ask.ID.IsZero() {
 		t.Office = sheet.RefTo(desk)
 	}
-	return sendCalendar(c, t, h.lookup)
+	return sendCalendar(c, t)
 }
 
 func hasDate(t view.Track) bool { return !t.Due.IsZero() && !t.Status.Ended() }
 
 // sendCalendar sends an appointment (RFC 5545). A later one of the same dossier replaces it. Calendars are shared and
 // kept elsewhere, so it names neither person nor procedure, nor the whole of a submission code.
-func sendCalendar(c *site.Request, t view.Track, offices *site.Lookup) error {
+func sendCalendar(c *site.Request, t view.Track) error {
 	if !hasDate(t) {
 		return site.ErrNotFound
 	}
@@ -51,8 +45,8 @@ func sendCalendar(c *site.Request, t view.Track, offices *site.Lookup) error {
 	if _, err := dossier.ParseCode(code); err != nil {
 		code, _, _ = strings.Cut(code, "-")
 	}
-	place, words := offices.OfficeName(c, t.Office.Code), c.Lang.T(do)
-	for _, o := range offices.Contacts(c, t.Office) {
+	place, words := c.Lookup.OfficeName(c, t.Office.Code), c.Lang.T(do)
+	for _, o := range c.Lookup.Contacts(c, t.Office) {
 		if place = text.Address(o.Name, o.Address); o.Phone != "" {
 			words += "\n" + c.Lang.T("foot.phone") + ": " + o.Phone
 		}

@@ -10,7 +10,6 @@ import (
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
 	"motcua/node/internal/ui/present"
-	"motcua/node/office"
 	"motcua/node/premises"
 	"motcua/node/sheet"
 	"motcua/node/view"
@@ -19,14 +18,8 @@ import (
 // What an applicant says about a dossier: the reply to what he is asked for, which is a draft until it is sent, and
 // his wish to withdraw it.
 
-// replyPages let a citizen answer a request for a supplement, or withdraw.
-type replyPages struct {
-	drafts *office.Drafts
-	portal *view.Portal
-}
-
 // reply begins the reply to what an applicant is asked for.
-func (h *replyPages) reply(c *site.Request, who premises.Citizen) error {
+func (h *myPages) reply(c *site.Request, who premises.Citizen) error {
 	if _, err := c.Post(); err != nil {
 		return err
 	}
@@ -37,11 +30,11 @@ func (h *replyPages) reply(c *site.Request, who premises.Citizen) error {
 	return c.Redirect("/drafts/" + id)
 }
 
-func (h *replyPages) withdraw(c *site.Request, who premises.Citizen) error {
+func (h *myPages) withdraw(c *site.Request, who premises.Citizen) error {
 	return h.askWithdraw(c, who, "", nil)
 }
 
-func (h *replyPages) askWithdraw(c *site.Request, who premises.Citizen, reason string, faults []ui.Problem) error {
+func (h *myPages) askWithdraw(c *site.Request, who premises.Citizen, reason string, faults []ui.Problem) error {
 	v, err := h.portal.MyDossier(c.R.Context(), who, c.R.PathValue("code"))
 	if err != nil {
 		return err
@@ -59,7 +52,7 @@ func (h *replyPages) askWithdraw(c *site.Request, who premises.Citizen, reason s
 	}, faults)
 }
 
-func (h *replyPages) withdrawDo(c *site.Request, who premises.Citizen) error {
+func (h *myPages) withdrawDo(c *site.Request, who premises.Citizen) error {
 	v, err := c.Post()
 	if err != nil {
 		return err

@@ -26,7 +26,6 @@ type trackPages struct {
 	*guestPages
 	slots *Slots
 
-	lookup *site.Lookup
 	portal *view.Portal
 }
 
@@ -138,7 +137,7 @@ func (h *trackPages) trackDo(c *site.Request) error {
 		}
 		return askCode(c, code, typed, append(faults, misshapen...))
 	case v.Has("calendar"):
-		return sendCalendar(c, t, h.lookup)
+		return sendCalendar(c, t)
 	}
 	return h.show(c, t, code, last, typed)
 }
@@ -146,7 +145,7 @@ func (h *trackPages) trackDo(c *site.Request) error {
 func (h *trackPages) show(c *site.Request, t view.Track, code, last, typed string) error {
 	out := h.tracked(c, t)
 	out.Once = site.NewOnce()
-	out.Contacts = h.lookup.Contacts(c, t.Office, t.Holder)
+	out.Contacts = c.Lookup.Contacts(c, t.Office, t.Holder)
 	if alias, _ := dossier.EarlierAlias(code); t.Alias == alias && t.Code != input.Code(code) {
 		out.Earlier, code = input.Code(code), t.Code
 	}
@@ -236,7 +235,7 @@ func (h *trackPages) tracked(c *site.Request, t view.Track) Tracked {
 		Steps: TrackedSteps(c, t), Untold: untold, Code: t.Code, Root: c.OfficeName(t.Office), Holder: holder,
 		Standing: standing,
 		Due:      due, AsOf: t.AsOf, Fresh: t.Fresh, Corrected: t.Corrected,
-		Closed: h.lookup.ClosedElsewhere(c, t.Office.Code),
+		Closed: c.Lookup.ClosedElsewhere(c, t.Office.Code),
 	}
 }
 

@@ -79,7 +79,6 @@ func HasRejection(v view.Dossier) bool {
 // bundlePages bind sheets that can also be printed one by one, with the same rights and the same record of looks.
 type bundlePages struct {
 	desk     *view.Desk
-	forms    *formPrints
 	press    *press.Press
 	receipts *till.Receipts
 }
@@ -148,7 +147,7 @@ func (b *bundle) addDossier(ctx context.Context, v view.Dossier, on Occasion) er
 
 func (b *bundle) addIntake(ctx context.Context, v view.Dossier) error {
 	if HasFormToSign(v) && b.paper == printout.A4 && !v.Status.Ended() { // nobody signs for a copy that is given at once
-		file, err := formPDF(b.call, b.forms.files, b.forms.filingOf(b.call, v))
+		file, err := formPDF(b.call, b.call.Lookup.Files.Read, filingOf(b.call, v))
 		if err != nil {
 			return err
 		}

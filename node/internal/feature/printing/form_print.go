@@ -24,12 +24,9 @@ import (
 // formPrints give out the form of a procedure. They read its answers as the pages do, so rights and the record
 // of looks are the same.
 type formPrints struct {
-	desk       *view.Desk
-	drafts     *office.Drafts
-	files      formprint.Files
-	portal     *view.Portal
-	offices    site.OfficeTables
-	procedures site.ProcedureTables
+	desk   *view.Desk
+	drafts *office.Drafts
+	portal *view.Portal
 }
 
 // AsDOCX follows the address of a printed form, and asks for its Word file.
@@ -79,12 +76,12 @@ func SendDOCX(c *site.Request, files formprint.Files, f formprint.Filing) error 
 }
 
 // blank is the form in force, for anybody.
-func (h *formPrints) blank(c *site.Request) error {
-	p, ok := h.procedures.Current(c.R.PathValue("code"), c.Date())
+func sendBlankForm(c *site.Request) error {
+	p, ok := c.Lookup.Procedures.Current(c.R.PathValue("code"), c.Date())
 	if !ok {
 		return site.ErrNotFound
 	}
-	return SendForm(c, h.files, formprint.Filing{Procedure: p})
+	return SendForm(c, c.Lookup.Files.Read, formprint.Filing{Procedure: p})
 }
 
 func (h *formPrints) draft(c *site.Request, who premises.Citizen) error {
@@ -97,7 +94,8 @@ func (h *formPrints) draft(c *site.Request, who premises.Citizen) error {
 	if f.Applicant = subject; filer != nil {
 		f.Filer = filer.Person
 	}
-	return SendForm(c, h.files, f.Addressed(d.Office.Code, d.Office.Code, c.Now(), h.offices.Office))
+	f = f.Addressed(d.Office.Code, d.Office.Code, c.Now(), c.Lookup.Offices.Office)
+	return SendForm(c, c.Lookup.Files.Read, f)
 }
 
 func (h *formPrints) mine(c *site.Request, who premises.Citizen) error {
@@ -110,7 +108,7 @@ func (h *formPrints) mine(c *site.Request, who premises.Citizen) error {
 	case err != nil:
 		return err
 	}
-	return h.dossier(c, v)
+	return sendDossierForm(c, v)
 }
 
 func (h *formPrints) atDesk(c *site.Request, a directory.Account) error {
@@ -122,18 +120,19 @@ func (h *formPrints) atDesk(c *site.Request, a directory.Account) error {
 	if err != nil {
 		return err
 	}
-	return h.dossier(c, v)
+	return sendDossierForm(c, v)
 }
 
-func (h *formPrints) dossier(c *site.Request, v view.Dossier) error {
+func sendDossierForm(c *site.Request, v view.Dossier) error {
 	if _, err := form.Compile(v.Procedure.Form); err != nil {
 		return site.ErrNotFound
 	}
-	return SendForm(c, h.files, h.filingOf(c, v))
+	return SendForm(c, c.Lookup.Files.Read, filingOf(c, v))
 }
 
-func (h *formPrints) filingOf(c *site.Request, v view.Dossier) formprint.Filing {
-	return formprint.OfDossier(v.Sheet, v.Procedure, cmp.Or(v.Asker.Code, v.Office.Code), c.Now(), h.offices.Office)
+func filingOf(c *site.Request, v view.Dossier) formprint.Filing {
+	office := cmp.Or(v.Asker.Code, v.Office.Code)
+	return formprint.OfDossier(v.Sheet, v.Procedure, office, c.Now(), c.Lookup.Offices.Office)
 }
 
 // OfferForm offers the print of a procedure's form, and says who signs it if several do. It is nil where this node

@@ -25,15 +25,14 @@ func Mount(h *site.Host, inSearch *search.Feature, atPortal *portal.Feature, atD
 	})
 
 	forms := &formPrints{
-		desk: &o.Desk, drafts: &o.Drafts, portal: &o.Portal, offices: h.Offices, procedures: h.Procedures,
-		files: h.Lookup.Files.Read,
+		desk: &o.Desk, drafts: &o.Drafts, portal: &o.Portal,
 	}
-	h.Portal("GET /procedures/{code}/print", forms.blank)
+	h.Portal("GET /procedures/{code}/print", sendBlankForm)
 	h.Portal("GET /drafts/{id}/print", atPortal.Drafts.OrSubmitted(forms.draft))
 	h.Portal("GET /dossiers/{code}/print", applicant(forms.mine))
 	h.Desk("GET /desk/print/{chain}", forms.atDesk)
 
-	bundles := &bundlePages{desk: &o.Desk, forms: forms, press: &o.Press, receipts: &o.Receipts}
+	bundles := &bundlePages{desk: &o.Desk, press: &o.Press, receipts: &o.Receipts}
 	h.Desk("GET "+bundlePath+"{occasion}", bundles.send)
 	atDesk.Slots.Results = bundles.results
 
@@ -44,7 +43,7 @@ func Mount(h *site.Host, inSearch *search.Feature, atPortal *portal.Feature, atD
 func mountRegisters(h *site.Host) {
 	o := h.Office
 	p := &registerPages{
-		edition: h.Edition, phones: &o.Press, press: &o.Press, procedures: h.Procedures, rights: &o.Rights,
+		press: &o.Press, rights: &o.Rights,
 	}
 	h.Desk("GET /desk/registers", p.list)
 	h.Desk("GET /desk/registers/{id}", p.pdf)

@@ -22,11 +22,8 @@ import (
 
 // registerPages issue follow-up books and hand-over sheets, and list those that were issued.
 type registerPages struct {
-	edition    site.Edition
-	procedures site.ProcedureTables
-	rights     *people.Rights
-	phones     *press.Press
-	press      *press.Press
+	rights *people.Rights
+	press  *press.Press
 }
 
 const (
@@ -40,9 +37,9 @@ func (h *registerPages) list(c *site.Request, a directory.Account) error {
 	if err != nil {
 		return err
 	}
-	forms, _ := formset.On(h.edition, c.Date()) // whole in any case; the press logs the error
+	forms, _ := formset.On(c.Lookup.Edition, c.Date()) // whole in any case; the press logs the error
 	out := Registers{Basis: forms.Basis}
-	if out.Phone, err = h.phones.Phone(); err != nil {
+	if out.Phone, err = h.press.Phone(); err != nil {
 		return err
 	}
 	for _, k := range letter.Kinds() {
@@ -81,7 +78,7 @@ func (h *registerPages) book(c *site.Request, _ directory.Account) error {
 
 func (h *registerPages) showBook(c *site.Request, v url.Values, faults []ui.Problem) error {
 	var fields []ui.Option
-	for _, f := range h.procedures.Fields(c.Date()) {
+	for _, f := range c.Lookup.Procedures.Fields(c.Date()) {
 		fields = append(fields, ui.Option{Value: f.ID, Label: c.In(f.Name), Chosen: f.ID == v.Get("field")})
 	}
 	form := BookForm(c.Lang, fields, v.Get("from"), v.Get("to"))

@@ -12,7 +12,7 @@ func (h *registerPages) phone(c *site.Request, a directory.Account) error {
 	if err := h.rights.RequireAdmin("phone", a); err != nil {
 		return err
 	}
-	phone, err := h.phones.Phone()
+	phone, err := h.press.Phone()
 	if err != nil {
 		return err
 	}
@@ -29,7 +29,7 @@ func (h *registerPages) phoneDo(c *site.Request, a directory.Account) error {
 		faults := []ui.Problem{{Field: "phone", Text: c.Lang.T("registers.bad_phone")}}
 		return c.AskForm(PhoneForm(c.Lang, phone, c.Base()+registersPath), faults)
 	}
-	if err := h.phones.SetPhone(c.R.Context(), a, phone); err != nil {
+	if err := h.press.SetPhone(c.R.Context(), a, phone); err != nil {
 		return err
 	}
 	return c.Redirect(registersPath)

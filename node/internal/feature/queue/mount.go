@@ -13,7 +13,7 @@ import (
 func Mount(h *site.Host, inSearch *search.Feature, atPortal *portal.Feature) {
 	o := h.Office
 	p := &queuePages{
-		lobby: &o.Lobby, lookup: h.Lookup, offices: h.Offices, rights: &o.Rights, script: HallScript(),
+		lobby: &o.Lobby, rights: &o.Rights,
 		signIns: &o.SignIns, staff: &o.Staff, bookings: h.Services.Bookings,
 	}
 	h.Portal("GET /hall", p.numbers)

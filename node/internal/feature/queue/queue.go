@@ -26,10 +26,7 @@ import (
 type queuePages struct {
 	bookings *booking.Service
 	lobby    *lobby.Lobby
-	lookup   *site.Lookup
-	offices  site.OfficeTables
 	rights   site.Admins
-	script   ui.Style
 	signIns  *people.SignIns
 	staff    *people.Staff
 }
@@ -46,14 +43,14 @@ const (
 
 // renew has a page come again by itself, from an address below the language, and whatever is shown in its place. It is
 // called before all that may fail: nobody stands by a screen to lead it back from a fault.
-func (hp *queuePages) renew(c *site.Request, after time.Duration, path string) Renew {
-	r := Renew{After: int(after / time.Second), To: c.Base() + path, Script: hp.script.Path}
+func renew(c *site.Request, after time.Duration, path string) Renew {
+	r := Renew{After: int(after / time.Second), To: c.Base() + path, Script: HallScript().Path}
 	c.W.Header().Set("Refresh", strconv.Itoa(r.After)+"; url="+r.To)
 	return r
 }
 
 func (hp *queuePages) numbers(c *site.Request) error {
-	again := hp.renew(c, boardEvery, "/hall")
+	again := renew(c, boardEvery, "/hall")
 	h, err := hp.lobby.Hall()
 	if err != nil {
 		return err
@@ -136,7 +133,7 @@ func (hp *queuePages) kiosk(c *site.Request) error {
 	if !hp.isKiosk(c) {
 		return c.Redirect("/hall")
 	}
-	again := hp.renew(c, kioskEvery, "/hall/take")
+	again := renew(c, kioskEvery, "/hall/take")
 	if k, err := c.R.Cookie(kioskCookie); err == nil {
 		rememberDevice(c, kioskCookie, k.Value)
 	}
@@ -155,10 +152,10 @@ func (hp *queuePages) askLine(c *site.Request, again Renew, faults []ui.Problem)
 }
 
 func (hp *queuePages) takeNumber(c *site.Request) error {
-	if !hp.isKiosk(c) || hp.lookup.ThisOffice(c).Closed != nil {
+	if !hp.isKiosk(c) || c.Lookup.ThisOffice(c).Closed != nil {
 		return c.Redirect("/hall")
 	}
-	again := hp.renew(c, kioskAgain, "/hall/take")
+	again := renew(c, kioskAgain, "/hall/take")
 	v, err := c.Post()
 	if err != nil {
 		return err
@@ -185,10 +182,10 @@ func (hp *queuePages) takeNumber(c *site.Request) error {
 
 // arrive gives somebody with an appointment their number, for the telephone number under which it was booked.
 func (hp *queuePages) arrive(c *site.Request) error {
-	if !hp.isKiosk(c) || hp.lookup.ThisOffice(c).Closed != nil {
+	if !hp.isKiosk(c) || c.Lookup.ThisOffice(c).Closed != nil {
 		return c.Redirect("/hall")
 	}
-	out := Kiosk{Form: ui.Form{Once: site.NewOnce()}, Renew: hp.renew(c, kioskEvery, "/hall/take")}
+	out := Kiosk{Form: ui.Form{Once: site.NewOnce()}, Renew: renew(c, kioskEvery, "/hall/take")}
 	v, err := site.PostedForm(c)
 	if err != nil {
 		return err
@@ -218,7 +215,7 @@ func (hp *queuePages) arrive(c *site.Request) error {
 func (hp *queuePages) number(c *site.Request) error {
 	kiosk, again := hp.isKiosk(c), Renew{}
 	if kiosk {
-		again = hp.renew(c, kioskAgain, "/hall/take")
+		again = renew(c, kioskAgain, "/hall/take")
 	}
 	h, err := hp.lobby.Hall()
 	if err != nil {
@@ -240,12 +237,12 @@ func (hp *queuePages) number(c *site.Request) error {
 	}
 	if !kiosk {
 		if t.Over == 0 || t.Missed { // a phone left open must not follow the number of somebody else tomorrow
-			out.Renew = hp.renew(c, numberEvery, "/hall/numbers/"+t.Name())
+			out.Renew = renew(c, numberEvery, "/hall/numbers/"+t.Name())
 		}
 		return c.Show(out)
 	}
 	out.Renew, out.Print = again, true
-	own, _ := hp.offices.Node(c.Here)
+	own, _ := c.Lookup.Offices.Node(c.Here)
 	portal := c.Lookup.Portal(own.Portal)
 	if link := portal.PageAt(c.Here, c.Base()+"/hall/numbers/"+t.Name()); link != "" {
 		if qr, err := ui.NewQR(link); err == nil {

@@ -93,7 +93,7 @@ func mountSigning(h *site.Host) {
 	h.Menu.Attend(10, signing.countReviews)
 	mountOutgoing(h, signing)
 
-	templates := &templatePages{templates: q.Drafts.Templates, made: h.Downloads, procedures: h.Procedures}
+	templates := &templatePages{templates: q.Drafts.Templates, made: h.Downloads}
 	h.Desk("GET "+TemplatesPath, templates.list)
 	h.Desk("POST "+TemplatesPath, templates.put)
 	h.Desk("GET "+TemplatesPath+"/file", templates.file)

@@ -18,11 +18,8 @@ import (
 
 // templatePages keep the office's templates of results.
 type templatePages struct {
-	templates  *proposal.Templates
-	made       *site.Downloads
-	procedures interface {
-		Procedures(directory.Date) []directory.Procedure
-	}
+	templates *proposal.Templates
+	made      *site.Downloads
 }
 
 // chosen is the procedure of the address, zero for none. Of one that was withdrawn it has the code alone.
@@ -50,7 +47,7 @@ func (h *templatePages) show(c *site.Request, a directory.Account, failure error
 	p, at := h.chosen(c), c.Base()+TemplatesPath
 	choose := ui.Field{Name: "procedure", Label: c.Lang.T("col.procedure"), Kind: ui.SelectField, Optional: true}
 	names := map[string]string{"": c.Lang.T("template.general")}
-	for _, x := range h.procedures.Procedures(c.Date()) {
+	for _, x := range c.Lookup.Procedures.Procedures(c.Date()) {
 		names[x.Code] = c.Short(x) + " (" + x.Code + ")"
 		choose.Options = append(choose.Options,
 			ui.Option{Value: x.Code, Label: names[x.Code], Chosen: x.Code == p.Code})

@@ -17,7 +17,7 @@ type Feature struct {
 func Mount(h *site.Host, atPortal *portal.Feature) *Feature {
 	w, draft := &h.Office.Whom, atPortal.Drafts.OrSubmitted
 	p := &WhomPages{
-		Book: w.Kinds.Book, drafts: w, filing: w.Access.Filing, find: w.Finder.Find, lookup: h.Lookup,
+		Book: w.Kinds.Book, drafts: w, filing: w.Access.Filing, find: w.Finder.Find,
 		reach: h.Office.Reach,
 		open:  atPortal.Drafts.OpenDraft, procedure: h.Office.Catalogue.Procedure,
 	}
@@ -28,7 +28,7 @@ func Mount(h *site.Host, atPortal *portal.Feature) *Feature {
 	h.Portal("GET POST /drafts/{id}/for", draft(p.choose))
 	h.Portal("GET POST /drafts/{id}/for/{relation}", draft(p.details))
 	h.Portal("GET POST /drafts/{id}/reuse", draft(p.reuse))
-	results := &resultPages{whom: p, drafts: h.Office.Drafts.List, procedures: h.Procedures}
+	results := &resultPages{whom: p, drafts: h.Office.Drafts.List}
 	h.Portal("GET /results/{code}/use", h.Auth.Citizen(results.use))
 	atPortal.Slots.Wallet.Add(results.fillWallet)
 	p.fillDrafts(atPortal.Slots)

@@ -20,9 +20,8 @@ import (
 
 // resultPages add to a citizen's wallet, and say where a result serves again.
 type resultPages struct {
-	whom       *WhomPages
-	drafts     func(context.Context, premises.Citizen) ([]view.Draft, error)
-	procedures site.ProcedureTables
+	whom   *WhomPages
+	drafts func(context.Context, premises.Citizen) ([]view.Draft, error)
 }
 
 func isResult(p reuse.Paper) bool { return p.Result || p.Certified() }
@@ -55,7 +54,7 @@ func (h *resultPages) fillWallet(c *site.Request, s portal.WalletSlot) error {
 func (h *resultPages) outside(c *site.Request, who premises.Citizen, d reuse.Past) portal.Result {
 	out := portal.Result{
 		Code: d.Code, Title: present.WithSubject(h.whom.procedureName(c, d), d.Subject.Name, who),
-		Office: h.whom.lookup.OfficeName(c, d.Office), Links: copyLinks(c, d),
+		Office: c.Lookup.OfficeName(c, d.Office), Links: copyLinks(c, d),
 		At: premises.Millis(d.Papers[slices.IndexFunc(d.Papers, isResult)].At),
 	}
 	if len(out.Links) == 0 {
@@ -129,7 +128,7 @@ func (h *resultPages) askingFor(c *site.Request, past reuse.Past) (out []ui.Card
 		}
 		return fits[r.Name.VI]
 	}
-	for _, p := range h.procedures.Procedures(c.Date()) {
+	for _, p := range c.Lookup.Procedures.Procedures(c.Date()) {
 		if slices.ContainsFunc(p.Requirements, takes) {
 			out = append(out, ui.Card{Title: c.Short(p), URL: c.Base() + "/procedures/" + p.Code})
 		}

@@ -202,7 +202,7 @@ func (h *WhomPages) held(c *site.Request, who premises.Citizen) error {
 func (h *WhomPages) heldCard(c *site.Request, d reuse.Past) ui.Card {
 	card := ui.Card{
 		Title: h.procedureName(c, d), Code: d.Code, Links: copyLinks(c, d),
-		Advice: h.lookup.OfficeName(c, d.Office) + ", " + c.Lang.Date(premises.Millis(d.At)),
+		Advice: c.Lookup.OfficeName(c, d.Office) + ", " + c.Lang.Date(premises.Millis(d.At)),
 	}
 	if d.Subject.Account != "" {
 		card.URL = c.Base() + "/dossiers/" + d.Code

@@ -32,7 +32,6 @@ type WhomPages struct {
 	drafts    *office.Whom
 	filing    func(context.Context, premises.Citizen, directory.Procedure) []premises.Citizen
 	find      func(context.Context, reuse.Claim) reuse.Found
-	lookup    *site.Lookup
 	open      func(*site.Request, premises.Citizen) (view.Draft, ui.Draft, error)
 	procedure func(code string, version uint32) (directory.Procedure, bool)
 

@@ -19,9 +19,8 @@ import (
 
 // Catalogue finds procedures for the portal and the desk.
 type Catalogue struct {
-	finder  *finder.Finder
-	misses  *finder.Misses
-	offices site.OfficeTables
+	finder *finder.Finder
+	misses *finder.Misses
 }
 
 // index is the catalogue of one day.
@@ -135,7 +134,7 @@ func (ix *index) some(inCharge func(directory.Procedure) bool, n int) []director
 
 // level names a level of administration.
 func (h *ProcedurePages) level(c *site.Request, id directory.LevelID) string {
-	for _, l := range h.Catalogue.offices.Levels(c.Date()) {
+	for _, l := range h.offices.Levels(c.Date()) {
 		if l.ID == id {
 			return c.In(l.Name)
 		}
@@ -145,9 +144,9 @@ func (h *ProcedurePages) level(c *site.Request, id directory.LevelID) string {
 
 // decides names who decides a procedure.
 func (h *ProcedurePages) decides(c *site.Request, p directory.Procedure) string {
-	level, office := h.heirs().InCharge(p)
+	level, office := c.Routes.Heirs().InCharge(p)
 	if office != "" {
-		return h.lookup.OfficeName(c, office)
+		return c.Lookup.OfficeName(c, office)
 	}
 	return h.level(c, level)
 }

@@ -27,7 +27,7 @@ type dueDate struct {
 // IfToday is the due date of a dossier accepted in this minute, nil where it cannot be told. It is cached, because
 // computing it walks the calendar day by day. The caller must not change it.
 func (h *ProcedurePages) IfToday(c *site.Request, limit directory.Limit) *ui.Due {
-	days, err := h.days()
+	days, err := c.Lookup.Days()
 	if err != nil {
 		return nil
 	}

@@ -135,6 +135,6 @@ func (h *ProcedurePages) Entered(
 	if !has {
 		return nil, ""
 	}
-	name := h.lookup.OfficeName(c, directory.OfficeCode(desk))
+	name := c.Lookup.OfficeName(c, directory.OfficeCode(desk))
 	return new(r.Entry.Procedure()), c.Lang.T("unentered.source", name, c.Lang.Day(r.On), r.Entry.Decision)
 }

@@ -37,9 +37,9 @@ type ProcedureSlot struct {
 func Mount(h *site.Host) *Feature {
 	o, slots := h.Office, &Slots{Elsewhere: func(*site.Request, string) ui.Link { return ui.Link{} }}
 	p := &ProcedurePages{
-		Catalogue: &Catalogue{finder: h.Finder, misses: &o.Misses, offices: h.Offices}, days: o.Days,
-		drafts: &o.Drafts, heirs: o.Routes.Heirs, lookup: h.Lookup, offices: h.Offices,
-		procedures: h.Procedures, slots: slots, course: o.Routes.Course,
+		Catalogue: &Catalogue{finder: h.Finder, misses: &o.Misses},
+		drafts:    &o.Drafts, offices: h.Offices,
+		procedures: h.Procedures, slots: slots,
 		memory: &localmemory.Memory{Premises: o.Premises, Asker: &o.Asker},
 		acts:   site.NewAnnex(h.Edition, law.Annex, indexActs), topics: site.NewAnnex(h.Edition, topic.Annex, newTaxonomy),
 	}

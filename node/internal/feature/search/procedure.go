@@ -7,11 +7,8 @@ import (
 	"strconv"
 
 	"motcua/directory"
-	"motcua/directory/course"
 	"motcua/directory/fold"
 	"motcua/directory/law"
-	"motcua/directory/reform"
-	"motcua/node/calendar"
 	"motcua/node/dossier"
 	"motcua/node/internal/base/cache"
 	"motcua/node/internal/base/sorting"
@@ -29,15 +26,11 @@ type ProcedurePages struct {
 	Catalogue  *Catalogue
 	offices    site.OfficeTables
 	drafts     *office.Drafts
-	days       func() (*calendar.Calendar, error)
 	dueDates   cache.Map[dueKey, dueDate]
-	lookup     *site.Lookup
 	memory     *localmemory.Memory
 	procedures site.ProcedureTables
-	heirs      func() reform.Map
 	acts       *site.Annex[*law.Index]
 	topics     *site.Annex[*taxonomy]
-	course     func(directory.Procedure, directory.Date) course.Course
 
 	slots *Slots
 }

@@ -138,7 +138,7 @@ func (h *ProcedurePages) ResultTimes(c *site.Request, t terms.Terms, on director
 func (h *ProcedurePages) resultTimes(
 	c *site.Request, t terms.Terms, rules []terms.LimitRule, on directory.Date,
 ) (out []ui.Row) {
-	steps := h.course(t.Procedure, on)
+	steps := c.Routes.Course(t.Procedure, on)
 	for _, s := range t.Procedure.Route {
 		step := steps.Step(s.ID)
 		ofStep := func(r terms.LimitRule) bool { return r.Step == s.ID }

@@ -53,7 +53,7 @@ type Way struct {
 
 func (h *ProcedurePages) way(c *site.Request, p directory.Procedure) Way {
 	takes := func(o directory.Office) bool { return h.takes(c, p, o.Code) }
-	_, named := h.heirs().InCharge(p)
+	_, named := c.Routes.Heirs().InCharge(p)
 	isTaken := h.takes(c, p, cmp.Or(named, c.Here)) || slices.ContainsFunc(h.offices.Offices(c.Date()), takes)
 
 	way := Way{

@@ -28,7 +28,6 @@ import (
 type evidencePages struct {
 	checker *result.Checker
 	made    *site.Downloads
-	edition site.Edition
 	auth    *site.Auth
 	limiter *session.Limiter
 	prover  *proof.Prover
@@ -64,7 +63,7 @@ func (h *evidencePages) verifyPage(c *site.Request, faults []ui.Problem) Verify 
 	h.auth.Greet(c)
 	return Verify{
 		Form: ui.Form{Once: site.NewOnce(), Problems: faults}, Fields: ui.Beside(VerifyFields(c.Lang), faults),
-		Fingerprint: h.edition.Genesis().Charter().Fingerprint().String(),
+		Fingerprint: c.Lookup.Edition.Genesis().Charter().Fingerprint().String(),
 	}
 }
 

@@ -30,21 +30,15 @@ func (f *Feature) Brought(c *site.Request, use func(typed string, file []byte) e
 func Mount(h *site.Host, atDesk *desk.Feature) *Feature {
 	o, applicant := h.Office, h.Auth.Applicant
 	proofs := &evidencePages{
-		checker: &o.Signatures, edition: h.Edition, auth: h.Auth, limiter: h.Limiter, made: h.Downloads, prover: &o.Prover,
+		checker: &o.Signatures, auth: h.Auth, limiter: h.Limiter, made: h.Downloads, prover: &o.Prover,
 		memory: &heavy.Memory{Each: evidence.MaxSize, All: 2 * evidence.MaxSize},
 	}
-	whole := &wholePages{
-		desk: &o.Desk, dossierPages: atDesk.Dossiers, made: h.Downloads, portal: &o.Portal, prover: &o.Prover,
-	}
-	stamps := &stampPages{
-		checker: &o.Checker, auth: h.Auth, limiter: h.Limiter, made: h.Downloads, memory: proofs.memory, signed: proofs,
-		ledger: &o.Ledger,
-	}
+	whole := &wholePages{evidencePages: proofs, desk: &o.Desk, dossierPages: atDesk.Dossiers, portal: &o.Portal}
+	stamps := &stampPages{evidencePages: proofs, sheets: &o.Checker, ledger: &o.Ledger}
 	h.Portal("GET /dossiers/{code}/evidence", applicant(proofs.myEvidence))
 	h.Portal("GET /dossiers/{code}/evidence/whole", applicant(whole.myWhole))
 	h.Portal("GET /dossiers/{code}/files/{blob}/proof", applicant(whole.myProof))
-	own := &resultPages{evidence: proofs, portal: &o.Portal}
-	h.Portal("GET /dossiers/{code}/files/{blob}/check", applicant(own.check))
+	h.Portal("GET /dossiers/{code}/files/{blob}/check", applicant(whole.check))
 	h.Portal("GET /verify", proofs.verify)
 	h.Portal("POST /verify", proofs.verifyDo)
 	h.Portal("GET /verify/sheet", stamps.check)

@@ -15,22 +15,15 @@ import (
 	"motcua/node/internal/ui/present"
 	"motcua/node/premises"
 	"motcua/node/text"
-	"motcua/node/view"
 )
 
-// resultPages check a result for its applicant, as the page of evidence would for whoever is given its proof.
-type resultPages struct {
-	evidence *evidencePages
-	portal   *view.Portal
-}
-
-func (h *resultPages) check(c *site.Request, who premises.Citizen) error {
+func (h *wholePages) check(c *site.Request, who premises.Citizen) error {
 	blob, err := digest.Parse(c.R.PathValue("blob"))
 	if err != nil {
 		return site.ErrNotFound
 	}
-	if h.evidence.limiter.Ask(c.Address()) > 0 {
-		return h.evidence.showVerify(c, nil, []ui.Problem{{Text: c.Lang.T("fault.too_many")}})
+	if h.limiter.Ask(c.Address()) > 0 {
+		return h.showVerify(c, nil, []ui.Problem{{Text: c.Lang.T("fault.too_many")}})
 	}
 
 	v, err := h.portal.MyDossier(c.R.Context(), who, c.R.PathValue("code"))
@@ -40,23 +33,23 @@ func (h *resultPages) check(c *site.Request, who premises.Citizen) error {
 	for _, f := range v.Results {
 		if worth := present.PaperWords(c.Lang, f); f.Blob == blob && worth != "" {
 			verdict := text.StateWords{Label: c.Lang.T("by_hand.no_original"), Means: worth, Tone: text.Wait}
-			return h.evidence.showVerify(c, &Checked{Told: evidence.Told{Verdict: verdict}}, nil)
+			return h.showVerify(c, &Checked{Told: evidence.Told{Verdict: verdict}}, nil)
 		}
 	}
 
 	sent, err := h.fetch(c.R.Context(), who, c.R.PathValue("code"), blob)
-	defer h.evidence.memory.Release(sent.evidence)
+	defer h.memory.Release(sent.evidence)
 	if errors.Is(err, heavy.ErrNoMemory) {
-		return h.evidence.showVerify(c, nil, []ui.Problem{{Text: c.Lang.T("evidence.busy")}})
+		return h.showVerify(c, nil, []ui.Problem{{Text: c.Lang.T("evidence.busy")}})
 	}
 	if err != nil {
 		return err
 	}
-	return h.evidence.checkSent(c, sent)
+	return h.checkSent(c, sent)
 }
 
 // fetch reads the proof of a result, and the digest of the file as the applicant would download it.
-func (h *resultPages) fetch(
+func (h *wholePages) fetch(
 	ctx context.Context, who premises.Citizen, code string, blob digest.Digest,
 ) (sent sentEvidence, err error) {
 	info, file, err := h.portal.File(ctx, who, code, blob)
@@ -69,11 +62,11 @@ func (h *resultPages) fetch(
 		return sent, err
 	}
 	sent.name, sent.sum = info.Name, digest.Digest(sum.Sum(nil))
-	_, proof, err := h.evidence.prover.MyProof(ctx, who, code, blob)
+	_, proof, err := h.prover.MyProof(ctx, who, code, blob)
 	if err != nil {
 		return sent, err
 	}
 	defer proof.Close()
-	sent.evidence, err = h.evidence.memory.Read(proof)
+	sent.evidence, err = h.memory.Read(proof)
 	return sent, err
 }

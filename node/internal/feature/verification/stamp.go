@@ -13,20 +13,15 @@ import (
 	"motcua/node/pades"
 	"motcua/node/pocket"
 	"motcua/node/press"
-	"motcua/node/session"
 	"motcua/node/stamp"
 	"motcua/node/text"
 )
 
 // stampPages check printed sheets for anyone, and hand out what checks them without a network.
 type stampPages struct {
-	auth    *site.Auth
-	limiter *session.Limiter
-	made    *site.Downloads
-	memory  *heavy.Memory
-	signed  *evidencePages
-	checker *press.Checker
-	ledger  *ledger.Ledger
+	*evidencePages
+	sheets *press.Checker
+	ledger *ledger.Ledger
 }
 
 func (h *stampPages) check(c *site.Request) error { return h.show(c, nil, "", nil) }
@@ -49,14 +44,14 @@ func (h *stampPages) checkDo(c *site.Request) error {
 	switch {
 	case err != nil:
 	case pades.LooksSigned(file):
-		return h.signed.verifySigned(c, file)
+		return h.verifySigned(c, file)
 	case len(file) == 0:
 		field = "text"
-		r, err = h.checker.Check(c.R.Context(), []byte(strings.ToValidUTF8(typed, ""))) // so it is no picture
+		r, err = h.sheets.Check(c.R.Context(), []byte(strings.ToValidUTF8(typed, ""))) // so it is no picture
 	case h.limiter.Ask(c.Address()) > 0:
 		err = heavy.ErrNoMemory
 	default:
-		r, err = h.checker.Check(c.R.Context(), file)
+		r, err = h.sheets.Check(c.R.Context(), file)
 	}
 	if err != nil {
 		return h.refuse(c, field, typed, err)
@@ -135,7 +130,7 @@ func (h *stampPages) keyFile(c *site.Request) error {
 	}
 	var b []byte
 	err := site.InPool(c, func() error { // packing the keys takes tens of megabytes
-		f, err := h.checker.KeyFile()
+		f, err := h.sheets.KeyFile()
 		if err == nil {
 			b, err = f.Encode()
 		}
@@ -149,7 +144,7 @@ func (h *stampPages) keyFile(c *site.Request) error {
 
 // pocket is the page that a phone keeps.
 func (h *stampPages) pocket(c *site.Request) error {
-	keys, err := h.checker.Keys()
+	keys, err := h.sheets.Keys()
 	if err != nil {
 		return err
 	}

@@ -14,18 +14,16 @@ import (
 	"motcua/node/internal/site"
 	"motcua/node/peer"
 	"motcua/node/premises"
-	"motcua/node/proof"
 	"motcua/node/sheet"
 	"motcua/node/view"
 )
 
 // wholePages hand out a whole dossier: its evidence and its files in one archive.
 type wholePages struct {
+	*evidencePages
 	desk         *view.Desk
 	dossierPages *desk.DossierPages
-	made         *site.Downloads
 	portal       *view.Portal
-	prover       *proof.Prover
 }
 
 // opener opens a paper or result.
