@@ -42,7 +42,7 @@ func (f *detailsForm) ask() {
 	f.Begin(f.Lang.T("counter.subject"))
 	f.askPerson("", &f.now.Applicant)
 	if questions, err := form.Compile(f.procedure.Form); err == nil && formpage.AsksKnown(questions) {
-		f.Note(site.Tag(f.Lang, "rectify.follows", text.Quiet))
+		f.Tell(text.Quiet, "rectify.follows")
 	}
 	if f.shown.Intake != nil || f.shown.Filer != nil {
 		f.Begin(f.Lang.T("counter.filer"))
@@ -71,7 +71,7 @@ func (f *detailsForm) ask() {
 // touched tells whether a field was changed on its page. If not, it gets the value that the dossier has now.
 func (f *detailsForm) touched(name, label, saved string) bool {
 	now, was, knows := site.Typed(f.Values, name), f.Values.Get("was-"+name), f.Values.Has("was-"+name)
-	f.Hidden = append(f.Hidden, ui.Row{Label: "was-" + name, Value: saved})
+	f.Hide("was-"+name, saved)
 	if !f.Values.Has(name) || now == saved || knows && (now == was || f.Values.Get(name) == was) {
 		f.Values.Set(name, saved)
 		return false
@@ -120,9 +120,7 @@ func (f *detailsForm) askPerson(prefix string, who *dossier.Applicant) {
 			*ways[way] = clean
 		}
 	}
-	for _, fault := range faults {
-		f.Faults = append(f.Faults, ui.Problem{Field: prefix + fault.Field, Text: fault.Text})
-	}
+	f.AddFaults(prefix, faults)
 }
 
 // askAuthority asks by what right the filer acts. A mandate is not typed, and so not corrected.
@@ -187,7 +185,7 @@ func (f *detailsForm) askReceived() {
 		f.Forget("has-", "extra-")
 		maps.Copy(f.Values, saved)
 	}
-	f.Hidden = append(f.Hidden, ui.Row{Label: "was-papers", Value: theirs})
+	f.Hide("was-papers", theirs)
 	f.Begin(f.Lang.T("counter.papers"))
 	if papers := f.askPaperRows(before, saved); touched {
 		f.now.Papers = papers
@@ -256,15 +254,11 @@ func (f *detailsForm) askForm() {
 	if f.followPeople(w, len(questions.Values(filing.Answers)) == 0) && !f.Grew {
 		f.now.Answers, problems = rectify.Decode(questions, filing, form.AsPosted(w.Values))
 	}
-	f.Hidden = append(f.Hidden, ui.Row{Label: payment.FormPrefix + form.SeenField, Value: questions.Seen(filing.Answers)})
+	f.Hide(payment.FormPrefix+form.SeenField, questions.Seen(filing.Answers))
 	f.Begin(f.Lang.T("counter.form"))
 	f.Add(site.FormField(f.Call, w))
 	f.Faults = append(f.Faults, site.AnswerFaults(f.Call, payment.FormPrefix, append(clashes, problems...))...)
-	for _, control := range f.Part().Controls() {
-		if control.Focus { // in a row that was just added
-			f.GoTo(control.Name)
-		}
-	}
+	f.FocusAddedRow()
 }
 
 // followPeople keeps the answers in step with the persons above them, and tells whether there are answers to store.

@@ -14,7 +14,6 @@ import (
 	"motcua/node/internal/catalogue/terms"
 	"motcua/node/internal/feature/payment"
 	"motcua/node/internal/site"
-	"motcua/node/internal/ui"
 	"motcua/node/internal/ui/formpage"
 	"motcua/node/persons"
 )
@@ -126,11 +125,7 @@ func askAnswers(f *visitForm, t *typedForm) {
 	t.Moved = t.identifies
 	t.Asks = func(id string) bool { return !t.identifies(id) && !slices.Contains(counts, id) }
 	f.Add(site.FormField(f.Call, t.Widget))
-	for _, control := range f.Part().Controls() {
-		if control.Focus { // in a row that was just added
-			f.GoTo(control.Name)
-		}
-	}
+	f.FocusAddedRow()
 
 	if t.Partial {
 		f.FoldIfEmpty()
@@ -203,7 +198,7 @@ func fillKnown(f *visitForm, w formpage.Widget) map[string]string {
 
 	before, _ := url.ParseQuery(f.Values.Get(filledControl)) // what cannot be read counts as typed
 	known := formpage.Refill(w.Form, w.Values, site.TypedAll(before), f.subject.details(), f.filerDetails())
-	f.Hidden = append(f.Hidden, ui.Row{Label: filledControl, Value: form.AsPosted(known).Encode()})
+	f.Hide(filledControl, form.AsPosted(known).Encode())
 	return known
 }
 
@@ -247,5 +242,5 @@ func (g *Form) keepCard(prefix, scan string, card idcard.Card, who *Attendee) {
 	}
 	who.card = detailsIn(kept)
 	who.cardAddress = kept.Get("address")
-	g.Hidden = append(g.Hidden, ui.Row{Label: name, Value: kept.Encode()})
+	g.Hide(name, kept.Encode())
 }

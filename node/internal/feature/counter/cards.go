@@ -13,7 +13,6 @@ import (
 	"motcua/node/internal/catalogue/terms"
 	"motcua/node/internal/feature/payment"
 	"motcua/node/internal/site"
-	"motcua/node/internal/ui"
 	"motcua/node/internal/ui/formpage"
 	"motcua/node/text"
 )
@@ -32,17 +31,17 @@ func takeCards(f *visitForm, questions *form.Form, posted url.Values) (read []fo
 		}
 
 		if scan.Garbled {
-			f.Note(site.Tag(f.Lang, "counter.scan_garbled", text.Wait))
+			f.Tell(text.Wait, "counter.scan_garbled")
 			f.GoTo(payment.FormPrefix + scan.Name)
 		}
 		if scan.Replaces != "" {
-			f.Note(ui.Tag{Label: f.Lang.T("counter.replaced", scan.Replaces), Tone: text.Wait})
+			f.Tell(text.Wait, "counter.replaced", scan.Replaces)
 		}
 		read = append(read, scan)
 	}
 
 	if spouse, ok := formpage.SpouseOf(questions, questions.Posted(posted), f.subject.former, f.subject.details()); ok {
-		f.Note(ui.Tag{Label: f.Lang.T("counter.spouse_stays", f.subject.former.Name), Tone: text.Info})
+		f.Tell(text.Info, "counter.spouse_stays", f.subject.former.Name)
 		read = append(read, spouse)
 	}
 	return read
@@ -71,7 +70,7 @@ func keepCards(f *visitForm, t *typedForm, scans []formpage.Scan) {
 		}
 
 		maps.Copy(t.onCards, facts)
-		f.Hidden = append(f.Hidden, ui.Row{Label: cardControl + number, Value: form.AsPosted(facts).Encode()})
+		f.Hide(cardControl+number, form.AsPosted(facts).Encode())
 		if facts[number] != f.subject.Identity {
 			f.partyCards++
 		}
@@ -87,7 +86,7 @@ func noteCleared(f *visitForm, sent, now map[string]string) {
 	for id := range sent {
 		ofCard := strings.HasSuffix(id, "born") || strings.HasSuffix(id, "paper.issued")
 		if ofCard && now[id] == "" && sent[id] != "" {
-			f.Note(site.Tag(f.Lang, "counter.card_cleared", text.Wait))
+			f.Tell(text.Wait, "counter.card_cleared")
 			return
 		}
 	}

@@ -81,6 +81,6 @@ func (f *visitForm) caseFields(binding bool) (fields []ui.Field) {
 func (f *visitForm) noteOpenCase() {
 	if f.terms.Unsure() && f.accepts() {
 		f.Begin("")
-		f.Note(ui.Tag{Label: f.Lang.T("counter.unsure"), Tone: text.Wait})
+		f.Tell(text.Wait, "counter.unsure")
 	}
 }

@@ -14,7 +14,6 @@ import (
 	"motcua/node/internal/feature/payment"
 	"motcua/node/internal/records/behalf"
 	"motcua/node/internal/site"
-	"motcua/node/internal/ui"
 	"motcua/node/internal/ui/present"
 	"motcua/node/papers"
 	"motcua/node/report"
@@ -56,7 +55,7 @@ func (f *visitForm) openWrong() error {
 	}
 
 	f.visit.Replaces = chain
-	f.Hidden = append(f.Hidden, ui.Row{Label: changeField, Value: id})
+	f.Hide(changeField, id)
 	f.changed("head", wrong.State.Head.Short()) // a payment may have come meanwhile
 	return nil
 }
@@ -171,7 +170,7 @@ func (f *visitForm) fillWrongAnswers() {
 func (f *visitForm) noteWrongFiles(requirement string) bool {
 	for _, file := range f.draft.Papers {
 		if file.Requirement == requirement {
-			f.Note(ui.Tag{Label: f.Lang.T("change.file", file.Name), Tone: text.Good})
+			f.Tell(text.Good, "change.file", file.Name)
 		}
 	}
 	return f.draft.has(requirement)

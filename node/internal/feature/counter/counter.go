@@ -15,7 +15,6 @@ import (
 	"motcua/node/filing"
 	"motcua/node/internal/casework/status"
 	"motcua/node/internal/casework/warned"
-	"motcua/node/internal/catalogue/formprint"
 	"motcua/node/internal/catalogue/localmemory"
 	"motcua/node/internal/catalogue/terms"
 	"motcua/node/internal/certification/certify"
@@ -36,15 +35,12 @@ import (
 
 // counterPages receive people who come with paper. form.go says how their forms work.
 type counterPages struct {
-	originals formprint.Files
 	behalf    *account.BehalfPages
 	brought   *broughtPages
-	catalogue *search.Catalogue
 	desk      *view.Desk
 	holdings  *papers.Holdings
 	links     *persons.Links
 	services  *search.ProcedurePages
-	lookup    *site.Lookup
 	memory    *localmemory.Memory
 	offices   site.OfficeTables
 	province  counterWhom
@@ -53,8 +49,6 @@ type counterPages struct {
 	till      *till.Till
 
 	confirmed *site.Repeats // what a confirmation has done, until the next page has said it
-	ifToday   func(*site.Request, directory.Limit) *ui.Due
-	inCharge  func(*site.Request, directory.Procedure) []directory.Office
 	lists     *view.Lists
 	replyDay  func(directory.Procedure) directory.Date
 	roles     func(directory.Account) []directory.Role
@@ -88,7 +82,7 @@ func (h *counterPages) receive(c *site.Request, a directory.Account) error {
 	}
 	beforePrinting(f)
 	if f.ask(); printsVisit(f) {
-		return sendVisitForm(f, h.originals)
+		return sendVisitForm(f)
 	}
 	blank := f.visit.Applicant == dossier.Applicant{} && site.Typed(g.Values, "q") == "" &&
 		f.whom == "self" && f.visit.Intake.Channel == dossier.InPerson

@@ -170,7 +170,7 @@ func (f *visitForm) askBrought() {
 		*d, f.Grew = broughtDraft{}, true
 		return
 	}
-	f.Hidden = append(f.Hidden, ui.Row{Label: "draft", Value: d.id})
+	f.Hide("draft", d.id)
 	if questions, err := form.Compile(f.procedure.Form); err == nil && f.another {
 		f.Values.Set("office", d.Office)
 		f.Values.Set("return", d.Delivery.Method)

@@ -64,7 +64,7 @@ func (h *counterPages) enter(c *site.Request, a directory.Account) error {
 	if err != nil {
 		return err
 	}
-	f := &entryForm{Form: g, all: h.catalogue.At(c.Date()).Catalogue}
+	f := &entryForm{Form: g, all: h.services.Catalogue.At(c.Date()).Catalogue}
 	code := c.R.URL.Query().Get("code")
 	submission := c.R.URL.Query().Get("submission")
 	if err := f.load(code, submission); err != nil {

@@ -97,9 +97,9 @@ func (f *visitForm) sums() []ui.Row {
 	when := f.Lang.Limit(f.procedure.Limit)
 	to := f.visit.InCharge
 	startsHere := to == f.Call.Here || incharge.OwnCounter(f.Call.Here, to, f.Call.Date(), f.offices.Office)
-	if to != "" && !startsHere && f.lookup.Enrolled(f.Call, to) {
-		when = f.Lang.T("due.from_arrival", when, f.lookup.OfficeName(f.Call, to))
-	} else if due := f.ifToday(f.Call, f.procedure.Limit); due != nil && to != "" && !f.visit.Done {
+	if to != "" && !startsHere && f.Call.Lookup.Enrolled(f.Call, to) {
+		when = f.Lang.T("due.from_arrival", when, f.Call.Lookup.OfficeName(f.Call, to))
+	} else if due := f.services.IfToday(f.Call, f.procedure.Limit); due != nil && to != "" && !f.visit.Done {
 		when = text.Upper(dueWords(f.Call, due.At))
 	}
 	return []ui.Row{

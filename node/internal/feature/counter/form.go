@@ -94,7 +94,7 @@ func (g *GrowingForm) changed(name, value string) bool {
 		value = g.Values.Get(name)
 	}
 	if value != "" {
-		g.Hidden = append(g.Hidden, ui.Row{Label: name, Value: value})
+		g.Hide(name, value)
 	}
 	differs := value != g.Values.Get(name)
 	g.Grew = g.Grew || differs
@@ -152,6 +152,32 @@ func (g *GrowingForm) Part() *ui.Part { return &g.Parts[len(g.Parts)-1] }
 func (g *GrowingForm) Add(fields ...ui.Field) { g.Part().Fields = append(g.Part().Fields, fields...) }
 
 func (g *GrowingForm) Note(t ui.Tag) { g.Part().Notes = append(g.Part().Notes, t) }
+
+// Tell adds a note to the current part, by the key of its words.
+func (g *GrowingForm) Tell(tone text.Tone, key string, args ...any) {
+	g.Note(ui.Tag{Label: g.Lang.T(key, args...), Tone: tone})
+}
+
+// Hide adds a hidden field, which the next post brings back.
+func (g *GrowingForm) Hide(name, value string) {
+	g.Hidden = append(g.Hidden, ui.Row{Label: name, Value: value})
+}
+
+// FocusAddedRow leads to the row that was just added to a table of the current part.
+func (g *GrowingForm) FocusAddedRow() {
+	for _, control := range g.Part().Controls() {
+		if control.Focus {
+			g.GoTo(control.Name)
+		}
+	}
+}
+
+// AddFaults adds the problems of fields whose names have a prefix on this form.
+func (g *GrowingForm) AddFaults(prefix string, faults []ui.Problem) {
+	for _, f := range faults {
+		g.Faults = append(g.Faults, ui.Problem{Field: prefix + f.Field, Text: f.Text})
+	}
+}
 
 // FoldIfEmpty hides the part behind its title unless something is typed in it.
 func (g *GrowingForm) FoldIfEmpty() {
@@ -241,7 +267,7 @@ func (g *GrowingForm) Finish(rest string) ui.Growing {
 	if g.GoTo(rest); len(g.Faults) > 0 {
 		g.focus = g.Faults[0].Field
 	}
-	g.Hidden = append(g.Hidden, ui.Row{Label: "was-focus", Value: g.focus})
+	g.Hide("was-focus", g.focus)
 	there := map[string]bool{}
 	for i, p := range g.Parts {
 		for _, f := range p.Controls() {

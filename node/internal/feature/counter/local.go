@@ -172,7 +172,7 @@ func (f *visitForm) useEntered() {
 	}
 
 	f.visit.Local = &r.Entry
-	f.Note(ui.Tag{Label: f.Lang.T("local.source", f.Lang.Day(r.On), r.Entry.Decision), Tone: text.Info})
+	f.Tell(text.Info, "local.source", f.Lang.Day(r.On), r.Entry.Decision)
 }
 
 // shownCode is a procedure's code as officers are shown it: "" for a stand-in.
@@ -185,7 +185,7 @@ func shownCode(code string) string {
 
 // suggestLocal adds what the office has entered or may enter to the suggestions for some words.
 func (h *counterPages) suggestLocal(c *site.Request, out []suggestion, typed string) []suggestion {
-	all := h.catalogue.At(c.Date()).Catalogue
+	all := h.services.Catalogue.At(c.Date()).Catalogue
 	found, entered := h.withLocal(all, typed, all.Search(typed, ""))
 	for i, hit := range found.Hits[:min(len(found.Hits), maxHits)] {
 		_, isEntered := entered[hit.Code()]

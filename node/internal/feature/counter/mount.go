@@ -32,10 +32,10 @@ func Mount(
 		carrier: &o.Filing.Carrier, catalogue: o.Catalogue, drafts: &o.Drafts, mover: &o.Filing.Mover, roles: o.Roles,
 	}
 	p := &counterPages{
-		brought: brought, catalogue: inSearch.Pages.Catalogue, confirmed: site.NewRepeats(), desk: &o.Desk,
-		holdings: &o.Holdings, ifToday: inSearch.Pages.IfToday, inCharge: inSearch.Pages.InCharge, links: &o.Links,
-		lookup: h.Lookup, services: inSearch.Pages, replyDay: o.Acts.ReplyDay, lists: &o.Lists,
-		offices: h.Offices, reception: &o.Reception, originals: h.Lookup.Files.Read,
+		brought: brought, confirmed: site.NewRepeats(), desk: &o.Desk,
+		holdings: &o.Holdings, links: &o.Links,
+		services: inSearch.Pages, replyDay: o.Acts.ReplyDay, lists: &o.Lists,
+		offices: h.Offices, reception: &o.Reception,
 		register: &o.Persons, roles: o.Roles, till: &o.Till, behalf: accounts.Behalf,
 		memory: &localmemory.Memory{Premises: o.Premises},
 		province: counterWhom{

@@ -20,8 +20,8 @@ func (f *visitForm) officesInCharge() []directory.Office {
 		return nil
 	}
 
-	onPaper := func(o directory.Office) bool { return !f.lookup.Enrolled(f.Call, o.Code) }
-	withNode := slices.DeleteFunc(f.inCharge(f.Call, f.procedure), onPaper)
+	onPaper := func(o directory.Office) bool { return !f.Call.Lookup.Enrolled(f.Call, o.Code) }
+	withNode := slices.DeleteFunc(f.services.InCharge(f.Call, f.procedure), onPaper)
 	if dossier.AtOnce(f.procedure) {
 		return withNode
 	}
@@ -53,7 +53,7 @@ func followPlot(f *visitForm, d terms.Definition) {
 
 	if office := f.terms.InCharge(); office != "" {
 		f.visit.InCharge = f.Call.Routes.StandsFor(office)
-		f.Note(ui.Tag{Label: f.Lang.T("counter.branch", f.lookup.OfficeName(f.Call, f.visit.InCharge)), Tone: text.Info})
+		f.Tell(text.Info, "counter.branch", f.Call.Lookup.OfficeName(f.Call, f.visit.InCharge))
 	}
 	f.noteOffice()
 }
@@ -63,7 +63,7 @@ func (f *visitForm) noteOffice() {
 	to := f.visit.InCharge
 	if why, ok := errors.AsType[*dossier.Rule](f.reception.Refuses(f.actor, f.procedure, to)); ok {
 		f.Note(ui.Tag{Label: f.Call.In(why.Message), Tone: text.Bad})
-	} else if to != "" && !f.lookup.Enrolled(f.Call, to) {
-		f.Note(ui.Tag{Label: f.Lang.T("counter.by_paper", text.Upper(f.lookup.OfficeName(f.Call, to))), Tone: text.Wait})
+	} else if to != "" && !f.Call.Lookup.Enrolled(f.Call, to) {
+		f.Tell(text.Wait, "counter.by_paper", text.Upper(f.Call.Lookup.OfficeName(f.Call, to)))
 	}
 }

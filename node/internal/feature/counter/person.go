@@ -79,7 +79,7 @@ func (g *Form) Person(prefix, numberLabel, nameLabel string) (who Attendee) {
 	g.Line(name, numberLabel)
 	who.Name = g.Line(prefix+"name", nameLabel)
 	if known := who.checked.Name; known != "" && who.Name != "" && !persons.SameName(known, who.Name) {
-		g.Note(ui.Tag{Label: g.Lang.T("counter.other_name", known), Tone: text.Bad})
+		g.Tell(text.Bad, "counter.other_name", known)
 	}
 	return who
 }
@@ -98,7 +98,7 @@ func (g *Form) takeScan(prefix string) {
 func (g *Form) formerPerson(prefix string) formpage.Person {
 	var who Attendee
 	who.Identity, who.Name = g.Values.Get("was-"+prefix+"identity"), site.Typed(g.Values, prefix+"name")
-	g.Note(ui.Tag{Label: g.Lang.T("counter.replaced", cmp.Or(who.Name, who.Identity)), Tone: text.Wait})
+	g.Tell(text.Wait, "counter.replaced", cmp.Or(who.Name, who.Identity))
 
 	kept, _ := url.ParseQuery(g.Values.Get(prefix + cardDetails)) // what cannot be read is not known
 	if kept.Get("of") == who.Identity {
@@ -115,7 +115,7 @@ func (g *Form) forgetPerson(prefix string) {
 // and e-mail that a counter has checked.
 func (g *Form) Whole(prefix string, who Attendee) dossier.Applicant {
 	who.Address = site.Typed(g.Values, prefix+"address")
-	g.Hidden = append(g.Hidden, ui.Row{Label: prefix + "address", Value: who.Address})
+	g.Hide(prefix+"address", who.Address)
 	if known := who.checked; persons.SameName(known.Name, who.Name) {
 		who.Phone, who.Email = known.Phone, known.Email
 	}
@@ -139,7 +139,7 @@ func (g *Form) fillIn(prefix string, card idcard.Card, known dossier.Applicant) 
 		g.Values.Set(prefix+field, cmp.Or(site.Typed(g.Values, prefix+field), value))
 	}
 	if card.Garbled && (known.Name == "" || known.Address == "") {
-		g.Note(site.Tag(g.Lang, "counter.scan_garbled", text.Wait))
+		g.Tell(text.Wait, "counter.scan_garbled")
 		g.GoTo(prefix + "name")
 	}
 }
@@ -200,16 +200,14 @@ func (g *Form) contact(who *Attendee, prefix string, ways ...string) {
 	}
 	in, faults := site.TypedContact(g.Lang, given, false)
 	who.Phone, who.Address, who.Email = in.Phone, in.Address, in.Email
-	for _, f := range faults {
-		g.Faults = append(g.Faults, ui.Problem{Field: prefix + f.Field, Text: f.Text})
-	}
+	g.AddFaults(prefix, faults)
 	if g.offer(prefix, *who, append([]string{"name"}, ways...)...) {
-		g.Note(site.Tag(g.Lang, "counter.declared", text.Wait))
+		g.Tell(text.Wait, "counter.declared")
 	}
 	switch {
 	case who.Identity == "":
 	case who.checked.Name != "":
-		g.Note(site.Tag(g.Lang, "counter.known", text.Good))
+		g.Tell(text.Good, "counter.known")
 	case who.fresh && who.Name == "":
 		g.GoTo(prefix + "name")
 	case who.fresh && who.Phone == "":
@@ -260,14 +258,14 @@ func (f *visitForm) askPeople() {
 	if in.Channel == dossier.Postal {
 		in.PostItem = f.Line("item", "counter.item")
 		if mailroom.Mistyped(input.Code(in.PostItem)) {
-			f.Note(site.Tag(f.Lang, "counter.check_digit", text.Wait))
+			f.Tell(text.Wait, "counter.check_digit")
 		}
 	} else {
 		in.CardSeen = f.Tick(prefix+"card", "counter.card")
 	}
 	if f.subject.Name != "" && len(dossier.TrackNumbers(f.visit.Applicant, in)) == 0 {
 		f.Begin("")
-		f.Note(site.Tag(f.Lang, "counter.no_track", text.Wait))
+		f.Tell(text.Wait, "counter.no_track")
 	}
 }
 

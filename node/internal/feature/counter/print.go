@@ -40,7 +40,7 @@ func offerVisitForm(f *visitForm) *ui.Print {
 	return printing.OfferForm(f.Call, f.Lang.T("formprint.to_sign"), "", f.procedure, f.visit.Answers)
 }
 
-func sendVisitForm(f *visitForm, files formprint.Files) error {
+func sendVisitForm(f *visitForm) error {
 	out, madeAt := formprint.Filing{Procedure: f.procedure}, f.Call.Here
 	if f.Values.Get(printControl) == "blank" {
 		madeAt = "" // it may be taken home
@@ -51,5 +51,6 @@ func sendVisitForm(f *visitForm, files formprint.Files) error {
 	if f.Values.Get(printControl) == "docx" {
 		send = printing.SendDOCX
 	}
-	return send(f.Call, files, out.Addressed(f.visit.InCharge, madeAt, f.Call.Now(), f.offices.Office))
+	out = out.Addressed(f.visit.InCharge, madeAt, f.Call.Now(), f.offices.Office)
+	return send(f.Call, f.Call.Lookup.Files.Read, out)
 }

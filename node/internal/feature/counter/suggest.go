@@ -49,7 +49,7 @@ func (h *counterPages) suggest(c *site.Request, a directory.Account) error {
 	switch {
 	case len(fold.Words(typed)) == 0 || len(typed) > fold.MaxQuery || idcard.IsScan(typed):
 	case in.Get("for") == pickControl:
-		for _, p := range proceduresFor(c, h.catalogue.At(c.Date()).Catalogue, typed) {
+		for _, p := range proceduresFor(c, h.services.Catalogue.At(c.Date()).Catalogue, typed) {
 			s := h.services.Service(c, p)
 			out = append(out, suggestion{p.Code, s.Name, text.Address(p.Code, s.Level, s.Elsewhere.Label)})
 		}
@@ -113,7 +113,7 @@ func (f *visitForm) takePick() {
 // have screens of their own. They are left out also before their books are opened, so that no button ever moves.
 func (f *visitForm) usual() []ui.Option {
 	var own, others []ui.Option
-	ix := f.catalogue.At(f.Call.Date())
+	ix := f.services.Catalogue.At(f.Call.Date())
 	wording := f.reception.Books.Wording(f.Call.Date())
 	for _, p := range ix.Procedures { // the most used come first
 		if ix.Cards.Of(p).Rank == 0 {

@@ -181,7 +181,7 @@ func (f *visitForm) askProcedure() bool {
 // search finds the procedures of some words. For words that have changed it chooses the best, unless that is
 // doubtful.
 func (f *visitForm) search(words string) (found search.Result) {
-	changed, ix := f.changed("q", words), f.catalogue.At(f.Call.Date())
+	changed, ix := f.changed("q", words), f.services.Catalogue.At(f.Call.Date())
 	if len(fold.Words(words)) == 0 || len(words) > fold.MaxQuery || idcard.IsScan(words) {
 		return found
 	}
@@ -205,7 +205,7 @@ func (f *visitForm) search(words string) (found search.Result) {
 	}
 	if fits && found.Hits[0].Listed != nil && !f.mayEnter(f.Call, found.Hits[0].Listed) {
 		s := f.services.Hits(f.Call, found.Hits[:1])[0]
-		f.Note(ui.Tag{Label: f.Lang.T("counter.listed", s.Name, s.Level), Tone: text.Info})
+		f.Tell(text.Info, "counter.listed", s.Name, s.Level)
 	}
 	return found
 }
@@ -244,7 +244,7 @@ func (f *visitForm) offerHelp() {
 	if basis == "" || f.wrong != nil {
 		return
 	}
-	f.Note(ui.Tag{Label: f.Lang.T("counter.online_only", basis), Tone: text.Wait})
+	f.Tell(text.Wait, "counter.online_only", basis)
 	if f.visit.Intake.Channel == dossier.InPerson {
 		f.Begin("")
 		f.Tick("assist", "counter.assist")
@@ -258,7 +258,7 @@ func (f *visitForm) askDuplicate() {
 	i := slices.IndexFunc(open, func(d persons.Open) bool { return d.ProcCode == f.procedure.Code })
 	if i >= 0 && f.Values.Get("outcome") != "refuse" {
 		f.Need(!f.Tick("twice", "counter.twice") && !f.Again, "twice", "counter.duplicate", open[i].Code)
-		f.Note(ui.Tag{Label: f.Lang.T("counter.duplicate_note", open[i].Code), Tone: text.Bad})
+		f.Tell(text.Bad, "counter.duplicate_note", open[i].Code)
 	}
 }
 
@@ -288,7 +288,7 @@ func (f *visitForm) askFacts() {
 	f.Need(in.ReturnBy == dossier.ByPost && f.subject.Address == "", "address", "counter.no_address")
 	if in.ReturnBy == dossier.Electronic {
 		if account, err := f.links.AccountOf(f.visit.Applicant); err == nil && account == "" {
-			f.Note(site.Tag(f.Lang, "counter.no_account", text.Wait))
+			f.Tell(text.Wait, "counter.no_account")
 		}
 	}
 	if f.filedAt != "" {
@@ -326,7 +326,7 @@ func (f *visitForm) askOutcome() {
 	}
 	if f.accepts() && len(f.missing) > 0 && (!f.unconfirmed || f.incomplete || f.Values.Get("waived") != "") {
 		if f.wrong != nil { // the right dossier warns of it, and can ask for it
-			f.Note(ui.Tag{Label: f.Lang.T("change.missing", f.Call.In(f.missing[0].Name)), Tone: text.Wait})
+			f.Tell(text.Wait, "change.missing", f.Call.In(f.missing[0].Name))
 			return
 		}
 		waived := f.Tick("waived", "counter.waived")

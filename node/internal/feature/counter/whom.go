@@ -57,7 +57,7 @@ func findMandates(f *visitForm, filer Attendee) {
 		f.Note(ui.Tag{Label: words, Tone: text.Wait})
 	}
 	if unproved && codes == "" {
-		f.Note(site.Tag(f.Lang, "mandate.counter_unproved", text.Wait))
+		f.Tell(text.Wait, "mandate.counter_unproved")
 	}
 	if f.elsewhere.mandates = l.All; f.changed("mandates", codes) && codes != "" {
 		f.Values.Set("right", "authorised")
@@ -155,16 +155,16 @@ func askConsent(f *visitForm) {
 	}
 	switch agreed := f.Tick("elsewhere", "reuse.counter_consent"); {
 	case f.elsewhere.partial:
-		f.Note(site.Tag(f.Lang, "reuse.partial", text.Wait))
+		f.Tell(text.Wait, "reuse.partial")
 	case agreed && len(f.elsewhere.offer) == 0:
-		f.Note(site.Tag(f.Lang, "reuse.counter_none", text.Quiet))
+		f.Tell(text.Quiet, "reuse.counter_none")
 	}
 }
 
 // hasNeighbours tells whether any other office has a node that could be asked.
 func hasNeighbours(f *visitForm) bool {
 	return slices.ContainsFunc(f.offices.Offices(f.Call.Date()), func(o directory.Office) bool {
-		return o.Code != f.Call.Here && f.lookup.Enrolled(f.Call, o.Code)
+		return o.Code != f.Call.Here && f.Call.Lookup.Enrolled(f.Call, o.Code)
 	})
 }
 

@@ -8,7 +8,6 @@ import (
 	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/feature/payment"
 	"motcua/node/internal/site"
-	"motcua/node/internal/ui"
 	"motcua/node/text"
 )
 
@@ -36,7 +35,7 @@ func (f *visitForm) keepWork() {
 			continue
 		}
 		for _, value := range f.Values[name] {
-			f.Hidden = append(f.Hidden, ui.Row{Label: name, Value: value})
+			f.Hide(name, value)
 		}
 	}
 }
@@ -44,7 +43,7 @@ func (f *visitForm) keepWork() {
 // forgetWork drops what belongs to the procedure before, and says so if the officer has entered any of it.
 func (f *visitForm) forgetWork() {
 	if f.Values.Has("was-procedure") && f.wrong == nil && hasWork(f.Values) {
-		f.Note(site.Tag(f.Lang, "counter.work_cleared", text.Wait))
+		f.Tell(text.Wait, "counter.work_cleared")
 	}
 	f.Forget(ofProcedure...)
 }
