@@ -4,6 +4,7 @@ import (
 	"go/ast"
 	"go/parser"
 	"go/token"
+	"go/types"
 	"io/fs"
 	"os"
 	"path/filepath"
@@ -173,7 +174,7 @@ func scan(path string, used map[string]bool) error {
 }
 
 // scanGo takes every string literal that is a key: keys are also chosen in one place and asked for in another. The
-// first argument of T, N, Message and Count counts even if it is none, so that a slip is found.
+// arguments that keysOf names count even if they are none, so that a slip is found.
 func scanGo(path string, used map[string]bool) error {
 	f, err := parser.ParseFile(token.NewFileSet(), path, nil, 0)
 	if err != nil {
@@ -191,15 +192,46 @@ func scanGo(path string, used map[string]bool) error {
 	}
 	ast.Inspect(f, func(n ast.Node) bool {
 		note(n, false)
-		if call, ok := n.(*ast.CallExpr); ok && len(call.Args) > 0 {
-			sel, ok := call.Fun.(*ast.SelectorExpr)
-			if ok && slices.Contains([]string{"T", "N", "Message", "Count"}, sel.Sel.Name) {
-				note(call.Args[0], true)
+		if call, ok := n.(*ast.CallExpr); ok {
+			for _, key := range keysOf(call) {
+				note(key, true)
 			}
 		}
 		return true
 	})
 	return nil
+}
+
+// keysOf returns the arguments of a call that must be keys.
+func keysOf(call *ast.CallExpr) (keys []ast.Expr) {
+	sel, ok := call.Fun.(*ast.SelectorExpr)
+	if !ok {
+		return nil
+	}
+
+	name := sel.Sel.Name
+	if owner := types.ExprString(sel.X); owner == "ui" || owner == "site" {
+		name = owner + "." + name
+	}
+	for i, arg := range call.Args {
+		isKey := false
+		switch name {
+		case "T", "N", "Message", "Count":
+			isKey = i == 0
+		case "Link", "Tell", "site.Tag":
+			isKey = i == 1
+		case "ui.FaultAt":
+			isKey = i == 2
+		case "ui.Heads":
+			isKey = i > 0
+		case "ui.Rows":
+			isKey = i%2 == 1
+		}
+		if isKey {
+			keys = append(keys, arg)
+		}
+	}
+	return keys
 }
 
 // TestEveryStateHasWords holds that each status of a dossier says what it means and what to do.

@@ -22,6 +22,9 @@ func NewOnce() string {
 	return hex.EncodeToString(b[:])
 }
 
+// NewForm returns a form with a new token and the problems of the post before, if any.
+func NewForm(faults ...ui.Problem) ui.Form { return ui.Form{Once: NewOnce(), Problems: faults} }
+
 // MaxOnce is the greatest length of a form's token, in bytes.
 const MaxOnce = 64
 

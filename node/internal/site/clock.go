@@ -40,7 +40,7 @@ func noTime(c *Request) ui.Trouble {
 	p := ui.NewTrouble(c.Lang, http.StatusServiceUnavailable)
 	p.Heading, p.What, p.Do = c.Lang.T("clock.stopped"), c.Lang.T("clock.stopped_what"), c.Lang.T("clock.stopped_portal")
 	if c.Site == ui.Desk {
-		p.Do, p.Link = c.Lang.T("clock.stopped_desk"), ui.Link{URL: c.Base() + ClockPath, Label: c.Lang.T("clock.title")}
+		p.Do, p.Link = c.Lang.T("clock.stopped_desk"), c.Link(ClockPath, "clock.title")
 	}
 	return p
 }

@@ -2,6 +2,7 @@ package site
 
 import (
 	"bytes"
+	"encoding/json"
 	"errors"
 	"io"
 	"mime"
@@ -155,6 +156,12 @@ func Disposition(name string) string {
 func SendBytes(c *Request, name, mediaType string, b []byte) error {
 	ServeFile(c, digest.Of(b), peer.File{Name: name, MediaType: mediaType, Size: int64(len(b))}, bytes.NewReader(b))
 	return nil
+}
+
+// SendJSON answers a page's script.
+func SendJSON(c *Request, value any) error {
+	c.W.Header().Set("Content-Type", "application/json")
+	return json.NewEncoder(c.W).Encode(value)
 }
 
 // InFolder makes an untrusted file name safe: it replaces path separators and the characters that file systems

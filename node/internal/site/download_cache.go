@@ -11,7 +11,6 @@ import (
 	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/node/evidence"
-	"motcua/node/internal/ui"
 	"motcua/node/ledger"
 	"motcua/node/peer"
 )
@@ -85,7 +84,7 @@ func (d *Downloads) Forget(id digest.Digest) {
 func (d *Downloads) SendEvidence(c *Request, info peer.File, body io.ReadCloser, err error) error {
 	// an older node does not know the question
 	if k := directory.CodeOf(err); k == directory.NoLeader || k == directory.Newer {
-		return &Refusal{http.StatusServiceUnavailable, ui.Unreached(c.Lang)}
+		return Unreached(c)
 	}
 	if err != nil {
 		return err

@@ -21,6 +21,7 @@ import (
 	"motcua/node/ledger"
 	"motcua/node/people"
 	"motcua/node/store"
+	"motcua/node/text"
 	"motcua/replication/spool"
 )
 
@@ -38,6 +39,16 @@ type Refusal struct {
 
 // Error returns the heading of the page.
 func (s *Refusal) Error() string { return s.Page.Heading }
+
+// BrokenRule refuses a request that breaks a rule. The words say which.
+func BrokenRule(l text.Lang, status int, words string) error {
+	return &Refusal{Code: status, Page: ui.BrokenRule(l, words)}
+}
+
+// Unreached refuses a request because the office that must answer it cannot be reached.
+func Unreached(c *Request) error {
+	return &Refusal{Code: http.StatusServiceUnavailable, Page: ui.Unreached(c.Lang)}
+}
 
 // StatusOf is the HTTP status of an error.
 func StatusOf(err error) int {
@@ -171,7 +182,7 @@ func showTrouble(c *Request, code int, p ui.Trouble) {
 	if home := c.Base() + "/"; c.Site == ui.Desk && p.Link.URL == home {
 		p.Link.URL = c.Base() + "/desk"
 		if at := subjectPath(c); at != "" && code == http.StatusConflict {
-			p.Link = ui.Link{URL: c.Base() + at, Label: c.Lang.T("problem.dossier")}
+			p.Link = c.Link(at, "problem.dossier")
 		}
 	}
 	c.OwnPath = "/"

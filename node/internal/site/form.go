@@ -1,7 +1,6 @@
 package site
 
 import (
-	"encoding/json"
 	"maps"
 	"net/http"
 	"net/url"
@@ -73,6 +72,5 @@ func suggest(c *Request) error {
 	for _, m := range list.Search(typed, maxSuggested) {
 		found = append(found, suggestion{c.In(m.Name), m.Former, m.Entry == meant})
 	}
-	c.W.Header().Set("Content-Type", "application/json")
-	return json.NewEncoder(c.W).Encode(found)
+	return SendJSON(c, found)
 }

@@ -31,7 +31,7 @@ func (c *Request) isLocal() bool { return c.onlyAt == c.Here && c.Session.Office
 
 func signInAgain(c *Request) ui.Link {
 	next := url.QueryEscape(c.Base() + "/dossiers")
-	return ui.Link{URL: c.Base() + "/sign-in?next=" + next, Label: c.Lang.T("local.again")}
+	return c.Link("/sign-in?next="+next, "local.again")
 }
 
 // localAlarms say what a session without a voucher lacks. Filing is not disturbed with that.
@@ -73,6 +73,6 @@ func voucherAlarm(c *Request) []ui.Alarm {
 	if !c.unvouched {
 		return nil
 	}
-	again := ui.Link{URL: c.Base() + "/desk/sign-in", Label: c.Lang.T("local.again")}
+	again := c.Link("/desk/sign-in", "local.again")
 	return []ui.Alarm{{Text: c.Lang.T("local.desk"), Do: again}}
 }

@@ -100,5 +100,5 @@ func BadPaperFault(c *Request, err error) []ui.Problem {
 		return nil
 	}
 	why, _ := c.FileFault(bad.Why, 0)
-	return []ui.Problem{{Field: "file", Text: c.Lang.T("open.bad_paper", bad.Name, why)}}
+	return ui.FaultAt(c.Lang, "file", "open.bad_paper", bad.Name, why)
 }

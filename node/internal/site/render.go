@@ -115,7 +115,7 @@ func (c *Request) pagePath() string {
 
 // AskForm shows a small form, with each problem beside its field.
 func (c *Request) AskForm(p ui.Ask, faults []ui.Problem) error {
-	p.Form = ui.Form{Once: NewOnce(), Problems: faults}
+	p.Form = NewForm(faults...)
 	p.Fields = ui.Beside(p.Fields, faults)
 	if p.Action == "" {
 		p.Action = c.R.URL.EscapedPath()
@@ -127,7 +127,7 @@ func (c *Request) AskForm(p ui.Ask, faults []ui.Problem) error {
 // ShowTill shows a page with the faults of its form.
 func ShowTill(c *Request, p ui.TillPage, faults []ui.Problem) error {
 	if f := p.Ask; f != nil {
-		p.Form = ui.Form{Once: NewOnce(), Problems: faults}
+		p.Form = NewForm(faults...)
 		if path := c.R.URL.EscapedPath(); !strings.HasPrefix(f.Action, path+"?") { // a form may add a query
 			f.Action = path
 		}
@@ -150,6 +150,6 @@ func (c *Request) Redirect(path string) error {
 }
 
 // Tag makes a label from the key of its words, in a tone.
-func Tag(l text.Lang, key string, tone text.Tone) ui.Tag {
-	return ui.Tag{Label: l.T(key), Tone: tone}
+func Tag(l text.Lang, key string, tone text.Tone, args ...any) ui.Tag {
+	return ui.Tag{Label: l.T(key, args...), Tone: tone}
 }

@@ -9,6 +9,7 @@ import (
 	"strings"
 	"time"
 
+	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/node/blob"
 	"motcua/node/filing"
@@ -96,6 +97,20 @@ type Handler func(*Request) error
 
 // Base returns the language prefix of all paths: "/vi" or "/en".
 func (c *Request) Base() string { return "/" + string(c.Lang) }
+
+// Link returns a link to a path in the reader's language. The key names its label.
+func (c *Request) Link(path, key string, args ...any) ui.Link {
+	return ui.Link{URL: c.Base() + path, Label: c.Lang.T(key, args...)}
+}
+
+// PathDigest returns a value of the path that is a digest. It returns [ErrNotFound] if the value is none.
+func (c *Request) PathDigest(name string) (digest.Digest, error) {
+	d, err := digest.Parse(c.R.PathValue(name))
+	if err != nil {
+		return d, ErrNotFound
+	}
+	return d, nil
+}
 
 // In returns a text of the directory in the reader's language.
 func (c *Request) In(t directory.Text) string { return t.In(string(c.Lang)) }

@@ -52,7 +52,7 @@ func grouped(c *Request, groups []Group, entries []Entry) (out []ui.RailGroup) {
 
 func (m *Menu) showSettings(c *Request, a directory.Account) error {
 	all := grouped(c, settingGroups, m.Open(c, a))
-	return c.Show(ui.Pages{Form: ui.Form{Once: NewOnce()}, Settings: true, Groups: all})
+	return c.Show(ui.Pages{Form: NewForm(), Settings: true, Groups: all})
 }
 
 // The size of text belongs to a screen rather than to an account, so the browser keeps it.

@@ -64,7 +64,7 @@ func SearchFaults(l text.Lang, words string) []ui.Problem {
 // ReasonFaults checks the decision or reason for a change of an account.
 func ReasonFaults(l text.Lang, reason string) []ui.Problem {
 	if reason == "" {
-		return []ui.Problem{{Field: "reason", Text: l.T("fault.decision")}}
+		return ui.FaultAt(l, "reason", "fault.decision")
 	}
 	return ui.Overlong(l, ui.DecisionField(l, "delegation.why", reason))
 }
@@ -129,7 +129,7 @@ func TypedIdentity(l text.Lang, v url.Values) (string, []ui.Problem) {
 		return number, FaultIf(!domestic, "identity", l.T("fault.identity"))
 	}
 	if !slices.Contains(text.Countries(), country) {
-		return number, []ui.Problem{{Field: "country", Text: l.T("fault.country")}}
+		return number, ui.FaultAt(l, "country", "fault.country")
 	}
 	identity := directory.Passport(country, number)
 	return identity, FaultIf(!directory.ValidIdentity(identity), "identity", l.T("fault.passport"))
@@ -156,7 +156,7 @@ func TypedContact(l text.Lang, v url.Values, needsPhone bool) (people.Contact, [
 func TypedDay(l text.Lang, in url.Values, name string) (directory.Date, []ui.Problem) {
 	day, ok := input.Date(in.Get(name))
 	if !ok {
-		return "", []ui.Problem{{Field: name, Text: l.T("fault.date")}}
+		return "", ui.FaultAt(l, name, "fault.date")
 	}
 	return directory.Date(day), nil
 }

@@ -44,5 +44,5 @@ func lateLinks(x *desk.ActRequest) []ui.Link {
 		why != nil {
 		return nil
 	}
-	return []ui.Link{{URL: x.Base() + desk.ActPath(x.Dossier, act.Extended), Label: x.Lang.T("liaison.late_extend")}}
+	return []ui.Link{x.Link(desk.ActPath(x.Dossier, act.Extended), "liaison.late_extend")}
 }

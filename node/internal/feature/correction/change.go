@@ -68,13 +68,13 @@ func (p changePages) atPortal(c *site.Request, s portal.DossierSlot) error {
 			code = right.Alias
 		}
 	}
-	s.Page.Main = ui.Link{URL: c.Base() + "/dossiers/" + code, Label: c.Lang.T("change.open", code)}
+	s.Page.Main = c.Link("/dossiers/"+code, "change.open", code)
 	return nil
 }
 
 func trackedChange(c *site.Request, s portal.TrackedSlot) error {
 	if code := s.Track.Summary().ChangedTo(); code != "" {
-		s.Page.Do = ui.Link{URL: c.Base() + "/track?code=" + url.QueryEscape(code), Label: c.Lang.T("change.open", code)}
+		s.Page.Do = c.Link("/track?code="+url.QueryEscape(code), "change.open", code)
 	}
 	return nil
 }

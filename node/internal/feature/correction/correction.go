@@ -68,7 +68,7 @@ func (h *correctionPages) rectify(c *site.Request, a directory.Account) (err err
 	}
 	form := f.Finish("name")
 	out := correctionPage{
-		Form: ui.Form{Once: site.NewOnce(), Problems: form.Problems}, Hidden: form.Hidden,
+		Form: site.NewForm(form.Problems...), Hidden: form.Hidden,
 		Parts: f.Parts, Bar: desk.DossierBar(c, v), Lead: c.Lang.T("rectify.lead"),
 		Back: c.Base() + desk.DossierPath(v), Action: c.Base() + desk.ActPath(v, act.Rectified),
 	}

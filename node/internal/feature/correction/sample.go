@@ -22,6 +22,6 @@ func Samples(s *sampler.Sampler) {
 	}
 	desk.SampleBeside(s, "rectify", p)
 	p.Warnings = []string{l.T("rectify.has_result")}
-	p.Problems = []ui.Problem{{Field: "reason", Text: l.T("fault.reason")}}
+	p.Problems = ui.FaultAt(l, "reason", "fault.reason")
 	desk.SampleBeside(s, "rectify-wrong", p)
 }

@@ -74,10 +74,10 @@ func (h *counterPages) copies(c *site.Request, a directory.Account) error {
 		for _, n := range f.amounts {
 			sum += n
 		}
-		out.Button, out.Sums = c.Lang.T("copies.do"), []ui.Row{
-			{Label: c.Lang.T("copies.lines"), Value: strconv.Itoa(len(f.visits))},
-			{Label: c.Lang.T("counter.fee"), Value: c.Lang.Money(sum)},
-		}
+		out.Button, out.Sums = c.Lang.T("copies.do"), ui.Rows(c.Lang,
+			"copies.lines", strconv.Itoa(len(f.visits)),
+			"counter.fee", c.Lang.Money(sum),
+		)
 	}
 	code := f.offer.Procedure.Code
 	out.Hidden = append(out.Hidden, ui.Row{Label: "was-procedure", Value: code})

@@ -155,7 +155,7 @@ func (f *entryForm) load(code, submission string) error {
 		return site.ErrNotFound
 	}
 	if field != "" && !f.memory.MayChange(f.actor, code, field) {
-		return &site.Refusal{Code: http.StatusForbidden, Page: ui.BrokenRule(f.Lang, f.Lang.T("local.not_yours"))}
+		return site.BrokenRule(f.Lang, http.StatusForbidden, f.Lang.T("local.not_yours"))
 	}
 
 	if len(f.Values) == 0 && f.before.Code != "" {

@@ -102,7 +102,8 @@ func (f *visitForm) sums() []ui.Row {
 	} else if due := f.services.IfToday(f.Call, f.procedure.Limit); due != nil && to != "" && !f.visit.Done {
 		when = text.Upper(dueWords(f.Call, due.At))
 	}
-	return []ui.Row{
-		{Label: f.Lang.T("due.title"), Value: when}, {Label: f.Lang.T("counter.fee"), Value: text.Address(f.fee, f.means)},
-	}
+	return ui.Rows(f.Lang,
+		"due.title", when,
+		"counter.fee", text.Address(f.fee, f.means),
+	)
 }

@@ -62,7 +62,7 @@ func (h *counterPages) requireOfficer(c *site.Request, a directory.Account) erro
 	if slices.Contains(h.roles(a), directory.DeskOfficer) {
 		return nil
 	}
-	return &site.Refusal{Code: http.StatusForbidden, Page: ui.BrokenRule(c.Lang, c.Lang.T("counter.desk_only"))}
+	return site.BrokenRule(c.Lang, http.StatusForbidden, c.Lang.T("counter.desk_only"))
 }
 
 // open reads the form of a request.
@@ -78,7 +78,7 @@ func (h *counterPages) open(c *site.Request, a directory.Account) (g *Form, err 
 	}
 	g.Values, err = c.Post()
 	if c.HeldBack(err) {
-		g.Again, g.Faults = true, []ui.Problem{{Text: c.Lang.T("problem.resent")}}
+		g.Again, g.Faults = true, ui.FaultAt(c.Lang, "", "problem.resent")
 		return g, nil
 	}
 	if err == nil {
@@ -155,7 +155,7 @@ func (g *GrowingForm) Note(t ui.Tag) { g.Part().Notes = append(g.Part().Notes, t
 
 // Tell adds a note to the current part, by the key of its words.
 func (g *GrowingForm) Tell(tone text.Tone, key string, args ...any) {
-	g.Note(ui.Tag{Label: g.Lang.T(key, args...), Tone: tone})
+	g.Note(site.Tag(g.Lang, key, tone, args...))
 }
 
 // Hide adds a hidden field, which the next post brings back.

@@ -102,12 +102,13 @@ func sampleCounterFilled(s *sampler.Sampler, form ui.Growing) {
 	g.Part().Papers[0].Lacks = new(g.Field("lacks", l.T("counter.lacks"), ui.CheckField))
 
 	form.Button, form.Ready = l.T("counter.confirm_accept"), true
-	form.Sums = []ui.Row{
-		{Label: l.T("due.title"), Value: l.Time(s.Now)}, {Label: l.T("counter.fee"), Value: l.T("fee.free")},
-	}
+	form.Sums = ui.Rows(l,
+		"due.title", l.Time(s.Now),
+		"counter.fee", l.T("fee.free"),
+	)
 	p := Counter{Growing: form, Chosen: true, Print: sampler.FormPrint(s, "formprint.to_sign"), Parts: g.Parts}
 	s.AddDesk("counter-ready", p)
-	p.Ready, p.Problems = false, []ui.Problem{{Field: "twice", Text: l.T("counter.duplicate", sampler.CounterCode)}}
+	p.Ready, p.Problems = false, ui.FaultAt(l, "twice", "counter.duplicate", sampler.CounterCode)
 	twice := ui.Field{Name: "twice", Label: l.T("counter.twice"), Kind: ui.CheckField}
 	p.Parts = append(p.Parts, ui.Part{Pane: 1, Fields: []ui.Field{twice.With(p.Problems)}})
 	p.Open = []OpenDossier{{

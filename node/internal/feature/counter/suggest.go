@@ -1,7 +1,6 @@
 package counter
 
 import (
-	"encoding/json"
 	"slices"
 	"strings"
 	"unicode/utf8"
@@ -64,9 +63,7 @@ func (h *counterPages) suggest(c *site.Request, a directory.Account) error {
 			out = append(out, suggestion{p.Chain.String(), p.Name, desk.ApartWords(c, p.Born, p.Place)})
 		}
 	}
-	c.W.Header().Set("Content-Type", "application/json")
-	c.W.Header().Set("Cache-Control", "no-store")
-	return json.NewEncoder(c.W).Encode(out)
+	return site.SendJSON(c, out)
 }
 
 // proceduresFor lists the procedures whose short name is being typed, the most used first, and then what the search

@@ -182,7 +182,7 @@ func arrivalsPage(l text.Lang, base string, lines []MailLine, faults []ui.Proble
 
 	scan := ui.Field{Name: "code", Label: l.T("arrival.scan_label"), Auto: "off", Focus: true, Width: "m"}
 	return Mailroom{
-		Form:    ui.Form{Once: site.NewOnce(), Problems: faults},
+		Form:    site.NewForm(faults...),
 		Heading: l.T("arrival.title"), Text: l.T("arrival.text"), Back: base + returnPath,
 		Sections: []MailSection{{
 			ID: "scan", Title: l.T("arrival.scan"), Action: base + arrivalPath, Fields: []ui.Field{scan.With(faults)},
@@ -212,9 +212,9 @@ func (h *mailPages) confirm(c *site.Request, a directory.Account, v url.Values) 
 	switch {
 	case len(chosen) > 0:
 	case v.Has("code"):
-		return []ui.Problem{{Field: "code", Text: c.Lang.T("arrival.unknown")}}, nil
+		return ui.FaultAt(c.Lang, "code", "arrival.unknown"), nil
 	case !anyPicked(v):
-		return []ui.Problem{{Text: c.Lang.T("arrival.tick_some")}}, nil
+		return ui.FaultAt(c.Lang, "", "arrival.tick_some"), nil
 	}
 
 	for _, w := range chosen {

@@ -206,7 +206,7 @@ func newsFields(l text.Lang, id, number string, place mailroom.State, typed url.
 // correct shows the items that were delivered lately, or the item of one dossier, so that an outcome is taken back.
 func (h *mailPages) correct(c *site.Request, a directory.Account) error {
 	l := c.Lang
-	page := Mailroom{Form: ui.Form{Once: site.NewOnce()}, Heading: l.T("post.correct"), Back: c.Base() + postPath}
+	page := Mailroom{Form: site.NewForm(), Heading: l.T("post.correct"), Back: c.Base() + postPath}
 	section := MailSection{
 		ID: "delivered", Title: l.T("post.outcome"), Empty: l.T("post.none"), Action: c.Base() + newsPath,
 		Buttons: []MailButton{{Label: l.T("post.save")}},

@@ -17,10 +17,8 @@ func previewPage(
 	l text.Lang, base string, report carrierReport, changes []mailroom.Change, strange []mailroom.Line,
 ) ui.TillPage {
 	ask := &ui.TillForm{Button: l.T("post.record"), Hidden: []ui.Row{{Label: "confirm", Value: "1"}}}
-	list := ui.TillList{Title: l.T("post.changes"), Empty: l.T("post.no_changes"), Heads: []string{
-		l.T("post.head_name"), l.T("post.head_before"), l.T("post.head_told"),
-		l.T("post.head_after"), l.T("post.head_rows"),
-	}}
+	list := ui.TillList{Title: l.T("post.changes"), Empty: l.T("post.no_changes"), Heads: ui.Heads(l,
+		"post.head_name", "post.head_before", "post.head_told", "post.head_after", "post.head_rows")}
 
 	proposed := 0
 	for _, change := range changes {

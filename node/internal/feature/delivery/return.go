@@ -219,7 +219,7 @@ func (r *returning) show() error {
 		p.Fetch = fetchForm(r.Request, url.Values{"code": {s.code()}}, nil)
 	}
 	if s.words == "" && len(found) > 0 {
-		p.Export = ui.Link{URL: r.Base() + returnPath + "?xlsx=all", Label: r.Lang.T("work.export")}
+		p.Export = r.Link(returnPath+"?xlsx=all", "work.export")
 	}
 	found, p.Pages = site.Paged(r.Request, returnPath, "page", found)
 	for _, e := range found {
@@ -264,10 +264,9 @@ func (r *returning) export(all []entry, more bool) error {
 	if err := site.FitsWorkbook(r.Request, lines); err != nil {
 		return err
 	}
-	heads := []string{
-		r.Lang.T("col.applicant"), r.Lang.T("return.apart"), r.Lang.T("col.procedure"), r.Lang.T("col.code"),
-		r.Lang.T("return.since"), r.Lang.T("return.owed"), r.Lang.T("work.col_about"),
-	}
+	heads := ui.Heads(r.Lang,
+		"col.applicant", "return.apart", "col.procedure", "col.code",
+		"return.since", "return.owed", "work.col_about")
 	var rows [][]any
 	for _, e := range all {
 		rows = append(rows, []any{e.Name, e.Apart, e.Procedure, e.Code, e.Since, e.Owed, e.About})

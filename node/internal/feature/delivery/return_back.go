@@ -53,9 +53,9 @@ func (h *returnPages) handOverCameBack(c *site.Request, a directory.Account) err
 func (h *returnPages) handOverEnded(
 	c *site.Request, a directory.Account, record func(*returning, digest.Digest, dossier.Collector) error,
 ) error {
-	chain, err := digest.Parse(c.R.PathValue("chain"))
+	chain, err := c.PathDigest("chain")
 	if err != nil {
-		return site.ErrNotFound
+		return err
 	}
 	r := h.begin(c, a)
 	if r.typed, err = c.Post(); err != nil {

@@ -50,7 +50,7 @@ func (r *returning) chooseOwn(chain digest.Digest) error {
 
 	if summary.Phase == status.OnItsWay {
 		out.Warnings = append(out.Warnings, r.Lang.T("arrival.not_yet"))
-		out.Again = ui.Link{URL: r.Base() + desk.ActPath(v, act.PaperArrived), Label: r.Lang.T("act.confirm_arrival")}
+		out.Again = r.Link(desk.ActPath(v, act.PaperArrived), "act.confirm_arrival")
 	}
 
 	r.askSignature(out, v)
@@ -75,7 +75,7 @@ func (r *returning) chooseOwn(chain digest.Digest) error {
 	if _, posted, err := r.mailroom.Posted(r.actor, chain); err != nil {
 		return err
 	} else if posted {
-		out.Again = ui.Link{URL: r.Base() + correctPath + "?dossier=" + chain.String(), Label: r.Lang.T("post.correct")}
+		out.Again = r.Link(correctPath+"?dossier="+chain.String(), "post.correct")
 	}
 	if !v.Status.Ended() && !summary.Phase.StepsDone() {
 		out.Warnings = append(out.Warnings, r.Lang.T("return.not_ready"))
@@ -205,7 +205,7 @@ func cameBackRows(c *site.Request, v view.Dossier) (rows []ui.Row) {
 
 		rows = nil
 		if o := x.Opinion; o.Number != "" && o.Verdict != dossier.Lacks {
-			rows = []ui.Row{{Label: c.Lang.T("liaison.back"), Value: o.Number + " – " + x.Body}}
+			rows = ui.Rows(c.Lang, "liaison.back", o.Number+" – "+x.Body)
 		}
 	}
 	return rows

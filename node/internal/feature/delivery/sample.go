@@ -39,7 +39,7 @@ func sampleMailroom(s *sampler.Sampler) {
 	}
 
 	s.AddDesk("arrivals", arrivalsPage(l, "/x", lines("a", ""), nil))
-	s.AddDesk("arrivals-wrong", arrivalsPage(l, "/x", nil, []ui.Problem{{Field: "code", Text: l.T("arrival.unknown")}}))
+	s.AddDesk("arrivals-wrong", arrivalsPage(l, "/x", nil, ui.FaultAt(l, "code", "arrival.unknown")))
 
 	s.AddDesk("post", postPage(l, "/x", Mailroom{}, postLists{
 		lines: map[ledger.PaperList][]MailLine{
@@ -90,12 +90,12 @@ func sampleReturn(s *sampler.Sampler) {
 	standing := Handover{
 		Name: "Nguyễn Văn Hải", Procedure: birth, Code: ui.Link{URL: "/x", Label: sampler.CounterCode},
 		Tag: sampler.Tag(s, dossier.StatusProcessing), Warnings: []string{l.T("return.not_ready")},
-		Rows: []ui.Row{{Label: l.T("due.title"), Value: l.Time(s.Now)}},
+		Rows: ui.Rows(l, "due.title", l.Time(s.Now)),
 	}
 	page.Chosen, page.Over = &standing, l.T("return.of_person")
 	s.AddDesk("return-not-ready", page)
 	wrong := standing
-	page.Chosen, page.Problems = &wrong, []ui.Problem{{Field: "collector", Text: l.T("delivery.no_identity")}}
+	page.Chosen, page.Problems = &wrong, ui.FaultAt(l, "collector", "delivery.no_identity")
 	wrong.Tag, wrong.Warnings, wrong.Owed = sampler.Tag(s, dossier.StatusDone), nil, l.T("fee.owing", l.Money(8000))
 	wrong.Action, wrong.Button = "/x", l.T("act.return_do")
 	wrong.Files = []ui.Download{{File: sheet.File{Name: "quyết định.pdf", Size: 48_000}, URL: "/x", Type: "PDF"}}

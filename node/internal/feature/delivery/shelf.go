@@ -68,7 +68,7 @@ func (h *returnPages) findSent(c *site.Request, a directory.Account) error {
 	}
 	code, ok := dossier.NormalCode(stamp.CodeIn(site.Typed(v, "code")))
 	if !ok {
-		return h.askFetch(c, a, v, []ui.Problem{{Field: "code", Text: c.Lang.T("fault.code")}})
+		return h.askFetch(c, a, v, ui.FaultAt(c.Lang, "code", "fault.code"))
 	}
 	all, err := h.shelf.Waiting(a)
 	if err != nil {
@@ -88,14 +88,14 @@ func (h *returnPages) fetch(c *site.Request, a directory.Account, code string, v
 		number = typedOrScanned(v, "number").Identity
 	}
 	if len(number) <= 4 || len(number) > dossier.MaxName {
-		return h.askFetch(c, a, v, []ui.Problem{{Field: "number", Text: c.Lang.T("delivery.no_number")}})
+		return h.askFetch(c, a, v, ui.FaultAt(c.Lang, "number", "delivery.no_number"))
 	}
 	g, own, err := h.shelf.Fetch(c.R.Context(), a, code, number)
 	faults, err := ruleAsFault(c, err)
 	if directory.CodeOf(err) == directory.Denied {
-		faults, err = []ui.Problem{{Field: "number", Text: c.Lang.T("delivery.unknown")}}, nil
+		faults, err = ui.FaultAt(c.Lang, "number", "delivery.unknown"), nil
 	} else if directory.CodeOf(err) == directory.Exhausted && directory.ValidIdentity(number) {
-		faults, err = []ui.Problem{{Field: "number", Text: c.Lang.T("delivery.use_phone")}}, nil
+		faults, err = ui.FaultAt(c.Lang, "number", "delivery.use_phone"), nil
 	} else if err != nil {
 		faults, err = portal.TrackFault(c.Lang, err)
 	}
@@ -113,9 +113,9 @@ func (h *returnPages) fetch(c *site.Request, a directory.Account, code string, v
 }
 
 func (h *returnPages) item(c *site.Request, a directory.Account, v url.Values, faults []ui.Problem) error {
-	chain, err := digest.Parse(c.R.PathValue("chain"))
+	chain, err := c.PathDigest("chain")
 	if err != nil {
-		return site.ErrNotFound
+		return err
 	}
 	r := h.begin(c, a)
 	r.typed, r.page.Problems = v, faults
@@ -154,7 +154,7 @@ func (r *returning) chooseSent(chain digest.Digest) error {
 		return nil
 	}
 	if i.AwaitsPaper() {
-		out.Again = ui.Link{URL: r.Base() + arrivalPath, Label: r.Lang.T("act.confirm_arrival")}
+		out.Again = r.Link(arrivalPath, "act.confirm_arrival")
 	}
 
 	typed := r.filledIn(dossier.AtDesk)
@@ -252,9 +252,9 @@ func (h *returnPages) handOut(c *site.Request, a directory.Account) error {
 	if err != nil {
 		return err
 	}
-	chain, err := digest.Parse(c.R.PathValue("chain"))
+	chain, err := c.PathDigest("chain")
 	if err != nil {
-		return site.ErrNotFound
+		return err
 	}
 	who, faults := typedCollector(c.Lang, v)
 	faults = append(faults, ui.Overlong(c.Lang, append(CollectorFields(c.Lang, v.Get), unpaidField(c.Lang, v))...)...)
@@ -302,7 +302,7 @@ func typedCollector(l text.Lang, v url.Values) (dossier.Collector, []ui.Problem)
 		who.Authority.Relation = site.Typed(v, "proof")
 	}
 	if !directory.ValidIdentity(who.Identity) {
-		return who, []ui.Problem{{Field: "collector", Text: l.T("delivery.no_identity")}}
+		return who, ui.FaultAt(l, "collector", "delivery.no_identity")
 	}
 	return who, nil
 }

@@ -253,7 +253,7 @@ func tabBeside(e act.Entry) string {
 func NewDo(c *site.Request, v view.Dossier, action string, faults []ui.Problem, fields ...ui.Field) Do {
 	c.OwnPath = strings.TrimPrefix(action, c.Base())
 	out := Do{
-		Form: ui.Form{Once: site.NewOnce(), Problems: faults}, Bar: DossierBar(c, v), Back: c.Base() + DossierPath(v),
+		Form: site.NewForm(faults...), Bar: DossierBar(c, v), Back: c.Base() + DossierPath(v),
 		Action: action, Fields: ui.Beside(fields, faults),
 	}
 	if len(out.Fields) > 0 && !slices.ContainsFunc(out.Fields, func(f ui.Field) bool { return f.Focus }) {

@@ -95,7 +95,7 @@ func (x *ActRequest) FaultUnless(good bool, control, key string) []ui.Problem {
 	if good {
 		return nil
 	}
-	return []ui.Problem{{Field: control, Text: x.Lang.T(key)}}
+	return ui.FaultAt(x.Lang, control, key)
 }
 
 func TypedOutcome(v url.Values) dossier.Outcome {

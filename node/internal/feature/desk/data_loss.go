@@ -7,6 +7,7 @@ import (
 	"motcua/node/internal/records/lifecycle"
 	"motcua/node/internal/recovery/deposit"
 	"motcua/node/internal/recovery/restorepoint"
+	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
 	"motcua/node/store"
 	"motcua/node/text"
@@ -86,13 +87,13 @@ func byAdvice(titles []string, advice map[string][]string) (rows []ui.Row) {
 func depositWords(l text.Lang, status deposit.Status) (tag ui.Tag, meaning string) {
 	switch status {
 	case deposit.Complete:
-		return ui.Tag{Label: l.T("data.loss.back"), Tone: text.Good}, l.T("data.loss.back_do")
+		return site.Tag(l, "data.loss.back", text.Good), l.T("data.loss.back_do")
 	case deposit.Waiting:
-		return ui.Tag{Label: l.T("data.loss.waiting"), Tone: text.Wait}, l.T("data.loss.waiting_do")
+		return site.Tag(l, "data.loss.waiting", text.Wait), l.T("data.loss.waiting_do")
 	case deposit.Settled:
-		return ui.Tag{Label: l.T("data.settled"), Tone: text.Wait}, ""
+		return site.Tag(l, "data.settled", text.Wait), ""
 	}
-	return ui.Tag{Label: l.T("data.loss.unreadable"), Tone: text.Bad}, l.T("data.loss.unreadable_do")
+	return site.Tag(l, "data.loss.unreadable", text.Bad), l.T("data.loss.unreadable_do")
 }
 
 func appendOnce(all []string, s string) []string {

@@ -4,6 +4,7 @@ import (
 	"time"
 
 	"motcua/node/damage"
+	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
 	"motcua/node/text"
 )
@@ -46,7 +47,7 @@ func NewStoredData(l text.Lang, groups []damage.Group, read time.Time) StoredDat
 	for _, g := range groups {
 		tag := tags[g.State]
 		if g.Replayed && g.State == damage.Open {
-			tag = ui.Tag{Label: l.T("data.replayed"), Tone: text.Wait}
+			tag = site.Tag(l, "data.replayed", text.Wait)
 		}
 
 		what, remedy := l.Damage(g.Kind)

@@ -303,9 +303,9 @@ func returnedMemo(v view.Dossier) (returned sheet.Event, waits bool) {
 
 // Load reads the dossier of the address.
 func (h *DossierPages) Load(c *site.Request, a directory.Account) (view.Dossier, error) {
-	chain, err := digest.Parse(c.R.PathValue("chain"))
+	chain, err := c.PathDigest("chain")
 	if err != nil {
-		return view.Dossier{}, site.ErrNotFound
+		return view.Dossier{}, err
 	}
 	v, err := h.desk.Dossier(c.R.Context(), a, chain)
 	if err == nil {
@@ -357,10 +357,7 @@ func PapersOf(c *site.Request, v view.Dossier) (out []ui.Slot) {
 }
 
 func FileOfPath(c *site.Request) (chain, file digest.Digest, err error) {
-	chain, err1 := digest.Parse(c.R.PathValue("chain"))
-	file, err2 := digest.Parse(c.R.PathValue("blob"))
-	if err1 != nil || err2 != nil {
-		err = site.ErrNotFound
-	}
-	return chain, file, err
+	chain, errChain := c.PathDigest("chain")
+	file, err = c.PathDigest("blob")
+	return chain, file, cmp.Or(errChain, err)
 }

@@ -2,7 +2,6 @@ package desk
 
 import (
 	"cmp"
-	"encoding/json"
 	"errors"
 	"net/url"
 	"slices"
@@ -28,12 +27,12 @@ func (h *listPages) sought(c *site.Request, typed string) (words string, faults 
 	if idcard.IsScan(typed) {
 		card, fault := site.TypedCard(typed)
 		if fault != "" {
-			return "", []ui.Problem{{Text: c.Lang.T(fault)}}
+			return "", ui.FaultAt(c.Lang, "", fault)
 		}
 		return card.Identity, nil
 	}
 	if _, err := stamp.Parse(typed); err != nil && !errors.Is(err, stamp.ErrNone) {
-		return "", []ui.Problem{{Text: c.Lang.T("find.bad_stamp")}}
+		return "", ui.FaultAt(c.Lang, "", "find.bad_stamp")
 	}
 	words = input.Plain(stamp.CodeIn(typed))
 	return cmp.Or(h.branch.FiledAs(input.Code(words)), words), site.SearchFaults(c.Lang, words)
@@ -61,7 +60,7 @@ func (h *listPages) findTyped(c *site.Request, a directory.Account, typed string
 	words, faults := h.sought(c, typed)
 	if faults != nil {
 		c.OwnPath = "/desk/list"
-		return c.Show(List{Form: ui.Form{Once: site.NewOnce(), Problems: faults}, Heading: c.Lang.T("work.found")})
+		return c.Show(List{Form: site.NewForm(faults...), Heading: c.Lang.T("work.found")})
 	}
 	if words == "" {
 		return c.Redirect("/desk/list")
@@ -146,8 +145,7 @@ func (h *listPages) suggest(c *site.Request, a directory.Account) error {
 		}
 		hits = append(hits, h.pagesNamed(c, a, words)...)
 	}
-	c.W.Header().Set("Content-Type", "application/json")
-	return json.NewEncoder(c.W).Encode(hits)
+	return site.SendJSON(c, hits)
 }
 
 func (h *listPages) pagesNamed(c *site.Request, a directory.Account, words string) (out []hit) {

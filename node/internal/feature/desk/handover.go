@@ -147,13 +147,13 @@ func (h *handOverPages) orderHandOverDo(c *site.Request, a directory.Account) er
 	to := directory.OfficeCode(site.Typed(v, "to"))
 	codes := site.Multiline(v, "codes")
 	if to == "" {
-		return h.askHandOver(c, codes, []ui.Problem{{Field: "to", Text: c.Lang.T("fault.heir")}})
+		return h.askHandOver(c, codes, ui.FaultAt(c.Lang, "to", "fault.heir"))
 	}
 	list := strings.Fields(input.Plain(codes))
 	if len(list) == 0 {
 		err = h.giver.Order(c.R.Context(), a, to)
 	} else if err = h.giver.Give(c.R.Context(), a, to, list); directory.CodeOf(err) == directory.Invalid {
-		return h.askHandOver(c, codes, []ui.Problem{{Field: "codes", Text: c.Lang.T("fault.codes")}})
+		return h.askHandOver(c, codes, ui.FaultAt(c.Lang, "codes", "fault.codes"))
 	}
 	if err != nil {
 		return err

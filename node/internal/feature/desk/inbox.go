@@ -121,7 +121,7 @@ func (h *inboxPages) showTyped(
 
 	v, at := h.sheets.View(filed), c.Base()+submissionPath(found.Alias)
 	page := Inboxed{
-		Form: ui.Form{Once: site.NewOnce(), Problems: faults}, Bar: DossierBar(c, v), Centre: c.OfficeName(v.Office),
+		Form: site.NewForm(faults...), Bar: DossierBar(c, v), Centre: c.OfficeName(v.Office),
 		Action: at + "/accept", Back: officeList("new").url(c), Groups: h.dossiers.groups(c, v),
 		Files: present.FileRows(c, v.Papers, func(blob digest.Digest) string { return at + "/files/" + blob.String() }),
 
@@ -178,9 +178,9 @@ func (p *Inboxed) addTerms(c *site.Request, asker *peer.Asker, found *store.Row)
 }
 
 func (h *inboxPages) file(c *site.Request, a directory.Account) error {
-	blob, err := digest.Parse(c.R.PathValue("blob"))
+	blob, err := c.PathDigest("blob")
 	if err != nil {
-		return site.ErrNotFound
+		return err
 	}
 	found, err := h.inbox.Find(c.R.Context(), a, c.R.PathValue("code"))
 	if err != nil {

@@ -49,7 +49,7 @@ func (h *listPages) lookFor(c *site.Request, a directory.Account) error {
 	at := listAddressOf(url.Values{"view": v["view"]})
 	words, faults := h.sought(c, v.Get("q"))
 	if faults != nil {
-		form := ui.Form{Once: site.NewOnce(), Problems: faults}
+		form := site.NewForm(faults...)
 		return c.Show(List{Form: form, Heading: c.Lang.T("work.found"), View: at.Get("view"), Query: words})
 	}
 	if words != "" {
@@ -136,7 +136,7 @@ func (h *listPages) list(c *site.Request, a directory.Account) error {
 
 func (h *listPages) show(c *site.Request, a directory.Account, l listing) error {
 	out := List{
-		Form: ui.Form{Once: site.NewOnce(), Problems: l.faults}, Heading: l.heading(c), View: l.at.Get("view"),
+		Form: site.NewForm(l.faults...), Heading: l.heading(c), View: l.at.Get("view"),
 		Query: l.filter.Search, Warning: l.warning, Total: totalWords(c.Lang, l.Page), Self: l.at.Encode(),
 		Filters: ui.Beside(filterFields(c, l.at, l.Choices), l.faults), Table: l.table(c),
 		Whole: l.filter.Whole && len(l.Lines) > 0, Screen: l.at.url(c),

@@ -113,7 +113,7 @@ func timeOf(c *site.Request, l view.Line) ui.Tag {
 		return left
 	}
 	if l.Summary.Phase.Filed() {
-		return ui.Tag{Label: c.Lang.T("row.filed", c.Lang.Date(l.Updated)), Tone: text.Quiet}
+		return site.Tag(c.Lang, "row.filed", text.Quiet, c.Lang.Date(l.Updated))
 	}
 	switch i, err := report.Unpack(l.Row.Figure); {
 	case err != nil || i.Settled == report.Never || i.Marks&report.Stopped != 0: // it has no figure, or no result

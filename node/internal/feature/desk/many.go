@@ -190,7 +190,7 @@ func (h *manyPages) show(c *site.Request, a directory.Account, t ticked, v url.V
 		return c.Redirect(t.list.path())
 	}
 	out := h.page(c, t, roster, refused)
-	if out.Form = (ui.Form{Once: site.NewOnce(), Problems: faults}); done {
+	if out.Form = site.NewForm(faults...); done {
 		out.Text = c.Lang.T("work.many_outcome", len(t.rows)-len(refused), len(t.rows))
 		return c.Show(out)
 	}

@@ -31,7 +31,7 @@ func apologyReason(v url.Values) string { return WithGround(v, site.Multiline(v,
 func apologyFaults(c *site.Request, v url.Values) []ui.Problem {
 	day, faults := site.TypedDay(c.Lang, v, "until")
 	if faults == nil && (day < c.Date() || !c.Lookup.WorkingDay()(day)) {
-		faults = []ui.Problem{{Field: "until", Text: c.Lang.T("work.no_working_day")}}
+		faults = ui.FaultAt(c.Lang, "until", "work.no_working_day")
 	}
 	if apologyReason(v) == "" {
 		return append(faults, ui.Problem{Field: "reason", Text: c.Lang.T("fault.reason")})

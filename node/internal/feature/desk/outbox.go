@@ -40,7 +40,7 @@ func (op *outboxPages) showOutbox(c *site.Request, a directory.Account, fault st
 	}
 	base := c.Base() + "/desk/outbox"
 	out := Outbox{
-		Form: ui.Form{Once: site.NewOnce()},
+		Form: site.NewForm(),
 		Line: site.Tag(c.Lang, "outbox.up", text.Good), Edition: c.Lookup.Edition.Number(),
 		EditionAt: time.UnixMilli(c.Lookup.Edition.Cut()), Retry: base + "/retry", Stick: base + "/stick",
 	}
@@ -157,7 +157,6 @@ func (op *outboxPages) stick(c *site.Request, a directory.Account) error {
 	h := c.W.Header()
 	h.Set("Content-Type", "application/octet-stream")
 	h.Set("Content-Disposition", `attachment; filename="`+name+`"`)
-	h.Set("Cache-Control", "no-store")
 	if err := write(c.W); err != nil {
 		c.Log.Error("bundle not written", "err", err)
 		panic(http.ErrAbortHandler) // the browser must not take half a bundle for a whole one

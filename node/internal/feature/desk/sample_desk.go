@@ -4,6 +4,7 @@ import (
 	"time"
 
 	"motcua/node/dossier"
+	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
 	"motcua/node/internal/ui/sampler"
 	"motcua/node/text"
@@ -72,12 +73,15 @@ func sampleHandOver(s *sampler.Sampler, today Today) {
 	l, day := s.Lang, s.Lang.Date(s.Now)
 	today.Closing, today.HandOver = l.T("handover.notice", day, "31"), "/x"
 	s.AddDesk("today-closing", today)
-	p := HandOver{Lead: l.T("handover.lead", day, "NQ 1667/NQ-UBTVQH15"), Order: "/x", Rows: []ui.Row{
-		{Label: l.T("handover.to"), Value: s.Say("UBND phường Bắc Nha Trang", "Bắc Nha Trang Ward")},
-		{Label: l.T("handover.left"), Value: "31"}, {Label: l.T("handover.submissions"), Value: "2"},
-		{Label: l.T("handover.under_way"), Value: "0"}, {Label: l.T("handover.taken"), Value: "0"},
-		{Label: l.T("handover.ended"), Value: l.Number(12480)}, {Label: l.T("handover.ended_taken"), Value: "0"},
-	}, Submissions: true}
+	p := HandOver{Lead: l.T("handover.lead", day, "NQ 1667/NQ-UBTVQH15"), Order: "/x", Rows: ui.Rows(l,
+		"handover.to", s.Say("UBND phường Bắc Nha Trang", "Bắc Nha Trang Ward"),
+		"handover.left", "31",
+		"handover.submissions", "2",
+		"handover.under_way", "0",
+		"handover.taken", "0",
+		"handover.ended", l.Number(12480),
+		"handover.ended_taken", "0",
+	), Submissions: true}
 	s.AddDesk("hand-over", p)
 	p.Order, p.State, p.Submissions = "", l.T("handover.ordered"), false
 	s.AddDesk("hand-over-ordered", p)
@@ -101,7 +105,7 @@ func sampleSubmission(s *sampler.Sampler) {
 	}
 	p.Groups[1].Change = ""
 	s.AddDesk("submission", p)
-	faults := []ui.Problem{{Field: "reason", Text: s.Lang.T("fault.reason")}}
+	faults := ui.FaultAt(s.Lang, "reason", "fault.reason")
 	refusal := SampleAct(s)
 	refusal.Heading, refusal.Button, refusal.Danger = s.Lang.T("act.refuse"), s.Lang.T("act.refuse_do"), true
 	refusal.Problems, refusal.Fields = faults, []ui.Field{p.Reason.With(faults)}
@@ -114,8 +118,8 @@ func sampleSubmission(s *sampler.Sampler) {
 func sampleOutbox(s *sampler.Sampler) {
 	l := s.Lang
 	s.AddDesk("outbox", Outbox{
-		Form: ui.Form{Once: "o1", Problems: []ui.Problem{{Field: "stick", Text: l.T("fault.stick_damaged")}}},
-		Line: ui.Tag{Label: l.T("outbox.up"), Tone: text.Good}, Edition: 41, EditionAt: s.Now, Reached: 12,
+		Form: ui.Form{Once: "o1", Problems: ui.FaultAt(l, "stick", "fault.stick_damaged")},
+		Line: site.Tag(l, "outbox.up", text.Good), Edition: 41, EditionAt: s.Now, Reached: 12,
 		Known: 12, Stick: "/x",
 	})
 	plan := Parcel{
@@ -131,7 +135,7 @@ func sampleOutbox(s *sampler.Sampler) {
 	s.Cut("outbox-cut", ui.Desk, Outbox{
 		ParcelPages: ui.Pager{First: 51, Last: 100, Total: 3000, Before: "/x", After: "/x"},
 		Form:        ui.Form{Once: "o1"},
-		Line:        ui.Tag{Label: l.T("outbox.down"), Tone: text.Bad}, Edition: 41,
+		Line:        site.Tag(l, "outbox.down", text.Bad), Edition: 41,
 		EditionAt: s.Now.Add(-26 * time.Hour), Known: 12,
 		Parcels: []Parcel{
 			{To: s.Say("UBND thành phố Nha Trang", "Nha Trang City"), What: l.T("parcel.request"),

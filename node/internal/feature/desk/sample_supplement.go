@@ -6,6 +6,7 @@ import (
 	"motcua/node/dossier"
 	"motcua/node/internal/casework/status"
 	"motcua/node/internal/feature/portal"
+	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
 	"motcua/node/internal/ui/sampler"
 	"motcua/node/letter"
@@ -45,8 +46,8 @@ func sampleSupplements(s *sampler.Sampler) {
 	draft.Reply = d.Code
 	s.Add("reply", name, portal.Tasks{
 		Form: ui.Form{Once: "t1"}, Draft: draft, Tasks: []ui.Task{
-			{Name: l.T("tasks.papers"), URL: "/x", Tag: ui.Tag{Label: l.T("tasks.todo"), Tone: text.Info}},
-			{Name: l.T("reply.check"), URL: "", Tag: ui.Tag{Label: l.T("tasks.later"), Tone: text.Quiet}},
+			{Name: l.T("tasks.papers"), URL: "/x", Tag: site.Tag(l, "tasks.todo", text.Info)},
+			{Name: l.T("reply.check"), URL: "", Tag: site.Tag(l, "tasks.later", text.Quiet)},
 		},
 	})
 	s.Add("reply-check", name, portal.Check{

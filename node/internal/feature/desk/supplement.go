@@ -217,7 +217,7 @@ func completeAtDesk(x *ActRequest) error {
 	if bad, ok := errors.AsType[form.Problems](err); ok {
 		faults = site.AnswerFaults(c, "", bad)
 	} else if directory.CodeOf(err) == directory.Invalid {
-		faults = []ui.Problem{{Text: c.Lang.T("reply.nothing")}}
+		faults = ui.FaultAt(c.Lang, "", "reply.nothing")
 	} else {
 		fault, err := c.FileFault(err, office.MaxPaper)
 		if err != nil {

@@ -83,9 +83,9 @@ func (h *teamPages) about(
 	pages *DossierPages, next func(teamRequest) error,
 ) func(*site.Request, directory.Account) error {
 	return func(c *site.Request, a directory.Account) error {
-		chain, err := digest.Parse(c.R.PathValue("chain"))
+		chain, err := c.PathDigest("chain")
 		if err != nil {
-			return site.ErrNotFound
+			return err
 		}
 		x := teamRequest{Request: c, team: h.team, pages: pages, actor: a}
 		if x.row, err = h.team.Row(a, chain); err == nil && c.R.Method == http.MethodPost {
@@ -101,7 +101,7 @@ func (h *teamPages) about(
 // refusalPage gives a refusal of the team a page of its own. Any other error stays as it is.
 func refusalPage(c *site.Request, err error) error {
 	if _, ok := errors.AsType[team.Refusal](err); ok {
-		return &site.Refusal{Code: http.StatusConflict, Page: ui.BrokenRule(c.Lang, refusalWords(c, err))}
+		return site.BrokenRule(c.Lang, http.StatusConflict, refusalWords(c, err))
 	}
 	return err
 }
@@ -184,7 +184,7 @@ func assignFields(c *site.Request, tm *team.Team, officers []directory.Account, 
 
 func assignFaults(c *site.Request, v url.Values) []ui.Problem {
 	if v.Get("to") == "" {
-		return []ui.Problem{{Field: "to", Text: c.Lang.T("work.no_member")}}
+		return ui.FaultAt(c.Lang, "to", "work.no_member")
 	}
 	return ui.Overlong(c.Lang, internalNote(c, v))
 }

@@ -30,7 +30,7 @@ func (h *teamPages) showTeam(c *site.Request, a directory.Account, v url.Values,
 		return err
 	}
 	out := Team{
-		Form: ui.Form{Once: site.NewOnce(), Problems: faults}, Fields: ui.Beside(h.awayFields(c, a, roster, v), faults),
+		Form: site.NewForm(faults...), Fields: ui.Beside(h.awayFields(c, a, roster, v), faults),
 	}
 	var addresses []listAddress
 	members := append(slices.Clone(roster.Members), directory.Account{ID: view.Nobody, Name: c.Lang.T("work.common")})

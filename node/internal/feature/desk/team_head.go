@@ -31,7 +31,7 @@ func (h *teamPages) showHeads(c *site.Request, a directory.Account, v url.Values
 	}
 
 	list := ui.BoardSection{
-		Text: c.Lang.T("heads.how"), Heads: []string{c.Lang.T("heads.title"), c.Lang.T("search.field")},
+		Text: c.Lang.T("heads.how"), Heads: ui.Heads(c.Lang, "heads.title", "search.field"),
 	}
 	for _, id := range sorting.Keys(roster.Divisions) {
 		var names []string
@@ -60,7 +60,7 @@ func (h *teamPages) showHeads(c *site.Request, a directory.Account, v url.Values
 	}, faults)}
 
 	return c.Show(ui.Board{
-		Form: ui.Form{Once: site.NewOnce(), Problems: faults}, Heading: c.Lang.T("heads.title"),
+		Form: site.NewForm(faults...), Heading: c.Lang.T("heads.title"),
 		Sections: []ui.BoardSection{list, form},
 	})
 }

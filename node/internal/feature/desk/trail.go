@@ -137,9 +137,9 @@ func (ts *Trails) advance(a directory.Account, t trail, at int, rest listing) {
 }
 
 func (ts *Trails) next(c *site.Request, a directory.Account) error {
-	chain, err := digest.Parse(c.R.PathValue("chain"))
+	chain, err := c.PathDigest("chain")
 	if err != nil {
-		return site.ErrNotFound
+		return err
 	}
 	path, _ := ts.after(c, a, chain)
 	return c.Redirect(path)

@@ -58,10 +58,9 @@ func (h *deskPages) list(c *site.Request, a directory.Account) error {
 }
 
 func listHeads(l text.Lang) []string {
-	return []string{
-		l.T("messages.col_person"), l.T("messages.col_procedure"), l.T("messages.col_since"), l.T("messages.col_count"),
-		l.T("messages.col_code"),
-	}
+	return ui.Heads(l,
+		"messages.col_person", "messages.col_procedure", "messages.col_since",
+		"messages.col_count", "messages.col_code")
 }
 
 // tabID names the section of a dossier's page.
@@ -157,7 +156,7 @@ func (h *deskPages) trail(c *site.Request, a directory.Account, chain digest.Dig
 		}
 		return c.Base() + deskPath(all[i].Row.Chain) + toLast
 	}
-	c.Around.List = ui.Link{URL: c.Base() + listPath, Label: c.Lang.T("messages.title")}
+	c.Around.List = c.Link(listPath, "messages.title")
 	c.Around.Previous, c.Around.Next, c.Around.Place = link(at-1), link(at+1), c.Lang.T("messages.left", len(all))
 	if at >= 0 {
 		c.Around.Place = fmt.Sprintf("%d/%d", at+1, len(all))

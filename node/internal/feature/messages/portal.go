@@ -68,9 +68,9 @@ func (h *portalPages) thread(c *site.Request, who premises.Citizen) (err error) 
 // unreached answers where this portal knows nothing of a dossier and can ask nobody. What was typed stays in its form.
 func (h *portalPages) unreached(c *site.Request, code string) error {
 	if c.R.Method != http.MethodPost {
-		return &site.Refusal{Code: http.StatusServiceUnavailable, Page: ui.Unreached(c.Lang)}
+		return site.Unreached(c)
 	}
-	last := attempt{c.Parts.Values, []ui.Problem{{Field: "text", Text: c.Lang.T("messages.unreached")}}}
+	last := attempt{c.Parts.Values, ui.FaultAt(c.Lang, "text", "messages.unreached")}
 	talk := conversation{Action: c.Base() + portalPath(code), Means: c.Lang.T("messages.for_applicant")}
 	talk.open(c, messaging.Thread{}, "messages.yours", last)
 	return c.ShowAs(http.StatusServiceUnavailable, threadPage{

@@ -5,7 +5,6 @@ import (
 	"errors"
 	"regexp"
 
-	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/node/dossier"
 	"motcua/node/filing"
@@ -59,9 +58,9 @@ func (h *carryPages) file(c *site.Request, who premises.Citizen) error {
 
 // Paper lets the owner of a draft look at what was uploaded.
 func (h *carryPages) Paper(c *site.Request, who premises.Citizen) error {
-	id, err := digest.Parse(c.R.PathValue("blob"))
+	id, err := c.PathDigest("blob")
 	if err != nil {
-		return site.ErrNotFound
+		return err
 	}
 	info, body, err := h.drafts.File(c.R.Context(), who, c.R.PathValue("id"), id)
 	if err != nil {
@@ -81,7 +80,7 @@ func (h *carryPages) takeFile(c *site.Request, who premises.Citizen) error {
 		return err
 	}
 	if file == nil {
-		return c.AskForm(ui.OpenFile(c.Lang), []ui.Problem{{Field: "file", Text: c.Lang.T("fault.file")}})
+		return c.AskForm(ui.OpenFile(c.Lang), ui.FaultAt(c.Lang, "file", "fault.file"))
 	}
 	d, err := h.carrier.Read(c.R.Context(), file.Body)
 	c.Drain()
@@ -89,7 +88,7 @@ func (h *carryPages) takeFile(c *site.Request, who premises.Citizen) error {
 		return c.AskForm(ui.OpenFile(c.Lang), faults)
 	}
 	if errors.Is(err, filing.ErrUnreadable) {
-		return c.AskForm(ui.OpenFile(c.Lang), []ui.Problem{{Field: "file", Text: c.Lang.T("open.unreadable")}})
+		return c.AskForm(ui.OpenFile(c.Lang), ui.FaultAt(c.Lang, "file", "open.unreadable"))
 	} else if err != nil {
 		return err
 	}

@@ -25,7 +25,7 @@ func (h *myPages) dossier(c *site.Request, who premises.Citizen) error {
 	}
 	v, err := h.portal.MyDossier(c.R.Context(), who, c.R.PathValue("code"))
 	if directory.CodeOf(err) == directory.NoLeader {
-		return &site.Refusal{Code: http.StatusServiceUnavailable, Page: ui.Unreached(c.Lang)}
+		return site.Unreached(c)
 	}
 	if isUnknown(err) && !who.Local {
 		return &site.Refusal{Code: http.StatusNotFound, Page: notInAccount(c)}

@@ -82,7 +82,7 @@ func (dp *draftPages) draft(c *site.Request, who premises.Citizen) error {
 	}
 
 	at := c.Base() + "/drafts/" + draft.ID
-	page := Tasks{Form: ui.Form{Once: site.NewOnce()}, Draft: head, Tasks: draftTasks(c, draft, at)}
+	page := Tasks{Form: site.NewForm(), Draft: head, Tasks: draftTasks(c, draft, at)}
 	page.KeptUntil = keptUntil(c, dp.drafts.Premises, draft)
 	if head.Asked() {
 		page.Tasks = replyTasks(c, draft, at)
@@ -133,7 +133,7 @@ func (dp *draftPages) check(c *site.Request, who premises.Citizen) error {
 	}
 
 	page := Check{
-		Form: ui.Form{Once: site.NewOnce()}, Draft: head, Ready: draft.FormDone && (draft.Changed || !draft.Corrects),
+		Form: site.NewForm(), Draft: head, Ready: draft.FormDone && (draft.Changed || !draft.Corrects),
 		Seen:  checkedMark(who, draft),
 		Slots: draftSlots(c, draft),
 		Today: c.Due(draft.IfToday, present.ExplainDue(c.Lang, draft.IfToday, draft.Explanation), false),

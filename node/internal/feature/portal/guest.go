@@ -55,7 +55,7 @@ func (h *guestPages) details(c *site.Request) error {
 
 func askGuest(c *site.Request, values map[string]string, next string, faults []ui.Problem) error {
 	out := GuestDetails(c.Lang, values, next)
-	out.Form = ui.Form{Once: site.NewOnce(), Problems: faults}
+	out.Form = site.NewForm(faults...)
 	out.Fields, c.OwnPath = ui.Beside(out.Fields, faults), "/guest?next="+url.QueryEscape(next)
 	return c.Show(out)
 }
@@ -88,7 +88,7 @@ func (h *guestPages) detailsDo(c *site.Request) error {
 		}
 	}
 	if h.limiter.Join(c.Address()) > 0 {
-		return askGuest(c, site.TypedAll(v), next, []ui.Problem{{Text: c.Lang.T("fault.too_many")}})
+		return askGuest(c, site.TypedAll(v), next, ui.FaultAt(c.Lang, "", "fault.too_many"))
 	}
 	who, token, err := h.guests.Enter(c.R.Context(), person)
 	if err == nil {

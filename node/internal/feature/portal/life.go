@@ -112,7 +112,7 @@ func (h *lifePages) showForm(
 		declarations[0].Section = c.Lang.T("guide.for_all")
 	}
 	return c.Show(LifeForm{
-		Form: ui.Form{Once: site.NewOnce(), Problems: faults}, Name: c.In(k.Name), Begun: begun,
+		Form: site.NewForm(faults...), Name: c.In(k.Name), Begun: begun,
 		Back: k.Address(c, k.Path()+"/plan"), Action: k.Address(c, k.Path()+"/start"),
 		Fields: ui.Beside(append(fields, declarations...), faults),
 	})

@@ -99,7 +99,7 @@ func (h *myPages) receiptOf(c *site.Request, who premises.Citizen) (Receipt, err
 	out := Receipt{Code: v.Alias, Portal: name(v.Portal.Code), QR: qr}
 	sender := v.Applicant
 	if v.Filer != nil {
-		sender, out.Rows = v.Filer.Person, []ui.Row{{Label: vi.T("counter.subject"), Value: v.Applicant.Name}}
+		sender, out.Rows = v.Filer.Person, ui.Rows(vi, "counter.subject", v.Applicant.Name)
 	}
 	out.Rows = append(out.Rows,
 		ui.Row{Label: vi.T("label.procedure"), Value: v.Procedure.Name.VI},

@@ -57,7 +57,7 @@ func (h *guestPages) sayRefusal(c *site.Request, code, typed string, refused err
 	}
 
 	if errors.Is(refused, filing.ErrNeedsSecret) && h.guests.DeskVouchers() {
-		faults = []ui.Problem{{Field: "last", Text: c.Lang.T("open.only_secret")}}
+		faults = ui.FaultAt(c.Lang, "last", "open.only_secret")
 	}
 	if at := centrePortal(c, h.guests.Portal); at != "" && directory.CodeOf(refused) == directory.NoLeader {
 		faults = append(faults, ui.Problem{Text: c.Lang.T("open.at_centre", at)})
@@ -253,5 +253,5 @@ func OpenFault(l text.Lang, err error) ([]ui.Problem, error) {
 	if key == "" {
 		return nil, err
 	}
-	return []ui.Problem{{Text: l.T(key)}}, nil
+	return ui.FaultAt(l, "", key), nil
 }

@@ -34,7 +34,7 @@ func (Outdated) PageTitle(l text.Lang) string { return l.T("changes.title") }
 func (dp *draftPages) showOutdated(c *site.Request, d view.Draft, head ui.Draft) error {
 	today := d.Outdated
 	out := Outdated{
-		Form: ui.Form{Once: site.NewOnce()}, Draft: head, Procedure: d.Procedure.Code,
+		Form: site.NewForm(), Draft: head, Procedure: d.Procedure.Code,
 		Why: c.In(today.Why), MayUpdate: today.Office.Code != "",
 		Answers: present.AnswerGroups(c, d.Procedure, d.Answers, ""), Slots: draftSlots(c, d),
 	}

@@ -45,7 +45,7 @@ func (h *lifePages) askOffices(
 	c *site.Request, k search.LifeCase, parts []guide.Part, begun []Begun, posted url.Values, faults []ui.Problem,
 ) error {
 	out := LifeForm{
-		Form: ui.Form{Once: site.NewOnce(), Problems: faults}, Name: c.In(k.Name), Paged: true, Begun: begun,
+		Form: site.NewForm(faults...), Name: c.In(k.Name), Paged: true, Begun: begun,
 		Back: k.Address(c, k.Path()+"/plan"), Action: k.Address(c, k.Path()+search.OfficesPath),
 	}
 	for _, part := range parts {

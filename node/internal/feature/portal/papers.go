@@ -33,7 +33,7 @@ func (h *paperPages) showPapers(c *site.Request, who premises.Citizen, faults []
 	if err != nil {
 		return err
 	}
-	form := ui.Form{Once: site.NewOnce(), Problems: faults}
+	form := site.NewForm(faults...)
 	out := Papers{
 		Form: form, Draft: head, Slots: draftSlots(c, d), Max: office.MaxPaper,
 		Record: search.NationalRecord(c, d.Procedure),
@@ -103,7 +103,7 @@ func (h *paperPages) attach(c *site.Request, who premises.Citizen) error {
 	case some:
 		return c.RedirectDone(here, "attached")
 	}
-	return h.showPapers(c, who, []ui.Problem{{Field: v.Get("requirement"), Text: c.Lang.T("fault.file")}})
+	return h.showPapers(c, who, ui.FaultAt(c.Lang, v.Get("requirement"), "fault.file"))
 }
 
 func (h *paperPages) useHeld(c *site.Request, who premises.Citizen, item string) ([]ui.Problem, error) {

@@ -2,7 +2,6 @@ package portal
 
 import (
 	"context"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"strconv"
@@ -55,8 +54,7 @@ func (h *paperPages) piece(c *site.Request, who premises.Citizen) error {
 	if out.Fault, err = paperFault(c, err); err != nil {
 		return err
 	}
-	c.W.Header().Set("Content-Type", "application/json")
-	return json.NewEncoder(c.W).Encode(out)
+	return site.SendJSON(c, out)
 }
 
 // join makes one PDF of the pictures of each paper. Where some stay as they are, it returns the notice that says why.

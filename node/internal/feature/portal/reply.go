@@ -120,7 +120,7 @@ func (dp *draftPages) checkReply(
 	c *site.Request, who premises.Citizen, d view.Draft, head ui.Draft, faults []ui.Problem,
 ) error {
 	out := Check{
-		Form: ui.Form{Once: site.NewOnce(), Problems: faults}, Draft: head, Ready: true, Seen: checkedMark(who, d),
+		Form: site.NewForm(faults...), Draft: head, Ready: true, Seen: checkedMark(who, d),
 		Slots: draftSlots(c, d),
 	}
 	f, err := form.Compile(d.Procedure.Form)

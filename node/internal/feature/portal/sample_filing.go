@@ -7,6 +7,7 @@ import (
 	"motcua/node/act"
 	"motcua/node/dossier"
 	"motcua/node/internal/casework/status"
+	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
 	"motcua/node/internal/ui/sampler"
 	"motcua/node/sheet"
@@ -39,7 +40,7 @@ func sampleFiling(s *sampler.Sampler) {
 	s.Add("draft-office", name, Start{
 		Form: ui.Form{Once: "o1"}, Procedure: sampler.Services(s)[1], Offices: field, Draft: sampler.Draft(s),
 	})
-	none := []ui.Problem{{Field: "office", Text: l.T("fault.office")}}
+	none := ui.FaultAt(l, "office", "fault.office")
 	s.Add("start-wrong", name, Start{
 		Form: ui.Form{Once: "o1", Problems: none}, Procedure: sampler.Services(s)[1], Places: places,
 		Offices: field.With(none),
@@ -52,9 +53,9 @@ func sampleFiling(s *sampler.Sampler) {
 	s.Add("start-none", name, Start{Procedure: sampler.Services(s)[1], Places: places, Query: "zzz"})
 	s.Add("start-absent", name, Start{Procedure: sampler.Services(s)[1]})
 	s.Add("tasks", name, Tasks{Form: ui.Form{Once: "t1"}, Draft: sampler.Draft(s), Tasks: []ui.Task{
-		{Name: l.T("tasks.form"), URL: "/x", Tag: ui.Tag{Label: l.T("tasks.done"), Tone: text.Good}},
-		{Name: l.T("tasks.papers"), URL: "/x", Tag: ui.Tag{Label: l.T("tasks.partly"), Tone: text.Info}},
-		{Name: l.T("tasks.check"), URL: "", Tag: ui.Tag{Label: l.T("tasks.later"), Tone: text.Quiet}},
+		{Name: l.T("tasks.form"), URL: "/x", Tag: site.Tag(l, "tasks.done", text.Good)},
+		{Name: l.T("tasks.papers"), URL: "/x", Tag: site.Tag(l, "tasks.partly", text.Info)},
+		{Name: l.T("tasks.check"), URL: "", Tag: site.Tag(l, "tasks.later", text.Quiet)},
 	}})
 	sampleQuestions(s, name)
 	samplePapers(s, name)
@@ -115,7 +116,7 @@ func samplePapers(s *sampler.Sampler, name string) {
 	s.Add("papers", name, Papers{
 		Form: ui.Form{Once: "p1"}, Draft: sampler.Draft(s), Slots: sampler.Slots(s, false), Max: 20_000_000,
 	})
-	bad := []ui.Problem{{Field: "mandate", Text: s.Lang.T("fault.file_type")}}
+	bad := ui.FaultAt(s.Lang, "mandate", "fault.file_type")
 	slots := sampler.Slots(s, false)
 	slots[1].Error = bad[0].Text
 	s.Add("papers-wrong", name, Papers{
@@ -149,7 +150,7 @@ func sampleChecks(s *sampler.Sampler, name string) {
 func sampleFollowing(s *sampler.Sampler) {
 	l, name := s.Lang, "Nguyễn Văn Hải"
 	s.Add("track", "", Track{Form: ui.Form{Once: "k1"}, Fields: ui.TrackFields(l, "", "")})
-	bad := []ui.Problem{{Field: "", Text: l.T("fault.track")}}
+	bad := ui.FaultAt(l, "", "fault.track")
 	s.Add("track-wrong", "", Track{
 		Form: ui.Form{Once: "k1", Problems: bad}, Fields: ui.TrackFields(l, "H32.22327-261120-0007", "1234"),
 	})

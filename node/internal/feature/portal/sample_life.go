@@ -28,7 +28,7 @@ func sampleGuides(s *sampler.Sampler) {
 		Kind:    ui.RadioField,
 		Options: []ui.Option{{Value: "yes", Label: l.T("guide.yes")}, {Value: "no", Label: l.T("guide.no")}},
 	}}
-	faults := []ui.Problem{{Field: "a-estate", Text: l.T("guide.choose", ask[0].Label)}}
+	faults := ui.FaultAt(l, "a-estate", "guide.choose", ask[0].Label)
 	s.Add("life-questions", "", search.GuideQuestions{Name: name, Back: "/x", Action: "/x", Fields: ask, Possible: all})
 	s.Add("fit-wrong", "", search.GuideQuestions{
 		Form: ui.Form{Problems: faults}, Name: all[0].Name, Procedure: true, Back: "/x", Action: "/x",
@@ -37,7 +37,7 @@ func sampleGuides(s *sampler.Sampler) {
 
 	said := search.Answered{Rows: []ui.Row{{Label: ask[0].Label, Value: l.T("guide.yes")}}, Change: "/x"}
 	papers := []search.Paper{{Name: s.Say("Giấy báo tử", "Notice of death"), Count: l.N("paper.originals", 1)}}
-	fees := []ui.Row{{Label: l.T("procedure.fee"), Value: l.Money(8000)}}
+	fees := ui.Rows(l, "procedure.fee", l.Money(8000))
 	s.Add("draft-outdated", "", Outdated{
 		Draft: ui.Draft{ID: "x", Procedure: name}, Procedure: all[0].Code, Why: l.T("procedure.ended_text"),
 		MayUpdate: true, Changes: fees, Unfit: said.Rows,

@@ -71,7 +71,7 @@ func sampleWallet(s *sampler.Sampler) {
 		Cases: []Case{{
 			Title: l.T("complaint.kind.feedback"), URL: "/x/3", Office: office, At: earlier,
 			Text: "Hồ sơ của tôi bị trả chậm mà không ai báo trước.",
-			Tag:  ui.Tag{Label: l.T("complaint.did.answer"), Tone: text.Good},
+			Tag:  site.Tag(l, "complaint.did.answer", text.Good),
 			Answer: ui.Row{
 				Label: l.T("complaint.did.answer"), Value: "Phản ánh là đúng.\nChúng tôi xin lỗi ông/bà.",
 			},

@@ -37,7 +37,7 @@ func sampleWays(s *sampler.Sampler) {
 	put("confirm", e.ConfirmContact(a.Phone, directory.ByPhone, true))
 	put("passkey", e.AddPasskey(&key, ""))
 	put("passkey-elsewhere", e.AddPasskey(nil, ""))
-	put("consent", e.Consent(tool, []ui.Row{{Label: l.T("register.name"), Value: a.Name}}))
+	put("consent", e.Consent(tool, ui.Rows(l, "register.name", a.Name)))
 	put("leave", e.Leave(tool, "/sample"))
 	sampleAccess(s, e, a)
 

@@ -1,6 +1,7 @@
 package portal
 
 import (
+	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
 	"motcua/node/internal/ui/sampler"
 	"motcua/node/text"
@@ -19,21 +20,19 @@ func sampleWhom(s *sampler.Sampler) {
 	s.Add("whom-mandates-empty", user, list)
 	list.Warnings = []string{l.T("mandate.as_of", l.Time(s.Now))}
 	list.Sections = []ui.CardSection{{Title: l.T("mandate.people"), Cards: []ui.Card{{
-		Title: l.T("mandate.between", user, firm), Code: code, Tag: ui.Tag{
-			Label: l.T("mandate.in_force"), Tone: text.Good,
-		},
-		Lines: []string{l.T("mandate.all"), l.T("mandate.send")}, Advice: l.T("mandate.pass_code"),
+		Title: l.T("mandate.between", user, firm), Code: code, Tag: site.Tag(l, "mandate.in_force", text.Good),
+		Lines: ui.Heads(l, "mandate.all", "mandate.send"), Advice: l.T("mandate.pass_code"),
 		Links: []ui.Link{{URL: "/x", Label: l.T("mandate.open")}, {URL: "/x", Label: l.T("mandate.end")}},
 	}}}}
 	s.Add("whom-mandates-offline", firm, list)
-	wrong := ui.Form{Once: "sample", Problems: []ui.Problem{{Field: "identity", Text: l.T("whom.own_number")}}}
+	wrong := ui.Form{Once: "sample", Problems: ui.FaultAt(l, "identity", "whom.own_number")}
 	s.Add("whom-person-wrong", user, ui.Ask{
 		Form: wrong, Heading: l.T("whom.title"), Text: l.T("whom.lead"), Button: l.T("save_continue"), Action: "/x",
 		Fields: ui.Beside(ui.PersonFields(l, nil, false), wrong.Problems),
 	})
 	head := ui.Draft{ID: "d1", Procedure: sampler.Services(s)[0].Name, Office: office, For: firm, Offer: true}
 	s.Add("whom-tasks", user, Tasks{Draft: head, Tasks: []ui.Task{
-		{Name: l.T("whom.title"), URL: "/x", Tag: ui.Tag{Label: l.T("tasks.done"), Tone: text.Good}},
+		{Name: l.T("whom.title"), URL: "/x", Tag: site.Tag(l, "tasks.done", text.Good)},
 	}})
 	s.Add("whom-check-colleague", user, Check{Draft: head, NotReady: l.T("whom.colleague")})
 	paper := s.Say("Trích lục khai tử", "Death record")

@@ -64,7 +64,7 @@ func (h *StartPages) officeChoice(c *site.Request, p directory.Procedure, faults
 	query, place := site.Typed(q, "q"), q.Get("place")
 	all := h.portalPages.InCharge(c, p)
 	out := Start{
-		Form: ui.Form{Once: site.NewOnce(), Problems: faults}, Procedure: h.portalPages.Service(c, p), Query: query,
+		Form: site.NewForm(faults...), Procedure: h.portalPages.Service(c, p), Query: query,
 		Place: place,
 	}
 	out.Places = h.places(c, all, place)
@@ -147,7 +147,7 @@ func (h *StartPages) startDo(c *site.Request, who premises.Citizen) error {
 	}
 	code := directory.OfficeCode(v.Get("office"))
 	if code == "" || code.Validate() != nil {
-		return h.showStart(c, who, v.Get("for"), []ui.Problem{{Field: "office", Text: c.Lang.T("fault.office")}})
+		return h.showStart(c, who, v.Get("for"), ui.FaultAt(c.Lang, "office", "fault.office"))
 	}
 	p, err := h.portalPages.Offered(c)
 	if err != nil {

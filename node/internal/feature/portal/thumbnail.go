@@ -46,9 +46,9 @@ func (h *thumbnailPages) ofDraft(c *site.Request, who premises.Citizen) error {
 }
 
 func (h *thumbnailPages) ofDossier(c *site.Request, who premises.Citizen) error {
-	id, err := digest.Parse(c.R.PathValue("blob"))
+	id, err := c.PathDigest("blob")
 	if err != nil {
-		return site.ErrNotFound
+		return err
 	}
 	a, here, err := h.portal.FileHere(c.R.Context(), who, c.R.PathValue("code"), id)
 	switch {

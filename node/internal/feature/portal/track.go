@@ -56,7 +56,7 @@ func askCode(c *site.Request, code, proof string, faults []ui.Problem) error {
 	fields[1] = ProofField(c.Lang, "last", proof)
 	fields[1].Hint = c.Lang.T("track.proof_hint")
 	fields[1].Focus = code != "" && len(faults) == 0
-	return c.Show(Track{Form: ui.Form{Once: site.NewOnce(), Problems: faults}, Fields: ui.Beside(fields, faults)})
+	return c.Show(Track{Form: site.NewForm(faults...), Fields: ui.Beside(fields, faults)})
 }
 
 // pathOf is where a code leads without a proof, "" for nowhere: to a booking, complaint or offer, or to one of the
@@ -199,7 +199,7 @@ func TrackFault(l text.Lang, err error) ([]ui.Problem, error) {
 	default:
 		return nil, err
 	}
-	return []ui.Problem{{Text: l.T(key)}}, nil
+	return ui.FaultAt(l, "", key), nil
 }
 
 func (h *trackPages) tracked(c *site.Request, t view.Track) Tracked {

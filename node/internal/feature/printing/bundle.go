@@ -166,7 +166,7 @@ func (b *bundle) addResults(ctx context.Context, v view.Dossier) error {
 		})
 		if errors.Is(err, errUnbound) {
 			words := b.call.Lang.T("bundle.unbound", f.Name)
-			return &site.Refusal{Code: http.StatusConflict, Page: ui.BrokenRule(b.call.Lang, words)}
+			return site.BrokenRule(b.call.Lang, http.StatusConflict, words)
 		}
 		if err != nil {
 			return err

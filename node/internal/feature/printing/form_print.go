@@ -3,7 +3,6 @@ package printing
 import (
 	"bytes"
 	"cmp"
-	"net/http"
 	"strings"
 
 	"motcua/crypto/digest"
@@ -104,7 +103,7 @@ func (h *formPrints) mine(c *site.Request, who premises.Citizen) error {
 	case code == directory.Invalid:
 		return site.ErrNotFound
 	case code == directory.NoLeader, err == nil && len(v.Answers) == 0: // only where it stands is known here
-		return &site.Refusal{Code: http.StatusServiceUnavailable, Page: ui.Unreached(c.Lang)}
+		return site.Unreached(c)
 	case err != nil:
 		return err
 	}
@@ -112,9 +111,9 @@ func (h *formPrints) mine(c *site.Request, who premises.Citizen) error {
 }
 
 func (h *formPrints) atDesk(c *site.Request, a directory.Account) error {
-	chain, err := digest.Parse(c.R.PathValue("chain"))
+	chain, err := c.PathDigest("chain")
 	if err != nil {
-		return site.ErrNotFound
+		return err
 	}
 	v, err := h.desk.Dossier(c.R.Context(), a, chain)
 	if err != nil {

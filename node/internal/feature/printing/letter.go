@@ -2,7 +2,6 @@ package printing
 
 import (
 	"cmp"
-	"net/http"
 	"net/url"
 	"slices"
 	"strconv"
@@ -134,9 +133,9 @@ func askedSheet(c *site.Request) (letter.Which, printout.Paper, error) {
 }
 
 func (h *letterPages) pdf(c *site.Request, a directory.Account) error {
-	chain, err := digest.Parse(c.R.PathValue("chain"))
+	chain, err := c.PathDigest("chain")
 	if err != nil {
-		return site.ErrNotFound
+		return err
 	}
 	return h.send(c, a, chain)
 }
@@ -168,7 +167,7 @@ func (h *letterPages) mine(c *site.Request, who premises.Citizen) error {
 	}
 	f, err := h.press.Mine(c.R.Context(), who, c.R.PathValue("code"), w, paper)
 	if k := directory.CodeOf(err); k == directory.NoLeader || k == directory.Newer {
-		return &site.Refusal{Code: http.StatusServiceUnavailable, Page: ui.Unreached(c.Lang)}
+		return site.Unreached(c)
 	}
 	if err != nil {
 		return err
@@ -178,9 +177,9 @@ func (h *letterPages) mine(c *site.Request, who premises.Citizen) error {
 
 // letter shows a sheet as a page.
 func (h *letterPages) letter(c *site.Request, a directory.Account) error {
-	chain, err := digest.Parse(c.R.PathValue("chain"))
+	chain, err := c.PathDigest("chain")
 	if err != nil {
-		return site.ErrNotFound
+		return err
 	}
 	out, err := h.asPage(c, a, chain)
 	if err != nil {

@@ -94,7 +94,7 @@ func (h *registerPages) bookDo(c *site.Request, a directory.Account) error {
 	from, faults := site.TypedDay(c.Lang, v, "from")
 	to, more := site.TypedDay(c.Lang, v, "to")
 	if faults = append(faults, more...); len(faults) == 0 && to < from {
-		faults = []ui.Problem{{Field: "to", Text: c.Lang.T("registers.backwards")}}
+		faults = ui.FaultAt(c.Lang, "to", "registers.backwards")
 	}
 	if len(faults) > 0 {
 		return h.showBook(c, v, faults)

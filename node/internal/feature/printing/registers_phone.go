@@ -26,7 +26,7 @@ func (h *registerPages) phoneDo(c *site.Request, a directory.Account) error {
 	}
 	phone := input.Plain(v.Get("phone"))
 	if phone != "" && !contact.IsPhone(phone) {
-		faults := []ui.Problem{{Field: "phone", Text: c.Lang.T("registers.bad_phone")}}
+		faults := ui.FaultAt(c.Lang, "phone", "registers.bad_phone")
 		return c.AskForm(PhoneForm(c.Lang, phone, c.Base()+registersPath), faults)
 	}
 	if err := h.press.SetPhone(c.R.Context(), a, phone); err != nil {

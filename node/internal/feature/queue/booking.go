@@ -114,7 +114,7 @@ func (c *booker) offerTimes(p *Times, office, moving, address string, v url.Valu
 }
 
 func (c *booker) showTimes(p Times, faults []ui.Problem) error {
-	p.Form = ui.Form{Once: site.NewOnce(), Problems: faults}
+	p.Form = site.NewForm(faults...)
 	if p.Ask != nil {
 		p.Ask.Fields = ui.Beside(p.Ask.Fields, faults)
 	}

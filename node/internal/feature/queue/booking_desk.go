@@ -65,17 +65,16 @@ func (p *deskBookings) list(r *site.Request, a directory.Account) error {
 	}
 
 	out := ui.Docket{
-		Form: ui.Form{Once: site.NewOnce()}, Heading: l.T("booking.list"), Links: dayLinks(r, all),
+		Form: site.NewForm(), Heading: l.T("booking.list"), Links: dayLinks(r, all),
 		Buttons: []ui.Link{{URL: at + "/new", Label: l.T("booking.book")}},
 		Ask: &ui.TillForm{Action: at, Button: l.T("search.do"), Fields: []ui.Field{
 			{Name: "q", Label: l.T("booking.search"), Value: sought, Auto: "off"},
 		}},
-		List: &ui.TillList{Empty: l.T("booking.empty"), Heads: []string{
-			l.T("booking.time"), l.T("register.name"), l.T("register.phone"), l.T("booking.matter"), l.T("booking.state"),
-		}},
+		List: &ui.TillList{Empty: l.T("booking.empty"), Heads: ui.Heads(l,
+			"booking.time", "register.name", "register.phone", "booking.matter", "booking.state")},
 	}
 	if p.rights.IsAdmin(a) {
-		out.Buttons = append(out.Buttons, ui.Link{URL: r.Base() + planPath, Label: l.T("booking.plan")})
+		out.Buttons = append(out.Buttons, r.Link(planPath, "booking.plan"))
 	}
 	if slices.ContainsFunc(all, func(b booking.Booking) bool { return b.NeedsCall(r.Date()) }) {
 		out.Warnings = []string{l.T("booking.call_them")}
@@ -156,7 +155,7 @@ func (p *deskBookings) show(r *site.Request, a directory.Account) error {
 		case today && b.IsOpen(c.Date()):
 			out.Ask = &ui.TillForm{Action: c.Base() + own, Button: l.T("booking.arrive")}
 		case today && b.Ticket != "":
-			out.Buttons = []ui.Link{{URL: c.Base() + "/hall/numbers/" + b.Ticket, Label: l.T("hall.number", b.Ticket)}}
+			out.Buttons = []ui.Link{c.Link("/hall/numbers/"+b.Ticket, "hall.number", b.Ticket)}
 		}
 		return c.Show(out)
 	})(p.booker(r, a))
@@ -231,7 +230,7 @@ func readClosed(c *site.Request, v url.Values, plan *booking.Plan) (ui.Field, []
 	for typed := range strings.FieldsFuncSeq(f.Value, func(r rune) bool { return strings.ContainsRune(",; ", r) }) {
 		day, ok := input.Date(typed)
 		if !ok || directory.Date(day) < c.Date() || len(plan.Closed) == booking.MaxClosed {
-			return f, []ui.Problem{{Field: f.Name, Text: l.T("booking.closed_wrong", typed, booking.MaxClosed)}}
+			return f, ui.FaultAt(l, f.Name, "booking.closed_wrong", typed, booking.MaxClosed)
 		}
 		plan.Closed = append(plan.Closed, directory.Date(day))
 	}

@@ -35,7 +35,7 @@ func found(next func(*booker, *booking.Booking) error) func(*booker) error {
 		}
 		return c.Show(ui.Docket{
 			Heading: c.Lang.T("booking.one"), Code: code, Back: c.Base() + c.path, Warnings: []string{words},
-			Rows: []ui.Row{{Label: c.Lang.T("booking.where"), Value: c.contact(office)}},
+			Rows: ui.Rows(c.Lang, "booking.where", c.contact(office)),
 		})
 	}
 }
@@ -50,7 +50,7 @@ func (c *booker) stateOf(b *booking.Booking) ui.Tag {
 	case b.Cancelled:
 		return site.Tag(c.Lang, "booking.cancelled", text.Quiet)
 	case b.Ticket != "":
-		return ui.Tag{Label: c.Lang.T("booking.arrived", b.Ticket), Tone: text.Good}
+		return site.Tag(c.Lang, "booking.arrived", text.Good, b.Ticket)
 	case b.Clashes:
 		return site.Tag(c.Lang, "booking.clashes", text.Bad)
 	case !b.IsOpen(c.Date()):

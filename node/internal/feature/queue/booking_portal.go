@@ -72,7 +72,7 @@ func bookAtPortal(c *booker) error {
 
 	p := Times{
 		Heading: l.T("booking.title"), Text: l.T("booking.lead"), Where: c.contact(office),
-		Links: []ui.Link{{URL: c.Base() + bookingsPath + "/find", Label: l.T("booking.find")}},
+		Links: []ui.Link{c.Link(bookingsPath+"/find", "booking.find")},
 		Offices: []ui.Field{{
 			Name: "office", Label: l.T("booking.where"), Kind: ui.SelectField,
 			Options: site.DeskOptions(c.Request, "", office),

@@ -146,7 +146,7 @@ func (hp *queuePages) askLine(c *site.Request, again Renew, faults []ui.Problem)
 		return err
 	}
 	return c.Show(Kiosk{
-		Form: ui.Form{Once: site.NewOnce(), Problems: faults}, Renew: again, Lines: hallLines(c, h, h.Open()),
+		Form: site.NewForm(faults...), Renew: again, Lines: hallLines(c, h, h.Open()),
 		Bookings: hp.bookings.InUse(),
 	})
 }
@@ -171,9 +171,9 @@ func (hp *queuePages) takeNumber(c *site.Request) error {
 	name, err := hp.lobby.TakeNumber(c.R.Context(), uint8(n), priority, c.PostID())
 	switch {
 	case errors.Is(err, hall.ErrFull):
-		return hp.askLine(c, again, []ui.Problem{{Text: c.Lang.T("fault.hall_full")}})
+		return hp.askLine(c, again, ui.FaultAt(c.Lang, "", "fault.hall_full"))
 	case directory.CodeOf(err) == directory.Invalid: // the line was closed since the page was shown
-		return hp.askLine(c, again, []ui.Problem{{Text: c.Lang.T("fault.hall_line")}})
+		return hp.askLine(c, again, ui.FaultAt(c.Lang, "", "fault.hall_line"))
 	case err != nil:
 		return err
 	}
@@ -185,7 +185,7 @@ func (hp *queuePages) arrive(c *site.Request) error {
 	if !hp.isKiosk(c) || c.Lookup.ThisOffice(c).Closed != nil {
 		return c.Redirect("/hall")
 	}
-	out := Kiosk{Form: ui.Form{Once: site.NewOnce()}, Renew: renew(c, kioskEvery, "/hall/take")}
+	out := Kiosk{Form: site.NewForm(), Renew: renew(c, kioskEvery, "/hall/take")}
 	v, err := site.PostedForm(c)
 	if err != nil {
 		return err
@@ -197,9 +197,9 @@ func (hp *queuePages) arrive(c *site.Request) error {
 		case err == nil:
 			return c.Redirect("/hall/numbers/" + name)
 		case errors.Is(err, hall.ErrFull):
-			out.Problems = []ui.Problem{{Text: c.Lang.T("fault.hall_full")}}
+			out.Problems = ui.FaultAt(c.Lang, "", "fault.hall_full")
 		case errors.Is(err, booking.ErrNotToday):
-			out.Problems = []ui.Problem{{Field: "phone", Text: c.Lang.T("booking.no.phone")}}
+			out.Problems = ui.FaultAt(c.Lang, "phone", "booking.no.phone")
 		default:
 			return err
 		}
@@ -319,7 +319,7 @@ func (hp *queuePages) caller(c *site.Request, a directory.Account) error {
 	}
 	var faults []ui.Problem
 	if at.Counter == 0 && c.R.URL.Query().Get("counter") != "" {
-		faults = []ui.Problem{{Field: "counter", Text: c.Lang.T("fault.counter", hall.MaxCounters)}}
+		faults = ui.FaultAt(c.Lang, "counter", "fault.counter", hall.MaxCounters)
 	}
 	return hp.showCaller(c, a, h, at, "", faults)
 }
@@ -328,7 +328,7 @@ func (hp *queuePages) showCaller(
 	c *site.Request, a directory.Account, h lobby.Hall, at lobby.HallAct, called string, faults []ui.Problem,
 ) error {
 	out := Caller{
-		Form: ui.Form{Once: site.NewOnce(), Problems: faults}, Lines: hallLines(c, h, h.Numbers()),
+		Form: site.NewForm(faults...), Lines: hallLines(c, h, h.Numbers()),
 		Waiting: len(h.Queue.Waiting(at.Lines...)), Settings: settings(at, h),
 		Counter: ui.Field{
 			Name: "counter", Label: c.Lang.T("hall.this_counter"), Kind: ui.NumberField, Width: "s", Auto: "off",
@@ -378,7 +378,7 @@ func (hp *queuePages) callerDo(c *site.Request, a directory.Account) error {
 	}
 	switch {
 	case errors.Is(err, hall.ErrGone):
-		return hp.showCaller(c, a, h, act, act.Call, []ui.Problem{{Field: "call", Text: c.Lang.T("fault.ticket")}})
+		return hp.showCaller(c, a, h, act, act.Call, ui.FaultAt(c.Lang, "call", "fault.ticket"))
 	case err != nil && !errors.Is(err, hall.ErrEmpty): // the page says that nobody waits
 		return err
 	}

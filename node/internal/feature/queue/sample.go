@@ -39,7 +39,7 @@ func sampleHall(s *sampler.Sampler) {
 		},
 	})
 	bare("kiosk-full", Kiosk{
-		Form: ui.Form{Once: "h1", Problems: []ui.Problem{{Field: "", Text: l.T("fault.hall_full")}}}, Lines: lines,
+		Form: ui.Form{Once: "h1", Problems: ui.FaultAt(l, "", "fault.hall_full")}, Lines: lines,
 	})
 	qr, err := ui.NewQR("https://vinh-luong.khanhhoa.example.vn/vi/hall/numbers/A021")
 	if err != nil {
@@ -63,7 +63,7 @@ func sampleHall(s *sampler.Sampler) {
 	}
 	s.AddDesk("caller", call)
 	call.Lines, call.Now, call.Missed, call.Setup, call.Waiting = lines[:1], "", nil, "", 0
-	call.Problems = []ui.Problem{{Field: "call", Text: l.T("fault.ticket")}}
+	call.Problems = ui.FaultAt(l, "call", "fault.ticket")
 	call.Number = call.Number.With(call.Problems)
 	s.AddDesk("caller-wrong", call)
 	call.Form, call.Begin, call.Settings, call.Counter.Value = ui.Form{Once: "h3"}, l.T("hall.begin", 40), "", ""

@@ -7,7 +7,6 @@ import (
 	"slices"
 	"strconv"
 
-	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/node/blob"
 	"motcua/node/internal/feature/scanning"
@@ -201,7 +200,7 @@ func (x stack) choice(v extract.Paper) ui.Option {
 }
 
 func (p *pages) trayPiece(c *site.Request, a directory.Account) error {
-	chain, _ := digest.Parse(c.R.PathValue("chain"))
+	chain, _ := c.PathDigest("chain")
 	tray, err := p.trays.Open(a, chain)
 	if err != nil {
 		return err

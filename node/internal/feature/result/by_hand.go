@@ -341,9 +341,9 @@ func (h *Pen) confirm(c *site.Request, a directory.Account) error {
 
 // scan asks for the picture of a signed sheet. Storing it confirms the sheet.
 func (h *Pen) scan(c *site.Request, a directory.Account) error {
-	chain, err := digest.Parse(c.R.PathValue("chain"))
+	chain, err := c.PathDigest("chain")
 	if err != nil {
-		return site.ErrNotFound
+		return err
 	}
 	s, _, err := h.sheets.Load(a, chain, c.R.PathValue("ref"))
 	if err != nil {

@@ -145,7 +145,7 @@ func (h *entryPages) showEntry(x *desk.ActRequest, form desk.Do) error {
 	}
 	elsewhere := x.Base() + "/desk/ministries/entered/" + v.Chain.String()
 	out.Links = append(out.Links, ui.Link{URL: elsewhere, Label: x.Lang.T("entered.title")})
-	out.Links = append(out.Links, ui.Link{URL: x.Base() + EntriesPath, Label: x.Lang.T("entry.list")})
+	out.Links = append(out.Links, x.Link(EntriesPath, "entry.list"))
 	return x.ShowWarned(out, entered(x).warnings)
 }
 

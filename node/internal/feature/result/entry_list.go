@@ -46,9 +46,10 @@ func (h *entryPages) list(c *site.Request, a directory.Account) error {
 	if err != nil {
 		return err
 	}
-	list := ui.TillList{Title: c.Lang.N("entry.count", len(lines)), Empty: c.Lang.T("entry.none"), Heads: []string{
-		c.Lang.T("work.col_applicant"), c.Lang.T("col.procedure"), c.Lang.T("entry.accepted"), c.Lang.T("col.due"),
-	}}
+	list := ui.TillList{
+		Title: c.Lang.N("entry.count", len(lines)), Empty: c.Lang.T("entry.none"),
+		Heads: ui.Heads(c.Lang, "work.col_applicant", "col.procedure", "entry.accepted", "col.due"),
+	}
 	some, pages := site.Paged(c, EntriesPath, "page", lines)
 	for _, l := range some {
 		list.Rows = append(list.Rows, h.cells(c, a, l, down))

@@ -210,7 +210,7 @@ func (h *outgoingPages) buttons(c *site.Request, a directory.Account, s shownSer
 	at := c.Base() + OutgoingPath
 	q := s.values(s.Kind).Encode() + "&month=" + strconv.Itoa(s.month)
 	if h.register.IsClerk(a) {
-		out = append(out, ui.Link{URL: c.Base() + IssuePath, Label: c.Lang.T("clerk.title")})
+		out = append(out, c.Link(IssuePath, "clerk.title"))
 	}
 	if s.from == "" && h.register.MayNumberOther(a) {
 		take := c.Base() + otherPath + "?kind=" + url.QueryEscape(s.Kind)
@@ -233,11 +233,9 @@ func (h *outgoingPages) buttons(c *site.Request, a directory.Account, s shownSer
 
 // bookHeads are the ten columns of Decree 30/2020, annex IV.
 func bookHeads(l text.Lang) []string {
-	return []string{
-		l.T("outgoing.c_number"), l.T("outgoing.c_day"), l.T("outgoing.c_subject"), l.T("outgoing.c_signer"),
-		l.T("outgoing.c_to"), l.T("outgoing.c_keeper"), l.T("outgoing.c_copies"), l.T("outgoing.c_sent"),
-		l.T("outgoing.c_receipt"), l.T("outgoing.c_remark"),
-	}
+	return ui.Heads(l,
+		"outgoing.c_number", "outgoing.c_day", "outgoing.c_subject", "outgoing.c_signer", "outgoing.c_to",
+		"outgoing.c_keeper", "outgoing.c_copies", "outgoing.c_sent", "outgoing.c_receipt", "outgoing.c_remark")
 }
 
 // bookRow fills in the columns that the node knows. The others are for the hand.

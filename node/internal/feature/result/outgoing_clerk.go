@@ -4,7 +4,6 @@ import (
 	"errors"
 	"net/http"
 
-	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/node/blob"
 	"motcua/node/internal/base/cache"
@@ -93,15 +92,13 @@ func (h clerkPages) issue(c *site.Request, a directory.Account) error {
 }
 
 func (h clerkPages) load(c *site.Request, a directory.Account) (*proposal.Case, error) {
-	chain, err := digest.Parse(c.R.PathValue("chain"))
+	chain, err := c.PathDigest("chain")
 	if err != nil {
-		return nil, site.ErrNotFound
+		return nil, err
 	}
 	k, err := h.queue.SignedCase(a, chain)
 	if errors.Is(err, proposal.ErrNotSigned) {
-		return nil, &site.Refusal{
-			Code: http.StatusConflict, Page: ui.BrokenRule(c.Lang, c.Lang.T(proposal.ErrNotSigned.Key)),
-		}
+		return nil, site.BrokenRule(c.Lang, http.StatusConflict, c.Lang.T(proposal.ErrNotSigned.Key))
 	}
 	return k, err
 }
@@ -118,14 +115,14 @@ func (h clerkPages) showOne(c *site.Request, a directory.Account, reason string,
 	c.Embeds = true
 	c.Around.Warnings = desk.Warnings(c, h.queue.Drafts.Ledger, a, k.State.Chain)
 	return c.Show(Proposal{
-		Form: ui.Form{Once: site.NewOnce(), Problems: faults}, Heading: c.Lang.T("clerk.title"), Back: c.Base() + IssuePath,
+		Form: site.NewForm(faults...), Heading: c.Lang.T("clerk.title"), Back: c.Base() + IssuePath,
 		Bar: ui.Bar{
 			Procedure: line.Procedure, Code: line.Code, Applicant: line.Applicant, Left: line.Left, Late: line.Late,
 		},
-		Stage: line.Tag, PDF: line.Draft.URL, Rows: []ui.Row{
-			{Label: c.Lang.T("outgoing.kind"), Value: line.Draft.Label},
-			{Label: c.Lang.T("outgoing.c_signer"), Value: line.Note},
-		},
+		Stage: line.Tag, PDF: line.Draft.URL, Rows: ui.Rows(c.Lang,
+			"outgoing.kind", line.Draft.Label,
+			"outgoing.c_signer", line.Note,
+		),
 		Forms: []ProposalForm{{
 			Action: c.Base() + IssuePath, Hidden: pick,
 			Buttons: []ProposalButton{{Label: c.Lang.T("clerk.one"), Main: true, Key: "S"}},

@@ -106,7 +106,7 @@ func readLost(l text.Lang, v url.Values, into *outgoing.Other) (faults []ui.Prob
 	}
 	number, err := strconv.ParseUint(site.Typed(v, "lost"), 10, 32)
 	if err != nil || number == 0 {
-		return []ui.Problem{{Field: "lost", Text: l.T("lost.need_number")}}
+		return ui.FaultAt(l, "lost", "lost.need_number")
 	}
 
 	into.Lost = uint32(number)

@@ -172,10 +172,10 @@ func proposalFault(c *site.Request, err error) ([]ui.Problem, error) {
 		return []ui.Problem{{Field: control, Text: c.In(rule.Message)}}, nil
 	}
 	if why, ok := errors.AsType[signer.Refusal](err); ok {
-		return []ui.Problem{{Field: site.PINControl, Text: c.Lang.T("signer." + string(why))}}, nil
+		return ui.FaultAt(c.Lang, site.PINControl, "signer."+string(why)), nil
 	}
 	if _, lost := errors.AsType[*ledger.FileLost](err); lost {
-		return []ui.Problem{{Text: c.Lang.T("papers.lost")}}, nil
+		return ui.FaultAt(c.Lang, "", "papers.lost"), nil
 	}
 	if directory.CodeOf(err) == directory.Conflict {
 		return proposalFault(c, proposal.ErrChanged)
@@ -206,7 +206,7 @@ func drawOther(
 // the address of that PDF; "" shows none.
 func (x *proposalRequest) showBeside(out Proposal, by proposal.Signatory, seen string, faults []ui.Problem) error {
 	p := x.item.Proposal
-	out.Form, out.Bar = ui.Form{Once: site.NewOnce(), Problems: faults}, desk.DossierBar(x.Request, x.shown)
+	out.Form, out.Bar = site.NewForm(faults...), desk.DossierBar(x.Request, x.shown)
 	out.Stage, out.Warnings = caseTag(x.Lang, x.item.Case), proposalWarnings(x.Lang, p)
 	out.Warnings = append(out.Warnings, correction.DraftCorrections(x.Request, x.item.Case)...)
 	out.Memos = memoLinks(x.Request, x.drafts, x.item.Case)
@@ -275,5 +275,5 @@ func (x *proposalRequest) source() error {
 
 func (x *proposalRequest) refuse(err error) error {
 	faults, err := proposalFault(x.Request, err)
-	return cmp.Or(err, error(&site.Refusal{Code: http.StatusConflict, Page: ui.BrokenRule(x.Lang, faults[0].Text)}))
+	return cmp.Or(err, site.BrokenRule(x.Lang, http.StatusConflict, faults[0].Text))
 }

@@ -184,11 +184,8 @@ func (h *signingPages) export(c *site.Request, a directory.Account) error {
 	if err := site.RecordList(c, h.made, all, func(w proposal.Waiting) digest.Digest { return w.Row.Chain }); err != nil {
 		return err
 	}
-	return h.made.SendTable(c, c.Lang.T("proposal.queue"), []string{
-		c.Lang.T("col.code"), c.Lang.T("work.col_applicant"), c.Lang.T("col.procedure"), c.Lang.T("col.due"),
-		c.Lang.T("col.state"),
-		c.Lang.T("col.what"),
-	}, rows)
+	return h.made.SendTable(c, c.Lang.T("proposal.queue"), ui.Heads(c.Lang,
+		"col.code", "work.col_applicant", "col.procedure", "col.due", "col.state", "col.what"), rows)
 }
 
 // link names the dossier of a chain, as far as the actor may see it.

@@ -54,7 +54,7 @@ func (h *templatePages) show(c *site.Request, a directory.Account, failure error
 	}
 	fold.Sort(choose.Options, func(o ui.Option) string { return o.Label })
 	out := ui.TillPage{
-		Form: ui.Form{Once: site.NewOnce(), Problems: faults}, Heading: c.Lang.T("template.title"),
+		Form: site.NewForm(faults...), Heading: c.Lang.T("template.title"),
 		Text: c.Lang.T("template.how"), Query: []ui.Field{choose},
 		Buttons: []ui.Link{{URL: at + "/file" + templateQuery(p.Code), Label: c.Lang.T("template.get")}},
 		Lists:   []ui.TillList{templateList(c, all, names), h.fieldList(c, p)},
@@ -79,7 +79,7 @@ func (h *templatePages) show(c *site.Request, a directory.Account, failure error
 func templateList(c *site.Request, all []proposal.Template, names map[string]string) ui.TillList {
 	out := ui.TillList{
 		Title: c.Lang.T("template.own"), Empty: c.Lang.T("template.none"),
-		Heads: []string{c.Lang.T("col.procedure"), c.Lang.T("template.file")},
+		Heads: ui.Heads(c.Lang, "col.procedure", "template.file"),
 	}
 	for _, t := range all {
 		name := ui.Cell{Text: cmp.Or(names[t.Procedure], t.Procedure)}
@@ -95,7 +95,7 @@ func templateList(c *site.Request, all []proposal.Template, names map[string]str
 
 func (h *templatePages) fieldList(c *site.Request, p directory.Procedure) ui.TillList {
 	out := ui.TillList{
-		Title: c.Lang.T("template.fields"), Heads: []string{c.Lang.T("template.gives"), c.Lang.T("template.type")},
+		Title: c.Lang.T("template.fields"), Heads: ui.Heads(c.Lang, "template.gives", "template.type"),
 		Notes: []string{c.Lang.T("template.fields_how")}, Searched: true,
 	}
 	for _, f := range h.templates.Fields(p) {

@@ -22,8 +22,8 @@ func sampleEntries(s *sampler.Sampler) {
 		Parts: append(sampler.Groups(s), ui.Group{Rows: []ui.Row{{Label: s.Say("Quê quán", "Home town")}}}),
 	}
 	desk.SampleBeside(s, "entry", p)
-	p.Problems = []ui.Problem{{Field: "day", Text: l.T("fault.date")}}
+	p.Problems = ui.FaultAt(l, "day", "fault.date")
 	p.Fields, p.Warnings = ui.Beside(p.Fields, p.Problems), []string{l.T("entry.on_paper")}
-	p.Recorded = []ui.Row{{Label: l.T("entry.number"), Value: "125/2026"}}
+	p.Recorded = ui.Rows(l, "entry.number", "125/2026")
 	desk.SampleBeside(s, "entry-errors", p)
 }

@@ -7,6 +7,7 @@ import (
 	"motcua/node/dossier"
 	"motcua/node/internal/casework/resultdoc"
 	"motcua/node/internal/feature/desk"
+	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
 	"motcua/node/internal/ui/sampler"
 	"motcua/node/printout"
@@ -40,12 +41,11 @@ func (noAnnexes) Annex(string, directory.Date) (directory.Annex, bool) {
 
 func sampleProposals(s *sampler.Sampler) {
 	l, at := s.Lang, "/"+string(s.Lang)+"/desk/signing"
-	good, back := ui.Tag{Label: l.Outcome(dossier.Approved), Tone: text.Good}, ui.Tag{
-		Label: l.T("proposal.stage.back"), Tone: text.Bad,
-	}
+	good := ui.Tag{Label: l.Outcome(dossier.Approved), Tone: text.Good}
+	back := site.Tag(l, "proposal.stage.back", text.Bad)
 	sources := []ui.Option{{Value: "template", Label: l.T("proposal.from_template")}, {Value: "file", Label: "qd.docx"}}
 	typed := url.Values{"outcome": {"approved"}, "title": {"Quyết định"}, "source": {"template"}}
-	faults := []ui.Problem{{Field: "number", Text: l.T("proposal.need_number")}}
+	faults := ui.FaultAt(l, "number", "proposal.need_number")
 	p := Proposal{
 		Form: ui.Form{Once: "once", Problems: faults}, Bar: sampler.Bar(s, dossier.StatusProcessing, false),
 		Heading: l.T("proposal.draft"),
@@ -71,9 +71,7 @@ func sampleProposals(s *sampler.Sampler) {
 		Buttons: []ProposalButton{{Label: l.T("proposal.sign")}},
 	}
 	p.Problems, p.Warnings, p.PDF, p.Source, p.NoDraft = nil, nil, "", "", l.T("proposal.no_draft")
-	p.Heading, p.Rows = l.T("proposal.review"), []ui.Row{
-		{Label: l.T("proposal.outcome"), Value: l.Outcome(dossier.Rejected)},
-	}
+	p.Heading, p.Rows = l.T("proposal.review"), ui.Rows(l, "proposal.outcome", l.Outcome(dossier.Rejected))
 	p.Forms = []ProposalForm{sign, {
 		Title: l.T("proposal.back"), Action: at, Fields: []ui.Field{BackField(l, "")},
 		Buttons: []ProposalButton{{Label: l.T("proposal.back")}},

@@ -29,7 +29,7 @@ func sampleSigning(s *sampler.Sampler, decide desk.Do) {
 	decide.Fields = append(ui.DecideFields(s.Lang, "approved", ""),
 		SignFields(s.Lang, url.Values{"role": {"CHỦ TỊCH"}})...)
 	decide.Fields = slices.DeleteFunc(decide.Fields, func(f ui.Field) bool { return f.Name == "content" })
-	decide.Preview, decide.Problems = true, []ui.Problem{{Field: "pin", Text: s.Lang.T("signer.wrong_pin")}}
+	decide.Preview, decide.Problems = true, ui.FaultAt(s.Lang, "pin", "signer.wrong_pin")
 	decide.Fields = ui.Beside(decide.Fields, decide.Problems)
 	desk.SampleBeside(s, "act-sign", decide)
 }

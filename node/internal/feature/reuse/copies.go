@@ -26,9 +26,7 @@ type copyPages struct {
 func copyLinks(c *site.Request, d reuse.Past) (out []ui.Link) {
 	for _, p := range d.Papers {
 		if p.Certified() {
-			out = append(out, ui.Link{
-				URL: c.Base() + "/papers/" + p.Files[0].Blob.String(), Label: c.Lang.T("ecopy.download", p.Files[0].Name),
-			})
+			out = append(out, c.Link("/papers/"+p.Files[0].Blob.String(), "ecopy.download", p.Files[0].Name))
 		}
 	}
 	return out
@@ -36,9 +34,9 @@ func copyLinks(c *site.Request, d reuse.Past) (out []ui.Link) {
 
 // download sends a copy to the account that it is offered to.
 func (h *copyPages) download(c *site.Request, who premises.Citizen) error {
-	blob, err := digest.Parse(c.R.PathValue("blob"))
+	blob, err := c.PathDigest("blob")
 	if err != nil {
-		return site.ErrNotFound
+		return err
 	}
 	ctx, claim := c.R.Context(), reuse.ClaimOf(who)
 	info, body, err := h.finder.Download(ctx, claim, h.finder.Find(ctx, claim), blob)
@@ -61,7 +59,7 @@ func (h *copyPages) pickUp(c *site.Request) error {
 	}
 	code, secret := stamp.CodeIn(site.Typed(v, "code")), site.Typed(v, "secret")
 	refuse := func(field, key string) error {
-		return askCodes(c, v, []ui.Problem{{Field: field, Text: c.Lang.T(key)}})
+		return askCodes(c, v, ui.FaultAt(c.Lang, field, key))
 	}
 	switch _, err := dossier.ParseCode(code); {
 	case err != nil:

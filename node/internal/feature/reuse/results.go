@@ -32,7 +32,7 @@ func (h *resultPages) fillWallet(c *site.Request, s portal.WalletSlot) error {
 		return nil
 	}
 	if !s.Who.Proved() {
-		s.Page.Advice = ui.Link{URL: c.Base() + "/account/identity", Label: c.Lang.T("reuse.prove")}
+		s.Page.Advice = c.Link("/account/identity", "reuse.prove")
 	}
 	found := h.whom.findNow(c, s.Who)
 	if found.Partial && s.Page.AsOf == "" && len(s.Page.Unreached) == 0 {
@@ -60,7 +60,7 @@ func (h *resultPages) outside(c *site.Request, who premises.Citizen, d reuse.Pas
 	if len(out.Links) == 0 {
 		out.Note = c.Lang.T("wallet.outside", d.Code)
 	}
-	out.Links = append(out.Links, ui.Link{URL: c.Base() + "/results/" + d.Code + "/use", Label: c.Lang.T("wallet.use")})
+	out.Links = append(out.Links, c.Link("/results/"+d.Code+"/use", "wallet.use"))
 	return out
 }
 

@@ -99,7 +99,7 @@ func (h *WhomPages) reuse(c *site.Request, who premises.Citizen) error {
 	case err != nil:
 		return err
 	case len(failed) > 0 || gone && found.Partial:
-		return h.showOffer(c, who, found, []ui.Problem{{Text: c.Lang.T("reuse.failed")}})
+		return h.showOffer(c, who, found, ui.FaultAt(c.Lang, "", "reuse.failed"))
 	case len(picked) == 0:
 		return c.Redirect("/drafts/" + d.ID)
 	}
@@ -183,7 +183,7 @@ func (h *WhomPages) held(c *site.Request, who premises.Citizen) error {
 	}
 	if !who.Proved() {
 		out.Warnings = append(out.Warnings, c.Lang.T("reuse.unproved"))
-		out.Buttons = []ui.Link{{URL: c.Base() + "/account/identity", Label: c.Lang.T("reuse.prove")}}
+		out.Buttons = []ui.Link{c.Link("/account/identity", "reuse.prove")}
 	}
 	out.Sections = []ui.CardSection{{Title: who.Name, Empty: c.Lang.T("reuse.mine_none")}}
 	found.Dossiers, out.Pages = site.Paged(c, "/papers", "page", found.Dossiers)

@@ -96,7 +96,7 @@ func (h *WhomPages) ownDraft(c *site.Request, who premises.Citizen) (d view.Draf
 		d, _, err = h.open(c, who)
 	}
 	if err == nil && (d.Code != "" || who.Agent != nil) {
-		err = &site.Refusal{Code: http.StatusConflict, Page: ui.BrokenRule(c.Lang, c.Lang.T("whom.settled"))}
+		err = site.BrokenRule(c.Lang, http.StatusConflict, c.Lang.T("whom.settled"))
 	}
 	return d, v, err
 }

@@ -6,6 +6,7 @@ import (
 
 	"motcua/node/dossier"
 	"motcua/node/internal/feature/desk"
+	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
 	"motcua/node/internal/ui/sampler"
 	"motcua/node/result"
@@ -15,7 +16,7 @@ import (
 // Samples adds the feature's pages in each of their states.
 func Samples(s *sampler.Sampler) {
 	l, form := s.Lang, ui.Form{Once: "x"}
-	pages := []ScanPage{{Chosen: true}, {Flaw: &ui.Tag{Label: l.T("scan.blank"), Tone: text.Bad}}, {Chosen: true}}
+	pages := []ScanPage{{Chosen: true}, {Flaw: new(site.Tag(l, "scan.blank", text.Bad))}, {Chosen: true}}
 	for i := range pages {
 		pages[i].ID, pages[i].N, pages[i].URL = strconv.Itoa(i), i+1, "/favicon.svg?turn=0"
 	}
@@ -45,13 +46,13 @@ func Samples(s *sampler.Sampler) {
 	p.Keep = &ui.Field{Name: "keep", Label: l.T("scan.keep"), Kind: ui.CheckField}
 	p.Sign = signOffer(l, result.ScanSigners{Own: true, Office: true}, nil)
 	s.AddDesk("scan-pages", p)
-	p.Problems, p.Phone, p.MoreOpen = []ui.Problem{{Field: "pages", Text: l.T("scan.fault_flawed")}},
+	p.Problems, p.Phone, p.MoreOpen = ui.FaultAt(l, "pages", "scan.fault_flawed"),
 		&PhoneCode{URL: link}, true
 	s.AddDesk("scan-wrong", p)
 
 	s.Add("scan-phone", "", Phone{Form: form, Action: "/x", Until: until, Pages: pages, Finding: p.Findings[0]})
 	s.Add("scan-phone-wrong", "", Phone{
-		Form: ui.Form{Once: "x", Problems: []ui.Problem{{Field: "file", Text: l.T("fault.file_heic")}}}, Until: until,
+		Form: ui.Form{Once: "x", Problems: ui.FaultAt(l, "file", "fault.file_heic")}, Until: until,
 	})
 	s.Add("scan-phone-over", "", Phone{Over: l.T("phone.over")})
 	sampleViewer(s, kind)
@@ -61,7 +62,7 @@ func sampleViewer(s *sampler.Sampler, name string) {
 	l := s.Lang
 	v := Viewer{
 		Name: name + ".pdf", Place: l.T("viewer.paper", 1, 2), Self: "/x", Next: "/x", Turn: "/x", Zoom: "/x",
-		Picture: "/favicon.svg", Rows: []ui.Row{{Label: l.T("scan.number"), Value: "12/2026"}},
+		Picture: "/favicon.svg", Rows: ui.Rows(l, "scan.number", "12/2026"),
 		Thumbnails: []Thumbnail{
 			{URL: "/x", Picture: "/favicon.svg", Label: "1.1", Name: name, Here: true},
 			{URL: "/x", Picture: "/favicon.svg", Label: "2.1", Name: name, Here: false},

@@ -313,7 +313,7 @@ func scanFault(c *site.Request, err error) (string, error) {
 }
 
 func (h *scanPages) trayPicture(c *site.Request, a directory.Account) error {
-	chain, _ := digest.Parse(c.R.PathValue("chain"))
+	chain, _ := c.PathDigest("chain")
 	tray, err := h.trays.Open(a, chain)
 	if err != nil {
 		return err
@@ -374,12 +374,12 @@ func (h *scanPages) strikeDo(c *site.Request, a directory.Account) error {
 	if err != nil {
 		return err
 	}
-	chain, _ := digest.Parse(c.R.PathValue("chain"))
+	chain, _ := c.PathDigest("chain")
 	in := dossier.Struck{Reason: site.Multiline(v, "reason")}
-	in.Scan, _ = digest.Parse(c.R.PathValue("scan"))
+	in.Scan, _ = c.PathDigest("scan")
 	faults := ui.Overlong(c.Lang, strikeReason(c, in.Reason))
 	if in.Reason == "" {
-		faults = []ui.Problem{{Field: "reason", Text: c.Lang.T("fault.reason")}}
+		faults = ui.FaultAt(c.Lang, "reason", "fault.reason")
 	}
 	if len(faults) > 0 {
 		return h.showStrike(c, a, in.Reason, faults)

@@ -37,7 +37,7 @@ func (x *scanRequest) showTray() error {
 		return err
 	}
 	out := Scan{
-		Form: ui.Form{Once: site.NewOnce(), Problems: x.faults}, Action: x.action(), Query: x.query(),
+		Form: site.NewForm(x.faults...), Action: x.action(), Query: x.query(),
 		Script: PapersScript().Path, Folder: x.folder(), Phone: x.phoneCode(x.Request, in.Link),
 	}
 	hint := x.Lang.T("scan.file_hint", x.Lang.Size(papers.MaxFile))

@@ -81,7 +81,7 @@ func phoneFinished(c *site.Request) error { return c.Show(Phone{Over: c.Lang.T("
 
 func showPhone(c *site.Request, l *papers.Link, faults []ui.Problem) error {
 	out := Phone{
-		Form: ui.Form{Once: site.NewOnce(), Problems: faults}, Action: c.Base() + "/phone/" + l.Token,
+		Form: site.NewForm(faults...), Action: c.Base() + "/phone/" + l.Token,
 		Script: PapersScript().Path, Until: l.Until,
 	}
 	for i, p := range l.Pages() {

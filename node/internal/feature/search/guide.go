@@ -184,7 +184,7 @@ func (h *GuidePages) fit(c *site.Request) error {
 	t := h.portalPages.termsFor(c, d, dossier.Online, v.Answers)
 	out.Papers, out.OpenCase = paperList(c, t), OpenCaseWords(c, t)
 	out.Fees = append(h.fees(c, t, v), h.taxRows(c, p)...)
-	out.Times = []ui.Row{{Label: c.Lang.T("label.dossier"), Value: LimitWords(c, t)}}
+	out.Times = ui.Rows(c.Lang, "label.dossier", LimitWords(c, t))
 	out.Times = append(out.Times, h.portalPages.ResultTimes(c, t, c.Date())...)
 	out.Way = h.portalPages.way(c, p)
 	out.Way.Start += "?" + v.Query.Encode()
@@ -261,7 +261,7 @@ func proposedRows(c *site.Request, offer tariff.Proposal) (out []ui.Row) {
 		out = append(out, ui.Row{Label: c.In(l.Fee.Name), Value: strings.TrimSpace(amount + "\n" + note)})
 	}
 	if len(out) == 0 {
-		return []ui.Row{{Label: c.Lang.T("procedure.fee"), Value: c.Lang.T("fee.free")}}
+		return ui.Rows(c.Lang, "procedure.fee", c.Lang.T("fee.free"))
 	}
 	if offer.Relief.ID != "" {
 		label := c.Lang.T("guide.relief_proof")

@@ -61,7 +61,7 @@ func Samples(s *sampler.Sampler) {
 		Form: ui.Form{Once: "r1", Problems: wrong}, Fields: ui.Beside(ui.RegisterFields(l, kept), wrong),
 	})
 	s.Add("sign-in", "", account.SignIn{Form: ui.Form{Once: "s1"}, Next: next, Fields: ui.SignInFields(l, "")})
-	bad := []ui.Problem{{Field: "login", Text: l.T("fault.sign_in")}}
+	bad := ui.FaultAt(l, "login", "fault.sign_in")
 	s.Add("sign-in-wrong", "", account.SignIn{
 		Form: ui.Form{Once: "s1", Problems: bad}, Fields: ui.Beside(ui.SignInFields(l, "hai.nguyen"), bad),
 	})

@@ -107,7 +107,7 @@ func listPage(l text.Lang, all []member, officeHasKey bool) ui.TillPage {
 		out.Warnings = []string{l.T("holder.no_office_key")}
 	}
 	list := ui.TillList{Title: l.T("holder.staff")}
-	list.Heads = []string{l.T("holder.name"), l.T("holder.certificate"), l.T("holder.place")}
+	list.Heads = ui.Heads(l, "holder.name", "holder.certificate", "holder.place")
 	for _, m := range all {
 		place := placeWords(l, m.Holder.Place)
 		if m.Holder.Place == signing.AtNode && m.AtNode {
@@ -265,7 +265,7 @@ func editPage(l text.Lang, m member, places []signing.Place, typed url.Values) u
 		Ask: &ui.TillForm{Fields: fields, Button: l.T("holder.save")},
 	}
 	if m.Certificate != "" {
-		out.Rows = []ui.Row{{Label: l.T("holder.certificate"), Value: m.Certificate}}
+		out.Rows = ui.Rows(l, "holder.certificate", m.Certificate)
 	}
 	if m.Problem != "" {
 		out.Warnings = []string{m.Problem}

@@ -91,7 +91,7 @@ func overPage(l text.Lang) Round {
 
 func roundPage(l text.Lang, r signing.Round, socket string) Round {
 	out := Round{
-		Form: ui.Form{Once: site.NewOnce()}, Path: "/" + string(l) + roundPath + r.ID, Back: r.Resume.Back, Waits: r.Waits,
+		Form: site.NewForm(), Path: "/" + string(l) + roundPath + r.ID, Back: r.Resume.Back, Waits: r.Waits,
 	}
 	var done []Paper
 	for i, p := range r.Papers {

@@ -43,9 +43,9 @@ func (h *evidencePages) myEvidence(c *site.Request, who premises.Citizen) error 
 }
 
 func (h *evidencePages) evidence(c *site.Request, a directory.Account) error {
-	chain, err := digest.Parse(c.R.PathValue("chain"))
+	chain, err := c.PathDigest("chain")
 	if err != nil {
-		return site.ErrNotFound
+		return err
 	}
 	info, body, err := h.prover.Evidence(c.R.Context(), a, chain)
 	return h.made.SendEvidence(c, info, body, err)
@@ -62,7 +62,7 @@ func (h *evidencePages) showVerify(c *site.Request, checked *Checked, faults []u
 func (h *evidencePages) verifyPage(c *site.Request, faults []ui.Problem) Verify {
 	h.auth.Greet(c)
 	return Verify{
-		Form: ui.Form{Once: site.NewOnce(), Problems: faults}, Fields: ui.Beside(VerifyFields(c.Lang), faults),
+		Form: site.NewForm(faults...), Fields: ui.Beside(VerifyFields(c.Lang), faults),
 		Fingerprint: c.Lookup.Edition.Genesis().Charter().Fingerprint().String(),
 	}
 }
@@ -74,7 +74,7 @@ const checkTime = 20 * time.Second
 func (h *evidencePages) verifyDo(c *site.Request) error {
 	fault := func(key string) error {
 		c.Drain()
-		return h.showVerify(c, nil, []ui.Problem{{Field: "evidence", Text: c.Lang.T(key)}})
+		return h.showVerify(c, nil, ui.FaultAt(c.Lang, "evidence", key))
 	}
 	if h.limiter.Ask(c.Address()) > 0 {
 		return fault("fault.too_many")
@@ -113,7 +113,7 @@ func (h *evidencePages) checkSent(c *site.Request, sent sentEvidence) error {
 	defer cancel()
 	r, err := h.prover.CheckEvidence(ctx, sent.evidence)
 	if errors.Is(err, context.DeadlineExceeded) || errors.Is(err, heavy.ErrBusy) {
-		return h.showVerify(c, nil, []ui.Problem{{Field: "evidence", Text: c.Lang.T("evidence.busy")}})
+		return h.showVerify(c, nil, ui.FaultAt(c.Lang, "evidence", "evidence.busy"))
 	}
 	if err != nil {
 		return h.showVerify(c, nil, []ui.Problem{{Field: "evidence", Text: evidence.Why(c.Lang, err)}})

@@ -18,12 +18,12 @@ import (
 )
 
 func (h *wholePages) check(c *site.Request, who premises.Citizen) error {
-	blob, err := digest.Parse(c.R.PathValue("blob"))
+	blob, err := c.PathDigest("blob")
 	if err != nil {
-		return site.ErrNotFound
+		return err
 	}
 	if h.limiter.Ask(c.Address()) > 0 {
-		return h.showVerify(c, nil, []ui.Problem{{Text: c.Lang.T("fault.too_many")}})
+		return h.showVerify(c, nil, ui.FaultAt(c.Lang, "", "fault.too_many"))
 	}
 
 	v, err := h.portal.MyDossier(c.R.Context(), who, c.R.PathValue("code"))
@@ -40,7 +40,7 @@ func (h *wholePages) check(c *site.Request, who premises.Citizen) error {
 	sent, err := h.fetch(c.R.Context(), who, c.R.PathValue("code"), blob)
 	defer h.memory.Release(sent.evidence)
 	if errors.Is(err, heavy.ErrNoMemory) {
-		return h.showVerify(c, nil, []ui.Problem{{Text: c.Lang.T("evidence.busy")}})
+		return h.showVerify(c, nil, ui.FaultAt(c.Lang, "", "evidence.busy"))
 	}
 	if err != nil {
 		return err

@@ -21,7 +21,7 @@ func Samples(s *sampler.Sampler) {
 	p := Verify{Form: ui.Form{Once: "k1"}, Fields: VerifyFields(s.Lang), Fingerprint: sampleFingerprint}
 	s.Add("verify", "", p)
 	wrong := p
-	wrong.Problems = []ui.Problem{{Field: "evidence", Text: s.Lang.T("evidence.short")}}
+	wrong.Problems = ui.FaultAt(s.Lang, "evidence", "evidence.short")
 	wrong.Fields = ui.Beside(wrong.Fields, wrong.Problems)
 	s.Add("verify-wrong", "", wrong)
 

@@ -30,7 +30,7 @@ func (h *stampPages) show(c *site.Request, told *stamp.Told, typed string, fault
 	h.auth.Greet(c)
 	c.OwnPath = "/verify/sheet"
 	return c.Show(SheetCheck{
-		Form: ui.Form{Once: site.NewOnce(), Problems: faults}, Told: told,
+		Form: site.NewForm(faults...), Told: told,
 		Fields: ui.Beside(SheetCheckFields(c.Lang, typed, told == nil && faults == nil), faults),
 	})
 }

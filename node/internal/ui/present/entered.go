@@ -32,9 +32,9 @@ func EnteredTerms(c *site.Request, p *directory.Procedure) (limit, fee string, d
 // EnteredRows is [EnteredTerms] as rows.
 func EnteredRows(c *site.Request, p *directory.Procedure) []ui.Row {
 	limit, fee, documents := EnteredTerms(c, p)
-	return []ui.Row{
-		{Label: c.Lang.T("procedure.papers"), Value: strings.Join(documents, "\n")},
-		{Label: c.Lang.T("procedure.limit"), Value: limit},
-		{Label: c.Lang.T("procedure.fee"), Value: fee},
-	}
+	return ui.Rows(c.Lang,
+		"procedure.papers", strings.Join(documents, "\n"),
+		"procedure.limit", limit,
+		"procedure.fee", fee,
+	)
 }

@@ -27,15 +27,15 @@ func TimeLeftAt(l text.Lang, working func(directory.Date) bool, now time.Time, s
 	case s.Clock == status.Over || s.Phase.Filed():
 		return ui.Tag{}
 	case s.Clock != status.Running:
-		return ui.Tag{Label: l.T("time_left.stands"), Tone: text.Quiet}
+		return site.Tag(l, "time_left.stands", text.Quiet)
 	case late && last == today:
-		return ui.Tag{Label: l.T("time_left.late_today", l.Clock(due)), Tone: text.Bad}
+		return site.Tag(l, "time_left.late_today", text.Bad, l.Clock(due))
 	case late:
 		return ui.Tag{Label: l.N("time_left.late", workingDays(working, last, today)), Tone: text.Bad}
 	case last == today:
-		return ui.Tag{Label: l.T("time_left.today", l.Clock(due)), Tone: text.Wait}
+		return site.Tag(l, "time_left.today", text.Wait, l.Clock(due))
 	case last == today.AddDays(1):
-		return ui.Tag{Label: l.T("time_left.tomorrow"), Tone: text.Info}
+		return site.Tag(l, "time_left.tomorrow", text.Info)
 	}
 	return ui.Tag{Label: l.N("time_left.days", workingDays(working, today, last)), Tone: text.Info}
 }

@@ -29,9 +29,9 @@ func CheckMethod(c *site.Request, v view.Dossier, sent url.Values) []ui.Problem 
 		return nil
 	}
 	if v.Terms.Delivery.Allows(way) {
-		return []ui.Problem{{Field: "method", Text: c.Lang.T("counter.no_account")}}
+		return ui.FaultAt(c.Lang, "method", "counter.no_account")
 	}
-	return []ui.Problem{{Field: "method", Text: c.Lang.T("delivery.not_online")}}
+	return ui.FaultAt(c.Lang, "method", "delivery.not_online")
 }
 
 // MethodField asks by which of the [DeskWays] a result is handed over, and says who must come.

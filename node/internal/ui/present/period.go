@@ -27,7 +27,7 @@ func AskedFigures(c *site.Request, q url.Values) (in figures.Query, faults []ui.
 		*day, faults = d, append(faults, bad...)
 	}
 	if len(faults) == 0 && (in.To < in.From || in.To >= in.From.AddDays(figures.MaxDays)) {
-		faults = []ui.Problem{{Field: "to", Text: c.Lang.T("fault.period", figures.MaxDays)}}
+		faults = ui.FaultAt(c.Lang, "to", "fault.period", figures.MaxDays)
 	}
 	return in, faults
 }

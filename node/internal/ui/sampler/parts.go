@@ -54,11 +54,13 @@ func Giro(s *Sampler, l text.Lang) *ui.Giro {
 	if err != nil {
 		panic(err) // it fits
 	}
-	return &ui.Giro{QR: qr, Rows: []ui.Row{
-		{Label: l.T("giro.bank"), Value: "Vietcombank"}, {Label: l.T("giro.number"), Value: "0123456789"},
-		{Label: l.T("giro.holder"), Value: "UBND XA VINH LUONG"},
-		{Label: l.T("giro.amount"), Value: l.Money(16_000)}, {Label: l.T("giro.purpose"), Value: "HS223272611200007ZVN"},
-	}}
+	return &ui.Giro{QR: qr, Rows: ui.Rows(l,
+		"giro.bank", "Vietcombank",
+		"giro.number", "0123456789",
+		"giro.holder", "UBND XA VINH LUONG",
+		"giro.amount", l.Money(16_000),
+		"giro.purpose", "HS223272611200007ZVN",
+	)}
 }
 
 // Draft heads the pages of a draft.
@@ -99,11 +101,12 @@ func Slots(s *Sampler, full bool) []ui.Slot {
 
 // Applicant is the details of a person.
 func Applicant(s *Sampler, l text.Lang) []ui.Row {
-	return []ui.Row{
-		{Label: l.T("register.name"), Value: "Nguyễn Văn Hải"},
-		{Label: l.T("register.identity"), Value: "056185000123"}, {Label: l.T("register.phone"),
-			Value: "0905 123 456"}, {Label: l.T("register.address"), Value: "12 Trần Phú\nphường Lộc Thọ, Nha Trang"},
-	}
+	return ui.Rows(l,
+		"register.name", "Nguyễn Văn Hải",
+		"register.identity", "056185000123",
+		"register.phone", "0905 123 456",
+		"register.address", "12 Trần Phú\nphường Lộc Thọ, Nha Trang",
+	)
 }
 
 // Groups are the details and answers of a dossier.

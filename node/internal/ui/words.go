@@ -1,0 +1,38 @@
+package ui
+
+import (
+	"slices"
+
+	"motcua/node/text"
+)
+
+// These functions make the small parts of a page from the keys of their words.
+
+// FaultAt returns one problem, which stands beside the field. Without a field it stands above the form.
+func FaultAt(l text.Lang, field, key string, args ...any) []Problem {
+	return []Problem{{Field: field, Text: l.T(key, args...)}}
+}
+
+// Heads returns the headings of a table's columns.
+func Heads(l text.Lang, keys ...string) (heads []string) {
+	for _, key := range keys {
+		heads = append(heads, l.T(key))
+	}
+	return heads
+}
+
+// Rows returns a row for each pair of a label's key and a value.
+func Rows(l text.Lang, pairs ...string) (rows []Row) {
+	for p := range slices.Chunk(pairs, 2) {
+		rows = append(rows, Row{Label: l.T(p[0]), Value: p[1]})
+	}
+	return rows
+}
+
+// Choose marks the options that have one of the values, and no others. It changes the slice and returns it.
+func Choose(options []Option, values ...string) []Option {
+	for i, o := range options {
+		options[i].Chosen = slices.Contains(values, o.Value)
+	}
+	return options
+}
