@@ -218,7 +218,7 @@ func keysOf(call *ast.CallExpr) (keys []ast.Expr) {
 		switch name {
 		case "T", "N", "Message", "Count":
 			isKey = i == 0
-		case "Link", "Tell", "site.Tag":
+		case "Link", "Counted", "Tell", "site.Tag":
 			isKey = i == 1
 		case "ui.FaultAt":
 			isKey = i == 2

@@ -71,3 +71,8 @@ func (m *Menu) filters(c *Request, a directory.Account, entries []ui.Count) (out
 	}
 	return out
 }
+
+// Counted returns a line of the work list: so many wait at a path. The key names its label.
+func (c *Request) Counted(path, key string, n int) ui.Count {
+	return ui.Count{Label: c.Lang.T(key), URL: c.Base() + path, N: n}
+}

@@ -114,11 +114,6 @@ func (auth *Auth) Self(at Stage, h func(*Request, directory.Account) error) Hand
 	}
 }
 
-// officer is [Auth.Staff] for those who have no stage to pass.
-func (auth *Auth) officer(h func(*Request, directory.Account) error) Handler {
-	return auth.Staff(StageNone, h)
-}
-
 // Staff is middleware that requires staff who are at the given stage, or at none. They need a role in this office
 // today; a role of the province opens only the province's pages and their own account.
 func (auth *Auth) Staff(at Stage, h func(*Request, directory.Account) error) Handler {

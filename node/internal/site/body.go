@@ -10,6 +10,7 @@ import (
 
 	"motcua/node/internal/base/formtoken"
 	"motcua/node/internal/ui"
+	"motcua/node/unsent"
 )
 
 // MaxForm bounds the body of a form without files, in bytes: the answers of a form, encoded for the wire.
@@ -65,11 +66,14 @@ func (c *Request) CheckOnce(v url.Values) error {
 	}
 
 	owner, known := c.Unsent.Stamps.OwnerOf(v.Get("once"))
-	if known && c.Session.Account != "" && owner != c.Unsent.Stamps.Owner(c.Session.Account) {
+	if known && c.Session.Account != "" && owner != c.owner() {
 		return &Refusal{http.StatusForbidden, ui.OthersForm(c.Lang)}
 	}
 	return nil
 }
+
+// owner stands for the account of the session on forms and on what is kept of them.
+func (c *Request) owner() unsent.Owner { return c.Unsent.Stamps.Owner(c.Session.Account) }
 
 // maxDrain bounds what is read and thrown away, in bytes.
 const maxDrain = 128 << 20

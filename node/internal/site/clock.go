@@ -20,12 +20,12 @@ func needsTime(c *Request) bool {
 func clockAlarm(c *Request) []ui.Alarm {
 	s := c.Clock.Status()
 	machine, now := c.Lang.Time(s.Machine), c.Lang.Time(s.Now)
-	switch to := c.Base() + ClockPath; {
+	switch {
 	case s.Source == clock.None:
-		return []ui.Alarm{{Text: c.Lang.T("clock.none", machine), Do: ui.Link{URL: to, Label: c.Lang.T("clock.title")}}}
+		return []ui.Alarm{{Text: c.Lang.T("clock.none", machine), Do: c.Link(ClockPath, "clock.title")}}
 	case s.Source == clock.Officer && c.AtWork:
 		return []ui.Alarm{{
-			Text: c.Lang.T("clock.officer", machine, s.By, now), Do: ui.Link{URL: to, Label: c.Lang.T("clock.correct")},
+			Text: c.Lang.T("clock.officer", machine, s.By, now), Do: c.Link(ClockPath, "clock.correct"),
 		}}
 	case s.Source == clock.Officer:
 		return []ui.Alarm{{Text: c.Lang.T("clock.officer", machine, c.Lang.T("clock.somebody"), now)}}

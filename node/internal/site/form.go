@@ -33,7 +33,7 @@ func keptValues(c *Request) url.Values {
 	if c.R.Method != http.MethodGet || c.Session.Account == "" || c.showsResent() {
 		return c.again.Values
 	}
-	kept, _ := c.Unsent.Forms.Show(c.Unsent.Stamps.Owner(c.Session.Account), PathOf(c), c.Now())
+	kept, _ := c.Unsent.Forms.Show(c.owner(), PathOf(c), c.Now())
 	return kept.Values
 }
 

@@ -131,7 +131,7 @@ func (h *Host) Portal(pattern string, serve Handler) { h.route(ui.Portal, patter
 // Desk mounts a page for staff who are signed in and have a role in this office. The library that the handler asks
 // checks their further rights.
 func (h *Host) Desk(pattern string, serve func(*Request, directory.Account) error) {
-	h.route(ui.Desk, pattern, h.Auth.officer(serve))
+	h.route(ui.Desk, pattern, h.Auth.Staff(StageNone, serve))
 }
 
 // DeskEntrance mounts a page of the desk that is open before the sign-in is complete.
@@ -179,7 +179,7 @@ func (h *Host) IsStaff(r *http.Request) bool {
 	}
 
 	s, ok := h.Auth.Session(&Request{R: r, Site: ui.Desk, Here: h.Office.Code})
-	return ok && !h.Office.SignIns.Over(h.Sessions.Account(s), s)
+	return ok && !h.Auth.hasEnded(s)
 }
 
 // handle adapts a [Handler] to net/http. It shows an error page if the handler fails.

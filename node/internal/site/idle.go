@@ -74,7 +74,7 @@ func (auth *Auth) UntilLock(c *Request, s session.Session) time.Duration {
 
 // Locked reports whether a session has not ended, but needs the password before it opens the desk again.
 func (auth *Auth) Locked(c *Request, s session.Session) bool {
-	return c.Site == ui.Desk && auth.UntilLock(c, s) == 0 && !auth.signIns.Over(auth.sessions.Account(s), s)
+	return c.Site == ui.Desk && auth.UntilLock(c, s) == 0 && !auth.hasEnded(s)
 }
 
 // ResetIdle starts the idle time of a session again. It also unlocks it.

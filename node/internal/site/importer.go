@@ -118,10 +118,7 @@ func (im *Importer) field(l text.Lang, q catalogue.Question) ui.Field {
 		f.Label = cmp.Or(im.Label(l, q), f.Label)
 	}
 
-	f.Options = append(f.Options, im.Choices(l, q.Column)...)
-	for i := range f.Options {
-		f.Options[i].Chosen = f.Options[i].Value == q.Answer
-	}
+	f.Options = ui.Choose(append(f.Options, im.Choices(l, q.Column)...), q.Answer)
 	return f
 }
 

@@ -197,11 +197,7 @@ func (lk *Lookup) OwnFieldOptions(c *Request, chosen []string) []ui.Option {
 		}
 	}
 
-	options := lk.FieldOptions(c, []directory.Grant{own}, "")
-	for i, o := range options {
-		options[i].Chosen = slices.Contains(chosen, o.Value)
-	}
-	return options
+	return ui.Choose(lk.FieldOptions(c, []directory.Grant{own}, ""), chosen...)
 }
 
 // DeskOptions lists the open offices that have a node, except one, sorted by the name of their place.

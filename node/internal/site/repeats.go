@@ -59,7 +59,7 @@ func (r *Repeats) OnceFile(c *Request, key string, f *UploadReader, act func(blo
 	}
 
 	// Only its last byte tells whether it is the same file, so it is kept meanwhile.
-	owner := c.Unsent.Stamps.Owner(c.Session.Account)
+	owner := c.owner()
 	c.Unsent.keepFile(c, owner, f)
 	if f.sum() == first {
 		return nil

@@ -28,7 +28,7 @@ type resentKey struct{}
 func (c *Request) resend(first sentPost) *resent {
 	typed := unsent.Form{Action: PathOf(c), Values: maps.Clone(c.R.PostForm)}
 	if c.Parts.Values != nil {
-		typed.Files = c.Unsent.keepFiles(c, c.Unsent.Stamps.Owner(c.Session.Account))
+		typed.Files = c.Unsent.keepFiles(c, c.owner())
 		typed.Values = maps.Clone(c.Parts.Values)
 	}
 

@@ -76,6 +76,20 @@ func (c *Request) NewCookie(name, value string, maxAge int) *http.Cookie {
 	}
 }
 
+// Cookie returns the value of a cookie, or "" if the request has none of that name.
+func (c *Request) Cookie(name string) string {
+	k, err := c.R.Cookie(name)
+	if err != nil {
+		return ""
+	}
+	return k.Value
+}
+
+// hasEnded tells whether a session was ended, as far as this node knows.
+func (auth *Auth) hasEnded(s session.Session) bool {
+	return auth.signIns.Over(auth.sessions.Account(s), s)
+}
+
 // SignedOut deletes the session cookie and redirects: at the portal to path, at the desk to the sign-in.
 func (c *Request) SignedOut(path, done string) error {
 	c.SetCookie("", -time.Second)
@@ -109,7 +123,7 @@ func (auth *Auth) Session(c *Request) (session.Session, bool) {
 
 // Current returns the current account of a session, and whether the session is still valid.
 func (auth *Auth) Current(ctx context.Context, s session.Session) (directory.Account, bool) {
-	if auth.online() && !auth.signIns.Over(auth.sessions.Account(s), s) {
+	if auth.online() && !auth.hasEnded(s) {
 		auth.sessions.Refresh(ctx, s.Account)
 	}
 	a := auth.sessions.Account(s)

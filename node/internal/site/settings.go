@@ -62,8 +62,8 @@ const (
 )
 
 func textSize(c *Request) string {
-	if k, err := c.R.Cookie(sizeCookie); err == nil && slices.Contains(ui.TextSizes, k.Value) {
-		return k.Value
+	if size := c.Cookie(sizeCookie); slices.Contains(ui.TextSizes, size) {
+		return size
 	}
 	return ui.TextSizes[0]
 }

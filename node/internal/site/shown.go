@@ -146,16 +146,16 @@ func (s *shownPages) readerOf(c *Request) (reader string) {
 	if guest, ok := s.auth.Guest(c); ok {
 		reader = string(guest.ID)
 	}
-	if in, ok := s.auth.Session(c); ok && !s.auth.signIns.Over(s.auth.sessions.Account(in), in) {
+	if in, ok := s.auth.Session(c); ok && !s.auth.hasEnded(in) {
 		reader += "/" + string(in.Account)
 	}
 	return reader
 }
 
 func browserOf(c *Request) string {
-	k, err := c.R.Cookie(browserCookie)
-	if err != nil || len(k.Value) > MaxOnce {
+	browser := c.Cookie(browserCookie)
+	if len(browser) > MaxOnce {
 		return ""
 	}
-	return strings.Clone(k.Value)
+	return strings.Clone(browser)
 }

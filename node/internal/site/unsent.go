@@ -126,7 +126,7 @@ func (k *unsentForms) keepFile(c *Request, owner unsent.Owner, f *UploadReader) 
 // EndUpload reads what is left of a form with files. If the form is shown again with a fault, its files stay chosen.
 func (k *unsentForms) EndUpload(c *Request, again bool) {
 	if again && len(c.Parts.Files) > 0 {
-		files := k.keepFiles(c, k.Stamps.Owner(c.Session.Account))
+		files := k.keepFiles(c, c.owner())
 		values := maps.Clone(c.Parts.Values)
 		values.Del("once")
 		c.again = unsent.Form{Action: PathOf(c), Values: values, Files: files}
@@ -138,7 +138,7 @@ func (k *unsentForms) EndUpload(c *Request, again bool) {
 // for the files.
 func (c *Request) WithKeptFiles() url.Values {
 	values := url.Values{}
-	for _, f := range c.Unsent.keepFiles(c, c.Unsent.Stamps.Owner(c.Session.Account)) {
+	for _, f := range c.Unsent.keepFiles(c, c.owner()) {
 		values.Set(keptPrefix+f.Field, f.Kept.String())
 	}
 	maps.Copy(values, c.Parts.Values)
@@ -156,7 +156,7 @@ func (k *unsentForms) render(c *Request, frame ui.Frame, p ui.Page) ([]byte, err
 	if c.Session.Account == "" && !c.showsResent() {
 		return render()
 	}
-	owner, f := k.Stamps.Owner(c.Session.Account), c.again
+	owner, f := c.owner(), c.again
 	if c.showsResent() {
 		frame.Unsent.Waits = true
 	} else if c.R.Method == http.MethodGet {

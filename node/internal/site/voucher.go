@@ -20,10 +20,7 @@ func (c *Request) Voucher() string {
 	if c.voucher != nil {
 		return *c.voucher
 	}
-	if k, err := c.R.Cookie(c.voucherCookie()); err == nil {
-		return k.Value
-	}
-	return ""
+	return c.Cookie(c.voucherCookie())
 }
 
 // UseVoucher makes a voucher the request's; "" is none. The directory is shown it, and it is sent to the browser

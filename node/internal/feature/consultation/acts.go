@@ -123,10 +123,7 @@ func (h *liaisonActs) consulteeFields(x *desk.ActRequest) (out []ui.Field) {
 		who := ui.Field{
 			Name: name, Label: x.Lang.T("liaison.office", row+1), Kind: ui.SelectField, Optional: row > 0,
 		}
-		for _, o := range offices {
-			o.Chosen = o.Value == x.Typed.Get(name)
-			who.Options = append(who.Options, o)
-		}
+		who.Options = ui.Choose(slices.Clone(offices), x.Typed.Get(name))
 		day := answerDayField(x, dayName, proposed)
 		if day.Label = x.Lang.T("liaison.day_of", row+1); row > 0 {
 			day.Hint = ""

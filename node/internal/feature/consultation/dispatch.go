@@ -52,13 +52,11 @@ func (h *liaisonActs) mountDispatch(atDesk *desk.Feature) {
 }
 
 func mayDispatch(v view.Dossier) bool {
-	why, offered := desk.Allowed(v, act.Referred)
-	return offered && why == nil && v.DispatchTo.Code != ""
+	return desk.May(v, act.Referred) && v.DispatchTo.Code != ""
 }
 
 func mayComeBack(v view.Dossier) bool {
-	why, offered := desk.Allowed(v, act.Answered)
-	return offered && why == nil && lastDispatch(v).Answerable
+	return desk.May(v, act.Answered) && lastDispatch(v).Answerable
 }
 
 func isDispatch(x sheet.Exchange) bool {
@@ -110,10 +108,7 @@ func addButton(page *desk.DeskDossier, button ui.Act) {
 		return
 	}
 
-	for i := range page.Acts {
-		page.Acts[i].Main = false
-	}
-	page.Acts = slices.Insert(page.Acts, 0, button)
+	page.Acts = desk.Leading(page.Acts, button)
 }
 
 func leadOfDispatch(x *desk.ActRequest, key string) string {

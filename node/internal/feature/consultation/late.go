@@ -40,8 +40,7 @@ func lateFields(x *desk.ActRequest) []ui.Field {
 
 // lateLinks offer the extension to who may grant it.
 func lateLinks(x *desk.ActRequest) []ui.Link {
-	if why, offered := desk.Allowed(x.Dossier, act.Extended); !entered(x).late || !offered ||
-		why != nil {
+	if !entered(x).late || !desk.May(x.Dossier, act.Extended) {
 		return nil
 	}
 	return []ui.Link{x.Link(desk.ActPath(x.Dossier, act.Extended), "liaison.late_extend")}

@@ -312,15 +312,10 @@ func (f *entryForm) askTerms() []ui.Field {
 	e.Limit.Amount = uint16(f.count("limit", "local.limit", local.MaxLimit))
 	f.Fault(site.Typed(f.Values, "limit") == "", "limit", "local.missing", f.Lang.T("local.limit"))
 
-	var units, fees []ui.Option
-	for _, u := range local.Units() {
-		units = append(units, ui.Option{Value: string(u), Label: f.Lang.T("local.unit." + string(u))})
-	}
+	units := site.Choices(f.Lang, "local.unit.", local.Units()...)
 	e.Limit.Unit = directory.TimeUnit(f.pick("unit", "local.unit", ui.RadioField, units))
 
-	for _, kind := range []string{"free", "fixed", "by_rule"} {
-		fees = append(fees, ui.Option{Value: kind, Label: f.Lang.T("local.fee." + kind)})
-	}
+	fees := site.Choices(f.Lang, "local.fee.", "free", "fixed", "by_rule")
 	kind := f.pick("fee", "local.fee", ui.RadioField, fees)
 	e.FeeByRule = kind == "by_rule"
 

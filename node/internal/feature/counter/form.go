@@ -218,9 +218,7 @@ func (g *GrowingForm) Choice(name, label string, values ...string) string {
 	if !slices.Contains(values, chosen) {
 		g.Grew, chosen = g.Grew || chosen != "", values[0]
 	}
-	for _, v := range values {
-		f.Options = append(f.Options, ui.Option{Value: v, Label: g.Lang.T(label + "." + v), Chosen: v == chosen})
-	}
+	f.Options = ui.Choose(site.Choices(g.Lang, label+".", values...), chosen)
 	if chosen != values[0] {
 		f.Value = chosen
 	}

@@ -60,7 +60,7 @@ func (h *mailPages) attention(c *site.Request, a directory.Account) (out []ui.Co
 		if err != nil {
 			return nil, err
 		}
-		out = append(out, ui.Count{Label: c.Lang.T(l.label), URL: c.Base() + l.path, N: len(rows)})
+		out = append(out, c.Counted(l.path, l.label, len(rows)))
 	}
 
 	sent, errShelf := h.awaitedOnShelf(a)
@@ -70,7 +70,7 @@ func (h *mailPages) attention(c *site.Request, a directory.Account) (out []ui.Co
 	}
 
 	leaving, err := h.mailroom.ToSend(a)
-	count := ui.Count{Label: c.Lang.T("arrival.to_send"), URL: c.Base() + arrivalPath + "#send", N: len(leaving)}
+	count := c.Counted(arrivalPath+"#send", "arrival.to_send", len(leaving))
 	return append(out, count), errors.Join(errShelf, err)
 }
 

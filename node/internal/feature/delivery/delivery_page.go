@@ -2,6 +2,7 @@ package delivery
 
 import (
 	"motcua/node/dossier"
+	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
 	"motcua/node/text"
 )
@@ -14,11 +15,8 @@ func DeliveryFields(l text.Lang, root, method, address string, desks []ui.Option
 		{Value: dossier.ByPost, Label: l.T("method.post"), Hint: l.T("delivery.post")},
 		{Value: dossier.Electronic, Label: l.T("method.electronic"), Hint: l.T("delivery.electronic")},
 	}
-	for i := range ways {
-		ways[i].Chosen = ways[i].Value == method
-	}
 	return []ui.Field{
-		{Name: "method", Label: l.T("delivery.how"), Kind: ui.RadioField, Options: ways},
+		{Name: "method", Label: l.T("delivery.how"), Kind: ui.RadioField, Options: ui.Choose(ways, method)},
 		{Name: "desk", Label: l.T("delivery.desk"), Kind: ui.SelectField, Options: desks},
 		{
 			Name: "address", Label: l.T("delivery.address"), Value: address, MaxBytes: dossier.MaxName,
@@ -34,10 +32,7 @@ func CollectorFields(l text.Lang, typed func(name string) string) []ui.Field {
 	}
 	number, name := line("collector", "delivery.identity"), line("collector_name", "register.name")
 	number.Hint, name.Section = l.T("delivery.scan"), l.T("delivery.proxy")
-	right := ui.Field{Name: "right", Label: l.T("counter.ground"), Kind: ui.SelectField}
-	for _, g := range []string{"authorised", "related", "representing"} {
-		right.Options = append(right.Options,
-			ui.Option{Value: g, Label: l.T("counter.ground." + g), Chosen: g == typed("right")})
-	}
+	grounds := ui.Choose(site.Choices(l, "counter.ground.", "authorised", "related", "representing"), typed("right"))
+	right := ui.Field{Name: "right", Label: l.T("counter.ground"), Kind: ui.SelectField, Options: grounds}
 	return []ui.Field{number, name, right, line("proof", "delivery.proof")}
 }

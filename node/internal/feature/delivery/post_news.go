@@ -188,10 +188,7 @@ func newsFields(l text.Lang, id, number string, place mailroom.State, typed url.
 		offered = slices.Insert(offered, 0, sendAgain)
 	}
 
-	options := site.Choices(l, "import.is.", offered...)
-	for i, o := range options {
-		options[i].Chosen = o.Value == typed.Get(outcomePrefix+id)
-	}
+	options := ui.Choose(site.Choices(l, "import.is.", offered...), typed.Get(outcomePrefix+id))
 
 	item := ui.Field{Name: numberPrefix + id, Label: l.T("post.head_number"), Value: number, Auto: "off"}
 	return []ui.Field{

@@ -106,7 +106,7 @@ func (h *intakePages) askFeeAgain(
 // expectsChargePage tells whether a script for release 0.6 posts a fee after its acceptance. That release has charged
 // only a fee without a note, and the office's own rates.
 func expectsChargePage(v *view.Dossier) bool {
-	if why, ok := Allowed(*v, act.Charged); !ok || why != nil || v.Bill == nil {
+	if !May(*v, act.Charged) || v.Bill == nil {
 		return false
 	}
 

@@ -29,6 +29,12 @@ func Allowed(v view.Dossier, k act.Kind) (*dossier.Rule, bool) {
 	return nil, false
 }
 
+// May tells whether the reader may do an action on the dossier now.
+func May(v view.Dossier, k act.Kind) bool {
+	why, listed := Allowed(v, k)
+	return listed && why == nil
+}
+
 // acts lists what may be done, first, then what may not and why.
 func (h *DossierPages) acts(c *site.Request, v view.Dossier) []ui.Act {
 	var may, not []ui.Act
@@ -127,8 +133,16 @@ func (h *DossierPages) unreachable(c *site.Request, v view.Dossier, e act.Entry)
 
 // ActURL is the address of an act's page, "" where the reader may not do it.
 func ActURL(c *site.Request, v view.Dossier, k act.Kind) string {
-	if why, ok := Allowed(v, k); !ok || why != nil {
+	if !May(v, k) {
 		return ""
 	}
 	return c.Base() + ActPath(v, k)
+}
+
+// Leading puts buttons before the others, of which none stays the main one.
+func Leading(acts []ui.Act, first ...ui.Act) []ui.Act {
+	for i := range acts {
+		acts[i].Main = false
+	}
+	return slices.Insert(acts, 0, first...)
 }

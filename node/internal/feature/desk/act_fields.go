@@ -92,10 +92,7 @@ func dueDayFields(x *ActRequest) []ui.Field {
 
 // FaultUnless says the words of a key beside a control, unless its value is good.
 func (x *ActRequest) FaultUnless(good bool, control, key string) []ui.Problem {
-	if good {
-		return nil
-	}
-	return ui.FaultAt(x.Lang, control, key)
+	return site.FaultIf(!good, control, x.Lang.T(key))
 }
 
 func TypedOutcome(v url.Values) dossier.Outcome {

@@ -47,10 +47,7 @@ func (h *teamPages) showHeads(c *site.Request, a directory.Account, v url.Values
 	}
 
 	// Any field is offered: consultations come in the fields of other offices.
-	options := c.Lookup.FieldOptions(c, nil, "")
-	for i, o := range options {
-		options[i].Chosen = slices.Contains(v["field"], o.Value)
-	}
+	options := ui.Choose(c.Lookup.FieldOptions(c, nil, ""), v["field"]...)
 	form := ui.BoardSection{Action: c.Base() + headsPath, Button: c.Lang.T("heads.save"), Fields: ui.Beside([]ui.Field{
 		selectField("officer", c.Lang.T("heads.title"), v.Get("officer"), officerOptions(roster.Members)),
 		{

@@ -153,7 +153,7 @@ func (h *Pen) addButtons(c *site.Request, s desk.DossierSlot[desk.DeskDossier]) 
 // LeadToPile makes its lines of the pile the next action of a dossier. Label is the key of the button's text.
 func LeadToPile(c *site.Request, s desk.DossierSlot[desk.DeskDossier], label string) {
 	at := c.Base() + ByHandPath + "?dossier=" + s.Dossier.Chain.String()
-	s.Page.Acts = leading(s.Page.Acts, ui.Act{Label: c.Lang.T(label), URL: at, Main: true})
+	s.Page.Acts = desk.Leading(s.Page.Acts, ui.Act{Label: c.Lang.T(label), URL: at, Main: true})
 }
 
 // toSignByHand offers the sheets of a batch that was just approved or issued.

@@ -31,7 +31,7 @@ func (h *resultActs) checkGiven(ctx context.Context, x *desk.ActRequest) (_ cont
 	if wantsNotice(x) {
 		g.Title, g.Number = result.RefusalTitle(), site.Typed(x.Typed, "number")
 	}
-	if why, ok := desk.Allowed(x.Dossier, x.Entry.Kind); !ok || why != nil || wantsPreview(x) {
+	if !desk.May(x.Dossier, x.Entry.Kind) || wantsPreview(x) {
 		return ctx, nil // nothing is issued: a repeat finds its answer
 	}
 	in.warnings, err = h.queue.Drafts.WarningsOf(ctx, x.Actor, x.Dossier.Chain, g)

@@ -93,7 +93,7 @@ func (h *outdatedPages) addButtons(c *site.Request, s desk.DossierSlot[desk.Desk
 	if at := desk.ActURL(c, v, act.Corrected); at != "" && status.Outdated[0].Own {
 		acts = slices.DeleteFunc(acts, func(a ui.Act) bool { return a.URL == at })
 		at += "?result=" + status.Outdated[0].File.Blob.String()
-		acts = leading(acts, ui.Act{Label: c.Lang.T("act.correct"), URL: at, Main: true})
+		acts = desk.Leading(acts, ui.Act{Label: c.Lang.T("act.correct"), URL: at, Main: true})
 	}
 	s.Page.Acts = acts
 	return nil

@@ -26,7 +26,7 @@ func (h clerkPages) counts(c *site.Request, a directory.Account) ([]ui.Count, er
 		return nil, nil
 	}
 	_, n, err := h.queue.Signed(a)
-	return []ui.Count{{Label: c.Lang.T("clerk.count"), URL: c.Base() + IssuePath, N: n}}, err
+	return []ui.Count{c.Counted(IssuePath, "clerk.count", n)}, err
 }
 
 func (h clerkPages) list(c *site.Request, a directory.Account) error {

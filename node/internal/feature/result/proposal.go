@@ -98,15 +98,7 @@ func (h *proposalPages) withButton(c *site.Request, a directory.Account, v view.
 	}
 	withActor := k.Signable() || k.Reviewable() && k.AwaitsReview()
 	button.Main = stage != proposal.Proposed && stage != proposal.Signed || withActor
-	return leading(acts, button)
-}
-
-// leading puts some buttons before those of a dossier, none of which stays its main one.
-func leading(acts []ui.Act, first ...ui.Act) []ui.Act {
-	for i := range acts {
-		acts[i].Main = false
-	}
-	return slices.Insert(acts, 0, first...)
+	return desk.Leading(acts, button)
 }
 
 // stepsFirst tells whether something else must happen before the result of a case can be proposed or recorded.

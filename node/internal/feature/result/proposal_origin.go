@@ -108,5 +108,5 @@ func withEntryFirst(c *site.Request, k *proposal.Case, v view.Dossier, acts []ui
 		return slices.Insert(acts, 1, enter, other), true
 	}
 	enter.Main, enter.Rare = true, false
-	return leading(acts, enter, other), true
+	return desk.Leading(acts, enter, other), true
 }

@@ -86,9 +86,7 @@ func ProposalFields(l text.Lang, typed url.Values, sources []ui.Option) []ui.Fie
 		Value: typed.Get("note"), Max: 1900,
 	}, title, *ui.Named(sign, "number")}
 	if len(sources) > 1 {
-		for i, s := range sources {
-			sources[i].Chosen = s.Value == typed.Get("source")
-		}
+		ui.Choose(sources, typed.Get("source"))
 		out = append(out, ui.Field{Name: "source", Label: l.T("proposal.source"), Kind: ui.RadioField, Options: sources})
 	}
 	return append(out, content, ui.Field{

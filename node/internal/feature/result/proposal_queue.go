@@ -40,7 +40,7 @@ type signingPages struct {
 
 // counts returns what the reader can sign, and the reader's drafts that were sent back.
 func (h *signingPages) counts(c *site.Request, a directory.Account) ([]ui.Count, error) {
-	sign := ui.Count{Label: c.Lang.T("proposal.to_sign"), URL: c.Base() + SigningPath}
+	sign := c.Counted(SigningPath, "proposal.to_sign", 0)
 	back := ui.Count{Label: c.Lang.T("proposal.to_mend"), URL: sign.URL + "?back", Alarm: true}
 	all, err := h.queue.Waiting(a)
 	if err == nil {
@@ -62,7 +62,7 @@ func (h *signingPages) toReview(a directory.Account) ([]proposal.Waiting, error)
 
 func (h *signingPages) countReviews(c *site.Request, a directory.Account) ([]ui.Count, error) {
 	all, err := h.toReview(a)
-	return []ui.Count{{Label: c.Lang.T("proposal.to_review"), URL: c.Base() + SigningPath + "?review", N: len(all)}}, err
+	return []ui.Count{c.Counted(SigningPath+"?review", "proposal.to_review", len(all))}, err
 }
 
 func sentBackTo(a directory.Account, all []proposal.Waiting) []proposal.Waiting {

@@ -185,7 +185,7 @@ func (h *resultActs) withResult(do func(context.Context, *desk.ActRequest, strin
 		if !wantsPreview(x) {
 			return awaitKey(x, do(ctx, x, token))
 		}
-		if why, ok := desk.Allowed(x.Dossier, x.Entry.Kind); !ok || why != nil {
+		if !desk.May(x.Dossier, x.Entry.Kind) {
 			return site.ErrNotFound
 		}
 		c := result.Case{Code: x.Dossier.Code, Applicant: x.Dossier.Applicant.Name, Procedure: x.Dossier.Procedure.Name.VI}

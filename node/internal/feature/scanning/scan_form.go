@@ -165,13 +165,13 @@ const noRequirement = "-"
 func requirementOf(chosen string) string { return strings.TrimPrefix(chosen, noRequirement) }
 
 func (x *scanRequest) requirementField(name, chosen string) ui.Field {
-	f := ui.Field{Name: name, Label: x.Lang.T("scan.requirement"), Kind: ui.SelectField}
+	var options []ui.Option
 	for _, r := range x.dossier.Procedure.Requirements {
-		f.Options = append(f.Options, ui.Option{Value: r.ID, Label: x.In(r.Name), Chosen: r.ID == chosen})
+		options = append(options, ui.Option{Value: r.ID, Label: x.In(r.Name)})
 	}
-	other := ui.Option{Value: noRequirement, Label: x.Lang.T("papers.others"), Chosen: chosen == noRequirement}
-	f.Options = append(f.Options, other)
-	return f
+	options = append(options, ui.Option{Value: noRequirement, Label: x.Lang.T("papers.others")})
+	ui.Choose(options, chosen)
+	return ui.Field{Name: name, Label: x.Lang.T("scan.requirement"), Kind: ui.SelectField, Options: options}
 }
 
 // proposed fills in the person concerned, and the next paper that was handed in or is required and has no file.
