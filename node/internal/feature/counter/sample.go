@@ -87,7 +87,7 @@ func sampleCounter(s *sampler.Sampler) {
 		Button: s.Lang.T("link.title"), Fields: []ui.Field{sampler.TypedLine(s, "account", "link.account", "")},
 	})
 	const id = "tk:8f14e45fceea167a5a36dedd4bea2543"
-	qr, _ := ui.NewQR(id) // it is short enough
+	qr := sampler.QR(id)
 	s.Add("account-pass", "Nguyễn Văn Hải", account.AccountPass{Login: "hai", Code: id, QR: qr})
 }
 
@@ -137,5 +137,5 @@ func sampleNested(s *sampler.Sampler) {
 func sampleBrought(s *sampler.Sampler) {
 	l := s.Lang
 	portal.SampleCarryForm(s, "desk", s.Frame(ui.Desk, "Trần Thị Hoa"), OpenAtDesk(l, "", ""),
-		ui.Problem{Field: "", Text: l.T("open.cut")})
+		ui.Problem{Text: l.T("open.cut")})
 }

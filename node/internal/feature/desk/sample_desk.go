@@ -1,6 +1,7 @@
 package desk
 
 import (
+	"strconv"
 	"time"
 
 	"motcua/node/dossier"
@@ -47,7 +48,7 @@ func SampleCases(s *sampler.Sampler, status dossier.Status, n int) []Case {
 	for i := range n {
 		due := s.Now.Add(time.Duration(i*30-40) * time.Hour)
 		c := Case{
-			Code: "H32.22327-26112" + string(rune('0'+i)) + "-0007", URL: "/x", Applicant: names[i%len(names)],
+			Code: "H32.22327-26112" + strconv.Itoa(i) + "-0007", URL: "/x", Applicant: names[i%len(names)],
 			Procedure: sampler.Services(s)[i%5].Name, Tag: sampler.Tag(s, status), Due: due,
 			Left: s.Lang.N("time_left.days", 2),
 			Late: due.Before(s.Now),

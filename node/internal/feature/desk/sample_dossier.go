@@ -31,9 +31,9 @@ func waitingDossier(s *sampler.Sampler) DeskDossier {
 func SampleLateDossier(s *sampler.Sampler) DeskDossier {
 	l, p := s.Lang, waitingDossier(s)
 	p.Bar, p.Acts = sampler.Bar(s, dossier.StatusProcessing, true), []ui.Act{
-		{Label: l.T("act.forward"), URL: "/x/forward", Why: "", Main: true, Rare: false},
-		{Label: l.T("act.step"), URL: "", Why: s.Say("Bước này do cơ quan khác thực hiện. Hãy chuyển hồ sơ.",
-			"This step belongs to another office. Forward the dossier."), Main: false, Rare: false},
+		{Label: l.T("act.forward"), URL: "/x/forward", Main: true},
+		{Label: l.T("act.step"), Why: s.Say("Bước này do cơ quan khác thực hiện. Hãy chuyển hồ sơ.",
+			"This step belongs to another office. Forward the dossier.")},
 	}
 	p.Due, p.Pending, p.Left = sampler.Due(s, true), nil, ui.Tag{Label: l.N("time_left.late", 2), Tone: text.Bad}
 	p.WhyLate = s.Say("Quá hạn 2 ngày. Bước “Thẩm định” mất 5 ngày.", "Overdue by 2 days. The appraisal took 5 days.")

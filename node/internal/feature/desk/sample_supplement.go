@@ -47,7 +47,7 @@ func sampleSupplements(s *sampler.Sampler) {
 	s.Add("reply", name, portal.Tasks{
 		Form: ui.Form{Once: "t1"}, Draft: draft, Tasks: []ui.Task{
 			{Name: l.T("tasks.papers"), URL: "/x", Tag: site.Tag(l, "tasks.todo", text.Info)},
-			{Name: l.T("reply.check"), URL: "", Tag: site.Tag(l, "tasks.later", text.Quiet)},
+			{Name: l.T("reply.check"), Tag: site.Tag(l, "tasks.later", text.Quiet)},
 		},
 	})
 	s.Add("reply-check", name, portal.Check{
@@ -63,8 +63,8 @@ func sampleSupplements(s *sampler.Sampler) {
 		Bar: bar, Ask: &deskAsked, Wish: &Wish{From: root, Items: items[:1]}, Steps: sampler.Steps(s),
 		Slots: sampler.Slots(s, true),
 		Acts: []ui.Act{
-			{Label: l.T("act.complete"), URL: "/x", Why: "", Main: true, Rare: false},
-			{Label: l.T("act.stop"), URL: "/x", Why: "", Main: false, Rare: true},
+			{Label: l.T("act.complete"), URL: "/x", Main: true},
+			{Label: l.T("act.stop"), URL: "/x", Rare: true},
 		},
 		Prints: []ui.Print{
 			sampler.Print(s, letter.Receipt), sampler.Print(s, letter.Ask),
@@ -77,7 +77,8 @@ func sampleSupplements(s *sampler.Sampler) {
 
 func sampleAskForms(s *sampler.Sampler, bar ui.Bar) {
 	l := s.Lang
-	do := Do{Form: ui.Form{Once: "x1"}, Bar: bar, Back: "/x", Action: "/x"}
+	do := SampleAct(s)
+	do.Bar = bar
 	papers := []ui.Field{
 		{Name: "paper-a", Label: s.Say("Đơn đề nghị (Mẫu số 18)", "Application (form 18)"),
 			Hint: l.T("ask.has", "don-de-nghi.pdf")},
@@ -93,7 +94,7 @@ func sampleAskForms(s *sampler.Sampler, bar ui.Bar) {
 	ask.Fields = append(ask.Fields, ReplyDayField(l, "04/12/2026"), ui.NoteField(l, ""))
 	SampleBeside(s, "act-ask", ask)
 	ask.Problems = []ui.Problem{
-		{Field: "", Text: s.Say("Chọn ít nhất một nội dung cần bổ sung, hoàn thiện.",
+		{Text: s.Say("Chọn ít nhất một nội dung cần bổ sung, hoàn thiện.",
 			"Choose at least one thing that is missing or wrong.")}, {Field: "until", Text: l.T("fault.date")},
 	}
 	ask.Fields = ui.Beside(ask.Fields, ask.Problems)

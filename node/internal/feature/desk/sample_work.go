@@ -46,9 +46,7 @@ func sampleLists(s *sampler.Sampler) {
 	whole.Whole, whole.More = true, ""
 	s.AddDesk("list-whole", whole)
 	p.Many = []ui.Option{{Value: "assign", Label: l.T("work.do_assign")}, {Value: "step", Label: l.T("work.do_step")}}
-	p.Table.Ticks, p.Tools = true, []ui.Link{
-		{URL: "/x", Label: l.T("work.print")}, {URL: "/x", Label: l.T("work.export")},
-	}
+	p.Table.Ticks, p.Tools = true, []ui.Link{sampler.Link(s, "work.print"), sampler.Link(s, "work.export")}
 	s.AddDesk("list", p)
 	p.Many, p.Tools, p.Table, p.More, p.Query, p.Total = nil, nil, WorkTable{}, "", "zzz", l.N("list.total", 0)
 	s.AddDesk("list-none", p)
@@ -84,7 +82,7 @@ func sampleTeamwork(s *sampler.Sampler, p DeskDossier) {
 	}
 	f := s.Frame(ui.Desk, "Trần Thị Bích Ngọc")
 	f.Notice, f.Around = l.T("notice.step"), ui.Around{
-		List: ui.Link{URL: "/x", Label: l.T("today.work")}, Next: "/x", Previous: "/x", Place: "3/14",
+		List: sampler.Link(s, "today.work"), Next: "/x", Previous: "/x", Place: "3/14",
 		Left:    ui.Link{URL: "/x", Label: "H32.22327-261120-0006"},
 		Viewers: []string{l.T("work.also_open", who, l.Clock(s.Now))},
 	}
@@ -97,7 +95,7 @@ func sampleTeamwork(s *sampler.Sampler, p DeskDossier) {
 		Rows: []Colleague{
 			{Name: f.User, Open: counts[2], Late: counts[3]},
 			{
-				Name: who, Open: counts[0], Late: ui.Count{}, Uncovered: 2,
+				Name: who, Open: counts[0], Uncovered: 2,
 				Away: l.T("work.away", "24/11/2026", "27/11/2026", f.User), Back: "/x",
 				Later: &[]ui.Link{{Label: l.T("work.away", "21/12/2026", "23/12/2026", f.User)}},
 			},

@@ -54,7 +54,7 @@ func samplePortal(s *sampler.Sampler) {
 	}
 	s.Add("messages-first", sampleName, p)
 	p.Conversation.Thread = sampleThread(s, false)
-	p.Conversation.Instead = ui.Link{URL: "/x", Label: l.T("messages.reply_instead")}
+	p.Conversation.Instead = sampler.Link(s, "messages.reply_instead")
 	s.Add("messages", sampleName, p)
 	p.Problems = []ui.Problem{{Field: "text", Text: l.T("messages.empty")}, {Field: "file", Text: l.T("fault.file_type")}}
 	p.Conversation = sampleForm(s, "messages.yours", "messages.for_applicant", p.Problems)
@@ -63,7 +63,7 @@ func samplePortal(s *sampler.Sampler) {
 	s.Add("messages-closed", sampleName, p)
 
 	last := sampleThread(s, false)
-	last.Messages, last.Earlier = last.Messages[3:], ui.Link{URL: "/x", Label: l.T("messages.earlier", 6)}
+	last.Messages, last.Earlier = last.Messages[3:], sampler.Link(s, "messages.earlier", 6)
 	s.Add("messages-on-dossier", sampleName, portal.Dossier{
 		Additions: portal.Additions{Thread: last, Write: "/x"}, Code: p.Code, Procedure: p.About, Accepted: true,
 		Standing: l.State("processing"), Root: sampleThread(s, false).Messages[1].Where, Fresh: true, AsOf: s.Now,

@@ -17,15 +17,12 @@ func sampleCarrying(s *sampler.Sampler) {
 	SampleCarryForm(s, "guest", s.Frame(ui.Portal, ""), GuestDetails(l, nil, "/x"),
 		ui.Problem{Field: "phone", Text: l.T("fault.phone")})
 	SampleCarryForm(s, "confirm", s.Frame(ui.Portal, ""), OpenConfirm(l, d.Code, nil),
-		ui.Problem{Field: "", Text: l.T("open.wrong")})
+		ui.Problem{Text: l.T("open.wrong")})
 	SampleCarryForm(s, "file", guest, ui.OpenFile(l), ui.Problem{Field: "file", Text: l.T("open.unreadable")})
 	s.Add("carry-sign-in", "", account.SignIn{
 		Form: ui.Form{Once: "g2"}, Next: "/x/start", Fields: ui.SignInFields(l, ""),
 	})
-	qr, err := ui.NewQR(strings.Repeat("0018079", 200)) // the longest
-	if err != nil {
-		panic(err)
-	}
+	qr := sampler.QR(strings.Repeat("0018079", 200)) // the longest
 	s.Put("carry-code", guest, Carry{Draft: d, Code: d.Code, Phone: "0905123456", QR: qr})
 	s.Put("carry-list", guest, Dossiers{Away: []Away{
 		{Begun: Begun{ID: d.ID, Procedure: d.Procedure, Office: d.Office, At: s.Now}, Holder: "H32.568", Once: "g3"},

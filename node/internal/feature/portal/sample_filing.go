@@ -26,6 +26,7 @@ func sampleOffices(s *sampler.Sampler, n int) []ui.Option {
 }
 
 func sampleFiling(s *sampler.Sampler) {
+	draft, service := sampler.Draft(s), sampler.Services(s)[1]
 	l, name := s.Lang, "Nguyễn Văn Hải"
 	places := []ui.Option{
 		{Value: "H32.568", Label: s.Say("Thành phố Nha Trang", "Nha Trang City"), Chosen: true},
@@ -33,46 +34,43 @@ func sampleFiling(s *sampler.Sampler) {
 	}
 	field := ui.Field{Name: "office", Label: l.T("start.choose"), Kind: ui.RadioField, Options: sampleOffices(s, 6)}
 	s.Add("start", name, Start{
-		Form: ui.Form{Once: "o1"}, Procedure: sampler.Services(s)[1], Places: places, Query: "vinh", Offices: field,
+		Form: ui.Form{Once: "o1"}, Procedure: service, Places: places, Query: "vinh", Offices: field,
 		More:  21,
-		Begun: []Begun{{ID: "x", Procedure: sampler.Draft(s).Procedure, Office: sampler.Draft(s).Office, At: s.Now}},
+		Begun: []Begun{{ID: "x", Procedure: draft.Procedure, Office: draft.Office, At: s.Now}},
 	})
 	s.Add("draft-office", name, Start{
-		Form: ui.Form{Once: "o1"}, Procedure: sampler.Services(s)[1], Offices: field, Draft: sampler.Draft(s),
+		Form: ui.Form{Once: "o1"}, Procedure: service, Offices: field, Draft: draft,
 	})
 	none := ui.FaultAt(l, "office", "fault.office")
 	s.Add("start-wrong", name, Start{
-		Form: ui.Form{Once: "o1", Problems: none}, Procedure: sampler.Services(s)[1], Places: places,
+		Form: ui.Form{Once: "o1", Problems: none}, Procedure: service, Places: places,
 		Offices: field.With(none),
 	})
 	only := field
 	only.Options = field.Options[:1]
 	s.Add("start-only", name, Start{
-		Form: ui.Form{Once: "o1"}, Procedure: sampler.Services(s)[1], Offices: only, Only: true,
+		Form: ui.Form{Once: "o1"}, Procedure: service, Offices: only, Only: true,
 	})
-	s.Add("start-none", name, Start{Procedure: sampler.Services(s)[1], Places: places, Query: "zzz"})
-	s.Add("start-absent", name, Start{Procedure: sampler.Services(s)[1]})
-	s.Add("tasks", name, Tasks{Form: ui.Form{Once: "t1"}, Draft: sampler.Draft(s), Tasks: []ui.Task{
+	s.Add("start-none", name, Start{Procedure: service, Places: places, Query: "zzz"})
+	s.Add("start-absent", name, Start{Procedure: service})
+	s.Add("tasks", name, Tasks{Form: ui.Form{Once: "t1"}, Draft: draft, Tasks: []ui.Task{
 		{Name: l.T("tasks.form"), URL: "/x", Tag: site.Tag(l, "tasks.done", text.Good)},
 		{Name: l.T("tasks.papers"), URL: "/x", Tag: site.Tag(l, "tasks.partly", text.Info)},
-		{Name: l.T("tasks.check"), URL: "", Tag: site.Tag(l, "tasks.later", text.Quiet)},
+		{Name: l.T("tasks.check"), Tag: site.Tag(l, "tasks.later", text.Quiet)},
 	}})
 	sampleQuestions(s, name)
 	samplePapers(s, name)
 	sampleChecks(s, name)
 	done := Confirmation{
-		Code: "N4K7-Q2MX-8RTD", Procedure: sampler.Draft(s).Procedure, Office: sampler.Draft(s).Office,
-		InCharge: sampler.Draft(s).Office, At: s.Now, Local: false,
+		Code: "N4K7-Q2MX-8RTD", Procedure: draft.Procedure, Office: draft.Office,
+		InCharge: draft.Office, At: s.Now,
 		Fee: true, Contacts: sampler.Contacts(s), Complain: "/x",
 	}
 	s.Add("confirmation", name, done)
 	s.Cut("confirmation-cut", ui.Portal, done)
 	done.Local = true
 	s.Add("confirmation-here", name, done)
-	qr, err := ui.NewQR("N4K7-Q2MX-8RTD")
-	if err != nil {
-		panic(err) // a short code always fits
-	}
+	qr := sampler.QR("N4K7-Q2MX-8RTD")
 	s.Add("receipt", name, Receipt{
 		Code: "N4K7-Q2MX-8RTD", Portal: "Ủy ban nhân dân xã Vĩnh Lương", Rows: sampler.Applicant(s, text.VI),
 		Files: []string{"don-de-nghi.pdf", "bien-ban-uy-quyen.jpg"}, QR: qr,
@@ -80,6 +78,7 @@ func sampleFiling(s *sampler.Sampler) {
 }
 
 func sampleQuestions(s *sampler.Sampler, name string) {
+	draft := sampler.Draft(s)
 	fields := []ui.Field{
 		{Name: "martyr", Label: s.Say("Họ và tên liệt sĩ", "Name of the martyr"), Kind: ui.TextField, Max: 100,
 			Section: s.Say("Về liệt sĩ", "The martyr"), Value: "Nguyễn Văn Đạt"},
@@ -100,7 +99,7 @@ func sampleQuestions(s *sampler.Sampler, name string) {
 		{Name: "agree", Label: s.Say("Tôi đồng ý nhận thông báo qua điện thoại", "I agree to be told by telephone"),
 			Kind: ui.CheckField, Value: "true"},
 	}
-	s.Add("questions", name, Questions{Form: ui.Form{Once: "q1"}, Draft: sampler.Draft(s), Fields: fields})
+	s.Add("questions", name, Questions{Form: ui.Form{Once: "q1"}, Draft: draft, Fields: fields})
 	wrong := []ui.Problem{
 		{Field: "died", Text: s.Say("Nhập ngày dạng dd/mm/yyyy", "Enter a date as dd/mm/yyyy")},
 		{Field: "kin", Text: s.Say("Chọn quan hệ với liệt sĩ", "Choose the relation")},
@@ -108,46 +107,49 @@ func sampleQuestions(s *sampler.Sampler, name string) {
 			Text: s.Say("Đánh dấu ô này", "Tick this box")}, {Field: "more", Text: s.Say("Nội dung quá dài", "Too long")},
 	}
 	s.Add("questions-wrong", name, Questions{
-		Form: ui.Form{Once: "q1", Problems: wrong}, Draft: sampler.Draft(s), Fields: ui.Beside(fields, wrong),
+		Form: ui.Form{Once: "q1", Problems: wrong}, Draft: draft, Fields: ui.Beside(fields, wrong),
 	})
 }
 
 func samplePapers(s *sampler.Sampler, name string) {
+	draft := sampler.Draft(s)
 	s.Add("papers", name, Papers{
-		Form: ui.Form{Once: "p1"}, Draft: sampler.Draft(s), Slots: sampler.Slots(s, false), Max: 20_000_000,
+		Form: ui.Form{Once: "p1"}, Draft: draft, Slots: sampler.Slots(s, false), Max: 20_000_000,
 	})
 	bad := ui.FaultAt(s.Lang, "mandate", "fault.file_type")
 	slots := sampler.Slots(s, false)
 	slots[1].Error = bad[0].Text
 	s.Add("papers-wrong", name, Papers{
-		Form: ui.Form{Once: "p1", Problems: bad}, Draft: sampler.Draft(s), Slots: slots, Max: 20_000_000,
+		Form: ui.Form{Once: "p1", Problems: bad}, Draft: draft, Slots: slots, Max: 20_000_000,
 	})
 	question := ui.Field{
 		Name: "a-self", Label: s.Say("Ông/bà tự nộp?", "Do you apply yourself?"), Kind: ui.RadioField,
 		Options: []ui.Option{{Value: "yes", Label: s.Lang.T("guide.yes")}, {Value: "no", Label: s.Lang.T("guide.no")}},
 	}
 	s.Add("papers-case", name, Papers{
-		Form: ui.Form{Once: "p1"}, Draft: sampler.Draft(s), Slots: sampler.Slots(s, false), Max: 20_000_000,
+		Form: ui.Form{Once: "p1"}, Draft: draft, Slots: sampler.Slots(s, false), Max: 20_000_000,
 		Open: []ui.Field{question}, Spare: map[string]bool{"mandate": true},
 	})
-	s.Add("papers-none", name, Papers{Draft: sampler.Draft(s), Max: 20_000_000})
+	s.Add("papers-none", name, Papers{Draft: draft, Max: 20_000_000})
 }
 
 func sampleChecks(s *sampler.Sampler, name string) {
+	draft := sampler.Draft(s)
 	s.Add("check", name, Check{
-		Form: ui.Form{Once: "c1"}, Draft: sampler.Draft(s), Groups: sampler.Groups(s),
+		Form: ui.Form{Once: "c1"}, Draft: draft, Groups: sampler.Groups(s),
 		Slots: sampler.Slots(s, true), Ready: true, Declares: s.Say("Tôi cam đoan", "I declare"),
 		Today: sampler.Due(s, false), Print: sampler.FormPrint(s, "formprint.draft"),
 	})
 	s.Add("check-warn", name, Check{
-		Form: ui.Form{Once: "c1"}, Draft: sampler.Draft(s), Groups: sampler.Groups(s),
+		Form: ui.Form{Once: "c1"}, Draft: draft, Groups: sampler.Groups(s),
 		Slots: sampler.Slots(s, false), Ready: true,
 		Warnings: []string{s.Lang.T("check.missing", s.Say("Biên bản ủy quyền", "Authorisation"))},
 	})
-	s.Add("check-early", name, Check{Draft: sampler.Draft(s), Groups: sampler.Groups(s)})
+	s.Add("check-early", name, Check{Draft: draft, Groups: sampler.Groups(s)})
 }
 
 func sampleFollowing(s *sampler.Sampler) {
+	draft := sampler.Draft(s)
 	l, name := s.Lang, "Nguyễn Văn Hải"
 	s.Add("track", "", Track{Form: ui.Form{Once: "k1"}, Fields: ui.TrackFields(l, "", "")})
 	bad := ui.FaultAt(l, "", "fault.track")
@@ -157,7 +159,7 @@ func sampleFollowing(s *sampler.Sampler) {
 	root, district := s.Say("UBND xã Vĩnh Lương", "Vĩnh Lương Commune"),
 		s.Say("UBND thành phố Nha Trang", "Nha Trang City")
 	tracked := Tracked{
-		Code: "H32.22327-261120-0007", Procedure: sampler.Draft(s).Procedure, Root: root, Holder: district,
+		Code: "H32.22327-261120-0007", Procedure: draft.Procedure, Root: root, Holder: district,
 		Standing: sampler.Words(s, status.Waiting), Due: sampler.Due(s, false), AsOf: s.Now.Add(-time.Hour),
 		Open: []ui.Field{ProofField(l, "phone", "")}, Once: "k2",
 	}
@@ -171,18 +173,17 @@ func sampleFollowing(s *sampler.Sampler) {
 		[]ui.Row{{Label: "code", Value: tracked.Code}, {Label: "last", Value: "1234"}}, "k2"
 	s.Add("tracked-ended", "", tracked)
 	s.Add("dossiers", name, Dossiers{Needs: sampleNeeds(s), Rows: []Filed{
-		{Code: "H32.22327-261120-0007", Procedure: sampler.Draft(s).Procedure, Holder: district,
-			Tag: sampler.Tag(s, dossier.StatusWaiting), Due: s.Now.Add(300 * time.Hour), DueLabel: ""},
+		{Code: "H32.22327-261120-0007", Procedure: draft.Procedure, Holder: district,
+			Tag: sampler.Tag(s, dossier.StatusWaiting), Due: s.Now.Add(300 * time.Hour)},
 		{Code: "N4K7-Q2MX-8RTD", Procedure: sampler.Services(s)[2].Name, Holder: root,
-			Tag: sampler.Tag(s, dossier.StatusSubmitted),
-			Due: time.Time{}, DueLabel: ""},
+			Tag: sampler.Tag(s, dossier.StatusSubmitted)},
 		{Code: "H32.22327-261102-0003", Procedure: sampler.Services(s)[4].Name, Holder: root,
-			Tag: sampler.Tag(s, dossier.StatusReturned), Due: s.Now.Add(-200 * time.Hour), DueLabel: ""},
+			Tag: sampler.Tag(s, dossier.StatusReturned), Due: s.Now.Add(-200 * time.Hour)},
 	}})
 	s.Add("dossiers-none", name, Dossiers{})
 	s.Cut("dossiers-cut", ui.Portal, Dossiers{AsOf: l.T("mine.asof")})
 	d := Dossier{
-		Code: "H32.22327-261120-0007", Alias: "N4K7-Q2MX-8RTD", Procedure: sampler.Draft(s).Procedure, Root: root,
+		Code: "H32.22327-261120-0007", Alias: "N4K7-Q2MX-8RTD", Procedure: draft.Procedure, Root: root,
 		Holder: district, Accepted: true, Submitted: s.Now.Add(-60 * time.Hour),
 		AcceptedAt: s.Now.Add(-50 * time.Hour), Standing: sampler.Words(s, status.Waiting), Due: sampler.Due(s, false),
 		AsOf: s.Now, Fresh: true, Steps: sampler.Steps(s),

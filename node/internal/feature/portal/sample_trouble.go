@@ -1,6 +1,7 @@
 package portal
 
 import (
+	"strconv"
 	"time"
 
 	"motcua/node/internal/feature/search"
@@ -16,7 +17,6 @@ func sampleMutes(s *sampler.Sampler) {
 		Confirmation{
 			Code: "N4K7-Q2MX-8RTD", Procedure: sampler.Draft(s).Procedure, Office: sampler.Draft(s).Office,
 			InCharge: sampler.Draft(s).Office, At: s.Now, Local: true,
-			Fee: false, Contacts: nil, Complain: "",
 		})
 	s.Mute("trouble", ui.NewTrouble(s.Lang, 500))
 }
@@ -27,7 +27,7 @@ func sampleTrouble(s *sampler.Sampler) {
 		if status == 500 {
 			p.Ref = "7F3A-91C2"
 		}
-		s.Add("trouble-"+string(rune('0'+status/100))+string(rune('0'+status/10%10))+string(rune('0'+status%10)), "", p)
+		s.Add("trouble-"+strconv.Itoa(status), "", p)
 	}
 	office := s.Say("Ủy ban nhân dân xã Trường Sa", "People’s Committee of Trường Sa Commune")
 	s.Add("trouble-busy", "", ui.Busy(s.Lang))

@@ -55,7 +55,7 @@ func sampleWays(s *sampler.Sampler) {
 
 func sampleAccess(s *sampler.Sampler, e ui.Entrance, a directory.Account) {
 	put := func(name string) {
-		s.Put("ways-account-"+name, s.Frame(ui.Portal, a.Name), account.Account{
+		s.Add("ways-account-"+name, a.Name, account.Account{
 			Form: ui.Form{Once: "sample"}, Base: e.To("/account"),
 			Profile: []ui.Row{{Label: e.T("register.name"), Value: a.Name}},
 			Access:  e.Access(a, func(directory.Account, directory.Way) bool { return true }),
@@ -66,5 +66,5 @@ func sampleAccess(s *sampler.Sampler, e ui.Entrance, a directory.Account) {
 	put("proved")
 	a.Identity, a.Proofs, a.Passkeys = "", directory.Proofs{Lost: s.Now.Unix()}, nil
 	put("lost")
-	s.Put("ways-advice", s.Frame(ui.Portal, a.Name), Dossiers{Advice: e.Advice(a)})
+	s.Add("ways-advice", a.Name, Dossiers{Advice: e.Advice(a)})
 }

@@ -14,7 +14,7 @@ func sampleWhom(s *sampler.Sampler) {
 	office := s.Frame(ui.Portal, "").Office.Name
 	list := ui.Cards{
 		Heading: l.T("mandate.title"), Lead: l.T("mandate.lead"), Back: "/x",
-		Buttons:  []ui.Link{{URL: "/x", Label: l.T("mandate.give")}, {URL: "/x", Label: l.T("mandate.take")}},
+		Buttons:  []ui.Link{sampler.Link(s, "mandate.give"), sampler.Link(s, "mandate.take")},
 		Sections: []ui.CardSection{{Title: l.T("mandate.given"), Empty: l.T("mandate.none")}},
 	}
 	s.Add("whom-mandates-empty", user, list)
@@ -22,7 +22,7 @@ func sampleWhom(s *sampler.Sampler) {
 	list.Sections = []ui.CardSection{{Title: l.T("mandate.people"), Cards: []ui.Card{{
 		Title: l.T("mandate.between", user, firm), Code: code, Tag: site.Tag(l, "mandate.in_force", text.Good),
 		Lines: ui.Heads(l, "mandate.all", "mandate.send"), Advice: l.T("mandate.pass_code"),
-		Links: []ui.Link{{URL: "/x", Label: l.T("mandate.open")}, {URL: "/x", Label: l.T("mandate.end")}},
+		Links: []ui.Link{sampler.Link(s, "mandate.open"), sampler.Link(s, "mandate.end")},
 	}}}}
 	s.Add("whom-mandates-offline", firm, list)
 	wrong := ui.Form{Once: "sample", Problems: ui.FaultAt(l, "identity", "whom.own_number")}

@@ -31,10 +31,7 @@ func sampleLetter(s *sampler.Sampler, k letter.Kind) Letter {
 		{"item": "Đơn đề nghị (Mẫu số 18)", "originals": "1", "files": "1"},
 		{"item": "Bằng “Tổ quốc ghi công”", "certified": "2", "remark": "bản chụp bị mờ"},
 	})
-	qr, err := ui.NewQR(strings.Repeat(sampleLetterCode, 15)) // as long as a stamp
-	if err != nil {
-		panic(err) // it always fits
-	}
+	qr := sampler.QR(strings.Repeat(sampleLetterCode, 15)) // as long as a stamp
 	f.Caption = "K7QM-2XRT"
 	return Letter{Back: "/x", Sheet: f.Sheet, QR: qr, Print: sampler.Print(s, k)}
 }
@@ -58,7 +55,7 @@ func Samples(s *sampler.Sampler) {
 
 func sampleRegisters(s *sampler.Sampler) {
 	p := Registers{Basis: "Thông tư số 13/2026/TT-BTP", Forms: []FormInForce{
-		{Name: "Phiếu từ chối tiếp nhận giải quyết hồ sơ, Mẫu số 03", Unconfirmed: false},
+		{Name: "Phiếu từ chối tiếp nhận giải quyết hồ sơ, Mẫu số 03"},
 		{Name: "Sổ theo dõi hồ sơ, Mẫu số 08", Unconfirmed: true},
 	}}
 	s.AddDesk("registers-empty", p)

@@ -16,41 +16,37 @@ func Samples(s *sampler.Sampler) {
 // sampleHall are the pages of the waiting hall.
 func sampleHall(s *sampler.Sampler) {
 	l := s.Lang
-	bare := func(name string, p ui.Page) { s.Put(name, s.Frame(ui.Portal, ""), p) }
 	counter := func(n int) string { return l.T("hall.counter", n) }
-	bare("numbers", Numbers{
+	s.Add("numbers", "", Numbers{
 		Called: []Called{{Name: "A018", Counter: counter(3), New: true},
-			{Name: "B007", Counter: counter(1), New: false}, {Name: "A017", Counter: counter(2), New: false},
-			{Name: "C002", Counter: counter(12), New: false}}, Waiting: 14,
+			{Name: "B007", Counter: counter(1)}, {Name: "A017", Counter: counter(2)},
+			{Name: "C002", Counter: counter(12)}}, Waiting: 14,
 		Renew: Renew{After: 4, To: "/x", Script: HallScript().Path},
 	})
-	bare("numbers-none", Numbers{})
+	s.Add("numbers-none", "", Numbers{})
 	lines := []HallLine{
 		{Letter: "A", Name: "Hộ tịch, chứng thực", Value: "0", Waiting: 9, Chosen: true},
-		{Letter: "B", Name: "Đất đai, xây dựng và môi trường", Value: "1", Waiting: 1, Chosen: false},
-		{Letter: "C", Name: "Lao động, thương binh và xã hội", Value: "2", Waiting: 0, Chosen: true},
+		{Letter: "B", Name: "Đất đai, xây dựng và môi trường", Value: "1", Waiting: 1},
+		{Letter: "C", Name: "Lao động, thương binh và xã hội", Value: "2", Chosen: true},
 	}
-	bare("kiosk", Kiosk{Form: ui.Form{Once: "h1"}, Lines: lines, Bookings: true})
+	s.Add("kiosk", "", Kiosk{Form: ui.Form{Once: "h1"}, Lines: lines, Bookings: true})
 	phone := phoneField(l, "")
-	bare("kiosk-arrive", Kiosk{Form: ui.Form{Once: "h1"}, Phone: &phone})
-	bare("kiosk-one", Kiosk{
+	s.Add("kiosk-arrive", "", Kiosk{Form: ui.Form{Once: "h1"}, Phone: &phone})
+	s.Add("kiosk-one", "", Kiosk{
 		Form: ui.Form{Once: "h1"}, Lines: []HallLine{
 			{Letter: "A", Name: l.T("hall.all"), Value: "0", Waiting: 1, Chosen: true},
 		},
 	})
-	bare("kiosk-full", Kiosk{
+	s.Add("kiosk-full", "", Kiosk{
 		Form: ui.Form{Once: "h1", Problems: ui.FaultAt(l, "", "fault.hall_full")}, Lines: lines,
 	})
-	qr, err := ui.NewQR("https://vinh-luong.khanhhoa.example.vn/vi/hall/numbers/A021")
-	if err != nil {
-		panic(err) // it fits
-	}
+	qr := sampler.QR("https://vinh-luong.khanhhoa.example.vn/vi/hall/numbers/A021")
 	paper := Number{
 		Name: "A021", Line: lines[0].Name, Taken: s.Now, State: l.N("hall.ahead", 4), Wait: l.T("hall.wait", "25"),
 		QR: &qr, Print: true, Renew: Renew{After: 8, To: "/x", Script: HallScript().Path},
 	}
-	bare("number", paper)
-	bare("number-phone", Number{Name: "A021", Taken: s.Now, State: l.T("hall.come", counter(3))})
+	s.Add("number", "", paper)
+	s.Add("number-phone", "", Number{Name: "A021", Taken: s.Now, State: l.T("hall.come", counter(3))})
 	call := Caller{
 		Form: ui.Form{Once: "h2"}, Lines: lines, Waiting: 9, Now: "A018", Missed: []string{"A011", "C001"},
 		Settings: "?counter=3", Setup: "/x",
@@ -76,7 +72,7 @@ func sampleTimes(s *sampler.Sampler) {
 	p := Times{
 		Heading: l.T("booking.title"), Text: l.T("booking.lead"), Notice: l.T("booking.no.unreachable"),
 		Where: "Ủy ban nhân dân xã Vĩnh Lương, 12 Quốc lộ 1, 0258 3839 012",
-		Links: []ui.Link{{URL: "/x", Label: l.T("booking.find")}},
+		Links: []ui.Link{sampler.Link(s, "booking.find")},
 		Offices: []ui.Field{{
 			Name: "office", Label: l.T("booking.where"), Kind: ui.SelectField,
 			Options: []ui.Option{{Value: "1", Label: "Xã Vĩnh Lương", Chosen: true}},

@@ -32,7 +32,7 @@ func Samples(s *sampler.Sampler) {
 	}
 	s.AddDesk("scan-empty", p)
 	const link = "http://192.168.1.10:8081/vi/phone/ABCDEFGHIJKLMNOPQRSTUVWXYZ"
-	qr, _ := ui.NewQR(link)
+	qr := sampler.QR(link)
 	until := s.Now.Add(10 * time.Minute)
 	paper.Name = "as-1"
 	p.Phone, p.Held = &PhoneCode{URL: link, QR: &qr, Until: until}, []HeldPaper{
@@ -40,7 +40,7 @@ func Samples(s *sampler.Sampler) {
 	}
 	p.Folder = ScanFolder{Files: []FoundFile{
 		{ID: "b", Name: "scan0013.pdf", Writing: true},
-		{ID: "a", Name: "scan0012.pdf", Thumbnail: "/favicon.svg", At: s.Now, Size: 800 << 10, Writing: false},
+		{ID: "a", Name: "scan0012.pdf", Thumbnail: "/favicon.svg", At: s.Now, Size: 800 << 10},
 	}}
 	p.Pages, p.Blanks, p.Findings = pages, true, []string{l.T("scan.blank_pages", "2")}
 	p.Keep = &ui.Field{Name: "keep", Label: l.T("scan.keep"), Kind: ui.CheckField}
@@ -65,7 +65,7 @@ func sampleViewer(s *sampler.Sampler, name string) {
 		Picture: "/favicon.svg", Rows: ui.Rows(l, "scan.number", "12/2026"),
 		Thumbnails: []Thumbnail{
 			{URL: "/x", Picture: "/favicon.svg", Label: "1.1", Name: name, Here: true},
-			{URL: "/x", Picture: "/favicon.svg", Label: "2.1", Name: name, Here: false},
+			{URL: "/x", Picture: "/favicon.svg", Label: "2.1", Name: name},
 		},
 	}
 	v.Text = []string{"GIẤY CHỨNG SINH", "Số: 12/2026"}

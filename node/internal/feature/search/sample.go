@@ -28,7 +28,7 @@ func Samples(s *sampler.Sampler) {
 		Query: "so do", Fields: fields, Hits: sampler.Services(s), Total: 45, More: "/" + string(l) +
 			"/search?q=so+do&from=20",
 	})
-	long := []ui.Problem{{Field: "", Text: l.N("fault.too_long", 12, l.T("search.words"))}}
+	long := []ui.Problem{{Text: l.N("fault.too_long", 12, l.T("search.words"))}}
 	s.Add("search-long", "", Search{Form: ui.Form{Problems: long}, Query: "so do", Fields: fields})
 	s.Add("search-none", "", Search{Query: "xyz <b>&", Fields: fields})
 	s.Add("search-portal", "", Search{Query: "mat khau, gio lam viec", Near: true, Answers: []PortalAnswer{

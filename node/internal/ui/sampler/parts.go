@@ -28,11 +28,13 @@ func TypedLine(s *Sampler, name, label, value string) ui.Field {
 // Counts are numbers of an officer's lists.
 func Counts(s *Sampler) []ui.Count {
 	return []ui.Count{
-		{Label: s.Lang.T("today.new"), URL: "/x", N: 4, Alarm: false}, {Label: s.Lang.T("today.requests"), URL: "/x", N: 1,
-			Alarm: false}, {Label: s.Lang.T("today.work"), URL: "/x", N: 27, Alarm: false},
+		{Label: s.Lang.T("today.new"), URL: "/x", N: 4},
+		{Label: s.Lang.T("today.requests"), URL: "/x", N: 1},
+		{Label: s.Lang.T("today.work"), URL: "/x", N: 27},
 		{Label: s.Lang.T("today.overdue"), URL: "/x", N: 2, Alarm: true},
-		{Label: s.Lang.T("today.waiting"), URL: "/x", N: 9, Alarm: false}, {Label: s.Lang.T("today.return"), URL: "/x", N: 3,
-			Alarm: false}, {Label: s.Lang.T("today.sync"), URL: "/x", N: 1, Alarm: true},
+		{Label: s.Lang.T("today.waiting"), URL: "/x", N: 9},
+		{Label: s.Lang.T("today.return"), URL: "/x", N: 3},
+		{Label: s.Lang.T("today.sync"), URL: "/x", N: 1, Alarm: true},
 	}
 }
 
@@ -48,12 +50,9 @@ func Bar(s *Sampler, status dossier.Status, late bool) ui.Bar {
 
 // Giro is the details of a bank transfer.
 func Giro(s *Sampler, l text.Lang) *ui.Giro {
-	qr, err := ui.NewQR(
+	qr := QR(
 		"00020101021238540010A00000072701240006970436011001234567890208QRIBFTTA530370454061500005802VN62210817LP HS " +
 			"261123 0001630425AB")
-	if err != nil {
-		panic(err) // it fits
-	}
 	return &ui.Giro{QR: qr, Rows: ui.Rows(l,
 		"giro.bank", "Vietcombank",
 		"giro.number", "0123456789",
@@ -172,19 +171,19 @@ func Liaison(s *Sampler) ui.Liaison {
 
 // Services are procedures in a list.
 func Services(s *Sampler) []ui.Service {
-	names := []directory.Text{
-		{VI: "Đăng ký khai sinh", EN: "Birth registration"},
-		{VI: "Trợ cấp thờ cúng liệt sĩ", EN: "Worship allowance for martyrs"},
-		{VI: "Đăng ký, cấp Giấy chứng nhận quyền sử dụng đất, quyền sở hữu tài sản gắn liền với đất lần đầu",
-			EN: "First registration and certificate of land-use rights and of assets attached to land"},
-		{VI: "Đăng ký thành lập hộ kinh doanh", EN: "Registration of a household business"},
-		{VI: "Xác nhận tình trạng hôn nhân", EN: "Confirmation of marital status"},
+	names := []string{
+		s.Say("Đăng ký khai sinh", "Birth registration"),
+		s.Say("Trợ cấp thờ cúng liệt sĩ", "Worship allowance for martyrs"),
+		s.Say("Đăng ký, cấp Giấy chứng nhận quyền sử dụng đất, quyền sở hữu tài sản gắn liền với đất lần đầu",
+			"First registration and certificate of land-use rights and of assets attached to land"),
+		s.Say("Đăng ký thành lập hộ kinh doanh", "Registration of a household business"),
+		s.Say("Xác nhận tình trạng hôn nhân", "Confirmation of marital status"),
 	}
 	codes := []string{"1.001193", "1.010803", "1.013978", "1.001612", "1.004873"}
 	out := make([]ui.Service, len(names))
 	for i, n := range names {
 		out[i] = ui.Service{
-			Code: codes[i], Name: n.In(string(s.Lang)), Level: s.Say("Cấp xã", "Commune"),
+			Code: codes[i], Name: n, Level: s.Say("Cấp xã", "Commune"),
 			Limit: s.Lang.Limit(directory.Limit{Amount: uint16(i * 5), Unit: directory.WorkingDay}), Free: i%2 == 0,
 			Interlinked: i == 1 || i == 2,
 		}
@@ -214,4 +213,18 @@ func Tag(s *Sampler, st dossier.Status) ui.Tag { return ui.PhaseTag(s.Lang, stat
 // Words are those of a phase.
 func Words(s *Sampler, p status.Phase) text.StateWords {
 	return s.Lang.Summary(status.Summary{Phase: p})
+}
+
+// QR returns the code of a text, which must fit into one.
+func QR(content string) ui.QR {
+	qr, err := ui.NewQR(content)
+	if err != nil {
+		panic(err)
+	}
+	return qr
+}
+
+// Link returns a link that leads nowhere. The key names its label.
+func Link(s *Sampler, key string, args ...any) ui.Link {
+	return ui.Link{URL: "/x", Label: s.Lang.T(key, args...)}
 }
