@@ -82,7 +82,7 @@ func (auth *Auth) Greet(c *Request) bool {
 
 // Citizen is middleware that requires a signed-in citizen who has no [Stage] to pass. The handler gets the citizen,
 // or the person for whom they act.
-func (auth *Auth) Citizen(h func(*Request, premises.Citizen) error) Handler {
+func (auth *Auth) Citizen(h CitizenHandler) Handler {
 	return func(c *Request) error {
 		who, ok := auth.SignedIn(c)
 		if !ok {
@@ -100,7 +100,7 @@ func (auth *Auth) Citizen(h func(*Request, premises.Citizen) error) Handler {
 }
 
 // Self is middleware for a citizen's own account. It lets in a citizen who is at the given stage, or at none.
-func (auth *Auth) Self(at Stage, h func(*Request, directory.Account) error) Handler {
+func (auth *Auth) Self(at Stage, h DeskHandler) Handler {
 	return func(c *Request) error {
 		who, ok := auth.SignedIn(c)
 		if !ok {
@@ -116,7 +116,7 @@ func (auth *Auth) Self(at Stage, h func(*Request, directory.Account) error) Hand
 
 // Staff is middleware that requires staff who are at the given stage, or at none. They need a role in this office
 // today; a role of the province opens only the province's pages and their own account.
-func (auth *Auth) Staff(at Stage, h func(*Request, directory.Account) error) Handler {
+func (auth *Auth) Staff(at Stage, h DeskHandler) Handler {
 	return func(c *Request) error {
 		s, ok := auth.Session(c)
 		if !ok {

@@ -35,7 +35,7 @@ func (auth *Auth) Guest(c *Request) (filing.Visit, bool) {
 }
 
 // Applicant is like [Auth.Citizen], but also lets guests in. The pages of drafts and dossiers use it.
-func (auth *Auth) Applicant(h func(*Request, premises.Citizen) error) Handler {
+func (auth *Auth) Applicant(h CitizenHandler) Handler {
 	return func(c *Request) error {
 		who, ok := auth.Guest(c)
 		if !ok {

@@ -130,7 +130,7 @@ func (h *Host) Portal(pattern string, serve Handler) { h.route(ui.Portal, patter
 
 // Desk mounts a page for staff who are signed in and have a role in this office. The library that the handler asks
 // checks their further rights.
-func (h *Host) Desk(pattern string, serve func(*Request, directory.Account) error) {
+func (h *Host) Desk(pattern string, serve DeskHandler) {
 	h.route(ui.Desk, pattern, h.Auth.Staff(StageNone, serve))
 }
 

@@ -95,6 +95,12 @@ type Request struct {
 // Handler serves a request. An error that it returns is shown as an error page.
 type Handler func(*Request) error
 
+// DeskHandler answers a request of a member of staff.
+type DeskHandler = func(*Request, directory.Account) error
+
+// CitizenHandler answers a request of a citizen, with or without an account.
+type CitizenHandler = func(*Request, premises.Citizen) error
+
 // Base returns the language prefix of all paths: "/vi" or "/en".
 func (c *Request) Base() string { return "/" + string(c.Lang) }
 

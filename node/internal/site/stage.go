@@ -70,7 +70,7 @@ func (c *Request) RequireRecent(a directory.Account, within time.Duration) (sent
 }
 
 // Reauthenticated is middleware for changes to an account. It requires a recent authentication.
-func Reauthenticated(h func(*Request, directory.Account) error) func(*Request, directory.Account) error {
+func Reauthenticated(h DeskHandler) DeskHandler {
 	return func(c *Request, a directory.Account) error {
 		if sent, err := c.RequireRecent(a, people.AccountFresh); sent {
 			return err

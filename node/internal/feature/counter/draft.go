@@ -234,9 +234,7 @@ func (f *visitForm) releaseBrought() {
 }
 
 // atCounter lets an officer of the counter use a handler of drafts, as the owner of those that were brought.
-func (h *counterPages) atCounter(
-	serve func(*site.Request, premises.Citizen) error,
-) func(*site.Request, directory.Account) error {
+func (h *counterPages) atCounter(serve site.CitizenHandler) site.DeskHandler {
 	return func(c *site.Request, a directory.Account) error {
 		if err := h.requireOfficer(c, a); err != nil {
 			return err

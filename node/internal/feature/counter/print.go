@@ -30,7 +30,7 @@ func printsVisit(f *visitForm) bool {
 		return strings.HasPrefix(p.Field, payment.FormPrefix)
 	})
 	if wrong && f.Values.Get(printControl) != "blank" {
-		f.Faults = append(f.Faults, ui.Problem{Text: f.Lang.T("formprint.mend_first")})
+		f.Faults = append(f.Faults, ui.FaultAt(f.Lang, "", "formprint.mend_first")...)
 		return false
 	}
 	return true

@@ -3,7 +3,6 @@ package delivery
 import (
 	"cmp"
 	"context"
-	"errors"
 	"net/http"
 	"net/url"
 	"slices"
@@ -101,7 +100,7 @@ func (f deliveryForm) fields(c *site.Request, v url.Values) []ui.Field {
 func (f deliveryForm) read(l text.Lang, v url.Values) (d dossier.Delivery, faults []ui.Problem) {
 	unless := func(good bool, field, key string) {
 		if !good {
-			faults = append(faults, ui.Problem{Field: field, Text: l.T(key)})
+			faults = append(faults, ui.FaultAt(l, field, key)...)
 		}
 	}
 	desk := v.Get("desk")
@@ -133,7 +132,7 @@ func (f deliveryForm) serve(c *site.Request, back string, save func(dossier.Deli
 	ask.Fields = f.fields(c, v)
 	d, faults := f.read(c.Lang, v)
 	if faults = append(faults, ui.Overlong(c.Lang, ask.Fields...)...); faults == nil {
-		if faults, err = ruleAsFault(c, save(d)); err != nil {
+		if faults, err = desk.RuleFault(c, save(d)); err != nil {
 			return err
 		}
 	}
@@ -141,14 +140,6 @@ func (f deliveryForm) serve(c *site.Request, back string, save func(dossier.Deli
 		return c.AskForm(ask, faults)
 	}
 	return c.RedirectDone(back, act.Of(act.DeliveryChosen).Name)
-}
-
-// ruleAsFault puts any rule on the form: beside its control, or above all.
-func ruleAsFault(c *site.Request, err error) ([]ui.Problem, error) {
-	if why, ok := errors.AsType[*dossier.Rule](err); ok {
-		return []ui.Problem{{Field: desk.RuleControls[why.Code], Text: c.In(why.Message)}}, nil
-	}
-	return nil, err
 }
 
 func (h *deliveryPages) ofDraft(c *site.Request, who premises.Citizen) error {

@@ -27,9 +27,7 @@ const (
 )
 
 // forPoster keeps a page of the post for those who may return results.
-func (h *mailPages) forPoster(
-	page func(*site.Request, directory.Account) error,
-) func(*site.Request, directory.Account) error {
+func (h *mailPages) forPoster(page site.DeskHandler) site.DeskHandler {
 	return func(c *site.Request, a directory.Account) error {
 		if !h.mailroom.MayPost(a) {
 			c.Drain()

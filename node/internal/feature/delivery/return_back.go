@@ -8,6 +8,7 @@ import (
 	"motcua/directory"
 	"motcua/node/dossier"
 	"motcua/node/internal/casework/status"
+	"motcua/node/internal/feature/desk"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
 	"motcua/node/ledger"
@@ -69,7 +70,7 @@ func (h *returnPages) handOverEnded(
 	faults = append(faults, itemDoubt(r.Lang, r.typed)...)
 	faults = append(faults, ui.Overlong(r.Lang, handingFields(r.Lang, r.typed)...)...)
 	if len(faults) == 0 {
-		if faults, err = ruleAsFault(c, record(r, chain, who)); err != nil {
+		if faults, err = desk.RuleFault(c, record(r, chain, who)); err != nil {
 			return err
 		}
 	}

@@ -112,7 +112,7 @@ func (r *returning) askReturn(out *Handover, v view.Dossier, k act.Kind) {
 	if k == act.PartReturned {
 		out.Warnings = append(out.Warnings, r.Lang.T("delivery.part"))
 	} else if v.Outcome != 0 {
-		out.Rows = append(out.Rows, ui.Row{Label: r.Lang.T("act.outcome"), Value: r.Lang.Outcome(v.Outcome)})
+		out.Rows = append(out.Rows, ui.Rows(r.Lang, "act.outcome", r.Lang.Outcome(v.Outcome))...)
 	}
 	out.Rows = append(out.Rows, cameBackRows(r.Request, v)...)
 	out.Rows = append(out.Rows, entitledRow(r.Lang, r.entitled))

@@ -91,7 +91,7 @@ func (h *returnPages) fetch(c *site.Request, a directory.Account, code string, v
 		return h.askFetch(c, a, v, ui.FaultAt(c.Lang, "number", "delivery.no_number"))
 	}
 	g, own, err := h.shelf.Fetch(c.R.Context(), a, code, number)
-	faults, err := ruleAsFault(c, err)
+	faults, err := desk.RuleFault(c, err)
 	if directory.CodeOf(err) == directory.Denied {
 		faults, err = ui.FaultAt(c.Lang, "number", "delivery.unknown"), nil
 	} else if directory.CodeOf(err) == directory.Exhausted && directory.ValidIdentity(number) {
@@ -261,7 +261,7 @@ func (h *returnPages) handOut(c *site.Request, a directory.Account) error {
 	if faults == nil {
 		seen, _ := strconv.ParseUint(v.Get("seen"), 10, 64)
 		in := delivery.Handing{Collector: who, Unpaid: site.Typed(v, "reason")}
-		faults, err = ruleAsFault(c, h.shelf.HandOut(desk.Showing(c, a, v), a, chain, seen, in, c.Token(a, v)))
+		faults, err = desk.RuleFault(c, h.shelf.HandOut(desk.Showing(c, a, v), a, chain, seen, in, c.Token(a, v)))
 	}
 	switch {
 	case faults != nil || directory.CodeOf(err) == directory.NotFound:

@@ -307,5 +307,13 @@ func (x *ActRequest) mendable(err error) ([]ui.Problem, error) {
 	return nil, err
 }
 
+// RuleFault puts the refusal of a rule beside the control that [RuleControls] names. It returns any other error.
+func RuleFault(c *site.Request, err error) ([]ui.Problem, error) {
+	if why, ok := errors.AsType[*dossier.Rule](err); ok {
+		return []ui.Problem{{Field: RuleControls[why.Code], Text: c.In(why.Message)}}, nil
+	}
+	return nil, err
+}
+
 // ErrAnswered tells that an act's handler has answered the request by itself.
 var ErrAnswered = errors.New("answered")

@@ -32,7 +32,7 @@ func (h *handOverPages) handOver(c *site.Request, a directory.Account) error {
 		return err
 	}
 	out := HandOver{Lead: c.Lang.T("handover.lead", c.Lang.Day(v.Closed), v.Decision)}
-	add := func(label, value string) { out.Rows = append(out.Rows, ui.Row{Label: c.Lang.T(label), Value: value}) }
+	add := func(label, value string) { out.Rows = append(out.Rows, ui.Rows(c.Lang, label, value)...) }
 	for _, to := range successors(v) {
 		add("handover.to", c.OfficeName(to))
 	}

@@ -80,13 +80,10 @@ func countWaiting(c *site.Request, page *List, waiting int) {
 	}
 }
 
-// deskHandler serves a page of the desk.
-type deskHandler = func(*site.Request, directory.Account) error
-
 // orAtCentre serves the address of a submission by atCentre if the centre has it for this office, else by own.
 func (h *inboxPages) orAtCentre(
-	own deskHandler, atCentre func(*site.Request, directory.Account, store.Row) error,
-) deskHandler {
+	own site.DeskHandler, atCentre func(*site.Request, directory.Account, store.Row) error,
+) site.DeskHandler {
 	return func(c *site.Request, a directory.Account) error {
 		code := c.R.PathValue("code")
 		if h.inbox.Centre() == "" || h.inbox.IsOwn(code) {

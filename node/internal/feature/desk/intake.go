@@ -38,9 +38,7 @@ type intakePages struct {
 func submissionPath(code string) string { return "/desk/submissions/" + url.PathEscape(code) }
 
 // undecided loads the submission of the address for a page.
-func (h *intakePages) undecided(
-	show func(*site.Request, directory.Account, view.Dossier) error,
-) func(*site.Request, directory.Account) error {
+func (h *intakePages) undecided(show func(*site.Request, directory.Account, view.Dossier) error) site.DeskHandler {
 	return func(c *site.Request, a directory.Account) error {
 		v, err := h.desk.Submission(c.R.Context(), a, c.R.PathValue("code"))
 		if directory.CodeOf(err) == directory.Conflict {

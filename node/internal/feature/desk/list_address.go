@@ -158,7 +158,7 @@ func (at listAddress) filter(c *site.Request) (f view.Filter, faults []ui.Proble
 	}
 	f.Received = directory.Period{From: day("since"), To: day("until")}
 	if f.Received.To != "" && f.Received.To < f.Received.From {
-		faults = append(faults, ui.Problem{Field: "until", Text: c.Lang.T("work.until_before")})
+		faults = append(faults, ui.FaultAt(c.Lang, "until", "work.until_before")...)
 	}
 	return f, faults
 }

@@ -135,9 +135,7 @@ func (h *manyPages) choose(c *site.Request, a directory.Account) error {
 }
 
 // chosen gives a handler the choice that the address names.
-func (h *manyPages) chosen(
-	next func(*site.Request, directory.Account, ticked) error,
-) func(*site.Request, directory.Account) error {
+func (h *manyPages) chosen(next func(*site.Request, directory.Account, ticked) error) site.DeskHandler {
 	return func(c *site.Request, a directory.Account) error {
 		choice, known := h.choices.Get(string(a.ID) + "/" + c.R.PathValue("id"))
 		if !known {

@@ -34,7 +34,7 @@ func apologyFaults(c *site.Request, v url.Values) []ui.Problem {
 		faults = ui.FaultAt(c.Lang, "until", "work.no_working_day")
 	}
 	if apologyReason(v) == "" {
-		return append(faults, ui.Problem{Field: "reason", Text: c.Lang.T("fault.reason")})
+		return append(faults, ui.FaultAt(c.Lang, "reason", "fault.reason")...)
 	}
 	return append(faults, ui.Overlong(c.Lang, ui.WhyField(c.Lang, apologyReason(v), false))...)
 }

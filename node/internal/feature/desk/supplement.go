@@ -100,7 +100,7 @@ func wished(ws []dossier.Want, name string) string {
 func TypedWants(l text.Lang, v view.Dossier, in url.Values) (out []dossier.Want, faults []ui.Problem) {
 	for _, tick := range sorting.Keys(in) {
 		if name, ok := strings.CutPrefix(tick, boxOf("")); ok && site.Typed(in, name) == "" {
-			faults = append(faults, ui.Problem{Field: name, Text: l.T("fault.want_reason")})
+			faults = append(faults, ui.FaultAt(l, name, "fault.want_reason")...)
 		}
 	}
 	for _, r := range v.Procedure.Requirements {
@@ -117,9 +117,9 @@ func TypedWants(l text.Lang, v view.Dossier, in url.Values) (out []dossier.Want,
 		case title != "" && why != "":
 			out = append(out, dossier.Want{Title: title, Reason: why})
 		case title != "":
-			faults = append(faults, ui.Problem{Field: "other-" + n, Text: l.T("fault.reason")})
+			faults = append(faults, ui.FaultAt(l, "other-"+n, "fault.reason")...)
 		case why != "":
-			faults = append(faults, ui.Problem{Field: "title-" + n, Text: l.T("fault.want_title")})
+			faults = append(faults, ui.FaultAt(l, "title-"+n, "fault.want_title")...)
 		}
 	}
 	return out, faults

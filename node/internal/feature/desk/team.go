@@ -79,9 +79,7 @@ type teamRequest struct {
 	faults []ui.Problem
 }
 
-func (h *teamPages) about(
-	pages *DossierPages, next func(teamRequest) error,
-) func(*site.Request, directory.Account) error {
+func (h *teamPages) about(pages *DossierPages, next func(teamRequest) error) site.DeskHandler {
 	return func(c *site.Request, a directory.Account) error {
 		chain, err := c.PathDigest("chain")
 		if err != nil {

@@ -34,7 +34,7 @@ const maxOffices = 30
 
 // OrSubmitted is [site.Auth.Applicant] for the pages of a draft. If the draft was submitted meanwhile, as after going
 // back in a browser, it leads to the confirmation.
-func (dp *draftPages) OrSubmitted(handle func(*site.Request, premises.Citizen) error) site.Handler {
+func (dp *draftPages) OrSubmitted(handle site.CitizenHandler) site.Handler {
 	return dp.auth.Applicant(func(c *site.Request, who premises.Citizen) error {
 		err := handle(c, who)
 		if directory.CodeOf(err) != directory.NotFound {

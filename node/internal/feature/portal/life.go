@@ -198,12 +198,12 @@ func (h *lifePages) typedDrafts(
 				Procedure: part.Procedure.Code, Office: to, Answers: answers, AsksWhom: part.Unnamed(answers),
 			})
 		} else if to != skipPart {
-			faults = append(faults, ui.Problem{Field: part.Name(partOffice), Text: c.Lang.T("fault.office")})
+			faults = append(faults, ui.FaultAt(c.Lang, part.Name(partOffice), "fault.office")...)
 		}
 		faults = append(faults, site.AnswerFaults(c, "", wrong)...)
 	}
 	if len(drafts)+len(faults) == 0 {
-		faults = append(faults, ui.Problem{Field: parts[0].Name(partOffice), Text: c.Lang.T("fault.office")})
+		faults = append(faults, ui.FaultAt(c.Lang, parts[0].Name(partOffice), "fault.office")...)
 	}
 	return drafts, faults
 }

@@ -101,26 +101,28 @@ func (h *myPages) receiptOf(c *site.Request, who premises.Citizen) (Receipt, err
 	if v.Filer != nil {
 		sender, out.Rows = v.Filer.Person, ui.Rows(vi, "counter.subject", v.Applicant.Name)
 	}
-	out.Rows = append(out.Rows,
-		ui.Row{Label: vi.T("label.procedure"), Value: v.Procedure.Name.VI},
-		ui.Row{Label: vi.T("label.office"), Value: name(inCharge(&v))})
+	out.Rows = append(out.Rows, ui.Rows(vi,
+		"label.procedure", v.Procedure.Name.VI,
+		"label.office", name(inCharge(&v)),
+	)...)
 	if v.ForAnother() != "" {
-		out.Rows = append(out.Rows, ui.Row{Label: vi.T("label.root"), Value: name(v.Office.Code)})
+		out.Rows = append(out.Rows, ui.Rows(vi, "label.root", name(v.Office.Code))...)
 	}
-	out.Rows = append(out.Rows,
-		ui.Row{Label: vi.T("label.submitted"), Value: vi.Time(v.Submitted.Time())},
-		ui.Row{Label: vi.T("check.applicant"), Value: sender.Name},
-		ui.Row{Label: vi.T("register.phone"), Value: sender.Phone})
+	out.Rows = append(out.Rows, ui.Rows(vi,
+		"label.submitted", vi.Time(v.Submitted.Time()),
+		"check.applicant", sender.Name,
+		"register.phone", sender.Phone,
+	)...)
 	for _, f := range v.Papers {
 		out.Files = append(out.Files, f.Name)
 	}
 	if o := c.Lookup.Contact(c, v.Office.Code); o.Phone+o.Address.VI != "" {
-		out.Rows = append(out.Rows, ui.Row{Label: vi.T("contact.title"), Value: text.Address(o.Address.VI, o.Phone)})
+		out.Rows = append(out.Rows, ui.Rows(vi, "contact.title", text.Address(o.Address.VI, o.Phone))...)
 	}
 
 	secret, err := h.secretOf(c, who, &v)
 	if secret != "" {
-		out.Rows = append(out.Rows, ui.Row{Label: vi.T("confirm.secret"), Value: secret})
+		out.Rows = append(out.Rows, ui.Rows(vi, "confirm.secret", secret)...)
 	}
 	return out, err
 }

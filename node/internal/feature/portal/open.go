@@ -60,7 +60,7 @@ func (h *guestPages) sayRefusal(c *site.Request, code, typed string, refused err
 		faults = ui.FaultAt(c.Lang, "last", "open.only_secret")
 	}
 	if at := centrePortal(c, h.guests.Portal); at != "" && directory.CodeOf(refused) == directory.NoLeader {
-		faults = append(faults, ui.Problem{Text: c.Lang.T("open.at_centre", at)})
+		faults = append(faults, ui.FaultAt(c.Lang, "", "open.at_centre", at)...)
 	}
 	return askCode(c, code, typed, faults)
 }

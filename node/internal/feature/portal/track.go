@@ -109,7 +109,7 @@ func (h *trackPages) trackDo(c *site.Request) error {
 
 	var misshapen []ui.Problem // said only if the system before did not give this code either
 	if _, mayBeEarlier := dossier.EarlierAlias(code); mayBeEarlier && len(faults) == 1 && faults[0].Field == "code" {
-		misshapen = append(faults, ui.Problem{Field: "last", Text: c.Lang.T("earlier.check")})
+		misshapen = append(faults, ui.FaultAt(c.Lang, "last", "earlier.check")...)
 	} else if len(faults) > 0 {
 		return askCode(c, code, typed, faults)
 	}
@@ -175,10 +175,10 @@ func TypedProof(l text.Lang, v url.Values) (code, last string, faults []ui.Probl
 	code = stamp.CodeIn(site.Typed(v, "code"))
 	last, four := site.LastFour(site.Typed(v, "last"))
 	if _, ok := dossier.NormalCode(code); !ok {
-		faults = append(faults, ui.Problem{Field: "code", Text: l.T("fault.code")})
+		faults = append(faults, ui.FaultAt(l, "code", "fault.code")...)
 	}
 	if !four {
-		faults = append(faults, ui.Problem{Field: "last", Text: l.T("fault.last")})
+		faults = append(faults, ui.FaultAt(l, "last", "fault.last")...)
 	}
 	return code, last, faults
 }

@@ -163,7 +163,7 @@ func (h *registerPages) handOverDo(c *site.Request, a directory.Account) error {
 	in := press.HandOver{Codes: chosenCodes(v), Taker: input.Line(v.Get("taker")), Note: site.Multiline(v, "note")}
 	faults := ui.Overlong(c.Lang, HandOverForm(c.Lang, v, nil).Fields...)
 	if in.Taker == "" {
-		faults = append(faults, ui.Problem{Field: "taker", Text: c.Lang.T("registers.no_taker")})
+		faults = append(faults, ui.FaultAt(c.Lang, "taker", "registers.no_taker")...)
 	}
 	if len(faults) > 0 {
 		return h.showHandOver(c, a, v, faults)

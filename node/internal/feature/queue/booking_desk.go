@@ -37,7 +37,7 @@ func (p *deskBookings) booker(r *site.Request, a directory.Account) *booker {
 	}
 }
 
-func (p *deskBookings) serve(page func(*booker) error) func(*site.Request, directory.Account) error {
+func (p *deskBookings) serve(page func(*booker) error) site.DeskHandler {
 	return func(r *site.Request, a directory.Account) error { return page(p.booker(r, a)) }
 }
 

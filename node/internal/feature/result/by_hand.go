@@ -265,7 +265,7 @@ func (h *Pen) print(c *site.Request, a directory.Account) error {
 
 	var page HandPile
 	for _, f := range apart {
-		page.Problems = append(page.Problems, ui.Problem{Text: c.Lang.T("by_hand.apart", f.Name)})
+		page.Problems = append(page.Problems, ui.FaultAt(c.Lang, "", "by_hand.apart", f.Name)...)
 	}
 	if bound != nil {
 		page.Rest = c.R.URL.RequestURI() + "&rest"

@@ -134,7 +134,7 @@ func (h *entryPages) showEntry(x *desk.ActRequest, form desk.Do) error {
 		out.Warnings = append(out.Warnings, x.Lang.T("entry.on_paper"))
 	}
 	if e, ok := ownEntry(v); ok {
-		out.Recorded = append(entryRows(x.Lang, e)[1:], ui.Row{Label: x.Lang.T("entry.file"), Value: e.File.Name})
+		out.Recorded = append(entryRows(x.Lang, e)[1:], ui.Rows(x.Lang, "entry.file", e.File.Name)...)
 	}
 	if h.givesResult(x) {
 		out.Text += " " + x.Lang.T("entry.gives")
@@ -173,7 +173,7 @@ func (h *entryPages) entryParts(x *desk.ActRequest, result resultkind.Result) (o
 			rows[i].Value = who.Identity
 		}
 	}
-	rows = append(rows, ui.Row{Label: x.Lang.T("col.code"), Value: v.Code})
+	rows = append(rows, ui.Rows(x.Lang, "col.code", v.Code)...)
 	return append(out, ui.Group{Title: x.Lang.T("counter.subject"), Rows: rows}), answered
 }
 

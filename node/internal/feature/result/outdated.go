@@ -2,14 +2,12 @@ package result
 
 import (
 	"cmp"
-	"errors"
 	"net/http"
 	"slices"
 	"strconv"
 
 	"motcua/directory"
 	"motcua/node/act"
-	"motcua/node/dossier"
 	"motcua/node/internal/casework/party"
 	"motcua/node/internal/casework/rectify"
 	"motcua/node/internal/casework/replacement"
@@ -114,8 +112,8 @@ func (h *outdatedPages) stands(c *site.Request, a directory.Account) error {
 	seen, _ := strconv.Atoi(typed.Get("corrections"))
 	reason := site.Multiline(typed, "reason")
 	err = h.replacements.Stands(c.R.Context(), a, v.Chain, seen, reason, c.Token(a, typed))
-	if why, ok := errors.AsType[*dossier.Rule](err); ok {
-		return h.askStands(c, a, v, reason, []ui.Problem{{Field: desk.RuleControls[why.Code], Text: c.In(why.Message)}})
+	if faults, _ := desk.RuleFault(c, err); faults != nil {
+		return h.askStands(c, a, v, reason, faults)
 	}
 	if err != nil {
 		return err

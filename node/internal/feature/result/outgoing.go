@@ -201,9 +201,9 @@ func (h *outgoingPages) facts(c *site.Request, s shownSeries) (out []ui.Row, err
 		by = c.Lang.T("outgoing.by_clerk", cmp.Or(strings.Join(clerks, ", "), "–"))
 	}
 	if s.Year == c.Date().Time().Year() && s.own.Next != "" && !serial.QuestionOf(h.register.Store).IsOpen() {
-		out = append(out, ui.Row{Label: c.Lang.T("outgoing.next"), Value: s.own.Next})
+		out = append(out, ui.Rows(c.Lang, "outgoing.next", s.own.Next)...)
 	}
-	return append(out, ui.Row{Label: c.Lang.T("outgoing.given_by"), Value: by}), errors.Join(errSettings, err)
+	return append(out, ui.Rows(c.Lang, "outgoing.given_by", by)...), errors.Join(errSettings, err)
 }
 
 func (h *outgoingPages) buttons(c *site.Request, a directory.Account, s shownSeries) (out []ui.Link) {

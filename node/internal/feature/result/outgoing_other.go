@@ -37,7 +37,7 @@ func otherFields(l text.Lang, v url.Values) []ui.Field {
 func requiredFaults(l text.Lang, fields ...ui.Field) (faults []ui.Problem) {
 	for _, f := range fields {
 		if f.Value == "" {
-			faults = append(faults, ui.Problem{Field: f.Name, Text: l.T("outgoing.need", f.Label)})
+			faults = append(faults, ui.FaultAt(l, f.Name, "outgoing.need", f.Label)...)
 		}
 		faults = append(faults, ui.Overlong(l, f)...)
 	}

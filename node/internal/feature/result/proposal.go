@@ -50,7 +50,7 @@ type proposalRequest struct {
 	item  proposal.Item
 }
 
-func (h *proposalPages) about(do func(*proposalRequest) error) func(*site.Request, directory.Account) error {
+func (h *proposalPages) about(do func(*proposalRequest) error) site.DeskHandler {
 	return func(c *site.Request, a directory.Account) (err error) {
 		x := &proposalRequest{Request: c, proposalPages: h, actor: a}
 		if x.shown, err = h.dossierPages.Load(c, a); err == nil {

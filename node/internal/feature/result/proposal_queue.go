@@ -338,7 +338,7 @@ func (h *signingPages) finish(c *site.Request, a directory.Account, b batch, que
 			c.Log.Warn("a proposal was not signed", "chain", left.Chain.Short(), "err", err)
 			why[0].Text = ui.NewTrouble(c.Lang, site.StatusOf(err)).Heading
 		}
-		faults = append(faults, ui.Problem{Text: c.Lang.T(b.leftKey, h.link(c, a, left.Chain).Label, why[0].Text)})
+		faults = append(faults, ui.FaultAt(c.Lang, "", b.leftKey, h.link(c, a, left.Chain).Label, why[0].Text)...)
 	}
 	out.Problems = faults
 	h.tellDone(c, a, &out, b.Done)

@@ -72,7 +72,7 @@ func proposalRows(l text.Lang, k *proposal.Case) []ui.Row {
 		"proposal.note", p.Note, "proposal.by", handWords(l, p.By), "proposal.back_before", p.BackFor,
 	)
 	if p.Reviewed.Account != "" {
-		out = append(out, ui.Row{Label: l.T("proposal.reviewed"), Value: handWords(l, p.Reviewed)})
+		out = append(out, ui.Rows(l, "proposal.reviewed", handWords(l, p.Reviewed))...)
 	}
 	return out
 }

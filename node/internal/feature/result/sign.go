@@ -141,7 +141,7 @@ func (h *resultActs) readResult(x *desk.ActRequest) (faults []ui.Problem) {
 	}
 	need := func(control, value string) string {
 		if value == "" && (control != site.PINControl || needsPIN) {
-			faults = append(faults, ui.Problem{Field: control, Text: x.Lang.T("result.needed", x.Lang.T("result."+control))})
+			faults = append(faults, ui.FaultAt(x.Lang, control, "result.needed", x.Lang.T("result."+control))...)
 		}
 		return value
 	}

@@ -241,7 +241,7 @@ func (x *scanRequest) paper() papers.Paper {
 
 func (x *scanRequest) unless(holds bool, field, key string) {
 	if !holds {
-		x.faults = append(x.faults, ui.Problem{Field: field, Text: x.Lang.T(key)})
+		x.faults = append(x.faults, ui.FaultAt(x.Lang, field, key)...)
 	}
 }
 

@@ -107,7 +107,7 @@ func (h *GuidePages) Price(c *site.Request, d view.Draft) []ui.Row {
 		}
 	}
 	if len(byProof) > 0 && (offer.Open() || offer.Total() > 0) {
-		rows = append(rows, ui.Row{Label: c.Lang.T("guide.relief_proof"), Value: strings.Join(byProof, "\n")})
+		rows = append(rows, ui.Rows(c.Lang, "guide.relief_proof", strings.Join(byProof, "\n"))...)
 	}
 	copies := h.copiesOffer(c, d.Office.Code, c.Date(), CopiesWanted(d.Answers))
 	return slices.Concat(rows, copyRows(c, copies), h.taxRows(c, d.Procedure))

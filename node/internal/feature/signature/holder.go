@@ -220,11 +220,11 @@ func (h holderPages) save(
 	case next.Place == atNode:
 		return nil, h.keys.Unbind(c.R.Context(), admin, official.ID)
 	case !slices.Contains(h.keys.Places(), next.Place):
-		return site.FaultIf(true, "place", c.Lang.T("holder.need_place")), nil
+		return ui.FaultAt(c.Lang, "place", "holder.need_place"), nil
 	case next.Place.ByPhone() && next.Subscriber == "":
-		return site.FaultIf(true, field, c.Lang.T("holder.need_subscriber")), nil
+		return ui.FaultAt(c.Lang, field, "holder.need_subscriber"), nil
 	case len(file) > maxFile:
-		return site.FaultIf(true, certificateControl, c.Lang.T("holder.too_large", c.Lang.Size(maxFile))), nil
+		return ui.FaultAt(c.Lang, certificateControl, "holder.too_large", c.Lang.Size(maxFile)), nil
 	}
 	err := h.keys.Bind(c.R.Context(), admin, official, next, file)
 	why, refused := errors.AsType[signer.Refusal](err)

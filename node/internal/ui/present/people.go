@@ -69,9 +69,9 @@ func FilerGroup(c *site.Request, f *dossier.Filer) ui.Group {
 	in.Authority.Relation = cmp.Or(c.In(f.As), in.Authority.Relation)
 	rows := filerRows(c.Lang, in)
 	proof := map[bool]string{true: c.Lang.T("whom.proved"), false: c.Lang.T("whom.unproved")}
-	rows = append(rows, ui.Row{Label: c.Lang.T("whom.filer_proof"), Value: proof[f.Proved]})
+	rows = append(rows, ui.Rows(c.Lang, "whom.filer_proof", proof[f.Proved])...)
 	if f.Authority.Mandate {
-		rows = append(rows, ui.Row{Label: c.Lang.T("whom.giver_proof"), Value: proof[f.GiverProved]})
+		rows = append(rows, ui.Rows(c.Lang, "whom.giver_proof", proof[f.GiverProved])...)
 	}
 	return ui.Group{Title: c.Lang.T("counter.filer"), Rows: rows}
 }
