@@ -18,7 +18,7 @@ import (
 
 // WantsWorkbook tells whether a list is asked for as a workbook: its address has "xlsx".
 func WantsWorkbook(c *Request) bool {
-	return c.Site != ui.Portal && c.R.Method == http.MethodGet && c.R.URL.Query().Has("xlsx")
+	return c.Site != ui.Portal && c.R.Method == http.MethodGet && c.HasParam("xlsx")
 }
 
 // PagedOrWhole is [Paged], but a workbook gets all.
@@ -85,7 +85,7 @@ func (d *Downloads) ShowOrExportBoard(c *Request, name string, out ui.Board) err
 		}
 		return c.Show(out)
 	}
-	which := c.R.URL.Query().Get("xlsx")
+	which := c.Param("xlsx")
 	at := slices.IndexFunc(out.Sections, func(s ui.BoardSection) bool { return which == "all" || which == s.ID })
 	if at < 0 {
 		return ErrNotFound

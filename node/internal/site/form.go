@@ -67,7 +67,7 @@ func suggest(c *Request) error {
 		Meant  bool   `json:"meant,omitempty"` // the text can mean no other
 	}
 	found := []suggestion{}
-	typed := c.R.URL.Query().Get("q")
+	typed := c.Param("q")
 	meant, _ := list.Complete(typed)
 	for _, m := range list.Search(typed, maxSuggested) {
 		found = append(found, suggestion{c.In(m.Name), m.Former, m.Entry == meant})

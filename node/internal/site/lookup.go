@@ -114,7 +114,7 @@ func (lk *Lookup) Absent(c *Request, to sheet.Ref, err error) error {
 // OfficeName returns today's name of an office, or its code if it is unknown.
 func (lk *Lookup) OfficeName(c *Request, code directory.OfficeCode) string {
 	if o, ok := lk.Offices.Office(code); ok {
-		return c.In(o.NameOn(c.Date()))
+		return c.NameOf(o)
 	}
 	return string(code)
 }
@@ -129,7 +129,7 @@ func (lk *Lookup) ThisOffice(c *Request) ui.Office {
 	if o.Code == "" {
 		return out
 	}
-	out.Name, out.Phone, out.Address = c.In(o.NameOn(c.Date())), o.Phone, c.In(o.Address)
+	out.Name, out.Phone, out.Address = c.NameOf(o), o.Phone, c.In(o.Address)
 	out.Place = out.Name
 	if o.Place.VI != "" {
 		out.Place = c.In(o.PlaceOn(c.Date()))
@@ -204,7 +204,7 @@ func (lk *Lookup) OwnFieldOptions(c *Request, chosen []string) []ui.Option {
 func DeskOptions(c *Request, but directory.OfficeCode, chosen string) (out []ui.Option) {
 	for _, o := range c.Lookup.Offices.Offices(c.Date()) {
 		if code := string(o.Code); o.Code != but && c.Lookup.Enrolled(c, o.Code) {
-			name := text.Upper(c.In(cmp.Or(o.PlaceOn(c.Date()), o.NameOn(c.Date()))))
+			name := text.Upper(c.PlaceOf(o))
 			out = append(out, ui.Option{Value: code, Label: name + " (" + code + ")", Chosen: code == chosen})
 		}
 	}
@@ -228,7 +228,7 @@ func (lk *Lookup) Contacts(c *Request, offices ...sheet.Ref) (out []ui.Office) {
 		named := slices.ContainsFunc(out, func(x ui.Office) bool { return x.Code == string(o.Code) })
 		if !named && o.Valid.Contains(c.Date()) && o.Phone+o.Address.VI != "" {
 			out = append(out, ui.Office{
-				Code: string(o.Code), Name: c.In(o.NameOn(c.Date())), Phone: o.Phone, Address: c.In(o.Address),
+				Code: string(o.Code), Name: c.NameOf(o), Phone: o.Phone, Address: c.In(o.Address),
 			})
 		}
 	}

@@ -1,6 +1,7 @@
 package site
 
 import (
+	"cmp"
 	"log/slog"
 	"net"
 	"net/http"
@@ -109,6 +110,17 @@ func (c *Request) Link(path, key string, args ...any) ui.Link {
 	return ui.Link{URL: c.Base() + path, Label: c.Lang.T(key, args...)}
 }
 
+// DeskURL is the address of a dossier at the desk.
+func (c *Request) DeskURL(chain digest.Digest) string {
+	return c.Base() + "/desk/dossiers/" + chain.String()
+}
+
+// Param returns a parameter of the address, "" if it has none of that name.
+func (c *Request) Param(name string) string { return c.R.URL.Query().Get(name) }
+
+// HasParam tells whether the address has a parameter, even an empty one.
+func (c *Request) HasParam(name string) bool { return c.R.URL.Query().Has(name) }
+
 // PathDigest returns a value of the path that is a digest. It returns [ErrNotFound] if the value is none.
 func (c *Request) PathDigest(name string) (digest.Digest, error) {
 	d, err := digest.Parse(c.R.PathValue(name))
@@ -143,6 +155,14 @@ func (c *Request) AccountPath() string {
 
 // OfficeName returns the name of an office in the reader's language.
 func (c *Request) OfficeName(r sheet.Ref) string { return c.In(r.Name) }
+
+// NameOf returns today's name of an office.
+func (c *Request) NameOf(o directory.Office) string { return c.In(o.NameOn(c.Date())) }
+
+// PlaceOf returns the place that an office serves today, or else its name.
+func (c *Request) PlaceOf(o directory.Office) string {
+	return c.In(cmp.Or(o.PlaceOn(c.Date()), o.NameOn(c.Date())))
+}
 
 // Due is a due date with its explanation, nil for none.
 func (c *Request) Due(at time.Time, lines []string, open bool) *ui.Due {
@@ -185,7 +205,7 @@ func ChargeQuota(c *Request, q *quota.Quota, who directory.Account) (end func())
 
 // EntranceOf returns the maker of sign-in pages that keep the request's "next" address.
 func EntranceOf(c *Request) ui.Entrance {
-	return ui.Entrance{Lang: c.Lang, Next: c.Next(c.R.URL.Query().Get("next"))}
+	return ui.Entrance{Lang: c.Lang, Next: c.Next(c.Param("next"))}
 }
 
 // CameFrom returns the referring page if its path begins with one of the prefixes, and otherwise "".

@@ -29,7 +29,7 @@ func (h *liaisonActs) mountAnswers(atDesk *desk.Feature) {
 	atDesk.Slots.Act.Add(addShownScan)
 	atDesk.Slots.Dossier.Add(func(c *site.Request, s desk.DossierSlot[desk.DeskDossier]) error {
 		if len(h.correctable(s.Actor, s.Dossier)) > 0 {
-			url := c.Base() + desk.DossierPath(s.Dossier) + "/" + correctAnswer
+			url := c.DeskURL(s.Dossier.Chain) + "/" + correctAnswer
 			s.Page.Acts = append(s.Page.Acts, ui.Act{Label: c.Lang.T("act.correct_answer"), URL: url, Rare: true})
 		}
 		return nil

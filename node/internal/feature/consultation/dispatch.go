@@ -76,7 +76,7 @@ func lastDispatch(v view.Dossier) sheet.Exchange {
 
 func addDispatchButtons(c *site.Request, s desk.DossierSlot[desk.DeskDossier]) error {
 	v, page := s.Dossier, s.Page
-	at := c.Base() + desk.DossierPath(v) + "/"
+	at := c.DeskURL(v.Chain) + "/"
 	if sent := lastDispatch(v); page.Wish != nil && sent.Opinion.Verdict == dossier.Lacks {
 		page.Wish.From = sent.Body
 	}

@@ -70,7 +70,7 @@ func (h *correctionPages) rectify(c *site.Request, a directory.Account) (err err
 	out := correctionPage{
 		Form: site.NewForm(form.Problems...), Hidden: form.Hidden,
 		Parts: f.Parts, Bar: desk.DossierBar(c, v), Lead: c.Lang.T("rectify.lead"),
-		Back: c.Base() + desk.DossierPath(v), Action: c.Base() + desk.ActPath(v, act.Rectified),
+		Back: c.DeskURL(v.Chain), Action: c.Base() + desk.ActPath(v, act.Rectified),
 	}
 	if v.IsChild {
 		out.Lead = c.Lang.T("rectify.lead_child", c.OfficeName(v.Office))

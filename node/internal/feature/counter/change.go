@@ -25,7 +25,7 @@ const changeField = "change"
 
 // openWrong reads that dossier, if there is one. At first, it fills in the people.
 func (f *visitForm) openWrong() error {
-	id := cmp.Or(f.Call.R.URL.Query().Get(changeField), f.Values.Get(changeField))
+	id := cmp.Or(f.Call.Param(changeField), f.Values.Get(changeField))
 	if id == "" {
 		return nil
 	}

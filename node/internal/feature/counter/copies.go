@@ -99,7 +99,7 @@ func CountedBy(o till.Offer, unit tariff.Unit) bool {
 // one.
 func (f *copiesForm) askWork() bool {
 	var all []till.Offer
-	code := cmp.Or(f.Values.Get("procedure"), f.Call.R.URL.Query().Get("procedure"))
+	code := cmp.Or(f.Values.Get("procedure"), f.Call.Param("procedure"))
 	for _, p := range f.Call.Lookup.Procedures.Procedures(f.Call.Date()) {
 		asked := p.Code == code || code == "" && f.Posts
 		if dossier.AtOnce(p) && f.reception.OfficeFor(p) == f.Call.Here && (asked || !f.reception.Books.Keeps(p)) {

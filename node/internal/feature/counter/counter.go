@@ -227,7 +227,7 @@ func allGiven(c *site.Request, done []view.Dossier) (out []ui.Given, _ error) {
 func GivenOf(c *site.Request, v view.Dossier) ui.Given {
 	out := ui.Given{
 		Heading: c.Lang.T("counter.received"), Code: cmp.Or(v.Code, v.Alias),
-		URL: c.Base() + "/desk/dossiers/" + v.Chain.String(), Facts: []string{v.Applicant.Name},
+		URL: c.DeskURL(v.Chain), Facts: []string{v.Applicant.Name},
 	}
 	kind, label := letter.Receipt, "counter.print_receipt"
 	switch due := present.DueOf(c, v); {

@@ -114,7 +114,7 @@ type broughtDraft struct {
 
 // openBrought reads the draft that the form or its address names. At first, it fills in people and procedure.
 func (f *visitForm) openBrought() {
-	id := cmp.Or(f.Values.Get("draft"), f.Call.R.URL.Query().Get("draft"))
+	id := cmp.Or(f.Values.Get("draft"), f.Call.Param("draft"))
 	if !portal.DraftID.MatchString(id) {
 		return
 	}

@@ -65,8 +65,8 @@ func (h *counterPages) enter(c *site.Request, a directory.Account) error {
 		return err
 	}
 	f := &entryForm{Form: g, all: h.services.Catalogue.At(c.Date()).Catalogue}
-	code := c.R.URL.Query().Get("code")
-	submission := c.R.URL.Query().Get("submission")
+	code := c.Param("code")
+	submission := c.Param("submission")
 	if err := f.load(code, submission); err != nil {
 		return err
 	}
@@ -102,7 +102,7 @@ func (h *counterPages) enter(c *site.Request, a directory.Account) error {
 	if !f.Posts || f.Values.Has("look") {
 		f.Faults = nil
 	}
-	f.Fault(c.R.URL.Query().Has(changedParameter), "", "local.changed")
+	f.Fault(c.HasParam(changedParameter), "", "local.changed")
 	out.Form = f.Finish("").Form // it marks the wrong fields, which the page shares
 	return c.Show(out)
 }

@@ -34,7 +34,7 @@ func (h *counterPages) offerCopies(c *site.Request, s desk.DossierSlot[desk.Desk
 
 // fillFromDossier fills in the first line for the dossier that the address names.
 func (f *copiesForm) fillFromDossier() error {
-	id := f.Call.R.URL.Query().Get("for")
+	id := f.Call.Param("for")
 	if id == "" || f.Posts {
 		return nil
 	}

@@ -223,7 +223,7 @@ func (f *visitForm) askOffice() {
 	list := ui.Field{Name: "office", Label: f.Lang.T("label.office"), Kind: ui.SelectField}
 	for _, o := range all {
 		chosen := string(o.Code) == f.Values.Get("office")
-		name := f.Call.In(cmp.Or(o.PlaceOn(f.Call.Date()), o.NameOn(f.Call.Date()))) // short, so that typing finds it
+		name := f.Call.PlaceOf(o) // short, so that typing finds it
 		list.Options = append(list.Options,
 			ui.Option{Value: string(o.Code), Label: name + " (" + string(o.Code) + ")", Chosen: chosen})
 		if chosen {
@@ -265,7 +265,7 @@ func (f *visitForm) askDuplicate() {
 func (f *visitForm) openDossiers() (out []OpenDossier) {
 	for _, d := range f.subject.known.Open {
 		line := OpenDossier{
-			Link:      ui.Link{URL: f.Call.Base() + "/desk/dossiers/" + d.Chain.String(), Label: d.Code},
+			Link:      ui.Link{URL: f.Call.DeskURL(d.Chain), Label: d.Code},
 			Procedure: f.Call.In(d.Procedure), Tag: present.StatusTag(f.Call, d.Summary), Same: d.ProcCode == f.procedure.Code,
 		}
 		if d.Row.Bucket == string(ledger.BucketReturn) {

@@ -168,7 +168,7 @@ func (h *mailPages) toSend(c *site.Request, a directory.Account) (out []MailLine
 		to := c.Lookup.OfficeName(c, directory.OfficeCode(dossier.ReturnDesk(&root)))
 		out = append(out, MailLine{
 			Name: party.OfRow(r).String(), About: c.Lang.T("arrival.to", to),
-			Code: ui.Link{URL: c.Base() + "/desk/dossiers/" + r.Chain.String(), Label: root.Code},
+			Code: ui.Link{URL: c.DeskURL(r.Chain), Label: root.Code},
 			Slip: printing.DeskPrint(c, r.Chain, letter.Control, 0),
 		})
 	}

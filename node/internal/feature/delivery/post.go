@@ -112,7 +112,7 @@ func sentOn(i *mailroom.Item) directory.Date {
 
 // dispatchList sends the list of what the carrier got on a day: as a print, or as a workbook.
 func (h *mailPages) dispatchList(c *site.Request, a directory.Account) error {
-	day := directory.Date(c.R.URL.Query().Get("day"))
+	day := directory.Date(c.Param("day"))
 	if day == "" {
 		day = c.Date()
 	}

@@ -209,7 +209,7 @@ func (h *mailPages) correct(c *site.Request, a directory.Account) error {
 		Buttons: []MailButton{{Label: l.T("post.save")}},
 	}
 
-	id := c.R.URL.Query().Get("dossier")
+	id := c.Param("dossier")
 	items, err := h.namedIn(a, url.Values{outcomePrefix + id: nil})
 	if id == "" {
 		page.Text = l.T("post.correct_text")

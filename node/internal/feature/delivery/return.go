@@ -62,7 +62,7 @@ func (h *returnPages) begin(c *site.Request, a directory.Account) *returning {
 	r := &returning{returnPages: h, Request: c, actor: a}
 	r.page.Once = site.NewOnce()
 	r.page.Search = ui.Field{Name: "q", Label: c.Lang.T("return.search"), Auto: "off"}
-	id := c.R.URL.Query().Get("search")
+	id := c.Param("search")
 	if raw, known := h.searches.Get(string(a.ID) + "/" + id); known {
 		r.search = id
 		r.sought, _ = readSought(c.Lang, raw) // only what can be read is kept

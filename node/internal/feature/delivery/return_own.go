@@ -35,7 +35,7 @@ func (r *returning) chooseOwn(chain digest.Digest) error {
 	out := &Handover{
 		Name: v.Concerns(), Procedure: r.Short(v.Procedure),
 		Tag:  present.StatusTag(r.Request, summary),
-		Code: ui.Link{URL: r.Base() + desk.DossierPath(v), Label: cmp.Or(v.Code, v.Alias)},
+		Code: ui.Link{URL: r.DeskURL(v.Chain), Label: cmp.Or(v.Code, v.Alias)},
 		Rows: present.FilledRows(r.Lang, "return.identity", v.Applicant.Identity),
 	}
 	filed := dossier.Submission{Applicant: v.Applicant, Intake: v.Intake, Filer: v.Filer, Answers: v.Answers}
@@ -214,7 +214,7 @@ func cameBackRows(c *site.Request, v view.Dossier) (rows []ui.Row) {
 // givenOf offers one print of the results and the money receipts of the day, and then each of them.
 func givenOf(c *site.Request, v view.Dossier) ui.Given {
 	out := ui.Given{
-		Heading: c.Lang.T("return.done"), Code: v.Code, URL: c.Base() + desk.DossierPath(v),
+		Heading: c.Lang.T("return.done"), Code: v.Code, URL: c.DeskURL(v.Chain),
 		Facts: []string{v.Concerns(), c.Short(v.Procedure)},
 	}
 	if v.Summary().Phase != status.Returned {

@@ -128,8 +128,8 @@ func (h *ActPages) actDo(c *site.Request, a directory.Account) error {
 		}
 		faults, err = x.mendable(c.Lookup.Absent(c, x.Dossier.Forward, err))
 	}
-	if why, ok := errors.AsType[*dossier.Rule](err); ok && x.hasForm() {
-		faults, err, c.Status = []ui.Problem{{Text: c.In(why.Message)}}, nil, http.StatusConflict
+	if why := site.RefusedAt(c, err, ""); why != nil && x.hasForm() {
+		faults, err, c.Status = why, nil, http.StatusConflict
 	}
 	c.Unsent.EndUpload(c, err == nil && len(faults) > 0)
 	switch {
@@ -211,7 +211,7 @@ func (x *ActRequest) lead() string {
 
 func (x *ActRequest) showForm(faults []ui.Problem) error {
 	e, v, words := x.Entry, x.Dossier, x.Entry.Words()
-	out := NewDo(x.Request, v, x.Base()+DossierPath(v)+"/"+e.Name, faults, x.controls()...)
+	out := NewDo(x.Request, v, x.DeskURL(v.Chain)+"/"+e.Name, faults, x.controls()...)
 	out.Heading, out.Text, out.Button = x.Lang.T(words.Label), x.lead(), x.Lang.T(words.Button)
 	out.Upload, out.Danger = x.hasFiles(), e.Form.Danger
 	if e.Form.OfStep && v.Next != nil {
@@ -253,7 +253,7 @@ func tabBeside(e act.Entry) string {
 func NewDo(c *site.Request, v view.Dossier, action string, faults []ui.Problem, fields ...ui.Field) Do {
 	c.OwnPath = strings.TrimPrefix(action, c.Base())
 	out := Do{
-		Form: site.NewForm(faults...), Bar: DossierBar(c, v), Back: c.Base() + DossierPath(v),
+		Form: site.NewForm(faults...), Bar: DossierBar(c, v), Back: c.DeskURL(v.Chain),
 		Action: action, Fields: ui.Beside(fields, faults),
 	}
 	if len(out.Fields) > 0 && !slices.ContainsFunc(out.Fields, func(f ui.Field) bool { return f.Focus }) {

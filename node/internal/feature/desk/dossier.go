@@ -154,7 +154,7 @@ func (h *DossierPages) Page(c *site.Request, a directory.Account, v view.Dossier
 	out := h.ownParts(c, a, v)
 	out.History = WithWarned(c, h.desk.Ledger, v.Chain, out.History)
 	c.Around.Warnings = Warnings(c, h.desk.Ledger, a, v.Chain)
-	out.Open, out.Others = cmp.Or(c.R.URL.Query().Get("tab"), tabAfter(c.Notice())), otherCases(c, others)
+	out.Open, out.Others = cmp.Or(c.Param("tab"), tabAfter(c.Notice())), otherCases(c, others)
 	if isSubmission(v) {
 		addAcceptance(c, v, &out)
 		out.Warnings = append(out.Warnings, h.otherTerms(c, &v)...)

@@ -49,7 +49,7 @@ func (h *listPages) find(c *site.Request, a directory.Account) error {
 
 // findCode is find for a link. It takes only a code, because names and numbers of people belong in no address.
 func (h *listPages) findCode(c *site.Request, a directory.Account) error {
-	code, ok := dossier.NormalCode(c.R.URL.Query().Get("q"))
+	code, ok := dossier.NormalCode(c.Param("q"))
 	if !ok {
 		return c.Redirect("/desk/list")
 	}

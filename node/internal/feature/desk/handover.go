@@ -33,19 +33,20 @@ func (h *handOverPages) handOver(c *site.Request, a directory.Account) error {
 	}
 	out := HandOver{Lead: c.Lang.T("handover.lead", c.Lang.Day(v.Closed), v.Decision)}
 	add := func(label, value string) { out.Rows = append(out.Rows, ui.Rows(c.Lang, label, value)...) }
+	count := func(label string, n int) { add(label, c.Lang.Number(int64(n))) }
 	for _, to := range successors(v) {
 		add("handover.to", c.OfficeName(to))
 	}
-	add("handover.left", c.Lang.Number(int64(v.Left)))
+	count("handover.left", v.Left)
 	if v.Submissions > 0 {
-		add("handover.submissions", c.Lang.Number(int64(v.Submissions)))
+		count("handover.submissions", v.Submissions)
 		out.Submissions = true
 	}
-	add("handover.under_way", c.Lang.Number(int64(v.UnderWay)))
-	add("handover.taken", c.Lang.Number(int64(v.Taken)))
+	count("handover.under_way", v.UnderWay)
+	count("handover.taken", v.Taken)
 	if v.Ended+v.EndedTaken > 0 {
-		add("handover.ended", c.Lang.Number(int64(v.Ended)))
-		add("handover.ended_taken", c.Lang.Number(int64(v.EndedTaken)))
+		count("handover.ended", v.Ended)
+		count("handover.ended_taken", v.EndedTaken)
 	}
 	if v.Keeper.Code != "" {
 		add("handover.keeper", c.OfficeName(v.Keeper))

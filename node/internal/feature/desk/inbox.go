@@ -1,7 +1,6 @@
 package desk
 
 import (
-	"errors"
 	"net/url"
 	"strconv"
 
@@ -207,11 +206,11 @@ func (h *inboxPages) accept(c *site.Request, a directory.Account, found store.Ro
 	}
 
 	_, err = h.inbox.Accept(c.R.Context(), a, found, fee, c.Token(a, v))
-	rule, refused := errors.AsType[*dossier.Rule](err)
-	if refused && (len(fee.Amounts) > 0 || fee.Relief != "") {
-		return h.showTyped(c, a, found, v, []ui.Problem{{Field: "fee-reason", Text: c.In(rule.Message)}})
+	refusal := site.RefusedAt(c, err, "fee-reason")
+	if refusal != nil && (len(fee.Amounts) > 0 || fee.Relief != "") {
+		return h.showTyped(c, a, found, v, refusal)
 	}
-	if !refused && directory.CodeOf(err) == directory.Conflict {
+	if refusal == nil && directory.CodeOf(err) == directory.Conflict {
 		return c.RedirectDone("/desk", "inbox_settled")
 	}
 	if err != nil {

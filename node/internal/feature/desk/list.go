@@ -127,7 +127,7 @@ func (h *listPages) read(c *site.Request, a directory.Account, whole bool) (l li
 }
 
 func (h *listPages) list(c *site.Request, a directory.Account) error {
-	l, err := h.read(c, a, c.R.URL.Query().Has("print"))
+	l, err := h.read(c, a, c.HasParam("print"))
 	if err != nil {
 		return err
 	}
@@ -151,7 +151,7 @@ func (h *listPages) show(c *site.Request, a directory.Account, l listing) error 
 	}
 	if !out.Whole {
 		out.Many, out.Scanned = h.many.offers(c, a, l.Lines), h.scanned(a, l)
-		out.Table.Ticks, out.Table.Ticked = out.Many != nil, c.R.URL.Query().Has("ticked")
+		out.Table.Ticks, out.Table.Ticked = out.Many != nil, c.HasParam("ticked")
 		if err := h.slots.List.Fill(c, StaffSlot[List]{a, &out}); err != nil {
 			return err
 		}

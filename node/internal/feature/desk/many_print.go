@@ -34,7 +34,7 @@ func (h *manyPages) print(c *site.Request, a directory.Account, t ticked) error 
 		}
 	}
 	good := len(t.rows) - len(refused)
-	if len(refused) == 0 || good > 0 && c.R.URL.Query().Has("rest") {
+	if len(refused) == 0 || good > 0 && c.HasParam("rest") {
 		return site.SendPDF(c, string(c.Here)+"-"+string(c.Date())+".pdf", all.Bytes())
 	}
 	roster, err := h.team.Roster()

@@ -154,7 +154,7 @@ func (h *teamPages) back(c *site.Request, _ directory.Account) error {
 	if err != nil {
 		return err
 	}
-	all, first := absencesOf(roster, directory.AccountID(c.R.PathValue("id"))), c.R.URL.Query().Get("from")
+	all, first := absencesOf(roster, directory.AccountID(c.R.PathValue("id"))), c.Param("from")
 	i := slices.IndexFunc(all, func(a team.Absence) bool { return first == "" || string(a.Days.From) == first })
 	if i < 0 {
 		return c.Redirect(teamPath)

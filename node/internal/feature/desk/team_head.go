@@ -118,7 +118,7 @@ const Division = "division"
 
 // InDivision limits the reader's roles, where the address has [Division].
 func InDivision(c *site.Request, tm *team.Team, a directory.Account) directory.Account {
-	if !c.R.URL.Query().Has(Division) {
+	if !c.HasParam(Division) {
 		return a
 	}
 

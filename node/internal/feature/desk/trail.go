@@ -152,10 +152,10 @@ func (ts *Trails) SeeDone(c *site.Request, a directory.Account, v view.Dossier, 
 	}
 	path, found := ts.after(c, a, v.Chain)
 	if found {
-		ts.swapLeft(a, ui.Link{URL: c.Base() + DossierPath(v), Label: cmp.Or(v.Code, v.Alias)})
+		ts.swapLeft(a, ui.Link{URL: c.DeskURL(v.Chain), Label: cmp.Or(v.Code, v.Alias)})
 	}
 	return c.RedirectDone(path, done)
 }
 
 // goesOnward tells whether a form was sent by its button for the next dossier.
-func goesOnward(c *site.Request) bool { return c.R.URL.Query().Has("onward") }
+func goesOnward(c *site.Request) bool { return c.HasParam("onward") }

@@ -14,7 +14,7 @@ const backField = "_back"
 
 // fromCheck tells whether a page of a draft returns to its check.
 func fromCheck(c *site.Request) bool {
-	return c.R.URL.Query().Get("back") == "check" || c.R.PostForm.Has(backField) || c.Parts.Values.Has(backField)
+	return c.Param("back") == "check" || c.R.PostForm.Has(backField) || c.Parts.Values.Has(backField)
 }
 
 // checkedMark names all that the check of a draft shows. The applicant's details are not part of the draft.

@@ -75,7 +75,7 @@ func (dp *draftPages) draft(c *site.Request, who premises.Citizen) error {
 		return dp.showOutdated(c, draft, head)
 	}
 
-	if p, ok := dp.pages(c, who, draft, head); ok && c.R.URL.Query().Has(Begin) {
+	if p, ok := dp.pages(c, who, draft, head); ok && c.HasParam(Begin) {
 		first := p.stops()[0]
 		p.Pager, _ = p.Pass(first)
 		return p.ask(c, first)

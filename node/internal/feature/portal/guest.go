@@ -50,7 +50,7 @@ func (h *myPages) listOpened(c *site.Request) (dossiers []view.Track, drafts []v
 
 func (h *guestPages) details(c *site.Request) error {
 	h.auth.Greet(c)
-	return askGuest(c, h.auth.GuestValues(c), c.Next(c.R.URL.Query().Get("next")), nil)
+	return askGuest(c, h.auth.GuestValues(c), c.Next(c.Param("next")), nil)
 }
 
 func askGuest(c *site.Request, values map[string]string, next string, faults []ui.Problem) error {

@@ -134,7 +134,7 @@ func (h *lifePages) officeFields(c *site.Request, part guide.Part, maySkip bool,
 	all, chosen := h.portalPages.InCharge(c, part.Procedure), posted.Get(f.Name)
 	if len(all) == 1 {
 		f.Kind = ui.InfoField
-		f.Label = strings.TrimSpace(c.Lang.T("start.only", c.In(all[0].NameOn(c.Date()))) + " " + f.Hint)
+		f.Label = strings.TrimSpace(c.Lang.T("start.only", c.NameOf(all[0])) + " " + f.Hint)
 		if !maySkip {
 			return []ui.Field{f}
 		}
@@ -148,7 +148,7 @@ func (h *lifePages) officeFields(c *site.Request, part guide.Part, maySkip bool,
 			chosen = string(o.Code)
 		}
 		f.Options = append(f.Options, ui.Option{
-			Value: string(o.Code), Label: c.In(o.NameOn(c.Date())), Chosen: chosen == string(o.Code),
+			Value: string(o.Code), Label: c.NameOf(o), Chosen: chosen == string(o.Code),
 		})
 	}
 	f.Options = append(f.Options, ui.Option{Value: skipPart, Label: c.Lang.T("guide.skip"), Chosen: chosen == skipPart})

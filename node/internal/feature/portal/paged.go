@@ -113,7 +113,7 @@ func (p pagedForm) ask(c *site.Request, page int) error {
 	w := blank.Widget
 	w.Values = p.Prefilled(page, w.Values)
 	out := p.render(c, page, w, slices.DeleteFunc(p.Problems()[page], func(problem form.Problem) bool {
-		return p.Saved[problem.Field] == "" && !c.R.URL.Query().Has(showProblems)
+		return p.Saved[problem.Field] == "" && !c.HasParam(showProblems)
 	}))
 	if formpage.Typed(w.Values, settled.Saved) {
 		out.Field.Hint = strings.TrimSpace(c.Lang.T("form.filled") + " " + blank.Origin)

@@ -63,7 +63,7 @@ func (h *myPages) withdrawDo(c *site.Request, who premises.Citizen) error {
 	}
 	err = h.drafts.Withdraw(c.R.Context(), who, code, reason, c.Token(who.Account, v))
 	if rule, ok := errors.AsType[*dossier.Rule](err); ok && rule.Code == dossier.RuleText {
-		return h.askWithdraw(c, who, reason, []ui.Problem{{Field: "reason", Text: c.In(rule.Message)}})
+		return h.askWithdraw(c, who, reason, site.RefusedAt(c, err, "reason"))
 	}
 	if err != nil {
 		return err

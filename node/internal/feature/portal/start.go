@@ -1,7 +1,6 @@
 package portal
 
 import (
-	"cmp"
 	"net/http"
 	"slices"
 	"strings"
@@ -76,11 +75,11 @@ func (h *StartPages) officeChoice(c *site.Request, p directory.Procedure, faults
 	for _, o := range found[:min(len(found), maxOffices)] {
 		hint := ""
 		if up, ok := h.Offices.Office(o.ParentOn(c.Date())); ok && len(out.Places) > 1 {
-			hint = c.In(cmp.Or(up.PlaceOn(c.Date()), up.NameOn(c.Date())))
+			hint = c.PlaceOf(up)
 		}
 		chosen := len(found) == 1 || len(here) == 1 && o.Code == here[0]
 		out.Offices.Options = append(out.Offices.Options, ui.Option{
-			Value: string(o.Code), Label: c.In(o.NameOn(c.Date())), Hint: hint, Chosen: chosen,
+			Value: string(o.Code), Label: c.NameOf(o), Hint: hint, Chosen: chosen,
 		})
 	}
 	out.Offices = out.Offices.With(faults)
@@ -98,8 +97,7 @@ func (h *StartPages) places(c *site.Request, all []directory.Office, chosen stri
 			continue
 		}
 		seen[up.Code] = true
-		name := cmp.Or(up.PlaceOn(c.Date()), up.NameOn(c.Date()))
-		out = append(out, ui.Option{Value: string(up.Code), Label: c.In(name), Chosen: string(up.Code) == chosen})
+		out = append(out, ui.Option{Value: string(up.Code), Label: c.PlaceOf(up), Chosen: string(up.Code) == chosen})
 	}
 	if len(out) < 2 && chosen == "" {
 		return nil
@@ -154,7 +152,7 @@ func (h *StartPages) startDo(c *site.Request, who premises.Citizen) error {
 		return err
 	}
 	if o, ok := h.Offices.Office(code); ok && !inbox.Reaches(h.drafts.Premises, p, string(code)) {
-		page := ui.Absent(c.Lang, c.In(o.NameOn(c.Date())))
+		page := ui.Absent(c.Lang, c.NameOf(o))
 		page.Do = c.Lang.T("problem.absent.start")
 		return &site.Refusal{Code: http.StatusConflict, Page: page}
 	}

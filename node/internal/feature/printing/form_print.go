@@ -41,7 +41,7 @@ func formPDF(c *site.Request, files formprint.Files, f formprint.Filing) (file [
 
 // SendForm sends a form as PDF, or as DOCX if the address asks for that.
 func SendForm(c *site.Request, files formprint.Files, f formprint.Filing) error {
-	if c.R.URL.Query().Get("format") == "docx" {
+	if c.Param("format") == "docx" {
 		return SendDOCX(c, files, f)
 	}
 	return sendFormPDF(c, files, f)

@@ -215,7 +215,7 @@ func (h *letterPages) asPage(c *site.Request, a directory.Account, chain digest.
 	if out.Sheet, err = h.press.Sheet(c.R.Context(), a, chain, w); err != nil {
 		return out, err
 	}
-	out.Back, out.Print = c.Base()+"/desk/dossiers/"+chain.String(), DeskPrint(c, chain, w.Kind, w.N)
+	out.Back, out.Print = c.DeskURL(chain), DeskPrint(c, chain, w.Kind, w.N)
 	out.QR, err = ui.NewQR(out.Sheet.QR)
 	return out, err
 }

@@ -52,7 +52,7 @@ func (h *registerPages) list(c *site.Request, a directory.Account) error {
 	for _, r := range all {
 		p := ui.Print{Label: r.Title + " – " + r.Number, A4: c.Base() + registersPath + "/" + r.ID}
 		p.Hint = text.Address(r.About, c.Lang.N("registers.count", r.Count), r.By, c.Lang.Time(r.Time()))
-		if out.Issued = append(out.Issued, p); r.ID == c.R.URL.Query().Get("made") {
+		if out.Issued = append(out.Issued, p); r.ID == c.Param("made") {
 			out.Made = &p
 		}
 	}

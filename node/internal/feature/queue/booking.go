@@ -92,7 +92,7 @@ func (c *booker) offerTimes(p *Times, office, moving, address string, v url.Valu
 	for _, at := range o.Times {
 		days = append(days, directory.DateOf(time.UnixMilli(at)))
 	}
-	day := directory.Date(c.R.URL.Query().Get("day"))
+	day := directory.Date(c.Param("day"))
 	if !slices.Contains(days, day) {
 		day = days[0]
 	}

@@ -105,7 +105,7 @@ func filterOf(c *site.Request, sought string) (string, func(*booking.Booking) bo
 		}
 	}
 
-	day := directory.Date(c.R.URL.Query().Get("day"))
+	day := directory.Date(c.Param("day"))
 	if day == "clashes" {
 		return c.Lang.T("booking.to_call"), func(b *booking.Booking) bool { return b.NeedsCall(c.Date()) }
 	}

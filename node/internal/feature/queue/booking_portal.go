@@ -65,7 +65,7 @@ func (p *portalBookings) book(ctx context.Context, c *site.Request, w booking.Wi
 
 // bookAtPortal shows the times of this office, or of the one that the address names.
 func bookAtPortal(c *booker) error {
-	l, office := c.Lang, cmp.Or(c.R.URL.Query().Get("office"), string(c.Here))
+	l, office := c.Lang, cmp.Or(c.Param("office"), string(c.Here))
 	if _, known := c.Lookup.Offices.Office(directory.OfficeCode(office)); !known {
 		return site.ErrNotFound
 	}

@@ -312,13 +312,13 @@ func (hp *queuePages) caller(c *site.Request, a directory.Account) error {
 	at := counterOf(c.R.URL.Query(), h)
 	if at.Counter > 0 {
 		rememberDevice(c, counterCookie, strings.TrimPrefix(settings(at, h), "?"))
-	} else if k, err := c.R.Cookie(counterCookie); err == nil && !c.R.URL.Query().Has("counter") {
+	} else if k, err := c.R.Cookie(counterCookie); err == nil && !c.HasParam("counter") {
 		if last, err := url.ParseQuery(k.Value); err == nil {
 			at = counterOf(last, h)
 		}
 	}
 	var faults []ui.Problem
-	if at.Counter == 0 && c.R.URL.Query().Get("counter") != "" {
+	if at.Counter == 0 && c.Param("counter") != "" {
 		faults = ui.FaultAt(c.Lang, "counter", "fault.counter", hall.MaxCounters)
 	}
 	return hp.showCaller(c, a, h, at, "", faults)

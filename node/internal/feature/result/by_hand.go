@@ -186,7 +186,7 @@ func (h *Pen) Show(c *site.Request, a directory.Account, faults []ui.Problem) er
 }
 
 func (h *Pen) show(c *site.Request, a directory.Account, out HandPile, ticked []string) error {
-	only, _ := digest.Parse(c.R.URL.Query().Get("dossier")) // zero for all
+	only, _ := digest.Parse(c.Param("dossier")) // zero for all
 	sheets, err := h.sheets.Pile(a, func(s handsign.Sheet) bool { return only.IsZero() || only == s.Row.Chain })
 	if err != nil {
 		return err
@@ -212,7 +212,7 @@ func (h *Pen) show(c *site.Request, a directory.Account, out HandPile, ticked []
 func (h *Pen) lineOf(c *site.Request, a directory.Account, s handsign.Sheet) HandPiled {
 	chain := s.Row.Chain
 	line := HandPiled{
-		Ref: s.Ref, URL: c.Base() + "/desk/dossiers/" + chain.String(), Number: ledger.LineCode(s.Row),
+		Ref: s.Ref, URL: c.DeskURL(chain), Number: ledger.LineCode(s.Row),
 		Persons: party.OfRow(s.Row).String(), Paper: s.Title(), Signer: s.Decided.Actor.Name,
 		Time: c.Lang.Moment(premises.Millis(s.Decided.At), c.Now()), Scan: scanURL(c, chain, s.Ref),
 		Warnings: desk.Warnings(c, h.sheets.Ledger, a, chain),
@@ -238,7 +238,7 @@ func (h *Pen) named(a directory.Account, refs []string) ([]handsign.Sheet, error
 func shownRefs(shown string) []string { return strings.Fields(strings.ReplaceAll(shown, ",", " ")) }
 
 func (h *Pen) print(c *site.Request, a directory.Account) error {
-	sheets, err := h.named(a, shownRefs(c.R.URL.Query().Get("shown")))
+	sheets, err := h.named(a, shownRefs(c.Param("shown")))
 	if err != nil {
 		return err
 	}
@@ -257,7 +257,7 @@ func (h *Pen) print(c *site.Request, a directory.Account) error {
 		}
 	}
 	switch {
-	case len(apart) == 0, bound != nil && c.R.URL.Query().Has("rest"):
+	case len(apart) == 0, bound != nil && c.HasParam("rest"):
 		return site.SendPDF(c, "ky-tay-"+string(c.Date())+".pdf", bound)
 	case bound == nil && len(apart) == 1:
 		return h.download(c, apart[0])

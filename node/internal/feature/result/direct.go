@@ -25,7 +25,7 @@ const seenControl = "seen"
 func fromPage(x *desk.ActRequest) bool { return x.Typed.Has(seenControl) }
 
 // wantsView tells whether the form asks to be shown again, with the document as it is typed.
-func wantsView(x *desk.ActRequest) bool { return x.R.URL.Query().Has("view") }
+func wantsView(x *desk.ActRequest) bool { return x.HasParam("view") }
 
 // fromTemplate tells whether a post gives a result from the template. A rejection has its notice.
 func fromTemplate(x *desk.ActRequest) bool {
@@ -37,7 +37,7 @@ func replacedFile(x *desk.ActRequest) (file digest.Digest) {
 	if x.Entry.Kind != act.Corrected {
 		return file
 	}
-	if named, err := digest.Parse(cmp.Or(x.Typed.Get("result"), x.R.URL.Query().Get("result"))); err == nil {
+	if named, err := digest.Parse(cmp.Or(x.Typed.Get("result"), x.Param("result"))); err == nil {
 		return named
 	}
 	for _, r := range x.Dossier.Given {

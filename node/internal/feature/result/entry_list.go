@@ -71,7 +71,7 @@ func (h *entryPages) cells(c *site.Request, a directory.Account, l registry.Line
 	r, rg := l.Row, h.registry
 	p, _ := rg.Catalogue.Procedure(r.Procedure, r.ProcVersion)
 	accepted := time.UnixMilli(r.Accepted)
-	who := ui.PersonCell(party.OfRow(*r).String(), ledger.LineCode(*r), c.Base()+"/desk/dossiers/"+r.Chain.String())
+	who := ui.PersonCell(party.OfRow(*r).String(), ledger.LineCode(*r), c.DeskURL(r.Chain))
 	if h.drafts.MayDraft(a, p) {
 		who.URL += "/" + act.Of(act.Registered).Name
 	}

@@ -144,7 +144,7 @@ func memoLinks(c *site.Request, ds *proposal.Drafts, k *proposal.Case) (out []do
 
 	own := doneList{Heading: c.Lang.T("memo.enclosed")}
 	for _, a := range k.Proposal.Memo.Files {
-		at := c.Base() + "/desk/dossiers/" + k.State.Chain.String() + "/draft/enclosed/" + a.Blob.String()
+		at := c.DeskURL(k.State.Chain) + "/draft/enclosed/" + a.Blob.String()
 		own.Links = append(own.Links, ui.Link{URL: at, Label: a.Name})
 	}
 	if len(own.Links) > 0 {

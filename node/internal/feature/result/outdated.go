@@ -45,13 +45,13 @@ func (h *outdatedPages) counts(c *site.Request, a directory.Account) ([]ui.Count
 }
 
 func (h *outdatedPages) addTasks(c *site.Request, s desk.StaffSlot[desk.List]) error {
-	if s.Page.Query != "" || cmp.Or(c.R.URL.Query().Get("view"), "todo") != "todo" {
+	if s.Page.Query != "" || cmp.Or(c.Param("view"), "todo") != "todo" {
 		return nil
 	}
 	all, err := h.replacements.ToCompare(s.Actor)
 	for _, l := range all[:min(len(all), shownTasks)] {
 		s.Page.Tasks = append(s.Page.Tasks, ui.Link{
-			URL:   c.Base() + "/desk/dossiers/" + l.Row.Chain.String() + "?tab=" + desk.ResultsTab,
+			URL:   c.DeskURL(l.Row.Chain) + "?tab=" + desk.ResultsTab,
 			Label: c.Lang.T("replacement.task") + ": " + text.Address(party.OfRow(l.Row).String(), ledger.LineCode(l.Row)),
 		})
 	}
@@ -86,7 +86,7 @@ func (h *outdatedPages) addButtons(c *site.Request, s desk.DossierSlot[desk.Desk
 	if err != nil || len(status.Outdated) == 0 {
 		return err
 	}
-	stands := ui.Act{Label: c.Lang.T("replacement.stands"), URL: c.Base() + desk.DossierPath(v) + "/stands"}
+	stands := ui.Act{Label: c.Lang.T("replacement.stands"), URL: c.DeskURL(v.Chain) + "/stands"}
 	acts := append(s.Page.Acts, stands)
 	if at := desk.ActURL(c, v, act.Corrected); at != "" && status.Outdated[0].Own {
 		acts = slices.DeleteFunc(acts, func(a ui.Act) bool { return a.URL == at })
@@ -129,7 +129,7 @@ func (h *outdatedPages) askStands(
 		return err
 	}
 	field := ui.Field{Name: "reason", Label: c.Lang.T("label.reason"), Kind: ui.AreaField, Value: reason, Max: 1000}
-	out := desk.NewDo(c, v, c.Base()+desk.DossierPath(v)+"/stands", faults, field)
+	out := desk.NewDo(c, v, c.DeskURL(v.Chain)+"/stands", faults, field)
 	out.Heading, out.Button = c.Lang.T("replacement.stands"), c.Lang.T("replacement.stands_do")
 	out.Text, out.Stays = c.Lang.T("replacement.stands_text"), true
 	for _, o := range status.Outdated {

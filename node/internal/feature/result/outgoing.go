@@ -306,7 +306,7 @@ func (s shownSeries) cells(c *site.Request, x outgoing.Line) (out []ui.Cell) {
 		out[0].URL = s.numberURL(c, OutgoingPath, x.Number)
 	}
 	if x.HasDossier { // the link stands for the dossier's code, which only the paper needs
-		out[0].URL, out[2].Small = c.Base()+"/desk/dossiers/"+x.Of.Chain.String(), ""
+		out[0].URL, out[2].Small = c.DeskURL(x.Of.Chain), ""
 	}
 	return out
 }

@@ -22,7 +22,7 @@ const (
 )
 
 func (h *outgoingPages) other(c *site.Request, a directory.Account) error {
-	return h.askOther(c, a, url.Values{"kind": {c.R.URL.Query().Get("kind")}}, nil)
+	return h.askOther(c, a, url.Values{"kind": {c.Param("kind")}}, nil)
 }
 
 func otherFields(l text.Lang, v url.Values) []ui.Field {
@@ -116,7 +116,7 @@ func readLost(l text.Lang, v url.Values, into *outgoing.Other) (faults []ui.Prob
 
 // otherAsked is the document without a dossier that the address names.
 func (s shownSeries) otherAsked(c *site.Request) (outgoing.Line, bool) {
-	number, _ := strconv.ParseUint(c.R.URL.Query().Get("number"), 10, 32)
+	number, _ := strconv.ParseUint(c.Param("number"), 10, 32)
 	i := slices.IndexFunc(s.lines, func(l outgoing.Line) bool { return l.Number == uint32(number) && l.Of.IsOther() })
 	if i < 0 {
 		return outgoing.Line{}, false

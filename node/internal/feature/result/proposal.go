@@ -85,7 +85,7 @@ func (h *proposalPages) withButton(c *site.Request, a directory.Account, v view.
 		button.Label = c.Lang.T("proposal.review")
 	}
 	if stage == proposal.Missing {
-		button.URL = c.Base() + desk.DossierPath(v) + "/draft"
+		button.URL = c.DeskURL(v.Chain) + "/draft"
 	} else {
 		button.Why = caseTag(c.Lang, k).Label
 	}
@@ -227,17 +227,17 @@ func (x *proposalRequest) showBeside(out Proposal, by proposal.Signatory, seen s
 }
 
 func (x *proposalRequest) url(below string) string {
-	return x.Base() + desk.DossierPath(x.shown) + below
+	return x.DeskURL(x.shown.Chain) + below
 }
 
 // seenURL is the address of a draft as a signatory would sign it. It never shows another version.
 func seenURL(c *site.Request, choice proposal.Choice) string {
-	return c.Base() + "/desk/dossiers/" + choice.Chain.String() + "/draft/pdf?seen=" + choice.Seen.String()
+	return c.DeskURL(choice.Chain) + "/draft/pdf?seen=" + choice.Seen.String()
 }
 
 func (x *proposalRequest) pdf() error {
 	ctx, by := x.R.Context(), proposal.Signatory{Day: x.Date()}
-	if seen := x.R.URL.Query().Get("seen"); seen != "" {
+	if seen := x.Param("seen"); seen != "" {
 		if by = x.queue.Signatory(ctx, x.actor); x.item.Choice(by).Seen.String() != seen {
 			return x.refuse(proposal.ErrChanged)
 		}

@@ -167,7 +167,7 @@ func (x *proposalRequest) save() error {
 	if err != nil {
 		return err
 	}
-	e.Propose, e.Token = x.R.URL.Query().Has("propose"), x.Token(x.actor, v)
+	e.Propose, e.Token = x.HasParam("propose"), x.Token(x.actor, v)
 	e.Content = typedContent(x.item.Proposal.Typed, v)
 	if _, err := fmt.Sscanf(v.Get("version"), "%d.%d", &e.Version, &e.Checks); err != nil {
 		return site.ErrMalformed

@@ -103,7 +103,7 @@ func withEntryFirst(c *site.Request, k *proposal.Case, v view.Dossier, acts []ui
 
 	enter := acts[i]
 	acts = slices.Delete(acts, i, i+1)
-	other := ui.Act{Label: c.Lang.T("origin.otherwise"), URL: c.Base() + desk.DossierPath(v) + "/draft"}
+	other := ui.Act{Label: c.Lang.T("origin.otherwise"), URL: c.DeskURL(v.Chain) + "/draft"}
 	if len(acts) > 0 && stepsFirst(k, v) {
 		return slices.Insert(acts, 1, enter, other), true
 	}

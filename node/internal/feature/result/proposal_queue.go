@@ -190,7 +190,7 @@ func (h *signingPages) export(c *site.Request, a directory.Account) error {
 
 // link names the dossier of a chain, as far as the actor may see it.
 func (h *signingPages) link(c *site.Request, a directory.Account, chain digest.Digest) ui.Link {
-	link := ui.Link{URL: c.Base() + "/desk/dossiers/" + chain.String(), Label: chain.Short()}
+	link := ui.Link{URL: c.DeskURL(chain), Label: chain.Short()}
 	if row, err := h.team.Row(a, chain); err == nil {
 		link.Label = ledger.LineCode(row) + ", " + party.OfRow(row).String()
 	}
@@ -203,17 +203,17 @@ func (h *signingPages) queueOf(c *site.Request, a directory.Account, ticked tick
 		return SignQueue{}, err
 	}
 	cache.Delete(&h.toSign.known, a.ID) // the rail agrees with what is listed here
-	only, onlyBack := "", c.R.URL.Query().Has("back")
+	only, onlyBack := "", c.HasParam("back")
 	if onlyBack {
 		all, only = sentBackTo(a, all), "&back"
 	}
-	if c.R.URL.Query().Has("review") {
+	if c.HasParam("review") {
 		only = "&review"
 		if all, err = h.toReview(a); err != nil {
 			return SignQueue{}, err
 		}
 	}
-	from, _ := strconv.Atoi(c.R.URL.Query().Get("from"))
+	from, _ := strconv.Atoi(c.Param("from"))
 	from = max(0, min(from, len(all)))
 	to := min(from+proposal.MaxBatch, len(all))
 	items, err := h.queue.Items(a, all[from:to])

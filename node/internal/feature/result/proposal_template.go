@@ -24,7 +24,7 @@ type templatePages struct {
 
 // chosen is the procedure of the address, zero for none. Of one that was withdrawn it has the code alone.
 func (h *templatePages) chosen(c *site.Request) directory.Procedure {
-	code := c.R.URL.Query().Get("procedure")
+	code := c.Param("procedure")
 	p, _ := h.templates.Catalogue.Current(code, c.Date())
 	p.Code, p.Name.VI = code, cmp.Or(p.Name.VI, code, c.Lang.T("template.general"))
 	return p

@@ -63,7 +63,7 @@ func wantsSignature(x *desk.ActRequest) bool {
 	return strings.TrimSpace(t.Get("title")+t.Get("number")+t.Get("content")+t.Get(site.PINControl)) != ""
 }
 
-func wantsPreview(x *desk.ActRequest) bool { return x.R.URL.Query().Has("preview") }
+func wantsPreview(x *desk.ActRequest) bool { return x.HasParam("preview") }
 
 // noteKey looks whether the actor has a key, and where.
 func (h *resultActs) noteKey(x *desk.ActRequest) {

@@ -160,7 +160,7 @@ func (h *WhomPages) name(c *site.Request, who premises.Citizen, d view.Draft, wh
 // onward keeps [portal.Begin] in the next address, so that a draft that is being begun goes on to its form.
 func onward(c *site.Request, path string) string {
 	switch {
-	case !c.R.URL.Query().Has(portal.Begin):
+	case !c.HasParam(portal.Begin):
 		return path
 	case strings.Contains(path, "?"):
 		return path + "&" + portal.Begin
@@ -196,7 +196,7 @@ func (h *WhomPages) details(c *site.Request, who premises.Citizen) error {
 // known is what an earlier dossier, or else the draft, says of the person concerned.
 func (h *WhomPages) known(c *site.Request, who premises.Citizen, d view.Draft, r paperkind.Relation) ledger.Whom {
 	for _, known := range h.found(c, who, d.ID).Household() {
-		if known.Code == c.R.URL.Query().Get("as") {
+		if known.Code == c.Param("as") {
 			return ledger.Whom{Subject: known.Subject}
 		}
 	}

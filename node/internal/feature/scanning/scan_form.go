@@ -59,10 +59,10 @@ func (x *scanRequest) describeDossier(out *Scan, in papers.Contents) (err error)
 		typed = x.proposed()
 	}
 	fields, more := x.fields(typed)
-	out.Bar, out.Back = desk.DossierBar(x.Request, x.dossier), x.Base()+desk.DossierPath(x.dossier)
+	out.Bar, out.Back = desk.DossierBar(x.Request, x.dossier), x.DeskURL(x.dossier.Chain)
 	out.Slots = linkSlots(x.Request, x.dossier, desk.PapersOf(x.Request, x.dossier))
 	out.Fields, out.More, out.MoreOpen = ui.Beside(fields, x.faults), ui.Beside(more, x.faults), len(x.faults) > 0
-	if !x.R.URL.Query().Has("watch") {
+	if !x.HasParam("watch") {
 		out.Sign = signOffer(x.Lang, x.issuer.ScanSigners(x.R.Context(), x.actor), x.faults)
 		out.Held, err = x.held()
 	}

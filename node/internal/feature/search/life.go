@@ -118,7 +118,7 @@ var draftIDForm = regexp.MustCompile(`^[0-9a-f]{32}$`)
 
 // DraftOf is the id of the draft that the address names for a procedure, "" for none.
 func DraftOf(c *site.Request, code string) string {
-	return draftIDForm.FindString(c.R.URL.Query().Get(DraftPrefix + code))
+	return draftIDForm.FindString(c.Param(DraftPrefix + code))
 }
 
 // Pages of the joint form, below the path of its event.

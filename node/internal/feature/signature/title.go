@@ -34,7 +34,7 @@ func (h holderPages) ownTitle(c *site.Request, a directory.Account) error {
 		return err
 	}
 
-	next := cmp.Or(c.Next(c.R.URL.Query().Get("next")), c.Base()+"/desk")
+	next := cmp.Or(c.Next(c.Param("next")), c.Base()+"/desk")
 	page := ui.Ask{
 		Heading: c.Lang.T("holder.own_title"), Button: c.Lang.T("holder.save"), Back: next, Action: c.R.URL.RequestURI(),
 		Fields: []ui.Field{TitleField(c.Lang, "title", h.keys.TitleOf(a.ID))},

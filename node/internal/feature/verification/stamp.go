@@ -156,7 +156,7 @@ func (h *stampPages) pocket(c *site.Request) error {
 	head.Set("Content-Type", "text/html; charset=utf-8")
 	head.Set("Content-Security-Policy", pocket.Policy()+"; frame-ancestors 'none'")
 	head.Set("Permissions-Policy", "camera=(self), microphone=(), geolocation=()")
-	if c.R.URL.Query().Has("save") {
+	if c.HasParam("save") {
 		head.Set("Content-Disposition", site.Disposition(c.Lang.T("stamp.file_name")))
 	}
 	if head.Set("Vary", "Accept-Encoding"); site.Zips(c.R) {
