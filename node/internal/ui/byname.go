@@ -5,12 +5,25 @@ import "slices"
 // Named finds a field by its name, so that it can be changed in place. The names of fields are written in the program,
 // so Named panics where there is none: never pass a name that a request has brought.
 func Named(fields []Field, name string) *Field {
-	i := slices.IndexFunc(fields, func(f Field) bool { return f.Name == name })
+	i := IndexOf(fields, name)
 	if i < 0 {
 		panic("page: the form has no field " + name)
 	}
 	return &fields[i]
 }
+
+// IndexOf returns where the field of a name stands, or -1.
+func IndexOf(fields []Field, name string) int {
+	return slices.IndexFunc(fields, func(f Field) bool { return f.Name == name })
+}
+
+// Without takes out the fields of some names. It changes the slice and returns the rest.
+func Without(fields []Field, names ...string) []Field {
+	return slices.DeleteFunc(fields, func(f Field) bool { return slices.Contains(names, f.Name) })
+}
+
+// Hidden returns one hidden control of a form.
+func Hidden(name, value string) []Row { return []Row{{Label: name, Value: value}} }
 
 // With returns the field with the first problem that names it. An error that it has already stays.
 func (f Field) With(problems []Problem) Field {

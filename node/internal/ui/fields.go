@@ -57,10 +57,9 @@ func noteField(name, label, hint, value string, optional bool) Field {
 // DecideFields ask for a decision with its reason.
 func DecideFields(l text.Lang, outcome, reason string) []Field {
 	return []Field{
-		{Name: "outcome", Label: l.T("act.outcome"), Kind: RadioField, Options: []Option{
-			{Value: "approved", Label: l.T("outcome.approved"), Chosen: outcome == "approved"},
-			{Value: "rejected", Label: l.T("outcome.rejected"), Chosen: outcome == "rejected"},
-		}},
+		{Name: "outcome", Label: l.T("act.outcome"), Kind: RadioField, Options: Choose([]Option{
+			{Value: "approved", Label: l.T("outcome.approved")}, {Value: "rejected", Label: l.T("outcome.rejected")},
+		}, outcome)},
 		noteField("reason", l.T("act.reason"), l.T("act.reason_hint"), reason, false),
 	}
 }
@@ -69,7 +68,7 @@ func DecideFields(l text.Lang, outcome, reason string) []Field {
 func MethodField(l text.Lang, method string) Field {
 	f := Field{Name: "method", Label: l.T("act.method"), Kind: RadioField}
 	for _, m := range []string{"desk", "post", "electronic"} {
-		f.Options = append(f.Options, Option{Value: m, Label: l.T("method." + m), Chosen: m == method})
+		Offer(&f, m, l.T("method."+m), method)
 	}
 	return f
 }

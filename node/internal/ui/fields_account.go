@@ -32,7 +32,7 @@ func countryField(l text.Lang, chosen string) Field {
 	f := Field{Name: "country", Label: l.T("register.country"), Hint: l.T("register.country_hint"), Kind: SelectField,
 		Auto: "off", Optional: true}
 	for _, code := range text.Countries() {
-		f.Options = append(f.Options, Option{Value: code, Label: l.Country(code), Chosen: code == chosen})
+		Offer(&f, code, l.Country(code), chosen)
 	}
 	fold.Sort(f.Options, func(o Option) string { return o.Label })
 	return f

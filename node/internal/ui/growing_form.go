@@ -97,5 +97,5 @@ func (p Part) Controls() (out []*Field) {
 
 // Stop is the option at which the keyboard stops: the chosen one, or else the first.
 func (f Field) Stop() int {
-	return max(0, slices.IndexFunc(f.Options, func(o Option) bool { return o.Chosen }))
+	return max(0, ChosenAt(f.Options))
 }

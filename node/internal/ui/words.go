@@ -36,3 +36,13 @@ func Choose(options []Option, values ...string) []Option {
 	}
 	return options
 }
+
+// Offer adds an option to a field. It is marked if its value is the chosen one.
+func Offer(f *Field, value, label, chosen string) {
+	f.Options = append(f.Options, Option{Value: value, Label: label, Chosen: value == chosen})
+}
+
+// ChosenAt returns where the first marked option stands, or -1.
+func ChosenAt(options []Option) int {
+	return slices.IndexFunc(options, func(o Option) bool { return o.Chosen })
+}

@@ -395,6 +395,6 @@ func (f *visitForm) askReturnDesk() {
 		return
 	}
 	in.ReturnAt = chosen
-	f.Need(!slices.ContainsFunc(desks, func(o ui.Option) bool { return o.Chosen }), "return_at", "delivery.bad")
+	f.Need(ui.ChosenAt(desks) < 0, "return_at", "delivery.bad")
 	f.Need(in.ReturnBy != dossier.AtDesk, "return_at", "delivery.stray_desk")
 }

@@ -34,8 +34,7 @@ func reopenFields(x *desk.ActRequest) []ui.Field {
 		f.Options = []ui.Option{{Label: x.Lang.T("ending.from_end"), Chosen: from == ""}}
 	}
 	for _, s := range x.Dossier.Repeatable {
-		f.Options = append(f.Options,
-			ui.Option{Value: s.ID, Label: x.Lang.T("ending.from_step", x.In(s.Name)), Chosen: from == s.ID})
+		ui.Offer(&f, s.ID, x.Lang.T("ending.from_step", x.In(s.Name)), from)
 	}
 	return []ui.Field{f}
 }

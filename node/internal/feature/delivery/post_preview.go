@@ -16,7 +16,7 @@ import (
 func previewPage(
 	l text.Lang, base string, report carrierReport, changes []mailroom.Change, strange []mailroom.Line,
 ) ui.TillPage {
-	ask := &ui.TillForm{Button: l.T("post.record"), Hidden: []ui.Row{{Label: "confirm", Value: "1"}}}
+	ask := &ui.TillForm{Button: l.T("post.record"), Hidden: ui.Hidden("confirm", "1")}
 	list := ui.TillList{Title: l.T("post.changes"), Empty: l.T("post.no_changes"), Heads: ui.Heads(l,
 		"post.head_name", "post.head_before", "post.head_told", "post.head_after", "post.head_rows")}
 

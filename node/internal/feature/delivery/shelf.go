@@ -174,7 +174,7 @@ func (r *returning) chooseSent(chain digest.Digest) error {
 	if !whole {
 		out.Warnings = append(out.Warnings, r.Lang.T("delivery.warnings_unknown", rootOf(r.Request, i)))
 	}
-	out.Hidden = []ui.Row{{Label: "seen", Value: strconv.FormatUint(i.Length, 10)}}
+	out.Hidden = ui.Hidden("seen", strconv.FormatUint(i.Length, 10))
 	return nil
 }
 

@@ -216,7 +216,7 @@ func (x *ActRequest) showForm(faults []ui.Problem) error {
 	out.Upload, out.Danger = x.hasFiles(), e.Form.Danger
 	if e.Form.OfStep && v.Next != nil {
 		out.Heading += ": " + x.In(v.Next.Step.Name)
-		out.Hidden = []ui.Row{{Label: stepControl, Value: v.Next.Step.ID}}
+		out.Hidden = ui.Hidden(stepControl, v.Next.Step.ID)
 	}
 	if err := x.pages.slots.Act.Fill(x.Request, ActSlot{x, &out}); err != nil {
 		return err

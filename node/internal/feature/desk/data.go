@@ -89,7 +89,7 @@ func (h *dataPages) askSettlement(c *site.Request, d upkeep.Decision, faults ...
 	for _, g := range r.Damage {
 		if g.Kind == d.Kind && g.State == damage.Open {
 			p := SettleDamage(c.Lang, g, d.Code, d.Reason)
-			p.Hidden = []ui.Row{{Label: "seen", Value: strconv.FormatInt(d.Seen.UnixMilli(), 10)}}
+			p.Hidden = ui.Hidden("seen", strconv.FormatInt(d.Seen.UnixMilli(), 10))
 			return c.AskForm(p, faults)
 		}
 	}

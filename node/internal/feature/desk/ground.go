@@ -27,7 +27,7 @@ func GroundFields(c *site.Request, k act.Kind, v view.Dossier, chosen string) []
 		Optional: true,
 	}
 	for _, r := range forms.Forms[letter.Kind(act.Of(k).Letter)].Reasons {
-		f.Options = append(f.Options, ui.Option{Value: r, Label: r, Chosen: r == chosen})
+		ui.Offer(&f, r, r, chosen)
 	}
 	if len(f.Options) == 0 {
 		return nil

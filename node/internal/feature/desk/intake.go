@@ -169,7 +169,7 @@ func (h *intakePages) showRefusal(
 		ui.ReasonField(c.Lang, site.Multiline(typed, "reason")))
 	form := NewDo(c, v, c.Base()+submissionPath(v.Alias)+"/refuse", faults, fields...)
 	form.Heading, form.Button, form.Danger = c.Lang.T("act.refuse"), c.Lang.T("act.refuse_do"), true
-	form.Hidden = []ui.Row{{Label: "revisions", Value: strconv.Itoa(revisions(v))}}
+	form.Hidden = ui.Hidden("revisions", strconv.Itoa(revisions(v)))
 	return h.ShowBeside(c, a, v, PapersTab, form)
 }
 

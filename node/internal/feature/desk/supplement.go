@@ -184,10 +184,7 @@ func causeFields(x *ActRequest) []ui.Field {
 func CauseChoice(x *ActRequest, causes ...dossier.Cause) []ui.Field {
 	f := ui.Field{Name: "cause", Label: x.Lang.T("act.cause"), Kind: ui.RadioField}
 	for _, cause := range causes {
-		n := strconv.Itoa(int(cause))
-		f.Options = append(f.Options, ui.Option{
-			Value: n, Label: text.Upper(present.CauseWords(x.Lang, cause)), Chosen: x.Typed.Get("cause") == n,
-		})
+		ui.Offer(&f, strconv.Itoa(int(cause)), text.Upper(present.CauseWords(x.Lang, cause)), x.Typed.Get("cause"))
 	}
 	return []ui.Field{f}
 }
@@ -235,9 +232,7 @@ func onPaperField(x *ActRequest, slot, name string, w dossier.Want) ui.Field {
 	}
 	kinds := office.PaperKinds(x.Dossier.Procedure, w)
 	for _, kind := range append(present.CountNames[:], "shown") {
-		f.Options = append(f.Options, ui.Option{
-			Value: kind, Label: present.HandedWords(x.Lang, kinds[kind]), Chosen: x.Typed.Get(f.Name) == kind,
-		})
+		ui.Offer(&f, kind, present.HandedWords(x.Lang, kinds[kind]), x.Typed.Get(f.Name))
 	}
 	return f
 }

@@ -162,7 +162,7 @@ func (h *teamPages) back(c *site.Request, _ directory.Account) error {
 
 	away := all[i]
 	return c.AskForm(ui.Ask{
-		Hidden:  []ui.Row{{Label: "from", Value: string(away.Days.From)}},
+		Hidden:  ui.Hidden("from", string(away.Days.From)),
 		Heading: c.Lang.T("work.back"), Button: c.Lang.T("work.back"), Back: c.Base() + teamPath,
 		Text: h.team.Staff.NameOf(away.Officer) + " · " + absenceWords(c, h.team, away),
 	}, nil)

@@ -1,8 +1,6 @@
 package desk
 
 import (
-	"slices"
-
 	"motcua/node/idcard"
 	"motcua/node/internal/ui"
 	"motcua/node/text"
@@ -72,7 +70,7 @@ func (p List) Prints(l text.Lang) ui.Pop {
 // Narrowed says in words what the filters select.
 func (p List) Narrowed() (out []ui.Row) {
 	for _, f := range p.Filters {
-		if i := slices.IndexFunc(f.Options, func(o ui.Option) bool { return o.Chosen }); i >= 0 {
+		if i := ui.ChosenAt(f.Options); i >= 0 {
 			f.Value = f.Options[i].Label
 		}
 		if f.Value != "" {

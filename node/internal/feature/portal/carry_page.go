@@ -1,8 +1,6 @@
 package portal
 
 import (
-	"slices"
-
 	"motcua/node/internal/feature/account"
 	"motcua/node/internal/ui"
 	"motcua/node/text"
@@ -41,11 +39,10 @@ type Onward struct {
 
 // GuestDetails asks who files without an account.
 func GuestDetails(l text.Lang, values map[string]string, next string) ui.Ask {
-	access := func(f ui.Field) bool { return f.Name == "login" || f.Name == "password" }
 	return ui.Ask{
 		Heading: l.T("guest.title"), Text: l.T("guest.text"), Button: l.T("continue"), Help: l.T("guest.shared"),
 		Action: "/" + string(l) + "/guest", Hidden: []ui.Row{{Label: "next", Value: next}, account.ConfirmsPhone()},
-		Fields: slices.DeleteFunc(ui.RegisterFields(l, values), access),
+		Fields: ui.Without(ui.RegisterFields(l, values), "login", "password"),
 	}
 }
 

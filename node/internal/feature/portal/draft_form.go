@@ -55,7 +55,7 @@ func showQuestions(
 	var hidden []ui.Row
 	if id := formpage.Declaration(widget.Form).ID; id != "" && !head.Asked() {
 		widget.Asks = func(other string) bool { return other != id }
-		hidden = []ui.Row{{Label: id, Value: "true"}}
+		hidden = ui.Hidden(id, "true")
 	}
 
 	field := site.FormField(c, widget).With(faults)

@@ -147,11 +147,9 @@ func (h *lifePages) officeFields(c *site.Request, part guide.Part, maySkip bool,
 		if chosen == "" && (o.Code == c.Here || o.Code == here.ParentOn(c.Date())) {
 			chosen = string(o.Code)
 		}
-		f.Options = append(f.Options, ui.Option{
-			Value: string(o.Code), Label: c.NameOf(o), Chosen: chosen == string(o.Code),
-		})
+		ui.Offer(&f, string(o.Code), c.NameOf(o), chosen)
 	}
-	f.Options = append(f.Options, ui.Option{Value: skipPart, Label: c.Lang.T("guide.skip"), Chosen: chosen == skipPart})
+	ui.Offer(&f, skipPart, c.Lang.T("guide.skip"), chosen)
 	return []ui.Field{f}
 }
 

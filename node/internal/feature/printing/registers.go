@@ -3,7 +3,6 @@ package printing
 import (
 	"errors"
 	"net/url"
-	"slices"
 	"strings"
 	"unicode"
 
@@ -146,7 +145,7 @@ func (h *registerPages) showHandOver(c *site.Request, a directory.Account, v url
 		if d.LastTaker != "" {
 			f.Hint += " · " + c.Lang.T("registers.carried", d.LastTaker)
 		}
-		if !slices.ContainsFunc(ticks, func(t ui.Field) bool { return t.Name == f.Name }) {
+		if ui.IndexOf(ticks, f.Name) < 0 {
 			ticks = append(ticks, f)
 		}
 	}

@@ -101,7 +101,7 @@ func (c *booker) offerTimes(p *Times, office, moving, address string, v url.Valu
 	for i, at := range o.Times {
 		if value := strconv.FormatInt(at, 10); days[i] == day {
 			label := c.Lang.Clock(time.UnixMilli(at))
-			times.Options = append(times.Options, ui.Option{Value: value, Label: label, Chosen: value == v.Get("at")})
+			ui.Offer(&times, value, label, v.Get("at"))
 		}
 	}
 
@@ -157,7 +157,7 @@ func (c *booker) newBooking(p Times, office, address string) error {
 		if p.Offices != nil { // the list above may show another office, which was chosen and not sent
 			p.Ask.Button = c.Lang.T("booking.book_at", c.Lookup.OfficeName(c.Request, directory.OfficeCode(office)))
 		}
-		p.Ask.Hidden = []ui.Row{{Label: "id", Value: v.Get("id")}}
+		p.Ask.Hidden = ui.Hidden("id", v.Get("id"))
 		if len(offer.Lines) > 0 {
 			p.Ask.Hidden = append(p.Ask.Hidden, ui.Row{Label: "asks_line", Value: "1"})
 		}

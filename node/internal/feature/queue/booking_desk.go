@@ -150,7 +150,7 @@ func (p *deskBookings) show(r *site.Request, a directory.Account) error {
 		case b.Cancelled && b.NeedsCall(c.Date()):
 			out.Ask = &ui.TillForm{
 				Action: c.Base() + own + "/cancel", Text: l.T("booking.tell", b.Name, b.Phone), Button: l.T("booking.told"),
-				Hidden: []ui.Row{{Label: "told", Value: "yes"}},
+				Hidden: ui.Hidden("told", "yes"),
 			}
 		case today && b.IsOpen(c.Date()):
 			out.Ask = &ui.TillForm{Action: c.Base() + own, Button: l.T("booking.arrive")}

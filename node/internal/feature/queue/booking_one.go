@@ -81,7 +81,7 @@ func (c *booker) docket(b *booking.Booking) ui.Docket {
 
 // seenTime tells the office which time the page has shown.
 func seenTime(b *booking.Booking) []ui.Row {
-	return []ui.Row{{Label: "from", Value: strconv.FormatInt(b.At, 10)}}
+	return ui.Hidden("from", strconv.FormatInt(b.At, 10))
 }
 
 func (c *booker) move(b *booking.Booking) error {

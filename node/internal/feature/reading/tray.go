@@ -154,7 +154,7 @@ func (x stack) propose(v extract.Paper, fields map[string]*ui.Field) url.Values 
 }
 
 func valueOf(f *ui.Field) string {
-	if i := slices.IndexFunc(f.Options, func(o ui.Option) bool { return o.Chosen }); i >= 0 {
+	if i := ui.ChosenAt(f.Options); i >= 0 {
 		return f.Options[i].Value
 	}
 	return f.Value

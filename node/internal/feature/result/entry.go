@@ -53,7 +53,7 @@ func (h *entryPages) entryFields(x *desk.ActRequest) []ui.Field {
 	}
 	out := entryPageFields(x.Lang, get)
 	if k, err := h.drafts.Case(x.Actor, x.Dossier.Chain); err != nil || k.Origin.Kind != resultkind.Register {
-		return slices.DeleteFunc(out, func(f ui.Field) bool { return f.Name == "file" }) // the result was given
+		return ui.Without(out, "file") // the result was given
 	}
 	if again {
 		ui.Named(out, "file").Hint = x.Lang.T("entry.file_kept")

@@ -45,9 +45,7 @@ func (x *proposalRequest) memoFields(fields []ui.Field, v url.Values) []ui.Field
 	l, m := x.Lang, x.item.Proposal.Memo
 	outcome := ui.Field{Name: "outcome", Label: l.T("liaison.verdict"), Kind: ui.RadioField}
 	for verdict := dossier.Agrees; verdict <= dossier.Lacks; verdict++ {
-		value := verdictValues[verdict]
-		option := ui.Option{Value: value, Label: present.VerdictWords(l, verdict), Chosen: value == v.Get("outcome")}
-		outcome.Options = append(outcome.Options, option)
+		ui.Offer(&outcome, verdictValues[verdict], present.VerdictWords(l, verdict), v.Get("outcome"))
 	}
 
 	reason := ui.NoteField(l, v.Get("reason"))
@@ -75,9 +73,7 @@ func (x *proposalRequest) memoFields(fields []ui.Field, v url.Values) []ui.Field
 		enclosed[i].Optional = true
 	}
 
-	rest := slices.DeleteFunc(fields, func(f ui.Field) bool {
-		return slices.Contains([]string{"outcome", "reason", "title", "content"}, f.Name)
-	})
+	rest := ui.Without(fields, "outcome", "reason", "title", "content")
 	return slices.Concat([]ui.Field{outcome, reason, content}, enclosed, rest)
 }
 

@@ -54,7 +54,7 @@ func mountResultActs(atDesk *desk.Feature, h *resultActs, entries *entryPages) {
 	atDesk.Acts.Field(act.ResultGiven, desk.ActField{Show: givenFields, Read: readGiven})
 	atDesk.Acts.Field(act.RegisterEntry, desk.ActField{Show: entries.entryFields, Read: readEntry, Files: true})
 	atDesk.Slots.Act.Add(func(_ *site.Request, s desk.ActSlot) error {
-		s.Page.Preview = slices.ContainsFunc(s.Page.Fields, func(f ui.Field) bool { return f.Name == site.PINControl })
+		s.Page.Preview = ui.IndexOf(s.Page.Fields, site.PINControl) >= 0
 		return nil
 	})
 }

@@ -138,6 +138,6 @@ func (h *outdatedPages) askStands(
 			out.Text += " " + change.Label + " " + change.Words(c.Lang) + "."
 		}
 	}
-	out.Hidden = []ui.Row{{Label: "corrections", Value: strconv.Itoa(len(status.Root.Corrections))}}
+	out.Hidden = ui.Hidden("corrections", strconv.Itoa(len(status.Root.Corrections)))
 	return h.dossiers.ShowBeside(c, a, v, desk.ResultsTab, out)
 }

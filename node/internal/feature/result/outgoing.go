@@ -91,7 +91,7 @@ func (s shownSeries) title(l text.Lang) string {
 func kindField(l text.Lang, all []outgoing.Standing, chosen string) ui.Field {
 	f := ui.Field{Name: "kind", Label: l.T("outgoing.kind"), Kind: ui.SelectField}
 	for _, s := range all {
-		f.Options = append(f.Options, ui.Option{Value: s.Sign, Label: kindName(s.Kind), Chosen: s.Sign == chosen})
+		ui.Offer(&f, s.Sign, kindName(s.Kind), chosen)
 	}
 	return f
 }
@@ -128,9 +128,7 @@ func (h *outgoingPages) offerInherited(c *site.Request, s shownSeries, out *ui.D
 	f := ui.Field{Name: "office", Label: c.Lang.T("outgoing.office"), Kind: ui.SelectField}
 	for _, office := range slices.Insert(former, 0, c.Here) {
 		name := c.In(h.register.Ref(string(office), c.Date()).Name)
-		f.Options = append(f.Options, ui.Option{
-			Value: string(office), Label: name, Chosen: office == cmp.Or(s.from, c.Here),
-		})
+		ui.Offer(&f, string(office), name, string(cmp.Or(s.from, c.Here)))
 	}
 	out.Query = append(out.Query, f)
 	whole, err := serial.IsWhole(h.register.Premises, s.from)

@@ -111,7 +111,7 @@ func (h clerkPages) showOne(c *site.Request, a directory.Account, reason string,
 		return err
 	}
 	line := signedLine(c, k)
-	pick := []ui.Row{{Label: "pick", Value: line.Choice}}
+	pick := ui.Hidden("pick", line.Choice)
 	c.Embeds = true
 	c.Around.Warnings = desk.Warnings(c, h.queue.Drafts.Ledger, a, k.State.Chain)
 	return c.Show(Proposal{

@@ -76,7 +76,7 @@ func (x *proposalRequest) showDraft(v url.Values, unfilled *proposal.Unfilled, f
 	faults = append(faults, draftFieldProblems(x.Lang, entries, unfilled != nil)...)
 	form := ProposalForm{
 		Action: x.url("/draft"), Fields: x.draftFields(v),
-		Hidden: []ui.Row{{Label: "version", Value: fmt.Sprintf("%d.%d", k.Proposal.Version, k.Checks)}},
+		Hidden: ui.Hidden("version", fmt.Sprintf("%d.%d", k.Proposal.Version, k.Checks)),
 		Buttons: []ProposalButton{
 			{Label: x.Lang.T("proposal.save")},
 			{Label: x.Lang.T("proposal.propose"), Action: x.url("/draft?propose"), Main: true, Key: "S"},
@@ -89,7 +89,7 @@ func (x *proposalRequest) showDraft(v url.Values, unfilled *proposal.Unfilled, f
 		askForRefusal(&form)
 	}
 	if onlyRefuses(k) || slices.ContainsFunc(entries, k.InDocument) { // else the specialist's text is the document
-		note := slices.IndexFunc(form.Fields, func(f ui.Field) bool { return f.Name == "note" })
+		note := ui.IndexOf(form.Fields, "note")
 		form.Fields, form.Rest = form.Fields[:note], form.Fields[note:]
 	}
 	if x.Around.Next != "" {

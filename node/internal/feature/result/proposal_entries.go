@@ -74,7 +74,7 @@ func addEntries(
 		content.Hint = c.Lang.T("draft_field.whole_text")
 	}
 
-	at := slices.IndexFunc(form.Fields, func(f ui.Field) bool { return f.Name == before })
+	at := ui.IndexOf(form.Fields, before)
 	form.Fields = slices.Insert(form.Fields, at, fields...)
 }
 

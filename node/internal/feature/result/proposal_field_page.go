@@ -25,11 +25,10 @@ func draftField(l text.Lang, e resultdoc.Entry) ui.Field {
 	case resultdoc.Choice:
 		f.Kind = ui.SelectField
 		for _, o := range e.Options {
-			f.Options = append(f.Options, ui.Option{Value: o.ID, Label: o.Label.In(string(l)), Chosen: o.ID == e.Value})
+			ui.Offer(&f, o.ID, o.Label.In(string(l)), e.Value)
 		}
 		if e.Optional {
-			none := ui.Option{Value: resultdoc.Struck, Label: l.T("draft_field.none"), Chosen: e.Value == resultdoc.Struck}
-			f.Options = append(f.Options, none)
+			ui.Offer(&f, resultdoc.Struck, l.T("draft_field.none"), e.Value)
 		}
 	case resultdoc.Rows:
 		f.Width = "m"

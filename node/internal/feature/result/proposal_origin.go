@@ -35,9 +35,7 @@ func (x *proposalRequest) presetRefusal() {
 // askForRefusal leaves out what only an approval asks for.
 func askForRefusal(form *ProposalForm) {
 	form.Hidden = append(form.Hidden, ui.Row{Label: "outcome", Value: "rejected"})
-	form.Fields = slices.DeleteFunc(form.Fields, func(f ui.Field) bool {
-		return slices.Contains([]string{"outcome", "title", "source", "content"}, f.Name)
-	})
+	form.Fields = ui.Without(form.Fields, "outcome", "title", "source", "content")
 }
 
 // offersNoDraft tells whether a case has neither a template nor a text that an officer has typed.

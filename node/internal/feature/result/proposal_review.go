@@ -59,7 +59,7 @@ func (x *proposalRequest) showReview(reason string, faults []ui.Problem) error {
 		Buttons: []ProposalButton{{Label: x.Lang.T("proposal.back")}},
 	})
 	for i := range out.Forms {
-		out.Forms[i].Hidden = []ui.Row{{Label: "pick", Value: choice.String()}}
+		out.Forms[i].Hidden = ui.Hidden("pick", choice.String())
 	}
 	x.OwnPath, x.Around.List, x.Around.Next = reviewPath(choice.Chain), ui.Link{}, "" // its list is the queue
 	return x.showBeside(out, by, seen, faults)

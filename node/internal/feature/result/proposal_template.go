@@ -49,8 +49,7 @@ func (h *templatePages) show(c *site.Request, a directory.Account, failure error
 	names := map[string]string{"": c.Lang.T("template.general")}
 	for _, x := range c.Lookup.Procedures.Procedures(c.Date()) {
 		names[x.Code] = c.Short(x) + " (" + x.Code + ")"
-		choose.Options = append(choose.Options,
-			ui.Option{Value: x.Code, Label: names[x.Code], Chosen: x.Code == p.Code})
+		ui.Offer(&choose, x.Code, names[x.Code], p.Code)
 	}
 	fold.Sort(choose.Options, func(o ui.Option) string { return o.Label })
 	out := ui.TillPage{

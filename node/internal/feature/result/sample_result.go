@@ -2,7 +2,6 @@ package result
 
 import (
 	"net/url"
-	"slices"
 
 	"motcua/node/internal/feature/desk"
 	"motcua/node/internal/ui"
@@ -28,7 +27,7 @@ func sampleDecision(s *sampler.Sampler) {
 func sampleSigning(s *sampler.Sampler, decide desk.Do) {
 	decide.Fields = append(ui.DecideFields(s.Lang, "approved", ""),
 		SignFields(s.Lang, url.Values{"role": {"CHỦ TỊCH"}})...)
-	decide.Fields = slices.DeleteFunc(decide.Fields, func(f ui.Field) bool { return f.Name == "content" })
+	decide.Fields = ui.Without(decide.Fields, "content")
 	decide.Preview, decide.Problems = true, ui.FaultAt(s.Lang, "pin", "signer.wrong_pin")
 	decide.Fields = ui.Beside(decide.Fields, decide.Problems)
 	desk.SampleBeside(s, "act-sign", decide)

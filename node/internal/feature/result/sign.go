@@ -5,7 +5,6 @@ import (
 	"context"
 	"errors"
 	"net/url"
-	"slices"
 	"strings"
 
 	"motcua/crypto/digest"
@@ -105,7 +104,7 @@ func (h *resultActs) resultFields(x *desk.ActRequest) []ui.Field {
 func signFields(x *desk.ActRequest, v url.Values) []ui.Field {
 	all := SignFields(x.Lang, v)
 	*ui.Named(all, site.PINControl) = keyField(x, entered(x).place)
-	return slices.DeleteFunc(all, func(f ui.Field) bool { return f.Name == "content" })
+	return ui.Without(all, "content")
 }
 
 func keyField(x *desk.ActRequest, place signing.Place) ui.Field {

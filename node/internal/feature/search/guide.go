@@ -45,7 +45,7 @@ func QuestionField(c *site.Request, q guide.Question, chosen string) ui.Field {
 		f.Kind = ui.SelectField
 	}
 	for _, o := range q.Choices() {
-		f.Options = append(f.Options, ui.Option{Value: o.ID, Label: c.In(o.Text), Chosen: o.ID == chosen})
+		ui.Offer(&f, o.ID, c.In(o.Text), chosen)
 	}
 	return f
 }

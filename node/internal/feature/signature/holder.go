@@ -246,10 +246,7 @@ func editPage(l text.Lang, m member, places []signing.Place, typed url.Values) u
 	}
 	place := ui.Field{Name: "place", Label: l.T("holder.place"), Kind: ui.RadioField}
 	for _, p := range append([]signing.Place{signing.AtNode}, places...) {
-		value := cmp.Or(string(p), atNode)
-		place.Options = append(place.Options, ui.Option{
-			Value: value, Label: placeWords(l, p), Chosen: value == typed.Get("place"),
-		})
+		ui.Offer(&place, cmp.Or(string(p), atNode), placeWords(l, p), typed.Get("place"))
 	}
 	title := TitleField(l, "title", typed.Get("title"))
 	title.Optional = true
