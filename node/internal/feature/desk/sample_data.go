@@ -15,7 +15,7 @@ import (
 )
 
 func sampleStoredData(s *sampler.Sampler) {
-	found := s.Now.Add(-26 * time.Hour)
+	found := s.HoursAgo(26)
 	code := func(n int) string { return fmt.Sprintf("H32.22327-261120-%04d", n) }
 	all := []damage.Damage{
 		{Kind: damage.OldCopy, Code: code(8), Since: found, After: found.AddDate(0, 0, -2)},

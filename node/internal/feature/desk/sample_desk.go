@@ -125,7 +125,7 @@ func sampleOutbox(s *sampler.Sampler) {
 	})
 	plan := Parcel{
 		To: s.Say("Sở Xây dựng", "Department of Construction"), What: l.T("parcel.request"),
-		Code: "H32.22327-261118-0003", Since: s.Now.Add(-3 * time.Hour),
+		Code: "H32.22327-261118-0003", Since: s.HoursAgo(3),
 		Done: 61 << 20, Bytes: 212 << 20, Next: l.T("outbox.sending"),
 	}
 	late := Parcel{
@@ -137,10 +137,10 @@ func sampleOutbox(s *sampler.Sampler) {
 		ParcelPages: ui.Pager{First: 51, Last: 100, Total: 3000, Before: "/x", After: "/x"},
 		Form:        ui.Form{Once: "o1"},
 		Line:        site.Tag(l, "outbox.down", text.Bad), Edition: 41,
-		EditionAt: s.Now.Add(-26 * time.Hour), Known: 12,
+		EditionAt: s.HoursAgo(26), Known: 12,
 		Parcels: []Parcel{
 			{To: s.Say("UBND thành phố Nha Trang", "Nha Trang City"), What: l.T("parcel.request"),
-				Code: "H32.22327-261120-0007", Since: s.Now.Add(-20 * time.Hour), Last: s.Now, Tries: 41,
+				Code: "H32.22327-261120-0007", Since: s.HoursAgo(20), Last: s.Now, Tries: 41,
 				Why: l.T("parcel.why.unreachable"), Raised: true, Within: 4 * time.Hour, Bytes: 18 << 10,
 				Next: l.T("outbox.next", l.Clock(s.Now.Add(2*time.Minute))), Way: l.T("outbox.by_relay")},
 			plan,

@@ -1,8 +1,6 @@
 package messages
 
 import (
-	"time"
-
 	"motcua/node/internal/casework/messaging"
 	"motcua/node/internal/feature/desk"
 	"motcua/node/internal/feature/portal"
@@ -22,12 +20,12 @@ func Samples(s *sampler.Sampler) {
 // sampleThread has a message in each state.
 func sampleThread(s *sampler.Sampler, atDesk bool) ui.Thread {
 	l, office := s.Lang, s.Say("Ủy ban nhân dân xã Diên Khánh", "People's Committee of Diên Khánh")
-	question := func(hours time.Duration, text string, state ui.Tag) ui.Message {
-		return ui.Message{By: sampleName, At: s.Now.Add(-hours * time.Hour), Own: !atDesk, Text: text, State: state}
+	question := func(hours int, text string, state ui.Tag) ui.Message {
+		return ui.Message{By: sampleName, At: s.HoursAgo(hours), Own: !atDesk, Text: text, State: state}
 	}
 	all := []ui.Message{
 		question(50, "Ảnh chụp này có dùng được không?\nTôi chụp bằng điện thoại.", ui.Tag{}),
-		{By: "Bùi Minh Tuấn", Where: office, At: s.Now.Add(-48 * time.Hour), Own: atDesk, Text: "Dùng được ạ."},
+		{By: "Bùi Minh Tuấn", Where: office, At: s.HoursAgo(48), Own: atDesk, Text: "Dùng được ạ."},
 		question(47, "Cảm ơn anh.", stateTag(l, messaging.Settled)),
 		question(3, s.Long("Bao giờ có kết quả?"), stateTag(l, messaging.Unanswered)),
 		question(2, "Tôi hỏi thêm một việc.", stateTag(l, messaging.Declined)),

@@ -160,7 +160,7 @@ func sampleFollowing(s *sampler.Sampler) {
 		s.Say("UBND thành phố Nha Trang", "Nha Trang City")
 	tracked := Tracked{
 		Code: "H32.22327-261120-0007", Procedure: draft.Procedure, Root: root, Holder: district,
-		Standing: sampler.Words(s, status.Waiting), Due: sampler.Due(s, false), AsOf: s.Now.Add(-time.Hour),
+		Standing: sampler.Words(s, status.Waiting), Due: sampler.Due(s, false), AsOf: s.HoursAgo(1),
 		Open: []ui.Field{ProofField(l, "phone", "")}, Once: "k2",
 	}
 	s.Add("tracked", "", tracked)
@@ -178,21 +178,21 @@ func sampleFollowing(s *sampler.Sampler) {
 		{Code: "N4K7-Q2MX-8RTD", Procedure: sampler.Services(s)[2].Name, Holder: root,
 			Tag: sampler.Tag(s, dossier.StatusSubmitted)},
 		{Code: "H32.22327-261102-0003", Procedure: sampler.Services(s)[4].Name, Holder: root,
-			Tag: sampler.Tag(s, dossier.StatusReturned), Due: s.Now.Add(-200 * time.Hour)},
+			Tag: sampler.Tag(s, dossier.StatusReturned), Due: s.HoursAgo(200)},
 	}})
 	s.Add("dossiers-none", name, Dossiers{})
 	s.Cut("dossiers-cut", ui.Portal, Dossiers{AsOf: l.T("mine.asof")})
 	d := Dossier{
 		Code: "H32.22327-261120-0007", Alias: "N4K7-Q2MX-8RTD", Procedure: draft.Procedure, Root: root,
-		Holder: district, Accepted: true, Submitted: s.Now.Add(-60 * time.Hour),
-		AcceptedAt: s.Now.Add(-50 * time.Hour), Standing: sampler.Words(s, status.Waiting), Due: sampler.Due(s, false),
+		Holder: district, Accepted: true, Submitted: s.HoursAgo(60),
+		AcceptedAt: s.HoursAgo(50), Standing: sampler.Words(s, status.Waiting), Due: sampler.Due(s, false),
 		AsOf: s.Now, Fresh: true, Steps: sampler.Steps(s),
 		Groups: []ui.Group{{Title: l.T("dossier.form"), Rows: sampler.Groups(s)[1].Rows}},
 		Papers: sampler.Slots(s, true)[0].Files,
 		Looks: []Look{
-			{At: s.Now.Add(-26 * time.Hour), Where: root,
+			{At: s.HoursAgo(26), Where: root,
 				By: text.Address("Lê Quang Minh", l.Role(directory.Specialist)), Why: l.T("look.work")},
-			{At: s.Now.Add(-50 * time.Hour), Where: root, By: "Trần Thị Bích Ngọc", Why: l.T("look.intake")},
+			{At: s.HoursAgo(50), Where: root, By: "Trần Thị Bích Ngọc", Why: l.T("look.intake")},
 		},
 	}
 	d.Evidence = "/vi/dossiers/H32.22327-261120-0007/evidence"
@@ -209,7 +209,7 @@ func sampleFollowing(s *sampler.Sampler) {
 	s.Add("dossier-done", name, d)
 	s.Add("dossier-last-state", name, Dossier{
 		Code: d.Code, Procedure: d.Procedure, Root: root, Accepted: true, Standing: sampler.Words(s, status.Ready),
-		AsOf: s.Now.Add(-3 * time.Hour), Unseen: l.T("step.unseen", root), Steps: []ui.Step{
+		AsOf: s.HoursAgo(3), Unseen: l.T("step.unseen", root), Steps: []ui.Step{
 			d.Steps[0], {Title: d.Steps[1].Title, Where: root, State: ui.StepUnknown},
 			{Title: d.Steps[2].Title, Where: district, State: ui.StepUnknown},
 		},
@@ -218,7 +218,7 @@ func sampleFollowing(s *sampler.Sampler) {
 		Code: "N4K7-Q2MX-8RTD", Procedure: d.Procedure, Root: root, Holder: root, Submitted: s.Now,
 		Standing: sampler.Words(s, status.Refused),
 		Reason:   s.Long(s.Say("Thiếu biên bản ủy quyền có xác nhận.", "The confirmed authorisation is missing.")),
-		AsOf:     s.Now.Add(-3 * time.Hour), Steps: []ui.Step{
+		AsOf:     s.HoursAgo(3), Steps: []ui.Step{
 			{Title: l.Act(act.Refused), Where: root, State: ui.StepBad, At: s.Now},
 		},
 	}

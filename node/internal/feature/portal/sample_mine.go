@@ -1,8 +1,6 @@
 package portal
 
 import (
-	"time"
-
 	"motcua/node/internal/casework/status"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
@@ -58,7 +56,7 @@ func sampleHeadlines(s *sampler.Sampler) {
 
 func sampleWallet(s *sampler.Sampler) {
 	const name = "Nguyễn Văn Hải"
-	l, office, earlier := s.Lang, sampler.Draft(s).Office, s.Now.Add(-200*time.Hour)
+	l, office, earlier := s.Lang, sampler.Draft(s).Office, s.HoursAgo(200)
 	good := ui.Download{
 		File: sheet.File{Name: "trich-luc-125.pdf", Size: 91_000}, URL: "/x/r1", Type: "PDF", Reuse: "/x/use",
 		Worth: ui.FileStanding{Proof: "/x/r1/proof"},

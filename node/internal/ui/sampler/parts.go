@@ -126,10 +126,10 @@ func Steps(s *Sampler) []ui.Step {
 	root, district := s.Say("UBND xã Vĩnh Lương", "Vĩnh Lương Commune"),
 		s.Say("UBND thành phố Nha Trang", "Nha Trang City")
 	return []ui.Step{
-		{Title: s.Lang.Act(act.Accepted), Where: root, State: ui.StepDone, At: s.Now.Add(-50 * time.Hour),
+		{Title: s.Lang.Act(act.Accepted), Where: root, State: ui.StepDone, At: s.HoursAgo(50),
 			By: "Trần Thị Bích Ngọc"},
 		{Title: s.Say("Kiểm tra, xác nhận hồ sơ", "Check and confirm"), Where: root, State: ui.StepDone,
-			At: s.Now.Add(-26 * time.Hour), By: "Lê Quang Minh",
+			At: s.HoursAgo(26), By: "Lê Quang Minh",
 			Note: s.Say("Đã đối chiếu bản chính.", "Compared with the originals.")},
 		{Title: s.Say("Thẩm định và quyết định", "Appraise and decide"), Where: district, State: ui.StepNow,
 			Due: s.Now.Add(240 * time.Hour), Label: ui.PhaseTag(s.Lang, status.Requested).Label},
@@ -197,7 +197,7 @@ func Services(s *Sampler) []ui.Service {
 func Due(s *Sampler, late bool) *ui.Due {
 	at := time.Date(2026, 12, 9, 9, 12, 0, 0, directory.Zone)
 	if late {
-		at = s.Now.Add(-49 * time.Hour)
+		at = s.HoursAgo(49)
 	}
 	return &ui.Due{At: at, Late: late, Lines: []string{
 		s.Lang.T("due.from", s.Lang.Time(s.Now)),

@@ -66,17 +66,20 @@ func (s *Sampler) AddDesk(name string, p ui.Page) {
 	s.Put(name, s.Frame(ui.Desk, "Trần Thị Bích Ngọc"), p)
 }
 
+// HoursAgo returns a moment before that of the samples.
+func (s *Sampler) HoursAgo(n int) time.Time { return s.Now.Add(-time.Duration(n) * time.Hour) }
+
 // Cut keeps a page as it is while the line is down.
 func (s *Sampler) Cut(name string, site ui.Site, p ui.Page) {
 	f := s.Frame(site, "Nguyễn Văn Hải")
-	f.Fresh = ui.Fresh{Synced: s.Now.Add(-26 * time.Hour), Waiting: 12, Cut: true, Since: s.Now.Add(-25 * time.Hour)}
+	f.Fresh = ui.Fresh{Synced: s.HoursAgo(26), Waiting: 12, Cut: true, Since: s.HoursAgo(25)}
 	s.Put(name, f, p)
 }
 
 // Revoked keeps a page as it is on a machine that the province has shut out.
 func (s *Sampler) Revoked(name string, p ui.Page) {
 	f := s.Frame(ui.Portal, "Nguyễn Văn Hải")
-	f.Fresh = ui.Fresh{Synced: s.Now.Add(-26 * time.Hour), Waiting: 12, Cut: true, Revoked: true}
+	f.Fresh = ui.Fresh{Synced: s.HoursAgo(26), Waiting: 12, Cut: true, Revoked: true}
 	s.Put(name, f, p)
 }
 
