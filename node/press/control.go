@@ -109,15 +109,13 @@ func (p *Press) moveOf(t ledger.Tree, e dossier.Event, f dossier.Facts) (m move,
 		if in := t.Root.Submission.Intake; in != nil && e.Kind == act.Accepted {
 			m.giver = cmp.Or(in.Filer.Name, applicant)
 		}
-	case act.Asked, act.Returned, act.Served, act.Stopped, act.Discontinued:
+	case act.Asked, act.PartReturned, act.Returned, act.Served, act.Stopped, act.Discontinued:
 		m.taker = applicant
 	case act.Referred, act.DutyAsked:
 		m.taker = f.Body
 	case act.Answered:
 		m.giver, m.taker = f.Body, by
 	case act.Opined, act.Lapsed, act.DutySettled:
-	case act.PartReturned:
-		m.taker = applicant
 	case act.Requested, act.Consulted, act.HandedOver:
 		m.taker = p.officeName(f.To, at)
 	case act.Received:

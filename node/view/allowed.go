@@ -2,6 +2,7 @@ package view
 
 import (
 	"errors"
+	"slices"
 
 	"motcua/directory"
 	"motcua/node/act"
@@ -31,6 +32,15 @@ func (dk *Desk) allowed(a directory.Account, s dossier.State, pl dossier.Plan) [
 	return out
 }
 
+// actFor is the officer with the rights that count for an act of a kind.
+func (dk *Desk) actFor(a directory.Account, k act.Kind, s dossier.State, pl dossier.Plan) dossier.Act {
+	return dk.Rights.ActOn(a, people.WorksFor(k, pl, s)...)
+}
+
+func (v *Dossier) dropAction(k act.Kind) {
+	v.Allowed = slices.DeleteFunc(v.Allowed, func(a dossier.Action) bool { return a.Kind == k })
+}
+
 // addInCharge offers the apology and scanning on the child chain of the office in charge, and lists its letter.
 func (dk *Desk) addInCharge(v *Dossier, a directory.Account, d ledger.Tree, child dossier.State) {
 	if !incharge.WorksOn(d.Root, child) {
@@ -39,7 +49,7 @@ func (dk *Desk) addInCharge(v *Dossier, a directory.Account, d ledger.Tree, chil
 
 	pl := d.Plan.Asked(child)
 	for _, k := range []act.Kind{act.Extended, act.Scanned} {
-		why := dossier.MayInCharge(k, d.Root, child, pl, dk.Rights.ActOn(a, people.WorksFor(k, pl, child)...))
+		why := dossier.MayInCharge(k, d.Root, child, pl, dk.actFor(a, k, child, pl))
 		v.Allowed = append(v.Allowed, dossier.Action{Kind: k, Why: why})
 	}
 	if l, ok := letter.Find(letter.All(d.Chain, d.Kids), letter.Extend, 0); ok {

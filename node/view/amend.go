@@ -8,7 +8,6 @@ import (
 	"motcua/node/act"
 	"motcua/node/dossier"
 	"motcua/node/ledger"
-	"motcua/node/people"
 	"motcua/node/sheet"
 )
 
@@ -19,9 +18,8 @@ func (dk *Desk) allowAmending(v *Dossier, a directory.Account, s dossier.State, 
 	if v.Given = SafeNames(sheet.Results(given)); len(v.Given) == 0 {
 		return
 	}
-	works := people.WorksFor(act.Recalled, pl, s)
 	v.Allowed = slices.DeleteFunc(v.Allowed, func(x dossier.Action) bool { return x.Kind.Amends() })
-	for _, x := range dossier.Allowed(s, pl, dk.Rights.ActOn(a, works...)) {
+	for _, x := range dossier.Allowed(s, pl, dk.actFor(a, act.Recalled, s, pl)) {
 		if x.Kind.Amends() {
 			x.Why = cmp.Or(x.Why, dk.FeeClosed(x.Kind, s))
 			v.Allowed = append(v.Allowed, x)
@@ -33,7 +31,7 @@ func (dk *Desk) allowAmending(v *Dossier, a directory.Account, s dossier.State, 
 // by the step at hand.
 func (dk *Desk) allowEnding(v *Dossier, a directory.Account, s dossier.State, pl dossier.Plan) {
 	v.Repeatable = pl.Repeatable(s)
-	for _, x := range dossier.Allowed(s, pl, dk.Rights.ActOn(a, people.WorksFor(act.Reopened, pl, s)...)) {
+	for _, x := range dossier.Allowed(s, pl, dk.actFor(a, act.Reopened, s, pl)) {
 		i := slices.IndexFunc(v.Allowed, func(y dossier.Action) bool { return y.Kind == x.Kind })
 		if i >= 0 && x.Why == nil && (x.Kind == act.Reopened || x.Kind == act.Discontinued || x.Kind == act.Registered) {
 			v.Allowed[i].Why = dk.FeeClosed(x.Kind, s)
@@ -52,8 +50,8 @@ func forbidEmptyReturn(v *Dossier, d ledger.Tree) {
 
 // allowRectifying judges a correction by the whole route: whoever has a step of it may have seen the mistake.
 func (dk *Desk) allowRectifying(v *Dossier, a directory.Account, s dossier.State, p directory.Procedure) {
-	works := people.WorksFor(act.Rectified, dossier.Plan{Procedure: p}, s)
-	why := cmp.Or(dk.FeeClosed(act.Rectified, s), dossier.MayRectify(s, dk.Rights.ActOn(a, works...)))
+	actor := dk.actFor(a, act.Rectified, s, dossier.Plan{Procedure: p})
+	why := cmp.Or(dk.FeeClosed(act.Rectified, s), dossier.MayRectify(s, actor))
 	for i, x := range v.Allowed {
 		if x.Kind == act.Rectified {
 			v.Allowed[i].Why = why

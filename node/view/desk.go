@@ -56,6 +56,9 @@ func (dk *Desk) keptFor(s dossier.State) (r sheet.Ref) {
 	return dk.Ref(s.Office, directory.DateOf(premises.Millis(s.At)))
 }
 
+// ownAt is the freshness of what this office answers for.
+func ownAt(now time.Time) Freshness { return Freshness{AsOf: now, Fresh: true, Source: FromHolder} }
+
 // Submission shows a submission that waits at this office's desk, by its code, with what may be done.
 func (dk *Desk) Submission(ctx context.Context, actor directory.Account, code string) (Dossier, error) {
 	if err := dk.RequireStaff("submission", actor); err != nil {
@@ -86,7 +89,7 @@ func (dk *Desk) Submission(ctx context.Context, actor directory.Account, code st
 	v := dk.Sheets.View(s)
 	v.Alias, v.Letters = w.Exact, letter.All(w.Chain, nil)
 	v.Lang = w.Submission.Lang
-	v.Freshness = Freshness{AsOf: dk.Now(), Fresh: true, Source: FromHolder}
+	v.Freshness = ownAt(dk.Now())
 	err = dk.Store.View(func(t *store.Tx) (err error) {
 		v.Told, err = dk.Notifier.ToldOf(t, v.Chain, dossier.Contact(v.Applicant, v.Filer.Or(v.Intake)))
 		return err
@@ -174,7 +177,7 @@ func (dk *Desk) addRoot(v *Dossier, d ledger.Tree, row store.Row, actor director
 	dk.allowEnding(v, actor, d.Root, d.Plan)
 	forbidEmptyReturn(v, d)
 	if !v.Terms.HasCases {
-		v.Allowed = slices.DeleteFunc(v.Allowed, func(a dossier.Action) bool { return a.Kind == act.CaseCorrected })
+		v.dropAction(act.CaseCorrected)
 	}
 	v.Fees = terms.OfDossier(d.Plan, d.Root).Fees
 	dk.stepAtHand(v, d.Root, d.Plan)
@@ -182,7 +185,7 @@ func (dk *Desk) addRoot(v *Dossier, d ledger.Tree, row store.Row, actor director
 	v.Letters = letter.All(d.Chain, d.Kids)
 	v.Freshness = Freshness{AsOf: changed(row, dk.Now()), Source: FromCopy}
 	if row.Root == string(dk.Code) {
-		v.Freshness = Freshness{AsOf: dk.Now(), Fresh: true, Source: FromHolder}
+		v.Freshness = ownAt(dk.Now())
 	}
 	if d.Root.Successor == row.Root || d.Root.Ended() && d.Root.Office != row.Root { // it was handed over
 		v.Office = dk.Ref(row.Root, dk.Today())
@@ -202,7 +205,11 @@ func (dk *Desk) addRoot(v *Dossier, d ledger.Tree, row store.Row, actor director
 
 // countForks counts the contradictions in all the chains of a dossier.
 func countForks(t *store.Tx, v *Dossier, root dossier.State) error {
-	for _, chain := range append([]digest.Digest{root.Chain}, childIDs(root)...) {
+	chains := []digest.Digest{root.Chain}
+	for _, c := range root.Children {
+		chains = append(chains, c.ID)
+	}
+	for _, chain := range chains {
 		forks, err := t.Forks(chain, ledger.MaxLooks)
 		if err != nil {
 			return err
@@ -210,13 +217,6 @@ func countForks(t *store.Tx, v *Dossier, root dossier.State) error {
 		v.Forks += len(forks)
 	}
 	return nil
-}
-
-func childIDs(root dossier.State) (out []digest.Digest) {
-	for _, c := range root.Children {
-		out = append(out, c.ID)
-	}
-	return out
 }
 
 // child shows a request to another office: when it was asked, and when that office's receipt says it arrived.
@@ -244,7 +244,7 @@ func (dk *Desk) child(t *store.Tx, c dossier.Child, kid []dossier.Signed) Child 
 // turnToChild turns the root's view into that of a child chain of this office.
 func (dk *Desk) turnToChild(v *Dossier, d ledger.Tree, row store.Row, actor directory.Account) error {
 	v.Chain, v.IsChild, v.Due = row.Chain, true, sheet.Seconds(row.Due)
-	v.Freshness = Freshness{AsOf: dk.Now(), Fresh: true, Source: FromHolder}
+	v.Freshness = ownAt(dk.Now())
 	asked, asker := d.Request(row.Chain)
 	v.Asker, v.Parts = dk.Ref(asker.Answers(), dk.Today()), nil
 	v.Duty = dossier.Duty{} // that of the root does not stop a request's clock
@@ -287,7 +287,7 @@ func (dk *Desk) turnToChild(v *Dossier, d ledger.Tree, row store.Row, actor dire
 		work := people.WorkAt(pl, child)
 		v.Allowed = dk.named(actor, dossier.Allowed(child, pl, dk.Rights.ActOn(actor, work)), work)
 		if !memo.MayReturn(dk.Premises, pl, child) {
-			v.Allowed = slices.DeleteFunc(v.Allowed, func(a dossier.Action) bool { return a.Kind == act.MemoReturned })
+			v.dropAction(act.MemoReturned)
 		}
 		dk.allowAmending(v, actor, child, pl)
 		dk.allowRectifying(v, actor, child, pl.Procedure)

@@ -5,7 +5,6 @@ import (
 
 	"motcua/directory"
 	"motcua/node/dossier"
-	"motcua/node/people"
 	"motcua/node/sheet"
 )
 
@@ -25,7 +24,7 @@ func (dk *Desk) addLiaison(v *Dossier, a directory.Account, s dossier.State, pl 
 	}
 	for i, x := range v.Allowed {
 		if x.Kind.OfLiaison() && x.Why != nil && x.Why.Code == dossier.RuleRole {
-			all := dossier.Allowed(s, pl, dk.Rights.ActOn(a, people.WorksFor(x.Kind, pl, s)...))
+			all := dossier.Allowed(s, pl, dk.actFor(a, x.Kind, s, pl))
 			if slices.Contains(all, dossier.Action{Kind: x.Kind}) {
 				v.Allowed[i].Why = nil
 			}

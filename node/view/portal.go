@@ -182,7 +182,7 @@ func (pt *Portal) ownDossier(ctx context.Context, c premises.Citizen, row store.
 		return v, err
 	}
 	v = pt.Sheets.View(s)
-	v.Freshness = Freshness{AsOf: pt.Now(), Fresh: true, Source: FromHolder}
+	v.Freshness = ownAt(pt.Now())
 	err = pt.Store.View(v.readForgotten)
 	return v, err
 }

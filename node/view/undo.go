@@ -1,11 +1,8 @@
 package view
 
 import (
-	"slices"
-
 	"motcua/directory"
 	"motcua/node/dossier"
-	"motcua/node/people"
 )
 
 // allowUndoing judges taking a step back by that step, not by the step at hand.
@@ -14,8 +11,8 @@ func (dk *Desk) allowUndoing(v *Dossier, a directory.Account, s dossier.State, p
 	if v.Undoable = u.Step; u.Step == "" {
 		return
 	}
-	v.Allowed = slices.DeleteFunc(v.Allowed, func(x dossier.Action) bool { return x.Kind == u.By })
-	for _, x := range dossier.Allowed(s, pl, dk.Rights.ActOn(a, people.WorksFor(u.By, pl, s)...)) {
+	v.dropAction(u.By)
+	for _, x := range dossier.Allowed(s, pl, dk.actFor(a, u.By, s, pl)) {
 		if x.Kind == u.By {
 			v.Allowed = append(v.Allowed, x)
 		}

@@ -1,7 +1,6 @@
 package delivery
 
 import (
-	"net/url"
 	"slices"
 
 	"motcua/crypto/digest"
@@ -39,7 +38,7 @@ func (r *returning) askCameBack(out *Handover, v view.Dossier) {
 	}
 
 	out.arrange(handingFields(r.Lang, r.filledIn(dossier.AtDesk))[1:], r.page.Problems) // without the tracking number
-	out.Action = r.Base() + r.within(returnPath+"/"+v.Chain.String()+"/came_back", url.Values{})
+	out.Action = r.actionFor(v, "came_back")
 	out.Button = r.Lang.T("act.return_do")
 	out.Rows = append(out.Rows, entitledRow(r.Lang, r.entitled))
 }

@@ -107,7 +107,7 @@ func (r *returning) askReturn(out *Handover, v view.Dossier, k act.Kind) {
 	x.Typed = r.filledIn(method)
 	out.arrange(x.FieldsFor(v), r.page.Problems)
 	trimHints(r.Request, out, v)
-	out.Action = r.Base() + r.within(returnPath+"/"+v.Chain.String()+"/"+x.Entry.Name, url.Values{})
+	out.Action = r.actionFor(v, x.Entry.Name)
 	out.Button, out.Files = r.Lang.T(x.Entry.Words().Button), resultFiles(r.Request, v)
 	if k == act.PartReturned {
 		out.Warnings = append(out.Warnings, r.Lang.T("delivery.part"))
@@ -119,6 +119,11 @@ func (r *returning) askReturn(out *Handover, v view.Dossier, k act.Kind) {
 	if v.Bill != nil {
 		out.Owed = payment.BillTag(r.Lang, *v.Bill).Label
 	}
+}
+
+// actionFor is the address to which the form of a handing over is posted.
+func (r *returning) actionFor(v view.Dossier, form string) string {
+	return r.Base() + r.within(returnPath+"/"+v.Chain.String()+"/"+form, url.Values{})
 }
 
 // trimHints leaves out what the page says anyway: the sum that is owed, and that the person wished to come here.

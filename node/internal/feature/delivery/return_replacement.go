@@ -1,7 +1,6 @@
 package delivery
 
 import (
-	"net/url"
 	"slices"
 	"strconv"
 
@@ -59,7 +58,7 @@ func (r *returning) askReplacement(out *Handover, v view.Dossier) error {
 		return err
 	}
 	out.arrange(handingFields(r.Lang, r.filledIn(dossier.AtDesk)), r.page.Problems)
-	out.Action = r.Base() + r.within(returnPath+"/"+v.Chain.String()+"/replacement", url.Values{})
+	out.Action = r.actionFor(v, "replacement")
 	out.Hidden = append(out.Hidden, ui.Row{Label: "seen", Value: strconv.FormatUint(replaced.State.Length, 10)})
 	out.Tag = replacementTag(r.Request, v.Summary())
 	out.Button = r.Lang.T("replacement.hand_over")

@@ -63,21 +63,26 @@ func DueMoves(l text.Lang, v view.Dossier) (out []string) {
 		out = append(out, l.T("due.arrived"))
 	}
 	for _, m := range v.Moves {
-		if m.Outage {
-			out = append(out, l.T("due.interrupted", l.Date(m.At), l.Time(m.Was), l.Time(m.Due), m.Reason))
-		} else if m.Case {
-			out = append(out, l.T("due.case", l.Date(m.At), l.Time(m.Was), l.Time(m.Due), m.Reason))
-		} else if m.Reopened {
-			out = append(out, l.T("due.reopened", l.Date(m.At), l.Time(m.Was), l.Time(m.Due)))
-		} else if m.Duty {
-			out = append(out, l.T("due.duty", l.Time(m.Since), l.Time(m.Was), l.Time(m.Due)))
-		} else if m.Reason != "" {
-			out = append(out, l.T("due.extended", l.Date(m.At), l.Time(m.Was), l.Time(m.Due), m.Reason))
-		} else {
-			out = append(out, l.T("due.paused", l.Time(m.Since), l.Time(m.At), l.Time(m.Was), l.Time(m.Due)))
-		}
+		out = append(out, moveWords(l, m))
 	}
 	return out
+}
+
+func moveWords(l text.Lang, m sheet.Move) string {
+	day, was, due := l.Date(m.At), l.Time(m.Was), l.Time(m.Due)
+	switch {
+	case m.Outage:
+		return l.T("due.interrupted", day, was, due, m.Reason)
+	case m.Case:
+		return l.T("due.case", day, was, due, m.Reason)
+	case m.Reopened:
+		return l.T("due.reopened", day, was, due)
+	case m.Duty:
+		return l.T("due.duty", l.Time(m.Since), was, due)
+	case m.Reason != "":
+		return l.T("due.extended", day, was, due, m.Reason)
+	}
+	return l.T("due.paused", l.Time(m.Since), l.Time(m.At), was, due)
 }
 
 // DueOf returns the due date of a dossier with its explanation. It returns nil if there is no date, and while the page
