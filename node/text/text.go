@@ -68,11 +68,10 @@ func (l Lang) T(key string, args ...any) string {
 
 // Count returns the message of a key for a number, which is its first argument.
 func (l Lang) Count(key string, n int, args ...any) (string, error) {
-	p, ok := lookup(key)
-	if !ok {
-		return "", fmt.Errorf("message %q: not in the table; add it to the words.txt of its feature", key)
+	s, err := l.Message(key)
+	if err != nil {
+		return "", err
 	}
-	s := l.pick(p)
 	if one, many, ok := strings.Cut(s, "|"); ok {
 		s = many
 		if n == 1 {

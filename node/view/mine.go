@@ -214,9 +214,7 @@ func (pt *Portal) mergeTrack(out []Track, tr directory.Track) []Track {
 			m.putSummary(known)
 			m.row = out[i].row
 		}
-		if m.Alias == "" {
-			m.Alias = out[i].Alias
-		}
+		m.Alias = cmp.Or(m.Alias, out[i].Alias)
 		out[i] = m
 	}
 	return out

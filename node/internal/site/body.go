@@ -46,8 +46,7 @@ func (c *Request) Post() (url.Values, error) {
 func (c *Request) Query() (url.Values, error) {
 	c.R.Body = http.MaxBytesReader(c.W, c.R.Body, MaxForm)
 	if err := c.R.ParseForm(); err != nil {
-		var tooBig *http.MaxBytesError
-		if errors.As(err, &tooBig) {
+		if _, tooBig := errors.AsType[*http.MaxBytesError](err); tooBig {
 			return nil, err
 		}
 		return nil, ErrMalformed

@@ -2,6 +2,7 @@ package site
 
 import (
 	"bytes"
+	"cmp"
 	"encoding/json"
 	"errors"
 	"io"
@@ -46,10 +47,7 @@ func SendFile(c *Request, id digest.Digest, info peer.File, body io.Reader) erro
 // FileHeaders sets the headers of a download. The browser must save the file and never show it, because it may come
 // from a stranger.
 func FileHeaders(h http.Header, id digest.Digest, info peer.File) {
-	if info.MediaType == "" {
-		info.MediaType = "application/octet-stream"
-	}
-	h.Set("Content-Type", info.MediaType)
+	h.Set("Content-Type", cmp.Or(info.MediaType, "application/octet-stream"))
 	h.Set("Content-Security-Policy", "default-src 'none'; sandbox")
 	h.Set("Content-Disposition", Disposition(info.Name))
 	h.Set("Accept-Ranges", "bytes")

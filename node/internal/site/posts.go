@@ -1,6 +1,7 @@
 package site
 
 import (
+	"cmp"
 	"context"
 	"crypto/hmac"
 	"crypto/sha256"
@@ -62,10 +63,7 @@ type postState struct {
 // [Request.HeldBack].
 func (c *Request) Once(v url.Values) string {
 	c.post.acts = true
-	if c.post.ownOnce != "" {
-		return c.post.ownOnce
-	}
-	return v.Get("once")
+	return cmp.Or(c.post.ownOnce, v.Get("once"))
 }
 
 // Token is [Request.Once] with the sender's account: the idempotency key of an action.

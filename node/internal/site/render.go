@@ -1,6 +1,7 @@
 package site
 
 import (
+	"cmp"
 	"net/http"
 	"strconv"
 	"strings"
@@ -117,9 +118,7 @@ func (c *Request) pagePath() string {
 func (c *Request) AskForm(p ui.Ask, faults []ui.Problem) error {
 	p.Form = NewForm(faults...)
 	p.Fields = ui.Beside(p.Fields, faults)
-	if p.Action == "" {
-		p.Action = c.R.URL.EscapedPath()
-	}
+	p.Action = cmp.Or(p.Action, c.R.URL.EscapedPath())
 	c.OwnPath = strings.TrimPrefix(p.Action, c.Base())
 	return c.Show(p)
 }

@@ -62,10 +62,7 @@ type Brand struct {
 
 // PortalName is the name that the province has set, or else one made of its own.
 func (f Frame) PortalName() string {
-	if f.Brand.Name != "" {
-		return f.Brand.Name
-	}
-	return f.Lang.T("brand.portal", f.Province)
+	return cmp.Or(f.Brand.Name, f.Lang.T("brand.portal", f.Province))
 }
 
 // Responsible is who answers for the portal: the body that the province has named, or else this node's office.

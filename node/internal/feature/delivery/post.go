@@ -1,6 +1,7 @@
 package delivery
 
 import (
+	"cmp"
 	"net/http"
 	"net/url"
 	"slices"
@@ -113,9 +114,7 @@ func sentOn(i *mailroom.Item) directory.Date {
 // dispatchList sends the list of what the carrier got on a day: as a print, or as a workbook.
 func (h *mailPages) dispatchList(c *site.Request, a directory.Account) error {
 	day := directory.Date(c.Param("day"))
-	if day == "" {
-		day = c.Date()
-	}
+	day = cmp.Or(day, c.Date())
 	if day.Validate() != nil {
 		return site.ErrNotFound
 	}

@@ -1,6 +1,7 @@
 package portal
 
 import (
+	"cmp"
 	"time"
 
 	"motcua/node/internal/ui"
@@ -68,10 +69,7 @@ type Questions struct {
 func (Questions) PageFile() string { return "questions" }
 
 func (p Questions) PageTitle(l text.Lang) string {
-	if p.Heading != "" {
-		return p.Heading
-	}
-	return l.T("questions.title")
+	return cmp.Or(p.Heading, l.T("questions.title"))
 }
 
 // Papers has one slot for each paper.

@@ -12,6 +12,7 @@
 package formpage
 
 import (
+	"cmp"
 	"net/url"
 	"slices"
 	"strconv"
@@ -90,10 +91,7 @@ func (w Widget) about() []string {
 	if about.Source != "" {
 		out = append(out, w.Lang.T("form.source", about.Source))
 	}
-	if signers == "" {
-		signers = w.Lang.T("form.applicant")
-	}
-	return append(out, w.Lang.T("form.signers", signers))
+	return append(out, w.Lang.T("form.signers", cmp.Or(signers, w.Lang.T("form.applicant"))))
 }
 
 func (w Widget) datalist(name string, list *codelist.List) ui.Datalist {
