@@ -66,9 +66,7 @@ func (ac *Accounts) Register(ctx context.Context, in Registration) (a directory.
 		return err
 	})
 	if err == nil {
-		return confirmed, false, ac.Store.UpdateEvenIfFull(ctx, func(t *store.Tx) error {
-			return keep(t, confirmed)
-		})
+		return confirmed, false, ac.storeCopy(ctx, confirmed)
 	}
 	if !premises.OutOfReach(err) {
 		return a, false, err

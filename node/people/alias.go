@@ -1,6 +1,7 @@
 package people
 
 import (
+	"context"
 	"errors"
 	"slices"
 	"strings"
@@ -30,6 +31,11 @@ func keep(t *store.Tx, a directory.Account) error {
 		return err
 	}
 	return listAliases(t, a)
+}
+
+// storeCopy keeps what the directory has answered, in a commit of its own.
+func (ac *Accounts) storeCopy(ctx context.Context, a directory.Account) error {
+	return ac.Store.UpdateEvenIfFull(ctx, func(t *store.Tx) error { return keep(t, a) })
 }
 
 func listAliases(t *store.Tx, a directory.Account) error {

@@ -9,7 +9,6 @@ import (
 	"motcua/directory"
 	"motcua/directory/client"
 	"motcua/node/premises"
-	"motcua/node/store"
 )
 
 // Why somebody whose password was right does not come in; all are Denied.
@@ -60,7 +59,7 @@ func (ac *Accounts) AuthenticateFrom(
 	case busy != nil:
 		return directory.Account{}, busy
 	case err == nil:
-		err = ac.Store.UpdateEvenIfFull(ctx, func(t *store.Tx) error { return keep(t, remote) })
+		err = ac.storeCopy(ctx, remote)
 		if err == nil {
 			ac.noteCurrent(ctx, mark, remote)
 		}

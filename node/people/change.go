@@ -1,6 +1,7 @@
 package people
 
 import (
+	"cmp"
 	"context"
 	"time"
 	"unicode/utf8"
@@ -62,10 +63,7 @@ func (ac *Accounts) ChangePassword(ctx context.Context, actor directory.Account,
 		return err
 	}
 	if ok, err := ac.Passwords.Check(ctx, mine.Verifier, present); err != nil || !ok {
-		if err == nil {
-			err = ErrPassword
-		}
-		return err
+		return cmp.Or[error](err, ErrPassword)
 	}
 	if err := ac.allowPassword(ctx, mine, next); err != nil {
 		return err
@@ -110,7 +108,7 @@ func (ac *Accounts) ResetPassword(ctx context.Context, login string, from client
 	if err != nil {
 		return err
 	}
-	return ac.Store.UpdateEvenIfFull(ctx, func(t *store.Tx) error { return keep(t, a) })
+	return ac.storeCopy(ctx, a)
 }
 
 // Contact is what people may change of themselves.

@@ -146,7 +146,7 @@ func (ac *Accounts) forget(ctx context.Context, gone directory.Account) error {
 		return err
 	})
 	if err == nil && !cleared {
-		err = ac.Store.UpdateEvenIfFull(ctx, func(t *store.Tx) error { return keep(t, gone) })
+		err = ac.storeCopy(ctx, gone)
 	}
 	// A crash between two commits leaves records, which the next run finds.
 	for i := 0; err == nil && i < len(deletions); i++ {

@@ -217,7 +217,7 @@ func (pf *Proofs) keepAnswer(
 	if err != nil {
 		return a, err
 	}
-	return a, pf.Accounts.Store.UpdateEvenIfFull(ctx, func(t *store.Tx) error { return keep(t, a) })
+	return a, pf.Accounts.storeCopy(ctx, a)
 }
 
 // AddPasskey adds a passkey to somebody's own account.
