@@ -91,6 +91,11 @@ func profileRows(l text.Lang, a directory.Account) []ui.Row {
 		present.ApplicantRows(l, a.Name, a.Identity, a.Phone, a.Email, a.Address)...)
 }
 
+// faultAt returns one problem in the language of the request. Without a field, it is about the whole form.
+func faultAt(c *site.Request, field, key string, args ...any) []ui.Problem {
+	return []ui.Problem{{Field: field, Text: c.Lang.T(key, args...)}}
+}
+
 // staffSelf adds what staff have beside: factors, roles, delegations.
 func (h *accountPages) staffSelf(c *site.Request, a directory.Account, out *Account) error {
 	factors, left, err := h.signIns.Factors(a)
@@ -115,7 +120,7 @@ func (h *accountPages) staffSelf(c *site.Request, a directory.Account, out *Acco
 }
 
 // changeFault words why an account was not changed, beside a field; an error that has no words stays one.
-func changeFault(l text.Lang, field string, err error) ([]ui.Problem, error) {
+func changeFault(c *site.Request, field string, err error) ([]ui.Problem, error) {
 	key := ""
 	switch directory.CodeOf(err) {
 	case directory.NoLeader:
@@ -135,11 +140,11 @@ func changeFault(l text.Lang, field string, err error) ([]ui.Problem, error) {
 	case directory.Known:
 		key = "fault.known"
 	case directory.Invalid, directory.NotFound:
-		return []ui.Problem{{Field: field, Text: l.T("fault.refused", plain(err))}}, nil
+		return faultAt(c, field, "fault.refused", plain(err)), nil
 	default:
 		return nil, err
 	}
-	return []ui.Problem{{Field: field, Text: l.T(key)}}, nil
+	return faultAt(c, field, key), nil
 }
 
 // deniedFault names the words for a change that the directory has denied.
@@ -195,7 +200,7 @@ func (h *accountPages) profileDo(c *site.Request, a directory.Account) error {
 		if err == nil {
 			return c.RedirectDone(c.AccountPath(), "profile")
 		}
-		if faults, err = changeFault(c.Lang, "phone", err); err != nil {
+		if faults, err = changeFault(c, "phone", err); err != nil {
 			return err
 		}
 	}
@@ -240,10 +245,10 @@ func (h *accountPages) passwordDo(c *site.Request, a directory.Account) error {
 	}
 	faults := policyFaults(c, h.accounts, v.Get("new"), v.Get("again"))
 	if len(faults) == 0 && v.Get("old") == v.Get("new") {
-		faults = []ui.Problem{{Field: "new", Text: c.Lang.T("fault.password_new")}}
+		faults = faultAt(c, "new", "fault.password_new")
 	}
 	if len(faults) == 0 && h.limiter.Try(a.Login, c.Address()) > 0 {
-		faults = []ui.Problem{{Field: "old", Text: c.Lang.T("fault.too_many")}}
+		faults = faultAt(c, "old", "fault.too_many")
 	}
 	if len(faults) > 0 {
 		return h.askPassword(c, a, faults)
@@ -256,13 +261,13 @@ func (h *accountPages) passwordDo(c *site.Request, a directory.Account) error {
 	switch {
 	case errors.Is(err, people.ErrPassword):
 		c.Journal("change_account", journal.Failed)
-		return h.askPassword(c, a, []ui.Problem{{Field: "old", Text: c.Lang.T("fault.old_password")}})
+		return h.askPassword(c, a, faultAt(c, "old", "fault.old_password"))
 	case err != nil:
 		h.limiter.Void(a.Login, c.Address())
 		if rule := passwordRule(c, h.accounts, err); rule != "" {
 			return h.askPassword(c, a, []ui.Problem{{Field: "new", Text: rule}})
 		}
-		if faults, err = changeFault(c.Lang, "old", err); err != nil {
+		if faults, err = changeFault(c, "old", err); err != nil {
 			return err
 		}
 		return h.askPassword(c, a, faults)
@@ -338,16 +343,16 @@ func (h *accountPages) loginDo(c *site.Request, a directory.Account) error {
 		return askLogin(c, login, faults)
 	}
 	if !directory.ValidLogin(login) {
-		return askLogin(c, login, []ui.Problem{{Field: "login", Text: c.Lang.T("fault.login")}})
+		return askLogin(c, login, faultAt(c, "login", "fault.login"))
 	}
 	err = h.accounts.ChooseLogin(c.R.Context(), a, login)
 	switch directory.CodeOf(err) {
 	case "":
 		return c.RedirectDone(c.AccountPath(), "login")
 	case directory.Exhausted:
-		return askLogin(c, login, []ui.Problem{{Field: "login", Text: c.Lang.T("fault.login_soon")}})
+		return askLogin(c, login, faultAt(c, "login", "fault.login_soon"))
 	}
-	faults, err := changeFault(c.Lang, "login", err)
+	faults, err := changeFault(c, "login", err)
 	if err != nil {
 		return err
 	}

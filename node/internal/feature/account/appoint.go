@@ -27,9 +27,9 @@ func (mb *members) appoint(c *site.Request, a directory.Account, step command.Ap
 		return nil, nil
 	}
 	if key := appointFaults[directory.CodeOf(err)]; key != "" {
-		return []ui.Problem{{Text: c.Lang.T(key)}}, nil
+		return faultAt(c, "", key), nil
 	}
-	return changeFault(c.Lang, "", err)
+	return changeFault(c, "", err)
 }
 
 // toConfirm counts the proposals that wait for a signatory.
@@ -96,7 +96,7 @@ func (mb *members) answerAppointment(
 		faults, err = mb.appoint(c, a, step)
 		return faults, string(step.Act), err
 	}
-	return []ui.Problem{{Text: c.Lang.T("behalf.gone")}}, "", nil
+	return faultAt(c, "", "behalf.gone"), "", nil
 }
 
 // appointmentActs tell the admin for whom a colleague's appointment waits, or who has declined it.

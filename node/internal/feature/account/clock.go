@@ -95,7 +95,7 @@ func (h clockPages) confirm(c *site.Request, a directory.Account) error {
 	}
 	s, typed := c.Clock.Status(), site.TypedMoment(v.Get("time"))
 	if !s.Confirmable() || typed <= 0 {
-		return h.show(c, a, v, "", ui.Problem{Field: "time", Text: c.Lang.T("clock.fault.time")})
+		return h.show(c, a, v, "", faultAt(c, "time", "clock.fault.time")...)
 	}
 	told := time.UnixMilli(typed).Add(time.Minute / 2) // the middle of the minute
 	if odd := unusualTime(c, told, s.Last); odd != "" && v.Get("sure") != v.Get("time") {
@@ -105,11 +105,11 @@ func (h clockPages) confirm(c *site.Request, a directory.Account) error {
 		if _, fault, err := h.factors.showFactor(c, a, v, told); err != nil {
 			return err
 		} else if fault != "" {
-			return h.show(c, a, v, "", ui.Problem{Field: "code", Text: c.Lang.T(fault)})
+			return h.show(c, a, v, "", faultAt(c, "code", fault)...)
 		}
 	}
 	if err := c.Clock.Confirm(told, a.Name); errors.Is(err, clock.ErrTooEarly) {
-		return h.show(c, a, v, "", ui.Problem{Field: "time", Text: c.Lang.T("clock.fault.early")})
+		return h.show(c, a, v, "", faultAt(c, "time", "clock.fault.early")...)
 	}
 	if err := h.renewSession(c, a, s.Now); err != nil {
 		return err

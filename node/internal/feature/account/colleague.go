@@ -144,7 +144,7 @@ func (h *colleaguePages) add(c *site.Request, a directory.Account, v url.Values,
 }
 
 func unmadeWords(c *site.Request, err error) string {
-	if faults, _ := changeFault(c.Lang, "", err); len(faults) > 0 {
+	if faults, _ := changeFault(c, "", err); len(faults) > 0 {
 		return faults[0].Text
 	}
 	return c.Lang.T("fault.refused", plain(err))

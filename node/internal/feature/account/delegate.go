@@ -53,10 +53,10 @@ func (h *delegatePages) typedDelegation(
 	grants := h.staff.Delegable(c.Session.Account, from)
 	i, err := strconv.Atoi(v.Get("grant"))
 	if d.To == "" || d.To == d.From {
-		faults = append(faults, ui.Problem{Field: "to", Text: c.Lang.T("fault.who")})
+		faults = append(faults, faultAt(c, "to", "fault.who")...)
 	}
 	if err != nil || i < 0 || i >= len(grants) {
-		faults = append(faults, ui.Problem{Field: "grant", Text: c.Lang.T("fault.what")})
+		faults = append(faults, faultAt(c, "grant", "fault.what")...)
 	} else {
 		d.Grant = grants[i]
 	}
@@ -80,7 +80,7 @@ func (h *delegatePages) delegateDo(c *site.Request, a directory.Account) error {
 		if err == nil {
 			return c.RedirectDone("/desk/account", "delegated")
 		}
-		if faults, err = changeFault(c.Lang, "to", err); err != nil {
+		if faults, err = changeFault(c, "to", err); err != nil {
 			return err
 		}
 	}
@@ -143,7 +143,7 @@ func (h *delegatePages) endDelegationDo(c *site.Request, a directory.Account) er
 		return err
 	}
 	if err = h.staff.EndDelegation(c.R.Context(), a, from.ID, d.ID, reason); err != nil {
-		faults, err := changeFault(c.Lang, "reason", err)
+		faults, err := changeFault(c, "reason", err)
 		if err != nil {
 			return err
 		}

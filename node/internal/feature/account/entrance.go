@@ -166,7 +166,7 @@ func showWays(c *site.Request, p ui.Ways, faults ...ui.Problem) error {
 // refusedWays shows a page again with the words for an error beside a field. An error without words is returned.
 func refusedWays(c *site.Request, p ui.Ways, field string, err error) error {
 	if errors.Is(err, people.ErrPasswordWeak) {
-		return showWays(c, p, ui.Problem{Field: "new", Text: c.Lang.T("password.weak")})
+		return showWays(c, p, faultAt(c, "new", "password.weak")...)
 	}
 	for cause, key := range map[error]string{
 		people.ErrNotSent: "code.not_sent", people.ErrManyCodes: "code.many", people.ErrWrongCode: "code.wrong",
@@ -174,10 +174,10 @@ func refusedWays(c *site.Request, p ui.Ways, field string, err error) error {
 		behalf.ErrUnconfirmed: "behalf.not_yet",
 	} {
 		if errors.Is(err, cause) {
-			return showWays(c, p, ui.Problem{Field: field, Text: c.Lang.T(key)})
+			return showWays(c, p, faultAt(c, field, key)...)
 		}
 	}
-	faults, err := changeFault(c.Lang, field, err)
+	faults, err := changeFault(c, field, err)
 	if err != nil {
 		return err
 	}

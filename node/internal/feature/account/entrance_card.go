@@ -46,14 +46,14 @@ func (h *cardPages) find(c *site.Request, officer directory.Account) error {
 	c.LogSearch(v.Get("identity"))
 	card, fault := site.TypedCard(v.Get("identity"))
 	if fault != "" || card.Identity == "" {
-		return showWays(c, again, ui.Problem{Field: "identity", Text: c.Lang.T(cmp.Or(fault, "counter.bad_identity"))})
+		return showWays(c, again, faultAt(c, "identity", cmp.Or(fault, "counter.bad_identity"))...)
 	}
 	a, err := h.proofs.AtDesk(c.R.Context(), officer, card.Identity, login)
 	switch v.Set("identity", card.Identity); {
 	case err != nil:
 		return refusedWays(c, again, "identity", err)
 	case a.ID == "" && login != "":
-		return showWays(c, again, ui.Problem{Field: "login", Text: c.Lang.T("card.no_login")})
+		return showWays(c, again, faultAt(c, "login", "card.no_login")...)
 	case v.Has("found"):
 		return h.serve(c, officer, a, v)
 	case !card.Garbled:
@@ -93,7 +93,7 @@ func (h *cardPages) serve(c *site.Request, officer, a directory.Account, v url.V
 	}
 
 	if string(a.ID) != v.Get("found") {
-		return showWays(c, p, ui.Problem{Text: c.Lang.T("card.changed")})
+		return showWays(c, p, faultAt(c, "", "card.changed")...)
 	}
 
 	var code string
@@ -110,7 +110,7 @@ func (h *cardPages) serve(c *site.Request, officer, a directory.Account, v url.V
 	case errors.Is(err, ErrAsked):
 		return nil
 	case directory.CodeOf(err) == directory.Exhausted:
-		return showWays(c, p, ui.Problem{Text: c.Lang.T("card.many", directory.MaxDeskResets)})
+		return showWays(c, p, faultAt(c, "", "card.many", directory.MaxDeskResets)...)
 	case err != nil:
 		return refusedWays(c, p, "do", err)
 	}

@@ -89,11 +89,11 @@ func (h *CodePages) forgot(c *site.Request) error {
 	owner := site.Typed(v, "name")
 	again := h.forgotPage(e, name, owner, way)
 	if len(name) > client.MaxLogin || !directory.ValidLogin(name) && directory.Alias(name) == "" {
-		return showWays(c, again, ui.Problem{Field: "login", Text: c.Lang.T("forgot.no_name")})
+		return showWays(c, again, faultAt(c, "login", "forgot.no_name")...)
 	}
 	here := h.signIn.Accounts.Premises
 	if here.DeskVouchers() && (owner == "" || len(owner) > directory.MaxAccountName) {
-		return showWays(c, again, ui.Problem{Field: "name", Text: c.Lang.T("fault.name")})
+		return showWays(c, again, faultAt(c, "name", "fault.name")...)
 	}
 
 	ticket, err := h.Once(c, c.PostID(), func(ctx context.Context) (string, error) {

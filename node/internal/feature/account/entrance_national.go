@@ -97,7 +97,7 @@ func (h *nationalIdentityPages) identity(c *site.Request, a directory.Account) e
 // refuse shows the sign-in page with a fault, so that the other ways are at hand.
 func (h *nationalIdentityPages) refuse(c *site.Request, next, fault string) error {
 	h.signIn.auth.Greet(c)
-	return h.signIn.show(c, "", next, ui.Problem{Text: c.Lang.T(fault)})
+	return h.signIn.show(c, "", next, faultAt(c, "", fault)...)
 }
 
 func (h *nationalIdentityPages) failed(c *site.Request, next string, err error) error {
@@ -132,7 +132,7 @@ func (h *nationalIdentityPages) begin(why string) site.Handler {
 		case !ok || !h.signIn.auth.Line.Line():
 			return h.refuse(c, next, "vneid.down")
 		case origin == "": // the service sends people back to the portal's address alone
-			return h.signIn.show(c, "", next, ui.Problem{Text: c.Lang.T("vneid.elsewhere", h.signIn.door.portal())})
+			return h.signIn.show(c, "", next, faultAt(c, "", "vneid.elsewhere", h.signIn.door.portal())...)
 		case h.signIn.Limiter.Ask(c.Address()) > 0:
 			return h.refuse(c, next, "fault.too_many")
 		}
@@ -305,7 +305,7 @@ func (h *nationalIdentityPages) claimed(c *site.Request, e ui.Entrance, n newcom
 		return err
 	}
 	if fault != "" {
-		return showWays(c, n.page(e), ui.Problem{Field: "password", Text: c.Lang.T(fault)})
+		return showWays(c, n.page(e), faultAt(c, "password", fault)...)
 	}
 	c.R = c.R.WithContext(h.signIn.Accounts.WithPassword(c.R.Context(), a.ID, n.form.Get("password")))
 	return h.prove(c, a, n.visitor, e.Next)

@@ -72,7 +72,7 @@ func (h *passkeyPages) signInDo(c *site.Request) error {
 			meant = append(meant, a.ID)
 		}
 		h.signIn.log.Failed(c.R.Context(), signinlog.Passkey, c.Origin(), meant...)
-		return h.signIn.show(c, "", next, ui.Problem{Text: c.Lang.T(fault)})
+		return h.signIn.show(c, "", next, faultAt(c, "", fault)...)
 	}
 	return h.signIn.enter(c, a, signinlog.Passkey, k.Claim(v.Get("answer")), next, "")
 }
@@ -149,7 +149,7 @@ func (h *passkeyPages) keep(c *site.Request, a directory.Account, v url.Values, 
 	c.Once(v)
 	k := h.ceremonies.Take(v.Get("ceremony"), a.ID)
 	if k == nil {
-		return []ui.Problem{{Text: c.Lang.T("passkey.refused")}}, nil
+		return faultAt(c, "", "passkey.refused"), nil
 	}
 	key, err := k.EndKey(v.Get("answer"))
 	if err == nil {
@@ -158,11 +158,11 @@ func (h *passkeyPages) keep(c *site.Request, a directory.Account, v url.Values, 
 	}
 	switch {
 	case errors.Is(err, session.ErrKey):
-		return []ui.Problem{{Text: c.Lang.T("passkey.refused")}}, nil
+		return faultAt(c, "", "passkey.refused"), nil
 	case err != nil && len(a.Passkeys) >= directory.MaxFactors:
-		return []ui.Problem{{Text: c.Lang.T("passkey.many", directory.MaxFactors)}}, nil
+		return faultAt(c, "", "passkey.many", directory.MaxFactors), nil
 	}
-	return changeFault(c.Lang, "label", err)
+	return changeFault(c, "label", err)
 }
 
 func (h *passkeyPages) remove(c *site.Request, a directory.Account) error {
@@ -187,7 +187,7 @@ func askToRemove(c *site.Request, p ui.Ask, done string, remove func() error) er
 	if _, err := c.Post(); err != nil {
 		return err
 	}
-	faults, err := changeFault(c.Lang, "", remove())
+	faults, err := changeFault(c, "", remove())
 	if err != nil {
 		return err
 	}

@@ -133,7 +133,7 @@ func (h *toolPages) consent(c *site.Request, a directory.Account, t sso.Tool, q 
 	case v.Get("allow") == "no":
 		return leaveFor(c, t, h.provider.Refuse(q, "access_denied"))
 	}
-	return showWays(c, p, ui.Problem{Field: "allow", Text: c.Lang.T("card.choose")})
+	return showWays(c, p, faultAt(c, "allow", "card.choose")...)
 }
 
 // leaveFor sends the browser to a tool. After one of our forms, the pages' policy forbids a redirect to another site;

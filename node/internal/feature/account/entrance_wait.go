@@ -51,7 +51,7 @@ func (h *CodePages) undo(c *site.Request) error {
 		return showWays(c, p, wrong)
 	}
 	if h.signIn.Limiter.Write("undo "+c.Address()) > 0 {
-		return showWays(c, p, ui.Problem{Field: "code", Text: l.T("fault.too_many")})
+		return showWays(c, p, faultAt(c, "code", "fault.too_many")...)
 	}
 
 	err = h.national.proofs.Undo(c.R.Context(), code)

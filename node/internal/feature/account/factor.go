@@ -127,7 +127,7 @@ func (fp *factorPages) confirmDo(c *site.Request, a directory.Account) error {
 		return err
 	}
 	if fault != "" {
-		return fp.showConfirm(c, a, next, []ui.Problem{{Field: "code", Text: c.Lang.T(fault)}})
+		return fp.showConfirm(c, a, next, faultAt(c, "code", fault))
 	}
 	first := c.Session.Factor == 0
 	token, err := fp.signer.Prove(c.Session)
@@ -268,10 +268,10 @@ func (fp *factorPages) addTOTPDo(c *site.Request, a directory.Account) error {
 	faults := ui.Overlong(c.Lang, LabelField(c.Lang, label))
 	step, right := session.CheckDriftedCode(secret, directory.NormalCode(v.Get("code")), 0, c.Now())
 	if !right {
-		faults = append(faults, ui.Problem{Field: "code", Text: c.Lang.T("fault.first_code")})
+		faults = append(faults, faultAt(c, "code", "fault.first_code")...)
 	}
 	if label == "" {
-		faults = append(faults, ui.Problem{Field: "label", Text: c.Lang.T("fault.label")})
+		faults = append(faults, faultAt(c, "label", "fault.label")...)
 	}
 	if len(faults) == 0 {
 		totp := directory.Factor{Kind: directory.TOTP, Label: label, Secret: secret}
@@ -298,7 +298,7 @@ func (fp *factorPages) keepFactor(
 		return "added", err
 	})
 	if err != nil {
-		return changeFault(c.Lang, "label", err)
+		return changeFault(c, "label", err)
 	}
 	token, err := fp.signer.Prove(c.Session)
 	if err != nil {
@@ -372,7 +372,7 @@ func (fp *factorPages) addKeyDo(c *site.Request, a directory.Account) error {
 	if err != nil {
 		return err
 	}
-	faults := []ui.Problem{{Field: "label", Text: c.Lang.T(fault)}}
+	faults := faultAt(c, "label", fault)
 	if fault == "" {
 		f.Label = label
 		if faults, err = fp.keepFactor(c, a, v, f, 0); err != nil || len(faults) == 0 {

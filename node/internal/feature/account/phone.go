@@ -151,7 +151,7 @@ func askForCode(c *site.Request, v url.Values, phone, ticket, fault string) (Pho
 	}
 	var faults []ui.Problem
 	if fault != "" {
-		faults = []ui.Problem{{Field: p.Fields[0].Name, Text: c.Lang.T(fault)}}
+		faults = faultAt(c, p.Fields[0].Name, fault)
 	}
 	return PhoneWaits, c.AskForm(p, faults)
 }

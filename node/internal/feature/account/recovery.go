@@ -38,7 +38,7 @@ func (fp *factorPages) removeFactorDo(c *site.Request, a directory.Account) erro
 	if err == nil {
 		return c.RedirectDone("/desk/account", "factor_gone")
 	}
-	faults, err := changeFault(c.Lang, "", err)
+	faults, err := changeFault(c, "", err)
 	if err != nil {
 		return err
 	}
@@ -70,7 +70,7 @@ func (fp *factorPages) recoveryDo(c *site.Request, a directory.Account) error {
 		fp.secrets.Put(key, strings.Join(codes, "\n"))
 		return c.Redirect("/desk/account/codes?of=" + url.QueryEscape(c.Once(v)))
 	}
-	faults, err := changeFault(c.Lang, "", err)
+	faults, err := changeFault(c, "", err)
 	if err != nil {
 		return err
 	}

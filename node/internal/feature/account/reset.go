@@ -44,7 +44,7 @@ func (h *resetPages) resetDo(c *site.Request) error {
 		c.Lang.T("fault.reset"))...)
 	if len(faults) == 0 && h.limiter.TryReset(login, c.Address()) > 0 {
 		h.log.Throttled(c.R.Context(), signinlog.ResetCode)
-		faults = []ui.Problem{{Field: "code", Text: c.Lang.T("fault.too_many")}}
+		faults = faultAt(c, "code", "fault.too_many")
 	}
 	if len(faults) > 0 {
 		return h.askReset(c, login, faults)
@@ -66,10 +66,10 @@ func (h *resetPages) resetDo(c *site.Request) error {
 		return c.RedirectDone(strings.TrimPrefix(site.EntranceOf(c).To(signInPath(c)), c.Base()), "reset")
 	case directory.Denied, directory.NotFound, directory.Invalid:
 		h.log.Failed(c.R.Context(), signinlog.ResetCode, c.Origin(), meant...)
-		return h.askReset(c, login, []ui.Problem{{Field: "code", Text: c.Lang.T("fault.reset")}})
+		return h.askReset(c, login, faultAt(c, "code", "fault.reset"))
 	}
 	h.limiter.VoidReset(login, c.Address())
-	if faults, err = changeFault(c.Lang, "code", err); err != nil {
+	if faults, err = changeFault(c, "code", err); err != nil {
 		return err
 	}
 	return h.askReset(c, login, faults)

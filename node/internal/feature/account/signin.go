@@ -73,7 +73,7 @@ func (h *SignInPages) signInDo(c *site.Request) error {
 		return err
 	}
 	if fault != "" {
-		return h.show(c, login, next, ui.Problem{Field: "login", Text: c.Lang.T(fault)})
+		return h.show(c, login, next, faultAt(c, "login", fault)...)
 	}
 	return h.enter(c, a, signinlog.Password, client.Claim{Password: v.Get("password")}, next, "")
 }
@@ -258,7 +258,7 @@ func (h *SignInPages) registerDo(c *site.Request) error {
 		})
 	}
 	if len(faults) == 0 && h.Limiter.Join(c.Address()) > 0 {
-		faults = []ui.Problem{{Text: c.Lang.T("fault.too_many")}}
+		faults = faultAt(c, "", "fault.too_many")
 	}
 	if len(faults) > 0 {
 		return again(faults...)
@@ -268,19 +268,19 @@ func (h *SignInPages) registerDo(c *site.Request) error {
 		return again(ui.Problem{Field: "password", Text: rule})
 	}
 	if directory.CodeOf(err) == directory.Invalid && a.Abroad() {
-		return again(ui.Problem{Text: c.Lang.T("fault.abroad_later")})
+		return again(faultAt(c, "", "fault.abroad_later")...)
 	}
 	if directory.CodeOf(err) == directory.Known {
-		return again(ui.Problem{Field: "identity", Text: c.Lang.T("fault.known")})
+		return again(faultAt(c, "identity", "fault.known")...)
 	}
 	if directory.CodeOf(err) == directory.Conflict {
 		var fault string
 		typed := a
 		if a, fault, err = h.own(c, in); fault != "" {
-			return again(ui.Problem{Field: "login", Text: c.Lang.T(fault)})
+			return again(faultAt(c, "login", fault)...)
 		}
 		if err == nil && particularsOf(a) != particularsOf(typed) {
-			return again(ui.Problem{Text: c.Lang.T("fault.registered", a.Login, a.Name)})
+			return again(faultAt(c, "", "fault.registered", a.Login, a.Name)...)
 		}
 	}
 	if err != nil {

@@ -246,7 +246,7 @@ func (h *staffPages) memberDo(c *site.Request, a directory.Account) error {
 	}
 	faults, done, err := h.performMemberAct(c, m, a, x, v)
 	if err != nil {
-		if faults, err = changeFault(c.Lang, map[string]string{"grant": "role", "delegate": "to"}[m], err); err != nil {
+		if faults, err = changeFault(c, map[string]string{"grant": "role", "delegate": "to"}[m], err); err != nil {
 			return err
 		}
 	}
@@ -298,7 +298,7 @@ func (h *staffPages) performMemberAct(
 		}
 		if g.Role == directory.Signatory {
 			if v.Get("role") != string(g.Role) { // a repeated post meant the grant that had this number before
-				return []ui.Problem{{Text: c.Lang.T("appoint.conflict")}}, "", nil
+				return faultAt(c, "", "appoint.conflict"), "", nil
 			}
 			end := command.Appoint{ID: x.ID, Act: directory.ActUngranted, Grant: g, Reason: reason}
 			faults, err = h.appoint(c, a, end)
@@ -315,7 +315,7 @@ func (h *staffPages) performMemberAct(
 func typedGrant(c *site.Request, v url.Values) (g directory.Grant, faults []ui.Problem) {
 	g = directory.Grant{Office: c.Here, Role: directory.Role(v.Get("role"))}
 	if !mayTake(g.Role) {
-		faults = append(faults, ui.Problem{Field: "role", Text: c.Lang.T("fault.what")})
+		faults = append(faults, faultAt(c, "role", "fault.what")...)
 	}
 	if v.Get("field") != "" {
 		g.Fields = slices.Clone(v["field"])
@@ -384,10 +384,10 @@ func (h *staffPages) issueReset(
 		return nil
 	}
 	if fault := citizenResetFaults[directory.CodeOf(err)]; id == "" && fault != "" {
-		return askCitizenReset(c, login, []ui.Problem{{Field: "login", Text: c.Lang.T(fault)}})
+		return askCitizenReset(c, login, faultAt(c, "login", fault))
 	}
 	if err != nil {
-		faults, err := changeFault(c.Lang, "login", err)
+		faults, err := changeFault(c, "login", err)
 		if err != nil {
 			return err
 		}
@@ -467,7 +467,7 @@ func (h *staffPages) citizenResetDo(c *site.Request, a directory.Account) error 
 	}
 	login := directory.NormalLogin(site.Typed(v, "login"))
 	if !directory.ValidLogin(login) {
-		return askCitizenReset(c, login, []ui.Problem{{Field: "login", Text: c.Lang.T("fault.login")}})
+		return askCitizenReset(c, login, faultAt(c, "login", "fault.login"))
 	}
 	return h.issueReset(c, a, "", login, c.Base()+"/desk/staff", v)
 }

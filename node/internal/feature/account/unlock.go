@@ -43,7 +43,7 @@ func (h *SignInPages) unlock(c *site.Request) error {
 		fault = "fault.old_password"
 	}
 	if fault != "" {
-		page.Problems = []ui.Problem{{Field: "password", Text: c.Lang.T(fault)}}
+		page.Problems = faultAt(c, "password", fault)
 		page.Password = password.With(page.Problems)
 		return c.Show(page)
 	}
