@@ -17,6 +17,9 @@ import (
 	"motcua/node/sso"
 )
 
+// A handler serves a request of somebody who is signed in.
+type handler = func(*site.Request, directory.Account) error
+
 // entrance has the ways of signing in. They lead to each other, so they are made together.
 type entrance struct {
 	signIn   SignInPages
@@ -67,7 +70,7 @@ func newEntrance(h *site.Host, factors *factorPages, slots *Slots) *entrance {
 }
 
 func (e *entrance) mountPortal(h *site.Host) {
-	self := func(serve func(*site.Request, directory.Account) error) site.Handler {
+	self := func(serve handler) site.Handler {
 		return h.Auth.Self(site.StageNone, serve)
 	}
 	h.Portal("GET /register", e.signIn.register)
@@ -122,7 +125,7 @@ func (e *entrance) mountDesk(h *site.Host) {
 
 // WithPassword is for changes of a citizen's account. The directory makes them only for an office that was shown the
 // password, so whoever came in by another way is asked for it first.
-func WithPassword(h func(*site.Request, directory.Account) error) func(*site.Request, directory.Account) error {
+func WithPassword(h handler) handler {
 	return func(c *site.Request, a directory.Account) error {
 		if c.Site == ui.Portal && c.NeedsPassword(a) {
 			return askForPassword(c, c.R.URL.RequestURI())
@@ -132,12 +135,12 @@ func WithPassword(h func(*site.Request, directory.Account) error) func(*site.Req
 }
 
 // lately is WithPassword for what adds a way into the account: a session that was left open is not enough.
-func lately(h func(*site.Request, directory.Account) error) func(*site.Request, directory.Account) error {
+func lately(h handler) handler {
 	return WithPassword(recently(h))
 }
 
 // recently demands a recent sign-in of any kind, at an office that was once shown the password.
-func recently(h func(*site.Request, directory.Account) error) func(*site.Request, directory.Account) error {
+func recently(h handler) handler {
 	return func(c *site.Request, a directory.Account) error {
 		within := people.AccountFresh
 		if c.R.Method == http.MethodPost {

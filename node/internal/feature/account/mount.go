@@ -81,7 +81,7 @@ func Mount(h *site.Host) *Feature {
 // only the page for that.
 func mountOwnAccount(
 	add func(string, site.Handler), at string, self func(site.Stage,
-		func(*site.Request, directory.Account) error) site.Handler,
+		handler) site.Handler,
 	own *accountPages, history *historyPages,
 ) {
 	add("GET "+at, self(site.StageNone, own.overview))
@@ -151,7 +151,7 @@ func mountColleagues(h *site.Host) {
 		maker: colleague.Maker{Staff: &o.Staff}, made: h.Downloads, offices: h.Offices,
 		last: map[directory.AccountID]lastList{}, importer: staffImporter(),
 	}
-	route := func(method, below string, do func(*site.Request, directory.Account) error) {
+	route := func(method, below string, do handler) {
 		h.Desk(method+" "+ColleaguesPath+below, func(c *site.Request, a directory.Account) error {
 			if err := o.Rights.RequireAdmin("staff", a); err != nil {
 				return err

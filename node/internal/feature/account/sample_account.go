@@ -4,7 +4,9 @@ import (
 	"net/url"
 	"time"
 
+	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
+	"motcua/node/internal/ui/present"
 	"motcua/node/internal/ui/sampler"
 	"motcua/node/text"
 )
@@ -88,11 +90,10 @@ func sampleEnrolment(s *sampler.Sampler) {
 		Next: ui.Link{URL: "/x", Label: l.T("codes.done")},
 	})
 	s.AddDesk("codes-reset", Codes{Heading: l.T("reset.for_title"), Text: l.T("reset.for_text"), Codes: codes[:1],
-		Next: ui.Link{URL: "/x", Label: l.T("codes.done")}, Rows: []ui.Row{
-			{Label: l.T("staff.name"), Value: "Lê Quang Minh"},
-			{Label: l.T("reset.until"), Value: l.Time(s.Now.Add(24 * time.Hour))},
-			{Label: l.T("reset.where"), Value: "https://xa.example.vn/vi/reset"},
-		}})
+		Next: ui.Link{URL: "/x", Label: l.T("codes.done")}, Rows: present.FilledRows(l,
+			"staff.name", "Lê Quang Minh",
+			"reset.until", l.Time(s.Now.Add(24*time.Hour)),
+			"reset.where", "https://xa.example.vn/vi/reset")})
 }
 
 func samplePeople(s *sampler.Sampler) (given, acting []DelegationRow) {
@@ -107,10 +108,10 @@ func samplePeople(s *sampler.Sampler) (given, acting []DelegationRow) {
 func sampleOwnAccount(s *sampler.Sampler) {
 	l := s.Lang
 	p := Account{
-		Form: ui.Form{Once: "a1"}, Base: "/x", Profile: []ui.Row{
-			{Label: l.T("register.login"), Value: "hai.nguyen"}, {Label: l.T("register.name"),
-				Value: "Nguyễn Văn Hải"}, {Label: l.T("register.phone"), Value: "0905123456"},
-		},
+		Form: ui.Form{Once: "a1"}, Base: "/x", Profile: present.FilledRows(l,
+			"register.login", "hai.nguyen",
+			"register.name", "Nguyễn Văn Hải",
+			"register.phone", "0905123456"),
 		SignIns: []SignInRow{
 			{ID: "1", Agent: "Chrome, Windows", Place: "10.0.0.12", At: s.Now, Here: true},
 			{ID: "2", Agent: "Safari, iPhone", Place: "10.0.0.31", At: s.Now.Add(-3 * time.Hour)},
@@ -182,18 +183,18 @@ func sampleAdmin(s *sampler.Sampler) {
 		s.Say("Chuyên viên; lĩnh vực Đất đai, Xây dựng", "Specialist; field: Land, Construction")
 	s.Put("staff", sampleAdminFrame(s), Staff{People: []Person{
 		{Name: "Trần Thị Bích Ngọc", Login: "ngoc.tran", URL: "/x", Roles: []string{desk, l.Role("admin")},
-			Factor: ui.Tag{Label: l.T("staff.has_factor"), Tone: text.Good}},
+			Factor: site.Tag(l, "staff.has_factor", text.Good)},
 		{Name: "Lê Quang Minh", Login: "minh.le", URL: "/x", Roles: []string{land},
-			Factor: ui.Tag{Label: l.T("staff.no_factor"), Tone: text.Quiet}},
+			Factor: site.Tag(l, "staff.no_factor", text.Quiet)},
 		{Name: "Phạm Thị Thu Hương", Login: "huong.pham", URL: "/x", Roles: []string{l.Role("signatory")},
-			Factor: ui.Tag{Label: l.T("staff.must_factor"), Tone: text.Bad}},
+			Factor: site.Tag(l, "staff.must_factor", text.Bad)},
 		{Name: "Võ Đình Khoa", Login: "khoa.vo", URL: "/x", Closed: true,
-			Factor: ui.Tag{Label: l.T("staff.no_factor"), Tone: text.Quiet}},
+			Factor: site.Tag(l, "staff.no_factor", text.Quiet)},
 	}})
 	m := Member{
-		Name: "Lê Quang Minh", URL: "/x", Back: "/x", Rows: []ui.Row{
-			{Label: l.T("register.login"), Value: "minh.le"}, {Label: l.T("register.phone"), Value: "0905123456"},
-		},
+		Name: "Lê Quang Minh", URL: "/x", Back: "/x", Rows: present.FilledRows(l,
+			"register.login", "minh.le",
+			"register.phone", "0905123456"),
 		Grants: []GrantRow{{N: 0, What: land, MayTake: true}, {N: 1, What: l.Role("signatory"), MayTake: false}},
 		Given:  given, Acting: acting,
 		Acts: []ui.Act{

@@ -257,10 +257,12 @@ func entryPath(r certbook.Ref) string { return entriesPath + "/" + r.String() }
 // entryTable lists entries. Where they are of several books, each names its own.
 func entryTable(c *site.Request, lines []certify.Line, mixed bool) ui.Table {
 	l := c.Lang
-	out := ui.Table{Wrap: "div", Amounts: true, Heads: []string{
-		l.T("certify.number"), l.T("certify.day"), l.T("certify.requester"), l.T("certify.paper"),
-		l.T("certify.signer"), l.T("certify.remark"), l.T("counter.fee"),
-	}}
+	out := ui.Table{
+		Wrap: "div", Amounts: true,
+		Heads: heads(l,
+			"certify.number", "certify.day", "certify.requester", "certify.paper", "certify.signer",
+			"certify.remark", "counter.fee"),
+	}
 	for _, x := range lines {
 		cells := make([]ui.Cell, len(out.Heads))
 		if x.Run.Cause != "" {
@@ -314,11 +316,9 @@ func remarks(l text.Lang, e certbook.Entry) (out []string) {
 
 func (p *pages) export(c *site.Request, title string, lines []certify.Line) error {
 	l := c.Lang
-	heads := []string{
-		l.T("certify.number"), l.T("certify.day"), l.T("certify.requester"), l.T("certify.paper"), l.T("copies.pages"),
-		l.T("till.copies"), l.T("certify.signer"), l.T("counter.fee"), l.T("certify.receipt"), l.T("certify.dossier"),
-		l.T("certify.remark"),
-	}
+	columns := heads(l,
+		"certify.number", "certify.day", "certify.requester", "certify.paper", "copies.pages", "till.copies",
+		"certify.signer", "counter.fee", "certify.receipt", "certify.dossier", "certify.remark")
 	var rows [][]any
 	for _, x := range p.withReceipts(l, lines) {
 		if x.Run.Cause != "" {
@@ -333,7 +333,15 @@ func (p *pages) export(c *site.Request, title string, lines []certify.Line) erro
 	if err := site.RecordList(c, p.downloads, lines, chainOf); err != nil {
 		return err
 	}
-	return p.downloads.SendTable(c, title, heads, rows)
+	return p.downloads.SendTable(c, title, columns, rows)
 }
 
 func chainOf(x certify.Line) digest.Digest { return x.Chain }
+
+// heads returns the headings of a table's columns, by the keys of their words.
+func heads(l text.Lang, keys ...string) (out []string) {
+	for _, key := range keys {
+		out = append(out, l.T(key))
+	}
+	return out
+}

@@ -1,6 +1,7 @@
 package complaint
 
 import (
+	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
 	"motcua/node/internal/ui/sampler"
 	"motcua/node/text"
@@ -21,7 +22,7 @@ func Samples(s *sampler.Sampler) {
 	})
 	one := ui.Docket{
 		Heading: l.T("complaint.kind.feedback"), Code: code, Back: "/x", Text: l.T("complaint.keep"),
-		Tag: ui.Tag{Label: l.T("complaint.late"), Tone: text.Bad}, Warnings: []string{l.T("complaint.stale", office)},
+		Tag: site.Tag(l, "complaint.late", text.Bad), Warnings: []string{l.T("complaint.stale", office)},
 		Due:     &ui.Due{At: s.Now, Label: l.T("complaint.answer_by"), Late: true},
 		Rows:    []ui.Row{{Label: l.T("label.office"), Value: office}, {Label: l.T("complaint.matter"), Value: words}},
 		Buttons: []ui.Link{{URL: "/x", Label: l.T("complaint.do.add")}, {URL: "/x", Label: l.T("complaint.go_above")}},
@@ -29,7 +30,7 @@ func Samples(s *sampler.Sampler) {
 		History: []ui.Step{{Title: l.T("complaint.did.file"), Where: office, At: s.Now}},
 	}
 	s.Add("complaint-late", "", one)
-	one.Tag, one.Due, one.Warnings, one.Text = ui.Tag{Label: l.T("complaint.did.answer"), Tone: text.Good}, nil, nil, ""
+	one.Tag, one.Due, one.Warnings, one.Text = site.Tag(l, "complaint.did.answer", text.Good), nil, nil, ""
 	one.Quote = ui.Row{Label: one.Tag.Label, Value: "Cơ quan xin lỗi ông/bà.\n" + l.T("complaint.further.feedback")}
 	s.Add("complaint-answered", "", one)
 	none := ui.TillList{

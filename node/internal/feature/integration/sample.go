@@ -5,6 +5,7 @@ import (
 	"strings"
 	"time"
 
+	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
 	"motcua/node/internal/ui/sampler"
 	"motcua/node/text"
@@ -30,8 +31,8 @@ func Samples(s *sampler.Sampler) {
 		{URL: at + "1/mandate", Label: l.T("keys.give")}, {URL: at + "1/revoke", Label: l.T("keys.revoke")},
 	}
 	list.Keys = []ProgramKey{
-		{Name: name, Tag: ui.Tag{Label: l.T("keys.in_force"), Tone: text.Good}, Rows: rows, Acts: acts},
-		{Name: s.Say("Bản dùng thử", "Trial"), Tag: ui.Tag{Label: l.T("keys.revoked"), Tone: text.Quiet}, Rows: rows},
+		{Name: name, Tag: site.Tag(l, "keys.in_force", text.Good), Rows: rows, Acts: acts},
+		{Name: s.Say("Bản dùng thử", "Trial"), Tag: site.Tag(l, "keys.revoked", text.Quiet), Rows: rows},
 	}
 	failing := time.Date(2026, 11, 25, 2, 0, 0, 0, time.UTC)
 	list.Keys[0].Rows = append(rows, WebhookRow(l, "https://hotich.example.vn", failing))

@@ -90,11 +90,11 @@ type CountedCase struct {
 
 // Table returns Rows as a table.
 func (p Counted) Table(l text.Lang) ui.Table {
-	t := ui.Table{Book: true, Heads: []string{
-		l.T("work.col_applicant"), l.T("col.procedure"), l.T("figures.begun"), l.T("figures.first_due"),
-		l.T("figures.done"),
-		l.T("col.code"),
-	}}
+	t := ui.Table{
+		Book: true,
+		Heads: heads(l,
+			"work.col_applicant", "col.procedure", "figures.begun", "figures.first_due", "figures.done", "col.code"),
+	}
 	for _, x := range p.Rows {
 		due, done := ui.Cell{Text: l.T("figures.stands")}, ui.Cell{Text: l.T("figures.not_done")}
 		if !x.Due.IsZero() {

@@ -16,6 +16,7 @@ import (
 	"motcua/node/people"
 	"motcua/node/report"
 	"motcua/node/team"
+	"motcua/node/text"
 	"motcua/node/view"
 )
 
@@ -61,8 +62,10 @@ func countValue(c *site.Request, n int, at string) ui.ChartValue {
 	if n == 0 {
 		at = ""
 	}
-	return ui.ChartValue{N: float64(n), Text: c.Lang.Number(int64(n)), URL: at}
+	return ui.ChartValue{N: float64(n), Text: number(c.Lang, n), URL: at}
 }
+
+func number(l text.Lang, n int) string { return l.Number(int64(n)) }
 
 // inPeriod serves a page to a head, for the period of the address.
 func (h *leadPages) inPeriod(
@@ -119,13 +122,13 @@ func (h *leadPages) overview(c *site.Request, a directory.Account, in figures.Qu
 		}
 	}
 	out.Links = []ui.Link{
-		{URL: leadURL(c, "/late", in), Label: c.Lang.T("lead.late")},
-		{URL: leadURL(c, "/pace", in), Label: c.Lang.T("lead.pace")},
-		{URL: leadURL(c, "/index", in), Label: c.Lang.T("lead.index")},
-		{URL: figuresURL(c, "", in), Label: c.Lang.T("figures.title")},
-		{URL: c.Base() + "/desk/raised", Label: c.Lang.T("raised.title")},
-		{URL: c.Base() + "/desk/team", Label: c.Lang.T("work.team")},
-		{URL: c.Base() + "/desk/outages", Label: c.Lang.T("outage.title")},
+		link(c.Lang, "lead.late", leadURL(c, "/late", in)),
+		link(c.Lang, "lead.pace", leadURL(c, "/pace", in)),
+		link(c.Lang, "lead.index", leadURL(c, "/index", in)),
+		link(c.Lang, "figures.title", figuresURL(c, "", in)),
+		link(c.Lang, "raised.title", c.Base()+"/desk/raised"),
+		link(c.Lang, "work.team", c.Base()+"/desk/team"),
+		link(c.Lang, "outage.title", c.Base()+"/desk/outages"),
 	}
 	return c.Show(out)
 }
@@ -135,7 +138,7 @@ func (h *leadPages) addOtherSystems(c *site.Request, a directory.Account, in fig
 	sources, err := h.systems.Sources(c, a, in)
 	if n := withSources(report.Count{}, sources)[report.Received]; n > 0 {
 		out.OtherSystems = ui.Link{
-			URL: figuresURL(c, "", in), Label: c.Lang.T("lead.other_systems", c.Lang.Number(int64(n))),
+			URL: figuresURL(c, "", in), Label: c.Lang.T("lead.other_systems", number(c.Lang, n)),
 		}
 	}
 	return err
@@ -232,3 +235,13 @@ func (h *leadPages) showList(c *site.Request, title string, in figures.Query, s 
 		Back:    leadURL(c, "", in), Sections: []ui.BoardSection{s},
 	})
 }
+
+// heads returns the headings of a table's columns, by the keys of their words.
+func heads(l text.Lang, keys ...string) (out []string) {
+	for _, key := range keys {
+		out = append(out, l.T(key))
+	}
+	return out
+}
+
+func link(l text.Lang, key, address string) ui.Link { return ui.Link{URL: address, Label: l.T(key)} }

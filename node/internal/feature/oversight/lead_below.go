@@ -59,11 +59,11 @@ func (h *officePages) addSum(c *site.Request, a directory.Account, in figures.Qu
 	list := func(number string) string { return belowURL(c, in, "", number) }
 	late := sum[report.Overdue.String()]
 	first := ui.Gauge{
-		Label: c.Lang.T("offices.overdue"), Figure: c.Lang.Number(int64(late)), Alarm: late > 0,
+		Label: c.Lang.T("offices.overdue"), Figure: number(c.Lang, late), Alarm: late > 0,
 		URL: list(report.Overdue.String()), Note: c.Lang.N("below.of_open", sum[report.Open.String()]),
 	}
 	if n := sum[below.Unknown]; n > 0 {
-		first.Note += " · " + c.Lang.T("listed.unknown") + ": " + c.Lang.Number(int64(n))
+		first.Note += " · " + c.Lang.T("listed.unknown") + ": " + number(c.Lang, n)
 	}
 	rest := goalGauges(c.Lang, sum, below.PaceOf(sum), goals.On(h.figures.Premises, in.To), list)
 	out.Sum = append([]ui.Gauge{first}, rest...)
@@ -138,9 +138,10 @@ func (h *officePages) fieldsOf(c *site.Request, a directory.Account) []string {
 
 func (h *officePages) table(c *site.Request, o below.Office) ui.Table {
 	l := c.Lang
-	out := ui.Table{Book: true, Heads: []string{
-		l.T("col.code"), l.T("col.procedure"), l.T("figures.begun"), l.T("figures.first_due"), l.T("below.state"),
-	}}
+	out := ui.Table{
+		Book:  true,
+		Heads: heads(l, "col.code", "col.procedure", "figures.begun", "figures.first_due", "below.state"),
+	}
 	for _, d := range o.Dossiers {
 		cells := []ui.Cell{{Text: d.Code, Code: true, Small: d.System}, {}, {}, {}, {}}
 		out.Rows = append(out.Rows, ui.TableRow{Cells: cells})

@@ -54,7 +54,7 @@ func goalGauges(
 ) []ui.Gauge {
 	share := func(label, note, part string, all int, goal float64) ui.Gauge {
 		g := shareGauge(l, n[part], all, goal)
-		g.Label, g.Note, g.URL = l.T(label), l.T(note, l.Number(int64(n[part])), l.Number(int64(all))), list(part)
+		g.Label, g.Note, g.URL = l.T(label), l.T(note, number(l, n[part]), number(l, all)), list(part)
 		return g
 	}
 
@@ -68,7 +68,7 @@ func goalGauges(
 	all, onPaper := n[below.Interlinked], n[below.ByLetter]
 	electronic := shareGauge(l, all-onPaper, all, want.Electronic)
 	electronic.Label, electronic.URL = l.T("lead.electronic"), list(below.ByLetter)
-	electronic.Note = l.T("lead.electronic_of", l.Number(int64(onPaper)), l.Number(int64(all)))
+	electronic.Note = l.T("lead.electronic_of", number(l, onPaper), number(l, all))
 
 	_, due := below.CountOf(n).Timeliness().Share()
 	return []ui.Gauge{

@@ -47,7 +47,7 @@ func pointsOf(c *site.Request, s report.Score) string {
 func indexSection(c *site.Request, in figures.Query, x report.Index, n report.Numbers) ui.BoardSection {
 	s := ui.BoardSection{
 		ID: "index", Title: c.In(x.Name), Text: c.In(x.Unconfirmed), Notes: []string{c.Lang.T("lead.index_how")},
-		Heads:  []string{c.Lang.T("lead.part"), c.Lang.T("lead.share"), c.Lang.T("lead.points"), c.Lang.T("lead.most")},
+		Heads:  heads(c.Lang, "lead.part", "lead.share", "lead.points", "lead.most"),
 		Narrow: true,
 	}
 	add := func(name string, share ui.Cell, score report.Score) {
@@ -82,8 +82,8 @@ func shareCell(c *site.Request, in figures.Query, p report.Part, n report.Number
 		return ui.Cell{Text: c.Lang.T("lead.nothing")}
 	}
 	out := ui.Cell{
-		Text: c.Lang.Share(n[p.Count], n[p.Of]) + " = " + c.Lang.Number(int64(n[p.Count])) + " / " +
-			c.Lang.Number(int64(n[p.Of])),
+		Text: c.Lang.Share(n[p.Count], n[p.Of]) + " = " + number(c.Lang, n[p.Count]) + " / " +
+			number(c.Lang, n[p.Of]),
 	}
 	if p.FullAt > 0 {
 		out.Small = c.Lang.T("lead.full_at", c.Lang.Hundredths(int(p.FullAt*100)))

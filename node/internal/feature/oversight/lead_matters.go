@@ -63,7 +63,7 @@ func (h *leadPages) addMatters(c *site.Request, a directory.Account, out *Lead) 
 		return err
 	}
 	g := ui.Gauge{
-		Label: c.Lang.T("lead.overdue_today"), Figure: c.Lang.Number(int64(late)), URL: officeListURL(c, "overdue"),
+		Label: c.Lang.T("lead.overdue_today"), Figure: number(c.Lang, late), URL: officeListURL(c, "overdue"),
 		Against: c.Lang.T("lead.overdue_goal"), Alarm: late > 0,
 	}
 	if late > 0 {
@@ -158,14 +158,14 @@ func (h *leadPages) matterOf(c *site.Request, a directory.Account, roster *team.
 		at := raisedURL(c, *r)
 		return Matter{
 			Who: ui.Link{URL: at, Label: raisedName(c, r.Case)}, Cause: ui.Link{Label: h.raised.what(c, r.Case)},
-			Act: ui.Link{URL: at, Label: c.Lang.T("lead.act_answer")},
+			Act: link(c.Lang, "lead.act_answer", at),
 		}
 	} else if r != nil && r.Stall.Kind == stall.Unaccepted {
 		out.Who.URL, out.Act = raisedURL(c, *r), assignLink(c, roster, &m.Row)
 		out.Cause.Label = c.Lang.T("lead.unaccepted", c.Lang.Time(time.UnixMilli(r.Stall.Since)), holding(c, roster, &m.Row))
 		return out
 	}
-	out.Act = ui.Link{URL: out.Who.URL, Label: c.Lang.T("why.open")} // unless a remedy is known
+	out.Act = link(c.Lang, "why.open", out.Who.URL) // unless a remedy is known
 	x, err := h.figures.CourseOf(m.Chain)
 	if err != nil || len(x.Legs) == 0 {
 		c.Log.Error("where a dossier stands is not known", "chain", m.Chain.Short(), "err", err)
@@ -181,7 +181,7 @@ func (h *leadPages) matterOf(c *site.Request, a directory.Account, roster *team.
 	if r := m.raised; r != nil && r.Stall.Kind != stall.Unfinished && r.Stall.Kind != stall.Unsent &&
 		r.Stall.Kind != stall.Unreceived { // it was raised for whom it waits for, whatever the office does meanwhile
 		out.Cause.Label = h.raised.what(c, r.Case)
-		out.Act = ui.Link{URL: out.Cause.URL, Label: c.Lang.T("lead.act_look")}
+		out.Act = link(c.Lang, "lead.act_look", out.Cause.URL)
 	}
 	return out
 }
@@ -259,23 +259,23 @@ func (h *leadPages) remedy(c *site.Request, a directory.Account, roster *team.Ro
 		desk.Apologises(h.figures.Ledger, x.Row.Chain)
 	switch here := now.Party == report.Here; {
 	case here && decides && outgoing.Waits(x.Row):
-		return ui.Link{URL: at + "/review", Label: c.Lang.T("lead.act_sign")}
+		return link(c.Lang, "lead.act_sign", at+"/review")
 	case here && roster.Reviews(a.ID, &x.Row):
-		return ui.Link{URL: at + "/review", Label: c.Lang.T("proposal.head_review")}
+		return link(c.Lang, "proposal.head_review", at+"/review")
 	case here && decides && (roster.Holder(&x.Row) == nil || roster.Holds(a.ID, &x.Row)):
-		return ui.Link{URL: at, Label: c.Lang.T("lead.act_decide")}
+		return link(c.Lang, "lead.act_decide", at)
 	case here:
 		return assignLink(c, roster, &x.Row)
 	case mayExtend:
-		return ui.Link{URL: at + "/" + act.Of(act.Extended).Name, Label: c.Lang.T("lead.act_extend")}
+		return link(c.Lang, "lead.act_extend", at+"/"+act.Of(act.Extended).Name)
 	case now.Party == report.Another:
-		return ui.Link{URL: urgeURL(c, ledger.LineCode(x.Row), ""), Label: c.Lang.T("urge.do")}
+		return link(c.Lang, "urge.do", urgeURL(c, ledger.LineCode(x.Row), ""))
 	}
-	return ui.Link{URL: whyURL(c, x.Row.Chain), Label: c.Lang.T("lead.act_look")}
+	return link(c.Lang, "lead.act_look", whyURL(c, x.Row.Chain))
 }
 
 func assignLink(c *site.Request, roster *team.Roster, r *store.Row) ui.Link {
-	out := ui.Link{URL: c.Base() + "/desk/work/" + r.Chain.String() + "/assign", Label: c.Lang.T("lead.act_assign")}
+	out := link(c.Lang, "lead.act_assign", c.Base()+"/desk/work/"+r.Chain.String()+"/assign")
 	if roster.Holder(r) != nil {
 		out.Label = c.Lang.T("lead.act_reassign")
 	}

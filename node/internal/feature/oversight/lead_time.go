@@ -36,7 +36,7 @@ func stagesChart(c *site.Request, in figures.Query, all figures.Spendings) ui.Ch
 		Note:   c.Lang.N("lead.stages_of", all.Of),
 	}
 	if len(all.Each) < all.Of {
-		out.Note = c.Lang.T("lead.stages_sample", c.Lang.Number(int64(len(all.Each))), c.Lang.Number(int64(all.Of)))
+		out.Note = c.Lang.T("lead.stages_sample", number(c.Lang, len(all.Each)), number(c.Lang, all.Of))
 	}
 	for stage := range report.Stages {
 		n, sum := all.At(stage)
@@ -91,7 +91,7 @@ func (h *leadPages) pace(c *site.Request, a directory.Account, in figures.Query)
 func paceSection(c *site.Request, in figures.Query, q figures.Quality, goal int) ui.BoardSection {
 	s := ui.BoardSection{
 		ID: "pace", Text: c.Lang.T("lead.pace_text", goal), Empty: c.Lang.T("figures.none"),
-		Heads: []string{c.Lang.T("col.procedure"), c.Lang.T("lead.legal"), c.Lang.T("lead.took"), c.Lang.T("lead.shorter")},
+		Heads: heads(c.Lang, "col.procedure", "lead.legal", "lead.took", "lead.shorter"),
 	}
 	if q.Pace.N == 0 {
 		return s
@@ -137,9 +137,7 @@ func (h *leadPages) stage(c *site.Request, a directory.Account, in figures.Query
 	shown, pages := site.PagedOrWhole(c, "/desk/lead/stage", "list", places)
 	s := ui.BoardSection{
 		ID: "list", Pages: &pages, Empty: c.Lang.T("figures.none"), Text: stagesChart(c, in, all).Note,
-		Heads: []string{
-			c.Lang.T("work.col_applicant"), c.Lang.T("col.procedure"), c.Lang.T("why.time"), c.Lang.T("col.code"),
-		},
+		Heads: heads(c.Lang, "work.col_applicant", "col.procedure", "why.time", "col.code"),
 	}
 	for _, i := range shown {
 		x, err := h.figures.CourseOf(all.Chains[i])

@@ -39,7 +39,7 @@ type officeColumn struct {
 
 func officeColumns() []officeColumn {
 	cell := func(name, label string, x report.Cell) officeColumn {
-		return officeColumn{name, label, func(c *site.Request, n report.Count) string { return c.Lang.Number(int64(n[x])) },
+		return officeColumn{name, label, func(c *site.Request, n report.Count) string { return number(c.Lang, n[x]) },
 			func(n report.Count) int {
 				return n[x]
 			}}
@@ -119,7 +119,7 @@ func officesChart(c *site.Request, lines []figures.OfficeLine) ui.Chart {
 	for _, l := range lines {
 		if open, settled := l.Count[report.Overdue], l.Count[report.Late]; open+settled > 0 {
 			out.Rows = append(out.Rows, ui.ChartRow{
-				Label: c.OfficeName(l.Ref), Says: c.Lang.Number(int64(open + settled)),
+				Label: c.OfficeName(l.Ref), Says: number(c.Lang, open+settled),
 				Values: []ui.ChartValue{countValue(c, open, ""), countValue(c, settled, "")},
 			})
 		}

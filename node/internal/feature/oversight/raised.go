@@ -131,7 +131,8 @@ func (h *EscalationPages) list(c *site.Request, a directory.Account) error {
 	}
 	if n[0] > 0 { // a dossier is overdue before it is raised, and is raised to its own officer first
 		out.Tiles = []ui.Tile{{
-			Figure: c.Lang.Number(int64(n[0])), Label: c.Lang.T("lead.overdue"), URL: officeListURL(c, "overdue"), Alarm: true,
+			Figure: number(c.Lang, n[0]), Label: c.Lang.T("lead.overdue"), URL: officeListURL(c, "overdue"),
+			Alarm: true,
 		}}
 	}
 	if len(below) > 0 {
@@ -156,7 +157,7 @@ func (h *EscalationPages) list(c *site.Request, a directory.Account) error {
 func (h *EscalationPages) ownSection(c *site.Request, all []watch.Raised, leads bool) ui.BoardSection {
 	s := ui.BoardSection{
 		ID: "raised", Empty: c.Lang.T("raised.none"),
-		Heads: []string{c.Lang.T("work.col_applicant"), c.Lang.T("raised.what"), c.Lang.T("lead.officer")},
+		Heads: heads(c.Lang, "work.col_applicant", "raised.what", "lead.officer"),
 	}
 	for _, x := range all {
 		first := ui.Cell{Text: party.OfRow(*x.Row).String(), Small: x.Code, URL: raisedURL(c, x)}
@@ -214,7 +215,7 @@ func (h *EscalationPages) belowSection(c *site.Request, a directory.Account, all
 	all, pages := site.PagedOrWhole(c, "/desk/raised", "below", all)
 	s := ui.BoardSection{
 		ID: "below", Title: c.Lang.T("raised.below"), Text: c.Lang.T("raised.below_lead"), Pages: &pages,
-		Heads: []string{c.Lang.T("col.code"), c.Lang.T("raised.what"), c.Lang.T("raised.phone"), c.Lang.T("lead.officer")},
+		Heads: heads(c.Lang, "col.code", "raised.what", "raised.phone", "lead.officer"),
 	}
 
 	var offices []string

@@ -267,9 +267,7 @@ func (x reportForm) signingHint(title string) (string, error) {
 
 func (x reportForm) signedTable() (ui.Table, error) {
 	all, err := x.reports.List(x.actor)
-	out := ui.Table{Heads: []string{
-		x.Lang.T("periodic.menu"), x.Lang.T("periodic.number"), x.Lang.T("periodic.signed_by"),
-	}}
+	out := ui.Table{Heads: heads(x.Lang, "periodic.menu", "periodic.number", "periodic.signed_by")}
 	for _, s := range all {
 		out.Rows = append(out.Rows, ui.TableRow{Cells: []ui.Cell{
 			{Text: s.Title, URL: x.Base() + reportPath + "/" + s.ID}, {Text: cmp.Or(s.Number, "–")},

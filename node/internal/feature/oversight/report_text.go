@@ -178,7 +178,7 @@ func sentence(l text.Lang, key string, n report.Count, cells ...report.Cell) str
 	}
 	var numbers []any
 	for _, c := range cells {
-		numbers = append(numbers, l.Number(int64(n[c])))
+		numbers = append(numbers, number(l, n[c]))
 	}
 	return l.T(key, numbers...)
 }
@@ -206,9 +206,9 @@ func (f reported) sourceWords(l text.Lang) string {
 
 	var others []string
 	for _, s := range f.page.sources {
-		others = append(others, s.System+": "+l.Number(int64(s.Count[report.Received])))
+		others = append(others, s.System+": "+number(l, s.Count[report.Received]))
 	}
-	return l.T("periodic.by_source", l.Number(int64(f.table.Total[report.Received])), strings.Join(others, "; "))
+	return l.T("periodic.by_source", number(l, f.table.Total[report.Received]), strings.Join(others, "; "))
 }
 
 func (f reported) paceWords(l text.Lang) string {
@@ -217,7 +217,7 @@ func (f reported) paceWords(l text.Lang) string {
 	}
 	mean := func(minutes float64) string { return roughly(l, time.Duration(minutes/float64(f.pace.N))*time.Minute) }
 	g := ui.Gauge{Figure: l.T("lead.percent", f.pace.Shorter()), Value: float64(f.pace.Shorter())}
-	return l.T("periodic.pace", l.Number(int64(f.pace.N)), mean(f.pace.Took), mean(f.pace.Legal)) + " " +
+	return l.T("periodic.pace", number(l, f.pace.N), mean(f.pace.Took), mean(f.pace.Legal)) + " " +
 		goalWords(l, "periodic.shorter", against(l, g, f.goals.Shorter, true))
 }
 
@@ -233,20 +233,19 @@ func (f reported) lateWords(l text.Lang) string {
 			worst = line
 		}
 	}
-	number := func(n int) string { return l.Number(int64(n)) }
-	return l.T("periodic.late", number(all), number(n[report.LateHere]), number(n[report.LateElsewhere]),
-		number(n[report.Apologised]), worst.Name.VI, number(worst.Count[report.Late]+worst.Count[report.Overdue]))
+	return l.T("periodic.late", number(l, all), number(l, n[report.LateHere]), number(l, n[report.LateElsewhere]),
+		number(l, n[report.Apologised]), worst.Name.VI, number(l, worst.Count[report.Late]+worst.Count[report.Overdue]))
 }
 
 func (f reported) opinionWords(l text.Lang) string {
-	number := func(n int) string { return l.Number(int64(n)) }
 	rated, said := l.T("periodic.not_rated"), l.T("periodic.no_complaint")
 	if good := satisfiedOf(f.rated); len(f.rated) > 0 {
-		rated = l.T("periodic.rated", number(len(f.rated)), number(good)) + " " +
+		rated = l.T("periodic.rated", number(l, len(f.rated)), number(l, good)) + " " +
 			shareWords(l, "periodic.satisfied", good, len(f.rated), f.goals.Satisfied)
 	}
 	if s := f.said; s.Received > 0 {
-		said = l.T("periodic.complaints", number(s.Received), number(s.Settled), number(s.InTime), number(s.Overdue))
+		said = l.T("periodic.complaints",
+			number(l, s.Received), number(l, s.Settled), number(l, s.InTime), number(l, s.Overdue))
 	}
 	return rated + " " + said
 }
@@ -256,7 +255,7 @@ func factWords(l text.Lang, f ui.Fact) string {
 	var parts []string
 	for _, n := range f.Numbers {
 		if n.N > 0 {
-			parts = append(parts, text.Lower(n.Label)+": "+l.Number(int64(n.N)))
+			parts = append(parts, text.Lower(n.Label)+": "+number(l, n.N))
 		}
 	}
 	if len(parts) == 0 {
@@ -278,7 +277,7 @@ func (f reported) statutoryAppendix(c *site.Request, in figures.Query, period st
 	for i, line := range figureLines(c, in, f.table, form, f.page.sources) {
 		row := []string{strconv.Itoa(i + 1), line.Label}
 		for _, n := range line.Numbers {
-			row = append(row, c.Lang.Number(int64(n.N)))
+			row = append(row, number(c.Lang, n.N))
 		}
 		out.Rows = append(out.Rows, row)
 	}
@@ -316,7 +315,7 @@ func (x reportForm) lateAppendix(c *site.Request, all []digest.Digest, period st
 		})
 	}
 	if len(all) > maxLateRows {
-		out.Below = append(out.Below, l.T("periodic.late_cut", maxLateRows, l.Number(int64(len(all)))))
+		out.Below = append(out.Below, l.T("periodic.late_cut", maxLateRows, number(l, len(all))))
 	}
 	return out
 }

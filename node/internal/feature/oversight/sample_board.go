@@ -13,7 +13,7 @@ func sampleBoards(s *sampler.Sampler) {
 	office, at := s.Say("UBND xã Vĩnh Lương", "Vĩnh Lương Commune"), l.Time(s.Now)
 	raised := ui.BoardSection{
 		ID: "raised", Title: l.T("raised.title"), Empty: l.T("raised.none"),
-		Heads: []string{l.T("col.code"), l.T("raised.what"), l.T("lead.officer")},
+		Heads: heads(l, "col.code", "raised.what", "lead.officer"),
 	}
 	s.AddDesk("raised-none", ui.Board{Heading: l.T("raised.title"), Back: "/x", Sections: []ui.BoardSection{raised}})
 	for _, c := range desk.SampleCases(s, "", 3) {
@@ -22,7 +22,7 @@ func sampleBoards(s *sampler.Sampler) {
 			{Text: l.T("raised.unreceived", office, at), Small: l.T("raised.head", at)}, {Text: l.T("lead.nobody")},
 		}})
 	}
-	parts := ui.BoardSection{Title: l.T("why.parts"), Heads: []string{l.T("why.who"), l.T("why.time")},
+	parts := ui.BoardSection{Title: l.T("why.parts"), Heads: heads(l, "why.who", "why.time"),
 		Lines: []ui.TableRow{
 			{Cells: []ui.Cell{{Text: l.T("why.here")},
 				{Text: l.Spent(43 * time.Hour), Part: 43, Whole: 50, Late: true}}},
@@ -40,7 +40,7 @@ func sampleBoards(s *sampler.Sampler) {
 	})
 	s.AddDesk("province-draft", ui.Board{Heading: l.T("centre.draft"), Back: "/x", Sections: []ui.BoardSection{{
 		Text: l.T("centre.no_change"), Links: []ui.Link{
-			{URL: "/x", Label: l.T("centre.act.edit")}, {URL: "/y", Label: l.T("centre.act.file")},
+			link(l, "centre.act.edit", "/x"), link(l, "centre.act.file", "/y"),
 		},
 	}}})
 	wrong := []ui.Problem{{Field: "file", Text: l.T("outage.fault.file")}}

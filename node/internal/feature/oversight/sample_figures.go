@@ -128,8 +128,8 @@ func sampleBeneath(s *sampler.Sampler, terms Terms) {
 		s.Say("UBND huyện Diên Khánh", "Diên Khánh District"), s.Say("UBND xã Vĩnh Lương", "Vĩnh Lương Commune")} {
 		r := OfficeRow{
 			Name: name, Numbers: []string{
-				l.Number(int64(4200 - i*1900)), l.Number(int64(4100 - i*1900)), l.Share(980-i, 1000), l.Number(100),
-				l.Number(int64(9 - i*4)),
+				number(l, 4200-i*1900), number(l, 4100-i*1900), l.Share(980-i, 1000), l.Number(100),
+				number(l, 9-i*4),
 			},
 		}
 		if i == 1 {

@@ -88,7 +88,7 @@ func sampleGauges(l text.Lang, counted int) []ui.Gauge {
 		part := []int{971, 612, 260, 920}[i] * counted
 		g := shareGauge(l, part, 1000*counted, []float64{100, 50, 30, 90}[i])
 		g.Label, g.URL = l.T(label), "/x"
-		g.Note = l.T("lead.timely_of", l.Number(int64(part)), l.Number(int64(1000*counted)))
+		g.Note = l.T("lead.timely_of", number(l, part), number(l, 1000*counted))
 		out = append(out, g)
 	}
 	return out
@@ -100,7 +100,7 @@ func sampleLead(s *sampler.Sampler) {
 	empty := func(title, words string) ui.Chart { return ui.Chart{Title: l.T(title), Empty: l.T(words)} }
 	p := Lead{
 		Terms: sampleTerms(l), Files: sampleFiles(l), InProgress: ui.Link{URL: "/x", Label: l.N("lead.in_progress", 0)},
-		Gauges: sampleGauges(l, 0), Links: []ui.Link{{URL: "/x", Label: l.T("lead.index")}},
+		Gauges: sampleGauges(l, 0), Links: []ui.Link{link(l, "lead.index", "/x")},
 		Weeks: empty("lead.weeks", "lead.none_settled"), Stages: empty("lead.stages", "lead.none_decided"),
 		ByPerson: empty("lead.by_person", "lead.none_late"), ByField: empty("lead.by_field", "lead.none_late"),
 		Loads: empty("lead.load", "lead.no_load"),
@@ -125,7 +125,7 @@ func sampleLead(s *sampler.Sampler) {
 	s.AddDesk("lead-pace", LeadPart{
 		Heading: l.T("lead.pace"), Back: "/x", Terms: p.Terms, Chart: p.Stages, Gains: []string{p.Gain},
 		Sections: []ui.BoardSection{{
-			ID: "pace", Text: l.T("lead.pace_text", 30), Heads: []string{l.T("col.procedure"), l.T("lead.shorter")},
+			ID: "pace", Text: l.T("lead.pace_text", 30), Heads: heads(l, "col.procedure", "lead.shorter"),
 			Lines: []ui.TableRow{{Cells: []ui.Cell{{Text: l.T("figures.sum")}, {Text: l.T("lead.percent", 26), Late: true}}}},
 		}},
 	})
@@ -146,7 +146,7 @@ func sampleReport(s *sampler.Sampler) {
 	p.Problems = []ui.Problem{{Field: "pin", Text: l.T("periodic.need_pin")}}
 	p.Fields = ui.Beside(reportFields(l, url.Values{"role": {"Chủ tịch"}}, true), p.Problems)
 	p.Signed = ui.Table{
-		Heads: []string{l.T("periodic.menu"), l.T("periodic.number")},
+		Heads: heads(l, "periodic.menu", "periodic.number"),
 		Rows:  []ui.TableRow{{Cells: []ui.Cell{{Text: p.Subject, URL: "/x"}, {Text: "07/BC-UBND"}}}},
 	}
 	s.AddDesk("periodic-wrong", p)

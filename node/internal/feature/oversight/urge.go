@@ -129,7 +129,7 @@ func (h *EscalationPages) urgeSection(c *site.Request, a directory.Account) (ui.
 	all, pages := site.PagedOrWhole(c, "/desk/raised", "urged", all)
 	s := ui.BoardSection{
 		ID: "urged", Title: c.Lang.T("urge.title"), Text: c.Lang.T("urge.inside"), Pages: &pages,
-		Heads: []string{c.Lang.T("col.code"), c.Lang.T("urge.text")},
+		Heads: heads(c.Lang, "col.code", "urge.text"),
 	}
 	for _, u := range all {
 		code := ui.Cell{Text: u.Code, Code: true}

@@ -132,7 +132,7 @@ func (h *whyPages) show(c *site.Request, a directory.Account) error {
 	out := ui.Board{
 		Over: c.Short(x.Procedure) + " – " + party.OfRow(x.Row).String(), Heading: c.Lang.T("why.title", code), Back: at,
 		Sections: []ui.BoardSection{h.parts(c, x), h.legs(c, x), dueSection(c, v)},
-		Links:    []ui.Link{{URL: at, Label: c.Lang.T("why.open")}},
+		Links:    []ui.Link{link(c.Lang, "why.open", at)},
 	}
 	if x.Late {
 		out.Answer = behind(c, x, c.Now()) + ". " + h.cause(c, x)
@@ -150,7 +150,7 @@ func (h *whyPages) show(c *site.Request, a directory.Account) error {
 
 func (h *whyPages) parts(c *site.Request, x figures.Course) ui.BoardSection {
 	s := ui.BoardSection{
-		Title: c.Lang.T("why.parts"), Heads: []string{c.Lang.T("why.who"), c.Lang.T("why.time")},
+		Title: c.Lang.T("why.parts"), Heads: heads(c.Lang, "why.who", "why.time"),
 		Notes: []string{c.Lang.T("why.how")}, Narrow: true,
 	}
 	holds, whole := report.Holds(x.Legs)
@@ -168,7 +168,7 @@ func (h *whyPages) parts(c *site.Request, x figures.Course) ui.BoardSection {
 func (h *whyPages) legs(c *site.Request, x figures.Course) ui.BoardSection {
 	s := ui.BoardSection{
 		Title: c.Lang.T("why.legs"), Empty: c.Lang.T("why.no_time"),
-		Heads: []string{c.Lang.T("why.from"), c.Lang.T("why.who"), c.Lang.T("why.step"), c.Lang.T("why.time")},
+		Heads: heads(c.Lang, "why.from", "why.who", "why.step", "why.time"),
 	}
 	for _, l := range x.Legs {
 		if l.Time < time.Minute/2 {

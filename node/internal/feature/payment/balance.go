@@ -4,15 +4,15 @@ import (
 	"motcua/node/dossier"
 	"motcua/node/internal/certification/certify"
 	"motcua/node/internal/ui"
+	"motcua/node/internal/ui/present"
 	"motcua/node/text"
 )
 
 // BalanceRows say what is due, what was paid, and what changes hands.
 func BalanceRows(l text.Lang, b certify.Balance) []ui.Row {
-	rows := []ui.Row{
-		{Label: l.T("settle.due"), Value: l.Money(b.Due)},
-		{Label: l.T("settle.paid"), Value: l.Money(b.Bill.Received())},
-	}
+	rows := present.FilledRows(l,
+		"settle.due", l.Money(b.Due),
+		"settle.paid", l.Money(b.Bill.Received()))
 	if b.Difference() > 0 {
 		rows = append(rows, ui.Row{Label: l.T("settle.take"), Value: l.Money(uint64(b.Difference()))})
 	}

@@ -77,7 +77,7 @@ func (h *cashPages) section(
 		return err
 	}
 	if h.money.MaySee(a) {
-		out.Links = append(out.Links, ui.Link{URL: c.Base() + money.Page, Label: c.Lang.T("money.title")})
+		out.Links = append(out.Links, link(c.Lang, "money.title", c.Base()+money.Page))
 	}
 	if !books.AreOwn() {
 		out.Text = ""
@@ -114,7 +114,7 @@ func (h *cashPages) forgotten(c *site.Request, a directory.Account, day director
 func closingList(c *site.Request, all []till.Closing, cleared till.Clearance) ui.TillList {
 	out := ui.TillList{
 		Title: c.Lang.T("cash.all"), Empty: c.Lang.T("takings.none"),
-		Heads: []string{c.Lang.T("takings.by"), c.Lang.T("col.state"), c.Lang.T("cash.booked")},
+		Heads: heads(c.Lang, "takings.by", "col.state", "cash.booked"),
 	}
 	for _, x := range all {
 		state := ui.Cell{Text: c.Lang.T("cash.open")}
@@ -250,7 +250,7 @@ func (h *cashPages) showClosing(c *site.Request, a directory.Account, in url.Val
 }
 
 func paperButtons(l text.Lang, at string) []ui.Link {
-	return []ui.Link{{URL: at + "/pdf", Label: l.T("bl.a4")}, {URL: at + "/pdf?paper=80", Label: l.T("bl.roll")}}
+	return []ui.Link{link(l, "bl.a4", at+"/pdf"), link(l, "bl.roll", at+"/pdf?paper=80")}
 }
 
 func (h *cashPages) takeOver(c *site.Request, a directory.Account) error {

@@ -17,7 +17,7 @@ func (h *cashPages) addClearance(c *site.Request, a directory.Account, x till.Cl
 	if x.At > 0 {
 		out.Lists[0].Notes = []string{c.Lang.T("cash.cleared", x.By, c.Lang.Day(x.Through), x.Reason)}
 	} else if h.cash.Rights.Leads(a) {
-		out.Links = []ui.Link{{URL: inBooks(c, c.Base()+clearPath), Label: c.Lang.T("cash.clear")}}
+		out.Links = []ui.Link{link(c.Lang, "cash.clear", inBooks(c, c.Base()+clearPath))}
 	}
 }
 

@@ -56,7 +56,7 @@ func (h *creditPages) list(c *site.Request, a directory.Account) error {
 	}
 	if books.AreOwn() {
 		out.Text = h.credits.Contact().Words(c.Lang)
-		out.Buttons = []ui.Link{{URL: c.Base() + statementPath, Label: c.Lang.T("statement.title")}}
+		out.Buttons = []ui.Link{link(c.Lang, "statement.title", c.Base()+statementPath)}
 	}
 	out.Lists = []ui.TillList{
 		h.table(c, "credit.open", open[:min(len(open), 200)]), h.table(c, "credit.of_day", all),
@@ -74,7 +74,7 @@ func (h *creditPages) list(c *site.Request, a directory.Account) error {
 	})
 	if len(missing) > 0 {
 		out.Lists = slices.Insert(out.Lists, 1, matterList(c, "money.unreported", missing))
-		out.Buttons = append(out.Buttons, ui.Link{URL: c.Base() + money.Page, Label: c.Lang.T("money.title")})
+		out.Buttons = append(out.Buttons, link(c.Lang, "money.title", c.Base()+money.Page))
 	}
 	return c.Show(out)
 }
@@ -83,7 +83,7 @@ func (h *creditPages) table(c *site.Request, title string, all []credit.Credit) 
 	l := c.Lang
 	out := ui.TillList{
 		Title: l.T(title), Empty: l.T("credit.none"),
-		Heads: []string{l.T("credit.transaction"), l.T("credit.text"), l.T("col.state"), l.T("takings.sum")},
+		Heads: heads(l, "credit.transaction", "credit.text", "col.state", "takings.sum"),
 	}
 	for _, x := range all {
 		n := x.Notice
@@ -276,12 +276,12 @@ func (h *platformPages) begin(c *site.Request, who premises.Citizen) error {
 		if start.Obstacle != checkout.None {
 			out.Warnings = []string{c.Lang.T(obstacleWords(start.Obstacle))}
 			if start.Obstacle != checkout.PlatformDown && start.Obstacle != checkout.OfficeDown {
-				out.Text, out.Ask, out.Buttons = "", nil, []ui.Link{{URL: out.Back, Label: c.Lang.T("credit.to_dossier")}}
+				out.Text, out.Ask, out.Buttons = "", nil, []ui.Link{link(c.Lang, "credit.to_dossier", out.Back)}
 			}
 			return
 		}
 		c.W.Header().Set("Refresh", "0; url="+start.URL)
-		out.Ask, out.Buttons = nil, []ui.Link{{URL: start.URL, Label: c.Lang.T("credit.go")}}
+		out.Ask, out.Buttons = nil, []ui.Link{link(c.Lang, "credit.go", start.URL)}
 	})
 }
 

@@ -52,7 +52,7 @@ func receiptPage(c *site.Request, tl *till.Till, r ereceipt.Receipt, at string) 
 		return out
 	}
 
-	out.Buttons = append(out.Buttons, ui.Link{URL: at + "/xml", Label: l.T("bl.xml")})
+	out.Buttons = append(out.Buttons, link(l, "bl.xml", at+"/xml"))
 	if r.SignedAt == 0 {
 		out.Text = l.T("bl.not_signed_yet")
 	}
@@ -123,7 +123,7 @@ func (h *receiptPages) send(c *site.Request, r ereceipt.Receipt) error {
 // atDesk finds the receipt of the address for a handler.
 func (h *receiptPages) atDesk(
 	next func(*site.Request, ereceipt.Receipt) error,
-) func(*site.Request, directory.Account) error {
+) handler {
 	return func(c *site.Request, a directory.Account) error {
 		r, err := h.receipts.AtDesk(c.R.Context(), a, c.R.PathValue("payment"))
 		if directory.CodeOf(err) == directory.NotFound {
@@ -153,7 +153,7 @@ func (h *receiptPages) seeConfirmation(c *site.Request) error {
 	}
 	return c.Show(ui.TillPage{
 		Heading: c.Lang.T("bl.title"), Text: keeperWords(c, h.receipts.Till, books),
-		Buttons: []ui.Link{{URL: c.Base() + confirmation, Label: c.Lang.T("bl.confirmation")}},
+		Buttons: []ui.Link{link(c.Lang, "bl.confirmation", c.Base()+confirmation)},
 	})
 }
 
@@ -193,18 +193,18 @@ func deskReceiptPage(c *site.Request, tl *till.Till, r ereceipt.Receipt) ui.Till
 // correctionLinks lead from the address of a receipt and that of its dossier to a replacement and to a refund.
 func correctionLinks(l text.Lang, at, dossier string) []ui.Link {
 	return []ui.Link{
-		{URL: at + "/replace", Label: l.T("bl.replace")}, {URL: dossier + "/refund", Label: l.T("bl.cancel")},
+		link(l, "bl.replace", at+"/replace"), link(l, "bl.cancel", dossier+"/refund"),
 	}
 }
 
 // paymentLinks lead to the receipt of a payment.
 func paymentLinks(c *site.Request, tl *till.Till, code string, p dossier.Payment) []ui.Link {
-	pdf := ui.Link{URL: ReceiptURL(c, p), Label: c.Lang.T("bl.pdf")}
-	more := ui.Link{URL: strings.Replace(pdf.URL, "/pdf?", "?", 1), Label: c.Lang.T("bl.title")}
+	pdf := link(c.Lang, "bl.pdf", ReceiptURL(c, p))
+	more := link(c.Lang, "bl.title", strings.Replace(pdf.URL, "/pdf?", "?", 1))
 	if c.Site != ui.Desk {
 		files := c.Base() + "/dossiers/" + code + "/files/"
 		pdf.URL = files + till.FileID(p.ID, "pdf").String()
-		more = ui.Link{URL: files + till.FileID(p.ID, "xml").String(), Label: c.Lang.T("bl.xml")}
+		more = link(c.Lang, "bl.xml", files+till.FileID(p.ID, "xml").String())
 	}
 	if _, ok := ereceipt.CollectionOf(p.Paid); ok {
 		if pdf.Label = c.Lang.T("bl.advice_pdf"); c.Site != ui.Desk {

@@ -56,7 +56,7 @@ func (h *taxPages) section(
 		return nil
 	}
 	out.Warnings, out.Lists = s.Warnings(c.Lang), []ui.TillList{list}
-	out.Links = []ui.Link{{URL: c.Base() + "/desk/receipts/setup", Label: c.Lang.T("bl.setup")}}
+	out.Links = []ui.Link{link(c.Lang, "bl.setup", c.Base()+"/desk/receipts/setup")}
 	if s.Provider.Name == ereceipt.Own || len(reports) > 0 {
 		out.Lists = append(out.Lists, reportList(c, reports))
 	}
@@ -128,7 +128,7 @@ func receiptList(c *site.Request, all []ereceipt.Receipt, now ereceipt.Provider)
 	l := c.Lang
 	out := ui.TillList{
 		Title: l.T("bl.of_day"), Empty: l.T("bl.none"),
-		Heads: []string{l.T("bl.payer"), l.T("takings.receipt"), l.T("col.state"), l.T("takings.sum")},
+		Heads: heads(l, "bl.payer", "takings.receipt", "col.state", "takings.sum"),
 	}
 	for _, r := range all {
 		if r.AtProvider() {
@@ -175,7 +175,7 @@ func outsideRows(c *site.Request, takings []till.Taking, kept []ereceipt.Receipt
 func reportList(c *site.Request, all []till.Report) ui.TillList {
 	out := ui.TillList{
 		Title: c.Lang.T("bl.summaries"), Empty: c.Lang.T("bl.no_summary"),
-		Heads: []string{c.Lang.T("bl.summary"), c.Lang.T("col.state"), c.Lang.T("bl.lines")},
+		Heads: heads(c.Lang, "bl.summary", "col.state", "bl.lines"),
 	}
 	for _, r := range all {
 		out.Rows = append(out.Rows, []ui.Cell{
@@ -287,8 +287,8 @@ func (h *taxPages) showSummary(c *site.Request, a directory.Account, in url.Valu
 	l, at := c.Lang, c.Base()+"/desk/summaries/"+r.Name()
 	out := ui.TillPage{
 		Heading: l.T("bl.summary") + " " + r.Name(), Back: c.Base() + "/desk/receipts",
-		Buttons: []ui.Link{{URL: at + "/xml", Label: l.T("bl.xml")},
-			{URL: at + "/xlsx", Label: l.T("takings.table")}},
+		Buttons: []ui.Link{link(l, "bl.xml", at+"/xml"),
+			link(l, "takings.table", at+"/xlsx")},
 		Rows: []ui.Row{
 			{Label: l.T("bl.lines"), Value: strconv.Itoa(len(r.Summary.Lines))},
 			{Label: l.T("col.state"), Value: reportState(l, r)},

@@ -84,17 +84,17 @@ func feeAdvice(l text.Lang, v view.Dossier) string {
 func BillTag(l text.Lang, b dossier.Bill) ui.Tag {
 	switch {
 	case b.Over && !b.Settled():
-		return ui.Tag{Label: l.T("fee.over_now"), Tone: text.Quiet}
+		return site.Tag(l, "fee.over_now", text.Quiet)
 	case !b.Said:
-		return ui.Tag{Label: l.T("fee.unsaid"), Tone: text.Quiet}
+		return site.Tag(l, "fee.unsaid", text.Quiet)
 	case b.Left() > 0:
 		return ui.Tag{Label: l.T("fee.owing", l.Money(b.Left())), Tone: text.Wait}
 	case b.Received() > b.Total():
 		return ui.Tag{Label: l.T("fee.over", l.Money(b.Received()-b.Total())), Tone: text.Wait}
 	case b.Total() == 0:
-		return ui.Tag{Label: l.T("fee.exempt"), Tone: text.Good}
+		return site.Tag(l, "fee.exempt", text.Good)
 	}
-	return ui.Tag{Label: l.T("fee.settled"), Tone: text.Good}
+	return site.Tag(l, "fee.settled", text.Good)
 }
 
 // feeName is a fee of the catalogue in the reader's language, with its case where several have one name.
@@ -160,7 +160,7 @@ func deskBill(c *site.Request, tl *till.Till, v view.Dossier) *ui.Bill {
 
 	out.Note = recountNote(c.Lang, v.Bill.Recount(v.Fees))
 	if strings.Contains(c.Around.Warnings.IDs, warning.New(warned.FeeOutdated).ID()) {
-		out.State = ui.Tag{Label: c.Lang.T("fee.outdated"), Tone: text.Wait}
+		out.State = site.Tag(c.Lang, "fee.outdated", text.Wait)
 	}
 
 	due := !v.Bill.Over && !v.Bill.Settled()

@@ -40,9 +40,10 @@ func (t Taking) note() string { return text.Address(t.Back, t.Payer) }
 
 // LinesTable returns Lines as a table.
 func (p Takings) LinesTable(l text.Lang) ui.Table {
-	t := ui.Table{Amounts: true, Book: true, Heads: []string{
-		l.T("col.applicant"), l.T("takings.at"), l.T("takings.receipt"), l.T("takings.by"), l.T("takings.sum"),
-	}}
+	t := ui.Table{
+		Amounts: true, Book: true,
+		Heads: heads(l, "col.applicant", "takings.at", "takings.receipt", "takings.by", "takings.sum"),
+	}
 	for _, x := range p.Lines {
 		t.Rows = append(t.Rows, ui.TableRow{Cells: []ui.Cell{
 			ui.PersonCell(x.Applicant, x.Code, x.URL),

@@ -119,10 +119,11 @@ func basisField(l text.Lang, in url.Values) ui.Field {
 
 // entered lists all rates that the office has ever entered.
 func (h *ratePages) entered(c *site.Request, a directory.Account, all []till.OwnRate) ui.TillList {
-	list := ui.TillList{Title: c.Lang.T("own_rate.entered"), Empty: c.Lang.T("own_rate.none"), Heads: []string{
-		c.Lang.T("label.procedure"), c.Lang.T("own_rate.from"), c.Lang.T("own_rate.basis"), c.Lang.T("own_rate.by"),
-		c.Lang.T("own_rate.amount"),
-	}}
+	list := ui.TillList{
+		Title: c.Lang.T("own_rate.entered"), Empty: c.Lang.T("own_rate.none"),
+		Heads: heads(c.Lang,
+			"label.procedure", "own_rate.from", "own_rate.basis", "own_rate.by", "own_rate.amount"),
+	}
 	for i, r := range all {
 		p, _ := h.procedures.Current(r.Procedure, c.Date())
 		state := ""

@@ -114,12 +114,12 @@ func (h *ratePages) groups(c *site.Request, a directory.Account, rows []feeRow, 
 
 		i := slices.IndexFunc(out, func(g ui.GridGroup) bool { return g.Title == title })
 		if i < 0 {
-			heads := []string{c.Lang.T("own_rate.fee"), c.Lang.T("own_rate.in_force")}
+			columns := heads(c.Lang, "own_rate.fee", "own_rate.in_force")
 			for _, f := range shown.Fields {
-				heads = append(heads, f.Label)
+				columns = append(columns, f.Label)
 			}
 			i = len(out)
-			out = append(out, ui.GridGroup{Title: title, Heads: heads, Folded: i > 0})
+			out = append(out, ui.GridGroup{Title: title, Heads: columns, Folded: i > 0})
 		}
 		out[i].Rows = append(out[i].Rows, shown)
 	}

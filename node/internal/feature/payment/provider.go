@@ -28,7 +28,7 @@ func collectionPage(l text.Lang, r ereceipt.Receipt, at string) ui.TillPage {
 	out := ui.TillPage{
 		Heading: l.T("bl.of_collection", r.Ref.Digits()), Warnings: r.Remarks(l), Rows: paymentRows(l, r),
 		Buttons: []ui.Link{
-			{URL: at + "/pdf", Label: l.T("bl.advice_a4")}, {URL: at + "/pdf?paper=80", Label: l.T("bl.advice_roll")},
+			link(l, "bl.advice_a4", at+"/pdf"), link(l, "bl.advice_roll", at+"/pdf?paper=80"),
 		},
 	}
 	if r.IsAwaited() && r.CancelledAt == 0 {
@@ -50,7 +50,7 @@ func deskCollectionPage(l text.Lang, base string, r ereceipt.Receipt, s till.Pro
 	out.Links = []ui.Link{toDossier}
 	out.Rows = append(out.Rows, ui.Row{Label: l.T("bl.own_code"), Value: ereceipt.Grouped(r.Lookup)})
 	list := ui.TillList{
-		Title: l.T("takings.receipt"), Heads: []string{l.T("bl.fee"), l.T("col.state"), l.T("bl.to_do"), l.T("takings.sum")},
+		Title: l.T("takings.receipt"), Heads: heads(l, "bl.fee", "col.state", "bl.to_do", "takings.sum"),
 	}
 	for _, p := range r.Parts {
 		if why := partWarning(l, r, p, s); why != "" && !slices.Contains(out.Warnings, why) {
@@ -167,7 +167,7 @@ type providerForm struct {
 }
 
 // serve shows a form, and stores what is posted. The part is the one that the address names, if it names any.
-func (h *receiptPages) serve(f providerForm) func(*site.Request, directory.Account) error {
+func (h *receiptPages) serve(f providerForm) handler {
 	return func(c *site.Request, a directory.Account) error {
 		r, err := h.receipts.AtDesk(c.R.Context(), a, c.R.PathValue("payment"))
 		if err != nil {

@@ -7,7 +7,9 @@ import (
 	"motcua/node/internal/casework/status"
 	"motcua/node/internal/feature/desk"
 	"motcua/node/internal/feature/portal"
+	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
+	"motcua/node/internal/ui/present"
 	"motcua/node/internal/ui/sampler"
 	"motcua/node/text"
 )
@@ -38,7 +40,7 @@ func Samples(s *sampler.Sampler) {
 	}
 	owed.Owed, owed.Advice, owed.Online = 16_000, l.T("fee.do_transfer", l.Money(16_000)), "/x/pay"
 	s.Add("dossier-owed", "Nguyễn Văn Hải", d)
-	d.Bill = &ui.Bill{State: ui.Tag{Label: l.T("fee.unsaid"), Tone: text.Quiet}, Note: l.T("fee.unsaid_text")}
+	d.Bill = &ui.Bill{State: site.Tag(l, "fee.unsaid", text.Quiet), Note: l.T("fee.unsaid_text")}
 	s.Add("dossier-fee-unsaid", "Nguyễn Văn Hải", d)
 	atDesk := owed
 	atDesk.Acts = []ui.Act{
@@ -53,7 +55,7 @@ func Samples(s *sampler.Sampler) {
 	}
 	s.AddDesk("case-owed", shown)
 	shown.Bill = &ui.Bill{
-		State: ui.Tag{Label: l.T("fee.exempt"), Tone: text.Good}, Relief: s.Long(s.Say("Hộ nghèo", "Poor household")),
+		State: site.Tag(l, "fee.exempt", text.Good), Relief: s.Long(s.Say("Hộ nghèo", "Poor household")),
 		Acts: atDesk.Acts[1:2],
 	}
 	s.AddDesk("case-exempt", shown)
@@ -115,10 +117,10 @@ func sampleTakings(s *sampler.Sampler) {
 	}
 	ui.Named(fields, "from").Hint, ui.Named(fields, "to").Hint = "", ""
 	p := Takings{
-		Fields: fields, Table: "/x", Part: l.T("takings.part"), Sums: []ui.Row{
-			{Label: l.T("fee.in_cash"), Value: l.Money(64_000)}, {Label: l.T("takings.transfers"),
-				Value: l.Money(1_250_000)}, {Label: l.T("takings.all"), Value: l.Money(1_314_000)},
-		},
+		Fields: fields, Table: "/x", Part: l.T("takings.part"), Sums: present.FilledRows(l,
+			"fee.in_cash", l.Money(64_000),
+			"takings.transfers", l.Money(1_250_000),
+			"takings.all", l.Money(1_314_000)),
 	}
 	p.Heading = root + ", " + l.T("takings.period", "23/11/2026", "23/11/2026")
 	p.Accounts = []string{

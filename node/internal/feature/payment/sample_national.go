@@ -21,7 +21,7 @@ func sampleNational(s *sampler.Sampler) {
 	s.AddDesk("national-agree", board)
 	board.Answer = l.T("national.down", at)
 	board.Sections = append(board.Sections, ui.BoardSection{
-		Title: l.T("national.dossiers"), Heads: []string{l.T("col.code"), l.T("national.difference")},
+		Title: l.T("national.dossiers"), Heads: heads(l, "col.code", "national.difference"),
 		Lines: []ui.TableRow{{Cells: []ui.Cell{
 			{Text: "H32.22327-261120-0007", URL: "/x", Code: true},
 			{Text: l.T("national.missing"), Small: l.T("national.retrying")},

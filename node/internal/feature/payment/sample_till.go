@@ -14,10 +14,7 @@ func sampleRates(s *sampler.Sampler) {
 		Fields: []ui.Field{basisField(l, nil)},
 		Groups: []ui.GridGroup{{
 			Title: l.T("own_rate.common"),
-			Heads: []string{
-				l.T("own_rate.fee"), l.T("own_rate.in_force"), l.T("own_rate.amount"), l.T("own_rate.online"),
-				l.T("own_rate.per"),
-			},
+			Heads: heads(l, "own_rate.fee", "own_rate.in_force", "own_rate.amount", "own_rate.online", "own_rate.per"),
 			Rows: []ui.GridRow{{
 				Name:   ui.Cell{Text: s.Say("Xác nhận tình trạng hôn nhân", "Certificate of marital status")},
 				Stored: fee.stored(l), Fields: fee.fields(l, nil),
@@ -38,11 +35,11 @@ func sampleTill(s *sampler.Sampler) {
 	day := []ui.Field{ui.DayField(l, "day", "bl.day", "04/01/2027")}
 	list := ui.TillList{
 		Title: l.T("bl.of_day"), Empty: l.T("bl.none"),
-		Heads: []string{l.T("takings.receipt"), l.T("col.state"), l.T("takings.sum")},
+		Heads: heads(l, "takings.receipt", "col.state", "takings.sum"),
 	}
 	s.AddDesk("receipts-none", Takings{Fields: day, Unfolded: true, Receipts: &ui.TillPage{
 		Warnings: []string{l.T("bl.warn_soon")},
-		Lists:    []ui.TillList{list}, Links: []ui.Link{{URL: "/x", Label: l.T("bl.setup")}},
+		Lists:    []ui.TillList{list}, Links: []ui.Link{link(l, "bl.setup", "/x")},
 	}})
 	list.Rows = [][]ui.Cell{
 		{{Text: number, URL: "/x", Small: l.Time(s.Now)}, {Text: l.T("bl.unsigned")}, {Text: l.Number(24_000)}},
@@ -57,7 +54,7 @@ func sampleTill(s *sampler.Sampler) {
 	s.Add("money-receipt", "", ui.TillPage{
 		Heading: l.T("bl.one", number), Warnings: []string{l.T("bl.replaced_by", "27TAA 00000013")},
 		Rows: []ui.Row{{Label: l.T("bl.total"), Value: l.Money(24_000)}}, Buttons: []ui.Link{
-			{URL: "/x", Label: l.T("bl.a4")}, {URL: "/x", Label: l.T("bl.xml")},
+			link(l, "bl.a4", "/x"), link(l, "bl.xml", "/x"),
 		},
 	})
 	for _, problems := range [][]ui.Problem{nil, {{Field: "reason", Text: l.T("cash.why")}}} {

@@ -84,9 +84,10 @@ func checks(l text.Lang, s statement.Statement) string {
 }
 
 func previewList(l text.Lang, title string) ui.TillList {
-	return ui.TillList{Title: l.T(title), Heads: []string{
-		l.T("statement.row"), l.T("credit.transaction"), l.T("credit.text"), l.T("col.code"), l.T("takings.sum"),
-	}}
+	return ui.TillList{
+		Title: l.T(title),
+		Heads: heads(l, "statement.row", "credit.transaction", "credit.text", "col.code", "takings.sum"),
+	}
 }
 
 func previewRow(l text.Lang, line statement.Line, f credit.Forecast) []ui.Cell {

@@ -128,10 +128,11 @@ func period(l text.Lang, c retention.Class) ui.Cell {
 }
 
 func classesPage(l text.Lang, s retention.Schedule, v disposal.Survey) ui.Board {
-	dossiers := ui.BoardSection{Title: l.T("records.dossiers"), Heads: []string{
-		l.T("records.col.group"), l.T("records.col.period"), l.T("records.col.basis"), l.T("records.col.kept"),
-		l.T("records.col.next"),
-	}}
+	dossiers := ui.BoardSection{
+		Title: l.T("records.dossiers"),
+		Heads: heads(l,
+			"records.col.group", "records.col.period", "records.col.basis", "records.col.kept", "records.col.next"),
+	}
 	for _, c := range append(slices.Clone(s.Classes), retention.Class{}) {
 		ofDossiers := slices.Contains(c.Books, retention.Refused) || slices.Contains(c.Books, retention.Stopped)
 		if c.ID != "" && !ofDossiers && len(c.Procedures)+len(c.Fields) == 0 {

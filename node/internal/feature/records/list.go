@@ -38,10 +38,8 @@ func listsPage(l text.Lang, all []disposal.List, pager ui.Pager) ui.Board {
 	s := ui.BoardSection{
 		ID: "lists", Empty: l.T("records.no_lists"), Pages: &pager,
 		Links: []ui.Link{{URL: address(l, duePath), Label: l.T("records.make_list")}},
-		Heads: []string{
-			l.T("records.col.list"), l.T("records.col.state"), l.T("records.dossiers"), l.T("records.col.entries"),
-			l.T("records.proposer"),
-		},
+		Heads: heads(l,
+			"records.col.list", "records.col.state", "records.dossiers", "records.col.entries", "records.proposer"),
 	}
 	for _, list := range all {
 		status := list.Status()
@@ -224,9 +222,10 @@ func partWords(p disposal.Part) destruction.Part {
 }
 
 func (r Review) parts(l text.Lang) ui.Table {
-	t := ui.Table{Wrap: "div", Amounts: true, Heads: []string{
-		l.T("records.col.group"), l.T("records.col.year"), l.T("records.col.period"), l.T("records.col.listed"),
-	}}
+	t := ui.Table{
+		Wrap: "div", Amounts: true,
+		Heads: heads(l, "records.col.group", "records.col.year", "records.col.period", "records.col.listed"),
+	}
 	if r.Begun != 0 {
 		t.Heads = append(t.Heads, l.T("records.state.destroyed"))
 	}
@@ -302,6 +301,14 @@ func (r Review) steps(l text.Lang) (out []ui.Step) {
 		add("records.step.last_copy", true, ui.Step{At: last})
 	} else {
 		add("records.step.last_copy", false, ui.Step{Due: last})
+	}
+	return out
+}
+
+// heads returns the headings of a table's columns, by the keys of their words.
+func heads(l text.Lang, keys ...string) (out []string) {
+	for _, key := range keys {
+		out = append(out, l.T(key))
 	}
 	return out
 }

@@ -62,9 +62,10 @@ func (v *partView) choose(all []disposal.Line) []disposal.Line {
 }
 
 func (v partView) page(l text.Lang) ui.Board {
-	s := ui.BoardSection{ID: "lines", Book: true, Pages: &v.pager, Empty: l.T("records.none_marked"), Heads: []string{
-		l.T("records.col.code"), l.T("records.col.procedure"), l.T("records.col.ended"), l.T("records.col.state"),
-	}}
+	s := ui.BoardSection{
+		ID: "lines", Book: true, Pages: &v.pager, Empty: l.T("records.none_marked"),
+		Heads: heads(l, "records.col.code", "records.col.procedure", "records.col.ended", "records.col.state"),
+	}
 	mayTakeOut := v.Open() && !v.workbook
 	if mayTakeOut {
 		s.Heads = append(s.Heads, l.T("acts.title"))
