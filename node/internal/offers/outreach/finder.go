@@ -76,9 +76,10 @@ func (s *Service) index(rules eligibility.Body) subjects.Follower {
 	return subjects.Follower{Store: s.Store, Name: "offers/" + digest.Of(basis).Short(), Terms: terms}
 }
 
-func (s *Service) publishedRules() (_ eligibility.Body, usable bool) {
+func (s *Service) publishedRules() eligibility.Body {
 	published, _ := s.Catalogue.Annex(eligibility.Annex, s.Today())
-	return eligibility.Read(published.Body)
+	rules, _ := eligibility.Read(published.Body)
+	return rules
 }
 
 // errNotIndexed asks people to come back: a list without some deaths must not be shown.

@@ -33,8 +33,7 @@ func (s *Service) Follow(ctx context.Context) error {
 }
 
 func (s *Service) note(ctx context.Context) (waiting []Item, _ error) {
-	rules, _ := s.publishedRules()
-	if err := s.index(rules).CatchUp(ctx); err != nil {
+	if err := s.index(s.publishedRules()).CatchUp(ctx); err != nil {
 		return nil, err
 	}
 

@@ -63,6 +63,15 @@ func (s *Service) HeldList(actor directory.Account) (l List, left []residents.Sk
 	return l, left, err
 }
 
+// ownList returns the list that this office has brought. It is zero for none.
+func (s *Service) ownList() (l List, err error) {
+	err = s.Store.View(func(t *store.Tx) error {
+		l, _, err = lists.Get(t, "")
+		return err
+	})
+	return l, err
+}
+
 // ErrNobody refuses a list in which no row can be used.
 var ErrNobody = directory.Errorf(op, directory.Invalid, "no row of the list can be used")
 
@@ -112,8 +121,7 @@ func (s *Service) StoreList(ctx context.Context, actor directory.Account, read r
 
 // seal stores residents, with the deaths that only the list before has. A row that is held back denies no death.
 func (s *Service) seal(ctx context.Context, read residents.List) (dossier.Attachment, error) {
-	var old List
-	err := s.Store.View(func(t *store.Tx) (err error) { old, _, err = lists.Get(t, ""); return err })
+	old, err := s.ownList()
 	if err != nil {
 		return dossier.Attachment{}, err
 	}

@@ -101,7 +101,9 @@ func (s *Service) survey(ctx context.Context) (*Survey, error) {
 		v.Rules, v.Usable, v.Unnamed, v.cases = last.Rules, last.Usable, last.Unnamed, last.cases
 	default:
 		v.Rules, v.Usable = eligibility.Read(published.Body)
-		s.renewFinder(last, v)
+		if last == nil || last.stamp.basis != v.stamp.basis {
+			s.finder = newFinder(v.Rules, v.stamp.day)
+		}
 		if err := s.findCases(ctx, v); err != nil {
 			atom.Store(&s.last, nil) // the finder may be for other rules than it
 			return nil, err
@@ -136,13 +138,6 @@ func (s *Service) readBooks(t *store.Tx, v *Survey) error {
 	v.stops, errs[2] = readStops(t)
 	v.offices, errs[3] = s.knownOffices(t)
 	return errors.Join(errs[:]...)
-}
-
-// renewFinder forgets what was read for other rules, for another day, or before a repair.
-func (s *Service) renewFinder(last, v *Survey) {
-	if last == nil || last.stamp.basis != v.stamp.basis {
-		s.finder = newFinder(v.Rules, v.stamp.day)
-	}
 }
 
 func (s *Service) findCases(ctx context.Context, v *Survey) error {

@@ -12,7 +12,6 @@ import (
 	"motcua/node/internal/offers/eligibility"
 	"motcua/node/peer"
 	"motcua/node/reuse"
-	"motcua/node/store"
 )
 
 // TrialTopic asks an office how many people some rules would find.
@@ -113,13 +112,12 @@ func (s *Service) count(ctx context.Context, from string, q question) (out count
 }
 
 func (s *Service) trialFacts(ctx context.Context, f finder) ([]eligibility.Fact, error) {
-	var l List
-	if err := s.Store.View(func(t *store.Tx) (err error) { l, _, err = lists.Get(t, ""); return err }); err != nil {
+	l, err := s.ownList()
+	if err != nil {
 		return nil, err
 	}
 
-	published, _ := s.publishedRules()
-	if s.index(f.rules).Name != s.index(published).Name {
+	if s.index(f.rules).Name != s.index(s.publishedRules()).Name {
 		return f.everyFact(ctx, s, l)
 	}
 	return f.facts(ctx, s, l, 0)
