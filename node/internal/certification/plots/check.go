@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"math"
 	"slices"
 	"sync"
 	"time"
@@ -68,17 +69,15 @@ func (r *Register) Check(ctx context.Context, a directory.Account, on []Plot, ex
 		return out, err
 	}
 	r.AskAll(ctx)
-	sought := make([][]term, len(on))
-	for i, plot := range on {
+	for _, plot := range on {
 		plot = plot.Clean()
-		sought[i] = soughtTerms(plot, scopesToSeek(r.communes(), plot.Commune))
 		if r.IsUnplaced(plot) && !slices.Contains(out.Unplaced, plot.Commune) {
 			out.Unplaced = append(out.Unplaced, plot.Commune)
 		}
 	}
 	recent := r.recent()
 	err := r.Store.View(func(t *store.Tx) (err error) {
-		out.Found, err = r.find(t, sought, except)
+		out.Found, err = r.find(t, on, except)
 		return errors.Join(err, r.addStanding(t, recent, &out))
 	})
 	return out, err
@@ -113,8 +112,8 @@ func (h hearing) isCurrent(now time.Time) bool {
 }
 
 // find looks the terms of each plot up under the keys of all offices.
-func (r *Register) find(t *store.Tx, sought [][]term, except []string) (out []Finding, _ error) {
-	hits, err := hitsOf(t, sought)
+func (r *Register) find(t *store.Tx, on []Plot, except []string) (out []Finding, _ error) {
+	hits, err := r.hitsOf(t, on)
 	for _, id := range except {
 		name, _, errRead := mentioned.Get(t, id)
 		delete(hits, name)
@@ -158,15 +157,12 @@ func first(a, b bool) int {
 }
 
 // hitsOf returns Plots and By of the findings, by the names of their pointers.
-func hitsOf(t *store.Tx, sought [][]term) (map[string]Finding, error) {
-	var all []reuse.Secret
-	err := keys.Each(t, "", "", func(_ string, key reuse.Secret) (bool, error) {
-		all = append(all, key)
-		return true, nil
-	})
+func (r *Register) hitsOf(t *store.Tx, on []Plot) (map[string]Finding, error) {
+	all, err := keys.List(t, "", math.MaxInt)
 	hits := map[string]Finding{}
-	for i, terms := range sought {
-		for _, term := range terms {
+	for i, plot := range on {
+		plot = plot.Clean()
+		for _, term := range soughtTerms(plot, scopesToSeek(r.communes(), plot.Commune)) {
 			names, errRead := pointersWith(t, all, term)
 			err = errors.Join(err, errRead)
 			for _, name := range names {

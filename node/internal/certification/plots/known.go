@@ -9,13 +9,8 @@ import (
 // Known is what this node knows of the plots of an entry or a stop notice. It asks no other office, and logs no
 // lookup: the caller has checked that the reader may see that record.
 func (r *Register) Known(on []Plot) (found []Finding, err error) {
-	var sought [][]term
-	for _, plot := range on {
-		plot = plot.Clean()
-		sought = append(sought, soughtTerms(plot, scopesToSeek(r.communes(), plot.Commune)))
-	}
 	err = r.Store.View(func(t *store.Tx) error {
-		found, err = r.find(t, sought, nil)
+		found, err = r.find(t, on, nil)
 		return err
 	})
 	return found, err

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"math"
 	"slices"
 	"strings"
 	"time"
@@ -225,10 +226,7 @@ func (s Stop) has(wanted []string) bool {
 // packStops reads the details of all stop notices for the successor of a closed office. They go with no dossier.
 func packStops(t *store.Tx, row store.Row) (out []Details, _ []dossier.Attachment, err error) {
 	if row.Chain.IsZero() {
-		err = details.Each(t, "", "", func(_ string, d Details) (bool, error) {
-			out = append(out, d)
-			return true, nil
-		})
+		out, err = details.List(t, "", math.MaxInt)
 	}
 	return out, nil, err
 }
