@@ -1,6 +1,9 @@
 package certbook
 
-import "strings"
+import (
+	"slices"
+	"strings"
+)
 
 // Remark is a dated note beside an entry, also in a closed year. It changes neither the entry nor the book's counts.
 // Keys are append only.
@@ -65,6 +68,11 @@ func (e Entry) Void() *Strike {
 		}
 	}
 	return e.Struck
+}
+
+// Holding returns the entries that are neither struck out nor recalled.
+func Holding(all []Entry) []Entry {
+	return slices.DeleteFunc(slices.Clone(all), func(e Entry) bool { return e.Void() != nil })
 }
 
 // LastRemark returns the latest remark of a kind.

@@ -200,7 +200,7 @@ func seriesDifference(t *store.Tx, key string, s certbook.Series, day directory.
 }
 
 func (b *Books) entryDifference(t *store.Tx, key string, e certbook.Entry) reconcile.Difference {
-	d := finding.Of(key, b.cite(e).Number, e.Code)
+	d := finding.Of(key, b.NumberOf(e), e.Code)
 	d.Day = e.Day()
 	d.Page = finding.Page(t, "/desk/certify/entries/"+e.Ref.String())
 	return d

@@ -96,7 +96,7 @@ func (b *Books) auditNotes(t *store.Tx, row store.Row, book certbook.Book, f *re
 			case err != nil:
 				return err
 			case e.Chain == row.Chain || e.Void() != nil || e.Doubled != 0 || e.Typed:
-			case strings.HasSuffix(note, b.cite(e).Number):
+			case strings.HasSuffix(note, b.NumberOf(e)):
 				d := b.entryDifference(books, "differs.number_twice", e)
 				d.Records = append(d.Records, row.Code)
 				d.Chain = row.Chain
@@ -111,12 +111,12 @@ func (b *Books) auditNotes(t *store.Tx, row store.Row, book certbook.Book, f *re
 // auditCase finds the entries of this office for a dossier that a former one had numbered.
 func (b *Books) auditCase(t *store.Tx, row store.Row, f *reconcile.Findings) error {
 	entries, err := EntriesOf(t, row.Chain)
-	holding := slices.DeleteFunc(entries, func(e certbook.Entry) bool { return e.Void() != nil })
+	holding := certbook.Holding(entries)
 	former := slices.IndexFunc(holding, func(e certbook.Entry) bool { return e.From != "" })
 	own := slices.IndexFunc(holding, func(e certbook.Entry) bool { return e.From == "" })
 	if former >= 0 && own >= 0 {
 		d := b.entryDifference(t, "differs.numbered_again", holding[own])
-		d.Records = append(d.Records, b.cite(holding[former]).Number)
+		d.Records = append(d.Records, b.NumberOf(holding[former]))
 		d.Chain = row.Chain
 		d.Remedy = bilingual.Text("differs.do.strike_later")
 		f.Add(d)

@@ -160,6 +160,14 @@ func (b *Books) commit(ctx context.Context, change func(*store.Tx) error) error 
 // Wording is the dated data of a day.
 func (b *Books) Wording(day directory.Date) formula.Set { return b.wordings.On(b.Catalogue, day) }
 
+// NumberOf returns the number of an entry with its volume, in the wording of the entry's day.
+func (b *Books) NumberOf(e certbook.Entry) string { return b.Wording(e.Day()).Number(e) }
+
+// kindOf returns what a procedure certifies today, if it certifies anything.
+func (b *Books) kindOf(procedure string) (certbook.Kind, bool) {
+	return b.Wording(b.Today()).KindOf(procedure)
+}
+
 // Procedure is today's procedure of a kind, false where the catalogue has none.
 func (b *Books) Procedure(k certbook.Kind) (directory.Procedure, bool) {
 	today := b.Today()

@@ -89,7 +89,7 @@ func (b *Books) caseOf(t *store.Tx, chain digest.Digest) (Case, error) {
 	c.Elsewhere = slices.DeleteFunc(handed.Numbers, func(n Citation) bool {
 		return slices.ContainsFunc(entries, func(e certbook.Entry) bool { return b.cite(e) == n })
 	})
-	kind, certifies := b.Wording(b.Today()).KindOf(row.Procedure)
+	kind, certifies := b.kindOf(row.Procedure)
 	switch {
 	case handed.Numbered || slices.ContainsFunc(entries, func(e certbook.Entry) bool { return e.From != "" }):
 		c.Bar = NumberedBefore
@@ -104,7 +104,7 @@ func (b *Books) caseOf(t *store.Tx, chain digest.Digest) (Case, error) {
 }
 
 func (b *Books) cite(e certbook.Entry) Citation {
-	return Citation{cmp.Or(e.From, b.Code), b.Wording(e.Day()).Number(e), e.Day()}
+	return Citation{cmp.Or(e.From, b.Code), b.NumberOf(e), e.Day()}
 }
 
 // inFormerBooks judges a dossier that has no entry here, and of which no former office has said anything. A missing
@@ -140,7 +140,7 @@ func approvedOnPaper(t *store.Tx, s dossier.State, book certbook.Book) (bool, er
 }
 
 func (b *Books) packCase(t *store.Tx, row store.Row) ([]handedCase, []dossier.Attachment, error) {
-	kind, certifies := b.Wording(b.Today()).KindOf(row.Procedure)
+	kind, certifies := b.kindOf(row.Procedure)
 	if !certifies || row.Code == "" || row.Kind == store.RowChild {
 		return nil, nil, nil
 	}

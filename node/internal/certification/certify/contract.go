@@ -85,10 +85,10 @@ func (b *Books) amend(t *store.Tx, e certbook.Entry, m *plots.Mention) error {
 		return err
 	}
 	r := certbook.Remark{Kind: certbook.Amended, At: e.At, By: e.Clerk.Name, Text: m.Number}
-	m.Kind = bilingual.Text("certify.amending", b.cite(contract).Number)
+	m.Kind = bilingual.Text("certify.amending", b.NumberOf(contract))
 	if e.Contract.Cancels {
 		r.Kind = certbook.Cancelled
-		m.Kind = bilingual.Text("certify.cancelling", b.cite(contract).Number)
+		m.Kind = bilingual.Text("certify.cancelling", b.NumberOf(contract))
 	}
 	if contract.Kind == certbook.Will {
 		m.Plots = nil
@@ -104,6 +104,6 @@ func (b *Books) reinstate(t *store.Tx, e certbook.Entry) error {
 	if err != nil || contract.Deed == nil {
 		return err
 	}
-	r := certbook.Remark{Kind: certbook.Reinstated, At: e.Void().At, By: e.Void().By, Text: b.cite(e).Number}
+	r := certbook.Remark{Kind: certbook.Reinstated, At: e.Void().At, By: e.Void().By, Text: b.NumberOf(e)}
 	return addRemark(t, &contract, r)
 }

@@ -155,13 +155,13 @@ func (b *Books) gapsOf(t *store.Tx, s certbook.Series) (out []Gap, err error) {
 		if r.Cause == serial.Paper && r.At <= since {
 			continue
 		}
-		before, err := newest(t, s, r.First, 1)
+		before, found, err := entryBelow(t, s, r.First)
 		if err != nil {
 			return nil, err
 		}
 		g := Gap{directory.Period{From: directory.DateOf(newYear(s.Year)), To: b.Today()}, r}
-		if len(before) > 0 {
-			g.From = before[0].Day()
+		if found {
+			g.From = before.Day()
 		}
 		if r.At > 0 {
 			g.To = directory.DateOf(premises.Millis(r.At))

@@ -25,7 +25,7 @@ import (
 // CertifiedIn lists the signed copies of a dossier as papers of its person.
 func (b *Books) CertifiedIn(chain digest.Digest) (out papers.Certified, err error) {
 	err = b.eachECopy(chain, func(e certbook.Entry, c ECopy) {
-		if c.Recalled != (digest.Digest{}) {
+		if !c.Recalled.IsZero() {
 			out.Void = append(out.Void, c.Recalled)
 		}
 		if c.Signed.Size > 0 {

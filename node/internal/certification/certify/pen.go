@@ -84,7 +84,7 @@ func (b *Books) Check(
 // number of the paper book. Without one there is no entry while the office keeps that book on paper, nor for work that
 // is no certification.
 func (b *Books) Implied(p directory.Procedure, e certbook.Entry, note string) ([]certbook.Entry, error) {
-	kind, certifies := b.Wording(b.Today()).KindOf(p.Code)
+	kind, certifies := b.kindOf(p.Code)
 	if !certifies {
 		return nil, nil
 	}
@@ -133,8 +133,7 @@ func withShares(entries []certbook.Entry, bill dossier.Bill, earlier []certbook.
 	for _, e := range entries {
 		reckoned += e.Fee
 	}
-	unreplaced := Case{Entries: slices.Concat(earlier, entries)}.Replaceable()
-	agrees := reckoned == left || reckoned < left && len(unreplaced) > 0
+	agrees := reckoned == left || reckoned < left && len(unreplaced(slices.Concat(earlier, entries))) > 0
 	entries = slices.Clone(entries)
 	for i := range entries {
 		entries[i].Receipt = receiptsOf(bill)
@@ -224,7 +223,7 @@ func (b *Books) notePlots(t *store.Tx, e certbook.Entry) error {
 		return nil
 	}
 	mention := plots.Mention{
-		ID: e.Ref.String(), Number: b.Wording(e.Day()).Number(e), Day: e.Day(),
+		ID: e.Ref.String(), Number: b.NumberOf(e), Day: e.Day(),
 		Kind: bilingual.Text("certify.kind." + string(e.Kind)), Plots: e.Deed.Plots,
 	}
 	if err := b.amend(t, e, &mention); err != nil {

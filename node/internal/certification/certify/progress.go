@@ -15,7 +15,7 @@ import (
 // ProgressOf sums up the entries of a dossier that has ended. It is zero where the books do not know who signs,
 // and [certbook.Unknown] at a successor that has the dossier without its entries.
 func (b *Books) ProgressOf(chain digest.Digest, procedure string) (out certbook.Progress) {
-	if _, certifies := b.Wording(b.Today()).KindOf(procedure); !certifies {
+	if _, certifies := b.kindOf(procedure); !certifies {
 		return out
 	}
 
@@ -40,7 +40,7 @@ func (b *Books) ProgressIn(t *store.Tx, chain digest.Digest) (out certbook.Progr
 		}
 
 		out.At = max(out.At, e.SignedAt)
-		out.Lines = append(out.Lines, text.VI.T("certify.entry", b.cite(e).Number)+": "+e.Paper)
+		out.Lines = append(out.Lines, text.VI.T("certify.entry", b.NumberOf(e))+": "+e.Paper)
 		if !slices.Contains(out.Signers, e.Signer.Name) {
 			out.Signers = append(out.Signers, e.Signer.Name)
 		}
@@ -62,7 +62,7 @@ func StateOf(t *store.Tx, chain digest.Digest) (certbook.State, []certbook.Entry
 		return certbook.Unknown, nil, nil
 	}
 
-	valid := slices.DeleteFunc(slices.Clone(entries), func(e certbook.Entry) bool { return e.Void() != nil })
+	valid := certbook.Holding(entries)
 	switch {
 	case len(valid) == 0:
 		return certbook.Void, entries, nil

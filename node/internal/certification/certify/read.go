@@ -134,20 +134,20 @@ func (b *Books) Each(
 	})
 }
 
-// newest reads the n entries with the highest numbers below one; 0 is above all.
-func newest(t *store.Tx, s certbook.Series, below uint32, n int) (out []certbook.Entry, err error) {
+// entryBelow returns the entry with the highest number below a given one, or with the highest of all if that is 0.
+func entryBelow(t *store.Tx, s certbook.Series, below uint32) (e certbook.Entry, found bool, _ error) {
 	months, err := monthsOf(t, s)
+	if err != nil {
+		return e, false, err
+	}
+
 	all := months.Sum()
-	number := min(cmp.Or(below, all.Last+1), all.Last+1) - 1
-	for ; err == nil && number >= max(all.First, 1) && len(out) < n; number-- {
-		var e certbook.Entry
-		if e, err = find(t, certbook.Ref{Series: s, Number: number}); err == nil {
-			out = append(out, e)
-		} else if errors.Is(err, ErrNoEntry) {
-			err = nil
+	for number := min(cmp.Or(below, all.Last+1), all.Last+1) - 1; number >= max(all.First, 1); number-- {
+		if e, err := find(t, certbook.Ref{Series: s, Number: number}); !errors.Is(err, ErrNoEntry) {
+			return e, err == nil, err
 		}
 	}
-	return out, err
+	return e, false, nil
 }
 
 // Query is what a search asks for. Words are a number of a book, an identity number, or words of names and title.
@@ -189,7 +189,7 @@ func searchIn(t *store.Tx, s certbook.Series, q Query) (out []certbook.Entry, er
 		if errors.Is(err, ErrNoEntry) { // its row is lost, and the index is not repaired yet
 			return true, nil
 		}
-		out = lastOf(out, e)
+		out = append(out[max(len(out)-MaxListed, 0):], e) // the last ones, and one more
 		return true, err
 	})
 	if err != nil || len(out) > 0 {
@@ -203,9 +203,4 @@ func searchIn(t *store.Tx, s certbook.Series, q Query) (out []certbook.Entry, er
 		return []certbook.Entry{e}, err
 	}
 	return searchWords(t, s, q)
-}
-
-// lastOf adds an entry, and keeps one more than a search shows.
-func lastOf(all []certbook.Entry, e certbook.Entry) []certbook.Entry {
-	return append(all[max(len(all)-MaxListed, 0):], e)
 }

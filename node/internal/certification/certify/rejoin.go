@@ -70,7 +70,7 @@ func (b *Books) rejoinEntry(t *store.Tx, v store.Versions) (bool, error) {
 			return true, err
 		}
 	}
-	return true, lifecycle.Conflict(b.Wording(theirs.Day()).Number(theirs) + " (" + theirs.Code + ")")
+	return true, lifecycle.Conflict(b.NumberOf(theirs) + " (" + theirs.Code + ")")
 }
 
 // seriesInKey reads the series with which the name of a row begins.

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"errors"
-	"slices"
 
 	"motcua/directory"
 	"motcua/node/internal/casework/serial"
@@ -81,14 +80,14 @@ func (b *Books) Current(book certbook.Book) certbook.Series {
 
 // Keeps tells whether a procedure certifies, and its book is kept here and not on paper.
 func (b *Books) Keeps(p directory.Procedure) bool {
-	kind, certifies := b.Wording(b.Today()).KindOf(p.Code)
+	kind, certifies := b.kindOf(p.Code)
 	s, err := b.Standing(b.Current(kind.Book()))
 	return certifies && err == nil && s.Doubt != Unopened
 }
 
 // KeptAt is [Books.Keeps] for a time in Unix milliseconds. What was approved since without an entry still needs one.
 func (b *Books) KeptAt(p directory.Procedure, at int64) bool {
-	kind, certifies := b.Wording(b.Today()).KindOf(p.Code)
+	kind, certifies := b.kindOf(p.Code)
 	var since int64
 	err := b.read(func(t *store.Tx) (err error) { since, _, err = opened.Get(t, string(kind.Book())); return err })
 	return certifies && err == nil && since != 0 && since <= at
@@ -244,7 +243,7 @@ func (b *Books) unclosed(t *store.Tx) (out []certbook.Series, _ error) {
 		if err = errors.Join(errCover, err); err != nil {
 			return nil, err
 		}
-		if c.Closing == nil && slices.ContainsFunc(months[:], func(m certbook.Tally) bool { return m.Last > 0 }) {
+		if c.Closing == nil && months.Sum().Last > 0 {
 			out = append(out, s)
 		}
 	}

@@ -6,7 +6,6 @@ import (
 	"errors"
 	"fmt"
 	"strings"
-	"unicode/utf8"
 
 	"motcua/crypto/digest"
 	"motcua/directory"
@@ -54,7 +53,7 @@ func (b *Books) Strike(ctx context.Context, actor directory.Account, r certbook.
 		return err
 	case !b.MayStrike(actor, seen):
 		return ErrDenied
-	case why == "" || utf8.RuneCountInString(why) > certbook.MaxLine:
+	case why == "" || tooLong(why):
 		return refusal(RuleEntry, "certify.why_struck", certbook.MaxLine)
 	}
 
@@ -104,7 +103,7 @@ func (b *Books) confirmStrike(
 		return trail.Unrecorded, nil
 	}
 
-	number := b.Wording(e.Day()).Number(e)
+	number := b.NumberOf(e)
 	words := func(l text.Lang) string { return l.T("money.step.strike", number, l.Day(e.Day())) }
 	confirmed, err := b.SecondOfficer.Require(ctx, actor, trail.Step{
 		Code: cmp.Or(e.Code, number), What: bilingual.From(words),

@@ -39,7 +39,7 @@ func (b *Books) wakeWriter() {
 
 // takeStrike passes over a strike whose sender has ceased to keep the books: it comes back with them.
 func (b *Books) takeStrike(_ context.Context, from string, m keepersStrike) (none ledger.Change, _ error) {
-	if tooLong(m.Fact.Strike.Why) || tooLong(m.Fact.Strike.By) {
+	if tooLong(m.Fact.Strike.Why, m.Fact.Strike.By) {
 		return none, content.Refuse("the words of a strike are too long", nil)
 	}
 	if m.Office != b.Code || !custody.Of(b.Premises, b.Code).Has(directory.OfficeCode(from)) {

@@ -27,14 +27,17 @@ func (b *Books) Latest() (out []Seen, err error) {
 	err = b.read(func(t *store.Tx) error {
 		for _, book := range certbook.Books() {
 			since, _, err := opened.Get(t, string(book))
-			for s := b.Current(book); err == nil && s.Year >= b.Current(book).Year-1; s.Year-- {
-				var last []certbook.Entry
-				if last, err = newest(t, s, 0, 1); len(last) > 0 {
-					out = append(out, Seen{last[0].Ref, last[0].At, since})
-				}
-			}
 			if err != nil {
 				return err
+			}
+			for s := b.Current(book); s.Year >= b.Current(book).Year-1; s.Year-- {
+				last, found, err := entryBelow(t, s, 0)
+				if err != nil {
+					return err
+				}
+				if found {
+					out = append(out, Seen{last.Ref, last.At, since})
+				}
 			}
 		}
 		return nil
@@ -155,12 +158,12 @@ const markedAtOnce = 50
 // that work gave all numbers up to the one that was seen.
 func givenAgain(t *store.Tx, seen Seen) (out []certbook.Entry, _ error) {
 	for below := seen.Number + 1; len(out) < markedAtOnce; {
-		one, err := newest(t, seen.Series, below, 1)
-		if err != nil || len(one) == 0 || one[0].At <= seen.At && one[0].Ref != seen.Ref {
+		e, found, err := entryBelow(t, seen.Series, below)
+		if !found || e.At <= seen.At && e.Ref != seen.Ref {
 			return out, err
 		}
-		if below = one[0].Ref.Number; !one[0].Typed && one[0].Doubled == 0 {
-			out = append(out, one[0])
+		if below = e.Ref.Number; !e.Typed && e.Doubled == 0 {
+			out = append(out, e)
 		}
 	}
 	return out, nil

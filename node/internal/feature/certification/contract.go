@@ -60,7 +60,7 @@ func (s *screen) askCancels() bool {
 }
 
 func (s *screen) cite(e certbook.Entry) string {
-	cited := text.VI.T("certify.cited", s.pages.books.Wording(e.Day()).Number(e), text.VI.Day(e.Day()))
+	cited := text.VI.T("certify.cited", s.pages.books.NumberOf(e), text.VI.Day(e.Day()))
 	if e.From != "" {
 		cited += ", " + s.pages.headAt(e.From, e.Time()).Name
 	}

@@ -43,7 +43,7 @@ func (p *pages) onDossier(c *site.Request, s desk.DossierSlot[desk.DeskDossier])
 	}
 	s.Page.Prints = append(s.Page.Prints, postingPrints(c, v, held)...)
 	if v.Outcome == dossier.Rejected || v.Sheet.Summary().Phase.WithoutResult() { // nothing more is entered for it
-		if len(holding(held.Entries)) > 0 {
+		if len(certbook.Holding(held.Entries)) > 0 {
 			s.Page.News = append(s.Page.News, c.Lang.T("certify.void_dossier"))
 		}
 		return nil

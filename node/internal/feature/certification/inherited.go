@@ -12,6 +12,7 @@ import (
 	"motcua/node/internal/records/custody"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
+	"motcua/node/internal/ui/present"
 	"motcua/node/text"
 )
 
@@ -81,18 +82,15 @@ func (p *pages) arriving(l text.Lang) ([]string, error) {
 func (p *pages) numbersOf(c *site.Request, held certify.Case) (out []ui.Group) {
 	l := c.Lang
 	for _, e := range held.Entries {
-		rows := []ui.Row{
-			{Label: l.T("certify.paper"), Value: e.Paper + ", " + countWords(l, e)},
-			{Label: l.T("certify.signer"), Value: nameAndTitle(e.Signer) + " (" + stateOf(l, e).Label + ")"},
-		}
-		if said := remarks(l, p.books.Numbered(e)); len(said) > 0 {
-			rows = append(rows, ui.Row{Label: l.T("certify.remark"), Value: strings.Join(said, "; ")})
-		}
+		rows := present.FilledRows(l,
+			"certify.paper", e.Paper+", "+countWords(l, e),
+			"certify.signer", nameAndTitle(e.Signer)+" ("+stateOf(l, e).Label+")",
+			"certify.remark", strings.Join(remarks(l, p.books.Numbered(e)), "; "))
 		if e.From != "" {
 			rows = append(rows, ui.Row{Label: l.T("certify.book_of"), Value: p.officeName(c, e.From, e.Day())})
 		}
 		out = append(out, ui.Group{
-			Title: l.T("certify.entry", p.books.Wording(e.Day()).Number(e)), Rows: rows,
+			Title: l.T("certify.entry", p.books.NumberOf(e)), Rows: rows,
 			Change: withOffice(entryURL(c, e.Ref), e.From),
 		})
 	}

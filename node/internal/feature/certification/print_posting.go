@@ -17,7 +17,7 @@ import (
 // postedIn is the estate that a dossier posts: as it was prepared or, later, entered. A posting step of the dossier's
 // route has the last word on the days. A dossier that has ended without an entry posts nothing.
 func postedIn(v view.Dossier, held certify.Case) (certbook.Entry, bool) {
-	all := holding(held.Entries)
+	all := certbook.Holding(held.Entries)
 	if !v.Status.Ended() {
 		all = append(all, held.Prepared...)
 	}

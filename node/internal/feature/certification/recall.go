@@ -22,7 +22,7 @@ func recallWordsOf(e certbook.Entry) voidingWords {
 // voidingForm asks why an entry is struck out or recalled.
 func (p *pages) voidingForm(c *site.Request, e certbook.Entry, words voidingWords, in url.Values) ui.Ask {
 	return ui.Ask{
-		Heading: p.titled(c, c.Lang.T(words.heading, p.books.Wording(e.Day()).Number(e))),
+		Heading: p.titled(c, c.Lang.T(words.heading, p.books.NumberOf(e))),
 		Action:  p.link(c, site.PathOf(c)), Text: e.Names() + ": " + e.Paper,
 		Warning: c.Lang.T(words.warning), Button: c.Lang.T(words.button), Danger: true,
 		Fields: []ui.Field{{

@@ -352,7 +352,7 @@ func (p *pages) given(c *site.Request, done []view.Dossier) ([]ui.Given, error) 
 		if len(held.Entries) == 0 {
 			g.Sheets = append(g.Sheets, postingPrints(c, v, held)...)
 		}
-		if entries := holding(held.Entries); len(entries) > 0 {
+		if entries := certbook.Holding(held.Entries); len(entries) > 0 {
 			g.Heading, g.Facts, g.Sheets = numbersWords(c.Lang, entries), paidFacts(c, v), g.Sheets[1:]
 			g.Sheets = slices.DeleteFunc(g.Sheets, func(x ui.Print) bool { return x.Roll == "" })
 			if slices.ContainsFunc(entries, hasFormula) {
@@ -381,10 +381,6 @@ func paidFacts(c *site.Request, v view.Dossier) []string {
 		facts = append(facts, c.Lang.T("counter.owed", c.Lang.Money(v.Bill.Owed())))
 	}
 	return facts
-}
-
-func holding(all []certbook.Entry) []certbook.Entry {
-	return slices.DeleteFunc(slices.Clone(all), func(e certbook.Entry) bool { return e.Void() != nil })
 }
 
 // numbersWords name the entries of one dossier, which are all in one book.
