@@ -6,6 +6,7 @@ import (
 	"crypto/rand"
 	"encoding/hex"
 	"errors"
+	"time"
 
 	"motcua/crypto/limit"
 	"motcua/directory"
@@ -60,11 +61,7 @@ func (ac *Accounts) Register(ctx context.Context, in Registration) (a directory.
 		return a, false, err
 	}
 	// Silent or not, the directory is asked: an account that it has made is worth the wait.
-	var confirmed directory.Account
-	err = ac.Reach.Insist(ctx, premises.AskTime, func(ctx context.Context) (err error) {
-		confirmed, err = ac.Servers.Logins.Register(ctx, a)
-		return err
-	})
+	confirmed, err := ac.registerWithin(ctx, premises.AskTime, a)
 	if err == nil {
 		return confirmed, false, ac.storeCopy(ctx, confirmed)
 	}
@@ -82,6 +79,17 @@ func (ac *Accounts) Register(ctx context.Context, in Registration) (a directory.
 	}
 	ac.Reach.Poke()
 	return a, true, err
+}
+
+// registerWithin asks the directory to register an account, and returns the account as the directory has it.
+func (ac *Accounts) registerWithin(
+	ctx context.Context, within time.Duration, a directory.Account,
+) (confirmed directory.Account, err error) {
+	err = ac.Reach.Insist(ctx, within, func(ctx context.Context) (err error) {
+		confirmed, err = ac.Servers.Logins.Register(ctx, a)
+		return err
+	})
+	return confirmed, err
 }
 
 func (ac *Accounts) newAccount(ctx context.Context, in Registration) (directory.Account, error) {
@@ -120,11 +128,7 @@ func (ac *Accounts) ConfirmProvisional(ctx context.Context) error {
 		return err
 	}
 	for _, a := range list {
-		var confirmed directory.Account
-		err := ac.Reach.Insist(ctx, premises.CallTime, func(ctx context.Context) (err error) {
-			confirmed, err = ac.Servers.Logins.Register(ctx, a)
-			return err
-		})
+		confirmed, err := ac.registerWithin(ctx, premises.CallTime, a)
 		if c := directory.CodeOf(err); err != nil && c != directory.Conflict && c != directory.Known &&
 			c != directory.Invalid {
 			return err
@@ -204,8 +208,8 @@ func (ac *Accounts) Conflicted(_ context.Context, id directory.AccountID) (refus
 // Account returns the account of a session: this node's copy, or the directory's where this node has none, as when
 // somebody signed in at another node. A copy is looked up again from time to time, by Accounts.Run, so that an account
 // which was disabled does not go on here for ever.
-func (ac *Accounts) Account(ctx context.Context, id directory.AccountID) (a directory.Account, err error) {
-	err = ac.Store.View(func(t *store.Tx) (err error) { a, _, err = t.Accounts().ByID(id); return err })
+func (ac *Accounts) Account(ctx context.Context, id directory.AccountID) (directory.Account, error) {
+	a, err := ac.Rights.accountHere(id)
 	if err == nil && a.Kind != directory.Staff {
 		ac.checks.want(id, ac.Now(), checkEvery)
 	}

@@ -79,7 +79,7 @@ func (rt *Rights) staffByAlias(typed string) ([]directory.Account, error) {
 	if alias == "" {
 		return nil, nil
 	}
-	all, err := rt.staffHere()
+	all, err := rt.Staff()
 	return slices.DeleteFunc(all, func(a directory.Account) bool { return !slices.Contains(a.Aliases(), alias) }), err
 }
 

@@ -151,11 +151,7 @@ func (ac *Accounts) ChooseLogin(ctx context.Context, actor directory.Account, lo
 	if err := next.Validate(); err != nil {
 		return directory.Errorf("choose login", directory.Invalid, "%v", err)
 	}
-	var confirmed directory.Account
-	err = ac.Reach.Insist(ctx, changeTime, func(ctx context.Context) (err error) {
-		confirmed, err = ac.Servers.Logins.Register(ctx, next)
-		return err
-	})
+	confirmed, err := ac.registerWithin(ctx, changeTime, next)
 	if err != nil {
 		return err
 	}

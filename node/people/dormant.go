@@ -37,7 +37,7 @@ func (ac *Accounts) Dormant(a directory.Account) bool {
 		return false
 	}
 
-	staff, err := ac.Rights.staffHere()
+	staff, err := ac.Rights.Staff()
 	if err != nil {
 		ac.Log.Error("staff not read", "err", err)
 	}

@@ -71,8 +71,7 @@ func (ac *Accounts) followErased(ctx context.Context) error {
 	if ac.Servers.Erasures == nil {
 		return nil
 	}
-	var known client.ErasedAfter
-	err := ac.Store.View(func(t *store.Tx) (err error) { known, _, err = erasedUpTo.Get(t, ""); return err })
+	known, err := readRow(ac.Store, erasedUpTo, "")
 	if err = ledger.UnlessDamaged(err); err != nil {
 		return err
 	}

@@ -120,11 +120,8 @@ func (si *SignIns) NoteSynced(ctx context.Context, id directory.AccountID, facto
 	})
 }
 
-func (si *SignIns) isSynced(id directory.AccountID, factor string) (synced bool) {
-	err := si.Store.View(func(t *store.Tx) (err error) {
-		synced, _, err = syncedKeys.Get(t, string(id)+"/"+factor)
-		return err
-	})
+func (si *SignIns) isSynced(id directory.AccountID, factor string) bool {
+	synced, err := readRow(si.Store, syncedKeys, string(id)+"/"+factor)
 	return synced && err == nil
 }
 
@@ -163,17 +160,14 @@ func set[V any](m map[string]V, key string, v V) map[string]V {
 
 // spent are the recovery codes used here that the directory still has.
 func (si *SignIns) spent(a directory.Account) (out []digest.Digest) {
-	err := si.Store.View(func(t *store.Tx) error {
-		st, err := readStanding(t, a.ID)
-		for _, h := range st.Used {
-			if slices.Contains(a.Recovery, h) {
-				out = append(out, h)
-			}
-		}
-		return err
-	})
+	st, err := si.standing(a.ID)
 	if err != nil {
 		si.Log.Error("standing not read", "account", a.ID, "err", err)
+	}
+	for _, h := range st.Used {
+		if slices.Contains(a.Recovery, h) {
+			out = append(out, h)
+		}
 	}
 	return out
 }
@@ -228,7 +222,7 @@ func (ac *Accounts) reportSpent(ctx context.Context) error {
 	if ac.Servers.Doors == nil {
 		return nil
 	}
-	staff, err := ac.Rights.staffHere()
+	staff, err := ac.Rights.Staff()
 	if err != nil {
 		return err
 	}

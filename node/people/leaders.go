@@ -62,12 +62,8 @@ func (rt *Rights) LeaderGapEnd() (directory.Date, error) {
 		return "", fmt.Errorf("read the staff: %w", err)
 	}
 
-	var kept leaders
-	err = rt.Store.View(func(t *store.Tx) (err error) {
-		kept, _, err = storedLeaders.Get(t, "")
-		return ledger.UnlessDamaged(err)
-	})
-	if err != nil {
+	kept, err := readRow(rt.Store, storedLeaders, "")
+	if ledger.UnlessDamaged(err) != nil {
 		return "", fmt.Errorf("read the office's leaders: %w", err)
 	}
 

@@ -22,12 +22,13 @@ type localAccess struct {
 
 const localAccesses = store.Book[localAccess]("people/local-access") // by account
 
-func readAccess(in *store.Store, id directory.AccountID) (x localAccess, err error) {
-	err = in.View(func(t *store.Tx) (err error) {
-		x, _, err = localAccesses.Get(t, string(id))
+// readRow returns a row of a book as it is now. It is zero if there is none.
+func readRow[T any](in *store.Store, book store.Book[T], name string) (row T, err error) {
+	err = in.View(func(t *store.Tx) error {
+		row, _, err = book.Get(t, name)
 		return err
 	})
-	return x, err
+	return row, err
 }
 
 // isBarred takes a row that cannot be read for a bar, which an admin can lift.
@@ -35,7 +36,7 @@ func isBarred(in *store.Store, a directory.Account) bool {
 	if a.Kind != directory.Staff {
 		return false
 	}
-	x, err := readAccess(in, a.ID)
+	x, err := readRow(in, localAccesses, string(a.ID))
 	return x.Barred || err != nil
 }
 
@@ -114,11 +115,7 @@ func forgetAccess(t *store.Tx, staff []directory.Account) error {
 // pastOfflineLimit tells whether the days of the policy have passed since the last roster, and since another time in
 // Unix seconds.
 func (ac *Accounts) pastOfflineLimit(since int64) bool {
-	var kept safeguards
-	err := ac.Store.View(func(t *store.Tx) (err error) {
-		kept, _, err = storedSafeguards.Get(t, "")
-		return err
-	})
+	kept, err := readRow(ac.Store, storedSafeguards, "")
 	if err != nil {
 		ac.Log.Error("offline limit not read", "err", err)
 	}
@@ -131,7 +128,7 @@ func (ac *Accounts) Stale(a directory.Account) bool {
 	if !ac.pastOfflineLimit(0) || ac.Rights.IsAdmin(a) {
 		return false
 	}
-	x, _ := readAccess(ac.Store, a.ID) // a row that cannot be read confirms nothing
+	x, _ := readRow(ac.Store, localAccesses, string(a.ID)) // a row that cannot be read confirms nothing
 	return ac.pastOfflineLimit(x.Confirmed)
 }
 

@@ -22,12 +22,12 @@ func (rt *Rights) NameWhoMay(err error, k act.Kind, ws ...directory.Work) error 
 	if !ok || r.Code != dossier.RuleRole || len(ws) == 0 {
 		return err
 	}
-	return rt.missingRole(r, k, ws, rt.staffHere)
+	return rt.missingRole(r, k, ws, rt.Staff)
 }
 
 // NameRules is named for every action of a view.
 func (rt *Rights) NameRules(as []dossier.Action, ws ...directory.Work) []dossier.Action {
-	staff := sync.OnceValues(rt.staffHere)
+	staff := sync.OnceValues(rt.Staff)
 	for i, a := range as {
 		if a.Why != nil && a.Why.Code == dossier.RuleRole {
 			as[i].Why = rt.missingRole(a.Why, a.Kind, ws, staff)
@@ -45,22 +45,20 @@ func (rt *Rights) missingRole(r *dossier.Rule, k act.Kind, ws []directory.Work, 
 		return r
 	}
 	who := rt.whoMay(roles, ws, staff)
-	vi, en := &strings.Builder{}, &strings.Builder{}
-	vi.WriteString("Việc này cần vai trò " + roleNames(roles, "vi") + rt.inField(ws[0].Field, "vi") + ".")
-	en.WriteString("This needs the role of " + roleNames(roles, "en") + rt.inField(ws[0].Field, "en") + ".")
+	vi := "Việc này cần vai trò " + roleNames(roles, "vi") + rt.inField(ws[0].Field, "vi") + "."
+	en := "This needs the role of " + roleNames(roles, "en") + rt.inField(ws[0].Field, "en") + "."
 	if k == act.StepDone || k == act.StepUndone {
-		vi.WriteString(" Cán bộ Một cửa chỉ được giao tiếp nhận và trả kết quả thì không làm bước này.")
-		en.WriteString(" A desk officer who only receives and returns dossiers does not do this step.")
+		vi += " Cán bộ Một cửa chỉ được giao tiếp nhận và trả kết quả thì không làm bước này."
+		en += " A desk officer who only receives and returns dossiers does not do this step."
 	}
 	if len(who) > 0 {
-		vi.WriteString(" Người có vai trò này: " + strings.Join(who, ", ") + ".")
-		en.WriteString(" Who has it: " + strings.Join(who, ", ") + ".")
+		vi += " Người có vai trò này: " + strings.Join(who, ", ") + "."
+		en += " Who has it: " + strings.Join(who, ", ") + "."
 	} else {
-		vi.WriteString(
-			" Tại cơ quan này hôm nay chưa có ai giữ vai trò đó; đề nghị quản trị viên giao vai trò hoặc ủy quyền.")
-		en.WriteString(" Nobody has it at this office today; ask the administrator for a role or a delegation.")
+		vi += " Tại cơ quan này hôm nay chưa có ai giữ vai trò đó; đề nghị quản trị viên giao vai trò hoặc ủy quyền."
+		en += " Nobody has it at this office today; ask the administrator for a role or a delegation."
 	}
-	return &dossier.Rule{Code: r.Code, Message: directory.Text{VI: vi.String(), EN: en.String()}}
+	return &dossier.Rule{Code: r.Code, Message: directory.Text{VI: vi, EN: en}}
 }
 
 // whoMay are the names of this office's staff who may do a piece of work today.

@@ -93,12 +93,8 @@ func (ac *Accounts) restrictAgain(ctx context.Context) error {
 	if !ok || epoch == 0 {
 		return nil
 	}
-	var done recoveries
-	err := ac.Store.View(func(t *store.Tx) (err error) {
-		done, _, err = recovered.Get(t, "")
-		return ledger.UnlessDamaged(err)
-	})
-	if err != nil {
+	done, err := readRow(ac.Store, recovered, "")
+	if ledger.UnlessDamaged(err) != nil {
 		return err
 	}
 	if done.Queued < epoch {

@@ -19,9 +19,9 @@ import (
 // staffName is the setting that lists the ids of this office's staff, as the directory last told them.
 const staffName = "staff"
 
-// staffHere are the accounts that have a role here today, by name. An account that this office has lost is not among
+// Staff lists the accounts that have a role here today, by name. An account that this office has lost is not among
 // them.
-func (rt *Rights) staffHere() (out []directory.Account, err error) {
+func (rt *Rights) Staff() (out []directory.Account, err error) {
 	all, err := rt.EveryStaff()
 	for _, a := range all {
 		if len(rt.Roles(a)) > 0 {
@@ -30,9 +30,6 @@ func (rt *Rights) staffHere() (out []directory.Account, err error) {
 	}
 	return out, err
 }
-
-// Staff lists the accounts that have a role here today.
-func (rt *Rights) Staff() ([]directory.Account, error) { return rt.staffHere() }
 
 // EveryStaff lists the accounts that have, or ever had, a role here, disabled ones too, by name.
 func (rt *Rights) EveryStaff() (out []directory.Account, err error) {
@@ -141,17 +138,4 @@ func setNew(t *store.Tx, name string, value []byte) error {
 		return err
 	}
 	return t.Set(name, value)
-}
-
-// isStaffOf tells whether somebody has, or once had, a role here.
-func (ac *Accounts) isStaffOf(id directory.AccountID) (a directory.Account, ok bool) {
-	all, err := ac.Rights.EveryStaff()
-	if err != nil {
-		return a, false
-	}
-	i := slices.IndexFunc(all, func(a directory.Account) bool { return a.ID == id })
-	if i < 0 {
-		return a, false
-	}
-	return all[i], true
 }

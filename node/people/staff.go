@@ -46,16 +46,18 @@ func (s *Staff) Member(actor directory.Account, id directory.AccountID) (directo
 	if err := s.Rights.RequireAdmin("staff", actor); err != nil {
 		return directory.Account{}, err
 	}
-	a, ok := s.Accounts.isStaffOf(id)
-	if !ok {
-		return a, directory.Errorf("staff", directory.NotFound, "nobody of this office has this id")
+
+	all, err := s.Rights.EveryStaff()
+	i := slices.IndexFunc(all, func(a directory.Account) bool { return a.ID == id })
+	if err != nil || i < 0 {
+		return directory.Account{}, directory.Errorf("staff", directory.NotFound, "nobody of this office has this id")
 	}
-	return a, nil
+	return all[i], nil
 }
 
 // Colleagues are the others with a role here today: whom somebody may delegate to.
 func (s *Staff) Colleagues(a directory.Account) (out []directory.Account, err error) {
-	all, err := s.Rights.staffHere()
+	all, err := s.Rights.Staff()
 	for _, x := range all {
 		if x.ID != a.ID &&
 			slices.ContainsFunc(workRoles(), func(r directory.Role) bool { return x.HasOwn(s.Code, r, s.Today()) }) {
