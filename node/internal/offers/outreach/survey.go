@@ -101,6 +101,7 @@ func (s *Service) survey(ctx context.Context) (*Survey, error) {
 		v.Rules, v.Usable, v.Unnamed, v.cases = last.Rules, last.Usable, last.Unnamed, last.cases
 	default:
 		v.Rules, v.Usable = eligibility.Read(published.Body)
+		// What was read for other rules, for another day, or before a repair is forgotten.
 		if last == nil || last.stamp.basis != v.stamp.basis {
 			s.finder = newFinder(v.Rules, v.stamp.day)
 		}
