@@ -10,5 +10,5 @@ func FirstPassword() string {
 	b := make([]byte, 8)
 	rand.Read(b)
 	s := base32.NewEncoding("abcdefghijkmnpqrstuvwxyz23456789").EncodeToString(b)[:12]
-	return s[:4] + "-" + s[4:8] + "-" + s[8:]
+	return grouped(s, 4, "-")
 }

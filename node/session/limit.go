@@ -90,7 +90,7 @@ func (l *Limiter) VoidReset(login, address string) {
 }
 
 func (l *Limiter) countedReset(login, address string) []limit.Use {
-	return []limit.Use{pairPace.Of("reset\x00" + pair(login, address)), placePace.Of(place(address))}
+	return []limit.Use{pairPace.Of("reset\x00" + pair(login, address)), placePace.Of(Place(address))}
 }
 
 // Right says that the password of a try was right.
@@ -108,6 +108,12 @@ func (l *Limiter) home(key string) {
 		makeRoom(l.homes, func(at time.Time) bool { return l.now().Sub(at) > homeTime })
 	}
 	l.homes[key] = l.now()
+}
+
+// isHome tells whether the login and the place of a key were right together within homeTime.
+func (l *Limiter) isHome(key string) bool {
+	at, ok := l.homes[key]
+	return ok && l.now().Sub(at) <= homeTime
 }
 
 // Void says that a try was not judged, as when the directory could not be asked.
@@ -151,9 +157,8 @@ func (l *Limiter) Source(login, address string) (source [16]byte, known bool) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	mac := hmac.New(sha256.New, l.secret[:])
-	mac.Write([]byte(place(address)))
-	at, ok := l.homes[pair(login, address)]
-	return [16]byte(mac.Sum(nil)), ok && l.now().Sub(at) <= homeTime
+	mac.Write([]byte(Place(address)))
+	return [16]byte(mac.Sum(nil)), l.isHome(pair(login, address))
 }
 
 // TryCode is Try for the second factor of an account, RightCode and VoidCode are Right and Void.
@@ -181,7 +186,7 @@ func (l *Limiter) VoidCode(account, address string) {
 
 func (l *Limiter) countedCode(account, address string) []limit.Use {
 	out := []limit.Use{codePace.Of(pair(account, address))}
-	if at, ok := l.homes[codeHome(account, address)]; !ok || l.now().Sub(at) > homeTime {
+	if !l.isHome(codeHome(account, address)) {
 		out = append(out, codesPace.Of(account))
 	}
 	return out
@@ -203,22 +208,22 @@ func (l *Limiter) Write(to string) time.Duration { return l.once(writePace, to) 
 func (l *Limiter) Spend(what string) time.Duration { return l.once(spendPace, what) }
 
 func (l *Limiter) once(pace *limit.Backoff, address string) time.Duration {
-	return l.counts.Take(l.now(), pace.Of(place(address)))
+	return l.counts.Take(l.now(), pace.Of(Place(address)))
 }
 
 func (l *Limiter) counted(login, address string) []limit.Use {
 	key := pair(login, address)
-	out := []limit.Use{pairPace.Of(key), placePace.Of(place(address))}
-	if at, ok := l.homes[key]; !ok || l.now().Sub(at) > homeTime {
+	out := []limit.Use{pairPace.Of(key), placePace.Of(Place(address))}
+	if !l.isHome(key) {
 		out = append(out, loginPace.Of(login))
 	}
 	return out
 }
 
-func pair(login, address string) string { return login + "\x00" + place(address) }
+func pair(login, address string) string { return login + "\x00" + Place(address) }
 
-// place is what one person has of the addresses: one of IPv4, but a whole /64 of IPv6.
-func place(address string) string {
+// Place is the address under which a visitor is counted: one of IPv4, but a whole /64 of IPv6.
+func Place(address string) string {
 	a, err := netip.ParseAddr(address)
 	if err != nil {
 		return address
@@ -251,6 +256,3 @@ func makeRoom[T any](m map[string]T, stale func(T) bool) {
 		delete(m, k)
 	}
 }
-
-// Place is the address under which a visitor is counted: of an IPv6 address, its network.
-func Place(address string) string { return place(address) }
