@@ -34,7 +34,7 @@ type accountPages struct {
 // overview shows one's own account.
 func (h *accountPages) overview(c *site.Request, a directory.Account) error {
 	out := Account{
-		Form: ui.Form{Once: site.NewOnce()}, Base: c.Base() + c.AccountPath(), Profile: profileRows(c.Lang, a),
+		Form: newForm(nil), Base: c.Base() + c.AccountPath(), Profile: profileRows(c.Lang, a),
 		Conflict: h.accounts.Conflicted(c.R.Context(), a.ID),
 		Staff:    a.Kind == directory.Staff, Reset: h.resetWords(c, a),
 	}
@@ -96,6 +96,8 @@ func faultAt(c *site.Request, field, key string, args ...any) []ui.Problem {
 	return []ui.Problem{{Field: field, Text: c.Lang.T(key, args...)}}
 }
 
+func newForm(faults []ui.Problem) ui.Form { return ui.Form{Once: site.NewOnce(), Problems: faults} }
+
 // staffSelf adds what staff have beside: factors, roles, delegations.
 func (h *accountPages) staffSelf(c *site.Request, a directory.Account, out *Account) error {
 	factors, left, err := h.signIns.Factors(a)
@@ -109,7 +111,7 @@ func (h *accountPages) staffSelf(c *site.Request, a directory.Account, out *Acco
 		})
 	}
 	if from := h.accounts.NeedsFactor(a); from != "" {
-		out.MustFrom = c.Lang.T("add_factor.soon", c.Lang.Date(from.Time()))
+		out.MustFrom = c.Lang.T("add_factor.soon", c.Lang.Day(from))
 	}
 	for _, g := range grantsHere(c, a) {
 		out.Roles = append(out.Roles, c.Lookup.Grant(c, g))

@@ -23,9 +23,6 @@ var appointFaults = map[directory.Code]string{
 // appoint takes one step with the role of a signatory. A refusal is returned as a fault of the form.
 func (mb *members) appoint(c *site.Request, a directory.Account, step command.Appoint) ([]ui.Problem, error) {
 	err := mb.staff.Appoint(c.R.Context(), a, step)
-	if err == nil {
-		return nil, nil
-	}
 	if key := appointFaults[directory.CodeOf(err)]; key != "" {
 		return faultAt(c, "", key), nil
 	}

@@ -64,7 +64,7 @@ func (h *colleaguePages) showForm(c *site.Request, a directory.Account, v url.Va
 		out = AddColleagues(c.Lang, may.Roles, fields, may.Room)
 		out.Meanings = h.importer.Questions(c, a)
 	}
-	out.Form, out.Ask.Fields = ui.Form{Once: site.NewOnce(), Problems: faults}, ui.Beside(out.Ask.Fields, faults)
+	out.Form, out.Ask.Fields = newForm(faults), ui.Beside(out.Ask.Fields, faults)
 	if may.Room == 0 || len(may.Roles) == 0 {
 		out.Ask, out.Text = nil, c.Lang.T("colleague.no_room", "0")
 	}
@@ -267,7 +267,7 @@ func (h *colleaguePages) showRoles(c *site.Request, a directory.Account, faults 
 		})
 	}
 	out := NarrowRoles(c.Lang, ticks)
-	out.Form = ui.Form{Once: site.NewOnce(), Problems: faults}
+	out.Form = newForm(faults)
 	return c.Show(out)
 }
 

@@ -11,15 +11,12 @@ import (
 	"motcua/node/internal/ui"
 )
 
-// delegatePages let staff lend a role and take it back.
-type delegatePages struct{ *members }
-
-func (h *delegatePages) delegate(c *site.Request, a directory.Account) error {
+func (h *members) delegate(c *site.Request, a directory.Account) error {
 	return h.askDelegate(c, a, url.Values{}, nil)
 }
 
 // askDelegate asks for a delegation of somebody's role: one's own, or another's for the admin.
-func (h *delegatePages) askDelegate(c *site.Request, from directory.Account, v url.Values, faults []ui.Problem) error {
+func (h *members) askDelegate(c *site.Request, from directory.Account, v url.Values, faults []ui.Problem) error {
 	others, err := h.staff.Colleagues(from)
 	if err != nil {
 		return err
@@ -46,7 +43,7 @@ func (h *delegatePages) askDelegate(c *site.Request, from directory.Account, v u
 }
 
 // typedDelegation reads a delegation of somebody's role.
-func (h *delegatePages) typedDelegation(
+func (h *members) typedDelegation(
 	c *site.Request, from directory.Account, v url.Values,
 ) (d directory.Delegation, faults []ui.Problem) {
 	d = directory.Delegation{From: from.ID, To: directory.AccountID(v.Get("to")), Decision: site.Typed(v, "reason")}
@@ -68,7 +65,7 @@ func (h *delegatePages) typedDelegation(
 	return d, slices.Concat(faults, bad, site.ReasonFaults(c.Lang, d.Decision))
 }
 
-func (h *delegatePages) delegateDo(c *site.Request, a directory.Account) error {
+func (h *members) delegateDo(c *site.Request, a directory.Account) error {
 	v, err := c.Post()
 	if err != nil {
 		return err
@@ -88,7 +85,7 @@ func (h *delegatePages) delegateDo(c *site.Request, a directory.Account) error {
 }
 
 // endedDelegation is the one of the address, of one's own or, for the admin, of somebody's.
-func (h *delegatePages) endedDelegation(
+func (h *members) endedDelegation(
 	c *site.Request, a directory.Account,
 ) (from directory.Account, d directory.Delegation, err error) {
 	from = a
@@ -105,11 +102,11 @@ func (h *delegatePages) endedDelegation(
 	return from, d, site.ErrNotFound
 }
 
-func (h *delegatePages) endDelegation(c *site.Request, a directory.Account) error {
+func (h *members) endDelegation(c *site.Request, a directory.Account) error {
 	return h.askEnd(c, a, "", nil)
 }
 
-func (h *delegatePages) askEnd(c *site.Request, a directory.Account, reason string, faults []ui.Problem) error {
+func (h *members) askEnd(c *site.Request, a directory.Account, reason string, faults []ui.Problem) error {
 	from, d, err := h.endedDelegation(c, a)
 	if err != nil {
 		return err
@@ -117,19 +114,19 @@ func (h *delegatePages) askEnd(c *site.Request, a directory.Account, reason stri
 	return c.AskForm(ui.Ask{
 		Heading: c.Lang.T("delegation.ending"), Text: c.Lang.T("delegation.endtext", h.staff.NameOf(d.To)),
 		Button: c.Lang.T("delegation.end_do"), Danger: true,
-		Back: ownerURL(c, a, from), Fields: []ui.Field{ui.DecisionField(c.Lang, "delegation.why", reason)},
+		Back: ownerURL(c, from), Fields: []ui.Field{ui.DecisionField(c.Lang, "delegation.why", reason)},
 	}, faults)
 }
 
 // ownerURL is the page of whose delegations are shown.
-func ownerURL(c *site.Request, a, from directory.Account) string {
+func ownerURL(c *site.Request, from directory.Account) string {
 	if c.R.PathValue("id") == "" {
 		return c.Base() + "/desk/account"
 	}
 	return memberURL(c, from.ID)
 }
 
-func (h *delegatePages) endDelegationDo(c *site.Request, a directory.Account) error {
+func (h *members) endDelegationDo(c *site.Request, a directory.Account) error {
 	v, err := c.Post()
 	if err != nil {
 		return err
@@ -149,5 +146,5 @@ func (h *delegatePages) endDelegationDo(c *site.Request, a directory.Account) er
 		}
 		return h.askEnd(c, a, reason, faults)
 	}
-	return c.RedirectDone(strings.TrimPrefix(ownerURL(c, a, from), c.Base()), "undelegated")
+	return c.RedirectDone(strings.TrimPrefix(ownerURL(c, from), c.Base()), "undelegated")
 }

@@ -163,7 +163,7 @@ func askForPassword(c *site.Request, next string) error {
 func showWays(c *site.Request, p ui.Ways, faults ...ui.Problem) error {
 	at := site.EntranceOf(c).To(site.PathOf(c))
 	c.OwnPath = strings.TrimPrefix(at, c.Base())
-	return c.Show(p.Sent(at, ui.Form{Once: site.NewOnce(), Problems: faults}))
+	return c.Show(p.Sent(at, newForm(faults)))
 }
 
 // refusedWays shows a page again with the words for an error beside a field. An error without words is returned.

@@ -3,7 +3,6 @@ package account
 import (
 	"cmp"
 	"errors"
-	"net/http"
 	"net/url"
 	"path"
 	"slices"
@@ -35,12 +34,12 @@ func (h *cardPages) find(c *site.Request, officer directory.Account) error {
 	if !h.atDesk(officer) {
 		return directory.Errorf("find account", directory.Denied, "only a desk officer may")
 	}
-	if c.R.Method != http.MethodPost {
-		return showWays(c, FindByCard(c.Lang, nil))
-	}
-	v, err := c.Post()
+	v, err := site.PostedForm(c)
 	if err != nil {
 		return err
+	}
+	if v == nil {
+		return showWays(c, FindByCard(c.Lang, nil))
 	}
 	again, login := FindByCard(c.Lang, site.TypedAll(v)), directory.NormalLogin(v.Get("login"))
 	c.LogSearch(v.Get("identity"))

@@ -107,12 +107,12 @@ func (h *CodePages) forgot(c *site.Request) error {
 
 func (h *CodePages) recover(c *site.Request) error {
 	e := site.EntranceOf(c)
-	if c.R.Method != http.MethodPost {
-		return showWays(c, e.ForgotCode())
-	}
-	v, err := c.Post()
+	v, err := site.PostedForm(c)
 	if err != nil {
 		return err
+	}
+	if v == nil {
+		return showWays(c, e.ForgotCode())
 	}
 	if faults := passwordFaults(c.Lang, v.Get("new"), v.Get("again")); faults != nil {
 		return showWays(c, e.ForgotCode(), faults...)
@@ -147,12 +147,12 @@ func (h *CodePages) send(c *site.Request, a directory.Account) error {
 	if !people.Reaches(a, way) {
 		return c.Redirect("/account")
 	}
-	if c.R.Method != http.MethodPost {
-		return showWays(c, p)
-	}
-	v, err := c.Post()
+	v, err := site.PostedForm(c)
 	if err != nil {
 		return err
+	}
+	if v == nil {
+		return showWays(c, p)
 	}
 	ticket, err := h.Once(c, c.Token(a, v), func(ctx context.Context) (string, error) {
 		return h.Codes.AskToConfirm(ctx, c.Lang, a, way)
@@ -165,12 +165,12 @@ func (h *CodePages) send(c *site.Request, a directory.Account) error {
 
 func (h *CodePages) confirm(c *site.Request, a directory.Account) error {
 	p, way := contactPage(c, a)
-	if c.R.Method != http.MethodPost {
-		return showWays(c, p)
-	}
-	v, err := c.Post()
+	v, err := site.PostedForm(c)
 	if err != nil {
 		return err
+	}
+	if v == nil {
+		return showWays(c, p)
 	}
 	if _, confirmed := a.Contact(way); !confirmed {
 		if err := h.Codes.Confirm(c.R.Context(), a, c.R.PathValue("ticket"), v.Get("code")); err != nil {

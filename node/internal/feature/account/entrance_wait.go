@@ -1,7 +1,6 @@
 package account
 
 import (
-	"net/http"
 	"strings"
 	"time"
 
@@ -37,12 +36,12 @@ func (h *CodePages) undo(c *site.Request) error {
 		Button: l.T("undo.do"),
 		Fields: []ui.Field{{Name: "code", Label: l.T("undo.code"), Kind: ui.TextField, Auto: "off", Width: "m"}},
 	}}}
-	if c.R.Method != http.MethodPost {
-		return showWays(c, p)
-	}
-	v, err := c.Post()
+	v, err := site.PostedForm(c)
 	if err != nil {
 		return err
+	}
+	if v == nil {
+		return showWays(c, p)
 	}
 
 	code := site.TypedCode(v, "code")

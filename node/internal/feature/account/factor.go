@@ -75,7 +75,7 @@ func (fp *factorPages) showConfirm(c *site.Request, a directory.Account, next st
 		return c.Redirect("/desk")
 	}
 	out := Factor{
-		Form: ui.Form{Once: site.NewOnce(), Problems: faults}, Again: c.Session.Factor != 0, Next: next,
+		Form: newForm(faults), Again: c.Session.Factor != 0, Next: next,
 		Action: c.Base() + "/desk/confirm",
 	}
 	code := ui.CodeField(c.Lang, "factor.code", "factor.code_hint")
@@ -220,9 +220,9 @@ func (fp *factorPages) addFactor(c *site.Request, a directory.Account) error {
 		Back: c.Base() + "/desk/account",
 	}
 	if from := fp.accounts.NeedsFactor(a); from != "" {
-		out.Why = c.Lang.T("add_factor.soon", c.Lang.Date(from.Time()))
+		out.Why = c.Lang.T("add_factor.soon", c.Lang.Day(from))
 		if out.Must = fp.accounts.MustAddFactor(a); out.Must {
-			out.Why, out.Back = c.Lang.T("add_factor.must", c.Lang.Date(from.Time())), ""
+			out.Why, out.Back = c.Lang.T("add_factor.must", c.Lang.Day(from)), ""
 		}
 	}
 	if !fp.keySite(c).Usable() {
@@ -249,7 +249,7 @@ func (fp *factorPages) showTOTP(
 	c.OwnPath = "/desk/account/factors/totp"
 	c.ShowsSecret = true
 	return c.Show(AddTOTP{
-		Form: ui.Form{Once: site.NewOnce(), Problems: faults}, QR: qr, Secret: session.SecretText(secret),
+		Form: newForm(faults), QR: qr, Secret: session.SecretText(secret),
 		Fields: ui.Beside([]ui.Field{ui.CodeField(c.Lang, "factor.code", ""), LabelField(c.Lang, label)}, faults),
 		Back:   c.Base() + "/desk/account/factors/add", Action: c.Base() + "/desk/account/factors/totp",
 	})

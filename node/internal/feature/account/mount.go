@@ -70,7 +70,7 @@ func Mount(h *site.Host) *Feature {
 	mountReset(h, log)
 	mountFactors(h, factors, &e.signIn)
 	mountStaff(h, &staffPages{
-		accounts: &o.Accounts, delegatePages: &delegatePages{staff}, offices: h.Offices, secrets: secrets,
+		accounts: &o.Accounts, members: staff, offices: h.Offices, secrets: secrets,
 		behalf: f.Behalf,
 	})
 	mountColleagues(h)
@@ -101,6 +101,12 @@ func mountReset(h *site.Host, log signinlog.Log) {
 	h.DeskEntrance("POST /desk/reset", p.resetDo)
 }
 
+// mountChange mounts a form of the desk and its post. Both need a recent sign-in.
+func mountChange(h *site.Host, path string, ask, do handler) {
+	h.Desk("GET "+path, site.Reauthenticated(ask))
+	h.Desk("POST "+path, site.Reauthenticated(do))
+}
+
 // mountFactors mounts the second factors of staff, and the page on which they tell the time.
 func mountFactors(h *site.Host, p *factorPages, signIn *SignInPages) {
 	const at = "/desk/account"
@@ -109,25 +115,24 @@ func mountFactors(h *site.Host, p *factorPages, signIn *SignInPages) {
 	h.DeskEntrance("POST /desk/confirm", person(site.StageFactor, p.confirmDo))
 	h.DeskEntrance("GET "+site.ClockPath, person(site.StageFactor, clocks.ask))
 	h.DeskEntrance("POST "+site.ClockPath, person(site.StageFactor, clocks.confirm))
-	h.DeskEntrance("GET "+at+"/factors/add", person(site.StageEnrol, site.Reauthenticated(p.addFactor)))
-	h.DeskEntrance("GET "+at+"/factors/totp", person(site.StageEnrol, site.Reauthenticated(p.addTOTP)))
-	h.DeskEntrance("POST "+at+"/factors/totp", person(site.StageEnrol, site.Reauthenticated(p.addTOTPDo)))
-	h.DeskEntrance("GET "+at+"/factors/key", person(site.StageEnrol, site.Reauthenticated(p.addKey)))
-	h.DeskEntrance("POST "+at+"/factors/key", person(site.StageEnrol, site.Reauthenticated(p.addKeyDo)))
-	h.Desk("GET "+at+"/factors/{factor}/remove", site.Reauthenticated(p.removeFactor))
-	h.Desk("POST "+at+"/factors/{factor}/remove", site.Reauthenticated(p.removeFactorDo))
+	enrolling := func(pattern string, serve handler) {
+		h.DeskEntrance(pattern, person(site.StageEnrol, site.Reauthenticated(serve)))
+	}
+	enrolling("GET "+at+"/factors/add", p.addFactor)
+	enrolling("GET "+at+"/factors/totp", p.addTOTP)
+	enrolling("POST "+at+"/factors/totp", p.addTOTPDo)
+	enrolling("GET "+at+"/factors/key", p.addKey)
+	enrolling("POST "+at+"/factors/key", p.addKeyDo)
+	mountChange(h, at+"/factors/{factor}/remove", p.removeFactor, p.removeFactorDo)
 	h.Desk("GET "+at+"/codes", p.codes)
-	h.Desk("GET "+at+"/recovery", site.Reauthenticated(p.recovery))
-	h.Desk("POST "+at+"/recovery", site.Reauthenticated(p.recoveryDo))
+	mountChange(h, at+"/recovery", p.recovery, p.recoveryDo)
 }
 
 // mountStaff mounts delegations, and the admin's pages of the office's staff.
 func mountStaff(h *site.Host, p *staffPages) {
-	h.Desk("GET /desk/account/delegate", site.Reauthenticated(p.delegate))
-	h.Desk("POST /desk/account/delegate", site.Reauthenticated(p.delegateDo))
+	mountChange(h, "/desk/account/delegate", p.delegate, p.delegateDo)
 	for _, at := range []string{"/desk/account", "/desk/staff/{id}"} {
-		h.Desk("GET "+at+"/delegations/{delegation}/end", site.Reauthenticated(p.endDelegation))
-		h.Desk("POST "+at+"/delegations/{delegation}/end", site.Reauthenticated(p.endDelegationDo))
+		mountChange(h, at+"/delegations/{delegation}/end", p.endDelegation, p.endDelegationDo)
 	}
 	h.Desk("GET /desk/staff", p.list)
 	h.Menu.Attend(6, p.countBarred)
@@ -140,8 +145,7 @@ func mountStaff(h *site.Host, p *staffPages) {
 	h.Desk("GET /desk/staff/{id}", p.member)
 	changes := []string{"grant", "ungrant", "delegate", "disable", "enable", "reset", "wake", "bar", "unbar"}
 	for _, change := range changes {
-		h.Desk("GET /desk/staff/{id}/"+change, site.Reauthenticated(p.memberForm))
-		h.Desk("POST /desk/staff/{id}/"+change, site.Reauthenticated(p.memberDo))
+		mountChange(h, "/desk/staff/{id}/"+change, p.memberForm, p.memberDo)
 	}
 }
 

@@ -138,10 +138,10 @@ func sampleOwnAccount(s *sampler.Sampler) {
 		l.T("add_factor.soon", "22/02/2027"), false
 	s.AddDesk("account-bare", p)
 	s.AddDesk("account-history", History{Back: "/x", Lines: []HistoryLine{
-		{At: s.Now, What: l.T("history.factor_added", s.Say("Điện thoại", "Phone")), By: l.T("history.you"), Why: ""},
+		{At: s.Now, What: l.T("history.factor_added", s.Say("Điện thoại", "Phone")), By: l.T("history.you")},
 		{At: s.Now.Add(-time.Hour), What: l.T("history.granted", p.Profile[0].Value),
 			By: l.T("history.admin", "Trần Thị Bích Ngọc"), Why: "QĐ 12/QĐ-UBND"},
-		{At: s.Now.Add(-48 * time.Hour), What: l.T("history.made"), By: l.T("history.it"), Why: ""},
+		{At: s.Now.Add(-48 * time.Hour), What: l.T("history.made"), By: l.T("history.it")},
 	}})
 	s.AddDesk("account-history-none", History{Back: "/x"})
 }
@@ -195,13 +195,13 @@ func sampleAdmin(s *sampler.Sampler) {
 		Name: "Lê Quang Minh", URL: "/x", Back: "/x", Rows: present.FilledRows(l,
 			"register.login", "minh.le",
 			"register.phone", "0905123456"),
-		Grants: []GrantRow{{N: 0, What: land, MayTake: true}, {N: 1, What: l.Role("signatory"), MayTake: false}},
+		Grants: []GrantRow{{What: land, MayTake: true}, {N: 1, What: l.Role("signatory")}},
 		Given:  given, Acting: acting,
 		Acts: []ui.Act{
-			{Label: l.T("staff.grant"), URL: "/x", Why: "", Main: true, Rare: false},
-			{Label: l.T("staff.delegate"), URL: "/x", Why: "", Main: false, Rare: false},
-			{Label: l.T("reset.issue"), URL: "/x", Why: "", Main: false, Rare: false},
-			{Label: l.T("staff.disable"), URL: "", Why: l.T("staff.elsewhere"), Main: false, Rare: false},
+			{Label: l.T("staff.grant"), URL: "/x", Main: true},
+			{Label: l.T("staff.delegate"), URL: "/x"},
+			{Label: l.T("reset.issue"), URL: "/x"},
+			{Label: l.T("staff.disable"), Why: l.T("staff.elsewhere")},
 		},
 	}
 	s.Put("member", sampleAdminFrame(s), m)

@@ -57,7 +57,7 @@ func (h *SignInPages) show(c *site.Request, login, next string, faults ...ui.Pro
 		Value: c.R.PostForm.Get("stay"),
 	})
 	return c.Show(SignIn{
-		Form: ui.Form{Once: site.NewOnce(), Problems: faults}, Next: next, Key: h.passkeys.ask(c, next),
+		Form: newForm(faults), Next: next, Key: h.passkeys.ask(c, next),
 		Fields: ui.Beside(fields, faults), National: h.national.entrance(c).National,
 	})
 }
@@ -240,7 +240,7 @@ func (h *SignInPages) signOut(c *site.Request) error {
 func (h *SignInPages) register(c *site.Request) error {
 	h.auth.Greet(c)
 	return c.Show(Register{
-		Form: ui.Form{Once: site.NewOnce()}, Next: c.Next(c.R.URL.Query().Get("next")),
+		Form: newForm(nil), Next: c.Next(c.R.URL.Query().Get("next")),
 		Fields: ui.RegisterFields(c.Lang, h.auth.GuestValues(c)),
 	})
 }
@@ -251,9 +251,9 @@ func (h *SignInPages) registerDo(c *site.Request) error {
 		return err
 	}
 	in, faults := typedRegistration(c.Lang, v)
-	again := func(faults ...ui.Problem) error {
+	again := func(faults []ui.Problem) error {
 		return c.Show(Register{
-			Form: ui.Form{Once: site.NewOnce(), Problems: faults}, Next: c.Next(v.Get("next")),
+			Form: newForm(faults), Next: c.Next(v.Get("next")),
 			Fields: ui.Beside(ui.RegisterFields(c.Lang, site.TypedAll(v)), faults),
 		})
 	}
@@ -261,26 +261,26 @@ func (h *SignInPages) registerDo(c *site.Request) error {
 		faults = faultAt(c, "", "fault.too_many")
 	}
 	if len(faults) > 0 {
-		return again(faults...)
+		return again(faults)
 	}
 	a, provisional, err := h.Accounts.Register(c.R.Context(), in)
 	if rule := passwordRule(c, h.Accounts, err); rule != "" {
-		return again(ui.Problem{Field: "password", Text: rule})
+		return again([]ui.Problem{{Field: "password", Text: rule}})
 	}
 	if directory.CodeOf(err) == directory.Invalid && a.Abroad() {
-		return again(faultAt(c, "", "fault.abroad_later")...)
+		return again(faultAt(c, "", "fault.abroad_later"))
 	}
 	if directory.CodeOf(err) == directory.Known {
-		return again(faultAt(c, "identity", "fault.known")...)
+		return again(faultAt(c, "identity", "fault.known"))
 	}
 	if directory.CodeOf(err) == directory.Conflict {
 		var fault string
 		typed := a
 		if a, fault, err = h.own(c, in); fault != "" {
-			return again(faultAt(c, "login", fault)...)
+			return again(faultAt(c, "login", fault))
 		}
 		if err == nil && particularsOf(a) != particularsOf(typed) {
-			return again(faultAt(c, "", "fault.registered", a.Login, a.Name)...)
+			return again(faultAt(c, "", "fault.registered", a.Login, a.Name))
 		}
 	}
 	if err != nil {

@@ -25,7 +25,7 @@ import (
 type staffPages struct {
 	behalf   *BehalfPages
 	accounts *people.Accounts
-	*delegatePages
+	*members
 	offices site.OfficeTables
 	secrets *site.Repeats
 }

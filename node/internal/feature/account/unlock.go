@@ -23,17 +23,16 @@ func (h *SignInPages) unlock(c *site.Request) error {
 	password := *ui.Named(ui.SignInFields(c.Lang, ""), "password")
 	password.Focus = true
 	page := Unlock{
-		Form: ui.Form{Once: site.NewOnce()}, Name: a.Name, Password: password,
+		Form: newForm(nil), Name: a.Name, Password: password,
 		Action: c.Base() + site.UnlockPath + query, SignIn: c.Base() + "/desk/sign-in" + query,
 	}
 	c.User, c.OwnPath = a.Name, site.UnlockPath+query
-	if c.R.Method != http.MethodPost {
-		return c.Show(page)
-	}
-
-	v, err := c.Post()
+	v, err := site.PostedForm(c)
 	if err != nil {
 		return err
+	}
+	if v == nil {
+		return c.Show(page)
 	}
 	proven, fault, err := h.prove(c, a.Login, v.Get("password"))
 	if err != nil {
