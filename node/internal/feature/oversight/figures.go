@@ -126,7 +126,7 @@ func (fp *figurePages) fill(
 		return f, err
 	}
 	out.Heading, out.Notes = c.Lookup.PeriodHeading(c, in.From, in.To), figuresNotes(c, in, f)
-	out.Of, out.All = c.Lookup.FieldName(c, in.Field), figuresURL(c, "", figures.Query{From: in.From, To: in.To})
+	out.Of, out.All = c.Lookup.FieldName(c, in.Field), figuresURL(c, "", periodOf(in))
 	form := fp.figures.Definitions(in.To).FormOn(in.To)
 	out.FormTitle, out.Basis, out.Heads = c.In(form.Title), c.In(form.Basis), HeadsOf(c.Lang, form.Columns)
 	out.Unconfirmed = c.In(form.Unconfirmed)
@@ -223,6 +223,9 @@ func withSources(n report.Count, sources []national.Source) report.Count {
 	return n
 }
 
+// delayed counts the dossiers that were settled late, or are overdue.
+func delayed(n report.Count) int { return n[report.Late] + n[report.Overdue] }
+
 func countUnknown(sources []national.Source) (n int) {
 	for _, s := range sources {
 		n += s.Unknown
@@ -260,7 +263,7 @@ func figureCells(c *site.Request, in figures.Query, n report.Count, cells ...rep
 
 // figureFacts are what else the numbers tell.
 func figureFacts(c *site.Request, in figures.Query, f figures.Table) (out []ui.Fact) {
-	if f.Total[report.Late]+f.Total[report.Overdue] > 0 {
+	if delayed(f.Total) > 0 {
 		out = append(out, ui.Fact{
 			Label:   c.Lang.T("figures.lateness"),
 			Numbers: figureCells(c, in, f.Total, report.LateHere, report.LateElsewhere, report.Apologised),
@@ -330,7 +333,7 @@ func (fp *figurePages) counted(c *site.Request, a directory.Account) error {
 	out := Counted{
 		Heading: c.Lang.T("cell." + cell.String()), Back: figuresURL(c, "", back),
 		Lead: c.Lang.N("figures.dossiers", total) + ", " +
-			c.Lang.T("takings.period", c.Lang.Day(in.From), c.Lang.Day(in.To)),
+			periodWords(c.Lang, in),
 	}
 	if in.Field != "" {
 		out.Lead = c.Lookup.FieldName(c, in.Field) + ": " + out.Lead

@@ -57,12 +57,23 @@ func leadURL(c *site.Request, at string, in figures.Query, more ...string) strin
 	return periodURL(c, "/desk/lead"+at, in, more...)
 }
 
+// periodOf returns a query for the same days, and for all dossiers.
+func periodOf(in figures.Query) figures.Query { return figures.Query{From: in.From, To: in.To} }
+
+func periodWords(l text.Lang, in figures.Query) string {
+	return l.T("takings.period", l.Day(in.From), l.Day(in.To))
+}
+
 // countValue is a number of a chart. It leads to its list, unless that is empty.
 func countValue(c *site.Request, n int, at string) ui.ChartValue {
 	if n == 0 {
 		at = ""
 	}
 	return ui.ChartValue{N: float64(n), Text: number(c.Lang, n), URL: at}
+}
+
+func series(c *site.Request, key string, tone ui.Tone) ui.Series {
+	return ui.Series{Name: c.Lang.T(key), Tone: tone}
 }
 
 func number(l text.Lang, n int) string { return l.Number(int64(n)) }
@@ -83,7 +94,7 @@ func (h *leadPages) inPeriod(
 			q.Set(desk.Division, "1")
 			return c.Redirect(strings.TrimPrefix(c.R.URL.Path, c.Base()) + "?" + q.Encode())
 		}
-		return serve(c, desk.InDivision(c, h.team, a), figures.Query{From: in.From, To: in.To})
+		return serve(c, desk.InDivision(c, h.team, a), periodOf(in))
 	}
 }
 
@@ -160,7 +171,7 @@ func weeksChart(c *site.Request, weeks []figures.Week) ui.Chart {
 	out := ui.Chart{
 		ID: "weeks", Title: c.Lang.T("lead.weeks"), Head: c.Lang.T("lead.week"), Empty: c.Lang.T("lead.none_settled"),
 		Series: []ui.Series{
-			{Name: c.Lang.T("lead.timely"), Tone: ui.ToneMain}, {Name: c.Lang.T("figures.late"), Tone: ui.ToneLate},
+			series(c, "lead.timely", ui.ToneMain), series(c, "figures.late", ui.ToneLate),
 		},
 	}
 	for _, w := range weeks {
@@ -200,7 +211,7 @@ func (h *leadPages) addLoads(c *site.Request, a directory.Account, out *Lead) er
 	out.Loads = ui.Chart{
 		ID: "loads", Title: c.Lang.T("lead.load"), Head: c.Lang.T("lead.officer"), Empty: c.Lang.T("lead.no_load"),
 		Most: chartRows, Series: []ui.Series{
-			{Name: c.Lang.T("figures.open"), Tone: ui.ToneMain}, {Name: c.Lang.T("lead.load_late")},
+			series(c, "figures.open", ui.ToneMain), {Name: c.Lang.T("lead.load_late")},
 		},
 	}
 	for i, m := range holders {
@@ -231,7 +242,7 @@ func partOfLead(c *site.Request, at, title string, in figures.Query) LeadPart {
 // showList shows the list behind a number of the head's page, or sends it as a workbook.
 func (h *leadPages) showList(c *site.Request, title string, in figures.Query, s ui.BoardSection) error {
 	return h.raised.made.ShowOrExportBoard(c, title, ui.Board{
-		Heading: title + ", " + c.Lang.T("takings.period", c.Lang.Day(in.From), c.Lang.Day(in.To)),
+		Heading: title + ", " + periodWords(c.Lang, in),
 		Back:    leadURL(c, "", in), Sections: []ui.BoardSection{s},
 	})
 }
@@ -245,3 +256,8 @@ func heads(l text.Lang, keys ...string) (out []string) {
 }
 
 func link(l text.Lang, key, address string) ui.Link { return ui.Link{URL: address, Label: l.T(key)} }
+
+// faultAt returns one problem. Without a field, it is about the whole form.
+func faultAt(l text.Lang, field, key string, args ...any) []ui.Problem {
+	return []ui.Problem{{Field: field, Text: l.T(key, args...)}}
+}

@@ -21,8 +21,8 @@ func (h *leadPages) index(c *site.Request, a directory.Account, in figures.Query
 	out.Chart = ui.Chart{
 		Title: c.Lang.T("lead.index_got", pointsOf(c, x.Score(q.Numbers))), Head: c.Lang.T("lead.part"),
 		Series: []ui.Series{
-			{Name: c.Lang.T("lead.index_won"), Tone: ui.ToneMain}, {Name: c.Lang.T("lead.index_lost"), Tone: ui.ToneLate},
-			{Name: c.Lang.T("lead.index_unknown"), Tone: ui.ToneOther},
+			series(c, "lead.index_won", ui.ToneMain), series(c, "lead.index_lost", ui.ToneLate),
+			series(c, "lead.index_unknown", ui.ToneOther),
 		},
 	}
 	for _, g := range x.Groups {

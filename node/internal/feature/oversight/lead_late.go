@@ -84,7 +84,7 @@ func delayCharts(c *site.Request, in figures.Query, all []delay) (byPerson, byFi
 	chart := func(parameter, title, head, note string) ui.Chart {
 		out := ui.Chart{
 			ID: "late-" + parameter, Title: c.Lang.T(title), Head: c.Lang.T(head), Note: c.Lang.T(note), Most: chartRows,
-			Empty: c.Lang.T("lead.none_late"), Series: []ui.Series{{Name: c.Lang.T("lead.late"), Tone: ui.ToneLate}},
+			Empty: c.Lang.T("lead.none_late"), Series: []ui.Series{series(c, "lead.late", ui.ToneLate)},
 		}
 		counts := map[group]int{}
 		for _, d := range all {

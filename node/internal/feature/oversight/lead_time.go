@@ -32,7 +32,7 @@ func stageName(l text.Lang, s report.Stage) string { return l.T("why.stage." + s
 func stagesChart(c *site.Request, in figures.Query, all figures.Spendings) ui.Chart {
 	out := ui.Chart{
 		ID: "stages", Title: c.Lang.T("lead.stages"), Head: c.Lang.T("lead.stage"), Empty: c.Lang.T("lead.none_decided"),
-		Series: []ui.Series{{Name: c.Lang.T("lead.stage_mean"), Tone: ui.ToneMain}, {Name: c.Lang.T("lead.stage_had")}},
+		Series: []ui.Series{series(c, "lead.stage_mean", ui.ToneMain), {Name: c.Lang.T("lead.stage_had")}},
 		Note:   c.Lang.N("lead.stages_of", all.Of),
 	}
 	if len(all.Each) < all.Of {

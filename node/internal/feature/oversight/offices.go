@@ -70,7 +70,8 @@ func (h *officePages) compare(c *site.Request, a directory.Account) error {
 	}
 	out, by := Offices{}, q.Get("by")
 	term := report.TermOf(c.Date(), namedTerms[i].span, namedTerms[i].before)
-	out.Period = chooseTerm(c, figures.Query{From: term.From, To: term.To}, func(x namedTerm, _ report.Term) string {
+	period := figures.Query{From: term.From, To: term.To}
+	out.Period = chooseTerm(c, period, func(x namedTerm, _ report.Term) string {
 		return at(x.name, by)
 	})
 
@@ -97,7 +98,7 @@ func (h *officePages) compare(c *site.Request, a directory.Account) error {
 			return nil
 		}
 		for _, x := range officeColumns() {
-			urls = append(urls, belowURL(c, figures.Query{From: term.From, To: term.To}, office, x.name))
+			urls = append(urls, belowURL(c, period, office, x.name))
 		}
 		return urls
 	}
@@ -113,7 +114,7 @@ func (h *officePages) compare(c *site.Request, a directory.Account) error {
 func officesChart(c *site.Request, lines []figures.OfficeLine) ui.Chart {
 	out := ui.Chart{
 		Title: c.Lang.T("offices.chart"), Head: c.Lang.T("offices.office"), Most: chartRows, Series: []ui.Series{
-			{Name: c.Lang.T("offices.overdue"), Tone: ui.ToneLate}, {Name: c.Lang.T("cell.late"), Tone: ui.ToneOther},
+			series(c, "offices.overdue", ui.ToneLate), series(c, "cell.late", ui.ToneOther),
 		},
 	}
 	for _, l := range lines {

@@ -83,7 +83,7 @@ func (h *ratingPages) rateDo(c *site.Request) error {
 	faults = append(faults, ui.Overlong(c.Lang, opinionField(c.Lang, v))...)
 	grade, err := strconv.ParseUint(v.Get("grade"), 10, 8)
 	if err != nil || grade < uint64(peer.VerySatisfied) || grade > uint64(peer.Dissatisfied) {
-		faults = append([]ui.Problem{{Field: "grade", Text: c.Lang.T("fault.grade")}}, faults...)
+		faults = append(faultAt(c.Lang, "grade", "fault.grade"), faults...)
 	}
 	if len(faults) > 0 {
 		return askOpinion(c, v, faults)
@@ -99,9 +99,9 @@ func (h *ratingPages) rateDo(c *site.Request) error {
 	})
 	switch directory.CodeOf(err) {
 	case directory.Conflict:
-		return askOpinion(c, v, []ui.Problem{{Field: "code", Text: c.Lang.T("fault.not_ended")}})
+		return askOpinion(c, v, faultAt(c.Lang, "code", "fault.not_ended"))
 	case directory.NoLeader:
-		return askOpinion(c, v, []ui.Problem{{Text: c.Lang.T("fault.rate_cut")}})
+		return askOpinion(c, v, faultAt(c.Lang, "", "fault.rate_cut"))
 	}
 	if err != nil {
 		if faults, err = portal.TrackFault(c.Lang, err); err != nil {
@@ -177,7 +177,7 @@ func ratingsRow(c *site.Request, in figures.Query, all []office.Rated, label, na
 func gradesChart(c *site.Request, in figures.Query, all []office.Rated) ui.Chart {
 	out := ui.Chart{
 		Title: c.Lang.T("opinions.grade"), Head: c.Lang.T("opinions.grade"),
-		Series: []ui.Series{{Name: c.Lang.T("opinions.count"), Tone: ui.ToneMain}},
+		Series: []ui.Series{series(c, "opinions.count", ui.ToneMain)},
 	}
 	for g := peer.VerySatisfied; g <= peer.Dissatisfied && len(all) > 0; g++ {
 		grade := strconv.Itoa(int(g))
@@ -193,7 +193,7 @@ func gradesChart(c *site.Request, in figures.Query, all []office.Rated) ui.Chart
 func reasonsChart(c *site.Request, in figures.Query, all []office.Rated) ui.Chart {
 	out := ui.Chart{
 		Title: c.Lang.T("opinions.reasons"), Head: c.Lang.T("opinions.why"), Empty: c.Lang.T("opinions.no_reasons"),
-		Series: []ui.Series{{Name: c.Lang.T("opinions.count"), Tone: ui.ToneLate}},
+		Series: []ui.Series{series(c, "opinions.count", ui.ToneLate)},
 	}
 	for _, x := range complaints {
 		if row := ratingsRow(c, in, all, x.words, "reason", x.name); row.Values[0].N > 0 {

@@ -43,7 +43,7 @@ func reportURL(c *site.Request, in figures.Query) string { return periodURL(c, r
 
 // reportTabs lead between the two parts of a period's report: its statistics, and the text that the head signs.
 func reportTabs(c *site.Request, in figures.Query, atText bool) ui.Chips {
-	period := figures.Query{From: in.From, To: in.To}
+	period := periodOf(in)
 	return ui.Chips{Label: c.Lang.T("periodic.title"), Views: []ui.View{
 		{Label: c.Lang.T("figures.title"), URL: figuresURL(c, "", period), N: -1, Here: !atText},
 		{Label: c.Lang.T("periodic.make"), URL: reportURL(c, period), N: -1, Here: atText},
@@ -80,7 +80,7 @@ func (h *reportPages) write(c *site.Request, a directory.Account) error {
 		return err
 	}
 	x := reportForm{
-		Request: c, reportPages: h, actor: a, in: figures.Query{From: in.From, To: in.To}, typed: typed, unable: unable,
+		Request: c, reportPages: h, actor: a, in: periodOf(in), typed: typed, unable: unable,
 	}
 	if q := c.R.URL.Query(); !q.Has("from") && !q.Has("to") {
 		last := report.TermOf(c.Date(), report.Quarter, 1)
@@ -120,13 +120,13 @@ func (x reportForm) readAt(now time.Time) time.Time {
 func (x reportForm) check() (out []ui.Problem) {
 	for _, f := range reportFields(x.Lang, x.typed, true) {
 		if len([]rune(f.Value)) > f.Max {
-			out = append(out, ui.Problem{Field: f.Name, Text: x.Lang.T("periodic.too_long", f.Label, f.Max)})
+			out = append(out, faultAt(x.Lang, f.Name, "periodic.too_long", f.Label, f.Max)...)
 		}
 	}
 	for _, need := range [][2]string{{"role", "periodic.need_role"}, {site.PINControl, "periodic.need_pin"}} {
 		asked := need[0] != site.PINControl || x.place() == signing.AtNode
 		if asked && x.signs() && site.Typed(x.typed, need[0]) == "" {
-			out = append(out, ui.Problem{Field: need[0], Text: x.Lang.T(need[1])})
+			out = append(out, faultAt(x.Lang, need[0], need[1])...)
 		}
 	}
 	return out
@@ -187,16 +187,16 @@ func (x reportForm) sign(made composed) error {
 // reportFault says what the head can mend. Any other error is returned.
 func reportFault(c *site.Request, err error) ([]ui.Problem, error) {
 	if errors.Is(err, errFiguresMoved) {
-		return []ui.Problem{{Text: c.Lang.T("periodic.moved")}}, nil
+		return faultAt(c.Lang, "", "periodic.moved"), nil
 	}
 	if why, refused := errors.AsType[signer.Refusal](err); refused {
-		return []ui.Problem{{Field: site.PINControl, Text: c.Lang.T("signer." + string(why))}}, nil
+		return faultAt(c.Lang, site.PINControl, "signer."+string(why)), nil
 	}
 	if rule, ok := errors.AsType[*dossier.Rule](err); ok && rule.Code == outgoing.RuleNumber {
 		return []ui.Problem{{Field: "number", Text: c.In(rule.Message)}}, nil
 	}
 	if letter, ok := errors.AsType[printout.MissingLetter](err); ok {
-		return []ui.Problem{{Text: c.Lang.T("periodic.letter", string(rune(letter)))}}, nil
+		return faultAt(c.Lang, "", "periodic.letter", string(rune(letter))), nil
 	}
 	return nil, err
 }

@@ -66,7 +66,7 @@ func (x reportForm) compose(whole bool) (r composed, err error) {
 	}
 	r.totals = periodic.TotalsOf(x.in, facts.table)
 	facts.table.AsOf = x.readAt(facts.table.AsOf)
-	days := l.T("takings.period", l.Day(x.in.From), l.Day(x.in.To))
+	days := periodWords(l, x.in)
 	said := facts.lines(l)
 	r.seen = digest.Of(fmt.Append(nil, facts.table.Whole, facts.table.Ready, said)).String()
 	r.Report = resultdoc.Report{
@@ -223,18 +223,18 @@ func (f reported) paceWords(l text.Lang) string {
 
 func (f reported) lateWords(l text.Lang) string {
 	n := f.table.Total
-	all := n[report.Late] + n[report.Overdue]
+	all := delayed(n)
 	if all == 0 {
 		return ""
 	}
 	var worst figures.Line
 	for _, line := range f.table.Lines {
-		if line.Count[report.Late]+line.Count[report.Overdue] > worst.Count[report.Late]+worst.Count[report.Overdue] {
+		if delayed(line.Count) > delayed(worst.Count) {
 			worst = line
 		}
 	}
 	return l.T("periodic.late", number(l, all), number(l, n[report.LateHere]), number(l, n[report.LateElsewhere]),
-		number(l, n[report.Apologised]), worst.Name.VI, number(l, worst.Count[report.Late]+worst.Count[report.Overdue]))
+		number(l, n[report.Apologised]), worst.Name.VI, number(l, delayed(worst.Count)))
 }
 
 func (f reported) opinionWords(l text.Lang) string {

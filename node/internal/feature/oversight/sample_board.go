@@ -43,7 +43,7 @@ func sampleBoards(s *sampler.Sampler) {
 			link(l, "centre.act.edit", "/x"), link(l, "centre.act.file", "/y"),
 		},
 	}}})
-	wrong := []ui.Problem{{Field: "file", Text: l.T("outage.fault.file")}}
+	wrong := faultAt(l, "file", "outage.fault.file")
 	s.AddDesk("outage-wrong", ui.Board{
 		Form: ui.Form{Once: "once", Problems: wrong}, Heading: l.T("outage.title"), Back: "/x",
 		Sections: []ui.BoardSection{{

@@ -143,7 +143,7 @@ func sampleReport(s *sampler.Sampler) {
 	}
 	s.AddDesk("periodic", p)
 	p.Signs, p.Hint, p.Notes = true, l.T("periodic.next_number", "08/BC-UBND"), []string{l.T("takings.part")}
-	p.Problems = []ui.Problem{{Field: "pin", Text: l.T("periodic.need_pin")}}
+	p.Problems = faultAt(l, "pin", "periodic.need_pin")
 	p.Fields = ui.Beside(reportFields(l, url.Values{"role": {"Chủ tịch"}}, true), p.Problems)
 	p.Signed = ui.Table{
 		Heads: heads(l, "periodic.menu", "periodic.number"),

@@ -90,10 +90,10 @@ func (h *EscalationPages) sendUrge(c *site.Request, a directory.Account) error {
 	words := urgeText(c, v)
 	until, faults := site.TypedDay(c.Lang, v, "until")
 	if faults == nil && until < c.Date() {
-		faults = append(faults, ui.Problem{Field: "until", Text: c.Lang.T("urge.past")})
+		faults = append(faults, faultAt(c.Lang, "until", "urge.past")...)
 	}
 	if words.Value == "" {
-		faults = append(faults, ui.Problem{Field: "text", Text: c.Lang.T("urge.need_text")})
+		faults = append(faults, faultAt(c.Lang, "text", "urge.need_text")...)
 	}
 	faults = append(faults, ui.Overlong(c.Lang, words)...)
 	if len(faults) > 0 {

@@ -126,3 +126,8 @@ func heads(l text.Lang, keys ...string) (out []string) {
 }
 
 func link(l text.Lang, key, address string) ui.Link { return ui.Link{URL: address, Label: l.T(key)} }
+
+// faultAt returns one problem. Without a field, it is about the whole form.
+func faultAt(l text.Lang, field, key string, args ...any) []ui.Problem {
+	return []ui.Problem{{Field: field, Text: l.T(key, args...)}}
+}

@@ -184,14 +184,14 @@ func typedCash(l text.Lang, in url.Values) (till.Count, []ui.Problem) {
 		if n, ok := input.Whole(in.Get(name)); ok && n >= 0 && n <= tariff.MaxCount {
 			out.Notes[value] = uint64(n)
 		} else if site.Typed(in, name) != "" {
-			faults = append(faults, ui.Problem{Field: name, Text: l.T("till.count")})
+			faults = append(faults, faultAt(l, name, "till.count")...)
 		}
 	}
 	var ok bool
 	if site.Typed(in, "counted") == "" && len(out.Notes) > 0 {
 		out.Amount = out.InNotes()
 	} else if out.Amount, ok = site.TypedMoney(in, "counted"); !ok {
-		faults = append(faults, ui.Problem{Field: "counted", Text: l.T("fault.money")})
+		faults = append(faults, faultAt(l, "counted", "fault.money")...)
 	}
 	return out, faults
 }

@@ -218,7 +218,7 @@ func (h *creditPages) settle(c *site.Request, a directory.Account) error {
 	switch {
 	case faults != nil:
 	case code != "" && reason != "":
-		faults = []ui.Problem{{Field: "code", Text: c.Lang.T("credit.choose")}}
+		faults = faultAt(c.Lang, "code", "credit.choose")
 	case v.Get("from") != "":
 		err = h.credits.Move(c.R.Context(), a, &h.money.Office.Acts, name, v.Get("from"), code)
 	case code != "":

@@ -81,7 +81,7 @@ func (h *receiptPages) lookUp(c *site.Request) error {
 	case directory.CodeOf(err) != directory.NotFound:
 		return err
 	case c.R.URL.Query().Has("code"):
-		out.Problems = []ui.Problem{{Field: "code", Text: c.Lang.T("bl.lookup_none")}}
+		out.Problems = faultAt(c.Lang, "code", "bl.lookup_none")
 		former, err := h.receipts.Former()
 		if err != nil {
 			return err
@@ -253,7 +253,7 @@ func typedPayer(in url.Values) ereceipt.Party {
 func typedTender(l text.Lang, in url.Values) (out till.Tender, faults []ui.Problem) {
 	need := func(ok bool, field, key string) {
 		if !ok {
-			faults = append(faults, ui.Problem{Field: field, Text: l.T(key)})
+			faults = append(faults, faultAt(l, field, key)...)
 		}
 	}
 	amount, ok := site.TypedMoney(in, "amount")

@@ -332,7 +332,7 @@ func (h *taxPages) settle(c *site.Request, a directory.Account) error {
 	case !namesMissing(in):
 		err = h.chosen(c).Settle(c.R.Context(), a, name, reference)
 	case reference == "":
-		return h.showSummary(c, a, in, []ui.Problem{{Field: "reference", Text: c.Lang.T("bl.summary_rest")}})
+		return h.showSummary(c, a, in, faultAt(c.Lang, "reference", "bl.summary_rest"))
 	default:
 		missing := func(line ereceipt.Line) bool { return in.Has(missingName(line)) }
 		err = h.chosen(c).SettleExcept(c.R.Context(), a, name, reference, missing)

@@ -219,7 +219,7 @@ func (h *ratePages) typedRates(c *site.Request, in url.Values) (rates []till.Own
 		}
 	}
 	if amounts > len(rates) { // a fee has left the table since the page was made
-		return nil, []ui.Problem{{Text: c.Lang.T("own_rate.row_gone")}}
+		return nil, faultAt(c.Lang, "", "own_rate.row_gone")
 	}
 	return rates, site.FaultIf(amounts == 0, "", c.Lang.T("own_rate.no_row"))
 }

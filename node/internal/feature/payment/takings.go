@@ -174,7 +174,7 @@ func typedRange(c *site.Request, q url.Values) (from, to directory.Date, faults 
 	}
 	from, to = day("from"), day("to")
 	if len(faults) == 0 && (to < from || to >= from.AddDays(till.MaxTakingDays)) {
-		faults = []ui.Problem{{Field: "to", Text: c.Lang.T("fault.period", till.MaxTakingDays)}}
+		faults = faultAt(c.Lang, "to", "fault.period", till.MaxTakingDays)
 	}
 	return from, to, faults
 }
