@@ -93,7 +93,7 @@ func attachFile(a attachRequest) (err error) {
 	}
 	if a.posted() {
 		if err = takeAttached(a, id); err == nil {
-			return a.Redirect(site.ProvincePath + a.at + a.below)
+			return a.toDraft(a.below)
 		}
 		a.Drain()
 	}
@@ -118,7 +118,7 @@ func takeAttached(a attachRequest, requirement string) error {
 		return err
 	}
 	a.draft.Attach(a.procedure.Code, requirement, f)
-	return a.centre.Save(a.ctx, a.who, a.draft)
+	return a.saveDraft()
 }
 
 // attachFault words why a file was not stored.

@@ -34,7 +34,7 @@ func withForm(serve func(builderRequest) error) func(draftRequest) error {
 	return withEntry(func(e entryRequest) (err error) {
 		b := builderRequest{entryRequest: e}
 		if b.form, err = formedit.Open(e.entry.Form, e.Lang); err != nil {
-			return e.Redirect(site.ProvincePath + e.at + e.below + "/take")
+			return e.toDraft(e.below + "/take")
 		}
 		if e.posted() {
 			if b.v, err = e.Post(); err != nil {
@@ -61,11 +61,11 @@ func (e entryRequest) partURL(id string) string {
 
 // toOutline leads to a part in the outline.
 func (e entryRequest) toOutline(id string) error {
-	path := site.ProvincePath + e.at + e.below + "/form"
+	path := e.below + "/form"
 	if id != "" {
 		path += "?at=" + id + "#q-" + id
 	}
-	return e.Redirect(path)
+	return e.toDraft(path)
 }
 
 // setForm changes the form of the procedure, and takes away the mark of a default form.
@@ -77,7 +77,7 @@ func (e entryRequest) setForm(schema []byte) {
 func (b builderRequest) save(schema []byte) error {
 	b.setForm(schema)
 	b.draft.Once = b.Once(b.v)
-	return b.centre.Save(b.ctx, b.who, b.draft)
+	return b.saveDraft()
 }
 
 // problems words why a change was not saved. An error that the editor cannot mend is returned.
@@ -246,7 +246,7 @@ func mergeEntry(e entryRequest) error {
 	}
 	newer := centre.Newer(*e.entry, t, e.draft.Terms.From)
 	if newer.Code == "" {
-		return e.Redirect(site.ProvincePath + e.at)
+		return e.toDraft("")
 	}
 	f := draftForm{Board: e.heading("builder.merge"), button: e.Lang.T("builder.merge")}
 	f.Answer = e.Lang.T("builder.newer", newer.Version)

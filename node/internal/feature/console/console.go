@@ -80,6 +80,9 @@ func (s stewardRequest) link(key, path string) ui.Link {
 	return ui.Link{URL: s.url(path), Label: s.Lang.T(key)}
 }
 
+// redirect leads to a path below site.ProvincePath.
+func (s stewardRequest) redirect(path string) error { return s.Redirect(site.ProvincePath + path) }
+
 func (s stewardRequest) heads(keys ...string) (out []string) {
 	for _, k := range keys {
 		out = append(out, s.Lang.T(k))
@@ -111,6 +114,11 @@ func (s stewardRequest) board(b ui.Board, command string, faults []ui.Problem) e
 
 func (s stewardRequest) fault(field, key string, args ...any) error {
 	return form.Wrong(field, key, args...)
+}
+
+// missing says that a field is empty. It names the field by the key of its label.
+func (s stewardRequest) missing(field, label string) error {
+	return s.fault(field, "centre.missing", s.Lang.T(label))
 }
 
 // maxListed bounds the findings and the lines of history on one page.
@@ -221,7 +229,7 @@ func beginDraft(s stewardRequest, role directory.Role, next string) error {
 	if err != nil {
 		return err
 	}
-	return s.Redirect(site.ProvincePath + "/drafts/" + id + next)
+	return s.redirect("/drafts/" + id + next)
 }
 
 func signoffCell(s stewardRequest, by directory.Signoff) ui.Cell {
@@ -385,7 +393,7 @@ func decideProposed(s stewardRequest) error {
 	if err != nil {
 		return showProposed(s, v, s.faults(err))
 	}
-	return s.Redirect(site.ProvincePath + "/proposals/" + d.ID)
+	return s.redirect("/proposals/" + d.ID)
 }
 
 // checkEdits examines a proposal with edits once more: another one may have been published since its page was shown.

@@ -72,5 +72,5 @@ func beginCorrections(s stewardRequest) error {
 	if err != nil {
 		return err
 	}
-	return s.Redirect(site.ProvincePath + "/drafts/" + id)
+	return s.redirect("/drafts/" + id)
 }

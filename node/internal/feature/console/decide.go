@@ -45,7 +45,7 @@ func markField(i int) string { return fmt.Sprint("mark-", i) }
 func acceptProcedure(e entryRequest, v url.Values) (next string, _ error) {
 	if v.Has("undo") {
 		delete(e.draft.Decisions, e.entry.Code)
-		return e.below, e.centre.Save(e.ctx, e.who, e.draft)
+		return e.below, e.saveDraft()
 	}
 	if v.Get("of") != review.Fingerprint(e.entry) {
 		return "", e.fault("", "decide.changed")
@@ -59,7 +59,7 @@ func acceptProcedure(e entryRequest, v url.Values) (next string, _ error) {
 		}
 	}
 	next = e.decide(e.entry, review.Decision{Answers: answers})
-	return next, e.centre.Save(e.ctx, e.who, e.draft)
+	return next, e.saveDraft()
 }
 
 func declineProcedure(e entryRequest) error {
@@ -90,7 +90,7 @@ func showProcedure(e entryRequest) error {
 	if posted != nil {
 		next, err := acceptProcedure(e, posted)
 		if err == nil {
-			return e.Redirect(site.ProvincePath + e.at + next)
+			return e.toDraft(next)
 		}
 		page.Problems = e.faults(err)
 	}

@@ -12,6 +12,7 @@ import (
 	"motcua/node/internal/feature/result"
 	"motcua/node/internal/ui"
 	"motcua/node/internal/ui/present"
+	"motcua/node/text"
 )
 
 // decideRow is one thing that a procedure demands or promises. Without a text, it is gone.
@@ -30,13 +31,13 @@ type decideRow struct {
 func rowsOf(e entryRequest, p editing.Entry, t editing.Tables, cases *terms.Book) (rows []decideRow) {
 	sheets := centre.SheetsOf(p.Procedure, t)
 	general, edit, open := sheets[editing.Procedures][0], "/procedures/0", true
-	add := func(label, key, text string, notes ...string) {
-		r := decideRow{Label: e.Lang.T(label), Text: text, Record: p.Wording[key], Open: open, key: key}
-		r.Note = strings.Join(slices.DeleteFunc(notes, func(n string) bool { return n == "" }), " · ")
+	add := func(label, key, words string, notes ...string) {
+		r := decideRow{Label: e.Lang.T(label), Text: words, Record: p.Wording[key], Open: open, key: key}
+		r.Note = text.Address(notes...)
 		if !e.isProposal {
 			r.Edit = e.here(edit)
 		}
-		if text != "" {
+		if words != "" {
 			rows = append(rows, r)
 		}
 	}

@@ -48,7 +48,7 @@ func withDraft(serve func(draftRequest) error) func(stewardRequest) error {
 				return err
 			}
 			if d.returned = c.Proposal; err == nil && c.State != directory.ProposalReturned {
-				return s.Redirect(site.ProvincePath + "/proposals/" + c.ID)
+				return s.redirect("/proposals/" + c.ID)
 			}
 		}
 		return serve(d)
@@ -77,20 +77,25 @@ func (d draftRequest) outdated() bool {
 	return d.R.URL.Query().Get("seen") != strconv.Itoa(d.draft.Revision)
 }
 
+func (d draftRequest) saveDraft() error { return d.centre.Save(d.ctx, d.who, d.draft) }
+
+// toDraft leads to a path below the draft.
+func (d draftRequest) toDraft(path string) error { return d.redirect(d.at + path) }
+
 func (d draftRequest) ask(f draftForm) (err error) {
 	if d.posted() {
 		if f.values, err = d.Post(); err != nil {
 			return err
 		}
 		if d.draft.Once == d.Once(f.values) {
-			return d.Redirect(site.ProvincePath + d.at)
+			return d.toDraft("")
 		}
 		if f.exact && d.outdated() {
 			return centre.ErrChanged
 		}
 		var next string
 		if next, err = takeChange(d, f); err == nil {
-			return d.Redirect(site.ProvincePath + d.at + next)
+			return d.toDraft(next)
 		}
 	}
 	f.Over, f.Back = cmp.Or(f.Over, d.of(d.draft.Role)), cmp.Or(f.Back, d.url(d.at))
@@ -109,7 +114,7 @@ func takeChange(d draftRequest, f draftForm) (next string, err error) {
 		return "", err
 	}
 	d.draft.Once = d.Once(f.values)
-	return next, d.centre.Save(d.ctx, d.who, d.draft)
+	return next, d.saveDraft()
 }
 
 func commandOfChange(d draftRequest) string {
@@ -221,7 +226,7 @@ func checkChange(d draftRequest) error {
 		return err
 	}
 	if p.Order.Empty() || d.draft.Terms.Decision == "" {
-		return d.Redirect(site.ProvincePath + d.at)
+		return d.toDraft("")
 	}
 	send := ui.BoardSection{Title: d.Lang.T("centre.propose"), Text: d.Lang.T("centre.unsound")}
 	send.Links = unconfirmedWords(d)
@@ -238,7 +243,7 @@ func checkChange(d draftRequest) error {
 	}
 	if d.posted() && send.Action != "" {
 		if err = proposeChange(d, p); err == nil {
-			return d.Redirect(site.ProvincePath + "/proposals/" + d.draft.Proposal)
+			return d.redirect("/proposals/" + d.draft.Proposal)
 		}
 	}
 	return d.board(ui.Board{
@@ -314,7 +319,7 @@ func fileForChange(d draftRequest) (err error) {
 func uploadedFile(d draftRequest) (name string, _ []byte, _ error) {
 	_, f, err := d.Upload()
 	if err != nil || f == nil {
-		return "", nil, cmp.Or(err, d.fault(site.FileControl, "centre.missing", d.Lang.T("centre.f.file")))
+		return "", nil, cmp.Or(err, d.missing(site.FileControl, "centre.f.file"))
 	}
 	b, err := io.ReadAll(io.LimitReader(f.Body, maxCatalogueUpload+1))
 	if err != nil || len(b) > maxCatalogueUpload {
@@ -350,7 +355,7 @@ func takeCatalogueFile(d draftRequest) error {
 	if repeated && len(before) > 0 { // an empty draft says so on its own page
 		return d.fault(site.FileControl, "centre.nothing_new")
 	}
-	return d.centre.Save(d.ctx, d.who, d.draft)
+	return d.saveDraft()
 }
 
 func tablesInForce(s stewardRequest) (editing.Tables, error) {

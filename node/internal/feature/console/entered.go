@@ -74,7 +74,7 @@ func showEntered(s stewardRequest) error {
 
 		id, err := adoptEntered(s, all, posted)
 		if err == nil {
-			return s.Redirect(site.ProvincePath + "/drafts/" + id)
+			return s.redirect("/drafts/" + id)
 		}
 		faults = s.faults(err)
 	}
@@ -167,9 +167,9 @@ func adopted(s stewardRequest, v *enteredVersion, posted url.Values) (editing.En
 	case !posted.Has("propose-" + v.id):
 		e.Check = append(e.Check, editing.MarkOffice, editing.MarkLimit, editing.MarkFee, editing.MarkRequirements)
 	case len(e.LegalBasis) == 0:
-		return e, s.fault("legal-"+v.id, "centre.missing", s.Lang.T("centre.f.legal"))
+		return e, s.missing("legal-"+v.id, "centre.f.legal")
 	case len(e.Subjects) == 0:
-		return e, s.fault("subjects-"+v.id, "centre.missing", s.Lang.T("centre.f.subjects"))
+		return e, s.missing("subjects-"+v.id, "centre.f.subjects")
 	}
 	return e, nil
 }

@@ -22,7 +22,7 @@ func pasteAct(d draftRequest) (err error) {
 	}
 	if d.posted() {
 		if err = readPasted(d); err == nil {
-			return d.Redirect(site.ProvincePath + d.at + "/law/act?read=true")
+			return d.toDraft("/law/act?read=true")
 		}
 	}
 	p := lawBoards{lang: d.Lang, base: d.url(d.at)}
@@ -51,7 +51,7 @@ func readPasted(d draftRequest) error {
 		return d.fault("text", "law.unread")
 	}
 	d.draft.Law.Read = &r
-	return d.centre.Save(d.ctx, d.who, d.draft)
+	return d.saveDraft()
 }
 
 // enterAct asks for an act: one of the list, the one whose text was pasted, or another.
@@ -72,7 +72,7 @@ func enterAct(d draftRequest) error {
 			err = takeAct(d, f, t)
 		}
 		if err == nil {
-			return d.Redirect(site.ProvincePath + d.at)
+			return d.toDraft("")
 		}
 	}
 	p := lawBoards{lang: d.Lang, base: d.url(d.at)}
@@ -115,7 +115,7 @@ func takeAct(d draftRequest, f actForm, t editing.Tables) error {
 	if d.draft.Once = d.Once(f.values); f.read {
 		d.draft.Law.Read = nil
 	}
-	return d.centre.Save(d.ctx, d.who, d.draft)
+	return d.saveDraft()
 }
 
 // actForm is the form of an act.

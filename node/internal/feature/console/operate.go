@@ -13,6 +13,7 @@ import (
 	"motcua/directory/steward"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
+	"motcua/node/text"
 )
 
 // provinceHealth is the one screen: all offices, worst first.
@@ -125,7 +126,7 @@ func healthLine(s stewardRequest, o health.Office) ui.TableRow {
 			keys.Small = s.Lang.Date(time.Unix(x.CertificateEnds, 0))
 		}
 	}
-	name := ui.Cell{Text: s.In(o.Name), Small: strings.TrimSuffix(string(o.Code)+" · "+o.Phone, " · ")}
+	name := ui.Cell{Text: s.In(o.Name), Small: text.Address(string(o.Code), o.Phone)}
 	runs := ui.Cell{Text: fmt.Sprintf("%.24s", cmp.Or(version, "–")), Small: fmt.Sprint(o.Edition)}
 	return lineOfCells(name, standing, runs, unsent, backup, disk, overdue, keys)
 }
@@ -137,7 +138,7 @@ func ownMachines(s stewardRequest) error {
 	}
 	if v != nil {
 		if err = admitMachine(s, v); err == nil {
-			return s.Redirect(site.ProvincePath + "/machines")
+			return s.redirect("/machines")
 		}
 	}
 	var all steward.Machines
@@ -191,7 +192,7 @@ func revokeMachine(s stewardRequest) error {
 			return err
 		}
 		if err = s.tool.Post(s.ctx, "/machines/revoke", steward.MachineRequest{Key: key}, nil); err == nil {
-			return s.Redirect(site.ProvincePath + "/machines")
+			return s.redirect("/machines")
 		}
 	}
 	revoke := s.Lang.T("centre.revoke")

@@ -156,7 +156,7 @@ func takeReformFile(d draftRequest) error {
 		return err
 	}
 	d.draft.Terms.Decision = d.draft.Reform.Decision
-	return d.centre.Save(d.ctx, d.who, d.draft)
+	return d.saveDraft()
 }
 
 // reviseReform asks which plan is to be postponed, cancelled or undone.

@@ -145,7 +145,7 @@ func saveRefresh(s stewardRequest, d *centre.Draft) error {
 	if err != nil && !errors.Is(err, centre.ErrChanged) { // a repeated post finds its draft
 		return err
 	}
-	return s.Redirect(site.ProvincePath + "/drafts/" + d.ID)
+	return s.redirect("/drafts/" + d.ID)
 }
 
 func refreshBoard(s stewardRequest, r centre.Refresh, isDue bool) ui.Board {
@@ -226,7 +226,7 @@ func uploadForRefresh(s stewardRequest) (err error) {
 		return site.ErrNotFound
 	case s.posted():
 		if err = takeUpload(s, keep); err == nil {
-			return s.Redirect(site.ProvincePath + refreshPath)
+			return s.redirect(refreshPath)
 		}
 	}
 
@@ -239,7 +239,7 @@ func uploadForRefresh(s stewardRequest) (err error) {
 func takeUpload(s stewardRequest, keep keepFile) error {
 	_, f, err := s.StreamedUpload()
 	if err != nil || f == nil {
-		return cmp.Or(err, s.fault(site.FileControl, "centre.missing", s.Lang.T("centre.f.file")))
+		return cmp.Or(err, s.missing(site.FileControl, "centre.f.file"))
 	}
 	b, err := io.ReadAll(io.LimitReader(f.Body, maxRecordsUpload+1))
 	if err != nil || len(b) > maxRecordsUpload {

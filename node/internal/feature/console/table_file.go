@@ -46,7 +46,7 @@ func postedTable(d draftRequest) (site.Imported, error) {
 	case err != nil:
 		return file, err
 	case file.Name == "":
-		return file, d.fault(site.FileControl, "centre.missing", d.Lang.T("centre.f.file"))
+		return file, d.missing(site.FileControl, "centre.f.file")
 	case len(file.Body) > maxCatalogueUpload:
 		return file, centre.ErrTooLarge
 	}
@@ -87,9 +87,8 @@ func tableQuestions(d draftRequest) *ui.Meanings {
 
 // toPreview leads to the draft that has taken a file, with the questions about that file.
 func toPreview(d draftRequest) error {
-	path := site.ProvincePath + d.at
 	if q := tableQuestions(d); q != nil {
-		path += "?upload=" + url.QueryEscape(q.Upload)
+		return d.toDraft("?upload=" + url.QueryEscape(q.Upload))
 	}
-	return d.Redirect(path)
+	return d.toDraft("")
 }

@@ -115,7 +115,7 @@ func (w wordRequest) saveCheck(v url.Values) error {
 	w.check.Revision++
 	w.check.Confirmed = false
 	w.draft.Once = once
-	if err := w.centre.Save(w.ctx, w.who, w.draft); err != nil {
+	if err := w.saveDraft(); err != nil {
 		*w.check = typed
 		return err
 	}

@@ -33,7 +33,7 @@ func withWord(purpose formdraft.Purpose, serve func(wordRequest) error) func(dra
 func (w wordRequest) pageURL(path string) string { return w.here(wordPath(w.purpose) + path) }
 
 func (w wordRequest) toPage(path string) error {
-	return w.Redirect(site.ProvincePath + w.at + w.below + wordPath(w.purpose) + path)
+	return w.toDraft(w.below + wordPath(w.purpose) + path)
 }
 
 // wordFaults is [stewardRequest.faults] with the refusals of a Word file.
@@ -158,7 +158,7 @@ func (w wordRequest) begin(attached map[string]formfile.File, published resultdo
 		check.Sources = resultdraft.Reopen(&check.Draft, published)
 	}
 	w.draft.BeginWord(w.entry.Procedure, check)
-	return w.centre.Save(w.ctx, w.who, w.draft)
+	return w.saveDraft()
 }
 
 // chosenFile is the stored file that the address names, or else the upload.
@@ -170,7 +170,7 @@ func (w wordRequest) chosenFile(f formfile.File) (string, []byte, error) {
 		return "", nil, err
 	}
 	if f.ID.IsZero() {
-		return "", nil, w.fault(site.FileControl, "centre.missing", w.Lang.T("word.file"))
+		return "", nil, w.missing(site.FileControl, "word.file")
 	}
 	file, err := w.centre.ReadFile(w.ctx, w.who, f.ID)
 	return f.Name, file, err
