@@ -336,17 +336,14 @@ func (s *service) searchCertifications(c *call, q certificationQuery) (certifica
 	o, reader := s.office, s.reader(c)
 	s.logSearch(c, q.Search)
 	found, more, err := books.Search(reader, query)
-	from := 1 + slices.IndexFunc(found, func(e certbook.Entry) bool { return e.Ref.String() == q.Cursor })
-	if err != nil || from == 0 && q.Cursor != "" {
-		return certificationPage{}, cmp.Or(err, errCursor)
+	shown, next, errPage := pageOf(found, q.paging, func(e certbook.Entry) string { return e.Ref.String() })
+	if err = cmp.Or(err, errPage); err != nil {
+		return certificationPage{}, err
 	}
-	to := min(len(found), from+cmp.Or(q.Limit, 50))
-	out := certificationPage{Items: s.certificationLines(c, found[from:to]), More: more}
-	if to < len(found) {
-		out.Next = found[to-1].Ref.String()
-	}
+	out := certificationPage{Items: s.certificationLines(c, shown), Next: next, More: more}
+
 	var listed []digest.Digest
-	for _, e := range found[from:to] {
+	for _, e := range shown {
 		named := e.Corrected().Everybody()
 		if slices.ContainsFunc(named, func(p certbook.Person) bool { return p.Identity == query.Words }) {
 			err = cmp.Or(err, o.Looks.Record(c.ctx, e.Chain, reader, o.Looks.AtDesk(ledger.LookWork)))

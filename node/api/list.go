@@ -94,6 +94,20 @@ type paging struct {
 
 var errCursor = faultAt("cursor", "is not a next_cursor of this list; begin again without it")
 
+// pageOf cuts out the page that q asks for. A cursor names the last item of the page before; next is "" at the end.
+func pageOf[T any](all []T, q paging, name func(T) string) (page []T, next string, _ error) {
+	from := 1 + slices.IndexFunc(all, func(item T) bool { return name(item) == q.Cursor })
+	if from == 0 && q.Cursor != "" {
+		return nil, "", errCursor
+	}
+
+	to := min(len(all), from+cmp.Or(q.Limit, 50))
+	if to < len(all) {
+		next = name(all[to-1])
+	}
+	return all[from:to], next, nil
+}
+
 type dossierQuery struct {
 	Search     string `query:"q" max:"200" doc:"A code, personal number, phone or name. It takes no other filter."`
 	List       string `query:"list" enum:"new,arrived,work,asked,wait,return" doc:"A list of the desk."`

@@ -1,7 +1,6 @@
 package api
 
 import (
-	"cmp"
 	"slices"
 	"strings"
 	"unicode"
@@ -46,15 +45,14 @@ func (s *service) ofPerson(c *call, q dossierQuery) (page view.Page, err error) 
 	rows = slices.DeleteFunc(rows, func(r store.Row) bool {
 		return !o.Rights.SeesRow(reader, r) || s.requirePart(r) != nil
 	})
-	from := 1 + slices.IndexFunc(rows, func(r store.Row) bool { return r.Chain.String() == q.Cursor })
-	if from == 0 && q.Cursor != "" {
-		return page, errCursor
+	shown, next, err := pageOf(rows, q.paging, func(r store.Row) string { return r.Chain.String() })
+	if err != nil {
+		return page, err
 	}
-	to := min(len(rows), from+cmp.Or(q.Limit, 50))
-	if page.Total = len(rows); to < len(rows) {
-		page.Next = store.Cursor(rows[to-1].Chain.String())
-	}
-	for _, r := range rows[from:to] {
+
+	page.Total = len(rows)
+	page.Next = store.Cursor(next)
+	for _, r := range shown {
 		if err := o.Looks.Record(c.ctx, r.Chain, reader, o.Looks.AtDesk(ledger.LookWork)); err != nil {
 			return page, err
 		}

@@ -1,7 +1,6 @@
 package api
 
 import (
-	"cmp"
 	"encoding/json"
 	"net/http"
 	"slices"
@@ -110,16 +109,8 @@ func (s *service) listProcedures(_ *call, q procedureQuery) (out procedurePage, 
 		return out, faultAt("field", "must be one of %v", fields)
 	}
 	all := s.search(s.office.Today(), input.Line(q.Search), q.Field)
-	from := 1 + slices.IndexFunc(all, func(p directory.Procedure) bool { return p.Code == q.Cursor })
-	if from == 0 && q.Cursor != "" {
-		return out, errCursor
-	}
-	to := min(len(all), from+cmp.Or(q.Limit, 50))
-	out = procedurePage{Items: s.procedureLines(all[from:to]...), Total: len(all)}
-	if to < len(all) {
-		out.Next = all[to-1].Code
-	}
-	return out, nil
+	shown, next, err := pageOf(all, q.paging, func(p directory.Procedure) string { return p.Code })
+	return procedurePage{Items: s.procedureLines(shown...), Next: next, Total: len(all)}, err
 }
 
 type procedurePath struct {

@@ -3,7 +3,6 @@ package api
 import (
 	"cmp"
 	"net/http"
-	"slices"
 
 	"motcua/directory"
 	"motcua/directory/input"
@@ -63,22 +62,17 @@ func (s *service) listEntries(_ *call, q entryQuery) (out entryPage, _ error) {
 	if !ok {
 		return out, refuse(http.StatusNotFound, "not_found", "no such list; there are %v", codelist.Names())
 	}
-	most, words, all := cmp.Or(q.Limit, 50), input.Line(q.Search), l.All()
-	from := 1 + slices.IndexFunc(all, func(e codelist.Entry) bool { return e.Code == q.Cursor })
-	if q.Cursor != "" && (from == 0 || words != "") {
-		return out, errCursor
-	}
-	if words != "" {
+	if words := input.Line(q.Search); words != "" {
+		if q.Cursor != "" {
+			return out, errCursor
+		}
 		meant, _ := l.Resolve(words)
-		out.Items = each(l.Search(words, most), func(m codelist.Match) listEntry {
+		out.Items = each(l.Search(words, cmp.Or(q.Limit, 50)), func(m codelist.Match) listEntry {
 			return listEntry{m.Code, m.Name, m.Former, m.Entry == meant}
 		})
 		return out, nil
 	}
-	to := min(len(all), from+most)
-	out.Items = each(all[from:to], func(e codelist.Entry) listEntry { return listEntry{Code: e.Code, Name: e.Name} })
-	if to < len(all) {
-		out.Next = all[to-1].Code
-	}
-	return out, nil
+	shown, next, err := pageOf(l.All(), q.paging, func(e codelist.Entry) string { return e.Code })
+	items := each(shown, func(e codelist.Entry) listEntry { return listEntry{Code: e.Code, Name: e.Name} })
+	return entryPage{Items: items, Next: next}, err
 }
