@@ -60,10 +60,12 @@ func (s *service) addActs() {
 type actCall struct {
 	*call
 	service   *service
+	office    *office.Office
 	acts      *office.Acts
 	kind      act.Kind
 	actor     directory.Account
 	row       store.Row
+	chain     digest.Digest // of the row
 	procedure directory.Procedure
 	warnings  []warning
 }
@@ -97,7 +99,10 @@ func (s *service) runAct(c *call, k act.Kind, dossierID string, do func(*actCall
 		return state{}, err
 	}
 
-	x := &actCall{call: c, service: s, acts: &s.office.Acts, kind: k, actor: s.actor(c), row: row}
+	x := &actCall{
+		call: c, service: s, office: s.office, acts: &s.office.Acts, kind: k, actor: s.actor(c),
+		row: row, chain: row.Chain,
+	}
 	x.procedure, _ = s.office.Catalogue.Procedure(row.Procedure, row.ProcVersion)
 	if warned.Concerns(k) {
 		x.warnings = each(warned.Of(c.ctx, x.acts.Ledger, x.actor, row.Chain), c.warningOf)
@@ -113,7 +118,7 @@ func (s *service) runAct(c *call, k act.Kind, dossierID string, do func(*actCall
 }
 
 func (x *actCall) state() (state, error) {
-	return x.service.getState(x.call, dossierPath{x.row.Chain.String()})
+	return x.service.getState(x.call, dossierPath{x.chain.String()})
 }
 
 // explain words the refusal of an act on a request that has no chain yet: the office says that there is no dossier.
@@ -155,7 +160,7 @@ func (x *actCall) receive(none) error {
 	if x.row.Kind != store.RowChild {
 		return refuse(http.StatusConflict, "conflict", "only work that another office has asked for is received")
 	}
-	return x.acts.Receive(x.ctx, x.actor, x.row.Chain, x.token)
+	return x.acts.Receive(x.ctx, x.actor, x.chain, x.token)
 }
 
 type noteInput struct {
@@ -163,11 +168,11 @@ type noteInput struct {
 }
 
 func (x *actCall) record(in noteInput) error {
-	return x.acts.Record(x.ctx, x.actor, x.kind, x.row.Chain, input.Text(in.Note), x.token)
+	return x.acts.Record(x.ctx, x.actor, x.kind, x.chain, input.Text(in.Note), x.token)
 }
 
 func (x *actCall) forward(in noteInput) error {
-	return x.acts.Forward(x.ctx, x.actor, x.row.Chain, input.Text(in.Note), x.token)
+	return x.acts.Forward(x.ctx, x.actor, x.chain, input.Text(in.Note), x.token)
 }
 
 type stepInput struct {
@@ -177,7 +182,7 @@ type stepInput struct {
 
 func (x *actCall) finishStep(in stepInput) error {
 	return x.atStep(in.Step, func(a directory.Account) error {
-		return x.acts.FinishStep(x.ctx, a, x.row.Chain, input.Text(in.Note), x.token)
+		return x.acts.FinishStep(x.ctx, a, x.chain, input.Text(in.Note), x.token)
 	})
 }
 
@@ -201,7 +206,7 @@ func (x *actCall) decide(in decisionInput) error {
 	return x.atStep(in.Step, func(a directory.Account) error {
 		outcome := numberOf(outcomes, in.Outcome)
 		given := office.Given{File: result, Number: input.Line(in.Number)}
-		return x.service.office.Results.Decide(x.ctx, a, x.row.Chain, outcome, input.Text(in.Reason), given, x.token)
+		return x.office.Results.Decide(x.ctx, a, x.chain, outcome, input.Text(in.Reason), given, x.token)
 	})
 }
 
@@ -216,7 +221,7 @@ func (w want) cleaned() dossier.Want {
 }
 
 func (x *actCall) sendBack(in wantsInput) error {
-	return x.acts.SendBack(x.ctx, x.actor, x.row.Chain, each(in.Wants, want.cleaned), input.Text(in.Note), x.token)
+	return x.acts.SendBack(x.ctx, x.actor, x.chain, each(in.Wants, want.cleaned), input.Text(in.Note), x.token)
 }
 
 type askInput struct {
@@ -225,7 +230,7 @@ type askInput struct {
 }
 
 func (x *actCall) ask(in askInput) error {
-	return x.acts.Ask(x.ctx, x.actor, x.row.Chain, office.Demand{
+	return x.acts.Ask(x.ctx, x.actor, x.chain, office.Demand{
 		Wants: each(in.Wants, want.cleaned), Note: input.Text(in.Note),
 		Until: cmp.Or(in.Until, x.acts.ReplyDay(x.procedure)),
 	}, x.token)
@@ -237,7 +242,7 @@ type extendInput struct {
 }
 
 func (x *actCall) extend(in extendInput) error {
-	return x.acts.Extend(x.ctx, x.actor, x.row.Chain, in.Due, input.Text(in.Reason), x.token)
+	return x.acts.Extend(x.ctx, x.actor, x.chain, in.Due, input.Text(in.Reason), x.token)
 }
 
 type stopInput struct {
@@ -246,7 +251,7 @@ type stopInput struct {
 }
 
 func (x *actCall) stop(in stopInput) error {
-	return x.acts.Stop(x.ctx, x.actor, x.row.Chain, numberOf(causes, in.Cause), input.Text(in.Reason), x.token)
+	return x.acts.Stop(x.ctx, x.actor, x.chain, numberOf(causes, in.Cause), input.Text(in.Reason), x.token)
 }
 
 type chargeInput struct {
@@ -268,7 +273,7 @@ func (x *actCall) charge(in chargeInput) error {
 		name := x.procedure.Fees[item.Fee].Name.VI
 		items = append(items, dossier.Charge{Name: name, Amount: item.Amount, Fee: item.Fee})
 	}
-	return x.acts.Charge(x.ctx, x.actor, x.row.Chain, items, input.Text(in.Reason), x.token)
+	return x.acts.Charge(x.ctx, x.actor, x.chain, items, input.Text(in.Reason), x.token)
 }
 
 type payInput struct {
@@ -279,7 +284,7 @@ type payInput struct {
 }
 
 func (x *actCall) pay(in payInput) error {
-	return x.acts.Pay(x.ctx, x.actor, x.row.Chain, dossier.Paid{
+	return x.acts.Pay(x.ctx, x.actor, x.chain, dossier.Paid{
 		Amount: in.Amount, Means: numberOf(means, in.Means),
 		Series: input.Code(in.Series), Number: input.Code(in.Number),
 	}, x.token)
@@ -291,5 +296,5 @@ type refundInput struct {
 }
 
 func (x *actCall) refund(in refundInput) error {
-	return x.acts.Refund(x.ctx, x.actor, x.row.Chain, in.Payment, input.Text(in.Reason), x.token)
+	return x.acts.Refund(x.ctx, x.actor, x.chain, in.Payment, input.Text(in.Reason), x.token)
 }

@@ -44,7 +44,7 @@ type wantedPaper struct {
 }
 
 func (x *actCall) complete(in completeInput) error {
-	h, err := x.service.office.Ledger.LoadOpen("complete", x.row.Chain)
+	h, err := x.office.Ledger.LoadOpen("complete", x.chain)
 	if err != nil {
 		return err
 	}
@@ -57,7 +57,7 @@ func (x *actCall) complete(in completeInput) error {
 	if in.Note != "" {
 		typed.Set("note", input.Text(in.Note))
 	}
-	err = x.acts.Complete(x.ctx, x.actor, x.row.Chain, typed, x.brought(h.State.Pause.Wants, in.Papers), x.token)
+	err = x.acts.Complete(x.ctx, x.actor, x.chain, typed, x.brought(h.State.Pause.Wants, in.Papers), x.token)
 	if bad, ok := errors.AsType[form.Problems](err); ok {
 		return x.badAnswers(bad)
 	}

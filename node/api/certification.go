@@ -248,12 +248,7 @@ func (s *service) getBook(c *call, in seriesPath) (bookStanding, error) {
 }
 
 // momentOf takes Unix milliseconds, 0 for never.
-func momentOf(ms int64) time.Time {
-	if ms == 0 {
-		return time.Time{}
-	}
-	return local(premises.Millis(ms))
-}
+func momentOf(ms int64) time.Time { return local(premises.Millis(ms)) }
 
 func (c *call) signerOf(o certbook.Official) signerOfRecord {
 	return signerOfRecord{o.Account, c.name(o.Name), formality.Post(o.Title)}

@@ -304,8 +304,7 @@ func billOf(b *dossier.Bill, fees tariff.Proposal) *bill {
 		return nil
 	}
 	payments := each(b.Payments, func(p dossier.Payment) payment {
-		at, back := sheet.Millis(p.At).Time(), sheet.Millis(p.Back).Time()
-		return payment{p.ID, p.Amount, p.Receipt(), local(at), local(back)}
+		return payment{p.ID, p.Amount, p.Receipt(), momentOf(p.At), momentOf(p.Back)}
 	})
 	return &bill{
 		Said: b.Said, Total: b.Total(), Owed: b.Owed(), Payments: payments, Proposed: each(fees.Lines, proposedFee),

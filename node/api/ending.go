@@ -20,7 +20,7 @@ type discontinueInput struct {
 
 func (x *actCall) discontinue(in discontinueInput) error {
 	ground := numberOf(stopGrounds, in.Ground)
-	return x.service.office.Endings.Discontinue(x.ctx, x.actor, x.row.Chain, ground, input.Text(in.Reason), x.token)
+	return x.office.Endings.Discontinue(x.ctx, x.actor, x.chain, ground, input.Text(in.Reason), x.token)
 }
 
 type reopenInput struct {
@@ -29,7 +29,7 @@ type reopenInput struct {
 }
 
 func (x *actCall) reopen(in reopenInput) error {
-	return x.service.office.Endings.Reopen(x.ctx, x.actor, x.row.Chain, in.From, input.Text(in.Reason), x.token)
+	return x.office.Endings.Reopen(x.ctx, x.actor, x.chain, in.From, input.Text(in.Reason), x.token)
 }
 
 type deliveryChoice struct {
@@ -45,7 +45,7 @@ func (c *call) deliveryOf(v view.Dossier) deliveryChoice {
 
 func (x *actCall) chooseDelivery(in deliveryChoice) error {
 	d := dossier.Delivery{Method: in.Method, Desk: input.Code(in.Desk), Address: input.Line(in.Address)}
-	return x.service.office.Returns.Choose(x.ctx, x.actor, x.row.Chain, d, x.token)
+	return x.office.Returns.Choose(x.ctx, x.actor, x.chain, d, x.token)
 }
 
 type returnInput struct {
@@ -71,5 +71,5 @@ func (x *actCall) returnResult(in returnInput) error {
 			Kind: numberOf(authorities, c.Authority), Number: input.Line(c.Number), Relation: input.Line(c.Relation),
 		}
 	}
-	return x.service.office.Returns.Return(x.ctx, x.actor, x.row.Chain, h, x.token)
+	return x.office.Returns.Return(x.ctx, x.actor, x.chain, h, x.token)
 }

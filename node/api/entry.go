@@ -50,5 +50,5 @@ func (x *actCall) recordEntry(in entryInput) error {
 	entry := dossier.Registered{
 		Number: input.Line(in.Number), Volume: input.Line(in.Volume), Day: in.Day, Note: input.Text(in.Note),
 	}
-	return x.service.office.Registry.Record(x.ctx, x.actor, x.row.Chain, entry, file, x.token)
+	return x.office.Registry.Record(x.ctx, x.actor, x.chain, entry, file, x.token)
 }

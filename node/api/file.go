@@ -230,13 +230,13 @@ func (s *service) printForm(c *call, in printPath) (none, error) {
 
 func (s *service) printed(f formprint.Filing, format string) (peer.File, io.ReadCloser, error) {
 	if _, err := form.Compile(f.Procedure.Form); err != nil {
-		return peer.File{}, nil, refuse(http.StatusNotFound, "not_found", "this node lacks the form, or cannot read it")
+		return peer.File{}, nil, notFound("this node lacks the form, or cannot read it")
 	}
 	f = f.WithOriginal(formfile.Of(s.office.Store).ScreenedBy(s.office.Blobs).Read)
 	if format == "docx" {
 		b, err := f.DOCX()
 		if err != nil {
-			return peer.File{}, nil, refuse(http.StatusNotFound, "not_found", "this node has no usable Word file of the form")
+			return peer.File{}, nil, notFound("this node has no usable Word file of the form")
 		}
 		about := peer.File{Name: f.DOCXName(), MediaType: blob.DOCX, Size: int64(len(b))}
 		return about, io.NopCloser(bytes.NewReader(b)), nil

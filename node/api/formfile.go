@@ -4,7 +4,6 @@ import (
 	"bytes"
 	"errors"
 	"io"
-	"net/http"
 
 	"motcua/crypto/digest"
 	"motcua/directory"
@@ -40,11 +39,11 @@ type formFilePath struct {
 func (s *service) downloadFormFile(c *call, in formFilePath) (none, error) {
 	f, ok := formfile.Attached(s.office.Catalogue.Annex, input.Code(in.Code), s.office.Today())[in.Requirement]
 	if !ok {
-		return none{}, refuse(http.StatusNotFound, "not_found", "no form is attached to such a document")
+		return none{}, notFound("no form is attached to such a document")
 	}
 	b, err := formfile.Of(s.office.Store).ScreenedBy(s.office.Blobs).Read(f.ID)
 	if errors.Is(err, formfile.ErrNotHere) {
-		return none{}, refuse(http.StatusNotFound, "not_found", "%v; ask again later", formfile.ErrNotHere)
+		return none{}, notFound("%v; ask again later", formfile.ErrNotHere)
 	}
 	if err == nil {
 		info := peer.File{Name: f.Name, MediaType: f.MediaType(), Size: int64(len(b))}

@@ -73,12 +73,12 @@ type partialResult struct {
 }
 
 func partialResultOf(p sheet.Part) partialResult {
-	returned := local(sheet.Millis(p.Part.ReturnedAt).Time())
+	returned := momentOf(p.Part.ReturnedAt)
 	return partialResult{p.Part.Step, p.Part.Name, local(p.Due.Time()), p.Part.Ready, returned}
 }
 
 func (x *actCall) on() liaison.On {
-	return liaison.On{Actor: x.actor, Chain: x.row.Chain, Token: x.token}
+	return liaison.On{Actor: x.actor, Chain: x.chain, Token: x.token}
 }
 
 // enclosure opens an upload that may be left out.
@@ -104,12 +104,12 @@ func consult(x *actCall, in consultInput) error {
 		return liaison.Addressee{Name: input.Code(c.Office), Day: c.Until}
 	})
 	x.warnIfLate(to...)
-	return x.service.office.Liaison.Consult(x.ctx, x.on(), input.Text(in.Question), to...)
+	return x.office.Liaison.Consult(x.ctx, x.on(), input.Text(in.Question), to...)
 }
 
 // warnIfLate notes that an answer is asked for by a day after the dossier is due.
 func (x *actCall) warnIfLate(to ...liaison.Addressee) {
-	if late, is, _ := x.service.office.Liaison.Late(x.kind, x.row.Chain, to...); is { // the act meets the error too
+	if late, is, _ := x.office.Liaison.Late(x.kind, x.chain, to...); is { // the act meets the error too
 		x.warnings = append(x.warnings, warning{"answer_after_due", late.Words(text.EN)})
 	}
 }
@@ -132,7 +132,7 @@ func opine(x *actCall, in opinionInput) error {
 	if err != nil {
 		return err
 	}
-	return x.service.office.Liaison.Opine(x.ctx, x.on(), in.opinion(), file)
+	return x.office.Liaison.Opine(x.ctx, x.on(), in.opinion(), file)
 }
 
 type referralInput struct {
@@ -144,7 +144,7 @@ type referralInput struct {
 func refer(x *actCall, in referralInput) error {
 	to := liaison.Addressee{Name: input.Line(in.Body), Day: in.Until}
 	x.warnIfLate(to)
-	return x.service.office.Liaison.Refer(x.ctx, x.on(), x.kind, to, input.Text(in.Question))
+	return x.office.Liaison.Refer(x.ctx, x.on(), x.kind, to, input.Text(in.Question))
 }
 
 type outsideAnswer struct {
@@ -159,7 +159,7 @@ func recordAnswer(x *actCall, in outsideAnswer) error {
 		return err
 	}
 	answer := dossier.Answered{Referral: in.Exchange, Opinion: in.opinion(), Amount: in.Amount}
-	return x.service.office.Liaison.Answer(x.ctx, x.on(), answer, file)
+	return x.office.Liaison.Answer(x.ctx, x.on(), answer, file)
 }
 
 type lapseInput struct {
@@ -168,7 +168,7 @@ type lapseInput struct {
 }
 
 func lapse(x *actCall, in lapseInput) error {
-	return x.service.office.Liaison.Lapse(x.ctx, x.on(), in.Exchange, input.Text(in.Reason))
+	return x.office.Liaison.Lapse(x.ctx, x.on(), in.Exchange, input.Text(in.Reason))
 }
 
 type settlementInput struct {
@@ -182,7 +182,7 @@ func settleDuty(x *actCall, in settlementInput) error {
 	if err != nil {
 		return err
 	}
-	return x.service.office.Liaison.Settle(x.ctx, x.on(), numberOf(settlements, in.How), input.Text(in.Proof), file)
+	return x.office.Liaison.Settle(x.ctx, x.on(), numberOf(settlements, in.How), input.Text(in.Proof), file)
 }
 
 type partInput struct {
@@ -193,5 +193,5 @@ type partInput struct {
 
 func returnPart(x *actCall, in partInput) error {
 	part := dossier.PartReturned{Step: in.Step, Method: in.Method, Note: input.Text(in.Note)}
-	return x.service.office.Liaison.ReturnPart(x.ctx, x.on(), part)
+	return x.office.Liaison.ReturnPart(x.ctx, x.on(), part)
 }

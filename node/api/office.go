@@ -2,7 +2,6 @@ package api
 
 import (
 	"cmp"
-	"net/http"
 
 	"motcua/directory"
 )
@@ -41,7 +40,7 @@ type officeLister interface {
 func (s *service) listOffices(_ *call, q dayQuery) (officeList, error) {
 	all, ok := s.office.Directory.(officeLister)
 	if !ok {
-		return officeList{}, refuse(http.StatusNotFound, "not_found", "this node has no list of offices")
+		return officeList{}, notFound("this node has no list of offices")
 	}
 	on := cmp.Or(q.On, s.office.Today())
 	return officeList{each(all.Offices(on), func(o directory.Office) officeLine {

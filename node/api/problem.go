@@ -50,6 +50,10 @@ func refuse(status int, code, format string, args ...any) *problem {
 	}
 }
 
+func notFound(format string, args ...any) *problem {
+	return refuse(http.StatusNotFound, "not_found", format, args...)
+}
+
 var errCutShort = refuse(http.StatusBadRequest, "invalid", "the body broke off; send the request again")
 
 // invalid refuses an input for its faults; it is nil for none.
@@ -113,7 +117,7 @@ func problemOf(err error, lang string) *problem {
 		return refuse(http.StatusForbidden, "other_field", "the key is not for the field of work %q", e.Field)
 	}
 	if e, ok := ledger.AsDestroyed(err); ok {
-		p := refuse(http.StatusNotFound, "not_found", "dossier %s was destroyed on %s", e.Code, e.On)
+		p := notFound("dossier %s was destroyed on %s", e.Code, e.On)
 		p.Cause = "destroyed"
 		return p
 	}

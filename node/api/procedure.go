@@ -2,7 +2,6 @@ package api
 
 import (
 	"encoding/json"
-	"net/http"
 	"slices"
 
 	"motcua/directory"
@@ -124,7 +123,7 @@ func (s *service) findProcedure(in procedurePath) (directory.Procedure, error) {
 		p, ok = s.office.Catalogue.Procedure(input.Code(in.Code), in.Version)
 	}
 	if !ok || len(p.Route) == 0 || p.Version == entered.Unentered {
-		return p, refuse(http.StatusNotFound, "not_found", "this node has no such procedure or version")
+		return p, notFound("this node has no such procedure or version")
 	}
 	return p, nil
 }

@@ -66,8 +66,8 @@ type valueChange struct {
 }
 
 func (x *actCall) rectify(in rectifyInput) error {
-	root := cmp.Or(x.row.Parent, x.row.Chain)
-	h, err := x.service.office.Ledger.LoadOpen("rectify", root)
+	root := cmp.Or(x.row.Parent, x.chain)
+	h, err := x.office.Ledger.LoadOpen("rectify", root)
 	if err != nil {
 		return err
 	}
@@ -84,8 +84,8 @@ func (x *actCall) rectify(in rectifyInput) error {
 
 // storeCorrection tells the person of another payee or contact. The job of package behalf sends the notice.
 func (x *actCall) storeCorrection(e rectify.Edit, s dossier.State) error {
-	o := x.service.office
-	store := func() error { return o.Corrections.Correct(x.ctx, x.actor, x.row.Chain, e, x.token) }
+	o := x.office
+	store := func() error { return o.Corrections.Correct(x.ctx, x.actor, x.chain, e, x.token) }
 	records := behalf.Service{Premises: o.Premises, Proofs: &o.Proofs}
 	action := records.ActionOf(behalf.Correction{
 		Procedure: x.procedure, Was: e.Was, Now: e.Now, Earlier: s.Corrections, Changed: s.Submission.Changed != nil,
@@ -180,7 +180,7 @@ func (c *call) correctionOf(v view.Dossier, k dossier.Correction) correction {
 		return valueChange{ch.ID, c.private(ch.Was), c.private(ch.Now)}
 	})
 	return correction{
-		At: local(premises.Millis(k.At)), Office: directory.OfficeCode(k.From.Office), Actor: c.name(k.By),
+		At: momentOf(k.At), Office: directory.OfficeCode(k.From.Office), Actor: c.name(k.By),
 		Reason: c.private(k.Reason), Changes: changes,
 	}
 }

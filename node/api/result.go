@@ -28,7 +28,7 @@ type recallInput struct {
 }
 
 func (x *actCall) recall(in recallInput) error {
-	return x.service.office.Results.Recall(x.ctx, x.actor, x.row.Chain, in.File, input.Text(in.Reason), x.token)
+	return x.office.Results.Recall(x.ctx, x.actor, x.chain, in.File, input.Text(in.Reason), x.token)
 }
 
 type correctionInput struct {
@@ -43,7 +43,7 @@ func (x *actCall) correct(in correctionInput) error {
 		return err
 	}
 	reason, given := input.Text(in.Reason), office.Given{File: file, Number: input.Line(in.Number)}
-	return x.service.office.Results.Correct(x.ctx, x.actor, x.row.Chain, in.File, reason, given, x.token)
+	return x.office.Results.Correct(x.ctx, x.actor, x.chain, in.File, reason, given, x.token)
 }
 
 type undoInput struct {
@@ -52,7 +52,7 @@ type undoInput struct {
 }
 
 func (x *actCall) undo(in undoInput) error {
-	return x.service.office.Results.Undo(x.ctx, x.actor, x.kind, x.row.Chain, in.Step, input.Text(in.Reason), x.token)
+	return x.office.Results.Undo(x.ctx, x.actor, x.kind, x.chain, in.Step, input.Text(in.Reason), x.token)
 }
 
 type signedInput struct {
@@ -76,5 +76,5 @@ func (x *actCall) confirmSigned(in signedInput) error {
 		return err
 	}
 
-	return x.service.office.Results.ConfirmSigned(x.ctx, x.actor, x.row.Chain, in.Reference, scan, x.token)
+	return x.office.Results.ConfirmSigned(x.ctx, x.actor, x.chain, in.Reference, scan, x.token)
 }

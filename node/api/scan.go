@@ -61,7 +61,7 @@ func (x *actCall) scan(in scanInput) error {
 		return err
 	}
 	scanned := dossier.Scanned{File: f, Paper: p, Source: dossier.FromFile, Pages: in.Pages}
-	return x.acts.AddScan(x.ctx, x.actor, x.row.Chain, scanned, x.token)
+	return x.acts.AddScan(x.ctx, x.actor, x.chain, scanned, x.token)
 }
 
 type strikeInput struct {
@@ -71,5 +71,5 @@ type strikeInput struct {
 
 func (x *actCall) strike(in strikeInput) error {
 	struck := dossier.Struck{Scan: in.Scan, Reason: input.Text(in.Reason)}
-	return x.acts.Strike(x.ctx, x.actor, x.row.Chain, struck, x.token)
+	return x.acts.Strike(x.ctx, x.actor, x.chain, struck, x.token)
 }

@@ -2,7 +2,6 @@ package api
 
 import (
 	"cmp"
-	"net/http"
 
 	"motcua/directory"
 	"motcua/directory/input"
@@ -60,7 +59,7 @@ type listEntry struct {
 func (s *service) listEntries(_ *call, q entryQuery) (out entryPage, _ error) {
 	l, ok := s.office.Routes.SharedLists().Named(q.Name)
 	if !ok {
-		return out, refuse(http.StatusNotFound, "not_found", "no such list; there are %v", codelist.Names())
+		return out, notFound("no such list; there are %v", codelist.Names())
 	}
 	if words := input.Line(q.Search); words != "" {
 		if q.Cursor != "" {

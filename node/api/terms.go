@@ -108,5 +108,5 @@ type caseInput struct {
 }
 
 func (x *actCall) correctCase(in caseInput) error {
-	return office.Batches{Acts: x.acts}.CorrectCase(x.ctx, x.actor, x.row.Chain, in.Case, input.Text(in.Reason), x.token)
+	return office.Batches{Acts: x.acts}.CorrectCase(x.ctx, x.actor, x.chain, in.Case, input.Text(in.Reason), x.token)
 }
