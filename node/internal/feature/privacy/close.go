@@ -17,7 +17,7 @@ import (
 // closeOwn asks for the password, and closes the account.
 func (p *pages) closeOwn(c *site.Request, who personal.Person) error {
 	if c.R.Method != http.MethodPost {
-		return p.askClose(c, who, nil)
+		return p.askClose(c, who)
 	}
 	v, err := c.Post()
 	if err != nil {
@@ -25,14 +25,14 @@ func (p *pages) closeOwn(c *site.Request, who personal.Person) error {
 	}
 	login, address := who.Account.Login, c.Address()
 	if p.limiter.Try(login, address) > 0 {
-		return p.askClose(c, who, []ui.Problem{{Field: "password", Text: c.Lang.T("fault.too_many")}})
+		return p.askClose(c, who, ui.Problem{Field: "password", Text: c.Lang.T("fault.too_many")})
 	}
 	switch err = p.accounts.CloseOwn(c.R.Context(), who.Account, v.Get("password")); {
 	case err == nil:
 		p.limiter.Right(login, address)
 		return c.SignedOut("/", "account_closed")
 	case errors.Is(err, people.ErrPassword):
-		return p.askClose(c, who, []ui.Problem{{Field: "password", Text: c.Lang.T("rights.wrong_password")}})
+		return p.askClose(c, who, ui.Problem{Field: "password", Text: c.Lang.T("rights.wrong_password")})
 	}
 	p.limiter.Void(login, address)
 	return p.refuseClose(c, who, err)
@@ -42,7 +42,7 @@ func (p *pages) askCloseAtDesk(c *site.Request, who personal.Person) error {
 	if who.Account.ID == "" {
 		return c.Redirect(homeOf(c))
 	}
-	return p.askClose(c, who, nil)
+	return p.askClose(c, who)
 }
 
 func (p *pages) closeAtDesk(c *site.Request, clerk directory.Account) error {
@@ -55,7 +55,7 @@ func (p *pages) closeAtDesk(c *site.Request, clerk directory.Account) error {
 		return c.RedirectDone(deskPath, "visit_over")
 	case v.Get("asked") == "":
 		return p.visiting(personal.View, func(c *site.Request, who personal.Person) error {
-			return p.askClose(c, who, []ui.Problem{{Field: "asked", Text: c.Lang.T("rights.not_asked")}})
+			return p.askClose(c, who, ui.Problem{Field: "asked", Text: c.Lang.T("rights.not_asked")})
 		})(c, clerk)
 	}
 	action := behalf.Action{Kind: behalf.CloseAccount, Name: card.Name, Identity: card.Identity}
@@ -91,11 +91,11 @@ func (p *pages) refuseClose(c *site.Request, who personal.Person, err error) err
 	default:
 		return err
 	}
-	return p.askClose(c, who, []ui.Problem{{Text: c.Lang.T(key)}})
+	return p.askClose(c, who, ui.Problem{Text: c.Lang.T(key)})
 }
 
 // askClose says what closing does. A rate limit keeps nobody from it: the page then lists no dossier.
-func (p *pages) askClose(c *site.Request, who personal.Person, faults []ui.Problem) error {
+func (p *pages) askClose(c *site.Request, who personal.Person, faults ...ui.Problem) error {
 	v, err := p.service.Survey(c.R.Context(), who)
 	if errors.Is(err, personal.ErrTooOften) {
 		v, err = personal.Survey{Person: who, NoDirectory: true}, nil

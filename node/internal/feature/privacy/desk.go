@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"errors"
 	"net/url"
+	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -39,10 +40,12 @@ func (p *pages) askCard(c *site.Request, clerk directory.Account) error {
 	if fault == "" && directory.KindOf(card.Identity) == directory.Business {
 		fault = "rights.no_person"
 	}
-	faults := site.FaultIf(!personal.IsPersonal(card.Identity), "identity", c.Lang.T(cmp.Or(fault, "rights.no_number")))
-	faults = append(faults, site.FaultIf(name == "", "name", c.Lang.T("rights.no_name"))...)
-	faults = append(faults, site.FaultIf(v.Get("seen") == "", "seen", c.Lang.T("rights.not_seen"))...)
-	if faults = append(faults, ui.Overlong(c.Lang, form.Fields...)...); len(faults) > 0 {
+	faults := slices.Concat(
+		site.FaultIf(!personal.IsPersonal(card.Identity), "identity", c.Lang.T(cmp.Or(fault, "rights.no_number"))),
+		site.FaultIf(name == "", "name", c.Lang.T("rights.no_name")),
+		site.FaultIf(v.Get("seen") == "", "seen", c.Lang.T("rights.not_seen")),
+		ui.Overlong(c.Lang, form.Fields...))
+	if len(faults) > 0 {
 		return c.AskForm(form, faults)
 	}
 	visit := site.NewOnce()

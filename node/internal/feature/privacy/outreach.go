@@ -68,10 +68,9 @@ func (w wording) residentRows(r outreach.HeldRow) []ui.Row {
 	if r.Sex != "" {
 		sex = w.T("rights.sex." + r.Sex)
 	}
-	row := func(column, value string) ui.Row { return ui.Row{Label: w.T("offers.column." + column), Value: value} }
-	return slices.DeleteFunc([]ui.Row{
-		row("name", r.Name), row("number", r.Identity), row("born", strings.Join(born, "/")), row("sex", sex),
-		row("ethnicity", r.Ethnicity), row("address", r.Address), row("phone", r.Phone),
-		row("status", sentences(facts...)), row("died", present.OptionalDay(w.Lang, r.Died)),
-	}, func(x ui.Row) bool { return x.Value == "" })
+	return present.FilledRows(w.Lang,
+		"offers.column.name", r.Name, "offers.column.number", r.Identity,
+		"offers.column.born", strings.Join(born, "/"), "offers.column.sex", sex,
+		"offers.column.ethnicity", r.Ethnicity, "offers.column.address", r.Address, "offers.column.phone", r.Phone,
+		"offers.column.status", sentences(facts...), "offers.column.died", present.OptionalDay(w.Lang, r.Died))
 }

@@ -82,27 +82,28 @@ func (w wording) gaps(v personal.Survey) (out []ui.Way) {
 		}
 		out = append(out, silent)
 	}
+	warn := func(words string) { out = append(out, ui.Way{Warning: words}) }
 	if v.Unfound != nil {
-		out = append(out, ui.Way{Warning: w.T("rights.unfound", strings.Join(v.Unfound, ", "))})
+		warn(w.T("rights.unfound", strings.Join(v.Unfound, ", ")))
 	}
 	if v.InPart != nil {
-		out = append(out, ui.Way{Warning: w.T("rights.in_part", w.officeNames(v.InPart))})
+		warn(w.T("rights.in_part", w.officeNames(v.InPart)))
 	}
 	if v.NoDirectory {
-		out = append(out, ui.Way{Warning: w.T("rights.no_directory")})
+		warn(w.T("rights.no_directory"))
 	}
 	if v.Identity == "" {
-		out = append(out, ui.Way{Warning: w.T("rights.unproved")})
+		warn(w.T("rights.unproved"))
 	}
 	for _, h := range v.Holdings {
 		if h.Cut {
-			out = append(out, ui.Way{Warning: w.T("rights.cut", w.office(h.Office), personal.MaxListed)})
+			warn(w.T("rights.cut", w.office(h.Office), personal.MaxListed))
 		}
 		if h.Namesakes > 0 {
-			out = append(out, ui.Way{Warning: w.T("rights.namesakes", w.office(h.Office), h.Namesakes)})
+			warn(w.T("rights.namesakes", w.office(h.Office), h.Namesakes))
 		}
 		if h.OtherName > 0 {
-			out = append(out, ui.Way{Warning: w.T("rights.other_name", w.office(h.Office), h.OtherName)})
+			warn(w.T("rights.other_name", w.office(h.Office), h.OtherName))
 		}
 	}
 	return out
