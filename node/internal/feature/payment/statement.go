@@ -57,11 +57,7 @@ func (h *statementPages) form(c *site.Request, a directory.Account) error {
 func (h *statementPages) showUpload(c *site.Request, a directory.Account, problem string) error {
 	out := uploadPage(c.Lang, c.Base())
 	out.Meanings = h.importer.Questions(c, a)
-	var faults []ui.Problem
-	if problem != "" {
-		faults = []ui.Problem{{Field: "file", Text: problem}}
-	}
-	return site.ShowTill(c, out, faults)
+	return site.ShowTill(c, out, site.FaultIf(problem != "", "file", problem))
 }
 
 func (h *statementPages) read(c *site.Request, a directory.Account) error {

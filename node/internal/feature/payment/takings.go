@@ -269,11 +269,8 @@ func (h *takingsPages) takingsTable(c *site.Request, a directory.Account) error 
 	if err != nil {
 		return err
 	}
-	var head []string
-	for _, key := range []string{"takings.at", "fee.series", "fee.number", "takings.sum", "fee.means", "col.code",
-		"col.applicant", "col.procedure", "takings.by", "takings.note"} {
-		head = append(head, c.Lang.T(key))
-	}
+	head := heads(c.Lang, "takings.at", "fee.series", "fee.number", "takings.sum", "fee.means", "col.code",
+		"col.applicant", "col.procedure", "takings.by", "takings.note")
 	kinds := sumKinds(lines...)
 	names := kinds.Names()
 	widths := append([]float64{18, 14, 12, 16, 14, 26, 30, 50, 24, 40}, slices.Repeat([]float64{20}, len(names))...)
