@@ -29,7 +29,6 @@ type mandatePages struct {
 	access    *mandate.Access
 	catalogue premises.Catalogue
 	Desk      mandate.Desk
-	lookup    *site.Lookup
 	portal    *view.Portal
 	register  *mandate.Register
 	visits    *site.Repeats // the numbers that officers have looked up, which stay out of addresses
@@ -144,7 +143,7 @@ func (h *mandatePages) Matter(c *site.Request, m directory.Mandate) string {
 		p, _ := h.catalogue.Current(m.Procedure, c.Date())
 		return cmp.Or(c.Short(p), m.Procedure)
 	case m.Field != "":
-		return h.lookup.FieldName(c, m.Field)
+		return c.Lookup.FieldName(c, m.Field)
 	}
 	return c.Lang.T("mandate.all")
 }
@@ -152,7 +151,7 @@ func (h *mandatePages) Matter(c *site.Request, m directory.Mandate) string {
 // card says all of a mandate. Below is the address under which it is ended.
 func (h *mandatePages) card(c *site.Request, m directory.Mandate, below string) ui.Card {
 	deed := func(key string, d directory.Deed) string {
-		return c.Lang.T(key, c.Lang.Time(premises.Millis(d.At)), d.Name, h.lookup.OfficeName(c, d.Office))
+		return c.Lang.T(key, c.Lang.Time(premises.Millis(d.At)), d.Name, c.Lookup.OfficeName(c, d.Office))
 	}
 	out := ui.Card{
 		Title: c.Lang.T("mandate.between", m.Agent.Name, m.Giver.Name), Code: m.Code,

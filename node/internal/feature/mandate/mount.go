@@ -18,7 +18,7 @@ type Feature struct {
 func Mount(h *site.Host, accounts *account.Feature, atPortal *portal.Feature) *Feature {
 	w, citizen := &h.Office.Whom, h.Auth.Citizen
 	p := &mandatePages{
-		access: &w.Access, catalogue: h.Office.Catalogue, Desk: mandate.Desk{Register: &w.Mandates}, lookup: h.Lookup,
+		access: &w.Access, catalogue: h.Office.Catalogue, Desk: mandate.Desk{Register: &w.Mandates},
 		register: &w.Mandates, visits: site.NewRepeats(), behalf: accounts.Behalf, portal: &h.Office.Portal,
 	}
 	h.Portal("GET /mandates", citizen(p.list))

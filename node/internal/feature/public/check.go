@@ -46,7 +46,6 @@ func (p Counted) PageTitle(l text.Lang) string { return l.T("public.in_figures")
 // checkPages change nothing and keep nothing, so their forms answer by themselves.
 type checkPages struct {
 	auth    *site.Auth
-	lookup  *site.Lookup
 	limiter *session.Limiter
 	service *publish.Service
 	sheets  *verification.Feature
@@ -206,6 +205,6 @@ func (h *checkPages) show(c *site.Request, claim audit.Claim) error {
 	if c.R.Method == "POST" {
 		c.OwnPath = "/figures/check"
 	}
-	name := func(code directory.OfficeCode) string { return h.lookup.OfficeName(c, code) }
+	name := func(code directory.OfficeCode) string { return c.Lookup.OfficeName(c, code) }
 	return c.Show(Counted{r.Tell(c.Lang, name), r.Code})
 }

@@ -20,7 +20,7 @@ func Mount(h *site.Host, catalogue *search.Feature, applicants *portal.Feature, 
 	figures := &figurePages{lookup: h.Lookup, service: &o.Public, share: catalogue.Pages.Share}
 	times := &timesTaken{figures: &o.Figures}
 	checks := &checkPages{
-		auth: h.Auth, lookup: h.Lookup, limiter: h.Limiter, service: &o.Public, sheets: sheets, checker: &o.Checker,
+		auth: h.Auth, limiter: h.Limiter, service: &o.Public, sheets: sheets, checker: &o.Checker,
 		prover: &o.Prover,
 	}
 	h.Shared("/figures", figures.province)

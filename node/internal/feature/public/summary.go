@@ -1,6 +1,7 @@
 package public
 
 import (
+	"slices"
 	"sync"
 
 	"motcua/directory"
@@ -108,9 +109,9 @@ func (s *summary) chosen(c *site.Request, fits func(audit.Month) bool) (audit.Mo
 }
 
 func (s *summary) lastThat(fits func(audit.Month) bool) audit.Month {
-	for i := len(s.months) - 1; i >= 0; i-- {
-		if fits(s.months[i]) {
-			return s.months[i]
+	for _, m := range slices.Backward(s.months) {
+		if fits(m) {
+			return m
 		}
 	}
 	return s.months[len(s.months)-1]
