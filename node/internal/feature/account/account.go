@@ -34,7 +34,7 @@ type accountPages struct {
 // overview shows one's own account.
 func (h *accountPages) overview(c *site.Request, a directory.Account) error {
 	out := Account{
-		Form: newForm(nil), Base: c.Base() + c.AccountPath(), Profile: profileRows(c.Lang, a),
+		Form: site.NewForm(), Base: c.Base() + c.AccountPath(), Profile: profileRows(c.Lang, a),
 		Conflict: h.accounts.Conflicted(c.R.Context(), a.ID),
 		Staff:    a.Kind == directory.Staff, Reset: h.resetWords(c, a),
 	}
@@ -87,16 +87,14 @@ func (h *accountPages) resetWords(c *site.Request, a directory.Account) string {
 }
 
 func profileRows(l text.Lang, a directory.Account) []ui.Row {
-	return append([]ui.Row{{Label: l.T("register.login"), Value: a.Login}},
+	return append(ui.Rows(l, "register.login", a.Login),
 		present.ApplicantRows(l, a.Name, a.Identity, a.Phone, a.Email, a.Address)...)
 }
 
 // faultAt returns one problem in the language of the request. Without a field, it is about the whole form.
 func faultAt(c *site.Request, field, key string, args ...any) []ui.Problem {
-	return []ui.Problem{{Field: field, Text: c.Lang.T(key, args...)}}
+	return ui.FaultAt(c.Lang, field, key, args...)
 }
-
-func newForm(faults []ui.Problem) ui.Form { return ui.Form{Once: site.NewOnce(), Problems: faults} }
 
 // staffSelf adds what staff have beside: factors, roles, delegations.
 func (h *accountPages) staffSelf(c *site.Request, a directory.Account, out *Account) error {

@@ -53,12 +53,11 @@ func (mb *members) appointmentForms(c *site.Request, a directory.Account) (parts
 			person += " (" + staff[i].Login + ")" // an admin can make a namesake
 		}
 
-		part := ui.Way{Title: c.Lang.T("appoint.title"), Rows: []ui.Row{
-			{Label: c.Lang.T("staff.name"), Value: person},
-			{Label: c.Lang.T("staff.roles"), Value: c.Lookup.Grant(c, p.Grant)},
-			{Label: c.Lang.T("appoint.decision"), Value: p.Proposal.Terms.Decision},
-			{Label: c.Lang.T("appoint.author"), Value: p.Proposal.Author.Name},
-		}}
+		part := ui.Way{Title: c.Lang.T("appoint.title"), Rows: ui.Rows(c.Lang,
+			"staff.name", person,
+			"staff.roles", c.Lookup.Grant(c, p.Grant),
+			"appoint.decision", p.Proposal.Terms.Decision,
+			"appoint.author", p.Proposal.Author.Name)}
 		part.Hidden = []ui.Row{{Label: "appoint", Value: appointmentID(p)}}
 
 		switch {

@@ -152,10 +152,9 @@ func confirmationForm(l text.Lang, r behalf.Request) ui.Way {
 
 	out.Title = r.Step.Code
 	out.Text = l.T("behalf.step_lead")
-	out.Rows = []ui.Row{
-		{Label: l.T("behalf.action"), Value: r.Step.What.In(string(l))},
-		{Label: l.T("behalf.officer"), Value: text.Address(r.Officer.Name, l.Time(r.At))},
-	}
+	out.Rows = ui.Rows(l,
+		"behalf.action", r.Step.What.In(string(l)),
+		"behalf.officer", text.Address(r.Officer.Name, l.Time(r.At)))
 	for _, detail := range r.Step.Details {
 		out.Rows = append(out.Rows, ui.Row{Label: l.T("behalf.detail"), Value: detail})
 	}

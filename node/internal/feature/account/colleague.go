@@ -64,13 +64,13 @@ func (h *colleaguePages) showForm(c *site.Request, a directory.Account, v url.Va
 		out = AddColleagues(c.Lang, may.Roles, fields, may.Room)
 		out.Meanings = h.importer.Questions(c, a)
 	}
-	out.Form, out.Ask.Fields = newForm(faults), ui.Beside(out.Ask.Fields, faults)
+	out.Form, out.Ask.Fields = site.NewForm(faults...), ui.Beside(out.Ask.Fields, faults)
 	if may.Room == 0 || len(may.Roles) == 0 {
 		out.Ask, out.Text = nil, c.Lang.T("colleague.no_room", "0")
 	}
 	if len(h.of(c, a)) > 0 {
 		out.Links = append(out.Links,
-			ui.Link{URL: c.Base() + ColleaguesPath + "/letters", Label: c.Lang.T("colleague.done")})
+			c.Link(ColleaguesPath+"/letters", "colleague.done"))
 	}
 	return c.Show(out)
 }
@@ -267,7 +267,7 @@ func (h *colleaguePages) showRoles(c *site.Request, a directory.Account, faults 
 		})
 	}
 	out := NarrowRoles(c.Lang, ticks)
-	out.Form = newForm(faults)
+	out.Form = site.NewForm(faults...)
 	return c.Show(out)
 }
 

@@ -56,11 +56,10 @@ func AddColleagues(l text.Lang, roles []directory.Role, fields []ui.Option, room
 		fieldNames = append(fieldNames, f.Label)
 	}
 	p := staffPage(l, "colleague.workbook", l.N("colleague.lead", room))
-	p.Rows = []ui.Row{
-		{Label: l.T("colleague.column.login"), Value: l.T("colleague.login_how")},
-		{Label: l.T("colleague.column.role"), Value: strings.Join(roleNames, "; ")},
-		{Label: l.T("colleague.column.field"), Value: l.T("colleague.field_how")},
-	}
+	p.Rows = ui.Rows(l,
+		"colleague.column.login", l.T("colleague.login_how"),
+		"colleague.column.role", strings.Join(roleNames, "; "),
+		"colleague.column.field", l.T("colleague.field_how"))
 	p.Lists = []ui.TillList{{Title: l.T("colleague.column.field"), Empty: strings.Join(fieldNames, "; ")}}
 	p.Buttons = []ui.Link{{URL: colleaguesURL(l, "/workbook/blank"), Label: l.T("colleague.blank")}}
 	p.Ask = &ui.TillForm{
@@ -78,7 +77,7 @@ func AddedColleagues(l text.Lang, rows [][]ui.Cell, made, failed int) ui.TillPag
 	p.Links = []ui.Link{{URL: colleaguesURL(l, ""), Label: l.T("colleague.title")}}
 	p.Lists = []ui.TillList{{
 		Title: l.T("nav.staff"), Empty: l.T("colleague.none"), Rows: rows,
-		Heads: []string{l.T("colleague.column.name"), l.T("colleague.column.role"), l.T("col.state")},
+		Heads: ui.Heads(l, "colleague.column.name", "colleague.column.role", "col.state"),
 	}}
 	if made > 0 {
 		p.Buttons = []ui.Link{{URL: colleaguesURL(l, "/letters/pdf"), Label: l.N("colleague.print", made)}}

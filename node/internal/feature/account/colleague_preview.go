@@ -92,7 +92,7 @@ func previewColleagues(l text.Lang, list colleague.List, rows [][]ui.Cell) ui.Ti
 	p.Ask = &ui.TillForm{Button: l.T("colleague.do")}
 	p.Lists = []ui.TillList{{
 		Title: l.T("nav.staff"), Rows: rows,
-		Heads: []string{l.T("colleague.column.name"), l.T("colleague.column.role"), l.T("col.state")},
+		Heads: ui.Heads(l, "colleague.column.name", "colleague.column.role", "col.state"),
 	}}
 	return p
 }

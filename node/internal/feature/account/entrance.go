@@ -17,9 +17,6 @@ import (
 	"motcua/node/sso"
 )
 
-// A handler serves a request of somebody who is signed in.
-type handler = func(*site.Request, directory.Account) error
-
 // entrance has the ways of signing in. They lead to each other, so they are made together.
 type entrance struct {
 	signIn   SignInPages
@@ -70,7 +67,7 @@ func newEntrance(h *site.Host, factors *factorPages, slots *Slots) *entrance {
 }
 
 func (e *entrance) mountPortal(h *site.Host) {
-	self := func(serve handler) site.Handler {
+	self := func(serve site.DeskHandler) site.Handler {
 		return h.Auth.Self(site.StageNone, serve)
 	}
 	h.Portal("GET /register", e.signIn.register)
@@ -125,7 +122,7 @@ func (e *entrance) mountDesk(h *site.Host) {
 
 // WithPassword is for changes of a citizen's account. The directory makes them only for an office that was shown the
 // password, so whoever came in by another way is asked for it first.
-func WithPassword(h handler) handler {
+func WithPassword(h site.DeskHandler) site.DeskHandler {
 	return func(c *site.Request, a directory.Account) error {
 		if c.Site == ui.Portal && c.NeedsPassword(a) {
 			return askForPassword(c, c.R.URL.RequestURI())
@@ -135,12 +132,12 @@ func WithPassword(h handler) handler {
 }
 
 // lately is WithPassword for what adds a way into the account: a session that was left open is not enough.
-func lately(h handler) handler {
+func lately(h site.DeskHandler) site.DeskHandler {
 	return WithPassword(recently(h))
 }
 
 // recently demands a recent sign-in of any kind, at an office that was once shown the password.
-func recently(h handler) handler {
+func recently(h site.DeskHandler) site.DeskHandler {
 	return func(c *site.Request, a directory.Account) error {
 		within := people.AccountFresh
 		if c.R.Method == http.MethodPost {
@@ -163,7 +160,7 @@ func askForPassword(c *site.Request, next string) error {
 func showWays(c *site.Request, p ui.Ways, faults ...ui.Problem) error {
 	at := site.EntranceOf(c).To(site.PathOf(c))
 	c.OwnPath = strings.TrimPrefix(at, c.Base())
-	return c.Show(p.Sent(at, newForm(faults)))
+	return c.Show(p.Sent(at, site.NewForm(faults...)))
 }
 
 // refusedWays shows a page again with the words for an error beside a field. An error without words is returned.
@@ -200,13 +197,6 @@ func remember(c *site.Request, name, value string, life time.Duration) {
 		Name: name, Value: value, Path: "/", MaxAge: int(life / time.Second), HttpOnly: true,
 		SameSite: http.SameSiteLaxMode, Secure: c.R.TLS != nil,
 	})
-}
-
-func remembered(c *site.Request, name string) string {
-	if k, err := c.R.Cookie(name); err == nil {
-		return k.Value
-	}
-	return ""
 }
 
 // signInPath is the sign-in page of this call's door.

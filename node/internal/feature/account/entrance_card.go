@@ -164,12 +164,11 @@ func (h *cardPages) code(c *site.Request, _ directory.Account) error {
 	}
 	return c.Show(Codes{
 		Heading: c.Lang.T("reset.for_title"), Text: advice, Codes: []string{r.Code},
-		Next: ui.Link{URL: c.Base() + "/desk/identity", Label: c.Lang.T("card.next")},
-		Rows: []ui.Row{
-			{Label: c.Lang.T("register.name"), Value: r.For.Name},
-			{Label: c.Lang.T("card.sign_in_by"), Value: r.For.Identity},
-			{Label: c.Lang.T("reset.where"), Value: portal + c.Base() + "/reset"},
-			{Label: c.Lang.T("reset.until"), Value: c.Lang.Time(r.Until)},
-		},
+		Next: c.Link("/desk/identity", "card.next"),
+		Rows: ui.Rows(c.Lang,
+			"register.name", r.For.Name,
+			"card.sign_in_by", r.For.Identity,
+			"reset.where", portal+c.Base()+"/reset",
+			"reset.until", c.Lang.Time(r.Until)),
 	})
 }

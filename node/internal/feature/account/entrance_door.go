@@ -129,7 +129,7 @@ func (d *frontPages) shares(c *site.Request) bool {
 // visit sends the browser to the door, and tells whether it has. One that has not come back from its last trip cannot
 // reach the door, and stays.
 func (d *frontPages) visit(c *site.Request, t front.Trip) bool {
-	if !d.shares(c) || !d.auth.Line.Line() || remembered(c, tripCookie) != "" {
+	if !d.shares(c) || !d.auth.Line.Line() || c.Cookie(tripCookie) != "" {
 		return false
 	}
 	name, to, ok := d.office.Begin(c.R.Context(), d.address(), t)
@@ -178,14 +178,14 @@ func (d *frontPages) leave(c *site.Request) error {
 
 func (d *frontPages) back(c *site.Request) error {
 	query := c.R.URL.Query()
-	trip, lent, ok := d.office.Back(remembered(c, tripCookie), query)
+	trip, lent, ok := d.office.Back(c.Cookie(tripCookie), query)
 	if !ok {
 		return c.Redirect("/sign-in?asked=1")
 	}
 	remember(c, tripCookie, "", -time.Second)
 	lent, voucher, _ := strings.Cut(lent, beforeVoucher)
 	if _, in := d.auth.SignedIn(c); in {
-		if own := remembered(c, site.CitizenCookie); own != lent {
+		if own := c.Cookie(site.CitizenCookie); own != lent {
 			if d.premises.Strict() {
 				own += beforeVoucher + c.Voucher()
 			}

@@ -150,7 +150,7 @@ func (h *nationalIdentityPages) begin(why string) site.Handler {
 
 // back is the one address to which the service returns. The cookie says in which language, and at which door.
 func (h *nationalIdentityPages) back(c *site.Request) error {
-	kept, _ := url.ParseQuery(remembered(c, attemptCookie))
+	kept, _ := url.ParseQuery(c.Cookie(attemptCookie))
 	if l, ok := text.ParseLang(kept.Get("lang")); ok {
 		c.Lang = l
 	}
@@ -243,7 +243,7 @@ func (h *nationalIdentityPages) prove(c *site.Request, a directory.Account, s vi
 }
 
 // forget drops whom the national identity has shown in this browser: the next person at it could set their password.
-func (h *nationalIdentityPages) forget(c *site.Request) { h.shown.Take(remembered(c, shownCookie)) }
+func (h *nationalIdentityPages) forget(c *site.Request) { h.shown.Take(c.Cookie(shownCookie)) }
 
 // newcomer is somebody whom the national identity has signed in a moment ago.
 type newcomer struct {
@@ -255,7 +255,7 @@ type newcomer struct {
 // known lets newcomers through to a handler.
 func (h *nationalIdentityPages) known(do func(*site.Request, ui.Entrance, newcomer) error) site.Handler {
 	return func(c *site.Request) (err error) {
-		s, ok := h.shown.Get(remembered(c, shownCookie))
+		s, ok := h.shown.Get(c.Cookie(shownCookie))
 		if !ok {
 			return h.refuse(c, site.EntranceOf(c).Next, "vneid.old")
 		}

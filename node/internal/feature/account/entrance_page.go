@@ -30,11 +30,11 @@ func CardHolder(l text.Lang, a directory.Account, v map[string]string) ui.Ways {
 	found, choices := ui.Way{Text: l.T("card.none")}, []string{CardOpen}
 	if a.ID != "" {
 		choices = []string{CardReset, CardProve, CardOpen}
-		found = ui.Way{Title: l.T("card.found"), Text: l.T("card.ask"), Rows: []ui.Row{
-			{Label: l.T("register.name"), Value: a.Name}, {Label: l.T("register.login"), Value: a.Login},
-			{Label: l.T("register.phone"), Value: "… " + a.PhoneEnd()},
-			{Label: l.T("proof.title"), Value: ui.ProofWords(l, a)},
-		}}
+		found = ui.Way{Title: l.T("card.found"), Text: l.T("card.ask"), Rows: ui.Rows(l,
+			"register.name", a.Name,
+			"register.login", a.Login,
+			"register.phone", "… "+a.PhoneEnd(),
+			"proof.title", ui.ProofWords(l, a))}
 	}
 	if a.Identity != "" && a.Identity != v["identity"] {
 		found.Warning = l.T("card.other_number", a.Identity)

@@ -160,7 +160,7 @@ func (h *toolPages) page(c *site.Request, admin directory.Account, v url.Values)
 			audience = c.Lang.T("tools.public")
 		}
 		list = append(list, ui.WayItem{
-			Name: t.Name, Do: ui.Link{URL: c.Base() + "/desk/tools/remove/" + t.ID, Label: c.Lang.T("remove.do")},
+			Name: t.Name, Do: c.Link("/desk/tools/remove/"+t.ID, "remove.do"),
 			Note: c.Lang.T("tools.line", audience, t.ID, strings.Join(t.Addresses, ", "), t.By,
 				c.Lang.Date(time.Unix(t.At, 0))),
 		})

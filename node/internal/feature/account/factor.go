@@ -75,7 +75,7 @@ func (fp *factorPages) showConfirm(c *site.Request, a directory.Account, next st
 		return c.Redirect("/desk")
 	}
 	out := Factor{
-		Form: newForm(faults), Again: c.Session.Factor != 0, Next: next,
+		Form: site.NewForm(faults...), Again: c.Session.Factor != 0, Next: next,
 		Action: c.Base() + "/desk/confirm",
 	}
 	code := ui.CodeField(c.Lang, "factor.code", "factor.code_hint")
@@ -249,7 +249,7 @@ func (fp *factorPages) showTOTP(
 	c.OwnPath = "/desk/account/factors/totp"
 	c.ShowsSecret = true
 	return c.Show(AddTOTP{
-		Form: newForm(faults), QR: qr, Secret: session.SecretText(secret),
+		Form: site.NewForm(faults...), QR: qr, Secret: session.SecretText(secret),
 		Fields: ui.Beside([]ui.Field{ui.CodeField(c.Lang, "factor.code", ""), LabelField(c.Lang, label)}, faults),
 		Back:   c.Base() + "/desk/account/factors/add", Action: c.Base() + "/desk/account/factors/totp",
 	})
@@ -320,8 +320,8 @@ func (fp *factorPages) codes(c *site.Request, a directory.Account) error {
 	c.ShowsSecret = true
 	return c.Show(Codes{
 		Heading: c.Lang.T("codes.title"), Text: c.Lang.T("codes.text"), Codes: strings.Split(all, "\n"),
-		Rows: []ui.Row{{Label: c.Lang.T("register.login"), Value: a.Login}},
-		Next: ui.Link{URL: c.Base() + "/desk/account", Label: c.Lang.T("codes.done")},
+		Rows: ui.Rows(c.Lang, "register.login", a.Login),
+		Next: c.Link("/desk/account", "codes.done"),
 	})
 }
 

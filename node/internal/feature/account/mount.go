@@ -81,7 +81,7 @@ func Mount(h *site.Host) *Feature {
 // only the page for that.
 func mountOwnAccount(
 	add func(string, site.Handler), at string, self func(site.Stage,
-		handler) site.Handler,
+		site.DeskHandler) site.Handler,
 	own *accountPages, history *historyPages,
 ) {
 	add("GET "+at, self(site.StageNone, own.overview))
@@ -102,7 +102,7 @@ func mountReset(h *site.Host, log signinlog.Log) {
 }
 
 // mountChange mounts a form of the desk and its post. Both need a recent sign-in.
-func mountChange(h *site.Host, path string, ask, do handler) {
+func mountChange(h *site.Host, path string, ask, do site.DeskHandler) {
 	h.Desk("GET "+path, site.Reauthenticated(ask))
 	h.Desk("POST "+path, site.Reauthenticated(do))
 }
@@ -115,7 +115,7 @@ func mountFactors(h *site.Host, p *factorPages, signIn *SignInPages) {
 	h.DeskEntrance("POST /desk/confirm", person(site.StageFactor, p.confirmDo))
 	h.DeskEntrance("GET "+site.ClockPath, person(site.StageFactor, clocks.ask))
 	h.DeskEntrance("POST "+site.ClockPath, person(site.StageFactor, clocks.confirm))
-	enrolling := func(pattern string, serve handler) {
+	enrolling := func(pattern string, serve site.DeskHandler) {
 		h.DeskEntrance(pattern, person(site.StageEnrol, site.Reauthenticated(serve)))
 	}
 	enrolling("GET "+at+"/factors/add", p.addFactor)
@@ -155,7 +155,7 @@ func mountColleagues(h *site.Host) {
 		maker: colleague.Maker{Staff: &o.Staff}, made: h.Downloads, offices: h.Offices,
 		last: map[directory.AccountID]lastList{}, importer: staffImporter(),
 	}
-	route := func(method, below string, do handler) {
+	route := func(method, below string, do site.DeskHandler) {
 		h.Desk(method+" "+ColleaguesPath+below, func(c *site.Request, a directory.Account) error {
 			if err := o.Rights.RequireAdmin("staff", a); err != nil {
 				return err

@@ -36,7 +36,7 @@ func (p confirmationPages) reviewForm(c *site.Request, r behalf.Review) ui.Way {
 		Button: l.T("review.settle"), Hidden: []ui.Row{{Label: "review", Value: r.ID()}},
 	}
 	if r.Shell != "" {
-		form.Rows = []ui.Row{{Label: l.T("review.shell"), Value: r.Shell}}
+		form.Rows = ui.Rows(l, "review.shell", r.Shell)
 	}
 
 	for _, e := range r.Actions {
@@ -51,7 +51,7 @@ func (p confirmationPages) reviewForm(c *site.Request, r behalf.Review) ui.Way {
 			if err != nil {
 				item.Name = l.T("review.gone")
 			} else {
-				item.Do = ui.Link{URL: c.Base() + "/desk/dossiers/" + e.Chain.String(), Label: l.T("review.open")}
+				item.Do = c.Link("/desk/dossiers/"+e.Chain.String(), "review.open")
 			}
 		}
 		form.Items = append(form.Items, item)

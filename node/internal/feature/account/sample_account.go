@@ -42,7 +42,7 @@ func sampleSecondStep(s *sampler.Sampler) {
 	p.Key = sampleKey(s, false)
 	s.AddDesk("factor-key", p)
 	p.Again, p.Key, p.KeysFor = true, nil, "xa.example.vn"
-	p.Problems = []ui.Problem{{Field: "code", Text: l.T("fault.code_wrong")}}
+	p.Problems = ui.FaultAt(l, "code", "fault.code_wrong")
 	p.Fields = ui.Beside(code, p.Problems)
 	s.AddDesk("factor-wrong", p)
 }
@@ -54,11 +54,8 @@ func sampleEnrolment(s *sampler.Sampler) {
 	add.Must, add.Why, add.Back, add.NoKeys = true, l.T("add_factor.must", "22/02/2027"), "",
 		l.T("add_factor.no_address", "https://xa.example.vn")
 	s.AddDesk("add-factor-must", add)
-	qr, err := ui.NewQR(
+	qr := sampler.QR(
 		"otpauth://totp/M%E1%BB%99t%20c%E1%BB%ADa%20x%C3%A3%20V%C4%A9nh%20L%C6%B0%C6%A1ng:ngoc.tran?issuer=M%E1%BB%99t%20c%E1%BB%ADa&secret=JBSWY3DPEHPK3PXPJBSWY3DPEHPK3PXP")
-	if err != nil {
-		panic(err) // an address of this length always fits
-	}
 	totp := AddTOTP{
 		Form: ui.Form{Once: "t1"}, QR: qr, Secret: "JBSW Y3DP EHPK 3PXP JBSW Y3DP EHPK 3PXP", Back: "/x",
 		Action: "/x", Fields: []ui.Field{ui.CodeField(l, "factor.code", ""), LabelField(l, l.T("add_totp.phone"))},
@@ -71,7 +68,7 @@ func sampleEnrolment(s *sampler.Sampler) {
 	s.AddDesk("add-totp-wrong", totp)
 	s.AddDesk("add-key", AddKey{Key: sampleKey(s, true), Back: "/x"})
 	wrong := AddKey{
-		Form: ui.Form{Problems: []ui.Problem{{Field: "label", Text: l.T("fault.key")}}}, Key: sampleKey(s, true), Back: "/x",
+		Form: ui.Form{Problems: ui.FaultAt(l, "label", "fault.key")}, Key: sampleKey(s, true), Back: "/x",
 	}
 	wrong.Key.Label.Error = l.T("fault.key")
 	s.AddDesk("add-key-wrong", wrong)
@@ -86,11 +83,11 @@ func sampleEnrolment(s *sampler.Sampler) {
 	})
 	s.AddDesk("codes", Codes{
 		Heading: l.T("codes.title"), Text: l.T("codes.text"), Codes: codes[:10],
-		Rows: []ui.Row{{Label: l.T("register.login"), Value: "ngoc.tran"}},
-		Next: ui.Link{URL: "/x", Label: l.T("codes.done")},
+		Rows: ui.Rows(l, "register.login", "ngoc.tran"),
+		Next: sampler.Link(s, "codes.done"),
 	})
 	s.AddDesk("codes-reset", Codes{Heading: l.T("reset.for_title"), Text: l.T("reset.for_text"), Codes: codes[:1],
-		Next: ui.Link{URL: "/x", Label: l.T("codes.done")}, Rows: present.FilledRows(l,
+		Next: sampler.Link(s, "codes.done"), Rows: present.FilledRows(l,
 			"staff.name", "Lê Quang Minh",
 			"reset.until", l.Time(s.Now.Add(24*time.Hour)),
 			"reset.where", "https://xa.example.vn/vi/reset")})

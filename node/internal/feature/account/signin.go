@@ -57,7 +57,7 @@ func (h *SignInPages) show(c *site.Request, login, next string, faults ...ui.Pro
 		Value: c.R.PostForm.Get("stay"),
 	})
 	return c.Show(SignIn{
-		Form: newForm(faults), Next: next, Key: h.passkeys.ask(c, next),
+		Form: site.NewForm(faults...), Next: next, Key: h.passkeys.ask(c, next),
 		Fields: ui.Beside(fields, faults), National: h.national.entrance(c).National,
 	})
 }
@@ -240,7 +240,7 @@ func (h *SignInPages) signOut(c *site.Request) error {
 func (h *SignInPages) register(c *site.Request) error {
 	h.auth.Greet(c)
 	return c.Show(Register{
-		Form: newForm(nil), Next: c.Next(c.R.URL.Query().Get("next")),
+		Form: site.NewForm(), Next: c.Next(c.R.URL.Query().Get("next")),
 		Fields: ui.RegisterFields(c.Lang, h.auth.GuestValues(c)),
 	})
 }
@@ -253,7 +253,7 @@ func (h *SignInPages) registerDo(c *site.Request) error {
 	in, faults := typedRegistration(c.Lang, v)
 	again := func(faults []ui.Problem) error {
 		return c.Show(Register{
-			Form: newForm(faults), Next: c.Next(v.Get("next")),
+			Form: site.NewForm(faults...), Next: c.Next(v.Get("next")),
 			Fields: ui.Beside(ui.RegisterFields(c.Lang, site.TypedAll(v)), faults),
 		})
 	}

@@ -72,7 +72,7 @@ func (h *staffPages) countBarred(c *site.Request, a directory.Account) ([]ui.Cou
 
 	staff, err := h.staff.Rights.Staff()
 	barred := slices.DeleteFunc(staff, func(x directory.Account) bool { return !h.isBarred(x) })
-	return []ui.Count{{Label: c.Lang.T("staff.barred_count"), URL: c.Base() + "/desk/staff", N: len(barred)}}, err
+	return []ui.Count{c.Counted("/desk/staff", "staff.barred_count", len(barred))}, err
 }
 
 func memberURL(c *site.Request, id directory.AccountID) string {
@@ -443,11 +443,10 @@ func (h *staffPages) showReset(c *site.Request, a directory.Account, of string) 
 	c.ShowsSecret = true
 	return c.Show(Codes{
 		Heading: c.Lang.T("reset.for_title"), Text: c.Lang.T("reset.for_text"), Codes: v["code"],
-		Rows: append(present.ApplicantRows(c.Lang, v.Get("name"), v.Get("identity"), "", "", ""), []ui.Row{
-			{Label: c.Lang.T("register.login"), Value: v.Get("login")},
-			{Label: c.Lang.T("reset.until"), Value: v.Get("until")},
-			{Label: c.Lang.T("reset.where"), Value: cmp.Or(v.Get("where"), desk)},
-		}...),
+		Rows: append(present.ApplicantRows(c.Lang, v.Get("name"), v.Get("identity"), "", "", ""), ui.Rows(c.Lang,
+			"register.login", v.Get("login"),
+			"reset.until", v.Get("until"),
+			"reset.where", cmp.Or(v.Get("where"), desk))...),
 		Next: ui.Link{URL: v.Get("back"), Label: c.Lang.T("codes.done")},
 	})
 }

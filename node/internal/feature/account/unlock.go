@@ -1,7 +1,6 @@
 package account
 
 import (
-	"encoding/json"
 	"net/http"
 	"net/url"
 
@@ -23,7 +22,7 @@ func (h *SignInPages) unlock(c *site.Request) error {
 	password := *ui.Named(ui.SignInFields(c.Lang, ""), "password")
 	password.Focus = true
 	page := Unlock{
-		Form: newForm(nil), Name: a.Name, Password: password,
+		Form: site.NewForm(), Name: a.Name, Password: password,
 		Action: c.Base() + site.UnlockPath + query, SignIn: c.Base() + "/desk/sign-in" + query,
 	}
 	c.User, c.OwnPath = a.Name, site.UnlockPath+query
@@ -72,6 +71,5 @@ func (h *SignInPages) timeLeft(c *site.Request) error {
 		}
 	}
 
-	c.W.Header().Set("Content-Type", "application/json")
-	return json.NewEncoder(c.W).Encode(answer)
+	return site.SendJSON(c, answer)
 }

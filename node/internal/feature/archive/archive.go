@@ -91,7 +91,7 @@ func base(l text.Lang) string { return "/" + string(l) + listPath }
 func yearsPage(l text.Lang, thisYear int, years []archive.Year, all []archive.HandOver) ui.Board {
 	counts := ui.BoardSection{
 		Title: l.T("archive.years"), Empty: l.T("archive.no_years"), Narrow: true,
-		Heads: []string{l.T("archive.year"), l.T("archive.dossiers"), l.T("archive.handed"), l.T("archive.left")},
+		Heads: ui.Heads(l, "archive.year", "archive.dossiers", "archive.handed", "archive.left"),
 		Notes: []string{l.T("archive.which"), l.T("archive.how")},
 	}
 	waiting := 0
@@ -119,7 +119,7 @@ func yearsPage(l text.Lang, thisYear int, years []archive.Year, all []archive.Ha
 func handOverList(l text.Lang, all []archive.HandOver) ui.BoardSection {
 	list := ui.BoardSection{
 		Title: l.T("archive.hand_overs"), Empty: l.T("archive.no_hand_overs"),
-		Heads: []string{l.T("archive.number"), l.T("archive.recipient"), l.T("archive.contents"), l.T("archive.state")},
+		Heads: ui.Heads(l, "archive.number", "archive.recipient", "archive.contents", "archive.state"),
 	}
 	for _, h := range all {
 		list.Lines = append(list.Lines, ui.TableRow{Cells: []ui.Cell{
@@ -166,11 +166,10 @@ func (p *pages) one(c *site.Request) error {
 func handOverPage(
 	l text.Lang, h archive.HandOver, packages []evidence.ArchivePackage, damaged []archive.Item,
 ) ui.Board {
-	facts := ui.BoardSection{Rows: []ui.Row{
-		{Label: l.T("archive.recipient"), Value: h.Recipient},
-		{Label: l.T("archive.begun"), Value: l.Time(time.UnixMilli(h.Begun))},
-		{Label: l.T("archive.contents"), Value: archive.Contents(l, h.Done, h.Packages, h.Bytes)},
-	}}
+	facts := ui.BoardSection{Rows: ui.Rows(l,
+		"archive.recipient", h.Recipient,
+		"archive.begun", l.Time(time.UnixMilli(h.Begun)),
+		"archive.contents", archive.Contents(l, h.Done, h.Packages, h.Bytes))}
 	if at := base(l) + "/" + h.Number(); h.Signed != 0 {
 		facts.Links = []ui.Link{
 			{Label: l.T("archive.link.sheet"), URL: at + "/record.pdf"},
@@ -192,7 +191,7 @@ func handOverPage(
 }
 
 func gapList(l text.Lang, packages []evidence.ArchivePackage, damaged []archive.Item) ui.BoardSection {
-	list := ui.BoardSection{Title: l.T("archive.gaps"), Heads: []string{l.T("archive.code"), l.T("archive.state")}}
+	list := ui.BoardSection{Title: l.T("archive.gaps"), Heads: ui.Heads(l, "archive.code", "archive.state")}
 	add := func(code, state string) {
 		list.Lines = append(list.Lines, ui.TableRow{Cells: []ui.Cell{{Text: code, Code: true}, {Text: state, Late: true}}})
 	}
@@ -210,7 +209,7 @@ func gapList(l text.Lang, packages []evidence.ArchivePackage, damaged []archive.
 func packageList(l text.Lang, packages []evidence.ArchivePackage) ui.BoardSection {
 	list := ui.BoardSection{
 		Title: l.T("archive.packages"), Empty: l.T("archive.no_packages"),
-		Heads: []string{l.T("archive.package"), l.T("archive.codes"), l.T("archive.dossiers"), l.T("archive.size")},
+		Heads: ui.Heads(l, "archive.package", "archive.codes", "archive.dossiers", "archive.size"),
 	}
 	for _, p := range packages {
 		list.Lines = append(list.Lines, ui.TableRow{Cells: []ui.Cell{

@@ -14,7 +14,7 @@ const listPath = "/desk/archive"
 func Mount(h *site.Host) {
 	o := h.Office
 	p := &pages{register: &archive.Register{Premises: o.Premises, Ledger: &o.Ledger}, long: h.Services.Archive}
-	keeper := func(serve func(*site.Request) error) func(*site.Request, directory.Account) error {
+	keeper := func(serve func(*site.Request) error) site.DeskHandler {
 		return func(c *site.Request, a directory.Account) error {
 			if !o.Disposal.MayKeep(a) {
 				return directory.Errorf("archive", directory.Denied, "only who leads the office or keeps its records may")

@@ -72,7 +72,7 @@ func (p *pages) book(c *site.Request, a directory.Account) error {
 	}
 	words := site.Typed(in, "q")
 	out := Book{
-		Form: ui.Form{Once: site.NewOnce()}, Heading: p.titled(c, certify.SeriesName(c.Lang, s.Series)),
+		Form: site.NewForm(), Heading: p.titled(c, certify.SeriesName(c.Lang, s.Series)),
 		From: p.books.From(), Offices: offices, Books: p.bookViews(c, s.Series),
 		Series: s.Series.String(), Warnings: warnings, Summary: summary(c.Lang, s, months.Sum()),
 		Search: ui.Field{Name: "q", Label: c.Lang.T("certify.search"), Kind: ui.TextField, Value: words, Auto: "off"},
@@ -259,7 +259,7 @@ func entryTable(c *site.Request, lines []certify.Line, mixed bool) ui.Table {
 	l := c.Lang
 	out := ui.Table{
 		Wrap: "div", Amounts: true,
-		Heads: heads(l,
+		Heads: ui.Heads(l,
 			"certify.number", "certify.day", "certify.requester", "certify.paper", "certify.signer",
 			"certify.remark", "counter.fee"),
 	}
@@ -316,7 +316,7 @@ func remarks(l text.Lang, e certbook.Entry) (out []string) {
 
 func (p *pages) export(c *site.Request, title string, lines []certify.Line) error {
 	l := c.Lang
-	columns := heads(l,
+	columns := ui.Heads(l,
 		"certify.number", "certify.day", "certify.requester", "certify.paper", "copies.pages", "till.copies",
 		"certify.signer", "counter.fee", "certify.receipt", "certify.dossier", "certify.remark")
 	var rows [][]any
@@ -337,11 +337,3 @@ func (p *pages) export(c *site.Request, title string, lines []certify.Line) erro
 }
 
 func chainOf(x certify.Line) digest.Digest { return x.Chain }
-
-// heads returns the headings of a table's columns, by the keys of their words.
-func heads(l text.Lang, keys ...string) (out []string) {
-	for _, key := range keys {
-		out = append(out, l.T(key))
-	}
-	return out
-}

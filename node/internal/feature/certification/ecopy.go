@@ -87,9 +87,7 @@ func (p *pages) giveECopies(c *site.Request, g *ui.Given, entries []certbook.Ent
 	g.Sheets = slices.Insert(g.Sheets, 0, slipPrint(c, entries[0].Chain))
 	left, err := p.books.UnscannedIn(entries[0].Chain)
 	for _, e := range left {
-		g.Links = append(g.Links, ui.Link{
-			URL: c.Base() + scanPath(e.Ref), Label: c.Lang.T("ecopy.scan_of", certbook.Digits(e.Ref.Number)),
-		})
+		g.Links = append(g.Links, c.Link(scanPath(e.Ref), "ecopy.scan_of", certbook.Digits(e.Ref.Number)))
 	}
 	return err
 }

@@ -84,7 +84,7 @@ func (p *pages) signScans(
 	}
 	pin := strings.TrimSpace(in.Get(site.PINControl))
 	if pin == "" && p.books.Issuer.Keys.PlaceOf(a.ID) == signing.AtNode {
-		return 0, []ui.Problem{{Field: site.PINControl, Text: c.Lang.T("ecopy.need_pin")}}, nil
+		return 0, ui.FaultAt(c.Lang, site.PINControl, "ecopy.need_pin"), nil
 	}
 
 	signed, left, err := p.books.SignECopies(c.R.Context(), a, scans, pin)

@@ -51,7 +51,7 @@ func (p *pages) scan(c *site.Request, a directory.Account) error {
 				return faults, nil
 			}
 			if err = p.books.SaveScan(c.R.Context(), a, e, chosen); errors.Is(err, blob.ErrTooLarge) {
-				return []ui.Problem{{Field: "pages", Text: c.Lang.T("ecopy.too_large", c.Lang.Size(certify.MaxScan))}}, nil
+				return ui.FaultAt(c.Lang, "pages", "ecopy.too_large", c.Lang.Size(certify.MaxScan)), nil
 			}
 			return nil, err
 		},

@@ -17,7 +17,7 @@ import (
 )
 
 // inBooks serves a page from the books that its address asks for: the office's own, or with ?office= inherited ones.
-func (p *pages) inBooks(serve func(*pages, *site.Request, directory.Account) error) handler {
+func (p *pages) inBooks(serve func(*pages, *site.Request, directory.Account) error) site.DeskHandler {
 	return func(c *site.Request, a directory.Account) (err error) {
 		chosen := *p
 		if chosen.books, err = p.books.Of(directory.OfficeCode(c.R.URL.Query().Get("office"))); err != nil {
@@ -96,10 +96,9 @@ func (p *pages) numbersOf(c *site.Request, held certify.Case) (out []ui.Group) {
 	}
 	for _, n := range held.Elsewhere {
 		keeper := custody.Of(p.books.Premises, n.Office).Keeper()
-		out = append(out, ui.Group{Title: l.T("certify.entry", n.Number), Rows: []ui.Row{
-			{Label: l.T("certify.book_of"), Value: p.officeName(c, n.Office, n.Day)},
-			{Label: l.T("certify.kept_by"), Value: p.officeName(c, keeper, c.Date())},
-		}})
+		out = append(out, ui.Group{Title: l.T("certify.entry", n.Number), Rows: ui.Rows(l,
+			"certify.book_of", p.officeName(c, n.Office, n.Day),
+			"certify.kept_by", p.officeName(c, keeper, c.Date()))})
 	}
 	return out
 }

@@ -55,7 +55,7 @@ func Mount(
 		books: o.Reception.Books, desk: &o.Desk, till: &o.Till, downloads: h.Downloads, land: onLand, open: atCounter.Open,
 		receipts: &o.Receipts, scans: scans, kinds: &o.Whom.Kinds, pen: pen,
 	}
-	route := func(pattern string, serve handler) { h.Desk(pattern, p.witnessed(serve)) }
+	route := func(pattern string, serve site.DeskHandler) { h.Desk(pattern, p.witnessed(serve)) }
 	route("GET POST "+visitPath, p.visit)
 	route("GET POST "+deedPath, p.deed)
 	pen.Certifications = p

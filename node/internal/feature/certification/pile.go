@@ -134,9 +134,7 @@ func (p *pages) counts(c *site.Request, a directory.Account) (out []ui.Count, _ 
 	unclosed, errClosed := p.books.Unclosed()
 	doubled, err := p.books.Doubled()
 	if len(unclosed) > 0 && p.books.MaySignIn(a, unclosed[0].Book) {
-		out = append(out, ui.Count{
-			Label: c.Lang.T("certify.unclosed"), URL: c.Base() + seriesPath(unclosed[0]), N: len(unclosed),
-		})
+		out = append(out, c.Counted(seriesPath(unclosed[0]), "certify.unclosed", len(unclosed)))
 	}
 	if len(doubled) > 0 {
 		out = append(out, ui.Count{

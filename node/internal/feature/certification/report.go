@@ -237,7 +237,7 @@ func (p *pages) sendStatement(c *site.Request, s statement, office string) error
 	form := sheet.Form{
 		Name: c.In(s.Name), Above: append([]string{strings.ToUpper(c.In(s.Title)), s.over(c.Lang, office), c.In(s.Basis)},
 			s.notes...),
-		Rows: [][]any{nil}, Below: heads(c.Lang, "figures.made_by", "figures.head"),
+		Rows: [][]any{nil}, Below: ui.Heads(c.Lang, "figures.made_by", "figures.head"),
 	}
 	for _, f := range s.total(c) {
 		form.Head = append(form.Head, sheet.Heading{Text: f.Label, Width: 28})
@@ -276,7 +276,7 @@ func (p *pages) counted(c *site.Request, a directory.Account) error {
 	s := certbook.Series{Year: period.To.Time().Year(), Book: book}
 	heading := l.T("certify.book."+string(book)) + ", " + l.T("takings.period", l.Day(period.From), l.Day(period.To))
 	return c.Show(Book{
-		Form: ui.Form{Once: site.NewOnce()}, Series: s.String(), Books: p.bookViews(c, s),
+		Form: site.NewForm(), Series: s.String(), Books: p.bookViews(c, s),
 		Heading: p.titled(c, heading), From: p.books.From(),
 		Search:  ui.Field{Name: "q", Label: l.T("certify.search"), Kind: ui.TextField, Auto: "off"},
 		Buttons: []ui.Link{{URL: reportURL(c, p.books.From(), "", period), Label: l.T("certify.report")}},

@@ -85,7 +85,7 @@ func sampleScreens(s *sampler.Sampler) {
 	page := Screen{
 		Growing: ui.Growing{
 			Form: ui.Form{Once: "sample"}, Button: l.T("certify.do"), Ready: true,
-			Sums: []ui.Row{{Label: l.T("counter.fee"), Value: l.Money(12_000)}},
+			Sums: ui.Rows(l, "counter.fee", l.Money(12_000)),
 		},
 		Heading: l.T("certify.title"), Action: "/x", Papers: []string{"Thẻ căn cước", "Giấy khai sinh"},
 		Parts: []ui.Part{{Title: l.T("certify.requester"), Fields: []ui.Field{

@@ -313,7 +313,7 @@ func (s *screen) button() string {
 }
 
 func (s *screen) sums() []ui.Row {
-	rows := []ui.Row{{Label: s.Lang.T("certify.papers"), Value: strconv.Itoa(len(s.entries))}}
+	rows := ui.Rows(s.Lang, "certify.papers", strconv.Itoa(len(s.entries)))
 	if s.earlier == nil {
 		rows = append(rows, ui.Row{Label: s.Lang.T("counter.fee"), Value: s.Lang.Money(s.total)})
 	}

@@ -45,7 +45,7 @@ func (p *pages) signersSection(
 	l := c.Lang
 	out := ui.BoardSection{
 		Title: l.T("certify.signers"), Text: l.T("certify.signers_text"),
-		Heads: heads(l, "register.name", "certify.signer_title", "certify.may_sign", "certify.basis"),
+		Heads: ui.Heads(l, "register.name", "certify.signer_title", "certify.may_sign", "certify.basis"),
 	}
 	for _, x := range staff {
 		var books []string
@@ -73,7 +73,7 @@ func translatorsSection(c *site.Request, s certify.Settings, link func(string) s
 	l := c.Lang
 	out := ui.BoardSection{
 		Title: l.T("certify.translators"), Empty: l.T("certify.no_translators"),
-		Heads: heads(l, "register.name", "certify.languages", "certify.basis"),
+		Heads: ui.Heads(l, "register.name", "certify.languages", "certify.basis"),
 	}
 	for i, t := range s.Translators {
 		out.Lines = append(out.Lines, ui.TableRow{Cells: []ui.Cell{

@@ -12,14 +12,12 @@ import (
 	"motcua/node/internal/site"
 )
 
-type handler = func(*site.Request, directory.Account) error
-
 // witnessLife is the longest that browsers keep a cookie.
 const witnessLife = 400 * 24 * time.Hour
 
 // witnessed shows the books what the browser remembers of them, and gives it their last numbers to remember. The
 // cookie names no person, and outlives the session: see [certify.Books.Witness].
-func (p *pages) witnessed(serve handler) handler {
+func (p *pages) witnessed(serve site.DeskHandler) site.DeskHandler {
 	return func(c *site.Request, a directory.Account) error {
 		if !p.books.MayRead(a) {
 			return serve(c, a)

@@ -69,14 +69,14 @@ func (h *complaintPages) home(c *site.Request) error {
 func (h *complaintPages) showHome(c *site.Request, code, fault string) error {
 	l, at := c.Lang, c.Base()+complaintsPath
 	out := ui.Docket{
-		Form: ui.Form{Once: site.NewOnce()}, Heading: l.T("complaint.title"), Text: l.T("complaint.lead"),
+		Form: site.NewForm(), Heading: l.T("complaint.title"), Text: l.T("complaint.lead"),
 		Buttons: []ui.Link{{URL: at + "/new", Label: l.T("complaint.write")}},
 	}
 	for _, k := range []complaint.Kind{complaint.Feedback, complaint.Complaint} {
 		out.Rows = append(out.Rows, ui.Row{Label: caseKind(l, k), Value: h.kindHint(c, k)})
 	}
 	if fault != "" {
-		out.Problems = []ui.Problem{{Field: "code", Text: l.T(fault)}}
+		out.Problems = ui.FaultAt(l, "code", fault)
 	}
 	field := ui.Field{Name: "code", Label: l.T("complaint.code"), Hint: l.T("complaint.code_ex"), Value: code}
 	out.Ask = &ui.TillForm{
@@ -145,7 +145,7 @@ func officeName(c *site.Request, office string) string {
 }
 
 func caseButton(c *site.Request, below string, k complaint.Case, a complaint.Act) ui.Link {
-	return ui.Link{URL: c.Base() + below + "/" + k.Code + "/" + string(a), Label: c.Lang.T("complaint.do." + string(a))}
+	return c.Link(below+"/"+k.Code+"/"+string(a), "complaint.do."+string(a))
 }
 
 func caseTag(c *site.Request, k complaint.Case) ui.Tag {

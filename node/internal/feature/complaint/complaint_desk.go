@@ -75,9 +75,10 @@ const shownOfCase = 100
 
 func caseList(c *site.Request, title, below string, all []complaint.Case) (*ui.TillList, ui.Pager) {
 	l := c.Lang
-	list := &ui.TillList{Title: l.T(title), Empty: l.T("complaint.none"), Heads: []string{
-		l.T("complaint.sender"), l.T("complaint.matter"), l.T("complaint.sent"), l.T("col.state"), l.T("complaint.due"),
-	}}
+	list := &ui.TillList{
+		Title: l.T(title), Empty: l.T("complaint.none"),
+		Heads: ui.Heads(l, "complaint.sender", "complaint.matter", "complaint.sent", "col.state", "complaint.due"),
+	}
 	own := below == complaintsPath // senders know their name, and look for the code
 	if own {
 		list.Heads[0] = l.T("complaint.code")

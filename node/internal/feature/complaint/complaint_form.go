@@ -48,7 +48,7 @@ func (h *complaintPages) write(c *site.Request, sender directory.Account, office
 		return err
 	}
 	if officer == "" && h.limiter.Join(c.Address()) > 0 {
-		return c.AskForm(ask, []ui.Problem{{Text: c.Lang.T("fault.too_many")}})
+		return c.AskForm(ask, ui.FaultAt(c.Lang, "", "fault.too_many"))
 	}
 	in.Sender.Account, in.Officer, in.Unheard = sender.ID, officer, phone == account.PhoneSkipped
 	c.Once(v)                                       // a corrected text is held back, and makes no second complaint
@@ -60,7 +60,7 @@ func (h *complaintPages) write(c *site.Request, sender directory.Account, office
 		ctx, end := h.quota.Begin(c.R.Context(), payer)
 		defer end()
 		if err := quota.Complaint(ctx, token); err != nil {
-			return c.AskForm(ask, []ui.Problem{{Text: c.Lang.T("quota.complaint")}})
+			return c.AskForm(ask, ui.FaultAt(c.Lang, "", "quota.complaint"))
 		}
 	}
 	code, err := h.register.File(c.R.Context(), in, token)

@@ -11,10 +11,10 @@ import (
 func Samples(s *sampler.Sampler) {
 	const code, words = "PA-H32.22327-7K2M-9QXD-4B8N", "Hồ sơ đã quá hạn năm ngày mà không ai báo."
 	l, office := s.Lang, s.Frame(ui.Portal, "").Office.Name
-	wrong := []ui.Problem{{Field: "code", Text: l.T("complaint.unknown")}}
+	wrong := ui.FaultAt(l, "code", "complaint.unknown")
 	s.Add("complaints-wrong", "", ui.Docket{
 		Form: ui.Form{Once: "x", Problems: wrong}, Heading: l.T("complaint.title"), Text: l.T("complaint.lead"),
-		Buttons: []ui.Link{{URL: "/x", Label: l.T("complaint.write")}},
+		Buttons: []ui.Link{sampler.Link(s, "complaint.write")},
 		Ask: &ui.TillForm{
 			Title: l.T("complaint.look"), Action: "/x", Button: l.T("takings.show"),
 			Fields: ui.Beside([]ui.Field{{Name: "code", Label: l.T("complaint.code"), Value: "PA"}}, wrong),
@@ -23,10 +23,12 @@ func Samples(s *sampler.Sampler) {
 	one := ui.Docket{
 		Heading: l.T("complaint.kind.feedback"), Code: code, Back: "/x", Text: l.T("complaint.keep"),
 		Tag: site.Tag(l, "complaint.late", text.Bad), Warnings: []string{l.T("complaint.stale", office)},
-		Due:     &ui.Due{At: s.Now, Label: l.T("complaint.answer_by"), Late: true},
-		Rows:    []ui.Row{{Label: l.T("label.office"), Value: office}, {Label: l.T("complaint.matter"), Value: words}},
-		Buttons: []ui.Link{{URL: "/x", Label: l.T("complaint.do.add")}, {URL: "/x", Label: l.T("complaint.go_above")}},
-		Links:   []ui.Link{{URL: "/x", Label: l.T("letter.complaint_receipt")}},
+		Due: &ui.Due{At: s.Now, Label: l.T("complaint.answer_by"), Late: true},
+		Rows: ui.Rows(l,
+			"label.office", office,
+			"complaint.matter", words),
+		Buttons: []ui.Link{sampler.Link(s, "complaint.do.add"), sampler.Link(s, "complaint.go_above")},
+		Links:   []ui.Link{sampler.Link(s, "letter.complaint_receipt")},
 		History: []ui.Step{{Title: l.T("complaint.did.file"), Where: office, At: s.Now}},
 	}
 	s.Add("complaint-late", "", one)
@@ -35,7 +37,7 @@ func Samples(s *sampler.Sampler) {
 	s.Add("complaint-answered", "", one)
 	none := ui.TillList{
 		Title: l.T("complaint.all"), Empty: l.T("complaint.none"),
-		Heads: []string{l.T("complaint.code"), l.T("complaint.matter")},
+		Heads: ui.Heads(l, "complaint.code", "complaint.matter"),
 	}
 	some := none
 	some.Rows = [][]ui.Cell{{{Text: code, URL: "/x", Small: one.Heading}, {Text: words}}}

@@ -86,7 +86,7 @@ func (b builderRequest) problems(err error) (out []ui.Problem, _ error) {
 	case err == nil:
 		return out, nil
 	case errors.Is(err, centre.ErrChanged):
-		return []ui.Problem{{Text: b.Lang.T("builder.raced")}}, nil
+		return ui.FaultAt(b.Lang, "", "builder.raced"), nil
 	case errors.Is(err, centre.ErrTooLarge):
 		return b.faults(err), nil
 	}
@@ -120,7 +120,7 @@ func (b builderRequest) page(heading string, shown *formedit.Form, problems []ui
 	widget := formpage.Widget{Form: f, Prefix: trialPrefix, Values: f.Posted(typed), Posted: b.v}
 	preview.Fields = ui.Beside([]ui.Field{site.FormField(b.Request, widget)}, problems)
 	return builderPage{
-		Form: ui.Form{Once: site.NewOnce(), Problems: problems}, Heading: heading, Preview: preview,
+		Form: site.NewForm(problems...), Heading: heading, Preview: preview,
 		Over: b.heading("centre.form").Over, Back: b.here("/form"), Action: b.R.URL.RequestURI(),
 	}
 }
@@ -170,11 +170,11 @@ func formFacts(b builderRequest) []ui.Row {
 	f := b.form.Compiled()
 	about := f.About()
 	day := present.OptionalDay(b.Lang, about.From)
-	return []ui.Row{
-		{Label: b.Lang.T("builder.f.name"), Value: b.In(about.Name)}, {Label: b.Lang.T("builder.f.first_day"), Value: day},
-		{Label: b.Lang.T("builder.f.source"), Value: about.Source},
-		{Label: b.Lang.T("builder.topic.signers"), Value: b.In(f.WhoSigns())},
-	}
+	return ui.Rows(b.Lang,
+		"builder.f.name", b.In(about.Name),
+		"builder.f.first_day", day,
+		"builder.f.source", about.Source,
+		"builder.topic.signers", b.In(f.WhoSigns()))
 }
 
 func doubtsOf(e entryRequest, f *formedit.Form) (out []builderDoubt) {

@@ -81,7 +81,7 @@ func (k checkRequest) head(path string, faults []ui.Problem) checkHead {
 	fields := k.Lookup.FieldOptions(k.Request, nil, q.Get("field"))
 	fold.Sort(fields, func(o ui.Option) string { return o.Label })
 	h := checkHead{
-		Form:   ui.Form{Once: site.NewOnce(), Problems: faults},
+		Form:   site.NewForm(faults...),
 		Action: k.Base() + k.self(path), Filter: []ui.Field{
 			{Name: "q", Label: k.Lang.T("editor.find"), Kind: ui.TextField, Value: site.Typed(q, "q"), Auto: "off"},
 			k.departmentFilter(),

@@ -52,7 +52,7 @@ type stewardRequest struct {
 	tool  steward.Tool
 }
 
-func (h *consolePages) admit(serve func(stewardRequest) error) func(*site.Request, directory.Account) error {
+func (h *consolePages) admit(serve func(stewardRequest) error) site.DeskHandler {
 	return func(c *site.Request, a directory.Account) error {
 		if !c.Steward || !a.SecondFactor() {
 			return directory.Errorf("open page", directory.Denied, "it is for a steward with a second factor")
@@ -64,7 +64,7 @@ func (h *consolePages) admit(serve func(stewardRequest) error) func(*site.Reques
 			return c.SendToSignIn("/desk/sign-in") // the session began offline
 		}
 		if errors.Is(err, centre.ErrTooMany) || errors.Is(err, centre.ErrTooLarge) {
-			return &site.Refusal{Code: http.StatusConflict, Page: ui.BrokenRule(c.Lang, s.faults(err)[0].Text)}
+			return site.BrokenRule(c.Lang, http.StatusConflict, s.faults(err)[0].Text)
 		}
 		return err
 	}
@@ -83,12 +83,7 @@ func (s stewardRequest) link(key, path string) ui.Link {
 // redirect leads to a path below site.ProvincePath.
 func (s stewardRequest) redirect(path string) error { return s.Redirect(site.ProvincePath + path) }
 
-func (s stewardRequest) heads(keys ...string) (out []string) {
-	for _, k := range keys {
-		out = append(out, s.Lang.T(k))
-	}
-	return out
-}
+func (s stewardRequest) heads(keys ...string) []string { return ui.Heads(s.Lang, keys...) }
 
 func (s stewardRequest) officeName(code directory.OfficeCode) string {
 	o, ok := s.offices.Office(code)
@@ -102,7 +97,7 @@ func lineOfCells(cells ...ui.Cell) ui.TableRow { return ui.TableRow{Cells: cells
 
 // board shows a page, and at its foot the command that does the same.
 func (s stewardRequest) board(b ui.Board, command string, faults []ui.Problem) error {
-	b.Form = ui.Form{Once: site.NewOnce(), Problems: faults}
+	b.Form = site.NewForm(faults...)
 	for i := range b.Sections {
 		b.Sections[i].Fields = ui.Beside(b.Sections[i].Fields, faults)
 	}
@@ -142,7 +137,7 @@ func (s stewardRequest) faults(err error) (out []ui.Problem) {
 		return out
 	}
 	if rival, ok := errors.AsType[*centre.Rival](err); ok {
-		return []ui.Problem{{Text: s.Lang.T("centre.rival", Title(s.Lang, rival.Title), rival.Author.Name)}}
+		return ui.FaultAt(s.Lang, "", "centre.rival", Title(s.Lang, rival.Title), rival.Author.Name)
 	}
 	words := s.Lang.T("centre.refused", err.Error())
 	switch refusal, unread := errors.AsType[*xlsx.Refusal](err); {
@@ -301,9 +296,9 @@ func openProposed(s stewardRequest, id string) (c steward.Case, err error) {
 }
 
 func decreeRows(s stewardRequest, t directory.Terms) []ui.Row {
-	rows := []ui.Row{
-		{Label: s.Lang.T("centre.f.decision"), Value: t.Decision}, {Label: s.Lang.T("centre.f.from"), Value: s.from(t)},
-	}
+	rows := ui.Rows(s.Lang,
+		"centre.f.decision", t.Decision,
+		"centre.f.from", s.from(t))
 	if t.Note != "" {
 		rows = append(rows, ui.Row{Label: s.Lang.T("centre.f.note"), Value: t.Note})
 	}

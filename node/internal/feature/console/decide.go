@@ -80,7 +80,7 @@ func showProcedure(e entryRequest) error {
 	}
 	all, decision := e.draft.Catalogue.Entries, e.decision(e.entry)
 	page := decidePage{
-		Form: ui.Form{Once: site.NewOnce()}, Entry: decision.Settle(e.entry), Decision: decision,
+		Form: site.NewForm(), Entry: decision.Settle(e.entry), Decision: decision,
 		Heading: e.Short(e.entry.Procedure), List: e.url(e.at), Place: e.placeOf(e.entry), Count: len(all),
 		Updated: e.moment(e.entry.Updated), Tools: editingLinks(e),
 	}

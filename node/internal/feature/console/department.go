@@ -109,12 +109,11 @@ func procedureFacts(k checkRequest) func(directory.Procedure) []ui.Row {
 			outcome = k.Lang.T("editor.formula")
 		}
 
-		return []ui.Row{
-			{Label: k.Lang.T("procedure.limit"), Value: k.Lang.Limit(p.Limit)},
-			{Label: k.Lang.T("procedure.fees"), Value: cmp.Or(strings.Join(slices.Compact(fees), "; "), k.Lang.Money(0))},
-			{Label: k.Lang.T("editor.steps"), Value: strings.Join(steps, " → ")},
-			{Label: k.Lang.T("editor.form"), Value: form},
-			{Label: k.Lang.T("editor.result"), Value: outcome},
-		}
+		return ui.Rows(k.Lang,
+			"procedure.limit", k.Lang.Limit(p.Limit),
+			"procedure.fees", cmp.Or(strings.Join(slices.Compact(fees), "; "), k.Lang.Money(0)),
+			"editor.steps", strings.Join(steps, " → "),
+			"editor.form", form,
+			"editor.result", outcome)
 	}
 }

@@ -102,14 +102,13 @@ func enteredSection(s stewardRequest, v *enteredVersion, posted url.Values) ui.B
 
 	out := ui.BoardSection{
 		Title: s.In(e.Name), Text: strings.Join(offices, ", "),
-		Rows: []ui.Row{
-			{Label: l.T("local.field"), Value: s.Lookup.FieldName(s.Request, e.Field)},
-			{Label: l.T("local.decision"), Value: e.Decision},
-			{Label: l.T("local.documents"), Value: strings.Join(documents, "\n")},
-			{Label: l.T("procedure.limit"), Value: l.Limit(e.Limit)},
-			{Label: l.T("local.fee"), Value: localmemory.FeeOf(e).In(l)},
-			{Label: l.T("procedure.result"), Value: e.Result},
-		},
+		Rows: ui.Rows(l,
+			"local.field", s.Lookup.FieldName(s.Request, e.Field),
+			"local.decision", e.Decision,
+			"local.documents", strings.Join(documents, "\n"),
+			"procedure.limit", l.Limit(e.Limit),
+			"local.fee", localmemory.FeeOf(e).In(l),
+			"procedure.result", e.Result),
 		Action: s.url("/entered?adopt=" + v.id), Button: l.T("adoption.adopt"), Fields: adoptionFields(s, v, posted),
 	}
 	if _, office := s.Routes.Heirs().InCharge(e.Procedure()); office != "" {

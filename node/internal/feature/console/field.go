@@ -45,9 +45,7 @@ func (s stewardRequest) fields(names string, v url.Values, lists optionLists) (o
 		}
 		if name == ServedField || name == branchWorkField {
 			f.Kind = ui.TicksField
-			for i, o := range f.Options {
-				f.Options[i].Chosen = slices.Contains(v[name], o.Value)
-			}
+			ui.Choose(f.Options, v[name]...)
 		}
 		out = append(out, f)
 	}

@@ -27,12 +27,7 @@ type lawBoards struct {
 // unfolded is how many lines a table may have before it opens by a click.
 const unfolded = 40
 
-func (p lawBoards) heads(keys ...string) (out []string) {
-	for _, k := range keys {
-		out = append(out, p.lang.T(k))
-	}
-	return out
-}
+func (p lawBoards) heads(keys ...string) []string { return ui.Heads(p.lang, keys...) }
 
 func (p lawBoards) name(number string) string { return law.Name(number, string(p.lang)) }
 

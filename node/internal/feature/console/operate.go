@@ -68,7 +68,7 @@ func operationSection(s stewardRequest, o steward.Operation) ui.BoardSection {
 		Text:  s.Lang.T("centre.operation." + o.Action),
 	}
 	if o.Identity != "" {
-		out.Rows = []ui.Row{{Label: s.Lang.T("centre.identity"), Value: o.Identity}}
+		out.Rows = ui.Rows(s.Lang, "centre.identity", o.Identity)
 	}
 	for _, g := range o.Grants {
 		out.Rows = append(out.Rows, ui.Row{Label: s.officeName(g.Office), Value: s.Lookup.Grant(s.Request, g)})
@@ -152,9 +152,7 @@ func ownMachines(s stewardRequest) error {
 		until, do := s.Lang.T("centre.revoked"), ui.Cell{}
 		if !m.Revoked {
 			until, do.Text, do.URL = s.Lang.Day(m.Until), s.Lang.T("centre.revoke"), s.url("/machines/"+m.Key.String())
-			list.Rows = []ui.Row{
-				{Label: s.Lang.T("centre.join"), Value: "motcua engineer join --data ~/.motcua " + all.Servers},
-			}
+			list.Rows = ui.Rows(s.Lang, "centre.join", "motcua engineer join --data ~/.motcua "+all.Servers)
 		}
 		list.Lines = append(list.Lines, ui.TableRow{Cells: []ui.Cell{
 			{Text: m.Label, Small: m.Key.Short()}, {Text: m.Login}, {Text: until}, do,

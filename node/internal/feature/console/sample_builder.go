@@ -10,8 +10,8 @@ func sampleBuilder(s *sampler.Sampler) {
 	name, members := s.Say("Họ, chữ đệm, tên", "Full name"), s.Say("Thành viên hộ", "Members of the household")
 	b := builderPage{
 		Form: ui.Form{Once: "0123456789abcdef"}, Heading: l.T("builder.title"), Over: "1.001193", Back: "/x",
-		Action: "/x", Links: []ui.Link{{Label: l.T("builder.add"), URL: "/x"}},
-		Facts: []ui.Row{{Label: l.T("builder.f.first_day"), Value: "01/07/2025"}},
+		Action: "/x", Links: []ui.Link{sampler.Link(s, "builder.add")},
+		Facts: ui.Rows(l, "builder.f.first_day", "01/07/2025"),
 		Doubts: []builderDoubt{{
 			Link: ui.Link{Label: members, URL: "/x"}, Note: "Mục này chỉ thấy trong một bản chép.",
 		}},
@@ -25,7 +25,7 @@ func sampleBuilder(s *sampler.Sampler) {
 		},
 		Preview: formPreview{
 			Title: s.Say("Tờ khai", "Declaration"), Answer: l.T("centre.trial"),
-			Links:  []ui.Link{{Label: l.T("builder.preview_other"), URL: "/x"}},
+			Links:  []ui.Link{sampler.Link(s, "builder.preview_other")},
 			Fields: []ui.Field{{Name: "try-name", Label: name, Kind: ui.TextField}},
 		},
 	}

@@ -19,18 +19,18 @@ func sampleConfirm(s *sampler.Sampler) {
 		Legal: "Thủ tục đăng ký khai sinh", Parts: l.T("editor.written"), Source: "National Portal record",
 		Doubts: s.Say("Chưa rõ mức lệ phí.", "The fee is not known."), Online: l.T("online.level.whole"),
 	}
-	birth.Facts = []ui.Row{{Label: l.T("editor.form"), Value: l.T("editor.own_form")}}
+	birth.Facts = ui.Rows(l, "editor.form", l.T("editor.own_form"))
 	done := confirmRow{ID: "L.000001/0", Code: "L.000001", Name: "Xin mở nhóm trẻ", Listed: true, Done: true}
 	s.Put("console-confirm", frame, confirmPage{
 		checkHead: head, Rows: []confirmRow{birth, done}, Pages: ui.Pager{First: 1, Last: 2, Total: 2},
 		Tiles:   []ui.Row{{Value: "2", Label: l.T("editor.open", 70)}},
-		Reasons: []ui.Row{{Label: l.T("online.why.sign"), Value: "12"}},
+		Reasons: ui.Rows(l, "online.why.sign", "12"),
 	})
 	birth.Received, birth.Published = 312, true
 	s.Put("console-confirm-department", frame, confirmPage{
 		checkHead: head, Rows: []confirmRow{birth}, Counted: l.T("editor.counted", receivedDays, 64, 66),
 	})
-	head.Problems = []ui.Problem{{Field: "a-1", Text: l.T("editor.bad_amount", birth.Code)}}
+	head.Problems = ui.FaultAt(l, "a-1", "editor.bad_amount", birth.Code)
 	s.Put("console-fees-wrong", frame, feesPage{
 		checkHead: head, Terms: []ui.Field{{Name: "basis", Label: l.T("centre.f.basis"), Kind: ui.TextField}},
 		Rows: []feeRow{{Code: birth.Code, Name: birth.Name, Fee: s.Say("Lệ phí hộ tịch", "Civil status fee"),

@@ -45,7 +45,7 @@ func sampleLaw(s *sampler.Sampler) {
 	}
 	s.AddDesk("province-law-confirm", p.form(f, "/x"))
 	wrong := p.form(actForm{values: url.Values{"repeals": {"Thông tư 04"}}}, "/x")
-	wrong.Problems = []ui.Problem{{Field: "repeals", Text: s.Lang.T("law.bad_line", "Thông tư 04")}}
+	wrong.Problems = ui.FaultAt(s.Lang, "repeals", "law.bad_line", "Thông tư 04")
 	wrong.Sections[0].Fields = ui.Beside(wrong.Sections[0].Fields, wrong.Problems)
 	s.AddDesk("province-law-wrong", wrong)
 }

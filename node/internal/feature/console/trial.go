@@ -54,7 +54,7 @@ func withTrial(
 		Title: l.T("trial.by_rule"),
 		Heads: []string{l.T("trial.rule"), l.T("trial.at_least"), l.T("trial.few", outreach.Few)},
 	}
-	byOffice := ui.BoardSection{Title: l.T("trial.by_office"), Heads: []string{l.T("trial.office"), l.T("trial.answer")}}
+	byOffice := ui.BoardSection{Title: l.T("trial.by_office"), Heads: ui.Heads(l, "trial.office", "trial.answer")}
 	answered := slices.DeleteFunc(slices.Clone(all), func(t outreach.Tried) bool { return t.Err != nil })
 	for i, r := range rules.Rules {
 		due, few := 0, 0

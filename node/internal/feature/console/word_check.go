@@ -30,7 +30,7 @@ func checkWord(w wordRequest) error {
 		return err
 	}
 	if v.Get("original") != w.check.File.ID.String() {
-		return w.showCheck(nil, []ui.Problem{{Text: w.Lang.T("word.other_file")}})
+		return w.showCheck(nil, ui.FaultAt(w.Lang, "", "word.other_file"))
 	}
 	if problems := w.questions().Apply(v); problems != nil {
 		return w.showCheck(v, problems)

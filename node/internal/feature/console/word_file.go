@@ -39,7 +39,7 @@ func (w wordRequest) toPage(path string) error {
 // wordFaults is [stewardRequest.faults] with the refusals of a Word file.
 func (w wordRequest) wordFaults(err error) []ui.Problem {
 	if errors.Is(err, centre.ErrChanged) {
-		return []ui.Problem{{Text: w.Lang.T("builder.raced")}}
+		return ui.FaultAt(w.Lang, "", "builder.raced")
 	}
 	if _, words := centre.WordRefusal(w.Lang, err); words != "" {
 		return []ui.Problem{{Text: words}}

@@ -75,5 +75,5 @@ func (p *checklistPages) remind(c *site.Request, a directory.Account) ([]ui.Coun
 		return nil, nil
 	}
 	left, _, _, err := p.check(c)
-	return []ui.Count{{Label: c.Lang.T("golive.title"), URL: c.Base() + path, N: len(left)}}, err
+	return []ui.Count{c.Counted(path, "golive.title", len(left))}, err
 }

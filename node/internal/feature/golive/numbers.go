@@ -50,7 +50,7 @@ func (p *checklistPages) numbers(c *site.Request, a directory.Account) error {
 		in = url.Values{lastPrefix + kind: {in.Get("last")}}
 		next = result.OutgoingPath + "?kind=" + url.QueryEscape(kind)
 	} else if in.Get("year") != strconv.Itoa(thisYear(c)) {
-		return p.showNumbers(c, a, in, []ui.Problem{{Text: c.Lang.T("golive.other_year", thisYear(c))}}, 0)
+		return p.showNumbers(c, a, in, ui.FaultAt(c.Lang, "", "golive.other_year", thisYear(c)), 0)
 	}
 
 	var faults []ui.Problem
@@ -75,7 +75,7 @@ func (p *checklistPages) numbers(c *site.Request, a directory.Account) error {
 	case len(faults) > 0:
 		return p.showNumbers(c, a, in, faults, saved)
 	case saved == 0:
-		return p.showNumbers(c, a, in, []ui.Problem{{Text: c.Lang.T("golive.no_row")}}, 0)
+		return p.showNumbers(c, a, in, ui.FaultAt(c.Lang, "", "golive.no_row"), 0)
 	}
 	return c.RedirectDone(next, "last_numbers")
 }
@@ -118,7 +118,7 @@ func (p *checklistPages) setLast(c *site.Request, a directory.Account, s series,
 	case s.issuer != nil:
 		err = p.reporter.SetIssuerAs(c.R.Context(), a.Name, *s.issuer, &answer.Last)
 		if errors.Is(err, ereceipt.ErrUsed) {
-			return []ui.Problem{{Field: lastPrefix + s.id, Text: c.Lang.T("outgoing.behind")}}, nil
+			return ui.FaultAt(c.Lang, lastPrefix+s.id, "outgoing.behind"), nil
 		}
 	default:
 		err = p.outgoing.GoOnAsShown(c.R.Context(), a, s.id, answer.Last, answer.Shown)
@@ -139,7 +139,7 @@ func (p *checklistPages) showNumbers(
 
 	l := c.Lang
 	page := ui.Grid{
-		Form:    ui.Form{Once: site.NewOnce(), Problems: faults},
+		Form:    site.NewForm(faults...),
 		Heading: l.T("golive.last_numbers"), Text: l.T("golive.numbers_how", thisYear(c)),
 		Action: c.Base() + site.PathOf(c), Button: l.T("outgoing.save"),
 		Hidden: []ui.Row{{Label: "year", Value: strconv.Itoa(thisYear(c))}},
@@ -148,7 +148,7 @@ func (p *checklistPages) showNumbers(
 		page.Saved = l.T("golive.rows_saved", saved)
 	}
 
-	heads := []string{l.T("golive.register"), l.T("golive.stored"), l.T("outgoing.last"), l.T("certify.volume")}
+	heads := ui.Heads(l, "golive.register", "golive.stored", "outgoing.last", "certify.volume")
 	books := ui.GridGroup{Title: l.T("golive.books"), Heads: heads}
 	needed := ui.GridGroup{Title: l.T("outgoing.title"), Heads: heads[:3]}
 	receipts := ui.GridGroup{Title: l.T("numbers.receipts"), Heads: heads[:3]}

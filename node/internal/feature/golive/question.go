@@ -42,7 +42,7 @@ func (p *checklistPages) leadToQuestion(c *site.Request, d *site.Detour) error {
 // remindOfQuestion puts an open question above every other page of the desk.
 func (p *checklistPages) remindOfQuestion(c *site.Request, f *ui.Frame) error {
 	if c.AtWork && site.PathOf(c) != questionPath && serial.QuestionOf(p.store).IsOpen() {
-		to := ui.Link{URL: c.Base() + questionPath, Label: c.Lang.T("numbers.title")}
+		to := c.Link(questionPath, "numbers.title")
 		f.Alarms = append(f.Alarms, ui.Alarm{Text: c.Lang.T("numbers.open"), Do: to})
 	}
 	return nil
@@ -60,7 +60,7 @@ func (p *checklistPages) question(c *site.Request, a directory.Account) error {
 	case q.Gap == 0, in.Get("shown") != fmt.Sprint(q.Gap): // each start adds to it, so no answer counts for a later one
 		return p.showQuestion(c, q, nil)
 	case say != serial.Agrees && say != serial.Differs:
-		return p.showQuestion(c, q, []ui.Problem{{Field: "say", Text: c.Lang.T("numbers.choose")}})
+		return p.showQuestion(c, q, ui.FaultAt(c.Lang, "say", "numbers.choose"))
 	}
 
 	if err := p.auditor.Answer(c.R.Context(), a.Name, say); err != nil {
@@ -104,7 +104,7 @@ func (p *checklistPages) answers(l text.Lang) ([]ui.TillList, error) {
 	}
 
 	list := ui.TillList{
-		Title: l.T("numbers.answers"), Heads: []string{l.T("numbers.when"), l.T("numbers.who"), l.T("numbers.answer")},
+		Title: l.T("numbers.answers"), Heads: ui.Heads(l, "numbers.when", "numbers.who", "numbers.answer"),
 	}
 	for _, a := range latest {
 		when, said := l.Time(time.UnixMilli(a.At)), l.T("numbers."+string(a.Say))

@@ -107,17 +107,16 @@ func (h *keyPages) rows(c *site.Request, k apikey.Key) []ui.Row {
 			mandate += "\n" + c.Lang.T("keys.mandate_lapsed")
 		}
 	}
-	return []ui.Row{
-		{Label: c.Lang.T("keys.purpose"), Value: k.Purpose},
-		{Label: c.Lang.T("keys.fields"), Value: cmp.Or(strings.Join(fields, "\n"), c.Lang.T("keys.all_fields"))},
-		{Label: c.Lang.T("keys.roles"), Value: optionLabel(KeyRoles(c.Lang), cmp.Or(strings.Join(roles, "-"), "read"))},
-		{Label: c.Lang.T("keys.personal"), Value: optionLabel(KeyDegrees(c.Lang), string(k.Personal))},
-		{Label: c.Lang.T("keys.mandate"), Value: mandate},
-		{Label: c.Lang.T("keys.until"), Value: c.Lang.Day(k.Until)},
-		{Label: c.Lang.T("keys.used"), Value: used},
-		{Label: c.Lang.T("keys.begins"), Value: k.Prefix()},
-		{Label: c.Lang.T("keys.made"), Value: keyStamp(c.Lang, k.Made)},
-	}
+	return ui.Rows(c.Lang,
+		"keys.purpose", k.Purpose,
+		"keys.fields", cmp.Or(strings.Join(fields, "\n"), c.Lang.T("keys.all_fields")),
+		"keys.roles", optionLabel(KeyRoles(c.Lang), cmp.Or(strings.Join(roles, "-"), "read")),
+		"keys.personal", optionLabel(KeyDegrees(c.Lang), string(k.Personal)),
+		"keys.mandate", mandate,
+		"keys.until", c.Lang.Day(k.Until),
+		"keys.used", used,
+		"keys.begins", k.Prefix(),
+		"keys.made", keyStamp(c.Lang, k.Made))
 }
 
 func keyStamp(l text.Lang, s apikey.Stamp) string {
@@ -211,7 +210,7 @@ func (h *keyPages) makeDo(c *site.Request, a directory.Account) error {
 	c.Once(v)
 	k, secret, err := h.keys.Make(c.R.Context(), a, terms)
 	if directory.CodeOf(err) == directory.Exhausted {
-		return h.askTerms(c, v, []ui.Problem{{Text: c.Lang.T("keys.too_many")}})
+		return h.askTerms(c, v, ui.FaultAt(c.Lang, "", "keys.too_many"))
 	}
 	if err != nil {
 		return err

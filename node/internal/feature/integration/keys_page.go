@@ -42,10 +42,7 @@ type KeySecret struct{ Name, Secret, Address string }
 // fields, "fields".
 func KeyForm(l text.Lang, v url.Values, fields []ui.Option) ui.Ask {
 	radios := func(name, label string, options ...ui.Option) ui.Field {
-		for i, o := range options {
-			options[i].Chosen = o.Value == v.Get(name)
-		}
-		return ui.Field{Name: name, Label: label, Kind: ui.RadioField, Options: options}
+		return ui.Field{Name: name, Label: label, Kind: ui.RadioField, Options: ui.Choose(options, v.Get(name))}
 	}
 	all := []ui.Field{
 		{Name: "name", Label: l.T("keys.name"), Hint: l.T("keys.name_hint"), Kind: ui.TextField, Auto: "off"},

@@ -20,13 +20,13 @@ func Samples(s *sampler.Sampler) {
 
 	f.Admin = true
 	at := "/" + string(l) + "/desk/keys/"
-	rows := []ui.Row{
-		{Label: l.T("keys.purpose"), Value: s.Say("ghi sổ hộ tịch", "to keep the civil register")},
-		{Label: l.T("keys.fields"), Value: field},
-		{Label: l.T("keys.roles"), Value: l.T("keys.as_specialist")},
-		{Label: l.T("keys.personal"), Value: l.T("keys.sees_all")},
-		{Label: l.T("keys.mandate"), Value: l.T("keys.no_mandate")}, {Label: l.T("keys.until"), Value: "25/11/2027"},
-	}
+	rows := ui.Rows(l,
+		"keys.purpose", s.Say("ghi sổ hộ tịch", "to keep the civil register"),
+		"keys.fields", field,
+		"keys.roles", l.T("keys.as_specialist"),
+		"keys.personal", l.T("keys.sees_all"),
+		"keys.mandate", l.T("keys.no_mandate"),
+		"keys.until", "25/11/2027")
 	acts := []ui.Link{
 		{URL: at + "1/mandate", Label: l.T("keys.give")}, {URL: at + "1/revoke", Label: l.T("keys.revoke")},
 	}

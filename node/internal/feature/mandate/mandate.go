@@ -79,7 +79,7 @@ func (h *mandatePages) shelf(c *site.Request, who premises.Citizen) error {
 	}
 	out := ui.Cards{
 		Heading: c.Lang.T("mandate.shelf", s.Giver), Lead: c.Lang.T("mandate.shelf_lead"), Back: c.Base() + "/dossiers",
-		Buttons: []ui.Link{{URL: c.Base() + "/search", Label: c.Lang.T("mine.find")}},
+		Buttons: []ui.Link{c.Link("/search", "mine.find")},
 	}
 	if !s.Complete {
 		out.Warnings = []string{c.Lang.T("mine.asof")}
@@ -177,7 +177,7 @@ func (h *mandatePages) card(c *site.Request, m directory.Mandate, below string) 
 		out.Tag = site.Tag(c.Lang, "mandate.later", text.Wait)
 	}
 	if !m.Over(c.Date()) {
-		out.Links = []ui.Link{{URL: c.Base() + below + "/" + m.Code + "/end", Label: c.Lang.T("mandate.end")}}
+		out.Links = []ui.Link{c.Link(below+"/"+m.Code+"/end", "mandate.end")}
 	}
 	return out
 }
@@ -229,7 +229,7 @@ func agentLinks(c *site.Request, m directory.Mandate) []ui.Link {
 	}
 	out := []ui.Link{{URL: shelfURL(c, m.Giver.Account), Label: c.Lang.T("mandate.open")}}
 	if m.Power == directory.MayManage {
-		out = append(out, ui.Link{URL: c.Base() + "/mandates/give?for=" + m.Code, Label: c.Lang.T("mandate.add")})
+		out = append(out, c.Link("/mandates/give?for="+m.Code, "mandate.add"))
 	}
 	return out
 }
@@ -238,8 +238,8 @@ func (h *mandatePages) list(c *site.Request, who premises.Citizen) error {
 	out := h.cards(c, h.register.Of(c.R.Context(), who.Account), who.Identity, "/mandates")
 	out.Lead, out.Back = c.Lang.T("mandate.lead"), c.Base()+"/dossiers"
 	out.Buttons = []ui.Link{
-		{URL: c.Base() + "/mandates/give", Label: c.Lang.T("mandate.give")},
-		{URL: c.Base() + "/mandates/take", Label: c.Lang.T("mandate.take")},
+		c.Link("/mandates/give", "mandate.give"),
+		c.Link("/mandates/take", "mandate.take"),
 	}
 	if next := site.EntranceOf(c).Next; next != "" {
 		out.Warnings = append(out.Warnings, c.Lang.T("mandate.review"))

@@ -54,7 +54,7 @@ type mandateVisit struct {
 
 func (h *mandatePages) visiting(
 	next func(*site.Request, mandateVisit) error,
-) func(*site.Request, directory.Account) error {
+) site.DeskHandler {
 	return func(c *site.Request, a directory.Account) (err error) {
 		person, ok := h.visits.Get(string(a.ID) + "/" + c.R.PathValue("visit"))
 		if !ok {
@@ -72,7 +72,7 @@ func (h *mandatePages) visiting(
 func (h *mandatePages) deskList(c *site.Request, v mandateVisit) error {
 	out := h.cards(c, v.list, v.Identity, v.path)
 	out.Lead, out.Back = text.Address(v.Name, c.Lang.Identity(v.Identity)), c.Base()+deskMandates
-	out.Buttons = []ui.Link{{URL: c.Base() + v.path + "/give", Label: c.Lang.T("mandate.give")}}
+	out.Buttons = []ui.Link{c.Link(v.path+"/give", "mandate.give")}
 	return c.Show(out)
 }
 

@@ -72,7 +72,7 @@ func (p enteredPages) form(c *site.Request, a directory.Account) error {
 
 	system, faults := typedSystem(c.Lang, v)
 	if faults == nil && needsReopening(d, system, input.Code(v.Get("code"))) {
-		faults = []ui.Problem{{Field: "code", Text: c.Lang.T("entered.reopen")}}
+		faults = ui.FaultAt(c.Lang, "code", "entered.reopen")
 	}
 	if faults == nil {
 		err = p.record(c, a, d, system, v)

@@ -53,7 +53,7 @@ func mountLists(h *site.Host) {
 		importer: &site.Importer{Kind: string(movein.OfList), Path: listsPath, MaxBytes: movein.MaxList, Choices: choices},
 	}
 
-	route := func(pattern string, do func(*site.Request, directory.Account) error) {
+	route := func(pattern string, do site.DeskHandler) {
 		h.Desk(pattern, func(c *site.Request, a directory.Account) error {
 			if !o.Mirrors.MayHand(a) && !o.IsHead(a) {
 				c.Drain()
@@ -101,7 +101,7 @@ func (p *listPages) showForm(c *site.Request, a directory.Account, v url.Values,
 		ui.Field{Name: "online", Label: l.T("listed.online"), Kind: ui.CheckField, Value: v.Get("online")},
 		ui.Field{Name: site.FileControl, Label: l.T("listed.file"), Kind: ui.FileField})
 	page := ui.Board{
-		Form: ui.Form{Once: site.NewOnce(), Problems: faults}, Heading: l.T("listed.title"), Back: c.Base() + ministriesPath,
+		Form: site.NewForm(faults...), Heading: l.T("listed.title"), Back: c.Base() + ministriesPath,
 		Sections: []ui.BoardSection{{
 			Text: l.T("listed.text"), Action: c.Base() + listsPath, Button: l.T("import.preview_do"),
 			Fields: ui.Beside(fields, faults),
@@ -179,7 +179,7 @@ func listPreview(c *site.Request, read readList) ui.Board {
 	l := c.Lang
 	number := func(n int) string { return l.Number(int64(n)) }
 	page := ui.Board{
-		Form: ui.Form{Once: site.NewOnce()}, Heading: l.T("import.preview"), Over: l.T("import.not_stored"),
+		Form: site.NewForm(), Heading: l.T("import.preview"), Over: l.T("import.not_stored"),
 		Back: c.Base() + listsPath, Alarm: read.Errors() > 0,
 		Answer: l.T("listed.sum", read.system, number(read.Listed), number(read.Unchanged), number(read.Elsewhere)),
 	}
@@ -191,7 +191,7 @@ func listPreview(c *site.Request, read readList) ui.Board {
 	isAsked := func(f movein.Finding) bool { return f.Code == "unread_column" }
 	found := slices.DeleteFunc(slices.Clone(read.Findings), isAsked)
 	remarks := ui.BoardSection{
-		Title: l.T("listed.remarks", number(len(found))), Heads: []string{l.T("listed.row"), l.T("ministry.note")},
+		Title: l.T("listed.remarks", number(len(found))), Heads: ui.Heads(l, "listed.row", "ministry.note"),
 	}
 	for _, f := range found[:min(len(found), shownFindings)] {
 		cells := []ui.Cell{{Text: f.Place, Small: c.In(f.Column)}, {Text: text.Upper(c.In(f.Message))}}

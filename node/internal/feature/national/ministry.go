@@ -24,7 +24,7 @@ const ministriesPath = "/desk/ministries"
 
 func (h *MinistryPages) waiting(c *site.Request, a directory.Account) ([]ui.Count, error) {
 	n, err := h.mirrors.Ready(a)
-	return []ui.Count{{Label: c.Lang.T("ministry.ready"), URL: c.Base() + ministriesPath, N: n}}, err
+	return []ui.Count{c.Counted(ministriesPath, "ministry.ready", n)}, err
 }
 
 // Source is another system's row of the statutory table.
@@ -138,7 +138,7 @@ func showMirrors(c *site.Request, over, words string, all []bridge.Mirror) error
 	l := c.Lang
 	list := ui.BoardSection{
 		Title: l.N("ministry.count", len(all)), Empty: l.T("ministry.none"), Book: true,
-		Heads: []string{l.T("col.applicant"), l.T("col.procedure"), l.T("col.state"), l.T("col.due")},
+		Heads: ui.Heads(l, "col.applicant", "col.procedure", "col.state", "col.due"),
 	}
 	all = all[min(len(all), (askedPage(c)-1)*bridge.PageSize):]
 	if len(all) > bridge.PageSize {
@@ -157,10 +157,10 @@ func showMirrors(c *site.Request, over, words string, all []bridge.Mirror) error
 	find := ui.BoardSection{
 		Text: l.T("ministry.lead"), Action: c.Base() + ministriesPath, Button: l.T("search.do"),
 		Fields: []ui.Field{{Name: "q", Label: l.T("ministry.find"), Kind: ui.TextField, Value: words, Width: "m"}},
-		Links:  []ui.Link{{Label: l.T("listed.title"), URL: c.Base() + listsPath}},
+		Links:  []ui.Link{c.Link(listsPath, "listed.title")},
 	}
 	return c.Show(ui.Board{
-		Form: ui.Form{Once: site.NewOnce()}, Heading: l.T("ministry.title"), Over: over, Back: c.Base() + "/desk",
+		Form: site.NewForm(), Heading: l.T("ministry.title"), Over: over, Back: c.Base() + "/desk",
 		Sections: []ui.BoardSection{find, list},
 	})
 }
@@ -198,7 +198,7 @@ func (h *MinistryPages) showOne(c *site.Request, a directory.Account, v url.Valu
 		out.Text = l.T("listed.as_of", l.Date(time.UnixMilli(m.Changed)))
 	}
 	if m.Own != "" {
-		out.Links = []ui.Link{{Label: l.T("entered.own", m.Own), URL: c.Base() + "/desk/find?q=" + url.QueryEscape(m.Own)}}
+		out.Links = []ui.Link{c.Link("/desk/find?q="+url.QueryEscape(m.Own), "entered.own", m.Own)}
 	}
 	if m.Standing() == national.Done && h.mirrors.MayHandOut(a, m) {
 		if v != nil {

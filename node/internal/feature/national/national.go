@@ -3,7 +3,6 @@ package national
 import (
 	"cmp"
 	"encoding/json"
-	"net/http"
 	"net/url"
 	"slices"
 	"strconv"
@@ -90,7 +89,7 @@ func (h *differencePages) result(c *site.Request) error {
 	token := c.R.PathValue("token")
 	info, body, err := h.bridge.Result(c.R.Context(), c.R.PathValue("code"), token)
 	if err != nil && premises.OutOfReach(err) {
-		return &site.Refusal{Code: http.StatusServiceUnavailable, Page: ui.Unreached(c.Lang)}
+		return site.Unreached(c)
 	}
 	if err != nil {
 		return err
@@ -123,7 +122,7 @@ func nextPageLink(c *site.Request) ui.Link {
 
 func (h *differencePages) show(c *site.Request, a directory.Account) error {
 	l, at := c.Lang, c.Base()+"/desk/national"
-	out := ui.Board{Form: ui.Form{Once: site.NewOnce()}, Heading: l.T("national.title"), Back: c.Base() + "/desk"}
+	out := ui.Board{Form: site.NewForm(), Heading: l.T("national.title"), Back: c.Base() + "/desk"}
 	d, err := h.branch.Differences(c.R.Context(), a, askedPage(c)-1)
 	d.Bridge = h.officeName(c, string(bridge.TermsAt(h.branch.Premises).Bridge))
 	if out.Answer = d.Words(l); err != nil && h.branch.Joined() {
@@ -147,7 +146,7 @@ func (h *differencePages) show(c *site.Request, a directory.Account) error {
 	if d.Connected && h.bridge.Steers(a) {
 		out.Links = append(out.Links, ui.Link{URL: at + "/names", Label: l.T("national.names")})
 	}
-	out.Links = append(out.Links, ui.Link{URL: c.Base() + "/desk/outages", Label: l.T("outage.title")})
+	out.Links = append(out.Links, c.Link("/desk/outages", "outage.title"))
 	return c.Show(out)
 }
 
@@ -162,7 +161,7 @@ func bridgeRows(l text.Lang, d bridge.Differences) []ui.Row {
 
 func differenceList(l text.Lang, title string) ui.BoardSection {
 	return ui.BoardSection{
-		Title: l.T(title), Heads: []string{l.T("col.code"), l.T("national.difference"), l.T("national.since")},
+		Title: l.T(title), Heads: ui.Heads(l, "col.code", "national.difference", "national.since"),
 	}
 }
 
@@ -198,7 +197,7 @@ func (h *differencePages) strayList(c *site.Request, all []bridge.Stray, steers 
 func (h *differencePages) unheardList(c *site.Request, all []bridge.Unheard) ui.BoardSection {
 	out := ui.BoardSection{
 		Title: c.Lang.T("national.unheard"), Text: c.Lang.T("national.unheard_text"),
-		Heads: []string{c.Lang.T("national.office"), c.Lang.T("national.heard")},
+		Heads: ui.Heads(c.Lang, "national.office", "national.heard"),
 	}
 	for _, u := range all {
 		out.Lines = append(out.Lines, ui.TableRow{Cells: []ui.Cell{
@@ -211,7 +210,7 @@ func (h *differencePages) unheardList(c *site.Request, all []bridge.Unheard) ui.
 func mismatchList(l text.Lang, all []bridge.Mismatch) ui.BoardSection {
 	out := ui.BoardSection{
 		Title: l.T("national.catalogue"), Text: l.T("national.catalogue_text"),
-		Heads: []string{l.T("col.procedure"), l.T("national.ours"), l.T("national.theirs")},
+		Heads: ui.Heads(l, "col.procedure", "national.ours", "national.theirs"),
 	}
 	for _, m := range all {
 		none := l.T("national.lacking")

@@ -41,7 +41,7 @@ func (h *strayPages) showWith(c *site.Request, a directory.Account, v url.Values
 	c.OwnPath = "/desk/national/strays/" + url.PathEscape(s.ID)
 	l, at := c.Lang, c.Base()+c.OwnPath
 	out := ui.Board{
-		Form: ui.Form{Once: site.NewOnce(), Problems: faults}, Over: s.KindWords(l), Answer: s.Words(l),
+		Form: site.NewForm(faults...), Over: s.KindWords(l), Answer: s.Words(l),
 		Heading: cmp.Or(s.Code, l.T("national.difference")), Back: c.Base() + "/desk/national",
 	}
 	if s.Assignable() {

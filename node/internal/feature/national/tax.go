@@ -128,7 +128,7 @@ func (h *taxPages) unrecorded(a directory.Account) ([]bridge.Unrecorded, error) 
 
 func (h *taxPages) waiting(c *site.Request, a directory.Account) ([]ui.Count, error) {
 	all, err := h.unrecorded(a)
-	return []ui.Count{{Label: c.Lang.T("national.tax.waiting"), URL: c.Base() + taxesPath, N: len(all)}}, err
+	return []ui.Count{c.Counted(taxesPath, "national.tax.waiting", len(all))}, err
 }
 
 func (h *taxPages) list(c *site.Request, a directory.Account) error {
@@ -140,7 +140,7 @@ func (h *taxPages) list(c *site.Request, a directory.Account) error {
 	out := ui.Board{Heading: l.T("national.tax.waiting"), Back: c.Base() + "/desk"}
 	list := ui.BoardSection{
 		Text:  l.T("national.tax.lead"),
-		Heads: []string{l.T("col.code"), l.T("national.tax.news"), l.T("national.since")},
+		Heads: ui.Heads(l, "col.code", "national.tax.news", "national.since"),
 	}
 	for _, u := range all {
 		news := l.T("national.tax.notice_came")

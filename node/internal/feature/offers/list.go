@@ -121,7 +121,7 @@ func (p deskPages) list(c *site.Request, a directory.Account) error {
 	}
 	shown, pages := site.Paged(c, listPath, "page", q.choose(all))
 	page := pageOfList(c.Lang, q, all, shown, p.offers.MaySend)
-	page.Form, page.Pages = ui.Form{Once: site.NewOnce(), Problems: faults}, pages
+	page.Form, page.Pages = site.NewForm(faults...), pages
 	page.Tools, page.Warnings = p.tools(c.Lang, survey, a), warnings(c.Lang, survey, p.offers.MayBring(a))
 	page.tellSent(c.Lang, asked.Get("batch"), all)
 	if page.Ticked = asked.Has("all"); page.Toggle != "" {

@@ -66,7 +66,7 @@ func (p *portalPages) offer(c *site.Request) error {
 		outreach.ErrNoFit: "offers.no_fit", outreach.ErrGuessed: "offers.guessed", outreach.ErrEnded: "offers.ended",
 	} {
 		if errors.Is(err, refusal) {
-			return ask([]ui.Problem{{Text: c.Lang.T(key)}})
+			return ask(ui.FaultAt(c.Lang, "", key))
 		}
 	}
 	return err
@@ -118,7 +118,7 @@ func (p *portalPages) answer(c *site.Request, code, last string, v url.Values) e
 		return err
 	}
 	page := pageOfOffer(c.Lang, it, last)
-	if page.Form = (ui.Form{Once: site.NewOnce(), Problems: faults}); d.Form != nil {
+	if page.Form = site.NewForm(faults...); d.Form != nil {
 		questions := site.FormField(c, d.widget(faults))
 		page.Draft = d.page(c.Lang, []ui.Field{phoneField(c.Lang, d.phone(it)), questions}, faults)
 	}

@@ -155,11 +155,10 @@ func columnWords(l text.Lang, columns []residents.Column) string {
 func heldSection(l text.Lang, list outreach.List) ui.BoardSection {
 	return ui.BoardSection{
 		Text: lacking(l, list),
-		Rows: []ui.Row{
-			{Label: l.T("offers.brought"), Value: text.Address(l.Day(list.Day), list.By)},
-			{Label: l.T("offers.kept_until"), Value: l.Day(list.Until())},
-			{Label: l.T("offers.columns"), Value: columnWords(l, list.Columns)},
-		},
+		Rows: ui.Rows(l,
+			"offers.brought", text.Address(l.Day(list.Day), list.By),
+			"offers.kept_until", l.Day(list.Until()),
+			"offers.columns", columnWords(l, list.Columns)),
 		Links: []ui.Link{
 			{Label: l.T("offers.see_due"), URL: address(l, listPath)},
 			{Label: l.T("offers.remove"), URL: address(l, residentsPath+"/remove")},
@@ -170,7 +169,7 @@ func heldSection(l text.Lang, list outreach.List) ui.BoardSection {
 func leftSection(l text.Lang, list outreach.List, left []residents.Skipped, pages *ui.Pager) ui.BoardSection {
 	out := ui.BoardSection{
 		ID: "page", Title: l.T("offers.left_title"), Text: l.T("offers.left_text"), Pages: pages, Narrow: true,
-		Heads: []string{l.T("offers.row"), l.T("offers.why")},
+		Heads: ui.Heads(l, "offers.row", "offers.why"),
 	}
 	for _, s := range left {
 		out.Lines = append(out.Lines, ui.TableRow{Cells: []ui.Cell{

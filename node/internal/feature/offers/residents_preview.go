@@ -65,7 +65,7 @@ func previewPage(l text.Lang, path string, today directory.Date, held outreach.L
 	}
 	summary := ui.BoardSection{
 		Text: lacking(l, list), Action: address(l, path), Button: l.T("offers.bring_do"),
-		Rows: []ui.Row{{Label: l.T("offers.columns"), Value: columnWords(l, read.Columns)}},
+		Rows: ui.Rows(l, "offers.columns", columnWords(l, read.Columns)),
 	}
 	summary.Rows = append(summary.Rows, present.FilledRows(l,
 		"import.unread", strings.Join(read.Unread, "; "),

@@ -72,7 +72,7 @@ func inState(it outreach.Item, state outreach.State, answer outreach.Answer) out
 func sampleList(s *sampler.Sampler, all []outreach.Item) {
 	l, once := s.Lang, ui.Form{Once: "sample"}
 	due := pageOfList(l, query{state: outreach.Due}, all, all, sampleMaySend)
-	due.Form, due.Tools = once, []ui.Link{{Label: l.T("offers.residents"), URL: "/x"}}
+	due.Form, due.Tools = once, []ui.Link{sampler.Link(s, "offers.residents")}
 	due.Warnings = warnings(l, &outreach.Survey{
 		Unnamed: []string{"H32.22327-261102-0007"}, List: outreach.List{Day: "2026-10-01"},
 	}, true)
@@ -120,7 +120,7 @@ func sampleCases(s *sampler.Sampler, all []outreach.Item) {
 	draft.Visit = counterFields(l, all[1], d)
 	add("offer-case-counter", all[1], nil, draft)
 	add("offer-case-doubtful", inState(all[0], outreach.Doubtful, ""), nil, nil)
-	add("offer-case-task-wrong", all[3], []ui.Problem{{Field: "decision", Text: l.T("offers.no_decision", 60)}}, nil)
+	add("offer-case-task-wrong", all[3], ui.FaultAt(l, "decision", "offers.no_decision", 60), nil)
 }
 
 func sampleOffers(s *sampler.Sampler, all []outreach.Item) {
@@ -139,7 +139,7 @@ func sampleOffers(s *sampler.Sampler, all []outreach.Item) {
 	s.Add("offer-open", "", open)
 	add("offer-pension", inState(all[1], outreach.Asked, ""), nil, nil)
 	add("offer-whole-wrong", inState(all[1], outreach.Asked, ""), url.Values{markControl: {""}, doControl: {showWhole}},
-		[]ui.Problem{{Field: outreach.PhoneField, Text: l.T("fault.phone")}})
+		ui.FaultAt(l, outreach.PhoneField, "fault.phone"))
 	add("offer-funeral", inState(all[2], outreach.Asked, ""), nil, nil)
 	add("offer-reminder", inState(all[4], outreach.Asked, ""), nil, nil)
 	add("offer-declined", inState(all[1], outreach.Closed, outreach.No), nil, nil)
@@ -164,7 +164,7 @@ func sampleResidents(s *sampler.Sampler) {
 		{Row: 17, Column: residents.Number, Why: residents.OtherYear}, {Sheet: "Thôn 2", Row: 940, Why: residents.Hidden},
 	}, nil, nil))
 	add("offers-residents-wrong", residentsPage(l, outreach.List{}, nil, nil,
-		[]ui.Problem{{Field: "file", Text: l.T("offers.nobody")}}))
+		ui.FaultAt(l, "file", "offers.nobody")))
 	remove := removePage(l)
 	remove.Once = "sample"
 	s.AddDesk("offers-residents-remove", remove)

@@ -53,7 +53,7 @@ func (h *outagePages) showList(c *site.Request, a directory.Account, v url.Value
 	}
 	list := ui.BoardSection{
 		Text: c.Lang.T("outage.lead"), Empty: c.Lang.T("outage.none"),
-		Heads: []string{c.Lang.T("outage.system"), c.Lang.T("outage.when"), c.Lang.T("outage.clocks")},
+		Heads: ui.Heads(c.Lang, "outage.system", "outage.when", "outage.clocks"),
 	}
 	for _, o := range all {
 		list.Lines = append(list.Lines, ui.TableRow{Cells: []ui.Cell{
@@ -62,7 +62,7 @@ func (h *outagePages) showList(c *site.Request, a directory.Account, v url.Value
 		}})
 	}
 	out := ui.Board{
-		Form: ui.Form{Once: site.NewOnce(), Problems: faults}, Heading: c.Lang.T("outage.title"), Back: c.Base() + "/desk",
+		Form: site.NewForm(faults...), Heading: c.Lang.T("outage.title"), Back: c.Base() + "/desk",
 		Sections: []ui.BoardSection{list},
 	}
 	if h.outages.IsHead(a) {
@@ -149,7 +149,7 @@ func (h *outagePages) showOne(c *site.Request, a directory.Account, v url.Values
 	c.OwnPath = "/desk/outages/" + o.ID()
 	at := c.Base() + c.OwnPath
 	out := ui.Board{
-		Form: ui.Form{Once: site.NewOnce(), Problems: faults}, Over: c.Lang.T("outage.title"), Heading: o.System,
+		Form: site.NewForm(faults...), Over: c.Lang.T("outage.title"), Heading: o.System,
 		Back: c.Base() + "/desk/outages", Answer: outageClocks(c, o), Sections: []ui.BoardSection{outageFacts(c, o)},
 	}
 	if h.outages.IsHead(a) && o.To == 0 {
@@ -169,10 +169,9 @@ func (h *outagePages) showOne(c *site.Request, a directory.Account, v url.Values
 }
 
 func outageFacts(c *site.Request, o outage.Outage) (s ui.BoardSection) {
-	s.Rows = []ui.Row{
-		{Label: c.Lang.T("outage.when"), Value: OutagePeriod(c, o)},
-		{Label: c.Lang.T("outage.by"), Value: cmp.Or(o.By, c.Lang.T("outage.noticed"))},
-	}
+	s.Rows = ui.Rows(c.Lang,
+		"outage.when", OutagePeriod(c, o),
+		"outage.by", cmp.Or(o.By, c.Lang.T("outage.noticed")))
 	if o.Notice != nil {
 		s.More = ui.Link{Label: c.Lang.T("outage.file") + ": " + o.Notice.Name, URL: c.Base() + c.OwnPath + "/notice"}
 	}
@@ -181,9 +180,9 @@ func outageFacts(c *site.Request, o outage.Outage) (s ui.BoardSection) {
 		for _, id := range x.Fields {
 			fields = append(fields, c.Lookup.FieldName(c, id))
 		}
-		s.Rows = append(s.Rows,
-			ui.Row{Label: c.Lang.T("outage.number"), Value: x.Number + ", " + x.By + ", " + c.Lang.Time(time.UnixMilli(x.At))},
-			ui.Row{Label: c.Lang.T("figures.field"), Value: cmp.Or(strings.Join(fields, ", "), c.Lang.T("outage.all"))})
+		s.Rows = append(s.Rows, ui.Rows(c.Lang,
+			"outage.number", x.Number+", "+x.By+", "+c.Lang.Time(time.UnixMilli(x.At)),
+			"figures.field", cmp.Or(strings.Join(fields, ", "), c.Lang.T("outage.all")))...)
 	}
 	return s
 }

@@ -425,7 +425,7 @@ func (fp *figurePages) statutory(
 		Name:  c.In(form.Name),
 		Above: append(append(about, c.Lang.T("figures.unit"), c.In(form.Basis)), figuresNotes(c, in, f)...),
 		Head:  append([]sheet.Heading{first}, headings(c, form.Columns)...),
-		Below: heads(c.Lang, "figures.made_by", "figures.head"),
+		Below: ui.Heads(c.Lang, "figures.made_by", "figures.head"),
 	}
 
 	lines := figureLines(c, in, f, form, sources)

@@ -92,7 +92,7 @@ type CountedCase struct {
 func (p Counted) Table(l text.Lang) ui.Table {
 	t := ui.Table{
 		Book: true,
-		Heads: heads(l,
+		Heads: ui.Heads(l,
 			"work.col_applicant", "col.procedure", "figures.begun", "figures.first_due", "figures.done", "col.code"),
 	}
 	for _, x := range p.Rows {

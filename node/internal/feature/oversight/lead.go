@@ -81,7 +81,7 @@ func number(l text.Lang, n int) string { return l.Number(int64(n)) }
 // inPeriod serves a page to a head, for the period of the address.
 func (h *leadPages) inPeriod(
 	serve func(*site.Request, directory.Account, figures.Query) error,
-) func(*site.Request, directory.Account) error {
+) site.DeskHandler {
 	return func(c *site.Request, a directory.Account) error {
 		in, faults := present.AskedFigures(c, c.R.URL.Query())
 		switch {
@@ -137,9 +137,9 @@ func (h *leadPages) overview(c *site.Request, a directory.Account, in figures.Qu
 		link(c.Lang, "lead.pace", leadURL(c, "/pace", in)),
 		link(c.Lang, "lead.index", leadURL(c, "/index", in)),
 		link(c.Lang, "figures.title", figuresURL(c, "", in)),
-		link(c.Lang, "raised.title", c.Base()+"/desk/raised"),
-		link(c.Lang, "work.team", c.Base()+"/desk/team"),
-		link(c.Lang, "outage.title", c.Base()+"/desk/outages"),
+		c.Link("/desk/raised", "raised.title"),
+		c.Link("/desk/team", "work.team"),
+		c.Link("/desk/outages", "outage.title"),
 	}
 	return c.Show(out)
 }
@@ -247,17 +247,4 @@ func (h *leadPages) showList(c *site.Request, title string, in figures.Query, s 
 	})
 }
 
-// heads returns the headings of a table's columns, by the keys of their words.
-func heads(l text.Lang, keys ...string) (out []string) {
-	for _, key := range keys {
-		out = append(out, l.T(key))
-	}
-	return out
-}
-
 func link(l text.Lang, key, address string) ui.Link { return ui.Link{URL: address, Label: l.T(key)} }
-
-// faultAt returns one problem. Without a field, it is about the whole form.
-func faultAt(l text.Lang, field, key string, args ...any) []ui.Problem {
-	return []ui.Problem{{Field: field, Text: l.T(key, args...)}}
-}

@@ -140,7 +140,7 @@ func (h *officePages) table(c *site.Request, o below.Office) ui.Table {
 	l := c.Lang
 	out := ui.Table{
 		Book:  true,
-		Heads: heads(l, "col.code", "col.procedure", "figures.begun", "figures.first_due", "below.state"),
+		Heads: ui.Heads(l, "col.code", "col.procedure", "figures.begun", "figures.first_due", "below.state"),
 	}
 	for _, d := range o.Dossiers {
 		cells := []ui.Cell{{Text: d.Code, Code: true, Small: d.System}, {}, {}, {}, {}}

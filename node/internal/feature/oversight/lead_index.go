@@ -47,7 +47,7 @@ func pointsOf(c *site.Request, s report.Score) string {
 func indexSection(c *site.Request, in figures.Query, x report.Index, n report.Numbers) ui.BoardSection {
 	s := ui.BoardSection{
 		ID: "index", Title: c.In(x.Name), Text: c.In(x.Unconfirmed), Notes: []string{c.Lang.T("lead.index_how")},
-		Heads:  heads(c.Lang, "lead.part", "lead.share", "lead.points", "lead.most"),
+		Heads:  ui.Heads(c.Lang, "lead.part", "lead.share", "lead.points", "lead.most"),
 		Narrow: true,
 	}
 	add := func(name string, share ui.Cell, score report.Score) {

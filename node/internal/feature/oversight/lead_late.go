@@ -135,7 +135,7 @@ func (h *leadPages) late(c *site.Request, a directory.Account, in figures.Query)
 	all, pages := site.PagedOrWhole(c, "/desk/lead/late", "late", all)
 	s := ui.BoardSection{
 		ID: "late", Empty: c.Lang.T("lead.none_late"), Pages: &pages, Text: c.Lang.T("lead.late_how"),
-		Heads: heads(c.Lang, "work.col_applicant", "figures.late", "lead.cause", "col.code"),
+		Heads: ui.Heads(c.Lang, "work.col_applicant", "figures.late", "lead.cause", "col.code"),
 	}
 	for _, d := range all {
 		x := h.why.lateness(c, d.chain, c.Now())

@@ -275,7 +275,7 @@ func (h *leadPages) remedy(c *site.Request, a directory.Account, roster *team.Ro
 }
 
 func assignLink(c *site.Request, roster *team.Roster, r *store.Row) ui.Link {
-	out := link(c.Lang, "lead.act_assign", c.Base()+"/desk/work/"+r.Chain.String()+"/assign")
+	out := c.Link("/desk/work/"+r.Chain.String()+"/assign", "lead.act_assign")
 	if roster.Holder(r) != nil {
 		out.Label = c.Lang.T("lead.act_reassign")
 	}

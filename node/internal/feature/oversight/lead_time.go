@@ -91,7 +91,7 @@ func (h *leadPages) pace(c *site.Request, a directory.Account, in figures.Query)
 func paceSection(c *site.Request, in figures.Query, q figures.Quality, goal int) ui.BoardSection {
 	s := ui.BoardSection{
 		ID: "pace", Text: c.Lang.T("lead.pace_text", goal), Empty: c.Lang.T("figures.none"),
-		Heads: heads(c.Lang, "col.procedure", "lead.legal", "lead.took", "lead.shorter"),
+		Heads: ui.Heads(c.Lang, "col.procedure", "lead.legal", "lead.took", "lead.shorter"),
 	}
 	if q.Pace.N == 0 {
 		return s
@@ -137,7 +137,7 @@ func (h *leadPages) stage(c *site.Request, a directory.Account, in figures.Query
 	shown, pages := site.PagedOrWhole(c, "/desk/lead/stage", "list", places)
 	s := ui.BoardSection{
 		ID: "list", Pages: &pages, Empty: c.Lang.T("figures.none"), Text: stagesChart(c, in, all).Note,
-		Heads: heads(c.Lang, "work.col_applicant", "col.procedure", "why.time", "col.code"),
+		Heads: ui.Heads(c.Lang, "work.col_applicant", "col.procedure", "why.time", "col.code"),
 	}
 	for _, i := range shown {
 		x, err := h.figures.CourseOf(all.Chains[i])

@@ -157,7 +157,7 @@ func (h *EscalationPages) list(c *site.Request, a directory.Account) error {
 func (h *EscalationPages) ownSection(c *site.Request, all []watch.Raised, leads bool) ui.BoardSection {
 	s := ui.BoardSection{
 		ID: "raised", Empty: c.Lang.T("raised.none"),
-		Heads: heads(c.Lang, "work.col_applicant", "raised.what", "lead.officer"),
+		Heads: ui.Heads(c.Lang, "work.col_applicant", "raised.what", "lead.officer"),
 	}
 	for _, x := range all {
 		first := ui.Cell{Text: party.OfRow(*x.Row).String(), Small: x.Code, URL: raisedURL(c, x)}
@@ -215,7 +215,7 @@ func (h *EscalationPages) belowSection(c *site.Request, a directory.Account, all
 	all, pages := site.PagedOrWhole(c, "/desk/raised", "below", all)
 	s := ui.BoardSection{
 		ID: "below", Title: c.Lang.T("raised.below"), Text: c.Lang.T("raised.below_lead"), Pages: &pages,
-		Heads: heads(c.Lang, "col.code", "raised.what", "raised.phone", "lead.officer"),
+		Heads: ui.Heads(c.Lang, "col.code", "raised.what", "raised.phone", "lead.officer"),
 	}
 
 	var offices []string

@@ -83,7 +83,7 @@ func (h *ratingPages) rateDo(c *site.Request) error {
 	faults = append(faults, ui.Overlong(c.Lang, opinionField(c.Lang, v))...)
 	grade, err := strconv.ParseUint(v.Get("grade"), 10, 8)
 	if err != nil || grade < uint64(peer.VerySatisfied) || grade > uint64(peer.Dissatisfied) {
-		faults = append(faultAt(c.Lang, "grade", "fault.grade"), faults...)
+		faults = append(ui.FaultAt(c.Lang, "grade", "fault.grade"), faults...)
 	}
 	if len(faults) > 0 {
 		return askOpinion(c, v, faults)
@@ -99,9 +99,9 @@ func (h *ratingPages) rateDo(c *site.Request) error {
 	})
 	switch directory.CodeOf(err) {
 	case directory.Conflict:
-		return askOpinion(c, v, faultAt(c.Lang, "code", "fault.not_ended"))
+		return askOpinion(c, v, ui.FaultAt(c.Lang, "code", "fault.not_ended"))
 	case directory.NoLeader:
-		return askOpinion(c, v, faultAt(c.Lang, "", "fault.rate_cut"))
+		return askOpinion(c, v, ui.FaultAt(c.Lang, "", "fault.rate_cut"))
 	}
 	if err != nil {
 		if faults, err = portal.TrackFault(c.Lang, err); err != nil {

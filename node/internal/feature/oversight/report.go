@@ -120,13 +120,13 @@ func (x reportForm) readAt(now time.Time) time.Time {
 func (x reportForm) check() (out []ui.Problem) {
 	for _, f := range reportFields(x.Lang, x.typed, true) {
 		if len([]rune(f.Value)) > f.Max {
-			out = append(out, faultAt(x.Lang, f.Name, "periodic.too_long", f.Label, f.Max)...)
+			out = append(out, ui.FaultAt(x.Lang, f.Name, "periodic.too_long", f.Label, f.Max)...)
 		}
 	}
 	for _, need := range [][2]string{{"role", "periodic.need_role"}, {site.PINControl, "periodic.need_pin"}} {
 		asked := need[0] != site.PINControl || x.place() == signing.AtNode
 		if asked && x.signs() && site.Typed(x.typed, need[0]) == "" {
-			out = append(out, faultAt(x.Lang, need[0], need[1])...)
+			out = append(out, ui.FaultAt(x.Lang, need[0], need[1])...)
 		}
 	}
 	return out
@@ -187,16 +187,16 @@ func (x reportForm) sign(made composed) error {
 // reportFault says what the head can mend. Any other error is returned.
 func reportFault(c *site.Request, err error) ([]ui.Problem, error) {
 	if errors.Is(err, errFiguresMoved) {
-		return faultAt(c.Lang, "", "periodic.moved"), nil
+		return ui.FaultAt(c.Lang, "", "periodic.moved"), nil
 	}
 	if why, refused := errors.AsType[signer.Refusal](err); refused {
-		return faultAt(c.Lang, site.PINControl, "signer."+string(why)), nil
+		return ui.FaultAt(c.Lang, site.PINControl, "signer."+string(why)), nil
 	}
 	if rule, ok := errors.AsType[*dossier.Rule](err); ok && rule.Code == outgoing.RuleNumber {
 		return []ui.Problem{{Field: "number", Text: c.In(rule.Message)}}, nil
 	}
 	if letter, ok := errors.AsType[printout.MissingLetter](err); ok {
-		return faultAt(c.Lang, "", "periodic.letter", string(rune(letter))), nil
+		return ui.FaultAt(c.Lang, "", "periodic.letter", string(rune(letter))), nil
 	}
 	return nil, err
 }
@@ -229,7 +229,7 @@ func (x reportForm) show(faults []ui.Problem) error {
 	}
 	c := x.Request
 	out := Report{
-		Form: ui.Form{Once: site.NewOnce(), Problems: faults}, Action: reportURL(c, x.in), Signs: x.unable == nil,
+		Form: site.NewForm(faults...), Action: reportURL(c, x.in), Signs: x.unable == nil,
 		Terms:   termsOf(c, x.in, func(in figures.Query) string { return reportURL(c, in) }),
 		Subject: r.Subject, Notes: r.notes, Seen: r.seen, Tabs: reportTabs(c, x.in, true),
 		Fields: ui.Beside(reportFields(c.Lang, x.typed, x.unable == nil), faults),
@@ -267,7 +267,7 @@ func (x reportForm) signingHint(title string) (string, error) {
 
 func (x reportForm) signedTable() (ui.Table, error) {
 	all, err := x.reports.List(x.actor)
-	out := ui.Table{Heads: heads(x.Lang, "periodic.menu", "periodic.number", "periodic.signed_by")}
+	out := ui.Table{Heads: ui.Heads(x.Lang, "periodic.menu", "periodic.number", "periodic.signed_by")}
 	for _, s := range all {
 		out.Rows = append(out.Rows, ui.TableRow{Cells: []ui.Cell{
 			{Text: s.Title, URL: x.Base() + reportPath + "/" + s.ID}, {Text: cmp.Or(s.Number, "–")},

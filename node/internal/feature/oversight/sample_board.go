@@ -13,7 +13,7 @@ func sampleBoards(s *sampler.Sampler) {
 	office, at := s.Say("UBND xã Vĩnh Lương", "Vĩnh Lương Commune"), l.Time(s.Now)
 	raised := ui.BoardSection{
 		ID: "raised", Title: l.T("raised.title"), Empty: l.T("raised.none"),
-		Heads: heads(l, "col.code", "raised.what", "lead.officer"),
+		Heads: ui.Heads(l, "col.code", "raised.what", "lead.officer"),
 	}
 	s.AddDesk("raised-none", ui.Board{Heading: l.T("raised.title"), Back: "/x", Sections: []ui.BoardSection{raised}})
 	for _, c := range desk.SampleCases(s, "", 3) {
@@ -22,7 +22,7 @@ func sampleBoards(s *sampler.Sampler) {
 			{Text: l.T("raised.unreceived", office, at), Small: l.T("raised.head", at)}, {Text: l.T("lead.nobody")},
 		}})
 	}
-	parts := ui.BoardSection{Title: l.T("why.parts"), Heads: heads(l, "why.who", "why.time"),
+	parts := ui.BoardSection{Title: l.T("why.parts"), Heads: ui.Heads(l, "why.who", "why.time"),
 		Lines: []ui.TableRow{
 			{Cells: []ui.Cell{{Text: l.T("why.here")},
 				{Text: l.Spent(43 * time.Hour), Part: 43, Whole: 50, Late: true}}},
@@ -43,7 +43,7 @@ func sampleBoards(s *sampler.Sampler) {
 			link(l, "centre.act.edit", "/x"), link(l, "centre.act.file", "/y"),
 		},
 	}}})
-	wrong := faultAt(l, "file", "outage.fault.file")
+	wrong := ui.FaultAt(l, "file", "outage.fault.file")
 	s.AddDesk("outage-wrong", ui.Board{
 		Form: ui.Form{Once: "once", Problems: wrong}, Heading: l.T("outage.title"), Back: "/x",
 		Sections: []ui.BoardSection{{

@@ -73,7 +73,7 @@ func sampleMatters(s *sampler.Sampler) (out []Matter) {
 			Who: ui.Link{URL: "/x", Label: c.Applicant}, Procedure: c.Procedure,
 			Left:  ui.Tag{Label: l.N("time_left.late", 3-i), Tone: text.Bad},
 			Cause: ui.Link{URL: "/x", Label: []string{step + "; " + l.T("lead.held_nobody"), step, other}[i] + "."},
-			Act:   ui.Link{URL: "/x", Label: l.T([]string{"lead.act_assign", "lead.act_sign", "lead.act_extend"}[i])},
+			Act:   sampler.Link(s, []string{"lead.act_assign", "lead.act_sign", "lead.act_extend"}[i]),
 		})
 	}
 	return out
@@ -125,7 +125,7 @@ func sampleLead(s *sampler.Sampler) {
 	s.AddDesk("lead-pace", LeadPart{
 		Heading: l.T("lead.pace"), Back: "/x", Terms: p.Terms, Chart: p.Stages, Gains: []string{p.Gain},
 		Sections: []ui.BoardSection{{
-			ID: "pace", Text: l.T("lead.pace_text", 30), Heads: heads(l, "col.procedure", "lead.shorter"),
+			ID: "pace", Text: l.T("lead.pace_text", 30), Heads: ui.Heads(l, "col.procedure", "lead.shorter"),
 			Lines: []ui.TableRow{{Cells: []ui.Cell{{Text: l.T("figures.sum")}, {Text: l.T("lead.percent", 26), Late: true}}}},
 		}},
 	})
@@ -143,10 +143,10 @@ func sampleReport(s *sampler.Sampler) {
 	}
 	s.AddDesk("periodic", p)
 	p.Signs, p.Hint, p.Notes = true, l.T("periodic.next_number", "08/BC-UBND"), []string{l.T("takings.part")}
-	p.Problems = faultAt(l, "pin", "periodic.need_pin")
+	p.Problems = ui.FaultAt(l, "pin", "periodic.need_pin")
 	p.Fields = ui.Beside(reportFields(l, url.Values{"role": {"Chủ tịch"}}, true), p.Problems)
 	p.Signed = ui.Table{
-		Heads: heads(l, "periodic.menu", "periodic.number"),
+		Heads: ui.Heads(l, "periodic.menu", "periodic.number"),
 		Rows:  []ui.TableRow{{Cells: []ui.Cell{{Text: p.Subject, URL: "/x"}, {Text: "07/BC-UBND"}}}},
 	}
 	s.AddDesk("periodic-wrong", p)

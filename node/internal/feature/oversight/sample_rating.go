@@ -26,7 +26,7 @@ func sampleOpinions(s *sampler.Sampler) {
 		Action: "/x", Fields: fields,
 	}
 	s.Add("rate", "", ask)
-	ask.Problems = faultAt(l, "grade", "fault.grade")
+	ask.Problems = ui.FaultAt(l, "grade", "fault.grade")
 	ask.Fields = ui.Beside(fields, ask.Problems)
 	s.Add("rate-wrong", "", ask)
 	days := []ui.Field{

@@ -90,10 +90,10 @@ func (h *EscalationPages) sendUrge(c *site.Request, a directory.Account) error {
 	words := urgeText(c, v)
 	until, faults := site.TypedDay(c.Lang, v, "until")
 	if faults == nil && until < c.Date() {
-		faults = append(faults, faultAt(c.Lang, "until", "urge.past")...)
+		faults = append(faults, ui.FaultAt(c.Lang, "until", "urge.past")...)
 	}
 	if words.Value == "" {
-		faults = append(faults, faultAt(c.Lang, "text", "urge.need_text")...)
+		faults = append(faults, ui.FaultAt(c.Lang, "text", "urge.need_text")...)
 	}
 	faults = append(faults, ui.Overlong(c.Lang, words)...)
 	if len(faults) > 0 {
@@ -129,7 +129,7 @@ func (h *EscalationPages) urgeSection(c *site.Request, a directory.Account) (ui.
 	all, pages := site.PagedOrWhole(c, "/desk/raised", "urged", all)
 	s := ui.BoardSection{
 		ID: "urged", Title: c.Lang.T("urge.title"), Text: c.Lang.T("urge.inside"), Pages: &pages,
-		Heads: heads(c.Lang, "col.code", "urge.text"),
+		Heads: ui.Heads(c.Lang, "col.code", "urge.text"),
 	}
 	for _, u := range all {
 		code := ui.Cell{Text: u.Code, Code: true}

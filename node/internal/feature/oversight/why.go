@@ -150,7 +150,7 @@ func (h *whyPages) show(c *site.Request, a directory.Account) error {
 
 func (h *whyPages) parts(c *site.Request, x figures.Course) ui.BoardSection {
 	s := ui.BoardSection{
-		Title: c.Lang.T("why.parts"), Heads: heads(c.Lang, "why.who", "why.time"),
+		Title: c.Lang.T("why.parts"), Heads: ui.Heads(c.Lang, "why.who", "why.time"),
 		Notes: []string{c.Lang.T("why.how")}, Narrow: true,
 	}
 	holds, whole := report.Holds(x.Legs)
@@ -168,7 +168,7 @@ func (h *whyPages) parts(c *site.Request, x figures.Course) ui.BoardSection {
 func (h *whyPages) legs(c *site.Request, x figures.Course) ui.BoardSection {
 	s := ui.BoardSection{
 		Title: c.Lang.T("why.legs"), Empty: c.Lang.T("why.no_time"),
-		Heads: heads(c.Lang, "why.from", "why.who", "why.step", "why.time"),
+		Heads: ui.Heads(c.Lang, "why.from", "why.who", "why.step", "why.time"),
 	}
 	for _, l := range x.Legs {
 		if l.Time < time.Minute/2 {

@@ -12,9 +12,6 @@ import (
 	"motcua/node/till"
 )
 
-// A handler serves a request of somebody who is signed in.
-type handler = func(*site.Request, directory.Account) error
-
 // chosenBooks are those of the office that the address names, the own as a rule.
 func chosenBooks(c *site.Request, tl *till.Till) till.Books {
 	return tl.Books(directory.OfficeCode(c.R.URL.Query().Get("office")))
@@ -49,8 +46,8 @@ func showInBooks(c *site.Request, page ui.TillPage, faults []ui.Problem) error {
 
 // ownBooksOnly refuses a form that is sent for inherited books. It would change the own record of that name.
 func ownBooksOnly(
-	tl *till.Till, next handler,
-) handler {
+	tl *till.Till, next site.DeskHandler,
+) site.DeskHandler {
 	return func(c *site.Request, a directory.Account) error {
 		if !chosenBooks(c, tl).AreOwn() {
 			return site.ErrNotFound
@@ -117,17 +114,4 @@ func dossierURL(c *site.Request, tl *till.Till, chain digest.Digest) string {
 	return c.Base() + "/desk/dossiers/" + chain.String()
 }
 
-// heads returns the headings of a table's columns, by the keys of their words.
-func heads(l text.Lang, keys ...string) (out []string) {
-	for _, key := range keys {
-		out = append(out, l.T(key))
-	}
-	return out
-}
-
 func link(l text.Lang, key, address string) ui.Link { return ui.Link{URL: address, Label: l.T(key)} }
-
-// faultAt returns one problem. Without a field, it is about the whole form.
-func faultAt(l text.Lang, field, key string, args ...any) []ui.Problem {
-	return []ui.Problem{{Field: field, Text: l.T(key, args...)}}
-}

@@ -77,7 +77,7 @@ func (h *cashPages) section(
 		return err
 	}
 	if h.money.MaySee(a) {
-		out.Links = append(out.Links, link(c.Lang, "money.title", c.Base()+money.Page))
+		out.Links = append(out.Links, c.Link(money.Page, "money.title"))
 	}
 	if !books.AreOwn() {
 		out.Text = ""
@@ -114,7 +114,7 @@ func (h *cashPages) forgotten(c *site.Request, a directory.Account, day director
 func closingList(c *site.Request, all []till.Closing, cleared till.Clearance) ui.TillList {
 	out := ui.TillList{
 		Title: c.Lang.T("cash.all"), Empty: c.Lang.T("takings.none"),
-		Heads: heads(c.Lang, "takings.by", "col.state", "cash.booked"),
+		Heads: ui.Heads(c.Lang, "takings.by", "col.state", "cash.booked"),
 	}
 	for _, x := range all {
 		state := ui.Cell{Text: c.Lang.T("cash.open")}
@@ -184,14 +184,14 @@ func typedCash(l text.Lang, in url.Values) (till.Count, []ui.Problem) {
 		if n, ok := input.Whole(in.Get(name)); ok && n >= 0 && n <= tariff.MaxCount {
 			out.Notes[value] = uint64(n)
 		} else if site.Typed(in, name) != "" {
-			faults = append(faults, faultAt(l, name, "till.count")...)
+			faults = append(faults, ui.FaultAt(l, name, "till.count")...)
 		}
 	}
 	var ok bool
 	if site.Typed(in, "counted") == "" && len(out.Notes) > 0 {
 		out.Amount = out.InNotes()
 	} else if out.Amount, ok = site.TypedMoney(in, "counted"); !ok {
-		faults = append(faults, faultAt(l, "counted", "fault.money")...)
+		faults = append(faults, ui.FaultAt(l, "counted", "fault.money")...)
 	}
 	return out, faults
 }

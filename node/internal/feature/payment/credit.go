@@ -31,7 +31,7 @@ func (h *creditPages) waiting(c *site.Request, a directory.Account) ([]ui.Count,
 		return nil, nil
 	}
 	open, err := h.credits.Unbooked(a)
-	return []ui.Count{{Label: c.Lang.T("credit.open"), URL: c.Base() + "/desk/credits", N: len(open)}}, err
+	return []ui.Count{c.Counted("/desk/credits", "credit.open", len(open))}, err
 }
 
 func (h *creditPages) list(c *site.Request, a directory.Account) error {
@@ -56,7 +56,7 @@ func (h *creditPages) list(c *site.Request, a directory.Account) error {
 	}
 	if books.AreOwn() {
 		out.Text = h.credits.Contact().Words(c.Lang)
-		out.Buttons = []ui.Link{link(c.Lang, "statement.title", c.Base()+statementPath)}
+		out.Buttons = []ui.Link{c.Link(statementPath, "statement.title")}
 	}
 	out.Lists = []ui.TillList{
 		h.table(c, "credit.open", open[:min(len(open), 200)]), h.table(c, "credit.of_day", all),
@@ -74,7 +74,7 @@ func (h *creditPages) list(c *site.Request, a directory.Account) error {
 	})
 	if len(missing) > 0 {
 		out.Lists = slices.Insert(out.Lists, 1, matterList(c, "money.unreported", missing))
-		out.Buttons = append(out.Buttons, link(c.Lang, "money.title", c.Base()+money.Page))
+		out.Buttons = append(out.Buttons, c.Link(money.Page, "money.title"))
 	}
 	return c.Show(out)
 }
@@ -83,7 +83,7 @@ func (h *creditPages) table(c *site.Request, title string, all []credit.Credit) 
 	l := c.Lang
 	out := ui.TillList{
 		Title: l.T(title), Empty: l.T("credit.none"),
-		Heads: heads(l, "credit.transaction", "credit.text", "col.state", "takings.sum"),
+		Heads: ui.Heads(l, "credit.transaction", "credit.text", "col.state", "takings.sum"),
 	}
 	for _, x := range all {
 		n := x.Notice
@@ -218,7 +218,7 @@ func (h *creditPages) settle(c *site.Request, a directory.Account) error {
 	switch {
 	case faults != nil:
 	case code != "" && reason != "":
-		faults = faultAt(c.Lang, "code", "credit.choose")
+		faults = ui.FaultAt(c.Lang, "code", "credit.choose")
 	case v.Get("from") != "":
 		err = h.credits.Move(c.R.Context(), a, &h.money.Office.Acts, name, v.Get("from"), code)
 	case code != "":

@@ -60,11 +60,12 @@ func receiptPage(c *site.Request, tl *till.Till, r ereceipt.Receipt, at string) 
 }
 
 func paymentRows(l text.Lang, r ereceipt.Receipt) []ui.Row {
-	return []ui.Row{
-		{Label: l.T("bl.issuer"), Value: r.Issuer.Name}, {Label: l.T("bl.payer"), Value: r.Payer.Name},
-		{Label: l.T("bl.dossier"), Value: r.Code}, {Label: l.T("takings.at"), Value: l.Time(time.UnixMilli(r.At))},
-		{Label: l.T("bl.total"), Value: l.Money(r.Amount) + ", " + meansName(l, r.Means)},
-	}
+	return ui.Rows(l,
+		"bl.issuer", r.Issuer.Name,
+		"bl.payer", r.Payer.Name,
+		"bl.dossier", r.Code,
+		"takings.at", l.Time(time.UnixMilli(r.At)),
+		"bl.total", l.Money(r.Amount)+", "+meansName(l, r.Means))
 }
 
 // lookUp asks for a lookup code and shows its receipt.
@@ -81,7 +82,7 @@ func (h *receiptPages) lookUp(c *site.Request) error {
 	case directory.CodeOf(err) != directory.NotFound:
 		return err
 	case c.R.URL.Query().Has("code"):
-		out.Problems = faultAt(c.Lang, "code", "bl.lookup_none")
+		out.Problems = ui.FaultAt(c.Lang, "code", "bl.lookup_none")
 		former, err := h.receipts.Former()
 		if err != nil {
 			return err
@@ -123,7 +124,7 @@ func (h *receiptPages) send(c *site.Request, r ereceipt.Receipt) error {
 // atDesk finds the receipt of the address for a handler.
 func (h *receiptPages) atDesk(
 	next func(*site.Request, ereceipt.Receipt) error,
-) handler {
+) site.DeskHandler {
 	return func(c *site.Request, a directory.Account) error {
 		r, err := h.receipts.AtDesk(c.R.Context(), a, c.R.PathValue("payment"))
 		if directory.CodeOf(err) == directory.NotFound {
@@ -153,7 +154,7 @@ func (h *receiptPages) seeConfirmation(c *site.Request) error {
 	}
 	return c.Show(ui.TillPage{
 		Heading: c.Lang.T("bl.title"), Text: keeperWords(c, h.receipts.Till, books),
-		Buttons: []ui.Link{link(c.Lang, "bl.confirmation", c.Base()+confirmation)},
+		Buttons: []ui.Link{c.Link(confirmation, "bl.confirmation")},
 	})
 }
 
@@ -253,7 +254,7 @@ func typedPayer(in url.Values) ereceipt.Party {
 func typedTender(l text.Lang, in url.Values) (out till.Tender, faults []ui.Problem) {
 	need := func(ok bool, field, key string) {
 		if !ok {
-			faults = append(faults, faultAt(l, field, key)...)
+			faults = append(faults, ui.FaultAt(l, field, key)...)
 		}
 	}
 	amount, ok := site.TypedMoney(in, "amount")

@@ -78,9 +78,7 @@ func providerField(l text.Lang, chosen string) ui.Field {
 		{Value: string(ereceipt.Typed), Label: l.T("bl.choose_typed"), Hint: l.T("bl.typed_hint")},
 		{Value: ownChoice, Label: l.T("bl.choose_own"), Hint: l.T("bl.unconfirmed")},
 	}}
-	for i, o := range f.Options {
-		f.Options[i].Chosen = o.Value == chosen
-	}
+	ui.Choose(f.Options, chosen)
 	return f
 }
 

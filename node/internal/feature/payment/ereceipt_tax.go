@@ -56,7 +56,7 @@ func (h *taxPages) section(
 		return nil
 	}
 	out.Warnings, out.Lists = s.Warnings(c.Lang), []ui.TillList{list}
-	out.Links = []ui.Link{link(c.Lang, "bl.setup", c.Base()+"/desk/receipts/setup")}
+	out.Links = []ui.Link{c.Link("/desk/receipts/setup", "bl.setup")}
 	if s.Provider.Name == ereceipt.Own || len(reports) > 0 {
 		out.Lists = append(out.Lists, reportList(c, reports))
 	}
@@ -64,7 +64,7 @@ func (h *taxPages) section(
 		out.Rows = providerRows(c.Lang, s.Provider)
 	}
 	if s.NumbersItself() {
-		out.Rows = []ui.Row{{Label: c.Lang.T("bl.next"), Value: s.Next}}
+		out.Rows = ui.Rows(c.Lang, "bl.next", s.Next)
 		out.Ask = reportForm(c)
 	}
 	if s.NumbersItself() && !s.Gateway {
@@ -117,7 +117,7 @@ func pendingList(c *site.Request, all []ereceipt.Receipt, now ereceipt.Provider)
 }
 
 func providerRows(l text.Lang, s till.ProviderStanding) []ui.Row {
-	out := []ui.Row{{Label: l.T("bl.provider"), Value: text.Upper(s.Name.Words(l))}}
+	out := ui.Rows(l, "bl.provider", text.Upper(s.Name.Words(l)))
 	if s.Code != "" {
 		out = append(out, ui.Row{Label: l.T("bl.problem"), Value: s.Code})
 	}
@@ -128,7 +128,7 @@ func receiptList(c *site.Request, all []ereceipt.Receipt, now ereceipt.Provider)
 	l := c.Lang
 	out := ui.TillList{
 		Title: l.T("bl.of_day"), Empty: l.T("bl.none"),
-		Heads: heads(l, "bl.payer", "takings.receipt", "col.state", "takings.sum"),
+		Heads: ui.Heads(l, "bl.payer", "takings.receipt", "col.state", "takings.sum"),
 	}
 	for _, r := range all {
 		if r.AtProvider() {
@@ -175,7 +175,7 @@ func outsideRows(c *site.Request, takings []till.Taking, kept []ereceipt.Receipt
 func reportList(c *site.Request, all []till.Report) ui.TillList {
 	out := ui.TillList{
 		Title: c.Lang.T("bl.summaries"), Empty: c.Lang.T("bl.no_summary"),
-		Heads: heads(c.Lang, "bl.summary", "col.state", "bl.lines"),
+		Heads: ui.Heads(c.Lang, "bl.summary", "col.state", "bl.lines"),
 	}
 	for _, r := range all {
 		out.Rows = append(out.Rows, []ui.Cell{
@@ -289,10 +289,9 @@ func (h *taxPages) showSummary(c *site.Request, a directory.Account, in url.Valu
 		Heading: l.T("bl.summary") + " " + r.Name(), Back: c.Base() + "/desk/receipts",
 		Buttons: []ui.Link{link(l, "bl.xml", at+"/xml"),
 			link(l, "takings.table", at+"/xlsx")},
-		Rows: []ui.Row{
-			{Label: l.T("bl.lines"), Value: strconv.Itoa(len(r.Summary.Lines))},
-			{Label: l.T("col.state"), Value: reportState(l, r)},
-		},
+		Rows: ui.Rows(l,
+			"bl.lines", strconv.Itoa(len(r.Summary.Lines)),
+			"col.state", reportState(l, r)),
 	}
 	if r.Status == "" && r.Text != "" {
 		out.Rows = append(out.Rows, ui.Row{Label: l.T("bl.problem"), Value: r.Text})
@@ -332,7 +331,7 @@ func (h *taxPages) settle(c *site.Request, a directory.Account) error {
 	case !namesMissing(in):
 		err = h.chosen(c).Settle(c.R.Context(), a, name, reference)
 	case reference == "":
-		return h.showSummary(c, a, in, faultAt(c.Lang, "reference", "bl.summary_rest"))
+		return h.showSummary(c, a, in, ui.FaultAt(c.Lang, "reference", "bl.summary_rest"))
 	default:
 		missing := func(line ereceipt.Line) bool { return in.Has(missingName(line)) }
 		err = h.chosen(c).SettleExcept(c.R.Context(), a, name, reference, missing)

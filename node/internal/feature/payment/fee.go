@@ -137,11 +137,12 @@ func GiroOf(l text.Lang, g *till.Giro) *ui.Giro {
 	if err != nil {
 		return nil
 	}
-	return &ui.Giro{QR: qr, Rows: []ui.Row{
-		{Label: l.T("giro.bank"), Value: vietqr.BankName(g.Bank)}, {Label: l.T("giro.number"), Value: g.Number},
-		{Label: l.T("giro.holder"), Value: g.Holder},
-		{Label: l.T("giro.amount"), Value: l.Money(g.Amount)}, {Label: l.T("giro.purpose"), Value: g.Purpose},
-	}}
+	return &ui.Giro{QR: qr, Rows: ui.Rows(l,
+		"giro.bank", vietqr.BankName(g.Bank),
+		"giro.number", g.Number,
+		"giro.holder", g.Holder,
+		"giro.amount", l.Money(g.Amount),
+		"giro.purpose", g.Purpose)}
 }
 
 // deskBill is bill with what an officer may do about it.
@@ -271,7 +272,7 @@ func (h *feePages) feeAccountDo(c *site.Request, a directory.Account) error {
 	for fault, key := range map[error]string{vietqr.ErrBank: "fault.bank", vietqr.ErrNumber: "fault.number",
 		vietqr.ErrHolder: "fault.holder"} {
 		if errors.Is(err, fault) {
-			return h.askFeeAccount(c, in, []ui.Problem{{Field: strings.TrimPrefix(key, "fault."), Text: c.Lang.T(key)}})
+			return h.askFeeAccount(c, in, ui.FaultAt(c.Lang, strings.TrimPrefix(key, "fault."), key))
 		}
 	}
 	if err != nil {

@@ -146,7 +146,7 @@ func typedCharges(l text.Lang, v view.Dossier, in url.Values) (out []dossier.Cha
 		}
 		n, ok := site.TypedMoney(in, name)
 		if !ok {
-			faults = append(faults, faultAt(l, name, "fault.money")...)
+			faults = append(faults, ui.FaultAt(l, name, "fault.money")...)
 		} else if n > 0 {
 			out = append(out, dossier.Charge{Name: f.Name.VI, Amount: n, Fee: uint16(i)})
 		}

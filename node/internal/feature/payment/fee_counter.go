@@ -230,7 +230,7 @@ func TypedFeeChoice(l text.Lang, p directory.Procedure, in url.Values, prefix st
 		if n, ok := site.TypedMoney(in, name); ok {
 			ch.Amounts[i] = n
 		} else if site.Typed(in, name) != "" {
-			faults = append(faults, faultAt(l, name, "fault.money")...)
+			faults = append(faults, ui.FaultAt(l, name, "fault.money")...)
 		}
 	}
 	switch in.Get(prefix + "means") {

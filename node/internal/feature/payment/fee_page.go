@@ -42,7 +42,7 @@ func (t Taking) note() string { return text.Address(t.Back, t.Payer) }
 func (p Takings) LinesTable(l text.Lang) ui.Table {
 	t := ui.Table{
 		Amounts: true, Book: true,
-		Heads: heads(l, "col.applicant", "takings.at", "takings.receipt", "takings.by", "takings.sum"),
+		Heads: ui.Heads(l, "col.applicant", "takings.at", "takings.receipt", "takings.by", "takings.sum"),
 	}
 	for _, x := range p.Lines {
 		t.Rows = append(t.Rows, ui.TableRow{Cells: []ui.Cell{

@@ -91,7 +91,7 @@ func (h *ratePages) show(c *site.Request, a directory.Account, in url.Values, fa
 
 	rows, single := h.asked(c, in)
 	page := ui.Grid{
-		Form:    ui.Form{Once: site.NewOnce(), Problems: faults},
+		Form:    site.NewForm(faults...),
 		Heading: c.Lang.T("own_rate.title"), Text: c.Lang.T("own_rate.text"), Action: c.Base() + RatesPath,
 		Groups: h.groups(c, a, rows, in),
 		Below:  ui.TillPage{Lists: []ui.TillList{h.entered(c, a, all)}},
@@ -121,7 +121,7 @@ func basisField(l text.Lang, in url.Values) ui.Field {
 func (h *ratePages) entered(c *site.Request, a directory.Account, all []till.OwnRate) ui.TillList {
 	list := ui.TillList{
 		Title: c.Lang.T("own_rate.entered"), Empty: c.Lang.T("own_rate.none"),
-		Heads: heads(c.Lang,
+		Heads: ui.Heads(c.Lang,
 			"label.procedure", "own_rate.from", "own_rate.basis", "own_rate.by", "own_rate.amount"),
 	}
 	for i, r := range all {
@@ -219,7 +219,7 @@ func (h *ratePages) typedRates(c *site.Request, in url.Values) (rates []till.Own
 		}
 	}
 	if amounts > len(rates) { // a fee has left the table since the page was made
-		return nil, faultAt(c.Lang, "", "own_rate.row_gone")
+		return nil, ui.FaultAt(c.Lang, "", "own_rate.row_gone")
 	}
 	return rates, site.FaultIf(amounts == 0, "", c.Lang.T("own_rate.no_row"))
 }

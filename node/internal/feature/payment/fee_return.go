@@ -38,9 +38,7 @@ func (h *FeeActs) SettleFields(x *desk.ActRequest) []ui.Field {
 		{Value: "1", Label: x.Lang.T("fee.in_cash")}, {Value: "2", Label: x.Lang.T("fee.transferred")},
 		{Value: "0", Label: x.Lang.T("own_rate.not_now")},
 	}
-	for i, o := range means.Options {
-		means.Options[i].Chosen = o.Value == x.Typed.Get(means.Name)
-	}
+	ui.Choose(means.Options, x.Typed.Get(means.Name))
 	if v.Bill.Said {
 		means.Hint = x.Lang.T("fee.owing", x.Lang.Money(v.Bill.Left()))
 		out = slices.DeleteFunc(out, func(f ui.Field) bool {

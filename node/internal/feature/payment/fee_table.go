@@ -114,7 +114,7 @@ func (h *ratePages) groups(c *site.Request, a directory.Account, rows []feeRow, 
 
 		i := slices.IndexFunc(out, func(g ui.GridGroup) bool { return g.Title == title })
 		if i < 0 {
-			columns := heads(c.Lang, "own_rate.fee", "own_rate.in_force")
+			columns := ui.Heads(c.Lang, "own_rate.fee", "own_rate.in_force")
 			for _, f := range shown.Fields {
 				columns = append(columns, f.Label)
 			}

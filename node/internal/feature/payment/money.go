@@ -58,7 +58,7 @@ func matterList(c *site.Request, title string, all []money.Matter) ui.TillList {
 	l := c.Lang
 	out := ui.TillList{
 		Title: l.T(title), Empty: l.T("credit.none"),
-		Heads: heads(l, "selfcheck.records", "credit.text", "money.officer", "takings.sum"),
+		Heads: ui.Heads(l, "selfcheck.records", "credit.text", "money.officer", "takings.sum"),
 	}
 
 	for _, m := range all[:min(len(all), reconcile.MaxListed)] {

@@ -50,7 +50,7 @@ func deskCollectionPage(l text.Lang, base string, r ereceipt.Receipt, s till.Pro
 	out.Links = []ui.Link{toDossier}
 	out.Rows = append(out.Rows, ui.Row{Label: l.T("bl.own_code"), Value: ereceipt.Grouped(r.Lookup)})
 	list := ui.TillList{
-		Title: l.T("takings.receipt"), Heads: heads(l, "bl.fee", "col.state", "bl.to_do", "takings.sum"),
+		Title: l.T("takings.receipt"), Heads: ui.Heads(l, "bl.fee", "col.state", "bl.to_do", "takings.sum"),
 	}
 	for _, p := range r.Parts {
 		if why := partWarning(l, r, p, s); why != "" && !slices.Contains(out.Warnings, why) {
@@ -167,7 +167,7 @@ type providerForm struct {
 }
 
 // serve shows a form, and stores what is posted. The part is the one that the address names, if it names any.
-func (h *receiptPages) serve(f providerForm) handler {
+func (h *receiptPages) serve(f providerForm) site.DeskHandler {
 	return func(c *site.Request, a directory.Account) error {
 		r, err := h.receipts.AtDesk(c.R.Context(), a, c.R.PathValue("payment"))
 		if err != nil {
@@ -205,7 +205,7 @@ func (h *receiptPages) serve(f providerForm) handler {
 			}
 		}
 
-		out.Form = ui.Form{Once: site.NewOnce(), Problems: faults}
+		out.Form = site.NewForm(faults...)
 		out.Ask.Action = c.R.URL.RequestURI() // the query says where to go back
 		out.Ask.Fields = ui.Beside(out.Ask.Fields, faults)
 		return c.Show(out)

@@ -141,7 +141,7 @@ func sampleTakings(s *sampler.Sampler) {
 	}
 	s.AddDesk("takings", p)
 	s.AddDesk("takings-none", Takings{Fields: fields, Table: "/x"})
-	wrong := Takings{Form: ui.Form{Problems: faultAt(l, "to", "fault.period", 31)}}
+	wrong := Takings{Form: ui.Form{Problems: ui.FaultAt(l, "to", "fault.period", 31)}}
 	wrong.Fields = ui.Beside(fields, wrong.Problems)
 	s.AddDesk("takings-wrong", wrong)
 }

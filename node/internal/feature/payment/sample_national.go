@@ -15,13 +15,13 @@ func sampleNational(s *sampler.Sampler) {
 		Form: ui.Form{Once: "x1"}, Heading: l.T("national.title"), Over: l.T("national.of_all"), Back: "/x",
 		Answer: l.T("national.agree"),
 		Sections: []ui.BoardSection{
-			{Rows: []ui.Row{{Label: l.T("national.answered"), Value: at}}, Action: "/x", Button: l.T("national.mend")},
+			{Rows: ui.Rows(l, "national.answered", at), Action: "/x", Button: l.T("national.mend")},
 		},
 	}
 	s.AddDesk("national-agree", board)
 	board.Answer = l.T("national.down", at)
 	board.Sections = append(board.Sections, ui.BoardSection{
-		Title: l.T("national.dossiers"), Heads: heads(l, "col.code", "national.difference"),
+		Title: l.T("national.dossiers"), Heads: ui.Heads(l, "col.code", "national.difference"),
 		Lines: []ui.TableRow{{Cells: []ui.Cell{
 			{Text: "H32.22327-261120-0007", URL: "/x", Code: true},
 			{Text: l.T("national.missing"), Small: l.T("national.retrying")},
@@ -30,9 +30,7 @@ func sampleNational(s *sampler.Sampler) {
 	s.Put("national-down", desk, board)
 	s.Put("pay-platform-down", portal, ui.TillPage{
 		Form: ui.Form{Once: "x1"}, Heading: l.T("credit.pay"), Back: "/x", Text: l.T("credit.pay_text"),
-		Warnings: []string{l.T("credit.platform_down")}, Rows: []ui.Row{
-			{Label: l.T("credit.amount"), Value: l.Money(24_000)},
-		},
+		Warnings: []string{l.T("credit.platform_down")}, Rows: ui.Rows(l, "credit.amount", l.Money(24_000)),
 		Ask: &ui.TillForm{Action: "/x", Button: l.T("credit.go")},
 	})
 }

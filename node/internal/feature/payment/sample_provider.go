@@ -38,7 +38,7 @@ func sampleProvider(s *sampler.Sampler) {
 	s.AddDesk("provider-refunded", deskCollectionPage(l, "/x", refunded, standing))
 	list := ui.TillList{
 		Title: l.T("bl.pending"),
-		Heads: heads(l, "bl.payer", "takings.receipt", "col.state", "takings.sum"),
+		Heads: ui.Heads(l, "bl.payer", "takings.receipt", "col.state", "takings.sum"),
 	}
 	for _, r := range []ereceipt.Receipt{refused, refunded, awaited} {
 		list.Rows = append(list.Rows, collectionRow(l, "/x", r, standing.Name))

@@ -14,7 +14,8 @@ func sampleRates(s *sampler.Sampler) {
 		Fields: []ui.Field{basisField(l, nil)},
 		Groups: []ui.GridGroup{{
 			Title: l.T("own_rate.common"),
-			Heads: heads(l, "own_rate.fee", "own_rate.in_force", "own_rate.amount", "own_rate.online", "own_rate.per"),
+			Heads: ui.Heads(l,
+				"own_rate.fee", "own_rate.in_force", "own_rate.amount", "own_rate.online", "own_rate.per"),
 			Rows: []ui.GridRow{{
 				Name:   ui.Cell{Text: s.Say("Xác nhận tình trạng hôn nhân", "Certificate of marital status")},
 				Stored: fee.stored(l), Fields: fee.fields(l, nil),
@@ -23,7 +24,7 @@ func sampleRates(s *sampler.Sampler) {
 	}
 	s.AddDesk("rates", page)
 
-	page.Problems = []ui.Problem{{Field: "amount" + fee.suffix, Text: l.T("fault.money")}}
+	page.Problems = ui.FaultAt(l, "amount"+fee.suffix, "fault.money")
 	s.AddDesk("rates-wrong", page)
 }
 
@@ -35,7 +36,7 @@ func sampleTill(s *sampler.Sampler) {
 	day := []ui.Field{ui.DayField(l, "day", "bl.day", "04/01/2027")}
 	list := ui.TillList{
 		Title: l.T("bl.of_day"), Empty: l.T("bl.none"),
-		Heads: heads(l, "takings.receipt", "col.state", "takings.sum"),
+		Heads: ui.Heads(l, "takings.receipt", "col.state", "takings.sum"),
 	}
 	s.AddDesk("receipts-none", Takings{Fields: day, Unfolded: true, Receipts: &ui.TillPage{
 		Warnings: []string{l.T("bl.warn_soon")},
@@ -46,14 +47,14 @@ func sampleTill(s *sampler.Sampler) {
 	}
 	list.Notes = []string{l.T("bl.gap_lost", "27TAA 00000003", "00000011", l.Date(s.Now))}
 	s.AddDesk("receipts", Takings{Fields: day, Unfolded: true, Receipts: &ui.TillPage{
-		Rows:  []ui.Row{{Label: l.T("bl.next"), Value: number}},
+		Rows:  ui.Rows(l, "bl.next", number),
 		Lists: []ui.TillList{list},
 		Ask:   &ui.TillForm{Text: l.T("bl.report_text"), Action: "/x", Button: l.T("bl.report")},
 		Form:  ui.Form{Once: "x2"},
 	}})
 	s.Add("money-receipt", "", ui.TillPage{
 		Heading: l.T("bl.one", number), Warnings: []string{l.T("bl.replaced_by", "27TAA 00000013")},
-		Rows: []ui.Row{{Label: l.T("bl.total"), Value: l.Money(24_000)}}, Buttons: []ui.Link{
+		Rows: ui.Rows(l, "bl.total", l.Money(24_000)), Buttons: []ui.Link{
 			link(l, "bl.a4", "/x"), link(l, "bl.xml", "/x"),
 		},
 	})
@@ -62,10 +63,10 @@ func sampleTill(s *sampler.Sampler) {
 		if problems != nil {
 			name = "cash-wrong"
 		}
-		findings := []ui.Link{{URL: "/x", Label: l.T("fee.over", l.Money(4000))}}
+		findings := []ui.Link{sampler.Link(s, "fee.over", l.Money(4000))}
 		s.AddDesk(name, Takings{Form: ui.Form{Problems: problems}, Fields: day, Findings: findings, Cash: &ui.TillPage{
 			Form: ui.Form{Once: "x2"},
-			Rows: []ui.Row{{Label: l.T("cash.booked"), Value: l.Money(24_000)}},
+			Rows: ui.Rows(l, "cash.booked", l.Money(24_000)),
 			Ask: &ui.TillForm{
 				Action: "/x", Button: l.T("cash.close"), MoreTitle: l.T("cash.by_notes"),
 				Fields: ui.Beside([]ui.Field{

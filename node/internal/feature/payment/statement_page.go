@@ -86,7 +86,7 @@ func checks(l text.Lang, s statement.Statement) string {
 func previewList(l text.Lang, title string) ui.TillList {
 	return ui.TillList{
 		Title: l.T(title),
-		Heads: heads(l, "statement.row", "credit.transaction", "credit.text", "col.code", "takings.sum"),
+		Heads: ui.Heads(l, "statement.row", "credit.transaction", "credit.text", "col.code", "takings.sum"),
 	}
 }
 

@@ -109,12 +109,12 @@ func (h *takingsPages) show(c *site.Request, a directory.Account, q url.Values, 
 func (h *takingsPages) addDay(
 	c *site.Request, a directory.Account, day directory.Date, lines []till.Taking, in url.Values, out *Takings,
 ) error {
-	out.Receipts = &ui.TillPage{Form: ui.Form{Once: site.NewOnce()}}
+	out.Receipts = &ui.TillPage{Form: site.NewForm()}
 	out.Unfolded = site.PathOf(c) == "/desk/receipts"
 	if err := h.tax.section(c, a, day, lines, out.Receipts); err != nil {
 		return err
 	}
-	cash := &ui.TillPage{Form: ui.Form{Once: site.NewOnce()}}
+	cash := &ui.TillPage{Form: site.NewForm()}
 	if err := h.cash.section(c, a, day, in, cash); err != nil {
 		return err
 	}
@@ -174,7 +174,7 @@ func typedRange(c *site.Request, q url.Values) (from, to directory.Date, faults 
 	}
 	from, to = day("from"), day("to")
 	if len(faults) == 0 && (to < from || to >= from.AddDays(till.MaxTakingDays)) {
-		faults = faultAt(c.Lang, "to", "fault.period", till.MaxTakingDays)
+		faults = ui.FaultAt(c.Lang, "to", "fault.period", till.MaxTakingDays)
 	}
 	return from, to, faults
 }
@@ -216,11 +216,10 @@ func SumRows(l text.Lang, lines []till.Taking) []ui.Row {
 		}
 		cash[t.Cashier] += t.Sum
 	}
-	out := []ui.Row{
-		{Label: l.T("fee.in_cash"), Value: dongWords(l, by[dossier.Cash])},
-		{Label: l.T("takings.transfers"), Value: dongWords(l, by[dossier.Transfer])},
-		{Label: l.T("takings.all"), Value: dongWords(l, all)},
-	}
+	out := ui.Rows(l,
+		"fee.in_cash", dongWords(l, by[dossier.Cash]),
+		"takings.transfers", dongWords(l, by[dossier.Transfer]),
+		"takings.all", dongWords(l, all))
 	if len(cashiers) > 1 {
 		fold.SortPeople(cashiers, func(t till.Taking) string { return t.By })
 		for _, t := range cashiers {
@@ -269,7 +268,7 @@ func (h *takingsPages) takingsTable(c *site.Request, a directory.Account) error 
 	if err != nil {
 		return err
 	}
-	head := heads(c.Lang, "takings.at", "fee.series", "fee.number", "takings.sum", "fee.means", "col.code",
+	head := ui.Heads(c.Lang, "takings.at", "fee.series", "fee.number", "takings.sum", "fee.means", "col.code",
 		"col.applicant", "col.procedure", "takings.by", "takings.note")
 	kinds := sumKinds(lines...)
 	names := kinds.Names()

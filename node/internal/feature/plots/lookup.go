@@ -53,7 +53,7 @@ func (f *Feature) lookup(c *site.Request, a directory.Account) error {
 	if err != nil {
 		return err
 	}
-	plot, form := Typed(v, ""), ui.Form{Once: site.NewOnce()}
+	plot, form := Typed(v, ""), site.NewForm()
 	plot.Address, plot.Area = "", ""
 	if v != nil {
 		form.Problems = Faults(c, "", plot)
@@ -63,7 +63,7 @@ func (f *Feature) lookup(c *site.Request, a directory.Account) error {
 		page.Warning = f.Warn(c, a, []plots.Plot{plot})
 	}
 	if f.Register.Rights.Leads(a) {
-		page.Links = append(page.Links, ui.Link{URL: c.Base() + looksPath, Label: c.Lang.T("plots.looks")})
+		page.Links = append(page.Links, c.Link(looksPath, "plots.looks"))
 	}
 	c.OwnPath = lookupPath
 	return c.Show(page)
@@ -97,7 +97,7 @@ func looksPage(l text.Lang, day string, all []plots.Look, faults []ui.Problem) L
 		Form: ui.Form{Problems: faults}, Heading: l.T("plots.looks"), Lead: l.T("plots.looks_lead"),
 		Empty: l.T("plots.no_looks"), Back: address(l, lookupPath), Action: address(l, looksPath),
 		Filter: filter.With(faults),
-		Table:  ui.Table{Wrap: "div", Heads: []string{l.T("plots.when"), l.T("plots.who"), l.T("plots.plots")}},
+		Table:  ui.Table{Wrap: "div", Heads: ui.Heads(l, "plots.when", "plots.who", "plots.plots")},
 	}
 	for _, look := range all {
 		page.Table.Rows = append(page.Table.Rows, ui.TableRow{Cells: []ui.Cell{

@@ -52,7 +52,7 @@ func Samples(s *sampler.Sampler) {
 func lookupSamples(s *sampler.Sampler) {
 	l, form := s.Lang, ui.Form{Once: "sample"}
 	s.AddDesk("plots-lookup", lookupPage(l, plots.Plot{}, form))
-	wrong := ui.Form{Once: "sample", Problems: []ui.Problem{{Field: "parcel", Text: l.T("plots.fault.parcel")}}}
+	wrong := ui.Form{Once: "sample", Problems: ui.FaultAt(l, "parcel", "plots.fault.parcel")}
 	s.AddDesk("plots-lookup-wrong", lookupPage(l, plots.Plot{Parcel: "12, 13", Commune: "Vĩnh Lương"}, wrong))
 
 	page := lookupPage(l, samplePlot, form)

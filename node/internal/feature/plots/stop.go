@@ -48,9 +48,9 @@ func stopsPage(l text.Lang, words string, all []plots.Stop, mayEnter bool) List 
 		Heading: l.T("plots.stops"), Lead: l.T("plots.stops_lead"), Empty: l.T("plots.no_stops"),
 		Back: address(l, "/desk"), Action: address(l, stopsPath),
 		Filter: ui.Field{Name: "q", Label: l.T("plots.words"), Kind: ui.TextField, Value: words},
-		Table: ui.Table{Wrap: "div", Heads: []string{
-			l.T("plots.number_day"), l.T("plots.issuer"), l.T("plots.plots"), l.T("plots.standing"),
-		}},
+		Table: ui.Table{
+			Wrap: "div", Heads: ui.Heads(l, "plots.number_day", "plots.issuer", "plots.plots", "plots.standing"),
+		},
 	}
 	if words != "" {
 		page.Empty = l.T("plots.no_match")
@@ -98,7 +98,7 @@ func (f *Feature) enter(c *site.Request, a directory.Account) error {
 	}
 	c.OwnPath = stopsPath + "/new"
 	if v == nil || v.Has("more") {
-		return c.Show(stopForm(c.Lang, v, ui.Form{Once: site.NewOnce()}))
+		return c.Show(stopForm(c.Lang, v, site.NewForm()))
 	}
 	rows := typedPlots(v)
 	in := plots.Stop{Act: plots.Act{
@@ -124,7 +124,7 @@ func (f *Feature) enter(c *site.Request, a directory.Account) error {
 			return err
 		}
 	}
-	return c.Show(stopForm(c.Lang, v, ui.Form{Once: site.NewOnce(), Problems: faults}))
+	return c.Show(stopForm(c.Lang, v, site.NewForm(faults...)))
 }
 
 // askedControl carries the communes that the officer has been asked about.
@@ -180,7 +180,7 @@ func (f *Feature) stop(c *site.Request, a directory.Account) error {
 	if err != nil {
 		return err
 	}
-	form := ui.Form{Once: site.NewOnce()}
+	form := site.NewForm()
 	if v != nil {
 		if err = f.Register.Lift(c.R.Context(), a, id, v.Get("ground")); err == nil {
 			return c.RedirectDone(stopsPath+"/"+id, "stop_lifted")
@@ -234,10 +234,10 @@ func (f *Feature) hitsOf(c *site.Request, s plots.Stop) ([]ui.BoardSection, erro
 
 func stopPage(l text.Lang, s plots.Stop, office string) ui.Board {
 	stamped := func(by plots.Stamp) string { return by.Name + ", " + l.Time(time.UnixMilli(by.At)) }
-	facts := ui.BoardSection{Rows: []ui.Row{
-		{Label: l.T("plots.issuer"), Value: s.Issuer}, {Label: l.T("plots.day"), Value: l.Day(s.Day)},
-		{Label: l.T("plots.entered_at"), Value: office},
-	}}
+	facts := ui.BoardSection{Rows: ui.Rows(l,
+		"plots.issuer", s.Issuer,
+		"plots.day", l.Day(s.Day),
+		"plots.entered_at", office)}
 	if len(s.Plots) == 0 {
 		facts.Notes = []string{l.T("plots.details_lost")}
 	} else {
@@ -245,13 +245,13 @@ func stopPage(l text.Lang, s plots.Stop, office string) ui.Board {
 		for _, p := range s.Plots {
 			named = append(named, text.Upper(p.String()))
 		}
-		facts.Rows = append(facts.Rows, ui.Row{Label: l.T("plots.plots"), Value: strings.Join(named, "\n")},
-			ui.Row{Label: l.T("plots.reason"), Value: s.Reason},
-			ui.Row{Label: l.T("plots.entered_by"), Value: stamped(s.Entered)})
+		facts.Rows = append(facts.Rows, ui.Rows(l,
+			"plots.plots", strings.Join(named, "\n"),
+			"plots.reason", s.Reason,
+			"plots.entered_by", stamped(s.Entered))...)
 	}
 	if s.Ground != "" {
-		facts.Rows = append(facts.Rows, ui.Row{Label: l.T("plots.ground"), Value: s.Ground},
-			ui.Row{Label: l.T("plots.lifted_by"), Value: stamped(s.Lifter)})
+		facts.Rows = append(facts.Rows, ui.Rows(l, "plots.ground", s.Ground, "plots.lifted_by", stamped(s.Lifter))...)
 	}
 	return ui.Board{
 		Heading: l.T("plots.stop_numbered", s.Number), Back: address(l, stopsPath),

@@ -73,9 +73,9 @@ type wording struct {
 
 func (w wording) warning(f plots.Findings) (out Warning) {
 	out.Tone, out.Headline = w.headline(f)
-	out.Found = ui.Table{Wrap: "div", Heads: []string{
-		w.T("plots.what"), w.T("plots.number_day"), w.T("plots.office"), w.T("plots.by"),
-	}}
+	out.Found = ui.Table{
+		Wrap: "div", Heads: ui.Heads(w.Lang, "plots.what", "plots.number_day", "plots.office", "plots.by"),
+	}
 	for _, found := range f.Found {
 		out.Found.Rows = append(out.Found.Rows, w.row(found))
 	}
@@ -182,7 +182,7 @@ func (w wording) gaps(all []plots.Behind) string {
 }
 
 func (w wording) behind(all []plots.Behind) ui.Table {
-	out := ui.Table{Wrap: "div", Heads: []string{w.T("plots.office"), w.T("plots.as_of")}}
+	out := ui.Table{Wrap: "div", Heads: ui.Heads(w.Lang, "plots.office", "plots.as_of")}
 	for _, b := range all {
 		when := ui.Cell{Text: w.T("plots.not_known")}
 		if !b.AsOf.IsZero() {

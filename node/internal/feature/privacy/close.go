@@ -103,7 +103,7 @@ func (p *pages) askClose(c *site.Request, who personal.Person, faults ...ui.Prob
 	if err != nil {
 		return err
 	}
-	return c.Show(p.wordingOf(c).closing(v, ui.Form{Once: site.NewOnce(), Problems: faults}))
+	return c.Show(p.wordingOf(c).closing(v, site.NewForm(faults...)))
 }
 
 // closing is the page that asks whether to close an account.
@@ -142,12 +142,14 @@ func (w wording) closing(v personal.Survey, form ui.Form) ui.Ways {
 	return ui.Ways{
 		Form: form, Heading: w.T("rights.close"), Text: w.T("rights.close_lead", v.Account.Login, v.Account.Name),
 		Back: w.home, Parts: []ui.Way{
-			{Rows: []ui.Row{
-				{Label: w.T("rights.goes"), Value: w.T("rights.goes_text")},
-				{Label: w.T("rights.ends"), Value: w.T("rights.ends_text")},
-				{Label: w.T("rights.stays"), Value: w.T("rights.stays_text")},
-				{Label: w.T("rights.unreached"), Value: w.T("rights.unreached_text")},
-			}, Links: []ui.Link{{URL: w.home, Label: w.T("rights.download_first")}}},
+			{
+				Rows: ui.Rows(w.Lang,
+					"rights.goes", w.T("rights.goes_text"),
+					"rights.ends", w.T("rights.ends_text"),
+					"rights.stays", w.T("rights.stays_text"),
+					"rights.unreached", w.T("rights.unreached_text")),
+				Links: []ui.Link{{URL: w.home, Label: w.T("rights.download_first")}},
+			},
 			open, ask,
 		},
 	}

@@ -91,7 +91,7 @@ func (p *pages) cardOf(c *site.Request, clerk directory.Account) (card personal.
 }
 
 // visiting records the errand, and serves the page of the card's holder.
-func (p *pages) visiting(errand personal.Errand, next handler) func(*site.Request, directory.Account) error {
+func (p *pages) visiting(errand personal.Errand, next handler) site.DeskHandler {
 	return func(c *site.Request, clerk directory.Account) error {
 		card, ok := p.cardOf(c, clerk)
 		if !ok {

@@ -16,7 +16,7 @@ import (
 type handler func(*site.Request, personal.Person) error
 
 // own serves somebody's own page. A mandate opens none.
-func own(next handler) func(*site.Request, directory.Account) error {
+func own(next handler) site.DeskHandler {
 	return func(c *site.Request, a directory.Account) error {
 		return next(c, personal.Own(premises.Citizen{Account: a, SignedInAt: c.Session.Office}))
 	}

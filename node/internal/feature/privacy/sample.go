@@ -28,7 +28,7 @@ func Samples(s *sampler.Sampler) {
 	s.Add("rights-held", v.Name, w.page(v, "x"))
 	s.Add("rights-close", v.Name, w.closing(v, ui.Form{Once: "x"}))
 	s.Add("rights-close-wrong", v.Name, w.closing(v, ui.Form{
-		Once: "x", Problems: []ui.Problem{{Field: "password", Text: w.T("rights.wrong_password")}},
+		Once: "x", Problems: ui.FaultAt(w.Lang, "password", "rights.wrong_password"),
 	}))
 	fresh := personal.Survey{Person: v.Person, At: v.At, Asked: v.Asked}
 	fresh.Identity = ""

@@ -210,7 +210,7 @@ func (w wording) account(v personal.Survey) ui.Way {
 			copies = append(copies, h.Office)
 		}
 	}
-	out.Rows = append([]ui.Row{{Label: w.T("register.login"), Value: a.Login}},
+	out.Rows = append(ui.Rows(w.Lang, "register.login", a.Login),
 		present.ApplicantRows(w.Lang, a.Name, a.Identity, a.Phone, a.Email, a.Address)...)
 	if out.Text = w.T("rights.account_text"); copies != nil {
 		out.Text = sentences(out.Text, w.T("rights.account_copies"), w.heldAt(copies))

@@ -59,7 +59,7 @@ func checkForm(l text.Lang, code string, faults []ui.Problem) Check {
 		{Name: "text", Label: l.T("public.text"), Hint: l.T("public.text_hint"), Auto: "off"},
 	}
 	return Check{
-		Form:  ui.Form{Once: site.NewOnce(), Problems: faults},
+		Form:  site.NewForm(faults...),
 		Paper: ui.Beside(paper, faults), ByCode: ui.Beside(ui.TrackFields(l, code, ""), faults),
 	}
 }
@@ -156,9 +156,9 @@ func (h *checkPages) byCode(c *site.Request) error {
 	case err == nil:
 		return h.show(c, claim)
 	case directory.CodeOf(err) == directory.Conflict:
-		faults = []ui.Problem{{Field: "code", Text: c.Lang.T("public.not_accepted")}}
+		faults = ui.FaultAt(c.Lang, "code", "public.not_accepted")
 	case directory.CodeOf(err) == directory.NoLeader:
-		faults = []ui.Problem{{Field: "file", Text: c.Lang.T("public.office_silent")}}
+		faults = ui.FaultAt(c.Lang, "file", "public.office_silent")
 	default:
 		if faults, err = portal.TrackFault(c.Lang, err); err != nil {
 			return err

@@ -55,7 +55,7 @@ func offerCheck(c *site.Request, to *portal.Additions, code, path string) {
 	if _, err := dossier.ParseCode(code); err == nil {
 		to.Parts = append(to.Parts, portal.Part{
 			ID: "counted", Title: c.Lang.T("public.in_figures"), Lines: []string{c.Lang.T("public.in_figures_text")},
-			Links: []ui.Link{{URL: c.Base() + path, Label: c.Lang.T("public.check_do")}},
+			Links: []ui.Link{c.Link(path, "public.check_do")},
 		})
 	}
 }

@@ -82,7 +82,7 @@ func (p *Office) addVersions(l text.Lang, all []audit.Version) {
 		return
 	}
 	f := last.Figures
-	p.Codes = []ui.Row{{Label: l.T("public.codes_counted"), Value: l.Number(int64(f.Received - f.Brought))}}
+	p.Codes = ui.Rows(l, "public.codes_counted", l.Number(int64(f.Received-f.Brought)))
 	for _, name := range []string{"codes_unused", "codes_elsewhere", "codes_brought"} {
 		if c := f.Column(name); c.N > 0 || name == "codes_unused" {
 			p.Codes = append(p.Codes, ui.Row{Label: l.T("audit.figure." + name), Value: c.Words(l)})

@@ -256,7 +256,7 @@ func (h *figurePages) onHome(c *site.Request, p *search.Home) error {
 	all := Rates(s.totals[m].Figures, s.goals(m))
 	out := search.Figures{
 		About: c.Lang.T("public.whole") + ", " + m.Name(c.Lang),
-		More:  ui.Link{URL: c.Base() + "/figures", Label: c.Lang.T("public.each_office")},
+		More:  c.Link("/figures", "public.each_office"),
 	}
 	for _, r := range []Rate{all[OnTime], all[Satisfied]} {
 		if r.whole > 0 {

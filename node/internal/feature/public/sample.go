@@ -103,7 +103,7 @@ func sampleBoards(s *sampler.Sampler) {
 	l, office := s.Lang, s.Frame(ui.Portal, "").Office
 	p := Board{
 		Title: l.T("public.apologies"), Lead: l.T("public.apologies_text", publish.ApologyDays), Path: "/x",
-		Code: office.Code, Office: office.Name, Other: ui.Link{URL: "/x", Label: l.T("public.ready")},
+		Code: office.Code, Office: office.Name, Other: sampler.Link(s, "public.ready"),
 		Fields: boardFields(l, []ui.Option{{Value: office.Code, Label: office.Place, Chosen: true}}, ""),
 		AsOf:   boardAge(l, publish.Board{}, true),
 	}
@@ -124,7 +124,7 @@ func sampleChecks(s *sampler.Sampler) {
 	for _, x := range []struct {
 		name   string
 		faults []ui.Problem
-	}{{"public-check", nil}, {"public-check-wrong", []ui.Problem{{Field: "file", Text: l.T("audit.no_receipt")}}}} {
+	}{{"public-check", nil}, {"public-check-wrong", ui.FaultAt(l, "file", "audit.no_receipt")}} {
 		form := checkForm(l, "", x.faults)
 		form.Once = "sample"
 		s.Add(x.name, "", form)

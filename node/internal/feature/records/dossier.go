@@ -36,10 +36,11 @@ func termTab(l text.Lang, f disposal.Fate, code string, who reader) desk.Tab {
 	if f.Until != "" {
 		until = l.Day(f.Until) + " (" + kept.Text + ")"
 	}
-	t := Term{Rows: []ui.Row{{Label: l.T("records.until"), Value: until}}}
+	t := Term{Rows: ui.Rows(l, "records.until", until)}
 	if f.Class.ID != "" {
-		t.Rows = append(t.Rows, ui.Row{Label: l.T("records.col.group"), Value: f.Class.Name.In(string(l))},
-			ui.Row{Label: l.T("records.col.basis"), Value: text.Address(f.Class.Basis, text.Lower(kept.Small))})
+		t.Rows = append(t.Rows, ui.Rows(l,
+			"records.col.group", f.Class.Name.In(string(l)),
+			"records.col.basis", text.Address(f.Class.Basis, text.Lower(kept.Small)))...)
 	}
 	switch {
 	case f.Hold == disposal.Ordered:

@@ -45,7 +45,7 @@ func (p *pages) due(c *site.Request, a directory.Account) error {
 	if err != nil {
 		return err
 	}
-	form := ui.Form{Once: site.NewOnce()}
+	form := site.NewForm()
 	if v != nil {
 		number, err := p.Propose(c.R.Context(), a, v["group"], c.Token(a, v))
 		if err == nil {
@@ -130,7 +130,7 @@ func period(l text.Lang, c retention.Class) ui.Cell {
 func classesPage(l text.Lang, s retention.Schedule, v disposal.Survey) ui.Board {
 	dossiers := ui.BoardSection{
 		Title: l.T("records.dossiers"),
-		Heads: heads(l,
+		Heads: ui.Heads(l,
 			"records.col.group", "records.col.period", "records.col.basis", "records.col.kept", "records.col.next"),
 	}
 	for _, c := range append(slices.Clone(s.Classes), retention.Class{}) {

@@ -38,7 +38,7 @@ func listsPage(l text.Lang, all []disposal.List, pager ui.Pager) ui.Board {
 	s := ui.BoardSection{
 		ID: "lists", Empty: l.T("records.no_lists"), Pages: &pager,
 		Links: []ui.Link{{URL: address(l, duePath), Label: l.T("records.make_list")}},
-		Heads: heads(l,
+		Heads: ui.Heads(l,
 			"records.col.list", "records.col.state", "records.dossiers", "records.col.entries", "records.proposer"),
 	}
 	for _, list := range all {
@@ -64,7 +64,7 @@ func listsPage(l text.Lang, all []disposal.List, pager ui.Pager) ui.Board {
 // onList is middleware that reads the list which the address names.
 func (p *pages) onList(
 	serve func(*site.Request, directory.Account, disposal.List) error,
-) func(*site.Request, directory.Account) error {
+) site.DeskHandler {
 	return func(c *site.Request, a directory.Account) error {
 		list, err := p.List(a, c.R.PathValue("number"))
 		if err != nil {
@@ -224,7 +224,7 @@ func partWords(p disposal.Part) destruction.Part {
 func (r Review) parts(l text.Lang) ui.Table {
 	t := ui.Table{
 		Wrap: "div", Amounts: true,
-		Heads: heads(l, "records.col.group", "records.col.year", "records.col.period", "records.col.listed"),
+		Heads: ui.Heads(l, "records.col.group", "records.col.year", "records.col.period", "records.col.listed"),
 	}
 	if r.Begun != 0 {
 		t.Heads = append(t.Heads, l.T("records.state.destroyed"))
@@ -301,14 +301,6 @@ func (r Review) steps(l text.Lang) (out []ui.Step) {
 		add("records.step.last_copy", true, ui.Step{At: last})
 	} else {
 		add("records.step.last_copy", false, ui.Step{Due: last})
-	}
-	return out
-}
-
-// heads returns the headings of a table's columns, by the keys of their words.
-func heads(l text.Lang, keys ...string) (out []string) {
-	for _, key := range keys {
-		out = append(out, l.T(key))
 	}
 	return out
 }

@@ -39,7 +39,7 @@ const copiesShown = 100
 func copiesSection(l text.Lang, first []erasure.Deferred, n int, name func(office string) string) ui.BoardSection {
 	s := ui.BoardSection{
 		ID: "copies", Title: l.T("records.copies", count(l, n)), Notes: []string{l.T("records.copies_note")},
-		Heads: heads(l, "records.dossiers", "records.state.destroyed", "records.col.state"),
+		Heads: ui.Heads(l, "records.dossiers", "records.state.destroyed", "records.col.state"),
 	}
 	for _, d := range first {
 		why := ui.Cell{Text: reason(l, disposal.Ordered)}
@@ -71,7 +71,7 @@ func ordersPage(l text.Lang, all []disposal.Order, pager ui.Pager, mayLift bool)
 	s := ui.BoardSection{
 		ID: "orders", Empty: l.T("records.no_orders"), Pages: &pager, Notes: []string{l.T("records.orders_note")},
 		Links: []ui.Link{{URL: address(l, ordersPath+"/new"), Label: l.T("records.hold")}},
-		Heads: heads(l, "records.reference", "records.col.covers", "records.col.state"),
+		Heads: ui.Heads(l, "records.reference", "records.col.covers", "records.col.state"),
 	}
 	for _, o := range all {
 		state := ui.Cell{Text: l.T("records.in_force")}

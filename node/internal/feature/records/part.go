@@ -64,7 +64,7 @@ func (v *partView) choose(all []disposal.Line) []disposal.Line {
 func (v partView) page(l text.Lang) ui.Board {
 	s := ui.BoardSection{
 		ID: "lines", Book: true, Pages: &v.pager, Empty: l.T("records.none_marked"),
-		Heads: heads(l, "records.col.code", "records.col.procedure", "records.col.ended", "records.col.state"),
+		Heads: ui.Heads(l, "records.col.code", "records.col.procedure", "records.col.ended", "records.col.state"),
 	}
 	mayTakeOut := v.Open() && !v.workbook
 	if mayTakeOut {

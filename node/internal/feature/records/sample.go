@@ -51,7 +51,7 @@ func dueSamples(s *sampler.Sampler) {
 	page := duePage(l, schedule, v, nil)
 	page.Once = "sample"
 	s.AddDesk("records-due", page)
-	page.Problems = []ui.Problem{{Text: l.T("records.fault.choose")}}
+	page.Problems = ui.FaultAt(l, "", "records.fault.choose")
 	s.AddDesk("records-due-wrong", page)
 	s.AddDesk("records-due-empty", duePage(l, schedule, disposal.Survey{At: s.Now}, nil))
 	s.AddDesk("records-classes", classesPage(l, schedule, v))

@@ -49,7 +49,7 @@ func (p *auditPages) addLine(c *site.Request, a directory.Account, line *ui.Coun
 }
 
 // run makes the handler of a button. Requests take turns, so impatient clicks do not slow the desk.
-func (p *auditPages) run(do func(context.Context) error) func(*site.Request, directory.Account) error {
+func (p *auditPages) run(do func(context.Context) error) site.DeskHandler {
 	return func(c *site.Request, a directory.Account) error {
 		if err := p.requireLeader(a); err != nil {
 			return err

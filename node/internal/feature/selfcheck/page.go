@@ -27,7 +27,7 @@ func (p *auditPages) show(c *site.Request, a directory.Account) error {
 		return err
 	}
 	l := c.Lang
-	page := ui.Board{Form: ui.Form{Once: site.NewOnce()}, Heading: l.T("selfcheck.title"), Answer: report.Verdict(l)}
+	page := ui.Board{Form: site.NewForm(), Heading: l.T("selfcheck.title"), Answer: report.Verdict(l)}
 	page.Alarm = report.NeedsAttention()
 	page.Sections = []ui.BoardSection{{Action: c.Base() + path, Button: l.T("selfcheck.again")}}
 	if !complete {
@@ -96,7 +96,7 @@ func differences(c *site.Request, t *store.Tx, r selfaudit.Result) ui.BoardSecti
 	l := c.Lang
 	s := ui.BoardSection{
 		Title: c.In(r.Title),
-		Heads: []string{l.T("selfcheck.records"), l.T("selfcheck.what"), l.T("selfcheck.remedy")},
+		Heads: ui.Heads(l, "selfcheck.records", "selfcheck.what", "selfcheck.remedy"),
 	}
 	for _, d := range slices.Concat(r.Differences, r.Matters) {
 		records := ui.Cell{Text: "–", URL: dossierURL(c, t, d), Code: true}
@@ -134,7 +134,7 @@ func overview(c *site.Request, report selfaudit.Report) ui.BoardSection {
 	l := c.Lang
 	s := ui.BoardSection{
 		Title: l.T("selfcheck.checks"), Text: l.T("selfcheck.checks_text"), Narrow: true,
-		Heads: []string{l.T("selfcheck.check"), l.T("selfcheck.compared"), l.T("selfcheck.result")},
+		Heads: ui.Heads(l, "selfcheck.check", "selfcheck.compared", "selfcheck.result"),
 	}
 	for _, r := range report.Checks {
 		s.Lines = append(s.Lines, ui.TableRow{Cells: []ui.Cell{
