@@ -111,7 +111,7 @@ func placeOf(o directory.Office, on directory.Date) directory.Text {
 func (p *pages) office(c *site.Request, o directory.Office, hours, foundAs string) Office {
 	o = c.Lookup.Contact(c, o.Code)
 	out := Office{Office: ui.Office{
-		Name: c.In(o.NameOn(c.Date())), Place: text.Upper(c.In(placeOf(o, c.Date()))), Phone: o.Phone,
+		Name: c.NameOf(o), Place: text.Upper(c.In(placeOf(o, c.Date()))), Phone: o.Phone,
 		Address: c.In(o.Address), Hours: hours,
 	}}
 	var former []string

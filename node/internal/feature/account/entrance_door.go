@@ -155,7 +155,7 @@ func (d *frontPages) enter(c *site.Request) error {
 
 // ask fetches a session in the place of the sign-in page, and tells whether the browser was sent for it.
 func (d *frontPages) ask(c *site.Request, next string) bool {
-	if c.User != "" || c.R.URL.Query().Has("asked") || c.Notice() != "" {
+	if c.User != "" || c.HasParam("asked") || c.Notice() != "" {
 		return false
 	}
 	form := c.Base() + "/sign-in?" + url.Values{"asked": {"1"}, "next": {next}}.Encode()

@@ -165,7 +165,7 @@ func (h *toolPages) page(c *site.Request, admin directory.Account, v url.Values)
 				c.Lang.Date(time.Unix(t.At, 0))),
 		})
 	}
-	made, _ := h.made.Take(c.R.URL.Query().Get("made"))
+	made, _ := h.made.Take(c.Param("made"))
 	c.ShowsSecret = made != nil
 	return Tools(c.Lang, h.issuer(), list, made, site.TypedAll(v)), nil
 }

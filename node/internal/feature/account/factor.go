@@ -63,7 +63,7 @@ func keyForm(c *site.Request, in *session.Ceremonies, k *session.Ceremony, actio
 }
 
 func (fp *factorPages) confirm(c *site.Request, a directory.Account) error {
-	next := c.Next(c.R.URL.Query().Get("next"))
+	next := c.Next(c.Param("next"))
 	if hasCode(a) && c.Clock.Ready() != nil { // a code cannot be checked without the time
 		return c.Redirect(site.ClockPath + "?next=" + url.QueryEscape(next))
 	}
@@ -313,7 +313,7 @@ func (fp *factorPages) keepFactor(
 
 // codes shows recovery codes, once.
 func (fp *factorPages) codes(c *site.Request, a directory.Account) error {
-	all, ok := fp.secrets.Take(string(a.ID) + "/" + c.R.URL.Query().Get("of"))
+	all, ok := fp.secrets.Take(string(a.ID) + "/" + c.Param("of"))
 	if !ok {
 		return c.Redirect("/desk/account")
 	}

@@ -240,7 +240,7 @@ func (h *SignInPages) signOut(c *site.Request) error {
 func (h *SignInPages) register(c *site.Request) error {
 	h.auth.Greet(c)
 	return c.Show(Register{
-		Form: site.NewForm(), Next: c.Next(c.R.URL.Query().Get("next")),
+		Form: site.NewForm(), Next: c.Next(c.Param("next")),
 		Fields: ui.RegisterFields(c.Lang, h.auth.GuestValues(c)),
 	})
 }

@@ -191,13 +191,13 @@ func (h *staffPages) showMemberAct(
 		p.Fields = append(GrantFields(c.Lang, v, c.Lookup.OwnFieldOptions(c, v["field"])),
 			ui.DecisionField(c.Lang, "delegation.reason", v.Get("reason")))
 	case "ungrant":
-		g, ok := grantNumber(c, x, cmp.Or(v.Get("n"), c.R.URL.Query().Get("n")))
+		g, ok := grantNumber(c, x, cmp.Or(v.Get("n"), c.Param("n")))
 		if !ok {
 			return site.ErrNotFound
 		}
 		p.Heading, p.Button, p.Danger = c.Lang.T("staff.take_do"), c.Lang.T("staff.take_do"), true
 		p.Text, p.Fields = x.Name+". "+c.Lang.T("staff.take_text", c.Lookup.Grant(c, g)), []ui.Field{why}
-		p.Hidden = []ui.Row{{Label: "n", Value: cmp.Or(v.Get("n"), c.R.URL.Query().Get("n"))}}
+		p.Hidden = []ui.Row{{Label: "n", Value: cmp.Or(v.Get("n"), c.Param("n"))}}
 		if g.Role == directory.Signatory {
 			p.Warning = c.Lang.T("appoint.end")
 			p.Hidden = append(p.Hidden, ui.Row{Label: "role", Value: string(g.Role)})
@@ -425,7 +425,7 @@ func (h *staffPages) citizenReset(c *site.Request, a directory.Account) error {
 	if !h.staff.Rights.IsAdmin(a) {
 		return directory.Errorf("reset", directory.Denied, "only the office's admin may")
 	}
-	if of := c.R.URL.Query().Get("of"); of != "" {
+	if of := c.Param("of"); of != "" {
 		return h.showReset(c, a, of)
 	}
 	return site.Reauthenticated(func(c *site.Request, _ directory.Account) error {

@@ -91,7 +91,7 @@ func (p *pages) book(c *site.Request, a directory.Account) error {
 
 // monthAsked is the month of the address, or else the last that has entries.
 func monthAsked(c *site.Request, months certify.Months) int {
-	if month, _ := strconv.Atoi(c.R.URL.Query().Get("month")); month >= 1 && month <= 12 {
+	if month, _ := strconv.Atoi(c.Param("month")); month >= 1 && month <= 12 {
 		return month
 	}
 	for i, t := range slices.Backward(months[:]) {

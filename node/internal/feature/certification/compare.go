@@ -24,7 +24,7 @@ func (p *pages) findings(c *site.Request, a directory.Account, scope certify.Sco
 		return []ui.Link{{Label: l.T("compare.damaged")}}, nil
 	}
 	for _, x := range found.Accounts {
-		at := c.Base() + "/desk/dossiers/" + x.Chain.String()
+		at := c.DeskURL(x.Chain)
 		if p.maySettle(a, x) {
 			at = settleURL(c, x.Chain)
 		}

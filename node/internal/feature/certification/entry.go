@@ -43,7 +43,7 @@ func (p *pages) entry(c *site.Request, a directory.Account) error {
 	out.Over = p.titled(c, out.Over)
 	out.Warnings = append(p.warningsOf(c, a, e), out.Warnings...)
 	if held.HasDossier {
-		at := c.Base() + "/desk/dossiers/" + e.Chain.String()
+		at := c.DeskURL(e.Chain)
 		out.Links = []ui.Link{{URL: at, Label: c.Lang.T("certify.open_dossier")}}
 	}
 	isThis := func(x certbook.Entry) bool { return x.Ref == e.Ref }

@@ -20,7 +20,7 @@ import (
 func (p *pages) inBooks(serve func(*pages, *site.Request, directory.Account) error) site.DeskHandler {
 	return func(c *site.Request, a directory.Account) (err error) {
 		chosen := *p
-		if chosen.books, err = p.books.Of(directory.OfficeCode(c.R.URL.Query().Get("office"))); err != nil {
+		if chosen.books, err = p.books.Of(directory.OfficeCode(c.Param("office"))); err != nil {
 			return err
 		}
 		return serve(&chosen, c, a)

@@ -81,7 +81,7 @@ func (p *pages) begin(
 	if s.Form, err = p.open(c, a); err != nil {
 		return nil, err
 	}
-	id := cmp.Or(s.Values.Get("dossier"), c.R.URL.Query().Get("dossier"))
+	id := cmp.Or(s.Values.Get("dossier"), c.Param("dossier"))
 	if id == "" {
 		return s, nil
 	}

@@ -152,7 +152,7 @@ func (p *pages) translator(c *site.Request, a directory.Account) error {
 		return certify.ErrDenied
 	}
 	form := func(in url.Values) ui.Ask {
-		if n, _ := strconv.Atoi(c.R.URL.Query().Get("n")); in == nil && n >= 1 && n <= len(s.Translators) {
+		if n, _ := strconv.Atoi(c.Param("n")); in == nil && n >= 1 && n <= len(s.Translators) {
 			t := s.Translators[n-1]
 			in = url.Values{"name": {t.Name}, "identity": {t.Identity}, "languages": {languagesOf(t)}, "basis": {t.Basis}}
 		}

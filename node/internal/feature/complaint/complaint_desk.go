@@ -126,7 +126,7 @@ func (h *complaintPages) atDesk(c *site.Request, a directory.Account) error {
 		}
 	}
 	if row, err := h.ledger.RowByCode("complaint", k.Dossier, func(store.Row) bool { return true }); err == nil {
-		to := c.Base() + "/desk/dossiers/" + row.Chain.String()
+		to := c.DeskURL(row.Chain)
 		out.Buttons = append(out.Buttons, ui.Link{URL: to, Label: c.Lang.T("complaint.see_dossier")})
 		if f := k.End().Finding; f == complaint.Right || f == complaint.Partly {
 			out.Text = c.Lang.T("complaint.mend")

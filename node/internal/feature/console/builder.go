@@ -127,7 +127,7 @@ func (b builderRequest) page(heading string, shown *formedit.Form, problems []ui
 
 // buildForm shows the outline, and moves a part up or down.
 func buildForm(b builderRequest) (err error) {
-	at := b.R.URL.Query().Get("at")
+	at := b.Param("at")
 	if b.v.Has("move") {
 		if at, err = movePart(b); err == nil {
 			return b.toOutline(at)

@@ -151,7 +151,7 @@ func (k checkRequest) absenceFilter() ui.Field {
 
 	for _, a := range []card.Absence{card.Removed, card.Unlisted} {
 		label := k.Lang.T("editor.absence."+string(a)) + " (" + strconv.Itoa(count[a]) + ")"
-		chosen := k.R.URL.Query().Get("absence") == string(a)
+		chosen := k.Param("absence") == string(a)
 		f.Options = append(f.Options, ui.Option{Value: string(a), Label: label, Chosen: chosen})
 	}
 	return f

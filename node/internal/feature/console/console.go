@@ -90,7 +90,7 @@ func (s stewardRequest) officeName(code directory.OfficeCode) string {
 	if !ok {
 		return string(code)
 	}
-	return s.In(o.NameOn(s.Date())) + " (" + string(code) + ")"
+	return s.NameOf(o) + " (" + string(code) + ")"
 }
 
 func lineOfCells(cells ...ui.Cell) ui.TableRow { return ui.TableRow{Cells: cells} }

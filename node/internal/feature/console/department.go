@@ -38,7 +38,7 @@ func (s stewardRequest) departmentName(code directory.OfficeCode) string {
 }
 
 func (k checkRequest) department() directory.OfficeCode {
-	return directory.OfficeCode(k.R.URL.Query().Get("department"))
+	return directory.OfficeCode(k.Param("department"))
 }
 
 func (k checkRequest) departmentFilter() ui.Field {

@@ -74,7 +74,7 @@ func (d draftRequest) action() string {
 }
 
 func (d draftRequest) outdated() bool {
-	return d.R.URL.Query().Get("seen") != strconv.Itoa(d.draft.Revision)
+	return d.Param("seen") != strconv.Itoa(d.draft.Revision)
 }
 
 func (d draftRequest) saveDraft() error { return d.centre.Save(d.ctx, d.who, d.draft) }
@@ -351,7 +351,7 @@ func takeCatalogueFile(d draftRequest) error {
 		return err
 	}
 
-	repeated := !d.R.URL.Query().Has("answers") && slices.Equal(before, d.draft.Items())
+	repeated := !d.HasParam("answers") && slices.Equal(before, d.draft.Items())
 	if repeated && len(before) > 0 { // an empty draft says so on its own page
 		return d.fault(site.FileControl, "centre.nothing_new")
 	}

@@ -176,7 +176,7 @@ func adopted(s stewardRequest, v *enteredVersion, posted url.Values) (editing.En
 // adoptEntered makes a draft of the entry that the post names, and proposes it if the editor says so. A draft with
 // errors is not proposed: its page lists them.
 func adoptEntered(s stewardRequest, all []*enteredVersion, posted url.Values) (draft string, _ error) {
-	i := slices.IndexFunc(all, func(v *enteredVersion) bool { return v.id == s.R.URL.Query().Get("adopt") })
+	i := slices.IndexFunc(all, func(v *enteredVersion) bool { return v.id == s.Param("adopt") })
 	if i < 0 {
 		return "", s.fault("", "adoption.gone")
 	}

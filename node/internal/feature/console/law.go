@@ -63,7 +63,7 @@ func actPath(number string) string { return "/law/act?number=" + url.QueryEscape
 // beginAct begins a draft, and leads to the page that takes the text of an act, or to the form of the one named.
 func beginAct(s stewardRequest) error {
 	next := "/law"
-	if number := s.R.URL.Query().Get("number"); number != "" {
+	if number := s.Param("number"); number != "" {
 		next = actPath(number)
 	}
 	return beginDraft(s, directory.Editor, next)

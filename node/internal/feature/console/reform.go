@@ -79,7 +79,7 @@ func planLink(s stewardRequest, p reform.Plan) ui.Link {
 const exampleAhead = 30
 
 func exportReform(s stewardRequest) error {
-	on, example := directory.Date(s.R.FormValue("on")), s.R.URL.Query().Has("example")
+	on, example := directory.Date(s.R.FormValue("on")), s.HasParam("example")
 	if example {
 		on = s.Date().AddDays(exampleAhead)
 	}

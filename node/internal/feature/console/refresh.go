@@ -134,7 +134,7 @@ func askedRefresh(s stewardRequest) (centre.Refresh, error) {
 
 // refreshDraft takes a procedure that is held back only if the address names it: the editor repairs it in the draft.
 func refreshDraft(s stewardRequest, r centre.Refresh) *centre.Draft {
-	if s.R.URL.Query().Has("code") && len(r.Changes) == 1 {
+	if s.HasParam("code") && len(r.Changes) == 1 {
 		r.Changes = []refresh.Change{r.Changes[0].ToRepair()}
 	}
 	return r.Draft(s.PostID(), directory.Terms{From: s.Date()}, maxRefreshed)

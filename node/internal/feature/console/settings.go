@@ -33,7 +33,7 @@ func editFormSettings(b builderRequest) error {
 }
 
 func editQuestion(b builderRequest) error {
-	id, parent := b.R.PathValue("question"), b.R.URL.Query().Get("within")
+	id, parent := b.R.PathValue("question"), b.Param("within")
 	if b.form.Has(id) {
 		p := settingsPage{
 			heading: b.form.Label(id), part: id, settings: b.form.Settings(id),

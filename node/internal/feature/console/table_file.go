@@ -40,7 +40,7 @@ func newImporters() map[string]*site.Importer {
 
 // postedTable returns an upload, or the file that the posted answers are about.
 func postedTable(d draftRequest) (site.Imported, error) {
-	importer := cmp.Or(d.importers[d.R.URL.Query().Get("table")], d.importers[ofProcedures])
+	importer := cmp.Or(d.importers[d.Param("table")], d.importers[ofProcedures])
 	file, err := importer.File(d.Request, d.who)
 	switch {
 	case err != nil:
@@ -68,7 +68,7 @@ func readTable(d draftRequest, kind string, file site.Imported, read func(editin
 
 // tableQuestions are those about the file that was just read, or that the address names. It is nil for none.
 func tableQuestions(d draftRequest) *ui.Meanings {
-	if upload := d.R.URL.Query().Get("upload"); upload != "" {
+	if upload := d.Param("upload"); upload != "" {
 		d.R.SetPathValue("id", upload)
 	}
 

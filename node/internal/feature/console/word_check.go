@@ -20,7 +20,7 @@ func checkWord(w wordRequest) error {
 	}
 	if !w.posted() {
 		var open []ui.Problem
-		if w.R.URL.Query().Has("open") {
+		if w.HasParam("open") {
 			open = w.questions().unsettled()
 		}
 		return w.showCheck(nil, open)
@@ -69,7 +69,7 @@ func (w wordRequest) showCheck(typed url.Values, problems []ui.Problem) error {
 	p.Over = w.heading("centre.form").Over
 	p.Back = w.here("")
 	p.Address = w.pageURL("")
-	p.Saved = w.R.URL.Query().Has("saved")
+	p.Saved = w.HasParam("saved")
 	p.Losses = w.losses()
 	return w.Show(p)
 }

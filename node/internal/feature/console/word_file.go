@@ -132,9 +132,9 @@ func (w wordRequest) choose(attached map[string]formfile.File, published resultd
 }
 
 func (w wordRequest) begin(attached map[string]formfile.File, published resultdoc.Template) error {
-	requirement := w.R.URL.Query().Get("attached")
+	requirement := w.Param("attached")
 	stored := attached[requirement]
-	if w.R.URL.Query().Has("published") {
+	if w.HasParam("published") {
 		stored = formfile.File{ID: published.Original.File, Name: "ket-qua-" + w.entry.Code}
 	}
 	name, file, err := w.chosenFile(stored)

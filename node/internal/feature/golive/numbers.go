@@ -162,7 +162,7 @@ func (p *checklistPages) showNumbers(
 			}
 		case s.issuer != nil:
 			receipts.Rows = append(receipts.Rows, s.row(l, in))
-		case s.needed || s.id == c.R.URL.Query().Get("kind"):
+		case s.needed || s.id == c.Param("kind"):
 			needed.Rows = append(needed.Rows, s.row(l, in))
 		default:
 			others.Rows = append(others.Rows, s.row(l, in))

@@ -275,7 +275,7 @@ func (h *mandatePages) give(c *site.Request, who premises.Citizen) error {
 	if err != nil {
 		return err
 	}
-	giver, most, managing := who.Name, mandate.MostPower(who.Identity), c.R.URL.Query().Get("for")
+	giver, most, managing := who.Name, mandate.MostPower(who.Identity), c.Param("for")
 	if managing != "" {
 		own, err := h.register.Of(c.R.Context(), who.Account).Find(managing)
 		if err != nil {

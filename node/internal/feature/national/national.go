@@ -109,7 +109,7 @@ func (h *differencePages) mend(c *site.Request, a directory.Account) error {
 
 // askedPage is the number of the page in the address, from 1 on.
 func askedPage(c *site.Request) int {
-	n, _ := strconv.Atoi(c.R.URL.Query().Get("page"))
+	n, _ := strconv.Atoi(c.Param("page"))
 	return min(max(n, 1), 1<<20)
 }
 
@@ -170,7 +170,7 @@ func (h *differencePages) dossierList(c *site.Request, title string, all []bridg
 	for _, w := range all {
 		code := ui.Cell{Text: w.Code, Small: h.officeName(c, w.Office), Code: true}
 		if row, err := h.branch.Ledger.RowByCode("list", w.Code, h.branch.Ledger.AnswersFor); err == nil {
-			code.URL = c.Base() + "/desk/dossiers/" + row.Chain.String()
+			code.URL = c.DeskURL(row.Chain)
 		}
 		out.Lines = append(out.Lines, ui.TableRow{Cells: []ui.Cell{
 			code, {Text: w.Words(c.Lang), Small: w.FaultWords(c.Lang)}, {Text: present.MomentOrNone(c.Lang, w.Since)},

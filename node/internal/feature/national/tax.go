@@ -148,7 +148,7 @@ func (h *taxPages) list(c *site.Request, a directory.Account) error {
 			news = l.T("national.tax.payment_came")
 		}
 		list.Lines = append(list.Lines, ui.TableRow{Cells: []ui.Cell{
-			{Text: u.Code, Small: c.Short(u.Procedure), Code: true, URL: c.Base() + "/desk/dossiers/" + u.Chain.String()},
+			{Text: u.Code, Small: c.Short(u.Procedure), Code: true, URL: c.DeskURL(u.Chain)},
 			{Text: news}, {Text: present.MomentOrNone(l, u.Since)},
 		}})
 	}

@@ -16,7 +16,7 @@ import (
 func (p deskPages) figures(c *site.Request, a directory.Account) error {
 	now := c.Date().Time().Year()
 	year := now
-	if c.R.URL.Query().Get("year") == strconv.Itoa(now-1) {
+	if c.Param("year") == strconv.Itoa(now-1) {
 		year--
 	}
 	counts, err := p.offers.Figures(c.R.Context(), a, year)

@@ -47,7 +47,7 @@ func officeListURL(c *site.Request, name string) string {
 
 // sameDivision ends the address of a list, so that it has the fields of the number that leads to it.
 func sameDivision(c *site.Request) string {
-	if c.R.URL.Query().Has(desk.Division) {
+	if c.HasParam(desk.Division) {
 		return "&" + desk.Division + "=1"
 	}
 	return ""

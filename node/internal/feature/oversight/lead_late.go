@@ -122,7 +122,7 @@ func (h *leadPages) late(c *site.Request, a directory.Account, in figures.Query)
 	all, err := h.delays(c, a, in)
 	title := c.Lang.T("lead.late")
 	for _, parameter := range []string{"who", "of"} {
-		if key := c.R.URL.Query().Get(parameter); key != "" {
+		if key := c.Param(parameter); key != "" {
 			all = slices.DeleteFunc(all, func(d delay) bool { return d.groupBy(parameter).key != key })
 			if len(all) > 0 {
 				title += ": " + all[0].groupBy(parameter).name

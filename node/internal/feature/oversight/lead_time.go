@@ -117,7 +117,7 @@ func paceSection(c *site.Request, in figures.Query, q figures.Quality, goal int)
 
 // stage lists the dossiers behind a bar of [stagesChart], those that stayed longest first.
 func (h *leadPages) stage(c *site.Request, a directory.Account, in figures.Query) error {
-	stage, known := report.ParseStage(c.R.URL.Query().Get("stage"))
+	stage, known := report.ParseStage(c.Param("stage"))
 	if !known {
 		return site.ErrNotFound
 	}

@@ -191,7 +191,7 @@ func (h *officePages) silent(c *site.Request, lines []figures.OfficeLine) (out [
 		case !there:
 			absent++
 		case !slices.ContainsFunc(lines, func(l figures.OfficeLine) bool { return l.Code == o.Code }):
-			names = append(names, c.In(o.NameOn(c.Date())))
+			names = append(names, c.NameOf(o))
 		}
 	}
 	if len(names) > 0 {

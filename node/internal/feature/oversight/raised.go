@@ -145,7 +145,7 @@ func (h *EscalationPages) list(c *site.Request, a directory.Account) error {
 	if len(urged.Lines) > 0 {
 		out.Sections = append(out.Sections, urged)
 	}
-	if which := c.R.URL.Query().Get("xlsx"); which != "below" && which != "urged" { // those lists have codes alone
+	if which := c.Param("xlsx"); which != "below" && which != "urged" { // those lists have codes alone
 		err = site.RecordWorkbook(c, h.made, own, func(x watch.Raised) digest.Digest { return x.Row.Chain })
 	}
 	if err != nil {

@@ -85,7 +85,7 @@ func (h *EscalationPages) sendUrge(c *site.Request, a directory.Account) error {
 	if err != nil {
 		return err
 	}
-	code, at := c.R.URL.Query().Get("code"), c.R.URL.Query().Get("office")
+	code, at := c.Param("code"), c.Param("office")
 
 	words := urgeText(c, v)
 	until, faults := site.TypedDay(c.Lang, v, "until")

@@ -32,7 +32,7 @@ func whyURL(c *site.Request, chain digest.Digest) string {
 }
 
 func dossierURL(c *site.Request, chain digest.Digest) string {
-	return c.Base() + "/desk/dossiers/" + chain.String()
+	return c.DeskURL(chain)
 }
 
 func (h *whyPages) keeper(c *site.Request, k report.Keeper) string {

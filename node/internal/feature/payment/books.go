@@ -14,12 +14,12 @@ import (
 
 // chosenBooks are those of the office that the address names, the own as a rule.
 func chosenBooks(c *site.Request, tl *till.Till) till.Books {
-	return tl.Books(directory.OfficeCode(c.R.URL.Query().Get("office")))
+	return tl.Books(directory.OfficeCode(c.Param("office")))
 }
 
 // inBooks keeps the choice of the office in an address.
 func inBooks(c *site.Request, address string) string {
-	office := c.R.URL.Query().Get("office")
+	office := c.Param("office")
 	if office == "" {
 		return address
 	}
@@ -111,7 +111,7 @@ func dossierURL(c *site.Request, tl *till.Till, chain digest.Digest) string {
 	if !tl.HasDossier(chain) {
 		return ""
 	}
-	return c.Base() + "/desk/dossiers/" + chain.String()
+	return c.DeskURL(chain)
 }
 
 func link(l text.Lang, key, address string) ui.Link { return ui.Link{URL: address, Label: l.T(key)} }

@@ -274,7 +274,7 @@ func (h *cashPages) takeOver(c *site.Request, a directory.Account) error {
 
 func (h *cashPages) sheet(c *site.Request, a directory.Account) error {
 	x, err := chosenBooks(c, h.cash.Till).Closing(a, c.R.PathValue("name"))
-	paper, ok := printout.ParsePaper(c.R.URL.Query().Get("paper"))
+	paper, ok := printout.ParsePaper(c.Param("paper"))
 	if err != nil || !ok {
 		return cmp.Or(err, error(site.ErrNotFound))
 	}

@@ -73,7 +73,7 @@ func (h *receiptPages) lookUp(c *site.Request) error {
 	h.auth.Greet(c)
 	f := ui.Field{
 		Name: "code", Label: c.Lang.T("bl.lookup_code"), Hint: c.Lang.T("bl.lookup_hint"), Kind: ui.TextField, Auto: "off",
-		Value: c.R.URL.Query().Get("code"),
+		Value: c.Param("code"),
 	}
 	out := ui.TillPage{Heading: c.Lang.T("bl.lookup")}
 	switch r, err := h.receipts.LookUp(f.Value); {
@@ -81,7 +81,7 @@ func (h *receiptPages) lookUp(c *site.Request) error {
 		return c.Show(receiptPage(c, h.receipts.Till, r, c.Base()+"/receipts/"+r.Lookup))
 	case directory.CodeOf(err) != directory.NotFound:
 		return err
-	case c.R.URL.Query().Has("code"):
+	case c.HasParam("code"):
 		out.Problems = ui.FaultAt(c.Lang, "code", "bl.lookup_none")
 		former, err := h.receipts.Former()
 		if err != nil {
@@ -104,7 +104,7 @@ func (h *receiptPages) file(c *site.Request) error {
 }
 
 func (h *receiptPages) send(c *site.Request, r ereceipt.Receipt) error {
-	switch paper, ok := printout.ParsePaper(c.R.URL.Query().Get("paper")); {
+	switch paper, ok := printout.ParsePaper(c.Param("paper")); {
 	case c.R.PathValue("format") == "xml":
 		b, err := h.receipts.XML(c.R.Context(), r)
 		if err != nil {
@@ -183,7 +183,7 @@ func (h *receiptPages) show(c *site.Request, r ereceipt.Receipt) error {
 func deskReceiptPage(c *site.Request, tl *till.Till, r ereceipt.Receipt) ui.TillPage {
 	at := c.Base() + receiptPath(r)
 	out := receiptPage(c, tl, r, at)
-	out.Back = c.Base() + "/desk/dossiers/" + r.Chain.String()
+	out.Back = c.DeskURL(r.Chain)
 	out.Rows = append(out.Rows, ui.Row{Label: c.Lang.T("bl.lookup_code"), Value: ereceipt.Grouped(r.Lookup)})
 	if r.CancelledAt == 0 {
 		out.Links = correctionLinks(c.Lang, at, out.Back)

@@ -52,7 +52,7 @@ func rateURL(c *site.Request, p directory.Procedure, offer tariff.Proposal) stri
 }
 
 func (h *ratePages) list(c *site.Request, a directory.Account) error {
-	in := url.Values{"fee": {c.R.URL.Query().Get("fee")}, "from": {c.Lang.Day(c.Date())}}
+	in := url.Values{"fee": {c.Param("fee")}, "from": {c.Lang.Day(c.Date())}}
 	return h.show(c, a, in, nil)
 }
 

@@ -44,7 +44,7 @@ func (h *moneyPages) unclosed(c *site.Request, a directory.Account) ([]ui.Count,
 
 func matterLink(c *site.Request, m money.Matter) ui.Cell {
 	if !m.Chain.IsZero() {
-		return ui.Cell{Text: m.Code, URL: c.Base() + "/desk/dossiers/" + m.Chain.String()}
+		return ui.Cell{Text: m.Code, URL: c.DeskURL(m.Chain)}
 	}
 
 	query := url.Values{"day": {c.Lang.Day(m.Day)}}

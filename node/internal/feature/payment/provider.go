@@ -180,7 +180,7 @@ func (h *receiptPages) serve(f providerForm) site.DeskHandler {
 		}
 
 		back := receiptPath(r)
-		if c.R.URL.Query().Has("list") {
+		if c.HasParam("list") {
 			back = receiptsPath
 		}
 

@@ -139,7 +139,7 @@ func (h *takingsPages) addDay(
 func (h *takingsPages) addDifferences(c *site.Request, out *Takings) error {
 	matters, err := h.cash.money.Glance()
 	for _, m := range matters {
-		page := c.Base() + "/desk/dossiers/" + m.Chain.String()
+		page := c.DeskURL(m.Chain)
 		named := slices.ContainsFunc(out.Findings, func(l ui.Link) bool { return l.URL == page })
 		if !named && (m.Kind == money.FeeOverpaid || m.Kind == money.FeeOwed) {
 			out.Findings = append(out.Findings, ui.Link{URL: page, Label: m.Code + ": " + c.In(m.What())})

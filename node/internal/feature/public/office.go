@@ -52,7 +52,7 @@ func (h *figurePages) office(c *site.Request) error {
 		return site.ErrNotFound
 	}
 	own := Series{
-		Lang: c.Lang, Months: s.months, chart: c.R.URL.Query().Get("chart"),
+		Lang: c.Lang, Months: s.months, chart: c.Param("chart"),
 		Of:  func(m audit.Month) (audit.Figures, bool) { v, ok := held.Latest(m); return v.Figures, ok },
 		URL: func(m audit.Month) string { return officeURL(c, o.Code, m) },
 	}

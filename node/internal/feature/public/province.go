@@ -125,7 +125,7 @@ func (h *figurePages) province(c *site.Request) error {
 		return err
 	}
 	all := Series{
-		Lang: c.Lang, Months: s.months, chart: c.R.URL.Query().Get("chart"),
+		Lang: c.Lang, Months: s.months, chart: c.Param("chart"),
 		Of:  func(m audit.Month) (audit.Figures, bool) { return s.totals[m].Figures, s.totals[m].offices > 0 },
 		URL: func(m audit.Month) string { return c.Base() + "/figures/months/" + m.String() },
 	}

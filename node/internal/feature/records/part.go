@@ -23,7 +23,7 @@ func (p *pages) part(c *site.Request, a directory.Account, list disposal.List) e
 	if err != nil {
 		return err
 	}
-	v := partView{List: list, part: n - 1, only: c.R.URL.Query().Has("marked"), workbook: site.WantsWorkbook(c)}
+	v := partView{List: list, part: n - 1, only: c.HasParam("marked"), workbook: site.WantsWorkbook(c)}
 	all = v.choose(all)
 	if err := site.FitsWorkbook(c, len(all)); err != nil {
 		return err

@@ -127,7 +127,7 @@ func dossierURL(c *site.Request, t *store.Tx, d reconcile.Difference) string {
 	case row.Kind == store.RowSubmission:
 		return c.Base() + "/desk/submissions/" + ledger.LineCode(row)
 	}
-	return c.Base() + "/desk/dossiers/" + d.Chain.String()
+	return c.DeskURL(d.Chain)
 }
 
 func overview(c *site.Request, report selfaudit.Report) ui.BoardSection {
