@@ -7,6 +7,7 @@ import (
 
 	"motcua/directory"
 	"motcua/node/apikey"
+	"motcua/node/internal/records/lifecycle"
 	"motcua/node/ledger"
 	"motcua/node/store"
 	"motcua/node/view"
@@ -35,8 +36,9 @@ func (s *service) ofPerson(c *call, q dossierQuery) (page view.Page, err error) 
 	if q.Search == "" || !c.key.Sees(apikey.PersonalAll) {
 		return page, nil
 	}
-	var rows []store.Row
-	err = o.Store.View(func(t *store.Tx) error { rows, err = rowsOfNumber(t, q.Search); return err })
+	rows, err := lifecycle.View(o.Store, func(t *store.Tx) ([]store.Row, error) {
+		return rowsOfNumber(t, q.Search)
+	})
 	if err != nil || len(rows) == 0 {
 		return page, err
 	}

@@ -16,6 +16,7 @@ import (
 	"motcua/directory/input"
 	"motcua/directory/journal"
 	"motcua/node/internal/base/sorting"
+	"motcua/node/internal/records/lifecycle"
 	"motcua/node/internal/recovery/revocation"
 	"motcua/node/premises"
 	"motcua/node/store"
@@ -105,7 +106,7 @@ func (ks *Keys) List(actor directory.Account) (all []Key, err error) {
 	if !ks.Rights.Leads(actor) {
 		return nil, directory.Errorf("keys", directory.Denied, "only an admin or a signatory of %s may", ks.Code)
 	}
-	err = ks.Store.View(func(t *store.Tx) error { all, err = readAll(t); return err })
+	all, err = lifecycle.View(ks.Store, readAll)
 	for i, k := range all {
 		if now, err := ks.compared(context.Background(), k); err == nil {
 			all[i] = now
@@ -219,8 +220,7 @@ func (ks *Keys) Find(name string) (Key, error) {
 }
 
 func (ks *Keys) byID(id string) (k Key, err error) {
-	err = ks.Store.View(func(t *store.Tx) error { k, err = read(t, id); return err })
-	return k, err
+	return lifecycle.View(ks.Store, func(t *store.Tx) (Key, error) { return read(t, id) })
 }
 
 func (ks *Keys) change(ctx context.Context, id string, f func(*store.Tx, *Key) error) error {

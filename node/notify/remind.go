@@ -12,6 +12,7 @@ import (
 	"motcua/crypto/digest"
 	"motcua/node/act"
 	"motcua/node/dossier"
+	"motcua/node/internal/records/lifecycle"
 	"motcua/node/ledger"
 	"motcua/node/notice"
 	"motcua/node/premises"
@@ -67,10 +68,8 @@ func (nt *Notifier) remindOf(ctx context.Context, r *store.Row) error {
 	}
 
 	id := reminderID(r.Chain, r.Due, news)
-	var stored bool
-	err := nt.Store.View(func(t *store.Tx) (err error) {
-		stored, err = hasReminder(t, r.Chain, id)
-		return err
+	stored, err := lifecycle.View(nt.Store, func(t *store.Tx) (bool, error) {
+		return hasReminder(t, r.Chain, id)
 	})
 	if err != nil || stored {
 		return err

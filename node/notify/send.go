@@ -14,6 +14,7 @@ import (
 	"motcua/node/internal/base/atom"
 	"motcua/node/internal/casework/status"
 	"motcua/node/internal/catalogue/contact"
+	"motcua/node/internal/records/lifecycle"
 	"motcua/node/notice"
 	"motcua/node/premises"
 	"motcua/node/store"
@@ -91,10 +92,8 @@ func (nt *Notifier) tellBy(ctx context.Context, c notice.Channel) error {
 	w := teller{notifier: nt, channel: c}
 	defer w.close()
 	for {
-		var due []store.Notice
-		err := nt.Store.View(func(t *store.Tx) (err error) {
-			due, err = t.Notices().Due(uint8(c), nt.Now().UnixMilli()+1, noticeBatch)
-			return err
+		due, err := lifecycle.View(nt.Store, func(t *store.Tx) ([]store.Notice, error) {
+			return t.Notices().Due(uint8(c), nt.Now().UnixMilli()+1, noticeBatch)
 		})
 		if err != nil || len(due) == 0 {
 			return err

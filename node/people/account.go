@@ -13,6 +13,7 @@ import (
 	"motcua/directory/client"
 	"motcua/node/internal/base/atom"
 	"motcua/node/internal/casework/vouched"
+	"motcua/node/internal/records/lifecycle"
 	"motcua/node/premises"
 	"motcua/node/store"
 )
@@ -119,10 +120,8 @@ func (ac *Accounts) newAccount(ctx context.Context, in Registration) (directory.
 
 // ConfirmProvisional has the directory take the accounts that were registered out of its reach.
 func (ac *Accounts) ConfirmProvisional(ctx context.Context) error {
-	var list []directory.Account
-	err := ac.Store.View(func(t *store.Tx) (err error) {
-		list, err = t.Accounts().Provisional(confirmBatch)
-		return err
+	list, err := lifecycle.View(ac.Store, func(t *store.Tx) ([]directory.Account, error) {
+		return t.Accounts().Provisional(confirmBatch)
 	})
 	if err != nil {
 		return err

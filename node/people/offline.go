@@ -8,6 +8,7 @@ import (
 	"motcua/directory"
 	"motcua/directory/journal"
 	"motcua/node/dossier"
+	"motcua/node/internal/records/lifecycle"
 	"motcua/node/store"
 )
 
@@ -24,11 +25,7 @@ const localAccesses = store.Book[localAccess]("people/local-access") // by accou
 
 // readRow returns a row of a book as it is now. It is zero if there is none.
 func readRow[T any](in *store.Store, book store.Book[T], name string) (row T, err error) {
-	err = in.View(func(t *store.Tx) error {
-		row, _, err = book.Get(t, name)
-		return err
-	})
-	return row, err
+	return lifecycle.Get(in, book, name)
 }
 
 // isBarred takes a row that cannot be read for a bar, which an admin can lift.

@@ -27,10 +27,8 @@ func (ac *Accounts) recordOf(a directory.Account) lifecycle.Record {
 func (ac *Accounts) scanAccounts(_ context.Context, in *store.Store, scan lifecycle.Scan) error {
 	const pageSize = 500
 	for after := directory.AccountID(""); ; {
-		var page []directory.Account
-		err := in.View(func(t *store.Tx) (err error) {
-			page, err = t.Accounts().List(after, pageSize)
-			return err
+		page, err := lifecycle.View(in, func(t *store.Tx) ([]directory.Account, error) {
+			return t.Accounts().List(after, pageSize)
 		})
 		for _, a := range page {
 			if err == nil && !a.Erased() {

@@ -11,6 +11,7 @@ import (
 	"motcua/directory/client"
 	"motcua/directory/command"
 	"motcua/directory/fold"
+	"motcua/node/internal/records/lifecycle"
 	"motcua/node/premises"
 	"motcua/node/store"
 )
@@ -238,7 +239,7 @@ const seenCards = store.Book[command.ProveIdentity]("people/seen")
 func (pf *Proofs) SawCard(ctx context.Context, officer, a directory.Account) error {
 	cmd := Shown{directory.ByDesk, a.Identity, a.Name}.command(a.ID)
 	cmd.By.Actor.Account, cmd.Seen = officer.ID, pf.Accounts.Now().Unix()
-	err := pf.Accounts.Store.Update(ctx, func(t *store.Tx) error { return seenCards.Put(t, a.Identity, *cmd) })
+	err := lifecycle.Put(ctx, pf.Accounts.Store, seenCards, a.Identity, *cmd)
 	if err == nil && pf.Accounts.Reach.IsQuick() && !pf.Accounts.Reach.IsSilent(premises.TheDirectory) {
 		soon, cancel := context.WithTimeout(ctx, premises.AskTime)
 		defer cancel()
@@ -265,11 +266,7 @@ func (pf *Proofs) reportAll(ctx context.Context) error {
 		return nil // the cards wait for an officer's next sign-in
 	}
 
-	var all []command.ProveIdentity
-	err := pf.Accounts.Store.View(func(t *store.Tx) (err error) {
-		all, err = seenCards.List(t, "", confirmBatch)
-		return err
-	})
+	all, err := lifecycle.List(pf.Accounts.Store, seenCards, "", confirmBatch)
 	for i := 0; i < len(all) && err == nil; i++ {
 		err = pf.report(ctx, all[i])
 	}

@@ -10,6 +10,7 @@ import (
 	"motcua/crypto/digest"
 	"motcua/crypto/wire"
 	"motcua/directory"
+	"motcua/node/internal/records/lifecycle"
 	"motcua/node/internal/recovery/revocation"
 	"motcua/node/premises"
 	"motcua/node/session"
@@ -108,8 +109,7 @@ func readStanding(t *store.Tx, id directory.AccountID) (s standing, err error) {
 }
 
 func (si *SignIns) standing(id directory.AccountID) (s standing, err error) {
-	err = si.Store.View(func(t *store.Tx) (err error) { s, err = readStanding(t, id); return err })
-	return s, err
+	return lifecycle.View(si.Store, func(t *store.Tx) (standing, error) { return readStanding(t, id) })
 }
 
 // changeStanding changes the standing of an account, durably. A change that says no leaves it as it was.

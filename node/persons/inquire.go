@@ -113,8 +113,9 @@ func (lk *Links) Inquire(ctx context.Context) {
 }
 
 func (lk *Links) inquireAll(ctx context.Context) error {
-	var all []inquiry
-	err := lk.Store.View(func(t *store.Tx) (err error) { all, err = get[[]inquiry](t, inquiriesName); return err })
+	all, err := lifecycle.View(lk.Store, func(t *store.Tx) ([]inquiry, error) {
+		return get[[]inquiry](t, inquiriesName)
+	})
 	if err != nil {
 		lk.Log.Error("questions about confirmed accounts not read", "err", err)
 	}

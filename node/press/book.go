@@ -14,6 +14,7 @@ import (
 	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/casework/party"
 	"motcua/node/internal/casework/status"
+	"motcua/node/internal/records/lifecycle"
 	"motcua/node/ledger"
 	"motcua/node/letter"
 	"motcua/node/premises"
@@ -177,10 +178,8 @@ func (p *Press) rowOf(actor directory.Account, typed string) (store.Row, error) 
 	if !ok {
 		return store.Row{}, unknownCode(typed)
 	}
-	var rows []store.Row
-	err := p.Store.View(func(t *store.Tx) (err error) {
-		rows, err = t.Rows().ByTerm(strings.ToLower(code), ledger.MaxShared)
-		return err
+	rows, err := lifecycle.View(p.Store, func(t *store.Tx) ([]store.Row, error) {
+		return t.Rows().ByTerm(strings.ToLower(code), ledger.MaxShared)
 	})
 	for _, r := range rows {
 		if (r.Kind == store.RowChild || r.Code != "" && p.Ledger.AnswersFor(r)) && p.Rights.SeesRow(actor, r) {

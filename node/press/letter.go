@@ -17,6 +17,7 @@ import (
 	"motcua/node/internal/casework/slip"
 	"motcua/node/internal/catalogue/local"
 	"motcua/node/internal/catalogue/terms"
+	"motcua/node/internal/records/lifecycle"
 	"motcua/node/ledger"
 	"motcua/node/letter"
 	"motcua/node/premises"
@@ -200,8 +201,7 @@ func actorOf(t ledger.Tree, l letter.Letter) dossier.Actor {
 // number is a letter's place in this office's series of the year. Another office's letter has none here. One that
 // this office wrote before it had a series, or regained after a loss, is numbered after its dossier.
 func (p *Press) number(l letter.Letter, serial string) (string, error) {
-	var n uint32
-	err := p.Store.View(func(t *store.Tx) (err error) { n, err = t.Prints().NumberOf(l.Event); return err })
+	n, err := lifecycle.View(p.Store, func(t *store.Tx) (uint32, error) { return t.Prints().NumberOf(l.Event) })
 	switch {
 	case err != nil || l.Office != string(p.Code):
 		return "", err

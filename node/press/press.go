@@ -10,6 +10,7 @@ import (
 	"motcua/directory"
 	"motcua/node/dossier"
 	"motcua/node/formset"
+	"motcua/node/internal/records/lifecycle"
 	"motcua/node/ledger"
 	"motcua/node/peer"
 	"motcua/node/premises"
@@ -109,7 +110,7 @@ func (p *Press) worded(ctx context.Context, name string,
 
 // kept is nil for what is not kept. What the disk has damaged is made again, from the same events.
 func (p *Press) kept(name string) (b []byte, err error) {
-	err = p.Store.View(func(t *store.Tx) error { b, err = t.Prints().Get(name); return err })
+	b, err = lifecycle.View(p.Store, func(t *store.Tx) ([]byte, error) { return t.Prints().Get(name) })
 	return b, ledger.UnlessDamaged(err)
 }
 

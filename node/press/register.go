@@ -13,6 +13,7 @@ import (
 	"motcua/crypto/digest"
 	"motcua/crypto/wire"
 	"motcua/directory"
+	"motcua/node/internal/records/lifecycle"
 	"motcua/node/ledger"
 	"motcua/node/letter"
 	"motcua/node/printout"
@@ -97,8 +98,7 @@ func (p *Press) Issued(actor directory.Account, n int) ([]Register, error) {
 }
 
 func (p *Press) issued(list string, n int) (out []Register, err error) {
-	var all [][]byte
-	err = p.Store.View(func(t *store.Tx) error { all, err = t.Prints().Under(list, n); return err })
+	all, err := lifecycle.View(p.Store, func(t *store.Tx) ([][]byte, error) { return t.Prints().Under(list, n) })
 	out, err = make([]Register, len(all)), ledger.UnlessDamaged(err) // the store has reported the damage
 	for i, b := range all {
 		err = errors.Join(err, wire.UnmarshalKept(b, &out[i]))

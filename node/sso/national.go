@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"motcua/node/internal/provider/probe"
+	"motcua/node/internal/records/lifecycle"
 	"motcua/node/notice"
 	"motcua/node/openid"
 	"motcua/node/premises"
@@ -70,7 +71,7 @@ func (n National) Note(ctx context.Context, result error) {
 	if now == n.lastOutcome() {
 		return
 	}
-	if err := n.Store.Update(ctx, func(t *store.Tx) error { return outcomes.Put(t, "national", now) }); err != nil {
+	if err := lifecycle.Put(ctx, n.Store, outcomes, "national", now); err != nil {
 		n.Log.Debug("outcome of a sign-in not kept", "err", err)
 	}
 }

@@ -19,6 +19,7 @@ import (
 	"motcua/directory"
 	"motcua/directory/journal"
 	"motcua/node/internal/base/sorting"
+	"motcua/node/internal/records/lifecycle"
 	"motcua/node/internal/recovery/revocation"
 	"motcua/node/ledger"
 	"motcua/node/openid"
@@ -78,7 +79,7 @@ func (ts *Tools) List(admin directory.Account) (out []Tool, err error) {
 	if err := ts.Rights.RequireAdmin("tools", admin); err != nil {
 		return nil, err
 	}
-	err = ts.Store.View(func(t *store.Tx) (err error) { out, err = tools.List(t, "", MaxTools); return err })
+	out, err = lifecycle.List(ts.Store, tools, "", MaxTools)
 	out = slices.DeleteFunc(out, func(t Tool) bool {
 		_ = ts.check(t.ID) // one that is held back stays in the list
 		_, kept := ts.stored(t.ID)
@@ -169,8 +170,7 @@ func (ts *Tools) Client(id string) (openid.Client, bool) {
 func (ts *Tools) Key(ctx context.Context) (*rsa.PrivateKey, error) {
 	ts.mu.Lock()
 	defer ts.mu.Unlock()
-	var kept []byte
-	err := ts.Store.View(func(t *store.Tx) (err error) { kept, _, err = keys.Get(t, "rs256"); return err })
+	kept, err := lifecycle.Get(ts.Store, keys, "rs256")
 	if ledger.UnlessDamaged(err) != nil {
 		return nil, err
 	}

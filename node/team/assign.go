@@ -5,6 +5,7 @@ import (
 
 	"motcua/crypto/digest"
 	"motcua/directory"
+	"motcua/node/internal/records/lifecycle"
 	"motcua/node/ledger"
 	"motcua/node/premises"
 	"motcua/node/store"
@@ -97,7 +98,7 @@ func (tm *Team) commit(ctx context.Context, token string, write func(*store.Tx) 
 // Row reads the row of a chain of this office for somebody who may see it.
 func (tm *Team) Row(actor directory.Account, chain digest.Digest) (row store.Row, err error) {
 	const op = "work on dossier"
-	err = tm.Store.View(func(t *store.Tx) error { row, err = t.Rows().Get(chain); return err })
+	row, err = lifecycle.View(tm.Store, func(t *store.Tx) (store.Row, error) { return t.Rows().Get(chain) })
 	if err == nil && !row.Own() {
 		err = store.ErrNotFound
 	}

@@ -7,6 +7,7 @@ import (
 	"motcua/directory"
 	"motcua/node/act"
 	"motcua/node/internal/base/sorting"
+	"motcua/node/internal/records/lifecycle"
 	"motcua/node/ledger"
 	"motcua/node/store"
 )
@@ -74,8 +75,7 @@ func (ro *Roster) findHeads() {
 // Headed returns the fields of which somebody is the head of division today. It reads little in an office without any.
 // For "" it returns all fields that have a head.
 func (tm *Team) Headed(id directory.AccountID) (fields []string, err error) {
-	var named [][]string
-	err = tm.Store.View(func(t *store.Tx) (err error) { named, err = heads.List(t, "", 1); return err })
+	named, err := lifecycle.List(tm.Store, heads, "", 1)
 	if err != nil || len(named) == 0 {
 		return nil, err
 	}

@@ -13,6 +13,7 @@ import (
 	"motcua/directory"
 	"motcua/directory/input"
 	"motcua/node/internal/base/lazy"
+	"motcua/node/internal/records/lifecycle"
 	"motcua/node/ledger"
 	"motcua/node/store"
 	"motcua/node/text"
@@ -100,11 +101,7 @@ var registerEntry = lazy.Regexp(`^Số .*, ngày \d\d/\d\d/\d{4}$`)
 // Written counts the notes of a row that somebody has typed. It leaves out the entries that only say that a draft was
 // proposed or reviewed. Those have no mark but their words, also in the journals of earlier releases.
 func (tm *Team) Written(r *store.Row) (n int) {
-	var entries []Entry
-	err := tm.Store.View(func(t *store.Tx) (err error) {
-		entries, err = journal.List(t, r.Chain.String(), math.MaxInt)
-		return err
-	})
+	entries, err := lifecycle.List(tm.Store, journal, r.Chain.String(), math.MaxInt)
 	if err != nil { // the dossier's page reports it
 		return r.Handling.Notes
 	}

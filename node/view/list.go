@@ -9,6 +9,7 @@ import (
 	"motcua/directory"
 	"motcua/node/dossier"
 	"motcua/node/internal/casework/match"
+	"motcua/node/internal/records/lifecycle"
 	"motcua/node/ledger"
 	"motcua/node/premises"
 	"motcua/node/store"
@@ -80,7 +81,7 @@ func (ls *Lists) List(ctx context.Context, actor directory.Account, f Filter) (p
 			return p, err
 		}
 	}
-	err = ls.Store.View(func(t *store.Tx) error { p, err = rd.fromDisk(t); return err })
+	p, err = lifecycle.View(ls.Store, rd.fromDisk)
 	if code, ok := dossier.NormalCode(f.Search); ok && err == nil && p.Total == 0 {
 		err = ls.Ledger.LostHere(code, ledger.AnyTrack)
 	}
@@ -105,7 +106,7 @@ func (rd *reading) fromMemory() (p Page, err error) {
 	}
 	rows = slices.DeleteFunc(rows, func(r *store.Row) bool { return !rd.listed(r) })
 	choices := rd.choicesOf(rows)
-	err = rd.Store.View(func(t *store.Tx) error { p, err = rd.pageOf(t, rows, order); return err })
+	p, err = lifecycle.View(rd.Store, func(t *store.Tx) (Page, error) { return rd.pageOf(t, rows, order) })
 	p.Choices = choices
 	return p, err
 }

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"motcua/directory"
+	"motcua/node/internal/records/lifecycle"
 	"motcua/node/ledger"
 	"motcua/node/store"
 )
@@ -18,10 +19,8 @@ func (ls *Lists) OthersOf(actor directory.Account, v Dossier) ([]Line, error) {
 	if v.Applicant.Identity == "" {
 		return nil, nil
 	}
-	var rows []store.Row
-	err := ls.Store.View(func(t *store.Tx) (err error) {
-		rows, err = ledger.RowsOf(t, v.Applicant.Identity, maxOthers)
-		return err
+	rows, err := lifecycle.View(ls.Store, func(t *store.Tx) ([]store.Row, error) {
+		return ledger.RowsOf(t, v.Applicant.Identity, maxOthers)
 	})
 	return ls.lines(slices.DeleteFunc(rows, func(r store.Row) bool {
 		return r.Chain == v.Chain || r.Chain == v.Root || r.Copy || !ls.Rights.SeesRow(actor, r)

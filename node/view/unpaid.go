@@ -8,6 +8,7 @@ import (
 	"motcua/crypto/wire"
 	"motcua/node/dossier"
 	"motcua/node/internal/casework/unpaid"
+	"motcua/node/internal/records/lifecycle"
 	"motcua/node/ledger"
 	"motcua/node/premises"
 	"motcua/node/sheet"
@@ -50,11 +51,7 @@ func (pt *Portal) unpaidFee(row store.Row) unpaid.Fee {
 
 // refuseUnpaid keeps a result that waits for its fee from an applicant who knows its address.
 func (pt *Portal) refuseUnpaid(root, blob digest.Digest) error {
-	var row store.Row
-	err := pt.Store.View(func(t *store.Tx) (err error) {
-		row, err = t.Rows().Get(root)
-		return err
-	})
+	row, err := lifecycle.View(pt.Store, func(t *store.Tx) (store.Row, error) { return t.Rows().Get(root) })
 	if err != nil {
 		return premises.AsNotFound("file", err)
 	}

@@ -13,6 +13,7 @@ import (
 	"motcua/node/internal/base/atom"
 	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/casework/vouched"
+	"motcua/node/internal/records/lifecycle"
 	"motcua/node/lobby"
 	"motcua/node/peer"
 	"motcua/node/premises"
@@ -77,11 +78,7 @@ type Change struct {
 
 // Plan returns what the office offers. It is off until an admin has set it.
 func (s *Service) Plan() (p Plan, err error) {
-	err = s.Store.View(func(t *store.Tx) (err error) {
-		p, err = readPlan(t)
-		return err
-	})
-	return p, err
+	return lifecycle.View(s.Store, readPlan)
 }
 
 func readPlan(t *store.Tx) (Plan, error) {

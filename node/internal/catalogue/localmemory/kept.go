@@ -9,6 +9,7 @@ import (
 	"motcua/directory"
 	"motcua/node/internal/catalogue/localversions"
 	"motcua/node/internal/module"
+	"motcua/node/internal/records/lifecycle"
 	"motcua/node/peer"
 	"motcua/node/store"
 )
@@ -31,11 +32,7 @@ func (m *Memory) KeptModule() module.Module {
 
 // bindAll keeps the versions of the dossiers that an earlier release has stored. It reads no dossier.
 func (m *Memory) bindAll(ctx context.Context) error {
-	var used []store.Row
-	err := m.Store.View(func(t *store.Tx) (err error) {
-		used, err = t.Rows().Procedures()
-		return err
-	})
+	used, err := lifecycle.View(m.Store, func(t *store.Tx) ([]store.Row, error) { return t.Rows().Procedures() })
 
 	for _, row := range used {
 		bind := func(t *store.Tx) error { return m.Kept.Bind(t, row.Procedure, row.ProcVersion, m.Today()) }

@@ -90,11 +90,7 @@ func put(t *store.Tx, r Remembered) error {
 
 // List returns all entries, in the order of their codes.
 func (m *Memory) List() (all []Remembered, err error) {
-	err = m.Store.View(func(t *store.Tx) (err error) {
-		all, err = latest.List(t, "", maxRemembered)
-		return err
-	})
-	return all, err
+	return lifecycle.List(m.Store, latest, "", maxRemembered)
 }
 
 // Overruled tells whether the catalogue has a procedure in the place of an entry, has withdrawn it, or lists it

@@ -55,10 +55,8 @@ func (b *Books) withChangedEntries(scope reconcile.Scope) (reconcile.Scope, erro
 	if scope.Whole {
 		return scope, nil
 	}
-	var chains []digest.Digest
-	err := b.Store.View(func(t *store.Tx) (err error) {
-		chains, err = b.takingsOf(t, Scope{Period: scope.Period, Takings: true})
-		return err
+	chains, err := lifecycle.View(b.Store, func(t *store.Tx) ([]digest.Digest, error) {
+		return b.takingsOf(t, Scope{Period: scope.Period, Takings: true})
 	})
 	wider := scope
 	wider.Chains = func(visit func(digest.Digest) error) error {

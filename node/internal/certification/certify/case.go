@@ -10,6 +10,7 @@ import (
 	"motcua/node/dossier"
 	"motcua/node/internal/certification/certbook"
 	"motcua/node/internal/records/custody"
+	"motcua/node/internal/records/lifecycle"
 	"motcua/node/ledger"
 	"motcua/node/store"
 )
@@ -67,11 +68,7 @@ const handedCases = store.Book[handedCase]("certify/handed") // by chain, withou
 
 // CaseOf reads what the books have of a dossier. The caller has checked that the reader may see that dossier.
 func (b *Books) CaseOf(chain digest.Digest) (c Case, err error) {
-	err = b.Store.View(func(t *store.Tx) error {
-		c, err = b.caseOf(t, chain)
-		return err
-	})
-	return c, err
+	return lifecycle.View(b.Store, func(t *store.Tx) (Case, error) { return b.caseOf(t, chain) })
 }
 
 func (b *Books) caseOf(t *store.Tx, chain digest.Digest) (Case, error) {

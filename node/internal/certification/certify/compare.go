@@ -7,6 +7,7 @@ import (
 	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/node/internal/certification/certbook"
+	"motcua/node/internal/records/lifecycle"
 	"motcua/node/ledger"
 	"motcua/node/store"
 	"motcua/node/text"
@@ -147,11 +148,7 @@ func (b *Books) takingsOf(t *store.Tx, s Scope) ([]digest.Digest, error) {
 
 // AccountOf compares the records of one dossier.
 func (b *Books) AccountOf(chain digest.Digest) (a Account, err error) {
-	err = b.Store.View(func(t *store.Tx) error {
-		a, err = b.accountOf(t, chain)
-		return err
-	})
-	return a, err
+	return lifecycle.View(b.Store, func(t *store.Tx) (Account, error) { return b.accountOf(t, chain) })
 }
 
 func (b *Books) accountOf(t *store.Tx, chain digest.Digest) (Account, error) {

@@ -53,9 +53,8 @@ func (b *Books) ContractOf(e certbook.Entry) (contract certbook.Entry, err error
 	if e.Contract == (certbook.Contract{}) {
 		return contract, nil
 	}
-	err = b.Store.View(func(t *store.Tx) error {
-		contract, err = b.contractOf(t, e)
-		return err
+	contract, err = lifecycle.View(b.Store, func(t *store.Tx) (certbook.Entry, error) {
+		return b.contractOf(t, e)
 	})
 	if err == nil && (e.Kind != certbook.Amendment || !isAmendable(contract)) {
 		err = refusal(RuleEntry, "certify.no_contract")

@@ -11,6 +11,7 @@ import (
 	"motcua/directory"
 	"motcua/node/dossier"
 	"motcua/node/internal/certification/certbook"
+	"motcua/node/internal/records/lifecycle"
 	"motcua/node/ledger"
 	"motcua/node/papers"
 	"motcua/node/premises"
@@ -82,8 +83,9 @@ func (b *Books) ECopyOf(e certbook.Entry) (c ECopy, err error) {
 
 // Unscanned lists at most [MaxListed] entries whose original is still to be scanned.
 func (b *Books) Unscanned() (out []certbook.Entry, err error) {
-	err = b.Store.View(func(t *store.Tx) error { out, err = listed(t, unscanned, "", MaxListed); return err })
-	return out, err
+	return lifecycle.View(b.Store, func(t *store.Tx) ([]certbook.Entry, error) {
+		return listed(t, unscanned, "", MaxListed)
+	})
 }
 
 // CheckKeys refuses an electronic copy that the office, or the signer who is named, has no key for. It does not ask

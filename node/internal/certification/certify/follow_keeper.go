@@ -11,6 +11,7 @@ import (
 	"motcua/node/dossier"
 	"motcua/node/internal/certification/certbook"
 	"motcua/node/internal/records/custody"
+	"motcua/node/internal/records/lifecycle"
 	"motcua/node/ledger"
 	"motcua/node/store"
 )
@@ -38,11 +39,7 @@ const billed = store.Book[uint64]("certify/billed")
 
 // TellKeepers calls send for each book at another office that has entries of a dossier whose bill changes.
 func (b *Books) TellKeepers(before, after dossier.State, pl dossier.Plan, send func(string, BillChange) error) error {
-	var handed handedCase
-	err := b.Store.View(func(t *store.Tx) (err error) {
-		handed, _, err = handedCases.Get(t, after.Chain.String())
-		return err
-	})
+	handed, err := lifecycle.Get(b.Store, handedCases, after.Chain.String())
 	if err != nil {
 		return ledger.UnlessDamaged(err) // a damaged book stops no payment
 	}

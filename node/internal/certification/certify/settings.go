@@ -8,6 +8,7 @@ import (
 	"motcua/directory"
 	"motcua/directory/fold"
 	"motcua/node/internal/certification/certbook"
+	"motcua/node/internal/records/lifecycle"
 	"motcua/node/store"
 )
 
@@ -68,8 +69,7 @@ func languageKey(name string) string { return fold.Fold(certbook.LanguageName(na
 
 // Settings reads the settings.
 func (b *Books) Settings() (s Settings, err error) {
-	err = b.Store.View(func(t *store.Tx) error { s, _, err = settings.Get(t, ""); return err })
-	return s, err
+	return lifecycle.Get(b.Store, settings, "")
 }
 
 // TitleInSettings returns the title that the settings have of a person. It counts where no other is known.

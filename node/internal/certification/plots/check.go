@@ -12,6 +12,7 @@ import (
 	"motcua/directory"
 	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/certification/land"
+	"motcua/node/internal/records/lifecycle"
 	"motcua/node/premises"
 	"motcua/node/reuse"
 	"motcua/node/store"
@@ -93,8 +94,7 @@ func (r *Register) AskAll(ctx context.Context) {
 	offices, _ := r.others() // addStanding reports what cannot be read
 	group.Go(func() { r.regainOwn(ctx, offices) })
 	for _, office := range offices {
-		var heard hearing
-		err := r.Store.View(func(t *store.Tx) (err error) { heard, err = recent.of(t, office); return err })
+		heard, err := lifecycle.View(r.Store, func(t *store.Tx) (hearing, error) { return recent.of(t, office) })
 		if err == nil && heard.isCurrent(now) {
 			continue
 		}

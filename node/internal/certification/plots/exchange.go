@@ -11,6 +11,7 @@ import (
 	"motcua/crypto/job"
 	"motcua/directory"
 	"motcua/node/internal/base/sorting"
+	"motcua/node/internal/records/lifecycle"
 	"motcua/node/peer"
 	"motcua/node/premises"
 	"motcua/node/reuse"
@@ -157,8 +158,7 @@ func (s source) catchUp(ctx context.Context) error {
 
 // fetch gets the pointers of a span, of which the source has a sum. It descends to the days that differ.
 func (s source) fetch(ctx context.Context, of span, theirs sum) error {
-	var ours sum
-	err := s.register.Store.View(func(t *store.Tx) (err error) { ours, _, err = sums.Get(t, of.key()); return err })
+	ours, err := lifecycle.Get(s.register.Store, sums, of.key())
 	length, divisible := finer[len(of.Period)]
 	if err != nil || ours == theirs || theirs.Count == 0 {
 		return err

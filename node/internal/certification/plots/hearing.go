@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"motcua/directory"
+	"motcua/node/internal/records/lifecycle"
 	"motcua/node/ledger"
 	"motcua/node/store"
 )
@@ -111,5 +112,5 @@ func (r *Register) noteOlder(ctx context.Context, office directory.OfficeCode) e
 		return err
 	}
 	heard.Older = true
-	return r.Store.Update(ctx, func(t *store.Tx) error { return hearings.Put(t, string(office), heard) })
+	return lifecycle.Put(ctx, r.Store, hearings, string(office), heard)
 }

@@ -3,17 +3,14 @@ package plots
 import (
 	"slices"
 
+	"motcua/node/internal/records/lifecycle"
 	"motcua/node/store"
 )
 
 // Known is what this node knows of the plots of an entry or a stop notice. It asks no other office, and logs no
 // lookup: the caller has checked that the reader may see that record.
 func (r *Register) Known(on []Plot) (found []Finding, err error) {
-	err = r.Store.View(func(t *store.Tx) error {
-		found, err = r.find(t, on, nil)
-		return err
-	})
-	return found, err
+	return lifecycle.View(r.Store, func(t *store.Tx) ([]Finding, error) { return r.find(t, on, nil) })
 }
 
 // LiesOutside tells whether this is a commune's office, and a plot is known to lie in another commune.

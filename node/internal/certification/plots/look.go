@@ -12,6 +12,7 @@ import (
 	"motcua/node/dossier"
 	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/records/custody"
+	"motcua/node/internal/records/lifecycle"
 	"motcua/node/people"
 	"motcua/node/store"
 )
@@ -85,7 +86,7 @@ func (r *Register) recordLook(ctx context.Context, a directory.Account, on []Plo
 	if len(taken) == 0 {
 		return nil
 	}
-	return r.Store.Update(ctx, func(t *store.Tx) error { return looks.Put(t, lookPrefix(look.By.At)+rand.Text(), look) })
+	return lifecycle.Put(ctx, r.Store, looks, lookPrefix(look.By.At)+rand.Text(), look)
 }
 
 // Looks returns the access log of a day, the latest first. It is for those who lead the office.

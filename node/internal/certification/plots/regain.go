@@ -28,8 +28,7 @@ func restorePointer(t *store.Tx, _ string, p pointer) error { return keep(t, p) 
 // regainOwn asks other offices for this office's pointers, once for a loss of data. A lookup cannot wait for the next
 // comparison: it would say that a plot has no stop notice.
 func (r *Register) regainOwn(ctx context.Context, offices []directory.OfficeCode) {
-	var loss int64
-	err := r.Store.View(func(t *store.Tx) (err error) { loss, err = ledger.LastLoss(t); return err })
+	loss, err := lifecycle.View(r.Store, ledger.LastLoss)
 	r.mu.Lock()
 	done := r.regained == loss
 	r.mu.Unlock()

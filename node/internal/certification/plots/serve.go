@@ -8,6 +8,7 @@ import (
 
 	"motcua/crypto/limit"
 	"motcua/directory"
+	"motcua/node/internal/records/lifecycle"
 	"motcua/node/peer"
 	"motcua/node/reuse"
 	"motcua/node/store"
@@ -108,8 +109,7 @@ func (s *server) parts(_ context.Context, of span) (out map[string]sum, err erro
 	if _, divisible := finer[len(of.Period)]; !divisible {
 		return nil, directory.Errorf("plots", directory.Invalid, "the period has no parts")
 	}
-	err = s.Store.View(func(t *store.Tx) (err error) { out, err = of.parts(t); return err })
-	return out, err
+	return lifecycle.View(s.Store, of.parts)
 }
 
 func (s *server) page(_ context.Context, q pageQuestion) (out page, err error) {

@@ -18,6 +18,7 @@ import (
 	"motcua/node/form"
 	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/certification/land"
+	"motcua/node/internal/records/lifecycle"
 	"motcua/node/ledger"
 	"motcua/node/premises"
 	"motcua/node/store"
@@ -156,8 +157,7 @@ func (r *Register) Stop(a directory.Account, id string) (s Stop, err error) {
 	if err := r.RequireLooker(a); err != nil {
 		return s, err
 	}
-	err = r.Store.View(func(t *store.Tx) (err error) { s, err = r.stopAt(t, id); return err })
-	return s, err
+	return lifecycle.View(r.Store, func(t *store.Tx) (Stop, error) { return r.stopAt(t, id) })
 }
 
 func (r *Register) answersFor(id string) bool {

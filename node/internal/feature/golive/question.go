@@ -11,6 +11,7 @@ import (
 
 	"motcua/directory"
 	"motcua/node/internal/casework/serial"
+	"motcua/node/internal/records/lifecycle"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
 	"motcua/node/letter"
@@ -97,8 +98,7 @@ func (p *checklistPages) showQuestion(c *site.Request, q serial.Question, faults
 
 // answers lists the last ten, with who gave them.
 func (p *checklistPages) answers(l text.Lang) ([]ui.TillList, error) {
-	var latest []serial.Answer
-	err := p.store.View(func(t *store.Tx) (err error) { latest, err = serial.Answers.List(t, "", 10); return err })
+	latest, err := lifecycle.List(p.store, serial.Answers, "", 10)
 	if len(latest) == 0 {
 		return nil, err
 	}

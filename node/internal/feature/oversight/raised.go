@@ -12,6 +12,7 @@ import (
 	"motcua/node/internal/casework/status"
 	"motcua/node/internal/casework/urge"
 	"motcua/node/internal/feature/desk"
+	"motcua/node/internal/records/lifecycle"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
 	"motcua/node/premises"
@@ -192,8 +193,9 @@ func addUrging(c *site.Request, s *ui.BoardSection, caseOf func(line int) stall.
 
 // belowURL is the page of a dossier of an office below, "" unless this office has received it.
 func (h *EscalationPages) belowURL(c *site.Request, a directory.Account, code string) string {
-	var row store.Row
-	err := h.here.Store.View(func(t *store.Tx) (err error) { row, err = t.Rows().ByCode(code); return err })
+	row, err := lifecycle.View(h.here.Store, func(t *store.Tx) (store.Row, error) {
+		return t.Rows().ByCode(code)
+	})
 	if err != nil || !row.Own() || !h.urges.Office.Rights.SeesRow(a, row) {
 		return ""
 	}

@@ -15,6 +15,7 @@ import (
 	"motcua/node/internal/base/heavy"
 	"motcua/node/internal/casework/subjects"
 	"motcua/node/internal/offers/eligibility"
+	"motcua/node/internal/records/lifecycle"
 	"motcua/node/ledger"
 	"motcua/node/store"
 )
@@ -62,8 +63,7 @@ func (s *Service) index(rules eligibility.Body) subjects.Follower {
 			return nil, 0, nil
 		}
 
-		var d sourceDossier
-		err = s.Store.View(func(t *store.Tx) (err error) { d, err = readSource(t, r); return err })
+		d, err := lifecycle.View(s.Store, func(t *store.Tx) (sourceDossier, error) { return readSource(t, r) })
 		for _, f := range rules.Facts(d.Dossier, here.Unit) {
 			for _, term := range f.Terms() {
 				all = append(all, termPrefix+term)

@@ -65,11 +65,7 @@ func (s *Service) HeldList(actor directory.Account) (l List, left []residents.Sk
 
 // ownList returns the list that this office has brought. It is zero for none.
 func (s *Service) ownList() (l List, err error) {
-	err = s.Store.View(func(t *store.Tx) error {
-		l, _, err = lists.Get(t, "")
-		return err
-	})
-	return l, err
+	return lifecycle.Get(s.Store, lists, "")
 }
 
 // ErrNobody refuses a list in which no row can be used.
