@@ -34,6 +34,9 @@ func (l Lang) Sayf(w io.Writer, format string, a ...any) {
 	fmt.Fprintln(w, l.Translate(Errorf(format, a...)))
 }
 
+// Sayf prints one line to Out, in the command's language: see [Lang.Sayf].
+func (std Stdio) Sayf(format string, a ...any) { std.Lang.Sayf(std.Out, format, a...) }
+
 // Translate wraps err in an error whose text is in the language. A cause without a translation, such as the answer of
 // a server, is quoted in English.
 func (l Lang) Translate(err error) error {

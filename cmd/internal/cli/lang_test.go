@@ -68,7 +68,11 @@ func checkMessages(t *testing.T, path string) {
 			continue
 		}
 		at := files.Position(call.Pos())
-		switch types.ExprString(call.Fun) {
+		called := types.ExprString(call.Fun)
+		if strings.HasSuffix(strings.ToLower(called), "std.sayf") {
+			checkFormat(t, at, call.Args[0])
+		}
+		switch called {
 		case "fmt.Errorf", "errors.New":
 			t.Errorf("%s: English alone; use cli.Errorf", at)
 		case "cli.Errorf", "cli.Usagef", "cli.Warningf":

@@ -145,8 +145,7 @@ func (r Restore) awaitStart(ctx context.Context, reports []host.Report) (failed 
 	}
 	all := len(s.Offices)
 	running := slices.DeleteFunc(s.Offices, func(o host.Office) bool { return o.State != host.Running })
-	std := r.Std
-	std.Lang.Sayf(std.Out, "%d of %d offices run. Later work is missing: see "+
+	r.Std.Sayf("%d of %d offices run. Later work is missing: see "+
 		`"After any loss of data" in manual/province/restore.md.`, len(running), all)
 	return failed
 }
@@ -200,28 +199,28 @@ func moment(t time.Time) string { return t.In(directory.Zone).Format("02/01/2006
 func printReport(std cli.Stdio, code directory.OfficeCode, v host.Report, err error) {
 	switch {
 	case err != nil:
-		std.Lang.Sayf(std.Out, "%s is NOT restored: %v", code, std.Lang.Translate(err))
+		std.Sayf("%s is NOT restored: %v", code, std.Lang.Translate(err))
 	case v.Until.IsZero():
-		std.Lang.Sayf(std.Out, "%s had no backup, and starts empty", code)
+		std.Sayf("%s had no backup, and starts empty", code)
 	case v.Request != nil:
-		std.Lang.Sayf(std.Out, "%s is fetched from %s, up to %s", code, v.Target, moment(v.Until))
+		std.Sayf("%s is fetched from %s, up to %s", code, v.Target, moment(v.Until))
 	default:
-		std.Lang.Sayf(std.Out, "%s is back as of %s, with %d documents; %d are missing",
+		std.Sayf("%s is back as of %s, with %d documents; %d are missing",
 			code, moment(v.Until), v.Documents, v.Missing)
 	}
 	for _, name := range v.Silent {
-		std.Lang.Sayf(std.Out, "%s: %s could not be asked, and may have a newer backup", code, name)
+		std.Sayf("%s: %s could not be asked, and may have a newer backup", code, name)
 	}
 	if v.Request != nil { // the fetch makes the choice, and the later report would repeat it
 		for _, k := range v.PassedOver {
-			std.Lang.Sayf(std.Out, "%s: passed over the backup at %s up to %s", code, k.Guardian, moment(k.Until))
+			std.Sayf("%s: passed over the backup at %s up to %s", code, k.Guardian, moment(k.Until))
 		}
 	}
 	if v.Settings == nil {
 		return
 	}
-	std.Lang.Sayf(std.Out, "%s: these settings are back: %s", code, strings.Join(v.Settings.Settings, ", "))
+	std.Sayf("%s: these settings are back: %s", code, strings.Join(v.Settings.Settings, ", "))
 	for _, file := range v.Settings.Lacking {
-		std.Lang.Sayf(std.Out, "%s: the backup lacks %s: put it there", code, file)
+		std.Sayf("%s: the backup lacks %s: put it there", code, file)
 	}
 }

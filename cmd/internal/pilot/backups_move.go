@@ -82,8 +82,7 @@ func (s *setup) moveBackups(ctx context.Context) error {
 		return err
 	}
 
-	std := m.std
-	std.Lang.Sayf(std.Out, "Write on the printed restore page that the backups are in %s.", s.Backups)
+	m.std.Sayf("Write on the printed restore page that the backups are in %s.", s.Backups)
 	policy.All = []replication.Name{name}
 	return s.leaveFormerStores(ctx, policy.Named())
 }
@@ -116,7 +115,7 @@ func (m *machine) backupPolicy(ctx context.Context) (guarding.Policy, error) {
 // leaveFormerStores removes this machine's former disks that are dead. Any other store may hold the only backup of an
 // office that is offline or closed, so a person removes it.
 func (s *setup) leaveFormerStores(ctx context.Context, chosen []replication.Name) error {
-	m, std := s.m, s.m.std
+	m := s.m
 	m.backUpDirectory(ctx) // the status tells how each store has taken it
 	var status server.Status
 	if err := get(ctx, m.folder(directoryService), "/status", &status); err != nil {
@@ -130,9 +129,9 @@ func (s *setup) leaveFormerStores(ctx context.Context, chosen []replication.Name
 			if err := m.atDirectory(ctx, "guardian store", s.terms("--remove", "--unchecked", string(v.Name))...); err != nil {
 				return err
 			}
-			std.Lang.Sayf(std.Out, "%s cannot be read, and is given up. Erase or destroy its disk.", v.Folder)
+			m.std.Sayf("%s cannot be read, and is given up. Erase or destroy its disk.", v.Folder)
 		default:
-			std.Lang.Sayf(std.Out, "Keep the former target for 30 days, then run: motcua guardian store --remove %s", v.Name)
+			m.std.Sayf("Keep the former target for 30 days, then run: motcua guardian store --remove %s", v.Name)
 		}
 	}
 	return nil

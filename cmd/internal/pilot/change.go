@@ -40,9 +40,8 @@ func (s *setup) change(ctx context.Context, a answers) error {
 	if err := s.takeChanges(ctx, a); err != nil {
 		return err
 	}
-	std := m.std
 	if a.kit != usualKit {
-		std.Lang.Sayf(std.Out, "The kit is up to date: it holds keys, and the backups hold the settings.")
+		m.std.Sayf("The kit is up to date: it holds keys, and the backups hold the settings.")
 	}
 
 	m.attached = m.isSupervised()
@@ -223,10 +222,9 @@ func (s *setup) placeAddress(ctx context.Context) error {
 		return err
 	}
 
-	std := s.m.std
 	for _, o := range offices {
 		if o.State == host.Stopped || o.State == host.Halted {
-			std.Lang.Sayf(std.Out, "WARNING: start %s soon. Until then, a restore seeks it at the former address.", o.Office)
+			s.m.std.Sayf("WARNING: start %s soon. Until then, a restore seeks it at the former address.", o.Office)
 		}
 	}
 
@@ -312,17 +310,17 @@ func (s *setup) reportChanges(ctx context.Context) error {
 func (s *setup) warn() {
 	std := s.m.std
 	if s.m.Backups != "" && sameDisk(s.m.Backups, s.m.root) {
-		std.Lang.Sayf(std.Out, "WARNING: the backups in %s are on the same disk as the data.", s.m.Backups)
+		std.Sayf("WARNING: the backups in %s are on the same disk as the data.", s.m.Backups)
 	}
 	if isLeased(s.Address) {
-		std.Lang.Sayf(std.Out, "WARNING: %s is a DHCP lease, and may change. Reserve it in the router.", s.Address)
+		std.Sayf("WARNING: %s is a DHCP lease, and may change. Reserve it in the router.", s.Address)
 	}
 
 	switch {
 	case s.Domain == "" || s.usesACME() || s.Certificate != "":
 	case s.Proxies == "":
-		std.Lang.Sayf(std.Out, "WARNING: citizens' browsers need a public certificate: give --acme or --certificate.")
+		std.Sayf("WARNING: citizens' browsers need a public certificate: give --acme or --certificate.")
 	case !isBelow(s.domainName(), s.authorityDomain()):
-		std.Lang.Sayf(std.Out, "WARNING: the proxy gets a self-signed certificate here, unless you give --certificate.")
+		std.Sayf("WARNING: the proxy gets a self-signed certificate here, unless you give --certificate.")
 	}
 }

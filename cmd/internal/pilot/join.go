@@ -105,8 +105,7 @@ func (m *machine) joinAsServer(ctx context.Context, t server.JoinToken) error {
 			return err
 		}
 	}
-	std := m.std
-	std.Lang.Sayf(std.Out, "Copying the directory…")
+	m.std.Sayf("Copying the directory…")
 	if err := m.start(ctx, directoryService); err != nil {
 		return err
 	}
@@ -132,11 +131,10 @@ func (m *machine) reportServers(ctx context.Context) error {
 	if err := get(ctx, dir, "/status", &s); err != nil {
 		return err
 	}
-	std := m.std
 	voters, _ := s.Votes()
-	std.Lang.Sayf(std.Out, "%s has joined. The directory has %d servers.", s.Name, voters)
+	m.std.Sayf("%s has joined. The directory has %d servers.", s.Name, voters)
 	if voters == 2 {
-		std.Lang.Sayf(std.Out, "Add the third soon: with two, the directory stops when either fails.")
+		m.std.Sayf("Add the third soon: with two, the directory stops when either fails.")
 	}
 	return nil
 }
@@ -181,15 +179,13 @@ func (m *machine) joinAsInvited(ctx context.Context, name string, next func() er
 }
 
 func (m *machine) askForInvitation() error {
-	std := m.std
-	std.Lang.Sayf(std.Out, "The host runs. Give the invitation to: motcua restore --data %q", m.folder(hostService))
-	std.Lang.Sayf(std.Out, "For offices that never had a machine, repeat join with --enrol.")
+	m.std.Sayf("The host runs. Give the invitation to: motcua restore --data %q", m.folder(hostService))
+	m.std.Sayf("For offices that never had a machine, repeat join with --enrol.")
 	return nil
 }
 
 func (m *machine) addOffices(ctx context.Context, invited []invitee) error {
-	std := m.std
-	std.Lang.Sayf(std.Out, "Starting the offices…")
+	m.std.Sayf("Starting the offices…")
 	if err := m.enrol(ctx, invited); err != nil {
 		return err
 	}
@@ -238,10 +234,10 @@ func (m *machine) startOffice(ctx context.Context) error {
 		}
 	case m.answers(ctx, nodeService):
 	case provincecmd.IsTerminal(m.std.In):
-		std.Lang.Sayf(std.Out, "Sign in at:      %s/en/desk", portalAt(m.Address, m.httpsPort()))
+		std.Sayf("Sign in at:      %s/en/desk", portalAt(m.Address, m.httpsPort()))
 		return m.stay(ctx)
 	default: // a script expects this command to end
-		defer std.Lang.Sayf(std.Out, "Or, with this machine's settings: motcua setup serve --data %q", m.root)
+		defer std.Sayf("Or, with this machine's settings: motcua setup serve --data %q", m.root)
 	}
 	return m.run(ctx, std, finish)
 }

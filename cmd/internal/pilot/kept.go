@@ -110,9 +110,8 @@ func KeepSettings(ctx context.Context, root string) error {
 
 // keepSettings only warns: the settings are in force, and the doctor tries again.
 func (m *machine) keepSettings(ctx context.Context) {
-	std := m.std
 	if err := insist(ctx, func(ctx context.Context) error { return KeepSettings(ctx, m.root) }); err != nil {
-		std.Lang.Sayf(std.Out, "WARNING: the settings are not backed up: %v. Repeat this later.", err)
+		m.std.Sayf("WARNING: the settings are not backed up: %v. Repeat this later.", err)
 	}
 }
 

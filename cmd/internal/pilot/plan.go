@@ -90,7 +90,7 @@ func (v interview) ask(ctx context.Context, q question) error {
 	fmt.Fprintln(std.Out, std.Lang.Translate(q.words))
 	for range maxTries {
 		if q.proposal != "" {
-			std.Lang.Sayf(std.Out, "Press Enter for %s", q.proposal)
+			std.Sayf("Press Enter for %s", q.proposal)
 		}
 		fmt.Fprint(std.Out, "    > ")
 		text, ok := v.readLine(ctx)

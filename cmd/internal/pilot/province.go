@@ -30,7 +30,7 @@ func (p *Plan) takeProvince(std cli.Stdio, text string, means *provincecmd.Answe
 	if p.Founded, err = provincecmd.ProvinceOffices(std, text, means); err != nil {
 		return cli.Usagef("--province: %w", err)
 	}
-	std.Lang.Sayf(std.Out, "Province: %s (%s), with %d offices.", p.provinceName(), p.prefix(), len(p.Founded))
+	std.Sayf("Province: %s (%s), with %d offices.", p.provinceName(), p.prefix(), len(p.Founded))
 	return nil
 }
 

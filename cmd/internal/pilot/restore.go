@@ -139,7 +139,7 @@ func (r *restore) prepare(ctx context.Context, a answers, allLost bool) error {
 
 // restoreDirectory takes the newest backup that is whole.
 func (r *restore) restoreDirectory(ctx context.Context) error {
-	m, std := r.m, r.m.std
+	m := r.m
 	r.lost.Kit = r.from.Kit
 	r.lost.Backups = r.from.Backups
 	if err := m.file(restoreFile).Save(r.lost); err != nil {
@@ -158,8 +158,8 @@ func (r *restore) restoreDirectory(ctx context.Context) error {
 	if err := newest.download(ctx, file); err != nil {
 		return err
 	}
-	std.Lang.Sayf(std.Out, "The directory's backup is of %s, from %s.", moment(newest.made), newest.store.Server)
-	std.Lang.Sayf(std.Out, "If backups went elsewhere after that, stop: see manual/province/restore.md.")
+	m.std.Sayf("The directory's backup is of %s, from %s.", moment(newest.made), newest.store.Server)
+	m.std.Sayf("If backups went elsewhere after that, stop: see manual/province/restore.md.")
 
 	key := filepath.Join(r.from.Kit, kitRecoveryKey)
 	return r.makeServer(ctx, []string{"directory", "restore", "--from", file, "--recovery-key", key})
@@ -219,7 +219,7 @@ func (r *restore) adoptBackups() error {
 
 // keepPlan lets a later setup change the restored pilot. The files that the plan names come from the backup.
 func (r *restore) keepPlan() (err error) {
-	m, std := r.m, r.m.std
+	m := r.m
 	plan := r.from.Plan
 	plan.Address = m.Address
 	plan.Port = m.Port
@@ -234,7 +234,7 @@ func (r *restore) keepPlan() (err error) {
 			return err
 		}
 	} else if plan.Certificate != "" {
-		std.Lang.Sayf(std.Out, "No backup has the certificate. Afterwards, run: motcua setup --certificate FILE")
+		m.std.Sayf("No backup has the certificate. Afterwards, run: motcua setup --certificate FILE")
 	}
 	return m.file(planFile).Save(progress{Plan: plan, Done: []string{lastStep}})
 }
@@ -305,9 +305,9 @@ func (r *restore) report(ctx context.Context) error {
 	r.m.listPortals(ctx, hosted.Offices)
 	fmt.Fprintln(std.Out)
 	if r.from.kept.network == nil {
-		std.Lang.Sayf(std.Out, "WARNING: the backup lacks domain and proxies, so the kit's apply. Repeat later changes.")
+		std.Sayf("WARNING: the backup lacks domain and proxies, so the kit's apply. Repeat later changes.")
 	}
-	std.Lang.Sayf(std.Out, `Staff sign in as before. Lock the kit away, and go on with "The pilot is lost" in `+
+	std.Sayf(`Staff sign in as before. Lock the kit away, and go on with "The pilot is lost" in ` +
 		"manual/province/restore.md.")
 	return r.reportOtherMachines(ctx)
 }
@@ -323,8 +323,7 @@ func (r *restore) reportOtherMachines(ctx context.Context) error {
 		return nil
 	}
 	std := r.m.std
-	std.Lang.Sayf(std.Out,
-		"These machines do not know the restored directory yet: %s. Carry its edition to an office there:",
+	std.Sayf("These machines do not know the restored directory yet: %s. Carry its edition to an office there:",
 		strings.Join(others, ", "))
 	fmt.Fprintf(std.Out, "    motcua directory edition --data %q edition\n", dir)
 	fmt.Fprintln(std.Out, "    motcua node edition install --data OFFICE_FOLDER edition")

@@ -135,13 +135,13 @@ func (r *anyRestore) goOn(ctx context.Context) error {
 
 	std := r.std
 	if servers, _ := ServersIn(r.dir); len(servers) > 0 {
-		std.Lang.Sayf(std.Out, "%s has data: motcua doctor says whether it needs a restore.", r.dir)
+		std.Sayf("%s has data: motcua doctor says whether it needs a restore.", r.dir)
 	}
-	std.Lang.Sayf(std.Out, "A lost pilot: motcua restore KIT")
-	std.Lang.Sayf(std.Out, "A lost office: at the directory, motcua key revoke and motcua office token; "+
+	std.Sayf("A lost pilot: motcua restore KIT")
+	std.Sayf("A lost office: at the directory, motcua key revoke and motcua office token; " +
 		"here, motcua restore TOKEN")
-	std.Lang.Sayf(std.Out, "A lost host: at the directory, motcua host replace; here, motcua restore INVITATION")
-	std.Lang.Sayf(std.Out, "All directory servers lost: motcua restore BACKUP; only most: motcua directory recover")
+	std.Sayf("A lost host: at the directory, motcua host replace; here, motcua restore INVITATION")
+	std.Sayf("All directory servers lost: motcua restore BACKUP; only most: motcua directory recover")
 	return cli.Usagef("give one kit, token, invitation, answer or backup")
 }
 

@@ -46,6 +46,6 @@ func (r *restore) setOldImageAside(ctx context.Context, allLost bool) error {
 			return err
 		}
 	}
-	m.std.Lang.Sayf(m.std.Out, "The old data are set aside in %s. Delete that folder once all is back.", aside)
+	m.std.Sayf("The old data are set aside in %s. Delete that folder once all is back.", aside)
 	return errors.Join(disk.SyncDir(aside), disk.SyncDir(m.root))
 }

@@ -72,12 +72,11 @@ func (s *source) search(ctx context.Context, first *find, named bool) error {
 		}
 	}
 
-	std := s.std
 	for _, store := range s.newest.policy.Stores {
 		switch err := tried[store.Server]; {
 		case err == nil:
 		case named || s.newest.isChosen():
-			std.Lang.Sayf(std.Out, "WARNING: %s cannot be read, and may have a newer backup.", store.Server)
+			s.std.Sayf("WARNING: %s cannot be read, and may have a newer backup.", store.Server)
 		default:
 			return cli.Errorf("the newest backup cannot be found: later backups went to %s: %w; "+
 				"if they are lost for good, go back to %s with --backups %s",
@@ -130,7 +129,6 @@ func (s *source) readStore(ctx context.Context, store guarding.Store, client gua
 		return nil, cli.Errorf("%s: %w", place, err)
 	}
 
-	std := s.std
 	for _, v := range all {
 		body, err := client.Get(ctx, backups.Key(v), 0)
 		if err != nil {
@@ -147,7 +145,7 @@ func (s *source) readStore(ctx context.Context, store guarding.Store, client gua
 		case transfer.failed || directory.CodeOf(err) == directory.Newer:
 			return nil, cli.Errorf("%s: %w", place, err)
 		}
-		std.Lang.Sayf(std.Out, "Passed over %s: it is damaged.", backups.Key(v))
+		s.std.Sayf("Passed over %s: it is damaged.", backups.Key(v))
 	}
 	return nil, cli.Errorf("%s has no backup of this kit's province", place)
 }

@@ -106,7 +106,6 @@ func (m *machine) stay(ctx context.Context) error {
 		return nil
 	}
 
-	std := m.std
 	for _, server := range m.servers() {
 		err := m.start(ctx, server)
 		if err != nil && (m.systemd || ctx.Err() != nil) {
@@ -114,7 +113,7 @@ func (m *machine) stay(ctx context.Context) error {
 		}
 	}
 	if m.systemd {
-		std.Lang.Sayf(std.Out, "The services run, and start with the machine.")
+		m.std.Sayf("The services run, and start with the machine.")
 		return nil
 	}
 	return m.supervise(ctx)

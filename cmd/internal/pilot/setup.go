@@ -274,11 +274,11 @@ func (s *setup) startOffices(ctx context.Context) error {
 
 func (s *setup) reportLogin(login, password string) {
 	std := s.m.std
-	std.Lang.Sayf(std.Out, "Login:           %s", login)
+	std.Sayf("Login:           %s", login)
 	if password != "" {
-		std.Lang.Sayf(std.Out, "First password:  %s", password)
+		std.Sayf("First password:  %s", password)
 	} else {
-		std.Lang.Sayf(std.Out, "If its password is lost or has expired: motcua account reset %s", login)
+		std.Sayf("If its password is lost or has expired: motcua account reset %s", login)
 	}
 }
 
@@ -290,17 +290,16 @@ func (s *setup) reportPortal(hosted []host.Office) {
 	}
 
 	std := s.m.std
-	std.Lang.Sayf(std.Out, "Citizens' portal, for all offices: %s", hosted[i].Portal)
+	std.Sayf("Citizens' portal, for all offices: %s", hosted[i].Portal)
 	if s.Domain == "" {
-		std.Lang.Sayf(std.Out, "Slips and messages name it once it has a public name: motcua setup --domain DOMAIN")
+		std.Sayf("Slips and messages name it once it has a public name: motcua setup --domain DOMAIN")
 	}
 }
 
 func (s *setup) reportDesk(hosted []host.Office) {
-	std := s.m.std
 	for _, o := range hosted {
 		if slices.Index(s.Offices, o.Office) == 0 {
-			std.Lang.Sayf(std.Out, "Sign in at:      %s/en/desk", o.Portal)
+			s.m.std.Sayf("Sign in at:      %s/en/desk", o.Portal)
 		}
 	}
 }
@@ -326,16 +325,16 @@ func (s *setup) report(ctx context.Context) error {
 	s.reportLogin(firstLogin, s.Password)
 	s.reportSignatories()
 	if s.Password != "" {
-		std.Lang.Sayf(std.Out, "First passwords are shown only here, and expire in 14 days.")
+		std.Sayf("First passwords are shown only here, and expire in 14 days.")
 	}
 	if exists(s.Kit) {
-		std.Lang.Sayf(std.Out, "Recovery kit:    %s", s.Kit)
+		std.Sayf("Recovery kit:    %s", s.Kit)
 	}
-	std.Lang.Sayf(std.Out, "Fingerprint:     %s", province.Fingerprint)
+	std.Sayf("Fingerprint:     %s", province.Fingerprint)
 	fmt.Fprintln(std.Out)
-	std.Lang.Sayf(std.Out, "Install the kit's authority.crt on each PC, or browsers will warn.")
+	std.Sayf("Install the kit's authority.crt on each PC, or browsers will warn.")
 	if exists(s.Kit) {
-		std.Lang.Sayf(std.Out, "Take the kit off this machine, and lock two copies away. Without it, no backup opens.")
+		std.Sayf("Take the kit off this machine, and lock two copies away. Without it, no backup opens.")
 	}
 	s.warn()
 	return nil

@@ -67,10 +67,10 @@ func (s *setup) reportSignatories() {
 	std := s.m.std
 	for _, office := range s.Offices {
 		if name := s.Signatories[office]; name != "" {
-			std.Lang.Sayf(std.Out, "Signatory:       %s, %s. Give this password to nobody else.", name, office)
+			std.Sayf("Signatory:       %s, %s. Give this password to nobody else.", name, office)
 			s.reportLogin(s.signatoryLogin(office), s.SignatoryPasswords[office])
 		} else if s.Password != "" { // a later run does not know who was appointed since
-			std.Lang.Sayf(std.Out, "Signatory:       none at %s. Add one with motcua account add --role signatory", office)
+			std.Sayf("Signatory:       none at %s. Add one with motcua account add --role signatory", office)
 		}
 	}
 }

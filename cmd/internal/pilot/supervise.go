@@ -99,15 +99,13 @@ func (m *machine) supervise(ctx context.Context) (failed error) {
 	if lock, err := disk.Lock(m.lockFolder(servingLock)); err == nil { // a full disk may have no room for it
 		defer lock.Close()
 	}
-	std := m.std
-	std.Lang.Sayf(std.Out,
-		"The servers stop when this command does. At each boot, run: motcua setup serve --data %q", m.root)
+	m.std.Sayf("The servers stop when this command does. At each boot, run: motcua setup serve --data %q", m.root)
 
 	ctx, stop := context.WithCancel(ctx)
 	defer stop()
 	servers := m.servers()
 	mayRun := func(server string) bool { return m.children[server] == nil || !m.children[server].isFinal() }
-	log := cli.NewLog(std.Err, slog.LevelWarn)
+	log := cli.NewLog(m.std.Err, slog.LevelWarn)
 	job.Run(ctx, log, job.Every("setup/servers", time.Second, func(context.Context) error {
 		var stored settings
 		if m.load(machineFile, &stored) == nil && stored.Address != "" {

@@ -161,7 +161,7 @@ func (e *Editor) publishEmbedded(ctx context.Context, std cli.Stdio, p Publishin
 	tables := update.Publication
 	tables.Annexes = slices.Concat(foundingRates(published, tables), foundingInbox(published, tables), tables.Annexes)
 	if *p.Dry {
-		std.Lang.Sayf(std.Out, "would publish %d offices, %d fields, %d procedures", len(tables.Offices),
+		std.Sayf("would publish %d offices, %d fields, %d procedures", len(tables.Offices),
 			len(tables.Fields), len(tables.Procedures))
 		e.printState(std)
 		return nil
@@ -173,7 +173,7 @@ func (e *Editor) publishEmbedded(ctx context.Context, std cli.Stdio, p Publishin
 	if err := tool.Post(ctx, "/publish", tables, &out); err != nil {
 		return err
 	}
-	std.Lang.Sayf(std.Out, "published; rows new or changed: %d", out.Changed)
+	std.Sayf("published; rows new or changed: %d", out.Changed)
 	e.printState(std)
 	return nil
 }

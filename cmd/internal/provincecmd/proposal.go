@@ -38,9 +38,9 @@ func Propose(ctx context.Context, std cli.Stdio, tool *admin.Client, o steward.O
 		return FirstError(err, func() error { return cli.PrintJSON(std.Out, p) })
 	}
 	if p.Until != "" {
-		std.Lang.Sayf(std.Out, "It must be approved by %s.", Day(p.Until))
+		std.Sayf("It must be approved by %s.", Day(p.Until))
 	}
-	std.Lang.Sayf(std.Out, "Proposed, and not in force yet. A second person approves it on the pages, or with:")
+	std.Sayf("Proposed, and not in force yet. A second person approves it on the pages, or with:")
 	fmt.Fprintf(std.Out, "motcua proposal approve --data ~/.motcua %s\n", p.ID)
 	return nil
 }
