@@ -19,7 +19,7 @@ func nodeProgramKeyCommand() *cli.Command {
 	name := c.Flags.String("name", "", "`name` of the program, which histories show")
 	purpose := c.Flags.String("purpose", "", "`text` that applicants read in the access log")
 	fields := c.Flags.String("fields", "", "`ids` of fields of work, with commas, or all")
-	roles := c.Flags.String("roles", "", "`roles` with commas: desk, speciacli.List(default: it only reads)")
+	roles := c.Flags.String("roles", "", "`roles` with commas: desk, specialist (default: it only reads)")
 	personal := c.Flags.String("personal", "none", "personal `data` that it sees: none, name or all")
 	days := c.Flags.Int("days", 365, fmt.Sprint("`number` of days after which it ends, at most ", apikey.MaxDays))
 	c.Run = func(ctx context.Context, std cli.Stdio, _ []string) error {
