@@ -118,8 +118,8 @@ func (r *run) restarts(ctx context.Context, f *fleet) error {
 		anonymous = append(anonymous, use.anonymous)
 	}
 	what := fmt.Sprintf("%d accounts, %d tracks", r.size.Accounts, r.size.Tracks)
-	ready := Measure{Name: "restart with " + what + ", worst of 3", Unit: "s", Value: round(slices.Max(took))}
-	memory := Measure{Name: "memory after it, anonymous", Unit: "MiB", Value: round(slices.Max(anonymous))}
+	ready := newMeasure("restart with "+what+", worst of 3", "s", slices.Max(took))
+	memory := newMeasure("memory after it, anonymous", "MiB", slices.Max(anonymous))
 	return emitAll(r.emit, ready, memory)
 }
 
@@ -152,7 +152,7 @@ func (r *run) localReads(ctx context.Context, f *fleet) error {
 	if err = errors.Join(err, c.Close()); err != nil {
 		return err
 	}
-	return r.emit(Measure{Name: "local reads in process", Unit: "1/s", Value: round(perSecond)})
+	return r.emit(newMeasure("local reads in process", "1/s", perSecond))
 }
 
 // readTrack reads one dossier's track.

@@ -44,9 +44,9 @@ func (e *parcelEnd) large(ctx context.Context, size int64, receiver int, emit fu
 			mib := float64(size) / (1 << 20)
 			name := fmt.Sprintf("attachment of %.0f MiB", mib)
 			return errors.Join(
-				emit(Measure{Name: name, Unit: "MiB/s", Value: round(mib / time.Since(begin).Seconds())}),
-				emit(Measure{Name: name + ", more memory of the sender", Unit: "MiB", Value: round(peak[0] - before[0])}),
-				emit(Measure{Name: name + ", more memory of the receiver", Unit: "MiB", Value: round(peak[1] - before[1])}),
+				emit(newMeasure(name, "MiB/s", mib/time.Since(begin).Seconds())),
+				emit(newMeasure(name+", more memory of the sender", "MiB", peak[0]-before[0])),
+				emit(newMeasure(name+", more memory of the receiver", "MiB", peak[1]-before[1])),
 			)
 		case <-tick.C:
 			now, err := residents(watched)

@@ -281,18 +281,17 @@ func (r *bridgeRun) catchUp(ctx context.Context, emit func(Measure) error) error
 	}
 	d, err := r.bridge().Differences("", 0)
 	notOnce, unequal, disordered := r.tally()
-	count := func(name string, n int) Measure { return Measure{Name: "bridge/" + name, Unit: "1", Value: float64(n)} }
-	for _, m := range []Measure{
+	count := func(name string, n int) Measure { return newMeasure("bridge/"+name, "1", float64(n)) }
+	all := []Measure{
 		count("dossiers", len(r.want)),
-		{Name: "bridge/dark-simulated", Unit: "h", Value: round(time.Duration(r.ahead.Load()).Hours())},
+		newMeasure("bridge/dark-simulated", "h", time.Duration(r.ahead.Load()).Hours()),
 		count("faults", faults), count("repeated-steps", r.repeatedSteps()),
 		count("lost-or-doubled", notOnce).atMost(0), count("unequal-states", unequal).atMost(0),
 		count("wrong-histories", disordered).atMost(0), count("differences", d.Count).atMost(0),
-		{Name: "bridge/catch-up", Unit: "s", Value: round(took.Seconds())},
-	} {
-		if err = cmp.Or(err, ctx.Err()); err == nil {
-			err = emit(m)
-		}
+		newMeasure("bridge/catch-up", "s", took.Seconds()),
 	}
-	return err
+	if err = cmp.Or(err, ctx.Err()); err != nil {
+		return err
+	}
+	return emitAll(untilStopped(ctx, emit), all...)
 }

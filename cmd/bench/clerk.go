@@ -80,7 +80,7 @@ func (r *clerkRun) signIn(ctx context.Context) (err error) {
 		return err
 	}
 	name := fmt.Sprintf("a scan of %d pages", workday.ScanPages)
-	return r.emit(Measure{Name: name, Unit: "MB", Value: round(float64(len(r.scan)) / 1e6)})
+	return r.emit(newMeasure(name, "MB", float64(len(r.scan))/1e6))
 }
 
 // awaitLine makes the line good, and waits until the node uses it.
@@ -155,26 +155,26 @@ func (r *clerkRun) playLines(ctx context.Context, office string) (err error) {
 func (r *clerkRun) figures(good, bad, silent workday.Waits, signing time.Duration) (out []Measure) {
 	for i, w := range []workday.Waits{good, bad, silent} {
 		line := []string{"good", "bad", "silent"}[i] + " line"
-		p99 := Measure{Name: "request on the " + line + ", p99", Unit: "ms", Value: percentile(times(w.Requests), 99)}
+		p99 := newMeasure("request on the "+line+", p99", "ms", percentile(times(w.Requests), 99))
 		out = append(out,
-			Measure{Name: "request on the " + line + ", median", Unit: "ms", Value: percentile(times(w.Requests), 50)},
+			newMeasure("request on the "+line+", median", "ms", percentile(times(w.Requests), 50)),
 			p99)
 		if i > 0 {
-			ratio := round(p99.Value / percentile(times(good.Requests), 99))
-			out = append(out, Measure{Name: p99.Name + " by the good line's", Unit: "times", Value: ratio}.atMost(lineGoal))
+			ratio := p99.Value / percentile(times(good.Requests), 99)
+			out = append(out, newMeasure(p99.Name+" by the good line's", "times", ratio).atMost(lineGoal))
 		}
 	}
 	for _, job := range workday.Jobs() {
-		m := Measure{Name: job + " on the bad line", Unit: "ms", Value: percentile(bad.Jobs[job], 50)}
+		m := newMeasure(job+" on the bad line", "ms", percentile(bad.Jobs[job], 50))
 		m = m.against("central system", percentile(r.peer.Jobs[job], 50))
 		out = append(out, m.goal("ratio <= ", 1.0/peerGoal, m.Value*peerGoal <= m.PeerValue))
 	}
 	scans := percentile(slices.Concat(good.Scans, bad.Scans, silent.Scans), 90) / 1000
 	filed := percentile(slices.Concat(good.Filed, bad.Filed, silent.Filed), 90) / 1000
 	return append(out,
-		Measure{Name: "a scan from the portal shown, p90", Unit: "s", Value: round(filed)},
-		Measure{Name: "a scan shown, p90", Unit: "s", Value: round(scans)},
-		Measure{Name: fmt.Sprint(r.results, " results signed"), Unit: "s", Value: round(signing.Seconds())})
+		newMeasure("a scan from the portal shown, p90", "s", filed),
+		newMeasure("a scan shown, p90", "s", scans),
+		newMeasure(fmt.Sprint(r.results, " results signed"), "s", signing.Seconds()))
 }
 
 func times(all []workday.Request) (out []time.Duration) {
@@ -228,9 +228,9 @@ func (r *clerkRun) playBusy(ctx context.Context) error {
 		return err
 	}
 	return emitAll(r.emit,
-		Measure{Name: "busy: sent to the guardian", Unit: "MB", Value: round(float64(r.line.Bytes(0)-sentBefore) / 1e6)},
-		Measure{Name: "busy: whole exports", Unit: "times", Value: float64(exports)},
-		Measure{Name: "busy: a stranger's uploads", Unit: "times", Value: float64(uploads)})
+		newMeasure("busy: sent to the guardian", "MB", float64(r.line.Bytes(0)-sentBefore)/1e6),
+		newMeasure("busy: whole exports", "times", float64(exports)),
+		newMeasure("busy: a stranger's uploads", "times", float64(uploads)))
 }
 
 func (r *clerkRun) export(ctx context.Context) error {

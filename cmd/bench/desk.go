@@ -96,7 +96,7 @@ func (r *deskRun) start() (float64, error) {
 	r.Progress("start the node")
 	began := time.Now()
 	err := r.office.Start(5 * time.Minute)
-	return round(time.Since(began).Seconds()), err
+	return time.Since(began).Seconds(), err
 }
 
 func (r *deskRun) starts(context.Context) (err error) {
@@ -108,7 +108,7 @@ func (r *deskRun) starts(context.Context) (err error) {
 		}
 	}
 	name := fmt.Sprintf("start with %d dossiers, %d in progress", r.size, r.open)
-	return r.emit(Measure{Name: name, Unit: "s", Value: median(took)})
+	return r.emit(newMeasure(name, "s", median(took)))
 }
 
 // crash kills the node. It measures until the node answers, and until it has stored an act. That waits for the check
@@ -131,9 +131,9 @@ func (r *deskRun) crash(ctx context.Context) error {
 		return err
 	}
 	return emitAll(r.emit,
-		Measure{Name: "memory after the pages, anonymous", Unit: "MiB", Value: round(use.anonymous)},
-		Measure{Name: "start after a crash", Unit: "s", Value: took},
-		Measure{Name: "first act after a crash", Unit: "s", Value: round(time.Since(began).Seconds())})
+		newMeasure("memory after the pages, anonymous", "MiB", use.anonymous),
+		newMeasure("start after a crash", "s", took),
+		newMeasure("first act after a crash", "s", time.Since(began).Seconds()))
 }
 
 func (r *deskRun) signIn(ctx context.Context) error {
@@ -249,15 +249,15 @@ func (r *deskRun) pages(ctx context.Context) error {
 			if err := r.load(ctx, p); err != nil {
 				return fmt.Errorf("%s: %w", k.name, err)
 			}
-			took = append(took, round(time.Since(began).Seconds()*1000))
+			took = append(took, time.Since(began).Seconds()*1000)
 		}
 
 		first := took[0]
 		slices.Sort(took)
 		err := emitAll(r.emit,
-			Measure{Name: k.name + ", first", Unit: "ms", Value: first},
-			Measure{Name: k.name + ", p95", Unit: "ms", Value: took[(len(took)*95-1)/100]},
-			Measure{Name: k.name + ", worst", Unit: "ms", Value: slices.Max(took)})
+			newMeasure(k.name+", first", "ms", first),
+			newMeasure(k.name+", p95", "ms", took[(len(took)*95-1)/100]),
+			newMeasure(k.name+", worst", "ms", slices.Max(took)))
 		if err != nil {
 			return err
 		}

@@ -138,7 +138,7 @@ func (r *acceptRun) compare(ctx context.Context, line string, desks int) error {
 			return fmt.Errorf("%d desks: %w", desks, err)
 		}
 	}
-	m := Measure{Name: fmt.Sprint("acceptances ", line, "/", desks), Unit: "1/s", Value: round(median(ours))}
+	m := newMeasure(fmt.Sprint("acceptances ", line, "/", desks), "1/s", median(ours))
 	all := []Measure{m}
 	if r.peer != nil {
 		all = []Measure{
@@ -150,7 +150,7 @@ func (r *acceptRun) compare(ctx context.Context, line string, desks int) error {
 	if line == online {
 		name = fmt.Sprint("processor time of an acceptance ", line, "/", desks)
 	}
-	cost := Measure{Name: name, Unit: "ms", Value: round(median(costs))}
+	cost := newMeasure(name, "ms", median(costs))
 	return emitAll(r.emit, append(all, cost)...)
 }
 
@@ -183,7 +183,7 @@ func (r *acceptRun) bytesOfADossier(ctx context.Context) error {
 			return err
 		}
 		name := fmt.Sprint("keys and values of a dossier with four events/", desks)
-		size := Measure{Name: name, Unit: "KB", Value: round(float64(rows.Len()) / 1000 / float64(n))}
+		size := newMeasure(name, "KB", float64(rows.Len())/1000/float64(n))
 		if err := r.emit(size); err != nil {
 			return err
 		}

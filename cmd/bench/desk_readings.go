@@ -73,9 +73,9 @@ func (r *deskRun) measure(ctx context.Context, name string, work func() error) e
 	}
 	cost := float64((after - before).Microseconds()) / float64(r.size)
 	return emitAll(r.emit,
-		Measure{Name: name, Unit: "s", Value: round(took.Seconds())},
-		Measure{Name: name + ", processor time a dossier", Unit: "µs", Value: round(cost)},
-		Measure{Name: name + ", peak of anonymous memory", Unit: "MiB", Value: round(peak)})
+		newMeasure(name, "s", took.Seconds()),
+		newMeasure(name+", processor time a dossier", "µs", cost),
+		newMeasure(name+", peak of anonymous memory", "MiB", peak))
 }
 
 func (r *deskRun) report(_ context.Context, o *office.Office) error {

@@ -156,7 +156,7 @@ func (r *run) openTargets(ctx context.Context) error {
 // report gives the figure of the first target, once beside each peer's, or alone. Goal judges the ratio to a peer,
 // and may be nil.
 func (r *run) report(name, unit string, values []float64, goal func(Measure) Measure) error {
-	m := Measure{Name: name, Unit: unit, Value: round(values[0])}
+	m := newMeasure(name, unit, values[0])
 	if len(values) == 1 {
 		return r.emit(m)
 	}

@@ -72,7 +72,7 @@ func Host(ctx context.Context, c ProvinceConfig, emit func(Measure) error) (err 
 }
 
 func (r *hostRun) note(name, unit string, value float64) {
-	r.all = append(r.all, provinceFigure(name, unit, value))
+	r.all = append(r.all, newMeasure(name, unit, value))
 }
 
 // until asks again and again, and returns the last error if its patience ends.
@@ -164,7 +164,7 @@ func (r *hostRun) flood(ctx context.Context) error {
 	stop()
 	clients.Wait()
 	r.all = append(r.all,
-		provinceFigure("p99 of a page beside a flooded office", "ms", beside).against("no flood", alone))
+		newMeasure("p99 of a page beside a flooded office", "ms", beside).against("no flood", alone))
 	return cmp.Or(errAlone, err)
 }
 
@@ -269,7 +269,7 @@ func (r *hostRun) checkLaws(ctx context.Context) error {
 			return ctx.Err()
 		}
 		broken := checks[law](c)
-		r.all = append(r.all, provinceFigure("law/"+law, "holds", float64(oneIf(broken == nil))).atLeast(1))
+		r.all = append(r.all, newMeasure("law/"+law, "holds", float64(oneIf(broken == nil))).atLeast(1))
 		if broken != nil {
 			err = errors.Join(err, fmt.Errorf("the law %q is broken: %.600s", law, broken))
 		}

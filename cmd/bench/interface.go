@@ -57,7 +57,7 @@ func (r *interfaceRun) measure(ctx context.Context, name string, op Op) error {
 			return err
 		}
 	}
-	m := Measure{Name: fmt.Sprintf("%s/%d", name, programClients), Unit: "1/s", Value: round(median(rates))}
+	m := newMeasure(fmt.Sprintf("%s/%d", name, programClients), "1/s", median(rates))
 	return r.emit(m)
 }
 

@@ -83,19 +83,19 @@ func (e *eventRun) lag(ctx context.Context) error {
 		return err
 	})
 	acts := rounds * programClients
-	load := round(float64(acts) / time.Since(began).Seconds())
+	load := float64(acts) / time.Since(began).Seconds()
 	if err := errors.Join(err, e.catchUp(ctx)); err != nil {
 		return err
 	}
 	pause(ctx, 100*time.Millisecond) // for the last lines that they print
-	err = e.emit(Measure{Name: "writes with two receivers", Unit: "1/s", Value: load})
+	err = e.emit(newMeasure("writes with two receivers", "1/s", load))
 	for _, s := range e.receivers {
 		if s.kill(); len(s.lags) < acts {
 			return fmt.Errorf("the receiver by %s has told of %d events, not %d", s.name, len(s.lags), acts)
 		}
 		name, lags := "events behind, "+s.name, s.lags[len(s.lags)-acts:]
-		err = errors.Join(err, e.emit(Measure{Name: name + ", median", Unit: "ms", Value: round(median(lags))}),
-			e.emit(Measure{Name: name + ", most", Unit: "ms", Value: round(slices.Max(lags))}), s.start())
+		err = errors.Join(err, e.emit(newMeasure(name+", median", "ms", median(lags))),
+			e.emit(newMeasure(name+", most", "ms", slices.Max(lags))), s.start())
 	}
 	return err
 }
@@ -119,12 +119,12 @@ func (e *eventRun) kills(ctx context.Context) error {
 		return err
 	}
 	err = errors.Join(
-		e.emit(Measure{Name: "events over kills", Unit: "events", Value: float64(done)}.atLeast(float64(acts))),
-		e.emit(Measure{Name: "kills of the node and of each receiver", Unit: "kills", Value: float64(rounds)}))
+		e.emit(newMeasure("events over kills", "events", float64(done)).atLeast(float64(acts))),
+		e.emit(newMeasure("kills of the node and of each receiver", "kills", float64(rounds))))
 	for _, s := range e.receivers {
 		wrong := float64(faults(s.register(), signed))
 		err = errors.Join(err,
-			e.emit(Measure{Name: "events not applied once, " + s.name, Unit: "events", Value: wrong}.atMost(0)))
+			e.emit(newMeasure("events not applied once, "+s.name, "events", wrong).atMost(0)))
 	}
 	return err
 }

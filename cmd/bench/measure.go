@@ -26,6 +26,11 @@ type Measure struct {
 	Met  *bool  `json:"met,omitempty"`
 }
 
+// newMeasure returns a measure with its value rounded.
+func newMeasure(name, unit string, value float64) Measure {
+	return Measure{Name: name, Unit: unit, Value: round(value)}
+}
+
 // against sets what another system reached.
 func (m Measure) against(peer string, value float64) Measure {
 	m.Peer, m.PeerValue = peer, round(value)
@@ -43,7 +48,7 @@ func (m Measure) atMost(goal float64) Measure  { return m.goal("<= ", goal, m.Va
 func (m Measure) times(goal float64) Measure { return m.goal("ratio >= ", goal, m.Ratio >= goal) }
 
 func (m Measure) goal(words string, goal float64, met bool) Measure {
-	m.Goal, m.Met = words+strconv.FormatFloat(goal, 'f', -1, 64), &met
+	m.Goal, m.Met = words+number(goal), &met
 	return m
 }
 

@@ -118,9 +118,9 @@ func (l parcelLoad) emit(emit func(Measure) error, ends []parcelProcess) error {
 		return float64(l.took[min(len(l.took)-1, int(q*float64(len(l.took))))].Microseconds()) / 1000
 	}
 	out := []Measure{
-		{Name: "parcels/32", Unit: "1/s", Value: round(l.perSecond)},
-		{Name: "parcels/32, median", Unit: "ms", Value: round(at(0.5))},
-		{Name: "parcels/32, p99", Unit: "ms", Value: round(at(0.99))},
+		newMeasure("parcels/32", "1/s", l.perSecond),
+		newMeasure("parcels/32, median", "ms", at(0.5)),
+		newMeasure("parcels/32, p99", "ms", at(0.99)),
 	}
 	for i, end := range ends {
 		m, err := memoryOf(end.pid)
@@ -128,20 +128,13 @@ func (l parcelLoad) emit(emit func(Measure) error, ends []parcelProcess) error {
 			return err
 		}
 		out = append(out,
-			Measure{
-				Name: "processor time of the " + end.name, Unit: "ms a parcel",
-				Value: round(float64(l.processor[i].Microseconds()) / 1000 / float64(l.count)),
-			},
-			Measure{Name: "memory of the " + end.name, Unit: "MiB", Value: round(m.resident)},
-			Measure{Name: "memory of the " + end.name + ", anonymous", Unit: "MiB", Value: round(m.anonymous)},
+			newMeasure("processor time of the "+end.name, "ms a parcel",
+				float64(l.processor[i].Microseconds())/1000/float64(l.count)),
+			newMeasure("memory of the "+end.name, "MiB", m.resident),
+			newMeasure("memory of the "+end.name+", anonymous", "MiB", m.anonymous),
 		)
 	}
-	for _, m := range out {
-		if err := emit(m); err != nil {
-			return err
-		}
-	}
-	return nil
+	return emitAll(emit, out...)
 }
 
 // parcelBook is the resolver of both ends, kept in two files each.

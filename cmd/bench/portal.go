@@ -54,7 +54,7 @@ func (r *portalRun) size(context.Context) error {
 	if err != nil {
 		return err
 	}
-	return r.emit(Measure{Name: "program", Unit: "MB", Value: round(float64(info.Size()) / 1e6)})
+	return r.emit(newMeasure("program", "MB", float64(info.Size())/1e6))
 }
 
 func (r *portalRun) site() *site { return newSite(strings.TrimSuffix(r.office.base, api.Base)) }
@@ -73,7 +73,7 @@ func (r *portalRun) firstPage(ctx context.Context) error {
 		}
 		took[i] = time.Since(began).Seconds()
 	}
-	return r.emit(Measure{Name: "first page after a start", Unit: "s", Value: round(median(took))})
+	return r.emit(newMeasure("first page after a start", "s", median(took)))
 }
 
 // atRest shows what each step of package rest gains: the node runs with none, with the first, and with both.
@@ -99,9 +99,9 @@ func (r *portalRun) atRest(ctx context.Context) (err error) {
 		memory[i], processor[i] = round(m.anonymous*mebi/1e6), round(1000*used.Seconds()/r.idle.Seconds())
 	}
 	return emitAll(r.emit,
-		Measure{Name: "memory when idle", Unit: "MB", Value: round(m.resident * mebi / 1e6)},
-		Measure{Name: "memory when idle, anonymous", Unit: "MB", Value: memory[2]}.against("not released", memory[0]),
-		Measure{Name: "processor when idle", Unit: "ms/s", Value: processor[2]}.against("not dozing", processor[1]))
+		newMeasure("memory when idle", "MB", m.resident*mebi/1e6),
+		newMeasure("memory when idle, anonymous", "MB", memory[2]).against("not released", memory[0]),
+		newMeasure("processor when idle", "ms/s", processor[2]).against("not dozing", processor[1]))
 }
 
 const mebi = 1 << 20
@@ -138,7 +138,7 @@ func (r *portalRun) pages(ctx context.Context) error {
 		ourP99, theirP99 = append(ourP99, ourWait), append(theirP99, theirWait)
 	}
 	figure := func(name, unit string, ours, theirs []float64) Measure {
-		return Measure{Name: name, Unit: unit, Value: round(median(ours))}.against("net/http, ready bytes", median(theirs))
+		return newMeasure(name, unit, median(ours)).against("net/http, ready bytes", median(theirs))
 	}
 	return emitAll(r.emit,
 		figure(fmt.Sprint("procedure pages/", portalVisitors), "1/s", ours, theirs).times(cachedGoal),

@@ -75,14 +75,14 @@ func (r *portalRun) deskBeside(ctx context.Context, desk *deskRun, load string, 
 
 	figure := func(statistic string, percent int) Measure {
 		name := fmt.Sprintf("desk page beside %s/%d, %s", load, crowdSize, statistic)
-		m := Measure{Name: name, Unit: "ms", Value: percentile(crowded, percent)}
+		m := newMeasure(name, "ms", percentile(crowded, percent))
 		return m.against("alone", percentile(alone, percent))
 	}
 	middle := figure("median", 50)
 	return emitAll(r.emit,
 		middle.goal("ratio <= ", deskGoal, middle.Ratio <= deskGoal),
 		figure("p95", 95),
-		Measure{Name: fmt.Sprintf("%s beside the desk/%d", load, crowdSize), Unit: "1/s", Value: round(median(rates))})
+		newMeasure(fmt.Sprintf("%s beside the desk/%d", load, crowdSize), "1/s", median(rates)))
 }
 
 // timeFirstPage opens the desk's first page again and again for a time, and at least once.

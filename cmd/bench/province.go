@@ -68,10 +68,9 @@ func Province(ctx context.Context, c ProvinceConfig, emit func(Measure) error) e
 		all = slices.Concat(whole.beside(peers[0], (*provinceRun).measures),
 			growth("offices", whole, peers[0], 1.5), growth("dossiers", peers[0], peers[1], 10))
 	}
-	for _, m := range append(all, provinceFigure("whole run", "s", time.Since(began).Seconds())) {
-		if err := emit(m); err != nil {
-			return err
-		}
+	all = append(all, newMeasure("whole run", "s", time.Since(began).Seconds()))
+	if err := emitAll(emit, all...); err != nil {
+		return err
 	}
 	return brokenLaws(append(peers, whole))
 }
@@ -121,43 +120,39 @@ func runProvinces(ctx context.Context, runs []*provinceRun) error {
 	return nil
 }
 
-func provinceFigure(name, unit string, value float64) Measure {
-	return Measure{Name: name, Unit: unit, Value: round(value)}
-}
-
 const atRestAfter = "at rest after"
 
 func (r *provinceRun) measures() []Measure {
-	g, figure := r.got, provinceFigure
+	g := r.got
 	all := []Measure{
-		figure("founded and enrolled", "s", g.founded),
-		figure("all offices ready", "s", g.ready),
-		figure(atRestAfter, "s", g.settled),
-		figure("at rest/processor", "% of a core", 100*(g.nodesLoad+g.serversLoad)),
-		figure("at rest/processor of the directory", "% of a core", 100*g.serversLoad),
-		figure("at rest/memory of all", "GB", g.morning.all/1000),
-		figure("at rest/memory of an office", "MB", g.morning.resident),
-		figure("at rest/memory of an office, anonymous", "MB", g.morning.anonymous),
-		figure("at rest/memory of an office, proportional", "MB", g.morning.proportional),
-		figure("at rest/memory of the largest office", "MB", g.morning.largest),
-		figure("at rest/sent by an office", "B/s", g.idleWire),
-		figure("filing through the pages", "1/s", g.soundFiling),
-		figure("filing, whole day with its faults", "1/s", float64(r.Dossiers)/g.filing),
-		figure("working day", "s", g.day),
-		figure("working day/processor time a dossier", "ms", 1000*g.dayProcessor/float64(r.Dossiers)),
-		figure("caught up after the cut", "s", g.caughtUp),
-		figure("evening/memory of all", "GB", g.evening.all/1000),
-		figure("evening/memory of an office", "MB", g.evening.resident),
-		figure("evening/memory of an office, anonymous", "MB", g.evening.anonymous),
-		figure("evening/memory of the largest office", "MB", g.evening.largest),
-		figure("evening/memory of a directory server", "MB", g.evening.server),
-		figure("evening/disk of all", "MB", g.allDisks/1e6),
-		figure("evening/tables of the directory", "MB", g.tables/1e6),
-		figure("first page after a kill", "s", g.firstPage),
-		figure("law/the counter never stops", "dossiers filed with the line cut", r.filedWhileCut()).atLeast(1),
+		newMeasure("founded and enrolled", "s", g.founded),
+		newMeasure("all offices ready", "s", g.ready),
+		newMeasure(atRestAfter, "s", g.settled),
+		newMeasure("at rest/processor", "% of a core", 100*(g.nodesLoad+g.serversLoad)),
+		newMeasure("at rest/processor of the directory", "% of a core", 100*g.serversLoad),
+		newMeasure("at rest/memory of all", "GB", g.morning.all/1000),
+		newMeasure("at rest/memory of an office", "MB", g.morning.resident),
+		newMeasure("at rest/memory of an office, anonymous", "MB", g.morning.anonymous),
+		newMeasure("at rest/memory of an office, proportional", "MB", g.morning.proportional),
+		newMeasure("at rest/memory of the largest office", "MB", g.morning.largest),
+		newMeasure("at rest/sent by an office", "B/s", g.idleWire),
+		newMeasure("filing through the pages", "1/s", g.soundFiling),
+		newMeasure("filing, whole day with its faults", "1/s", float64(r.Dossiers)/g.filing),
+		newMeasure("working day", "s", g.day),
+		newMeasure("working day/processor time a dossier", "ms", 1000*g.dayProcessor/float64(r.Dossiers)),
+		newMeasure("caught up after the cut", "s", g.caughtUp),
+		newMeasure("evening/memory of all", "GB", g.evening.all/1000),
+		newMeasure("evening/memory of an office", "MB", g.evening.resident),
+		newMeasure("evening/memory of an office, anonymous", "MB", g.evening.anonymous),
+		newMeasure("evening/memory of the largest office", "MB", g.evening.largest),
+		newMeasure("evening/memory of a directory server", "MB", g.evening.server),
+		newMeasure("evening/disk of all", "MB", g.allDisks/1e6),
+		newMeasure("evening/tables of the directory", "MB", g.tables/1e6),
+		newMeasure("first page after a kill", "s", g.firstPage),
+		newMeasure("law/the counter never stops", "dossiers filed with the line cut", r.filedWhileCut()).atLeast(1),
 	}
 	for _, law := range slices.Sorted(maps.Keys(g.laws)) {
-		all = append(all, figure("law/"+law, "holds", float64(oneIf(g.laws[law] == nil))).atLeast(1))
+		all = append(all, newMeasure("law/"+law, "holds", float64(oneIf(g.laws[law] == nil))).atLeast(1))
 	}
 	return all
 }
@@ -172,8 +167,8 @@ func (r *provinceRun) filedWhileCut() (n float64) {
 // needs are what one commune has taken by the evening.
 func (r *provinceRun) needs() []Measure {
 	return []Measure{
-		provinceFigure("memory", "MB", r.got.evening.resident), provinceFigure("disk", "MB", r.got.disk/1e6),
-		provinceFigure("bytes sent", "MB", (r.got.evening.sent-r.got.opening.sent)/1e6),
+		newMeasure("memory", "MB", r.got.evening.resident), newMeasure("disk", "MB", r.got.disk/1e6),
+		newMeasure("bytes sent", "MB", (r.got.evening.sent-r.got.opening.sent)/1e6),
 	}
 }
 

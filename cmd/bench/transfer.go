@@ -90,12 +90,7 @@ func Transfer(ctx context.Context, c TransferConfig, emit func(Measure) error) e
 	if err != nil {
 		return err
 	}
-	for _, m := range slices.Concat(out...) {
-		if err := emit(m); err != nil {
-			return err
-		}
-	}
-	return nil
+	return emitAll(emit, slices.Concat(out...)...)
 }
 
 func (c TransferConfig) line(ctx context.Context, name string, emit func(Measure) error) error {
@@ -140,7 +135,7 @@ func (c TransferConfig) goodput(ctx context.Context, l transferLine, seed uint64
 		return err
 	}
 	for i, peer := range c.Peers {
-		m := Measure{Name: "goodput/" + l.name, Unit: "of the line", Value: round(shares[0])}.against(peer.Name, shares[i+1])
+		m := newMeasure("goodput/"+l.name, "of the line", shares[0]).against(peer.Name, shares[i+1])
 		if !c.Short {
 			m = m.atLeast(l.goal)
 		}
@@ -148,7 +143,7 @@ func (c TransferConfig) goodput(ctx context.Context, l transferLine, seed uint64
 			return err
 		}
 	}
-	return emit(Measure{Name: "late/" + l.name, Unit: "ms", Value: round(1000 * slices.Max(late).Seconds())})
+	return emit(newMeasure("late/"+l.name, "ms", 1000*slices.Max(late).Seconds()))
 }
 
 func ours(ctx context.Context, w *Wire, size int, limit time.Duration) (int, time.Duration, error) {

@@ -75,11 +75,11 @@ func (d darkLine) measure(ctx context.Context) ([]Measure, error) {
 		return nil, errors.New("the transfer did not go by lane")
 	}
 	name := fmt.Sprintf("dark/%d Mbit/s: ", d.rate/1e6)
+	sentAgain := from[0].State.Again - before.Again
 	return []Measure{
-		{Name: name + "first new byte after 60 s", Unit: "s", Value: round(waited.Seconds())},
-		Measure{Name: name + "bytes sent again", Unit: "B",
-			Value: float64(from[0].State.Again - before.Again)}.atMost(replication.ChunkSize),
-		{Name: name + "bytes that came twice", Unit: "B", Value: float64(to[0].State.Duplicate)}, // of all of the transfer
+		newMeasure(name+"first new byte after 60 s", "s", waited.Seconds()),
+		newMeasure(name+"bytes sent again", "B", float64(sentAgain)).atMost(replication.ChunkSize),
+		newMeasure(name+"bytes that came twice", "B", float64(to[0].State.Duplicate)), // of all of the transfer
 	}, nil
 }
 
@@ -106,7 +106,7 @@ func transferOneInTen(ctx context.Context, c TransferConfig, emit func(Measure) 
 		sent += float64(l.State.Sent)
 	}
 	extra := sent*(1-loss)/float64(size) - 1
-	m := Measure{Name: "one-in-ten/bytes beyond what the loss costs", Unit: "of 20 MB", Value: round(extra)}
+	m := newMeasure("one-in-ten/bytes beyond what the loss costs", "of 20 MB", extra)
 	if !c.Short {
 		m = m.atMost(0.06)
 	}
@@ -133,7 +133,7 @@ func transferShared(ctx context.Context, c TransferConfig, emit func(Measure) er
 		return err
 	}
 	for i, peer := range c.Peers {
-		m := Measure{Name: "shared/most by least of two transfers and " + peer.Name, Unit: "", Value: round(ratios[i])}
+		m := newMeasure("shared/most by least of two transfers and "+peer.Name, "", ratios[i])
 		if !c.Short {
 			m = m.atMost(2)
 		}
