@@ -14,6 +14,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"motcua/cmd/builtin"
 	"motcua/cmd/province"
 	"motcua/crypto/digest"
 	"motcua/directory"
@@ -90,7 +91,7 @@ func (r *bridgeRun) open(ctx context.Context) (err error) {
 	r.Progress("enrol four offices")
 	f := &fleet{dir: filepath.Join(r.Dir, "directory")}
 	defer func() { err = errors.Join(err, f.Close()) }()
-	if err := f.openProvince(ctx, r.Exe); err != nil {
+	if err := f.openProvince(ctx, r.Exe, builtin.Tables()); err != nil {
 		return err
 	}
 	for _, code := range []directory.OfficeCode{"H32.01", "H32.22693", "H32.22672", "H32.22702"} {
@@ -179,9 +180,7 @@ func (r *bridgeRun) receive(ctx context.Context, o *office.Office, i int) error 
 		return nil
 	}
 	a := directory.Account{ID: "bench", Name: "Cán bộ thử", Kind: directory.Staff}
-	for _, role := range []directory.Role{directory.DeskOfficer, directory.Specialist, directory.Signatory} {
-		a.Grants = append(a.Grants, directory.Grant{Office: o.Code, Role: role})
-	}
+	a.Grants = grantsAt(o.Code, directory.DeskOfficer, directory.Specialist, directory.Signatory)
 	v := counter.Visit{Procedure: birthCode, Applicant: who, Intake: dossier.Intake{Channel: dossier.InPerson}}
 	s, err := o.Reception.Receive(ctx, a, v, "")
 	if err != nil {

@@ -76,13 +76,7 @@ func (o *linedOffice) found(ctx context.Context) error {
 	if o.backupKey, err = wire.Marshal(backup); err != nil {
 		return err
 	}
-	if err := f.found(o.Exe); err != nil {
-		return err
-	}
-	if err := f.launch(ctx); err != nil {
-		return err
-	}
-	return f.servers[0].tool.Post(ctx, "/publish", builtin.TablesOf(khanhhoa.TwoTiers), nil)
+	return f.openProvince(ctx, o.Exe, builtin.TablesOf(khanhhoa.TwoTiers))
 }
 
 // enrol gives the node an address behind the line too, for the directory may call it.
@@ -115,9 +109,7 @@ func (o *linedOffice) hire(ctx context.Context) error {
 	}
 	add := func(login, name string, roles ...directory.Role) directory.AccountID {
 		a := directory.Account{ID: session.NewAccountID(), Login: login, Kind: directory.Staff, Name: name}
-		for _, role := range roles {
-			a.Grants = append(a.Grants, directory.Grant{Office: o.Code, Role: role})
-		}
+		a.Grants = grantsAt(o.Code, roles...)
 		request := server.AccountRequest{Account: a, Verifier: verifier}
 		err = cmp.Or(err, o.directory.servers[0].tool.Post(ctx, "/account", request, nil))
 		return a.ID

@@ -131,13 +131,10 @@ func employ(ctx context.Context, s *store.Store, password string) error {
 }
 
 func officer(i int, roles ...directory.Role) directory.Account {
-	a := directory.Account{
+	return directory.Account{
 		ID: officerID(i), Login: string(officerID(i)), Kind: directory.Staff, Name: fmt.Sprint("Cán bộ ", i),
+		Grants: grantsAt(loneCode, roles...),
 	}
-	for _, role := range roles {
-		a.Grants = append(a.Grants, directory.Grant{Office: loneCode, Role: role})
-	}
-	return a
 }
 
 // filler writes an archive. The rules of package dossier decide each event, and the office's key signs it. All
@@ -286,4 +283,12 @@ func (f *filler) store(t *store.Tx, l *life) error {
 		err = errors.Join(err, t.Rows().Handle(c.Chain, assign))
 	}
 	return err
+}
+
+// grantsAt gives each of some roles at an office.
+func grantsAt(office directory.OfficeCode, roles ...directory.Role) (all []directory.Grant) {
+	for _, role := range roles {
+		all = append(all, directory.Grant{Office: office, Role: role})
+	}
+	return all
 }

@@ -39,9 +39,7 @@ func openDeskOffice(ctx context.Context, exe, dir string) (*deskOffice, error) {
 	}
 	o := &deskOffice{dir: filepath.Join(dir, "node"), directory: &fleet{dir: filepath.Join(dir, "directory")}}
 	o.officer = directory.Account{ID: officerID(0), Kind: directory.Staff, Name: "Cán bộ thử"}
-	for _, role := range []directory.Role{directory.DeskOfficer, directory.Specialist, directory.Signatory} {
-		o.officer.Grants = append(o.officer.Grants, directory.Grant{Office: loneCode, Role: role})
-	}
+	o.officer.Grants = grantsAt(loneCode, directory.DeskOfficer, directory.Specialist, directory.Signatory)
 	if err = o.directory.enrolFolder(ctx, exe, o.dir, conn.LocalAddr().String()); err == nil {
 		err = o.run(ctx, conn)
 	}

@@ -105,16 +105,16 @@ type run struct {
 }
 
 // Directory measures the directory and gives emit each figure as it is taken.
-func Directory(ctx context.Context, c Config, emit func(Measure) error) (err error) {
+func Directory(ctx context.Context, c Config, emit func(Measure) error) error {
 	if c.Progress == nil {
 		c.Progress = func(string) {}
 	}
 	r := &run{Config: c, plan: c.plan(), emit: untilStopped(ctx, emit)}
-	if r.dir, err = os.MkdirTemp(c.Dir, "motcua-bench-"); err != nil {
-		return fmt.Errorf("bench directory: %w", err)
-	}
-	defer func() { err = errors.Join(err, os.RemoveAll(r.dir)) }()
-	if err := inOrder(ctx, r.compare, r.alone); err != nil {
+	err := inScratch(c.Dir, func(dir string) error {
+		r.dir = dir
+		return inOrder(ctx, r.compare, r.alone)
+	})
+	if err != nil {
 		return fmt.Errorf("bench directory: %w", err)
 	}
 	return nil

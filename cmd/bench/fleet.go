@@ -55,18 +55,11 @@ func openFleet(ctx context.Context, exe, dir string) (*fleet, error) {
 }
 
 func (f *fleet) open(ctx context.Context, exe string) error {
-	if err := f.found(exe); err != nil {
-		return err
-	}
-	if err := f.launch(ctx); err != nil {
-		return err
-	}
-	offices := communes(connections)
 	p := server.Publication{Levels: khanhhoa.Levels(), Fields: khanhhoa.Fields(), Offices: khanhhoa.Offices()}
-	if err := f.servers[0].tool.Post(ctx, "/publish", p, nil); err != nil {
+	if err := f.openProvince(ctx, exe, p); err != nil {
 		return err
 	}
-	for _, o := range offices {
+	for _, o := range communes(connections) {
 		n, err := f.enrol(ctx, o)
 		if err != nil {
 			return err

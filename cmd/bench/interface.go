@@ -2,11 +2,9 @@ package bench
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"math/rand/v2"
 	"net/http"
-	"os"
 	"time"
 )
 
@@ -16,28 +14,18 @@ const programClients = 32
 // interfaceRun is one run of the measurements of the interface for programs.
 type interfaceRun struct {
 	Config
-	dir      string
 	office   *loneOffice
 	dossiers []string
 	emit     func(Measure) error
 }
 
 // Interface measures what a program gets from one node that reaches no directory, and gives emit each figure.
-func Interface(ctx context.Context, c Config, emit func(Measure) error) (err error) {
+func Interface(ctx context.Context, c Config, emit func(Measure) error) error {
 	if c.Progress == nil {
 		c.Progress = func(string) {}
 	}
 	r := &interfaceRun{Config: c, emit: untilStopped(ctx, emit)}
-	if r.dir, err = os.MkdirTemp(c.Dir, "motcua-bench-"); err != nil {
-		return fmt.Errorf("bench interface: %w", err)
-	}
-	defer func() { err = errors.Join(err, os.RemoveAll(r.dir)) }()
-	c.Progress("enrol an office")
-	if r.office, err = openLoneOffice(ctx, c.Exe, r.dir); err != nil {
-		return fmt.Errorf("bench interface: %w", err)
-	}
-	defer r.office.Stop(stopTime)
-	if err := inOrder(ctx, r.writes, r.reads, r.events); err != nil {
+	if err := atLoneOffice(ctx, c, &r.office, r.writes, r.reads, r.events); err != nil {
 		return fmt.Errorf("bench interface: %w", err)
 	}
 	return nil

@@ -37,7 +37,7 @@ func (r *interfaceRun) events(ctx context.Context) (err error) {
 		return err
 	}
 	for _, way := range [][]string{{"stream"}, {"webhook", "--listen", "127.0.0.1:0"}} {
-		s := &sampleReceiver{name: way[0], dir: filepath.Join(r.dir, way[0]), key: r.office.key}
+		s := &sampleReceiver{name: way[0], dir: filepath.Join(filepath.Dir(r.office.Dir), way[0]), key: r.office.key}
 		s.line = append([]string{
 			r.Exe, "events", "receive", "--from", r.office.base, "--office", node.Office,
 			"--province", node.Fingerprint.String(), "--out", s.dir,

@@ -36,30 +36,23 @@ type loneOffice struct {
 
 // atLoneOffice opens an office in a scratch folder, and runs the parts of a measurement one after the other.
 func atLoneOffice(ctx context.Context, c Config, office **loneOffice, parts ...func(context.Context) error) error {
-	return inScratch(c.Dir, func(dir string) (err error) {
+	return inScratch(c.Dir, func(dir string) error {
 		c.Progress("enrol an office")
-		if *office, err = openLoneOffice(ctx, c.Exe, dir); err != nil {
+		o, err := enrolLoneOffice(ctx, c.Exe, dir)
+		if err != nil {
 			return err
 		}
-		defer (*office).Stop(stopTime)
+		*office = o
+		defer o.Stop(stopTime)
+
+		if err := o.Start(startTime); err != nil {
+			return err
+		}
+		if err := o.makeKey(ctx); err != nil {
+			return err
+		}
 		return inOrder(ctx, parts...)
 	})
-}
-
-// openLoneOffice founds a province under dir, enrols one node, and ends the directory. Then it starts the node.
-func openLoneOffice(ctx context.Context, exe, dir string) (*loneOffice, error) {
-	o, err := enrolLoneOffice(ctx, exe, dir)
-	if err != nil {
-		return nil, err
-	}
-	if err = o.Start(startTime); err == nil {
-		err = o.makeKey(ctx)
-	}
-	if err != nil {
-		o.Stop(stopTime)
-		return nil, err
-	}
-	return o, nil
 }
 
 // enrolLoneOffice returns the node under dir, which does not run. It enrols one if there is none.
@@ -87,29 +80,25 @@ func enrolLoneOffice(ctx context.Context, exe, dir string) (*loneOffice, error) 
 
 // enrolFolder starts a directory with the province's tables, and makes a folder the node of a commune.
 func (f *fleet) enrolFolder(ctx context.Context, exe, data, addr string) error {
-	if err := f.openProvince(ctx, exe); err != nil {
+	if err := f.openProvince(ctx, exe, builtin.Tables()); err != nil {
 		return err
 	}
 	return f.enrolOffice(ctx, loneCode, data, addr)
 }
 
-func (f *fleet) openProvince(ctx context.Context, exe string) error {
+// openProvince founds and starts the directory, and publishes tables there.
+func (f *fleet) openProvince(ctx context.Context, exe string, tables server.Publication) error {
 	if err := f.found(exe); err != nil {
 		return err
 	}
 	if err := f.launch(ctx); err != nil {
 		return err
 	}
-	return f.servers[0].tool.Post(ctx, "/publish", builtin.Tables(), nil)
+	return f.servers[0].tool.Post(ctx, "/publish", tables, nil)
 }
 
 func (f *fleet) enrolOffice(ctx context.Context, office directory.OfficeCode, data, addr string) error {
-	tool := f.servers[0].tool
-	var answer server.TokenAnswer
-	if err := tool.Post(ctx, "/token", server.TokenRequest{Office: office, Hours: 1}, &answer); err != nil {
-		return err
-	}
-	token, err := directory.ParseToken(answer.Token)
+	token, err := f.token(ctx, office)
 	if err != nil {
 		return err
 	}

@@ -52,13 +52,18 @@ func (nobody) Identify(digest.Digest) (p replication.Peer, err error) {
 	return p, replication.ErrUnknown
 }
 
-// enrol makes an office's node with a token, for real.
-func (f *fleet) enrol(ctx context.Context, office directory.OfficeCode) (*node, error) {
+// token issues the token with which an office enrols.
+func (f *fleet) token(ctx context.Context, office directory.OfficeCode) (directory.Token, error) {
 	var answer server.TokenAnswer
 	if err := f.servers[0].tool.Post(ctx, "/token", server.TokenRequest{Office: office, Hours: 1}, &answer); err != nil {
-		return nil, err
+		return directory.Token{}, err
 	}
-	token, err := directory.ParseToken(answer.Token)
+	return directory.ParseToken(answer.Token)
+}
+
+// enrol makes an office's node with a token, for real.
+func (f *fleet) enrol(ctx context.Context, office directory.OfficeCode) (*node, error) {
+	token, err := f.token(ctx, office)
 	if err != nil {
 		return nil, err
 	}

@@ -137,11 +137,8 @@ func (l parcelLoad) emit(emit func(Measure) error, ends []parcelProcess) error {
 	return emitAll(emit, out...)
 }
 
-// parcelBook is the resolver of both ends, kept in two files each.
-type parcelBook map[replication.Name]replication.Peer
-
 // newParcelBook makes the two ends: a folder with keys and an address each.
-func newParcelBook(dir string) (parcelBook, error) {
+func newParcelBook(dir string) (addressBook, error) {
 	for _, name := range []replication.Name{parcelSender, parcelReceiver} {
 		own := filepath.Join(dir, string(name))
 		if err := os.Mkdir(own, 0o700); err != nil {
@@ -151,29 +148,20 @@ func newParcelBook(dir string) (parcelBook, error) {
 		if err != nil {
 			return nil, err
 		}
-		addr, err := freeAddr()
+		addrs, err := freeAddrs(1)
 		if err != nil {
 			return nil, err
 		}
 		if err := errors.Join(id.Save(filepath.Join(own, "identity.pem")),
-			os.WriteFile(filepath.Join(own, "addr"), []byte(addr), 0o600)); err != nil {
+			os.WriteFile(filepath.Join(own, "addr"), []byte(addrs[0]), 0o600)); err != nil {
 			return nil, err
 		}
 	}
 	return loadParcelBook(dir)
 }
 
-// freeAddr is an address that nobody listens on just now.
-func freeAddr() (string, error) {
-	c, err := net.ListenPacket("udp", "127.0.0.1:0")
-	if err != nil {
-		return "", err
-	}
-	return c.LocalAddr().String(), c.Close()
-}
-
-func loadParcelBook(dir string) (parcelBook, error) {
-	book := parcelBook{}
+func loadParcelBook(dir string) (addressBook, error) {
+	var book addressBook
 	for _, name := range []replication.Name{parcelSender, parcelReceiver} {
 		own := filepath.Join(dir, string(name))
 		id, err := identity.Load(filepath.Join(own, "identity.pem"))
@@ -188,51 +176,31 @@ func loadParcelBook(dir string) (parcelBook, error) {
 		if err != nil {
 			return nil, err
 		}
-		book[name] = replication.Peer{Name: name, Addr: string(addr), Keys: keys}
+		book = append(book, replication.Peer{Name: name, Addr: string(addr), Keys: keys})
 	}
 	return book, nil
 }
 
-// Resolve implements replication.Resolver.
-func (b parcelBook) Resolve(n replication.Name) (replication.Peer, error) {
-	p, ok := b[n]
-	if !ok {
-		return p, replication.ErrUnknown
-	}
-	return p, nil
-}
-
-// Identify implements replication.Resolver.
-func (b parcelBook) Identify(tlsID digest.Digest) (replication.Peer, error) {
-	for _, p := range b {
-		point, err := p.Keys.TLS.Bytes()
-		if err == nil && identity.TLSID(point) == tlsID {
-			return p, nil
-		}
-	}
-	return replication.Peer{}, replication.ErrUnknown
-}
-
 // parcelEnd is one of the two offices.
 type parcelEnd struct {
-	name    replication.Name
-	book    parcelBook
-	id      *identity.Private
-	store   *store.Store
-	blobs   *blob.Store
-	spool   *spool.Spool
-	link    *link.Link
-	courier *courier.Courier
-	paper   []byte
-	sent    atomic.Uint64
-	settled sync.Map // of parcels under way: id → chan struct{}
-	stop    context.CancelFunc
-	ended   chan error
+	name     replication.Name
+	receiver replication.Peer
+	id       *identity.Private
+	store    *store.Store
+	blobs    *blob.Store
+	spool    *spool.Spool
+	link     *link.Link
+	courier  *courier.Courier
+	paper    []byte
+	sent     atomic.Uint64
+	settled  sync.Map // of parcels under way: id → chan struct{}
+	stop     context.CancelFunc
+	ended    chan error
 }
 
-func openParcelEnd(dir string, name replication.Name, book parcelBook) (*parcelEnd, error) {
+func openParcelEnd(dir string, name replication.Name, book addressBook) (*parcelEnd, error) {
 	own := filepath.Join(dir, string(name))
-	e := &parcelEnd{name: name, book: book, paper: make([]byte, parcelBytes), ended: make(chan error, 1)}
+	e := &parcelEnd{name: name, paper: make([]byte, parcelBytes), ended: make(chan error, 1)}
 	rand.Read(e.paper)
 	var err error
 	if e.id, err = identity.Load(filepath.Join(own, "identity.pem")); err != nil {
@@ -247,7 +215,9 @@ func openParcelEnd(dir string, name replication.Name, book parcelBook) (*parcelE
 	if e.spool, err = spool.Open(filepath.Join(own, "spool")); err != nil {
 		return nil, err
 	}
-	conn, err := net.ListenPacket("udp", book[name].Addr)
+	self, _ := book.Resolve(name) // it has both ends
+	e.receiver, _ = book.Resolve(parcelReceiver)
+	conn, err := net.ListenPacket("udp", self.Addr)
 	if err != nil {
 		return nil, err
 	}
@@ -381,7 +351,7 @@ func (e *parcelEnd) send(ctx context.Context) error {
 func (e *parcelEnd) carry(ctx context.Context, file replication.File) error {
 	now := time.Now()
 	d := spool.Draft{From: e.name, To: parcelReceiver, Created: now, Expires: now.Add(time.Hour)}
-	p, err := e.spool.Pack(d, e.id.Sign, e.book[parcelReceiver].Keys.Seal, []byte("a paper"), []replication.File{file})
+	p, err := e.spool.Pack(d, e.id.Sign, e.receiver.Keys.Seal, []byte("a paper"), []replication.File{file})
 	if err != nil {
 		return err
 	}

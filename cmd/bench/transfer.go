@@ -112,26 +112,24 @@ func (c TransferConfig) goodput(ctx context.Context, l transferLine, seed uint64
 	}
 	all := append([]Carrier{{"ours", ours}}, c.Peers...)
 	shares, late := make([]float64, len(all)), make([]time.Duration, len(all))
-	var runs []func() error
-	for i, carrier := range all {
-		runs = append(runs, func() error {
-			w := NewWire(l.spec, seed)
-			defer w.Close()
-			limit := transferLimit
-			if i == 0 {
-				limit = time.Hour
-			}
-			arrived, took, err := carrier.Send(ctx, w, size, limit)
-			if err := cmp.Or(context.Cause(ctx), err); err != nil {
-				return fmt.Errorf("%s over line %s: %w", carrier.Name, l.name, err)
-			}
-			late[i] = w.Late()
-			shares[i] = float64(arrived) * 8 / took.Seconds() / float64(l.spec.Rate)
-			c.Progress(fmt.Sprintf("line %s, %s: %.3f", l.name, carrier.Name, shares[i]))
-			return nil
-		})
-	}
-	if err := together(runs...); err != nil {
+	err := together(len(all), func(i int) error {
+		carrier := all[i]
+		w := NewWire(l.spec, seed)
+		defer w.Close()
+		limit := transferLimit
+		if i == 0 {
+			limit = time.Hour
+		}
+		arrived, took, err := carrier.Send(ctx, w, size, limit)
+		if err := cmp.Or(context.Cause(ctx), err); err != nil {
+			return fmt.Errorf("%s over line %s: %w", carrier.Name, l.name, err)
+		}
+		late[i] = w.Late()
+		shares[i] = float64(arrived) * 8 / took.Seconds() / float64(l.spec.Rate)
+		c.Progress(fmt.Sprintf("line %s, %s: %.3f", l.name, carrier.Name, shares[i]))
+		return nil
+	})
+	if err != nil {
 		return err
 	}
 	for i, peer := range c.Peers {

@@ -30,11 +30,10 @@ func transferDark(ctx context.Context, c TransferConfig, emit func(Measure) erro
 		lines = []darkLine{{1e6, transferSize / 8, 2 * time.Second}}
 	}
 	out := make([][]Measure, len(lines))
-	var runs []func() error
-	for i, d := range lines {
-		runs = append(runs, func() (err error) { out[i], err = d.measure(ctx); return err })
-	}
-	err := together(runs...)
+	err := together(len(lines), func(i int) (err error) {
+		out[i], err = lines[i].measure(ctx)
+		return err
+	})
 	for _, m := range slices.Concat(out...) {
 		err = errors.Join(err, emit(m))
 	}
@@ -120,16 +119,13 @@ func transferShared(ctx context.Context, c TransferConfig, emit func(Measure) er
 		d = 5 * time.Second
 	}
 	ratios := make([]float64, len(c.Peers))
-	var runs []func() error
-	for i, peer := range c.Peers {
-		runs = append(runs, func() (err error) {
-			got, err := share(ctx, peer, d)
-			ratios[i] = float64(slices.Max(got[:])) / float64(max(1, slices.Min(got[:])))
-			c.Progress(fmt.Sprintf("line shared: bytes of two transfers and %s: %d", peer.Name, got))
-			return err
-		})
-	}
-	if err := together(runs...); err != nil {
+	err := together(len(c.Peers), func(i int) error {
+		got, err := share(ctx, c.Peers[i], d)
+		ratios[i] = float64(slices.Max(got[:])) / float64(max(1, slices.Min(got[:])))
+		c.Progress(fmt.Sprintf("line shared: bytes of two transfers and %s: %d", c.Peers[i].Name, got))
+		return err
+	})
+	if err != nil {
 		return err
 	}
 	for i, peer := range c.Peers {
@@ -149,12 +145,10 @@ func share(ctx context.Context, peer Carrier, d time.Duration) (got [3]int, err 
 	w := NewWire(LineSpec{Rate: 4e6, RTT: 100 * time.Millisecond}, 3)
 	defer w.Close()
 	const endless = 1 << 30
-	run := func(i int, f Carrier) func() error {
-		return func() (err error) {
-			got[i], _, err = f.Send(ctx, w, endless, d)
-			return err
-		}
-	}
-	err = together(run(0, Carrier{"ours", ours}), run(1, Carrier{"ours", ours}), run(2, peer))
+	flows := []Carrier{{Send: ours}, {Send: ours}, peer}
+	err = together(len(flows), func(i int) (err error) {
+		got[i], _, err = flows[i].Send(ctx, w, endless, d)
+		return err
+	})
 	return got, err
 }

@@ -23,15 +23,15 @@ const pairProtocol = "bench/1"
 // pair is two links of this process with a line between them.
 type pair struct {
 	from, to *link.Link
-	book     book
+	book     addressBook
 	read     atomic.Int64
 	last     atomic.Int64 // Unix nanoseconds, when the last bytes were read
 }
 
-// book knows the two, and answers the same to both.
-type book []replication.Peer
+// addressBook is the resolver of two ends. It answers the same to both.
+type addressBook []replication.Peer
 
-func (b book) Resolve(n replication.Name) (replication.Peer, error) {
+func (b addressBook) Resolve(n replication.Name) (replication.Peer, error) {
 	for _, p := range b {
 		if p.Name == n {
 			return p, nil
@@ -40,7 +40,7 @@ func (b book) Resolve(n replication.Name) (replication.Peer, error) {
 	return replication.Peer{}, replication.ErrUnknown
 }
 
-func (b book) Identify(id digest.Digest) (replication.Peer, error) {
+func (b addressBook) Identify(id digest.Digest) (replication.Peer, error) {
 	for _, p := range b {
 		if point, err := p.Keys.TLS.Bytes(); err == nil && identity.TLSID(point) == id {
 			return p, nil
@@ -51,7 +51,7 @@ func (b book) Identify(id digest.Digest) (replication.Peer, error) {
 
 // newPair opens two links with the line between them, and the connection over it. Close it.
 func newPair(ctx context.Context, w *Wire) (p *pair, err error) {
-	p = &pair{book: make(book, 2)}
+	p = &pair{book: make(addressBook, 2)}
 	defer func() {
 		if err != nil {
 			p.close()
@@ -182,12 +182,12 @@ func (p *pair) ship(ctx context.Context, open opener, size int) error {
 	return err
 }
 
-// together runs what takes real time side by side and returns the first error.
-func together(fs ...func() error) error {
-	errs := make([]error, len(fs))
+// together calls f with 0 to n-1 side by side, and joins the errors.
+func together(n int, f func(i int) error) error {
+	errs := make([]error, n)
 	var work sync.WaitGroup
-	for i, f := range fs {
-		work.Go(func() { errs[i] = f() })
+	for i := range n {
+		work.Go(func() { errs[i] = f(i) })
 	}
 	work.Wait()
 	return errors.Join(errs...)
