@@ -32,7 +32,7 @@ func withBefore(c *cli.Command, asJSON *bool) *cli.Command {
 			return err
 		}
 		both := bench.Comparison{Before: *before, After: exe, Args: argsOfATurn(c), Turns: *turns, Log: std.Err}
-		return measured(std, *asJSON, func(emit func(bench.Measure) error) error { return both.Measure(ctx, emit) })
+		return measured(std, *asJSON, func(emit emitter) error { return both.Measure(ctx, emit) })
 	}
 	return c
 }

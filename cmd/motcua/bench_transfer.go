@@ -15,9 +15,8 @@ func benchTransferCommand() *cli.Command {
 	c := cli.New("bench transfer", "",
 		"measure transfers over long and lossy connections, simulated between sockets of this machine",
 		"motcua bench transfer --short\nmotcua bench transfer --line 600ms-2%-4M --line dark --json")
-	asJSON := c.Flags.Bool("json", false,
-		"print one JSON object a line: name, unit, value, and where there is one goal, met")
-	short := c.Flags.Bool("short", false, "a quick run of some seconds instead of some minutes")
+	asJSON := c.Flags.Bool("json", false, goalsHelp)
+	short := c.Flags.Bool("short", false, quickHelp)
 	var lines []string
 	c.Flags.Func("line",
 		"measure this `connection` only, given once or more, of "+strings.Join(bench.TransferLines(), ", ")+
@@ -37,14 +36,7 @@ func benchTransferCommand() *cli.Command {
 			defer one.Unlock()
 			progress(s)
 		}}
-		if *asJSON {
-			return bench.Transfer(ctx, config, bench.JSON(std.Out))
-		}
-		var all []bench.Measure
-		if err := bench.Transfer(ctx, config, func(m bench.Measure) error { all = append(all, m); return nil }); err != nil {
-			return err
-		}
-		return bench.Table(std.Out, all)
+		return measured(std, *asJSON, func(emit emitter) error { return bench.Transfer(ctx, config, emit) })
 	}
 	return c
 }
