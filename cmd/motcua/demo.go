@@ -123,11 +123,7 @@ func demoStatusCommand() *cli.Command {
 		if err != nil {
 			return err
 		}
-		if *asJSON {
-			return cli.PrintJSON(std.Out, s)
-		}
-		printStatus(std.Out, s)
-		return nil
+		return cli.Show(std, *asJSON, s, printStatus)
 	}
 	return c
 }

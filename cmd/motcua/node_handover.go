@@ -36,14 +36,10 @@ func nodeHandOverCommand() *cli.Command {
 		} else {
 			h, err = handOver(ctx, std, tool, *to, codes)
 		}
-		switch {
-		case err != nil:
+		if err != nil {
 			return err
-		case *asJSON:
-			return cli.PrintJSON(std.Out, h)
 		}
-		printHandOver(std.Out, h)
-		return nil
+		return cli.Show(std, *asJSON, h, printHandOver)
 	}
 	return c
 }

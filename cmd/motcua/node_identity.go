@@ -34,11 +34,7 @@ func nodeIdentityCommand() *cli.Command {
 		if err := node.Post(ctx, "/identity", server.IdentityChange{Service: s}, &now); err != nil {
 			return err
 		}
-		if *asJSON {
-			return cli.PrintJSON(std.Out, now)
-		}
-		printIdentity(std.Out, now)
-		return nil
+		return cli.Show(std, *asJSON, now, printIdentity)
 	}
 	return c
 }

@@ -68,11 +68,7 @@ func nodeNoticesCommand() *cli.Command {
 				return err
 			}
 		}
-		if *asJSON {
-			return cli.PrintJSON(std.Out, s)
-		}
-		printNotices(std.Out, s)
-		return nil
+		return cli.Show(std, *asJSON, s, printNotices)
 	}
 	return c
 }

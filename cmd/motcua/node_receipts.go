@@ -53,11 +53,7 @@ func nodeReceiptsCommand() *cli.Command {
 		if err := node.Post(ctx, "/receipts", in, &s); err != nil {
 			return err
 		}
-		if *asJSON {
-			return cli.PrintJSON(std.Out, s)
-		}
-		printReceipts(std.Out, s)
-		return nil
+		return cli.Show(std, *asJSON, s, printReceipts)
 	}
 	return c
 }

@@ -42,11 +42,7 @@ func nodeSigningCommand() *cli.Command {
 		} else if err := tool.Post(ctx, "/signing", was.SigningSettings, &s); err != nil {
 			return err
 		}
-		if *asJSON {
-			return cli.PrintJSON(std.Out, s)
-		}
-		printSigning(std.Out, s)
-		return nil
+		return cli.Show(std, *asJSON, s, printSigning)
 	}
 	return c
 }

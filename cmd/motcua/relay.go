@@ -36,11 +36,7 @@ func relayListCommand() *cli.Command {
 				}
 			}
 		}
-		if *asJSON {
-			return cli.PrintJSON(std.Out, l)
-		}
-		printRelay(std.Out, l)
-		return nil
+		return cli.Show(std, *asJSON, l, printRelay)
 	}
 	return c
 }

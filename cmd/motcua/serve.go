@@ -132,11 +132,7 @@ func showCommand[T any](name, path, short, example string, show func(io.Writer, 
 		if err := tool.Get(ctx, path, &s); err != nil {
 			return err
 		}
-		if *asJSON {
-			return cli.PrintJSON(std.Out, s)
-		}
-		show(std.Out, s)
-		return nil
+		return cli.Show(std, *asJSON, s, show)
 	}
 	return c
 }

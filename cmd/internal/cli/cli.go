@@ -105,6 +105,15 @@ func PrintJSON(w io.Writer, v any) error {
 	return e.Encode(v)
 }
 
+// Show writes v to Out: as JSON for programs, or else as forPeople prints it.
+func Show[T any](std Stdio, asJSON bool, v T, forPeople func(io.Writer, T)) error {
+	if asJSON {
+		return PrintJSON(std.Out, v)
+	}
+	forPeople(std.Out, v)
+	return nil
+}
+
 // Stdio is where a command reads and writes, so that tests can run commands in process.
 type Stdio struct {
 	In       io.Reader

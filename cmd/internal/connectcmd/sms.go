@@ -58,11 +58,7 @@ func TemplatesCommand(addNodeFlags func(*cli.Command) Node) *cli.Command {
 		if err != nil {
 			return err
 		}
-		if *asJSON {
-			return cli.PrintJSON(std.Out, g.Registrations())
-		}
-		printTemplates(std.Out, g.Registrations())
-		return nil
+		return cli.Show(std, *asJSON, g.Registrations(), printTemplates)
 	}
 	return c
 }

@@ -52,11 +52,7 @@ func showCommand() *cli.Command {
 		slices.SortFunc(v.Offices, func(a, b guarded) int {
 			return cmp.Or(cmp.Compare(a.Guardian, b.Guardian), cmp.Compare(a.Office, b.Office))
 		})
-		if *asJSON {
-			return cli.PrintJSON(std.Out, v)
-		}
-		v.print(std.Out)
-		return nil
+		return cli.Show(std, *asJSON, v, printOverview)
 	}
 	return c
 }
@@ -77,7 +73,7 @@ func printPolicy(w io.Writer, p guarding.Policy) {
 	t.Flush()
 }
 
-func (v overview) print(w io.Writer) {
+func printOverview(w io.Writer, v overview) {
 	printPolicy(w, v.Policy)
 	for _, s := range v.Stores {
 		if s.Problem != "" {

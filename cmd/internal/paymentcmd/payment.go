@@ -56,11 +56,7 @@ func Payment(addNode NodeFlags) *cli.Command {
 		if err := tool.Post(ctx, "/payment", in, &status); err != nil {
 			return err
 		}
-		if *asJSON {
-			return cli.PrintJSON(std.Out, status)
-		}
-		printStatus(std.Out, status)
-		return nil
+		return cli.Show(std, *asJSON, status, printStatus)
 	}
 	return c
 }

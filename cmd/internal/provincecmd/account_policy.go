@@ -62,11 +62,7 @@ func accountFactorPolicyCommand() *cli.Command {
 			if err != nil {
 				return err
 			}
-			if asJSON {
-				return cli.PrintJSON(std.Out, p)
-			}
-			printPolicy(std.Out, p)
-			return nil
+			return cli.Show(std, asJSON, p, printPolicy)
 		})
 
 	c.Flags.StringVar(&f.factors, "set", "", "who needs a second factor: `role=day`, separated by commas, or none")

@@ -37,11 +37,7 @@ func calendarPreviewCommand() *cli.Command {
 			return fmt.Errorf("calendar preview: %w", err)
 		}
 		WarnOfMissingDays(std.Err, draft, p.From)
-		if *asJSON {
-			return cli.PrintJSON(std.Out, p)
-		}
-		PrintCalendarPreview(std.Out, p)
-		return nil
+		return cli.Show(std, *asJSON, p, PrintCalendarPreview)
 	}
 	return c
 }

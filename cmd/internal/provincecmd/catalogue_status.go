@@ -48,11 +48,7 @@ func catalogueStatusCommand() *cli.Command {
 			return err
 		}
 		s := statusOf(t, *top)
-		if *e.Json {
-			return cli.PrintJSON(std.Out, s)
-		}
-		e.printStatus(std.Out, s)
-		return nil
+		return cli.Show(std, *e.Json, s, e.printStatus)
 	}
 	return c
 }

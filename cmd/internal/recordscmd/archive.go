@@ -45,14 +45,10 @@ func Archive(node NodeFlags) *cli.Command {
 		}
 		h.Folder, h.Bytes, h.Progress, h.Order.Replace = args[0], *size<<20, std.Err, strings.TrimSpace(h.Order.Replace)
 		s, err := h.Run(ctx)
-		switch {
-		case err != nil:
+		if err != nil {
 			return fmt.Errorf("node archive: %w", err)
-		case *asJSON:
-			return cli.PrintJSON(std.Out, s)
 		}
-		h.printEnd(std.Out, s)
-		return nil
+		return cli.Show(std, *asJSON, s, h.printEnd)
 	}
 	return c
 }
