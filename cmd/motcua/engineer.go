@@ -99,8 +99,11 @@ func engineerListCommand() *cli.Command {
 		"motcua engineer list --data ~/.motcua", 0,
 		func(ctx context.Context, std cli.Stdio, tool *admin.Client, _ []string) error {
 			var all steward.Machines
-			if err := tool.Get(ctx, "/machines", &all); err != nil || *asJSON {
-				return provincecmd.FirstError(err, func() error { return cli.PrintJSON(std.Out, all) })
+			if err := tool.Get(ctx, "/machines", &all); err != nil {
+				return err
+			}
+			if *asJSON {
+				return cli.PrintJSON(std.Out, all)
 			}
 			t := cli.Columns(std.Out)
 			for _, m := range all.Machines {

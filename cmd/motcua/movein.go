@@ -42,7 +42,10 @@ func moveTemplateCommand() *cli.Command {
 			return err
 		}
 		b, err := movein.Template(movein.Kind(args[0]), text.Lang(*e.Lang))
-		return provincecmd.FirstError(err, func() error { return os.WriteFile(*out, b, 0o644) })
+		if err != nil {
+			return err
+		}
+		return os.WriteFile(*out, b, 0o644)
 	}
 	return c
 }
@@ -101,7 +104,10 @@ func (m *move) run(ctx context.Context, std cli.Stdio, args []string) error {
 	}
 	for _, path := range args[1:] {
 		b, err := provincecmd.FileStart(path, sheet.MaxPacked+1)
-		if err = provincecmd.FirstError(err, func() error { return m.read(filepath.Base(path), b) }); err != nil {
+		if err == nil {
+			err = m.read(filepath.Base(path), b)
+		}
+		if err != nil {
 			return cli.Errorf("%s: %w", m.C.Name, err)
 		}
 	}
@@ -109,8 +115,11 @@ func (m *move) run(ctx context.Context, std cli.Stdio, args []string) error {
 		movein.OfOffices: m.planOffices, movein.OfAccounts: m.planAccounts, movein.OfDossiers: m.planDossiers,
 		movein.OfList: m.planList,
 	}[m.book.Kind](ctx)
+	if err != nil {
+		return err
+	}
 	m.book.Questions = append(m.book.Questions, m.book.Meanings.Asked...)
-	if err = provincecmd.FirstError(err, func() error { return m.printReport(std) }); err != nil {
+	if err := m.printReport(std); err != nil {
 		return err
 	}
 	if n := m.book.Errors(); n > 0 {
@@ -125,9 +134,10 @@ func (m *move) run(ctx context.Context, std cli.Stdio, args []string) error {
 	if *m.Json {
 		std.Out = std.Err // the report stays the one JSON value
 	}
-	return provincecmd.FirstError(m.Confirm(std, m.yes, m.words("movein.tool.confirm")), func() error {
-		return publish(ctx, std)
-	})
+	if err := m.Confirm(std, m.yes, m.words("movein.tool.confirm")); err != nil {
+		return err
+	}
+	return publish(ctx, std)
 }
 
 func (m *move) checkFlags() error {

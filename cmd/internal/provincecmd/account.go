@@ -120,9 +120,10 @@ func accountListCommand() *cli.Command {
 			for _, t := range list.Twins {
 				fmt.Fprintf(std.Out, "%s  has the identity number of  %s\n", t.ID, t.Other)
 			}
-			return FirstError(PrintResets(std, list.Resets, loginsOf(ctx, tool)), func() error {
-				return printAccounts(std.Out, list.Accounts)
-			})
+			if err := PrintResets(std, list.Resets, loginsOf(ctx, tool)); err != nil {
+				return err
+			}
+			return printAccounts(std.Out, list.Accounts)
 		})
 	office = c.Flags.String("office", "", "the `office`, by code or name")
 	twins = c.Flags.Bool("twins", false,
@@ -194,20 +195,16 @@ func accountShowCommand() *cli.Command {
 		"motcua account show --data /var/lib/motcua/directory --json hoa.dienkhanh", 1,
 		func(ctx context.Context, std cli.Stdio, tool *admin.Client, args []string) error {
 			a, err := getAccount(ctx, tool, args[0])
-			if err != nil || *asJSON {
-				return FirstError(err, func() error { return cli.PrintJSON(std.Out, a) })
+			if err != nil {
+				return err
+			}
+			if *asJSON {
+				return cli.PrintJSON(std.Out, a)
 			}
 			return printAccount(std.Out, a, loginsOf(ctx, tool))
 		})
 	asJSON = c.Flags.Bool("json", false, "print JSON")
 	return c
-}
-
-func FirstError(err error, then func() error) error {
-	if err != nil {
-		return err
-	}
-	return then()
 }
 
 func getAccount(ctx context.Context, tool *admin.Client, who string) (a directory.Account, err error) {

@@ -89,8 +89,11 @@ func accountFactorListCommand() *cli.Command {
 		"motcua account factor list --data /var/lib/motcua/directory nam.dienkhanh", 1,
 		func(ctx context.Context, std cli.Stdio, tool *admin.Client, args []string) error {
 			a, err := getAccount(ctx, tool, args[0])
-			if err != nil || *asJSON {
-				return FirstError(err, func() error { return cli.PrintJSON(std.Out, a.Factors) })
+			if err != nil {
+				return err
+			}
+			if *asJSON {
+				return cli.PrintJSON(std.Out, a.Factors)
 			}
 			for _, f := range a.Factors {
 				fmt.Fprintf(std.Out, "%s  %s  %s  %s\n", f.ID, f.Kind, when(f.Added), f.Label)

@@ -110,8 +110,11 @@ func accountGrantCommand() *cli.Command {
 			"--steps decide nam.dienkhanh", 1,
 		func(ctx context.Context, std cli.Stdio, tool *admin.Client, args []string) error {
 			grants, err := grantsOf("account grant", read())
-			if err != nil || len(grants) == 0 {
-				return FirstError(err, func() error { return cli.Usagef("account grant: give --office and --role") })
+			if err != nil {
+				return err
+			}
+			if len(grants) == 0 {
+				return cli.Usagef("account grant: give --office and --role")
 			}
 			a, err := getAccount(ctx, tool, args[0])
 			if err != nil {
@@ -196,10 +199,11 @@ func accountDelegateCommand() *cli.Command {
 			"--to 2026-12-14 --decision \"QĐ 12/QĐ-UBND\" nam.dienkhanh lan.dienkhanh", 2,
 		func(ctx context.Context, std cli.Stdio, tool *admin.Client, args []string) error {
 			grants, err := grantsOf("account delegate", read())
-			if err != nil || len(grants) == 0 || *decision == "" {
-				return FirstError(err, func() error {
-					return cli.Usagef("account delegate: give --office, --role, --from, --to and --decision")
-				})
+			if err != nil {
+				return err
+			}
+			if len(grants) == 0 || *decision == "" {
+				return cli.Usagef("account delegate: give --office, --role, --from, --to and --decision")
 			}
 			var a directory.Account
 			for i, g := range grants {

@@ -141,5 +141,8 @@ func (a *Answers) remember() error {
 		return err
 	}
 
-	return FirstError(a.file().Save(a.known), claim.Restore)
+	if err := a.file().Save(a.known); err != nil {
+		return err
+	}
+	return claim.Restore()
 }

@@ -304,8 +304,11 @@ func (e *Editor) publishPlan(
 	}
 	if e.Tool.Remote {
 		order, err := centre.OrderOf(plan, ended, terms)
+		if err != nil {
+			return err
+		}
 		order.Annexes, order.Edits = e.cases.Order.Annexes, e.cases.Order.Edits
-		return FirstError(err, func() error { return Propose(ctx, std, e.Tool, order, *e.Json) })
+		return Propose(ctx, std, e.Tool, order, *e.Json)
 	}
 	if len(plan.Procedures())+len(plan.Fields)+len(plan.Levels)+len(plan.Offices)+len(e.cases.Order.Annexes) > 0 {
 		all := server.Publication{

@@ -34,8 +34,11 @@ func ProposalCommands() []*cli.Command {
 func Propose(ctx context.Context, std cli.Stdio, tool *admin.Client, o steward.Order, asJSON bool) error {
 	var p directory.Proposal
 	o.Once = rand.Text()
-	if err := tool.Post(ctx, "/proposals", o, &p); err != nil || asJSON {
-		return FirstError(err, func() error { return cli.PrintJSON(std.Out, p) })
+	if err := tool.Post(ctx, "/proposals", o, &p); err != nil {
+		return err
+	}
+	if asJSON {
+		return cli.PrintJSON(std.Out, p)
 	}
 	if p.Until != "" {
 		std.Sayf("It must be approved by %s.", Day(p.Until))
@@ -121,10 +124,12 @@ func proposalListCommand() *cli.Command {
 	c := AccountTool("proposal list", "", "list what waits for approval", "motcua proposal list --data ~/.motcua",
 		0, func(ctx context.Context, std cli.Stdio, tool *admin.Client, _ []string) error {
 			var all []directory.Proposal
-			err := tool.Get(ctx, "/proposals", &all)
+			if err := tool.Get(ctx, "/proposals", &all); err != nil {
+				return err
+			}
 			all = slices.DeleteFunc(all, func(p directory.Proposal) bool { return p.State != directory.ProposalWaits })
-			if err != nil || *asJSON {
-				return FirstError(err, func() error { return cli.PrintJSON(std.Out, all) })
+			if *asJSON {
+				return cli.PrintJSON(std.Out, all)
 			}
 			for _, p := range all {
 				printProposal(std.Out, p)
@@ -295,8 +300,11 @@ func provinceHistoryCommand() *cli.Command {
 		"motcua province history --data ~/.motcua", 0,
 		func(ctx context.Context, std cli.Stdio, tool *admin.Client, _ []string) error {
 			h, err := centre.HistoryOf(ctx, tool)
-			if err != nil || *asJSON {
-				return FirstError(err, func() error { return cli.PrintJSON(std.Out, h) })
+			if err != nil {
+				return err
+			}
+			if *asJSON {
+				return cli.PrintJSON(std.Out, h)
 			}
 			for _, p := range h.Proposals {
 				printProposal(std.Out, p)

@@ -58,7 +58,10 @@ func newReformTool(
 	r.C = AccountTool("reform "+name, args, short, example, len(strings.Fields(args)),
 		func(ctx context.Context, std cli.Stdio, tool *admin.Client, args []string) error {
 			r.std, r.Tool = std, tool
-			return FirstError(r.Check(), func() error { return run(ctx, r, args) })
+			if err := r.Check(); err != nil {
+				return err
+			}
+			return run(ctx, r, args)
 		})
 	r.Lang = r.C.Flags.String("lang", "vi", "`language` of the output: vi or en")
 	r.Json = r.C.JSONFlag()
@@ -93,8 +96,11 @@ func reformExportCommand() *cli.Command {
 			if err == nil {
 				err = cli.WriteNew(args[0], b)
 			}
-			if err != nil || *r.Json {
-				return FirstError(err, func() error { return cli.PrintJSON(r.std.Out, map[string]string{"file": args[0]}) })
+			if err != nil {
+				return err
+			}
+			if *r.Json {
+				return cli.PrintJSON(r.std.Out, map[string]string{"file": args[0]})
 			}
 			fmt.Fprintf(r.std.Out, "%s\n\n%s\n", args[0], strings.Join(centre.ReformGuide(r.words()), "\n"))
 			return nil
@@ -113,7 +119,10 @@ func reformLookCommand(name, short string) *cli.Command {
 			}
 			r.brief, c.Decision = name == "check", cmp.Or(c.Decision, "…")
 			review, err := r.preview(ctx, *c)
-			return FirstError(err, func() error { return r.answer(review, false) })
+			if err != nil {
+				return err
+			}
+			return r.answer(review, false)
 		})
 	tool.answers = TakeAnswers(tool.C, false)
 	return tool.C
@@ -162,8 +171,11 @@ func reformStatusCommand() *cli.Command {
 	return newReformTool("status", "", "show the plans, their decisions, and how far each office has come", "",
 		func(ctx context.Context, r *reformTool, _ []string) error {
 			var all []reform.Status
-			if err := r.Tool.Get(ctx, "/reforms/status", &all); err != nil || *r.Json {
-				return FirstError(err, func() error { return cli.PrintJSON(r.std.Out, all) })
+			if err := r.Tool.Get(ctx, "/reforms/status", &all); err != nil {
+				return err
+			}
+			if *r.Json {
+				return cli.PrintJSON(r.std.Out, all)
 			}
 			for _, s := range slices.Backward(all) {
 				printChapter(r.std.Out, centre.StatusChapter(r.words(), s))
@@ -265,7 +277,10 @@ func (r *reformTool) carryOut(ctx context.Context, c changes.Reform) error {
 	if err := r.Confirm(r.std, r.yes, r.words().T("reform.act."+string(c.Act))+"?"); err != nil {
 		return err
 	}
-	return FirstError(r.Tool.Post(ctx, "/reform", c, nil), func() error { return r.answer(review, true) })
+	if err := r.Tool.Post(ctx, "/reform", c, nil); err != nil {
+		return err
+	}
+	return r.answer(review, true)
 }
 
 func printPreviews(w io.Writer, l text.Lang, all []reform.Preview, brief bool) error {
