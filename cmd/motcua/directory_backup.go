@@ -26,10 +26,8 @@ func directoryBackupCommand() *cli.Command {
 	c := cli.New("directory backup", "FILE", "write a backup of the directory, from a running server",
 		"motcua directory backup --data /var/lib/motcua/directory /srv/backup/directory-2026-11-24.backup")
 	reach := provincecmd.DirectoryFlag(c)
+	c.NeedArg("name the file to write")
 	c.Run = func(ctx context.Context, std cli.Stdio, args []string) error {
-		if len(args) != 1 {
-			return cli.Usagef("directory backup: name the file to write, as in: %s", c.Example)
-		}
 		tool, err := reach(ctx)
 		if err != nil {
 			return err

@@ -18,10 +18,8 @@ func directoryJoinCommand() *cli.Command {
 		"motcua directory join --data /var/lib/motcua/directory --out dir-4.welcome dir-4.card")
 	reach := provincecmd.DirectoryFlag(c)
 	out := c.Flags.String("out", "", "`file` to write the welcome to (default: the server's name and .welcome)")
+	c.NeedArg("name one card")
 	c.Run = func(ctx context.Context, std cli.Stdio, args []string) error {
-		if len(args) != 1 {
-			return cli.Usagef("directory join: name one card, as in: %s", c.Example)
-		}
 		tool, err := reach(ctx)
 		if err != nil {
 			return err
@@ -66,10 +64,8 @@ func directoryLeaveCommand() *cli.Command {
 		"motcua directory leave --data /var/lib/motcua/directory --reason \"máy hỏng\" dir-3")
 	reach := provincecmd.ServerFlag(c, provincecmd.DirectoryFolder+" that stays")
 	reason := c.Flags.String("reason", "", "`why`; the server is told")
+	c.NeedArg("name one server")
 	c.Run = func(ctx context.Context, std cli.Stdio, args []string) error {
-		if len(args) != 1 {
-			return cli.Usagef("directory leave: name one server, as in: %s", c.Example)
-		}
 		tool, err := reach(ctx)
 		if err != nil {
 			return err

@@ -20,29 +20,20 @@ func directoryEditionCommand() *cli.Command {
 	c := cli.New("directory edition", "FILE",
 		"write the newest edition to a file, for offices that are offline",
 		"motcua directory edition --data /var/lib/motcua/directory /media/usb/edition")
-	reach := provincecmd.DirectoryFlag(c)
-	c.Run = func(ctx context.Context, std cli.Stdio, args []string) error {
-		if len(args) != 1 {
-			return cli.Usagef("directory edition: name the file, as in: %s", c.Example)
-		}
-		tool, err := reach(ctx)
-		if err != nil {
-			return err
-		}
-		return writeEdition(ctx, std, tool, args[0])
-	}
-	return c
+	return writesEdition(c, provincecmd.DirectoryFlag(c))
 }
 
 func nodeEditionCommand() *cli.Command {
 	c := cli.New("node edition", "FILE", "write the edition that a node has to a file, for another office",
 		"motcua node edition --data /var/lib/motcua/node /media/usb/edition")
-	node := addNodeFlags(c)
+	return writesEdition(c, nodeServer(c))
+}
+
+// writesEdition makes c the command that writes the edition of a server to a file.
+func writesEdition(c *cli.Command, reach provincecmd.Server) *cli.Command {
+	c.NeedArg("name the file")
 	c.Run = func(ctx context.Context, std cli.Stdio, args []string) error {
-		if len(args) != 1 {
-			return cli.Usagef("node edition: name the file, as in: %s", c.Example)
-		}
-		tool, err := node.client(ctx)
+		tool, err := reach(ctx)
 		if err != nil {
 			return err
 		}
@@ -62,10 +53,10 @@ func writeEdition(ctx context.Context, std cli.Stdio, tool *admin.Client, path s
 	if err == nil {
 		b, err = edition.Pack(b)
 	}
-	if err != nil {
-		return fmt.Errorf("write edition: %w", err)
+	if err == nil {
+		err = disk.WriteFile(filepath.Clean(path), b)
 	}
-	if err := disk.WriteFile(filepath.Clean(path), b); err != nil {
+	if err != nil {
 		return fmt.Errorf("write edition: %w", err)
 	}
 	fmt.Fprintf(std.Out, "wrote %s, %d bytes\nAt the office: motcua node edition install --data FOLDER %s\n",
@@ -78,10 +69,8 @@ func nodeEditionInstallCommand() *cli.Command {
 		"have a running node verify an edition from a file and take it into use",
 		"motcua node edition install --data /var/lib/motcua/node /media/usb/edition")
 	node := addNodeFlags(c)
+	c.NeedArg("name the file")
 	c.Run = func(ctx context.Context, std cli.Stdio, args []string) error {
-		if len(args) != 1 {
-			return cli.Usagef("node edition install: name the file, as in: %s", c.Example)
-		}
 		tool, err := node.client(ctx)
 		if err != nil {
 			return err

@@ -100,10 +100,7 @@ func keyRotateCommand() *cli.Command {
 		"motcua key rotate --data /var/lib/motcua/node")
 	tool := nodeServer(c)
 	asJSON := c.JSONFlag()
-	c.Run = func(ctx context.Context, std cli.Stdio, args []string) error {
-		if len(args) > 0 {
-			return cli.Usagef("key rotate takes no %q; see motcua key rotate --help", args[0])
-		}
+	c.Run = func(ctx context.Context, std cli.Stdio, _ []string) error {
 		var s node.KeyStatus
 		if err := tool.Post(ctx, "/rotate", struct{}{}, &s); err != nil {
 			return err

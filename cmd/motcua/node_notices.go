@@ -140,10 +140,8 @@ func nodeNoticesTryCommand() *cli.Command {
 		"send a test by e-mail or SMS, and say what the server answers",
 		"motcua node notices try --data /var/lib/motcua/node an@example.vn")
 	node := nodeServer(c)
+	c.NeedArg("name one e-mail address or mobile telephone")
 	c.Run = func(ctx context.Context, std cli.Stdio, args []string) error {
-		if len(args) != 1 {
-			return cli.Usagef("node notices try: name one e-mail address or mobile telephone, as in: %s", c.Example)
-		}
 		if err := node.Post(ctx, "/notices/try", map[string]string{"To": args[0]}, nil); err != nil {
 			return err
 		}

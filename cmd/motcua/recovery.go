@@ -88,10 +88,8 @@ func recoveryPublishCommand() *cli.Command {
 		"give the public key for backups to a server of the directory, which hands it on to all nodes",
 		"motcua recovery publish --data /var/lib/motcua/directory ceremony/backup.key")
 	reach := provincecmd.ServerFlag(c, "`folder` of a running directory server, or of a node that reaches none")
+	c.NeedArg("give the file of the key")
 	c.Run = func(ctx context.Context, std cli.Stdio, args []string) error {
-		if len(args) != 1 {
-			return cli.Usagef("recovery publish: give the file of the key, as in: %s", c.Example)
-		}
 		tool, err := reach(ctx)
 		if err != nil {
 			return err

@@ -25,7 +25,8 @@ type Command struct {
 	Flags   *flag.FlagSet
 	Run     func(ctx context.Context, std Stdio, args []string) error
 
-	checks []func() error // see [Command.Before]
+	checks  []func() error // see [Command.Before]
+	argWish string         // see [Command.NeedArg]
 }
 
 // New makes a command. Its maker adds the flags, and Run, which reads them.
@@ -45,6 +46,10 @@ func (c *Command) NeedData() {
 	c.Before(func() error { return RequireData(c.Name, c.Flags.Lookup("data").Value.String()) })
 }
 
+// NeedArg makes the command refuse to run without exactly one argument. The wish, such as "name the file", is
+// in the error. This is checked last.
+func (c *Command) NeedArg(wish string) { c.argWish = wish }
+
 // DataFlag adds --data to a command that cannot run without it.
 func (c *Command) DataFlag(usage string) *string {
 	c.NeedData()
@@ -60,6 +65,9 @@ func (c *Command) Execute(ctx context.Context, std Stdio, args []string) error {
 		if err := check(); err != nil {
 			return err
 		}
+	}
+	if c.argWish != "" && len(args) != 1 {
+		return Usagef("%s: %s, as in: %s", c.Name, c.argWish, c.Example)
 	}
 	return c.Run(ctx, std, args)
 }

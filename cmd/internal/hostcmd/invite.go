@@ -84,10 +84,8 @@ func inviteCommand() *cli.Command {
 	dir := c.Flags.String("data", "", provincecmd.DirectoryFolder)
 	out := c.Flags.String("out", "invitations", "`folder` for tokens and passwords; keep it when you repeat this")
 	var answers *provincecmd.Answers
+	c.NeedArg("name the table")
 	c.Run = func(ctx context.Context, std cli.Stdio, args []string) error {
-		if len(args) != 1 {
-			return cli.Usagef("%s: name the table, as in: %s", c.Name, c.Example)
-		}
 		tool, err := provincecmd.DirectoryTool(c.Name, *dir)
 		if err != nil {
 			return err

@@ -80,10 +80,8 @@ func vouchCommand() *cli.Command {
 	c := cli.New("host vouch", "REQUEST", "check a request of host restore at the directory, for the officials",
 		"motcua host vouch --data /var/lib/motcua/directory request")
 	reach := provincecmd.DirectoryFlag(c)
+	c.NeedArg("name the request")
 	c.Run = func(ctx context.Context, std cli.Stdio, args []string) error {
-		if len(args) != 1 {
-			return cli.Usagef("%s: name the request, as in: %s", c.Name, c.Example)
-		}
 		tool, err := reach(ctx)
 		if err != nil {
 			return err

@@ -246,10 +246,8 @@ func officeShowCommand() *cli.Command {
 		"show an office with its history: names, offices above, decisions, successors",
 		"motcua office show --data /var/lib/motcua/directory H32.22366")
 	dir, asJSON := c.Flags.String("data", "", DirectoryFolder), c.JSONFlag()
+	c.NeedArg("name one office by its code")
 	c.Run = func(ctx context.Context, std cli.Stdio, args []string) error {
-		if len(args) != 1 {
-			return cli.Usagef("office show: name one office by its code, as in: %s", c.Example)
-		}
 		chart, err := readChart(ctx, c.Name, *dir)
 		if err != nil {
 			return err
