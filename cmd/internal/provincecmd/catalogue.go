@@ -91,6 +91,9 @@ func (e *Editor) say(vi, en string) string {
 	return vi
 }
 
+// sayf prints by the format of the chosen language.
+func (e *Editor) sayf(w io.Writer, vi, en string, a ...any) { fmt.Fprintf(w, e.say(vi, en), a...) }
+
 func (e *Editor) Check() error {
 	if *e.Lang != "vi" && *e.Lang != "en" {
 		return cli.Usagef("%s: unknown language %q; want vi or en", e.C.Name, *e.Lang)

@@ -4,7 +4,6 @@ import (
 	"bytes"
 	"cmp"
 	"context"
-	"fmt"
 	"os"
 	"strconv"
 	"strings"
@@ -147,7 +146,7 @@ func (e *Editor) writeAct(std cli.Stdio, path string, a law.Act, b law.Book, t c
 	if err := os.WriteFile(path, out.Bytes(), 0o644); err != nil {
 		return cli.Errorf("write configuration table: %w", err)
 	}
-	fmt.Fprintf(std.Err, e.say("Đã ghi phụ lục %s vào %s; công bố bằng motcua catalogue publish\n",
-		"Configuration table %s written to %s; motcua catalogue publish publishes it\n"), law.Annex, path)
+	e.sayf(std.Err, "Đã ghi phụ lục %s vào %s; công bố bằng motcua catalogue publish\n",
+		"Configuration table %s written to %s; motcua catalogue publish publishes it\n", law.Annex, path)
 	return e.printLaw(std.Out, centre.WatchLaw(b, t, e.Nodes).About(a.Number), true)
 }

@@ -132,13 +132,13 @@ func (e *Editor) printAnnexChanges(
 	}
 	for _, f := range files {
 		for _, words := range f.LeftOut.In(*e.Lang) {
-			fmt.Fprintf(w, e.say("Bỏ qua. %s: %s\n", "Left out. %s: %s\n"), f.Path, words)
+			e.sayf(w, "Bỏ qua. %s: %s\n", "Left out. %s: %s\n", f.Path, words)
 		}
 	}
 	for _, c := range all {
 		fmt.Fprintln(w, c)
 	}
-	fmt.Fprintf(w, e.say("Số thay đổi: %d\n", "Changes: %d\n"), len(all))
+	e.sayf(w, "Số thay đổi: %d\n", "Changes: %d\n", len(all))
 	return changed, nil
 }
 
@@ -235,6 +235,6 @@ func (e *Editor) exportAnnex(ctx context.Context, std cli.Stdio, name, date, pat
 	if err := os.WriteFile(path, b, 0o644); err != nil {
 		return cli.Errorf("write configuration table: %w", err)
 	}
-	fmt.Fprintf(std.Out, e.say("Đã ghi phụ lục %s vào %s\n", "Configuration table %s written to %s\n"), name, path)
+	e.sayf(std.Out, "Đã ghi phụ lục %s vào %s\n", "Configuration table %s written to %s\n", name, path)
 	return nil
 }

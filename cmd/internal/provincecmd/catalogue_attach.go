@@ -133,6 +133,6 @@ func (e *Editor) printAttachPlan(w io.Writer, r attachReport) {
 			fmt.Fprintf(w, "  ? %s/%.140s\n", l.Procedure, choice)
 		}
 	}
-	fmt.Fprintf(w, e.say("Thay đổi: %d; không đổi: %d; bỏ qua: %d\n", "Changes: %d; unchanged: %d; left out: %d\n"),
+	e.sayf(w, "Thay đổi: %d; không đổi: %d; bỏ qua: %d\n", "Changes: %d; unchanged: %d; left out: %d\n",
 		r.Changes, len(r.Files)-r.Changes-r.LeftOut, r.LeftOut)
 }

@@ -69,8 +69,8 @@ func (e *Editor) printLint(std cli.Stdio, t catalogue.Tables, records int, found
 			fmt.Fprintf(std.Out, "%s: %s %s %s %s: %s\n", f.Place, e.SeverityWords(f.Code.Severity()), f.Code,
 				cli.Dash(f.Procedure), cli.Dash(f.Path), f.Words(*e.Lang))
 		}
-		fmt.Fprintf(std.Out, e.say("%d bản ghi: %d lỗi, %d cảnh báo, %d mục cần kiểm tra\n",
-			"%d records: %d errors, %d warnings, %d marks to check\n"), records, errs, warnings, marks)
+		e.sayf(std.Out, "%d bản ghi: %d lỗi, %d cảnh báo, %d mục cần kiểm tra\n",
+			"%d records: %d errors, %d warnings, %d marks to check\n", records, errs, warnings, marks)
 		e.printTally(std.Out, found)
 		e.printWithoutContact(std, lacking)
 	}
@@ -147,15 +147,15 @@ func (e *Editor) printImport(std cli.Stdio, cat catalogue.Catalogue, j catalogue
 			"out":       out, "report": report, "summary": catalogue.TallyOf(j.Findings), "not_taken_over": cat.Left,
 		})
 	}
-	fmt.Fprintf(std.Out, e.say("%d bản ghi = %d nhập được + %d nhập được, cần xem lại + %d giữ lại\n",
-		"%d records = %d imported + %d imported with warnings + %d held back\n"),
+	e.sayf(std.Out, "%d bản ghi = %d nhập được + %d nhập được, cần xem lại + %d giữ lại\n",
+		"%d records = %d imported + %d imported with warnings + %d held back\n",
 		len(cat.Entries), n[catalogue.Imported], n[catalogue.WithWarnings], n[catalogue.HeldBack])
 	e.printTally(std.Out, j.Findings)
 	e.printLeft(std.Out, cat.Left)
-	fmt.Fprintf(std.Out, e.say("Bản nháp: %s\n", "Drafts: %s\n"), out)
+	e.sayf(std.Out, "Bản nháp: %s\n", "Drafts: %s\n", out)
 	if n[catalogue.HeldBack] > 0 {
-		fmt.Fprintf(std.Out, e.say("Giữ lại: %s (sửa theo cột “Lỗi cần sửa” rồi nhập lại)\n",
-			"Held back: %s (fix what the column “Lỗi cần sửa” says, and import it again)\n"), report)
+		e.sayf(std.Out, "Giữ lại: %s (sửa theo cột “Lỗi cần sửa” rồi nhập lại)\n",
+			"Held back: %s (fix what the column “Lỗi cần sửa” says, and import it again)\n", report)
 	}
 	return nil
 }

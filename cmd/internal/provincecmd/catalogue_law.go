@@ -101,14 +101,14 @@ func (e *Editor) printLaw(w io.Writer, r law.Report, each bool) error {
 		}
 	}
 	total := law.TallyOf(r.Impacts...)
-	fmt.Fprintf(w, e.say("Tổng số, ngày %s: %s\n", "In all, on %s: %s\n"), catalogue.DateWords(r.On), e.tallyWords(total))
+	e.sayf(w, "Tổng số, ngày %s: %s\n", "In all, on %s: %s\n", catalogue.DateWords(r.On), e.tallyWords(total))
 	for _, o := range total.Offices {
 		fmt.Fprintf(w, "    %-12s %6d\n", o.Office, o.Dossiers)
 	}
 	if r.AsOf == 0 {
 		fmt.Fprintln(w, e.say("Chưa có số liệu hồ sơ của cơ quan nào.", "No office's count of dossiers is at hand."))
 	} else if r.Silent > 0 {
-		fmt.Fprintf(w, e.say("Số cơ quan chưa báo số hồ sơ: %d\n", "Offices that have reported no count: %d\n"), r.Silent)
+		e.sayf(w, "Số cơ quan chưa báo số hồ sơ: %d\n", "Offices that have reported no count: %d\n", r.Silent)
 	}
 	return nil
 }
@@ -116,12 +116,12 @@ func (e *Editor) printLaw(w io.Writer, r law.Report, each bool) error {
 // printCoverage says how much the list of acts does not know, and names the most cited of those acts.
 func (e *Editor) printCoverage(w io.Writer, c law.Coverage) {
 	const mostNamed = 10
-	fmt.Fprintf(w, e.say("Thủ tục không có căn cứ nào được theo dõi: %d trong %d\n",
-		"Procedures of which no legal basis is watched: %d of %d\n"), c.Unwatched, c.Procedures)
-	fmt.Fprintf(w, e.say("Văn bản được viện dẫn nhưng chưa rõ hiệu lực: %d trong %d (--json liệt kê đủ)\n",
-		"Cited acts that are unknown, and may have ended: %d of %d (--json lists all)\n"), len(c.Unknown), c.Cited)
+	e.sayf(w, "Thủ tục không có căn cứ nào được theo dõi: %d trong %d\n",
+		"Procedures of which no legal basis is watched: %d of %d\n", c.Unwatched, c.Procedures)
+	e.sayf(w, "Văn bản được viện dẫn nhưng chưa rõ hiệu lực: %d trong %d (--json liệt kê đủ)\n",
+		"Cited acts that are unknown, and may have ended: %d of %d (--json lists all)\n", len(c.Unknown), c.Cited)
 	for _, a := range c.Unknown[:min(len(c.Unknown), mostNamed)] {
-		fmt.Fprintf(w, e.say("    %-24s thủ tục %d\n", "    %-24s procedures %d\n"), a.Number, len(a.Procedures))
+		e.sayf(w, "    %-24s thủ tục %d\n", "    %-24s procedures %d\n", a.Number, len(a.Procedures))
 	}
 }
 
@@ -167,7 +167,7 @@ func (e *Editor) printReading(w io.Writer, r law.Reading, touched []law.Tally) e
 		}
 		return cli.PrintJSON(w, map[string]any{"number": r.Number, "title": r.Title, "from": r.From, "found": all})
 	}
-	fmt.Fprintf(w, e.say("Số hiệu: %s\nTrích yếu: %s\nNgày có hiệu lực: %s\n", "Number: %s\nTitle: %s\nFirst day: %s\n"),
+	e.sayf(w, "Số hiệu: %s\nTrích yếu: %s\nNgày có hiệu lực: %s\n", "Number: %s\nTitle: %s\nFirst day: %s\n",
 		cli.Dash(r.Number), cli.Dash(r.Title), cli.Dash(catalogue.DateWords(r.From)))
 	hows := []string{
 		e.say("bãi bỏ toàn bộ", "repeals wholly"), e.say("bãi bỏ một phần", "repeals in part"), e.say("sửa đổi", "amends"),

@@ -141,7 +141,7 @@ func catalogueExportCommand() *cli.Command {
 		if err := e.write(*out, cat, t, exportIntro(t.On)); err != nil {
 			return err
 		}
-		fmt.Fprintf(std.Out, e.say("Đã ghi %d thủ tục vào %s\n", "%d procedures written to %s\n"), len(cat.Entries), *out)
+		e.sayf(std.Out, "Đã ghi %d thủ tục vào %s\n", "%d procedures written to %s\n", len(cat.Entries), *out)
 		return nil
 	}
 	return c
@@ -260,7 +260,7 @@ func catalogueHistoryCommand() *cli.Command {
 }
 
 func (e *Editor) printPublication(std cli.Stdio, p server.PublicationRows) {
-	fmt.Fprintf(std.Out, e.say("%d. %s, %s: %s, áp dụng từ %s, %d dòng\n", "%d. %s, %s: %s, from %s, %d rows\n"),
+	e.sayf(std.Out, "%d. %s, %s: %s, áp dụng từ %s, %d dòng\n", "%d. %s, %s: %s, from %s, %d rows\n",
 		p.Number,
 		time.UnixMilli(p.At).In(directory.Zone).Format("02/01/2006 15:04"), p.Terms.Author, p.Terms.Decision,
 		catalogue.DateWords(p.Terms.From), p.Changed)
@@ -268,8 +268,8 @@ func (e *Editor) printPublication(std cli.Stdio, p server.PublicationRows) {
 		fmt.Fprintf(std.Out, "   %s\n", p.Terms.Note)
 	}
 	if p.Done < p.Parts {
-		fmt.Fprintf(std.Out, e.say("   chưa xong: mới có %d trên %d phần; công bố lại tệp đó\n",
-			"   not finished: %d of %d parts came; publish that file again\n"), p.Done, p.Parts)
+		e.sayf(std.Out, "   chưa xong: mới có %d trên %d phần; công bố lại tệp đó\n",
+			"   not finished: %d of %d parts came; publish that file again\n", p.Done, p.Parts)
 	}
 	codes := []string{}
 	for _, key := range p.Rows {

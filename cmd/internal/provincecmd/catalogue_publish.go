@@ -349,8 +349,8 @@ func (e *Editor) PrintPublished(std cli.Stdio, out server.Published) error {
 	if *e.Json {
 		return cli.PrintJSON(std.Out, out)
 	}
-	fmt.Fprintf(std.Out, e.say("Đã công bố, lần thứ %d; %d dòng mới hoặc thay đổi.\n",
-		"Published as number %d; rows new or changed: %d.\n"), out.Publication, out.Changed)
+	e.sayf(std.Out, "Đã công bố, lần thứ %d; %d dòng mới hoặc thay đổi.\n",
+		"Published as number %d; rows new or changed: %d.\n", out.Publication, out.Changed)
 	return nil
 }
 
@@ -376,33 +376,33 @@ func (e *Editor) Confirm(std cli.Stdio, yes bool, question string) error {
 
 func (e *Editor) printPlan(std cli.Stdio, plan catalogue.Plan) {
 	for _, f := range plan.Fields {
-		fmt.Fprintf(std.Out, e.say("+ lĩnh vực mới: %s\n", "+ new field: %s\n"), f.Name.In(*e.Lang))
+		e.sayf(std.Out, "+ lĩnh vực mới: %s\n", "+ new field: %s\n", f.Name.In(*e.Lang))
 	}
 	for _, l := range plan.Levels {
-		fmt.Fprintf(std.Out, e.say("+ cấp: %s\n", "+ level: %s\n"), l.Name.In(*e.Lang))
+		e.sayf(std.Out, "+ cấp: %s\n", "+ level: %s\n", l.Name.In(*e.Lang))
 	}
 	for _, o := range plan.Offices {
-		fmt.Fprintf(std.Out, e.say("+ cơ quan: %s\n", "+ office: %s\n"),
+		e.sayf(std.Out, "+ cơ quan: %s\n", "+ office: %s\n",
 			catalogue.OfficeCell(o, directory.DateOf(time.Now())))
 	}
 	for _, a := range e.cases.Order.Annexes {
-		fmt.Fprintf(std.Out, e.say("* phụ lục %s\n", "* configuration table %s\n"), a.Name)
+		e.sayf(std.Out, "* phụ lục %s\n", "* configuration table %s\n", a.Name)
 	}
 	kinds := map[catalogue.ChangeKind]int{}
 	for _, c := range plan.Changes {
 		kinds[c.Kind]++
 		fmt.Fprintln(std.Out, strings.Join(c.Words(*e.Lang), "\n"))
 	}
-	fmt.Fprintf(std.Out,
-		e.say("%d thêm mới, %d thay đổi, %d khôi phục, %d bãi bỏ, %d không đổi, %d đang công bố không có trong tệp\n",
-			"%d new, %d changed, %d revived, %d withdrawn, %d unchanged, %d published and not in the file\n"),
+	e.sayf(std.Out,
+		"%d thêm mới, %d thay đổi, %d khôi phục, %d bãi bỏ, %d không đổi, %d đang công bố không có trong tệp\n",
+		"%d new, %d changed, %d revived, %d withdrawn, %d unchanged, %d published and not in the file\n",
 		kinds[catalogue.Added], kinds[catalogue.Changed], kinds[catalogue.Revived], kinds[catalogue.Ended],
 		plan.Unchanged, len(plan.Missing))
 	if plan.Older > 0 {
-		fmt.Fprintf(std.Out, e.say("Trong số không đổi, %d dòng là phiên bản cũ không ai sửa; "+
+		e.sayf(std.Out, "Trong số không đổi, %d dòng là phiên bản cũ không ai sửa; "+
 			"muốn áp dụng lại, ghi ngày vào cột “Có hiệu lực từ”.\n",
 			"Of the unchanged, %d are older versions that nobody has edited; "+
-				"to put one in force again, write a day into its column “Có hiệu lực từ”.\n"), plan.Older)
+				"to put one in force again, write a day into its column “Có hiệu lực từ”.\n", plan.Older)
 	}
 }
 

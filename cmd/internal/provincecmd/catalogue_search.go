@@ -32,9 +32,9 @@ func catalogueMissedCommand() *cli.Command {
 		for _, s := range shown {
 			fmt.Fprintf(std.Out, "%7d  %s\n", s.Times, s.Words)
 		}
-		fmt.Fprintf(std.Out, e.say(
+		e.sayf(std.Out,
 			"Cụm từ tìm không thấy, tháng này và tháng trước: %d. Các nút báo 10 phút một lần.\n",
-			"Phrases sought in vain, this month and the last: %d. Nodes report every 10 minutes.\n"), len(all))
+			"Phrases sought in vain, this month and the last: %d. Nodes report every 10 minutes.\n", len(all))
 		return nil
 	}
 	return c
@@ -83,7 +83,7 @@ func (e *Editor) printFound(std cli.Stdio, r search.Result) error {
 	var lines strings.Builder
 	codes, listed, matters := []string{}, []string{}, []string{}
 	for _, topic := range r.Topics {
-		fmt.Fprintf(&lines, e.say("Câu hỏi về cổng: %s\n", "A question about the portal: %s\n"), topic)
+		e.sayf(&lines, "Câu hỏi về cổng: %s\n", "A question about the portal: %s\n", topic)
 	}
 	for _, m := range r.Matters {
 		matters = append(matters, m.ID)

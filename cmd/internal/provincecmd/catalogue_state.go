@@ -110,10 +110,10 @@ func (e *Editor) warnOfKept(std cli.Stdio, u builtin.Update) {
 		}
 	}
 	if len(u.Kept)+len(u.KeptLines) > 0 {
-		fmt.Fprintf(std.Err, e.say(
+		e.sayf(std.Err,
 			"Giữ nguyên %d thủ tục và %d dòng phụ lục; xem bằng motcua catalogue diff --state 2025.\n",
 			"%d procedures and %d lines of configuration tables stay as they are; "+
-				"motcua catalogue diff --state 2025 shows them.\n"),
+				"motcua catalogue diff --state 2025 shows them.\n",
 			len(u.Kept), len(u.KeptLines))
 	}
 }
@@ -183,8 +183,8 @@ func (e *Editor) diffEmbedded(ctx context.Context, std cli.Stdio, from string) e
 	}
 	e.printPlan(std, plan)
 	for _, a := range annexes {
-		fmt.Fprintf(std.Out, e.say("* phụ lục %s: %d thay đổi\n",
-			"* configuration table %s: %d changes\n"), a.Name, a.Changes)
+		e.sayf(std.Out, "* phụ lục %s: %d thay đổi\n",
+			"* configuration table %s: %d changes\n", a.Name, a.Changes)
 	}
 	e.printKept(std.Out, kept, u.KeptLines)
 	return nil
@@ -232,20 +232,20 @@ func (e *Editor) printKept(w io.Writer, kept []keptProcedure, lines []string) {
 			fmt.Fprintf(w, "    %s\n", p.Note.In(*e.Lang))
 		}
 		for _, s := range p.Own {
-			fmt.Fprintf(w, e.say("    tỉnh sửa: %s\n", "    the province: %s\n"), s)
+			e.sayf(w, "    tỉnh sửa: %s\n", "    the province: %s\n", s)
 		}
 		for _, s := range p.Corrections {
-			fmt.Fprintf(w, e.say("    đính chính: %s\n", "    correction: %s\n"), s)
+			e.sayf(w, "    đính chính: %s\n", "    correction: %s\n", s)
 		}
 	}
 	for _, line := range lines {
-		fmt.Fprintf(w, e.say("! phụ lục %s: giữ nguyên, khác với bản có sẵn\n",
-			"! configuration table %s: stays, and differs from the embedded data set\n"), line)
+		e.sayf(w, "! phụ lục %s: giữ nguyên, khác với bản có sẵn\n",
+			"! configuration table %s: stays, and differs from the embedded data set\n", line)
 	}
 	if len(kept)+len(lines) > 0 {
-		fmt.Fprintf(w, e.say(
+		e.sayf(w,
 			"Giữ nguyên %d thủ tục và %d dòng phụ lục. Lấy bản có sẵn: motcua catalogue export --state 2025 [--annex TÊN]\n",
 			"%d procedures and %d lines of configuration tables stay. For the embedded version: "+
-				"motcua catalogue export --state 2025 [--annex NAME]\n"), len(kept), len(lines))
+				"motcua catalogue export --state 2025 [--annex NAME]\n", len(kept), len(lines))
 	}
 }

@@ -74,11 +74,11 @@ func statusOf(t catalogue.Tables, top uint) catalogueStatus {
 
 func (e *Editor) printStatus(w io.Writer, s catalogueStatus) {
 	l, n := text.Lang(*e.Lang), s.Online
-	fmt.Fprintf(w, e.say("Thủ tục của tỉnh: %d; mục chỉ có tên, kể cả ngành dọc: %d\n",
-		"Procedures of the province: %d; listed entries, with those of vertical agencies: %d\n"),
+	e.sayf(w, "Thủ tục của tỉnh: %d; mục chỉ có tên, kể cả ngành dọc: %d\n",
+		"Procedures of the province: %d; listed entries, with those of vertical agencies: %d\n",
 		n.Procedures, s.Listed)
-	fmt.Fprintf(w, e.say("Trực tuyến toàn trình: %d (%s); một phần: %d; chưa rõ: %d; cổng không nhận: %d\n",
-		"Wholly online: %d (%s); partly: %d; not known: %d; not taken by the portals: %d\n"),
+	e.sayf(w, "Trực tuyến toàn trình: %d (%s); một phần: %d; chưa rõ: %d; cổng không nhận: %d\n",
+		"Wholly online: %d (%s); partly: %d; not known: %d; not taken by the portals: %d\n",
 		n.Whole, l.Share(n.Whole, n.Procedures), n.Partly, n.Unknown, n.Procedures-n.Whole-n.Partly-n.Unknown)
 	for _, why := range card.Reasons() {
 		if n.Why[why] > 0 {
@@ -87,7 +87,7 @@ func (e *Editor) printStatus(w io.Writer, s catalogueStatus) {
 	}
 	for _, a := range []card.Absence{card.Removed, card.Unlisted} {
 		if codes := s.Absent[a]; len(codes) > 0 {
-			fmt.Fprintf(w, e.say("Có thể đã hết hiệu lực, %s: %d\n", "May have ended, %s: %d\n"),
+			e.sayf(w, "Có thể đã hết hiệu lực, %s: %d\n", "May have ended, %s: %d\n",
 				l.T("editor.absence."+string(a)), len(codes))
 			for line := range slices.Chunk(codes, 10) {
 				fmt.Fprintln(w, " ", strings.Join(line, " "))
@@ -97,7 +97,7 @@ func (e *Editor) printStatus(w io.Writer, s catalogueStatus) {
 	for _, r := range s.Declined {
 		fmt.Fprintln(w, input.Line(l.T("refresh.declined", r.Code, r.Words(l))))
 	}
-	fmt.Fprintf(w, e.say("Cần xác nhận: %d\n", "To confirm: %d\n"), s.Unconfirmed)
+	e.sayf(w, "Cần xác nhận: %d\n", "To confirm: %d\n", s.Unconfirmed)
 	for _, i := range s.ToConfirm {
 		var parts []string
 		for _, m := range i.Marks {

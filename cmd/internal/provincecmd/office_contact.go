@@ -196,7 +196,7 @@ func ContactsOf(
 // printWithoutContact is part of the lint, and no fault of its files.
 func (e *Editor) printWithoutContact(std cli.Stdio, lacking []directory.OfficeCode) {
 	if len(lacking) > 0 {
-		fmt.Fprintf(std.Out, e.say("Cơ quan thiếu điện thoại hoặc địa chỉ (motcua office contact): %d (%s)\n",
-			"Offices without phone or address (motcua office contact): %d (%s)\n"), len(lacking), brief(codes(lacking)))
+		e.sayf(std.Out, "Cơ quan thiếu điện thoại hoặc địa chỉ (motcua office contact): %d (%s)\n",
+			"Offices without phone or address (motcua office contact): %d (%s)\n", len(lacking), brief(codes(lacking)))
 	}
 }
