@@ -99,22 +99,11 @@ func bundleWriteCommand() *cli.Command {
 		if err == nil {
 			fmt.Fprintf(std.Out, "wrote %s: %d transfers and %d receipts for %s, edition %d\nAt the other office: "+
 				"motcua bundle read --data FOLDER %s\n",
-				path, rep.Parcels, rep.Receipts, cli.Dash(joinNames(rep.Index.To)), rep.Index.Edition, args[0])
+				path, rep.Parcels, rep.Receipts, cli.Names(rep.Index.To), rep.Index.Edition, args[0])
 		}
 		return err
 	}
 	return c
-}
-
-func joinNames(names []replication.Name) string {
-	var b strings.Builder
-	for i, n := range names {
-		if i > 0 {
-			b.WriteString(", ")
-		}
-		b.WriteString(string(n))
-	}
-	return b.String()
 }
 
 // offices are the codes that the words of --to mean; in a demo an office answers to its short name too.

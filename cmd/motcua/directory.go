@@ -97,9 +97,7 @@ func directoryFoundCommand() *cli.Command {
 		if *name == "" || *prefix == "" || len(args) == 0 {
 			return cli.Usagef("directory found: give --province, --prefix and the cards")
 		}
-		if *key == "" {
-			*key = *out + ".recovery"
-		}
+		*key = cmp.Or(*key, *out+".recovery")
 		fingerprint, err := found(*out, *key, *name, directory.OfficeCode(*prefix), args)
 		if err != nil {
 			return err
@@ -276,7 +274,7 @@ func printDirectoryStatus(w io.Writer, s server.Status) {
 	fmt.Fprintf(t,
 		"province\t%s (%s)\nfingerprint\t%s\nleader\t%s\nservers\t%s\nedition\t%s\nconnection\t%s\nrunning since\t%s\n",
 		s.Province, s.Prefix, s.Fingerprint, cmp.Or(s.Leader, "none just now"), warning(doctor.Servers(s)),
-		warning(doctor.Edition(s)), upOrDown(true, s.Line), s.Started.In(directory.Zone).Format("02/01/2006 15:04"))
+		warning(doctor.Edition(s)), upOrDown(true, s.Line), shortTime(s.Started))
 	fmt.Fprintf(t, "calendar\t%s\nupgrade level\t%d\n", provincecmd.ReachWords(s.Calendar), s.Level)
 	for _, f := range doctor.WayBack(s) {
 		fmt.Fprintf(t, "way back\t%s\n", warning(f))

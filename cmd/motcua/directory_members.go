@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"os"
@@ -28,10 +29,7 @@ func directoryJoinCommand() *cli.Command {
 		if err != nil {
 			return err
 		}
-		if *out == "" {
-			*out = m.Name + ".welcome"
-		}
-		return letJoin(ctx, std, tool, args[0], *out, m.Name)
+		return letJoin(ctx, std, tool, args[0], cmp.Or(*out, m.Name+".welcome"), m.Name)
 	}
 	return c
 }
@@ -124,10 +122,7 @@ func directoryTransferCommand() *cli.Command {
 		if err := tool.Post(ctx, "/transfer", q, nil); err != nil {
 			return err
 		}
-		if q.To == "" {
-			q.To = "another server"
-		}
-		fmt.Fprintf(std.Out, "%s leads.\n", q.To)
+		fmt.Fprintf(std.Out, "%s leads.\n", cmp.Or(q.To, "another server"))
 		return nil
 	}
 	return c

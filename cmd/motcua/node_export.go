@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"encoding/json"
-	"flag"
 	"fmt"
 	"path/filepath"
 	"time"
@@ -62,9 +61,7 @@ func nodeExportCommand() *cli.Command {
 // setExportTarget gives the job the target that --to or --all names, and checks its terms.
 func setExportTarget(c *cli.Command, job *export.Job, to, all string) (err error) {
 	if all != "" {
-		narrowed := to != "" || len(job.Terms.Fields) > 0
-		c.Flags.Visit(func(f *flag.Flag) { narrowed = narrowed || f.Name == "purpose" })
-		if narrowed {
+		if to != "" || len(job.Terms.Fields) > 0 || c.Given("purpose") {
 			return cli.Usagef("node export: give --all without --to, --field and --purpose")
 		}
 		to = "parquet:" + filepath.Join(all, "tables")

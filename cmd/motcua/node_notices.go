@@ -79,14 +79,8 @@ func (f noticeFlags) change(s notice.Settings) (notice.Settings, error) {
 		f.sms == setup.Province && f.smsSecret+f.smsNews != "" {
 		return s, cli.Usagef("node notices: return to the province's server first, and change the rest after that")
 	}
-	var m notice.MailServer
-	var g notice.Gateway
-	if s.Mail != nil {
-		m = *s.Mail
-	}
-	if s.SMS != nil {
-		g = *s.SMS
-	}
+	m := *cmp.Or(s.Mail, new(notice.MailServer))
+	g := *cmp.Or(s.SMS, new(notice.Gateway))
 	for at, typed := range map[*string]string{
 		&m.Server: f.mail, &m.From: f.from, &m.User: f.user, &m.Secret: f.secret, &m.Roots: f.roots, &g.URL: f.sms,
 		&g.Secret: f.smsSecret, &g.Roots: f.roots,

@@ -14,7 +14,6 @@ import (
 	"motcua/cmd/internal/cli"
 	"motcua/cmd/internal/guardiancmd"
 	"motcua/cmd/internal/provincecmd"
-	"motcua/directory"
 	directorysrv "motcua/directory/server"
 	"motcua/node/drill"
 	"motcua/node/server"
@@ -176,7 +175,7 @@ func printKept(w io.Writer, all []guardian.Kept) {
 	for _, k := range all {
 		until := "nothing yet"
 		if k.Streams > 0 {
-			until = "up to " + k.Until.In(directory.Zone).Format("02/01/2006 15:04")
+			until = "up to " + shortTime(k.Until)
 		}
 		fmt.Fprintf(t, "%s\t%s\t%d MiB\t%d streams", k.Office, until, k.Bytes>>20, k.Streams)
 		if !k.DroppedUntil.IsZero() {

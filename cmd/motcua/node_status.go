@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"io"
@@ -10,7 +11,6 @@ import (
 	"motcua/cmd/doctor"
 	"motcua/cmd/internal/cli"
 	"motcua/cmd/internal/provincecmd"
-	"motcua/directory"
 	"motcua/node/guardian"
 	"motcua/node/server"
 )
@@ -41,10 +41,7 @@ func nodeStatusCommand() *cli.Command {
 func printNodeStatus(w io.Writer, s server.Status) {
 	now := time.Now()
 	problems := nodeProblems(s, now)
-	if len(problems) == 0 {
-		problems = []string{"The node reports no problems."}
-	}
-	fmt.Fprintf(w, "%s\n\n", strings.Join(problems, "\n"))
+	fmt.Fprintf(w, "%s\n\n", cmp.Or(strings.Join(problems, "\n"), "The node reports no problems."))
 
 	t := cli.Columns(w)
 	fmt.Fprintf(t, "office\t%s\nprogram\t%s\n", s.Office, s.Version)
@@ -53,7 +50,7 @@ func printNodeStatus(w io.Writer, s server.Status) {
 		t.Flush()
 		return
 	}
-	fmt.Fprintf(t, "running since\t%s\n", time.Unix(s.Started, 0).In(directory.Zone).Format("02/01/2006 15:04"))
+	fmt.Fprintf(t, "running since\t%s\n", shortTime(time.Unix(s.Started, 0)))
 	fmt.Fprintf(t, "portal\t%s\nfingerprint\t%s\n", s.Portal, s.Fingerprint)
 	fmt.Fprintf(t, "connection\t%s\n", upOrDown(true, s.Line && len(s.Connected) > 0))
 	fmt.Fprintf(t, "connected to\t%s\n", cli.Dash(strings.Join(s.Connected, " ")))

@@ -190,7 +190,7 @@ func recoveryOpenCommand() *cli.Command {
 		if err != nil {
 			return err
 		}
-		if id := q.Machine.ID().String(); len(*machine) < 8 || len(*machine) > len(id) || id[:len(*machine)] != *machine {
+		if id := q.Machine.ID().String(); len(*machine) < 8 || !strings.HasPrefix(id, *machine) {
 			return fmt.Errorf("open backup: the request is of the machine %.12s, not of %s: "+
 				"do not open it for somebody else; ask motcua key list %s", id, *machine, q.Office)
 		}

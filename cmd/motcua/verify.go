@@ -11,6 +11,7 @@ import (
 	"slices"
 
 	"motcua/cmd/internal/cli"
+	"motcua/cmd/internal/provincecmd"
 	"motcua/cmd/internal/recordscmd"
 	"motcua/crypto/digest"
 	"motcua/directory"
@@ -114,12 +115,7 @@ func knownFrom(l text.Lang, province, newer string) (k evidence.Known, err error
 
 // readBounded reads a file of at most so many bytes, and one more of a longer one.
 func readBounded(path string, most int64) ([]byte, error) {
-	f, err := os.Open(path)
-	if err != nil {
-		return nil, cli.Errorf("verify: %w", err)
-	}
-	defer f.Close()
-	b, err := io.ReadAll(io.LimitReader(f, most+1))
+	b, err := provincecmd.FileStart(path, most+1)
 	if err != nil {
 		return nil, cli.Errorf("verify: %w", err)
 	}

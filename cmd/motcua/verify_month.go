@@ -5,11 +5,11 @@ import (
 	"fmt"
 	"io"
 	"maps"
-	"os"
 	"slices"
 	"time"
 
 	"motcua/cmd/internal/cli"
+	"motcua/cmd/internal/provincecmd"
 	"motcua/directory"
 	"motcua/node/audit"
 	"motcua/node/evidence"
@@ -22,7 +22,7 @@ func isMonth(arg string) bool { return begins(arg, audit.Is) }
 
 // begins tells whether an argument of verify is a file whose first bytes are of some kind.
 func begins(arg string, is func([]byte) bool) bool {
-	if info, err := os.Stat(arg); err != nil || !info.Mode().IsRegular() { // a pipe can be read only once
+	if !provincecmd.IsRegular(arg) {
 		return false
 	}
 	b, _ := readBounded(arg, 64)

@@ -6,10 +6,10 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"os"
 	"slices"
 
 	"motcua/cmd/internal/cli"
+	"motcua/cmd/internal/provincecmd"
 	"motcua/node/evidence"
 	"motcua/node/stamp"
 	"motcua/node/text"
@@ -21,7 +21,7 @@ func isSheet(arg string) bool {
 	if arg == "-" || isStampText(arg) {
 		return true
 	}
-	if info, err := os.Stat(arg); err != nil || !info.Mode().IsRegular() { // a pipe can be read only once
+	if !provincecmd.IsRegular(arg) {
 		return false
 	}
 	b, _ := readBounded(arg, stamp.MaxFile)

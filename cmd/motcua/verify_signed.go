@@ -3,11 +3,11 @@ package main
 import (
 	"fmt"
 	"io"
-	"os"
 	"strings"
 	"time"
 
 	"motcua/cmd/internal/cli"
+	"motcua/cmd/internal/provincecmd"
 	"motcua/directory"
 	"motcua/node/dossier"
 	"motcua/node/evidence"
@@ -23,7 +23,7 @@ const maxSignedPDF = 128 << 20
 
 // signedPDF returns a file if it is a PDF with signatures, else nil.
 func signedPDF(path string) []byte {
-	if info, err := os.Stat(path); err != nil || !info.Mode().IsRegular() { // a pipe can be read only once
+	if !provincecmd.IsRegular(path) {
 		return nil
 	}
 	if b, err := readBounded(path, 1024); err != nil || !pdf.Is(b) || isPacked(b) {

@@ -2,6 +2,7 @@ package main
 
 import (
 	"archive/zip"
+	"bytes"
 	"errors"
 	"io"
 	"path"
@@ -17,7 +18,7 @@ import (
 const maxPacked = 5000
 
 // isPacked tells whether a file is a whole dossier as the pages give it (ZIP): the evidence with papers and results.
-func isPacked(b []byte) bool { return strings.HasPrefix(string(b[:min(len(b), 4)]), "PK\x03\x04") }
+func isPacked(b []byte) bool { return bytes.HasPrefix(b, []byte("PK\x03\x04")) }
 
 // unpack returns the evidence in a whole dossier, and notes the other files in it, to be compared.
 func (v *verification) unpack(file string) (b []byte, err error) {

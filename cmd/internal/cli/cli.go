@@ -3,6 +3,7 @@
 package cli
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
@@ -149,10 +150,16 @@ func RequireData(name, dir string) error {
 
 // Dash stands for an empty cell of a table.
 func Dash(s string) string {
-	if s == "" {
-		return "-"
+	return cmp.Or(s, "-")
+}
+
+// Names lists codes or names with commas, and is a dash for none.
+func Names[T ~string](all []T) string {
+	words := make([]string, len(all))
+	for i, name := range all {
+		words[i] = string(name)
 	}
-	return s
+	return Dash(strings.Join(words, ", "))
 }
 
 // Columns returns a writer that aligns cells which end in a tab, two spaces apart. It writes to w when it is flushed.

@@ -57,12 +57,7 @@ func workbookOf(rows []Row) ([]byte, error) {
 
 // readTable reads the first sheet that is shown.
 func readTable(path string) (catalogue.Sheet, error) {
-	budget := sheet.Upload()
-	b, err := provincecmd.FileStart(path, int64(budget.File)+1)
-	if err != nil {
-		return catalogue.Sheet{}, err
-	}
-	book, err := sheet.Read(path, b, budget)
+	book, err := provincecmd.ReadTables(path)
 	if err != nil {
 		return catalogue.Sheet{}, err
 	}

@@ -257,18 +257,17 @@ func printAccount(w io.Writer, a directory.Account, login Logins) error {
 }
 
 func accountEditCommand() *cli.Command {
-	var name, identity, phone, email, address *string
 	c := cli.New("account edit", "WHO", "change the particulars of an account; an empty value removes one",
 		"motcua account edit --data /var/lib/motcua/directory --phone 0905123456 hoa.dienkhanh")
-	dir := c.Flags.String("data", "", DirectoryFolder)
-	name, identity = c.Flags.String("name", "", "`name` of the person"),
-		c.Flags.String("identity", "", "identity `number` or tax code")
-	phone, email = c.Flags.String("phone", "", "telephone `number`"), c.Flags.String("email", "", "e-mail `address`")
-	address = c.Flags.String("address", "", "postal `address`")
+	reach := DirectoryFlag(c)
+	name := c.Flags.String("name", "", "`name` of the person")
+	identity := c.Flags.String("identity", "", "identity `number` or tax code")
+	phone := c.Flags.String("phone", "", "telephone `number`")
+	email := c.Flags.String("email", "", "e-mail `address`")
+	address := c.Flags.String("address", "", "postal `address`")
 	c.Run = func(ctx context.Context, std cli.Stdio, args []string) error {
-		given := givenFlags(c)
 		part := func(flag string, v *string) *string {
-			if given[flag] {
+			if c.Given(flag) {
 				return v
 			}
 			return nil
@@ -280,13 +279,13 @@ func accountEditCommand() *cli.Command {
 		if len(args) != 1 || p == (dircommand.Profile{}) {
 			return cli.Usagef("account edit: name the account and what to change, as in: %s", c.Example)
 		}
-		return editAccount(ctx, std, c, *dir, args[0], p)
+		return editAccount(ctx, std, reach, args[0], p)
 	}
 	return c
 }
 
-func editAccount(ctx context.Context, std cli.Stdio, c *cli.Command, dir, who string, p dircommand.Profile) error {
-	tool, err := DirectoryTool(c.Name, dir)
+func editAccount(ctx context.Context, std cli.Stdio, reach Server, who string, p dircommand.Profile) error {
+	tool, err := reach(ctx)
 	if err != nil {
 		return err
 	}

@@ -2,7 +2,6 @@ package provincecmd
 
 import (
 	"context"
-	"flag"
 	"fmt"
 	"slices"
 	"strings"
@@ -71,12 +70,6 @@ func grantFlags(c *cli.Command) func() grantWords {
 	fields, steps := limitFlags(c)
 	from, to := c.Flags.String("from", "", "first `day`, yyyy-mm-dd"), c.Flags.String("to", "", "last `day`, yyyy-mm-dd")
 	return func() grantWords { return grantWords{*office, *role, *fields, *steps, *from, *to} }
-}
-
-func givenFlags(c *cli.Command) map[string]bool {
-	given := map[string]bool{}
-	c.Flags.Visit(func(f *flag.Flag) { given[f.Name] = true })
-	return given
 }
 
 func when(unix int64) string { return time.Unix(unix, 0).In(directory.Zone).Format("02/01/2006 15:04") }

@@ -58,7 +58,7 @@ func accountFactorPolicyCommand() *cli.Command {
 	c = AccountTool("account factor policy", "", "show or set the security policy for staff",
 		"motcua account factor policy --data /var/lib/motcua/directory --set signatory=2027-01-01,admin=2027-01-01", 0,
 		func(ctx context.Context, std cli.Stdio, tool *admin.Client, _ []string) error {
-			p, err := f.send(ctx, tool, givenFlags(c))
+			p, err := f.send(ctx, tool, c.Given)
 			if err != nil {
 				return err
 			}
@@ -81,7 +81,7 @@ func accountFactorPolicyCommand() *cli.Command {
 
 // send makes the changes, if there are any, and returns the policy as it then stands.
 func (f *policyFlags) send(
-	ctx context.Context, tool *admin.Client, given map[string]bool,
+	ctx context.Context, tool *admin.Client, given func(string) bool,
 ) (p directory.FactorPolicy, err error) {
 	if err := f.checkOffice(ctx, tool); err != nil {
 		return p, err
@@ -130,7 +130,7 @@ func (f *policyFlags) checkOffice(ctx context.Context, tool *admin.Client) error
 }
 
 // changeRules returns nil if no flag is about the rules.
-func (f *policyFlags) changeRules(rules directory.SecurityRules, given map[string]bool) *directory.SecurityRules {
+func (f *policyFlags) changeRules(rules directory.SecurityRules, given func(string) bool) *directory.SecurityRules {
 	changed := f.recommended || f.networks != ""
 	networks := f.changeNetworks(rules.Networks)
 	if f.recommended {
@@ -140,7 +140,7 @@ func (f *policyFlags) changeRules(rules directory.SecurityRules, given map[strin
 
 	typed := numberRules(&f.rules)
 	for i, rule := range numberRules(&rules) {
-		if given[rule.flag] {
+		if given(rule.flag) {
 			*rule.value = *typed[i].value
 			changed = true
 		}
@@ -148,7 +148,7 @@ func (f *policyFlags) changeRules(rules directory.SecurityRules, given map[strin
 
 	switched := switchRules(&f.rules)
 	for i, rule := range switchRules(&rules) {
-		if given[rule.flag] {
+		if given(rule.flag) {
 			*rule.on = *switched[i].on
 			changed = true
 		}

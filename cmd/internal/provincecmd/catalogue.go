@@ -154,7 +154,7 @@ func (e *Editor) readFiles(std cli.Stdio, t catalogue.Tables, files []string) (o
 }
 
 func extendMap(m *catalogue.Map, path string) error {
-	book, err := readTables(path)
+	book, err := ReadTables(path)
 	if err != nil {
 		return cli.Errorf("read map: %w", err)
 	}
@@ -166,8 +166,8 @@ func extendMap(m *catalogue.Map, path string) error {
 	return nil
 }
 
-// readTables reads a small file of tables.
-func readTables(path string) (catalogue.Book, error) {
+// ReadTables reads a small file of tables.
+func ReadTables(path string) (catalogue.Book, error) {
 	budget := sheet.Upload()
 	b, err := FileStart(path, int64(budget.File)+1)
 	if err != nil {
@@ -177,12 +177,7 @@ func readTables(path string) (catalogue.Book, error) {
 }
 
 func (e *Editor) readFile(std cli.Stdio, path string, m *catalogue.Map) (catalogue.Catalogue, error) {
-	f, err := os.Open(path)
-	if err != nil {
-		return catalogue.Catalogue{}, cli.Errorf("read catalogue: %w", err)
-	}
-	defer f.Close()
-	b, err := io.ReadAll(io.LimitReader(f, catalogue.MaxFile+1))
+	b, err := FileStart(path, catalogue.MaxFile+1)
 	if err != nil {
 		return catalogue.Catalogue{}, cli.Errorf("read catalogue: %w", err)
 	}
@@ -191,9 +186,6 @@ func (e *Editor) readFile(std cli.Stdio, path string, m *catalogue.Map) (catalog
 	defer bar.End()
 	return centre.ReadCatalogue(name, b, m, bar.At)
 }
-
-// checkForm is the rule of forms, which the nodes have.
-func checkForm(b []byte) error { return centre.CheckForm(b) }
 
 // write writes a catalogue as a workbook or JSON, by the name of the file.
 func (e *Editor) write(path string, c catalogue.Catalogue, t catalogue.Tables, intro []string) error {

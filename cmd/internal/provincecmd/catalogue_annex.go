@@ -23,7 +23,7 @@ import (
 
 // isAnnexFile is false also for a file that cannot be read: the reader of procedures says why.
 func isAnnexFile(path string) bool {
-	if info, err := os.Stat(path); err != nil || !info.Mode().IsRegular() { // a pipe can be read only once
+	if !IsRegular(path) {
 		return false
 	}
 	b, _ := FileStart(path, 256)
@@ -34,6 +34,13 @@ func isAnnexFile(path string) bool {
 	return sheet.HasTariffs(b)
 }
 
+// IsRegular tells whether a path is a plain file, whose kind can be found by reading it. A pipe can be read only once.
+func IsRegular(path string) bool {
+	info, err := os.Stat(path)
+	return err == nil && info.Mode().IsRegular()
+}
+
+// FileStart reads a file, up to so many bytes.
 func FileStart(path string, most int64) ([]byte, error) {
 	f, err := os.Open(path)
 	if err != nil {

@@ -36,7 +36,7 @@ func catalogueLintCommand() *cli.Command {
 			return err
 		}
 		bar := NewBar(std, e.say("kiểm tra", "checking"), len(cat.Entries))
-		found := catalogue.Lint(cat, t, checkForm, bar.At)
+		found := catalogue.Lint(cat, t, centre.CheckForm, bar.At)
 		bar.End()
 		found = append(found, centre.FormFindings(ctx, e.Tool, cat, t, e.Nodes)...)
 		found = append(found, law.LintBases(cat, t)...)
@@ -121,7 +121,7 @@ func (e *Editor) importFiles(ctx context.Context, std cli.Stdio, files []string,
 	}
 	e.printUnread(std.Err, cat)
 	bar := NewBar(std, e.say("kiểm tra", "checking"), len(cat.Entries))
-	j := catalogue.Judge(cat, t, checkForm, bar.At)
+	j := catalogue.Judge(cat, t, centre.CheckForm, bar.At)
 	bar.End()
 	if err := e.write(out, j.Drafts, t, e.draftIntro()); err != nil {
 		return err

@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"slices"
 	"strings"
-	"time"
 
 	"motcua/cmd/internal/cli"
 	"motcua/directory"
@@ -262,7 +261,7 @@ func catalogueHistoryCommand() *cli.Command {
 func (e *Editor) printPublication(std cli.Stdio, p server.PublicationRows) {
 	e.sayf(std.Out, "%d. %s, %s: %s, áp dụng từ %s, %d dòng\n", "%d. %s, %s: %s, from %s, %d rows\n",
 		p.Number,
-		time.UnixMilli(p.At).In(directory.Zone).Format("02/01/2006 15:04"), p.Terms.Author, p.Terms.Decision,
+		when(p.At/1000), p.Terms.Author, p.Terms.Decision,
 		catalogue.DateWords(p.Terms.From), p.Changed)
 	if p.Terms.Note != "" {
 		fmt.Fprintf(std.Out, "   %s\n", p.Terms.Note)

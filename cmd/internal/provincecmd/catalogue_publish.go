@@ -139,10 +139,6 @@ func cataloguePublishCommand() *cli.Command {
 
 // publishEmbedded publishes the tables that the program carries.
 func (e *Editor) publishEmbedded(ctx context.Context, std cli.Stdio, p Publishing, anyway bool) error {
-	tool, err := DirectoryTool(e.C.Name, *e.Data)
-	if err != nil {
-		return err
-	}
 	published, err := e.Tables(ctx)
 	if err != nil {
 		return err
@@ -170,7 +166,7 @@ func (e *Editor) publishEmbedded(ctx context.Context, std cli.Stdio, p Publishin
 		tables.Terms = &terms
 	}
 	var out server.Published
-	if err := tool.Post(ctx, "/publish", tables, &out); err != nil {
+	if err := e.Tool.Post(ctx, "/publish", tables, &out); err != nil {
 		return err
 	}
 	std.Sayf("published; rows new or changed: %d", out.Changed)
@@ -200,7 +196,7 @@ func (e *Editor) plan(
 	}
 	e.printUnread(std.Err, cat)
 	bar := NewBar(std, e.say("kiểm tra", "checking"), len(cat.Entries))
-	found := catalogue.Lint(cat, t, checkForm, bar.At)
+	found := catalogue.Lint(cat, t, centre.CheckForm, bar.At)
 	bar.End()
 	if n := catalogue.Count(found, catalogue.Error); n > 0 {
 		e.printTally(std.Err, found)

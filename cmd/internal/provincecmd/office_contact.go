@@ -65,7 +65,7 @@ func contactOf(row []string) changes.OfficeChange {
 
 // readContacts reads the first sheet that is shown. It tells what it leaves out.
 func readContacts(tell io.Writer, path string, m *catalogue.Meanings) (out []changes.OfficeChange, _ error) {
-	book, err := readTables(path)
+	book, err := ReadTables(path)
 	if err != nil {
 		return nil, err
 	}
@@ -197,6 +197,7 @@ func ContactsOf(
 func (e *Editor) printWithoutContact(std cli.Stdio, lacking []directory.OfficeCode) {
 	if len(lacking) > 0 {
 		e.sayf(std.Out, "Cơ quan thiếu điện thoại hoặc địa chỉ (motcua office contact): %d (%s)\n",
-			"Offices without phone or address (motcua office contact): %d (%s)\n", len(lacking), brief(codes(lacking)))
+			"Offices without phone or address (motcua office contact): %d (%s)\n",
+			len(lacking), brief(cli.Names(lacking)))
 	}
 }

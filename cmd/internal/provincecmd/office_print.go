@@ -20,9 +20,8 @@ import (
 func printOfficeAnswer(w io.Writer, a server.OfficeAnswer, dry bool) {
 	p := a.Preview
 	for _, o := range p.After {
-		i := slices.IndexFunc(p.Before, func(b directory.Office) bool { return b.Code == o.Code })
-		before := directory.Office{}
-		if i >= 0 {
+		var before directory.Office
+		if i := slices.IndexFunc(p.Before, func(b directory.Office) bool { return b.Code == o.Code }); i >= 0 {
 			before = p.Before[i]
 		}
 		words := officeWords(before, o, p.On)
@@ -59,7 +58,7 @@ func officeWords(before, after directory.Office, on directory.Date) (out []strin
 		say("opens on %s as %q, level %s, under %s", Day(on), name(after, on), after.Level, cli.Dash(string(after.Parent)))
 		return out
 	case !after.Valid.Contains(on) && after.Valid.To == yesterday:
-		say("%q closes with %s; taken over by %s", name(after, yesterday), Day(yesterday), codes(after.Successors))
+		say("%q closes with %s; taken over by %s", name(after, yesterday), Day(yesterday), cli.Names(after.Successors))
 		return out
 	case before.Valid.To != after.Valid.To:
 		say("%q goes on; it does not close with %s", name(after, yesterday), Day(before.Valid.To))
@@ -71,7 +70,7 @@ func officeWords(before, after directory.Office, on directory.Date) (out []strin
 		say("is under %s instead of %s from %s on", cli.Dash(string(is)), cli.Dash(string(was)), Day(on))
 	}
 	if n := len(after.Acts); n > 0 && after.Acts[n-1].Kind == directory.ActAbsorb {
-		say("takes over from %s", codes(after.Acts[n-1].Others))
+		say("takes over from %s", cli.Names(after.Acts[n-1].Others))
 	}
 	return out
 }
@@ -95,14 +94,6 @@ func period(p directory.Period) string {
 		return "until " + Day(p.To)
 	}
 	return Day(p.From) + " to " + Day(p.To)
-}
-
-func codes(list []directory.OfficeCode) string {
-	words := make([]string, len(list))
-	for i, c := range list {
-		words[i] = string(c)
-	}
-	return cli.Dash(strings.Join(words, ", "))
 }
 
 func printOfficeEffects(w io.Writer, p state.OfficePreview) {
@@ -279,7 +270,7 @@ func printOffice(w io.Writer, chart server.Chart, o directory.Office) {
 		fmt.Fprintf(t, "under\t%s\t%s\n", cli.Dash(string(u.Parent)), period(u.Valid))
 	}
 	if len(o.Successors) > 0 {
-		fmt.Fprintf(t, "taken over by\t%s\n", codes(o.Successors))
+		fmt.Fprintf(t, "taken over by\t%s\n", cli.Names(o.Successors))
 	}
 	for _, p := range chart.Offices {
 		if slices.Contains(p.Successors, o.Code) {
@@ -288,7 +279,7 @@ func printOffice(w io.Writer, chart server.Chart, o directory.Office) {
 	}
 	for _, a := range o.Acts {
 		fmt.Fprintf(t, "decision\t%s\t%s from %s %s\n", a.Decision, a.Kind, Day(a.On),
-			strings.TrimPrefix(codes(a.Others), "-"))
+			strings.TrimPrefix(cli.Names(a.Others), "-"))
 	}
 	t.Flush()
 }

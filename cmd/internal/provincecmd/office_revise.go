@@ -87,7 +87,7 @@ func revisionWords(before, after directory.Office) (out []string) {
 	case after.Valid.To == "" && before.Valid.To != "":
 		say("%q goes on; it does not close with %s", name, Day(before.Valid.To))
 	case len(after.Successors) > 0:
-		say("%q is there %s; then taken over by %s", name, period(after.Valid), codes(after.Successors))
+		say("%q is there %s; then taken over by %s", name, period(after.Valid), cli.Names(after.Successors))
 	default:
 		say("%q is there %s", name, period(after.Valid))
 	}

@@ -6,7 +6,6 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"os"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -189,12 +188,7 @@ func reformStatusCommand() *cli.Command {
 
 // readPlans reads a workbook, and prints its faults.
 func (r *reformTool) readPlans(ctx context.Context, path string) (*changes.Reform, error) {
-	f, err := os.Open(path)
-	if err != nil {
-		return nil, err
-	}
-	defer f.Close()
-	b, err := io.ReadAll(io.LimitReader(f, workbook.MaxFile+1))
+	b, err := FileStart(path, workbook.MaxFile+1)
 	if err != nil {
 		return nil, err
 	}
