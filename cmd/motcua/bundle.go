@@ -52,9 +52,6 @@ func addBundleFlags(c *cli.Command) nodeFlags {
 // nodeServer adds the flags that name a node, and returns that node.
 func nodeServer(c *cli.Command) provincecmd.Server { return addNodeFlags(c).client }
 
-// nodeClient is [nodeServer] for the packages that do not know its type.
-func nodeClient(c *cli.Command) func(context.Context) (*admin.Client, error) { return nodeServer(c) }
-
 // client reaches the node that the flags name.
 func (f nodeFlags) client(ctx context.Context) (*admin.Client, error) {
 	dir := *f.dir

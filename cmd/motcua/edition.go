@@ -68,10 +68,10 @@ func nodeEditionInstallCommand() *cli.Command {
 	c := cli.New("node edition install", "FILE",
 		"have a running node verify an edition from a file and take it into use",
 		"motcua node edition install --data /var/lib/motcua/node /media/usb/edition")
-	node := addNodeFlags(c)
+	node := nodeServer(c)
 	c.NeedArg("name the file")
 	c.Run = func(ctx context.Context, std cli.Stdio, args []string) error {
-		tool, err := node.client(ctx)
+		tool, err := node(ctx)
 		if err != nil {
 			return err
 		}

@@ -22,13 +22,13 @@ import (
 func nodeCommands() []*cli.Command {
 	return []*cli.Command{
 		nodeEnrolCommand(), nodeServeCommand(), nodeStatusCommand(), nodeDoctorCommand(), nodeRetryCommand(),
-		nodeLimitsCommand(), nodeNoticesCommand(), nodeNoticesTryCommand(), connectcmd.TemplatesCommand(nodeClient),
+		nodeLimitsCommand(), nodeNoticesCommand(), nodeNoticesTryCommand(), connectcmd.TemplatesCommand(nodeServer),
 		nodeEditionCommand(), nodeEditionInstallCommand(), nodeRestoreCommand(), nodeHandOverCommand(),
 		nodeInventoryCommand(), nodeAuditCommand(),
 		nodeProgramKeyCommand(), nodeBridgeCommand(), paymentcmd.Payment(nodeServer), paymentcmd.Bank(nodeServer),
 		nodeReceiptsCommand(), nodeSigningCommand(), nodeSigningUsesCommand(),
 		nodeCheckCommand(), nodeSettleCommand(), nodeExportCommand(), nodeIdentityCommand(), nodeConnectionsCommand(),
-		recordscmd.Archive(nodeClient), recordscmd.ForgetBackup(nodeClient),
+		recordscmd.Archive(nodeServer), recordscmd.ForgetBackup(nodeServer),
 	}
 }
 

@@ -27,7 +27,7 @@ func nodeBridgeCommand() *cli.Command {
 		"motcua node bridge --data /var/lib/motcua/node --url https://lgsp.example.vn/adapter --secret national "+
 			"--push-from 10.0.0.5\n"+
 			"motcua node bridge --data /var/lib/motcua/node --mend")
-	node, s := addNodeFlags(c), addBridgeFlags(c)
+	node, s := nodeServer(c), addBridgeFlags(c)
 	mend := c.Flags.Bool("mend", false, "compare and repair every dossier")
 	page := c.Flags.Int("page", 1, "`number` of the page of differences")
 	catalogue := c.Flags.String("catalogue", "",
@@ -44,7 +44,7 @@ func nodeBridgeCommand() *cli.Command {
 		case *s != server.BridgeSettings{}:
 			return cli.Usagef("node bridge: settings are given all at once, with --url and --secret, or --url and --front")
 		}
-		tool, err := node.client(ctx)
+		tool, err := node(ctx)
 		if err != nil {
 			return err
 		}

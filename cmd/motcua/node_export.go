@@ -19,7 +19,7 @@ func nodeExportCommand() *cli.Command {
 	c := cli.New("node export", "", "keep tables of the dossiers up to date in PostgreSQL, SQLite or Parquet",
 		"motcua node export --data /var/lib/motcua/node --to postgres://motcua@db.example.vn/thong_ke\n"+
 			"motcua node export --office dien-khanh --to sqlite:thong-ke.db --once")
-	node, job := addNodeFlags(c), &export.Job{}
+	node, job := nodeServer(c), &export.Job{}
 	to := c.Flags.String("to", "", "`target`: postgres://USER@HOST/DATABASE, sqlite:FILE or parquet:FOLDER")
 	all := c.Flags.String("all", "",
 		"instead of --to: write all tables, books, dossiers and files into this empty `folder`, with personal data")
@@ -49,7 +49,7 @@ func nodeExportCommand() *cli.Command {
 		}
 		job.Target.Every = cmp.Or(*every, job.Target.Every)
 
-		tool, err := node.client(ctx)
+		tool, err := node(ctx)
 		if err != nil {
 			return err
 		}

@@ -19,14 +19,14 @@ func nodeHandOverCommand() *cli.Command {
 		"hand over the dossiers of this office, once it has closed; without --to, show how that stands",
 		"motcua node hand-over --data /var/lib/motcua/node --to H32.22366\n"+
 			"motcua node hand-over --data /var/lib/motcua/node --to H32.22366 H32.22651-270520-0031 H32.22651-270611-0007")
-	node := addNodeFlags(c)
+	node := nodeServer(c)
 	to := c.Flags.String("to", "", "`office` that takes over by the directory's edition")
 	asJSON := c.JSONFlag()
 	c.Run = func(ctx context.Context, std cli.Stdio, codes []string) error {
 		if *to == "" && len(codes) > 0 {
 			return cli.Usagef("node hand-over: say with --to which office takes these dossiers over")
 		}
-		tool, err := node.client(ctx)
+		tool, err := node(ctx)
 		if err != nil {
 			return err
 		}

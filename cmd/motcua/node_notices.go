@@ -30,7 +30,7 @@ func nodeNoticesCommand() *cli.Command {
 			"motcua node notices --data /var/lib/motcua/node --sms-provider esms --sms-account brandname=NAME "+
 			"--sms-secret sms\n"+
 			"motcua node notices --data /var/lib/motcua/node --sms none")
-	node := addNodeFlags(c)
+	node := nodeServer(c)
 	var in noticeFlags
 	c.Flags.StringVar(&in.mail, "mail", "",
 		"mail server, smtps://`HOST:465` or smtp://HOST:587, province or none (default: as before, as with all these)")
@@ -47,7 +47,7 @@ func nodeNoticesCommand() *cli.Command {
 		"`news` worth an SMS, separated by commas: "+strings.Join(notice.Words(), " "))
 	asJSON := c.JSONFlag()
 	c.Run = func(ctx context.Context, std cli.Stdio, _ []string) error {
-		tool, err := node.client(ctx)
+		tool, err := node(ctx)
 		if err != nil {
 			return err
 		}

@@ -20,13 +20,13 @@ func nodeSigningCommand() *cli.Command {
 		"motcua node signing --data /var/lib/motcua/node --socket /run/motcua-signer/socket --roots /etc/motcua/roots\n"+
 			"motcua node signing --data /var/lib/motcua/node --phone smartca --url https://ca.example.vn/sca/sp769 "+
 			"--client dien-khanh --secret smartca")
-	node := addNodeFlags(c)
+	node := nodeServer(c)
 	socket := c.Flags.String("socket", "", "`path` at which motcua-signer answers, or none (default: as before)")
 	roots := c.Flags.String("roots", "", "`folder` with the certificates and revocation lists of authorities, or none")
 	outside := addSigningFlags(c)
 	asJSON := c.JSONFlag()
 	c.Run = func(ctx context.Context, std cli.Stdio, _ []string) error {
-		tool, err := node.client(ctx)
+		tool, err := node(ctx)
 		if err != nil {
 			return err
 		}

@@ -48,14 +48,14 @@ func nodeLimitsCommand() *cli.Command {
 		"set or show the bandwidth of transfers and backups, and the hours for large transfers",
 		"motcua node limits --data /var/lib/motcua/node --rate 2000 --to H32.22651=256 --hours 20:00-06:00\n"+
 			"motcua node limits --data /var/lib/motcua/node --rate 0 --hours any")
-	node := addNodeFlags(c)
+	node := nodeServer(c)
 	rate := c.Flags.Int64("rate", -1, "`kbit/s` to all offices together, 0 for no limit (default: as before)")
 	to := c.Flags.String("to", "", "`OFFICE=kbit/s` for single offices, separated by commas; 0 removes a limit")
 	hours := c.Flags.String("hours", "", "`HH:MM-HH:MM` at which large transfers go, or any (default: as before)")
 	province := c.Flags.Bool("province", false, "drop the office's own limits, and take those of the province")
 	asJSON := c.JSONFlag()
 	c.Run = func(ctx context.Context, std cli.Stdio, _ []string) error {
-		tool, err := node.client(ctx)
+		tool, err := node(ctx)
 		if err != nil {
 			return err
 		}

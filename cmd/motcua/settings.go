@@ -30,8 +30,8 @@ func settingsCommands() []*cli.Command {
 	return []*cli.Command{settingsShowCommand(), settingsSetCommand()}
 }
 
-func publishedSettings(ctx context.Context, name, dir string) (*admin.Client, common.Settings, error) {
-	tool, err := provincecmd.DirectoryTool(name, dir)
+func publishedSettings(ctx context.Context, reach provincecmd.Server) (*admin.Client, common.Settings, error) {
+	tool, err := reach(ctx)
 	if err != nil {
 		return nil, common.Settings{}, err
 	}
@@ -43,11 +43,11 @@ func publishedSettings(ctx context.Context, name, dir string) (*admin.Client, co
 func settingsShowCommand() *cli.Command {
 	c := cli.New("settings show", "", "show what the province has set for all offices",
 		"motcua settings show --data /var/lib/motcua/directory")
-	dir := c.Flags.String("data", "", provincecmd.DirectoryFolder)
+	reach := provincecmd.DirectoryFlag(c)
 	root := c.Flags.Bool("authority", false, "print the certificate of the province's authority, for PCs to trust")
 	asJSON := c.JSONFlag()
 	c.Run = func(ctx context.Context, std cli.Stdio, _ []string) error {
-		_, s, err := publishedSettings(ctx, c.Name, *dir)
+		_, s, err := publishedSettings(ctx, reach)
 		switch {
 		case err != nil:
 			return err
@@ -113,7 +113,7 @@ func settingsSetCommand() *cli.Command {
 		"set HTTPS, mail, SMS and limits once for all offices; an office's own settings override them",
 		`motcua settings set --data /var/lib/motcua/directory --author NAME --decision "Kế hoạch 12/KH" `+
 			"--authority motcua.example.vn")
-	dir := c.Flags.String("data", "", provincecmd.DirectoryFolder)
+	reach := provincecmd.DirectoryFlag(c)
 	f := addSettingsFlags(c)
 	identity := c.Flags.String("identity", "", "`file` from node identity --json: the directory believes that service")
 	p := provincecmd.Publishing{
@@ -126,7 +126,7 @@ func settingsSetCommand() *cli.Command {
 		if err != nil {
 			return err
 		}
-		tool, before, err := publishedSettings(ctx, c.Name, *dir)
+		tool, before, err := publishedSettings(ctx, reach)
 		if err != nil {
 			return err
 		}

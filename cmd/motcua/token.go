@@ -17,7 +17,7 @@ func officeTokenCommand() *cli.Command {
 		"motcua office token --data /var/lib/motcua/directory H32.22651\n"+
 			"motcua office token --data /var/lib/motcua/directory --list\n"+
 			"motcua office token --data /var/lib/motcua/directory --void 3f9ac2d1")
-	dir := c.Flags.String("data", "", provincecmd.DirectoryFolder)
+	reach := provincecmd.DirectoryFlag(c)
 	hours := c.Flags.Int("hours", 24, "how many `hours` the token is good")
 	replace := c.Flags.Bool("replace", false, "the office has a machine that runs, and another is to take its place")
 	list := c.Flags.Bool("list", false, "list the tokens that nobody has used and that are still good")
@@ -31,7 +31,7 @@ func officeTokenCommand() *cli.Command {
 		} else if len(args) != 1 {
 			return cli.Usagef("office token: name the office by its code, as in: %s", c.Example)
 		}
-		tool, err := provincecmd.DirectoryTool(c.Name, *dir)
+		tool, err := reach(ctx)
 		switch {
 		case err != nil:
 			return err

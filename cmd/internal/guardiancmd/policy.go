@@ -39,8 +39,8 @@ type province struct {
 	left   string // what a person must do once the policy is published
 }
 
-func open(ctx context.Context, name, dir string) (*province, error) {
-	tool, err := provincecmd.DirectoryTool(name, dir)
+func open(ctx context.Context, reach provincecmd.Server) (*province, error) {
+	tool, err := reach(ctx)
 	if err != nil {
 		return nil, err
 	}
@@ -52,7 +52,7 @@ func open(ctx context.Context, name, dir string) (*province, error) {
 
 // changes makes c a command that changes the policy and publishes it.
 func changes(c *cli.Command, change func(context.Context, *province, []string) error) *cli.Command {
-	dir := c.Flags.String("data", "", provincecmd.DirectoryFolder)
+	reach := provincecmd.DirectoryFlag(c)
 	publishing := provincecmd.Publishing{
 		Author:   c.Flags.String("author", "", "your `name`, kept with the publication; on a server alone"),
 		Decision: c.Flags.String("decision", "", "`decision` that it rests on"),
@@ -63,7 +63,7 @@ func changes(c *cli.Command, change func(context.Context, *province, []string) e
 		if err != nil {
 			return err
 		}
-		p, err := open(ctx, c.Name, *dir)
+		p, err := open(ctx, reach)
 		if err != nil {
 			return err
 		}

@@ -34,10 +34,10 @@ type guarded struct {
 func showCommand() *cli.Command {
 	c := cli.New("guardian show", "", "show who keeps each office's backup, the limits and the stores",
 		"motcua guardian show --data /var/lib/motcua/directory")
-	dir := c.Flags.String("data", "", provincecmd.DirectoryFolder)
+	reach := provincecmd.DirectoryFlag(c)
 	asJSON := c.JSONFlag()
 	c.Run = func(ctx context.Context, std cli.Stdio, _ []string) error {
-		p, err := open(ctx, c.Name, *dir)
+		p, err := open(ctx, reach)
 		if err != nil {
 			return err
 		}

@@ -6,13 +6,14 @@ import (
 	"strings"
 
 	"motcua/cmd/internal/cli"
+	"motcua/cmd/internal/provincecmd"
 	"motcua/node/credit"
 	"motcua/node/server"
 	"motcua/node/text"
 )
 
 // Bank is motcua node bank.
-func Bank(addNode NodeFlags) *cli.Command {
+func Bank(addNode provincecmd.NodeFlags) *cli.Command {
 	c := cli.New("node bank", "", "match the bank's payment notices to fees; without flags, show whether it answers",
 		"motcua node bank --data /var/lib/motcua/node --provider sepay --secret bank\n"+
 			"motcua node bank --data /var/lib/motcua/node --url https://bank.example.vn/transactions --secret bank")

@@ -21,13 +21,10 @@ import (
 	"motcua/node/text"
 )
 
-// NodeFlags adds the flags that name a node to a command, and returns what reaches that node.
-type NodeFlags func(*cli.Command) provincecmd.Server
-
 const secretUsage = "; a name without a folder is a credential of systemd"
 
 // Payment is motcua node payment.
-func Payment(addNode NodeFlags) *cli.Command {
+func Payment(addNode provincecmd.NodeFlags) *cli.Command {
 	c := cli.New("node payment", "",
 		"connect the province to the national payment platform; without flags, show how it stands",
 		"motcua node payment --data /var/lib/motcua/node --partner CODE --secret payment \\\n"+

@@ -8,6 +8,7 @@ import (
 
 	"motcua/cmd/internal/cli"
 	"motcua/directory"
+	"motcua/directory/server"
 	"motcua/directory/state"
 	"motcua/directory/steward"
 	"motcua/node/centre"
@@ -44,12 +45,12 @@ func calendarPreviewCommand() *cli.Command {
 
 // openDossiers counts the dossiers that are not finished, office by office.
 func openDossiers(ctx context.Context, std cli.Stdio, name, dir string) (all []state.OpenTracks, err error) {
-	chart, err := readChart(ctx, name, dir)
+	tool, err := DirectoryTool(name, dir)
 	if err != nil {
 		return nil, err
 	}
-	tool, err := DirectoryTool(name, dir)
-	if err != nil {
+	var chart server.Chart
+	if err := tool.Get(ctx, "/offices", &chart); err != nil {
 		return nil, err
 	}
 	if tool.Remote {

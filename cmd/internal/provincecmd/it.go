@@ -7,6 +7,7 @@ import (
 	"motcua/cmd/internal/cli"
 )
 
+// DirectoryTool returns the client of the folder that a command's --data names.
 func DirectoryTool(name, dir string) (*admin.Client, error) {
 	if err := cli.RequireData(name, dir); err != nil {
 		return nil, err
@@ -19,6 +20,9 @@ const DirectoryFolder = "`folder` of a running directory server, or your own (mo
 // Server reaches the running server that a command's flags name. Call it once the flags are parsed.
 // Get and Post are for a command that sends one request; any other keeps the client.
 type Server func(context.Context) (*admin.Client, error)
+
+// NodeFlags adds the flags that name a node to a command, and returns that node.
+type NodeFlags func(*cli.Command) Server
 
 // ServerFlag adds --data, and returns the server that runs in that folder.
 func ServerFlag(c *cli.Command, usage string) Server {

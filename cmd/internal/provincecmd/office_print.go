@@ -162,7 +162,8 @@ func printOfficeDossiers(w io.Writer, open []state.OpenTracks) {
 func officeListCommand() *cli.Command {
 	c := cli.New("office list", "", "list the offices of a day",
 		"motcua office list --data /var/lib/motcua/directory --on 01/07/2025 --level commune")
-	dir, on := c.Flags.String("data", "", DirectoryFolder), c.Flags.String("on", "", "`day`; today, unless given")
+	reach := DirectoryFlag(c)
+	on := c.Flags.String("on", "", "`day`; today, unless given")
 	level, all := c.Flags.String("level", "", "of this `level` alone, by its id or name"),
 		c.Flags.Bool("all", false, "those too that are not there on the day")
 	asJSON := c.JSONFlag()
@@ -171,8 +172,8 @@ func officeListCommand() *cli.Command {
 		if err != nil {
 			return err
 		}
-		chart, err := readChart(ctx, c.Name, *dir)
-		if err != nil {
+		var chart server.Chart
+		if err := reach.Get(ctx, "/offices", &chart); err != nil {
 			return err
 		}
 		if *level, err = LevelNamed(chart.Levels, *level); err != nil {
@@ -224,23 +225,16 @@ func onOrToday(name, on string) (directory.Date, error) {
 	return d, nil
 }
 
-func readChart(ctx context.Context, name, dir string) (c server.Chart, err error) {
-	tool, err := DirectoryTool(name, dir)
-	if err == nil {
-		err = tool.Get(ctx, "/offices", &c)
-	}
-	return c, err
-}
-
 func officeShowCommand() *cli.Command {
 	c := cli.New("office show", "OFFICE",
 		"show an office with its history: names, offices above, decisions, successors",
 		"motcua office show --data /var/lib/motcua/directory H32.22366")
-	dir, asJSON := c.Flags.String("data", "", DirectoryFolder), c.JSONFlag()
+	reach := DirectoryFlag(c)
+	asJSON := c.JSONFlag()
 	c.NeedArg("name one office by its code")
 	c.Run = func(ctx context.Context, std cli.Stdio, args []string) error {
-		chart, err := readChart(ctx, c.Name, *dir)
-		if err != nil {
+		var chart server.Chart
+		if err := reach.Get(ctx, "/offices", &chart); err != nil {
 			return err
 		}
 		i := slices.IndexFunc(chart.Offices, func(o directory.Office) bool { return string(o.Code) == args[0] })
@@ -287,10 +281,11 @@ func printOffice(w io.Writer, chart server.Chart, o directory.Office) {
 func levelListCommand() *cli.Command {
 	c := cli.New("office level list", "", "list the levels of administration, nearest to the citizen first",
 		"motcua office level list --data /var/lib/motcua/directory")
-	dir, asJSON := c.Flags.String("data", "", DirectoryFolder), c.JSONFlag()
+	reach := DirectoryFlag(c)
+	asJSON := c.JSONFlag()
 	c.Run = func(ctx context.Context, std cli.Stdio, _ []string) error {
-		chart, err := readChart(ctx, c.Name, *dir)
-		if err != nil {
+		var chart server.Chart
+		if err := reach.Get(ctx, "/offices", &chart); err != nil {
 			return err
 		}
 		if *asJSON {

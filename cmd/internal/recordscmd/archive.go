@@ -9,13 +9,14 @@ import (
 
 	"motcua/cmd/admin"
 	"motcua/cmd/internal/cli"
+	"motcua/cmd/internal/provincecmd"
 	"motcua/directory"
 	"motcua/node/server"
 	"motcua/node/text"
 )
 
 // Archive is the command that hands a year's closed dossiers to the archive.
-func Archive(node NodeFlags) *cli.Command {
+func Archive(node provincecmd.NodeFlags) *cli.Command {
 	c := cli.New("node archive", "[FOLDER]",
 		"write a year's closed dossiers as BagIt packages for the archive, or list the years",
 		"motcua node archive --data /var/lib/motcua/node\n"+

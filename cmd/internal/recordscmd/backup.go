@@ -6,10 +6,11 @@ import (
 	"strings"
 
 	"motcua/cmd/internal/cli"
+	"motcua/cmd/internal/provincecmd"
 )
 
 // ForgetBackup is the command that gives up the backups which a node does not delete by itself.
-func ForgetBackup(node NodeFlags) *cli.Command {
+func ForgetBackup(node provincecmd.NodeFlags) *cli.Command {
 	c := cli.New("node forget-backup", "", "have the backup targets delete backups with work that this node may lack",
 		`motcua node forget-backup --data /var/lib/motcua/node --reason "Compared with the slips." --yes-for-good`)
 	reach := node(c)
@@ -23,12 +24,8 @@ func ForgetBackup(node NodeFlags) *cli.Command {
 			return cli.Usagef("node forget-backup: what only those backups hold is lost for good: " +
 				"give --reason and --yes-for-good; motcua node status names them")
 		}
-		tool, err := reach(ctx)
-		if err != nil {
-			return err
-		}
 		order := map[string]string{"office": strings.ToUpper(strings.TrimSpace(*of)), "reason": *reason}
-		if err := tool.Post(ctx, "/forget-backup", order, nil); err != nil {
+		if err := reach.Post(ctx, "/forget-backup", order, nil); err != nil {
 			return err
 		}
 		fmt.Fprintln(std.Out, "No backup target in service has those backups.")

@@ -11,8 +11,8 @@ import (
 	"slices"
 	"time"
 
-	"motcua/cmd/admin"
 	"motcua/cmd/internal/cli"
+	"motcua/cmd/internal/provincecmd"
 	"motcua/node/destruction"
 	"motcua/node/evidence"
 	"motcua/node/server"
@@ -24,15 +24,11 @@ func Commands() []*cli.Command {
 	c := cli.New("records status", "",
 		"show what has reached the end of its retention, what is held, and what is destroyed",
 		"motcua records status --data /var/lib/motcua/node")
-	dir := c.DataFlag("`folder` of a running node")
+	node := provincecmd.ServerFlag(c, "`folder` of a running node")
 	asJSON := c.JSONFlag()
 	c.Run = func(ctx context.Context, std cli.Stdio, _ []string) error {
-		tool, err := admin.NewClient(*dir)
-		if err != nil {
-			return err
-		}
 		var s server.Records
-		if err := tool.Get(ctx, "/records", &s); err != nil {
+		if err := node.Get(ctx, "/records", &s); err != nil {
 			return err
 		}
 		if *asJSON {
