@@ -252,11 +252,7 @@ func (f offering) publishOffer(ctx context.Context, std cli.Stdio, terms directo
 	if f.Tool.Remote {
 		return provincecmd.Propose(ctx, std, f.Tool, steward.Order{Terms: terms, Annexes: annexes}, *f.Json)
 	}
-	var out server.Published
-	if err := f.Tool.Post(ctx, "/publish", server.Publication{Terms: &terms, Annexes: annexes}, &out); err != nil {
-		return err
-	}
-	return f.PrintPublished(std, out)
+	return f.Post(ctx, std, "/publish", server.Publication{Terms: &terms, Annexes: annexes})
 }
 
 func releaseWithdrawCommand() *cli.Command {

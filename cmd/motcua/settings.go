@@ -19,8 +19,6 @@ import (
 	"motcua/directory"
 	"motcua/directory/common"
 	"motcua/directory/gateway"
-	"motcua/directory/server"
-	"motcua/directory/steward"
 	"motcua/node/centre"
 	"motcua/node/notice"
 	"motcua/node/setup"
@@ -116,11 +114,7 @@ func settingsSetCommand() *cli.Command {
 	reach := provincecmd.DirectoryFlag(c)
 	f := addSettingsFlags(c)
 	identity := c.Flags.String("identity", "", "`file` from node identity --json: the directory believes that service")
-	p := provincecmd.Publishing{
-		Author:   c.Flags.String("author", "", "your `name`, kept with the publication; on a server alone"),
-		Decision: c.Flags.String("decision", "", "`decision` that it rests on"),
-		Note:     new(""), From: new(""), Dry: new(false),
-	}
+	p := provincecmd.PublishingAtOnce(c)
 	c.Run = func(ctx context.Context, std cli.Stdio, _ []string) error {
 		terms, err := p.Terms(c)
 		if err != nil {
@@ -145,7 +139,13 @@ func settingsSetCommand() *cli.Command {
 			fmt.Fprintln(std.Out, "Nothing has changed.")
 			return err
 		}
-		return publishSettings(ctx, std, tool, terms, s, more...)
+		body, err := json.Marshal(s)
+		if err != nil {
+			return err
+		}
+		annexes := append(more, directory.Annex{Name: common.Annex, Body: body})
+		return provincecmd.PublishAnnexes(ctx, std, tool, terms, annexes,
+			"Published. Each office takes it with the next edition.")
 	}
 	return c
 }
@@ -239,24 +239,5 @@ func (f settingsFlags) deposit(ctx context.Context, tool *admin.Client, s *commo
 		return fmt.Errorf("settings set: the province has an authority for %s, and every PC would have to trust "+
 			"another; if you mean that, give --authority none first", root.Domain())
 	}
-	return nil
-}
-
-func publishSettings(
-	ctx context.Context, std cli.Stdio, tool *admin.Client, terms directory.Terms, s common.Settings,
-	more ...directory.Annex,
-) error {
-	body, err := json.Marshal(s)
-	if err != nil {
-		return err
-	}
-	annexes := append(more, directory.Annex{Name: common.Annex, Body: body})
-	if tool.Remote {
-		return provincecmd.Propose(ctx, std, tool, steward.Order{Terms: terms, Annexes: annexes}, false)
-	}
-	if err := tool.Post(ctx, "/publish", server.Publication{Terms: &terms, Annexes: annexes}, nil); err != nil {
-		return err
-	}
-	fmt.Fprintln(std.Out, "Published. Each office takes it with the next edition.")
 	return nil
 }

@@ -17,7 +17,6 @@ import (
 	"motcua/directory/catalogue"
 	"motcua/directory/guarding"
 	"motcua/directory/server"
-	"motcua/directory/steward"
 	"motcua/node/centre"
 	"motcua/replication"
 )
@@ -53,11 +52,7 @@ func open(ctx context.Context, reach provincecmd.Server) (*province, error) {
 // changes makes c a command that changes the policy and publishes it.
 func changes(c *cli.Command, change func(context.Context, *province, []string) error) *cli.Command {
 	reach := provincecmd.DirectoryFlag(c)
-	publishing := provincecmd.Publishing{
-		Author:   c.Flags.String("author", "", "your `name`, kept with the publication; on a server alone"),
-		Decision: c.Flags.String("decision", "", "`decision` that it rests on"),
-		Note:     new(""), From: new(""), Dry: new(false),
-	}
+	publishing := provincecmd.PublishingAtOnce(c)
 	c.Run = func(ctx context.Context, std cli.Stdio, args []string) error {
 		terms, err := publishing.Terms(c)
 		if err != nil {
@@ -80,24 +75,14 @@ func changes(c *cli.Command, change func(context.Context, *province, []string) e
 			return err
 		}
 
-		err = p.publish(ctx, std, terms, []directory.Annex{{Name: guarding.Annex, Body: body}})
+		err = provincecmd.PublishAnnexes(ctx, std, p.tool, terms, []directory.Annex{{Name: guarding.Annex, Body: body}},
+			"Published. Each office takes it with the next edition; motcua guardian show follows them.")
 		if err == nil && p.left != "" {
 			fmt.Fprintln(std.Out, p.left)
 		}
 		return err
 	}
 	return c
-}
-
-func (p *province) publish(ctx context.Context, std cli.Stdio, terms directory.Terms, a []directory.Annex) error {
-	if p.tool.Remote {
-		return provincecmd.Propose(ctx, std, p.tool, steward.Order{Terms: terms, Annexes: a}, false)
-	}
-	if err := p.tool.Post(ctx, "/publish", server.Publication{Terms: &terms, Annexes: a}, nil); err != nil {
-		return err
-	}
-	fmt.Fprintln(std.Out, "Published. Each office takes it with the next edition; motcua guardian show follows them.")
-	return nil
 }
 
 func limitsCommand() *cli.Command {

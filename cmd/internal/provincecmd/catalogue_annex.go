@@ -205,7 +205,7 @@ func (e *Editor) sendAnnexes(
 	if e.Tool.Remote {
 		return Propose(ctx, std, e.Tool, steward.Order{Terms: terms, Annexes: all, Edits: centre.EditsOf(all, t)}, *e.Json)
 	}
-	return e.post(ctx, std, "/publish", server.Publication{Terms: &terms, Annexes: all})
+	return e.Post(ctx, std, "/publish", server.Publication{Terms: &terms, Annexes: all})
 }
 
 // exportAnnex writes the annex that holds on a date: the published one, or else the built-in one.

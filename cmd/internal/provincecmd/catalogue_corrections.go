@@ -55,7 +55,7 @@ func (e *Editor) publishCorrections(ctx context.Context, std cli.Stdio, p Publis
 	if all.Calendar != nil {
 		all.Calendar.Decision = terms.Decision
 	}
-	return e.post(ctx, std, "/publish", all)
+	return e.Post(ctx, std, "/publish", all)
 }
 
 func (e *Editor) printCorrections(w io.Writer, o steward.Order, t catalogue.Tables) {

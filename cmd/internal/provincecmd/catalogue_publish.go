@@ -39,6 +39,15 @@ func NewPublishing(c *cli.Command) Publishing {
 	}
 }
 
+// PublishingAtOnce is [NewPublishing] for a change that holds at once: it adds only --author and --decision.
+func PublishingAtOnce(c *cli.Command) Publishing {
+	return Publishing{
+		Author:   c.Flags.String("author", "", "your `name`, kept with the publication; on a server alone"),
+		Decision: c.Flags.String("decision", "", "`decision` that it rests on"),
+		Note:     new(""), From: new(""), Dry: new(false),
+	}
+}
+
 func (p Publishing) Terms(c *cli.Command) (directory.Terms, error) {
 	today := directory.DateOf(time.Now())
 	from, err := parseDate(*p.From, today)
@@ -311,7 +320,7 @@ func (e *Editor) publishPlan(
 			Levels: plan.Levels, Offices: plan.Offices, Fields: plan.Fields, Procedures: plan.Procedures(), Terms: &terms,
 			Annexes: e.cases.Order.Annexes,
 		}
-		if err := e.post(ctx, std, "/publish", all); err != nil {
+		if err := e.Post(ctx, std, "/publish", all); err != nil {
 			return err
 		}
 	}
@@ -325,23 +334,19 @@ func (e *Editor) withdraw(
 	ctx context.Context, std cli.Stdio, all []directory.Withdrawal, terms directory.Terms,
 ) error {
 	for some := range slices.Chunk(all, withdrawAtOnce) {
-		if err := e.post(ctx, std, "/withdraw", server.WithdrawRequest{Withdrawals: some, Terms: terms}); err != nil {
+		if err := e.Post(ctx, std, "/withdraw", server.WithdrawRequest{Withdrawals: some, Terms: terms}); err != nil {
 			return err
 		}
 	}
 	return nil
 }
 
-// post publishes on a server, and prints its answer.
-func (e *Editor) post(ctx context.Context, std cli.Stdio, path string, request any) error {
+// Post publishes on a server, and prints its answer.
+func (e *Editor) Post(ctx context.Context, std cli.Stdio, path string, request any) error {
 	var out server.Published
 	if err := e.Tool.Post(ctx, path, request, &out); err != nil {
 		return err
 	}
-	return e.PrintPublished(std, out)
-}
-
-func (e *Editor) PrintPublished(std cli.Stdio, out server.Published) error {
 	if *e.Json {
 		return cli.PrintJSON(std.Out, out)
 	}

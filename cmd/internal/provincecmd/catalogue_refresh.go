@@ -160,7 +160,7 @@ func (e *Editor) takeRefresh(ctx context.Context, std cli.Stdio, draft *centre.D
 	// Readings follow their procedures. If this is cut off, the same command does the rest.
 	if len(o.Procedures)+len(o.Annexes) > 0 {
 		all := server.Publication{Terms: &o.Terms, Fields: o.Fields, Procedures: o.Procedures, Annexes: o.Annexes}
-		if err := e.post(ctx, std, "/publish", all); err != nil {
+		if err := e.Post(ctx, std, "/publish", all); err != nil {
 			return err
 		}
 	}

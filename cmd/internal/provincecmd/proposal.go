@@ -17,6 +17,7 @@ import (
 	changes "motcua/directory/command"
 	"motcua/directory/holiday"
 	"motcua/directory/input"
+	"motcua/directory/server"
 	"motcua/directory/steward"
 	"motcua/node/centre"
 	"motcua/node/text"
@@ -45,6 +46,21 @@ func Propose(ctx context.Context, std cli.Stdio, tool *admin.Client, o steward.O
 	}
 	std.Sayf("Proposed, and not in force yet. A second person approves it on the pages, or with:")
 	fmt.Fprintf(std.Out, "motcua proposal approve --data ~/.motcua %s\n", p.ID)
+	return nil
+}
+
+// PublishAnnexes publishes configuration tables on a server, and then prints the line done. From an engineer's
+// machine it proposes them.
+func PublishAnnexes(
+	ctx context.Context, std cli.Stdio, tool *admin.Client, terms directory.Terms, all []directory.Annex, done string,
+) error {
+	if tool.Remote {
+		return Propose(ctx, std, tool, steward.Order{Terms: terms, Annexes: all}, false)
+	}
+	if err := tool.Post(ctx, "/publish", server.Publication{Terms: &terms, Annexes: all}, nil); err != nil {
+		return err
+	}
+	fmt.Fprintln(std.Out, done)
 	return nil
 }
 
