@@ -51,7 +51,7 @@ func machineKeyOf(s string) (digest.Digest, error) {
 func engineerAdmitCommand() *cli.Command {
 	var label *string
 	c := provincecmd.AccountTool("engineer admit", "WHO KEY", "on a server: let a machine act for its owner, for a year",
-		"motcua engineer admit --data /var/lib/motcua/directory --label laptop vanhanh.tinh KEY", 2,
+		"motcua engineer admit --data /var/lib/motcua/directory --label laptop vanhanh.tinh KEY",
 		func(ctx context.Context, std cli.Stdio, tool *admin.Client, args []string) error {
 			key, err := machineKeyOf(args[1])
 			if err != nil {
@@ -96,7 +96,7 @@ func engineerJoinCommand() *cli.Command {
 func engineerListCommand() *cli.Command {
 	var asJSON *bool
 	c := provincecmd.AccountTool("engineer list", "", "list your machines; for an operator, everybody's",
-		"motcua engineer list --data ~/.motcua", 0,
+		"motcua engineer list --data ~/.motcua",
 		func(ctx context.Context, std cli.Stdio, tool *admin.Client, _ []string) error {
 			var all steward.Machines
 			if err := tool.Get(ctx, "/machines", &all); err != nil {
@@ -121,7 +121,7 @@ func engineerListCommand() *cli.Command {
 
 func engineerRevokeCommand() *cli.Command {
 	return provincecmd.AccountTool("engineer revoke", "KEY", "revoke a machine's access, at once and permanently",
-		"motcua engineer revoke --data ~/.motcua KEY", 1,
+		"motcua engineer revoke --data ~/.motcua KEY",
 		func(ctx context.Context, std cli.Stdio, tool *admin.Client, args []string) error {
 			key, err := machineKeyOf(args[0])
 			if err == nil {

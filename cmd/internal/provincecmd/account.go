@@ -28,15 +28,15 @@ func AccountCommands() []*cli.Command {
 	}
 }
 
-// AccountTool is a command on accounts: want arguments, and a tool that asks the directory server.
+// AccountTool is a command that asks the directory server. It takes as many arguments as args has words.
 func AccountTool(
-	name, args, short, example string, want int,
+	name, args, short, example string,
 	run func(ctx context.Context, std cli.Stdio, tool *admin.Client, args []string) error,
 ) *cli.Command {
 	c := cli.New(name, args, short, example)
 	reach := DirectoryFlag(c)
 	c.Run = func(ctx context.Context, std cli.Stdio, args []string) error {
-		if len(args) != want {
+		if len(args) != len(strings.Fields(c.Args)) {
 			return cli.Usagef("%s: want %s, as in: %s", c.Name, c.Args, c.Example)
 		}
 		tool, err := reach(ctx)
@@ -52,7 +52,7 @@ func accountAddCommand() *cli.Command {
 	var office, roles, name, fields, steps *string
 	c := AccountTool("account add", "LOGIN", "make an account for a member of staff; its first password is printed once",
 		"motcua account add --data /var/lib/motcua/directory --office H32.22651 --role desk "+
-			"--name \"Nguyễn Thị Hoa\" hoa.dienkhanh", 1,
+			"--name \"Nguyễn Thị Hoa\" hoa.dienkhanh",
 		func(ctx context.Context, std cli.Stdio, tool *admin.Client, args []string) error {
 			if *office == "" || *roles == "" || *name == "" {
 				return cli.Usagef("account add: give --office, --role, --name and the login; " +
@@ -104,7 +104,7 @@ func accountListCommand() *cli.Command {
 	c := AccountTool("account list", "",
 		"list the staff of an office, accounts of one identity number that should be merged, "+
 			"or reset codes given to citizens",
-		"motcua account list --data /var/lib/motcua/directory --office H32.22651 --json", 0,
+		"motcua account list --data /var/lib/motcua/directory --office H32.22651 --json",
 		func(ctx context.Context, std cli.Stdio, tool *admin.Client, _ []string) error {
 			path, err := accountsPath(*office, *since, *twins, *resets)
 			if err != nil {
@@ -192,7 +192,7 @@ func standing(a directory.Account) string {
 func accountShowCommand() *cli.Command {
 	var asJSON *bool
 	c := AccountTool("account show", "WHO", "show an account, by login, id or identity number",
-		"motcua account show --data /var/lib/motcua/directory --json hoa.dienkhanh", 1,
+		"motcua account show --data /var/lib/motcua/directory --json hoa.dienkhanh",
 		func(ctx context.Context, std cli.Stdio, tool *admin.Client, args []string) error {
 			a, err := getAccount(ctx, tool, args[0])
 			if err != nil {
@@ -299,7 +299,7 @@ func editAccount(ctx context.Context, std cli.Stdio, reach Server, who string, p
 func accountRenameCommand() *cli.Command {
 	return AccountTool("account rename", "WHO LOGIN",
 		"give an account another login; the old one is kept from others for a year",
-		"motcua account rename --data /var/lib/motcua/directory hoa.dienkhanh hoa.nguyen", 2,
+		"motcua account rename --data /var/lib/motcua/directory hoa.dienkhanh hoa.nguyen",
 		func(ctx context.Context, std cli.Stdio, tool *admin.Client, args []string) error {
 			var a directory.Account
 			q := server.EditRequest{Who: args[0], Profile: dircommand.Profile{Login: &args[1]}}
@@ -314,7 +314,7 @@ func accountRenameCommand() *cli.Command {
 func accountHistoryCommand() *cli.Command {
 	var asJSON *bool
 	c := AccountTool("account history", "WHO", "show who changed what of an account, and when, newest first",
-		"motcua account history --data /var/lib/motcua/directory hoa.dienkhanh", 1,
+		"motcua account history --data /var/lib/motcua/directory hoa.dienkhanh",
 		func(ctx context.Context, std cli.Stdio, tool *admin.Client, args []string) error {
 			var lines []directory.Change
 			if err := tool.Get(ctx, "/account/history?who="+url.QueryEscape(args[0]), &lines); err != nil {

@@ -18,7 +18,7 @@ func accountCloseCommand(open bool) *cli.Command {
 	}
 	var reason *string
 	c := AccountTool(name, "WHO", short,
-		"motcua "+name+" --data /var/lib/motcua/directory --reason \"QĐ 15/QĐ-UBND\" hoa.dienkhanh", 1,
+		"motcua "+name+" --data /var/lib/motcua/directory --reason \"QĐ 15/QĐ-UBND\" hoa.dienkhanh",
 		func(ctx context.Context, std cli.Stdio, tool *admin.Client, args []string) error {
 			if *reason == "" {
 				return cli.Usagef("%s: give --reason", name)
@@ -40,7 +40,7 @@ func accountResetCommand() *cli.Command {
 	var hours *int
 	var asJSON *bool
 	c := AccountTool("account reset", "WHO", "issue a code with which the owner sets a new password, once",
-		"motcua account reset --data /var/lib/motcua/directory --hours 4 hoa.dienkhanh", 1,
+		"motcua account reset --data /var/lib/motcua/directory --hours 4 hoa.dienkhanh",
 		func(ctx context.Context, std cli.Stdio, tool *admin.Client, args []string) error {
 			var a server.ResetAnswer
 			if err := tool.Post(ctx, "/account/reset", server.ResetRequest{Who: args[0], Hours: *hours}, &a); err != nil {
@@ -66,7 +66,7 @@ func accountMergeCommand() *cli.Command {
 	c := AccountTool("account merge", "STAYS GOES",
 		"make one of two accounts of the same person part of the other; this cannot be undone",
 		"motcua account merge --data /var/lib/motcua/directory --reason \"công dân đăng ký hai lần\" an.nguyen "+
-			"an.nguyen2", 2,
+			"an.nguyen2",
 		func(ctx context.Context, std cli.Stdio, tool *admin.Client, args []string) error {
 			if *reason == "" {
 				return cli.Usagef("account merge: give --reason")
@@ -86,7 +86,7 @@ func accountMergeCommand() *cli.Command {
 func accountFactorListCommand() *cli.Command {
 	var asJSON *bool
 	c := AccountTool("account factor list", "WHO", "list the second factors of an account",
-		"motcua account factor list --data /var/lib/motcua/directory nam.dienkhanh", 1,
+		"motcua account factor list --data /var/lib/motcua/directory nam.dienkhanh",
 		func(ctx context.Context, std cli.Stdio, tool *admin.Client, args []string) error {
 			a, err := getAccount(ctx, tool, args[0])
 			if err != nil {
@@ -106,7 +106,7 @@ func accountFactorListCommand() *cli.Command {
 
 func accountFactorRemoveCommand() *cli.Command {
 	return AccountTool("account factor remove", "WHO FACTOR", "remove a lost second factor; first check who asks for it",
-		"motcua account factor remove --data /var/lib/motcua/directory nam.dienkhanh 6f1c0a94d27be3580c41a7f2", 2,
+		"motcua account factor remove --data /var/lib/motcua/directory nam.dienkhanh 6f1c0a94d27be3580c41a7f2",
 		func(ctx context.Context, std cli.Stdio, tool *admin.Client, args []string) error {
 			var a directory.Account
 			if err := tool.Post(ctx, "/account/factor/remove", server.FactorRequest{Who: args[0], Factor: args[1]},

@@ -100,7 +100,7 @@ func accountGrantCommand() *cli.Command {
 	var reason *string
 	c := AccountTool("account grant", "WHO", "give a role in an office, for all its work or for some fields and steps",
 		"motcua account grant --data /var/lib/motcua/directory --office H32.22651 --role signatory --fields land "+
-			"--steps decide nam.dienkhanh", 1,
+			"--steps decide nam.dienkhanh",
 		func(ctx context.Context, std cli.Stdio, tool *admin.Client, args []string) error {
 			grants, err := grantsOf("account grant", read())
 			if err != nil {
@@ -149,7 +149,7 @@ func accountUngrantCommand() *cli.Command {
 	var read func() grantWords
 	var reason *string
 	c := AccountTool("account ungrant", "WHO", "remove an account's roles in an office: all that match the flags",
-		"motcua account ungrant --data /var/lib/motcua/directory --office H32.22651 --role signatory nam.dienkhanh", 1,
+		"motcua account ungrant --data /var/lib/motcua/directory --office H32.22651 --role signatory nam.dienkhanh",
 		func(ctx context.Context, std cli.Stdio, tool *admin.Client, args []string) error {
 			w := read()
 			if w.office == "" {
@@ -189,7 +189,7 @@ func accountDelegateCommand() *cli.Command {
 	c := AccountTool("account delegate", "FROM TO",
 		"let somebody act for another of the same office, within a role of the other's own, for some days",
 		"motcua account delegate --data /var/lib/motcua/directory --office H32.22651 --role signatory --from 2026-12-01 "+
-			"--to 2026-12-14 --decision \"QĐ 12/QĐ-UBND\" nam.dienkhanh lan.dienkhanh", 2,
+			"--to 2026-12-14 --decision \"QĐ 12/QĐ-UBND\" nam.dienkhanh lan.dienkhanh",
 		func(ctx context.Context, std cli.Stdio, tool *admin.Client, args []string) error {
 			grants, err := grantsOf("account delegate", read())
 			if err != nil {
@@ -222,7 +222,7 @@ func accountUndelegateCommand() *cli.Command {
 	var reason *string
 	c := AccountTool("account undelegate", "FROM DELEGATION",
 		"end a delegation before its time; motcua account show has its id",
-		"motcua account undelegate --data /var/lib/motcua/directory --reason \"đã đi làm lại\" nam.dienkhanh 6f1c0a", 2,
+		"motcua account undelegate --data /var/lib/motcua/directory --reason \"đã đi làm lại\" nam.dienkhanh 6f1c0a",
 		func(ctx context.Context, std cli.Stdio, tool *admin.Client, args []string) error {
 			if *reason == "" {
 				return cli.Usagef("account undelegate: give --reason")

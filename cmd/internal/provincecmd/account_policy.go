@@ -56,7 +56,7 @@ func accountFactorPolicyCommand() *cli.Command {
 	var f policyFlags
 	var asJSON bool
 	c = AccountTool("account factor policy", "", "show or set the security policy for staff",
-		"motcua account factor policy --data /var/lib/motcua/directory --set signatory=2027-01-01,admin=2027-01-01", 0,
+		"motcua account factor policy --data /var/lib/motcua/directory --set signatory=2027-01-01,admin=2027-01-01",
 		func(ctx context.Context, std cli.Stdio, tool *admin.Client, _ []string) error {
 			p, err := f.send(ctx, tool, c.Given)
 			if err != nil {

@@ -138,7 +138,7 @@ func printProposal(w io.Writer, p directory.Proposal) {
 func proposalListCommand() *cli.Command {
 	var asJSON *bool
 	c := AccountTool("proposal list", "", "list what waits for approval", "motcua proposal list --data ~/.motcua",
-		0, func(ctx context.Context, std cli.Stdio, tool *admin.Client, _ []string) error {
+		func(ctx context.Context, std cli.Stdio, tool *admin.Client, _ []string) error {
 			var all []directory.Proposal
 			if err := tool.Get(ctx, "/proposals", &all); err != nil {
 				return err
@@ -239,7 +239,7 @@ const langUsage = "`language` of errors, and of changes to procedures and reform
 func proposalShowCommand() *cli.Command {
 	e := new(Editor)
 	e.C = AccountTool("proposal show", "ID", "compare a proposal with what is in force, and show who is affected",
-		"motcua proposal show --data ~/.motcua 3f9c0a1b77de", 1,
+		"motcua proposal show --data ~/.motcua 3f9c0a1b77de",
 		func(ctx context.Context, std cli.Stdio, tool *admin.Client, args []string) error {
 			_, err := e.showProposal(ctx, std, tool, args[0])
 			return err
@@ -252,7 +252,7 @@ func proposalApproveCommand() *cli.Command {
 	var yes *bool
 	e := &Editor{Json: new(false)}
 	e.C = AccountTool("proposal approve", "ID", "publish what somebody else has proposed",
-		"motcua proposal approve --data ~/.motcua 3f9c0a1b77de", 1,
+		"motcua proposal approve --data ~/.motcua 3f9c0a1b77de",
 		func(ctx context.Context, std cli.Stdio, tool *admin.Client, args []string) error {
 			r, err := e.showProposal(ctx, std, tool, args[0])
 			switch {
@@ -284,7 +284,7 @@ func decideProposal(ctx context.Context, std cli.Stdio, tool *admin.Client, how 
 func proposalReturnCommand() *cli.Command {
 	var reason *string
 	c := AccountTool("proposal return", "ID", "send a proposal back to its author, or take your own back",
-		`motcua proposal return --data ~/.motcua --reason "Sai thời hạn" 3f9c0a1b77de`, 1,
+		`motcua proposal return --data ~/.motcua --reason "Sai thời hạn" 3f9c0a1b77de`,
 		func(ctx context.Context, std cli.Stdio, tool *admin.Client, args []string) error {
 			if input.Line(*reason) == "" {
 				return cli.Usagef("proposal return: give --reason")
@@ -313,7 +313,7 @@ func operationWords(o directory.Operation) string {
 func provinceHistoryCommand() *cli.Command {
 	var asJSON *bool
 	c := AccountTool("province history", "", "show who proposed, approved and operated what, newest first",
-		"motcua province history --data ~/.motcua", 0,
+		"motcua province history --data ~/.motcua",
 		func(ctx context.Context, std cli.Stdio, tool *admin.Client, _ []string) error {
 			h, err := centre.HistoryOf(ctx, tool)
 			if err != nil {

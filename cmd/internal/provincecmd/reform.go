@@ -54,7 +54,7 @@ func newReformTool(
 ) *reformTool {
 	r := new(reformTool)
 	example = strings.TrimSpace("motcua reform " + name + " --data /var/lib/motcua/directory " + example)
-	r.C = AccountTool("reform "+name, args, short, example, len(strings.Fields(args)),
+	r.C = AccountTool("reform "+name, args, short, example,
 		func(ctx context.Context, std cli.Stdio, tool *admin.Client, args []string) error {
 			r.std, r.Tool = std, tool
 			if err := r.Check(); err != nil {
