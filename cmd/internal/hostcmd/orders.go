@@ -50,25 +50,20 @@ func hostTool(
 }
 
 func enrolCommand() *cli.Command {
-	var empty bool
+	var v invitation
 	run := func(ctx context.Context, std cli.Stdio, tool *admin.Client, args []string) error {
-		return enrol(ctx, std, tool, args, empty)
+		if err := invitationFile(args[0]).Load(&v); err != nil {
+			return err
+		}
+		if len(v.Offices) == 0 {
+			return fmt.Errorf("%s invites no office; name a file that motcua host invite has written", args[0])
+		}
+		return v.carryOut(ctx, std, tool)
 	}
 	c := hostTool("host enrol", "INVITATION", "enrol and start the offices of a file of host invite",
 		"invitations/host-1.example.vn.invitation", run)
-	c.Flags.BoolVar(&empty, "empty", false, "start offices without their records, even if they have a backup")
+	c.Flags.BoolVar(&v.empty, "empty", false, "start offices without their records, even if they have a backup")
 	return c
-}
-
-func enrol(ctx context.Context, std cli.Stdio, tool *admin.Client, args []string, empty bool) error {
-	v := invitation{empty: empty}
-	if err := invitationFile(args[0]).Load(&v); err != nil {
-		return err
-	}
-	if len(v.Offices) == 0 {
-		return fmt.Errorf("%s invites no office; name a file that motcua host invite has written", args[0])
-	}
-	return v.carryOut(ctx, std, tool)
 }
 
 // Enrol does what "host enrol" does, for offices that all name the same server.
@@ -91,9 +86,7 @@ func (v invitation) carryOut(ctx context.Context, std cli.Stdio, tool *admin.Cli
 	}
 	fmt.Fprintf(std.Err, "Enrolling %d offices…\n", len(v.Offices))
 	enrolled, refused := v.enrol(ctx, tool)
-	offices, err := await(ctx, tool, enrolled, func(o host.Office) bool {
-		return o.State != host.Starting && o.State != host.Waiting
-	})
+	offices, err := await(ctx, tool, enrolled, hasStarted)
 	if err != nil {
 		return err
 	}
@@ -159,6 +152,9 @@ func someOf(codes []string) string {
 	}
 	return strings.Join(codes, ", ")
 }
+
+// hasStarted tells whether the host is through with the start of an office, with or without success.
+func hasStarted(o host.Office) bool { return o.State != host.Starting && o.State != host.Waiting }
 
 // await returns some offices once each has settled.
 func await(

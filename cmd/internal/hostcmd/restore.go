@@ -128,9 +128,7 @@ func (r Restore) awaitStart(ctx context.Context, reports []host.Report) (failed 
 	for _, report := range reports {
 		opened = append(opened, report.Office)
 	}
-	offices, err := await(ctx, r.Host, opened, func(o host.Office) bool {
-		return o.State != host.Starting && o.State != host.Waiting
-	})
+	offices, err := await(ctx, r.Host, opened, hasStarted)
 	if err != nil {
 		return err
 	}

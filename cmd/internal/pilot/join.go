@@ -53,7 +53,7 @@ func joinCommand(run Runner) *cli.Command {
 		case t.Office != nil:
 			return m.joinAsOffice(ctx, *t.Office)
 		}
-		return m.joinAsHost(ctx, t.Hosted)
+		return m.withHost(ctx, func() error { return m.addOffices(ctx, t.Hosted) })
 	}
 	return c
 }
@@ -139,32 +139,13 @@ func (m *machine) reportServers(ctx context.Context) error {
 	return nil
 }
 
-func (m *machine) joinAsHost(ctx context.Context, invited []invitee) error {
-	if m.answers(ctx, hostService) { // it takes further offices, and whoever runs it goes on doing so
-		return m.addOffices(ctx, invited)
-	}
-	if err := m.open(ctx); err != nil {
-		return err
-	}
-	defer m.close(ctx)
-	if err := m.start(ctx, hostService); err != nil {
-		return err
-	}
-	if err := m.addOffices(ctx, invited); err != nil {
-		return err
-	}
-	return m.stay(ctx)
-}
-
-// joinAsInvited starts a host and then calls next. An invitation does not say whether its offices are to be restored.
-func (m *machine) joinAsInvited(ctx context.Context, name string, next func() error) error {
-	m.Address = cmp.Or(m.Address, name)
-	if m.Address != name {
-		return cli.Errorf("this machine is %s, and the invitation is for %s: take it there", m.Address, name)
-	}
+// withHost calls next while this machine's host runs. It starts one unless one answers: whoever runs that one goes on
+// doing so.
+func (m *machine) withHost(ctx context.Context, next func() error) error {
 	if m.answers(ctx, hostService) {
 		return next()
 	}
+
 	if err := m.open(ctx); err != nil {
 		return err
 	}
@@ -176,6 +157,15 @@ func (m *machine) joinAsInvited(ctx context.Context, name string, next func() er
 		return err
 	}
 	return m.stay(ctx)
+}
+
+// joinAsInvited starts a host and then calls next. An invitation does not say whether its offices are to be restored.
+func (m *machine) joinAsInvited(ctx context.Context, name string, next func() error) error {
+	m.Address = cmp.Or(m.Address, name)
+	if m.Address != name {
+		return cli.Errorf("this machine is %s, and the invitation is for %s: take it there", m.Address, name)
+	}
+	return m.withHost(ctx, next)
 }
 
 func (m *machine) askForInvitation() error {

@@ -159,17 +159,13 @@ func (s *setup) writeKit(ctx context.Context, dir string, id *identity.Private) 
 			return err
 		}
 	}
-	if err := s.copyBucketFiles(dir); err != nil {
+	if err := copyIfNamed(in(kitBucketKeys), s.Keys); err != nil {
+		return err
+	}
+	if err := copyIfNamed(in(kitBucketRoots), s.Roots); err != nil {
 		return err
 	}
 	return s.describeKit(dir)
-}
-
-func (p Plan) copyBucketFiles(kit string) error {
-	if err := copyIfNamed(filepath.Join(kit, kitBucketKeys), p.Keys); err != nil {
-		return err
-	}
-	return copyIfNamed(filepath.Join(kit, kitBucketRoots), p.Roots)
 }
 
 func copyIfNamed(to, from string) error {

@@ -207,7 +207,7 @@ func (m *machine) awaitOffices(ctx context.Context, invited []invitee, check fun
 	for _, v := range invited {
 		err := await(ctx, patience, func() error {
 			var s node.Status
-			if err := get(ctx, m.folder(hostService+"/"+string(v.Token.Office)), "/status", &s); err != nil {
+			if err := get(ctx, m.officeFolder(v.Token.Office), "/status", &s); err != nil {
 				return err
 			}
 			return check(s)

@@ -97,10 +97,7 @@ func (v interview) ask(ctx context.Context, q question) error {
 		if !ok {
 			break
 		}
-		if text == "" {
-			text = q.proposal
-		}
-		err := q.take(text)
+		err := q.take(cmp.Or(text, q.proposal))
 		if err == nil {
 			return nil
 		}
