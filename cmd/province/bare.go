@@ -91,12 +91,7 @@ func (p Plan) everyOffice() []OfficePlan {
 
 func addStaff(ctx context.Context, tool *admin.Client, o OfficePlan, verifier string) error {
 	for _, r := range demoRoles {
-		a := directory.Account{
-			ID: session.NewAccountID(), Login: r.prefix + o.Slug, Kind: directory.Staff, Name: demoName(r.name),
-		}
-		for _, role := range r.roles {
-			a.Grants = append(a.Grants, directory.Grant{Office: o.Code, Role: role})
-		}
+		a := staffAccount(r.prefix+o.Slug, demoName(r.name), o.Code, r.roles)
 		if err := tool.Post(ctx, "/account", server.AccountRequest{Account: a, Verifier: verifier}, nil); err != nil {
 			return fmt.Errorf("make account %s: %w", a.Login, err)
 		}

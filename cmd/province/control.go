@@ -12,6 +12,7 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+	"sync"
 	"time"
 
 	"motcua/cmd/admin"
@@ -66,33 +67,28 @@ func (d *Demo) Status(ctx context.Context) Status {
 	out := Status{
 		Dir: d.dir, Servers: make([]ServerStatus, len(d.Plan.Servers)), Offices: make([]OfficeStatus, len(d.Plan.Offices)),
 	}
+	var asking sync.WaitGroup
 	for i, s := range d.Plan.Servers {
-		out.Servers[i] = ServerStatus{Name: s.Name, Addr: s.Addr}
+		v := &out.Servers[i]
+		*v = ServerStatus{Name: s.Name, Addr: s.Addr}
+		asking.Go(func() { v.Up = d.fill(ctx, v.Name, v) })
 	}
 	for i, o := range d.Plan.Offices {
-		out.Offices[i] = OfficeStatus{Code: string(o.Code), Slug: o.Slug, Name: o.Name, Portal: o.Portal()}
+		v := &out.Offices[i]
+		*v = OfficeStatus{Code: string(o.Code), Slug: o.Slug, Name: o.Name, Portal: o.Portal()}
+		asking.Go(func() { v.Up = d.fill(ctx, v.Code, v) })
 	}
-	var tasks []func()
-	for i := range out.Servers {
-		tasks = append(tasks, func() { d.fill(ctx, out.Servers[i].Name, &out.Servers[i], &out.Servers[i].Up) })
-	}
-	for i := range out.Offices {
-		tasks = append(tasks, func() { d.fill(ctx, out.Offices[i].Code, &out.Offices[i], &out.Offices[i].Up) })
-	}
-	each(tasks, func(f func()) error { f(); return nil })
+	asking.Wait()
 	return out
 }
 
-// fill decodes what the server says of itself over what the plan knows of it.
-func (d *Demo) fill(ctx context.Context, name string, into any, up *bool) {
+// fill decodes what the server says of itself over what the plan knows of it. It tells whether the server has answered.
+func (d *Demo) fill(ctx context.Context, name string, into any) bool {
 	if !d.procs[name].Up() {
-		return
+		return false
 	}
 	c, err := admin.NewClient(d.folder(name))
-	if err != nil || c.Get(ctx, "/status", into) != nil {
-		return
-	}
-	*up = true
+	return err == nil && c.Get(ctx, "/status", into) == nil
 }
 
 // order is what another terminal asks of a running demo.

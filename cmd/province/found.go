@@ -170,6 +170,15 @@ var demoRoles = []struct {
 	{"quantri.", "quản trị (admin)", []directory.Role{directory.Admin}, 29},
 }
 
+// staffAccount is a new account with some roles at one office.
+func staffAccount(login, name string, office directory.OfficeCode, roles []directory.Role) directory.Account {
+	a := directory.Account{ID: session.NewAccountID(), Login: login, Kind: directory.Staff, Name: name}
+	for _, role := range roles {
+		a.Grants = append(a.Grants, directory.Grant{Office: office, Role: role})
+	}
+	return a
+}
+
 // accounts makes the accounts of every office and one citizen, each with a random password.
 func (f *founder) accounts(ctx context.Context) ([]server.AccountRequest, error) {
 	if f.demo.stage != nil {
@@ -178,18 +187,13 @@ func (f *founder) accounts(ctx context.Context) ([]server.AccountRequest, error)
 	var out []server.AccountRequest
 	for n, o := range f.demo.Plan.Offices {
 		for i, r := range demoRoles {
-			a := directory.Account{
-				ID: session.NewAccountID(), Login: r.prefix + o.Slug, Kind: directory.Staff, Name: demoName(2*n + r.name),
-				Identity: staffIdentity(n, i),
-			}
-			for _, role := range r.roles {
-				a.Grants = append(a.Grants, directory.Grant{Office: o.Code, Role: role})
-			}
+			a := staffAccount(r.prefix+o.Slug, demoName(2*n+r.name), o.Code, r.roles)
+			a.Identity = staffIdentity(n, i)
 			if a.Grants[0].Role == directory.DeskOfficer {
 				a.Grants[0].Steps = people.DeskSteps()
 			}
 			out = append(out, server.AccountRequest{Account: a})
-			f.logins = append(f.logins, Login{Login: a.Login, Who: o.Name + ", " + demoRoles[i].who})
+			f.logins = append(f.logins, Login{Login: a.Login, Who: o.Name + ", " + r.who})
 		}
 	}
 	out = append(out, f.stewards()...)
@@ -200,15 +204,13 @@ func (f *founder) accounts(ctx context.Context) ([]server.AccountRequest, error)
 		Address: "Thôn An Ninh, " + home,
 	}})
 	f.logins = append(f.logins, Login{Login: "congdan", Who: "người dân (citizen), or register your own"})
-	turns := make(chan struct{}, 2) // Passwords refuses when too many wait for it
-	passwords := session.NewPasswords(cap(turns))
+	const atOnce = 2 // Passwords refuses when too many wait for it
+	passwords := session.NewPasswords(atOnce)
 	index := make([]int, len(out))
 	for i := range index {
 		index[i] = i
 	}
-	return out, each(index, func(i int) (err error) {
-		turns <- struct{}{}
-		defer func() { <-turns }()
+	return out, inTurns(index, atOnce, func(i int) (err error) {
 		f.logins[i].Password = session.FirstPassword()
 		out[i].Verifier, err = passwords.Hash(ctx, f.logins[i].Password)
 		return err

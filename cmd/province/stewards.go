@@ -3,7 +3,6 @@ package province
 import (
 	"motcua/directory"
 	"motcua/directory/server"
-	"motcua/node/session"
 )
 
 // stewards are the accounts of the province's own people. They sign in at the first office, the provincial centre.
@@ -20,10 +19,7 @@ func (f *founder) stewards() (out []server.AccountRequest) {
 			[]directory.Role{directory.Editor, directory.Registrar, directory.CalendarKeeper}},
 		{"vanhanh.tinh", "vận hành (operator)", []directory.Role{directory.Operator}},
 	} {
-		a := directory.Account{ID: session.NewAccountID(), Login: s.login, Kind: directory.Staff, Name: demoName(30 + 2*i)}
-		for _, role := range s.roles {
-			a.Grants = append(a.Grants, directory.Grant{Office: centre.Code, Role: role})
-		}
+		a := staffAccount(s.login, demoName(30+2*i), centre.Code, s.roles)
 		out = append(out, server.AccountRequest{Account: a})
 		f.logins = append(f.logins, Login{Login: a.Login, Who: centre.Name + ", " + s.who})
 	}
