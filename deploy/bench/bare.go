@@ -3,7 +3,6 @@ package main
 import (
 	"context"
 	"crypto/tls"
-	"crypto/x509"
 	"errors"
 	"fmt"
 	"io"
@@ -49,6 +48,7 @@ func openBare(sealed bool) (bench.Opener, error) {
 	exe, err := os.Executable()
 	return func(ctx context.Context, dir string) (bench.Target, error) {
 		b := &bare{trio: trio{exe: exe, dir: dir}}
+		b.findLeader = b.leader
 		if sealed {
 			if _, b.keys, err = etcdKeys(dir); err != nil {
 				return bench.Target{}, err
@@ -166,16 +166,6 @@ func (b *bare) Read(ctx context.Context, client int, n uint64) error {
 	return b.ask(ctx, client, "Rows.Read", Row{Key: etcdKey(client, bench.Key(client, n))})
 }
 
-// KillLeader implements bench.Processes.
-func (b *bare) KillLeader(ctx context.Context) (time.Time, error) {
-	i, err := b.leader(ctx)
-	if err != nil {
-		return time.Time{}, err
-	}
-	at := time.Now()
-	return at, b.kill(i)
-}
-
 // Revive implements bench.Processes.
 func (b *bare) Revive(ctx context.Context) error {
 	if err := b.start(b.killed); err != nil {
@@ -232,17 +222,12 @@ func bareKeys(dir string) (*tls.Config, error) {
 	if dir == "clear" {
 		return nil, nil
 	}
-	cert, err := tls.LoadX509KeyPair(filepath.Join(dir, "cert.pem"), filepath.Join(dir, "key.pem"))
+	keys, err := readKeys(dir)
 	if err != nil {
 		return nil, err
 	}
-	known := x509.NewCertPool()
-	known.AddCert(cert.Leaf)
-	return &tls.Config{
-		MinVersion: tls.VersionTLS13, Certificates: []tls.Certificate{cert}, RootCAs: known, ClientCAs: known,
-		ClientAuth: tls.RequireAndVerifyClientCert,
-		NextProtos: []string{bareWord},
-	}, nil
+	keys.NextProtos = []string{bareWord}
+	return keys, nil
 }
 
 // serveBare runs one server: a folder, its number, its clients' address, the addresses of Raft of all three, and the
@@ -293,7 +278,7 @@ func serveBare(args []string) error {
 			s.rows[etcdKey(c, key)] = value(uint64(key))
 		}
 	}
-	if s.raft, err = raft.NewRaft(conf, s.machine(), cache, logs, snaps, t); err != nil {
+	if s.raft, err = raft.NewRaft(conf, machine{s}, cache, logs, snaps, t); err != nil {
 		return err
 	}
 	return s.serve(clients, keys)
@@ -340,8 +325,6 @@ func (s *Rows) Leads(_ Row, leads *bool) error {
 
 // machine applies the log to the rows.
 type machine struct{ s *Rows }
-
-func (s *Rows) machine() raft.FSM { return machine{s} }
 
 // Apply implements raft.FSM.
 func (m machine) Apply(l *raft.Log) any {

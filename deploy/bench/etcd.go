@@ -36,6 +36,7 @@ func buildEtcdAs(ctx context.Context, bin string, clear bool) (bench.Opener, err
 	exe, err := buildIn(ctx, ".", bin, "etcd", "go.etcd.io/etcd/server/v3")
 	return func(ctx context.Context, dir string) (bench.Target, error) {
 		e := &etcd{trio: trio{exe: exe, dir: dir}, clear: clear}
+		e.findLeader = e.leader
 		if err := e.open(ctx); err != nil {
 			return bench.Target{}, errors.Join(fmt.Errorf("open etcd: %w", err), e.Close())
 		}
@@ -167,16 +168,6 @@ func (e *etcd) leader(ctx context.Context) (i int, err error) {
 		return errNoLeader
 	})
 	return i, err
-}
-
-// KillLeader implements bench.Processes.
-func (e *etcd) KillLeader(ctx context.Context) (time.Time, error) {
-	i, err := e.leader(ctx)
-	if err != nil {
-		return time.Time{}, err
-	}
-	at := time.Now()
-	return at, e.kill(i)
 }
 
 // Revive implements bench.Processes.

@@ -46,18 +46,26 @@ func etcdKeys(dir string) (flags []string, client *tls.Config, err error) {
 	if err != nil {
 		return nil, nil, err
 	}
-	if c, err = x509.ParseCertificate(der); err != nil {
-		return nil, nil, err
-	}
-	known := x509.NewCertPool()
-	known.AddCert(c)
-	client = &tls.Config{
-		MinVersion: tls.VersionTLS13, RootCAs: known,
-		Certificates: []tls.Certificate{{Certificate: [][]byte{der}, PrivateKey: key}},
-	}
+
 	for _, to := range []string{"", "peer-"} {
 		flags = append(flags, "--"+to+"cert-file", cert, "--"+to+"key-file", private, "--"+to+"trusted-ca-file", cert,
 			"--"+to+"client-cert-auth")
 	}
-	return flags, client, nil
+	client, err = readKeys(dir)
+	return flags, client, err
+}
+
+// readKeys returns the settings of a server or a client that has the certificate of [etcdKeys], and trusts it alone.
+func readKeys(dir string) (*tls.Config, error) {
+	cert, err := tls.LoadX509KeyPair(filepath.Join(dir, "cert.pem"), filepath.Join(dir, "key.pem"))
+	if err != nil {
+		return nil, err
+	}
+
+	known := x509.NewCertPool()
+	known.AddCert(cert.Leaf)
+	return &tls.Config{
+		MinVersion: tls.VersionTLS13, Certificates: []tls.Certificate{cert}, RootCAs: known, ClientCAs: known,
+		ClientAuth: tls.RequireAndVerifyClientCert,
+	}, nil
 }

@@ -38,6 +38,7 @@ func buildRqlite(ctx context.Context, bin string) (bench.Opener, error) {
 
 func openRqlite(ctx context.Context, exe, dir string) (bench.Target, error) {
 	q := &rqlite{trio: trio{exe: exe, dir: dir}, http: &http.Client{Transport: &http.Transport{MaxIdleConnsPerHost: 256}}}
+	q.findLeader = q.leader
 	if err := q.open(ctx); err != nil {
 		return bench.Target{}, errors.Join(fmt.Errorf("open rqlite: %w", err), q.Close())
 	}
@@ -191,16 +192,6 @@ func (q *rqlite) leader(ctx context.Context) (i int, err error) {
 		return errNoLeader
 	})
 	return i, err
-}
-
-// KillLeader implements bench.Processes.
-func (q *rqlite) KillLeader(ctx context.Context) (time.Time, error) {
-	i, err := q.leader(ctx)
-	if err != nil {
-		return time.Time{}, err
-	}
-	at := time.Now()
-	return at, q.kill(i)
 }
 
 // Revive implements bench.Processes.

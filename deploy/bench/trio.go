@@ -31,6 +31,9 @@ type trio struct {
 	dir    string
 	procs  []*process
 	killed int
+
+	// findLeader returns the index of the process that leads.
+	findLeader func(context.Context) (int, error)
 }
 
 func (t *trio) add(name string, args ...string) {
@@ -51,15 +54,19 @@ func (t *trio) start(i int) error {
 	return p.cmd.Start()
 }
 
-// kill ends process i at once.
-func (t *trio) kill(i int) error {
-	t.killed = i
-	p := t.procs[i]
+// KillLeader implements bench.Processes.
+func (t *trio) KillLeader(ctx context.Context) (at time.Time, err error) {
+	if t.killed, err = t.findLeader(ctx); err != nil {
+		return at, err
+	}
+
+	at = time.Now()
+	p := t.procs[t.killed]
 	if err := p.cmd.Process.Kill(); err != nil {
-		return err
+		return at, err
 	}
 	p.cmd.Wait()
-	return nil
+	return at, nil
 }
 
 // PIDs implements bench.Processes.
