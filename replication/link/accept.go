@@ -56,16 +56,25 @@ func (a *acceptor) doubt(from net.Addr) bool {
 	return a.incoming.Load() > calmIncoming || a.porch.crowded(from)
 }
 
-// admit counts incoming connections from their first packet on, and turns away what is over the bounds.
-func (a *acceptor) admit(ctx context.Context, who *quic.ClientInfo) (context.Context, error) {
+// enter counts an incoming connection, and turns away what is over the bounds. Call leave when its handshake is over.
+func (a *acceptor) enter(from net.Addr) (leave func(), _ error) {
 	if a.incoming.Add(1) > maxIncoming {
 		a.incoming.Add(-1)
 		return nil, errors.New("too many connections")
 	}
-	leave, ok := a.porch.enter(who.RemoteAddr)
+	leave, ok := a.porch.enter(from)
 	if !ok {
 		a.incoming.Add(-1)
 		return nil, errors.New("too many handshakes")
+	}
+	return leave, nil
+}
+
+// admit counts a connection over UDP from its first packet on.
+func (a *acceptor) admit(ctx context.Context, who *quic.ClientInfo) (context.Context, error) {
+	leave, err := a.enter(who.RemoteAddr)
+	if err != nil {
+		return nil, err
 	}
 	context.AfterFunc(ctx, func() {
 		leave()
@@ -103,7 +112,7 @@ func (a *acceptor) welcome(s session) {
 		return
 	}
 	c.known.Store(true)
-	a.lanes.lay(c, false)
+	a.lanes.lay(c)
 	if !a.pool.keep(c) {
 		s.Close(codeClosed, "")
 		return

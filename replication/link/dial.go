@@ -48,30 +48,25 @@ type dialling struct {
 // one; if it turns out dead, a fresh one is tried, once. The error is or wraps [Refused], [ErrUnreachable],
 // [ErrImpostor], [ErrRevoked], replication.ErrUnknown or the context's.
 func (l *Link) Dial(ctx context.Context, to replication.Name, proto string) (*Stream, error) {
-	s, err := l.dialer.dial(ctx, to, proto, asked)
-	if err != nil {
-		return nil, fmt.Errorf("dial %s for %s: %w", to, proto, err)
-	}
-	return s, nil
+	return l.dialer.dial(ctx, to, proto, asked)
 }
 
 // Begin is Dial without the wait for the peer's consent, which saves a round trip: a refusal or a broken connection
 // shows at the first Receive. It does wait if nothing was heard from the peer for some seconds, so that a dead
 // connection is noticed and replaced.
 func (l *Link) Begin(ctx context.Context, to replication.Name, proto string) (*Stream, error) {
-	s, err := l.dialer.dial(ctx, to, proto, quick)
+	return l.dialer.dial(ctx, to, proto, quick)
+}
+
+func (d *dialer) dial(ctx context.Context, to replication.Name, proto string, w way) (s *Stream, err error) {
+	t, err := d.target(to)
+	if err == nil {
+		s, err = d.stream(ctx, t, proto, w)
+	}
 	if err != nil {
 		return nil, fmt.Errorf("dial %s for %s: %w", to, proto, err)
 	}
 	return s, nil
-}
-
-func (d *dialer) dial(ctx context.Context, to replication.Name, proto string, w way) (*Stream, error) {
-	t, err := d.target(to)
-	if err != nil {
-		return nil, err
-	}
-	return d.stream(ctx, t, proto, w)
 }
 
 // DialPinned is Dial by address and key (identity.TLSID), for before any edition is known.
@@ -244,7 +239,7 @@ func (d *dialer) handshakeAt(t target, addr string) (*conn, error) {
 func (d *dialer) begun(c *conn, t target) error {
 	c.known.Store(t.name != "")
 	c.dialled = true
-	d.lanes.lay(c, true)
+	d.lanes.lay(c)
 	if !d.pool.keep(c) {
 		c.s.Close(codeClosed, "")
 		return ErrClosed

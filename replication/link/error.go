@@ -54,6 +54,8 @@ var (
 	ErrClosed = errors.New("link is closed")
 )
 
+var errConnClosed = fmt.Errorf("%w: connection closed", ErrUnreachable)
+
 // Connection error codes on the wire: codeRefused plus a Why.
 const (
 	codeClosed  quic.ApplicationErrorCode = 0
@@ -69,7 +71,7 @@ func plain(err error) error {
 		if e.Remote && e.ErrorCode > codeRefused && e.ErrorCode <= codeRefused+0xff {
 			return &Refused{Why(e.ErrorCode - codeRefused)}
 		}
-		return fmt.Errorf("%w: connection closed", ErrUnreachable)
+		return errConnClosed
 	}
 	if errors.Is(err, quic.ErrTransportClosed) {
 		return ErrClosed
@@ -92,9 +94,6 @@ func lost(err error) bool {
 		return true
 	}
 	if _, ok := errors.AsType[*quic.StatelessResetError](err); ok {
-		return true
-	}
-	if _, ok := errors.AsType[*quic.ApplicationError](err); ok {
 		return true
 	}
 	_, ok := errors.AsType[*quic.TransportError](err)

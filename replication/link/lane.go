@@ -56,8 +56,7 @@ type lane struct {
 	mu       sync.Mutex
 	line     *line.Line // nil until the first stream
 	peer     replication.Name
-	allowed  int // bytes, before the ceilings are asked again
-	dialled  bool
+	allowed  int      // bytes, before the ceilings are asked again
 	addr     net.Addr // at which the peer has answered
 	paths    paths
 	newest   uint32
@@ -110,7 +109,7 @@ func (n *lane) watch() {
 // settle ends a lane that nothing needs any more. The caller holds the lock.
 func (n *lane) settle() {
 	if n.base.s.Context().Err() != nil && (n.line == nil || n.line.State().Streams == 0) {
-		n.end(fmt.Errorf("%w: connection closed", ErrUnreachable))
+		n.end(errConnClosed)
 	}
 }
 
@@ -138,7 +137,7 @@ func (n *lane) begin() {
 	}
 	rtt, _ := n.measured()
 	n.received = n.base.udp().ConnectionStats().PacketsReceived
-	config, room := n.table.lineConfig(n.base, rtt, n.dialled)
+	config, room := n.table.lineConfig(n.base, rtt)
 	n.line = line.New(config, time.Now())
 	if p, err := n.table.cfg.Resolver.Identify(n.c.id); err == nil {
 		n.peer = p.Name
@@ -189,8 +188,7 @@ func (n *lane) pump() {
 		if !ok {
 			break
 		}
-		// lost packets are sent again
-		n.table.quic.WriteTo(n.out.Seal(make([]byte, 0, len(b)+line.Overhead), number, b), n.addr)
+		n.send(number, b, n.addr)
 		n.spend(now, len(b)+line.Overhead)
 	}
 	n.announce()
@@ -206,6 +204,11 @@ func (n *lane) pump() {
 	if wake := n.line.Wake(now); !wake.IsZero() {
 		n.wake(max(wake.Sub(now), 0))
 	}
+}
+
+// send seals a packet and sends it. One that is lost is sent again.
+func (n *lane) send(number uint32, b []byte, to net.Addr) {
+	n.table.quic.WriteTo(n.out.Seal(make([]byte, 0, len(b)+line.Overhead), number, b), to)
 }
 
 // spend counts a packet against the ceilings, and has the line wait for them. The caller holds the lock.
@@ -328,7 +331,7 @@ func (n *lane) Context() context.Context { return n.ctx }
 // Close ends the lane and the connection beside it, which tells the peer why.
 func (n *lane) Close(code quic.ApplicationErrorCode, why string) {
 	n.base.s.Close(code, why)
-	n.fail(fmt.Errorf("%w: connection closed", ErrUnreachable))
+	n.fail(errConnClosed)
 }
 
 // LocalAddr is the address of the socket.

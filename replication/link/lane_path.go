@@ -77,9 +77,7 @@ func (n *lane) sendPath(kind byte, token []byte, to net.Addr) {
 		return
 	}
 	n.paths.sent++
-	b := pathPacket(kind, token)
-	// it is asked again
-	n.table.quic.WriteTo(n.out.Seal(make([]byte, 0, len(b)+line.Overhead), line.Reserved+n.paths.sent, b), to)
+	n.send(line.Reserved+n.paths.sent, pathPacket(kind, token), to)
 }
 
 func pathPacket(kind byte, token []byte) []byte { return append([]byte{kind}, token...) }

@@ -118,9 +118,7 @@ func (p *lanePipe) change(f func()) {
 	p.n.mu.Lock()
 	defer p.n.mu.Unlock()
 	f()
-	if p.n.ctx.Err() == nil {
-		p.n.pump()
-	}
+	p.n.pump()
 }
 
 // Close ends what we write.

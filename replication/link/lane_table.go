@@ -28,7 +28,7 @@ type laneTable struct {
 }
 
 // lay readies the lane of a connection that is about to be kept, if the peer knows lanes too.
-func (lt *laneTable) lay(c *conn, dialled bool) {
+func (lt *laneTable) lay(c *conn) {
 	q := c.udp()
 	state := c.s.TLS()
 	if q == nil || state.NegotiatedProtocol != alpnLanes && state.NegotiatedProtocol != alpnPaths {
@@ -39,9 +39,9 @@ func (lt *laneTable) lay(c *conn, dialled bool) {
 		lt.log.Error("no lane", "err", err)
 		return
 	}
-	n := &lane{table: lt, base: c, dialled: dialled, addr: q.RemoteAddr(), changed: make(chan struct{})}
+	n := &lane{table: lt, base: c, addr: q.RemoteAddr(), changed: make(chan struct{})}
 	n.paths.known = state.NegotiatedProtocol == alpnPaths
-	if n.out, n.in, err = laneKeys(secret, dialled); err != nil {
+	if n.out, n.in, err = laneKeys(secret, c.dialled); err != nil {
 		lt.log.Error("no lane", "err", err)
 		return
 	}
@@ -58,11 +58,11 @@ func (lt *laneTable) lay(c *conn, dialled bool) {
 }
 
 // lineConfig is what is known of the line to a peer, and the room that a lane has which begins now.
-func (lt *laneTable) lineConfig(c *conn, rtt time.Duration, dialled bool) (config line.Config, room int) {
+func (lt *laneTable) lineConfig(c *conn, rtt time.Duration) (config line.Config, room int) {
 	lt.mu.Lock()
 	defer lt.mu.Unlock()
 	lt.share.enter(c.id)
-	config = line.Config{Dialler: dialled, RTT: rtt}
+	config = line.Config{Dialler: c.dialled, RTT: rtt}
 	if rtt > 0 {
 		config.Window = lt.windows[c.id] * 3 / 4
 	}

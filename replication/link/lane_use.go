@@ -3,7 +3,6 @@ package link
 import (
 	"cmp"
 	"context"
-	"fmt"
 	"slices"
 	"time"
 
@@ -16,13 +15,10 @@ import (
 // plain streams fill the line, it is one. Both keep to the [Ceilings].
 func (l *Link) BeginBulk(ctx context.Context, to replication.Name, proto string) (*Stream, error) {
 	s, err := l.dialer.dial(ctx, to, proto, bulk)
-	if err != nil {
-		return nil, fmt.Errorf("dial %s for %s: %w", to, proto, err)
-	}
-	if s.c.base == nil {
+	if err == nil && s.c.base == nil {
 		s.ceiling = func(bytes int) error { return l.lanes.roof.pace(s, to, bytes) }
 	}
-	return s, nil
+	return s, err
 }
 
 // way is how a stream is opened.

@@ -2,7 +2,6 @@ package link
 
 import (
 	"context"
-	"fmt"
 	"sync"
 	"time"
 
@@ -34,7 +33,7 @@ type packetsOut struct {
 // that runs over TCP, and otherwise by UDP to host:port.
 func (l *Link) SendPacketTo(to replication.Name, addr string, b []byte) error {
 	t, err := l.dialer.target(to)
-	if err != nil {
+	if err != nil || len(b) > MaxPacket { // SendPacket refuses what is too large
 		return l.SendPacket(addr, b)
 	}
 	c := l.pool.open(t.id)
@@ -43,9 +42,6 @@ func (l *Link) SendPacketTo(to replication.Name, addr string, b []byte) error {
 	}
 	if c.udp() != nil {
 		return l.SendPacket(packetAddr(c.udp(), addr), b)
-	}
-	if len(b) > MaxPacket {
-		return fmt.Errorf("send packet of %d bytes, at most %d: %w", len(b), MaxPacket, ErrTooLarge)
 	}
 	l.enqueue(c, append([]byte(nil), b...))
 	return nil

@@ -107,7 +107,7 @@ func pour(to, from *Stream) {
 
 // takeJoint takes a peer that another has brought here as one that has come by TCP.
 func (a *acceptor) takeJoint(_ context.Context, _ Caller, s *Stream) {
-	if leave, ok := a.admitTCP(s); ok {
+	if leave, err := a.enter(s.RemoteAddr()); err == nil {
 		a.greet(s, leave)
 	}
 }
@@ -122,33 +122,28 @@ func (c *conn) joined() bool {
 	return ok
 }
 
-// handshakeThrough opens a connection through a third machine; nil: none leads there.
+// handshakeThrough reaches a peer through one of the machines to which this one keeps a connection, the peer perhaps
+// too. It returns nil if none leads there.
 func (d *dialer) handshakeThrough(t target) *conn {
 	ctx, cancel := context.WithTimeout(d.ctx, dialTimeout)
 	defer cancel()
-	c, err := d.dialThrough(ctx, t)
-	if err != nil || d.begun(c, t) != nil {
-		return nil
-	}
-	d.log.Info("peer reached through another machine", "peer", t.name)
-	if len(t.addrs) > 0 {
-		if to, err := Lookup(ctx, t.addrs[0]); err == nil {
-			d.work.Go(func() { d.returnToUDP(c, t, to) })
-		}
-	}
-	return c
-}
-
-// dialThrough reaches a peer through one of the machines to which this one keeps a connection, the peer perhaps too.
-func (d *dialer) dialThrough(ctx context.Context, t target) (*conn, error) {
-	err := fmt.Errorf("%w: no address known", ErrUnreachable)
 	for _, w := range d.pool.waysTo(t.id) {
-		var c *conn
-		if c, err = d.joinThrough(ctx, w, t); err == nil || decided(err) {
-			return c, err
+		c, err := d.joinThrough(ctx, w, t)
+		if err != nil && !decided(err) {
+			continue
 		}
+		if err != nil || d.begun(c, t) != nil {
+			return nil
+		}
+		d.log.Info("peer reached through another machine", "peer", t.name)
+		if len(t.addrs) > 0 {
+			if to, err := Lookup(ctx, t.addrs[0]); err == nil {
+				d.work.Go(func() { d.returnToUDP(c, t, to) })
+			}
+		}
+		return c
 	}
-	return nil, err
+	return nil
 }
 
 func (d *dialer) joinThrough(ctx context.Context, w *conn, t target) (*conn, error) {

@@ -26,25 +26,13 @@ func (a *acceptor) acceptTCP() {
 			}
 			continue
 		}
-		leave, ok := a.admitTCP(c)
-		if !ok {
+		leave, err := a.enter(c.RemoteAddr())
+		if err != nil {
 			c.Close()
 			continue
 		}
 		a.work.Go(func() { a.greet(c, leave) })
 	}
-}
-
-// admitTCP counts a connection like one over UDP, and turns away what is over the bounds.
-func (a *acceptor) admitTCP(c net.Conn) (leave func(), ok bool) {
-	if a.incoming.Add(1) > maxIncoming {
-		a.incoming.Add(-1)
-		return nil, false
-	}
-	if leave, ok = a.porch.enter(c.RemoteAddr()); !ok {
-		a.incoming.Add(-1)
-	}
-	return leave, ok
 }
 
 // greet takes an incoming connection through its handshake, within the time that one may take, and serves it.
