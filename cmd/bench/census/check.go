@@ -42,13 +42,18 @@ func OfficeChecks() map[string]func(*Census) error {
 	return all
 }
 
+// faults are what a check has found.
+type faults []error
+
+func (f *faults) addf(format string, a ...any) { *f = append(*f, fmt.Errorf(format, a...)) }
+
 // checkOneWriter: every event of a chain was written by the one office whose chain it is, from the hand-over on by the
 // one that took it, and nobody has seen a fork.
 func checkOneWriter(c *Census) error {
-	var errs []error
+	var errs faults
 	for code, h := range c.Offices {
 		if h.Forks > 0 {
-			errs = append(errs, fmt.Errorf("%s holds %d events that contradict a chain", code, h.Forks))
+			errs.addf("%s holds %d events that contradict a chain", code, h.Forks)
 		}
 		for id, chain := range h.Chains {
 			errs = append(errs, ledger.CheckWriter(chain, c.writer(id)))
@@ -73,13 +78,12 @@ func (c *Census) writer(id digest.Digest) string {
 
 // checkKept: everything that people were told is done is in the stores.
 func checkKept(c *Census) error {
-	var errs []error
-	lost := func(format string, a ...any) { errs = append(errs, fmt.Errorf(format, a...)) }
+	var errs faults
 	for _, v := range c.Said.Handed {
 		for _, at := range []directory.OfficeCode{v.Portal, v.Office} {
 			h := c.Offices[at]
 			if h != nil && !slices.ContainsFunc(h.Rows, func(r store.Row) bool { return r.Alias == v.Alias }) {
-				lost("submission %s is not at %s", v.Alias, at)
+				errs.addf("submission %s is not at %s", v.Alias, at)
 			}
 		}
 		code, accepted := c.Said.Accepted[v.Alias]
@@ -88,13 +92,13 @@ func checkKept(c *Census) error {
 		if accepted && h != nil && !slices.ContainsFunc(h.Rows, func(r store.Row) bool {
 			return r.Alias == v.Alias && r.Code == code
 		}) {
-			lost("dossier %s is not at %s", code, by.Office)
+			errs.addf("dossier %s is not at %s", code, by.Office)
 		}
 	}
 	for _, a := range c.Said.Acts {
 		is := func(e dossier.Signed) bool { return e.Event.Kind == a.Kind }
 		if h := c.Offices[a.Office]; h == nil || !slices.ContainsFunc(h.Chains[a.Chain], is) {
-			lost("chain %s at %s lacks the act %q", a.Chain.Short(), a.Office, act.Of(a.Kind).Name)
+			errs.addf("chain %s at %s lacks the act %q", a.Chain.Short(), a.Office, act.Of(a.Kind).Name)
 		}
 	}
 	for _, a := range c.Said.Appended {
@@ -104,7 +108,8 @@ func checkKept(c *Census) error {
 		}
 		chain := h.Chains[a.Chain]
 		if uint64(len(chain)) < a.Head.Length || chain[a.Head.Length-1].ID() != a.Head.ID {
-			lost("%s was told of %d events of chain %s, the store has %d", a.Office, a.Head.Length, a.Chain.Short(), len(chain))
+			errs.addf("%s was told of %d events of chain %s, the store has %d", a.Office, a.Head.Length,
+				a.Chain.Short(), len(chain))
 		}
 	}
 	return errors.Join(errs...)
@@ -112,7 +117,7 @@ func checkKept(c *Census) error {
 
 // checkOnce: one chain for a submission, one child chain for a request, one note for a report, one dossier for a code.
 func checkOnce(c *Census) error {
-	var errs []error
+	var errs faults
 	byAlias, byCode, kids := map[string]int{}, map[string]int{}, map[digest.Digest]int{}
 	for id := range c.chainIDs() {
 		s := c.StateOf(id)
@@ -126,24 +131,24 @@ func checkOnce(c *Census) error {
 	}
 	for _, v := range c.Said.Handed {
 		if want := len(c.Said.Accepted[v.Alias]); byAlias[v.Alias] != min(want, 1) {
-			errs = append(errs, fmt.Errorf("%d chains for submission %s, accepted as %q", byAlias[v.Alias], v.Alias,
-				c.Said.Accepted[v.Alias]))
+			errs.addf("%d chains for submission %s, accepted as %q", byAlias[v.Alias], v.Alias,
+				c.Said.Accepted[v.Alias])
 		}
 	}
 	for id := range c.chainIDs() {
 		for _, kid := range c.StateOf(id).Children {
 			if kids[kid.Request] != 1 {
-				errs = append(errs, fmt.Errorf("%d chains for request %s", kids[kid.Request], kid.Request.Short()))
+				errs.addf("%d chains for request %s", kids[kid.Request], kid.Request.Short())
 			}
 		}
 	}
 	for code, n := range byCode {
 		if n != 1 {
-			errs = append(errs, fmt.Errorf("%d dossiers have the code %s", n, code))
+			errs.addf("%d dossiers have the code %s", n, code)
 		}
 	}
 	if len(byAlias) != len(c.Said.Handed) {
-		errs = append(errs, fmt.Errorf("%d dossiers of %d submissions", len(byAlias), len(c.Said.Handed)))
+		errs.addf("%d dossiers of %d submissions", len(byAlias), len(c.Said.Handed))
 	}
 	return errors.Join(errs...)
 }
@@ -180,7 +185,7 @@ func (c *Census) Longest(id digest.Digest) (out []dossier.Signed) {
 // checkCopies: a copy is, byte for byte, the beginning of its writer's chain, and reaches as far as the last parcel
 // brought it.
 func checkCopies(c *Census) error {
-	var errs []error
+	var errs faults
 	for id := range c.chainIDs() {
 		s := c.StateOf(id)
 		office := directory.OfficeCode(cmp.Or(s.Keeper, s.Office))
@@ -188,22 +193,22 @@ func checkCopies(c *Census) error {
 		if writer := c.Offices[office]; writer != nil {
 			own = writer.Chains[id]
 		} else if !s.Ended() || !slices.Contains(c.Retired, office) {
-			errs = append(errs, fmt.Errorf("chain %s has no writer", id.Short()))
+			errs.addf("chain %s has no writer", id.Short())
 			continue
 		}
 		for code, h := range c.Offices {
 			held := h.Chains[id]
 			if len(held) > len(own) {
-				errs = append(errs, fmt.Errorf("%s holds %d events of chain %s, its writer %d", code, len(held),
-					id.Short(), len(own)))
+				errs.addf("%s holds %d events of chain %s, its writer %d", code, len(held),
+					id.Short(), len(own))
 				continue
 			}
 			if i := slices.IndexFunc(held, func(e dossier.Signed) bool { return !same(e, own[e.Event.Seq]) }); i >= 0 {
-				errs = append(errs, fmt.Errorf("%s holds another event %d of chain %s than its writer", code, i, id.Short()))
+				errs.addf("%s holds another event %d of chain %s than its writer", code, i, id.Short())
 			}
 			if want := reach[string(code)]; len(held) < want {
-				errs = append(errs, fmt.Errorf("%s holds %d events of chain %s, the last parcel had %d", code,
-					len(held), id.Short(), want))
+				errs.addf("%s holds %d events of chain %s, the last parcel had %d", code,
+					len(held), id.Short(), want)
 			}
 		}
 	}
@@ -218,11 +223,11 @@ func same(a, b dossier.Signed) bool {
 
 // checkSignatures: every chain verifies by the keys that the office holding it knows.
 func checkSignatures(c *Census) error {
-	var errs []error
+	var errs faults
 	for code, h := range c.Offices {
 		for _, chain := range h.Chains {
 			if _, err := dossier.VerifiedAmong(chain, h.Key, h.offices); err != nil {
-				errs = append(errs, fmt.Errorf("at %s: %w", code, err))
+				errs.addf("at %s: %w", code, err)
 			}
 		}
 	}
@@ -231,24 +236,24 @@ func checkSignatures(c *Census) error {
 
 // checkDirectory: the servers' tables are equal, and so are all editions.
 func checkDirectory(c *Census) error {
-	var errs []error
+	var errs faults
 	first := c.Tables[c.Servers[0]]
 	for name, t := range c.Tables {
 		if len(t) == 0 {
-			errs = append(errs, fmt.Errorf("%s has no tables", name))
+			errs.addf("%s has no tables", name)
 		}
 		for key := range first {
 			if t[key] != first[key] {
-				errs = append(errs, fmt.Errorf("%s and %s differ in %s", c.Servers[0], name, key))
+				errs.addf("%s and %s differ in %s", c.Servers[0], name, key)
 			}
 		}
 		if len(t) != len(first) {
-			errs = append(errs, fmt.Errorf("%s has %d rows, %s %d", c.Servers[0], len(first), name, len(t)))
+			errs.addf("%s has %d rows, %s %d", c.Servers[0], len(first), name, len(t))
 		}
 	}
 	for name, b := range c.Editions {
 		if !bytes.Equal(b, c.Editions[c.Servers[0]]) {
-			errs = append(errs, fmt.Errorf("%s has another edition than %s", name, c.Servers[0]))
+			errs.addf("%s has another edition than %s", name, c.Servers[0])
 		}
 	}
 	return errors.Join(errs...)
@@ -257,16 +262,16 @@ func checkDirectory(c *Census) error {
 // checkTracks: by either code, every node and every directory server tells the same of a dossier, and that is where it
 // is.
 func checkTracks(c *Census) error {
-	var errs []error
+	var errs faults
 	for code, answers := range c.Tracks {
 		for who, a := range answers {
 			if a != answers[c.Servers[0]] {
-				errs = append(errs, fmt.Errorf("of %s, %s says %q and %s says %q", code, c.Servers[0],
-					answers[c.Servers[0]], who, a))
+				errs.addf("of %s, %s says %q and %s says %q", code, c.Servers[0],
+					answers[c.Servers[0]], who, a)
 			}
 		}
 		if len(answers) < c.Asked {
-			errs = append(errs, fmt.Errorf("of %s only %d were asked", code, len(answers)))
+			errs.addf("of %s only %d were asked", code, len(answers))
 		}
 	}
 	return errors.Join(errs...)
@@ -274,10 +279,10 @@ func checkTracks(c *Census) error {
 
 // checkCarried: no parcel waits, and none was refused.
 func checkCarried(c *Census) error {
-	var errs []error
+	var errs faults
 	for code, h := range c.Offices {
 		if h.Waiting > 0 || h.Troubles > 0 {
-			errs = append(errs, fmt.Errorf("%s: %d parcels wait, %d were refused", code, h.Waiting, h.Troubles))
+			errs.addf("%s: %d parcels wait, %d were refused", code, h.Waiting, h.Troubles)
 		}
 	}
 	return errors.Join(errs...)
@@ -286,12 +291,12 @@ func checkCarried(c *Census) error {
 // checkSent: every parcel that an act sends was sent, and its recipient still has the receipt that its sender was
 // given.
 func checkSent(c *Census) error {
-	var errs []error
+	var errs faults
 	for code, h := range c.Offices {
 		for _, p := range h.Sent {
 			if !p.Found || !p.Settled || !p.Taken {
-				errs = append(errs, fmt.Errorf("%s: %s: found %v, settled %v, taken %v", code, p.What, p.Found,
-					p.Settled, p.Taken))
+				errs.addf("%s: %s: found %v, settled %v, taken %v", code, p.What, p.Found,
+					p.Settled, p.Taken)
 			}
 		}
 	}
@@ -317,7 +322,7 @@ func (c *Census) leadsToKeeper(code directory.OfficeCode, chain digest.Digest) b
 
 // checkRows: what an office's lists say of a dossier is what the longest chain says.
 func checkRows(c *Census) error {
-	var errs []error
+	var errs faults
 	for code, h := range c.Offices {
 		for _, r := range h.Rows {
 			s := c.StateOf(r.Chain)
@@ -332,14 +337,14 @@ func checkRows(c *Census) error {
 			switch {
 			case s.Length == 0 && ledger.Bucket(r.Bucket) == ledger.BucketArrived: // a question can outlast its dossier
 			case s.Length == 0:
-				errs = append(errs, fmt.Errorf("%s has a row without a chain: %s", code, r.Alias))
+				errs.addf("%s has a row without a chain: %s", code, r.Alias)
 			case r.Kind == store.RowRoot &&
 				(r.Code != s.Code || r.Root != at && (s.Office == string(code) || !slices.Contains(s.Former, r.Root))):
-				errs = append(errs, fmt.Errorf("%s lists %s of %s, its chain says %s of %s", code, r.Code, r.Root,
-					s.Code, s.Office))
+				errs.addf("%s lists %s of %s, its chain says %s of %s", code, r.Code, r.Root,
+					s.Code, s.Office)
 			case r.Root == string(code) && (r.Kind != store.RowChild || r.Holder == r.Root):
 				if err := ledger.CheckRow(r, s); err != nil {
-					errs = append(errs, fmt.Errorf("at %s: %w", code, err))
+					errs.addf("at %s: %w", code, err)
 				}
 			}
 		}
@@ -350,7 +355,7 @@ func checkRows(c *Census) error {
 // checkFigures: a dossier is measured where its root is, and nowhere else; so is work that one office
 // asks of another.
 func checkFigures(c *Census) error {
-	var errs []error
+	var errs faults
 	counted := map[digest.Digest]string{}
 	for code, h := range c.Offices {
 		for _, r := range h.Rows {
@@ -360,7 +365,7 @@ func checkFigures(c *Census) error {
 			i, err := report.Unpack(r.Figure)
 			if at := counted[r.Chain]; err != nil || at != "" || i.Asked != (r.Kind == store.RowChild) ||
 				i.Procedure != r.Procedure {
-				errs = append(errs, fmt.Errorf("%s counts %s as %+v, %q too: %w", code, r.Chain.Short(), i, at, err))
+				errs.addf("%s counts %s as %+v, %q too: %w", code, r.Chain.Short(), i, at, err)
 			}
 			counted[r.Chain] = string(code)
 		}
@@ -372,7 +377,7 @@ func checkFigures(c *Census) error {
 			want = s.Office
 		}
 		if counted[id] != want {
-			errs = append(errs, fmt.Errorf("dossier %s %s counts at %q, want %q", s.Code, id.Short(), counted[id], want))
+			errs.addf("dossier %s %s counts at %q, want %q", s.Code, id.Short(), counted[id], want)
 		}
 	}
 	return errors.Join(errs...)
