@@ -79,9 +79,11 @@ func New(cfg Config) *Courier {
 	}
 	c := &Courier{
 		cfg: cfg, log: cfg.Log,
-		workers: map[replication.Name]*worker{}, traffic: newTraffic(), board: newBoard(),
-		busy:  map[digest.Digest]chan struct{}{},
-		aside: aside{dark: map[replication.Name]time.Time{}, given: map[digest.Digest]gift{}},
+		workers: map[replication.Name]*worker{},
+		traffic: &traffic{small: map[replication.Name]*crowd{}},
+		board:   &board{parcels: map[digest.Digest]replication.Progress{}, peers: map[replication.Name]time.Time{}},
+		busy:    map[digest.Digest]chan struct{}{},
+		aside:   aside{dark: map[replication.Name]time.Time{}, given: map[digest.Digest]gift{}},
 	}
 	if cfg.Inbox != nil {
 		cfg.Link.Handle(replication.TransferProtocol, link.Known, c.answer)
@@ -124,7 +126,9 @@ func (c *Courier) look(ctx context.Context) error {
 	if err != nil {
 		return fmt.Errorf("read outbox: %w", err)
 	}
-	c.start(peers)
+	for _, n := range peers {
+		c.worker(n) // unlike Wake, it cuts no wait short
+	}
 	return nil
 }
 
@@ -187,13 +191,6 @@ func (c *Courier) Wake(to replication.Name) {
 		case w.wake <- struct{}{}:
 		default: // it is awake already
 		}
-	}
-}
-
-// start makes sure that names have a worker, without cutting waits short.
-func (c *Courier) start(names []replication.Name) {
-	for _, n := range names {
-		c.worker(n)
 	}
 }
 

@@ -1,6 +1,7 @@
 package courier
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -91,9 +92,6 @@ func (c *Courier) deliver(
 
 func (c *Courier) stage(p replication.Parcel, fill func(*spool.Partial) error) error {
 	t, err := c.cfg.Spool.Receive(p)
-	if errors.Is(err, spool.ErrNoRoom) {
-		return notNow(replication.NoRoom, err)
-	}
 	if err != nil {
 		return failed(err)
 	}
@@ -166,7 +164,7 @@ func (c *Courier) open(p replication.Parcel) (key seal.Key, err error) {
 		if key, err = spool.OpenKey(p, id.Seal); err == nil {
 			return key, nil
 		}
-		bad = first(bad, err)
+		bad = cmp.Or(bad, err)
 	}
 	return key, notNow(replication.OtherKey, bad)
 }

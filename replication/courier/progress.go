@@ -15,10 +15,6 @@ type board struct {
 	peers   map[replication.Name]time.Time // no attempt before
 }
 
-func newBoard() *board {
-	return &board{parcels: map[digest.Digest]replication.Progress{}, peers: map[replication.Name]time.Time{}}
-}
-
 // change changes what is known of a parcel.
 func (b *board) change(id digest.Digest, f func(*replication.Progress)) {
 	b.mu.Lock()

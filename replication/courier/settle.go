@@ -1,6 +1,7 @@
 package courier
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -43,7 +44,7 @@ func (c *Courier) settle(ctx context.Context, p replication.Parcel, r record.Rec
 func (c *Courier) Settle(ctx context.Context, receipts ...record.Record) (settled int, err error) {
 	for _, r := range receipts {
 		done, bad := c.settleOne(ctx, r)
-		err = first(err, bad)
+		err = cmp.Or(err, bad)
 		if done {
 			settled++
 		}
@@ -65,11 +66,4 @@ func (c *Courier) settleOne(ctx context.Context, r record.Record) (settled bool,
 	}
 	err = c.settle(ctx, p, r, false)
 	return err == nil, err
-}
-
-func first(err, other error) error {
-	if err != nil {
-		return err
-	}
-	return other
 }

@@ -1,9 +1,12 @@
 package courier
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
+	"maps"
+	"slices"
 	"sync"
 	"time"
 
@@ -34,11 +37,7 @@ func (l Limits) Validate() error {
 	if l.From < 0 || l.From >= dayMinutes || l.Until < 0 || l.Until >= dayMinutes {
 		return fmt.Errorf("limits: hours from minute %d until %d: want 0 to %d", l.From, l.Until, dayMinutes-1)
 	}
-	rates := []int64{l.Rate}
-	for _, r := range l.To {
-		rates = append(rates, r)
-	}
-	for _, r := range rates {
+	for _, r := range slices.AppendSeq([]int64{l.Rate}, maps.Values(l.To)) {
 		if r != 0 && r < MinRate {
 			return fmt.Errorf("limits: %d bytes a second: want at least %d, or 0 for no limit", r, MinRate)
 		}
@@ -51,10 +50,7 @@ func (l Limits) Opens(now time.Time) time.Time {
 	if l.From == l.Until {
 		return now
 	}
-	zone := l.Zone
-	if zone == nil {
-		zone = time.UTC
-	}
+	zone := cmp.Or(l.Zone, time.UTC)
 	local := now.In(zone)
 	minute := local.Hour()*60 + local.Minute()
 	if since := mod(minute-l.From, dayMinutes); since < mod(l.Until-l.From, dayMinutes) {
@@ -82,10 +78,6 @@ type traffic struct {
 type crowd struct {
 	n    int
 	gone chan struct{}
-}
-
-func newTraffic() *traffic {
-	return &traffic{small: map[replication.Name]*crowd{}}
 }
 
 // set puts other limits in force.
@@ -133,18 +125,11 @@ func (t *traffic) pace(ctx context.Context, to replication.Name) error {
 	c := t.small[to]
 	t.mu.Unlock()
 	if c != nil {
-		rest(ctx, c.gone, yieldTime)
+		select {
+		case <-c.gone:
+		case <-time.After(yieldTime):
+		case <-ctx.Done():
+		}
 	}
 	return ctx.Err()
-}
-
-// rest waits until until is closed, at most d.
-func rest(ctx context.Context, until <-chan struct{}, d time.Duration) {
-	timer := time.NewTimer(d)
-	defer timer.Stop()
-	select {
-	case <-until:
-	case <-timer.C:
-	case <-ctx.Done():
-	}
 }
