@@ -19,23 +19,23 @@ func (s *Spool) Keep(id digest.Digest) error {
 	if t == nil || !t.Complete() {
 		return fmt.Errorf("keep parcel %s: it has not come whole", id.Short())
 	}
-	from := s.files[id]
-	if t.file == nil {
-		if err := s.smalls.put(id, t.memory); err != nil {
-			return fmt.Errorf("keep parcel %s: %w", id.Short(), noRoom(err))
-		}
-		delete(s.partials, id)
-		return nil
-	}
-	if err := disk.Sync(t.file); err != nil {
-		return fmt.Errorf("keep parcel %s: %w", id.Short(), noRoom(err))
-	}
-	if err := os.Link(from, s.outPath(id)); err != nil && !errors.Is(err, os.ErrExist) {
-		return fmt.Errorf("keep parcel %s: %w", id.Short(), noRoom(err))
-	}
-	// A crash here leaves the chunks under both names: the parcel is not noted as kept, and Sweep removes one of them.
-	if err := disk.SyncDir(s.outDir()); err != nil {
+	if err := s.moveOut(id, t); err != nil {
 		return fmt.Errorf("keep parcel %s: %w", id.Short(), noRoom(err))
 	}
 	return s.dropIn(id)
+}
+
+// moveOut puts the chunks of a whole partial among those that go out.
+func (s *Spool) moveOut(id digest.Digest, t *Partial) error {
+	if t.file == nil {
+		return s.smalls.put(id, t.memory)
+	}
+	if err := disk.Sync(t.file); err != nil {
+		return err
+	}
+	if err := os.Link(s.files[id], s.outPath(id)); err != nil && !errors.Is(err, os.ErrExist) {
+		return err
+	}
+	// A crash here leaves the chunks under both names: the parcel is not noted as kept, and Sweep removes one of them.
+	return disk.SyncDir(s.outDir())
 }

@@ -39,10 +39,8 @@ func (s *Spool) Receive(p replication.Parcel) (*Partial, error) {
 	t := &Partial{manifest: p.Manifest, have: replication.NewBitmap(len(p.Manifest.Chunks))}
 	if p.Manifest.Small() {
 		t.memory = make([][]byte, len(p.Manifest.Chunks))
-	} else {
-		if err := s.stage(t, id); err != nil {
-			return nil, fmt.Errorf("receive parcel %s: %w", id.Short(), err)
-		}
+	} else if err := s.stage(t, id); err != nil {
+		return nil, fmt.Errorf("receive parcel %s: %w", id.Short(), err)
 	}
 	s.partials[id] = t
 	return t, nil
@@ -70,7 +68,8 @@ func (s *Spool) stage(t *Partial, id digest.Digest) (err error) {
 		if t.file, err = disk.OpenFile(path, os.O_RDWR, 0); err != nil {
 			return err
 		}
-		return t.recount()
+		t.recount()
+		return nil
 	}
 	sender := senderFolder(t.manifest.From)
 	size := t.manifest.Bytes()
@@ -118,7 +117,7 @@ func (s *Spool) admit(sender string, size int64) error {
 }
 
 // recount finds the chunks that the file holds. After a crash it may hold any of them, or parts.
-func (t *Partial) recount() error {
+func (t *Partial) recount() {
 	buf := make([]byte, chunkStride)
 	for i, c := range t.manifest.Chunks {
 		n, err := t.file.ReadAt(buf[:c.Size], replication.Offset(i))
@@ -129,7 +128,6 @@ func (t *Partial) recount() error {
 			t.have.Set(i)
 		}
 	}
-	return nil
 }
 
 // Have returns the chunks that are here.

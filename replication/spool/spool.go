@@ -1,6 +1,7 @@
 package spool
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"io/fs"
@@ -122,17 +123,10 @@ func (s *Spool) Chunk(id digest.Digest, i int) ([]byte, error) {
 	if p != nil && p.file == nil {
 		return p.chunk(i)
 	}
-	if b, small, err := s.smalls.chunk(id, i); small {
-		if err != nil {
-			err = fmt.Errorf("chunk %d of parcel %s: %w", i, id.Short(), err)
-		}
-		return b, err
+	b, small, err := s.smalls.chunk(id, i)
+	if !small {
+		b, err = readChunk(cmp.Or(in, s.outPath(id)), i)
 	}
-	path := s.outPath(id)
-	if in != "" {
-		path = in
-	}
-	b, err := readChunk(path, i)
 	if err != nil {
 		return nil, fmt.Errorf("chunk %d of parcel %s: %w", i, id.Short(), err)
 	}
