@@ -1,6 +1,7 @@
 package gossip
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -17,6 +18,7 @@ import (
 
 	"github.com/hashicorp/memberlist"
 
+	"motcua/crypto/job"
 	"motcua/crypto/wire"
 	"motcua/replication"
 	"motcua/replication/link"
@@ -104,7 +106,7 @@ type Gossip struct {
 	ctx     context.Context
 	stop    context.CancelFunc
 	work    sync.WaitGroup
-	changed chan struct{}
+	changed job.Signal
 
 	mu       sync.Mutex
 	meta     Meta
@@ -122,7 +124,7 @@ func New(cfg Config, meta Meta) (*Gossip, error) {
 		cfg.Log = slog.New(slog.DiscardHandler)
 	}
 	g := &Gossip{
-		cfg: cfg, log: cfg.Log, changed: make(chan struct{}, 1), meta: meta, there: map[replication.Name]Member{},
+		cfg: cfg, log: cfg.Log, meta: meta, there: map[replication.Name]Member{},
 		answered: map[replication.Name]time.Time{}, few: len(cfg.Seeds()) < manyMembers,
 	}
 	g.ctx, g.stop = context.WithCancel(context.Background())
@@ -201,12 +203,8 @@ func (g *Gossip) SetMeta(m Meta) {
 	same := g.meta == m
 	g.meta = m
 	g.mu.Unlock()
-	if same {
-		return
-	}
-	select {
-	case g.changed <- struct{}{}:
-	default: // the change before it has not gone out yet; this one goes with it
+	if !same {
+		g.changed.Send()
 	}
 }
 
@@ -215,7 +213,7 @@ func (g *Gossip) Members() []Member {
 	g.mu.Lock()
 	out := slices.Collect(maps.Values(g.there))
 	g.mu.Unlock()
-	slices.SortFunc(out, func(a, b Member) int { return strings.Compare(string(a.Name), string(b.Name)) })
+	slices.SortFunc(out, func(a, b Member) int { return cmp.Compare(a.Name, b.Name) })
 	return out
 }
 
@@ -298,9 +296,7 @@ func decodeMeta(b []byte) (Meta, error) {
 type delegate Gossip
 
 func (d *delegate) NodeMeta(limit int) []byte {
-	d.mu.Lock()
-	m := d.meta
-	d.mu.Unlock()
+	m := (*Gossip)(d).Meta()
 	m.Version = m.Version[:min(len(m.Version), maxVersion)]
 	b, err := wire.Marshal(m)
 	if err != nil || len(b) > limit {

@@ -55,7 +55,7 @@ func (g *Gossip) run() {
 				g.compare(g.Members())
 			}
 			next.Reset(wait*3/4 + rand.N(wait/2))
-		case <-g.changed:
+		case <-g.changed.Sent():
 			_ = g.list.UpdateNode(updateTime) // what has not gone out by then goes with the next round
 		}
 	}
