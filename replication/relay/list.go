@@ -42,7 +42,7 @@ func (r *Relay) List() List {
 		v := Item{
 			Parcel: i.id.String(), From: i.from, To: i.to, State: i.state, Bytes: i.bytes, Kept: time.Unix(i.kept, 0),
 			Expires: time.Unix(i.expires, 0),
-			Overdue: i.overdue(now, longestWait), Attempts: i.attempts, Why: i.why, Reason: i.reason,
+			Overdue: i.overdue(now), Attempts: i.attempts, Why: i.why, Reason: i.reason,
 		}
 		if i.ended != 0 {
 			at := time.Unix(i.ended, 0)

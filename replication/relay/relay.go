@@ -1,6 +1,7 @@
 package relay
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -62,7 +63,6 @@ type Relay struct {
 	places  places
 
 	mu   sync.Mutex
-	ids  map[digest.Digest]bool        // the parcels that are coming in
 	due  map[replication.Name]struct{} // senders to be told
 	told map[replication.Name]bool     // being told
 }
@@ -75,11 +75,9 @@ func Open(cfg Config) (*Relay, error) {
 	if cfg.Now == nil {
 		cfg.Now = time.Now
 	}
-	if cfg.Quota == (Quota{}) {
-		cfg.Quota = DefaultQuota
-	}
+	cfg.Quota = cmp.Or(cfg.Quota, DefaultQuota)
 	r := &Relay{
-		cfg: cfg, log: cfg.Log, ids: map[digest.Digest]bool{},
+		cfg: cfg, log: cfg.Log,
 		due: map[replication.Name]struct{}{}, told: map[replication.Name]bool{},
 	}
 	var err error
@@ -190,16 +188,18 @@ func (r *Relay) store(from replication.Name, p replication.Parcel, fill func(*sp
 	if err := r.judge(from, p); err != nil {
 		return err
 	}
-	leave, err := r.enter(p)
-	if err != nil {
+	if err := disk.Room(r.cfg.Dir, r.cfg.Quota.Reserve+uint64(p.Manifest.Bytes()), r.cfg.Free); err != nil {
+		return deny(Full, err)
+	}
+	if err := r.shelf.reserve(p); err != nil {
 		return err
 	}
-	defer leave()
+	defer r.shelf.release(p.ID())
 	if err := r.take(p, fill); err != nil {
 		return err
 	}
 	// A crash before this leaves chunks that nobody has said yes about: they are swept, or go on with the next offer.
-	err = r.shelf.write(p.ID(), entry{
+	err := r.shelf.write(p.ID(), entry{
 		From: p.Manifest.From, To: p.Manifest.To, Bytes: p.Manifest.Bytes(), Kept: r.cfg.Now().Unix(),
 		Expires: p.Manifest.Expires, Parcel: &p.Record,
 	})
@@ -247,29 +247,6 @@ func (r *Relay) judge(from replication.Name, p replication.Parcel) error {
 		return deny(NotGenuine, err)
 	}
 	return nil
-}
-
-// enter takes room for the parcel.
-func (r *Relay) enter(p replication.Parcel) (leave func(), err error) {
-	id := p.ID()
-	if err := disk.Room(r.cfg.Dir, r.cfg.Quota.Reserve+uint64(p.Manifest.Bytes()), r.cfg.Free); err != nil {
-		return nil, deny(Full, err)
-	}
-	r.mu.Lock()
-	defer r.mu.Unlock()
-	if r.ids[id] {
-		return nil, deny(Busy, nil)
-	}
-	if !r.shelf.reserve(p) {
-		return nil, deny(Full, nil)
-	}
-	r.ids[id] = true
-	return func() {
-		r.shelf.release(id)
-		r.mu.Lock()
-		defer r.mu.Unlock()
-		delete(r.ids, id)
-	}, nil
 }
 
 // take receives the chunks that are not here yet, and makes them durable.

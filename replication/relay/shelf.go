@@ -179,10 +179,13 @@ func (s *shelf) get(id digest.Digest) (item, bool) {
 	return *i, true
 }
 
-// reserve takes room for a parcel that begins to come in, false if there is none. Release gives it back.
-func (s *shelf) reserve(p replication.Parcel) bool {
+// reserve counts a parcel in until release. It denies one that is coming in already, or is over the quota.
+func (s *shelf) reserve(p replication.Parcel) error {
 	s.mu.Lock()
 	defer s.mu.Unlock()
+	if s.pending[p.ID()] != nil {
+		return deny(Busy, nil)
+	}
 	m := p.Manifest
 	from, to, all := use{1, m.Bytes()}, use{1, m.Bytes()}, use{1, m.Bytes()}
 	count := func(i *item) {
@@ -206,10 +209,10 @@ func (s *shelf) reserve(p replication.Parcel) bool {
 	q := s.quota
 	if from.over(q.SenderParcels, q.SenderBytes) || to.over(q.RecipientParcels, q.RecipientBytes) ||
 		all.over(q.Parcels, q.Bytes) {
-		return false
+		return deny(Full, nil)
 	}
 	s.pending[p.ID()] = &item{from: m.From, to: m.To, bytes: m.Bytes(), state: Waiting}
-	return true
+	return nil
 }
 
 func (s *shelf) release(id digest.Digest) {
@@ -253,16 +256,17 @@ func (s *shelf) attempted(id digest.Digest, why replication.Reason) {
 }
 
 // overdue tells whether a parcel has waited longer than its sender gave it, or than parcels may wait here.
-func (i item) overdue(now time.Time, longest time.Duration) bool {
-	return i.state == Waiting && (now.Unix() > i.expires && i.expires != 0 || now.Sub(time.Unix(i.kept, 0)) > longest)
+func (i item) overdue(now time.Time) bool {
+	return i.state == Waiting && (now.Unix() > i.expires && i.expires != 0 ||
+		now.Sub(time.Unix(i.kept, 0)) > longestWait)
 }
 
 // warn returns the parcels that have become overdue since it was last asked.
-func (s *shelf) warn(now time.Time, longest time.Duration) (out []item) {
+func (s *shelf) warn(now time.Time) (out []item) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	for _, i := range s.items {
-		if !i.warned && i.overdue(now, longest) {
+		if !i.warned && i.overdue(now) {
 			i.warned = true
 			out = append(out, *i)
 		}

@@ -93,7 +93,7 @@ func (r *Relay) look() {
 			r.log.Error("old entry of the relay could not be removed", "parcel", i.id.Short(), "err", err)
 		}
 	}
-	for _, i := range r.shelf.warn(now, longestWait) {
+	for _, i := range r.shelf.warn(now) {
 		r.log.Warn("parcel is overdue at this relay: see motcua relay list", "parcel", i.id.Short(), "from",
 			i.from, "to", i.to)
 	}
