@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"slices"
 
 	"motcua/replication"
 )
@@ -75,12 +76,7 @@ type Index struct {
 
 // For tells whether the bundle has something for a name: a parcel or a receipt, or an edition, which is for all.
 func (i Index) For(name replication.Name) bool {
-	for _, n := range i.To {
-		if n == name {
-			return true
-		}
-	}
-	return i.Edition != 0
+	return slices.Contains(i.To, name) || i.Edition != 0
 }
 
 func (i Index) validate() error {

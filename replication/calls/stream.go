@@ -6,6 +6,8 @@ import (
 	"slices"
 	"sync"
 	"time"
+
+	"motcua/crypto/job"
 )
 
 // Stream carries frames; a *link.Stream is one.
@@ -43,7 +45,7 @@ type Sender[T any] struct {
 	limits Limits
 	size   func(T) int
 	frame  func([]T) any
-	wake   chan struct{}
+	wake   job.Signal
 
 	mu    sync.Mutex
 	queue []T
@@ -51,7 +53,7 @@ type Sender[T any] struct {
 
 // NewSender returns a sender. size returns the bytes of an item; frame makes the message that carries some items.
 func NewSender[T any](l Limits, size func(T) int, frame func([]T) any) *Sender[T] {
-	return &Sender[T]{limits: l, size: size, frame: frame, wake: make(chan struct{}, 1)}
+	return &Sender[T]{limits: l, size: size, frame: frame}
 }
 
 // Put queues an item. It may be called before Run.
@@ -70,12 +72,7 @@ func (s *Sender[T]) Withdraw(match func(T) bool) {
 }
 
 // Wake makes Run call its Watch.
-func (s *Sender[T]) Wake() {
-	select {
-	case s.wake <- struct{}{}:
-	default:
-	}
-}
+func (s *Sender[T]) Wake() { s.wake.Send() }
 
 // Watch is called whenever a sender has emptied its queue; sent tells whether the queue held anything. It returns
 // after how long to call it again at the latest, or false to end the stream.
@@ -91,7 +88,7 @@ func (s *Sender[T]) Run(done <-chan struct{}, st Stream, watch Watch) {
 	defer timer.Stop()
 	for {
 		select {
-		case <-s.wake:
+		case <-s.wake.Sent():
 			runtime.Gosched() // goroutines that are about to put an item join the frame
 		case <-timer.C:
 		case <-done:

@@ -166,9 +166,7 @@ func (f *folder) put(p Place, r record.Record, next Head) error {
 func (f *folder) removed(path string) {
 	info, err := os.Stat(path)
 	if err == nil && os.Remove(path) == nil {
-		f.mu.Lock()
-		f.used -= info.Size()
-		f.mu.Unlock()
+		f.addUsed(-info.Size())
 	}
 }
 
@@ -239,9 +237,7 @@ func (f *folder) fill(v File, from int64, r io.Reader) error {
 		return err
 	}
 	n, err := io.Copy(w, io.LimitReader(r, v.Size-from))
-	f.mu.Lock()
-	f.used += n
-	f.mu.Unlock()
+	f.addUsed(n)
 	if err := errors.Join(err, disk.Sync(w)); err != nil {
 		return disk.Full(err)
 	}

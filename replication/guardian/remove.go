@@ -188,9 +188,7 @@ func (f *folder) remove(paths []string) error {
 			return err
 		}
 		dirs[filepath.Dir(path)] = true
-		f.mu.Lock()
-		f.used -= info.Size()
-		f.mu.Unlock()
+		f.addUsed(-info.Size())
 	}
 	for dir := range dirs {
 		if err := disk.SyncDir(dir); err != nil {

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"io"
 	"log/slog"
+	"maps"
 	"slices"
 	"sync"
 
@@ -69,16 +70,18 @@ func (t *tally) head(id StreamID) (Head, bool) {
 }
 
 // list returns where the streams stand, newest first.
-func (t *tally) list() (out []Head) {
+func (t *tally) list() []Head {
 	t.mu.Lock()
 	defer t.mu.Unlock()
-	for _, h := range t.heads {
-		out = append(out, h)
-	}
-	slices.SortFunc(out, func(a, b Head) int {
+	return slices.SortedFunc(maps.Values(t.heads), func(a, b Head) int {
 		return cmp.Or(cmp.Compare(b.Made, a.Made), slices.Compare(a.Stream[:], b.Stream[:]))
 	})
-	return out
+}
+
+func (t *tally) addUsed(bytes int64) {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	t.used += bytes
 }
 
 func (t *tally) bytes() int64 {

@@ -7,8 +7,10 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
+	"maps"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"sync"
 	"time"
@@ -196,10 +198,7 @@ func (s *Stores) Jobs() []job.Job {
 
 func (s *Stores) checkFetched(ctx context.Context) (failed error) {
 	s.mu.Lock()
-	var all []*Guardian
-	for _, g := range s.guardians {
-		all = append(all, g)
-	}
+	all := slices.Collect(maps.Values(s.guardians))
 	s.mu.Unlock()
 	for _, g := range all {
 		failed = errors.Join(failed, g.checkFetched(ctx))

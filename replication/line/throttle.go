@@ -252,7 +252,7 @@ func (t *throttle) turn(now time.Time, next uint64) {
 	if d := now.Sub(r.began); !r.began.IsZero() && d > 0 {
 		rate = r.acked / d.Seconds()
 	}
-	t.judgeLoss(now)
+	t.judgeLoss()
 	switch t.mood {
 	case starting:
 		t.start(r)
@@ -369,7 +369,7 @@ func (t *throttle) drain(now time.Time, r round) {
 }
 
 // judgeLoss looks once per sample whether more is lost than the line loses by itself.
-func (t *throttle) judgeLoss(now time.Time) {
+func (t *throttle) judgeLoss() {
 	if t.lossOf < lossSample*t.size {
 		return
 	}
