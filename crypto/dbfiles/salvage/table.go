@@ -41,7 +41,7 @@ func MendTable(b, key []byte) (m Mended, err error) {
 			err = fmt.Errorf("%w: %v", ErrTable, p)
 		}
 	}()
-	t := table{b: b, scratch: new([]byte)}
+	t := table{scratch: new([]byte)}
 	if key != nil {
 		if t.block, err = aes.NewCipher(key); err != nil {
 			return m, err
@@ -77,7 +77,6 @@ func MendTable(b, key []byte) (m Mended, err error) {
 }
 
 type table struct {
-	b       []byte
 	block   cipher.Block
 	scratch *[]byte // for the block that is being checked
 }
