@@ -31,7 +31,6 @@ type Request struct {
 type Clerks struct {
 	Waits
 
-	office           *Office
 	clerk, signatory *browser
 	pin              string
 	scan             []byte
@@ -44,7 +43,7 @@ var visitors atomic.Int64
 // SignInClerks signs in mc.SLUG, who has the roles of desk and specialist, and the signatory cv.SLUG. Scan is the PDF
 // that every dossier gets.
 func SignInClerks(ctx context.Context, o *Office, password, pin string, scan []byte) (*Clerks, error) {
-	c := &Clerks{office: o, clerk: o.newBrowser(), signatory: o.newBrowser(), pin: pin, scan: scan}
+	c := &Clerks{clerk: o.newBrowser(), signatory: o.newBrowser(), pin: pin, scan: scan}
 	c.clerk.do(ctx, "/vi/desk/sign-in", "login", "mc."+o.Slug, "password", password)
 	c.signatory.do(ctx, "/vi/desk/sign-in", "login", "cv."+o.Slug, "password", password)
 	c.clerk.waited, c.signatory.waited = c.noteRequest, c.noteRequest
