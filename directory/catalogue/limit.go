@@ -3,7 +3,7 @@ package catalogue
 import (
 	"fmt"
 	"math"
-	"slices"
+	"regexp"
 	"strconv"
 	"strings"
 
@@ -14,19 +14,34 @@ import (
 
 // units are the words for units of time, folded, longer ones first, and what one of them is in a published unit.
 var units = []struct {
-	words string // letters, spaces and _, divided by |
+	words string
 	unit  directory.TimeUnit
 	times float64
 	exact bool // nothing was converted
 }{
-	{"ngay lam viec|working days|working day|working_day", directory.WorkingDay, 1, true},
-	{"gio lam viec|working hours|working hour|working_hour", directory.WorkingHour, 1, true},
-	{"ngay lich|ngay|days|day", directory.Day, 1, true},
-	{"gio|hours|hour", directory.WorkingHour, 1, true},
-	{"tuan|week", directory.Day, 7, false},
-	{"thang|months|month", directory.Day, 30, false}, // Civil Code 2015, art. 147 (2): a month is 30 days
+	{"ngay lam viec", directory.WorkingDay, 1, true},
+	{"working days", directory.WorkingDay, 1, true},
+	{"working day", directory.WorkingDay, 1, true},
+	{"working_day", directory.WorkingDay, 1, true},
+	{"gio lam viec", directory.WorkingHour, 1, true},
+	{"working hours", directory.WorkingHour, 1, true},
+	{"working hour", directory.WorkingHour, 1, true},
+	{"working_hour", directory.WorkingHour, 1, true},
+	{"ngay lich", directory.Day, 1, true},
+	{"ngay", directory.Day, 1, true},
+	{"days", directory.Day, 1, true},
+	{"day", directory.Day, 1, true},
+	{"gio", directory.WorkingHour, 1, true},
+	{"hours", directory.WorkingHour, 1, true},
+	{"hour", directory.WorkingHour, 1, true},
+	{"tuan", directory.Day, 7, false},
+	{"week", directory.Day, 7, false},
+	{"thang", directory.Day, 30, false}, // Civil Code 2015, art. 147 (2): a month is 30 days
+	{"months", directory.Day, 30, false},
+	{"month", directory.Day, 30, false},
 	{"nam", directory.Day, 365, false},
-	{"phut|minute", directory.WorkingHour, 1.0 / 60, false},
+	{"phut", directory.WorkingHour, 1.0 / 60, false},
+	{"minute", directory.WorkingHour, 1.0 / 60, false},
 }
 
 // sameDay are the words for "at once, the same working day", folded.
@@ -72,7 +87,7 @@ var (
 func unitWords() string {
 	var out []string
 	for _, u := range units {
-		out = append(out, u.words)
+		out = append(out, regexp.QuoteMeta(u.words))
 	}
 	return strings.Join(out, "|")
 }
@@ -177,7 +192,7 @@ func limitOf(n, unit string) (l directory.Limit, exact, ok bool) {
 		return l, false, false
 	}
 	for _, u := range units {
-		if !slices.Contains(strings.Split(u.words, "|"), unit) {
+		if u.words != unit {
 			continue
 		}
 		v *= u.times
