@@ -22,7 +22,7 @@ import (
 func nodeCommands() []*cli.Command {
 	return []*cli.Command{
 		nodeEnrolCommand(), nodeServeCommand(), nodeStatusCommand(), nodeDoctorCommand(), nodeRetryCommand(),
-		nodeLimitsCommand(), nodeNoticesCommand(), nodeNoticesTryCommand(), connectcmd.TemplatesCommand(nodeServer),
+		nodeLimitsCommand(), nodeNoticesCommand(), nodeNoticesTryCommand(), connectcmd.TemplatesCommand(nodeClient),
 		nodeEditionCommand(), nodeEditionInstallCommand(), nodeRestoreCommand(), nodeHandOverCommand(),
 		nodeInventoryCommand(), nodeAuditCommand(),
 		nodeProgramKeyCommand(), nodeBridgeCommand(), paymentcmd.Payment(nodeServer), paymentcmd.Bank(nodeServer),
@@ -129,3 +129,6 @@ func openNode(std cli.Stdio, cfg server.Config, listen, pages string, debug bool
 	}
 	return n, nil
 }
+
+// nodeClient is [nodeServer] for connectcmd, whose tests would link the whole office with that type.
+func nodeClient(c *cli.Command) connectcmd.Node { return nodeServer(c) }

@@ -8,8 +8,8 @@ import (
 	"io"
 	"strings"
 
+	"motcua/cmd/admin"
 	"motcua/cmd/internal/cli"
-	"motcua/cmd/internal/provincecmd"
 	"motcua/node/notice"
 	"motcua/node/setup"
 )
@@ -38,8 +38,11 @@ func (f ProviderFlags) Resolve(typed *string, before string) (err error) {
 	return err
 }
 
+// Node reaches the node that a command's flags name. It takes the command's name, for its errors.
+type Node = func(context.Context) (*admin.Client, error)
+
 // TemplatesCommand makes motcua node notices templates.
-func TemplatesCommand(addNodeFlags provincecmd.NodeFlags) *cli.Command {
+func TemplatesCommand(addNodeFlags func(*cli.Command) Node) *cli.Command {
 	c := cli.New("node notices templates", "", "list the templates of messages that a provider must have registered",
 		"motcua node notices templates --data /var/lib/motcua/node\n"+
 			"motcua node notices templates --sms-provider vnpt --sms-news asked,ready")
@@ -75,9 +78,12 @@ func plannedGateway(provider string, news []string) (g notice.Gateway, err error
 	return g, nil
 }
 
-func gatewayOf(ctx context.Context, node provincecmd.Server) (notice.Gateway, error) {
+func gatewayOf(ctx context.Context, node Node) (notice.Gateway, error) {
 	var s notice.Settings
-	err := node.Get(ctx, "/notices", &s)
+	tool, err := node(ctx)
+	if err == nil {
+		err = tool.Get(ctx, "/notices", &s)
+	}
 	if err == nil && s.SMS == nil {
 		err = errors.New("the node has no SMS gateway; name a provider with --sms-provider instead")
 	}
