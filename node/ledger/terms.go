@@ -17,7 +17,7 @@ func (l *Ledger) bindTerms(t *store.Tx, before, r *store.Row) error {
 	}
 
 	day := directory.DateOf(premises.Millis(cmp.Or(r.Accepted, r.Updated)))
-	err := l.Kept.Bind(t, r.Procedure, r.ProcVersion, day)
+	err := l.Kept.TermsOf(r.Procedure, r.ProcVersion, day).Keep(t) // whoever writes the row has looked them up
 	isAccepted := r.Code != "" && day == l.Today() && l.AnswersFor(*r)
 	isOnline := l.Reach.IsQuick() && !l.Reach.LastContact().IsZero()
 	if err != nil || !isAccepted || isOnline {

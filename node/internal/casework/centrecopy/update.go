@@ -166,11 +166,9 @@ func (s *Service) fetch(ctx context.Context, office string, chain digest.Digest)
 		}
 	}
 
+	terms := s.Kept.TermsOf(told.ProcCode, told.ProcVersion, s.Today())
 	// A crash before this commit leaves files that a sweep removes.
-	return s.Store.Update(ctx, func(t *store.Tx) error {
-		told := &e.Snapshot.Sheet
-		return errors.Join(e.put(t, fetched), s.Kept.Bind(t, told.ProcCode, told.ProcVersion, s.Today()))
-	})
+	return s.Store.Update(ctx, func(t *store.Tx) error { return errors.Join(e.put(t, fetched), terms.Keep(t)) })
 }
 
 // fetchLetter adds the words of a letter to fetched, unless they are stored. It is false if the office does not give

@@ -35,8 +35,8 @@ func (m *Memory) bindAll(ctx context.Context) error {
 	used, err := lifecycle.View(m.Store, func(t *store.Tx) ([]store.Row, error) { return t.Rows().Procedures() })
 
 	for _, row := range used {
-		bind := func(t *store.Tx) error { return m.Kept.Bind(t, row.Procedure, row.ProcVersion, m.Today()) }
-		err = errors.Join(err, m.Store.Update(ctx, bind))
+		terms := m.Kept.TermsOf(row.Procedure, row.ProcVersion, m.Today())
+		err = errors.Join(err, m.Store.Update(ctx, terms.Keep))
 	}
 	return err
 }

@@ -71,21 +71,39 @@ func NewKept(e Editions, s *store.Store, log *slog.Logger, recovery func() uint6
 	}
 }
 
-// Bind keeps the edition's version of a dossier, and the tables of its day.
-func (k *Kept) Bind(t *store.Tx, code string, version uint32, on directory.Date) (err error) {
+// Terms are what the editions say of one dossier: its version, and the tables of its day.
+type Terms struct {
+	version *directory.Procedure // nil if the editions lack it
+	tables  []directory.Annex
+}
+
+// TermsOf may wait a moment for a retired version. So call it before the commit, which all other writers wait for.
+func (k *Kept) TermsOf(code string, version uint32, on directory.Date) (terms Terms) {
 	if k == nil {
-		return nil
+		return terms
 	}
 
 	if p, ok := k.Editions.Procedure(code, version); ok {
-		err = KeepPublished(t, &p)
+		terms.version = &p
+	}
+	for _, name := range tableNames {
+		if table, published := k.Editions.Annex(name, on); published {
+			terms.tables = append(terms.tables, table)
+		}
+	}
+	return terms
+}
+
+// Keep binds the office to the terms.
+func (terms Terms) Keep(t *store.Tx) (err error) {
+	if terms.version != nil {
+		err = KeepPublished(t, terms.version)
 	}
 
-	for _, name := range tableNames {
-		table, published := k.Editions.Annex(name, on)
-		key := name + "/" + string(table.From)
+	for _, table := range terms.tables {
+		key := table.Name + "/" + string(table.From)
 		kept, _, _ := keptTables.Get(t, key) // a damaged one is replaced
-		if published && !bytes.Equal(kept.Body, table.Body) {
+		if !bytes.Equal(kept.Body, table.Body) {
 			err = errors.Join(err, keptTables.Put(t, key, table))
 		}
 	}
