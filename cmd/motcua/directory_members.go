@@ -110,7 +110,7 @@ func awaitGone(ctx context.Context, std cli.Stdio, tool *admin.Client, name stri
 func directoryTransferCommand() *cli.Command {
 	c := cli.New("directory transfer", "[NAME]", "make another server the leader, for example before maintenance",
 		"motcua directory transfer --data /var/lib/motcua/directory dir-2")
-	tool := provincecmd.DirectoryFlag(c)
+	reach := provincecmd.DirectoryFlag(c)
 	c.Run = func(ctx context.Context, std cli.Stdio, args []string) error {
 		if len(args) > 1 {
 			return cli.Usagef("directory transfer: name at most one server, as in: %s", c.Example)
@@ -119,7 +119,7 @@ func directoryTransferCommand() *cli.Command {
 		if len(args) == 1 {
 			q.To = args[0]
 		}
-		if err := tool.Post(ctx, "/transfer", q, nil); err != nil {
+		if err := reach.Post(ctx, "/transfer", q, nil); err != nil {
 			return err
 		}
 		fmt.Fprintf(std.Out, "%s leads.\n", cmp.Or(q.To, "another server"))
@@ -131,10 +131,10 @@ func directoryTransferCommand() *cli.Command {
 func directoryFinishUpgradeCommand() *cli.Command {
 	c := cli.New("directory finish-upgrade", "", "raise the upgrade level before its week is over; there is no way back",
 		"motcua directory finish-upgrade --data /var/lib/motcua/directory")
-	tool := provincecmd.DirectoryFlag(c)
+	reach := provincecmd.DirectoryFlag(c)
 	c.Run = func(ctx context.Context, std cli.Stdio, _ []string) error {
 		var level uint32
-		if err := tool.Post(ctx, "/upgrade/finish", struct{}{}, &level); err != nil {
+		if err := reach.Post(ctx, "/upgrade/finish", struct{}{}, &level); err != nil {
 			return err
 		}
 		fmt.Fprintf(std.Out, "The upgrade level is %d. No server can go back to an earlier release.\n", level)
@@ -146,9 +146,9 @@ func directoryFinishUpgradeCommand() *cli.Command {
 func directoryRotateCommand() *cli.Command {
 	c := cli.New("directory rotate", "", "give a running directory server new keys under its own name",
 		"motcua directory rotate --data /var/lib/motcua/directory")
-	tool := provincecmd.DirectoryFlag(c)
+	reach := provincecmd.DirectoryFlag(c)
 	c.Run = func(ctx context.Context, std cli.Stdio, _ []string) error {
-		if err := tool.Post(ctx, "/rotate", struct{}{}, nil); err != nil {
+		if err := reach.Post(ctx, "/rotate", struct{}{}, nil); err != nil {
 			return err
 		}
 		fmt.Fprintln(std.Out, "New keys were made. The server takes them into use, and starts again with them, "+

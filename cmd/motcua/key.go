@@ -24,11 +24,11 @@ func shortTime(t time.Time) string { return t.In(directory.Zone).Format("02/01/2
 func keyListCommand() *cli.Command {
 	c := cli.New("key list", "[OFFICE…]", "list the keys of offices' nodes: in use, retired and revoked",
 		"motcua key list --data /var/lib/motcua/directory H32.22651")
-	tool := provincecmd.DirectoryFlag(c)
+	reach := provincecmd.DirectoryFlag(c)
 	asJSON := c.JSONFlag()
 	c.Run = func(ctx context.Context, std cli.Stdio, args []string) error {
 		var s server.Status
-		if err := tool.Get(ctx, "/status", &s); err != nil {
+		if err := reach.Get(ctx, "/status", &s); err != nil {
 			return err
 		}
 		keys := slices.DeleteFunc(s.Nodes, func(n server.NodeStatus) bool {
@@ -71,7 +71,7 @@ func keyState(n server.NodeStatus) string {
 func keyRevokeCommand() *cli.Command {
 	c := cli.New("key revoke", "OFFICE", "stop trusting the key of an office's node",
 		"motcua key revoke --data /var/lib/motcua/directory --reason \"máy bị mất\" H32.22651")
-	tool := provincecmd.DirectoryFlag(c)
+	reach := provincecmd.DirectoryFlag(c)
 	reason := c.Flags.String("reason", "", "`why`; everyone can read it")
 	key := c.Flags.String("key", "",
 		"only this retired `key`, by its first digits as key list shows them (default: the one in use and all before it)")
@@ -81,7 +81,7 @@ func keyRevokeCommand() *cli.Command {
 		}
 		q := server.RevokeRequest{Office: directory.OfficeCode(args[0]), Reason: *reason, Key: *key}
 		var n server.NodeStatus
-		if err := tool.Post(ctx, "/revoke", q, &n); err != nil {
+		if err := reach.Post(ctx, "/revoke", q, &n); err != nil {
 			return err
 		}
 		fmt.Fprintf(std.Out, "The key %s of %s is trusted no longer: within seconds where the directory or another "+
@@ -98,11 +98,11 @@ func keyRevokeCommand() *cli.Command {
 func keyRotateCommand() *cli.Command {
 	c := cli.New("key rotate", "", "give this office's running node new keys, while it runs",
 		"motcua key rotate --data /var/lib/motcua/node")
-	tool := nodeServer(c)
+	reach := nodeServer(c)
 	asJSON := c.JSONFlag()
 	c.Run = func(ctx context.Context, std cli.Stdio, _ []string) error {
 		var s node.KeyStatus
-		if err := tool.Post(ctx, "/rotate", struct{}{}, &s); err != nil {
+		if err := reach.Post(ctx, "/rotate", struct{}{}, &s); err != nil {
 			return err
 		}
 		switch {

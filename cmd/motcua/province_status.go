@@ -26,7 +26,7 @@ func monitoringCommands() []*cli.Command {
 func provinceTraceCommand() *cli.Command {
 	c := cli.New("province trace", "CODE", "print the id under which all machines log a dossier",
 		"motcua province trace --data /var/lib/motcua/directory H32.22366-261125-0001")
-	tool := provincecmd.ServerFlag(c, provincecmd.DirectoryFolder+"; not needed for a submission code")
+	reach := provincecmd.ServerFlag(c, provincecmd.DirectoryFolder+"; not needed for a submission code")
 	c.Run = func(ctx context.Context, std cli.Stdio, args []string) error {
 		code, ok := dossier.NormalCode(strings.Join(args, " "))
 		if !ok {
@@ -34,7 +34,7 @@ func provinceTraceCommand() *cli.Command {
 		}
 		if _, err := dossier.ParseCode(code); err == nil {
 			var t directory.Track
-			if err := tool.Get(ctx, "/lookup?code="+url.QueryEscape(code), &t); err != nil {
+			if err := reach.Get(ctx, "/lookup?code="+url.QueryEscape(code), &t); err != nil {
 				return err
 			}
 			code = t.Submission()

@@ -19,12 +19,12 @@ const relayFolder = "`folder` of a running directory server, or of a node"
 func relayListCommand() *cli.Command {
 	c := cli.New("relay list", "", "list the encrypted transfers kept here for unreachable offices",
 		"motcua relay list --data /var/lib/motcua/directory --overdue")
-	tool := provincecmd.ServerFlag(c, relayFolder)
+	reach := provincecmd.ServerFlag(c, relayFolder)
 	overdue := c.Flags.Bool("overdue", false, "only those that have waited too long: a person decides about them")
 	asJSON := c.JSONFlag()
 	c.Run = func(ctx context.Context, std cli.Stdio, _ []string) error {
 		var l relay.List
-		if err := tool.Get(ctx, "/relay", &l); err != nil {
+		if err := reach.Get(ctx, "/relay", &l); err != nil {
 			return err
 		}
 		if *overdue {
@@ -68,7 +68,7 @@ func relayDropCommand() *cli.Command {
 	c := cli.New("relay drop", "PARCEL",
 		"take a transfer off this relay; its sender still has it, and is told why it is not here",
 		"motcua relay drop --data /var/lib/motcua/directory --reason \"cơ quan nhận đã giải thể\" 9f27bb6d8c76")
-	tool := provincecmd.ServerFlag(c, relayFolder)
+	reach := provincecmd.ServerFlag(c, relayFolder)
 	reason := c.Flags.String("reason", "", "`why`")
 	asJSON := c.JSONFlag()
 	c.Run = func(ctx context.Context, std cli.Stdio, args []string) error {
@@ -80,7 +80,7 @@ func relayDropCommand() *cli.Command {
 			Reason string `json:"reason"`
 		}{args[0], *reason}
 		var i relay.Item
-		if err := tool.Post(ctx, "/relay/drop", q, &i); err != nil {
+		if err := reach.Post(ctx, "/relay/drop", q, &i); err != nil {
 			return err
 		}
 		if *asJSON {

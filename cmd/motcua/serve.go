@@ -123,11 +123,11 @@ func identityPath(dir string) string { return filepath.Join(dir, identityFile) }
 // JSON.
 func showCommand[T any](name, path, short, example string, show func(io.Writer, T)) *cli.Command {
 	c := cli.New(name, "", short, example)
-	tool := provincecmd.ServerFlag(c, "`folder` with the server's data")
+	reach := provincecmd.ServerFlag(c, "`folder` with the server's data")
 	asJSON := c.JSONFlag()
 	c.Run = func(ctx context.Context, std cli.Stdio, _ []string) error {
 		var s T
-		if err := tool.Get(ctx, path, &s); err != nil {
+		if err := reach.Get(ctx, path, &s); err != nil {
 			return err
 		}
 		return cli.Show(std, *asJSON, s, show)

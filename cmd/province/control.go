@@ -82,7 +82,8 @@ func (d *Demo) Status(ctx context.Context) Status {
 	return out
 }
 
-// fill decodes what the server says of itself over what the plan knows of it. It tells whether the server has answered.
+// fill decodes what the server says of itself over what the plan knows of it.
+// It tells whether the server has answered.
 func (d *Demo) fill(ctx context.Context, name string, into any) bool {
 	if !d.procs[name].Up() {
 		return false

@@ -26,7 +26,7 @@ var (
 	undelivered = carrierNews{event: "undelivered", choice: "came_back", inFile: "Đã phát hoàn", leadsTo: broughtBack}
 	letterLost  = carrierNews{event: "lost", choice: "lost", inFile: "Thất lạc", leadsTo: lostInPost}
 	sentAgain   = carrierNews{event: "mailed", choice: "again", leadsTo: withCarrier}
-	stillMailed = carrierNews{event: "still_mailed", choice: "under_way", leadsTo: withCarrier} // takes the last news back
+	stillMailed = carrierNews{event: "still_mailed", choice: "under_way", leadsTo: withCarrier} // takes news back
 )
 
 // postResult gives a result to the carrier, whose news may come at once.

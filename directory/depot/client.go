@@ -83,9 +83,9 @@ func (c Client) anyServer(try func(replication.Name) error) error {
 
 // ask sends q to a machine, and hands read its reply and the bytes that follow.
 func ask[R any](
-	ctx context.Context, l *link.Link, to replication.Name, protocol string, q any, read func(R, io.Reader) error,
+	ctx context.Context, l *link.Link, to replication.Name, proto string, q any, read func(R, io.Reader) error,
 ) error {
-	s, err := l.Dial(ctx, to, protocol)
+	s, err := l.Dial(ctx, to, proto)
 	if err != nil {
 		return err
 	}

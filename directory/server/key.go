@@ -129,16 +129,16 @@ func (s *keyAdmin) tokens(ctx context.Context) (out []TokenStatus, err error) {
 }
 
 func (s *keyAdmin) tokenStatus(t state.Token) TokenStatus {
-	now := TokenOpen
+	standing := TokenOpen
 	switch {
 	case !t.Node.IsZero():
-		now = TokenUsed
+		standing = TokenUsed
 	case t.Void:
-		now = TokenVoid
+		standing = TokenVoid
 	case t.Expires <= s.now().Unix():
-		now = TokenExpired
+		standing = TokenExpired
 	}
-	return TokenStatus{t.Hash.Short(), t.Office, time.Unix(t.Expires, 0), now}
+	return TokenStatus{t.Hash.Short(), t.Office, time.Unix(t.Expires, 0), standing}
 }
 
 func (s *keyAdmin) voidToken(ctx context.Context, q VoidRequest) (TokenStatus, error) {

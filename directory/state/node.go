@@ -138,7 +138,8 @@ func (t nodeTable) activeNode(office directory.OfficeCode) (directory.Node, erro
 }
 
 // checkSender refuses a command that an office sends in its own name, unless that office has a node in use.
-// A command that a person asks for is checked with that person: see [sheet.actor].
+// Announce and TakeKeys check that themselves. A command that a person asks for is checked with that person:
+// see [sheet.actor].
 func (t nodeTable) checkSender(c command.Command) error {
 	var office directory.OfficeCode
 	switch c := c.(type) {

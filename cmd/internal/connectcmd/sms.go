@@ -38,7 +38,7 @@ func (f ProviderFlags) Resolve(typed *string, before string) (err error) {
 	return err
 }
 
-// Node reaches the node that a command's flags name. It takes the command's name, for its errors.
+// Node reaches the node that a command's flags name.
 type Node = func(context.Context) (*admin.Client, error)
 
 // TemplatesCommand makes motcua node notices templates.

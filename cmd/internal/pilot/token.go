@@ -100,11 +100,16 @@ func (t token) servers() []directory.TokenServer {
 func serverTokenCommand() *cli.Command {
 	c := cli.New("directory token", "NAME…", "write NAME.token, with which one machine joins as a directory server",
 		"motcua directory token dir-2 dir-3")
-	tool := provincecmd.ServerFlag(c, "`folder` of a running directory server")
+	reach := provincecmd.ServerFlag(c, "`folder` of a running directory server")
 	c.Run = func(ctx context.Context, std cli.Stdio, names []string) error {
 		if len(names) == 0 {
 			return cli.Usagef("%s: want arguments, as in: %s", c.Name, c.Example)
 		}
+		tool, err := reach(ctx)
+		if err != nil {
+			return err
+		}
+
 		for _, name := range names {
 			var t token
 			if err := tool.Post(ctx, "/join/token", server.JoinTokenRequest{Name: name}, &t.Server); err != nil {
