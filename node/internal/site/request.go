@@ -96,7 +96,7 @@ type Request struct {
 // Handler serves a request. An error that it returns is shown as an error page.
 type Handler func(*Request) error
 
-// DeskHandler answers a request of a member of staff.
+// DeskHandler answers a request of somebody who has signed in. The route decides whether that must be staff.
 type DeskHandler = func(*Request, directory.Account) error
 
 // CitizenHandler answers a request of a citizen, with or without an account.

@@ -45,11 +45,12 @@ func DelegationFields(l text.Lang, v url.Values, who, what, fields []ui.Option) 
 func GrantFields(l text.Lang, v url.Values, fields []ui.Option) []ui.Field {
 	role := ui.Field{Name: "role", Label: l.T("delegation.what"), Kind: ui.RadioField}
 	for _, r := range []directory.Role{directory.DeskOfficer, directory.Specialist, directory.Signatory} {
-		role.Options = append(role.Options, ui.Option{
-			Value: string(r), Label: l.Role(r), Chosen: string(r) == v.Get("role"),
-		})
+		option := ui.Option{Value: string(r), Label: l.Role(r), Chosen: string(r) == v.Get("role")}
+		if r == directory.Signatory {
+			option.Hint = l.T("appoint.hint")
+		}
+		role.Options = append(role.Options, option)
 	}
-	role.Options[len(role.Options)-1].Hint = l.T("appoint.hint") // a signatory is appointed
 	step := ui.Field{
 		Name: "step", Label: l.T("staff.steps"), Hint: l.T("staff.all_steps"), Kind: ui.SelectField, Optional: true,
 	}

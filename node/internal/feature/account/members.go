@@ -6,7 +6,7 @@ import (
 	"motcua/node/people"
 )
 
-// members finds members of staff and says what they did and delegated.
+// members finds members of staff and says what they did and delegated. It also serves the pages that delegate.
 type members struct {
 	staff *people.Staff
 }

@@ -45,8 +45,7 @@ func Mount(h *site.Host) *Feature {
 	}
 	f := new(Feature)
 	e := newEntrance(h, factors, &f.Slots)
-	history := &historyPages{
-		accounts: &o.Accounts, behalf: e.behalf.Service, members: staff}
+	history := &historyPages{accounts: &o.Accounts, behalf: e.behalf.Service, members: staff}
 	*f = Feature{Behalf: &e.behalf, Codes: &e.codes, AtCounter: e.cards.atDesk, History: history.all}
 	f.Slots.SignOut.Add(func(c *site.Request, _ session.Session) error {
 		signout.Tell(c.R.Context(), o, c.Voucher())
@@ -80,8 +79,7 @@ func Mount(h *site.Host) *Feature {
 // mountOwnAccount mounts one's own account, at the portal or at the desk. Somebody who must do something first gets
 // only the page for that.
 func mountOwnAccount(
-	add func(string, site.Handler), at string, self func(site.Stage,
-		site.DeskHandler) site.Handler,
+	add func(string, site.Handler), at string, self func(site.Stage, site.DeskHandler) site.Handler,
 	own *accountPages, history *historyPages,
 ) {
 	add("GET "+at, self(site.StageNone, own.overview))

@@ -237,7 +237,7 @@ func (p *pages) sendStatement(c *site.Request, s statement, office string) error
 	form := sheet.Form{
 		Name: c.In(s.Name), Above: append([]string{strings.ToUpper(c.In(s.Title)), s.over(c.Lang, office), c.In(s.Basis)},
 			s.notes...),
-		Rows: [][]any{nil}, Below: ui.Heads(c.Lang, "figures.made_by", "figures.head"),
+		Rows: [][]any{nil}, Below: []string{c.Lang.T("figures.made_by"), c.Lang.T("figures.head")},
 	}
 	for _, f := range s.total(c) {
 		form.Head = append(form.Head, sheet.Heading{Text: f.Label, Width: 28})

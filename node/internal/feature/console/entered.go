@@ -71,7 +71,6 @@ func showEntered(s stewardRequest) error {
 		return err
 	}
 	if posted != nil {
-
 		id, err := adoptEntered(s, all, posted)
 		if err == nil {
 			return s.redirect("/drafts/" + id)

@@ -113,8 +113,7 @@ func sentOn(i *mailroom.Item) directory.Date {
 
 // dispatchList sends the list of what the carrier got on a day: as a print, or as a workbook.
 func (h *mailPages) dispatchList(c *site.Request, a directory.Account) error {
-	day := directory.Date(c.Param("day"))
-	day = cmp.Or(day, c.Date())
+	day := cmp.Or(directory.Date(c.Param("day")), c.Date())
 	if day.Validate() != nil {
 		return site.ErrNotFound
 	}

@@ -38,7 +38,8 @@ func (h *listPages) sought(c *site.Request, typed string) (words string, faults 
 	return cmp.Or(h.branch.FiledAs(input.Code(words)), words), site.SearchFaults(c.Lang, words)
 }
 
-// find opens the dossier whose code was given, and otherwise the list of what was found.
+// find opens the dossier whose code was given, and otherwise the list of what was found. It takes a card,
+// a receipt's QR code, a code, a name or a phone.
 func (h *listPages) find(c *site.Request, a directory.Account) error {
 	v, err := c.Query()
 	if err != nil {

@@ -20,7 +20,7 @@ import (
 	"motcua/node/view"
 )
 
-// listPages show the desk its work of today and its lists of dossiers.
+// listPages show the desk its work of today and its lists of dossiers, and answer its search box.
 type listPages struct {
 	branch *bridge.Branch
 	slots  *Slots

@@ -332,8 +332,7 @@ func (fp *figurePages) counted(c *site.Request, a directory.Account) error {
 	back.Procedure, back.Requests, back.ForOthers = "", false, false
 	out := Counted{
 		Heading: c.Lang.T("cell." + cell.String()), Back: figuresURL(c, "", back),
-		Lead: c.Lang.N("figures.dossiers", total) + ", " +
-			periodWords(c.Lang, in),
+		Lead: c.Lang.N("figures.dossiers", total) + ", " + periodWords(c.Lang, in),
 	}
 	if in.Field != "" {
 		out.Lead = c.Lookup.FieldName(c, in.Field) + ": " + out.Lead
@@ -349,7 +348,7 @@ func (fp *figurePages) counted(c *site.Request, a directory.Account) error {
 
 func (fp *figurePages) countedCase(c *site.Request, l figures.CountedLine) CountedCase {
 	out := CountedCase{
-		Code: l.Code, URL: dossierURL(c, l.Chain),
+		Code: l.Code, URL: c.DeskURL(l.Chain),
 		Applicant: cmp.Or(party.OfRow(l.Row).String(), l.Applicant),
 		Procedure: c.In(l.Line.Procedure),
 		Begun:     time.UnixMilli(l.Begun), Late: l.Late,
@@ -425,7 +424,7 @@ func (fp *figurePages) statutory(
 		Name:  c.In(form.Name),
 		Above: append(append(about, c.Lang.T("figures.unit"), c.In(form.Basis)), figuresNotes(c, in, f)...),
 		Head:  append([]sheet.Heading{first}, headings(c, form.Columns)...),
-		Below: ui.Heads(c.Lang, "figures.made_by", "figures.head"),
+		Below: []string{c.Lang.T("figures.made_by"), c.Lang.T("figures.head")},
 	}
 
 	lines := figureLines(c, in, f, form, sources)

@@ -94,7 +94,7 @@ func (h *leadPages) addMatters(c *site.Request, a directory.Account, out *Lead) 
 func (h *leadPages) addApology(c *site.Request, a directory.Account, all []matter, out *Lead) {
 	for i, shown := range out.Matters {
 		m := all[i]
-		at := dossierURL(c, m.Chain) + "/" + act.Of(act.Extended).Name
+		at := c.DeskURL(m.Chain) + "/" + act.Of(act.Extended).Name
 		if !m.Overdue || !ledger.Bucket(m.Row.Bucket).HasDue() || shown.Act.URL == at {
 			continue
 		}
@@ -151,7 +151,7 @@ func (h *leadPages) inWords(c *site.Request, a directory.Account, all []matter) 
 
 func (h *leadPages) matterOf(c *site.Request, a directory.Account, roster *team.Roster, m matter) Matter {
 	out := Matter{
-		Who: ui.Link{URL: dossierURL(c, m.Chain), Label: cmp.Or(m.Applicant, m.Code)}, Procedure: c.In(m.Procedure),
+		Who: ui.Link{URL: c.DeskURL(m.Chain), Label: cmp.Or(m.Applicant, m.Code)}, Procedure: c.In(m.Procedure),
 		Left: present.TimeLeft(c, m.Summary),
 	}
 	if r := m.raised; r != nil && r.Stall.Kind == stall.Unheeded {
@@ -251,7 +251,7 @@ func holding(c *site.Request, roster *team.Roster, r *store.Row) string {
 
 // remedy is what the head can do about a chain in progress.
 func (h *leadPages) remedy(c *site.Request, a directory.Account, roster *team.Roster, x figures.Course) ui.Link {
-	now, at := x.Legs[len(x.Legs)-1], dossierURL(c, x.Row.Chain)
+	now, at := x.Legs[len(x.Legs)-1], c.DeskURL(x.Row.Chain)
 	decides := h.rights.WorksOn(a, x.Row) && slices.ContainsFunc(x.Procedure.Route, func(s directory.Step) bool {
 		return s.ID == now.Step && s.Kind == directory.StepDecide
 	})

@@ -210,7 +210,7 @@ func raisedURL(c *site.Request, x watch.Raised) string {
 	case stall.Unheeded:
 		return c.Base() + "/desk/complaints"
 	}
-	return dossierURL(c, x.Row.Chain)
+	return c.DeskURL(x.Row.Chain)
 }
 
 func (h *EscalationPages) belowSection(c *site.Request, a directory.Account, all []stall.Case) ui.BoardSection {

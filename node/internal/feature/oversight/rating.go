@@ -143,7 +143,7 @@ func (h *ratingPages) opinions(c *site.Request, a directory.Account) error {
 			Before: before,
 			At:     time.UnixMilli(r.At), Grade: c.Lang.T("rate.grade_" + strconv.Itoa(int(r.Grade))),
 			Bad: r.Grade == peer.Dissatisfied, Why: strings.Join(complaintsOf(c.Lang, r.Opinion), "; "), Words: r.Words,
-			Code: r.Code, URL: dossierURL(c, r.Chain), Procedure: c.In(r.Procedure),
+			Code: r.Code, URL: c.DeskURL(r.Chain), Procedure: c.In(r.Procedure),
 		})
 	}
 	return c.Show(out)

@@ -17,8 +17,6 @@ type Opinions struct {
 	Lines           []Opinion
 
 	Pages ui.Pager
-
-	// Deprecated: the page does not show what follows.
 }
 
 // Opinion is one applicant's rating.

@@ -31,10 +31,6 @@ func whyURL(c *site.Request, chain digest.Digest) string {
 	return c.Base() + "/desk/time/" + chain.String()
 }
 
-func dossierURL(c *site.Request, chain digest.Digest) string {
-	return c.DeskURL(chain)
-}
-
 func (h *whyPages) keeper(c *site.Request, k report.Keeper) string {
 	switch k.Party {
 	case report.Another:
@@ -128,7 +124,7 @@ func (h *whyPages) show(c *site.Request, a directory.Account) error {
 	if err != nil {
 		return err
 	}
-	code, at := ledger.LineCode(x.Row), dossierURL(c, v.Chain)
+	code, at := ledger.LineCode(x.Row), c.DeskURL(v.Chain)
 	out := ui.Board{
 		Over: c.Short(x.Procedure) + " – " + party.OfRow(x.Row).String(), Heading: c.Lang.T("why.title", code), Back: at,
 		Sections: []ui.BoardSection{h.parts(c, x), h.legs(c, x), dueSection(c, v)},

@@ -25,7 +25,7 @@ import (
 	"motcua/node/view"
 )
 
-// myPages show citizens their own dossiers.
+// myPages show citizens their own dossiers, and let them reply and withdraw.
 type myPages struct {
 	auth     *site.Auth
 	drafts   *office.Drafts

@@ -18,6 +18,7 @@ import (
 	"motcua/node/view"
 )
 
+// calendar gives the next date of a dossier to the applicant's calendar.
 func (h *myPages) calendar(c *site.Request, who premises.Citizen) error {
 	v, err := h.portal.MyDossier(c.R.Context(), who, c.R.PathValue("code"))
 	if err != nil {

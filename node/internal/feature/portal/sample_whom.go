@@ -21,7 +21,7 @@ func sampleWhom(s *sampler.Sampler) {
 	list.Warnings = []string{l.T("mandate.as_of", l.Time(s.Now))}
 	list.Sections = []ui.CardSection{{Title: l.T("mandate.people"), Cards: []ui.Card{{
 		Title: l.T("mandate.between", user, firm), Code: code, Tag: site.Tag(l, "mandate.in_force", text.Good),
-		Lines: ui.Heads(l, "mandate.all", "mandate.send"), Advice: l.T("mandate.pass_code"),
+		Lines: []string{l.T("mandate.all"), l.T("mandate.send")}, Advice: l.T("mandate.pass_code"),
 		Links: []ui.Link{sampler.Link(s, "mandate.open"), sampler.Link(s, "mandate.end")},
 	}}}}
 	s.Add("whom-mandates-offline", firm, list)

@@ -74,7 +74,7 @@ func SendDOCX(c *site.Request, files formprint.Files, f formprint.Filing) error 
 	return nil
 }
 
-// blank is the form in force, for anybody.
+// sendBlankForm sends the form in force, for anybody.
 func sendBlankForm(c *site.Request) error {
 	p, ok := c.Lookup.Procedures.Current(c.R.PathValue("code"), c.Date())
 	if !ok {

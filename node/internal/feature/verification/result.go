@@ -17,6 +17,7 @@ import (
 	"motcua/node/text"
 )
 
+// check verifies a result for its applicant, as the page of evidence would.
 func (h *wholePages) check(c *site.Request, who premises.Citizen) error {
 	blob, err := c.PathDigest("blob")
 	if err != nil {

@@ -18,7 +18,7 @@ import (
 	"motcua/node/view"
 )
 
-// wholePages hand out a whole dossier: its evidence and its files in one archive.
+// wholePages hand out a whole dossier: its evidence and its files in one archive. They also check one result.
 type wholePages struct {
 	*evidencePages
 	desk         *view.Desk

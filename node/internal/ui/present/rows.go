@@ -82,7 +82,7 @@ func AnswerRow(c *site.Request, f *form.Form, r form.Row) ui.Row {
 func FilledRows(l text.Lang, pairs ...string) (rows []ui.Row) {
 	for p := range slices.Chunk(pairs, 2) {
 		if p[1] != "" {
-			rows = append(rows, ui.Rows(l, p[0], p[1])...)
+			rows = append(rows, ui.Row{Label: l.T(p[0]), Value: p[1]})
 		}
 	}
 	return rows
