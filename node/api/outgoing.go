@@ -63,7 +63,8 @@ func (s *service) listOutgoing(c *call, q outgoingQuery) (outgoingSeries, error)
 		d := l.Of
 		out.Documents = append(out.Documents, outgoingDocument{
 			Number: d.Number, Date: directory.DateOf(time.UnixMilli(l.At)), Title: d.Title, Signatory: d.Signatory,
-			Recipient: c.name(d.Recipient), Dossier: d.Chain, Typed: d.Typed, Signed: d.Digital, Amended: amendmentOf(l.Amended),
+			Recipient: c.name(d.Recipient), Dossier: d.Chain, Typed: d.Typed, Signed: d.Digital,
+			Amended: amendmentOf(l.Amended),
 		})
 	}
 	return out, cmp.Or(err, s.recordList(c, each(out.Documents, func(d outgoingDocument) digest.Digest {

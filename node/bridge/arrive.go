@@ -7,6 +7,7 @@ import (
 
 	"motcua/node/content"
 	"motcua/node/dossier"
+	"motcua/node/internal/records/lifecycle"
 	"motcua/node/ledger"
 	"motcua/node/store"
 )
@@ -42,7 +43,7 @@ func (br *Branch) takeFiling(_ context.Context, f filing) (ledger.Change, error)
 
 // Origin is the nation's code of a submission that was filed at the Portal, else "".
 func (br *Branch) Origin(submission string) string {
-	code, _ := get(br.Line, origins, submission) // a page does without it
+	code, _ := lifecycle.Get(br.Store, origins, submission) // a page does without it
 	return code
 }
 
@@ -67,7 +68,7 @@ const wishes store.Book[bool] = "bridge/wishes"
 
 func (br *Branch) takeWish(ctx context.Context, w wish) (c ledger.Change, err error) {
 	name := w.Reply.Chain.String() + w.ID
-	if judged, err := get(br.Line, wishes, name); err != nil || judged {
+	if judged, err := lifecycle.Get(br.Store, wishes, name); err != nil || judged {
 		return c, err
 	}
 	c, err = br.reply(ctx, w)

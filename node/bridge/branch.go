@@ -126,7 +126,7 @@ func (br *Branch) nationsLook(purpose string) sheet.Look {
 }
 
 func (br *Branch) noteVisitor(ctx context.Context, from string) error {
-	last, err := get(br.Line, visitors, from)
+	last, err := lifecycle.Get(br.Store, visitors, from)
 	if err != nil || br.Now().Sub(time.UnixMilli(last)) < time.Hour {
 		return err
 	}

@@ -9,6 +9,7 @@ import (
 	"motcua/directory"
 	"motcua/node/internal/base/atom"
 	"motcua/node/internal/provider/probe"
+	"motcua/node/internal/records/lifecycle"
 	"motcua/node/national"
 	"motcua/node/notice"
 	"motcua/node/premises"
@@ -73,7 +74,7 @@ func (b *Bridge) Connect(c *national.Client, patience time.Duration) {
 		return
 	}
 	c.Names = func() national.Names {
-		names, _ := get(b.Line, renamed, "") // without them the nation refuses, and that is shown
+		names, _ := lifecycle.Get(b.Store, renamed, "") // without them the nation refuses, and that is shown
 		return names
 	}
 	atom.Store(&b.nation, &Nation{c, c, c, c, patience, c})

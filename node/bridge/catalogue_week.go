@@ -71,7 +71,7 @@ func RecordsAsOf(t *store.Tx) (time.Time, error) {
 
 // fetchRecords does a few calls of the week's round. It rests while the nation fails.
 func (s *shelf) fetchRecords(ctx context.Context, n *Nation) error {
-	round, err := get(s.Line, portalRounds, "")
+	round, err := lifecycle.Get(s.Store, portalRounds, "")
 	isDue := s.Now().Sub(time.UnixMilli(round.Began)).Abs() >= week
 	if err != nil || round.Done && !isDue || healthOf(s.Bridge).failing() {
 		return err

@@ -7,6 +7,7 @@ import (
 	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/node/dossier"
+	"motcua/node/internal/records/lifecycle"
 )
 
 // What the payment platform's adapter needs to know of the nation's codes.
@@ -14,7 +15,7 @@ import (
 // Locate returns the office of a dossier that the nation names, and the code by which that office knows it. The
 // office is "" if the code tells none.
 func (b *Bridge) Locate(code string) (office directory.OfficeCode, own string, _ error) {
-	r, err := get(b.Line, records, code)
+	r, err := lifecycle.Get(b.Store, records, code)
 	if r.Office != "" || err != nil {
 		return b.Routes.StandsFor(directory.OfficeCode(r.Office)), cmp.Or(r.Dossier.Slip, r.Alias, code), err
 	}

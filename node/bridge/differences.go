@@ -210,7 +210,7 @@ func (b *Bridge) Names(actor directory.Account) (national.Names, error) {
 	if err := b.requireLeader(actor); err != nil {
 		return nil, err
 	}
-	return get(b.Line, renamed, "")
+	return lifecycle.Get(b.Store, renamed, "")
 }
 
 // Stuck counts, for who steers, the differences that time does not mend.

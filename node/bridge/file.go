@@ -10,6 +10,7 @@ import (
 	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/node/dossier"
+	"motcua/node/internal/records/lifecycle"
 	"motcua/node/ledger"
 	"motcua/node/peer"
 	"motcua/node/premises"
@@ -83,7 +84,7 @@ func (br *Branch) filesOf(chain digest.Digest) (files []dossier.Attachment, _ er
 
 // Result opens a paper or result whose address the nation was given, until that address ends.
 func (b *Bridge) Result(ctx context.Context, code, ticket string) (peer.File, io.Reader, error) {
-	r, err := get(b.Line, records, code)
+	r, err := lifecycle.Get(b.Store, records, code)
 	if err != nil || r.Chain.IsZero() {
 		return peer.File{}, nil, cmp.Or(err, noResult())
 	}

@@ -12,7 +12,6 @@ import (
 	"motcua/node/ledger"
 	"motcua/node/peer"
 	"motcua/node/premises"
-	"motcua/node/store"
 )
 
 // The topics of questions.
@@ -68,7 +67,7 @@ func (l *Line) requireBridge(from string) error {
 }
 
 func (l *Line) wasBridge(office string) bool {
-	last, _ := get(l, visitors, office) // a message that is refused for this comes again
+	last, _ := lifecycle.Get(l.Store, visitors, office) // a message that is refused for this comes again
 	return l.Now().Sub(time.UnixMilli(last)) < 7*day
 }
 
@@ -90,11 +89,6 @@ func ask[A any](ctx context.Context, l *Line, office, topic string, question any
 type nothing struct{}
 
 const day = 24 * time.Hour
-
-// get returns a value of a book, the zero value if there is none.
-func get[T any](l *Line, b store.Book[T], name string) (T, error) {
-	return lifecycle.Get(l.Store, b, name)
-}
 
 // crew runs a bounded number of jobs at once, and keeps the first error.
 type crew struct {

@@ -63,7 +63,7 @@ func (b *Bridge) BeginAnew(ctx context.Context) error {
 }
 
 func (m *mail) fetch(ctx context.Context, n *Nation) error {
-	last, err := get(m.Line, lastLetter, "")
+	last, err := lifecycle.Get(m.Store, lastLetter, "")
 	if err != nil || m.Now().UnixMilli() < m.notBefore.Load() {
 		return err
 	}
@@ -149,7 +149,7 @@ func (m *mail) place(ctx context.Context, p *placing) (*Stray, error) {
 // again returns the letter of a stray. One of the mailbox is not kept here, and is fetched again.
 func (m *mail) again(ctx context.Context, n *Nation, s Stray) (*placing, error) {
 	if s.Letter == PushedLetter {
-		p, err := get(m.Line, keptPushes, s.ID)
+		p, err := lifecycle.Get(m.Store, keptPushes, s.ID)
 		if err != nil || p.Kind == "" {
 			return nil, cmp.Or(err, refusal("national.no_letter"))
 		}
@@ -185,12 +185,12 @@ func (m *mail) retryStrays(ctx context.Context, n *Nation) error {
 // mayPass tells whether time may have mended a stray, or an office has reported that it has the filing.
 func (m *mail) mayPass(s Stray) bool {
 	if s.Cause == NoDossier && s.Letter == PushedLetter {
-		r, _ := get(m.Line, records, s.Code) // it is read again at the next turn
+		r, _ := lifecycle.Get(m.Store, records, s.Code) // it is read again at the next turn
 		return !r.Chain.IsZero()
 	}
 	if s.Cause == NoDossier || s.Cause == NotPassed {
 		return m.Now().Sub(time.UnixMilli(s.Since)) < day
 	}
-	code, _ := get(m.Line, passed, aliasOf(s.Code)) // it is read again at the next turn
+	code, _ := lifecycle.Get(m.Store, passed, aliasOf(s.Code)) // it is read again at the next turn
 	return s.Cause == NotFetched || s.Kind == national.KindFiling && code != ""
 }

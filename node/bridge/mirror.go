@@ -184,7 +184,7 @@ func (m Mirror) put(t *store.Tx) error {
 // been moved or restored before it had sent it.
 func (ms *Mirrors) take(ctx context.Context, m Mirror) (ledger.Change, error) {
 	c := ledger.Change{Extra: m.merge}
-	old, err := get(ms.Line, mirrors, m.Code)
+	old, err := lifecycle.Get(ms.Store, mirrors, m.Code)
 	if err == nil && m.State == national.Done && old.Standing() != old.State {
 		err = ms.Post.Send(ctx, &c, ms.bridge(), topicHanded, Mirror{Code: m.Code, Handed: old.Handed})
 	}
@@ -321,7 +321,7 @@ func (ms *Mirrors) seenBy(a directory.Account) func(Mirror) bool {
 
 // Open returns one, and records the look.
 func (ms *Mirrors) Open(ctx context.Context, a directory.Account, code string) (Mirror, error) {
-	m, err := get(ms.Line, mirrors, code)
+	m, err := lifecycle.Get(ms.Store, mirrors, code)
 	if err != nil || m.Code == "" || !ms.sees(a, m) {
 		return Mirror{}, premises.AsNotFound("open", cmp.Or(err, store.ErrNotFound))
 	}

@@ -104,7 +104,7 @@ func (h *health) judge(ctx context.Context, n *Nation) error {
 	answered, silent, failures := h.answered, h.silent, h.failures
 	h.mu.Unlock()
 	o, err := h.noticed()
-	known, errKnown := get(h.Line, everAnswered, "")
+	known, errKnown := lifecycle.Get(h.Store, everAnswered, "")
 	down := silent > 0 && failures >= minFailures && h.Now().Sub(time.UnixMilli(silent)) >= n.Patience
 	switch err = cmp.Or(err, errKnown); {
 	case err != nil:

@@ -21,6 +21,7 @@ import (
 	"motcua/node/internal/base/lazy"
 	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/casework/inbox"
+	"motcua/node/internal/records/lifecycle"
 	"motcua/node/ledger"
 	"motcua/node/national"
 	"motcua/node/premises"
@@ -110,7 +111,7 @@ func (p *placing) addressee() (string, error) {
 
 func (p *placing) filing(ctx context.Context, f national.Filing) error {
 	alias := aliasOf(p.Letter.Code)
-	if code, err := get(p.Line, passed, alias); err != nil || code != "" {
+	if code, err := lifecycle.Get(p.Store, passed, alias); err != nil || code != "" {
 		return err
 	}
 	if err := p.findOffice(f); err != nil {
@@ -257,7 +258,7 @@ func (p *placing) paper(ctx context.Context, paper national.Paper) (f dossier.At
 
 // tax passes news of land tax to the office of its dossier.
 func (p *placing) tax(ctx context.Context, lines []national.LandTax) error {
-	r, err := get(p.Line, records, p.Letter.Code)
+	r, err := lifecycle.Get(p.Store, records, p.Letter.Code)
 	if err != nil {
 		return err
 	}
@@ -269,7 +270,7 @@ func (p *placing) tax(ctx context.Context, lines []national.LandTax) error {
 }
 
 func (p *placing) wish(ctx context.Context, w national.Wish) error {
-	r, err := get(p.Line, records, p.Letter.Code)
+	r, err := lifecycle.Get(p.Store, records, p.Letter.Code)
 	if err = cmp.Or(err, requireFields(p, map[string]bool{"MaYeuCau": codeForm().MatchString(w.ID)})); err != nil {
 		return err
 	}
@@ -305,7 +306,7 @@ func (p *placing) payment(ctx context.Context, m national.Payment) error {
 	if notNumber == nil && outcome != 0 {
 		return nil // it failed, or the payer gave up
 	}
-	r, err := get(p.Line, records, p.Letter.Code)
+	r, err := lifecycle.Get(p.Store, records, p.Letter.Code)
 	p.Office = cmp.Or(r.Office, p.Office)
 	to, errTo := p.addressee()
 	err = cmp.Or(err, errTo, requireFields(p, map[string]bool{

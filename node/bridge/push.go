@@ -176,10 +176,10 @@ func filingID(p national.Push) string {
 
 // kindOf is the kind of letter that a pushed filing is, "" for a repeat. It also returns the record under its code.
 func (m *mail) kindOf(code, id string) (kind string, r record, _ error) {
-	seen, errSeen := get(m.Line, seenPushes, code+"/"+id)
-	origin, errPassed := get(m.Line, passed, aliasOf(code))
+	seen, errSeen := lifecycle.Get(m.Store, seenPushes, code+"/"+id)
+	origin, errPassed := lifecycle.Get(m.Store, passed, aliasOf(code))
 	here, errHere := m.hasPushed(code)
-	r, err := get(m.Line, records, code)
+	r, err := lifecycle.Get(m.Store, records, code)
 	switch {
 	case seen != "":
 	case origin == "":
@@ -220,8 +220,8 @@ func (m *mail) takeTaxes(ctx context.Context, n *Nation, lines []national.LandTa
 	for _, lines := range byNotice(lines) {
 		k := &keptPush{Kind: kindTax, Code: lines[0].Dossier, Body: jsonOf(lines), Received: m.Now().UnixMilli()}
 		id := digest.Of(k.Body).String()
-		seen, err := get(m.Line, seenPushes, k.Code+"/"+id)
-		kept, errKept := get(m.Line, keptPushes, id)
+		seen, err := lifecycle.Get(m.Store, seenPushes, k.Code+"/"+id)
+		kept, errKept := lifecycle.Get(m.Store, keptPushes, id)
 		var stray *Stray
 		if err = cmp.Or(err, errKept); err == nil && (seen == "" || kept.Kind != "") {
 			stray, err = m.place(ctx, k.placing(n, id))

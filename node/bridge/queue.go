@@ -103,8 +103,9 @@ func (q *queue) due(from string) (codes []string, err error) {
 }
 
 func (q *queue) attempt(ctx context.Context, n *Nation, code string) error {
-	w, err := get(q.Line, waiting, code) // before the record, so that a change in between counts as a further turn
-	r, errRecord := get(q.Line, records, code)
+	// This is read before the record, so that a change in between counts as a further turn.
+	w, err := lifecycle.Get(q.Store, waiting, code)
+	r, errRecord := lifecycle.Get(q.Store, records, code)
 	if err = cmp.Or(err, errRecord); err != nil || healthOf(q.Bridge).failing() {
 		return err
 	}
@@ -171,7 +172,7 @@ func (q *queue) beginRound(ctx context.Context, office string, whole bool) error
 }
 
 func (q *queue) advanceRounds(ctx context.Context, n *Nation) error {
-	last, err := get(q.Line, rounds, "")
+	last, err := lifecycle.Get(q.Store, rounds, "")
 	if err == nil && !n.byFront() && (last.Over || last.Begun == 0) && q.Now().Sub(time.UnixMilli(last.Begun)) > day {
 		err = q.beginRound(ctx, "", false)
 	}

@@ -97,7 +97,7 @@ func (s *sending) compare(ctx context.Context) error {
 	}
 	if !s.listed {
 		var sent int
-		sent, err = get(s.Line, sentSteps, s.Dossier.Code)
+		sent, err = lifecycle.Get(s.Store, sentSteps, s.Dossier.Code)
 		s.lacking = s.Steps[min(sent, len(s.Steps)):]
 	}
 	s.found.Steps = len(s.lacking)
@@ -116,7 +116,7 @@ func (s *sending) send(ctx context.Context) error {
 
 // sendToFront is send without a comparison. A dossier that the front takes as unknown needs all its steps.
 func (s *sending) sendToFront(ctx context.Context) error {
-	sent, err := get(s.Line, sentSteps, s.Dossier.Code)
+	sent, err := lifecycle.Get(s.Store, sentSteps, s.Dossier.Code)
 	inserted := false
 	if err == nil && !s.StepsOnly {
 		inserted, err = s.nation.client.Upsert(ctx, s.Dossier)

@@ -118,7 +118,7 @@ func refusal(key string, args ...any) error {
 
 // Stray returns an open stray to a leader of the bridge's office.
 func (b *Bridge) Stray(actor directory.Account, id string) (Stray, error) {
-	s, err := get(b.Line, openStrays, id)
+	s, err := lifecycle.Get(b.Store, openStrays, id)
 	if err == nil && s.ID == "" {
 		err = directory.Errorf("bridge", directory.NotFound, "this difference is settled")
 	}

@@ -226,7 +226,7 @@ func (br *Branch) giveTaxes(ctx context.Context, root digest.Digest) error {
 	news, errNews := br.Taxes(root)
 	to := d.Root.Answers()
 	name := fmt.Sprint(to, "/taxes/", root, len(news))
-	gone, errGiven := get(br.Line, given, name)
+	gone, errGiven := lifecycle.Get(br.Store, given, name)
 	succeeds := slices.Contains(directory.Standing(br.Code, br.Today(), br.Directory.Office), directory.OfficeCode(to))
 	if err = cmp.Or(err, errNews, errGiven); err != nil || gone || !succeeds {
 		return err

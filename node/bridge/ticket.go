@@ -10,6 +10,7 @@ import (
 	"strings"
 	"time"
 
+	"motcua/node/internal/records/lifecycle"
 	"motcua/node/store"
 )
 
@@ -26,7 +27,7 @@ const releasedLife = 30 * day
 
 // ticketKey returns the key, and makes it at its first use.
 func (b *Bridge) ticketKey(ctx context.Context) (ticketKey, error) {
-	k, err := get(b.Line, ticketKeys, "")
+	k, err := lifecycle.Get(b.Store, ticketKeys, "")
 	if err != nil || k.Secret != "" {
 		return k, err
 	}

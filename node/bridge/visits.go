@@ -140,7 +140,7 @@ func (v *visits) read(
 	if again {
 		err = lifecycle.Put(ctx, v.Store, cursors, cursor, store.Position{})
 	} else {
-		q.After, err = get(v.Line, cursors, cursor)
+		q.After, err = lifecycle.Get(v.Store, cursors, cursor)
 	}
 	for n := (news{More: true}); err == nil && n.More; q = (visit{After: n.Last, Most: min(2*q.Most, maxVisit)}) {
 		if n, err = ask[news](ctx, v.Line, office, topic, q); n.Lost {

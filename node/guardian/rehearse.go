@@ -125,6 +125,7 @@ func (s *Streamer) CheckPaper(ctx context.Context, f guardian.File) error {
 // ErrTooEarly is returned for a point in time before the oldest backup that is kept.
 var ErrTooEarly = errors.New("no backup that is kept goes back to that time; name a later one")
 
+// chooseAmong returns the last segment that a guardian has, or the last that was cut by s.At. Number is 0 for none.
 func (s Source) chooseAmong(c *guardian.Session, heads []guardian.Head) (best guardian.Head, err error) {
 	if s.Point != "" {
 		return s.headOfPoint(c, heads)

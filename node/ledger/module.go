@@ -92,12 +92,9 @@ func dossierTables() []lifecycle.Table {
 }
 
 func logTables() []lifecycle.Table {
-	gap := lifecycle.Lost(directory.Text{
-		VI: "Ghi khoảng thời gian bị thiếu vào biên bản sự cố.",
-		EN: "Note the missing period in the incident report.",
-	})
 	return []lifecycle.Table{
-		officeTable(store.CorePlace("log"), directory.Text{VI: "Nhật ký của cơ quan", EN: "The office's logs"}, gap),
+		officeTable(store.CorePlace("log"), directory.Text{VI: "Nhật ký của cơ quan", EN: "The office's logs"},
+			lifecycle.LostLog),
 		{
 			Place:   store.CorePlace("access log"),
 			Title:   directory.Text{VI: "Nhật ký truy cập", EN: "Access log"},
@@ -105,7 +102,7 @@ func logTables() []lifecycle.Table {
 			Persons: lifecycle.OfDossier,
 			Kept:    lifecycle.Scheduled(retention.Looks, store.WalkLooks),
 			Merger:  lifecycle.Follows,
-			Loss:    gap,
+			Loss:    lifecycle.LostLog,
 		},
 	}
 }

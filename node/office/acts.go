@@ -58,7 +58,7 @@ type Acts struct {
 	entries  *certify.Books // follow the bills of their dossiers
 }
 
-// decider makes the event of an act, and names the files that come with it.
+// decider makes the event of an act.
 type decider = func(ledger.Held, dossier.Act) (dossier.Event, error)
 
 // perform is the shape of every act on a chain of this office: load, decide, sign, append.

@@ -80,6 +80,7 @@ func (ps *Post) followScan(ctx context.Context, c *ledger.Change, root dossier.S
 
 // chainsBelow are the chains of a dossier's children that are here. They go with a correction: an office that has done
 // its part learns from the root chain which of them have ended, and its evidence must have those ends.
+// Brought are chains that are not stored yet.
 func chainsBelow(ps *Post, s dossier.State, brought ...[]dossier.Signed) (kids [][]dossier.Signed, err error) {
 	return lifecycle.View(ps.Store, func(t *store.Tx) ([][]dossier.Signed, error) {
 		return ledger.Below(t, s, brought...)

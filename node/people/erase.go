@@ -71,7 +71,7 @@ func (ac *Accounts) followErased(ctx context.Context) error {
 	if ac.Servers.Erasures == nil {
 		return nil
 	}
-	known, err := readRow(ac.Store, erasedUpTo, "")
+	known, err := lifecycle.Get(ac.Store, erasedUpTo, "")
 	if err = ledger.UnlessDamaged(err); err != nil {
 		return err
 	}

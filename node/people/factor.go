@@ -10,6 +10,7 @@ import (
 	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/directory/client"
+	"motcua/node/internal/records/lifecycle"
 	"motcua/node/premises"
 	"motcua/node/session"
 	"motcua/node/store"
@@ -121,7 +122,7 @@ func (si *SignIns) NoteSynced(ctx context.Context, id directory.AccountID, facto
 }
 
 func (si *SignIns) isSynced(id directory.AccountID, factor string) bool {
-	synced, err := readRow(si.Store, syncedKeys, string(id)+"/"+factor)
+	synced, err := lifecycle.Get(si.Store, syncedKeys, string(id)+"/"+factor)
 	return synced && err == nil
 }
 

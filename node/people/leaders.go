@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"motcua/directory"
+	"motcua/node/internal/records/lifecycle"
 	"motcua/node/ledger"
 	"motcua/node/store"
 )
@@ -62,7 +63,7 @@ func (rt *Rights) LeaderGapEnd() (directory.Date, error) {
 		return "", fmt.Errorf("read the staff: %w", err)
 	}
 
-	kept, err := readRow(rt.Store, storedLeaders, "")
+	kept, err := lifecycle.Get(rt.Store, storedLeaders, "")
 	if ledger.UnlessDamaged(err) != nil {
 		return "", fmt.Errorf("read the office's leaders: %w", err)
 	}

@@ -23,17 +23,12 @@ type localAccess struct {
 
 const localAccesses = store.Book[localAccess]("people/local-access") // by account
 
-// readRow returns a row of a book as it is now. It is zero if there is none.
-func readRow[T any](in *store.Store, book store.Book[T], name string) (row T, err error) {
-	return lifecycle.Get(in, book, name)
-}
-
 // isBarred takes a row that cannot be read for a bar, which an admin can lift.
 func isBarred(in *store.Store, a directory.Account) bool {
 	if a.Kind != directory.Staff {
 		return false
 	}
-	x, err := readRow(in, localAccesses, string(a.ID))
+	x, err := lifecycle.Get(in, localAccesses, string(a.ID))
 	return x.Barred || err != nil
 }
 
@@ -112,7 +107,7 @@ func forgetAccess(t *store.Tx, staff []directory.Account) error {
 // pastOfflineLimit tells whether the days of the policy have passed since the last roster, and since another time in
 // Unix seconds.
 func (ac *Accounts) pastOfflineLimit(since int64) bool {
-	kept, err := readRow(ac.Store, storedSafeguards, "")
+	kept, err := lifecycle.Get(ac.Store, storedSafeguards, "")
 	if err != nil {
 		ac.Log.Error("offline limit not read", "err", err)
 	}
@@ -125,7 +120,7 @@ func (ac *Accounts) Stale(a directory.Account) bool {
 	if !ac.pastOfflineLimit(0) || ac.Rights.IsAdmin(a) {
 		return false
 	}
-	x, _ := readRow(ac.Store, localAccesses, string(a.ID)) // a row that cannot be read confirms nothing
+	x, _ := lifecycle.Get(ac.Store, localAccesses, string(a.ID)) // a row that cannot be read confirms nothing
 	return ac.pastOfflineLimit(x.Confirmed)
 }
 

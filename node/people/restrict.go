@@ -12,6 +12,7 @@ import (
 	"motcua/directory"
 	"motcua/directory/client"
 	"motcua/directory/command"
+	"motcua/node/internal/records/lifecycle"
 	"motcua/node/ledger"
 	"motcua/node/premises"
 	"motcua/node/store"
@@ -93,7 +94,7 @@ func (ac *Accounts) restrictAgain(ctx context.Context) error {
 	if !ok || epoch == 0 {
 		return nil
 	}
-	done, err := readRow(ac.Store, recovered, "")
+	done, err := lifecycle.Get(ac.Store, recovered, "")
 	if ledger.UnlessDamaged(err) != nil {
 		return err
 	}

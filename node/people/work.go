@@ -53,8 +53,12 @@ func Receiving(p directory.Procedure, first string) []directory.Work {
 
 // feeWork is the work of the desk that goes with money.
 func feeWork(p directory.Procedure) []directory.Work {
-	p.Route = p.Route[max(0, len(p.Route)-1):] // the last step alone
-	return routeWork(p)
+	last := p.Route[max(0, len(p.Route)-1):]
+	out := []directory.Work{Accepting(p)}
+	for _, st := range last {
+		out = append(out, workOn(p, st))
+	}
+	return out
 }
 
 // returning is the work of the last step, which returns the result.

@@ -30,7 +30,7 @@ type BridgeOrder struct {
 type outside struct{ *parts }
 
 func (o outside) routes(mux *http.ServeMux) {
-	mux.HandleFunc("POST /bridge", withRequest(16<<10, o.adminBridge))
+	mux.HandleFunc("POST /bridge", withRequest(16<<10, o.orderBridge))
 	o.paymentRoutes(mux)
 	mux.HandleFunc("GET /bridge/catalogue", func(w http.ResponseWriter, r *http.Request) {
 		all, err := o.office.Bridge.Lacking(r.Context())
@@ -70,7 +70,7 @@ func (o outside) connect() {
 	o.office.Bridge.Connect(client, cmp.Or(s.Patience, 2*time.Minute))
 }
 
-func (o outside) adminBridge(ctx context.Context, in BridgeOrder) (_ bridge.Differences, err error) {
+func (o outside) orderBridge(ctx context.Context, in BridgeOrder) (_ bridge.Differences, err error) {
 	if in.Connect != nil {
 		err = o.changeBridge(ctx, *in.Connect)
 	}

@@ -25,8 +25,8 @@ type PaymentStatus = checkout.Status
 type BankSettings = bankfeed.Settings
 
 func (o outside) paymentRoutes(mux *http.ServeMux) {
-	mux.HandleFunc("POST /bank", withRequest(16<<10, o.adminBank))
-	mux.HandleFunc("POST /payment", withRequest(64<<10, o.adminPayment))
+	mux.HandleFunc("POST /bank", withRequest(16<<10, o.setBank))
+	mux.HandleFunc("POST /payment", withRequest(64<<10, o.setPayment))
 	mux.HandleFunc("GET /payment/receipt", func(w http.ResponseWriter, r *http.Request) {
 		pdf, err := o.office.Checkout.Receipt(r.Context(), r.FormValue("code"))
 		answer(w, pdf, err)
@@ -41,8 +41,8 @@ func (o outside) connectPlatform() {
 	o.office.Checkout.Connect(c)
 }
 
-// adminPayment sets the platform, unless the request is null.
-func (o outside) adminPayment(_ context.Context, s *PaymentSettings) (PaymentStatus, error) {
+// setPayment sets the platform, unless the request is null.
+func (o outside) setPayment(_ context.Context, s *PaymentSettings) (PaymentStatus, error) {
 	status, err := o.office.Checkout.Status()
 	if err != nil || s == nil {
 		return status, err
@@ -98,8 +98,8 @@ func (o outside) connectBank() {
 	}
 }
 
-// adminBank sets the bank, unless the request is null.
-func (o outside) adminBank(_ context.Context, s *BankSettings) (_ credit.Contact, err error) {
+// setBank sets the bank, unless the request is null.
+func (o outside) setBank(_ context.Context, s *BankSettings) (_ credit.Contact, err error) {
 	switch {
 	case s == nil:
 	case s.Provider != "":

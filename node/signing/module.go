@@ -51,10 +51,7 @@ func (ks *Keys) Module() module.Module {
 			Persons: lifecycle.Staff,
 			Kept:    lifecycle.Permanent,
 			Merger:  lifecycle.Follows,
-			Loss: lifecycle.Lost(directory.Text{
-				VI: "Ghi khoảng thời gian bị thiếu vào biên bản sự cố.",
-				EN: "Note the missing period in the incident report.",
-			}),
+			Loss:    lifecycle.LostLog,
 		},
 	}}
 }

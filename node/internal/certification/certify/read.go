@@ -189,7 +189,7 @@ func searchIn(t *store.Tx, s certbook.Series, q Query) (out []certbook.Entry, er
 		if errors.Is(err, ErrNoEntry) { // its row is lost, and the index is not repaired yet
 			return true, nil
 		}
-		out = append(out[max(len(out)-MaxListed, 0):], e) // the last ones, and one more
+		out = lastOf(out, e)
 		return true, err
 	})
 	if err != nil || len(out) > 0 {
@@ -203,4 +203,9 @@ func searchIn(t *store.Tx, s certbook.Series, q Query) (out []certbook.Entry, er
 		return []certbook.Entry{e}, err
 	}
 	return searchWords(t, s, q)
+}
+
+// lastOf adds an entry, and keeps one more than a search shows.
+func lastOf(all []certbook.Entry, e certbook.Entry) []certbook.Entry {
+	return append(all[max(len(all)-MaxListed, 0):], e)
 }

@@ -76,9 +76,10 @@ func (r *Register) Check(ctx context.Context, a directory.Account, on []Plot, ex
 			out.Unplaced = append(out.Unplaced, plot.Commune)
 		}
 	}
+	sought := r.soughtFor(on)
 	recent := r.recent()
 	err := r.Store.View(func(t *store.Tx) (err error) {
-		out.Found, err = r.find(t, on, except)
+		out.Found, err = r.find(t, sought, except)
 		return errors.Join(err, r.addStanding(t, recent, &out))
 	})
 	return out, err
@@ -111,9 +112,18 @@ func (h hearing) isCurrent(now time.Time) bool {
 	return now.Sub(time.UnixMilli(h.AsOf)).Abs() <= justHeard
 }
 
+// soughtFor returns the terms of each plot. That reads all earlier names of communes, so do it outside a snapshot.
+func (r *Register) soughtFor(on []Plot) (sought [][]term) {
+	for _, plot := range on {
+		plot = plot.Clean()
+		sought = append(sought, soughtTerms(plot, scopesToSeek(r.communes(), plot.Commune)))
+	}
+	return sought
+}
+
 // find looks the terms of each plot up under the keys of all offices.
-func (r *Register) find(t *store.Tx, on []Plot, except []string) (out []Finding, _ error) {
-	hits, err := r.hitsOf(t, on)
+func (r *Register) find(t *store.Tx, sought [][]term, except []string) (out []Finding, _ error) {
+	hits, err := hitsOf(t, sought)
 	for _, id := range except {
 		name, _, errRead := mentioned.Get(t, id)
 		delete(hits, name)
@@ -157,12 +167,11 @@ func first(a, b bool) int {
 }
 
 // hitsOf returns Plots and By of the findings, by the names of their pointers.
-func (r *Register) hitsOf(t *store.Tx, on []Plot) (map[string]Finding, error) {
+func hitsOf(t *store.Tx, sought [][]term) (map[string]Finding, error) {
 	all, err := keys.List(t, "", math.MaxInt)
 	hits := map[string]Finding{}
-	for i, plot := range on {
-		plot = plot.Clean()
-		for _, term := range soughtTerms(plot, scopesToSeek(r.communes(), plot.Commune)) {
+	for i, terms := range sought {
+		for _, term := range terms {
 			names, errRead := pointersWith(t, all, term)
 			err = errors.Join(err, errRead)
 			for _, name := range names {

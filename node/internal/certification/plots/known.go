@@ -10,7 +10,8 @@ import (
 // Known is what this node knows of the plots of an entry or a stop notice. It asks no other office, and logs no
 // lookup: the caller has checked that the reader may see that record.
 func (r *Register) Known(on []Plot) (found []Finding, err error) {
-	return lifecycle.View(r.Store, func(t *store.Tx) ([]Finding, error) { return r.find(t, on, nil) })
+	sought := r.soughtFor(on)
+	return lifecycle.View(r.Store, func(t *store.Tx) ([]Finding, error) { return r.find(t, sought, nil) })
 }
 
 // LiesOutside tells whether this is a commune's office, and a plot is known to lie in another commune.

@@ -69,10 +69,7 @@ func tables() []lifecycle.Table {
 			Persons: lifecycle.Staff,
 			Kept:    lifecycle.Scheduled(retention.Looks, agedLooks()),
 			Merger:  lifecycle.ReadOnly,
-			Loss: lifecycle.Lost(directory.Text{
-				VI: "Ghi khoảng thời gian bị thiếu vào biên bản sự cố.",
-				EN: "Note the missing period in the incident report.",
-			}),
+			Loss:    lifecycle.LostLog,
 		},
 		lifecycle.Cache(lifecycle.Book(hearings)),
 	}
