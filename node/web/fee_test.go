@@ -182,11 +182,11 @@ func TestAWithdrawnDossierCostsNothingMore(t *testing.T) {
 	xa.get("/vi/desk/settings").link("/fee-account").fill("/fee-account", "bank", "970436", "number", "0123456789",
 		"holder", "UBND")
 	at := xa.get("/vi/desk/submissions/" + alias).fill("/accept").path
-	hai.get("/vi/dossiers").link("/dossiers/H32").sees("Nộp phí, lệ phí còn thiếu").link("/withdraw").fill("/withdraw")
+	hai.get("/vi/dossiers").link("/dossiers/H32").sees("Cần nộp phí", "0123456789").link("/withdraw").fill("/withdraw")
 	hai.get("/vi/dossiers").link("/dossiers/H32").sees("Đã dừng giải quyết", "Nếu vẫn có nhu cầu", "Không thu thêm")
 	for _, b := range []*browser{hai, xa.get(at), xa.get("/vi/desk/list?view=all")} {
 		if s := b.text(); strings.Contains(s, "còn thiếu") || strings.Contains(s, "0123456789") ||
-			strings.Contains(s, "Còn phải nộp") {
+			strings.Contains(s, "Còn phải nộp") || strings.Contains(s, "Cần nộp phí") {
 			t.Errorf("money is asked for after the withdrawal: %s", s)
 		}
 	}
