@@ -39,7 +39,7 @@ func (s *service) accept(c *call, in actInput[acceptInput]) (out state, _ error)
 	var unset bool
 	if atCentre {
 		unset = len(in.Body.Fees) == 0 && s.lacksFeeAtCentre(c, row)
-		row, err = s.office.CentreInbox.Accept(c.ctx, s.actor(c), row, in.Body.choice(), c.token)
+		row, err = s.office.CentreInbox.AcceptWithFee(c.ctx, s.actor(c), row, in.Body.choice(), c.token)
 		out = s.stateOf(row)
 	} else {
 		out, err = s.runAct(c, act.Accepted, in.ID, func(x *actCall) error {

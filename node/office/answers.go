@@ -60,9 +60,10 @@ type Answers struct {
 		LineAnswer(store.Row) peer.Answer
 		OpenOwn(context.Context, digest.Digest, []dossier.Attachment, digest.Digest) (peer.File, io.ReadCloser, error)
 		OwnSheet(store.Row) (sheet.Sheet, error)
-		PackHeadline(store.Row) []byte
 		ServeTrack(replication.Name, peer.Question) (peer.Answer, error)
 	}
+	packHeadline func(store.Row) []byte
+
 	Press interface {
 		Serve(context.Context, digest.Digest, peer.Printed) (peer.File, io.ReadCloser, error)
 	}
@@ -196,7 +197,7 @@ func (an *Answers) serveApplicant(
 	if q.Kind == peer.AskLine {
 		a := an.Portal.LineAnswer(row).For(q)
 		if an.demandVoucher(ctx, from, peer.AskSheet, b.Account, row) == nil { // the outcome is not for any agent
-			a.Body = an.Portal.PackHeadline(row)
+			a.Body = an.packHeadline(row)
 		}
 		return a, nil, nil
 	}

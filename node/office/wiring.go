@@ -169,10 +169,14 @@ func assemble(c Config) *Office {
 			Accounts: &o.Accounts, Asker: &o.Asker, Keeper: &o.Keeper, Portal: &o.Portal, Prover: &o.Prover,
 			Press: &o.Press, Links: &o.Links, Recalls: &o.Recalls, Mover: &o.Filing.Mover, Holder: &o.Whom.Holder,
 			Personal: &o.Personal, added: added, copies: copies, guard: guard, inbox: &o.CentreInbox,
+			packHeadline: o.Portal.PackHeadline,
 		},
 		CentreInbox: inbox.Service{
 			Asker: &o.Asker, Ledger: &o.Ledger, Looks: &o.Looks, Portal: &o.Portal, Rights: &o.Rights,
-			AcceptAs: o.Acts.acceptAs,
+			AcceptFor: o.Acts.acceptAs,
+			AcceptAs: func(ctx context.Context, officer, code, token string) (string, error) {
+				return o.Acts.acceptAs(ctx, officer, code, till.Choice{}, token)
+			},
 		},
 		Liaison: liaison.Liaison{Premises: here, Ledger: &o.Ledger, Asker: &o.Asker, Acts: batches, Post: &o.Post},
 		Endings: ending.Endings{Premises: here, Ledger: &o.Ledger, Perform: perform, Acts: &o.Acts, Post: &o.Post},

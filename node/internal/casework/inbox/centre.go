@@ -14,7 +14,6 @@ import (
 	"motcua/node/internal/records/lifecycle"
 	"motcua/node/ledger"
 	"motcua/node/peer"
-	"motcua/node/people"
 	"motcua/node/premises"
 	"motcua/node/sheet"
 	"motcua/node/store"
@@ -30,9 +29,16 @@ type Service struct {
 		OwnSheet(store.Row) (sheet.Sheet, error)
 		OpenOwn(context.Context, digest.Digest, []dossier.Attachment, digest.Digest) (peer.File, io.ReadCloser, error)
 	}
-	Rights *people.Rights
-	// AcceptAs accepts a submission of this office in the name of an officer of another, and returns its code.
-	AcceptAs func(ctx context.Context, officer, code string, fee till.Choice, token string) (string, error)
+	Rights interface {
+		ActOn(directory.Account, ...directory.Work) dossier.Act
+		NameRules([]dossier.Action, ...directory.Work) []dossier.Action
+		RequireSight(op string, a directory.Account, procedure string, version uint32) error
+	}
+	// AcceptFor accepts a submission of this office in the name of an officer of another, and returns its code.
+	AcceptFor func(ctx context.Context, officer, code string, fee till.Choice, token string) (string, error)
+
+	// AcceptAs is AcceptFor without a fee. Only released programs call it.
+	AcceptAs func(ctx context.Context, officer, code, token string) (string, error)
 }
 
 const (
@@ -198,7 +204,7 @@ func (s *Service) serveAccept(ctx context.Context, department string, q request)
 	}
 
 	officer := fmt.Sprintf("%s (%s)", q.Officer, s.Ref(department, s.Today()).Name.VI)
-	_, err = s.AcceptAs(ctx, officer, ledger.LineCode(row), q.Fee.choice(), department+"/"+q.Token)
+	_, err = s.AcceptFor(ctx, officer, ledger.LineCode(row), q.Fee.choice(), department+"/"+q.Token)
 	if why, refused := errors.AsType[*dossier.Rule](err); refused {
 		return answer{Refusal: why.Message}, nil
 	}

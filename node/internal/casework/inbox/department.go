@@ -142,9 +142,14 @@ func (s *Service) Forbidden(actor directory.Account, found store.Row) *dossier.R
 	return actions[slices.IndexFunc(actions, func(a dossier.Action) bool { return a.Kind == act.Accepted })].Why
 }
 
-// Accept has the centre accept a row of [Service.Find], and returns the row of the dossier. This office's part
+// Accept is [Service.AcceptWithFee] for an officer who has chosen no fee.
+func (s *Service) Accept(ctx context.Context, a directory.Account, found store.Row, token string) (store.Row, error) {
+	return s.AcceptWithFee(ctx, a, found, till.Choice{}, token)
+}
+
+// AcceptWithFee has the centre accept a row of [Service.Find], and returns the row of the dossier. This office's part
 // arrives soon after. The same token has no second effect.
-func (s *Service) Accept(
+func (s *Service) AcceptWithFee(
 	ctx context.Context, actor directory.Account, found store.Row, fee till.Choice, token string,
 ) (store.Row, error) {
 	if why := s.Forbidden(actor, found); why != nil {

@@ -205,7 +205,7 @@ func (h *inboxPages) accept(c *site.Request, a directory.Account, found store.Ro
 		return h.showTyped(c, a, found, v, faults)
 	}
 
-	_, err = h.inbox.Accept(c.R.Context(), a, found, fee, c.Token(a, v))
+	_, err = h.inbox.AcceptWithFee(c.R.Context(), a, found, fee, c.Token(a, v))
 	refusal := site.RefusedAt(c, err, "fee-reason")
 	if refusal != nil && (len(fee.Amounts) > 0 || fee.Relief != "") {
 		return h.showTyped(c, a, found, v, refusal)

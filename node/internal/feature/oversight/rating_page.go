@@ -17,6 +17,9 @@ type Opinions struct {
 	Lines           []Opinion
 
 	Pages ui.Pager
+
+	// Deprecated: the page does not show what follows.
+	Sums []ui.Row
 }
 
 // Opinion is one applicant's rating.

@@ -4,23 +4,17 @@ import (
 	"motcua/directory"
 	"motcua/node/internal/module"
 	"motcua/node/internal/records/lifecycle"
-	"motcua/node/ledger"
-	"motcua/node/peer"
 	"motcua/node/store"
 )
 
 // Module declares the payments through the national platform.
 func (s *Service) Module() module.Module {
 	return module.Module{
-		Name: "checkout",
-		Jobs: s.Jobs,
-		Questions: peer.Topics{
-			topicBegin: peer.Serving(s.serveBegin),
-			topicBill:  peer.Serving(s.serveBill),
-			topicOffer: peer.Serving(s.serveOffer),
-		},
-		Messages: map[string]ledger.Reader{topicPaid: ledger.Reading(s.takePaid)},
-		Tables:   tables(),
+		Name:      "checkout",
+		Jobs:      s.Jobs,
+		Questions: s.Topics(),
+		Messages:  s.Readers(),
+		Tables:    tables(),
 	}
 }
 

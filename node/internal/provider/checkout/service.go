@@ -59,6 +59,20 @@ func (s *Service) Connect(c *paygate.Client) {
 // Client returns the connection to the platform, nil for none.
 func (s *Service) Client() *paygate.Client { return atom.Load(&s.client) }
 
+// Topics are the questions that the service answers. It reads no field.
+func (s *Service) Topics() peer.Topics {
+	return peer.Topics{
+		topicBegin: peer.Serving(s.serveBegin),
+		topicBill:  peer.Serving(s.serveBill),
+		topicOffer: peer.Serving(s.serveOffer),
+	}
+}
+
+// Readers are the messages that the service reads. It reads no field.
+func (s *Service) Readers() map[string]ledger.Reader {
+	return map[string]ledger.Reader{topicPaid: ledger.Reading(s.takePaid)}
+}
+
 // Jobs ask about open attempts, tell the offices whether they may offer payment, and delete old attempts.
 func (s *Service) Jobs() []job.Job {
 	return []job.Job{

@@ -5,13 +5,11 @@ import (
 	"motcua/node/internal/module"
 	"motcua/node/internal/records/lifecycle"
 	"motcua/node/internal/records/retention"
-	"motcua/node/peer"
 )
 
 // Module declares the requests for a person's own data.
 func (s *Service) Module() module.Module {
-	topics := peer.Topics{HeldTopic: peer.Serving(s.holding), DossierTopic: peer.Serving(s.content)}
-	return module.Module{Name: "personal", Questions: topics, Tables: []lifecycle.Table{{
+	return module.Module{Name: "personal", Questions: s.Topics(), Tables: []lifecycle.Table{{
 		Place: lifecycle.Book(Visits),
 		Title: directory.Text{
 			VI: "Yêu cầu về dữ liệu cá nhân tại quầy",

@@ -25,6 +25,11 @@ const (
 	DossierTopic = "personal/dossier"
 )
 
+// Topics says who answers them.
+func (s *Service) Topics() peer.Topics {
+	return peer.Topics{HeldTopic: peer.Serving(s.holding), DossierTopic: peer.Serving(s.content)}
+}
+
 // wish names a dossier, draft or kind of record of a person, and perhaps one of its files.
 type wish struct {
 	Subject Subject       `cbor:"1,keyasint"`

@@ -18,6 +18,10 @@ import (
 	"motcua/node/store"
 )
 
+func (s *Service) audits() []reconcile.Check {
+	return []reconcile.Check{{Name: "published", Title: bilingual.Text("differs.in.published"), Run: s.auditMonths}}
+}
+
 // auditMonths opens the months that this office has signed in the scope, as a citizen with a receipt would.
 func (s *Service) auditMonths(ctx context.Context, scope reconcile.Scope, f *reconcile.Findings) error {
 	held, err := s.Held()

@@ -103,3 +103,11 @@ const (
 	keyTopic   = "published/key"
 	partsTopic = "published/parts"
 )
+
+// Topics answer other offices. It reads no field.
+func (s *Service) Topics() peer.Topics {
+	return peer.Topics{
+		newsTopic: peer.Serving(s.serveNews), monthTopic: peer.Serving(s.serveMonth), keyTopic: peer.Serving(s.serveKey),
+		partsTopic: peer.Serving(s.serveParts),
+	}
+}
