@@ -53,7 +53,7 @@ var asking = exceptions{
 		"GET /account/close",
 	},
 	"only an office's own node knows its appointments":         {"GET /appointments*", "POST /appointments*"},
-	"only a dossier's office can judge who opens it":           {"POST /open"},
+	"only a dossier's office can judge who opens it":           {"POST /open", "POST /track"},
 	"the figures of other offices are asked of them":           {"GET /desk/figures/offices", "GET /desk/lead/below"},
 	"the evidence of a file has the directory for its witness": {"GET /dossiers/{code}/files/{blob}/check"},
 }
