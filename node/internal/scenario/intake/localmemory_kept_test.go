@@ -1,4 +1,4 @@
-package localmemory
+package intake_test
 
 import (
 	"context"
@@ -8,6 +8,7 @@ import (
 
 	"motcua/crypto/digest"
 	"motcua/directory"
+	"motcua/node/internal/catalogue/localmemory"
 	"motcua/node/internal/catalogue/localversions"
 	"motcua/node/premises"
 	"motcua/node/store"
@@ -50,8 +51,8 @@ func TestTheOfficeWritesWhileARetiredVersionIsFetched(t *testing.T) {
 		}
 	}}
 	kept := localversions.NewKept(editions, s, slog.Default(), func() uint64 { return 0 })
-	m := Memory{Premises: &premises.Premises{Store: s, Kept: kept, Now: time.Now}}
-	if err := m.bindAll(t.Context()); err != nil {
+	m := localmemory.Memory{Premises: &premises.Premises{Store: s, Kept: kept, Now: time.Now}}
+	if err := m.KeptModule().Jobs()[0].Do(t.Context()); err != nil {
 		t.Fatal(err)
 	}
 
