@@ -59,9 +59,10 @@ func (b *Books) rejoinEntry(t *store.Tx, v store.Versions) (bool, error) {
 		return true, nil
 	}
 
-	errSalvage := b.salvageEntry(t, v.Place, v.Theirs)
-	ours, err := find(t, theirs.Ref)
-	if err = errors.Join(errSalvage, err); err != nil || reflect.DeepEqual(ours, theirs) {
+	errSalvage := errors.Join(b.salvageEntry(t, v.Place, v.Theirs), takeLaterBill(t, v.Base, theirs))
+	ours, errOurs := find(t, theirs.Ref)
+	theirs, err = complete(t, theirs) // what is stored beside an entry is merged by itself
+	if err = errors.Join(errSalvage, errOurs, err); err != nil || reflect.DeepEqual(ours, theirs) {
 		return true, err
 	}
 	if ours.Chain != theirs.Chain && !ours.Typed && ours.Doubled == 0 {
@@ -71,6 +72,28 @@ func (b *Books) rejoinEntry(t *store.Tx, v store.Versions) (bool, error) {
 		}
 	}
 	return true, lifecycle.Conflict(b.NumberOf(theirs) + " (" + theirs.Code + ")")
+}
+
+// takeLaterBill gives an entry the backup's fee and receipts, if this disk has left them as they were in base.
+func takeLaterBill(t *store.Tx, base []byte, theirs certbook.Entry) error {
+	if base == nil {
+		return nil
+	}
+
+	was, errBase := store.DecodeBytes[serial.Entry[certbook.Entry]](base)
+	ours, err := find(t, theirs.Ref)
+	if err = errors.Join(errBase, err); err != nil {
+		return err
+	}
+
+	hasBillOf := func(e certbook.Entry) bool { return ours.Fee == e.Fee && ours.Receipt == e.Receipt }
+	if !hasBillOf(was.Of) || hasBillOf(theirs) {
+		return nil
+	}
+
+	ours.Fee = theirs.Fee
+	ours.Receipt = theirs.Receipt
+	return replace(t, ours)
 }
 
 // seriesInKey reads the series with which the name of a row begins.
