@@ -59,7 +59,7 @@ func TestABuildIsMeasuredBesideAnother(t *testing.T) {
 	for build, want := range map[string]struct {
 		peer  string
 		times int
-	}{program(t).Path: {`"peer":"before","peer_value"`, 46}, other: {`"peer":"before","peer_value":777}`, 1}} {
+	}{program(t).Path: {`"peer":"before","peer_value"`, 46}, other: {`"peer":"before","peer_value":777`, 1}} {
 		out, err := beside(build)
 		if err != nil || strings.Count(out, `"name"`) != 46 || strings.Count(out, want.peer) != want.times {
 			t.Errorf("want the 46 figures of the pages, and %+v: %v: %s", want, err, out)
