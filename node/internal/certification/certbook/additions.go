@@ -55,18 +55,17 @@ type Additions struct {
 	Organisations map[string]Organisation `cbor:"2,keyasint,omitempty"` // by that of the representative
 	Contract      Contract                `cbor:"3,keyasint,omitzero"`
 	Warnings      Warnings                `cbor:"4,keyasint"`
-	ConfirmedBy   string                  `cbor:"5,keyasint,omitempty"`
 }
 
 // IsEmpty tells whether there is nothing to store.
 func (a Additions) IsEmpty() bool {
 	n := len(a.Honorifics) + len(a.Organisations) + len(a.Warnings.Clerk) + len(a.Warnings.Signer)
-	return n == 0 && a.Contract == Contract{} && a.ConfirmedBy == ""
+	return n == 0 && a.Contract == Contract{}
 }
 
 // Additions returns those of an entry.
 func (e Entry) Additions() Additions {
-	a := Additions{map[string]string{}, map[string]Organisation{}, e.Contract, e.Warnings, e.ConfirmedBy}
+	a := Additions{map[string]string{}, map[string]Organisation{}, e.Contract, e.Warnings}
 	for _, p := range e.Everybody() {
 		if p.Honorific != "" {
 			a.Honorifics[p.Identity] = p.Honorific
@@ -82,7 +81,6 @@ func (e Entry) Additions() Additions {
 func (e Entry) With(a Additions) Entry {
 	e.Contract = a.Contract
 	e.Warnings = a.Warnings
-	e.ConfirmedBy = a.ConfirmedBy
 	return e.withPersons(func(p *Person) {
 		p.Honorific = a.Honorifics[p.Identity]
 		p.For = a.Organisations[p.Identity]

@@ -14,7 +14,10 @@ const (
 	preparedAdditions = store.Book[[]certbook.Additions]("certify/added")   // by chain
 )
 
-// complete adds to a stored entry its office, its additions and its remarks.
+// confirmers are by chain and entry. They stand beside the additions, because release 0.6 refuses unknown keys there.
+const confirmers = store.Book[string]("certify/confirmers")
+
+// complete adds to a stored entry its office, its additions, who confirmed it, and its remarks.
 func complete(t *store.Tx, e certbook.Entry) (certbook.Entry, error) {
 	e.From = directory.OfficeCode(t.InheritedFrom())
 	added, found, err := additions.Get(t, ecopyKey(e))
@@ -23,6 +26,9 @@ func complete(t *store.Tx, e certbook.Entry) (certbook.Entry, error) {
 	}
 	if found {
 		e = e.With(added)
+	}
+	if e.ConfirmedBy, _, err = confirmers.Get(t, ecopyKey(e)); err != nil {
+		return e, err
 	}
 	e.Remarks, err = remarks.List(t, ecopyKey(e)+"#", maxRemarks)
 	return e, err
@@ -37,7 +43,8 @@ func putAdditions(t *store.Tx, e certbook.Entry) error {
 }
 
 func deleteAdditions(t *store.Tx, e certbook.Entry) error {
-	err := errors.Join(additions.Delete(t, ecopyKey(e)), billed.Delete(t, ecopyKey(e)))
+	key := ecopyKey(e)
+	err := errors.Join(additions.Delete(t, key), billed.Delete(t, key), confirmers.Delete(t, key))
 	for _, r := range e.Remarks {
 		err = errors.Join(err, remarks.Delete(t, remarkKey(e, r)))
 	}

@@ -41,6 +41,7 @@ func (b *Books) entryTable() lifecycle.Table {
 		Place: entriesPlace(),
 		Parts: []store.Place{
 			lifecycle.Book(doubled), lifecycle.Book(additions), lifecycle.Book(remarks), lifecycle.Book(billed),
+			lifecycle.Book(confirmers),
 		},
 		Indexes: []lifecycle.Index{entryIndex()},
 		Title:   booksTitle(),

@@ -236,8 +236,9 @@ func (b *Books) Confirm(ctx context.Context, actor directory.Account, refs []cer
 				e.SignedAt = b.Now().UnixMilli()
 				if e.Signer.Account != actor.ID {
 					e.ConfirmedBy = actor.Name
+					err = confirmers.Put(t, ecopyKey(e), e.ConfirmedBy)
 				}
-				if err := errors.Join(putAdditions(t, e), b.replaceAndCount(t, e)); err != nil {
+				if err := errors.Join(err, b.replaceAndCount(t, e)); err != nil {
 					return err
 				}
 				n++
