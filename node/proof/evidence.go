@@ -23,6 +23,7 @@ import (
 	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/certification/certbook"
 	"motcua/node/internal/certification/certify"
+	"motcua/node/internal/records/lifecycle"
 	"motcua/node/ledger"
 	"motcua/node/peer"
 	"motcua/node/premises"
@@ -86,7 +87,7 @@ func (pv *Prover) Proof(
 	if err := pv.Looks.Record(ctx, root, actor, pv.Looks.AtDesk(ledger.LookEvidence)); err != nil {
 		return peer.File{}, nil, err
 	}
-	return pv.ProofOf(ctx, root, result)
+	return pv.file(ctx, root, result)
 }
 
 // rootOf is the root chain of a row's dossier.
@@ -148,11 +149,23 @@ func (pv *Prover) evidenceFrom(
 
 // EvidenceOf makes the evidence of a dossier by its root chain, or submission, as far as this node holds it.
 func (pv *Prover) EvidenceOf(ctx context.Context, root digest.Digest) (peer.File, io.ReadCloser, error) {
-	return pv.ProofOf(ctx, root, digest.Digest{})
+	return pv.file(ctx, root, digest.Digest{})
 }
 
-// ProofOf makes the slim proof of the result that has a blob, and is EvidenceOf for the zero blob.
+// ProofOf makes for the applicant the slim proof of the result that has a blob, and is EvidenceOf for the zero blob.
+// Signed events cannot be changed, so it refuses the evidence of a dossier that was another person's before.
 func (pv *Prover) ProofOf(ctx context.Context, root, result digest.Digest) (peer.File, io.ReadCloser, error) {
+	s, err := lifecycle.View(pv.Store, func(t *store.Tx) (dossier.State, error) {
+		_, s, err := ledger.ReadChain(t, root)
+		return s, err
+	})
+	if err == nil && result.IsZero() && dossier.OwnFrom(s.Corrections) > 0 {
+		return peer.File{}, nil, directory.Errorf("evidence", directory.NotFound, "it names another person; ask the office")
+	}
+	return pv.file(ctx, root, result) // it reports an unreadable chain
+}
+
+func (pv *Prover) file(ctx context.Context, root, result digest.Digest) (peer.File, io.ReadCloser, error) {
 	if err := pv.prepare(ctx); err != nil {
 		return peer.File{}, nil, err
 	}

@@ -113,6 +113,7 @@ func (pt *Portal) MyDossier(ctx context.Context, c premises.Citizen, code string
 			if s.LookLog, err = pt.Looks.WithOwn(s.LookLog, row.Chain); err != nil {
 				return Dossier{}, err
 			}
+			hideFormerPerson(&s)
 		}
 		v := pt.Sheets.View(s)
 		v.Freshness = Freshness{AsOf: s.Written.Time(), Fresh: fresh, Source: FromHolder}
@@ -233,6 +234,13 @@ func hideFormerPerson(s *sheet.Sheet) {
 	first := &s.Corrections[0]
 	first.Was = first.Now
 	first.Was.Applicant.Name, first.Was.Applicant.Identity = "***", "***"
+
+	s.LookLog = slices.Clone(s.LookLog)
+	for i, look := range s.LookLog {
+		if look.Purpose == ledger.LookApplicant && look.At < first.At {
+			s.LookLog[i].Name = "***"
+		}
+	}
 }
 
 // copyOf shows the last that is known here of a dossier that another office answers for. The look is recorded here.

@@ -103,7 +103,8 @@ func (h *myPages) dossierPage(c *site.Request, who premises.Citizen, v view.Doss
 	if !v.Status.Ended() && v.Outcome != dossier.Rejected {
 		out.InPerson = c.In(v.Terms.Delivery.InPerson)
 	}
-	if v.Status != "" && len(v.Steps)+len(v.Papers) > 0 { // more than where it is was found
+	wasFound := v.Status != "" && len(v.Steps)+len(v.Papers) > 0 // more than where it is
+	if wasFound && dossier.OwnFrom(v.Corrections) == 0 {
 		out.Evidence = DossierURL(c, v) + "/evidence"
 	}
 	if v.Withdrawable() && who.May(directory.MaySend) == nil {
