@@ -25,6 +25,10 @@ const IdentityAnnex = "national_identity"
 // NationalAnnex names the annex whose "bridge" is the provincial centre.
 const NationalAnnex = "national"
 
+// LevelAnnex names the annex by which offices learn that an upgrade is finished. The directory writes it when its
+// upgrade level rises to 11 or higher; the body is that level.
+const LevelAnnex = "upgrade_level"
+
 // DefaultCentre is the provincial centre while that annex is not published.
 const DefaultCentre OfficeCode = "H32.01"
 

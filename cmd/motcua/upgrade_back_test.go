@@ -7,6 +7,7 @@ import (
 	"encoding/binary"
 	"encoding/json"
 	"fmt"
+	"net/http"
 	"os"
 	"os/exec"
 	"path"
@@ -48,6 +49,9 @@ func TestAnUpgradedPilotWorksForThreeDaysAndGoesBack(t *testing.T) {
 
 	u.startDay(current, 3)
 	u.workADay()
+	if u.renewsSlip() {
+		t.Error("a second slip is given, which release 0.6 cannot read")
+	}
 	before := u.records()
 
 	u.startDay(u.old, 3)
@@ -70,6 +74,7 @@ func TestAnUpgradedPilotWorksForThreeDaysAndGoesBack(t *testing.T) {
 	u.startDay(current, 4)
 	u.returnAll()
 	u.finishUpgrade()
+	u.await("a second slip is given", u.renewsSlip)
 	u.noteCertifications()
 	u.checkRecords()
 	u.earlierReleaseIsRefused()
@@ -170,6 +175,25 @@ func (u *wayBack) certify(o *upgradeOffice) {
 		u.t.Errorf("number of the copy at %s = %d, want %d", o.Name, number, last+1)
 	}
 	u.certified[o] = append(u.certified[o], number)
+}
+
+// renewsSlip asks for another slip for a certified copy, and tells whether it is given.
+func (u *wayBack) renewsSlip() bool {
+	b := u.early.staff.get("/desk/certify/books")
+	follow := func(part, rest string) {
+		links := b.page.Addresses("a", "href", part)
+		if len(links) == 0 {
+			b.fail("has no link to " + part)
+		}
+		b.get(strings.TrimPrefix(links[0], "/vi") + rest)
+	}
+	follow("/certify/entries/", "")
+	follow("/desk/dossiers/", "/new_slip")
+
+	f := b.form("/new_slip")
+	f.Fill("reason", "Mất giấy")
+	b.send(f, "", "")
+	return !strings.Contains(b.page.Text(), "hoàn tất nâng cấp") && b.status == http.StatusOK
 }
 
 // publishVersion publishes the catalogue of this release, and a version of a procedure with another name.

@@ -38,6 +38,9 @@ import "motcua/directory"
 //	   a proposal holds its author's draft: see LevelDrafts
 const Level = 11
 
+// LevelNoWayBack is from which level on offices store what release 0.6 cannot read.
+const LevelNoWayBack = 11
+
 // LevelDrafts is from which level on a proposal holds its author's draft.
 const LevelDrafts = 11
 

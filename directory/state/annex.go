@@ -16,11 +16,14 @@ func annexRow(a directory.Annex) row {
 	return row{key, edition.AnnexRow(a)}
 }
 
+// isSwitch tells whether an annex is one that the directory writes itself. It is no part of the catalogue.
+func isSwitch(name string) bool { return name == directory.StrictAnnex || name == directory.LevelAnnex }
+
 // Annexes returns the annexes of the catalogue.
 func Annexes(r Reader) (out []directory.Annex, err error) {
 	rows, err := list[directory.Procedure](r, "annex/")
 	for _, p := range rows {
-		if a, ok := edition.AnnexIn(p); ok && a.Name != directory.StrictAnnex {
+		if a, ok := edition.AnnexIn(p); ok && !isSwitch(a.Name) {
 			out = append(out, a)
 		}
 	}

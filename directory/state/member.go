@@ -193,7 +193,12 @@ func (t memberTable) setLevel(c *command.SetLevel) error {
 	case c.Level <= have:
 		return nil
 	}
-	return put(t, "meta/level", c.Level)
+
+	if c.Level >= command.LevelNoWayBack {
+		told := directory.Annex{Name: directory.LevelAnnex, Body: fmt.Append(nil, c.Level)}
+		_, err = t.public().writePublic([]row{annexRow(told)}, nil)
+	}
+	return errors.Join(err, put(t, "meta/level", c.Level))
 }
 
 func (t memberTable) rotate(c *command.Rotate) error {

@@ -121,7 +121,7 @@ func (t publicTable) write(rows []row) (changed []string, err error) {
 // checkPublication checks what refers to other rows, in the tables or in the publication itself.
 func (t publicTable) checkPublication(c *command.Publish, g directory.Genesis) error {
 	isOwn := func(a directory.Annex) bool {
-		return a.Name == reform.Annex || a.Name == directory.StrictAnnex && t.level >= command.LevelVouchers
+		return a.Name == reform.Annex || isSwitch(a.Name) && t.level >= command.LevelVouchers
 	}
 	if slices.ContainsFunc(c.Annexes, isOwn) {
 		return verdict.ReformAnnex.Refuse()

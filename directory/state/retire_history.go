@@ -26,7 +26,7 @@ func historySince(
 		switch {
 		case !isTable:
 			versions = append(versions, row)
-		case table.Name != directory.StrictAnnex:
+		case !isSwitch(table.Name):
 			tables = append(tables, table)
 		}
 	}

@@ -18,6 +18,10 @@ func (ac *Acts) following(ctx context.Context, held ledger.Held, event dossier.E
 	if err := reportable(ctx, ac.Asker, held, event.Kind); err != nil {
 		return ledger.Change{}, err
 	}
+	if err := survivesGoingBack(ac.Premises, event.Kind); err != nil {
+		return ledger.Change{}, err
+	}
+
 	event, err := papermark.Mark(ctx, ac.Blobs, &held.State, event)
 	if err != nil {
 		return ledger.Change{}, err

@@ -3,6 +3,8 @@ package office
 import (
 	"context"
 
+	"motcua/directory"
+	"motcua/directory/command"
 	"motcua/node/act"
 	"motcua/node/delivery"
 	"motcua/node/dossier"
@@ -10,6 +12,7 @@ import (
 	"motcua/node/internal/casework/homeward"
 	"motcua/node/ledger"
 	"motcua/node/peer"
+	"motcua/node/premises"
 )
 
 const ruleUpgrade dossier.RuleCode = "upgrade"
@@ -45,6 +48,20 @@ func reportable(ctx context.Context, k Releases, h ledger.Held, kind act.Kind) e
 		if h.State.IsChild && k.NeedsUpgrade(ctx, h.Root.Answers()) {
 			return notUpgraded("older.asker")
 		}
+	}
+	return nil
+}
+
+// survivesGoingBack refuses an act that release 0.6 cannot read, while the province may go back to that release.
+func survivesGoingBack(here *premises.Premises, kind act.Kind) error {
+	if kind != act.SlipRenewed && kind != act.Lost && kind != act.StillMailed {
+		return nil
+	}
+
+	founded, known := here.Directory.(interface{ Genesis() directory.Genesis })
+	wasUpgraded := known && founded.Genesis().Level < command.LevelNoWayBack
+	if _, finished := here.Catalogue.Annex(directory.LevelAnnex, here.Today()); wasUpgraded && !finished {
+		return notUpgraded("older.way_back")
 	}
 	return nil
 }

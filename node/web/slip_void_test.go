@@ -13,6 +13,7 @@ import (
 	"motcua/directory"
 	"motcua/node/internal/base/middleware"
 	"motcua/node/notice/mailbox"
+	"motcua/node/premises"
 )
 
 // isShutOut checks that a browser has lost the first dossier: its page and its line in the list.
@@ -73,7 +74,10 @@ func TestTheRightPersonLearnsNothingOfTheWrongOne(t *testing.T) {
 	t.Parallel()
 	p, clerk := askedAtCounter(t, nil)
 	at := clerk.path
-	clerk.link("/rectify").enter("email", "hai@example.vn", "reason", "Thêm thư").sees()
+	for _, n := range p.nodes {
+		n.browser(t).opensSlip("secret", secretOnSlip(clerk)).sees("Văn Hải")
+	}
+	clerk.get(at).link("/rectify").enter("email", "hai@example.vn", "reason", "Thêm thư").sees()
 	p.later(time.Minute)
 	clerk.link("/rectify").enter("name", "Đỗ Thị Khác", "identity", "056191000777", "phone", "0905000777",
 		"reason", "Nhầm thẻ").sees("giấy hẹn cũ đã hủy")
@@ -89,8 +93,29 @@ func TestTheRightPersonLearnsNothingOfTheWrongOne(t *testing.T) {
 		if links := b.linksWith("/sheets/receipt"); len(links) > 0 {
 			t.Errorf("the first slip is offered: %v", links)
 		}
-		b.get("/vi/dossiers/" + firstCode + "/sheets/receipt?n=1").isRefused(http.StatusNotFound)
+		b.omits("/evidence")
+		for _, file := range []string{"/sheets/receipt?n=1", "/evidence", "/evidence/whole"} {
+			b.get("/vi/dossiers/" + firstCode + file).isRefused(http.StatusNotFound)
+		}
 	}
+}
+
+// foundedEarlier is the directory of a province that release 0.6 has founded.
+type foundedEarlier struct{ premises.Directory }
+
+func (foundedEarlier) Genesis() directory.Genesis { return directory.Genesis{Level: 10} }
+
+func TestAnotherSlipWaitsUntilAnUpgradeIsFinished(t *testing.T) {
+	t.Parallel()
+	p, clerk := askedAtCounter(t, nil)
+	here := p.nodes[commune].Premises
+	here.Directory = foundedEarlier{here.Directory}
+	renewal := clerk.link("/new_slip").path
+
+	clerk.fill("/new_slip", "reason", "Mất giấy").says("hoàn tất nâng cấp")
+
+	p.Annexes = append(p.Annexes, directory.Annex{Name: directory.LevelAnnex})
+	clerk.get(renewal).fill("/new_slip", "reason", "Mất giấy").sees("Giấy hẹn cũ đã hủy")
 }
 
 func TestACorrectedNameKeepsTheSlip(t *testing.T) {
