@@ -224,7 +224,7 @@ func TestOneBoxLeadsToADossier(t *testing.T) {
 	b := p.nodes[island].browser(t)
 	b.get("/vi/track?code=" + firstCode).omits("Chờ bổ sung")
 
-	b.fill("/track", "last", slipPhone[6:]).sees(firstCode).omits("mai táng").omits("Nguyễn")
+	b.fill("/track", "last", slipPhone[6:]).sees(firstCode, "mai táng").omits("Nguyễn")
 	b.fill("/open", "phone", secretOnSlip(clerk)).sees("mai táng", "Nguyễn Văn Hải")
 	b.get("/vi/track?code=" + firstCode).isAt("/vi/dossiers/" + firstCode)
 }

@@ -22,7 +22,7 @@ func (Track) PageTitle(l text.Lang) string { return l.T("track.title") }
 // Tracked is what anyone with the code and the four digits may see. No name, no content.
 type Tracked struct {
 	Additions
-	Short string  // not shown: a tracker does not learn the procedure
+	Short string  // the short name of the procedure, where it is known
 	Do    ui.Link // to the dossier that goes on in its place; zero for none
 
 	Open  []ui.Field // asks for the proof that opens the dossier

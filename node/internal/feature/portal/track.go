@@ -231,10 +231,14 @@ func (h *trackPages) tracked(c *site.Request, t view.Track) Tracked {
 		standing.Do += " " + c.Lang.T("track.if_sent")
 	}
 
+	short := ""
+	if p, ok := h.portal.Catalogue.Procedure(t.ProcCode, t.ProcVersion); ok {
+		short = c.Short(p)
+	}
 	return Tracked{
-		Steps: TrackedSteps(c, t), Untold: untold, Code: t.Code, Root: c.OfficeName(t.Office), Holder: holder,
-		Standing: standing,
-		Due:      due, AsOf: t.AsOf, Fresh: t.Fresh, Corrected: t.Corrected,
+		Short: short, Procedure: c.In(t.Procedure), Steps: TrackedSteps(c, t), Untold: untold,
+		Code: t.Code, Root: c.OfficeName(t.Office), Holder: holder,
+		Standing: standing, Due: due, AsOf: t.AsOf, Fresh: t.Fresh, Corrected: t.Corrected,
 		Closed: c.Lookup.ClosedElsewhere(c, t.Office.Code),
 	}
 }
