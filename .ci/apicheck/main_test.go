@@ -12,7 +12,7 @@ import (
 // module loads a module with one file in each package. The files need no package clause.
 func module(t *testing.T, packages map[string]string) *types.Package {
 	t.Helper()
-	files := fstest.MapFS{"go.mod": {Data: []byte("module toy\n\ngo 1.26\n")}}
+	files := fstest.MapFS{"go.mod": {Data: []byte("module toy\n\ngo 1.27\n")}}
 	for dir, source := range packages {
 		files[dir+"/file.go"] = &fstest.MapFile{Data: []byte("package " + path.Base(dir) + "\n" + source)}
 	}
