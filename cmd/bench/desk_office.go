@@ -74,10 +74,9 @@ const guardianship = "1.004837"
 // file has a citizen hand in a submission, and returns its code.
 func (o *deskOffice) file(ctx context.Context, n int) (string, error) {
 	who := archive{size: 3000}.applicant(n)
-	c := premises.Citizen{SignedInAt: loneCode, Account: directory.Account{
+	c := premises.Citizen{SignedInAt: loneCode,
 		ID: directory.AccountID("c" + who.Identity), Kind: directory.Citizen, Login: who.Identity,
-		Name: who.Name, Identity: who.Identity, Phone: who.Phone,
-	}}
+		Name: who.Name, Identity: who.Identity, Phone: who.Phone}
 	draft, err := o.services.Drafts.Start(ctx, c, guardianship, loneCode)
 	if err != nil {
 		return "", err

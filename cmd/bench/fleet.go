@@ -105,10 +105,10 @@ func (f *fleet) found(exe string) error {
 			return err
 		}
 		members = append(members, directory.Member{Name: name, Identity: id.Public(), Addr: public[i]})
-		m := &machine{Process: child.Process{Name: name, Exe: exe, Dir: dir, Args: []string{
+		m := &machine{Name: name, Exe: exe, Dir: dir, Args: []string{
 			"directory", "serve", "--until-eof", "--data", dir, "--listen", addr, "--genesis", f.genesisPath(),
 			"--office-rate", "1000000",
-		}}}
+		}}
 		if m.tool, err = admin.NewClient(dir); err != nil {
 			return err
 		}

@@ -169,7 +169,7 @@ func (e *eventRun) writeAndKill(ctx context.Context, acts, rounds int) (int64, e
 
 // signed returns the ids of all events. It has them from an export, which goes through the chains and not the feed.
 func (e *eventRun) signed(ctx context.Context) (map[string]bool, error) {
-	ids, ask := map[string]bool{}, dataset.Request{Terms: dataset.Terms{Purpose: dataset.Statistics}}
+	ids, ask := map[string]bool{}, dataset.Request{Purpose: dataset.Statistics}
 	for more := true; more; {
 		var b dataset.Batch
 		if err := e.tool.Post(ctx, "/export", ask, &b); err != nil {

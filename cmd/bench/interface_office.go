@@ -70,9 +70,9 @@ func enrolLoneOffice(ctx context.Context, exe, dir string) (*loneOffice, error) 
 		return nil, err
 	}
 	return &loneOffice{
-		Process: child.Process{Name: "node", Exe: exe, Dir: data, Args: []string{
+		Name: "node", Exe: exe, Dir: data, Args: []string{
 			"node", "serve", "--until-eof", "--data", data, "--listen", addr, "--http", addr,
-		}},
+		},
 		base:   "http://" + addr + api.Base,
 		client: loadClient(programClients),
 	}, nil

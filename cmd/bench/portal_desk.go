@@ -38,7 +38,7 @@ func (r *portalRun) desk(ctx context.Context) error {
 func (r *portalRun) openDesk(ctx context.Context) (*deskRun, error) {
 	desk := &deskRun{
 		Config: r.Config, office: r.office, password: rand.Text(),
-		archive: archive{size: deskDossiers, open: deskDossiers / 2, now: time.Now()},
+		size: deskDossiers, open: deskDossiers / 2, now: time.Now(),
 	}
 	if err := desk.fill(ctx); err != nil {
 		return nil, err

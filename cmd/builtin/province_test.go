@@ -29,7 +29,7 @@ func officesOfDakLak(t *testing.T) []directory.Office {
 
 // foundedWith publishes the State for some offices, and lints its routes and tables.
 func foundedWith(t *testing.T, offices []directory.Office) *province {
-	p := &province{t: t, Tables: catalogue.Tables{On: someDay, Offices: offices}}
+	p := &province{t: t, On: someDay, Offices: offices}
 	u, err := UpdateOf(p.Tables, someDay, nil)
 	if err != nil {
 		t.Fatal(err)

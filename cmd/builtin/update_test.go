@@ -337,9 +337,8 @@ func TestTariffsStillFit(t *testing.T) {
 		mortgage + " tariff": {fee("Một"), fee("Hai")},
 	} {
 		p := releasedProvince(t, 0)
-		rate, _ := json.Marshal(tariff.Rate{Amount: 20000, Scope: tariff.Scope{
-			Procedures: []string{mortgage}, Fee: p.Newest()[mortgage].Fees[0].Name.VI, Basis: "Nghị quyết 1",
-		}})
+		rate, _ := json.Marshal(tariff.Rate{Amount: 20000,
+			Procedures: []string{mortgage}, Fee: p.Newest()[mortgage].Fees[0].Name.VI, Basis: "Nghị quyết 1"})
 		p.set("tariffs", "rates", string(rate))
 		u := p.update(corrected(mortgage, func(v *directory.Procedure) { v.Fees = fees }))
 		body := annexOf(p.Annexes, "tariffs").JSON()

@@ -5,7 +5,6 @@ import (
 	"strings"
 	"testing"
 
-	"motcua/directory/cluster"
 	"motcua/directory/server"
 )
 
@@ -27,7 +26,7 @@ func TestTheStatusSaysWhoIsMissing(t *testing.T) {
 		s.Name, s.Leader = "dir-1", c.leader
 		for i, up := range c.up {
 			s.Servers = append(s.Servers, server.ServerStatus{
-				ServerStatus: cluster.ServerStatus{Name: "dir-" + itoa(i+1), Role: "voter", Alive: up},
+				Name: "dir-" + itoa(i+1), Role: "voter", Alive: up,
 			})
 		}
 		var out strings.Builder

@@ -13,7 +13,6 @@ import (
 
 	"motcua/cmd/doctor"
 	"motcua/directory"
-	"motcua/directory/cluster"
 	directorysrv "motcua/directory/server"
 	"motcua/node/guardian"
 	"motcua/node/server"
@@ -135,7 +134,7 @@ func directoryOf(leader string, up ...bool) directorysrv.Status {
 	s.Backup.Folder, s.Backup.Newest = "/srv/backup", beforeCheck(time.Hour)
 	for i, alive := range up {
 		s.Servers = append(s.Servers, directorysrv.ServerStatus{
-			ServerStatus: cluster.ServerStatus{Name: "dir-" + string('1'+rune(i)), Role: "voter", Alive: alive, Version: "1"},
+			Name: "dir-" + string('1'+rune(i)), Role: "voter", Alive: alive, Version: "1",
 		})
 	}
 	return s

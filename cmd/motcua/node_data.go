@@ -31,7 +31,7 @@ func nodeSettleCommand() *cli.Command {
 	code := c.Flags.String("code", "", "only the damage of the dossier with this `code` (default: all of the kind)")
 	reason := c.Flags.String("reason", "", "`text` that says what the office has done about it")
 	c.Run = func(ctx context.Context, std cli.Stdio, _ []string) error {
-		d := upkeep.Decision{Code: *code, Settlement: damage.Settlement{Reason: *reason}}
+		d := upkeep.Decision{Code: *code, Reason: *reason}
 		if *kind == "" || *reason == "" {
 			return cli.Usagef("node settle: give --kind and --reason; see motcua node settle --help")
 		}

@@ -17,9 +17,9 @@ func troubledProvince() health.Province {
 	now := time.Date(2026, 12, 18, 2, 0, 0, 0, time.UTC)
 	p := health.Province{At: now, Directory: health.Directory{Leader: "a", Voters: 3, VotersUp: 3}}
 	p.Offices = []health.Office{
-		{Code: "H32.1", Sighting: health.Sighting{Up: true}},
-		{Code: "H32.2", Sighting: health.Sighting{Up: true, Pulse: &health.Pulse{}}},
-		{Code: "H32.3", Sighting: health.Sighting{Seen: now.Add(-time.Hour)}},
+		{Code: "H32.1", Up: true},
+		{Code: "H32.2", Up: true, Pulse: &health.Pulse{}},
+		{Code: "H32.3", Seen: now.Add(-time.Hour)},
 	}
 	return p.Judged()
 }

@@ -105,9 +105,8 @@ func (d *Demo) openNation() (err error) {
 // joinNation connects every office to the bank, and the one that has the role to the nation.
 func (d *Demo) joinNation(ctx context.Context) error {
 	n := d.Nation
-	s := server.BridgeSettings{Patience: 5 * time.Second, Settings: national.Settings{
-		URL: n.URL + nationmock.AdapterPath, Secret: n.SecretFile, PushSecret: n.SecretFile, Mailbox: "on",
-	}}
+	s := server.BridgeSettings{Patience: 5 * time.Second,
+		URL: n.URL + nationmock.AdapterPath, Secret: n.SecretFile, PushSecret: n.SecretFile, Mailbox: "on"}
 	return each(d.officeNames(), func(office string) error {
 		bank := credit.Gateway{URL: n.URL + nationmock.BankPath, Secret: n.SecretFile}
 		if err := d.post(ctx, office, "/bank", bank, nil); err != nil {

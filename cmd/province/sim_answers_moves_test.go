@@ -3,7 +3,6 @@ package province_test
 import (
 	"time"
 
-	"motcua/cmd/province/testdata/model"
 	"motcua/directory"
 	"motcua/node/dossier"
 	"motcua/node/text"
@@ -30,8 +29,8 @@ func (b *browser) endOutage(from, to time.Time, field string) {
 	t := b.t
 	b.complete(b.form("/end"), nil, "to", text.VI.Time(to))
 	t.answers.outages = append(t.answers.outages, toldOutage{
-		told:      t.toldAt(b.office),
-		Span:      model.Span{From: from.Truncate(time.Minute), To: to.Truncate(time.Minute)},
+		told: t.toldAt(b.office),
+		From: from.Truncate(time.Minute), To: to.Truncate(time.Minute),
 		field:     field,
 		connected: len(t.hardware.outages) == 0,
 	})

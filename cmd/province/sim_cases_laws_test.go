@@ -184,7 +184,7 @@ type exportedDossiers map[string]map[string]string
 
 func (t *turn) exportOf(code directory.OfficeCode) exportedDossiers {
 	all := exportedDossiers{}
-	request := dataset.Request{Terms: dataset.Terms{Purpose: dataset.Statistics}}
+	request := dataset.Request{Purpose: dataset.Statistics}
 	for more := true; more; {
 		batch := admin[dataset.Batch](t.world, string(code), "/export", request)
 		isOther := func(table dataset.Table) bool { return table.Name != "ho_so" }

@@ -229,7 +229,7 @@ func (r bookRow) isPartOf(other bookRow) bool {
 func (t *turn) exportedRows() map[string][]bookRow {
 	tables := map[string][]bookRow{}
 	for _, code := range t.running() {
-		request := dataset.Request{Terms: dataset.Terms{Purpose: dataset.Statistics, Office: code}}
+		request := dataset.Request{Purpose: dataset.Statistics, Office: code}
 		for more := t.successors[code] == ""; more; {
 			batch := admin[dataset.Batch](t.world, string(code), "/export", request)
 			for _, table := range batch.Tables {

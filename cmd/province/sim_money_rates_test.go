@@ -108,7 +108,7 @@ func (s *simulation) tariffsAt(code directory.OfficeCode) model.Tariffs {
 
 	tariffs := *s.money.tariffs
 	if s.ordinary {
-		tariffs.Own = []model.Rate{{Scope: model.Scope{Procedures: []string{buildingPermit}}, Amount: s.ownRate(code)}}
+		tariffs.Own = []model.Rate{{Procedures: []string{buildingPermit}, Amount: s.ownRate(code)}}
 	}
 	return tariffs
 }

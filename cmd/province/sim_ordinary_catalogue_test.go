@@ -105,11 +105,10 @@ func wordOf(serial string) string {
 // newApplicant has no other dossier and no namesake, so that none is a duplicate.
 func (t *turn) newApplicant() *person {
 	serial := fmt.Sprintf("%06d", t.IntN(1_000_000))
-	return &person{number: t.dice, Account: directory.Account{
+	return &person{number: t.dice,
 		ID: directory.AccountID("applicant-" + serial), Login: "nguoinop" + serial, Kind: directory.Citizen,
 		Name: applicantsName + " " + wordOf(serial), Identity: applicantsNumber + serial, Phone: "0906" + serial,
-		Address: "Thôn An Ninh, xã Diên Khánh",
-	}}
+		Address: "Thôn An Ninh, xã Diên Khánh"}
 }
 
 // drawAnswers fills in the form of a dossier by the dice, until it is valid.

@@ -135,7 +135,7 @@ func (th *theft) tryMessages() {
 	th.tell("rectify/declined", fields{1: v.chain, 2: v.chain, 3: correction, 4: now, 5: directory.Text{VI: "Không"}})
 
 	th.tell("complaint/case", complaint.Case{
-		Head: complaint.Head{Code: v.complaint, Kind: complaint.Feedback, Sender: state.Submission.Applicant},
+		Code: v.complaint, Kind: complaint.Feedback, Sender: state.Submission.Applicant,
 		Entries: []complaint.Entry{
 			{Act: complaint.File, At: now, Office: string(th.office), Text: "Chậm", To: string(victimsOffice)},
 		},

@@ -59,7 +59,7 @@ func closedMailServer(t *testing.T) string {
 
 // setUpServices gives the province what a thief could use: a service that is off refuses everybody.
 func (th *theft) setUpServices(mailServer string) {
-	mail := common.Mail{Service: common.Service{Server: mailServer}, From: "motcua@tinh.example", User: "motcua"}
+	mail := common.Mail{Server: mailServer, From: "motcua@tinh.example", User: "motcua"}
 	deposit := gateway.Secret{Server: mail.Server, Value: []byte(mailPassword)}
 	mail.Secret = admin[string](th.world, "dir-1", "/secret", deposit)
 	th.mailSecret = mail.Deposit()
@@ -67,7 +67,7 @@ func (th *theft) setUpServices(mailServer string) {
 
 	disk := th.t.TempDir()
 	th.fatal(bucket.Folder(disk).Mark())
-	folder := guarding.Store{Name: backupStore, Service: common.Service{Server: disk}}
+	folder := guarding.Store{Name: backupStore, Server: disk}
 	th.publishAnnex(guarding.Annex, guarding.Policy{Stores: []guarding.Store{folder}})
 
 	admin[map[string]string](th.world, string(victimsOffice), "/standby/invite", struct{}{})

@@ -252,7 +252,7 @@ func (th *theft) addVictim(i int, verifier string) {
 
 	sender := dossier.Applicant{Account: v.ID, Name: v.Name, Phone: v.Phone}
 	v.complaint, err = home.Complaints.File(ctx, complaint.Filing{
-		Head: complaint.Head{Kind: complaint.Feedback, Sender: sender}, To: string(victimsOffice), Text: privateAnswer(),
+		Kind: complaint.Feedback, Sender: sender, To: string(victimsOffice), Text: privateAnswer(),
 	}, v.code)
 	th.fatal(err)
 

@@ -27,7 +27,7 @@ func Findings(dir string) (all []Finding) {
 		return nil
 	}
 	if err != nil || json.Unmarshal(b, &all) != nil {
-		return []Finding{{Loss: Loss{File: findingsFile, Rows: true, Detail: "the list of damage cannot be read"}}}
+		return []Finding{{File: findingsFile, Rows: true, Detail: "the list of damage cannot be read"}}
 	}
 	return all
 }

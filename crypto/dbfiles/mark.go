@@ -32,7 +32,7 @@ func OpenMarked(dir string, o badger.Options, filler *badger.Entry) (*badger.DB,
 	}
 	if want := m.version(); err == nil && db.MaxVersion() < want {
 		detail := fmt.Sprintf("the last commits are missing (%d)", want-db.MaxVersion())
-		err = errors.Join(addFinding(dir, Finding{Loss: Loss{File: "db", Rows: true, Detail: detail}}), db.Close())
+		err = errors.Join(addFinding(dir, Finding{File: "db", Rows: true, Detail: detail}), db.Close())
 		if err == nil {
 			db, err = openAfter(want, o, filler)
 		}

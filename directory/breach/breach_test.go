@@ -88,7 +88,7 @@ func TestTheDirectoryKnowsOfALostMachine(t *testing.T) {
 		t.Fatalf("%s, %v", codes(r), err)
 	}
 
-	node := breach.Builder{Report: breach.Report{Query: q, Subject: r.Subject}}
+	node := breach.Builder{Query: q, Subject: r.Subject}
 	looked := breach.Item{Kind: breach.Dossier, Code: "H32.2-261102-0001"}
 	looked.AddLook(time.Unix(1_793_600_000, 0), "file")
 	node.Add(hai.Identity, breach.Contact{Name: "LE VAN HAI", Phone: "0905123456"}, looked)

@@ -241,7 +241,7 @@ var ErrOtherInquiry = errors.New("the report is of another inquiry")
 
 // Merge joins the reports that several machines have made for one inquiry.
 func Merge(first Report, others ...Report) (Report, error) {
-	b := Builder{Report: Report{Query: first.Query, Subject: first.Subject, About: first.About}}
+	b := Builder{Query: first.Query, Subject: first.Subject, About: first.About}
 	for _, r := range append([]Report{first}, others...) {
 		if r.Subject != first.Subject || r.Query.From != first.Query.From || r.Query.To != first.Query.To {
 			return Report{}, fmt.Errorf("%w: %s from %s to %s", ErrOtherInquiry,

@@ -30,7 +30,7 @@ const (
 
 // FromTables makes the report of the directory about a machine, or about an account that the caller has looked up.
 func FromTables(r state.Reader, q Query, a directory.Account, source Source) (Report, error) {
-	x := tables{r: r, Builder: Builder{Report: Report{Query: q, Sources: []Source{source}}}}
+	x := tables{r: r, Query: q, Sources: []Source{source}}
 	x.CannotKnow(noLooks)
 	var err error
 	switch {

@@ -68,9 +68,9 @@ func TestTheLastDigitNamesTheAnnex(t *testing.T) {
 func TestABuiltInCardHoldsOnlyForItsNameAndUntilItsAnnexIsPublished(t *testing.T) {
 	builtin := func() map[string][]card.Builtin {
 		return map[string][]card.Builtin{
-			"1.000003": {{Card: card.Card{Short: vi("Khai sinh")}, For: "Thủ tục đăng ký khai sinh"}},
-			"1.000004": {{Card: card.Card{Short: vi("Kết hôn")}, For: "Đăng ký kết hôn"}},
-			"1.000005": {{Card: card.Card{Short: vi("Khai tử")}, For: "Đăng ký khai tử"}},
+			"1.000003": {{Short: vi("Khai sinh"), For: "Thủ tục đăng ký khai sinh"}},
+			"1.000004": {{Short: vi("Kết hôn"), For: "Đăng ký kết hôn"}},
+			"1.000005": {{Short: vi("Khai tử"), For: "Đăng ký khai tử"}},
 		}
 	}
 	book := card.Read([]directory.Annex{
@@ -95,9 +95,9 @@ func TestABookLeavesOutWhatIsInvalidOrHasBecomeAProcedure(t *testing.T) {
 	}
 	body := card.Body{
 		Cards: []card.Entry{
-			{Procedure: "1.000001", Card: card.Card{Online: card.Whole, Why: card.NothingInPerson}},
-			{Procedure: "1.000002", Card: card.Card{Online: card.Partly, Why: card.Site}},
-			{Procedure: "1.000003", Card: card.Card{Online: card.Whole, Why: card.Site}},
+			{Procedure: "1.000001", Online: card.Whole, Why: card.NothingInPerson},
+			{Procedure: "1.000002", Online: card.Partly, Why: card.Site},
+			{Procedure: "1.000003", Online: card.Whole, Why: card.Site},
 		},
 		Listed: []card.Listed{
 			listed("1.000001", "Một"), listed("L.000001", "Hai"), listed("L.000002", "Bốn"), listed("L.000003", ""),

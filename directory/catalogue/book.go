@@ -458,7 +458,7 @@ func (r *bookReader) read(t table) {
 		}
 		i, ok := r.byCode[code]
 		if !ok {
-			i = r.entry(Entry{Place: x.place, Places: map[string]Place{}, Procedure: directory.Procedure{Code: code}}, code)
+			i = r.entry(Entry{Place: x.place, Places: map[string]Place{}, Code: code}, code)
 			r.out.Entries[i].find(OrphanRow, "", code)
 		}
 		if !r.repeats(i, t.kind, x) {

@@ -284,8 +284,8 @@ func (m *Map) agency(s string) (place, bool) {
 // committee returns what a people's committee is said to be of.
 func committee(w string) (string, bool) {
 	for _, name := range []string{"uy ban nhan dan", "ubnd"} {
-		if i := strings.Index(w, name); i >= 0 {
-			return strings.TrimSpace(w[i+len(name):]), true
+		if _, after, ok := strings.Cut(w, name); ok {
+			return strings.TrimSpace(after), true
 		}
 	}
 	return "", false

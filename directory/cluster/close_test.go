@@ -177,8 +177,8 @@ func TestAServerEndsInTheMiddleOfASnapshot(t *testing.T) {
 		sent := make(chan error, 1)
 		go func() {
 			sent <- p.other.trans.InstallSnapshot("dir-1", "dir-1", &raft.InstallSnapshotRequest{
-				RPCHeader: raft.RPCHeader{ProtocolVersion: raft.ProtocolVersionMax, ID: []byte("dir-2"),
-					Addr: []byte("dir-2")}, SnapshotVersion: raft.SnapshotVersionMax,
+				ProtocolVersion: raft.ProtocolVersionMax, ID: []byte("dir-2"),
+				Addr: []byte("dir-2"), SnapshotVersion: raft.SnapshotVersionMax,
 				Term: 99, LastLogIndex: 99, LastLogTerm: 99, Size: 1 << 20, Configuration: raft.EncodeConfiguration(servers),
 			}, new(raft.InstallSnapshotResponse), rest)
 		}()

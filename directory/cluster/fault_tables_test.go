@@ -57,7 +57,7 @@ func TestDamageWhileTheTablesAreInUse(t *testing.T) {
 		{flip, 0, true, 0}, {drop, 0, false, 0},
 	} {
 		synctest.Test(t, func(t *testing.T) {
-			u := &unlocked{Folder: Folder{Dir: t.TempDir(), Log: quiet}, key: testKey}
+			u := &unlocked{Dir: t.TempDir(), Log: quiet, key: testKey}
 			directorytest.CopyFolder(t, u.path(tablesFolder), whole)
 			harmed := openDB(t, u.path(tablesFolder))
 			s, m, shut := openBoth(t, u.path(logFolder), harmed)

@@ -34,7 +34,7 @@ func openOffline(f Folder) (o *offline, err error) {
 	if err != nil {
 		return nil, err
 	}
-	o = &offline{storage: storage{folder: u}}
+	o = &offline{folder: u}
 	defer func() {
 		if err != nil {
 			err = errors.Join(err, o.closeFiles())

@@ -112,9 +112,7 @@ func (f *follower) trySendTables(leads, index, term uint64) error {
 	}
 	defer file.Close()
 	req := &raft.InstallSnapshotRequest{
-		RPCHeader: raft.RPCHeader{
-			ProtocolVersion: raft.ProtocolVersionMax, ID: []byte("dir-1"), Addr: []byte("dir-1"),
-		},
+		ProtocolVersion: raft.ProtocolVersionMax, ID: []byte("dir-1"), Addr: []byte("dir-1"),
 		SnapshotVersion: raft.SnapshotVersionMax, Term: leads, LastLogIndex: index, LastLogTerm: term, Size: size,
 		Configuration: raft.EncodeConfiguration(raft.Configuration{}), ConfigurationIndex: 1,
 	}

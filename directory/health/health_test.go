@@ -22,10 +22,9 @@ func sound() Province {
 			Version: "2", Leader: "dir-1", Voters: 3, VotersUp: 3, Edition: 9, EditionCut: now.Add(-2 * time.Hour),
 			DiskFree: room, CalendarUntil: "2027-12-31", Backup: Backup{Folder: "/srv/backup", Newest: now},
 		},
-		Offices: []Office{{Code: "H32.1", Name: both("xã \"Vĩnh\\\nLương\"", ""), KeySince: now, Sighting: Sighting{
+		Offices: []Office{{Code: "H32.1", Name: both("xã \"Vĩnh\\\nLương\"", ""), KeySince: now,
 			Up: true, Seen: now, Told: now, Version: "2", Edition: 9,
-			Pulse: &Pulse{DiskFree: room, BackupAge: new(int64(60)), CertificateEnds: now.AddDate(1, 0, 0).Unix()},
-		}}},
+			Pulse: &Pulse{DiskFree: room, BackupAge: new(int64(60)), CertificateEnds: now.AddDate(1, 0, 0).Unix()}}},
 	}
 }
 

@@ -27,8 +27,8 @@ func readOnce[T any](read func() []T) func() []T {
 func unshare(v reflect.Value) {
 	switch v.Kind() {
 	case reflect.Struct:
-		for i := range v.NumField() {
-			unshare(v.Field(i))
+		for _, field := range v.Fields() {
+			unshare(field)
 		}
 
 	case reflect.Slice:

@@ -10,9 +10,8 @@ import (
 
 func TestCardsAndListedEntriesAreFound(t *testing.T) {
 	vi := func(s string) directory.Text { return directory.Text{VI: s} }
-	cards := card.Body{Cards: []card.Entry{{Procedure: "1.000002", Card: card.Card{
-		Short: vi("Xóa thế chấp"), Purpose: vi("Khi đã trả xong nợ ngân hàng."), AlsoNamed: []string{"Giải chấp tài sản"},
-	}}}}
+	cards := card.Body{Cards: []card.Entry{{Procedure: "1.000002",
+		Short: vi("Xóa thế chấp"), Purpose: vi("Khi đã trả xong nợ ngân hàng."), AlsoNamed: []string{"Giải chấp tài sản"}}}}
 	ix := search.New(search.Source{
 		Procedures: []directory.Procedure{
 			{Code: "1.000001", Name: vi("Đăng ký khai sinh"), Field: "a"},

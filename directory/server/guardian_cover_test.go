@@ -15,7 +15,6 @@ import (
 
 	"motcua/directory"
 	"motcua/directory/bucket"
-	"motcua/directory/common"
 	"motcua/directory/guarding"
 	"motcua/directory/server"
 	"motcua/replication"
@@ -34,7 +33,7 @@ func newPilot(t *testing.T) pilot {
 	p := pilot{world: found(t, 1), disk: t.TempDir()}
 	p.backups = bucket.Backups{Store: bucket.Folder(p.disk), Genesis: p.genesis.Digest()}
 	p.check(bucket.Folder(p.disk).Mark())
-	store := guarding.Store{Name: "s3:main", Service: common.Service{Server: p.disk}, Directory: true}
+	store := guarding.Store{Name: "s3:main", Server: p.disk, Directory: true}
 	body, err := json.Marshal(guarding.Policy{Stores: []guarding.Store{store}})
 	p.check(err)
 	tables := publication()

@@ -80,7 +80,7 @@ func (v *session) take(ctx context.Context, frame client.Calls) error {
 	}
 	together := map[client.Freshness][]numbered{}
 	for _, c := range frame.Calls {
-		n := numbered{caller: caller{office: v.office}, number: c.Number, size: len(c.Request)}
+		n := numbered{office: v.office, number: c.Number, size: len(c.Request)}
 		err := wire.Unmarshal(c.Request, &n.q)
 		switch {
 		case err != nil:

@@ -97,7 +97,7 @@ func (d stewardDoor) serve(ctx context.Context, from link.Caller, st *link.Strea
 		return
 	}
 	r.Body = io.NopCloser(bytes.NewReader(body))
-	w := &replyWriter{Reply: steward.Reply{Servers: d.member.addresses()}}
+	w := &replyWriter{Servers: d.member.addresses()}
 	d.admin.ServeHTTP(w, r)
 	d.log.Info("steward asked", "account", askerOf(r.Context()).Account, "op", r.Pattern, "done", w.Failure == nil)
 	st.Send(w.Reply)

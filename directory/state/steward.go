@@ -71,7 +71,7 @@ func (t stewardTable) machinesOwner(key digest.Digest) (a directory.Account, lab
 // stewardOrKeeper also admits the keeper of a server, who has no account.
 func (t stewardTable) stewardOrKeeper(who command.Credential) (Steward, error) {
 	if who == (command.Credential{}) {
-		return Steward{Signoff: directory.Signoff{At: t.at}, Roles: directory.ProvinceRoles()}, nil
+		return Steward{At: t.at, Roles: directory.ProvinceRoles()}, nil
 	}
 	return t.stewardOf(who)
 }

@@ -22,7 +22,7 @@ func TestTheDayOfADeathEarnsItsExemption(t *testing.T) {
 		{"poor", `{"death": {"day": "2026-11-25"}}`, false},
 	} {
 		p := directory.Procedure{Code: "1.000656", Fees: []directory.Fee{{Amount: 8000}}}
-		book := Book{Reliefs: []Relief{{Scope: Scope{Procedures: []string{p.Code}}, ID: c.relief, Percent: 100}}}
+		book := Book{Reliefs: []Relief{{Procedures: []string{p.Code}, ID: c.relief, Percent: 100}}}
 		proposal := book.Propose(p, Case{On: "2026-11-25"}.WithAnswers([]byte(c.answers)))
 		if got := proposal.Earned == c.relief; got != c.want {
 			t.Errorf("%s with %s: earned = %v, want %v", c.relief, c.answers, got, c.want)

@@ -8,7 +8,7 @@ import (
 
 func TestAnOfficesRateCountsOnlyWhereTheCatalogueHasNone(t *testing.T) {
 	rate := func(amount uint64, from directory.Date) Rate {
-		return Rate{Scope: Scope{Procedures: []string{"1.000001"}, Valid: directory.Period{From: from}}, Amount: amount}
+		return Rate{Procedures: []string{"1.000001"}, Valid: directory.Period{From: from}, Amount: amount}
 	}
 	b := Book{Rates: []Rate{rate(7000, "2026-06-01")}, Own: []Rate{rate(9000, "2026-09-01"), rate(0, "2026-01-01")}}
 	p := directory.Procedure{Code: "1.000001", Fees: []directory.Fee{{ByRule: true}}}

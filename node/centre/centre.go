@@ -77,7 +77,7 @@ func draftID(once string, role directory.Role) string {
 
 // Begin makes an empty draft and returns its id. The same token makes it once.
 func (c *Centre) Begin(ctx context.Context, a directory.Account, role directory.Role, once string) (string, error) {
-	d := &Draft{Head: Head{ID: draftID(once, role), Role: role}}
+	d := &Draft{ID: draftID(once, role), Role: role}
 	switch role {
 	case directory.Editor:
 		d.Terms.From = c.Today()

@@ -237,7 +237,7 @@ func (c *Centre) CheckingDraft(ctx context.Context, a directory.Account, once st
 			return d, err
 		}
 	}
-	d := &Draft{Head: Head{ID: draftID(once, directory.Editor), Role: directory.Editor}, Checking: true}
+	d := &Draft{ID: draftID(once, directory.Editor), Role: directory.Editor, Checking: true}
 	d.Terms.From = c.Today()
 	return d, nil
 }

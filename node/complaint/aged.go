@@ -41,7 +41,7 @@ func (r *Register) destroy(t *store.Tx, id string, c Case) (err error) {
 	if err := dropLetters(t, c); err != nil {
 		return err
 	}
-	bare := Case{Head: Head{Kind: c.Kind, Dossier: c.Dossier}}
+	bare := Case{Kind: c.Kind, Dossier: c.Dossier}
 	if c.Earlier != "" {
 		bare.Earlier = "-"
 	}

@@ -117,7 +117,7 @@ type builder struct {
 
 func (src Source) builderFor(terms Terms) *builder {
 	b := &builder{
-		Source: src, Batch: Batch{Tables: generalTables(terms.Purpose)}, terms: terms,
+		Source: src, Tables: generalTables(terms.Purpose), terms: terms,
 		fields: src.Catalogue.Fields(src.Today()), layouts: map[string]formLayout{},
 		changed: map[digest.Digest]int64{},
 	}

@@ -82,7 +82,7 @@ func (rs *Returns) takeArrived(ctx context.Context, from string, m arrived) (c l
 		return c, err
 	}
 
-	batch := &ledger.Batch{Held: ledger.Held{Chain: tree.Chain, State: root, Root: root, Plan: tree.Plan}}
+	batch := &ledger.Batch{Chain: tree.Chain, State: root, Root: root, Plan: tree.Plan}
 	err = rs.Acts.Add(ctx, batch, event)
 	return batch.Change, err
 }

@@ -272,7 +272,7 @@ func (rs *Returns) past(tree ledger.Tree, c dossier.Collected) (chosen, recorded
 }
 
 func (rs *Returns) record(ctx context.Context, tree ledger.Tree, m Handed) (_ ledger.Change, err error) {
-	b := &ledger.Batch{Held: ledger.Held{Chain: tree.Chain, State: tree.Root, Root: tree.Root, Plan: tree.Plan}}
+	b := &ledger.Batch{Chain: tree.Chain, State: tree.Root, Root: tree.Root, Plan: tree.Plan}
 	add := func(e dossier.Event, fault error) {
 		if err = cmp.Or(err, fault); err == nil {
 			err = rs.Acts.Add(ctx, b, e)

@@ -25,7 +25,7 @@ func TestOnlyTheLastApprovalByLetterNeedsItsFile(t *testing.T) {
 }
 
 func TestADispatchCoversNoStepThatIsDone(t *testing.T) {
-	dispatch := Referral{Letter: Letter{Step: "issue", Question: dispatchLead}}
+	dispatch := Referral{Step: "issue", Question: dispatchLead}
 	for done, want := range map[string]int{"": 0, "check": 1, "approve": 3} {
 		if got := planFor(t).FirstStepOf(State{Done: done}, dispatch); got != want {
 			t.Errorf("after %q: first step = %d, want %d", done, got, want)
@@ -52,7 +52,7 @@ func TestALetterCoversTheCheckOfABranchButNotTheOfficesOwn(t *testing.T) {
 		"its own":                 {own, xa, false},
 		"its own, after a merger": {own, moi, false},
 	} {
-		s := State{Office: c.office, Referrals: []Referral{{Letter: Letter{Step: "decide"}}}}
+		s := State{Office: c.office, Referrals: []Referral{{Step: "decide"}}}
 		if got := c.plan.Away(s, 0); got != c.want {
 			t.Errorf("%s: covered = %v, want %v", name, got, c.want)
 		}

@@ -68,7 +68,7 @@ func TestTheDocumentsReceivedAreThoseOfTheLastCorrection(t *testing.T) {
 	s := State{Submission: submission()}
 	for _, title := range []string{"Đơn", "Bản vẽ"} {
 		want := []Handed{{Title: title, Originals: 1}}
-		s.Corrections = append(s.Corrections, Correction{Rectified: Rectified{Now: Details{Papers: want}}})
+		s.Corrections = append(s.Corrections, Correction{Now: Details{Papers: want}})
 
 		if got := s.Details().Papers; !slices.Equal(got, want) {
 			t.Errorf("documents = %v, want %v", got, want)

@@ -85,7 +85,7 @@ func (ct *Counter) course(t *store.Tx, id digest.Digest) (out Course, err error)
 func (ct *Counter) signingLeg(t *store.Tx, x *Course, days *calendar.Calendar, until int64) (report.Leg, error) {
 	books, err := ct.Ledger.Books.ProgressIn(t, x.Row.Chain)
 	l := report.Leg{
-		Stretch: dossier.Stretch{From: x.Row.Returned, To: until}, Keeper: report.Keeper{Party: report.Here},
+		From: x.Row.Returned, To: until, Party: report.Here,
 		By: strings.Join(books.Signers, ", "), Counts: true,
 		Time: days.Left(time.UnixMilli(x.Row.Returned), time.UnixMilli(until)),
 	}

@@ -116,10 +116,9 @@ func (g *Guests) Leave(ctx context.Context, token string) error {
 
 // AsCitizen is a guest as drafts and dossiers know their owners.
 func (g *Guests) AsCitizen(a dossier.Applicant) premises.Citizen {
-	return premises.Citizen{SignedInAt: g.Code, Account: directory.Account{
+	return premises.Citizen{SignedInAt: g.Code,
 		ID: a.Account, Kind: directory.KindOf(a.Identity), Name: a.Name, Identity: a.Identity, Phone: a.Phone,
-		Email: a.Email, Address: a.Address,
-	}}
+		Email: a.Email, Address: a.Address}
 }
 
 // PassDrafts is PassVisit for all that a guest has here.

@@ -41,7 +41,7 @@ type Listed struct {
 }
 
 func owner(id directory.AccountID) premises.Citizen {
-	return premises.Citizen{Account: directory.Account{ID: id}}
+	return premises.Citizen{ID: id}
 }
 
 // Elsewhere lists somebody's drafts at other offices. An office that may hold some and does not answer is listed

@@ -454,7 +454,7 @@ func (v *versioned) KeepsVersions(context.Context) (bool, error) { return v.keep
 
 func TestABucketWithVersionsHasNotForgotten(t *testing.T) {
 	in(t, func(t *testing.T, w *world) {
-		b := &versioned{memory: memory{objects: map[string][]byte{}}}
+		b := &versioned{objects: map[string][]byte{}}
 		w.server("S1", b)
 		w.choose("s3:main")
 		w.keepers = []replication.Name{"s3:main"}

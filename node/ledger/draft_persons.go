@@ -56,7 +56,7 @@ func findDrafts(_ context.Context, in *store.Store, who lifecycle.Subject) (all 
 }
 
 func authorOf(kept store.Draft) premises.Citizen {
-	return premises.Citizen{Account: directory.Account{ID: directory.AccountID(kept.Account)}}
+	return premises.Citizen{ID: directory.AccountID(kept.Account)}
 }
 
 // draftRecord names who wrote a draft, and for whom.

@@ -53,7 +53,7 @@ func (m *Mover) ReadList(list List, said *catalogue.Meanings) (Report, []bridge.
 			"the day of the export has not come, or this office has closed")
 	}
 	lr := listReader{
-		Book: Book{Kind: OfList, Meanings: said}, mover: m, list: list,
+		Kind: OfList, Meanings: said, mover: m, list: list,
 		titles: m.titles(), places: map[string]string{},
 	}
 	lr.ReadFor(m.Province())

@@ -176,7 +176,7 @@ func (m *Mover) commit(ctx context.Context, a *arrival) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	b := &ledger.Batch{Held: ledger.Held{Plan: a.plan}}
+	b := &ledger.Batch{Plan: a.plan}
 	if a.move.Code, err = m.codeOf(ctx, &b.Change, a.Dossier); err != nil {
 		return "", err
 	}

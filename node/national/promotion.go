@@ -28,10 +28,9 @@ type trader struct {
 func (t trader) push(code string, answers map[string]string) (Push, error) {
 	answers["trader"] = t.Name
 	maps.DeleteFunc(answers, func(_, v string) bool { return v == "" })
-	f := Filing{Address: Short(t.Address.Street), Answers: answers, Dossier: Dossier{
+	f := Filing{Address: Short(t.Address.Street), Answers: answers,
 		Procedure: input.Code(t.Procedure), Applicant: Short(t.Name), Identity: Short(t.TaxCode),
-		Phone: Short(cmp.Or(t.Contact, t.Phone)), Email: Short(t.Email), Filed: TimeOf(Time(t.Filed).Millis()),
-	}}
+		Phone: Short(cmp.Or(t.Contact, t.Phone)), Email: Short(t.Email), Filed: TimeOf(Time(t.Filed).Millis())}
 	return Push{Code: code, Filing: f, Files: map[string][]byte{}},
 		require("MaTTHC", f.Procedure, "MaSoThue", f.Identity, "TenThuongNhan", f.Applicant)
 }

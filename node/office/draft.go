@@ -382,7 +382,7 @@ func (dr *Drafts) sweepDrafts(ctx context.Context) error {
 
 // expire throws away one draft, unless it was touched after all.
 func expire(t *store.Tx, k store.Draft, before int64) error {
-	owner := premises.Citizen{Account: directory.Account{ID: directory.AccountID(k.Account)}}
+	owner := premises.Citizen{ID: directory.AccountID(k.Account)}
 	d, kept, err := ledger.GetDraft(t, owner, k.ID)
 	if directory.CodeOf(err) == directory.NotFound || err == nil && kept.Updated >= before {
 		return nil

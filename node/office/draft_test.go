@@ -165,7 +165,7 @@ func TestDrafts(t *testing.T) {
 	if v, err = n.Drafts.View(ctx, c, id); err != nil || len(v.Papers) != 0 || len(v.Missing) != 1 {
 		t.Errorf("after taking it off: %+v %v", v, err)
 	}
-	other := premises.Citizen{Account: directory.Account{ID: "other"}}
+	other := premises.Citizen{ID: "other"}
 	if _, err := n.Drafts.View(ctx, other, id); directory.CodeOf(err) != directory.NotFound {
 		t.Errorf("another's draft: %v", err)
 	}

@@ -77,8 +77,8 @@ func formats(t testing.TB) (out []golden.Format) {
 	}
 	wants := []dossier.Want{{Requirement: "form", Reason: "r"}, {Field: "f", Reason: "r"}, {Title: "t", Reason: "r"}}
 	bill := &dossier.Bill{
-		Charged: dossier.Charged{Items: []dossier.Charge{{Name: "Phí", Amount: 8000, Fee: 1}}, Reason: "r"},
-		Said:    true, Over: true,
+		Items: []dossier.Charge{{Name: "Phí", Amount: 8000, Fee: 1}}, Reason: "r",
+		Said: true, Over: true,
 		Payments: []dossier.Payment{
 			{Paid: receipt("0000007", 8000), ID: digest.Of([]byte("p")), At: 5, Back: 6, Reason: "r", Office: string(xa)},
 		},
@@ -128,7 +128,7 @@ func formats(t testing.TB) (out []golden.Format) {
 			History: []sheet.Event{{Amount: 8000, Receipt: "AA/26P 0000007"}},
 		},
 		"accounts": []till.AccountSet{
-			{Account: vietqr.Account{Bank: "970436", Number: "0123456789", Holder: "UBND"}, By: "b", At: 5, Who: "a1"},
+			{Bank: "970436", Number: "0123456789", Holder: "UBND", By: "b", At: 5, Who: "a1"},
 		},
 		"trouble": ledger.Trouble{
 			Parcel: digest.Of([]byte("p")), To: string(xa), Kind: "request", About: digest.Of([]byte("c")),

@@ -287,7 +287,7 @@ func TestUnknownProcedureCanBeRefused(t *testing.T) {
 		len(page.Lines) > 0 {
 		t.Errorf("still on the desk: %+v %v", page, err)
 	}
-	c := premises.Citizen{Account: directory.Account{ID: sub.Applicant.Account}, SignedInAt: xa}
+	c := premises.Citizen{ID: sub.Applicant.Account, SignedInAt: xa}
 	got, err := p.Offices[xa].Portal.MyDossier(ctx, c, sub.Code)
 	if err != nil || got.Status != dossier.StatusRefused || got.Reason == "" {
 		t.Errorf("%+v %v", got, err)

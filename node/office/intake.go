@@ -70,7 +70,7 @@ func (ac *Acts) accept(
 	}
 
 	// One commit accepts the dossier, charges it, and sends it on if another office does its first step.
-	batch := &ledger.Batch{Held: ledger.Held{Chain: waiting.Chain, State: waiting.State, Plan: plan}}
+	batch := &ledger.Batch{Chain: waiting.Chain, State: waiting.State, Plan: plan}
 	if err := ac.Admit(ctx, batch, by, waiting.Record, waiting.Record.ID()); err != nil {
 		return "", err
 	}
@@ -161,7 +161,7 @@ func (ac *Acts) refuse(ctx context.Context, actor directory.Account, code, reaso
 	}
 
 	// A refusal needs no plan. So a submission whose steps cannot be placed can still be refused.
-	batch := &ledger.Batch{Held: ledger.Held{Chain: waiting.Chain, State: waiting.State}}
+	batch := &ledger.Batch{Chain: waiting.Chain, State: waiting.State}
 	if err := ac.Add(ctx, batch, event); err != nil {
 		return "", err
 	}

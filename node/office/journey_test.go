@@ -72,7 +72,7 @@ func seenByCitizen(p *officetest.Province, c premises.Citizen, code, alias strin
 			list[0].Procedure.VI == "" {
 			t.Errorf("at %s, my dossiers: %+v %v", at, list, err)
 		}
-		stranger := premises.Citizen{Account: directory.Account{ID: "stranger"}, SignedInAt: at}
+		stranger := premises.Citizen{ID: "stranger", SignedInAt: at}
 		if _, err := n.Portal.MyDossier(ctx, stranger, code); directory.CodeOf(err) != directory.NotFound {
 			t.Errorf("at %s, a stranger sees it: %v", at, err)
 		}

@@ -50,7 +50,7 @@ func (oa outsideActs) Pay(ctx context.Context, by directory.Account, h ledger.He
 	defer f.drawer.Close()
 	var after dossier.State
 	c, err := f.change(ctx, ac, func(f feeAct) (err error) {
-		in := till.Tender{Paid: dossier.Paid{Amount: amount, Means: dossier.Transfer}}
+		in := till.Tender{Amount: amount, Means: dossier.Transfer}
 		after, err = f.drawer.Pay(ctx, f.State, f.Plan, f.act, in, f.add)
 		return err
 	})

@@ -122,7 +122,7 @@ func TestHandOverRules(t *testing.T) {
 		t.Errorf("the receipt of a chain that was taken over: %+v %v", r, err)
 	}
 	anew, err := n.Post.PackAnew(ctx, store.Waiting{
-		ID: ps[0].ID(), Outgoing: store.Outgoing{To: "H32.22333", About: h.State.Chain, Kind: content.KindHandOver.String()},
+		ID: ps[0].ID(), To: "H32.22333", About: h.State.Chain, Kind: content.KindHandOver.String(),
 	})
 	must(t, err)
 	if r, err := p.Take(xa, moi, anew.Parcel); err != nil || r.Outcome != replication.TakenOver {

@@ -90,7 +90,7 @@ func (ps *Post) resendSubmission(ctx context.Context, id digest.Digest) error {
 		return err
 	}
 	return ps.sendUnlessNoted(ctx, s.Office, content.KindSubmission, id, func() (ledger.Outgoing, error) {
-		return ps.submissionAnew(ctx, store.Waiting{Outgoing: store.Outgoing{About: id}})
+		return ps.submissionAnew(ctx, store.Waiting{About: id})
 	})
 }
 

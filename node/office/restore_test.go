@@ -46,7 +46,7 @@ func newBusyDay(t *testing.T) busyDay {
 
 	tray := ot.MustOf(n.Trays.Open(officer, d.root))
 	page := ot.MustOf(tray.AddFile(ctx, bytes.NewReader(scantest.Typed("Giay chung tu"))))[0]
-	paper := papers.Paper{Particulars: dossier.Particulars{Title: "Giấy", Owner: c.Name}, Pages: []string{page.ID}}
+	paper := papers.Paper{Title: "Giấy", Owner: c.Name, Pages: []string{page.ID}}
 	ot.Must(t, tray.Save(ctx, officer, paper, "scan"))
 	p.Carry()
 	d.signAndCorrect()

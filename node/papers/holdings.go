@@ -162,8 +162,8 @@ func HeldIn(d ledger.Tree) (out []Held) {
 		f.Name = premises.FileName(f.Name, f.MediaType)
 		title = Title(cmp.Or(title, f.Name))
 		return Held{
-			Particulars: dossier.Particulars{Title: title, Owner: who.Name, OwnerID: who.Identity},
-			ID:          a.Blob.String(), Chain: s.Chain, Code: s.Code, At: premises.Millis(at), File: f, Sealed: a,
+			Title: title, Owner: who.Name, OwnerID: who.Identity,
+			ID: a.Blob.String(), Chain: s.Chain, Code: s.Code, At: premises.Millis(at), File: f, Sealed: a,
 		}
 	}
 	scans := s.ValidScans()

@@ -228,7 +228,7 @@ type proof struct {
 
 // prove collects what goes into the file but for the edition, and signs it.
 func (pv *Prover) prove(root, result digest.Digest) (p *proof, err error) {
-	p = &proof{Evidence: evidence.Evidence{Version: 1, Charter: pv.Province.Genesis().Charter()}}
+	p = &proof{Version: 1, Charter: pv.Province.Genesis().Charter()}
 	p.said = evidence.Statement{Office: pv.Code, At: pv.Now().UnixMilli()}
 	err = pv.Store.View(func(t *store.Tx) error {
 		if !result.IsZero() {

@@ -161,9 +161,8 @@ func (c *Case) InDocument(e Entry) bool {
 func (c *Case) judgeProposal() {
 	p := &c.Proposal
 	if p.Step != c.Decision.ID || p.Memo.Step != c.memo.Step {
-		*p = Proposal{Version: p.Version, Stage: Missing, Step: c.Decision.ID, Memo: c.memo, Content: Content{
-			Outcome: dossier.Approved, Source: FromTemplate, Title: suggestedTitle(c),
-		}}
+		*p = Proposal{Version: p.Version, Stage: Missing, Step: c.Decision.ID, Memo: c.memo,
+			Outcome: dossier.Approved, Source: FromTemplate, Title: suggestedTitle(c)}
 		return
 	}
 	if p.Memo.To != c.memo.To { // its addressee has closed

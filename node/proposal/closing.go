@@ -54,7 +54,7 @@ func withClosing(d printout.Document, sentence string) printout.Document {
 		}
 	}
 	closing := printout.Paragraph{
-		Spans: []printout.Span{{Text: sentence + endMark, Look: printout.Look{Size: size}}},
+		Spans: []printout.Span{{Text: sentence + endMark, Size: size}},
 		Size:  size, Justify: true, First: 28.35, Before: 6, Spacing: 1, KeepNext: true,
 	}
 	d.Parts = slices.Insert(d.Parts, at, printout.Part{Paragraph: closing})

@@ -130,7 +130,7 @@ func (ds *Drafts) ProposeEntry(ctx context.Context, actor directory.Account, cha
 		return err
 	}
 	return ds.Save(ctx, actor, chain, Edit{
-		Content: Content{Outcome: dossier.Approved, Source: FromRegister, Note: c.Origin.Entry.Reference()},
+		Outcome: dossier.Approved, Source: FromRegister, Note: c.Origin.Entry.Reference(),
 		Version: c.Proposal.Version, Checks: c.Checks, Propose: true, Token: token,
 	})
 }

@@ -92,7 +92,7 @@ func (ds *Drafts) checkPersons(ctx context.Context, o personfact.Office, s warni
 
 // typedFor is what the stored proposal of a chain says, unless the dossier was corrected since.
 func (ds *Drafts) typedFor(own, root *dossier.State) (map[string]string, error) {
-	c := &Case{Held: ledger.Held{State: *own, Root: *root}}
+	c := &Case{State: *own, Root: *root}
 	if err := ds.readProposal(c); err != nil || c.Proposal.Typed == "" {
 		return nil, err
 	}

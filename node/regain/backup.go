@@ -39,7 +39,7 @@ type taking struct {
 // changed one record, this node's stays, and a [damage.Conflict] names it. Whole tells that there was none.
 func (rg *Regainer) TakeBackup(ctx context.Context, from guardian.Later) (whole bool, err error) {
 	defer rg.round.endBackup()
-	tk := &taking{Regainer: rg, Branch: store.Branch{Until: from.Until}}
+	tk := &taking{Regainer: rg, Until: from.Until}
 	run := func(base *store.Tx) error {
 		tk.Base = base
 		return tk.run(ctx, from)

@@ -138,7 +138,7 @@ func (w walk) legFrom(at int64) Leg {
 		l.Counts = at >= w.last.ArrivedAt && !w.last.OnItsWay()
 		return l
 	}
-	l := Leg{Keeper: Keeper{Party: Here}, Counts: true}
+	l := Leg{Party: Here, Counts: true}
 	if n > 0 && (s.Ended() || status.OfChain(&s, &w.plan).Phase.ToReturn()) {
 		anew := !status.Ending(&s).WithoutResult() && w.last.Due > s.Due // the reopening gave it the whole limit
 		l.Party, l.Counts = Closed, dossier.StoodSince(s) == 0 && !anew
@@ -165,7 +165,7 @@ func (w walk) legFrom(at int64) Leg {
 func (w walk) signing(s *dossier.State, at int64) Leg {
 	waiting := max(0, slices.IndexFunc(s.Issues, dossier.Issue.AwaitsSignature)) // or it was recalled, unsigned
 	result := s.Issues[waiting]
-	l := Leg{Keeper: Keeper{Party: Here}, Step: result.Step, By: w.chain[result.Seq].Event.Actor.Name, Counts: true}
+	l := Leg{Party: Here, Step: result.Step, By: w.chain[result.Seq].Event.Actor.Name, Counts: true}
 
 	decides := func(step directory.Step) bool { return step.ID == result.Step }
 	if i := slices.IndexFunc(w.plan.Procedure.Route, decides); i >= 0 {

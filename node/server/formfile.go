@@ -41,7 +41,7 @@ func (n *Server) bundleFiles(to []replication.Name) bundle.Files {
 
 // readBundle takes in a bundle with its files.
 func (n *Server) readBundle(ctx context.Context, r io.Reader) (bundle.Report, error) {
-	s := &fileSink{sink: sink{n: n}, folder: formfile.Of(n.store), named: sync.OnceValue(n.replica.Files)}
+	s := &fileSink{n: n, folder: formfile.Of(n.store), named: sync.OnceValue(n.replica.Files)}
 	rep, err := bundle.Read(ctx, r, s)
 	if err == nil && s.useless != nil {
 		return bundle.Report{Index: rep.Index}, s.useless

@@ -26,10 +26,8 @@ func (n *folder) replayBackup(ctx context.Context, l *link.Link) (err error) {
 	}
 
 	r := &guardian.Replayer{
-		Config: guardian.Config{
-			Dir: n.path(backupFolder), Self: n.self(), Ring: n.ring, Link: l, Store: n.store, Blobs: n.blobs,
-			Now: n.cfg.Now, Log: n.log, Via: (&guardianship{folder: n}).via, RolledBack: n.rolledBack(),
-		},
+		Dir: n.path(backupFolder), Self: n.self(), Ring: n.ring, Link: l, Store: n.store, Blobs: n.blobs,
+		Now: n.cfg.Now, Log: n.log, Via: (&guardianship{folder: n}).via, RolledBack: n.rolledBack(),
 		Resolver: n.replica, Options: store.Options{Log: n.log, NoMerging: n.cfg.Store.NoMerging},
 		Prepare: n.prepareReplayed,
 	}

@@ -65,7 +65,7 @@ func (ks *Keys) loadRevoked(rs *revocations) error {
 	}
 	err := ks.Store.View(func(t *store.Tx) error {
 		return revokedBook.Each(t, "", "", func(name string, r revoked) (bool, error) {
-			rs.answers[name] = heard{Answer: pades.Answer{At: time.Unix(r.At, 0).UTC(), Revoked: time.Unix(r.Since, 0).UTC()}}
+			rs.answers[name] = heard{At: time.Unix(r.At, 0).UTC(), Revoked: time.Unix(r.Since, 0).UTC()}
 			return true, nil
 		})
 	})

@@ -156,10 +156,9 @@ func Parse(text string) (Stamp, error) {
 }
 
 func fromParts(p []string) (Stamp, error) {
-	s := Stamp{key: p[13], signed: strings.Join(p[:14], "*"), Claim: Claim{
+	s := Stamp{key: p[13], signed: strings.Join(p[:14], "*"),
 		Kind: strings.ToLower(p[1]), Title: p[2], Number: p[3], Code: p[4], Procedure: p[5], Identity: p[6],
-		Name: p[7], Ref: p[11], Digest: p[12],
-	}}
+		Name: p[7], Ref: p[11], Digest: p[12]}
 	var errs [4]error
 	s.At, errs[0] = time.ParseInLocation(minute, p[8], directory.Zone)
 	if p[9] != "" {

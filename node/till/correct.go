@@ -102,7 +102,7 @@ func (d *Drawer) Correct(
 		}
 		return err
 	}
-	in := Tender{Paid: dossier.Paid{Series: c.Series, Number: c.Number}}
+	in := Tender{Series: c.Series, Number: c.Number}
 	for _, r := range c.Refunds {
 		if err := record(dossier.Refund(s, pl, a, r.Payment.ID, c.Reason)); err != nil {
 			return s, err

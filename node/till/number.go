@@ -166,7 +166,7 @@ func (s Setup) recount(t *store.Tx, day directory.Date, used *uint32) error {
 	if err == nil && used != nil && *used < c.Last {
 		c.Last, err = takeBackGap(t, series, c.Last)
 	}
-	n := numbering{count: count{Last: cmp.Or(c.Last, s.Issuer.First-1)}, series: series}
+	n := numbering{Last: cmp.Or(c.Last, s.Issuer.First-1), series: series}
 	switch {
 	case err != nil:
 		return err

@@ -84,7 +84,7 @@ func (pt *Portal) trackOf(tr directory.Track) Track {
 	asOf := premises.Millis(tr.AsOf)
 	on := directory.DateOf(asOf)
 	t := Track{
-		Freshness: Freshness{AsOf: asOf, Source: FromDirectory}, Code: tr.Code, Alias: tr.Alias,
+		AsOf: asOf, Source: FromDirectory, Code: tr.Code, Alias: tr.Alias,
 		Office: pt.Ref(string(cmp.Or(tr.Root, tr.Holder)), on), Holder: pt.Ref(string(tr.Holder), on),
 	}
 	t.putSummary(status.FromDirectory(ledger.TrackRecord(tr)))
@@ -95,7 +95,7 @@ func (pt *Portal) trackOf(tr directory.Track) Track {
 func (pt *Portal) lineTrack(r store.Row) Track {
 	line := pt.Lists.Line(r)
 	t := Track{
-		Freshness: Freshness{AsOf: line.Updated, Source: FromCopy}, Code: line.Code, Alias: r.Alias,
+		AsOf: line.Updated, Source: FromCopy, Code: line.Code, Alias: r.Alias,
 		Office: line.Root, Holder: line.Holder, Procedure: line.Procedure, Certification: line.Certification,
 	}
 	t.putSummary(line.Summary.ForApplicant())

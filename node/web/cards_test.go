@@ -16,11 +16,10 @@ func withCards(t *testing.T) *province {
 	vi := func(s string) directory.Text { return directory.Text{VI: s} }
 	all := card.Body{
 		Cards: []card.Entry{
-			{Procedure: "1.001193", Card: card.Card{
+			{Procedure: "1.001193",
 				Short: vi("Giấy cho bé"), Purpose: vi("Tờ giấy đầu đời."), Online: card.Partly, Why: card.Sign,
-				ModelWritten: true,
-			}},
-			{Procedure: "1.000894", Card: card.Card{Short: vi("Lấy nhau"), Online: card.Whole, Why: card.NothingInPerson}},
+				ModelWritten: true},
+			{Procedure: "1.000894", Short: vi("Lấy nhau"), Online: card.Whole, Why: card.NothingInPerson},
 		},
 		Listed: []card.Listed{
 			{Code: "L.000001", Name: vi("Cho phép nuôi đà điểu"), Field: "civil_status", Level: "commune"},

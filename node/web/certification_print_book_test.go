@@ -15,7 +15,7 @@ import (
 func TestThePartsOfAMonthHaveEachLineOnce(t *testing.T) {
 	e := formulatest.Entry(certbook.Copy)
 	b := certification.Binder{
-		Year: formula.Year{Series: e.Ref.Series}, Wording: new(formula.Cache).On(formulatest.Annexes{}, e.Day()),
+		Series: e.Ref.Series, Wording: new(formula.Cache).On(formulatest.Annexes{}, e.Day()),
 	}
 	var lines []certify.Line
 	for n := range uint32(11) {

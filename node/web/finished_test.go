@@ -160,7 +160,7 @@ func TestAPageWithATokenOrACookieIsNotShared(t *testing.T) {
 	t.Parallel()
 	s := newSharedTrial(t, func(c *site.Request) ui.Page {
 		if c.R.PathValue("name") == "token" {
-			return ui.Ask{Form: ui.Form{Once: site.NewOnce()}}
+			return ui.Ask{Once: site.NewOnce()}
 		}
 		c.SetNotice("/vi/", "kept")
 		return ui.Board{}

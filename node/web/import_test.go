@@ -144,7 +144,7 @@ func TestEverybodyIsToldWhereAnEnteredDossierGoesOn(t *testing.T) {
 	p.carry()
 
 	xa := p.nodes[commune].officer(t, "xa").get("/vi/desk/submissions/" + filed).fill("/accept")
-	atDesk := strings.Split(xa.path, "?")[0]
+	atDesk, _, _ := strings.Cut(xa.path, "?")
 	enter := func(code string, more ...string) *browser {
 		xa.get(atDesk).link("/entered/")
 		return xa.fill(xa.path, append(more, "other", "Bộ Thử", "code", code)...)

@@ -121,7 +121,7 @@ func TestADraftFollowsItsPlot(t *testing.T) {
 	t.Parallel()
 	p, _ := wardWithBranches(t)
 	n := p.nodes[firstWard]
-	who := premises.Citizen{Account: directory.Account{ID: "owner", Kind: directory.Citizen}, SignedInAt: firstWard}
+	who := premises.Citizen{ID: "owner", Kind: directory.Citizen, SignedInAt: firstWard}
 	id := officetest.MustOf(n.Drafts.Start(t.Context(), who, "1.012789", headOfBranches))
 
 	for _, c := range [][2]string{{"22651", westBranch}, {"22366", headOfBranches}} {

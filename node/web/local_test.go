@@ -98,7 +98,7 @@ func TestAWardReceivesAndReturnsAnAlcoholLicenceOffline(t *testing.T) {
 	check(t, n.browser(t), b.get(file+"/proof").body, "", nil).says(alcoholName)
 
 	source := dataset.Source{Premises: n.Office.Premises, Ledger: &n.Office.Ledger, Looks: &n.Office.Looks}
-	_, err := source.Next(t.Context(), dataset.Request{Terms: dataset.Terms{Purpose: dataset.Statistics}})
+	_, err := source.Next(t.Context(), dataset.Request{Purpose: dataset.Statistics})
 	must(t, err)
 }
 

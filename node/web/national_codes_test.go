@@ -14,7 +14,7 @@ func TestANationalCodeWinsOverTheSameCodeHere(t *testing.T) {
 	j.Annexes = append(j.Annexes, directory.Annex{Name: bridge.Annex, From: "2026-01-01",
 		Body: []byte(`{"bridge": "H32.568", "codes": {"H32.22736": "H32.22327"}}`)})
 
-	filing := national.Filing{Dossier: national.Dossier{Procedure: copies, Applicant: "Người nộp thử"}}
+	filing := national.Filing{Procedure: copies, Applicant: "Người nộp thử"}
 	meant := j.nation.File("H32.22736", filing)
 	unknown := j.nation.File("H32.22327", filing)
 	j.pass()

@@ -66,7 +66,7 @@ func TestTheBridgeThroughThePages(t *testing.T) {
 	leader.link("/names").fill("/names", "ours", "Ngày hẹn").says("Tên trường gồm")
 	leader.fill("/names", "ours", "NgayHenTra", "theirs", "NgayHenTraKetQua").sees("Đã bắt đầu đối soát")
 	origin := j.nation.File("H99",
-		national.Filing{Dossier: national.Dossier{Procedure: copies, Applicant: "Người nộp thử"}})
+		national.Filing{Procedure: copies, Applicant: "Người nộp thử"})
 	j.pass()
 	leader.get("/vi/desk/national").link("/strays/").fill("/settle").says("Ghi lý do")
 	leader.fill("/assign", "office", string(commune))

@@ -18,7 +18,7 @@ import (
 func TestCashiersOfOneNameCloseTheDayApart(t *testing.T) {
 	c := &site.Request{Lang: text.VI}
 	lan := func(account directory.AccountID, sum int64) till.Taking {
-		return till.Taking{Paid: dossier.Paid{Means: dossier.Cash}, Sum: sum, By: "Nguyễn Thị Lan", Cashier: account}
+		return till.Taking{Means: dossier.Cash, Sum: sum, By: "Nguyễn Thị Lan", Cashier: account}
 	}
 	var got []string
 	for _, r := range payment.SumRows(c.Lang, []till.Taking{lan("1", 10_000), lan("2", 20_000), lan("1", 5000)})[3:] {

@@ -22,10 +22,9 @@ func (p *province) joinPlatform() *paymock.Platform {
 	must(p.t, os.WriteFile(secret, []byte("s3cret"), 0o600))
 	s := &p.nodes[district].Checkout
 	s.Offices = func() []directory.OfficeCode { return []directory.OfficeCode{commune, district, island} }
-	s.Connect(&paygate.Client{Transport: paymock.Direct{Handler: platform}, Settings: paygate.Settings{
+	s.Connect(&paygate.Client{Transport: paymock.Direct{Handler: platform},
 		InitURL: "http://127.0.0.1" + paymock.InitPath, QueryURL: "http://127.0.0.1" + paymock.QueryPath,
-		Partner: paymock.Partner, Secret: secret,
-	}})
+		Partner: paymock.Partner, Secret: secret})
 	_, err := s.Announce(p.t.Context())
 	must(p.t, err)
 	return platform

@@ -27,7 +27,7 @@ func TestAStepElsewhereIsNotInProgressBeforeItIsSent(t *testing.T) {
 		{"sent back", land, land, ward, dossier.StatusProcessing, "To come"},
 		{"sent", land, land, land, dossier.StatusWaiting, "In progress"},
 	} {
-		v := view.Dossier{Sheet: sheet.Sheet{Office: ward, Holder: c.holder, Status: c.status}}
+		v := view.Dossier{Office: ward, Holder: c.holder, Status: c.status}
 		v.History = []sheet.Event{{Kind: act.Requested, To: c.asked}}
 
 		got := present.StepOf(&site.Request{Lang: text.EN}, v, sheet.Step{Office: c.at, State: sheet.StepCurrent})
@@ -38,7 +38,7 @@ func TestAStepElsewhereIsNotInProgressBeforeItIsSent(t *testing.T) {
 }
 
 func TestADossierSentOnPaperIsAtTheOutsideBody(t *testing.T) {
-	v := view.Dossier{Sheet: sheet.Sheet{Status: dossier.StatusWaiting}}
+	v := view.Dossier{Status: dossier.StatusWaiting}
 	v.Steps = []sheet.Step{{State: sheet.StepDone, Body: "Công an"}, {State: sheet.StepSent, Body: "Sở Nội vụ"}}
 
 	if got := present.HolderName(&site.Request{Lang: text.VI}, v.Summary(), v.Holder); got != "Sở Nội vụ" {

@@ -15,14 +15,14 @@ import (
 func TestTheRankingIsFair(t *testing.T) {
 	office := func(name string, onTime, late, overdue int) public.Entrant {
 		figures := audit.Figures{OnTime: onTime, Late: late, Overdue: overdue}
-		return public.Entrant{Place: public.Place{Name: name}, Figures: figures, Published: true}
+		return public.Entrant{Name: name, Figures: figures, Published: true}
 	}
 	all := public.Rank(text.EN, []public.Entrant{
 		office("Sits", 50, 0, 50), office("Few", 9, 0, 0), office("Đông", 90, 10, 0), office("An", 9, 1, 0),
-		office("Best", 19, 1, 0), {Place: public.Place{Name: "Cut off"}}, office("Idle", 0, 0, 30),
-		{Place: public.Place{Name: "Land"}, Part: publish.Part{OnTime: 6, Overdue: 4}},
+		office("Best", 19, 1, 0), {Name: "Cut off"}, office("Idle", 0, 0, 30),
+		{Name: "Land", Part: publish.Part{OnTime: 6, Overdue: 4}},
 		{
-			Place: public.Place{Name: "Waits"}, Figures: audit.Figures{OnTime: 8, Late: 2, Overdue: 9},
+			Name: "Waits", OnTime: 8, Late: 2, Overdue: 9,
 			Published: true, Part: publish.Part{Elsewhere: 9},
 		},
 	})
@@ -55,7 +55,7 @@ func TestWithheldOverdueDossiersGiveARange(t *testing.T) {
 		t.Errorf("gauge = %+v, want %s and no verdict", g, want)
 	}
 	all := public.Rank(text.EN, []public.Entrant{
-		{Figures: few}, {Figures: audit.Figures{Settled: 27, OnTime: 25, Late: 2}},
+		{Figures: few}, {Settled: 27, OnTime: 25, Late: 2},
 	})
 	if all[1].Share != want || all[1].Rank != 2 {
 		t.Errorf("ranking = %+v, want the range second", all)

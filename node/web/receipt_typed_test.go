@@ -95,7 +95,7 @@ func TestInheritedEntriesAndTheirExportNameTheReceipt(t *testing.T) {
 	n.officer(t, "dao").get(certifyPath + "/entries/2026-copies-1?office=" + string(commune)).sees("26TBB 00000007")
 
 	source := dataset.Source{Premises: n.Office.Premises, Ledger: &n.Office.Ledger, Looks: &n.Office.Looks}
-	batch, err := source.Next(t.Context(), dataset.Request{Terms: dataset.Terms{Purpose: dataset.Statistics}})
+	batch, err := source.Next(t.Context(), dataset.Request{Purpose: dataset.Statistics})
 	must(t, err)
 	for _, table := range batch.Tables {
 		hasReceipts := table.Name == "thu_phi" || table.Name == "so_chung_thuc"

@@ -9,7 +9,7 @@ import (
 )
 
 func TestOnlyAProposedListAsksForACheckBeforeApproval(t *testing.T) {
-	r := records.Review{List: disposal.List{Number: "1", Parts: []disposal.Part{{Unconfirmed: true}}}}
+	r := records.Review{Number: "1", Parts: []disposal.Part{{Unconfirmed: true}}}
 	before := r.Warnings(text.EN)
 	r.Approvals = make([]disposal.Approval, 2)
 	if after := r.Warnings(text.EN); len(before) != 1 || len(after) != 0 {

@@ -27,7 +27,7 @@ func TestASheetSaysWhetherItsRecordsAreDestroyed(t *testing.T) {
 		{Book: "looks", Year: 2029, Years: 1, Basis: "Nghị định 333/2026/NĐ-CP", Listed: 231_904},
 	}}
 	r := records.Review{
-		List: disposal.List{Number: st.Number, Parts: []disposal.Part{{Unconfirmed: true}}}, Unarchived: 37,
+		Number: st.Number, Parts: []disposal.Part{{Unconfirmed: true}}, Unarchived: 37,
 	}
 	check := func(name string, codes int, has, lacks []string) {
 		var all []string

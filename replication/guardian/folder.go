@@ -55,7 +55,7 @@ type folder struct {
 func folderName(office replication.Name) string { return digest.Of([]byte(office)).String()[:32] }
 
 func openFolder(dir string) (*folder, error) {
-	f := &folder{dir: dir, tally: tally{heads: map[StreamID]Head{}}}
+	f := &folder{dir: dir, heads: map[StreamID]Head{}}
 	for _, d := range []string{filesFolder, segmentFolder, partsFolder, streamsFolder} {
 		if err := os.MkdirAll(filepath.Join(dir, d), 0o700); err != nil {
 			return nil, err

@@ -14,7 +14,7 @@ import (
 )
 
 func TestFlagsAreCleanedOrRefused(t *testing.T) {
-	o := options{Query: breach.Query{Machine: " h32.22693 ", From: "1/11/2026", By: " Lê Văn Nam "}}
+	o := options{Machine: " h32.22693 ", From: "1/11/2026", By: " Lê Văn Nam "}
 	want := breach.Query{Machine: "H32.22693", From: "2026-11-01", To: "2026-11-24", By: "Lê Văn Nam"}
 	if err := o.normalise("2026-11-24"); err != nil || o.Query != want {
 		t.Errorf("%+v, %v", o.Query, err)

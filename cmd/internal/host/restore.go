@@ -63,8 +63,8 @@ func (h *Host) fetch(ctx context.Context, q Fetch) (Report, error) {
 		return err
 	})
 	v := Report{
-		Restored: server.Restored{Office: r.Token.Office, Until: f.Until},
-		Target:   f.Guardian, Documents: f.Files, PassedOver: f.PassedOver, Silent: f.Silent,
+		Office: r.Token.Office, Until: f.Until,
+		Target: f.Guardian, Documents: f.Files, PassedOver: f.PassedOver, Silent: f.Silent,
 		NoBackup: errors.Is(err, guardian.ErrNoBackup) && len(f.Silent) == 0,
 	}
 	if v.NoBackup {

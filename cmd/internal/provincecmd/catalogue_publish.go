@@ -220,7 +220,7 @@ func (e *Editor) plan(
 	e.reviewForms(ctx, std, &plan, t)
 
 	// The cases of imported records change their table, as they do in a draft of the console.
-	d := centre.Draft{Head: centre.Head{Role: directory.Editor}, Terms: terms}
+	d := centre.Draft{Role: directory.Editor, Terms: terms}
 	d.Catalogue.Entries = slices.DeleteFunc(cat.Entries, func(e catalogue.Entry) bool { return e.Cases == nil })
 	if len(d.Catalogue.Entries) > 0 {
 		if e.cases, err = d.Prepare(ctx, e.Tool, time.Now()); err != nil {

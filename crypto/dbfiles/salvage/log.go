@@ -63,7 +63,7 @@ func KeyNumber(head []byte) uint64 { return binary.BigEndian.Uint64(head) }
 
 // OpenLog makes a log of size bytes readable. key is the data key, nil for none.
 func OpenLog(r io.ReaderAt, size int64, key []byte) (*Log, error) {
-	l := &Log{window: window{r: r, end: size}}
+	l := &Log{r: r, end: size}
 	head := l.bytes(0, HeadSize)
 	if head == nil {
 		return nil, errors.New("log without a head")

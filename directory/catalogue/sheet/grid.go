@@ -14,7 +14,7 @@ type grid struct {
 	width int // of the longest row
 }
 
-func newGrid(name string, t *tally) *grid { return &grid{Sheet: catalogue.Sheet{Name: name}, tally: t} }
+func newGrid(name string, t *tally) *grid { return &grid{Name: name, tally: t} }
 
 // put sets a cell. One without text takes no room, wherever it is.
 func (g *grid) put(at catalogue.Cell, text string) error {

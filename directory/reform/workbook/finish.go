@@ -26,7 +26,7 @@ func (d *day) finish() reform.Plan {
 	}
 	for _, o := range eve {
 		if parent := d.parentOf(o.Code); d.closes(parent) && !d.closes(o.Code) {
-			moved := &change{Change: reform.Change{Office: o.Code, Decision: d.changes[parent].Decision}}
+			moved := &change{Office: o.Code, Decision: d.changes[parent].Decision}
 			c := cmp.Or(d.changes[o.Code], moved)
 			c.Parent, d.changes[o.Code] = cmp.Or(c.Parent, d.inPlaceOf(parent)), c
 		}

@@ -56,7 +56,7 @@ func ReadBook(name string, book catalogue.Book, t catalogue.Tables) (out []refor
 		}
 	}
 	for _, on := range slices.Sorted(maps.Keys(days)) {
-		d := &day{reader: r, Plan: reform.Plan{On: on}, changes: map[directory.OfficeCode]*change{}}
+		d := &day{reader: r, On: on, changes: map[directory.OfficeCode]*change{}}
 		out = append(out, d.read(days[on]))
 	}
 	if len(out)+len(r.faults) == 0 {
@@ -158,7 +158,7 @@ func (x *row) text(vi, en column) directory.Text {
 
 // of returns the change of an office, and adds the row's decision to it.
 func (d *day) of(code directory.OfficeCode, x *row) *change {
-	c := cmp.Or(d.changes[code], &change{Change: reform.Change{Office: code, Decision: x.decision()}})
+	c := cmp.Or(d.changes[code], &change{Office: code, Decision: x.decision()})
 	if len(c.Decision) <= maxText && !strings.Contains("; "+c.Decision+";", "; "+x.decision()+";") {
 		c.Decision += "; " + x.decision()
 	}

@@ -97,7 +97,7 @@ func (m *Menu) Open(c *Request, a directory.Account) []Entry {
 
 // Link is the entry in the reader's language, without its count.
 func (e Entry) Link(c *Request) ui.RailLink {
-	l := ui.RailLink{Count: ui.Count{Label: c.Lang.T(e.Label), URL: c.Base() + e.Path}, Icon: e.Icon}
+	l := ui.RailLink{Label: c.Lang.T(e.Label), URL: c.Base() + e.Path, Icon: e.Icon}
 	if e.About != "" {
 		l.About = c.Lang.T(e.About)
 	}

@@ -165,7 +165,7 @@ func (p *formParts) read(part *multipart.Part) (*UploadReader, error) {
 		given := strings.Clone(norm.NFC.String(part.FileName()))
 		sum := sha256.New()
 		body := io.TeeReader(part, sum)
-		return &UploadReader{Upload: blob.Upload{Field: name, Name: given, Body: body}, part: body, hash: sum}, nil
+		return &UploadReader{Field: name, Name: given, Body: body, part: body, hash: sum}, nil
 	}
 	b, err := io.ReadAll(io.LimitReader(part, maxField+1))
 	if p.text += len(b); err != nil || len(b) > maxField || p.text > MaxForm {
@@ -176,7 +176,7 @@ func (p *formParts) read(part *multipart.Part) (*UploadReader, error) {
 		if err != nil {
 			return nil, ErrMalformed
 		}
-		p.ticked = append(p.ticked, &UploadReader{Upload: blob.Upload{Field: control, Kept: id}})
+		p.ticked = append(p.ticked, &UploadReader{Field: control, Kept: id})
 		return nil, nil
 	}
 	p.sent.Add(name, string(b))

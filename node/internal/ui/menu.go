@@ -40,7 +40,7 @@ func (m Menu) Groups() (out []RailGroup) {
 	for _, g := range m {
 		group := RailGroup{Title: g.Title}
 		for _, l := range g.Links {
-			group.Links = append(group.Links, RailLink{Count: Count{Label: l.Label, URL: l.URL}})
+			group.Links = append(group.Links, RailLink{Label: l.Label, URL: l.URL})
 		}
 		out = append(out, group)
 	}

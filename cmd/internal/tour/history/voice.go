@@ -75,8 +75,8 @@ func (s *story) write() error {
 	l, sender := letters[s.voice], s.who.applicant()
 	sender.Account = s.account.ID
 	code, err := s.at.Complaints.File(s.ctx, complaint.Filing{
-		Head: complaint.Head{Kind: l.kind, Sender: sender, Dossier: s.code, Lang: text.VI},
-		To:   string(s.at.Code), Text: l.text,
+		Kind: l.kind, Sender: sender, Dossier: s.code, Lang: text.VI,
+		To: string(s.at.Code), Text: l.text,
 	}, s.token())
 	if err != nil || l.answer.Act == "" {
 		return err

@@ -66,8 +66,8 @@ func Draw(file []byte, pageNumber int, square pdf.Rect, text, mark string) ([]by
 }
 
 func captionOf(u *pdf.Update, mark string, height float64) (pdf.Stream, error) {
-	spans := []printout.Span{{Text: mark, Look: printout.Look{Size: CaptionSize}}}
-	parts := []printout.Part{{Paragraph: printout.Paragraph{Spans: spans, Size: CaptionSize}}}
+	spans := []printout.Span{{Text: mark, Size: CaptionSize}}
+	parts := []printout.Part{{Spans: spans, Size: CaptionSize}}
 	file, err := printout.Document{Width: CaptionWidth, Height: height, Parts: parts}.PDF()
 	if err != nil {
 		return pdf.Stream{}, err

@@ -8,8 +8,8 @@ import (
 )
 
 func line(text string) printout.Part {
-	spans := []printout.Span{{Text: text, Look: printout.Look{Size: 13}}}
-	return printout.Part{Paragraph: printout.Paragraph{Spans: spans, Size: 13, Before: 6}}
+	spans := []printout.Span{{Text: text, Size: 13}}
+	return printout.Part{Spans: spans, Size: 13, Before: 6}
 }
 
 func row(parts ...printout.Part) printout.Part {

@@ -29,8 +29,8 @@ func (s Service) sender() (name, address string) {
 func (s Service) Labels(items []Item) ([]byte, error) {
 	office, officeAddress := s.sender()
 	line := func(words string, size, before float64, bold bool) printout.Part {
-		span := printout.Span{Text: printout.Printable(words), Look: printout.Look{Size: size, Bold: bold}}
-		return printout.Part{Paragraph: printout.Paragraph{Spans: []printout.Span{span}, Size: size, Before: before}}
+		span := printout.Span{Text: printout.Printable(words), Size: size, Bold: bold}
+		return printout.Part{Spans: []printout.Span{span}, Size: size, Before: before}
 	}
 
 	d := printout.Document{

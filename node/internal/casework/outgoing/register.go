@@ -145,7 +145,7 @@ func (r *Register) number(t *store.Tx, d Document) (Number, error) {
 	if err != nil {
 		return Number{}, err
 	}
-	n := Number{Document: d, Place: Place{Kind: KindOf(d.Title)}, At: r.Now()}
+	n := Number{Document: d, Kind: KindOf(d.Title), At: r.Now()}
 	if d.Typed {
 		n.Place = PlaceOf(d.Number, d.Title, s.Office)
 		if same, err := n.keepsNumber(t); err != nil || same {

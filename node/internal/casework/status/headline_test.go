@@ -14,7 +14,7 @@ import (
 
 func TestTheHeadlineOfASheet(t *testing.T) {
 	const approved, rejected = dossier.Approved, dossier.Rejected
-	owes := &dossier.Bill{Said: true, Charged: dossier.Charged{Items: []dossier.Charge{{Amount: 40_000}}}}
+	owes := &dossier.Bill{Said: true, Items: []dossier.Charge{{Amount: 40_000}}}
 	now := time.Date(2027, 1, 5, 3, 0, 0, 0, time.UTC)
 	tomorrow := sheet.SecondsOf(now.AddDate(0, 0, 1))
 

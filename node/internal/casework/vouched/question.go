@@ -136,8 +136,8 @@ func hasAccount(t reflect.Type, seen map[reflect.Type]bool) bool {
 	case reflect.Pointer, reflect.Slice, reflect.Array, reflect.Map:
 		return hasAccount(t.Elem(), seen)
 	case reflect.Struct:
-		for i := range t.NumField() {
-			if hasAccount(t.Field(i).Type, seen) {
+		for field := range t.Fields() {
+			if hasAccount(field.Type, seen) {
 				return true
 			}
 		}

@@ -19,7 +19,7 @@ func at(day directory.Date, clock string) int64 {
 // shortDays works from 08:00 to 09:40 and from 14:00 to 14:30. It is 08:30 today.
 func shortDays(all ...Booking) *diary {
 	return &diary{
-		Plan: Plan{On: true, Minutes: 30, Places: 1, Days: 3}, office: "here", now: time.UnixMilli(at(today, "08:30")),
+		On: true, Minutes: 30, Places: 1, Days: 3, office: "here", now: time.UnixMilli(at(today, "08:30")),
 		sessions: []directory.Session{{From: 480, To: 580}, {From: 840, To: 870}},
 		working:  func(d directory.Date) bool { return d != holiday }, all: all,
 	}

@@ -11,10 +11,10 @@ import (
 func twoBranches(on directory.Date) Map {
 	until, merged := directory.Period{To: "2026-12-31"}, []directory.OfficeCode{"C"}
 	return Map{
-		On: on,
-		Book: Book{Procedures: []string{"land"}, Kept: []string{"land/kept"}, Branches: []Branch{
+		On:         on,
+		Procedures: []string{"land"}, Kept: []string{"land/kept"}, Branches: []Branch{
 			{"NORTH", []directory.OfficeCode{"A"}}, {"SOUTH", []directory.OfficeCode{"B"}},
-		}},
+		},
 		Find: Among([]directory.Office{
 			{Code: "TOP", Level: "province"},
 			{Code: "LAND", Level: "department", Parent: "TOP"},

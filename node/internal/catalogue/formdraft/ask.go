@@ -238,6 +238,6 @@ func (a *asker) addSentenceHeading(l *line) {
 	if len(l.blanks) == 1 && l.zone == "" && endsInColon(l.text) && leadIns.end(a.lead.label) &&
 		(l.bold || l.rank() == rankItem) && !sentences.begin(l.text) && a.last().Mark == Doubtful {
 		a.owner = a.last().Label
-		a.headings = append(a.headings, &heading{wording: wording{label: a.owner}, rank: rankItem, section: true})
+		a.headings = append(a.headings, &heading{label: a.owner, rank: rankItem, section: true})
 	}
 }

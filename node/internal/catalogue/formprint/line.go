@@ -199,8 +199,8 @@ func ownWords(s string) string {
 func box(ticked bool) *printout.Figure {
 	b := &printout.Figure{Width: boxSide, Height: boxSide, Framed: true}
 	if ticked {
-		cross := []printout.Span{{Text: "X", Look: printout.Look{Size: 8.5, Bold: true}}}
-		b.Parts = []printout.Part{{Paragraph: printout.Paragraph{Spans: cross, Align: printout.Centre}}}
+		cross := []printout.Span{{Text: "X", Size: 8.5, Bold: true}}
+		b.Parts = []printout.Part{{Spans: cross, Align: printout.Centre}}
 	}
 	return b
 }

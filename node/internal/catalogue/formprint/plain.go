@@ -49,7 +49,7 @@ func plainLines(parts []form.Field, placed func(form.Field) bool) (out []line) {
 			out = append(out, saying(heading, piece{words: section}))
 		}
 		if len(q.Shown) > 0 {
-			lines = []line{{block: block{Only: ifAsked, Lines: lines}}}
+			lines = []line{{Only: ifAsked, Lines: lines}}
 		}
 		out = append(out, lines...)
 	}
@@ -113,5 +113,5 @@ func plainRows(q form.Field) line {
 	}
 	first := saying(heading, piece{words: text.VI.T("formprint.row") + " "}, number)
 	lines := plainLines(q.Parts, func(form.Field) bool { return false })
-	return line{block: block{Rows: q.ID, Lines: append([]line{first}, lines...)}}
+	return line{Rows: q.ID, Lines: append([]line{first}, lines...)}
 }

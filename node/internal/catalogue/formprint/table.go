@@ -41,7 +41,7 @@ func together(parts []printout.Part) []printout.Part {
 
 // space is an empty line of some height.
 func space(height float64) printout.Part {
-	return printout.Part{Paragraph: printout.Paragraph{Leading: height}}
+	return printout.Part{Leading: height}
 }
 
 func (s setter) tableRow(b block, cells []wording, st style) printout.Part {

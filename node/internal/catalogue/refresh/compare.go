@@ -190,7 +190,7 @@ func (c *comparison) change(code string, records []*catalogue.Entry) Change {
 	published, isPublished := c.newest[code]
 	withdraws := func(w directory.Withdrawal) bool { return w.Covers(published, lastDay) }
 	if isPublished && slices.ContainsFunc(c.tables.Withdrawn, withdraws) {
-		return Change{Entry: catalogue.Entry{Procedure: published}, Kind: Unchanged}
+		return Change{Procedure: published, Kind: Unchanged}
 	}
 
 	// Of the records with one national code the latest counts. The procedure may go on under another code.
@@ -242,7 +242,7 @@ func unusable(records []*catalogue.Entry) (notes []catalogue.Finding) {
 }
 
 func (c *comparison) end(code string) Change {
-	out := Change{Entry: catalogue.Entry{Procedure: c.newest[code]}, Kind: Ended}
+	out := Change{Procedure: c.newest[code], Kind: Ended}
 	if out.Code != "" {
 		return out
 	}

@@ -50,7 +50,7 @@ func Sort(c *Chart, tables []*Table, left *catalogue.Omissions, opt Options) map
 		return out
 	}
 
-	s := sorter{Chart: c, Options: opt, outline: outline{chart: c}}
+	s := sorter{Chart: c, Options: opt, chart: c}
 	s.sheet = c.read(cmp.Or(opt.Sheet, tables[0].Name), true)
 	for _, cells := range tables[0].Rows[:tables[0].Top] {
 		s.line(cells)

@@ -40,7 +40,7 @@ func count(t *store.Tx, book certbook.Book, p directory.Period) (out Parts, err 
 	for day := p.From; day <= p.To && err == nil; {
 		at := day.Time()
 		last := directory.DateOf(time.Date(at.Year(), at.Month()+1, 0, 0, 0, 0, 0, directory.Zone))
-		part := Part{Period: directory.Period{From: day, To: min(last, p.To)}}
+		part := Part{From: day, To: min(last, p.To)}
 		if at.Day() == 1 && part.To == last {
 			part.Tally, err = tallyOf(t, tallyKey(certbook.Series{Year: at.Year(), Book: book}, int(at.Month())))
 		} else {

@@ -125,7 +125,7 @@ func (b *Books) draftOf(ctx context.Context, e certbook.Entry, c ECopy) (out res
 	}
 	defer r.Close()
 	out = result.Copy{
-		Case:   result.Case{Code: e.Code, Applicant: e.Names(), Ref: recallRef(e)},
+		Code: e.Code, Applicant: e.Names(), Ref: recallRef(e),
 		Number: b.NumberOf(e), Formula: b.formulaPage(e, c),
 	}
 	out.Scan, err = io.ReadAll(r)

@@ -208,7 +208,7 @@ func (b *builder) addSlip(l Layout, slip formula.Passage) {
 		Width: width, Height: printout.Height(width-2*inset, parts) + 2*inset, Parts: parts,
 		Inset: [2]float64{inset, inset}, Framed: true,
 	}
-	b.add(OwnSheet, []printout.Part{{Paragraph: printout.Paragraph{Floats: []printout.Figure{frame}}}}, 0)
+	b.add(OwnSheet, []printout.Part{{Floats: []printout.Figure{frame}}}, 0)
 }
 
 // mostSheetPages is more pages than the longest formula takes.

@@ -31,7 +31,7 @@ func span(text string, look printout.Look) printout.Span {
 
 func line(text string, look printout.Look, a printout.Align) printout.Part {
 	spans := []printout.Span{span(text, look)}
-	return printout.Part{Paragraph: printout.Paragraph{Spans: spans, Size: look.Size, Align: a}}
+	return printout.Part{Spans: spans, Size: look.Size, Align: a}
 }
 
 func (s style) plain() printout.Look { return printout.Look{Size: s.size} }

@@ -14,7 +14,7 @@ func Samples(s *sampler.Sampler) {
 	s.Add("about-sitemap", "", Sitemap{fixedPages(s.Lang)})
 	here := s.Frame(ui.Portal, "").Office
 	s.Add("about-offices", "", Offices{Total: 2, Levels: []Level{{s.Say("Cấp xã", "Commune"), []Office{
-		{Office: here, Formerly: "xã Vĩnh Phương", Portal: "/x"}, {Office: ui.Office{Name: here.Name, Place: here.Place}},
+		{Office: here, Formerly: "xã Vĩnh Phương", Portal: "/x"}, {Name: here.Name, Place: here.Place},
 	}}}})
 	s.Add("about-offices-none", "", Offices{Query: "xyz"})
 }

@@ -339,7 +339,7 @@ func (fp *factorPages) showKey(c *site.Request, a directory.Account, label strin
 		return err
 	}
 	out := AddKey{
-		Form: ui.Form{Problems: faults}, Back: c.Base() + "/desk/account/factors/add",
+		Problems: faults, Back: c.Base() + "/desk/account/factors/add",
 		Key: keyForm(c, fp.ceremonies, k, "/desk/account/factors/key", "", "add_key.do"),
 	}
 	out.Key.Make, out.Key.Label = true, new(LabelField(c.Lang, label).With(faults))

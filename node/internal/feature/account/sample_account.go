@@ -37,7 +37,7 @@ func sampleKey(s *sampler.Sampler, create bool) *ui.KeyAsk {
 func sampleSecondStep(s *sampler.Sampler) {
 	l := s.Lang
 	code := []ui.Field{ui.CodeField(l, "factor.code", "factor.code_hint")}
-	p := Factor{Form: ui.Form{Once: "f1"}, Fields: code, Action: "/x"}
+	p := Factor{Once: "f1", Fields: code, Action: "/x"}
 	s.AddDesk("factor", p)
 	p.Key = sampleKey(s, false)
 	s.AddDesk("factor-key", p)
@@ -57,7 +57,7 @@ func sampleEnrolment(s *sampler.Sampler) {
 	qr := sampler.QR(
 		"otpauth://totp/M%E1%BB%99t%20c%E1%BB%ADa%20x%C3%A3%20V%C4%A9nh%20L%C6%B0%C6%A1ng:ngoc.tran?issuer=M%E1%BB%99t%20c%E1%BB%ADa&secret=JBSWY3DPEHPK3PXPJBSWY3DPEHPK3PXP")
 	totp := AddTOTP{
-		Form: ui.Form{Once: "t1"}, QR: qr, Secret: "JBSW Y3DP EHPK 3PXP JBSW Y3DP EHPK 3PXP", Back: "/x",
+		Once: "t1", QR: qr, Secret: "JBSW Y3DP EHPK 3PXP JBSW Y3DP EHPK 3PXP", Back: "/x",
 		Action: "/x", Fields: []ui.Field{ui.CodeField(l, "factor.code", ""), LabelField(l, l.T("add_totp.phone"))},
 	}
 	s.AddDesk("add-totp", totp)
@@ -68,7 +68,7 @@ func sampleEnrolment(s *sampler.Sampler) {
 	s.AddDesk("add-totp-wrong", totp)
 	s.AddDesk("add-key", AddKey{Key: sampleKey(s, true), Back: "/x"})
 	wrong := AddKey{
-		Form: ui.Form{Problems: ui.FaultAt(l, "label", "fault.key")}, Key: sampleKey(s, true), Back: "/x",
+		Problems: ui.FaultAt(l, "label", "fault.key"), Key: sampleKey(s, true), Back: "/x",
 	}
 	wrong.Key.Label.Error = l.T("fault.key")
 	s.AddDesk("add-key-wrong", wrong)
@@ -78,7 +78,7 @@ func sampleEnrolment(s *sampler.Sampler) {
 		codes = append(codes, c, c, c)
 	}
 	s.AddDesk("unlock", Unlock{
-		Form: ui.Form{Once: "u1"}, Name: "Trần Thị Hoa", Action: "/vi/desk/unlock", SignIn: "/vi/desk/sign-in",
+		Once: "u1", Name: "Trần Thị Hoa", Action: "/vi/desk/unlock", SignIn: "/vi/desk/sign-in",
 		Password: ui.SignInFields(l, "")[1],
 	})
 	s.AddDesk("codes", Codes{
@@ -105,7 +105,7 @@ func samplePeople(s *sampler.Sampler) (given, acting []DelegationRow) {
 func sampleOwnAccount(s *sampler.Sampler) {
 	l := s.Lang
 	p := Account{
-		Form: ui.Form{Once: "a1"}, Base: "/x", Profile: present.FilledRows(l,
+		Once: "a1", Base: "/x", Profile: present.FilledRows(l,
 			"register.login", "hai.nguyen",
 			"register.name", "Nguyễn Văn Hải",
 			"register.phone", "0905123456"),
@@ -214,12 +214,12 @@ func sampleAdmin(s *sampler.Sampler) {
 	}
 	v := url.Values{"from": {"24/11/2026"}, "until": {"05/11/2026"}}
 	s.Put("grant", sampleAdminFrame(s), ui.Ask{
-		Form: ui.Form{Once: "g1"}, Heading: l.T("staff.grant"), Text: "Lê Quang Minh", Button: l.T("staff.grant_do"),
+		Once: "g1", Heading: l.T("staff.grant"), Text: "Lê Quang Minh", Button: l.T("staff.grant_do"),
 		Back: "/x", Action: "/x",
 		Fields: append(GrantFields(l, v, options), ui.DecisionField(l, "delegation.reason", "")),
 	})
 	d := ui.Ask{
-		Form: ui.Form{Once: "g2"}, Heading: l.T("delegation.title"), Text: l.T("delegation.text"), Button: l.T(
+		Once: "g2", Heading: l.T("delegation.title"), Text: l.T("delegation.text"), Button: l.T(
 			"delegation.do"), Back: "/x", Action: "/x", Fields: DelegationFields(l, v, who, what, options),
 	}
 	s.AddDesk("delegate", d)

@@ -83,10 +83,8 @@ func sampleScreens(s *sampler.Sampler) {
 		}}
 	}
 	page := Screen{
-		Growing: ui.Growing{
-			Form: ui.Form{Once: "sample"}, Button: l.T("certify.do"), Ready: true,
-			Sums: ui.Rows(l, "counter.fee", l.Money(12_000)),
-		},
+		Once: "sample", Button: l.T("certify.do"), Ready: true,
+		Sums:    ui.Rows(l, "counter.fee", l.Money(12_000)),
 		Heading: l.T("certify.title"), Action: "/x", Papers: []string{"Thẻ căn cước", "Giấy khai sinh"},
 		Parts: []ui.Part{{Title: l.T("certify.requester"), Fields: []ui.Field{
 			sampler.TypedLine(s, "identity", "copies.identity", "056090123456"),
@@ -112,7 +110,7 @@ func sampleBooks(s *sampler.Sampler) {
 		tally = tally.Plus(certbook.TallyOf(e))
 	}
 	page := Book{
-		Form: ui.Form{Once: "sample"}, Heading: certify.SeriesName(l, standing.Series),
+		Once: "sample", Heading: certify.SeriesName(l, standing.Series),
 		Summary: summary(l, standing, tally),
 		Books:   []ui.View{{URL: "/x", Label: l.T("certify.book.copies"), Here: true}},
 		Search:  ui.Field{Name: "q", Label: l.T("certify.search"), Kind: ui.TextField},

@@ -13,7 +13,7 @@ func Samples(s *sampler.Sampler) {
 	l, office := s.Lang, s.Frame(ui.Portal, "").Office.Name
 	wrong := ui.FaultAt(l, "code", "complaint.unknown")
 	s.Add("complaints-wrong", "", ui.Docket{
-		Form: ui.Form{Once: "x", Problems: wrong}, Heading: l.T("complaint.title"), Text: l.T("complaint.lead"),
+		Once: "x", Problems: wrong, Heading: l.T("complaint.title"), Text: l.T("complaint.lead"),
 		Buttons: []ui.Link{sampler.Link(s, "complaint.write")},
 		Ask: &ui.TillForm{
 			Title: l.T("complaint.look"), Action: "/x", Button: l.T("takings.show"),

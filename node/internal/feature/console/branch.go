@@ -66,7 +66,7 @@ func editBranch(d draftRequest) error {
 	communes, served := communeOptions(d, m, office, t)
 	work := branchWorkOptions(d, m, office, t)
 	return d.ask(draftForm{
-		Board: ui.Board{Heading: d.officeName(office)}, command: branchCommand, exact: true,
+		Heading: d.officeName(office), command: branchCommand, exact: true,
 		names:  ServedField + "? " + branchWorkField + "?",
 		values: url.Values{ServedField: served, branchWorkField: m.Procedures},
 		lists:  optionLists{ServedField: communes, branchWorkField: work},

@@ -179,7 +179,7 @@ func formFacts(b builderRequest) []ui.Row {
 
 func doubtsOf(e entryRequest, f *formedit.Form) (out []builderDoubt) {
 	for _, d := range f.Doubts() {
-		out = append(out, builderDoubt{Link: ui.Link{Label: d.Label, URL: e.partURL(d.ID)}, Note: d.Note})
+		out = append(out, builderDoubt{Label: d.Label, URL: e.partURL(d.ID), Note: d.Note})
 	}
 	return out
 }

@@ -274,7 +274,7 @@ func proposeChange(d draftRequest, p centre.Prepared) error {
 func removeFromChange(d draftRequest) error {
 	item := d.R.PathValue("item")
 	return d.ask(draftForm{
-		Board: ui.Board{Heading: d.Lang.T("centre.remove") + ": " + item}, button: d.Lang.T("centre.remove"),
+		Heading: d.Lang.T("centre.remove") + ": " + item, button: d.Lang.T("centre.remove"),
 		apply: func(url.Values) (string, error) { d.draft.Remove(item); return "", nil },
 	})
 }
@@ -282,7 +282,7 @@ func removeFromChange(d draftRequest) error {
 func dropChange(d draftRequest) error {
 	if !d.posted() {
 		drop := d.Lang.T("centre.drop")
-		return d.ask(draftForm{Board: ui.Board{Heading: drop, Answer: Title(d.Lang, d.draft.Title)}, button: drop})
+		return d.ask(draftForm{Heading: drop, Answer: Title(d.Lang, d.draft.Title), button: drop})
 	}
 	if _, err := d.Post(); err != nil {
 		return err

@@ -172,7 +172,7 @@ func reviseReform(d draftRequest) error {
 		return site.ErrNotFound
 	}
 	return d.ask(draftForm{
-		Board: ui.Board{Heading: d.Lang.T("reform.act." + string(act)), Answer: d.Lang.T("reform.does." + string(act))},
+		Heading: d.Lang.T("reform.act." + string(act)), Answer: d.Lang.T("reform.does." + string(act)),
 		names: fields, command: "reform " + string(act), lists: optionLists{"plan": choices},
 		values: url.Values{"plan": {choices[0].Value}},
 		apply: func(v url.Values) (string, error) {

@@ -9,11 +9,11 @@ func sampleBuilder(s *sampler.Sampler) {
 	l := s.Lang
 	name, members := s.Say("Họ, chữ đệm, tên", "Full name"), s.Say("Thành viên hộ", "Members of the household")
 	b := builderPage{
-		Form: ui.Form{Once: "0123456789abcdef"}, Heading: l.T("builder.title"), Over: "1.001193", Back: "/x",
+		Once: "0123456789abcdef", Heading: l.T("builder.title"), Over: "1.001193", Back: "/x",
 		Action: "/x", Links: []ui.Link{sampler.Link(s, "builder.add")},
 		Facts: ui.Rows(l, "builder.f.first_day", "01/07/2025"),
 		Doubts: []builderDoubt{{
-			Link: ui.Link{Label: members, URL: "/x"}, Note: "Mục này chỉ thấy trong một bản chép.",
+			Label: members, URL: "/x", Note: "Mục này chỉ thấy trong một bản chép.",
 		}},
 		Outline: []outlineItem{
 			{ID: "name", Label: name, URL: "/x", Facts: l.T("builder.kind.line"), Down: "name:2"},

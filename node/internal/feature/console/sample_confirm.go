@@ -8,7 +8,7 @@ import (
 func sampleConfirm(s *sampler.Sampler) {
 	l, frame := s.Lang, s.Frame(ui.Desk, "Trần Thị Mai")
 	head := checkHead{
-		Form: ui.Form{Once: "c1"}, Action: "/x",
+		Once: "c1", Action: "/x",
 		Filter: []ui.Field{{Name: "q", Label: l.T("editor.find"), Kind: ui.TextField}},
 	}
 	s.Put("console-confirm-empty", frame, confirmPage{checkHead: head})

@@ -59,7 +59,7 @@ type wordQuestion struct {
 func (w WordQuestions) page(blocks []docx.Block, typed url.Values, problems []ui.Problem) wordPage {
 	paper := newPaper(w.l, w.Draft, typed.Get("paragraph"))
 	p := wordPage{
-		Form: ui.Form{Problems: problems}, Heading: w.l.T("word.title." + string(w.Purpose)),
+		Problems: problems, Heading: w.l.T("word.title." + string(w.Purpose)),
 		FileName: w.File.Name, Original: w.File.ID.String(), Revision: w.Revision, Counts: w.counts(),
 		Paper: paper.blocks(blocks), About: textFields(w.ownTexts(), problems),
 		Missed: textFields([]wordText{w.missedText(typed.Get("missed"))}, problems)[0],

@@ -43,8 +43,8 @@ func (h *liaisonActs) recordAnswer(ctx context.Context, x *desk.ActRequest, toke
 		return err
 	}
 	in := liaison.CheckedAnswer{
-		Answered: dossier.Answered{Referral: typed.awaited, Opinion: typed.opinion, Amount: typed.amount},
-		Scan:     x.Input.File, Warnings: typed.warnings,
+		Referral: typed.awaited, Opinion: typed.opinion, Amount: typed.amount,
+		Scan: x.Input.File, Warnings: typed.warnings,
 	}
 	ctx = showingScan(ctx, x)
 	if in.Opinion.Verdict == taxNotice {

@@ -10,7 +10,7 @@ import (
 func Samples(s *sampler.Sampler) {
 	l := s.Lang
 	p := correctionPage{
-		Form: ui.Form{Once: "sample"}, Lead: l.T("rectify.lead"), Back: "/x", Action: "/x",
+		Once: "sample", Lead: l.T("rectify.lead"), Back: "/x", Action: "/x",
 		Bar: ui.Bar{Code: sampler.CounterCode, Applicant: "Nguyễn Văn Hãi", Procedure: s.Say("Khai sinh", "Birth")},
 		Parts: []ui.Part{
 			{Title: l.T("counter.subject"), Fields: []ui.Field{

@@ -288,7 +288,7 @@ func (g *GrowingForm) Finish(rest string) ui.Growing {
 		once = site.NewOnce()
 	}
 	return ui.Growing{
-		Form: ui.Form{Once: once, Problems: g.Faults}, Hidden: g.Hidden, Button: g.Lang.T("counter.next"),
+		Once: once, Problems: g.Faults, Hidden: g.Hidden, Button: g.Lang.T("counter.next"),
 		Ready: len(g.Faults)+len(g.lacks) == 0, Next: next.Text, AtEnd: !there[g.focus],
 	}
 }

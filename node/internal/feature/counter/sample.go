@@ -25,14 +25,14 @@ func Samples(s *sampler.Sampler) {
 }
 
 func sampleEnter(s *sampler.Sampler) {
-	f := &entryForm{Form: &Form{GrowingForm: GrowingForm{Lang: s.Lang}}, listed: &card.Listed{}}
+	f := &entryForm{Form: &Form{Lang: s.Lang}, listed: &card.Listed{}}
 	f.Values = entryValues(local.Entry{
 		Decision: "1234/QĐ-UBND", Result: "Giấy phép bán lẻ rượu", Fee: 200_000,
 		Limit:     directory.Limit{Amount: 10, Unit: directory.WorkingDay},
 		Documents: []local.Document{{Name: "Đơn đề nghị", Originals: 1}, {Name: "Hợp đồng thuê", Copies: 1, Optional: true}},
 	})
 	s.AddDesk("counter-enter", Enter{
-		Form: ui.Form{Once: "sample"}, Name: "Cấp Giấy phép bán lẻ rượu", Action: "/x", Saved: true,
+		Once: "sample", Name: "Cấp Giấy phép bán lẻ rượu", Action: "/x", Saved: true,
 		Back: "/x", Author: s.Lang.T("local.author", "Lê Thị Nhận", s.Lang.Day("2026-11-25")),
 		About: f.askAbout(), Documents: f.askDocuments(), Terms: f.askTerms(),
 	})
@@ -54,7 +54,7 @@ func sampleTop(s *sampler.Sampler, typed url.Values, notes ...ui.Tag) *GrowingFo
 }
 
 func sampleCounter(s *sampler.Sampler) {
-	form := ui.Growing{Form: ui.Form{Once: "sample"}, Button: s.Lang.T("counter.next")}
+	form := ui.Growing{Once: "sample", Button: s.Lang.T("counter.next")}
 	empty := sampleTop(s, nil).Parts
 	s.AddDesk("counter-empty", Counter{Growing: form, Parts: empty, Usual: []ui.Option{
 		{Value: "1.001193", Label: s.Say("Làm giấy khai sinh", "Register a birth")},
@@ -112,11 +112,11 @@ func sampleCounterFilled(s *sampler.Sampler, form ui.Growing) {
 	twice := ui.Field{Name: "twice", Label: l.T("counter.twice"), Kind: ui.CheckField}
 	p.Parts = append(p.Parts, ui.Part{Pane: 1, Fields: []ui.Field{twice.With(p.Problems)}})
 	p.Open = []OpenDossier{{
-		Link:      ui.Link{URL: "/x", Label: sampler.CounterCode},
+		URL: "/x", Label: sampler.CounterCode,
 		Procedure: s.Say("Đăng ký khai sinh", "Registering a birth"),
 		Tag:       ui.PhaseTag(l, status.Accepted), Same: true,
 	}, {
-		Link:      ui.Link{URL: "/x", Label: sampler.CounterCode},
+		URL: "/x", Label: sampler.CounterCode,
 		Procedure: s.Say("Đăng ký kết hôn", "Register a marriage"),
 		Tag:       ui.PhaseTag(l, status.Ready), Return: "/x",
 	}}
@@ -128,8 +128,8 @@ func sampleNested(s *sampler.Sampler) {
 	w, wrong := portal.SampleWrongAnswers(s)
 	w.Dense = true
 	s.AddDesk("counter-nested", Counter{
-		Growing: ui.Growing{Form: wrong, Button: s.Lang.T("counter.next")},
-		Parts:   []ui.Part{{Pane: 1, Fields: []ui.Field{w.Field().With(wrong.Problems)}}},
+		Form: wrong, Button: s.Lang.T("counter.next"),
+		Parts: []ui.Part{{Pane: 1, Fields: []ui.Field{w.Field().With(wrong.Problems)}}},
 	})
 }
 

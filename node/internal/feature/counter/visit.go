@@ -265,7 +265,7 @@ func (f *visitForm) askDuplicate() {
 func (f *visitForm) openDossiers() (out []OpenDossier) {
 	for _, d := range f.subject.known.Open {
 		line := OpenDossier{
-			Link:      ui.Link{URL: f.Call.DeskURL(d.Chain), Label: d.Code},
+			URL: f.Call.DeskURL(d.Chain), Label: d.Code,
 			Procedure: f.Call.In(d.Procedure), Tag: present.StatusTag(f.Call, d.Summary), Same: d.ProcCode == f.procedure.Code,
 		}
 		if d.Row.Bucket == string(ledger.BucketReturn) {

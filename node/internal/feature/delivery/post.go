@@ -83,7 +83,7 @@ func (h *mailPages) dispatch(c *site.Request, a directory.Account, items []mailr
 		return c.RedirectDone(postPath, "dispatched")
 	}
 
-	page := Mailroom{Form: ui.Form{Problems: faults}}
+	page := Mailroom{Problems: faults}
 	if given := len(items) - len(faults); given > 0 {
 		page.Done = c.Lang.T("post.dispatched_some", c.Lang.Number(int64(given)))
 	}
@@ -141,7 +141,7 @@ func (h *mailPages) dispatchList(c *site.Request, a directory.Account) error {
 }
 
 func (h *mailPages) showProblems(c *site.Request, a directory.Account, typed url.Values, faults ...ui.Problem) error {
-	return h.showPost(c, a, Mailroom{Form: ui.Form{Problems: faults}}, typed)
+	return h.showPost(c, a, Mailroom{Problems: faults}, typed)
 }
 
 // postLists are the lines of the page of the post.

@@ -211,10 +211,9 @@ func (h *returnPages) withParties(c *site.Request, a directory.Account, s sought
 }
 
 func ownEntry(c *site.Request, l view.Line) entry {
-	e := entry{chain: l.Chain, person: ledger.SubjectOf(l.Row), stage: inProgress, Waiting: Waiting{
+	e := entry{chain: l.Chain, person: ledger.SubjectOf(l.Row), stage: inProgress,
 		Name: l.Applicant, Apart: desk.ApartWords(c, l.Row.Born, l.Row.Place), Procedure: c.In(l.Procedure),
-		Code: l.Code, Tag: present.StatusTag(c, l.Summary), About: party.OfRow(l.Row).Beside(),
-	}}
+		Code: l.Code, Tag: present.StatusTag(c, l.Summary), About: party.OfRow(l.Row).Beside()}
 
 	switch {
 	case l.Summary.Post == status.CameBack, l.Summary.Post == status.Lost:
@@ -234,10 +233,9 @@ func ownEntry(c *site.Request, l view.Line) entry {
 }
 
 func (h *returnPages) shelfEntry(c *site.Request, i delivery.Item) entry {
-	e := entry{chain: i.Chain, onShelf: true, since: i.Arrived, Waiting: Waiting{
+	e := entry{chain: i.Chain, onShelf: true, since: i.Arrived,
 		Name: i.Offer.Applicant, Apart: c.Lang.T("return.sent_by", rootOf(c, i)), Procedure: h.procedure(c, i.Offer),
-		Code: i.Offer.Code, Since: c.Lang.Date(premises.Millis(i.Arrived)), Tag: shelfTag(c.Lang, i),
-	}}
+		Code: i.Offer.Code, Since: c.Lang.Date(premises.Millis(i.Arrived)), Tag: shelfTag(c.Lang, i)}
 	if i.Offer.Owed > 0 {
 		e.Owed = c.Lang.Money(i.Offer.Owed)
 	}

@@ -9,7 +9,6 @@ import (
 	"motcua/node/internal/ui"
 	"motcua/node/internal/ui/sampler"
 	"motcua/node/ledger"
-	"motcua/node/sheet"
 	"motcua/node/store"
 )
 
@@ -17,7 +16,7 @@ import (
 func Samples(s *sampler.Sampler) {
 	l, office := s.Lang, s.Frame(ui.Portal, "").Office
 	s.Add("delivery", "", ui.Ask{
-		Form: ui.Form{Once: "x"}, Heading: l.T("delivery.title"), Button: l.T("act.delivery_do"), Action: "/x", Back: "/x",
+		Once: "x", Heading: l.T("delivery.title"), Button: l.T("act.delivery_do"), Action: "/x", Back: "/x",
 		Fields: DeliveryFields(l, office.Name, "desk", office.Address,
 			[]ui.Option{{Value: "x", Label: office.Place}}),
 	})
@@ -67,7 +66,7 @@ func sampleMailroom(s *sampler.Sampler) {
 func sampleReturn(s *sampler.Sampler) {
 	l, birth := s.Lang, s.Say("Làm giấy khai sinh", "Register a birth")
 	page := Returning{
-		Form: ui.Form{Once: "x"}, Search: ui.Field{Name: "q", Label: l.T("return.search")},
+		Once: "x", Search: ui.Field{Name: "q", Label: l.T("return.search")},
 		Over: l.T("delivery.waiting"), Empty: l.T("delivery.none"), Posts: true,
 	}
 	s.AddDesk("return-empty", page)
@@ -98,7 +97,7 @@ func sampleReturn(s *sampler.Sampler) {
 	page.Chosen, page.Problems = &wrong, ui.FaultAt(l, "collector", "delivery.no_identity")
 	wrong.Tag, wrong.Warnings, wrong.Owed = sampler.Tag(s, dossier.StatusDone), nil, l.T("fee.owing", l.Money(8000))
 	wrong.Action, wrong.Button = "/x", l.T("act.return_do")
-	wrong.Files = []ui.Download{{File: sheet.File{Name: "quyết định.pdf", Size: 48_000}, URL: "/x", Type: "PDF"}}
+	wrong.Files = []ui.Download{{Name: "quyết định.pdf", Size: 48_000, URL: "/x", Type: "PDF"}}
 	fields := CollectorFields(l, func(string) string { return "" })
 	wrong.arrange(append(fields, ui.MethodField(l, dossier.AtDesk), unpaidField(l, nil)), page.Problems)
 	s.AddDesk("hand-out-wrong", page)

@@ -63,7 +63,7 @@ func (h *dataPages) loss(c *site.Request, groups []damage.Group) (p *Loss, err e
 
 // decisionOf begins an admin's decision about the kind of damage that the address names.
 func (h *dataPages) decisionOf(c *site.Request, a directory.Account) (upkeep.Decision, error) {
-	d := upkeep.Decision{Seen: c.Now(), Settlement: damage.Settlement{At: c.Now(), By: a.Name}}
+	d := upkeep.Decision{Seen: c.Now(), At: c.Now(), By: a.Name}
 	if d.Kind.UnmarshalText([]byte(c.R.PathValue("kind"))) != nil {
 		return d, site.ErrNotFound
 	}

@@ -11,7 +11,7 @@ func Samples(s *sampler.Sampler) {
 	sampleStoredData(s)
 	sampleDeskPages(s)
 	s.AddDesk("inboxed", Inboxed{
-		Form: ui.Form{Once: "x"}, Bar: ui.Bar{Code: "N4K7-Q2MX-8RTD", Procedure: s.Say("Đầu tư", "Investment")},
+		Once: "x", Bar: ui.Bar{Code: "N4K7-Q2MX-8RTD", Procedure: s.Say("Đầu tư", "Investment")},
 		Centre: s.Frame(ui.Portal, "").Office.Name, Action: "/x", Back: "/x",
 		Fee: &AcceptedFee{Text: s.Lang.T("submission.fee_unknown"), Fields: []ui.Field{
 			{Name: "fee-0", Label: s.Lang.T("fee.title"), Kind: ui.NumberField, Width: "m"},

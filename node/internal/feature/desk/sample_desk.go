@@ -21,10 +21,10 @@ func sampleDeskPages(s *sampler.Sampler) {
 	today.Lists[0].Table.Rows[0].Proceed = "/x"
 	today.Attention = sampler.Counts(s)[6:]
 	pages := []ui.RailGroup{{Title: s.Lang.T("menu.system"), Links: []ui.RailLink{
-		{Count: ui.Count{Label: s.Lang.T("outbox.title"), URL: "/x"}, Icon: "send", About: s.Lang.T("about.outbox")},
-		{Count: ui.Count{Label: s.Lang.T("data.title"), URL: "/y"}, Icon: "disk", About: s.Lang.T("about.data")},
+		{Label: s.Lang.T("outbox.title"), URL: "/x", Icon: "send", About: s.Lang.T("about.outbox")},
+		{Label: s.Lang.T("data.title"), URL: "/y", Icon: "disk", About: s.Lang.T("about.data")},
 	}}}
-	s.AddDesk("settings", ui.Pages{Form: ui.Form{Once: "once"}, Settings: true, Groups: pages})
+	s.AddDesk("settings", ui.Pages{Once: "once", Settings: true, Groups: pages})
 	s.AddDesk("menu", ui.Pages{Groups: pages, Folded: pages})
 	f := s.Frame(ui.Desk, "Lê Quang Minh")
 	f.Shell.Filters = []ui.View{{Label: l.T("list.mine"), URL: "/x", N: 16}, {Label: l.T("work.nobody"), URL: "/y", N: 2}}
@@ -98,7 +98,7 @@ func sampleSubmission(s *sampler.Sampler) {
 	bar.Heading, bar.Code, bar.Due, bar.Detail = s.Lang.T("label.submission"), "N4K7-Q2MX-8RTD", time.Time{},
 		s.Lang.T("submission.from", s.Say("UBND phường Lộc Thọ", "Lộc Thọ Ward"), s.Lang.Time(s.Now))
 	p := Submission{
-		Form: ui.Form{Once: "a1"}, OnceRefuse: "a2", Bar: bar, Groups: sampler.Groups(s),
+		Once: "a1", OnceRefuse: "a2", Bar: bar, Groups: sampler.Groups(s),
 		Slots: sampler.Slots(s, false),
 		Today: sampler.Due(s, false), Reason: ui.ReasonField(s.Lang, ""), Warnings: []string{
 			s.Lang.T("warning.missing_document", s.Say("Biên bản ủy quyền", "Authorisation")),
@@ -119,7 +119,7 @@ func sampleSubmission(s *sampler.Sampler) {
 func sampleOutbox(s *sampler.Sampler) {
 	l := s.Lang
 	s.AddDesk("outbox", Outbox{
-		Form: ui.Form{Once: "o1", Problems: ui.FaultAt(l, "stick", "fault.stick_damaged")},
+		Once: "o1", Problems: ui.FaultAt(l, "stick", "fault.stick_damaged"),
 		Line: site.Tag(l, "outbox.up", text.Good), Edition: 41, EditionAt: s.Now, Reached: 12,
 		Known: 12, Stick: "/x",
 	})
@@ -135,7 +135,7 @@ func sampleOutbox(s *sampler.Sampler) {
 	}
 	s.Cut("outbox-cut", ui.Desk, Outbox{
 		ParcelPages: ui.Pager{First: 51, Last: 100, Total: 3000, Before: "/x", After: "/x"},
-		Form:        ui.Form{Once: "o1"},
+		Once:        "o1",
 		Line:        site.Tag(l, "outbox.down", text.Bad), Edition: 41,
 		EditionAt: s.HoursAgo(26), Known: 12,
 		Parcels: []Parcel{

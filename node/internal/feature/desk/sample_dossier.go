@@ -5,7 +5,6 @@ import (
 	"motcua/node/internal/ui"
 	"motcua/node/internal/ui/sampler"
 	"motcua/node/letter"
-	"motcua/node/sheet"
 	"motcua/node/text"
 )
 
@@ -56,7 +55,7 @@ func sampleDossier(s *sampler.Sampler) {
 	p.Forked, p.EndedAt = true, l.T("case.ended_at", s.Say("UBND phường Vĩnh Hòa", "Vĩnh Hòa Ward"))
 	p.Acts, p.Reason, p.Results = nil, s.Long(s.Say("Không đủ điều kiện.", "The conditions are not met.")),
 		[]ui.Download{{
-			File: sheet.File{Name: "thong-bao.pdf", Size: 10_000},
+			Name: "thong-bao.pdf", Size: 10_000,
 			Type: "PDF", URL: "/x",
 		}}
 	p.Bar = sampler.Bar(s, dossier.StatusReturned, false)
@@ -73,7 +72,7 @@ func SampleBeside(s *sampler.Sampler, name string, act ui.Page) {
 // SampleAct is the form of an act before its own fields are added.
 func SampleAct(s *sampler.Sampler) Do {
 	return Do{
-		Form: ui.Form{Once: "x1"}, Bar: sampler.Bar(s, dossier.StatusProcessing, false), Back: "/x", Action: "/x",
+		Once: "x1", Bar: sampler.Bar(s, dossier.StatusProcessing, false), Back: "/x", Action: "/x",
 	}
 }
 

@@ -45,13 +45,13 @@ func sampleSupplements(s *sampler.Sampler) {
 	draft := sampler.Draft(s)
 	draft.Reply = d.Code
 	s.Add("reply", name, portal.Tasks{
-		Form: ui.Form{Once: "t1"}, Draft: draft, Tasks: []ui.Task{
+		Once: "t1", Draft: draft, Tasks: []ui.Task{
 			{Name: l.T("tasks.papers"), URL: "/x", Tag: site.Tag(l, "tasks.todo", text.Info)},
 			{Name: l.T("reply.check"), Tag: site.Tag(l, "tasks.later", text.Quiet)},
 		},
 	})
 	s.Add("reply-check", name, portal.Check{
-		Form: ui.Form{Once: "c1"}, Draft: draft, Slots: sampler.Slots(s, true)[:2], Ready: true,
+		Once: "c1", Draft: draft, Slots: sampler.Slots(s, true)[:2], Ready: true,
 		Warnings: []string{l.T("reply.left", items[0].Name)},
 	})
 

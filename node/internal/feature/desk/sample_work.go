@@ -27,7 +27,7 @@ func sampleWorkTable(s *sampler.Sampler, status dossier.Status, n int) WorkTable
 func sampleLists(s *sampler.Sampler) {
 	l := s.Lang
 	p := List{
-		Form: ui.Form{Once: "l1"}, Heading: l.T("list.mine"), View: "work", Total: l.N("list.total", 3000), More: "/x",
+		Once: "l1", Heading: l.T("list.mine"), View: "work", Total: l.N("list.total", 3000), More: "/x",
 		Table: sampleWorkTable(s, dossier.StatusProcessing, 8), Screen: "/x", Clear: "/x",
 		Filters: []ui.Field{
 			{Name: "since", Label: l.T("work.since"), Kind: ui.DateField, Value: "01/11/2026"},
@@ -89,7 +89,7 @@ func sampleTeamwork(s *sampler.Sampler, p DeskDossier) {
 	s.Put("case-shared", f, p)
 	counts := sampler.Counts(s)
 	s.AddDesk("team", Team{
-		Form: ui.Form{Once: "t2"}, Fields: []ui.Field{
+		Once: "t2", Fields: []ui.Field{
 			{Name: "deputy", Label: l.T("work.deputy"), Kind: ui.SelectField},
 		},
 		Rows: []Colleague{

@@ -57,7 +57,7 @@ func (h *listPages) worklists(c *site.Request, a directory.Account, v view.Today
 		}
 		q := queueOf(g.Bucket)
 		at := ownList(q.name)
-		h.trails.remember(a, listing{Page: view.Page{Lines: lines}, at: at, filter: q.Filter})
+		h.trails.remember(a, listing{Lines: lines, at: at, filter: q.Filter})
 		out = append(out, Worklist{
 			Title: c.Lang.T(q.label), Table: NewWorkTable(c.Lang, rowsToProceed(c, lines)),
 			More: ui.Link{URL: at.url(c), Label: c.Lang.N("today.all", g.Count)},

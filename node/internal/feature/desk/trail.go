@@ -42,7 +42,7 @@ func lineIndex(lines []view.Line, chain digest.Digest) int {
 // remember notes that an officer looks at a list, and so at no dossier.
 func (ts *Trails) remember(a directory.Account, l listing) {
 	ts.presence.Leave(a.ID)
-	t := trail{listing: listing{Page: view.Page{Next: l.Next}, at: l.at, filter: l.filter}}
+	t := trail{Next: l.Next, at: l.at, filter: l.filter}
 	for _, line := range l.Lines {
 		t.chains = append(t.chains, line.Chain)
 	}

@@ -60,7 +60,7 @@ func (h *portalPages) thread(c *site.Request, who premises.Citizen) (err error) 
 	}
 	talk.open(c, t, "messages.yours", last)
 	return c.Show(threadPage{
-		Form: ui.Form{Problems: last.faults}, Conversation: talk, About: portal.TitleOf(c, who, v),
+		Problems: last.faults, Conversation: talk, About: portal.TitleOf(c, who, v),
 		Code: cmp.Or(v.Code, v.Alias), Back: portal.DossierURL(c, v),
 	})
 }
@@ -74,7 +74,7 @@ func (h *portalPages) unreached(c *site.Request, code string) error {
 	talk := conversation{Action: c.Base() + portalPath(code), Means: c.Lang.T("messages.for_applicant")}
 	talk.open(c, messaging.Thread{}, "messages.yours", last)
 	return c.ShowAs(http.StatusServiceUnavailable, threadPage{
-		Form: ui.Form{Problems: last.faults}, Conversation: talk, Code: code, Back: c.Base() + "/dossiers",
+		Problems: last.faults, Conversation: talk, Code: code, Back: c.Base() + "/dossiers",
 	})
 }
 

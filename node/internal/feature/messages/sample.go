@@ -6,7 +6,6 @@ import (
 	"motcua/node/internal/feature/portal"
 	"motcua/node/internal/ui"
 	"motcua/node/internal/ui/sampler"
-	"motcua/node/sheet"
 )
 
 const sampleName = "Nguyễn Văn Hải"
@@ -31,7 +30,7 @@ func sampleThread(s *sampler.Sampler, atDesk bool) ui.Thread {
 		question(2, "Tôi hỏi thêm một việc.", stateTag(l, messaging.Declined)),
 		question(1, "Tôi gửi lại câu hỏi.", stateTag(l, messaging.Waiting)),
 	}
-	all[0].Files = []ui.Download{{File: sheet.File{Name: "giấy chứng sinh.jpg", Size: 412_000}, Type: "JPEG", URL: "/x"}}
+	all[0].Files = []ui.Download{{Name: "giấy chứng sinh.jpg", Size: 412_000, Type: "JPEG", URL: "/x"}}
 	all[4].Why = l.T("messages.too_fast", messaging.MaxHourly)
 	if atDesk {
 		return ui.Thread{Messages: all[:4]}
@@ -63,7 +62,7 @@ func samplePortal(s *sampler.Sampler) {
 	last := sampleThread(s, false)
 	last.Messages, last.Earlier = last.Messages[3:], sampler.Link(s, "messages.earlier", 6)
 	s.Add("messages-on-dossier", sampleName, portal.Dossier{
-		Additions: portal.Additions{Thread: last, Write: "/x"}, Code: p.Code, Procedure: p.About, Accepted: true,
+		Thread: last, Write: "/x", Code: p.Code, Procedure: p.About, Accepted: true,
 		Standing: l.State("processing"), Root: sampleThread(s, false).Messages[1].Where, Fresh: true, AsOf: s.Now,
 	})
 }

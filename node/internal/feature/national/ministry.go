@@ -183,7 +183,7 @@ func (h *MinistryPages) showOne(c *site.Request, a directory.Account, v url.Valu
 	}
 	l := c.Lang
 	out := ui.TillPage{
-		Form: ui.Form{Problems: faults}, Heading: m.Code, Back: c.Base() + ministriesPath,
+		Problems: faults, Heading: m.Code, Back: c.Base() + ministriesPath,
 		Text: l.T("ministry.as_of", present.MomentOrNone(l, m.Changed)),
 		Rows: present.FilledRows(l, "col.state", m.StateWords(l), "col.procedure", cmp.Or(m.Title, m.Procedure),
 			"outage.system", m.System, "col.applicant", m.Applicant, "ministry.identity", m.Identity,

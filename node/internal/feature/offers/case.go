@@ -114,7 +114,7 @@ func pageOfCase(
 	l text.Lang, it outreach.Item, maySend func(outreach.Item, outreach.Way) bool, decision string, faults []ui.Problem,
 ) casePage {
 	page := casePage{
-		Form: ui.Form{Problems: faults}, Name: it.Cause.Person.Name, Service: it.Rule.Name.In(string(l)), ID: it.ID,
+		Problems: faults, Name: it.Cause.Person.Name, Service: it.Rule.Name.In(string(l)), ID: it.ID,
 		Action: address(l, listPath+"/"+it.ID), Rows: caseRows(l, it), Links: caseLinks(l, it),
 	}
 	if it.State == outreach.Doubtful {

@@ -119,7 +119,7 @@ func residentsPage(
 	l text.Lang, list outreach.List, left []residents.Skipped, pages *ui.Pager, faults []ui.Problem,
 ) ui.Board {
 	page := ui.Board{
-		Form: ui.Form{Problems: faults}, Heading: l.T("offers.residents"), Back: address(l, listPath),
+		Problems: faults, Heading: l.T("offers.residents"), Back: address(l, listPath),
 		Answer: l.T("offers.no_list"),
 	}
 	if list.Day != "" {

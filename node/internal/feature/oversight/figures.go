@@ -62,7 +62,7 @@ func (fp *figurePages) overview(c *site.Request, a directory.Account) error {
 	in, faults := present.AskedFigures(c, q)
 	in.Requests, in.ForOthers = false, false
 	out := Figures{
-		Form: ui.Form{Problems: faults}, Field: in.Field, Fields: present.PeriodFields(c.Lang, q, in.From, in.To, faults),
+		Problems: faults, Field: in.Field, Fields: present.PeriodFields(c.Lang, q, in.From, in.To, faults),
 		Period: termsOf(c, in, func(in figures.Query) string { return figuresURL(c, "", in) }),
 	}
 	if len(faults) > 0 {

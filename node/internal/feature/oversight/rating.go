@@ -117,7 +117,7 @@ func (h *ratingPages) opinions(c *site.Request, a directory.Account) error {
 	q := c.R.URL.Query()
 	in, faults := present.AskedFigures(c, q)
 	out := Opinions{
-		Form: ui.Form{Problems: faults}, Fields: present.PeriodFields(c.Lang, q, in.From, in.To, faults),
+		Problems: faults, Fields: present.PeriodFields(c.Lang, q, in.From, in.To, faults),
 		Terms: termsOf(c, in, func(in figures.Query) string { return opinionsURL(c, in) }),
 	}
 	if len(faults) > 0 {

@@ -45,7 +45,7 @@ func sampleBoards(s *sampler.Sampler) {
 	}}})
 	wrong := ui.FaultAt(l, "file", "outage.fault.file")
 	s.AddDesk("outage-wrong", ui.Board{
-		Form: ui.Form{Once: "once", Problems: wrong}, Heading: l.T("outage.title"), Back: "/x",
+		Once: "once", Problems: wrong, Heading: l.T("outage.title"), Back: "/x",
 		Sections: []ui.BoardSection{{
 			Title: l.T("outage.declare"), Action: "/x", Button: l.T("outage.declare"), Fields: ui.Beside([]ui.Field{
 				{Name: "from", Label: l.T("outage.from"), Hint: l.T("outage.moment"), Kind: ui.TextField, Value: at},

@@ -74,7 +74,7 @@ func sampleFigures(s *sampler.Sampler) {
 	s.AddDesk("figures-field", p)
 	s.AddDesk("figures-none", Figures{Fields: fields, Period: terms})
 	wrong := Figures{
-		Form: ui.Form{Problems: ui.FaultAt(l, "to", "fault.period", 366)}, Period: terms,
+		Problems: ui.FaultAt(l, "to", "fault.period", 366), Period: terms,
 	}
 	wrong.Fields = ui.Beside(fields, wrong.Problems)
 	s.AddDesk("figures-wrong", wrong)

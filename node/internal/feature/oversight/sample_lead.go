@@ -134,7 +134,7 @@ func sampleLead(s *sampler.Sampler) {
 func sampleReport(s *sampler.Sampler) {
 	l, vi := s.Lang, text.VI
 	p := Report{
-		Form: ui.Form{Once: "r1"}, Terms: sampleTerms(l), Action: "/x", Hint: l.T("periodic.by_hand"),
+		Once: "r1", Terms: sampleTerms(l), Action: "/x", Hint: l.T("periodic.by_hand"),
 		Subject: "Tình hình, kết quả giải quyết thủ tục hành chính quý IV/2026", Fields: reportFields(l, nil, false),
 		Text: []ReportLine{
 			{Text: vi.T("periodic.results"), Heading: true},

@@ -22,7 +22,7 @@ func sampleOpinions(s *sampler.Sampler) {
 			Name: "words", Label: l.T("rate.words"), Hint: l.T("rate.who_reads"), Kind: ui.AreaField, Optional: true,
 		})
 	ask := ui.Ask{
-		Form: ui.Form{Once: "o1"}, Heading: l.T("rate.title"), Text: l.T("rate.lead"), Button: l.T("rate.do"),
+		Once: "o1", Heading: l.T("rate.title"), Text: l.T("rate.lead"), Button: l.T("rate.do"),
 		Action: "/x", Fields: fields,
 	}
 	s.Add("rate", "", ask)

@@ -69,7 +69,7 @@ func Samples(s *sampler.Sampler) {
 func sampleMoneyForms(s *sampler.Sampler) {
 	l := s.Lang
 	do := desk.Do{
-		Form: ui.Form{Once: "x1"}, Bar: sampler.Bar(s, dossier.StatusProcessing, false), Back: "/x", Action: "/x",
+		Once: "x1", Bar: sampler.Bar(s, dossier.StatusProcessing, false), Back: "/x", Action: "/x",
 	}
 	charge := do
 	charge.Heading, charge.Text, charge.Button = l.T("act.charge"), l.T("act.charge_text"), l.T("act.charge_do")
@@ -99,7 +99,7 @@ func sampleMoneyForms(s *sampler.Sampler) {
 	}
 	desk.SampleBeside(s, "act-refund", refund)
 	s.AddDesk("fee-account", ui.Ask{
-		Form: ui.Form{Once: "x2"}, Heading: l.T("giro.account"), Text: l.T("giro.lead"), Button: l.T("giro.save"),
+		Once: "x2", Heading: l.T("giro.account"), Text: l.T("giro.lead"), Button: l.T("giro.save"),
 		Back: "/x", Action: "/x", Help: l.T("giro.set_by", "Trần Thị Bích Ngọc", l.Time(s.Now)),
 		Fields: []ui.Field{
 			{Name: "bank", Label: l.T("giro.bank"), Kind: ui.SelectField,
@@ -130,8 +130,8 @@ func sampleTakings(s *sampler.Sampler) {
 	p.Doubt = l.T("giro.doubtful_desk")
 	for i, c := range desk.SampleCases(s, dossier.StatusProcessing, 5) {
 		t := Taking{
-			Payment: ui.Payment{At: s.Now.Add(time.Duration(i) * time.Minute), Means: l.T("method.cash"),
-				Receipt: "AA/26P\u00a0000123" + string(rune('0'+i)), By: "Trần Thị Bích Ngọc"}, Code: c.Code,
+			At: s.Now.Add(time.Duration(i) * time.Minute), Means: l.T("method.cash"),
+			Receipt: "AA/26P\u00a0000123" + string(rune('0'+i)), By: "Trần Thị Bích Ngọc", Code: c.Code,
 			URL: "/x", Applicant: c.Applicant, Sum: l.Number(16_000),
 		}
 		if i == 3 {
@@ -141,7 +141,7 @@ func sampleTakings(s *sampler.Sampler) {
 	}
 	s.AddDesk("takings", p)
 	s.AddDesk("takings-none", Takings{Fields: fields, Table: "/x"})
-	wrong := Takings{Form: ui.Form{Problems: ui.FaultAt(l, "to", "fault.period", 31)}}
+	wrong := Takings{Problems: ui.FaultAt(l, "to", "fault.period", 31)}
 	wrong.Fields = ui.Beside(fields, wrong.Problems)
 	s.AddDesk("takings-wrong", wrong)
 }

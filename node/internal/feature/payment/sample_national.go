@@ -12,7 +12,7 @@ func sampleNational(s *sampler.Sampler) {
 	desk.Down = []ui.DownLine{{What: down, Advice: l.T("national.line_desk"), URL: "/x"}}
 	portal.Down = []ui.DownLine{{What: down, Advice: l.T("national.line_portal")}}
 	board := ui.Board{
-		Form: ui.Form{Once: "x1"}, Heading: l.T("national.title"), Over: l.T("national.of_all"), Back: "/x",
+		Once: "x1", Heading: l.T("national.title"), Over: l.T("national.of_all"), Back: "/x",
 		Answer: l.T("national.agree"),
 		Sections: []ui.BoardSection{
 			{Rows: ui.Rows(l, "national.answered", at), Action: "/x", Button: l.T("national.mend")},
@@ -29,7 +29,7 @@ func sampleNational(s *sampler.Sampler) {
 	})
 	s.Put("national-down", desk, board)
 	s.Put("pay-platform-down", portal, ui.TillPage{
-		Form: ui.Form{Once: "x1"}, Heading: l.T("credit.pay"), Back: "/x", Text: l.T("credit.pay_text"),
+		Once: "x1", Heading: l.T("credit.pay"), Back: "/x", Text: l.T("credit.pay_text"),
 		Warnings: []string{l.T("credit.platform_down")}, Rows: ui.Rows(l, "credit.amount", l.Money(24_000)),
 		Ask: &ui.TillForm{Action: "/x", Button: l.T("credit.go")},
 	})

@@ -49,7 +49,7 @@ func sampleProvider(s *sampler.Sampler) {
 		Query: []ui.Field{ui.DayField(l, "day", "bl.day", "04/01/2027")}, Lists: []ui.TillList{list},
 	})
 	s.AddDesk("provider-choice", ui.Ask{
-		Form: ui.Form{Once: "x2"}, Heading: l.T("bl.setup"), Text: l.T("bl.setup_text"), Button: l.T("bl.save"),
+		Once: "x2", Heading: l.T("bl.setup"), Text: l.T("bl.setup_text"), Button: l.T("bl.save"),
 		Action: "/x", Back: "/x", Fields: []ui.Field{providerField(l, "")},
 	})
 	addForm := func(name string, p ui.TillPage, problems ...ui.Problem) {

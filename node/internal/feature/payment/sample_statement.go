@@ -26,10 +26,9 @@ func sampleStatement(s *sampler.Sampler) {
 	}}}
 	add("statement-refused", refused,
 		ui.Problem{Field: "file", Text: l.T("statement.bad_amount", "E17", "8,5")})
-	u := upload{name: "sao-ke-thang-11.xlsx", Statement: statement.Statement{
+	u := upload{name: "sao-ke-thang-11.xlsx",
 		Account: "0123456789", Outgoing: 2, Totalled: true, Balanced: true,
-		Headings: []string{"Ngày giao dịch", "Số tiền ghi có", "Mô tả"},
-	}}
+		Headings: []string{"Ngày giao dịch", "Số tiền ghi có", "Mô tả"}}
 	var forecasts []credit.Forecast
 	for i := range 40 {
 		line := statement.Line{

@@ -9,7 +9,7 @@ func sampleRates(s *sampler.Sampler) {
 	l := s.Lang
 	fee := feeRow{suffix: "-1.004873"}
 	page := ui.Grid{
-		Form:    ui.Form{Once: "x2"},
+		Once:    "x2",
 		Heading: l.T("own_rate.title"), Text: l.T("own_rate.text"), Action: "/x", Button: l.T("own_rate.save"),
 		Fields: []ui.Field{basisField(l, nil)},
 		Groups: []ui.GridGroup{{
@@ -50,7 +50,7 @@ func sampleTill(s *sampler.Sampler) {
 		Rows:  ui.Rows(l, "bl.next", number),
 		Lists: []ui.TillList{list},
 		Ask:   &ui.TillForm{Text: l.T("bl.report_text"), Action: "/x", Button: l.T("bl.report")},
-		Form:  ui.Form{Once: "x2"},
+		Once:  "x2",
 	}})
 	s.Add("money-receipt", "", ui.TillPage{
 		Heading: l.T("bl.one", number), Warnings: []string{l.T("bl.replaced_by", "27TAA 00000013")},
@@ -64,8 +64,8 @@ func sampleTill(s *sampler.Sampler) {
 			name = "cash-wrong"
 		}
 		findings := []ui.Link{sampler.Link(s, "fee.over", l.Money(4000))}
-		s.AddDesk(name, Takings{Form: ui.Form{Problems: problems}, Fields: day, Findings: findings, Cash: &ui.TillPage{
-			Form: ui.Form{Once: "x2"},
+		s.AddDesk(name, Takings{Problems: problems, Fields: day, Findings: findings, Cash: &ui.TillPage{
+			Once: "x2",
 			Rows: ui.Rows(l, "cash.booked", l.Money(24_000)),
 			Ask: &ui.TillForm{
 				Action: "/x", Button: l.T("cash.close"), MoreTitle: l.T("cash.by_notes"),

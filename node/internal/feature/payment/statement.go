@@ -103,7 +103,7 @@ func (h *statementPages) kept(c *site.Request, a directory.Account) (u upload, l
 	}
 	for _, l := range u.Lines {
 		lines = append(lines, credit.Transfer{
-			Notice:    credit.Notice{Source: u.Account, Amount: l.Amount, At: l.At.UnixMilli(), Text: l.Text},
+			Source: u.Account, Amount: l.Amount, At: l.At.UnixMilli(), Text: l.Text,
 			Reference: l.Reference,
 		})
 	}

@@ -52,7 +52,7 @@ func (h *takingsPages) show(c *site.Request, a directory.Account, q url.Values, 
 	if err != nil {
 		return err
 	}
-	out := Takings{Form: ui.Form{Problems: faults}, Notes: notes}
+	out := Takings{Problems: faults, Notes: notes}
 	out.Fields = append(present.PeriodFields(c.Lang, days, from, to, faults), choice...)
 	if len(faults) == 0 {
 		ui.Named(out.Fields, "to").Name = lastDayControl
@@ -181,9 +181,7 @@ func typedRange(c *site.Request, q url.Values) (from, to directory.Date, faults 
 
 func takingRow(c *site.Request, t till.Taking) Taking {
 	out := Taking{
-		Payment: ui.Payment{
-			At: t.At, Amount: t.Amount, Means: meansName(c.Lang, t.Means), Receipt: receipt(t.Paid), By: t.By,
-		},
+		At: t.At, Amount: t.Amount, Means: meansName(c.Lang, t.Means), Receipt: receipt(t.Paid), By: t.By,
 		Code: t.Code, Applicant: t.Applicant,
 		Sum: c.Lang.Number(t.Sum),
 	}

@@ -94,7 +94,7 @@ func (f *Feature) looks(c *site.Request, a directory.Account) error {
 func looksPage(l text.Lang, day string, all []plots.Look, faults []ui.Problem) List {
 	filter := ui.Field{Name: "day", Label: l.T("plots.looks_day"), Kind: ui.DateField, Value: day, Width: "s"}
 	page := List{
-		Form: ui.Form{Problems: faults}, Heading: l.T("plots.looks"), Lead: l.T("plots.looks_lead"),
+		Problems: faults, Heading: l.T("plots.looks"), Lead: l.T("plots.looks_lead"),
 		Empty: l.T("plots.no_looks"), Back: address(l, lookupPath), Action: address(l, looksPath),
 		Filter: filter.With(faults),
 		Table:  ui.Table{Wrap: "div", Heads: ui.Heads(l, "plots.when", "plots.who", "plots.plots")},

@@ -78,13 +78,12 @@ func lookupSamples(s *sampler.Sampler) {
 func stopSamples(s *sampler.Sampler) {
 	l, by := s.Lang, plots.Stamp{Name: "Trần Thị Bích Ngọc", At: s.Now.UnixMilli()}
 	second := plots.Plot{Parcel: "47", Sheet: "21", Commune: "phường Bắc Nha Trang"}
-	held := plots.Stop{Act: sampleStop, Holds: true, Details: plots.Details{
+	held := plots.Stop{Act: sampleStop, Holds: true,
 		ID: "H32.22327/1", Plots: []plots.Plot{samplePlot, second}, Entered: by,
-		Reason: "Cấm chuyển dịch quyền về tài sản đang tranh chấp",
-	}}
+		Reason: "Cấm chuyển dịch quyền về tài sản đang tranh chấp"}
 	lifted := held
 	lifted.Holds, lifted.Lifted, lifted.Ground, lifted.Lifter = false, s.Now, "Quyết định 21/2026/QĐ-HBPKCTT", by
-	lost := plots.Stop{Act: sampleStop, Holds: true, Details: plots.Details{ID: "H32.22327/2"}}
+	lost := plots.Stop{Act: sampleStop, Holds: true, ID: "H32.22327/2"}
 	s.AddDesk("plots-stops-none", stopsPage(l, "", nil, true))
 	s.AddDesk("plots-stops", stopsPage(l, "", []plots.Stop{held, lost, lifted}, true))
 

@@ -107,10 +107,9 @@ func (h *carryPages) takeFile(c *site.Request, who premises.Citizen) error {
 func (h *carryPages) elsewhere(c *site.Request, who premises.Citizen) (out []Away) {
 	for _, d := range h.mover.Elsewhere(c.R.Context(), who) {
 		p, _ := h.catalogue.Procedure(d.Procedure, d.ProcVersion)
-		out = append(out, Away{Holder: d.Holder, Once: site.NewOnce(), Begun: Begun{
+		out = append(out, Away{Holder: d.Holder, Once: site.NewOnce(),
 			ID: d.ID, Procedure: cmp.Or(c.Short(p), d.Procedure), At: premises.Millis(d.Updated),
-			Office: c.Lookup.OfficeName(c, directory.OfficeCode(d.Holder)),
-		}})
+			Office: c.Lookup.OfficeName(c, directory.OfficeCode(d.Holder))})
 	}
 	return out
 }

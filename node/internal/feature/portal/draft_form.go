@@ -61,7 +61,7 @@ func showQuestions(
 	field := site.FormField(c, widget).With(faults)
 	field.Hint = cmp.Or(hint, field.Hint)
 	return c.Show(Questions{
-		Form: ui.Form{Once: c.AnswersOnce(), Problems: faults}, Draft: head, Seen: widget.Form.Seen(draft.Answers),
+		Once: c.AnswersOnce(), Problems: faults, Draft: head, Seen: widget.Form.Seen(draft.Answers),
 		Fields: []ui.Field{field}, Hidden: hidden,
 	})
 }

@@ -224,7 +224,7 @@ func (p pagedForm) render(c *site.Request, page int, w formpage.Widget, problems
 	i, isStop := slices.BinarySearch(stops, page)
 	continues := i > 0 && p.Pages[stops[i-1]].Topic == w.Page.Topic
 	out := FormPage{
-		Form: ui.Form{Once: c.AnswersOnce(), Problems: faults}, Draft: p.head, Heading: topicOf(c, *w.Page, continues),
+		Once: c.AnswersOnce(), Problems: faults, Draft: p.head, Heading: topicOf(c, *w.Page, continues),
 		Back: c.Base() + p.before, Action: c.Base() + action, Number: i + 1,
 		Field: site.FormField(c, w).With(faults), Seen: p.Form.Seen(p.draft.Answers),
 	}

@@ -20,13 +20,13 @@ func sampleCarrying(s *sampler.Sampler) {
 		ui.Problem{Text: l.T("open.wrong")})
 	SampleCarryForm(s, "file", guest, ui.OpenFile(l), ui.Problem{Field: "file", Text: l.T("open.unreadable")})
 	s.Add("carry-sign-in", "", account.SignIn{
-		Form: ui.Form{Once: "g2"}, Next: "/x/start", Fields: ui.SignInFields(l, ""),
+		Once: "g2", Next: "/x/start", Fields: ui.SignInFields(l, ""),
 	})
 	qr := sampler.QR(strings.Repeat("0018079", 200)) // the longest
 	s.Put("carry-code", guest, Carry{Draft: d, Code: d.Code, Phone: "0905123456", QR: qr})
 	s.Put("carry-list", guest, Dossiers{Away: []Away{
-		{Begun: Begun{ID: d.ID, Procedure: d.Procedure, Office: d.Office, At: s.Now}, Holder: "H32.568", Once: "g3"},
-		{Begun: Begun{Office: d.Office}},
+		{ID: d.ID, Procedure: d.Procedure, Office: d.Office, At: s.Now, Holder: "H32.568", Once: "g3"},
+		{Office: d.Office},
 	}})
 	sent := Dossier{
 		Code: d.Code, Procedure: d.Procedure, Root: d.Office, Submitted: s.Now, AsOf: s.Now, Fresh: true,
@@ -42,7 +42,7 @@ func sampleCarrying(s *sampler.Sampler) {
 	}
 	d.Reply = d.Code
 	s.Put("carry-partly", guest, Check{
-		Form: ui.Form{Once: "g5"}, Draft: d, Ready: true, Why: new(LackField(l, "")),
+		Once: "g5", Draft: d, Ready: true, Why: new(LackField(l, "")),
 		Warnings: []string{l.T("reply.left", l.T("tasks.form"))},
 	})
 	d.Corrects = true

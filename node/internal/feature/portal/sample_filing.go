@@ -10,7 +10,6 @@ import (
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
 	"motcua/node/internal/ui/sampler"
-	"motcua/node/sheet"
 	"motcua/node/text"
 )
 
@@ -34,26 +33,26 @@ func sampleFiling(s *sampler.Sampler) {
 	}
 	field := ui.Field{Name: "office", Label: l.T("start.choose"), Kind: ui.RadioField, Options: sampleOffices(s, 6)}
 	s.Add("start", name, Start{
-		Form: ui.Form{Once: "o1"}, Procedure: service, Places: places, Query: "vinh", Offices: field,
+		Once: "o1", Procedure: service, Places: places, Query: "vinh", Offices: field,
 		More:  21,
 		Begun: []Begun{{ID: "x", Procedure: draft.Procedure, Office: draft.Office, At: s.Now}},
 	})
 	s.Add("draft-office", name, Start{
-		Form: ui.Form{Once: "o1"}, Procedure: service, Offices: field, Draft: draft,
+		Once: "o1", Procedure: service, Offices: field, Draft: draft,
 	})
 	none := ui.FaultAt(l, "office", "fault.office")
 	s.Add("start-wrong", name, Start{
-		Form: ui.Form{Once: "o1", Problems: none}, Procedure: service, Places: places,
+		Once: "o1", Problems: none, Procedure: service, Places: places,
 		Offices: field.With(none),
 	})
 	only := field
 	only.Options = field.Options[:1]
 	s.Add("start-only", name, Start{
-		Form: ui.Form{Once: "o1"}, Procedure: service, Offices: only, Only: true,
+		Once: "o1", Procedure: service, Offices: only, Only: true,
 	})
 	s.Add("start-none", name, Start{Procedure: service, Places: places, Query: "zzz"})
 	s.Add("start-absent", name, Start{Procedure: service})
-	s.Add("tasks", name, Tasks{Form: ui.Form{Once: "t1"}, Draft: draft, Tasks: []ui.Task{
+	s.Add("tasks", name, Tasks{Once: "t1", Draft: draft, Tasks: []ui.Task{
 		{Name: l.T("tasks.form"), URL: "/x", Tag: site.Tag(l, "tasks.done", text.Good)},
 		{Name: l.T("tasks.papers"), URL: "/x", Tag: site.Tag(l, "tasks.partly", text.Info)},
 		{Name: l.T("tasks.check"), Tag: site.Tag(l, "tasks.later", text.Quiet)},
@@ -99,7 +98,7 @@ func sampleQuestions(s *sampler.Sampler, name string) {
 		{Name: "agree", Label: s.Say("Tôi đồng ý nhận thông báo qua điện thoại", "I agree to be told by telephone"),
 			Kind: ui.CheckField, Value: "true"},
 	}
-	s.Add("questions", name, Questions{Form: ui.Form{Once: "q1"}, Draft: draft, Fields: fields})
+	s.Add("questions", name, Questions{Once: "q1", Draft: draft, Fields: fields})
 	wrong := []ui.Problem{
 		{Field: "died", Text: s.Say("Nhập ngày dạng dd/mm/yyyy", "Enter a date as dd/mm/yyyy")},
 		{Field: "kin", Text: s.Say("Chọn quan hệ với liệt sĩ", "Choose the relation")},
@@ -107,27 +106,27 @@ func sampleQuestions(s *sampler.Sampler, name string) {
 			Text: s.Say("Đánh dấu ô này", "Tick this box")}, {Field: "more", Text: s.Say("Nội dung quá dài", "Too long")},
 	}
 	s.Add("questions-wrong", name, Questions{
-		Form: ui.Form{Once: "q1", Problems: wrong}, Draft: draft, Fields: ui.Beside(fields, wrong),
+		Once: "q1", Problems: wrong, Draft: draft, Fields: ui.Beside(fields, wrong),
 	})
 }
 
 func samplePapers(s *sampler.Sampler, name string) {
 	draft := sampler.Draft(s)
 	s.Add("papers", name, Papers{
-		Form: ui.Form{Once: "p1"}, Draft: draft, Slots: sampler.Slots(s, false), Max: 20_000_000,
+		Once: "p1", Draft: draft, Slots: sampler.Slots(s, false), Max: 20_000_000,
 	})
 	bad := ui.FaultAt(s.Lang, "mandate", "fault.file_type")
 	slots := sampler.Slots(s, false)
 	slots[1].Error = bad[0].Text
 	s.Add("papers-wrong", name, Papers{
-		Form: ui.Form{Once: "p1", Problems: bad}, Draft: draft, Slots: slots, Max: 20_000_000,
+		Once: "p1", Problems: bad, Draft: draft, Slots: slots, Max: 20_000_000,
 	})
 	question := ui.Field{
 		Name: "a-self", Label: s.Say("Ông/bà tự nộp?", "Do you apply yourself?"), Kind: ui.RadioField,
 		Options: []ui.Option{{Value: "yes", Label: s.Lang.T("guide.yes")}, {Value: "no", Label: s.Lang.T("guide.no")}},
 	}
 	s.Add("papers-case", name, Papers{
-		Form: ui.Form{Once: "p1"}, Draft: draft, Slots: sampler.Slots(s, false), Max: 20_000_000,
+		Once: "p1", Draft: draft, Slots: sampler.Slots(s, false), Max: 20_000_000,
 		Open: []ui.Field{question}, Spare: map[string]bool{"mandate": true},
 	})
 	s.Add("papers-none", name, Papers{Draft: draft, Max: 20_000_000})
@@ -136,12 +135,12 @@ func samplePapers(s *sampler.Sampler, name string) {
 func sampleChecks(s *sampler.Sampler, name string) {
 	draft := sampler.Draft(s)
 	s.Add("check", name, Check{
-		Form: ui.Form{Once: "c1"}, Draft: draft, Groups: sampler.Groups(s),
+		Once: "c1", Draft: draft, Groups: sampler.Groups(s),
 		Slots: sampler.Slots(s, true), Ready: true, Declares: s.Say("Tôi cam đoan", "I declare"),
 		Today: sampler.Due(s, false), Print: sampler.FormPrint(s, "formprint.draft"),
 	})
 	s.Add("check-warn", name, Check{
-		Form: ui.Form{Once: "c1"}, Draft: draft, Groups: sampler.Groups(s),
+		Once: "c1", Draft: draft, Groups: sampler.Groups(s),
 		Slots: sampler.Slots(s, false), Ready: true,
 		Warnings: []string{s.Lang.T("check.missing", s.Say("Biên bản ủy quyền", "Authorisation"))},
 	})
@@ -151,10 +150,10 @@ func sampleChecks(s *sampler.Sampler, name string) {
 func sampleFollowing(s *sampler.Sampler) {
 	draft := sampler.Draft(s)
 	l, name := s.Lang, "Nguyễn Văn Hải"
-	s.Add("track", "", Track{Form: ui.Form{Once: "k1"}, Fields: ui.TrackFields(l, "", "")})
+	s.Add("track", "", Track{Once: "k1", Fields: ui.TrackFields(l, "", "")})
 	bad := ui.FaultAt(l, "", "fault.track")
 	s.Add("track-wrong", "", Track{
-		Form: ui.Form{Once: "k1", Problems: bad}, Fields: ui.TrackFields(l, "H32.22327-261120-0007", "1234"),
+		Once: "k1", Problems: bad, Fields: ui.TrackFields(l, "H32.22327-261120-0007", "1234"),
 	})
 	root, district := s.Say("UBND xã Vĩnh Lương", "Vĩnh Lương Commune"),
 		s.Say("UBND thành phố Nha Trang", "Nha Trang City")
@@ -201,8 +200,8 @@ func sampleFollowing(s *sampler.Sampler) {
 	shared.Liaison = sampler.Liaison(s)
 	s.Add("dossier-liaison", name, shared)
 	d.Standing, d.Results = sampler.Words(s, status.Ready), []ui.Download{{
-		File: sheet.File{Name: "quyet-dinh-1234.pdf", Size: 91_000},
-		URL:  "/x/r1", Type: "PDF", From: district,
+		Name: "quyet-dinh-1234.pdf", Size: 91_000,
+		URL: "/x/r1", Type: "PDF", From: district,
 	}}
 	d.Steps = sampler.Steps(s)
 	d.Steps[2].State, d.Steps[2].Label, d.Steps[3].State = ui.StepDone, l.Outcome(dossier.Approved), ui.StepNow

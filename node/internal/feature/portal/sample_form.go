@@ -51,10 +51,10 @@ func sampleForms(s *sampler.Sampler) {
 	const name = "Nguyễn Thị Hồng"
 	w := nestedWidget(s)
 	s.Add("questions-nested", name, Questions{
-		Form: ui.Form{Once: "q1"}, Draft: sampler.Draft(s), Fields: []ui.Field{w.Field()},
+		Once: "q1", Draft: sampler.Draft(s), Fields: []ui.Field{w.Field()},
 	})
 	page := FormPage{
-		Form: ui.Form{Once: "q1"}, Draft: sampler.Draft(s), Heading: s.Say("Trụ sở", "Seat"), Back: "/x", Action: "/x",
+		Once: "q1", Draft: sampler.Draft(s), Heading: s.Say("Trụ sở", "Seat"), Back: "/x", Action: "/x",
 		Number: 2, Count: 5, Optional: true, Field: w.Field(),
 		Settled: Settled{Rows: sampler.Groups(s)[0].Rows, Change: "/x"},
 	}

@@ -31,7 +31,7 @@ func sampleGuides(s *sampler.Sampler) {
 	faults := ui.FaultAt(l, "a-estate", "guide.choose", ask[0].Label)
 	s.Add("life-questions", "", search.GuideQuestions{Name: name, Back: "/x", Action: "/x", Fields: ask, Possible: all})
 	s.Add("fit-wrong", "", search.GuideQuestions{
-		Form: ui.Form{Problems: faults}, Name: all[0].Name, Procedure: true, Back: "/x", Action: "/x",
+		Problems: faults, Name: all[0].Name, Procedure: true, Back: "/x", Action: "/x",
 		Fields: ui.Beside(ask, faults),
 	})
 
@@ -50,7 +50,7 @@ func sampleGuides(s *sampler.Sampler) {
 	s.Add("life-plan", "", search.LifePlan{Name: name, Answered: said, Steps: steps, Start: "/x"})
 	step.Draft = "0123"
 	s.Add("life-begun", "", search.LifePlan{Name: name, Answered: said, Steps: []search.LifeStep{step}, Begun: true})
-	joint := LifeForm{Form: ui.Form{Once: "0123"}, Name: name, Back: "/x", Action: "/x", Fields: ask}
+	joint := LifeForm{Once: "0123", Name: name, Back: "/x", Action: "/x", Fields: ask}
 	s.Add("life-form", "", joint)
 	joint.Problems, joint.Fields = faults, ui.Beside(ask, faults)
 	s.Add("life-form-wrong", "", joint)

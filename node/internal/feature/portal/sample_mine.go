@@ -5,7 +5,6 @@ import (
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
 	"motcua/node/internal/ui/sampler"
-	"motcua/node/sheet"
 	"motcua/node/text"
 )
 
@@ -39,7 +38,7 @@ func sampleHeadlines(s *sampler.Sampler) {
 	d := Dossier{
 		Code: "H32.22327-261120-0007", Procedure: sampler.Draft(s).Procedure, Name: name, Root: sampler.Draft(s).Office,
 		Accepted: true, Fresh: true, AsOf: s.Now, Steps: sampler.Steps(s), Complain: "/x/complain",
-		Results: []ui.Download{{File: sheet.File{Name: "1234.pdf", Size: 91_000}, URL: "/x/r1", Type: "PDF"}},
+		Results: []ui.Download{{Name: "1234.pdf", Size: 91_000, URL: "/x/r1", Type: "PDF"}},
 	}
 
 	granted := d
@@ -58,7 +57,7 @@ func sampleWallet(s *sampler.Sampler) {
 	const name = "Nguyễn Văn Hải"
 	l, office, earlier := s.Lang, sampler.Draft(s).Office, s.HoursAgo(200)
 	good := ui.Download{
-		File: sheet.File{Name: "trich-luc-125.pdf", Size: 91_000}, URL: "/x/r1", Type: "PDF", Reuse: "/x/use",
+		Name: "trich-luc-125.pdf", Size: 91_000, URL: "/x/r1", Type: "PDF", Reuse: "/x/use",
 		Worth: ui.FileStanding{Proof: "/x/r1/proof"},
 	}
 	full := Wallet{

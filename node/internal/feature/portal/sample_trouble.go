@@ -11,7 +11,7 @@ import (
 
 // sampleMutes are the pages that give the telephone number in a sentence.
 func sampleMutes(s *sampler.Sampler) {
-	s.Mute("track", Track{Form: ui.Form{Once: "k1"}, Fields: ui.TrackFields(s.Lang, "", "")})
+	s.Mute("track", Track{Once: "k1", Fields: ui.TrackFields(s.Lang, "", "")})
 	s.Mute("search-none", search.Search{Query: "xyz"})
 	s.Mute("confirmation",
 		Confirmation{

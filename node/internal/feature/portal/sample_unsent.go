@@ -14,7 +14,7 @@ func sampleUnsent(s *sampler.Sampler) {
 	f := s.Frame(ui.Portal, name)
 	f.Unsent = ui.Unsent{Waits: true}
 	s.Put("unsent-waits", f, Papers{
-		Form: ui.Form{Once: "p1"}, Draft: sampler.Draft(s), Slots: sampler.Slots(s, false), Max: 20_000_000,
+		Once: "p1", Draft: sampler.Draft(s), Slots: sampler.Slots(s, false), Max: 20_000_000,
 	})
 	f.Unsent = ui.Unsent{Texts: []string{"Gia đình đã nộp hồ sơ ở nơi khác.\nXin rút hồ sơ này."}}
 	s.Put("unsent-too-late", f, ui.NewTrouble(s.Lang, 409))

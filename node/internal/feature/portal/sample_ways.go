@@ -22,7 +22,7 @@ func sampleWays(s *sampler.Sampler) {
 	key := ui.KeyAsk{Options: "{}", Ceremony: "sample", Src: account.Script().Path, Once: "sample", Action: "/sample"}
 	key.Passkey, key.Button = true, l.T("passkey.sign_in")
 	s.Put("ways-sign-in", f,
-		account.SignIn{Form: ui.Form{Once: "sample"}, Fields: ui.SignInFields(l, ""), National: true, Key: new(key)})
+		account.SignIn{Once: "sample", Fields: ui.SignInFields(l, ""), National: true, Key: new(key)})
 	put("forgot", e.Forgot("", ""))
 	put("forgot-wrong", e.Forgot(a.Phone, directory.ByPhone), ui.Problem{Field: "way", Text: l.T("code.not_sent")})
 	put("forgot-code-wrong", e.ForgotCode(), ui.Problem{Field: "code", Text: l.T("code.wrong")})
@@ -56,7 +56,7 @@ func sampleWays(s *sampler.Sampler) {
 func sampleAccess(s *sampler.Sampler, e ui.Entrance, a directory.Account) {
 	put := func(name string) {
 		s.Add("ways-account-"+name, a.Name, account.Account{
-			Form: ui.Form{Once: "sample"}, Base: e.To("/account"),
+			Once: "sample", Base: e.To("/account"),
 			Profile: []ui.Row{{Label: e.T("register.name"), Value: a.Name}},
 			Access:  e.Access(a, func(directory.Account, directory.Way) bool { return true }),
 		})

@@ -76,7 +76,7 @@ func sampleRegisters(s *sampler.Sampler) {
 }
 
 func sampleSheetChecks(s *sampler.Sampler) {
-	p := verification.SheetCheck{Form: ui.Form{Once: "o1"}, Fields: verification.SheetCheckFields(s.Lang, "", false)}
+	p := verification.SheetCheck{Once: "o1", Fields: verification.SheetCheckFields(s.Lang, "", false)}
 	s.Add("sheet-check", "", p)
 	r := stamp.Report{Verdict: stamp.Forged, Edition: 41, AsOf: s.Now}
 	p.Told = new(r.Tell(s.Lang))

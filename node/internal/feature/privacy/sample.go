@@ -46,14 +46,14 @@ func sampleSurvey(now personal.Moment, schedule retention.Schedule) personal.Sur
 	forEver := personal.KeepOf(schedule.OfBook(retention.Certification), "")
 	line := func(code string, status dossier.Status, tie personal.Tie, keep personal.Keep) personal.Dossier {
 		return personal.Dossier{
-			Line:    personal.Line{Code: code, Status: status, Root: "A", Tie: tie, Keep: keep},
+			Code: code, Status: status, Root: "A", Tie: tie, Keep: keep,
 			Holders: []directory.OfficeCode{"A", "B"}, Part: 1,
 		}
 	}
-	feedback := &complaint.Case{Head: complaint.Head{Code: "PA-H32.22327-7K2M-9QXD-4B8N"}}
+	feedback := &complaint.Case{Code: "PA-H32.22327-7K2M-9QXD-4B8N"}
 	return personal.Survey{
-		Person: personal.Person{Subject: personal.Subject{Name: a.Name, Identity: a.Identity}, Account: a},
-		At:     now, Asked: 78,
+		Name: a.Name, Identity: a.Identity, Account: a,
+		At: now, Asked: 78,
 		Gaps: []personal.Gap{{Office: "C", Why: personal.Unreachable, Codes: []string{"H32.22693-260914-0002"}}},
 		Dossiers: []personal.Dossier{
 			line("H32.22327-250310-0041", dossier.StatusReturned, personal.ByNumber,

@@ -35,7 +35,7 @@ const maxShown = 30
 
 // page says what is held, and offers what the person can do.
 func (w wording) page(v personal.Survey, once string) ui.Ways {
-	out := ui.Ways{Form: ui.Form{Once: once}, Heading: w.T("rights.title"), Text: w.lead(v), Back: w.base + "/account"}
+	out := ui.Ways{Once: once, Heading: w.T("rights.title"), Text: w.lead(v), Back: w.base + "/account"}
 	if v.AtDesk() {
 		out.Heading, out.Back = w.T("rights.of", v.Name), w.base+deskPath
 	}

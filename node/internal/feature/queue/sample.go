@@ -21,7 +21,7 @@ func sampleHall(s *sampler.Sampler) {
 		Called: []Called{{Name: "A018", Counter: counter(3), New: true},
 			{Name: "B007", Counter: counter(1)}, {Name: "A017", Counter: counter(2)},
 			{Name: "C002", Counter: counter(12)}}, Waiting: 14,
-		Renew: Renew{After: 4, To: "/x", Script: HallScript().Path},
+		After: 4, To: "/x", Script: HallScript().Path,
 	})
 	s.Add("numbers-none", "", Numbers{})
 	lines := []HallLine{
@@ -29,26 +29,26 @@ func sampleHall(s *sampler.Sampler) {
 		{Letter: "B", Name: "Đất đai, xây dựng và môi trường", Value: "1", Waiting: 1},
 		{Letter: "C", Name: "Lao động, thương binh và xã hội", Value: "2", Chosen: true},
 	}
-	s.Add("kiosk", "", Kiosk{Form: ui.Form{Once: "h1"}, Lines: lines, Bookings: true})
+	s.Add("kiosk", "", Kiosk{Once: "h1", Lines: lines, Bookings: true})
 	phone := phoneField(l, "")
-	s.Add("kiosk-arrive", "", Kiosk{Form: ui.Form{Once: "h1"}, Phone: &phone})
+	s.Add("kiosk-arrive", "", Kiosk{Once: "h1", Phone: &phone})
 	s.Add("kiosk-one", "", Kiosk{
-		Form: ui.Form{Once: "h1"}, Lines: []HallLine{
+		Once: "h1", Lines: []HallLine{
 			{Letter: "A", Name: l.T("hall.all"), Value: "0", Waiting: 1, Chosen: true},
 		},
 	})
 	s.Add("kiosk-full", "", Kiosk{
-		Form: ui.Form{Once: "h1", Problems: ui.FaultAt(l, "", "fault.hall_full")}, Lines: lines,
+		Once: "h1", Problems: ui.FaultAt(l, "", "fault.hall_full"), Lines: lines,
 	})
 	qr := sampler.QR("https://vinh-luong.khanhhoa.example.vn/vi/hall/numbers/A021")
 	paper := Number{
 		Name: "A021", Line: lines[0].Name, Taken: s.Now, State: l.N("hall.ahead", 4), Wait: l.T("hall.wait", "25"),
-		QR: &qr, Print: true, Renew: Renew{After: 8, To: "/x", Script: HallScript().Path},
+		QR: &qr, Print: true, After: 8, To: "/x", Script: HallScript().Path,
 	}
 	s.Add("number", "", paper)
 	s.Add("number-phone", "", Number{Name: "A021", Taken: s.Now, State: l.T("hall.come", counter(3))})
 	call := Caller{
-		Form: ui.Form{Once: "h2"}, Lines: lines, Waiting: 9, Now: "A018", Missed: []string{"A011", "C001"},
+		Once: "h2", Lines: lines, Waiting: 9, Now: "A018", Missed: []string{"A011", "C001"},
 		Settings: "?counter=3", Setup: "/x",
 		Counter: ui.Field{
 			Name: "counter", Label: l.T("hall.this_counter"), Kind: ui.NumberField, Value: "3", Width: "s",

@@ -18,7 +18,7 @@ func Samples(s *sampler.Sampler) {
 	}
 	differs := l.T("read.differs", "Nguyễn Văn Hải")
 	s.AddDesk("scan-read", scanning.Scan{
-		Form: ui.Form{Once: "x"}, Bar: sampler.Bar(s, dossier.StatusAccepted, false), Back: "/x", Action: "/x",
+		Once: "x", Bar: sampler.Bar(s, dossier.StatusAccepted, false), Back: "/x", Action: "/x",
 		Folder: scanning.ScanFolder{Note: l.T("scan.no_folder")}, File: ui.Field{Name: "file", Label: l.T("scan.file")},
 		Filling: &ui.Filling{Note: l.T("read.stack", 2), Buttons: []ui.Option{
 			{Value: "a=b", Label: l.T("read.pages", 1, 2) + ": Giấy khai sinh", Chosen: true},

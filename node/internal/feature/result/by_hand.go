@@ -182,7 +182,7 @@ func (h *Pen) Serve(c *site.Request, a directory.Account) error {
 
 // Show shows the pile with the faults of a post.
 func (h *Pen) Show(c *site.Request, a directory.Account, faults []ui.Problem) error {
-	return h.show(c, a, HandPile{Form: ui.Form{Problems: faults}}, nil)
+	return h.show(c, a, HandPile{Problems: faults}, nil)
 }
 
 func (h *Pen) show(c *site.Request, a directory.Account, out HandPile, ticked []string) error {
@@ -324,7 +324,7 @@ func (h *Pen) confirm(c *site.Request, a directory.Account) error {
 	case err != nil:
 		return h.showFault(c, a, err)
 	case len(faults) > 0:
-		return h.show(c, a, HandPile{Form: ui.Form{Problems: faults}}, in["entry"])
+		return h.show(c, a, HandPile{Problems: faults}, in["entry"])
 	}
 
 	if chain, err := digest.Parse(in.Get("return")); err == nil {

@@ -59,7 +59,7 @@ func (h *outgoingPages) asked(c *site.Request, a directory.Account) (s shownSeri
 	kind := q.Get("kind")
 	i := slices.IndexFunc(s.all, func(x outgoing.Standing) bool { return x.Sign == kind || kind == "" && x.Used })
 	if i < 0 && kind != "" {
-		s.all, i = append(s.all, outgoing.Standing{Kind: outgoing.Kind{Sign: kind}}), len(s.all)
+		s.all, i = append(s.all, outgoing.Standing{Sign: kind}), len(s.all)
 	}
 	s.own = s.all[max(i, 0)]
 	s.Kind = s.own.Sign

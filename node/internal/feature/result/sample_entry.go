@@ -12,11 +12,9 @@ import (
 func sampleEntries(s *sampler.Sampler) {
 	l, at := s.Lang, "/"+string(s.Lang)+"/desk/entries"
 	p := registeringPage{
-		Do: desk.Do{
-			Form: ui.Form{Once: "once"}, Bar: sampler.Bar(s, dossier.StatusProcessing, false), Back: at, Action: at,
-			Heading: l.T("act.register"), Text: l.T("act.register_text"), Button: l.T("act.register_do"),
-			Fields: entryPageFields(l, url.Values{}.Get),
-		},
+		Once: "once", Bar: sampler.Bar(s, dossier.StatusProcessing, false), Back: at, Action: at,
+		Heading: l.T("act.register"), Text: l.T("act.register_text"), Button: l.T("act.register_do"),
+		Fields: entryPageFields(l, url.Values{}.Get),
 		System: s.Say("Hệ thống đăng ký và quản lý hộ tịch điện tử", "The electronic register of civil status"),
 		Order:  l.T("entry.order_form"), Links: []ui.Link{{URL: at, Label: l.T("entry.list")}},
 		Parts: append(sampler.Groups(s), ui.Group{Rows: []ui.Row{{Label: s.Say("Quê quán", "Home town")}}}),

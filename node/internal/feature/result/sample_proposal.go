@@ -47,7 +47,7 @@ func sampleProposals(s *sampler.Sampler) {
 	typed := url.Values{"outcome": {"approved"}, "title": {"Quyết định"}, "source": {"template"}}
 	faults := ui.FaultAt(l, "number", "proposal.need_number")
 	p := Proposal{
-		Form: ui.Form{Once: "once", Problems: faults}, Bar: sampler.Bar(s, dossier.StatusProcessing, false),
+		Once: "once", Problems: faults, Bar: sampler.Bar(s, dossier.StatusProcessing, false),
 		Heading: l.T("proposal.draft"),
 		Back:    at, Stage: back, Warnings: []string{l.T("warning.draft_person")},
 		PDF: at + "/pdf", Source: at + "/source", Links: []ui.Link{{URL: at, Label: l.T("proposal.queue")}},
@@ -79,7 +79,7 @@ func sampleProposals(s *sampler.Sampler) {
 	desk.SampleBeside(s, "proposal-review", p)
 
 	s.AddDesk("proposal-queue-empty", SignQueue{})
-	q := SignQueue{Form: ui.Form{Once: "once"}, Sign: sign, First: at, All: at, None: at, More: at}
+	q := SignQueue{Once: "once", Sign: sign, First: at, All: at, None: at, More: at}
 	for i, c := range desk.SampleCases(s, dossier.StatusProcessing, 3) {
 		line := QueueLine{URL: c.URL, Code: c.Code, Applicant: c.Applicant, Procedure: c.Procedure, Tag: back}
 		q.Others = append(q.Others, line)

@@ -52,7 +52,7 @@ func Samples(s *sampler.Sampler) {
 
 	s.Add("scan-phone", "", Phone{Form: form, Action: "/x", Until: until, Pages: pages, Finding: p.Findings[0]})
 	s.Add("scan-phone-wrong", "", Phone{
-		Form: ui.Form{Once: "x", Problems: ui.FaultAt(l, "file", "fault.file_heic")}, Until: until,
+		Once: "x", Problems: ui.FaultAt(l, "file", "fault.file_heic"), Until: until,
 	})
 	s.Add("scan-phone-over", "", Phone{Over: l.T("phone.over")})
 	sampleViewer(s, kind)

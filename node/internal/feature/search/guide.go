@@ -148,7 +148,7 @@ func (h *GuidePages) fitQuestions(c *site.Request) error {
 func (h *GuidePages) askFit(c *site.Request, p directory.Procedure, fields []ui.Field, faults []ui.Problem) error {
 	s := h.portalPages.Service(c, p)
 	return c.Show(GuideQuestions{
-		Form: ui.Form{Problems: faults}, Name: s.Name, Procedure: true, Service: s, Fields: ui.Beside(fields, faults),
+		Problems: faults, Name: s.Name, Procedure: true, Service: s, Fields: ui.Beside(fields, faults),
 		Back: c.Base() + "/procedures/" + p.Code, Action: c.Base() + fitPath(p) + "/result",
 	})
 }

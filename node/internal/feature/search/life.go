@@ -62,7 +62,7 @@ func (h *GuidePages) lifeQuestions(c *site.Request) error {
 
 func (h *GuidePages) askLife(c *site.Request, k LifeCase, faults []ui.Problem) error {
 	out := GuideQuestions{
-		Form: ui.Form{Problems: faults}, Name: c.In(k.Name), Fields: ui.Beside(k.fields, faults),
+		Problems: faults, Name: c.In(k.Name), Fields: ui.Beside(k.fields, faults),
 		Back: c.Base() + "/", Action: c.Base() + k.Path() + "/plan",
 	}
 	earlier := k.earlier(c)

@@ -29,7 +29,7 @@ func Samples(s *sampler.Sampler) {
 			"/search?q=so+do&from=20",
 	})
 	long := []ui.Problem{{Text: l.N("fault.too_long", 12, l.T("search.words"))}}
-	s.Add("search-long", "", Search{Form: ui.Form{Problems: long}, Query: "so do", Fields: fields})
+	s.Add("search-long", "", Search{Problems: long, Query: "so do", Fields: fields})
 	s.Add("search-none", "", Search{Query: "xyz <b>&", Fields: fields})
 	s.Add("search-portal", "", Search{Query: "mat khau, gio lam viec", Near: true, Answers: []PortalAnswer{
 		{Topic: "password", URL: "/" + string(l) + "/forgot"}, {Topic: "hours"},
@@ -51,22 +51,22 @@ func Samples(s *sampler.Sampler) {
 	ends.Ended, ends.Today = true, nil
 	s.Add("procedure-ended", "", ends)
 	next := "/" + string(l) + "/procedures/1.010803/start"
-	s.Add("register", "", account.Register{Form: ui.Form{Once: "r1"}, Next: next, Fields: ui.RegisterFields(l, nil)})
+	s.Add("register", "", account.Register{Once: "r1", Next: next, Fields: ui.RegisterFields(l, nil)})
 	wrong := []ui.Problem{
 		{Field: "name", Text: l.T("fault.name")}, {Field: "identity", Text: l.T("fault.identity")},
 		{Field: "password", Text: l.T("fault.password")},
 	}
 	kept := map[string]string{"identity": "0561850", "phone": "0905123456", "login": "hai.nguyen"}
 	s.Add("register-wrong", "", account.Register{
-		Form: ui.Form{Once: "r1", Problems: wrong}, Fields: ui.Beside(ui.RegisterFields(l, kept), wrong),
+		Once: "r1", Problems: wrong, Fields: ui.Beside(ui.RegisterFields(l, kept), wrong),
 	})
-	s.Add("sign-in", "", account.SignIn{Form: ui.Form{Once: "s1"}, Next: next, Fields: ui.SignInFields(l, "")})
+	s.Add("sign-in", "", account.SignIn{Once: "s1", Next: next, Fields: ui.SignInFields(l, "")})
 	bad := ui.FaultAt(l, "login", "fault.sign_in")
 	s.Add("sign-in-wrong", "", account.SignIn{
-		Form: ui.Form{Once: "s1", Problems: bad}, Fields: ui.Beside(ui.SignInFields(l, "hai.nguyen"), bad),
+		Once: "s1", Problems: bad, Fields: ui.Beside(ui.SignInFields(l, "hai.nguyen"), bad),
 	})
 	s.Put("desk-sign-in", s.Frame(ui.Desk, ""), account.SignIn{
-		Form: ui.Form{Once: "s1"}, Fields: ui.SignInFields(l, ""),
+		Once: "s1", Fields: ui.SignInFields(l, ""),
 	})
 }
 

@@ -8,7 +8,6 @@ import (
 
 	"motcua/crypto/digest"
 	"motcua/node/dossier"
-	"motcua/node/evidence"
 	"motcua/node/internal/base/heavy"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
@@ -34,7 +33,7 @@ func (h *wholePages) check(c *site.Request, who premises.Citizen) error {
 	for _, f := range v.Results {
 		if worth := present.PaperWords(c.Lang, f); f.Blob == blob && worth != "" {
 			verdict := text.StateWords{Label: c.Lang.T("by_hand.no_original"), Means: worth, Tone: text.Wait}
-			return h.showVerify(c, &Checked{Told: evidence.Told{Verdict: verdict}}, nil)
+			return h.showVerify(c, &Checked{Verdict: verdict}, nil)
 		}
 	}
 

@@ -18,7 +18,7 @@ const sampleFingerprint = "3f1e27b1-3ba30872-123e8881-87f4eed8-533091c6-ddb1ab10
 // Samples adds the feature's pages in each of their states.
 func Samples(s *sampler.Sampler) {
 	sampleSigned(s, desk.SampleLateDossier(s))
-	p := Verify{Form: ui.Form{Once: "k1"}, Fields: VerifyFields(s.Lang), Fingerprint: sampleFingerprint}
+	p := Verify{Once: "k1", Fields: VerifyFields(s.Lang), Fingerprint: sampleFingerprint}
 	s.Add("verify", "", p)
 	wrong := p
 	wrong.Problems = ui.FaultAt(s.Lang, "evidence", "evidence.short")

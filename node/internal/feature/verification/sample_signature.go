@@ -7,7 +7,6 @@ import (
 	"motcua/node/internal/ui"
 	"motcua/node/internal/ui/sampler"
 	"motcua/node/pades"
-	"motcua/node/sheet"
 )
 
 // someSigned is a result with its two signatures.
@@ -15,12 +14,12 @@ func someSigned(s *sampler.Sampler) evidence.Signed {
 	official := pades.Signature{
 		Signer: "Võ Thành Long", Issuer: "CA phục vụ các cơ quan Nhà nước G2", Integrity: pades.Intact,
 		From: s.Now.AddDate(-1, 0, 0), Until: s.Now.AddDate(4, 0, 0), At: s.Now.AddDate(0, 0, -1), Stamped: true,
-		Judgement: pades.Judgement{Standing: pades.Trusted, ListedAt: s.Now},
+		Standing: pades.Trusted, ListedAt: s.Now,
 	}
 	office := official
 	office.Signer = "UBND thành phố Nha Trang"
 	return evidence.Signed{
-		Signatures: []pades.Signature{official, office}, Ref: "A", Standing: evidence.Standing{AsOf: s.Now},
+		Signatures: []pades.Signature{official, office}, Ref: "A", AsOf: s.Now,
 		ConfirmedBy: office.Signer,
 	}
 }
@@ -38,7 +37,7 @@ func sampleSigned(s *sampler.Sampler, desk desk.DeskDossier) {
 		Name: unknown.Signatures[0].Issuer, Address: "http://ca.gov.vn/pki/pub/crt/cpcag2.crt",
 	}}
 	file := func(name string, worth ui.FileStanding) ui.Download {
-		return ui.Download{File: sheet.File{Name: name, Size: 91000}, URL: "#", Type: "PDF", Worth: worth}
+		return ui.Download{Name: name, Size: 91000, URL: "#", Type: "PDF", Worth: worth}
 	}
 	desk.Results = []ui.Download{
 		file("Quyết định 125.pdf", ui.FileStanding{Warning: void.Words(s.Lang)}),
@@ -49,7 +48,7 @@ func sampleSigned(s *sampler.Sampler, desk desk.DeskDossier) {
 	}
 	s.AddDesk("case-signed", desk)
 
-	p := Verify{Form: ui.Form{Once: "k1"}, Fields: VerifyFields(s.Lang), Fingerprint: sampleFingerprint}
+	p := Verify{Once: "k1", Fields: VerifyFields(s.Lang), Fingerprint: sampleFingerprint}
 	for i, checked := range []evidence.Signed{good, void, changed, old, unknown} {
 		p.Signed = new(checked.Tell(s.Lang))
 		s.Add("verify-"+[]string{"signed", "void", "changed", "sha1", "issuer"}[i], "", p)

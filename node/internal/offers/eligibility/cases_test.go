@@ -171,7 +171,7 @@ func TestAnAgeIsReachedOnTheFirstDayOnWhichItIsSure(t *testing.T) {
 	for born, first := range map[string]directory.Date{
 		"1952-03-04": "2027-03-04", "1952-02-29": "2027-02-28", "1952-02": "2027-02-28", "1952": "2027-12-31",
 	} {
-		list := []Resident{{Person: Person{Name: "Lê Thị Nở", Identity: "056152000001", Born: born}}}
+		list := []Resident{{Name: "Lê Thị Nở", Identity: "056152000001", Born: born}}
 		for on, want := range map[directory.Date]int{first.AddDays(-1): 0, first: 1} {
 			if got := b.Cases(b.Listed(list, on), on); len(got) != want {
 				t.Errorf("born %s, on %s: %d cases", born, on, len(got))
@@ -183,7 +183,7 @@ func TestAnAgeIsReachedOnTheFirstDayOnWhichItIsSure(t *testing.T) {
 func TestARuleHoldsOnlyOnItsDays(t *testing.T) {
 	b := builtin(t)
 	list := []Resident{{
-		Person: Person{Name: "Lê Thị Nở", Identity: "056140000001", Born: "1940"}, Died: "2026-09-01",
+		Name: "Lê Thị Nở", Identity: "056140000001", Born: "1940", Died: "2026-09-01",
 		Facts: []string{Allowance, Death},
 	}}
 	for on, want := range map[directory.Date]string{

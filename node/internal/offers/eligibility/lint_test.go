@@ -63,7 +63,7 @@ func FuzzRead(f *testing.F) {
 		const on = "2026-12-01"
 		b, _ := Read(body)
 		d := Dossier{Chain: [32]byte{1}, Procedure: "1.000656", Answers: ReadAnswers(answers), Standing: Granted, Day: on}
-		list := []Resident{{Person: Person{Name: "A", Identity: "056140000001", Born: "1940"}, Facts: []string{Poor}}}
+		list := []Resident{{Name: "A", Identity: "056140000001", Born: "1940", Facts: []string{Poor}}}
 		for _, c := range b.Cases(append(b.Listed(list, on), b.Facts(d, "")...), on) {
 			c.Prefill(Known{Answers: d.Answers})
 		}

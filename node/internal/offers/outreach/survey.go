@@ -89,7 +89,7 @@ func (s *Service) survey(ctx context.Context) (*Survey, error) {
 	defer s.reading.Unlock()
 	published, _ := s.Catalogue.Annex(eligibility.Annex, s.Today())
 	v := &Survey{revision: s.revision.Load()}
-	v.stamp = stamp{basis: basis{day: s.Today(), annex: digest.Of(published.Body)}, edition: s.Directory.Number()}
+	v.stamp = stamp{day: s.Today(), annex: digest.Of(published.Body), edition: s.Directory.Number()}
 	if err := s.Store.View(func(t *store.Tx) error { return s.readStamp(t, v) }); err != nil {
 		return nil, err
 	}

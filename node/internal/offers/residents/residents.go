@@ -232,8 +232,8 @@ func (g *gatherer) holdBack(r eligibility.Resident, words string) {
 	}
 	g.unexplained[r.Identity] = words
 	g.Held = append(g.Held, eligibility.Resident{
-		Person: eligibility.Person{Name: fmt.Sprintf("%.*s", maxText, r.Name), Identity: r.Identity},
-		Facts:  []string{eligibility.Unexplained},
+		Name: fmt.Sprintf("%.*s", maxText, r.Name), Identity: r.Identity,
+		Facts: []string{eligibility.Unexplained},
 	})
 }
 

@@ -32,8 +32,8 @@ func secretFile(t testing.TB) string {
 
 func feedOf(provider, secret string, h http.Handler, now func() time.Time) *Feed {
 	f, _ := New(Config{
-		Settings: Settings{Provider: provider, URL: "http://127.0.0.1" + paths[provider], Secret: secret},
-		Now:      now, Transport: paymock.Direct{Handler: h},
+		Provider: provider, URL: "http://127.0.0.1" + paths[provider], Secret: secret,
+		Now: now, Transport: paymock.Direct{Handler: h},
 	})
 	return f
 }

@@ -26,7 +26,7 @@ type Order struct {
 }
 
 // Amount is the sum of the items, in đồng.
-func (o Order) Amount() uint64 { return dossier.Bill{Charged: dossier.Charged{Items: o.Items}}.Total() }
+func (o Order) Amount() uint64 { return dossier.Bill{Items: o.Items}.Total() }
 
 // purposeStart comes before the dossier's code in ThongTinGiaoDich, which a result repeats under its checksum.
 const purposeStart = "THANH TOAN HO SO "

@@ -36,10 +36,9 @@ func clientOf(t testing.TB, h http.Handler) *Client {
 		t.Fatal(err)
 	}
 	const at = "http://127.0.0.1"
-	return &Client{Transport: paymock.Direct{Handler: h}, Settings: Settings{
+	return &Client{Transport: paymock.Direct{Handler: h},
 		InitURL: at + paymock.InitPath, QueryURL: at + paymock.QueryPath, BillURL: at + paymock.BillPath,
-		Partner: paymock.Partner, Secret: secret,
-	}}
+		Partner: paymock.Partner, Secret: secret}
 }
 
 func saying(body string) http.Handler {
@@ -49,7 +48,7 @@ func saying(body string) http.Handler {
 func TestTheChecksumIsThatOfSha256sum(t *testing.T) {
 	// printf 'QUERY|1.0.6|P|R1|20261125150405|key' | sha256sum
 	const want = "7ca79e1e6630fc9a98c2611ec96e73c72f627e88f63fc5fb898e097c533426f9"
-	c := Client{Settings: Settings{Partner: "P"}}
+	c := Client{Partner: "P"}
 	if got := c.header("QUERY", "R1", begun).checksum(querySigned, "key"); got != want {
 		t.Error(got)
 	}

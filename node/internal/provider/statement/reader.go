@@ -238,10 +238,9 @@ func (r *reader) readEntry(i int, at time.Time, rest string) *Note {
 	if n := r.checkAhead(i, at); n != nil {
 		return n
 	}
-	e := entry{change: change, serial: serialForm().MatchString(cellOf(cells, l.date())), Line: Line{
+	e := entry{change: change, serial: serialForm().MatchString(cellOf(cells, l.date())),
 		Row: i + 1, At: at, Amount: uint64(max(change, 0)), Text: r.text(cells),
-		Reference: national.Cut(cmp.Or(referenceOf(cellOf(cells, l.column(reference))), rest), 100),
-	}}
+		Reference: national.Cut(cmp.Or(referenceOf(cellOf(cells, l.column(reference))), rest), 100)}
 	e.charges = charges
 	e.valued = at
 	if day, _, ok := moment(cellOf(cells, l.column(valueDate, postingDate)), r.sheet.Epoch); ok {

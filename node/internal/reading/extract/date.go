@@ -26,7 +26,7 @@ func (s sheet) dateSpot() []spot {
 		}
 		for _, l := range l.phrases(4) {
 			text := fold.Line(trimSpecks(l).text())
-			v := []spot{{Fact: Fact{Field: Date, Box: l.box()}, words: l, parse: parseDate}}
+			v := []spot{{Field: Date, Box: l.box(), words: l, parse: parseDate}}
 			if placeAndDay().MatchString(text) && l.box().Left > s.text.Left+s.text.Width()/4 && !dayLabel().MatchString(text) {
 				return v
 			}

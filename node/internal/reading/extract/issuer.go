@@ -129,7 +129,7 @@ func (s sheet) issuerSpot() []spot {
 	}
 	for _, l := range s.lines {
 		if l = trimSpecks(l); beginsAny(l.folded(), "noi dang ky", "co quan cap", "co quan dang ky") {
-			return []spot{{Fact: Fact{Field: Issuer, Box: l.box()}, words: l, parse: parseIssuer}}
+			return []spot{{Field: Issuer, Box: l.box(), words: l, parse: parseIssuer}}
 		}
 	}
 	return nil

@@ -31,7 +31,7 @@ func (s sheet) numberSpot() (out []spot) {
 			if at < 0 || Legible(l[:at]) > 0 || !hasNumber(l[at:]) {
 				continue
 			}
-			v := spot{Fact: Fact{Field: Number, Box: l[at:].box()}, words: l[at:], parse: parseNumber}
+			v := spot{Field: Number, Box: l[at:].box(), words: l[at:], parse: parseNumber}
 			if strings.ContainsAny(v.words.text(), "/-") {
 				return []spot{v}
 			}

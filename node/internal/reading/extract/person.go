@@ -66,7 +66,7 @@ func (s sheet) personSpots() []spot {
 		for j, w := range l {
 			other := hasAny(l[max(j-3, 0):j].folded(), "thoai", "thue") // a phone, a tax code
 			if parseIdentity(line{w}) != nil && len(numbers) < maxPeople && !other {
-				numbers = append(numbers, spot{Fact: Fact{Field: Identity, Box: w.Box}, words: line{w}, parse: parseIdentity})
+				numbers = append(numbers, spot{Field: Identity, Box: w.Box, words: line{w}, parse: parseIdentity})
 			}
 		}
 	}

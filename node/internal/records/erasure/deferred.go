@@ -34,7 +34,7 @@ func (b *batch) gatherDeferred(after *string) error {
 	return b.Store.View(func(t *store.Tx) error {
 		return deferred.Each(t, "", *after, func(name string, d Deferred) (bool, error) {
 			*after = name + "\x00"
-			by := Certificate{Office: d.Office, At: d.At, Decision: Decision{Number: d.Number}}
+			by := Certificate{Office: d.Office, At: d.At, Number: d.Number}
 			b.orders = append(b.orders, order{d.Item, &by})
 			b.resumed[name] = true
 			return len(b.orders) < itemsAtOnce, nil

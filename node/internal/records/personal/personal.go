@@ -103,7 +103,7 @@ type Person struct {
 
 // Own is a citizen who is signed in.
 func Own(c premises.Citizen) Person {
-	p := Person{Subject: Subject{Accounts: view.AccountIDs(c), Name: c.Name, SignedIn: c.SignedInAt}, Account: c.Account}
+	p := Person{Accounts: view.AccountIDs(c), Name: c.Name, SignedIn: c.SignedInAt, Account: c.Account}
 	if c.Proved() {
 		p.Identity = c.Identity
 	}
@@ -187,7 +187,7 @@ func (s *Service) AtDesk(ctx context.Context, clerk directory.Account, card Card
 	if err := s.Store.UpdateEvenIfFull(ctx, func(t *store.Tx) error { return Visits.Put(t, name, v) }); err != nil {
 		return Person{}, err
 	}
-	p := Person{Subject: Subject{Name: card.Name, Identity: card.Identity, Clerk: clerk.ID, ClerkName: clerk.Name}}
+	p := Person{Name: card.Name, Identity: card.Identity, Clerk: clerk.ID, ClerkName: clerk.Name}
 	if errand != Close {
 		s.Proofs.Declare(ctx, directory.ForData, card.Identity)
 	}

@@ -15,7 +15,7 @@ func TestEachBoundRefusesAtItsPlace(t *testing.T) {
 	account := PayerOf(directory.Account{ID: "a"}, "here")
 	paper := func(p Payer) need { return need{Payer: p, bytes: 10 * mb} }
 	form, sent := need{Payer: guest, bytes: draftCost, text: true}, need{Payer: guest, bytes: 300 * mb, parcel: true}
-	arrives := need{Payer: Payer{Person: "a", Guest: true}, bytes: 10 * mb, arrives: true}
+	arrives := need{Person: "a", Guest: true, bytes: 10 * mb, arrives: true}
 	for name, c := range map[string]struct {
 		need
 		usage        // in MB

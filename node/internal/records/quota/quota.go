@@ -139,6 +139,6 @@ func (q *Quota) enter(c *charge) (added bool) {
 func (q *Quota) Closed() bool {
 	q.mu.Lock()
 	defer q.mu.Unlock()
-	n := need{Payer: Payer{Guest: true}, bytes: ledger.MaxPaper}
+	n := need{Guest: true, bytes: ledger.MaxPaper}
 	return q.load() == nil && judge(n, usage{guests: q.guests, all: q.all}, q.here.Store.HasRoom) != nil
 }

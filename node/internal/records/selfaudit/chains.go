@@ -61,7 +61,7 @@ func (c *changes) add(t *store.Tx, here directory.OfficeCode, chain digest.Diges
 // WholeScope has every chain. Its period has today, and the days on which dossiers were accepted or last changed.
 func (a Auditor) WholeScope(ctx context.Context) (reconcile.Scope, error) {
 	s := reconcile.Scope{
-		Period: directory.Period{From: a.Today(), To: a.Today()},
+		From: a.Today(), To: a.Today(),
 		Whole:  true,
 		Chains: func(visit func(digest.Digest) error) error { return a.everyChain(ctx, visit) },
 	}

@@ -205,7 +205,7 @@ func readIndex(s *store.Store) (x index, raw []byte, err error) {
 // readAll reads the settings of a data folder and what they name.
 func readAll(s *store.Store, old index, dir string) *copier {
 	c := &copier{
-		index: index{Settings: map[string]digest.Digest{}, Named: map[string]map[string]digest.Digest{}},
+		Settings: map[string]digest.Digest{}, Named: map[string]map[string]digest.Digest{},
 		store: s, old: old, contents: map[digest.Digest][]byte{},
 	}
 	for _, name := range settings {

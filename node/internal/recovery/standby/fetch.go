@@ -141,7 +141,7 @@ func (c *fetcher) round(ctx context.Context, last bool) error {
 	if err := c.ask(request{Want: wantRows, From: from, Thorough: !c.checked}, &head); err != nil {
 		return err
 	}
-	b := &body{s: c.s, part: part{Last: head.Unchanged, Until: from}}
+	b := &body{s: c.s, Last: head.Unchanged, Until: from}
 	staged, papers, err := c.stageRows(ctx, head, b)
 	if err != nil {
 		return err

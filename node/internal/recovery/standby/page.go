@@ -108,7 +108,7 @@ func (p *page) first(l text.Lang, problems ...ui.Problem) ui.Page {
 	}
 	fields := append(ui.SignInFields(l, ""), ui.CodeField(l, "factor.code", "standby.code_hint"))
 	ask := ui.Ask{
-		Form: ui.Form{Problems: problems}, Heading: l.T("standby.title"), Text: l.T("standby.who"),
+		Problems: problems, Heading: l.T("standby.title"), Text: l.T("standby.who"),
 		Button: l.T("sign_in.do"), Action: pathIn(l), Fields: ui.Beside(fields, problems),
 	}
 	if s.Refusal != "" {

@@ -142,10 +142,9 @@ func (w *world) receive(at directory.OfficeCode) dossier.State {
 }
 
 func (w *world) filing() national.Filing {
-	return national.Filing{Answers: map[string]string{"reason": "Người cao tuổi"}, Dossier: national.Dossier{
+	return national.Filing{Answers: map[string]string{"reason": "Người cao tuổi"},
 		Procedure: procedure, Applicant: "Người nộp thử", Identity: "056190000002",
-		Papers: []national.Paper{w.nation.Paper("tờ khai.pdf", "form", ot.PDF)},
-	}}
+		Papers: []national.Paper{w.nation.Paper("tờ khai.pdf", "form", ot.PDF)}}
 }
 
 func (w *world) outages(at directory.OfficeCode) []outage.Outage {

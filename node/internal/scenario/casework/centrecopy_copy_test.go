@@ -147,7 +147,7 @@ func TestNobodyElseGetsTheCopy(t *testing.T) {
 	if rows := w.centre.Rows(); len(rows) > 0 {
 		t.Errorf("rows for the centre's desk = %d, want 0", len(rows))
 	}
-	stranger := premises.Citizen{Account: directory.Account{ID: "other"}}
+	stranger := premises.Citizen{ID: "other"}
 	if _, ok := w.centre.Portal.Copies.Find(stranger, string(ot.Commune), w.code); ok {
 		t.Error("another account finds the copy")
 	}

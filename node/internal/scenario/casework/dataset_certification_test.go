@@ -29,7 +29,7 @@ func certifications(b dataset.Batch, columns ...string) (out string) {
 
 func TestALaterSignatureOrStrikeArrives(t *testing.T) {
 	p := officetest.NewProvince(t)
-	n, r := p.Certifying(), dataset.Request{Terms: dataset.Terms{Purpose: dataset.Statistics}}
+	n, r := p.Certifying(), dataset.Request{Purpose: dataset.Statistics}
 	officer := p.Officer(n.Code)
 	expect := func(want string, sweeps bool) {
 		t.Helper()
@@ -110,7 +110,7 @@ func TestEntriesAreExportedAsLongAsTheirBookIsKept(t *testing.T) {
 
 func TestAnUnsignedCertificationIsNotExportedAsReturned(t *testing.T) {
 	p := officetest.NewProvince(t)
-	n, r := p.Certifying(), dataset.Request{Terms: dataset.Terms{Purpose: dataset.Statistics}}
+	n, r := p.Certifying(), dataset.Request{Purpose: dataset.Statistics}
 	expect := func(words string) {
 		t.Helper()
 		b := officetest.MustOf(next(n, r))

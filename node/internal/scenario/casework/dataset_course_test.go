@@ -32,7 +32,7 @@ func follow(n *officetest.Node) *database { return &database{node: n, rows: map[
 func (db *database) update() map[string]string {
 	for more := true; more; {
 		b := officetest.MustOf(next(db.node, dataset.Request{
-			Terms: dataset.Terms{Purpose: dataset.Register, Recipient: "Sở", Basis: "Luật"}, Cursor: db.cursor,
+			Purpose: dataset.Register, Recipient: "Sở", Basis: "Luật", Cursor: db.cursor,
 		}))
 		db.cursor, more = b.Cursor, b.More
 		for _, table := range b.Tables {
@@ -177,7 +177,7 @@ func TestTheDueDateCountsTheStepsOfTheReceivingOffice(t *testing.T) {
 
 func TestAnotherVersionMakesAllRowsAgain(t *testing.T) {
 	p, _, _ := receivedElsewhere(t)
-	n, r := p.Offices[officetest.Commune], dataset.Request{Terms: dataset.Terms{Purpose: dataset.Statistics}}
+	n, r := p.Offices[officetest.Commune], dataset.Request{Purpose: dataset.Statistics}
 	r.Cursor = officetest.MustOf(next(n, r)).Cursor
 	for version, want := range map[string]int{"": 0, "later": 1} {
 		src := dataset.Source{Premises: n.Premises, Ledger: &n.Ledger, Looks: &n.Looks, Version: version}

@@ -63,8 +63,8 @@ func TestPersonalDataLeavesByPurposeAndTheApplicantSeesIt(t *testing.T) {
 			t.Errorf("%v, want %q", err, why)
 		}
 	}
-	land, _ := next(n, dataset.Request{Terms: dataset.Terms{Purpose: dataset.Statistics, Fields: []string{" ĐẤT ĐAI"}}})
-	portal, _ := next(p.Offices[officetest.Island], dataset.Request{Terms: dataset.Terms{Purpose: dataset.Statistics}})
+	land, _ := next(n, dataset.Request{Purpose: dataset.Statistics, Fields: []string{" ĐẤT ĐAI"}})
+	portal, _ := next(p.Offices[officetest.Island], dataset.Request{Purpose: dataset.Statistics})
 	if land.Dossiers > 0 || portal.Dossiers > 0 || land.Sweep == nil || portal.Sweep == nil {
 		t.Errorf("%d dossiers of another field, %d at the portal", land.Dossiers, portal.Dossiers)
 	}
@@ -72,7 +72,7 @@ func TestPersonalDataLeavesByPurposeAndTheApplicantSeesIt(t *testing.T) {
 
 func TestWhatComesDuringASweepIsNotMissed(t *testing.T) {
 	n := officetest.NewProvince(t).WithFields().Offices[officetest.Commune]
-	missing, r := map[string]bool{}, dataset.Request{Terms: dataset.Terms{Purpose: dataset.Statistics}}
+	missing, r := map[string]bool{}, dataset.Request{Purpose: dataset.Statistics}
 	const batchSize = 200
 	for range batchSize + 5 {
 		missing[n.ReceivesBirth().Code] = true
@@ -116,7 +116,7 @@ func TestAScanThatIsStruckOutKeepsItsRow(t *testing.T) {
 func TestAPublishedRateReplacesTheFeeOfTheProcedure(t *testing.T) {
 	p := officetest.NewProvince(t).WithFields()
 	p.Procedures[0].Fees = []directory.Fee{{Name: directory.Text{VI: "Lệ phí"}, Amount: 20_000}}
-	n, r := p.Offices[officetest.Commune], dataset.Request{Terms: dataset.Terms{Purpose: dataset.Statistics}}
+	n, r := p.Offices[officetest.Commune], dataset.Request{Purpose: dataset.Statistics}
 	p.Accepted(p.Submit(n.Code, p.Citizen("anh")))
 	expect := func(fee string) {
 		t.Helper()

@@ -24,7 +24,7 @@ func TestWhatTheFirstReleaseStoredIsFedAndExported(t *testing.T) {
 	n.Open(office)
 
 	source := dataset.Source{Premises: n.Premises, Ledger: &n.Ledger, Looks: &n.Looks}
-	b, err := source.Next(t.Context(), dataset.Request{Terms: dataset.Terms{Purpose: dataset.Statistics}})
+	b, err := source.Next(t.Context(), dataset.Request{Purpose: dataset.Statistics})
 	must(t, err)
 	all, dossiers := readAs(n, apikey.PersonalAll), map[string][]cloudevent.Event{}
 	returned := ""

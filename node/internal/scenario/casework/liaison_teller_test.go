@@ -84,7 +84,7 @@ type desk struct {
 }
 
 func (s *story) at(c directory.OfficeCode) desk {
-	d := desk{story: s, n: s.Offices[c], ctx: s.T.Context(), On: liaison.On{Actor: s.Officer(c), Chain: s.root}}
+	d := desk{story: s, n: s.Offices[c], ctx: s.T.Context(), Actor: s.Officer(c), Chain: s.root}
 	for _, r := range d.n.Rows() {
 		if r.Kind == store.RowChild && r.Bucket != "" {
 			d.Chain = r.Chain

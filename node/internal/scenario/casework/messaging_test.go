@@ -245,7 +245,7 @@ func TestOnlyThoseOfTheDossierWrite(t *testing.T) {
 	if err := k.ask(root, "Hỏi thay"); err != nil || k.state().Messages[1].Name != "Lê Văn Con (UQ-1)" {
 		t.Errorf("an agent writes as %+v: %v", k.state().Messages, err)
 	}
-	k.citizen = premises.Citizen{Account: directory.Account{ID: "khac", Name: "Người khác"}}
+	k.citizen = premises.Citizen{ID: "khac", Name: "Người khác"}
 	if err := k.ask(root, "Của ai?"); directory.CodeOf(err) != directory.NotFound {
 		t.Errorf("a stranger writes: %v", err)
 	}

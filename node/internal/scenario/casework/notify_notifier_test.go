@@ -306,7 +306,7 @@ func TestABadAddressIsShownAndLeftAlone(t *testing.T) {
 	if tries[bad.Email] != 1 || tries[grey.Email] != 1 {
 		t.Errorf("tried at once again: %v", tries)
 	}
-	for day := 0; day < 20; day++ {
+	for range 20 {
 		p.Now = p.Now.Add(noticeRest)
 		tellAll(root, ctx)
 	}

@@ -60,7 +60,7 @@ func TestServeAsksForProof(t *testing.T) {
 		{peer.Question{Version: 1, Kind: peer.AskLine, Code: code, Behalf: mine}, ""},
 		{peer.Question{Version: 1, Kind: peer.AskFile, Code: code, Behalf: mine, Blob: paper}, ""},
 		{peer.Question{Version: 1, Kind: peer.AskTrack, Code: code, LastFour: "4567"}, ""},
-		{sheet(statedBy(p, bien, premises.Citizen{Account: directory.Account{ID: "x"}}, code, nil)), directory.NotFound},
+		{sheet(statedBy(p, bien, premises.Citizen{ID: "x"}, code, nil)), directory.NotFound},
 		{sheet(nil), directory.Denied},
 		{sheet(&peer.SignedBehalf{Body: mine.Body, Signature: []byte("forged")}), directory.Denied},
 		{sheet(statedBy(p, huyen, c, code, nil)), directory.Denied}, // another office's, sent on

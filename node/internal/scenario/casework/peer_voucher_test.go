@@ -40,9 +40,8 @@ func newStrictProvince(t *testing.T) *strictProvince {
 	p := &strictProvince{Province: officetest.NewProvince(t)}
 	p.holder, p.portal = p.Offices[xa], p.Offices[officetest.District]
 	p.owner = p.Citizen("anh")
-	p.stranger = premises.Citizen{SignedInAt: bien, Account: directory.Account{
-		ID: "binh", Login: "binh", Kind: directory.Citizen, Name: "Lê Bình", Identity: "056099000002", Version: 1,
-	}}
+	p.stranger = premises.Citizen{SignedInAt: bien,
+		ID: "binh", Login: "binh", Kind: directory.Citizen, Name: "Lê Bình", Identity: "056099000002", Version: 1}
 	p.Accounts["binh"] = p.stranger.Account
 
 	alias := p.Submit(bien, p.owner)

@@ -49,7 +49,7 @@ func wantCounted(n *ot.Node, chain digest.Digest, cells ...report.Cell) {
 
 	var found reconcile.Findings
 	scope := reconcile.Scope{
-		Period: directory.Period{From: "2026-11-01", To: n.Today()},
+		From: "2026-11-01", To: n.Today(),
 		Chains: func(visit func(digest.Digest) error) error { return visit(chain) },
 	}
 	for _, check := range slices.Concat(n.Figures.Module().Audits, n.Public.Module().Audits) {

@@ -73,7 +73,7 @@ func TestTwoDepartmentsProposeSideBySide(t *testing.T) {
 	after := before
 	for _, code := range []string{birthAgain, marriageAgain, birthRegistration} {
 		r := recordOf(before, code)
-		d := centre.Draft{Head: centre.Head{Role: directory.Editor}}
+		d := centre.Draft{Role: directory.Editor}
 		d.Confirm(r)
 		if code != birthRegistration {
 			fee := centre.FeesByRule(r.Procedure)[0].Name.VI

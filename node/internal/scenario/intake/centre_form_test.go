@@ -66,7 +66,7 @@ func TestTheReviewSaysWhatChangesInAFormAndWarns(t *testing.T) {
 	p := edited(t, tables.Newest()[birthRegistration], "child.born", url.Values{"unsure": {"Hỏi lại Sở"}})
 	p = edited(t, p, "", url.Values{"first_day": {"01/03/2027"}})
 	p = edited(t, p, "child.sex", url.Values{"remove": {"true"}})
-	d := centre.Draft{Head: centre.Head{Role: directory.Editor}}
+	d := centre.Draft{Role: directory.Editor}
 	d.Put(catalogue.Entry{Procedure: p})
 	got, err := d.Prepare(t.Context(), directoryOf{tables: tables}, tables.On.Time())
 	if err != nil || !got.Sound() || !got.Doubtful() {
@@ -98,7 +98,7 @@ func TestTheReviewNamesAQuestionThatAnAnnexStillUses(t *testing.T) {
 		Body: []byte(`{"documents":{"2.000635":{"text":"Sinh {person.born}"},"1.000001":{"text":"{person.ethnicity}"}}}`),
 	})
 	for id, used := range map[string]bool{"copies": true, "person.born": true, "person.ethnicity": false} {
-		d := centre.Draft{Head: centre.Head{Role: directory.Editor}}
+		d := centre.Draft{Role: directory.Editor}
 		d.Put(catalogue.Entry{Procedure: edited(t, tables.Newest()[civilExtract], id, url.Values{"answer": {"line"}})})
 		got, err := d.Prepare(t.Context(), directoryOf{tables: tables}, tables.On.Time())
 		warns := slices.ContainsFunc(got.Findings, func(f catalogue.Finding) bool { return f.Code == catalogue.FormInUse })

@@ -48,10 +48,9 @@ func newWorld(t *testing.T) *world {
 	w.commune = w.Offices[ot.Commune]
 	w.platform = &paymock.Platform{Secret: secret, Now: func() time.Time { return w.Now }}
 	file := filepath.Join(t.TempDir(), "secret")
-	w.client = &paygate.Client{Transport: paymock.Direct{Handler: w.platform}, Settings: paygate.Settings{
+	w.client = &paygate.Client{Transport: paymock.Direct{Handler: w.platform},
 		InitURL: "http://127.0.0.1" + paymock.InitPath, QueryURL: "http://127.0.0.1" + paymock.QueryPath,
-		BillURL: "http://127.0.0.1" + paymock.BillPath, Partner: paymock.Partner, Secret: file, LookupSecret: file,
-	}}
+		BillURL: "http://127.0.0.1" + paymock.BillPath, Partner: paymock.Partner, Secret: file, LookupSecret: file}
 	ot.Must(t, os.WriteFile(file, []byte(secret), 0o600))
 	w.setAccount(vietqr.Account{Bank: "970436", Number: "0123456789", Holder: "UBND"})
 	w.commune.SetUpReceipts()

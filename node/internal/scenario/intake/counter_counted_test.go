@@ -284,7 +284,7 @@ func TestAReceiptFindsItsDossierInTheMonthOfTheOfficeInCharge(t *testing.T) {
 // monthsAgree runs the self-audit of the published months.
 func monthsAgree(t *testing.T, nodes ...*officetest.Node) {
 	t.Helper()
-	scope := reconcile.Scope{Period: directory.Period{From: wholeWinter.From, To: wholeWinter.To}}
+	scope := reconcile.Scope{From: wholeWinter.From, To: wholeWinter.To}
 	for _, n := range nodes {
 		var found reconcile.Findings
 		must(t, n.Public.Module().Audits[0].Run(t.Context(), scope, &found))

@@ -95,8 +95,8 @@ func TestThePlatformsMoneyIsNotBookedAgainWhenTheBankShowsIt(t *testing.T) {
 func (d bankDesk) follow(banks *paymock.Banks, provider, path string) {
 	secret := gateway(d.t, http.NotFoundHandler()).Secret
 	f, err := bankfeed.New(bankfeed.Config{
-		Settings: bankfeed.Settings{Provider: provider, URL: "http://127.0.0.1" + path, Secret: secret},
-		Now:      d.Now, Transport: paymock.Direct{Handler: banks},
+		Provider: provider, URL: "http://127.0.0.1" + path, Secret: secret,
+		Now: d.Now, Transport: paymock.Direct{Handler: banks},
 	})
 	ot.Must(d.t, err)
 	d.Credits.Follow(f)

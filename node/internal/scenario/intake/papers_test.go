@@ -359,7 +359,7 @@ func TestAProtectedPDFIsSavedWholeAndNeverTakenApart(t *testing.T) {
 	c, file := underWay(t), papertest.Encrypted("owner-aes-256-r6.pdf")
 	pages := c.add(file)
 	fails(t, c.save(pages[0]), scan.ErrOnlyWhole)
-	p := papers.Paper{Particulars: dossier.Particulars{Title: "Trích lục", Owner: "A"}, KeepFlawed: true}
+	p := papers.Paper{Title: "Trích lục", Owner: "A", KeepFlawed: true}
 	p.Pages = []string{pages[0].ID, pages[1].ID}
 	must(t, c.Save(t.Context(), c.officer, p, "whole"))
 	if f, kept := c.last(xa, c.chain); !bytes.Equal(kept, file) || f.Scan.Pages != 2 {

@@ -68,7 +68,7 @@ func (o *readingOffice) add(texts ...string) (*papers.Tray, []papers.Page) {
 }
 
 func (o *readingOffice) save(tray *papers.Tray, pages []papers.Page) {
-	p := papers.Paper{Particulars: dossier.Particulars{Title: "Giấy", Owner: "Lê Ba"}, KeepFlawed: true}
+	p := papers.Paper{Title: "Giấy", Owner: "Lê Ba", KeepFlawed: true}
 	for _, page := range pages {
 		p.Pages = append(p.Pages, page.ID)
 	}

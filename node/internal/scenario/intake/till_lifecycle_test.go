@@ -60,7 +60,7 @@ func takings(n *ot.Node, of directory.OfficeCode, day directory.Date) []till.Tak
 // exported returns the payments of the batch after a cursor, and moves that on.
 func exported(n *ot.Node, cursor *string) (rows []dataset.Row) {
 	source := dataset.Source{Premises: n.Premises, Ledger: &n.Ledger, Looks: &n.Looks}
-	r := dataset.Request{Terms: dataset.Terms{Purpose: dataset.Statistics}, Cursor: *cursor}
+	r := dataset.Request{Purpose: dataset.Statistics, Cursor: *cursor}
 	b := ot.MustOf(source.Next(n.Province.T.Context(), r))
 	*cursor = b.Cursor
 	for _, table := range b.Tables {
@@ -246,7 +246,7 @@ func TestTheKeeperCorrectsThePaymentOfAnEndedDossier(t *testing.T) {
 		same(t, "received before", received(next), 13_000)
 		want := uint64(5000)
 		if replaces {
-			right := till.Tender{Paid: dossier.Paid{Amount: 1000, Means: dossier.Cash, Series: "BB/26P", Number: "1"}}
+			right := till.Tender{Amount: 1000, Means: dossier.Cash, Series: "BB/26P", Number: "1"}
 			wrong := dossier.Refunded{Payment: r.Payment, Reason: "Nhầm"}
 			must(t, next.Acts.ReplaceReceipt(t.Context(), officer, d.chain, wrong, right, "k"))
 			want += right.Amount

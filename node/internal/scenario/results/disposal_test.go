@@ -300,7 +300,7 @@ func TestAReopenedDossierAndAnUnpaidOneStay(t *testing.T) {
 	owing := s.MarkedDossier("Owing", "056199000002")
 	s.must(s.n.Store.Update(ctx, func(t *store.Tx) error {
 		row := MustOf(t.Rows().Get(owing.Chain))
-		bill := dossier.Bill{Said: true, Charged: dossier.Charged{Items: []dossier.Charge{{Name: "Phí", Amount: 1}}}}
+		bill := dossier.Bill{Said: true, Items: []dossier.Charge{{Name: "Phí", Amount: 1}}}
 		row.Extra = ledger.Extra{Bill: &bill}.Pack()
 		return t.Rows().Put(row)
 	}))

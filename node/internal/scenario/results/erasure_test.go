@@ -128,7 +128,7 @@ func TestFiguresStayAndExportsAndFeedForget(t *testing.T) {
 	p.MarkedDossier("Keptone", "056199000002")
 	month := figures.Query{From: "2026-11-01", To: "2026-11-30"}
 	source := dataset.Source{Premises: n.Premises, Ledger: &n.Ledger, Looks: &n.Looks}
-	export := dataset.Request{Terms: dataset.Terms{Purpose: dataset.Statistics}}
+	export := dataset.Request{Purpose: dataset.Statistics}
 	export.Cursor = MustOf(source.Next(t.Context(), export)).Cursor
 	asked := month
 	asked.Requests = true

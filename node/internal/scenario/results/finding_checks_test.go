@@ -264,7 +264,7 @@ var destructionFaults = []fault{
 	{"holds/destroyed_under_hold holds/destroyed_under_hold", func(o *auditedOffice) {
 		o.hold(2026)
 		o.destroy(o.marked.Chain)
-		part := disposal.Part{Group: disposal.Group{Book: retention.Receipts, Year: 2026}, Destroyed: 1}
+		part := disposal.Part{Book: retention.Receipts, Year: 2026, Destroyed: 1}
 		put(o, "records/lists", "2", disposal.List{Number: "2", Begun: o.Now().UnixMilli(), Parts: []disposal.Part{part}})
 	}},
 	{"destroyed/file_kept destroyed/record_kept destroyed/record_kept", func(o *auditedOffice) {

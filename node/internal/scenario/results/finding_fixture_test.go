@@ -74,7 +74,7 @@ func checksOf(n *officetest.Node) (all []reconcile.Check) {
 
 // audit returns the findings of a node since a day, by check.
 func (o *auditedOffice) audit(n *officetest.Node, since directory.Date) map[string]reconcile.Findings {
-	scope := reconcile.Scope{Period: directory.Period{From: since, To: n.Today()}, Whole: since == o.day}
+	scope := reconcile.Scope{From: since, To: n.Today(), Whole: since == o.day}
 	scope.Chains = func(visit func(digest.Digest) error) error {
 		if !scope.Whole {
 			return nil

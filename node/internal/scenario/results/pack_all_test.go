@@ -79,8 +79,8 @@ func TestAnOfficeIsWrittenWhole(t *testing.T) {
 	}))
 
 	MustOf(c.Plots.Enter(t.Context(), head, "stop", plots.Stop{
-		Act:     plots.Act{Issuer: "Tòa án", Number: "07/QĐ", Day: "2026-11-20"},
-		Details: plots.Details{Reason: "Tranh chấp", Plots: []plots.Plot{{Serial: "CS 123456"}}},
+		Issuer: "Tòa án", Number: "07/QĐ", Day: "2026-11-20",
+		Reason: "Tranh chấp", Plots: []plots.Plot{{Serial: "CS 123456"}},
 	}))
 
 	files := exportOf(t, c.Node)

@@ -57,7 +57,7 @@ func TestARowAnOfferAndANoAreHeldToo(t *testing.T) {
 	if h := held("056085000002", "Lê Văn Hải").Outreach; h.Count() != 1 || h.Row.Born != "1985-04-03" {
 		t.Errorf("her neighbour: %+v", h)
 	}
-	unproved := personal.Person{Subject: personal.Subject{Accounts: []directory.AccountID{"x"}, Name: "Võ Thị Lành"}}
+	unproved := personal.Person{Accounts: []directory.AccountID{"x"}, Name: "Võ Thị Lành"}
 	if v := MustOf(s.Survey(ctx, unproved)); v.Holdings != nil {
 		t.Errorf("without a proved number: %+v", v.Holdings)
 	}

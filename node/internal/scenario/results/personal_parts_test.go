@@ -12,7 +12,7 @@ import (
 func TestADossierThatItsOfficeLacksIsNamed(t *testing.T) {
 	v := personal.Survey{
 		Dossiers: []personal.Dossier{
-			{Line: personal.Line{Code: "accepted", Alias: "filed"}}, {Line: personal.Line{Code: "old copy"}},
+			{Code: "accepted", Alias: "filed"}, {Code: "old copy"},
 		},
 	}
 	tracks := []directory.Track{{Code: "filed"}, {Code: "new", Alias: "old copy"}, {Code: "lost"}}

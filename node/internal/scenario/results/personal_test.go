@@ -75,7 +75,7 @@ func TestEveryOfficeSaysWhatItHolds(t *testing.T) {
 		t.Errorf("the paper of the draft: %v", err)
 	}
 
-	stranger := personal.Own(premises.Citizen{Account: directory.Account{ID: "x", Name: c.Name, Identity: c.Identity}})
+	stranger := personal.Own(premises.Citizen{ID: "x", Name: c.Name, Identity: c.Identity})
 	_, _, errContent := s.Content(ctx, stranger, d)
 	_, errFile := s.File(ctx, stranger, d.Chain, content.Files()[0], answered)
 	_, errDraft := s.DraftFile(ctx, stranger, District, draft, held.Drafts[0].Papers[0])

@@ -86,8 +86,8 @@ func (p province) certify(code directory.OfficeCode, number string, on ...plots.
 
 func notice(number string, on ...plots.Plot) plots.Stop {
 	return plots.Stop{
-		Act:     plots.Act{Issuer: "Tòa án nhân dân khu vực 1", Number: number, Day: "2026-11-20"},
-		Details: plots.Details{Reason: "Tranh chấp với bà Nguyễn Thị Ánh", Plots: on},
+		Issuer: "Tòa án nhân dân khu vực 1", Number: number, Day: "2026-11-20",
+		Reason: "Tranh chấp với bà Nguyễn Thị Ánh", Plots: on,
 	}
 }
 

@@ -152,8 +152,8 @@ func TestTheStopNoticesOfBothDisksHoldAfterALateBackup(t *testing.T) {
 	o := newOffice(t)
 	stops := func(serial string) {
 		of(o.Plots.Enter(t.Context(), o.head, serial, plots.Stop{
-			Act:     plots.Act{Issuer: "Tòa án", Number: serial, Day: "2026-11-20"},
-			Details: plots.Details{Reason: "Tranh chấp", Plots: []plots.Plot{{Serial: serial}}},
+			Issuer: "Tòa án", Number: serial, Day: "2026-11-20",
+			Reason: "Tranh chấp", Plots: []plots.Plot{{Serial: serial}},
 		}))
 	}
 	stops("CS 100001")

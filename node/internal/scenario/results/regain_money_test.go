@@ -95,7 +95,7 @@ func (d *twoDisks) paidOnTheLostDisk() (receipt dossier.Paid) {
 func (d *twoDisks) follow(n *officetest.Node) map[string]exportedRow {
 	source := dataset.Source{Premises: n.Premises, Ledger: &n.Ledger, Looks: &n.Looks}
 	for more := true; more; {
-		r := dataset.Request{Terms: dataset.Terms{Purpose: dataset.Statistics}, Cursor: d.cursors[n]}
+		r := dataset.Request{Purpose: dataset.Statistics, Cursor: d.cursors[n]}
 		batch := of(source.Next(d.t.Context(), r))
 		if batch.Sweep != nil { // all dossiers fit one batch
 			d.databases[n] = map[string]exportedRow{}

@@ -115,7 +115,7 @@ func (s *Service) OfTerm(
 	asking.Wait()
 
 	for _, line := range told {
-		o := Office{Answer: Answer{Numbers: line.Count.Numbers()}, Code: line.Code, AsOf: line.At}
+		o := Office{Numbers: line.Count.Numbers(), Code: line.Code, AsOf: line.At}
 		switch i := slices.IndexFunc(out, func(x Office) bool { return x.Code == o.Code }); {
 		case i < 0:
 			out = append(out, o)

@@ -4,7 +4,6 @@ import (
 	"maps"
 	"strings"
 
-	"motcua/node/dossier"
 	"motcua/node/form"
 	"motcua/node/idcard"
 	"motcua/node/internal/catalogue/meaning"
@@ -30,7 +29,7 @@ func (p Person) onCard() Person {
 	if p.Card == (idcard.Details{}) {
 		return Person{}
 	}
-	return Person{Applicant: dossier.Applicant{Name: p.Name, Identity: p.Identity}, Card: p.Card}
+	return Person{Name: p.Name, Identity: p.Identity, Card: p.Card}
 }
 
 // ForgetCard takes what a card has said out of the groups that bear a name, where the saved answers are

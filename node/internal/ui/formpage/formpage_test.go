@@ -10,7 +10,6 @@ import (
 	"testing"
 
 	"motcua/directory/khanhhoa"
-	"motcua/node/dossier"
 	"motcua/node/form"
 	"motcua/node/form/testdata/formtest"
 	"motcua/node/idcard"
@@ -143,11 +142,11 @@ func TestAHiddenCopyIsNotShownAsTheOtherPersons(t *testing.T) {
 
 func TestKnownGoesToTheRightPerson(t *testing.T) {
 	hoa := formpage.Person{
-		Applicant: dossier.Applicant{Name: "Lê Thị Hoa", Identity: "056190000456", Phone: "0905123456"},
-		Card:      idcard.Details{Born: "1990-05-07", Issued: "2024-07-01"},
+		Name: "Lê Thị Hoa", Identity: "056190000456", Phone: "0905123456",
+		Card: idcard.Details{Born: "1990-05-07", Issued: "2024-07-01"},
 	}
-	ba := formpage.Person{Applicant: dossier.Applicant{Name: "Trần Ba", Identity: "056085000777"}}
-	hans := formpage.Person{Applicant: dossier.Applicant{Name: "Hans Roth", Identity: "DEU-C01X00T47"}}
+	ba := formpage.Person{Name: "Trần Ba", Identity: "056085000777"}
+	hans := formpage.Person{Name: "Hans Roth", Identity: "DEU-C01X00T47"}
 	for _, c := range []struct {
 		code    string
 		subject formpage.Person
@@ -201,7 +200,7 @@ func TestTiesOfASupplement(t *testing.T) {
 }
 
 func TestTheSellerIsNotFilledInAsTheBuyer(t *testing.T) {
-	ba := formpage.Person{Applicant: dossier.Applicant{Name: "Trần Ba", Identity: "056085000777"}}
+	ba := formpage.Person{Name: "Trần Ba", Identity: "056085000777"}
 	for giver, want := range map[string]string{"Lê Thị Hoa": ba.Identity, ba.Name: ""} {
 		values := map[string]string{"giver": giver}
 		formpage.FillOwn(formOf(t, "1.013831"), values, ba, nil)

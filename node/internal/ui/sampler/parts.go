@@ -10,7 +10,6 @@ import (
 	"motcua/node/internal/casework/status"
 	"motcua/node/internal/ui"
 	"motcua/node/letter"
-	"motcua/node/sheet"
 	"motcua/node/text"
 )
 
@@ -75,10 +74,8 @@ func Slots(s *Sampler, full bool) []ui.Slot {
 	slots := []ui.Slot{
 		{ID: "application", Name: s.Say("Đơn đề nghị (Mẫu số 18)", "Application (form 18)"),
 			Count: s.Lang.N("paper.originals", 1), Files: []ui.Download{{
-				File: sheet.File{
-					Blob: digest.Digest{1}, Size: 482_113,
-					Name: "don-de-nghi-tro-cap-tho-cung-liet-si-nguyen-van-dat-ban-chup-ngay-20-11-2026.pdf",
-				},
+				Blob: digest.Digest{1}, Size: 482_113,
+				Name: "don-de-nghi-tro-cap-tho-cung-liet-si-nguyen-van-dat-ban-chup-ngay-20-11-2026.pdf",
 				Type: "PDF", URL: "/x/f1",
 			}}},
 		{ID: "mandate", Name: s.Say("Biên bản ủy quyền", "Authorisation"), Count: s.Lang.N("paper.originals", 1),
@@ -88,10 +85,8 @@ func Slots(s *Sampler, full bool) []ui.Slot {
 	}
 	if full {
 		slots[1].Files = []ui.Download{{
-			File: sheet.File{
-				Blob: digest.Digest{2}, Size: 2_400_000,
-				Name: "bien-ban.jpg",
-			},
+			Blob: digest.Digest{2}, Size: 2_400_000,
+			Name: "bien-ban.jpg",
 			Type: "JPEG", URL: "/x/f2",
 		}}
 	}

@@ -45,7 +45,7 @@ func (s *Sampler) Frame(site ui.Site, user string) ui.Frame {
 
 func (s *Sampler) shell() ui.Shell {
 	link := func(label, icon string, n int) ui.RailLink {
-		return ui.RailLink{Count: ui.Count{Label: s.Lang.T(label), URL: "/x/" + label, N: n}, Icon: icon}
+		return ui.RailLink{Label: s.Lang.T(label), URL: "/x/" + label, N: n, Icon: icon}
 	}
 	links := []ui.RailLink{link("nav.counter", "in", 0), link("today.title", "person", 16), link("nav.list", "list", 0)}
 	links[1].Here = true

@@ -72,11 +72,10 @@ func (p *Provider) Client(t testing.TB, provider ereceipt.Provider) *einvoice.Cl
 		}
 		return path
 	}
-	return &einvoice.Client{Transport: p, Settings: einvoice.Settings{
+	return &einvoice.Client{Transport: p,
 		Provider: provider, URL: "http://127.0.0.1", User: User, Secret: secret("user", Password), Admin: Admin,
 		AdminSecret: secret("admin", AdminPassword), Form: Form, Series: "26" + Letters,
-		Portal: "https://bienlai.example.vn",
-	}}
+		Portal: "https://bienlai.example.vn"}
 }
 
 // Fail gives the next orders these faults, one each.
