@@ -2,7 +2,6 @@ package page_test
 
 import (
 	"bytes"
-	"compress/gzip"
 	"fmt"
 	"maps"
 	"path/filepath"
@@ -14,6 +13,7 @@ import (
 
 	"golang.org/x/net/html"
 
+	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
 	"motcua/node/page/sample"
 )
@@ -51,7 +51,7 @@ func render(t testing.TB) map[string]string {
 
 // TestSamplesKeepThePromise checks what the package promises of every page.
 func TestSamplesKeepThePromise(t *testing.T) {
-	pages, style := render(t), gzipped(t, css)
+	pages, style := render(t), len(site.ZippedBest(css))
 	for name, src := range pages {
 		for _, fault := range inspect(src) {
 			t.Errorf("%s: %s", name, fault)
@@ -59,7 +59,7 @@ func TestSamplesKeepThePromise(t *testing.T) {
 		if !strings.Contains(src, `<html lang="`+name[:2]+`">`) {
 			t.Errorf("%s: wrong lang", name)
 		}
-		if n := gzipped(t, []byte(src)); n > 14<<10 && !strings.Contains(src, ui.CSS(ui.Desk).Path) {
+		if n := len(site.Zipped([]byte(src))); n > 14<<10 && !strings.Contains(src, ui.CSS(ui.Desk).Path) {
 			t.Errorf("%s: %d bytes as it is sent, at most 14 KB on the portal", name, n)
 		} else if n += style; n > 50<<10 {
 			t.Errorf("%s: %d bytes with the style sheet, at most 50 KB", name, n)
@@ -232,24 +232,14 @@ func inspectText(src string) (faults []string) {
 // css has the rules of both sites.
 var css = ui.CSS(ui.Desk).Bytes
 
-func gzipped(t *testing.T, plain []byte) int {
-	t.Helper()
-	var b bytes.Buffer
-	w := gzip.NewWriter(&b)
-	if _, err := w.Write(plain); err != nil || w.Close() != nil {
-		t.Fatal(err)
-	}
-	return b.Len()
-}
-
 // TestStyleIsSmall holds the weight of the style sheet.
 // The portal is opened over poor lines, some of which compress nothing. The desk is on the office's network.
 func TestStyleIsSmall(t *testing.T) {
 	portal := ui.CSS(ui.Portal).Bytes
-	if n := gzipped(t, portal); n > 10<<10 || len(portal) > 38<<10 {
+	if n := len(site.ZippedBest(portal)); n > 10<<10 || len(portal) > 38<<10 {
 		t.Errorf("the portal's style sheet is %d bytes, %d gzipped; at most 38 KB and 10 KB", len(portal), n)
 	}
-	if n := gzipped(t, css); n > 22<<10 {
+	if n := len(site.ZippedBest(css)); n > 22<<10 {
 		t.Errorf("the desk's style sheet is %d bytes gzipped, at most 22 KB", n)
 	}
 }

@@ -28,6 +28,15 @@ var gzipWriters = sync.Pool{New: func() any { return gzip.NewWriter(nil) }}
 // Zipped compresses b with gzip.
 func Zipped(b []byte) []byte { return zip(b, (*gzip.Writer).Close) }
 
+// ZippedBest is slower than [Zipped], for a file that is compressed once.
+func ZippedBest(b []byte) []byte {
+	var out bytes.Buffer
+	w, _ := gzip.NewWriterLevel(&out, gzip.BestCompression) // the level is valid, and a buffer takes everything
+	w.Write(b)
+	w.Close()
+	return out.Bytes()
+}
+
 func zip(b []byte, end func(*gzip.Writer) error) []byte {
 	out := bytes.NewBuffer(make([]byte, 0, len(b)/2))
 	w := gzipWriters.Get().(*gzip.Writer)

@@ -10,7 +10,7 @@ import (
 
 // serveImmutable serves a file whose address changes with its content, so that browsers may cache it for ever.
 func serveImmutable(s ui.Style, mediaType string) http.HandlerFunc {
-	zipped := sync.OnceValue(func() []byte { return Zipped(s.Bytes) }) // at the first request, and not at the start
+	zipped := sync.OnceValue(func() []byte { return ZippedBest(s.Bytes) }) // at the first request, and not at the start
 	return func(w http.ResponseWriter, r *http.Request) {
 		body, h := s.Bytes, w.Header()
 		h.Set("Content-Type", mediaType)
