@@ -105,13 +105,13 @@ func (m *costMeter) reader() string {
 	stack := buffer[:runtime.Stack(buffer[:], false)]
 	has := func(frame string) bool { return bytes.Contains(stack, []byte(frame)) }
 
-	_, label, isJob := bytes.Cut(stack, []byte(`labels:{"job": "`))
+	_, label, isJob := bytes.Cut(stack, []byte("] {job: "))
 	switch {
 	case has("motcua/replication/link.") && !has("motcua/crypto/job.") && !has("net/http."):
 		return "answers to other offices"
 	case isJob:
-		name, _, _ := bytes.Cut(label, []byte(`"`))
-		return string(name)
+		name, _, _ := bytes.Cut(label, []byte("}"))
+		return string(bytes.Trim(name, `"`))
 	case has("net/http.(*conn).serve"), has("testing.tRunner"):
 		m.mu.Lock()
 		defer m.mu.Unlock()

@@ -74,7 +74,6 @@ var pageReadings = map[string]int64{
 func TestCountsOfSixtyDays(t *testing.T) {
 	watch := time.AfterFunc(2*realTime, func() { hang(t.Name() + " does not end") })
 	defer watch.Stop()
-	t.Setenv("GODEBUG", "tracebacklabels=1") // see costMeter.reader
 	inWorld(t, firstDay, func(w *world) {
 		var failed *failure
 		defer func() {
