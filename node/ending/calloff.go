@@ -122,6 +122,9 @@ func (en *Endings) Take(ctx context.Context, from string, m CallOff) (none ledge
 		return none, content.Unreadable(err)
 	}
 	b, err := en.part(ctx, from, m)
+	if errors.Is(err, errHandedOver) {
+		return none, nil
+	}
 	if err != nil {
 		return none, err
 	}
@@ -144,16 +147,22 @@ func (en *Endings) Take(ctx context.Context, from string, m CallOff) (none ledge
 // errOvertook has a message come again later.
 var errOvertook = errors.New("the part that is called off is still on its way here")
 
+// errHandedOver marks the message of an office that has handed its chain over since. Its successor calls the part off.
+var errHandedOver = errors.New("the office that calls off has handed the dossier over")
+
 // part loads the chain that a message calls off, and begins it if nobody has.
 func (en *Endings) part(ctx context.Context, from string, m CallOff) (*ledger.Batch, error) {
-	_, parent, err := en.Ledger.ChainHere(m.Parent)
+	chain, parent, err := en.Ledger.ChainHere(m.Parent)
 	asked, known := ledger.ChildOf(parent, m.Child)
+	isHolder := en.Routes.MayHold(from, parent.Answers(), parent.Code) || en.Routes.MayHold(from, asked.To, parent.Code)
 	switch {
 	case err != nil && !errors.Is(err, store.ErrNotFound):
 		return nil, err
 	case !known:
 		return nil, errOvertook
-	case !en.Routes.MayHold(from, parent.Answers(), parent.Code) && !en.Routes.MayHold(from, asked.To, parent.Code):
+	case !isHolder && ledger.Wrote(chain, from):
+		return nil, errHandedOver
+	case !isHolder:
 		return nil, fmt.Errorf("edition %d does not say that office %s has this dossier", en.Directory.Number(), from)
 	}
 	b := new(ledger.Batch)

@@ -39,6 +39,8 @@ func TestAReportMayReachASuccessorBeforeItsDossier(t *testing.T) { newWalk(t, 61
 
 func TestEvidenceOfAClosedOfficeLeavesOutAnOutdatedPart(t *testing.T) { newWalk(t, 611370).play() }
 
+func TestACallOffMayArriveAfterItsSenderHasHandedOver(t *testing.T) { newWalk(t, 118834).play() }
+
 func (w *walk) play() {
 	for turn, closing := 0, w.IntN(80); turn < 50; turn++ {
 		if turn == closing {
