@@ -11,6 +11,11 @@ import (
 // MaxShares is how many shares a secret is split into at most.
 const MaxShares = 50
 
+// scalars is used for its field of scalars alone. Sharing in it rests on no problem that a quantum computer solves.
+//
+//lint:ignore SA1019 released shares are its scalars
+var scalars = group.Ristretto255
+
 // deal draws a secret and makes n shares, any k of which give it back; share i is that at x = i+1. Secret and shares
 // are scalars of ristretto255 (RFC 9496): 252 bits in 32 bytes.
 func deal(n, k int) (secret []byte, ys [][]byte, err error) {
@@ -18,7 +23,7 @@ func deal(n, k int) (secret []byte, ys [][]byte, err error) {
 		return nil, nil, fmt.Errorf("split into %d shares of which %d open: want at least 2, and at most %d shares",
 			n, k, MaxShares)
 	}
-	drawn := group.Ristretto255.RandomScalar(rand.Reader)
+	drawn := scalars.RandomScalar(rand.Reader)
 	for _, share := range secretsharing.New(rand.Reader, uint(k-1), drawn).Share(uint(n)) {
 		y, err := share.Value.MarshalBinary()
 		if err != nil {
@@ -35,7 +40,7 @@ func combine(format uint8, xs []byte, ys [][]byte) ([]byte, error) {
 	if format == 1 {
 		return combineBytes(xs, ys), nil
 	}
-	g, shares := group.Ristretto255, make([]secretsharing.Share, len(xs))
+	g, shares := scalars, make([]secretsharing.Share, len(xs))
 	for i, x := range xs {
 		shares[i] = secretsharing.Share{ID: g.NewScalar().SetUint64(uint64(x)), Value: g.NewScalar()}
 		if shares[i].Value.UnmarshalBinary(ys[i]) != nil {
