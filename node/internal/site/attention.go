@@ -23,14 +23,7 @@ type attention func(*Request, directory.Account) ([]ui.Count, error)
 func (m *Menu) Attend(rank int, count attention) func(*Request, directory.Account) (ui.Count, error) {
 	key := new(int)
 	once := func(c *Request, a directory.Account) ([]ui.Count, error) {
-		if lines, counted := c.R.Context().Value(key).([]ui.Count); counted {
-			return lines, nil
-		}
-		lines, err := count(c, a)
-		if err == nil {
-			c.R = c.R.WithContext(context.WithValue(c.R.Context(), key, lines))
-		}
-		return lines, err
+		return c.Memo(key, func() ([]ui.Count, error) { return count(c, a) })
 	}
 	m.sources = append(m.sources, rankedAttention{rank, once})
 	sorting.SortStableFunc(m.sources, func(a, b rankedAttention) int { return a.rank - b.rank })
@@ -75,4 +68,17 @@ func (m *Menu) filters(c *Request, a directory.Account, entries []ui.Count) (out
 // Counted returns a line of the work list: so many wait at a path. The key names its label.
 func (c *Request) Counted(path, key string, n int) ui.Count {
 	return ui.Count{Label: c.Lang.T(key), URL: c.Base() + path, N: n}
+}
+
+// Memo returns what read returns, and reads only once for all parts of a page that name the same key.
+func (c *Request) Memo[T any](key any, read func() (T, error)) (T, error) {
+	if known, ok := c.R.Context().Value(key).(T); ok {
+		return known, nil
+	}
+
+	value, err := read()
+	if err == nil {
+		c.R = c.R.WithContext(context.WithValue(c.R.Context(), key, value))
+	}
+	return value, err
 }

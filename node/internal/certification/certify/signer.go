@@ -40,7 +40,9 @@ func (b *Books) maySignIn(a directory.Account, s Settings, book certbook.Book) b
 
 // MaySign tells whether somebody may sign in one of the books.
 func (b *Books) MaySign(a directory.Account) bool {
-	return slices.ContainsFunc(certbook.Books(), func(book certbook.Book) bool { return b.MaySignIn(a, book) })
+	s, err := b.Settings()
+	return err == nil &&
+		slices.ContainsFunc(certbook.Books(), func(book certbook.Book) bool { return b.maySignIn(a, s, book) })
 }
 
 // MaySignIn tells whether somebody may sign in a book.

@@ -28,7 +28,7 @@ func (h *moneyPages) unclosed(c *site.Request, a directory.Account) ([]ui.Count,
 	}
 
 	leads := h.money.Office.Rights.Leads(a)
-	all, err := h.money.Glance()
+	all, err := c.Memo(money.GlanceKey{}, h.money.Glance)
 	days := map[directory.Date]bool{}
 	line := ui.Count{Label: c.Lang.T("money.unclosed"), Alarm: true}
 	for _, m := range slices.Backward(all) {

@@ -34,7 +34,7 @@ func (p *auditPages) addLine(c *site.Request, a directory.Account, line *ui.Coun
 		return nil
 	}
 
-	open, err := p.money.Glance()
+	open, err := c.Memo(money.GlanceKey{}, p.money.Glance)
 	if err != nil { // the first page opens all the same, without a verdict
 		c.Log.Error("the open matters of money are not known", "err", err)
 		return nil

@@ -13,6 +13,7 @@ import (
 	"motcua/node/internal/records/reconcile"
 	"motcua/node/internal/records/reconcile/finding"
 	"motcua/node/internal/records/selfaudit"
+	"motcua/node/ledger"
 	"motcua/node/office"
 	"motcua/node/store"
 )
@@ -61,6 +62,9 @@ func (s Service) Open(ctx context.Context) (_ []Matter, complete bool, _ error) 
 	return found.sorted(), true, nil
 }
 
+// GlanceKey names the result of [Service.Glance] for the parts of a page that share it.
+type GlanceKey struct{}
+
 // Glance is Open at a bounded cost, for a first page. It reads the first dossiers that the last audit has watched, and
 // the latest that have changed since. So it counts too few where hundreds are open.
 func (s Service) Glance() ([]Matter, error) {
@@ -79,7 +83,9 @@ func (s Service) Glance() ([]Matter, error) {
 				if !finding.ChangedSince(row, watch.At) {
 					return err
 				}
-				chains = append(chains, row.Chain)
+				if bill, err := ledger.RowBill(row); bill != nil || err != nil {
+					chains = append(chains, row.Chain)
+				}
 			}
 			if err != nil || next == "" {
 				return err
