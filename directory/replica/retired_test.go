@@ -6,7 +6,6 @@ import (
 	"path/filepath"
 	"slices"
 	"testing"
-	"time"
 
 	"motcua/crypto/digest"
 	"motcua/crypto/wire"
@@ -85,12 +84,13 @@ func TestANodeKeepsTheVersionsOfItsDossiers(t *testing.T) {
 	dir := t.TempDir()
 	installAll(t, open(t, dir), 1, 2, 3, 4)
 	r, used := open(t, dir), []replica.Use{{Code: retiringCode, Version: 2}}
+	written := must(os.Stat(filepath.Join(dir, "retired", idOf(3).String()))).ModTime()
 
 	for _, c := range []struct {
 		days int
 		want []uint32
 	}{{170, []uint32{1, 2, 3}}, {190, []uint32{1, 2}}} {
-		if err := r.Prune(used, time.Now().AddDate(0, 0, c.days)); err != nil {
+		if err := r.Prune(used, written.AddDate(0, 0, c.days)); err != nil {
 			t.Fatal(err)
 		}
 		got := slices.DeleteFunc([]uint32{1, 2, 3}, func(n uint32) bool { return r.RetiredBytes(idOf(n)) == nil })
