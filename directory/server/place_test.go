@@ -4,6 +4,7 @@ package server_test
 
 import (
 	"net/http"
+	"slices"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -69,6 +70,29 @@ func (n *node) findsAll(to map[string]string) {
 	}
 }
 
+// learnsAddresses waits until a server's own tables have the address of each server that has moved. An office may learn
+// them first: a majority makes its edition, and Raft waits up to ten seconds before it tries a lost follower again.
+func (w *world) learnsAddresses(name string) {
+	w.t.Helper()
+	isStale := func(s server.ServerStatus) bool { return w.at[s.Name] != "" && s.Addr != w.at[s.Name] }
+	deadline := time.Now().Add(15 * time.Second)
+
+	for {
+		status := must[server.Status](w, name, http.MethodGet, "/status", nil)
+		if status.Addr != w.at[name] {
+			w.t.Fatalf("%s is at %s, want %s", name, status.Addr, w.at[name])
+		}
+		if !slices.ContainsFunc(status.Servers, isStale) {
+			return
+		}
+
+		if time.Now().After(deadline) {
+			w.t.Fatalf("the tables of %s say %+v, want %v", name, status.Servers, w.at)
+		}
+		time.Sleep(time.Second)
+	}
+}
+
 // TestServersMove, the only one, one of several, and all at once: the others and the offices find them where they were
 // not before, and what they do goes on.
 func TestServersMove(t *testing.T) {
@@ -93,11 +117,8 @@ func TestServersMove(t *testing.T) {
 				for i, to := range c.moves {
 					w.move(to)
 					office.findsAll(to)
-					for name, addr := range to {
-						s := must[server.Status](w, name, http.MethodGet, "/status", nil)
-						if s.Addr != addr || s.Servers[0].Addr != w.at["dir-1"] && w.at["dir-1"] != "" {
-							t.Errorf("%s is at %s, its tables say %+v", name, s.Addr, s.Servers)
-						}
+					for name := range to {
+						w.learnsAddresses(name)
 						w.write(name, i)
 					}
 				}
