@@ -88,7 +88,7 @@ func TestADeliveryIsTakenBackAndALostLetterIsSentAgain(t *testing.T) {
 	x.hasTold(notice.Returned, 3) // two are of the other letters
 
 	x.clerk.previewsFile("Số hiệu,Trạng thái\nEB000000028VN,Thất lạc\n").recordsFile().sees("có tin mới: 1")
-	x.clerk.get("/vi/desk/return?dossier=" + id)
+	x.clerk.get("/vi/desk/return?dossier=" + id).first(`href="([^"]*/files/[^"]*)"`) // to print it again
 	x.clerk.fill("/came_back", "collector", haiNumber).sees("Đã ghi nhận trả kết quả")
 	x.clerk.get(thePost).sees().omits(firstCode)
 }

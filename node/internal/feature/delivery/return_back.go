@@ -40,6 +40,7 @@ func (r *returning) askCameBack(out *Handover, v view.Dossier) {
 	out.arrange(handingFields(r.Lang, r.filledIn(dossier.AtDesk))[1:], r.page.Problems) // without the tracking number
 	out.Action = r.actionFor(v, "came_back")
 	out.Button = r.Lang.T("act.return_do")
+	out.Files = resultFiles(r.Request, v)
 	out.Rows = append(out.Rows, entitledRow(r.Lang, r.entitled))
 }
 
