@@ -6,14 +6,17 @@ import (
 	"net/http"
 	"net/http/cookiejar"
 	"net/http/httptest"
+	"path"
 	"regexp"
 	"testing"
 	"time"
 
 	"motcua/directory"
 	"motcua/node/internal/base/middleware"
+	"motcua/node/letter"
 	"motcua/node/notice/mailbox"
 	"motcua/node/premises"
+	"motcua/node/text"
 )
 
 // isShutOut checks that a browser has lost the first dossier: its page and its line in the list.
@@ -68,6 +71,34 @@ func TestAVoidSlipOpensNothing(t *testing.T) {
 			p.nodes[commune].browser(t).opensSlip("secret", secret).sees("Giấy chứng tử.pdf")
 		})
 	}
+}
+
+func TestTheDeskAndTheCheckSayThatASlipIsVoid(t *testing.T) {
+	t.Parallel()
+	p, clerk := askedAtCounter(t, nil)
+	n, at := p.nodes[commune], clerk.path
+	returnPage := "/vi/desk/return?dossier=" + path.Base(at)
+	scan := func() string {
+		slip, err := n.Press.Sheet(t.Context(), p.Accounts["xa"], n.roots()[0].Chain, letter.Which{Kind: letter.Receipt})
+		must(t, err)
+		return slip.QR
+	}
+	check := func(scanned string) *browser {
+		b := n.browser(t).get("/vi/verify/sheet")
+		return b.attach(b.form("/sheet"), "", nil, "text", scanned).sees("Đúng do cơ quan cấp")
+	}
+
+	first := scan()
+	check(first).omits("đã bị hủy")
+	clerk.get(returnPage).sees(firstCode).omits("đã bị hủy")
+
+	p.later(time.Minute)
+	clerk.get(at).link("/new_slip").fill("/new_slip", "reason", "Mất giấy").sees()
+	notice := "Giấy hẹn cấp trước " + text.VI.Time(n.Now()) + " đã bị hủy."
+
+	clerk.get(returnPage).sees(notice, "kiểm tra giấy tờ tùy thân")
+	check(first).sees(notice).first(`standing tone-(wait)`)
+	check(scan()).sees(notice).first(`standing tone-(good)`)
 }
 
 func TestTheRightPersonLearnsNothingOfTheWrongOne(t *testing.T) {

@@ -14,7 +14,9 @@ import (
 	"encoding/binary"
 	"slices"
 	"strings"
+	"time"
 
+	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/node/dossier"
 	"motcua/node/ledger"
@@ -61,6 +63,16 @@ func Owner(l *ledger.Ledger, r store.Row) directory.AccountID {
 		return ""
 	}
 	return Holder(chain, &s)
+}
+
+// VoidedAt is when the earlier slips of a dossier were last made void. It is zero if none was, or if this node lacks
+// the dossier's chain.
+func VoidedAt(l *ledger.Ledger, root digest.Digest) time.Time {
+	chain, s, err := l.ChainHere(root)
+	if err != nil || s.SlipFrom == 0 {
+		return time.Time{}
+	}
+	return time.UnixMilli(chain[s.SlipFrom].Event.At)
 }
 
 // Opens tells whether an account or guest is the [Owner] of a row.

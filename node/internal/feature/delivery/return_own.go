@@ -11,6 +11,7 @@ import (
 	"motcua/node/dossier"
 	"motcua/node/internal/casework/party"
 	"motcua/node/internal/casework/registry"
+	"motcua/node/internal/casework/slip"
 	"motcua/node/internal/casework/status"
 	"motcua/node/internal/feature/desk"
 	"motcua/node/internal/feature/payment"
@@ -46,6 +47,11 @@ func (r *returning) chooseOwn(chain digest.Digest) error {
 
 	if next := r.Lang.Continuation(summary); next != "" {
 		out.Warnings = append(out.Warnings, next)
+	}
+
+	if voided := slip.VoidedAt(r.desk.Ledger, chain); !voided.IsZero() {
+		warning := r.Lang.T("slip.void_before", r.Lang.Time(voided)) + " " + r.Lang.T("return.check_identity")
+		out.Warnings = append(out.Warnings, warning)
 	}
 
 	if summary.Phase == status.OnItsWay {

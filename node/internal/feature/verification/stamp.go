@@ -5,11 +5,14 @@ import (
 	"io"
 	"net/url"
 	"strings"
+	"time"
 
 	"motcua/node/internal/base/heavy"
+	"motcua/node/internal/casework/slip"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
 	"motcua/node/ledger"
+	"motcua/node/letter"
 	"motcua/node/pades"
 	"motcua/node/pocket"
 	"motcua/node/press"
@@ -58,19 +61,30 @@ func (h *stampPages) checkDo(c *site.Request) error {
 	}
 
 	told := r.Tell(c.Lang)
-	if code := h.changedTo(r.Claim); code != "" {
-		told.Verdict.Means += " " + c.Lang.T("change.means", code)
+	if r.Claim != nil {
+		h.addLaterEvents(c.Lang, r.Claim, &told.Verdict)
 	}
 	return h.show(c, &told, "", nil)
 }
 
-// changedTo is the code of the dossier that has taken the place of a sheet's, as far as this office knows.
-func (h *stampPages) changedTo(sheet *stamp.Claim) string {
-	if sheet == nil {
-		return ""
-	}
+// addLaterEvents adds to the verdict on a genuine sheet what this office knows of its dossier since: that another has
+// taken its place, or that its slips were made void.
+func (h *stampPages) addLaterEvents(l text.Lang, sheet *stamp.Claim, verdict *text.StateWords) {
 	row, _ := h.ledger.RowByCode("check sheet", sheet.Code, h.ledger.AnswersFor) // the check holds without it
-	return ledger.RowSummary(&row).ChangedTo()
+	if code := ledger.RowSummary(&row).ChangedTo(); code != "" {
+		verdict.Means += " " + l.T("change.means", code)
+	}
+
+	voided := slip.VoidedAt(h.ledger, row.Chain)
+	if voided.IsZero() || sheet.Kind != string(letter.Receipt) {
+		return
+	}
+
+	verdict.Means += " " + l.T("slip.void_before", l.Time(voided))
+	isVoid := sheet.At.Before(voided.Truncate(time.Minute)) // a stamp has no seconds
+	if isVoid && verdict.Tone == text.Good {
+		verdict.Tone = text.Wait
+	}
 }
 
 // Why says why a sheet was not checked; "" for an error that is not the visitor's matter.
