@@ -110,6 +110,10 @@ func (t *turn) checkOneStory() {
 		if !d.isCasework() || v.Accepted.IsZero() || d.changedTo != nil {
 			return
 		}
+		if v.isVoidInPost() != (v.Post == voidInPost) {
+			t.fail("%s has the post at %q, and the results %+v", v.Code, v.Post, v.Results)
+		}
+
 		state := v.label()
 		desk := t.desk(v.at, head).get(v.page()).shows(v.Code).showsDue(d, v)
 		desk.get("/desk/list?view=all&scope=all&procedure=" + d.procedure).shows(v.Code)
@@ -136,6 +140,8 @@ func (v chainView) label() string {
 		return "Kết quả đang chuyển đến nơi trả"
 	case v.Status == dossier.StatusWaiting:
 		return "Đang giải quyết"
+	case v.isVoidInPost():
+		return "Kết quả bị thu hồi"
 	case v.Post == withCarrier:
 		return "Đã gửi qua bưu chính"
 	case v.Post == broughtBack:

@@ -11,7 +11,26 @@ import (
 const mailPage = "/desk/return/post"
 
 // Where a posted result is, as the API names it. It is at none of them once it is delivered.
-const withCarrier, broughtBack, lostInPost = "sent", "came_back", "lost"
+const withCarrier, broughtBack, lostInPost, voidInPost = "sent", "came_back", "lost", "recalled"
+
+// isVoidInPost tells whether a grant was posted, is not delivered, and has had all its results recalled.
+func (v chainView) isVoidInPost() bool {
+	allRecalled := len(v.Results) > 0 && len(v.validResults()) == 0
+	return v.Post != "" && v.Outcome == "approved" && allRecalled
+}
+
+// isWithCarrier tells whether the last news of a posted result is that the carrier has it.
+func (v chainView) isWithCarrier() bool {
+	for _, line := range slices.Backward(v.History) {
+		switch line.Event {
+		case undelivered.event, letterLost.event:
+			return false
+		case "returned", sentAgain.event, stillMailed.event:
+			return true
+		}
+	}
+	return false
+}
 
 // A carrierNews is what became of a posted result.
 type carrierNews struct {
@@ -63,6 +82,10 @@ func (t *turn) followPosted(d *toldDossier) {
 		t.pass("%s is not in the post", v.Code)
 	case broughtBack, lostInPost:
 		news = oneOf(t, sentAgain, stillMailed)
+	case voidInPost:
+		if !v.isWithCarrier() {
+			t.pass("%s has no result to send again", v.Code)
+		}
 	}
 
 	b := t.desk(v.at, clerk).get(mailPage).ok().shows(v.Code)
@@ -91,6 +114,9 @@ func (t *turn) followPosted(d *toldDossier) {
 func (t *turn) checkPosted(d *toldDossier, place string) chainView {
 	time.Sleep(time.Second) // for the portal to hear of it
 	v := t.lookUp(d)
+	if place != "" && v.isVoidInPost() {
+		place = voidInPost
+	}
 	if v.Status != dossier.StatusReturned || v.Post != place {
 		t.fail("%s is %s with the post at %q, want returned and %q: %v", v.Code, v.Status, v.Post, place, v.History)
 	}
