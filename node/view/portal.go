@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"io"
-	"slices"
 	"sync"
 	"time"
 
@@ -113,7 +112,7 @@ func (pt *Portal) MyDossier(ctx context.Context, c premises.Citizen, code string
 			if s.LookLog, err = pt.Looks.WithOwn(s.LookLog, row.Chain); err != nil {
 				return Dossier{}, err
 			}
-			hideFormerPerson(&s)
+			slip.HideFormerPerson(&s)
 		}
 		v := pt.Sheets.View(s)
 		v.Freshness = Freshness{AsOf: s.Written.Time(), Fresh: fresh, Source: FromHolder}
@@ -197,7 +196,7 @@ func (pt *Portal) OwnSheet(row store.Row) (sheet.Sheet, error) {
 			s.Bill = new(unpaid.WithForked(pt.Store, row.Chain, *s.Bill))
 		}
 		hideUnsigned(&s, d)
-		hideFormerPerson(&s)
+		slip.HideFormerPerson(&s)
 		pt.hideUnpaid(&s, d, row)
 		s.Office = sheet.RefTo(row.Root) // it may have been handed over since
 		return s, nil
@@ -220,27 +219,6 @@ func (pt *Portal) OwnSheet(row store.Row) (sheet.Sheet, error) {
 	out := sheet.OfSubmission(row.Chain, s)
 	out.LookLog = looks
 	return out, err
-}
-
-// hideFormerPerson takes out of the applicant's sheet what it said of somebody whom a correction has replaced.
-func hideFormerPerson(s *sheet.Sheet) {
-	from := dossier.OwnFrom(s.Corrections)
-	if from == 0 {
-		return
-	}
-
-	isEarlier := func(c dossier.Correction) bool { return c.Seq < from }
-	s.Corrections = slices.DeleteFunc(slices.Clone(s.Corrections), isEarlier)
-	first := &s.Corrections[0]
-	first.Was = first.Now
-	first.Was.Applicant.Name, first.Was.Applicant.Identity = "***", "***"
-
-	s.LookLog = slices.Clone(s.LookLog)
-	for i, look := range s.LookLog {
-		if look.Purpose == ledger.LookApplicant && look.At < first.At {
-			s.LookLog[i].Name = "***"
-		}
-	}
 }
 
 // copyOf shows the last that is known here of a dossier that another office answers for. The look is recorded here.

@@ -8,10 +8,12 @@ import (
 	"net/http/httptest"
 	"path"
 	"regexp"
+	"slices"
 	"testing"
 	"time"
 
 	"motcua/directory"
+	"motcua/node/dossier"
 	"motcua/node/internal/base/middleware"
 	"motcua/node/letter"
 	"motcua/node/notice/mailbox"
@@ -99,6 +101,12 @@ func TestTheDeskAndTheCheckSayThatASlipIsVoid(t *testing.T) {
 	clerk.get(returnPage).sees(notice, "kiểm tra giấy tờ tùy thân")
 	check(first).sees(notice).first(`standing tone-(wait)`)
 	check(scan()).sees(notice).first(`standing tone-(good)`)
+
+	owner := n.browser(t).opensSlip("secret", secretOnSlip(clerk))
+	if void := owner.linksWith("n=1"); slices.ContainsFunc(void, regexp.MustCompile(`/receipt`).MatchString) {
+		t.Errorf("the void slip is offered: %v", void)
+	}
+	owner.link("/sheets/receipt")
 }
 
 func TestTheRightPersonLearnsNothingOfTheWrongOne(t *testing.T) {
@@ -129,6 +137,47 @@ func TestTheRightPersonLearnsNothingOfTheWrongOne(t *testing.T) {
 			b.get("/vi/dossiers/" + firstCode + file).isRefused(http.StatusNotFound)
 		}
 	}
+}
+
+func TestTheWrongPersonsMessagesAndAddressEndWithTheCorrection(t *testing.T) {
+	t.Parallel()
+	const question, answer, address = "Chuyện riêng của tôi", "Trả lời riêng", "99 Đường Nhầm"
+	const mine = "/vi/dossiers/" + firstCode
+	p, clerk := askedAtCounter(t, nil)
+	at := clerk.path
+	for _, n := range p.nodes {
+		b := n.browser(t).opensSlip("secret", secretOnSlip(clerk)).get(mine + "/messages")
+		b.attach(b.form("/messages"), "", nil, "text", question).sees(question)
+		p.carry()
+	}
+	clerk.attach(clerk.get(at+"/messages").form("/messages"), "", nil, "text", answer).sees(answer)
+	clerk.get(at+"/delivery").fill("/delivery", "method", "post", "address", address).sees()
+	p.carry()
+
+	p.later(time.Minute)
+	clerk.get(at).link("/rectify").enter("name", "Đỗ Thị Khác", "identity", "056191000777", "reason", "Nhầm thẻ").sees()
+	p.carry()
+	p.Report()
+	must(t, p.nodes[commune].Portal.Copies.Update(t.Context()))
+
+	if got := dossier.DeliveryOf(p.nodes[commune].roots()[0]); got.Method != dossier.AtDesk {
+		t.Errorf("delivery = %+v, want the desk", got)
+	}
+	clerk.get("/vi/desk/slips/" + firstCode).sees("Đỗ Thị Khác").omits(address)
+	clerk.get(at+"/messages").sees(question, answer)
+
+	secret := secretOnSlip(clerk)
+	readsNothing := func(portal directory.OfficeCode) *browser {
+		b := p.nodes[portal].browser(t).opensSlip("secret", secret).sees(firstCode).omits(address).omits(answer)
+		b.get("/vi/dossiers").sees().omits("Cơ quan đã nhắn tin")
+		return b.get(mine + "/messages").sees().omits(question).omits(answer)
+	}
+	readsNothing(island)
+	own := readsNothing(commune)
+	p.setLine(commune, false)
+	readsNothing(district)
+
+	own.attach(own.form("/messages"), "", nil, "text", "Câu hỏi của tôi").sees("Câu hỏi của tôi").omits(question)
 }
 
 // foundedEarlier is the directory of a province that release 0.6 has founded.

@@ -12,6 +12,7 @@ import (
 	"motcua/node/dossier"
 	"motcua/node/internal/base/bilingual"
 	"motcua/node/internal/base/sorting"
+	"motcua/node/internal/casework/slip"
 	"motcua/node/internal/records/custody"
 	"motcua/node/internal/records/lifecycle"
 	"motcua/node/ledger"
@@ -130,10 +131,31 @@ func (s *Service) ForApplicant(c premises.Citizen, v view.Dossier) (Thread, erro
 			return o.Message.Kind == act.MessageReceived && (c.Is(o.Account) || o.Chain == v.Chain && !v.Chain.IsZero())
 		}))
 	})
+
+	// This portal may still have what was written to or by a person whom a correction has replaced.
+	replaced := ownSince(&v)
+	t.recorded = slip.HideMessages(t.recorded, replaced)
+	t.sent = slices.DeleteFunc(t.sent, func(o outgoing) bool { return o.Message.At < replaced })
+
 	if t.Closed = t.closedTo(act.MessageReceived, s.Now()); c.May(directory.MaySend) != nil {
 		t.Closed = bilingual.Refusal("mandate", "messages.mandate")
 	}
 	return t, err
+}
+
+// ownSince is the moment from which the messages of a dossier are surely its applicant's. The centre's copy does not
+// say what was corrected, so there any correction counts.
+func ownSince(v *view.Dossier) (since sheet.Millis) {
+	if v.Source != view.FromCentre {
+		return slip.ReplacedAt(&v.Sheet)
+	}
+
+	for _, e := range v.History {
+		if e.Kind == act.Rectified {
+			since = e.At
+		}
+	}
+	return since
 }
 
 // addSent adds those of this node's messages that the thread does not have as recorded, and names the offices.
@@ -181,11 +203,19 @@ func (s *Service) MarkRead(ctx context.Context, c premises.Citizen, t Thread) er
 // this portal nor written since.
 func (s *Service) Unread(c premises.Citizen, of view.Track) (last sheet.Message, unread bool, err error) {
 	code := cmp.Or(of.Alias, of.Code)
-	var chain digest.Digest
+	known := sheet.Sheet{Alias: code, Office: of.Office}
 	if row, err := s.Portal.OwnRow("messages", c, code); err == nil {
-		chain = row.Chain
+		known.Chain = row.Chain
 	}
-	return s.UnreadIn(c, sheet.Sheet{Alias: code, Chain: chain, Office: of.Office})
+
+	last, unread, err = s.UnreadIn(c, known)
+	if err != nil || !unread {
+		return last, unread, err
+	}
+
+	_, root, _ := s.Ledger.ChainHere(known.Chain) // another office's dossier has no chain here
+	known.Corrections, known.Intake = root.Corrections, root.Submission.Intake
+	return last, last.At >= slip.ReplacedAt(&known), nil
 }
 
 // UnreadIn is [Service.Unread] for a dossier that was read. It also serves a portal that gets no copy of the thread.
@@ -196,7 +226,7 @@ func (s *Service) UnreadIn(c premises.Citizen, of sheet.Sheet) (last sheet.Messa
 			kept.Messages = of.Messages
 		}
 		var replied bool
-		last, replied = lastAnswer(kept.Messages)
+		last, replied = lastAnswer(slip.HideMessages(kept.Messages, slip.ReplacedAt(&of)))
 		unread = !last.ID.IsZero() && last.ID != kept.Read && !replied
 		return err
 	})

@@ -13,6 +13,7 @@ import (
 	"bytes"
 	"cmp"
 	"context"
+	"errors"
 	"slices"
 
 	"motcua/crypto/digest"
@@ -103,6 +104,10 @@ func (cs *Corrections) record(ctx context.Context, b *ledger.Batch, by dossier.A
 	if err != nil {
 		return err
 	}
+	if err := cs.dropFormerDelivery(ctx, b, body); err != nil {
+		return err
+	}
+
 	e, err := dossier.Rectify(b.State, by, body)
 	if err != nil {
 		return err
@@ -123,6 +128,26 @@ func (cs *Corrections) record(ctx context.Context, b *ledger.Batch, by dossier.A
 	last := s.Corrections[len(s.Corrections)-1]
 	b.Change.Also(func(t *store.Tx) error { return cs.Books.FollowCorrection(t, s.Chain, last) })
 	return nil
+}
+
+// dropFormerDelivery brings the result back to this desk, if a correction replaces the person who may have chosen
+// another way. It comes before the correction, whose slip names the delivery.
+func (cs *Corrections) dropFormerDelivery(ctx context.Context, b *ledger.Batch, in dossier.Rectified) error {
+	filed := &b.State.Submission
+	chosen := filed.Delivery.At(b.State.Office) != dossier.Delivery{}
+	if !chosen || filed.Intake == nil || !in.ReplacesPerson() {
+		return nil
+	}
+
+	atDesk := dossier.DeliveryChosen{Delivery: dossier.Delivery{Method: dossier.AtDesk}}
+	e, err := dossier.ChooseDelivery(b.State, b.Plan, cs.System(), atDesk)
+	if _, refused := errors.AsType[*dossier.Rule](err); refused { // as after the end; the officer is told to check it
+		return nil
+	}
+	if err != nil {
+		return err
+	}
+	return cs.Acts.Add(ctx, b, e)
 }
 
 // judge returns the correction that an edit comes to, if the dossier and its procedure allow it.

@@ -99,9 +99,13 @@ func letterLinks(c *site.Request, v view.Dossier) (out []ui.Print) {
 // myLetterLinks are the letters of a dossier for its applicant. A portal knows them from the history alone.
 func myLetterLinks(c *site.Request, code string, v view.Dossier) (out []ui.Print) {
 	var all []letter.Letter
+	var lastVoid letter.Letter // among the receipts
 	for _, e := range v.History {
 		if e.Child && e.Kind == act.StopAsked {
 			continue
+		}
+		if e.Kind == act.SlipRenewed {
+			lastVoid, _ = letter.Find(all, letter.Receipt, 0)
 		}
 		for _, k := range letter.KindsOf(e.Kind, e.Outcome, e.Cause) {
 			if last, _ := letter.Find(all, k, 0); k != letter.Rectified || len(all) > 0 {
@@ -113,6 +117,9 @@ func myLetterLinks(c *site.Request, code string, v view.Dossier) (out []ui.Print
 	for _, l := range withoutPlainRejection(v, all) {
 		if dossier.OwnFrom(v.Corrections) > 0 && l.At.Before(premises.Millis(v.Corrections[0].At)) {
 			continue // it was written to another person
+		}
+		if l.Kind == letter.Receipt && l.N <= lastVoid.N {
+			continue
 		}
 		label, _ := letterLabel(c, all, l)
 		address := c.Base() + "/dossiers/" + url.PathEscape(code) + "/sheets/" + string(l.Kind)

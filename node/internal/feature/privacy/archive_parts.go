@@ -65,6 +65,9 @@ func (a *archive) addContent(n int, d personal.Dossier, out *dossierData) {
 		})
 	}
 	for _, m := range v.Messages {
+		if m.Name == "" { // it was a former person's
+			continue
+		}
 		out.Messages = append(out.Messages, actData{
 			At: personal.Moment(m.At), What: a.Act(m.Kind), By: m.Name, Office: a.office(m.Office.Code), Text: m.Text,
 			Files: files.add(m.Files, noWarning),
