@@ -44,7 +44,7 @@ func TestAResultIsReadyOnceItsSheetIsConfirmed(t *testing.T) {
 
 	b.get("/vi/desk").sees("Chờ ký tay")
 	b.get("/vi/desk/list?view=return").sees("Chờ ký tay")
-	b.get(at).sees(unsignedSays).omits("Người nộp thấy")
+	b.get(at).sees(unsignedSays).omits("Trang tra cứu ghi")
 	b.link("/by-hand?").sees("7-QĐ-UBND").fill(handPile).says("Đánh dấu những văn bản")
 	hai.get(handDossier).sees("Đã có quyết định").omits("7-QĐ-UBND")
 	hai.get("/vi/dossiers").sees("Đang giải quyết")

@@ -2,8 +2,11 @@ package web
 
 import (
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
+
+	"motcua/directory"
 )
 
 var filledButton = regexp.MustCompile(`<button>|class="button"`)
@@ -57,6 +60,23 @@ func TestARefusalDoesNotWaitForItsFee(t *testing.T) {
 	p.carry()
 	citizen.get(mine).isHeaded(notGranted)
 	citizen.get("/vi/dossiers").sees(notGranted)
+}
+
+func TestAGrantWhoseFeeIsNotSetCallsNobody(t *testing.T) {
+	t.Parallel()
+	const unset = "Cơ quan chưa xác định phí"
+	p := newProvince(t)
+	p.staff("xa", commune)
+	p.full.Procedures = slices.Clone(p.full.Procedures)
+	i := slices.IndexFunc(p.full.Procedures, func(x directory.Procedure) bool { return x.Code == "2.000635" })
+	p.full.Procedures[i].Fees = []directory.Fee{{Name: directory.Text{VI: "Lệ phí"}, ByRule: true}}
+
+	desk, citizen := p.nodes[commune].officer(t, "xa"), p.nodes[commune].registered(t, "hai.nguyen")
+	desk.get("/vi/desk/submissions/" + fileCopies(t, citizen)).fill("/accept").sees()
+	decidesOwing(p, desk, "outcome", "approved")
+
+	citizen.get("/vi/dossiers/" + firstCode).isHeaded("Đã được chấp thuận").sees(unset).omits("đến nhận")
+	citizen.get("/vi/dossiers").sees(unset).omits("Nhận kết quả")
 }
 
 func TestTrackingReadsTheSameForAGrantAndARefusal(t *testing.T) {

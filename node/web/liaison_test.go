@@ -45,7 +45,7 @@ func TestLiaisonPagesOfAConsultation(t *testing.T) {
 	chain, err := digest.Parse(path.Base(at))
 	must(t, err)
 	xa := p.nodes[commune].officer(t, "xa").get("/vi/desk/dossiers/" + dossier.ChildID(chain, 0).String())
-	xa.omits("Người nộp thấy").omits("Hạn trả 07/12/2026").sees("Hạn xử lý 07/12/2026")
+	xa.omits("Trang tra cứu ghi").omits("Hạn trả 07/12/2026").sees("Hạn xử lý 07/12/2026")
 	doesAct(xa.sees("đề nghị cho ý kiến", "Có lấn hẻm?"), "/receive")
 	doesWithFile(xa, "/opine", "verdict", "2", "reason", "Lấn 0,5 m").sees("Không đồng ý")
 	p.carry()

@@ -12,6 +12,8 @@ import (
 const (
 	firstNumber = "EB000000014VN"
 	datedHeads  = "Số hiệu bưu gửi,Ngày,Trạng thái\n"
+
+	askTheOffice = "Hãy hỏi cơ quan xem có cần nộp hồ sơ mới không"
 )
 
 // previewsFile sends a carrier's file from the page of the post.
@@ -148,12 +150,35 @@ func TestAResultThatIsRecalledInThePostIsMarked(t *testing.T) {
 	x.passes()
 
 	x.clerk.get(thePost).sees("đã bị thu hồi")
-	x.firstPage().sees("thu hồi").omits("chuyển đến địa chỉ")
+	x.firstPage().sees("Bản gửi qua bưu chính không còn giá trị", askTheOffice).omits("chuyển đến địa chỉ")
 	tracker := x.nodes[commune].browser(t).get("/vi/track")
 	tracker.post("/vi/track", "code", firstCode, "last", haiNumber[8:]).sees("thu hồi").omits("Đã gửi qua bưu chính")
 
 	x.clerk.fill("/news", "outcome-"+id, "came_back").sees("Đã lưu").omits(firstCode)
 	x.clerk.get(thePost+"/correct?dossier="+id).fill("/news", "outcome-"+id, "again").says("thu hồi").omits("Đã lưu")
+}
+
+func TestARecalledResultThatIsDeliveredStaysRecalled(t *testing.T) {
+	t.Parallel()
+	x, id := numbered(t)
+	doesAct(x.signer.get(x.firstPart), "/recall", "reason", "Cấp nhầm").sees()
+	x.passes()
+	x.clerk.get(thePost).fill("/news", "outcome-"+id, "delivered").sees("Đã lưu")
+
+	x.firstPage().sees("Kết quả bị thu hồi", askTheOffice).omits("<h2>Đã trả kết quả")
+	x.clerk.get("/vi/desk/return?dossier=" + id).sees("Kết quả bị thu hồi")
+}
+
+func TestTheLossOfAnUnknownNumberIsNotRecordedUnasked(t *testing.T) {
+	t.Parallel()
+	x, id := numbered(t)
+
+	x.clerk.previewsFile("Mã hồ sơ,Số hiệu,Trạng thái\n" + firstCode + ",EB000000028VN,Thất lạc\n").sees("khác số đã ghi")
+	x.clerk.recordsFile()
+	x.firstPage().sees(firstNumber).omits("thất lạc")
+
+	x.clerk.get(thePost).fill("/news", "outcome-"+id, "lost").sees("Đã lưu")
+	x.clerk.get("/vi/desk/dossiers/" + id).sees("Trao tại quầy hoặc gửi lại")
 }
 
 func TestOnlyWhoMayReturnResultsRecordsThePost(t *testing.T) {

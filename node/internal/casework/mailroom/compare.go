@@ -169,6 +169,9 @@ func changeOf(i *Item, lines []Line) Change {
 	}
 
 	c.To = to
+	if c.Doubt == otherNumber && to.Failed() { // it may tell of an earlier attempt whose number was never recorded
+		c.Holds = false
+	}
 	if doubt, holds := c.judge(from, wayBack); doubt != "" {
 		c.Doubt = doubt
 		c.Holds = c.Holds && holds

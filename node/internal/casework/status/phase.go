@@ -114,7 +114,7 @@ var postWords = map[Post]Words{
 	InThePost: said("state.in_the_post", "info"),
 	CameBack:  said("state.came_back", "wait"),
 	Lost:      said("state.lost", "wait"),
-	PostVoid:  {"state.recalled", "post.void", "state.recalled.do", "bad"},
+	PostVoid:  {"state.recalled", "post.void", "state.recalled.ask", "bad"},
 }
 
 // row is that of a phase. One that a later version has written reads as in progress, and its words say so.

@@ -323,9 +323,9 @@ func arrivalLead(x *desk.ActRequest, key string) string {
 }
 
 // paperNews tells an office that has signed a result by hand, or holds one, where the original must go. It also
-// says where to go on with a result that the post has brought back.
+// says where to go on with a result that the post has brought back or lost.
 func (h *deliveryPages) paperNews(c *site.Request, v view.Dossier) []string {
-	if v.Summary().Post == status.CameBack {
+	if post := v.Summary().Post; post == status.CameBack || post == status.Lost {
 		return []string{c.Lang.T("post.at_desk")}
 	}
 

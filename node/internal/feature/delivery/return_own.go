@@ -45,6 +45,13 @@ func (r *returning) chooseOwn(chain digest.Digest) error {
 	}
 	r.entitled = party.Entitled(filed)
 
+	if desk.IsRecalled(v) {
+		out.Tag = ui.PhaseTag(r.Lang, status.Recalled)
+	}
+	if v.Bill != nil {
+		out.Owed = payment.BillTag(r.Lang, *v.Bill).Label
+	}
+
 	if next := r.Lang.Continuation(summary); next != "" {
 		out.Warnings = append(out.Warnings, next)
 	}
@@ -122,9 +129,6 @@ func (r *returning) askReturn(out *Handover, v view.Dossier, k act.Kind) {
 	}
 	out.Rows = append(out.Rows, cameBackRows(r.Request, v)...)
 	out.Rows = append(out.Rows, entitledRow(r.Lang, r.entitled))
-	if v.Bill != nil {
-		out.Owed = payment.BillTag(r.Lang, *v.Bill).Label
-	}
 }
 
 // actionFor is the address to which the form of a handing over is posted.

@@ -10,7 +10,6 @@ import (
 	"motcua/node/internal/casework/replacement"
 	"motcua/node/internal/casework/status"
 	"motcua/node/internal/feature/desk"
-	"motcua/node/internal/feature/payment"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
 	"motcua/node/internal/ui/present"
@@ -65,9 +64,6 @@ func (r *returning) askReplacement(out *Handover, v view.Dossier) error {
 	out.Files = resultFiles(r.Request, v)
 	out.Rows = append(out.Rows, entitledRow(r.Lang, r.entitled))
 	out.Warnings = append(out.Warnings, r.Lang.T("replacement.old_is_void"))
-	if v.Bill != nil {
-		out.Owed = payment.BillTag(r.Lang, *v.Bill).Label
-	}
 	return nil
 }
 

@@ -173,15 +173,15 @@ func (h *DossierPages) Page(c *site.Request, a directory.Account, v view.Dossier
 	if v.AwaitsSignature() {
 		out.Team.State = ui.Tag{} // beside it, the bar's tag would read as what the applicant sees
 	}
-	if isRecalled(v) {
+	if IsRecalled(v) {
 		out.Bar.Tag = ui.PhaseTag(c.Lang, status.Recalled)
 		out.Team.State = ui.Tag{}
 	}
 	return out, err
 }
 
-// isRecalled tells whether a finished dossier has no valid result left, also after its return.
-func isRecalled(v view.Dossier) bool {
+// IsRecalled tells whether a finished dossier has no valid result left, also after its return.
+func IsRecalled(v view.Dossier) bool {
 	for _, r := range v.Results {
 		if r.Amended.At == 0 {
 			return false

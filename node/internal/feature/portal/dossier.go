@@ -10,12 +10,14 @@ import (
 	"motcua/node/dossier"
 	"motcua/node/internal/casework/headline"
 	"motcua/node/internal/casework/status"
+	"motcua/node/internal/casework/unpaid"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
 	"motcua/node/internal/ui/present"
 	"motcua/node/letter"
 	"motcua/node/premises"
 	"motcua/node/sheet"
+	"motcua/node/text"
 	"motcua/node/view"
 )
 
@@ -149,13 +151,20 @@ func (h *myPages) fillCard(c *site.Request, v view.Dossier, out *Dossier) {
 		if summary.Phase == status.Ready && wish.Method == dossier.AtDesk {
 			out.Desk = c.Lookup.Contacts(c, sheet.RefTo(cmp.Or(wish.Desk, string(v.Office.Code))))
 		}
+		if summary.Phase == status.Ready && unpaid.OfSheet(&v.Sheet).Unset { // its words say to fetch the result
+			out.Standing.Means, out.Standing.Do = "", ""
+		}
 	case headline.NotGranted:
 		if summary.Post == "" {
 			out.Standing.Label, out.Standing.Means, out.Standing.Do = "", "", ""
 		}
 	case headline.Recalled:
-		if summary.Phase.Ended() {
-			out.Standing.Means, out.Standing.Do = "", ""
+		if !summary.Phase.Ended() {
+			break
+		}
+		out.Desk = c.Lookup.Contacts(c, v.Office)
+		if summary.Post != status.PostVoid { // its words say that the result was handed over
+			out.Standing = text.StateWords{Do: c.Lang.T("state.recalled.ask")}
 		}
 	}
 

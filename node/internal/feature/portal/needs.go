@@ -13,6 +13,7 @@ import (
 	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/casework/headline"
 	"motcua/node/internal/casework/status"
+	"motcua/node/internal/casework/unpaid"
 	"motcua/node/internal/feature/search"
 	"motcua/node/internal/records/retention"
 	"motcua/node/internal/site"
@@ -214,11 +215,15 @@ func (h *myPages) resultNeed(c *site.Request, who premises.Citizen, v view.Dossi
 		return n
 	}
 
+	if n.Detail = unpaid.Explain(c.Lang, &v.Sheet); n.Detail != "" {
+		return n
+	}
+
 	n.Button = c.Lang.T("need.collect")
 	switch wish := v.Delivery.Wished(v.Applicant, v.Intake); {
 	case v.Chain.IsZero(): // only its state is known
 	case wish.Method == dossier.ByPost:
-		n.Detail = c.Lang.T("told.by_post")
+		n.Button, n.Detail = c.Lang.T("need.open"), c.Lang.T("told.by_post")
 	case wish.Method == dossier.AtDesk:
 		desk := cmp.Or(directory.OfficeCode(wish.Desk), v.Office.Code)
 		n.Detail = c.Lang.T("told.collect_at", c.Lookup.OfficeName(c, desk))
