@@ -150,7 +150,8 @@ func (v visitor) follows() {
 	code := v.code()
 	v.does("Xem ở Trường Sa")
 	v.isAt(tour.Island)
-	v.sees(tour.Playing(tour.Citizen).Name, code)
+	v.sees(tour.Playing(tour.Citizen).Name)
+	v.journey.again(v.browser, v.eval("location.href"), code) // on a slow machine the list asks for a reload
 	stranger := v.person()
 	stranger.open(v.eval("location.href"))
 	stranger.sees("Mật khẩu")
