@@ -70,8 +70,8 @@ func (n *node) findsAll(to map[string]string) {
 	}
 }
 
-// learnsAddresses waits until a server's own tables have the address of each server that has moved. An office may learn
-// them first: a majority makes its edition, and Raft waits up to ten seconds before it tries a lost follower again.
+// learnsAddresses waits until a server's own tables have the address of each server that has moved. An office may
+// learn them first: a majority makes its edition, and Raft waits up to ten seconds to try a lost follower again.
 func (w *world) learnsAddresses(name string) {
 	w.t.Helper()
 	isStale := func(s server.ServerStatus) bool { return w.at[s.Name] != "" && s.Addr != w.at[s.Name] }

@@ -180,7 +180,8 @@ func TestWarningsAboutAResultStayUntilItIsReplaced(t *testing.T) {
 	b.attach(b.get(at+"/correct").form("/correct"), "qd.pdf", pdf, "reason", "Sai").sees()
 	warns(0)
 	b.get(at).sees("Trang tra cứu ghi")
-	b.get(at+"/recall").fill("/recall", "reason", "Cấp nhầm").get(at).sees("Kết quả bị thu hồi").omits("Trang tra cứu ghi")
+	b.get(at+"/recall").fill("/recall", "reason", "Cấp nhầm")
+	b.get(at).sees("Kết quả bị thu hồi").omits("Trang tra cứu ghi")
 }
 
 func TestTheFirstNumberOfAYearWarnsOfAJump(t *testing.T) {
