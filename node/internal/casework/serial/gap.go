@@ -17,6 +17,10 @@ const (
 	quietPace      = 20 * time.Minute
 )
 
+// widestAgain bounds what a gap adds each time that it is left again. A lost machine has skipped the time before its
+// own start only once, and a few times a year's numbers would pass [MaxNumber].
+const widestAgain = 10_000
+
 // Gap is how many numbers any series of a year skips, if nobody can say what it gave between two times. Losses is 0
 // for a mere [store.Doubt], and otherwise that of [ledger.GapsAfterLoss].
 func Gap(year int, since, until time.Time, losses uint32) uint32 {
@@ -35,7 +39,9 @@ func Gap(year int, since, until time.Time, losses uint32) uint32 {
 		numbers += float64(min(next.Sub(at), until.Sub(at))) / float64(pace)
 		at = next
 	}
-	return max(losses, 1) * uint32(numbers)
+
+	once := uint32(numbers)
+	return once + (max(losses, 1)-1)*min(once, widestAgain)
 }
 
 // withinYear moves a time that lies before a year to its beginning.

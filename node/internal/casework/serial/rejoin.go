@@ -10,6 +10,7 @@ import (
 )
 
 // Rejoin is the [lifecycle.Rejoin] of a book's places. A series goes on behind the numbers of both sides.
+// A book that only the backup has comes with what it knew of losses, or its gap would span the whole year.
 func (b Book[T]) Rejoin(t *store.Tx, v store.Versions) (bool, error) {
 	entries, counts, losses := b.Places()
 	switch {
@@ -22,10 +23,13 @@ func (b Book[T]) Rejoin(t *store.Tx, v store.Versions) (bool, error) {
 		if v.Both {
 			theirs = theirs.joined(ours)
 		}
-		if t.InheritedFrom() == "" {
+		begun, errBegun := b.Begun(t)
+		if begun && t.InheritedFrom() == "" {
 			theirs.Allowed = ours.Allowed
 		}
-		return true, errors.Join(errOurs, err, b.counts().Put(t, v.Row.Name, theirs))
+		return true, errors.Join(errOurs, errBegun, err, b.counts().Put(t, v.Row.Name, theirs))
+	case v.Place == losses && v.Ours == nil && v.Theirs != nil:
+		return true, v.Take()
 	}
 	return v.Place == losses && t.InheritedFrom() == "", nil
 }

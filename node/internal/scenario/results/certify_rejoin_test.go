@@ -4,6 +4,7 @@ import (
 	"errors"
 	"testing"
 
+	"motcua/node/internal/certification/certbook"
 	"motcua/node/internal/records/lifecycle"
 	"motcua/node/office/officetest"
 	"motcua/node/store"
@@ -57,5 +58,28 @@ func TestARegainedStrikeIsNoConflictWithTheBackup(t *testing.T) {
 		}))
 		equal(t, "a conflict", conflicts, refundsToo)
 		equal(t, "fee", officetest.MustOf(w.books().Entry(ctx, w.chair, e.Ref)).Fee, wantFee)
+	}
+}
+
+// The paper book ended at 40, and the backup has number 41. A minute was lost, not the whole year.
+func TestABookThatOnlyTheBackupHasSkipsTheLostTime(t *testing.T) {
+	for _, openedAfterALoss := range []bool{false, true} {
+		w := newWard(t)
+		o := &auditedOffice{Node: w.Node, t: t}
+		later := o.forgets(func() {
+			if openedAfterALoss {
+				must(t, o.Auditor.FoundOld(t.Context()))
+			}
+			w.open(certbook.Copies, 40).certify(w.copyOf("Học bạ"))
+		})
+
+		must(t, o.Auditor.FoundOld(t.Context()))
+		equal(t, "conflicts", len(o.takes(later)), 0)
+
+		s := of(w.books().Standing(w.books().Current(certbook.Copies)))
+		equal(t, "last", s.Last, 41)
+		if gap := s.Safe - s.Last; gap < 200 || gap > 4*202 {
+			t.Errorf("opened after a loss %v: gap = %d, want that of a minute", openedAfterALoss, gap)
+		}
 	}
 }

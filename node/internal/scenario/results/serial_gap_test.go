@@ -122,6 +122,8 @@ func TestTheGapFollowsTheManual(t *testing.T) {
 		"Saturday night to Monday":  {at(9, 17), at(11, 7), 0, 20 + 38*3},
 		"a lost hour":               {at(4, 9), at(4, 10), 1, 320},
 		"the same hour, lost twice": {at(4, 9), at(4, 10), 4, 1280},
+		"a whole year":              {at(1, 0), at(366, 0), 1, 392_690},
+		"the same, lost twice":      {at(1, 0), at(366, 0), 4, 392_690 + 30_000},
 		"last year does not count":  {at(-5, 9), at(1, 2), 1, 206},
 	} {
 		if got := serial.Gap(2027, c.since, c.until, c.losses); got != c.want {
