@@ -214,8 +214,9 @@ func TestABrowserRemembersWhatTheDiskHasLost(t *testing.T) {
 		kept.Value, kept.Path = strings.Replace(kept.Value, "2026-copies-1", "2026-copies-2", 1), "/"
 		b.client.Jar.SetCookies(at, []*http.Cookie{kept})
 	}
-	b.get(certifyPath).enter(paper...).sees("một quầy đã thấy số 2").enter("copies-last",
-		"2").enter().sees("Bản sao: số 03")
+	b.get(certifyPath).enter(paper...).sees("một quầy đã thấy số 2")
+	b.enter("copies-last", "1").says("số cuối không thể nhỏ hơn")
+	b.enter("copies-last", "2").enter().sees("Bản sao: số 03")
 	b.get(certifyPath + "/books").sees("Đã cấp; nội dung bị mất")
 }
 

@@ -225,6 +225,11 @@ func (s *screen) askDoubts() {
 			s.Need(true, prefix+"last", "certify.need_last")
 			continue
 		}
+
+		// Who leads the office may overrule a counter on the book's own page, but not in passing.
+		if seen := standing.Seen.Number; len(faults) == 0 && nextAfter(standing, answer) <= seen {
+			faults = ui.FaultAt(s.Lang, prefix+"last", "certify.below_seen", seen)
+		}
 		if s.Faults = append(s.Faults, faults...); len(faults) == 0 {
 			s.Note(ui.Tag{Label: s.Lang.T("certify.next_is", certbook.Digits(nextAfter(standing, answer))), Tone: text.Good})
 		}
