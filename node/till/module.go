@@ -128,6 +128,7 @@ func (tl *Till) tables() []lifecycle.Table {
 		{
 			Place:   lifecycle.Book(setups),
 			Parts:   []store.Place{lifecycle.Book(ownRates), store.SettingPlace(accountsName)},
+			Rejoin:  rejoin,
 			Title:   settings,
 			Owner:   lifecycle.Office,
 			Persons: lifecycle.Staff,

@@ -21,6 +21,13 @@ func rejoin(t *store.Tx, v store.Versions) (bool, error) {
 			ours.Last = max(ours.Last, theirs.Last)
 			return counts.Put(t, v.Row.Name, ours)
 		})
+	case lifecycle.Book(setups): // telling the last number saves the setup too, which is no change of it
+		var same bool
+		_, err := lifecycle.Combine(v, func(ours, theirs Setup) error {
+			same = ours.Issuer == theirs.Issuer && ours.Provider == theirs.Provider && ours.Since == theirs.Since
+			return nil
+		})
+		return same, err
 	case lifecycle.Book(gaps):
 		return lifecycle.Combine(v, func(ours, theirs Gap) error {
 			ours.Last = max(ours.Last, theirs.Last)

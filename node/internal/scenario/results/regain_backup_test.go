@@ -215,6 +215,19 @@ func TestALateBackupNamesItsConflicts(t *testing.T) {
 	}
 }
 
+func TestTellingTheLastReceiptOnBothDisksIsNoConflict(t *testing.T) {
+	for letters, want := range map[string]int{"AA": 0, "AB": 1} {
+		o, issuer := newOffice(t), officetest.Issuer()
+		later := o.forgets(func() { must(t, o.Till.SetIssuerAs(t.Context(), "Lan", issuer, new(uint32(7)))) })
+
+		issuer.Letters = letters
+		must(t, o.Till.SetIssuerAs(t.Context(), "Vinh", issuer, new(uint32(8))))
+		if conflicts := o.takes(later); len(conflicts) != want {
+			t.Errorf("letters %s: conflicts = %q, want %d", letters, conflicts, want)
+		}
+	}
+}
+
 func TestALateBackupNamesWhatBothDisksHaveReported(t *testing.T) {
 	o := newOffice(t)
 	o.serves("Bốn")
