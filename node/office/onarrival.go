@@ -94,6 +94,11 @@ func (ar *Arrivals) beginOnArrival(
 	return c, err
 }
 
+// receiptGate holds a receipt back while the backup may show that it was acted on.
+type receiptGate interface {
+	AwaitReceipt(ctx context.Context, signed time.Time)
+}
+
 // delivered starts the clock of the dossier that a receipt acknowledges, if it waits for that. It comes before the
 // receipt is stored: after a crash in between, the parcel is sent again and gets the same receipt.
 func (ar *Arrivals) delivered(ctx context.Context, v replication.Receipt) error {
@@ -108,6 +113,10 @@ func (ar *Arrivals) delivered(ctx context.Context, v replication.Receipt) error 
 	if err != nil || row.Code == "" || row.Due != 0 {
 		return ledger.UnlessNotFound(err)
 	}
+	if r, ok := ar.Regainer.(receiptGate); ok {
+		r.AwaitReceipt(ctx, time.Unix(v.At, 0))
+	}
+
 	defer ar.Post.Giver.Wake() // an office that has closed kept the dossier for this
 	return ledger.UnlessDamaged(ar.startClock(ctx, row.Chain, v.At))
 }

@@ -116,6 +116,33 @@ func (rg *Regainer) AdmitTransfer(ctx context.Context) error {
 	return nil
 }
 
+// AwaitReceipt lets the backup target answer before the office acts on a receipt from before its start. An old disk
+// may have acted on it already, and nobody else knows that.
+func (rg *Regainer) AwaitReceipt(ctx context.Context, signed time.Time) {
+	if !signed.Before(rg.started) {
+		return
+	}
+
+	ctx, cancel := context.WithDeadline(ctx, rg.round.receiptsWaitUntil())
+	defer cancel()
+	for ctx.Err() == nil {
+		if doubts, err := rg.Auditor.doubts(); err != nil || !doubts {
+			return
+		}
+		premises.Wait(ctx, takeAgain)
+	}
+}
+
+// receiptsWaitUntil has the receipts of a minute share one wait, for an office that is offline gets them in bundles.
+func (r *round) receiptsWaitUntil() time.Time {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	if time.Since(r.waited) > time.Minute {
+		r.waited = time.Now()
+	}
+	return r.waited.Add(regainLonger)
+}
+
 // CatchUp takes a chain back if another office has told that it keeps more of it.
 func (rg *Regainer) CatchUp(ctx context.Context, chain digest.Digest) error {
 	k, behind := rg.round.keptElsewhere(chain)

@@ -33,7 +33,8 @@ type Regainer struct {
 	Arrivals arrivals
 	Post     committer
 
-	round round
+	round   round
+	started time.Time
 }
 
 // arrivals takes in a submission.
@@ -53,7 +54,7 @@ func NewRegainer(
 ) Regainer {
 	return Regainer{
 		Premises: here, Auditor: a, Ledger: l, Watches: w, Peers: peers, Offices: offices, Arrivals: in, Post: post,
-		round: newRound(offices != nil),
+		round: newRound(offices != nil), started: here.Now(),
 	}
 }
 

@@ -26,6 +26,7 @@ type round struct {
 	begun  *int64                      // since when the memory may have had a hole at the start, Unix milliseconds
 	lost   bool                        // something was lost, and everybody is asked
 	lostAt time.Time                   // when that was last found
+	waited time.Time                   // when old receipts last began to wait for the backup
 	left   map[replication.Name]int64  // since when they may know more than this office, Unix milliseconds
 	near   []replication.Name          // whom this office deals with
 	told   map[replication.Name]bool   // who has told everything since the start
