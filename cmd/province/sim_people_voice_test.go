@@ -156,7 +156,7 @@ func (t *turn) checkMessages() {
 		}
 		v := t.lookUp(m.dossier)
 		thread := t.callAPI(v.at, "/dossiers/"+v.ID+"/messages", nil).body
-		if n := strings.Count(thread, m.words); n != 1 {
+		if n := strings.Count(thread, m.words); n > 1 || n == 0 && !t.isPastResending(m.told) {
 			t.fail("%s has %q %d times: %s", m.dossier.name(), m.words, n, thread)
 		}
 	}

@@ -117,7 +117,7 @@ func (s *Service) actOf(a directory.Account, p directory.Procedure) dossier.Act 
 // write completes a message, signs it, and records or sends it.
 func (s *Service) write(ctx context.Context, t Thread, m dossier.Message, d Draft, by dossier.Act) (err error) {
 	m.Version, m.Code, m.Chain, m.Office = 1, t.code, t.chain, string(s.Code)
-	m.Text, m.At, m.After = input.Text(d.Text), s.Now().UnixMilli(), t.lastFrom(s.Code)
+	m.Text, m.At, m.After = input.Text(d.Text), s.Now().UnixMilli(), t.lastFrom(s.Code, s.Now())
 	if why := cmp.Or(t.Closed, t.against(m)); why != nil {
 		return why
 	}

@@ -121,10 +121,11 @@ func stateAt(all []sheet.Message, place int) State {
 	return Answered
 }
 
-// lastFrom is the ID of the last message that an office has signed, zero for none.
-func (t Thread) lastFrom(office directory.OfficeCode) (id digest.Digest) {
+// lastFrom is the ID of the last message that an office has signed lately, zero for none. The next must not wait for
+// an older one: if the root has lost that, nobody may have it to send again.
+func (t Thread) lastFrom(office directory.OfficeCode, now time.Time) (id digest.Digest) {
 	for _, m := range t.all() {
-		if m.Office.Code == office {
+		if m.Office.Code == office && now.Sub(time.UnixMilli(int64(m.At))) < patience {
 			id = m.ID
 		}
 	}

@@ -100,3 +100,16 @@ func TestAMessageThatOvertakesAnotherWaitsForIt(t *testing.T) {
 	k.settle()
 	k.reads(k.atDesk(root), "Một:unanswered, Hai:unanswered, Ba:unanswered")
 }
+
+// An office that is restored to last year's data never gets last year's message again.
+func TestAMessageDoesNotWaitForOneOfLongAgo(t *testing.T) {
+	k := talkUnderWay(t)
+	ot.Must(t, k.ask(portal, "Một"))
+	k.Now = k.Now.AddDate(0, 0, 31)
+	ot.Must(t, k.ask(portal, "Hai"))
+
+	from, to := k.Offices[portal], k.Offices[root]
+	waiting := replicationtest.Waiting(t, from.Post.Outbox(), replication.Name(root), 100)
+	k.Deliver(from, to, waiting[len(waiting)-1])
+	k.reads(k.atDesk(root), "Hai:unanswered")
+}
