@@ -38,7 +38,14 @@ var advice = directory.Text{VI: "In ra.", EN: "Print it."}
 func declare(n *ot.Node) {
 	books := lifecycle.DossierCache(lifecycle.Book(entries), lifecycle.Dossier(lifecycle.ByName))
 	books.Parts = []store.Place{lifecycle.Book(scans)}
-	books.Merger = lifecycle.ReadOnly
+	books.Merger = lifecycle.ReadOnly.OnArrival(func(t *store.Tx, _ store.Place, name string) error {
+		office := t.InheritedFrom()
+		isKept := custody.Of(n.Premises, directory.OfficeCode(office)).Keeper() == n.Code
+		if withdrawn, _, _ := store.Withdrawn.Get(t.Inherited(""), office); withdrawn && isKept {
+			n.Province.T.Errorf("row %q arrives in books that read as empty", name)
+		}
+		return nil
+	})
 	joined := lifecycle.Cache(lifecycle.Book(deaths))
 	joined.Merger = lifecycle.Joined("trial", func(t *store.Tx, r store.Row) ([]string, []dossier.Attachment, error) {
 		if !r.Chain.IsZero() {
@@ -261,6 +268,18 @@ func TestBooksFollowClosingsAndUndos(t *testing.T) {
 	p.Merge(xa, moi)
 	wantRows(heir, xa, entries, want)
 	wantWhole(heir, true)
+}
+
+func TestAKeptCopyIsShownBeforeItsDossiersComeAgain(t *testing.T) {
+	p, _, heir := withBooks(t, numbered(3))
+	p.Merge(xa, moi)
+	p.Cut[xa] = true
+	p.UndoMerger(xa)
+	wantRows(heir, xa, entries, nil)
+
+	p.CloseOffices(map[directory.OfficeCode]directory.OfficeCode{xa: moi})
+	ot.MustOf(heir.Taker.Ready(t.Context(), string(xa), true))
+	wantRows(heir, xa, entries, numbered(3))
 }
 
 func TestAKeeperThatHasLostTheRecordsGetsThemAgain(t *testing.T) {

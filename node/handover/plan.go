@@ -27,8 +27,10 @@ func (tk *Taker) Ready(ctx context.Context, from string, _ bool) (uint64, error)
 	if err := tk.takesOverFrom(from); err != nil {
 		return 0, directory.Errorf("hand over", directory.Conflict, "%v", err)
 	}
-	err := tk.Reach.Consult(ctx, tk.AskDirectory)
-	return tk.Directory.Number(), err
+	if err := tk.Reach.Consult(ctx, tk.AskDirectory); err != nil {
+		return 0, err
+	}
+	return tk.Directory.Number(), tk.Store.Update(ctx, tk.showKeptBooks)
 }
 
 // planned tells whether a plan closes this office.

@@ -34,6 +34,10 @@ func (tk *Taker) takeRows(sender directory.OfficeCode, p page) (func(*store.Tx) 
 		if errors.Is(err, errPageArrived) && !slices.ContainsFunc(p.Rows, row.isDeletion) {
 			err = nil
 		}
+		if err == nil { // a table reads its books when a row arrives
+			_, err = followUndo(tk.Premises, t, p.Header.Office)
+		}
+
 		for i := 0; err == nil && i < len(p.Rows); i++ {
 			r := p.Rows[i]
 			if r.isDeletion() {

@@ -56,6 +56,15 @@ func followUndo(here *premises.Premises, t *store.Tx, office directory.OfficeCod
 	return withdrawn, store.Withdrawn.Put(t, string(office), withdrawn)
 }
 
+// showKeptBooks shows the withdrawn books that this office keeps again. It comes before their dossiers arrive, because
+// the status of a certification follows from its entries.
+func (tk *Taker) showKeptBooks(t *store.Tx) error {
+	return store.Withdrawn.Each(t, "", "", func(office string, _ bool) (bool, error) {
+		_, err := followUndo(tk.Premises, t, directory.OfficeCode(office))
+		return true, err
+	})
+}
+
 // isUndone tells whether this office has ceased to keep an office's books. An edition from before the closing, as on
 // an old disk, does not name the keeper either. But its term is earlier than that in which the books came.
 func isUndone(here *premises.Premises, t *store.Tx, office directory.OfficeCode) (bool, error) {
