@@ -93,7 +93,7 @@ func (w patient) Write(b []byte) (n int, err error) {
 func (a *archive) write(part int) error {
 	v := a.survey
 	a.data = data{
-		Format: 1, Made: v.At, MadeAt: a.here, Part: part, Parts: v.Parts(), Name: v.Name, ByNumber: v.Identity != "",
+		Format: 1, Made: v.At, MadeAt: a.here, Part: part, Parts: v.Parts(), Name: v.Name, ByNumber: v.ByNumber,
 		NotAnswered: append([]personal.Gap{}, v.Gaps...), NoDirectory: v.NoDirectory, Missing: []string{},
 		Unfound: v.Unfound, InPart: v.InPart,
 		Offices: []officeData{}, Dossiers: []dossierData{}, Complaints: []complaintData{}, Mandates: []mandateData{},

@@ -29,7 +29,7 @@ type data struct {
 	InPart []directory.OfficeCode `json:"answered_in_part,omitempty"`
 
 	Name string `json:"name"`
-	// ByNumber tells whether records were sought by the identity number too.
+	// ByNumber tells whether every office that answered has sought by the identity number too.
 	ByNumber   bool            `json:"sought_by_number"`
 	Account    *accountData    `json:"account,omitempty"`
 	Offices    []officeData    `json:"offices"`

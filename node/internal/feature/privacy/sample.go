@@ -53,7 +53,7 @@ func sampleSurvey(now personal.Moment, schedule retention.Schedule) personal.Sur
 	feedback := &complaint.Case{Code: "PA-H32.22327-7K2M-9QXD-4B8N"}
 	return personal.Survey{
 		Name: a.Name, Identity: a.Identity, Account: a,
-		At: now, Asked: 78,
+		At: now, Asked: 78, ByNumber: true,
 		Gaps: []personal.Gap{{Office: "C", Why: personal.Unreachable, Codes: []string{"H32.22693-260914-0002"}}},
 		Dossiers: []personal.Dossier{
 			line("H32.22327-250310-0041", dossier.StatusReturned, personal.ByNumber,

@@ -94,6 +94,8 @@ func (w wording) gaps(v personal.Survey) (out []ui.Way) {
 	}
 	if v.Identity == "" {
 		warn(w.T("rights.unproved"))
+	} else if !v.ByNumber {
+		warn(w.T("rights.number_waits"))
 	}
 	for _, h := range v.Holdings {
 		if h.Cut {

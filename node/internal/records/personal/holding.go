@@ -42,6 +42,8 @@ type Holding struct {
 	Namesakes int `cbor:"12,keyasint,omitempty"`
 	// Predecessors are the closed offices whose books this one inherits, and whether those have all arrived.
 	Predecessors map[directory.OfficeCode]bool `cbor:"13,keyasint,omitempty"`
+	// AccountOnly says that it has sought by no identity number: it got none, or none on which it may rely.
+	AccountOnly bool `cbor:"617,keyasint,omitempty"`
 }
 
 // MaxListed bounds each list of one office.
@@ -165,6 +167,7 @@ func (s *Service) holding(ctx context.Context, from string, who Subject) (Holdin
 	if err != nil {
 		return Holding{}, err
 	}
+	x.AccountOnly = who.WithScope && who.Identity == ""
 	if who.WithGoesOn {
 		x.addCertificationStates()
 	}

@@ -73,6 +73,8 @@ type Subject struct {
 	WithGoesOn bool `cbor:"614,keyasint,omitempty"`
 	// WithSummary says that it also reads [Line.Exact]. Release 0.5 refuses it.
 	WithSummary bool `cbor:"616,keyasint,omitempty"`
+	// WithScope says that it also reads [Holding.AccountOnly]. Release 0.6 refuses it.
+	WithScope bool `cbor:"617,keyasint,omitempty"`
 }
 
 // AtDesk tells whether a clerk asks.

@@ -34,6 +34,9 @@ type Survey struct {
 	NoDirectory bool
 	// InPart are the offices whose version searches only some of their tables.
 	InPart []directory.OfficeCode
+	// ByNumber says that all who answered have sought by the identity number. A proof does not count everywhere at
+	// once: see [directory.Account.SeenAt].
+	ByNumber bool
 }
 
 // Complete tells whether everybody has answered in full.
@@ -118,6 +121,8 @@ func (s *Service) Survey(ctx context.Context, p Person) (Survey, error) {
 		})
 	}
 	asking.Wait()
+
+	v.ByNumber = p.Identity != "" && !slices.ContainsFunc(holdings, func(h Holding) bool { return h.AccountOnly })
 	arrived := booksArrived(holdings)
 	for i, office := range offices {
 		holdings[i].Office = office
@@ -149,10 +154,10 @@ func (s *Service) Survey(ctx context.Context, p Person) (Survey, error) {
 func (s *Service) askHolding(
 	ctx context.Context, office directory.OfficeCode, who Subject,
 ) (h Holding, inPart bool, err error) {
-	who.WithSummary, who.WithGoesOn, who.AllTables = true, true, true
+	who.WithScope, who.WithSummary, who.WithGoesOn, who.AllTables = true, true, true, true
 	h, err = ask(ctx, s, office, HeldTopic, who, s.holding)
 
-	for _, newest := range []*bool{&who.WithSummary, &who.WithGoesOn, &who.AllTables} {
+	for _, newest := range []*bool{&who.WithScope, &who.WithSummary, &who.WithGoesOn, &who.AllTables} {
 		if directory.CodeOf(err) != directory.Newer {
 			break
 		}

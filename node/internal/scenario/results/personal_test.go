@@ -21,6 +21,7 @@ import (
 	. "motcua/node/office/officetest"
 	"motcua/node/peer"
 	"motcua/node/premises"
+	"motcua/node/session"
 	"motcua/node/sheet"
 	"motcua/node/store"
 	"motcua/replication"
@@ -127,6 +128,24 @@ func TestANumberOpensOnlyWithItsCard(t *testing.T) {
 	if len(v.Dossiers) > 0 || v.Holdings[i].OtherName != 2 || v.Holdings[i].Entries != nil {
 		t.Errorf("under another name: %+v", v)
 	}
+}
+
+func TestASurveySaysThatAnOfficeCannotRelyOnTheNumber(t *testing.T) {
+	p := connect(NewProvince(t))
+	c, portal := p.Citizen("anh"), &p.Offices[Island].Personal
+	p.DemandVouchers()
+	signedIn := session.Session{Account: c.ID, Office: Island, Issued: p.Now.Unix()}
+	ctx := client.WithVoucher(t.Context(), p.Voucher(signedIn))
+
+	c.Proofs.Identity = directory.ByDesk
+	c.Proofs.NumberWait = directory.Wait{Office: Island, Until: p.Now.Add(time.Hour).Unix()}
+	p.Accounts[c.Login] = c.Account
+	v := MustOf(portal.Survey(ctx, personal.Own(c)))
+	equal(t, "gaps", len(v.Gaps), 0)
+	equal(t, "by number during the wait", v.ByNumber, false)
+
+	p.Now = p.Now.Add(time.Hour)
+	equal(t, "by number after it", MustOf(portal.Survey(ctx, personal.Own(c))).ByNumber, true)
 }
 
 func TestNobodyGetsAnothersParticulars(t *testing.T) {
