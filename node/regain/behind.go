@@ -105,29 +105,28 @@ var errBackupFirst = errors.New("this office first fetches its later work from t
 // AdmitTransfer fails while a transfer may be one that the backup has taken already: taken again, it would fork the
 // chain. Its sender tries again.
 func (rg *Regainer) AdmitTransfer(ctx context.Context) error {
-	for begun := time.Now(); rg.round.lostWithin(transferWait); time.Sleep(takeAgain) {
-		if doubts, err := rg.Auditor.doubts(); err != nil || !doubts {
-			return err
-		}
-		if ctx.Err() != nil || time.Since(begun) > regainLonger {
-			return errBackupFirst
-		}
+	if !rg.round.lostWithin(transferWait) {
+		return nil
 	}
-	return nil
+	return rg.awaitEndOfDoubt(ctx, time.Now().Add(regainLonger))
 }
 
 // AwaitReceipt lets the backup target answer before the office acts on a receipt from before its start. An old disk
 // may have acted on it already, and nobody else knows that.
 func (rg *Regainer) AwaitReceipt(ctx context.Context, signed time.Time) {
-	if !signed.Before(rg.started) {
-		return
+	if signed.Before(rg.started) {
+		_ = rg.awaitEndOfDoubt(ctx, rg.round.receiptsWaitUntil()) // an office without its target works on
 	}
+}
 
-	ctx, cancel := context.WithDeadline(ctx, rg.round.receiptsWaitUntil())
-	defer cancel()
-	for ctx.Err() == nil {
+// awaitEndOfDoubt fails with errBackupFirst unless the backup target has answered by a time.
+func (rg *Regainer) awaitEndOfDoubt(ctx context.Context, until time.Time) error {
+	for {
 		if doubts, err := rg.Auditor.doubts(); err != nil || !doubts {
-			return
+			return err
+		}
+		if ctx.Err() != nil || !time.Now().Before(until) {
+			return errBackupFirst
 		}
 		premises.Wait(ctx, takeAgain)
 	}

@@ -12,6 +12,7 @@ import (
 	"motcua/node/office/officetest"
 	"motcua/node/peer"
 	"motcua/node/regain"
+	"motcua/node/store"
 	"motcua/replication"
 )
 
@@ -43,6 +44,31 @@ func inVirtualTime(t *testing.T, f func(t *testing.T, p *officetest.Province)) {
 func settled() {
 	time.Sleep(time.Minute)
 	synctest.Wait()
+}
+
+func TestOldReceiptsShareOneWaitForTheBackup(t *testing.T) {
+	inVirtualTime(t, func(t *testing.T, p *officetest.Province) {
+		n := p.Offices[xa]
+		rises(n, backup(n))
+		settled()
+		must(t, n.Store.Update(t.Context(), store.Doubt{Gap: 1}.Put))
+		wantWait := func(what string, signed time.Time, want time.Duration) {
+			begin := time.Now()
+			n.Regainer.AwaitReceipt(t.Context(), signed)
+			if got := time.Since(begin); got != want {
+				t.Errorf("%s waits %v, want %v", what, got, want)
+			}
+		}
+
+		old := p.Now.Add(-time.Hour)
+		wantWait("a receipt from after the start", p.Now.Add(time.Hour), 0)
+		wantWait("an old receipt", old, regain.RegainLonger)
+		wantWait("the next of its bundle", old, 0)
+
+		settled()
+		must(t, n.Regainer.Auditor.EndDoubt(t.Context()))
+		wantWait("an old receipt once the target has answered", old, 0)
+	})
 }
 
 // TestALateAnswer: the only office that knows more needs 9 seconds for an answer. Where the line is up, an act waits
