@@ -66,9 +66,12 @@ func TestOneVisitIsOneScreen(t *testing.T) {
 	p, b := certifying(t)
 	n := p.nodes[commune]
 	b.holds("was-focus", "identity").enter("identity", haiCard).holds("name", "Nguyễn Văn Hải", "was-focus", "p1-paper")
-	b.enter("p1-paper", "1", "p1-pages", "2", "p1-copies", "3", "p2-paper", "Học bạ", "p2-pages", "10", "p2-copies", "1")
-	b.holds("p1-paper", "Thẻ căn cước", "signer", "id-vinh", "was-focus", "copies-last").sees("số cuối cùng của sổ giấy")
-	b.enter("copies-last", "7.430", "p3-paper", "9", "p3-copies", "1", "p3-kind", "signature").sees("cấp tiếp từ số 7431")
+	b.enter("p1-paper", "1", "p1-pages", "2", "p1-copies", "3",
+		"p2-paper", "Học bạ", "p2-pages", "10", "p2-copies", "1")
+	b.holds("p1-paper", "Thẻ căn cước", "signer", "id-vinh", "was-focus", "copies-last").
+		sees("số cuối cùng của sổ giấy")
+	b.enter("copies-last", "7.430", "p3-paper", "9", "p3-copies", "1", "p3-kind", "signature").
+		sees("cấp tiếp từ số 7431")
 	b.enter("signatures-last", "0").stays().sees("Giấy 1: 12.000", "Giấy 2: 12.000", "34.000")
 	sent := *b.last()
 	b.send(sent, "", nil).send(sent, "", nil).sees("Bản sao: số 7431, 7432", "Chữ ký, điểm chỉ: số 01", "Đã thu 24.000")
@@ -116,8 +119,9 @@ func TestAStoppedDossierAsksForItsNumbersToBeStruckOut(t *testing.T) {
 	p.opensBooks()
 	n, lan, ctx := p.nodes[commune], p.Accounts["lan"], t.Context()
 	s, err := n.Reception.Receive(ctx, lan, counter.Visit{
-		Procedure: "2.000815", Applicant: dossier.Applicant{Name: "Lê Ba"}, Intake: dossier.Intake{Channel: dossier.Postal},
-		Fee: till.Choice{Pages: 1, Copies: 1},
+		Procedure: "2.000815", Applicant: dossier.Applicant{Name: "Lê Ba"},
+		Intake: dossier.Intake{Channel: dossier.Postal},
+		Fee:    till.Choice{Pages: 1, Copies: 1},
 	}, "")
 	must(t, err)
 	page := "/vi/desk/dossiers/" + s.Chain.String()
@@ -152,7 +156,8 @@ func TestAnEstateIsReceivedPostedAndCertified(t *testing.T) {
 	p, b := certifying(t)
 	p.opensBooks()
 	b.link("/certify/deed").enter("kind", "division", "paper", "Văn bản phân chia di sản", "sheets", "2", "pages", "3",
-		"copies", "4", "a1-identity", haiCard, "a2-identity", sauCard, "a2-way", "fingerprint", "property", "Sổ tiết kiệm")
+		"copies", "4", "a1-identity", haiCard, "a2-identity", sauCard, "a2-way", "fingerprint",
+		"property", "Sổ tiết kiệm")
 	b.enter("deceased", "Nguyễn Văn Một", "outcome", "later", "posted", "true").holds("posted-to",
 		"10/12/2026").enter().sees("Đã tiếp nhận")
 	page := "/vi/desk/dossiers/" + p.nodes[commune].roots()[0].Chain.String()
@@ -171,7 +176,8 @@ func TestTheHeadNamesSignersAndTranslators(t *testing.T) {
 	t.Parallel()
 	p, b := certifying(t)
 	p.opensBooks()
-	b.get(certifyPath+"/settings").sees("Chưa nhập").link("/signers/id-vinh").enter("title", "Chủ tịch").sees("Chủ tịch")
+	b.get(certifyPath+"/settings").sees("Chưa nhập").link("/signers/id-vinh").
+		enter("title", "Chủ tịch").sees("Chủ tịch")
 	b.link("/translator").enter("name", "Lê Văn Ba", "identity", baCard).says("quyết định phê duyệt")
 	b.enter("languages", "tiếng anh; NGA", "basis", "5/QĐ-STP").sees("Anh, Nga")
 	b.get(certifyPath).enter("name", "John Smith", "p1-paper", "7", "p1-copies", "1", "p1-kind", "translation")
@@ -196,7 +202,8 @@ func TestTheReleasedFormsUseTheBooks(t *testing.T) {
 	b.get(counterPath + "/copies").enter(append(copies, "p1-book", "7431")...).enter().sees(firstCode)
 	b.enter(append(copies, "p1-book", "7431")...).enter().says("Số 7431 đã được cấp")
 	books := p.nodes[commune].Reception.Books
-	must(t, books.GoOn(t.Context(), p.Accounts["lan"], certify.GoOn{Series: books.Current(certbook.Copies), Last: 7431}))
+	onPaper := certify.GoOn{Series: books.Current(certbook.Copies), Last: 7431}
+	must(t, books.GoOn(t.Context(), p.Accounts["lan"], onPaper))
 	b.enter("p1-book", "").sees("Số chứng thực 7432 quyển số 01/2026-SCT/BS")
 	if b.get(counterPath + "/copies"); b.last().values.Get("procedure") == "2.000815" {
 		t.Error("there are two screens for a book that is kept here")

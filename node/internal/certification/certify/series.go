@@ -46,6 +46,9 @@ type Standing struct {
 	Closing *certbook.Closing // nil while it is open
 }
 
+// Disproves tells whether a counter has seen a number after the one that is said to be the last.
+func (s Standing) Disproves(last uint32) bool { return last < s.Seen.Number }
+
 func standing(t *store.Tx, s certbook.Series) (Standing, error) {
 	c, _, errCover := covers.Get(t, s.String())
 	_, isOpen, errOpen := opened.Get(t, string(s.Book))
@@ -135,7 +138,7 @@ func (b *Books) GoOn(ctx context.Context, actor directory.Account, in GoOn) erro
 			return refusal(RuleNumber, "outgoing.stale")
 		case in.Unknown && s.Doubt == Lost:
 			in.Last = s.Safe
-		case in.Last < s.Seen.Number && !leads:
+		case s.Disproves(in.Last) && !leads:
 			return refusal(RuleNumber, "certify.below_seen", s.Seen.Number)
 		}
 		return b.goOn(t, s, in, actor.Name)

@@ -227,8 +227,8 @@ func (s *screen) askDoubts() {
 		}
 
 		// Who leads the office may overrule a counter on the book's own page, but not in passing.
-		if seen := standing.Seen.Number; len(faults) == 0 && nextAfter(standing, answer) <= seen {
-			faults = ui.FaultAt(s.Lang, prefix+"last", "certify.below_seen", seen)
+		if len(faults) == 0 && !answer.Unknown && standing.Disproves(answer.Last) {
+			faults = ui.FaultAt(s.Lang, prefix+"last", "certify.below_seen", standing.Seen.Number)
 		}
 		if s.Faults = append(s.Faults, faults...); len(faults) == 0 {
 			s.Note(ui.Tag{Label: s.Lang.T("certify.next_is", certbook.Digits(nextAfter(standing, answer))), Tone: text.Good})
