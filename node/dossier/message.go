@@ -29,7 +29,7 @@ type Message struct {
 	Name    string              `cbor:"8,keyasint"`           // of who wrote it; an agent's has the mandate's code
 	Text    string              `cbor:"9,keyasint,omitempty"`
 	Files   []Attachment        `cbor:"10,keyasint,omitempty"`
-	// After is the ID of the message that the same node signed lately before it. That one is recorded first.
+	// After is the ID of the same node's previous message, which is recorded first. It is zero if that one is old.
 	After digest.Digest `cbor:"11,keyasint,omitzero"`
 	// Seen is how many messages of the chain the officer had before their eyes. It answers only those.
 	Seen uint16 `cbor:"12,keyasint,omitempty"`

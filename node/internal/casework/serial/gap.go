@@ -17,8 +17,8 @@ const (
 	quietPace      = 20 * time.Minute
 )
 
-// widestAgain bounds what a gap adds each time that it is left again. A lost machine has skipped the time before its
-// own start only once, and a few times a year's numbers would pass [MaxNumber].
+// widestAgain is the most that each further loss adds to a gap. Without a bound, a few losses of a whole year would
+// take a series past [MaxNumber].
 const widestAgain = 10_000
 
 // Gap is how many numbers any series of a year skips, if nobody can say what it gave between two times. Losses is 0
