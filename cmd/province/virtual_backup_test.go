@@ -75,8 +75,14 @@ func (w *world) startOffline(m *machine) {
 	w.heal(m.name)
 }
 
-// keepIdentity moves the file by which a node tells its folder from a copy, and removes the rest.
+// keepIdentity moves the file by which a node tells its folder from a copy, and removes the rest. The file gets the
+// copy's content, for a store that was fetched from the backup since has another key.
 func keepIdentity(from, to string) error {
 	key := filepath.Join("store", "store.key")
-	return errors.Join(os.Rename(filepath.Join(from, key), filepath.Join(to, key)), os.RemoveAll(from))
+	secret, err := os.ReadFile(filepath.Join(to, key))
+	if err != nil {
+		return err
+	}
+	return errors.Join(os.WriteFile(filepath.Join(from, key), secret, 0o600),
+		os.Rename(filepath.Join(from, key), filepath.Join(to, key)), os.RemoveAll(from))
 }
