@@ -1,6 +1,7 @@
 package province_test
 
 import (
+	"cmp"
 	"fmt"
 	"regexp"
 	"slices"
@@ -28,7 +29,7 @@ type toldTransfer struct {
 	credit   *bankCredit // nil unless that money has arrived
 }
 
-// noteTransfers follows the bookings of one action, whose refunds come first.
+// noteTransfers follows the bookings of one action, whose refunds come first. Only the first may leave a rest.
 func (t *turn) noteTransfers(added []*booking) {
 	var replaced *booking
 	for _, x := range added {
@@ -37,7 +38,7 @@ func (t *turn) noteTransfers(added []*booking) {
 			continue
 		case x.sum < 0:
 			x.transfer = t.paymentOf(x).transfer
-			replaced = x
+			replaced = cmp.Or(replaced, x)
 		case replaced != nil && x.sum <= -replaced.sum:
 			x.transfer = replaced.transfer
 		default:
