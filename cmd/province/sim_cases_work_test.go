@@ -61,8 +61,14 @@ func (t *turn) workOn(d *toldDossier, steps int, until ...dossier.Status) chainV
 		if steps == 0 || root.Status.Ended() || slices.Contains(until, root.Status) {
 			return root
 		}
+		advance := func(v chainView) {
+			c := t.openCase(d, v, oneOf(t, head, deputy))
+			if until == nil || !slices.Contains(until, t.lookUp(d).Status) { // a report may have arrived meanwhile
+				c.advance()
+			}
+		}
 		advanced := slices.ContainsFunc(t.chainsOf(root), func(v chainView) bool {
-			return !v.Status.Ended() && t.try(func() { t.openCase(d, v, oneOf(t, head, deputy)).advance() })
+			return !v.Status.Ended() && t.try(func() { advance(v) })
 		})
 		if !advanced {
 			t.pass("%s waits", d.name())
