@@ -68,6 +68,23 @@ func (g *Giver) listSomeEnded(t *store.Tx) (done bool, err error) {
 	return v.Listed, errors.Join(err, lifecycle.PutSetting(t, orderName, v))
 }
 
+// keepEnded takes back [Giver.listEnded] at an office that is open after all. So unpaid fees are asked for again.
+func (g *Giver) keepEnded(ctx context.Context) (err error) {
+	for done := g.HasClosed(); !done && err == nil; {
+		err = g.Store.Update(ctx, func(t *store.Tx) (err error) { done, err = g.keepSomeEnded(t); return err })
+	}
+	return err
+}
+
+func (g *Giver) keepSomeEnded(t *store.Tx) (done bool, err error) {
+	rows, next, err := t.Rows().ByBucket(string(ledger.BucketEnded), "", view.MaxPage)
+	for _, r := range rows {
+		unlist := func(r *store.Row) { r.Bucket = string(ledger.BucketNone) }
+		err = errors.Join(err, g.Ledger.Relist(t, r.Chain, unlist))
+	}
+	return next == "", err
+}
+
 // giveEnded hands over a chain that has ended. Its row changes now, so that the successor hears of it when it asks
 // what it has lost.
 func (g *Giver) giveEnded(ctx context.Context, to string, row store.Row) error {

@@ -104,6 +104,9 @@ func (g *Giver) giveIfClosed(ctx context.Context) error {
 	f, _ := g.Directory.Office(g.Code)
 	// An old edition may have told of a closing that was cancelled.
 	if listed := v.After != "" || v.Listed; listed && !g.HasClosed() || v.To != "" && reopened(f, g.Today()) {
+		if err := g.keepEnded(ctx); err != nil {
+			return err
+		}
 		return dropOrder(ctx, g.Store, reopened(f, g.Today()))
 	}
 	if err != nil || !g.HasClosed() {

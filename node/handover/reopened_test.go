@@ -37,6 +37,25 @@ func TestADossierKeepsAWriterWhenAClosingIsCorrected(t *testing.T) {
 	p.SameEverywhere(h.State.Chain)
 }
 
+func TestAnEndedDossierStaysWhenItsOfficeWasNeverClosed(t *testing.T) {
+	p := officetest.NewProvince(t)
+	_, code, _ := p.Returned()
+	n := p.Offices[xa]
+	p.Cut[xa] = true
+	closeByPlan(p)
+	_ = n.Giver.GiveAll(t.Context()) // the successor does not answer
+	bucket := func() string { return officetest.MustOf(n.Ledger.Load("test", n.ChainOf(code))).Row.Bucket }
+	if got := bucket(); got != "ended" {
+		t.Fatalf("list while the office is closed = %q, want ended", got)
+	}
+
+	p.Closed = nil
+	must(t, n.Giver.GiveAll(t.Context()))
+	if got := bucket(); got != "" {
+		t.Errorf("list after the closing was cancelled = %q, want none", got)
+	}
+}
+
 // keepers are the offices whose lists say that they answer for a chain.
 func keepers(p *officetest.Province, chain digest.Digest) (all []directory.OfficeCode) {
 	for code, n := range p.Offices {
