@@ -118,7 +118,7 @@ func (t *turn) askDueDate() {
 	t.checkSlip(d, v)
 }
 
-// checkSlip wants the first due date on the printed receipt, unless the dossier had yet to arrive.
+// checkSlip wants on the printed receipt the due date of when it was given, unless the dossier had yet to arrive.
 func (t *turn) checkSlip(d *toldDossier, v chainView) {
 	e := t.expect(d, v)
 	if e.unknown() != "" || e.onItsWay || v.count("arrived") > 0 {
@@ -126,7 +126,8 @@ func (t *turn) checkSlip(d *toldDossier, v chainView) {
 	}
 
 	printed := t.desk(v.at, clerk).get("/desk/sheets/" + v.ID + "/receipt").ok().printedText()
-	want := e.latest.First.Format(`15\s*giờ\s*04\s*phút,?\s*ngày\s*02/01/2006`)
+	const layout = `15\s*giờ\s*04\s*phút,?\s*ngày\s*02/01/2006`
+	want := e.earliest.First.Format(layout) + "|" + e.latest.First.Format(layout)
 	if !regexp.MustCompile(want).MatchString(printed) {
 		t.fail("the receipt of %s does not promise %v: %s", v.Code, e.latest.First, printed)
 	}

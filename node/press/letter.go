@@ -211,7 +211,8 @@ func (p *Press) number(l letter.Letter, serial string) (string, error) {
 	return twoDigits(n), nil
 }
 
-// explanation is what the two times of a receipt do not say themselves.
+// explanation is what the two times of a receipt do not say themselves. One that is given again has the due date of
+// that day, which is explained only if it follows from the time limit alone.
 func (p *Press) explanation(t ledger.Tree, due time.Time) (string, error) {
 	if due.IsZero() {
 		return "", nil
@@ -220,7 +221,20 @@ func (p *Press) explanation(t ledger.Tree, due time.Time) (string, error) {
 	if err != nil || slip.Explanation.Due.IsZero() {
 		return "", err
 	}
-	lines := text.VI.Explain(slip.Explanation)
+
+	x := slip.Explanation
+	if !due.Equal(slip.Due) {
+		days, err := p.Days()
+		if err != nil {
+			return "", err
+		}
+		x = days.Explain(x.Received, t.Plan.Procedure.Limit, due)
+	}
+	if x.Due.IsZero() {
+		return "", nil
+	}
+
+	lines := text.VI.Explain(x)
 	if len(lines) < 3 {
 		return "", nil
 	}

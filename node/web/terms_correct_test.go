@@ -28,6 +28,9 @@ func TestAClerkCorrectsTheCaseOnTheRecord(t *testing.T) {
 
 	clerk.get(letters + "/receipt").sees("5 ngày làm việc")
 	clerk.get(letters+"/rectified").sees("3 ngày làm việc", "Chọn nhầm")
+
+	clerk.get(at).link(filed.ID+"/new_slip").fill("/new_slip", "reason", "Mất giấy hẹn")
+	clerk.get(letters+"/receipt").sees("cấp lại lần 1", "tục: 3 ngày làm việc").omits("5 ngày làm việc")
 }
 
 func TestOnlyASignatoryGivesAnOverdueDossierALongerCase(t *testing.T) {

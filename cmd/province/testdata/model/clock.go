@@ -16,7 +16,7 @@ type Action struct {
 
 // A Clock is the deadline of one dossier, by "Deadlines" and "Reopening" in the manual's page on dossiers.
 type Clock struct {
-	First    time.Time // the due date on the receipt
+	First    time.Time // the due date on the latest receipt
 	Promised time.Time // the due date that the applicant is told
 	Original time.Time // the same without an apology; statistics use it
 	Extended bool
@@ -77,6 +77,8 @@ func (c *Clock) Apply(a Action) {
 		c.extend(a)
 	case "case_corrected":
 		c.correctCase(a)
+	case "slip_renewed":
+		c.First = c.Promised
 	case "interrupted":
 		if c.end.Event == "" && a.Outage.From.Before(c.Promised) {
 			c.giveBack(Span{later(a.Outage.From, c.start), a.Outage.To})
