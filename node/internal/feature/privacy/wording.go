@@ -92,10 +92,8 @@ func (w wording) gaps(v personal.Survey) (out []ui.Way) {
 	if v.NoDirectory {
 		warn(w.T("rights.no_directory"))
 	}
-	if v.Identity == "" {
-		warn(w.T("rights.unproved"))
-	} else if !v.ByNumber {
-		warn(w.T("rights.number_waits"))
+	if !v.ByNumber {
+		warn(w.whyNotByNumber(v))
 	}
 	for _, h := range v.Holdings {
 		if h.Cut {
@@ -109,6 +107,16 @@ func (w wording) gaps(v personal.Survey) (out []ui.Way) {
 		}
 	}
 	return out
+}
+
+func (w wording) whyNotByNumber(v personal.Survey) string {
+	switch wait := v.Account.Proofs.NumberWait; {
+	case wait.Runs(w.now):
+		return w.T("rights.number_waits", w.Time(time.Unix(wait.Until, 0)))
+	case v.Identity == "":
+		return w.T("rights.unproved")
+	}
+	return w.T("rights.number_unheard")
 }
 
 func (w wording) downloads(v personal.Survey, once string) (out []ui.Way) {
