@@ -120,7 +120,7 @@ func (b *Books) MayGoOn(a directory.Account, s Standing) bool {
 // the input is a [motcua/node/dossier.Rule].
 func (b *Books) GoOn(ctx context.Context, actor directory.Account, in GoOn) error {
 	if !in.Valid() || in.Year > b.Current(in.Book).Year || max(in.Last, in.Volume) > serial.MaxNumber {
-		return refusal(RuleNumber, "certify.bad_last", serial.MaxNumber)
+		return refusal(RuleNumber, "certify.bad_last", 0, serial.MaxNumber)
 	}
 	before, err := b.Standing(in.Series)
 	if err != nil || !b.MayGoOn(actor, before) {

@@ -66,7 +66,7 @@ func readGoOn(l text.Lang, s certify.Standing, prefix string, in url.Values) (ou
 	read := func(name string, least int64) uint32 {
 		n, ok := input.Whole(in.Get(prefix + name))
 		faults = append(faults, site.FaultIf(!ok || n < least || n > serial.MaxNumber, prefix+name,
-			l.T("certify.bad_last", serial.MaxNumber))...)
+			l.T("certify.bad_last", least, serial.MaxNumber))...)
 		return uint32(n)
 	}
 	out.Series = s.Series
