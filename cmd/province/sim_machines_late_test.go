@@ -29,6 +29,7 @@ func (t *turn) takeLateBackup() {
 	t.serveVisitors(code, 0)
 	t.changeRecords(code, shared, lostDisk)
 	time.Sleep(backupLag + time.Second)
+	t.keepPace(code)
 
 	t.hardware.inHaste = t.dice%3 == 0
 	defer func() { t.hardware.inHaste = false }()
@@ -58,6 +59,28 @@ func (t *turn) takeLateBackup() {
 		t.settleConflicts(code)
 	})
 	t.serveVisitors(code, 2)
+}
+
+// keepPace waits until an office has given no more codes since its last loss than the manual's 120 an hour. An offline
+// disk knows only the time, so after two losses in a minute it would begin its codes where the first began.
+func (t *turn) keepPace(code directory.OfficeCode) {
+	var lost time.Time
+	for _, l := range t.losses {
+		if l.office == code && directory.DateOf(l.to) == today() {
+			lost = l.to
+		}
+	}
+	if lost.IsZero() {
+		return
+	}
+
+	until := lost.Add(time.Minute)
+	for _, d := range t.dossiers {
+		if d.accepted.office == code && d.accepted.at.After(lost) {
+			until = until.Add(time.Hour / 120)
+		}
+	}
+	time.Sleep(time.Until(until))
 }
 
 // opensAtDesk does not ask the API: after a rollback, that takes no key until the directory has answered.
