@@ -55,6 +55,9 @@ func (t *turn) carryDrive() {
 	for _, to := range t.running() {
 		first := admin[node.BundleReport](t.world, string(to), "/bundle", drive)
 		again := admin[node.BundleReport](t.world, string(to), "/bundle", drive)
+		if again.Parcels > 0 && t.isOnline(from) { // a relay forgets a transfer once its sender has the receipt
+			again = admin[node.BundleReport](t.world, string(to), "/bundle", drive)
+		}
 		if again.Parcels > len(first.Faults) { // a transfer may have had to wait for another
 			t.fail("%s takes transfers twice: %+v, then %+v", to, first, again)
 		}
