@@ -145,6 +145,31 @@ func TestAnUncollectedResultCountsOnceAfterBothOfficesClose(t *testing.T) {
 	}
 }
 
+func TestASuccessorDoesNotGoByAnEntryOfLongAgo(t *testing.T) {
+	p := counterProvince(t)
+	ctx, here, there := t.Context(), p.Offices[island], p.Offices[district]
+	s := forTheCommune(p, will)
+	countsAt(p, commune)
+	p.Merge(commune, district)
+	countsAt(p, district)
+
+	p.UndoMerger(commune)
+	must(t, here.Acts.Extend(ctx, p.Officer(island), s.Chain, here.Acts.NextDay(5), "Chờ xác minh", ""))
+	countsAt(p, commune)
+
+	p.Merge(commune, island)
+	countsAt(p, island)
+	part, officer := s.Children[0].ID, p.Officer(district)
+	must(t, there.Acts.FinishStep(ctx, officer, part, "", ""),
+		there.Acts.Decide(ctx, officer, part, dossier.Rejected, "Không đủ điều kiện", nil, ""),
+		there.Acts.Report(ctx, officer, part, "", ""))
+	countsAt(p, island)
+
+	p.UndoMerger(commune)
+	p.Merge(island, district)
+	countsAt(p, commune)
+}
+
 func TestTheCounterCountsForANodeThatReadsNoEntries(t *testing.T) {
 	p := counterProvince(t)
 	p.Line = func(peer.Question) (time.Duration, error) {

@@ -103,7 +103,7 @@ func (s *Service) tell(ctx context.Context, root digest.Digest) (done bool, err 
 	next := s.measure(tree, row)
 	next.Office, done = s.choose(ctx, tree.Root, before, next)
 	next.Rated, next.Made, next.Stored = rating.At, before.Made, before.Stored
-	former := s.mayHaveCounted(tree.Root, before)
+	former := s.mayHaveCounted(tree, before)
 	if next.Office == "" && len(former) == 0 || reflect.DeepEqual(next, before) {
 		return done, nil
 	}

@@ -7,9 +7,11 @@ import (
 
 	"motcua/crypto/digest"
 	"motcua/directory"
+	"motcua/node/act"
 	"motcua/node/dossier"
 	"motcua/node/internal/casework/incharge"
 	"motcua/node/internal/records/lifecycle"
+	"motcua/node/ledger"
 	"motcua/node/peer"
 	"motcua/node/report"
 	"motcua/node/store"
@@ -37,17 +39,23 @@ func (s *Service) followMergers(ctx context.Context) error {
 
 // mayHaveCounted returns the offices that may count a dossier by an earlier entry. A closed counter hands over no
 // entries, and a restored one may have lost some. Either must reckon with each closed office that has been in charge.
-func (s *Service) mayHaveCounted(root dossier.State, before Entry) []directory.OfficeCode {
-	if before.Office != "" {
-		return []directory.OfficeCode{before.Office}
+func (s *Service) mayHaveCounted(tree ledger.Tree, before Entry) (all []directory.OfficeCode) {
+	if !isLatest(before, tree.Chain) {
+		isOpen := func(office directory.OfficeCode) bool { return !s.IsClosed(office) }
+		all = slices.DeleteFunc(s.Routes.Holders(incharge.Named(tree.Root), tree.Root.Code), isOpen)
 	}
 
-	if before.Code != "" {
-		return nil
+	if before.Office != "" && !slices.Contains(all, before.Office) {
+		all = append(all, before.Office)
 	}
+	return all
+}
 
-	isOpen := func(office directory.OfficeCode) bool { return !s.IsClosed(office) }
-	return slices.DeleteFunc(s.Routes.Holders(incharge.Named(root), root.Code), isOpen)
+// isLatest tells whether no other office has made an entry since this one. A successor may have an old one from a time
+// when it was in charge.
+func isLatest(e Entry, chain []dossier.Signed) bool {
+	takenSince := func(x dossier.Signed) bool { return x.Event.Kind == act.Taken && x.Event.At > e.Made }
+	return e.Code != "" && !slices.ContainsFunc(chain, takenSince)
 }
 
 // uncollected is how long after its result a dossier is looked for among those that a counter hands over.
