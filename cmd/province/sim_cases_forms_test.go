@@ -90,6 +90,8 @@ func answerTo(f webclient.Form, control, objection string) string {
 		return fmt.Sprintf("%d/KL-UBND", 10+crc32.ChecksumIEEE([]byte(f.Action))%99999)
 	case usual != "":
 		return usual
+	case strings.Contains(objection, "nhập số đồng") && f.Values.Has(strings.TrimSuffix(control, "amount")+"month"):
+		return "500.000" // the least monthly allowance
 	case strings.Contains(objection, "nhập số đồng"):
 		return "10.000.000" // the least aid for a funeral; a rate that is one amount is filled in already
 	case example != "":
