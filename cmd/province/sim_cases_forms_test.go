@@ -94,6 +94,8 @@ func answerTo(f webclient.Form, control, objection string) string {
 		return "500.000" // the least monthly allowance
 	case strings.Contains(objection, "nhập số đồng"):
 		return "10.000.000" // the least aid for a funeral; a rate that is one amount is filled in already
+	case strings.Contains(objection, "số nguyên từ 1"):
+		return "1"
 	case example != "":
 		return strings.Fields(example)[0]
 	}
