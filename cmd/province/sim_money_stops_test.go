@@ -37,6 +37,10 @@ func (t *turn) liftStop() {
 
 func (t *turn) checkStops() {
 	for _, code := range t.running() {
+		if !t.mended && !t.hasTime(code) { // its desk asks for the time first
+			continue
+		}
+
 		var plots []string
 		for _, s := range t.money.stops {
 			if t.successors[code] == "" && !slices.Contains(plots, s.plot) {
