@@ -10,7 +10,9 @@ import (
 	"time"
 
 	"motcua/cmd/bench/census"
+	"motcua/crypto/digest"
 	"motcua/directory"
+	"motcua/node/dossier"
 	"motcua/node/store"
 )
 
@@ -108,13 +110,13 @@ func (t *turn) checkDamage() {
 
 // omitDestroyed leaves out the copies that an office keeps under a hold of its own. See [turn.checkDestroyed].
 func (t *turn) omitDestroyed(h *census.Holdings) {
-	h.Rows = slices.DeleteFunc(h.Rows, func(r store.Row) bool {
-		root := cmp.Or(r.Parent, r.Chain).String()
-		destroyed := slices.ContainsFunc(t.reforms.destroyed, func(d *toldDossier) bool { return d.chain == root })
-		if destroyed {
-			delete(h.Chains, r.Chain)
-		}
-		return destroyed
+	isDestroyed := func(root digest.Digest) bool {
+		return slices.ContainsFunc(t.reforms.destroyed, func(d *toldDossier) bool { return d.chain == root.String() })
+	}
+	h.Rows = slices.DeleteFunc(h.Rows, func(r store.Row) bool { return isDestroyed(cmp.Or(r.Parent, r.Chain)) })
+	maps.DeleteFunc(h.Chains, func(id digest.Digest, chain []dossier.Signed) bool { // another office's part has no row
+		s, err := dossier.Replay(chain)
+		return isDestroyed(id) || err == nil && isDestroyed(s.Root)
 	})
 }
 
