@@ -52,7 +52,7 @@ func (l *Ledger) relist(t *store.Tx, chain digest.Digest, why cause, notes ...fu
 		return fmt.Errorf("list chain %s: %w", chain.Short(), err)
 	case !next.Parent.IsZero():
 		return UnlessDamaged(l.relist(t, next.Parent, following))
-	case !next.corrected || next.Code == "":
+	case !next.withParts || next.Code == "":
 		return nil
 	}
 
@@ -94,7 +94,7 @@ type listing struct {
 
 	submission *dossier.Signed // the first event of a submission that waits
 	carried    bool            // the row before stays, for another office has the chain, or the edition lacks its plan
-	corrected  bool            // the persons of its parts may have changed
+	withParts  bool            // its parts may have other persons, or another desk to send an original to
 	hasEvents  bool            // that the row before did not have
 	lacksBooks bool            // it has ended at the counter, and its entries are not here
 	moved      bool            // it is settled otherwise than the row before said, without an event
@@ -127,7 +127,7 @@ func (l *Ledger) rootListing(
 	t *store.Tx, before store.Row, chain []dossier.Signed, s dossier.State, why cause,
 ) (out listing, err error) {
 	out.hasEvents = why != following || before.Updated < s.At
-	out.corrected = len(s.Corrections) > 0
+	out.withParts = len(s.Corrections) > 0 || len(s.Children) > 0 && s.Office == string(l.Code)
 
 	elsewhere := l.followKeeper(&s, &before)
 	if elsewhere && s.Office != string(l.Code) { // one that has ended here still counts here
