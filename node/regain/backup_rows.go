@@ -28,6 +28,13 @@ func (tk *taking) takeTables(ctx context.Context) error {
 		tables = append(tables, lifecycle.Setting(directory.Text{VI: "Dữ liệu khác", EN: "Other data"}, place))
 	}
 
+	// What follows from an inherited row is worked out when it arrives, so its books must be readable by then.
+	showsBooks := func(t lifecycle.Table) bool { return slices.Contains(t.Places(), lifecycle.Book(store.Withdrawn)) }
+	if i := slices.IndexFunc(tables, showsBooks); i > 0 {
+		first := tables[i]
+		tables = slices.Insert(slices.Delete(tables, i, i+1), 0, first)
+	}
+
 	for _, table := range tables {
 		if !table.Rejoins() {
 			continue
