@@ -102,8 +102,8 @@ func TestNoPageNamesATest(t *testing.T) {
 }
 
 func TestOnlyThePagesOnUpgradesNameOlderReleases(t *testing.T) {
-	const older = `(?i)\b(f54de65|c30a3fc|3e76347|b49c3aa|c76ddf1|4044b92|(?:release|version|of)\s+0\.[1-6]\b(?:[^.]|\.\D)|` +
-		`(?:first|earlier|older|previous)\s+release|release\s+before)`
+	const older = `(?i)\b(f54de65|c30a3fc|3e76347|b49c3aa|c76ddf1|4044b92|5bcd753|` +
+		`(?:release|version|of)\s+0\.[1-7]\b(?:[^.]|\.\D)|(?:first|earlier|older|previous)\s+release|release\s+before)`
 	for _, page := range append(manualPages(t), manualIndex, "README.md") {
 		if page == compatibilityPage || page == olderUpgradesPage {
 			continue

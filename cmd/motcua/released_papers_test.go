@@ -14,11 +14,12 @@ import (
 
 func TestReleasedDocumentsAreVerified(t *testing.T) {
 	const (
-		second = "--province 5a68a0c7-6342b7d0-847dde6f-03366fbd-7734c032-1b6c752a-8b42ec4c-303c5a08"
-		third  = "--province 7c8615f4-98b0541a-b86f56c3-35dde249-89d791f1-0ab43e75-1423494a-5eb5b62f"
-		fourth = "--province ec163cf0-809cd069-e183c61a-9c5a9863-50c2e7f8-6c0ada3f-13e730cd-cf92232a"
-		fifth  = "--province 34a0da85-e53e4833-350030d1-e5b991ce-244c1a06-100de7d4-bb599611-dec7083e"
-		sixth  = "--province 95eb0567-ebadf773-b783b564-350f28e4-28aead06-b04ef79d-e4029102-47ddb3a1"
+		second  = "--province 5a68a0c7-6342b7d0-847dde6f-03366fbd-7734c032-1b6c752a-8b42ec4c-303c5a08"
+		third   = "--province 7c8615f4-98b0541a-b86f56c3-35dde249-89d791f1-0ab43e75-1423494a-5eb5b62f"
+		fourth  = "--province ec163cf0-809cd069-e183c61a-9c5a9863-50c2e7f8-6c0ada3f-13e730cd-cf92232a"
+		fifth   = "--province 34a0da85-e53e4833-350030d1-e5b991ce-244c1a06-100de7d4-bb599611-dec7083e"
+		sixth   = "--province 95eb0567-ebadf773-b783b564-350f28e4-28aead06-b04ef79d-e4029102-47ddb3a1"
+		seventh = "--province 904656c3-08295b6e-95c08256-d257e732-cf2c603b-0e89ba41-cfd62705-4a4b94d5"
 	)
 	for release, lines := range map[string]map[string]string{
 		"c30a3fc5": {
@@ -41,12 +42,16 @@ func TestReleasedDocumentsAreVerified(t *testing.T) {
 		"4044b924": {
 			sixth + " evidence.motcua": "Võ Thị Mai",
 		},
+		"5bcd7534": {
+			seventh + " evidence.motcua":                       "Vũ Thị Ba",
+			seventh + " --edition motcua.keys second-slip.pdf": "056191000222",
+		},
 	} {
 		dir := t.TempDir()
 		testenv.Unpack(t, release+"-papers.tar.zst", dir)
 		t.Chdir(dir)
 		synctest.Test(t, func(t *testing.T) {
-			time.Sleep(time.Until(time.Date(2027, 1, 5, 0, 0, 0, 0, time.UTC))) // the certificates are valid then
+			time.Sleep(time.Until(time.Date(2027, 1, 10, 0, 0, 0, 0, time.UTC))) // the certificates are valid then
 			for line, want := range lines {
 				if out := worked(t, strings.Fields("verify "+line)...); !strings.Contains(out, want) {
 					t.Errorf("%s: verify %s does not say %q:\n%s", release, line, want, out)
@@ -64,7 +69,7 @@ func TestEveryReleasedOperationIsInTheAPI(t *testing.T) {
 	}
 	noError(t, json.Unmarshal(document, &api))
 
-	for _, release := range []string{"3e76347d", "b49c3aa2", "c76ddf16", "4044b924"} {
+	for _, release := range []string{"3e76347d", "b49c3aa2", "c76ddf16", "4044b924", "5bcd7534"} {
 		list, err := os.ReadFile(testenv.Released(release + "-operations.txt"))
 		noError(t, err)
 		for line := range strings.Lines(string(list)) {
@@ -79,7 +84,8 @@ func TestEveryReleasedOperationIsInTheAPI(t *testing.T) {
 
 func TestEveryReleasedCommandHasItsFlags(t *testing.T) {
 	all := table()
-	for _, release := range []string{"f54de65", "c30a3fc5", "3e76347d", "b49c3aa2", "c76ddf16", "4044b924"} {
+	releases := []string{"f54de65", "c30a3fc5", "3e76347d", "b49c3aa2", "c76ddf16", "4044b924", "5bcd7534"}
+	for _, release := range releases {
 		list, err := os.ReadFile(testenv.Released(release + "-commands.txt"))
 		noError(t, err)
 		for line := range strings.Lines(string(list)) {

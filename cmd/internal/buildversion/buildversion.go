@@ -23,7 +23,7 @@ import (
 
 // stamp is the one place that states the number of this source. Raise it in the first commit after a release.
 // [NumberIn] finds it in a built program. It is a variable, because the compiler may split a constant.
-var stamp = "motcua source number: 0.7\n"
+var stamp = "motcua source number: 0.8\n"
 
 // Number returns the number of this source, such as "1.2".
 func Number() string { return NumberIn([]byte(stamp)) }
