@@ -98,7 +98,7 @@ func selects(declared map[string][]source, dir, tag string, run *regexp.Regexp) 
 func TestEverySwitchIsListed(t *testing.T) {
 	const name = `(MOTCUA_[A-Z_]+)`
 	listed, used := captures(name, readTop(t, testingPage)), ""
-	isProgram := func(f string) bool { return f == ".ci/apicheck" || f == ".ci/tokens" }
+	isProgram := func(f string) bool { return f == ".ci/tokens" }
 	files := slices.DeleteFunc(globTop(t, ".ci/*"), isProgram)
 	for _, s := range house(t) {
 		if s.test || strings.HasSuffix(s.dir, "test") || within(s.dir, "crypto/golden", "crypto/testdata", "node/testdata") {

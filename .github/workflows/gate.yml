@@ -17,6 +17,10 @@ concurrency:
 jobs:
   gate:
     runs-on: ubuntu-latest
+    strategy:
+      fail-fast: false
+      matrix:
+        script: [.ci/run, .ci/long e2e]
     timeout-minutes: 90
     container:
       image: golang:1.27-bookworm
@@ -25,14 +29,14 @@ jobs:
     steps:
       - uses: actions/checkout@v5
         with:
-          fetch-depth: 0 # the gate compares with the releases' commits
+          fetch-depth: 0 # tests build earlier releases, and ceilings are compared with earlier commits
           persist-credentials: false
       - uses: actions/setup-node@v5
         with:
           node-version: 26
       - uses: mamba-org/setup-micromamba@v3
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
-      - run: .ci/run
+      - run: ${{ matrix.script }}
 
   vulnerabilities:
     runs-on: ubuntu-latest

@@ -28,6 +28,25 @@ func startTour(t *testing.T, dir string, port int, phrase string) (*exec.Cmd, st
 	return cmd, said, out
 }
 
+func TestTheTourStartsAndStops(t *testing.T) {
+	t.Setenv("TMPDIR", shortTemp(t)) // other terminals find only this demo
+	port := freePorts(t)
+	tour, _, rest := startTour(t, shortTemp(t), port, "is ready")
+
+	b := newBrowser(t)
+	b.open("http://127.0.0.1:" + itoa(port+7))
+	b.open(b.eval(`document.getElementById('portal-dien-khanh').origin`) + "/en")
+	if title := b.eval("document.title"); !strings.Contains(title, "Diên Khánh") {
+		t.Errorf("title of the portal = %q, want Diên Khánh's", title)
+	}
+
+	noError(t, tour.Process.Signal(os.Interrupt))
+	last, _ := io.ReadAll(rest)
+	if err := tour.Wait(); err != nil {
+		t.Errorf("after Ctrl-C: %v\n%s", err, last)
+	}
+}
+
 func TestATourIsEndedWhileItStarts(t *testing.T) {
 	t.Setenv("TMPDIR", shortTemp(t)) // other terminals find only this demo
 	dir, port := shortTemp(t), freePorts(t)
