@@ -53,7 +53,7 @@ func otherJSONFiles(s source) (found []string) {
 	return found
 }
 
-// otherFieldErrors finds error types that name a field or list problems. Released types are exempt.
+// otherFieldErrors finds error types that name a field or list problems.
 func otherFieldErrors(s source) (found []string) {
 	isError := map[string]bool{}
 	for _, d := range s.file.Decls {
@@ -63,7 +63,7 @@ func otherFieldErrors(s source) (found []string) {
 	}
 	for n := range ast.Preorder(s.file) {
 		spec, ok := n.(*ast.TypeSpec)
-		if ok && isError[spec.Name.Name] && isAboutFields(spec.Type) && path.Base(s.path) != "released.go" {
+		if ok && isError[spec.Name.Name] && isAboutFields(spec.Type) {
 			found = append(found, spec.Name.Name)
 		}
 	}

@@ -32,12 +32,6 @@ type deskRun struct {
 	emit     func(Measure) error
 }
 
-// Desk measures start, lists, searches and dossiers at a node that holds a number of dossiers with signed chains. One
-// officer asks for one page after the other, and each is timed until its last byte.
-func Desk(ctx context.Context, c Config, dossiers int, emit func(Measure) error) error {
-	return Years{Dossiers: dossiers, Pages: true}.Measure(ctx, c, emit)
-}
-
 // Years says what is measured at an office with years of dossiers.
 type Years struct {
 	Dossiers int

@@ -5,7 +5,6 @@ import (
 	"context"
 	"fmt"
 	"net/netip"
-	"runtime"
 	"slices"
 	"strings"
 
@@ -97,11 +96,6 @@ func addStaff(ctx context.Context, tool *admin.Client, o OfficePlan, verifier st
 		}
 	}
 	return nil
-}
-
-// StartOffices returns when every office answers.
-func (b *Bare) StartOffices() error {
-	return inTurns(b.officeNames(), runtime.NumCPU(), func(n string) error { return b.procs[n].Start(startTimeout) })
 }
 
 // StopOffices ends the nodes in good order.

@@ -114,7 +114,8 @@ func TestEditionsComeFromPeersWhileTheDirectoryIsAway(t *testing.T) {
 			return New(cfg)
 		}
 		behind, ahead := open("H32.1", "10.1.0.1:7400", 100), open("H32.2", "10.1.0.2:7400", 110)
-		go behind.Run(t.Context(), rumour{Name: "H32.2", Meta: gossip.Meta{Edition: 10}})
+		jobs := behind.Jobs(rumour{Name: "H32.2", Meta: gossip.Meta{Edition: 10}})
+		go job.Run(t.Context(), behind.cfg.Log, jobs...)
 		for i, within := range []time.Duration{3 * time.Second, time.Minute} {
 			n := uint64(i + 1)
 			if err := ahead.cfg.Replica.Install(signedEdition(t, 10*n, nil)); err != nil {

@@ -11,8 +11,7 @@ const ReformDay directory.Date = "2025-07-01"
 
 // The decrees of that reform.
 const (
-	ProvinceDecree = "Nghị quyết 202/2025/QH15"
-	CommuneDecree  = "Nghị quyết 1667/NQ-UBTVQH15"
+	CommuneDecree = "Nghị quyết 1667/NQ-UBTVQH15"
 )
 
 // The People's Committee of the province, and its one-stop centre.

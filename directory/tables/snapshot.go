@@ -71,12 +71,6 @@ func SnapshotIndex(r io.Reader) (uint64, error) {
 	return index, err
 }
 
-// CheckSnapshot reads a snapshot through, checks its checksum and counts its rows.
-func CheckSnapshot(r io.Reader) (rows uint64, err error) {
-	err = ScanSnapshot(r, func(string, []byte) { rows++ })
-	return rows, err
-}
-
 // ScanSnapshot calls f with each row of a snapshot. The rows can be trusted only if it returns nil.
 func ScanSnapshot(r io.Reader, f func(key string, value []byte)) error {
 	s, _, err := openSnapshot(r)

@@ -32,18 +32,9 @@ type officeLine struct {
 	Successors []directory.OfficeCode `json:"successors,omitempty" doc:"Of an office that closes."`
 }
 
-// officeLister is a directory that can list its offices, as that of every running node can.
-type officeLister interface {
-	Offices(on directory.Date) []directory.Office
-}
-
 func (s *service) listOffices(_ *call, q dayQuery) (officeList, error) {
-	all, ok := s.office.Directory.(officeLister)
-	if !ok {
-		return officeList{}, notFound("this node has no list of offices")
-	}
 	on := cmp.Or(q.On, s.office.Today())
-	return officeList{each(all.Offices(on), func(o directory.Office) officeLine {
+	return officeList{each(s.office.Directory.Offices(on), func(o directory.Office) officeLine {
 		return officeLine{
 			Code: o.Code, Name: o.NameOn(on), Level: o.Level, Parent: o.ParentOn(on), Unit: o.Unit,
 			Address: o.Address, Phone: o.Phone, Valid: o.Valid, Successors: o.Successors,

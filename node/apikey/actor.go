@@ -77,8 +77,7 @@ func (ks *Keys) mandated(k Key) []directory.Grant {
 		return nil
 	}
 
-	bars, known := ks.Rights.(interface{ Barred(directory.Account) bool }) // the field's released type lacks it
-	if known && bars.Barred(signatory) {
+	if ks.Rights.Barred(signatory) {
 		return nil
 	}
 	return ks.signingGrants(signatory, k)

@@ -26,6 +26,7 @@ import (
 type Keys struct {
 	*premises.Premises
 	Rights interface {
+		Barred(directory.Account) bool
 		IsAdmin(directory.Account) bool
 		Leads(directory.Account) bool
 		RequireAdmin(op string, a directory.Account) error

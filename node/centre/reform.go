@@ -27,22 +27,6 @@ func StandingPlans(ctx context.Context, t steward.Tool) (out []reform.Plan, _ er
 	return out, err
 }
 
-// ReadReform reads a workbook as the command that publishes it by its own decrees. Where its days have plans and have
-// all come, it is the command that mends them, and lacks its decision.
-func ReadReform(
-	ctx context.Context, tool steward.Tool, name string, b []byte, today directory.Date,
-) (*command.Reform, error) {
-	t, _, err := RecentTables(ctx, tool, today)
-	if err != nil {
-		return nil, err
-	}
-	plans, err := workbook.Read(name, b, t)
-	if err != nil {
-		return nil, err
-	}
-	return ReformOf(ctx, tool, plans, today)
-}
-
 // ReformOf is [ReadReform] for the plans of a workbook that has been read.
 func ReformOf(
 	ctx context.Context, tool steward.Tool, plans []reform.Plan, today directory.Date,

@@ -123,11 +123,6 @@ func Read(b []byte) (out []Row, err error) {
 // [*sheet.Refusal]. If nobody is found, the list still names what is hidden.
 func ReadList(b []byte) (List, error) { return readList(b, nil, nil) }
 
-// ReadList is [ReadList] without the rows that name another of the offices.
-func (m Maker) ReadList(b []byte, offices []directory.Office) (List, error) {
-	return m.ReadAsking(b, offices, nil)
-}
-
 // ReadAsking is [Maker.ReadList] with what the admin has said of unknown headings, roles and offices.
 func (m Maker) ReadAsking(b []byte, offices []directory.Office, said *catalogue.Meanings) (List, error) {
 	province := rowoffice.Province{Own: m.Staff.Code, Day: m.Staff.Today(), Offices: offices}

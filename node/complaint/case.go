@@ -9,6 +9,7 @@ import (
 	"motcua/crypto/wire"
 	"motcua/directory"
 	"motcua/node/dossier"
+	"motcua/node/form"
 	"motcua/node/text"
 )
 
@@ -184,13 +185,13 @@ func (c Case) with(e Entry) (Case, error) {
 	moves := e.Act == File || e.Act == PassOn
 	switch first := len(c.Entries) == 0; {
 	case first != (e.Act == File), !first && (!c.Takes(e.Act) || e.Office != c.Holder()):
-		return c, wrongField("", "complaint.moved_on")
+		return c, form.Wrong("", "complaint.moved_on")
 	case e.Text == "" && e.Act.NeedsText(), len(e.Text) > dossier.MaxNote, len(e.By) > dossier.MaxName:
-		return c, wrongField("words", "complaint.no_words")
+		return c, form.Wrong("words", "complaint.no_words")
 	case moves && (directory.OfficeCode(e.To).Validate() != nil || e.To == c.Holder()):
-		return c, wrongField("office", "fault.office")
+		return c, form.Wrong("office", "fault.office")
 	case (e.Act == Answer) != slices.Contains(c.Kind.Findings(), e.Finding):
-		return c, wrongField("finding", "complaint.no_finding")
+		return c, form.Wrong("finding", "complaint.no_finding")
 	}
 	c.Entries = append(slices.Clip(c.Entries), e)
 	return c, nil

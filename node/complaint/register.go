@@ -11,6 +11,7 @@ import (
 	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/node/dossier"
+	"motcua/node/form"
 	"motcua/node/internal/records/lifecycle"
 	"motcua/node/ledger"
 	"motcua/node/notice"
@@ -130,7 +131,7 @@ func (r *Register) Do(ctx context.Context, a directory.Account, code string, e E
 			return "", err
 		}
 		if !r.May(a, c, e.Act) {
-			return "", wrongField("", "complaint.moved_on")
+			return "", form.Wrong("", "complaint.moved_on")
 		}
 		ch, err := r.append(ctx, c, Entry{Act: e.Act, By: a.Name, Text: e.Text, To: e.To, Finding: e.Finding})
 		if err != nil {
@@ -153,10 +154,10 @@ func (r *Register) append(ctx context.Context, c Case, e Entry) (ch ledger.Chang
 		e.At = r.Now().UnixMilli()
 	}
 	if e.To != "" && !r.Routes.Receives(e.To) {
-		return ch, wrongField("office", "fault.office")
+		return ch, form.Wrong("office", "fault.office")
 	}
 	if e.Act == File && r.Asker.NeedsUpgrade(ctx, e.To) { // its time would run, and nobody there would know
-		return ch, wrongField("office", "older.complaint")
+		return ch, form.Wrong("office", "older.complaint")
 	}
 	if e, err = r.timed(c, e); err != nil {
 		return ch, err

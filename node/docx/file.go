@@ -31,7 +31,6 @@ const (
 	ErrTooLarge  Fault = "too_large"
 	ErrChanges   Fault = "changes"  // tracked, and neither accepted nor rejected
 	ErrPicture   Fault = "picture"  // a figure that is no upright picture, box or straight line
-	ErrMargins   Fault = "margins"  // never returned: each section has its own headers and footers
 	ErrOldFont   Fault = "old_font" // TCVN3, VNI or symbols, whose codes mean other letters
 	ErrFeature   Fault = "feature"  // anything else
 )

@@ -112,9 +112,6 @@ func SendAgain(s State, pl Plan, a Act, number, address string) (Event, error) {
 // maxMailEvents bounds what is recorded of one result's way through the post.
 const maxMailEvents = 30
 
-// MaxItem bounds a tracking number, in bytes.
-const MaxItem = 40
-
 // mailed is the body of the events of the post.
 type mailed struct {
 	Item    string `cbor:"1,keyasint,omitempty"`

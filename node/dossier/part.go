@@ -85,9 +85,6 @@ func granted(s State, step string) bool {
 		})
 }
 
-// Elapsed is the budget from the acceptance to the end of a step, in quarters of a working day.
-func (p Plan) Elapsed(step string) int { return p.Course.Elapsed(p.Procedure.Route[:p.index(step)+1]) }
-
 // ReturnPart hands one result to the applicant before the rest. Where the fee is not settled the note says why.
 func ReturnPart(s State, pl Plan, a Act, in PartReturned) (Event, error) {
 	if r := permit(act.PartReturned, s, pl, a); r != nil {

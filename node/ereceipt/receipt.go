@@ -11,6 +11,7 @@ import (
 	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/node/dossier"
+	"motcua/node/form"
 )
 
 // What the law fixes.
@@ -49,13 +50,17 @@ func IssuerOf(o directory.Office, on directory.Date) Issuer {
 	return Issuer{Party{Name: o.NameOn(on).VI, Address: o.Address.VI, Phone: o.Phone}, "AA", 1, MaxNumber}
 }
 
-// ErrUsed refuses the number that an [Issuer] is said to have given last. It wraps [motcua/node/form.Problems].
-var ErrUsed = wrongField("used")
+// ErrUsed refuses the number that an [Issuer] is said to have given last.
+var ErrUsed = form.Sentinel{Field: "used", Key: "bl.bad_used"}
 
 // problemKeys has the words for each field of an [Issuer] or [Party] that is missing or malformed.
 var problemKeys = map[string]string{
 	"name": "bl.bad_text", "tax_code": "bl.bad_tax_code", "address": "bl.bad_text", "phone": "bl.bad_phone",
-	"letters": "bl.bad_letters", "first": "bl.bad_range", "last": "bl.bad_range", "used": "bl.bad_used",
+	"letters": "bl.bad_letters", "first": "bl.bad_range", "last": "bl.bad_range",
+}
+
+func wrongField(field string) error {
+	return fmt.Errorf("electronic receipts: %s: %w", field, form.Wrong(field, problemKeys[field]))
 }
 
 var (

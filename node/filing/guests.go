@@ -120,8 +120,3 @@ func (g *Guests) AsCitizen(a dossier.Applicant) premises.Citizen {
 		ID: a.Account, Kind: directory.KindOf(a.Identity), Name: a.Name, Identity: a.Identity, Phone: a.Phone,
 		Email: a.Email, Address: a.Address}
 }
-
-// PassDrafts is PassVisit for all that a guest has here.
-func (g *Guests) PassDrafts(ctx context.Context, guest, to premises.Citizen) error {
-	return g.PassVisit(ctx, Visit{Citizen: guest}, to)
-}

@@ -348,12 +348,6 @@ func (q claim) About() vouched.Subject { return vouched.Account(q.Guest, nil) }
 
 var errOthers = directory.Errorf("claim", directory.Conflict, "the account has another identity number")
 
-// Claim puts a guest's dossiers, and the drafts here, into an account with the same identity number; the error's code
-// is Conflict for another. What an office out of reach holds stays the guest's, and can be claimed later.
-func (g *Guests) Claim(ctx context.Context, guest, into premises.Citizen) error {
-	return g.ClaimVisit(ctx, Visit{Citizen: guest}, into)
-}
-
 // ClaimOpened is Claim for the one draft or dossier that a proof opens.
 func (g *Guests) ClaimOpened(ctx context.Context, p Proof, found Opened, into premises.Citizen) error {
 	v := Visit{Citizen: g.AsCitizen(found.Who), opened: []opening{openingOf(p, found)}}

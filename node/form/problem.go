@@ -27,6 +27,12 @@ func (all Problems) Error() string {
 	return strings.Join(messages, " ")
 }
 
+// Sentinel is [Wrong] for an error variable: [errors.Is] can compare it, and it is worded only when it is read.
+type Sentinel struct{ Field, Key string }
+
+func (s Sentinel) Error() string { return s.Unwrap().Error() }
+func (s Sentinel) Unwrap() error { return Wrong(s.Field, s.Key) }
+
 // Wrong says that one field is wrong, in the words that package text has for a key.
 func Wrong(field, key string, args ...any) Problems {
 	return Problems{{Field: field, Message: bilingual.Text(key, args...)}}

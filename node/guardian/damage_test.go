@@ -7,6 +7,7 @@ import (
 	"testing"
 	"time"
 
+	"motcua/crypto/job"
 	"motcua/node/blob"
 	keeping "motcua/replication/guardian"
 )
@@ -40,7 +41,7 @@ func (m *machine) harm(pattern string, change func([]byte)) {
 func (m *machine) startChecking() {
 	m.off()
 	m.on()
-	go m.keep(0).Run(m.w.t.Context())
+	go job.Run(m.w.t.Context(), nil, m.keep(0).Jobs()...)
 	time.Sleep(time.Second)
 }
 

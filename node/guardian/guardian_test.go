@@ -17,6 +17,7 @@ import (
 
 	"motcua/crypto/digest"
 	"motcua/crypto/identity"
+	"motcua/crypto/job"
 	"motcua/crypto/record"
 	"motcua/crypto/recovery"
 	"motcua/node/blob"
@@ -437,7 +438,7 @@ func TestOldCopy(t *testing.T) {
 		o.dir = monday
 		o.open()
 		ctx, cancel := context.WithTimeout(t.Context(), time.Second)
-		o.stream.Run(ctx)
+		job.Run(ctx, nil, o.stream.Jobs()...)
 		cancel()
 		if len(o.copies) != 1 || !o.copies[0].Equal(until) {
 			t.Errorf("an old copy that has everything up to %v: told %v", until, o.copies)

@@ -89,8 +89,6 @@ type Config struct {
 	Current func(context.Context) error
 	// Restart is not called.
 	//
-	// Deprecated: a running node takes a later backup without a restart. See [Streamer.TakeJob].
-	Restart func(ctx context.Context, prepare func() bool) bool
 	// RolledBack is when the data were returned to an earlier state on purpose. No backup up to then is replayed.
 	RolledBack time.Time
 	// Scratch is the folder for copies of segments that have arrived, on the file system of Dir. Default: Dir.

@@ -23,16 +23,6 @@ func (b Book) CaseOf(p directory.Procedure) (Check, []Question) {
 	return c, b.Ask(slices.DeleteFunc(c.deciding(p), func(id string) bool { return id == selfQuestion }))
 }
 
-// Awaits tells whether a question has no answer, and a document still depends on it.
-func (c Check) Awaits(question string, a Answers) bool {
-	for _, when := range c.Papers {
-		if a[question] == "" && when[question] != nil && when.mayHold(a) {
-			return true
-		}
-	}
-	return false
-}
-
 // NeedsSomePaper tells that a dossier without documents says nothing, although no single one is required: the form is
 // the general one, and each document is for some case.
 func NeedsSomePaper(p directory.Procedure) bool {

@@ -28,15 +28,6 @@ type Belonging struct {
 	take func(*store.Tx, digest.Digest, wire.Raw) error
 }
 
-// Keeping makes a Belonging. Pack reads what goes with a chain, and its files; take stores that at the successor, once
-// and after the chain. The zero row and the zero chain stand for the office as a whole.
-func Keeping[T any](
-	pack func(*store.Tx, store.Row) ([]T, []dossier.Attachment, error), take func(*store.Tx, digest.Digest, T) error,
-) Belonging {
-	m := lifecycle.Joined("", pack, take)
-	return Belonging{m.Pack, m.Take}
-}
-
 // kinds returns the kinds of belongings by their names: those that the tables declare, and further ones.
 func kinds(tables *lifecycle.Registry, further map[string]Belonging) map[string]Belonging {
 	all := map[string]Belonging{}

@@ -30,7 +30,7 @@ func (b *Batch) Add(next Change) {
 	if len(c.Events) == 0 {
 		c.Chain, c.Expect = next.Chain, next.Expect
 	}
-	c.State, c.Rows, c.Tracks = next.State, next.Rows, next.Tracks
+	c.State, c.Tracks = next.State, next.Tracks
 	c.lister = next.lister
 	c.Events, c.Sends = append(c.Events, next.Events...), append(c.Sends, next.Sends...)
 	c.Files, c.Notices = append(c.Files, next.Files...), append(c.Notices, next.Notices...)

@@ -19,7 +19,6 @@ type Change struct {
 	Expect        digest.Digest // the head of the chain, as the action has read it
 	Events        []dossier.Signed
 	State         *dossier.State // behind Events, where it is at hand; it saves folding the chain again
-	Rows          []store.Row    // stored as they are; use [Ledger.Lists] instead
 	Sends         []Outgoing
 	Tracks        []directory.Track
 	Notices       []store.Notice
@@ -94,9 +93,6 @@ func (c Change) writeChain(t *store.Tx) error {
 		}
 	}
 
-	if err := putReleased(t, c.Rows); err != nil {
-		return err
-	}
 	if c.lister != nil {
 		if err := c.lister.relist(t, c.Chain, acting); err != nil {
 			return err

@@ -24,10 +24,8 @@ type Ledger struct {
 		ProgressIn(t *store.Tx, chain digest.Digest) (certbook.Progress, error)
 		Unsigned(t *store.Tx) ([]digest.Digest, error)
 	}
-	// Charges are told in the transaction in which [Ledger.Recount] has changed a figure. They may be nil.
-	Charges interface {
-		Recounted(t *store.Tx, root digest.Digest, now time.Time) error
-	}
+	// Recounted is called in the transaction in which [Ledger.Recount] has changed a figure. It may be nil.
+	Recounted func(t *store.Tx, root digest.Digest, now time.Time) error
 	// Deposits tells whether the recalls are back after a loss of data. It may be nil.
 	Deposits interface {
 		Awaited(*store.Tx) (bool, error)

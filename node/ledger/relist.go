@@ -343,10 +343,10 @@ func (l *Ledger) putListing(t *store.Tx, stored *store.Row, next *listing) error
 	if next.moved || retold {
 		t.Feed().AddChanged(next.Chain)
 	}
-	if l.Charges == nil || bytes.Equal(next.Figure, stored.Figure) {
+	if l.Recounted == nil || bytes.Equal(next.Figure, stored.Figure) {
 		return nil
 	}
-	return l.Charges.Recounted(t, next.Chain, l.Now())
+	return l.Recounted(t, next.Chain, l.Now())
 }
 
 // putTrack tells whether the directory is to be told again. A track has the time of its chain, also when the books

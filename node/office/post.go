@@ -55,6 +55,7 @@ type Spool interface {
 	Pack(
 		d spool.Draft, signer *record.Key, to *seal.PublicKey, body []byte, files []replication.File,
 	) (replication.Parcel, error)
+	Chunk(id digest.Digest, n int) ([]byte, error)
 	Drop(id digest.Digest) error
 	Sweep(keep func(id digest.Digest) bool) (removed int, err error)
 }

@@ -19,7 +19,6 @@ import (
 	"motcua/node/regain"
 	"motcua/node/store"
 	"motcua/replication"
-	"motcua/replication/spool"
 )
 
 // A parcel that is signed by keys which are no longer trusted, or sealed to keys which its recipient has no longer,
@@ -51,14 +50,9 @@ func (ps *Post) repack(ctx context.Context) error {
 	return err
 }
 
-// isSpooled is false if the spool has nothing of a parcel. [Spool] is released without the method that tells.
+// isSpooled is false if the spool has nothing of a parcel.
 func (ps *Post) isSpooled(id digest.Digest) bool {
-	disk, ok := ps.Spool.(*spool.Spool)
-	if !ok {
-		return true
-	}
-
-	_, err := disk.Chunk(id, 0)
+	_, err := ps.Spool.Chunk(id, 0)
 	return !errors.Is(err, fs.ErrNotExist)
 }
 

@@ -100,12 +100,6 @@ func (dr *Drafts) ReplyStands(c premises.Citizen, chain, ask digest.Digest) (boo
 	return sent, err
 }
 
-// Replied tells whether an applicant has sent his reply to a question from this portal.
-func (dr *Drafts) Replied(c premises.Citizen, ask digest.Digest) (bool, error) {
-	_, _, sent, err := dr.Submitted(c, replyDraft(ask))
-	return sent, err
-}
-
 // submitReply sends the reply that a draft holds and returns the code of its dossier.
 func (dr *Drafts) submitReply(
 	ctx context.Context, c premises.Citizen, id string, d ledger.Draft, token string,

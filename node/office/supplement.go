@@ -265,7 +265,7 @@ func (ac *Acts) changedAnswers(h ledger.Held, values url.Values) ([]byte, error)
 	out, problems := f.Decode(values)
 	switch {
 	case len(problems) > 0:
-		return nil, wrongAnswers(problems)
+		return nil, form.Problems(problems)
 	case string(out) == string(h.State.Submission.Answers):
 		return nil, nil
 	}

@@ -14,8 +14,8 @@ import (
 	"motcua/node/blob"
 	"motcua/node/content"
 	"motcua/node/dossier"
+	"motcua/node/form"
 	"motcua/node/ledger"
-	"motcua/node/office"
 	"motcua/node/office/officetest"
 	"motcua/node/view"
 	"motcua/replication"
@@ -153,9 +153,9 @@ func TestWhatIsBroughtToTheDesk(t *testing.T) {
 		"c"); directory.CodeOf(err) != directory.Invalid {
 		t.Errorf("nothing was brought: %v", err)
 	}
-	var bad *office.BadAnswers
+	var bad form.Problems
 	if err := root.Acts.Complete(ctx, officer, chain, url.Values{"reason": {""}}, brought(), "d"); !errors.As(err,
-		&bad) || bad.Problems[0].Field != "reason" {
+		&bad) || bad[0].Field != "reason" {
 		t.Errorf("an empty answer: %v", err)
 	}
 	plan := &blob.Upload{Field: view.Slot(1, officetest.NoPlan), Name: "x.pdf", Body: bytes.NewReader(officetest.PDF)}

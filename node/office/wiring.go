@@ -42,6 +42,7 @@ import (
 	"motcua/node/internal/records/retention"
 	"motcua/node/internal/recovery/deposit"
 	"motcua/node/internal/recovery/revocation"
+	"motcua/node/internal/statistics/charge"
 	"motcua/node/internal/statistics/publish"
 	"motcua/node/ledger"
 	"motcua/node/liaison"
@@ -130,7 +131,7 @@ func assemble(c Config) *Office {
 	*o = Office{
 		Premises: here,
 		Reports:  c.Reports,
-		Ledger:   ledger.Ledger{Premises: here, Books: books, Charges: renewedCharges{}, Deposits: deposit.Progress{}},
+		Ledger:   ledger.Ledger{Premises: here, Books: books, Recounted: charge.Renew, Deposits: deposit.Progress{}},
 		Looks:    ledger.Looks{Premises: here},
 		Asker:    peer.Asker{Premises: here, Peers: c.Peers},
 		Quota:    room,
@@ -174,15 +175,12 @@ func assemble(c Config) *Office {
 		CentreInbox: inbox.Service{
 			Asker: &o.Asker, Ledger: &o.Ledger, Looks: &o.Looks, Portal: &o.Portal, Rights: &o.Rights,
 			AcceptFor: o.Acts.acceptAs,
-			AcceptAs: func(ctx context.Context, officer, code, token string) (string, error) {
-				return o.Acts.acceptAs(ctx, officer, code, till.Choice{}, token)
-			},
 		},
 		Liaison: liaison.Liaison{Premises: here, Ledger: &o.Ledger, Asker: &o.Asker, Acts: batches, Post: &o.Post},
 		Endings: ending.Endings{Premises: here, Ledger: &o.Ledger, Perform: perform, Acts: &o.Acts, Post: &o.Post},
 		Corrections: rectify.Corrections{
 			Premises: here, Ledger: &o.Ledger, Acts: batches, Post: &o.Post, Links: &o.Links, Asker: &o.Asker,
-			Books: books, Prices: prices{&o.Acts},
+			Books: books, PriceAgain: o.Acts.priceAgain,
 		},
 		Messages: messaging.Service{
 			Premises: here, Ledger: &o.Ledger, Acts: &o.Acts, Post: &o.Post, Accounts: &o.Accounts, Rights: &o.Rights,

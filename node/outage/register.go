@@ -12,6 +12,7 @@ import (
 	"motcua/directory"
 	"motcua/node/blob"
 	"motcua/node/dossier"
+	"motcua/node/form"
 	"motcua/node/internal/records/lifecycle"
 	"motcua/node/premises"
 	"motcua/node/store"
@@ -87,15 +88,8 @@ func get(t *store.Tx, id string) (Outage, error) {
 	return o, err
 }
 
-// The errors for a wrong part of a declaration or order. Each wraps [motcua/node/form.Problems].
-const (
-	BadSystem Fault = "system"
-	BadFrom   Fault = "from"
-	BadTo     Fault = "to"
-	BadNumber Fault = "number"
-	BadFields Fault = "field"
-	NoNotice  Fault = "file"
-)
+// wrongField says that a part of a declaration or order is missing or out of bounds.
+func wrongField(name string) error { return form.Wrong(name, "outage.fault."+name) }
 
 // Register is the outages that an office knows of.
 type Register struct {
@@ -155,18 +149,18 @@ func (r *Register) Declare(
 func (o Outage) check(now time.Time) error {
 	switch {
 	case o.System == "" || len(o.System) > dossier.MaxName:
-		return BadSystem
+		return wrongField("system")
 	case o.From > now.UnixMilli() || o.From < now.Add(-MaxAge).UnixMilli():
-		return BadFrom
+		return wrongField("from")
 	case o.To != 0 && (o.To <= o.From || o.To > now.UnixMilli()):
-		return BadTo
+		return wrongField("to")
 	}
 	return nil
 }
 
 func (r *Register) seal(ctx context.Context, u *blob.Upload) (*dossier.Attachment, error) {
 	if u == nil {
-		return nil, NoNotice
+		return nil, wrongField("file")
 	}
 	f, err := r.Blobs.PutPaper(ctx, u.Body, MaxNotice)
 	f.Name = premises.FileName(u.Name, f.MediaType)
@@ -184,7 +178,7 @@ func (r *Register) End(ctx context.Context, head directory.Account, id string, t
 			return err
 		}
 		if o.To = to; to <= o.From || to > r.Now().UnixMilli() {
-			return BadTo
+			return wrongField("to")
 		}
 		return put(t, o)
 	})
@@ -218,13 +212,13 @@ func (r *Register) Order(ctx context.Context, head directory.Account, id string,
 
 func (r *Register) checkOrder(head directory.Account, o Order) error {
 	if o.Number == "" || len(o.Number) > dossier.MaxName {
-		return BadNumber
+		return wrongField("number")
 	}
 	foreign := func(field string) bool {
 		return !r.Rights.Sees(head, directory.Procedure{Field: field}) || !r.IsHead(head.In(field))
 	}
 	if slices.Contains(o.Fields, "") || slices.ContainsFunc(o.Fields, foreign) || len(o.Fields) == 0 && foreign("") {
-		return BadFields
+		return wrongField("field")
 	}
 	return nil
 }

@@ -10,7 +10,6 @@ import "motcua/node/internal/ui"
 
 type (
 	Page  = ui.Page  // Page is the data of one page.
-	Frame = ui.Frame // Frame is what surrounds every page.
 	Set   = ui.Set   // Set is every template in every language.
 	Site  = ui.Site  // Site says whose page it is.
 	Style = ui.Style // Style is a style sheet or script.

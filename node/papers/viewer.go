@@ -28,7 +28,6 @@ type Viewer struct {
 	// Trays share their pictures with the viewer, so that a scan is decoded once. It may be nil.
 	Trays *Trays
 
-	// The cache is behind a pointer, because released programs may compare Viewers.
 	once  sync.Once
 	pool  *heavy.Pool
 	pages *pageCache

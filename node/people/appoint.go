@@ -10,13 +10,6 @@ import (
 	"motcua/node/premises"
 )
 
-// appointer is a directory at which offices appoint their signatories.
-type appointer interface {
-	Appointments(context.Context) ([]command.Appointment, error)
-}
-
-var _ appointer = (*client.Client)(nil)
-
 // appointments are the directory's last answer. They are in memory alone.
 type appointments struct {
 	all      []command.Appointment
@@ -68,13 +61,8 @@ func (ac *Accounts) refreshAppointments(ctx context.Context, staff []directory.A
 }
 
 func (ac *Accounts) fetchAppointments(ctx context.Context, versions uint64) error {
-	servers, ok := ac.Servers.Logins.(appointer)
-	if !ok {
-		return directory.Errorf("appointments", directory.Newer, "this directory has none")
-	}
-
 	return ac.Reach.Insist(ctx, changeTime, func(ctx context.Context) error {
-		all, err := servers.Appointments(ctx)
+		all, err := ac.Servers.Logins.Appointments(ctx)
 		if err == nil {
 			atom.Store(&ac.appointments, &appointments{all: all, versions: versions})
 		}

@@ -70,17 +70,10 @@ func isShort(password string, rules directory.SecurityRules) bool {
 // isWeak tells whether a password is easy to guess for somebody who knows its owner and the province.
 func (ac *Accounts) isWeak(password string, owner directory.Account) bool {
 	var offices []string
-	if all, lists := ac.Directory.(officeLister); lists {
-		for _, o := range all.Offices(ac.Today()) {
-			offices = append(offices, o.NameOn(ac.Today()).VI)
-		}
+	for _, o := range ac.Directory.Offices(ac.Today()) {
+		offices = append(offices, o.NameOn(ac.Today()).VI)
 	}
 	return guessable(password, []string{owner.Login, owner.Name, owner.Identity, owner.Phone, owner.Email}, offices)
-}
-
-// officeLister is what the released type of the directory lacks.
-type officeLister interface {
-	Offices(directory.Date) []directory.Office
 }
 
 // NotePassword holds a password that was right against the policy: a verifier does not tell its length.

@@ -44,6 +44,8 @@ type Logins interface {
 	AccountByID(context.Context, directory.AccountID) (directory.Account, error)
 	// Staff returns all who have, or ever had, a role in the office.
 	Staff(context.Context, directory.OfficeCode) ([]directory.Account, error)
+	// Appointments returns those of signatories that concern the office.
+	Appointments(context.Context) ([]command.Appointment, error)
 }
 
 // Doors are the questions of the directory about who signs in and who may.

@@ -18,6 +18,8 @@ type Directory interface {
 	// Number is that of the edition, 0 for none yet.
 	Number() uint64
 	Office(directory.OfficeCode) (directory.Office, bool)
+	// Offices lists those that are open on a day.
+	Offices(on directory.Date) []directory.Office
 	// Resolve returns the peer of a name, replication.ErrUnknown if there is none.
 	Resolve(replication.Name) (replication.Peer, error)
 	// Predecessors counts the machines an office had before the present one, on the day that one was enrolled; else 0.

@@ -10,6 +10,7 @@ import (
 	"motcua/directory"
 	"motcua/node/act"
 	"motcua/node/dossier"
+	"motcua/node/form"
 	"motcua/node/formset"
 	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/casework/party"
@@ -187,6 +188,12 @@ func (p *Press) rowOf(actor directory.Account, typed string) (store.Row, error) 
 		}
 	}
 	return store.Row{}, cmp.Or(err, unknownCode(typed))
+}
+
+// unknownCode refuses a code that names no accepted dossier which the officer may see.
+func unknownCode(typed string) error {
+	const shown = 60 // bytes
+	return form.Wrong("codes", "registers.unknown", strings.ToValidUTF8(typed[:min(len(typed), shown)], ""))
 }
 
 // Candidate is a dossier that may be handed over.

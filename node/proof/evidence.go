@@ -60,6 +60,8 @@ type Province interface {
 	Genesis() directory.Genesis
 	// Update returns the edition in use for a reader that holds another, or none.
 	Update(held edition.Held) ([]byte, error)
+	// Proofs returns the retired rows of some versions, and of the tables that were valid on a day.
+	Proofs(of []replica.Use, on directory.Date, tables ...string) ([][]byte, error)
 }
 
 // Evidence is the file by which anybody can check a dossier of this office's desk: see package evidence. The look is

@@ -10,11 +10,6 @@ import (
 	"motcua/node/dossier"
 )
 
-// withRetired is a [Province] from whose editions old versions retire.
-type withRetired interface {
-	Proofs(of []replica.Use, on directory.Date, tables ...string) ([][]byte, error)
-}
-
 // addEdition adds the edition in use, and the retired rows that it proves.
 func (pv *Prover) addEdition(p *proof) (err error) {
 	for {
@@ -33,16 +28,11 @@ func (pv *Prover) addEdition(p *proof) (err error) {
 // addRetired adds what the dossier is checked by, and editions do not hold any more: its version of the procedure, and
 // the courses of the day on which it was accepted.
 func (pv *Prover) addRetired(p *proof) (err error) {
-	province, ok := pv.Province.(withRetired)
-	if !ok {
-		return nil
-	}
-
 	var tables []string
 	if p.begun != "" {
 		tables = append(tables, course.Annex)
 	}
-	p.Retired, err = province.Proofs(p.versions, p.begun, tables...)
+	p.Retired, err = pv.Province.Proofs(p.versions, p.begun, tables...)
 	return err
 }
 

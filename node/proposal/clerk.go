@@ -11,6 +11,7 @@ import (
 	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/node/dossier"
+	"motcua/node/form"
 	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/casework/outgoing"
 	"motcua/node/internal/casework/warned"
@@ -48,7 +49,7 @@ func dropSignature(t *store.Tx, chain digest.Digest) error {
 // whyNotChange keeps specialists from a proposal that is signed.
 func (c *Case) whyNotChange() error {
 	if c.Proposal.Stage == Signed {
-		return wrongField("", "clerk.no_change")
+		return form.Wrong("", "clerk.no_change")
 	}
 	return nil
 }
@@ -67,7 +68,7 @@ func (c *Case) ToIssue() Choice {
 // passToClerk signs the PDF that the signatory was shown, and leaves it for the records clerk.
 func (b *batch) passToClerk(ctx context.Context, c *Case, token string) (string, error) {
 	if by := c.signature.By.Account; by != "" && by != b.actor.ID { // one may replace only one's own signature
-		return "", wrongField("", "clerk.no_change")
+		return "", form.Wrong("", "clerk.no_change")
 	}
 
 	ds, chain := b.Drafts, c.State.Chain
@@ -138,7 +139,7 @@ func (q *Queue) Signed(actor directory.Account) (out []*Case, total int, err err
 }
 
 // ErrNotSigned refuses what does not wait for the records clerk, or not as it was shown.
-var ErrNotSigned = wrongField("", "clerk.not_signed")
+var ErrNotSigned = form.Sentinel{Key: "clerk.not_signed"}
 
 // SignedCase loads a case that waits for the records clerk, who sees those of all fields of work.
 func (q *Queue) SignedCase(actor directory.Account, chain digest.Digest) (*Case, error) {
@@ -221,7 +222,7 @@ func (q *Queue) signatoryOf(c *Case) (a directory.Account, err error) {
 		return a, err
 	}
 	if !hasRole(q.Drafts.Rights, a, c.Plan.Procedure, c.signedAt(), directory.Signatory) {
-		return a, wrongField("", "clerk.signatory_gone", by.Name)
+		return a, form.Wrong("", "clerk.signatory_gone", by.Name)
 	}
 	theirs, err := q.Drafts.caseOf(a, c.Held)
 	if err != nil {

@@ -8,6 +8,7 @@ import (
 	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/node/dossier"
+	"motcua/node/form"
 	"motcua/node/internal/casework/warned"
 	"motcua/node/internal/casework/warning"
 	"motcua/node/ledger"
@@ -140,7 +141,7 @@ func (q *Queue) SignDirect(
 				return "", err
 			}
 			if shown.Seen != in.Seen {
-				return "", wrongField("", "direct.read_first")
+				return "", form.Wrong("", "direct.read_first")
 			}
 			ctx, err = warned.WithDocument(ctx, shown.Warnings)
 			if err != nil {
@@ -166,11 +167,11 @@ func (ds *Drafts) checkedDirect(
 	case c.WhyNotDecide != nil:
 		return nil, c.WhyNotDecide
 	case len(in.Typed) > maxTyped:
-		return nil, wrongField("", "draft_field.too_long")
+		return nil, form.Wrong("", "draft_field.too_long")
 	case p.HasDraft() && p.Title == "":
-		return nil, wrongField("title", "proposal.need_title")
+		return nil, form.Wrong("title", "proposal.need_title")
 	case p.Outcome == dossier.Rejected && p.Reason == "":
-		return nil, wrongField("content", "proposal.need_reason")
+		return nil, form.Wrong("content", "proposal.need_reason")
 	}
 	if c.replaces != nil {
 		if err := c.replaces.take(in); err != nil {

@@ -12,11 +12,11 @@ import (
 	"motcua/node/act"
 	"motcua/node/blob"
 	"motcua/node/dossier"
+	"motcua/node/form"
 	"motcua/node/internal/casework/outgoing"
 	"motcua/node/internal/casework/personfact"
 	"motcua/node/internal/casework/resultdoc"
 	"motcua/node/internal/casework/warned"
-	"motcua/node/internal/records/lifecycle"
 	"motcua/node/ledger"
 	"motcua/node/people"
 	"motcua/node/premises"
@@ -102,11 +102,11 @@ func (ds *Drafts) Save(ctx context.Context, actor directory.Account, chain diges
 func (e *Edit) fits(c *Case) error {
 	switch {
 	case e.Version != c.Proposal.Version, e.Propose && e.Checks < c.Checks:
-		return wrongField("", "proposal.other_saved")
+		return form.Wrong("", "proposal.other_saved")
 	case len(e.Typed) > maxTyped:
-		return wrongField("", "draft_field.too_long")
+		return form.Wrong("", "draft_field.too_long")
 	case e.Propose && c.Checks > 1:
-		return wrongField("", "proposal.checks_left")
+		return form.Wrong("", "proposal.checks_left")
 	}
 	return nil
 }
@@ -117,14 +117,14 @@ func (e *Edit) check(c *Case) error {
 	}
 	switch {
 	case e.Outcome != dossier.Approved:
-		return wrongField("outcome", "fault.outcome")
+		return form.Wrong("outcome", "fault.outcome")
 	case e.Source == FromFile && (e.File != nil || c.Proposal.Own), e.Source == NoDraft && !c.Final:
 	case e.Source == FromRegister:
 	case e.Source != FromTemplate:
-		return wrongField("file", "proposal.need_file")
+		return form.Wrong("file", "proposal.need_file")
 	}
 	if e.Propose && e.HasDraft() && e.Title == "" {
-		return wrongField("title", "proposal.need_title")
+		return form.Wrong("title", "proposal.need_title")
 	}
 	return nil
 }
@@ -149,7 +149,7 @@ func (ds *Drafts) edited(ctx context.Context, c *Case, e Edit) (Proposal, error)
 	switch {
 	case err != nil:
 	case e.Propose && f.losesText(c, p.Content):
-		err = wrongField("content", "draft_field.no_place")
+		err = form.Wrong("content", "draft_field.no_place")
 	case e.Propose && !p.Filled:
 		err = &Unfilled{entries}
 	case !p.Filled:
@@ -327,9 +327,4 @@ func (ds *Drafts) Drawings(
 	draw := func(d printout.Document) error { pages, err = d.Drawings(); return err }
 	err = ds.Templates.laidOut(ctx, b, f, c.shownValues(ds.Templates.titled(by)), draw)
 	return pages, err
-}
-
-// LastNumber is the number that was proposed last for a procedure, "" for none.
-func (ds *Drafts) LastNumber(procedure string) (number string, err error) {
-	return lifecycle.Get(ds.Store, latest, procedure)
 }

@@ -13,6 +13,7 @@ import (
 	"motcua/node/blob"
 	"motcua/node/docx"
 	"motcua/node/dossier"
+	"motcua/node/form"
 	"motcua/node/internal/base/heavy"
 	"motcua/node/internal/base/pagefit"
 	"motcua/node/pades"
@@ -79,7 +80,7 @@ func unknownFields(names []string) error {
 	if len(names) == 0 {
 		return nil
 	}
-	return wrongField("file", "proposal.unknown_field", "{{"+strings.Join(names[:min(len(names), 5)], "}}, {{")+"}}")
+	return form.Wrong("file", "proposal.unknown_field", "{{"+strings.Join(names[:min(len(names), 5)], "}}, {{")+"}}")
 }
 
 // trialValues fill the [signingFields] of a draft that is printed only to be checked.
@@ -116,17 +117,17 @@ func refusalOf(err error) error {
 	letter, isLetter := errors.AsType[printout.MissingLetter](err)
 	switch {
 	case isFault:
-		return wrongField("file", "docx."+string(fault))
+		return form.Wrong("file", "docx."+string(fault))
 	case isLetter:
-		return wrongField("file", "proposal.letter", fmt.Sprintf("%#U", rune(letter)))
+		return form.Wrong("file", "proposal.letter", fmt.Sprintf("%#U", rune(letter)))
 	case errors.Is(err, printout.ErrNoRoom), errors.Is(err, printout.ErrTooLong):
-		return wrongField("file", "proposal.no_room")
+		return form.Wrong("file", "proposal.no_room")
 	case errors.Is(err, pades.ErrCertified):
-		return wrongField("file", "result.certified")
+		return form.Wrong("file", "result.certified")
 	case errors.Is(err, result.ErrSignedDraft):
-		return wrongField("file", "result.signed_draft")
+		return form.Wrong("file", "result.signed_draft")
 	case result.IsUnreadable(err):
-		return wrongField("file", "result.bad_draft")
+		return form.Wrong("file", "result.bad_draft")
 	}
 	return err
 }
@@ -148,9 +149,9 @@ func (ts *Templates) proofread(
 	case err != nil:
 		return nil, refusalOf(err)
 	case strings.Contains(words, "{{"):
-		return nil, wrongField("file", "proposal.field_left")
+		return nil, form.Wrong("file", "proposal.field_left")
 	case result.UnfilledIn(words) != "":
-		return nil, wrongField("file", "draft_field.in_file", result.UnfilledIn(words))
+		return nil, form.Wrong("file", "draft_field.in_file", result.UnfilledIn(words))
 	case words == "" && isPDF(draft):
 		return nil, nil
 	}

@@ -12,6 +12,7 @@ import (
 	"motcua/node/blob"
 	"motcua/node/docx"
 	"motcua/node/dossier"
+	"motcua/node/form"
 	"motcua/node/internal/base/formality"
 	"motcua/node/internal/casework/resultdoc"
 	"motcua/node/letter"
@@ -40,9 +41,9 @@ func (ds *Drafts) editMemo(ctx context.Context, c *Case, e *Edit) error {
 	case in == nil:
 		return nil
 	case e.Propose && in.Verdict == 0, in.Verdict > dossier.Lacks, in.Verdict == dossier.Lacks && m.Step != "":
-		return wrongField("outcome", "liaison.choose")
+		return form.Wrong("outcome", "liaison.choose")
 	case e.Propose && in.Verdict != dossier.Agrees && e.Reason == "":
-		return wrongField("reason", "memo.need_reason")
+		return form.Wrong("reason", "memo.need_reason")
 	}
 
 	e.Outcome, e.Title = dossier.Approved, suggestedTitle(c)
@@ -69,7 +70,7 @@ func (ds *Drafts) editMemo(ctx context.Context, c *Case, e *Edit) error {
 	}
 
 	if len(m.Files) > maxEnclosed {
-		return wrongField("file-attachment", "memo.too_many")
+		return form.Wrong("file-attachment", "memo.too_many")
 	}
 	return nil
 }

@@ -8,6 +8,7 @@ import (
 	"motcua/directory"
 	"motcua/node/docx"
 	"motcua/node/dossier"
+	"motcua/node/form"
 	"motcua/node/internal/casework/outgoing"
 	"motcua/node/result"
 	"motcua/node/store"
@@ -101,12 +102,12 @@ func (ds *Drafts) checkNumber(ctx context.Context, actor directory.Account, c *C
 		return nil
 	}
 	_, b, fl, err := ds.source(ctx, actor, &next, nil)
-	missing := wrongField("number", "proposal.need_number")
+	missing := form.Wrong("number", "proposal.need_number")
 	switch {
 	case err != nil:
 		return err
 	case next.foreign():
-		return wrongField("number", "outgoing.need_foreign")
+		return form.Wrong("number", "outgoing.need_foreign")
 	case isPDF(b):
 		return missing
 	}

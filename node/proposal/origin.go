@@ -10,6 +10,7 @@ import (
 	"motcua/node/blob"
 	"motcua/node/docx"
 	"motcua/node/dossier"
+	"motcua/node/form"
 	"motcua/node/internal/casework/resultkind"
 	"motcua/node/ledger"
 	"motcua/node/premises"
@@ -81,11 +82,11 @@ func (ds *Drafts) templateFault(c *Case, in Content) error {
 	switch o := c.Origin; {
 	case in.Outcome != dossier.Approved:
 	case o.Kind == resultkind.Register:
-		return wrongField("file", "origin.no_imitation", c.Plan.Register.Name)
+		return form.Wrong("file", "origin.no_imitation", c.Plan.Register.Name)
 	case o.Kind == resultkind.Unknown && !o.HasTemplate && in.Text == "":
-		return wrongField("file", "origin.no_template")
+		return form.Wrong("file", "origin.no_template")
 	case imitates:
-		return wrongField("title", "origin.title_taken", system.Name.VI)
+		return form.Wrong("title", "origin.title_taken", system.Name.VI)
 	}
 	return nil
 }
@@ -101,7 +102,7 @@ func (ds *Drafts) checkOrigin(ctx context.Context, c *Case, e *Edit) error {
 	case e.File == nil && e.Source == FromTemplate && e.Text == "" && c.Origin.Entered():
 		e.Source = FromRegister
 	case e.File == nil && e.Source == FromRegister && !c.Origin.Entered():
-		return wrongField("file", "origin.not_entered")
+		return form.Wrong("file", "origin.not_entered")
 	case e.File != nil && imitates:
 		b, err := readUpload(*e.File)
 		if e.File = (&blob.Upload{Name: e.File.Name, Body: bytes.NewReader(b)}); err != nil || isPDF(b) {
@@ -109,7 +110,7 @@ func (ds *Drafts) checkOrigin(ctx context.Context, c *Case, e *Edit) error {
 		}
 		return withFilled(ctx, ds.Templates, b, nil, nil, func(_ *docx.File, left []string) error {
 			if slices.ContainsFunc(left, func(name string) bool { return docx.Key(name) == docx.Key("tên văn bản") }) {
-				return wrongField("title", "origin.title_taken", system.Name.VI)
+				return form.Wrong("title", "origin.title_taken", system.Name.VI)
 			}
 			return nil
 		})
@@ -138,7 +139,7 @@ func (ds *Drafts) ProposeEntry(ctx context.Context, actor directory.Account, cha
 // EntryFile returns the file that was recorded from the register, and records the look.
 func (ds *Drafts) EntryFile(ctx context.Context, actor directory.Account, c *Case) ([]byte, error) {
 	if !c.Origin.Entered() {
-		return nil, wrongField("", "origin.not_entered")
+		return nil, form.Wrong("", "origin.not_entered")
 	}
 	return ds.show(ctx, actor, c, c.Origin.Entry.File)
 }

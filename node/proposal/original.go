@@ -5,6 +5,7 @@ import (
 	"errors"
 
 	"motcua/node/docx"
+	"motcua/node/form"
 	"motcua/node/internal/base/heavy"
 	"motcua/node/internal/casework/resultdoc"
 	"motcua/node/internal/catalogue/formfile"
@@ -21,9 +22,9 @@ func (ts *Templates) original(ctx context.Context, t *resultdoc.Template, entrie
 	})
 	switch {
 	case errors.Is(err, formfile.ErrNotHere):
-		return nil, wrongField("file", "template.not_here")
+		return nil, form.Wrong("file", "template.not_here")
 	case errors.Is(err, docx.ErrNoBlank):
-		return nil, wrongField("file", "template.no_blank")
+		return nil, form.Wrong("file", "template.no_blank")
 	}
 	return word, refusalOf(err)
 }

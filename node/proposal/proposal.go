@@ -10,6 +10,7 @@ import (
 	"motcua/directory"
 	"motcua/directory/fold"
 	"motcua/node/dossier"
+	"motcua/node/form"
 	"motcua/node/internal/casework/outgoing"
 	"motcua/node/ledger"
 	"motcua/node/store"
@@ -100,7 +101,7 @@ const (
 )
 
 // ErrChanged refuses an act on a proposal that is not as the actor saw it.
-var ErrChanged = wrongField("", "proposal.changed")
+var ErrChanged = form.Sentinel{Key: "proposal.changed"}
 
 const (
 	proposals = store.Book[Proposal]("proposal/proposals")  // by chain
@@ -170,7 +171,7 @@ func claimNumber(t *store.Tx, c *Case, p *Proposal, today directory.Date) error 
 	p.Claim = string(today[:4]) + digest.Of([]byte(fold.Fold(p.DocumentTitle())+"/"+number)).String()
 	other, taken, err := numbers.Get(t, p.Claim)
 	if err != nil || taken && other.Chain != c.State.Chain {
-		return cmp.Or(err, error(wrongField("number", "proposal.number_taken", other.Code)))
+		return cmp.Or(err, error(form.Wrong("number", "proposal.number_taken", other.Code)))
 	}
 	if err := c.holdNumber(t, *p); err != nil {
 		return err

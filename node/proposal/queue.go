@@ -14,6 +14,7 @@ import (
 	"motcua/directory/input"
 	"motcua/node/act"
 	"motcua/node/dossier"
+	"motcua/node/form"
 	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/casework/status"
 	"motcua/node/internal/casework/warned"
@@ -270,7 +271,7 @@ func (q *Queue) sendBack(
 	ctx context.Context, actor directory.Account, reason, token string, load func() (*Case, error),
 ) error {
 	if reason = input.Text(reason); reason == "" || len(reason) > dossier.MaxNote {
-		return wrongField("reason", "proposal.need_back")
+		return form.Wrong("reason", "proposal.need_back")
 	}
 	token = ledger.ActToken("draft-back", token)
 	_, err := q.Drafts.Ledger.OnlyOnce(token, func() (string, error) {

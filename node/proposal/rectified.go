@@ -17,7 +17,6 @@ import (
 const (
 	OldValue        Doubt = "old_value"        // the draft bears a value that the dossier has corrected
 	OldFile         Doubt = "old_file"         // the uploaded draft is older than a correction
-	OldEntry        Doubt = "old_entry"        // Deprecated: the dossier itself warns "entry_changed"
 	CorrectionWaits Doubt = "correction_waits" // this office has sent a correction that the root has not answered
 )
 

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	_ "embed"
+	"errors"
 	"slices"
 	"strings"
 	"time"
@@ -14,6 +15,7 @@ import (
 	"motcua/node/act"
 	"motcua/node/docx"
 	"motcua/node/dossier"
+	"motcua/node/form"
 	"motcua/node/formset"
 	"motcua/node/internal/base/formality"
 	"motcua/node/internal/casework/outgoing"
@@ -135,7 +137,7 @@ func (ds *Drafts) rightToComplain(head letter.Head) string {
 // saveRejection is [Drafts.Save] for a rejection. What was drafted for an approval stays, unless a file replaces it.
 func (ds *Drafts) saveRejection(ctx context.Context, actor directory.Account, c *Case, e Edit) (string, error) {
 	if e.Propose && e.Reason == "" {
-		return "", wrongField("reason", "proposal.need_reason")
+		return "", form.Wrong("reason", "proposal.need_reason")
 	}
 	next := c.rejected(e.Reason, e.Number)
 	p := &next.Proposal
@@ -267,4 +269,18 @@ func (q *Queue) Reject(
 		return b.sign(ctx, c, token)
 	})
 	return doneOf(chain, answer), err
+}
+
+// atField moves the problems of an error to another field. Other errors stay as they are.
+func atField(field string, err error) error {
+	problems, ok := errors.AsType[form.Problems](err)
+	if !ok {
+		return err
+	}
+
+	moved := slices.Clone(problems)
+	for i := range moved {
+		moved[i].Field = field
+	}
+	return moved
 }

@@ -9,6 +9,7 @@ import (
 	"motcua/directory"
 	"motcua/node/act"
 	"motcua/node/dossier"
+	"motcua/node/form"
 	"motcua/node/internal/casework/replacement"
 	"motcua/node/internal/casework/status"
 	"motcua/node/people"
@@ -32,10 +33,10 @@ type replaced struct {
 func (r *replaced) take(in Direct) error {
 	r.why = strings.TrimSpace(premises.Visible(in.Why))
 	if r.why == "" {
-		return wrongField("reason", "replacement.need_reason")
+		return form.Wrong("reason", "replacement.need_reason")
 	}
 	if r.needsNumber && in.Number == "" {
-		return wrongField("number", "direct.need_clerk")
+		return form.Wrong("number", "direct.need_clerk")
 	}
 	return nil
 }
@@ -96,7 +97,7 @@ func (ds *Drafts) correction(
 	actor directory.Account, c *Case, why string, files []dossier.Attachment,
 ) (dossier.Event, error) {
 	if c.State.Ended() && ds.HasClosed() {
-		return dossier.Event{}, wrongField("", "replacement.denied")
+		return dossier.Event{}, form.Wrong("", "replacement.denied")
 	}
 	by := ds.Rights.ActOn(actor, people.WorksFor(act.Corrected, c.Plan, c.State)...)
 	in := dossier.Decision{Reason: why, Results: files}

@@ -10,6 +10,7 @@ import (
 	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/node/dossier"
+	"motcua/node/form"
 	"motcua/node/internal/casework/outgoing"
 	"motcua/node/ledger"
 	"motcua/node/result"
@@ -89,7 +90,7 @@ func (q *Queue) Sign(ctx context.Context, actor directory.Account, all []Choice,
 
 func checkBatch(all []Choice) error {
 	if len(all) == 0 || len(all) > MaxBatch {
-		return wrongField("", "proposal.need_choice", strconv.Itoa(MaxBatch))
+		return form.Wrong("", "proposal.need_choice", strconv.Itoa(MaxBatch))
 	}
 	return nil
 }
@@ -137,7 +138,7 @@ func (q *Queue) inTurn(ctx context.Context, token string, do func() (string, err
 }
 
 // errNoPIN spares the token one of its few tries.
-var errNoPIN = wrongField("pin", "proposal.need_pin")
+var errNoPIN = form.Sentinel{Field: "pin", Key: "proposal.need_pin"}
 
 // decision is a case that is about to be decided as proposed.
 type decision struct {

@@ -7,6 +7,7 @@ import (
 	"testing/synctest"
 	"time"
 
+	"motcua/crypto/job"
 	"motcua/directory"
 	"motcua/node/dossier"
 	"motcua/node/office/officetest"
@@ -31,7 +32,7 @@ func rises(n *officetest.Node, kept string) {
 	n.Regainer.ExpectAnswers()
 	ctx, cancel := context.WithCancel(context.Background())
 	done := make(chan struct{})
-	go func() { defer close(done); n.Regainer.Run(ctx) }()
+	go func() { defer close(done); job.Run(ctx, n.Log, n.Regainer.Jobs()...) }()
 	n.Province.T.Cleanup(func() { cancel(); <-done })
 }
 

@@ -300,9 +300,3 @@ func (is *Issuer) signedAt(actor directory.Account) string {
 	}
 	return text.VI.Time(is.Now())
 }
-
-// Above is the body that stands above the issuer of a result. A People's Committee names none.
-func Above(head letter.Head) string {
-	above, _ := formality.Letterhead(head.Name, head.Above)
-	return above
-}

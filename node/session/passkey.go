@@ -46,9 +46,6 @@ func (s Site) selection() protocol.AuthenticatorSelection {
 	}
 }
 
-// BeginPasskey asks for a signature by any passkey of the site.
-func BeginPasskey(s Site) (*Ceremony, error) { return BeginPasskeyAt(s, "", time.Time{}) }
-
 // BeginPasskeyAt is BeginPasskey with a challenge that the directory can check too.
 func BeginPasskeyAt(s Site, office directory.OfficeCode, now time.Time) (*Ceremony, error) {
 	p, err := s.party()

@@ -69,9 +69,6 @@ func comment(file []byte, name string) (value []byte) {
 	return value
 }
 
-// InPDF is the stamp that a PDF of package printout names as its subject.
-func InPDF(file []byte) (Stamp, error) { return inPDF(&scan.Budget{Pixels: maxWork}, file) }
-
 func inPDF(budget *scan.Budget, file []byte) (Stamp, error) {
 	f, _, err := pdf.View(file, budget.PDFMeter(file))
 	if err != nil || f.Encrypted() {

@@ -16,7 +16,6 @@ import (
 	"motcua/crypto/record"
 	"motcua/node/act"
 	"motcua/node/dossier"
-	"motcua/node/internal/base/cache"
 	"motcua/replication"
 )
 
@@ -226,7 +225,7 @@ func (c Care) CheckFiles(ctx context.Context, pause func(bytes int)) error {
 // the growth of the tables: see [Store.fitToTables]. It forgets the replayed chains, so that they hold no idle memory,
 // and hide no damage for long.
 func (c Care) Tend(ctx context.Context) error {
-	cache.Clear(c.s.replays.chains)
+	c.s.replays.chains.Purge()
 	if !c.s.HasRoom(c.s.options.Reserve) {
 		return nil
 	}

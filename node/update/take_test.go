@@ -8,11 +8,13 @@ import (
 	"errors"
 	"os"
 	"strings"
+	"sync"
 	"testing"
 	"testing/synctest"
 	"time"
 
 	"motcua/crypto/digest"
+	"motcua/crypto/job"
 	"motcua/crypto/record"
 	"motcua/directory"
 	"motcua/directory/release"
@@ -76,7 +78,7 @@ func (p *province) serves(hours time.Duration, want string) Status {
 		InReach: func() bool { return !p.cut && time.Now().After(p.cutUntil) },
 	})
 	got := "never"
-	if errors.Is(taker.Run(ctx), ErrRestart) {
+	if errors.Is(runTaker(ctx, taker), ErrRestart) {
 		got = time.Now().In(directory.Zone).Format("15h")
 	}
 	if got != want {
@@ -187,4 +189,15 @@ func TestWhatKeepsAnOfficeFromARelease(t *testing.T) {
 			}
 		})
 	}
+}
+
+// runTaker runs a taker's jobs, and returns as [Taker.AwaitRestart] does.
+func runTaker(ctx context.Context, taker *Taker) error {
+	var work sync.WaitGroup
+	defer work.Wait()
+	ctx, stop := context.WithCancel(ctx)
+	defer stop()
+
+	work.Go(func() { job.Run(ctx, taker.cfg.Log, taker.Jobs()...) })
+	return taker.AwaitRestart(ctx)
 }

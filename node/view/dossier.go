@@ -123,6 +123,3 @@ type Look struct {
 func (v Dossier) Summary() status.Summary {
 	return v.Sheet.Summary().WithBooks(v.Certification(), string(v.Office.Code))
 }
-
-// GoesOn is as [dossier.State.GoesOn]. Pages ask [Dossier.Summary].
-func (v Dossier) GoesOn() string { return v.Summary().Next.Note }

@@ -37,12 +37,3 @@ func (pt *Portal) ProcedureOf(
 func (v Dossier) Concerns() string {
 	return party.About(dossier.Submission{Applicant: v.Applicant, Answers: v.Answers}).String()
 }
-
-// Concerns is [Dossier.Concerns] for a line of a citizen's list. It is "" where this node does not have the dossier.
-func (pt *Portal) Concerns(c premises.Citizen, code string) string {
-	row, err := pt.OwnRow("dossier", c, code)
-	if err != nil {
-		return ""
-	}
-	return party.OfRow(row).String()
-}

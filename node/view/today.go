@@ -62,18 +62,6 @@ type Tally struct {
 	Held                int // by the reader
 }
 
-// Tallies counts an officer's own work, and all that he or she may see.
-func (ls *Lists) Tallies(actor directory.Account) (own, all Tally, err error) {
-	rd, err := ls.read(actor, Filter{})
-	if err != nil {
-		return own, all, err
-	}
-	rows, news, err := rd.live(rd.sees)
-	all = rd.tally(rows, news)
-	others := func(r *store.Row) bool { return !rd.mine(r) }
-	return rd.tally(slices.DeleteFunc(rows, others), slices.DeleteFunc(news, others)), all, err
-}
-
 // live returns some of the rows in progress, and of those with news.
 func (rd *reading) live(keep func(*store.Row) bool) (rows, news []*store.Row, err error) {
 	if rows, err = rd.Ledger.InProgress(); err == nil {

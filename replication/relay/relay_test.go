@@ -16,6 +16,7 @@ import (
 	"time"
 
 	"motcua/crypto/identity"
+	"motcua/crypto/job"
 	"motcua/crypto/record"
 	"motcua/replication"
 	"motcua/replication/courier"
@@ -119,7 +120,10 @@ func (m *machine) start() {
 		if m.relay, err = relay.Open(c); err != nil {
 			m.p.t.Fatal(err)
 		}
-		work.Go(func() { m.relay.Run(ctx) })
+		work.Go(func() {
+			jobs, _ := m.relay.Start(ctx) // it fails only if the test has ended
+			job.Run(ctx, nil, jobs...)
+		})
 	} else {
 		m.open(ctx, &work)
 	}
@@ -142,7 +146,7 @@ func (m *machine) open(ctx context.Context, work *sync.WaitGroup) {
 		Resolver: m.p.book, Relay: client,
 	})
 	work.Go(func() { m.courier.Run(ctx) })
-	work.Go(func() { client.Run(ctx) })
+	work.Go(func() { job.Run(ctx, nil, client.Jobs()...) })
 }
 
 // kill switches the machine off: its goodbyes are lost.

@@ -45,17 +45,6 @@ type Part struct {
 	Pane   int    // in which section of the screen it stands, from 0
 	// Hint stands beside the title of a folded part. That of a quiet part says what its fields hold, a fact a line.
 	Hint string
-
-	// Deprecated: the page does not show what follows.
-	Confirm string
-	Instead *Field
-}
-
-// HeadsPapers tells whether the part is open and begins with a counted paper.
-//
-// Deprecated: the page does not ask it.
-func (p Part) HeadsPapers() bool {
-	return !p.Folded && len(p.Papers) > 0 && len(p.Papers[0].Counts) > 0
 }
 
 // InPane returns the parts of one pane.

@@ -49,9 +49,6 @@ type Frame struct {
 
 	FileScript string // address of the script that keeps chosen files, on a page of the portal that takes some
 	FormScript string // address of [FormScript] on a page that asks a procedure's form
-
-	// Deprecated: no page reads them. What somebody may open is in Shell.
-	Steward, StewardOnly, Head, NoCounter bool
 }
 
 // Brand is what the province has set of its portal. Every field may be empty.

@@ -178,9 +178,6 @@ func (s *Set) Render(w io.Writer, f Frame, p Page) error {
 	if err != nil {
 		return fmt.Errorf("render page %s: %w", p.PageFile(), err)
 	}
-	if released, ok := p.(interface{ PageInstead(text.Lang) Page }); ok {
-		p = released.PageInstead(f.Lang)
-	}
 	v := &view{Frame: f, P: p, Title: p.PageTitle(f.Lang), set: set, out: buffers.Get().(*bytes.Buffer)}
 	v.PortalName, v.Responsible, v.SignInNext, v.Warns = f.PortalName(), f.Responsible(), f.SignInNext(), f.Fresh.Warns()
 	defer buffers.Put(v.out)

@@ -55,10 +55,5 @@ func (t TillList) Table() Table {
 	return out
 }
 
-// Last is the index of the last column.
-//
-// Deprecated: No template needs it. It stays for the users of package page.
-func (t TillList) Last() int { return len(t.Heads) - 1 }
-
 func (TillPage) PageFile() string             { return "till" }
 func (p TillPage) PageTitle(text.Lang) string { return p.Heading }

@@ -211,3 +211,8 @@ func (c fullCalls) Recover(context.Context, command.Recover) (directory.Account,
 func (c fullCalls) Erased(context.Context, client.ErasedAfter) ([]directory.Account, error) {
 	return c.accountsWhere(func(a directory.Account) bool { return a.Erased() })
 }
+
+// Appointments answers as a directory that keeps none.
+func (Calls) Appointments(context.Context) ([]command.Appointment, error) {
+	return nil, directory.Errorf("appointments", directory.Newer, "this directory has none")
+}

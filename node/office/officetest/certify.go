@@ -21,7 +21,7 @@ func (p *Province) Certifying() *Node {
 	})
 	n, officer := p.Offices[Commune], p.Officer(Commune)
 	n.SetUpReceipts()
-	Must(p.T, n.Store.Update(p.T.Context(), func(t *store.Tx) error { return t.PutAccount(officer) }))
+	Must(p.T, n.Store.Update(p.T.Context(), func(t *store.Tx) error { return t.Accounts().Put(officer) }))
 	for _, book := range certbook.Books() {
 		Must(p.T, n.Reception.Books.GoOn(p.T.Context(), officer, certify.GoOn{Series: n.Reception.Books.Current(book)}))
 	}

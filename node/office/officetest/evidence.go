@@ -14,6 +14,7 @@ import (
 	"motcua/directory"
 	"motcua/directory/directorytest"
 	"motcua/directory/edition"
+	"motcua/directory/replica"
 	"motcua/node/evidence"
 	"motcua/node/peer"
 	"motcua/node/store"
@@ -127,3 +128,6 @@ func CheckEvidence(
 	Must(t, err)
 	return v
 }
+
+// Proofs returns none: no version retires here.
+func (charted) Proofs([]replica.Use, directory.Date, ...string) ([][]byte, error) { return nil, nil }

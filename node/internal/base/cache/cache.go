@@ -15,6 +15,7 @@ type LRU[K comparable, V any] interface {
 	Get(K) (V, bool)
 	Add(K, V) (evicted bool)
 	Remove(K) (present bool)
+	Purge()
 }
 
 // NewLRU returns a cache of at most size values. It panics unless size is positive.
@@ -25,9 +26,6 @@ func NewLRU[K comparable, V any](size int) LRU[K, V] {
 	}
 	return c
 }
-
-// Clear empties a cache that [NewLRU] has made. It is no method, because released types have fields of type [LRU].
-func Clear[K comparable, V any](c LRU[K, V]) { c.(interface{ Purge() }).Purge() }
 
 // Map keeps its values until they are deleted. The zero value is empty.
 type Map[K comparable, V any] struct {

@@ -36,9 +36,6 @@ type Service struct {
 	}
 	// AcceptFor accepts a submission of this office in the name of an officer of another, and returns its code.
 	AcceptFor func(ctx context.Context, officer, code string, fee till.Choice, token string) (string, error)
-
-	// AcceptAs is AcceptFor without a fee. Only released programs call it.
-	AcceptAs func(ctx context.Context, officer, code, token string) (string, error)
 }
 
 const (

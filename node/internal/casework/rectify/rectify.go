@@ -41,10 +41,8 @@ type Corrections struct {
 	Post interface {
 		Send(ctx context.Context, c *ledger.Change, to, topic string, body any, files ...dossier.Attachment) error
 	}
-	Prices interface {
-		// PriceAgain adds another bill to a batch, if the dossier costs something else than in an earlier state.
-		PriceAgain(ctx context.Context, b *ledger.Batch, by dossier.Act, before dossier.State) error
-	}
+	// PriceAgain adds another bill to a batch, if the dossier costs something else than in an earlier state.
+	PriceAgain func(ctx context.Context, b *ledger.Batch, by dossier.Act, before dossier.State) error
 
 	Links *persons.Links
 	Asker *peer.Asker
@@ -120,7 +118,7 @@ func (cs *Corrections) record(ctx context.Context, b *ledger.Batch, by dossier.A
 	if err := cs.Acts.Add(ctx, b, e); err != nil {
 		return err
 	}
-	if err := cs.Prices.PriceAgain(ctx, b, by, before); err != nil || cs.Books == nil {
+	if err := cs.PriceAgain(ctx, b, by, before); err != nil || cs.Books == nil {
 		return err
 	}
 

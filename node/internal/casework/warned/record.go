@@ -105,7 +105,7 @@ func (s Shown) Lacks(chain digest.Digest, list warning.List) warning.List {
 	return list.Except(ids)
 }
 
-// showing travels in the context, for the signatures of the actions are released.
+// showing travels in the context, so that no action needs an argument for it.
 type showing struct {
 	Shown
 	reader     directory.Account

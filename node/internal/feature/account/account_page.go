@@ -36,9 +36,6 @@ type AddFactor struct {
 	TOTP   string // addresses
 	Key    string
 	Back   string
-
-	// Deprecated: the frame of the page signs out.
-	SignOut string
 }
 
 func (AddFactor) PageFile() string             { return "add_factor" }

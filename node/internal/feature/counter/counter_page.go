@@ -22,10 +22,6 @@ type Counter struct {
 	Changes string // says whose procedure is changed, "" for a new dossier
 
 	Warnings ui.Warnings
-
-	// Deprecated: the page does not read what follows.
-	Known   bool
-	FiledAt string
 }
 
 // Pane returns the parts of a section. From 0, they are: person, matter, documents, due date, fee and outcome.

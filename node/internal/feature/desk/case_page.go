@@ -46,7 +46,7 @@ type Acceptance struct {
 
 	// Of a listed procedure: the page on which its terms are entered, and those that it would be accepted under.
 	Enter   string
-	Terms   *[]ui.Row // a pointer keeps this released type comparable
+	Terms   []ui.Row
 	Version uint32
 
 	Fee *AcceptedFee // nil for none

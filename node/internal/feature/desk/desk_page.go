@@ -24,11 +24,6 @@ type Today struct {
 	Closing, HandOver string
 	Absences          []string   // of the reader, and of those for whom the reader stands in
 	Attention         []ui.Count // what could not be sent
-
-	// Deprecated: the sidebar has the pages, and the filters of the work list have the numbers.
-	Menu           ui.Menu
-	Counts, Office []ui.Count
-	Sight          string
 }
 
 // Worklist is a headed table.
@@ -59,8 +54,6 @@ type Case struct {
 	Reply                      bool      // Due is the day by which the applicant is to reply
 	Tone                       text.Tone // of Left
 	Ticked, Here               bool      // Here marks the row whose details stand beside the table
-
-	Viewers string // a released name that lists do not show
 }
 
 // FiledBy names the applicant of a dossier that is about somebody else. It is "" for other dossiers.
@@ -104,9 +97,6 @@ func (HandOver) PageTitle(l text.Lang) string { return l.T("handover.title") }
 
 // DeskDossier is a dossier as the desk sees it: a submission, the root, or a child of it.
 type DeskDossier struct {
-	// Deprecated: results always come first, and empty sections are left out.
-	Brief bool
-
 	Tabs    []Tab  // the sections of later features
 	Open    string // the ID of the tab or section that is open; the first for ""
 	Others  []Case // of the same person

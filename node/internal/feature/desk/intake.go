@@ -104,7 +104,7 @@ func addEnteredTerms(c *site.Request, v *view.Dossier, out *Acceptance) {
 		return
 	}
 
-	out.Terms, out.Version = new(present.EnteredRows(c, &p)), p.Version
+	out.Terms, out.Version = present.EnteredRows(c, &p), p.Version
 	if !local.IsVersion(p.Version) { // the catalogue has it by now
 		out.Enter = ""
 	} else if due, why, err := c.Routes.Premises.Due(c.Now(), p.Limit); err == nil {

@@ -97,21 +97,22 @@ func sampleSubmission(s *sampler.Sampler) {
 	bar := sampler.Bar(s, dossier.StatusSubmitted, false)
 	bar.Heading, bar.Code, bar.Due, bar.Detail = s.Lang.T("label.submission"), "N4K7-Q2MX-8RTD", time.Time{},
 		s.Lang.T("submission.from", s.Say("UBND phường Lộc Thọ", "Lộc Thọ Ward"), s.Lang.Time(s.Now))
-	p := Submission{
-		Once: "a1", OnceRefuse: "a2", Bar: bar, Groups: sampler.Groups(s),
-		Slots: sampler.Slots(s, false),
-		Today: sampler.Due(s, false), Reason: ui.ReasonField(s.Lang, ""), Warnings: []string{
-			s.Lang.T("warning.missing_document", s.Say("Biên bản ủy quyền", "Authorisation")),
-		},
+	at := "/" + string(s.Lang) + submissionPath(bar.Code)
+	p := DeskDossier{
+		Bar: bar, Groups: sampler.Groups(s), Slots: sampler.Slots(s, false),
+		Warnings: []string{s.Lang.T("warning.missing_document", s.Say("Biên bản ủy quyền", "Authorisation"))},
+		Accept:   &Acceptance{Once: "a1", Action: at + "/accept", Due: sampler.Due(s, false)},
+		Acts:     []ui.Act{{Label: s.Lang.T("act.refuse"), URL: at + "/refuse"}},
 	}
 	p.Groups[1].Change = ""
 	s.AddDesk("submission", p)
 	faults := ui.FaultAt(s.Lang, "reason", "fault.reason")
 	refusal := SampleAct(s)
 	refusal.Heading, refusal.Button, refusal.Danger = s.Lang.T("act.refuse"), s.Lang.T("act.refuse_do"), true
-	refusal.Problems, refusal.Fields = faults, []ui.Field{p.Reason.With(faults)}
+	refusal.Problems, refusal.Fields = faults, []ui.Field{ui.ReasonField(s.Lang, "").With(faults)}
 	SampleBeside(s, "submission-wrong", refusal)
-	p.Deny = s.Say("Vai trò của tài khoản này không cho phép. Hãy chuyển cho người có thẩm quyền.",
+	p.Accept, p.Acts = nil, nil
+	p.Unaccepted = s.Say("Vai trò của tài khoản này không cho phép. Hãy chuyển cho người có thẩm quyền.",
 		"Your role does not allow this. Hand it to somebody whose role does.")
 	s.AddDesk("submission-denied", p)
 }

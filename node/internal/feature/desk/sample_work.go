@@ -97,7 +97,7 @@ func sampleTeamwork(s *sampler.Sampler, p DeskDossier) {
 			{
 				Name: who, Open: counts[0], Uncovered: 2,
 				Away: l.T("work.away", "24/11/2026", "27/11/2026", f.User), Back: "/x",
-				Later: &[]ui.Link{{Label: l.T("work.away", "21/12/2026", "23/12/2026", f.User)}},
+				Later: []ui.Link{{Label: l.T("work.away", "21/12/2026", "23/12/2026", f.User)}},
 			},
 		},
 	})

@@ -56,7 +56,7 @@ func (h *teamPages) showTeam(c *site.Request, a directory.Account, v url.Values,
 			lines = append(lines, line)
 		}
 		if len(lines) > 0 {
-			row.Away, row.Back, row.Later = lines[0].Label, lines[0].URL, new(lines[1:])
+			row.Away, row.Back, row.Later = lines[0].Label, lines[0].URL, lines[1:]
 		}
 		out.Rows = append(out.Rows, row)
 	}

@@ -14,7 +14,6 @@ type List struct {
 
 	Heading, View, Query string
 	Views                []ui.View
-	Scopes               []ui.View // Deprecated: the sidebar leads to one's own work and to the office's.
 	OfWork               bool      // the filters of the work list stand for the chips of Views
 	Menus                []ui.Pop  // the other queues, and the most used filters
 	Suggested            []ui.Link // procedures that the words may mean
@@ -52,11 +51,6 @@ func (p List) PageTitle(text.Lang) string { return p.Heading }
 func (p List) ViewChips(l text.Lang) ui.Chips {
 	return ui.Chips{Label: l.T("list.views"), Views: p.Views}
 }
-
-// ScopeChips are the chips of Scopes.
-//
-// Deprecated: no page shows them.
-func (p List) ScopeChips(text.Lang) ui.Chips { return ui.Chips{Views: p.Scopes} }
 
 // Prints is the menu of the tools.
 func (p List) Prints(l text.Lang) ui.Pop {
@@ -139,9 +133,9 @@ type Team struct {
 type Colleague struct {
 	Name       string
 	Open, Late ui.Count
-	Away, Back string     // the first absence in words, and the address that ends it; both may be ""
-	Later      *[]ui.Link // the further ones, nil for none; a pointer keeps the released type comparable
-	Uncovered  int        // dossiers on which the deputy may not work
+	Away, Back string    // the first absence in words, and the address that ends it; both may be ""
+	Later      []ui.Link // the further ones
+	Uncovered  int       // dossiers on which the deputy may not work
 }
 
 // Absences has each in words, with the address that ends it if the reader may.
@@ -149,10 +143,7 @@ func (c Colleague) Absences() (all []ui.Link) {
 	if c.Away != "" {
 		all = append(all, ui.Link{Label: c.Away, URL: c.Back})
 	}
-	if c.Later != nil {
-		all = append(all, *c.Later...)
-	}
-	return all
+	return append(all, c.Later...)
 }
 
 func (Team) PageFile() string             { return "team" }

@@ -36,10 +36,6 @@ type Figures struct {
 	Beneath string // address of the figures of offices beneath, "" where there are none
 	Files   ui.Pop
 	Today   []ui.Link // what the lists count, which is not what the table does
-
-	// Deprecated: the page does not show what follows.
-	Terms     []ui.View
-	XLSX, CSV string
 }
 
 // FormHead is a heading that spans some rows and columns.
@@ -128,9 +124,6 @@ type Offices struct {
 	Rows    []OfficeRow
 	Notes   []string // who has told nothing
 	Trouble string   // why nothing is known, "" where something is
-
-	// Deprecated: the page does not show what follows.
-	Terms []ui.View
 }
 
 // SortHead is the heading of a column by which the rows can be put in order.

@@ -17,9 +17,6 @@ type Opinions struct {
 	Lines           []Opinion
 
 	Pages ui.Pager
-
-	// Deprecated: the page does not show what follows.
-	Sums []ui.Row
 }
 
 // Opinion is one applicant's rating.

@@ -84,9 +84,6 @@ type Dossiers struct {
 	Needs     []Need
 	Unreached []string // names the offices that did not answer
 
-	// Deprecated: drafts are among the Needs.
-	Drafts []Begun
-
 	Pages ui.Pager
 
 	Away []Away
@@ -107,10 +104,6 @@ type Filed struct {
 	Code, Procedure, Holder string // Holder is the office that answers to the applicant
 	Tag                     ui.Tag // the headline
 	Detail                  string
-
-	// Deprecated: Tag and Detail say these.
-	Due              time.Time
-	DueLabel, GoesOn string
 }
 
 func (Dossiers) PageFile() string             { return "dossiers" }

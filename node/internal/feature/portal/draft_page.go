@@ -128,9 +128,6 @@ type Check struct {
 
 	Limit    string
 	OpenCase ui.Link // what date and price still depend on, and where it is answered
-
-	// Deprecated: the page does not show it.
-	Shown map[string]bool
 }
 
 func (Check) PageFile() string { return "check" }

@@ -1,8 +1,6 @@
 package portal
 
 import (
-	"time"
-
 	"motcua/directory"
 	"motcua/node/act"
 	"motcua/node/dossier"
@@ -173,11 +171,11 @@ func sampleFollowing(s *sampler.Sampler) {
 	s.Add("tracked-ended", "", tracked)
 	s.Add("dossiers", name, Dossiers{Needs: sampleNeeds(s), Rows: []Filed{
 		{Code: "H32.22327-261120-0007", Procedure: draft.Procedure, Holder: district,
-			Tag: sampler.Tag(s, dossier.StatusWaiting), Due: s.Now.Add(300 * time.Hour)},
+			Tag: sampler.Tag(s, dossier.StatusWaiting)},
 		{Code: "N4K7-Q2MX-8RTD", Procedure: sampler.Services(s)[2].Name, Holder: root,
 			Tag: sampler.Tag(s, dossier.StatusSubmitted)},
 		{Code: "H32.22327-261102-0003", Procedure: sampler.Services(s)[4].Name, Holder: root,
-			Tag: sampler.Tag(s, dossier.StatusReturned), Due: s.HoursAgo(200)},
+			Tag: sampler.Tag(s, dossier.StatusReturned)},
 	}})
 	s.Add("dossiers-none", name, Dossiers{})
 	s.Cut("dossiers-cut", ui.Portal, Dossiers{AsOf: l.T("mine.asof")})

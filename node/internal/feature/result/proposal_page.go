@@ -25,11 +25,6 @@ type Proposal struct {
 	Pages         []printout.Drawing // of the PDF; without them the browser shows it
 	Other         *otherPaper        // nil unless the form offers both outcomes
 	Links         []ui.Link
-
-	// Deprecated: the page does not show what follows.
-	Groups   []ui.Group
-	Liaison  ui.Liaison
-	Unfilled string
 }
 
 // otherPaper takes the place of the draft while the form has the other outcome chosen.

@@ -16,7 +16,6 @@ type SignQueue struct {
 	Issuing       bool           // it is the records clerk's list
 	OnlyBack      bool           // it has only the reader's drafts that were sent back
 	Also          []doneList     // what the batch before has done
-	Decided       []ui.Link      // Deprecated: Also lists them.
 	ByHand        ui.HandSigning // its sheets
 	Warnings      []string       // about the numbers that will be given
 	Register      string         // address of the register of outgoing documents
@@ -26,7 +25,6 @@ type SignQueue struct {
 	First         string // address of the first proposal that is not ticked
 	All, None     string // addresses that tick and untick
 	More          string
-	Tabs          []ui.View // Deprecated: the filters of the work list lead to the other queues.
 
 	Shown   ui.Warnings // the IDs of those in all lines
 	LeftOut int         // lines with a warning that are not ticked

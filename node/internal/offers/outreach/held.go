@@ -199,35 +199,3 @@ func (s *Service) mentions(ctx context.Context, l List, identity string) (bool, 
 		}
 	}
 }
-
-// Residents returns the office's list and everybody in it, for the report of a breach.
-func (s *Service) Residents(ctx context.Context) (_ List, out []eligibility.Person, _ error) {
-	v, err := s.survey(ctx)
-	if err != nil {
-		return List{}, nil, err
-	}
-	all, err := s.residentsOf(ctx, v.List)
-	for _, r := range all {
-		out = append(out, r.Person)
-	}
-	return v.List, out, err
-}
-
-// ResidentsShown is [Service.Residents] for an officer, who sees only those with a case in some fields of work.
-// Cases that have lapsed count, for they were shown. A person may stand more than once.
-func (s *Service) ResidentsShown(
-	ctx context.Context, sees func(field string) bool,
-) (_ List, out []eligibility.Person, _ error) {
-	v, err := s.survey(ctx)
-	if err != nil {
-		return List{}, nil, err
-	}
-	for _, it := range v.cases {
-		for _, f := range append([]*eligibility.Fact{it.Cause}, it.Grounds...) {
-			if f.Listed() && sees(it.field) {
-				out = append(out, f.Person)
-			}
-		}
-	}
-	return v.List, out, nil
-}

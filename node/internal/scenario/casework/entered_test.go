@@ -31,7 +31,7 @@ func TestAnEnteredDossierIsSettledOnlyByItsList(t *testing.T) {
 		ot.Must(t, bridge.Lists{Premises: at.Premises}.Link(ctx, m))
 	}
 	end := func(b *ledger.Batch, by dossier.Act) (dossier.Event, error) {
-		return dossier.EndAsEntered(b.State, b.Plan, by, "Đã nhập")
+		return dossier.ContinueElsewhere(b.State, b.Plan, by, dossier.Continuation{}, "Đã nhập")
 	}
 	mirrored := func(at *ot.Node) (all string) {
 		add := func(m bridge.Mirror, cells report.Cells) {

@@ -8,6 +8,7 @@ import (
 	"testing/synctest"
 	"time"
 
+	"motcua/crypto/job"
 	"motcua/node/apikey"
 	"motcua/node/internal/provider/probe"
 	"motcua/node/office/officetest"
@@ -42,7 +43,7 @@ func TestAWebhookIsProbedWithoutAnEvent(t *testing.T) {
 		ctx, stop := context.WithCancel(t.Context())
 		defer synctest.Wait()
 		defer stop()
-		go n.Webhooks.Run(ctx)
+		go job.Run(ctx, n.Log, n.Webhooks.Jobs()...)
 		n.ReceivesBirth()
 		time.Sleep(time.Second)
 		expect("differs  delivering events: the last attempt failed: the receiver answered with status 403")

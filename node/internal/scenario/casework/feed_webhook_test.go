@@ -11,6 +11,7 @@ import (
 	"testing/synctest"
 	"time"
 
+	"motcua/crypto/job"
 	"motcua/node/apikey"
 	"motcua/node/cloudevent"
 	"motcua/node/office/officetest"
@@ -56,7 +57,7 @@ func deliver(n *officetest.Node, to *program) (stop func()) {
 	ctx, cancel := context.WithCancel(n.Province.T.Context())
 	var work sync.WaitGroup
 	n.Webhooks.Transport = to
-	work.Go(func() { n.Webhooks.Run(ctx) })
+	work.Go(func() { job.Run(ctx, n.Log, n.Webhooks.Jobs()...) })
 	return func() { cancel(); work.Wait() }
 }
 

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"motcua/crypto/digest"
+	"motcua/crypto/job"
 	"motcua/directory"
 	"motcua/node/figures"
 	"motcua/node/ledger"
@@ -68,7 +69,7 @@ func forgetsFigures(p *officetest.Province, n *officetest.Node) {
 	p.FirstRelease = false
 	n.Close()
 	n.Open(n.Code)
-	n.Ledger.RenewRows(p.T.Context())
+	job.Run(p.T.Context(), n.Log, n.Ledger.Jobs()...)
 	for i, in := range all {
 		if f, err := n.Figures.Count(who, in); err != nil || !reflect.DeepEqual(f, want[i]) {
 			p.T.Errorf("%s, counted anew: %+v, want %+v: %v", n.Code, f, want[i], err)

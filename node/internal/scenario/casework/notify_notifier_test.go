@@ -14,6 +14,7 @@ import (
 	"time"
 
 	"motcua/crypto/digest"
+	"motcua/crypto/job"
 	"motcua/directory"
 	"motcua/node/blob"
 	"motcua/node/counter"
@@ -384,7 +385,7 @@ func TestTheOfficeTellsByItself(t *testing.T) {
 	root := p.Offices[xa]
 	ctx, stop := context.WithCancel(t.Context())
 	done := make(chan struct{})
-	go func() { root.Notifier.Run(ctx, notice.Email); close(done) }()
+	go func() { job.Run(ctx, root.Log, root.Notifier.Jobs()...); close(done) }()
 	_, err := root.Acts.Accept(t.Context(), p.Officer(xa), p.Submit(xa, addressed(p)), "a")
 	must(t, err)
 	select {

@@ -9,6 +9,7 @@ import (
 	"motcua/directory"
 	"motcua/node/blob"
 	"motcua/node/dossier"
+	"motcua/node/form"
 	"motcua/node/internal/casework/handsign"
 	"motcua/node/liaison"
 	ot "motcua/node/office/officetest"
@@ -162,7 +163,7 @@ func TestAnOrderTakesTheHeadAndTheAnnouncement(t *testing.T) {
 	if directory.CodeOf(err) != directory.Denied {
 		t.Errorf("by a specialist: %v", err)
 	}
-	if err := n.Outages.Order(ctx, p.Officer(ot.Commune), o.ID(), order, nil); !errors.Is(err, outage.NoNotice) {
+	if err := n.Outages.Order(ctx, p.Officer(ot.Commune), o.ID(), order, nil); wrongField(err) != "file" {
 		t.Errorf("without the announcement: %v", err)
 	}
 }
@@ -173,9 +174,18 @@ func TestAHeadOrdersOnlyForTheirFields(t *testing.T) {
 	powerCut := outage.Outage{System: "Điện", From: p.Now.UnixMilli() - 9000}
 	id := ot.MustOf(n.Outages.Declare(ctx, head, powerCut, outageNotice()))
 	for _, fields := range [][]string{nil, {"social"}} {
-		if err := n.Outages.Order(ctx, head, id, outage.Order{Number: "1", Fields: fields}, nil); err != outage.BadFields {
+		if err := n.Outages.Order(ctx, head, id, outage.Order{Number: "1", Fields: fields}, nil); wrongField(err) != "field" {
 			t.Errorf("for %v: %v", fields, err)
 		}
 	}
 	ot.Must(t, n.Outages.Order(ctx, head, id, outage.Order{Number: "1", Fields: []string{"land"}}, nil))
+}
+
+// wrongField returns the first field that an error finds wrong, "" for none.
+func wrongField(err error) string {
+	problems, ok := errors.AsType[form.Problems](err)
+	if !ok {
+		return ""
+	}
+	return problems[0].Field
 }

@@ -241,7 +241,7 @@ func TestAnEnteredDossierCountsOnlyAsItsMirror(t *testing.T) {
 	lists := bridge.Lists{Premises: here.Premises}
 	must(t, lists.Link(ctx, bridge.Mirror{Code: "B-001", System: "Bộ Thử", Own: s.Code, Worked: p.Now.UnixMilli()}))
 	end := func(b *ledger.Batch, by dossier.Act) (dossier.Event, error) {
-		return dossier.EndAsEntered(b.State, b.Plan, by, "Đã nhập")
+		return dossier.ContinueElsewhere(b.State, b.Plan, by, dossier.Continuation{}, "Đã nhập")
 	}
 	must(t, here.Endings.Perform(ctx, p.Officer(island), act.Stopped, s.Chain, "end", end))
 	here.Post.Watches.Sweep(ctx)

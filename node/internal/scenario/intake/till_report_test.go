@@ -8,6 +8,7 @@ import (
 	"testing"
 	"time"
 
+	"motcua/crypto/job"
 	"motcua/node/dossier"
 	"motcua/node/ereceipt"
 	"motcua/node/office/officetest"
@@ -149,7 +150,7 @@ func TestClosingTheCashSendsTheSummaryByItself(t *testing.T) {
 	_, taken := d.taxOffice()
 	var running sync.WaitGroup
 	t.Cleanup(running.Wait)
-	running.Go(func() { d.Reporter.Run(t.Context()) })
+	running.Go(func() { job.Run(t.Context(), d.Log, d.Reporter.Jobs()...) })
 	d.pay("26TAA 00000001")
 	in := till.Handing{Day: d.Today(), Count: till.Count{Amount: 8000}, To: "Thủ quỹ"}
 	officetest.MustOf(d.Cash.Close(t.Context(), d.officer, in, "a"))

@@ -51,7 +51,7 @@ func (w ward) books() *certify.Books { return w.Reception.Books }
 
 func (w ward) staff(login string, roles ...directory.Role) directory.Account {
 	a := w.Province.Staff(login, commune, roles...)
-	must(w.t, w.Store.Update(w.t.Context(), func(t *store.Tx) error { return t.PutAccount(a) }))
+	must(w.t, w.Store.Update(w.t.Context(), func(t *store.Tx) error { return t.Accounts().Put(a) }))
 	return a
 }
 
@@ -393,7 +393,7 @@ func TestAYearIsNotClosedOverAnUnsignedElectronicCopy(t *testing.T) {
 	w, ctx := newWard(t).open(certbook.Copies, 0), t.Context()
 	w.ConnectSigner()
 	officer := w.Province.Officer(commune)
-	must(t, w.Store.Update(ctx, func(t *store.Tx) error { return t.PutAccount(officer) }))
+	must(t, w.Store.Update(ctx, func(t *store.Tx) error { return t.Accounts().Put(officer) }))
 	e := w.copyOf("Học bạ")
 	e.Electronic, e.Signer.Account = true, officer.ID
 	e = w.certify(e)[0]

@@ -60,7 +60,7 @@ func TestAKeepersStrikeRecallsACopyThatItsWriterHasChanged(t *testing.T) {
 	p := w.Province
 	w.ConnectSigner()
 	signer := p.Officer(commune)
-	must(t, w.Store.Update(ctx, func(t *store.Tx) error { return t.PutAccount(signer) }))
+	must(t, w.Store.Update(ctx, func(t *store.Tx) error { return t.Accounts().Put(signer) }))
 	e := w.copyOf("Học bạ")
 	e.Electronic = true
 	e.Signer.Account = signer.ID
@@ -72,7 +72,7 @@ func TestAKeepersStrikeRecallsACopyThatItsWriterHasChanged(t *testing.T) {
 	w.reopenWithoutBooks()
 	signer.Name = "Lê Văn Tám"
 	signer.Version++
-	must(t, w.Store.Update(ctx, func(t *store.Tx) error { return t.PutAccount(signer) }))
+	must(t, w.Store.Update(ctx, func(t *store.Tx) error { return t.Accounts().Put(signer) }))
 	must(t, w.books().Reassign(ctx, w.chair, e.Ref, signer.ID))
 	p.FinishHandOvers()
 

@@ -27,7 +27,7 @@ func online(t *testing.T) ward {
 func (w ward) successor(code directory.OfficeCode) ward {
 	officer := w.Province.Officer(code)
 	next := ward{Node: w.Province.Offices[code], t: w.t, clerk: officer, chair: officer}
-	must(w.t, next.Store.Update(w.t.Context(), func(t *store.Tx) error { return t.PutAccount(officer) }))
+	must(w.t, next.Store.Update(w.t.Context(), func(t *store.Tx) error { return t.Accounts().Put(officer) }))
 	return next.open(certbook.Copies, 0)
 }
 

@@ -43,7 +43,7 @@ func TestWhoSignsIsAPersonWhoMay(t *testing.T) {
 	paper.Kind = certbook.Signature
 	w.refuses(w.signedBy(hoa, paper), certify.RuleSigner, "who may sign")
 	w.chair.Identity, w.chair.Version = sau.Identity, w.chair.Version+1
-	must(t, w.Store.Update(ctx, func(t *store.Tx) error { return t.PutAccount(w.chair) }))
+	must(t, w.Store.Update(ctx, func(t *store.Tx) error { return t.Accounts().Put(w.chair) }))
 	w.refuses(w.signedBy(w.chair, paper), certify.RuleSigner, "takes part")
 }
 

@@ -59,7 +59,7 @@ func TestWhatStaffAndKeysCouldSeeIsToldFromWhatTheySaw(t *testing.T) {
 	field := func(code string) string { x, _ := n.Catalogue.Current(code, first); return x.Field }
 	all := p.Staff("all", Commune, directory.Specialist)
 	births := OnlyIn(p.Staff("births", Commune, directory.Specialist), directory.Specialist, field("1.001193"))
-	Must(t, n.Store.Update(ctx, func(t *store.Tx) error { t.PutAccount(all); return t.PutAccount(births) }))
+	Must(t, n.Store.Update(ctx, func(t *store.Tx) error { t.Accounts().Put(all); return t.Accounts().Put(births) }))
 	MustOf(n.Desk.Dossier(ctx, all, birth.Chain))
 
 	const roles = "in a field of the account's roles"
@@ -138,7 +138,7 @@ func TestTheListOfResidentsCouldBeSeen(t *testing.T) {
 	}
 	n, all := p.Offices[Commune], p.Staff("all", Commune, directory.Specialist)
 	other := OnlyIn(p.Staff("other", Commune, directory.Specialist), directory.Specialist, "another field")
-	Must(t, n.Store.Update(ctx, func(t *store.Tx) error { t.PutAccount(all); return t.PutAccount(other) }))
+	Must(t, n.Store.Update(ctx, func(t *store.Tx) error { t.Accounts().Put(all); return t.Accounts().Put(other) }))
 	MustOf(n.Outreach.Bring(ctx, all, []byte("Họ và tên,Ngày sinh,CCCD,Điện thoại\n"+
 		"Lê Văn Hải,03/04/1985,056085000002,\nVõ Thị Lành,02/11/1951,056151000102,0905000102\n")))
 	before := breach.Query{Machine: Commune, From: n.Today().AddDays(-1), To: n.Today().AddDays(-1)}

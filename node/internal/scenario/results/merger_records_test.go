@@ -64,7 +64,7 @@ func TestABarFollowsToTheSuccessor(t *testing.T) {
 		member.ID = id
 		member.Login = string(id)
 		member.Grants = []directory.Grant{{Office: n.Code, Role: directory.DeskOfficer}}
-		ot.Must(t, n.Store.Update(ctx, func(tx *store.Tx) error { return tx.PutAccount(member) }))
+		ot.Must(t, n.Store.Update(ctx, func(tx *store.Tx) error { return tx.Accounts().Put(member) }))
 		ot.Must(t, n.Staff.SetBarred(ctx, admin, id, barred))
 	}
 	old := p.Offices[ot.Commune]

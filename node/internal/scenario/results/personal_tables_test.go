@@ -168,7 +168,7 @@ func TestWhatOutlivesADossierIsFound(t *testing.T) {
 	update(n, func(t *store.Tx) error {
 		paid := credit.Credit{Notice: credit.Notice{ID: "FT1"}, Uses: []credit.Use{{Chain: e.Chain}}}
 		mirror := bridge.Mirror{Code: "G1", Procedure: "2.000815", Applicant: sau.Name, Identity: sau.Identity}
-		return errors.Join(t.PutAccount(admin),
+		return errors.Join(t.Accounts().Put(admin),
 			store.Book[credit.Credit]("credit/all").Put(t, "c", paid),
 			store.Book[string]("credit/payments").Put(t, held.State.Bill.Payments[0].ID.String(), "c"),
 			store.Book[bridge.Mirror]("bridge/mirrors").Put(t, "G1", mirror))

@@ -15,6 +15,7 @@ import (
 	"time"
 
 	"motcua/crypto/digest"
+	"motcua/crypto/job"
 	"motcua/directory"
 	"motcua/node/blob"
 	"motcua/node/dossier"
@@ -308,7 +309,7 @@ func TestANodeLearnsOfRecallsThatNobodyChecksThere(t *testing.T) {
 		}
 		ctx, cancel := context.WithTimeout(t.Context(), 40*time.Minute)
 		defer cancel()
-		rc.Run(ctx)
+		job.Run(ctx, rc.Log, rc.Jobs()...)
 		if all := ot.MustOf(rc.ForStamps()); len(all) != 1 || all[0].Office != ot.District {
 			t.Errorf("it knows %v", all)
 		}

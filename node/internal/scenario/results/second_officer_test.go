@@ -186,7 +186,7 @@ func TestTwoOfficersAreNotDemandedOfAnOfficeOfOne(t *testing.T) {
 	for _, a := range ot.MustOf(w.Rights.Staff()) {
 		a.Disabled = a.ID != w.clerk.ID
 		a.Version++
-		must(t, w.Store.Update(t.Context(), func(t *store.Tx) error { return t.PutAccount(a) }))
+		must(t, w.Store.Update(t.Context(), func(t *store.Tx) error { return t.Accounts().Put(a) }))
 	}
 	must(t, first())
 	w.hasMatters("done_alone")

@@ -6,11 +6,13 @@ import (
 	"log/slog"
 	"os"
 	"path/filepath"
+	"sync"
 	"testing"
 	"testing/synctest"
 	"time"
 
 	"motcua/crypto/dbfiles"
+	"motcua/crypto/job"
 	"motcua/node/store"
 	"motcua/node/upkeep"
 )
@@ -38,8 +40,17 @@ func TestATableThatIsDamagedInUseEndsTheStore(t *testing.T) {
 		time.AfterFunc(time.Second, func() { table.WriteAt(make([]byte, 8), 4) }) // after the reading of the start
 		ctx, stop := context.WithTimeout(t.Context(), 2*dbfiles.PatrolEvery)
 		defer stop()
-		if k.Run(ctx); !errors.Is(s.Err(), store.ErrDamaged) {
+		runKeeper(ctx, k, s)
+		if !errors.Is(s.Err(), store.ErrDamaged) {
 			t.Errorf("the store goes on: %v", s.Err())
 		}
 	})
+}
+
+// runKeeper runs a keeper's jobs and its store's patrol until ctx ends.
+func runKeeper(ctx context.Context, k *upkeep.Keeper, s *store.Store) {
+	var patrol sync.WaitGroup
+	defer patrol.Wait()
+	patrol.Go(func() { s.Care().Patrol(ctx) })
+	job.Run(ctx, nil, k.Jobs()...)
 }

@@ -34,7 +34,7 @@ func TestDataAreReadOnceAWeek(t *testing.T) {
 				t.Fatal(err)
 			}
 			ctx, stop := context.WithTimeout(t.Context(), time.Hour)
-			k.Run(ctx)
+			runKeeper(ctx, k, s)
 			stop()
 			r, err := upkeep.ReportOf(s, now())
 			if err != nil || now().Sub(r.Read) > upkeep.ReadEvery || !r.Reading.IsZero() {
