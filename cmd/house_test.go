@@ -49,7 +49,7 @@ var pure = []string{
 	"node/internal/reading/extract", "node/internal/records/mention", "node/internal/records/retention",
 	"node/internal/ui/chart", "node/internal/ui/formpage", "node/letter", "node/pades", "node/paperkind", "node/pdf",
 	"node/pocket", "node/printout", "node/report", "node/scan", "node/sheet", "node/stall", "node/stamp", "node/text",
-	"node/vietqr", "node/internal/base/lazy", "node/internal/casework/status", "replication", "replication/line",
+	"node/vietqr", "node/internal/base/lazy", "node/internal/casework/status", "node/dossier/label", "node/base/loosejson", "replication", "replication/line",
 }
 
 // impure are imports that bring a clock, a disk, a network, a process or randomness.

@@ -25,7 +25,7 @@ func (s source) tag() string {
 
 var (
 	needsMoreThanGo = regexp.MustCompile(`^(exec\.(Command|CommandContext|LookPath)|chromium\.\w+|` +
-		`testenv\.(Program|Need|Root|Installed|Axe|Motcua)|printtest\.(Tool|Run|Pages|Says|Picture|Scan)|` +
+		`testenv\.(Program|Need|Root|Installed|Axe)|testrun\.Motcua|printtest\.(Tool|Run|Pages|Says|Picture|Scan)|` +
 		`(acmetest|scratchpg)\.Start)$`)
 	skipsTest = regexp.MustCompile(`^(.+\.Skip(f|Now)?|testing\.Short)$`)
 	drawsSeed = regexp.MustCompile(`^(rapid\.(Make)?Check|rand\.(N|(Int|Uint)(32|64)?N|Float64|Perm|Shuffle))$`)

@@ -9,13 +9,13 @@ import (
 	"strings"
 	"testing"
 
-	"motcua/crypto/testdata/testenv"
+	"motcua/replication/testrun"
 )
 
 // A server says "ready" after Start, and a tool asks in the same moment.
 func TestAToolIsAnsweredAsSoonAsStartReturns(t *testing.T) {
 	defer runtime.GOMAXPROCS(runtime.GOMAXPROCS(1)) // so that no other goroutine opens the socket meanwhile
-	dir := testenv.SocketDir(t)
+	dir := testrun.SocketDir(t)
 	ctx, stop := context.WithCancel(t.Context())
 	defer stop()
 	wait, err := Start(ctx, dir, http.HandlerFunc(func(http.ResponseWriter, *http.Request) {}))
@@ -40,7 +40,7 @@ func TestAServerWithoutTheRouteIsToBeUpgraded(t *testing.T) {
 	routes.HandleFunc("/account", func(w http.ResponseWriter, _ *http.Request) {
 		http.Error(w, "no such account", http.StatusNotFound)
 	})
-	dir := testenv.SocketDir(t)
+	dir := testrun.SocketDir(t)
 	wait, err := Start(t.Context(), dir, routes)
 	if err != nil {
 		t.Fatal(err)

@@ -8,11 +8,11 @@ import (
 	"testing"
 	"time"
 
-	"motcua/crypto/testdata/testenv"
+	"motcua/replication/testrun"
 )
 
 func served(t *testing.T, p patience, h http.HandlerFunc) *Client {
-	dir := testenv.SocketDir(t)
+	dir := testrun.SocketDir(t)
 	if _, err := Start(t.Context(), dir, h); err != nil {
 		t.Fatal(err)
 	}

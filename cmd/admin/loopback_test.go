@@ -12,8 +12,8 @@ import (
 	"sync/atomic"
 	"testing"
 
-	"motcua/crypto/testdata/testenv"
 	"motcua/node/https"
+	"motcua/replication/testrun"
 )
 
 func TestOnLoopbackOnlyWhoReadsTheFolderAsksOrAnswers(t *testing.T) {
@@ -23,7 +23,7 @@ func TestOnLoopbackOnlyWhoReadsTheFolderAsksOrAnswers(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	dir := testenv.SocketDir(t)
+	dir := testrun.SocketDir(t)
 	file := filepath.Join(dir, "admin.port")
 	client := https.ClientOptions{Connections: https.Connections{Socket: file, SingleUse: true}}.Client()
 	tool := &Client{dir: dir, http: client, Remote: true}

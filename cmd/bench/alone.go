@@ -22,6 +22,7 @@ import (
 	"motcua/directory/vault"
 	"motcua/replication"
 	"motcua/replication/link"
+	"motcua/replication/storage/keyfile"
 )
 
 // hotTracks is how many dossiers the local reads are about: those that a province has in progress.
@@ -131,7 +132,7 @@ func (r *run) localReads(ctx context.Context, f *fleet) error {
 	if err != nil {
 		return err
 	}
-	id, err := identity.Load(filepath.Join(f.servers[0].Dir, "identity.pem"))
+	id, err := keyfile.Load(filepath.Join(f.servers[0].Dir, "identity.pem"))
 	if err != nil {
 		return errors.Join(err, conn.Close())
 	}

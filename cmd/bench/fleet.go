@@ -16,6 +16,7 @@ import (
 	"motcua/directory"
 	"motcua/directory/khanhhoa"
 	"motcua/directory/server"
+	"motcua/replication/storage/keyfile"
 )
 
 const (
@@ -99,7 +100,7 @@ func (f *fleet) found(exe string) error {
 			err = os.MkdirAll(dir, 0o700)
 		}
 		if err == nil {
-			err = id.Save(filepath.Join(dir, "identity.pem"))
+			err = keyfile.Save(id, filepath.Join(dir, "identity.pem"))
 		}
 		if err != nil {
 			return err

@@ -26,6 +26,7 @@ import (
 	"motcua/replication/courier"
 	"motcua/replication/link"
 	"motcua/replication/spool"
+	"motcua/replication/storage/keyfile"
 )
 
 // The load of the parcels' measure.
@@ -152,7 +153,7 @@ func newParcelBook(dir string) (addressBook, error) {
 		if err != nil {
 			return nil, err
 		}
-		if err := errors.Join(id.Save(filepath.Join(own, "identity.pem")),
+		if err := errors.Join(keyfile.Save(id, filepath.Join(own, "identity.pem")),
 			os.WriteFile(filepath.Join(own, "addr"), []byte(addrs[0]), 0o600)); err != nil {
 			return nil, err
 		}
@@ -164,7 +165,7 @@ func loadParcelBook(dir string) (addressBook, error) {
 	var book addressBook
 	for _, name := range []replication.Name{parcelSender, parcelReceiver} {
 		own := filepath.Join(dir, string(name))
-		id, err := identity.Load(filepath.Join(own, "identity.pem"))
+		id, err := keyfile.Load(filepath.Join(own, "identity.pem"))
 		if err != nil {
 			return nil, err
 		}
@@ -203,7 +204,7 @@ func openParcelEnd(dir string, name replication.Name, book addressBook) (*parcel
 	e := &parcelEnd{name: name, paper: make([]byte, parcelBytes), ended: make(chan error, 1)}
 	rand.Read(e.paper)
 	var err error
-	if e.id, err = identity.Load(filepath.Join(own, "identity.pem")); err != nil {
+	if e.id, err = keyfile.Load(filepath.Join(own, "identity.pem")); err != nil {
 		return nil, err
 	}
 	if e.store, err = store.Open(filepath.Join(own, "store"), store.Options{}); err != nil {

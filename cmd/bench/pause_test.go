@@ -16,6 +16,7 @@ import (
 	"motcua/crypto/testdata/testenv"
 	"motcua/directory"
 	"motcua/directory/client"
+	"motcua/replication/testrun"
 )
 
 // The size of a history.
@@ -46,7 +47,7 @@ const look int64 = 0
 // moved or swaps, the leader more often than the others, and one is killed. What clients see of it in between could be
 // one machine's.
 func TestAPausedServerIsSeenByNobody(t *testing.T) {
-	f, err := openFleet(t.Context(), testenv.Motcua(t), t.TempDir())
+	f, err := openFleet(t.Context(), testrun.Motcua(t), t.TempDir())
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -1,21 +1,19 @@
 package bench
 
 import (
-	"time"
-
-	"os"
-
 	"context"
 	"fmt"
 	"net"
+	"os"
 	"path/filepath"
 	"sync/atomic"
 	"testing"
+	"time"
 
 	"motcua/cmd/admin"
-	"motcua/crypto/identity"
 	"motcua/directory/khanhhoa"
 	"motcua/directory/server"
+	"motcua/replication/storage/keyfile"
 )
 
 // BenchmarkReport measures the calls of motcua bench directory with the servers in this process, where a profiler sees
@@ -75,7 +73,7 @@ func inProcess(b *testing.B) *fleet {
 		if err != nil {
 			b.Fatal(err)
 		}
-		id, err := identity.Load(filepath.Join(m.Dir, "identity.pem"))
+		id, err := keyfile.Load(filepath.Join(m.Dir, "identity.pem"))
 		if err != nil {
 			b.Fatal(err)
 		}

@@ -3,7 +3,7 @@ package builtin
 import (
 	"testing"
 
-	"motcua/crypto/testdata/testenv"
+	"motcua/replication/testrun"
 )
 
-func TestMain(m *testing.M) { testenv.RunQuick(m) }
+func TestMain(m *testing.M) { testrun.RunQuick(m) }

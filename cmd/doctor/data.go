@@ -44,8 +44,8 @@ func reading(r upkeep.Report, now time.Time) Finding {
 
 func damaged(g damage.Group) Finding {
 	var what, remedy directory.Text
-	what.EN, remedy.EN = text.EN.Damage(g.Kind)
-	what.VI, remedy.VI = text.VI.Damage(g.Kind)
+	what.EN, remedy.EN = g.Kind.Words(text.EN)
+	what.VI, remedy.VI = g.Kind.Words(text.VI)
 	words := Say("%s (%d), since %s%s", "%s (%d), từ %s%s", what, g.Count, moment(g.Since), codes(g))
 	for _, record := range g.Records[:min(len(g.Records), codesShown)] {
 		words = join(words, record)

@@ -23,6 +23,7 @@ import (
 	"motcua/directory/steward"
 	"motcua/replication"
 	"motcua/replication/link"
+	"motcua/replication/storage/keyfile"
 )
 
 // Folder is the path of such a folder.
@@ -47,11 +48,11 @@ func (f Folder) Init() (key digest.Digest, _ error) {
 		if err != nil {
 			return key, err
 		}
-		if err := errors.Join(os.MkdirAll(string(f), 0o700), id.Save(f.keyFile())); err != nil {
+		if err := errors.Join(os.MkdirAll(string(f), 0o700), keyfile.Save(id, f.keyFile())); err != nil {
 			return key, err
 		}
 	}
-	id, err := identity.Load(f.keyFile())
+	id, err := keyfile.Load(f.keyFile())
 	if err != nil {
 		return key, err
 	}
@@ -119,7 +120,7 @@ func (f Folder) servers() (steward.Servers, error) {
 }
 
 func (f Folder) link() (*link.Link, error) {
-	id, err := identity.Load(f.keyFile())
+	id, err := keyfile.Load(f.keyFile())
 	if err != nil {
 		return nil, err
 	}

@@ -123,7 +123,7 @@ func testCertifications(t *testing.T, kept, rebuilt testDB) {
 	terms.Fields = []string{"chung_thuc"}
 	wrong, unwanted := n.CertifiesCopies("Học ba"), n.CertifiesCopies("Hộ chiếu")
 	exported(n, kept.to, terms)
-	books := n.Reception.Books
+	books := n.Certification
 	again := officetest.MustOf(books.CaseOf(wrong.Chain)).Entries
 	again[0].Ref.Year, again[0].Ref.Book, again[0].Ref.Number, again[0].Paper = 0, "", 0, "Học bạ"
 	must(t, books.Strike(t.Context(), officer, wrong.Ref, "sai"),

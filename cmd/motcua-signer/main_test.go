@@ -19,6 +19,7 @@ import (
 	"motcua/crypto/testdata/testenv"
 	"motcua/node/signer"
 	"motcua/node/signer/trial"
+	"motcua/replication/testrun"
 )
 
 // machine is a folder with a configuration, and the keys of the office and of the official "an".
@@ -31,7 +32,7 @@ type machine struct {
 }
 
 func newMachine(t *testing.T) *machine {
-	m := &machine{T: t, dir: testenv.SocketDir(t), ca: trial.NewAuthority(trial.ECDSA(), time.Now)}
+	m := &machine{T: t, dir: testrun.SocketDir(t), ca: trial.NewAuthority(trial.ECDSA(), time.Now)}
 	m.keys = map[string]*trial.Key{"office": m.ca.Issue("UBND", trial.RSA()), "an": m.ca.Issue("An", trial.ECDSA())}
 	for _, holder := range []string{"office", "an"} {
 		m.Keys = append(m.Keys, keyConfig{Holder: holder, Certificate: holder + ".cer"})

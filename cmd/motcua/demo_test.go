@@ -15,14 +15,14 @@ import (
 	"time"
 
 	"motcua/cmd/province"
-	"motcua/crypto/testdata/testenv"
 	node "motcua/node/server"
+	"motcua/replication/testrun"
 )
 
 // program runs a command line as a process of this program.
 func program(t *testing.T, line ...string) *exec.Cmd {
 	t.Helper()
-	return exec.Command(testenv.Motcua(t), line...)
+	return exec.Command(testrun.Motcua(t), line...)
 }
 
 // ran runs a command line to its end and returns its exit code and what it wrote.

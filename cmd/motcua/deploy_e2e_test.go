@@ -11,6 +11,7 @@ import (
 
 	"motcua/cmd/owner"
 	"motcua/crypto/testdata/testenv"
+	"motcua/replication/testrun"
 )
 
 func deployed(t *testing.T, name string) string {
@@ -36,7 +37,7 @@ func installImage(t *testing.T) (string, owner.User) {
 	root := shortTemp(t)
 	noError(t, os.Chmod(root, 0o755), os.Mkdir(root+"/etc", 0o755))
 	for range 2 { // the second is an upgrade
-		cmd := exec.Command("../../deploy/install", testenv.Motcua(t))
+		cmd := exec.Command("../../deploy/install", testrun.Motcua(t))
 		cmd.Env = append(os.Environ(), "DESTDIR="+root)
 		if out, err := cmd.CombinedOutput(); err != nil {
 			t.Fatalf("deploy/install: %v\n%s", err, out)

@@ -22,6 +22,7 @@ import (
 	"motcua/directory"
 	"motcua/directory/server"
 	"motcua/node/openid"
+	"motcua/replication/storage/keyfile"
 )
 
 func directoryCommands() []*cli.Command {
@@ -65,7 +66,7 @@ func initServer(dir, name, addr string) (string, error) {
 	if err := os.MkdirAll(dir, 0o700); err != nil {
 		return "", fmt.Errorf("directory init: %w", err)
 	}
-	if err := id.Save(identityPath(dir)); errors.Is(err, fs.ErrExist) {
+	if err := keyfile.Save(id, identityPath(dir)); errors.Is(err, fs.ErrExist) {
 		return "", fmt.Errorf("directory init: %s has an identity already; use it, or choose an empty folder", dir)
 	} else if err != nil {
 		return "", err
@@ -233,7 +234,7 @@ const maxOfficeRate = 1_000_000
 // openDirectory opens a server with what the configuration says besides its folder's own.
 func openDirectory(std cli.Stdio, cfg server.Config, listen, genesis string, debug bool) (*server.Server, error) {
 	dir := cfg.Dir
-	id, err := identity.Load(identityPath(dir))
+	id, err := keyfile.Load(identityPath(dir))
 	if errors.Is(err, fs.ErrNotExist) {
 		return nil, fmt.Errorf("open directory server %s: it has no identity; make it with motcua directory init", dir)
 	}

@@ -16,10 +16,10 @@ import (
 	"motcua/cmd/internal/cli"
 	"motcua/cmd/internal/provincecmd"
 	"motcua/crypto/disk"
-	"motcua/crypto/identity"
 	"motcua/directory"
 	"motcua/directory/cluster"
 	"motcua/directory/server"
+	"motcua/replication/storage/keyfile"
 )
 
 func directoryBackupCommand() *cli.Command {
@@ -128,7 +128,7 @@ func addRecoveryFlags(c *cli.Command, dataKey string) recoveryFlags {
 func (f recoveryFlags) read(std cli.Stdio) (q server.Recovery, err error) {
 	q = server.Recovery{Dir: *f.dir, KeyFile: *f.dataKey, Now: time.Now(), Log: newLog(std, false)}
 	if q.Key, err = readRecoveryKey(*f.key); err == nil {
-		q.Identity, err = identity.Load(identityPath(*f.dir))
+		q.Identity, err = keyfile.Load(identityPath(*f.dir))
 	}
 	return q, err
 }

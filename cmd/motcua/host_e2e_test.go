@@ -16,8 +16,8 @@ import (
 	"motcua/cmd/admin"
 	"motcua/cmd/internal/host"
 	"motcua/cmd/province"
-	"motcua/crypto/testdata/testenv"
 	"motcua/directory"
+	"motcua/replication/testrun"
 )
 
 type hostedServer struct {
@@ -81,7 +81,7 @@ func (h hostedServer) signal(code directory.OfficeCode, s syscall.Signal) (pid i
 
 func TestOfficesShareAHostAndFailAlone(t *testing.T) {
 	hosted, err := province.FoundHosted(t.Context(),
-		province.Options{Dir: shortTemp(t), Port: freePorts(t), Exe: testenv.Motcua(t)}, 2, "--patience", "10s")
+		province.Options{Dir: shortTemp(t), Port: freePorts(t), Exe: testrun.Motcua(t)}, 2, "--patience", "10s")
 	noError(t, err)
 	defer hosted.Close()
 	h, a, b := hostedServer{hosted, t}, hosted.Offices[0], hosted.Offices[1]

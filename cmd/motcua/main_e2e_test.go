@@ -13,7 +13,7 @@ import (
 	"time"
 
 	"motcua/cmd/province"
-	"motcua/crypto/testdata/testenv"
+	"motcua/replication/testrun"
 )
 
 // patience bounds each wait for a process or a page. It is long, because other tests share the processor.
@@ -53,7 +53,7 @@ func startProvince(t *testing.T, dir string) *province.Demo {
 // startProvinceAt runs a demo on the ports from one on. With port 0, a demo that resumes takes those that it had.
 func startProvinceAt(t *testing.T, dir string, port int) *province.Demo {
 	t.Helper()
-	d, err := province.Start(t.Context(), province.Options{Dir: dir, Port: port, Exe: testenv.Motcua(t)})
+	d, err := province.Start(t.Context(), province.Options{Dir: dir, Port: port, Exe: testrun.Motcua(t)})
 	if err != nil {
 		t.Fatal(err)
 	}

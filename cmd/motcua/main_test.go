@@ -5,11 +5,11 @@ import (
 	"strings"
 	"testing"
 
-	"motcua/crypto/testdata/testenv"
+	"motcua/replication/testrun"
 )
 
 // shortTemp is a temporary folder whose path is short enough for sockets.
-func shortTemp(t *testing.T) string { return testenv.SocketDir(t) }
+func shortTemp(t *testing.T) string { return testrun.SocketDir(t) }
 
 func itoa(n int) string { return strconv.Itoa(n) }
 

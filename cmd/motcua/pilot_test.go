@@ -17,7 +17,7 @@ import (
 	"testing"
 	"time"
 
-	"motcua/crypto/testdata/testenv"
+	"motcua/replication/testrun"
 )
 
 // Offices of the built-in province.
@@ -161,7 +161,7 @@ func (p *plainPilot) installed() string {
 	if p.release != "" {
 		return p.release
 	}
-	return testenv.Motcua(p.t)
+	return testrun.Motcua(p.t)
 }
 
 // These are the data folders of the pilot's servers.

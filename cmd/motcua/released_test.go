@@ -10,6 +10,7 @@ import (
 
 	"motcua/cmd/province"
 	"motcua/crypto/testdata/testenv"
+	"motcua/replication/testrun"
 )
 
 // TestTheReleasedProvinceOpens starts the province of release 0.1, finishes a dossier whose parcel waits in it,
@@ -24,7 +25,7 @@ func TestTheReleasedProvinceOpens(t *testing.T) {
 	testenv.Unpack(t, "f54de65-demo.tar.zst", dir)
 	j := &journey{t: t, pdf: writePDF(t)}
 	start := func() {
-		j.demo, err = province.Start(t.Context(), province.Options{Dir: dir + "/data", Exe: testenv.Motcua(t)})
+		j.demo, err = province.Start(t.Context(), province.Options{Dir: dir + "/data", Exe: testrun.Motcua(t)})
 		noError(t, err)
 		t.Cleanup(j.demo.Close)
 	}

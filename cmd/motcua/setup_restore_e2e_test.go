@@ -18,8 +18,8 @@ import (
 	"testing"
 	"time"
 
-	"motcua/crypto/testdata/testenv"
 	node "motcua/node/server"
+	"motcua/replication/testrun"
 )
 
 // lostPilot is a pilot that has worked, and is about to be lost.
@@ -218,7 +218,7 @@ func TestALostPilotComesBackFromItsBucket(t *testing.T) {
 	fine(t, "node", "edition", "install", "--data", p.dir+"/h2/host/H32.22672", p.dir+"/edition")
 	awaitWords(t, "4 of 4 connected", "directory", "doctor", "--data", data)
 
-	issue := exec.Command(testenv.Motcua(t), "directory", "token", "--data", data, "dir-2")
+	issue := exec.Command(testrun.Motcua(t), "directory", "token", "--data", data, "dir-2")
 	issue.Dir = p.dir
 	noError(t, issue.Run())
 	p.runUntil("has joined", p.joining("d2", "--address", "127.0.0.3", p.dir+"/dir-2.token")...)

@@ -17,6 +17,7 @@ import (
 
 	"motcua/cmd/internal/cli"
 	"motcua/crypto/testdata/testenv"
+	"motcua/replication/testrun"
 )
 
 // pseudoTerminal returns the side of a terminal at which a person sits, and that of the program.
@@ -55,7 +56,7 @@ func awaitText(t *testing.T, person *os.File, want string) {
 func TestShellsComplete(t *testing.T) {
 	testenv.Need(t, "bash", "zsh", "fish")
 	home := t.TempDir()
-	if err := os.Symlink(testenv.Motcua(t), filepath.Join(home, "motcua")); err != nil {
+	if err := os.Symlink(testrun.Motcua(t), filepath.Join(home, "motcua")); err != nil {
 		t.Fatal(err)
 	}
 	if err := os.Mkdir(filepath.Join(home, "stick"), 0o700); err != nil {

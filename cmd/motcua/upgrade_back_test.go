@@ -21,10 +21,10 @@ import (
 
 	"motcua/cmd/admin"
 	"motcua/cmd/bench/census"
-	"motcua/crypto/testdata/testenv"
 	"motcua/directory"
 	raftcommand "motcua/directory/command"
 	"motcua/directory/server"
+	"motcua/replication/testrun"
 )
 
 const oneDay = 24 * time.Hour
@@ -33,7 +33,7 @@ const oneDay = 24 * time.Hour
 // pilot's machine is lost, and 0.6 restores it from what this release has backed up.
 func TestAnUpgradedPilotWorksForThreeDaysAndGoesBack(t *testing.T) {
 	u := &wayBack{pilotUpgrade: setUpPilotOf(t, sixthRelease), certified: map[*upgradeOffice][]int{}}
-	current := testenv.Motcua(t)
+	current := testrun.Motcua(t)
 	u.workADay()
 
 	u.startDay(current, 1)

@@ -20,6 +20,7 @@ import (
 	"motcua/directory/server"
 	node "motcua/node/server"
 	"motcua/node/update"
+	"motcua/replication/testrun"
 )
 
 // An earlierRelease is one from which a province is upgraded.
@@ -281,14 +282,14 @@ func (u *upgrade) upgradeServer(s *child.Process) {
 		u.runOld("directory", "transfer", "--data", u.data(leader), next)
 	}
 	s.Stop(patience)
-	s.Exe = testenv.Motcua(u.t)
+	s.Exe = testrun.Motcua(u.t)
 	noError(u.t, s.Start(patience))
 	u.until(s.Name, "three voters", votes(3))
 }
 
 func (u *upgrade) signRelease() {
 	const pack = `mkdir "$0"; gzip -1 <"$1" >"$0/$2.gz"; echo "$3" >"$0/VERSION"`
-	outputOf(u.t, "sh", "-ec", pack, u.data("release"), testenv.Motcua(u.t), update.Platform, offeredVersion)
+	outputOf(u.t, "sh", "-ec", pack, u.data("release"), testrun.Motcua(u.t), update.Platform, offeredVersion)
 	u.must("release", "sign", "--key", u.releaseKey, u.data("release"))
 }
 

@@ -9,12 +9,13 @@ import (
 
 	"motcua/cmd/internal/winetest"
 	"motcua/crypto/testdata/testenv"
+	"motcua/replication/testrun"
 )
 
 func TestArm64UnderEmulation(t *testing.T) {
 	testenv.Need(t, "qemu-aarch64-static", "dpkg-deb")
 	const target = "linux-arm64"
-	dist := packedFrom(t, testenv.Motcua(t),
+	dist := packedFrom(t, testrun.Motcua(t),
 		built(t, "MOTCUA_ARM64", mainProgram, target), built(t, "MOTCUA_ARM64_SIGNER", signingProgram, target))
 	dir := shortFolder(t)
 	isolate(t)

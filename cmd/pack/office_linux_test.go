@@ -17,6 +17,7 @@ import (
 	"golang.org/x/sys/unix"
 
 	"motcua/crypto/testdata/testenv"
+	"motcua/replication/testrun"
 )
 
 // platform runs an office's program in one way. The first three fields are scripts for sh.
@@ -85,7 +86,7 @@ func eventually(t *testing.T, dir, script string, args ...string) {
 // foundProvince starts a directory with this machine's program. It leaves token.txt in dir, and returns the first
 // password of the clerk hoa.thu.
 func foundProvince(t *testing.T, dir string) string {
-	native := testenv.Motcua(t)
+	native := testrun.Motcua(t)
 	sh(t, dir, `"$1" directory init --data directory --name dir-1 --addr 127.0.0.1:8700
 		"$1" directory found --out genesis --province "Khánh Hòa" --prefix H32 directory/dir-1.card`, native)
 	background(t, dir, `exec "$1" directory serve --data directory --listen 127.0.0.1:8700 --genesis genesis`, native)

@@ -15,6 +15,7 @@ import (
 
 	"motcua/cmd/internal/buildversion"
 	"motcua/crypto/testdata/testenv"
+	"motcua/replication/testrun"
 )
 
 var scratch string
@@ -56,7 +57,7 @@ func clone(t *testing.T) string {
 }
 
 func testOptions(t *testing.T) options {
-	return options{source: "../..", out: filepath.Join(scratch, "dist"), ready: []string{testenv.Motcua(t)}}
+	return options{source: "../..", out: filepath.Join(scratch, "dist"), ready: []string{testrun.Motcua(t)}}
 }
 
 var packing struct {
@@ -87,12 +88,12 @@ func TestOtherToolsFindTheProgramInEachPackage(t *testing.T) {
 		tar -xf "image/$(jq -r '.layers[0].digest[7:]' image/manifest.json)"; cmp usr/bin/motcua "$2"
 		grep -q CERTIFICATE etc/ssl/certs/ca-certificates.crt
 		skopeo inspect --config "docker-archive:$1/motcua.oci.tar" | jq -e '.config.User == "8600:8600"'`,
-		filepath.Join(packed(t), here), testenv.Motcua(t))
+		filepath.Join(packed(t), here), testrun.Motcua(t))
 }
 
 func TestThePackagesHaveTheProgramsVersion(t *testing.T) {
 	testenv.Need(t, "dpkg-deb", "skopeo", "jq")
-	said := sh(t, "", `"$1" version`, testenv.Motcua(t))
+	said := sh(t, "", `"$1" version`, testrun.Motcua(t))
 	contains(t, said, "motcua v"+buildversion.Number()+".")
 	version := strings.TrimSuffix(strings.Fields(said)[1], ",")
 
@@ -106,7 +107,7 @@ func TestThePackagesHaveTheProgramsVersion(t *testing.T) {
 		}
 	}
 
-	trial, err := readProgram(testenv.Motcua(t), "v1.2.0-rc-1")
+	trial, err := readProgram(testrun.Motcua(t), "v1.2.0-rc-1")
 	check(t, err)
 	sh(t, "", `dpkg --compare-versions "$1" lt 1.2.0; dpkg --compare-versions "$1" gt 1.1`, debianVersion(trial.version))
 }
@@ -124,7 +125,7 @@ func TestDpkgOrdersBuildsAsUpdatesDo(t *testing.T) {
 }
 
 func TestTheProgramNeedsNoLibraryOfTheMachine(t *testing.T) {
-	f, err := elf.Open(testenv.Motcua(t))
+	f, err := elf.Open(testrun.Motcua(t))
 	check(t, err)
 	defer f.Close()
 	if libraries, err := f.ImportedLibraries(); err != nil || len(libraries) > 0 {
@@ -158,7 +159,7 @@ func TestGoInstallGivesTheSameProgram(t *testing.T) {
 	check(t, os.RemoveAll(source))
 	installed := filepath.Join(bin, "motcua")
 	const portrait = `"$1" --help; go version -m "$1" | grep -w dep`
-	if a, b := sh(t, "", portrait, installed), sh(t, "", portrait, testenv.Motcua(t)); a != b {
+	if a, b := sh(t, "", portrait, installed), sh(t, "", portrait, testrun.Motcua(t)); a != b {
 		t.Errorf("the last commit installs\n%s\nand the package has\n%s", a, b)
 	}
 

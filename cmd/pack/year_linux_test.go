@@ -10,7 +10,7 @@ import (
 	"testing"
 	"time"
 
-	"motcua/crypto/testdata/testenv"
+	"motcua/replication/testrun"
 )
 
 const (
@@ -240,7 +240,7 @@ func (y *year) takesAnUpdate() {
 	o.out = y.t.TempDir()
 	o.version = "v1.3.0"
 	o.ready = []string{filepath.Join(y.t.TempDir(), "motcua")}
-	sh(y.t, "", `cp "$1" "$2"; echo mark >>"$2"`, testenv.Motcua(y.t), o.ready[0])
+	sh(y.t, "", `cp "$1" "$2"; echo mark >>"$2"`, testrun.Motcua(y.t), o.ready[0])
 	_, err := pack(o)
 	check(y.t, err)
 	sh(y.t, y.stick, `cp "$1/motcua.deb" .`, filepath.Join(o.out, here))

@@ -19,6 +19,7 @@ import (
 	"motcua/node/people"
 	node "motcua/node/server"
 	"motcua/node/session"
+	"motcua/replication/storage/keyfile"
 )
 
 // Login is an account made at the founding.
@@ -47,7 +48,7 @@ func (f *founder) directory() error {
 		if err != nil {
 			return fmt.Errorf("found the directory: %w", err)
 		}
-		if err := id.Save(filepath.Join(dir, "identity.pem")); err != nil {
+		if err := keyfile.Save(id, filepath.Join(dir, "identity.pem")); err != nil {
 			return fmt.Errorf("found the directory: %w", err)
 		}
 		members[i] = directory.Member{Name: s.Name, Identity: id.Public(), Addr: s.Addr}

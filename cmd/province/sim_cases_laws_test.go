@@ -8,6 +8,7 @@ import (
 	"motcua/directory"
 	"motcua/node/dataset"
 	"motcua/node/dossier"
+	"motcua/node/dossier/label"
 	"motcua/node/text"
 )
 
@@ -149,7 +150,7 @@ func (v chainView) label() string {
 	case v.Post == lostInPost:
 		return "Bưu gửi bị thất lạc"
 	}
-	return text.VI.State(v.Status).Label
+	return label.State(text.VI, v.Status).Label
 }
 
 // ownersLabel is what only those read who may open the dossier. A rejection, whole or in part, is their heading.

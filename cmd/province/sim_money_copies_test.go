@@ -29,7 +29,7 @@ func (t *turn) certifyElectronically() {
 func (t *turn) readPickUpSlip(e *toldEntry) string {
 	chain, err := digest.Parse(e.visit.chain)
 	t.fatal(err)
-	slip, err := t.node(e.office).Reception.Books.Slip(clerk.at(e.office), chain, "")
+	slip, err := t.node(e.office).Certification.Slip(clerk.at(e.office), chain, "")
 	t.fatal(err)
 	return regexp.MustCompile(`(\w{4}-){3}\w{4}`).FindString(fmt.Sprint(slip.Blocks))
 }

@@ -30,6 +30,7 @@ import (
 	"motcua/node/session"
 	"motcua/node/store"
 	"motcua/replication/link"
+	"motcua/replication/storage/keyfile"
 )
 
 const (
@@ -159,7 +160,7 @@ func newTheft(w *world, declared operations, mailServer string) *theft {
 func (th *theft) steal(code directory.OfficeCode, addr string) {
 	m := th.machines[string(code)]
 	th.cut(m.name)
-	keys, err := identity.Load(filepath.Join(m.dir, "identity.pem"))
+	keys, err := keyfile.Load(filepath.Join(m.dir, "identity.pem"))
 	th.fatal(err)
 
 	th.office = code

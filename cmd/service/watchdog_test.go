@@ -14,7 +14,7 @@ import (
 	"testing"
 	"time"
 
-	"motcua/crypto/testdata/testenv"
+	"motcua/replication/testrun"
 )
 
 // manager stands in for systemd.
@@ -24,7 +24,7 @@ type manager struct {
 }
 
 func newManager(t *testing.T) manager {
-	path := filepath.Join(testenv.SocketDir(t), "n")
+	path := filepath.Join(testrun.SocketDir(t), "n")
 	conn, err := net.ListenPacket("unixgram", path)
 	if err != nil {
 		t.Fatal(err)

@@ -8,10 +8,7 @@ import (
 	"crypto/tls"
 	"crypto/x509"
 	"errors"
-	"io/fs"
 	"math/big"
-	"os"
-	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
@@ -20,7 +17,6 @@ import (
 	"motcua/crypto/golden"
 	"motcua/crypto/record"
 	"motcua/crypto/seal"
-	"motcua/crypto/testdata/testenv"
 	"motcua/crypto/wire"
 )
 
@@ -70,34 +66,6 @@ func TestGoldenFormats(t *testing.T) {
 	golden.Check(t, "public", public)
 	id, tlsID := p.Public().ID(), TLSID(p.Public().TLS)
 	golden.Check(t, "ids", slices.Concat(id[:], tlsID[:]))
-}
-
-func TestFileComesBackWhole(t *testing.T) {
-	path := filepath.Join(t.TempDir(), "identity.pem")
-	p := generate(t)
-	if err := p.Save(path); err != nil {
-		t.Fatal(err)
-	}
-	q, err := Load(path)
-	if err != nil {
-		t.Fatal(err)
-	}
-	if q.Public().ID() != p.Public().ID() || !q.TLS.Equal(p.TLS) || !bytes.Equal(q.Sign.Seed(), p.Sign.Seed()) {
-		t.Error("another identity came back")
-	}
-	info, err := os.Stat(path)
-	if err != nil || testenv.HasModes && info.Mode().Perm() != 0o600 {
-		t.Errorf("mode %v: %v", info.Mode(), err)
-	}
-	if err := generate(t).Save(path); !errors.Is(err, fs.ErrExist) {
-		t.Errorf("a second identity over the first: want ErrExist, have %v", err)
-	}
-	if r, err := Load(path); err != nil || r.Public().ID() != p.Public().ID() {
-		t.Errorf("the refused Save has changed the file: %v", err)
-	}
-	if left, _ := filepath.Glob(filepath.Join(filepath.Dir(path), ".identity-*")); len(left) > 0 {
-		t.Errorf("secrets left behind in %v", left)
-	}
 }
 
 func TestMalformedFiles(t *testing.T) {

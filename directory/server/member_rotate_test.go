@@ -11,12 +11,12 @@ import (
 	"testing/synctest"
 	"time"
 
-	"motcua/crypto/identity"
 	"motcua/directory/client"
 	"motcua/directory/server"
 	"motcua/replication"
 	"motcua/replication/link"
 	"motcua/replication/replicationtest"
+	"motcua/replication/storage/keyfile"
 )
 
 // rotated gives a server new keys and starts it again with them.
@@ -29,7 +29,7 @@ func (w *world) rotated(name string) {
 
 func (w *world) saveIdentity(name string) {
 	w.t.Helper()
-	if err := w.ids[name].Save(filepath.Join(w.dirs[name], server.IdentityFile)); err != nil {
+	if err := keyfile.Save(w.ids[name], filepath.Join(w.dirs[name], server.IdentityFile)); err != nil {
 		w.t.Fatal(err)
 	}
 }
@@ -52,7 +52,7 @@ func (w *world) takesNewKeys(name string) {
 func (w *world) loadIdentity(name string) {
 	w.t.Helper()
 	var err error
-	if w.ids[name], err = identity.Load(filepath.Join(w.dirs[name], server.IdentityFile)); err != nil {
+	if w.ids[name], err = keyfile.Load(filepath.Join(w.dirs[name], server.IdentityFile)); err != nil {
 		w.t.Fatal(err)
 	}
 }

@@ -16,6 +16,7 @@ import (
 	"motcua/directory/command"
 	"motcua/directory/edition"
 	"motcua/directory/state"
+	"motcua/replication/storage/keyfile"
 )
 
 // ErrRotated ends a server whose keys were replaced: its new identity is in the data folder, and it is to be started
@@ -220,7 +221,7 @@ func (s *membership) nextIdentity() (id *identity.Private, err error) {
 func (s *membership) loadNext() error {
 	s.next.Lock()
 	defer s.next.Unlock()
-	id, err := identity.Load(filepath.Join(s.dir, NextIdentityFile))
+	id, err := keyfile.Load(filepath.Join(s.dir, NextIdentityFile))
 	if errors.Is(err, os.ErrNotExist) {
 		return nil
 	}
@@ -231,12 +232,12 @@ func (s *membership) loadNext() error {
 // makeNext makes the next identity, or takes one that was made before a crash.
 func (s *membership) makeNext() (*identity.Private, error) {
 	path := filepath.Join(s.dir, NextIdentityFile)
-	id, err := identity.Load(path)
+	id, err := keyfile.Load(path)
 	if !errors.Is(err, os.ErrNotExist) {
 		return id, err
 	}
 	if id, err = identity.Generate(); err != nil {
 		return nil, err
 	}
-	return id, id.Save(path)
+	return id, keyfile.Save(id, path)
 }

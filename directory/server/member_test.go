@@ -20,6 +20,7 @@ import (
 	"motcua/directory/server"
 	"motcua/replication/gossip"
 	"motcua/replication/replicationtest"
+	"motcua/replication/storage/keyfile"
 )
 
 var recoveryKey = directorytest.RecoveryKey(200)
@@ -276,14 +277,14 @@ func TestServersChangeTheirKeys(t *testing.T) {
 		}
 		for i, name := range []string{"dir-1", "dir-2", "dir-3"} {
 			id, old := filepath.Join(w.dirs[name], server.IdentityFile), w.ids[name]
-			if err := old.Save(id); err != nil {
+			if err := keyfile.Save(old, id); err != nil {
 				t.Fatal(err)
 			}
 			must[struct{}](w, name, http.MethodPost, "/rotate", nil)
 			if err := w.ends(name); !errors.Is(err, server.ErrRotated) {
 				t.Fatalf("%s ends with %v", name, err)
 			}
-			if w.ids[name], err = identity.Load(id); err != nil || w.ids[name].Public().ID() == old.Public().ID() {
+			if w.ids[name], err = keyfile.Load(id); err != nil || w.ids[name].Public().ID() == old.Public().ID() {
 				t.Fatalf("%s has no new keys: %v", name, err)
 			}
 			w.startWith(name, nil)

@@ -190,7 +190,7 @@ type plot struct {
 
 // books returns the books of certification for a key of their field of work.
 func (s *service) books(c *call, in formerOffice) (*certify.Books, error) {
-	books := s.office.Reception.Books
+	books := s.office.Certification
 	if books.MayRead(s.actor(c)) {
 		return books.Of(directory.OfficeCode(in.Office))
 	}
@@ -351,9 +351,9 @@ func (s *service) searchCertifications(c *call, q certificationQuery) (certifica
 
 func (s *service) certificationLines(c *call, entries []certbook.Entry) []certificationLine {
 	return each(entries, func(e certbook.Entry) certificationLine {
-		e = s.office.Reception.Books.Numbered(e)
+		e = s.office.Certification.Numbered(e)
 		out := certificationLine{
-			ID: e.Ref.String(), Number: e.Ref.Number, Cited: s.office.Reception.Books.Wording(e.Day()).Number(e),
+			ID: e.Ref.String(), Number: e.Ref.Number, Cited: s.office.Certification.Wording(e.Day()).Number(e),
 			Kind: string(e.Kind), At: momentOf(e.At), Dossier: e.Chain, Code: e.Code, Paper: c.private(e.Paper),
 			Names: c.name(e.Names()), Pages: e.Pages, Copies: e.Copies, Fee: e.Fee, Receipt: e.Receipt,
 			Signer: c.signerOf(e.Signer), Signed: momentOf(e.SignedAt), Typed: e.Typed, Doubled: e.Doubled != 0,
@@ -376,7 +376,7 @@ func (s *service) certificationLines(c *call, entries []certbook.Entry) []certif
 
 // certificationsOf are the numbers of a dossier that the key may see.
 func (s *service) certificationsOf(c *call, chain digest.Digest) ([]certificationLine, error) {
-	held, err := s.office.Reception.Books.CaseOf(chain)
+	held, err := s.office.Certification.CaseOf(chain)
 	return s.certificationLines(c, held.Entries), err
 }
 

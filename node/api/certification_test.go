@@ -19,7 +19,7 @@ func TestAProgramReadsTheBooks(t *testing.T) {
 	n := p.Certifying()
 	first, wrong := n.CertifiesCopies("Học bạ"), n.CertifiesCopies("Học ba")
 	n.CertifiesCopies("Hộ chiếu")
-	ot.Must(t, n.Reception.Books.Strike(t.Context(), p.Officer(n.Code), wrong.Ref, "Sai tên"))
+	ot.Must(t, n.Certification.Strike(t.Context(), p.Officer(n.Code), wrong.Ref, "Sai tên"))
 	seeing := func(degree apikey.Personal) *program {
 		return newProgram(p, ot.Commune, func(k *apikey.Terms) { k.Personal, k.Roles = degree, nil })
 	}

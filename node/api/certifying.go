@@ -56,7 +56,7 @@ func (s *service) certify(c *call, in actInput[certifyInput]) (certified, error)
 	if err != nil {
 		return certified{}, err
 	}
-	books := s.office.Reception.Books
+	books := s.office.Certification
 	kind, certifies := books.Wording(books.Today()).KindOf(row.Procedure)
 	if !certifies {
 		return certified{}, refuse(http.StatusConflict, "conflict", "procedure %s is no certification", row.Procedure)
@@ -95,7 +95,7 @@ func (s *service) checkPlots(c *call, d *certbook.Deed, own []certificationLine)
 		return err
 	}
 	except := each(own, func(l certificationLine) string { return l.ID })
-	findings, err := s.office.Reception.Books.Plots.Check(c.ctx, s.reader(c), d.Plots, except...)
+	findings, err := s.office.Certification.Plots.Check(c.ctx, s.reader(c), d.Plots, except...)
 	if err != nil || len(findings.Found) == int(d.Warned) {
 		return err
 	}

@@ -7,6 +7,7 @@ import (
 
 	"motcua/crypto/job"
 	"motcua/directory"
+	"motcua/node/base/loosejson"
 	"motcua/node/internal/base/atom"
 	"motcua/node/internal/provider/probe"
 	"motcua/node/internal/records/lifecycle"
@@ -65,7 +66,7 @@ type Bridge struct {
 	shelf  shelfState
 }
 
-const renamed store.Book[national.Names] = "bridge/names"
+const renamed store.Book[loosejson.Names] = "bridge/names"
 
 // Connect has the bridge use a client from now on, none for nil.
 func (b *Bridge) Connect(c *national.Client, patience time.Duration) {
@@ -73,7 +74,7 @@ func (b *Bridge) Connect(c *national.Client, patience time.Duration) {
 		atom.Store(&b.nation, nil)
 		return
 	}
-	c.Names = func() national.Names {
+	c.Names = func() loosejson.Names {
 		names, _ := lifecycle.Get(b.Store, renamed, "") // without them the nation refuses, and that is shown
 		return names
 	}

@@ -9,6 +9,7 @@ import (
 
 	"motcua/crypto/job"
 	"motcua/directory/fold"
+	"motcua/directory/input"
 	"motcua/node/internal/base/atom"
 	"motcua/node/internal/base/sorting"
 	"motcua/node/national"
@@ -54,7 +55,7 @@ func (s *shelf) refresh(ctx context.Context, n *Nation) {
 	}
 	list, err := n.Catalogue.Procedures(ctx)
 	if national.IsRefusal(err) {
-		atom.Store(&s.refusal, new(national.Short(err.Error())))
+		atom.Store(&s.refusal, new(input.Short(err.Error())))
 	}
 	if !errors.Is(err, national.ErrNoCatalogue) && healthOf(s.Bridge).note(err) != nil {
 		s.refreshAt(s.Now().Add(time.Minute))
@@ -103,12 +104,12 @@ func (s *shelf) mismatches() (out []Mismatch, compared bool) {
 	}
 	for _, p := range s.Procedures(s.Today()) {
 		if name := theirs[p.Code]; name != p.Name.VI && fold.Fold(name) != fold.Fold(p.Name.VI) {
-			out = append(out, Mismatch{p.Code, national.Short(p.Name.VI), national.Short(name)})
+			out = append(out, Mismatch{p.Code, input.Short(p.Name.VI), input.Short(name)})
 		}
 		delete(theirs, p.Code)
 	}
 	for _, code := range sorting.Keys(theirs) {
-		out = append(out, Mismatch{Code: national.Short(code), Theirs: national.Short(theirs[code])})
+		out = append(out, Mismatch{Code: input.Short(code), Theirs: input.Short(theirs[code])})
 	}
 	return out, true
 }

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"motcua/directory"
+	"motcua/node/base/loosejson"
 	"motcua/node/internal/base/atom"
 	"motcua/node/internal/base/lazy"
 	"motcua/node/internal/base/sorting"
@@ -24,18 +25,18 @@ type Differences struct {
 	Down      int64  `cbor:"3,keyasint,omitzero" json:"down_since,omitempty"`
 	Fault     string `cbor:"4,keyasint,omitzero" json:"fault,omitempty"` // why calls fail, or letters do not come
 	// Count is the number of all differences. Each list holds one page of its kind.
-	Count             int            `cbor:"5,keyasint,omitzero" json:"differences"`
-	Dossiers          []Waiting      `cbor:"6,keyasint,omitzero" json:"dossiers,omitempty"`
-	Strays            []Stray        `cbor:"7,keyasint,omitzero" json:"strays,omitempty"`
-	Unheard           []Unheard      `cbor:"8,keyasint,omitzero" json:"offices,omitempty"`
-	Catalogue         []Mismatch     `cbor:"9,keyasint,omitzero" json:"catalogue,omitempty"`
-	More              bool           `cbor:"10,keyasint,omitzero" json:"more"` // there is a further page
-	CatalogueCompared bool           `cbor:"11,keyasint,omitzero" json:"catalogue_compared"`
-	Comparing         bool           `cbor:"12,keyasint,omitzero" json:"comparing"`        // a comparison is under way
-	Compared          int64          `cbor:"13,keyasint,omitzero" json:"compared"`         // all, last begun; a front: 0
-	Mended            []Waiting      `cbor:"14,keyasint,omitzero" json:"mended,omitempty"` // the latest
-	Names             national.Names `cbor:"15,keyasint,omitzero" json:"renamed,omitempty"`
-	Bridge            string         `cbor:"16,keyasint,omitzero" json:"bridge"` // the office with the role
+	Count             int             `cbor:"5,keyasint,omitzero" json:"differences"`
+	Dossiers          []Waiting       `cbor:"6,keyasint,omitzero" json:"dossiers,omitempty"`
+	Strays            []Stray         `cbor:"7,keyasint,omitzero" json:"strays,omitempty"`
+	Unheard           []Unheard       `cbor:"8,keyasint,omitzero" json:"offices,omitempty"`
+	Catalogue         []Mismatch      `cbor:"9,keyasint,omitzero" json:"catalogue,omitempty"`
+	More              bool            `cbor:"10,keyasint,omitzero" json:"more"` // there is a further page
+	CatalogueCompared bool            `cbor:"11,keyasint,omitzero" json:"catalogue_compared"`
+	Comparing         bool            `cbor:"12,keyasint,omitzero" json:"comparing"`        // a comparison is under way
+	Compared          int64           `cbor:"13,keyasint,omitzero" json:"compared"`         // all, last begun; a front: 0
+	Mended            []Waiting       `cbor:"14,keyasint,omitzero" json:"mended,omitempty"` // the latest
+	Names             loosejson.Names `cbor:"15,keyasint,omitzero" json:"renamed,omitempty"`
+	Bridge            string          `cbor:"16,keyasint,omitzero" json:"bridge"` // the office with the role
 }
 
 // Unheard is an office whose dossiers may have changed without the bridge's knowledge.
@@ -184,7 +185,7 @@ func (b *Bridge) Rename(ctx context.Context, actor directory.Account, ours, thei
 	}
 	err := b.Store.Update(ctx, func(t *store.Tx) error {
 		old, _, err := renamed.Get(t, "")
-		names := national.Names{}
+		names := loosejson.Names{}
 		maps.Copy(names, old)
 		delete(names, ours)
 		if theirs = cmp.Or(theirs, ours); theirs != ours {
@@ -206,7 +207,7 @@ func (b *Bridge) Rename(ctx context.Context, actor directory.Account, ours, thei
 }
 
 // Names returns the fields that were renamed.
-func (b *Bridge) Names(actor directory.Account) (national.Names, error) {
+func (b *Bridge) Names(actor directory.Account) (loosejson.Names, error) {
 	if err := b.requireLeader(actor); err != nil {
 		return nil, err
 	}

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"motcua/crypto/job"
+	"motcua/directory/input"
 	"motcua/node/internal/base/atom"
 	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/records/lifecycle"
@@ -105,7 +106,7 @@ func (m *mail) ping(ctx context.Context, n *Nation) {
 // missed takes note of a call for letters that has failed.
 func (m *mail) missed(ctx context.Context, n *Nation, err error) {
 	if m.misses++; national.IsRefusal(err) || m.misses >= minFailures {
-		atom.Store(&m.refusal, new(national.Short(err.Error())))
+		atom.Store(&m.refusal, new(input.Short(err.Error())))
 	}
 	switch {
 	case errors.Is(err, national.ErrSilent): // one silent service is no outage

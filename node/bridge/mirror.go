@@ -11,6 +11,7 @@ import (
 
 	"motcua/directory"
 	"motcua/directory/fold"
+	"motcua/directory/input"
 	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/records/lifecycle"
 	"motcua/node/ledger"
@@ -62,9 +63,9 @@ type Handed struct {
 
 func mirrorOf(code string, f national.Foreign) Mirror {
 	m := Mirror{
-		Code: code, System: national.Short(f.System), Procedure: national.Short(f.Procedure),
-		Title: national.Short(f.Title), Applicant: national.Short(f.Applicant), Identity: national.Short(f.Identity),
-		Phone: national.Short(f.Phone), OnPaper: f.Channel != "2", State: f.State, Note: national.Cut(f.Note, 1000),
+		Code: code, System: input.Short(f.System), Procedure: input.Short(f.Procedure),
+		Title: input.Short(f.Title), Applicant: input.Short(f.Applicant), Identity: input.Short(f.Identity),
+		Phone: input.Short(f.Phone), OnPaper: f.Channel != "2", State: f.State, Note: input.Cut(f.Note, 1000),
 		Changed: f.Changed.Millis(), Accepted: f.Accepted.Millis(), Due: f.Due.Millis(),
 	}
 	if f.State == national.Done || f.State.Ended() {
@@ -155,7 +156,7 @@ const (
 func indexMirror(_ *store.Tx, code string, m Mirror) ([]lifecycle.Entry, error) {
 	all := []lifecycle.Entry{lifecycle.EntryIn(bySettling, m.place(), code)}
 	for _, w := range m.words() {
-		all = append(all, lifecycle.EntryIn(byWord, national.Cut(w, 50)+" "+code, code))
+		all = append(all, lifecycle.EntryIn(byWord, input.Cut(w, 50)+" "+code, code))
 	}
 	if m.Own != "" {
 		all = append(all, lifecycle.EntryIn(byWord, ownWord(m.Own)+code, code))
@@ -267,7 +268,7 @@ func (ms *Mirrors) Search(a directory.Account, search string, n int) (out []Mirr
 	if len(words) == 0 {
 		return nil, nil
 	}
-	rarest := national.Cut(words[len(words)-1], 50) // the given name, or the running number
+	rarest := input.Cut(words[len(words)-1], 50) // the given name, or the running number
 	err = ms.Store.View(func(t *store.Tx) error {
 		return byWord.Each(t, rarest+" ", "", func(_, code string) (bool, error) {
 			m, _, err := mirrors.Get(t, code)
@@ -331,7 +332,7 @@ func (ms *Mirrors) Open(ctx context.Context, a directory.Account, code string) (
 // Hand records that somebody has taken the paper result, and tells the nation. It needs no line.
 func (ms *Mirrors) Hand(ctx context.Context, a directory.Account, code, to, token string) error {
 	m, err := ms.Open(ctx, a, code)
-	handed := Handed{max(ms.Now().UnixMilli(), m.Worked+1), a.ID, a.Name, national.Short(to)}
+	handed := Handed{max(ms.Now().UnixMilli(), m.Worked+1), a.ID, a.Name, input.Short(to)}
 	switch {
 	case err != nil:
 		return err

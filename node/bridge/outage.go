@@ -8,6 +8,7 @@ import (
 	"sync"
 	"time"
 
+	"motcua/directory/input"
 	"motcua/node/internal/records/lifecycle"
 	"motcua/node/national"
 	"motcua/node/outage"
@@ -79,7 +80,7 @@ func (h *health) standing() Differences {
 	defer h.mu.Unlock()
 	d := Differences{Connected: true, Bridge: string(h.Code), Answered: h.answered, Down: o.From}
 	if h.failures >= minFailures || h.answered == 0 {
-		d.Fault = national.Short(h.fault)
+		d.Fault = input.Short(h.fault)
 	}
 	return d
 }

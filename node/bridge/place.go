@@ -58,8 +58,8 @@ func aliasOf(code string) string {
 func (p *placing) stray(why Cause, detail string) *Stray {
 	id := digest.Of(slices.Concat([]byte(p.Kind+p.Letter.Code+p.Office), p.Body)).String() // the same for a double
 	return Stray{
-		ID: cmp.Or(p.id, id), Letter: p.Number, Kind: national.Short(p.Kind), Code: national.Short(p.Letter.Code),
-		Office: national.Short(p.Office), Since: p.Now().UnixMilli(),
+		ID: cmp.Or(p.id, id), Letter: p.Number, Kind: input.Short(p.Kind), Code: input.Short(p.Letter.Code),
+		Office: input.Short(p.Office), Since: p.Now().UnixMilli(),
 	}.because(why, detail)
 }
 
@@ -279,7 +279,7 @@ func (p *placing) wish(ctx context.Context, w national.Wish) error {
 	}
 	proc, _ := p.Catalogue.Current(r.Dossier.Procedure, p.Today())
 	out := wish{ID: w.ID, Answers: w.Answers, Stray: *p.stray(NotAllowed, "")}
-	out.Reply = dossier.Reply{Version: 1, Chain: r.Chain, Note: national.Cut(w.Note, 500), Withdraw: w.Withdraw}
+	out.Reply = dossier.Reply{Version: 1, Chain: r.Chain, Note: input.Cut(w.Note, 500), Withdraw: w.Withdraw}
 	if out.Reply.Attachments, err = p.papers(ctx, w.Papers, proc); err != nil {
 		return err
 	}

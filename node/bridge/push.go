@@ -11,6 +11,7 @@ import (
 	"strings"
 
 	"motcua/crypto/digest"
+	"motcua/directory/input"
 	"motcua/node/dossier"
 	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/records/lifecycle"
@@ -234,7 +235,7 @@ func (m *mail) takeTaxes(ctx context.Context, n *Nation, lines []national.LandTa
 			unknown = append(unknown, k.Code)
 		}
 	}
-	codes := func(all []string) string { return national.Cut(strings.Join(slices.Compact(all), ", "), 1000) }
+	codes := func(all []string) string { return input.Cut(strings.Join(slices.Compact(all), ", "), 1000) }
 	switch {
 	case unknown != nil:
 		return replyOf(national.Faulty, "national.reply.unknown", codes(unknown)), nil

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"motcua/crypto/job"
+	"motcua/directory/input"
 	"motcua/node/internal/records/lifecycle"
 	"motcua/node/national"
 	"motcua/node/store"
@@ -131,7 +132,7 @@ func (q *queue) settle(t *store.Tx, before Waiting, s *sending) error {
 		return err
 	case w.Turn != before.Turn:
 	case s.err != nil:
-		w.Fault, pause = national.Short(s.err.Error()), retryAfter(s.err, w.Tries)
+		w.Fault, pause = input.Short(s.err.Error()), retryAfter(s.err, w.Tries)
 		w.Tries++
 	case w.Doubts > 0:
 		w.Doubts--

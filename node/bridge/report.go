@@ -9,8 +9,10 @@ import (
 
 	"motcua/crypto/digest"
 	"motcua/directory"
+	"motcua/directory/input"
 	"motcua/node/act"
 	"motcua/node/dossier"
+	"motcua/node/dossier/label"
 	"motcua/node/internal/base/lazy"
 	"motcua/node/internal/casework/status"
 	"motcua/node/internal/casework/unpaid"
@@ -94,7 +96,7 @@ func (br *Branch) describe(s dossier.State, p directory.Procedure) national.Doss
 	d := national.Dossier{
 		Code: s.Code, Slip: s.Code, Procedure: s.Procedure, Title: p.Name.VI, Field: p.Field, FieldName: p.Field,
 		Applicant: who.Name, Identity: who.Identity, Email: contact.Email, Phone: contact.Phone,
-		Subject: "1", Channel: "2", Delivery: "0", Summary: national.Cut(p.Name.VI, 1000),
+		Subject: "1", Channel: "2", Delivery: "0", Summary: input.Cut(p.Name.VI, 1000),
 		Filed: national.TimeOf(sub.At), Accepted: national.TimeOf(s.AcceptedAt()), Due: national.TimeOf(s.Due * 1000),
 		Office: br.Ref(cmp.Or(sub.ForAnother(), s.Office), on).Name.VI,
 	}
@@ -135,7 +137,7 @@ func addOutcome(out *national.Dossier, d ledger.Tree, counted *dossier.State) {
 	switch {
 	case out.State == national.Refused:
 		out.Refused = national.TimeOf(s.EndedAt)
-		out.Note = national.Cut(cmp.Or(text.VI.Continuation(summary), s.Reason), 1000)
+		out.Note = input.Cut(cmp.Or(label.Continuation(text.VI, summary), s.Reason), 1000)
 	case summary.Phase.Failed():
 		out.Settled = national.TimeOf(s.EndedAt)
 	case summary.Phase.HasResult():
@@ -145,7 +147,7 @@ func addOutcome(out *national.Dossier, d ledger.Tree, counted *dossier.State) {
 		}
 		out.Settled, out.Returned = national.TimeOf(solved), national.TimeOf(s.EndedAt)
 		if s.Outcome == dossier.Rejected {
-			out.Note = national.Cut(whyRejected(d), 1000)
+			out.Note = input.Cut(whyRejected(d), 1000)
 		}
 	}
 
@@ -255,7 +257,7 @@ func withAsk(asks []national.Ask, before, s dossier.State, step national.Step) [
 		}
 		return append(asks, national.Ask{
 			ID: s.Head.String()[:32], By: step.By, At: step.At, DueBefore: due,
-			What: national.Cut(strings.Join(wants, "; "), 4000),
+			What: input.Cut(strings.Join(wants, "; "), 4000),
 		})
 	case before.Paused() && !s.Paused() && !s.Ended():
 		asks[len(asks)-1].Answered, asks[len(asks)-1].DueAfter = step.At, due

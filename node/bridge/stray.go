@@ -9,8 +9,9 @@ import (
 	"slices"
 
 	"motcua/directory"
+	"motcua/directory/input"
 	"motcua/node/dossier"
-	"motcua/node/internal/base/bilingual"
+	"motcua/node/dossier/label"
 	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/records/lifecycle"
 	"motcua/node/ledger"
@@ -80,7 +81,7 @@ func (s Stray) Words(l text.Lang) string {
 }
 
 func (s Stray) because(why Cause, detail string) *Stray {
-	s.Cause, s.Detail = why, national.Short(detail)
+	s.Cause, s.Detail = why, input.Short(detail)
 	return &s
 }
 
@@ -113,7 +114,7 @@ func (b *Bridge) takeStray(_ context.Context, from string, s Stray) (ledger.Chan
 }
 
 func refusal(key string, args ...any) error {
-	return bilingual.Refusal(dossier.RuleText, key, args...)
+	return label.Refusal(dossier.RuleText, key, args...)
 }
 
 // Stray returns an open stray to a leader of the bridge's office.
@@ -157,7 +158,7 @@ func (b *Bridge) Settle(ctx context.Context, actor directory.Account, id, reason
 	mailOf(b).placing.Lock()
 	defer mailOf(b).placing.Unlock()
 	s, err := b.Stray(actor, id)
-	if reason = national.Cut(reason, 1000); err == nil && reason == "" {
+	if reason = input.Cut(reason, 1000); err == nil && reason == "" {
 		err = refusal("national.no_reason")
 	}
 	var r record

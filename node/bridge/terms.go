@@ -9,8 +9,8 @@ import (
 	"motcua/directory/card"
 	"motcua/directory/catalogue"
 	"motcua/directory/input"
+	"motcua/node/internal/base/httpclient"
 	"motcua/node/internal/base/sorting"
-	"motcua/node/national"
 	"motcua/node/premises"
 )
 
@@ -92,7 +92,7 @@ func Lint(body []byte, t catalogue.Tables) (out []catalogue.Finding) {
 		if e.System == "" {
 			found(catalogue.AnnexText, at+"system")
 		}
-		if err := national.CheckURL(e.URL); err != nil {
+		if err := httpclient.CheckURL(e.URL); err != nil {
 			found(catalogue.BadAnnex, at+"url", err.Error())
 		}
 	}

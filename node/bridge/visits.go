@@ -12,8 +12,8 @@ import (
 	"motcua/crypto/digest"
 	"motcua/crypto/job"
 	"motcua/directory"
+	"motcua/directory/input"
 	"motcua/node/internal/records/lifecycle"
-	"motcua/node/national"
 	"motcua/node/outage"
 	"motcua/node/store"
 )
@@ -98,7 +98,7 @@ func (v *visits) start(ctx context.Context, c *crew) error {
 					o.whole, o.fault = v.Now(), ""
 					return
 				}
-				o.next, o.fault, o.again = v.Now().Add(visitRetry), national.Short(err.Error()), o.again || again
+				o.next, o.fault, o.again = v.Now().Add(visitRetry), input.Short(err.Error()), o.again || again
 			})
 			return nil
 		})

@@ -39,8 +39,8 @@ func (r *Reception) Changeable(actor directory.Account, chain digest.Digest) (le
 		return h, why
 	}
 
-	booked, err := r.Books.CaseOf(chain)
-	if len(booked.Entries) > 0 {
+	booked, err := r.Books.HasEntries(chain)
+	if booked {
 		return h, changeRefusal(dossier.RuleFixed, "change.certified")
 	}
 	return h, err
@@ -131,7 +131,7 @@ func (r *Reception) endWrong(ctx context.Context, actor directory.Account, wrong
 	defer drawer.Close()
 
 	cleared := till.Correction{Reason: text.VI.T("change.moved", code), Refunds: till.RefundsDownTo(wrong.State.Bill, 0)}
-	if err := r.Books.Fees.Correct(ctx, actor, wrong, drawer, cleared); err != nil {
+	if err := r.Books.CorrectFees(ctx, actor, wrong, drawer, cleared); err != nil {
 		return err
 	}
 

@@ -13,7 +13,6 @@ import (
 	"motcua/node/dossier"
 	"motcua/node/internal/catalogue/terms"
 	"motcua/node/internal/certification/certbook"
-	"motcua/node/internal/certification/certify"
 	"motcua/node/ledger"
 	"motcua/node/people"
 	"motcua/node/premises"
@@ -96,7 +95,7 @@ func (r *Reception) certified(actor directory.Account, v Visit, p directory.Proc
 		return nil, nil
 	}
 	counts := v.Fee.Case(tariff.Case{}.WithAnswers(v.Answers))
-	return r.Books.Implied(p, certify.PlainEntry(v.Applicant, v.Intake.Subject, counts), v.Note)
+	return r.Books.Implied(p, v.Applicant, v.Intake.Subject, counts, v.Note)
 }
 
 func (f *filing) certifies() bool { return f.Done && len(f.Certifies) > 0 }
@@ -202,7 +201,7 @@ func (r *Reception) begin(ctx context.Context, f *filing) error {
 
 // finish takes the fee of a filing that was accepted, and then hands it back or sends it on.
 func (r *Reception) finish(
-	ctx context.Context, actor directory.Account, f *filing, drawer *till.Drawer, pen *certify.Pen,
+	ctx context.Context, actor directory.Account, f *filing, drawer *till.Drawer, pen Pen,
 ) (err error) {
 	if !f.accepts() {
 		return nil
@@ -220,7 +219,7 @@ func (r *Reception) finish(
 		return r.handBack(ctx, f, pen)
 	}
 	if chain := b.State.Chain; len(f.Certifies) > 0 {
-		b.Change.Also(func(t *store.Tx) error { return certify.Prepare(t, chain, f.Certifies) })
+		b.Change.Also(func(t *store.Tx) error { return r.Books.Prepare(t, chain, f.Certifies) })
 	}
 	return r.Acts.SendOn(ctx, b, f.by)
 }
@@ -234,7 +233,7 @@ func (r *Reception) adder(ctx context.Context, b *ledger.Batch) till.AddEvent {
 }
 
 // handBack ends a filing at the counter. The event names its numbers in the books of certification.
-func (r *Reception) handBack(ctx context.Context, f *filing, pen *certify.Pen) error {
+func (r *Reception) handBack(ctx context.Context, f *filing, pen Pen) error {
 	b, note := &f.batch, premises.Visible(f.Note)
 	if f.by.Booked = f.certifies(); f.by.Booked {
 		numbers, err := pen.Enter(b.State, f.by, f.Certifies)

@@ -14,7 +14,6 @@ import (
 	"motcua/directory"
 	"motcua/node/act"
 	"motcua/node/dossier"
-	"motcua/node/internal/certification/certify"
 	"motcua/node/ledger"
 	"motcua/node/premises"
 	"motcua/node/store"
@@ -25,7 +24,7 @@ import (
 type Reception struct {
 	*premises.Premises
 	Ledger *ledger.Ledger
-	Books  *certify.Books
+	Books  Books
 	Acts   interface {
 		Admit(ctx context.Context, b *ledger.Batch, by dossier.Act, sub record.Record, name digest.Digest) error
 		Add(context.Context, *ledger.Batch, dossier.Event) error
@@ -145,7 +144,7 @@ func (r *Reception) commit(
 		}
 	}
 	all := ledger.Change{Token: token, Answer: said}
-	var pen *certify.Pen
+	var pen Pen
 	if slices.ContainsFunc(filings, (*filing).certifies) { // always before the drawer, so that no two wait for each other
 		var err error
 		if pen, err = r.Books.Pen(ctx, actor); err != nil {

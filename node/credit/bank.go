@@ -12,11 +12,12 @@ import (
 	"strings"
 	"time"
 
+	"motcua/directory/input"
+	"motcua/node/base/loosejson"
 	"motcua/node/dossier"
 	"motcua/node/internal/base/atom"
 	"motcua/node/internal/base/httpclient"
 	"motcua/node/internal/records/lifecycle"
-	"motcua/node/national"
 	"motcua/node/notice"
 	"motcua/node/store"
 	"motcua/node/text"
@@ -80,7 +81,7 @@ func (cs *Credits) askBank(ctx context.Context) {
 	}
 	c := Contact{Connected: true, Answered: cs.Now()}
 	if err := cs.fetch(ctx, *b); err != nil {
-		c.Answered, c.Fault = cs.Contact().Answered, national.Short(err.Error())
+		c.Answered, c.Fault = cs.Contact().Answered, input.Short(err.Error())
 	}
 	atom.CompareAndSwap(&cs.contact, before, &c)
 }
@@ -156,7 +157,16 @@ type Line struct {
 const MaxLines = 200
 
 // Validate checks the address, and that the token can be read.
-func (g Gateway) Validate() error { return national.Settings{URL: g.URL, Secret: g.Secret}.Validate() }
+func (g Gateway) Validate() error {
+	if err := httpclient.CheckURL(g.URL); err != nil {
+		return err
+	}
+	if g.Secret == "" {
+		return errors.New("name the file of the secret")
+	}
+	_, err := notice.ReadSecret(g.Secret)
+	return err
+}
 
 // Notices implements [Bank]. One line that cannot be read fails the call, so that no money is passed over.
 func (g Gateway) Notices(ctx context.Context, account, after string) (out []Notice, next string, _ error) {
@@ -165,7 +175,7 @@ func (g Gateway) Notices(ctx context.Context, account, after string) (out []Noti
 		return nil, "", err
 	}
 	var s Statement
-	if err := (national.Names{}).Read(b, &s); err != nil || s.Lines == nil {
+	if err := (loosejson.Names{}).Read(b, &s); err != nil || s.Lines == nil {
 		return nil, "", errors.Join(errors.New("the bank's answer is no list of transactions"), err)
 	}
 	for _, l := range s.Lines {
@@ -175,7 +185,7 @@ func (g Gateway) Notices(ctx context.Context, account, after string) (out []Noti
 		if l.Amount > 0 {
 			out = append(out, Notice{
 				Source: account, ID: l.ID, Amount: uint64(l.Amount), At: l.At.UnixMilli(),
-				Text: national.Cut(l.Text, 500),
+				Text: input.Cut(l.Text, 500),
 			})
 		}
 	}

@@ -13,8 +13,8 @@ import (
 	"motcua/crypto/job"
 	"motcua/directory"
 	"motcua/node/dossier"
+	"motcua/node/dossier/label"
 	"motcua/node/internal/base/atom"
-	"motcua/node/internal/base/bilingual"
 	"motcua/node/internal/casework/serial"
 	"motcua/node/internal/records/lifecycle"
 	"motcua/node/ledger"
@@ -370,5 +370,5 @@ func (cs *Credits) load(code string) (ledger.Held, error) {
 }
 
 func refusal(key string, args ...any) *dossier.Rule {
-	return bilingual.Refusal(dossier.RuleText, key, args...)
+	return label.Refusal(dossier.RuleText, key, args...)
 }

@@ -6,9 +6,9 @@ import (
 	"slices"
 	"time"
 
+	"motcua/directory/input"
 	"motcua/node/internal/base/atom"
 	"motcua/node/internal/records/lifecycle"
-	"motcua/node/national"
 	"motcua/node/till"
 )
 
@@ -55,7 +55,7 @@ func (cs *Credits) readFeed(ctx context.Context) {
 	}
 	c := Contact{Connected: true, Provider: (*f).Name(), Answered: cs.Now()}
 	if err != nil {
-		c.Answered, c.Fault = cs.Contact().Answered, national.Short(err.Error())
+		c.Answered, c.Fault = cs.Contact().Answered, input.Short(err.Error())
 	}
 	atom.CompareAndSwap(&cs.contact, before, &c)
 }

@@ -7,6 +7,7 @@ import (
 
 	"motcua/node/calendar"
 	"motcua/node/dossier"
+	"motcua/node/dossier/label"
 	"motcua/node/internal/casework/status"
 	"motcua/node/ledger"
 	"motcua/node/report"
@@ -36,7 +37,7 @@ func courseOf(d ledger.Tree, r dossier.State, own []ledger.OwnPart, days *calend
 		c.decidedAt = 0
 	}
 	if c.summary.Phase == status.ProcedureChanged { // the right dossier counts in its place
-		c.reason = text.VI.Continuation(c.summary)
+		c.reason = label.Continuation(text.VI, c.summary)
 		c.promised = 0
 		return c
 	}

@@ -7,6 +7,7 @@ import (
 
 	"motcua/directory"
 	"motcua/node/dossier"
+	"motcua/node/dossier/label"
 	"motcua/node/internal/casework/incharge"
 	"motcua/node/internal/casework/status"
 	"motcua/node/internal/certification/certbook"
@@ -147,10 +148,10 @@ func (s *subject) putOutline(e *entry) {
 	e.put("chu_ho_so", words(who.Name).as(naming), "Họ tên hoặc tên chủ hồ sơ", "The person concerned")
 	e.put("so_dinh_danh_chu_ho_so", words(who.Identity).as(detail),
 		"Số định danh, hộ chiếu hoặc mã số thuế", "Personal number, passport or tax code")
-	e.put("trang_thai", words(text.VI.Summary(s.summary).Label),
+	e.put("trang_thai", words(label.Summary(text.VI, s.summary).Label),
 		"Trạng thái; ở cơ quan được chuyển đến, là của phần việc tại đó",
 		"The state, in words; at an office that was asked, that of its part")
-	e.put("ket_qua", words(text.VI.Outcome(s.outcome)), "Quyết định gần nhất", "The last decision")
+	e.put("ket_qua", words(label.Outcome(text.VI, s.outcome)), "Quyết định gần nhất", "The last decision")
 	e.put("bi_thu_hoi", yesNo(s.recalled()), "Kết quả đã bị thu hồi, chưa cấp lại", "Its result stands recalled")
 	e.put("ngay_tiep_nhan", moment(r.AcceptedAt()).when(s.summary.Phase != status.ProcedureChanged),
 		"Thời điểm tiếp nhận", "When it was accepted")

@@ -8,6 +8,7 @@ import (
 	"motcua/directory"
 	"motcua/node/act"
 	"motcua/node/dossier"
+	"motcua/node/dossier/label"
 	"motcua/node/text"
 )
 
@@ -31,9 +32,9 @@ func (s *subject) eventRow(signed dossier.Signed) Table {
 	e.put("thoi_diem", moment(v.At), "Thời điểm thực hiện", "When it was done")
 	e.put("ma_co_quan", words(v.Office), "Cơ quan thực hiện", "The office that did it")
 	e.put("ma_thao_tac", words(act.Of(v.Kind).Event), "Mã thao tác", "The action, as programs name it")
-	e.put("thao_tac", words(text.VI.Act(v.Kind)), "Thao tác", "The action, in words")
+	e.put("thao_tac", words(label.Act(text.VI, v.Kind)), "Thao tác", "The action, in words")
 	e.put("buoc", s.stepName(facts.Step), "Bước xử lý đã xong", "The step that was done")
-	e.put("ket_qua", words(text.VI.Outcome(facts.Outcome)), "Quyết định", "The decision")
+	e.put("ket_qua", words(label.Outcome(text.VI, facts.Outcome)), "Quyết định", "The decision")
 	e.put("ma_co_quan_nhan", words(dossier.SentTo(v)), "Cơ quan được chuyển đến", "The office that it goes to")
 	e.put("ngay_hen_tra", moment(facts.Due*1000), "Hạn trả mà thao tác này đặt", "The due date that this action sets")
 	e.put("so_tien", number(facts.Amount).when(facts.Amount > 0), "Số tiền (đồng)", "The amount in đồng")
@@ -68,7 +69,7 @@ func (s *subject) partRow(c dossier.Child) Table {
 	e.put("han_xu_ly", moment(max(c.Due, part.Due)*1000), "Hạn của phần việc", "When it is due")
 	e.put("ngay_xong", moment(part.EndedAt), "Thời điểm báo kết quả, trả lại hoặc thu hồi",
 		"When it was reported, sent back or taken back")
-	e.put("ket_qua", words(text.VI.Outcome(part.Outcome)), "Quyết định", "Its decision")
+	e.put("ket_qua", words(label.Outcome(text.VI, part.Outcome)), "Quyết định", "Its decision")
 	return s.end(e, len(s.Kids[c.ID]))
 }
 

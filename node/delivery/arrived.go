@@ -9,7 +9,7 @@ import (
 	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/node/dossier"
-	"motcua/node/internal/base/bilingual"
+	"motcua/node/dossier/label"
 	"motcua/node/ledger"
 	"motcua/node/store"
 )
@@ -42,7 +42,7 @@ func (sh *Shelf) ConfirmArrival(ctx context.Context, a directory.Account, chain 
 			return err
 		}
 		if now.Offer.result() != m.Result {
-			return bilingual.Refusal(RuleDelivery, "delivery.changed")
+			return label.Refusal(RuleDelivery, "delivery.changed")
 		}
 		now.HasPaper = true
 		return now.put(t)

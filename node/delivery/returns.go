@@ -10,7 +10,7 @@ import (
 	"motcua/directory"
 	"motcua/node/act"
 	"motcua/node/dossier"
-	"motcua/node/internal/base/bilingual"
+	"motcua/node/dossier/label"
 	"motcua/node/internal/casework/party"
 	"motcua/node/internal/casework/slip"
 	"motcua/node/internal/casework/vouched"
@@ -67,7 +67,7 @@ const RuleDelivery dossier.RuleCode = "delivery"
 // Check refuses a delivery that is malformed, or names a desk to which nothing can be sent.
 func Check(here *premises.Premises, d dossier.Delivery) error {
 	if d.Validate() != nil || d.Desk != "" && !here.Routes.Receives(d.Desk) {
-		return bilingual.Refusal(RuleDelivery, "delivery.bad")
+		return label.Refusal(RuleDelivery, "delivery.bad")
 	}
 	return nil
 }
@@ -75,7 +75,7 @@ func Check(here *premises.Premises, d dossier.Delivery) error {
 // CheckDesk refuses a desk whose node could not read the result that is sent to it.
 func CheckDesk(ctx context.Context, k Releases, d dossier.Delivery) error {
 	if k.NeedsUpgrade(ctx, d.Desk) {
-		return bilingual.Refusal(RuleDelivery, "older.desk")
+		return label.Refusal(RuleDelivery, "older.desk")
 	}
 	return nil
 }
@@ -133,7 +133,7 @@ func (rs *Returns) ChooseMine(ctx context.Context, c premises.Citizen, code stri
 	}
 	numbers := dossier.TrackNumbers(v.Applicant, v.Filer.Or(v.Intake))
 	if len(numbers) == 0 {
-		return bilingual.Refusal(RuleDelivery, "delivery.cut")
+		return label.Refusal(RuleDelivery, "delivery.cut")
 	}
 
 	w := Wish{Code: code, Number: numbers[0], Delivery: d, By: c.Person().Name}
@@ -157,9 +157,9 @@ func (rs *Returns) wish(ctx context.Context, root directory.OfficeCode, w Wish) 
 	} else if g, err = peer.Call[Granted](ctx, rs.Asker, string(root), WishTopic, w); err != nil {
 		switch c := directory.CodeOf(err); {
 		case c == directory.NotFound && rs.Asker.NeedsUpgrade(ctx, string(root)):
-			err = bilingual.Refusal(RuleDelivery, "older.delivery")
+			err = label.Refusal(RuleDelivery, "older.delivery")
 		case c != directory.Denied && c != directory.Exhausted:
-			err = bilingual.Refusal(RuleDelivery, "delivery.cut")
+			err = label.Refusal(RuleDelivery, "delivery.cut")
 		}
 	}
 	if err == nil && g.Refusal.VI != "" {

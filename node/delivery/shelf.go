@@ -15,7 +15,7 @@ import (
 	"motcua/node/act"
 	"motcua/node/content"
 	"motcua/node/dossier"
-	"motcua/node/internal/base/bilingual"
+	"motcua/node/dossier/label"
 	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/casework/warned"
 	"motcua/node/internal/records/custody"
@@ -126,7 +126,7 @@ func (sh *Shelf) Waiting(a directory.Account) (out []Item, err error) {
 	return out, err
 }
 
-func denied() error { return bilingual.Refusal(dossier.RuleRole, "delivery.desk_only") }
+func denied() error { return label.Refusal(dossier.RuleRole, "delivery.desk_only") }
 
 // Fetch has the result of a dossier of the officer's fields sent to this desk, for somebody who stands at it. Number
 // is the applicant's identity or phone number. Own tells that the dossier is this office's, and nothing was changed.
@@ -149,12 +149,12 @@ func (sh *Shelf) Fetch(ctx context.Context, a directory.Account, code, number st
 	switch {
 	case sh.mayReturn(a, Offer{Procedure: at.ProcCode, ProcVersion: at.ProcVersion}):
 	case at.ProcCode == "": // its office has not said of which field it is
-		return g, false, bilingual.Refusal(RuleDelivery, "delivery.cut")
+		return g, false, label.Refusal(RuleDelivery, "delivery.cut")
 	default:
-		return g, false, bilingual.Refusal(dossier.RuleRole, "delivery.other_field")
+		return g, false, label.Refusal(dossier.RuleRole, "delivery.other_field")
 	}
 	if sh.DeskVouchers() && !sh.IsOfficersVoucher(client.VoucherIn(ctx)) {
-		return g, false, bilingual.Refusal(RuleDelivery, "local.desk")
+		return g, false, label.Refusal(RuleDelivery, "local.desk")
 	}
 
 	g, err = sh.Returns.wish(ctx, at.Office.Code, w)
@@ -210,7 +210,7 @@ func (sh *Shelf) HandOut(
 		c := ledger.Change{Token: token, Extra: func(t *store.Tx) error {
 			now, _, err := items.Get(t, chain.String())
 			if err != nil || !now.Waits() || now.Length != seen {
-				return cmp.Or(err, error(bilingual.Refusal(RuleDelivery, "delivery.changed")))
+				return cmp.Or(err, error(label.Refusal(RuleDelivery, "delivery.changed")))
 			}
 			now.Collected = m.Collected
 			return now.put(t)
@@ -239,7 +239,7 @@ func (sh *Shelf) handed(a directory.Account, i Item, in Handing) (Handed, error)
 	case err != nil:
 		return m, err
 	case i.Offer.Unsettled && m.Unpaid == "":
-		return m, bilingual.Refusal(dossier.RuleOwed, "delivery.why_unpaid")
+		return m, label.Refusal(dossier.RuleOwed, "delivery.why_unpaid")
 	case m.Collected.Validate() != nil || len(m.Unpaid) > dossier.MaxNote:
 		return m, directory.Errorf("hand out", directory.Invalid, "a detail of who collects is too long")
 	}

@@ -8,13 +8,14 @@ import (
 	"motcua/crypto/digest"
 	"motcua/crypto/wire"
 	"motcua/directory"
+	"motcua/node/dossier/label"
 	"motcua/node/internal/casework/status"
 	"motcua/node/text"
 )
 
 // Told is a report in words, as the command and the page show it.
 type Told struct {
-	Verdict text.StateWords
+	Verdict label.StateWords
 	Faults  []string
 	Doubts  []string
 	Amended []string // results that were corrected or recalled
@@ -46,16 +47,16 @@ type Act struct {
 // Tell puts the report into words.
 func (r Report) Tell(l text.Lang) Told {
 	t := Told{
-		Verdict: text.StateWords{Label: l.T("evidence.bad"), Means: l.T("evidence.bad_means"), Tone: text.Bad},
+		Verdict: label.StateWords{Label: l.T("evidence.bad"), Means: l.T("evidence.bad_means"), Tone: text.Bad},
 		Rows:    r.rows(l),
 	}
 	switch {
 	case r.Good && r.Known && len(r.Doubts) > 0:
-		t.Verdict = text.StateWords{Label: l.T("evidence.doubtful"), Means: l.T("evidence.doubtful_means"), Tone: text.Wait}
+		t.Verdict = label.StateWords{Label: l.T("evidence.doubtful"), Means: l.T("evidence.doubtful_means"), Tone: text.Wait}
 	case r.Good && r.Known:
-		t.Verdict = text.StateWords{Label: l.T("evidence.good"), Means: l.T("evidence.good_means"), Tone: text.Good}
+		t.Verdict = label.StateWords{Label: l.T("evidence.good"), Means: l.T("evidence.good_means"), Tone: text.Good}
 	case r.Good:
-		t.Verdict = text.StateWords{Label: l.T("evidence.alone"), Means: l.T("evidence.alone_means"), Tone: text.Wait}
+		t.Verdict = label.StateWords{Label: l.T("evidence.alone"), Means: l.T("evidence.alone_means"), Tone: text.Wait}
 	}
 	for _, f := range r.Faults {
 		t.Faults = append(t.Faults, r.fault(l, f))
@@ -130,10 +131,10 @@ func (r Report) rows(l text.Lang) (out []Row) {
 func in(l text.Lang, t directory.Text) string { return t.In(string(l)) }
 
 func (e Event) tell(l text.Lang) Act {
-	a := Act{Good: e.Good, At: l.Time(e.At), What: l.Act(e.Kind)}
+	a := Act{Good: e.Good, At: l.Time(e.At), What: label.Act(l, e.Kind)}
 	switch {
 	case e.Outcome != 0:
-		a.What += ": " + l.Outcome(e.Outcome)
+		a.What += ": " + label.Outcome(l, e.Outcome)
 	case e.To != nil:
 		a.What += ": " + in(l, e.To.Name)
 	case e.Entry != "":
@@ -166,7 +167,7 @@ func (r Report) event(l text.Lang, f Finding) (what, office string) {
 		return l.T("evidence.whole"), in(l, r.Maker.Name)
 	}
 	e := r.Events[f.Event]
-	return l.T("evidence.event", l.Act(e.Kind), l.Time(e.At)), in(l, e.Office.Name)
+	return l.T("evidence.event", label.Act(l, e.Kind), l.Time(e.At)), in(l, e.Office.Name)
 }
 
 func (r Report) fault(l text.Lang, f Finding) string {
@@ -286,8 +287,8 @@ func (r Report) statusWords(l text.Lang) string {
 		Phase: cmp.Or(r.Phase, status.Phase(r.Status)),
 		Next:  status.Ref{Code: r.ChangedTo, Note: r.GoesOn},
 	}
-	if next := l.Continuation(summary); next != "" {
-		return l.Summary(summary).Label + ". " + next
+	if next := label.Continuation(l, summary); next != "" {
+		return label.Summary(l, summary).Label + ". " + next
 	}
-	return l.Summary(summary).Label
+	return label.Summary(l, summary).Label
 }

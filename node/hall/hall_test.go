@@ -2,6 +2,7 @@ package hall
 
 import (
 	"errors"
+	"fmt"
 	"slices"
 	"testing"
 	"time"
@@ -9,6 +10,7 @@ import (
 	"pgregory.net/rapid"
 
 	"motcua/crypto/testdata/testenv"
+	"motcua/crypto/wire"
 )
 
 // put keeps tickets as they are now.
@@ -182,5 +184,18 @@ func TestAnAppointmentIsCalledAheadOfTheLineFromItsTime(t *testing.T) {
 		if err != nil || called[0].Number != c.want {
 			t.Errorf("%s: called %v, %v; want number %d", c.name, called, err, c.want)
 		}
+	}
+}
+
+func TestATicketKeepsItsNameAndBytes(t *testing.T) {
+	late := Ticket{Line: 1, Number: 12, Priority: true, Taken: 1, Called: 2, Counter: 3, Over: 4, Missed: true}
+	stored, err := wire.Marshal(late)
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	const want = "B012 a80101020c03f5040105020603070408f5"
+	if got := fmt.Sprintf("%s %x", late.Name(), stored); got != want {
+		t.Errorf("ticket = %s, want %s", got, want)
 	}
 }

@@ -82,7 +82,7 @@ func (l *Lobby) InUse() (used bool) {
 			}
 		}
 
-		today, err := t.Tickets(string(l.Today()))
+		today, err := Tickets(t, string(l.Today()))
 		used = len(today) > 0
 		return err
 	})
@@ -95,7 +95,7 @@ func (l *Lobby) hall(t *store.Tx) (h Hall, err error) {
 		err = wire.Unmarshal(b, &h.Lines)
 	}
 	if err == nil {
-		h.Queue, err = t.Tickets(string(l.Today()))
+		h.Queue, err = Tickets(t, string(l.Today()))
 	}
 	return h, err
 }
@@ -199,7 +199,7 @@ func (l *Lobby) TakeNumber(ctx context.Context, line uint8, priority bool, token
 			return err
 		}
 		name = n.Name()
-		return errors.Join(t.PutTicket(day, n), t.SetOnce(once, name))
+		return errors.Join(PutTicket(t, day, n), t.SetOnce(once, name))
 	})
 	return name, err
 }
@@ -229,7 +229,7 @@ func (l *Lobby) ActInHall(ctx context.Context, actor directory.Account, act Hall
 		if _, acted, err := t.Once("hall/" + token); err != nil || acted {
 			return err
 		}
-		q, err := t.Tickets(string(l.Today()))
+		q, err := Tickets(t, string(l.Today()))
 		if err != nil {
 			return err
 		}
@@ -238,7 +238,7 @@ func (l *Lobby) ActInHall(ctx context.Context, actor directory.Account, act Hall
 			return nil
 		}
 		for _, n := range changed {
-			if err := t.PutTicket(string(l.Today()), n); err != nil {
+			if err := PutTicket(t, string(l.Today()), n); err != nil {
 				return err
 			}
 		}

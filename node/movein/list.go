@@ -6,6 +6,7 @@ import (
 
 	"motcua/directory"
 	"motcua/directory/catalogue"
+	"motcua/directory/input"
 	"motcua/node/bridge"
 	"motcua/node/dossier"
 	"motcua/node/internal/base/bilingual"
@@ -140,15 +141,15 @@ func (lr *listReader) mirrorOf(r row) bridge.Mirror {
 
 	code := cmp.Or(nationalCode(procedureCode(r.code("procedure"))), lr.titles.code(r.line("title")))
 	m := bridge.Mirror{
-		Code: d.Code, System: national.Short(lr.list.System), Listed: true, OnPaper: !lr.isOnline(r),
-		Procedure: national.Short(code), Title: national.Short(r.line("title")), Applicant: national.Short(r.line("name")),
-		Identity: national.Cut(directory.NormalIdentity(r.digits("identity", 12)), 20),
-		Phone:    national.Cut(directory.NormalPhone(r.digits("phone", 10)), 20),
+		Code: d.Code, System: input.Short(lr.list.System), Listed: true, OnPaper: !lr.isOnline(r),
+		Procedure: input.Short(code), Title: input.Short(r.line("title")), Applicant: input.Short(r.line("name")),
+		Identity: input.Cut(directory.NormalIdentity(r.digits("identity", 12)), 20),
+		Phone:    input.Cut(directory.NormalPhone(r.digits("phone", 10)), 20),
 		Accepted: d.Accepted.UnixMilli(), Worked: d.Accepted.UnixMilli(), Due: d.Due.UnixMilli(),
 	}
 	if m.Title == "" {
 		p, _ := lr.mover.Catalogue.Current(code, lr.mover.Today())
-		m.Title = national.Short(p.Name.VI)
+		m.Title = input.Short(p.Name.VI)
 	}
 	lr.readEnd(r, &m)
 	return m

@@ -8,6 +8,8 @@ import (
 	"strings"
 
 	"motcua/directory/fold"
+	"motcua/directory/input"
+	"motcua/node/base/loosejson"
 )
 
 // Refusal is the nation's no, or an answer that cannot be understood.
@@ -36,7 +38,7 @@ type answer struct {
 }
 
 // readAnswer is false for what is no answer. A front hands the adapter's answer on as the text of its own message.
-func readAnswer(names Names, b []byte) (a answer, ok bool) {
+func readAnswer(names loosejson.Names, b []byte) (a answer, ok bool) {
 	if names.Read(b, &a) != nil {
 		return answer{}, false
 	}
@@ -90,7 +92,7 @@ func (a answer) done() bool {
 }
 
 func (a answer) refusal(service string) error {
-	return &Refusal{service, Short(cmp.Or(a.Message, "error_code "+a.Code))}
+	return &Refusal{service, input.Short(cmp.Or(a.Message, "error_code "+a.Code))}
 }
 
 // changed is the outcome of a call that changes something.
@@ -112,7 +114,7 @@ func (a answer) read(service string, out any) error {
 		return nil
 	}
 	if err := json.Unmarshal(a.Result, out); err != nil {
-		return &Refusal{service, otherForm + ": " + Short(err.Error())}
+		return &Refusal{service, otherForm + ": " + input.Short(err.Error())}
 	}
 	return nil
 }

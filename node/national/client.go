@@ -13,6 +13,8 @@ import (
 	"sync"
 	"time"
 
+	"motcua/directory/input"
+	"motcua/node/base/loosejson"
 	"motcua/node/internal/base/httpclient"
 	"motcua/node/notice"
 )
@@ -29,7 +31,7 @@ const (
 // Client calls the adapter or its front. It is safe for concurrent use.
 type Client struct {
 	// Names returns the fields that the nation has renamed.
-	Names func() Names
+	Names func() loosejson.Names
 	// Up is false during a drill with the line cut.
 	Up   func() bool
 	HTTP *http.Client
@@ -52,7 +54,7 @@ func NewClient(s Settings) *Client {
 	}
 	return &Client{
 		settings: s.withDefaults(), mailbox: s.HasMailbox(), HTTP: o.Client(),
-		Names: func() Names { return nil }, Up: func() bool { return true },
+		Names: func() loosejson.Names { return nil }, Up: func() bool { return true },
 	}
 }
 
@@ -181,7 +183,7 @@ func (c *Client) signIn(ctx context.Context) (_ answer, session string, _ error)
 	a, err := c.send(ctx, c.settings.Auth, object{"username": c.settings.User, "password": secret})
 	if err == nil && (!a.zero() || a.Session == "") {
 		return a, "", fmt.Errorf("%w (%s): check address, user and secret with motcua node bridge", ErrSignIn,
-			Short(strings.ReplaceAll(a.Message, secret, "…")))
+			input.Short(strings.ReplaceAll(a.Message, secret, "…")))
 	}
 	return a, a.Session, err
 }

@@ -14,6 +14,7 @@ import (
 	"testing"
 
 	"motcua/directory/catalogue"
+	"motcua/node/base/loosejson"
 )
 
 // The exchange is written out, so that a mistake which client and mock share is seen.
@@ -70,7 +71,7 @@ func FuzzWhatIsReadIsWrittenAndReadAgainTheSame(f *testing.F) {
 	f.Add([]byte(`{"MaHoSo":1,"Han":20261125090000,"TienDo":[{"TrangThai":true}],"DanhSachLePhi":[{"Gia":8e3}]}`))
 	f.Fuzz(func(t *testing.T, b []byte) {
 		var first, second Held
-		names := Names{"NgayHenTra": "Han"}
+		names := loosejson.Names{"NgayHenTra": "Han"}
 		if names.Read(b, &first) != nil {
 			return
 		}

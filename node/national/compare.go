@@ -63,7 +63,7 @@ func Compare(ours Dossier, theirs Held) (out []Difference) {
 			if i > 0 && !strings.HasPrefix(f.name, "Ngay") {
 				f.value, v = "", ""
 			}
-			out = append(out, Difference{f.name, Short(f.value), Short(v)})
+			out = append(out, Difference{f.name, input.Short(f.value), input.Short(v)})
 		}
 	}
 	if slices.ContainsFunc(ours.Results, theirs.hasOldAddress) {
@@ -115,16 +115,4 @@ func (h Held) Lacks(steps []Step) (out []Step) {
 		}
 	}
 	return out
-}
-
-// Short makes a text from outside one clean line of at most 200 characters.
-func Short(s string) string { return Cut(s, 200) }
-
-// Cut makes a text one clean line of at most n characters.
-func Cut(s string, n int) string {
-	r := []rune(input.Line(strings.ToValidUTF8(s, "")))
-	if len(r) > n {
-		r = append(r[:n-1], '…')
-	}
-	return string(r)
 }

@@ -4,6 +4,8 @@ import (
 	"context"
 	"slices"
 	"strconv"
+
+	"motcua/node/internal/base/httpclient"
 )
 
 // The services of this file were seen in no real system. See [Settings.HasMailbox].
@@ -30,7 +32,7 @@ func (c *Client) Checkout(ctx context.Context, o Order) (address string, err err
 		return "", &Refusal{"KhoiTaoThanhToan", "the mailbox is off, so no payment would come"}
 	}
 	err = c.ask(ctx, c.settings.Integration, "KhoiTaoThanhToan", object{"data": o}, &address)
-	if err == nil && CheckURL(address) != nil {
+	if err == nil && httpclient.CheckURL(address) != nil {
 		return "", &Refusal{"KhoiTaoThanhToan", "the answer is no https address"}
 	}
 	return address, err

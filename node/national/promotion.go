@@ -28,9 +28,9 @@ type trader struct {
 func (t trader) push(code string, answers map[string]string) (Push, error) {
 	answers["trader"] = t.Name
 	maps.DeleteFunc(answers, func(_, v string) bool { return v == "" })
-	f := Filing{Address: Short(t.Address.Street), Answers: answers,
-		Procedure: input.Code(t.Procedure), Applicant: Short(t.Name), Identity: Short(t.TaxCode),
-		Phone: Short(cmp.Or(t.Contact, t.Phone)), Email: Short(t.Email), Filed: TimeOf(Time(t.Filed).Millis())}
+	f := Filing{Address: input.Short(t.Address.Street), Answers: answers,
+		Procedure: input.Code(t.Procedure), Applicant: input.Short(t.Name), Identity: input.Short(t.TaxCode),
+		Phone: input.Short(cmp.Or(t.Contact, t.Phone)), Email: input.Short(t.Email), Filed: TimeOf(Time(t.Filed).Millis())}
 	return Push{Code: code, Filing: f, Files: map[string][]byte{}},
 		require("MaTTHC", f.Procedure, "MaSoThue", f.Identity, "TenThuongNhan", f.Applicant)
 }
@@ -72,7 +72,7 @@ func (p *Push) attach(field, id, name, encoded string) (err error) {
 	if encoded == "" {
 		return nil
 	}
-	p.Filing.Papers = append(p.Filing.Papers, Paper{ID: id, Name: Short(name)})
+	p.Filing.Papers = append(p.Filing.Papers, Paper{ID: id, Name: input.Short(name)})
 	p.Files[id], err = decodeFile(field, encoded)
 	return err
 }
@@ -104,7 +104,7 @@ func (in promotionChange) push() (Push, error) {
 		return p, lacks("URLTepDangKy")
 	}
 	if in.FileURL != "" {
-		p.Filing.Papers = []Paper{{ID: MainPaper, Name: Short(in.FileName), URL: in.FileURL}}
+		p.Filing.Papers = []Paper{{ID: MainPaper, Name: input.Short(in.FileName), URL: in.FileURL}}
 	}
 	return p, cmp.Or(require("MaHoSoQG", in.Code), err)
 }

@@ -17,6 +17,8 @@ import (
 	"slices"
 	"strings"
 
+	"motcua/directory/input"
+	"motcua/node/base/loosejson"
 	"motcua/node/notice"
 )
 
@@ -117,7 +119,7 @@ func (s Settings) admit(r *http.Request) ([]byte, error) {
 		return nil, BadPush(fmt.Sprintf("Bản tin lớn hơn %d MB", most>>20))
 	}
 	var in struct{ SecurityKey string }
-	if !keyed && (Names{}.Read(b, &in) != nil || !sameKey(key, in.SecurityKey)) {
+	if !keyed && (loosejson.Names{}.Read(b, &in) != nil || !sameKey(key, in.SecurityKey)) {
 		return nil, ErrStranger
 	}
 	return b, nil
@@ -134,7 +136,7 @@ func (c *Client) ReadPush(r *http.Request) (Push, error) {
 	return p, err
 }
 
-func parsePush(names Names, operation string, b []byte) (Push, error) {
+func parsePush(names loosejson.Names, operation string, b []byte) (Push, error) {
 	if operation == PushPromotion {
 		return readAs(names, b, promotion.push)
 	}
@@ -158,7 +160,7 @@ func parsePush(names Names, operation string, b []byte) (Push, error) {
 	return readAs(nil, in.Data, promotionChange.push)
 }
 
-func readAs[T any](names Names, b []byte, push func(T) (Push, error)) (Push, error) {
+func readAs[T any](names loosejson.Names, b []byte, push func(T) (Push, error)) (Push, error) {
 	var in T
 	if err := names.Read(b, &in); err != nil {
 		return Push{}, unreadable(err)
@@ -173,7 +175,7 @@ func unreadable(err error) error {
 	return BadPush("Bản tin không phải là một đối tượng JSON")
 }
 
-func lacks(field string) error { return BadPush("Thiếu hoặc sai trường " + Short(field)) }
+func lacks(field string) error { return BadPush("Thiếu hoặc sai trường " + input.Short(field)) }
 
 // require takes names and values in turn, and names the first that is empty.
 func require(fields ...string) error {
@@ -216,11 +218,11 @@ func (c *Client) Fetch(ctx context.Context, address string) ([]byte, error) {
 	u, err := url.Parse(address)
 	own, errOwn := url.Parse(c.settings.URL)
 	if err = cmp.Or(err, errOwn, c.settings.checkURL(address)); err != nil {
-		return nil, &Refusal{"file", Short(err.Error())}
+		return nil, &Refusal{"file", input.Short(err.Error())}
 	}
 	if !slices.Contains(append(list(strings.ToLower(c.settings.FileHosts)), strings.ToLower(own.Host)),
 		strings.ToLower(u.Host)) {
-		return nil, &Refusal{"file", Short(u.Host) + " is not among --file-hosts"}
+		return nil, &Refusal{"file", input.Short(u.Host) + " is not among --file-hosts"}
 	}
 	return c.fetch(ctx, address, nil)
 }

@@ -4,6 +4,7 @@ import (
 	"encoding/json"
 
 	"motcua/directory/catalogue"
+	"motcua/node/base/loosejson"
 )
 
 // Record is the entry as a record that `motcua catalogue import` reads. What it lacks, the import reports to the
@@ -11,7 +12,7 @@ import (
 func (p Procedure) Record() map[string]any {
 	entry := object{"MATTHC": p.Code, "TENTTHC": p.Name}
 	if b, err := json.Marshal(p); err == nil {
-		_ = Names{}.Read(b, &entry) // what was just encoded can be decoded
+		_ = loosejson.Names{}.Read(b, &entry) // what was just encoded can be decoded
 	}
 	return catalogue.PortalRecord(entry)
 }

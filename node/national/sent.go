@@ -3,6 +3,8 @@ package national
 import (
 	"cmp"
 	"strings"
+
+	"motcua/directory/input"
 )
 
 // The lengths to which a system in use cuts its texts, in characters.
@@ -44,7 +46,7 @@ type sentResult struct {
 }
 
 func sent(d Dossier) sentDossier {
-	d.Summary = Cut(d.Summary, maxSummary)
+	d.Summary = input.Cut(d.Summary, maxSummary)
 	out := sentDossier{
 		Dossier: d, Identity: d.Identity, Place: d.Place, Verified: cmp.Or(d.Verified, "0"),
 		PaidOnline: cmp.Or(d.PaidOnline, "0"), Scanned: cmp.Or(d.Scanned, "0"),
@@ -52,14 +54,14 @@ func sent(d Dossier) sentDossier {
 		Papers: []sentPaper{}, Fees: []sentFee{}, Results: []sentResult{},
 	}
 	for _, p := range d.Papers {
-		p.Name = Cut(p.Name, maxPaperName)
+		p.Name = input.Cut(p.Name, maxPaperName)
 		out.Papers = append(out.Papers, sentPaper{p, "False"})
 	}
 	for _, f := range d.Fees {
 		out.Fees = append(out.Fees, sentFee{f, "1"})
 	}
 	for _, r := range d.Results {
-		r.Name = Cut(r.Name, maxResultName)
+		r.Name = input.Cut(r.Name, maxResultName)
 		out.Results = append(out.Results, sentResult{Result: r})
 	}
 	return out
@@ -68,7 +70,7 @@ func sent(d Dossier) sentDossier {
 func sentSteps(steps []Step) []Step {
 	out := []Step{}
 	for _, s := range steps {
-		s.By = Cut(s.By, maxOfficer)
+		s.By = input.Cut(s.By, maxOfficer)
 		out = append(out, s)
 	}
 	return out
@@ -98,7 +100,7 @@ func (s Status) sent(byFront bool) object {
 	files := []object{}
 	for _, r := range s.Results {
 		f := object{
-			"TepDinhKemId": r.ID, "TenTepDinhKem": Cut(r.Name, maxPaperName), "MaThanhPhanHoSo": "",
+			"TepDinhKemId": r.ID, "TenTepDinhKem": input.Cut(r.Name, maxPaperName), "MaThanhPhanHoSo": "",
 			"DuongDanTaiTepTin": r.URL, "IsDeleted": "False",
 		}
 		if byFront {
@@ -114,6 +116,6 @@ func (s Status) sent(byFront bool) object {
 	}
 	return object{
 		"MaHoSo": s.Code, "MaHoSoDonVi": s.OwnCode, "MaDoiTuong": s.TechID, "NgayXuLy": s.At, "TaiLieuXuLy": files,
-		"TrangThai": cmp.Or(states[s.State], s.State), "NoiDung": Cut(strings.Join(words, ". "), maxSummary),
+		"TrangThai": cmp.Or(states[s.State], s.State), "NoiDung": input.Cut(strings.Join(words, ". "), maxSummary),
 	}
 }

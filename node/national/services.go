@@ -6,6 +6,8 @@ import (
 	"net/url"
 	"slices"
 	"strings"
+
+	"motcua/directory/input"
 )
 
 // Find returns what the nation has under a code, false for nothing. A front refuses it.
@@ -168,5 +170,5 @@ func (c *Client) TechID(ctx context.Context, number string) (string, error) {
 	if err != nil || len(all) == 0 {
 		return "", err
 	}
-	return Short(all[0].ID), nil
+	return input.Short(all[0].ID), nil
 }

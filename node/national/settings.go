@@ -11,6 +11,7 @@ import (
 	"strings"
 	"time"
 
+	"motcua/node/internal/base/httpclient"
 	"motcua/node/notice"
 )
 
@@ -196,25 +197,13 @@ func (s Settings) validateRoad() error {
 
 func list(s string) []string { return strings.Fields(strings.ReplaceAll(s, ",", " ")) }
 
-// CheckURL refuses an address to which no secret and no payer may be sent.
-func CheckURL(address string) error {
-	u, err := url.Parse(address)
-	if err != nil || u.Host == "" || u.User != nil {
-		return errors.New("want an address such as https://lgsp.example.vn/adapter, without a password")
-	}
-	if host, _ := netip.ParseAddr(u.Hostname()); u.Scheme != "https" && (u.Scheme != "http" || !host.IsLoopback()) {
-		return errors.New("want https; plain http is for 127.0.0.1 only")
-	}
-	return nil
-}
-
-// checkURL is [CheckURL], but admits plain HTTP where it is set. A host's name is checked at each connection.
+// checkURL is [httpclient.CheckURL], but admits plain HTTP where it is set. A host's name is checked at each connection.
 func (s Settings) checkURL(address string) error {
 	u, err := url.Parse(address)
 	if err != nil || u.Scheme != "http" || u.Host == "" || u.User != nil {
-		return CheckURL(address)
+		return httpclient.CheckURL(address)
 	}
-	if err := CheckURL(address); err != nil && !s.PlainHTTP {
+	if err := httpclient.CheckURL(address); err != nil && !s.PlainHTTP {
 		return fmt.Errorf("%w, or with --plain-http for the province's own network", err)
 	}
 	if host, err := netip.ParseAddr(u.Hostname()); err == nil {

@@ -70,8 +70,8 @@ func (in taxNotices) push() (p Push, _ error) {
 	for _, row := range file.Dossiers {
 		for _, l := range row.Lines {
 			t := LandTax{
-				Dossier: Short(input.Code(row.Code)), Number: Short(l.Number), TaxCode: Short(l.TaxCode),
-				What: Short(l.What), Day: dayOf(strings.TrimSpace(l.Day)), Unstated: strings.TrimSpace(l.Amount) == "",
+				Dossier: input.Short(input.Code(row.Code)), Number: input.Short(l.Number), TaxCode: input.Short(l.TaxCode),
+				What: input.Short(l.What), Day: dayOf(strings.TrimSpace(l.Day)), Unstated: strings.TrimSpace(l.Amount) == "",
 			}
 			var ok bool
 			if t.Amount, ok = amountOf(l.Amount); !ok && !t.Unstated {
@@ -111,9 +111,9 @@ func (in taxPayment) push() (Push, error) {
 	m := in.Payment
 	amount, ok := amountOf(m.Amount)
 	t := LandTax{
-		Dossier: Short(input.Code(in.Code)), Number: Short(m.Notice), TaxCode: Short(in.TaxCode), Amount: amount,
-		What: Short(m.Words), At: TimeOf(m.At.Millis()), Paid: m.State == "1", Payer: Short(in.Payer),
-		Voucher: Cut(in.Voucher, maxAddress),
+		Dossier: input.Short(input.Code(in.Code)), Number: input.Short(m.Notice), TaxCode: input.Short(in.TaxCode), Amount: amount,
+		What: input.Short(m.Words), At: TimeOf(m.At.Millis()), Paid: m.State == "1", Payer: input.Short(in.Payer),
+		Voucher: input.Cut(in.Voucher, maxAddress),
 	}
 	err := require("MaHoSo", t.Dossier, "MaThongBaoThue", t.Number, "ThoiGianThanhToan", string(t.At),
 		"TrangThaiThanhToan", m.State)

@@ -13,7 +13,7 @@ import (
 	"motcua/node/act"
 	"motcua/node/credit"
 	"motcua/node/dossier"
-	"motcua/node/internal/base/bilingual"
+	"motcua/node/dossier/label"
 	"motcua/node/internal/catalogue/terms"
 	"motcua/node/internal/certification/certify"
 	"motcua/node/ledger"
@@ -187,7 +187,7 @@ func (ac *Acts) chargeAccepted(ctx context.Context, b *ledger.Batch, by dossier.
 	}
 	for place := range ch.Amounts {
 		if _, owed := terms.OfDossier(b.Plan, b.State).Fees.Line(place); !owed {
-			return bilingual.Refusal(dossier.RuleFree, "till.not_owed")
+			return label.Refusal(dossier.RuleFree, "till.not_owed")
 		}
 	}
 

@@ -30,6 +30,7 @@ import (
 	"motcua/replication/courier"
 	"motcua/replication/link"
 	"motcua/replication/replicationtest"
+	"motcua/replication/storage/keyfile"
 )
 
 // The environment of a process that is an office: its code, and the folder of both.
@@ -56,7 +57,7 @@ func TestKilledWhileSending(t *testing.T) {
 		must(t, err)
 		conn, err := net.ListenPacket("udp", "127.0.0.1:0")
 		must(t, err)
-		must(t, os.MkdirAll(folderOf(dir, c), 0o700), id.Save(filepath.Join(dir, string(c)+".identity")),
+		must(t, os.MkdirAll(folderOf(dir, c), 0o700), keyfile.Save(id, filepath.Join(dir, string(c)+".identity")),
 			os.WriteFile(filepath.Join(dir, string(c)+".addr"), []byte(conn.LocalAddr().String()), 0o600), conn.Close())
 	}
 	var both sync.WaitGroup
@@ -172,7 +173,7 @@ func knownOffices(t *testing.T, dir string) *officetest.Province {
 		Accounts: map[string]directory.Account{}, Now: time.Now(),
 	}
 	for _, c := range []directory.OfficeCode{xa, huyen} {
-		id, err := identity.Load(filepath.Join(dir, string(c)+".identity"))
+		id, err := keyfile.Load(filepath.Join(dir, string(c)+".identity"))
 		must(t, err)
 		addr, err := os.ReadFile(filepath.Join(dir, string(c)+".addr"))
 		must(t, err)

@@ -118,7 +118,7 @@ func (o *Office) featureModules() []module.Module {
 		o.Proposals.Checks(),
 		o.Public.Module(),
 		o.Recalls.Module(),
-		o.Reception.Books.Module(),
+		o.Certification.Module(),
 		o.Reporter.Module(),
 		o.Returns.Module(),
 		o.SelfAudit().Module(),

@@ -29,12 +29,16 @@ import (
 	"motcua/node/internal/casework/messaging"
 	"motcua/node/internal/casework/rectify"
 	"motcua/node/internal/casework/registry"
+	"motcua/node/internal/casework/urge"
+	"motcua/node/internal/certification/certify"
 	"motcua/node/internal/certification/plots"
 	"motcua/node/internal/offers/outreach"
 	"motcua/node/internal/provider/checkout"
 	"motcua/node/internal/provider/techid"
 	"motcua/node/internal/records/disposal"
 	"motcua/node/internal/records/erasure"
+	"motcua/node/internal/records/exposure"
+	"motcua/node/internal/records/money"
 	"motcua/node/internal/records/personal"
 	"motcua/node/internal/records/quota"
 	"motcua/node/internal/recovery/deposit"
@@ -107,6 +111,7 @@ type Office struct {
 	Outages  outage.Register
 	Clocks   outage.Clocks
 	Watch    watch.Watch
+	Urges    urge.Service
 	Misses   finder.Misses
 	Feed     feed.Feed
 	Webhooks feed.Webhooks
@@ -123,20 +128,22 @@ type Office struct {
 	Ratings  Ratings
 	Answers  Answers
 
-	Centre      centre.Centre
-	Persons     persons.Register
-	Links       persons.Links
-	CentreInbox inbox.Service
-	Liaison     liaison.Liaison
-	Filing      Filing
-	Quota       *quota.Quota
-	Whom        Whom
-	Reception   counter.Reception
-	Plots       *plots.Register
-	Outreach    outreach.Service
-	Mover       movein.Mover
+	Centre        centre.Centre
+	Persons       persons.Register
+	Links         persons.Links
+	CentreInbox   inbox.Service
+	Liaison       liaison.Liaison
+	Filing        Filing
+	Quota         *quota.Quota
+	Whom          Whom
+	Reception     counter.Reception
+	Certification *certify.Books
+	Plots         *plots.Register
+	Outreach      outreach.Service
+	Mover         movein.Mover
 
 	Personal   personal.Service
+	Exposure   exposure.Service
 	Complaints complaint.Register
 	Endings    ending.Endings
 	Eraser     erasure.Eraser
@@ -156,6 +163,7 @@ type Office struct {
 	Proposals  proposal.Queue
 
 	Credits credit.Credits
+	Money   money.Service
 	Mirrors bridge.Mirrors
 	Branch  bridge.Branch
 	Bridge  bridge.Bridge

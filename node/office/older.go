@@ -8,7 +8,7 @@ import (
 	"motcua/node/act"
 	"motcua/node/delivery"
 	"motcua/node/dossier"
-	"motcua/node/internal/base/bilingual"
+	"motcua/node/dossier/label"
 	"motcua/node/internal/casework/homeward"
 	"motcua/node/ledger"
 	"motcua/node/peer"
@@ -18,7 +18,7 @@ import (
 const ruleUpgrade dossier.RuleCode = "upgrade"
 
 func notUpgraded(key string) *dossier.Rule {
-	return bilingual.Refusal(ruleUpgrade, key)
+	return label.Refusal(ruleUpgrade, key)
 }
 
 // readableThere refuses a submission that would wait for the upgrade of a node while its applicant takes it for

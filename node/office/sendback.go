@@ -11,7 +11,7 @@ import (
 	"motcua/node/act"
 	"motcua/node/blob"
 	"motcua/node/dossier"
-	"motcua/node/internal/base/bilingual"
+	"motcua/node/dossier/label"
 	"motcua/node/internal/casework/status"
 	"motcua/node/ledger"
 )
@@ -98,7 +98,7 @@ func (ac *Acts) forwardedByNode(actor directory.Account, chain digest.Digest) bo
 
 func noMemoToReturn() *dossier.Rule {
 	const key = "memo.none_to_return"
-	return bilingual.Refusal(dossier.RuleKind, key)
+	return label.Refusal(dossier.RuleKind, key)
 }
 
 // followReturnedMemo passes a memorandum that has come back on to the office that wrote it, if that is another.

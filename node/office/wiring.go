@@ -27,6 +27,7 @@ import (
 	"motcua/node/internal/casework/rectify"
 	"motcua/node/internal/casework/registry"
 	"motcua/node/internal/casework/replacement"
+	"motcua/node/internal/casework/urge"
 	"motcua/node/internal/casework/vouched"
 	"motcua/node/internal/certification/certify"
 	"motcua/node/internal/certification/plots"
@@ -37,6 +38,8 @@ import (
 	"motcua/node/internal/records/archive"
 	"motcua/node/internal/records/disposal"
 	"motcua/node/internal/records/erasure"
+	"motcua/node/internal/records/exposure"
+	"motcua/node/internal/records/money"
 	"motcua/node/internal/records/personal"
 	"motcua/node/internal/records/quota"
 	"motcua/node/internal/records/retention"
@@ -117,7 +120,8 @@ func assemble(c Config) *Office {
 			NationalCode: o.Branch.Origin, WakeCourier: c.Wake, Words: o.Press.Words, Notifier: &o.Notifier,
 		}
 		guard = &vouched.Guard{
-			Premises: here, Account: o.Accounts.Account, Agents: o.Whom.Access.Roles, Ended: o.SignIns.Ended,
+			Premises: here, Account: o.Accounts.Account, Agents: o.Whom.Access.Roles,
+			Ended:  func(v directory.Voucher) bool { return o.SignIns.Ended(session.OfVoucher(v)) },
 			Opened: cache.NewLRU[string, time.Time](maxOpenedDrafts),
 		}
 		books = certify.New(here, certify.Config{
@@ -226,6 +230,9 @@ func assemble(c Config) *Office {
 			Premises: here, Asker: &o.Asker, Ledger: &o.Ledger, Looks: &o.Looks, Portal: &o.Portal, Proofs: &o.Proofs,
 			Mandates: &o.Whom.Mandates, Complaints: &o.Complaints, Outreach: &o.Outreach, Offices: c.Offices,
 		},
+		Exposure: exposure.Service{
+			Premises: here, Ledger: &o.Ledger, Looks: &o.Looks, Keys: &o.Keys, Mandates: &o.Whom.Mandates,
+		},
 		Complaints: complaint.Register{
 			Premises: here, Asker: &o.Asker, Press: &o.Press, Post: &o.Post, Ledger: &o.Ledger, Notifier: &o.Notifier,
 			Rights: &o.Rights,
@@ -236,9 +243,10 @@ func assemble(c Config) *Office {
 		Lobby: lobby.Lobby{Premises: here, Rights: &o.Rights, Revocations: revocations},
 		Reception: counter.Reception{
 			Premises: here, Ledger: &o.Ledger, Acts: &o.Acts, Drafts: &o.Drafts, Post: &o.Post, Rights: &o.Rights,
-			Till: &o.Till, Links: &o.Links, Books: books,
+			Till: &o.Till, Links: &o.Links, Books: counterBooks{books},
 		},
-		Persons: persons.Register{Premises: here, Ledger: &o.Ledger, Looks: &o.Looks, Lists: &o.Lists, Rights: &o.Rights},
+		Certification: books,
+		Persons:       persons.Register{Premises: here, Ledger: &o.Ledger, Looks: &o.Looks, Lists: &o.Lists, Rights: &o.Rights},
 		Links: persons.Links{
 			Premises: here, Ledger: &o.Ledger, Peers: c.Peers, Offices: c.Offices, Accounts: &o.Accounts,
 			Acts: &o.Acts, Asker: &o.Asker, Proofs: &o.Proofs,
@@ -266,6 +274,9 @@ func assemble(c Config) *Office {
 		Receipts: till.Receipts{Till: &o.Till, Looks: &o.Looks, Keys: &o.Signing, Portal: c.Portal},
 		Reporter: till.Reporter{Till: &o.Till, Receipts: &o.Receipts},
 		Cash:     till.Cash{Till: &o.Till, Reporter: &o.Reporter},
+		Money: money.Service{
+			Premises: here, Ledger: &o.Ledger, Rights: &o.Rights, Credits: &o.Credits, SelfAudit: o.SelfAudit,
+		},
 		Credits: credit.Credits{
 			Premises: here, Ledger: &o.Ledger, Till: &o.Till, Payer: outsideActs{&o.Acts}, Post: &o.Post,
 		},
@@ -300,6 +311,10 @@ func assemble(c Config) *Office {
 		Public: publish.Service{
 			Premises: here, Ledger: &o.Ledger, Figures: &o.Figures, Asker: &o.Asker, Portal: &o.Portal,
 			Offices: withNode(here, c.Offices),
+		},
+		Urges: urge.Service{
+			Premises: here, Ledger: &o.Ledger, Asker: &o.Asker, Post: &o.Post, Rights: &o.Rights, Team: &o.Team,
+			Watch: &o.Watch,
 		},
 		Watch: watch.Watch{
 			Premises: here, Ledger: &o.Ledger, Asker: &o.Asker, Post: &o.Post, Team: &o.Team, Rights: &o.Rights,

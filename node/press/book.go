@@ -10,6 +10,7 @@ import (
 	"motcua/directory"
 	"motcua/node/act"
 	"motcua/node/dossier"
+	"motcua/node/dossier/label"
 	"motcua/node/form"
 	"motcua/node/formset"
 	"motcua/node/internal/base/sorting"
@@ -111,7 +112,7 @@ func (p *Press) entry(s dossier.State) formset.Values {
 		facts.Books = p.Ledger.Books.ProgressOf(s.Chain, s.Procedure).State.Phase()
 	}
 	summary := status.Of(facts)
-	label := text.VI.Summary(summary).Label
+	label := label.Summary(text.VI, summary).Label
 	v["delivery"] = ""
 	switch {
 	case summary.Phase == status.Returned:

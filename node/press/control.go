@@ -10,6 +10,7 @@ import (
 	"motcua/directory"
 	"motcua/node/act"
 	"motcua/node/dossier"
+	"motcua/node/dossier/label"
 	"motcua/node/formset"
 	"motcua/node/internal/casework/resultkind"
 	"motcua/node/ledger"
@@ -99,7 +100,7 @@ func relaysTax(e dossier.Event) bool {
 func (p *Press) moveOf(t ledger.Tree, e dossier.Event, f dossier.Facts) (m move, by string, ok bool) {
 	at, applicant := premises.Millis(e.At), t.Root.Submission.Applicant.Name
 	by = strings.TrimPrefix(e.Actor.Name+", "+p.officeName(e.Office, at), ", ")
-	m = move{at: at, what: text.VI.Act(e.Kind), giver: by}
+	m = move{at: at, what: label.Act(text.VI, e.Kind), giver: by}
 	if e.Kind == act.Stopped && f.Cause == dossier.EnteredElsewhere {
 		m.what = f.Note
 	}
@@ -136,7 +137,7 @@ func (p *Press) moveOf(t ledger.Tree, e dossier.Event, f dossier.Facts) (m move,
 			}
 		}
 		if f.Outcome != 0 {
-			m.remark = text.Upper(text.VI.Outcome(f.Outcome))
+			m.remark = text.Upper(label.Outcome(text.VI, f.Outcome))
 		}
 		if resultkind.IsRecorded(e.Kind, e.Actor.Role) {
 			m.remark = text.VI.T("step.ministry")

@@ -12,6 +12,7 @@ import (
 	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/node/dossier"
+	"motcua/node/dossier/label"
 	"motcua/node/formset"
 	"motcua/node/internal/casework/registry"
 	"motcua/node/internal/casework/slip"
@@ -204,7 +205,7 @@ func HasCover(s dossier.Status) bool { return status.Phase(s).HasResult() }
 func (p *Press) cover(t ledger.Tree) draft {
 	s := t.Root
 	d := p.about(s, letter.Cover, s.Office, premises.Millis(cmp.Or(s.DecidedAt, s.DoneAt)))
-	d.values["outcome"], d.values["decided"] = text.Upper(text.VI.Outcome(s.Outcome)), formset.Moment(d.at)
+	d.values["outcome"], d.values["decided"] = text.Upper(label.Outcome(text.VI, s.Outcome)), formset.Moment(d.at)
 	if s.Outcome == dossier.Approved {
 		d.values["result"] = t.Plan.Procedure.Result.VI
 	}

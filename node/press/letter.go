@@ -11,6 +11,7 @@ import (
 	"motcua/directory"
 	"motcua/node/audit"
 	"motcua/node/dossier"
+	"motcua/node/dossier/label"
 	"motcua/node/formset"
 	"motcua/node/internal/casework/party"
 	"motcua/node/internal/casework/resultdoc"
@@ -234,7 +235,7 @@ func (p *Press) explanation(t ledger.Tree, due time.Time) (string, error) {
 		return "", nil
 	}
 
-	lines := text.VI.Explain(x)
+	lines := label.Explain(text.VI, x)
 	if len(lines) < 3 {
 		return "", nil
 	}

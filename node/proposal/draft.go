@@ -12,6 +12,7 @@ import (
 	"motcua/node/act"
 	"motcua/node/blob"
 	"motcua/node/dossier"
+	"motcua/node/dossier/label"
 	"motcua/node/form"
 	"motcua/node/internal/casework/outgoing"
 	"motcua/node/internal/casework/personfact"
@@ -253,7 +254,7 @@ func (ds *Drafts) commit(ctx context.Context, actor directory.Account, c *Case, 
 
 // noteProposal keeps who proposed what among the notes of the office, where it outlasts the decision.
 func noteProposal(t *store.Tx, c *Case, p Proposal) error {
-	said := text.VI.T("proposal.noted", text.Lower(text.VI.Outcome(p.Outcome)))
+	said := text.VI.T("proposal.noted", text.Lower(label.Outcome(text.VI, p.Outcome)))
 	if c.IsMemo() {
 		said = text.VI.T("proposal.noted", p.Title+", "+text.Lower(c.Conclusion(text.VI)))
 	}

@@ -12,6 +12,7 @@ import (
 	"motcua/node/blob"
 	"motcua/node/docx"
 	"motcua/node/dossier"
+	"motcua/node/dossier/label"
 	"motcua/node/form"
 	"motcua/node/internal/base/formality"
 	"motcua/node/internal/casework/resultdoc"
@@ -198,7 +199,7 @@ func (ds *Drafts) fillMemo(f *filler, c *Case) {
 func (c *Case) Conclusion(l text.Lang) string {
 	switch verdict := c.Proposal.Memo.Opinion.Verdict; {
 	case !c.IsMemo():
-		return text.Upper(l.Outcome(c.Proposal.Outcome))
+		return text.Upper(label.Outcome(l, c.Proposal.Outcome))
 	case verdict == 0:
 		return blank
 	default:

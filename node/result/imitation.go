@@ -2,7 +2,7 @@ package result
 
 import (
 	"motcua/node/dossier"
-	"motcua/node/internal/base/bilingual"
+	"motcua/node/dossier/label"
 )
 
 // RuleImitation refuses to lay out a paper that only a ministry's register issues.
@@ -10,7 +10,7 @@ const RuleImitation dossier.RuleCode = "imitation"
 
 // Imitation is that rule, in the words of a key of package text that names the register.
 func Imitation(key, register string) *dossier.Rule {
-	return bilingual.Refusal(RuleImitation, key, register)
+	return label.Refusal(RuleImitation, key, register)
 }
 
 // refuseImitation refuses a typed text under the title of a register's paper.

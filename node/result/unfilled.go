@@ -7,7 +7,7 @@ import (
 
 	"motcua/node/docx"
 	"motcua/node/dossier"
-	"motcua/node/internal/base/bilingual"
+	"motcua/node/dossier/label"
 	"motcua/node/internal/base/lazy"
 	"motcua/node/pdf"
 	"motcua/node/printout"
@@ -76,5 +76,5 @@ func refuseUnfilled(key, words string) error {
 	if names == "" {
 		return nil
 	}
-	return bilingual.Refusal(dossier.RuleResult, key, names)
+	return label.Refusal(dossier.RuleResult, key, names)
 }

@@ -15,7 +15,6 @@ import (
 
 	"motcua/crypto/digest"
 	"motcua/crypto/disk"
-	"motcua/crypto/identity"
 	"motcua/crypto/recovery"
 	"motcua/directory"
 	"motcua/directory/follow"
@@ -31,6 +30,7 @@ import (
 	keeping "motcua/replication/guardian"
 	"motcua/replication/link"
 	"motcua/replication/seat"
+	"motcua/replication/storage/keyfile"
 )
 
 // The names in the data folder of what is backed up, kept for others, and being restored.
@@ -353,7 +353,7 @@ func (r Restoration) fetch(ctx context.Context, e enrolment, g directory.Genesis
 
 // source leads to all who may have the office's backup. Close its link.
 func (r Restoration) source(e enrolment, known *replica.Replica) (s guardian.Source, err error) {
-	id, err := identity.Load(filepath.Join(r.Dir, identityFile))
+	id, err := keyfile.Load(filepath.Join(r.Dir, identityFile))
 	if err != nil {
 		return s, err
 	}
@@ -445,7 +445,7 @@ func withOpening(dir string, o store.Options, f func(guardian.Opening, *replica.
 		return fmt.Errorf("restore: %w", err)
 	}
 	defer lock.Close()
-	id, err := identity.Load(filepath.Join(dir, identityFile))
+	id, err := keyfile.Load(filepath.Join(dir, identityFile))
 	if err != nil {
 		return err
 	}

@@ -5,16 +5,15 @@ import (
 	"net/http"
 
 	"motcua/directory/breach"
-	"motcua/node/internal/records/exposure"
 )
 
 // assessBreach returns the report of an inquiry into a breach.
 func (tl *tools) assessBreach(ctx context.Context, q breach.Query) (breach.Report, error) {
-	return exposure.Assess(ctx, tl.office, q)
+	return tl.office.Exposure.Assess(ctx, q)
 }
 
 // adminBreachRuns lists the inquiries that were made here.
 func (tl *tools) adminBreachRuns(w http.ResponseWriter, _ *http.Request) {
-	runs, err := exposure.Runs(tl.office)
+	runs, err := tl.office.Exposure.Runs()
 	answer(w, runs, err)
 }

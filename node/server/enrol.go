@@ -21,6 +21,7 @@ import (
 	"motcua/node/internal/recovery/standby"
 	"motcua/replication"
 	"motcua/replication/link"
+	"motcua/replication/storage/keyfile"
 )
 
 // The names in the data folder.
@@ -139,7 +140,7 @@ func (e *enrolment) move(dir, addr, portal string) error {
 // loadOrMakeIdentity reuses the identity of an enrolment that failed half-way, so that a token that was used up by it
 // is not lost.
 func loadOrMakeIdentity(path string) (*identity.Private, error) {
-	id, err := identity.Load(path)
+	id, err := keyfile.Load(path)
 	if !errors.Is(err, fs.ErrNotExist) {
 		return id, err
 	}
@@ -149,7 +150,7 @@ func loadOrMakeIdentity(path string) (*identity.Private, error) {
 	if err := disk.DropSpare(path); err != nil { // of keys that were removed by hand
 		return nil, err
 	}
-	return id, id.Save(path)
+	return id, keyfile.Save(id, path)
 }
 
 // Enrolled returns nil if a folder is that of an enrolled node, or an error that says what to do.

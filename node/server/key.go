@@ -17,6 +17,7 @@ import (
 	"motcua/directory"
 	"motcua/directory/client"
 	"motcua/node/session"
+	"motcua/replication/storage/keyfile"
 )
 
 // rotation replaces the node's keys.
@@ -47,7 +48,7 @@ const (
 
 // loadRing reads the keys in use and the former ones.
 func loadRing(dir string) (*identity.Ring, error) {
-	id, err := identity.Load(filepath.Join(dir, identityFile))
+	id, err := keyfile.Load(filepath.Join(dir, identityFile))
 	if err != nil {
 		return nil, err
 	}
@@ -60,7 +61,7 @@ func loadRing(dir string) (*identity.Ring, error) {
 
 // openRotation reads the keys to come, if a change of keys was under way when the node stopped.
 func openRotation(f *folder) (*rotation, error) {
-	next, err := identity.Load(f.path(nextFile))
+	next, err := keyfile.Load(f.path(nextFile))
 	switch {
 	case errors.Is(err, fs.ErrNotExist):
 		next = nil
@@ -75,7 +76,7 @@ func openRotation(f *folder) (*rotation, error) {
 func loadFormer(dir string) (out []*identity.Private, err error) {
 	files, err := filepath.Glob(filepath.Join(dir, formerFolder, "*.pem"))
 	for _, f := range files {
-		id, bad := identity.Load(f)
+		id, bad := keyfile.Load(f)
 		if bad != nil {
 			return nil, fmt.Errorf("%w; move the file away if nothing is encrypted to that key any more", bad)
 		}
@@ -119,7 +120,7 @@ func (ro *rotation) keepFormer(id *identity.Private) error {
 	if err := os.MkdirAll(dir, 0o700); err != nil {
 		return err
 	}
-	err := id.Save(filepath.Join(dir, id.Public().ID().String()+".pem"))
+	err := keyfile.Save(id, filepath.Join(dir, id.Public().ID().String()+".pem"))
 	if errors.Is(err, fs.ErrExist) {
 		err = nil
 	}
@@ -135,7 +136,7 @@ func (ro *rotation) begin() (done <-chan struct{}, err error) {
 		if err != nil {
 			return nil, err
 		}
-		if err := next.Save(ro.path(nextFile)); err != nil {
+		if err := keyfile.Save(next, ro.path(nextFile)); err != nil {
 			return nil, err
 		}
 		ro.next, ro.refusal = next, nil

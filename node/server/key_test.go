@@ -14,6 +14,7 @@ import (
 	"motcua/directory/edition"
 	"motcua/directory/replica"
 	"motcua/node/session"
+	"motcua/replication/storage/keyfile"
 )
 
 // keyNode is a node without a line whose keys lie in a folder: identity 100, as the edition says.
@@ -42,7 +43,7 @@ func keyNode(t *testing.T, dir string, now time.Time) *Server {
 func keyFolder(t *testing.T) string {
 	t.Helper()
 	dir := t.TempDir()
-	if err := directorytest.Identity(100).Save(filepath.Join(dir, identityFile)); err != nil {
+	if err := keyfile.Save(directorytest.Identity(100), filepath.Join(dir, identityFile)); err != nil {
 		t.Fatal(err)
 	}
 	n := keyNode(t, dir, time.Now())
@@ -81,7 +82,7 @@ func TestNewKeysAreTakenWhateverComesBetween(t *testing.T) {
 		},
 	} {
 		dir := keyFolder(t)
-		if err := next.Save(filepath.Join(dir, nextFile)); err != nil {
+		if err := keyfile.Save(next, filepath.Join(dir, nextFile)); err != nil {
 			t.Fatal(err)
 		}
 		n := keyNode(t, dir, time.Now())

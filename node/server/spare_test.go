@@ -11,6 +11,7 @@ import (
 
 	"motcua/crypto/dbfiles"
 	"motcua/directory/directorytest"
+	"motcua/replication/storage/keyfile"
 )
 
 func TestDamagedKeysEnrolmentAndMarksAreMended(t *testing.T) {
@@ -35,7 +36,7 @@ func TestDamagedKeysEnrolmentAndMarksAreMended(t *testing.T) {
 	// Other keys and another address are no damage.
 	next := directorytest.Identity(130)
 	check(start("").replica.Install(retired(t, 2, next.Public(), 1_795_000_000, 100)))
-	check(next.Save(filepath.Join(dir, nextFile)))
+	check(keyfile.Save(next, filepath.Join(dir, nextFile)))
 	start("b:1")
 	for _, name := range []string{
 		identityFile + ".spare", identityFile, enrolmentFile, "store/VERSION", "replica/VERSION",

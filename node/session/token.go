@@ -148,3 +148,8 @@ func lifeOf(k directory.AccountKind) time.Duration {
 	}
 	return CitizenLife
 }
+
+// OfVoucher returns the session that a voucher stands for.
+func OfVoucher(v directory.Voucher) Session {
+	return Session{Account: v.Account, Office: v.Office, Nonce: v.Nonce, Issued: v.Issued, Expires: v.Expires}
+}

@@ -7,11 +7,11 @@ import (
 	"path/filepath"
 	"testing"
 
-	"motcua/crypto/testdata/testenv"
+	"motcua/replication/testrun"
 )
 
 func TestTheClientGivesTheKeysOfEachAnswer(t *testing.T) {
-	socket, titles := filepath.Join(testenv.SocketDir(t), "s"), make(chan string, 1)
+	socket, titles := filepath.Join(testrun.SocketDir(t), "s"), make(chan string, 1)
 	l, err := Listen(socket)
 	if err != nil {
 		t.Fatal(err)

@@ -7,6 +7,7 @@ import (
 
 	"motcua/crypto/record"
 	"motcua/directory"
+	"motcua/node/dossier/label"
 	"motcua/node/text"
 )
 
@@ -35,8 +36,8 @@ func Verdicts() []Verdict {
 func (v Verdict) Doubtful() bool { return v == LostKey || v == Resaved }
 
 // Words say a verdict, and what to do about it.
-func (v Verdict) Words(l text.Lang) text.StateWords {
-	w := text.StateWords{Label: l.T("stamp.is_" + string(v)), Means: l.T("stamp.means_" + string(v)), Tone: text.Bad}
+func (v Verdict) Words(l text.Lang) label.StateWords {
+	w := label.StateWords{Label: l.T("stamp.is_" + string(v)), Means: l.T("stamp.means_" + string(v)), Tone: text.Bad}
 	if v == Genuine {
 		w.Tone = text.Good
 	} else if v.Doubtful() {
@@ -70,7 +71,7 @@ func (k Keys) Check(s Stamp) Report {
 		if key.Name != s.key {
 			continue
 		}
-		if r.Verdict = Forged; !record.VerifyShort(key.Point, label, []byte(s.signed), s.signature) {
+		if r.Verdict = Forged; !record.VerifyShort(key.Point, signedLabel, []byte(s.signed), s.signature) {
 			continue
 		}
 		if r.Verdict, r.Since = k.standing(key, s.Claim); r.Verdict != DeadKey {
@@ -117,7 +118,7 @@ func (k Key) officeOn(day directory.Date) string {
 
 // Told is a report in words.
 type Told struct {
-	Verdict text.StateWords
+	Verdict label.StateWords
 	Rows    []Row
 	Notes   []string
 	Fields  []string

@@ -47,12 +47,12 @@ type Stamp struct {
 const MaxText = 2000
 
 const (
-	system    = "MOTCUA"
-	prefix    = system + "1"
-	label     = "motcua stamp v1"
-	minute    = "200601021504"
-	partCount = 15
-	maxPart   = 64
+	system      = "MOTCUA"
+	prefix      = system + "1"
+	signedLabel = "motcua stamp v1"
+	minute      = "200601021504"
+	partCount   = 15
+	maxPart     = 64
 )
 
 // The reasons for which a text is no stamp.
@@ -102,7 +102,7 @@ func Sign(key *record.Key, c Claim) (string, error) {
 		parts[i] = plain(p)
 	}
 	signed := strings.Join(parts, "*")
-	sig, err := key.SignShort(label, []byte(signed))
+	sig, err := key.SignShort(signedLabel, []byte(signed))
 	return signed + "*" + base.EncodeToString(sig), err
 }
 

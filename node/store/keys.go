@@ -57,7 +57,7 @@ const (
 	tRecall      table = 0x2e // reference of a result ‖ office → Recall
 	tKeyUse      table = 0x2f // late at ‖ late place in the log → record of a signing.Use
 	tRowFigure   table = 0x30 // figure ‖ chain: index
-	tTicket      table = 0x38 // day ‖ name of the ticket → hall.Ticket
+	tTicket      table = 0x38 // day ‖ name of the ticket → the queue's ticket
 	tRating      table = 0x39 // chain → Rating
 	tRatingAt    table = 0x3a // at ‖ chain: index
 	tDamage      table = 0x3b // kind, one byte ‖ key → damageRow

@@ -6,7 +6,6 @@ import (
 	"motcua/crypto/digest"
 	"motcua/crypto/record"
 	"motcua/directory"
-	"motcua/node/hall"
 	"motcua/node/sheet"
 )
 
@@ -190,16 +189,6 @@ func (ts Tracks) Requeue(after string, n int) (next string, err error) {
 		next = ""
 	}
 	return next, ts.tx.fail(err)
-}
-
-// PutTicket stores a number of the waiting hall as it is now.
-func (t *Tx) PutTicket(day string, n hall.Ticket) error {
-	return t.put(tTicket.named(day).text(n.Name()), n)
-}
-
-// Tickets returns the numbers of a day.
-func (t *Tx) Tickets(day string) (hall.Queue, error) {
-	return collect[hall.Ticket](t, tTicket.named(day), nil, hall.MaxLines*hall.MaxNumber)
 }
 
 // Once returns the answer given to the bearer of a token before, false if there was none.

@@ -5,8 +5,6 @@ import (
 	"slices"
 	"strings"
 	"testing"
-
-	"motcua/node/internal/feature"
 )
 
 // rule is a way of writing that the Vietnamese words avoid. The glossary of the manual lists the chosen terms.
@@ -18,9 +16,9 @@ type rule struct {
 
 var (
 	deskFeatures = []string{
-		"certification", "console", "counter", "desk", "integration", "outage", "plots", "result", "scanning",
+		"certification", "console", "counter", "desk", "apikey", "outage", "plots", "result", "scan",
 	}
-	portalFeatures = []string{"about", "portal", "public", "reuse", "search", "verification"}
+	portalFeatures = []string{"about", "portal", "statistics", "reuse", "catalogue", "verification"}
 )
 
 var rules = []rule{
@@ -72,8 +70,12 @@ func wordsOf(t *testing.T, features []string) map[string]phrase {
 	}
 	all := map[string]phrase{}
 	for _, name := range features {
-		if err := addFiles(all, feature.Files, name+"/words*.txt"); err != nil {
+		before := len(all)
+		if err := addFiles(all, wordFiles, "words/pages/"+name+"*.txt"); err != nil {
 			t.Fatal(err)
+		}
+		if len(all) == before {
+			t.Fatalf("the pages of %s have no words", name)
 		}
 	}
 	return all

@@ -1,7 +1,7 @@
 // Package text is the translations: every word that people read, in Vietnamese and English, and the ways to write
-// dates, numbers, money, time limits and the states of a dossier.
+// dates, numbers, money and time limits. Package label words the states of a dossier.
 //
-// A feature keeps its words in words.txt in its own folder. Shared words are in the folder words. Such a file has
+// The words of a feature's pages are in words/pages/FEATURE.txt, and shared ones in the folder words. Such a file has
 // three lines for each key; the second and third begin with a tab:
 //
 //	hall.waiting
@@ -52,7 +52,7 @@ func (l Lang) Other() Lang {
 func (l Lang) Message(key string, args ...any) (string, error) {
 	p, ok := lookup(key)
 	if !ok {
-		return "", fmt.Errorf("message %q: not in the table; add it to the words.txt of its feature", key)
+		return "", fmt.Errorf("message %q: not in the table; add it to a file in node/base/i18n/words", key)
 	}
 	return fill(l.pick(p), args), nil
 }

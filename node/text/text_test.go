@@ -18,11 +18,7 @@ import (
 	"golang.org/x/text/unicode/norm"
 
 	"motcua/directory"
-	"motcua/node/act"
-	"motcua/node/calendar"
-	"motcua/node/dossier"
 	"motcua/node/session"
-	"motcua/replication"
 )
 
 var verb = regexp.MustCompile(`%[0-9]*[a-z]`)
@@ -234,34 +230,6 @@ func keysOf(call *ast.CallExpr) (keys []ast.Expr) {
 	return keys
 }
 
-// TestEveryStateHasWords holds that each status of a dossier says what it means and what to do.
-func TestEveryStateHasWords(t *testing.T) {
-	all := []dossier.Status{
-		dossier.StatusSubmitted, dossier.StatusProcessing, dossier.StatusAccepted, dossier.StatusWaiting,
-		dossier.StatusDecided,
-		dossier.StatusDone, dossier.StatusReturned, dossier.StatusRefused, dossier.StatusRequested, dossier.StatusReported,
-		dossier.StatusSupplement, dossier.StatusResubmitted, dossier.StatusStopped,
-	}
-	for _, l := range Langs() {
-		for _, s := range append(all, "from_the_future") {
-			w := l.State(s)
-			for _, words := range []string{w.Label, w.Means, w.Do} {
-				if words == "" || strings.Contains(words, "⟦") {
-					t.Errorf("%s %s: %q", l, s, words)
-				}
-			}
-			if (w.Label == l.T("state.unknown")) != (s == "from_the_future") {
-				t.Errorf("%s %s has the words of an unknown state, or the other way round", l, s)
-			}
-		}
-		for e := range act.All() {
-			if a := l.Act(e.Kind); a == l.T("act.unknown") || strings.Contains(a, "⟦") {
-				t.Errorf("%s: event kind %d has no words", l, e.Kind)
-			}
-		}
-	}
-}
-
 // TestFormats holds the ways of writing that people check with their eyes.
 func TestFormats(t *testing.T) {
 	at := time.Date(2026, 11, 25, 2, 5, 0, 0, time.UTC) // 09:05 in Việt Nam
@@ -307,38 +275,6 @@ func TestFormats(t *testing.T) {
 	}
 }
 
-// TestNobodyReadsACode holds that every role a look or an act can have, and every refusal of a parcel, is worded, one
-// of a newer version too.
-func TestNobodyReadsACode(t *testing.T) {
-	roles := []directory.Role{
-		directory.DeskOfficer, directory.Specialist, directory.Signatory, directory.Admin, dossier.SystemRole,
-		directory.Role(directory.Citizen), directory.Role(directory.Business), directory.Role(directory.Staff),
-		"applicant", "from_the_future",
-	}
-	refusals := []replication.Refusal{
-		replication.BadSignature, replication.UnknownSender, replication.RevokedSender, replication.NotForMe,
-		replication.Unreadable,
-		replication.Unwelcome, "from_the_future",
-	}
-	for _, l := range Langs() {
-		for _, r := range roles {
-			if s := l.Role(r); s == string(r) || s == "" || strings.Contains(s, "⟦") ||
-				(s == l.T("role.other")) != (r == "from_the_future") {
-				t.Errorf("%s: role %q reads %q", l, r, s)
-			}
-		}
-		for _, r := range refusals {
-			if s := l.Refusal(string(r)); s == string(r) || strings.Contains(s, "⟦") ||
-				(s == l.T("parcel.refused.other")) != (r == "from_the_future") {
-				t.Errorf("%s: refusal %q reads %q", l, r, s)
-			}
-		}
-	}
-	if VI.Role("citizen") != "Người nộp hồ sơ" || VI.Role("") != "" {
-		t.Errorf("an applicant is %q, no role %q", VI.Role("citizen"), VI.Role(""))
-	}
-}
-
 // TestPasswordsAreAskedAsTheyAreTaken holds the words to the bounds.
 func TestPasswordsAreAskedAsTheyAreTaken(t *testing.T) {
 	for _, l := range Langs() {
@@ -348,36 +284,6 @@ func TestPasswordsAreAskedAsTheyAreTaken(t *testing.T) {
 					t.Errorf("%s %s does not say %d: %q", l, key, bound, s)
 				}
 			}
-		}
-	}
-}
-
-// TestTheDayOfReceiptCountsWithinADay: only limits of days begin with the next.
-func TestTheDayOfReceiptCountsWithinADay(t *testing.T) {
-	for limit, counts := range map[directory.Limit]bool{
-		{Unit: directory.WorkingDay}: true, {Amount: 4, Unit: directory.WorkingHour}: true,
-		{Amount: 1, Unit: directory.WorkingDay}: false, {Amount: 30, Unit: directory.Day}: false,
-	} {
-		if lines := strings.Join(VI.Explain(calendar.Explanation{Limit: limit}), "\n"); strings.Contains(lines,
-			"không tính ngày tiếp nhận") == counts {
-			t.Errorf("%+v: %s", limit, lines)
-		}
-	}
-}
-
-// TestExplainNamesEverything: whatever moved a due date is said.
-func TestExplainNamesEverything(t *testing.T) {
-	at := time.Date(2026, 11, 23, 17, 30, 0, 0, directory.Zone)
-	lines := strings.Join(VI.Explain(calendar.Explanation{
-		Received: at, Start: at.Add(14 * time.Hour), Due: at.Add(96 * time.Hour),
-		Limit:    directory.Limit{Amount: 2, Unit: directory.WorkingDay},
-		Weekends: 2, Holidays: []directory.DayOff{{Date: "2026-11-24", Name: directory.Text{VI: "Ngày Văn hóa Việt Nam"}}},
-		Swapped: []directory.Date{"2026-08-22"}, NextDay: true, Moved: true, Provisional: []int{2027},
-	}), "\n")
-	for _, want := range []string{"23/11/2026 17:30", "24/11/2026 07:30", "2 ngày làm việc", "2 ngày cuối tuần",
-		"Ngày Văn hóa", "22/08/2026", "15:00", "chuyển sang", "2027", "27/11/2026"} {
-		if !strings.Contains(lines, want) {
-			t.Errorf("the explanation does not say %q:\n%s", want, lines)
 		}
 	}
 }

@@ -7,12 +7,10 @@ import (
 	"io/fs"
 	"strings"
 	"sync"
-
-	"motcua/node/internal/feature"
 )
 
-//go:embed words/*.txt
-var shared embed.FS
+//go:embed words
+var wordFiles embed.FS
 
 // phrase is one message in both languages.
 type phrase struct{ vi, en string }
@@ -26,7 +24,7 @@ func lookup(key string) (phrase, bool) {
 // phrases are the words of all files. The files are compiled in, so a fault in one panics in every test.
 var phrases = sync.OnceValue(func() map[string]phrase {
 	all := make(map[string]phrase, 4096)
-	err := errors.Join(addFiles(all, shared, "words/*.txt"), addFiles(all, feature.Files, "*/words*.txt"))
+	err := errors.Join(addFiles(all, wordFiles, "words/*.txt"), addFiles(all, wordFiles, "words/pages/*.txt"))
 	if err != nil {
 		panic(err)
 	}

@@ -12,7 +12,7 @@ import (
 	"motcua/crypto/wire"
 	"motcua/directory"
 	"motcua/node/dossier"
-	"motcua/node/internal/base/bilingual"
+	"motcua/node/dossier/label"
 	"motcua/node/internal/base/sorting"
 	"motcua/node/store"
 )
@@ -62,9 +62,9 @@ func (c Count) InNotes() (sum uint64) {
 func (c Count) check(expected int64) error {
 	switch {
 	case c.Amount > dossier.MaxMoney || len(c.Notes) > 0 && c.InNotes() != c.Amount:
-		return bilingual.Refusal(dossier.RuleAmount, "cash.notes_differ")
+		return label.Refusal(dossier.RuleAmount, "cash.notes_differ")
 	case int64(c.Amount) != expected && c.Reason == "" || len(c.Reason) > dossier.MaxNote:
-		return bilingual.Refusal(dossier.RuleReason, "cash.why")
+		return label.Refusal(dossier.RuleReason, "cash.why")
 	}
 	return nil
 }
@@ -257,11 +257,11 @@ func (ca *Cash) Close(ctx context.Context, actor directory.Account, in Handing, 
 func (in Handing) closing(own []Closing) (Closing, error) {
 	switch {
 	case len(own) == 0:
-		return Closing{}, bilingual.Refusal(dossier.RuleSettled, "cash.nothing")
+		return Closing{}, label.Refusal(dossier.RuleSettled, "cash.nothing")
 	case in.Entries != 0 && in.Entries != len(own[0].Entries):
-		return Closing{}, bilingual.Refusal(dossier.RuleAmount, "cash.moved")
+		return Closing{}, label.Refusal(dossier.RuleAmount, "cash.moved")
 	case in.To == "" || len(in.To) > dossier.MaxNote:
-		return Closing{}, bilingual.Refusal(dossier.RuleAddressee, "cash.no_receiver")
+		return Closing{}, label.Refusal(dossier.RuleAddressee, "cash.no_receiver")
 	}
 	c := own[0]
 	c.Count, c.To = in.Count, in.To
@@ -322,9 +322,9 @@ func (ca *Cash) TakeOver(ctx context.Context, actor directory.Account, name stri
 		case err != nil || c.Taken.Account == actor.ID && c.Taken.Count.Amount == in.Amount:
 			return err
 		case c.Taken.At > 0:
-			return bilingual.Refusal(dossier.RuleSettled, "cash.taken_before", c.Taken.By)
+			return label.Refusal(dossier.RuleSettled, "cash.taken_before", c.Taken.By)
 		case c.Cashier == actor.ID:
-			return bilingual.Refusal(dossier.RuleRole, "cash.not_self")
+			return label.Refusal(dossier.RuleRole, "cash.not_self")
 		}
 		if err := in.check(c.toTakeOver()); err != nil {
 			return err

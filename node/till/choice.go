@@ -10,8 +10,8 @@ import (
 	"motcua/directory"
 	"motcua/directory/tariff"
 	"motcua/node/dossier"
+	"motcua/node/dossier/label"
 	"motcua/node/ereceipt"
-	"motcua/node/internal/base/bilingual"
 	"motcua/node/internal/catalogue/terms"
 	"motcua/node/premises"
 	"motcua/node/store"
@@ -47,7 +47,7 @@ func (ch Choice) Charged(p tariff.Proposal) (out dossier.Charged, said bool, err
 		ch.Relief = p.Earned
 	}
 	if p = p.Grant(ch.Relief); p.Relief.ID != ch.Relief {
-		return out, false, bilingual.Refusal(dossier.RuleRelief, "till.no_relief")
+		return out, false, label.Refusal(dossier.RuleRelief, "till.no_relief")
 	}
 	if lack := ch.lack(p); lack != nil {
 		if ch.Means == 0 && ch.Relief == "" && len(ch.Amounts) == 0 { // nothing that the officer said is lost
@@ -61,9 +61,9 @@ func (ch Choice) Charged(p tariff.Proposal) (out dossier.Charged, said bool, err
 		amount, typed := ch.Amounts[l.Place]
 		switch {
 		case typed && !l.Open && amount < l.Full && out.Reason == "":
-			return out, false, bilingual.Refusal(dossier.RuleRelief, "till.why_less")
+			return out, false, label.Refusal(dossier.RuleRelief, "till.why_less")
 		case typed && !l.Open && l.Count > 0 && amount > l.Full && out.Reason == "":
-			return out, false, bilingual.Refusal(dossier.RuleRelief, "till.why_more")
+			return out, false, label.Refusal(dossier.RuleRelief, "till.why_more")
 		case typed && p.Relief.Covers(l.Fee):
 			amount = p.Relief.Less(amount)
 		case typed:
@@ -121,18 +121,18 @@ func (ch Choice) lack(p tariff.Proposal) *dossier.Rule {
 		case l.Open:
 			open = open && !typed
 		case !typed && l.LacksPages():
-			return bilingual.Refusal(code, "till.no_pages")
+			return label.Refusal(code, "till.no_pages")
 		}
 	}
 	switch {
 	case !open:
 		return nil
 	case len(p.Lines) > 1:
-		return bilingual.Refusal(code, "till.other_amount")
+		return label.Refusal(code, "till.other_amount")
 	case ch.Relief != "":
-		return bilingual.Refusal(code, "till.before_relief")
+		return label.Refusal(code, "till.before_relief")
 	}
-	return bilingual.Refusal(code, "till.no_amount")
+	return label.Refusal(code, "till.no_amount")
 }
 
 // reliefWords is the reason that a bill gives for a relief, "" for none.

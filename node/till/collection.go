@@ -14,8 +14,8 @@ import (
 	"motcua/directory"
 	"motcua/directory/input"
 	"motcua/node/dossier"
+	"motcua/node/dossier/label"
 	"motcua/node/ereceipt"
-	"motcua/node/internal/base/bilingual"
 	"motcua/node/internal/base/lazy"
 	"motcua/node/internal/base/sorting"
 	"motcua/node/ledger"
@@ -34,7 +34,7 @@ type FieldRule struct {
 func (f *FieldRule) Unwrap() error { return f.Rule }
 
 func wrong(field, key string, args ...any) error {
-	return &FieldRule{bilingual.Refusal(dossier.RuleReceipt, key, args...), field}
+	return &FieldRule{label.Refusal(dossier.RuleReceipt, key, args...), field}
 }
 
 // queued is a payment whose receipts need something. It holds no personal data.

@@ -7,8 +7,8 @@ import (
 
 	"motcua/crypto/digest"
 	"motcua/node/dossier"
+	"motcua/node/dossier/label"
 	"motcua/node/ereceipt"
-	"motcua/node/internal/base/bilingual"
 	"motcua/node/internal/catalogue/terms"
 	"motcua/node/store"
 )
@@ -80,10 +80,10 @@ func Fit(amounts []uint64, total uint64) []uint64 {
 func Refunding(bill dossier.Bill, payment digest.Digest, amount uint64) (Correction, error) {
 	i := slices.IndexFunc(bill.Payments, func(p dossier.Payment) bool { return p.ID == payment && p.Back == 0 })
 	if i < 0 {
-		return Correction{}, bilingual.Refusal(dossier.RuleNoPayment, "fault.payment")
+		return Correction{}, label.Refusal(dossier.RuleNoPayment, "fault.payment")
 	}
 	if amount == 0 || amount > bill.Payments[i].Amount {
-		return Correction{}, bilingual.Refusal(dossier.RuleAmount, "refund.too_much")
+		return Correction{}, label.Refusal(dossier.RuleAmount, "refund.too_much")
 	}
 	return Correction{
 		Total:   min(bill.Total(), bill.Received()-amount+bill.Left()),
@@ -121,7 +121,7 @@ func (d *Drawer) Correct(
 	}
 	left := pl.Bill(s).Left()
 	if in.Amount > left {
-		return s, bilingual.Refusal(dossier.RuleAmount, "refund.too_little")
+		return s, label.Refusal(dossier.RuleAmount, "refund.too_little")
 	}
 	if in.Amount == 0 && c.Means != 0 {
 		in.Amount = left

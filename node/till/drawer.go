@@ -10,8 +10,8 @@ import (
 	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/node/dossier"
+	"motcua/node/dossier/label"
 	"motcua/node/ereceipt"
-	"motcua/node/internal/base/bilingual"
 	"motcua/node/internal/catalogue/terms"
 	"motcua/node/ledger"
 	"motcua/node/premises"
@@ -115,7 +115,7 @@ func (d *Drawer) Pay(
 	ctx context.Context, s dossier.State, pl dossier.Plan, a dossier.Act, in Tender, add AddEvent,
 ) (_ dossier.State, err error) {
 	if in = in.Clean(); in.Payer.Validate() != nil {
-		return s, bilingual.Refusal(dossier.RuleText, "till.bad_payer")
+		return s, label.Refusal(dossier.RuleText, "till.bad_payer")
 	}
 	p := payment{plan: pl, payer: in.Payer}
 	day := directory.DateOf(premises.Millis(a.After(s))) // that of the event
@@ -156,7 +156,7 @@ func (d *Drawer) name(
 				return err
 			}
 			if in.Day != "" && setup.At != 0 {
-				return bilingual.Refusal(dossier.RuleReceipt, "lost.bad_number")
+				return label.Refusal(dossier.RuleReceipt, "lost.bad_number")
 			}
 			return d.till.admitOutside(in.Paid, day)
 		}
@@ -175,9 +175,9 @@ func (tl *Till) admitOutside(in dossier.Paid, day directory.Date) error {
 		s, setUp, err := setups.Get(t, "")
 		switch ref, electronic := ereceipt.RefOf(in); {
 		case electronic && s.owns(ref, day) || in.Series == ereceipt.CollectionSeries:
-			return bilingual.Refusal(dossier.RuleReceipt, "till.own_series", in.Series)
+			return label.Refusal(dossier.RuleReceipt, "till.own_series", in.Series)
 		case !electronic && setUp && day >= ereceipt.Mandatory:
-			return bilingual.Refusal(dossier.RuleReceipt, "till.no_paper")
+			return label.Refusal(dossier.RuleReceipt, "till.no_paper")
 		}
 		return err
 	})
@@ -216,7 +216,7 @@ func (d *Drawer) number(
 				return err
 			}
 		}
-		return bilingual.Refusal(dossier.RuleReceipt, "till.used_up")
+		return label.Refusal(dossier.RuleReceipt, "till.used_up")
 	})
 	return n, ref, err
 }

@@ -8,8 +8,8 @@ import (
 
 	"motcua/crypto/digest"
 	"motcua/node/dossier"
+	"motcua/node/dossier/label"
 	"motcua/node/ereceipt"
-	"motcua/node/internal/base/bilingual"
 	"motcua/node/ledger"
 	"motcua/node/store"
 )
@@ -145,7 +145,7 @@ func (tl *Till) forkedPayment(s dossier.State, left uint64, in dossier.Paid, a d
 		return ledger.UnlessDamaged(err)
 	})
 	if err == nil && found.ID.IsZero() && !waiting.ID.IsZero() && a.Account != "" {
-		return found, bilingual.Refusal(dossier.RuleReceipt, "till.forked_waits", receipt)
+		return found, label.Refusal(dossier.RuleReceipt, "till.forked_waits", receipt)
 	}
 	return found, err
 }

@@ -9,8 +9,8 @@ import (
 
 	"motcua/directory"
 	"motcua/node/dossier"
+	"motcua/node/dossier/label"
 	"motcua/node/ereceipt"
-	"motcua/node/internal/base/bilingual"
 	"motcua/node/internal/casework/serial"
 	"motcua/node/ledger"
 	"motcua/node/store"
@@ -45,7 +45,7 @@ func (d *Drawer) nameLost(ctx context.Context, p *payment, in Tender, today dire
 			return err
 		}
 		if given || slices.ContainsFunc(d.taken, func(other payment) bool { return other.ref == ref }) {
-			return bilingual.Refusal(dossier.RuleReceipt, "till.lost_taken", ref.String())
+			return label.Refusal(dossier.RuleReceipt, "till.lost_taken", ref.String())
 		}
 
 		first.Number--
@@ -55,7 +55,7 @@ func (d *Drawer) nameLost(ctx context.Context, p *payment, in Tender, today dire
 		}
 		at, possible := serial.LostAt(day, before.At, n.Loss)
 		if !possible || ref.Series[:2] != n.series[:2] {
-			return bilingual.Refusal(dossier.RuleReceipt, "lost.bad_day")
+			return label.Refusal(dossier.RuleReceipt, "lost.bad_day")
 		}
 
 		p.numbering = n

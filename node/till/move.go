@@ -6,7 +6,7 @@ import (
 
 	"motcua/crypto/digest"
 	"motcua/node/dossier"
-	"motcua/node/internal/base/bilingual"
+	"motcua/node/dossier/label"
 	"motcua/node/ledger"
 	"motcua/node/store"
 )
@@ -35,7 +35,7 @@ func (d *Drawer) TakeMoved(
 		return nil, err
 	}
 	if !pl.Bill(s).Said {
-		return nil, bilingual.Refusal(dossier.RuleUncharged, "change.no_amount")
+		return nil, label.Refusal(dossier.RuleUncharged, "change.no_amount")
 	}
 
 	moved := map[digest.Digest]dossier.Payment{}

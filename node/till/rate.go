@@ -9,7 +9,7 @@ import (
 	"motcua/directory"
 	"motcua/directory/tariff"
 	"motcua/node/dossier"
-	"motcua/node/internal/base/bilingual"
+	"motcua/node/dossier/label"
 	"motcua/node/internal/catalogue/terms"
 	"motcua/node/internal/records/lifecycle"
 	"motcua/node/premises"
@@ -98,9 +98,9 @@ func (tl *Till) checkRate(actor directory.Account, in OwnRate) error {
 	case !tl.MaySetRates(actor):
 		return directory.Errorf("set rate", directory.Denied, "rates are entered by the desk, a signatory or the admin")
 	case !slices.ContainsFunc(p.Fees, unknown):
-		return bilingual.Refusal(RuleRateFee, "own_rate.not_unknown")
+		return label.Refusal(RuleRateFee, "own_rate.not_unknown")
 	case in.Basis == "" || len([]rune(in.Basis)) > MaxBasis:
-		return bilingual.Refusal(RuleRateBasis, "own_rate.need_basis")
+		return label.Refusal(RuleRateBasis, "own_rate.need_basis")
 	case in.Amount > tariff.MaxAmount, in.From == "", directory.Period{From: in.From}.Validate() != nil,
 		!slices.Contains([]tariff.Unit{tariff.Once, tariff.PerCopy, tariff.PerCase}, in.Per),
 		!slices.Contains([]tariff.Channel{"", tariff.Direct, tariff.Online, tariff.Postal}, in.Channel):

@@ -16,9 +16,9 @@ import (
 	"motcua/crypto/xades"
 	"motcua/directory"
 	"motcua/node/dossier"
+	"motcua/node/dossier/label"
 	"motcua/node/ereceipt"
 	"motcua/node/internal/base/atom"
-	"motcua/node/internal/base/bilingual"
 	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/catalogue/contact"
 	"motcua/node/internal/provider/einvoice"
@@ -68,7 +68,7 @@ func (rs *Receipts) withKey(ctx context.Context, subject string, use func(xades.
 	}
 	_, isRSA := key.Public().(*rsa.PublicKey)
 	if rs.wrongKey.Store(!isRSA); !isRSA {
-		return bilingual.Refusal(dossier.RuleReceipt, "bl.warn_key")
+		return label.Refusal(dossier.RuleReceipt, "bl.warn_key")
 	}
 	return use(xades.Signer{Key: key, Chain: key.Chain, At: rs.Now().In(directory.Zone)})
 }
@@ -238,7 +238,7 @@ func (rs *Receipts) signedNow(ctx context.Context, r ereceipt.Receipt) (ereceipt
 }
 
 // NoFile is the error for a receipt that is not signed yet, or was made elsewhere.
-func NoFile() *dossier.Rule { return bilingual.Refusal(dossier.RuleReceipt, "bl.no_file") }
+func NoFile() *dossier.Rule { return label.Refusal(dossier.RuleReceipt, "bl.no_file") }
 
 // XML is the signed file of a receipt, always the same bytes, or the error [NoFile].
 func (rs *Receipts) XML(ctx context.Context, r ereceipt.Receipt) ([]byte, error) {

@@ -13,9 +13,9 @@ import (
 	"motcua/crypto/xades"
 	"motcua/directory"
 	"motcua/node/dossier"
+	"motcua/node/dossier/label"
 	"motcua/node/ereceipt"
 	"motcua/node/internal/base/atom"
-	"motcua/node/internal/base/bilingual"
 	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/casework/serial"
 	"motcua/node/internal/records/lifecycle"
@@ -131,7 +131,7 @@ func (tl *Till) requireCashier(op string, a directory.Account) error {
 	if slices.Contains(tl.Roles(a), directory.DeskOfficer) || tl.Rights.Leads(a) {
 		return nil
 	}
-	return cmp.Or(tl.RequireStaff(op, a), error(bilingual.Refusal(dossier.RuleRole, "bl.not_cashier")))
+	return cmp.Or(tl.RequireStaff(op, a), error(label.Refusal(dossier.RuleRole, "bl.not_cashier")))
 }
 
 // summarise moves the news up to a day into summaries. Each is in exactly one, because one commit does both.
@@ -344,12 +344,12 @@ func (b Books) SignedReport(r Report) ([]byte, error) {
 // ReportXML is the signed file of a summary. While the token is away the error is a *dossier.Rule.
 func (rp *Reporter) ReportXML(ctx context.Context, r Report) ([]byte, error) {
 	if r.isStandIn() && !r.Signed {
-		return nil, bilingual.Refusal(dossier.RuleReceipt, "bl.summary_no_file")
+		return nil, label.Refusal(dossier.RuleReceipt, "bl.summary_no_file")
 	}
 
 	b, err := rp.signedFile(ctx, r)
 	if _, away := errors.AsType[signer.Refusal](err); away {
-		return nil, bilingual.Refusal(dossier.RuleReceipt, "bl.not_signed_yet")
+		return nil, label.Refusal(dossier.RuleReceipt, "bl.not_signed_yet")
 	}
 	return b, err
 }

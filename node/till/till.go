@@ -10,8 +10,8 @@ import (
 	"motcua/crypto/job"
 	"motcua/directory"
 	"motcua/node/dossier"
+	"motcua/node/dossier/label"
 	"motcua/node/ereceipt"
-	"motcua/node/internal/base/bilingual"
 	"motcua/node/ledger"
 	"motcua/node/premises"
 	"motcua/node/printout"
@@ -59,7 +59,7 @@ func (tl *Till) recordOutside(t *store.Tx, s dossier.State, by dossier.Actor) er
 	}
 	ref, _ := ereceipt.RefOf(last)
 	if holder, i, _ := holderOf(t, ref); i >= 0 {
-		return bilingual.Refusal(dossier.RuleReceipt, "bl.number_used", ref.String(), holder.Code)
+		return label.Refusal(dossier.RuleReceipt, "bl.number_used", ref.String(), holder.Code)
 	}
 	return errors.Join(t.Set(seriesName(by.Account), []byte(last.Series)),
 		t.Set(numberName(by.Account), []byte(last.Number)))

@@ -7,6 +7,7 @@ import (
 	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/node/dossier"
+	"motcua/node/dossier/label"
 	"motcua/node/internal/base/bilingual"
 	"motcua/node/internal/records/lifecycle"
 	"motcua/node/ledger"
@@ -31,9 +32,9 @@ func (b Books) Clear(ctx context.Context, actor directory.Account, through direc
 	case !tl.Rights.Leads(actor) || !b.AreHere():
 		return directory.Errorf("clear cash", directory.Denied, "only for a signatory or admin who keeps these books")
 	case through.Validate() != nil || through >= tl.Today():
-		return bilingual.Refusal(dossier.RuleSettled, "cash.clear_past")
+		return label.Refusal(dossier.RuleSettled, "cash.clear_past")
 	case reason == "" || len(reason) > dossier.MaxNote:
-		return bilingual.Refusal(dossier.RuleReason, "cash.clear_why")
+		return label.Refusal(dossier.RuleReason, "cash.clear_why")
 	}
 	return tl.Store.Update(ctx, func(t *store.Tx) error {
 		t = t.Inherited(b.former)

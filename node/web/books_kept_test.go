@@ -110,7 +110,7 @@ func TestBooksAndCopiesOutliveTheirDossier(t *testing.T) {
 func TestALostCopyIsNotCalledAWrongCode(t *testing.T) {
 	t.Parallel()
 	w := newKeptCopy(t)
-	file := officetest.MustOf(w.node.Reception.Books.PickUp(w.chain, w.secret))
+	file := officetest.MustOf(w.node.Certification.PickUp(w.chain, w.secret))
 	must(t, w.node.Blobs.Remove(t.Context(), file.Blob))
 	w.picksUp().says(ui.LostFile(text.VI).Heading)
 }
@@ -138,7 +138,7 @@ func TestACopyEndsWithItsEntry(t *testing.T) {
 	w.keeps(1)
 	must(t, w.node.Store.Update(t.Context(), func(tx *store.Tx) error {
 		var entry store.Aged
-		err := w.node.Reception.Books.Aged()(tx, "", func(_ string, a store.Aged) bool { entry = a; return false })
+		err := w.node.Certification.Aged()(tx, "", func(_ string, a store.Aged) bool { entry = a; return false })
 		if entry.Unsettled {
 			t.Error("the copy holds its entry")
 		}

@@ -35,7 +35,7 @@ func withOpenBooks(t *testing.T) (p *province, clerk, signer *browser) {
 
 func (p *province) formulaSays(id, want string) {
 	p.t.Helper()
-	books := p.nodes[commune].Reception.Books
+	books := p.nodes[commune].Certification
 	ref, _ := certbook.ParseRef(id)
 	e := officetest.MustOf(books.Entry(p.t.Context(), p.Accounts["lan"], ref))
 	if got := fmt.Sprint(books.Wording(e.Day()).Formula(e, "")); !strings.Contains(got, want) {
@@ -155,7 +155,7 @@ func TestARefusedCertificationHasNumberAndSigner(t *testing.T) {
 	b.link("/refusal").sent("%PDF")
 	vinh.get("/vi/desk/outgoing").sees("01/TB", "từ chối chứng thực")
 
-	books := p.nodes[commune].Reception.Books
+	books := p.nodes[commune].Certification
 	e := officetest.MustOf(books.CaseOf(p.nodes[commune].roots()[0].Chain)).Entries[0]
 	printed := books.Wording(e.Day()).Refusal(e, e.Remarks[0], letter.Head{}).Text()
 	for _, want := range []string{"Số: 01/TB", "Cán bộ vinh", "Đất đang tranh chấp"} {
@@ -239,7 +239,7 @@ func TestAFalseCopyIsRecalledAfterTheClosing(t *testing.T) {
 			entry := w.entry(125)
 			w.later(40 * 24 * time.Hour)
 			series := certbook.Series{Year: 2026, Book: certbook.Copies}
-			must(t, w.node.Reception.Books.Close(t.Context(), w.Accounts["vinh"], series))
+			must(t, w.node.Certification.Close(t.Context(), w.Accounts["vinh"], series))
 			recall := func(b *browser, query string) {
 				w.isHandedOut()
 				b.get(entry + query).link("/recall").enter().says("Ghi lý do")
@@ -266,7 +266,7 @@ func TestAnUnsignedContractIsDeclinedAfterTheClosing(t *testing.T) {
 	b.get(deed).enter(sale...).enter().sees("Giao dịch: số 01")
 	p.later(40 * 24 * time.Hour)
 	series := certbook.Series{Year: 2026, Book: certbook.Transactions}
-	must(t, n.Reception.Books.Close(t.Context(), p.Accounts["vinh"], series))
+	must(t, n.Certification.Close(t.Context(), p.Accounts["vinh"], series))
 	p.setLine(commune, true)
 	lan, vinh := n.officer(t, "lan"), n.officer(t, "vinh")
 	lan.get(deed).enter(sale...).sees(cited)

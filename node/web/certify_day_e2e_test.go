@@ -448,7 +448,7 @@ func (d *certifyingDay) signAndClose() {
 
 // checkBooks finds every number from 01 on accounted for, each with the paper that a clerk gave it to.
 func (d *certifyingDay) checkBooks(n *realNode) {
-	books, found := n.Office().Reception.Books, 0
+	books, found := n.Office().Certification, 0
 	for _, day := range []directory.Date{oldDay, newDay} {
 		for _, book := range certbook.Books() {
 			s, next := seriesOn(day, book), uint32(1)
@@ -494,7 +494,7 @@ func (d *certifyingDay) checkMoney(n *realNode, day directory.Date, lost map[str
 		sums["counted"] -= lost[c.login]
 	}
 	for _, book := range certbook.Books() {
-		sums["books"] += int64(officetest.MustOf(o.Reception.Books.Months(seriesOn(day, book))).Sum().Fees)
+		sums["books"] += int64(officetest.MustOf(o.Certification.Months(seriesOn(day, book))).Sum().Fees)
 	}
 	for _, p := range d.given {
 		if p.day == day && !p.lost {

@@ -112,7 +112,7 @@ func TestPrintingIsALookAndNeedsTheRight(t *testing.T) {
 
 func TestAYearIsPrintedForBinding(t *testing.T) {
 	p, b := certifying(t)
-	books := p.nodes[commune].Reception.Books
+	books := p.nodes[commune].Certification
 	for _, book := range []certbook.Book{certbook.Copies, certbook.Signatures} {
 		must(t, books.GoOn(t.Context(), p.Accounts["lan"], certify.GoOn{Series: books.Current(book), Last: 70, Volume: 2}))
 	}

@@ -45,14 +45,14 @@ func certifying(t *testing.T) (*province, *browser) {
 
 // opensBooks begins all four books at 01.
 func (p *province) opensBooks() {
-	books := p.nodes[commune].Reception.Books
+	books := p.nodes[commune].Certification
 	for _, book := range certbook.Books() {
 		must(p.t, books.GoOn(p.t.Context(), p.Accounts["lan"], certify.GoOn{Series: books.Current(book)}))
 	}
 }
 
 func (n *node) certified(book certbook.Book) certbook.Tally {
-	return officetest.MustOf(n.Reception.Books.Months(n.Reception.Books.Current(book))).Sum()
+	return officetest.MustOf(n.Certification.Months(n.Certification.Current(book))).Sum()
 }
 
 // stays fails unless the last post has stored nothing.
@@ -201,7 +201,7 @@ func TestTheReleasedFormsUseTheBooks(t *testing.T) {
 	copies := []string{"p1-name", "Lê Ba", "p1-pages", "1", "p1-copies", "1"}
 	b.get(counterPath + "/copies").enter(append(copies, "p1-book", "7431")...).enter().sees(firstCode)
 	b.enter(append(copies, "p1-book", "7431")...).enter().says("Số 7431 đã được cấp")
-	books := p.nodes[commune].Reception.Books
+	books := p.nodes[commune].Certification
 	onPaper := certify.GoOn{Series: books.Current(certbook.Copies), Last: 7431}
 	must(t, books.GoOn(t.Context(), p.Accounts["lan"], onPaper))
 	b.enter("p1-book", "").sees("Số chứng thực 7432 quyển số 01/2026-SCT/BS")

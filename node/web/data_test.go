@@ -33,7 +33,7 @@ func TestTheDeskTellsOfEveryDamage(t *testing.T) {
 	for _, k := range damage.Kinds() {
 		code := fmt.Sprintf("H32.22327-261120-%04d", uint8(k))
 		noteDamage(t, n, k, code)
-		what, remedy := text.VI.Damage(k)
+		what, remedy := k.Words(text.VI)
 		xa.get("/vi/desk/list").sees(what, code).link("/desk/data").sees(what, remedy, code, "25/11/2026")
 	}
 	xa.get("/vi/desk/data/paper").stuck(http.StatusForbidden)

@@ -52,7 +52,7 @@ func newCopyWard(t *testing.T) *copyWard {
 	w.connect("id-vinh", signer.Office)
 	w.node.makeReceipts()
 	w.clerk, w.chair = w.node.officer(t, "xa"), w.node.officer(t, "vinh")
-	books := w.node.Reception.Books
+	books := w.node.Certification
 	must(t, books.GoOn(t.Context(), p.Accounts["xa"], certify.GoOn{Series: books.Current(certbook.Copies), Last: 124}))
 	return w
 }
@@ -108,7 +108,7 @@ func (w *copyWard) keeps(want int) {
 
 // codes are the two that a slip has.
 func (w *copyWard) codes(number uint32) (dossier, secret string) {
-	books := w.node.Reception.Books
+	books := w.node.Certification
 	e, errEntry := books.Entry(w.t.Context(), w.Accounts["xa"],
 		certbook.Ref{Series: books.Current(certbook.Copies), Number: number})
 	c, err := books.ECopyOf(e)
@@ -346,7 +346,7 @@ func TestAnElectronicCopyThatIsHalfSignedLeavesNoFile(t *testing.T) {
 	w := newCopyWard(t)
 	w.asks("Thẻ căn cước").enter()
 	w.scans("Can cuoc")
-	program, books := w.program("id-vinh", signer.Office), w.node.Reception.Books
+	program, books := w.program("id-vinh", signer.Office), w.node.Certification
 	w.node.Signing.Connect(interrupted{program, func() error { return signer.ErrUnavailable }})
 	w.signsAll(trial.PIN).says("không trả lời", "Thẻ căn cước")
 	w.keeps(1)

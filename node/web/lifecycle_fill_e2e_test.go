@@ -22,7 +22,6 @@ import (
 	"motcua/node/internal/reading/ocr/ocrtest"
 	"motcua/node/internal/records/archive"
 	"motcua/node/internal/records/disposal"
-	"motcua/node/internal/records/exposure"
 	"motcua/node/national"
 	"motcua/node/office/officetest"
 	"motcua/node/signer/trial"
@@ -87,7 +86,7 @@ func (w *fullProvince) setUp() {
 	head := w.Accounts["xa"]
 	must(w.t, w.node.Till.SetIssuerAs(ctx, "test", officetest.Issuer(), new(uint32(40))))
 	must(w.t, w.node.Till.SetFeeAccount(ctx, head, vietqr.Account{Bank: "970436", Number: "0123456789", Holder: "UBND"}))
-	books := w.node.Reception.Books
+	books := w.node.Certification
 	for _, book := range certbook.Books() {
 		must(w.t, books.GoOn(ctx, head, certify.GoOn{Series: books.Current(book), Last: 124}))
 	}
@@ -386,7 +385,7 @@ func (w *fullProvince) answerForData() {
 	w.expect("behalf/records", ownData("sau"), "có Cán bộ vinh xác nhận")
 	w.expect("personal/visits", ownData("sau"), "Cán bộ xa")
 	query := breach.Query{Account: "vinh", From: "2026-11-25", To: "2026-11-25", By: "Thanh tra"}
-	_, err := exposure.Assess(w.t.Context(), w.node.Office, query)
+	_, err := w.node.Exposure.Assess(w.t.Context(), query)
 	must(w.t, err)
 	_, err = w.node.Links.Adopt(w.t.Context(), w.Accounts["xa"], w.Accounts["hai"])
 	must(w.t, err)

@@ -178,7 +178,7 @@ func (w *fullProvince) approveDestruction() {
 // endedDossiers leaves out that of the struck copy: its fee is still to be refunded, which holds it.
 func (w *fullProvince) endedDossiers() *mention.Set {
 	ref := certbook.Ref{Series: certbook.Series{Year: 2026, Book: certbook.Copies}, Number: 126}
-	struck := officetest.MustOf(w.node.Reception.Books.Entry(w.t.Context(), w.Accounts["vinh"], ref))
+	struck := officetest.MustOf(w.node.Certification.Entry(w.t.Context(), w.Accounts["vinh"], ref))
 	var ended mention.Set
 	must(w.t, w.node.Store.View(func(tx *store.Tx) error {
 		rows, _, err := tx.Rows().Newest("", 100)

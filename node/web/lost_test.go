@@ -29,7 +29,7 @@ func TestLostWorkIsEnteredUnderItsOwnNumbers(t *testing.T) {
 		b.get("/vi/desk")
 	}
 	must(t, n.Store.Update(ctx, func(tx *store.Tx) error { return regain.MarkRestored(tx, p.clock()) }))
-	books := n.Reception.Books
+	books := n.Certification
 	copies := books.Current(certbook.Copies)
 	must(t, books.GoOn(ctx, p.Accounts["lan"], certify.GoOn{Series: copies, Last: 2}))
 

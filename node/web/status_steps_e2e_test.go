@@ -126,7 +126,7 @@ func (m *phaseMatrix) setUpOffices() {
 	n.Notifier.Carrier = m.notices
 	n.makeReceipts()
 	n.officer(m.t, "vinh")
-	books := n.Reception.Books
+	books := n.Certification
 	must(m.t, books.GoOn(m.t.Context(), m.Accounts["xa"], certify.GoOn{Series: books.Current(certbook.Copies)}))
 }
 

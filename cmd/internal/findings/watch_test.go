@@ -18,10 +18,10 @@ import (
 	"motcua/cmd/doctor"
 	"motcua/cmd/internal/approval"
 	"motcua/cmd/internal/host"
-	"motcua/crypto/testdata/testenv"
 	"motcua/directory"
 	"motcua/node/notice"
 	"motcua/node/notice/mailbox"
+	"motcua/replication/testrun"
 )
 
 // story is a host whose mail goes to a folder. Neither an office nor a directory answers.
@@ -216,7 +216,7 @@ func TestJSONKeepsTheReleasedNameOfACheck(t *testing.T) {
 func TestAServiceLearnsOfItsClockFromTheDoctor(t *testing.T) {
 	t.Setenv("INVOCATION_ID", "1")
 	s := newStory(t)
-	s.server.Dir = testenv.SocketDir(t)
+	s.server.Dir = testrun.SocketDir(t)
 	must(t, s.setAdrift(t.Context(), true))
 	must(t, s.save())
 

@@ -11,9 +11,9 @@ import (
 	"strings"
 	"testing"
 
-	"motcua/crypto/testdata/testenv"
 	"motcua/directory"
 	"motcua/node/server"
+	"motcua/replication/testrun"
 )
 
 func must[T any](v T, err error) T {
@@ -25,7 +25,7 @@ func must[T any](v T, err error) T {
 
 // testHost has offices that do not run, on the ports from one that is free.
 func testHost(t *testing.T, addrs map[directory.OfficeCode]string) *Host {
-	dir := testenv.SocketDir(t)
+	dir := testrun.SocketDir(t)
 	h := must(Open(Config{Dir: dir, Listen: "127.0.0.1:19001"}))
 	t.Cleanup(func() { h.lock.Close() })
 	h.settings.Name = "here"

@@ -14,6 +14,7 @@ import (
 	"motcua/directory"
 	"motcua/directory/folder"
 	"motcua/directory/server"
+	"motcua/replication/storage/keyfile"
 )
 
 const usualKit = "motcua-kit"
@@ -82,7 +83,7 @@ func (m *machine) serverIdentity(ctx context.Context, name string) (*identity.Pr
 			return nil, err
 		}
 	}
-	return identity.Load(m.identityFile())
+	return keyfile.Load(m.identityFile())
 }
 
 // makeFolder makes a folder, and gives it and its files to the services' user.

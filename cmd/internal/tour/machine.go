@@ -16,12 +16,12 @@ import (
 	"motcua/cmd/child"
 	"motcua/cmd/internal/nodepages"
 	"motcua/cmd/province"
-	"motcua/crypto/identity"
 	dirserver "motcua/directory/server"
 	"motcua/node/openid"
 	"motcua/node/server"
 	"motcua/node/web"
 	"motcua/replication/link"
+	"motcua/replication/storage/keyfile"
 )
 
 // daemon is a directory server or a node.
@@ -186,7 +186,7 @@ func (t *Tour) serverMachine(s province.ServerPlan, dir, genesisFile string) pro
 		if cfg.Genesis, _, err = dirserver.ReadWelcome(genesis); err != nil {
 			return nil, err
 		}
-		if cfg.Identity, err = identity.Load(filepath.Join(dir, "identity.pem")); err != nil {
+		if cfg.Identity, err = keyfile.Load(filepath.Join(dir, "identity.pem")); err != nil {
 			return nil, err
 		}
 		if cfg.Conn, cfg.TCP, err = listen(s.Addr); err != nil {

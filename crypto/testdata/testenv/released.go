@@ -14,7 +14,7 @@ import (
 )
 
 // Released returns the path of a file that a release wrote. Each name begins with the release's commit.
-func Released(name string) string { return filepath.Join(top(), "cmd/testdata/released", name) }
+func Released(name string) string { return filepath.Join(Top(), "cmd/testdata/released", name) }
 
 // Unpack unpacks a released archive into dir: the named folders, or all of it.
 func Unpack(t testing.TB, archive, dir string, folders ...string) {

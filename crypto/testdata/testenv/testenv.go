@@ -9,16 +9,11 @@ package testenv
 
 import (
 	"cmp"
-	"errors"
-	"fmt"
 	"os"
 	"os/exec"
 	"path/filepath"
 	"sync"
 	"testing"
-	"time"
-
-	"motcua/crypto/disk"
 )
 
 // debian names the Debian package of each program whose package has another name.
@@ -60,7 +55,7 @@ func Root(t testing.TB) {
 // Installed returns the path of a file that .ci/tools puts into its cache, such as "bin/oapi-codegen".
 func Installed(t testing.TB, name string) string {
 	t.Helper()
-	path := filepath.Join(cmp.Or(os.Getenv("MOTCUA_CI_CACHE"), filepath.Join(top(), ".cache")), name)
+	path := filepath.Join(cmp.Or(os.Getenv("MOTCUA_CI_CACHE"), filepath.Join(Top(), ".cache")), name)
 	if _, err := os.Stat(path); err != nil {
 		t.Fatalf("this test needs %s: run .ci/tools (%v)", name, err)
 	}
@@ -94,41 +89,8 @@ func National(t testing.TB, name string) string {
 	return path
 }
 
-// Motcua returns the path of the built program. The gate names it in MOTCUA_PROGRAM. Otherwise the first test that
-// asks builds it into .cache, where the tests of other packages find it up to date.
-func Motcua(t testing.TB) string {
-	t.Helper()
-	if path := os.Getenv("MOTCUA_PROGRAM"); path != "" {
-		return path
-	}
-	path, err := build()
-	must(t, err)
-	return path
-}
-
-var build = sync.OnceValues(func() (string, error) {
-	dir := filepath.Join(top(), ".cache")
-	if err := os.MkdirAll(dir, 0o755); err != nil {
-		return "", err
-	}
-	lock, err := disk.Lock(dir)
-	for errors.Is(err, disk.ErrInUse) { // another package's test is building it
-		time.Sleep(time.Second)
-		lock, err = disk.Lock(dir)
-	}
-	if err != nil {
-		return "", err
-	}
-	defer lock.Close()
-	path := filepath.Join(dir, "motcua")
-	if out, err := exec.Command("sh", filepath.Join(top(), "deploy/build"), path).CombinedOutput(); err != nil {
-		return "", fmt.Errorf("build the program: %w\n%s", err, out)
-	}
-	return path, nil
-})
-
-// top returns the top folder of the repository. Tests run somewhere below it.
-var top = sync.OnceValue(func() string {
+// Top returns the top folder of the repository. Tests run somewhere below it.
+var Top = sync.OnceValue(func() string {
 	dir, _ := os.Getwd() // without it the search ends at once
 	for ; dir != filepath.Dir(dir); dir = filepath.Dir(dir) {
 		if _, err := os.Stat(filepath.Join(dir, "crypto/testdata/testenv")); err == nil {

@@ -1,5 +1,5 @@
 // Package feature has the files that the features keep beside their code. Each folder below is one feature: its
-// handlers, templates, words, styles, scripts and samples.
+// handlers, templates, styles, scripts and samples. Its words are in package text.
 //
 // A feature has a function Mount, which gives routes and menu entries to a [motcua/node/internal/site.Host], and fills
 // the slots of the features before it. Package web lists them in order. A feature imports only earlier ones.
@@ -7,7 +7,6 @@
 //
 // Its files are found by their names, so nothing is registered:
 //
-//   - words.txt, and words-NAME.txt where a feature has several jobs: see package text;
 //   - NAME.html: the template of a page; _NAME.html: parts of templates. See package ui;
 //   - portal-NAME.css: styles for portal and desk; front-NAME.css and desk-NAME.css: for one of them alone;
 //   - NAME.js: a script, which [motcua/node/internal/ui.ScriptNamed] finds.
@@ -19,5 +18,5 @@ import "embed"
 
 // Files has those files, by FEATURE/NAME.
 //
-//go:embed */words*.txt */*.html */*.css */*.js
+//go:embed */*.html */*.css */*.js
 var Files embed.FS

@@ -14,7 +14,6 @@ import (
 	"motcua/node/internal/casework/homeward"
 	"motcua/node/internal/casework/mailroom"
 	"motcua/node/internal/casework/subjects"
-	"motcua/node/internal/casework/urge"
 	"motcua/node/internal/catalogue/booking"
 	"motcua/node/internal/catalogue/localmemory"
 	"motcua/node/internal/catalogue/meanings"
@@ -24,7 +23,6 @@ import (
 	"motcua/node/internal/records/behalf"
 	"motcua/node/internal/records/exposure"
 	"motcua/node/internal/records/longread"
-	"motcua/node/internal/records/money"
 	"motcua/node/internal/records/signinlog"
 	"motcua/node/internal/records/signout"
 	"motcua/node/internal/recovery/settingscopy"
@@ -94,7 +92,7 @@ func Declare(o *office.Office, ocr textlayer.Finder) *Services {
 		mailroom.Module(),
 		malware.Module(),
 		meanings.Module(),
-		money.Service{Office: o}.Module(),
+		o.Money.Module(),
 		s.Behalf.Module(),
 		s.Below.Module(),
 		s.Bookings.Module(),
@@ -106,7 +104,7 @@ func Declare(o *office.Office, ocr textlayer.Finder) *Services {
 		signout.Module(o),
 		sso.Module(),
 		upkeep.Module(),
-		urge.Service{Office: o}.Module(),
+		o.Urges.Module(),
 	} {
 		o.Declare(m)
 	}

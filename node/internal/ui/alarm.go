@@ -22,7 +22,7 @@ type Alarm struct {
 // DamageAlarms words the open damage.
 func DamageAlarms(l text.Lang, groups []damage.Group, now time.Time) (out []Alarm) {
 	for _, g := range groups {
-		if what, _ := l.Damage(g.Kind); g.State == damage.Open {
+		if what, _ := g.Kind.Words(l); g.State == damage.Open {
 			out = append(out, Alarm{
 				Text: l.T("data.alarm", what, l.Moment(g.Since, now)), Link: true,
 				Codes: g.Codes[:min(len(g.Codes), alarmCodes)], More: len(g.Codes) > alarmCodes,

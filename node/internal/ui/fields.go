@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"motcua/node/dossier"
+	"motcua/node/dossier/label"
 	"motcua/node/internal/casework/status"
 	"motcua/node/text"
 )
@@ -75,7 +76,7 @@ func MethodField(l text.Lang, method string) Field {
 
 // PhaseTag is the tag of a phase that is known without a dossier, such as that of a result on a shelf.
 func PhaseTag(l text.Lang, p status.Phase) Tag {
-	words := l.Summary(status.Summary{Phase: p})
+	words := label.Summary(l, status.Summary{Phase: p})
 	return Tag{words.Label, words.Tone}
 }
 

@@ -23,7 +23,7 @@ func (p *Province) Certifying() *Node {
 	n.SetUpReceipts()
 	Must(p.T, n.Store.Update(p.T.Context(), func(t *store.Tx) error { return t.Accounts().Put(officer) }))
 	for _, book := range certbook.Books() {
-		Must(p.T, n.Reception.Books.GoOn(p.T.Context(), officer, certify.GoOn{Series: n.Reception.Books.Current(book)}))
+		Must(p.T, n.Certification.GoOn(p.T.Context(), officer, certify.GoOn{Series: n.Certification.Current(book)}))
 	}
 	return n
 }
@@ -40,5 +40,5 @@ func (n *Node) CertifiesCopies(title string) certbook.Entry {
 		}},
 	}, "")
 	Must(t, err)
-	return MustOf(n.Reception.Books.CaseOf(s.Chain)).Entries[0]
+	return MustOf(n.Certification.CaseOf(s.Chain)).Entries[0]
 }

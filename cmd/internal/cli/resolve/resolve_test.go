@@ -15,8 +15,8 @@ import (
 
 	"motcua/cmd/admin"
 	"motcua/cmd/internal/cli"
-	"motcua/crypto/testdata/testenv"
 	"motcua/directory"
+	"motcua/replication/testrun"
 )
 
 func TestTheFolderThatIsLeftOut(t *testing.T) {
@@ -81,7 +81,7 @@ func serveOffices(t *testing.T) string {
 		}
 		all = append(all, o)
 	}
-	dir := testenv.SocketDir(t)
+	dir := testrun.SocketDir(t)
 	ctx, stop := context.WithCancel(context.Background())
 	wait, err := admin.Start(ctx, dir, http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {
 		json.NewEncoder(w).Encode(map[string]any{"offices": all})

@@ -12,7 +12,7 @@ import (
 	"testing"
 
 	"motcua/cmd/internal/tour"
-	"motcua/crypto/testdata/testenv"
+	"motcua/replication/testrun"
 )
 
 func must(t *testing.T, err error) {
@@ -114,7 +114,7 @@ func TestThePageSaysWhyTheStartHasFailed(t *testing.T) {
 	other, err := net.Listen("tcp", loopback(port))
 	must(t, err)
 	defer other.Close()
-	failing, d := openPage(t, tour.Options{Dir: testenv.SocketDir(t), Port: port})
+	failing, d := openPage(t, tour.Options{Dir: testrun.SocketDir(t), Port: port})
 
 	if err := failing.Start(t.Context()); err == nil {
 		failing.Close()

@@ -29,6 +29,7 @@ import (
 	"motcua/node/proposal"
 	"motcua/node/report"
 	"motcua/node/store"
+	"motcua/replication/testrun"
 )
 
 // The first day has a new year behind it.
@@ -119,7 +120,7 @@ func checkCaughtUp(t *testing.T, running *tour.Tour) {
 
 func checkTour(t *testing.T, o tour.Options) {
 	var progress terminal
-	o.Dir, o.Progress = testenv.SocketDir(t), &progress
+	o.Dir, o.Progress = testrun.SocketDir(t), &progress
 	running, page := openPage(t, o)
 	progress.check = func(line string) {
 		checkStarting(t, page, o.Dir, line)
@@ -280,7 +281,7 @@ func (s *stock) checkWork(t *testing.T) {
 		n.add("late at "+who, due.Before(s.now) && h.State.Outcome == 0)
 		n.add("due today", due.After(s.now) && directory.DateOf(due) == today && h.State.Outcome == 0)
 	}
-	pile, err := s.home.Reception.Books.Pile(s.home.Signatories[0].Account)
+	pile, err := s.home.Certification.Pile(s.home.Signatories[0].Account)
 	must(t, err)
 	n["certifications to sign"] = len(pile)
 	from, to := s.home.Today().AddDays(-tour.PastDays), s.home.Today()
@@ -308,7 +309,7 @@ func (s *stock) checkMoney(t *testing.T) {
 			continue
 		}
 		paid += int64(h.State.Bill.Received())
-		c, err := s.home.Reception.Books.CaseOf(h.State.Chain)
+		c, err := s.home.Certification.CaseOf(h.State.Chain)
 		must(t, err)
 		if len(c.Entries) > 0 {
 			certified += int64(h.State.Bill.Received())

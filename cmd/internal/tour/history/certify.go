@@ -119,10 +119,10 @@ func (s *story) deedForm() answers {
 
 // confirm has a signer confirm the story's papers.
 func (s *story) confirm(signer Officer) error {
-	pile, err := s.at.Reception.Books.Pile(signer.Account)
+	pile, err := s.at.Certification.Pile(signer.Account)
 	for _, e := range pile {
 		if e.Chain == s.root && err == nil {
-			_, err = s.at.Reception.Books.Confirm(s.ctx, signer.Account, only(e.Ref))
+			_, err = s.at.Certification.Confirm(s.ctx, signer.Account, only(e.Ref))
 		}
 	}
 	return err

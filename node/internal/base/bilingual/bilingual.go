@@ -3,7 +3,6 @@ package bilingual
 
 import (
 	"motcua/directory"
-	"motcua/node/dossier"
 	"motcua/node/text"
 )
 
@@ -15,9 +14,4 @@ func Text(key string, args ...any) directory.Text {
 // From is what a function says in each language.
 func From(words func(text.Lang) string) directory.Text {
 	return directory.Text{VI: words(text.VI), EN: words(text.EN)}
-}
-
-// Refusal is a rule with the message of a key.
-func Refusal(code dossier.RuleCode, key string, args ...any) *dossier.Rule {
-	return &dossier.Rule{Code: code, Message: Text(key, args...)}
 }

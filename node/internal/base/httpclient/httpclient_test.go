@@ -18,7 +18,7 @@ import (
 	"testing/synctest"
 	"time"
 
-	"motcua/crypto/testdata/testenv"
+	"motcua/replication/testrun"
 )
 
 // newServer makes a server on loopback that is not started yet. It answers "hello", and sends /moved on to /.
@@ -109,7 +109,7 @@ func TestRoots(t *testing.T) {
 }
 
 func TestSocket(t *testing.T) {
-	s, path := newServer(t), filepath.Join(testenv.SocketDir(t), "s")
+	s, path := newServer(t), filepath.Join(testrun.SocketDir(t), "s")
 	s.Listener.Close()
 	l, err := net.Listen("unix", path)
 	if err != nil {

@@ -7,7 +7,7 @@ import (
 	"motcua/crypto/digest"
 	"motcua/node/content"
 	"motcua/node/dossier"
-	"motcua/node/internal/base/bilingual"
+	"motcua/node/dossier/label"
 	"motcua/node/ledger"
 	"motcua/node/peer"
 	"motcua/node/premises"
@@ -34,7 +34,7 @@ func (s *Service) CheckUnanswered(ctx context.Context, root dossier.State) error
 	} else if !waits {
 		return nil
 	}
-	return bilingual.Refusal(dossier.RuleInTime, key)
+	return label.Refusal(dossier.RuleInTime, key)
 }
 
 // serveReply tells whether a reply about a dossier is on its way from here.

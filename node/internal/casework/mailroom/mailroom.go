@@ -17,7 +17,7 @@ import (
 	"motcua/node/act"
 	"motcua/node/delivery"
 	"motcua/node/dossier"
-	"motcua/node/internal/base/bilingual"
+	"motcua/node/dossier/label"
 	"motcua/node/internal/base/formtoken"
 	"motcua/node/internal/casework/party"
 	"motcua/node/internal/records/lifecycle"
@@ -194,7 +194,7 @@ func (s Service) ConfirmArrival(ctx context.Context, a directory.Account, chain 
 }
 
 func refusal(key string) *dossier.Rule {
-	return bilingual.Refusal(delivery.RuleDelivery, key)
+	return label.Refusal(delivery.RuleDelivery, key)
 }
 
 // Dispatch returns a result of [ledger.ToPost] by post. It refuses one without an address, or whose fee is owed.

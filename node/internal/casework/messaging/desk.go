@@ -11,7 +11,7 @@ import (
 	"motcua/directory"
 	"motcua/node/act"
 	"motcua/node/dossier"
-	"motcua/node/internal/base/bilingual"
+	"motcua/node/dossier/label"
 	"motcua/node/internal/base/sorting"
 	"motcua/node/ledger"
 	"motcua/node/premises"
@@ -40,11 +40,11 @@ func (s *Service) ForDesk(a directory.Account, v view.Dossier) (Thread, error) {
 	})
 	switch {
 	case !answers:
-		t.Closed = bilingual.Refusal(RuleClosed, "messages.not_ours")
+		t.Closed = label.Refusal(RuleClosed, "messages.not_ours")
 	case !dossier.MayWrite(s.actOf(a, v.Procedure)):
-		t.Closed = bilingual.Refusal(dossier.RuleRole, "messages.role")
+		t.Closed = label.Refusal(dossier.RuleRole, "messages.role")
 	case v.Applicant.Account == "" && t.Unanswered() == 0:
-		t.Closed = bilingual.Refusal(RuleClosed, "messages.no_account")
+		t.Closed = label.Refusal(RuleClosed, "messages.no_account")
 	default:
 		t.Closed = t.closedTo(act.MessageSent, s.Now())
 	}

@@ -10,7 +10,7 @@ import (
 	"motcua/node/act"
 	"motcua/node/content"
 	"motcua/node/dossier"
-	"motcua/node/internal/base/bilingual"
+	"motcua/node/dossier/label"
 	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/casework/slip"
 	"motcua/node/internal/records/custody"
@@ -138,7 +138,7 @@ func (s *Service) ForApplicant(c premises.Citizen, v view.Dossier) (Thread, erro
 	t.sent = slices.DeleteFunc(t.sent, func(o outgoing) bool { return o.Message.At < replaced })
 
 	if t.Closed = t.closedTo(act.MessageReceived, s.Now()); c.May(directory.MaySend) != nil {
-		t.Closed = bilingual.Refusal("mandate", "messages.mandate")
+		t.Closed = label.Refusal("mandate", "messages.mandate")
 	}
 	return t, err
 }

@@ -14,7 +14,7 @@ import (
 	"motcua/node/act"
 	"motcua/node/blob"
 	"motcua/node/dossier"
-	"motcua/node/internal/base/bilingual"
+	"motcua/node/dossier/label"
 	"motcua/node/internal/base/cache"
 	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/casework/vouched"
@@ -126,7 +126,7 @@ func (s *Service) write(ctx context.Context, t Thread, m dossier.Message, d Draf
 	}
 	if m.Kind == act.MessageReceived {
 		if m.Proof, err = s.Guard.ProveDeed(ctx, deedOf(m), string(t.Root.Code)); err != nil {
-			return bilingual.Refusal(RuleClosed, "local.refused")
+			return label.Refusal(RuleClosed, "local.refused")
 		}
 	}
 	if m.Files, err = s.seal(ctx, d.Files); err != nil {
@@ -160,7 +160,7 @@ func (s *Service) seal(ctx context.Context, next func() (*blob.Upload, error)) (
 			return out, err
 		}
 		if len(out) == MaxFiles {
-			return nil, bilingual.Refusal(RuleFiles, "messages.file_bounds", MaxFiles, MaxFile>>20)
+			return nil, label.Refusal(RuleFiles, "messages.file_bounds", MaxFiles, MaxFile>>20)
 		}
 		f, err := s.Blobs.PutPaper(ctx, u.Body, MaxFile)
 		if err != nil {
@@ -243,7 +243,7 @@ func (s *Service) record(
 // declines is why the root takes a message neither now nor later; nil if it may.
 func (s *Service) declines(root dossier.State, m dossier.Message) *dossier.Rule {
 	if root.Ended() && (!root.Holds(string(s.Code)) || s.HasClosed()) { // nobody writes on this chain any more
-		return bilingual.Refusal(RuleClosed, "messages.archived")
+		return label.Refusal(RuleClosed, "messages.archived")
 	}
 	t := Thread{recorded: sheet.Messages(root)}
 	if root.Ended() {
@@ -303,8 +303,8 @@ func (s *Service) unreadableAt(ctx context.Context, offices ...string) *dossier.
 	}
 	name := s.Ref(offices[i], s.Today()).Name
 	return &dossier.Rule{Code: RuleUpgrade, Message: directory.Text{
-		VI: bilingual.Refusal(RuleUpgrade, "messages.older", name.In("vi")).Message.VI,
-		EN: bilingual.Refusal(RuleUpgrade, "messages.older", name.In("en")).Message.EN,
+		VI: label.Refusal(RuleUpgrade, "messages.older", name.In("vi")).Message.VI,
+		EN: label.Refusal(RuleUpgrade, "messages.older", name.In("en")).Message.EN,
 	}}
 }
 

@@ -9,7 +9,7 @@ import (
 	"motcua/directory"
 	"motcua/node/act"
 	"motcua/node/dossier"
-	"motcua/node/internal/base/bilingual"
+	"motcua/node/dossier/label"
 	"motcua/node/sheet"
 )
 
@@ -144,9 +144,9 @@ func (t Thread) closedTo(k act.Kind, at time.Time) *dossier.Rule {
 	case k != act.MessageReceived && t.Unanswered() > 0: // a question can always be answered
 		return nil
 	case !t.Until.IsZero() && at.After(t.Until):
-		return bilingual.Refusal(RuleClosed, "messages.over", int(AfterEnd.Hours()/24))
+		return label.Refusal(RuleClosed, "messages.over", int(AfterEnd.Hours()/24))
 	case written >= MaxMessages:
-		return bilingual.Refusal(RuleMany, "messages.too_many", MaxMessages)
+		return label.Refusal(RuleMany, "messages.too_many", MaxMessages)
 	}
 	return nil
 }
@@ -167,15 +167,15 @@ func (t Thread) against(m dossier.Message) *dossier.Rule {
 	large := slices.ContainsFunc(m.Files, func(f dossier.Attachment) bool { return f.Size > MaxFile })
 	switch length := utf8.RuneCountInString(m.Text); {
 	case length == 0 && m.Kind != act.MessageSettled:
-		return bilingual.Refusal(RuleText, "messages.empty")
+		return label.Refusal(RuleText, "messages.empty")
 	case length > MaxText:
-		return bilingual.Refusal(RuleText, "messages.too_long", length, MaxText)
+		return label.Refusal(RuleText, "messages.too_long", length, MaxText)
 	case len(m.Files) > MaxFiles || large:
-		return bilingual.Refusal(RuleFiles, "messages.file_bounds", MaxFiles, MaxFile>>20)
+		return label.Refusal(RuleFiles, "messages.file_bounds", MaxFiles, MaxFile>>20)
 	case files > MaxAllFiles:
-		return bilingual.Refusal(RuleFiles, "messages.files_used", MaxAllFiles)
+		return label.Refusal(RuleFiles, "messages.files_used", MaxAllFiles)
 	case m.Kind == act.MessageReceived && recent >= MaxHourly:
-		return bilingual.Refusal(RuleRate, "messages.too_fast", MaxHourly)
+		return label.Refusal(RuleRate, "messages.too_fast", MaxHourly)
 	}
 	return t.closedTo(m.Kind, at)
 }

@@ -15,7 +15,7 @@ import (
 	"motcua/node/act"
 	"motcua/node/content"
 	"motcua/node/dossier"
-	"motcua/node/internal/base/bilingual"
+	"motcua/node/dossier/label"
 	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/casework/slip"
 	"motcua/node/internal/records/quota"
@@ -125,7 +125,7 @@ func (s *Service) take(
 	h, err := s.load(m)
 	switch {
 	case directory.CodeOf(err) == directory.NotFound && !patient:
-		return c, bilingual.Refusal(RuleClosed, "messages.no_dossier")
+		return c, label.Refusal(RuleClosed, "messages.no_dossier")
 	case err != nil:
 		return c, fmt.Errorf("take message: its dossier may be on its way here: %v", err) // no rule declines it
 	case from != m.Office && !ledger.Wrote(h.Chain, from) || h.State.IsChild || m.Code != h.State.Submission.Code:
@@ -171,7 +171,7 @@ func (s *Service) passOn(
 func (s *Service) inTurn(root dossier.State, id, after digest.Digest, patient bool) error {
 	return s.Store.View(func(t *store.Tx) error {
 		if _, was, err := declined.Get(t, id.String()); err != nil || was {
-			return cmp.Or(err, error(bilingual.Refusal(RuleClosed, "messages.declined_before")))
+			return cmp.Or(err, error(label.Refusal(RuleClosed, "messages.declined_before")))
 		}
 		_, skipped, err := declined.Get(t, after.String())
 		if err == nil && patient && !after.IsZero() && !skipped && !root.HasMessage(after) {
@@ -183,7 +183,7 @@ func (s *Service) inTurn(root dossier.State, id, after digest.Digest, patient bo
 
 // checkWriter declines a message of somebody else than the applicant, or of an office that has no part.
 func (s *Service) checkWriter(ctx context.Context, h ledger.Held, m dossier.Message) error {
-	stranger := bilingual.Refusal(RuleClosed, "messages.stranger")
+	stranger := label.Refusal(RuleClosed, "messages.stranger")
 	if m.Kind != act.MessageReceived {
 		speaksFor := func(office string) bool { return s.Routes.MayHold(m.Office, office, h.State.Code) }
 		asked := func(c dossier.Child) bool { return !c.Consults() && speaksFor(c.To) }
@@ -197,7 +197,7 @@ func (s *Service) checkWriter(ctx context.Context, h ledger.Held, m dossier.Mess
 		return cmp.Or(err, error(stranger))
 	}
 	if err := s.Guard.CheckDeed(ctx, deedOf(m), m.Proof, h); errors.Is(err, directory.ErrVoucher) {
-		return bilingual.Refusal(RuleClosed, "local.refused")
+		return label.Refusal(RuleClosed, "local.refused")
 	} else if err != nil {
 		return err
 	}

@@ -22,7 +22,7 @@ import (
 	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/node/dossier"
-	"motcua/node/internal/base/bilingual"
+	"motcua/node/dossier/label"
 	"motcua/node/internal/casework/serial"
 	"motcua/node/internal/records/lifecycle"
 	"motcua/node/ledger"
@@ -117,7 +117,7 @@ const RuleNumber dossier.RuleCode = "number"
 
 // Refusal is the rule [RuleNumber] in the words of a key.
 func Refusal(key string, args ...any) *dossier.Rule {
-	return bilingual.Refusal(RuleNumber, key, args...)
+	return label.Refusal(RuleNumber, key, args...)
 }
 
 // Number finds the next number for a document, or checks the one that was typed. It stores nothing. It fails while

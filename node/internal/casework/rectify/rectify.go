@@ -20,7 +20,7 @@ import (
 	"motcua/directory"
 	"motcua/node/act"
 	"motcua/node/dossier"
-	"motcua/node/internal/base/bilingual"
+	"motcua/node/dossier/label"
 	"motcua/node/internal/catalogue/terms"
 	"motcua/node/ledger"
 	"motcua/node/peer"
@@ -91,7 +91,7 @@ func (cs *Corrections) Correct(
 // closed forbids writing on a chain that has ended at an office that has closed: it goes to the successor as it is.
 func (cs *Corrections) closed(s dossier.State) *dossier.Rule {
 	if s.Ended() && cs.HasClosed() {
-		return bilingual.Refusal(dossier.RuleEnded, "rectify.closed")
+		return label.Refusal(dossier.RuleEnded, "rectify.closed")
 	}
 	return nil
 }
@@ -180,18 +180,18 @@ func checkPeople(was, now dossier.Details, today directory.Date) *dossier.Rule {
 	right := now.Authority
 	switch {
 	case now.Applicant.Name == "":
-		return bilingual.Refusal(RulePerson, "counter.no_name")
+		return label.Refusal(RulePerson, "counter.no_name")
 	case now.Filer.Name == "" && (right != dossier.Authority{} || now.Filer != dossier.Applicant{}):
-		return bilingual.Refusal(RulePerson, "rectify.no_filer")
+		return label.Refusal(RulePerson, "rectify.no_filer")
 	case now.Filer.Name != "" && right.Kind == 0:
-		return bilingual.Refusal(RulePerson, "rectify.no_ground")
+		return label.Refusal(RulePerson, "rectify.no_ground")
 	case right == was.Authority:
 	case right.Kind == dossier.Related && right.Relation == "":
-		return bilingual.Refusal(RulePerson, "counter.no_relation")
+		return label.Refusal(RulePerson, "counter.no_relation")
 	case right.Kind == dossier.Authorised && right.Number == "" && right.Date == "":
-		return bilingual.Refusal(RulePerson, "counter.no_authorisation")
+		return label.Refusal(RulePerson, "counter.no_authorisation")
 	case right.Date > today:
-		return bilingual.Refusal(RulePerson, "rectify.future")
+		return label.Refusal(RulePerson, "rectify.future")
 	}
 	return nil
 }
@@ -202,7 +202,7 @@ func checkPapers(p directory.Procedure, was, now []dossier.Handed) *dossier.Rule
 		same := func(o dossier.Handed) bool { return o.Requirement == h.Requirement }
 		listed := slices.ContainsFunc(p.Requirements, func(r directory.Requirement) bool { return r.ID == h.Requirement })
 		if h.Requirement != "" && !slices.Contains(was, h) && (!listed || slices.ContainsFunc(now[:i], same)) {
-			return bilingual.Refusal(RulePapers, "rectify.bad_paper")
+			return label.Refusal(RulePapers, "rectify.bad_paper")
 		}
 	}
 	return nil

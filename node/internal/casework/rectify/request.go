@@ -12,7 +12,7 @@ import (
 	"motcua/directory"
 	"motcua/node/content"
 	"motcua/node/dossier"
-	"motcua/node/internal/base/bilingual"
+	"motcua/node/dossier/label"
 	"motcua/node/internal/records/lifecycle"
 	"motcua/node/ledger"
 	"motcua/node/store"
@@ -67,7 +67,7 @@ func (cs *Corrections) request(ctx context.Context, b *ledger.Batch, by dossier.
 	r := Request{Root: b.Root.Chain, Child: b.State.Chain, At: by.At}
 	to := cs.Routes.AddresseeOf(b.Root, b.Root)
 	if cs.Asker.NeedsUpgrade(ctx, to) {
-		return bilingual.Refusal("upgrade", "older.asker")
+		return label.Refusal("upgrade", "older.asker")
 	}
 	var err error
 	if r.Correction, err = cs.judge(b.Root, in); err != nil {
@@ -77,7 +77,7 @@ func (cs *Corrections) request(ctx context.Context, b *ledger.Batch, by dossier.
 	r.Correction.From = dossier.Asker{ID: id, Office: string(cs.Code), Officer: by.Name}
 	b.Change.Also(func(t *store.Tx) error {
 		if last, err := Open(t, r.Child); err != nil || last.Waits() {
-			return cmp.Or(err, error(bilingual.Refusal(RuleWaits, "rectify.one_waits")))
+			return cmp.Or(err, error(label.Refusal(RuleWaits, "rectify.one_waits")))
 		}
 		return requests.Put(t, r.Child.String(), r)
 	})

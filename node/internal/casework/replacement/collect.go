@@ -8,7 +8,7 @@ import (
 	"motcua/directory"
 	"motcua/node/act"
 	"motcua/node/dossier"
-	"motcua/node/internal/base/bilingual"
+	"motcua/node/dossier/label"
 	"motcua/node/internal/casework/party"
 	"motcua/node/internal/casework/status"
 	"motcua/node/internal/casework/warned"
@@ -58,7 +58,7 @@ func (sv Service) HandOver(
 ) error {
 	return sv.settle(ctx, actor, directory.DeskOfficer, chain, token, func(s *Status, b *ledger.Batch) (string, error) {
 		if s.Waits == 0 || in.Seen != s.State.Length {
-			return "", bilingual.Refusal(dossier.RuleNothing, "replacement.changed")
+			return "", label.Refusal(dossier.RuleNothing, "replacement.changed")
 		}
 		who, err := in.collector(s.State.Submission)
 		if err != nil {

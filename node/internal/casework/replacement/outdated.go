@@ -8,7 +8,7 @@ import (
 	"motcua/directory"
 	"motcua/node/act"
 	"motcua/node/dossier"
-	"motcua/node/internal/base/bilingual"
+	"motcua/node/dossier/label"
 	"motcua/node/internal/casework/rectify"
 	"motcua/node/internal/casework/warning"
 	"motcua/node/ledger"
@@ -95,10 +95,10 @@ func (sv Service) Stands(
 ) error {
 	return sv.settle(ctx, actor, directory.Signatory, chain, token, func(s *Status, _ *ledger.Batch) (string, error) {
 		if len(s.Outdated) == 0 || seen != len(s.Root.Corrections) {
-			return "", bilingual.Refusal(dossier.RuleNothing, "replacement.changed")
+			return "", label.Refusal(dossier.RuleNothing, "replacement.changed")
 		}
 		if reason == "" || len(reason) > dossier.MaxNote {
-			return "", bilingual.Refusal(dossier.RuleReason, "replacement.need_reason")
+			return "", label.Refusal(dossier.RuleReason, "replacement.need_reason")
 		}
 		s.settled.Corrections = seen
 		return text.VI.T("replacement.noted_stands", reason), nil

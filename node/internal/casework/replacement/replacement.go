@@ -15,7 +15,7 @@ import (
 	"motcua/directory"
 	"motcua/node/act"
 	"motcua/node/dossier"
-	"motcua/node/internal/base/bilingual"
+	"motcua/node/dossier/label"
 	"motcua/node/ledger"
 	"motcua/node/people"
 	"motcua/node/premises"
@@ -151,7 +151,7 @@ func (sv Service) settle(
 			return "", err
 		}
 		if !sv.keeps(s.State) || sv.HasClosed() || !sv.Has(actor, role, s.Plan.Procedure) {
-			return "", bilingual.Refusal(dossier.RuleRole, "replacement.denied")
+			return "", label.Refusal(dossier.RuleRole, "replacement.denied")
 		}
 		b := &ledger.Batch{Held: s.Held}
 		note, err := decide(&s, b)

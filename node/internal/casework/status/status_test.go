@@ -8,6 +8,7 @@ import (
 	"motcua/crypto/wire"
 	"motcua/directory"
 	"motcua/node/dossier"
+	"motcua/node/dossier/label"
 	"motcua/node/internal/casework/status"
 	"motcua/node/text"
 )
@@ -58,7 +59,7 @@ func TestAPhaseOfALaterVersionHasNotEnded(t *testing.T) {
 	if later.Phase.Known() || later.Phase.Ended() {
 		t.Errorf("known = %t, ended = %t, want neither", later.Phase.Known(), later.Phase.Ended())
 	}
-	if got := text.EN.Summary(later).Label; got != "A newer state" {
+	if got := label.Summary(text.EN, later).Label; got != "A newer state" {
 		t.Errorf("label = %q", got)
 	}
 }

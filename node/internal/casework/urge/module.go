@@ -68,7 +68,7 @@ func join(t *store.Tx, _ digest.Digest, r Record) error {
 func (s Service) forgetOld(t *store.Tx) error {
 	all, err := records.List(t, "", math.MaxInt)
 	for _, r := range all {
-		if r.Until < s.Office.Today().AddDays(-keptDays) {
+		if r.Until < s.Today().AddDays(-keptDays) {
 			err = errors.Join(err, records.Delete(t, r.name()))
 		}
 	}

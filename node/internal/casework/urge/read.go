@@ -29,11 +29,11 @@ type Shown struct {
 // List returns the urges that stand here, and to a signatory those about dossiers below, the newest first.
 // With the code "" it lists those of all dossiers.
 func (s Service) List(a directory.Account, code string) (out []Shown, err error) {
-	all, err := lifecycle.List(s.Office.Store, records, code, math.MaxInt)
+	all, err := lifecycle.List(s.Store, records, code, math.MaxInt)
 	if err != nil || len(all) == 0 {
 		return nil, ledger.UnlessDamaged(err)
 	}
-	roster, err := s.Office.Team.Roster()
+	roster, err := s.Team.Roster()
 	if err != nil {
 		return nil, err
 	}
@@ -46,10 +46,10 @@ func (s Service) List(a directory.Account, code string) (out []Shown, err error)
 		case err != nil:
 			return nil, err
 		case code != "" && r.Code != code:
-		case x.Row != nil && s.Office.Rights.SeesRow(a, *x.Row):
+		case x.Row != nil && s.Rights.SeesRow(a, *x.Row):
 			x.ForReader = held && (mine(x.Row) || x.Row.Handling.Officer == a.ID || s.leads(roster, a, x.Row))
 			out = append(out, x)
-		case len(r.Places) == 0 && s.Office.IsHead(a):
+		case len(r.Places) == 0 && s.IsHead(a):
 			out = append(out, x)
 		}
 	}
@@ -59,7 +59,7 @@ func (s Service) List(a directory.Account, code string) (out []Shown, err error)
 // standing finds the row at which an urge still stands, and tells whether this office holds it.
 func (s Service) standing(r Record) (x Shown, held bool, err error) {
 	x.Urge = r.Urge
-	err = s.Office.Store.View(func(t *store.Tx) error {
+	err = s.Store.View(func(t *store.Tx) error {
 		for _, p := range r.Places {
 			if row, err := t.Rows().Get(p.Chain); err == nil && !held && stageOf(&row) == p.Stage {
 				x.Row, held = &row, !p.Passed
@@ -83,7 +83,7 @@ func (s Service) Officers(ctx context.Context, offices []string) []map[string]st
 	names := make([]map[string]string, len(offices))
 	var asking sync.WaitGroup
 	for i, code := range offices {
-		asking.Go(func() { names[i], _ = peer.Glance[map[string]string](ctx, &s.Office.Asker, code, officersTopic, "") })
+		asking.Go(func() { names[i], _ = peer.Glance[map[string]string](ctx, s.Asker, code, officersTopic, "") })
 	}
 	asking.Wait()
 	return names
@@ -91,18 +91,18 @@ func (s Service) Officers(ctx context.Context, offices []string) []map[string]st
 
 // serveOfficers names the holders of what this office has escalated.
 func (s Service) serveOfficers(_ context.Context, from, _ string) (map[string]string, error) {
-	if !s.isBeneath(string(s.Office.Code), from) {
+	if !s.isBeneath(string(s.Code), from) {
 		return nil, directory.Errorf("officers", directory.Denied, "only an office above may ask")
 	}
-	roster, err := s.Office.Team.Roster()
+	roster, err := s.Team.Roster()
 	if err != nil {
 		return nil, err
 	}
 
-	rows, err := s.Office.Ledger.InProgress()
+	rows, err := s.Ledger.InProgress()
 	names := map[string]string{}
 	for _, r := range rows {
-		if code := ledger.LineCode(*r); len(s.Office.Watch.Here(code)) > 0 {
+		if code := ledger.LineCode(*r); len(s.Watch.Here(code)) > 0 {
 			names[code] = cmp.Or(roster.Holder(r), &directory.Account{}).Name
 		}
 	}

@@ -20,9 +20,12 @@ import (
 	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/casework/incharge"
 	"motcua/node/ledger"
-	"motcua/node/office"
+	"motcua/node/peer"
+	"motcua/node/people"
+	"motcua/node/premises"
 	"motcua/node/store"
 	"motcua/node/team"
+	"motcua/node/watch"
 )
 
 const (
@@ -83,23 +86,34 @@ var ErrDenied = &dossier.Rule{Code: dossier.RuleRole, Message: directory.Text{
 }}
 
 // Service sends, takes and lists the urges of an office.
-type Service struct{ Office *office.Office }
+type Service struct {
+	*premises.Premises
+	Ledger *ledger.Ledger
+	Asker  *peer.Asker
+	Rights *people.Rights
+	Team   *team.Team
+	Watch  *watch.Watch
+	Post   interface {
+		Commit(context.Context, ledger.Change) (string, error)
+		Send(ctx context.Context, c *ledger.Change, to, topic string, body any, files ...dossier.Attachment) error
+	}
+}
 
 func (s Service) isBeneath(code, above string) bool {
-	find := s.Office.Directory.Office
-	return directory.Beneath(directory.OfficeCode(code), directory.OfficeCode(above), s.Office.Today(), find)
+	find := s.Directory.Office
+	return directory.Beneath(directory.OfficeCode(code), directory.OfficeCode(above), s.Today(), find)
 }
 
 // leads tells whether somebody is a signatory or head of division for a row.
 func (s Service) leads(ro *team.Roster, a directory.Account, r *store.Row) bool {
-	p, _ := s.Office.Catalogue.Procedure(r.Procedure, r.ProcVersion)
-	return s.Office.IsHead(a.In(p.Field)) || ro.Heads(a.ID, r)
+	p, _ := s.Catalogue.Procedure(r.Procedure, r.ProcVersion)
+	return s.IsHead(a.In(p.Field)) || ro.Heads(a.ID, r)
 }
 
 // Send urges the holder of a dossier. At is an office below that has a chain of it; this office's own need none.
 func (s Service) Send(ctx context.Context, actor directory.Account, at string, u Urge, token string) error {
-	u.Office, u.By, u.At = string(s.Office.Code), actor.Name, s.Office.Now().UnixMilli()
-	roster, err := s.Office.Team.Roster()
+	u.Office, u.By, u.At = string(s.Code), actor.Name, s.Now().UnixMilli()
+	roster, err := s.Team.Roster()
 	if err != nil {
 		return err
 	}
@@ -112,8 +126,8 @@ func (s Service) Send(ctx context.Context, actor directory.Account, at string, u
 	}
 
 	next := map[string]digest.Digest{}
-	if at != u.Office && s.Office.IsHead(actor) && s.isBeneath(at, u.Office) {
-		next[string(s.Office.Routes.StandsFor(directory.OfficeCode(at)))] = digest.Digest{}
+	if at != u.Office && s.IsHead(actor) && s.isBeneath(at, u.Office) {
+		next[string(s.Routes.StandsFor(directory.OfficeCode(at)))] = digest.Digest{}
 		delete(next, u.Office) // it is the successor
 	}
 	if len(rows) == 0 {
@@ -121,26 +135,26 @@ func (s Service) Send(ctx context.Context, actor directory.Account, at string, u
 	}
 
 	token = ledger.ActToken("urge", token)
-	_, err = s.Office.Ledger.OnlyOnce(token, func() (string, error) {
+	_, err = s.Ledger.OnlyOnce(token, func() (string, error) {
 		c, err := s.deliver(ctx, u.Office, u, rows, next)
 		if err != nil {
 			return "", err
 		}
 		c.Token, c.Answer = token, "done"
-		return s.Office.Post.Commit(ctx, c)
+		return s.Post.Commit(ctx, c)
 	})
 	return err
 }
 
 // fieldsOf lists the fields of work of a signatory. It is nil only if those are all.
 func (s Service) fieldsOf(a directory.Account) []string {
-	if s.Office.IsHead(a.In("")) {
+	if s.IsHead(a.In("")) {
 		return nil
 	}
 
 	fields := []string{"-"} // no field has this id
-	for _, f := range s.Office.Catalogue.Fields(s.Office.Today()) {
-		if s.Office.IsHead(a.In(f.ID)) {
+	for _, f := range s.Catalogue.Fields(s.Today()) {
+		if s.IsHead(a.In(f.ID)) {
 			fields = append(fields, f.ID)
 		}
 	}
@@ -149,11 +163,11 @@ func (s Service) fieldsOf(a directory.Account) []string {
 
 // heirOf is who has an office's part of a dossier today.
 func (s Service) heirOf(code string, root dossier.State) string {
-	return s.Office.Routes.HeirFor(code, root.Submission, cmp.Or(root.Submission.ForAnother(), root.Answers()))
+	return s.Routes.HeirFor(code, root.Submission, cmp.Or(root.Submission.ForAnother(), root.Answers()))
 }
 
 func (s Service) openRows(code string) ([]*store.Row, error) {
-	rows, err := s.Office.Ledger.InProgress()
+	rows, err := s.Ledger.InProgress()
 	return slices.DeleteFunc(rows, func(r *store.Row) bool { return ledger.LineCode(*r) != code }), err
 }
 
@@ -163,9 +177,9 @@ func (s Service) take(ctx context.Context, from string, u Urge) (c ledger.Change
 	}
 
 	var known bool
-	err = s.Office.Store.View(func(t *store.Tx) (err error) {
+	err = s.Store.View(func(t *store.Tx) (err error) {
 		_, known, err = records.Get(t, u.name())
-		if err == nil && !u.Part.IsZero() && s.Office.Now().Sub(time.UnixMilli(u.At)) < requestWait {
+		if err == nil && !u.Part.IsZero() && s.Now().Sub(time.UnixMilli(u.At)) < requestWait {
 			_, err = t.Rows().Get(u.Part) // an urge that has overtaken its request is sent again
 		}
 		return err
@@ -178,7 +192,7 @@ func (s Service) take(ctx context.Context, from string, u Urge) (c ledger.Change
 		return c, err // the work has moved on
 	}
 
-	p, _ := s.Office.Catalogue.Procedure(rows[0].Procedure, rows[0].ProcVersion)
+	p, _ := s.Catalogue.Procedure(rows[0].Procedure, rows[0].ProcVersion)
 	if len(u.Fields) > 0 && !slices.Contains(u.Fields, p.Field) {
 		return c, content.Refuse("the dossier is outside the leader's fields of work", nil)
 	}
@@ -203,13 +217,13 @@ func (s Service) deliver(
 
 		inCharge := root.Length > 0 && s.isBeneath(s.heirOf(incharge.Office(root), root), u.Office)
 		mayUrge := func(holder string) bool { return inCharge || s.isBeneath(holder, u.Office) }
-		if !mayUrge(string(s.Office.Code)) || from != u.Office && !s.hasPart(from, root) {
+		if !mayUrge(string(s.Code)) || from != u.Office && !s.hasPart(from, root) {
 			continue
 		}
 
 		pending := dossier.Pending(chain)
 		for _, child := range pending {
-			if to := s.heirOf(child.To, root); to != string(s.Office.Code) && mayUrge(to) {
+			if to := s.heirOf(child.To, root); to != string(s.Code) && mayUrge(to) {
 				next[to] = child.ID
 			}
 		}
@@ -222,7 +236,7 @@ func (s Service) deliver(
 
 	for _, to := range sorting.Keys(next) {
 		u.Part = next[to]
-		if err := s.Office.Post.Send(ctx, &c, to, topic, u); err != nil {
+		if err := s.Post.Send(ctx, &c, to, topic, u); err != nil {
 			return c, fmt.Errorf("urge %s at %s: %w", u.Code, to, err)
 		}
 	}
@@ -235,21 +249,21 @@ func (s Service) deliver(
 
 // statesOf reads the chain of a row, and its root. One that has not begun is zero.
 func (s Service) statesOf(r *store.Row) (chain, root dossier.State, _ error) {
-	begun, err := s.Office.Ledger.HasChain(r.Chain)
+	begun, err := s.Ledger.HasChain(r.Chain)
 	if begun {
-		_, chain, err = s.Office.Ledger.ChainHere(r.Chain)
+		_, chain, err = s.Ledger.ChainHere(r.Chain)
 	}
 	if err != nil || r.Kind != store.RowChild {
 		return chain, chain, err
 	}
-	_, root, err = s.Office.Ledger.ChainHere(r.Parent)
+	_, root, err = s.Ledger.ChainHere(r.Parent)
 	return chain, root, err
 }
 
 // hasPart tells whether an office writes a chain, or was asked by it or by a chain below it.
 func (s Service) hasPart(code string, chain dossier.State) bool {
 	return chain.Answers() == code || slices.ContainsFunc(chain.Children, func(c dossier.Child) bool {
-		_, below, err := s.Office.Ledger.ChainHere(c.ID)
-		return s.Office.Routes.SpeaksFor(code, c.To) || err == nil && s.hasPart(code, below)
+		_, below, err := s.Ledger.ChainHere(c.ID)
+		return s.Routes.SpeaksFor(code, c.To) || err == nil && s.hasPart(code, below)
 	})
 }

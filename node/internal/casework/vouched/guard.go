@@ -17,7 +17,6 @@ import (
 	"motcua/node/internal/base/cache"
 	"motcua/node/ledger"
 	"motcua/node/premises"
-	"motcua/node/session"
 	"motcua/node/store"
 )
 
@@ -51,8 +50,8 @@ type Guard struct {
 	*premises.Premises
 	Account func(context.Context, directory.AccountID) (directory.Account, error)
 	Agents  func(context.Context, premises.Citizen) []premises.Citizen // as whom a citizen may act
-	Ended   func(session.Session) bool
-	Opened  cache.LRU[string, time.Time] // when an office opened a draft, by office and draft
+	Ended   func(directory.Voucher) bool                               // whether its session has
+	Opened  cache.LRU[string, time.Time]                               // when an office opened a draft, by office and draft
 }
 
 // check returns directory.ErrVoucher unless a voucher, whose signature is good, opens a subject.

@@ -8,7 +8,6 @@ import (
 	"motcua/directory"
 	"motcua/directory/client"
 	"motcua/node/premises"
-	"motcua/node/session"
 )
 
 // ProveQuestion returns the proof for a question to an office, "" if the context has no voucher that holds there.
@@ -52,18 +51,13 @@ func (c caller) voucher() (directory.Voucher, error) {
 	return c.ShownVoucher(c.proof, c.audience(), c.Now())
 }
 
-func sessionOf(v directory.Voucher) session.Session {
-	return session.Session{Account: v.Account, Office: v.Office, Nonce: v.Nonce, Issued: v.Issued, Expires: v.Expires}
-}
-
-// Session returns the session for which another office asks.
-func Session(ctx context.Context) (session.Session, error) {
+// Shown returns the voucher of the session for which another office asks.
+func Shown(ctx context.Context) (directory.Voucher, error) {
 	c, ok := ctx.Value(callerKey{}).(caller)
 	if !ok {
-		return session.Session{}, directory.ErrVoucher
+		return directory.Voucher{}, directory.ErrVoucher
 	}
-	v, err := c.voucher()
-	return sessionOf(v), err
+	return c.voucher()
 }
 
 // Demand returns directory.ErrVoucher unless the office that asks may see a subject's records. A guest has no
@@ -84,7 +78,7 @@ func Demand(ctx context.Context, s Subject) error {
 	}
 
 	v, err := c.voucher()
-	if err != nil || c.Ended(sessionOf(v)) {
+	if err != nil || c.Ended(v) {
 		return directory.ErrVoucher
 	}
 	return c.check(Knowing(ctx, c.Premises, client.Known{Proof: c.proof, Audience: c.audience()}), v, s)

@@ -12,7 +12,7 @@ import (
 	"motcua/directory"
 	"motcua/node/act"
 	"motcua/node/dossier"
-	"motcua/node/internal/base/bilingual"
+	"motcua/node/dossier/label"
 	"motcua/node/internal/casework/warning"
 	"motcua/node/internal/records/lifecycle"
 	"motcua/node/ledger"
@@ -137,7 +137,7 @@ func WithDocument(ctx context.Context, list warning.List) (context.Context, erro
 const RuleArrived dossier.RuleCode = "warning_arrived"
 
 func arrival() error {
-	return bilingual.Refusal(RuleArrived, "warning.arrived")
+	return label.Refusal(RuleArrived, "warning.arrived")
 }
 
 // Arrived tells whether an error is the refusal by [RuleArrived].

@@ -4,7 +4,7 @@ import (
 	"context"
 
 	"motcua/node/dossier"
-	"motcua/node/internal/base/bilingual"
+	"motcua/node/dossier/label"
 	"motcua/node/ledger"
 )
 
@@ -21,5 +21,5 @@ func RequireStep(ctx context.Context, h ledger.Held) error {
 		return nil
 	}
 
-	return bilingual.Refusal(dossier.RuleKind, "fault.other_step")
+	return label.Refusal(dossier.RuleKind, "fault.other_step")
 }

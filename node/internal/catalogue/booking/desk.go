@@ -10,6 +10,7 @@ import (
 	"motcua/directory"
 	"motcua/node/hall"
 	"motcua/node/internal/base/atom"
+	"motcua/node/lobby"
 	"motcua/node/store"
 )
 
@@ -143,7 +144,7 @@ func (s *Service) arrive(ctx context.Context, code string) (Booking, error) {
 			return ErrNotToday
 		}
 
-		queue, err := t.Tickets(string(b.Day()))
+		queue, err := lobby.Tickets(t, string(b.Day()))
 		if err != nil {
 			return fmt.Errorf("read today's tickets: %w", err)
 		}
@@ -154,7 +155,7 @@ func (s *Service) arrive(ctx context.Context, code string) (Booking, error) {
 
 		// The ticket and the booking are stored in one commit, so a crash leaves both or neither.
 		b.Ticket = ticket.Name()
-		return t.PutTicket(string(b.Day()), ticket)
+		return lobby.PutTicket(t, string(b.Day()), ticket)
 	})
 }
 

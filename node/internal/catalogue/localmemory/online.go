@@ -5,7 +5,7 @@ import (
 	"fmt"
 
 	"motcua/node/dossier"
-	"motcua/node/internal/base/bilingual"
+	"motcua/node/dossier/label"
 	"motcua/node/internal/catalogue/local"
 	"motcua/node/peer"
 	"motcua/node/store"
@@ -58,7 +58,7 @@ func (m *Memory) WithTerms(s dossier.Submission) (dossier.Submission, error) {
 		return s, fmt.Errorf("read entered procedure %s: %w", s.Procedure, err)
 	}
 	if len(found) == 0 {
-		return s, bilingual.Refusal(dossier.RuleProcedure, "unentered.refusal")
+		return s, label.Refusal(dossier.RuleProcedure, "unentered.refusal")
 	}
 
 	s.Local = &found[0].Entry

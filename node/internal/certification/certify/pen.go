@@ -32,9 +32,11 @@ type Pen struct {
 	books   *Books
 	clerk   directory.Account
 	entries []certbook.Entry
-	// Close lets the next pen have its numbers. Numbers that were not committed are given again.
-	Close func()
+	unlock  func()
 }
+
+// Close lets the next pen have its numbers. Numbers that were not committed are given again.
+func (p *Pen) Close() { p.unlock() }
 
 // Pen waits until nobody else gives a number.
 func (b *Books) Pen(ctx context.Context, clerk directory.Account) (*Pen, error) {
@@ -45,7 +47,7 @@ func (b *Books) Pen(ctx context.Context, clerk directory.Account) (*Pen, error) 
 	if err != nil {
 		return nil, err
 	}
-	return &Pen{books: b, clerk: clerk, Close: unlock}, nil
+	return &Pen{books: b, clerk: clerk, unlock: unlock}, nil
 }
 
 // Check judges what a clerk has typed for a procedure, and fills in the signer and the warnings. A fault is a

@@ -52,7 +52,7 @@ func Mount(
 ) {
 	o := h.Office
 	p := &pages{
-		books: o.Reception.Books, desk: &o.Desk, till: &o.Till, downloads: h.Downloads, land: onLand, open: atCounter.Open,
+		books: o.Certification, desk: &o.Desk, till: &o.Till, downloads: h.Downloads, land: onLand, open: atCounter.Open,
 		receipts: &o.Receipts, scans: scans, kinds: &o.Whom.Kinds, pen: pen,
 	}
 	route := func(pattern string, serve site.DeskHandler) { h.Desk(pattern, p.witnessed(serve)) }

@@ -8,6 +8,7 @@ import (
 	"motcua/node/act"
 	"motcua/node/content"
 	"motcua/node/dossier"
+	"motcua/node/dossier/label"
 	"motcua/node/internal/casework/headline"
 	"motcua/node/internal/casework/status"
 	"motcua/node/internal/feature/printing"
@@ -125,7 +126,7 @@ func exchangeStep(c *site.Request, v view.Dossier, x sheet.Exchange) ui.Step {
 func exchangeLabel(c *site.Request, v view.Dossier, x sheet.Exchange) string {
 	switch verdict := x.Opinion.Verdict; {
 	case x.Duty && x.Closed != 0:
-		return c.Lang.Act(act.DutySettled)
+		return label.Act(c.Lang, act.DutySettled)
 	case x.Duty && verdict == dossier.Agrees:
 		return c.Lang.T("liaison.noticed")
 	case verdict != 0 && x.Lapsed:

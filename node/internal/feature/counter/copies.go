@@ -102,7 +102,7 @@ func (f *copiesForm) askWork() bool {
 	code := cmp.Or(f.Values.Get("procedure"), f.Call.Param("procedure"))
 	for _, p := range f.Call.Lookup.Procedures.Procedures(f.Call.Date()) {
 		asked := p.Code == code || code == "" && f.Posts
-		if dossier.AtOnce(p) && f.reception.OfficeFor(p) == f.Call.Here && (asked || !f.reception.Books.Keeps(p)) {
+		if dossier.AtOnce(p) && f.reception.OfficeFor(p) == f.Call.Here && (asked || !f.books.Keeps(p)) {
 			all = append(all, f.FeeOffer(p, till.Choice{}))
 		}
 	}

@@ -45,6 +45,7 @@ type counterPages struct {
 	offices   site.OfficeTables
 	province  counterWhom
 	reception *counter.Reception
+	books     *certify.Books
 	register  *persons.Register
 	till      *till.Till
 

@@ -35,7 +35,7 @@ func Mount(
 		brought: brought, confirmed: site.NewRepeats(), desk: &o.Desk,
 		holdings: &o.Holdings, links: &o.Links,
 		services: inSearch.Pages, replyDay: o.Acts.ReplyDay, lists: &o.Lists,
-		offices: h.Offices, reception: &o.Reception,
+		offices: h.Offices, reception: &o.Reception, books: o.Certification,
 		register: &o.Persons, roles: o.Roles, till: &o.Till, behalf: accounts.Behalf,
 		memory: &localmemory.Memory{Premises: o.Premises},
 		province: counterWhom{

@@ -111,7 +111,7 @@ func (f *visitForm) takePick() {
 func (f *visitForm) usual() []ui.Option {
 	var own, others []ui.Option
 	ix := f.services.Catalogue.At(f.Call.Date())
-	wording := f.reception.Books.Wording(f.Call.Date())
+	wording := f.books.Wording(f.Call.Date())
 	for _, p := range ix.Procedures { // the most used come first
 		if ix.Cards.Of(p).Rank == 0 {
 			break

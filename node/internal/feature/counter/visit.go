@@ -304,7 +304,7 @@ func (f *visitForm) askOutcome() {
 		outcomes = outcomes[:1]
 	}
 	if dossier.AtOnce(f.procedure) && f.visit.InCharge == f.Call.Here && f.visit.Intake.Channel == dossier.InPerson &&
-		(!f.reception.Books.Keeps(f.procedure) || f.Values.Get("outcome") == "serve") {
+		(!f.books.Keeps(f.procedure) || f.Values.Get("outcome") == "serve") {
 		outcomes = slices.Insert(outcomes, 1, "serve")
 	}
 	if f.Begin(""); f.wrong == nil && !slices.Contains(outcomes, "serve") {

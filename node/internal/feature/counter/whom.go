@@ -10,7 +10,7 @@ import (
 	"motcua/directory"
 	"motcua/node/counter"
 	"motcua/node/dossier"
-	"motcua/node/internal/base/bilingual"
+	"motcua/node/dossier/label"
 	mandatepages "motcua/node/internal/feature/mandate"
 	reusepages "motcua/node/internal/feature/reuse"
 	"motcua/node/internal/site"
@@ -174,7 +174,7 @@ func takeElsewhere(f *visitForm) error {
 	taken := f.province.finder.Take(f.Call.R.Context(), reuse.ClaimAtDesk(f.actor, f.subject.Applicant), picked)
 	if len(taken.Failed) > 0 {
 		const key = "reuse.counter_failed"
-		return bilingual.Refusal(counter.RulePapers, key)
+		return label.Refusal(counter.RulePapers, key)
 	}
 	f.visit.Papers, f.visit.Reused = append(f.visit.Papers, taken.Papers...), taken.Reused
 	return nil

@@ -12,6 +12,7 @@ import (
 	"motcua/node/act"
 	"motcua/node/delivery"
 	"motcua/node/dossier"
+	"motcua/node/dossier/label"
 	"motcua/node/ending"
 	"motcua/node/internal/casework/status"
 	"motcua/node/internal/catalogue/terms"
@@ -177,7 +178,7 @@ func addTask(c *site.Request, s portal.DraftSlot[portal.Tasks]) error {
 }
 
 // sayWay lets the state of a finished dossier name the same way as its SMS.
-func sayWay(c *site.Request, v view.Dossier, state *text.StateWords) {
+func sayWay(c *site.Request, v view.Dossier, state *label.StateWords) {
 	switch way := deliveryFormOf(v).now.At(string(v.Office.Code)); {
 	case v.Summary().Phase == status.OnItsWay && way.Method == dossier.ByPost:
 		state.Do = c.Lang.T("told.by_post")
@@ -261,7 +262,7 @@ func deliveryGroups(c *site.Request, v view.Dossier, change string) []ui.Group {
 func postedGroup(c *site.Request, in dossier.Collected, later []sheet.Event) ui.Group {
 	var rows []ui.Row
 	for _, e := range attempts(later) {
-		label := c.Lang.Act(e.Kind)
+		label := label.Act(c.Lang, e.Kind)
 		if isSentAgain(e) {
 			label = c.Lang.T("import.is.again")
 		}

@@ -9,6 +9,7 @@ import (
 	"motcua/directory"
 	"motcua/node/act"
 	"motcua/node/dossier"
+	"motcua/node/dossier/label"
 	"motcua/node/internal/casework/party"
 	"motcua/node/internal/casework/registry"
 	"motcua/node/internal/casework/slip"
@@ -52,7 +53,7 @@ func (r *returning) chooseOwn(chain digest.Digest) error {
 		out.Owed = payment.BillTag(r.Lang, *v.Bill).Label
 	}
 
-	if next := r.Lang.Continuation(summary); next != "" {
+	if next := label.Continuation(r.Lang, summary); next != "" {
 		out.Warnings = append(out.Warnings, next)
 	}
 
@@ -125,7 +126,7 @@ func (r *returning) askReturn(out *Handover, v view.Dossier, k act.Kind) {
 	if k == act.PartReturned {
 		out.Warnings = append(out.Warnings, r.Lang.T("delivery.part"))
 	} else if v.Outcome != 0 {
-		out.Rows = append(out.Rows, ui.Rows(r.Lang, "act.outcome", r.Lang.Outcome(v.Outcome))...)
+		out.Rows = append(out.Rows, ui.Rows(r.Lang, "act.outcome", label.Outcome(r.Lang, v.Outcome))...)
 	}
 	out.Rows = append(out.Rows, cameBackRows(r.Request, v)...)
 	out.Rows = append(out.Rows, entitledRow(r.Lang, r.entitled))

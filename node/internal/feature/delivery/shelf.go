@@ -11,6 +11,7 @@ import (
 	"motcua/directory"
 	"motcua/node/delivery"
 	"motcua/node/dossier"
+	"motcua/node/dossier/label"
 	"motcua/node/idcard"
 	"motcua/node/internal/casework/status"
 	"motcua/node/internal/feature/desk"
@@ -241,7 +242,7 @@ func unpaidField(l text.Lang, v url.Values) ui.Field {
 func shelfRows(c *site.Request, i delivery.Item) []ui.Row {
 	return []ui.Row{
 		{Label: c.Lang.T("label.root"), Value: rootOf(c, i)},
-		{Label: c.Lang.T("act.outcome"), Value: c.Lang.Outcome(i.Offer.Outcome)},
+		{Label: c.Lang.T("act.outcome"), Value: label.Outcome(c.Lang, i.Offer.Outcome)},
 		entitledRow(c.Lang, i.Offer.Entitled),
 		{Label: c.Lang.T("delivery.arrived"), Value: c.Lang.Time(premises.Millis(i.Arrived))},
 	}

@@ -50,7 +50,7 @@ func NewStoredData(l text.Lang, groups []damage.Group, read time.Time) StoredDat
 			tag = site.Tag(l, "data.replayed", text.Wait)
 		}
 
-		what, remedy := l.Damage(g.Kind)
+		what, remedy := g.Kind.Words(l)
 		card := DamageCard{Group: g, What: what, Remedy: remedy, Tag: tag}
 		for _, record := range g.Records {
 			card.Names = append(card.Names, record.In(string(l)))
@@ -62,7 +62,7 @@ func NewStoredData(l text.Lang, groups []damage.Group, read time.Time) StoredDat
 
 // SettleDamage asks the admin what the office has done about a group of damages.
 func SettleDamage(l text.Lang, g damage.Group, code, reason string) ui.Ask {
-	what, _ := l.Damage(g.Kind)
+	what, _ := g.Kind.Words(l)
 	p := ui.Ask{
 		Heading: l.T("data.settle"), Text: what, Warning: l.T("data.settle_how"), Button: l.T("data.settle"),
 		Back: "/" + string(l) + "/desk/data",

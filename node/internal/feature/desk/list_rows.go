@@ -8,6 +8,7 @@ import (
 
 	"motcua/directory"
 	"motcua/directory/catalogue/sheet"
+	"motcua/node/dossier/label"
 	"motcua/node/internal/casework/party"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
@@ -35,7 +36,7 @@ func caseRows(c *site.Request, ls []view.Line) (out []Case) {
 }
 
 func caseRow(c *site.Request, l view.Line) Case {
-	left, label := timeOf(c, l), present.StatusTag(c, l.Summary).Label
+	left, caption := timeOf(c, l), present.StatusTag(c, l.Summary).Label
 	k := Case{
 		Code: l.Code, URL: c.Base() + rowPath(l.Row), Applicant: l.Applicant, Procedure: c.In(l.Procedure),
 		Tag: stateOf(c, l), Due: l.Due, Late: l.Overdue, Left: left.Label, Tone: left.Tone,
@@ -43,9 +44,9 @@ func caseRow(c *site.Request, l view.Line) Case {
 		About: cmp.Or(party.OfRow(l.Row).String(), l.Applicant),
 	}
 
-	k.Step = cmp.Or(c.Lang.Continuation(l.Summary), c.In(stepOf(l)))
-	if k.Tag.Label != label {
-		k.Step = text.Address(label, k.Step)
+	k.Step = cmp.Or(label.Continuation(c.Lang, l.Summary), c.In(stepOf(l)))
+	if k.Tag.Label != caption {
+		k.Step = text.Address(caption, k.Step)
 	}
 	k.Reply = l.Summary.Phase.Asked() && !l.Due.IsZero()
 

@@ -27,7 +27,7 @@ type detailsPages struct {
 }
 
 func mountDetails(h *site.Host, fees *payment.Feature) *detailsPages {
-	p := &detailsPages{keys: &h.Office.Signing, books: h.Office.Reception.Books, receipts: fees.Issuer}
+	p := &detailsPages{keys: &h.Office.Signing, books: h.Office.Certification, receipts: fees.Issuer}
 	h.Desk("GET POST "+detailsPath, site.Reauthenticated(p.edit))
 	h.Menu.Add(site.Entry{
 		Group: site.MenuOffice, Rank: 6, Label: "golive.details", Path: detailsPath, Icon: "printer",

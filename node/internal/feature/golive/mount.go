@@ -24,7 +24,7 @@ func Mount(h *site.Host, fees *payment.Feature) {
 	o := h.Office
 	p := &checklistPages{
 		details: mountDetails(h, fees), edition: h.Edition,
-		offices: h.Offices, rights: &o.Rights, staff: &o.Staff, books: o.Reception.Books, outgoing: o.Results.Outgoing,
+		offices: h.Offices, rights: &o.Rights, staff: &o.Staff, books: o.Certification, outgoing: o.Results.Outgoing,
 		keys: &o.Signing, store: o.Store, openFees: fees.OpenFees, inCharge: o.Drafts.InCharge, finder: h.Finder,
 		auditor: &o.Auditor, reporter: &o.Reporter, press: &o.Press, till: &o.Till,
 	}

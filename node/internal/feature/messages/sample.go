@@ -1,6 +1,7 @@
 package messages
 
 import (
+	"motcua/node/dossier/label"
 	"motcua/node/internal/casework/messaging"
 	"motcua/node/internal/feature/desk"
 	"motcua/node/internal/feature/portal"
@@ -63,7 +64,7 @@ func samplePortal(s *sampler.Sampler) {
 	last.Messages, last.Earlier = last.Messages[3:], sampler.Link(s, "messages.earlier", 6)
 	s.Add("messages-on-dossier", sampleName, portal.Dossier{
 		Thread: last, Write: "/x", Code: p.Code, Procedure: p.About, Accepted: true,
-		Standing: l.State("processing"), Root: sampleThread(s, false).Messages[1].Where, Fresh: true, AsOf: s.Now,
+		Standing: label.State(l, "processing"), Root: sampleThread(s, false).Messages[1].Where, Fresh: true, AsOf: s.Now,
 	})
 }
 

@@ -11,11 +11,11 @@ import (
 	"motcua/directory"
 	"motcua/directory/catalogue"
 	"motcua/directory/catalogue/sheet"
+	"motcua/directory/input"
 	"motcua/node/bridge"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
 	"motcua/node/movein"
-	"motcua/node/national"
 	"motcua/node/text"
 )
 
@@ -84,7 +84,7 @@ func systemFields(l text.Lang, known []string, v url.Values) []ui.Field {
 }
 
 func typedSystem(l text.Lang, v url.Values) (string, []ui.Problem) {
-	system := national.Short(cmp.Or(site.Typed(v, "other"), v.Get("system")))
+	system := input.Short(cmp.Or(site.Typed(v, "other"), v.Get("system")))
 	return system, site.FaultIf(system == "", "other", l.T("listed.need_system"))
 }
 

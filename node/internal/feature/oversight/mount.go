@@ -7,7 +7,6 @@ package oversight
 import (
 	"motcua/directory"
 	"motcua/node/figures"
-	"motcua/node/internal/casework/urge"
 	"motcua/node/internal/feature/desk"
 	"motcua/node/internal/feature/national"
 	"motcua/node/internal/feature/portal"
@@ -32,7 +31,7 @@ type FiguresSlot struct {
 func Mount(h *site.Host, atPortal *portal.Feature, atDesk *desk.Feature, nation *national.Feature) *Feature {
 	o := h.Office
 	raised := &EscalationPages{
-		here: o.Premises, made: h.Downloads, watch: &o.Watch, lists: &o.Lists, urges: urge.Service{Office: o},
+		here: o.Premises, made: h.Downloads, watch: &o.Watch, lists: &o.Lists, urges: o.Urges,
 		dossiers: atDesk.Dossiers,
 	}
 	why := &whyPages{dossiers: atDesk.Dossiers, raised: raised, figures: &o.Figures}

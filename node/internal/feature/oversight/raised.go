@@ -196,7 +196,7 @@ func (h *EscalationPages) belowURL(c *site.Request, a directory.Account, code st
 	row, err := lifecycle.View(h.here.Store, func(t *store.Tx) (store.Row, error) {
 		return t.Rows().ByCode(code)
 	})
-	if err != nil || !row.Own() || !h.urges.Office.Rights.SeesRow(a, row) {
+	if err != nil || !row.Own() || !h.urges.Rights.SeesRow(a, row) {
 		return ""
 	}
 	return c.Base() + "/desk/work/" + row.Chain.String()

@@ -25,7 +25,7 @@ func (h *EscalationPages) leads(a directory.Account) bool {
 	if h.here.IsHead(a) {
 		return true
 	}
-	fields, _ := h.urges.Office.Team.Headed(a.ID)
+	fields, _ := h.urges.Team.Headed(a.ID)
 	return len(fields) > 0
 }
 
@@ -160,7 +160,7 @@ func (h *EscalationPages) urgesToday(c *site.Request, s desk.StaffSlot[desk.Toda
 }
 
 func (h *EscalationPages) urgesOnDossier(c *site.Request, s desk.DossierSlot[desk.DeskDossier]) error {
-	row, err := h.urges.Office.Team.Row(s.Actor, s.Dossier.Chain)
+	row, err := h.urges.Team.Row(s.Actor, s.Dossier.Chain)
 	if err != nil || row.Bucket == "" {
 		return nil // it is no open work of this office
 	}

@@ -15,6 +15,7 @@ import (
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
 	"motcua/node/internal/ui/present"
+	"motcua/node/office"
 	"motcua/node/premises"
 	"motcua/node/text"
 	"motcua/node/view"
@@ -24,6 +25,7 @@ import (
 type creditPages struct {
 	credits *credit.Credits
 	money   money.Service
+	acts    *office.Acts
 }
 
 func (h *creditPages) waiting(c *site.Request, a directory.Account) ([]ui.Count, error) {
@@ -220,7 +222,7 @@ func (h *creditPages) settle(c *site.Request, a directory.Account) error {
 	case code != "" && reason != "":
 		faults = ui.FaultAt(c.Lang, "code", "credit.choose")
 	case v.Get("from") != "":
-		err = h.credits.Move(c.R.Context(), a, &h.money.Office.Acts, name, v.Get("from"), code)
+		err = h.credits.Move(c.R.Context(), a, h.acts, name, v.Get("from"), code)
 	case code != "":
 		err = h.credits.Assign(c.R.Context(), a, name, code)
 	default:

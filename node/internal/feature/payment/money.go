@@ -27,7 +27,7 @@ func (h *moneyPages) unclosed(c *site.Request, a directory.Account) ([]ui.Count,
 		return nil, nil
 	}
 
-	leads := h.money.Office.Rights.Leads(a)
+	leads := h.money.Rights.Leads(a)
 	all, err := c.Memo(money.GlanceKey{}, h.money.Glance)
 	days := map[directory.Date]bool{}
 	line := ui.Count{Label: c.Lang.T("money.unclosed"), Alarm: true}

@@ -46,7 +46,7 @@ func Mount(h *site.Host, inSearch *search.Feature, atPortal *portal.Feature, atD
 	tax := &taxPages{made: h.Downloads, receipts: &o.Receipts, reporter: &o.Reporter}
 	takings := &takingsPages{
 		made: h.Downloads, till: &o.Till, tax: tax,
-		cash: &cashPages{cash: &o.Cash, money: money.Service{Office: o}},
+		cash: &cashPages{cash: &o.Cash, money: o.Money},
 	}
 	mountCash(h, takings)
 	issuer := &IssuerPages{rights: &o.Rights, standing: &o.Reporter, till: &o.Till}
@@ -122,7 +122,7 @@ func mountCash(h *site.Host, takings *takingsPages) {
 
 // mountMoney mounts the open matters of money.
 func mountMoney(h *site.Host) {
-	matters := &moneyPages{money.Service{Office: h.Office}}
+	matters := &moneyPages{h.Office.Money}
 	h.Desk("GET "+money.Page, matters.list)
 	h.Desk("POST "+money.Page, matters.countersign)
 	h.Menu.Attend(69, matters.unclosed)
@@ -164,7 +164,7 @@ func mountReceipts(h *site.Host, tax *taxPages, issuer *IssuerPages) {
 func mountCredits(h *site.Host) {
 	o := h.Office
 	platform := &platformPages{checkout: &o.Checkout, branch: &o.Branch, portal: &o.Portal}
-	credits := &creditPages{credits: &o.Credits, money: money.Service{Office: o}}
+	credits := &creditPages{credits: &o.Credits, money: o.Money, acts: &o.Acts}
 	statements := &statementPages{credits: &o.Credits, importer: statementImporter()}
 	o.Checkout.Mount(h.ProgramRoutes())
 	h.Portal("GET /dossiers/{code}/pay", h.Auth.Applicant(platform.offer))

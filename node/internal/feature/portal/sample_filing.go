@@ -4,6 +4,7 @@ import (
 	"motcua/directory"
 	"motcua/node/act"
 	"motcua/node/dossier"
+	"motcua/node/dossier/label"
 	"motcua/node/internal/casework/status"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
@@ -202,7 +203,7 @@ func sampleFollowing(s *sampler.Sampler) {
 		URL: "/x/r1", Type: "PDF", From: district,
 	}}
 	d.Steps = sampler.Steps(s)
-	d.Steps[2].State, d.Steps[2].Label, d.Steps[3].State = ui.StepDone, l.Outcome(dossier.Approved), ui.StepNow
+	d.Steps[2].State, d.Steps[2].Label, d.Steps[3].State = ui.StepDone, label.Outcome(l, dossier.Approved), ui.StepNow
 	s.Add("dossier-done", name, d)
 	s.Add("dossier-last-state", name, Dossier{
 		Code: d.Code, Procedure: d.Procedure, Root: root, Accepted: true, Standing: sampler.Words(s, status.Ready),
@@ -216,7 +217,7 @@ func sampleFollowing(s *sampler.Sampler) {
 		Standing: sampler.Words(s, status.Refused),
 		Reason:   s.Long(s.Say("Thiếu biên bản ủy quyền có xác nhận.", "The confirmed authorisation is missing.")),
 		AsOf:     s.HoursAgo(3), Steps: []ui.Step{
-			{Title: l.Act(act.Refused), Where: root, State: ui.StepBad, At: s.Now},
+			{Title: label.Act(l, act.Refused), Where: root, State: ui.StepBad, At: s.Now},
 		},
 	}
 	s.Cut("dossier-refused", ui.Portal, r)

@@ -13,7 +13,6 @@ import (
 	"motcua/node/internal/catalogue/formprint"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
-	"motcua/node/internal/ui/formpage"
 	"motcua/node/office"
 	"motcua/node/peer"
 	"motcua/node/premises"
@@ -184,7 +183,7 @@ func HasAnswers(v view.Dossier) bool {
 // HasFormToSign tells whether a counter has typed more of a form than whom it is about.
 func HasFormToSign(v view.Dossier) bool {
 	f, err := form.Compile(v.Procedure.Form)
-	return err == nil && !formpage.OnlyIdentifies(f, f.Values(v.Answers))
+	return err == nil && !form.OnlyIdentifies(f, f.Values(v.Answers))
 }
 
 // offerMyForm offers an applicant the form of a dossier, if it was typed.

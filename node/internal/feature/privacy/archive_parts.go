@@ -7,6 +7,7 @@ import (
 
 	"motcua/directory"
 	"motcua/node/dossier"
+	"motcua/node/dossier/label"
 	"motcua/node/internal/casework/unpaid"
 	"motcua/node/internal/records/personal"
 	"motcua/node/internal/ui"
@@ -24,7 +25,7 @@ func (a *archive) addDossier(n int, d personal.Dossier) {
 	out := dossierData{
 		Code: d.Code, Procedure: d.Procedure, ProcedureName: a.procedure(d.Procedure, d.ProcVersion), Status: d.Status,
 		Office: d.Root, HeldBy: d.Holders, FoundBy: d.Tie, Submitted: d.Submitted, Part: d.Part, Keep: d.Keep,
-		Phase: d.Summary().At(a.now).Phase, GoesOn: a.Lang.Continuation(d.Summary()),
+		Phase: d.Summary().At(a.now).Phase, GoesOn: label.Continuation(a.Lang, d.Summary()),
 	}
 	if d.Part == a.data.Part && d.Tie != personal.AsFiler {
 		a.addContent(n, d, &out)
@@ -69,7 +70,7 @@ func (a *archive) addContent(n int, d personal.Dossier, out *dossierData) {
 			continue
 		}
 		out.Messages = append(out.Messages, actData{
-			At: personal.Moment(m.At), What: a.Act(m.Kind), By: m.Name, Office: a.office(m.Office.Code), Text: m.Text,
+			At: personal.Moment(m.At), What: label.Act(a.Lang, m.Kind), By: m.Name, Office: a.office(m.Office.Code), Text: m.Text,
 			Files: files.add(m.Files, noWarning),
 		})
 	}

@@ -10,6 +10,7 @@ import (
 
 	"motcua/directory"
 	"motcua/node/complaint"
+	"motcua/node/dossier/label"
 	"motcua/node/internal/certification/certbook"
 	"motcua/node/internal/records/personal"
 	"motcua/node/internal/records/retention"
@@ -230,7 +231,7 @@ func (w wording) account(v personal.Survey) ui.Way {
 
 func (w wording) dossierSummary(d personal.Dossier) string {
 	summary := d.Summary().At(w.now)
-	return sentences(w.procedure(d.Procedure, d.ProcVersion), w.Lang.Summary(summary).Label, w.Lang.Continuation(summary))
+	return sentences(w.procedure(d.Procedure, d.ProcVersion), label.Summary(w.Lang, summary).Label, label.Continuation(w.Lang, summary))
 }
 
 func (w wording) dossierNote(d personal.Dossier) string {

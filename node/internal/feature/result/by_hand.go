@@ -90,7 +90,7 @@ const maxPrinted = 10 * proposal.MaxBatch
 
 func mountByHand(h *site.Host, atDesk *desk.Feature) *Pen {
 	p := &Pen{
-		sheets: handsign.Service{Drafts: h.Office.Proposals.Drafts}, books: h.Office.Reception.Books,
+		sheets: handsign.Service{Drafts: h.Office.Proposals.Drafts}, books: h.Office.Certification,
 		printed: cache.NewLRU[string, bool](maxPrinted),
 	}
 	h.Desk("GET POST "+ByHandPath, p.Serve)

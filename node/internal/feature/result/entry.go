@@ -17,7 +17,6 @@ import (
 	"motcua/node/internal/feature/desk"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
-	"motcua/node/internal/ui/formpage"
 	"motcua/node/internal/ui/present"
 	"motcua/node/office"
 	"motcua/node/proposal"
@@ -153,7 +152,7 @@ func (h *entryPages) showEntry(x *desk.ActRequest, form desk.Do) error {
 func (h *entryPages) entryParts(x *desk.ActRequest, result resultkind.Result) (out []ui.Group, answered bool) {
 	v := x.Dossier
 	if f, err := h.registry.FormOf(v.Procedure); err == nil {
-		answered = !formpage.OnlyIdentifies(f, f.Values(v.Answers))
+		answered = !form.OnlyIdentifies(f, f.Values(v.Answers))
 		for _, it := range registry.Items(f, v.Answers, result) {
 			if !answered && it.Value == "" {
 				continue

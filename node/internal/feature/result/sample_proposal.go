@@ -5,6 +5,7 @@ import (
 
 	"motcua/directory"
 	"motcua/node/dossier"
+	"motcua/node/dossier/label"
 	"motcua/node/internal/casework/resultdoc"
 	"motcua/node/internal/feature/desk"
 	"motcua/node/internal/site"
@@ -41,7 +42,7 @@ func (noAnnexes) Annex(string, directory.Date) (directory.Annex, bool) {
 
 func sampleProposals(s *sampler.Sampler) {
 	l, at := s.Lang, "/"+string(s.Lang)+"/desk/signing"
-	good := ui.Tag{Label: l.Outcome(dossier.Approved), Tone: text.Good}
+	good := ui.Tag{Label: label.Outcome(l, dossier.Approved), Tone: text.Good}
 	back := site.Tag(l, "proposal.stage.back", text.Bad)
 	sources := []ui.Option{{Value: "template", Label: l.T("proposal.from_template")}, {Value: "file", Label: "qd.docx"}}
 	typed := url.Values{"outcome": {"approved"}, "title": {"Quyết định"}, "source": {"template"}}
@@ -71,7 +72,7 @@ func sampleProposals(s *sampler.Sampler) {
 		Buttons: []ProposalButton{{Label: l.T("proposal.sign")}},
 	}
 	p.Problems, p.Warnings, p.PDF, p.Source, p.NoDraft = nil, nil, "", "", l.T("proposal.no_draft")
-	p.Heading, p.Rows = l.T("proposal.review"), ui.Rows(l, "proposal.outcome", l.Outcome(dossier.Rejected))
+	p.Heading, p.Rows = l.T("proposal.review"), ui.Rows(l, "proposal.outcome", label.Outcome(l, dossier.Rejected))
 	p.Forms = []ProposalForm{sign, {
 		Title: l.T("proposal.back"), Action: at, Fields: []ui.Field{BackField(l, "")},
 		Buttons: []ProposalButton{{Label: l.T("proposal.back")}},

@@ -5,6 +5,7 @@ import (
 
 	"motcua/directory"
 	"motcua/node/calendar"
+	"motcua/node/dossier/label"
 	"motcua/node/internal/base/cache"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
@@ -41,7 +42,7 @@ func (h *ProcedurePages) IfToday(c *site.Request, limit directory.Limit) *ui.Due
 	if err != nil {
 		return nil
 	}
-	due := c.Due(at, c.Lang.Explain(explanation), false)
+	due := c.Due(at, label.Explain(c.Lang, explanation), false)
 	cache.Store(&h.dueDates, key, dueDate{days, accepted, due})
 	return due
 }

@@ -5,7 +5,6 @@ import (
 	"motcua/node/internal/feature/desk"
 	"motcua/node/internal/feature/oversight"
 	"motcua/node/internal/records/dossieraudit"
-	"motcua/node/internal/records/money"
 	"motcua/node/internal/site"
 )
 
@@ -17,7 +16,7 @@ func Mount(h *site.Host, atDesk *desk.Feature, leaders *oversight.Feature) {
 	p := &auditPages{
 		auditor:  o.SelfAudit(),
 		dossiers: dossieraudit.Checks{Ledger: &o.Ledger, Team: &o.Team, Giver: &o.Giver},
-		money:    money.Service{Office: o},
+		money:    o.Money,
 		rights:   &o.Rights,
 		long:     h.Services.Audits,
 		running:  make(chan struct{}, 1),

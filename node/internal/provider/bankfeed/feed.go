@@ -15,7 +15,6 @@ import (
 	"motcua/directory"
 	"motcua/node/credit"
 	"motcua/node/internal/base/httpclient"
-	"motcua/node/national"
 	"motcua/node/notice"
 )
 
@@ -63,7 +62,7 @@ func (s Settings) Validate() error {
 		return errors.New("name the file of the secret")
 	}
 	_, err = notice.ReadSecret(s.Secret)
-	return cmp.Or(national.CheckURL(cmp.Or(s.URL, p.url)), err)
+	return cmp.Or(httpclient.CheckURL(cmp.Or(s.URL, p.url)), err)
 }
 
 // Config is what a feed works with. Only Settings and Now are required.

@@ -9,9 +9,9 @@ import (
 	"time"
 
 	"motcua/directory"
+	"motcua/directory/input"
 	"motcua/node/credit"
 	"motcua/node/dossier"
-	"motcua/node/national"
 	"motcua/node/vietqr"
 )
 
@@ -61,10 +61,10 @@ func (p *page) add(l line) {
 		return
 	}
 	t := credit.Transfer{
-		Reference: national.Cut(string(l.reference), 100),
+		Reference: input.Cut(string(l.reference), 100),
 		Notice: credit.Notice{
 			Source: vietqr.Number(string(l.account)), ID: string(l.id), Amount: amount, At: at.UnixMilli(),
-			Text: national.Cut(string(l.text), 500),
+			Text: input.Cut(string(l.text), 500),
 		},
 	}
 	p.transfers = append(p.transfers, transfer{t, vietqr.Number(string(l.virtual))})

@@ -9,8 +9,8 @@ import (
 
 	"motcua/crypto/digest"
 	"motcua/directory"
+	"motcua/node/internal/base/httpclient"
 	"motcua/node/internal/provider/paygate"
-	"motcua/node/national"
 	"motcua/node/premises"
 	"motcua/node/sheet"
 )
@@ -48,7 +48,7 @@ func (s *Service) Begin(ctx context.Context, office directory.OfficeCode, code s
 	defer cancel()
 	q := beginQuestion{string(office), billQuestion{code, chain}}
 	start, err := ask[Start](ctx, s, s.bridge(), topicBegin, q)
-	if err != nil || start.Obstacle == None && national.CheckURL(start.URL) != nil {
+	if err != nil || start.Obstacle == None && httpclient.CheckURL(start.URL) != nil {
 		return Start{Obstacle: PlatformDown}
 	}
 	return start

@@ -7,12 +7,12 @@ import (
 
 	"motcua/crypto/digest"
 	"motcua/directory"
+	"motcua/directory/input"
 	"motcua/node/credit"
 	"motcua/node/ereceipt"
 	"motcua/node/internal/casework/unpaid"
 	"motcua/node/internal/provider/paygate"
 	"motcua/node/ledger"
-	"motcua/node/national"
 	"motcua/node/sheet"
 )
 
@@ -77,7 +77,7 @@ func (s *Service) billOf(of sheet.Sheet, nationalCode string) bill {
 		Code: cmp.Or(nationalCode, of.Code), Office: office, OfficeName: s.Ref(office, s.Today()).Name.VI,
 		Procedure: of.ProcCode, ProcedureName: procedure.Name.VI,
 		Account: *of.FeeAccount, Items: stillOwed,
-		Payer: who.Name, Identity: who.Identity, Address: national.Cut(who.Address, 400),
+		Payer: who.Name, Identity: who.Identity, Address: input.Cut(who.Address, 400),
 	}}
 }
 

@@ -14,7 +14,6 @@ import (
 	"time"
 
 	"motcua/node/internal/base/httpclient"
-	"motcua/node/national"
 	"motcua/node/notice"
 )
 
@@ -44,7 +43,7 @@ func (c *Client) Init(ctx context.Context, reference string, at time.Time, o Ord
 	if err != nil {
 		return "", err
 	}
-	if address = answer.text("UrlThanhToan"); national.CheckURL(address) != nil {
+	if address = answer.text("UrlThanhToan"); httpclient.CheckURL(address) != nil {
 		return "", fmt.Errorf("%w: UrlThanhToan is no https address", ErrFormat)
 	}
 	return address, nil

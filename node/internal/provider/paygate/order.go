@@ -6,8 +6,8 @@ import (
 	"strings"
 
 	"motcua/directory/fold"
+	"motcua/directory/input"
 	"motcua/node/dossier"
-	"motcua/node/national"
 	"motcua/node/vietqr"
 )
 
@@ -40,10 +40,10 @@ const emptyMembers = `MaLoaiHinhThuPhat TenLoaiHinhThuPhat MaCoQuanQD TenCoQuanQ
 
 // receiptInfo is ThongTinBienLai.
 func (s Settings) receiptInfo(o Order) message {
-	service, name := o.Procedure+cmp.Or(s.ServiceSuffix, DefaultSuffix), national.Cut(o.ProcedureName, maxName)
+	service, name := o.Procedure+cmp.Or(s.ServiceSuffix, DefaultSuffix), input.Cut(o.ProcedureName, maxName)
 	var fees, parts []message
 	for _, item := range o.Items {
-		title, amount := national.Cut(item.Name, maxName), strconv.FormatUint(item.Amount, 10)
+		title, amount := input.Cut(item.Name, maxName), strconv.FormatUint(item.Amount, 10)
 		fees = append(fees,
 			message{"LoaiPhiLePhi": feeKind(title), "MaPhiLePhi": service, "TenPhiLePhi": title, "SoTien": amount})
 		parts = append(parts, message{"NoiDung": title, "SoTien": amount})

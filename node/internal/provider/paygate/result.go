@@ -10,9 +10,9 @@ import (
 	"time"
 
 	"motcua/directory"
+	"motcua/directory/input"
 	"motcua/node/dossier"
 	"motcua/node/internal/base/lazy"
-	"motcua/node/national"
 	"motcua/node/notice"
 )
 
@@ -38,7 +38,7 @@ type Result struct {
 var amountForm = lazy.Regexp(`^([1-9]\d{0,12})(\.00?)?$`)
 
 func paid(reference string, m message) (Result, error) {
-	r := Result{Reference: reference, State: Paid, Transaction: national.Cut(m.text("MaGiaoDich"), 100)}
+	r := Result{Reference: reference, State: Paid, Transaction: input.Cut(m.text("MaGiaoDich"), 100)}
 	if digits := amountForm().FindStringSubmatch(m.text("SoTien")); digits != nil {
 		r.Amount, _ = strconv.ParseUint(digits[1], 10, 64)
 	}
@@ -50,7 +50,7 @@ func paid(reference string, m message) (Result, error) {
 	if !ours {
 		code = cmp.Or(m.text("MaHoSo"), code)
 	}
-	r.Code = national.Cut(code, 200)
+	r.Code = input.Cut(code, 200)
 	return r, nil
 }
 

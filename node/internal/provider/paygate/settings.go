@@ -5,8 +5,8 @@ import (
 	"errors"
 	"fmt"
 
+	"motcua/node/internal/base/httpclient"
 	"motcua/node/internal/base/lazy"
-	"motcua/node/national"
 	"motcua/node/notice"
 )
 
@@ -39,7 +39,7 @@ var (
 func (s Settings) Validate() error {
 	addresses := [][2]string{{"INIT", s.InitURL}, {"QUERY", s.QueryURL}, {"GET_BILL", cmp.Or(s.BillURL, s.InitURL)}}
 	for _, a := range addresses {
-		if err := national.CheckURL(a[1]); err != nil {
+		if err := httpclient.CheckURL(a[1]); err != nil {
 			return fmt.Errorf("the address for %s: %w", a[0], err)
 		}
 	}

@@ -9,8 +9,8 @@ import (
 	"motcua/directory"
 	"motcua/directory/catalogue"
 	"motcua/directory/fold"
+	"motcua/directory/input"
 	"motcua/node/dossier"
-	"motcua/node/national"
 )
 
 // entry is a row with money.
@@ -126,10 +126,10 @@ func (r *reader) beginTable(l layout, row int) *Note {
 	r.signed = r.signed || l.column(credit, direction) >= 0
 	r.out.Headings = nil
 	for _, j := range []int{l.date(), l.money(), l.column(narrative)} {
-		r.out.Headings = append(r.out.Headings, national.Cut(l.headings[j], 60))
+		r.out.Headings = append(r.out.Headings, input.Cut(l.headings[j], 60))
 	}
 	if heading := l.headings[l.money()]; catalogue.NamesOtherUnit(heading) {
-		return note("statement.currency", r.at(row, l.money()), national.Cut(heading, 60))
+		return note("statement.currency", r.at(row, l.money()), input.Cut(heading, 60))
 	}
 	return l.ambiguous(row)
 }
@@ -161,7 +161,7 @@ func (r *reader) text(cells []string) string {
 			all = append(all, s)
 		}
 	}
-	return national.Cut(strings.Join(all, " "), maxText)
+	return input.Cut(strings.Join(all, " "), maxText)
 }
 
 const maxText = 500 // characters
@@ -187,7 +187,7 @@ func (r *reader) readUndated(i int) *Note {
 			r.totals = append(r.totals, totalRow{i, sum, len(r.entries)})
 		}
 	case r.open && words != "" && filled(cells) == 1:
-		r.entries[last].Text = national.Cut(r.entries[last].Text+" "+words, maxText) // the text goes on
+		r.entries[last].Text = input.Cut(r.entries[last].Text+" "+words, maxText) // the text goes on
 		return nil
 	case hasMoney && date == "" && words == "" && isMoney && !numbered && sum == r.sumOf(r.begin, last+1) && sum > 0:
 		r.totals = append(r.totals, totalRow{i, sum, len(r.entries)})
@@ -240,7 +240,7 @@ func (r *reader) readEntry(i int, at time.Time, rest string) *Note {
 	}
 	e := entry{change: change, serial: serialForm().MatchString(cellOf(cells, l.date())),
 		Row: i + 1, At: at, Amount: uint64(max(change, 0)), Text: r.text(cells),
-		Reference: national.Cut(cmp.Or(referenceOf(cellOf(cells, l.column(reference))), rest), 100)}
+		Reference: input.Cut(cmp.Or(referenceOf(cellOf(cells, l.column(reference))), rest), 100)}
 	e.charges = charges
 	e.valued = at
 	if day, _, ok := moment(cellOf(cells, l.column(valueDate, postingDate)), r.sheet.Epoch); ok {

@@ -9,8 +9,8 @@ import (
 
 	"motcua/directory"
 	"motcua/node/dossier"
+	"motcua/node/form"
 	"motcua/node/internal/casework/warning"
-	"motcua/node/internal/ui/formpage"
 	"motcua/node/ledger"
 	"motcua/node/people"
 	"motcua/node/premises"
@@ -55,7 +55,7 @@ func (s *Service) otherPayee(c Correction) string {
 	}
 
 	isTyped := func(answers []byte) bool {
-		return Payee(f, answers) != "" || !formpage.OnlyIdentifies(f, f.Values(answers))
+		return Payee(f, answers) != "" || !form.OnlyIdentifies(f, f.Values(answers))
 	}
 	wasTyped := func(k dossier.Correction) bool { return isTyped(k.Was.Answers) }
 	isFirstEntry := !c.Changed && !isTyped(c.Was.Answers) && !slices.ContainsFunc(c.Earlier, wasTyped)

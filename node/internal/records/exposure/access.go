@@ -182,7 +182,7 @@ func (x *inquiry) key() error {
 }
 
 func (x *inquiry) citizen(ctx context.Context, a directory.Account) {
-	list := x.o.Whom.Mandates.Of(ctx, a)
+	list := x.o.Mandates.Of(ctx, a)
 	held := slices.DeleteFunc(slices.Clone(list.All), func(m directory.Mandate) bool {
 		return !mandate.Is(a, m.Agent) || !x.Query.InForce(m)
 	})

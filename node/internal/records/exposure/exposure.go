@@ -17,11 +17,12 @@ import (
 	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/directory/breach"
+	"motcua/node/apikey"
 	"motcua/node/dossier"
 	"motcua/node/internal/records/custody"
 	"motcua/node/internal/records/lifecycle"
 	"motcua/node/ledger"
-	"motcua/node/office"
+	"motcua/node/mandate"
 	"motcua/node/premises"
 	"motcua/node/sheet"
 	"motcua/node/store"
@@ -42,11 +43,20 @@ type access struct {
 	owner directory.Account
 }
 
+// Service assesses breaches at one office.
+type Service struct {
+	*premises.Premises
+	Ledger   *ledger.Ledger
+	Looks    *ledger.Looks
+	Keys     *apikey.Keys
+	Mandates *mandate.Register
+}
+
 // inquiry makes one report.
 type inquiry struct {
 	breach.Builder
 	access
-	o       *office.Office
+	o       Service
 	lastDay directory.Date  // on which the subject had access
 	listed  []digest.Digest // the access logs of what the report names
 	// dossiers are all that the node has. Those that could not be seen are nil.
@@ -55,7 +65,7 @@ type inquiry struct {
 }
 
 // Assess makes the report of a node. It records the run, and enters it in "who looked" of every dossier that it names.
-func Assess(ctx context.Context, o *office.Office, q breach.Query) (breach.Report, error) {
+func (o Service) Assess(ctx context.Context, q breach.Query) (breach.Report, error) {
 	if err := q.Validate(); err != nil {
 		return breach.Report{}, err
 	}
@@ -98,7 +108,7 @@ func (x *inquiry) record(ctx context.Context, r breach.Report) error {
 }
 
 // Runs lists the inquiries that were made at a node, the oldest first. Inherited ones come before its own.
-func Runs(o *office.Office) (out []breach.Run, err error) {
+func (o Service) Runs() (out []breach.Run, err error) {
 	var all [][]byte
 	err = custody.EachBooks(o.Store, func(t *store.Tx) error {
 		some, err := runs.List(t, "", math.MaxInt)

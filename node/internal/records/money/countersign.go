@@ -8,20 +8,20 @@ import (
 
 	"motcua/directory"
 	"motcua/node/dossier"
-	"motcua/node/internal/base/bilingual"
+	"motcua/node/dossier/label"
 	"motcua/node/internal/records/money/trail"
 	"motcua/node/store"
 )
 
 // MaySee tells whether somebody takes money, or leads the office.
 func (s Service) MaySee(a directory.Account) bool {
-	return s.Office.Rights.Leads(a) || s.Office.Credits.MaySee(a)
+	return s.Rights.Leads(a) || s.Credits.MaySee(a)
 }
 
 // Signable returns what tells whether somebody may countersign a matter. A leader countersigns those of others. Desk
 // officers countersign those of the office's only leader. Cash is closed or cleared instead.
 func (s Service) Signable(a directory.Account) (func(Matter) bool, error) {
-	rights := &s.Office.Rights
+	rights := s.Rights
 	staff, err := rights.Staff()
 	leaders := slices.DeleteFunc(slices.Clone(staff), func(x directory.Account) bool { return !rights.Leads(x) })
 
@@ -45,17 +45,17 @@ func (s Service) Countersign(ctx context.Context, a directory.Account, chosen fu
 	all = slices.DeleteFunc(all, func(m Matter) bool { return !chosen(m) || !may(m) })
 	switch {
 	case len(all) == 0:
-		return bilingual.Refusal(dossier.RuleSettled, "money.choose")
+		return label.Refusal(dossier.RuleSettled, "money.choose")
 	case reason == "" || len(reason) > dossier.MaxNote:
-		return bilingual.Refusal(dossier.RuleReason, "money.why")
+		return label.Refusal(dossier.RuleReason, "money.why")
 	}
 
 	const perCommit = 100 // a crash leaves the rest open
 	for batch := range slices.Chunk(all, perCommit) {
-		err := s.Office.Store.Update(ctx, func(t *store.Tx) (err error) {
+		err := s.Store.Update(ctx, func(t *store.Tx) (err error) {
 			for _, m := range batch {
 				signed := trail.Countersignature{
-					Code: m.Code, What: m.What(), Reason: reason, Account: a.ID, By: a.Name, At: s.Office.Now().UnixMilli(),
+					Code: m.Code, What: m.What(), Reason: reason, Account: a.ID, By: a.Name, At: s.Now().UnixMilli(),
 				}
 				err = errors.Join(err, trail.Countersignatures.Put(t.Inherited(m.Books), m.ID(), signed))
 				if m.Kind == TermsEnded {

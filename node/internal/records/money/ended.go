@@ -20,16 +20,16 @@ import (
 const endedPrefix = "ended/"
 
 func (s Service) jobs() []job.Job {
-	if s.Office.Kept == nil {
+	if s.Kept == nil {
 		return nil
 	}
-	return []job.Job{{Name: "versions/ended", Do: s.findEndedTerms, Wake: s.Office.Kept.Watch, Every: 24 * time.Hour}}
+	return []job.Job{{Name: "versions/ended", Do: s.findEndedTerms, Wake: s.Kept.Watch, Every: 24 * time.Hour}}
 }
 
 // findEndedTerms compares the dossiers that were accepted offline with the edition in use.
 func (s Service) findEndedTerms(ctx context.Context) error {
 	offline := map[string]localversions.DayTerms{}
-	err := lifecycle.Each(s.Office.Store, localversions.Offline, "",
+	err := lifecycle.Each(s.Store, localversions.Offline, "",
 		func(name string, then localversions.DayTerms) (bool, error) {
 			offline[name] = then
 			return true, nil
@@ -37,7 +37,7 @@ func (s Service) findEndedTerms(ctx context.Context) error {
 
 	for name, then := range offline {
 		compare := func(t *store.Tx) error { return s.compareTerms(t, name, then) }
-		err = errors.Join(err, ledger.UnlessGone(s.Office.Store.Update(ctx, compare)))
+		err = errors.Join(err, ledger.UnlessGone(s.Store.Update(ctx, compare)))
 	}
 	return err
 }
@@ -51,8 +51,8 @@ func (s Service) compareTerms(t *store.Tx, name string, then localversions.DayTe
 		return err
 	}
 
-	cut := s.Office.Kept.Cut() // first, so that the terms are at least as late
-	now := s.Office.Kept.DayTerms(&root.Submission, s.Office.Routes.Tariffs(root.Submission.FeeDay()))
+	cut := s.Kept.Cut() // first, so that the terms are at least as late
+	now := s.Kept.DayTerms(&root.Submission, s.Routes.Tariffs(root.Submission.FeeDay()))
 	if now == then && cut < root.Begun {
 		return nil
 	}

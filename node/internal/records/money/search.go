@@ -14,7 +14,6 @@ import (
 	"motcua/node/internal/records/money/trail"
 	"motcua/node/internal/records/reconcile/finding"
 	"motcua/node/ledger"
-	"motcua/node/office"
 	"motcua/node/store"
 	"motcua/node/till"
 )
@@ -24,7 +23,7 @@ const bankDays = 10
 
 // search collects the open matters of the dossiers that it visits.
 type search struct {
-	office   *office.Office
+	Service
 	today    directory.Date
 	isClosed till.ClosedCash
 
@@ -34,15 +33,15 @@ type search struct {
 }
 
 func (s Service) newSearch() *search {
-	return &search{office: s.Office, today: s.Office.Today(), isClosed: till.NewClosedCash(), found: map[string]Matter{}}
+	return &search{Service: s, today: s.Today(), isClosed: till.NewClosedCash(), found: map[string]Matter{}}
 }
 
 // visit passes over a dossier that cannot be read: the check of the chains reports that. The matters of a closed
 // office are its successor's.
 func (s *search) visit(chain digest.Digest) error {
-	return ledger.UnlessGone(s.office.Store.View(func(t *store.Tx) error {
+	return ledger.UnlessGone(s.Store.View(func(t *store.Tx) error {
 		row, err := t.Rows().Get(chain)
-		if err != nil || !s.office.Ledger.AnswersFor(row) || s.office.HasClosed() {
+		if err != nil || !s.Ledger.AnswersFor(row) || s.HasClosed() {
 			return err
 		}
 
@@ -70,7 +69,7 @@ func (s *search) read(t *store.Tx, chain digest.Digest) error {
 	candidates, err := candidatesOf(t, chain)
 	worst := settled
 	for _, m := range candidates {
-		if m.Books == string(s.office.Code) {
+		if m.Books == string(s.Code) {
 			m.Books = ""
 		}
 
@@ -102,7 +101,7 @@ const (
 
 // stageOf judges a candidate by the books that t reads. It names nothing in books that are not whole here.
 func (s *search) stageOf(t *store.Tx, m Matter) (stage, error) {
-	whole, err := custody.IsWhole(s.office.Premises, t, cmp.Or(directory.OfficeCode(m.Books), s.office.Code))
+	whole, err := custody.IsWhole(s.Premises, t, cmp.Or(directory.OfficeCode(m.Books), s.Code))
 	if err != nil || !whole {
 		return settled, err
 	}
@@ -120,7 +119,7 @@ func (s *search) stageOf(t *store.Tx, m Matter) (stage, error) {
 	case m.Kind == CashUnclosed && m.Day >= s.today:
 		return early, nil
 	case m.Kind == TransferUnreported && m.Day.AddDays(bankDays) >= s.today:
-		reported, err := s.office.Credits.ReportedPast(t, m.Day)
+		reported, err := s.Credits.ReportedPast(t, m.Day)
 		if !reported {
 			return early, err
 		}
@@ -146,11 +145,11 @@ func isCountersigned(t *store.Tx, m Matter) (bool, error) {
 
 // addSteps adds the stored matters, from own and inherited books.
 func (s *search) addSteps() error {
-	if s.office.HasClosed() {
+	if s.HasClosed() {
 		return nil
 	}
 
-	return s.office.Store.View(func(t *store.Tx) error {
+	return s.Store.View(func(t *store.Tx) error {
 		books, err := t.WithInherited()
 		for _, t := range books {
 			err = errors.Join(err, s.addStored(t, trail.Alone, DoneAlone), s.addStored(t, trail.EnteredFee, FeeChanged),

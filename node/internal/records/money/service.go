@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"slices"
 
+	"motcua/node/credit"
 	"motcua/node/internal/base/bilingual"
 	"motcua/node/internal/catalogue/localversions"
 	"motcua/node/internal/module"
@@ -14,7 +15,8 @@ import (
 	"motcua/node/internal/records/reconcile/finding"
 	"motcua/node/internal/records/selfaudit"
 	"motcua/node/ledger"
-	"motcua/node/office"
+	"motcua/node/people"
+	"motcua/node/premises"
 	"motcua/node/store"
 )
 
@@ -22,7 +24,13 @@ import (
 const CheckName = "money"
 
 // Service finds and ends the open matters of an office. It has no state of its own.
-type Service struct{ Office *office.Office }
+type Service struct {
+	*premises.Premises
+	Ledger    *ledger.Ledger
+	Rights    *people.Rights
+	Credits   *credit.Credits
+	SelfAudit func() selfaudit.Auditor
+}
 
 // Module declares the check, and the search for ended terms.
 func (s Service) Module() module.Module {
@@ -46,7 +54,7 @@ func (s Service) audit(_ context.Context, scope reconcile.Scope, f *reconcile.Fi
 // Open returns the open matters, the oldest first. If only a whole audit would find all, it returns those of
 // [Service.Glance], and complete is false.
 func (s Service) Open(ctx context.Context) (_ []Matter, complete bool, _ error) {
-	scope, err := s.Office.SelfAudit().ScopeOf(ctx, CheckName)
+	scope, err := s.SelfAudit().ScopeOf(ctx, CheckName)
 	if errors.Is(err, selfaudit.ErrWhole) {
 		some, err := s.Glance()
 		return some, false, err
@@ -69,13 +77,13 @@ type GlanceKey struct{}
 // the latest that have changed since. So it counts too few where hundreds are open.
 func (s Service) Glance() ([]Matter, error) {
 	const mostWatched, mostChanged, rowsAtOnce = 200, 500, 50
-	watch, err := s.Office.SelfAudit().Watch()
+	watch, err := s.SelfAudit().Watch()
 	if err != nil {
 		return nil, fmt.Errorf("read the watched dossiers: %w", err)
 	}
 
 	chains := watch.Chains[:min(len(watch.Chains), mostWatched)]
-	err = s.Office.Store.View(func(t *store.Tx) error {
+	err = s.Store.View(func(t *store.Tx) error {
 		var from store.Cursor
 		for range mostChanged / rowsAtOnce {
 			rows, next, err := t.Rows().Newest(from, rowsAtOnce)

@@ -17,6 +17,7 @@ import (
 	"motcua/node/peer"
 	"motcua/node/people"
 	"motcua/node/premises"
+	"motcua/node/session"
 )
 
 const topic = "session/ended"
@@ -24,11 +25,11 @@ const topic = "session/ended"
 // Module ends the sessions of which other offices tell.
 func Module(o *office.Office) module.Module {
 	end := func(ctx context.Context, _ string, _ directory.AccountID) (bool, error) {
-		s, err := vouched.Session(ctx)
+		v, err := vouched.Shown(ctx)
 		if err != nil {
 			return false, err
 		}
-		return true, people.NewSessions(&o.Accounts).End(ctx, s)
+		return true, people.NewSessions(&o.Accounts).End(ctx, session.OfVoucher(v))
 	}
 	return module.Module{Name: "signout", Questions: peer.Topics{topic: peer.Serving(end)}}
 }

@@ -24,6 +24,7 @@ import (
 	"motcua/node/store"
 	"motcua/replication"
 	"motcua/replication/link"
+	"motcua/replication/storage/keyfile"
 )
 
 // phase is how far a takeover has come. Only a bar leads back, from fencing.
@@ -204,10 +205,10 @@ func (f *Follower) open() (err error) {
 		}
 	}()
 	keys := f.path("machine.pem")
-	id, err := identity.Load(keys)
+	id, err := keyfile.Load(keys)
 	if errors.Is(err, fs.ErrNotExist) {
 		if id, err = identity.Generate(); err == nil {
-			err = id.Save(keys)
+			err = keyfile.Save(id, keys)
 		}
 	}
 	if err != nil {

@@ -45,17 +45,17 @@ func TestALaterSignatureOrStrikeArrives(t *testing.T) {
 	expect("", false)
 	restore := n.BackUp()
 	p.Now = p.Now.Add(time.Hour)
-	officetest.MustOf(n.Reception.Books.Confirm(t.Context(), officer, []certbook.Ref{e.Ref}))
+	officetest.MustOf(n.Certification.Confirm(t.Context(), officer, []certbook.Ref{e.Ref}))
 	expect("1|2|4000|true|2026-11-25T10:00:00+07:00|", false)
 	restore()
-	officetest.Must(t, n.Reception.Books.Strike(t.Context(), officer, e.Ref, "sai")) // in the place of the lost change
+	officetest.Must(t, n.Certification.Strike(t.Context(), officer, e.Ref, "sai")) // in the place of the lost change
 	expect("1|2|4000|false||", true)
 }
 
 func TestOnlyARegisterGetsWhoAndWhatWasCertified(t *testing.T) {
 	n := officetest.NewProvince(t).Certifying()
 	e := n.CertifiesCopies("Học bạ")
-	officetest.Must(t, n.Reception.Books.Strike(t.Context(), n.Province.Officer(n.Code), e.Ref, "Nhầm người"))
+	officetest.Must(t, n.Certification.Strike(t.Context(), n.Province.Officer(n.Code), e.Ref, "Nhầm người"))
 	for _, purpose := range dataset.Purposes() {
 		terms := dataset.Terms{Purpose: purpose, Recipient: "Sở", Basis: "Luật"}
 		b := officetest.MustOf(next(n, dataset.Request{Terms: terms}))
@@ -95,7 +95,7 @@ func TestEntriesAreExportedAsLongAsTheirBookIsKept(t *testing.T) {
 	expect("", true)
 	p.Merge(officetest.Commune, n.Code)
 	expect(row+"true|", true)
-	kept := officetest.MustOf(n.Reception.Books.Of(officetest.Commune))
+	kept := officetest.MustOf(n.Certification.Of(officetest.Commune))
 	officetest.Must(t, kept.Strike(ctx, p.Officer(n.Code), e.Ref, "sai"))
 	expect(row+"false|", false)
 
@@ -130,7 +130,7 @@ func TestAnUnsignedCertificationIsNotExportedAsReturned(t *testing.T) {
 	db := follow(n)
 	db.has(t, "ket_qua", "", "ngay_quyet_dinh", "", "ngay_tra", "", "hinh_thuc_tra", "")
 
-	officetest.MustOf(n.Reception.Books.Confirm(t.Context(), p.Officer(n.Code), []certbook.Ref{e.Ref}))
+	officetest.MustOf(n.Certification.Confirm(t.Context(), p.Officer(n.Code), []certbook.Ref{e.Ref}))
 	expect("Đã trả kết quả")
 	db.has(t, "ket_qua", "Phê duyệt", "ngay_quyet_dinh", "*", "ngay_tra", "*", "hinh_thuc_tra", "*")
 }

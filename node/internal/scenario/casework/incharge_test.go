@@ -183,12 +183,12 @@ func TestNobodyApologisesAfterTheCounter(t *testing.T) {
 func (d desk) urges(at directory.OfficeCode, words string) desk {
 	d.T.Helper()
 	u := urge.Urge{Code: d.at(d.counter).state().Code, Text: words, Until: "2027-06-30"}
-	return d.did(urge.Service{Office: d.n.Office}.Send(d.ctx, d.Actor, string(at), u, ""))
+	return d.did(d.n.Urges.Send(d.ctx, d.Actor, string(at), u, ""))
 }
 
 func (d desk) isUrged(times int) {
 	d.T.Helper()
-	d.expects("urges", len(ot.MustOf(urge.Service{Office: d.n.Office}.List(d.Actor, ""))), times)
+	d.expects("urges", len(ot.MustOf(d.n.Urges.List(d.Actor, ""))), times)
 }
 
 func TestAnUrgeKeepsToTheLeadersFieldsAndFollowsAMerger(t *testing.T) {

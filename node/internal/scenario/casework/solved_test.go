@@ -66,7 +66,7 @@ func wantTold(n *ot.Node, code string, want dossier.Status) {
 }
 
 func signEntry(n *ot.Node, e certbook.Entry) {
-	of(n.Reception.Books.Confirm(n.Province.T.Context(), n.Province.Officer(n.Code), []certbook.Ref{e.Ref}))
+	of(n.Certification.Confirm(n.Province.T.Context(), n.Province.Officer(n.Code), []certbook.Ref{e.Ref}))
 }
 
 // countAsEarlier gives a row the figure of release 0.5: settled by its last step, and without the targets' marks.
@@ -143,7 +143,7 @@ func TestACertificationIsSolvedWhenItIsSigned(t *testing.T) {
 	follow(n).has(t, "tien_do", "Quá hạn")
 	equal(t, "settled at the nation", w.shows(e.Code, national.Returned).Settled, national.TimeOf(signed))
 
-	must(t, n.Reception.Books.Strike(t.Context(), w.officer, e.Ref, "sai"))
+	must(t, n.Certification.Strike(t.Context(), w.officer, e.Ref, "sai"))
 	equal(t, "settled after the strike", itemAt(n, e.Chain).Settled, signed)
 	wantCounted(n, e.Chain, report.Ended)
 	wantTold(n, e.Code, dossier.StatusStopped)
@@ -158,7 +158,7 @@ func TestTheTrackOfACertificationFollowsItsBookToTheSuccessor(t *testing.T) {
 	heir := p.Offices[ot.Successor]
 	wantTold(heir, e.Code, dossier.StatusDecided)
 
-	must(t, of(heir.Reception.Books.Of(commune)).Strike(t.Context(), p.Officer(heir.Code), e.Ref, "sai"))
+	must(t, of(heir.Certification.Of(commune)).Strike(t.Context(), p.Officer(heir.Code), e.Ref, "sai"))
 	wantTold(heir, e.Code, dossier.StatusStopped)
 }
 
@@ -171,7 +171,7 @@ func TestAClosedOfficeStopsCountingWhatItsKeeperStrikesOut(t *testing.T) {
 	equal(t, "settled before the strike", itemAt(closed, e.Chain).Settled, report.Never)
 
 	heir := p.Offices[ot.Successor]
-	must(t, of(heir.Reception.Books.Of(commune)).Strike(t.Context(), p.Officer(heir.Code), e.Ref, "sai"))
+	must(t, of(heir.Certification.Of(commune)).Strike(t.Context(), p.Officer(heir.Code), e.Ref, "sai"))
 	p.Carry()
 	equal(t, "settled after the strike", itemAt(closed, e.Chain).Settled, p.Now.UnixMilli())
 }

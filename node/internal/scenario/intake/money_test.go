@@ -23,7 +23,7 @@ func (d bankDesk) paidBy(means dossier.Means) dossier.State {
 // names compares the kinds of the open matters with a text, and their number with that of the nightly audit.
 func (d bankDesk) names(want string) {
 	d.t.Helper()
-	service := money.Service{Office: d.Office}
+	service := d.Money
 	open, _, err := service.Open(d.t.Context())
 	ot.Must(d.t, err)
 
@@ -45,7 +45,7 @@ func (d bankDesk) names(want string) {
 
 func (d bankDesk) countersign(by directory.Account) error {
 	all := func(money.Matter) bool { return true }
-	return money.Service{Office: d.Office}.Countersign(d.t.Context(), by, all, "Đã kiểm tra")
+	return d.Money.Countersign(d.t.Context(), by, all, "Đã kiểm tra")
 }
 
 func TestATransferIsNamedOnceTheBankHasReportedPastIt(t *testing.T) {

@@ -47,7 +47,7 @@ func newWard(t *testing.T) ward {
 	return w
 }
 
-func (w ward) books() *certify.Books { return w.Reception.Books }
+func (w ward) books() *certify.Books { return w.Certification }
 
 func (w ward) staff(login string, roles ...directory.Role) directory.Account {
 	a := w.Province.Staff(login, commune, roles...)

@@ -108,7 +108,7 @@ func TestClosedComplaintsEndAndTheirCountStays(t *testing.T) {
 
 func TestBooksEndAndTheirNumbersStay(t *testing.T) {
 	s := newStory(t)
-	ctx, books := t.Context(), s.Certifying().Reception.Books
+	ctx, books := t.Context(), s.Certifying().Certification
 	s.n.ConnectSigner()
 	entry := s.n.CertifiesCopies("Secretdiploma")
 	MustOf(books.Confirm(ctx, s.head, []certbook.Ref{entry.Ref}))

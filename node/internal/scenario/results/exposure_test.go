@@ -12,7 +12,6 @@ import (
 	"motcua/directory/khanhhoa"
 	"motcua/node/apikey"
 	"motcua/node/internal/records/erasure"
-	"motcua/node/internal/records/exposure"
 	"motcua/node/internal/records/personal"
 	"motcua/node/ledger"
 	. "motcua/node/office/officetest"
@@ -24,7 +23,7 @@ func assess(n *Node, q breach.Query) breach.Report {
 	if q.By = "Lê Văn Nam"; q.From == "" {
 		q.From, q.To = n.Today(), n.Today()
 	}
-	return MustOf(exposure.Assess(n.Province.T.Context(), n.Office, q))
+	return MustOf(n.Exposure.Assess(n.Province.T.Context(), q))
 }
 
 // exposedDossiers has a line for each dossier of each person.
@@ -80,12 +79,12 @@ func TestWhatStaffAndKeysCouldSeeIsToldFromWhatTheySaw(t *testing.T) {
 
 	for _, q := range []breach.Query{{Account: "typo"}, {Key: "typo"}, {Machine: "H32.0"}, {}} {
 		q.From, q.To, q.By = first, first, "x"
-		if _, err := exposure.Assess(ctx, n.Office, q); err == nil {
+		if _, err := n.Exposure.Assess(ctx, q); err == nil {
 			t.Errorf("%+v: no persons, in place of an error", q)
 		}
 	}
 	v := MustOf(n.Desk.Dossier(ctx, all, h.State.Chain))
-	if runs := MustOf(exposure.Runs(n.Office)); len(runs) != 7 || !strings.Contains(fmt.Sprint(v.LookLog), "Lê Văn Nam") {
+	if runs := MustOf(n.Exposure.Runs()); len(runs) != 7 || !strings.Contains(fmt.Sprint(v.LookLog), "Lê Văn Nam") {
 		t.Errorf("recorded: %v, %v", runs, v.LookLog)
 	}
 }

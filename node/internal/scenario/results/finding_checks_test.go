@@ -57,7 +57,7 @@ func TestTheBooksAgreeThroughTheirLife(t *testing.T) {
 	if n := o.audit(next, o.day)["cash"].Compared; n != 3 {
 		t.Errorf("inherited lines of closings = %d, want 3", n)
 	}
-	inherited := of(next.Reception.Books.Of(commune))
+	inherited := of(next.Certification.Of(commune))
 	must(t, inherited.Strike(t.Context(), p.Officer(successor), o.entries[1].Ref, "sai"))
 	o.settle(next, 1)
 	p.Carry()
@@ -94,7 +94,7 @@ func TestALossExplainsItsGaps(t *testing.T) {
 	o := newOffice(t)
 	o.update(func(tx *store.Tx) error { return regain.MarkRestored(tx, o.Now()) })
 	unknown := certify.GoOn{Series: o.entries[0].Ref.Series, Unknown: true}
-	must(t, o.Reception.Books.GoOn(t.Context(), o.head, unknown))
+	must(t, o.Certification.GoOn(t.Context(), o.head, unknown))
 	if e := o.CertifiesCopies("Bốn"); e.Ref.Number == 4 {
 		t.Fatal("the loss has left no gap")
 	}

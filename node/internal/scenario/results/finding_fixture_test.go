@@ -63,7 +63,7 @@ func newOffice(t *testing.T) *auditedOffice {
 func checksOf(n *officetest.Node) (all []reconcile.Check) {
 	reports := &periodic.Reports{Register: n.Results.Outgoing, Figures: &n.Figures}
 	for _, m := range []module.Module{
-		n.Reception.Books.Module(), till.Module(&n.Till), n.Results.Outgoing.Module(), n.Press.Module(),
+		n.Certification.Module(), till.Module(&n.Till), n.Results.Outgoing.Module(), n.Press.Module(),
 		n.Figures.Module(), n.Public.Module(), reports.Module(), n.Disposal.Module(), n.Eraser.Module(),
 		dataset.Source{Premises: n.Premises, Ledger: &n.Ledger}.Module(),
 	} {
@@ -166,12 +166,12 @@ func (o *auditedOffice) editClosing(change func(*till.Closing)) {
 }
 
 func (o *auditedOffice) strike(i int) {
-	must(o.t, o.Reception.Books.Strike(o.t.Context(), o.head, o.entries[i].Ref, "sai"))
+	must(o.t, o.Certification.Strike(o.t.Context(), o.head, o.entries[i].Ref, "sai"))
 }
 
 func (o *auditedOffice) settle(n *officetest.Node, i int) {
 	refund := certify.Settlement{Difference: -4000}
-	must(o.t, n.Reception.Books.Settle(o.t.Context(), o.Province.Officer(n.Code), o.entries[i].Chain, refund, ""))
+	must(o.t, n.Certification.Settle(o.t.Context(), o.Province.Officer(n.Code), o.entries[i].Chain, refund, ""))
 }
 
 // bury destroys dossiers without asking for holds.

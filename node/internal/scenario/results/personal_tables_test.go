@@ -20,7 +20,6 @@ import (
 	"motcua/node/internal/casework/outgoing"
 	"motcua/node/internal/module"
 	"motcua/node/internal/records/erasure"
-	"motcua/node/internal/records/exposure"
 	"motcua/node/internal/records/inventory"
 	"motcua/node/internal/records/lifecycle"
 	"motcua/node/internal/records/personal"
@@ -77,7 +76,7 @@ func kindsIn(h personal.Holding) string {
 // exposed lists the kinds that a report has under a name, or under none for "".
 func exposed(n *Node, q breach.Query, name string) string {
 	q.From, q.To, q.By = n.Today(), n.Today(), "IT"
-	r := MustOf(exposure.Assess(n.Province.T.Context(), n.Office, q))
+	r := MustOf(n.Exposure.Assess(n.Province.T.Context(), q))
 	var all []string
 	for _, p := range append(r.Persons, breach.Person{Items: r.Unnamed}) {
 		for _, item := range p.Items {

@@ -96,8 +96,8 @@ func TestTheBooksAgreeAfterALateBackup(t *testing.T) {
 		}
 
 		must(t, o.Auditor.BeginDoubt(t.Context()))
-		series := o.Reception.Books.Current(certbook.Copy.Book())
-		must(t, o.Reception.Books.GoOn(t.Context(), o.head, certify.GoOn{Series: series, Unknown: true}))
+		series := o.Certification.Current(certbook.Copy.Book())
+		must(t, o.Certification.GoOn(t.Context(), o.head, certify.GoOn{Series: series, Unknown: true}))
 		o.serves("Năm")
 
 		if conflicts := o.takes(later); len(conflicts) > 0 {
@@ -105,7 +105,7 @@ func TestTheBooksAgreeAfterALateBackup(t *testing.T) {
 		}
 		o.serves("Sáu")
 		for _, e := range o.entries {
-			if got := of(o.Reception.Books.CaseOf(o.ChainOf(e.Code))).Entries; len(got) != 1 || got[0].Paper != e.Paper {
+			if got := of(o.Certification.CaseOf(o.ChainOf(e.Code))).Entries; len(got) != 1 || got[0].Paper != e.Paper {
 				t.Errorf("entries of %s = %+v, want %s", e.Code, got, e.Paper)
 			}
 		}
@@ -132,12 +132,12 @@ func TestAReopenedOfficeCountsBothDisksAfterALateBackup(t *testing.T) {
 	later := o.forgets(func() {
 		o.serves("Bốn")
 		o.serves("Năm")
-		must(t, o.Reception.Books.Strike(t.Context(), o.head, o.entries[4].Ref, "sai"))
+		must(t, o.Certification.Strike(t.Context(), o.head, o.entries[4].Ref, "sai"))
 	})
 
 	must(t, o.Auditor.BeginDoubt(t.Context()))
-	series := o.Reception.Books.Current(certbook.Copy.Book())
-	must(t, o.Reception.Books.GoOn(t.Context(), o.head, certify.GoOn{Series: series, Unknown: true}))
+	series := o.Certification.Current(certbook.Copy.Book())
+	must(t, o.Certification.GoOn(t.Context(), o.head, certify.GoOn{Series: series, Unknown: true}))
 	o.serves("Sáu")
 
 	if conflicts := o.takes(later); len(conflicts) > 0 {
@@ -210,7 +210,7 @@ func TestALateBackupNamesItsConflicts(t *testing.T) {
 			t.Errorf("no conflict names %q", want)
 		}
 	}
-	if got := of(o.Reception.Books.CaseOf(o.entries[3].Chain)).Entries; len(got) > 0 {
+	if got := of(o.Certification.CaseOf(o.entries[3].Chain)).Entries; len(got) > 0 {
 		t.Errorf("a dossier has the entry of another: %+v", got)
 	}
 }

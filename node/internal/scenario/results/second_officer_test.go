@@ -87,7 +87,7 @@ func (w strictWard) refundBy(a directory.Account) func() error {
 
 func (w strictWard) hasMatters(want string) {
 	w.t.Helper()
-	open, _, err := money.Service{Office: w.Office}.Open(w.t.Context())
+	open, _, err := w.Money.Open(w.t.Context())
 	must(w.t, err)
 
 	var kinds []string
@@ -194,6 +194,6 @@ func TestTwoOfficersAreNotDemandedOfAnOfficeOfOne(t *testing.T) {
 	head := w.staff("quan", directory.Admin, directory.Signatory)
 	w.takesTwo(second, head)
 	all := func(money.Matter) bool { return true }
-	must(t, money.Service{Office: w.Office}.Countersign(t.Context(), head, all, "Đã kiểm tra"))
+	must(t, w.Money.Countersign(t.Context(), head, all, "Đã kiểm tra"))
 	w.hasMatters("")
 }

@@ -35,7 +35,7 @@ func (p Person) onCard() Person {
 // ForgetCard takes what a card has said out of the groups that bear a name, where the saved answers are
 // those of a form on paper. What has been changed since stays.
 func ForgetCard(f *form.Form, values, saved map[string]string, name string) {
-	if !OnlyIdentifies(f, saved) {
+	if !form.OnlyIdentifies(f, saved) {
 		return
 	}
 
@@ -58,17 +58,4 @@ func NameNumbers(f *form.Form, values map[string]string) {
 			values[q.ID] = "number"
 		}
 	}
-}
-
-// OnlyIdentifies tells that some values say whom a dossier is about and nothing else, as those of a form on paper do.
-func OnlyIdentifies(f *form.Form, values map[string]string) bool {
-	for id := range values {
-		q, _ := f.Field(id)
-		m, meant := meaning.Of(id)
-		ofPerson := q.Known != "" || strings.Contains(id, ".paper.") || strings.HasSuffix(id, "nationality")
-		if !ofPerson && (!meant || m.Kind == meaning.Count) {
-			return false
-		}
-	}
-	return true
 }

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"motcua/node/calendar"
+	"motcua/node/dossier/label"
 	"motcua/node/internal/casework/status"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
@@ -19,7 +20,7 @@ func ExplainDue(l text.Lang, due time.Time, x calendar.Explanation) []string {
 	if x.Due.IsZero() || x.Due.Unix() != due.Unix() { // a due date is recorded in whole seconds
 		return nil
 	}
-	return l.Explain(x)
+	return label.Explain(l, x)
 }
 
 // DueIn returns the date that counts now, without its explanation.

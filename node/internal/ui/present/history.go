@@ -9,6 +9,7 @@ import (
 
 	"motcua/node/act"
 	"motcua/node/dossier"
+	"motcua/node/dossier/label"
 	"motcua/node/ereceipt"
 	"motcua/node/internal/casework/resultkind"
 	"motcua/node/internal/site"
@@ -65,14 +66,14 @@ func History(c *site.Request, v view.Dossier) (out []ui.Step) {
 		case e.Kind == act.CalledOff && e.Cause == dossier.Moot: // its note says what has ceased
 		case e.Cause == dossier.EnteredElsewhere:
 			if summary := v.Summary(); summary.Next.Note == e.Note { // else it was reopened since
-				s.Note = c.Lang.Continuation(summary)
+				s.Note = label.Continuation(c.Lang, summary)
 			}
 		case detail == act.ToOffice, e.Kind == act.DeliveryChosen && e.To.Code != "":
-			s.Title = c.Lang.Act(e.Kind) + ": " + c.OfficeName(e.To)
+			s.Title = label.Act(c.Lang, e.Kind) + ": " + c.OfficeName(e.To)
 		case liaisonDetail(c, e) != "":
 			s.Title += ": " + liaisonDetail(c, e)
 		case e.Outcome != 0:
-			s.Title += ": " + c.Lang.Outcome(e.Outcome)
+			s.Title += ": " + label.Outcome(c.Lang, e.Outcome)
 		case e.Kind.OfFee() && e.Amount > 0:
 			s.Title += ": " + moneyWords(c.Lang, e)
 		case e.Method != "":

@@ -5,6 +5,7 @@ import (
 
 	"motcua/directory"
 	"motcua/node/dossier"
+	"motcua/node/dossier/label"
 	"motcua/node/internal/casework/headline"
 	"motcua/node/internal/casework/status"
 	"motcua/node/internal/site"
@@ -16,13 +17,13 @@ import (
 
 // StatusWords tell an applicant, or whoever tracks a dossier, where it stands at this moment, what that means, and
 // what to do. They do not tell a grant from a refusal.
-func StatusWords(c *site.Request, s status.Summary) text.StateWords {
-	return c.Lang.Summary(s.At(c.Now()).AtOneDoor())
+func StatusWords(c *site.Request, s status.Summary) label.StateWords {
+	return label.Summary(c.Lang, s.At(c.Now()).AtOneDoor())
 }
 
 // StatusTag tells staff where a dossier stands at this moment.
 func StatusTag(c *site.Request, s status.Summary) ui.Tag {
-	words := c.Lang.Summary(s.At(c.Now()))
+	words := label.Summary(c.Lang, s.At(c.Now()))
 	return ui.Tag{Label: words.Label, Tone: words.Tone}
 }
 
@@ -37,7 +38,7 @@ func LineDetail(c *site.Request, t view.Track, h headline.Headline) string {
 	if h.Kind == headline.Send && !t.Due.IsZero() {
 		return ReplyLabel(c, t.Due) + " " + c.Lang.Date(t.Due)
 	}
-	return c.Lang.Continuation(t.Summary())
+	return label.Continuation(c.Lang, t.Summary())
 }
 
 // HolderName names who has a dossier, or had it last. Last is the node at which it is, with its name at that time.
@@ -57,7 +58,7 @@ func HolderName(c *site.Request, s status.Summary, last sheet.Ref) string {
 
 // EndReason is why a dossier has no result: the office's ground, if it stopped it, and the words that were given.
 func EndReason(l text.Lang, v view.Dossier) string {
-	if next := l.Continuation(v.Summary()); next != "" {
+	if next := label.Continuation(l, v.Summary()); next != "" {
 		return next
 	}
 	if slices.Contains(dossier.Grounds(), v.Cause) {

@@ -9,6 +9,7 @@ import (
 	"motcua/directory"
 	"motcua/node/act"
 	"motcua/node/dossier"
+	"motcua/node/dossier/label"
 	"motcua/node/internal/casework/resultkind"
 	"motcua/node/internal/casework/status"
 	"motcua/node/internal/site"
@@ -95,14 +96,14 @@ func awaitsEarlierStep(v view.Dossier, i int) bool {
 func admissionByState(c *site.Request, v view.Dossier) []ui.Step {
 	switch {
 	case v.Code != "":
-		return []ui.Step{{Title: c.Lang.Act(act.Accepted), State: ui.StepDone}}
+		return []ui.Step{{Title: label.Act(c.Lang, act.Accepted), State: ui.StepDone}}
 	case v.Summary().Phase == status.Refused:
-		return []ui.Step{{Title: c.Lang.Act(act.Refused), State: ui.StepBad, Label: StatusTag(c, v.Summary()).Label}}
+		return []ui.Step{{Title: label.Act(c.Lang, act.Refused), State: ui.StepBad, Label: StatusTag(c, v.Summary()).Label}}
 	case v.Status.Ended():
 		return nil
 	}
 	return []ui.Step{
-		{Title: c.Lang.Act(act.Accepted), Where: c.OfficeName(v.Office), State: ui.StepNow, Label: c.Lang.T("step.todo")},
+		{Title: label.Act(c.Lang, act.Accepted), Where: c.OfficeName(v.Office), State: ui.StepNow, Label: c.Lang.T("step.todo")},
 	}
 }
 
@@ -125,7 +126,7 @@ func withTakeovers(c *site.Request, out []ui.Step, v view.Dossier) []ui.Step {
 			i = len(out)
 		}
 		out = slices.Insert(out, i, ui.Step{
-			Title: c.Lang.Act(e.Kind), Where: c.OfficeName(e.Office), State: ui.StepDone, At: e.At.Time(),
+			Title: label.Act(c.Lang, e.Kind), Where: c.OfficeName(e.Office), State: ui.StepDone, At: e.At.Time(),
 		})
 	}
 	return out
@@ -148,12 +149,12 @@ func StepOf(c *site.Request, v view.Dossier, s sheet.Step) ui.Step {
 			out.Label = c.Lang.T("earlier.done")
 		} else if s.Step.Kind == directory.StepDecide {
 			decision := decisionOf(v, s)
-			out.Label = c.Lang.Outcome(decision.Outcome)
+			out.Label = label.Outcome(c.Lang, decision.Outcome)
 			if resultkind.IsRecorded(decision.Kind, decision.Role) {
 				s.Body = c.Lang.T("step.ministry")
 			}
 		}
-		if out.Label == c.Lang.Outcome(dossier.Rejected) {
+		if out.Label == label.Outcome(c.Lang, dossier.Rejected) {
 			out.State = ui.StepBad
 		}
 	case sheet.StepCurrent:
@@ -248,5 +249,5 @@ func EventTitle(l text.Lang, v view.Dossier, e sheet.Event) string {
 	if e.Cause == dossier.EnteredElsewhere {
 		return ui.PhaseTag(l, status.Continued).Label
 	}
-	return l.Act(e.Kind)
+	return label.Act(l, e.Kind)
 }

@@ -7,6 +7,7 @@ import (
 	"motcua/directory"
 	"motcua/node/act"
 	"motcua/node/dossier"
+	"motcua/node/dossier/label"
 	"motcua/node/internal/casework/status"
 	"motcua/node/internal/ui"
 	"motcua/node/letter"
@@ -121,7 +122,7 @@ func Steps(s *Sampler) []ui.Step {
 	root, district := s.Say("UBND xã Vĩnh Lương", "Vĩnh Lương Commune"),
 		s.Say("UBND thành phố Nha Trang", "Nha Trang City")
 	return []ui.Step{
-		{Title: s.Lang.Act(act.Accepted), Where: root, State: ui.StepDone, At: s.HoursAgo(50),
+		{Title: label.Act(s.Lang, act.Accepted), Where: root, State: ui.StepDone, At: s.HoursAgo(50),
 			By: "Trần Thị Bích Ngọc"},
 		{Title: s.Say("Kiểm tra, xác nhận hồ sơ", "Check and confirm"), Where: root, State: ui.StepDone,
 			At: s.HoursAgo(26), By: "Lê Quang Minh",
@@ -206,8 +207,8 @@ func Due(s *Sampler, late bool) *ui.Due {
 func Tag(s *Sampler, st dossier.Status) ui.Tag { return ui.PhaseTag(s.Lang, status.Phase(st)) }
 
 // Words are those of a phase.
-func Words(s *Sampler, p status.Phase) text.StateWords {
-	return s.Lang.Summary(status.Summary{Phase: p})
+func Words(s *Sampler, p status.Phase) label.StateWords {
+	return label.Summary(s.Lang, status.Summary{Phase: p})
 }
 
 // QR returns the code of a text, which must fit into one.

@@ -8,6 +8,7 @@ import (
 	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/node/dossier"
+	"motcua/node/dossier/label"
 	"motcua/node/internal/casework/status"
 	"motcua/node/internal/certification/certbook"
 	"motcua/node/internal/records/retention"
@@ -108,16 +109,16 @@ func MetadataOf(v view.Dossier, t retention.Term) Metadata {
 		Applicant: person{v.Applicant.Name, v.Applicant.Identity},
 		Submitted: moment(v.Submitted), Accepted: moment(v.Accepted), Decided: moment(v.Decided),
 		Returned: moment(v.Returned), Closed: t.Ended, Status: v.Status, Phase: summary.Phase,
-		Outcome:   l.Summary(summary).Label,
+		Outcome:   label.Summary(l, summary).Label,
 		Retention: term{termWords(l, t), c.ID, c.Name.VI, c.Years, c.Permanent, t.Until, c.Basis, c.Unconfirmed},
 	}
 	switch {
 	case summary.Phase.Replaced():
-		m.Outcome += ". " + l.Continuation(summary)
+		m.Outcome += ". " + label.Continuation(l, summary)
 	case certbook.Uncertified(v.Certification()):
 		m.Decided, m.Returned = time.Time{}, time.Time{} // both are only the time of the entry
 	case v.Outcome != 0 && summary.Phase != status.Untold:
-		m.Outcome = text.Address(l.Outcome(v.Outcome), text.Lower(m.Outcome))
+		m.Outcome = text.Address(label.Outcome(l, v.Outcome), text.Lower(m.Outcome))
 	}
 
 	if json.Valid(v.Answers) {

@@ -8,6 +8,7 @@ import (
 	"slices"
 	"sync"
 
+	"motcua/node/dossier/label"
 	"motcua/node/internal/ui"
 	"motcua/node/internal/ui/present"
 	"motcua/node/sheet"
@@ -148,7 +149,7 @@ func messageSection(l text.Lang, all []sheet.Message) section {
 		}
 		s.Lines = append(s.Lines, []ui.Cell{
 			{Text: l.Time(m.At.Time()), Code: true}, {Text: m.Name},
-			{Text: cmp.Or(m.Text, l.Act(m.Kind)), Small: text.Address(files...)},
+			{Text: cmp.Or(m.Text, label.Act(l, m.Kind)), Small: text.Address(files...)},
 		})
 	}
 	return s

@@ -1,6 +1,6 @@
 //go:build unix
 
-package identity
+package keyfile
 
 import (
 	"os"
@@ -11,7 +11,7 @@ import (
 
 func TestFileThatOthersCanReadIsRefused(t *testing.T) {
 	path := filepath.Join(t.TempDir(), "identity.pem")
-	if err := generate(t).Save(path); err != nil {
+	if err := Save(newIdentity(t), path); err != nil {
 		t.Fatal(err)
 	}
 	for _, mode := range []os.FileMode{0o640, 0o604, 0o660, 0o644} {

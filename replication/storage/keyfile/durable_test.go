@@ -1,4 +1,4 @@
-package identity
+package keyfile
 
 import (
 	"path/filepath"
@@ -9,7 +9,7 @@ import (
 
 func TestSaveWaitsForTheDisk(t *testing.T) {
 	dir := t.TempDir()
-	save := func() error { return fixed(t).Save(filepath.Join(dir, "identity.pem")) }
+	save := func() error { return Save(newIdentity(t), filepath.Join(dir, "identity.pem")) }
 	disktest.NeedsFileSync(t, dir, save)
 	disktest.NeedsFolderSync(t, dir, save)
 }

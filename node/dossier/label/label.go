@@ -1,4 +1,6 @@
-package text
+// Package label puts the terms of a dossier into words, in both languages: where it stands, its outcome, its events,
+// how its due date came about, and the rule that forbids an action. It is pure.
+package label
 
 import (
 	"cmp"
@@ -8,18 +10,7 @@ import (
 	"motcua/node/calendar"
 	"motcua/node/dossier"
 	"motcua/node/internal/casework/status"
-)
-
-// Tone is the colour family of a state; it never carries meaning alone, the label does.
-type Tone string
-
-// The tones.
-const (
-	Quiet Tone = "quiet" // nothing to do
-	Info  Tone = "info"  // under way
-	Wait  Tone = "wait"  // somebody else must act
-	Good  Tone = "good"  // a result
-	Bad   Tone = "bad"   // late or refused
+	"motcua/node/text"
 )
 
 // StateWords says a state in plain words.
@@ -27,22 +18,22 @@ type StateWords struct {
 	Label string
 	Means string // what it means for the applicant
 	Do    string // what the applicant should do
-	Tone  Tone
+	Tone  text.Tone
 }
 
 // Summary says in plain words where a dossier stands. A phase that this version does not know says so.
-func (l Lang) Summary(s status.Summary) StateWords {
+func Summary(l text.Lang, s status.Summary) StateWords {
 	keys := s.Words()
 	return StateWords{
 		Label: l.T(keys.Label),
-		Means: cmp.Or(l.Continuation(s), l.T(keys.Means)),
+		Means: cmp.Or(Continuation(l, s), l.T(keys.Means)),
 		Do:    l.T(keys.Do),
-		Tone:  Tone(keys.Tone),
+		Tone:  text.Tone(keys.Tone),
 	}
 }
 
 // Continuation says under which code, and in which system, a dossier goes on. It is "" unless it does.
-func (l Lang) Continuation(s status.Summary) string {
+func Continuation(l text.Lang, s status.Summary) string {
 	switch next := s.Next; {
 	case next.System != "":
 		return l.T("entered.reason", next.System, next.Code)
@@ -53,13 +44,13 @@ func (l Lang) Continuation(s status.Summary) string {
 	}
 }
 
-// State returns the words of a status code. Several phases share a code, so pages use [Lang.Summary].
-func (l Lang) State(s dossier.Status) StateWords {
-	return l.Summary(status.FromRecord(status.Record{Code: s}))
+// State returns the words of a status code. Several phases share a code, so pages use [Summary].
+func State(l text.Lang, s dossier.Status) StateWords {
+	return Summary(l, status.FromRecord(status.Record{Code: s}))
 }
 
 // Outcome names a decision.
-func (l Lang) Outcome(o dossier.Outcome) string {
+func Outcome(l text.Lang, o dossier.Outcome) string {
 	switch o {
 	case dossier.Approved:
 		return l.T("outcome.approved")
@@ -70,7 +61,7 @@ func (l Lang) Outcome(o dossier.Outcome) string {
 }
 
 // Act names the kind of an event, as a line of the history.
-func (l Lang) Act(k act.Kind) string {
+func Act(l text.Lang, k act.Kind) string {
 	if !k.Known() {
 		return l.T("act.unknown")
 	}
@@ -78,7 +69,7 @@ func (l Lang) Act(k act.Kind) string {
 }
 
 // Explain says in sentences how a due date came about, so that anyone can check it with a calendar in hand.
-func (l Lang) Explain(x calendar.Explanation) []string {
+func Explain(l text.Lang, x calendar.Explanation) []string {
 	lines := []string{l.T("due.from", l.Time(x.Received))}
 	if x.Rolled() {
 		lines = append(lines, l.T("due.rolled", l.Time(x.Start)))
@@ -110,27 +101,4 @@ func (l Lang) Explain(x calendar.Explanation) []string {
 		lines = append(lines, l.T("due.provisional", y))
 	}
 	return append(lines, l.T("due.is", l.Weekday(x.Due), l.Clock(x.Due)))
-}
-
-// Role names what somebody was who acted or looked: a role in an office, or the kind of an account without one. A role
-// of a newer version is said to be another one.
-func (l Lang) Role(r directory.Role) string {
-	if r == "" {
-		return ""
-	}
-	return l.coded("role.", string(r), "role.other")
-}
-
-// Refusal words the reason for which the receiver will never take a parcel, by its code.
-func (l Lang) Refusal(code string) string {
-	return l.coded("parcel.refused.", code, "parcel.refused.other")
-}
-
-// coded is the message of a code that another machine may have written; other stands for one that is not known here.
-func (l Lang) coded(prefix, code, other string) string {
-	s, err := l.Message(prefix + code)
-	if err != nil {
-		return l.T(other)
-	}
-	return s
 }

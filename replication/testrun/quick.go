@@ -1,4 +1,6 @@
-package testenv
+// Package testrun prepares what the process of a test needs of its machine: memory, short temporary folders, and the
+// built program.
+package testrun
 
 import (
 	"flag"
@@ -10,6 +12,7 @@ import (
 	"testing"
 
 	"motcua/crypto/disk"
+	"motcua/crypto/testdata/testenv"
 )
 
 const (
@@ -31,7 +34,7 @@ const (
 func RunQuick(m *testing.M) {
 	flag.Parse()
 	measures := flag.Lookup("test.bench").Value.String() != ""
-	if measures || Long() || hasTagE2E() {
+	if measures || testenv.Long() || hasTagE2E() {
 		m.Run()
 		return
 	}
@@ -60,13 +63,4 @@ func memoryFolderIsUsable() bool {
 
 	probe, err := os.MkdirTemp(memoryFolder, "motcua")
 	return err == nil && os.Remove(probe) == nil
-}
-
-// Cleanup is t.Cleanup for a function that reaches much memory, such as an office. Package testing holds the cleanups
-// of a parallel test until all tests have ended; this one lets go of f once it has run.
-func Cleanup(t testing.TB, f func()) {
-	t.Cleanup(func() {
-		f()
-		f = nil
-	})
 }

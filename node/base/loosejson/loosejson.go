@@ -1,4 +1,6 @@
-package national
+// Package loosejson reads the JSON of outside systems, which send a number as a number one day and as text the next,
+// and rename their members. It is pure.
+package loosejson
 
 import (
 	"bytes"
@@ -8,10 +10,10 @@ import (
 	"strings"
 )
 
-// Names maps the name of a field to the name that the nation has given it since.
+// Names maps the name of a field to the name that the other system has given it since.
 type Names map[string]string
 
-// Write encodes a value with the nation's names.
+// Write encodes a value with the other system's names.
 func (n Names) Write(v any) ([]byte, error) {
 	b, err := json.Marshal(v)
 	if err != nil || len(n) == 0 {
@@ -20,7 +22,7 @@ func (n Names) Write(v any) ([]byte, error) {
 	return rewrite(b, n)
 }
 
-// Read decodes what has the nation's names.
+// Read decodes what has the other system's names.
 func (n Names) Read(b []byte, v any) error {
 	back := Names{}
 	for ours, theirs := range n {
