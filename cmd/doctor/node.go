@@ -21,7 +21,7 @@ func Node(s server.Status, now time.Time) []Finding {
 	}
 	return append([]Finding{
 		running(s.Version, time.Unix(s.Started, 0), now), keys(s.Keys), reach(s), edition(s), calendar(s.Calendar),
-		parcels(s, now), refused(s.Refused), notices(s.Notices, now), backup(s.Backup, now),
+		parcels(s, now), refused(s.Refused), notices(s.Notices, now), judgeBackup(s.Backup, now),
 	}, slices.Concat(clockDoubt(s.Clock), contacts(s.NoContact), receipts(s.Receipts), Signing(s.Signing, now),
 		recognition(s.Reading), malware(s.Protection, now), Data(s.Data, now), Upkeep(s, now))...)
 }
@@ -173,7 +173,7 @@ func notices(all []server.NoticeStatus, now time.Time) Finding {
 // tooOldBackup is the age from which a backup that fails is an error.
 const tooOldBackup = 7 * 24 * time.Hour
 
-func backup(b guardian.Status, now time.Time) Finding {
+func judgeBackup(b guardian.Status, now time.Time) Finding {
 	todo := Say("see manual/province/backup-and-recovery.md; the last attempt: %s",
 		"xem manual/province/backup-and-recovery.md; lần thử gần nhất: %s", orFine(b.Problem))
 	old := now.Sub(latest(b.Until, b.Files))

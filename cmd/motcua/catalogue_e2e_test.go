@@ -20,7 +20,7 @@ func TestAnEditorChangesTheCatalogue(t *testing.T) {
 	late := filepath.Join(t.TempDir(), "late.json") // another editor's, who begins at the same time
 	worked(t, "catalogue", "export", "--data", dir, "--out", late)
 	worked(t, "catalogue", "export", "--data", dir, "--out", book, "--field", "Hộ tịch", "--office", "H32.22327")
-	before := published(t, dir)
+	before := publishedCatalogue(t, dir)
 	if out := worked(t, "catalogue", "diff", "--data", dir, "--lang", "en", book); !strings.Contains(out,
 		"0 new, 0 changed") {
 		t.Errorf("an export differs from what it was made of:\n%s", out)
@@ -48,12 +48,12 @@ func TestAnEditorChangesTheCatalogue(t *testing.T) {
 			"--from", "01/01/2020", "--yes", file)
 	}
 	worked(t, append([]string{"catalogue", "publish", "--dry-run", file}, say...)...)
-	if len(published(t, dir).Procedures) != len(before.Procedures) {
+	if len(publishedCatalogue(t, dir).Procedures) != len(before.Procedures) {
 		t.Fatal("a dry run has published")
 	}
 	worked(t, append([]string{"catalogue", "publish", "--yes", file}, say...)...)
 	worked(t, append([]string{"catalogue", "withdraw", "--yes", before.Procedures[3].Code}, say...)...)
-	after := published(t, dir)
+	after := publishedCatalogue(t, dir)
 	i := slices.IndexFunc(after.Procedures, func(p directory.Procedure) bool { return p.Code == code && p.Version == 2 })
 	if i < 0 || after.Procedures[i].Limit.Amount != 77 || after.Procedures[i].Valid.From != "2099-01-01" ||
 		after.Procedures[i].Decision != "QĐ 5" {

@@ -74,7 +74,7 @@ func TestTwoMonthsOfRecordsArePublished(t *testing.T) {
 	hoa.says(0, "Changed: 0. Ended: 0. Completed: 0. New: 0. Yours stays: 1. Needs repair: 1.", refresh+august)
 	hoa.says(0, nests+" still differs from the National Portal: time limit", "catalogue status --lang en")
 
-	all := published(t, root.dir)
+	all := publishedCatalogue(t, root.dir)
 	got := catalogue.Tables{Procedures: all.Procedures}.Newest()[nests]
 	if got.Limit.Amount != 3 || len(got.Requirements) != 2 {
 		t.Errorf("%d days and %d documents, want 3 and 2", got.Limit.Amount, len(got.Requirements))

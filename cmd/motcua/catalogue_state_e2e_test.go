@@ -59,7 +59,7 @@ func TestAReleasedProvinceTakesTheCorrections(t *testing.T) {
 		}
 	}
 	state("publish")
-	newest := catalogue.Tables{Procedures: published(t, dir).Procedures}.Newest()
+	newest := catalogue.Tables{Procedures: publishedCatalogue(t, dir).Procedures}.Newest()
 	if p := newest[untouched]; p.Version != 2 || p.Office == "H32.02" || newest[changed].Limit.Amount != 2 {
 		t.Errorf("%s has version %d at %s; %s takes %v", untouched, p.Version, p.Office, changed, newest[changed].Limit)
 	}

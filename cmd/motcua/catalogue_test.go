@@ -133,7 +133,7 @@ func edit(t *testing.T, path string, change func(*catalogue.Catalogue)) {
 	}
 }
 
-func published(t *testing.T, dir string) (c server.Catalogue) {
+func publishedCatalogue(t *testing.T, dir string) (c server.Catalogue) {
 	t.Helper()
 	if err := ask(t, dir).Get(t.Context(), "/catalogue", &c); err != nil {
 		t.Fatal(err)
@@ -151,10 +151,10 @@ func TestMarksAndErrorsKeepADraftBack(t *testing.T) {
 		t.Errorf("exit %d: %s", code, errs)
 	}
 	worked(t, append(line, "--accept-marks")...)
-	n := len(published(t, dir).Procedures)
+	n := len(publishedCatalogue(t, dir).Procedures)
 	edit(t, out, func(c *catalogue.Catalogue) { c.Entries[0].Limit.Unit = "" })
 	if code, _, errs := typed(t, append(line, "--accept-marks")...); code != 1 ||
-		!strings.Contains(errs, "limit-no-unit") || len(published(t, dir).Procedures) != n {
+		!strings.Contains(errs, "limit-no-unit") || len(publishedCatalogue(t, dir).Procedures) != n {
 		t.Errorf("exit %d: %s", code, errs)
 	}
 }
@@ -163,7 +163,7 @@ func TestMarksAndErrorsKeepADraftBack(t *testing.T) {
 func TestALargePublicationComesWhole(t *testing.T) {
 	dir, _ := startDirectory(t)
 	c := catalogue.Catalogue{Format: catalogue.Format}
-	base := published(t, dir).Procedures[0]
+	base := publishedCatalogue(t, dir).Procedures[0]
 	for i := range 300 {
 		p := base
 		p.Code = "9." + strings.Repeat("0", 6-len(itoa(i))) + itoa(i)

@@ -38,7 +38,7 @@ func twoTakeCorrections(root, hoa, nam terminal) {
 	nam.says(1, "another version since", "proposal approve --yes "+rival)
 	nam.says(0, "returned", "proposal return --reason twice "+rival)
 
-	book := law.Among(published(t, root.dir).Annexes, "")
+	book := law.Among(publishedCatalogue(t, root.dir).Annexes, "")
 	for _, number := range []string{"901/2030/NĐ-CP", "902/2030/NĐ-CP", "351/2025/NĐ-CP"} {
 		if _, listed := book.Act(number); !listed {
 			t.Errorf("%s is not listed", number)

@@ -24,7 +24,7 @@ func runTour(ctx context.Context, std cli.Stdio, o province.Options, seed uint64
 
 	begun := time.Now()
 	t, err := tour.Open(tour.Options{
-		Dir: o.Dir, Port: o.Port, Phones: o.Phones, Seed: seed, Version: version(), Progress: std.Out, Begun: invite,
+		Dir: o.Dir, Port: o.Port, Phones: o.Phones, Seed: seed, Version: versionLine(), Progress: std.Out, Begun: invite,
 	})
 	if err != nil {
 		return err

@@ -260,7 +260,7 @@ func openDirectory(std cli.Stdio, cfg server.Config, listen, genesis string, deb
 	}
 	cfg.Log = newLog(std, debug)
 	cfg.Conn, cfg.TCP = conn, listenBeside(conn, cfg.Log)
-	cfg.Genesis, cfg.Identity, cfg.Welcome, cfg.Version = g, id, welcome, version()
+	cfg.Genesis, cfg.Identity, cfg.Welcome, cfg.Version = g, id, welcome, versionLine()
 	cfg.Tokens = openid.CheckToken
 	return server.New(cfg)
 }

@@ -51,7 +51,7 @@ func hostServeCommand() *cli.Command {
 			return fmt.Errorf("%w\nif a directory server runs here too, see manual/reference/rare-tasks.md", err)
 		}
 		defer cfg.HTTPS.Close()
-		cfg.Version, cfg.Log, cfg.Journal = version(), newLog(std, false), std.Err
+		cfg.Version, cfg.Log, cfg.Journal = versionLine(), newLog(std, false), std.Err
 		if cfg.Redirect, _ = listenForBrowsers(*plain, cfg.Log); cfg.Redirect != nil {
 			defer cfg.Redirect.Close()
 		}

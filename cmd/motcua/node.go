@@ -117,7 +117,7 @@ func openNode(std cli.Stdio, cfg server.Config, listen, pages string, debug bool
 	if cfg.HTTP, err = listenTCP(pages); err != nil {
 		return nil, errors.Join(err, cfg.Conn.Close())
 	}
-	cfg.Version, cfg.Log = version(), newLog(std, debug)
+	cfg.Version, cfg.Log = versionLine(), newLog(std, debug)
 	if cfg.HTTP.Addr().String() == cfg.Conn.LocalAddr().String() {
 		cfg.TCP, cfg.HTTP = link.Split(cfg.HTTP)
 	} else {

@@ -17,7 +17,7 @@ func standBy(
 	ctx context.Context, std cli.Stdio, dir, pages string, secure httpsFlags, proxies []netip.Prefix, untilEOF bool,
 	watchdog *service.Watchdog,
 ) error {
-	cfg := server.StandbyConfig{Dir: dir, Listen: standbycmd.Listen, Version: version(), Log: newLog(std, false)}
+	cfg := server.StandbyConfig{Dir: dir, Listen: standbycmd.Listen, Version: versionLine(), Log: newLog(std, false)}
 	cfg.Wrap = func(h http.Handler) http.Handler { return web.TrustProxies(h, proxies, cfg.Log) }
 	https, closePorts, err := secure.open(cfg.Log)
 	if err != nil {

@@ -105,14 +105,14 @@ func twoPublishACatalogue(root, hoa, nam, bao terminal) {
 			c.Entries = append(c.Entries, first)
 		}
 	})
-	publish, before := "catalogue publish --yes --whole --author Nobody --decision QĐ-7 "+file, published(t, root.dir)
+	publish, before := "catalogue publish --yes --whole --author Nobody --decision QĐ-7 "+file, publishedCatalogue(t, root.dir)
 	bao.says(1, "role editor", publish)
 	id, twin := hoa.proposes(publish), hoa.proposes(publish)
 	hoa.says(1, "a second person must", "proposal approve --yes "+id)
 	bao.says(1, "role editor", "proposal approve --yes "+id)
 	root.says(1, "role of the province", "proposal approve --yes "+id)
 	hoa.says(1, "on a server itself", "catalogue publish")
-	if len(published(t, root.dir).Procedures) != len(before.Procedures) {
+	if len(publishedCatalogue(t, root.dir).Procedures) != len(before.Procedures) {
 		t.Fatal("published by one person")
 	}
 	var shown struct{ Proposal steward.Case }
@@ -120,7 +120,7 @@ func twoPublishACatalogue(root, hoa, nam, bao terminal) {
 	for range 2 {
 		nam.says(0, "by NAM (laptop)", "proposal approve --yes "+id)
 	}
-	after := published(t, root.dir)
+	after := publishedCatalogue(t, root.dir)
 	if shown.Proposal.Parts < 3 || len(after.Procedures) != len(before.Procedures)+100 || len(after.Withdrawn) != 1 {
 		t.Errorf("%d parts, %d procedures, %v", shown.Proposal.Parts, len(after.Procedures), after.Withdrawn)
 	}

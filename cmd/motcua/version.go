@@ -12,7 +12,7 @@ import (
 func versionCommand() *cli.Command {
 	c := cli.New("version", "", "print what this program was built from", "motcua version")
 	c.Run = func(_ context.Context, std cli.Stdio, _ []string) error {
-		fmt.Fprintln(std.Out, version())
+		fmt.Fprintln(std.Out, versionLine())
 		if err := buildversion.Running().CheckTag(); err != nil {
 			fmt.Fprintln(std.Err, "warning:", err)
 		}
@@ -21,8 +21,8 @@ func versionCommand() *cli.Command {
 	return c
 }
 
-// version names the build and its commit. Every release reads the second word as the [releaseVersion].
-func version() string {
+// versionLine names the build and its commit. Every release reads the second word as the [releaseVersion].
+func versionLine() string {
 	build := buildversion.Running()
 	words := "motcua " + build.Version()
 	if build.Revision != "" {

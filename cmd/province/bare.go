@@ -24,7 +24,7 @@ type Bare struct {
 
 // FoundBare founds a province of three tiers with so many offices, in an empty folder. Only its directory runs.
 func FoundBare(ctx context.Context, o Options, offices int) (*Bare, error) {
-	b := &Bare{&Demo{dir: o.Dir, procs: map[string]*process{}}, session.FirstPassword()}
+	b := &Bare{&Demo{dir: o.Dir, procs: map[string]*serverProcess{}}, session.FirstPassword()}
 	if err := b.found(ctx, o, offices); err != nil {
 		b.Close()
 		return nil, err

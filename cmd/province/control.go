@@ -142,7 +142,7 @@ func (d *Demo) obey(ctx context.Context, o order) (string, error) {
 
 // startAgain starts what was stopped. A line that was cut stays cut. A directory server alone does not answer until a
 // majority runs: that is no failure.
-func (d *Demo) startAgain(ctx context.Context, p *process, who string) (string, error) {
+func (d *Demo) startAgain(ctx context.Context, p *serverProcess, who string) (string, error) {
 	err := p.Start(againTimeout)
 	if errors.Is(err, child.ErrNotReady) {
 		return who + ": runs, but does not answer yet (a directory server waits for a majority of the servers)", nil
@@ -168,7 +168,7 @@ func (d *Demo) Folder(name string) string {
 	return d.folder(found)
 }
 
-func (d *Demo) setLine(ctx context.Context, p *process, who string, up bool) error {
+func (d *Demo) setLine(ctx context.Context, p *serverProcess, who string, up bool) error {
 	if !p.Up() {
 		return fmt.Errorf("%s is stopped; start it first: motcua demo start %s", who, p.Name)
 	}

@@ -64,14 +64,14 @@ type Demo struct {
 	stage     *Stage // nil in the plain demo
 	temporary bool
 	founding  bool // the folder was empty when this demo began
-	procs     map[string]*process
+	procs     map[string]*serverProcess
 	letterbox []net.Listener // of the tax office and of the one address
 	signers   []net.Listener // of the signing programs
 	released  func()
 }
 
-// process is a server of the demo.
-type process struct {
+// serverProcess is a server of the demo.
+type serverProcess struct {
 	Machine
 	Name, Dir string
 	cut       bool // its line is pulled, and stays so when it is started again
@@ -79,7 +79,7 @@ type process struct {
 
 // Start founds or resumes a province and returns when every office answers. On an error nothing keeps running.
 func Start(ctx context.Context, o Options) (*Demo, error) {
-	d := &Demo{dir: o.Dir, stage: o.Stage, procs: map[string]*process{}}
+	d := &Demo{dir: o.Dir, stage: o.Stage, procs: map[string]*serverProcess{}}
 	unmark, err := d.prepare(o)
 	if err != nil {
 		d.Close()
@@ -269,11 +269,11 @@ func appendTaken(taken []string, addr string) []string {
 
 func (d *Demo) addProcesses(o Options) {
 	for _, s := range d.Plan.Servers {
-		d.procs[s.Name] = &process{Machine: d.serverMachine(o, s), Name: s.Name, Dir: d.folder(s.Name)}
+		d.procs[s.Name] = &serverProcess{Machine: d.serverMachine(o, s), Name: s.Name, Dir: d.folder(s.Name)}
 	}
 	for _, office := range d.Plan.Offices {
 		name := string(office.Code)
-		d.procs[name] = &process{Machine: d.officeMachine(o, office), Name: name, Dir: d.folder(name)}
+		d.procs[name] = &serverProcess{Machine: d.officeMachine(o, office), Name: name, Dir: d.folder(name)}
 	}
 }
 

@@ -52,7 +52,7 @@ type HostedOffice struct {
 // FoundHosted founds it in an empty folder, with at most so many offices. Flags are for host serve.
 func FoundHosted(ctx context.Context, o Options, offices int, flags ...string) (*Hosted, error) {
 	h := &Hosted{
-		Demo: &Demo{dir: o.Dir, procs: map[string]*process{}}, Password: session.FirstPassword(), exe: o.Exe,
+		Demo: &Demo{dir: o.Dir, procs: map[string]*serverProcess{}}, Password: session.FirstPassword(), exe: o.Exe,
 		port: o.Port + 8, roots: x509.NewCertPool(),
 	}
 	err := h.foundDirectory(ctx, o)

@@ -73,7 +73,7 @@ func (t *turn) checkReport(code directory.OfficeCode, from, to directory.Date) {
 		}
 
 		for _, counter := range t.running() {
-			admin[any](t.world, string(counter), "/line", map[string]bool{"up": true})
+			askAdmin[any](t.world, string(counter), "/line", map[string]bool{"up": true})
 		}
 		t.runJobs()
 		time.Sleep(10 * time.Second)

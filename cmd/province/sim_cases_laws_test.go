@@ -193,7 +193,7 @@ func (t *turn) exportOf(code directory.OfficeCode) exportedDossiers {
 	all := exportedDossiers{}
 	request := dataset.Request{Purpose: dataset.Statistics}
 	for more := true; more; {
-		batch := admin[dataset.Batch](t.world, string(code), "/export", request)
+		batch := askAdmin[dataset.Batch](t.world, string(code), "/export", request)
 		isOther := func(table dataset.Table) bool { return table.Name != "ho_so" }
 		for _, table := range slices.DeleteFunc(batch.Tables, isOther) {
 			for _, row := range table.Rows {

@@ -48,7 +48,7 @@ func (t *turn) publishRevision(code string, longer uint16) {
 	p.Version = t.nextVersion(replaced)
 	p.Valid.From = today()
 	p.Limit.Amount += longer
-	admin[server.Published](t.world, "dir-1", "/publish", server.Publication{Procedures: []directory.Procedure{p}})
+	askAdmin[server.Published](t.world, "dir-1", "/publish", server.Publication{Procedures: []directory.Procedure{p}})
 	t.say("version %d of %s", p.Version, p.Code)
 
 	terms := t.published().Procedure(p.Code)

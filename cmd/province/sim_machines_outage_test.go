@@ -53,10 +53,10 @@ func (t *turn) carryDrive() {
 	drive, err := t.ask(string(from), http.MethodGet, "/bundle", nil)
 	t.fatal(err)
 	for _, to := range t.running() {
-		first := admin[node.BundleReport](t.world, string(to), "/bundle", drive)
-		again := admin[node.BundleReport](t.world, string(to), "/bundle", drive)
+		first := askAdmin[node.BundleReport](t.world, string(to), "/bundle", drive)
+		again := askAdmin[node.BundleReport](t.world, string(to), "/bundle", drive)
 		if again.Parcels > 0 && t.isOnline(from) { // a relay forgets a transfer once its sender has the receipt
-			again = admin[node.BundleReport](t.world, string(to), "/bundle", drive)
+			again = askAdmin[node.BundleReport](t.world, string(to), "/bundle", drive)
 		}
 		if again.Parcels > len(first.Faults) { // a transfer may have had to wait for another
 			t.fail("%s takes transfers twice: %+v, then %+v", to, first, again)
@@ -173,6 +173,6 @@ func (t *turn) confirmTime(code directory.OfficeCode) {
 func (t *turn) rotateKeys() {
 	code := t.someMachine()
 	t.discardImages(code, time.Time{})
-	admin[node.KeyStatus](t.world, string(code), "/rotate", struct{}{})
+	askAdmin[node.KeyStatus](t.world, string(code), "/rotate", struct{}{})
 	t.checkCounter(code)
 }

@@ -33,7 +33,7 @@ func (s *simulation) hasStandby(code directory.OfficeCode) bool {
 // joinOffice gives an office a second machine, which is off.
 func (t *turn) joinOffice(code directory.OfficeCode, toMove bool) {
 	t.discardImages(code, time.Time{})
-	made := admin[map[string]string](t.world, string(code), "/standby/invite", map[string]bool{"move": toMove})
+	made := askAdmin[map[string]string](t.world, string(code), "/standby/invite", map[string]bool{"move": toMove})
 	invitation, err := node.ParseInvitation(made["invitation"])
 	t.fatal(err)
 	t.hardware.bought++
@@ -84,11 +84,11 @@ func (t *turn) moveOffice() {
 	old, next := t.machines[string(code)], t.secondMachine(code)
 	t.repairAll()
 	if t.hasStandby(code) && !next.on() {
-		admin[any](t.world, old.name, "/standby/drop", struct{}{})
+		askAdmin[any](t.world, old.name, "/standby/drop", struct{}{})
 		t.wipeStandby(code)
 	}
 	if t.hasStandby(code) {
-		admin[any](t.world, next.name, "/take-over", struct{}{})
+		askAdmin[any](t.world, next.name, "/take-over", struct{}{})
 	} else {
 		t.joinOffice(code, true)
 		t.start(next)
@@ -117,7 +117,7 @@ func (t *turn) forceTakeover() {
 	if dead {
 		t.start(next)
 	}
-	admin[any](t.world, next.name, "/take-over", map[string]bool{"force": true, "riskTwoWriters": dead})
+	askAdmin[any](t.world, next.name, "/take-over", map[string]bool{"force": true, "riskTwoWriters": dead})
 	t.fatal(t.awaitEnd(next))
 	until := next.standby.Status().Standby.Until
 	if until.Before(backedUp) {

@@ -127,7 +127,7 @@ func (t *turn) awaitMachines(what string, holds func() error) {
 			return
 		}
 		for _, code := range t.running() {
-			admin[any](t.world, string(code), "/line", map[string]bool{"up": true})
+			askAdmin[any](t.world, string(code), "/line", map[string]bool{"up": true})
 		}
 		t.runJobs()
 	}
@@ -170,7 +170,7 @@ func (t *turn) mendMachines() {
 	t.repairAll()
 	for _, code := range t.running() {
 		if t.reportsLoss(code) && !t.try(func() { t.settleLoss(code) }) { // a closed office may have no head
-			admin[any](t.world, string(code), "/settle", map[string]string{"kind": "old-copy", "reason": "compared"})
+			askAdmin[any](t.world, string(code), "/settle", map[string]string{"kind": "old-copy", "reason": "compared"})
 		}
 	}
 }

@@ -231,7 +231,7 @@ func (t *turn) exportedRows() map[string][]bookRow {
 	for _, code := range t.running() {
 		request := dataset.Request{Purpose: dataset.Statistics, Office: code}
 		for more := t.successors[code] == ""; more; {
-			batch := admin[dataset.Batch](t.world, string(code), "/export", request)
+			batch := askAdmin[dataset.Batch](t.world, string(code), "/export", request)
 			for _, table := range batch.Tables {
 				tables[table.Name] = append(tables[table.Name], rowsByColumn(table)...)
 			}

@@ -136,7 +136,7 @@ func (t *turn) foundProvince() {
 	t.publishInbox(&tables)
 	t.tables, err = json.Marshal(tables)
 	t.fatal(err)
-	admin[server.Published](t.world, "dir-1", "/publish", tables)
+	askAdmin[server.Published](t.world, "dir-1", "/publish", tables)
 	t.registerPersons()
 	for _, code := range t.offices {
 		t.addNode(code)
@@ -162,7 +162,7 @@ func (s *simulation) simulatedTables() server.Publication {
 
 func (s *simulation) register(a directory.Account) directory.Account {
 	request := server.AccountRequest{Account: a, Verifier: s.verifier}
-	return admin[directory.Account](s.world, "dir-1", "/account", request)
+	return askAdmin[directory.Account](s.world, "dir-1", "/account", request)
 }
 
 func (s *simulation) registerPersons() {

@@ -20,7 +20,7 @@ func (t *turn) archiveYear() {
 	if _, err := t.ask(at, http.MethodPost, "/archive", order); err != nil {
 		t.pass("%v", err)
 	}
-	standing := admin[node.ArchiveStanding](t.world, at, "/archive", order) // a repeat goes on with the same
+	standing := askAdmin[node.ArchiveStanding](t.world, at, "/archive", order) // a repeat goes on with the same
 	if !standing.Open() {
 		t.pass("nothing is left of %d", order.Year)
 	}
@@ -28,11 +28,11 @@ func (t *turn) archiveYear() {
 	bag, err := t.ask(at, http.MethodPost, "/archive/package", request)
 	t.fatal(err)
 	receipt := node.ArchiveReceipt{Number: request.Number, Digest: t.digestOfBag(bag)}
-	standing = admin[node.ArchiveStanding](t.world, at, "/archive/confirm", receipt)
+	standing = askAdmin[node.ArchiveStanding](t.world, at, "/archive/confirm", receipt)
 	if standing.Damaged > 0 && !request.AcceptDamage {
 		t.fail("the archive does not get %+v", standing.KeptOut)
 	}
-	admin[any](t.world, at, "/archive/finish", request)
+	askAdmin[any](t.world, at, "/archive/finish", request)
 	t.say("%d dossiers of %d", standing.Done, order.Year)
 }
 

@@ -176,7 +176,7 @@ func (t *turn) switchOffForGood(code directory.OfficeCode) {
 	t.wipeStandby(code)
 	t.off(t.machines[string(code)])
 	if !t.wasRetiredFirst(code) {
-		admin[any](t.world, "dir-1", "/revoke", server.RevokeRequest{Office: code, Reason: "Đã bàn giao"})
+		askAdmin[any](t.world, "dir-1", "/revoke", server.RevokeRequest{Office: code, Reason: "Đã bàn giao"})
 	}
 	t.reforms.retired = append(t.reforms.retired, code)
 	t.repairAll()

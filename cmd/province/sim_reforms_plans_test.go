@@ -68,7 +68,7 @@ func (t *turn) decideReform(act reform.Act, p *toldPlan, plan reform.Plan) {
 	}
 	t.repairAll()
 	decision := command.Reform{Act: act, Decision: reformDecision, Plans: []reform.Plan{plan}}
-	admin[struct{}](t.world, "dir-1", "/reform", decision)
+	askAdmin[struct{}](t.world, "dir-1", "/reform", decision)
 	t.repairAll()
 }
 

@@ -242,7 +242,7 @@ func (th *theft) tryErasure() {
 	v := &th.victim
 	v.ID += "-2"
 	a := directory.Account{ID: v.ID, Login: v.Login + "b", Kind: v.Kind, Name: v.Name, Identity: "057" + v.Identity[3:]}
-	admin[directory.Account](th.world, "dir-1", "/account", server.AccountRequest{Account: a, Verifier: v.Verifier})
+	askAdmin[directory.Account](th.world, "dir-1", "/account", server.AccountRequest{Account: a, Verifier: v.Verifier})
 
 	th.renewVisitor()
 	th.change(&command.EraseAccount{ID: v.ID})

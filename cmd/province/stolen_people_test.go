@@ -93,7 +93,7 @@ func (th *theft) checkWorkGoesOn() {
 		ID: "agent", Login: "nguoi.thay", Kind: directory.Citizen, Name: agentsName, Identity: agentsNumber,
 	}
 	request := server.AccountRequest{Account: stranger, Verifier: v.Verifier}
-	stranger = admin[directory.Account](th.world, "dir-1", "/account", request)
+	stranger = askAdmin[directory.Account](th.world, "dir-1", "/account", request)
 	time.Sleep(time.Second)
 	agent := premises.Citizen{Account: stranger, SignedInAt: centre}
 	expectName := func(ctx context.Context, want string) {

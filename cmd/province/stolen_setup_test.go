@@ -61,7 +61,7 @@ func closedMailServer(t *testing.T) string {
 func (th *theft) setUpServices(mailServer string) {
 	mail := common.Mail{Server: mailServer, From: "motcua@tinh.example", User: "motcua"}
 	deposit := gateway.Secret{Server: mail.Server, Value: []byte(mailPassword)}
-	mail.Secret = admin[string](th.world, "dir-1", "/secret", deposit)
+	mail.Secret = askAdmin[string](th.world, "dir-1", "/secret", deposit)
 	th.mailSecret = mail.Deposit()
 	th.publishAnnex(common.Annex, common.Settings{Mail: mail})
 
@@ -70,7 +70,7 @@ func (th *theft) setUpServices(mailServer string) {
 	folder := guarding.Store{Name: backupStore, Server: disk}
 	th.publishAnnex(guarding.Annex, guarding.Policy{Stores: []guarding.Store{folder}})
 
-	admin[map[string]string](th.world, string(victimsOffice), "/standby/invite", struct{}{})
+	askAdmin[map[string]string](th.world, string(victimsOffice), "/standby/invite", struct{}{})
 
 	// No month ends in this test, so a file is written here.
 	th.fatal(th.node(victimsOffice).Store.Update(th.t.Context(), func(t *store.Tx) error {
@@ -101,12 +101,12 @@ func (th *theft) publishAnnex(name string, value any) {
 	body, err := json.Marshal(value)
 	th.fatal(err)
 	annexes := []directory.Annex{{Name: name, Body: body}}
-	admin[server.Published](th.world, "dir-1", "/publish", server.Publication{Annexes: annexes})
+	askAdmin[server.Published](th.world, "dir-1", "/publish", server.Publication{Annexes: annexes})
 }
 
 func (th *theft) demandDeskVouchers() {
 	policy := directory.FactorPolicy{Rules: &directory.SecurityRules{DeskVouchers: true}}
-	admin[directory.FactorPolicy](th.world, "dir-1", "/account/policy", policy)
+	askAdmin[directory.FactorPolicy](th.world, "dir-1", "/account/policy", policy)
 	time.Sleep(time.Second)
 	for _, code := range []directory.OfficeCode{victimsOffice, centre, dienKhanh} {
 		th.node(code).Accounts.RefreshStaff(th.t.Context())

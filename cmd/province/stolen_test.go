@@ -197,7 +197,7 @@ func (th *theft) foundOffices() {
 		}
 	}
 	th.foundDirectory()
-	admin[server.Published](th.world, "dir-1", "/publish", tables())
+	askAdmin[server.Published](th.world, "dir-1", "/publish", tables())
 	th.hire(victimsOffice)
 	th.hire(dienKhanh)
 
@@ -215,7 +215,7 @@ func (th *theft) foundOffices() {
 
 // addAccount has a person sign in at an office, and returns what its data folder then holds.
 func (th *theft) addAccount(at directory.OfficeCode, a directory.Account, verifier string) directory.Account {
-	admin[directory.Account](th.world, "dir-1", "/account", server.AccountRequest{Account: a, Verifier: verifier})
+	askAdmin[directory.Account](th.world, "dir-1", "/account", server.AccountRequest{Account: a, Verifier: verifier})
 	time.Sleep(time.Second)
 
 	accounts := &th.node(at).Accounts
@@ -347,7 +347,7 @@ func (th *theft) signSession(a directory.Account) string {
 }
 
 func (th *theft) revoke(code directory.OfficeCode) {
-	admin[server.NodeStatus](th.world, "dir-1", "/revoke", server.RevokeRequest{Office: code, Reason: "stolen"})
+	askAdmin[server.NodeStatus](th.world, "dir-1", "/revoke", server.RevokeRequest{Office: code, Reason: "stolen"})
 	time.Sleep(10 * time.Second)
 }
 

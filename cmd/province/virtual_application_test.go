@@ -89,7 +89,7 @@ func (w *world) writeBundle(from, to directory.OfficeCode) []byte {
 // readBundle has an office read a bundle. It checks how many transfers are taken, and why each other one is refused.
 func (w *world) readBundle(bundle []byte, at directory.OfficeCode, taken int, refused ...string) {
 	w.t.Helper()
-	r := admin[node.BundleReport](w, string(at), "/bundle", bundle)
+	r := askAdmin[node.BundleReport](w, string(at), "/bundle", bundle)
 	if r.Error != "" || !r.Complete {
 		w.t.Fatalf("the bundle is not read to its end: %+v", r)
 	}

@@ -24,7 +24,7 @@ func (w *world) ceremonyAt(name string) []recovery.Share {
 	w.fatal(err)
 	b, err := wire.Marshal(r)
 	w.fatal(err)
-	if a := admin[server.BackupKeyAnswer](w, name, "/backup-key", server.BackupKeyRequest{Record: b}); !a.Newer {
+	if a := askAdmin[server.BackupKeyAnswer](w, name, "/backup-key", server.BackupKeyRequest{Record: b}); !a.Newer {
 		w.t.Error("the key is not new")
 	}
 	return shares
@@ -44,8 +44,8 @@ func (w *world) burn(code directory.OfficeCode) {
 func (w *world) replacement(code directory.OfficeCode) node.Restoration {
 	w.t.Helper()
 	m := w.machines[string(code)]
-	admin[server.NodeStatus](w, "dir-1", "/revoke", server.RevokeRequest{Office: code, Reason: "burnt down"})
-	answer := admin[server.TokenAnswer](w, "dir-1", "/token", server.TokenRequest{Office: code, Hours: 1})
+	askAdmin[server.NodeStatus](w, "dir-1", "/revoke", server.RevokeRequest{Office: code, Reason: "burnt down"})
+	answer := askAdmin[server.TokenAnswer](w, "dir-1", "/token", server.TokenRequest{Office: code, Hours: 1})
 	token, err := directory.ParseToken(answer.Token)
 	w.fatal(err)
 	return node.Restoration{

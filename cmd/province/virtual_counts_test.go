@@ -109,7 +109,7 @@ func foundCounted(w *world) *countedProvince {
 	published.Procedures = slices.DeleteFunc(published.Procedures, func(q directory.Procedure) bool {
 		return q.Code != funeral && q.Code != "1.004837"
 	})
-	admin[server.Published](w, "dir-1", "/publish", published)
+	askAdmin[server.Published](w, "dir-1", "/publish", published)
 	w.ceremony()
 
 	verifier, err := session.NewPasswords(1).Hash(w.t.Context(), password)
@@ -136,7 +136,7 @@ func (p *countedProvince) addOffice(code directory.OfficeCode, place int, verifi
 		for _, role := range roles {
 			a.Grants = append(a.Grants, directory.Grant{Office: code, Role: role})
 		}
-		admin[directory.Account](p.world, "dir-1", "/account", server.AccountRequest{Account: a, Verifier: verifier})
+		askAdmin[directory.Account](p.world, "dir-1", "/account", server.AccountRequest{Account: a, Verifier: verifier})
 	}
 
 	m := p.addMachine(code, place)

@@ -140,7 +140,7 @@ func (w *world) replaceMachine(code directory.OfficeCode) {
 
 // enrolAgain gives an office an empty machine in place of its own.
 func (w *world) enrolAgain(code directory.OfficeCode) {
-	answer := admin[server.TokenAnswer](w, "dir-1", "/token", server.TokenRequest{Office: code, Replace: true})
+	answer := askAdmin[server.TokenAnswer](w, "dir-1", "/token", server.TokenRequest{Office: code, Replace: true})
 	token, err := directory.ParseToken(answer.Token)
 	w.fatal(err)
 	w.burn(code)

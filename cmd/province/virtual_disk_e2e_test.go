@@ -259,7 +259,7 @@ func TestEventsComeBackFromNeighbours(t *testing.T) {
 		if _, err := w.node(dienAn).Desk.Dossier(w.t.Context(), w.staff[dienAn], lost); !errors.Is(err, store.ErrDamaged) {
 			t.Errorf("the lost dossier: %v", err)
 		}
-		admin[any](w, m.name, "/settle", map[string]string{"kind": "events", "reason": "filed again"})
+		askAdmin[any](w, m.name, "/settle", map[string]string{"kind": "events", "reason": "filed again"})
 		w.tellsOf(dienAn, damage.Events, damage.Settled, alone.code)
 	})
 }
@@ -291,7 +291,7 @@ func TestDamageIsMendedFromTheGuardian(t *testing.T) {
 				w.tellsOf(dienAn, damage.Events, damage.Mended, a.code)
 			} else {
 				w.tellsOf(dienAn, damage.Database, damage.Open)
-				admin[any](w, m.name, "/settle", map[string]string{"kind": "database", "reason": "compared"})
+				askAdmin[any](w, m.name, "/settle", map[string]string{"kind": "database", "reason": "compared"})
 			}
 			time.Sleep(10 * time.Second)
 			w.process(a, dienAn, act.Requested)
@@ -326,7 +326,7 @@ func TestReadingThroughFindsWhatNobodyOpens(t *testing.T) {
 			}
 			return err
 		}))
-		admin[any](w, m.name, "/check", nil)
+		askAdmin[any](w, m.name, "/check", nil)
 		w.tellsOf(dienAn, damage.Signature, damage.Mended, a.code)
 		w.tellsOf(dienAn, damage.Paper, damage.Mended, a.code)
 		if r := w.stored(dienAn); time.Since(r.Read) > time.Minute || len(r.Damage) != 2 {

@@ -27,7 +27,7 @@ func (w *world) nothingIsDamaged(mayLackFiles ...directory.OfficeCode) {
 	w.t.Helper()
 	begun := time.Now().Truncate(time.Second)
 	for _, code := range w.running() {
-		admin[any](w, string(code), "/check", nil)
+		askAdmin[any](w, string(code), "/check", nil)
 	}
 	for _, code := range w.running() {
 		found := func(g damage.Group) bool {

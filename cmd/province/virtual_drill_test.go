@@ -34,12 +34,12 @@ func TestADrillReportsAndAnEarlierTimeComesBack(t *testing.T) {
 		hold := func() drill.Report {
 			w.touch(dienAn)
 			w.streamed(dienAn)
-			return admin[drill.Report](w, string(dienAn), "/drill", drill.Order{})
+			return askAdmin[drill.Report](w, string(dienAn), "/drill", drill.Order{})
 		}
 		if r := hold(); !r.Passed || r.Dossiers < 2 || r.Signed < 8 || r.Papers == 0 || r.Fetched != r.Papers {
 			t.Fatalf("%+v", r)
 		}
-		if r := admin[drill.Report](w, string(dienAn), "/drill", drill.Order{At: withOne}); r.Absent != 1 {
+		if r := askAdmin[drill.Report](w, string(dienAn), "/drill", drill.Order{At: withOne}); r.Absent != 1 {
 			t.Errorf("the first backup lacks %d dossiers, want 1", r.Absent)
 		}
 
@@ -51,7 +51,7 @@ func TestADrillReportsAndAnEarlierTimeComesBack(t *testing.T) {
 		w.fatal(filepath.WalkDir(w.machines[string(dienAn)].dir+"/blobs", func(p string, _ os.DirEntry, _ error) error {
 			return os.Chtimes(p, time.Time{}, time.Now().Add(-2*time.Hour))
 		}))
-		r := admin[drill.Report](w, string(dienAn), "/drill", drill.Order{})
+		r := askAdmin[drill.Report](w, string(dienAn), "/drill", drill.Order{})
 		s, err := w.machines[string(dienAn)].node.Status()
 		w.fatal(err)
 		time.Sleep(11 * time.Second) // for so long a server repeats what the nodes last told it
@@ -70,7 +70,7 @@ func TestADrillReportsAndAnEarlierTimeComesBack(t *testing.T) {
 		if r := hold(); !r.Compared || r.Absent+r.Behind > 0 {
 			t.Errorf("the newest backup lacks something: %+v", r)
 		}
-		if r := admin[drill.Report](w, string(dienAn), "/drill", drill.Order{At: then}); r.Absent != 0 || r.Behind != 1 {
+		if r := askAdmin[drill.Report](w, string(dienAn), "/drill", drill.Order{At: then}); r.Absent != 0 || r.Behind != 1 {
 			t.Errorf("the earlier backup lacks %d dossiers and the actions of %d, want 0 and 1", r.Absent, r.Behind)
 		}
 

@@ -30,7 +30,7 @@ func (w *world) driveFromDirectory(to directory.OfficeCode) (drive [][]byte) {
 func (w *world) readDrive(at string, drive ...[]byte) (sum node.BundleReport) {
 	w.t.Helper()
 	for _, b := range drive {
-		r := admin[node.BundleReport](w, at, "/bundle", b)
+		r := askAdmin[node.BundleReport](w, at, "/bundle", b)
 		if !r.Complete || r.Faults != nil {
 			w.t.Fatalf("%s reads %+v, want it whole and without faults", at, r)
 		}
@@ -126,7 +126,7 @@ func TestADriveDisablesAnAccountForGood(t *testing.T) {
 		w.node(dienAn).Accounts.RefreshStaff(w.t.Context())
 		w.cut(string(dienAn))
 		older := w.driveFromDirectory(dienAn)
-		admin[directory.Account](w, "dir-1", "/account/close", server.CloseRequest{Who: officer.Login, Reason: "thôi việc"})
+		askAdmin[directory.Account](w, "dir-1", "/account/close", server.CloseRequest{Who: officer.Login, Reason: "thôi việc"})
 		time.Sleep(time.Minute)
 		newer := w.driveFromDirectory(dienAn)
 

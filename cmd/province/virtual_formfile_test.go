@@ -51,7 +51,7 @@ func (w *world) publishForms(files [][]byte, online []directory.OfficeCode) (sen
 	if _, err := w.ask("dir-1", http.MethodPost, "/publish", namingForms(files)); err == nil {
 		w.t.Fatal("a file is published that is not stored")
 	}
-	admin[struct{}](w, "dir-1", "/files", files)
+	askAdmin[struct{}](w, "dir-1", "/files", files)
 	time.Sleep(10 * time.Second)
 	if w.holdsForms(centre, files) == nil {
 		w.t.Fatal("an office has a file that is not published")
@@ -59,7 +59,7 @@ func (w *world) publishForms(files [][]byte, online []directory.OfficeCode) (sen
 	for _, name := range servers {
 		sent -= w.net.Sent(w.machines[name].addr)
 	}
-	admin[server.Published](w, "dir-1", "/publish", namingForms(files))
+	askAdmin[server.Published](w, "dir-1", "/publish", namingForms(files))
 	for _, at := range online {
 		w.fatal(eventually(5*time.Minute, "the files", func() error { return w.holdsForms(at, files) }))
 	}
@@ -72,7 +72,7 @@ func (w *world) publishForms(files [][]byte, online []directory.OfficeCode) (sen
 func (w *world) carryBundle(from, to directory.OfficeCode) (size int, _ node.BundleReport) {
 	b, err := w.ask(string(from), http.MethodGet, "/bundle", nil)
 	w.fatal(err)
-	return len(b), admin[node.BundleReport](w, string(to), "/bundle", b)
+	return len(b), askAdmin[node.BundleReport](w, string(to), "/bundle", b)
 }
 
 func TestOfficesAreSentOnlyTheChangedFormFiles(t *testing.T) {

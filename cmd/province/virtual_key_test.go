@@ -79,7 +79,7 @@ func TestRevocationIsQuick(t *testing.T) {
 		w.cut(string(vinhLuong))
 		w.powerCut("dir-1")
 		time.Sleep(2 * time.Second) // for another leader
-		admin[server.NodeStatus](w, "dir-2", "/revoke", server.RevokeRequest{Office: suoiHiep, Reason: "stolen"})
+		askAdmin[server.NodeStatus](w, "dir-2", "/revoke", server.RevokeRequest{Office: suoiHiep, Reason: "stolen"})
 		t.Logf("with a server down: %v", w.learnWithin(quick, suoiHiep, others...))
 		w.fatal(eventually(2*time.Minute, "the machine itself knows", func() error { return w.saysRevoked(suoiHiep) }))
 		if w.saysRevoked(dienAn) == nil {
@@ -91,14 +91,14 @@ func TestRevocationIsQuick(t *testing.T) {
 		}
 		stick, err := w.ask("dir-3", "GET", "/edition", nil)
 		w.fatal(err)
-		if r := admin[node.EditionReport](w, string(vinhLuong), "/edition", stick); !r.Newer {
+		if r := askAdmin[node.EditionReport](w, string(vinhLuong), "/edition", stick); !r.Newer {
 			t.Errorf("from a stick: %+v", r)
 		}
 		w.learnWithin(time.Second, suoiHiep, vinhLuong)
 		w.start(w.machines["dir-1"])
 		w.heal(string(vinhLuong))
 		time.Sleep(time.Minute)
-		admin[server.NodeStatus](w, "dir-2", "/revoke", server.RevokeRequest{Office: nhaTrang, Reason: "stolen"})
+		askAdmin[server.NodeStatus](w, "dir-2", "/revoke", server.RevokeRequest{Office: nhaTrang, Reason: "stolen"})
 		others = slices.DeleteFunc(slices.Clone(offices), func(o directory.OfficeCode) bool {
 			return o == suoiHiep || o == nhaTrang
 		})
@@ -117,7 +117,7 @@ func TestEditionsComeFromPeers(t *testing.T) {
 			p.Calendar = nil
 			p.Offices = slices.DeleteFunc(p.Offices, func(o directory.Office) bool { return o.Code != dienAn })
 			p.Offices[0].Names[0].Text.EN = fmt.Sprintf("Commune %d", i)
-			admin[server.Published](w, "dir-3", "/publish", p)
+			askAdmin[server.Published](w, "dir-3", "/publish", p)
 			time.Sleep(5 * time.Second)
 		}
 		newest := func() uint64 { return w.machines[string(centre)].node.Replica().Number() }
@@ -165,7 +165,7 @@ func (w *world) keyOfNode(code directory.OfficeCode) string {
 // rotates has a node take new keys, and returns what it says after a while.
 func (w *world) rotates(code directory.OfficeCode) (s node.KeyStatus) {
 	w.t.Helper()
-	return admin[node.KeyStatus](w, string(code), "/rotate", struct{}{})
+	return askAdmin[node.KeyStatus](w, string(code), "/rotate", struct{}{})
 }
 
 // TestNodesTakeNewKeys: while dossiers are under way, with parcels that were signed or sealed under the old ones; with
@@ -252,7 +252,7 @@ func TestRefusedEditionsSayWhy(t *testing.T) {
 		good, err := w.ask("dir-1", "GET", "/edition", nil)
 		w.fatal(err)
 		number := w.machines[name].node.Replica().Number()
-		if r := admin[node.EditionReport](w, name, "/edition", good); r.Newer || r.Edition != number {
+		if r := askAdmin[node.EditionReport](w, name, "/edition", good); r.Newer || r.Edition != number {
 			t.Errorf("given what it has: %+v", r)
 		}
 		altered := slices.Clone(good)

@@ -144,7 +144,7 @@ func TestRevokedNode(t *testing.T) {
 		w.process(early, suoiHiep, act.Requested)
 		time.Sleep(2 * time.Second)
 
-		n := admin[server.NodeStatus](w, "dir-2", "/revoke", server.RevokeRequest{Office: suoiHiep, Reason: "stolen"})
+		n := askAdmin[server.NodeStatus](w, "dir-2", "/revoke", server.RevokeRequest{Office: suoiHiep, Reason: "stolen"})
 		if n.Revoked == nil {
 			w.t.Fatal("revoked, but not so marked")
 		}

@@ -90,7 +90,7 @@ func (w *world) reform() {
 			{Kind: directory.ActClose, Office: dienKhanh, Others: []directory.OfficeCode{centre}},
 		},
 	}
-	admin[server.OfficeAnswer](w, "dir-1", "/offices", server.OfficeRequest{ChangeOffices: change, Anyway: true})
+	askAdmin[server.OfficeAnswer](w, "dir-1", "/offices", server.OfficeRequest{ChangeOffices: change, Anyway: true})
 	w.fatal(eventually(time.Hour, "the reform is known", func() error {
 		for _, code := range w.running() {
 			if o, _ := w.machines[string(code)].node.Replica().Office(suoiHiep); o.Valid.To == "" {
@@ -104,7 +104,7 @@ func (w *world) reform() {
 // handsOver orders it by the tool of the office's machine.
 func (w *world) handsOver(from, to directory.OfficeCode) {
 	w.t.Helper()
-	admin[node.HandOver](w, string(from), "/hand-over", map[string]directory.OfficeCode{"To": to})
+	askAdmin[node.HandOver](w, string(from), "/hand-over", map[string]directory.OfficeCode{"To": to})
 }
 
 // handedOver checks that so many unfinished and ended chains were taken over, and nothing is left.

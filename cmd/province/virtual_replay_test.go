@@ -80,7 +80,7 @@ func TestAReformIsUndoneAfterItsDay(t *testing.T) {
 		r.midnight()
 		undo := command.Reform{Act: reform.Undo, Plans: []reform.Plan{{On: khanhhoa.ReformDay}}, Decision: "QĐ 16"}
 		r.showPreview(undo)
-		admin[struct{}](w, "dir-2", "/reform", undo)
+		askAdmin[struct{}](w, "dir-2", "/reform", undo)
 		r.fatal(eventually(5*time.Minute, "the offices are as before", func() error {
 			for _, code := range r.running() {
 				if open := len(r.machines[string(code)].node.Replica().Offices(undo.Plans[0].On)); open != len(r.tables.Offices) {
@@ -163,7 +163,7 @@ func (r *replay) found() {
 		Levels: khanhhoa.Levels(), Offices: khanhhoa.OfficesBeforeReform(), Fields: khanhhoa.Fields(),
 		Procedures: r.procedures(), On: directory.DateOf(time.Now()),
 	}
-	admin[server.Published](r.world, "dir-1", "/publish", server.Publication{
+	askAdmin[server.Published](r.world, "dir-1", "/publish", server.Publication{
 		Levels: t.Levels, Offices: t.Offices, Fields: t.Fields, Procedures: t.Procedures,
 		Calendar: new(khanhhoa.Calendar()),
 	})
@@ -350,7 +350,7 @@ func (r *replay) decide() {
 		if c.Decision = khanhhoa.CommuneDecree; i < 2 {
 			r.showPreview(c)
 		}
-		admin[struct{}](r.world, "dir-2", "/reform", c)
+		askAdmin[struct{}](r.world, "dir-2", "/reform", c)
 	}
 	r.plan = plans[0]
 	r.await(reform.Ready, nil)
@@ -358,7 +358,7 @@ func (r *replay) decide() {
 
 func (r *replay) showPreview(c command.Reform) {
 	q := server.ReformRequest{Reform: c, Ended: []string{string(dossier.StatusReturned)}}
-	whole := drafts.PreviewChapters(text.EN, admin[[]reform.Preview](r.world, "dir-1", "/reform/preview", q)[0])[0]
+	whole := drafts.PreviewChapters(text.EN, askAdmin[[]reform.Preview](r.world, "dir-1", "/reform/preview", q)[0])[0]
 	for _, x := range whole.Items {
 		whole.Title += "\n" + x.Subject + ": " + strings.Join(x.Lines, "; ")
 	}

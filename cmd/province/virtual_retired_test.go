@@ -35,7 +35,7 @@ func (w *world) correct() {
 	p.Version, p.Valid.From = p.Version+1, directory.DateOf(time.Now())
 	p.Name.VI = fmt.Sprint("Hỗ trợ mai táng, bản ", p.Version)
 	courses := directory.Annex{Name: course.Annex, From: p.Valid.From, Body: course.Builtin()}
-	admin[server.Published](w, "dir-1", "/publish",
+	askAdmin[server.Published](w, "dir-1", "/publish",
 		server.Publication{Procedures: []directory.Procedure{p}, Annexes: []directory.Annex{courses}})
 
 	w.fatal(eventually(10*time.Minute, "the last version retires", func() error {
@@ -192,7 +192,7 @@ func TestAnOfficeGetsAVersionThatItNeverHad(t *testing.T) {
 		p := w.current(suoiHiep, funeral)
 		publish := func() {
 			p.Version++
-			admin[server.Published](w, "dir-1", "/publish", server.Publication{Procedures: []directory.Procedure{p}})
+			askAdmin[server.Published](w, "dir-1", "/publish", server.Publication{Procedures: []directory.Procedure{p}})
 			time.Sleep(time.Minute)
 		}
 
@@ -237,12 +237,12 @@ func TestAnEndedDossierWaitsForItsVersion(t *testing.T) {
 		w.handsOver(suoiHiep, dienAn)
 		time.Sleep(time.Minute)
 
-		first := admin[node.BundleReport](w, string(dienAn), "/bundle", w.writeBundle(suoiHiep, dienAn))
+		first := askAdmin[node.BundleReport](w, string(dienAn), "/bundle", w.writeBundle(suoiHiep, dienAn))
 		if len(first.Faults) != 1 || !strings.Contains(first.Faults[0], "USB drive") {
 			t.Fatalf("faults = %q, want one that says to exchange a USB drive", first.Faults)
 		}
 
-		admin[node.BundleReport](w, string(suoiHiep), "/bundle", w.writeBundle(dienAn, suoiHiep))
+		askAdmin[node.BundleReport](w, string(suoiHiep), "/bundle", w.writeBundle(dienAn, suoiHiep))
 		w.readBundle(w.writeBundle(suoiHiep, dienAn), dienAn, 1)
 		w.opensPrintsAndVerifies(d, dienAn)
 	})
@@ -295,7 +295,7 @@ func TestNothingRetiresUntilEveryNodeIsKnownToFetch(t *testing.T) {
 		w.enrol(dienAn)
 		p := w.current(dienKhanh, funeral)
 		p.Version++
-		admin[server.Published](w, "dir-1", "/publish", server.Publication{Procedures: []directory.Procedure{p}})
+		askAdmin[server.Published](w, "dir-1", "/publish", server.Publication{Procedures: []directory.Procedure{p}})
 		time.Sleep(7 * time.Minute)
 
 		var status server.Status

@@ -52,7 +52,7 @@ func newEditor(w *world) *editor {
 	all.Annexes = slices.DeleteFunc(all.Annexes, func(a directory.Annex) bool {
 		return a.Name == course.Annex || a.Name == directory.BranchesAnnex
 	})
-	admin[server.Published](w, "dir-1", "/publish", all)
+	askAdmin[server.Published](w, "dir-1", "/publish", all)
 
 	return &editor{
 		world: w, random: rand.New(rand.NewPCG(98, 20)), week: directory.DateOf(time.Now()),
@@ -78,10 +78,10 @@ func (e *editor) year() {
 			p.LegalBasis = slices.Concat(p.LegalBasis[1:], []string{decree})
 			week.Procedures = append(week.Procedures, *p)
 		}
-		admin[server.Published](e.world, "dir-1", "/publish", week)
+		askAdmin[server.Published](e.world, "dir-1", "/publish", week)
 	}
 	courses := directory.Annex{Name: course.Annex, From: e.week, Body: course.Builtin()}
-	admin[server.Published](e.world, "dir-1", "/publish", server.Publication{Annexes: []directory.Annex{courses}})
+	askAdmin[server.Published](e.world, "dir-1", "/publish", server.Publication{Annexes: []directory.Annex{courses}})
 	time.Sleep(2 * time.Minute)
 }
 

@@ -49,7 +49,7 @@ func (w *world) joinServer(lost string, number int) {
 	m, member := w.newServer(lost, number)
 	card, err := server.WriteCard(member)
 	w.fatal(err)
-	a := admin[server.JoinAnswer](w, "dir-1", "/join", server.JoinRequest{Card: card})
+	a := askAdmin[server.JoinAnswer](w, "dir-1", "/join", server.JoinRequest{Card: card})
 	w.fatal(os.WriteFile(filepath.Join(m.dir, server.WelcomeFile), a.Welcome, 0o600))
 	w.start(m)
 	w.ready(lost)

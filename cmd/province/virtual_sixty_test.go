@@ -247,7 +247,7 @@ func foundWards(w *world) *twoWards {
 			q.Route[1].Level = "" // the ward decides itself
 		}
 	}
-	admin[server.Published](w, servers[0], "/publish", published)
+	askAdmin[server.Published](w, servers[0], "/publish", published)
 	w.ceremonyAt(servers[0])
 	p.registerPersons()
 	for _, code := range w.offices {

@@ -22,7 +22,7 @@ func (w *world) raiseFee(amount uint64) {
 	w.fatal(err)
 
 	table := directory.Annex{Name: tariff.Annex, From: today(), Body: body}
-	admin[server.Published](w, "dir-1", "/publish", server.Publication{Annexes: []directory.Annex{table}})
+	askAdmin[server.Published](w, "dir-1", "/publish", server.Publication{Annexes: []directory.Annex{table}})
 	time.Sleep(time.Minute)
 }
 
@@ -31,7 +31,7 @@ func (w *world) giveFee(amount uint64) directory.Procedure {
 	p := w.current(dienKhanh, funeral)
 	p.Version, p.Valid.From = w.nextVersion(p.Version), today()
 	p.Fees = []directory.Fee{{Name: directory.Text{VI: "Lệ phí"}, Amount: amount}}
-	admin[server.Published](w, "dir-1", "/publish", server.Publication{Procedures: []directory.Procedure{p}})
+	askAdmin[server.Published](w, "dir-1", "/publish", server.Publication{Procedures: []directory.Procedure{p}})
 	time.Sleep(time.Minute)
 	return p
 }
@@ -113,7 +113,7 @@ func TestTheHeadSeesWhatWasReceivedOfflineUnderEndedTerms(t *testing.T) {
 	withdraw := func(w *world) {
 		ended := directory.Withdrawal{Code: funeral, Version: 2, From: today(), Decision: "1/QĐ-UBND"}
 		terms := directory.Terms{Author: "editor", Decision: ended.Decision}
-		admin[server.Published](w, "dir-1", "/withdraw",
+		askAdmin[server.Published](w, "dir-1", "/withdraw",
 			server.WithdrawRequest{Withdrawals: []directory.Withdrawal{ended}, Terms: terms})
 	}
 

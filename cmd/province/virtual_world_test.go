@@ -188,7 +188,7 @@ func (w *world) foundServers(names []string) {
 func (w *world) found() {
 	w.t.Helper()
 	w.foundDirectory()
-	admin[server.Published](w, "dir-1", "/publish", tables())
+	askAdmin[server.Published](w, "dir-1", "/publish", tables())
 	w.people()
 	for i, code := range w.offices {
 		m := w.addMachine(code, i)
@@ -236,7 +236,7 @@ func (w *world) people() {
 			Name: "Trần Thị Bích Ngọc", Identity: fmt.Sprintf("05619000012%d", i), Phone: fmt.Sprintf("090500123%d", i),
 		}
 		w.citizens = append(w.citizens,
-			admin[directory.Account](w, "dir-3", "/account", server.AccountRequest{Account: a, Verifier: "none"}))
+			askAdmin[directory.Account](w, "dir-3", "/account", server.AccountRequest{Account: a, Verifier: "none"}))
 	}
 }
 
@@ -249,14 +249,14 @@ func (w *world) hire(code directory.OfficeCode) {
 	for _, r := range []directory.Role{directory.DeskOfficer, directory.Specialist, directory.Signatory} {
 		a.Grants = append(a.Grants, directory.Grant{Office: code, Role: r})
 	}
-	w.staff[code] = admin[directory.Account](w, "dir-2", "/account", server.AccountRequest{Account: a, Verifier: "none"})
+	w.staff[code] = askAdmin[directory.Account](w, "dir-2", "/account", server.AccountRequest{Account: a, Verifier: "none"})
 }
 
 // enrol makes the data folder of an office's machine with a token.
 func (w *world) enrol(code directory.OfficeCode) {
 	w.t.Helper()
 	m := w.machines[string(code)]
-	answer := admin[server.TokenAnswer](w, "dir-1", "/token", server.TokenRequest{Office: code, Hours: 1})
+	answer := askAdmin[server.TokenAnswer](w, "dir-1", "/token", server.TokenRequest{Office: code, Hours: 1})
 	token, err := directory.ParseToken(answer.Token)
 	w.fatal(err)
 	e := node.Enrolment{Dir: m.dir, Conn: w.net.Listen(m.addr), Token: token, Addr: m.addr, Portal: "http://" + m.addr}
@@ -400,8 +400,8 @@ func (w *world) ask(name, method, path string, in any) ([]byte, error) {
 	return rec.Body.Bytes(), nil
 }
 
-// admin has a machine do what province IT asks for.
-func admin[A any](w *world, name, path string, in any) (a A) {
+// askAdmin has a machine do what province IT asks for.
+func askAdmin[A any](w *world, name, path string, in any) (a A) {
 	w.t.Helper()
 	b, err := w.ask(name, http.MethodPost, path, in)
 	w.fatal(err)

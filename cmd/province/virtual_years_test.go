@@ -110,12 +110,12 @@ func beginDecade(w *world) *decade {
 	}}})
 	w.fatal(err)
 	annex := directory.Annex{Name: "retention", From: "2027-01-01", Body: body}
-	admin[server.Published](w, "dir-1", "/publish", server.Publication{Annexes: []directory.Annex{annex}})
+	askAdmin[server.Published](w, "dir-1", "/publish", server.Publication{Annexes: []directory.Annex{annex}})
 	a := directory.Account{
 		ID: "admin-dien-an", Login: "qt.dien-an", Kind: directory.Staff, Name: "Quản trị",
 		Grants: []directory.Grant{{Office: dienAn, Role: directory.Admin}},
 	}
-	d.admin = admin[directory.Account](w, "dir-1", "/account", server.AccountRequest{Account: a, Verifier: "none"})
+	d.admin = askAdmin[directory.Account](w, "dir-1", "/account", server.AccountRequest{Account: a, Verifier: "none"})
 	w.fatal(w.rest(time.Hour))
 	w.end()
 	return d
@@ -323,7 +323,7 @@ func (d *decade) settle() {
 		status, err := d.machines[string(o.Code)].node.Status()
 		if strings.Contains(status.Backup.Stale, "forget-backup") {
 			d.t.Logf("%d: %s", d.year, status.Backup.Stale)
-			admin[any](d.world, string(o.Code), "/forget-backup", map[string]string{"reason": "nothing was lost"})
+			askAdmin[any](d.world, string(o.Code), "/forget-backup", map[string]string{"reason": "nothing was lost"})
 		}
 		if s, _ := o.Eraser.Standing(); !s.BackedUp {
 			return fmt.Errorf("%+v; %s: %w", s, status.Backup.Stale, err)

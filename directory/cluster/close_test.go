@@ -44,7 +44,7 @@ func newPair(t *testing.T, before ...func(*pair)) *pair {
 	close(p.other.m.stopped)
 	p.other.contacts.gate.opened, p.other.contacts.peers.met = make(chan struct{}), map[string]error{"dir-1": nil}
 	close(p.other.contacts.gate.opened)
-	p.other.trans = transport{
+	p.other.trans = raftTransport{
 		fit: func() error { return nil },
 		NetworkTransport: raft.NewNetworkTransportWithConfig(
 			&raft.NetworkTransportConfig{Stream: p.other.layer, Logger: raftlog.NewLogger(p.other.log)}),

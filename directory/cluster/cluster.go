@@ -154,7 +154,7 @@ func (c *Cluster) open() (err error) {
 	if err != nil {
 		return err
 	}
-	c.trans = transport{fit: c.fit, onDisk: c.logs.onDisk,
+	c.trans = raftTransport{fit: c.fit, onDisk: c.logs.onDisk,
 		takeSnapshot: func() { c.raft.Snapshot() },
 		NetworkTransport: raft.NewNetworkTransportWithConfig(&raft.NetworkTransportConfig{
 			Stream: c.layer, MaxPool: maxPool, MaxRPCsInFlight: maxInFlight, Timeout: rpcTimeout, Logger: hlog,

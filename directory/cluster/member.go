@@ -20,7 +20,7 @@ type member struct {
 	log     *slog.Logger
 	genesis digest.Digest
 	raft    *raft.Raft
-	trans   transport
+	trans   raftTransport
 	ctx     context.Context // ends with Close
 	work    sync.WaitGroup  // Close waits for it
 }

@@ -273,7 +273,7 @@ func TestALeaderRenewsASnapshotThatIsRefusedAsOutdated(t *testing.T) {
 			call.Respond(&raft.InstallSnapshotResponse{}, refusal)
 		}()
 		renewed := false
-		leader := transport{
+		leader := raftTransport{
 			NetworkTransport: listen(),
 			takeSnapshot:     func() { renewed = true },
 		}
@@ -346,7 +346,7 @@ func TestAnEntryThatIsGoneIsNotSent(t *testing.T) {
 	if err := f.log.GetLog(3, &gone); err != nil || gone.Term != 1 {
 		t.Fatalf("the place has term %d: %v", gone.Term, err)
 	}
-	line := transport{fit: func() error { return nil }, onDisk: f.log.onDisk}
+	line := raftTransport{fit: func() error { return nil }, onDisk: f.log.onDisk}
 	req := &raft.AppendEntriesRequest{Entries: []*raft.Log{entry(t, 2, publish(2)), &gone}}
 	if err := line.AppendEntries("dir-3", "dir-3", req, new(raft.AppendEntriesResponse)); !errors.Is(err, errShortened) {
 		t.Error(err)

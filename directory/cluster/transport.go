@@ -12,10 +12,10 @@ import (
 // is always sent.
 const maxAppendBytes = 4 << 20
 
-// transport is Raft's own, with a bound in bytes where Raft only counts entries. A server that is not fit to lead
+// raftTransport is Raft's own, with a bound in bytes where Raft only counts entries. A server that is not fit to lead
 // sends nothing that a leader or a candidate sends, so that another comes to lead: Raft itself waits for its disk for
 // ever.
-type transport struct {
+type raftTransport struct {
 	*raft.NetworkTransport
 	fit    func() error
 	onDisk func(uint64) uint64
@@ -24,8 +24,8 @@ type transport struct {
 }
 
 var (
-	_ raft.Transport   = transport{}
-	_ raft.WithPreVote = transport{}
+	_ raft.Transport   = raftTransport{}
+	_ raft.WithPreVote = raftTransport{}
 )
 
 // errShortened: what was to be sent is no longer there.
@@ -33,7 +33,7 @@ var errShortened = errors.New("the log was shortened meanwhile")
 
 // AppendEntries implements raft.Transport. Nothing is said to be committed that this server, if it counts itself,
 // might still lose. Raft goes on behind the last entry that the request holds when it returns.
-func (t transport) AppendEntries(
+func (t raftTransport) AppendEntries(
 	id raft.ServerID, to raft.ServerAddress, a *raft.AppendEntriesRequest, r *raft.AppendEntriesResponse,
 ) error {
 	if err := t.fit(); err != nil {
@@ -55,7 +55,7 @@ func (t transport) AppendEntries(
 }
 
 // InstallSnapshot implements raft.Transport. If the follower has a later snapshot, the next attempt sends a fresh one.
-func (t transport) InstallSnapshot(
+func (t raftTransport) InstallSnapshot(
 	id raft.ServerID, to raft.ServerAddress, a *raft.InstallSnapshotRequest, r *raft.InstallSnapshotResponse,
 	tables io.Reader,
 ) error {
@@ -72,7 +72,7 @@ func isOutdated(err error) bool {
 }
 
 // RequestVote implements raft.Transport.
-func (t transport) RequestVote(
+func (t raftTransport) RequestVote(
 	id raft.ServerID, to raft.ServerAddress, a *raft.RequestVoteRequest, r *raft.RequestVoteResponse,
 ) error {
 	if err := t.fit(); err != nil {
@@ -82,7 +82,7 @@ func (t transport) RequestVote(
 }
 
 // RequestPreVote implements raft.WithPreVote.
-func (t transport) RequestPreVote(
+func (t raftTransport) RequestPreVote(
 	id raft.ServerID, to raft.ServerAddress, a *raft.RequestPreVoteRequest, r *raft.RequestPreVoteResponse,
 ) error {
 	if err := t.fit(); err != nil {

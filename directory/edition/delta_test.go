@@ -54,7 +54,7 @@ func noise(seed uint64, n int) (out []byte) {
 
 func delta(t testing.TB, base, next []byte, from, to uint64, members ...byte) edition.Delta {
 	t.Helper()
-	return signed(t, next, to, members...).Delta(edition.NewStep(from, base, to, next))
+	return signedBy(t, next, to, members...).Delta(edition.NewStep(from, base, to, next))
 }
 
 func encoded(t testing.TB, v interface{ Encode() ([]byte, error) }) []byte {
@@ -202,7 +202,7 @@ func incomings(t *testing.T, six []byte) []incoming {
 	return []incoming{
 		{"good", encoded(t, good), held, nil},
 		{"good and packed", packed, held, nil},
-		{"whole and packed", pack(t, encoded(t, signed(t, province(t, 7, nil), 7, 1, 3))), held, nil},
+		{"whole and packed", pack(t, encoded(t, signedBy(t, province(t, 7, nil), 7, 1, 3))), held, nil},
 		{"given twice", encoded(t, good), edition.Held{Number: 7, Body: digest.Of(seven)}, edition.ErrOld},
 		{"older", encoded(t, good), edition.Held{Number: 8, Body: digest.Of(nil)}, edition.ErrOld},
 		{"from another base", encoded(t, good), edition.Held{Number: 5, Body: digest.Of(nil)}, edition.ErrBase},
@@ -248,7 +248,7 @@ func pack(t testing.TB, b []byte) []byte {
 
 // TestPackingPays says how much a line is spared.
 func TestPackingPays(t *testing.T) {
-	b := encoded(t, signed(t, province(t, 7, nil), 7, 1, 3))
+	b := encoded(t, signedBy(t, province(t, 7, nil), 7, 1, 3))
 	p := pack(t, b)
 	t.Logf("%d bytes packed to %d", len(b), len(p))
 	if len(p) > len(b)*3/4 {

@@ -39,8 +39,8 @@ func body(t testing.TB, number uint64, change func(*edition.Edition)) []byte {
 	return b
 }
 
-// signed has a body signed by members under a number.
-func signed(t testing.TB, b []byte, number uint64, members ...byte) edition.Signed {
+// signedBy has a body signed by members under a number.
+func signedBy(t testing.TB, b []byte, number uint64, members ...byte) edition.Signed {
 	t.Helper()
 	s := edition.Signed{Body: b}
 	for _, m := range members {
@@ -60,7 +60,7 @@ func trust() edition.Trust {
 
 func TestFormatsStay(t *testing.T) {
 	b := body(t, 7, nil)
-	s, err := signed(t, b, 7, 1, 3).Encode()
+	s, err := signedBy(t, b, 7, 1, 3).Encode()
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -69,18 +69,18 @@ func TestFormatsStay(t *testing.T) {
 
 func TestOnlyANewerEditionOfAMajorityIsAccepted(t *testing.T) {
 	seven := body(t, 7, nil)
-	forged := signed(t, seven, 7, 1, 3)
+	forged := signedBy(t, seven, 7, 1, 3)
 	forged.Cosignatures[1].Signature = slices.Clone(forged.Cosignatures[1].Signature)
 	forged.Cosignatures[1].Signature[100]++
-	mislabelled := signed(t, seven, 7, 1)
+	mislabelled := signedBy(t, seven, 7, 1)
 	r, err := record.SignOne(directorytest.Identity(30).Sign, "motcua event v1", mislabelled.Cosignatures[0].Body)
 	if err != nil {
 		t.Fatal(err)
 	}
 	mislabelled.Cosignatures = append(mislabelled.Cosignatures, r)
-	altered := signed(t, seven, 7, 1, 3)
+	altered := signedBy(t, seven, 7, 1, 3)
 	altered.Body = body(t, 7, func(e *edition.Edition) { e.Province.VI = "tỉnh khác" })
-	later := signed(t, nil, 7, 1, 2, 3)
+	later := signedBy(t, nil, 7, 1, 2, 3)
 	later.Body = slices.Clone(seven)
 	later.Body[2] = 2
 	holds := func(number uint64, d digest.Digest) edition.Trust {
@@ -94,27 +94,27 @@ func TestOnlyANewerEditionOfAMajorityIsAccepted(t *testing.T) {
 		t    edition.Trust
 		want error
 	}{
-		{"signed by all", signed(t, seven, 7, 1, 2, 3), trust(), nil},
-		{"signed by a majority", signed(t, seven, 7, 1, 3), trust(), nil},
-		{"newer than the one at hand", signed(t, seven, 7, 1, 3), holds(6, digest.Of(nil)), nil},
-		{"a stranger's signature beside a majority", signed(t, seven, 7, 1, 9, 3), trust(), nil},
-		{"the one at hand", signed(t, seven, 7, 1, 3), holds(7, digest.Of(seven)), edition.ErrOld},
-		{"older", signed(t, seven, 7, 1, 3), holds(8, digest.Of(nil)), edition.ErrOld},
-		{"another of the same number", signed(t, seven, 7, 1, 3), holds(7, digest.Of(nil)), edition.ErrFork},
-		{"signed by one of three", signed(t, seven, 7, 1), trust(), edition.ErrMinority},
-		{"signed by one, twice", signed(t, seven, 7, 1, 1), trust(), edition.ErrMinority},
-		{"signed by strangers", signed(t, seven, 7, 8, 9), trust(), edition.ErrMinority},
-		{"signed by nobody", signed(t, seven, 7), trust(), edition.ErrMinority},
+		{"signed by all", signedBy(t, seven, 7, 1, 2, 3), trust(), nil},
+		{"signed by a majority", signedBy(t, seven, 7, 1, 3), trust(), nil},
+		{"newer than the one at hand", signedBy(t, seven, 7, 1, 3), holds(6, digest.Of(nil)), nil},
+		{"a stranger's signature beside a majority", signedBy(t, seven, 7, 1, 9, 3), trust(), nil},
+		{"the one at hand", signedBy(t, seven, 7, 1, 3), holds(7, digest.Of(seven)), edition.ErrOld},
+		{"older", signedBy(t, seven, 7, 1, 3), holds(8, digest.Of(nil)), edition.ErrOld},
+		{"another of the same number", signedBy(t, seven, 7, 1, 3), holds(7, digest.Of(nil)), edition.ErrFork},
+		{"signed by one of three", signedBy(t, seven, 7, 1), trust(), edition.ErrMinority},
+		{"signed by one, twice", signedBy(t, seven, 7, 1, 1), trust(), edition.ErrMinority},
+		{"signed by strangers", signedBy(t, seven, 7, 8, 9), trust(), edition.ErrMinority},
+		{"signed by nobody", signedBy(t, seven, 7), trust(), edition.ErrMinority},
 		{"a signature is altered", forged, trust(), edition.ErrForged},
 		{"signatures of another purpose", mislabelled, trust(), edition.ErrForged},
-		{"signatures of another number", signed(t, seven, 6, 1, 3), trust(), edition.ErrForged},
+		{"signatures of another number", signedBy(t, seven, 6, 1, 3), trust(), edition.ErrForged},
 		{"the body is altered", altered, trust(), edition.ErrForged},
-		{"of another province and its members", signed(t, body(t, 7,
+		{"of another province and its members", signedBy(t, body(t, 7,
 			func(e *edition.Edition) { e.Genesis = digest.Of(nil) }), 7, 8, 9), trust(), edition.ErrForeign},
-		{"of another province", signed(t, seven, 7, 1, 3), edition.Trust{Members: trust().Members}, edition.ErrForeign},
+		{"of another province", signedBy(t, seven, 7, 1, 3), edition.Trust{Members: trust().Members}, edition.ErrForeign},
 		{"of a later format", later, trust(), edition.ErrNewer},
-		{"cut short", signed(t, seven[:len(seven)-1], 7, 1, 3), trust(), wire.ErrMalformed},
-		{"empty", signed(t, nil, 7, 1, 3), trust(), wire.ErrMalformed},
+		{"cut short", signedBy(t, seven[:len(seven)-1], 7, 1, 3), trust(), wire.ErrMalformed},
+		{"empty", signedBy(t, nil, 7, 1, 3), trust(), wire.ErrMalformed},
 	} {
 		e, err := c.s.Verify(c.t)
 		if !errors.Is(err, c.want) || (err == nil) != (e != nil) {
@@ -134,14 +134,14 @@ func TestAnUnknownKeyInTheBodyIsNotSkipped(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if _, err := signed(t, b, 7, 1, 2).Verify(trust()); !errors.Is(err, wire.ErrMalformed) {
+	if _, err := signedBy(t, b, 7, 1, 2).Verify(trust()); !errors.Is(err, wire.ErrMalformed) {
 		t.Errorf("a body with a key of a later version: %v", err)
 	}
 }
 
 func FuzzReadAndVerify(f *testing.F) {
 	seven := body(f, 7, nil)
-	for _, s := range []edition.Signed{signed(f, seven, 7, 1, 3), signed(f, seven[:20], 7, 1)} {
+	for _, s := range []edition.Signed{signedBy(f, seven, 7, 1, 3), signedBy(f, seven[:20], 7, 1)} {
 		b, err := s.Encode()
 		if err != nil {
 			f.Fatal(err)

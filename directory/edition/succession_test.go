@@ -61,7 +61,7 @@ func TestSuccessionFormatsStay(t *testing.T) {
 	}
 	golden.Check(t, "genesis-with-recovery", b)
 	e := body(t, 7, func(e *edition.Edition) { e.Epoch = 1 })
-	s := signed(t, e, 7, 1, 4)
+	s := signedBy(t, e, 7, 1, 4)
 	s.Chain, s.Epoch = []edition.SignedSuccession{one}, 1
 	if b, err = s.Encode(); err != nil {
 		t.Fatal(err)
@@ -85,7 +85,7 @@ func TestAChainLeadsToTheNewestMembers(t *testing.T) {
 		chain, at = append(chain, s), follow(t, at, s)
 	}
 	b := body(t, 40, func(e *edition.Edition) { e.Epoch, e.Members = 5, at.Members })
-	s := signed(t, b, 40, 5, 6)
+	s := signedBy(t, b, 40, 5, 6)
 	s.Chain, s.Epoch = chain, 5
 	raw, err := s.Encode()
 	if err != nil {
@@ -102,7 +102,7 @@ func TestAChainLeadsToTheNewestMembers(t *testing.T) {
 		t.Errorf("a reader at epoch 3 is given %d", len(again))
 	}
 	// The members that were left behind sign nothing any more, and an edition without its chain says what it lacks.
-	old := signed(t, body(t, 41, nil), 41, 1, 2, 3)
+	old := signedBy(t, body(t, 41, nil), 41, 1, 2, 3)
 	if _, err := old.Verify(next); !errors.Is(err, edition.ErrRetired) {
 		t.Errorf("signed by the members before: %v", err)
 	}
@@ -174,12 +174,12 @@ func TestASuccessionThatIsNotEarnedIsRefused(t *testing.T) {
 func TestAnEditionBelowTheFloorIsRefused(t *testing.T) {
 	g := withRecovery()
 	b := body(t, 1_000_000, func(e *edition.Edition) { e.Epoch, e.Genesis = 900, g.Digest() })
-	s := signed(t, b, 1_000_000, 2)
+	s := signedBy(t, b, 1_000_000, 2)
 	s.Epoch, s.Chain = 900, []edition.SignedSuccession{recovered(t, g, 900, 2, 200)}
 	if _, err := s.Verify(edition.TrustOf(g)); !errors.Is(err, edition.ErrForged) {
 		t.Errorf("at its floor: %v", err)
 	}
-	claimed := signed(t, body(t, 1_000_001, func(e *edition.Edition) { e.Genesis = g.Digest() }), 1_000_001, 2)
+	claimed := signedBy(t, body(t, 1_000_001, func(e *edition.Edition) { e.Genesis = g.Digest() }), 1_000_001, 2)
 	claimed.Epoch, claimed.Chain = 900, s.Chain
 	if _, err := claimed.Verify(edition.TrustOf(g)); !errors.Is(err, edition.ErrForged) {
 		t.Errorf("of another epoch than it claims: %v", err)

@@ -384,12 +384,12 @@ func everyOperation(t *testing.T, w *world, a *node) {
 func byProvince(w *world) {
 	w.t.Helper()
 	post := func(path string, q any) {
-		admin[any](w, "dir-2", http.MethodPost, path, q)
+		askAdmin[any](w, "dir-2", http.MethodPost, path, q)
 	}
 	name := "Trần Thị Kín"
 	for _, who := range []string{"plantedlogin2", "056090777777", "nobody Trần Thị Kín"} {
-		admin[any](w, "dir-2", http.MethodGet, "/account?who="+url.QueryEscape(who), nil)
-		admin[any](w, "dir-2", http.MethodGet, "/account/history?who="+url.QueryEscape(who), nil)
+		askAdmin[any](w, "dir-2", http.MethodGet, "/account?who="+url.QueryEscape(who), nil)
+		askAdmin[any](w, "dir-2", http.MethodGet, "/account/history?who="+url.QueryEscape(who), nil)
 		post("/account/edit", server.EditRequest{Who: who, Profile: command.Profile{Name: &name}})
 		post("/account/close", server.CloseRequest{Who: who, Reason: "lý do kín"})
 		post("/account/close", server.CloseRequest{Who: who, Open: true, Reason: "lý do kín"})
@@ -447,11 +447,11 @@ func TestProvinceITKeepsAccounts(t *testing.T) {
 			p); fmt.Sprint(got) != fmt.Sprint(p) {
 			t.Errorf("policy %v", got)
 		}
-		if _, status, said := admin[any](w, "dir-2", http.MethodPost, "/account/close",
+		if _, status, said := askAdmin[any](w, "dir-2", http.MethodPost, "/account/close",
 			server.CloseRequest{Who: "nam.moi"}); status != http.StatusBadRequest {
 			t.Errorf("no reason: %d %s", status, said)
 		}
-		if _, status, _ := admin[any](w, "dir-2", http.MethodGet, "/account?who=nobody",
+		if _, status, _ := askAdmin[any](w, "dir-2", http.MethodGet, "/account?who=nobody",
 			nil); status != http.StatusNotFound {
 			t.Errorf("nobody: %d", status)
 		}

@@ -230,7 +230,7 @@ func TestTokensAreListedAndTakenBack(t *testing.T) {
 			t.Errorf("tokens: %v, want %v", got, want)
 		}
 		id := lost.Hash().Short()
-		if _, status, said := admin[server.TokenStatus](w, "dir-1", http.MethodPost, "/void",
+		if _, status, said := askAdmin[server.TokenStatus](w, "dir-1", http.MethodPost, "/void",
 			server.VoidRequest{ID: id[:4]}); status != http.StatusNotFound {
 			t.Errorf("by four digits: %d %s", status, said)
 		}

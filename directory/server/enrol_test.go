@@ -45,7 +45,7 @@ func TestAMachineThatRunsIsReplacedOnPurpose(t *testing.T) {
 			}
 		}
 		goesOn("joining")
-		_, status, said := admin[server.TokenAnswer](w, "dir-1", http.MethodPost, "/token",
+		_, status, said := askAdmin[server.TokenAnswer](w, "dir-1", http.MethodPost, "/token",
 			server.TokenRequest{Office: commune})
 		if status != http.StatusConflict || !strings.Contains(said, n.id.Public().ID().Short()) ||
 			!strings.Contains(said, "--replace") {

@@ -107,7 +107,7 @@ func TestAnOldImageLeavesItsLaterBackupAlone(t *testing.T) {
 			t.Errorf("stores = %+v, want one with a later directory", stores)
 		}
 		refusesChanges := func(when string) {
-			_, _, said := admin[server.Published](p.world, "dir-1", http.MethodPost, "/publish", publication())
+			_, _, said := askAdmin[server.Published](p.world, "dir-1", http.MethodPost, "/publish", publication())
 			if !strings.Contains(said, "motcua restore") {
 				t.Errorf("a publication %s: %.200q, want a refusal with the remedy", when, said)
 			}
@@ -138,7 +138,7 @@ func TestNoServerJoinsAnOldImage(t *testing.T) {
 
 		card, err := server.WriteCard(p.card("dir-2"))
 		p.check(err)
-		_, _, said := admin[server.JoinAnswer](p.world, "dir-1", http.MethodPost, "/join", server.JoinRequest{Card: card})
+		_, _, said := askAdmin[server.JoinAnswer](p.world, "dir-1", http.MethodPost, "/join", server.JoinRequest{Card: card})
 		if !strings.Contains(said, "the backup of a later directory") {
 			t.Errorf("the answer is %.200q, want a refusal", said)
 		}
@@ -152,7 +152,7 @@ func TestASecondServerJoinsOnlyOnceTheStoreNamesIt(t *testing.T) {
 		p.check(err)
 		q := server.JoinRequest{Card: card}
 		p.check(os.Rename(p.disk, p.disk+".away"))
-		_, _, said := admin[server.JoinAnswer](p.world, "dir-1", http.MethodPost, "/join", q)
+		_, _, said := askAdmin[server.JoinAnswer](p.world, "dir-1", http.MethodPost, "/join", q)
 		if !strings.Contains(said, "cannot be backed up to s3:main") {
 			t.Errorf("without the disk: %.200s", said)
 		}

@@ -79,7 +79,7 @@ func TestRollingUpgrade(t *testing.T) {
 		}
 		for _, name := range names {
 			s := must[server.Status](w, name, http.MethodGet, "/status", nil)
-			_, status, said := admin[server.JoinAnswer](w, "dir-1", http.MethodPost, "/join", server.JoinRequest{Card: card})
+			_, status, said := askAdmin[server.JoinAnswer](w, "dir-1", http.MethodPost, "/join", server.JoinRequest{Card: card})
 			if status == http.StatusOK || !strings.Contains(said, "not before every server is upgraded") || s.Level != 1 {
 				t.Errorf("before %s is upgraded, at level %d: %d %s", name, s.Level, status, said)
 			}

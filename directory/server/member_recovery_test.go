@@ -26,7 +26,7 @@ func (w *world) recovery(name string, key *record.Key) server.Recovery {
 // backup takes a backup at a server.
 func (w *world) backup(at string) []byte {
 	w.t.Helper()
-	_, status, said := admin[struct{}](w, at, http.MethodGet, "/backup", nil)
+	_, status, said := askAdmin[struct{}](w, at, http.MethodGet, "/backup", nil)
 	if status != http.StatusOK {
 		w.t.Fatalf("backup: %d %s", status, said)
 	}

@@ -163,7 +163,7 @@ func (w *world) edition(at string, after uint64, epoch uint64) []byte {
 	for range 600 {
 		s := must[server.Status](w, at, http.MethodGet, "/status", nil)
 		if s.Edition > after && !s.Pending && s.Epoch >= epoch {
-			_, _, said := admin[struct{}](w, at, http.MethodGet, "/edition", nil)
+			_, _, said := askAdmin[struct{}](w, at, http.MethodGet, "/edition", nil)
 			return []byte(said)
 		}
 		time.Sleep(100 * time.Millisecond)
@@ -202,7 +202,7 @@ func TestNoServerLeavesThatIsNeeded(t *testing.T) {
 		w.stop("dir-3")
 		time.Sleep(5 * time.Second)
 		for name, reason := range map[string]string{"dir-2": "do not answer", "dir-9": "no server dir-9"} {
-			if _, status, said := admin[struct{}](w, "dir-1", http.MethodPost, "/leave",
+			if _, status, said := askAdmin[struct{}](w, "dir-1", http.MethodPost, "/leave",
 				server.LeaveRequest{Name: name}); status == http.StatusOK || !strings.Contains(said, reason) {
 				t.Errorf("leave %s: %d %s", name, status, said)
 			}
@@ -212,7 +212,7 @@ func TestNoServerLeavesThatIsNeeded(t *testing.T) {
 		must[struct{}](w, "dir-1", http.MethodPost, "/leave", server.LeaveRequest{Name: "dir-1"})
 		w.await("dir-2", "dir-1", "")
 		w.ends("dir-1")
-		if _, _, said := admin[struct{}](w, "dir-2", http.MethodPost, "/leave",
+		if _, _, said := askAdmin[struct{}](w, "dir-2", http.MethodPost, "/leave",
 			server.LeaveRequest{Name: "dir-2"}); !strings.Contains(said, "") || len(w.voters("dir-2")) != 1 {
 			t.Errorf("the last server leaves: %s", said)
 		}
@@ -259,7 +259,7 @@ func TestLeadershipIsHandedOver(t *testing.T) {
 				t.Errorf("%s leads, not %s", s.Leader, to)
 			}
 		}
-		if _, status, _ := admin[struct{}](w, "dir-2", http.MethodPost, "/transfer",
+		if _, status, _ := askAdmin[struct{}](w, "dir-2", http.MethodPost, "/transfer",
 			server.TransferRequest{To: "dir-7"}); status == http.StatusOK {
 			t.Error("a stranger is to lead")
 		}

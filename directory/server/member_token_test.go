@@ -31,7 +31,7 @@ func TestAJoinTokenAdmitsOneServerWithinAnHour(t *testing.T) {
 		}
 		for _, name := range []string{"dir-1", "../dir-2", ""} {
 			q := server.JoinTokenRequest{Name: name}
-			if _, status, _ := admin[server.JoinToken](w, "dir-1", http.MethodPost, "/join/token", q); status != 400 {
+			if _, status, _ := askAdmin[server.JoinToken](w, "dir-1", http.MethodPost, "/join/token", q); status != 400 {
 				t.Errorf("a token for %q: status %d, want 400", name, status)
 			}
 		}

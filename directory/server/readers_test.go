@@ -17,7 +17,7 @@ func TestBranchesWaitForANodeThatIsNotKnownToReadThem(t *testing.T) {
 		w.join(commune, 1)
 
 		branches := server.Publication{Annexes: []directory.Annex{{Name: directory.BranchesAnnex, Body: []byte("{}")}}}
-		_, _, said := admin[server.Published](w, "dir-1", http.MethodPost, "/publish", branches)
+		_, _, said := askAdmin[server.Published](w, "dir-1", http.MethodPost, "/publish", branches)
 		if !strings.Contains(said, "wait for the nodes of "+string(commune)) {
 			t.Errorf("answer = %q, want a refusal that names the node", said)
 		}

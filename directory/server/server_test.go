@@ -60,7 +60,7 @@ func (w *world) editionsAgree(number uint64) {
 	for _, name := range names {
 		var s edition.Signed
 		for range 100 {
-			_, status, said := admin[struct{}](w, name, http.MethodGet, "/edition", nil)
+			_, status, said := askAdmin[struct{}](w, name, http.MethodGet, "/edition", nil)
 			if status == http.StatusOK {
 				var err error
 				if s, err = edition.Read([]byte(said)); err != nil {

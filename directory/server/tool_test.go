@@ -30,7 +30,7 @@ func TestToolsAreAnsweredWithoutAMajority(t *testing.T) {
 			{http.MethodGet, "/account/policy", nil},
 		} {
 			begin := time.Now()
-			_, status, said := admin[any](w, names[0], c.method, c.path, c.q)
+			_, status, said := askAdmin[any](w, names[0], c.method, c.path, c.q)
 			if d := time.Since(begin); status != http.StatusServiceUnavailable || d > 30*time.Second {
 				t.Errorf("%s %s: %d after %v, %s", c.method, c.path, status, d, said)
 			}

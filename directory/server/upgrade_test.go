@@ -87,7 +87,7 @@ func TestGoingBackBeginsTheWeekAgain(t *testing.T) {
 		w.level = sixthLevel
 		w.restart("dir-3")
 		time.Sleep(5 * time.Second)
-		_, status, said := admin[uint32](w, "dir-1", http.MethodPost, "/upgrade/finish", nil)
+		_, status, said := askAdmin[uint32](w, "dir-1", http.MethodPost, "/upgrade/finish", nil)
 		if status != http.StatusConflict || !strings.Contains(said, "dir-3") {
 			t.Errorf("finishing beside an earlier release: %d %s", status, said)
 		}

@@ -177,8 +177,8 @@ func (w *world) stopAll() {
 	}
 }
 
-// admin asks a server's admin handler.
-func admin[A any](w *world, name, method, path string, q any) (a A, status int, said string) {
+// askAdmin asks a server's admin handler.
+func askAdmin[A any](w *world, name, method, path string, q any) (a A, status int, said string) {
 	w.t.Helper()
 	b, err := json.Marshal(q)
 	if err != nil {
@@ -196,7 +196,7 @@ func admin[A any](w *world, name, method, path string, q any) (a A, status int, 
 
 func must[A any](w *world, name, method, path string, q any) A {
 	w.t.Helper()
-	a, status, said := admin[A](w, name, method, path, q)
+	a, status, said := askAdmin[A](w, name, method, path, q)
 	if status != http.StatusOK {
 		w.t.Fatalf("%s %s at %s: %d %s", method, path, name, status, said)
 	}

@@ -7,13 +7,12 @@ import (
 
 	"motcua/crypto/wire"
 	"motcua/directory"
-	"motcua/node/dossier/label"
 	"motcua/node/text"
 )
 
 // Told is a result in words, as the command and the page show it.
 type Told struct {
-	Verdict label.StateWords
+	Verdict text.StateWords
 	Months  []ToldMonth
 	Basis   string // what was compared, and what was not
 }
@@ -49,9 +48,9 @@ func (r Result) Tell(l text.Lang, name func(directory.OfficeCode) string) Told {
 	return t
 }
 
-func (r Result) verdictWords(l text.Lang) label.StateWords {
+func (r Result) verdictWords(l text.Lang) text.StateWords {
 	tones := map[Verdict]text.Tone{Right: text.Good, Wrong: text.Bad, Doubtful: text.Wait, Unknown: text.Quiet}
-	w := label.StateWords{
+	w := text.StateWords{
 		Label: l.T("audit.is." + string(r.Verdict)), Means: l.T("audit.means." + string(r.Verdict)), Tone: tones[r.Verdict],
 	}
 	if r.Verdict == Right {

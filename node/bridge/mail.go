@@ -19,13 +19,13 @@ import (
 	"motcua/node/store"
 )
 
-// mail reads the nation's letters and passes them on.
-type mail struct {
+// mailReader reads the nation's letters and passes them on.
+type mailReader struct {
 	*Bridge
 	*mailState
 }
 
-func mailOf(b *Bridge) *mail { return &mail{b, &b.mail} }
+func mailOf(b *Bridge) *mailReader { return &mailReader{b, &b.mail} }
 
 type mailState struct {
 	wake      job.Signal
@@ -46,7 +46,7 @@ const (
 	pingEvery     = 30 * time.Second
 )
 
-func (m *mail) hurry() {
+func (m *mailReader) hurry() {
 	m.notBefore.Store(0)
 	m.retryAll.Store(true)
 	m.wake.Send()
@@ -63,7 +63,7 @@ func (b *Bridge) BeginAnew(ctx context.Context) error {
 	)
 }
 
-func (m *mail) fetch(ctx context.Context, n *Nation) error {
+func (m *mailReader) fetch(ctx context.Context, n *Nation) error {
 	last, err := lifecycle.Get(m.Store, lastLetter, "")
 	if err != nil || m.Now().UnixMilli() < m.notBefore.Load() {
 		return err
@@ -94,7 +94,7 @@ func (m *mail) fetch(ctx context.Context, n *Nation) error {
 }
 
 // ping finds out whether the nation answers, unless another call has just shown it.
-func (m *mail) ping(ctx context.Context, n *Nation) {
+func (m *mailReader) ping(ctx context.Context, n *Nation) {
 	if atom.Store(&m.refusal, nil); healthOf(m.Bridge).answeredWithin(pingEvery) {
 		return
 	}
@@ -104,7 +104,7 @@ func (m *mail) ping(ctx context.Context, n *Nation) {
 }
 
 // missed takes note of a call for letters that has failed.
-func (m *mail) missed(ctx context.Context, n *Nation, err error) {
+func (m *mailReader) missed(ctx context.Context, n *Nation, err error) {
 	if m.misses++; national.IsRefusal(err) || m.misses >= minFailures {
 		atom.Store(&m.refusal, new(input.Short(err.Error())))
 	}
@@ -117,7 +117,7 @@ func (m *mail) missed(ctx context.Context, n *Nation, err error) {
 }
 
 // place passes a letter on, or keeps it as a stray and returns that. The cursor moves in the same commit.
-func (m *mail) place(ctx context.Context, p *placing) (*Stray, error) {
+func (m *mailReader) place(ctx context.Context, p *placing) (*Stray, error) {
 	m.placing.Lock()
 	defer m.placing.Unlock()
 	p.Bridge = m.Bridge
@@ -148,7 +148,7 @@ func (m *mail) place(ctx context.Context, p *placing) (*Stray, error) {
 }
 
 // again returns the letter of a stray. One of the mailbox is not kept here, and is fetched again.
-func (m *mail) again(ctx context.Context, n *Nation, s Stray) (*placing, error) {
+func (m *mailReader) again(ctx context.Context, n *Nation, s Stray) (*placing, error) {
 	if s.Letter == PushedLetter {
 		p, err := lifecycle.Get(m.Store, keptPushes, s.ID)
 		if err != nil || p.Kind == "" {
@@ -165,7 +165,7 @@ func (m *mail) again(ctx context.Context, n *Nation, s Stray) (*placing, error) 
 }
 
 // retryStrays tries those again that time may mend, and all after somebody has asked for it.
-func (m *mail) retryStrays(ctx context.Context, n *Nation) error {
+func (m *mailReader) retryStrays(ctx context.Context, n *Nation) error {
 	every := m.retryAll.Swap(false)
 	if !every && m.Now().Sub(m.retried).Abs() < 15*time.Second {
 		return nil
@@ -184,7 +184,7 @@ func (m *mail) retryStrays(ctx context.Context, n *Nation) error {
 }
 
 // mayPass tells whether time may have mended a stray, or an office has reported that it has the filing.
-func (m *mail) mayPass(s Stray) bool {
+func (m *mailReader) mayPass(s Stray) bool {
 	if s.Cause == NoDossier && s.Letter == PushedLetter {
 		r, _ := lifecycle.Get(m.Store, records, s.Code) // it is read again at the next turn
 		return !r.Chain.IsZero()

@@ -133,7 +133,7 @@ func jsonOf(v any) []byte {
 }
 
 // takeFiling passes a filing on. The same code with other content is the filer's supplement.
-func (m *mail) takeFiling(ctx context.Context, n *Nation, p national.Push) (national.Reply, error) {
+func (m *mailReader) takeFiling(ctx context.Context, n *Nation, p national.Push) (national.Reply, error) {
 	switch {
 	case !codeForm().MatchString(p.Code):
 		return replyOf(national.Faulty, "national.reply.bad_code"), nil
@@ -176,7 +176,7 @@ func filingID(p national.Push) string {
 }
 
 // kindOf is the kind of letter that a pushed filing is, "" for a repeat. It also returns the record under its code.
-func (m *mail) kindOf(code, id string) (kind string, r record, _ error) {
+func (m *mailReader) kindOf(code, id string) (kind string, r record, _ error) {
 	seen, errSeen := lifecycle.Get(m.Store, seenPushes, code+"/"+id)
 	origin, errPassed := lifecycle.Get(m.Store, passed, aliasOf(code))
 	here, errHere := m.hasPushed(code)
@@ -193,7 +193,7 @@ func (m *mail) kindOf(code, id string) (kind string, r record, _ error) {
 
 // storeFiles refuses the whole push for a file that is no paper, for its filer can still send another. The sweep of
 // the file store removes what nobody comes to hold.
-func (m *mail) storeFiles(ctx context.Context, p national.Push) (map[string]dossier.Attachment, error) {
+func (m *mailReader) storeFiles(ctx context.Context, p national.Push) (map[string]dossier.Attachment, error) {
 	files := map[string]dossier.Attachment{}
 	for _, paper := range p.Filing.Papers {
 		if paper.URL != "" {
@@ -213,7 +213,7 @@ func (m *mail) storeFiles(ctx context.Context, p national.Push) (map[string]doss
 
 // takeTaxes passes on each notice or payment by itself. One for an unknown dossier is a fault, but is kept: its office
 // may only be cut off.
-func (m *mail) takeTaxes(ctx context.Context, n *Nation, lines []national.LandTax) (national.Reply, error) {
+func (m *mailReader) takeTaxes(ctx context.Context, n *Nation, lines []national.LandTax) (national.Reply, error) {
 	if slices.ContainsFunc(lines, func(t national.LandTax) bool { return !codeForm().MatchString(t.Dossier) }) {
 		return replyOf(national.Faulty, "national.reply.bad_code"), nil
 	}

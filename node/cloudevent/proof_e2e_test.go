@@ -13,7 +13,7 @@ import (
 
 func TestAProgramInAnotherLanguageChecksTheProof(t *testing.T) {
 	testenv.Need(t, "node")
-	events, v := signed(t)
+	events, v := signedEvents(t)
 	forged := events[0]
 	forged.Body = events[1].Body
 	var in bytes.Buffer

@@ -17,8 +17,8 @@ import (
 
 const office = "H32.22327"
 
-// signed returns seven events under one signature.
-func signed(t testing.TB) ([]Event, Verifier) {
+// signedEvents returns seven events under one signature.
+func signedEvents(t testing.TB) ([]Event, Verifier) {
 	key, err := record.NewKey(bytes.Repeat([]byte{7}, record.SeedSize))
 	events := make([]Event, 7)
 	for i := range events {
@@ -44,7 +44,7 @@ func TestAChangedEventIsRefused(t *testing.T) {
 		"path":   func(e *Event) { e.Path = e.Path[1:] },
 		"none":   func(e *Event) { e.Proof = Proof{} },
 	} {
-		events, v := signed(t)
+		events, v := signedEvents(t)
 		brokered := map[string]any{"traceparent": "x"}
 		json.Unmarshal(line(events[2]), &brokered)
 		if _, err := v.Verify(line(brokered)); err != nil {
@@ -58,7 +58,7 @@ func TestAChangedEventIsRefused(t *testing.T) {
 }
 
 func TestOnlyTheOfficesKeyInTheProvinceIsBelieved(t *testing.T) {
-	events, own := signed(t)
+	events, own := signedEvents(t)
 	g := directorytest.Genesis(3)
 	charter, _ := wire.Marshal(g.Charter())
 	for _, c := range []struct {
@@ -84,7 +84,7 @@ func TestOnlyTheOfficesKeyInTheProvinceIsBelieved(t *testing.T) {
 }
 
 func FuzzVerify(f *testing.F) {
-	events, v := signed(f)
+	events, v := signedEvents(f)
 	f.Add(line(events[3]))
 	f.Fuzz(func(t *testing.T, raw []byte) {
 		if e, err := v.Verify(raw); err == nil && !bytes.Equal(e.Body, events[3].Body) {

@@ -37,7 +37,7 @@ var headings = map[string]func() *regexp.Regexp{
 // HeadsFields tells whether a heading is that of the fields of work.
 func HeadsFields(heading string) bool { return columnOf(heading) == "field" }
 
-func layout() catalogue.Layout[string] {
+func workbookLayout() catalogue.Layout[string] {
 	return catalogue.Layout[string]{
 		Column: columnOf, Required: []string{"name", "role"}, Person: "name",
 		Ditto: []string{"role", "field", "office"},
@@ -186,7 +186,7 @@ func tooMany() Fault {
 
 func (l *List) add(s catalogue.Sheet, offices *rowoffice.Chart, opt rowoffice.Options) error {
 	s.Decode()
-	tables, left := catalogue.FindAsking(opt.Meanings, s, columnNamed, layout())
+	tables, left := catalogue.FindAsking(opt.Meanings, s, columnNamed, workbookLayout())
 	var verdicts map[int]rowoffice.Verdict
 	if offices != nil {
 		verdicts = rowoffice.Sort(offices, tables, &left, opt)

@@ -7,7 +7,6 @@ import (
 
 	"motcua/directory"
 	"motcua/node/dossier"
-	"motcua/node/dossier/label"
 	"motcua/node/pades"
 	"motcua/node/stamp"
 	"motcua/node/text"
@@ -33,8 +32,8 @@ func (s Standing) Words(l text.Lang) string {
 }
 
 // void is the verdict on a genuine result that was amended.
-func (s Standing) void(l text.Lang) label.StateWords {
-	return label.StateWords{Label: l.T("result.void"), Means: s.Words(l), Tone: text.Bad}
+func (s Standing) void(l text.Lang) text.StateWords {
+	return text.StateWords{Label: l.T("result.void"), Means: s.Words(l), Tone: text.Bad}
 }
 
 // Signed is what was found about a PDF that is checked by its own signatures.
@@ -103,7 +102,7 @@ func (s Signed) OnlySHA1() bool {
 
 // ToldSigned is a [Signed] in words.
 type ToldSigned struct {
-	Verdict    label.StateWords
+	Verdict    text.StateWords
 	Signatures []pades.Told
 	Standing   string // "" where it is no result, or the verdict says it
 }

@@ -9,7 +9,6 @@ import (
 	"motcua/directory"
 	"motcua/node/act"
 	"motcua/node/dossier"
-	"motcua/node/dossier/label"
 	"motcua/node/internal/catalogue/local"
 	"motcua/node/text"
 )
@@ -109,7 +108,7 @@ func (r Report) tellResults(l text.Lang, t *Told) {
 		return
 	}
 	if r.Slim && r.Good && r.Files[0].OnPaper {
-		t.Verdict = label.StateWords{Label: l.T("by_hand.no_original"), Means: l.T("by_hand.ask_paper"), Tone: text.Wait}
+		t.Verdict = text.StateWords{Label: l.T("by_hand.no_original"), Means: l.T("by_hand.ask_paper"), Tone: text.Wait}
 	}
 	if r.Slim && r.Good {
 		t.Rows = append([]Row{{l.T("result.standing"), r.Files[0].Words(l)}}, t.Rows...)

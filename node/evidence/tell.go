@@ -15,7 +15,7 @@ import (
 
 // Told is a report in words, as the command and the page show it.
 type Told struct {
-	Verdict label.StateWords
+	Verdict text.StateWords
 	Faults  []string
 	Doubts  []string
 	Amended []string // results that were corrected or recalled
@@ -47,16 +47,16 @@ type Act struct {
 // Tell puts the report into words.
 func (r Report) Tell(l text.Lang) Told {
 	t := Told{
-		Verdict: label.StateWords{Label: l.T("evidence.bad"), Means: l.T("evidence.bad_means"), Tone: text.Bad},
+		Verdict: text.StateWords{Label: l.T("evidence.bad"), Means: l.T("evidence.bad_means"), Tone: text.Bad},
 		Rows:    r.rows(l),
 	}
 	switch {
 	case r.Good && r.Known && len(r.Doubts) > 0:
-		t.Verdict = label.StateWords{Label: l.T("evidence.doubtful"), Means: l.T("evidence.doubtful_means"), Tone: text.Wait}
+		t.Verdict = text.StateWords{Label: l.T("evidence.doubtful"), Means: l.T("evidence.doubtful_means"), Tone: text.Wait}
 	case r.Good && r.Known:
-		t.Verdict = label.StateWords{Label: l.T("evidence.good"), Means: l.T("evidence.good_means"), Tone: text.Good}
+		t.Verdict = text.StateWords{Label: l.T("evidence.good"), Means: l.T("evidence.good_means"), Tone: text.Good}
 	case r.Good:
-		t.Verdict = label.StateWords{Label: l.T("evidence.alone"), Means: l.T("evidence.alone_means"), Tone: text.Wait}
+		t.Verdict = text.StateWords{Label: l.T("evidence.alone"), Means: l.T("evidence.alone_means"), Tone: text.Wait}
 	}
 	for _, f := range r.Faults {
 		t.Faults = append(t.Faults, r.fault(l, f))

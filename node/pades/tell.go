@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"errors"
 
-	"motcua/node/dossier/label"
 	"motcua/node/pdf"
 	"motcua/node/text"
 )
@@ -21,15 +20,15 @@ type Told struct {
 func (v Verdict) String() string { return [...]string{"valid", "doubtful", "invalid"}[v] }
 
 // Tell names a verdict about a file, and says what it means.
-func (v Verdict) Tell(l text.Lang) label.StateWords {
+func (v Verdict) Tell(l text.Lang) text.StateWords {
 	key := "signature." + v.String()
 	tone := [...]text.Tone{text.Good, text.Wait, text.Bad}[v]
-	return label.StateWords{Label: l.T(key), Means: l.T(key + "_means"), Tone: tone}
+	return text.StateWords{Label: l.T(key), Means: l.T(key + "_means"), Tone: tone}
 }
 
 // TellSHA1 is the verdict in place of Doubtful where SHA-1 is the only doubt.
-func TellSHA1(l text.Lang) label.StateWords {
-	return label.StateWords{Label: l.T("signature.sha1"), Means: l.T("signature.sha1_means"), Tone: text.Info}
+func TellSHA1(l text.Lang) text.StateWords {
+	return text.StateWords{Label: l.T("signature.sha1"), Means: l.T("signature.sha1_means"), Tone: text.Info}
 }
 
 // Tell puts the signature into words.

@@ -9,7 +9,6 @@ import (
 	"strings"
 	"time"
 
-	"motcua/node/dossier/label"
 	"motcua/node/stamp"
 	"motcua/node/text"
 )
@@ -51,7 +50,7 @@ func Page(l text.Lang, k stamp.Keys, made time.Time) ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
-	words, verdicts := map[string]string{}, map[stamp.Verdict]label.StateWords{}
+	words, verdicts := map[string]string{}, map[stamp.Verdict]text.StateWords{}
 	for name := range strings.FieldsSeq(scriptWords) {
 		words[name] = l.T("stamp." + name)
 	}

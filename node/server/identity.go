@@ -22,7 +22,7 @@ type IdentityStatus struct {
 	Unnamed  bool           `json:"unnamed,omitempty"` // the directory does not believe its tokens
 }
 
-func (st *settings) adminIdentity(w http.ResponseWriter, r *http.Request) {
+func (st *sendSettings) adminIdentity(w http.ResponseWriter, r *http.Request) {
 	var in IdentityChange
 	if !readRequest(w, r, "national identity", 16<<10, &in) {
 		return

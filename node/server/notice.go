@@ -25,7 +25,7 @@ type NoticeStatus struct {
 	Problem string `json:"problem,omitempty"`
 }
 
-func (st *settings) noticeStatus() (out []NoticeStatus, err error) {
+func (st *sendSettings) noticeStatus() (out []NoticeStatus, err error) {
 	s := st.post.Settings()
 	all, err := st.office.Notifier.Channels()
 	for _, v := range all {
@@ -45,12 +45,12 @@ func KeepNotices(dir string, s notice.Settings) error {
 // maxNoticeRequest bounds settings, in bytes.
 const maxNoticeRequest = 64 << 10
 
-func (st *settings) adminShowNotices(w http.ResponseWriter, _ *http.Request) {
+func (st *sendSettings) adminShowNotices(w http.ResponseWriter, _ *http.Request) {
 	answer(w, st.post.Settings(), nil)
 }
 
 // adminNotices puts settings in force and keeps them.
-func (st *settings) adminNotices(w http.ResponseWriter, r *http.Request) {
+func (st *sendSettings) adminNotices(w http.ResponseWriter, r *http.Request) {
 	var s setup.Change
 	if !readRequest(w, r, "notices", maxNoticeRequest, &s) {
 		return
@@ -66,7 +66,7 @@ func (st *settings) adminNotices(w http.ResponseWriter, r *http.Request) {
 const tryTime = time.Minute
 
 // adminTryNotices sends a notice about nothing to an address or telephone: {"to": "an@example.vn"}.
-func (st *settings) adminTryNotices(w http.ResponseWriter, r *http.Request) {
+func (st *sendSettings) adminTryNotices(w http.ResponseWriter, r *http.Request) {
 	var in struct{ To string }
 	if !readRequest(w, r, "try notices", 1024, &in) {
 		return
@@ -80,7 +80,7 @@ func (st *settings) adminTryNotices(w http.ResponseWriter, r *http.Request) {
 	answer(w, map[string]bool{"taken": true}, err)
 }
 
-func (st *settings) tryNotice(ctx context.Context, to string) error {
+func (st *sendSettings) tryNotice(ctx context.Context, to string) error {
 	c, at := notice.SMS, directory.NormalPhone(to)
 	if strings.Contains(to, "@") {
 		c, at = notice.Email, directory.NormalEmail(to)

@@ -168,7 +168,7 @@ func connect(f *folder, l *link.Link, keys *rotation, opened *closers) (_ *Serve
 
 // loadSettings connects the office to the outside systems that the folder names.
 func (n *parts) loadSettings() {
-	s := settings{n}
+	s := sendSettings{n}
 	s.loadTaxGateway()
 	s.loadReceiptProvider()
 	outside{n}.connect()

@@ -39,7 +39,7 @@ type IssuerChange struct {
 }
 
 // loadTaxGateway connects the gateway that was kept. Without one the summaries wait, and the desk is told.
-func (st *settings) loadTaxGateway() {
+func (st *sendSettings) loadTaxGateway() {
 	var g taxoffice.Gateway
 	err := taxFile.in(st.cfg.Dir).Load(&g)
 	if err != nil {
@@ -53,7 +53,7 @@ func (st *settings) loadTaxGateway() {
 }
 
 // loadReceiptProvider connects the provider that was kept. Without one its receipts wait, and the desk is told.
-func (st *settings) loadReceiptProvider() {
+func (st *sendSettings) loadReceiptProvider() {
 	c := &einvoice.Client{Up: st.link.Line}
 	err := providerFile.in(st.cfg.Dir).Load(&c.Settings)
 	if err != nil {
@@ -66,7 +66,7 @@ func (st *settings) loadReceiptProvider() {
 }
 
 // withKeptAccount fills in what a change leaves empty, and checks the result.
-func (st *settings) withKeptAccount(in ProviderChange) (ProviderChange, error) {
+func (st *sendSettings) withKeptAccount(in ProviderChange) (ProviderChange, error) {
 	var old ProviderChange
 	if providerFile.in(st.cfg.Dir).Load(&old) == nil && old.Provider == in.Provider {
 		in.URL, in.Portal = cmp.Or(in.URL, old.URL), cmp.Or(in.Portal, old.Portal)
@@ -82,7 +82,7 @@ func (st *settings) withKeptAccount(in ProviderChange) (ProviderChange, error) {
 }
 
 // changeProvider keeps the account of a provider that is left, for it may have to be asked about its last orders.
-func (st *settings) changeProvider(ctx context.Context, issuer IssuerChange, in ProviderChange) (err error) {
+func (st *sendSettings) changeProvider(ctx context.Context, issuer IssuerChange, in ProviderChange) (err error) {
 	if !in.Provider.IsOnline() {
 		return st.changeIssuer(ctx, issuer, &in.Provider)
 	}
@@ -96,7 +96,7 @@ func (st *settings) changeProvider(ctx context.Context, issuer IssuerChange, in 
 	return providerFile.in(st.cfg.Dir).Save(in)
 }
 
-func (st *settings) adminReceipts(w http.ResponseWriter, r *http.Request) {
+func (st *sendSettings) adminReceipts(w http.ResponseWriter, r *http.Request) {
 	var in ReceiptChange
 	if !readRequest(w, r, "receipts", 16<<10, &in) {
 		return
@@ -111,7 +111,7 @@ func (st *settings) adminReceipts(w http.ResponseWriter, r *http.Request) {
 	answer(w, s, cmp.Or(err, errStanding))
 }
 
-func (st *settings) changeTaxGateway(g *taxoffice.Gateway) error {
+func (st *sendSettings) changeTaxGateway(g *taxoffice.Gateway) error {
 	if g == nil {
 		return nil
 	}
@@ -124,7 +124,7 @@ func (st *settings) changeTaxGateway(g *taxoffice.Gateway) error {
 	return taxFile.in(st.cfg.Dir).Save(g)
 }
 
-func (st *settings) changeIssuer(ctx context.Context, in IssuerChange, provider *ereceipt.Provider) error {
+func (st *sendSettings) changeIssuer(ctx context.Context, in IssuerChange, provider *ereceipt.Provider) error {
 	s, err := st.office.Reporter.Standing()
 	if err != nil {
 		return err

@@ -79,7 +79,7 @@ type Server struct {
 	*parts
 	gossip   *gossip.Gossip
 	rotation *rotation
-	settings settings
+	settings sendSettings
 	tools    tools
 	sessions session.Verified
 	jobs     *job.Runner
@@ -114,7 +114,7 @@ type parts struct {
 
 func newServer(p *parts, g *gossip.Gossip, keys *rotation, opened closers) *Server {
 	n := &Server{
-		parts: p, gossip: g, rotation: keys, settings: settings{p}, tools: tools{p},
+		parts: p, gossip: g, rotation: keys, settings: sendSettings{p}, tools: tools{p},
 		jobs: job.NewStrictRunner(p.log, p.updates.OnProbation), ready: make(chan struct{}), opened: opened,
 	}
 	n.jobs.Offline = n.isOutage

@@ -50,7 +50,7 @@ type Signing struct {
 func KeepSigning(dir string, s SigningSettings) error { return signingFile.in(dir).Save(s) }
 
 // loadSigning puts the settings in force that were kept. What is wrong with them is no reason to close the counter.
-func (st *settings) loadSigning() (s SigningSettings) {
+func (st *sendSettings) loadSigning() (s SigningSettings) {
 	if err := signingFile.in(st.cfg.Dir).Load(&s); err != nil {
 		st.log.Error("nothing is signed", "err", err)
 	}
@@ -64,12 +64,12 @@ func (st *settings) loadSigning() (s SigningSettings) {
 	return s
 }
 
-func (st *settings) adminShowSigning(w http.ResponseWriter, r *http.Request) {
+func (st *sendSettings) adminShowSigning(w http.ResponseWriter, r *http.Request) {
 	answer(w, Signing{st.loadSigning(), st.office.Signing.Status(r.Context())}, nil)
 }
 
 // adminSigning keeps settings and puts them in force.
-func (st *settings) adminSigning(w http.ResponseWriter, r *http.Request) {
+func (st *sendSettings) adminSigning(w http.ResponseWriter, r *http.Request) {
 	var s SigningSettings
 	err := decodeRequest(w, r, 16<<10, &s)
 	if err == nil && s.Folder != "" {
@@ -89,7 +89,7 @@ func (st *settings) adminSigning(w http.ResponseWriter, r *http.Request) {
 }
 
 // adminKeyUses lists the last uses of the keys: ?last=N&until=MILLISECONDS.
-func (st *settings) adminKeyUses(w http.ResponseWriter, r *http.Request) {
+func (st *sendSettings) adminKeyUses(w http.ResponseWriter, r *http.Request) {
 	n, _ := strconv.Atoi(r.FormValue("last"))
 	until, err := strconv.ParseInt(r.FormValue("until"), 10, 64)
 	if err != nil {

@@ -10,8 +10,8 @@ import (
 	"motcua/replication/courier"
 )
 
-// settings shows and keeps what an admin sets for sending: the limits of the line, and the ways to applicants.
-type settings struct{ *parts }
+// sendSettings shows and keeps what an admin sets for sending: the limits of the line, and the ways to applicants.
+type sendSettings struct{ *parts }
 
 // Unsent is a parcel that has not been acknowledged. Times are Unix seconds, 0 for never or not planned.
 type Unsent struct {
@@ -43,7 +43,7 @@ type Refused struct {
 }
 
 // unsettled tells of what waits and what was refused, without what is in it.
-func (st *settings) unsettled() (unsent []Unsent, refused []Refused, err error) {
+func (st *sendSettings) unsettled() (unsent []Unsent, refused []Refused, err error) {
 	sending, troubles, err := st.office.Sendings.Unsettled()
 	unsent, refused = []Unsent{}, []Refused{}
 	for _, s := range sending {
@@ -70,7 +70,7 @@ func unix(t time.Time) int64 {
 }
 
 // adminRetry has what waits for an office tried now, or everything: {"to": "H32.22327"}.
-func (st *settings) adminRetry(w http.ResponseWriter, r *http.Request) {
+func (st *sendSettings) adminRetry(w http.ResponseWriter, r *http.Request) {
 	var in struct{ To directory.OfficeCode }
 	if !readRequest(w, r, "retry", 1024, &in) {
 		return
@@ -85,7 +85,7 @@ func (st *settings) adminRetry(w http.ResponseWriter, r *http.Request) {
 }
 
 // adminLimits puts limits in force and keeps them.
-func (st *settings) adminLimits(w http.ResponseWriter, r *http.Request) {
+func (st *sendSettings) adminLimits(w http.ResponseWriter, r *http.Request) {
 	var l courier.Limits
 	if !readRequest(w, r, "limits", 64<<10, &l) {
 		return
@@ -99,7 +99,7 @@ func (st *settings) adminLimits(w http.ResponseWriter, r *http.Request) {
 }
 
 // knowsLimited tells whether everybody has a node who is limited from now on. Who was before may have closed since.
-func (st *settings) knowsLimited(l courier.Limits) error {
+func (st *sendSettings) knowsLimited(l courier.Limits) error {
 	before := st.courier.Limits().To
 	for name := range l.To {
 		if _, old := before[name]; old {
@@ -114,7 +114,7 @@ func (st *settings) knowsLimited(l courier.Limits) error {
 }
 
 // adminProvinceLimits returns to the limits of the province.
-func (st *settings) adminProvinceLimits(w http.ResponseWriter, _ *http.Request) {
+func (st *sendSettings) adminProvinceLimits(w http.ResponseWriter, _ *http.Request) {
 	err := st.setup.ChangeLimits(nil)
 	answer(w, st.courier.Limits(), err)
 }

@@ -7,7 +7,6 @@ import (
 
 	"motcua/crypto/record"
 	"motcua/directory"
-	"motcua/node/dossier/label"
 	"motcua/node/text"
 )
 
@@ -36,8 +35,8 @@ func Verdicts() []Verdict {
 func (v Verdict) Doubtful() bool { return v == LostKey || v == Resaved }
 
 // Words say a verdict, and what to do about it.
-func (v Verdict) Words(l text.Lang) label.StateWords {
-	w := label.StateWords{Label: l.T("stamp.is_" + string(v)), Means: l.T("stamp.means_" + string(v)), Tone: text.Bad}
+func (v Verdict) Words(l text.Lang) text.StateWords {
+	w := text.StateWords{Label: l.T("stamp.is_" + string(v)), Means: l.T("stamp.means_" + string(v)), Tone: text.Bad}
 	if v == Genuine {
 		w.Tone = text.Good
 	} else if v.Doubtful() {
@@ -118,7 +117,7 @@ func (k Key) officeOn(day directory.Date) string {
 
 // Told is a report in words.
 type Told struct {
-	Verdict label.StateWords
+	Verdict text.StateWords
 	Rows    []Row
 	Notes   []string
 	Fields  []string

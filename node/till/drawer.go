@@ -32,11 +32,11 @@ type payment struct {
 	plan      dossier.Plan
 	by        dossier.Actor
 	payer     ereceipt.Party
-	ref       ereceipt.Ref  // zero for a receipt that was made elsewhere
-	numbering numbering     // as it was before ref
-	typed     ereceipt.Ref  // the provider's receipt, where ref is a collection code and that is known at once
-	lostAt    int64         // when a receipt was made that is entered from its print; else 0
-	forked    digest.Digest // the payment that this one repeats: see [Till.KeepForked]
+	ref       ereceipt.Ref     // zero for a receipt that was made elsewhere
+	numbering receiptNumbering // as it was before ref
+	typed     ereceipt.Ref     // the provider's receipt, where ref is a collection code and that is known at once
+	lostAt    int64            // when a receipt was made that is entered from its print; else 0
+	forked    digest.Digest    // the payment that this one repeats: see [Till.KeepForked]
 }
 
 // AddEvent signs an event, keeps it for the commit, and returns the state after it.
@@ -187,7 +187,7 @@ func (tl *Till) admitOutside(in dossier.Paid, day directory.Date) error {
 // those, an office that is not set up types a provider's numbers.
 func (d *Drawer) number(
 	ctx context.Context, who dossier.Applicant, day directory.Date,
-) (n numbering, ref ereceipt.Ref, err error) {
+) (n receiptNumbering, ref ereceipt.Ref, err error) {
 	if err := d.lock(ctx); err != nil {
 		return n, ref, err
 	}

@@ -66,7 +66,7 @@ func (d *Drawer) nameLost(ctx context.Context, p *payment, in Tender, today dire
 }
 
 // lostRunOf returns the first of the numbers that a loss has left out together with one; zero if none has.
-func (n numbering) lostRunOf(t *store.Tx, ref ereceipt.Ref) (ereceipt.Ref, error) {
+func (n receiptNumbering) lostRunOf(t *store.Tx, ref ereceipt.Ref) (ereceipt.Ref, error) {
 	if ref.Series == n.series && n.Last < ref.Number && ref.Number <= min(n.Last+n.lost, n.setup.Issuer.Last) {
 		return ereceipt.Ref{Series: n.series, Number: n.Last + 1}, nil
 	}

@@ -46,8 +46,8 @@ type Gap struct {
 	Doubled string `cbor:"5,keyasint,omitempty"`
 }
 
-// numbering is the state of one series within a transaction, or ahead of it.
-type numbering struct {
+// receiptNumbering is the state of one series within a transaction, or ahead of it.
+type receiptNumbering struct {
 	count
 	setup  Setup
 	series string
@@ -55,7 +55,7 @@ type numbering struct {
 }
 
 // numberingOn reads the series of a day, false where receipts are not set up.
-func numberingOn(t *store.Tx, day directory.Date) (n numbering, ok bool, err error) {
+func numberingOn(t *store.Tx, day directory.Date) (n receiptNumbering, ok bool, err error) {
 	if n.setup, ok, err = setups.Get(t, ""); err != nil || !ok {
 		return n, false, err
 	}
@@ -63,8 +63,8 @@ func numberingOn(t *store.Tx, day directory.Date) (n numbering, ok bool, err err
 	return n, err == nil, err
 }
 
-func (s Setup) numbering(t *store.Tx, day directory.Date) (numbering, error) {
-	n := numbering{setup: s, series: s.Issuer.Series(day)}
+func (s Setup) numbering(t *store.Tx, day directory.Date) (receiptNumbering, error) {
+	n := receiptNumbering{setup: s, series: s.Issuer.Series(day)}
 	newYear := (day[:4] + "-01-01").Time().UnixMilli()
 	c, begun, err := counts.Get(t, n.series)
 	if !begun {
@@ -82,12 +82,12 @@ func (s Setup) numbering(t *store.Tx, day directory.Date) (numbering, error) {
 	return n, errors.Join(err, errLoss, errDoubt)
 }
 
-func (n numbering) next() ereceipt.Ref {
+func (n receiptNumbering) next() ereceipt.Ref {
 	return ereceipt.Ref{Series: n.series, Number: n.Last + n.lost + 1}
 }
 
 // left is how many numbers of the range are free.
-func (n numbering) left() uint32 {
+func (n receiptNumbering) left() uint32 {
 	return n.setup.Issuer.Last - min(n.setup.Issuer.Last, n.Last+n.lost)
 }
 
@@ -97,7 +97,7 @@ func (s Setup) owns(r ereceipt.Ref, on directory.Date) bool {
 }
 
 // skipTo notes the numbers up to last as a gap, if there are any.
-func (n numbering) skipTo(t *store.Tx, last uint32, at int64, by string) error {
+func (n receiptNumbering) skipTo(t *store.Tx, last uint32, at int64, by string) error {
 	if last <= n.Last {
 		return nil
 	}
@@ -166,7 +166,7 @@ func (s Setup) recount(t *store.Tx, day directory.Date, used *uint32) error {
 	if err == nil && used != nil && *used < c.Last {
 		c.Last, err = takeBackGap(t, series, c.Last)
 	}
-	n := numbering{Last: cmp.Or(c.Last, s.Issuer.First-1), series: series}
+	n := receiptNumbering{Last: cmp.Or(c.Last, s.Issuer.First-1), series: series}
 	switch {
 	case err != nil:
 		return err

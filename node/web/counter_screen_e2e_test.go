@@ -152,7 +152,7 @@ func TestAResultIsReturnedInThreeClicks(t *testing.T) {
 	p.nodes[commune].makeReceipts()
 	at := b.takesIn(1, marriageAgain, payment.FeePrefix+"fee-0", "30.000", payment.FeePrefix+"means", "0",
 		"confirm", "store")
-	b.decides(at, "1", certificate("GIẤY CHỨNG NHẬN KẾT HÔN"))
+	b.decides(at, "1", certificatePDF("GIẤY CHỨNG NHẬN KẾT HÔN"))
 	k := p.nodes[commune].keyboard(t, "xa").open("/vi/desk").onOfficeScreen()
 	k.clicksThrough(`.rail [href$="/desk/return"]`).fits("what waits")
 	k.types(cardOf(1) + "\n" + cardOf(1) + "\n").sees("30.000").fits("what is owed") // a card that is read twice
@@ -182,8 +182,8 @@ func TestTheCounterPrintsOnce(t *testing.T) {
 	}
 }
 
-// certificate looks signed, so as a result it needs no signature by hand.
-func certificate(words string) []byte {
+// certificatePDF looks signed, so as a result it needs no signature by hand.
+func certificatePDF(words string) []byte {
 	sheet := officetest.MustOf(printout.PDF(printout.Sheet{Title: words}, printout.A4))
 	return append(sheet, "% /ByteRange\n"...)
 }
@@ -199,7 +199,7 @@ func TestAResultIsFoundByItsReceiptPaidHandedOverAndPrinted(t *testing.T) {
 	b.sees("chưa có kết quả để trả", "Bước đang làm", "Hạn trả kết quả").omits("Ghi nhận đã trả")
 	b.get(returnPath + "?done=" + chain.String()).omits("Đã ghi nhận")
 
-	b.decides(at, "1", certificate("GIẤY CHỨNG NHẬN KẾT HÔN"))
+	b.decides(at, "1", certificatePDF("GIẤY CHỨNG NHẬN KẾT HÔN"))
 	b.waiting("1").sees("30.000").looksFor(slip.QR).sees("Nguyễn Văn Hải", "30.000")
 	b.holds("collector", "", "method", "desk", payment.FeePrefix+"means", "")
 	b.enter().says("Có nội dung cần sửa", "Hồ sơ của người này") // the fee

@@ -48,8 +48,8 @@ type Config struct {
 	Journal  io.Writer // gets what the offices log, a line at a time and from many goroutines
 }
 
-// settings are host.json. The offices read name, former, aliases and certificate.
-type settings struct {
+// hostSettings are host.json. The offices read name, former, aliases and certificate.
+type hostSettings struct {
 	Name    string                 `json:"name,omitempty"` // at which other machines reach this server
 	Stopped []directory.OfficeCode `json:"stopped,omitempty"`
 
@@ -73,7 +73,7 @@ type Host struct {
 	work      sync.WaitGroup
 
 	mu       sync.Mutex // guards what follows, and the offices' fields
-	settings settings
+	settings hostSettings
 	offices  map[directory.OfficeCode]*office
 	reserved map[directory.OfficeCode]server.Place // for offices that are being enrolled
 }
@@ -114,7 +114,7 @@ func (h *Host) settingsFile() folder.JSONFile {
 }
 
 // save puts settings in force once they are on the disk. The caller holds the lock.
-func (h *Host) save(s settings) error {
+func (h *Host) save(s hostSettings) error {
 	if err := h.settingsFile().Save(s); err != nil {
 		return err
 	}

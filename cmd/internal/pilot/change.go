@@ -203,7 +203,7 @@ func (s *setup) restartServers(ctx context.Context) error {
 			return err
 		}
 	}
-	if err := saveChanged(m.file(machineFile), m.settings); err != nil {
+	if err := saveChanged(m.file(machineFile), m.machineSettings); err != nil {
 		return err
 	}
 

@@ -37,8 +37,8 @@ const (
 	lockTime = 20 * time.Second
 )
 
-// settings are machine.json.
-type settings struct {
+// machineSettings are machine.json.
+type machineSettings struct {
 	Address string `json:"address"` // at which others reach this machine
 	// Port is the directory's. HTTPS has the next, and the offices those above. 0 stands for the package's ports.
 	Port    int    `json:"port,omitempty"`
@@ -54,7 +54,7 @@ type settings struct {
 
 // machine is the one on which the command runs.
 type machine struct {
-	settings
+	machineSettings
 	root    string
 	systemd bool // it runs the servers
 	std     cli.Stdio
@@ -99,7 +99,7 @@ func (f machineFlags) machine(ctx context.Context, std cli.Stdio, run Runner) (*
 	if _, err := host.ParseProxies(f.proxies); err != nil {
 		return nil, cli.Usagef("--trusted-proxies: %w", err)
 	}
-	if err := m.load(machineFile, &m.settings); err != nil {
+	if err := m.load(machineFile, &m.machineSettings); err != nil {
 		return nil, err
 	}
 	founding := exists(m.file(planFile).Path) && exists(m.folder(directoryService))
@@ -157,7 +157,7 @@ func (m *machine) open(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	return saveChanged(m.file(machineFile), m.settings)
+	return saveChanged(m.file(machineFile), m.machineSettings)
 }
 
 // holds tells whether a file has this very value.
@@ -188,13 +188,13 @@ func (m *machine) atDirectory(ctx context.Context, command string, args ...strin
 	return err
 }
 
-func (s settings) directoryPort() int { return cmp.Or(s.Port, usualPort) }
+func (s machineSettings) directoryPort() int { return cmp.Or(s.Port, usualPort) }
 
-func (s settings) directoryAddr() string {
+func (s machineSettings) directoryAddr() string {
 	return net.JoinHostPort(s.Address, strconv.Itoa(s.directoryPort()))
 }
 
-func (s settings) httpsPort() int {
+func (s machineSettings) httpsPort() int {
 	if s.Port == 0 {
 		return 443
 	}
@@ -202,10 +202,10 @@ func (s settings) httpsPort() int {
 }
 
 // firstOwnPort lies above the ports of the offices. Portals that share an IP address take the ports from there on.
-func (s settings) firstOwnPort() int { return s.directoryPort() + 2 + host.MaxOffices }
+func (s machineSettings) firstOwnPort() int { return s.directoryPort() + 2 + host.MaxOffices }
 
 // listen names a port on all addresses of the machine. Loopback stays loopback.
-func (s settings) listen(port int) string {
+func (s machineSettings) listen(port int) string {
 	if net.ParseIP(s.Address).IsLoopback() {
 		return net.JoinHostPort(s.Address, strconv.Itoa(port))
 	}
@@ -213,7 +213,7 @@ func (s settings) listen(port int) string {
 }
 
 // checkPorts refuses ports that another program has.
-func (s settings) checkPorts(ports ...int) error {
+func (s machineSettings) checkPorts(ports ...int) error {
 	for _, port := range ports {
 		l, err := net.Listen("tcp", s.listen(port))
 		if err != nil {

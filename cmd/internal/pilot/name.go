@@ -147,7 +147,7 @@ func (s *setup) portalsByName(ctx context.Context, offices []host.Office) (map[d
 }
 
 // namedPortal has the port of HTTPS, unless a proxy or a router takes browsers at another.
-func (s settings) namedPortal(name string) string {
+func (s machineSettings) namedPortal(name string) string {
 	return portalAt(name, cmp.Or(s.PublicPort, s.httpsPort()))
 }
 
@@ -158,7 +158,7 @@ func (p Plan) publicPort() int {
 }
 
 // portalsByPort gives each office the port that it has or had, or else a free one.
-func (s settings) portalsByPort(offices []host.Office) map[directory.OfficeCode]string {
+func (s machineSettings) portalsByPort(offices []host.Office) map[directory.OfficeCode]string {
 	portals := map[directory.OfficeCode]string{}
 	taken := map[int]bool{}
 	give := func(o host.Office, port int) {

@@ -163,7 +163,7 @@ func (m *machine) awaitHosted(ctx context.Context, check func(node.Status) error
 }
 
 // enrolments give each office its portal. Without names, the first has the port of HTTPS, and each other a free one.
-func (s settings) enrolments(invited []invitee, hosted []host.Office) (all []host.Enrolment) {
+func (s machineSettings) enrolments(invited []invitee, hosted []host.Office) (all []host.Enrolment) {
 	portals := map[directory.OfficeCode]string{}
 	taken := map[int]bool{}
 	for _, o := range hosted {
@@ -187,7 +187,7 @@ func (s settings) enrolments(invited []invitee, hosted []host.Office) (all []hos
 }
 
 // freePort finds a port for a portal. If none is free, the host says so when the office starts.
-func (s settings) freePort(taken map[int]bool) int {
+func (s machineSettings) freePort(taken map[int]bool) int {
 	if !taken[s.httpsPort()] {
 		return s.httpsPort()
 	}

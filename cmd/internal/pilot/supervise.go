@@ -107,9 +107,9 @@ func (m *machine) supervise(ctx context.Context) (failed error) {
 	mayRun := func(server string) bool { return m.children[server] == nil || !m.children[server].isFinal() }
 	log := cli.NewLog(m.std.Err, slog.LevelWarn)
 	job.Run(ctx, log, job.Every("setup/servers", time.Second, func(context.Context) error {
-		var stored settings
+		var stored machineSettings
 		if m.load(machineFile, &stored) == nil && stored.Address != "" {
-			m.settings = stored
+			m.machineSettings = stored
 		}
 
 		var err error
@@ -120,7 +120,7 @@ func (m *machine) supervise(ctx context.Context) (failed error) {
 			failed = m.endOf(servers[0])
 			stop()
 		}
-		saveChanged(m.file(runningFile), m.settings) // the next pass tries again
+		saveChanged(m.file(runningFile), m.machineSettings) // the next pass tries again
 		return err
 	}))
 	return failed
@@ -169,7 +169,7 @@ func (m *machine) isSupervised() bool {
 // awaitSupervisor waits until that command has put the settings in force.
 func (m *machine) awaitSupervisor(ctx context.Context) error {
 	return await(ctx, patience, func() error {
-		if !holds(m.file(runningFile), m.settings) {
+		if !holds(m.file(runningFile), m.machineSettings) {
 			return cli.Errorf("another motcua setup or join runs in %s: stop it first", m.root)
 		}
 		return nil

@@ -46,7 +46,7 @@ func (m *machine) enable(ctx context.Context, server string) error {
 }
 
 // directoryUnit returns the lines that the directory's service needs on this machine.
-func (s settings) directoryUnit(hosts bool) (lines string) {
+func (s machineSettings) directoryUnit(hosts bool) (lines string) {
 	if hosts {
 		lines += "# The host has port 443.\nEnvironment=MOTCUA_HTTPS=\n"
 	}

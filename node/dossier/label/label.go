@@ -13,18 +13,10 @@ import (
 	"motcua/node/text"
 )
 
-// StateWords says a state in plain words.
-type StateWords struct {
-	Label string
-	Means string // what it means for the applicant
-	Do    string // what the applicant should do
-	Tone  text.Tone
-}
-
 // Summary says in plain words where a dossier stands. A phase that this version does not know says so.
-func Summary(l text.Lang, s status.Summary) StateWords {
+func Summary(l text.Lang, s status.Summary) text.StateWords {
 	keys := s.Words()
-	return StateWords{
+	return text.StateWords{
 		Label: l.T(keys.Label),
 		Means: cmp.Or(Continuation(l, s), l.T(keys.Means)),
 		Do:    l.T(keys.Do),
@@ -45,7 +37,7 @@ func Continuation(l text.Lang, s status.Summary) string {
 }
 
 // State returns the words of a status code. Several phases share a code, so pages use [Summary].
-func State(l text.Lang, s dossier.Status) StateWords {
+func State(l text.Lang, s dossier.Status) text.StateWords {
 	return Summary(l, status.FromRecord(status.Record{Code: s}))
 }
 

@@ -101,5 +101,5 @@ func (f Filing) paper() (paper, error) {
 		return paper{}, err
 	}
 	a := answers{form: questions, said: questions.Say(f.Answers), values: questions.Values(f.Answers)}
-	return paper{Filing: f, layout: layoutOf(questions), answers: a}, nil
+	return paper{Filing: f, formLayout: layoutOf(questions), answers: a}, nil
 }

@@ -12,8 +12,8 @@ import (
 	"motcua/node/internal/catalogue/wordform"
 )
 
-// layout is x-print.
-type layout struct {
+// formLayout is x-print.
+type formLayout struct {
 	To       string   `json:"to,omitempty"`
 	Made     string   `json:"made,omitempty"`
 	DayFirst bool     `json:"dayFirst,omitempty"`
@@ -164,7 +164,7 @@ func piecesOf(s string) (out []piece, err error) {
 }
 
 // all are the lines of every part of the paper.
-func (l layout) all() []line { return slices.Concat(l.Lines, l.Beside, l.After, l.Annex) }
+func (l formLayout) all() []line { return slices.Concat(l.Lines, l.Beside, l.After, l.Annex) }
 
 // places lists the pieces of some lines that name questions, with whole ids. Those of a table have its first row.
 func places(lines []line, prefix string) (out []piece) {

@@ -18,7 +18,7 @@ func Lint(schema []byte) error {
 	if err != nil || f.Print() == nil {
 		return err
 	}
-	var l layout
+	var l formLayout
 	if err = strict(f.Print(), &l); err == nil {
 		err = lintLines(f, l.all())
 	}
@@ -48,9 +48,9 @@ func Fit(f *form.Form) json.RawMessage {
 }
 
 // ownLayout is as much of x-print as fits the form. It is false without lines.
-func ownLayout(f *form.Form) (l layout, ok bool) {
+func ownLayout(f *form.Form) (l formLayout, ok bool) {
 	if strict(f.Print(), &l) != nil {
-		return layout{}, false
+		return formLayout{}, false
 	}
 	for _, lines := range []*[]line{&l.Lines, &l.Beside, &l.After, &l.Annex} {
 		*lines = fitting(f, *lines)
@@ -146,7 +146,7 @@ func withoutBlank(lines []line) (out []line) {
 }
 
 // placed tells of each question whether a layout has a place for all of its answers.
-func (l layout) placed(f *form.Form) func(form.Field) bool {
+func (l formLayout) placed(f *form.Form) func(form.Field) bool {
 	ids, options := slices.Clone(l.Implied), map[string]bool{}
 	for _, p := range places(withoutBlank(l.all()), "") {
 		switch q, detail := named(f, p.ids[0]); {

@@ -19,7 +19,7 @@ var ErrNoOriginal = errors.New("the Word file of the form is missing")
 
 // OriginalOf names the Word file into which a form is printed, if it has one.
 func OriginalOf(schema []byte) (digest.Digest, bool) {
-	var l layout
+	var l formLayout
 	f, err := form.Compile(schema)
 	if err != nil || strict(f.Print(), &l) != nil || l.Original == nil {
 		return digest.Digest{}, false

@@ -21,7 +21,7 @@ const (
 // paper is a filing that is being printed.
 type paper struct {
 	Filing
-	layout
+	formLayout
 	setter
 	notice string // why this is not the original
 }

@@ -9,7 +9,7 @@ import (
 )
 
 // layoutOf is the layout of a form: its own, followed by the questions that it does not place.
-func layoutOf(f *form.Form) layout {
+func layoutOf(f *form.Form) formLayout {
 	l, own := ownLayout(f)
 	rest := plainLines(f.Parts(), l.placed(f))
 	if !own {
@@ -20,7 +20,7 @@ func layoutOf(f *form.Form) layout {
 			l.Lines = rest
 			return l
 		}
-		return layout{Lines: rest}
+		return formLayout{Lines: rest}
 	}
 	end := len(l.Lines) // they stand above the closing declaration
 	for end > 0 && l.Lines[end-1].wording.style == prose {

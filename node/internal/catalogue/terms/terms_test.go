@@ -49,8 +49,8 @@ func define(t *testing.T, p directory.Procedure) Definition {
 	return Tables{Cases: book}.Define(p)
 }
 
-// summary words the limit in days, the fee, and the documents that are due.
-func summary(t Terms) string {
+// describe words the limit in days, the fee, and the documents that are due.
+func describe(t Terms) string {
 	words := []string{fmt.Sprint(t.Procedure.Limit.Amount), fmt.Sprint(t.Fees.Total())}
 	if t.Fees.Open() {
 		words[1] = "open"
@@ -84,7 +84,7 @@ func TestCaseAndPlaceSelectTheTerms(t *testing.T) {
 		"a plot in the city":    {Situation{Answers: plotIn("22366"), Office: island}, "5 open"},
 		"accepted without case": {Situation{Chosen: again, Answers: first, Office: island, Accepted: true}, "5 open"},
 	} {
-		if got := summary(Of(define(t, licence()), c.Situation)); got != c.want {
+		if got := describe(Of(define(t, licence()), c.Situation)); got != c.want {
 			t.Errorf("%s: terms = %q, want %q", name, got, c.want)
 		}
 	}
@@ -94,7 +94,7 @@ func TestAnAcceptedDossierKeepsItsTermsWithoutTheTable(t *testing.T) {
 	kept := Of(define(t, licence()), Situation{Chosen: guide.Answers{"again": "yes"}}).Case
 
 	later := Of(Tables{}.Define(licence()), Situation{Accepted: true, Kept: kept})
-	if got, want := summary(later), "3 20000 report"; got != want {
+	if got, want := describe(later), "3 20000 report"; got != want {
 		t.Errorf("terms = %q, want %q", got, want)
 	}
 	if got := later.Procedure.Route[0].Budget; got != 12 {
@@ -121,8 +121,8 @@ func TestTheCounterGoesOnWithAFormThatCannotBeRead(t *testing.T) {
 	p.Requirements[0] = AsForm(p.Requirements[0])
 
 	got := Of(define(t, p), Situation{Answers: []byte(`{"why":"lost"}`), Channel: dossier.InPerson})
-	if want := "5 open request card"; summary(got) != want {
-		t.Errorf("terms = %q, want %q", summary(got), want)
+	if want := "5 open request card"; describe(got) != want {
+		t.Errorf("terms = %q, want %q", describe(got), want)
 	}
 }
 

@@ -178,7 +178,7 @@ func addTask(c *site.Request, s portal.DraftSlot[portal.Tasks]) error {
 }
 
 // sayWay lets the state of a finished dossier name the same way as its SMS.
-func sayWay(c *site.Request, v view.Dossier, state *label.StateWords) {
+func sayWay(c *site.Request, v view.Dossier, state *text.StateWords) {
 	switch way := deliveryFormOf(v).now.At(string(v.Office.Code)); {
 	case v.Summary().Phase == status.OnItsWay && way.Method == dossier.ByPost:
 		state.Do = c.Lang.T("told.by_post")

@@ -4,7 +4,6 @@ import (
 	"time"
 
 	"motcua/node/dossier"
-	"motcua/node/dossier/label"
 	"motcua/node/internal/casework/status"
 	"motcua/node/internal/feature/portal"
 	"motcua/node/internal/site"
@@ -41,7 +40,7 @@ func sampleSupplements(s *sampler.Sampler) {
 	s.Add("dossier-asked", name, d)
 	sent := *asked
 	sent.Sent, d.Ask, d.Unheard = l.T("ask.sent", root), &sent, l.T("reply.lost", l.Time(s.Now), root)
-	d.Standing = label.StateWords{Label: l.T("headline.replied"), Tone: text.Info}
+	d.Standing = text.StateWords{Label: l.T("headline.replied"), Tone: text.Info}
 	s.Add("dossier-replied", name, d)
 	draft := sampler.Draft(s)
 	draft.Reply = d.Code

@@ -54,7 +54,7 @@ func BillOf(c *site.Request, tl *till.Till, v view.Dossier) *ui.Bill {
 	}
 	for _, p := range b.Payments {
 		x := ui.Payment{
-			At: time.UnixMilli(p.At), Amount: p.Amount, Means: meansName(c.Lang, p.Means), Receipt: receipt(p.Paid),
+			At: time.UnixMilli(p.At), Amount: p.Amount, Means: meansName(c.Lang, p.Means), Receipt: receiptName(p.Paid),
 			Links: paymentLinks(c, tl, v.Code, p),
 		}
 		if _, ok := ereceipt.CollectionOf(p.Paid); ok {
@@ -110,15 +110,15 @@ func feeName(c *site.Request, p directory.Procedure, x dossier.Charge) string {
 	return c.In(f.Name)
 }
 
-// receipt names the receipt of a payment on one line.
-func receipt(p dossier.Paid) string { return strings.ReplaceAll(p.Receipt(), " ", "\u00a0") }
+// receiptName names the receipt of a payment on one line.
+func receiptName(p dossier.Paid) string { return strings.ReplaceAll(p.Receipt(), " ", "\u00a0") }
 
 // receiptWords names the receipt of a payment, or its collection code, within a sentence.
 func receiptWords(l text.Lang, p dossier.Paid) string {
 	if _, ok := ereceipt.CollectionOf(p); ok {
 		return ereceipt.NameWords(l, p.Receipt())
 	}
-	return l.T("fee.receipt", receipt(p))
+	return l.T("fee.receipt", receiptName(p))
 }
 
 func meansName(l text.Lang, m dossier.Means) string {

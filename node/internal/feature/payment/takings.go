@@ -181,7 +181,7 @@ func typedRange(c *site.Request, q url.Values) (from, to directory.Date, faults 
 
 func takingRow(c *site.Request, t till.Taking) Taking {
 	out := Taking{
-		At: t.At, Amount: t.Amount, Means: meansName(c.Lang, t.Means), Receipt: receipt(t.Paid), By: t.By,
+		At: t.At, Amount: t.Amount, Means: meansName(c.Lang, t.Means), Receipt: receiptName(t.Paid), By: t.By,
 		Code: t.Code, Applicant: t.Applicant,
 		Sum: c.Lang.Number(t.Sum),
 	}

@@ -8,7 +8,6 @@ import (
 
 	"motcua/directory"
 	"motcua/node/dossier"
-	"motcua/node/dossier/label"
 	"motcua/node/internal/casework/headline"
 	"motcua/node/internal/casework/status"
 	"motcua/node/internal/casework/unpaid"
@@ -18,6 +17,7 @@ import (
 	"motcua/node/letter"
 	"motcua/node/premises"
 	"motcua/node/sheet"
+	"motcua/node/text"
 	"motcua/node/view"
 )
 
@@ -164,7 +164,7 @@ func (h *myPages) fillCard(c *site.Request, v view.Dossier, out *Dossier) {
 		}
 		out.Desk = c.Lookup.Contacts(c, v.Office)
 		if summary.Post != status.PostVoid { // its words say that the result was handed over
-			out.Standing = label.StateWords{Do: c.Lang.T("state.recalled.ask")}
+			out.Standing = text.StateWords{Do: c.Lang.T("state.recalled.ask")}
 		}
 	}
 

@@ -5,7 +5,6 @@ import (
 	"strings"
 	"time"
 
-	"motcua/node/dossier/label"
 	"motcua/node/internal/casework/headline"
 	"motcua/node/internal/ui"
 	"motcua/node/text"
@@ -37,7 +36,7 @@ type Tracked struct {
 	Raised   []string // what stands still
 
 	Code, Procedure, Root, Holder string
-	Standing                      label.StateWords
+	Standing                      text.StateWords
 	Due                           *ui.Due
 	AsOf                          time.Time
 	Fresh                         bool // from the holder itself, just now
@@ -141,7 +140,7 @@ type Dossier struct {
 	Code, Alias, Procedure, Root, Holder string // Alias is not shown
 	Accepted                             bool
 	Submitted, AcceptedAt                time.Time
-	Standing                             label.StateWords
+	Standing                             text.StateWords
 	Reason                               string // of a refusal or rejection
 	Due                                  *ui.Due
 	AsOf                                 time.Time

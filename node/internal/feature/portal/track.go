@@ -8,7 +8,6 @@ import (
 	"motcua/directory"
 	"motcua/directory/input"
 	"motcua/node/dossier"
-	"motcua/node/dossier/label"
 	"motcua/node/internal/casework/slip"
 	"motcua/node/internal/casework/status"
 	"motcua/node/internal/site"
@@ -260,7 +259,7 @@ func (h *trackPages) mayWaitForTax(c *site.Request, t view.Track) bool {
 }
 
 // withLateAdvice replaces the advice to wait, once the due date has passed.
-func withLateAdvice(l text.Lang, standing label.StateWords, due *ui.Due) label.StateWords {
+func withLateAdvice(l text.Lang, standing text.StateWords, due *ui.Due) text.StateWords {
 	if due != nil && due.Late {
 		standing.Do = l.T("track.late")
 	}

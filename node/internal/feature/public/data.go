@@ -47,7 +47,7 @@ func interlinked(o publish.Office, m audit.Month) map[string]*int {
 	return out
 }
 
-func (h *figurePages) dataRows(s *summary) []dataRow {
+func (h *figurePages) dataRows(s *provinceSummary) []dataRow {
 	out, offices := []dataRow{}, sorting.Keys(s.Offices)
 	for _, m := range s.months {
 		term := m.Term()

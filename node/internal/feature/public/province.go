@@ -174,7 +174,7 @@ func (h *figurePages) ranking(c *site.Request) error {
 }
 
 // entrants are the offices that have published a month or could have. Without counts those that have no node.
-func (h *figurePages) entrants(c *site.Request, s *summary, m audit.Month) (out []Entrant, without int) {
+func (h *figurePages) entrants(c *site.Request, s *provinceSummary, m audit.Month) (out []Entrant, without int) {
 	listed := map[directory.OfficeCode]bool{}
 	for _, o := range h.lookup.Offices.Offices(m.Term().To) {
 		if listed[o.Code] = h.lookup.Enrolled(c, o.Code); !listed[o.Code] {
@@ -228,7 +228,7 @@ func covers(l text.Lang, all []Entrant, without int) []string {
 }
 
 // heard says as of when this portal knows an office; nothing of its own.
-func heard(c *site.Request, s *summary, code directory.OfficeCode) string {
+func heard(c *site.Request, s *provinceSummary, code directory.OfficeCode) string {
 	switch at := s.Offices[code].Heard; {
 	case code == c.Here:
 		return ""

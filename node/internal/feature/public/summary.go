@@ -21,12 +21,12 @@ type figurePages struct {
 
 	cached struct {
 		sync.Mutex
-		*summary
+		*provinceSummary
 	}
 }
 
-// summary is what all visitors share, until a month or a board arrives, or the edition or the day changes.
-type summary struct {
+// provinceSummary is what all visitors share, until a month or a board arrives, or the edition or the day changes.
+type provinceSummary struct {
 	*publish.Held
 	edition uint64
 	today   directory.Date
@@ -47,7 +47,7 @@ type total struct {
 	offices int
 }
 
-func (h *figurePages) current(c *site.Request) (*summary, error) {
+func (h *figurePages) current(c *site.Request) (*provinceSummary, error) {
 	s := h.service
 	held, err := s.Held()
 	if err != nil {
@@ -61,10 +61,10 @@ func (h *figurePages) current(c *site.Request) (*summary, error) {
 	h.cached.Lock()
 	defer h.cached.Unlock()
 	edition, today := h.lookup.Edition.Number(), s.Today()
-	if old := h.cached.summary; old != nil && old.Held == held && old.edition == edition && old.today == today {
+	if old := h.cached.provinceSummary; old != nil && old.Held == held && old.edition == edition && old.today == today {
 		return old, nil
 	}
-	out := &summary{Held: held, edition: edition, today: today, totals: map[audit.Month]total{}}
+	out := &provinceSummary{Held: held, edition: edition, today: today, totals: map[audit.Month]total{}}
 	byMonth := map[audit.Month]func() report.Goals{}
 	for m := s.First(); m <= s.Last(); m = m.Add(1) {
 		if len(out.months) > 0 || m == s.Last() || out.anyHas(m) {
@@ -77,17 +77,17 @@ func (h *figurePages) current(c *site.Request) (*summary, error) {
 	out.plan = goals.On(s.Premises, today)
 	out.csv = sync.OnceValues(func() (download, error) { return csvOf(h.dataRows(out)) })
 	out.json = sync.OnceValues(func() (download, error) { return jsonOf(h.dataRows(out)) })
-	h.cached.summary = out
+	h.cached.provinceSummary = out
 	return out, nil
 }
 
 // online counts the procedures once for a summary.
-func (h *figurePages) online(c *site.Request, s *summary) card.Share {
+func (h *figurePages) online(c *site.Request, s *provinceSummary) card.Share {
 	s.counted.Do(func() { s.online = h.share(c) })
 	return s.online
 }
 
-func (s *summary) anyHas(m audit.Month) bool {
+func (s *provinceSummary) anyHas(m audit.Month) bool {
 	for _, o := range s.Offices {
 		if _, ok := o.Latest(m); ok {
 			return true
@@ -97,7 +97,7 @@ func (s *summary) anyHas(m audit.Month) bool {
 }
 
 // chosen returns the month of the address. Without one it is the last that fits, or else the last that has ended.
-func (s *summary) chosen(c *site.Request, fits func(audit.Month) bool) (audit.Month, error) {
+func (s *provinceSummary) chosen(c *site.Request, fits func(audit.Month) bool) (audit.Month, error) {
 	if name := c.R.PathValue("month"); name != "" {
 		m, _ := audit.ParseMonth(name)
 		if _, kept := s.totals[m]; !kept {
@@ -108,7 +108,7 @@ func (s *summary) chosen(c *site.Request, fits func(audit.Month) bool) (audit.Mo
 	return s.lastThat(fits), nil
 }
 
-func (s *summary) lastThat(fits func(audit.Month) bool) audit.Month {
+func (s *provinceSummary) lastThat(fits func(audit.Month) bool) audit.Month {
 	for _, m := range slices.Backward(s.months) {
 		if fits(m) {
 			return m
@@ -118,4 +118,6 @@ func (s *summary) lastThat(fits func(audit.Month) bool) audit.Month {
 }
 
 // hasTotal tells whether the province has figures of a month.
-func (s *summary) hasTotal(m audit.Month) bool { return s.totals[m].Settled+s.totals[m].Open > 0 }
+func (s *provinceSummary) hasTotal(m audit.Month) bool {
+	return s.totals[m].Settled+s.totals[m].Open > 0
+}

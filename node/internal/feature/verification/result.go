@@ -8,7 +8,6 @@ import (
 
 	"motcua/crypto/digest"
 	"motcua/node/dossier"
-	"motcua/node/dossier/label"
 	"motcua/node/internal/base/heavy"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
@@ -33,7 +32,7 @@ func (h *wholePages) check(c *site.Request, who premises.Citizen) error {
 	}
 	for _, f := range v.Results {
 		if worth := present.PaperWords(c.Lang, f); f.Blob == blob && worth != "" {
-			verdict := label.StateWords{Label: c.Lang.T("by_hand.no_original"), Means: worth, Tone: text.Wait}
+			verdict := text.StateWords{Label: c.Lang.T("by_hand.no_original"), Means: worth, Tone: text.Wait}
 			return h.showVerify(c, &Checked{Verdict: verdict}, nil)
 		}
 	}

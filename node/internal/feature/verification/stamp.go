@@ -7,7 +7,6 @@ import (
 	"strings"
 	"time"
 
-	"motcua/node/dossier/label"
 	"motcua/node/internal/base/heavy"
 	"motcua/node/internal/casework/slip"
 	"motcua/node/internal/site"
@@ -70,7 +69,7 @@ func (h *stampPages) checkDo(c *site.Request) error {
 
 // addLaterEvents adds to the verdict on a genuine sheet what this office knows of its dossier since: that another has
 // taken its place, or that its slips were made void.
-func (h *stampPages) addLaterEvents(l text.Lang, sheet *stamp.Claim, verdict *label.StateWords) {
+func (h *stampPages) addLaterEvents(l text.Lang, sheet *stamp.Claim, verdict *text.StateWords) {
 	row, _ := h.ledger.RowByCode("check sheet", sheet.Code, h.ledger.AnswersFor) // the check holds without it
 	if code := ledger.RowSummary(&row).ChangedTo(); code != "" {
 		verdict.Means += " " + l.T("change.means", code)

@@ -57,8 +57,8 @@ func recordOf(t catalogue.Tables, code string) centre.Record {
 	return all[slices.IndexFunc(all, func(r centre.Record) bool { return r.Code == code })]
 }
 
-// published returns the tables after a draft.
-func published(t *testing.T, d *centre.Draft, tables catalogue.Tables) catalogue.Tables {
+// publishedTables returns the tables after a draft.
+func publishedTables(t *testing.T, d *centre.Draft, tables catalogue.Tables) catalogue.Tables {
 	t.Helper()
 	d.Role = directory.Editor
 	p, err := d.Prepare(t.Context(), directoryOf{tables: tables}, tables.On.Time())
@@ -85,7 +85,7 @@ func TestAConfirmationEndsMarksAndDoubtsAndUndoesNoOtherEditorsWork(t *testing.T
 	mine.Confirm(recordOf(tables, "L.000003"))
 	theirs.Edits.Put(centre.CardEdit{Code: "1.004873", Card: &card.Card{Short: directory.Text{VI: "Giấy độc thân"}}})
 	theirs.Confirm(recordOf(tables, birthAgain))
-	tables = published(t, &mine, published(t, &theirs, tables)) // both change cards_3 and the marks
+	tables = publishedTables(t, &mine, publishedTables(t, &theirs, tables)) // both change cards_3 and the marks
 	if got := unconfirmed(tables); !slices.Equal(got, []string{civilExtract}) {
 		t.Errorf("still to confirm: %v", got)
 	}
@@ -103,7 +103,7 @@ func TestTheFirstConfirmationKeepsTheOtherBuiltInCards(t *testing.T) {
 	before := unconfirmed(tables)
 	var d centre.Draft
 	d.Confirm(recordOf(tables, birthRegistration))
-	after := unconfirmed(published(t, &d, tables))
+	after := unconfirmed(publishedTables(t, &d, tables))
 	want := slices.DeleteFunc(before, func(code string) bool { return code == birthRegistration })
 	if !slices.Equal(after, want) ||
 		!slices.Contains(after, "1.004873") {
@@ -121,7 +121,7 @@ func TestTheCouncilsRatesReplaceEarlierOnes(t *testing.T) {
 				Online: online, From: from, Basis: "Nghị quyết thử",
 			})
 		}
-		tables = published(t, &d, tables)
+		tables = publishedTables(t, &d, tables)
 	}
 	enter("2026-01-01", 20_000, 0, marriageAgain, birthAgain)
 	enter("2026-06-01", 99_000, 99_000, marriageAgain)
@@ -183,7 +183,7 @@ func TestWhatTheListLacksIsToBeConfirmed(t *testing.T) {
 	var d centre.Draft
 	d.Confirm(recordOf(tables, removed))
 	d.Confirm(recordOf(tables, row.KnownAs))
-	if got := unconfirmed(published(t, &d, tables)); slices.Contains(got, removed) || slices.Contains(got, row.KnownAs) {
+	if got := unconfirmed(publishedTables(t, &d, tables)); slices.Contains(got, removed) || slices.Contains(got, row.KnownAs) {
 		t.Errorf("still to confirm: %v", got)
 	}
 }

@@ -17,7 +17,7 @@ func TestCorrectionsKeepTheProvincesActsAndRates(t *testing.T) {
 	tables.Annexes = []directory.Annex{law.Book{Acts: []law.Act{own}}.Annex(), {
 		Name: tariff.Annex, Body: []byte(`{"rates": [{"procedures": ["2.001064"], "amount": 7000, "basis": "NQ"}]}`),
 	}}
-	tables = published(t, &centre.Draft{Correcting: true}, tables)
+	tables = publishedTables(t, &centre.Draft{Correcting: true}, tables)
 	if !centre.Corrections(tables, tables.On).Empty() {
 		t.Error("the corrections are offered again")
 	}

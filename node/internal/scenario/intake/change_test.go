@@ -89,13 +89,13 @@ func TestAChangedProcedureKeepsItsTransfers(t *testing.T) {
 	d.SetUpReceipts()
 	wrong := d.receive()
 	reference := paycode.Of(dossier.Reference(wrong.Code))
-	d.bank.Transfer(account, 8000, reference)
+	d.bank.Transfer(bankAccount, 8000, reference)
 	d.stands(wrong, 8000, "")
 
 	right := d.change(wrong, 20_000, 0)
 	d.stands(right, 8000, "")
 	same(t, "booked on", ot.MustOf(d.Credits.OfDay(d.officer, d.Today()))[0].Uses[0].Code, right.Code)
 
-	d.bank.Transfer(account, 12_000, reference) // by the first slip
+	d.bank.Transfer(bankAccount, 12_000, reference) // by the first slip
 	d.stands(right, 20_000, "")
 }

@@ -29,7 +29,7 @@ func (d bankDesk) restart() {
 func (d bankDesk) credited(amount uint64) (dossier.State, credit.Credit) {
 	d.SetUpReceipts()
 	s := d.receive()
-	d.bank.Transfer(account, int64(amount), purpose(s))
+	d.bank.Transfer(bankAccount, int64(amount), purpose(s))
 	ot.Must(d.t, d.Credits.Turn(d.t.Context()))
 	return s, ot.MustOf(d.Credits.OfDay(d.officer, d.Today()))[0]
 }
@@ -121,7 +121,7 @@ func TestTheKeeperMovesAndSettlesInheritedCredits(t *testing.T) {
 	d, ctx := newBankDesk(t), t.Context()
 	wrong, c := d.credited(8000)
 	right, p := d.receive(), d.Province
-	d.bank.Transfer(account, 500, "không rõ")
+	d.bank.Transfer(bankAccount, 500, "không rõ")
 	unknown := d.stands(wrong, 8000, "không rõ")
 
 	p.Merge(ot.Commune, ot.Successor)

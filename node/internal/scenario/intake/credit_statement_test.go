@@ -18,7 +18,7 @@ import (
 
 // line is one of a statement that has no times of day.
 func (d bankDesk) line(amount uint64, text, reference string) credit.Transfer {
-	n := credit.Notice{Source: account, Amount: amount, At: d.Today().Time().UnixMilli(), Text: text}
+	n := credit.Notice{Source: bankAccount, Amount: amount, At: d.Today().Time().UnixMilli(), Text: text}
 	return credit.Transfer{Notice: n, Reference: reference}
 }
 
@@ -108,14 +108,14 @@ func TestFeedsAndStatementsReportOneTransferOnce(t *testing.T) {
 	s, banks := d.receive(), &paymock.Banks{Secret: "s3cret", Now: d.Now}
 	banks.SetFaults(paymock.Faults{Double: true})
 	d.imports(1, d.line(1000, "MBVCB.1."+purpose(s)+".CT tu 1", "5243.1"))
-	banks.Transfer(account, 1000, purpose(s), d.Now())
+	banks.Transfer(bankAccount, 1000, purpose(s), d.Now())
 	d.follow(banks, "sepay", paymock.SePayPath)
 	d.stands(s, 1000, "")
-	banks.Transfer(account, 1000, purpose(s), d.Now()) // the statement's line stands for one of them only
+	banks.Transfer(bankAccount, 1000, purpose(s), d.Now()) // the statement's line stands for one of them only
 	d.stands(s, 2000, "")
 	d.follow(banks, "casso", paymock.CassoPath)
 	d.stands(s, 2000, "")
-	monday := d.line(3000, "le phi", banks.Transfer(account, 3000, purpose(s), d.Now()))
+	monday := d.line(3000, "le phi", banks.Transfer(bankAccount, 3000, purpose(s), d.Now()))
 	d.stands(s, 5000, "")
 	monday.At += (48 * time.Hour).Milliseconds() // the statement has the day of the posting
 	d.imports(0, monday)
@@ -161,7 +161,7 @@ func TestTheProbeOfAGateway(t *testing.T) {
 		want   probe.Verdict
 	}{{t.Context(), "s3cret", probe.Agrees}, {t.Context(), "another", probe.Differs}, {ended, "s3cret", probe.Silent}} {
 		g := gateway(t, nationmock.New(nationmock.Config{Secret: c.secret}))
-		if got := bankfeed.ProbeGateway(c.ctx, g, []string{account}); got[0].Verdict != c.want {
+		if got := bankfeed.ProbeGateway(c.ctx, g, []string{bankAccount}); got[0].Verdict != c.want {
 			t.Errorf("%+v, want %s", got, c.want)
 		}
 	}

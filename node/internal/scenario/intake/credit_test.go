@@ -24,7 +24,7 @@ import (
 	"motcua/node/vietqr"
 )
 
-const account = "0123456789"
+const bankAccount = "0123456789"
 
 func gateway(t *testing.T, bank http.Handler) credit.Gateway {
 	s, secret := httptest.NewServer(bank), filepath.Join(t.TempDir(), "secret")
@@ -47,7 +47,7 @@ func newBankDesk(t *testing.T) bankDesk {
 	bank := nationmock.New(nationmock.Config{Secret: "s3cret", Now: func() time.Time { return p.Now }})
 	bank.SetFaults(nationmock.Doubled)
 	d := bankDesk{p.Offices[ot.Commune], t, bank, p.Officer(ot.Commune)}
-	to := vietqr.Account{Bank: "970436", Number: account, Holder: "UBND"}
+	to := vietqr.Account{Bank: "970436", Number: bankAccount, Holder: "UBND"}
 	ot.Must(t, d.Till.SetFeeAccount(t.Context(), p.Admin(ot.Commune), to))
 	d.Credits.Connect(gateway(t, bank))
 	return d
@@ -79,21 +79,21 @@ func (d bankDesk) stands(s dossier.State, paid uint64, why string) string {
 func TestNoticesFindTheirFeeAndNoDongIsBookedTwice(t *testing.T) {
 	d, ctx := newBankDesk(t), t.Context()
 	a, b, c := d.receive(), d.receive(), d.receive()
-	d.bank.Transfer(account, -3000, purpose(a))
-	d.bank.Transfer(account, 3000, purpose(a))
+	d.bank.Transfer(bankAccount, -3000, purpose(a))
+	d.bank.Transfer(bankAccount, 3000, purpose(a))
 	d.stands(a, 0, "No electronic receipt")
 	d.SetUpReceipts()
 	d.stands(a, 3000, "")
-	d.bank.Transfer(account, 3000, purpose(a))
+	d.bank.Transfer(bankAccount, 3000, purpose(a))
 	d.stands(a, 6000, "")
-	d.bank.Transfer(account, 5000, purpose(a))
+	d.bank.Transfer(bankAccount, 5000, purpose(a))
 	ot.Must(t, d.Credits.Settle(ctx, d.officer, d.stands(a, 8000, "More came"), "Đã hoàn trả"))
 
-	d.bank.Transfer(account, 2000, purpose(b)) // the desk sees it first
+	d.bank.Transfer(bankAccount, 2000, purpose(b)) // the desk sees it first
 	ot.Must(t, d.Acts.Pay(ctx, d.officer, b.Chain, dossier.Paid{Amount: 2000, Means: dossier.Transfer}, ""))
 	d.stands(b, 2000, "")
 
-	d.bank.Transfer(account, 14000, purpose(b)+" "+purpose(c))
+	d.bank.Transfer(bankAccount, 14000, purpose(b)+" "+purpose(c))
 	name := d.stands(b, 2000, "several")
 	err := d.Credits.Assign(ctx, d.Province.Officer(ot.Island), name, b.Code)
 	if directory.CodeOf(err) != directory.Denied {
@@ -102,7 +102,7 @@ func TestNoticesFindTheirFeeAndNoDongIsBookedTwice(t *testing.T) {
 	ot.Must(t, d.Credits.Assign(ctx, d.officer, name, b.Code), d.Credits.Assign(ctx, d.officer, name, c.Code))
 	d.stands(b, 8000, "")
 	d.stands(c, 8000, "")
-	d.bank.Transfer(account, 8000, purpose(c))
+	d.bank.Transfer(bankAccount, 8000, purpose(c))
 	d.stands(c, 8000, "Nothing is owed")
 }
 
@@ -113,7 +113,7 @@ func TestAStatementThatCannotBeReadPassesNoMoneyOver(t *testing.T) {
 		fmt.Sprintf(line, `"id":"1","sum":8000`),
 	} {
 		g := gateway(t, http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) { io.WriteString(w, body) }))
-		if got, _, err := g.Notices(t.Context(), account, ""); err == nil {
+		if got, _, err := g.Notices(t.Context(), bankAccount, ""); err == nil {
 			t.Errorf("%s is read as %v", body, got)
 		}
 	}
@@ -126,12 +126,12 @@ func TestMoneyThatMayBeBookedAlreadyWaitsForAPerson(t *testing.T) {
 	settle := func(name string) { ot.Must(t, d.Credits.Settle(ctx, d.officer, name, "Đã kiểm tra")) }
 
 	s := d.receive() // the desk has recorded another amount
-	d.bank.Transfer(account, 3000, purpose(s))
+	d.bank.Transfer(bankAccount, 3000, purpose(s))
 	ot.Must(t, d.Acts.Pay(ctx, d.officer, s.Chain, transfer(5000), ""))
 	settle(d.stands(s, 5000, "Check whether that is this money"))
 
 	s = d.receive() // the desk has recorded the fee out of a larger sum
-	d.bank.Transfer(account, 10000, purpose(s))
+	d.bank.Transfer(bankAccount, 10000, purpose(s))
 	ot.Must(t, d.Acts.Pay(ctx, d.officer, s.Chain, transfer(8000), ""))
 	settle(d.stands(s, 8000, "More came"))
 
@@ -142,8 +142,8 @@ func TestMoneyThatMayBeBookedAlreadyWaitsForAPerson(t *testing.T) {
 	settle(d.stands(s, 8000, "Check whether that is this money"))
 
 	s = d.receive() // paid twice, and the receipt is replaced
-	d.bank.Transfer(account, 8000, purpose(s))
-	d.bank.Transfer(account, 8000, purpose(s))
+	d.bank.Transfer(bankAccount, 8000, purpose(s))
+	d.bank.Transfer(bankAccount, 8000, purpose(s))
 	d.stands(s, 8000, "Nothing is owed")
 	_, s, _ = d.Ledger.ChainHere(s.Chain)
 	wrong := dossier.Refunded{Payment: s.Bill.Payments[0].ID, Reason: "Sai tên"}
@@ -156,7 +156,7 @@ func TestARestoreGivesNoSecondReceiptByItself(t *testing.T) {
 	d.SetUpReceipts()
 	s := d.receive()
 	restore := d.BackUp()
-	d.bank.Transfer(account, 8000, purpose(s))
+	d.bank.Transfer(bankAccount, 8000, purpose(s))
 	d.stands(s, 8000, "")
 	restore()
 	d.Province.Now = d.Province.Now.Add(time.Hour)
@@ -170,7 +170,7 @@ func TestATransferWaitsForTheAnswerAboutTheNumbers(t *testing.T) {
 	d, ctx := newBankDesk(t), t.Context()
 	d.SetUpReceipts()
 	s := d.receive()
-	d.bank.Transfer(account, 8000, purpose(s))
+	d.bank.Transfer(bankAccount, 8000, purpose(s))
 	ot.Must(t, d.Auditor.BeginDoubt(ctx), d.Credits.Turn(ctx))
 
 	ot.Must(t, d.Auditor.Answer(ctx, "Lan", serial.Agrees))
@@ -188,7 +188,7 @@ func TestATransferToAClosedOfficeIsBookedAtItsSuccessor(t *testing.T) {
 	p.Carry()
 	heir := bankDesk{p.Offices[ot.Successor], t, d.bank, p.Officer(ot.Successor)}
 	heir.SetUpReceipts()
-	d.bank.Transfer(account, 8000, purpose(s))
+	d.bank.Transfer(bankAccount, 8000, purpose(s))
 	d.stands(s, 0, "")
 	p.Carry()
 	heir.stands(s, 8000, "")
@@ -198,7 +198,7 @@ func TestADeskAssignsTransfersOnlyInItsField(t *testing.T) {
 	d, ctx := newBankDesk(t), t.Context()
 	d.SetUpReceipts()
 	s := d.receive()
-	d.bank.Transfer(account, 8000, "nop phi")
+	d.bank.Transfer(bankAccount, 8000, "nop phi")
 	ot.Must(t, d.Acts.Pay(ctx, d.officer, s.Chain, dossier.Paid{Amount: 8000, Means: dossier.Transfer}, ""))
 	name := d.stands(s, 8000, "No code")
 	other := ot.OnlyIn(ot.OnlyIn(d.officer, directory.DeskOfficer, "land"), directory.Signatory, "land")
@@ -213,14 +213,14 @@ func TestAMistypedCodePaysNoOtherFee(t *testing.T) {
 	d.SetUpReceipts()
 	mine, other := d.receive(), d.receive()
 	code := ot.MustOf(d.Desk.Dossier(t.Context(), d.officer, mine.Chain)).Giro.Purpose
-	d.bank.Transfer(account, 3000, strings.Replace(code, dossier.Reference(mine.Code), dossier.Reference(other.Code), 1))
+	d.bank.Transfer(bankAccount, 3000, strings.Replace(code, dossier.Reference(mine.Code), dossier.Reference(other.Code), 1))
 	name := d.stands(other, 0, "Không thấy mã hồ sơ")
 	d.suggests(name, mine)
 	ot.Must(t, d.Credits.Assign(t.Context(), d.officer, name, code))
 	d.stands(mine, 3000, "")
-	d.bank.Transfer(account, 5000, code)
+	d.bank.Transfer(bankAccount, 5000, code)
 	d.stands(mine, 8000, "")
-	d.bank.Transfer(account, 8000, dossier.Reference(other.Code))
+	d.bank.Transfer(bankAccount, 8000, dossier.Reference(other.Code))
 	d.suggests(d.stands(other, 0, "lacks its check letters"), other)
 }
 
@@ -239,8 +239,8 @@ func TestASlipFromBeforeTheCheckLettersNeedsNone(t *testing.T) {
 	d.restart()
 	later := d.receive()
 
-	d.bank.Transfer(account, 8000, dossier.Reference(older.Code)+"CK")
+	d.bank.Transfer(bankAccount, 8000, dossier.Reference(older.Code)+"CK")
 	d.stands(older, 8000, "")
-	d.bank.Transfer(account, 8000, dossier.Reference(later.Code)+"CK")
+	d.bank.Transfer(bankAccount, 8000, dossier.Reference(later.Code)+"CK")
 	d.stands(later, 0, "lacks its check letters")
 }

@@ -35,13 +35,13 @@ type story struct {
 	tokens  int
 }
 
-var procedures = sync.OnceValue(khanhhoa.TwoTiers.Procedures)
+var builtinProcedures = sync.OnceValue(khanhhoa.TwoTiers.Procedures)
 
 func newStory(t *testing.T) *story {
 	p := NewProvince(t)
 	s := &story{Province: p, T: t, n: p.Offices[Commune], officer: p.Officer(Commune)}
 	used := strings.Fields("1.014027 1.014028 1.001731 1.000656 1.001193 1.013225 1.013227")
-	for _, x := range procedures() {
+	for _, x := range builtinProcedures() {
 		if slices.Contains(used, x.Code) {
 			x.Fees, x.Route = nil, []directory.Step{
 				{ID: "decide", Name: directory.Text{VI: "Duyệt"}, Kind: directory.StepDecide, Budget: 1},

@@ -43,7 +43,7 @@ type Service struct {
 // topic is that of the messages, and of the questions that come before the first.
 const topic = "statistics/entry"
 
-type message struct {
+type chargeMessage struct {
 	Entry  Entry         `cbor:"1,keyasint"`
 	Rating *store.Rating `cbor:"2,keyasint,omitempty"`
 }
@@ -109,7 +109,7 @@ func (s *Service) tell(ctx context.Context, root digest.Digest) (done bool, err 
 	}
 
 	next.Made = max(s.Now().UnixMilli(), before.Made+1)
-	m := message{Entry: next}
+	m := chargeMessage{Entry: next}
 	if rating.At != 0 {
 		m.Rating = &rating
 	}
@@ -196,7 +196,7 @@ func (s *Service) hasNode(office directory.OfficeCode) bool {
 }
 
 // send stores an entry and sends it in one commit, also to the offices that may have counted the dossier so far.
-func (s *Service) send(ctx context.Context, m message, former ...directory.OfficeCode) error {
+func (s *Service) send(ctx context.Context, m chargeMessage, former ...directory.OfficeCode) error {
 	c := ledger.Change{Extra: func(t *store.Tx) error { return s.put(t, m.Entry) }}
 	for _, to := range slices.Compact(append(former, m.Entry.Office)) {
 		if to == "" || to == s.Code || !s.hasNode(to) {
@@ -218,7 +218,7 @@ func NeedsCopy(t *store.Tx, sent ledger.SentMessage) (bool, error) {
 		return false, nil
 	}
 
-	var m message
+	var m chargeMessage
 	if err := wire.Unmarshal(sent.Message.Body, &m); err != nil {
 		return false, fmt.Errorf("read the statistics sent to %s: %w", sent.To, err)
 	}
@@ -258,7 +258,7 @@ func (s *Service) indexEntry(_ *store.Tx, _ string, e Entry) ([]lifecycle.Entry,
 // serveCounts answers whether this office counts a dossier already. It first takes the entry, if that is whole.
 // One that it cannot take yet follows as a message.
 func (s *Service) serveCounts(ctx context.Context, from string, asked Entry) (counts bool, err error) {
-	if c, err := s.take(ctx, from, message{Entry: asked}); err == nil {
+	if c, err := s.take(ctx, from, chargeMessage{Entry: asked}); err == nil {
 		return s.Store.Update(ctx, c.Extra) == nil, nil
 	}
 
@@ -271,7 +271,7 @@ func (s *Service) serveCounts(ctx context.Context, from string, asked Entry) (co
 }
 
 // take takes an entry from the office that gave the dossier's code, or from its successor.
-func (s *Service) take(_ context.Context, from string, m message) (ledger.Change, error) {
+func (s *Service) take(_ context.Context, from string, m chargeMessage) (ledger.Change, error) {
 	e := m.Entry
 	code, errCode := dossier.ParseCode(e.Code)
 	item, errItem := report.Unpack(e.Figure)
@@ -287,7 +287,7 @@ func (s *Service) take(_ context.Context, from string, m message) (ledger.Change
 }
 
 // keep stores a message. A rating is kept only beside its dossier, with which it is destroyed.
-func (s *Service) keep(t *store.Tx, m message) error {
+func (s *Service) keep(t *store.Tx, m chargeMessage) error {
 	e := m.Entry
 	row, missing := t.Rows().Get(e.Chain)
 	if row.Code != "" && row.Code != e.Code {

@@ -19,7 +19,7 @@ func (s *Service) Module() module.Module {
 func tables() []lifecycle.Table {
 	return []lifecycle.Table{
 		lifecycle.Cache(lifecycle.Book(files), lifecycle.Book(versions), lifecycle.Book(boards)),
-		lifecycle.Cache(lifecycle.Book(signed)),
+		lifecycle.Cache(lifecycle.Book(signedMonths)),
 		lifecycle.Cache(lifecycle.Book(partRecords)),
 	}
 }

@@ -20,8 +20,8 @@ import (
 	"motcua/node/store"
 )
 
-// signed has the last version that this node signed, by month.
-const signed store.Book[signedMonth] = "published/signed"
+// signedMonths has the last version that this node signed, by month.
+const signedMonths store.Book[signedMonth] = "published/signed"
 
 type signedMonth struct {
 	Version digest.Digest `cbor:"1,keyasint"`
@@ -108,7 +108,7 @@ func (s *Service) tally(m audit.Month, at time.Time) (tally, error) {
 		return out, err
 	}
 	err = s.Store.View(func(t *store.Tx) (err error) {
-		if out.before, _, err = signed.Get(t, m.String()); err != nil {
+		if out.before, _, err = signedMonths.Get(t, m.String()); err != nil {
 			return err
 		}
 		ratings, err := charge.Ratings(t, s.Code, period.From, period.Until)
@@ -175,7 +175,7 @@ func (s *Service) signIfChanged(ctx context.Context, t tally) error {
 	}
 	s.announce()
 	// After a crash here, the month is signed once more with the same figures.
-	return lifecycle.Put(ctx, s.Store, signed, t.month.String(), signedMonth{f.Versions[0].ID(), t.digest()})
+	return lifecycle.Put(ctx, s.Store, signedMonths, t.month.String(), signedMonth{f.Versions[0].ID(), t.digest()})
 }
 
 // Draft returns a month as the office would sign it at this moment.

@@ -17,7 +17,7 @@ import (
 
 // StatusWords tell an applicant, or whoever tracks a dossier, where it stands at this moment, what that means, and
 // what to do. They do not tell a grant from a refusal.
-func StatusWords(c *site.Request, s status.Summary) label.StateWords {
+func StatusWords(c *site.Request, s status.Summary) text.StateWords {
 	return label.Summary(c.Lang, s.At(c.Now()).AtOneDoor())
 }
 

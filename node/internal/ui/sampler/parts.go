@@ -207,7 +207,7 @@ func Due(s *Sampler, late bool) *ui.Due {
 func Tag(s *Sampler, st dossier.Status) ui.Tag { return ui.PhaseTag(s.Lang, status.Phase(st)) }
 
 // Words are those of a phase.
-func Words(s *Sampler, p status.Phase) label.StateWords {
+func Words(s *Sampler, p status.Phase) text.StateWords {
 	return label.Summary(s.Lang, status.Summary{Phase: p})
 }
 

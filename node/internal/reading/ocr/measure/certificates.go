@@ -35,14 +35,14 @@ const motto = `500|b|CỘNG HÒA XÃ HỘI CHỦ NGHĨA VIỆT NAM
 
 `
 
-type layout struct {
+type paperLayout struct {
 	kind, symbol string
 	people       int
 	lines        string
 }
 
-func layouts() []layout {
-	return []layout{
+func layouts() []paperLayout {
+	return []paperLayout{
 		{"Giấy khai sinh", "/{year}", 3, motto + `500|b|GIẤY KHAI SINH
 
 <120|r|Họ, chữ đệm, tên: {NAME1}
