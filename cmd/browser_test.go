@@ -7,7 +7,7 @@ import (
 	"net/http/httptest"
 	"testing"
 
-	"motcua/node/testdata/browser"
+	"motcua/node/testkit/browser"
 )
 
 const pageWithForms = `<form action="/search"><input name="q"></form>

@@ -1,3 +1,3 @@
 // Package cmd holds the commands: the program motcua (cmd/motcua), its tools, and the small province for demos and
-// tests (cmd/province). They wire the other packages together and hold no business rule.
+// tests (cmd/internal/demo). They wire the other packages together and hold no business rule.
 package cmd

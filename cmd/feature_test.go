@@ -11,7 +11,7 @@ import (
 	"testing"
 )
 
-const features = "node/internal/feature"
+const features = "node/web/pages"
 
 // namesBefore lists the packages whose function is called in a file, in the order of the calls.
 func namesBefore(t *testing.T, file, function string) (out []string) {
@@ -36,7 +36,7 @@ func TestAFeatureImportsOnlyThoseBeforeIt(t *testing.T) {
 				t.Errorf("%s is not mounted: call its Mount in node/web/web.go", s.path)
 				continue
 			}
-		case within(s.dir, "node/web", "node/page"):
+		case within(s.dir, "node/web", "node/web/storybook"):
 			continue
 		}
 		for _, imp := range s.imports() {
@@ -48,14 +48,14 @@ func TestAFeatureImportsOnlyThoseBeforeIt(t *testing.T) {
 }
 
 func TestTheSamplesOfEveryFeatureAreShown(t *testing.T) {
-	shown := namesBefore(t, "node/page/sample/sample.go", "Samples")
+	shown := namesBefore(t, "node/web/storybook/sample/sample.go", "Samples")
 	for _, s := range house(t) {
 		has := slices.ContainsFunc(s.file.Decls, func(d ast.Decl) bool {
 			f, ok := d.(*ast.FuncDecl)
 			return ok && f.Name.Name == "Samples"
 		})
 		if has && path.Dir(s.dir) == features && !slices.Contains(shown, path.Base(s.dir)) {
-			t.Errorf("nobody sees the samples of %s: call them in node/page/sample/sample.go", s.dir)
+			t.Errorf("nobody sees the samples of %s: call them in node/web/storybook/sample/sample.go", s.dir)
 		}
 	}
 }
@@ -64,7 +64,7 @@ func TestTheSamplesOfEveryFeatureAreShown(t *testing.T) {
 func structsOfPages(t *testing.T) map[string]*ast.StructType {
 	all, pages := map[string]*ast.StructType{}, []string{}
 	for _, s := range house(t) {
-		if s.test || !within(s.dir, features, "node/internal/site") {
+		if s.test || !within(s.dir, features, "node/web/site") {
 			continue
 		}
 		ast.Inspect(s.file, func(n ast.Node) bool {
@@ -103,7 +103,7 @@ func TestEveryTopicHasWhatItNeedsAndNotTheWholeOffice(t *testing.T) {
 			}
 			made++
 			for _, f := range structs[name].Fields.List {
-				if whole := s.typeName(f.Type); whole == "node/office.Office" || whole == "node/internal/site.Host" {
+				if whole := s.typeName(f.Type); whole == "node/office.Office" || whole == "node/web/site.Host" {
 					t.Errorf("%s has a %s, which reaches everything: give it the parts that it needs", name, whole)
 				}
 				for _, field := range f.Names {

@@ -29,27 +29,27 @@ var why = map[string]string{
 
 // pure are the packages that take time, ids and the actor as arguments.
 var pure = []string{
-	"crypto/digest", "crypto/internal/tally", "crypto/record", "crypto/translog", "crypto/wire", "directory",
+	"crypto/digest", "crypto/internal/tally", "crypto/signed", "crypto/translog", "crypto/cbor", "directory",
 	"directory/breach",
-	"directory/card", "directory/catalogue", "directory/catalogue/sheet", "directory/command", "directory/course",
-	"directory/edition", "directory/fold", "directory/guarding", "directory/health", "directory/holiday",
-	"directory/input", "directory/internal/lazy", "directory/law", "directory/population", "directory/reform",
-	"directory/reform/workbook", "directory/release", "directory/search", "directory/state", "directory/tariff",
-	"directory/verdict", "node/act", "node/audit", "node/calendar", "node/damage", "node/destruction", "node/docx",
-	"node/dossier", "node/ereceipt", "node/evidence", "node/form", "node/formset", "node/guide", "node/hall",
-	"node/internal/base/formality", "node/internal/base/pdfa", "node/internal/base/qrcode",
-	"node/internal/casework/incharge",
-	"node/idcard", "node/internal/base/mailmerge", "node/internal/base/spell", "node/internal/base/zipfile",
-	"node/internal/casework/resultdraft", "node/internal/catalogue/meaning", "node/internal/catalogue/branch",
-	"node/internal/casework/resultdoc", "node/internal/casework/resultkind", "node/internal/catalogue/branding",
-	"node/internal/catalogue/formdraft", "node/internal/catalogue/wordform", "node/internal/catalogue/terms",
-	"node/internal/catalogue/codelist", "node/internal/catalogue/formedit", "node/internal/catalogue/formprint",
-	"node/internal/catalogue/topic", "node/internal/certification/certbook", "node/internal/certification/formula",
-	"node/internal/certification/land", "node/internal/offers/eligibility", "node/internal/offers/residents",
-	"node/internal/reading/extract", "node/internal/records/mention", "node/internal/records/retention",
-	"node/internal/ui/chart", "node/internal/ui/formpage", "node/letter", "node/pades", "node/paperkind", "node/pdf",
-	"node/pocket", "node/printout", "node/report", "node/scan", "node/sheet", "node/stall", "node/stamp", "node/text",
-	"node/vietqr", "node/internal/base/lazy", "node/internal/casework/status", "node/dossier/label", "node/base/loosejson", "replication", "replication/line",
+	"directory/catalogue/summary", "directory/catalogue", "directory/catalogue/spreadsheet", "directory/command", "directory/catalogue/course",
+	"directory/edition", "directory/normalize", "directory/backuppolicy", "directory/health", "directory/holiday",
+	"directory/normalize/input", "directory/lazy", "directory/catalogue/law", "directory/directorytest/populate", "directory/reform",
+	"directory/reform/workbook", "directory/release", "directory/catalogue/search", "directory/state", "directory/catalogue/tariff",
+	"directory/verdict", "node/dossier/action", "node/dossier/indicator/published", "node/dossier/deadline", "node/store/damage", "node/records/destruction/certificate", "node/document/docx",
+	"node/dossier", "node/payment/receipt", "node/dossier/evidence", "node/dossier/form", "node/catalogue/printtemplate", "node/dossier/wizard", "node/casework/queue/hall",
+	"node/document/letterhead", "node/document/pdf/pdfa", "node/document/qrcode",
+	"node/dossier/incharge",
+	"node/document/idcard", "node/document/layout/mailmerge", "node/base/i18n/spell", "node/document/zipfile",
+	"node/catalogue/wordimport/resultdraft", "node/dossier/form/meaning", "node/dossier/terms/branch",
+	"node/catalogue/resulttemplate", "node/dossier/resultkind", "node/catalogue/branding",
+	"node/catalogue/wordimport", "node/document/wordform", "node/dossier/terms",
+	"node/base/codelist", "node/catalogue/formbuilder", "node/catalogue/formprint",
+	"node/catalogue/topic", "node/dossier/certentry", "node/result/certification/formula",
+	"node/dossier/land", "node/dossier/eligibility", "node/casework/offer/residents",
+	"node/document/ocr/extract", "node/store/mention", "node/store/retention",
+	"node/web/ui/chart", "node/web/ui/formfield", "node/dossier/letter", "node/document/pades", "node/dossier/documentkind", "node/document/pdf",
+	"node/document/signedqr/pocket", "node/document/layout", "node/dossier/indicator", "node/document/scan", "node/dossier/overview", "node/oversight/escalation/stall", "node/document/signedqr", "node/base/i18n",
+	"node/document/vietqr", "node/base/lazy", "node/dossier/status", "node/dossier/label", "node/base/loosejson", "replication", "replication/transport/datagram",
 }
 
 // impure are imports that bring a clock, a disk, a network, a process or randomness.
@@ -66,20 +66,20 @@ var forbiddenCalls = map[string][]string{
 
 // only are the dependencies that only the named packages may import, so that they can be replaced in one place.
 var only = map[string][]string{
-	"github.com/quic-go/quic-go":            {"replication/link"},
-	"github.com/libp2p/go-yamux/v5":         {"replication/link"},
-	"github.com/hashicorp/raft":             {"directory/cluster", "directory/raftlog"},
+	"github.com/quic-go/quic-go":            {"replication/transport"},
+	"github.com/libp2p/go-yamux/v5":         {"replication/transport"},
+	"github.com/hashicorp/raft":             {"directory/server/cluster", "directory/server/raftlog"},
 	"github.com/hashicorp/memberlist":       {"replication/gossip"},
-	"github.com/cloudflare/circl/sign":      {"crypto/record"},
-	"github.com/cloudflare/circl/hpke":      {"crypto/seal"},
-	"github.com/cloudflare/circl/kem":       {"crypto/seal"},
-	"github.com/fxamacker/cbor/v2":          {"crypto/wire"},
+	"github.com/cloudflare/circl/sign":      {"crypto/signed"},
+	"github.com/cloudflare/circl/hpke":      {"crypto/encrypt"},
+	"github.com/cloudflare/circl/kem":       {"crypto/encrypt"},
+	"github.com/fxamacker/cbor/v2":          {"crypto/cbor"},
 	"golang.org/x/mod/sumdb/tlog":           {"crypto/translog"},
-	"github.com/santhosh-tekuri/jsonschema": {"node/form"},
-	"github.com/minio/minio-go/v7":          {"directory/bucket"},
-	"github.com/makiuchi-d/gozxing":         {"node/internal/base/qrcode", "node/stamp"},
-	"github.com/trustelem/zxcvbn":           {"node/people"},
-	"github.com/xuri/excelize/v2":           {"directory/catalogue/sheet"},
+	"github.com/santhosh-tekuri/jsonschema": {"node/dossier/form"},
+	"github.com/minio/minio-go/v7":          {"directory/server/s3"},
+	"github.com/makiuchi-d/gozxing":         {"node/document/qrcode", "node/document/signedqr"},
+	"github.com/trustelem/zxcvbn":           {"node/account"},
+	"github.com/xuri/excelize/v2":           {"directory/catalogue/spreadsheet"},
 }
 
 // workshop stands beside the house, a module of its own: it measures the product beside its peers, and imports both.
@@ -192,7 +192,7 @@ func TestProductionImportsNothingOfTheDemo(t *testing.T) {
 			continue
 		}
 		for _, imp := range s.imports() {
-			if within(imp, "motcua/cmd/province", "motcua/cmd/bench", "motcua/cmd/internal/tour") {
+			if within(imp, "motcua/cmd/internal/demo", "motcua/cmd/bench", "motcua/cmd/internal/demo/tour") {
 				t.Errorf("%s imports %s: a change to the demo must not reach a real province; "+
 					"move what both need to a package of its own", s.path, imp)
 			}

@@ -10,7 +10,7 @@ import (
 	"strings"
 	"testing"
 
-	"motcua/cmd/internal/buildversion"
+	"motcua/cmd/internal/version"
 )
 
 const (
@@ -116,7 +116,7 @@ func TestOnlyThePagesOnUpgradesNameOlderReleases(t *testing.T) {
 
 func TestTheCompatibilityPageHasTheSourcesNumber(t *testing.T) {
 	got := captures(`\| (\S+) \| this source \|`, readTop(t, compatibilityPage))
-	if want := buildversion.Number(); !slices.Equal(got, []string{want}) {
+	if want := version.Number(); !slices.Equal(got, []string{want}) {
 		t.Errorf("%s calls this source %q, want %s", compatibilityPage, got, want)
 	}
 }

@@ -114,9 +114,9 @@ func holdOneWay(t *testing.T, find func(source) []string, advice string, allowed
 }
 
 func TestOneHTTPClient(t *testing.T) {
-	holdOneWay(t, otherClients, "make the client with node/internal/base/httpclient",
+	holdOneWay(t, otherClients, "make the client with node/base/httpclient",
 		[]string{
-			"node/internal/base/httpclient",
+			"node/base/httpclient",
 			"cmd/bench/workday/guest.go", // it chooses the address from which it connects
 		},
 		`var c = &http.Client{}`, `var res, err = http.DefaultClient.Do(r)`)
@@ -125,12 +125,12 @@ func TestOneHTTPClient(t *testing.T) {
 func TestOneFileOfSettings(t *testing.T) {
 	holdOneWay(t, otherJSONFiles, "load and save it with folder.JSONFile",
 		[]string{
-			"directory/folder",
-			"crypto/dbfiles",                       // it stands to the left of directory/folder
-			"node/national/nationmock",             // the mock's whole database, which has no bound
-			"cmd/internal/breachcmd/breach.go",     // another machine's report, which has no bound
-			"directory/server/breach.go",           // a log with one line for each inquiry
-			"cmd/internal/provincecmd/calendar.go", // an editor's draft, which the catalogue's reader checks
+			"directory/datadir",
+			"replication/storage/badgerfiles",               // it stands to the left of directory/datadir
+			"node/testkit/mock/nationmock",                  // the mock's whole database, which has no bound
+			"cmd/internal/commands/breachcmd/breach.go",     // another machine's report, which has no bound
+			"directory/server/breach.go",                    // a log with one line for each inquiry
+			"cmd/internal/commands/provincecmd/calendar.go", // an editor's draft, which the catalogue's reader checks
 		},
 		`func f() { b, _ := os.ReadFile(p); json.Unmarshal(b, v) }`,
 		`func f() { b, _ := json.Marshal(v); disk.WriteFile(p, b) }`)
@@ -139,8 +139,8 @@ func TestOneFileOfSettings(t *testing.T) {
 func TestOneErrorForAWrongField(t *testing.T) {
 	holdOneWay(t, otherFieldErrors, "return form.Problems",
 		[]string{
-			"node/form/problem.go",
-			"node/people/right.go", // a field of work
+			"node/dossier/form/problem.go",
+			"node/account/right.go", // a field of work
 		},
 		"type bad struct{ Field string }\nfunc (*bad) Error() string", "type bad []page.Problem\nfunc (bad) Error() string")
 }
@@ -148,8 +148,8 @@ func TestOneErrorForAWrongField(t *testing.T) {
 func TestOneWriterOfRows(t *testing.T) {
 	holdOneWay(t, otherRowWriters, "store the chain, and call Relist of package ledger",
 		[]string{
-			"node/ledger/relist.go",
-			"node/office/officetest", // it plants rows without chains
+			"node/store/ledger/relist.go",
+			"node/testkit/officetest", // it plants rows without chains
 		},
 		`var err = t.Rows().Put(r)`, `var row = l.RootRow(s, pl)`)
 }

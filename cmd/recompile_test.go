@@ -13,7 +13,7 @@ const maxRecompiled = 150
 
 // mayRecompileOffice are packages whose tests steer private steps of a service inside an office. The limit allows for
 // office and officetest, and not for the services below them.
-var mayRecompileOffice = map[string]int{"node/handover": 530, "node/office": 170, "node/regain": 500}
+var mayRecompileOffice = map[string]int{"node/records/handover": 530, "node/office": 170, "node/backup/recovery": 500}
 
 // importGraph has the folders that each folder imports.
 type importGraph map[string][]string
@@ -69,7 +69,7 @@ func TestTestsCompileNoBystanderTwice(t *testing.T) {
 			size += bytes[bystander]
 		}
 		if size/1000 > cmp.Or(mayRecompileOffice[dir], maxRecompiled) {
-			t.Errorf("%s makes Go compile %d KB again, in %s: move the tests that need offices to node/internal/scenario",
+			t.Errorf("%s makes Go compile %d KB again, in %s: move the tests that need offices to node/testkit/scenario",
 				file, size/1000, strings.Join(bystanders, ", "))
 		}
 	}

@@ -85,7 +85,7 @@ func otherDrivers(s source) (found []string) {
 }
 
 func TestOneOfEach(t *testing.T) {
-	const driver = "node/testdata/chromium"
+	const driver = "node/testkit/chromium"
 	all := house(t)
 	for _, one := range []struct {
 		find                 func(source) []string
@@ -93,7 +93,7 @@ func TestOneOfEach(t *testing.T) {
 	}{
 		{otherErrorKeys, "", `log an error under the key "err"`, `func f() { s.log.Warn("no luck", "cause", err) }`},
 		{otherRenewals, "crypto/golden", "let crypto/golden write the file", `var u = flag.Bool("update", false, "")`},
-		{otherPacks, "crypto/packs", "keep small files in crypto/packs", `var at = disk.NextByte(f, 'F', 0, 9)`},
+		{otherPacks, "replication/storage/packfile", "keep small files in replication/storage/packfile", `var at = disk.NextByte(f, 'F', 0, 9)`},
 		{otherDrivers, driver, "drive Chromium with " + driver, `import "github.com/chromedp/chromedp"`},
 		{otherDrivers, driver, "drive Chromium with " + driver, `var c = exec.Command("chromium")`},
 	} {
@@ -112,7 +112,7 @@ func TestOneOfEach(t *testing.T) {
 // notInTheProduct is what no installed program may link. The demo's stand-ins for the nation, its sign-in, the tax
 // office and a signing authority stay: `motcua demo` runs from the installed program alone.
 var notInTheProduct = []string{
-	"testing", "motcua/node/page/sample", "motcua/node/notice/mailbox", "github.com/emersion/go-smtp",
+	"testing", "motcua/node/web/storybook/sample", "motcua/node/testkit/mock/mailbox", "github.com/emersion/go-smtp",
 	"golang.org/x/text/language/display", // 2.5 MB
 }
 
@@ -131,7 +131,7 @@ func TestTheProductLinksNoSamplesAndNoFalseServers(t *testing.T) {
 			}
 		}
 	}
-	if by["motcua/crypto/packs"] == "" {
+	if by["motcua/replication/storage/packfile"] == "" {
 		t.Fatal("this test does not follow imports")
 	}
 	for _, p := range notInTheProduct {

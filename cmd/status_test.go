@@ -11,12 +11,12 @@ import (
 
 // knowStatus are the packages and files that may work out where a dossier stands, each with its reason.
 var knowStatus = map[string]string{
-	"node/dossier":                  "its rules fold the chain",
-	"node/internal/casework/status": "it is the one place",
-	"node/ledger/verify.go":         "it checks rows against their chains, so it must not trust the summary",
-	"node/ledger/byhand.go":         "it fills the released fields of a row",
-	"node/sheet/sheet.go":           "it fills the released fields of a sheet",
-	"node/office/officetest":        "it tests the released fields",
+	"node/dossier":                   "its rules fold the chain",
+	"node/dossier/status":            "it is the one place",
+	"node/store/ledger/verify.go":    "it checks rows against their chains, so it must not trust the summary",
+	"node/store/ledger/byhand.go":    "it fills the released fields of a row",
+	"node/dossier/overview/sheet.go": "it fills the released fields of a sheet",
+	"node/testkit/officetest":        "it tests the released fields",
 }
 
 // statusParts are the calls that give one part of where a dossier stands.
@@ -102,7 +102,7 @@ func selected(e ast.Expr) (owner, name string) {
 func TestOnlyOnePackageMovesADueDate(t *testing.T) {
 	const argumentsOfResume = 4 // those of the calendar's; other methods of that name have fewer
 	for _, s := range house(t) {
-		if s.test || s.path == "node/internal/casework/status/deadline.go" {
+		if s.test || s.path == "node/dossier/status/deadline.go" {
 			continue
 		}
 

@@ -11,7 +11,7 @@ import (
 func TestSyncsAreWatched(t *testing.T) {
 	for _, s := range house(t) {
 		floor, _, _ := strings.Cut(s.dir, "/")
-		exempt := s.test || s.dir == "crypto/disk" || s.dir == "replication/bundle" // a bundle goes to a stick
+		exempt := s.test || s.dir == "replication/storage/disk" || s.dir == "replication/bundle" // a bundle goes to a stick
 		if exempt || !slices.Contains([]string{"crypto", "replication", "node"}, floor) {
 			continue
 		}

@@ -8,7 +8,7 @@ import (
 	"testing"
 )
 
-const termsPackage = "node/internal/catalogue/terms"
+const termsPackage = "node/dossier/terms"
 
 var (
 	// Other services have a Propose too. That of a plan takes one argument, and that of a tariff book two.

@@ -27,8 +27,8 @@ func costlyGenerics(s source) (found []string) {
 func TestAnOfficeIsCheapToCompile(t *testing.T) {
 	holdOneWay(t, costlyGenerics, "use sorting or atom of node/internal/base",
 		[]string{
-			"node/internal/base/sorting", "node/testdata/browser",
-			"node/view/order.go", "node/view/today.go", // they sort an office's open dossiers for each list
+			"node/base/sorting", "node/testkit/browser",
+			"node/casework/query/order.go", "node/casework/query/today.go", // they sort an office's open dossiers for each list
 			"node/store/queue.go", // it sorts all waiting transfers for each round of the courier
 		},
 		`var keys = slices.Sorted(maps.Keys(m))`, `type service struct{ last atomic.Pointer[string] }`)

@@ -8,7 +8,7 @@ import (
 	"strings"
 
 	"motcua/crypto/digest"
-	"motcua/directory/input"
+	"motcua/directory/normalize/input"
 )
 
 // FactorKind is the kind of a second factor. Append only.

@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"slices"
 
-	"motcua/directory/internal/lazy"
+	"motcua/directory/lazy"
 )
 
 // StepAccept stands in a grant for what comes before a route begins: to accept, to refuse, to ask for a supplement.

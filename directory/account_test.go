@@ -6,7 +6,7 @@ import (
 
 	"pgregory.net/rapid"
 
-	"motcua/crypto/testdata/testenv"
+	"motcua/crypto/testenv"
 	"motcua/directory"
 )
 

@@ -5,7 +5,7 @@ import (
 	"encoding/json"
 	"fmt"
 
-	"motcua/directory/internal/lazy"
+	"motcua/directory/lazy"
 )
 
 // BlockRef begins a form's reference to one of its blocks.
@@ -14,7 +14,7 @@ const BlockRef = "#/$defs/"
 //go:embed blocks.json
 var blocksFile []byte
 
-// Blocks are the parts that many forms share, by name: a place, an identity paper, a person. Package node/form
+// Blocks are the parts that many forms share, by name: a place, an identity paper, a person. Package node/dossier/form
 // describes them.
 func Blocks() map[string]json.RawMessage {
 	var out map[string]json.RawMessage

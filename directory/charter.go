@@ -4,8 +4,8 @@ import (
 	"fmt"
 	"strings"
 
+	"motcua/crypto/cbor"
 	"motcua/crypto/digest"
-	"motcua/crypto/wire"
 )
 
 // Charter is what everybody may know of a genesis: with whom trust in a province's editions begins. Its fingerprint is
@@ -16,7 +16,7 @@ type Charter struct {
 	Province Text          `cbor:"3,keyasint"`
 	Prefix   OfficeCode    `cbor:"4,keyasint"`
 	Members  []Member      `cbor:"5,keyasint"`
-	Recovery []byte        `cbor:"6,keyasint,omitempty"` // record.PublicKey, as in the genesis
+	Recovery []byte        `cbor:"6,keyasint,omitempty"` // signed.PublicKey, as in the genesis
 	Created  int64         `cbor:"7,keyasint"`           // Unix seconds
 }
 
@@ -41,7 +41,7 @@ func (c Charter) Validate() error {
 
 // Fingerprint names the charter, and with it the province; the zero Fingerprint if it has no encoding.
 func (c Charter) Fingerprint() Fingerprint {
-	b, err := wire.Marshal(c)
+	b, err := cbor.Marshal(c)
 	if err != nil {
 		return Fingerprint{}
 	}

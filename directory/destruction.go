@@ -4,9 +4,9 @@ import (
 	"errors"
 	"fmt"
 
+	"motcua/crypto/cbor"
 	"motcua/crypto/digest"
-	"motcua/crypto/record"
-	"motcua/crypto/wire"
+	"motcua/crypto/signed"
 )
 
 // Destruction is the body of a certificate of destruction: an office has destroyed these dossiers, and every machine
@@ -42,22 +42,22 @@ const (
 )
 
 // ReadDestruction reads the body of a certificate. It does not verify the signature.
-func ReadDestruction(r record.Record) (d Destruction, err error) {
-	if len(r.Body) > MaxDestruction || len(r.Signature) > record.SignatureSize || len(r.Path) > 0 {
-		return d, fmt.Errorf("certificate of destruction: too large: %w", wire.ErrMalformed)
+func ReadDestruction(r signed.Record) (d Destruction, err error) {
+	if len(r.Body) > MaxDestruction || len(r.Signature) > signed.SignatureSize || len(r.Path) > 0 {
+		return d, fmt.Errorf("certificate of destruction: too large: %w", cbor.ErrMalformed)
 	}
-	if err := wire.Unmarshal(r.Body, &d); err != nil {
+	if err := cbor.Unmarshal(r.Body, &d); err != nil {
 		return d, fmt.Errorf("certificate of destruction: %w", err)
 	}
 	if d.Number == "" || d.At <= 0 || len(d.Items) == 0 || len(d.Items) > MaxDestroyed {
 		err = fmt.Errorf("certificate of destruction: want a number, a time and 1 to %d dossiers: %w",
-			MaxDestroyed, wire.ErrMalformed)
+			MaxDestroyed, cbor.ErrMalformed)
 	}
 	return d, errors.Join(err, d.Office.Validate())
 }
 
 // DestructionPage is a part of the province's certificates, in the order in which they were filed.
 type DestructionPage struct {
-	Certificates []record.Record `cbor:"1,keyasint,omitempty"`
+	Certificates []signed.Record `cbor:"1,keyasint,omitempty"`
 	Filed        uint64          `cbor:"2,keyasint,omitempty"` // how many there are in all
 }

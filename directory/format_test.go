@@ -4,8 +4,8 @@ import (
 	"strings"
 	"testing"
 
+	"motcua/crypto/cbor"
 	"motcua/crypto/golden"
-	"motcua/crypto/wire"
 	"motcua/directory"
 	"motcua/directory/directorytest"
 )
@@ -30,7 +30,7 @@ func token() directory.Token {
 func TestFormatsStay(t *testing.T) {
 	hash := token().Hash()
 	check := directory.TrackCheck("N4K7-Q2MX-8RTD", "1234")
-	charter, err := wire.Marshal(directorytest.Genesis(3).Charter())
+	charter, err := cbor.Marshal(directorytest.Genesis(3).Charter())
 	if err != nil {
 		t.Fatal(err)
 	}

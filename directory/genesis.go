@@ -4,11 +4,11 @@ import (
 	"fmt"
 	"strings"
 
+	"motcua/crypto/cbor"
 	"motcua/crypto/digest"
-	"motcua/crypto/identity"
-	"motcua/crypto/record"
-	"motcua/crypto/wire"
-	"motcua/directory/internal/lazy"
+	"motcua/crypto/machinekey"
+	"motcua/crypto/signed"
+	"motcua/directory/lazy"
 )
 
 // Genesis is what a province begins with: the same bytes on every server and every node. Trust in editions starts from
@@ -21,7 +21,7 @@ type Genesis struct {
 	// GossipKey is shared by all nodes and servers; it keeps strangers out of the gossip and protects nothing else.
 	GossipKey []byte `cbor:"5,keyasint"`
 	Created   int64  `cbor:"6,keyasint"` // Unix seconds
-	// Recovery is the public key (record.PublicKey) that may name new members when a majority of the old ones is lost
+	// Recovery is the public key (signed.PublicKey) that may name new members when a majority of the old ones is lost
 	// for good. Its secret lies in a safe. None: a province without one cannot be recovered without enrolling every
 	// node anew.
 	Recovery []byte `cbor:"7,keyasint,omitempty"`
@@ -57,7 +57,7 @@ func validFounding(what string, prefix OfficeCode, recovery []byte, members []Me
 		return fmt.Errorf("%s: prefix: %w", what, err)
 	}
 	if len(recovery) > 0 {
-		if _, err := record.ParsePublicKey(recovery); err != nil {
+		if _, err := signed.ParsePublicKey(recovery); err != nil {
 			return fmt.Errorf("%s: recovery key: %w", what, err)
 		}
 	}
@@ -97,7 +97,7 @@ func (g Genesis) Bytes() ([]byte, error) {
 	if err := g.Validate(); err != nil {
 		return nil, err
 	}
-	return wire.Marshal(g)
+	return cbor.Marshal(g)
 }
 
 // ReadGenesis reads and validates what Bytes returns.
@@ -106,7 +106,7 @@ func ReadGenesis(b []byte) (Genesis, error) {
 	if len(b) > MaxGenesis {
 		return g, fmt.Errorf("genesis of %d bytes, at most %d", len(b), MaxGenesis)
 	}
-	if err := wire.Unmarshal(b, &g); err != nil {
+	if err := cbor.Unmarshal(b, &g); err != nil {
 		return g, fmt.Errorf("genesis: %w; take the file from another server", err)
 	}
 	return g, g.Validate()
@@ -132,4 +132,4 @@ func (g Genesis) Below(c OfficeCode) bool {
 }
 
 // TLSID names the TLS key of the member, as links are pinned to it.
-func (m Member) TLSID() digest.Digest { return identity.TLSID(m.Identity.TLS) }
+func (m Member) TLSID() digest.Digest { return machinekey.TLSID(m.Identity.TLS) }

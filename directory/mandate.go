@@ -7,7 +7,7 @@ import (
 	"strings"
 	"unicode/utf8"
 
-	"motcua/directory/internal/lazy"
+	"motcua/directory/lazy"
 )
 
 // Mandate (ủy quyền) lets a person act for another person or for an organisation, at every office, in one matter and

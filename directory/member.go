@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"motcua/crypto/digest"
-	"motcua/crypto/identity"
+	"motcua/crypto/machinekey"
 )
 
 // MemberState is where a server stands between coming and going. Append only.
@@ -38,18 +38,18 @@ type Server struct {
 	Member Member      `cbor:"1,keyasint"`
 	State  MemberState `cbor:"2,keyasint"`
 	// Next are the keys that replace the present ones with the next succession.
-	Next *identity.Public `cbor:"3,keyasint,omitempty"`
+	Next *machinekey.Public `cbor:"3,keyasint,omitempty"`
 	// Previous was written by the first drafts of the format and is read by nobody: keys that were laid down are
 	// [Departed].
-	Previous *identity.Public `cbor:"4,keyasint,omitempty"`
+	Previous *machinekey.Public `cbor:"4,keyasint,omitempty"`
 }
 
 // Departed is a server that has left, or keys that one has laid down: they may not come back.
 type Departed struct {
-	Name     string          `cbor:"1,keyasint"`
-	Identity identity.Public `cbor:"2,keyasint"`
-	Epoch    uint64          `cbor:"3,keyasint"` // since which it is none of the members
-	Reason   string          `cbor:"4,keyasint"`
+	Name     string            `cbor:"1,keyasint"`
+	Identity machinekey.Public `cbor:"2,keyasint"`
+	Epoch    uint64            `cbor:"3,keyasint"` // since which it is none of the members
+	Reason   string            `cbor:"4,keyasint"`
 }
 
 // MemberNamed finds a member by name.

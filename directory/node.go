@@ -1,11 +1,11 @@
 package directory
 
-import "motcua/crypto/identity"
+import "motcua/crypto/machinekey"
 
 // Node binds an office to the machine that serves it: its keys and where to reach it.
 type Node struct {
-	Office   OfficeCode      `cbor:"1,keyasint" json:"office"`
-	Identity identity.Public `cbor:"2,keyasint" json:"-"`
+	Office   OfficeCode        `cbor:"1,keyasint" json:"office"`
+	Identity machinekey.Public `cbor:"2,keyasint" json:"-"`
 	// Addr is the UDP host:port, Portal the base URL people use. Both may change without a new enrolment.
 	Addr     string `cbor:"3,keyasint" json:"addr"`
 	Portal   string `cbor:"4,keyasint" json:"portal"`
@@ -21,7 +21,7 @@ type Node struct {
 
 // Member is a directory server.
 type Member struct {
-	Name     string          `cbor:"1,keyasint" json:"name"` // its name on the network, never an office code
-	Identity identity.Public `cbor:"2,keyasint" json:"-"`
-	Addr     string          `cbor:"3,keyasint" json:"addr"`
+	Name     string            `cbor:"1,keyasint" json:"name"` // its name on the network, never an office code
+	Identity machinekey.Public `cbor:"2,keyasint" json:"-"`
+	Addr     string            `cbor:"3,keyasint" json:"addr"`
 }

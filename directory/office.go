@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"slices"
 
-	"motcua/directory/internal/lazy"
+	"motcua/directory/lazy"
 )
 
 // OfficeCode is the identifier of an office under Decision 20/2020/QĐ-TTg, read left to right: "H32" is the

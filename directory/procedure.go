@@ -6,7 +6,7 @@ import (
 	"slices"
 	"time"
 
-	"motcua/directory/internal/lazy"
+	"motcua/directory/lazy"
 )
 
 // Field is a field of work (civil status, land, construction …) that procedures belong to.
@@ -112,7 +112,7 @@ type Procedure struct {
 	Conditions   Text          `cbor:"14,keyasint,omitempty" json:"conditions,omitzero"`
 	Result       Text          `cbor:"15,keyasint" json:"result"`
 	Route        []Step        `cbor:"16,keyasint" json:"route"`
-	// Form is a JSON Schema 2020-12 object schema with the hints of package node/form, kept as JSON bytes.
+	// Form is a JSON Schema 2020-12 object schema with the hints of package node/dossier/form, kept as JSON bytes.
 	Form json.RawMessage `cbor:"17,keyasint" json:"form"`
 	// Synonyms are words people search by ("sổ đỏ").
 	Synonyms []string `cbor:"18,keyasint,omitempty" json:"synonyms,omitempty"`

@@ -5,10 +5,10 @@ import (
 	"errors"
 	"testing"
 
+	"motcua/crypto/cbor"
 	"motcua/crypto/digest"
 	"motcua/crypto/golden"
-	"motcua/crypto/record"
-	"motcua/crypto/wire"
+	"motcua/crypto/signed"
 	"motcua/directory"
 	"motcua/directory/directorytest"
 )
@@ -30,13 +30,13 @@ func TestStepFormatStays(t *testing.T) {
 		ID: "approve", Name: directory.Text{VI: "Duyệt", EN: "Approve"}, Kind: directory.StepDecide,
 		Level: "district", Budget: 8,
 	}
-	plain, err := wire.Marshal(s)
+	plain, err := cbor.Marshal(s)
 	if err != nil {
 		t.Fatal(err)
 	}
 	golden.Check(t, "step", plain)
 	s.Acknowledge = 4
-	b, err := wire.Marshal(s)
+	b, err := cbor.Marshal(s)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -47,14 +47,14 @@ func TestRotationFormatStays(t *testing.T) {
 	golden.Check(t, "rotation-body", rotation(t, 100, 110).Body)
 	signed := golden.Read(t, "rotation-signed") // made once: a signature differs each time
 	var s directory.SignedRotation
-	if err := wire.Unmarshal(signed, &s); err != nil {
+	if err := cbor.Unmarshal(signed, &s); err != nil {
 		t.Fatal(err)
 	}
 	if r, err := s.Verify(directorytest.Identity(100).Public()); err != nil ||
 		r.To.ID() != directorytest.Identity(110).Public().ID() {
 		t.Errorf("a rotation signed once: %v", err)
 	}
-	node, err := wire.Marshal(directory.Node{
+	node, err := cbor.Marshal(directory.Node{
 		Office: "H32.1", Identity: directorytest.Identity(100).Public(), Addr: "a:1", Enrolled: 1, Retired: 3, Rotated: 2,
 	})
 	if err != nil {
@@ -77,14 +77,14 @@ func TestARotationNeedsEverySignature(t *testing.T) {
 	} {
 		s := rotation(t, 100, 110)
 		change(&s)
-		if _, err := s.Verify(old); !errors.Is(err, record.ErrSignature) {
+		if _, err := s.Verify(old); !errors.Is(err, signed.ErrSignature) {
 			t.Errorf("signed %s: %v", what, err)
 		}
 	}
 }
 
 func FuzzRotation(f *testing.F) {
-	b, err := wire.Marshal(rotation(f, 100, 110))
+	b, err := cbor.Marshal(rotation(f, 100, 110))
 	if err != nil {
 		f.Fatal(err)
 	}
@@ -92,7 +92,7 @@ func FuzzRotation(f *testing.F) {
 	old := directorytest.Identity(100).Public()
 	f.Fuzz(func(t *testing.T, b []byte) {
 		var s directory.SignedRotation
-		if wire.Unmarshal(b, &s) != nil {
+		if cbor.Unmarshal(b, &s) != nil {
 			return
 		}
 		if r, err := s.Verify(old); err == nil && r.To.ID() != directorytest.Identity(110).Public().ID() {

@@ -3,10 +3,10 @@ package directory
 import (
 	"fmt"
 
+	"motcua/crypto/cbor"
 	"motcua/crypto/digest"
-	"motcua/crypto/record"
+	"motcua/crypto/signed"
 	"motcua/crypto/translog"
-	"motcua/crypto/wire"
 )
 
 // SeenLabel is what a server of the directory signs a Seen under.
@@ -23,22 +23,22 @@ type Seen struct {
 }
 
 // SignSeen makes the word of the server that holds the key.
-func SignSeen(key *record.Key, s Seen) (record.Record, error) {
-	b, err := wire.Marshal(s)
+func SignSeen(key *signed.Key, s Seen) (signed.Record, error) {
+	b, err := cbor.Marshal(s)
 	if err != nil {
-		return record.Record{}, err
+		return signed.Record{}, err
 	}
-	return record.SignOne(key, SeenLabel, b)
+	return signed.SignOne(key, SeenLabel, b)
 }
 
 // ReadSeen reads the word of a server, without checking who has signed it.
-func ReadSeen(r record.Record) (Seen, error) {
+func ReadSeen(r signed.Record) (Seen, error) {
 	var s Seen
-	if err := wire.UnmarshalVersioned(r.Body, &s, 1); err != nil {
+	if err := cbor.UnmarshalVersioned(r.Body, &s, 1); err != nil {
 		return s, fmt.Errorf("word of a server: %w", err)
 	}
 	if s.Version != 1 || s.At <= 0 || s.Log.Size == 0 {
-		return s, fmt.Errorf("word of a server: %w", wire.ErrMalformed)
+		return s, fmt.Errorf("word of a server: %w", cbor.ErrMalformed)
 	}
 	return s, s.Office.Validate()
 }

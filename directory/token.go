@@ -7,8 +7,8 @@ import (
 	"fmt"
 	"strings"
 
+	"motcua/crypto/cbor"
 	"motcua/crypto/digest"
-	"motcua/crypto/wire"
 )
 
 // Token lets one machine enrol as the node of one office, once, until it expires. It also pins whom that machine
@@ -42,7 +42,7 @@ func (t Token) Hash() digest.Digest {
 
 // String returns the text to hand over. It is secret.
 func (t Token) String() string {
-	b, err := wire.Marshal(t)
+	b, err := cbor.Marshal(t)
 	if err != nil {
 		panic(err) // strings and byte arrays always encode
 	}
@@ -65,7 +65,7 @@ func ParseToken(s string) (Token, error) {
 		return Token{}, fmt.Errorf("%w (its check does not match)", ErrToken)
 	}
 	var t Token
-	if err := wire.Unmarshal(b[tokenCheck:], &t); err != nil {
+	if err := cbor.Unmarshal(b[tokenCheck:], &t); err != nil {
 		return Token{}, fmt.Errorf("%w: %w", ErrToken, err)
 	}
 	if err := t.Office.Validate(); err != nil {

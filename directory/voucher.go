@@ -6,9 +6,9 @@ import (
 	"fmt"
 	"time"
 
+	"motcua/crypto/cbor"
 	"motcua/crypto/digest"
-	"motcua/crypto/identity"
-	"motcua/crypto/wire"
+	"motcua/crypto/machinekey"
 )
 
 // StrictAnnex names the annex whose presence says that vouchers are demanded. The directory writes it once, when every
@@ -57,14 +57,14 @@ type signedVoucher struct {
 var ErrVoucher = Errorf("check voucher", Denied, "the directory has not confirmed this sign-in: sign in again")
 
 // Sign returns the text of the voucher, which fits a cookie.
-func (v Voucher) Sign(server *identity.Private) (string, error) {
+func (v Voucher) Sign(server *machinekey.Private) (string, error) {
 	public, private, err := ed25519.GenerateKey(nil)
 	if err != nil {
 		return "", fmt.Errorf("make the voucher's key: %w", err)
 	}
 	copy(v.Holder[:], public)
 
-	body, err := wire.Marshal(v)
+	body, err := cbor.Marshal(v)
 	if err != nil {
 		return "", fmt.Errorf("encode voucher: %w", err)
 	}
@@ -74,13 +74,13 @@ func (v Voucher) Sign(server *identity.Private) (string, error) {
 		return "", fmt.Errorf("sign voucher: %w", err)
 	}
 
-	raw, err := wire.Marshal(signedVoucher{Body: body, Signature: signature, Seed: [32]byte(private.Seed())})
+	raw, err := cbor.Marshal(signedVoucher{Body: body, Signature: signature, Seed: [32]byte(private.Seed())})
 	return base64.RawURLEncoding.EncodeToString(raw), err
 }
 
 // ReadVoucher checks the signature and the end of a voucher. Keys returns those of a directory server, nil for an
 // unknown name; it is never asked for an office's. The error is ErrVoucher.
-func ReadVoucher(text string, keys func(server string) *identity.Keys, now time.Time) (Voucher, error) {
+func ReadVoucher(text string, keys func(server string) *machinekey.Keys, now time.Time) (Voucher, error) {
 	signed := decodeVoucher(text)
 	v, err := signed.verify(keys, now)
 	if err != nil || !ed25519.PublicKey(v.Holder[:]).Equal(ed25519.NewKeyFromSeed(signed.Seed[:]).Public()) {
@@ -96,12 +96,12 @@ func ShowVoucher(text, audience string) string {
 	signed.Shown = ed25519.Sign(ed25519.NewKeyFromSeed(signed.Seed[:]), []byte(shownLabel+audience))
 	clear(signed.Seed[:])
 
-	raw, _ := wire.Marshal(signed) // it was read from such bytes
+	raw, _ := cbor.Marshal(signed) // it was read from such bytes
 	return base64.RawURLEncoding.EncodeToString(raw)
 }
 
 // ReadShownVoucher is [ReadVoucher] for a proof that [ShowVoucher] has made.
-func ReadShownVoucher(proof, audience string, keys func(string) *identity.Keys, now time.Time) (Voucher, error) {
+func ReadShownVoucher(proof, audience string, keys func(string) *machinekey.Keys, now time.Time) (Voucher, error) {
 	signed := decodeVoucher(proof)
 	v, err := signed.verify(keys, now)
 	if err != nil || !ed25519.Verify(v.Holder[:], []byte(shownLabel+audience), signed.Shown) {
@@ -113,15 +113,15 @@ func ReadShownVoucher(proof, audience string, keys func(string) *identity.Keys, 
 // decodeVoucher returns the zero value for a malformed text.
 func decodeVoucher(text string) (signed signedVoucher) {
 	raw, err := base64.RawURLEncoding.DecodeString(text)
-	if err != nil || len(text) > maxVoucher || wire.Unmarshal(raw, &signed) != nil {
+	if err != nil || len(text) > maxVoucher || cbor.Unmarshal(raw, &signed) != nil {
 		return signedVoucher{}
 	}
 	return signed
 }
 
-func (signed signedVoucher) verify(keys func(server string) *identity.Keys, now time.Time) (Voucher, error) {
+func (signed signedVoucher) verify(keys func(server string) *machinekey.Keys, now time.Time) (Voucher, error) {
 	var v Voucher
-	if wire.Unmarshal(signed.Body, &v) != nil {
+	if cbor.Unmarshal(signed.Body, &v) != nil {
 		return Voucher{}, ErrVoucher
 	}
 	if !memberName().MatchString(v.Server) || now.Unix() >= v.Expires {

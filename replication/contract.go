@@ -7,15 +7,15 @@ import (
 	"time"
 
 	"motcua/crypto/digest"
-	"motcua/crypto/identity"
-	"motcua/crypto/record"
+	"motcua/crypto/machinekey"
+	"motcua/crypto/signed"
 )
 
 // Peer is what a Resolver knows of a name.
 type Peer struct {
 	Name Name
 	Addr string // UDP host:port; "" when unknown
-	Keys *identity.Keys
+	Keys *machinekey.Keys
 	// Revoked is when the key stopped being trusted; zero while it is. A parcel signed by it that arrives afterwards
 	// waits for a person, whatever date it bears: whoever holds the key writes the date.
 	Revoked time.Time
@@ -41,7 +41,7 @@ var ErrUnknown = errors.New("unknown peer")
 type Resolver interface {
 	// Resolve returns the peer of a name, ErrUnknown if there is none.
 	Resolve(Name) (Peer, error)
-	// Identify returns the peer whose TLS key has this id (identity.TLSID), ErrUnknown if there is none. A
+	// Identify returns the peer whose TLS key has this id (machinekey.TLSID), ErrUnknown if there is none. A
 	// revoked peer is returned, with Revoked set.
 	Identify(tlsID digest.Digest) (Peer, error)
 }
@@ -102,7 +102,7 @@ type Outbox interface {
 	Parcel(ctx context.Context, id digest.Digest) (Parcel, error)
 	// Settle durably stores the verified receipt and with it takes the parcel off the outbox. A receipt for a
 	// parcel that is settled or was never sent is ignored without error.
-	Settle(context.Context, Parcel, record.Record, Receipt) error
+	Settle(context.Context, Parcel, signed.Record, Receipt) error
 	// Attempted notes that an attempt failed, for people to see. It need not be durable.
 	Attempted(ctx context.Context, id digest.Digest, at time.Time, reason Reason)
 }
@@ -110,12 +110,12 @@ type Outbox interface {
 // Inbox is where parcels take effect.
 type Inbox interface {
 	// Taken returns the receipt given for a parcel, false if none was.
-	Taken(ctx context.Context, id digest.Digest) (record.Record, bool, error)
+	Taken(ctx context.Context, id digest.Digest) (signed.Record, bool, error)
 	// Take commits the effect of a verified parcel, once, and returns the signed receipt, which it has stored in
 	// the same transaction. A parcel whose content breaks a rule is refused by a receipt, not by an error: an
 	// error means "not now, send it again" and leaves nothing behind.
-	Take(ctx context.Context, p Parcel, c Content) (record.Record, error)
+	Take(ctx context.Context, p Parcel, c Content) (signed.Record, error)
 	// Refuse stores and returns a signed refusal of a parcel that was not opened. Only refusals that will never
 	// change are stored.
-	Refuse(ctx context.Context, p Parcel, why Refusal, note string) (record.Record, error)
+	Refuse(ctx context.Context, p Parcel, why Refusal, note string) (signed.Record, error)
 }

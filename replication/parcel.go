@@ -5,9 +5,9 @@ import (
 	"fmt"
 	"math/bits"
 
+	"motcua/crypto/cbor"
 	"motcua/crypto/digest"
-	"motcua/crypto/record"
-	"motcua/crypto/wire"
+	"motcua/crypto/signed"
 )
 
 // Name is a party on the network: an office code or a directory server's name.
@@ -82,17 +82,17 @@ func (m Manifest) Small() bool { return m.Bytes() <= MaxSmall }
 
 // Parcel is a manifest with the record it was read from. The record's bytes are what is kept and forwarded.
 type Parcel struct {
-	Record   record.Record
+	Record   signed.Record
 	Manifest Manifest
 }
 
 // Read decodes and validates the parcel of a record. It does not check the signature: see Verify.
-func Read(r record.Record) (Parcel, error) {
+func Read(r signed.Record) (Parcel, error) {
 	var m Manifest
 	if len(r.Body) > MaxManifest {
 		return Parcel{}, fmt.Errorf("manifest of %d bytes: %w", len(r.Body), ErrMalformed)
 	}
-	if err := wire.UnmarshalVersioned(r.Body, &m, 1); err != nil {
+	if err := cbor.UnmarshalVersioned(r.Body, &m, 1); err != nil {
 		return Parcel{}, fmt.Errorf("manifest: %w: %w", ErrMalformed, err)
 	}
 	if err := m.Validate(); err != nil {
@@ -149,9 +149,9 @@ type LogHead struct {
 }
 
 // ReadReceipt decodes the receipt of a record, without checking the signature.
-func ReadReceipt(r record.Record) (Receipt, error) {
+func ReadReceipt(r signed.Record) (Receipt, error) {
 	var v Receipt
-	if err := wire.UnmarshalVersioned(r.Body, &v, 1); err != nil {
+	if err := cbor.UnmarshalVersioned(r.Body, &v, 1); err != nil {
 		return Receipt{}, fmt.Errorf("receipt: %w: %w", ErrMalformed, err)
 	}
 	if v.Version != 1 {
@@ -166,7 +166,7 @@ var ErrMalformed = errors.New("malformed parcel")
 // ErrTooNew is wrapped by every error about bytes that a newer version writes: upgrade, nothing is lost. Ask for it
 // before ErrMalformed, which may stand beside it. It is that of the encoding, so that what an inbox could not decode
 // is one too.
-var ErrTooNew = wire.ErrNewer
+var ErrTooNew = cbor.ErrNewer
 
 // ErrReceipt is wrapped by every error about a receipt that is not the recipient's answer to the parcel at hand.
 var ErrReceipt = errors.New("receipt does not hold")

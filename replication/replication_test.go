@@ -7,10 +7,10 @@ import (
 	"strings"
 	"testing"
 
+	"motcua/crypto/cbor"
 	"motcua/crypto/digest"
-	"motcua/crypto/identity"
-	"motcua/crypto/record"
-	"motcua/crypto/wire"
+	"motcua/crypto/machinekey"
+	"motcua/crypto/signed"
 	"motcua/replication"
 	"motcua/replication/replicationtest"
 )
@@ -24,11 +24,11 @@ func manifest() replication.Manifest {
 
 func parcel(t testing.TB, m replication.Manifest) replication.Parcel {
 	t.Helper()
-	b, err := wire.Marshal(m)
+	b, err := cbor.Marshal(m)
 	if err != nil {
 		t.Fatal(err)
 	}
-	r, err := record.SignOne(replicationtest.Key(t, "sender"), replication.ManifestLabel, b)
+	r, err := signed.SignOne(replicationtest.Key(t, "sender"), replication.ManifestLabel, b)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -57,7 +57,7 @@ func TestGolden(t *testing.T) {
 		"0881" + "a2" + "015820" + hash + "021828" + // 8: one chunk, its hash and size
 		"0907" // 9: edition
 	offer := replication.Offer{
-		Record: record.Record{Body: []byte{1}, Signer: digest.Of(nil), Signature: []byte{2}, Size: 1}, Eager: []byte{3},
+		Record: signed.Record{Body: []byte{1}, Signer: digest.Of(nil), Signature: []byte{2}, Size: 1}, Eager: []byte{3},
 	}
 	bound := p.Answer("", "", 5000)
 	bound.Log = &replication.LogHead{Size: 300, Root: digest.Of([]byte("chunk"))}
@@ -72,7 +72,7 @@ func TestGolden(t *testing.T) {
 		want string
 	}{
 		"manifest": {m, manifestHex},
-		"receipt": {wire.Raw(receipt.Body), "a8" + "0101" + "025820" + digest.Of(p.Record.Body).String() +
+		"receipt": {cbor.Raw(receipt.Body), "a8" + "0101" + "025820" + digest.Of(p.Record.Body).String() +
 			"0365" + text("H32.2") + "0465" + text("H32.1") + // 3: who answers; 4: whom
 			"0502" + "0669" + text("unwelcome") + "0762" + text("no") + "08191388"}, // 5: refused; 6: why; 7: note; 8: at
 		"receipt with log": {bound, "a7" + "0101" + "025820" + digest.Of(p.Record.Body).String() + "0365" +
@@ -89,7 +89,7 @@ func TestGolden(t *testing.T) {
 		"reply: receipt": {replication.Reply{Receipt: &offer.Record}, "a1" + "02" + recordHex},
 		"reply: not now": {replication.Reply{NotNow: replication.NoRoom}, "a1" + "03" + "67" + text("no_room")},
 	} {
-		b, err := wire.Marshal(g.got)
+		b, err := cbor.Marshal(g.got)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -121,7 +121,7 @@ func TestReadRefusesWhatIsOutOfBounds(t *testing.T) {
 	} {
 		m := manifest()
 		spoil(&m)
-		b, err := wire.Marshal(m)
+		b, err := cbor.Marshal(m)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -129,7 +129,7 @@ func TestReadRefusesWhatIsOutOfBounds(t *testing.T) {
 		if name == "a later version" {
 			want = replication.ErrTooNew
 		}
-		if _, err := replication.Read(record.Record{Body: b}); !errors.Is(err, want) {
+		if _, err := replication.Read(signed.Record{Body: b}); !errors.Is(err, want) {
 			t.Errorf("%s: got %v, want %v", name, err, want)
 		}
 	}
@@ -143,16 +143,16 @@ func TestReadRefusesWhatIsOutOfBounds(t *testing.T) {
 // withKey adds a key to an encoded struct, as a later version of its format would.
 func withKey(t *testing.T, v any, key uint64) []byte {
 	t.Helper()
-	b, err := wire.Marshal(v)
+	b, err := cbor.Marshal(v)
 	if err != nil {
 		t.Fatal(err)
 	}
-	var m map[uint64]wire.Raw
-	if err := wire.Unmarshal(b, &m); err != nil {
+	var m map[uint64]cbor.Raw
+	if err := cbor.Unmarshal(b, &m); err != nil {
 		t.Fatal(err)
 	}
-	m[key] = wire.Raw{0xf5}
-	if b, err = wire.Marshal(m); err != nil {
+	m[key] = cbor.Raw{0xf5}
+	if b, err = cbor.Marshal(m); err != nil {
 		t.Fatal(err)
 	}
 	return b
@@ -162,19 +162,19 @@ func withKey(t *testing.T, v any, key uint64) []byte {
 func TestWhatANewerVersionWroteIsToldFromTheMalformed(t *testing.T) {
 	p := parcel(t, manifest())
 	key := replicationtest.Key(t, "recipient")
-	recipient := replication.Peer{Name: "H32.2", Keys: &identity.Keys{Sign: key.Public()}}
+	recipient := replication.Peer{Name: "H32.2", Keys: &machinekey.Keys{Sign: key.Public()}}
 	receipt := replication.Receipt{Version: 1, Parcel: p.ID(), From: "H32.2", To: "H32.1", Outcome: replication.Delivered}
 	verify := func(b []byte) error {
-		r, err := record.SignOne(key, replication.ReceiptLabel, b)
+		r, err := signed.SignOne(key, replication.ReceiptLabel, b)
 		if err != nil {
 			t.Fatal(err)
 		}
 		_, err = replication.VerifyReceipt(p, r, recipient)
 		return err
 	}
-	plain := func(v any) []byte { b, _ := wire.Marshal(v); return b }
+	plain := func(v any) []byte { b, _ := cbor.Marshal(v); return b }
 	outcome := func(o replication.Outcome) []byte { r := receipt; r.Outcome = o; return plain(r) }
-	_, manifestKey := replication.Read(record.Record{Body: withKey(t, manifest(), 10)})
+	_, manifestKey := replication.Read(signed.Record{Body: withKey(t, manifest(), 10)})
 	for what, err := range map[string]error{
 		"a key of a manifest":     manifestKey,
 		"a key of a receipt":      verify(withKey(t, receipt, 10)),
@@ -197,12 +197,12 @@ func TestWhatANewerVersionWroteIsToldFromTheMalformed(t *testing.T) {
 
 // FuzzOffer feeds the first message of a transfer, which any peer may send.
 func FuzzOffer(f *testing.F) {
-	b, _ := wire.Marshal(replication.Offer{Record: parcel(f, manifest()).Record, Eager: make([]byte, 40)})
+	b, _ := cbor.Marshal(replication.Offer{Record: parcel(f, manifest()).Record, Eager: make([]byte, 40)})
 	f.Add(b)
 	f.Add([]byte{0xa0})
 	f.Fuzz(func(t *testing.T, b []byte) {
 		var o replication.Offer
-		if wire.Unmarshal(b, &o) != nil {
+		if cbor.Unmarshal(b, &o) != nil {
 			return
 		}
 		p, err := replication.Read(o.Record)
@@ -212,7 +212,7 @@ func FuzzOffer(f *testing.F) {
 			}
 			return
 		}
-		again, err := wire.Marshal(p.Manifest)
+		again, err := cbor.Marshal(p.Manifest)
 		if err != nil || !bytes.Equal(again, o.Record.Body) {
 			t.Errorf("%x is read as something that is written otherwise, %v", o.Record.Body, err)
 		}
@@ -229,16 +229,16 @@ func FuzzReply(f *testing.F) {
 	for _, reply := range []replication.Reply{
 		{Receipt: &r}, {NotNow: replication.NoRoom}, {Want: &replication.Want{Have: replication.NewBitmap(1)}}, {},
 	} {
-		b, _ := wire.Marshal(reply)
+		b, _ := cbor.Marshal(reply)
 		f.Add(b)
 	}
-	recipient := replication.Peer{Name: "H32.2", Keys: &identity.Keys{Sign: replicationtest.Key(f, "recipient").Public()}}
+	recipient := replication.Peer{Name: "H32.2", Keys: &machinekey.Keys{Sign: replicationtest.Key(f, "recipient").Public()}}
 	if _, err := replication.VerifyReceipt(p, r, recipient); err != nil {
 		f.Fatal(err)
 	}
 	f.Fuzz(func(t *testing.T, b []byte) {
 		var reply replication.Reply
-		if wire.Unmarshal(b, &reply) != nil || reply.Validate(1) != nil {
+		if cbor.Unmarshal(b, &reply) != nil || reply.Validate(1) != nil {
 			return
 		}
 		if reply.Want != nil {

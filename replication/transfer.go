@@ -3,13 +3,13 @@ package replication
 import (
 	"fmt"
 
+	"motcua/crypto/cbor"
 	"motcua/crypto/digest"
-	"motcua/crypto/record"
-	"motcua/crypto/wire"
+	"motcua/crypto/signed"
 )
 
 // TransferProtocol is how a parcel crosses a stream: the sender offers, the receiver wants chunks, gets them, and
-// gives the receipt. Who speaks it opens data keys that were sealed together (suite 2 of package seal).
+// gives the receipt. Who speaks it opens data keys that were sealed together (suite 2 of package encrypt).
 //
 // SecondProtocol and FormerProtocol are answered in the same way, and never asked for. A node of 0.1 falls back to
 // them until its next start if it is once told that the protocol is unknown, as by a peer that is still starting.
@@ -32,7 +32,7 @@ const (
 // Offer opens a transfer. Chunks are all those of a small parcel, in order, sent along to save a round trip; Eager is
 // the only one of a smaller, in FormerProtocol.
 type Offer struct {
-	Record record.Record `cbor:"1,keyasint"`
+	Record signed.Record `cbor:"1,keyasint"`
 	Eager  []byte        `cbor:"2,keyasint,omitempty"`
 	Chunks [][]byte      `cbor:"3,keyasint,omitempty"`
 }
@@ -59,7 +59,7 @@ type Piece struct {
 // Reply is the receiver's word on an offer: exactly one of the three is set. NotNow is unsigned and settles nothing.
 type Reply struct {
 	Want    *Want          `cbor:"1,keyasint,omitempty"`
-	Receipt *record.Record `cbor:"2,keyasint,omitempty"`
+	Receipt *signed.Record `cbor:"2,keyasint,omitempty"`
 	NotNow  Obstacle       `cbor:"3,keyasint,omitempty"`
 }
 
@@ -126,7 +126,7 @@ func (e *NotNow) Error() string {
 }
 
 // VerifyReceipt checks that the record is the recipient's signed answer to this very parcel and returns it.
-func VerifyReceipt(p Parcel, r record.Record, recipient Peer) (Receipt, error) {
+func VerifyReceipt(p Parcel, r signed.Record, recipient Peer) (Receipt, error) {
 	v, err := ReadReceipt(r)
 	if err != nil {
 		return Receipt{}, err
@@ -164,13 +164,13 @@ func (p Parcel) Answer(why Refusal, note string, at int64) Receipt {
 }
 
 // NewReceipt signs the answer to a parcel, without the head of a log.
-func NewReceipt(p Parcel, why Refusal, note string, at int64, key *record.Key) (record.Record, error) {
+func NewReceipt(p Parcel, why Refusal, note string, at int64, key *signed.Key) (signed.Record, error) {
 	return p.Answer(why, note, at).Sign(key)
 }
 
 // Bytes are what is signed of the receipt, under ReceiptLabel.
 func (v Receipt) Bytes() ([]byte, error) {
-	b, err := wire.Marshal(v)
+	b, err := cbor.Marshal(v)
 	if err != nil {
 		return nil, fmt.Errorf("receipt: %w", err)
 	}
@@ -178,12 +178,12 @@ func (v Receipt) Bytes() ([]byte, error) {
 }
 
 // Sign encodes and signs the receipt.
-func (v Receipt) Sign(key *record.Key) (record.Record, error) {
+func (v Receipt) Sign(key *signed.Key) (signed.Record, error) {
 	b, err := v.Bytes()
 	if err != nil {
-		return record.Record{}, err
+		return signed.Record{}, err
 	}
-	return record.SignAmong(key, ReceiptLabel, b, nil)
+	return signed.SignAmong(key, ReceiptLabel, b, nil)
 }
 
 // Verify checks that the parcel is what its sender signed. It does not ask whether the sender's key was revoked.

@@ -12,17 +12,17 @@ import (
 	"slices"
 	"time"
 
-	"motcua/crypto/identity"
+	"motcua/crypto/machinekey"
 	"motcua/directory"
-	"motcua/directory/cluster"
 	"motcua/directory/command"
-	"motcua/directory/population"
+	"motcua/directory/directorytest/populate"
 	"motcua/directory/server"
+	"motcua/directory/server/atrest"
+	"motcua/directory/server/cluster"
 	"motcua/directory/state"
-	"motcua/directory/vault"
 	"motcua/replication"
-	"motcua/replication/link"
 	"motcua/replication/storage/keyfile"
+	"motcua/replication/transport"
 )
 
 // hotTracks is how many dossiers the local reads are about: those that a province has in progress.
@@ -60,8 +60,8 @@ func (r *run) province(ctx context.Context, f *fleet) error {
 }
 
 // plant gives each server the same tables.
-func (f *fleet) plant(ctx context.Context, size population.Size) error {
-	id, err := identity.Generate()
+func (f *fleet) plant(ctx context.Context, size populate.Size) error {
+	id, err := machinekey.Generate()
 	if err != nil {
 		return err
 	}
@@ -78,7 +78,7 @@ func (f *fleet) plant(ctx context.Context, size population.Size) error {
 	if err != nil {
 		return err
 	}
-	key, err := vault.ReadKey(filepath.Join(first, cluster.KeyFile))
+	key, err := atrest.ReadKey(filepath.Join(first, cluster.KeyFile))
 	for _, m := range f.servers[1:] {
 		err = errors.Join(err, key.Save(filepath.Join(m.Dir, cluster.KeyFile)))
 		for _, part := range []string{"raft", "tables"} {
@@ -136,7 +136,7 @@ func (r *run) localReads(ctx context.Context, f *fleet) error {
 	if err != nil {
 		return errors.Join(err, conn.Close())
 	}
-	l, err := link.New(link.Config{
+	l, err := transport.New(transport.Config{
 		Name: replication.Name(f.servers[0].Name), Identity: id, Resolver: nobody{}, Conn: conn,
 	})
 	if err != nil {
@@ -159,9 +159,9 @@ func (r *run) localReads(ctx context.Context, f *fleet) error {
 // readTrack reads one dossier's track.
 func readTrack(ctx context.Context, c *cluster.Cluster, i int) error {
 	return c.Read(ctx, cluster.Local, func(t state.Reader, _ uint64) error {
-		v, ok, err := state.TrackOf(t, population.Code(i))
-		if err == nil && (!ok || v.Root != population.Office) {
-			err = directory.Errorf("read", directory.NotFound, "the track of %s is not there", population.Code(i))
+		v, ok, err := state.TrackOf(t, populate.Code(i))
+		if err == nil && (!ok || v.Root != populate.Office) {
+			err = directory.Errorf("read", directory.NotFound, "the track of %s is not there", populate.Code(i))
 		}
 		return err
 	})

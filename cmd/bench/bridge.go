@@ -14,20 +14,20 @@ import (
 	"sync/atomic"
 	"time"
 
-	"motcua/cmd/builtin"
-	"motcua/cmd/province"
+	"motcua/cmd/internal/builtin"
+	"motcua/cmd/internal/demo"
 	"motcua/crypto/digest"
 	"motcua/directory"
-	"motcua/node/blob"
-	"motcua/node/bridge"
-	"motcua/node/counter"
+	"motcua/node/casework/counter"
 	"motcua/node/dossier"
-	"motcua/node/ledger"
-	"motcua/node/national"
-	"motcua/node/national/nationmock"
+	"motcua/node/integration/national"
+	"motcua/node/integration/national/bridge"
 	"motcua/node/office"
-	"motcua/node/premises"
 	nodeserver "motcua/node/server"
+	"motcua/node/store/blob"
+	"motcua/node/store/env"
+	"motcua/node/store/ledger"
+	"motcua/node/testkit/mock/nationmock"
 )
 
 // bridgeRun is the centre and three communes, each a whole node with its disk and its line, and the mock.
@@ -36,7 +36,7 @@ type bridgeRun struct {
 	Config
 	nodes   []*nodeserver.Server // the centre first
 	running sync.WaitGroup
-	nation  *province.Nation
+	nation  *demo.Nation
 	ahead   atomic.Int64 // how far the clock is, in nanoseconds
 
 	mu   sync.Mutex
@@ -69,7 +69,7 @@ func Bridge(ctx context.Context, c Config, dossiers int, seed uint64, emit func(
 		return err
 	}
 	defer func() { err = errors.Join(err, os.RemoveAll(r.Dir)) }()
-	r.nation, err = province.OpenNation(filepath.Join(r.Dir, "nation"), 0, nationmock.Config{Seed: seed, Now: r.now})
+	r.nation, err = demo.OpenNation(filepath.Join(r.Dir, "nation"), 0, nationmock.Config{Seed: seed, Now: r.now})
 	if err != nil {
 		return err
 	}
@@ -132,7 +132,7 @@ func (r *bridgeRun) everyOffice(holds func(*office.Office) bool) bool {
 }
 
 func comesTrue(ctx context.Context, within time.Duration, holds func() bool) bool {
-	for end := time.Now().Add(within); ctx.Err() == nil && time.Now().Before(end); premises.Wait(ctx, time.Second) {
+	for end := time.Now().Add(within); ctx.Err() == nil && time.Now().Before(end); env.Wait(ctx, time.Second) {
 		if holds() {
 			return true
 		}

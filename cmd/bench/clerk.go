@@ -13,7 +13,7 @@ import (
 
 	"motcua/cmd/bench/workday"
 	nodeserver "motcua/node/server"
-	"motcua/node/signer/trial"
+	"motcua/node/testkit/mock/trustmock"
 )
 
 // The goals of a clerk's work.
@@ -73,7 +73,7 @@ func (r *clerkRun) signIn(ctx context.Context) (err error) {
 	if err := r.awaitLine(ctx); err != nil {
 		return err
 	}
-	if r.clerks, err = workday.SignInClerks(ctx, &r.office.Office, r.office.password, trial.PIN, r.scan); err != nil {
+	if r.clerks, err = workday.SignInClerks(ctx, &r.office.Office, r.office.password, trustmock.PIN, r.scan); err != nil {
 		return err
 	}
 	if _, err := r.play(ctx, r.clerks, 1); err != nil {
@@ -116,7 +116,7 @@ func (r *clerkRun) playCentral(ctx context.Context) error {
 		return err
 	}
 	centre := &workday.Office{Code: r.office.Code, Slug: r.office.Slug, Portal: "http://" + far}
-	clerks, err := workday.SignInClerks(ctx, centre, r.office.password, trial.PIN, r.scan)
+	clerks, err := workday.SignInClerks(ctx, centre, r.office.password, trustmock.PIN, r.scan)
 	if err == nil {
 		r.peer, err = r.play(ctx, clerks, 1)
 	}

@@ -9,19 +9,19 @@ import (
 	"path/filepath"
 	"time"
 
-	"motcua/cmd/admin"
 	"motcua/cmd/bench/workday"
-	"motcua/cmd/builtin"
-	"motcua/cmd/child"
-	"motcua/crypto/recovery"
-	"motcua/crypto/wire"
+	"motcua/cmd/internal/adminsocket"
+	"motcua/cmd/internal/builtin"
+	"motcua/cmd/internal/demo/process"
+	"motcua/crypto/cbor"
+	"motcua/crypto/escrow"
 	"motcua/directory"
-	"motcua/directory/khanhhoa"
+	"motcua/directory/catalogue/khanhhoa"
 	"motcua/directory/server"
+	"motcua/node/account/session"
 	nodeserver "motcua/node/server"
-	"motcua/node/session"
-	"motcua/node/signer"
-	"motcua/node/signer/trial"
+	"motcua/node/signing/signer"
+	"motcua/node/testkit/mock/trustmock"
 )
 
 // clerkCode is a commune of the State of 2025.
@@ -30,10 +30,10 @@ const clerkCode = "H32.22651"
 // linedOffice is a node as a process of its own, with its signing program. A line lies between it and the directory,
 // whose server also guards its backup.
 type linedOffice struct {
-	child.Process
+	process.Process
 	workday.Office
 	directory *fleet
-	tool      *admin.Client
+	tool      *adminsocket.Client
 	addr      string // of its pages
 	password  string // of all staff
 	backupKey []byte // for the directory to publish
@@ -48,7 +48,7 @@ func (o *linedOffice) open(ctx context.Context, exe, dir string, line *Wire) (er
 	if err := inOrder(ctx, o.found, o.enrol, o.hire); err != nil {
 		return err
 	}
-	if o.tool, err = admin.NewClient(o.Dir); err != nil {
+	if o.tool, err = adminsocket.NewClient(o.Dir); err != nil {
 		return err
 	}
 	return o.Start(startTime)
@@ -67,13 +67,13 @@ func (o *linedOffice) found(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	backup, _, err := recovery.NewKey(1, 3, 2, time.Now(), key)
+	backup, _, err := escrow.NewKey(1, 3, 2, time.Now(), key)
 	if err != nil {
 		return err
 	}
 	f := o.directory
 	f.recovery = key.Public().Bytes()
-	if o.backupKey, err = wire.Marshal(backup); err != nil {
+	if o.backupKey, err = cbor.Marshal(backup); err != nil {
 		return err
 	}
 	return f.openProvince(ctx, o.Exe, builtin.TablesOf(khanhhoa.TwoTiers))
@@ -124,10 +124,10 @@ func (o *linedOffice) hire(ctx context.Context) error {
 // startSigner runs the signing program with keys in memory, in the place of tokens.
 func (o *linedOffice) startSigner(signatory directory.AccountID) (err error) {
 	settings := nodeserver.SigningSettings{Socket: o.Dir + ".sign", Folder: o.Dir + ".roots"}
-	ca := trial.NewAuthority(trial.ECDSA(), time.Now)
-	seal := ca.Issue("UBND xã thử", trial.RSA()).Slot(signer.Office)
-	hand := ca.Issue("Chủ Tịch Thử", trial.RSA()).Slot(string(signatory))
-	seal.Picture, hand.Picture, hand.Title = trial.Seal(), trial.Hand(), "CHỦ TỊCH"
+	ca := trustmock.NewAuthority(trustmock.ECDSA(), time.Now)
+	seal := ca.Issue("UBND xã thử", trustmock.RSA()).Slot(signer.Office)
+	hand := ca.Issue("Chủ Tịch Thử", trustmock.RSA()).Slot(string(signatory))
+	seal.Picture, hand.Picture, hand.Title = trustmock.Seal(), trustmock.Hand(), "CHỦ TỊCH"
 	if o.signer, err = signer.Listen(settings.Socket); err != nil {
 		return err
 	}

@@ -10,9 +10,9 @@ import (
 	"golang.org/x/image/draw"
 
 	"motcua/cmd/bench/workday"
-	"motcua/cmd/internal/tour/specimen"
-	"motcua/node/pdf"
-	"motcua/node/scan"
+	"motcua/cmd/internal/demo/specimen"
+	"motcua/node/document/pdf"
+	"motcua/node/document/scan"
 )
 
 // madeUpScan is a PDF of about 2 MB as a scanner makes it: pages of A4 in colour at 200 dpi.

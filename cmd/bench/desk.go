@@ -15,9 +15,9 @@ import (
 	"strings"
 	"time"
 
-	"motcua/directory/fold"
-	"motcua/node/api"
-	"motcua/node/https"
+	"motcua/directory/normalize"
+	"motcua/node/server/https"
+	"motcua/node/web/api"
 )
 
 // deskRun is one run of the measurements of the desk's pages.
@@ -212,7 +212,7 @@ func (r *deskRun) kinds() []pageKind {
 	sums := func(page string) pageKind {
 		return pageKind{"page of " + page, func(int) deskPage { return deskPage{path: "/" + page, sums: true} }}
 	}
-	name := func(i int) string { return fold.Fold(r.applicant(i).Name) }
+	name := func(i int) string { return normalize.Fold(r.applicant(i).Name) }
 	return []pageKind{
 		get("dossier, first look", "/dossiers/", r.signed...), // straight after the start
 		get("first page", "", ""),

@@ -12,18 +12,18 @@ import (
 	"strings"
 	"time"
 
-	"motcua/cmd/builtin"
-	"motcua/crypto/record"
-	"motcua/crypto/wire"
+	"motcua/cmd/internal/builtin"
+	"motcua/crypto/cbor"
+	"motcua/crypto/signed"
 	"motcua/directory"
-	"motcua/directory/folder"
-	"motcua/node/act"
+	"motcua/directory/datadir"
+	"motcua/node/account/session"
 	"motcua/node/dossier"
-	"motcua/node/ledger"
+	"motcua/node/dossier/action"
 	"motcua/node/office"
 	nodeserver "motcua/node/server"
-	"motcua/node/session"
 	"motcua/node/store"
+	"motcua/node/store/ledger"
 )
 
 // archiveFile marks a folder as one of this benchmark, and says which dossiers it is to hold.
@@ -36,7 +36,7 @@ func archiveIn(dir string, size int) (archive, error) {
 		Dossiers int
 		Until    time.Time
 	}{size, time.Now()}
-	file := folder.JSONFile{Path: filepath.Join(dir, archiveFile), Required: true}
+	file := datadir.JSONFile{Path: filepath.Join(dir, archiveFile), Required: true}
 	err := file.Load(&note)
 	switch files, _ := os.ReadDir(dir); {
 	case !errors.Is(err, os.ErrNotExist):
@@ -171,7 +171,7 @@ func newFiller(ctx context.Context, o *office.Office, a archive) (*filler, error
 // life is a dossier that is being made.
 type life struct {
 	number     int
-	submission record.Record
+	submission signed.Record
 	plan       dossier.Plan
 	state      dossier.State
 	events     []dossier.Signed
@@ -189,13 +189,13 @@ func (f *filler) submit(from, to int) (lives []*life, err error) {
 			Answers: []byte(`{"declaration":true}`), Lang: "vi",
 		}
 		plan, errPlan := f.office.Routes.PlanNow(s)
-		body, err := wire.Marshal(s)
+		body, err := cbor.Marshal(s)
 		if err = errors.Join(errPlan, err); err != nil {
 			return nil, err
 		}
 		lives, bodies = append(lives, &life{number: i, plan: plan}), append(bodies, body)
 	}
-	signed, err := record.Sign(f.office.Key(), dossier.SubmissionLabel, bodies...)
+	signed, err := signed.Sign(f.office.Key(), dossier.SubmissionLabel, bodies...)
 	for i, r := range signed {
 		lives[i].submission = r
 	}
@@ -214,7 +214,7 @@ func (f *filler) next(l *life) (dossier.Event, error) {
 	}
 	switch i, left := l.plan.Next(l.state); {
 	case left && l.plan.Procedure.Route[i].Kind == directory.StepCheck:
-		return dossier.Record(act.StepDone, l.state, l.plan, by, "Đã đối chiếu.")
+		return dossier.Record(action.StepDone, l.state, l.plan, by, "Đã đối chiếu.")
 	case left && l.plan.Procedure.Route[i].Kind == directory.StepDecide:
 		approval := dossier.Decision{Outcome: dossier.Approved, Results: []dossier.Attachment{f.result}}
 		return dossier.Decide(l.state, l.plan, by, approval)
@@ -236,13 +236,13 @@ func (f *filler) advance(lives []*life) (going []*life, err error) {
 	events, bodies := make([]dossier.Event, len(lives)), make([][]byte, len(lives))
 	for i, l := range lives {
 		if events[i], err = f.next(l); err == nil {
-			bodies[i], err = wire.Marshal(events[i])
+			bodies[i], err = cbor.Marshal(events[i])
 		}
 		if err != nil {
 			return nil, err
 		}
 	}
-	signed, err := record.Sign(f.office.Key(), dossier.EventLabel, bodies...)
+	signed, err := signed.Sign(f.office.Key(), dossier.EventLabel, bodies...)
 	for i := 0; err == nil && i < len(lives); i++ {
 		l, e := lives[i], dossier.Signed{Record: signed[i], Event: events[i]}
 		l.events = append(l.events, e)
@@ -276,7 +276,7 @@ func (f *filler) store(t *store.Tx, l *life) error {
 	told := []directory.Track{f.office.Ledger.TrackOf(l.state, l.plan)}
 	err := errors.Join(t.PutSubmission(l.submission), c.Write(t), t.Tracks().Sent(told))
 	for _, e := range l.events {
-		err = errors.Join(err, t.SetOnce(ledger.ActToken(act.Of(e.Event.Kind).Name, e.ID().String()[:26]), "done"))
+		err = errors.Join(err, t.SetOnce(ledger.ActToken(action.Of(e.Event.Kind).Name, e.ID().String()[:26]), "done"))
 	}
 	if l.number < f.open && l.number%2 == 0 {
 		assign := func(h *store.Handling) { h.Officer = officerID(l.number / 2 % deskStaff) }

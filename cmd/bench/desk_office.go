@@ -14,12 +14,12 @@ import (
 	"time"
 
 	"motcua/directory"
-	"motcua/node/blob"
 	"motcua/node/dossier"
 	"motcua/node/office"
-	"motcua/node/premises"
 	nodeserver "motcua/node/server"
 	"motcua/node/store"
+	"motcua/node/store/blob"
+	"motcua/node/store/env"
 )
 
 // deskOffice is the node of a commune inside this process, with all its work in the background and its log. Its desks
@@ -74,7 +74,7 @@ const guardianship = "1.004837"
 // file has a citizen hand in a submission, and returns its code.
 func (o *deskOffice) file(ctx context.Context, n int) (string, error) {
 	who := archive{size: 3000}.applicant(n)
-	c := premises.Citizen{SignedInAt: loneCode,
+	c := env.Citizen{SignedInAt: loneCode,
 		ID: directory.AccountID("c" + who.Identity), Kind: directory.Citizen, Login: who.Identity,
 		Name: who.Name, Identity: who.Identity, Phone: who.Phone}
 	draft, err := o.services.Drafts.Start(ctx, c, guardianship, loneCode)

@@ -10,7 +10,7 @@ import (
 
 	_ "github.com/lib/pq" // the driver "postgres"
 
-	"motcua/cmd/scratchpg"
+	"motcua/cmd/bench/scratchpg"
 )
 
 // The peer of an acceptance is the same act in PostgreSQL, unsigned: a dossier of 1.5 KiB with three indexes, and its

@@ -11,17 +11,17 @@ import (
 	"sync"
 	"time"
 
-	"motcua/cmd/export"
+	"motcua/cmd/internal/export"
 	"motcua/crypto/digest"
-	"motcua/crypto/record"
-	"motcua/crypto/seal"
+	"motcua/crypto/encrypt"
+	"motcua/crypto/signed"
 	"motcua/directory"
-	"motcua/node/dataset"
-	"motcua/node/figures"
-	"motcua/node/guardian"
+	"motcua/node/backup"
+	"motcua/node/backup/scrub"
+	"motcua/node/integration/dataset"
 	"motcua/node/office"
+	"motcua/node/oversight/statistics"
 	"motcua/node/store"
-	"motcua/node/upkeep"
 )
 
 // readings measures the work that goes through many dossiers. It runs in this process, at full speed. The quick
@@ -80,7 +80,7 @@ func (r *deskRun) measure(ctx context.Context, name string, work func() error) e
 
 func (r *deskRun) report(_ context.Context, o *office.Office) error {
 	last := directory.DateOf(r.now)
-	year := figures.Query{From: last.AddDays(1 - figures.MaxDays), To: last}
+	year := statistics.Query{From: last.AddDays(1 - statistics.MaxDays), To: last}
 	table, err := o.Figures.Count(officer(0, directory.Signatory), year)
 	if err == nil && len(table.Lines) == 0 {
 		err = errors.New("it counts no dossier")
@@ -90,8 +90,8 @@ func (r *deskRun) report(_ context.Context, o *office.Office) error {
 
 // backUp packs and seals the first segment of a backup, which has the whole store, and sends it nowhere.
 func backUp(ctx context.Context, o *office.Office) error {
-	sealed := seal.NewCipher(seal.NewKey()).Encrypter(io.Discard, 64<<10)
-	err := guardian.PackWhole(ctx, sealed, o.Store)
+	sealed := encrypt.NewCipher(encrypt.NewKey()).Encrypter(io.Discard, 64<<10)
+	err := backup.PackWhole(ctx, sealed, o.Store)
 	return errors.Join(err, sealed.Close())
 }
 
@@ -109,12 +109,12 @@ func auditAll(ctx context.Context, o *office.Office) error {
 
 // readThrough checks all files, values and signatures as the weekly reading does, without its pauses.
 func (r *deskRun) readThrough(ctx context.Context, o *office.Office) error {
-	own := func(digest.Digest) (*record.PublicKey, bool) { return o.Key().Public(), true }
+	own := func(digest.Digest) (*signed.PublicKey, bool) { return o.Key().Public(), true }
 	err, signed := o.Store.Care().CheckFiles(ctx, nil), 0
 	for page, first := (store.Page{}), true; err == nil && (first || page.Next != ""); first = false {
 		page, err = o.Store.Care().Page(page.Next)
 		for _, e := range page.Entries {
-			verified, damaged := upkeep.Check(e, own)
+			verified, damaged := scrub.Check(e, own)
 			if damaged {
 				return fmt.Errorf("%s is damaged", e.Subject())
 			}

@@ -7,7 +7,7 @@ import (
 	"os"
 	"time"
 
-	"motcua/directory/population"
+	"motcua/directory/directorytest/populate"
 )
 
 // Target is a replicated store of three processes under measurement.
@@ -79,19 +79,19 @@ type plan struct {
 	warm, load time.Duration
 	kills      int           // of each leader
 	rest       time.Duration // before memory at rest is read
-	size       population.Size
+	size       populate.Size
 }
 
 func (c Config) plan() plan {
 	if c.Short {
 		return plan{
 			[]int{1, 16}, 1, 100 * time.Millisecond, 400 * time.Millisecond, 1, 500 * time.Millisecond,
-			population.Size{Accounts: 10_000, Tracks: 20_000},
+			populate.Size{Accounts: 10_000, Tracks: 20_000},
 		}
 	}
 	return plan{
 		[]int{1, 16, 256}, 3, 300 * time.Millisecond, 1500 * time.Millisecond, 20, 3 * time.Second,
-		population.Size{Accounts: 1_000_000, Tracks: 2_000_000},
+		populate.Size{Accounts: 1_000_000, Tracks: 2_000_000},
 	}
 }
 

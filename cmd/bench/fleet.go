@@ -10,11 +10,11 @@ import (
 	"path/filepath"
 	"time"
 
-	"motcua/cmd/admin"
-	"motcua/cmd/child"
-	"motcua/crypto/identity"
+	"motcua/cmd/internal/adminsocket"
+	"motcua/cmd/internal/demo/process"
+	"motcua/crypto/machinekey"
 	"motcua/directory"
-	"motcua/directory/khanhhoa"
+	"motcua/directory/catalogue/khanhhoa"
 	"motcua/directory/server"
 	"motcua/replication/storage/keyfile"
 )
@@ -42,8 +42,8 @@ type fleet struct {
 
 // machine is one of the servers.
 type machine struct {
-	child.Process
-	tool *admin.Client
+	process.Process
+	tool *adminsocket.Client
 }
 
 // openFleet founds a province under dir with the program exe and enrols nodes for the connections.
@@ -95,7 +95,7 @@ func (f *fleet) found(exe string) error {
 	for i, addr := range addrs {
 		name := fmt.Sprintf("dir-%d", i+1)
 		dir := filepath.Join(f.dir, name)
-		id, err := identity.Generate()
+		id, err := machinekey.Generate()
 		if err == nil {
 			err = os.MkdirAll(dir, 0o700)
 		}
@@ -110,7 +110,7 @@ func (f *fleet) found(exe string) error {
 			"directory", "serve", "--until-eof", "--data", dir, "--listen", addr, "--genesis", f.genesisPath(),
 			"--office-rate", "1000000",
 		}}
-		if m.tool, err = admin.NewClient(dir); err != nil {
+		if m.tool, err = adminsocket.NewClient(dir); err != nil {
 			return err
 		}
 		f.servers = append(f.servers, m)

@@ -15,13 +15,13 @@ import (
 	"sync"
 	"time"
 
-	"motcua/cmd/admin"
-	"motcua/cmd/bench/census"
 	"motcua/cmd/bench/workday"
+	"motcua/cmd/internal/adminsocket"
+	"motcua/cmd/internal/demo"
+	"motcua/cmd/internal/demo/invariants"
 	"motcua/cmd/internal/host"
-	"motcua/cmd/province"
 	"motcua/directory"
-	"motcua/node/https"
+	"motcua/node/server/https"
 )
 
 const (
@@ -33,8 +33,8 @@ const (
 // hostRun is one server of many offices, from its founding to its census.
 type hostRun struct {
 	ProvinceConfig
-	hosted *province.Hosted
-	tool   *admin.Client
+	hosted *demo.Hosted
+	tool   *adminsocket.Client
 	day    workday.Day
 	all    []Measure
 }
@@ -54,7 +54,7 @@ func Host(ctx context.Context, c ProvinceConfig, emit func(Measure) error) (err 
 	}
 	r, began := &hostRun{ProvinceConfig: c}, time.Now()
 	r.Progress(fmt.Sprintf("founding the directory and enrolling %d offices", c.Offices))
-	r.hosted, err = province.FoundHosted(ctx, province.Options{Dir: c.Dir, Port: c.Port, Exe: c.Exe}, c.Offices)
+	r.hosted, err = demo.FoundHosted(ctx, demo.Options{Dir: c.Dir, Port: c.Port, Exe: c.Exe}, c.Offices)
 	if err != nil {
 		return fmt.Errorf("bench host: %w", err)
 	}
@@ -99,7 +99,7 @@ func (r *hostRun) untilEach(ctx context.Context, what string, good func(host.Off
 }
 
 func (r *hostRun) open(ctx context.Context) (err error) {
-	if r.tool, err = admin.NewClient(r.hosted.Host.Dir); err != nil {
+	if r.tool, err = adminsocket.NewClient(r.hosted.Host.Dir); err != nil {
 		return err
 	}
 	err = r.untilEach(ctx, "all have a certificate", func(o host.Office) bool { return o.Node.HTTPS.Source != "" })
@@ -259,11 +259,11 @@ func (r *hostRun) checkLaws(ctx context.Context) error {
 	for _, o := range r.day.Communes {
 		folders[o.Code] = filepath.Join(r.hosted.Host.Dir, string(o.Code))
 	}
-	c, _, err := census.OfFoldersContext(ctx, filepath.Join(r.Dir, "genesis"), folders, r.day.Said)
+	c, _, err := invariants.OfFoldersContext(ctx, filepath.Join(r.Dir, "genesis"), folders, r.day.Said)
 	if err != nil {
 		return err
 	}
-	checks := census.OfficeChecks()
+	checks := invariants.OfficeChecks()
 	for _, law := range slices.Sorted(maps.Keys(checks)) {
 		if ctx.Err() != nil {
 			return ctx.Err()

@@ -12,15 +12,15 @@ import (
 	"sync/atomic"
 	"time"
 
-	"motcua/cmd/admin"
-	"motcua/node/dataset"
+	"motcua/cmd/internal/adminsocket"
+	"motcua/node/integration/dataset"
 	nodeserver "motcua/node/server"
 )
 
 // eventRun measures events with two receivers at once: one follows the stream, one is a webhook.
 type eventRun struct {
 	*interfaceRun
-	tool      *admin.Client
+	tool      *adminsocket.Client
 	receivers []*sampleReceiver
 }
 
@@ -29,7 +29,7 @@ const eventRate = 500
 
 func (r *interfaceRun) events(ctx context.Context) (err error) {
 	e := eventRun{interfaceRun: r}
-	if e.tool, err = admin.NewClient(r.office.Dir); err != nil {
+	if e.tool, err = adminsocket.NewClient(r.office.Dir); err != nil {
 		return err
 	}
 	var node nodeserver.Status

@@ -14,21 +14,21 @@ import (
 	"path/filepath"
 	"time"
 
-	"motcua/cmd/admin"
-	"motcua/cmd/builtin"
-	"motcua/cmd/child"
+	"motcua/cmd/internal/adminsocket"
+	"motcua/cmd/internal/builtin"
+	"motcua/cmd/internal/demo/process"
 	"motcua/directory"
 	"motcua/directory/server"
-	"motcua/node/api"
-	"motcua/node/apikey"
+	"motcua/node/account/apikey"
 	nodeserver "motcua/node/server"
+	"motcua/node/web/api"
 )
 
 const loneCode = "H32.22693"
 
 // loneOffice is the node of a commune, as a process of its own, with a key for a program. Its directory is gone.
 type loneOffice struct {
-	child.Process
+	process.Process
 	base   string // the address of its interface
 	key    string
 	client *http.Client
@@ -111,7 +111,7 @@ func (f *fleet) enrolOffice(ctx context.Context, office directory.OfficeCode, da
 }
 
 func (o *loneOffice) makeKey(ctx context.Context) error {
-	tool, err := admin.NewClient(o.Dir)
+	tool, err := adminsocket.NewClient(o.Dir)
 	if err != nil {
 		return err
 	}

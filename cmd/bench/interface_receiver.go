@@ -14,8 +14,8 @@ import (
 	"sync"
 	"time"
 
-	"motcua/cmd/receiver"
-	"motcua/node/cloudevent"
+	"motcua/cmd/internal/demo/eventconsumer"
+	"motcua/node/integration/events/cloudevent"
 )
 
 // sampleReceiver is `motcua events receive` as a process of its own.
@@ -63,7 +63,7 @@ func (s *sampleReceiver) restart() error {
 }
 
 func (s *sampleReceiver) register() []byte {
-	text, _ := os.ReadFile(filepath.Join(s.dir, receiver.FileName)) // none yet is an empty one
+	text, _ := os.ReadFile(filepath.Join(s.dir, eventconsumer.FileName)) // none yet is an empty one
 	return text
 }
 

@@ -11,20 +11,20 @@ import (
 	"time"
 
 	"motcua/crypto/digest"
-	"motcua/crypto/identity"
+	"motcua/crypto/machinekey"
 	"motcua/directory"
+	"motcua/directory/catalogue/khanhhoa"
 	"motcua/directory/client"
-	"motcua/directory/khanhhoa"
 	"motcua/directory/replica"
 	"motcua/directory/server"
 	"motcua/replication"
-	"motcua/replication/link"
+	"motcua/replication/transport"
 )
 
 // node is an enrolled office's connection to the directory, shared by its clients as in an office.
 type node struct {
 	office directory.OfficeCode
-	link   *link.Link
+	link   *transport.Link
 	client *client.Client
 	sure   *client.Client // its questions are linearizable
 }
@@ -67,7 +67,7 @@ func (f *fleet) enrol(ctx context.Context, office directory.OfficeCode) (*node, 
 	if err != nil {
 		return nil, err
 	}
-	id, err := identity.Generate()
+	id, err := machinekey.Generate()
 	if err != nil {
 		return nil, err
 	}
@@ -91,7 +91,7 @@ func (f *fleet) enrol(ctx context.Context, office directory.OfficeCode) (*node, 
 }
 
 // apply enrols an identity from a socket of its own.
-func apply(ctx context.Context, id *identity.Private, t directory.Token) (client.Welcome, error) {
+func apply(ctx context.Context, id *machinekey.Private, t directory.Token) (client.Welcome, error) {
 	l, err := openLink(t.Office, id, nobody{})
 	if err != nil {
 		return client.Welcome{}, err
@@ -101,12 +101,12 @@ func apply(ctx context.Context, id *identity.Private, t directory.Token) (client
 	return client.Enrol(ctx, l, t, client.Applicant{Identity: id, Addr: addr, Portal: "http://" + addr})
 }
 
-func openLink(office directory.OfficeCode, id *identity.Private, r replication.Resolver) (*link.Link, error) {
+func openLink(office directory.OfficeCode, id *machinekey.Private, r replication.Resolver) (*transport.Link, error) {
 	conn, err := net.ListenPacket("udp", "127.0.0.1:0")
 	if err != nil {
 		return nil, err
 	}
-	return link.New(link.Config{Name: replication.Name(office), Identity: id, Resolver: r, Conn: conn})
+	return transport.New(transport.Config{Name: replication.Name(office), Identity: id, Resolver: r, Conn: conn})
 }
 
 // at is the node whose clients the client is among.

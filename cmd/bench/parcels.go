@@ -16,17 +16,17 @@ import (
 	"sync/atomic"
 	"time"
 
-	"motcua/cmd/child"
+	"motcua/cmd/internal/demo/process"
 	"motcua/crypto/digest"
-	"motcua/crypto/identity"
-	"motcua/crypto/record"
-	"motcua/node/blob"
+	"motcua/crypto/machinekey"
+	"motcua/crypto/signed"
 	"motcua/node/store"
+	"motcua/node/store/blob"
 	"motcua/replication"
-	"motcua/replication/courier"
-	"motcua/replication/link"
 	"motcua/replication/spool"
 	"motcua/replication/storage/keyfile"
+	"motcua/replication/transfer"
+	"motcua/replication/transport"
 )
 
 // The load of the parcels' measure.
@@ -65,7 +65,7 @@ func parcels(ctx context.Context, cfg Config, dir string, receive []string, emit
 	if err != nil {
 		return err
 	}
-	there := child.Process{
+	there := process.Process{
 		Name: "the receiver", Exe: cfg.Exe, Args: append(slices.Clone(receive), dir),
 		Dir: filepath.Join(dir, string(parcelReceiver)),
 	}
@@ -145,7 +145,7 @@ func newParcelBook(dir string) (addressBook, error) {
 		if err := os.Mkdir(own, 0o700); err != nil {
 			return nil, err
 		}
-		id, err := identity.Generate()
+		id, err := machinekey.Generate()
 		if err != nil {
 			return nil, err
 		}
@@ -186,12 +186,12 @@ func loadParcelBook(dir string) (addressBook, error) {
 type parcelEnd struct {
 	name     replication.Name
 	receiver replication.Peer
-	id       *identity.Private
+	id       *machinekey.Private
 	store    *store.Store
 	blobs    *blob.Store
 	spool    *spool.Spool
-	link     *link.Link
-	courier  *courier.Courier
+	link     *transport.Link
+	courier  *transfer.Courier
 	paper    []byte
 	sent     atomic.Uint64
 	settled  sync.Map // of parcels under way: id → chan struct{}
@@ -222,10 +222,10 @@ func openParcelEnd(dir string, name replication.Name, book addressBook) (*parcel
 	if err != nil {
 		return nil, err
 	}
-	if e.link, err = link.New(link.Config{Name: name, Identity: e.id, Resolver: book, Conn: conn}); err != nil {
+	if e.link, err = transport.New(transport.Config{Name: name, Identity: e.id, Resolver: book, Conn: conn}); err != nil {
 		return nil, err
 	}
-	e.courier = courier.New(courier.Config{
+	e.courier = transfer.New(transfer.Config{
 		Self: name, Identity: e.id, Link: e.link, Spool: e.spool, Outbox: parcelOutbox{e.store.Outbox(), e},
 		Inbox: parcelInbox{e}, Resolver: book,
 	})
@@ -247,7 +247,7 @@ type parcelOutbox struct {
 }
 
 // Settle implements replication.Outbox.
-func (o parcelOutbox) Settle(ctx context.Context, p replication.Parcel, r record.Record, v replication.Receipt) error {
+func (o parcelOutbox) Settle(ctx context.Context, p replication.Parcel, r signed.Record, v replication.Receipt) error {
 	err := o.Outbox.Settle(ctx, p, r, v)
 	if done, ok := o.e.settled.Load(p.ID()); ok && err == nil {
 		close(done.(chan struct{}))
@@ -259,7 +259,7 @@ func (o parcelOutbox) Settle(ctx context.Context, p replication.Parcel, r record
 type parcelInbox struct{ e *parcelEnd }
 
 // Taken implements replication.Inbox.
-func (in parcelInbox) Taken(_ context.Context, id digest.Digest) (r record.Record, ok bool, err error) {
+func (in parcelInbox) Taken(_ context.Context, id digest.Digest) (r signed.Record, ok bool, err error) {
 	err = in.e.store.View(func(t *store.Tx) error { r, ok, err = t.Parcels().Receipt(id); return err })
 	return r, ok, err
 }
@@ -267,7 +267,7 @@ func (in parcelInbox) Taken(_ context.Context, id digest.Digest) (r record.Recor
 // Take implements replication.Inbox.
 func (in parcelInbox) Take(
 	ctx context.Context, p replication.Parcel, c replication.Content,
-) (r record.Record, err error) {
+) (r signed.Record, err error) {
 	var head replication.LogHead
 	if err := in.e.store.View(func(t *store.Tx) (err error) { head, err = t.LogHead(); return err }); err != nil {
 		return r, err
@@ -284,7 +284,7 @@ func (in parcelInbox) Take(
 		}
 	}
 	st := store.Statement{Key: in.e.id.Sign, Label: replication.ReceiptLabel, Body: b}
-	err = in.e.store.UpdateSigned(ctx, st, func(t *store.Tx, signed record.Record) error {
+	err = in.e.store.UpdateSigned(ctx, st, func(t *store.Tx, signed signed.Record) error {
 		r = signed
 		return errors.Join(t.Set("content/"+p.ID().String(), c.Body), t.Parcels().PutReceipt(signed, v))
 	})
@@ -292,8 +292,8 @@ func (in parcelInbox) Take(
 }
 
 // Refuse implements replication.Inbox: nothing is refused here.
-func (in parcelInbox) Refuse(context.Context, replication.Parcel, replication.Refusal, string) (record.Record, error) {
-	return record.Record{}, errors.New("a parcel of the measure could not be read")
+func (in parcelInbox) Refuse(context.Context, replication.Parcel, replication.Refusal, string) (signed.Record, error) {
+	return signed.Record{}, errors.New("a parcel of the measure could not be read")
 }
 
 // load keeps parcels in flight for d, and tells what it saw of them.

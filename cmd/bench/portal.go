@@ -8,10 +8,10 @@ import (
 	"strings"
 	"time"
 
-	"motcua/cmd/builtin"
-	"motcua/cmd/rest"
+	"motcua/cmd/internal/builtin"
+	"motcua/cmd/internal/system/rest"
 	"motcua/directory"
-	"motcua/node/api"
+	"motcua/node/web/api"
 )
 
 // portalVisitors is how many requests are in progress at full load.

@@ -8,7 +8,7 @@ import (
 	"net/http"
 	"strconv"
 
-	"motcua/node/https"
+	"motcua/node/server/https"
 )
 
 // site is a web server as its visitors see it.

@@ -11,7 +11,7 @@ import (
 	"time"
 
 	"motcua/cmd/bench/workday"
-	"motcua/crypto/disk"
+	"motcua/replication/storage/disk"
 )
 
 // FewestOffices are the centre, a district and three communes: one to cut, one to kill, one to measure.

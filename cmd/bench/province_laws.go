@@ -12,13 +12,13 @@ import (
 	"slices"
 	"time"
 
-	"motcua/cmd/bench/census"
 	"motcua/cmd/bench/workday"
+	"motcua/cmd/internal/demo/invariants"
 	"motcua/directory"
-	"motcua/directory/cluster"
 	"motcua/directory/edition"
 	"motcua/directory/replica"
 	"motcua/directory/server"
+	"motcua/directory/server/cluster"
 	"motcua/node/dossier"
 )
 
@@ -43,11 +43,11 @@ func (r *provinceRun) checkLaws(ctx context.Context) error {
 	addOwnTracks(c)
 	for _, name := range r.servers {
 		c.Editions[name] = editions[name]
-		if c.Tables[name], err = census.ReadTables(r.demo.Folder(name)); err != nil {
+		if c.Tables[name], err = invariants.ReadTables(r.demo.Folder(name)); err != nil {
 			return err
 		}
 	}
-	for law, check := range census.Checks() {
+	for law, check := range invariants.Checks() {
 		if ctx.Err() != nil {
 			return ctx.Err()
 		}
@@ -80,7 +80,7 @@ func (r *provinceRun) askTracks(ctx context.Context) (map[string]map[string]stri
 }
 
 // addOwnTracks adds what each dossier's own office says of it.
-func addOwnTracks(c *census.Census) {
+func addOwnTracks(c *invariants.Census) {
 	for code, h := range c.Offices {
 		for _, row := range h.Rows {
 			if answers := c.Tracks[row.Code]; answers != nil && row.Root == string(code) {
@@ -161,10 +161,10 @@ func (r *provinceRun) readFiles(ctx context.Context) error {
 }
 
 // takeCensus opens the stores of the stopped nodes. It also returns one of their replicas.
-func (r *provinceRun) takeCensus(ctx context.Context) (*census.Census, *replica.Replica, error) {
+func (r *provinceRun) takeCensus(ctx context.Context) (*invariants.Census, *replica.Replica, error) {
 	folders := map[directory.OfficeCode]string{}
 	for _, name := range r.offices {
 		folders[directory.OfficeCode(name)] = r.demo.Folder(name)
 	}
-	return census.OfFoldersContext(ctx, filepath.Join(r.Dir, "genesis"), folders, r.day.Said)
+	return invariants.OfFoldersContext(ctx, filepath.Join(r.Dir, "genesis"), folders, r.day.Said)
 }

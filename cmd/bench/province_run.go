@@ -13,13 +13,13 @@ import (
 	"strings"
 	"time"
 
-	"motcua/cmd/admin"
 	"motcua/cmd/bench/workday"
-	"motcua/cmd/province"
+	"motcua/cmd/internal/adminsocket"
+	"motcua/cmd/internal/demo"
 	"motcua/directory"
-	"motcua/directory/khanhhoa"
-	"motcua/node/https"
+	"motcua/directory/catalogue/khanhhoa"
 	nodeserver "motcua/node/server"
+	"motcua/node/server/https"
 )
 
 const (
@@ -41,10 +41,10 @@ type provinceRun struct {
 	ProvinceConfig
 	watch time.Duration // for how long the province at rest is measured
 
-	demo             *province.Bare
+	demo             *demo.Bare
 	day              workday.Day
 	offices, servers []string
-	tools            map[string]*admin.Client
+	tools            map[string]*adminsocket.Client
 	cut              []*workday.Office
 	down             *workday.Office
 	isDown           bool
@@ -64,7 +64,7 @@ func (r *provinceRun) open(ctx context.Context) (err error) {
 	if r.Dir, err = os.MkdirTemp(r.Dir, "motcua-"); err != nil {
 		return err
 	}
-	r.demo, err = province.FoundBare(ctx, province.Options{Dir: r.Dir, Port: r.Port, Exe: r.Exe}, r.Offices)
+	r.demo, err = demo.FoundBare(ctx, demo.Options{Dir: r.Dir, Port: r.Port, Exe: r.Exe}, r.Offices)
 	if err != nil {
 		return err
 	}
@@ -75,9 +75,9 @@ func (r *provinceRun) open(ctx context.Context) (err error) {
 	}
 	r.got.ready = time.Since(r.began).Seconds() - r.got.founded
 	r.cast()
-	r.tools = map[string]*admin.Client{}
+	r.tools = map[string]*adminsocket.Client{}
 	for _, name := range slices.Concat(r.offices, r.servers) {
-		if r.tools[name], err = admin.NewClient(r.demo.Folder(name)); err != nil {
+		if r.tools[name], err = adminsocket.NewClient(r.demo.Folder(name)); err != nil {
 			return err
 		}
 	}

@@ -13,12 +13,12 @@ import (
 	"sync"
 	"testing"
 
-	"motcua/cmd/receiver"
+	"motcua/cmd/internal/demo/eventconsumer"
 	"motcua/directory"
-	"motcua/node/api"
-	"motcua/node/apikey"
-	"motcua/node/cloudevent"
-	ot "motcua/node/office/officetest"
+	"motcua/node/account/apikey"
+	"motcua/node/integration/events/cloudevent"
+	ot "motcua/node/testkit/officetest"
+	"motcua/node/web/api"
 )
 
 // faultyProxy passes requests on to a node, and changes the first one for the stream.
@@ -35,10 +35,10 @@ func faultyProxy(t *testing.T, n *ot.Node, change func(*http.Request)) string {
 }
 
 // streamUntil receives up to a number, and returns the register and all that went wrong.
-func streamUntil(t *testing.T, r *receiver.Receiver, dir string, last uint64) (file []byte, failures error) {
+func streamUntil(t *testing.T, r *eventconsumer.Receiver, dir string, last uint64) (file []byte, failures error) {
 	ctx, stop := context.WithCancel(t.Context())
 	defer stop()
-	r.Office, r.Register = ot.Commune, ot.MustOf(receiver.OpenRegister(dir))
+	r.Office, r.Register = ot.Commune, ot.MustOf(eventconsumer.OpenRegister(dir))
 	defer r.Register.Close()
 	r.Failed = func(err error) { failures = errors.Join(failures, err) }
 	r.Applied = func(e cloudevent.Event) {
@@ -47,7 +47,7 @@ func streamUntil(t *testing.T, r *receiver.Receiver, dir string, last uint64) (f
 		}
 	}
 	r.Failed(r.Stream(ctx))
-	return ot.MustOf(os.ReadFile(filepath.Join(dir, receiver.FileName))), failures
+	return ot.MustOf(os.ReadFile(filepath.Join(dir, eventconsumer.FileName))), failures
 }
 
 func TestEachEventIsAppliedOnceWhateverTheLineDoes(t *testing.T) {
@@ -57,29 +57,29 @@ func TestEachEventIsAppliedOnceWhateverTheLineDoes(t *testing.T) {
 	_, key := n.ReadingKey(apikey.PersonalAll)
 	_, other := n.ReadingKey(apikey.PersonalNone)
 	honest := faultyProxy(t, n, func(*http.Request) {})
-	want, err := streamUntil(t, &receiver.Receiver{Node: honest, Key: key, Province: province}, dir, 9)
+	want, err := streamUntil(t, &eventconsumer.Receiver{Node: honest, Key: key, Province: province}, dir, 9)
 	if err != nil || bytes.Count(want, []byte("\n")) != 9 {
 		t.Fatalf("%v\n%s", err, want)
 	}
 	for noticed, change := range map[error]func(*http.Request){
 		nil:                  func(r *http.Request) { r.URL.RawQuery = "after=0" },
-		receiver.ErrGap:      func(r *http.Request) { r.URL.RawQuery = "after=8" },
+		eventconsumer.ErrGap: func(r *http.Request) { r.URL.RawQuery = "after=8" },
 		cloudevent.ErrForged: func(r *http.Request) { r.Header.Set("Authorization", "Bearer "+other) },
 	} {
-		ot.Must(t, os.Truncate(filepath.Join(dir, receiver.FileName), int64(len(want)/2))) // as a power cut leaves it
-		got, err := streamUntil(t, &receiver.Receiver{Node: faultyProxy(t, n, change), Key: key, Province: province}, dir, 9)
+		ot.Must(t, os.Truncate(filepath.Join(dir, eventconsumer.FileName), int64(len(want)/2))) // as a power cut leaves it
+		got, err := streamUntil(t, &eventconsumer.Receiver{Node: faultyProxy(t, n, change), Key: key, Province: province}, dir, 9)
 		if !errors.Is(err, noticed) || !bytes.Equal(got, want) {
 			t.Errorf("%v, want %v\n%s", err, noticed, got)
 		}
 	}
 
-	stranger := &receiver.Receiver{Node: honest, Key: key, Province: directory.Fingerprint{}}
+	stranger := &eventconsumer.Receiver{Node: honest, Key: key, Province: directory.Fingerprint{}}
 	got, err := streamUntil(t, stranger, t.TempDir(), 9)
 	if !errors.Is(err, cloudevent.ErrProvince) || len(got) > 0 {
 		t.Errorf("for another province: %v, want %v\n%s", err, cloudevent.ErrProvince, got)
 	}
 
-	got, err = streamUntil(t, &receiver.Receiver{Node: honest, Key: "wrong", Province: province}, t.TempDir(), 9)
+	got, err = streamUntil(t, &eventconsumer.Receiver{Node: honest, Key: "wrong", Province: province}, t.TempDir(), 9)
 	if !strings.Contains(fmt.Sprint(err), "the node refuses") || len(got) > 0 {
 		t.Errorf("with a wrong key: %v, want a refusal\n%s", err, got)
 	}

@@ -10,8 +10,8 @@ import (
 	"testing"
 	"time"
 
-	"motcua/cmd/admin"
-	"motcua/directory/khanhhoa"
+	"motcua/cmd/internal/adminsocket"
+	"motcua/directory/catalogue/khanhhoa"
 	"motcua/directory/server"
 	"motcua/replication/storage/keyfile"
 )
@@ -83,7 +83,7 @@ func inProcess(b *testing.B) *fleet {
 		}
 		done := make(chan struct{})
 		go func() { defer close(done); s.Run(ctx) }()
-		go admin.Serve(ctx, m.Dir, s.Admin())
+		go adminsocket.Serve(ctx, m.Dir, s.Admin())
 		b.Cleanup(func() { cancel(); <-done })
 	}
 	for _, m := range f.servers {

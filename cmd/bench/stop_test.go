@@ -7,7 +7,7 @@ import (
 	"testing"
 	"testing/fstest"
 
-	"motcua/directory/population"
+	"motcua/directory/directorytest/populate"
 )
 
 func TestNoStepBeginsAfterAStop(t *testing.T) {
@@ -35,7 +35,7 @@ func TestLongWorkHeedsAStop(t *testing.T) {
 	f.servers[0].Dir = t.TempDir()
 
 	for work, err := range map[string]error{
-		"filling a directory": f.plant(ctx, population.Size{Accounts: 1}),
+		"filling a directory": f.plant(ctx, populate.Size{Accounts: 1}),
 		"copying a folder":    os.CopyFS(t.TempDir(), stoppableFS{ctx, fstest.MapFS{"table": {}}}),
 		"emitting a figure":   untilStopped(ctx, func(Measure) error { return nil })(Measure{}),
 	} {

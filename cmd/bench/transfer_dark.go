@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"motcua/replication"
-	"motcua/replication/line"
+	"motcua/replication/transport/datagram"
 )
 
 // The line that goes dark in the middle of a transfer.
@@ -50,7 +50,7 @@ func (d darkLine) measure(ctx context.Context) ([]Measure, error) {
 		return nil, err
 	}
 	defer p.close()
-	var before line.State
+	var before datagram.State
 	back := make(chan time.Duration, 1)
 	go func() {
 		pause(ctx, time.Until(w.began.Add(d.after)))

@@ -12,9 +12,9 @@ import (
 	"time"
 
 	"motcua/crypto/digest"
-	"motcua/crypto/identity"
+	"motcua/crypto/machinekey"
 	"motcua/replication"
-	"motcua/replication/link"
+	"motcua/replication/transport"
 )
 
 // pairProtocol is what the pairs speak: bytes one way, one byte back when all have come.
@@ -22,7 +22,7 @@ const pairProtocol = "bench/1"
 
 // pair is two links of this process with a line between them.
 type pair struct {
-	from, to *link.Link
+	from, to *transport.Link
 	book     addressBook
 	read     atomic.Int64
 	last     atomic.Int64 // Unix nanoseconds, when the last bytes were read
@@ -42,7 +42,7 @@ func (b addressBook) Resolve(n replication.Name) (replication.Peer, error) {
 
 func (b addressBook) Identify(id digest.Digest) (replication.Peer, error) {
 	for _, p := range b {
-		if point, err := p.Keys.TLS.Bytes(); err == nil && identity.TLSID(point) == id {
+		if point, err := p.Keys.TLS.Bytes(); err == nil && machinekey.TLSID(point) == id {
 			return p, nil
 		}
 	}
@@ -57,9 +57,9 @@ func newPair(ctx context.Context, w *Wire) (p *pair, err error) {
 			p.close()
 		}
 	}()
-	var ids [2]*identity.Private
+	var ids [2]*machinekey.Private
 	for i, name := range []replication.Name{"from", "to"} {
-		if ids[i], err = identity.Generate(); err != nil {
+		if ids[i], err = machinekey.Generate(); err != nil {
 			return p, err
 		}
 		keys, err := ids[i].Public().Keys()
@@ -79,21 +79,21 @@ func newPair(ctx context.Context, w *Wire) (p *pair, err error) {
 	if p.from, err = p.open(0, ids[0]); err != nil {
 		return p, err
 	}
-	p.to.Handle(pairProtocol, link.Known, p.take)
+	p.to.Handle(pairProtocol, transport.Known, p.take)
 	return p, p.connect(ctx)
 }
 
-func (p *pair) open(i int, id *identity.Private) (*link.Link, error) {
+func (p *pair) open(i int, id *machinekey.Private) (*transport.Link, error) {
 	conn, err := net.ListenUDP("udp4", net.UDPAddrFromAddrPort(netip.MustParseAddrPort("127.0.0.1:0")))
 	if err != nil {
 		return nil, err
 	}
-	return link.New(link.Config{Name: p.book[i].Name, Identity: id, Resolver: p.book, Conn: conn})
+	return transport.New(transport.Config{Name: p.book[i].Name, Identity: id, Resolver: p.book, Conn: conn})
 }
 
 // connect opens the connection, which takes some tries on a bad line.
 func (p *pair) connect(ctx context.Context) error {
-	var s *link.Stream
+	var s *transport.Stream
 	var err error
 	for range 10 {
 		if s, err = p.from.Dial(ctx, "to", pairProtocol); err == nil {
@@ -111,7 +111,7 @@ func (p *pair) connect(ctx context.Context) error {
 }
 
 func (p *pair) close() {
-	for _, l := range []*link.Link{p.from, p.to} {
+	for _, l := range []*transport.Link{p.from, p.to} {
 		if l != nil {
 			l.Close()
 		}
@@ -119,7 +119,7 @@ func (p *pair) close() {
 }
 
 // take reads a stream to its end.
-func (p *pair) take(_ context.Context, _ link.Caller, s *link.Stream) {
+func (p *pair) take(_ context.Context, _ transport.Caller, s *transport.Stream) {
 	buf := make([]byte, 32<<10)
 	for {
 		n, err := s.Read(buf)
@@ -138,7 +138,7 @@ func (p *pair) take(_ context.Context, _ link.Caller, s *link.Stream) {
 }
 
 // opener is a way to open a stream.
-type opener func(context.Context, replication.Name, string) (*link.Stream, error)
+type opener func(context.Context, replication.Name, string) (*transport.Stream, error)
 
 // send writes size bytes to a stream, to be read at the other end. It returns when the other end has them, or has had
 // its time.

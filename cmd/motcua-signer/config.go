@@ -11,11 +11,11 @@ import (
 	"slices"
 	"strings"
 
-	"motcua/crypto/disk"
-	"motcua/directory/folder"
-	"motcua/node/pades"
-	"motcua/node/signer"
-	"motcua/node/signer/token"
+	"motcua/directory/datadir"
+	"motcua/node/document/pades"
+	"motcua/node/signing/signer"
+	"motcua/node/signing/signer/pkcs11"
+	"motcua/replication/storage/disk"
 )
 
 // config is the file that names the keys. Its paths are relative to its folder.
@@ -42,7 +42,7 @@ type keyConfig struct {
 
 func load(path string) (*signer.Program, error) {
 	var c config
-	file := folder.JSONFile{
+	file := datadir.JSONFile{
 		Path: path, Remedy: "correct the file, or name another with --config", Required: true, Strict: true,
 	}
 	if err := file.Load(&c); err != nil {
@@ -116,7 +116,7 @@ func (k keyConfig) public(dir configDir) (key signer.Key, err error) {
 func (k keyConfig) device(dir configDir) (signer.Device, error) {
 	switch {
 	case k.Module != "" && k.Token != "" && k.Service == "":
-		return token.Key{Module: k.Module, Token: k.Token, Label: k.Label}, nil
+		return pkcs11.Key{Module: k.Module, Token: k.Token, Label: k.Label}, nil
 	case k.Module != "" || k.Service == "" || k.Credential == "":
 		return nil, errors.New(`give either "module" and "token", or "service" and "credential"`)
 	case !confidential(k.Service):

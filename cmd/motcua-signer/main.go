@@ -1,5 +1,5 @@
 // Command motcua-signer is the signing service of one node: it signs with keys on tokens or at a remote signing
-// service. See deploy/manual/office/signing.md, and package [motcua/node/signer].
+// service. See deploy/manual/office/signing.md, and package [motcua/node/signing/signer].
 package main
 
 import (
@@ -14,10 +14,10 @@ import (
 	"syscall"
 	"time"
 
-	"motcua/cmd/internal/buildversion"
 	"motcua/cmd/internal/cli"
-	"motcua/cmd/service"
-	"motcua/node/signer"
+	"motcua/cmd/internal/system"
+	"motcua/cmd/internal/version"
+	"motcua/node/signing/signer"
 )
 
 // exitConfig tells systemd that a restart is of no use.
@@ -59,11 +59,11 @@ func run(ctx context.Context, args []string, stdout, stderr io.Writer) (code int
 	if err != nil {
 		return fail(1, err)
 	}
-	p.Log.Info("started", "version", buildversion.Running().Version()) // cmd/pack reads the number that this links in
+	p.Log.Info("started", "version", version.Running().Version()) // cmd/tools/pack reads the number that this links in
 	fmt.Fprintf(stdout, "ready at %s\n", *socket)
-	watchdog := service.Watch(ctx, p.Log)
+	watchdog := system.Watch(ctx, p.Log)
 	defer watchdog.Close()
-	watchdog.Ready(ctx, service.Answers(l))
+	watchdog.Ready(ctx, system.Answers(l))
 	if err := p.Serve(ctx, l); err != nil {
 		return fail(1, err)
 	}

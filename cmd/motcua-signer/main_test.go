@@ -16,9 +16,9 @@ import (
 
 	"github.com/digitorus/timestamp"
 
-	"motcua/crypto/testdata/testenv"
-	"motcua/node/signer"
-	"motcua/node/signer/trial"
+	"motcua/crypto/testenv"
+	"motcua/node/signing/signer"
+	"motcua/node/testkit/mock/trustmock"
 	"motcua/replication/testrun"
 )
 
@@ -27,18 +27,18 @@ type machine struct {
 	*testing.T
 	config
 	dir  string
-	ca   *trial.Authority
-	keys map[string]*trial.Key
+	ca   *trustmock.Authority
+	keys map[string]*trustmock.Key
 }
 
 func newMachine(t *testing.T) *machine {
-	m := &machine{T: t, dir: testrun.SocketDir(t), ca: trial.NewAuthority(trial.ECDSA(), time.Now)}
-	m.keys = map[string]*trial.Key{"office": m.ca.Issue("UBND", trial.RSA()), "an": m.ca.Issue("An", trial.ECDSA())}
+	m := &machine{T: t, dir: testrun.SocketDir(t), ca: trustmock.NewAuthority(trustmock.ECDSA(), time.Now)}
+	m.keys = map[string]*trustmock.Key{"office": m.ca.Issue("UBND", trustmock.RSA()), "an": m.ca.Issue("An", trustmock.ECDSA())}
 	for _, holder := range []string{"office", "an"} {
 		m.Keys = append(m.Keys, keyConfig{Holder: holder, Certificate: holder + ".cer"})
 		m.write(holder+".cer", m.keys[holder].Chain[0].Raw)
 	}
-	m.Keys[0].PINFile = m.write("pin", []byte(trial.PIN+"\r\n"))
+	m.Keys[0].PINFile = m.write("pin", []byte(trustmock.PIN+"\r\n"))
 	return m
 }
 
@@ -84,19 +84,19 @@ func (m *machine) asks(c *signer.Client, holder, actor, pin string, want error) 
 // signsForHoldersAlone is what every device must do.
 func (m *machine) signsForHoldersAlone(c *signer.Client) {
 	m.asks(c, "office", "", "", nil)
-	m.asks(c, "an", "an", trial.PIN, nil)
+	m.asks(c, "an", "an", trustmock.PIN, nil)
 	m.asks(c, "an", "an", "654321", signer.ErrPIN) // the login before has ended
 	m.asks(c, "an", "an", "", signer.ErrPIN)
-	m.asks(c, "an", "binh", trial.PIN, signer.ErrNotHolder)
-	m.asks(c, "an", "", trial.PIN, signer.ErrNotHolder)
-	m.asks(c, "binh", "binh", trial.PIN, signer.ErrNoKey)
+	m.asks(c, "an", "binh", trustmock.PIN, signer.ErrNotHolder)
+	m.asks(c, "an", "", trustmock.PIN, signer.ErrNotHolder)
+	m.asks(c, "binh", "binh", trustmock.PIN, signer.ErrNoKey)
 	if code, said := m.check(); code != 0 {
 		m.Error(said)
 	}
 }
 
 func (m *machine) useService() *httptest.Server {
-	s := httptest.NewServer(&trial.Service{Authority: m.ca, Bearer: "b", Keys: m.keys})
+	s := httptest.NewServer(&trustmock.Service{Authority: m.ca, Bearer: "b", Keys: m.keys})
 	m.Cleanup(s.Close)
 	m.TimeStamps = s.URL + "/stamp"
 	for i := range m.Keys {
@@ -119,7 +119,7 @@ func TestASigningService(t *testing.T) {
 	for range 4 {
 		m.asks(c, "an", "an", "0", signer.ErrPIN)
 	}
-	m.asks(c, "an", "an", trial.PIN, signer.ErrLocked)
+	m.asks(c, "an", "an", trustmock.PIN, signer.ErrLocked)
 	service.Close()
 	m.asks(c, "office", "", "", signer.ErrUnavailable)
 }
@@ -128,7 +128,7 @@ func TestAWrongSetUpLocksNothing(t *testing.T) {
 	m := newMachine(t)
 	m.useService()
 	m.write("pin", []byte("0000"))
-	m.Keys[1].Certificate = m.write("other.cer", m.ca.Issue("An", trial.ECDSA()).Chain[0].Raw)
+	m.Keys[1].Certificate = m.write("other.cer", m.ca.Issue("An", trustmock.ECDSA()).Chain[0].Raw)
 	c := m.start()
 	for range 9 {
 		m.asks(c, "office", "", "", signer.ErrOfficePIN)
@@ -136,7 +136,7 @@ func TestAWrongSetUpLocksNothing(t *testing.T) {
 	if err := m.keys["office"].Present(t.Context()); err != nil {
 		t.Error(err)
 	}
-	m.asks(c, "an", "an", trial.PIN, signer.ErrCertificate)
+	m.asks(c, "an", "an", trustmock.PIN, signer.ErrCertificate)
 }
 
 func TestAWrongConfigurationSaysWhy(t *testing.T) {

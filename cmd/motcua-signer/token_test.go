@@ -9,9 +9,9 @@ import (
 	"strings"
 	"testing"
 
-	"motcua/crypto/testdata/testenv"
-	"motcua/node/signer"
-	"motcua/node/signer/trial"
+	"motcua/crypto/testenv"
+	"motcua/node/signing/signer"
+	"motcua/node/testkit/mock/trustmock"
 )
 
 const softHSM = "/usr/lib/softhsm/libsofthsm2.so"
@@ -37,8 +37,8 @@ func TestTokens(t *testing.T) {
 	for holder, k := range m.keys { // they are plugged in while the program runs
 		der, _ := x509.MarshalPKCS8PrivateKey(k.Private)
 		file := m.write("key.pem", pem.EncodeToMemory(&pem.Block{Type: "PRIVATE KEY", Bytes: der}))
-		m.softHSM("--init-token", "--free", "--label", holder, "--pin", trial.PIN, "--so-pin", "00000000")
-		m.softHSM("--import", file, "--token", holder, "--label", "key", "--id", "01", "--pin", trial.PIN)
+		m.softHSM("--init-token", "--free", "--label", holder, "--pin", trustmock.PIN, "--so-pin", "00000000")
+		m.softHSM("--import", file, "--token", holder, "--label", "key", "--id", "01", "--pin", trustmock.PIN)
 	}
 	m.signsForHoldersAlone(c)
 }

@@ -11,7 +11,7 @@ import (
 	"github.com/pquerna/otp/totp"
 
 	"motcua/directory"
-	"motcua/node/testdata/chromium"
+	"motcua/node/testkit/chromium"
 )
 
 var (

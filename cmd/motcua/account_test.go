@@ -7,10 +7,10 @@ import (
 	"time"
 
 	"motcua/cmd/internal/cli"
-	"motcua/cmd/internal/provincecmd"
+	"motcua/cmd/internal/commands/provincecmd"
 	"motcua/directory"
 	"motcua/directory/server"
-	"motcua/node/session"
+	"motcua/node/account/session"
 )
 
 // line runs a command on the accounts of a running directory server.

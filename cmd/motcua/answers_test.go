@@ -9,7 +9,7 @@ import (
 	"testing"
 
 	"motcua/directory/catalogue"
-	"motcua/directory/tariff"
+	"motcua/directory/catalogue/tariff"
 )
 
 func TestEveryCommandAsksAndRemembers(t *testing.T) {

@@ -9,7 +9,7 @@ import (
 	"testing/fstest"
 	"time"
 
-	"motcua/cmd/internal/approval"
+	"motcua/cmd/internal/doctor/approval"
 	"motcua/directory"
 	"motcua/node/server"
 )

@@ -6,7 +6,7 @@ import (
 
 	"motcua/cmd/bench"
 	"motcua/cmd/internal/cli"
-	"motcua/directory/khanhhoa"
+	"motcua/directory/catalogue/khanhhoa"
 )
 
 func benchHostCommand() *cli.Command {

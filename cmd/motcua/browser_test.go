@@ -8,7 +8,7 @@ import (
 	"strings"
 	"testing"
 
-	"motcua/node/testdata/chromium"
+	"motcua/node/testkit/chromium"
 )
 
 // A browser drives a real Chromium the way a person does: by what the page says, never by ids or classes.

@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"motcua/node/testdata/chromium"
+	"motcua/node/testkit/chromium"
 )
 
 // TestAnEditorBuildsAFormInABrowser: it is built without JSON, tried, reviewed in words, published and then asked.

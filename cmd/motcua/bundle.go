@@ -15,9 +15,9 @@ import (
 	"strings"
 	"time"
 
-	"motcua/cmd/admin"
+	"motcua/cmd/internal/adminsocket"
 	"motcua/cmd/internal/cli"
-	"motcua/cmd/internal/provincecmd"
+	"motcua/cmd/internal/commands/provincecmd"
 	"motcua/directory"
 	"motcua/node/server"
 	"motcua/replication"
@@ -53,7 +53,7 @@ func addBundleFlags(c *cli.Command) nodeFlags {
 func nodeServer(c *cli.Command) provincecmd.Server { return addNodeFlags(c).client }
 
 // client reaches the node that the flags name.
-func (f nodeFlags) client(ctx context.Context) (*admin.Client, error) {
+func (f nodeFlags) client(ctx context.Context) (*adminsocket.Client, error) {
 	dir := *f.dir
 	switch {
 	case dir == "" && *f.office == "":
@@ -61,7 +61,7 @@ func (f nodeFlags) client(ctx context.Context) (*admin.Client, error) {
 	case dir == "":
 		return demoNode(ctx, *f.office)
 	}
-	return admin.NewClient(dir)
+	return adminsocket.NewClient(dir)
 }
 
 func bundleWriteCommand() *cli.Command {
@@ -114,7 +114,7 @@ func (f nodeFlags) offices(ctx context.Context, to string) ([]string, error) {
 
 // writeBundle asks the node for a bundle and keeps it, whole or not at all.
 func writeBundle(
-	ctx context.Context, std cli.Stdio, tool *admin.Client, what url.Values, dir string,
+	ctx context.Context, std cli.Stdio, tool *adminsocket.Client, what url.Values, dir string,
 ) (path string, rep bundle.Report, err error) {
 	var s struct { // of a node or a directory server
 		Office, Name string
@@ -191,7 +191,7 @@ func bundlesIn(args []string) ([]string, error) {
 
 // readBundles takes in the files one after the other; a bad one does not keep the next from being read. A stick that
 // goes to and fro has bundles for others beside ours, and our own: they are a fault only where there is nothing else.
-func readBundles(ctx context.Context, std cli.Stdio, tool *admin.Client, files []string, asJSON bool) error {
+func readBundles(ctx context.Context, std cli.Stdio, tool *adminsocket.Client, files []string, asJSON bool) error {
 	var errs, foreign []error
 	for _, path := range files {
 		rep, err := readBundle(ctx, std, tool, path)
@@ -235,7 +235,7 @@ func readBundles(ctx context.Context, std cli.Stdio, tool *admin.Client, files [
 }
 
 func readBundle(
-	ctx context.Context, std cli.Stdio, tool *admin.Client, path string,
+	ctx context.Context, std cli.Stdio, tool *adminsocket.Client, path string,
 ) (rep server.BundleReport, err error) {
 	f, err := os.Open(path)
 	if err != nil {

@@ -10,7 +10,7 @@ import (
 	"strings"
 	"testing"
 
-	"motcua/cmd/admin"
+	"motcua/cmd/internal/adminsocket"
 	"motcua/node/server"
 )
 
@@ -23,12 +23,12 @@ func reader(t *testing.T) (dir string) {
 	mux.HandleFunc("POST /bundle", func(w http.ResponseWriter, r *http.Request) { io.Copy(w, r.Body) })
 	ctx, stop := context.WithCancel(t.Context())
 	done := make(chan error, 1)
-	go func() { done <- admin.Serve(ctx, dir, mux) }()
+	go func() { done <- adminsocket.Serve(ctx, dir, mux) }()
 	t.Cleanup(func() {
 		stop()
 		<-done
 	})
-	tool, err := admin.NewClient(dir)
+	tool, err := adminsocket.NewClient(dir)
 	for err == nil && tool.Get(t.Context(), "/status", nil) != nil {
 	}
 	if err != nil {

@@ -8,11 +8,11 @@ import (
 	"testing"
 	"time"
 
-	"motcua/cmd/internal/provincecmd"
+	"motcua/cmd/internal/commands/provincecmd"
 	"motcua/directory"
-	"motcua/directory/khanhhoa"
+	"motcua/directory/catalogue/khanhhoa"
 	"motcua/directory/state"
-	"motcua/node/centre"
+	"motcua/node/office/console"
 )
 
 // TestACalendarIsDraftedPreviewedAndPublished is the work of every autumn, by the commands.
@@ -100,7 +100,7 @@ func previewOn(t *testing.T, today directory.Date, dir, file string) string {
 	t.Helper()
 	draft, errDraft := provincecmd.ReadDraft("test", file)
 	force, errForce := provincecmd.ReadCalendar(t.Context(), "test", dir, 0)
-	p, err := centre.PreviewCalendar(force, draft, nil, today.Time())
+	p, err := console.PreviewCalendar(force, draft, nil, today.Time())
 	noError(t, errDraft, errForce, err)
 	var out strings.Builder
 	provincecmd.WarnOfMissingDays(&out, draft, p.From)
@@ -112,28 +112,28 @@ func previewOn(t *testing.T, today directory.Date, dir, file string) string {
 func TestAPreviewCountsAndMovesNothing(t *testing.T) {
 	force := khanhhoa.Calendar()
 	draft := khanhhoa.Calendar()
-	y, err := centre.YearOf("test", &draft, "2026-11-23")
+	y, err := console.YearOf("test", &draft, "2026-11-23")
 	if err != nil {
 		t.Fatal(err)
 	}
 	y.Off = append(y.Off, directory.DayOff{Date: "2026-11-23", Name: directory.Text{VI: "Nghỉ hoán đổi"}})
 	y.Worked = append(y.Worked, "2026-11-28")
-	centre.SortYear(y)
+	console.SortYear(y)
 	open := []state.OpenTracks{
 		{Root: "H32.1", Holder: "H32.1", Due: "2026-11-19", Count: 1}, // overdue or today
 		{Root: "H32.1", Holder: "H32.2", Due: "2026-11-23", Count: 2},
 		{Root: "H32.1", Holder: "H32.1", Due: "2026-11-27", Count: 4},
 		{Root: "H32.2", Holder: "H32.1", Due: "2026-11-30", Count: 8},
 	}
-	p, err := centre.PreviewCalendar(force, draft, open, time.Date(2026, 11, 20, 9, 0, 0, 0, directory.Zone))
+	p, err := console.PreviewCalendar(force, draft, open, time.Date(2026, 11, 20, 9, 0, 0, 0, directory.Zone))
 	if err != nil {
 		t.Fatal(err)
 	}
-	if len(p.Offices) != 1 || p.Offices[0] != (centre.MovedOffice{Office: "H32.1", Later: 6, OnDayOff: 2}) {
+	if len(p.Offices) != 1 || p.Offices[0] != (console.MovedOffice{Office: "H32.1", Later: 6, OnDayOff: 2}) {
 		t.Errorf("offices: %+v", p.Offices)
 	}
-	if len(p.Dates) != 2 || p.Dates[0] != (centre.MovedDate{Due: "2026-11-23", Will: "2026-11-25", Count: 2}) ||
-		p.Dates[1] != (centre.MovedDate{Due: "2026-11-27", Will: "2026-11-28", Count: 4}) {
+	if len(p.Dates) != 2 || p.Dates[0] != (console.MovedDate{Due: "2026-11-23", Will: "2026-11-25", Count: 2}) ||
+		p.Dates[1] != (console.MovedDate{Due: "2026-11-27", Will: "2026-11-28", Count: 4}) {
 		t.Errorf("dates: %+v", p.Dates)
 	}
 	if len(p.Days) != 2 || len(p.Limits) != 4 {

@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"motcua/node/docx"
+	"motcua/node/document/docx"
 )
 
 func namedFile(t *testing.T, name string, content []byte) string {

@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"motcua/directory/law"
+	"motcua/directory/catalogue/law"
 )
 
 // madeUpDecree ends the decree on civil status.

@@ -10,16 +10,16 @@ import (
 	"strings"
 	"testing"
 
-	"motcua/cmd/builtin"
+	"motcua/cmd/internal/builtin"
 	"motcua/directory/catalogue"
-	"motcua/directory/khanhhoa"
+	"motcua/directory/catalogue/khanhhoa"
 	"motcua/directory/server"
 )
 
 // releasedState is the State of 2025 as release 0.2 published it.
 func releasedState(t *testing.T) (p server.Publication) {
 	t.Helper()
-	f, err := os.Open("../builtin/earlier/1.json.gz")
+	f, err := os.Open("../internal/builtin/earlier/1.json.gz")
 	noError(t, err)
 	defer f.Close()
 	text, err := gzip.NewReader(f)

@@ -10,20 +10,20 @@ import (
 	"testing"
 	"time"
 
-	"motcua/cmd/ceremony"
-	"motcua/crypto/record"
-	"motcua/crypto/recovery"
-	"motcua/node/testdata/chromium"
+	"motcua/cmd/internal/ceremony"
+	"motcua/crypto/escrow"
+	"motcua/crypto/signed"
+	"motcua/node/testkit/chromium"
 )
 
 // TestSheetIsOnePage prints the fullest sheet there can be, with a browser: a second page would be left in the
 // printer.
 func TestSheetIsOnePage(t *testing.T) {
-	signer, err := record.NewKey(bytes.Repeat([]byte{9}, record.SeedSize))
+	signer, err := signed.NewKey(bytes.Repeat([]byte{9}, signed.SeedSize))
 	if err != nil {
 		t.Fatal(err)
 	}
-	r, shares, err := recovery.NewKey(1000, recovery.MaxShares, recovery.MaxShares, time.Unix(1700000000, 0), signer)
+	r, shares, err := escrow.NewKey(1000, escrow.MaxShares, escrow.MaxShares, time.Unix(1700000000, 0), signer)
 	if err != nil {
 		t.Fatal(err)
 	}

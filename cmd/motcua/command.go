@@ -6,14 +6,14 @@ import (
 	"path/filepath"
 	"slices"
 
-	"motcua/cmd/internal/breachcmd"
 	"motcua/cmd/internal/cli"
 	"motcua/cmd/internal/cli/resolve"
+	"motcua/cmd/internal/commands/breachcmd"
+	"motcua/cmd/internal/commands/nodecmd"
+	"motcua/cmd/internal/commands/provincecmd"
+	"motcua/cmd/internal/commands/standbycmd"
 	"motcua/cmd/internal/pilot"
-	"motcua/cmd/internal/provincecmd"
-	"motcua/cmd/internal/recordscmd"
-	"motcua/cmd/internal/standbycmd"
-	"motcua/cmd/service"
+	"motcua/cmd/internal/system"
 )
 
 // commands lists every command, in the order help shows them.
@@ -41,7 +41,7 @@ func commands() []*cli.Command {
 		relayCommands(),
 		releaseCommands(),
 		[]*cli.Command{frontCommand()},
-		recordscmd.Commands(),
+		nodecmd.Commands(),
 		guardianCommands(),
 		recoveryCommands(),
 		[]*cli.Command{breachcmd.Command()},
@@ -68,7 +68,7 @@ var longWork = []string{
 
 // dispatch runs a command line. The error is in the language of the command.
 func dispatch(ctx context.Context, std cli.Stdio, args []string) error {
-	installed := filepath.Dir(service.NodeFolder())
+	installed := filepath.Dir(system.NodeFolder())
 	if len(args) > 0 && args[0] == cli.CompleteWord {
 		table().Complete(std.Out, args[1:], func(c *cli.Command) []cli.Topic {
 			if resolve.Folder(io.Discard, c, args, installed) != nil {

@@ -8,7 +8,7 @@ import (
 	"strings"
 	"time"
 
-	"motcua/directory/law"
+	"motcua/directory/catalogue/law"
 )
 
 // twoTakeCorrections proposes the program's corrections and three acts at once. Two of those are the same act.

@@ -9,10 +9,10 @@ import (
 	"time"
 
 	"motcua/cmd/internal/cli"
-	"motcua/cmd/internal/provincecmd"
-	"motcua/cmd/internal/tour"
-	"motcua/cmd/province"
-	"motcua/node/signer/trial"
+	"motcua/cmd/internal/commands/provincecmd"
+	"motcua/cmd/internal/demo"
+	"motcua/cmd/internal/demo/tour"
+	"motcua/node/testkit/mock/trustmock"
 )
 
 func demoCommands() []*cli.Command {
@@ -31,7 +31,7 @@ func demoCommand() *cli.Command {
 			"motcua demo --tour --data ~/motcua-tour   # keeps its data, and resumes from it")
 	dir := c.Flags.String("data", "",
 		"keep the province's data in this `folder` and resume from it (default: a temporary one)")
-	port := c.Flags.Int("port", province.DefaultPort, "first of the `ports` used on 127.0.0.1 (UDP and TCP)")
+	port := c.Flags.Int("port", demo.DefaultPort, "first of the `ports` used on 127.0.0.1 (UDP and TCP)")
 	phones := c.Flags.String("phones", "", "this machine's `IP` address on your network, for a phone to scan documents")
 	state := provincecmd.StateFlag(c)
 	asTour := c.Flags.Bool("tour", false, "run today's Khánh Hòa, with three months of made-up dossiers behind it")
@@ -43,7 +43,7 @@ func demoCommand() *cli.Command {
 		if *phones != "" && net.ParseIP(*phones) == nil {
 			return cli.Usagef("demo: --phones %q: want an address without a port, such as 192.168.1.10", *phones)
 		}
-		o := province.Options{Dir: *dir, Port: *port, Phones: *phones, State: *state}
+		o := demo.Options{Dir: *dir, Port: *port, Phones: *phones, State: *state}
 		if *asTour || tour.IsIn(*dir) {
 			return runTour(ctx, std, o, *seed)
 		}
@@ -55,14 +55,14 @@ func demoCommand() *cli.Command {
 	return c
 }
 
-func runDemo(ctx context.Context, std cli.Stdio, o province.Options) error {
+func runDemo(ctx context.Context, std cli.Stdio, o demo.Options) error {
 	exe, err := os.Executable()
 	if err != nil {
 		return fmt.Errorf("demo: find this program: %w", err)
 	}
 	o.Exe = exe
 	begun := time.Now()
-	d, err := province.Start(ctx, o)
+	d, err := demo.Start(ctx, o)
 	if err != nil {
 		return err
 	}
@@ -73,7 +73,7 @@ func runDemo(ctx context.Context, std cli.Stdio, o province.Options) error {
 	return err
 }
 
-func printProvince(w io.Writer, d *province.Demo, took time.Duration) {
+func printProvince(w io.Writer, d *demo.Demo, took time.Duration) {
 	p := d.Plan
 	fmt.Fprintf(w, "A small province is ready (%.1f s): %d directory servers, %d offices.\n",
 		took.Seconds(), len(p.Servers), len(p.Offices))
@@ -100,7 +100,7 @@ func printProvince(w io.Writer, d *province.Demo, took time.Duration) {
 			"The shares that open one (of this demo only): %s\n", d.RecoveryFolder())
 	}
 	fmt.Fprintf(w, "\nSignatories sign results with the PIN %s. To check one: motcua verify --roots %s FILE.pdf\n",
-		trial.PIN, d.RootsFolder())
+		trustmock.PIN, d.RootsFolder())
 	fmt.Fprintf(w, "\nWhat applicants are told by e-mail and SMS comes here, and goes no further: %s\n", d.LetterFolder())
 	fmt.Fprintf(w, "The summaries of fee receipts come to a mock of the tax office: %s\n", d.TaxFolder())
 	fmt.Fprintf(w, "The province's one address leads to an office that runs: %s\n", d.Address)
@@ -119,7 +119,7 @@ func demoStatusCommand() *cli.Command {
 	dir := c.Flags.String("data", "", "`folder` of the demo (default: the one started last)")
 	asJSON := c.JSONFlag()
 	c.Run = func(ctx context.Context, std cli.Stdio, _ []string) error {
-		s, err := province.GetStatus(ctx, *dir)
+		s, err := demo.GetStatus(ctx, *dir)
 		if err != nil {
 			return err
 		}
@@ -128,7 +128,7 @@ func demoStatusCommand() *cli.Command {
 	return c
 }
 
-func printStatus(w io.Writer, s province.Status) {
+func printStatus(w io.Writer, s demo.Status) {
 	t := cli.Columns(w)
 	fmt.Fprintln(t, "SERVER\tSTATE\tFOLLOWS\tEDITION")
 	for _, v := range s.Servers {
@@ -166,7 +166,7 @@ func demoOrderCommand(verb, short string) *cli.Command {
 		if len(args) != 1 {
 			return cli.Usagef("demo %s: name one office or server, as in: motcua demo %s dien-khanh", verb, verb)
 		}
-		said, err := province.Order(ctx, *dir, verb, args[0])
+		said, err := demo.Order(ctx, *dir, verb, args[0])
 		if err == nil {
 			fmt.Fprintln(std.Out, said)
 		}

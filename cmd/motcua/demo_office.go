@@ -4,13 +4,13 @@ import (
 	"context"
 	"path/filepath"
 
-	"motcua/cmd/admin"
-	"motcua/cmd/province"
+	"motcua/cmd/internal/adminsocket"
+	"motcua/cmd/internal/demo"
 )
 
 // demoNode reaches the node of an office of the running demo, for the flag --office.
-func demoNode(ctx context.Context, office string) (*admin.Client, error) {
-	s, err := province.GetStatus(ctx, "")
+func demoNode(ctx context.Context, office string) (*adminsocket.Client, error) {
+	s, err := demo.GetStatus(ctx, "")
 	if err != nil {
 		return nil, err
 	}
@@ -18,12 +18,12 @@ func demoNode(ctx context.Context, office string) (*admin.Client, error) {
 	if err != nil {
 		return nil, err
 	}
-	return admin.NewClient(filepath.Join(s.Dir, code))
+	return adminsocket.NewClient(filepath.Join(s.Dir, code))
 }
 
 // demoOffices returns the codes of offices of the running demo, which may be given by their short names.
 func demoOffices(ctx context.Context, names []string) ([]string, error) {
-	s, err := province.GetStatus(ctx, "")
+	s, err := demo.GetStatus(ctx, "")
 	codes := make([]string, len(names))
 	for i := 0; i < len(names) && err == nil; i++ {
 		codes[i], err = s.Find(names[i])

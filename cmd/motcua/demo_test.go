@@ -14,7 +14,7 @@ import (
 	"testing"
 	"time"
 
-	"motcua/cmd/province"
+	"motcua/cmd/internal/demo"
 	node "motcua/node/server"
 	"motcua/replication/testrun"
 )
@@ -82,7 +82,7 @@ func TestDemoKeepsItsDataAndSurvivesKills(t *testing.T) {
 
 // demoTells asserts that what an office writes to applicants comes into the demo's folder, by both ways, also after a
 // restart of the demo.
-func demoTells(t *testing.T, d *province.Demo) {
+func demoTells(t *testing.T, d *demo.Demo) {
 	t.Helper()
 	data := d.Folder("dien-tho")
 	if out := fine(t, "node", "notices", "--data", data); !strings.Contains(out, "By e-mail: all news") ||
@@ -120,7 +120,7 @@ func demoTells(t *testing.T, d *province.Demo) {
 }
 
 // doctorsAgree asks the doctor about servers of which dir-1 and dien-khanh are stopped.
-func doctorsAgree(t *testing.T, dir string, d *province.Demo) {
+func doctorsAgree(t *testing.T, dir string, d *demo.Demo) {
 	t.Helper()
 	for _, o := range d.Plan.Offices {
 		code, out := ran(t, "node", "doctor", "--data", filepath.Join(dir, string(o.Code)))
@@ -135,7 +135,7 @@ func doctorsAgree(t *testing.T, dir string, d *province.Demo) {
 }
 
 // demoBackedUp asserts that an office streams its backup, and that the shares in the demo's folder open it.
-func demoBackedUp(t *testing.T, d *province.Demo) {
+func demoBackedUp(t *testing.T, d *demo.Demo) {
 	t.Helper()
 	for deadline := time.Now().Add(patience); ; <-time.After(100 * time.Millisecond) {
 		var s node.Status
@@ -160,7 +160,7 @@ func demoBackedUp(t *testing.T, d *province.Demo) {
 }
 
 // demoStatus asks as a program does, over the demo's socket.
-func demoStatus(t *testing.T, dir string, d *province.Demo) (s province.Status) {
+func demoStatus(t *testing.T, dir string, d *demo.Demo) (s demo.Status) {
 	t.Helper()
 	ctx, stop := context.WithCancel(t.Context())
 	served := make(chan error, 1)
@@ -281,7 +281,7 @@ func TestARevokedNodeIsShutOut(t *testing.T) {
 	}
 }
 
-func token(t *testing.T, d *province.Demo) string {
+func token(t *testing.T, d *demo.Demo) string {
 	t.Helper()
 	code, out, errs := typed(t, "office", "token", "--data", d.Folder("dir-1"), "--replace", "H32.22693")
 	if code != 0 {

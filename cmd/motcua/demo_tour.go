@@ -7,13 +7,13 @@ import (
 	"time"
 
 	"motcua/cmd/internal/cli"
-	"motcua/cmd/internal/tour"
-	"motcua/cmd/internal/tour/dashboard"
-	"motcua/cmd/province"
-	"motcua/directory/khanhhoa"
+	"motcua/cmd/internal/demo"
+	"motcua/cmd/internal/demo/tour"
+	"motcua/cmd/internal/demo/tour/dashboard"
+	"motcua/directory/catalogue/khanhhoa"
 )
 
-func runTour(ctx context.Context, std cli.Stdio, o province.Options, seed uint64) error {
+func runTour(ctx context.Context, std cli.Stdio, o demo.Options, seed uint64) error {
 	if o.State == khanhhoa.ThreeTiers {
 		return cli.Usagef("demo: the tour shows the %s data set; leave --state out", khanhhoa.TwoTiers)
 	}

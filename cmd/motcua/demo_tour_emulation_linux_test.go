@@ -11,7 +11,7 @@ import (
 	"strings"
 	"testing"
 
-	"motcua/cmd/internal/winetest"
+	"motcua/cmd/tools/winetest"
 )
 
 // TestTheTourUnderEmulation starts the Windows program as the README says, and does the six things in a browser.

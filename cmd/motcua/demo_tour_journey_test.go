@@ -11,12 +11,12 @@ import (
 	"testing"
 	"time"
 
-	"motcua/cmd/internal/tour"
-	"motcua/cmd/internal/tour/dashboard"
-	"motcua/cmd/internal/tour/history"
-	"motcua/cmd/province"
+	"motcua/cmd/internal/demo"
+	"motcua/cmd/internal/demo/history"
+	"motcua/cmd/internal/demo/tour"
+	"motcua/cmd/internal/demo/tour/dashboard"
 	"motcua/directory"
-	"motcua/node/testdata/chromium"
+	"motcua/node/testkit/chromium"
 )
 
 // tourToday is a Wednesday morning. With it and the seed, every run meets the same dossiers.
@@ -46,7 +46,7 @@ type tourStep struct {
 }
 
 // visitTour takes steps at a tour's page. The six things to try need no demo: they use the browser alone.
-func visitTour(t *testing.T, demo *province.Demo, home string, steps []tourStep) {
+func visitTour(t *testing.T, demo *demo.Demo, home string, steps []tourStep) {
 	b := newBrowser(t)
 	b.open(home)
 	portals := map[string]string{}

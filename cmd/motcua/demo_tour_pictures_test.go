@@ -8,9 +8,9 @@ import (
 	"image/png"
 	"strings"
 
-	"motcua/cmd/internal/tour"
+	"motcua/cmd/internal/demo/tour"
 	"motcua/crypto/golden"
-	"motcua/node/testdata/chromium"
+	"motcua/node/testkit/chromium"
 )
 
 // takesPictures compares the pictures of the README and the manual with the pages, or makes them again.

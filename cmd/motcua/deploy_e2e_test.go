@@ -9,8 +9,8 @@ import (
 	"strings"
 	"testing"
 
-	"motcua/cmd/owner"
-	"motcua/crypto/testdata/testenv"
+	"motcua/cmd/internal/system/owner"
+	"motcua/crypto/testenv"
 	"motcua/replication/testrun"
 )
 

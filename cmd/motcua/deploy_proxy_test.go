@@ -17,7 +17,7 @@ import (
 	"testing"
 	"time"
 
-	"motcua/crypto/testdata/testenv"
+	"motcua/crypto/testenv"
 	"motcua/node/office"
 	"motcua/node/web"
 )

@@ -10,7 +10,7 @@ import (
 	"syscall"
 	"testing"
 
-	"motcua/cmd/owner"
+	"motcua/cmd/internal/system/owner"
 )
 
 // TestWhatRootTypesTheServiceCanRead follows the manual as root, on a machine that deploy/install has set up.

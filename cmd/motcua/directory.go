@@ -11,17 +11,17 @@ import (
 	"path/filepath"
 	"time"
 
-	"motcua/cmd/doctor"
 	"motcua/cmd/internal/cli"
-	"motcua/cmd/internal/findings"
-	"motcua/cmd/internal/provincecmd"
-	"motcua/cmd/rest"
-	"motcua/cmd/service"
-	"motcua/crypto/identity"
-	"motcua/crypto/job"
+	"motcua/cmd/internal/commands/provincecmd"
+	"motcua/cmd/internal/doctor"
+	"motcua/cmd/internal/doctor/findings"
+	"motcua/cmd/internal/system"
+	"motcua/cmd/internal/system/rest"
+	"motcua/crypto/machinekey"
 	"motcua/directory"
 	"motcua/directory/server"
-	"motcua/node/openid"
+	"motcua/node/account/oidc"
+	"motcua/replication/job"
 	"motcua/replication/storage/keyfile"
 )
 
@@ -55,7 +55,7 @@ func directoryInitCommand() *cli.Command {
 }
 
 func initServer(dir, name, addr string) (string, error) {
-	id, err := identity.Generate()
+	id, err := machinekey.Generate()
 	if err != nil {
 		return "", err
 	}
@@ -179,7 +179,7 @@ func directoryServeCommand() *cli.Command {
 			return cli.Usagef("directory serve: --office-rate is %d, want 1 to %d", *rate, maxOfficeRate)
 		}
 		cfg := server.Config{Dir: *dir, Addr: *addr, OfficeRate: *rate, KeyFile: *key, SyncFirst: *syncFirst}
-		watchdog := service.Watch(ctx, newLog(std, false))
+		watchdog := system.Watch(ctx, newLog(std, false))
 		defer watchdog.Close()
 		var metrics metricsServer
 		if err := metrics.listen(std, *metricsAt); err != nil {
@@ -218,7 +218,7 @@ func directoryServeCommand() *cli.Command {
 // has none.
 type watchedDirectory struct {
 	*server.Server
-	watchdog *service.Watchdog
+	watchdog *system.Watchdog
 }
 
 func (d watchedDirectory) Run(ctx context.Context) error {
@@ -261,7 +261,7 @@ func openDirectory(std cli.Stdio, cfg server.Config, listen, genesis string, deb
 	cfg.Log = newLog(std, debug)
 	cfg.Conn, cfg.TCP = conn, listenBeside(conn, cfg.Log)
 	cfg.Genesis, cfg.Identity, cfg.Welcome, cfg.Version = g, id, welcome, versionLine()
-	cfg.Tokens = openid.CheckToken
+	cfg.Tokens = oidc.CheckToken
 	return server.New(cfg)
 }
 

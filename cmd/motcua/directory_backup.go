@@ -12,13 +12,13 @@ import (
 	"path/filepath"
 	"time"
 
-	"motcua/cmd/admin"
+	"motcua/cmd/internal/adminsocket"
 	"motcua/cmd/internal/cli"
-	"motcua/cmd/internal/provincecmd"
-	"motcua/crypto/disk"
+	"motcua/cmd/internal/commands/provincecmd"
 	"motcua/directory"
-	"motcua/directory/cluster"
 	"motcua/directory/server"
+	"motcua/directory/server/cluster"
+	"motcua/replication/storage/disk"
 	"motcua/replication/storage/keyfile"
 )
 
@@ -51,7 +51,7 @@ func directoryBackupCommand() *cli.Command {
 
 // backUp writes a backup, reads it back, and only then gives it its name.
 func backUp(
-	ctx context.Context, std cli.Stdio, tool *admin.Client, path string,
+	ctx context.Context, std cli.Stdio, tool *adminsocket.Client, path string,
 ) (*cluster.BackupSummary, int64, error) {
 	if _, err := os.Stat(path); !errors.Is(err, fs.ErrNotExist) {
 		return nil, 0, fmt.Errorf("directory backup: %s is there already: name a new file", path)
@@ -185,7 +185,7 @@ See "After either recovery" in manual/province/backup-and-recovery.md.
 
 // recordTyped has a command at a stopped server stand in the history.
 func recordTyped(std cli.Stdio, c *cli.Command, dir string) {
-	if err := server.RecordTyped(dir, admin.OwnShell(), c.Name, time.Now()); err != nil {
+	if err := server.RecordTyped(dir, adminsocket.OwnShell(), c.Name, time.Now()); err != nil {
 		fmt.Fprintf(std.Err, "The history will lack this command: %v\n", err)
 	}
 }

@@ -13,12 +13,12 @@ import (
 	"syscall"
 	"time"
 
-	"motcua/cmd/admin"
+	"motcua/cmd/internal/adminsocket"
 	"motcua/cmd/internal/cli"
-	"motcua/crypto/job"
 	"motcua/directory"
 	"motcua/directory/health"
 	"motcua/directory/server"
+	"motcua/replication/job"
 )
 
 // dailyBackups is how many of them are kept.
@@ -103,7 +103,7 @@ func backUpDay(ctx context.Context, data, folder string, on directory.Date) erro
 	if err := tryFolder(folder); err != nil {
 		return err
 	}
-	tool, err := admin.NewClient(data)
+	tool, err := adminsocket.NewClient(data)
 	if err != nil {
 		return err
 	}

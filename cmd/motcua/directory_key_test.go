@@ -11,10 +11,10 @@ import (
 
 	"github.com/dgraph-io/badger/v4"
 
-	"motcua/crypto/testdata/testenv"
-	"motcua/directory/cluster"
+	"motcua/crypto/testenv"
 	"motcua/directory/directorytest"
 	"motcua/directory/server"
+	"motcua/directory/server/cluster"
 )
 
 func (p *provinceIT) restoreAs(name, backup, key string) {

@@ -8,9 +8,9 @@ import (
 	"slices"
 	"time"
 
-	"motcua/cmd/admin"
+	"motcua/cmd/internal/adminsocket"
 	"motcua/cmd/internal/cli"
-	"motcua/cmd/internal/provincecmd"
+	"motcua/cmd/internal/commands/provincecmd"
 	"motcua/directory/server"
 )
 
@@ -34,7 +34,7 @@ func directoryJoinCommand() *cli.Command {
 	return c
 }
 
-func letJoin(ctx context.Context, std cli.Stdio, tool *admin.Client, card, out, name string) error {
+func letJoin(ctx context.Context, std cli.Stdio, tool *adminsocket.Client, card, out, name string) error {
 	text, err := os.ReadFile(card)
 	if err != nil {
 		return fmt.Errorf("directory join: %w", err)
@@ -82,7 +82,7 @@ func directoryLeaveCommand() *cli.Command {
 }
 
 // awaitGone waits until a server is off the list.
-func awaitGone(ctx context.Context, std cli.Stdio, tool *admin.Client, name string) error {
+func awaitGone(ctx context.Context, std cli.Stdio, tool *adminsocket.Client, name string) error {
 	ctx, cancel := context.WithTimeout(ctx, leavePatience)
 	defer cancel()
 	b := provincecmd.NewBar(std, name+" leaves, seconds:", 0)

@@ -9,11 +9,11 @@ import (
 	"slices"
 	"strings"
 
-	"motcua/cmd/doctor"
 	"motcua/cmd/internal/cli"
-	"motcua/cmd/internal/findings"
+	"motcua/cmd/internal/doctor"
+	"motcua/cmd/internal/doctor/findings"
 	"motcua/cmd/internal/pilot"
-	"motcua/directory/bucket"
+	"motcua/directory/server/s3"
 )
 
 func anyDoctorCommand() *cli.Command {
@@ -106,7 +106,7 @@ func serversToJudge(kind, dir string) ([]findings.Server, error) {
 		return nil, cli.Errorf("this user may not open %s: put sudo in front", dir)
 	case pilot.IsKit(dir):
 		return nil, cli.Errorf("%s is a recovery kit: lock it away, or give it to motcua restore", dir)
-	case bucket.Folder(dir).Present() == nil:
+	case s3.Folder(dir).Present() == nil:
 		return nil, cli.Errorf("%s holds backups: only motcua restore, with the recovery kit, opens them", dir)
 	}
 	return nil, cli.Errorf(

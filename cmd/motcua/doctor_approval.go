@@ -4,10 +4,10 @@ import (
 	"context"
 	"time"
 
-	"motcua/cmd/admin"
-	"motcua/cmd/internal/approval"
+	"motcua/cmd/internal/adminsocket"
 	"motcua/cmd/internal/cli"
-	"motcua/cmd/internal/findings"
+	"motcua/cmd/internal/doctor/approval"
+	"motcua/cmd/internal/doctor/findings"
 	"motcua/cmd/internal/host"
 	node "motcua/node/server"
 )
@@ -24,7 +24,7 @@ func printApproval(ctx context.Context, std cli.Stdio, s findings.Server, lang s
 }
 
 func printControls[T any](ctx context.Context, std cli.Stdio, dir, lang string, asJSON bool) error {
-	tool, err := admin.NewClient(dir)
+	tool, err := adminsocket.NewClient(dir)
 	if err != nil {
 		return err
 	}

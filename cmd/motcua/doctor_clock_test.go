@@ -6,7 +6,7 @@ import (
 	"testing"
 	"time"
 
-	"motcua/cmd/doctor"
+	"motcua/cmd/internal/doctor"
 	"motcua/node/server"
 )
 

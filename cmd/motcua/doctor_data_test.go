@@ -6,10 +6,10 @@ import (
 	"testing"
 	"time"
 
-	"motcua/cmd/doctor"
+	"motcua/cmd/internal/doctor"
 	"motcua/directory"
-	"motcua/node/damage"
-	"motcua/node/upkeep"
+	"motcua/node/backup/scrub"
+	"motcua/node/store/damage"
 )
 
 func TestAReplayIsAnErrorOnlyIfSomethingIsMissing(t *testing.T) {
@@ -17,7 +17,7 @@ func TestAReplayIsAnErrorOnlyIfSomethingIsMissing(t *testing.T) {
 	replay := damage.Damage{Kind: damage.OldCopy, Since: now, Detail: damage.Replayed}
 	lost := damage.Damage{Kind: damage.OldCopy, Since: now, Key: "a", Code: "H32.01-261120-0001"}
 	judge := func(all ...damage.Damage) doctor.Finding {
-		return doctor.Data(upkeep.Report{Damage: damage.Groups(all, now)}, now)[0]
+		return doctor.Data(scrub.Report{Damage: damage.Groups(all, now)}, now)[0]
 	}
 
 	if f := judge(replay); f.Grade != doctor.Doubt || !strings.Contains(f.Do, "settle --kind old-copy") {
@@ -33,8 +33,8 @@ func TestAReplayIsAnErrorOnlyIfSomethingIsMissing(t *testing.T) {
 func TestEveryDamageIsTold(t *testing.T) {
 	found := time.Date(2026, 11, 20, 9, 30, 0, 0, directory.Zone)
 	judge := func(d damage.Damage, days int) doctor.Finding {
-		var r upkeep.Report
-		b, err := json.Marshal(upkeep.Report{Damage: damage.Groups([]damage.Damage{d}, found.AddDate(0, 0, days))})
+		var r scrub.Report
+		b, err := json.Marshal(scrub.Report{Damage: damage.Groups([]damage.Damage{d}, found.AddDate(0, 0, days))})
 		if err != nil || json.Unmarshal(b, &r) != nil {
 			t.Fatalf("%s: %v", b, err)
 		}

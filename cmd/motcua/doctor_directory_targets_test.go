@@ -4,16 +4,16 @@ import (
 	"strings"
 	"testing"
 
-	"motcua/cmd/doctor"
-	"motcua/directory/bucket"
+	"motcua/cmd/internal/doctor"
 	"motcua/directory/health"
 	"motcua/directory/server"
-	"motcua/node/guardian"
+	"motcua/directory/server/s3"
+	"motcua/node/backup"
 )
 
 func TestAMissingBackupDiskIsAnErrorInVietnameseToo(t *testing.T) {
 	dir := t.TempDir()
-	problem := bucket.Folder(dir).Present().Error()
+	problem := s3.Folder(dir).Present().Error()
 	s := directoryOf("dir-1", true, true, true)
 	s.Stores = []server.StoreStatus{{Name: "s3:main", Folder: dir, Problem: problem}}
 	store := findingOf(t, "guardian", doctor.Directory(s, checkedAt))
@@ -23,7 +23,7 @@ func TestAMissingBackupDiskIsAnErrorInVietnameseToo(t *testing.T) {
 
 	daily := doctor.DirectoryBackup(health.Backup{Folder: dir, Problem: problem}, checkedAt)
 	node := healthyNode()
-	node.Backup = guardian.Status{Problem: problem}
+	node.Backup = backup.Status{Problem: problem}
 	office := findingOf(t, "backup", doctor.Node(node, checkedAt))
 	for _, f := range []doctor.Finding{store, daily, office} {
 		if said := f.In("vi").Words + f.In("vi").Do; !strings.Contains(said, "thay ổ khác") {

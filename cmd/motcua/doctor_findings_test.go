@@ -11,10 +11,10 @@ import (
 	"testing"
 	"time"
 
-	"motcua/cmd/doctor"
+	"motcua/cmd/internal/doctor"
 	"motcua/directory"
 	directorysrv "motcua/directory/server"
-	"motcua/node/guardian"
+	"motcua/node/backup"
 	"motcua/node/server"
 )
 
@@ -27,7 +27,7 @@ func healthyNode() server.Status {
 	return server.Status{
 		Version: "1", Started: beforeCheck(time.Hour).Unix(), Line: true, Connected: []string{"dir-1"}, Seen: 12,
 		Directory: true, Edition: 7,
-		Calendar: directory.CalendarReach{Version: 3}, Keys: server.KeyStatus{Key: "9f27"}, Backup: guardian.Status{
+		Calendar: directory.CalendarReach{Version: 3}, Keys: server.KeyStatus{Key: "9f27"}, Backup: backup.Status{
 			Guardian: "H32", Key: 1, Until: beforeCheck(time.Minute),
 		},
 	}
@@ -71,7 +71,7 @@ func TestWhatIsWrongWithANodeIsNamed(t *testing.T) {
 			since := beforeCheck(50 * time.Hour).Unix()
 			s.Notices = []server.NoticeStatus{{Channel: "mail", On: true, Waiting: 3, Since: since}}
 		}, "notices", doctor.Doubt},
-		"no key for backups":     {func(s *server.Status) { s.Backup = guardian.Status{} }, "backup", doctor.Doubt},
+		"no key for backups":     {func(s *server.Status) { s.Backup = backup.Status{} }, "backup", doctor.Doubt},
 		"a backup that fills up": {func(s *server.Status) { s.Backup.FullIn = new(59) }, "backup room", doctor.Doubt},
 		"a full backup":          {func(s *server.Status) { s.Backup.FullIn = new(0) }, "backup room", doctor.Wrong},
 		"no other server":        {func(s *server.Status) { s.Backup.Alone = true }, "guardian", doctor.Doubt},

@@ -4,7 +4,7 @@ import (
 	"strings"
 	"testing"
 
-	"motcua/cmd/doctor"
+	"motcua/cmd/internal/doctor"
 	"motcua/node/server"
 )
 

@@ -4,21 +4,21 @@ import (
 	"strings"
 	"testing"
 
-	"motcua/cmd/doctor"
-	"motcua/node/till"
+	"motcua/cmd/internal/doctor"
+	"motcua/node/payment"
 )
 
 func TestAnOfficeIsToldWhatItsReceiptsLack(t *testing.T) {
 	for words, c := range map[string]struct {
-		till.Standing
+		payment.Standing
 		want doctor.Grade
 	}{
-		"1 January 2027":   {till.Standing{TakesFees: true}, doctor.Doubt},
-		"no fee":           {till.Standing{Mandatory: true}, doctor.Fine},
-		"at once":          {till.Standing{Mandatory: true, TakesFees: true}, doctor.Doubt},
-		"cannot be signed": {till.Standing{SetUp: true, Left: 900, Unsigned: 1}, doctor.Wrong},
-		"left: 0":          {till.Standing{SetUp: true, Signer: true}, doctor.Wrong},
-		"electronic; the":  {till.Standing{SetUp: true, Signer: true, Left: 900}, doctor.Fine},
+		"1 January 2027":   {payment.Standing{TakesFees: true}, doctor.Doubt},
+		"no fee":           {payment.Standing{Mandatory: true}, doctor.Fine},
+		"at once":          {payment.Standing{Mandatory: true, TakesFees: true}, doctor.Doubt},
+		"cannot be signed": {payment.Standing{SetUp: true, Left: 900, Unsigned: 1}, doctor.Wrong},
+		"left: 0":          {payment.Standing{SetUp: true, Signer: true}, doctor.Wrong},
+		"electronic; the":  {payment.Standing{SetUp: true, Signer: true, Left: 900}, doctor.Fine},
 	} {
 		s := healthyNode()
 		s.Receipts = &c.Standing

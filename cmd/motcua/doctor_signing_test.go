@@ -4,7 +4,7 @@ import (
 	"testing"
 	"time"
 
-	"motcua/cmd/doctor"
+	"motcua/cmd/internal/doctor"
 	"motcua/node/signing"
 )
 

@@ -19,8 +19,8 @@ import (
 	"testing"
 
 	"motcua/cmd/internal/cli"
-	"motcua/node/https"
-	"motcua/node/notice/mailbox"
+	"motcua/node/server/https"
+	"motcua/node/testkit/mock/mailbox"
 )
 
 // phrasesIn returns the string constants of some source files, without their tests.
@@ -82,7 +82,7 @@ func TestRemediesNameCommandsAndFlagsThatExist(t *testing.T) {
 	}
 
 	for _, pattern := range []string{
-		"../doctor/*.go", "../internal/*/doctor*.go", "../internal/findings/record.go", "../../directory/health/rule.go",
+		"../internal/doctor/*.go", "../internal/*/doctor*.go", "../internal/doctor/findings/record.go", "../../directory/health/rule.go",
 	} {
 		for _, phrase := range phrasesIn(t, pattern) {
 			if unknown := unknownInRemedy(all, phrase); len(unknown) > 0 {

@@ -13,7 +13,7 @@ import (
 	"strings"
 	"testing"
 
-	"motcua/cmd/doctor"
+	"motcua/cmd/internal/doctor"
 )
 
 func TestTheDoctorSpeaksVietnameseToPeopleAlone(t *testing.T) {
@@ -35,7 +35,7 @@ func TestTheDoctorSpeaksVietnameseToPeopleAlone(t *testing.T) {
 
 // TestEveryFindingHasBothLanguages reads the source, for no status shows all findings.
 func TestEveryFindingHasBothLanguages(t *testing.T) {
-	paths, _ := filepath.Glob("../doctor/*.go")
+	paths, _ := filepath.Glob("../internal/doctor/*.go")
 	files, phrases := gotoken.NewFileSet(), 0
 	text := func(e ast.Expr) string {
 		if v, err := types.Eval(files, nil, gotoken.NoPos, types.ExprString(e)); err == nil && v.Value != nil {

@@ -8,12 +8,12 @@ import (
 	"os"
 	"path/filepath"
 
-	"motcua/cmd/admin"
+	"motcua/cmd/internal/adminsocket"
 	"motcua/cmd/internal/cli"
-	"motcua/cmd/internal/provincecmd"
-	"motcua/crypto/disk"
+	"motcua/cmd/internal/commands/provincecmd"
 	"motcua/directory/edition"
 	"motcua/node/server"
+	"motcua/replication/storage/disk"
 )
 
 func directoryEditionCommand() *cli.Command {
@@ -43,7 +43,7 @@ func writesEdition(c *cli.Command, reach provincecmd.Server) *cli.Command {
 }
 
 // writeEdition keeps the edition that a server hands out, whole or not at all.
-func writeEdition(ctx context.Context, std cli.Stdio, tool *admin.Client, path string) error {
+func writeEdition(ctx context.Context, std cli.Stdio, tool *adminsocket.Client, path string) error {
 	body, _, err := tool.Stream(ctx, http.MethodGet, "/edition", "", nil)
 	if err != nil {
 		return err

@@ -5,13 +5,13 @@ import (
 	"fmt"
 	"strings"
 
-	"motcua/cmd/admin"
-	"motcua/cmd/engineer"
+	"motcua/cmd/internal/adminsocket"
 	"motcua/cmd/internal/cli"
-	"motcua/cmd/internal/provincecmd"
+	"motcua/cmd/internal/commands/provincecmd"
+	"motcua/cmd/internal/remoteadmin"
 	"motcua/crypto/digest"
-	"motcua/directory/input"
-	"motcua/directory/steward"
+	"motcua/directory/admin"
+	"motcua/directory/normalize/input"
 )
 
 // engineerCommands give a person of the province an identity on their own machine.
@@ -29,7 +29,7 @@ func engineerInitCommand() *cli.Command {
 		"motcua engineer init --data ~/.motcua")
 	dir := c.DataFlag(ownFolder)
 	c.Run = func(_ context.Context, std cli.Stdio, _ []string) error {
-		key, err := engineer.Folder(*dir).Init()
+		key, err := remoteadmin.Folder(*dir).Init()
 		if err != nil {
 			return fmt.Errorf("%s: %w", c.Name, err)
 		}
@@ -52,13 +52,13 @@ func engineerAdmitCommand() *cli.Command {
 	var label *string
 	c := provincecmd.AccountTool("engineer admit", "WHO KEY", "on a server: let a machine act for its owner, for a year",
 		"motcua engineer admit --data /var/lib/motcua/directory --label laptop vanhanh.tinh KEY",
-		func(ctx context.Context, std cli.Stdio, tool *admin.Client, args []string) error {
+		func(ctx context.Context, std cli.Stdio, tool *adminsocket.Client, args []string) error {
 			key, err := machineKeyOf(args[1])
 			if err != nil {
 				return err
 			}
-			var out steward.Machines
-			q := steward.MachineRequest{Key: key, Who: args[0], Label: input.Line(*label)}
+			var out admin.Machines
+			q := admin.MachineRequest{Key: key, Who: args[0], Label: input.Line(*label)}
 			if err := tool.Post(ctx, "/machines", q, &out); err != nil {
 				return err
 			}
@@ -74,13 +74,13 @@ func engineerJoinCommand() *cli.Command {
 		"motcua engineer join --data ~/.motcua SERVERS")
 	dir := c.Flags.String("data", "", ownFolder)
 	c.Run = func(ctx context.Context, std cli.Stdio, args []string) error {
-		servers, err := steward.ParseServers(strings.Join(args, ""))
+		servers, err := admin.ParseServers(strings.Join(args, ""))
 		if err != nil {
 			return cli.Usagef("%s: %v", c.Name, err)
 		}
 		tool, err := provincecmd.DirectoryTool(c.Name, *dir)
 		if err == nil {
-			err = engineer.Folder(*dir).Join(servers)
+			err = remoteadmin.Folder(*dir).Join(servers)
 		}
 		if err == nil {
 			err = tool.Get(ctx, "/machines", nil)
@@ -97,8 +97,8 @@ func engineerListCommand() *cli.Command {
 	var asJSON *bool
 	c := provincecmd.AccountTool("engineer list", "", "list your machines; for an operator, everybody's",
 		"motcua engineer list --data ~/.motcua",
-		func(ctx context.Context, std cli.Stdio, tool *admin.Client, _ []string) error {
-			var all steward.Machines
+		func(ctx context.Context, std cli.Stdio, tool *adminsocket.Client, _ []string) error {
+			var all admin.Machines
 			if err := tool.Get(ctx, "/machines", &all); err != nil {
 				return err
 			}
@@ -122,10 +122,10 @@ func engineerListCommand() *cli.Command {
 func engineerRevokeCommand() *cli.Command {
 	return provincecmd.AccountTool("engineer revoke", "KEY", "revoke a machine's access, at once and permanently",
 		"motcua engineer revoke --data ~/.motcua KEY",
-		func(ctx context.Context, std cli.Stdio, tool *admin.Client, args []string) error {
+		func(ctx context.Context, std cli.Stdio, tool *adminsocket.Client, args []string) error {
 			key, err := machineKeyOf(args[0])
 			if err == nil {
-				err = tool.Post(ctx, "/machines/revoke", steward.MachineRequest{Key: key}, nil)
+				err = tool.Post(ctx, "/machines/revoke", admin.MachineRequest{Key: key}, nil)
 			}
 			if err == nil {
 				fmt.Fprintln(std.Out, "Revoked. See what it has done: motcua province history")

@@ -11,10 +11,10 @@ import (
 	"strings"
 	"testing"
 
-	"motcua/cmd/admin"
+	"motcua/cmd/internal/adminsocket"
 	"motcua/directory"
 	"motcua/directory/server"
-	"motcua/node/front"
+	"motcua/node/account/entrypoint"
 )
 
 // TestTheWaysInInABrowser shows what only a browser can: that its rules on cookies, redirects and keys let people
@@ -23,10 +23,10 @@ func TestTheWaysInInABrowser(t *testing.T) {
 	b, dir := newBrowser(t), shortTemp(t)
 	j := &journey{t: t, demo: startProvince(t, dir)}
 	door := strings.Replace(j.demo.Address, "127.0.0.1", "localhost", 1) // a host with cookies of its own
-	tool, err := admin.NewClient(filepath.Join(dir, "dir-1"))
+	tool, err := adminsocket.NewClient(filepath.Join(dir, "dir-1"))
 	noError(t, err)
 	noError(t, tool.Post(t.Context(), "/publish", server.Publication{
-		Annexes: []directory.Annex{{Name: front.Annex, Body: []byte(`{"address": "` + door + `"}`)}},
+		Annexes: []directory.Annex{{Name: entrypoint.Annex, Body: []byte(`{"address": "` + door + `"}`)}},
 	}, nil))
 	j.awaitSharedSessions(tool)
 
@@ -37,7 +37,7 @@ func TestTheWaysInInABrowser(t *testing.T) {
 
 // awaitSharedSessions waits until every office knows the door, and that vouchers are demanded. A session from before
 // that works only at its own office.
-func (j *journey) awaitSharedSessions(tool *admin.Client) {
+func (j *journey) awaitSharedSessions(tool *adminsocket.Client) {
 	ctx := j.t.Context()
 	eventually(j.t, func() error {
 		var status server.Status

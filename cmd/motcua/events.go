@@ -9,9 +9,9 @@ import (
 	"strings"
 
 	"motcua/cmd/internal/cli"
-	"motcua/cmd/receiver"
+	"motcua/cmd/internal/demo/eventconsumer"
 	"motcua/directory"
-	"motcua/node/cloudevent"
+	"motcua/node/integration/events/cloudevent"
 )
 
 func eventsReceiveCommand() *cli.Command {
@@ -20,10 +20,10 @@ func eventsReceiveCommand() *cli.Command {
 	from := c.Flags.String("from", "", "`URL` of the node; the program's key is taken from $MOTCUA_KEY")
 	office := c.Flags.String("office", "", "`code` of the node's office")
 	province := c.Flags.String("province", "", "`fingerprint` of the province, as motcua node status shows it")
-	out := c.Flags.String("out", "", "`folder` for "+receiver.FileName+" (made if missing)")
+	out := c.Flags.String("out", "", "`folder` for "+eventconsumer.FileName+" (made if missing)")
 	listen := c.Flags.String("listen", "", "be the key's webhook at this `address:port` (default: follow the stream)")
 	c.Run = func(ctx context.Context, std cli.Stdio, _ []string) (err error) {
-		r := receiver.Receiver{
+		r := eventconsumer.Receiver{
 			Node:    strings.TrimSuffix(strings.TrimRight(*from, "/"), "/api/v1"),
 			Key:     strings.TrimSpace(os.Getenv("MOTCUA_KEY")),
 			Office:  directory.OfficeCode(strings.ToUpper(*office)),
@@ -39,7 +39,7 @@ func eventsReceiveCommand() *cli.Command {
 		if r.Province, err = directory.ParseFingerprint(*province); err != nil {
 			return cli.Usagef("events receive: --province: %v", err)
 		}
-		if r.Register, err = receiver.OpenRegister(*out); err != nil {
+		if r.Register, err = eventconsumer.OpenRegister(*out); err != nil {
 			return err
 		}
 		defer r.Register.Close()

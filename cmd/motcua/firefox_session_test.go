@@ -17,7 +17,7 @@ import (
 
 	"golang.org/x/net/websocket"
 
-	"motcua/crypto/testdata/testenv"
+	"motcua/crypto/testenv"
 )
 
 // bidiOrigin is the origin that the driver names, and Firefox admits.

@@ -11,8 +11,8 @@ import (
 	"path/filepath"
 	"strings"
 
-	"motcua/crypto/testdata/testenv"
-	"motcua/node/testdata/chromium"
+	"motcua/crypto/testenv"
+	"motcua/node/testkit/chromium"
 )
 
 const (
@@ -106,7 +106,7 @@ func (f *firefox) reloadUntil(url, phrase string) {
 // Click aims with the script of Chromium's driver: a click that misses reaches nothing, and is repeated.
 func (f *firefox) Click(e chromium.Element) {
 	f.t.Helper()
-	aim, err := os.ReadFile("../../node/testdata/chromium/aim.js")
+	aim, err := os.ReadFile("../../node/testkit/chromium/aim.js")
 	noError(f.t, err)
 	aiming := fmt.Sprintf(`report => {
 		if (document.readyState != "complete") throw "the page is loading";

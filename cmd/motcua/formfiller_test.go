@@ -12,7 +12,7 @@ import (
 	"testing"
 	"time"
 
-	webclient "motcua/node/testdata/browser"
+	webclient "motcua/node/testkit/browser"
 )
 
 // A formFiller is somebody at the Vietnamese pages of a node of either version.

@@ -6,8 +6,8 @@ import (
 	"time"
 
 	"motcua/cmd/internal/cli"
-	"motcua/cmd/service"
-	"motcua/node/front"
+	"motcua/cmd/internal/system"
+	"motcua/node/account/entrypoint"
 )
 
 func frontCommand() *cli.Command {
@@ -19,7 +19,7 @@ func frontCommand() *cli.Command {
 		if len(portals) == 0 {
 			return cli.Usagef("front: name the portals of two or three offices; the others are learnt from them")
 		}
-		door, err := front.NewDoor(portals, time.Now, newLog(std, false))
+		door, err := entrypoint.NewDoor(portals, time.Now, newLog(std, false))
 		if err != nil {
 			return cli.Usagef("front: %v", err)
 		}
@@ -29,9 +29,9 @@ func frontCommand() *cli.Command {
 		}
 		defer context.AfterFunc(ctx, func() { l.Close() })()
 		fmt.Fprintf(std.Out, "The province's address is served at http://%s\n", l.Addr())
-		watchdog := service.Watch(ctx, newLog(std, false))
+		watchdog := system.Watch(ctx, newLog(std, false))
 		defer watchdog.Close()
-		watchdog.Ready(ctx, service.Answers(l))
+		watchdog.Ready(ctx, system.Answers(l))
 		return door.Serve(l)
 	}
 	return c

@@ -7,10 +7,10 @@ import (
 	"time"
 
 	"motcua/cmd/internal/cli"
-	"motcua/cmd/internal/findings"
+	"motcua/cmd/internal/commands/hostcmd"
+	"motcua/cmd/internal/doctor/findings"
 	"motcua/cmd/internal/host"
-	"motcua/cmd/internal/hostcmd"
-	"motcua/cmd/service"
+	"motcua/cmd/internal/system"
 )
 
 func hostCommands() []*cli.Command {
@@ -58,7 +58,7 @@ func hostServeCommand() *cli.Command {
 		if cfg.Program, err = os.Executable(); err != nil {
 			return err
 		}
-		watchdog := service.Watch(ctx, cfg.Log)
+		watchdog := system.Watch(ctx, cfg.Log)
 		defer watchdog.Close()
 		h, err := host.Open(cfg)
 		if err != nil {

@@ -13,21 +13,21 @@ import (
 	"testing"
 	"time"
 
-	"motcua/cmd/admin"
+	"motcua/cmd/internal/adminsocket"
+	"motcua/cmd/internal/demo"
 	"motcua/cmd/internal/host"
-	"motcua/cmd/province"
 	"motcua/directory"
 	"motcua/replication/testrun"
 )
 
 type hostedServer struct {
-	*province.Hosted
+	*demo.Hosted
 	t *testing.T
 }
 
 func (h hostedServer) office(code directory.OfficeCode) (o host.Office) {
 	var s host.Status
-	tool, err := admin.NewClient(h.Host.Dir)
+	tool, err := adminsocket.NewClient(h.Host.Dir)
 	noError(h.t, err, tool.Get(h.t.Context(), "/hosted", &s))
 	if i := slices.IndexFunc(s.Offices, func(o host.Office) bool { return o.Office == code }); i >= 0 {
 		o = s.Offices[i]
@@ -80,8 +80,8 @@ func (h hostedServer) signal(code directory.OfficeCode, s syscall.Signal) (pid i
 }
 
 func TestOfficesShareAHostAndFailAlone(t *testing.T) {
-	hosted, err := province.FoundHosted(t.Context(),
-		province.Options{Dir: shortTemp(t), Port: freePorts(t), Exe: testrun.Motcua(t)}, 2, "--patience", "10s")
+	hosted, err := demo.FoundHosted(t.Context(),
+		demo.Options{Dir: shortTemp(t), Port: freePorts(t), Exe: testrun.Motcua(t)}, 2, "--patience", "10s")
 	noError(t, err)
 	defer hosted.Close()
 	h, a, b := hostedServer{hosted, t}, hosted.Offices[0], hosted.Offices[1]

@@ -5,10 +5,10 @@ import (
 	"strings"
 	"testing"
 
-	"motcua/cmd/internal/hostcmd"
+	"motcua/cmd/internal/commands/hostcmd"
 	"motcua/directory"
 	"motcua/directory/catalogue"
-	"motcua/directory/khanhhoa"
+	"motcua/directory/catalogue/khanhhoa"
 	"motcua/directory/server"
 )
 

@@ -13,9 +13,9 @@ import (
 	"testing"
 	"time"
 
-	"motcua/cmd/internal/tour"
-	"motcua/cmd/province"
-	"motcua/crypto/testdata/testenv"
+	"motcua/cmd/internal/demo"
+	"motcua/cmd/internal/demo/tour"
+	"motcua/crypto/testenv"
 )
 
 // inIntegrationPage returns the matches of a pattern in a page of the manual. There must be some.
@@ -46,11 +46,11 @@ func (v visitor) makesAPIKey() string {
 }
 
 // tutorialAPI returns the address of the API at the tour's commune. The tutorial must name it for the default ports.
-func tutorialAPI(t *testing.T, plan province.Plan) string {
+func tutorialAPI(t *testing.T, plan demo.Plan) string {
 	t.Helper()
-	home := plan.Offices[slices.IndexFunc(plan.Offices, func(o province.OfficePlan) bool { return o.Slug == tour.Home })]
+	home := plan.Offices[slices.IndexFunc(plan.Offices, func(o demo.OfficePlan) bool { return o.Slug == tour.Home })]
 	offset := netip.MustParseAddrPort(home.Addr).Port() - netip.MustParseAddrPort(plan.Servers[0].Addr).Port()
-	inIntegrationPage(t, "api.md", fmt.Sprintf("MOTCUA_API=http://127.0.0.1:%d/", province.DefaultPort+offset))
+	inIntegrationPage(t, "api.md", fmt.Sprintf("MOTCUA_API=http://127.0.0.1:%d/", demo.DefaultPort+offset))
 	return "http://" + home.Addr + "/api/v1"
 }
 

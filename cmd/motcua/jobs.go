@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"motcua/cmd/internal/cli"
-	"motcua/crypto/job"
+	"motcua/replication/job"
 )
 
 // failingFrom is how many failures in a row make a job one that keeps failing.

@@ -5,7 +5,7 @@ import (
 	"testing"
 	"time"
 
-	"motcua/crypto/job"
+	"motcua/replication/job"
 )
 
 func TestStatusShowsEachJob(t *testing.T) {

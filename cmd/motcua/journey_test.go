@@ -10,7 +10,7 @@ import (
 	"testing"
 	"time"
 
-	"motcua/cmd/province"
+	"motcua/cmd/internal/demo"
 )
 
 // The offices of the journey: filed at a fourth, decided at the district, followed from a third.
@@ -29,7 +29,7 @@ var (
 // journey is the main job as people do it, at the pages of a running province.
 type journey struct {
 	t       *testing.T
-	demo    *province.Demo
+	demo    *demo.Demo
 	pdf     string
 	citizen *browser
 	desk    *browser // of the commune

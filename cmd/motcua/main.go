@@ -15,7 +15,7 @@ import (
 	"os"
 
 	"motcua/cmd/internal/cli"
-	"motcua/cmd/service"
+	"motcua/cmd/internal/system"
 	"motcua/directory"
 )
 
@@ -25,7 +25,7 @@ func main() {
 		grace = cli.ServerGrace
 		slacken()
 	}
-	os.Exit(service.Run(func(ctx context.Context) int {
+	os.Exit(system.Run(func(ctx context.Context) int {
 		ctx = cli.EnforceStop(ctx, grace, os.Stderr, os.Exit)
 		return run(ctx, cli.Stdio{In: os.Stdin, Out: os.Stdout, Err: os.Stderr}, os.Args[1:])
 	}))
@@ -58,7 +58,7 @@ func run(ctx context.Context, std cli.Stdio, args []string) int {
 	case errors.As(err, &warning):
 		return 3
 	case errors.Is(err, directory.ErrFinal):
-		return service.ExitFinal
+		return system.ExitFinal
 	}
 	return 1
 }

@@ -12,7 +12,7 @@ import (
 	"testing"
 	"time"
 
-	"motcua/cmd/province"
+	"motcua/cmd/internal/demo"
 	"motcua/replication/testrun"
 )
 
@@ -45,15 +45,15 @@ func outputOf(t *testing.T, program string, args ...string) string {
 }
 
 // startProvince runs a demo of real processes on free ports, and stops it after the test.
-func startProvince(t *testing.T, dir string) *province.Demo {
+func startProvince(t *testing.T, dir string) *demo.Demo {
 	t.Helper()
 	return startProvinceAt(t, dir, freePorts(t))
 }
 
 // startProvinceAt runs a demo on the ports from one on. With port 0, a demo that resumes takes those that it had.
-func startProvinceAt(t *testing.T, dir string, port int) *province.Demo {
+func startProvinceAt(t *testing.T, dir string, port int) *demo.Demo {
 	t.Helper()
-	d, err := province.Start(t.Context(), province.Options{Dir: dir, Port: port, Exe: testrun.Motcua(t)})
+	d, err := demo.Start(t.Context(), demo.Options{Dir: dir, Port: port, Exe: testrun.Motcua(t)})
 	if err != nil {
 		t.Fatal(err)
 	}

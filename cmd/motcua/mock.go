@@ -7,10 +7,10 @@ import (
 	"strings"
 
 	"motcua/cmd/internal/cli"
-	"motcua/cmd/province"
-	"motcua/node/credit/paymock"
-	"motcua/node/national/nationmock"
-	"motcua/node/openid/mock"
+	"motcua/cmd/internal/demo"
+	"motcua/node/testkit/mock/identitymock"
+	"motcua/node/testkit/mock/nationmock"
+	"motcua/node/testkit/mock/paymock"
 )
 
 func mockNationalCommand() *cli.Command {
@@ -34,7 +34,7 @@ func mockNationalCommand() *cli.Command {
 			}
 			defer os.RemoveAll(*dir)
 		}
-		n, err := province.OpenNation(*dir, *port, nationmock.Config{Seed: *seed})
+		n, err := demo.OpenNation(*dir, *port, nationmock.Config{Seed: *seed})
 		if err != nil {
 			return fmt.Errorf("mock national: %w", err)
 		}
@@ -52,7 +52,7 @@ func mockNationalCommand() *cli.Command {
 			"  motcua node identity --data FOLDER --preset national --issuer %[4]s --client %[5]s "+
 			"--levels %[6]s --secret %[2]s\n"+
 			"  motcua node bank --data FOLDER --url %[1]s%[3]s --secret %[2]s\n",
-			n.URL, n.SecretFile, nationmock.BankPath, n.Identity().Issuer, mock.Client, mock.Level)
+			n.URL, n.SecretFile, nationmock.BankPath, n.Identity().Issuer, identitymock.Client, identitymock.Level)
 		fmt.Fprintf(std.Out, "  motcua node bank --data FOLDER --provider sepay --url %[1]s%[3]s --secret %[2]s\n"+
 			"  motcua node bank --data FOLDER --provider casso --url %[1]s%[4]s --secret %[2]s\n"+
 			"  motcua node payment --data FOLDER --init-url %[1]s%[5]s --query-url %[1]s%[6]s --partner %[7]s "+

@@ -8,12 +8,12 @@ import (
 	"path/filepath"
 
 	"motcua/cmd/internal/cli"
-	"motcua/cmd/internal/provincecmd"
+	"motcua/cmd/internal/commands/provincecmd"
 	"motcua/directory/catalogue"
-	"motcua/directory/catalogue/sheet"
-	"motcua/directory/input"
-	"motcua/node/movein"
-	"motcua/node/text"
+	"motcua/directory/catalogue/spreadsheet"
+	"motcua/directory/normalize/input"
+	"motcua/node/base/i18n"
+	"motcua/node/integration/migrate"
 )
 
 const moveKinds = "offices|accounts|dossiers|list"
@@ -35,13 +35,13 @@ func moveTemplateCommand() *cli.Command {
 	e := &provincecmd.Editor{C: c, Lang: c.Flags.String("lang", "vi", "`language` of the headings: vi or en")}
 	out := c.Flags.String("out", "", "`file` to write, .xlsx")
 	c.Run = func(_ context.Context, _ cli.Stdio, args []string) error {
-		if len(args) != 1 || !movein.Kind(args[0]).Known() || filepath.Ext(*out) != ".xlsx" {
+		if len(args) != 1 || !migrate.Kind(args[0]).Known() || filepath.Ext(*out) != ".xlsx" {
 			return cli.Usagef("%s: give %s and --out FILE.xlsx, as in: %s", c.Name, moveKinds, c.Example)
 		}
 		if err := cmp.Or(e.Check(), provincecmd.WantNew(c, *out)); err != nil {
 			return err
 		}
-		b, err := movein.Template(movein.Kind(args[0]), text.Lang(*e.Lang))
+		b, err := migrate.Template(migrate.Kind(args[0]), i18n.Lang(*e.Lang))
 		if err != nil {
 			return err
 		}
@@ -60,8 +60,8 @@ type move struct {
 	means                               *provincecmd.Answers
 	given                               map[string]string // the answers of means
 	exported                            string
-	list                                movein.List
-	book                                movein.Book
+	list                                migrate.List
+	book                                migrate.Book
 }
 
 // publisher carries out a move that was checked.
@@ -91,11 +91,11 @@ func moveCommand(verb, short, more string) *cli.Command {
 }
 
 func (m *move) run(ctx context.Context, std cli.Stdio, args []string) error {
-	if len(args) < 2 || !movein.Kind(args[0]).Known() {
+	if len(args) < 2 || !migrate.Kind(args[0]).Known() {
 		return cli.Usagef("%s: give %s, as in: %s", m.C.Name, m.C.Args, m.C.Example)
 	}
-	m.book.Kind, m.scans = movein.Kind(args[0]), cmp.Or(m.scans, filepath.Dir(args[1]))
-	m.book.Findings, m.book.Changes = []movein.Finding{}, []movein.Change{}
+	m.book.Kind, m.scans = migrate.Kind(args[0]), cmp.Or(m.scans, filepath.Dir(args[1]))
+	m.book.Findings, m.book.Changes = []migrate.Finding{}, []migrate.Change{}
 	if err := cmp.Or(m.Check(), m.checkFlags()); err != nil {
 		return err
 	}
@@ -103,7 +103,7 @@ func (m *move) run(ctx context.Context, std cli.Stdio, args []string) error {
 		return err
 	}
 	for _, path := range args[1:] {
-		b, err := provincecmd.FileStart(path, sheet.MaxPacked+1)
+		b, err := provincecmd.FileStart(path, spreadsheet.MaxPacked+1)
 		if err == nil {
 			err = m.read(filepath.Base(path), b)
 		}
@@ -111,9 +111,9 @@ func (m *move) run(ctx context.Context, std cli.Stdio, args []string) error {
 			return cli.Errorf("%s: %w", m.C.Name, err)
 		}
 	}
-	publish, err := map[movein.Kind]func(context.Context) (publisher, error){
-		movein.OfOffices: m.planOffices, movein.OfAccounts: m.planAccounts, movein.OfDossiers: m.planDossiers,
-		movein.OfList: m.planList,
+	publish, err := map[migrate.Kind]func(context.Context) (publisher, error){
+		migrate.OfOffices: m.planOffices, migrate.OfAccounts: m.planAccounts, migrate.OfDossiers: m.planDossiers,
+		migrate.OfList: m.planList,
 	}[m.book.Kind](ctx)
 	if err != nil {
 		return err
@@ -125,7 +125,7 @@ func (m *move) run(ctx context.Context, std cli.Stdio, args []string) error {
 	if n := m.book.Errors(); n > 0 {
 		return cli.Errorf("%s: errors: %d; fix them, for nothing is migrated until then", m.C.Name, n)
 	}
-	if m.verb != "publish" || len(m.book.Changes) == 0 && m.book.Kind != movein.OfList {
+	if m.verb != "publish" || len(m.book.Changes) == 0 && m.book.Kind != migrate.OfList {
 		return nil
 	}
 	if !m.yes && !provincecmd.IsTerminal(std.In) {
@@ -142,22 +142,22 @@ func (m *move) run(ctx context.Context, std cli.Stdio, args []string) error {
 
 func (m *move) checkFlags() error {
 	switch kind := m.book.Kind; {
-	case kind == movein.OfList && input.Line(m.system) == "":
+	case kind == migrate.OfList && input.Line(m.system) == "":
 		return cli.Usagef("%s: give --system: reports count the list under that name", m.C.Name)
-	case kind != movein.OfDossiers && kind != movein.OfList && *m.Data == "":
+	case kind != migrate.OfDossiers && kind != migrate.OfList && *m.Data == "":
 		return cli.RequireData(m.C.Name, "")
 	case m.verb != "publish":
-	case kind == movein.OfOffices && m.decision == "":
+	case kind == migrate.OfOffices && m.decision == "":
 		return cli.Usagef("%s: give --decision: it is kept with each office", m.C.Name)
-	case kind == movein.OfAccounts && m.passwords == "":
+	case kind == migrate.OfAccounts && m.passwords == "":
 		return cli.Usagef("%s: give --passwords FILE.csv, for the first passwords", m.C.Name)
-	case kind == movein.OfDossiers && (m.system == "" || m.author == ""):
+	case kind == migrate.OfDossiers && (m.system == "" || m.author == ""):
 		return cli.Usagef("%s: give --system and --author: both are kept with each dossier", m.C.Name)
 	}
 	return nil
 }
 
-func (m *move) words(key string, args ...any) string { return text.Lang(*m.Lang).T(key, args...) }
+func (m *move) words(key string, args ...any) string { return i18n.Lang(*m.Lang).T(key, args...) }
 
 func (m *move) printReport(std cli.Stdio) error {
 	r, lang := m.book.Report, *m.Lang

@@ -13,15 +13,15 @@ import (
 	"time"
 
 	"motcua/cmd/internal/cli"
-	"motcua/cmd/internal/provincecmd"
+	"motcua/cmd/internal/commands/provincecmd"
 	"motcua/directory"
+	"motcua/directory/admin"
 	changes "motcua/directory/command"
-	"motcua/directory/input"
+	"motcua/directory/normalize/input"
 	"motcua/directory/server"
-	"motcua/directory/steward"
-	"motcua/node/centre"
-	"motcua/node/movein"
-	"motcua/node/session"
+	"motcua/node/account/session"
+	"motcua/node/integration/migrate"
+	"motcua/node/office/console"
 )
 
 // planOffices makes one decision of the workbook, and has the directory judge it.
@@ -30,9 +30,9 @@ func (m *move) planOffices(ctx context.Context) (publisher, error) {
 	if err != nil {
 		return nil, err
 	}
-	q := changes.ChangeOffices{On: t.On, Decision: cmp.Or(m.decision, "-"), Offices: movein.Offices(&m.book, t)}
+	q := changes.ChangeOffices{On: t.On, Decision: cmp.Or(m.decision, "-"), Offices: migrate.Offices(&m.book, t)}
 	if len(q.Offices) > 0 && m.book.Errors() == 0 {
-		review, err := centre.Examine(ctx, m.Tool, steward.Order{Offices: &q}, time.Now())
+		review, err := console.Examine(ctx, m.Tool, admin.Order{Offices: &q}, time.Now())
 		if err != nil || review.Refusal != "" {
 			return nil, cmp.Or(err, cli.Errorf("%s: %s", m.C.Name, review.Refusal))
 		}
@@ -49,7 +49,7 @@ func (m *move) planAccounts(ctx context.Context) (publisher, error) {
 	if err != nil {
 		return nil, err
 	}
-	all, err := movein.Accounts(&m.book, t, movein.Registry{
+	all, err := migrate.Accounts(&m.book, t, migrate.Registry{
 		Staff: func(office directory.OfficeCode) ([]directory.Account, error) {
 			var list server.AccountList
 			err := m.Tool.Get(ctx, "/accounts?office="+url.QueryEscape(string(office)), &list)
@@ -93,21 +93,21 @@ func (m *move) makeAccounts(ctx context.Context, std cli.Stdio, all []directory.
 // checkedAtOnce is how many dossiers go into one request.
 const checkedAtOnce = 50
 
-func (m *move) order(some ...*movein.Dossier) movein.Order {
-	return movein.Order{
+func (m *move) order(some ...*migrate.Dossier) migrate.Order {
+	return migrate.Order{
 		System: input.Line(cmp.Or(m.system, "-")), By: input.Line(cmp.Or(m.author, "-")), Dossiers: some,
 	}
 }
 
 // planDossiers checks the rows, and the scans of those that are to come. Lint also runs without a node.
 func (m *move) planDossiers(ctx context.Context) (_ publisher, err error) {
-	all := movein.Dossiers(&m.book, time.Now())
+	all := migrate.Dossiers(&m.book, time.Now())
 	if m.Tool != nil {
 		if all, err = m.toCome(ctx, all); err != nil {
 			return nil, err
 		}
 	}
-	err = m.withScans(all, func(d *movein.Dossier, scans fs.FS) error { m.book.CheckScans(d, scans); return nil })
+	err = m.withScans(all, func(d *migrate.Dossier, scans fs.FS) error { m.book.CheckScans(d, scans); return nil })
 	return func(ctx context.Context, std cli.Stdio) error {
 		if err := m.shareAnswers(ctx, true); err != nil {
 			return err
@@ -115,7 +115,7 @@ func (m *move) planDossiers(ctx context.Context) (_ publisher, err error) {
 
 		bar, done := provincecmd.NewBar(std, m.words("movein.sheet.dossiers"), len(all)), 0
 		defer bar.End()
-		return m.withScans(all, func(d *movein.Dossier, scans fs.FS) error {
+		return m.withScans(all, func(d *migrate.Dossier, scans fs.FS) error {
 			bar.At(done)
 			done++
 			return m.moveDossier(ctx, std, bar, d, scans)
@@ -124,15 +124,15 @@ func (m *move) planDossiers(ctx context.Context) (_ publisher, err error) {
 }
 
 // toCome has the node check dossiers, and returns those that it would move in.
-func (m *move) toCome(ctx context.Context, all []*movein.Dossier) (out []*movein.Dossier, err error) {
+func (m *move) toCome(ctx context.Context, all []*migrate.Dossier) (out []*migrate.Dossier, err error) {
 	for some := range slices.Chunk(all, checkedAtOnce) {
-		var r movein.Report
+		var r migrate.Report
 		if err := m.Tool.Post(ctx, "/move-in/check", m.order(some...), &r); err != nil {
 			return nil, cli.Errorf("%s: ask the office's node: %w", m.C.Name, err)
 		}
 		m.book.Add(r)
 		for _, d := range some {
-			if slices.ContainsFunc(r.Changes, func(c movein.Change) bool { return c.ID == d.Code }) {
+			if slices.ContainsFunc(r.Changes, func(c migrate.Change) bool { return c.ID == d.Code }) {
 				out = append(out, d)
 			}
 		}
@@ -141,7 +141,7 @@ func (m *move) toCome(ctx context.Context, all []*movein.Dossier) (out []*movein
 }
 
 // withScans visits dossiers with the folder of scans. No path of a workbook leads out of that folder.
-func (m *move) withScans(all []*movein.Dossier, visit func(*movein.Dossier, fs.FS) error) error {
+func (m *move) withScans(all []*migrate.Dossier, visit func(*migrate.Dossier, fs.FS) error) error {
 	root, err := os.OpenRoot(m.scans)
 	if err != nil {
 		return cli.Errorf("%s: --scans: %w", m.C.Name, err)
@@ -157,7 +157,7 @@ func (m *move) withScans(all []*movein.Dossier, visit func(*movein.Dossier, fs.F
 }
 
 func (m *move) moveDossier(
-	ctx context.Context, std cli.Stdio, bar *provincecmd.Bar, d *movein.Dossier, scans fs.FS,
+	ctx context.Context, std cli.Stdio, bar *provincecmd.Bar, d *migrate.Dossier, scans fs.FS,
 ) error {
 	for i, p := range d.Papers {
 		if p.File == "" {

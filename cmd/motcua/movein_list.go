@@ -7,14 +7,14 @@ import (
 	"motcua/cmd/internal/cli"
 	"motcua/directory"
 	"motcua/directory/catalogue"
-	"motcua/directory/input"
-	"motcua/node/movein"
+	"motcua/directory/normalize/input"
+	"motcua/node/integration/migrate"
 )
 
 // loadAnswers reads --means. For dossiers and lists it connects to the node, which remembers earlier answers.
 func (m *move) loadAnswers(ctx context.Context) (err error) {
 	kind := m.book.Kind
-	if kind == movein.OfOffices || kind == movein.OfAccounts {
+	if kind == migrate.OfOffices || kind == migrate.OfAccounts {
 		m.book.Meanings, err = m.means.Load(string(kind), kind.Choices())
 		return err
 	}
@@ -25,15 +25,15 @@ func (m *move) loadAnswers(ctx context.Context) (err error) {
 	m.book.Meanings = &catalogue.Meanings{Answers: maps.Clone(m.given)}
 
 	fileAlone := m.verb == "lint" && *m.Data+m.office == ""
-	if kind == movein.OfDossiers && fileAlone {
+	if kind == migrate.OfDossiers && fileAlone {
 		return nil
 	}
 	if m.Tool, err = (nodeFlags{m.C, m.Data, &m.office}).client(ctx); err != nil {
 		return err
 	}
 
-	if kind == movein.OfDossiers {
-		var province movein.Province
+	if kind == migrate.OfDossiers {
+		var province migrate.Province
 		if err := m.Tool.Get(ctx, "/move-in/province", &province); err != nil {
 			return cli.Errorf("%s: ask the office's node: %w", m.C.Name, err)
 		}
@@ -53,11 +53,11 @@ func (m *move) shareAnswers(ctx context.Context, publish bool) error {
 
 // read adds a file to the book. A list is read by the node.
 func (m *move) read(name string, file []byte) error {
-	if m.book.Kind != movein.OfList {
+	if m.book.Kind != migrate.OfList {
 		return m.book.Read(name, file)
 	}
-	if m.list.Name != "" || len(file) > movein.MaxList {
-		return cli.Errorf("give one list at a time, of at most %d MiB", movein.MaxList>>20)
+	if m.list.Name != "" || len(file) > migrate.MaxList {
+		return cli.Errorf("give one list at a time, of at most %d MiB", migrate.MaxList>>20)
 	}
 	m.list.Name, m.list.File = name, file
 	return nil

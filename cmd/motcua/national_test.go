@@ -5,7 +5,7 @@ package main
 import (
 	"testing"
 
-	"motcua/crypto/testdata/testenv"
+	"motcua/crypto/testenv"
 )
 
 func TestImportAccountsForEveryNationalRecord(t *testing.T) {

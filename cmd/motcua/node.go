@@ -7,16 +7,16 @@ import (
 	"path/filepath"
 
 	"motcua/cmd/internal/cli"
-	"motcua/cmd/internal/connectcmd"
-	"motcua/cmd/internal/findings"
-	"motcua/cmd/internal/nodepages"
-	"motcua/cmd/internal/paymentcmd"
-	"motcua/cmd/internal/recordscmd"
-	"motcua/cmd/rest"
-	"motcua/cmd/service"
+	"motcua/cmd/internal/commands/connectcmd"
+	"motcua/cmd/internal/commands/nodecmd"
+	"motcua/cmd/internal/commands/paymentcmd"
+	"motcua/cmd/internal/doctor/findings"
+	"motcua/cmd/internal/system"
+	"motcua/cmd/internal/system/rest"
 	"motcua/node/server"
+	"motcua/node/server/handler"
 	"motcua/node/web"
-	"motcua/replication/link"
+	"motcua/replication/transport"
 )
 
 func nodeCommands() []*cli.Command {
@@ -28,7 +28,7 @@ func nodeCommands() []*cli.Command {
 		nodeProgramKeyCommand(), nodeBridgeCommand(), paymentcmd.Payment(nodeServer), paymentcmd.Bank(nodeServer),
 		nodeReceiptsCommand(), nodeSigningCommand(), nodeSigningUsesCommand(),
 		nodeCheckCommand(), nodeSettleCommand(), nodeExportCommand(), nodeIdentityCommand(), nodeConnectionsCommand(),
-		recordscmd.Archive(nodeServer), recordscmd.ForgetBackup(nodeServer),
+		nodecmd.Archive(nodeServer), nodecmd.ForgetBackup(nodeServer),
 	}
 }
 
@@ -50,7 +50,7 @@ func nodeServeCommand() *cli.Command {
 		"TCP `host:port` on the office's network for phones that scan documents (plain HTTP)")
 	debug := c.Flags.Bool("debug", false, "log more")
 	untilEOF := c.Flags.Bool("until-eof", false, "stop when standard input closes, for a parent process")
-	serveAs := func(ctx context.Context, std cli.Stdio, program string, watchdog *service.Watchdog) error {
+	serveAs := func(ctx context.Context, std cli.Stdio, program string, watchdog *system.Watchdog) error {
 		proxies, err := trusted()
 		if err != nil {
 			return err
@@ -62,7 +62,7 @@ func nodeServeCommand() *cli.Command {
 				return err
 			}
 		}
-		cfg := server.Config{Dir: *dir, Addr: *addr, Portal: *portal, Pages: nodepages.Of(proxies)}
+		cfg := server.Config{Dir: *dir, Addr: *addr, Portal: *portal, Pages: handler.Of(proxies)}
 		https, closePorts, err := secure.open(newLog(std, false))
 		if err != nil {
 			return err
@@ -98,7 +98,7 @@ func nodeServeCommand() *cli.Command {
 		})
 	}
 	c.Run = func(ctx context.Context, std cli.Stdio, _ []string) error {
-		return launch(ctx, std, c, *dir, func(program string, watchdog *service.Watchdog) error {
+		return launch(ctx, std, c, *dir, func(program string, watchdog *system.Watchdog) error {
 			return serveAs(ctx, std, program, watchdog)
 		})
 	}
@@ -119,7 +119,7 @@ func openNode(std cli.Stdio, cfg server.Config, listen, pages string, debug bool
 	}
 	cfg.Version, cfg.Log = versionLine(), newLog(std, debug)
 	if cfg.HTTP.Addr().String() == cfg.Conn.LocalAddr().String() {
-		cfg.TCP, cfg.HTTP = link.Split(cfg.HTTP)
+		cfg.TCP, cfg.HTTP = transport.Split(cfg.HTTP)
 	} else {
 		cfg.TCP = listenBeside(cfg.Conn, cfg.Log)
 	}

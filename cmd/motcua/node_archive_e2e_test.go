@@ -15,9 +15,9 @@ import (
 	"testing"
 
 	"motcua/cmd/internal/cli"
-	"motcua/cmd/internal/tour"
+	"motcua/cmd/internal/demo/tour"
 	"motcua/crypto/digest"
-	"motcua/crypto/testdata/testenv"
+	"motcua/crypto/testenv"
 	node "motcua/node/server"
 )
 

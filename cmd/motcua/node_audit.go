@@ -9,8 +9,8 @@ import (
 	"strings"
 
 	"motcua/cmd/internal/cli"
+	"motcua/node/base/i18n"
 	"motcua/node/server"
-	"motcua/node/text"
 )
 
 func nodeAuditCommand() *cli.Command {
@@ -28,7 +28,7 @@ func nodeAuditCommand() *cli.Command {
 		if *asJSON {
 			err = cli.PrintJSON(std.Out, report)
 		} else {
-			printAudit(std.Out, text.Lang(*lang), report)
+			printAudit(std.Out, i18n.Lang(*lang), report)
 		}
 		return errors.Join(err, auditVerdict(report.Summary))
 	}
@@ -46,7 +46,7 @@ func auditVerdict(s server.AuditSummary) error {
 	return nil
 }
 
-func printAudit(w io.Writer, l text.Lang, report server.AuditReport) {
+func printAudit(w io.Writer, l i18n.Lang, report server.AuditReport) {
 	lang := string(l)
 	table := cli.Columns(w)
 	fmt.Fprintf(table, "%s\t%s\t%s\n", l.T("selfcheck.check"), l.T("selfcheck.compared"), l.T("selfcheck.result"))

@@ -7,8 +7,8 @@ import (
 	"testing"
 
 	"motcua/cmd/internal/cli"
+	"motcua/node/base/i18n"
 	"motcua/node/server"
-	"motcua/node/text"
 )
 
 func TestAuditPrintsDifferencesAndFailures(t *testing.T) {
@@ -21,7 +21,7 @@ func TestAuditPrintsDifferencesAndFailures(t *testing.T) {
 		t.Fatal(err)
 	}
 	var out strings.Builder
-	printAudit(&out, text.EN, report)
+	printAudit(&out, i18n.EN, report)
 	for _, want := range []string{"Cash: disk", "Codes: A-1\n  Twice.\n  Settle it.", "2 more", "Not all records"} {
 		if !strings.Contains(out.String(), want) {
 			t.Errorf("%q is missing in:\n%s", want, &out)

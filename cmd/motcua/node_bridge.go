@@ -10,13 +10,13 @@ import (
 	"os"
 	"strings"
 
-	"motcua/cmd/admin"
+	"motcua/cmd/internal/adminsocket"
 	"motcua/cmd/internal/cli"
-	"motcua/cmd/internal/provincecmd"
-	"motcua/node/bridge"
-	"motcua/node/national"
+	"motcua/cmd/internal/commands/provincecmd"
+	"motcua/node/base/i18n"
+	"motcua/node/integration/national"
+	"motcua/node/integration/national/bridge"
 	"motcua/node/server"
-	"motcua/node/text"
 )
 
 const secretUsage = "`file` with the secret; a name without a folder is a credential of systemd"
@@ -92,12 +92,12 @@ func addBridgeFlags(c *cli.Command) *server.BridgeSettings {
 }
 
 func printDifferences(w io.Writer, d bridge.Differences) {
-	fmt.Fprintln(w, strings.TrimSpace(d.Words(text.EN)+"\n"+d.Fault))
+	fmt.Fprintln(w, strings.TrimSpace(d.Words(i18n.EN)+"\n"+d.Fault))
 	for _, x := range d.Dossiers {
-		fmt.Fprintln(w, x.Code, x.Words(text.EN), x.Fault)
+		fmt.Fprintln(w, x.Code, x.Words(i18n.EN), x.Fault)
 	}
 	for _, x := range d.Strays {
-		fmt.Fprintln(w, x.Code, x.Words(text.EN))
+		fmt.Fprintln(w, x.Code, x.Words(i18n.EN))
 	}
 	for _, x := range d.Unheard {
 		fmt.Fprintln(w, x.Office, "has not been heard.", x.Fault)
@@ -110,7 +110,7 @@ func printDifferences(w io.Writer, d bridge.Differences) {
 	}
 }
 
-func fetchCatalogue(ctx context.Context, std cli.Stdio, c *cli.Command, tool *admin.Client, path string) error {
+func fetchCatalogue(ctx context.Context, std cli.Stdio, c *cli.Command, tool *adminsocket.Client, path string) error {
 	if err := provincecmd.WantNew(c, path); err != nil {
 		return err
 	}
@@ -135,7 +135,7 @@ func fetchCatalogue(ctx context.Context, std cli.Stdio, c *cli.Command, tool *ad
 	return nil
 }
 
-func writeRecords(ctx context.Context, std cli.Stdio, c *cli.Command, tool *admin.Client, path string) error {
+func writeRecords(ctx context.Context, std cli.Stdio, c *cli.Command, tool *adminsocket.Client, path string) error {
 	if err := provincecmd.WantNew(c, path); err != nil {
 		return err
 	}

@@ -7,8 +7,8 @@ import (
 	"strings"
 	"testing"
 
-	"motcua/crypto/testdata/testenv"
-	"motcua/node/credit/paymock"
+	"motcua/crypto/testenv"
+	"motcua/node/testkit/mock/paymock"
 )
 
 // bridgeCommands has province IT look at the bridge of a demo that agrees with its nation, and make mistakes.

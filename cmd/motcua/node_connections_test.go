@@ -11,7 +11,7 @@ import (
 	"strings"
 	"testing"
 
-	"motcua/cmd/admin"
+	"motcua/cmd/internal/adminsocket"
 	"motcua/node/server"
 )
 
@@ -22,7 +22,7 @@ func answering(t *testing.T, answer string) (dir string) {
 		t.Fatal(err)
 	}
 	ctx, stop := context.WithCancel(t.Context())
-	wait, err := admin.Start(ctx, dir, http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {
+	wait, err := adminsocket.Start(ctx, dir, http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {
 		w.Write([]byte(answer))
 	}))
 	if err != nil {

@@ -5,8 +5,8 @@ import (
 	"fmt"
 
 	"motcua/cmd/internal/cli"
-	"motcua/node/damage"
-	"motcua/node/upkeep"
+	"motcua/node/backup/scrub"
+	"motcua/node/store/damage"
 )
 
 func nodeCheckCommand() *cli.Command {
@@ -31,7 +31,7 @@ func nodeSettleCommand() *cli.Command {
 	code := c.Flags.String("code", "", "only the damage of the dossier with this `code` (default: all of the kind)")
 	reason := c.Flags.String("reason", "", "`text` that says what the office has done about it")
 	c.Run = func(ctx context.Context, std cli.Stdio, _ []string) error {
-		d := upkeep.Decision{Code: *code, Reason: *reason}
+		d := scrub.Decision{Code: *code, Reason: *reason}
 		if *kind == "" || *reason == "" {
 			return cli.Usagef("node settle: give --kind and --reason; see motcua node settle --help")
 		}
@@ -49,7 +49,7 @@ func nodeSettleCommand() *cli.Command {
 }
 
 // roomWords say what a disk that is filling up does not take.
-var roomWords = map[upkeep.Room]string{
-	upkeep.NoPapers: "nearly full: documents are refused",
-	upkeep.Full:     "full: people can only sign in and read",
+var roomWords = map[scrub.Room]string{
+	scrub.NoPapers: "nearly full: documents are refused",
+	scrub.Full:     "full: people can only sign in and read",
 }

@@ -6,16 +6,16 @@ import (
 	"os"
 	"time"
 
-	"motcua/cmd/admin"
+	"motcua/cmd/internal/adminsocket"
 	"motcua/cmd/internal/cli"
-	"motcua/node/drill"
+	"motcua/node/backup/restorecheck"
 	"motcua/node/server"
 	"motcua/node/store"
 )
 
 // verifyRunning has a running node hold a drill.
-func verifyRunning(ctx context.Context, std cli.Stdio, dir string, o drill.Order, asJSON bool) error {
-	tool, err := admin.NewClient(dir)
+func verifyRunning(ctx context.Context, std cli.Stdio, dir string, o restorecheck.Order, asJSON bool) error {
+	tool, err := adminsocket.NewClient(dir)
 	if err != nil {
 		return err
 	}
@@ -24,7 +24,7 @@ func verifyRunning(ctx context.Context, std cli.Stdio, dir string, o drill.Order
 	}
 	std, stop := cli.Busy(std, "drill")
 	defer stop()
-	var r drill.Report
+	var r restorecheck.Report
 	if err := tool.Post(ctx, "/drill", o, &r); err != nil {
 		return err
 	}
@@ -46,7 +46,7 @@ func verifyFetched(ctx context.Context, std cli.Stdio, dir, answer string, asJSO
 	return printDrill(std, r, asJSON)
 }
 
-func printDrill(std cli.Stdio, r drill.Report, asJSON bool) (err error) {
+func printDrill(std cli.Stdio, r restorecheck.Report, asJSON bool) (err error) {
 	switch {
 	case asJSON:
 		err = cli.PrintJSON(std.Out, r)
@@ -72,7 +72,7 @@ func printDrill(std cli.Stdio, r drill.Report, asJSON bool) (err error) {
 }
 
 // lacks says what a restore from the backup would lose.
-func lacks(r drill.Report) string {
+func lacks(r restorecheck.Report) string {
 	switch {
 	case !r.Compared:
 		return "all work after that time"

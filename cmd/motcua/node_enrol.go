@@ -11,10 +11,10 @@ import (
 	"path/filepath"
 	"time"
 
-	"motcua/cmd/admin"
-	"motcua/cmd/enrol"
+	"motcua/cmd/internal/adminsocket"
 	"motcua/cmd/internal/cli"
-	"motcua/cmd/service"
+	"motcua/cmd/internal/enrol"
+	"motcua/cmd/internal/system"
 	"motcua/node/server"
 )
 
@@ -39,7 +39,7 @@ func nodeEnrolCommand() *cli.Command {
 			v := enrol.Interview{
 				In: bufio.NewScanner(std.In), Out: std.Out, English: *lang == "en", Local: enrol.LocalAddress,
 			}
-			*dir = filepath.Clean(cmp.Or(*dir, service.NodeFolder()))
+			*dir = filepath.Clean(cmp.Or(*dir, system.NodeFolder()))
 			return enrolByQuestions(ctx, c, v, a, *dir, how)
 		}
 		*lang = "en" // the flag is for the questions: without them, success and failure are in English
@@ -88,8 +88,8 @@ func enrolNode(ctx context.Context, a enrol.Answers, dir string, how enrolFlags)
 func enrolByQuestions(
 	ctx context.Context, c *cli.Command, v enrol.Interview, given enrol.Answers, dir string, how enrolFlags,
 ) error {
-	if dir == service.NodeFolder() {
-		if err := service.Prepare(ctx); err != nil {
+	if dir == system.NodeFolder() {
+		if err := system.Prepare(ctx); err != nil {
 			return cli.Usagef("node enrol: %v", err)
 		}
 	}
@@ -140,12 +140,12 @@ func startEnrolled(ctx context.Context, v enrol.Interview, dir string) error {
 	if err != nil {
 		return err
 	}
-	a, err := enrol.Answers{Addr: place.Addr, Portal: place.Portal}, service.ErrNoManager
-	if dir == service.NodeFolder() {
-		err = service.Start(ctx)
+	a, err := enrol.Answers{Addr: place.Addr, Portal: place.Portal}, system.ErrNoManager
+	if dir == system.NodeFolder() {
+		err = system.Start(ctx)
 	}
-	switch unmanaged := errors.Is(err, service.ErrNoManager); {
-	case unmanaged && dir == service.NodeFolder() && os.Getpid() == 1: // the image has the command
+	switch unmanaged := errors.Is(err, system.ErrNoManager); {
+	case unmanaged && dir == system.NodeFolder() && os.Getpid() == 1: // the image has the command
 		v.Say("Xong. Hãy khởi động container với cùng volume này.\n", "Done. Start the container with this volume.\n")
 		return nil
 	case unmanaged:
@@ -156,7 +156,7 @@ func startEnrolled(ctx context.Context, v enrol.Interview, dir string) error {
 			"The service listens on ports 8600 and 443 (HTTPS). Have %s and %s forwarded to them.\n",
 			a.Addr, a.Portal)
 	}
-	tool, errTool := admin.NewClient(dir)
+	tool, errTool := adminsocket.NewClient(dir)
 	if err := errors.Join(err, errTool); err != nil {
 		return cli.Errorf("the machine is enrolled, but its service does not start: %w", err)
 	}

@@ -8,11 +8,11 @@ import (
 	"path/filepath"
 	"time"
 
-	"motcua/cmd/admin"
-	"motcua/cmd/export"
+	"motcua/cmd/internal/adminsocket"
 	"motcua/cmd/internal/cli"
-	"motcua/cmd/service"
-	"motcua/node/dataset"
+	"motcua/cmd/internal/export"
+	"motcua/cmd/internal/system"
+	"motcua/node/integration/dataset"
 )
 
 func nodeExportCommand() *cli.Command {
@@ -80,7 +80,7 @@ func setExportTarget(c *cli.Command, job *export.Job, to, all string) (err error
 
 // runExport runs the job, and prints its progress. All is the folder of --all, or "".
 func runExport(
-	ctx context.Context, std cli.Stdio, tool *admin.Client, job *export.Job, all string, asJSON bool,
+	ctx context.Context, std cli.Stdio, tool *adminsocket.Client, job *export.Job, all string, asJSON bool,
 ) error {
 	if job.Once {
 		var stop func()
@@ -88,9 +88,9 @@ func runExport(
 		defer stop()
 	}
 
-	watchdog := service.Watch(ctx, newLog(std, false))
+	watchdog := system.Watch(ctx, newLog(std, false))
 	defer watchdog.Close()
-	moved := func() { watchdog.Ready(ctx, service.Until(time.Now().Add(job.Target.Every+exportStall))) }
+	moved := func() { watchdog.Ready(ctx, system.Until(time.Now().Add(job.Target.Every+exportStall))) }
 	job.Node = exportingNode{tool, moved}
 	job.Failed = func(err error) {
 		moved()
@@ -138,7 +138,7 @@ func exportPrinter(std cli.Stdio, follows bool) func(export.Report) {
 
 // exportingNode asks the running node for its tables.
 type exportingNode struct {
-	*admin.Client
+	*adminsocket.Client
 	moved func() // called before each batch
 }
 

@@ -12,13 +12,13 @@ import (
 	"os"
 	"path/filepath"
 
-	"motcua/cmd/admin"
-	"motcua/cmd/export"
-	"motcua/crypto/disk"
+	"motcua/cmd/internal/adminsocket"
+	"motcua/cmd/internal/export"
+	"motcua/replication/storage/disk"
 )
 
 // exportAll runs the job that writes the tables below a folder, and then stores the dossiers and the books there.
-func exportAll(ctx context.Context, tool *admin.Client, job *export.Job, dir string) (r export.Report, _ error) {
+func exportAll(ctx context.Context, tool *adminsocket.Client, job *export.Job, dir string) (r export.Report, _ error) {
 	if entries, _ := os.ReadDir(dir); len(entries) > 0 {
 		return r, fmt.Errorf("node export: %s is not empty; give another folder", dir)
 	}
@@ -40,7 +40,7 @@ func exportAll(ctx context.Context, tool *admin.Client, job *export.Job, dir str
 	return r, errTables
 }
 
-func storeFiles(ctx context.Context, tool *admin.Client, job *export.Job, dir string) error {
+func storeFiles(ctx context.Context, tool *adminsocket.Client, job *export.Job, dir string) error {
 	terms, err := json.Marshal(job.Terms)
 	if err != nil {
 		return err

@@ -7,8 +7,8 @@ import (
 	"strings"
 	"testing"
 
-	"motcua/cmd/scratchpg"
-	"motcua/crypto/testdata/testenv"
+	"motcua/cmd/bench/scratchpg"
+	"motcua/crypto/testenv"
 )
 
 // queryRows runs a database's client, and returns what it prints.

@@ -8,9 +8,9 @@ import (
 	"strings"
 	"time"
 
-	"motcua/cmd/admin"
+	"motcua/cmd/internal/adminsocket"
 	"motcua/cmd/internal/cli"
-	"motcua/cmd/internal/provincecmd"
+	"motcua/cmd/internal/commands/provincecmd"
 	"motcua/node/server"
 )
 
@@ -54,7 +54,7 @@ const (
 // handOver hands over the dossiers with these codes, or orders the hand-over of all and watches until all that is
 // unfinished is in the outbox. The node goes on by itself, also when nobody watches.
 func handOver(
-	ctx context.Context, std cli.Stdio, tool *admin.Client, to string, codes []string,
+	ctx context.Context, std cli.Stdio, tool *adminsocket.Client, to string, codes []string,
 ) (h server.HandOver, err error) {
 	order := struct {
 		To    string

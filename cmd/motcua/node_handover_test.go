@@ -5,7 +5,7 @@ import (
 	"testing"
 
 	"motcua/directory"
-	"motcua/node/handover"
+	"motcua/node/records/handover"
 	"motcua/node/server"
 )
 

@@ -8,9 +8,9 @@ import (
 
 	"motcua/cmd/internal/cli"
 	"motcua/cmd/internal/host"
-	"motcua/directory/common"
+	"motcua/directory/settings"
+	"motcua/node/office/config"
 	"motcua/node/server"
-	"motcua/node/setup"
 )
 
 // envFlag is a flag whose default is a variable of the environment. A unit sets that: an earlier version, which it may
@@ -55,7 +55,7 @@ func (f httpsFlags) open(log *slog.Logger) (h *server.HTTPS, closeAll func(), er
 		return nil, nil, cli.Usagef("node serve: --acme and --certificate need --https")
 	case *f.at+*f.hosted == "":
 		return nil, func() {}, nil
-	case *f.acme != "" && *f.acme != setup.None && common.Host(*f.acme) == "":
+	case *f.acme != "" && *f.acme != config.None && settings.Host(*f.acme) == "":
 		return nil, nil, cli.Usagef("node serve: --acme: want the https address of the authority's directory, or none")
 	}
 	for _, addr := range []string{*f.at, *f.redirect} {

@@ -8,12 +8,12 @@ import (
 	"io"
 
 	"motcua/cmd/internal/cli"
-	"motcua/cmd/internal/connectcmd"
-	"motcua/cmd/internal/provincecmd"
+	"motcua/cmd/internal/commands/connectcmd"
+	"motcua/cmd/internal/commands/provincecmd"
 	"motcua/directory"
-	"motcua/node/openid"
+	"motcua/node/account/oidc"
+	"motcua/node/office/config"
 	"motcua/node/server"
-	"motcua/node/setup"
 )
 
 func nodeIdentityCommand() *cli.Command {
@@ -58,8 +58,8 @@ func identityAnnexes(file string) ([]directory.Annex, error) {
 	switch file {
 	case "":
 		return nil, nil
-	case setup.None:
-		return []directory.Annex{openid.Annex()}, nil
+	case config.None:
+		return []directory.Annex{oidc.Annex()}, nil
 	}
 
 	b, err := provincecmd.FileStart(file, directory.MaxAnnex)
@@ -70,5 +70,5 @@ func identityAnnexes(file string) ([]directory.Annex, error) {
 	if json.Unmarshal(b, &s) != nil || s.Service.Issuer == "" {
 		return nil, cli.Usagef("settings set: %s names no service; write it with motcua node identity --json", file)
 	}
-	return []directory.Annex{openid.Annex(s.Service)}, nil
+	return []directory.Annex{oidc.Annex(s.Service)}, nil
 }

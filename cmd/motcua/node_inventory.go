@@ -6,8 +6,8 @@ import (
 	"io"
 
 	"motcua/cmd/internal/cli"
+	"motcua/node/base/i18n"
 	"motcua/node/server"
-	"motcua/node/text"
 )
 
 func nodeInventoryCommand() *cli.Command {
@@ -24,13 +24,13 @@ func nodeInventoryCommand() *cli.Command {
 		if *asJSON {
 			return cli.PrintJSON(std.Out, v)
 		}
-		printInventory(std.Out, text.Lang(*lang), v)
+		printInventory(std.Out, i18n.Lang(*lang), v)
 		return nil
 	}
 	return c
 }
 
-func printInventory(w io.Writer, l text.Lang, v server.Inventory) {
+func printInventory(w io.Writer, l i18n.Lang, v server.Inventory) {
 	fmt.Fprintln(w, l.T("inventory.title"))
 	fmt.Fprintln(w, v.Lead(l))
 	for _, section := range v.Sections(l) {

@@ -15,11 +15,11 @@ import (
 	"time"
 
 	"motcua/cmd/internal/cli"
-	"motcua/cmd/internal/nodepages"
-	"motcua/cmd/owner"
-	"motcua/cmd/service"
+	"motcua/cmd/internal/system"
+	"motcua/cmd/internal/system/owner"
 	"motcua/node/server"
-	"motcua/node/update"
+	"motcua/node/server/handler"
+	"motcua/node/server/update"
 )
 
 // launchedBy is in the environment of a program that the installed one has chosen. It holds the command line of the
@@ -32,9 +32,9 @@ const trialTime = 30 * time.Minute
 // launch has the right program serve a data folder. If that is this one, it calls serve with its path.
 func launch(
 	ctx context.Context, std cli.Stdio, c *cli.Command, dir string,
-	serve func(program string, watchdog *service.Watchdog) error,
+	serve func(program string, watchdog *system.Watchdog) error,
 ) error {
-	watchdog := service.Watch(ctx, newLog(std, false))
+	watchdog := system.Watch(ctx, newLog(std, false))
 	defer watchdog.Close()
 	self, err := os.Executable()
 	if err != nil {
@@ -61,7 +61,7 @@ func launch(
 		return nil
 	}
 	os.Unsetenv(launchedBy)
-	return service.Restart(ctx, installed[0], installed[1:])
+	return system.Restart(ctx, installed[0], installed[1:])
 }
 
 func chooseProgram(ctx context.Context, std cli.Stdio, dir, self string) (string, error) {
@@ -94,7 +94,7 @@ func unlessReplacing(std cli.Stdio, self string) string {
 const notifies = "systemd"
 
 // become has another program serve. It may be an earlier one, while the unit stays that of the later package.
-func become(ctx context.Context, std cli.Stdio, watchdog *service.Watchdog, program string, args []string) error {
+func become(ctx context.Context, std cli.Stdio, watchdog *system.Watchdog, program string, args []string) error {
 	help, err := exec.CommandContext(ctx, program, "node", "serve", "--help").Output()
 	if err == nil {
 		args = knownFlags(std, string(help), args)
@@ -104,7 +104,7 @@ func become(ctx context.Context, std cli.Stdio, watchdog *service.Watchdog, prog
 			newLog(std, false).Warn("systemd was not told that an earlier version serves", "err", err)
 		}
 	}
-	return service.Become(ctx, program, args)
+	return system.Become(ctx, program, args)
 }
 
 // knownFlags leaves out the flags that a program's help lacks.
@@ -144,7 +144,7 @@ func nodeUpdateTrialCommand() *cli.Command {
 		if filepath.Base(*dir) != "trial" {
 			return cli.Usagef("%s: a trial may migrate the data; give --data a copy, in a folder named trial", c.Name)
 		}
-		r, err := server.Trial(ctx, server.Config{Dir: *dir, Pages: nodepages.Of(nil)})
+		r, err := server.Trial(ctx, server.Config{Dir: *dir, Pages: handler.Of(nil)})
 		if err != nil {
 			return err
 		}

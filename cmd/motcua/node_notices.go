@@ -8,10 +8,10 @@ import (
 	"strings"
 
 	"motcua/cmd/internal/cli"
-	"motcua/cmd/internal/connectcmd"
-	"motcua/node/notice"
+	"motcua/cmd/internal/commands/connectcmd"
+	"motcua/node/mail"
+	"motcua/node/office/config"
 	"motcua/node/server"
-	"motcua/node/setup"
 )
 
 // noticeFlags are the settings as they are typed: "" leaves one as it was, "none" takes it away.
@@ -44,26 +44,26 @@ func nodeNoticesCommand() *cli.Command {
 	in.provider.Add(c)
 	c.Flags.StringVar(&in.smsSecret, "sms-secret", "", "`file` with the gateway's token, or none")
 	c.Flags.StringVar(&in.smsNews, "sms-news", "",
-		"`news` worth an SMS, separated by commas: "+strings.Join(notice.Words(), " "))
+		"`news` worth an SMS, separated by commas: "+strings.Join(mail.Words(), " "))
 	asJSON := c.JSONFlag()
 	c.Run = func(ctx context.Context, std cli.Stdio, _ []string) error {
 		tool, err := node(ctx)
 		if err != nil {
 			return err
 		}
-		var s notice.Settings
+		var s mail.Settings
 		if err := tool.Get(ctx, "/notices", &s); err != nil {
 			return err
 		}
 		if in != (noticeFlags{}) {
-			if err := in.provider.Resolve(&in.sms, cmp.Or(s.SMS, new(notice.Gateway)).URL); err != nil {
+			if err := in.provider.Resolve(&in.sms, cmp.Or(s.SMS, new(mail.Gateway)).URL); err != nil {
 				return cli.Usagef("node notices: %v", err)
 			}
 			if s, err = in.change(s); err != nil {
 				return err
 			}
-			change := setup.Change{Settings: s, MailFlag: in.mail, SMSFlag: in.sms}
-			s = notice.Settings{}
+			change := config.Change{Settings: s, MailFlag: in.mail, SMSFlag: in.sms}
+			s = mail.Settings{}
 			if err := tool.Post(ctx, "/notices", change, &s); err != nil {
 				return err
 			}
@@ -74,13 +74,13 @@ func nodeNoticesCommand() *cli.Command {
 }
 
 // change changes settings as the flags say.
-func (f noticeFlags) change(s notice.Settings) (notice.Settings, error) {
-	if f.mail == setup.Province && f.from+f.user+f.secret != "" ||
-		f.sms == setup.Province && f.smsSecret+f.smsNews != "" {
+func (f noticeFlags) change(s mail.Settings) (mail.Settings, error) {
+	if f.mail == config.Province && f.from+f.user+f.secret != "" ||
+		f.sms == config.Province && f.smsSecret+f.smsNews != "" {
 		return s, cli.Usagef("node notices: return to the province's server first, and change the rest after that")
 	}
-	m := *cmp.Or(s.Mail, new(notice.MailServer))
-	g := *cmp.Or(s.SMS, new(notice.Gateway))
+	m := *cmp.Or(s.Mail, new(mail.MailServer))
+	g := *cmp.Or(s.SMS, new(mail.Gateway))
 	for at, typed := range map[*string]string{
 		&m.Server: f.mail, &m.From: f.from, &m.User: f.user, &m.Secret: f.secret, &m.Roots: f.roots, &g.URL: f.sms,
 		&g.Secret: f.smsSecret, &g.Roots: f.roots,
@@ -90,7 +90,7 @@ func (f noticeFlags) change(s notice.Settings) (notice.Settings, error) {
 	if f.smsNews != "" {
 		g.News = strings.FieldsFunc(f.smsNews, func(r rune) bool { return r == ',' || r == ' ' })
 	}
-	s = notice.Settings{}
+	s = mail.Settings{}
 	if m.Server != "" {
 		s.Mail = &m
 	} else if f.from+f.user+f.secret != "" {
@@ -104,7 +104,7 @@ func (f noticeFlags) change(s notice.Settings) (notice.Settings, error) {
 	return s, nil
 }
 
-func printNotices(w io.Writer, s notice.Settings) {
+func printNotices(w io.Writer, s mail.Settings) {
 	if s.Mail == nil && s.SMS == nil {
 		fmt.Fprintln(w,
 			"Applicants are told nothing: no mail server and no SMS gateway is set up. See motcua node notices --help")
@@ -115,7 +115,7 @@ func printNotices(w io.Writer, s notice.Settings) {
 	}
 	if g := s.SMS; g != nil {
 		news := g.News
-		for _, n := range notice.DefaultSMS() {
+		for _, n := range mail.DefaultSMS() {
 			if len(g.News) == 0 {
 				news = append(news, n.String())
 			}

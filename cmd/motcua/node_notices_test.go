@@ -4,15 +4,15 @@ import (
 	"strings"
 	"testing"
 
-	"motcua/node/notice"
+	"motcua/node/mail"
 	"motcua/node/server"
 )
 
 // TestNoticesAreSetInWords: what is not said stays as it is, and "none" takes it away.
 func TestNoticesAreSetInWords(t *testing.T) {
 	s, err := noticeFlags{mail: "smtp://a", from: "a@b.vn", user: "a", secret: "s", sms: "https://g",
-		smsNews: "asked,ready,extended"}.change(notice.Settings{})
-	if err != nil || *s.Mail != (notice.MailServer{Server: "smtp://a", From: "a@b.vn", User: "a", Secret: "s"}) ||
+		smsNews: "asked,ready,extended"}.change(mail.Settings{})
+	if err != nil || *s.Mail != (mail.MailServer{Server: "smtp://a", From: "a@b.vn", User: "a", Secret: "s"}) ||
 		s.SMS.URL != "https://g" || len(s.SMS.News) != 3 {
 		t.Fatalf("%+v %+v, %v", s.Mail, s.SMS, err)
 	}
@@ -25,7 +25,7 @@ func TestNoticesAreSetInWords(t *testing.T) {
 		t.Errorf("%+v, %v", off, err)
 	}
 	for _, bad := range []noticeFlags{{from: "a@b.vn"}, {smsNews: "asked"}} {
-		if _, err := bad.change(notice.Settings{}); err == nil {
+		if _, err := bad.change(mail.Settings{}); err == nil {
 			t.Errorf("%+v is taken without a server", bad)
 		}
 	}

@@ -7,7 +7,7 @@ import (
 
 	"motcua/cmd/internal/cli"
 	"motcua/directory"
-	"motcua/node/apikey"
+	"motcua/node/account/apikey"
 	"motcua/node/server"
 )
 

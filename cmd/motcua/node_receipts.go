@@ -8,11 +8,11 @@ import (
 	"strings"
 
 	"motcua/cmd/internal/cli"
-	"motcua/node/ereceipt"
+	"motcua/node/base/i18n"
+	"motcua/node/payment"
+	"motcua/node/payment/receipt"
+	"motcua/node/payment/receipt/taxoffice"
 	"motcua/node/server"
-	"motcua/node/taxoffice"
-	"motcua/node/text"
-	"motcua/node/till"
 )
 
 func nodeReceiptsCommand() *cli.Command {
@@ -44,12 +44,12 @@ func nodeReceiptsCommand() *cli.Command {
 		if name := strings.ToLower(*provider); name == "own" {
 			in.Provider = &server.ProviderChange{}
 		} else if name != "" {
-			account.Provider, in.Provider = ereceipt.Provider(name), &account
+			account.Provider, in.Provider = receipt.Provider(name), &account
 		}
 		if !account.Provider.IsOnline() && account != (server.ProviderChange{Provider: account.Provider}) {
 			return cli.Usagef("node receipts: the flags of an account need --provider vnpt or --provider viettel")
 		}
-		var s till.Standing
+		var s payment.Standing
 		if err := node.Post(ctx, "/receipts", in, &s); err != nil {
 			return err
 		}
@@ -92,22 +92,22 @@ func addIssuerFlags(c *cli.Command, is *server.IssuerChange) {
 		func(n uint32) { is.Used = &n })
 }
 
-func printReceipts(w io.Writer, s till.Standing) {
+func printReceipts(w io.Writer, s payment.Standing) {
 	if s.NumbersItself() {
 		fmt.Fprintf(w, "The next receipt is %s. Numbers left this year: %d.\n", s.Next, s.Left)
-		fmt.Fprintln(w, text.EN.T("bl.unconfirmed"))
+		fmt.Fprintln(w, i18n.EN.T("bl.unconfirmed"))
 	}
 	switch p := s.Provider; {
 	case p.Name.IsOnline():
-		fmt.Fprintf(w, "%s gives the numbers. Receipts that wait for theirs: %d.\n", p.Name.Words(text.EN), p.Waiting)
-	case p.Name == ereceipt.Typed:
+		fmt.Fprintf(w, "%s gives the numbers. Receipts that wait for theirs: %d.\n", p.Name.Words(i18n.EN), p.Waiting)
+	case p.Name == receipt.Typed:
 		fmt.Fprintln(w, "Clerks make the receipts at the provider, and type their series and numbers.")
 	case s.Gateway:
 		fmt.Fprintln(w, "The day's summary goes to the gateway of the tax office.")
 	default:
 		fmt.Fprintln(w, "There is no gateway: the desk downloads the day's summary and delivers it.")
 	}
-	for _, warning := range s.Warnings(text.EN) {
+	for _, warning := range s.Warnings(i18n.EN) {
 		fmt.Fprintln(w, warning)
 	}
 }

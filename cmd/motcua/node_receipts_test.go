@@ -8,11 +8,11 @@ import (
 	"strings"
 	"testing"
 
-	"motcua/cmd/province"
+	"motcua/cmd/internal/demo"
 )
 
 // demoGivesReceipts asserts that the demo has set up receipts, and that the command changes them or says why not.
-func demoGivesReceipts(t *testing.T, dir string, d *province.Demo) {
+func demoGivesReceipts(t *testing.T, dir string, d *demo.Demo) {
 	t.Helper()
 	command := []string{"node", "receipts", "--data", filepath.Join(dir, string(d.Plan.Offices[0].Code))}
 	secret := filepath.Join(t.TempDir(), "password")

@@ -10,15 +10,15 @@ import (
 	"strings"
 	"time"
 
-	"motcua/cmd/enrol"
 	"motcua/cmd/internal/cli"
-	"motcua/cmd/internal/guardiancmd"
-	"motcua/cmd/internal/provincecmd"
+	"motcua/cmd/internal/commands/guardiancmd"
+	"motcua/cmd/internal/commands/provincecmd"
+	"motcua/cmd/internal/enrol"
 	directorysrv "motcua/directory/server"
-	"motcua/node/drill"
+	"motcua/node/backup/restorecheck"
 	"motcua/node/server"
 	"motcua/node/store"
-	"motcua/replication/guardian"
+	"motcua/replication/backupserver"
 )
 
 func nodeRestoreCommand() *cli.Command {
@@ -59,7 +59,7 @@ func nodeRestoreCommand() *cli.Command {
 		case *verify && *answer != "":
 			return verifyFetched(ctx, std, *dir, *answer, *asJSON)
 		case *verify:
-			return verifyRunning(ctx, std, *dir, drill.Order{At: at, AllPapers: *allPapers}, *asJSON)
+			return verifyRunning(ctx, std, *dir, restorecheck.Order{At: at, AllPapers: *allPapers}, *asJSON)
 		case *answer != "" && !*from && len(args) == 0:
 			return finishRestore(ctx, std, *dir, *answer, *asJSON)
 		case *from && *answer == "" && len(args) <= 1:
@@ -170,7 +170,7 @@ func printGuarding(w io.Writer, g directorysrv.Guarding) {
 	}
 }
 
-func printKept(w io.Writer, all []guardian.Kept) {
+func printKept(w io.Writer, all []backupserver.Kept) {
 	t := cli.Columns(w)
 	for _, k := range all {
 		until := "nothing yet"

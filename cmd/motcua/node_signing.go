@@ -8,8 +8,8 @@ import (
 	"path/filepath"
 	"time"
 
-	"motcua/cmd/doctor"
 	"motcua/cmd/internal/cli"
+	"motcua/cmd/internal/doctor"
 	"motcua/directory"
 	"motcua/node/server"
 	"motcua/node/signing"

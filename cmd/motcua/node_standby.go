@@ -6,8 +6,8 @@ import (
 	"net/netip"
 
 	"motcua/cmd/internal/cli"
-	"motcua/cmd/internal/standbycmd"
-	"motcua/cmd/service"
+	"motcua/cmd/internal/commands/standbycmd"
+	"motcua/cmd/internal/system"
 	"motcua/node/server"
 	"motcua/node/web"
 )
@@ -15,7 +15,7 @@ import (
 // standBy runs a folder as a standby, until it has taken its office over or is stopped.
 func standBy(
 	ctx context.Context, std cli.Stdio, dir, pages string, secure httpsFlags, proxies []netip.Prefix, untilEOF bool,
-	watchdog *service.Watchdog,
+	watchdog *system.Watchdog,
 ) error {
 	cfg := server.StandbyConfig{Dir: dir, Listen: standbycmd.Listen, Version: versionLine(), Log: newLog(std, false)}
 	cfg.Wrap = func(h http.Handler) http.Handler { return web.TrustProxies(h, proxies, cfg.Log) }

@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"motcua/cmd/service"
+	"motcua/cmd/internal/system"
 )
 
 // TestAMoveAndAStandbyFromTheManual types the commands of deploy/manual/province/move-and-standby.md.
@@ -29,7 +29,7 @@ func TestAMoveAndAStandbyFromTheManual(t *testing.T) {
 		awaitWords(t, "H32.22736", "node", "status", "--data", in(name))
 		return func() {
 			awaitWords(t, "is deleted", "node", "wipe", "--data", in(name))
-			if cmd.Wait(); cmd.ProcessState.ExitCode() != service.ExitFinal {
+			if cmd.Wait(); cmd.ProcessState.ExitCode() != system.ExitFinal {
 				t.Errorf("the node that the office has left: %v", cmd.ProcessState)
 			}
 		}

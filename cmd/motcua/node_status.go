@@ -8,10 +8,10 @@ import (
 	"strings"
 	"time"
 
-	"motcua/cmd/doctor"
 	"motcua/cmd/internal/cli"
-	"motcua/cmd/internal/provincecmd"
-	"motcua/node/guardian"
+	"motcua/cmd/internal/commands/provincecmd"
+	"motcua/cmd/internal/doctor"
+	"motcua/node/backup"
 	"motcua/node/server"
 )
 
@@ -107,7 +107,7 @@ func printHealthy(w io.Writer, found []doctor.Finding) {
 }
 
 // backupWords say how far the guardian has the node's backup.
-func backupWords(b guardian.Status) string {
+func backupWords(b backup.Status) string {
 	switch {
 	case b.Key == 0:
 		return "none: the province has no key for backups yet (motcua recovery init)"

@@ -6,8 +6,8 @@ import (
 	"strings"
 	"testing"
 
-	"motcua/crypto/job"
 	"motcua/node/server"
+	"motcua/replication/job"
 )
 
 func TestNodeStatusLeadsWithWhatIsWrong(t *testing.T) {

@@ -12,7 +12,7 @@ import (
 	"motcua/directory"
 	"motcua/node/server"
 	"motcua/replication"
-	"motcua/replication/courier"
+	"motcua/replication/transfer"
 )
 
 func nodeRetryCommand() *cli.Command {
@@ -90,7 +90,7 @@ func nodeLimitsCommand() *cli.Command {
 const kbit = 1000 / 8
 
 // newLimits changes limits as the flags say.
-func newLimits(l courier.Limits, rate int64, to, hours string) (courier.Limits, error) {
+func newLimits(l transfer.Limits, rate int64, to, hours string) (transfer.Limits, error) {
 	if rate >= 0 {
 		l.Rate = rate * kbit
 	}
@@ -124,7 +124,7 @@ func newLimits(l courier.Limits, rate int64, to, hours string) (courier.Limits, 
 	return l, nil
 }
 
-func limitWords(l courier.Limits) string {
+func limitWords(l transfer.Limits) string {
 	words := []string{"no limit to all offices together"}
 	if l.Rate > 0 {
 		words[0] = fmt.Sprintf("%d kbit/s to all offices together", l.Rate/kbit)

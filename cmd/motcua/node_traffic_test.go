@@ -6,13 +6,13 @@ import (
 
 	"motcua/node/server"
 	"motcua/replication"
-	"motcua/replication/courier"
+	"motcua/replication/transfer"
 )
 
 // TestLimitsAreSaidInWords: what is not said stays as it is, 0 and "any" take limits away, and nonsense changes
 // nothing.
 func TestLimitsAreSaidInWords(t *testing.T) {
-	l, err := newLimits(courier.Limits{}, 2000, "H32.1=256,H32.2=64", "20:00-06:30")
+	l, err := newLimits(transfer.Limits{}, 2000, "H32.1=256,H32.2=64", "20:00-06:30")
 	if err != nil || l.Rate != 250_000 || l.To["H32.1"] != 32_000 || l.From != 1200 || l.Until != 390 {
 		t.Fatalf("%+v, %v", l, err)
 	}
@@ -29,7 +29,7 @@ func TestLimitsAreSaidInWords(t *testing.T) {
 	}
 	for _, bad := range [][2]string{{"H32.1", ""}, {"H32.1=x", ""}, {"H32.1=-5", ""}, {"H32.1=1", ""}, {"", "20:00"},
 		{"", "25:00-06:00"}, {"", "now-then"}} {
-		if _, err := newLimits(courier.Limits{To: map[replication.Name]int64{}}, -1, bad[0], bad[1]); err == nil {
+		if _, err := newLimits(transfer.Limits{To: map[replication.Name]int64{}}, -1, bad[0], bad[1]); err == nil {
 			t.Errorf("%q is taken", bad)
 		}
 	}

@@ -9,12 +9,12 @@ import (
 	"os/exec"
 	"time"
 
-	"motcua/cmd/admin"
-	"motcua/cmd/doctor"
+	"motcua/cmd/internal/adminsocket"
 	"motcua/cmd/internal/cli"
-	"motcua/crypto/disk"
+	"motcua/cmd/internal/doctor"
 	"motcua/node/server"
-	"motcua/node/update"
+	"motcua/node/server/update"
+	"motcua/replication/storage/disk"
 )
 
 func nodeUpdateCommands() []*cli.Command {
@@ -86,7 +86,7 @@ func nodeUpdateBackCommand() *cli.Command {
 
 // orderChange has the running node change its program, and returns the state once a node answers again.
 func orderChange(ctx context.Context, dir, path string, order any) (s update.State, err error) {
-	tool, err := admin.NewClient(dir)
+	tool, err := adminsocket.NewClient(dir)
 	if err != nil {
 		return s, err
 	}
@@ -105,7 +105,7 @@ func orderChange(ctx context.Context, dir, path string, order any) (s update.Sta
 }
 
 // awaitNode waits until the node answers while a condition holds.
-func awaitNode(ctx context.Context, tool *admin.Client, limit time.Duration, holds func() bool) error {
+func awaitNode(ctx context.Context, tool *adminsocket.Client, limit time.Duration, holds func() bool) error {
 	ctx, cancel := context.WithTimeout(ctx, limit)
 	defer cancel()
 	for !holds() || tool.Get(ctx, "/status", nil) != nil {

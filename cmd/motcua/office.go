@@ -2,7 +2,7 @@ package main
 
 import (
 	"motcua/cmd/internal/cli"
-	"motcua/cmd/internal/provincecmd"
+	"motcua/cmd/internal/commands/provincecmd"
 )
 
 // officeCommands are the tools of province IT for offices.

@@ -14,15 +14,15 @@ import (
 	"testing"
 	"time"
 
-	"motcua/cmd/admin"
-	"motcua/cmd/builtin"
+	"motcua/cmd/internal/adminsocket"
+	"motcua/cmd/internal/builtin"
 	"motcua/cmd/internal/cli"
-	"motcua/cmd/internal/findings"
-	"motcua/cmd/internal/provincecmd"
-	"motcua/cmd/rest"
+	"motcua/cmd/internal/commands/provincecmd"
+	"motcua/cmd/internal/doctor/findings"
+	"motcua/cmd/internal/system/rest"
 	"motcua/directory"
+	"motcua/directory/catalogue/khanhhoa"
 	editions "motcua/directory/edition"
-	"motcua/directory/khanhhoa"
 	"motcua/directory/replica"
 	"motcua/directory/server"
 )
@@ -86,9 +86,9 @@ func startDirectoryWith(t *testing.T, tables server.Publication) (dir string, g 
 	return dir, g
 }
 
-func ask(t *testing.T, dir string) *admin.Client {
+func ask(t *testing.T, dir string) *adminsocket.Client {
 	t.Helper()
-	tool, err := admin.NewClient(dir)
+	tool, err := adminsocket.NewClient(dir)
 	if err != nil {
 		t.Fatal(err)
 	}

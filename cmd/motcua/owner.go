@@ -8,7 +8,7 @@ import (
 	"slices"
 
 	"motcua/cmd/internal/cli"
-	"motcua/cmd/owner"
+	"motcua/cmd/internal/system/owner"
 )
 
 // folderWriters are the commands that write into a data folder themselves. All others ask its running server,

@@ -6,8 +6,8 @@ import (
 	"strings"
 	"testing"
 
-	"motcua/crypto/testdata/testenv"
-	"motcua/node/testdata/chromium"
+	"motcua/crypto/testenv"
+	"motcua/node/testkit/chromium"
 )
 
 const agriculture = "H32.10"

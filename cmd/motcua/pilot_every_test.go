@@ -15,13 +15,13 @@ import (
 	"testing"
 	"time"
 
-	"motcua/crypto/testdata/testenv"
+	"motcua/crypto/testenv"
 	"motcua/directory"
-	"motcua/directory/card"
-	"motcua/directory/khanhhoa"
+	"motcua/directory/catalogue/khanhhoa"
+	"motcua/directory/catalogue/summary"
 	"motcua/node/dossier"
-	"motcua/node/form"
-	"motcua/node/form/testdata/formtest"
+	"motcua/node/dossier/form"
+	"motcua/node/testkit/formtest"
 )
 
 // everyApplicant is the woman of the sample answers.
@@ -72,8 +72,8 @@ func TestEveryProcedureIsFiledOnlineOrSaysWhyNot(t *testing.T) {
 // anyProcedure is one of the catalogue, or a listed one without a form.
 type anyProcedure struct {
 	directory.Procedure
-	online    card.Online
-	agency    card.Agency
+	online    summary.Online
+	agency    summary.Agency
 	elsewhere bool
 }
 
@@ -113,13 +113,13 @@ func (b *formFiller) readsTheShare(p *plainPilot, all []anyProcedure) {
 		if v.agency == "" {
 			own++
 		}
-		if v.online == card.Whole && v.obstacle() == "" {
+		if v.online == summary.Whole && v.obstacle() == "" {
 			whole++
 		}
 	}
 	b.awaitWords("/figures", fmt.Sprintf("(%d/%d)", whole, own))
 
-	var status struct{ Online card.Share }
+	var status struct{ Online summary.Share }
 	noError(b.t, json.Unmarshal([]byte(p.output("catalogue", "status", "--json", "--data", p.directoryData())), &status))
 	if status.Online.Procedures != own {
 		b.t.Errorf("the editor's share is of %d procedures, want %d", status.Online.Procedures, own)

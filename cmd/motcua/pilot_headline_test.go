@@ -6,7 +6,7 @@ import (
 	"fmt"
 	"testing"
 
-	"motcua/node/testdata/chromium"
+	"motcua/node/testkit/chromium"
 )
 
 func TestTheFirstScreenSaysWhatHappened(t *testing.T) {

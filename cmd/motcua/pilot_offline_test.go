@@ -14,12 +14,12 @@ import (
 	"testing"
 	"time"
 
-	"motcua/cmd/admin"
-	"motcua/crypto/job"
-	"motcua/node/credit/paymock"
-	"motcua/node/notice"
-	"motcua/node/notice/mailbox"
-	"motcua/node/testdata/chromium"
+	"motcua/cmd/internal/adminsocket"
+	"motcua/node/mail"
+	"motcua/node/testkit/chromium"
+	"motcua/node/testkit/mock/mailbox"
+	"motcua/node/testkit/mock/paymock"
+	"motcua/replication/job"
 )
 
 const provincialCentre = "H32.01"
@@ -173,9 +173,9 @@ func (o *onSiteOffice) connectSMS() smsInbox {
 	}})
 
 	// No flag lets an SMS go out at night, when this test may run.
-	tool, err := admin.NewClient(o.data)
+	tool, err := adminsocket.NewClient(o.data)
 	noError(o.pilot.t, err)
-	settings := notice.Settings{SMS: &notice.Gateway{URL: gateway, Night: true}}
+	settings := mail.Settings{SMS: &mail.Gateway{URL: gateway, Night: true}}
 	noError(o.pilot.t, tool.Post(o.pilot.t.Context(), "/notices", settings, nil))
 	return inbox
 }

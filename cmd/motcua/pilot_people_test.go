@@ -9,8 +9,8 @@ import (
 	"strings"
 	"testing"
 
-	"motcua/crypto/testdata/testenv"
-	"motcua/node/testdata/chromium"
+	"motcua/crypto/testenv"
+	"motcua/node/testkit/chromium"
 )
 
 // pilotPassword is the password that everybody chooses.

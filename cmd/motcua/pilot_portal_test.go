@@ -12,7 +12,7 @@ import (
 	"strings"
 	"testing"
 
-	"motcua/crypto/testdata/testenv"
+	"motcua/crypto/testenv"
 )
 
 func (u user) registers() {

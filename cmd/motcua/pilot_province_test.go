@@ -9,7 +9,7 @@ import (
 	"strings"
 	"testing"
 
-	"motcua/crypto/testdata/testenv"
+	"motcua/crypto/testenv"
 )
 
 func TestAWardOfKhanhHoaStartsUnderItsNationalCode(t *testing.T) {
@@ -22,7 +22,7 @@ func TestAWardOfKhanhHoaStartsUnderItsNationalCode(t *testing.T) {
 }
 
 func TestAWardOfAnotherProvinceShowsNothingOfKhanhHoa(t *testing.T) {
-	list, err := filepath.Abs("../../node/movein/testdata/co-quan-dak-lak.csv")
+	list, err := filepath.Abs("../../node/integration/migrate/testdata/co-quan-dak-lak.csv")
 	noError(t, err)
 	p := newPilot(t, "Tuy Hòa")
 	p.servePatiently(p.settingUp("--province", list)...)

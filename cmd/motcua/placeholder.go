@@ -4,7 +4,7 @@ import (
 	"fmt"
 
 	"motcua/cmd/internal/cli"
-	"motcua/cmd/internal/provincecmd"
+	"motcua/cmd/internal/commands/provincecmd"
 )
 
 // checkPlaceholders refuses a line that a person has pasted from the manual unchanged, because its words would be

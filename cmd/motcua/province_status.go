@@ -11,8 +11,8 @@ import (
 	"time"
 
 	"motcua/cmd/internal/cli"
-	"motcua/cmd/internal/provincecmd"
-	"motcua/cmd/internal/statuscmd"
+	"motcua/cmd/internal/commands/provincecmd"
+	"motcua/cmd/internal/commands/statuscmd"
 	"motcua/directory"
 	"motcua/directory/health"
 	"motcua/directory/server"

@@ -4,11 +4,11 @@ import (
 	"encoding/json"
 	"testing"
 
-	"motcua/cmd/internal/provincecmd"
+	"motcua/cmd/internal/commands/provincecmd"
 	"motcua/directory"
 	"motcua/directory/catalogue"
-	"motcua/directory/khanhhoa"
-	"motcua/node/bridge"
+	"motcua/directory/catalogue/khanhhoa"
+	"motcua/node/integration/national/bridge"
 )
 
 func TestARunningProvinceGetsTheNationalCodesForItsBridge(t *testing.T) {

@@ -4,9 +4,9 @@ import (
 	"io"
 	"testing"
 
-	"motcua/cmd/internal/provincecmd"
+	"motcua/cmd/internal/commands/provincecmd"
 	"motcua/directory/catalogue"
-	"motcua/directory/catalogue/sheet/testdata/sheettest"
+	"motcua/directory/directorytest/sheettest"
 )
 
 func TestContactsAreReadByHeadingsOrInTheUsualOrder(t *testing.T) {

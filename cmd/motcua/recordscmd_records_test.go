@@ -6,11 +6,11 @@ import (
 	"strings"
 	"testing"
 
-	"motcua/cmd/internal/recordscmd"
-	"motcua/node/evidence"
-	ot "motcua/node/office/officetest"
+	"motcua/cmd/internal/commands/nodecmd"
+	"motcua/node/base/i18n"
+	"motcua/node/dossier/evidence"
 	"motcua/node/server"
-	"motcua/node/text"
+	ot "motcua/node/testkit/officetest"
 )
 
 func TestStatusAndVerifyFollowARefusedSubmissionToItsEnd(t *testing.T) {
@@ -31,7 +31,7 @@ func TestStatusAndVerifyFollowARefusedSubmissionToItsEnd(t *testing.T) {
 		var s server.Records
 		out = new(bytes.Buffer)
 		ot.Must(t, json.Unmarshal(ot.MustOf(json.Marshal(ot.MustOf(n.Disposal.Status(ctx)))), &s))
-		ot.Must(t, recordscmd.PrintStatus(out, s))
+		ot.Must(t, nodecmd.PrintStatus(out, s))
 		return out
 	}
 	says(status(), "Nothing has reached", "not_accepted 1 2028-12-31", "Nothing waits to be erased")
@@ -46,12 +46,12 @@ func TestStatusAndVerifyFollowARefusedSubmissionToItsEnd(t *testing.T) {
 
 	file := ot.MustOf(n.Disposal.Certificate(head, ot.MustOf(n.Disposal.List(head, number))))
 	var told, asJSON bytes.Buffer
-	ot.MustOf(recordscmd.Verify(&told, text.EN, evidence.Known{}, file, false))
+	ot.MustOf(nodecmd.Verify(&told, i18n.EN, evidence.Known{}, file, false))
 	says(&told, "The certificate is genuine", province.String(), "2026: 1 destroyed (kept for 2 years")
-	ot.MustOf(recordscmd.Verify(&asJSON, text.EN, evidence.Known{Province: &province}, file, true))
+	ot.MustOf(nodecmd.Verify(&asJSON, i18n.EN, evidence.Known{Province: &province}, file, true))
 	says(&asJSON, `"good": true`, `"pinned": true`, code)
 	file[len(file)-2] ^= 1
-	_, err := recordscmd.Verify(&told, text.EN, evidence.Known{}, file, false)
+	_, err := nodecmd.Verify(&told, i18n.EN, evidence.Known{}, file, false)
 	if err == nil || strings.Contains(told.String(), "\x1b") {
 		t.Errorf("a changed file: %v; or the terminal gets a command", err)
 	}

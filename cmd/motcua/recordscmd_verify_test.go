@@ -9,10 +9,10 @@ import (
 	"testing/fstest"
 
 	"motcua/cmd/internal/bagit"
-	"motcua/cmd/internal/recordscmd"
+	"motcua/cmd/internal/commands/nodecmd"
 	"motcua/crypto/digest"
-	"motcua/node/evidence"
-	"motcua/node/text"
+	"motcua/node/base/i18n"
+	"motcua/node/dossier/evidence"
 )
 
 func TestAnAddedFileIsToldFromAChangedOne(t *testing.T) {
@@ -42,7 +42,7 @@ func TestAnAddedFileIsToldFromAChangedOne(t *testing.T) {
 		if _, err := bagit.Open(dir); !errors.Is(err, step.want) {
 			t.Errorf("with %s: %v, want %v", step.name, err, step.want)
 		}
-		r := recordscmd.VerifyArchive(text.EN, evidence.Known{}, dir)
+		r := nodecmd.VerifyArchive(i18n.EN, evidence.Known{}, dir)
 		if got := fmt.Sprint(r.Faults, r.Notes); !strings.Contains(got, step.says) {
 			t.Errorf("the report says %s, want %q", got, step.says)
 		}

@@ -9,14 +9,14 @@ import (
 	"strings"
 	"time"
 
-	"motcua/cmd/ceremony"
+	"motcua/cmd/internal/ceremony"
 	"motcua/cmd/internal/cli"
-	"motcua/cmd/internal/hostcmd"
-	"motcua/cmd/internal/provincecmd"
-	"motcua/crypto/disk"
-	"motcua/crypto/record"
-	"motcua/crypto/recovery"
+	"motcua/cmd/internal/commands/hostcmd"
+	"motcua/cmd/internal/commands/provincecmd"
+	"motcua/crypto/escrow"
+	"motcua/crypto/signed"
 	"motcua/directory/server"
+	"motcua/replication/storage/disk"
 )
 
 // recoveryCommands are the ceremonies of the province's key for backups.
@@ -48,7 +48,7 @@ func recoveryInitCommand() *cli.Command {
 		if err != nil {
 			return err
 		}
-		r, shares, err := recovery.NewKey(uint32(*number), *n, *k, time.Now(), key)
+		r, shares, err := escrow.NewKey(uint32(*number), *n, *k, time.Now(), key)
 		if err != nil {
 			return err
 		}
@@ -75,7 +75,7 @@ func holderNames(text string) (names []string) {
 	return names
 }
 
-func readRecoveryKey(path string) (*record.Key, error) {
+func readRecoveryKey(path string) (*signed.Key, error) {
 	text, err := os.ReadFile(path)
 	if err != nil {
 		return nil, fmt.Errorf("read recovery key: %w", err)
@@ -127,7 +127,7 @@ func recoveryCheckCommand() *cli.Command {
 		if err != nil {
 			return err
 		}
-		_, err = recovery.Combine(shares)
+		_, err = escrow.Combine(shares)
 		v := struct {
 			Key       string `json:"key"`
 			Numbers   []int  `json:"numbers"`
@@ -146,7 +146,7 @@ func recoveryCheckCommand() *cli.Command {
 		if err != nil {
 			v.Why = err.Error()
 		}
-		few := errors.Is(err, recovery.ErrFew)
+		few := errors.Is(err, escrow.ErrFew)
 		switch {
 		case *asJSON:
 			if shown := cli.PrintJSON(std.Out, v); shown != nil || few {
@@ -186,7 +186,7 @@ func recoveryOpenCommand() *cli.Command {
 		if hostcmd.IsRequest(b) {
 			return answerHost(std, b, *machine, *answer, args)
 		}
-		q, err := recovery.ReadRequest(b)
+		q, err := escrow.ReadRequest(b)
 		if err != nil {
 			return err
 		}
@@ -198,7 +198,7 @@ func recoveryOpenCommand() *cli.Command {
 		if err != nil {
 			return err
 		}
-		key, err := recovery.Combine(shares)
+		key, err := escrow.Combine(shares)
 		if err != nil {
 			return err
 		}
@@ -230,7 +230,7 @@ func answerHost(std cli.Stdio, request []byte, digits, file string, shareFiles [
 	if err != nil {
 		return err
 	}
-	key, err := recovery.Combine(shares)
+	key, err := escrow.Combine(shares)
 	if err != nil {
 		return err
 	}

@@ -9,8 +9,8 @@ import (
 	"strings"
 
 	"motcua/cmd/internal/cli"
-	"motcua/cmd/internal/provincecmd"
-	"motcua/crypto/recovery"
+	"motcua/cmd/internal/commands/provincecmd"
+	"motcua/crypto/escrow"
 )
 
 // maxShareText bounds a share that is read from standard input.
@@ -18,7 +18,7 @@ const maxShareText = 8 << 10
 
 // readShares reads shares from files, and from standard input for each "-": on a terminal line by line, as people type
 // them from their sheets.
-func readShares(std cli.Stdio, args []string) (out []recovery.Share, err error) {
+func readShares(std cli.Stdio, args []string) (out []escrow.Share, err error) {
 	in := bufio.NewReader(io.LimitReader(std.In, maxShareText*int64(len(args))))
 	for _, a := range args {
 		s, err := readShare(std, in, a)
@@ -30,7 +30,7 @@ func readShares(std cli.Stdio, args []string) (out []recovery.Share, err error) 
 	return out, nil
 }
 
-func readShare(std cli.Stdio, in *bufio.Reader, arg string) (s recovery.Share, err error) {
+func readShare(std cli.Stdio, in *bufio.Reader, arg string) (s escrow.Share, err error) {
 	if arg == "-" && provincecmd.IsTerminal(std.In) {
 		return typeShare(std.Err, in)
 	}
@@ -43,32 +43,32 @@ func readShare(std cli.Stdio, in *bufio.Reader, arg string) (s recovery.Share, e
 	if err != nil {
 		return s, err
 	}
-	return recovery.ParseShare(string(text))
+	return escrow.ParseShare(string(text))
 }
 
 // typeShare takes a share as it is typed from its sheet. A line that is wrong is asked for again at once. A QR reader
 // types the whole share in one line.
-func typeShare(out io.Writer, in *bufio.Reader) (recovery.Share, error) {
+func typeShare(out io.Writer, in *bufio.Reader) (escrow.Share, error) {
 	fmt.Fprintf(out, "Gõ %d dòng của một phần, hoặc quét mã QR. Type the %d lines of a share, or scan its code.\n",
-		recovery.PaperLines, recovery.PaperLines)
+		escrow.PaperLines, escrow.PaperLines)
 	var lines []string
 	for {
 		fmt.Fprintf(out, "%d  ", len(lines)+1)
 		line, err := in.ReadString('\n')
 		if err != nil && (line == "" || !errors.Is(err, io.EOF)) {
-			return recovery.Share{}, fmt.Errorf("%d of %d lines were typed: %w", len(lines), recovery.PaperLines, err)
+			return escrow.Share{}, fmt.Errorf("%d of %d lines were typed: %w", len(lines), escrow.PaperLines, err)
 		}
 		if strings.TrimSpace(line) == "" {
 			continue
 		}
-		s, err := recovery.ParseShare(strings.Join(append(lines, line), ""))
+		s, err := escrow.ParseShare(strings.Join(append(lines, line), ""))
 		if err == nil {
 			fmt.Fprintf(out, "   Đủ phần %d trong %d. Share %d of %d is whole.\n", s.X, s.Shares, s.X, s.Shares)
 			return s, nil
 		}
-		if wrong := recovery.CheckLine(len(lines)+1, line); wrong != nil {
+		if wrong := escrow.CheckLine(len(lines)+1, line); wrong != nil {
 			fmt.Fprintf(out, "   Dòng này chưa đúng, hãy gõ lại. Type it again: %v\n", wrong)
-		} else if lines = append(lines, line); len(lines) == recovery.PaperLines {
+		} else if lines = append(lines, line); len(lines) == escrow.PaperLines {
 			fmt.Fprintf(out, "   Phần này chưa đúng, hãy gõ lại từ dòng 1. Type it again from line 1: %v\n", err)
 			lines = nil
 		}

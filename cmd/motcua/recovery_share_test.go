@@ -10,7 +10,7 @@ import (
 	"testing"
 
 	"motcua/cmd/internal/cli"
-	"motcua/crypto/recovery"
+	"motcua/crypto/escrow"
 	"motcua/directory/server"
 )
 
@@ -43,7 +43,7 @@ func sheetLines(t *testing.T, dir, name string) (lines []string) {
 	for _, m := range sheetLine.FindAllSubmatch(b, -1) {
 		lines = append(lines, string(m[1]))
 	}
-	if len(lines) != recovery.PaperLines {
+	if len(lines) != escrow.PaperLines {
 		t.Fatalf("%s has %d lines of a share", name, len(lines))
 	}
 	return lines

@@ -6,7 +6,7 @@ import (
 	"os"
 	"path/filepath"
 
-	"motcua/cmd/internal/provincecmd"
+	"motcua/cmd/internal/commands/provincecmd"
 )
 
 // reforms brings a faulty workbook and then that of 1 July 2025, has it published, and has it taken back.

@@ -7,7 +7,7 @@ import (
 	"io"
 
 	"motcua/cmd/internal/cli"
-	"motcua/cmd/internal/provincecmd"
+	"motcua/cmd/internal/commands/provincecmd"
 	"motcua/replication/relay"
 )
 

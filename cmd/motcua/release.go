@@ -13,19 +13,19 @@ import (
 	"slices"
 	"strings"
 
-	"motcua/cmd/admin"
+	"motcua/cmd/internal/adminsocket"
 	"motcua/cmd/internal/cli"
-	"motcua/cmd/internal/provincecmd"
+	"motcua/cmd/internal/commands/provincecmd"
+	"motcua/crypto/cbor"
 	"motcua/crypto/digest"
-	"motcua/crypto/disk"
-	"motcua/crypto/record"
-	"motcua/crypto/wire"
+	"motcua/crypto/signed"
 	"motcua/directory"
+	"motcua/directory/admin"
 	"motcua/directory/catalogue"
-	"motcua/directory/depot"
 	"motcua/directory/release"
+	"motcua/directory/release/depot"
 	"motcua/directory/server"
-	"motcua/directory/steward"
+	"motcua/replication/storage/disk"
 )
 
 // The folder of a release has these two files, and PLATFORM.gz for each program.
@@ -58,7 +58,7 @@ func releaseKeyCommand() *cli.Command {
 		if err != nil {
 			return err
 		}
-		seed := make([]byte, record.SeedSize)
+		seed := make([]byte, signed.SeedSize)
 		rand.Read(seed)
 		text, err := release.NewKey(root, uint32(*number), seed)
 		if err == nil {
@@ -231,12 +231,12 @@ func (f offering) offer(ctx context.Context, std cli.Stdio, terms directory.Term
 	return f.publishOffer(ctx, std, terms, o)
 }
 
-func deliver(ctx context.Context, tool *admin.Client, signed release.Signed, path string) error {
+func deliver(ctx context.Context, tool *adminsocket.Client, signed release.Signed, path string) error {
 	packed, err := provincecmd.FileStart(path, release.MaxPacked)
 	if err != nil {
 		return err
 	}
-	b, err := wire.Marshal(depot.Delivery{Signed: signed, Packed: packed})
+	b, err := cbor.Marshal(depot.Delivery{Signed: signed, Packed: packed})
 	if err != nil {
 		return err
 	}
@@ -250,7 +250,7 @@ func (f offering) publishOffer(ctx context.Context, std cli.Stdio, terms directo
 	}
 	annexes := []directory.Annex{{Name: release.Annex, Body: body}}
 	if f.Tool.Remote {
-		return provincecmd.Propose(ctx, std, f.Tool, steward.Order{Terms: terms, Annexes: annexes}, *f.Json)
+		return provincecmd.Propose(ctx, std, f.Tool, admin.Order{Terms: terms, Annexes: annexes}, *f.Json)
 	}
 	return f.Post(ctx, std, "/publish", server.Publication{Terms: &terms, Annexes: annexes})
 }

@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"motcua/cmd/internal/cli"
-	"motcua/cmd/internal/provincecmd"
+	"motcua/cmd/internal/commands/provincecmd"
 	"motcua/directory"
 	"motcua/directory/health"
 	"motcua/directory/release"

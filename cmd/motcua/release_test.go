@@ -7,7 +7,7 @@ import (
 	"path/filepath"
 	"testing"
 
-	"motcua/node/update"
+	"motcua/node/server/update"
 )
 
 // signedRelease makes a key from a recovery key, and with it signs a release whose program has the size of a real one.

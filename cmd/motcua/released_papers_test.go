@@ -9,7 +9,7 @@ import (
 	"testing/synctest"
 	"time"
 
-	"motcua/crypto/testdata/testenv"
+	"motcua/crypto/testenv"
 )
 
 func TestReleasedDocumentsAreVerified(t *testing.T) {

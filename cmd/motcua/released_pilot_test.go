@@ -11,7 +11,7 @@ import (
 	"regexp"
 	"testing"
 
-	"motcua/crypto/testdata/testenv"
+	"motcua/crypto/testenv"
 )
 
 // restoreReleasedPilot checks a ward's records in the data folder that a release wrote. Then it restores the release's

@@ -8,8 +8,8 @@ import (
 	"strings"
 	"testing"
 
-	"motcua/cmd/province"
-	"motcua/crypto/testdata/testenv"
+	"motcua/cmd/internal/demo"
+	"motcua/crypto/testenv"
 	"motcua/replication/testrun"
 )
 
@@ -18,14 +18,14 @@ import (
 func TestTheReleasedProvinceOpens(t *testing.T) {
 	accounts, err := os.ReadFile(testenv.Released("f54de65-accounts.txt"))
 	noError(t, err)
-	if !portsFree(province.DefaultPort, 23) {
+	if !portsFree(demo.DefaultPort, 23) {
 		t.Fatal("the released province needs the demo's usual ports: stop the demo that runs on this machine")
 	}
 	b, dir := newBrowser(t), shortTemp(t)
 	testenv.Unpack(t, "f54de65-demo.tar.zst", dir)
 	j := &journey{t: t, pdf: writePDF(t)}
 	start := func() {
-		j.demo, err = province.Start(t.Context(), province.Options{Dir: dir + "/data", Exe: testrun.Motcua(t)})
+		j.demo, err = demo.Start(t.Context(), demo.Options{Dir: dir + "/data", Exe: testrun.Motcua(t)})
 		noError(t, err)
 		t.Cleanup(j.demo.Close)
 	}

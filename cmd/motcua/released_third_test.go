@@ -9,7 +9,7 @@ import (
 	"strings"
 	"testing"
 
-	"motcua/crypto/testdata/testenv"
+	"motcua/crypto/testenv"
 )
 
 // TestWhatTheThirdReleaseStoredOpens tries a backup of the directory, a node's folder and a node's backup.

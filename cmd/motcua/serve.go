@@ -11,9 +11,9 @@ import (
 	"path/filepath"
 	"syscall"
 
-	"motcua/cmd/admin"
+	"motcua/cmd/internal/adminsocket"
 	"motcua/cmd/internal/cli"
-	"motcua/cmd/internal/provincecmd"
+	"motcua/cmd/internal/commands/provincecmd"
 )
 
 // identityFile is kept in every data folder.
@@ -43,7 +43,7 @@ func serve(
 		}()
 	}
 	tools := make(chan struct{})
-	wait, unopened := admin.Start(ctx, dir, s.Admin()) // before "ready": whoever reads that asks at once
+	wait, unopened := adminsocket.Start(ctx, dir, s.Admin()) // before "ready": whoever reads that asks at once
 	if unopened != nil {
 		stop(unopened)
 	}

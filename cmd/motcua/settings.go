@@ -12,30 +12,30 @@ import (
 	"strings"
 	"time"
 
-	"motcua/cmd/admin"
+	"motcua/cmd/internal/adminsocket"
 	"motcua/cmd/internal/cli"
-	"motcua/cmd/internal/provincecmd"
-	"motcua/crypto/authority"
+	"motcua/cmd/internal/commands/provincecmd"
+	"motcua/crypto/ca"
 	"motcua/directory"
-	"motcua/directory/common"
-	"motcua/directory/gateway"
-	"motcua/node/centre"
-	"motcua/node/notice"
-	"motcua/node/setup"
+	"motcua/directory/provision"
+	"motcua/directory/settings"
+	"motcua/node/mail"
+	"motcua/node/office/config"
+	"motcua/node/office/console"
 )
 
 func settingsCommands() []*cli.Command {
 	return []*cli.Command{settingsShowCommand(), settingsSetCommand()}
 }
 
-func publishedSettings(ctx context.Context, reach provincecmd.Server) (*admin.Client, common.Settings, error) {
+func publishedSettings(ctx context.Context, reach provincecmd.Server) (*adminsocket.Client, settings.Settings, error) {
 	tool, err := reach(ctx)
 	if err != nil {
-		return nil, common.Settings{}, err
+		return nil, settings.Settings{}, err
 	}
 	today := directory.DateOf(time.Now())
-	t, _, err := centre.RecentTables(ctx, tool, today)
-	return tool, common.In(directory.AnnexOn(t.Annexes, common.Annex, today)), err
+	t, _, err := console.RecentTables(ctx, tool, today)
+	return tool, settings.In(directory.AnnexOn(t.Annexes, settings.Annex, today)), err
 }
 
 func settingsShowCommand() *cli.Command {
@@ -51,7 +51,7 @@ func settingsShowCommand() *cli.Command {
 			return err
 		case *root:
 			fmt.Fprint(std.Out, s.Authority)
-			_, err = authority.ParseRoot(s.Authority)
+			_, err = ca.ParseRoot(s.Authority)
 			return err
 		case *asJSON:
 			return cli.PrintJSON(std.Out, s)
@@ -61,13 +61,13 @@ func settingsShowCommand() *cli.Command {
 	return c
 }
 
-func printSettings(w io.Writer, s common.Settings) error {
+func printSettings(w io.Writer, s settings.Settings) error {
 	t := cli.Columns(w)
 	line := func(name string, words ...string) {
 		fmt.Fprintf(t, "%s\t%s\n", name, cli.Dash(strings.Join(strings.Fields(strings.Join(words, " ")), " ")))
 	}
 	line("ACME", s.ACME.URL, s.ACME.Contact)
-	if root, err := authority.ParseRoot(s.Authority); err == nil {
+	if root, err := ca.ParseRoot(s.Authority); err == nil {
 		fmt.Fprintf(t, "authority\tfor %s, until %s\n\tSHA-256 %x\n\tSHA-1 %x, as Windows shows it\n",
 			root.Domain(), provincecmd.Day(directory.DateOf(root.NotAfter)), sha256.Sum256(root.Raw), sha1.Sum(root.Raw))
 	} else {
@@ -75,7 +75,7 @@ func printSettings(w io.Writer, s common.Settings) error {
 	}
 	line("mail", s.Mail.Server, s.Mail.From, s.Mail.User, s.Mail.Secret)
 	line("SMS", s.SMS.Server, strings.Join(s.SMS.News, ","), s.SMS.Secret)
-	fmt.Fprintln(t, limitWords(setup.LimitsOf(s)))
+	fmt.Fprintln(t, limitWords(config.LimitsOf(s)))
 	return t.Flush()
 }
 
@@ -100,7 +100,7 @@ func addSettingsFlags(c *cli.Command) *settingsFlags {
 	text(&f.sms, "sms", "", "`URL` of the SMS gateway")
 	f.provider.Add(c)
 	text(&f.smsSecret, "sms-secret", "", "`file` with the gateway's token")
-	text(&f.smsNews, "sms-news", "", "`news` worth an SMS, separated by commas: "+strings.Join(notice.Words(), " "))
+	text(&f.smsNews, "sms-news", "", "`news` worth an SMS, separated by commas: "+strings.Join(mail.Words(), " "))
 	text(&f.hours, "hours", "", "`HH:MM-HH:MM` at which large transfers go, or any")
 	c.Flags.Int64Var(&f.rate, "rate", -1, "`kbit/s` that each office may send, 0 for no limit (default: as before)")
 	return f
@@ -143,7 +143,7 @@ func settingsSetCommand() *cli.Command {
 		if err != nil {
 			return err
 		}
-		annexes := append(more, directory.Annex{Name: common.Annex, Body: body})
+		annexes := append(more, directory.Annex{Name: settings.Annex, Body: body})
 		return provincecmd.PublishAnnexes(ctx, std, tool, terms, annexes,
 			"Published. Each office takes it with the next edition.")
 	}
@@ -151,7 +151,7 @@ func settingsSetCommand() *cli.Command {
 }
 
 // apply changes settings as the flags say, and checks them. A secret that is given has an empty reference so far.
-func (f settingsFlags) apply(s common.Settings) (common.Settings, error) {
+func (f settingsFlags) apply(s settings.Settings) (settings.Settings, error) {
 	if err := f.provider.Resolve(&f.sms, s.SMS.Server); err != nil {
 		return s, err
 	}
@@ -163,24 +163,24 @@ func (f settingsFlags) apply(s common.Settings) (common.Settings, error) {
 	if retype(&news, f.smsNews); f.smsNews != "" {
 		s.SMS.News = strings.FieldsFunc(news, func(r rune) bool { return r == ',' || r == ' ' })
 	}
-	l, err := newLimits(setup.LimitsOf(s), f.rate, "", f.hours)
-	s.Limits = common.Limits{Rate: l.Rate, From: l.From, Until: l.Until}
+	l, err := newLimits(config.LimitsOf(s), f.rate, "", f.hours)
+	s.Limits = settings.Limits{Rate: l.Rate, From: l.From, Until: l.Until}
 	err = cmp.Or(err, readRoots(&s.ACME.Roots, f.acmeRoots), changeService(&s.Mail.Service, f.mail, f.secret, f.roots),
 		changeService(&s.SMS.Service, f.sms, f.smsSecret, f.roots))
-	if f.acme == setup.None {
-		s.ACME = common.ACME{}
+	if f.acme == config.None {
+		s.ACME = settings.ACME{}
 	}
-	if f.mail == setup.None {
-		s.Mail = common.Mail{}
+	if f.mail == config.None {
+		s.Mail = settings.Mail{}
 	}
-	if f.sms == setup.None {
-		s.SMS = common.SMS{}
+	if f.sms == config.None {
+		s.SMS = settings.SMS{}
 	}
-	return s, cmp.Or(err, setup.Validate(s))
+	return s, cmp.Or(err, config.Validate(s))
 }
 
 func retype(value *string, typed string) {
-	if typed = strings.TrimSpace(typed); typed == setup.None {
+	if typed = strings.TrimSpace(typed); typed == config.None {
 		*value = ""
 	} else if typed != "" {
 		*value = typed
@@ -188,7 +188,7 @@ func retype(value *string, typed string) {
 }
 
 func readRoots(roots *string, file string) error {
-	if retype(roots, file); file == "" || file == setup.None {
+	if retype(roots, file); file == "" || file == config.None {
 		return nil
 	}
 	b, err := provincecmd.FileStart(file, directory.MaxAnnex)
@@ -196,14 +196,14 @@ func readRoots(roots *string, file string) error {
 	return err
 }
 
-func changeService(s *common.Service, server, secret, roots string) error {
+func changeService(s *settings.Service, server, secret, roots string) error {
 	before := s.Address()
 	retype(&s.Server, server)
 	switch {
-	case secret == setup.None:
+	case secret == config.None:
 		s.Secret = ""
 	case secret != "":
-		s.Secret = common.ReferencePrefix
+		s.Secret = settings.ReferencePrefix
 	case s.Secret != "" && s.Server != "" && s.Address() != before:
 		return fmt.Errorf("the secret was deposited for %s; give it again for another server", before)
 	}
@@ -214,24 +214,24 @@ func changeService(s *common.Service, server, secret, roots string) error {
 }
 
 // deposit brings secrets to the directory, and has it make the authority. All that is idle until it is published.
-func (f settingsFlags) deposit(ctx context.Context, tool *admin.Client, s *common.Settings) error {
-	for service, file := range map[*common.Service]string{&s.Mail.Service: f.secret, &s.SMS.Service: f.smsSecret} {
-		if service.Secret != common.ReferencePrefix {
+func (f settingsFlags) deposit(ctx context.Context, tool *adminsocket.Client, s *settings.Settings) error {
+	for service, file := range map[*settings.Service]string{&s.Mail.Service: f.secret, &s.SMS.Service: f.smsSecret} {
+		if service.Secret != settings.ReferencePrefix {
 			continue
 		}
-		value, err := notice.ReadSecret(file)
-		if err = cmp.Or(err, notice.Gateway{URL: service.Server}.CheckSecret(value)); err != nil {
+		value, err := mail.ReadSecret(file)
+		if err = cmp.Or(err, mail.Gateway{URL: service.Server}.CheckSecret(value)); err != nil {
 			return err
 		}
-		q := gateway.Secret{Server: service.Server, Value: []byte(strings.TrimPrefix(value, "\ufeff"))}
+		q := provision.Secret{Server: service.Server, Value: []byte(strings.TrimPrefix(value, "\ufeff"))}
 		if err := tool.Post(ctx, "/secret", q, &service.Secret); err != nil {
 			return err
 		}
 	}
 	domain := strings.Trim(strings.ToLower(f.domain), "*. ")
-	switch root, missing := authority.ParseRoot(s.Authority); {
+	switch root, missing := ca.ParseRoot(s.Authority); {
 	case f.domain == "":
-	case domain == setup.None:
+	case domain == config.None:
 		s.Authority = ""
 	case missing != nil:
 		return tool.Post(ctx, "/authority", domain, &s.Authority)

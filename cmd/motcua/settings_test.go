@@ -17,12 +17,12 @@ import (
 	"testing"
 	"time"
 
-	"motcua/cmd/admin"
-	"motcua/cmd/doctor"
+	"motcua/cmd/internal/adminsocket"
 	"motcua/cmd/internal/cli"
+	"motcua/cmd/internal/doctor"
 	"motcua/directory"
 	"motcua/directory/edition"
-	"motcua/node/https/acmetest"
+	"motcua/node/testkit/mock/acmetest"
 )
 
 // awaitWords repeats a command until it says something, whatever its exit code.
@@ -223,7 +223,7 @@ func (p keptProvince) editors(t *testing.T) {
 }
 
 func (p keptProvince) lineCut(t *testing.T) {
-	tool, err := admin.NewClient(p.node)
+	tool, err := adminsocket.NewClient(p.node)
 	if err == nil {
 		err = tool.Post(t.Context(), "/line", map[string]bool{"up": false}, nil)
 	}
@@ -276,7 +276,7 @@ func (p keptProvince) dailyBackups(t *testing.T) {
 func (p keptProvince) history(t *testing.T) {
 	token, _, _ := strings.Cut(fine(t, "office", "token", "--data", p.data, "H32.22672"), "\n")
 	said := fine(t, "province", "history", "--data", p.data)
-	line := regexp.MustCompile(`by ` + regexp.QuoteMeta(admin.OwnShell().User) + ` on dir-1.*: issue token H32.22672\n`)
+	line := regexp.MustCompile(`by ` + regexp.QuoteMeta(adminsocket.OwnShell().User) + ` on dir-1.*: issue token H32.22672\n`)
 	if len(line.FindAllString(said, -1)) != 1 || strings.Contains(said, token) {
 		t.Error(said)
 	}

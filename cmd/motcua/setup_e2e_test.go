@@ -12,7 +12,7 @@ import (
 	"testing"
 
 	"motcua/cmd/internal/cli"
-	"motcua/directory/folder"
+	"motcua/directory/datadir"
 )
 
 // Each kill breaks one step off. The step before it is then forgotten, as by a kill just before it was noted.
@@ -34,7 +34,7 @@ func TestSetupGoesOnAfterAKillAtEveryStep(t *testing.T) {
 	for step := 1; step <= steps; step++ {
 		_, stop := p.runUntil(fmt.Sprintf("[%d/%d]", step, steps), first(storeID+"\n"+storeSecret+"\n")...)
 		stop(os.Kill)
-		file, plan := folder.JSONFile{Path: filepath.Join(root, "setup", "plan.json")}, map[string]any{}
+		file, plan := datadir.JSONFile{Path: filepath.Join(root, "setup", "plan.json")}, map[string]any{}
 		noError(t, file.Load(&plan))
 		done, _ := plan["done"].([]any)
 		plan["done"] = done[:min(len(done), max(0, step-3))] // starting the servers is never noted

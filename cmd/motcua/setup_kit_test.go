@@ -13,7 +13,7 @@ import (
 	"strings"
 	"testing"
 
-	"motcua/node/notice/mailbox"
+	"motcua/node/testkit/mock/mailbox"
 )
 
 // changing is setup, run again.

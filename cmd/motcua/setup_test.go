@@ -20,7 +20,7 @@ func TestSetupTakesTheOfficesThatItGivesAsExamples(t *testing.T) {
 
 func TestSetupShowsWhatItHasUnderstoodOfAList(t *testing.T) {
 	const line = "setup --lang en --data DIR/data --kit DIR/kit --means H15.103=closed " +
-		"--province ../../node/movein/testdata/co-quan-dak-lak.csv"
+		"--province ../../node/integration/migrate/testdata/co-quan-dak-lak.csv"
 	_, _, errs := typed(t, argumentsOf(line, "DIR", shortTemp(t))...)
 
 	for _, want := range []string{"H15.02 department open Sở Nội vụ", "H15.103 commune closed", "give --offices"} {

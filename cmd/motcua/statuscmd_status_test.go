@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"motcua/cmd/internal/cli"
-	"motcua/cmd/internal/statuscmd"
+	"motcua/cmd/internal/commands/statuscmd"
 	"motcua/directory/health"
 )
 

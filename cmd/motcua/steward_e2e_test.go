@@ -12,8 +12,8 @@ import (
 	"time"
 
 	"motcua/directory"
+	"motcua/directory/admin"
 	"motcua/directory/catalogue"
-	"motcua/directory/steward"
 )
 
 // terminal runs commands with one folder: a server's, or that on a steward's machine.
@@ -115,7 +115,7 @@ func twoPublishACatalogue(root, hoa, nam, bao terminal) {
 	if len(publishedCatalogue(t, root.dir).Procedures) != len(before.Procedures) {
 		t.Fatal("published by one person")
 	}
-	var shown struct{ Proposal steward.Case }
+	var shown struct{ Proposal admin.Case }
 	noError(t, json.Unmarshal([]byte(nam.says(0, "", "proposal show --json "+id)), &shown))
 	for range 2 {
 		nam.says(0, "by NAM (laptop)", "proposal approve --yes "+id)

@@ -10,8 +10,8 @@ import (
 	"strings"
 	"testing"
 
-	"motcua/cmd/internal/provincecmd"
-	"motcua/node/testdata/chromium"
+	"motcua/cmd/internal/commands/provincecmd"
+	"motcua/node/testkit/chromium"
 )
 
 const centreSlug = "trung-tam"

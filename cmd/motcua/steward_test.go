@@ -4,7 +4,7 @@ import (
 	"strings"
 	"testing"
 
-	"motcua/cmd/internal/provincecmd"
+	"motcua/cmd/internal/commands/provincecmd"
 	"motcua/directory"
 )
 

@@ -8,8 +8,8 @@ import (
 	"sync"
 	"testing"
 
-	"motcua/cmd/internal/storybook"
-	"motcua/node/page/sample"
+	"motcua/node/web/storybook/book"
+	"motcua/node/web/storybook/sample"
 )
 
 var samples = sync.OnceValue(sample.All)
@@ -25,7 +25,7 @@ func get(t *testing.T, h http.Handler, path string, want int) string {
 }
 
 func TestTheIndexLeadsToEverySampleWithItsFiles(t *testing.T) {
-	h := storybook.New(samples()).Handler()
+	h := book.New(samples()).Handler()
 	index, static := get(t, h, "/", 200), regexp.MustCompile(`/static/[^"]+`)
 	for _, s := range samples() {
 		if !strings.Contains(index, `href="/`+s.Name+`"`) {
@@ -42,7 +42,7 @@ func TestTheIndexLeadsToEverySampleWithItsFiles(t *testing.T) {
 }
 
 func TestFindingAState(t *testing.T) {
-	h := storybook.New(samples()).Handler()
+	h := book.New(samples()).Handler()
 	found := get(t, h, "/?q=Search+NONE", 200)
 	if !strings.Contains(found, "/en-search-none") || strings.Contains(found, "kiosk") {
 		t.Errorf("found %s", found)
@@ -62,7 +62,7 @@ func TestFindingAState(t *testing.T) {
 }
 
 func TestASampleStaysInView(t *testing.T) {
-	h := storybook.New(samples()).Handler()
+	h := book.New(samples()).Handler()
 	for _, line := range []string{"GET /x", "GET /vi/desk", "POST /vi/sign-in", "POST /vi-numbers"} {
 		method, path, _ := strings.Cut(line, " ")
 		w, r := httptest.NewRecorder(), httptest.NewRequest(method, path, nil)

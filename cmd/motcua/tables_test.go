@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"motcua/directory/catalogue/sheet/testdata/sheettest"
+	"motcua/directory/directorytest/sheettest"
 )
 
 func TestCommandsSayWhatTheyLeaveOutOfATable(t *testing.T) {

@@ -16,7 +16,7 @@ import (
 	"golang.org/x/sys/unix"
 
 	"motcua/cmd/internal/cli"
-	"motcua/crypto/testdata/testenv"
+	"motcua/crypto/testenv"
 	"motcua/replication/testrun"
 )
 

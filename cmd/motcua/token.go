@@ -4,9 +4,9 @@ import (
 	"context"
 	"fmt"
 
-	"motcua/cmd/admin"
+	"motcua/cmd/internal/adminsocket"
 	"motcua/cmd/internal/cli"
-	"motcua/cmd/internal/provincecmd"
+	"motcua/cmd/internal/commands/provincecmd"
 	"motcua/directory"
 	"motcua/directory/server"
 )
@@ -47,7 +47,7 @@ func officeTokenCommand() *cli.Command {
 	return c
 }
 
-func issueToken(ctx context.Context, std cli.Stdio, tool *admin.Client, q server.TokenRequest) error {
+func issueToken(ctx context.Context, std cli.Stdio, tool *adminsocket.Client, q server.TokenRequest) error {
 	var t server.TokenAnswer
 	if err := tool.Post(ctx, "/token", q, &t); err != nil {
 		return err
@@ -65,7 +65,7 @@ func issueToken(ctx context.Context, std cli.Stdio, tool *admin.Client, q server
 	return nil
 }
 
-func listTokens(ctx context.Context, std cli.Stdio, tool *admin.Client, asJSON bool) error {
+func listTokens(ctx context.Context, std cli.Stdio, tool *adminsocket.Client, asJSON bool) error {
 	var all []server.TokenStatus
 	if err := tool.Get(ctx, "/tokens", &all); err != nil {
 		return err
@@ -88,7 +88,7 @@ func listTokens(ctx context.Context, std cli.Stdio, tool *admin.Client, asJSON b
 	return nil
 }
 
-func voidToken(ctx context.Context, std cli.Stdio, tool *admin.Client, id string) error {
+func voidToken(ctx context.Context, std cli.Stdio, tool *adminsocket.Client, id string) error {
 	var t server.TokenStatus
 	if err := tool.Post(ctx, "/void", server.VoidRequest{ID: id}, &t); err != nil {
 		return err

@@ -19,8 +19,8 @@ import (
 	"testing"
 	"time"
 
-	"motcua/cmd/admin"
-	"motcua/cmd/bench/census"
+	"motcua/cmd/internal/adminsocket"
+	"motcua/cmd/internal/demo/invariants"
 	"motcua/directory"
 	raftcommand "motcua/directory/command"
 	"motcua/directory/server"
@@ -321,7 +321,7 @@ func (u *wayBack) restoreWith(program string) {
 		u.await(o.Name+" is backed up", func() bool { return u.status(o).Backup.Files.After(begun) })
 	}
 	firstMatch(u.t, "lacks +no dossier", p.output("restore", "--verify", "--data", u.early.Dir))
-	tool, err := admin.NewClient(u.directory)
+	tool, err := adminsocket.NewClient(u.directory)
 	noError(u.t, err)
 	noError(u.t, tool.Post(u.t.Context(), "/guardian/directory", struct{}{}, nil))
 
@@ -370,7 +370,7 @@ func (u *wayBack) noteCertifications() {
 		dossier, isAlias := strings.CutSuffix(place, ".submission_code")
 		if alias, _ := value.(string); isAlias && u.said.Accepted[alias] == "" {
 			office := directory.OfficeCode(strings.Fields(place)[0])
-			u.said.Handed = append(u.said.Handed, census.Handed{Alias: alias, Portal: office, Office: office})
+			u.said.Handed = append(u.said.Handed, invariants.Handed{Alias: alias, Portal: office, Office: office})
 			u.said.Accepted[alias] = path.Base(dossier)
 		}
 	}

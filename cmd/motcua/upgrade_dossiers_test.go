@@ -9,10 +9,10 @@ import (
 	"strings"
 	"time"
 
-	"motcua/cmd/bench/census"
+	"motcua/cmd/internal/demo/invariants"
 	"motcua/crypto/digest"
 	"motcua/directory"
-	"motcua/node/act"
+	"motcua/node/dossier/action"
 )
 
 // A crossing is a dossier that is filed at one commune's portal for the other.
@@ -25,7 +25,7 @@ type crossing struct {
 
 type deskStep struct {
 	at     *upgradeOffice
-	action act.Kind
+	action action.Kind
 }
 
 // crossDossiers ends the dossiers that are under way, and files three in each direction.
@@ -37,12 +37,12 @@ func (u *upgrade) crossDossiers() {
 
 func (u *upgrade) fileThree(portal, o *upgradeOffice) {
 	const birth, funeralGrant, landCertificate = "1.001193", "1.001731", "1.012783"
-	local := []deskStep{{o, act.StepDone}, {o, act.Decided}, {o, act.Returned}}
+	local := []deskStep{{o, action.StepDone}, {o, action.Decided}, {o, action.Returned}}
 	d := u.department
 	interlinked := []deskStep{
-		{o, act.StepDone}, {o, act.Requested},
-		{d, act.Received}, {d, act.StepDone}, {d, act.Decided}, {d, act.Reported},
-		{o, act.Returned},
+		{o, action.StepDone}, {o, action.Requested},
+		{d, action.Received}, {d, action.StepDone}, {d, action.Decided}, {d, action.Reported},
+		{o, action.Returned},
 	}
 	u.work(u.file(portal, o, birth, local), 1)
 	u.work(u.file(portal, o, funeralGrant, local), len(local)) // the catalogue's update changes its form
@@ -95,7 +95,7 @@ func (u *upgrade) file(portal, o *upgradeOffice, procedure string, route []deskS
 	d.pages = map[*upgradeOffice]string{o: strings.TrimSuffix(o.staff.path, "/charge")}
 	d.code = regexp.MustCompile(o.Name + `-\d{6}-\d+`).FindString(o.staff.page.Text())
 	u.open = append(u.open, d)
-	u.said.Handed = append(u.said.Handed, census.Handed{Alias: d.alias, Portal: portal.code(), Office: o.code()})
+	u.said.Handed = append(u.said.Handed, invariants.Handed{Alias: d.alias, Portal: portal.code(), Office: o.code()})
 	u.said.Accepted[d.alias] = d.code
 	return d
 }
@@ -104,15 +104,15 @@ func (u *upgrade) file(portal, o *upgradeOffice, procedure string, route []deskS
 func (u *upgrade) work(d *crossing, steps int) {
 	for _, s := range d.left[:steps] {
 		b := s.at.staff
-		if s.action == act.Received {
+		if s.action == action.Received {
 			d.pages[s.at] = b.awaitWords("/desk/list?view=requests", d.code).linkBeside(d.code)
 		}
 		page := d.pages[s.at]
-		action := "/" + act.Of(s.action).Name
+		action := "/" + action.Of(s.action).Name
 		b.awaitWords(page+action, d.code).fill(action, "outcome", "approved", "method", "desk")
 		chain, err := digest.Parse(path.Base(page))
 		noError(u.t, err)
-		u.said.Acts = append(u.said.Acts, census.Act{Office: s.at.code(), Chain: chain, Kind: s.action})
+		u.said.Acts = append(u.said.Acts, invariants.Act{Office: s.at.code(), Chain: chain, Kind: s.action})
 	}
 	d.left = d.left[steps:]
 }

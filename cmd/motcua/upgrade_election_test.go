@@ -7,7 +7,7 @@ import (
 	"testing"
 	"time"
 
-	"motcua/cmd/child"
+	"motcua/cmd/internal/demo/process"
 	"motcua/directory/server"
 )
 
@@ -20,7 +20,7 @@ func TestServersOfTheSixthReleaseAndOfThisOneElectTogether(t *testing.T) {
 	var logins []string
 	for _, s := range u.servers[:2] {
 		u.upgradeServer(s)
-		for _, leader := range []*child.Process{upgraded, old} {
+		for _, leader := range []*process.Process{upgraded, old} {
 			logins = append(logins, u.writeWithout(leader)...)
 		}
 	}
@@ -34,7 +34,7 @@ func TestServersOfTheSixthReleaseAndOfThisOneElectTogether(t *testing.T) {
 
 // writeWithout makes a server the leader and kills it. It adds an account through each of the others, starts the
 // server again, and returns the logins.
-func (u *upgrade) writeWithout(leader *child.Process) (logins []string) {
+func (u *upgrade) writeWithout(leader *process.Process) (logins []string) {
 	u.await(leader.Name+" leads", func() bool {
 		code, _ := ran(u.t, "directory", "transfer", "--data", leader.Dir, leader.Name)
 		return code == 0

@@ -7,7 +7,7 @@ import (
 	"path/filepath"
 	"testing"
 
-	"motcua/cmd/child"
+	"motcua/cmd/internal/demo/process"
 )
 
 // The pilot's machine gets the package, and the ward's an offer. Dossiers are open during each step. Last, the pilot's
@@ -66,7 +66,7 @@ func setUpPilotOf(t *testing.T, from earlierRelease) *pilotUpgrade {
 // visit signs people in at an office that serves already.
 func (u *pilotUpgrade) visit(code, data string) *upgradeOffice {
 	o := &upgradeOffice{
-		Process: &child.Process{Name: code, Dir: data},
+		Process: &process.Process{Name: code, Dir: data},
 		staff:   u.visitorOf(code),
 		citizen: u.visitorOf(code),
 	}

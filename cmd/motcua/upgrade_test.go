@@ -11,15 +11,15 @@ import (
 	"testing"
 	"time"
 
-	"motcua/cmd/bench/census"
-	"motcua/cmd/ceremony"
-	"motcua/cmd/child"
-	"motcua/crypto/testdata/testenv"
+	"motcua/cmd/internal/ceremony"
+	"motcua/cmd/internal/demo/invariants"
+	"motcua/cmd/internal/demo/process"
+	"motcua/crypto/testenv"
 	"motcua/directory"
 	raftcommand "motcua/directory/command"
 	"motcua/directory/server"
 	node "motcua/node/server"
-	"motcua/node/update"
+	"motcua/node/server/update"
 	"motcua/replication/testrun"
 )
 
@@ -133,7 +133,7 @@ type upgrade struct {
 	*provinceIT
 	from    earlierRelease
 	old     string // its program
-	servers []*child.Process
+	servers []*process.Process
 
 	directory  string // the data folder of one server
 	releaseKey string
@@ -143,11 +143,11 @@ type upgrade struct {
 	ahead   time.Duration // of the machines' clocks
 	visited int           // offices where people have signed in
 	open    []*crossing
-	said    census.Promises
+	said    invariants.Promises
 }
 
 type upgradeOffice struct {
-	*child.Process
+	*process.Process
 	staff, citizen     *formFiller
 	officer, applicant string // their logins
 }
@@ -217,9 +217,9 @@ func foundProvinceOf(t *testing.T, from earlierRelease) *upgrade {
 }
 
 // machine has the earlier release installed, and is off.
-func (u *upgrade) machine(kind, name, addr string, flags ...string) *child.Process {
+func (u *upgrade) machine(kind, name, addr string, flags ...string) *process.Process {
 	args := append([]string{kind, "serve", "--until-eof", "--data", u.data(name), "--listen", addr}, flags...)
-	p := &child.Process{Name: name, Exe: u.old, Dir: u.data(name), Args: args}
+	p := &process.Process{Name: name, Exe: u.old, Dir: u.data(name), Args: args}
 	u.t.Cleanup(func() { p.Stop(patience) })
 	return p
 }
@@ -275,7 +275,7 @@ func (u *upgrade) awaitEdition() {
 }
 
 // upgradeServer first hands the lead to the server before it in the ring. So each version leads the other once.
-func (u *upgrade) upgradeServer(s *child.Process) {
+func (u *upgrade) upgradeServer(s *process.Process) {
 	u.t.Log("upgrading", s.Name)
 	next := u.servers[(slices.Index(u.servers, s)+2)%3].Name
 	if leader := u.until(s.Name, "three voters", votes(3)).Leader; leader != next {
@@ -336,9 +336,9 @@ func (u *upgrade) takeCensus(genesis string, offices []*upgradeOffice) {
 		o.Stop(patience)
 		folders[o.code()] = o.Dir
 	}
-	c, _, err := census.OfFolders(genesis, folders, u.said)
+	c, _, err := invariants.OfFolders(genesis, folders, u.said)
 	noError(u.t, err)
-	for name, check := range census.OfficeChecks() {
+	for name, check := range invariants.OfficeChecks() {
 		if err := check(c); err != nil {
 			u.t.Errorf("%s: %v", name, err)
 		}

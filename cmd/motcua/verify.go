@@ -11,15 +11,15 @@ import (
 	"slices"
 
 	"motcua/cmd/internal/cli"
-	"motcua/cmd/internal/provincecmd"
-	"motcua/cmd/internal/recordscmd"
+	"motcua/cmd/internal/commands/nodecmd"
+	"motcua/cmd/internal/commands/provincecmd"
 	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/directory/edition"
-	"motcua/node/destruction"
-	"motcua/node/evidence"
-	"motcua/node/stamp"
-	"motcua/node/text"
+	"motcua/node/base/i18n"
+	"motcua/node/document/signedqr"
+	"motcua/node/dossier/evidence"
+	"motcua/node/records/destruction/certificate"
 )
 
 func verifyCommand() *cli.Command {
@@ -40,7 +40,7 @@ func verifyCommand() *cli.Command {
 	lang := c.Flags.String("lang", "vi", "`language` of the output: vi or en")
 	asJSON := c.JSONFlag()
 	c.Run = func(_ context.Context, std cli.Stdio, args []string) error {
-		l, ok := text.ParseLang(*lang)
+		l, ok := i18n.ParseLang(*lang)
 		if len(args) == 0 || !ok {
 			return cli.Usagef("verify: name the file that was downloaded from the dossier's page, " +
 				"and vi or en for --lang; see motcua verify --help")
@@ -49,13 +49,13 @@ func verifyCommand() *cli.Command {
 		if err != nil {
 			return err
 		}
-		if len(args) == 1 && recordscmd.IsArchive(args[0]) {
-			return tellArchive(std, recordscmd.VerifyArchive(l, known, args[0]), *asJSON)
+		if len(args) == 1 && nodecmd.IsArchive(args[0]) {
+			return tellArchive(std, nodecmd.VerifyArchive(l, known, args[0]), *asJSON)
 		}
 		if slices.ContainsFunc(args, isMonth) {
 			return verifyMonths(std, l, known, args, *asJSON)
 		}
-		if begins(args[0], destruction.Is) {
+		if begins(args[0], certificate.Is) {
 			return verifyDestruction(std, l, known, args, *asJSON)
 		}
 		if file := signedPDF(args[0]); file != nil {
@@ -83,15 +83,15 @@ func verifyCommand() *cli.Command {
 	return c
 }
 
-func verifyDestruction(std cli.Stdio, l text.Lang, known evidence.Known, args []string, asJSON bool) error {
+func verifyDestruction(std cli.Stdio, l i18n.Lang, known evidence.Known, args []string, asJSON bool) error {
 	if len(args) > 1 {
 		return cli.Usagef("verify: name one certificate of destruction, and no other file")
 	}
-	b, err := readBounded(args[0], destruction.MaxSize)
+	b, err := readBounded(args[0], certificate.MaxSize)
 	if err != nil {
 		return err
 	}
-	revoked, err := recordscmd.Verify(std.Out, l, known, b, asJSON)
+	revoked, err := nodecmd.Verify(std.Out, l, known, b, asJSON)
 	if err == nil && revoked {
 		return cli.Warningf("verify: the signature holds, but its key was revoked")
 	}
@@ -99,7 +99,7 @@ func verifyDestruction(std cli.Stdio, l text.Lang, known evidence.Known, args []
 }
 
 // knownFrom reads what the reader has from elsewhere.
-func knownFrom(l text.Lang, province, newer string) (k evidence.Known, err error) {
+func knownFrom(l i18n.Lang, province, newer string) (k evidence.Known, err error) {
 	if province != "" {
 		f, err := directory.ParseFingerprint(province)
 		if err != nil {
@@ -129,7 +129,7 @@ type verification struct {
 	// Missing are the papers and results that are not in a whole dossier (ZIP): the office did not have them at hand,
 	// or somebody took them out.
 	Missing []evidence.File `json:"missing,omitempty"`
-	l       text.Lang
+	l       i18n.Lang
 }
 
 // compared is a file that was held against the evidence.
@@ -155,10 +155,10 @@ func (v *verification) check(path string, known evidence.Known) error {
 	}
 	e, err := evidence.Read(b)
 	if err == nil && len(e.Edition)+len(known.Edition) == 0 {
-		known.Edition = recordscmd.KeysBeside(path)
+		known.Edition = nodecmd.KeysBeside(path)
 	}
 	recalls := recallsIn(known)
-	if f, ok := stamp.ReadKeyFile(known.Edition); ok {
+	if f, ok := signedqr.ReadKeyFile(known.Edition); ok {
 		known.Edition = f.Edition
 	}
 	if err == nil {
@@ -227,7 +227,7 @@ func (v *verification) print(w io.Writer) {
 		}
 		fmt.Fprintf(w, "\n%s\n", p.Title)
 		for _, a := range p.Acts {
-			fmt.Fprintf(w, "  %s %s  %s\n      %s\n", tick(a.Good), a.At, a.What, text.Address(a.Who, a.Seen))
+			fmt.Fprintf(w, "  %s %s  %s\n      %s\n", tick(a.Good), a.At, a.What, i18n.Address(a.Who, a.Seen))
 		}
 	}
 	printList(w, v.l.T("evidence.files"), t.Files)

@@ -4,11 +4,11 @@ import (
 	"cmp"
 
 	"motcua/cmd/internal/cli"
-	"motcua/cmd/internal/recordscmd"
+	"motcua/cmd/internal/commands/nodecmd"
 )
 
 // tellArchive prints what the check of a hand-over to the archive has found, and gives the verdict.
-func tellArchive(std cli.Stdio, r *recordscmd.ArchiveReport, asJSON bool) (verdict error) {
+func tellArchive(std cli.Stdio, r *nodecmd.ArchiveReport, asJSON bool) (verdict error) {
 	if !r.Good {
 		verdict = cli.Errorf("verify: not genuine, or not whole; the reasons are above")
 	} else if len(r.Doubts) > 0 {

@@ -9,16 +9,16 @@ import (
 	"time"
 
 	"motcua/cmd/internal/cli"
-	"motcua/cmd/internal/provincecmd"
+	"motcua/cmd/internal/commands/provincecmd"
 	"motcua/directory"
-	"motcua/node/audit"
-	"motcua/node/evidence"
-	"motcua/node/stamp"
-	"motcua/node/text"
+	"motcua/node/base/i18n"
+	"motcua/node/document/signedqr"
+	"motcua/node/dossier/evidence"
+	"motcua/node/dossier/indicator/published"
 )
 
 // isMonth tells whether an argument of verify is the file of an office's month.
-func isMonth(arg string) bool { return begins(arg, audit.Is) }
+func isMonth(arg string) bool { return begins(arg, published.Is) }
 
 // begins tells whether an argument of verify is a file whose first bytes are of some kind.
 func begins(arg string, is func([]byte) bool) bool {
@@ -31,48 +31,48 @@ func begins(arg string, is func([]byte) bool) bool {
 
 // monthCheck checks published months, and how they count one dossier.
 type monthCheck struct {
-	l      text.Lang
+	l      i18n.Lang
 	known  evidence.Known
 	tables evidence.Tables
-	claim  *audit.Claim
-	books  map[monthName]*audit.Book
+	claim  *published.Claim
+	books  map[monthName]*published.Book
 }
 
 type monthName struct {
-	month  audit.Month
+	month  published.Month
 	office directory.OfficeCode
 }
 
 // monthReport is what came of it.
 type monthReport struct {
-	Good    bool           `json:"good"`
-	Months  []checkedMonth `json:"months"`
-	Totals  []monthTotal   `json:"totals,omitempty"`
-	Doubts  []string       `json:"doubts,omitempty"`
-	Dossier *audit.Result  `json:"dossier,omitempty"`
+	Good    bool              `json:"good"`
+	Months  []checkedMonth    `json:"months"`
+	Totals  []monthTotal      `json:"totals,omitempty"`
+	Doubts  []string          `json:"doubts,omitempty"`
+	Dossier *published.Result `json:"dossier,omitempty"`
 }
 
 type checkedMonth struct {
 	Office directory.OfficeCode `json:"office"`
-	Month  audit.Month          `json:"month"`
+	Month  published.Month      `json:"month"`
 	monthVersion
 	Earlier []monthVersion `json:"earlier,omitempty"`
 }
 
 type monthVersion struct {
-	Signed  time.Time     `json:"signed_at"`
-	Figures audit.Figures `json:"figures"`
+	Signed  time.Time         `json:"signed_at"`
+	Figures published.Figures `json:"figures"`
 }
 
 // monthTotal is the sum of several offices' files.
 type monthTotal struct {
-	Month   audit.Month   `json:"month"`
-	Offices int           `json:"offices"`
-	Figures audit.Figures `json:"figures"`
+	Month   published.Month   `json:"month"`
+	Offices int               `json:"offices"`
+	Figures published.Figures `json:"figures"`
 }
 
-func verifyMonths(std cli.Stdio, l text.Lang, known evidence.Known, args []string, asJSON bool) error {
-	c := monthCheck{l: l, known: known, books: map[monthName]*audit.Book{}}
+func verifyMonths(std cli.Stdio, l i18n.Lang, known evidence.Known, args []string, asJSON bool) error {
+	c := monthCheck{l: l, known: known, books: map[monthName]*published.Book{}}
 	others := slices.DeleteFunc(slices.Clone(args), isMonth)
 	if len(others) > 1 {
 		return cli.Usagef("verify: beside the months, name one receipt or one evidence; %q is no file of a month",
@@ -101,7 +101,7 @@ func verifyMonths(std cli.Stdio, l text.Lang, known evidence.Known, args []strin
 }
 
 func (c *monthCheck) fail(path string, err error) error {
-	if why := cmp.Or(audit.Why(c.l, err), stamp.Why(c.l, err)); why != "" {
+	if why := cmp.Or(published.Why(c.l, err), signedqr.Why(c.l, err)); why != "" {
 		return cli.Errorf("verify %.80s: %s (%s)", evidence.Plain(path), why, evidence.Plain(err.Error()))
 	}
 	return err
@@ -119,17 +119,17 @@ func (c *monthCheck) begin(std cli.Stdio, others []string) error {
 	if err != nil {
 		return err
 	}
-	sheet, err := stamp.KeysOf(c.tables.Edition).Examine(b)
-	if c.claim = new(audit.Claim); err == nil {
-		*c.claim, err = audit.FromReceipt(sheet)
+	sheet, err := signedqr.KeysOf(c.tables.Edition).Examine(b)
+	if c.claim = new(published.Claim); err == nil {
+		*c.claim, err = published.FromReceipt(sheet)
 	}
 	return c.fail("the receipt", err)
 }
 
 func (c *monthCheck) openKeys() (err error) {
-	f, ok := stamp.ReadKeyFile(c.known.Edition)
+	f, ok := signedqr.ReadKeyFile(c.known.Edition)
 	if e, notEvidence := evidence.Read(c.known.Edition); notEvidence == nil {
-		f, ok = stamp.KeyFile{Charter: e.Charter, Edition: e.Edition}, true
+		f, ok = signedqr.KeyFile{Charter: e.Charter, Edition: e.Edition}, true
 	}
 	if !ok {
 		return cli.Usagef("verify: a month is checked by the offices' keys; name them with --edition. " +
@@ -150,7 +150,7 @@ func (c *monthCheck) openEvidence(path string) error {
 		return err
 	}
 	known := c.known
-	if f, ok := stamp.ReadKeyFile(known.Edition); ok {
+	if f, ok := signedqr.ReadKeyFile(known.Edition); ok {
 		known.Edition = f.Edition
 	}
 	var opened evidence.Opened
@@ -161,18 +161,18 @@ func (c *monthCheck) openEvidence(path string) error {
 	if err != nil {
 		return cli.Errorf("verify %s: %s", evidence.Plain(path), evidence.Why(c.l, err))
 	}
-	claim, err := audit.FromEvidence(opened)
+	claim, err := published.FromEvidence(opened)
 	c.tables, c.claim = opened.Tables, &claim
 	return err
 }
 
 // read verifies a file. Several files of one month are its versions.
 func (c *monthCheck) read(path string) error {
-	b, err := readBounded(path, audit.MaxSize)
+	b, err := readBounded(path, published.MaxSize)
 	if err != nil {
 		return err
 	}
-	f, err := audit.Read(b)
+	f, err := published.Read(b)
 	if err != nil {
 		return err
 	}
@@ -198,9 +198,11 @@ func (c *monthCheck) report() (r monthReport, err error) {
 	}
 	r.Totals = slices.DeleteFunc(r.Totals, func(t monthTotal) bool { return t.Offices < 2 })
 	if c.claim != nil {
-		book := func(o directory.OfficeCode, m audit.Month) (*audit.Book, error) { return c.books[monthName{m, o}], nil }
-		r.Dossier = new(audit.Result)
-		*r.Dossier, err = c.claim.Check(audit.Shelf{
+		book := func(o directory.OfficeCode, m published.Month) (*published.Book, error) {
+			return c.books[monthName{m, o}], nil
+		}
+		r.Dossier = new(published.Result)
+		*r.Dossier, err = c.claim.Check(published.Shelf{
 			Book: book, Office: c.tables.Office, First: names[0].month, Last: names[len(names)-1].month,
 			AsOf: time.UnixMilli(c.tables.Edition.Cut),
 		})
@@ -209,7 +211,7 @@ func (c *monthCheck) report() (r monthReport, err error) {
 	return r, err
 }
 
-func (r *monthReport) add(b *audit.Book) {
+func (r *monthReport) add(b *published.Book) {
 	m := checkedMonth{Office: b.Office, Month: b.Month, monthVersion: monthVersion{b.Signed(), b.Figures}}
 	for _, v := range b.Earlier {
 		m.Earlier = append(m.Earlier, monthVersion{v.Signed(), v.Figures})
@@ -225,7 +227,7 @@ func (r *monthReport) add(b *audit.Book) {
 }
 
 // doubts are what may be honest or not in a month that was signed correctly.
-func (c *monthCheck) doubts(b *audit.Book) (out []string) {
+func (c *monthCheck) doubts(b *published.Book) (out []string) {
 	title := c.title(b.Month, b.Office)
 	if at := c.tables.Revoked(b.Signer); !at.IsZero() {
 		out = append(out, c.l.T("audit.command.key_lost", title, c.l.Time(at)))
@@ -240,7 +242,7 @@ func (c *monthCheck) doubts(b *audit.Book) (out []string) {
 	return out
 }
 
-func (c *monthCheck) title(m audit.Month, office directory.OfficeCode) string {
+func (c *monthCheck) title(m published.Month, office directory.OfficeCode) string {
 	return m.Title(c.l) + ", " + c.officeName(office)
 }
 
@@ -252,9 +254,9 @@ func (c *monthCheck) officeName(code directory.OfficeCode) string {
 
 func (r monthReport) verdict() error {
 	switch {
-	case r.Dossier != nil && r.Dossier.Verdict == audit.Wrong:
+	case r.Dossier != nil && r.Dossier.Verdict == published.Wrong:
 		return cli.Errorf("verify: the office has miscounted this dossier; the reasons are above")
-	case len(r.Doubts) > 0 || r.Dossier != nil && r.Dossier.Verdict != audit.Right:
+	case len(r.Doubts) > 0 || r.Dossier != nil && r.Dossier.Verdict != published.Right:
 		return cli.Warningf("verify: the signatures hold, but somebody has to look into the points above")
 	}
 	return nil
@@ -288,7 +290,7 @@ func (c *monthCheck) print(w io.Writer, r monthReport) {
 	printList(w, l.T("evidence.notes"), notes)
 }
 
-func (c *monthCheck) printDossier(w io.Writer, r audit.Result) {
+func (c *monthCheck) printDossier(w io.Writer, r published.Result) {
 	t := r.Tell(c.l, c.officeName)
 	fmt.Fprintf(w, "%s: %s. %s\n", r.Code, t.Verdict.Label, t.Verdict.Means)
 	for _, m := range t.Months {
@@ -304,7 +306,7 @@ func (c *monthCheck) printDossier(w io.Writer, r audit.Result) {
 	fmt.Fprintf(w, "%s\n\n", t.Basis)
 }
 
-func printRows(w io.Writer, rows []audit.Row) {
+func printRows(w io.Writer, rows []published.Row) {
 	for _, r := range rows {
 		fmt.Fprintf(w, "    %s: %s\n", r.Label, r.Value)
 	}

@@ -10,11 +10,11 @@ import (
 	"time"
 
 	"motcua/directory"
-	"motcua/node/audit"
+	"motcua/node/document/layout"
 	"motcua/node/dossier"
-	"motcua/node/letter"
-	"motcua/node/office/officetest"
-	"motcua/node/printout"
+	"motcua/node/dossier/indicator/published"
+	"motcua/node/dossier/letter"
+	"motcua/node/testkit/officetest"
 )
 
 // TestVerifyCatchesAnOfficeThatMiscounts, from files alone: by the receipt of a late dossier, and by its evidence.
@@ -32,13 +32,13 @@ func TestVerifyCatchesAnOfficeThatMiscounts(t *testing.T) {
 		code = officetest.MustOf(o.Acts.Accept(ctx, who, alias, alias))
 	}
 	chain := o.ChainOf(code)
-	printed := officetest.MustOf(o.Press.Print(ctx, who, chain, letter.Which{Kind: letter.Receipt}, printout.A4))
+	printed := officetest.MustOf(o.Press.Print(ctx, who, chain, letter.Which{Kind: letter.Receipt}, layout.A4))
 	p.Now = time.Date(2026, 12, 11, 9, 0, 0, 0, directory.Zone)
 	officetest.Must(t, o.Acts.Stop(ctx, who, chain, dossier.Withdrawn, "", "s"))
 	p.Now = p.Now.AddDate(0, 1, 4)
 	officetest.Must(t, o.Public.Sign(ctx))
 	signed := officetest.MustOf(o.Public.File(o.Code, 202612))
-	lie := func(name string, change func(*audit.Draft)) string {
+	lie := func(name string, change func(*published.Draft)) string {
 		p.Now = p.Now.Add(time.Hour)
 		return save(name, officetest.Miscount(t, o.Office, 202612, change))
 	}
@@ -49,9 +49,9 @@ func TestVerifyCatchesAnOfficeThatMiscounts(t *testing.T) {
 		changed         = save("changed.month", append(bytes.Clone(signed[:len(signed)-1]), 2))
 		keys            = save("motcua.keys", officetest.MustOf(officetest.MustOf(o.Checker.KeyFile()).Encode()))
 		left            = lie("left.month", officetest.LeavingOut(code))
-		moved           = lie("moved.month", officetest.Changing(code, func(e *audit.Entry) { e.Due += week }))
-		paused          = lie("paused.month", officetest.Changing(code, func(e *audit.Entry) {
-			e.Due, e.Moves = e.Due+week, audit.Waited
+		moved           = lie("moved.month", officetest.Changing(code, func(e *published.Entry) { e.Due += week }))
+		paused          = lie("paused.month", officetest.Changing(code, func(e *published.Entry) {
+			e.Due, e.Moves = e.Due+week, published.Waited
 		}))
 	)
 	half := officetest.MustOf(o.Public.Draft(202701))

@@ -9,10 +9,10 @@ import (
 	"slices"
 
 	"motcua/cmd/internal/cli"
-	"motcua/cmd/internal/provincecmd"
-	"motcua/node/evidence"
-	"motcua/node/stamp"
-	"motcua/node/text"
+	"motcua/cmd/internal/commands/provincecmd"
+	"motcua/node/base/i18n"
+	"motcua/node/document/signedqr"
+	"motcua/node/dossier/evidence"
 )
 
 // isSheet tells whether an argument of verify is a printed sheet: the text of its QR code, "-" for that text on
@@ -24,36 +24,36 @@ func isSheet(arg string) bool {
 	if !provincecmd.IsRegular(arg) {
 		return false
 	}
-	b, _ := readBounded(arg, stamp.MaxFile)
+	b, _ := readBounded(arg, signedqr.MaxFile)
 	unsigned := bytes.HasPrefix(b, []byte("%PDF-")) && !bytes.Contains(b, []byte("/ByteRange"))
-	return unsigned || stamp.IsPicture(b) || isStampText(string(b))
+	return unsigned || signedqr.IsPicture(b) || isStampText(string(b))
 }
 
 func isStampText(s string) bool {
-	_, err := stamp.Parse(s)
-	return !errors.Is(err, stamp.ErrNone)
+	_, err := signedqr.Parse(s)
+	return !errors.Is(err, signedqr.ErrNone)
 }
 
 func readSheet(std cli.Stdio, arg string) ([]byte, error) {
 	switch {
 	case arg == "-":
-		return io.ReadAll(io.LimitReader(std.In, stamp.MaxFile+1))
+		return io.ReadAll(io.LimitReader(std.In, signedqr.MaxFile+1))
 	case isStampText(arg):
 		return []byte(arg), nil
 	}
-	return readBounded(arg, stamp.MaxFile)
+	return readBounded(arg, signedqr.MaxFile)
 }
 
 // sheetKeys opens what --edition names: a portal's key file, an edition, or the evidence of any dossier.
-func sheetKeys(known evidence.Known) (k stamp.Keys, err error) {
+func sheetKeys(known evidence.Known) (k signedqr.Keys, err error) {
 	if len(known.Edition) == 0 {
 		return k, cli.Usagef("verify: a sheet is checked by the offices' keys; name them with --edition. " +
 			"Every portal gives them at /vi/verify/keys, and motcua node edition writes them")
 	}
 	if e, notEvidence := evidence.Read(known.Edition); notEvidence == nil {
-		k, err = stamp.KeyFile{Charter: e.Charter, Edition: e.Edition}.Open()
+		k, err = signedqr.KeyFile{Charter: e.Charter, Edition: e.Edition}.Open()
 	} else {
-		k, err = stamp.ReadKeys(known.Edition)
+		k, err = signedqr.ReadKeys(known.Edition)
 	}
 	switch {
 	case err != nil:
@@ -68,7 +68,7 @@ func sheetKeys(known evidence.Known) (k stamp.Keys, err error) {
 	return k, nil
 }
 
-func verifySheet(std cli.Stdio, l text.Lang, known evidence.Known, args []string, asJSON bool) error {
+func verifySheet(std cli.Stdio, l i18n.Lang, known evidence.Known, args []string, asJSON bool) error {
 	if len(args) > 1 {
 		return cli.Usagef("verify: name one sheet, the text of a QR code in quotes; evidence comes before its files")
 	}
@@ -79,7 +79,7 @@ func verifySheet(std cli.Stdio, l text.Lang, known evidence.Known, args []string
 	keys, noKeys := sheetKeys(known)
 	r, err := keys.Examine(b)
 	if err != nil { // keys would not help
-		return cli.Errorf("verify: %s (%w)", stamp.Why(l, err), err)
+		return cli.Errorf("verify: %s (%w)", signedqr.Why(l, err), err)
 	}
 	if noKeys != nil {
 		return noKeys
@@ -87,8 +87,8 @@ func verifySheet(std cli.Stdio, l text.Lang, known evidence.Known, args []string
 	if asJSON {
 		return cmp.Or(cli.PrintJSON(std.Out, struct {
 			Good bool `json:"good"`
-			stamp.Report
-		}{r.Verdict == stamp.Genuine, r}), sheetVerdict(r.Verdict))
+			signedqr.Report
+		}{r.Verdict == signedqr.Genuine, r}), sheetVerdict(r.Verdict))
 	}
 	t := r.Tell(l)
 	if known.Province == nil {
@@ -98,7 +98,7 @@ func verifySheet(std cli.Stdio, l text.Lang, known evidence.Known, args []string
 	return sheetVerdict(r.Verdict)
 }
 
-func printSheet(w io.Writer, l text.Lang, t stamp.Told) {
+func printSheet(w io.Writer, l i18n.Lang, t signedqr.Told) {
 	fmt.Fprintf(w, "%s. %s\n", t.Verdict.Label, t.Verdict.Means)
 	for _, r := range t.Rows {
 		fmt.Fprintf(w, "  %s: %s\n", r.Label, evidence.Plain(r.Value))
@@ -111,9 +111,9 @@ func printSheet(w io.Writer, l text.Lang, t stamp.Told) {
 	printList(w, l.T("evidence.notes"), t.Notes)
 }
 
-func sheetVerdict(v stamp.Verdict) error {
+func sheetVerdict(v signedqr.Verdict) error {
 	switch {
-	case v == stamp.Genuine:
+	case v == signedqr.Genuine:
 		return nil
 	case v.Doubtful():
 		return cli.Warningf("verify: the signature of the sheet holds, but somebody has to look into the point above")

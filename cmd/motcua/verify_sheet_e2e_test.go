@@ -10,14 +10,14 @@ import (
 	"testing"
 	"time"
 
-	"motcua/crypto/identity"
+	"motcua/crypto/machinekey"
 	"motcua/directory"
 	"motcua/directory/directorytest"
 	"motcua/directory/edition"
-	"motcua/node/office/officetest"
-	"motcua/node/printout"
-	"motcua/node/printout/printtest"
-	"motcua/node/stamp"
+	"motcua/node/document/layout"
+	"motcua/node/document/signedqr"
+	"motcua/node/testkit/officetest"
+	"motcua/node/testkit/printtest"
 )
 
 func sheetFile(t *testing.T, b []byte) string {
@@ -42,13 +42,13 @@ func (j *journey) receipt(b *browser, code, evidence string) {
 }
 
 func TestVerifyASheet(t *testing.T) {
-	id, g := officetest.MustOf(identity.Generate()), directorytest.Genesis(3)
+	id, g := officetest.MustOf(machinekey.Generate()), directorytest.Genesis(3)
 	e := edition.Edition{Number: 3, Nodes: []directory.Node{{Office: "H32.1", Identity: id.Public()}}}
-	f := stamp.KeyFile{Charter: g.Charter(), Edition: directorytest.Edition(t, g, e)}
+	f := signedqr.KeyFile{Charter: g.Charter(), Edition: directorytest.Edition(t, g, e)}
 	keys, bare := "--edition="+sheetFile(t, officetest.MustOf(f.Encode())), "--edition="+sheetFile(t, f.Edition)
-	s := officetest.MustOf(stamp.Put(id.Sign, printout.Sheet{Title: "Giấy hẹn"},
-		stamp.Claim{Code: "H32.1-261125-0001", At: time.Date(2026, 11, 25, 9, 0, 0, 0, directory.Zone)}))
-	pdf := officetest.MustOf(stamp.Seal(id.Sign, s, printout.A4))
+	s := officetest.MustOf(signedqr.Put(id.Sign, layout.Sheet{Title: "Giấy hẹn"},
+		signedqr.Claim{Code: "H32.1-261125-0001", At: time.Date(2026, 11, 25, 9, 0, 0, 0, directory.Zone)}))
+	pdf := officetest.MustOf(signedqr.Seal(id.Sign, s, layout.A4))
 	ours := "--province=" + g.Charter().Fingerprint().String()
 	other := "--province=" + directorytest.Genesis(5).Charter().Fingerprint().String()
 	for _, c := range []struct {
@@ -66,7 +66,7 @@ func TestVerifyASheet(t *testing.T) {
 		{1, "not of the one", []string{keys, other, s.QR}},
 		{2, "--edition", []string{s.QR}},
 		{2, "bare edition", []string{bare, ours, s.QR}},
-		{3, "compare the file", []string{keys, sheetFile(t, officetest.MustOf(printout.PDF(s, printout.A4)))}},
+		{3, "compare the file", []string{keys, sheetFile(t, officetest.MustOf(layout.PDF(s, layout.A4)))}},
 	} {
 		exit, out, errs := typed(t, append([]string{"verify", "--lang=en"}, c.args...)...)
 		if exit != c.exit || !strings.Contains(out+errs, c.says) {

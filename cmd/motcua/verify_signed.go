@@ -7,15 +7,15 @@ import (
 	"time"
 
 	"motcua/cmd/internal/cli"
-	"motcua/cmd/internal/provincecmd"
+	"motcua/cmd/internal/commands/provincecmd"
 	"motcua/directory"
+	"motcua/node/base/i18n"
+	"motcua/node/document/pades"
+	"motcua/node/document/pdf"
+	"motcua/node/document/signedqr"
 	"motcua/node/dossier"
-	"motcua/node/evidence"
-	"motcua/node/pades"
-	"motcua/node/pdf"
+	"motcua/node/dossier/evidence"
 	"motcua/node/signing"
-	"motcua/node/stamp"
-	"motcua/node/text"
 )
 
 // maxSignedPDF bounds a PDF that is checked, in bytes.
@@ -37,7 +37,7 @@ func signedPDF(path string) []byte {
 
 // signedCheck checks a PDF by its own signatures.
 type signedCheck struct {
-	l      text.Lang
+	l      i18n.Lang
 	roots  string
 	known  evidence.Known
 	asJSON bool
@@ -45,7 +45,7 @@ type signedCheck struct {
 
 func (c signedCheck) run(w io.Writer, args []string, file []byte) error {
 	name, roots := evidence.Plain(args[0]), signing.ReadRoots(c.roots)
-	_, isKeyFile := stamp.ReadKeyFile(c.known.Edition)
+	_, isKeyFile := signedqr.ReadKeyFile(c.known.Edition)
 	switch {
 	case len(args) > 1:
 		return cli.Usagef("verify: a signed PDF is checked by itself; to compare it with evidence, name the evidence first")
@@ -106,7 +106,7 @@ func (c signedCheck) print(w io.Writer, s evidence.Signed) error {
 
 // recallsIn answers for the offices by the key file that --edition may name.
 func recallsIn(known evidence.Known) func(directory.OfficeCode, string) (evidence.Standing, error) {
-	f, _ := stamp.ReadKeyFile(known.Edition)
+	f, _ := signedqr.ReadKeyFile(known.Edition)
 	return func(office directory.OfficeCode, ref string) (s evidence.Standing, _ error) {
 		for _, r := range f.Recalls {
 			if r.Office == office && r.Ref == ref {

@@ -8,8 +8,8 @@ import (
 )
 
 func TestVerifyASignedPDF(t *testing.T) {
-	const good, root = "../../node/pades/testdata/pkcs7.pdf", "../../node/pades/testdata/root.pem"
-	const old, oldRoot = "../../node/pades/testdata/sha1.pdf", "../../node/pades/testdata/sha1-root.pem"
+	const good, root = "../../node/document/pades/testdata/pkcs7.pdf", "../../node/document/pades/testdata/root.pem"
+	const old, oldRoot = "../../node/document/pades/testdata/sha1.pdf", "../../node/document/pades/testdata/sha1-root.pem"
 	changed := filepath.Join(t.TempDir(), "changed.pdf")
 	if b, err := os.ReadFile(good); err != nil || os.WriteFile(changed, append(b, 'x'), 0o600) != nil {
 		t.Fatal("cannot copy", good, err)

@@ -24,7 +24,7 @@ func TestVerify(t *testing.T) {
 		}
 		return path
 	}
-	text, err := os.ReadFile("../../node/evidence/testdata/evidence.golden")
+	text, err := os.ReadFile("../../node/dossier/evidence/testdata/evidence.golden")
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -11,7 +11,7 @@ import (
 
 	"motcua/cmd/internal/cli"
 	"motcua/node/dossier"
-	"motcua/node/evidence"
+	"motcua/node/dossier/evidence"
 )
 
 // maxPacked bounds the files of a whole dossier.

@@ -5,15 +5,15 @@ import (
 	"fmt"
 	"runtime"
 
-	"motcua/cmd/internal/buildversion"
 	"motcua/cmd/internal/cli"
+	"motcua/cmd/internal/version"
 )
 
 func versionCommand() *cli.Command {
 	c := cli.New("version", "", "print what this program was built from", "motcua version")
 	c.Run = func(_ context.Context, std cli.Stdio, _ []string) error {
 		fmt.Fprintln(std.Out, versionLine())
-		if err := buildversion.Running().CheckTag(); err != nil {
+		if err := version.Running().CheckTag(); err != nil {
 			fmt.Fprintln(std.Err, "warning:", err)
 		}
 		return nil
@@ -23,7 +23,7 @@ func versionCommand() *cli.Command {
 
 // versionLine names the build and its commit. Every release reads the second word as the [releaseVersion].
 func versionLine() string {
-	build := buildversion.Running()
+	build := version.Running()
 	words := "motcua " + build.Version()
 	if build.Revision != "" {
 		words += " " + build.Revision
@@ -35,4 +35,4 @@ func versionLine() string {
 }
 
 // releaseVersion is the semantic version alone, by which releases are ordered.
-func releaseVersion() string { return buildversion.Running().Version() }
+func releaseVersion() string { return version.Running().Version() }

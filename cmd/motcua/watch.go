@@ -7,9 +7,9 @@ import (
 	"sync"
 	"time"
 
-	"motcua/cmd/internal/findings"
-	"motcua/crypto/job"
-	"motcua/node/https"
+	"motcua/cmd/internal/doctor/findings"
+	"motcua/node/server/https"
+	"motcua/replication/job"
 )
 
 // judgedDaemon is a server that runs its own doctor.

@@ -7,8 +7,8 @@ import (
 	"strings"
 	"time"
 
-	"motcua/cmd/internal/tour"
-	"motcua/node/docx"
+	"motcua/cmd/internal/demo/tour"
+	"motcua/node/document/docx"
 )
 
 // wordProcedure has a result that names answers of its form.

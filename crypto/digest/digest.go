@@ -50,7 +50,7 @@ func (d *Digest) UnmarshalText(b []byte) error {
 // wireHead begins a byte string of Size bytes in CBOR (RFC 8949, 3.1).
 const wireHead = "\x58\x20"
 
-// MarshalCBOR writes d as the byte string that it is, as crypto/wire would by itself, in less time.
+// MarshalCBOR writes d as the byte string that it is, as crypto/cbor would by itself, in less time.
 func (d Digest) MarshalCBOR() ([]byte, error) { return append([]byte(wireHead), d[:]...), nil }
 
 // UnmarshalCBOR reads what MarshalCBOR writes.

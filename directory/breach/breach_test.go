@@ -8,7 +8,7 @@ import (
 	"testing"
 	"time"
 
-	"motcua/crypto/wire"
+	"motcua/crypto/cbor"
 	"motcua/directory"
 	"motcua/directory/breach"
 )
@@ -17,7 +17,7 @@ type rows map[string]any
 
 func (r rows) Get(key string) ([]byte, error) {
 	if v, ok := r[key]; ok {
-		return wire.Marshal(v)
+		return cbor.Marshal(v)
 	}
 	return nil, nil
 }

@@ -15,7 +15,7 @@ import (
 
 	"motcua/crypto/digest"
 	"motcua/directory"
-	"motcua/directory/fold"
+	"motcua/directory/normalize"
 )
 
 // Query says whose access is in question, and on which days. It has one of Account, Key and Machine.
@@ -156,7 +156,7 @@ type Builder struct {
 
 // Add notes a record of a person. Of their contacts, those that are added first count.
 func (b *Builder) Add(identity string, c Contact, x Item) {
-	key := identity + "\n" + fold.Name(c.Name)
+	key := identity + "\n" + normalize.Name(c.Name)
 	if identity == "" {
 		key += "\n" + c.Phone + "\n" + c.Email
 	}
@@ -210,7 +210,7 @@ func (b *Builder) Done() Report {
 		return repeated
 	})
 	r.Persons = append([]Person{}, r.Persons...)
-	fold.SortPeople(r.Persons, func(p Person) string { return p.Name })
+	normalize.SortPeople(r.Persons, func(p Person) string { return p.Name })
 	slices.SortStableFunc(r.Persons, func(a, b Person) int { return rank(a) - rank(b) })
 	slices.Sort(r.Elsewhere)
 	r.Elsewhere = slices.DeleteFunc(append([]directory.OfficeCode{}, slices.Compact(r.Elsewhere)...),

@@ -3,8 +3,8 @@ package catalogue
 import (
 	"strings"
 
-	"motcua/directory/fold"
-	"motcua/directory/internal/lazy"
+	"motcua/directory/lazy"
+	"motcua/directory/normalize"
 )
 
 // nextAgency matches a comma before the name of an agency. Other commas are part of a name: "Văn hóa, Thể thao".
@@ -14,7 +14,7 @@ var nextAgency = lazy.Regexp(`,\s*((?:Sở|Bộ|Cục|Chi [cC]ục|Chi nhánh|Ba
 // divided takes apart the texts that name several agencies. One that the editor's map names stays whole.
 func (m *Map) divided(texts []string) (out []string) {
 	for _, s := range texts {
-		if _, mapped := m.agencies[fold.Fold(s)]; !mapped {
+		if _, mapped := m.agencies[normalize.Fold(s)]; !mapped {
 			s = nextAgency().ReplaceAllString(s, "\n$1")
 		}
 		out = append(out, strings.Split(s, "\n")...)
@@ -47,14 +47,14 @@ var subunits = []struct {
 
 // ownerOf finds the open office that a unit, or a branch of it, is part of.
 func (m *Map) ownerOf(agency string) (place, bool) {
-	w := strings.TrimPrefix(fold.Fold(agency), "chi nhanh ")
+	w := strings.TrimPrefix(normalize.Fold(agency), "chi nhanh ")
 	for _, u := range subunits {
 		if !strings.HasPrefix(w+" ", u.name+" ") {
 			continue
 		}
 		for _, owner := range u.owners {
 			for _, o := range m.tables.Offices {
-				if o.Valid.Contains(m.tables.On) && strings.HasPrefix(fold.Fold(o.NameOn(m.tables.On).VI), owner) {
+				if o.Valid.Contains(m.tables.On) && strings.HasPrefix(normalize.Fold(o.NameOn(m.tables.On).VI), owner) {
 					return place{office: o.Code, level: o.Level, unit: agency}, true
 				}
 			}

@@ -11,7 +11,7 @@ import (
 	"golang.org/x/text/unicode/norm"
 
 	"motcua/directory"
-	"motcua/directory/internal/lazy"
+	"motcua/directory/lazy"
 )
 
 var annexStart = lazy.Regexp(`^\s*\{\s*"(annex|from|body)"\s*:`)

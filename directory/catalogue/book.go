@@ -9,8 +9,8 @@ import (
 	"strings"
 
 	"motcua/directory"
-	"motcua/directory/fold"
-	"motcua/directory/internal/lazy"
+	"motcua/directory/lazy"
+	"motcua/directory/normalize"
 )
 
 // Book is a workbook as plain cells.
@@ -155,12 +155,12 @@ func (r *bookReader) table(s Sheet) (table, bool) {
 	best := 0
 	for _, k := range sheets {
 		named := 0
-		for _, w := range append([]string{fold.Fold(k.Name)}, strings.Split(k.others, "|")...) {
-			if named == 0 && hasWords(fold.Fold(s.Name), w) {
+		for _, w := range append([]string{normalize.Fold(k.Name)}, strings.Split(k.others, "|")...) {
+			if named == 0 && hasWords(normalize.Fold(s.Name), w) {
 				named = 1
 			}
 		}
-		if fold.Fold(s.Name) == fold.Fold(k.Name) {
+		if normalize.Fold(s.Name) == normalize.Fold(k.Name) {
 			named = 3
 		}
 		for _, t := range tablesOf(k.Kind, s, r.m.tables.Meanings) {
@@ -205,7 +205,7 @@ func tablesOf(k SheetKind, s Sheet, m *Meanings) []*Table[string] {
 
 // ask returns the answer for a heading that a kind of sheet does not know.
 func (r *bookReader) ask(k SheetKind, heading string) string {
-	if columnOf(k, heading) != "" || positions[fold.Fold(heading)] {
+	if columnOf(k, heading) != "" || positions[normalize.Fold(heading)] {
 		return ""
 	}
 	return r.m.tables.Meanings.Ask("", strings.TrimSpace(heading))
@@ -267,7 +267,7 @@ func (r *bookReader) columns(t *Table[string]) []string {
 			continue
 		}
 
-		switch folded := fold.Fold(h); {
+		switch folded := normalize.Fold(h); {
 		case ids[j] != "", folded == "":
 		case positions[folded]:
 			ids[j] = position

@@ -9,8 +9,8 @@ import (
 	"time"
 
 	"motcua/directory"
-	"motcua/directory/fold"
-	"motcua/directory/internal/lazy"
+	"motcua/directory/lazy"
+	"motcua/directory/normalize"
 )
 
 // procedure reads a row of the sheet of procedures. One without code and name goes on with the record above.
@@ -260,7 +260,7 @@ func (r *bookReader) requirement(e *Entry, key string, x row) {
 // isOptional reads the cell that says whether a document is required.
 func isOptional(cell string) bool {
 	required, known := YesNo(cell)
-	return known && !required || fold.Fold(cell) == "khong bat buoc"
+	return known && !required || normalize.Fold(cell) == "khong bat buoc"
 }
 
 // stepKinds are the words for the kinds of steps, the one that is written first.
@@ -281,7 +281,7 @@ func (r *bookReader) step(e *Entry, key string, x row) {
 		Kind: directory.StepKind(x.get("kind")),
 	}
 	for _, k := range stepKinds {
-		if slices.Contains(strings.Split(k.more, "|"), fold.Fold(x.get("kind"))) {
+		if slices.Contains(strings.Split(k.more, "|"), normalize.Fold(x.get("kind"))) {
 			s.Kind = k.kind
 		}
 	}
@@ -338,7 +338,7 @@ func (r *bookReader) fee(e *Entry, key string, x row) {
 	case currency == "":
 		e.keep(at+".amount", amount)
 		e.find(FeeNoCurrency, at+".currency", amount)
-	case !vnd[fold.Fold(currency)] && currency != "₫":
+	case !vnd[normalize.Fold(currency)] && currency != "₫":
 		f.ByRule = true
 		f.Note.VI = strings.TrimSpace(amount + " " + currency + " " + f.Note.VI)
 		e.find(FeeForeign, at+".currency", amount+" "+currency)

@@ -9,8 +9,8 @@ import (
 	"unicode/utf16"
 
 	"motcua/directory"
-	"motcua/directory/fold"
-	"motcua/directory/internal/lazy"
+	"motcua/directory/lazy"
+	"motcua/directory/normalize"
 )
 
 // maxCell is how many UTF-16 units a cell is given; a spreadsheet takes 32,767.
@@ -167,7 +167,7 @@ func (w *bookWriter) level(id directory.LevelID) string {
 
 func (w *bookWriter) field(id string) string {
 	for _, f := range w.t.Fields {
-		if back, ok := w.m.fields[fold.Fold(f.Name.VI)]; f.ID == id && ok && back == id {
+		if back, ok := w.m.fields[normalize.Fold(f.Name.VI)]; f.ID == id && ok && back == id {
 			return f.Name.VI
 		}
 	}

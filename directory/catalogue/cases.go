@@ -5,8 +5,8 @@ import (
 	"strings"
 
 	"motcua/directory/catalogue/internal/phrase"
-	"motcua/directory/fold"
-	"motcua/directory/internal/lazy"
+	"motcua/directory/lazy"
+	"motcua/directory/normalize"
 )
 
 // These match the headings of groups of documents, folded.
@@ -31,11 +31,11 @@ func (e *Entry) sortByCase(rows []source, papers []phrase.Paper) {
 	}
 	all = distinctTexts(all)
 	isCommon := func(heading string) bool {
-		words := fold.Fold(heading)
+		words := normalize.Fold(heading)
 		return len(all) == 1 || commonGroup().MatchString(words) && !groupCondition().MatchString(words)
 	}
 	cases := slices.DeleteFunc(slices.Clone(all), func(heading string) bool {
-		return isCommon(heading) || extraGroup().MatchString(fold.Fold(heading))
+		return isCommon(heading) || extraGroup().MatchString(normalize.Fold(heading))
 	})
 	if len(cases) < 2 {
 		cases = nil // nothing to choose from

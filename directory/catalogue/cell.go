@@ -3,7 +3,7 @@ package catalogue
 import (
 	"strings"
 
-	"motcua/directory/fold"
+	"motcua/directory/normalize"
 )
 
 // isNoValue knows what programs and people write into an empty cell.
@@ -23,7 +23,7 @@ func YesNo(cell string) (is, known bool) {
 	case "☐":
 		return false, true
 	}
-	switch fold.Fold(cell) {
+	switch normalize.Fold(cell) {
 	case "x", "v", "co", "yes", "y", "true", "1":
 		is = true
 	case "khong", "khong co", "k", "ko", "chua", "no", "n", "false", "0":

@@ -6,7 +6,7 @@ import (
 	"maps"
 	"slices"
 
-	"motcua/directory/fold"
+	"motcua/directory/normalize"
 )
 
 // Severity is how much a finding weighs. Append only.
@@ -499,9 +499,9 @@ func MarkWords(m Mark, lang string) string {
 
 // ParseMark reads a mark from its id or its name in either language, without regard to accents.
 func ParseMark(s string) (Mark, bool) {
-	want := fold.Fold(s)
+	want := normalize.Fold(s)
 	for m, w := range markWords {
-		if want == fold.Fold(string(m)) || want == fold.Fold(w[0]) || want == fold.Fold(w[1]) {
+		if want == normalize.Fold(string(m)) || want == normalize.Fold(w[0]) || want == normalize.Fold(w[1]) {
 			return m, true
 		}
 	}

@@ -5,7 +5,7 @@ import (
 	"strings"
 	"sync"
 
-	"motcua/directory/fold"
+	"motcua/directory/normalize"
 )
 
 // SheetKind is what the rows of a sheet are. Append only.
@@ -159,10 +159,10 @@ func ProcedureChoices() Choices {
 
 // columnOf finds the column that a heading names, without regard to accents, case and what stands in brackets.
 func columnOf(k SheetKind, heading string) string {
-	w := fold.Fold(heading)
+	w := normalize.Fold(heading)
 	whole := w
 	if bare := brackets().ReplaceAllString(heading, " "); bare != heading {
-		w = fold.Fold(bare)
+		w = normalize.Fold(bare)
 	}
 	for _, c := range headingsOf()[k] {
 		if w != "" && (w == c.folded || whole == c.folded) {
@@ -182,7 +182,7 @@ var headingsOf = sync.OnceValue(func() map[SheetKind][]knownHeading {
 	out := map[SheetKind][]knownHeading{}
 	for _, s := range sheets {
 		for _, c := range Columns(s.Kind) {
-			for _, name := range append([]string{fold.Fold(c.Heading)}, strings.Split(c.others, "|")...) {
+			for _, name := range append([]string{normalize.Fold(c.Heading)}, strings.Split(c.others, "|")...) {
 				out[s.Kind] = append(out[s.Kind], knownHeading{c.ID, name})
 			}
 		}

@@ -6,7 +6,7 @@ import (
 	"encoding/csv"
 	"io"
 
-	"motcua/directory/internal/lazy"
+	"motcua/directory/lazy"
 )
 
 // NewCSV reads CSV as spreadsheets write it: with a byte-order mark, in one of their encodings, with the separator of

@@ -4,7 +4,7 @@ import (
 	"strings"
 	"unicode"
 
-	"motcua/directory/internal/lazy"
+	"motcua/directory/lazy"
 )
 
 // decode brings the texts of a sheet to Unicode. Each that was written for an old font is told with its row.

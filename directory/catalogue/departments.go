@@ -2,7 +2,7 @@ package catalogue
 
 import (
 	"motcua/directory"
-	"motcua/directory/card"
+	"motcua/directory/catalogue/summary"
 	"motcua/directory/reform"
 )
 
@@ -19,7 +19,7 @@ func (t Tables) heirs() reform.Map {
 // listedOffices returns the offices in charge of the listed entries that have one, by code.
 func (t Tables) listedOffices() map[string]directory.OfficeCode {
 	heirs, offices := t.heirs(), map[string]directory.OfficeCode{}
-	for _, l := range card.Read(t.Annexes, t.On, nil).Listed(t.Current(t.On)) {
+	for _, l := range summary.Read(t.Annexes, t.On, nil).Listed(t.Current(t.On)) {
 		if l.Agency == "" {
 			_, offices[l.Code] = heirs.InCharge(directory.Procedure{Code: l.Code, Field: l.Field, Level: l.Level})
 		}

@@ -11,7 +11,7 @@ import (
 	"golang.org/x/text/unicode/norm"
 
 	"motcua/directory"
-	"motcua/directory/fold"
+	"motcua/directory/normalize"
 )
 
 // ChangeKind is what happens to a procedure. Append only.
@@ -329,7 +329,7 @@ func countText(q directory.Requirement) directory.Text {
 
 // alike tells whether two names have most of their words in common.
 func alike(a, b string) bool {
-	x, y := strings.Fields(fold.Fold(a)), strings.Fields(fold.Fold(b))
+	x, y := strings.Fields(normalize.Fold(a)), strings.Fields(normalize.Fold(b))
 	common := 0
 	for _, w := range x {
 		if i := slices.Index(y, w); i >= 0 {

@@ -7,8 +7,8 @@ import (
 
 	"motcua/directory"
 	"motcua/directory/catalogue/internal/phrase"
-	"motcua/directory/fold"
-	"motcua/directory/internal/lazy"
+	"motcua/directory/lazy"
+	"motcua/directory/normalize"
 )
 
 // These match the names of rows that are no documents, folded. They allow for a label such as "b.1)".
@@ -55,9 +55,9 @@ func (e *Entry) withoutRemarks(rows []source) (documents []source) {
 	var remarks []string
 	for _, d := range rows {
 		name := d.text("name")
-		switch words := fold.Fold(name); {
+		switch words := normalize.Fold(name); {
 		case leadInRow().MatchString(words):
-		case remarkRow().MatchString(words) && !phrase.IsHeading(name), fold.Fold(d.text("case")) == "luu y":
+		case remarkRow().MatchString(words) && !phrase.IsHeading(name), normalize.Fold(d.text("case")) == "luu y":
 			remarks = append(remarks, name)
 		default:
 			documents = append(documents, d)

@@ -6,7 +6,7 @@ import (
 
 	"motcua/directory"
 	"motcua/directory/catalogue"
-	"motcua/directory/khanhhoa"
+	"motcua/directory/catalogue/khanhhoa"
 )
 
 func TestRenew(t *testing.T) {

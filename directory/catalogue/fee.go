@@ -6,8 +6,8 @@ import (
 	"strings"
 
 	"motcua/directory"
-	"motcua/directory/fold"
-	"motcua/directory/internal/lazy"
+	"motcua/directory/lazy"
+	"motcua/directory/normalize"
 )
 
 // The names of fees where a source gives none.
@@ -32,7 +32,7 @@ var (
 // Amount reads an amount of money and its currency ("VND", "USD", …; "" if none is named) from a text like "50.000
 // đồng" or "02 triệu đồng". ok is false where there is no number, or one that cannot be an amount.
 func Amount(s string) (amount uint64, currency string, ok bool) {
-	m := money().FindStringSubmatch(fold.Line(s))
+	m := money().FindStringSubmatch(normalize.Line(s))
 	if m == nil {
 		return 0, "", false
 	}
@@ -120,7 +120,7 @@ func (f *feeReading) each(name, s string) {
 		return
 	}
 	parts := splitLines(s)
-	if bounded().MatchString(fold.Line(s)) || slices.ContainsFunc(parts, func(p string) bool {
+	if bounded().MatchString(normalize.Line(s)) || slices.ContainsFunc(parts, func(p string) bool {
 		return priceCount(p) != 1
 	}) {
 		f.rule(feeOf(name, s), s, FeeSeveral)
@@ -164,7 +164,7 @@ var leviedKind = lazy.Regexp(`^(?:le|service_fee|2$)`)
 
 func feeOf(name, s string) directory.Fee {
 	switch {
-	case leviedKind().MatchString(fold.Line(name)), strings.HasPrefix(fold.Line(s), "le phi"):
+	case leviedKind().MatchString(normalize.Line(name)), strings.HasPrefix(normalize.Line(s), "le phi"):
 		return directory.Fee{Name: leviedName}
 	case name == "PRICE_LEVEL":
 		return directory.Fee{Name: priceName}
@@ -183,7 +183,7 @@ var (
 // add reads one fee: an amount first, its note in brackets or behind it; or nothing; or a rule.
 func (f *feeReading) add(name, s string) {
 	fee := feeOf(name, s)
-	folded := strings.TrimSpace(fold.Line(s))
+	folded := strings.TrimSpace(normalize.Line(s))
 	at := money().FindStringIndex(folded)
 	amount, currency, ok := Amount(s)
 	switch {

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"motcua/directory/input"
+	"motcua/directory/normalize/input"
 )
 
 // column is [Layout.Column] for any cell.

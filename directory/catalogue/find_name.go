@@ -4,8 +4,8 @@ import (
 	"slices"
 	"strings"
 
-	"motcua/directory/fold"
-	"motcua/directory/internal/lazy"
+	"motcua/directory/lazy"
+	"motcua/directory/normalize"
 )
 
 // namePart is what a column has of a person's name, in the order in which a name is written.
@@ -30,7 +30,7 @@ func BareHeading(heading string) string {
 	if strings.Contains(heading, "(") {
 		heading = brackets().ReplaceAllString(heading, " ")
 	}
-	return fold.Fold(heading)
+	return normalize.Fold(heading)
 }
 
 func namePartOf(heading string) namePart {

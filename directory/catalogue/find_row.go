@@ -4,9 +4,9 @@ import (
 	"slices"
 	"strings"
 
-	"motcua/directory/fold"
-	"motcua/directory/input"
-	"motcua/directory/internal/lazy"
+	"motcua/directory/lazy"
+	"motcua/directory/normalize"
+	"motcua/directory/normalize/input"
 )
 
 // take adds a row with text to the records, or says why it is none. Rows come in order.
@@ -132,7 +132,7 @@ func isSignature(cell string) bool {
 	if len(cell) > maxHeadingText {
 		return false
 	}
-	return signature().MatchString(fold.Fold(cell)) || placeAndDay().MatchString(input.Line(cell))
+	return signature().MatchString(normalize.Fold(cell)) || placeAndDay().MatchString(input.Line(cell))
 }
 
 // IsTotal tells whether a whole cell is the label of a total. "Tống Văn Hai" and "Tổng công ty A" are none.
@@ -144,5 +144,5 @@ func IsTotal(cell string) bool {
 	if !totalStart().MatchString(cell) {
 		return false
 	}
-	return sureTotal().MatchString(cell) || totalWords().MatchString(fold.Fold(cell)+" ")
+	return sureTotal().MatchString(cell) || totalWords().MatchString(normalize.Fold(cell)+" ")
 }

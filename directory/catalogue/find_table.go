@@ -4,8 +4,8 @@ import (
 	"slices"
 	"strings"
 
-	"motcua/directory/fold"
-	"motcua/directory/input"
+	"motcua/directory/normalize"
+	"motcua/directory/normalize/input"
 )
 
 // Table is a table that [Find] has found. Rows and columns are those of its sheet, from 0.
@@ -80,7 +80,7 @@ func (t *Table[C]) reads(column int) bool {
 func (t *Table[C]) Unread() (out []string) {
 	unheaded := t.unheaded()
 	for j, heading := range t.Headings {
-		if folded := fold.Fold(heading); !t.reads(j) && folded != "" && !positions[folded] {
+		if folded := normalize.Fold(heading); !t.reads(j) && folded != "" && !positions[folded] {
 			out = append(out, excerpt(input.Line(heading)))
 		} else if unheaded[j] {
 			out = append(out, ColumnName(j))

@@ -4,9 +4,9 @@ import (
 	"slices"
 	"strings"
 
-	"motcua/directory/fold"
-	"motcua/directory/input"
-	"motcua/directory/internal/lazy"
+	"motcua/directory/lazy"
+	"motcua/directory/normalize"
+	"motcua/directory/normalize/input"
 )
 
 // otherUnits are folded. Ngân and Triệu are also names of places.
@@ -19,7 +19,7 @@ var (
 )
 
 // NamesOtherUnit tells whether a heading says that its amounts are not in đồng.
-func NamesOtherUnit(heading string) bool { return unitInHeading().MatchString(fold.Fold(heading)) }
+func NamesOtherUnit(heading string) bool { return unitInHeading().MatchString(normalize.Fold(heading)) }
 
 // OtherUnit returns the heading or title which says that a column of money is not in đồng, "" if none does.
 func (t *Table[C]) OtherUnit(money C) string {
@@ -30,7 +30,7 @@ func (t *Table[C]) OtherUnit(money C) string {
 		return excerpt(input.Line(heading))
 	}
 	for _, cells := range slices.Backward(t.Rows[max(0, t.Top-maxTitle):t.Top]) {
-		if title := strings.Join(cells, " "); unitInTitle().MatchString(fold.Fold(title)) {
+		if title := strings.Join(cells, " "); unitInTitle().MatchString(normalize.Fold(title)) {
 			return excerpt(input.Line(title))
 		}
 	}

@@ -13,8 +13,8 @@ import (
 	utf "golang.org/x/text/encoding/unicode"
 	"golang.org/x/text/unicode/norm"
 
-	"motcua/directory/fold"
-	"motcua/directory/internal/lazy"
+	"motcua/directory/lazy"
+	"motcua/directory/normalize"
 )
 
 // hasWords tells whether words stand in a folded text, as whole words.
@@ -25,7 +25,7 @@ func hasWords(text, words string) bool {
 // slug makes an id of a text: a-z, 0-9 and _, at most 40, "x" where nothing is left.
 func slug(s string) string {
 	var b strings.Builder
-	for _, w := range strings.Fields(fold.Fold(s)) {
+	for _, w := range strings.Fields(normalize.Fold(s)) {
 		ascii := strings.Map(func(r rune) rune {
 			if r > unicode.MaxASCII {
 				return -1

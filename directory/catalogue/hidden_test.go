@@ -9,8 +9,8 @@ import (
 
 	"motcua/directory"
 	"motcua/directory/catalogue"
-	"motcua/directory/catalogue/sheet/testdata/sheettest"
-	"motcua/directory/khanhhoa"
+	"motcua/directory/catalogue/khanhhoa"
+	"motcua/directory/directorytest/sheettest"
 )
 
 func TestARecordWithAHiddenOrDamagedCellIsHeldBack(t *testing.T) {

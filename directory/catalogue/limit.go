@@ -8,8 +8,8 @@ import (
 	"strings"
 
 	"motcua/directory"
-	"motcua/directory/fold"
-	"motcua/directory/internal/lazy"
+	"motcua/directory/lazy"
+	"motcua/directory/normalize"
 )
 
 // units are the words for units of time, folded, longer ones first, and what one of them is in a published unit.
@@ -132,7 +132,7 @@ const dayHours = 8
 // has.
 func readText(s string) reading {
 	r := reading{text: strings.TrimSpace(s)}
-	f := fold.Line(s)
+	f := normalize.Line(s)
 	f = strings.TrimSuffix(strings.TrimSpace(withoutClock(f)), ".")
 	found := amounts().FindAllStringSubmatch(f, -1)
 	if len(found) == 0 {

@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"motcua/directory"
-	"motcua/directory/internal/lazy"
+	"motcua/directory/lazy"
 )
 
 // These take apart the prose in which a record gives its time limits.

@@ -6,8 +6,8 @@ import (
 	"strconv"
 
 	"motcua/directory"
-	"motcua/directory/fold"
-	"motcua/directory/internal/lazy"
+	"motcua/directory/lazy"
+	"motcua/directory/normalize"
 )
 
 // fromReceipt matches what follows a time that runs from the receipt of a dossier, folded.
@@ -16,7 +16,7 @@ var fromReceipt = lazy.Regexp(`^[ ,(]*(?:ke |tinh )?tu (?:ngay|khi|thoi diem) (?
 
 // limitsIn returns the lengths of time that a text names, and those of them that run from the receipt of a dossier.
 func limitsIn(text string) (all, sinceReceipt []directory.Limit) {
-	folded := withoutClock(fold.Line(text))
+	folded := withoutClock(normalize.Line(text))
 	for _, at := range amounts().FindAllStringIndex(folded, -1) {
 		r := readText(folded[at[0]:at[1]])
 		if !r.ok() || r.limit.Amount == 0 {
@@ -63,7 +63,7 @@ func (e *Entry) guessLimit(all []method, s source, published directory.Limit) {
 		return
 	case number > 1:
 		e.Limit = directory.Limit{Amount: number, Unit: cmp.Or(append(named, published)...).Unit}
-	case hasWords(fold.Fold(s.text("steps")), "ngay trong ngay"):
+	case hasWords(normalize.Fold(s.text("steps")), "ngay trong ngay"):
 		e.Limit.Unit = directory.WorkingDay
 	default:
 		e.Limit = cmp.Or(longest(services), published, longest(sinceReceipt))

@@ -12,10 +12,10 @@ import (
 
 	"golang.org/x/text/unicode/norm"
 
-	"motcua/crypto/wire"
+	"motcua/crypto/cbor"
 	"motcua/directory"
-	"motcua/directory/fold"
-	"motcua/directory/internal/lazy"
+	"motcua/directory/lazy"
+	"motcua/directory/normalize"
 )
 
 // MaxRow bounds the bytes of a procedure, so that it fits one command to the directory.
@@ -162,13 +162,13 @@ func (p Place) String() string {
 // head checks what every procedure says of itself.
 func (l *linter) head() {
 	e := l.e
-	switch other := l.names[fold.Fold(e.Name.VI)]; {
+	switch other := l.names[normalize.Fold(e.Name.VI)]; {
 	case e.Name.VI == "":
 		l.add(NoName, "name.vi")
 	case other != "" && other != e.Code:
 		l.add(SameName, "name.vi", other)
 	default:
-		l.names[fold.Fold(e.Name.VI)] = e.Code
+		l.names[normalize.Fold(e.Name.VI)] = e.Code
 	}
 	isField := func(f directory.Field) bool { return f.ID == e.Field }
 	switch {
@@ -360,7 +360,7 @@ func sameButSpace(s string) bool {
 
 // size checks that the procedure fits a command.
 func (l *linter) size() {
-	b, err := wire.Marshal(l.e.Procedure)
+	b, err := cbor.Marshal(l.e.Procedure)
 	if err != nil {
 		l.add(Invalid, "", excerpt(err.Error()))
 	} else if len(b) > MaxRow {

@@ -9,7 +9,7 @@ import (
 	"sync"
 
 	"motcua/directory"
-	"motcua/directory/fold"
+	"motcua/directory/normalize"
 )
 
 // Map leads the words of a source to the ids of the tables. It begins with the tables' own ids and names; an editor
@@ -62,7 +62,7 @@ func NewMap(t Tables) *Map {
 
 	for _, l := range t.Levels {
 		for _, s := range []string{string(l.ID), l.Name.VI, l.Name.EN} {
-			if w := fold.Fold(s); w != "" {
+			if w := normalize.Fold(s); w != "" {
 				m.levels[w] = l.ID
 				m.levels[strings.TrimPrefix(w, "cap ")] = l.ID
 			}
@@ -70,7 +70,7 @@ func NewMap(t Tables) *Map {
 	}
 	for _, f := range t.Fields {
 		for _, s := range []string{f.ID, f.Name.VI, f.Name.EN} {
-			if w := fold.Fold(s); w != "" {
+			if w := normalize.Fold(s); w != "" {
 				m.fields[w] = f.ID
 			}
 		}
@@ -84,13 +84,13 @@ func (m *Map) addOffices() {
 	for _, o := range m.tables.Offices {
 		if o.Parent == "" {
 			m.top = o
-			province = fold.Fold(o.Place.VI)
+			province = normalize.Fold(o.Place.VI)
 		}
 	}
 	for _, o := range m.tables.Offices {
-		name := fold.Fold(o.NameOn(m.tables.On).VI)
+		name := normalize.Fold(o.NameOn(m.tables.On).VI)
 		m.offices[name] = o.Code
-		m.offices[fold.Fold(string(o.Code))] = o.Code
+		m.offices[normalize.Fold(string(o.Code))] = o.Code
 		short := strings.TrimSpace(strings.TrimSuffix(name, province))
 		if o.Parent != "" && short != name && len(strings.Fields(short)) > 1 {
 			m.short = append(m.short, named{short, o.Code})
@@ -134,7 +134,7 @@ func (m *Map) Extend(file []byte) error {
 // ExtendBy is [Map.Extend] for the rows of a sheet. It refuses one that is hidden or damaged.
 func (m *Map) ExtendBy(s Sheet) error {
 	for i, row := range s.Rows {
-		if len(row) < 3 || strings.HasPrefix(row[0], "#") || fold.Fold(row[0]) == "loai" || fold.Fold(row[0]) == "kind" {
+		if len(row) < 3 || strings.HasPrefix(row[0], "#") || normalize.Fold(row[0]) == "loai" || normalize.Fold(row[0]) == "kind" {
 			continue
 		}
 		for j := range row {
@@ -152,10 +152,10 @@ func (m *Map) ExtendBy(s Sheet) error {
 }
 
 func (m *Map) put(kind, from, to string) error {
-	w := fold.Fold(from)
-	switch mapKinds[fold.Fold(kind)] {
+	w := normalize.Fold(from)
+	switch mapKinds[normalize.Fold(kind)] {
 	case "level":
-		id, ok := m.levels[fold.Fold(to)]
+		id, ok := m.levels[normalize.Fold(to)]
 		if !ok {
 			return fmt.Errorf("no level %q", to)
 		}
@@ -167,12 +167,12 @@ func (m *Map) put(kind, from, to string) error {
 		}
 		m.fields[w] = id
 	case "agency":
-		_, office := m.offices[fold.Fold(to)]
-		_, level := m.levels[fold.Fold(to)]
+		_, office := m.offices[normalize.Fold(to)]
+		_, level := m.levels[normalize.Fold(to)]
 		if !office && !level {
 			return fmt.Errorf("no office or level %q", to)
 		}
-		m.agencies[w] = fold.Fold(to)
+		m.agencies[w] = normalize.Fold(to)
 	case "subject":
 		if !slices.Contains(subjectIDs, to) {
 			return fmt.Errorf("no subject %q; want one of %s", to, strings.Join(subjectIDs, ", "))
@@ -188,13 +188,13 @@ func (m *Map) put(kind, from, to string) error {
 
 // Level finds a level by its id or name.
 func (m *Map) Level(s string) (directory.LevelID, bool) {
-	id, ok := m.levels[fold.Fold(s)]
+	id, ok := m.levels[normalize.Fold(s)]
 	return id, ok
 }
 
 // Office finds an office by its code or whole name.
 func (m *Map) Office(s string) (directory.OfficeCode, bool) {
-	code, ok := m.offices[fold.Fold(s)]
+	code, ok := m.offices[normalize.Fold(s)]
 	return code, ok
 }
 
@@ -205,7 +205,7 @@ var errFresh = fmt.Errorf("more than %d new fields; check the column of fields",
 
 // field finds a field by its id or name, or makes a new one; new tells which.
 func (m *Map) field(s string) (id string, isNew bool, err error) {
-	w := fold.Fold(s)
+	w := normalize.Fold(s)
 	if w == "" {
 		return "", false, errors.New("no field")
 	}
@@ -240,7 +240,7 @@ func (m *Map) Fresh() (out []directory.Field) {
 
 // Unit is the word for a unit that the editor has given another: "" for a number without one.
 func (m *Map) Unit(s string) string {
-	if to, ok := m.units[fold.Fold(s)]; ok {
+	if to, ok := m.units[normalize.Fold(s)]; ok {
 		return to
 	}
 	return s
@@ -259,7 +259,7 @@ func (p place) is(other place) bool { return p.office == other.office && p.level
 // level whose people's committee it names ("Ủy ban nhân dân cấp xã"), or an office whose name without the province's
 // begins it ("Sở Tư pháp các tỉnh").
 func (m *Map) agency(s string) (place, bool) {
-	w := fold.Fold(s)
+	w := normalize.Fold(s)
 	if to, ok := m.agencies[w]; ok {
 		if code, ok := m.offices[to]; ok {
 			return m.placeOf(code), true
@@ -295,7 +295,7 @@ func committee(w string) (string, bool) {
 func (m *Map) committeeOf(rest string) (place, bool) {
 	best, at := place{}, -1
 	for _, l := range m.tables.Levels {
-		name := fold.Fold(l.Name.VI)
+		name := normalize.Fold(l.Name.VI)
 		i := strings.Index(" "+rest+" ", " "+name+" ")
 		if short := strings.TrimPrefix(name, "cap "); i < 0 && strings.HasPrefix(rest+" ", short+" ") {
 			i = 0
@@ -336,8 +336,8 @@ var subjectIDs = []string{"citizen", "business", "organisation"}
 
 // subject finds what kind of applicant a phrase means.
 func (m *Map) subject(s string) (string, bool) {
-	w := fold.Fold(brackets().ReplaceAllString(s, " "))
-	if id, ok := m.subjects[fold.Fold(s)]; ok {
+	w := normalize.Fold(brackets().ReplaceAllString(s, " "))
+	if id, ok := m.subjects[normalize.Fold(s)]; ok {
 		return id, true
 	}
 	for _, k := range subjectWords {

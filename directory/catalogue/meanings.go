@@ -8,8 +8,8 @@ import (
 	"strings"
 
 	"motcua/crypto/digest"
-	"motcua/directory/fold"
-	"motcua/directory/input"
+	"motcua/directory/normalize"
+	"motcua/directory/normalize/input"
 )
 
 // Meanings are what a person has said of headings and words that an importer does not know. While a file is read,
@@ -40,14 +40,14 @@ func (c Choices) Parse(pairs []string) (map[string]string, error) {
 	offered := map[string]Question{Ignored: {Answer: Ignored}}
 	for _, column := range slices.Sorted(maps.Keys(c)) {
 		for _, answer := range c[column] {
-			offered[fold.Fold(answer)] = Question{Column: column, Answer: answer}
+			offered[normalize.Fold(answer)] = Question{Column: column, Answer: answer}
 		}
 	}
 
 	out := map[string]string{}
 	for _, pair := range pairs {
 		i := strings.LastIndex(pair, "=")
-		q, known := offered[fold.Fold(pair[i+1:])]
+		q, known := offered[normalize.Fold(pair[i+1:])]
 		if i < 1 || !known {
 			return nil, fmt.Errorf("%q is no answer", pair)
 		}
@@ -68,7 +68,7 @@ const (
 func (q Question) Key() string { return q.Column + "." + spellingHash(askable(q.Text)) }
 
 func spellingHash(text string) string {
-	return digest.Of([]byte(cmp.Or(fold.Fold(text), text))).String()[:16]
+	return digest.Of([]byte(cmp.Or(normalize.Fold(text), text))).String()[:16]
 }
 
 // askable shortens a long text. A hash stands for the rest, so that one answer never holds for two texts.
@@ -152,7 +152,7 @@ func FindAsking[C comparable](
 	}
 	for _, t := range asked {
 		for j, heading := range t.Headings {
-			if !t.reads(j) && !positions[fold.Fold(heading)] || m.Heading(heading) != "" {
+			if !t.reads(j) && !positions[normalize.Fold(heading)] || m.Heading(heading) != "" {
 				m.Ask("", heading)
 			}
 		}

@@ -13,7 +13,7 @@ import (
 
 	"pgregory.net/rapid"
 
-	"motcua/crypto/testdata/testenv"
+	"motcua/crypto/testenv"
 	"motcua/directory/catalogue"
 )
 

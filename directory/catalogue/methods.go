@@ -7,8 +7,8 @@ import (
 	"strings"
 
 	"motcua/directory"
-	"motcua/directory/fold"
-	"motcua/directory/internal/lazy"
+	"motcua/directory/lazy"
+	"motcua/directory/normalize"
 )
 
 // channels are the ways to hand in, the counter first.
@@ -35,7 +35,7 @@ func (e *Entry) readMethods(s source, m *Map) {
 			return
 		}
 
-		if bare().MatchString(fold.Line(text)) {
+		if bare().MatchString(normalize.Line(text)) {
 			amount = cmp.Or(amount, text)
 		}
 		all = append(all, method{x.text("channel"), readLimit(amount, m.Unit(x.text("time_unit")), text), x})
@@ -131,7 +131,7 @@ func (e *Entry) compareFees(s source, blank []directory.Fee, free bool) {
 		}
 	}
 
-	prose := fold.Fold(descriptions + " " + s.text("steps") + " " + s.text("documents") + " " + s.text("legal_titles"))
+	prose := normalize.Fold(descriptions + " " + s.text("steps") + " " + s.text("documents") + " " + s.text("legal_titles"))
 	isPaid := priced().MatchString(Clean(descriptions)) || feeIsPaid().MatchString(prose)
 	if e.Fees == nil && blank != nil && isPaid {
 		e.Fees = []directory.Fee{{Name: blank[0].Name, ByRule: true, Note: ruleNote}}
@@ -168,7 +168,7 @@ func listedFees(x source) (r feeReading) {
 		case !ok && amount != "", strings.HasPrefix(amount, "-"):
 			r.raw = amount
 			r.find(FeeUnreadable, excerpt(amount+" "+currency))
-		case n == 0 && saysFree().MatchString(fold.Line(note)):
+		case n == 0 && saysFree().MatchString(normalize.Line(note)):
 			r.free = true
 		case ok && n == 0 && note == "":
 			r.blank = append(r.blank, fee)
@@ -179,7 +179,7 @@ func listedFees(x source) (r feeReading) {
 		case currency == "":
 			r.raw = amount
 			r.find(FeeNoCurrency, amount)
-		case !vnd[fold.Fold(currency)]:
+		case !vnd[normalize.Fold(currency)]:
 			r.rule(fee, strings.TrimSpace(amount+" "+currency+" "+note), FeeForeign)
 		case n < leastFee: // a rate, a foreign price, or a 1 typed to fill the field
 			r.rule(fee, cmp.Or(note, amount), feeNotDong)

@@ -7,7 +7,7 @@ import (
 	"os"
 	"testing"
 
-	"motcua/crypto/testdata/testenv"
+	"motcua/crypto/testenv"
 	"motcua/directory/catalogue"
 )
 

@@ -6,8 +6,8 @@ import (
 	"strings"
 
 	"motcua/directory"
-	"motcua/directory/fold"
-	"motcua/directory/internal/lazy"
+	"motcua/directory/lazy"
+	"motcua/directory/normalize"
 )
 
 // readPlace finds who is in charge: the agency where it is recognised, else that of the published version or of the
@@ -33,7 +33,7 @@ func (e *Entry) readPlace(s source, m *Map) {
 	}
 
 	old, listed := m.placeSoFar(e.Code)
-	central := centralAgency().MatchString(fold.Fold(strings.Join(agencies, " ")))
+	central := centralAgency().MatchString(normalize.Fold(strings.Join(agencies, " ")))
 	ofOldTier := func(l directory.LevelID) bool { return m.sameTier(l, old.level) }
 	switch {
 	case len(found) > 0:
@@ -109,7 +109,7 @@ var (
 
 // isDescription tells whether a text describes one of the province's bodies, and leaves open which it is.
 func (m *Map) isDescription(agency string) bool {
-	w := fold.Fold(agency)
+	w := normalize.Fold(agency)
 	_, mapped := m.agencies[w]
 	return !mapped && describedAgency().MatchString(w) && !centralAgency().MatchString(w)
 }
@@ -130,7 +130,7 @@ func (e *Entry) guessDepartment(s source, m *Map, office directory.OfficeCode, o
 // byInitials finds the department with the initials of the ministry that made a decision: Sở Xây dựng for 9/QĐ-BXD.
 // Of several it takes the one with the shortest name.
 func (m *Map) byInitials(decision string) (office directory.OfficeCode) {
-	_, ministry, _ := strings.Cut(fold.Fold(decision), " qd b")
+	_, ministry, _ := strings.Cut(normalize.Fold(decision), " qd b")
 	for _, n := range m.short {
 		initials := ""
 		for _, word := range strings.Fields(strings.ReplaceAll(n.words, " va ", " ")) {
@@ -157,7 +157,7 @@ func (e *Entry) checkProvince(s source, agencies []string, m *Map) {
 
 	for _, a := range agencies {
 		named := namedProvince().FindStringSubmatch(a)
-		if named != nil && !hasWords(fold.Fold(m.top.Place.VI), fold.Fold(named[1])) {
+		if named != nil && !hasWords(normalize.Fold(m.top.Place.VI), normalize.Fold(named[1])) {
 			e.find(otherProvince, "office", excerpt(a))
 			return
 		}

@@ -6,8 +6,8 @@ import (
 	"slices"
 	"strings"
 
-	"motcua/directory/fold"
-	"motcua/directory/internal/lazy"
+	"motcua/directory/lazy"
+	"motcua/directory/normalize"
 )
 
 type object = map[string]any
@@ -162,18 +162,18 @@ var (
 
 // methodOf is one row of the Portal's table of channels. A time of 0 and the unit "other" mean that none was entered.
 func methodOf(channel, amount, unit, description string, fees []any) object {
-	if w := fold.Fold(unit); w == "other" || w == "khac" {
+	if w := normalize.Fold(unit); w == "other" || w == "khac" {
 		unit = ""
 	}
 
 	m := object{
-		"channel":   cmp.Or(portalChannels[fold.Fold(channel)], strings.ToLower(channel)),
+		"channel":   cmp.Or(portalChannels[normalize.Fold(channel)], strings.ToLower(channel)),
 		"time_text": "", "description": description, "fee_kind": "unstated",
 	}
 	if strings.Trim(amount, "0.,") != "" && !strings.HasPrefix(amount, "-") {
 		m["time_text"] = strings.TrimSpace(amount + " " + unit)
 		m["time_value"] = numberOrText(amount)
-		m["time_unit"] = cmp.Or(portalUnits[fold.Fold(unit)], unit)
+		m["time_unit"] = cmp.Or(portalUnits[normalize.Fold(unit)], unit)
 	}
 	if len(fees) > 0 {
 		m["fee_kind"] = "amount"
@@ -184,7 +184,7 @@ func methodOf(channel, amount, unit, description string, fees []any) object {
 
 // rateOf is one fee. The Portal shows an amount without a currency as đồng.
 func rateOf(kind, amount, currency, note string) object {
-	if currency == "" || vnd[fold.Fold(currency)] {
+	if currency == "" || vnd[normalize.Fold(currency)] {
 		currency = "VND"
 	}
 	return object{"kind": kind, "amount": numberOrText(amount), "currency": currency, "note": note}
@@ -242,7 +242,7 @@ var endedState = lazy.Regexp(`^(?:(?:da |bi )*(?:bai bo|huy bo|thay the|het hieu
 // LayThuTuc has for states, so they decide nothing.
 func (e *Entry) readState(s source) {
 	state := s.text("state")
-	switch w := fold.Fold(state); {
+	switch w := normalize.Fold(state); {
 	case slices.Contains([]string{"", "active", "updated", "cong khai", "da cong khai"}, w):
 	case wholeForm().MatchString(w):
 	case endedState().MatchString(w):

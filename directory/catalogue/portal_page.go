@@ -3,7 +3,7 @@ package catalogue
 import (
 	"strings"
 
-	"motcua/directory/internal/lazy"
+	"motcua/directory/lazy"
 )
 
 // fromPage translates the saved text of a page of the Portal. The cells of its tables follow one another with nothing

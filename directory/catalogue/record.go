@@ -12,8 +12,8 @@ import (
 	"unicode/utf8"
 
 	"motcua/directory/catalogue/internal/phrase"
-	"motcua/directory/fold"
-	"motcua/directory/internal/lazy"
+	"motcua/directory/lazy"
+	"motcua/directory/normalize"
 )
 
 // record reads a plain record, or one that [PortalRecord] translates: code, name, field, ministry, level[], agency{},
@@ -230,7 +230,7 @@ func splitLines(s string) (out []string) {
 
 // none is a text, or nothing where it says "không có".
 func none(s string) string {
-	if unstated().MatchString(strings.TrimSpace(fold.Line(s))) {
+	if unstated().MatchString(strings.TrimSpace(normalize.Line(s))) {
 		return ""
 	}
 	return s

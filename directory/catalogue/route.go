@@ -7,7 +7,7 @@ import (
 	"strconv"
 
 	"motcua/directory"
-	"motcua/directory/course"
+	"motcua/directory/catalogue/course"
 )
 
 // route checks the steps: their form, that somebody decides, and that every place is there and can be reached.

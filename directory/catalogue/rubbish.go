@@ -7,8 +7,8 @@ import (
 
 	"motcua/directory"
 	"motcua/directory/catalogue/internal/phrase"
-	"motcua/directory/fold"
-	"motcua/directory/internal/lazy"
+	"motcua/directory/lazy"
+	"motcua/directory/normalize"
 )
 
 // rubbish refuses what the directory would take and a citizen could not use. Where the published procedure has the
@@ -85,7 +85,7 @@ func demands(p directory.Procedure) []Finding {
 
 // isAsked tells whether anybody must bring a paper: all, or those of a case that its note or name gives.
 func isAsked(q directory.Requirement) bool {
-	name := fold.Fold(q.Name.VI)
+	name := normalize.Fold(q.Name.VI)
 	return !q.Optional || q.Note.VI != "" || hasWords(name, "truong hop") || hasWords(name, "doi voi") ||
 		hasWords(name, "neu") && !hasWords(name, "neu co")
 }
@@ -126,7 +126,7 @@ func (l *linter) endedBodies(p directory.Procedure) (out []Finding) {
 				names = slices.Concat(names, districtRooms)
 			}
 		}
-		words := fold.Fold(s.Name.VI)
+		words := normalize.Fold(s.Name.VI)
 		if j := slices.IndexFunc(names, func(name string) bool { return hasWords(words, past.folded[name]) }); j >= 0 {
 			body = names[j]
 		}
@@ -155,20 +155,20 @@ func (l *linter) pastOn(day directory.Date) past {
 			province = " " + o.Place.VI
 		}
 		if o.Valid.Contains(day) {
-			open += " | " + fold.Fold(o.NameOn(day).VI)
+			open += " | " + normalize.Fold(o.NameOn(day).VI)
 			p.districts = p.districts && o.Level != "district" && !ofDistrict().MatchString(o.NameOn(day).VI)
 		}
 	}
 	for _, o := range l.t.Offices {
 		for _, n := range o.Names {
 			name := strings.TrimSuffix(n.Text.VI, province)
-			if o.Valid.From <= day && n.Valid.From <= day && !hasWords(open, fold.Fold(name)) {
+			if o.Valid.From <= day && n.Valid.From <= day && !hasWords(open, normalize.Fold(name)) {
 				p.offices = append(p.offices, name)
 			}
 		}
 	}
 	for _, name := range slices.Concat(p.offices, districtRooms) {
-		p.folded[name] = fold.Fold(name)
+		p.folded[name] = normalize.Fold(name)
 	}
 	l.past[day] = p
 	return p

@@ -7,7 +7,7 @@ import (
 
 	"motcua/directory"
 	"motcua/directory/catalogue"
-	"motcua/directory/khanhhoa"
+	"motcua/directory/catalogue/khanhhoa"
 )
 
 // sound is a procedure of a commune without any fault, whose lists may be edited.

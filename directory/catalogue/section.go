@@ -3,8 +3,8 @@ package catalogue
 import (
 	"strings"
 
-	"motcua/directory/fold"
-	"motcua/directory/internal/lazy"
+	"motcua/directory/lazy"
+	"motcua/directory/normalize"
 )
 
 // section is what the rows between the procedures say of those under them: "B. THỦ TỤC CẤP XÃ", "I. LĨNH VỰC HỘ TỊCH".
@@ -61,7 +61,7 @@ var (
 // that the province has not, is returned as it is: lint then holds its procedures back, where they would take the
 // level of the section before.
 func levelHeading(s string, m *Map) (string, bool) {
-	words := fold.Fold(s)
+	words := normalize.Fold(s)
 	if len(words) > 150 || !levelTitle().MatchString(words) {
 		return "", false
 	}
@@ -84,7 +84,7 @@ func ditto(s string) bool {
 	case `"`, "''", "”", "“", "〃", "//", "-//-", ",,":
 		return true
 	}
-	w := fold.Fold(s)
+	w := normalize.Fold(s)
 	return w == "nt" || w == "nhu tren"
 }
 

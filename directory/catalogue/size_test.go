@@ -3,7 +3,7 @@ package catalogue_test
 import (
 	"testing"
 
-	"motcua/crypto/wire"
+	"motcua/crypto/cbor"
 	"motcua/directory"
 	"motcua/directory/catalogue"
 	"motcua/directory/edition"
@@ -24,7 +24,7 @@ func twoThousandFit(t *testing.T, b []byte) {
 			e.Procedures = append(e.Procedures, x.Procedure)
 		}
 	}
-	body, err := wire.Marshal(e)
+	body, err := cbor.Marshal(e)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -38,7 +38,7 @@ func twoThousandFit(t *testing.T, b []byte) {
 
 func largest(t *testing.T, all []directory.Procedure) (most int) {
 	for _, p := range all {
-		b, err := wire.Marshal(p)
+		b, err := cbor.Marshal(p)
 		if err != nil {
 			t.Fatal(err)
 		}

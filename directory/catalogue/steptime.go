@@ -6,8 +6,8 @@ import (
 	"strings"
 
 	"motcua/directory"
-	"motcua/directory/fold"
-	"motcua/directory/internal/lazy"
+	"motcua/directory/lazy"
+	"motcua/directory/normalize"
 )
 
 const (
@@ -38,7 +38,7 @@ func minutesOf(cell string) (sum float64, _ bool) {
 			return 0, false
 		}
 
-		word := strings.TrimSuffix(strings.Join(fold.Words(part[2]), " "), " lam viec")
+		word := strings.TrimSuffix(strings.Join(normalize.Words(part[2]), " "), " lam viec")
 		amount, isNumber := fraction(part[1])
 		unit, isUnit := timeUnits[word]
 		unclear := word == "" && part[0] != strings.TrimSpace(cell) // "1h30" has no 30 days

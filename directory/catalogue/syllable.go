@@ -8,7 +8,7 @@ import (
 
 	"golang.org/x/text/unicode/norm"
 
-	"motcua/directory/internal/lazy"
+	"motcua/directory/lazy"
 )
 
 // onsets are how a Vietnamese syllable begins, besides with a vowel; rimes are how it goes on, without its tone.

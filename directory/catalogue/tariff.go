@@ -7,8 +7,8 @@ import (
 	"strings"
 
 	"motcua/directory"
-	"motcua/directory/fold"
-	"motcua/directory/tariff"
+	"motcua/directory/catalogue/tariff"
+	"motcua/directory/normalize"
 )
 
 // LintTariffs checks the body of the annex [tariff.Annex] against the procedures.
@@ -109,7 +109,7 @@ func rateFault(r tariff.Rate, t Tables) directory.Text {
 func clash(r tariff.Rate, earlier []tariff.Rate) directory.Text {
 	for _, e := range earlier {
 		if e.Valid.From == r.Valid.From && meet(e.Procedures, r.Procedures) &&
-			(e.Fee == "" || r.Fee == "" || fold.Key(e.Fee) == fold.Key(r.Fee)) &&
+			(e.Fee == "" || r.Fee == "" || normalize.Key(e.Fee) == normalize.Key(r.Fee)) &&
 			(len(e.Channels)+len(r.Channels) == 0 || meet(e.Channels, r.Channels)) {
 			return because("hai mức của cùng khoản thu và cách nộp bắt đầu cùng ngày; hãy giữ một",
 				"two rates for this fee and channel begin on the same day; keep one")

@@ -11,10 +11,10 @@ import (
 
 	"motcua/crypto/digest"
 	"motcua/directory"
-	"motcua/directory/fold"
-	"motcua/directory/input"
-	"motcua/directory/internal/lazy"
-	"motcua/directory/tariff"
+	"motcua/directory/catalogue/tariff"
+	"motcua/directory/lazy"
+	"motcua/directory/normalize"
+	"motcua/directory/normalize/input"
 )
 
 // TariffSheet names the one sheet of a workbook of tariffs. Each row is a rate or a relief.
@@ -99,13 +99,13 @@ const maxTariffs = 5000
 func tariffLayout() Layout[string] {
 	known := map[string]string{}
 	for _, name := range tariffColumns {
-		known[fold.Fold(name)] = name
+		known[normalize.Fold(name)] = name
 		if name != colWhoEN {
 			known[BareHeading(name)] = name
 		}
 	}
 	return Layout[string]{
-		Column:   func(heading string) string { return known[fold.Fold(heading)] },
+		Column:   func(heading string) string { return known[normalize.Fold(heading)] },
 		Required: tariffColumns,
 		Ditto:    []string{colProcedures, colFee, colChannels, colFrom, colTo, colBasis, colPer},
 	}
@@ -131,9 +131,9 @@ func IsTariffs(s Sheet) bool {
 	t, found = find(colAmount, colFee, colFrom)
 	if !found { // as a council's resolution has them
 		t, found = find(colAmount, colProcedures)
-		found = found && slices.ContainsFunc(t.Unread(), func(h string) bool { return fold.Fold(h) == "don vi tinh" })
+		found = found && slices.ContainsFunc(t.Unread(), func(h string) bool { return normalize.Fold(h) == "don vi tinh" })
 	}
-	ofCatalogue := func(name string) bool { return catalogueName().MatchString(fold.Fold(name)) }
+	ofCatalogue := func(name string) bool { return catalogueName().MatchString(normalize.Fold(name)) }
 	return found && !ofCatalogue(s.Name) && !slices.ContainsFunc(t.Unread(), ofCatalogue)
 }
 
@@ -316,7 +316,7 @@ func (x *tariffRow) scope() tariff.Scope {
 // oneOf reads a word of a column. It asks about an unknown one under a key of [TariffChoices].
 func oneOf[T ~string](x *tariffRow, column, key, typed string, words map[T]string) T {
 	for value, word := range words {
-		if fold.Fold(word) == fold.Fold(typed) {
+		if normalize.Fold(word) == normalize.Fold(typed) {
 			return value
 		}
 	}

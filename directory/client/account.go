@@ -3,8 +3,8 @@ package client
 import (
 	"context"
 
+	"motcua/crypto/cbor"
 	"motcua/crypto/digest"
-	"motcua/crypto/wire"
 	"motcua/directory"
 	"motcua/directory/command"
 )
@@ -133,7 +133,7 @@ func (c *Client) Change(ctx context.Context, by By, cmd command.Asked) ([]direct
 		return nil, directory.Errorf(cmd.Kind().String(), directory.Invalid, "%v", err)
 	}
 	cmd.Asker().Actor.Office = ""
-	body, err := wire.Marshal(cmd)
+	body, err := cbor.Marshal(cmd)
 	if err != nil {
 		return nil, err
 	}

@@ -6,8 +6,8 @@ import (
 	"strings"
 	"testing"
 
+	"motcua/crypto/cbor"
 	"motcua/crypto/golden"
-	"motcua/crypto/wire"
 	"motcua/directory"
 	"motcua/directory/command"
 )
@@ -62,10 +62,10 @@ func FuzzAccountMessages(f *testing.F) {
 	f.Fuzz(func(t *testing.T, b []byte) {
 		for _, v := range []any{new(Entry), new(AccountChange), new(Reset), new(command.By), new(Roster),
 			new([]directory.Change), new(directory.Account)} {
-			if wire.Unmarshal(b, v) != nil {
+			if cbor.Unmarshal(b, v) != nil {
 				continue
 			}
-			if again, err := wire.Marshal(v); err != nil || !bytes.Equal(again, b) {
+			if again, err := cbor.Marshal(v); err != nil || !bytes.Equal(again, b) {
 				t.Errorf("%T is not written as it was read: %v", v, err)
 			}
 		}

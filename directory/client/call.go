@@ -6,7 +6,7 @@ import (
 	"errors"
 	"time"
 
-	"motcua/crypto/wire"
+	"motcua/crypto/cbor"
 	"motcua/directory"
 	"motcua/directory/command"
 	"motcua/replication"
@@ -162,7 +162,7 @@ func decode(body []byte, out any) error {
 	if out == nil {
 		return nil
 	}
-	return wire.Unmarshal(body, out)
+	return cbor.Unmarshal(body, out)
 }
 
 // askOne puts a request to a server on a stream of its own.

@@ -3,9 +3,9 @@ package client
 import (
 	"time"
 
-	"motcua/crypto/wire"
+	"motcua/crypto/cbor"
 	"motcua/directory"
-	"motcua/replication/calls"
+	"motcua/replication/rpc"
 )
 
 // SessionProtocol is for enrolled nodes with many questions: one long-lived stream carries them and their answers,
@@ -50,8 +50,8 @@ const (
 )
 
 // FrameLimits bound a frame in either direction, which must be written within timeout.
-func FrameLimits(timeout time.Duration) calls.Limits {
-	return calls.Limits{Items: MaxSessionCalls, Bytes: maxFrameItems, Timeout: timeout}
+func FrameLimits(timeout time.Duration) rpc.Limits {
+	return rpc.Limits{Items: MaxSessionCalls, Bytes: maxFrameItems, Timeout: timeout}
 }
 
 // Validate checks the bounds.
@@ -71,7 +71,7 @@ func (c Calls) Validate() error {
 
 // response reads what an answer brings: a failure is an error.
 func (a Answer) response() (r Response, err error) {
-	if err := wire.Unmarshal(a.Response, &r); err != nil {
+	if err := cbor.Unmarshal(a.Response, &r); err != nil {
 		return r, err
 	}
 	if r.Failure != nil {

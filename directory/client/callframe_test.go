@@ -4,8 +4,8 @@ import (
 	"bytes"
 	"testing"
 
+	"motcua/crypto/cbor"
 	"motcua/crypto/golden"
-	"motcua/crypto/wire"
 	"motcua/directory"
 )
 
@@ -48,13 +48,13 @@ func FuzzFrames(f *testing.F) {
 	}
 	f.Fuzz(func(t *testing.T, b []byte) {
 		var c Calls
-		if wire.Unmarshal(b, &c) == nil && c.Validate() == nil {
+		if cbor.Unmarshal(b, &c) == nil && c.Validate() == nil {
 			for _, call := range c.Calls {
-				_ = wire.Unmarshal(call.Request, new(Request))
+				_ = cbor.Unmarshal(call.Request, new(Request))
 			}
 		}
 		var a Answers
-		if wire.Unmarshal(b, &a) == nil {
+		if cbor.Unmarshal(b, &a) == nil {
 			for _, answer := range a.Answers {
 				_, _ = answer.response()
 			}

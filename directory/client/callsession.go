@@ -7,10 +7,10 @@ import (
 	"sync"
 	"time"
 
-	"motcua/crypto/wire"
+	"motcua/crypto/cbor"
 	"motcua/replication"
-	"motcua/replication/calls"
-	"motcua/replication/link"
+	"motcua/replication/rpc"
+	"motcua/replication/transport"
 )
 
 // Beat is how often a server shows that it is at work on calls. Once they have waited for some time, it may pause for
@@ -28,7 +28,7 @@ const (
 
 // sessions are those of one client, by server.
 type sessions struct {
-	link    *link.Link
+	link    *transport.Link
 	servers *serverOrder
 
 	mu    sync.Mutex
@@ -36,7 +36,7 @@ type sessions struct {
 	alone map[string]time.Time // servers without sessions, and until when that is believed
 }
 
-func newSessions(l *link.Link, servers *serverOrder) *sessions {
+func newSessions(l *transport.Link, servers *serverOrder) *sessions {
 	return &sessions{link: l, servers: servers, open: map[string]*session{}, alone: map[string]time.Time{}}
 }
 
@@ -44,11 +44,11 @@ func newSessions(l *link.Link, servers *serverOrder) *sessions {
 type session struct {
 	all    *sessions
 	server string
-	sender *calls.Sender[Call]
+	sender *rpc.Sender[Call]
 
 	mu      sync.Mutex
 	ended   bool
-	calls   calls.Pending[*waiting]
+	calls   rpc.Pending[*waiting]
 	size    int       // of their requests
 	heard   time.Time // while calls wait: when a frame last came, or since when one could
 	waited  time.Time // likewise, of a frame with answers
@@ -66,7 +66,7 @@ type waiting struct {
 // join puts a request on the session with a server. What becomes of it comes through out: at most a silent attempt and
 // then a last one. It is false where the request must be put by itself.
 func (all *sessions) join(server string, q Request, out chan<- attempt) bool {
-	b, err := wire.Marshal(q)
+	b, err := cbor.Marshal(q)
 	if err != nil || len(b) > MaxSessionItem {
 		return false
 	}
@@ -85,7 +85,7 @@ func (all *sessions) with(server string) *session {
 		return nil
 	}
 	s := &session{all: all, server: server, quiet: hurry}
-	s.sender = calls.NewSender(FrameLimits(patience),
+	s.sender = rpc.NewSender(FrameLimits(patience),
 		func(c Call) int { return len(c.Request) }, func(c []Call) any { return Calls{c} })
 	all.open[server] = s
 	go s.run()
@@ -135,8 +135,8 @@ func (s *session) run() {
 
 // refusesSessions: the server is of a version that has no sessions, or it wants no more of them from this office.
 func refusesSessions(err error) bool {
-	r, ok := errors.AsType[*link.Refused](err)
-	return ok && (r.Why == link.UnknownProtocol || r.Why == link.Busy) || errors.Is(err, io.EOF)
+	r, ok := errors.AsType[*transport.Refused](err)
+	return ok && (r.Why == transport.UnknownProtocol || r.Why == transport.Busy) || errors.Is(err, io.EOF)
 }
 
 // carry opens the stream and serves it to its end.
@@ -162,7 +162,7 @@ func (s *session) carry() error {
 	over := make(chan struct{})
 	defer close(over)
 	work.Go(func() { s.sender.Run(over, st, s.watch) })
-	return calls.Receive(st, MaxFrame, func(a Answers) error { s.receive(a); return nil })
+	return rpc.Receive(st, MaxFrame, func(a Answers) error { s.receive(a); return nil })
 }
 
 // begin notes that the server has agreed, and how long that took.

@@ -10,13 +10,13 @@ import (
 	"testing/synctest"
 	"time"
 
-	"motcua/crypto/wire"
+	"motcua/crypto/cbor"
 	"motcua/directory"
 	"motcua/directory/command"
 	"motcua/directory/directorytest"
 	"motcua/replication"
-	"motcua/replication/link"
 	"motcua/replication/replicationtest"
+	"motcua/replication/transport"
 )
 
 // stage is a client and some servers that do as a test says, under virtual time.
@@ -30,7 +30,7 @@ type stage struct {
 type actor struct {
 	t        *testing.T
 	name     string
-	link     *link.Link
+	link     *transport.Link
 	sessions atomic.Int32 // streams of the protocol that were opened
 	mute     atomic.Bool  // no beats
 
@@ -43,7 +43,7 @@ type actor struct {
 
 // script is a session at a server.
 type script struct {
-	*link.Stream
+	*transport.Stream
 	mu sync.Mutex
 }
 
@@ -66,10 +66,10 @@ func play(t *testing.T, n int, f func(s *stage)) {
 	t.Helper()
 	synctest.Test(t, func(t *testing.T) {
 		net, book := replicationtest.NewNetwork(), replicationtest.NewBook()
-		open := func(name, addr string, key byte) *link.Link {
+		open := func(name, addr string, key byte) *transport.Link {
 			id := directorytest.Identity(key)
 			book.Add(replication.Name(name), addr, id.Public())
-			l, err := link.New(link.Config{Name: replication.Name(name), Identity: id, Resolver: book, Conn: net.Listen(addr)})
+			l, err := transport.New(transport.Config{Name: replication.Name(name), Identity: id, Resolver: book, Conn: net.Listen(addr)})
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -80,7 +80,7 @@ func play(t *testing.T, n int, f func(s *stage)) {
 			a := &actor{t: t, name: directorytest.Member(i).Name, answer: echo}
 			a.link = open(a.name, fmt.Sprintf("10.0.0.%d:7400", i), 10*i)
 			defer a.link.Close()
-			a.link.Handle(Protocol, link.Known, a.serveAlone)
+			a.link.Handle(Protocol, transport.Known, a.serveAlone)
 			s.servers, m = append(s.servers, a), append(m, directorytest.Member(i))
 		}
 		l := open("H32.1", "10.0.1.1:7400", 100)
@@ -93,12 +93,12 @@ func play(t *testing.T, n int, f func(s *stage)) {
 // withSessions has every server speak the session protocol.
 func (s *stage) withSessions() *stage {
 	for _, a := range s.servers {
-		a.link.Handle(SessionProtocol, link.Known, a.serveSession)
+		a.link.Handle(SessionProtocol, transport.Known, a.serveSession)
 	}
 	return s
 }
 
-func (a *actor) serveAlone(_ context.Context, _ link.Caller, st *link.Stream) {
+func (a *actor) serveAlone(_ context.Context, _ transport.Caller, st *transport.Stream) {
 	var q Request
 	if st.Receive(&q, MaxRequest) != nil {
 		return
@@ -109,7 +109,7 @@ func (a *actor) serveAlone(_ context.Context, _ link.Caller, st *link.Stream) {
 	st.Send(Response{Body: q.Body})
 }
 
-func (a *actor) serveSession(ctx context.Context, _ link.Caller, st *link.Stream) {
+func (a *actor) serveSession(ctx context.Context, _ transport.Caller, st *transport.Stream) {
 	a.sessions.Add(1)
 	s := &script{Stream: st}
 	s.say(Answers{})
@@ -123,7 +123,7 @@ func (a *actor) serveSession(ctx context.Context, _ link.Caller, st *link.Stream
 		}
 		for _, c := range calls.Calls {
 			var q Request
-			if err := wire.Unmarshal(c.Request, &q); err != nil {
+			if err := cbor.Unmarshal(c.Request, &q); err != nil {
 				a.t.Error(err)
 			}
 			a.mu.Lock()
@@ -206,7 +206,7 @@ func TestASlowCallDoesNotHoldUpTheOthers(t *testing.T) {
 		a := s.withSessions().servers[0]
 		a.does(func(a *actor, sc *script, c Call, q Request) {
 			var text string
-			wire.Unmarshal(q.Body, &text)
+			cbor.Unmarshal(q.Body, &text)
 			if text == "slow" {
 				time.AfterFunc(5*time.Second, func() { sc.reply(t, c, q) })
 				return

@@ -1,7 +1,7 @@
 // Package client is the directory's client: a node asks the directory's servers through it.
 //
 // Any server can answer. The client first asks the leader, or the server that answered last. If that one is slow or
-// silent, it asks the next as well. Concurrent calls share one stream, see package calls.
+// silent, it asks the next as well. Concurrent calls share one stream, see package rpc.
 //
 // # What it promises
 //
@@ -24,9 +24,9 @@ import (
 	"sync"
 	"sync/atomic"
 
-	"motcua/crypto/wire"
+	"motcua/crypto/cbor"
 	"motcua/directory"
-	"motcua/replication/link"
+	"motcua/replication/transport"
 )
 
 // Replica is what a client needs to know of a node's copy of the public tables.
@@ -44,7 +44,7 @@ type Client struct {
 
 // core is what clients of every freshness share.
 type core struct {
-	link *link.Link
+	link *transport.Link
 	log  *slog.Logger
 
 	mu   sync.Mutex
@@ -58,7 +58,7 @@ type core struct {
 }
 
 // New makes a client, whose calls go over the link to the members that the replica knows.
-func New(l *link.Link, r Replica) *Client {
+func New(l *transport.Link, r Replica) *Client {
 	c := &core{link: l, log: slog.New(slog.DiscardHandler), servers: &serverOrder{replica: r}}
 	c.sessions = newSessions(l, c.servers)
 	rand.Read(c.salt[:])
@@ -80,7 +80,7 @@ func request(op Op, body any) (Request, error) {
 	if body == nil {
 		return q, nil
 	}
-	b, err := wire.Marshal(body)
+	b, err := cbor.Marshal(body)
 	q.Body = b
 	return q, err
 }

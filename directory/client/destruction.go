@@ -3,13 +3,13 @@ package client
 import (
 	"context"
 
-	"motcua/crypto/record"
+	"motcua/crypto/signed"
 	"motcua/directory"
 )
 
 // The operations of what is destroyed.
 const (
-	OpFileDestruction Op = 240 // record.Record of a directory.Destruction of the caller's office → nothing
+	OpFileDestruction Op = 240 // signed.Record of a directory.Destruction of the caller's office → nothing
 	OpUnpoint         Op = 241 // []directory.Tag of the caller's office → nothing
 	OpDestructions    Op = 242 // how many certificates to skip → directory.DestructionPage
 )
@@ -18,7 +18,7 @@ const (
 type Destructions struct{ Client *Client }
 
 // File adds a certificate of this office, and has the tracks of its dossiers removed.
-func (d Destructions) File(ctx context.Context, certificate record.Record) error {
+func (d Destructions) File(ctx context.Context, certificate signed.Record) error {
 	return d.Client.ask(ctx, "file destruction", OpFileDestruction, certificate, nil)
 }
 

@@ -10,7 +10,7 @@ import (
 	"motcua/directory"
 	"motcua/directory/edition"
 	"motcua/replication"
-	"motcua/replication/link"
+	"motcua/replication/transport"
 )
 
 // EditionProtocol is how an edition is asked for, at a server of the directory or at any peer: who brings it does not
@@ -70,7 +70,7 @@ func NewEditions(s Shelf, atOnce int) *Editions {
 }
 
 // Serve answers one question for an edition.
-func (e *Editions) Serve(ctx context.Context, from link.Caller, s *link.Stream) error {
+func (e *Editions) Serve(ctx context.Context, from transport.Caller, s *transport.Stream) error {
 	ctx, cancel := context.WithTimeout(ctx, transferTime)
 	defer cancel()
 	defer context.AfterFunc(ctx, s.Cancel)()
@@ -98,7 +98,7 @@ func (e *Editions) Serve(ctx context.Context, from link.Caller, s *link.Stream) 
 }
 
 // await waits for an edition that is newer, and says every now and then that it does.
-func (e *Editions) await(ctx context.Context, s *link.Stream, q EditionQuestion) ([]byte, error) {
+func (e *Editions) await(ctx context.Context, s *transport.Stream, q EditionQuestion) ([]byte, error) {
 	end := time.After(time.Duration(min(q.Wait, MaxWait)) * time.Millisecond)
 	for {
 		changed := e.shelf.Changed()
@@ -113,7 +113,7 @@ func (e *Editions) await(ctx context.Context, s *link.Stream, q EditionQuestion)
 }
 
 // awaitChange sends heartbeats until the shelf changes. It is false if the wait has ended before.
-func awaitChange(ctx context.Context, s *link.Stream, changed <-chan struct{}, end <-chan time.Time) (bool, error) {
+func awaitChange(ctx context.Context, s *transport.Stream, changed <-chan struct{}, end <-chan time.Time) (bool, error) {
 	for {
 		select {
 		case <-changed:
@@ -158,7 +158,7 @@ var ErrBusy = errors.New("it hands out too many editions just now")
 // has none. The other side waits for one as long as is said, at most MaxWait. Coming, unless nil, is called once it
 // begins to come.
 func AskEdition(
-	ctx context.Context, l *link.Link, from replication.Name, held edition.Held, wait time.Duration, coming func(),
+	ctx context.Context, l *transport.Link, from replication.Name, held edition.Held, wait time.Duration, coming func(),
 ) ([]byte, error) {
 	ctx, cancel := context.WithTimeout(ctx, transferTime)
 	defer cancel()

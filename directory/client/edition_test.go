@@ -9,15 +9,15 @@ import (
 	"testing/synctest"
 	"time"
 
+	"motcua/crypto/cbor"
 	"motcua/crypto/digest"
 	"motcua/crypto/golden"
-	"motcua/crypto/wire"
 	"motcua/directory"
 	"motcua/directory/directorytest"
 	"motcua/directory/edition"
 	"motcua/replication"
-	"motcua/replication/link"
 	"motcua/replication/replicationtest"
+	"motcua/replication/transport"
 )
 
 func TestEditionMessagesStay(t *testing.T) {
@@ -34,7 +34,7 @@ func TestEditionMessagesStay(t *testing.T) {
 func FuzzEditionMessages(f *testing.F) {
 	for _, v := range []any{EditionQuestion{Held: edition.Held{Number: 7}}, EditionAnswer{Edition: []byte("x")},
 		EditionAnswer{Later: true}} {
-		b, err := wire.Marshal(v)
+		b, err := cbor.Marshal(v)
 		if err != nil {
 			f.Fatal(err)
 		}
@@ -42,9 +42,9 @@ func FuzzEditionMessages(f *testing.F) {
 	}
 	f.Fuzz(func(t *testing.T, b []byte) {
 		var q EditionQuestion
-		_ = wire.Unmarshal(b, &q)
+		_ = cbor.Unmarshal(b, &q)
 		var a EditionAnswer
-		if wire.Unmarshal(b, &a) != nil {
+		if cbor.Unmarshal(b, &a) != nil {
 			return
 		}
 		s, err := edition.Receive(a.Edition, edition.Held{}, func() ([]byte, error) { return nil, errors.New("none") })
@@ -72,12 +72,12 @@ func (s tray) Update(held edition.Held) ([]byte, error) {
 func (s tray) Changed() <-chan struct{} { return s.changed }
 
 // pairOf is a node's link and a server's.
-func pairOf(t *testing.T) (node, server *link.Link, net *replicationtest.Network) {
+func pairOf(t *testing.T) (node, server *transport.Link, net *replicationtest.Network) {
 	net, book := replicationtest.NewNetwork(), replicationtest.NewBook()
-	open := func(name replication.Name, addr string, key byte) *link.Link {
+	open := func(name replication.Name, addr string, key byte) *transport.Link {
 		id := directorytest.Identity(key)
 		book.Add(name, addr, id.Public())
-		l, err := link.New(link.Config{Name: name, Identity: id, Resolver: book, Conn: net.Listen(addr)})
+		l, err := transport.New(transport.Config{Name: name, Identity: id, Resolver: book, Conn: net.Listen(addr)})
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -95,7 +95,7 @@ func TestAnEditionComesOverASlowLine(t *testing.T) {
 		defer node.Close()
 		big := bytes.Repeat([]byte("thủ tục "), 600_000)
 		still := false
-		server.Handle(EditionProtocol, link.Known, func(_ context.Context, _ link.Caller, s *link.Stream) {
+		server.Handle(EditionProtocol, transport.Known, func(_ context.Context, _ transport.Caller, s *transport.Stream) {
 			var q EditionQuestion
 			s.Receive(&q, maxEditionQuestion)
 			for range 5 {
@@ -119,7 +119,7 @@ func TestAnEditionComesOverASlowLine(t *testing.T) {
 			time.Since(begin) > 4*time.Minute {
 			t.Errorf("from a server that stands still %d bytes after %v: %v", len(got), time.Since(begin), err)
 		}
-		server.Handle(EditionProtocol, link.Known, func(ctx context.Context, from link.Caller, s *link.Stream) {
+		server.Handle(EditionProtocol, transport.Known, func(ctx context.Context, from transport.Caller, s *transport.Stream) {
 			NewEditions(tray{nil, make(chan struct{})}, 1).Serve(ctx, from, s)
 		})
 		time.AfterFunc(4*time.Second, func() { net.Cut("10.0.0.2:7400") })
@@ -138,7 +138,7 @@ func TestAllWhoWaitGetTheirWordAtOnce(t *testing.T) {
 		defer server.Close()
 		defer node.Close()
 		editions, heard := NewEditions(tray{nil, make(chan struct{})}, 1), make(chan time.Time)
-		server.Handle(EditionProtocol, link.Known, func(ctx context.Context, from link.Caller, s *link.Stream) {
+		server.Handle(EditionProtocol, transport.Known, func(ctx context.Context, from transport.Caller, s *transport.Stream) {
 			editions.Serve(ctx, from, s)
 		})
 		for range asksEach {
@@ -163,7 +163,7 @@ func TestAllWhoWaitGetTheirWordAtOnce(t *testing.T) {
 }
 
 // slowly writes at the pace of a line of 256 kbit/s; still: it stops in the middle.
-func slowly(s *link.Stream, b []byte, still bool) {
+func slowly(s *transport.Stream, b []byte, still bool) {
 	for half := len(b) / 2; len(b) > 0; time.Sleep(time.Second) {
 		if still && len(b) < half {
 			time.Sleep(10 * time.Minute)
@@ -184,7 +184,7 @@ func TestSomeAreServedAtOnce(t *testing.T) {
 		defer node.Close()
 		net.SetWeather(replicationtest.Weather{Latency: 200 * time.Millisecond})
 		one := NewEditions(tray{bytes.Repeat([]byte("x"), 1<<20), make(chan struct{})}, 1)
-		server.Handle(EditionProtocol, link.Known, func(ctx context.Context, from link.Caller, s *link.Stream) {
+		server.Handle(EditionProtocol, transport.Known, func(ctx context.Context, from transport.Caller, s *transport.Stream) {
 			one.Serve(ctx, from, s)
 		})
 		results := make(chan error, 2)

@@ -5,19 +5,19 @@ import (
 	"errors"
 	"fmt"
 
-	"motcua/crypto/identity"
-	"motcua/crypto/record"
-	"motcua/crypto/wire"
+	"motcua/crypto/cbor"
+	"motcua/crypto/machinekey"
+	"motcua/crypto/signed"
 	"motcua/directory"
 	"motcua/directory/edition"
-	"motcua/replication/link"
+	"motcua/replication/transport"
 )
 
 // Applicant is the machine that wants to be an office's node.
 type Applicant struct {
-	Identity *identity.Private // the one the link was opened with
-	Addr     string            // UDP host:port at which peers reach it
-	Portal   string            // base URL that people use; "" for none
+	Identity *machinekey.Private // the one the link was opened with
+	Addr     string              // UDP host:port at which peers reach it
+	Portal   string              // base URL that people use; "" for none
 	// Keep stores what the machine is to work with, before the directory makes it the office's: where it fails,
 	// nothing changes there. It may be nil.
 	Keep func(Welcome) error
@@ -33,7 +33,7 @@ type Welcome struct {
 // that the token does not vouch for: the servers by their keys, the genesis by its digest, the edition by the members
 // in it. The directory makes the machine the office's only once it has judged and kept all that; until then nothing
 // changes for the machine that the office has. Done again after a lost answer it returns the same.
-func Enrol(ctx context.Context, l *link.Link, t directory.Token, a Applicant) (Welcome, error) {
+func Enrol(ctx context.Context, l *transport.Link, t directory.Token, a Applicant) (Welcome, error) {
 	q, err := application(t, a)
 	if err != nil {
 		return Welcome{}, fmt.Errorf("enrol %s: %w", t.Office, err)
@@ -47,13 +47,13 @@ func Enrol(ctx context.Context, l *link.Link, t directory.Token, a Applicant) (W
 		if _, ok := errors.AsType[*elsewhere](err); !ok {
 			return Welcome{}, fmt.Errorf("enrol %s: %w", t.Office, err)
 		}
-		if errors.Is(err, link.ErrImpostor) {
-			err = link.ErrImpostor // without the details of TLS
+		if errors.Is(err, transport.ErrImpostor) {
+			err = transport.ErrImpostor // without the details of TLS
 		}
 		errs = append(errs, fmt.Errorf("%s: %w", at.Addr, err))
 	}
 	err = errors.Join(errs...)
-	if errors.Is(err, link.ErrImpostor) {
+	if errors.Is(err, transport.ErrImpostor) {
 		return Welcome{}, fmt.Errorf("enrol %s: %w; if the directory was restored or that server replaced, "+
 			"delete this token or invitation, and get another", t.Office, err)
 	}
@@ -62,14 +62,14 @@ func Enrol(ctx context.Context, l *link.Link, t directory.Token, a Applicant) (W
 }
 
 func application(t directory.Token, a Applicant) (EnrolRequest, error) {
-	b, err := wire.Marshal(Application{
+	b, err := cbor.Marshal(Application{
 		Version: 1, Genesis: t.Genesis, Token: t.Hash(), Office: t.Office,
 		Identity: a.Identity.Public(), Addr: a.Addr, Portal: a.Portal,
 	})
 	if err != nil {
 		return EnrolRequest{}, err
 	}
-	r, err := record.SignOne(a.Identity.Sign, EnrolLabel, b)
+	r, err := signed.SignOne(a.Identity.Sign, EnrolLabel, b)
 	return EnrolRequest{Application: r, Secret: t.Secret}, err
 }
 
@@ -80,7 +80,7 @@ func (e *elsewhere) Unwrap() error { return e.error }
 
 // joining is the conversation with one server.
 type joining struct {
-	l     *link.Link
+	l     *transport.Link
 	token directory.Token
 	at    directory.TokenServer
 	keep  func(Welcome) error
@@ -118,11 +118,11 @@ func (j joining) run(ctx context.Context, q EnrolRequest) (Welcome, error) {
 }
 
 func lacksProtocol(err error) bool {
-	r, ok := errors.AsType[*link.Refused](err)
-	return ok && (r.Why == link.NotAllowed || r.Why == link.UnknownProtocol)
+	r, ok := errors.AsType[*transport.Refused](err)
+	return ok && (r.Why == transport.NotAllowed || r.Why == transport.UnknownProtocol)
 }
 
-func (j joining) dial(ctx context.Context, proto string) (*link.Stream, error) {
+func (j joining) dial(ctx context.Context, proto string) (*transport.Stream, error) {
 	s, err := j.l.DialPinned(ctx, j.at.Addr, j.at.TLSID, proto)
 	if err != nil {
 		return nil, &elsewhere{err}
@@ -132,7 +132,7 @@ func (j joining) dial(ctx context.Context, proto string) (*link.Stream, error) {
 }
 
 // ask sends a message and judges the answer. Before is what the server has given already.
-func (j joining) ask(ctx context.Context, s *link.Stream, q any, before given) (given, error) {
+func (j joining) ask(ctx context.Context, s *transport.Stream, q any, before given) (given, error) {
 	defer context.AfterFunc(ctx, s.Cancel)()
 	var r EnrolResponse
 	if err := s.Send(q); err != nil {

@@ -7,7 +7,7 @@ import (
 
 	"motcua/directory"
 	"motcua/replication"
-	"motcua/replication/link"
+	"motcua/replication/transport"
 )
 
 // NewsProtocol pushes the ids of accounts that change. The node sends the place in the log up to which it has heard,
@@ -35,8 +35,8 @@ func UntilHeartbeat() time.Duration { return untilWord(time.Now()) }
 
 // SendsNoNews tells the error of a server that is not upgraded.
 func SendsNoNews(err error) bool {
-	r, ok := errors.AsType[*link.Refused](err)
-	return ok && r.Why == link.UnknownProtocol
+	r, ok := errors.AsType[*transport.Refused](err)
+	return ok && r.Why == transport.UnknownProtocol
 }
 
 // FollowAccounts hears from one server which accounts change after a place in the log. It calls heard with each word,

@@ -5,10 +5,10 @@ import (
 	"testing"
 	"testing/synctest"
 
-	"motcua/crypto/wire"
+	"motcua/crypto/cbor"
 	"motcua/directory"
 	"motcua/directory/directorytest"
-	"motcua/replication/link"
+	"motcua/replication/transport"
 )
 
 func TestPeopleSignInAtServersThatKnowNoProofs(t *testing.T) {
@@ -16,7 +16,7 @@ func TestPeopleSignInAtServersThatKnowNoProofs(t *testing.T) {
 		node, server, _ := pairOf(t)
 		defer server.Close()
 		defer node.Close()
-		server.Handle(Protocol, link.Known, func(_ context.Context, _ link.Caller, s *link.Stream) {
+		server.Handle(Protocol, transport.Known, func(_ context.Context, _ transport.Caller, s *transport.Stream) {
 			var q Request
 			var entry struct {
 				SignIn SignIn `cbor:"1,keyasint"`
@@ -24,7 +24,7 @@ func TestPeopleSignInAtServersThatKnowNoProofs(t *testing.T) {
 			switch s.Receive(&q, MaxRequest); {
 			case q.Op == OpParams:
 				s.Send(Response{Body: marshal(t, "params")})
-			case q.Op == OpEnter && wire.Unmarshal(q.Body, &entry) == nil:
+			case q.Op == OpEnter && cbor.Unmarshal(q.Body, &entry) == nil:
 				s.Send(Response{Body: marshal(t, directory.Account{Login: entry.SignIn.Login})})
 			default:
 				s.Send(Response{Failure: directory.Errorf("answer", directory.Newer, "upgrade this server")})

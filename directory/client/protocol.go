@@ -2,8 +2,8 @@ package client
 
 import (
 	"motcua/crypto/digest"
-	"motcua/crypto/identity"
-	"motcua/crypto/record"
+	"motcua/crypto/machinekey"
+	"motcua/crypto/signed"
 	"motcua/crypto/translog"
 	"motcua/directory"
 	"motcua/directory/command"
@@ -142,7 +142,7 @@ type Showing struct {
 // Sight is the word of the server that is asked, the record of a directory.Seen; or the size of the log when it saw it
 // last, from which it wants the proof.
 type Sight struct {
-	Word *record.Record `cbor:"1,keyasint,omitempty"`
+	Word *signed.Record `cbor:"1,keyasint,omitempty"`
 	From uint64         `cbor:"2,keyasint,omitempty"`
 }
 
@@ -161,14 +161,14 @@ type Application struct {
 	Genesis  digest.Digest        `cbor:"2,keyasint"`
 	Token    digest.Digest        `cbor:"3,keyasint"` // directory.Token.Hash
 	Office   directory.OfficeCode `cbor:"4,keyasint"`
-	Identity identity.Public      `cbor:"5,keyasint"`
+	Identity machinekey.Public    `cbor:"5,keyasint"`
 	Addr     string               `cbor:"6,keyasint"`
 	Portal   string               `cbor:"7,keyasint"`
 }
 
 // EnrolRequest carries a signed application and the token's secret.
 type EnrolRequest struct {
-	Application record.Record `cbor:"1,keyasint"`
+	Application signed.Record `cbor:"1,keyasint"`
 	Secret      [16]byte      `cbor:"2,keyasint"`
 }
 

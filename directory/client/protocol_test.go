@@ -3,15 +3,15 @@ package client
 import (
 	"testing"
 
+	"motcua/crypto/cbor"
 	"motcua/crypto/golden"
-	"motcua/crypto/wire"
 	"motcua/directory"
 	"motcua/directory/directorytest"
 )
 
 func marshal(t testing.TB, v any) []byte {
 	t.Helper()
-	b, err := wire.Marshal(v)
+	b, err := cbor.Marshal(v)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -87,11 +87,11 @@ func FuzzMessages(f *testing.F) {
 	f.Fuzz(func(t *testing.T, b []byte) {
 		for _, v := range []any{new(Request), new(Response), new(Place), new(Proof), new(EnrolRequest),
 			new(EnrolResponse), new(SignIn)} {
-			_ = wire.Unmarshal(b, v)
+			_ = cbor.Unmarshal(b, v)
 		}
 		var q EnrolRequest
 		var a Application
-		if wire.Unmarshal(b, &q) == nil && wire.Unmarshal(q.Application.Body, &a) == nil {
+		if cbor.Unmarshal(b, &q) == nil && cbor.Unmarshal(q.Application.Body, &a) == nil {
 			if keys, err := a.Identity.Keys(); err == nil {
 				_ = q.Application.Verify(keys.Sign, EnrolLabel)
 			}

@@ -4,7 +4,7 @@ import (
 	"context"
 
 	"motcua/crypto/digest"
-	"motcua/crypto/record"
+	"motcua/crypto/signed"
 	"motcua/crypto/translog"
 	"motcua/directory"
 )
@@ -18,22 +18,22 @@ const mostSights = 5
 // many entries; none where it is shorter.
 func (c *Client) See(
 	ctx context.Context, grown func(from uint64) (translog.Head, []digest.Digest, error),
-) (record.Record, error) {
+) (signed.Record, error) {
 	from := uint64(0)
 	for range mostSights {
 		log, growth, err := grown(from)
 		if err != nil {
-			return record.Record{}, err
+			return signed.Record{}, err
 		}
 		var s Sight
 		if err := c.ask(ctx, "show the log", OpSee, Showing{Log: log, From: from, Growth: growth}, &s); err != nil {
-			return record.Record{}, err
+			return signed.Record{}, err
 		}
 		if s.Word != nil {
 			return *s.Word, nil
 		}
 		from = s.From
 	}
-	return record.Record{}, directory.Errorf("show the log", directory.NoLeader,
+	return signed.Record{}, directory.Errorf("show the log", directory.NoLeader,
 		"the servers of the directory keep asking for different proofs: try again later")
 }

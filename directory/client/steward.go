@@ -5,13 +5,13 @@ import (
 	"encoding/json"
 
 	"motcua/directory"
-	"motcua/directory/steward"
+	"motcua/directory/admin"
 	"motcua/replication"
-	"motcua/replication/link"
+	"motcua/replication/transport"
 )
 
 // AsSteward asks in the name of somebody of the province who has signed in at this office.
-func (c *Client) AsSteward(a directory.Account) steward.Tool {
+func (c *Client) AsSteward(a directory.Account) admin.Tool {
 	return stewardTool{c, By{a.ID, a.Verifier}}
 }
 
@@ -33,12 +33,12 @@ func (t stewardTool) Post(ctx context.Context, path string, in, out any) error {
 }
 
 func (t stewardTool) ask(ctx context.Context, method, path string, body []byte, out any) error {
-	dial := func(ctx context.Context, server string) (*link.Stream, error) {
-		return t.client.link.Dial(ctx, replication.Name(server), steward.Protocol)
+	dial := func(ctx context.Context, server string) (*transport.Stream, error) {
+		return t.client.link.Dial(ctx, replication.Name(server), admin.Protocol)
 	}
-	call := steward.Call{Method: method, Path: path, Account: t.by.Account, Proof: t.by.Verifier}
+	call := admin.Call{Method: method, Path: path, Account: t.by.Account, Proof: t.by.Verifier}
 	call.Voucher = VoucherIn(ctx)
-	r, err := steward.Ask(ctx, t.client.servers.order(), dial, call, body)
+	r, err := admin.Ask(ctx, t.client.servers.order(), dial, call, body)
 	if err != nil || out == nil {
 		return err
 	}

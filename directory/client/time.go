@@ -5,7 +5,7 @@ import (
 	"time"
 
 	"motcua/replication"
-	"motcua/replication/link"
+	"motcua/replication/transport"
 )
 
 // TimeProtocol is how a node asks a server of the directory, or another node, what time it is. The question is empty.
@@ -15,8 +15,8 @@ const TimeProtocol = "time/1"
 const maxTimeMessage = 16 // bytes
 
 // ServeTime answers the questions for the time on a link. Now returns the zero time while it is not sure.
-func ServeTime(l *link.Link, now func() time.Time) {
-	l.Handle(TimeProtocol, link.Known, func(_ context.Context, _ link.Caller, s *link.Stream) {
+func ServeTime(l *transport.Link, now func() time.Time) {
+	l.Handle(TimeProtocol, transport.Known, func(_ context.Context, _ transport.Caller, s *transport.Stream) {
 		s.SetStall(patience)
 		if s.Send(max(0, now().UnixMilli())) != nil {
 			s.Cancel()
@@ -25,7 +25,7 @@ func ServeTime(l *link.Link, now func() time.Time) {
 }
 
 // AskTime returns the time of a server or node, the zero time if it is not sure.
-func AskTime(ctx context.Context, l *link.Link, of replication.Name) (time.Time, error) {
+func AskTime(ctx context.Context, l *transport.Link, of replication.Name) (time.Time, error) {
 	s, err := l.Dial(ctx, of, TimeProtocol)
 	if err != nil {
 		return time.Time{}, err

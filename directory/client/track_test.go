@@ -7,9 +7,9 @@ import (
 
 	"pgregory.net/rapid"
 
+	"motcua/crypto/cbor"
 	"motcua/crypto/digest"
-	"motcua/crypto/testdata/testenv"
-	"motcua/crypto/wire"
+	"motcua/crypto/testenv"
 	"motcua/directory"
 )
 
@@ -35,7 +35,7 @@ func TestPartsFitTheSharedStream(t *testing.T) {
 				t.Fatal(err)
 			}
 			q.ID[0], q.AtLeast = 1, 1<<60
-			b, err := wire.Marshal(q)
+			b, err := cbor.Marshal(q)
 			if err != nil || len(b) > MaxSessionItem || n > directory.MaxTrackBatch || n == 0 {
 				t.Fatalf("a part of %d tracks has %d bytes, at most %d: %v", n, len(b), MaxSessionItem, err)
 			}

@@ -16,7 +16,7 @@ package command
 import (
 	"fmt"
 
-	"motcua/crypto/wire"
+	"motcua/crypto/cbor"
 	"motcua/directory"
 )
 
@@ -78,7 +78,7 @@ func Body(c Command) ([]byte, error) {
 	if err := Check(c); err != nil {
 		return nil, err
 	}
-	b, err := wire.Marshal(c)
+	b, err := cbor.Marshal(c)
 	if err == nil && len(b) > MaxBytes {
 		err = directory.Errorf("propose", directory.Exhausted, "command of %d bytes, at most %d; send less at once",
 			len(b), MaxBytes)
@@ -88,14 +88,14 @@ func Body(c Command) ([]byte, error) {
 
 // Seal puts the bytes of a command into its envelope.
 func Seal(id RequestID, at int64, k Kind, body []byte) ([]byte, error) {
-	return wire.Marshal(Envelope{Version: Version, Kind: k, Request: id, At: at, Body: body})
+	return cbor.Marshal(Envelope{Version: Version, Kind: k, Request: id, At: at, Body: body})
 }
 
 // Decode reads an entry of the log. Nothing gets into the log but what this package has encoded, or [Open] has read
 // before, so the form is not looked at again. The error has the code Newer when a later version wrote it.
 func Decode(b []byte) (Envelope, Command, error) {
 	var e Envelope
-	if err := wire.UnmarshalKept(b, &e); err != nil {
+	if err := cbor.UnmarshalKept(b, &e); err != nil {
 		return e, nil, directory.Errorf("read command", directory.Newer,
 			"%v; a later version wrote it or the log is damaged: upgrade this server", err)
 	}
@@ -103,12 +103,12 @@ func Decode(b []byte) (Envelope, Command, error) {
 		return e, nil, directory.Errorf("read command", directory.Newer,
 			"envelope of format %d, this version reads %d: upgrade this server", e.Version, Version)
 	}
-	c, err := open(e.Kind, e.Body, wire.UnmarshalKept)
+	c, err := open(e.Kind, e.Body, cbor.UnmarshalKept)
 	return e, c, err
 }
 
 // Open reads the bytes of one command, as others have sent them.
-func Open(k Kind, body []byte) (Command, error) { return open(k, body, wire.Unmarshal) }
+func Open(k Kind, body []byte) (Command, error) { return open(k, body, cbor.Unmarshal) }
 
 func open(k Kind, body []byte, read func(b []byte, v any) error) (Command, error) {
 	known, ok := kinds[k]
@@ -117,7 +117,7 @@ func open(k Kind, body []byte, read func(b []byte, v any) error) (Command, error
 			"kind %d is not known to this version: upgrade this server", k)
 	}
 	if len(body) > MaxBytes {
-		return nil, fmt.Errorf("read command: %d bytes, at most %d: %w", len(body), MaxBytes, wire.ErrMalformed)
+		return nil, fmt.Errorf("read command: %d bytes, at most %d: %w", len(body), MaxBytes, cbor.ErrMalformed)
 	}
 	c := known.empty()
 	if err := read(body, c); err != nil {

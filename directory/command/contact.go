@@ -4,7 +4,7 @@ import (
 	"fmt"
 
 	"motcua/directory"
-	"motcua/directory/internal/lazy"
+	"motcua/directory/lazy"
 )
 
 // LevelContact is from which level on the telephone number and address of an office can be changed.

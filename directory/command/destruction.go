@@ -4,7 +4,7 @@ import (
 	"errors"
 	"fmt"
 
-	"motcua/crypto/record"
+	"motcua/crypto/signed"
 	"motcua/directory"
 )
 
@@ -20,7 +20,7 @@ const LevelDestruction = 7
 // FileDestruction files a certificate of destruction for all nodes to read, and removes the tracks of its dossiers.
 type FileDestruction struct {
 	From        directory.OfficeCode `cbor:"1,keyasint"`
-	Certificate record.Record        `cbor:"2,keyasint"`
+	Certificate signed.Record        `cbor:"2,keyasint"`
 }
 
 // Unpoint removes pointers of an office.

@@ -5,7 +5,7 @@ import (
 	"fmt"
 
 	"motcua/crypto/digest"
-	"motcua/crypto/record"
+	"motcua/crypto/signed"
 	"motcua/directory"
 )
 
@@ -43,8 +43,8 @@ const (
 // Validate checks form and sizes; the signatures are checked where the old key is.
 func (c *TakeKeys) Validate() error {
 	s := c.Rotation
-	if len(s.Body) > maxRotationBody || len(s.Old.Signature) > record.SignatureSize ||
-		len(s.New.Signature) > record.SignatureSize || len(s.TLS) > maxTokenSignature {
+	if len(s.Body) > maxRotationBody || len(s.Old.Signature) > signed.SignatureSize ||
+		len(s.New.Signature) > signed.SignatureSize || len(s.TLS) > maxTokenSignature {
 		return errors.New("rotation: a part is too long")
 	}
 	r, err := s.Read()

@@ -4,10 +4,10 @@ import (
 	"slices"
 	"testing"
 
+	"motcua/crypto/cbor"
 	"motcua/crypto/digest"
 	"motcua/crypto/golden"
-	"motcua/crypto/record"
-	"motcua/crypto/wire"
+	"motcua/crypto/signed"
 	"motcua/directory"
 	"motcua/directory/command"
 	"motcua/directory/directorytest"
@@ -21,9 +21,9 @@ func TestKeyCommandsKeepTheirForm(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	r.Old.Signature, r.New.Signature, r.TLS = make([]byte, record.SignatureSize), make([]byte, record.SignatureSize),
+	r.Old.Signature, r.New.Signature, r.TLS = make([]byte, signed.SignatureSize), make([]byte, signed.SignatureSize),
 		make([]byte, 70)
-	destruction, _ := wire.Marshal(directory.Destruction{
+	destruction, _ := cbor.Marshal(directory.Destruction{
 		Office: "H32.22327", At: 2, Items: []directory.Destroyed{{Chain: digest.Of(nil), Code: "C", Alias: "A"}},
 		Number: "1", Basis: "B", Proposer: "P", Approvers: []string{"X", "Y"}, Decided: 1,
 	})
@@ -66,7 +66,7 @@ func TestKeyCommandsKeepTheirForm(t *testing.T) {
 			Remove: []directory.Tag{{2}},
 		}},
 		"kind-234": &command.StoreFile{File: digest.Of([]byte("form")), Size: 4, Bytes: []byte("form")},
-		"kind-240": &command.FileDestruction{From: "H32.22327", Certificate: record.Record{Body: destruction}},
+		"kind-240": &command.FileDestruction{From: "H32.22327", Certificate: signed.Record{Body: destruction}},
 		"kind-241": &command.Unpoint{Office: "H32.22327", Tags: []directory.Tag{{1}}},
 
 		"kind-5-replace": &command.IssueToken{

@@ -8,10 +8,10 @@ import (
 	"strconv"
 	"strings"
 
+	"motcua/crypto/cbor"
 	"motcua/crypto/digest"
-	"motcua/crypto/identity"
-	"motcua/crypto/record"
-	"motcua/crypto/wire"
+	"motcua/crypto/machinekey"
+	"motcua/crypto/signed"
 	"motcua/directory"
 )
 
@@ -67,16 +67,16 @@ type IssueToken struct {
 
 // Enrol uses a token up and binds an identity to its office. The key that the office had before is revoked.
 type Enrol struct {
-	Hash     digest.Digest   `cbor:"1,keyasint"`
-	Identity identity.Public `cbor:"2,keyasint"`
-	Addr     string          `cbor:"3,keyasint"` // UDP host:port
-	Portal   string          `cbor:"4,keyasint"` // base URL
+	Hash     digest.Digest     `cbor:"1,keyasint"`
+	Identity machinekey.Public `cbor:"2,keyasint"`
+	Addr     string            `cbor:"3,keyasint"` // UDP host:port
+	Portal   string            `cbor:"4,keyasint"` // base URL
 }
 
 // Revoke ends the trust in the key that an office has now. Key guards against revoking another than was meant.
 type Revoke struct {
 	Office directory.OfficeCode `cbor:"1,keyasint"`
-	Key    digest.Digest        `cbor:"2,keyasint"` // identity.Public.ID
+	Key    digest.Digest        `cbor:"2,keyasint"` // machinekey.Public.ID
 	Reason string               `cbor:"3,keyasint"`
 }
 
@@ -102,7 +102,7 @@ type CutEdition struct {
 type CosignEdition struct {
 	Number uint64        `cbor:"1,keyasint"`
 	Member string        `cbor:"2,keyasint"`
-	Record record.Record `cbor:"3,keyasint"`
+	Record signed.Record `cbor:"3,keyasint"`
 }
 
 // plain tells whether s is what ids are made of, 1 to 64 of A-Z a-z 0-9 _ . @ : -. They become parts of keys, which
@@ -269,7 +269,7 @@ type splitter struct {
 const splitTarget = MaxBytes - 16<<10
 
 func (s *splitter) add(row any, put func(*Publish)) {
-	b, err := wire.Marshal(row)
+	b, err := cbor.Marshal(row)
 	if err == nil && len(b) > splitTarget {
 		err = fmt.Errorf("a row of %d bytes, at most %d", len(b), splitTarget)
 	}
@@ -289,7 +289,7 @@ func (s *splitter) add(row any, put func(*Publish)) {
 const MaxAccount = 8 << 10
 
 func validAccount(a directory.Account) error {
-	b, err := wire.Marshal(a)
+	b, err := cbor.Marshal(a)
 	if err != nil {
 		return err
 	}
@@ -403,7 +403,7 @@ func (c *CutEdition) Validate() error {
 // Validate checks the number; the signature is checked where the edition is.
 func (c *CosignEdition) Validate() error {
 	if c.Number == 0 || c.Member == "" || len(c.Record.Body) > 1024 ||
-		len(c.Record.Signature) > record.SignatureSize || len(c.Record.Path) > 0 {
+		len(c.Record.Signature) > signed.SignatureSize || len(c.Record.Path) > 0 {
 		return errors.New("edition: malformed cosignature")
 	}
 	return nil

@@ -4,8 +4,8 @@ import (
 	"errors"
 	"fmt"
 
-	"motcua/crypto/identity"
-	"motcua/crypto/record"
+	"motcua/crypto/machinekey"
+	"motcua/crypto/signed"
 	"motcua/directory"
 )
 
@@ -42,7 +42,7 @@ type Succeed struct {
 // CosignSuccession brings a signature under the succession that was drawn up.
 type CosignSuccession struct {
 	Epoch  uint64        `cbor:"1,keyasint"`
-	Record record.Record `cbor:"2,keyasint"`
+	Record signed.Record `cbor:"2,keyasint"`
 }
 
 // Forget takes a server off the list that has left and that Raft has let go.
@@ -57,8 +57,8 @@ type SetLevel struct {
 
 // Rotate lays down the keys that a server is to have from the next succession on.
 type Rotate struct {
-	Name string          `cbor:"1,keyasint"`
-	Next identity.Public `cbor:"2,keyasint"`
+	Name string            `cbor:"1,keyasint"`
+	Next machinekey.Public `cbor:"2,keyasint"`
 }
 
 // Relocate says at which address a server is reached from now on.

@@ -3,7 +3,7 @@ package command
 import (
 	"errors"
 
-	"motcua/crypto/wire"
+	"motcua/crypto/cbor"
 	"motcua/directory"
 )
 
@@ -37,7 +37,7 @@ func (c *RecordTyped) Validate() error {
 		return errors.New("typed commands: none, or too many")
 	}
 	for _, o := range c.Lines {
-		b, err := wire.Marshal(o)
+		b, err := cbor.Marshal(o)
 		if err != nil || len(b) > maxTypedLine || o.By.At <= 0 || !plain(o.By.Machine) || o.By.Account != "" ||
 			o.Command == "" {
 			return errors.New("typed commands: a line is malformed")

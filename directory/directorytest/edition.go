@@ -4,7 +4,7 @@ import (
 	"testing"
 
 	"motcua/crypto/digest"
-	"motcua/crypto/record"
+	"motcua/crypto/signed"
 	"motcua/crypto/translog"
 	"motcua/directory"
 	"motcua/directory/edition"
@@ -38,7 +38,7 @@ func Edition(t testing.TB, g directory.Genesis, e edition.Edition) []byte {
 // milliseconds.
 func See(
 	t testing.TB, n byte, g directory.Genesis, office directory.OfficeCode, log translog.Head, at int64,
-) record.Record {
+) signed.Record {
 	t.Helper()
 	r, err := directory.SignSeen(Identity(10*n).Sign, directory.Seen{
 		Version: 1, Genesis: g.Digest(), Office: office, Log: log, At: at,

@@ -14,35 +14,35 @@ import (
 	"sync"
 	"testing"
 
-	"motcua/crypto/identity"
-	"motcua/crypto/record"
-	"motcua/crypto/wire"
+	"motcua/crypto/cbor"
+	"motcua/crypto/machinekey"
+	"motcua/crypto/signed"
 	"motcua/directory"
 )
 
 // identities are derived once: each takes about a millisecond, and every genesis needs several.
 var identities [256]struct {
 	once sync.Once
-	id   *identity.Private
+	id   *machinekey.Private
 }
 
 // Identity returns the identity of a number. It is no secret.
-func Identity(n byte) *identity.Private {
+func Identity(n byte) *machinekey.Private {
 	known := &identities[n]
 	known.once.Do(func() { known.id = deriveIdentity(n) })
 	return known.id
 }
 
-func deriveIdentity(n byte) *identity.Private {
-	b, err := wire.Marshal(struct {
+func deriveIdentity(n byte) *machinekey.Private {
+	b, err := cbor.Marshal(struct {
 		Sign []byte `cbor:"1,keyasint"`
 		Seal []byte `cbor:"2,keyasint"`
 		TLS  []byte `cbor:"3,keyasint"`
-	}{bytes.Repeat([]byte{n}, record.SeedSize), bytes.Repeat([]byte{n + 1}, 32), bytes.Repeat([]byte{n + 2}, 32)})
+	}{bytes.Repeat([]byte{n}, signed.SeedSize), bytes.Repeat([]byte{n + 1}, 32), bytes.Repeat([]byte{n + 2}, 32)})
 	if err != nil {
 		panic(err)
 	}
-	id, err := identity.Parse(pem.EncodeToMemory(&pem.Block{Type: "MOTCUA IDENTITY V1", Bytes: b}))
+	id, err := machinekey.Parse(pem.EncodeToMemory(&pem.Block{Type: "MOTCUA IDENTITY V1", Bytes: b}))
 	if err != nil {
 		panic(err)
 	}

@@ -4,13 +4,13 @@ import (
 	"testing"
 
 	"motcua/crypto/digest"
-	"motcua/crypto/record"
+	"motcua/crypto/signed"
 	"motcua/directory"
 	"motcua/directory/edition"
 )
 
 // RecoveryKey returns the recovery key of a number. It is no secret.
-func RecoveryKey(n byte) *record.Key { return Identity(n).Sign }
+func RecoveryKey(n byte) *signed.Key { return Identity(n).Sign }
 
 // Members returns the members of numbers, see [Member].
 func Members(numbers ...byte) (out []directory.Member) {

@@ -9,8 +9,8 @@ import (
 	"io"
 	"slices"
 
+	"motcua/crypto/cbor"
 	"motcua/crypto/digest"
-	"motcua/crypto/wire"
 )
 
 // emptyArray is the CBOR of a list without elements.
@@ -23,7 +23,7 @@ type Span struct{ Start, End uint32 }
 func SpanOf(e *Edition, body []byte) (Span, error) {
 	others := *e
 	others.Procedures = nil
-	rest, err := wire.Marshal(&others)
+	rest, err := cbor.Marshal(&others)
 	if err != nil || len(e.Procedures) == 0 {
 		return Span{}, err
 	}

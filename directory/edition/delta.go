@@ -4,9 +4,9 @@ import (
 	"errors"
 	"fmt"
 
+	"motcua/crypto/cbor"
 	"motcua/crypto/digest"
-	"motcua/crypto/record"
-	"motcua/crypto/wire"
+	"motcua/crypto/signed"
 )
 
 // DeltaVersion is the version of a delta that this program writes and reads.
@@ -34,7 +34,7 @@ type Step struct {
 type Delta struct {
 	Version      uint8           `cbor:"1,keyasint"`
 	Step         Step            `cbor:"2,keyasint"`
-	Cosignatures []record.Record `cbor:"3,keyasint"`
+	Cosignatures []signed.Record `cbor:"3,keyasint"`
 	// Chain and Epoch are those of [Signed].
 	Chain []SignedSuccession `cbor:"4,keyasint,omitempty"`
 	Epoch uint64             `cbor:"5,keyasint,omitempty"`
@@ -77,16 +77,16 @@ func (s Step) Encode() ([]byte, bool, error) {
 	if len(s.Ops) > maxOps {
 		return nil, false, nil
 	}
-	b, err := wire.Marshal(s)
+	b, err := cbor.Marshal(s)
 	return b, len(b) <= MaxStep, err
 }
 
 // ReadStep reads what Encode returns.
 func ReadStep(b []byte) (s Step, err error) {
 	if len(b) > MaxStep {
-		return s, fmt.Errorf("step of %d bytes, at most %d: %w", len(b), MaxStep, wire.ErrMalformed)
+		return s, fmt.Errorf("step of %d bytes, at most %d: %w", len(b), MaxStep, cbor.ErrMalformed)
 	}
-	if err := wire.Unmarshal(b, &s); err != nil {
+	if err := cbor.Unmarshal(b, &s); err != nil {
 		return s, fmt.Errorf("step: %w", err)
 	}
 	return s, s.validate()
@@ -95,7 +95,7 @@ func ReadStep(b []byte) (s Step, err error) {
 func (s Step) validate() error {
 	if s.Size > MaxBody || len(s.Ops) > maxOps || s.Base == 0 || s.Base >= s.Number {
 		return fmt.Errorf("step from %d to %d of %d strokes and %d bytes: %w", s.Base, s.Number, len(s.Ops), s.Size,
-			wire.ErrMalformed)
+			cbor.ErrMalformed)
 	}
 	return nil
 }
@@ -147,7 +147,7 @@ func (s Signed) Delta(step Step) Delta {
 }
 
 // Encode returns the bytes that travel.
-func (d Delta) Encode() ([]byte, error) { return wire.Marshal(d) }
+func (d Delta) Encode() ([]byte, error) { return cbor.Marshal(d) }
 
 // follows tells whether the delta goes on from what a reader holds. The error wraps ErrOld or ErrBase.
 func (d Delta) follows(held Held) error {

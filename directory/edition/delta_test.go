@@ -9,14 +9,14 @@ import (
 
 	"pgregory.net/rapid"
 
+	"motcua/crypto/cbor"
 	"motcua/crypto/digest"
 	"motcua/crypto/golden"
-	"motcua/crypto/testdata/testenv"
-	"motcua/crypto/wire"
+	"motcua/crypto/testenv"
 	"motcua/directory"
+	"motcua/directory/catalogue/khanhhoa"
 	"motcua/directory/directorytest"
 	"motcua/directory/edition"
-	"motcua/directory/khanhhoa"
 )
 
 // province is a body with the real tables of Khánh Hòa and a node at every office.
@@ -72,7 +72,7 @@ func TestADeltaIsSmall(t *testing.T) {
 	one := khanhhoa.Procedures()[3]
 	one.Version++
 	one.Valid.From = "2027-01-01"
-	procedure, err := wire.Marshal(one)
+	procedure, err := cbor.Marshal(one)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -227,13 +227,13 @@ func incomings(t *testing.T, six []byte) []incoming {
 			d.Step = edition.NewStep(6, six, 7, six)
 		}), held, edition.ErrForged},
 		{"says a wrong size", with(func(d *edition.Delta) { d.Step.Size-- }), held, edition.ErrStep},
-		{"says a huge size", with(func(d *edition.Delta) { d.Step.Size = 1 << 40 }), held, wire.ErrMalformed},
-		{"goes backwards", with(func(d *edition.Delta) { d.Step.Base = 7 }), held, wire.ErrMalformed},
+		{"says a huge size", with(func(d *edition.Delta) { d.Step.Size = 1 << 40 }), held, cbor.ErrMalformed},
+		{"goes backwards", with(func(d *edition.Delta) { d.Step.Base = 7 }), held, cbor.ErrMalformed},
 		{"of a later format", with(func(d *edition.Delta) { d.Version = 2 }), held, edition.ErrNewer},
-		{"cut short", encoded(t, good)[:100], held, wire.ErrMalformed},
-		{"packed and cut short", packed[:len(packed)-9], held, wire.ErrMalformed},
-		{"grows without end", bomb, held, wire.ErrMalformed},
-		{"nothing", nil, held, wire.ErrMalformed},
+		{"cut short", encoded(t, good)[:100], held, cbor.ErrMalformed},
+		{"packed and cut short", packed[:len(packed)-9], held, cbor.ErrMalformed},
+		{"grows without end", bomb, held, cbor.ErrMalformed},
+		{"nothing", nil, held, cbor.ErrMalformed},
 	}
 }
 
@@ -265,7 +265,7 @@ func TestDeltaFormatStays(t *testing.T) {
 		t.Fatal(err)
 	}
 	golden.Check(t, "step", step)
-	held, err := wire.Marshal(edition.Held{Number: 7, Body: digest.Of(nil)})
+	held, err := cbor.Marshal(edition.Held{Number: 7, Body: digest.Of(nil)})
 	if err != nil {
 		t.Fatal(err)
 	}

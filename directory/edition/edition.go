@@ -34,9 +34,9 @@ import (
 	"errors"
 	"fmt"
 
+	"motcua/crypto/cbor"
 	"motcua/crypto/digest"
-	"motcua/crypto/record"
-	"motcua/crypto/wire"
+	"motcua/crypto/signed"
 	"motcua/directory"
 )
 
@@ -88,7 +88,7 @@ type Statement struct {
 // Signed is a body with its signatures, as it travels and is kept.
 type Signed struct {
 	Body         []byte          `cbor:"1,keyasint"`
-	Cosignatures []record.Record `cbor:"2,keyasint"`
+	Cosignatures []signed.Record `cbor:"2,keyasint"`
 	// Chain is the successions that lead to the members who signed, as far as a reader lacks them.
 	Chain []SignedSuccession `cbor:"3,keyasint,omitempty"`
 	// Epoch is that of the body, told before it is opened.
@@ -102,13 +102,13 @@ type Trust struct {
 	Members  []directory.Member
 	Number   uint64        // 0 for none
 	Digest   digest.Digest // of the body of that number
-	Recovery []byte        // the province's recovery key, record.PublicKey; none if it has none
+	Recovery []byte        // the province's recovery key, signed.PublicKey; none if it has none
 	Epoch    uint64        // of Members
 	Head     digest.Digest // of the succession that led to them; zero at epoch 0
 	Floor    uint64        // editions of the epoch have higher numbers
 }
 
-// Errors told apart by readers; all others are malformed bytes, which wrap wire.ErrMalformed.
+// Errors told apart by readers; all others are malformed bytes, which wrap cbor.ErrMalformed.
 var (
 	ErrOld      = errors.New("edition is not newer than the one at hand")
 	ErrForged   = errors.New("edition carries a signature that does not verify")
@@ -124,7 +124,7 @@ func Majority(n int) int { return n/2 + 1 }
 
 // Encode returns the body.
 func (e *Edition) Encode() ([]byte, error) {
-	b, err := wire.Marshal(e)
+	b, err := cbor.Marshal(e)
 	if err != nil {
 		return nil, fmt.Errorf("edition %d: %w", e.Number, err)
 	}
@@ -143,32 +143,32 @@ func CheckSize(body []byte) error {
 }
 
 // Sign makes a member's signature under a body.
-func Sign(k *record.Key, number uint64, body digest.Digest) (record.Record, error) {
+func Sign(k *signed.Key, number uint64, body digest.Digest) (signed.Record, error) {
 	return signStatement(k, Label, number, body)
 }
 
-func signStatement(k *record.Key, label string, number uint64, body digest.Digest) (record.Record, error) {
-	b, err := wire.Marshal(Statement{Version: 1, Number: number, Body: body})
+func signStatement(k *signed.Key, label string, number uint64, body digest.Digest) (signed.Record, error) {
+	b, err := cbor.Marshal(Statement{Version: 1, Number: number, Body: body})
 	if err != nil {
-		return record.Record{}, err
+		return signed.Record{}, err
 	}
-	return record.SignOne(k, label, b)
+	return signed.SignOne(k, label, b)
 }
 
 // CheckSignature tells whether the record is that member's signature under the body. The error wraps ErrForged.
-func CheckSignature(r record.Record, key *record.PublicKey, number uint64, body digest.Digest) error {
+func CheckSignature(r signed.Record, key *signed.PublicKey, number uint64, body digest.Digest) error {
 	return checkStatement(r, key, Label, "edition", number, body)
 }
 
 // checkStatement checks a signature under a body, which is an edition or a succession, as what says.
 func checkStatement(
-	r record.Record, key *record.PublicKey, label, what string, number uint64, body digest.Digest,
+	r signed.Record, key *signed.PublicKey, label, what string, number uint64, body digest.Digest,
 ) error {
 	if err := r.Verify(key, label); err != nil {
 		return fmt.Errorf("%w: %w", ErrForged, err)
 	}
 	var s Statement
-	if err := wire.Unmarshal(r.Body, &s); err != nil {
+	if err := cbor.Unmarshal(r.Body, &s); err != nil {
 		return fmt.Errorf("%w: %w", ErrForged, err)
 	}
 	if s.Version != 1 || s.Number != number || s.Body != body {
@@ -178,23 +178,23 @@ func checkStatement(
 }
 
 // Encode returns the bytes that travel.
-func (s Signed) Encode() ([]byte, error) { return wire.Marshal(s) }
+func (s Signed) Encode() ([]byte, error) { return cbor.Marshal(s) }
 
 // Read reads the bytes that travel. It checks no signature: see Verify.
 func Read(b []byte) (Signed, error) {
 	var s Signed
 	if len(b) > MaxSigned {
-		return s, fmt.Errorf("edition of %d bytes, at most %d: %w", len(b), MaxSigned, wire.ErrMalformed)
+		return s, fmt.Errorf("edition of %d bytes, at most %d: %w", len(b), MaxSigned, cbor.ErrMalformed)
 	}
-	if wire.Dense(b) {
-		return s, fmt.Errorf("edition: more values than signatures have: %w", wire.ErrMalformed)
+	if cbor.Dense(b) {
+		return s, fmt.Errorf("edition: more values than signatures have: %w", cbor.ErrMalformed)
 	}
-	if err := wire.Unmarshal(b, &s); err != nil {
+	if err := cbor.Unmarshal(b, &s); err != nil {
 		return s, fmt.Errorf("edition: %w", err)
 	}
 	if len(s.Cosignatures) > directory.MaxMembers || len(s.Chain) > MaxChain {
 		return s, fmt.Errorf("edition with %d signatures and %d successions: %w", len(s.Cosignatures), len(s.Chain),
-			wire.ErrMalformed)
+			cbor.ErrMalformed)
 	}
 	return s, nil
 }
@@ -239,7 +239,7 @@ func (s Signed) follow(t Trust, body digest.Digest) (*Edition, Trust, error) {
 
 	// These are the very bytes that the members have encoded and signed.
 	e := new(Edition)
-	if err := wire.UnmarshalKept(s.Body, e); err != nil {
+	if err := cbor.UnmarshalKept(s.Body, e); err != nil {
 		return nil, t, fmt.Errorf("edition %d: %w", number, err)
 	}
 	if e.Epoch != next.Epoch || number <= next.Floor {
@@ -257,7 +257,7 @@ func (s Signed) verifySignatures(t Trust, number uint64, body digest.Digest) err
 	case s.Epoch > t.Epoch:
 		return fmt.Errorf("of epoch %d, this reader is at %d: %w", s.Epoch, t.Epoch, ErrLacking)
 	}
-	return majority(t.Members, s.Cosignatures, func(r record.Record, k *record.PublicKey) error {
+	return majority(t.Members, s.Cosignatures, func(r signed.Record, k *signed.PublicKey) error {
 		return CheckSignature(r, k, number, body)
 	})
 }
@@ -272,7 +272,7 @@ type head struct {
 // headOf reads the head of a body. Core-deterministic CBOR puts it first: a map; 1, version; 2, number; 3, index; 4,
 // cut; 5, the digest before; 6, genesis.
 func headOf(body []byte) (h head, err error) {
-	malformed := fmt.Errorf("edition: %w", wire.ErrMalformed)
+	malformed := fmt.Errorf("edition: %w", cbor.ErrMalformed)
 	if len(body) > MaxBody || len(body) < 4 || body[0]>>5 != 5 {
 		return h, malformed
 	}

@@ -5,10 +5,10 @@ import (
 	"slices"
 	"testing"
 
+	"motcua/crypto/cbor"
 	"motcua/crypto/digest"
 	"motcua/crypto/golden"
-	"motcua/crypto/record"
-	"motcua/crypto/wire"
+	"motcua/crypto/signed"
 	"motcua/directory"
 	"motcua/directory/directorytest"
 	"motcua/directory/edition"
@@ -73,7 +73,7 @@ func TestOnlyANewerEditionOfAMajorityIsAccepted(t *testing.T) {
 	forged.Cosignatures[1].Signature = slices.Clone(forged.Cosignatures[1].Signature)
 	forged.Cosignatures[1].Signature[100]++
 	mislabelled := signedBy(t, seven, 7, 1)
-	r, err := record.SignOne(directorytest.Identity(30).Sign, "motcua event v1", mislabelled.Cosignatures[0].Body)
+	r, err := signed.SignOne(directorytest.Identity(30).Sign, "motcua event v1", mislabelled.Cosignatures[0].Body)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -113,8 +113,8 @@ func TestOnlyANewerEditionOfAMajorityIsAccepted(t *testing.T) {
 			func(e *edition.Edition) { e.Genesis = digest.Of(nil) }), 7, 8, 9), trust(), edition.ErrForeign},
 		{"of another province", signedBy(t, seven, 7, 1, 3), edition.Trust{Members: trust().Members}, edition.ErrForeign},
 		{"of a later format", later, trust(), edition.ErrNewer},
-		{"cut short", signedBy(t, seven[:len(seven)-1], 7, 1, 3), trust(), wire.ErrMalformed},
-		{"empty", signedBy(t, nil, 7, 1, 3), trust(), wire.ErrMalformed},
+		{"cut short", signedBy(t, seven[:len(seven)-1], 7, 1, 3), trust(), cbor.ErrMalformed},
+		{"empty", signedBy(t, nil, 7, 1, 3), trust(), cbor.ErrMalformed},
 	} {
 		e, err := c.s.Verify(c.t)
 		if !errors.Is(err, c.want) || (err == nil) != (e != nil) {
@@ -126,15 +126,15 @@ func TestOnlyANewerEditionOfAMajorityIsAccepted(t *testing.T) {
 func TestAnUnknownKeyInTheBodyIsNotSkipped(t *testing.T) {
 	var m map[int]any
 	seven := body(t, 7, nil)
-	if err := wire.Unmarshal(seven, &m); err != nil {
+	if err := cbor.Unmarshal(seven, &m); err != nil {
 		t.Fatal(err)
 	}
 	m[99] = "a rule this version does not know"
-	b, err := wire.Marshal(m)
+	b, err := cbor.Marshal(m)
 	if err != nil {
 		t.Fatal(err)
 	}
-	if _, err := signedBy(t, b, 7, 1, 2).Verify(trust()); !errors.Is(err, wire.ErrMalformed) {
+	if _, err := signedBy(t, b, 7, 1, 2).Verify(trust()); !errors.Is(err, cbor.ErrMalformed) {
 		t.Errorf("a body with a key of a later version: %v", err)
 	}
 }

@@ -2,7 +2,7 @@ package edition
 
 import (
 	"motcua/crypto/digest"
-	"motcua/directory/internal/lazy"
+	"motcua/directory/lazy"
 )
 
 var fileMember = lazy.Regexp(`"file"\s*:\s*"([0-9a-f]{64})"`)

@@ -9,7 +9,7 @@ import (
 
 	"github.com/klauspost/compress/zstd"
 
-	"motcua/crypto/wire"
+	"motcua/crypto/cbor"
 	"motcua/directory"
 )
 
@@ -69,7 +69,7 @@ func unpack(b []byte) ([]byte, error) {
 		return b, nil
 	}
 	if len(b) > MaxSigned {
-		return nil, fmt.Errorf("packed edition of %d bytes, at most %d: %w", len(b), MaxSigned, wire.ErrMalformed)
+		return nil, fmt.Errorf("packed edition of %d bytes, at most %d: %w", len(b), MaxSigned, cbor.ErrMalformed)
 	}
 	r, err := zstd.NewReader(nil, zstd.WithDecoderConcurrency(1), zstd.WithDecoderMaxMemory(MaxSigned),
 		zstd.WithDecoderMaxWindow(8<<20))
@@ -79,14 +79,14 @@ func unpack(b []byte) ([]byte, error) {
 	defer r.Close()
 	out, err := r.DecodeAll(b, nil)
 	if err != nil {
-		return nil, fmt.Errorf("unpack edition: %w: %w", wire.ErrMalformed, err)
+		return nil, fmt.Errorf("unpack edition: %w: %w", cbor.ErrMalformed, err)
 	}
 	return out, nil
 }
 
 // Receive reads an edition in any of the forms in which it travels: whole or as a delta, packed or not. A delta is
 // applied to the body that the reader holds, which is asked for only then. It checks no signature: see Signed.Verify.
-// The error wraps wire.ErrMalformed, ErrOld, ErrBase (also when body fails), ErrStep or ErrNewer.
+// The error wraps cbor.ErrMalformed, ErrOld, ErrBase (also when body fails), ErrStep or ErrNewer.
 func Receive(b []byte, held Held, body func() ([]byte, error)) (Signed, error) {
 	s, _, err := receive(b, held, body)
 	return s, err
@@ -128,17 +128,17 @@ func isDelta(b []byte) bool { return len(b) > 2 && b[0]>>5 == 5 && b[1] == 1 && 
 func readDelta(b []byte) (Delta, error) {
 	var d Delta
 	if len(b) > MaxDelta {
-		return d, fmt.Errorf("delta of %d bytes, at most %d: %w", len(b), MaxDelta, wire.ErrMalformed)
+		return d, fmt.Errorf("delta of %d bytes, at most %d: %w", len(b), MaxDelta, cbor.ErrMalformed)
 	}
-	err := wire.UnmarshalVersioned(b, &d, DeltaVersion)
+	err := cbor.UnmarshalVersioned(b, &d, DeltaVersion)
 	switch {
-	case errors.Is(err, wire.ErrNewer):
+	case errors.Is(err, cbor.ErrNewer):
 		return d, fmt.Errorf("delta: %w: %w", ErrNewer, err)
 	case err != nil:
 		return d, fmt.Errorf("delta: %w", err)
 	case len(d.Cosignatures) > directory.MaxMembers || len(d.Chain) > MaxChain:
 		return d, fmt.Errorf("delta with %d signatures and %d successions: %w", len(d.Cosignatures), len(d.Chain),
-			wire.ErrMalformed)
+			cbor.ErrMalformed)
 	}
 	return d, d.Step.validate()
 }

@@ -5,8 +5,8 @@ import (
 	"fmt"
 	"slices"
 
+	"motcua/crypto/cbor"
 	"motcua/crypto/digest"
-	"motcua/crypto/wire"
 	"motcua/directory"
 )
 
@@ -26,7 +26,7 @@ type RetiredRow struct {
 type RetiredList struct {
 	_    struct{} `cbor:",toarray"`
 	Code string
-	Last wire.Raw // []RetiredRow. Few lists are ever read, so they stay encoded.
+	Last cbor.Raw // []RetiredRow. Few lists are ever read, so they stay encoded.
 	// Earlier is the digest of the [EarlierRow] that holds the others, zero if there are none.
 	Earlier digest.Digest
 	UpTo    uint32 // the highest version among the others
@@ -34,18 +34,18 @@ type RetiredList struct {
 
 // EarlierRow returns the bytes of the row that holds the earlier part of a list.
 func EarlierRow(code string, rows []RetiredRow) ([]byte, error) {
-	body, err := wire.Marshal(rows)
+	body, err := cbor.Marshal(rows)
 	if err != nil {
 		return nil, err
 	}
-	return wire.Marshal(directory.Procedure{Code: code, Form: body})
+	return cbor.Marshal(directory.Procedure{Code: code, Form: body})
 }
 
 // Rows returns what the list names. Find returns the retired row of a digest; it may be nil. Whole is false if the
 // earlier part is not found.
 func (l RetiredList) Rows(find func(digest.Digest) (directory.Procedure, bool)) (rows []RetiredRow, whole bool) {
 	var last []RetiredRow
-	if l.Code != "" && wire.UnmarshalKept(l.Last, &last) != nil {
+	if l.Code != "" && cbor.UnmarshalKept(l.Last, &last) != nil {
 		return nil, false
 	}
 	if l.Earlier.IsZero() || find == nil {
@@ -53,7 +53,7 @@ func (l RetiredList) Rows(find func(digest.Digest) (directory.Procedure, bool)) 
 	}
 
 	earlier, found := find(l.Earlier)
-	if !found || wire.UnmarshalKept(earlier.Form, &rows) != nil {
+	if !found || cbor.UnmarshalKept(earlier.Form, &rows) != nil {
 		return last, false
 	}
 	return append(rows, last...), true
@@ -70,7 +70,7 @@ type Retired struct {
 
 // Row returns the row in which the lists travel. Readers that do not know it take it for a table.
 func (r Retired) Row() (directory.Procedure, error) {
-	body, err := wire.Marshal(r)
+	body, err := cbor.Marshal(r)
 	return directory.Procedure{Code: retiredCode, Valid: directory.Period{To: beforeAll}, Form: body}, err
 }
 
@@ -81,7 +81,7 @@ func CutRetired(all []directory.Procedure) (r Retired, rows []directory.Procedur
 		return r, all, nil
 	}
 
-	if err := wire.UnmarshalKept(all[last].Form, &r); err != nil {
+	if err := cbor.UnmarshalKept(all[last].Form, &r); err != nil {
 		return Retired{}, nil, fmt.Errorf("read retired versions: %w", err)
 	}
 	return r, slices.Clip(all[:last]), nil
@@ -101,7 +101,7 @@ func (r Retired) Of(code string) RetiredList {
 func (r Retired) Open(
 	b []byte, find func(digest.Digest) (directory.Procedure, bool),
 ) (row directory.Procedure, named bool) {
-	if wire.Dense(b) || wire.UnmarshalKept(b, &row) != nil {
+	if cbor.Dense(b) || cbor.UnmarshalKept(b, &row) != nil {
 		return directory.Procedure{}, false
 	}
 

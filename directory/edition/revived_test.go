@@ -3,7 +3,7 @@ package edition_test
 import (
 	"testing"
 
-	"motcua/crypto/identity"
+	"motcua/crypto/machinekey"
 	"motcua/directory"
 	"motcua/directory/edition"
 )
@@ -11,7 +11,7 @@ import (
 func TestWhichKeysAreRevived(t *testing.T) {
 	type keys = []directory.Node
 	key := func(name string, enrolled, retired, revoked int64) directory.Node {
-		id := identity.Public{Sign: []byte(name)}
+		id := machinekey.Public{Sign: []byte(name)}
 		return directory.Node{Identity: id, Enrolled: enrolled, Retired: retired, Revoked: revoked}
 	}
 	stolen := keys{key("a", 1, 0, 5)}

@@ -4,9 +4,9 @@ import (
 	"errors"
 	"fmt"
 
+	"motcua/crypto/cbor"
 	"motcua/crypto/digest"
-	"motcua/crypto/record"
-	"motcua/crypto/wire"
+	"motcua/crypto/signed"
 	"motcua/directory"
 )
 
@@ -44,7 +44,7 @@ type Succession struct {
 // SignedSuccession is a succession with its signatures, as it travels and is kept.
 type SignedSuccession struct {
 	Body         []byte          `cbor:"1,keyasint"`
-	Cosignatures []record.Record `cbor:"2,keyasint"`
+	Cosignatures []signed.Record `cbor:"2,keyasint"`
 }
 
 // The refusals of successions, beside those of editions.
@@ -62,7 +62,7 @@ func (s *Succession) Encode() ([]byte, error) {
 	if err := s.validate(); err != nil {
 		return nil, err
 	}
-	return wire.Marshal(s)
+	return cbor.Marshal(s)
 }
 
 func (s *Succession) validate() error {
@@ -70,7 +70,7 @@ func (s *Succession) validate() error {
 	case s.Version != 1:
 		return fmt.Errorf("succession %d of format %d, this version reads 1: %w", s.Epoch, s.Version, ErrNewer)
 	case s.Epoch == 0:
-		return fmt.Errorf("succession of epoch 0: %w", wire.ErrMalformed)
+		return fmt.Errorf("succession of epoch 0: %w", cbor.ErrMalformed)
 	}
 	if err := directory.ValidMembers(s.Members); err != nil {
 		return fmt.Errorf("succession %d: %w", s.Epoch, err)
@@ -81,11 +81,11 @@ func (s *Succession) validate() error {
 // ReadSuccession reads a body. It checks no signature: see [Trust.Follow].
 func ReadSuccession(b []byte) (*Succession, error) {
 	if len(b) > MaxSuccession {
-		return nil, fmt.Errorf("succession of %d bytes, at most %d: %w", len(b), MaxSuccession, wire.ErrMalformed)
+		return nil, fmt.Errorf("succession of %d bytes, at most %d: %w", len(b), MaxSuccession, cbor.ErrMalformed)
 	}
 	s := new(Succession)
-	if err := wire.UnmarshalVersioned(b, s, 1); err != nil {
-		if errors.Is(err, wire.ErrNewer) {
+	if err := cbor.UnmarshalVersioned(b, s, 1); err != nil {
+		if errors.Is(err, cbor.ErrNewer) {
 			return nil, fmt.Errorf("succession: %w: %w", ErrNewer, err)
 		}
 		return nil, fmt.Errorf("succession: %w", err)
@@ -94,17 +94,17 @@ func ReadSuccession(b []byte) (*Succession, error) {
 }
 
 // SignSuccession makes a member's signature under a succession.
-func SignSuccession(k *record.Key, epoch uint64, body digest.Digest) (record.Record, error) {
+func SignSuccession(k *signed.Key, epoch uint64, body digest.Digest) (signed.Record, error) {
 	return signStatement(k, SuccessionLabel, epoch, body)
 }
 
 // SignRecovery makes the signature of the province's recovery key.
-func SignRecovery(k *record.Key, epoch uint64, body digest.Digest) (record.Record, error) {
+func SignRecovery(k *signed.Key, epoch uint64, body digest.Digest) (signed.Record, error) {
 	return signStatement(k, RecoveryLabel, epoch, body)
 }
 
 // CheckSuccession tells whether the record is that key's signature under a succession. The error wraps ErrForged.
-func CheckSuccession(r record.Record, key *record.PublicKey, epoch uint64, body digest.Digest) error {
+func CheckSuccession(r signed.Record, key *signed.PublicKey, epoch uint64, body digest.Digest) error {
 	return checkStatement(r, key, SuccessionLabel, "succession", epoch, body)
 }
 
@@ -124,7 +124,7 @@ func TrustIn(c directory.Charter) Trust {
 // ErrNewer.
 func (t Trust) Follow(chain []SignedSuccession) (Trust, error) {
 	if len(chain) > MaxChain {
-		return t, fmt.Errorf("chain of %d successions, at most %d: %w", len(chain), MaxChain, wire.ErrMalformed)
+		return t, fmt.Errorf("chain of %d successions, at most %d: %w", len(chain), MaxChain, cbor.ErrMalformed)
 	}
 	for _, s := range chain {
 		next, err := t.followOne(s)
@@ -158,26 +158,26 @@ func (t Trust) followOne(signed SignedSuccession) (Trust, error) {
 }
 
 // admit checks the signatures of a succession that follows the reader's.
-func (t Trust) admit(s *Succession, signed SignedSuccession, body digest.Digest) error {
-	check := func(r record.Record, k *record.PublicKey) error { return CheckSuccession(r, k, s.Epoch, body) }
-	if err := majority(s.Members, signed.Cosignatures, check); err != nil {
+func (t Trust) admit(s *Succession, succession SignedSuccession, body digest.Digest) error {
+	check := func(r signed.Record, k *signed.PublicKey) error { return CheckSuccession(r, k, s.Epoch, body) }
+	if err := majority(s.Members, succession.Cosignatures, check); err != nil {
 		return fmt.Errorf("of the new members: %w", err)
 	}
 	if s.Recovery {
-		return t.checkRecovery(s.Epoch, signed.Cosignatures, body)
+		return t.checkRecovery(s.Epoch, succession.Cosignatures, body)
 	}
-	if err := majority(t.Members, signed.Cosignatures, check); err != nil {
+	if err := majority(t.Members, succession.Cosignatures, check); err != nil {
 		return fmt.Errorf("of the members before: %w", err)
 	}
 	return nil
 }
 
 // checkRecovery looks for the signature of the province's recovery key.
-func (t Trust) checkRecovery(epoch uint64, cosignatures []record.Record, body digest.Digest) error {
+func (t Trust) checkRecovery(epoch uint64, cosignatures []signed.Record, body digest.Digest) error {
 	if len(t.Recovery) == 0 {
 		return fmt.Errorf("%w: it says that the recovery key signed it, and this province has none", ErrForged)
 	}
-	key, err := record.ParsePublicKey(t.Recovery)
+	key, err := signed.ParsePublicKey(t.Recovery)
 	if err != nil {
 		return fmt.Errorf("recovery key: %w", err)
 	}
@@ -191,7 +191,7 @@ func (t Trust) checkRecovery(epoch uint64, cosignatures []record.Record, body di
 
 // majority counts the members whose signatures are there, each once; a signature of a stranger counts for nothing.
 func majority(
-	members []directory.Member, cosignatures []record.Record, check func(record.Record, *record.PublicKey) error,
+	members []directory.Member, cosignatures []signed.Record, check func(signed.Record, *signed.PublicKey) error,
 ) error {
 	signed := map[digest.Digest]bool{}
 	for _, m := range members {

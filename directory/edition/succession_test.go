@@ -5,9 +5,9 @@ import (
 	"slices"
 	"testing"
 
+	"motcua/crypto/cbor"
 	"motcua/crypto/digest"
 	"motcua/crypto/golden"
-	"motcua/crypto/wire"
 	"motcua/directory"
 	"motcua/directory/directorytest"
 	"motcua/directory/edition"
@@ -49,7 +49,7 @@ func TestSuccessionFormatsStay(t *testing.T) {
 	g := withRecovery()
 	one := directorytest.Succeed(t, edition.TrustOf(g), []byte{1, 2, 4}, 1, 2)
 	for name, v := range map[string]any{"succession": one, "recovery": recovered(t, g, 9, 2, 200)} {
-		b, err := wire.Marshal(v)
+		b, err := cbor.Marshal(v)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -159,7 +159,7 @@ func TestASuccessionThatIsNotEarnedIsRefused(t *testing.T) {
 		{"recovered by a member alone", from, asRecovery, edition.ErrMinority},
 		{"recovered by another key", from, recovered(t, g, 900, 2, 201), edition.ErrMinority},
 		{"recovered where there is no key", none, recovered(t, directorytest.Genesis(3), 900, 2, 200), edition.ErrForged},
-		{"empty", from, edition.SignedSuccession{}, wire.ErrMalformed},
+		{"empty", from, edition.SignedSuccession{}, cbor.ErrMalformed},
 	} {
 		if _, err := c.t.Follow([]edition.SignedSuccession{c.s}); !errors.Is(err, c.want) {
 			t.Errorf("%s: %v, want %v", c.what, err, c.want)

@@ -11,7 +11,7 @@ import (
 	"strings"
 	"testing"
 
-	"motcua/crypto/testdata/testenv"
+	"motcua/crypto/testenv"
 )
 
 func promtool(t *testing.T, in []byte, args ...string) {

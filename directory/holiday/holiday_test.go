@@ -7,7 +7,7 @@ import (
 	"testing"
 
 	"motcua/directory"
-	"motcua/directory/khanhhoa"
+	"motcua/directory/catalogue/khanhhoa"
 )
 
 func days(off []directory.DayOff) string {

@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"motcua/directory"
-	"motcua/directory/fold"
+	"motcua/directory/normalize"
 )
 
 // Annex names the annex in which the [Rules] travel. The directory writes it; no editor does.
@@ -131,7 +131,7 @@ func (s Share) covers(x Matter) bool {
 
 // mentions compares whole words, with or without accents: "tổ 1" is not in "tổ 12".
 func mentions(address, place string) bool {
-	return strings.Contains(" "+fold.Alike(address)+" ", " "+fold.Alike(place)+" ")
+	return strings.Contains(" "+normalize.Alike(address)+" ", " "+normalize.Alike(place)+" ")
 }
 
 // byAddress finds the successor of the unit below an office that an address names; "" for none. The longest name
@@ -161,9 +161,9 @@ func (m Map) byAddress(o directory.Office, address string) directory.OfficeCode 
 // namesUnit also takes a part of an address that leaves out the kind of the unit, or shortens it: "P. Lộc Thọ".
 func namesUnit(address, place string) bool {
 	const shortKind = 2 // letters
-	whole := fold.Alike(place)
+	whole := normalize.Alike(place)
 	for part := range strings.SplitSeq(address, ",") {
-		words := fold.AlikeWords(part)
+		words := normalize.AlikeWords(part)
 		if len(words) > 2 && len(words[0]) <= shortKind {
 			words = words[1:]
 		}

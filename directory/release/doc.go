@@ -5,5 +5,5 @@
 // No server holds either. The directory only publishes an [Offer]: a signed release with a timetable. Whoever controls
 // the directory can thus delay a release, hurry it or withdraw it, but cannot make a node run a program of their own.
 //
-// Package depot carries the programs, and node/update installs them.
+// Package depot carries the programs, and node/server/update installs them.
 package release

@@ -7,9 +7,9 @@ import (
 
 	"golang.org/x/mod/semver"
 
+	"motcua/crypto/cbor"
 	"motcua/crypto/digest"
-	"motcua/crypto/record"
-	"motcua/crypto/wire"
+	"motcua/crypto/signed"
 )
 
 const (
@@ -69,13 +69,13 @@ type certificate struct {
 // Key signs releases. It is secret.
 type Key struct {
 	Seed        []byte        `cbor:"1,keyasint"`
-	Certificate record.Record `cbor:"2,keyasint"`
+	Certificate signed.Record `cbor:"2,keyasint"`
 }
 
-// NewKey returns the text of a key, made from record.SeedSize random bytes. A node that has seen a release under one
+// NewKey returns the text of a key, made from signed.SeedSize random bytes. A node that has seen a release under one
 // number refuses those under lower numbers.
-func NewKey(recovery *record.Key, number uint32, seed []byte) ([]byte, error) {
-	secret, err := record.NewKey(seed)
+func NewKey(recovery *signed.Key, number uint32, seed []byte) ([]byte, error) {
+	secret, err := signed.NewKey(seed)
 	if err != nil {
 		return nil, err
 	}
@@ -83,13 +83,13 @@ func NewKey(recovery *record.Key, number uint32, seed []byte) ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
-	b, err := wire.Marshal(Key{seed, cert})
+	b, err := cbor.Marshal(Key{seed, cert})
 	return pem.EncodeToMemory(&pem.Block{Type: keyType, Bytes: b}), err
 }
 
 // ReadKey reads what NewKey has returned.
 func ReadKey(text []byte) (k Key, err error) {
-	if block, _ := pem.Decode(text); block == nil || block.Type != keyType || wire.Unmarshal(block.Bytes, &k) != nil {
+	if block, _ := pem.Decode(text); block == nil || block.Type != keyType || cbor.Unmarshal(block.Bytes, &k) != nil {
 		return k, errors.New("this is no key for releases; take the file that motcua release key wrote")
 	}
 	return k, nil
@@ -99,13 +99,13 @@ func ReadKey(text []byte) (k Key, err error) {
 type Signed []byte
 
 type chain struct {
-	Certificate record.Record `cbor:"1,keyasint"`
-	Release     record.Record `cbor:"2,keyasint"`
+	Certificate signed.Record `cbor:"1,keyasint"`
+	Release     signed.Record `cbor:"2,keyasint"`
 }
 
 // Sign signs a release.
 func (k Key) Sign(r Release) (Signed, error) {
-	secret, err := record.NewKey(k.Seed)
+	secret, err := signed.NewKey(k.Seed)
 	if err := errors.Join(err, r.Validate()); err != nil {
 		return nil, err
 	}
@@ -113,7 +113,7 @@ func (k Key) Sign(r Release) (Signed, error) {
 	if err != nil {
 		return nil, err
 	}
-	return wire.Marshal(chain{k.Certificate, signed})
+	return cbor.Marshal(chain{k.Certificate, signed})
 }
 
 // Verify returns the release and the number of its key. recovery is the public key in the genesis.
@@ -138,34 +138,34 @@ func (s Signed) Unverified() (r Release, err error) {
 	if err != nil {
 		return r, err
 	}
-	if err := wire.Unmarshal(c.Release.Body, &r); err != nil {
+	if err := cbor.Unmarshal(c.Release.Body, &r); err != nil {
 		return r, err
 	}
 	return r, r.Validate()
 }
 
 func (s Signed) chain() (c chain, err error) {
-	if len(s) > MaxSigned || wire.Unmarshal(s, &c) != nil {
+	if len(s) > MaxSigned || cbor.Unmarshal(s, &c) != nil {
 		return c, fmt.Errorf("%w: it is not what motcua release sign writes", ErrUnsigned)
 	}
 	return c, nil
 }
 
-func sign(k *record.Key, label string, v any) (record.Record, error) {
-	b, err := wire.Marshal(v)
+func sign(k *signed.Key, label string, v any) (signed.Record, error) {
+	b, err := cbor.Marshal(v)
 	if err != nil {
-		return record.Record{}, err
+		return signed.Record{}, err
 	}
-	return record.SignOne(k, label, b)
+	return signed.SignOne(k, label, b)
 }
 
-func verify(r record.Record, public []byte, label string, v any) error {
-	key, err := record.ParsePublicKey(public)
+func verify(r signed.Record, public []byte, label string, v any) error {
+	key, err := signed.ParsePublicKey(public)
 	if err != nil {
 		return err
 	}
 	if err := r.Verify(key, label); err != nil {
 		return err
 	}
-	return wire.Unmarshal(r.Body, v)
+	return cbor.Unmarshal(r.Body, v)
 }

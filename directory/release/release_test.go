@@ -9,7 +9,7 @@ import (
 
 	"motcua/crypto/digest"
 	"motcua/crypto/golden"
-	"motcua/crypto/record"
+	"motcua/crypto/signed"
 	"motcua/directory"
 	"motcua/directory/health"
 )
@@ -21,10 +21,10 @@ func must[T any](v T, err error) T {
 	return v
 }
 
-func seed(b byte) []byte { return bytes.Repeat([]byte{b}, record.SeedSize) }
+func seed(b byte) []byte { return bytes.Repeat([]byte{b}, signed.SeedSize) }
 
 func TestOnlyTheProvincesKeySigns(t *testing.T) {
-	ours, theirs := must(record.NewKey(seed(1))), must(record.NewKey(seed(2)))
+	ours, theirs := must(signed.NewKey(seed(1))), must(signed.NewKey(seed(2)))
 	key := must(ReadKey(must(NewKey(ours, 7, seed(3)))))
 	r := Release{"v1.2.0", map[string]File{"linux-amd64": {digest.Of(nil), 1}}}
 	signed := must(key.Sign(r))

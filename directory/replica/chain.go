@@ -7,10 +7,10 @@ import (
 	"path/filepath"
 	"slices"
 
-	"motcua/crypto/disk"
-	"motcua/crypto/wire"
+	"motcua/crypto/cbor"
 	"motcua/directory"
 	"motcua/directory/edition"
+	"motcua/replication/storage/disk"
 )
 
 // chainFile holds the successions of the directory's members since the genesis, as far as this replica has met them.
@@ -39,7 +39,7 @@ func readChain(dir string, g directory.Genesis) ([]edition.SignedSuccession, edi
 	if len(b) > maxChain {
 		return nil, t, fmt.Errorf("%s has %d bytes, at most %d", path, len(b), maxChain)
 	}
-	if err := wire.UnmarshalVersioned(b, &c, 1); err != nil {
+	if err := cbor.UnmarshalVersioned(b, &c, 1); err != nil {
 		return nil, t, fmt.Errorf("%s: %w", path, err)
 	}
 	t, err = t.Follow(c.Successions)
@@ -47,7 +47,7 @@ func readChain(dir string, g directory.Genesis) ([]edition.SignedSuccession, edi
 }
 
 func writeChain(dir string, all []edition.SignedSuccession) error {
-	b, err := wire.Marshal(chain{Version: 1, Successions: all})
+	b, err := cbor.Marshal(chain{Version: 1, Successions: all})
 	if err != nil {
 		return err
 	}

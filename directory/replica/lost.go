@@ -8,9 +8,9 @@ import (
 	"slices"
 	"strings"
 
-	"motcua/crypto/disk"
 	"motcua/directory"
 	"motcua/directory/edition"
+	"motcua/replication/storage/disk"
 )
 
 // A recovered directory may trust a key that it had revoked. The replica then keeps its last edition from before that

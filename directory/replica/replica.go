@@ -29,8 +29,8 @@ import (
 
 	"motcua/crypto/digest"
 	"motcua/directory"
+	"motcua/directory/datadir"
 	"motcua/directory/edition"
-	"motcua/directory/folder"
 	"motcua/replication"
 )
 
@@ -64,7 +64,7 @@ func Open(dir string, g directory.Genesis) (*Replica, error) {
 	if err := g.Validate(); err != nil {
 		return nil, fmt.Errorf("open replica: %w", err)
 	}
-	if err := folder.Prepare(dir, format); err != nil {
+	if err := datadir.Prepare(dir, format); err != nil {
 		return nil, fmt.Errorf("open replica: %w", err)
 	}
 	r := &Replica{dir: dir, genesis: g, changed: make(chan struct{}), keys: newKeyring()}

@@ -8,9 +8,9 @@ import (
 	"testing"
 	"time"
 
+	"motcua/crypto/cbor"
 	"motcua/crypto/digest"
-	"motcua/crypto/identity"
-	"motcua/crypto/wire"
+	"motcua/crypto/machinekey"
 	"motcua/directory"
 	"motcua/directory/directorytest"
 	"motcua/directory/edition"
@@ -88,7 +88,7 @@ func TestItNeverGoesBackwards(t *testing.T) {
 	refused("the same edition", two, edition.ErrOld)
 	refused("another edition of the same number", signedEdition(t, 2, func(e *edition.Edition) { e.Cut = 5 }),
 		edition.ErrFork)
-	refused("bytes cut short", two[:len(two)-1], wire.ErrMalformed)
+	refused("bytes cut short", two[:len(two)-1], cbor.ErrMalformed)
 	r = open(t, dir)
 	if r.Number() != 2 {
 		t.Errorf("reopened at edition %d", r.Number())
@@ -185,7 +185,7 @@ func TestKeysOnceInUseStayKnown(t *testing.T) {
 	if p, err := r.Resolve("H32.1"); err != nil || p.Addr != "10.0.0.9:1" || !p.Revoked.IsZero() {
 		t.Errorf("the key in use: %+v, %v", p, err)
 	}
-	if p, err := r.Identify(identity.TLSID(before.TLS)); err != nil || p.Revoked.IsZero() || p.Name != "H32.1" {
+	if p, err := r.Identify(machinekey.TLSID(before.TLS)); err != nil || p.Revoked.IsZero() || p.Name != "H32.1" {
 		t.Errorf("the key once in use: %+v, %v", p, err)
 	}
 	day := directory.DateOf(time.Unix(1_795_500_000, 0))

@@ -7,8 +7,8 @@ import (
 	"slices"
 	"time"
 
+	"motcua/crypto/cbor"
 	"motcua/crypto/digest"
-	"motcua/crypto/wire"
 	"motcua/directory"
 	"motcua/directory/edition"
 )
@@ -54,7 +54,7 @@ func (r *Replica) keepRetiring(now, next *catalogue) error {
 	var errs []error
 	now.each(func(row *directory.Procedure) {
 		if !next.has(row) {
-			b, err := wire.Marshal(row)
+			b, err := cbor.Marshal(row)
 			rows, errs = append(rows, b), append(errs, err)
 		}
 	})

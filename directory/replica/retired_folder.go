@@ -9,11 +9,11 @@ import (
 	"sync"
 	"time"
 
+	"motcua/crypto/cbor"
 	"motcua/crypto/digest"
-	"motcua/crypto/disk"
-	"motcua/crypto/wire"
 	"motcua/directory"
 	"motcua/directory/edition"
+	"motcua/replication/storage/disk"
 )
 
 // retiredName is the folder of the retired rows. Each is a file, named by its digest. An empty file with wishMark and
@@ -87,7 +87,7 @@ func (rf *retiredFolder) open(id digest.Digest) (row directory.Procedure, ok boo
 	}
 
 	b := rf.read(id)
-	if b == nil || wire.UnmarshalKept(b, &row) != nil {
+	if b == nil || cbor.UnmarshalKept(b, &row) != nil {
 		return directory.Procedure{}, false
 	}
 

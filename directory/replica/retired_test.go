@@ -7,8 +7,8 @@ import (
 	"slices"
 	"testing"
 
+	"motcua/crypto/cbor"
 	"motcua/crypto/digest"
-	"motcua/crypto/wire"
 	"motcua/directory"
 	"motcua/directory/edition"
 	"motcua/directory/replica"
@@ -28,7 +28,7 @@ func versionOf(n uint32) directory.Procedure {
 	return directory.Procedure{Code: retiringCode, Version: n, Name: text("Cấp giấy"), Field: "civil", Form: []byte(form)}
 }
 
-func idOf(n uint32) digest.Digest { return digest.Of(must(wire.Marshal(versionOf(n)))) }
+func idOf(n uint32) digest.Digest { return digest.Of(must(cbor.Marshal(versionOf(n)))) }
 
 // editionAt has one version of a procedure, and names all earlier ones as retired.
 func editionAt(t *testing.T, newest uint32) []byte {
@@ -36,7 +36,7 @@ func editionAt(t *testing.T, newest uint32) []byte {
 	for n := uint32(1); n < newest; n++ {
 		rows = append(rows, edition.RetiredRow{Version: n, Digest: idOf(n)})
 	}
-	retired := edition.Retired{Lists: []edition.RetiredList{{Code: retiringCode, Last: must(wire.Marshal(rows))}}}
+	retired := edition.Retired{Lists: []edition.RetiredList{{Code: retiringCode, Last: must(cbor.Marshal(rows))}}}
 	return signedEdition(t, uint64(newest), func(e *edition.Edition) {
 		e.Procedures = []directory.Procedure{versionOf(newest), must(retired.Row())}
 	})
@@ -65,13 +65,13 @@ func TestOnlyWhatTheEditionNamesIsTaken(t *testing.T) {
 
 	altered := versionOf(1)
 	altered.Limit.Amount++
-	for _, b := range [][]byte{must(wire.Marshal(altered)), must(wire.Marshal(versionOf(3))), {0xa0}, nil} {
+	for _, b := range [][]byte{must(cbor.Marshal(altered)), must(cbor.Marshal(versionOf(3))), {0xa0}, nil} {
 		if _, err := r.AddRetired(b); !errors.Is(err, replica.ErrNotNamed) {
 			t.Errorf("%d other bytes: %v, want ErrNotNamed", len(b), err)
 		}
 	}
 
-	must(r.AddRetired(must(wire.Marshal(versionOf(1)))))
+	must(r.AddRetired(must(cbor.Marshal(versionOf(1)))))
 	if _, ok := r.Procedure(retiringCode, 1); !ok || len(r.Lacking(nil)) > 0 {
 		t.Errorf("found = %t, lacking = %v, want it found", ok, r.Lacking(nil))
 	}
@@ -107,11 +107,11 @@ func TestADamagedVersionIsFetchedAgain(t *testing.T) {
 	altered := versionOf(1)
 	altered.Limit.Amount++
 	path := filepath.Join(dir, "retired", idOf(1).String())
-	if err := os.WriteFile(path, must(wire.Marshal(altered)), 0o600); err != nil {
+	if err := os.WriteFile(path, must(cbor.Marshal(altered)), 0o600); err != nil {
 		t.Fatal(err)
 	}
 
-	r.FetchWith(func(digest.Digest) { must(r.AddRetired(must(wire.Marshal(versionOf(1))))) })
+	r.FetchWith(func(digest.Digest) { must(r.AddRetired(must(cbor.Marshal(versionOf(1))))) })
 	if p, ok := r.Procedure(retiringCode, 1); !ok || p.Limit.Amount != 0 {
 		t.Errorf("found = %t, limit = %d, want the published version", ok, p.Limit.Amount)
 	}

@@ -8,10 +8,10 @@ import (
 	"path/filepath"
 	"slices"
 
-	"motcua/crypto/disk"
-	"motcua/crypto/record"
-	"motcua/crypto/wire"
+	"motcua/crypto/cbor"
+	"motcua/crypto/signed"
 	"motcua/directory/edition"
+	"motcua/replication/storage/disk"
 )
 
 // The edition in use lies in two files: a whole edition, and what has changed since. So a small change costs a small
@@ -26,7 +26,7 @@ const (
 type changes struct {
 	Version      uint8           `cbor:"1,keyasint"` // 1
 	Steps        []edition.Step  `cbor:"2,keyasint"` // from the whole edition on
-	Cosignatures []record.Record `cbor:"3,keyasint"` // under the body that the last step makes
+	Cosignatures []signed.Record `cbor:"3,keyasint"` // under the body that the last step makes
 	Epoch        uint64          `cbor:"4,keyasint,omitempty"`
 }
 
@@ -123,7 +123,7 @@ func readSignatures(path string) (s edition.Signed, size int, err error) {
 		size = size<<8 | int(b)
 	}
 	if size == 0 || size > edition.MaxBody {
-		return s, 0, wire.ErrMalformed
+		return s, 0, cbor.ErrMalformed
 	}
 
 	rest, err := io.ReadAll(io.NewSectionReader(f, bodyOffset(size)+int64(size), edition.MaxSigned))
@@ -131,12 +131,12 @@ func readSignatures(path string) (s edition.Signed, size int, err error) {
 		return s, 0, err
 	}
 	const noBytes = 0x40
-	return s, size, wire.UnmarshalKept(append([]byte{head[0], head[1], noBytes}, rest...), &s)
+	return s, size, cbor.UnmarshalKept(append([]byte{head[0], head[1], noBytes}, rest...), &s)
 }
 
 // signedAs is what the first signature of an edition says, zero if there is none. It spares hashing the body.
 func signedAs(s edition.Signed) (said edition.Statement) {
-	if len(s.Cosignatures) == 0 || wire.UnmarshalKept(s.Cosignatures[0].Body, &said) != nil {
+	if len(s.Cosignatures) == 0 || cbor.UnmarshalKept(s.Cosignatures[0].Body, &said) != nil {
 		return edition.Statement{}
 	}
 	return said
@@ -151,7 +151,7 @@ func readChanges(dir string) (since changes, err error) {
 		return since, err
 	}
 
-	if err := wire.UnmarshalVersioned(b, &since, 1); err != nil {
+	if err := cbor.UnmarshalVersioned(b, &since, 1); err != nil {
 		return since, fmt.Errorf("its changes: %w", err)
 	}
 	return since, nil
@@ -164,7 +164,7 @@ func (r *Replica) keepChange(before stored, s edition.Signed, step edition.Step)
 	}
 
 	after = stored{wholeSize: before.wholeSize, steps: append(slices.Clip(before.steps), step)}
-	b, err := wire.Marshal(changes{Version: 1, Steps: after.steps, Cosignatures: s.Cosignatures, Epoch: s.Epoch})
+	b, err := cbor.Marshal(changes{Version: 1, Steps: after.steps, Cosignatures: s.Cosignatures, Epoch: s.Epoch})
 	if err != nil || len(b) > maxChanges {
 		return after, false, err
 	}

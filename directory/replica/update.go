@@ -7,10 +7,10 @@ import (
 	"path/filepath"
 	"slices"
 
+	"motcua/crypto/cbor"
 	"motcua/crypto/digest"
-	"motcua/crypto/disk"
-	"motcua/crypto/wire"
 	"motcua/directory/edition"
+	"motcua/replication/storage/disk"
 )
 
 // stepsFile holds what the last editions before the whole one on disk have changed, for other nodes. It is a cache:
@@ -160,7 +160,7 @@ func nextSteps(have []edition.Step, step edition.Step) []edition.Step {
 
 // writeSteps may fail unnoticed: without the steps, a peer is given the whole edition.
 func writeSteps(dir string, all []edition.Step) {
-	if b, err := wire.Marshal(steps{Version: 1, Steps: all}); err == nil {
+	if b, err := cbor.Marshal(steps{Version: 1, Steps: all}); err == nil {
 		disk.WriteFile(filepath.Join(dir, stepsFile), b)
 	}
 }
@@ -180,7 +180,7 @@ func readSteps(dir string, v *view) []edition.Step {
 func readStepsTo(dir string, held edition.Held) []edition.Step {
 	b, err := os.ReadFile(filepath.Join(dir, stepsFile))
 	var s steps
-	if err != nil || len(b) > 2*maxStepsBytes || wire.UnmarshalVersioned(b, &s, 1) != nil || len(s.Steps) == 0 {
+	if err != nil || len(b) > 2*maxStepsBytes || cbor.UnmarshalVersioned(b, &s, 1) != nil || len(s.Steps) == 0 {
 		return nil
 	}
 	at := edition.Held{Number: s.Steps[0].Base, Body: s.Steps[0].BaseBody}

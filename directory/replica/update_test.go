@@ -9,9 +9,9 @@ import (
 	"strings"
 	"testing"
 
+	"motcua/crypto/cbor"
 	"motcua/crypto/digest"
 	"motcua/crypto/golden"
-	"motcua/crypto/wire"
 	"motcua/directory"
 	"motcua/directory/directorytest"
 	"motcua/directory/edition"
@@ -36,7 +36,7 @@ func deltaOf(t *testing.T, from, to []byte, members ...byte) []byte {
 	base, errBase := edition.Read(from)
 	next, errNext := edition.Read(to)
 	var a, b edition.Edition
-	if err := errors.Join(errBase, errNext, wire.Unmarshal(base.Body, &a), wire.Unmarshal(next.Body, &b)); err != nil {
+	if err := errors.Join(errBase, errNext, cbor.Unmarshal(base.Body, &a), cbor.Unmarshal(next.Body, &b)); err != nil {
 		t.Fatal(err)
 	}
 	next.Cosignatures = nil
@@ -87,8 +87,8 @@ func TestDeltasAreInstalledOrRefused(t *testing.T) {
 		{"of another province", deltaOf(t, two, foreign, 1, 2), edition.ErrForeign},
 		{"another whole of that number", other, edition.ErrFork},
 		{"altered", altered, nil},
-		{"cut short", good[:len(good)-1], wire.ErrMalformed},
-		{"nothing", nil, wire.ErrMalformed},
+		{"cut short", good[:len(good)-1], cbor.ErrMalformed},
+		{"nothing", nil, cbor.ErrMalformed},
 	} {
 		if err := r.Install(c.b); err == nil || c.want != nil && !errors.Is(err, c.want) {
 			t.Errorf("%s: %v, want %v", c.what, err, c.want)

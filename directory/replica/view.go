@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"motcua/crypto/digest"
-	"motcua/crypto/identity"
+	"motcua/crypto/machinekey"
 	"motcua/directory"
 	"motcua/directory/edition"
 	"motcua/directory/reform"
@@ -49,12 +49,12 @@ func (v *view) contradicts(before *view) bool {
 // keyring keeps parsed keys from one edition to the next: parsing is the costly part of a new edition.
 type keyring struct {
 	mu   sync.Mutex
-	keys map[digest.Digest]*identity.Keys
+	keys map[digest.Digest]*machinekey.Keys
 }
 
-func newKeyring() *keyring { return &keyring{keys: map[digest.Digest]*identity.Keys{}} }
+func newKeyring() *keyring { return &keyring{keys: map[digest.Digest]*machinekey.Keys{}} }
 
-func (k *keyring) parse(p identity.Public) (*identity.Keys, error) {
+func (k *keyring) parse(p machinekey.Public) (*machinekey.Keys, error) {
 	k.mu.Lock()
 	defer k.mu.Unlock()
 	id := p.ID()
@@ -114,7 +114,7 @@ func newView(e *edition.Edition, c *catalogue, keys *keyring) (*view, error) {
 }
 
 func (v *view) addPeer(
-	name replication.Name, id identity.Public, addr string, revoked, retired int64, keys *keyring,
+	name replication.Name, id machinekey.Public, addr string, revoked, retired int64, keys *keyring,
 ) error {
 	k, err := keys.parse(id)
 	if err != nil {
@@ -130,7 +130,7 @@ func (v *view) addPeer(
 	if _, ok := v.peers[name]; !ok {
 		v.peers[name] = p
 	}
-	v.byTLS[identity.TLSID(id.TLS)] = p
+	v.byTLS[machinekey.TLSID(id.TLS)] = p
 	v.bySign[k.Sign.ID()] = p
 	return nil
 }
@@ -153,7 +153,7 @@ func (r *Replica) Identify(tlsID digest.Digest) (replication.Peer, error) {
 	return p, nil
 }
 
-// Signer returns whose signing key this is or was, by record.Record.Signer. A key that was revoked or replaced has
+// Signer returns whose signing key this is or was, by signed.Record.Signer. A key that was revoked or replaced has
 // Revoked set: what it signed before stays valid.
 func (r *Replica) Signer(key digest.Digest) (replication.Peer, bool) {
 	p, ok := r.now.Load().bySign[key]
@@ -187,7 +187,7 @@ func (r *Replica) Retired(office directory.OfficeCode) (out []replication.Peer) 
 		if n.Office != office || n.Retired == 0 || n.Revoked != 0 {
 			continue
 		}
-		if p, ok := v.byTLS[identity.TLSID(n.Identity.TLS)]; ok {
+		if p, ok := v.byTLS[machinekey.TLSID(n.Identity.TLS)]; ok {
 			out = append(out, p)
 		}
 	}

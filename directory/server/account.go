@@ -8,7 +8,7 @@ import (
 	"motcua/directory"
 	"motcua/directory/client"
 	"motcua/directory/command"
-	"motcua/directory/journal"
+	"motcua/directory/securitylog"
 	"motcua/directory/state"
 )
 
@@ -39,7 +39,7 @@ func (s *accountService) readAccount(t state.Reader, c caller) (any, error) {
 		return withBody(c, func(name string) (any, error) { return allParams(t, name) })
 	case client.OpFind:
 		return withBody(c, func(name string) (any, error) {
-			s.logEvent(c, "search", journal.OK, "")
+			s.logEvent(c, "search", securitylog.OK, "")
 			return s.findAccounts(t, c, name)
 		})
 	case client.OpParams:
@@ -122,7 +122,7 @@ func (s *accountService) signIn(t state.Reader, c caller, e client.Entry) (direc
 	}
 	if len(right) == 0 {
 		a, _, _ := state.AccountByLogin(t, q.Login) // for the log alone
-		s.logEvent(c, "sign_in", journal.Failed, a.ID)
+		s.logEvent(c, "sign_in", securitylog.Failed, a.ID)
 		return directory.Account{},
 			directory.Errorf("sign in", directory.Denied, "the login or the password is wrong")
 	}
@@ -135,11 +135,11 @@ func (s *accountService) signIn(t state.Reader, c caller, e client.Entry) (direc
 	}
 	a := c.readable(right[0])
 	if !mayHave(c.office, a) {
-		s.logEvent(c, "sign_in", journal.Refused, a.ID)
+		s.logEvent(c, "sign_in", securitylog.Refused, a.ID)
 		err := directory.Errorf(client.NoRoleOp, directory.Denied, "the account has no role in office %s", c.office)
 		return directory.Account{}, err
 	}
-	s.logEvent(c, "sign_in", journal.OK, a.ID)
+	s.logEvent(c, "sign_in", securitylog.OK, a.ID)
 	return a, nil
 }
 
@@ -163,7 +163,7 @@ func (s *accountService) person(t state.Reader, c caller, id directory.AccountID
 		}
 	}
 
-	s.logEvent(c, "read_account", journal.OK, "", "target", a.ID)
+	s.logEvent(c, "read_account", securitylog.OK, "", "target", a.ID)
 	a, err = s.masked(t, c, a, "")
 	if err == nil && a.Masked != nil {
 		err = s.countStranger(t, c, byAccount, string(id))

@@ -8,8 +8,8 @@ import (
 	"time"
 
 	"motcua/directory"
-	"motcua/directory/cluster"
 	"motcua/directory/command"
+	"motcua/directory/server/cluster"
 	"motcua/directory/state"
 )
 

@@ -13,8 +13,8 @@ import (
 	"testing/synctest"
 	"time"
 
+	"motcua/crypto/cbor"
 	"motcua/crypto/digest"
-	"motcua/crypto/wire"
 	"motcua/directory"
 	"motcua/directory/client"
 	"motcua/directory/command"
@@ -207,14 +207,14 @@ func TestAnOlderNodeReadsWhatItCan(t *testing.T) {
 		}
 		asked := 0
 		ask := func(op client.Op, body, out any) *directory.Error {
-			b, err := wire.Marshal(body)
+			b, err := cbor.Marshal(body)
 			if err != nil {
 				t.Fatal(err)
 			}
 			asked++
 			r := a.askByHand(client.Request{Op: op, ID: command.RequestID{byte(asked), 77}, Body: b})
 			if r.Failure == nil {
-				if err := wire.Unmarshal(r.Body, out); err != nil {
+				if err := cbor.Unmarshal(r.Body, out); err != nil {
 					t.Errorf("an older node cannot read the answer to %d: %v", op, err)
 				}
 			}

@@ -8,7 +8,7 @@ import (
 	"motcua/directory"
 	"motcua/directory/client"
 	"motcua/directory/command"
-	"motcua/directory/journal"
+	"motcua/directory/securitylog"
 	"motcua/directory/state"
 )
 
@@ -99,7 +99,7 @@ func (s *accountService) findAccounts(
 			continue
 		}
 
-		s.logEvent(c, "read_account", journal.OK, "", "target", a.ID)
+		s.logEvent(c, "read_account", securitylog.OK, "", "target", a.ID)
 		a, err := s.masked(t, c, a, name)
 		if err == nil {
 			err = s.countStranger(t, c, bySearch, string(a.ID))

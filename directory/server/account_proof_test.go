@@ -6,7 +6,7 @@ import (
 	"testing/synctest"
 	"time"
 
-	"motcua/crypto/wire"
+	"motcua/crypto/cbor"
 	"motcua/directory"
 	"motcua/directory/client"
 	"motcua/directory/command"
@@ -29,8 +29,8 @@ func TestOlderNodesGetAccountsWithoutProofs(t *testing.T) {
 			client.OpEnter:  client.Entry{SignIn: client.SignIn{Login: "nguyenvana", Verifier: by.Verifier}},
 		} {
 			var got directory.Account
-			r := b.askByHand(client.Request{Op: op, Body: fine[[]byte](t)(wire.Marshal(question))})
-			if err := wire.Unmarshal(r.Body, &got); err != nil || got.HasProofs() {
+			r := b.askByHand(client.Request{Op: op, Body: fine[[]byte](t)(cbor.Marshal(question))})
+			if err := cbor.Unmarshal(r.Body, &got); err != nil || got.HasProofs() {
 				t.Errorf("operation %d: %+v, %v", op, got.Proofs, err)
 			}
 		}
@@ -42,12 +42,12 @@ func TestOlderNodesSignPeopleInByTheirNumbers(t *testing.T) {
 		_, _, b := twoOffices(t)
 		for _, name := range []string{"056090000001", "0905 000 001"} {
 			var params string
-			r := b.askByHand(client.Request{Op: client.OpParams, Body: fine[[]byte](t)(wire.Marshal(name))})
-			if err := wire.Unmarshal(r.Body, &params); err != nil {
+			r := b.askByHand(client.Request{Op: client.OpParams, Body: fine[[]byte](t)(cbor.Marshal(name))})
+			if err := cbor.Unmarshal(r.Body, &params); err != nil {
 				t.Fatal(err)
 			}
 			entry := client.Entry{SignIn: client.SignIn{Login: name, Verifier: params + goodSum}}
-			r = b.askByHand(client.Request{Op: client.OpEnter, Body: fine[[]byte](t)(wire.Marshal(entry))})
+			r = b.askByHand(client.Request{Op: client.OpEnter, Body: fine[[]byte](t)(cbor.Marshal(entry))})
 			if r.Failure != nil {
 				t.Errorf("%s: %v", name, r.Failure)
 			}

@@ -9,7 +9,7 @@ import (
 	"testing/synctest"
 	"time"
 
-	"motcua/crypto/wire"
+	"motcua/crypto/cbor"
 	"motcua/directory"
 	"motcua/directory/client"
 	"motcua/directory/server"
@@ -159,11 +159,11 @@ func (n *node) askByHand(q client.Request) (r client.Response) {
 func TestALaterNodeIsToldToWaitForTheUpgrade(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		_, a, _ := twoOffices(t)
-		later, err := wire.Marshal(map[int]string{1: "10.0.1.1:1", 2: "", 9: "x"})
+		later, err := cbor.Marshal(map[int]string{1: "10.0.1.1:1", 2: "", 9: "x"})
 		if err != nil {
 			t.Fatal(err)
 		}
-		login, err := wire.Marshal("nguyenvana")
+		login, err := cbor.Marshal("nguyenvana")
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -8,14 +8,14 @@ import (
 	"net/http"
 	"time"
 
-	"motcua/crypto/job"
 	"motcua/directory"
-	"motcua/directory/cluster"
 	"motcua/directory/edition"
 	"motcua/directory/health"
+	"motcua/directory/server/cluster"
 	"motcua/directory/state"
 	"motcua/replication/bundle"
 	"motcua/replication/gossip"
+	"motcua/replication/job"
 )
 
 // Status is what GET /status answers.

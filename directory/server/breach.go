@@ -11,7 +11,7 @@ import (
 
 	"motcua/directory"
 	"motcua/directory/breach"
-	"motcua/directory/cluster"
+	"motcua/directory/server/cluster"
 	"motcua/directory/state"
 )
 

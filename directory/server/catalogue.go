@@ -6,11 +6,11 @@ import (
 	"time"
 
 	"motcua/directory"
-	"motcua/directory/cluster"
+	"motcua/directory/admin"
 	"motcua/directory/command"
 	"motcua/directory/health"
+	"motcua/directory/server/cluster"
 	"motcua/directory/state"
-	"motcua/directory/steward"
 )
 
 // WithdrawRequest is what POST /withdraw takes.
@@ -19,14 +19,14 @@ type WithdrawRequest struct {
 	Terms       directory.Terms        `json:"terms"`
 }
 
-// Nodes use these requests and answers too. They are declared in package steward, so that a node's packages need
+// Nodes use these requests and answers too. They are declared in package admin, so that a node's packages need
 // not import the server.
 type (
-	Catalogue     = steward.Catalogue
-	OfficeRequest = steward.OfficeRequest
-	OfficeAnswer  = steward.OfficeAnswer
-	TracksRequest = steward.TracksRequest
-	ReformRequest = steward.ReformRequest
+	Catalogue     = admin.Catalogue
+	OfficeRequest = admin.OfficeRequest
+	OfficeAnswer  = admin.OfficeAnswer
+	TracksRequest = admin.TracksRequest
+	ReformRequest = admin.ReformRequest
 )
 
 // PublicationRows is a publication with the keys of the rows it changed.

@@ -6,17 +6,17 @@ import (
 	"strings"
 	"time"
 
-	"motcua/crypto/limit"
 	"motcua/directory"
 	"motcua/directory/client"
-	"motcua/directory/cluster"
 	"motcua/directory/command"
-	"motcua/directory/journal"
+	"motcua/directory/securitylog"
+	"motcua/directory/server/cluster"
 	"motcua/directory/state"
+	"motcua/replication/ratelimit"
 )
 
 // alarms bounds how often the journal repeats an alarm.
-var alarms = &limit.Rate{Burst: 1, Every: 24 * time.Hour}
+var alarms = &ratelimit.Rate{Burst: 1, Every: 24 * time.Hour}
 
 func (s *accountService) declare(ctx context.Context, c caller) (client.Response, error) {
 	var cmd command.Declare
@@ -105,7 +105,7 @@ func (s *accountService) raiseAlarms() {
 
 func (s *accountService) raiseAlarm(office directory.OfficeCode, grounds []string) {
 	if len(grounds) > 0 && s.limits.take(alarms, fmt.Sprint(office, grounds)) {
-		ctx := journal.WithOrigin(context.Background(), office, "")
-		journal.Write(ctx, s.log, "unusual_requests", journal.OK, "", "grounds", strings.Join(grounds, ","))
+		ctx := securitylog.WithOrigin(context.Background(), office, "")
+		securitylog.Write(ctx, s.log, "unusual_requests", securitylog.OK, "", "grounds", strings.Join(grounds, ","))
 	}
 }

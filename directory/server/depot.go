@@ -4,7 +4,7 @@ import (
 	"net/http"
 
 	"motcua/directory"
-	"motcua/directory/depot"
+	"motcua/directory/release/depot"
 )
 
 // depotFolder holds the programs that this server hands out.

@@ -23,7 +23,7 @@
 //     gets the staff of its own office only. The server logs the id of every account that it hands out.
 //   - A stranger may only enrol as a node, or join as a server, with a token.
 //   - Province IT uses the admin handler, on a socket in the data folder that only the folder's owner can open.
-//   - Stewards reach a part of that handler over the link: see package steward.
+//   - Stewards reach a part of that handler over the link: see package admin.
 //
 // A request to change an account names who asks, and carries the verifier that the office holds for that person.
 // Package state checks the verifier and the roles when it applies the change. So an office can act for a person who

@@ -6,7 +6,7 @@ import (
 
 	"motcua/directory/edition"
 	"motcua/directory/state"
-	"motcua/replication/link"
+	"motcua/replication/transport"
 )
 
 // editionsAtOnce bounds the editions on their way to nodes at one time: all of a province that wakes together.
@@ -49,7 +49,7 @@ func lacking(s edition.Signed, epoch uint64) edition.Signed {
 }
 
 // handOut serves questions for editions.
-func (k *shelf) handOut(ctx context.Context, from link.Caller, st *link.Stream) {
+func (k *shelf) handOut(ctx context.Context, from transport.Caller, st *transport.Stream) {
 	if err := k.editions.Serve(ctx, from, st); err != nil {
 		k.log.Debug("edition not handed out", "peer", from.Peer.Name, "err", err)
 	}

@@ -7,15 +7,15 @@ import (
 	"log/slog"
 	"time"
 
-	"motcua/crypto/wire"
+	"motcua/crypto/cbor"
 	"motcua/directory"
 	"motcua/directory/client"
-	"motcua/directory/cluster"
 	"motcua/directory/command"
 	"motcua/directory/edition"
-	"motcua/directory/journal"
+	"motcua/directory/securitylog"
+	"motcua/directory/server/cluster"
 	"motcua/directory/state"
-	"motcua/replication/link"
+	"motcua/replication/transport"
 )
 
 // The times of an enrolment.
@@ -38,7 +38,7 @@ type enrolService struct {
 
 // enrol serves whoever holds a token. The machine is given what it will work with, and says that it has verified and
 // kept it; only then does it become the office's, and the key of the one before is revoked.
-func (s *enrolService) enrol(ctx context.Context, from link.Caller, st *link.Stream) {
+func (s *enrolService) enrol(ctx context.Context, from transport.Caller, st *transport.Stream) {
 	defer context.AfterFunc(ctx, st.Cancel)()
 	a, err := s.hear(ctx, from, st)
 	if err != nil {
@@ -62,8 +62,8 @@ const levelRefusesOld = 11
 
 // unlessTooOld refuses machines before release 0.7 once versions of procedures have retired. Those before 0.6 would
 // lack the versions of their dossiers, and nothing in an application tells them from 0.6.
-func (s *enrolService) unlessTooOld(serve link.Handler) link.Handler {
-	return func(ctx context.Context, from link.Caller, st *link.Stream) {
+func (s *enrolService) unlessTooOld(serve transport.Handler) transport.Handler {
+	return func(ctx context.Context, from transport.Caller, st *transport.Stream) {
 		retired, err := readLocal(s.store, state.HasRetired)
 		if err == nil && (!retired || s.store.cluster.Level() < levelRefusesOld) {
 			serve(ctx, from, st)
@@ -80,7 +80,7 @@ var errTooOld = directory.Errorf("enrol", directory.Newer,
 
 // enrolAtOnce serves machines of an earlier version, which say nothing before they are the office's. They do not know
 // the recovery key, and could not use what they get.
-func (s *enrolService) enrolAtOnce(ctx context.Context, from link.Caller, st *link.Stream) {
+func (s *enrolService) enrolAtOnce(ctx context.Context, from transport.Caller, st *transport.Stream) {
 	a, err := s.hear(ctx, from, st)
 	if err == nil {
 		err = s.neverRecovered()
@@ -103,7 +103,7 @@ func (s *enrolService) neverRecovered() error {
 }
 
 // hear takes an application in and judges it. Nothing changes.
-func (s *enrolService) hear(ctx context.Context, from link.Caller, st *link.Stream) (a client.Application, err error) {
+func (s *enrolService) hear(ctx context.Context, from transport.Caller, st *transport.Stream) (a client.Application, err error) {
 	var q client.EnrolRequest
 	st.SetDeadline(time.Now().Add(enrolTime))
 	if err := st.Receive(&q, client.MaxEnrol); err != nil {
@@ -116,8 +116,8 @@ func (s *enrolService) hear(ctx context.Context, from link.Caller, st *link.Stre
 }
 
 // refuse tells the applicant why nothing came of it.
-func (s *enrolService) refuse(from link.Caller, st *link.Stream, err error) {
-	journal.Write(journal.WithOrigin(context.Background(), "", from.Addr), s.log, "enrol", journal.Refused, "")
+func (s *enrolService) refuse(from transport.Caller, st *transport.Stream, err error) {
+	securitylog.Write(securitylog.WithOrigin(context.Background(), "", from.Addr), s.log, "enrol", securitylog.Refused, "")
 	s.log.Warn("enrolment refused", "addr", from.Addr, "err", err)
 	st.SetStall(enrolTime)
 	st.Send(client.EnrolResponse{Failure: failure(s.log, client.Request{}, from, err)})
@@ -125,9 +125,9 @@ func (s *enrolService) refuse(from link.Caller, st *link.Stream, err error) {
 
 // admit makes the applicant the office's machine, and answers with an edition that knows it.
 func (s *enrolService) admit(
-	ctx context.Context, from link.Caller, st *link.Stream, a client.Application, held *edition.Held,
+	ctx context.Context, from transport.Caller, st *transport.Stream, a client.Application, held *edition.Held,
 ) {
-	done, err := s.store.change(journal.WithOrigin(ctx, a.Office, from.Addr), enrolment(a))
+	done, err := s.store.change(securitylog.WithOrigin(ctx, a.Office, from.Addr), enrolment(a))
 	if err != nil {
 		s.refuse(from, st, err)
 		return
@@ -143,7 +143,7 @@ func enrolment(a client.Application) *command.Enrol {
 // give sends the genesis, and an edition of the tables as they were at the index, or later. A machine of an earlier
 // version has nil for held: it reads only a whole edition that is not packed.
 func (s *enrolService) give(
-	ctx context.Context, from link.Caller, st *link.Stream, index uint64, held *edition.Held,
+	ctx context.Context, from transport.Caller, st *transport.Stream, index uint64, held *edition.Held,
 ) error {
 	r, err := s.gift(ctx, index, held)
 	if err != nil {
@@ -176,9 +176,9 @@ func (s *enrolService) gift(
 }
 
 // checkApplication checks that the applicant holds the token, the TLS key of the connection and the signing key.
-func (s *enrolService) checkApplication(from link.Caller, q client.EnrolRequest) (a client.Application, err error) {
+func (s *enrolService) checkApplication(from transport.Caller, q client.EnrolRequest) (a client.Application, err error) {
 	deny := func(format string, v ...any) error { return directory.Errorf("enrol", directory.Denied, format, v...) }
-	if err := wire.Unmarshal(q.Application.Body, &a); err != nil {
+	if err := cbor.Unmarshal(q.Application.Body, &a); err != nil {
 		return a, err
 	}
 	token := directory.Token{Office: a.Office, Secret: q.Secret}

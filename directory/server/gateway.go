@@ -5,12 +5,12 @@ import (
 
 	"motcua/directory"
 	"motcua/directory/command"
-	"motcua/directory/gateway"
-	"motcua/replication/link"
+	"motcua/directory/provision"
+	"motcua/replication/transport"
 )
 
 func openGateway(s *Server) {
-	s.gateway = &gateway.Gateway{
+	s.gateway = &provision.Gateway{
 		Link: s.link, Look: s.store.look, Now: s.cfg.Now, Log: s.log,
 		Allow: func(office string) bool { return s.limits.allow(directory.OfficeCode(office)) },
 		Propose: func(ctx context.Context, c command.Command) error {
@@ -19,5 +19,5 @@ func openGateway(s *Server) {
 			return err
 		},
 	}
-	s.link.Handle(gateway.Protocol, link.Known, s.gateway.Serve)
+	s.link.Handle(provision.Protocol, transport.Known, s.gateway.Serve)
 }

@@ -9,14 +9,14 @@ import (
 	"path/filepath"
 	"slices"
 
-	"motcua/crypto/record"
+	"motcua/crypto/signed"
 	"motcua/directory"
-	"motcua/directory/bucket"
+	"motcua/directory/backuppolicy"
 	"motcua/directory/command"
-	"motcua/directory/guarding"
+	"motcua/directory/server/s3"
 	"motcua/directory/state"
 	"motcua/replication"
-	"motcua/replication/guardian"
+	"motcua/replication/backupserver"
 	"motcua/replication/relay"
 )
 
@@ -32,11 +32,11 @@ type custody struct {
 	store     *store
 	log       *slog.Logger
 	relay     *relay.Relay
-	guardian  *guardian.Guardian
-	stores    *guardian.Stores
+	guardian  *backupserver.Guardian
+	stores    *backupserver.Stores
 	policy    *guardianPolicy
 	watch     *storeWatch
-	backupKey *guardian.KeyFile
+	backupKey *backupserver.KeyFile
 }
 
 func (s *Server) openCustody() (err error) {
@@ -49,18 +49,18 @@ func (s *Server) openCustody() (err error) {
 	if err != nil {
 		return err
 	}
-	c.backupKey, err = guardian.OpenKeyFile(filepath.Join(s.cfg.Dir, backupKeyFile), s.cfg.Genesis.Recovery)
+	c.backupKey, err = backupserver.OpenKeyFile(filepath.Join(s.cfg.Dir, backupKeyFile), s.cfg.Genesis.Recovery)
 	if err != nil {
 		return err
 	}
 	c.policy = &guardianPolicy{
-		store: s.store, dir: s.cfg.Dir, now: s.cfg.Now, clients: map[guarding.Store]*bucket.Bucket{},
+		store: s.store, dir: s.cfg.Dir, now: s.cfg.Now, clients: map[backuppolicy.Store]*s3.Bucket{},
 	}
 	c.watch = &storeWatch{
 		policy: c.policy, key: c.backupKey, genesis: s.cfg.Genesis.Digest(), turn: make(chan struct{}, 1),
 		newest: map[replication.Name]sighting{},
 	}
-	cfg := guardian.Config{
+	cfg := backupserver.Config{
 		Dir: filepath.Join(s.cfg.Dir, guardianFolder), Link: s.link, Resolver: s.roster, Key: c.backupKey,
 		Free: s.cfg.Free, Log: s.log, Limits: c.policy.limits, Now: s.cfg.Now,
 		Serves: func(name replication.Name) bool { return directory.OfficeCode(name).Validate() == nil },
@@ -68,11 +68,11 @@ func (s *Server) openCustody() (err error) {
 			return c.succeeds(directory.OfficeCode(heir), directory.OfficeCode(closed), directory.DateOf(s.cfg.Now()))
 		},
 	}
-	c.guardian, err = guardian.Open(cfg)
+	c.guardian, err = backupserver.Open(cfg)
 	cfg.Dir = filepath.Join(s.cfg.Dir, passingFolder)
 	cfg.Self = replication.Name(s.Name())
 	cfg.BeforeStore = c.watch.coverMachine
-	c.stores = guardian.OpenStores(cfg, c.policy.bucket)
+	c.stores = backupserver.OpenStores(cfg, c.policy.bucket)
 	return err
 }
 
@@ -86,8 +86,8 @@ func (s *custody) succeeds(heir, closed directory.OfficeCode, on directory.Date)
 }
 
 // restoreBackupKey gives a restored folder the key for backups that its backup holds, if any. Nodes bring a newer one.
-func restoreBackupKey(dir string, g directory.Genesis, key *record.Record) error {
-	f, err := guardian.OpenKeyFile(filepath.Join(dir, backupKeyFile), g.Recovery)
+func restoreBackupKey(dir string, g directory.Genesis, key *signed.Record) error {
+	f, err := backupserver.OpenKeyFile(filepath.Join(dir, backupKeyFile), g.Recovery)
 	if err == nil && key != nil {
 		_, err = f.Take(*key)
 	}
@@ -96,9 +96,9 @@ func restoreBackupKey(dir string, g directory.Genesis, key *record.Record) error
 
 // Guarding is what GET /guardian answers.
 type Guarding struct {
-	Key    uint32          `json:"key"` // number of the province's key for backups; 0: it has none
-	Kept   []guardian.Kept `json:"kept"`
-	Stores []StoreKept     `json:"stores,omitempty"`
+	Key    uint32              `json:"key"` // number of the province's key for backups; 0: it has none
+	Kept   []backupserver.Kept `json:"kept"`
+	Stores []StoreKept         `json:"stores,omitempty"`
 }
 
 func (s *custody) everEnrolled() (names []replication.Name, err error) {
@@ -122,7 +122,7 @@ func (s *custody) guarding(ctx context.Context) (g Guarding, err error) {
 		return g, err
 	}
 	stores, err := s.storesKept(ctx)
-	return Guarding{key.Number, append([]guardian.Kept{}, kept...), stores}, err
+	return Guarding{key.Number, append([]backupserver.Kept{}, kept...), stores}, err
 }
 
 // keepSettings deposits the parts of a pilot's settings as "pilot/NAME", so that every backup has them. It writes
@@ -162,7 +162,7 @@ func (s *custody) adminGuardian(mux *http.ServeMux) {
 	}))
 }
 
-// BackupKeyRequest is what POST /backup-key takes: the record of a recovery.Key. Servers and nodes hand it on to each
+// BackupKeyRequest is what POST /backup-key takes: the record of a escrow.Key. Servers and nodes hand it on to each
 // other.
 type BackupKeyRequest struct {
 	Record []byte `json:"record"`

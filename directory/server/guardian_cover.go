@@ -6,8 +6,8 @@ import (
 	"time"
 
 	"motcua/directory"
-	"motcua/directory/bucket"
-	"motcua/directory/guarding"
+	"motcua/directory/backuppolicy"
+	"motcua/directory/server/s3"
 	"motcua/directory/state"
 	"motcua/replication"
 )
@@ -67,13 +67,13 @@ func (w *storeWatch) coverSecondServer(ctx context.Context) error {
 	return nil
 }
 
-func (w *storeWatch) namesSeveralServers(ctx context.Context, s guarding.Store) bool {
+func (w *storeWatch) namesSeveralServers(ctx context.Context, s backuppolicy.Store) bool {
 	b, err := w.policy.bucket(s.Name)
 	if err != nil {
 		return false
 	}
 	ctx, cancel := context.WithTimeout(ctx, listTime)
 	defer cancel()
-	origin, err := bucket.Backups{Store: b, Genesis: w.genesis}.Origin(ctx)
+	origin, err := s3.Backups{Store: b, Genesis: w.genesis}.Origin(ctx)
 	return err == nil && len(origin.Servers) > 1
 }

@@ -14,30 +14,30 @@ import (
 	"time"
 
 	"motcua/directory"
-	"motcua/directory/bucket"
-	"motcua/directory/guarding"
+	"motcua/directory/backuppolicy"
 	"motcua/directory/server"
+	"motcua/directory/server/s3"
 	"motcua/replication"
-	"motcua/replication/guardian"
-	"motcua/replication/link"
+	"motcua/replication/backupserver"
+	"motcua/replication/transport"
 )
 
 // pilot is one server that keeps the directory's backup on a disk.
 type pilot struct {
 	*world
 	disk    string
-	backups bucket.Backups
+	backups s3.Backups
 }
 
 func newPilot(t *testing.T) pilot {
 	p := pilot{world: found(t, 1), disk: t.TempDir()}
-	p.backups = bucket.Backups{Store: bucket.Folder(p.disk), Genesis: p.genesis.Digest()}
-	p.check(bucket.Folder(p.disk).Mark())
-	store := guarding.Store{Name: "s3:main", Server: p.disk, Directory: true}
-	body, err := json.Marshal(guarding.Policy{Stores: []guarding.Store{store}})
+	p.backups = s3.Backups{Store: s3.Folder(p.disk), Genesis: p.genesis.Digest()}
+	p.check(s3.Folder(p.disk).Mark())
+	store := backuppolicy.Store{Name: "s3:main", Server: p.disk, Directory: true}
+	body, err := json.Marshal(backuppolicy.Policy{Stores: []backuppolicy.Store{store}})
 	p.check(err)
 	tables := publication()
-	tables.Annexes = []directory.Annex{{Name: guarding.Annex, Body: body}}
+	tables.Annexes = []directory.Annex{{Name: backuppolicy.Annex, Body: body}}
 	must[server.Published](p.world, "dir-1", http.MethodPost, "/publish", tables)
 	must[struct{}](p.world, "dir-1", http.MethodPost, "/guardian/directory", struct{}{})
 	return p
@@ -59,7 +59,7 @@ func (p pilot) wantServers(want int) {
 	}
 }
 
-func (p pilot) newest() bucket.Backup {
+func (p pilot) newest() s3.Backup {
 	all, err := p.backups.List(p.t.Context())
 	p.check(err)
 	return all[0]
@@ -80,7 +80,7 @@ func (p pilot) statusOf(name string) server.Status {
 }
 
 func (n *node) reachStore(via ...replication.Name) error {
-	route := guardian.Route{Link: n.link, Via: func(replication.Name) []replication.Name { return via }}
+	route := backupserver.Route{Link: n.link, Via: func(replication.Name) []replication.Name { return via }}
 	s, err := route.Dial(n.w.t.Context(), "s3:main")
 	if err == nil {
 		s.Close()
@@ -95,7 +95,7 @@ func TestAnOldImageLeavesItsLaterBackupAlone(t *testing.T) {
 		p.check(err)
 		later := all[0]
 		later.Index++
-		p.check(p.backups.Add(t.Context(), later, bucket.Origin{}, strings.NewReader("later"), 5))
+		p.check(p.backups.Add(t.Context(), later, s3.Origin{}, strings.NewReader("later"), 5))
 
 		for range 3 { // the log grows past that backup
 			q := server.TokenRequest{Office: publication().Offices[0].Code, Hours: 1}
@@ -134,7 +134,7 @@ func TestNoServerJoinsAnOldImage(t *testing.T) {
 		p.check(err)
 		later := all[0]
 		later.Index += 100
-		p.check(p.backups.Add(t.Context(), later, bucket.Origin{}, strings.NewReader("later"), 5))
+		p.check(p.backups.Add(t.Context(), later, s3.Origin{}, strings.NewReader("later"), 5))
 
 		card, err := server.WriteCard(p.card("dir-2"))
 		p.check(err)
@@ -206,7 +206,7 @@ func TestAMissingDiskIsBlamedOnTheServerThatHadIt(t *testing.T) {
 func TestAnotherDirectorysOriginIsReplaced(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		p := newPilot(t)
-		former := bucket.Origin{Servers: []string{"10.0.0.8:7400", "10.0.0.9:7400"}}
+		former := s3.Origin{Servers: []string{"10.0.0.8:7400", "10.0.0.9:7400"}}
 		p.check(p.backups.Add(t.Context(), p.newest(), former, strings.NewReader(""), 0))
 		p.wantServers(2)
 
@@ -274,7 +274,7 @@ func TestTheDirectorysBackupHasAKeyBeforeThatSignsInTheStore(t *testing.T) {
 		before := p.newest()
 
 		n.link.Close()
-		n.link, err = link.New(link.Config{
+		n.link, err = transport.New(transport.Config{
 			Name: replication.Name(commune), Identity: next, Resolver: n.replica, Conn: p.net.Listen("10.0.1.9:7400"),
 		})
 		p.check(err)

@@ -10,14 +10,14 @@ import (
 	"time"
 
 	"motcua/crypto/digest"
-	"motcua/crypto/disk"
-	"motcua/crypto/job"
 	"motcua/directory"
-	"motcua/directory/bucket"
-	"motcua/directory/guarding"
+	"motcua/directory/backuppolicy"
+	"motcua/directory/server/s3"
 	"motcua/directory/state"
 	"motcua/replication"
-	"motcua/replication/guardian"
+	"motcua/replication/backupserver"
+	"motcua/replication/job"
+	"motcua/replication/storage/disk"
 )
 
 const (
@@ -33,19 +33,19 @@ type guardianPolicy struct {
 	now   func() time.Time
 
 	mu      sync.Mutex
-	policy  guarding.Policy
+	policy  backuppolicy.Policy
 	read    time.Time
-	clients map[guarding.Store]*bucket.Bucket
+	clients map[backuppolicy.Store]*s3.Bucket
 }
 
-func (p *guardianPolicy) get(fresh bool) guarding.Policy {
+func (p *guardianPolicy) get(fresh bool) backuppolicy.Policy {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	if fresh || time.Since(p.read) > policyAge {
 		p.store.lookOrLog("guardians", func(r state.Reader) error {
 			annexes, err := state.Annexes(r)
 			if err == nil {
-				p.policy = guarding.In(directory.AnnexOn(annexes, guarding.Annex, directory.DateOf(p.now())))
+				p.policy = backuppolicy.In(directory.AnnexOn(annexes, backuppolicy.Annex, directory.DateOf(p.now())))
 				p.read = time.Now()
 			}
 			return err
@@ -56,7 +56,7 @@ func (p *guardianPolicy) get(fresh bool) guarding.Policy {
 
 func (p *guardianPolicy) limits() (int64, uint64) { return p.get(false).Limits() }
 
-func (p *guardianPolicy) bucket(name replication.Name) (guardian.Bucket, error) {
+func (p *guardianPolicy) bucket(name replication.Name) (backupserver.Bucket, error) {
 	s, ok := p.get(false).Store(name)
 	if !ok {
 		s, ok = p.get(true).Store(name)
@@ -76,11 +76,11 @@ func (p *guardianPolicy) bucket(name replication.Name) (guardian.Bucket, error) 
 	if err != nil {
 		return nil, err
 	}
-	keys, err := guarding.ReadKeys(deposit)
+	keys, err := backuppolicy.ReadKeys(deposit)
 	if err != nil {
 		return nil, fmt.Errorf("no keys are deposited for %s: give them with motcua guardian store --keys", s.Server)
 	}
-	b, err := bucket.Open(s, keys)
+	b, err := s3.Open(s, keys)
 	if err != nil {
 		return nil, err
 	}
@@ -89,15 +89,15 @@ func (p *guardianPolicy) bucket(name replication.Name) (guardian.Bucket, error) 
 }
 
 // folder opens a store on a disk. A server notes that it has seen the disk, and misses it only then, or when alone.
-func (p *guardianPolicy) folder(s guarding.Store) (guardian.Bucket, error) {
-	f := bucket.Folder(s.Server)
+func (p *guardianPolicy) folder(s backuppolicy.Store) (backupserver.Bucket, error) {
+	f := s3.Folder(s.Server)
 	note := seenNote(p.dir, s.Server)
 	_, unseen := os.Stat(note)
 	switch err := f.Present(); {
 	case unseen != nil && err == nil:
 		return f, disk.WriteFile(note, []byte(s.Server+"\n"))
-	case unseen != nil && errors.Is(err, bucket.ErrUnmarked) && !p.alone():
-		return nil, guardian.ErrElsewhere
+	case unseen != nil && errors.Is(err, s3.ErrUnmarked) && !p.alone():
+		return nil, backupserver.ErrElsewhere
 	default:
 		return f, err
 	}
@@ -113,7 +113,7 @@ func CheckStoreDisk(dir, path string) error {
 	if _, err := os.Stat(seenNote(dir, path)); err != nil {
 		return nil // a plain folder
 	}
-	return bucket.Folder(path).Present()
+	return s3.Folder(path).Present()
 }
 
 // alone tells whether no second server signs.
@@ -154,9 +154,9 @@ func (s *custody) expiryJob() job.Job {
 
 // StoreKept is what a store keeps. GET /guardian/stores answers with one for each.
 type StoreKept struct {
-	Name    replication.Name `json:"name"`
-	Kept    []guardian.Kept  `json:"kept"`
-	Problem string           `json:"problem,omitempty"` // why this server cannot tell
+	Name    replication.Name    `json:"name"`
+	Kept    []backupserver.Kept `json:"kept"`
+	Problem string              `json:"problem,omitempty"` // why this server cannot tell
 	// KeepsVersions tells that the bucket may still hold what was deleted in it.
 	KeepsVersions bool `json:"keeps_versions,omitempty"`
 }

@@ -13,14 +13,14 @@ import (
 	"time"
 
 	"motcua/crypto/digest"
-	"motcua/crypto/job"
 	"motcua/directory"
-	"motcua/directory/bucket"
-	"motcua/directory/guarding"
+	"motcua/directory/backuppolicy"
 	"motcua/directory/health"
+	"motcua/directory/server/s3"
 	"motcua/directory/state"
 	"motcua/replication"
-	"motcua/replication/guardian"
+	"motcua/replication/backupserver"
+	"motcua/replication/job"
 )
 
 const (
@@ -51,7 +51,7 @@ var errSuperseded = errors.New(
 // storeWatch tries the stores, and keeps the directory's backup up to date in those that are to have it.
 type storeWatch struct {
 	policy  *guardianPolicy
-	key     *guardian.KeyFile
+	key     *backupserver.KeyFile
 	genesis digest.Digest
 	last    atomic.Pointer[[]StoreStatus] // so that a store that hangs does not hold up the status
 	turn    chan struct{}                 // full while a store is tended, so that an older origin never replaces a newer
@@ -60,7 +60,7 @@ type storeWatch struct {
 
 // sighting tells since when this server knows a backup.
 type sighting struct {
-	backup bucket.Backup
+	backup s3.Backup
 	since  time.Time
 }
 
@@ -109,7 +109,7 @@ func (w *storeWatch) pass(ctx context.Context, index uint64) (failed error) {
 			v.Folder = s.Server
 		}
 		err := w.tend(ctx, s, index)
-		if errors.Is(err, guardian.ErrElsewhere) {
+		if errors.Is(err, backupserver.ErrElsewhere) {
 			continue
 		}
 		if err != nil {
@@ -137,7 +137,7 @@ func (w *storeWatch) passOnce(ctx context.Context) {
 
 // tend tries a store. If that keeps the directory's backup, tend adds one unless the newest reaches a log index
 // and still serves.
-func (w *storeWatch) tend(ctx context.Context, s guarding.Store, index uint64) error {
+func (w *storeWatch) tend(ctx context.Context, s backuppolicy.Store, index uint64) error {
 	select {
 	case w.turn <- struct{}{}:
 		defer func() { <-w.turn }()
@@ -151,12 +151,12 @@ func (w *storeWatch) tend(ctx context.Context, s guarding.Store, index uint64) e
 	if err != nil {
 		return err
 	}
-	if f, isFolder := b.(bucket.Folder); isFolder {
+	if f, isFolder := b.(s3.Folder); isFolder {
 		if err := f.Tend(); err != nil {
 			return err
 		}
 	}
-	backups := bucket.Backups{Store: b, Genesis: w.genesis}
+	backups := s3.Backups{Store: b, Genesis: w.genesis}
 	listing, cancel := context.WithTimeout(ctx, listTime)
 	defer cancel()
 	kept, err := backups.List(listing)
@@ -185,7 +185,7 @@ func (w *storeWatch) tend(ctx context.Context, s guarding.Store, index uint64) e
 // stillServes tells whether the newest backup is recent enough, and its origin names this directory's servers. A
 // crash, or a former directory that wrote at the same moment, leaves another origin.
 func (w *storeWatch) stillServes(
-	ctx context.Context, in bucket.Backups, store replication.Name, newest, next bucket.Backup,
+	ctx context.Context, in s3.Backups, store replication.Name, newest, next s3.Backup,
 ) bool {
 	if newest.Index > next.Index {
 		return true
@@ -202,14 +202,14 @@ func (w *storeWatch) stillServes(
 }
 
 // position names a backup that begins at this moment. That has at least so much.
-func (w *storeWatch) position() (bucket.Backup, error) {
-	v := bucket.Backup{Index: w.policy.store.cluster.Status().Applied, Day: directory.DateOf(w.policy.now())}
+func (w *storeWatch) position() (s3.Backup, error) {
+	v := s3.Backup{Index: w.policy.store.cluster.Status().Applied, Day: directory.DateOf(w.policy.now())}
 	at, err := readLocal(w.policy.store, state.StandingOf)
 	v.Epoch = at.Epoch
 	return v, err
 }
 
-func (w *storeWatch) backUp(ctx context.Context, to bucket.Backups, v bucket.Backup, s guarding.Store) error {
+func (w *storeWatch) backUp(ctx context.Context, to s3.Backups, v s3.Backup, s backuppolicy.Store) error {
 	dir := filepath.Join(w.policy.dir, passingFolder) // a job deletes what a crash leaves there
 	if err := os.MkdirAll(dir, 0o700); err != nil {
 		return err
@@ -220,7 +220,7 @@ func (w *storeWatch) backUp(ctx context.Context, to bucket.Backups, v bucket.Bac
 	}
 	defer os.Remove(f.Name())
 	defer f.Close()
-	from := bucket.Origin{Store: s.Server, Servers: w.policy.serverAddrs(), Made: w.policy.now()}
+	from := s3.Origin{Store: s.Server, Servers: w.policy.serverAddrs(), Made: w.policy.now()}
 	var size int64
 	if err := w.policy.store.cluster.Backup(w.key.Record(), func(n int64) { size = n }, f); err != nil {
 		return err

@@ -5,9 +5,9 @@ import (
 	"sync"
 	"time"
 
-	"motcua/crypto/limit"
 	"motcua/directory"
 	"motcua/directory/client"
+	"motcua/replication/ratelimit"
 )
 
 // The bounds of guessing at a login. What a device tries slows that device. What strangers try at one office slows
@@ -16,10 +16,10 @@ import (
 // signed in to from before are counted apart, so that strangers never slow them; an office that says so of too many is
 // bounded itself.
 var (
-	deviceDelays   = &limit.Backoff{Free: 5, First: 2 * time.Second, Most: 5 * time.Minute, Ease: 6 * time.Minute}
-	knownDelays    = &limit.Backoff{Free: 30, First: 2 * time.Second, Most: 2 * time.Minute, Ease: 2 * time.Minute}
-	strangerDelays = &limit.Backoff{Free: 10, First: 4 * time.Second, Most: 5 * time.Minute, Ease: time.Hour}
-	anywhereDelays = &limit.Backoff{Free: 40, First: 2 * time.Second, Most: 30 * time.Second, Ease: time.Minute}
+	deviceDelays   = &ratelimit.Backoff{Free: 5, First: 2 * time.Second, Most: 5 * time.Minute, Ease: 6 * time.Minute}
+	knownDelays    = &ratelimit.Backoff{Free: 30, First: 2 * time.Second, Most: 2 * time.Minute, Ease: 2 * time.Minute}
+	strangerDelays = &ratelimit.Backoff{Free: 10, First: 4 * time.Second, Most: 5 * time.Minute, Ease: time.Hour}
+	anywhereDelays = &ratelimit.Backoff{Free: 40, First: 2 * time.Second, Most: 30 * time.Second, Ease: time.Minute}
 )
 
 // ownTries is how many strangers' tries at a login an office has that count at this office alone.
@@ -36,7 +36,7 @@ type guesses struct {
 	now func() time.Time
 
 	mu     sync.Mutex
-	counts limit.Limiter
+	counts ratelimit.Limiter
 	homes  map[uint64]home // by slot
 	seed   maphash.Seed
 }
@@ -48,13 +48,13 @@ type home struct {
 }
 
 func newGuesses(now func() time.Time) *guesses {
-	return &guesses{now: now, counts: limit.Limiter{Strict: true}, homes: map[uint64]home{}, seed: maphash.MakeSeed()}
+	return &guesses{now: now, counts: ratelimit.Limiter{Strict: true}, homes: map[uint64]home{}, seed: maphash.MakeSeed()}
 }
 
 // tallies are those of a try. A try from a device without a name, as an older office says, is a stranger's.
-func (g *guesses) tallies(o directory.OfficeCode, login string, from client.Device, now time.Time) []limit.Use {
+func (g *guesses) tallies(o directory.OfficeCode, login string, from client.Device, now time.Time) []ratelimit.Use {
 	at := string(o) + "\n" + login
-	var out []limit.Use
+	var out []ratelimit.Use
 	if from.Source != [16]byte{} {
 		out = append(out, deviceDelays.Of(at+"\n"+string(from.Source[:])))
 		if from.Known {
@@ -71,7 +71,7 @@ func (g *guesses) tallies(o directory.OfficeCode, login string, from client.Devi
 
 func (g *guesses) home(at string, now time.Time) bool {
 	sum := maphash.String(g.seed, at)
-	h := g.homes[sum%limit.MaxNames]
+	h := g.homes[sum%ratelimit.MaxNames]
 	return h.sum == sum && now.Sub(h.at) < homeFor
 }
 
@@ -94,5 +94,5 @@ func (g *guesses) right(o directory.OfficeCode, login string, from client.Device
 	now := g.now()
 	g.counts.Undo(now, g.tallies(o, login, from, now)...)
 	sum := maphash.String(g.seed, string(o)+"\n"+login)
-	g.homes[sum%limit.MaxNames] = home{sum, now}
+	g.homes[sum%ratelimit.MaxNames] = home{sum, now}
 }

@@ -9,12 +9,12 @@ import (
 	"slices"
 	"strings"
 
-	"motcua/crypto/disk"
 	"motcua/directory"
-	"motcua/directory/common"
 	"motcua/directory/edition"
 	"motcua/directory/health"
+	"motcua/directory/settings"
 	"motcua/directory/state"
+	"motcua/replication/storage/disk"
 )
 
 const sightingsFile = "sightings.json"
@@ -185,7 +185,7 @@ func (s *Server) CanWork(ctx context.Context) bool {
 }
 
 // Mail returns the province's mail server and its password, for mail about this server's troubles.
-func (s *Server) Mail() (common.Mail, []byte, error) { return s.gateway.Mail() }
+func (s *Server) Mail() (settings.Mail, []byte, error) { return s.gateway.Mail() }
 
 // Metrics serves GET /metrics for Prometheus, and nothing else.
 func Metrics(s *Server) http.Handler {

@@ -8,7 +8,7 @@ import (
 	"motcua/directory"
 	"motcua/directory/client"
 	"motcua/directory/command"
-	"motcua/directory/journal"
+	"motcua/directory/securitylog"
 	"motcua/directory/state"
 )
 
@@ -37,18 +37,18 @@ func (s *store) submit(ctx context.Context, id command.RequestID, cmd command.Co
 		return r, err
 	}
 
-	outcome := journal.OK
+	outcome := securitylog.OK
 	if err != nil {
-		outcome = journal.Failed
+		outcome = securitylog.Failed
 	} else if r.Failure != nil {
-		outcome = journal.Refused
+		outcome = securitylog.Refused
 	}
 	actor := askerOf(ctx).Account
 	if asked, ok := cmd.(command.Asked); ok && actor == "" {
 		actor = asked.Asker().Actor.Account
 	}
 	event := strings.ReplaceAll(cmd.Kind().String(), " ", "_")
-	journal.Write(ctx, s.log, event, outcome, actor, "target", targetOf(cmd, r))
+	securitylog.Write(ctx, s.log, event, outcome, actor, "target", targetOf(cmd, r))
 	return r, err
 }
 
@@ -71,13 +71,13 @@ func targetOf(cmd command.Command, r state.Result) string {
 // respondTo answers a node at an address, and writes a refusal to the journal. A flood of refusals is left out.
 func (s *nodeService) respondTo(ctx context.Context, addr string, c caller) (client.Response, error) {
 	c.addr = addr
-	ctx = journal.WithOrigin(ctx, c.office, addr)
+	ctx = securitylog.WithOrigin(ctx, c.office, addr)
 	r, err := s.respond(ctx, c)
 
 	code := directory.CodeOf(err)
 	refused := code == directory.Denied || code == directory.Exhausted
 	if refused && !c.isProbe() && s.limits.take(tracing, "refused/"+string(c.office)) {
-		journal.Write(ctx, s.log, "access", journal.Refused, "", "op", c.q.Op, "code", code)
+		securitylog.Write(ctx, s.log, "access", securitylog.Refused, "", "op", c.q.Op, "code", code)
 	}
 	return r, err
 }
@@ -94,5 +94,5 @@ func (c caller) isProbe() bool {
 
 // logEvent writes a node's question about an account to the journal.
 func (s *accountService) logEvent(c caller, event, outcome string, id directory.AccountID, more ...any) {
-	journal.Write(journal.WithOrigin(context.Background(), c.office, c.addr), s.log, event, outcome, id, more...)
+	securitylog.Write(securitylog.WithOrigin(context.Background(), c.office, c.addr), s.log, event, outcome, id, more...)
 }

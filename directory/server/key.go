@@ -8,12 +8,12 @@ import (
 	"time"
 
 	"motcua/directory"
-	"motcua/directory/cluster"
 	"motcua/directory/command"
+	"motcua/directory/server/cluster"
 	"motcua/directory/state"
 	"motcua/directory/verdict"
 	"motcua/replication/gossip"
-	"motcua/replication/link"
+	"motcua/replication/transport"
 )
 
 // RevokeRequest is what POST /revoke takes: the key that the office has now is no longer trusted, nor those that its
@@ -52,7 +52,7 @@ const minKeyDigits = 8
 type keyAdmin struct {
 	store  *store
 	member *membership
-	link   *link.Link
+	link   *transport.Link
 	gossip *gossip.Gossip
 	now    func() time.Time
 }

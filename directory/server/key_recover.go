@@ -10,7 +10,7 @@ import (
 	"motcua/directory/command"
 	"motcua/directory/edition"
 	"motcua/directory/state"
-	"motcua/replication/link"
+	"motcua/replication/transport"
 )
 
 // maxLostEditions bounds those in memory. The rate of showing keeps one office below it.
@@ -23,7 +23,7 @@ type lostEditions struct {
 	reading atomic.Int32
 }
 
-func (s *lostEditions) serve(ctx context.Context, from link.Caller, st *link.Stream) {
+func (s *lostEditions) serve(ctx context.Context, from transport.Caller, st *transport.Stream) {
 	st.SetDeadline(time.Now().Add(client.LostEditionTime))
 	var r client.Response
 	if err := s.take(ctx, from, st); err != nil {
@@ -34,7 +34,7 @@ func (s *lostEditions) serve(ctx context.Context, from link.Caller, st *link.Str
 	}
 }
 
-func (s *lostEditions) take(ctx context.Context, from link.Caller, st *link.Stream) error {
+func (s *lostEditions) take(ctx context.Context, from transport.Caller, st *transport.Stream) error {
 	const op = "revoke again"
 	defer s.reading.Add(-1)
 	if s.reading.Add(1) > maxLostEditions || !s.nodes.limits.take(showing, string(from.Peer.Name)) {
@@ -57,7 +57,7 @@ func (s *lostEditions) take(ctx context.Context, from link.Caller, st *link.Stre
 	return s.revoke(ctx, e)
 }
 
-func receiveEdition(st *link.Stream, trust edition.Trust) (*edition.Edition, error) {
+func receiveEdition(st *transport.Stream, trust edition.Trust) (*edition.Edition, error) {
 	var packed []byte
 	if err := st.Receive(&packed, edition.MaxSigned); err != nil {
 		return nil, err

@@ -9,13 +9,13 @@ import (
 	"testing/synctest"
 	"time"
 
-	"motcua/crypto/job"
 	"motcua/directory"
-	"motcua/directory/follow"
 	"motcua/directory/replica"
+	"motcua/directory/replica/follow"
 	"motcua/directory/server"
 	"motcua/replication"
 	"motcua/replication/gossip"
+	"motcua/replication/job"
 )
 
 type noPeers struct{}

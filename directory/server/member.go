@@ -12,13 +12,13 @@ import (
 	"strings"
 	"sync"
 
-	"motcua/crypto/disk"
-	"motcua/crypto/identity"
-	"motcua/crypto/wire"
+	"motcua/crypto/cbor"
+	"motcua/crypto/machinekey"
 	"motcua/directory"
+	"motcua/directory/admin"
 	"motcua/directory/edition"
 	"motcua/directory/state"
-	"motcua/directory/steward"
+	"motcua/replication/storage/disk"
 )
 
 // The names in a server's data folder of what makes it a member.
@@ -45,7 +45,7 @@ type Welcome struct {
 
 // Encode returns the text of a welcome.
 func (w Welcome) Encode() ([]byte, error) {
-	b, err := wire.Marshal(w)
+	b, err := cbor.Marshal(w)
 	if err != nil {
 		return nil, err
 	}
@@ -66,7 +66,7 @@ func ReadWelcome(text []byte) (directory.Genesis, *Welcome, error) {
 			fmt.Errorf("read welcome: it is a %q, not a %q; take the file that motcua directory join wrote, "+
 				"and if its number is higher, upgrade", block.Type, welcomeType)
 	}
-	if err := wire.UnmarshalVersioned(block.Bytes, w, 1); err != nil {
+	if err := cbor.UnmarshalVersioned(block.Bytes, w, 1); err != nil {
 		return directory.Genesis{}, nil, fmt.Errorf("read welcome: %w", err)
 	}
 	g, err := directory.ReadGenesis(w.Genesis)
@@ -86,7 +86,7 @@ type membership struct {
 	addr    string // as in Config
 
 	self        directory.Member
-	identity    *identity.Private
+	identity    *machinekey.Private
 	welcome     *Welcome
 	next        nextKeys
 	placed      bool          // the tables have the address that this server was started with
@@ -233,7 +233,7 @@ func WriteCard(m directory.Member) ([]byte, error) {
 	if err := validCard(m); err != nil {
 		return nil, err
 	}
-	b, err := wire.Marshal(m)
+	b, err := cbor.Marshal(m)
 	return pem.EncodeToMemory(&pem.Block{Type: cardType, Bytes: b}), err
 }
 
@@ -243,7 +243,7 @@ func ReadCard(text []byte) (m directory.Member, err error) {
 	if block == nil || block.Type != cardType {
 		return m, errors.New("this is not a card; use the .card file that motcua directory init wrote")
 	}
-	if err := wire.Unmarshal(block.Bytes, &m); err != nil {
+	if err := cbor.Unmarshal(block.Bytes, &m); err != nil {
 		return m, fmt.Errorf("card: %w", err)
 	}
 	return m, validCard(m)
@@ -257,17 +257,17 @@ func membersOf(all []directory.Server) (out []directory.Member) {
 }
 
 // keys are the identities that this server signs with: its own, and the one that will replace it.
-func (s *membership) keys() []*identity.Private {
+func (s *membership) keys() []*machinekey.Private {
 	s.next.Lock()
 	defer s.next.Unlock()
-	keys := []*identity.Private{s.identity}
+	keys := []*machinekey.Private{s.identity}
 	if s.next.id != nil {
 		keys = append(keys, s.next.id)
 	}
 	return keys
 }
 
-func (s *membership) addresses() (out steward.Servers) {
+func (s *membership) addresses() (out admin.Servers) {
 	for _, m := range s.members() {
 		out = append(out, directory.TokenServer{Addr: m.Addr, TLSID: m.TLSID()})
 	}

@@ -5,8 +5,8 @@ import (
 	"time"
 
 	"motcua/directory"
-	"motcua/directory/cluster"
 	"motcua/directory/command"
+	"motcua/directory/server/cluster"
 	"motcua/directory/state"
 )
 

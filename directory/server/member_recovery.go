@@ -13,14 +13,14 @@ import (
 	"strconv"
 	"time"
 
-	"motcua/crypto/disk"
-	"motcua/crypto/identity"
-	"motcua/crypto/record"
+	"motcua/crypto/machinekey"
+	"motcua/crypto/signed"
 	"motcua/directory"
-	"motcua/directory/cluster"
 	"motcua/directory/edition"
+	"motcua/directory/server/atrest"
+	"motcua/directory/server/cluster"
 	"motcua/directory/state"
-	"motcua/directory/vault"
+	"motcua/replication/storage/disk"
 )
 
 // recoveryType is the PEM type of a recovery key; its number is the version of the format.
@@ -28,23 +28,23 @@ const recoveryType = "MOTCUA RECOVERY KEY V1"
 
 // NewRecoveryKey makes a province's recovery key. Its public half goes into the genesis; the text of the other half
 // belongs in a safe, and on no server.
-func NewRecoveryKey() (k *record.Key, text []byte, err error) {
-	seed := make([]byte, record.SeedSize)
+func NewRecoveryKey() (k *signed.Key, text []byte, err error) {
+	seed := make([]byte, signed.SeedSize)
 	rand.Read(seed)
-	if k, err = record.NewKey(seed); err != nil {
+	if k, err = signed.NewKey(seed); err != nil {
 		return nil, nil, fmt.Errorf("make recovery key: %w", err)
 	}
 	return k, pem.EncodeToMemory(&pem.Block{Type: recoveryType, Bytes: seed}), nil
 }
 
 // ReadRecoveryKey reads the text of a recovery key.
-func ReadRecoveryKey(text []byte) (*record.Key, error) {
+func ReadRecoveryKey(text []byte) (*signed.Key, error) {
 	block, _ := pem.Decode(text)
 	if block == nil || block.Type != recoveryType {
 		return nil, errors.New(
 			"read recovery key: this is not a recovery key; use the file that motcua directory found wrote")
 	}
-	return record.NewKey(block.Bytes)
+	return signed.NewKey(block.Bytes)
 }
 
 // errNoRecoveryKey says what the lack of a recovery key means.
@@ -56,8 +56,8 @@ var errNoRecoveryKey = errors.New("this province was founded without a recovery 
 type Recovery struct {
 	Dir      string
 	KeyFile  string // of the data key, as in cluster.Config
-	Identity *identity.Private
-	Key      *record.Key // the province's recovery key
+	Identity *machinekey.Private
+	Key      *signed.Key // the province's recovery key
 	Now      time.Time
 	Log      *slog.Logger
 }
@@ -67,12 +67,12 @@ func (q Recovery) folder() cluster.Folder {
 }
 
 // CheckRecoveryKey compares a recovery key with a province's genesis.
-func CheckRecoveryKey(g directory.Genesis, key *record.Key) error {
+func CheckRecoveryKey(g directory.Genesis, key *signed.Key) error {
 	switch {
 	case len(g.Recovery) == 0:
 		return errNoRecoveryKey
 	case string(g.Recovery) != string(key.Public().Bytes()):
-		return vault.ErrOtherProvince
+		return atrest.ErrOtherProvince
 	}
 	return nil
 }
@@ -92,7 +92,7 @@ func (q Recovery) drawUp(m directory.Member, to *edition.SignedSuccession) clust
 			return out, err
 		}
 		key, err := edition.SignRecovery(q.Key, s.Epoch, out.Digest())
-		out.Cosignatures = []record.Record{own, key}
+		out.Cosignatures = []signed.Record{own, key}
 		*to = out
 		return out, err
 	}

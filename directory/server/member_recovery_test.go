@@ -11,15 +11,15 @@ import (
 	"testing/synctest"
 	"time"
 
-	"motcua/crypto/record"
+	"motcua/crypto/signed"
 	"motcua/directory"
-	"motcua/directory/cluster"
 	"motcua/directory/directorytest"
 	"motcua/directory/replica"
 	"motcua/directory/server"
+	"motcua/directory/server/cluster"
 )
 
-func (w *world) recovery(name string, key *record.Key) server.Recovery {
+func (w *world) recovery(name string, key *signed.Key) server.Recovery {
 	return server.Recovery{Dir: w.dirs[name], Identity: w.ids[name], Key: key, Now: time.Now(), Log: testLog(name)}
 }
 

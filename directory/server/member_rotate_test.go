@@ -14,9 +14,9 @@ import (
 	"motcua/directory/client"
 	"motcua/directory/server"
 	"motcua/replication"
-	"motcua/replication/link"
 	"motcua/replication/replicationtest"
 	"motcua/replication/storage/keyfile"
+	"motcua/replication/transport"
 )
 
 // rotated gives a server new keys and starts it again with them.
@@ -68,7 +68,7 @@ func TestKeysThatWereReplacedAreAStrangers(t *testing.T) {
 		w.write("dir-2", 2)
 		book := replicationtest.NewBook()
 		book.Add("dir-2", addrOf("dir-2"), w.ids["dir-2"].Public())
-		l, err := link.New(link.Config{
+		l, err := transport.New(transport.Config{
 			Name: "dir-1", Identity: old, Resolver: book, Conn: w.net.Listen("10.0.0.66:7400"), Log: testLog("thief"),
 		})
 		if err != nil {
@@ -77,7 +77,7 @@ func TestKeysThatWereReplacedAreAStrangers(t *testing.T) {
 		defer l.Close()
 		for _, proto := range []string{"raft/1", "cluster/1", "cluster/2", client.Protocol,
 			client.SessionProtocol, client.EditionProtocol} {
-			if err := opens(l, "dir-2", proto); !refusedAs(err, link.NotAllowed) {
+			if err := opens(l, "dir-2", proto); !refusedAs(err, transport.NotAllowed) {
 				t.Errorf("%s is open to keys that were replaced: %v", proto, err)
 			}
 		}
@@ -87,7 +87,7 @@ func TestKeysThatWereReplacedAreAStrangers(t *testing.T) {
 	})
 }
 
-func opens(l *link.Link, to replication.Name, proto string) error {
+func opens(l *transport.Link, to replication.Name, proto string) error {
 	ctx, cancel := context.WithTimeout(context.Background(), 20*time.Second)
 	defer cancel()
 	s, err := l.Dial(ctx, to, proto)
@@ -97,8 +97,8 @@ func opens(l *link.Link, to replication.Name, proto string) error {
 	return err
 }
 
-func refusedAs(err error, why link.Why) bool {
-	r, ok := errors.AsType[*link.Refused](err)
+func refusedAs(err error, why transport.Why) bool {
+	r, ok := errors.AsType[*transport.Refused](err)
 	return ok && r.Why == why
 }
 

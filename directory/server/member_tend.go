@@ -8,14 +8,14 @@ import (
 	"path/filepath"
 	"sync"
 
-	"motcua/crypto/disk"
-	"motcua/crypto/identity"
-	"motcua/crypto/record"
+	"motcua/crypto/machinekey"
+	"motcua/crypto/signed"
 	"motcua/directory"
-	"motcua/directory/cluster"
 	"motcua/directory/command"
 	"motcua/directory/edition"
+	"motcua/directory/server/cluster"
 	"motcua/directory/state"
+	"motcua/replication/storage/disk"
 	"motcua/replication/storage/keyfile"
 )
 
@@ -26,7 +26,7 @@ var ErrRotated = errors.New("this server's keys were replaced: it starts again w
 // nextKeys is the identity that will replace a server's own.
 type nextKeys struct {
 	sync.Mutex
-	id *identity.Private
+	id *machinekey.Private
 }
 
 // memberDuty is what the tables say is to be done about the members.
@@ -116,7 +116,7 @@ func (s *membership) cosignPending(ctx context.Context, d memberDuty) error {
 	return nil
 }
 
-func (s *membership) cosignSuccession(ctx context.Context, k *record.Key, p state.Pending) error {
+func (s *membership) cosignSuccession(ctx context.Context, k *signed.Key, p state.Pending) error {
 	r, err := edition.SignSuccession(k, p.Epoch, p.Signed.Digest())
 	if err != nil {
 		return err
@@ -167,7 +167,7 @@ func (s *membership) takeReplacement(r *cluster.Replaced) error {
 }
 
 // keepSelf keeps under which identity the next start finds this server.
-func (s *membership) keepSelf(id identity.Public) error {
+func (s *membership) keepSelf(id machinekey.Public) error {
 	if err := s.readWelcome(); err != nil {
 		return err
 	}
@@ -208,7 +208,7 @@ func (s *membership) Rotate(ctx context.Context) error {
 	return err
 }
 
-func (s *membership) nextIdentity() (id *identity.Private, err error) {
+func (s *membership) nextIdentity() (id *machinekey.Private, err error) {
 	s.next.Lock()
 	defer s.next.Unlock()
 	if s.next.id == nil {
@@ -230,13 +230,13 @@ func (s *membership) loadNext() error {
 }
 
 // makeNext makes the next identity, or takes one that was made before a crash.
-func (s *membership) makeNext() (*identity.Private, error) {
+func (s *membership) makeNext() (*machinekey.Private, error) {
 	path := filepath.Join(s.dir, NextIdentityFile)
 	id, err := keyfile.Load(path)
 	if !errors.Is(err, os.ErrNotExist) {
 		return id, err
 	}
-	if id, err = identity.Generate(); err != nil {
+	if id, err = machinekey.Generate(); err != nil {
 		return nil, err
 	}
 	return id, keyfile.Save(id, path)

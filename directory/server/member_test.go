@@ -13,7 +13,7 @@ import (
 	"testing/synctest"
 	"time"
 
-	"motcua/crypto/identity"
+	"motcua/crypto/machinekey"
 	"motcua/directory"
 	"motcua/directory/directorytest"
 	"motcua/directory/replica"
@@ -37,7 +37,7 @@ func found(t *testing.T, n int) *world {
 func unfounded(t *testing.T, n int) *world {
 	t.Helper()
 	w := &world{
-		t: t, net: replicationtest.NewNetwork(), ids: map[string]*identity.Private{},
+		t: t, net: replicationtest.NewNetwork(), ids: map[string]*machinekey.Private{},
 		dirs: map[string]string{}, up: map[string]*running{}, at: map[string]string{}, virtual: true,
 	}
 	w.net.SetWeather(replicationtest.Weather{Latency: 2 * time.Millisecond})

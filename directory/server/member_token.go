@@ -13,13 +13,13 @@ import (
 	"time"
 
 	"motcua/crypto/digest"
-	"motcua/crypto/identity"
+	"motcua/crypto/machinekey"
 	"motcua/directory"
 	"motcua/directory/client"
-	"motcua/directory/folder"
-	"motcua/directory/journal"
+	"motcua/directory/datadir"
+	"motcua/directory/securitylog"
 	"motcua/replication"
-	"motcua/replication/link"
+	"motcua/replication/transport"
 )
 
 const (
@@ -75,7 +75,7 @@ type joinService struct {
 func (s *joinService) edit(change func([]issuedToken) ([]issuedToken, error)) error {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	file := folder.JSONFile{
+	file := datadir.JSONFile{
 		Path: filepath.Join(s.member.dir, "join-tokens.json"), Remedy: "remove it, and issue the tokens again",
 	}
 	var all []issuedToken
@@ -109,17 +109,17 @@ func (s *joinService) issue(_ context.Context, q JoinTokenRequest) (JoinToken, e
 	})
 }
 
-func (s *joinService) serve(ctx context.Context, from link.Caller, st *link.Stream) {
+func (s *joinService) serve(ctx context.Context, from transport.Caller, st *transport.Stream) {
 	var q joinCall
 	st.SetDeadline(time.Now().Add(requestTime))
 	if st.Receive(&q, maxJoinCall) != nil {
 		return
 	}
 	st.SetDeadline(time.Now().Add(joinTime))
-	ctx = journal.WithOrigin(ctx, "", from.Addr)
+	ctx = securitylog.WithOrigin(ctx, "", from.Addr)
 	a, err := s.redeem(ctx, from, q)
 	if err != nil {
-		journal.Write(ctx, s.log, "admit_server", journal.Refused, "")
+		securitylog.Write(ctx, s.log, "admit_server", securitylog.Refused, "")
 		s.log.Warn("a server was refused", "addr", from.Addr, "err", err)
 		st.Send(joinReply{Failure: failure(s.log, client.Request{}, from, err)})
 		return
@@ -128,7 +128,7 @@ func (s *joinService) serve(ctx context.Context, from link.Caller, st *link.Stre
 	st.Send(joinReply{Welcome: a.Welcome})
 }
 
-func (s *joinService) redeem(ctx context.Context, from link.Caller, q joinCall) (JoinAnswer, error) {
+func (s *joinService) redeem(ctx context.Context, from transport.Caller, q joinCall) (JoinAnswer, error) {
 	deny := func(why string) error {
 		return directory.Errorf("join", directory.Denied, "%s; get another with motcua directory token", why)
 	}
@@ -158,7 +158,7 @@ func (s *joinService) redeem(ctx context.Context, from link.Caller, q joinCall) 
 // Redeem asks to join as the server at addr, and returns the text of its welcome. It closes conn. After a lost answer
 // it can be repeated with the same identity and address.
 func (t JoinToken) Redeem(
-	ctx context.Context, conn net.PacketConn, id *identity.Private, addr string,
+	ctx context.Context, conn net.PacketConn, id *machinekey.Private, addr string,
 ) ([]byte, error) {
 	defer conn.Close()
 	card, err := WriteCard(directory.Member{Name: t.Name, Identity: id.Public(), Addr: addr})
@@ -169,15 +169,15 @@ func (t JoinToken) Redeem(
 	if err != nil {
 		return nil, err
 	}
-	l, err := link.New(link.Config{Name: replication.Name(t.Name), Identity: id, Resolver: nobody, Conn: conn})
+	l, err := transport.New(transport.Config{Name: replication.Name(t.Name), Identity: id, Resolver: nobody, Conn: conn})
 	if err != nil {
 		return nil, err
 	}
 	defer l.Close()
 	r, err := t.ask(ctx, l, card)
-	if errors.Is(err, link.ErrImpostor) {
+	if errors.Is(err, transport.ErrImpostor) {
 		return nil, fmt.Errorf("join: %s: %w; if the directory was restored or that server replaced, get another token",
-			t.Issuer.Addr, link.ErrImpostor)
+			t.Issuer.Addr, transport.ErrImpostor)
 	}
 	if err != nil {
 		return nil, fmt.Errorf("join: %s does not answer: %w; check the connection, and try again", t.Issuer.Addr, err)
@@ -195,7 +195,7 @@ func (t JoinToken) Redeem(
 	return r.Welcome, nil
 }
 
-func (t JoinToken) ask(ctx context.Context, l *link.Link, card []byte) (r joinReply, err error) {
+func (t JoinToken) ask(ctx context.Context, l *transport.Link, card []byte) (r joinReply, err error) {
 	ctx, cancel := context.WithTimeout(ctx, joinTime)
 	defer cancel()
 	st, err := l.DialPinned(ctx, t.Issuer.Addr, t.Issuer.TLSID, joinProtocol)

@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"motcua/crypto/digest"
-	"motcua/crypto/identity"
+	"motcua/crypto/machinekey"
 	"motcua/directory/server"
 )
 
@@ -20,7 +20,7 @@ func TestAJoinTokenAdmitsOneServerWithinAnHour(t *testing.T) {
 			return must[server.JoinToken](w, "dir-1", http.MethodPost, "/join/token", server.JoinTokenRequest{Name: name})
 		}
 		tries := 0
-		redeem := func(token server.JoinToken, id *identity.Private, want string) []byte {
+		redeem := func(token server.JoinToken, id *machinekey.Private, want string) []byte {
 			t.Helper()
 			tries++
 			b, err := token.Redeem(t.Context(), w.net.Listen(fmt.Sprintf("10.0.2.%d:7400", tries)), id, addrOf(token.Name))

@@ -7,7 +7,7 @@ import (
 
 	"motcua/directory"
 	"motcua/directory/client"
-	"motcua/replication/link"
+	"motcua/replication/transport"
 )
 
 // newsTime bounds how long the answer to a change of an account waits until the nodes have heard of it.
@@ -18,19 +18,19 @@ type listeners struct {
 	offices sessionCount
 
 	mu    sync.Mutex
-	heard map[*link.Stream]uint64 // up to which place in the log
-	moved chan struct{}           // closed when one has heard more; nil while nobody waits
+	heard map[*transport.Stream]uint64 // up to which place in the log
+	moved chan struct{}                // closed when one has heard more; nil while nobody waits
 }
 
 // pushNews serves [client.NewsProtocol] until the stream breaks. A server that knows no leader says so: its heartbeat
 // would tell the node that no account has changed, which it cannot know.
-func (s *store) pushNews(ctx context.Context, from link.Caller, st *link.Stream) {
+func (s *store) pushNews(ctx context.Context, from transport.Caller, st *transport.Stream) {
 	office := directory.OfficeCode(from.Peer.Name)
 	if office.Validate() != nil || !s.listeners.offices.enter(office) {
 		return
 	}
 	defer s.listeners.offices.leave(office)
-	defer s.listeners.note(func(heard map[*link.Stream]uint64) { delete(heard, st) })
+	defer s.listeners.note(func(heard map[*transport.Stream]uint64) { delete(heard, st) })
 	defer context.AfterFunc(ctx, st.Cancel)()
 	st.SetStall(requestTime)
 	for first := true; ; first = false {
@@ -38,7 +38,7 @@ func (s *store) pushNews(ctx context.Context, from link.Caller, st *link.Stream)
 		if st.Receive(&after, 16) != nil {
 			return
 		}
-		s.listeners.note(func(heard map[*link.Stream]uint64) { heard[st] = after })
+		s.listeners.note(func(heard map[*transport.Stream]uint64) { heard[st] = after })
 		news := s.awaitNews(ctx, after, first)
 		if leader, _ := s.cluster.Leader(); leader == "" {
 			news = client.AccountNews{Adrift: true}
@@ -67,11 +67,11 @@ func (s *store) awaitNews(ctx context.Context, after uint64, atOnce bool) client
 	return client.AccountNews{Upto: upto, Changed: ids, Gap: !whole, Held: uint32(time.Since(begun).Milliseconds())}
 }
 
-func (l *listeners) note(change func(heard map[*link.Stream]uint64)) {
+func (l *listeners) note(change func(heard map[*transport.Stream]uint64)) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	if l.heard == nil {
-		l.heard = map[*link.Stream]uint64{}
+		l.heard = map[*transport.Stream]uint64{}
 	}
 	if change(l.heard); l.moved != nil {
 		close(l.moved)

@@ -9,8 +9,8 @@ import (
 	"strconv"
 
 	"motcua/directory"
-	"motcua/directory/cluster"
 	"motcua/directory/command"
+	"motcua/directory/server/cluster"
 	"motcua/directory/state"
 )
 

@@ -6,7 +6,7 @@ import (
 	"testing/synctest"
 	"time"
 
-	"motcua/crypto/wire"
+	"motcua/crypto/cbor"
 	"motcua/directory"
 	"motcua/directory/client"
 )
@@ -32,13 +32,13 @@ func TestARosterHasTheRulesOfItsOffice(t *testing.T) {
 		}
 
 		var older client.Roster
-		answer := a.askByHand(client.Request{Op: client.OpRoster, Body: fine[[]byte](t)(wire.Marshal(commune))})
-		if err := wire.Unmarshal(answer.Body, &older); err != nil || older.Policy.Rules != nil {
+		answer := a.askByHand(client.Request{Op: client.OpRoster, Body: fine[[]byte](t)(cbor.Marshal(commune))})
+		if err := cbor.Unmarshal(answer.Body, &older); err != nil || older.Policy.Rules != nil {
 			t.Errorf("an older node gets rules %v, %v", older.Policy.Rules, err)
 		}
 
-		answer = a.askByHand(client.Request{Op: client.OpRosterWithRules, Body: fine[[]byte](t)(wire.Marshal(commune))})
-		if err := wire.Unmarshal(answer.Body, &older); err != nil {
+		answer = a.askByHand(client.Request{Op: client.OpRosterWithRules, Body: fine[[]byte](t)(cbor.Marshal(commune))})
+		if err := cbor.Unmarshal(answer.Body, &older); err != nil {
 			t.Fatal(err)
 		}
 		if r := older.Policy.Security(); r.TwoPersons || r.OfflineDays != 0 || r.DeskVouchers || r.DormantDays == 0 {

@@ -10,10 +10,10 @@ import (
 
 	"motcua/crypto/digest"
 	"motcua/directory"
-	"motcua/directory/cluster"
+	"motcua/directory/admin"
 	"motcua/directory/command"
+	"motcua/directory/server/cluster"
 	"motcua/directory/state"
-	"motcua/directory/steward"
 )
 
 // stewardAdmin has the requests about proposals and stewards' machines.
@@ -57,8 +57,8 @@ func (h stewardAdmin) operations(ctx context.Context) ([]directory.Operation, er
 	return joinTyped(all, waiting), err
 }
 
-func (h stewardAdmin) one(ctx context.Context, id string) (steward.Case, error) {
-	return readFresh(ctx, h.store, func(r state.Reader) (c steward.Case, _ error) {
+func (h stewardAdmin) one(ctx context.Context, id string) (admin.Case, error) {
+	return readFresh(ctx, h.store, func(r state.Reader) (c admin.Case, _ error) {
 		p, ok, err := state.ProposalOf(r, id)
 		if err == nil && !ok {
 			err = directory.Errorf("proposal", directory.NotFound, "none has this id: motcua proposal list names them")
@@ -72,9 +72,9 @@ func (h stewardAdmin) one(ctx context.Context, id string) (steward.Case, error) 
 		}
 		if p.Role == directory.Operator && len(parts) > 0 {
 			o, err := describeOperation(r, parts[0])
-			return steward.Case{Proposal: p, Operation: &o}, err
+			return admin.Case{Proposal: p, Operation: &o}, err
 		}
-		if c, err = steward.CaseOf(p, parts); err != nil || len(c.Order.Edits) == 0 {
+		if c, err = admin.CaseOf(p, parts); err != nil || len(c.Order.Edits) == 0 {
 			return c, err
 		}
 
@@ -91,7 +91,7 @@ func (h stewardAdmin) head(ctx context.Context, id string) (directory.Proposal, 
 }
 
 // propose stores an order. If it is cut off, the same order again completes the same proposal.
-func (h stewardAdmin) propose(ctx context.Context, o steward.Order) (p directory.Proposal, _ error) {
+func (h stewardAdmin) propose(ctx context.Context, o admin.Order) (p directory.Proposal, _ error) {
 	a, today := askerOf(ctx), directory.DateOf(h.now())
 	o.Terms.Author = a.Name
 	if h.store.cluster.Level() < command.LevelEdits {
@@ -133,7 +133,7 @@ func (h stewardAdmin) propose(ctx context.Context, o steward.Order) (p directory
 }
 
 // check spares the second person an order that the tables would refuse.
-func (h stewardAdmin) check(ctx context.Context, o steward.Order, first command.Command) error {
+func (h stewardAdmin) check(ctx context.Context, o admin.Order, first command.Command) error {
 	if err := h.publicAdmin.checkReaders(ctx, o.Rows()); err != nil {
 		return err
 	}
@@ -146,7 +146,7 @@ func (h stewardAdmin) check(ctx context.Context, o steward.Order, first command.
 }
 
 // approve puts all parts in force. If it is cut off the proposal still waits, and approving it again does the rest.
-func (h stewardAdmin) approve(ctx context.Context, q steward.Decision) (directory.Proposal, error) {
+func (h stewardAdmin) approve(ctx context.Context, q admin.Decision) (directory.Proposal, error) {
 	c, err := h.one(ctx, q.ID)
 	if err == nil && c.Parts > 1 { // or some parts would be in, and the others not
 		err = h.check(ctx, c.Order, c.Order.Rows())
@@ -160,7 +160,7 @@ func (h stewardAdmin) approve(ctx context.Context, q steward.Decision) (director
 	return h.head(ctx, q.ID)
 }
 
-func (h stewardAdmin) giveBack(ctx context.Context, q steward.Decision) (p directory.Proposal, _ error) {
+func (h stewardAdmin) giveBack(ctx context.Context, q admin.Decision) (p directory.Proposal, _ error) {
 	c := &command.Return{Who: askerOf(ctx).credential, ID: q.ID, Reason: q.Reason}
 	if _, err := h.store.change(ctx, c); err != nil {
 		return p, err
@@ -168,16 +168,16 @@ func (h stewardAdmin) giveBack(ctx context.Context, q steward.Decision) (p direc
 	return h.head(ctx, q.ID)
 }
 
-func (h stewardAdmin) machines(ctx context.Context) (steward.Machines, error) {
+func (h stewardAdmin) machines(ctx context.Context) (admin.Machines, error) {
 	all, err := readFresh(ctx, h.store, state.Machines)
 	if a := askerOf(ctx); a.Account != "" && !slices.Contains(a.Roles, directory.Operator) {
 		all = slices.DeleteFunc(all, func(m directory.Machine) bool { return m.Account != a.Account })
 	}
 	slices.SortStableFunc(all, func(a, b directory.Machine) int { return cmp.Compare(a.Login, b.Login) })
-	return steward.Machines{Machines: all, Servers: h.member.addresses().String()}, err
+	return admin.Machines{Machines: all, Servers: h.member.addresses().String()}, err
 }
 
-func (h stewardAdmin) admit(ctx context.Context, q steward.MachineRequest) (out steward.Machines, _ error) {
+func (h stewardAdmin) admit(ctx context.Context, q admin.MachineRequest) (out admin.Machines, _ error) {
 	a := askerOf(ctx)
 	c := &command.AdmitMachine{Who: a.credential, Key: q.Key, Account: a.Account, Label: q.Label}
 	if a.Account == "" {
@@ -193,7 +193,7 @@ func (h stewardAdmin) admit(ctx context.Context, q steward.MachineRequest) (out 
 	return h.machines(ctx)
 }
 
-func (h stewardAdmin) revoke(ctx context.Context, q steward.MachineRequest) (struct{}, error) {
+func (h stewardAdmin) revoke(ctx context.Context, q admin.MachineRequest) (struct{}, error) {
 	_, err := h.store.change(ctx, &command.RevokeMachine{Who: askerOf(ctx).credential, Key: q.Key})
 	return struct{}{}, err
 }

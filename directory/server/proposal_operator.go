@@ -8,9 +8,9 @@ import (
 
 	"motcua/crypto/digest"
 	"motcua/directory"
+	"motcua/directory/admin"
 	"motcua/directory/command"
 	"motcua/directory/state"
-	"motcua/directory/steward"
 )
 
 // operationDays is how long an operator's proposal can be approved, unless its token or code ends sooner.
@@ -34,7 +34,7 @@ func (s *store) proposeIfNeeded(ctx context.Context, now time.Time, c command.Co
 		return "", err
 	}
 
-	o, err := readFresh(ctx, s, func(r state.Reader) (none steward.Operation, _ error) {
+	o, err := readFresh(ctx, s, func(r state.Reader) (none admin.Operation, _ error) {
 		needed, err := state.NeedsSecondOperator(r, now.UnixMilli(), &command.Operate{Who: a.credential, Change: change})
 		if err != nil || !needed {
 			return none, err
@@ -78,21 +78,21 @@ func proposalOf(c command.Command, now time.Time) directory.Proposal {
 }
 
 // describeOperation says what a proposed change would do to the tables as they are.
-func describeOperation(r state.Reader, change command.Inner) (o steward.Operation, _ error) {
+func describeOperation(r state.Reader, change command.Inner) (o admin.Operation, _ error) {
 	c, err := change.Open()
 	var a directory.Account
 	switch c := c.(type) {
 	case *command.IssueToken:
-		return steward.Operation{Action: "token", Subject: string(c.Office)}, nil
+		return admin.Operation{Action: "token", Subject: string(c.Office)}, nil
 	case *command.MakeAccount:
 		a = c.Account
-		o = steward.Operation{Action: "account", Identity: a.Identity}
+		o = admin.Operation{Action: "account", Identity: a.Identity}
 	case *command.ChangeGrants:
 		a, _, err = state.AccountByID(r, c.ID)
-		o = steward.Operation{Action: "grant", Grants: c.Add}
+		o = admin.Operation{Action: "grant", Grants: c.Add}
 	case *command.Delegate:
 		a, _, err = state.AccountByID(r, c.Delegation.To)
-		o = steward.Operation{Action: "delegate", Grants: []directory.Grant{c.Delegation.Grant}}
+		o = admin.Operation{Action: "delegate", Grants: []directory.Grant{c.Delegation.Grant}}
 	case *command.CloseAccount:
 		a, _, err = state.AccountByID(r, c.ID)
 		o.Action = "enable"
@@ -101,7 +101,7 @@ func describeOperation(r state.Reader, change command.Inner) (o steward.Operatio
 		o.Action = "reset"
 	case *command.EditAccount:
 		a, _, err = state.AccountByID(r, c.ID)
-		o = steward.Operation{Action: "edit", Identity: *cmp.Or(c.Profile.Identity, &a.Identity)}
+		o = admin.Operation{Action: "edit", Identity: *cmp.Or(c.Profile.Identity, &a.Identity)}
 	}
 
 	o.Subject = a.Login + " (" + a.Name + ")"

@@ -10,9 +10,9 @@ import (
 	"testing/synctest"
 
 	"motcua/directory"
+	"motcua/directory/admin"
 	"motcua/directory/command"
 	"motcua/directory/server"
-	"motcua/directory/steward"
 )
 
 func TestAnOperatorsRequestBecomesAProposal(t *testing.T) {
@@ -61,7 +61,7 @@ func TestAnOperatorsRequestBecomesAProposal(t *testing.T) {
 					t.Errorf("has %s: want %t in %s", words, want, shown)
 				}
 			}
-			post("hoa", "/proposal/approve", steward.Decision{ID: id})
+			post("hoa", "/proposal/approve", admin.Decision{ID: id})
 		}
 	})
 }

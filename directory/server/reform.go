@@ -7,13 +7,13 @@ import (
 	"slices"
 	"time"
 
-	"motcua/crypto/job"
 	"motcua/directory"
 	"motcua/directory/command"
-	"motcua/directory/monitor"
 	"motcua/directory/reform"
+	"motcua/directory/server/monitor"
 	"motcua/directory/state"
 	"motcua/directory/verdict"
+	"motcua/replication/job"
 )
 
 // reformAdmin has the requests about reforms, and revokes the keys of the offices that they have closed.

@@ -4,9 +4,9 @@ import (
 	"context"
 	"net/http"
 
-	"motcua/crypto/job"
 	"motcua/directory"
 	"motcua/replication"
+	"motcua/replication/job"
 	"motcua/replication/relay"
 )
 

@@ -5,11 +5,11 @@ import (
 	"fmt"
 	"time"
 
-	"motcua/crypto/job"
 	"motcua/directory"
 	"motcua/directory/command"
-	"motcua/directory/monitor"
+	"motcua/directory/server/monitor"
 	"motcua/directory/state"
+	"motcua/replication/job"
 )
 
 // lookForOldEvery is how often the leader looks whether a day has passed, or the last node has been upgraded.

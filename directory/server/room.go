@@ -5,8 +5,8 @@ import (
 	"fmt"
 	"time"
 
-	"motcua/crypto/disk"
-	"motcua/crypto/job"
+	"motcua/replication/job"
+	"motcua/replication/storage/disk"
 )
 
 // reserve is how many bytes of the disk must stay free: what the log and the tables still have to write of what was

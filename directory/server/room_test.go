@@ -7,8 +7,8 @@ import (
 	"testing/synctest"
 	"time"
 
-	"motcua/crypto/disk"
 	"motcua/directory/server"
+	"motcua/replication/storage/disk"
 )
 
 // TestAServerStopsBeforeItsDiskIsFull: one server runs out of room and stops in order, the others go on; with room

@@ -7,20 +7,20 @@ import (
 	"time"
 
 	"motcua/crypto/digest"
-	"motcua/crypto/identity"
-	"motcua/crypto/job"
+	"motcua/crypto/machinekey"
 	"motcua/directory"
 	"motcua/directory/state"
 	"motcua/replication"
 	"motcua/replication/gossip"
+	"motcua/replication/job"
 )
 
 // roster is whom a server knows: the directory's servers, and the nodes of the tables.
 type roster struct {
 	names   atomic.Pointer[names]
-	public  uint64                           // place in the log of what names shows
-	members uint64                           // the same of the servers
-	keys    map[digest.Digest]*identity.Keys // parsed before
+	public  uint64                             // place in the log of what names shows
+	members uint64                             // the same of the servers
+	keys    map[digest.Digest]*machinekey.Keys // parsed before
 }
 
 // names is the roster at one moment. It never changes.
@@ -39,7 +39,7 @@ var (
 )
 
 func newRoster(servers []directory.Server) (*roster, error) {
-	r := &roster{keys: map[digest.Digest]*identity.Keys{}}
+	r := &roster{keys: map[digest.Digest]*machinekey.Keys{}}
 	return r, r.update(servers, nil)
 }
 
@@ -53,7 +53,7 @@ func (r *roster) update(servers []directory.Server, nodes []directory.Node) erro
 		n.servers[replication.Name(s.Member.Name)] = true
 		// Keys that were replaced are a stranger's: their holder is told so, and no more. The next ones are its own
 		// already, as it may be the first to learn that they are in force.
-		ids := []identity.Public{s.Member.Identity}
+		ids := []machinekey.Public{s.Member.Identity}
 		if s.Next != nil {
 			ids = append(ids, *s.Next)
 		}
@@ -72,7 +72,7 @@ func (r *roster) update(servers []directory.Server, nodes []directory.Node) erro
 	return nil
 }
 
-func (r *roster) add(n *names, name replication.Name, id identity.Public, addr string, revoked, retired int64) error {
+func (r *roster) add(n *names, name replication.Name, id machinekey.Public, addr string, revoked, retired int64) error {
 	keys := r.keys[id.ID()]
 	if keys == nil {
 		var err error
@@ -91,7 +91,7 @@ func (r *roster) add(n *names, name replication.Name, id identity.Public, addr s
 	if _, ok := n.peers[name]; !ok { // the node in use comes before those it replaced
 		n.peers[name] = p
 	}
-	n.byTLS[identity.TLSID(id.TLS)] = p
+	n.byTLS[machinekey.TLSID(id.TLS)] = p
 	n.bySign[keys.Sign.ID()] = p
 	return nil
 }

@@ -7,12 +7,12 @@ import (
 	"path/filepath"
 	"sync"
 
-	"motcua/crypto/disk"
+	"motcua/crypto/cbor"
 	"motcua/crypto/translog"
-	"motcua/crypto/wire"
 	"motcua/directory"
 	"motcua/directory/client"
 	"motcua/directory/state"
+	"motcua/replication/storage/disk"
 )
 
 // sightsFile holds the last head that this server was shown of each office's log.
@@ -52,7 +52,7 @@ func openSights(dir string) (*sights, error) {
 		return s, nil
 	}
 	if err == nil {
-		err = wire.UnmarshalVersioned(b, &s.all, 1)
+		err = cbor.UnmarshalVersioned(b, &s.all, 1)
 	}
 	if err != nil {
 		return nil, fmt.Errorf("read what was seen of the offices' logs: %w; if it is damaged, move %s away", err, s.path)
@@ -86,7 +86,7 @@ func (s *sights) take(
 		v.Since, v.Broken = now, true
 	}
 	s.all.Offices[office] = v
-	b, err := wire.Marshal(s.all)
+	b, err := cbor.Marshal(s.all)
 	if err == nil {
 		err = disk.WriteFile(s.path, b)
 	}

@@ -6,13 +6,13 @@ import (
 	"log/slog"
 	"time"
 
-	"motcua/crypto/wire"
+	"motcua/crypto/cbor"
 	"motcua/directory"
 	"motcua/directory/client"
-	"motcua/directory/cluster"
 	"motcua/directory/command"
+	"motcua/directory/server/cluster"
 	"motcua/directory/state"
-	"motcua/replication/link"
+	"motcua/replication/transport"
 )
 
 // requestTime bounds one request.
@@ -28,7 +28,7 @@ type caller struct {
 }
 
 // decode reads the body of the question.
-func (c caller) decode(into any) error { return wire.Unmarshal(c.q.Body, into) }
+func (c caller) decode(into any) error { return cbor.Unmarshal(c.q.Body, into) }
 
 // nodeService answers the requests of enrolled nodes.
 type nodeService struct {
@@ -47,7 +47,7 @@ type nodeService struct {
 }
 
 // serve answers one request of an enrolled node.
-func (s *nodeService) serve(ctx context.Context, from link.Caller, st *link.Stream) {
+func (s *nodeService) serve(ctx context.Context, from transport.Caller, st *transport.Stream) {
 	var q client.Request
 	st.SetDeadline(time.Now().Add(requestTime))
 	if err := st.Receive(&q, client.MaxRequest); err != nil {
@@ -65,14 +65,14 @@ func (s *nodeService) serve(ctx context.Context, from link.Caller, st *link.Stre
 }
 
 // failure tells the caller what it may know of an error.
-func failure(log *slog.Logger, q client.Request, from link.Caller, err error) *directory.Error {
+func failure(log *slog.Logger, q client.Request, from transport.Caller, err error) *directory.Error {
 	if f, ok := errors.AsType[*directory.Error](err); ok {
 		return f
 	}
-	if errors.Is(err, wire.ErrNewer) {
+	if errors.Is(err, cbor.ErrNewer) {
 		return directory.Errorf("read request", directory.Newer, "it comes from a newer version: upgrade this server")
 	}
-	if errors.Is(err, wire.ErrMalformed) {
+	if errors.Is(err, cbor.ErrMalformed) {
 		return directory.Errorf("read request", directory.Invalid, "its body is malformed")
 	}
 	if errors.Is(err, cluster.ErrClosed) || errors.Is(err, context.Canceled) {
@@ -126,7 +126,7 @@ func (s *nodeService) respond(ctx context.Context, c caller) (client.Response, e
 }
 
 func respond(body any, index uint64) (client.Response, error) {
-	b, err := wire.Marshal(body)
+	b, err := cbor.Marshal(body)
 	return client.Response{Body: b, Index: index}, err
 }
 
@@ -368,7 +368,7 @@ func (s *nodeService) prove(
 
 // decodeValue reads the answer that a change has given.
 func decodeValue[T any](r state.Result) (v T, err error) {
-	err = wire.Unmarshal(r.Value, &v)
+	err = cbor.Unmarshal(r.Value, &v)
 	return v, err
 }
 

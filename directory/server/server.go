@@ -13,23 +13,23 @@ import (
 	"sync"
 	"time"
 
-	"motcua/crypto/dbfiles"
-	"motcua/crypto/disk"
-	"motcua/crypto/identity"
-	"motcua/crypto/job"
+	"motcua/crypto/machinekey"
 	"motcua/directory"
+	"motcua/directory/admin"
 	"motcua/directory/client"
-	"motcua/directory/cluster"
-	"motcua/directory/depot"
-	"motcua/directory/folder"
-	"motcua/directory/gateway"
+	"motcua/directory/datadir"
 	"motcua/directory/health"
-	"motcua/directory/monitor"
-	"motcua/directory/steward"
+	"motcua/directory/provision"
+	"motcua/directory/release/depot"
+	"motcua/directory/server/cluster"
+	"motcua/directory/server/monitor"
 	"motcua/replication"
+	"motcua/replication/clonecheck"
 	"motcua/replication/gossip"
-	"motcua/replication/link"
-	"motcua/replication/seat"
+	"motcua/replication/job"
+	"motcua/replication/storage/badgerfiles"
+	"motcua/replication/storage/disk"
+	"motcua/replication/transport"
 )
 
 // Config says which server this is. Dir, Conn, Genesis and Identity are required.
@@ -43,7 +43,7 @@ type Config struct {
 	Browsers net.Listener
 	// Genesis of the province; Identity is that of one of its members, or of one whom Welcome lets join.
 	Genesis  directory.Genesis
-	Identity *identity.Private
+	Identity *machinekey.Private
 	// Welcome is what a server that joins was given, nil for those of the genesis. It is kept in the folder.
 	Welcome *Welcome
 	// Addr is where other machines reach the server from now on, host:port; empty: where they did.
@@ -80,10 +80,10 @@ type Server struct {
 	started time.Time
 
 	roster  *roster
-	link    *link.Link
+	link    *transport.Link
 	gossip  *gossip.Gossip
 	monitor *monitor.Monitor
-	gateway *gateway.Gateway
+	gateway *provision.Gateway
 	depot   *depot.Depot
 	limits  *limits
 	jobs    *job.Runner
@@ -167,7 +167,7 @@ func (s *Server) open() (err error) {
 		return err
 	}
 	name := replication.Name(s.member.self.Name)
-	s.link, err = link.New(link.Config{
+	s.link, err = transport.New(transport.Config{
 		Name: name, Identity: s.member.identity, Resolver: s.roster,
 		Conn: s.cfg.Conn, Listener: s.cfg.TCP, Log: s.log,
 	})
@@ -192,13 +192,13 @@ func (s *Server) open() (err error) {
 
 // serve starts to answer nodes, machines that enrol, and stewards.
 func (s *Server) serve() (err error) {
-	s.link.Handle(client.Protocol, link.Known, s.nodes.serve)
-	s.link.Handle(client.SessionProtocol, link.Known, s.nodes.converse)
-	s.link.Handle(client.EditionProtocol, link.Known, s.shelf.handOut)
-	s.link.Handle(client.NewsProtocol, link.Known, s.store.pushNews)
-	s.link.Handle(client.LostEditionProtocol, link.Known, (&lostEditions{nodes: s.nodes}).serve)
+	s.link.Handle(client.Protocol, transport.Known, s.nodes.serve)
+	s.link.Handle(client.SessionProtocol, transport.Known, s.nodes.converse)
+	s.link.Handle(client.EditionProtocol, transport.Known, s.shelf.handOut)
+	s.link.Handle(client.NewsProtocol, transport.Known, s.store.pushNews)
+	s.link.Handle(client.LostEditionProtocol, transport.Known, (&lostEditions{nodes: s.nodes}).serve)
 	client.ServeTime(s.link, s.nodes.now)
-	seat.Serve(s.link, s.log)
+	clonecheck.Serve(s.link, s.log)
 	s.link.Splice()
 	openGateway(s)
 	if err := s.openCustody(); err != nil {
@@ -224,18 +224,18 @@ func (s *Server) serve() (err error) {
 	depot.ServeFiles(s.link, catalogueFiles{s.store}.local)
 	s.keyAdmin = &keyAdmin{store: s.store, member: s.member, link: s.link, gossip: s.gossip, now: s.cfg.Now}
 	enrolments := &enrolService{store: s.store, member: s.member, keyAdmin: s.keyAdmin, shelf: s.shelf, log: s.log}
-	s.link.Handle(client.EnrolProtocolV3, link.Anyone, enrolments.enrol)
-	s.link.Handle(client.EnrolProtocol, link.Anyone, enrolments.unlessTooOld(enrolments.enrol))
-	s.link.Handle(client.OldEnrolProtocol, link.Anyone, enrolments.unlessTooOld(enrolments.enrolAtOnce))
-	s.link.Handle(joinProtocol, link.Anyone, s.joins.serve)
+	s.link.Handle(client.EnrolProtocolV3, transport.Anyone, enrolments.enrol)
+	s.link.Handle(client.EnrolProtocol, transport.Anyone, enrolments.unlessTooOld(enrolments.enrol))
+	s.link.Handle(client.OldEnrolProtocol, transport.Anyone, enrolments.unlessTooOld(enrolments.enrolAtOnce))
+	s.link.Handle(joinProtocol, transport.Anyone, s.joins.serve)
 	door := stewardDoor{s.store, s.member, s.limits, s.log, s.cfg.Now, s.Admin()}
-	s.link.Handle(steward.Protocol, link.Anyone, door.serve)
+	s.link.Handle(admin.Protocol, transport.Anyone, door.serve)
 	return nil
 }
 
 // prepareFolder checks that the folder is a server's, and of this province.
 func (s *Server) prepareFolder() error {
-	if err := folder.Prepare(s.cfg.Dir, folder.Server, folder.ClearServer); err != nil {
+	if err := datadir.Prepare(s.cfg.Dir, datadir.Server, datadir.ClearServer); err != nil {
 		return err
 	}
 	want, err := s.cfg.Genesis.Bytes()
@@ -294,7 +294,7 @@ func (s *Server) Name() string { return s.member.self.Name }
 func (s *Server) Run(ctx context.Context) error {
 	ctx, stop := context.WithCancel(ctx)
 	defer stop()
-	synced := dbfiles.NewFailure("") // of the parcels and backups that it keeps for offices, too
+	synced := badgerfiles.NewFailure("") // of the parcels and backups that it keeps for offices, too
 	defer synced.Watch(s.cfg.Dir)()
 	var work sync.WaitGroup
 	full := make(chan error, 1)

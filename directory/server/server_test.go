@@ -13,12 +13,12 @@ import (
 	"time"
 
 	"motcua/crypto/digest"
-	"motcua/crypto/identity"
+	"motcua/crypto/machinekey"
 	"motcua/directory"
 	"motcua/directory/edition"
 	"motcua/directory/server"
-	"motcua/replication/link"
 	"motcua/replication/replicationtest"
+	"motcua/replication/transport"
 )
 
 func TestAProvinceIsFoundedPublishedAndServed(t *testing.T) {
@@ -203,7 +203,7 @@ func TestATokenIsGoodOnceForOneOfficeForItsTime(t *testing.T) {
 		impostor := w.token(commune, 1)
 		impostor.Servers = impostor.Servers[:1]
 		impostor.Servers[0].TLSID[0]++
-		if _, err := w.apply(impostor, newIdentity(t), "10.0.1.3:7400"); !errors.Is(err, link.ErrImpostor) {
+		if _, err := w.apply(impostor, newIdentity(t), "10.0.1.3:7400"); !errors.Is(err, transport.ErrImpostor) {
 			t.Errorf("a server with another key than the token's: %v", err)
 		}
 		if _, err := w.apply(w.token(other, 1), id, "10.0.1.1:7400"); directory.CodeOf(err) != directory.Conflict {
@@ -223,8 +223,8 @@ func TestAnApplicantShowsThatTheKeysAreItsOwn(t *testing.T) {
 		mixed := mine.Public()
 		mixed.Sign = theirs.Public().Sign
 		for what, a := range map[string]struct {
-			claims identity.Public
-			signs  *identity.Private
+			claims machinekey.Public
+			signs  *machinekey.Private
 			secret [16]byte
 		}{
 			"the TLS key of another":       {theirs.Public(), theirs, token.Secret},

@@ -6,12 +6,12 @@ import (
 	"sync"
 	"time"
 
-	"motcua/crypto/wire"
+	"motcua/crypto/cbor"
 	"motcua/directory"
 	"motcua/directory/client"
 	"motcua/directory/state"
-	"motcua/replication/calls"
-	"motcua/replication/link"
+	"motcua/replication/rpc"
+	"motcua/replication/transport"
 )
 
 // sessionsPerOffice is how many sessions a node may have here at once: one, and those that a machine which was
@@ -27,9 +27,9 @@ const slowestBeat = time.Second
 // session is one stream of a node's calls.
 type session struct {
 	s      *nodeService
-	from   link.Caller
+	from   transport.Caller
 	office directory.OfficeCode
-	sender *calls.Sender[client.Answer]
+	sender *rpc.Sender[client.Answer]
 	work   sync.WaitGroup
 	jobs   chan numbered // for a worker that has nothing to do
 
@@ -47,7 +47,7 @@ type numbered struct {
 }
 
 // converse serves a session until its stream breaks.
-func (s *nodeService) converse(ctx context.Context, from link.Caller, st *link.Stream) {
+func (s *nodeService) converse(ctx context.Context, from transport.Caller, st *transport.Stream) {
 	office := directory.OfficeCode(from.Peer.Name)
 	if !s.sessions.enter(office) {
 		s.log.Warn("office has too many sessions", "office", office)
@@ -57,11 +57,11 @@ func (s *nodeService) converse(ctx context.Context, from link.Caller, st *link.S
 	ctx, cancel := context.WithCancel(ctx)
 	v := &session{s: s, from: from, office: office, jobs: make(chan numbered)}
 	size := func(a client.Answer) int { return len(a.Response) }
-	v.sender = calls.NewSender(client.FrameLimits(requestTime), size, v.frame)
+	v.sender = rpc.NewSender(client.FrameLimits(requestTime), size, v.frame)
 	defer v.work.Wait()
 	defer cancel()
 	v.work.Go(func() { v.sender.Run(ctx.Done(), st, v.beat(st)) })
-	err := calls.Receive(st, client.MaxFrame, func(frame client.Calls) error { return v.take(ctx, frame) })
+	err := rpc.Receive(st, client.MaxFrame, func(frame client.Calls) error { return v.take(ctx, frame) })
 	if errors.Is(err, errTooManyCalls) {
 		s.log.Warn("office does not keep to the bounds of a session", "office", office)
 	}
@@ -81,7 +81,7 @@ func (v *session) take(ctx context.Context, frame client.Calls) error {
 	together := map[client.Freshness][]numbered{}
 	for _, c := range frame.Calls {
 		n := numbered{office: v.office, number: c.Number, size: len(c.Request)}
-		err := wire.Unmarshal(c.Request, &n.q)
+		err := cbor.Unmarshal(c.Request, &n.q)
 		switch {
 		case err != nil:
 			v.answer(n, client.Response{}, err)
@@ -173,7 +173,7 @@ func (v *session) answer(n numbered, r client.Response, err error) {
 	if err != nil {
 		r = client.Response{Failure: failure(v.s.log, n.q, v.from, err)}
 	}
-	b, err := wire.Marshal(r)
+	b, err := cbor.Marshal(r)
 	if err != nil || len(b) > client.MaxSessionItem {
 		// It has no place in a session, so the node puts the request by itself.
 		v.queue(n, client.Answer{Number: n.number, Alone: true})
@@ -198,7 +198,7 @@ func (v *session) frame(answers []client.Answer) any {
 
 // beat sends signs of life while calls wait and no answer goes out. The longer that lasts, the fewer it sends: a slow
 // server may owe answers to every node at once.
-func (v *session) beat(st *link.Stream) calls.Watch {
+func (v *session) beat(st *transport.Stream) rpc.Watch {
 	due := time.Now() // zero: none is due. The first tells the node that it is welcome.
 	return func(sent bool) (time.Duration, bool) {
 		if !sent && !due.IsZero() && time.Until(due) <= 0 {
@@ -210,7 +210,7 @@ func (v *session) beat(st *link.Stream) calls.Watch {
 		defer v.mu.Unlock()
 		if v.open == 0 {
 			due = time.Time{}
-			return calls.Never, true
+			return rpc.Never, true
 		}
 		if sent || due.IsZero() { // a call that comes does not put the beat off
 			due = time.Now().Add(min(max(client.Beat, time.Since(v.waited)/4), slowestBeat))

@@ -8,19 +8,19 @@ import (
 	"testing/synctest"
 	"time"
 
-	"motcua/crypto/wire"
+	"motcua/crypto/cbor"
 	"motcua/directory"
 	"motcua/directory/client"
-	"motcua/directory/cluster"
 	"motcua/directory/server"
+	"motcua/directory/server/cluster"
 	"motcua/replication"
-	"motcua/replication/link"
+	"motcua/replication/transport"
 )
 
 // talk is a session with one server, by hand.
 type talk struct {
 	n  *node
-	st *link.Stream
+	st *transport.Stream
 }
 
 func (n *node) talk(to string) *talk {
@@ -61,7 +61,7 @@ func (v *talk) hear(n int) map[uint64]client.Response {
 		}
 		for _, one := range a.Answers {
 			var r client.Response
-			if err := wire.Unmarshal(one.Response, &r); err != nil {
+			if err := cbor.Unmarshal(one.Response, &r); err != nil {
 				v.n.w.t.Fatal(err)
 			}
 			out[one.Number] = r
@@ -72,7 +72,7 @@ func (v *talk) hear(n int) map[uint64]client.Response {
 
 func encoded(t *testing.T, v any) []byte {
 	t.Helper()
-	b, err := wire.Marshal(v)
+	b, err := cbor.Marshal(v)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -205,7 +205,7 @@ func TestASessionHasBounds(t *testing.T) {
 			t.Error("a call that is too large is taken")
 		}
 		time.Sleep(time.Second)
-		var open []*link.Stream
+		var open []*transport.Stream
 		for len(open) < 20 {
 			st, err := a.link.Dial(t.Context(), "dir-1", client.SessionProtocol)
 			if err != nil {

@@ -11,15 +11,15 @@ import (
 	"strings"
 	"time"
 
-	"motcua/crypto/identity"
+	"motcua/crypto/machinekey"
 	"motcua/directory"
+	"motcua/directory/admin"
 	"motcua/directory/client"
-	"motcua/directory/cluster"
 	"motcua/directory/command"
-	"motcua/directory/journal"
+	"motcua/directory/securitylog"
+	"motcua/directory/server/cluster"
 	"motcua/directory/state"
-	"motcua/directory/steward"
-	"motcua/replication/link"
+	"motcua/replication/transport"
 )
 
 // rolesFor are the roles that may put a request of the admin handler. Any other is for the server's keeper.
@@ -68,7 +68,7 @@ func attributed(ctx context.Context, c command.Command) (command.Command, error)
 	return &command.Operate{Who: a.credential, Change: inner}, err
 }
 
-// stewardDoor serves [steward.Protocol].
+// stewardDoor serves [admin.Protocol].
 type stewardDoor struct {
 	store  *store
 	member *membership
@@ -78,22 +78,22 @@ type stewardDoor struct {
 	admin  http.Handler
 }
 
-func (d stewardDoor) serve(ctx context.Context, from link.Caller, st *link.Stream) {
-	var call steward.Call
+func (d stewardDoor) serve(ctx context.Context, from transport.Caller, st *transport.Stream) {
+	var call admin.Call
 	st.SetDeadline(time.Now().Add(requestTime))
-	if st.Receive(&call, steward.MaxCall) != nil {
+	if st.Receive(&call, admin.MaxCall) != nil {
 		return
 	}
 	st.SetStall(requestTime)
-	ctx = journal.WithOrigin(ctx, directory.OfficeCode(from.Peer.Name), from.Addr)
+	ctx = securitylog.WithOrigin(ctx, directory.OfficeCode(from.Peer.Name), from.Addr)
 	r, err := d.admit(ctx, from, call)
 	if err != nil {
-		journal.Write(ctx, d.log, "access", journal.Refused, "", "code", directory.CodeOf(err))
-		st.Send(steward.Reply{Failure: asFailure(err)})
+		securitylog.Write(ctx, d.log, "access", securitylog.Refused, "", "code", directory.CodeOf(err))
+		st.Send(admin.Reply{Failure: asFailure(err)})
 		return
 	}
 	var body []byte
-	if st.Send(steward.Reply{}) != nil || st.Receive(&body, steward.MaxBody) != nil {
+	if st.Send(admin.Reply{}) != nil || st.Receive(&body, admin.MaxBody) != nil {
 		return
 	}
 	r.Body = io.NopCloser(bytes.NewReader(body))
@@ -103,7 +103,7 @@ func (d stewardDoor) serve(ctx context.Context, from link.Caller, st *link.Strea
 	st.Send(w.Reply)
 }
 
-func (d stewardDoor) admit(ctx context.Context, from link.Caller, call steward.Call) (*http.Request, error) {
+func (d stewardDoor) admit(ctx context.Context, from transport.Caller, call admin.Call) (*http.Request, error) {
 	path, _, _ := strings.Cut(call.Path, "?")
 	route := call.Method + " " + path
 	a, err := d.identify(ctx, from, call, route == "GET /status" || route == "GET /health")
@@ -121,8 +121,8 @@ func (d stewardDoor) admit(ctx context.Context, from link.Caller, call steward.C
 }
 
 // identify asks the leader, so that a revocation holds at once. How things stand is told without a majority too.
-func (d stewardDoor) identify(ctx context.Context, from link.Caller, call steward.Call, local bool) (asker, error) {
-	a := asker{credential: command.Credential{Machine: identity.TLSID(from.TLSPoint)}}
+func (d stewardDoor) identify(ctx context.Context, from transport.Caller, call admin.Call, local bool) (asker, error) {
+	a := asker{credential: command.Credential{Machine: machinekey.TLSID(from.TLSPoint)}}
 	if from.Peer.Name != "" {
 		actor := directory.Actor{Office: directory.OfficeCode(from.Peer.Name), Account: call.Account}
 		a.credential = command.Credential{By: command.By{Actor: actor, Proof: call.Proof}}
@@ -153,7 +153,7 @@ func asFailure(err error) *directory.Error {
 }
 
 // replyWriter collects what the admin handler answers. See [fail] for its errors.
-type replyWriter struct{ steward.Reply }
+type replyWriter struct{ admin.Reply }
 
 func (*replyWriter) Header() http.Header { return http.Header{} }
 

@@ -8,9 +8,9 @@ import (
 	"sync/atomic"
 
 	"motcua/directory"
-	"motcua/directory/cluster"
 	"motcua/directory/command"
 	"motcua/directory/edition"
+	"motcua/directory/server/cluster"
 	"motcua/directory/state"
 )
 

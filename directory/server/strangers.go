@@ -4,15 +4,15 @@ import (
 	"time"
 
 	"motcua/crypto/digest"
-	"motcua/crypto/limit"
 	"motcua/directory"
 	"motcua/directory/state"
+	"motcua/replication/ratelimit"
 )
 
 // Of how many people an office reads name and number in a day without their voucher, in each of three ways.
 var (
-	strangers   = &limit.Quota{Most: 2000, Per: 24 * time.Hour}
-	oneStranger = &limit.Quota{Most: 1, Per: 24 * time.Hour}
+	strangers   = &ratelimit.Quota{Most: 2000, Per: 24 * time.Hour}
+	oneStranger = &ratelimit.Quota{Most: 1, Per: 24 * time.Hour}
 )
 
 // The ways are counted apart, because anybody can make a portal search.

@@ -9,11 +9,11 @@ import (
 	"sync/atomic"
 	"time"
 
-	"motcua/crypto/job"
 	"motcua/directory"
 	"motcua/directory/command"
 	"motcua/directory/edition"
 	"motcua/directory/state"
+	"motcua/replication/job"
 )
 
 // The times of tending.

@@ -8,8 +8,8 @@ import (
 
 	"motcua/directory"
 	"motcua/directory/client"
-	"motcua/directory/cluster"
 	"motcua/directory/command"
+	"motcua/directory/server/cluster"
 	"motcua/directory/state"
 	"motcua/replication"
 	"motcua/replication/gossip"

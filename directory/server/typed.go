@@ -12,22 +12,22 @@ import (
 	"sync"
 	"time"
 
-	"motcua/crypto/job"
 	"motcua/directory"
+	"motcua/directory/admin"
 	"motcua/directory/command"
-	"motcua/directory/folder"
-	"motcua/directory/steward"
+	"motcua/directory/datadir"
+	"motcua/replication/job"
 )
 
 // maxUnsent bounds the lines that wait for the journal. Further ones are in the server's log alone.
 const maxUnsent = 5000
 
-func typedFile(dir string) folder.JSONFile {
-	return folder.JSONFile{Path: filepath.Join(dir, "typed.json"), Remedy: "move the file away"}
+func typedFile(dir string) datadir.JSONFile {
+	return datadir.JSONFile{Path: filepath.Join(dir, "typed.json"), Remedy: "move the file away"}
 }
 
 // RecordTyped notes a command that has changed the folder of a stopped server. The server brings it into the journal.
-func RecordTyped(dir string, who steward.Shell, words string, at time.Time) error {
+func RecordTyped(dir string, who admin.Shell, words string, at time.Time) error {
 	var lines []directory.Operation
 	if err := typedFile(dir).Load(&lines); err != nil {
 		return err
@@ -41,7 +41,7 @@ type typist struct {
 	store  *store
 	log    *slog.Logger
 	now    func() time.Time
-	file   folder.JSONFile
+	file   datadir.JSONFile
 	server string
 	wake   job.Signal
 
@@ -70,7 +70,7 @@ func openTypist(s *Server) *typist {
 // watch records the changing requests that come from a shell.
 func (t *typist) watch(mux *http.ServeMux) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		who, typed := steward.ShellOf(r.Context())
+		who, typed := admin.ShellOf(r.Context())
 		words := commandOf(r.URL.Path)
 		if !typed || words == "" {
 			mux.ServeHTTP(w, r)

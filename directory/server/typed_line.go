@@ -9,10 +9,10 @@ import (
 	"time"
 
 	"motcua/directory"
+	"motcua/directory/admin"
 	"motcua/directory/command"
-	"motcua/directory/input"
+	"motcua/directory/normalize/input"
 	"motcua/directory/state"
-	"motcua/directory/steward"
 )
 
 // typedCommands name the requests of the admin handler in the journal; "" is for one that changes nothing. Any other
@@ -40,7 +40,7 @@ func commandOf(path string) string {
 	return strings.TrimSpace(strings.ReplaceAll(path, "/", " "))
 }
 
-func typedLine(who steward.Shell, words, about string, at time.Time) directory.Operation {
+func typedLine(who admin.Shell, words, about string, at time.Time) directory.Operation {
 	if who.Login == who.User {
 		who.Login = ""
 	}

@@ -9,13 +9,13 @@ import (
 	"time"
 
 	"motcua/directory"
+	"motcua/directory/admin"
 	"motcua/directory/server"
-	"motcua/directory/steward"
 )
 
 // typed puts a request as a server's own socket does.
 func (w *world) typed(name, path, body string) int {
-	ctx := steward.WithShell(context.Background(), steward.Shell{User: "root", Login: "hoa\n\x1b[2J"})
+	ctx := admin.WithShell(context.Background(), admin.Shell{User: "root", Login: "hoa\n\x1b[2J"})
 	r, rec := httptest.NewRequestWithContext(ctx, "POST", path, strings.NewReader(body)), httptest.NewRecorder()
 	r.Header.Set("Content-Type", "application/json")
 	w.up[name].Admin().ServeHTTP(rec, r)

@@ -5,10 +5,10 @@ import (
 	"slices"
 	"time"
 
-	"motcua/crypto/identity"
+	"motcua/crypto/machinekey"
 	"motcua/directory"
 	"motcua/directory/client"
-	"motcua/directory/fold"
+	"motcua/directory/normalize"
 	"motcua/directory/state"
 )
 
@@ -55,7 +55,7 @@ func (c caller) viewer(t state.Reader, now time.Time) (viewer, error) {
 		w.known = *c.q.Known
 	}
 	if !vouched {
-		keys := func(name string) *identity.Keys { return keysOfMember(t, name) }
+		keys := func(name string) *machinekey.Keys { return keysOfMember(t, name) }
 		v, err = directory.ReadShownVoucher(w.known.Proof, w.known.Audience, keys, now.Add(-proofGrace))
 		if err != nil {
 			return w, nil
@@ -82,7 +82,7 @@ func (w *viewer) isVouchedFor(a *directory.Account) bool {
 
 // finds tells whether a search may return an account.
 func (w *viewer) finds(a *directory.Account) bool {
-	return w.isVouchedFor(a) || w.known.Name != "" && fold.Name(w.known.Name) == fold.Name(a.Name)
+	return w.isVouchedFor(a) || w.known.Name != "" && normalize.Name(w.known.Name) == normalize.Name(a.Name)
 }
 
 // reads tells whether an account may be read by its id. A name is too easily guessed for that.
@@ -96,7 +96,7 @@ func (w *viewer) reads(a *directory.Account) bool {
 
 // is tells whether the viewer is a party of a mandate. Anybody can claim a number, so the name must fit too.
 func (w *viewer) is(p directory.Party) bool {
-	named := w.person.Identity == p.Identity && fold.Name(w.person.Name) == fold.Name(p.Name)
+	named := w.person.Identity == p.Identity && normalize.Name(w.person.Name) == normalize.Name(p.Name)
 	return named || p.Account != "" && w.person.Is(p.Account)
 }
 

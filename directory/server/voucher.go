@@ -5,17 +5,17 @@ import (
 	"crypto/subtle"
 	"time"
 
-	"motcua/crypto/limit"
 	"motcua/directory"
 	"motcua/directory/client"
-	"motcua/directory/cluster"
 	"motcua/directory/command"
-	"motcua/directory/journal"
+	"motcua/directory/securitylog"
+	"motcua/directory/server/cluster"
 	"motcua/directory/state"
+	"motcua/replication/ratelimit"
 )
 
 // vouching is the pace at which an office has sign-ins checked.
-var vouching = &limit.Rate{Burst: 300, Every: time.Second / 2}
+var vouching = &ratelimit.Rate{Burst: 300, Every: time.Second / 2}
 
 var errUnproven = directory.Errorf("vouch", directory.Denied, "what was shown does not open this account")
 
@@ -46,7 +46,7 @@ func (s *nodeService) vouch(ctx context.Context, c caller) (client.Response, err
 		return client.Response{}, err
 	}
 	if err := s.checkClaim(ctx, c.office, a, claim); err != nil {
-		s.accounts.logEvent(c, "vouch", journal.Failed, a.ID)
+		s.accounts.logEvent(c, "vouch", securitylog.Failed, a.ID)
 		return client.Response{}, err
 	}
 
@@ -64,7 +64,7 @@ func (s *nodeService) vouch(ctx context.Context, c caller) (client.Response, err
 	if err != nil {
 		return client.Response{}, err
 	}
-	s.accounts.logEvent(c, "vouch", journal.OK, a.ID)
+	s.accounts.logEvent(c, "vouch", securitylog.OK, a.ID)
 	return respond(text, 0)
 }
 

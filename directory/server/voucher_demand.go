@@ -5,21 +5,21 @@ import (
 	"slices"
 	"time"
 
-	"motcua/crypto/identity"
-	"motcua/crypto/limit"
+	"motcua/crypto/machinekey"
 	"motcua/directory"
 	"motcua/directory/client"
-	"motcua/directory/cluster"
 	"motcua/directory/command"
+	"motcua/directory/server/cluster"
 	"motcua/directory/state"
+	"motcua/replication/ratelimit"
 )
 
 // mineByStaff is the pace at which an office's staff have the dossiers of other people listed.
-var mineByStaff = &limit.Rate{Burst: 60, Every: time.Minute}
+var mineByStaff = &ratelimit.Rate{Burst: 60, Every: time.Minute}
 
 // voucher returns the request's voucher, and whether it still opens its account. It may be a local one.
 func (c caller) voucher(t state.Reader, now time.Time) (directory.Voucher, bool) {
-	v, err := directory.ReadVoucher(c.q.Voucher, func(name string) *identity.Keys { return keysOfMember(t, name) }, now)
+	v, err := directory.ReadVoucher(c.q.Voucher, func(name string) *machinekey.Keys { return keysOfMember(t, name) }, now)
 	if err != nil {
 		return v, false
 	}
@@ -33,7 +33,7 @@ func (c caller) voucher(t state.Reader, now time.Time) (directory.Voucher, bool)
 }
 
 // keysOfMember returns the keys of a server that signs, nil for any other name.
-func keysOfMember(t state.Reader, name string) *identity.Keys {
+func keysOfMember(t state.Reader, name string) *machinekey.Keys {
 	at, err := state.StandingOf(t)
 	m, ok := directory.MemberNamed(at.Members, name)
 	if err != nil || !ok {

@@ -4,10 +4,10 @@ import (
 	"context"
 	"time"
 
-	"motcua/crypto/job"
 	"motcua/directory"
 	"motcua/directory/command"
 	"motcua/directory/state"
+	"motcua/replication/job"
 )
 
 // VoucherStatus tells whether the province demands vouchers, and else for which offices' nodes that waits.

@@ -20,7 +20,7 @@ import (
 	"motcua/directory/health"
 	"motcua/directory/server"
 	"motcua/replication"
-	"motcua/replication/link"
+	"motcua/replication/transport"
 )
 
 const lanPassword, lanNumber = "bien xanh cat trang", "056190000777"
@@ -37,9 +37,9 @@ func cheapVerifier(passes uint32) string {
 
 // readVouchers upgrades a node, and returns what the servers make of it.
 func (n *node) readVouchers() server.VoucherStatus {
-	n.link.Handle(health.CasesProtocol, link.Known, func(context.Context, link.Caller, *link.Stream) {})
+	n.link.Handle(health.CasesProtocol, transport.Known, func(context.Context, transport.Caller, *transport.Stream) {})
 	for name := range n.w.up {
-		fine[*link.Stream](n.w.t)(n.link.Dial(n.w.t.Context(), replication.Name(name), client.Protocol)).Close()
+		fine[*transport.Stream](n.w.t)(n.link.Dial(n.w.t.Context(), replication.Name(name), client.Protocol)).Close()
 	}
 	time.Sleep(15 * time.Second)
 	return must[server.Status](n.w, "dir-1", http.MethodGet, "/status", nil).Vouchers

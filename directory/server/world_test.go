@@ -15,18 +15,18 @@ import (
 	"testing"
 	"time"
 
+	"motcua/crypto/cbor"
 	"motcua/crypto/digest"
-	"motcua/crypto/identity"
-	"motcua/crypto/record"
-	"motcua/crypto/wire"
+	"motcua/crypto/machinekey"
+	"motcua/crypto/signed"
 	"motcua/directory"
 	"motcua/directory/client"
 	"motcua/directory/replica"
 	"motcua/directory/server"
 	"motcua/replication"
 	"motcua/replication/gossip"
-	"motcua/replication/link"
 	"motcua/replication/replicationtest"
+	"motcua/replication/transport"
 )
 
 // world is a directory of three servers and some nodes on a simulated network.
@@ -34,7 +34,7 @@ type world struct {
 	t       *testing.T
 	net     *replicationtest.Network
 	genesis directory.Genesis
-	ids     map[string]*identity.Private
+	ids     map[string]*machinekey.Private
 	dirs    map[string]string
 	up      map[string]*running
 	at      map[string]string      // where servers are that have moved
@@ -67,8 +67,8 @@ var names = []string{"dir-1", "dir-2", "dir-3"}
 
 func addrOf(name string) string { return "10.0.0." + name[4:] + ":7400" }
 
-func newIdentity(t *testing.T) *identity.Private {
-	id, err := identity.Generate()
+func newIdentity(t *testing.T) *machinekey.Private {
+	id, err := machinekey.Generate()
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -78,7 +78,7 @@ func newIdentity(t *testing.T) *identity.Private {
 // newWorld founds a province without starting its servers. The addresses are those of the simulated network.
 func newWorld(t *testing.T, addr func(string) string) *world {
 	w := &world{
-		t: t, net: replicationtest.NewNetwork(), ids: map[string]*identity.Private{},
+		t: t, net: replicationtest.NewNetwork(), ids: map[string]*machinekey.Private{},
 		dirs: map[string]string{}, up: map[string]*running{},
 	}
 	var members []directory.Member
@@ -222,8 +222,8 @@ type node struct {
 	w       *world
 	office  directory.OfficeCode
 	addr    string
-	id      *identity.Private
-	link    *link.Link
+	id      *machinekey.Private
+	link    *transport.Link
 	replica *replica.Replica
 	*client.Client
 }
@@ -256,14 +256,14 @@ func (nobody) Identify(digest.Digest) (replication.Peer, error) {
 }
 
 // apply tries to enrol an identity from an address.
-func (w *world) apply(t directory.Token, id *identity.Private, addr string) (client.Welcome, error) {
+func (w *world) apply(t directory.Token, id *machinekey.Private, addr string) (client.Welcome, error) {
 	w.t.Helper()
 	return w.applyAs(t, client.Applicant{Identity: id, Addr: addr, Portal: "http://" + addr})
 }
 
 func (w *world) applyAs(t directory.Token, a client.Applicant) (client.Welcome, error) {
 	w.t.Helper()
-	l, err := link.New(link.Config{
+	l, err := transport.New(transport.Config{
 		Name: replication.Name(t.Office), Identity: a.Identity, Resolver: nobody{}, Conn: w.net.Listen(a.Addr),
 	})
 	if err != nil {
@@ -277,22 +277,22 @@ func (w *world) applyAs(t directory.Token, a client.Applicant) (client.Welcome, 
 
 // applyByHand connects as one identity and claims another.
 func (w *world) applyByHand(
-	tok directory.Token, as *identity.Private, claims identity.Public, signs *identity.Private, secret [16]byte,
+	tok directory.Token, as *machinekey.Private, claims machinekey.Public, signs *machinekey.Private, secret [16]byte,
 ) (r client.EnrolResponse) {
 	w.t.Helper()
 	const addr = "10.0.1.66:7400"
-	l, err := link.New(link.Config{Name: "x", Identity: as, Resolver: nobody{}, Conn: w.net.Listen(addr)})
+	l, err := transport.New(transport.Config{Name: "x", Identity: as, Resolver: nobody{}, Conn: w.net.Listen(addr)})
 	if err != nil {
 		w.t.Fatal(err)
 	}
 	defer l.Close()
-	body, err := wire.Marshal(client.Application{
+	body, err := cbor.Marshal(client.Application{
 		Version: 1, Genesis: tok.Genesis, Token: tok.Hash(), Office: tok.Office, Identity: claims, Addr: addr,
 	})
 	if err != nil {
 		w.t.Fatal(err)
 	}
-	rec, err := record.SignOne(signs.Sign, client.EnrolLabel, body)
+	rec, err := signed.SignOne(signs.Sign, client.EnrolLabel, body)
 	if err != nil {
 		w.t.Fatal(err)
 	}
@@ -330,7 +330,7 @@ func (w *world) joinWith(t directory.Token, host int) *node {
 	if err := n.replica.Install(welcome.Edition); err != nil {
 		w.t.Fatal(err)
 	}
-	n.link, err = link.New(link.Config{
+	n.link, err = transport.New(transport.Config{
 		Name: replication.Name(office), Identity: n.id, Resolver: n.replica, Conn: w.net.Listen(n.addr),
 	})
 	if err != nil {
@@ -401,4 +401,4 @@ func (w *world) staff(login string, grants ...directory.Grant) directory.Account
 		server.AccountRequest{Account: a, Verifier: a.Verifier})
 }
 
-func tlsIDOf(n *node) digest.Digest { return identity.TLSID(n.id.Public().TLS) }
+func tlsIDOf(n *node) digest.Digest { return machinekey.TLSID(n.id.Public().TLS) }

@@ -5,7 +5,7 @@ import (
 	"errors"
 	"strings"
 
-	"motcua/crypto/wire"
+	"motcua/crypto/cbor"
 	"motcua/directory"
 	"motcua/directory/command"
 	"motcua/directory/verdict"
@@ -64,8 +64,8 @@ func (t accountTable) register(c *command.RegisterAccount) (any, error) {
 }
 
 func equal(a, b any) (bool, error) {
-	x, errX := wire.Marshal(a)
-	y, errY := wire.Marshal(b)
+	x, errX := cbor.Marshal(a)
+	y, errY := cbor.Marshal(b)
 	return bytes.Equal(x, y), errors.Join(errX, errY)
 }
 

@@ -10,7 +10,7 @@ import (
 
 	"pgregory.net/rapid"
 
-	"motcua/crypto/testdata/testenv"
+	"motcua/crypto/testenv"
 	"motcua/directory"
 	"motcua/directory/command"
 	"motcua/directory/state"

@@ -5,7 +5,7 @@ import (
 	"errors"
 	"slices"
 
-	"motcua/crypto/wire"
+	"motcua/crypto/cbor"
 	"motcua/directory"
 	"motcua/directory/command"
 	"motcua/directory/verdict"
@@ -129,7 +129,7 @@ func (s *sheet) check(d *draft) error {
 	for i := range d.lines {
 		d.lines[i].Version = d.now.Version
 	}
-	b, err := wire.Marshal(d.now)
+	b, err := cbor.Marshal(d.now)
 	if err != nil {
 		return err
 	}

@@ -7,9 +7,9 @@ import (
 	"testing"
 	"time"
 
+	"motcua/crypto/cbor"
 	"motcua/crypto/digest"
 	"motcua/crypto/golden"
-	"motcua/crypto/wire"
 	"motcua/directory"
 	"motcua/directory/command"
 	"motcua/directory/state"
@@ -149,7 +149,7 @@ func TestAccountsOfBefore(t *testing.T) {
 	}
 	// A row of before has no new keys, and stands for the same.
 	b, _ := s.Get("account/x")
-	want, err := wire.Marshal(struct {
+	want, err := cbor.Marshal(struct {
 		ID       string `cbor:"1,keyasint"`
 		Login    string `cbor:"2,keyasint"`
 		Kind     string `cbor:"3,keyasint"`
@@ -470,7 +470,7 @@ func TestAccountFormatsStay(t *testing.T) {
 		if k == "account/nam" { // the key of its reset came later
 			nam := s.account("nam")
 			nam.Reset = nil
-			b, _ = wire.Marshal(nam)
+			b, _ = cbor.Marshal(nam)
 		}
 		rows = append(rows, fmt.Sprintf("%s %x\n", k, b))
 	}

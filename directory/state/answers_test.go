@@ -8,8 +8,8 @@ import (
 	"testing"
 	"time"
 
+	"motcua/crypto/cbor"
 	"motcua/crypto/golden"
-	"motcua/crypto/wire"
 	"motcua/directory"
 	"motcua/directory/command"
 	"motcua/directory/state"
@@ -83,7 +83,7 @@ func TestAnswersHaveABound(t *testing.T) {
 	s.fine(&command.SetLevel{Level: 2})
 	before := s.answers()
 	row := func(first, next int) []byte {
-		b, err := wire.Marshal(map[int]int{1: first, 2: next, 3: 1, 4: 1})
+		b, err := cbor.Marshal(map[int]int{1: first, 2: next, 3: 1, 4: 1})
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -4,7 +4,7 @@ import (
 	"errors"
 	"fmt"
 
-	"motcua/crypto/wire"
+	"motcua/crypto/cbor"
 	"motcua/directory/command"
 	"motcua/directory/verdict"
 )
@@ -57,7 +57,7 @@ func (t *transition) decide(c command.Command) (answer, error) {
 	if err != nil || v == nil {
 		return a, err
 	}
-	a.Value, err = wire.Marshal(v)
+	a.Value, err = cbor.Marshal(v)
 	return a, err
 }
 

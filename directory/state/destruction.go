@@ -4,7 +4,7 @@ import (
 	"errors"
 	"fmt"
 
-	"motcua/crypto/record"
+	"motcua/crypto/signed"
 	"motcua/directory"
 	"motcua/directory/command"
 )
@@ -67,7 +67,7 @@ func (t reportTable) unlist(applicant directory.AccountID, code string) error {
 func destructionKey(number uint64) string { return fmt.Sprintf("destruction/%012d", number) }
 
 // FileDestruction adds a certificate to the list, unless it is there.
-func FileDestruction(s Store, certificate record.Record) error {
+func FileDestruction(s Store, certificate signed.Record) error {
 	name := "destruction-of/" + certificate.ID().String()
 	known, err := has(s, name)
 	filed, _, errFiled := get[uint64](s, "meta/destructions")
@@ -85,8 +85,8 @@ const destructionPage = 64 << 10
 func Destructions(r Reader, skip uint64) (p directory.DestructionPage, err error) {
 	p.Filed, _, err = get[uint64](r, "meta/destructions")
 	for size := 0; err == nil && skip < p.Filed && size < destructionPage; skip++ {
-		var c record.Record
-		c, _, err = get[record.Record](r, destructionKey(skip))
+		var c signed.Record
+		c, _, err = get[signed.Record](r, destructionKey(skip))
 		p.Certificates, size = append(p.Certificates, c), size+len(c.Body)+len(c.Signature)
 	}
 	return p, err

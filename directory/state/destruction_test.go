@@ -5,9 +5,9 @@ import (
 	"strings"
 	"testing"
 
+	"motcua/crypto/cbor"
 	"motcua/crypto/digest"
-	"motcua/crypto/record"
-	"motcua/crypto/wire"
+	"motcua/crypto/signed"
 	"motcua/directory"
 	"motcua/directory/command"
 	"motcua/directory/state"
@@ -18,8 +18,8 @@ func destruction(from directory.OfficeCode, number string, tracks ...directory.T
 	for _, t := range tracks {
 		d.Items = append(d.Items, directory.Destroyed{Chain: digest.Of([]byte(t.Code)), Code: t.Code, Alias: t.Alias})
 	}
-	body, _ := wire.Marshal(d)
-	return &command.FileDestruction{From: from, Certificate: record.Record{Body: body}}
+	body, _ := cbor.Marshal(d)
+	return &command.FileDestruction{From: from, Certificate: signed.Record{Body: body}}
 }
 
 func TestADestructionRemovesItsOfficesTracksForGood(t *testing.T) {

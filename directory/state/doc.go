@@ -89,7 +89,7 @@ package state
 import (
 	"fmt"
 
-	"motcua/crypto/wire"
+	"motcua/crypto/cbor"
 	"motcua/directory"
 )
 
@@ -138,7 +138,7 @@ func get[T any](r Reader, key string) (v T, ok bool, err error) {
 	if err != nil || b == nil {
 		return v, false, err
 	}
-	if err := wire.UnmarshalKept(b, &v); err != nil {
+	if err := cbor.UnmarshalKept(b, &v); err != nil {
 		return v, false, fmt.Errorf("row %s: %w", key, err)
 	}
 	return v, true, nil
@@ -151,7 +151,7 @@ func getOrZero[T any](r Reader, key string) (T, error) {
 }
 
 func put(s Store, key string, v any) error {
-	b, err := wire.Marshal(v)
+	b, err := cbor.Marshal(v)
 	if err != nil {
 		return fmt.Errorf("row %s: %w", key, err)
 	}
@@ -163,7 +163,7 @@ func list[T any](r Reader, prefix string) ([]T, error) {
 	var out []T
 	err := r.Scan(prefix, func(key string, b []byte) error {
 		var v T
-		if err := wire.UnmarshalKept(b, &v); err != nil {
+		if err := cbor.UnmarshalKept(b, &v); err != nil {
 			return fmt.Errorf("row %s: %w", key, err)
 		}
 		out = append(out, v)
@@ -173,7 +173,7 @@ func list[T any](r Reader, prefix string) ([]T, error) {
 }
 
 func decodeRow[T any](key string, b []byte) (v T, err error) {
-	if err := wire.UnmarshalKept(b, &v); err != nil {
+	if err := cbor.UnmarshalKept(b, &v); err != nil {
 		return v, fmt.Errorf("row %s: %w", key, err)
 	}
 	return v, nil

@@ -4,9 +4,9 @@ import (
 	"errors"
 	"fmt"
 
+	"motcua/crypto/cbor"
 	"motcua/crypto/digest"
-	"motcua/crypto/record"
-	"motcua/crypto/wire"
+	"motcua/crypto/signed"
 	"motcua/directory"
 	"motcua/directory/command"
 	"motcua/directory/edition"
@@ -32,7 +32,7 @@ type Head struct {
 // cosignature is a member's signature; it counts for its number alone, as the slot is used again.
 type cosignature struct {
 	Number uint64        `cbor:"1,keyasint"`
-	Record record.Record `cbor:"2,keyasint"`
+	Record signed.Record `cbor:"2,keyasint"`
 }
 
 func headKey(number uint64) string { return fmt.Sprintf("edition/%d/head", number%slots) }
@@ -79,7 +79,7 @@ func (t editionTable) cut(c *command.CutEdition) error {
 	if err != nil {
 		return err
 	}
-	body, err := wire.Marshal(e)
+	body, err := cbor.Marshal(e)
 	if err != nil {
 		return fmt.Errorf("edition %d: %w", e.Number, err)
 	}
@@ -99,7 +99,7 @@ func (t editionTable) cut(c *command.CutEdition) error {
 // decoded.
 type rawEdition struct {
 	edition.Edition
-	Procedures []wire.Raw `cbor:"14,keyasint"` // hides the field of Edition
+	Procedures []cbor.Raw `cbor:"14,keyasint"` // hides the field of Edition
 }
 
 func (t editionTable) build(g directory.Genesis, number uint64, prev digest.Digest) (*rawEdition, error) {
@@ -116,14 +116,14 @@ func (t editionTable) build(g directory.Genesis, number uint64, prev digest.Dige
 	e.Offices, errs[1] = list[directory.Office](t, "office/")
 	e.Nodes, errs[2] = Nodes(t)
 	e.Fields, errs[3] = list[directory.Field](t, "field/")
-	e.Procedures, errs[4] = list[wire.Raw](t, "procedure/")
+	e.Procedures, errs[4] = list[cbor.Raw](t, "procedure/")
 	c, ok, err := get[directory.Calendar](t, "calendar")
 	if ok {
 		e.Calendar = &c
 	}
 	errs[5] = err
 	e.Withdrawn, errs[6] = Withdrawals(t)
-	annexes, err := list[wire.Raw](t, "annex/")
+	annexes, err := list[cbor.Raw](t, "annex/")
 	errs[7] = err
 	e.Procedures, errs[8] = withRetiredLists(t, append(e.Procedures, annexes...))
 	return e, errors.Join(errs[:]...)
@@ -168,8 +168,8 @@ func (t editionTable) complete(h Head, members []directory.Member) error {
 	return put(t, "meta/complete", h)
 }
 
-func signatures(r Reader, number uint64, members []directory.Member) ([]record.Record, error) {
-	var out []record.Record
+func signatures(r Reader, number uint64, members []directory.Member) ([]signed.Record, error) {
+	var out []signed.Record
 	for _, m := range members {
 		c, ok, err := get[cosignature](r, signKey(number, m.Name))
 		if err != nil {

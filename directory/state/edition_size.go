@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"strings"
 
-	"motcua/crypto/wire"
+	"motcua/crypto/cbor"
 	"motcua/directory/command"
 	"motcua/directory/edition"
 	"motcua/directory/verdict"
@@ -45,7 +45,7 @@ func EditionSize(r Reader) (size int, err error) {
 	if err != nil {
 		return 0, err
 	}
-	members, err := wire.Marshal(at.Members)
+	members, err := cbor.Marshal(at.Members)
 	return size + len(calendar) + len(members), err
 }
 
@@ -103,7 +103,7 @@ func mebibytes(n int) string {
 // growthBy is by how many bytes rows are longer than those in their places.
 func growthBy(r Reader, rows []row) (growth int, err error) {
 	for _, w := range rows {
-		b, err := wire.Marshal(w.value)
+		b, err := cbor.Marshal(w.value)
 		if err != nil {
 			return 0, fmt.Errorf("row %s: %w", w.key, err)
 		}

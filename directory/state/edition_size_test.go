@@ -6,7 +6,7 @@ import (
 	"testing"
 	"time"
 
-	"motcua/crypto/wire"
+	"motcua/crypto/cbor"
 	"motcua/directory"
 	"motcua/directory/command"
 	"motcua/directory/directorytest"
@@ -27,7 +27,7 @@ func (s *tables) fill(size int) {
 		}
 		p := procedure()
 		p.Code, p.Form = fmt.Sprintf("9.%06d", i), []byte(`{"title":"`+strings.Repeat("x", min(1<<20, size-have-600))+`"}`)
-		b, err := wire.Marshal(p)
+		b, err := cbor.Marshal(p)
 		if err != nil {
 			s.t.Fatal(err)
 		}

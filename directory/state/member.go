@@ -7,7 +7,7 @@ import (
 	"slices"
 
 	"motcua/crypto/digest"
-	"motcua/crypto/identity"
+	"motcua/crypto/machinekey"
 	"motcua/directory"
 	"motcua/directory/command"
 	"motcua/directory/edition"
@@ -99,7 +99,7 @@ func (t memberTable) putServers(all []directory.Server) error {
 }
 
 // depart notes keys that may not come back.
-func (t memberTable) depart(name string, id identity.Public, epoch uint64, reason string) error {
+func (t memberTable) depart(name string, id machinekey.Public, epoch uint64, reason string) error {
 	return put(t, "departed/"+id.ID().String(), directory.Departed{
 		Name: name, Identity: id, Epoch: epoch, Reason: reason,
 	})
@@ -242,14 +242,14 @@ func (t memberTable) relocate(c *command.Relocate) error {
 }
 
 // memberKeys are the keys that servers have, will have, and once had.
-func (t memberTable) memberKeys() (keys []identity.Public, err error) {
+func (t memberTable) memberKeys() (keys []machinekey.Public, err error) {
 	all, err := Servers(t)
 	if err != nil {
 		return nil, err
 	}
 	for _, s := range all {
 		keys = append(keys, s.Member.Identity)
-		for _, p := range []*identity.Public{s.Next, s.Previous} {
+		for _, p := range []*machinekey.Public{s.Next, s.Previous} {
 			if p != nil {
 				keys = append(keys, *p)
 			}

@@ -6,7 +6,7 @@ import (
 	"slices"
 
 	"motcua/crypto/digest"
-	"motcua/crypto/record"
+	"motcua/crypto/signed"
 	"motcua/directory"
 	"motcua/directory/command"
 	"motcua/directory/edition"
@@ -208,7 +208,7 @@ func (t memberTable) cosignSuccession(c *command.CosignSuccession) error {
 	return t.install(p.Signed, s, at)
 }
 
-func (t memberTable) checkSigner(r record.Record, who []directory.Member, epoch uint64, body digest.Digest) error {
+func (t memberTable) checkSigner(r signed.Record, who []directory.Member, epoch uint64, body digest.Digest) error {
 	for _, m := range who {
 		keys, err := m.Identity.Keys()
 		if err != nil {
@@ -270,5 +270,5 @@ func (t memberTable) promote(row *directory.Server, s *edition.Succession) error
 
 // Signature tells whether a key has signed the succession that waits.
 func (p Pending) Signature(key digest.Digest) bool {
-	return slices.ContainsFunc(p.Signed.Cosignatures, func(r record.Record) bool { return r.Signer == key })
+	return slices.ContainsFunc(p.Signed.Cosignatures, func(r signed.Record) bool { return r.Signer == key })
 }

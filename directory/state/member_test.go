@@ -8,9 +8,9 @@ import (
 	"strings"
 	"testing"
 
+	"motcua/crypto/cbor"
 	"motcua/crypto/golden"
-	"motcua/crypto/record"
-	"motcua/crypto/wire"
+	"motcua/crypto/signed"
 	"motcua/directory"
 	"motcua/directory/command"
 	"motcua/directory/directorytest"
@@ -135,7 +135,7 @@ func TestWhatMembersMayNot(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	sign := func(n byte, epoch uint64, about []byte) record.Record {
+	sign := func(n byte, epoch uint64, about []byte) signed.Record {
 		d := p.Signed.Digest()
 		d[0] ^= about[0]
 		r, err := edition.SignSuccession(directorytest.Identity(n).Sign, epoch, d)
@@ -241,7 +241,7 @@ func TestARecoveryBeginsANewChain(t *testing.T) {
 func withPrevious(t *testing.T, row []byte) []byte {
 	t.Helper()
 	var s directory.Server
-	if err := wire.Unmarshal(row, &s); err != nil {
+	if err := cbor.Unmarshal(row, &s); err != nil {
 		t.Fatal(err)
 	}
 	if s.Previous != nil {
@@ -249,7 +249,7 @@ func withPrevious(t *testing.T, row []byte) []byte {
 	}
 	before := directorytest.Identity(10).Public()
 	s.Previous = &before
-	b, err := wire.Marshal(s)
+	b, err := cbor.Marshal(s)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -355,14 +355,14 @@ func TestMemberFormatsStay(t *testing.T) {
 		&command.Forget{Name: "dir-3"},
 		&command.SetLevel{Level: 2}, &command.Rotate{Name: "dir-1", Next: directorytest.Identity(70).Public()},
 	} {
-		b, err := wire.Marshal(c)
+		b, err := cbor.Marshal(c)
 		if err != nil {
 			t.Fatal(err)
 		}
 		all.Write(append([]byte{byte(c.Kind())}, b...))
 	}
 	golden.Check(t, "member-commands", all.Bytes())
-	moved, err := wire.Marshal(&command.Relocate{Name: "dir-1", Addr: "10.9.0.1:7400"})
+	moved, err := cbor.Marshal(&command.Relocate{Name: "dir-1", Addr: "10.9.0.1:7400"})
 	if err != nil {
 		t.Fatal(err)
 	}

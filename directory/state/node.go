@@ -4,7 +4,7 @@ import (
 	"errors"
 
 	"motcua/crypto/digest"
-	"motcua/crypto/identity"
+	"motcua/crypto/machinekey"
 	"motcua/directory"
 	"motcua/directory/command"
 	"motcua/directory/verdict"
@@ -86,7 +86,7 @@ func (t nodeTable) enrol(c *command.Enrol) (any, error) {
 
 // keyFree refuses keys of which another office, a revoked node or a server has or had one: whoever signs, opens or
 // connects with a key must be one and the same.
-func (t nodeTable) keyFree(p identity.Public) error {
+func (t nodeTable) keyFree(p machinekey.Public) error {
 	members, err := t.members().memberKeys()
 	if err != nil {
 		return err
@@ -96,7 +96,7 @@ func (t nodeTable) keyFree(p identity.Public) error {
 		return err
 	}
 	used := map[string]bool{}
-	use := func(p identity.Public) {
+	use := func(p machinekey.Public) {
 		used[string(p.Sign)], used[string(p.Seal)], used[string(p.TLS)] = true, true, true
 	}
 	for _, m := range members {

@@ -4,7 +4,7 @@ import (
 	"testing"
 
 	"motcua/crypto/digest"
-	"motcua/crypto/identity"
+	"motcua/crypto/machinekey"
 	"motcua/directory"
 	"motcua/directory/command"
 	"motcua/directory/directorytest"
@@ -33,10 +33,10 @@ func TestTokensAndKeys(t *testing.T) {
 	s.fails(directory.Conflict, enrolment(fresh, 100))
 	for _, owner := range []byte{10, 100} { // a server, a node
 		taken := directorytest.Identity(owner).Public()
-		for _, take := range []func(*identity.Public){
-			func(p *identity.Public) { p.Sign = taken.Sign },
-			func(p *identity.Public) { p.Seal = taken.Seal },
-			func(p *identity.Public) { p.TLS = taken.TLS },
+		for _, take := range []func(*machinekey.Public){
+			func(p *machinekey.Public) { p.Sign = taken.Sign },
+			func(p *machinekey.Public) { p.Seal = taken.Seal },
+			func(p *machinekey.Public) { p.TLS = taken.TLS },
 		} {
 			e := enrolment(fresh, 130)
 			take(&e.Identity)

@@ -6,8 +6,8 @@ import (
 	"strings"
 	"testing"
 
+	"motcua/crypto/cbor"
 	"motcua/crypto/golden"
-	"motcua/crypto/wire"
 	"motcua/directory"
 	"motcua/directory/command"
 	"motcua/directory/directorytest"
@@ -275,7 +275,7 @@ func TestOfficeFormatsStay(t *testing.T) {
 			Calendar: directory.Calendar{Version: 2, Decision: "TB", Sessions: []directory.Session{{From: 1, To: 2}}},
 		},
 	} {
-		b, err := wire.Marshal(v)
+		b, err := cbor.Marshal(v)
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -7,8 +7,8 @@ import (
 	"slices"
 	"testing"
 
+	"motcua/crypto/cbor"
 	"motcua/crypto/golden"
-	"motcua/crypto/wire"
 	"motcua/directory"
 	"motcua/directory/command"
 	"motcua/directory/edition"
@@ -254,7 +254,7 @@ func TestABodyIsTheEncodingOfItsEdition(t *testing.T) {
 		t.Fatal(err)
 	}
 	var e edition.Edition
-	if err := wire.Unmarshal(signed.Body, &e); err != nil {
+	if err := cbor.Unmarshal(signed.Body, &e); err != nil {
 		t.Fatal(err)
 	}
 	if len(e.Procedures) < 2 {

@@ -6,7 +6,7 @@ import (
 	"fmt"
 	"slices"
 
-	"motcua/crypto/wire"
+	"motcua/crypto/cbor"
 	"motcua/directory"
 	"motcua/directory/command"
 	"motcua/directory/reform"
@@ -102,7 +102,7 @@ func (t publicTable) writePublic(rows []row, part *command.Part) (any, error) {
 // write writes the rows that differ from what is there and returns their keys.
 func (t publicTable) write(rows []row) (changed []string, err error) {
 	for _, r := range rows {
-		b, err := wire.Marshal(r.value)
+		b, err := cbor.Marshal(r.value)
 		if err != nil {
 			return changed, fmt.Errorf("row %s: %w", r.key, err)
 		}
@@ -226,7 +226,7 @@ func (t publicTable) checkProcedure(p directory.Procedure, k *known) error {
 	if err != nil || old == nil {
 		return err
 	}
-	b, err := wire.Marshal(p)
+	b, err := cbor.Marshal(p)
 	if err != nil || bytes.Equal(old, b) {
 		return err
 	}

@@ -8,7 +8,7 @@ import (
 	"maps"
 	"slices"
 
-	"motcua/crypto/wire"
+	"motcua/crypto/cbor"
 	"motcua/directory"
 	"motcua/directory/command"
 	"motcua/directory/reform"
@@ -227,7 +227,7 @@ func (s reformed) rowsAfter(before reformed) (public, records []row, _ error) {
 	}
 	size := 0
 	for _, r := range slices.Concat(public, records) {
-		b, errNext := wire.Marshal(r.value)
+		b, errNext := cbor.Marshal(r.value)
 		old, errOld := s.tables.Get(r.key)
 		if err = errors.Join(err, errNext, errOld); !bytes.Equal(old, b) {
 			size += len(b)

@@ -6,8 +6,8 @@ import (
 	"fmt"
 	"slices"
 
+	"motcua/crypto/cbor"
 	"motcua/crypto/digest"
-	"motcua/crypto/wire"
 	"motcua/directory"
 	"motcua/directory/edition"
 )
@@ -84,7 +84,7 @@ func (t publicTable) putRetiredList(code string, all []retirement) (err error) {
 		t.Set(retiredBytesKey(list.Earlier), b)
 	}
 
-	if list.Last, err = wire.Marshal(last); err != nil {
+	if list.Last, err = cbor.Marshal(last); err != nil {
 		return err
 	}
 	return put(t, retiredPrefix+code, list)
@@ -117,7 +117,7 @@ func retiredLists(r Reader) (all edition.Retired, err error) {
 }
 
 // withRetiredLists adds the row that names the retired rows, once there are any.
-func withRetiredLists(r Reader, rows []wire.Raw) ([]wire.Raw, error) {
+func withRetiredLists(r Reader, rows []cbor.Raw) ([]cbor.Raw, error) {
 	all, err := retiredLists(r)
 	if err != nil || len(all.Lists) == 0 {
 		return rows, err
@@ -127,7 +127,7 @@ func withRetiredLists(r Reader, rows []wire.Raw) ([]wire.Raw, error) {
 	if err != nil {
 		return nil, err
 	}
-	encoded, err := wire.Marshal(row)
+	encoded, err := cbor.Marshal(row)
 	return append(rows, encoded), err
 }
 
@@ -177,7 +177,7 @@ func hasRetired(r Reader, w row) (bool, error) {
 		return false, err
 	}
 
-	b, err := wire.Marshal(p)
+	b, err := cbor.Marshal(p)
 	id := digest.Of(b)
 	return slices.ContainsFunc(list, func(retired edition.RetiredRow) bool { return retired.Digest == id }), err
 }

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"motcua/crypto/wire"
+	"motcua/crypto/cbor"
 	"motcua/directory"
 	"motcua/directory/edition"
 	"motcua/directory/reform"
@@ -47,7 +47,7 @@ func dueRows(r Reader, day directory.Date) (due []storedRow, err error) {
 	}
 	read := func(key string, b []byte) error {
 		row := storedRow{key: key, bytes: slices.Clone(b)}
-		if err := wire.UnmarshalKept(b, &row.Procedure); err != nil {
+		if err := cbor.UnmarshalKept(b, &row.Procedure); err != nil {
 			return err
 		}
 

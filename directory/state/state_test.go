@@ -9,8 +9,8 @@ import (
 	"strings"
 	"testing"
 
+	"motcua/crypto/cbor"
 	"motcua/crypto/digest"
-	"motcua/crypto/wire"
 	"motcua/directory"
 	"motcua/directory/command"
 	"motcua/directory/directorytest"
@@ -164,7 +164,7 @@ func (s *tables) content() map[string]string {
 
 func value[T any](t *testing.T, r state.Result) (v T) {
 	t.Helper()
-	if err := wire.Unmarshal(r.Value, &v); err != nil {
+	if err := cbor.Unmarshal(r.Value, &v); err != nil {
 		t.Fatal(err)
 	}
 	return v

@@ -10,7 +10,7 @@ import (
 
 	"github.com/klauspost/compress/zstd"
 
-	"motcua/crypto/wire"
+	"motcua/crypto/cbor"
 	"motcua/directory"
 	"motcua/directory/command"
 	"motcua/directory/directorytest"
@@ -36,7 +36,7 @@ func released(t *testing.T) (all []recorded) {
 	z, _ := zstd.NewReader(nil)
 	defer z.Close()
 	if b, err = z.DecodeAll(b, nil); err == nil {
-		err = wire.Unmarshal(b, &all)
+		err = cbor.Unmarshal(b, &all)
 	}
 	if err != nil || len(all) < 100 {
 		t.Fatalf("%d entries: %v", len(all), err)
@@ -54,7 +54,7 @@ func (c recorded) apply(t *testing.T, rows memory) state.Result {
 }
 
 func raised(rows memory) memory {
-	rows["meta/level"], _ = wire.Marshal(command.LevelCodes)
+	rows["meta/level"], _ = cbor.Marshal(command.LevelCodes)
 	return rows
 }
 
@@ -82,10 +82,10 @@ func TestNoSentenceIsStored(t *testing.T) {
 		if directory.CodeOf(r.Err()) != directory.CodeOf(c.Result.Err()) || !reflect.DeepEqual(r, c.apply(t, rows)) {
 			t.Errorf("entry %d: %v, or another answer the second time; the release: %v", i, r.Err(), c.Result.Err())
 		}
-		given, _ := wire.Marshal([]any{c.Read, c.Entry})
+		given, _ := cbor.Marshal([]any{c.Read, c.Entry})
 		for key, b := range rows {
 			var row any
-			if wire.UnmarshalKept(b, &row) != nil && !strings.HasPrefix(key, state.BulkPrefix) {
+			if cbor.UnmarshalKept(b, &row) != nil && !strings.HasPrefix(key, state.BulkPrefix) {
 				t.Fatalf("row %s cannot be read", key)
 			}
 			for _, s := range textsOf(row) {
@@ -143,7 +143,7 @@ func TestAProvinceFoundedByThisVersionStoresCodes(t *testing.T) {
 	g.Level = command.Level
 	s.fine(&command.Found{Genesis: g})
 	s.fails(directory.NotFound, decision(soon, cancelled(commune)))
-	if rows, _ := wire.Marshal(s.memory); !bytes.Contains(rows, []byte(verdict.NoOffice)) {
+	if rows, _ := cbor.Marshal(s.memory); !bytes.Contains(rows, []byte(verdict.NoOffice)) {
 		t.Error("the code of the refusal is in no row")
 	}
 }

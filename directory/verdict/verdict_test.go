@@ -8,8 +8,8 @@ import (
 	"strings"
 	"testing"
 
+	"motcua/crypto/cbor"
 	"motcua/crypto/golden"
-	"motcua/crypto/wire"
 	"motcua/directory"
 )
 
@@ -99,13 +99,13 @@ func TestAVerdictIsStoredAndReadAgain(t *testing.T) {
 	for i := range 10 {
 		all = append(all, EpochNotNext.Refuse(i))
 	}
-	b, err := wire.Marshal(Several(all))
+	b, err := cbor.Marshal(Several(all))
 	if err != nil {
 		t.Fatal(err)
 	}
 	golden.Check(t, "verdict", b)
 	var v Verdict
-	if err := wire.Unmarshal(b, &v); err != nil || !strings.HasSuffix(v.Error(), "; epoch 7 is next; and 2 more") {
+	if err := cbor.Unmarshal(b, &v); err != nil || !strings.HasSuffix(v.Error(), "; epoch 7 is next; and 2 more") {
 		t.Errorf("%v, %v", &v, err)
 	}
 }

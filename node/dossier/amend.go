@@ -8,7 +8,7 @@ import (
 	"strings"
 
 	"motcua/crypto/digest"
-	"motcua/node/act"
+	"motcua/node/dossier/action"
 )
 
 // A result is corrected or recalled on the chain that gave it, also after that has ended. Nothing is removed: the
@@ -120,9 +120,11 @@ func (s State) issued(e Signed, step string, files []Attachment) State {
 }
 
 // Takes tells whether a result in this state can be corrected, or recalled.
-func (a Amendment) Takes(k act.Kind) bool { return a.IsZero() || k == act.Corrected && !a.Corrected }
+func (a Amendment) Takes(k action.Kind) bool {
+	return a.IsZero() || k == action.Corrected && !a.Corrected
+}
 
-func (is Issue) takes(k act.Kind) bool { return !is.Undone && is.Amended.Takes(k) }
+func (is Issue) takes(k action.Kind) bool { return !is.Undone && is.Amended.Takes(k) }
 
 func (s State) amend(e Signed, ref string, instead []Attachment) (State, error) {
 	i := slices.IndexFunc(s.Issues, func(is Issue) bool { return is.Ref == ref && is.takes(e.Event.Kind) })
@@ -173,9 +175,9 @@ func noResult() *Rule {
 		"This office has not given that result, or it can be corrected or recalled no further.")
 }
 
-func hasResultFor(k act.Kind) needCheck {
+func hasResultFor(k action.Kind) needCheck {
 	return func(t *attempt) *Rule {
-		full := k == act.Corrected && len(t.Issues) >= maxIssues
+		full := k == action.Corrected && len(t.Issues) >= maxIssues
 		if full || !slices.ContainsFunc(t.Issues, func(is Issue) bool { return is.takes(k) }) {
 			return noResult()
 		}
@@ -184,7 +186,7 @@ func hasResultFor(k act.Kind) needCheck {
 }
 
 // Amend corrects the result that has a file with the results of in, or recalls it. Both need a reason.
-func Amend(k act.Kind, s State, pl Plan, a Act, blob digest.Digest, in Decision) (Event, error) {
+func Amend(k action.Kind, s State, pl Plan, a Act, blob digest.Digest, in Decision) (Event, error) {
 	if r := permit(k, s, pl, a); r != nil {
 		return Event{}, r
 	}
@@ -194,16 +196,16 @@ func Amend(k act.Kind, s State, pl Plan, a Act, blob digest.Digest, in Decision)
 		return Event{}, noResult()
 	case reason == "":
 		return Event{}, rule(RuleReason)
-	case k == act.Recalled:
+	case k == action.Recalled:
 		return a.event(s, k, Recalled{is.Ref, reason})
 	case len(in.Results) == 0:
 		return Event{}, rule(RuleResult)
 	default:
-		return a.event(s, act.Corrected, Corrected{is.Ref, reason, in.Results})
+		return a.event(s, action.Corrected, Corrected{is.Ref, reason, in.Results})
 	}
 }
 
 // NoteAmendment takes note of a verified child chain that has grown since its report.
 func NoteAmendment(root, child State, a Act) (Event, error) {
-	return a.permitted(root, act.AmendmentNoted, AmendmentNoted{child.Chain, child.Head})
+	return a.permitted(root, action.AmendmentNoted, AmendmentNoted{child.Chain, child.Head})
 }

@@ -3,7 +3,7 @@ package dossier
 import (
 	"errors"
 
-	"motcua/node/act"
+	"motcua/node/dossier/action"
 )
 
 // A counter receives for any office of the province. The root chain stays with it, for it gave the code, took the fee
@@ -42,7 +42,7 @@ func (s State) ClockFrom() int64 { return max(s.AcceptedAt(), s.ArrivedAt) }
 
 // Arrive records that the office in charge has the dossier. The node does it by itself.
 func Arrive(s State, a Act, in Arrived) (Event, error) {
-	return a.permitted(s, act.Arrived, in)
+	return a.permitted(s, action.Arrived, in)
 }
 
 // ReceiveOnArrival begins the chain of the office in charge. Its node does it by itself, so that nobody can put off
@@ -57,7 +57,7 @@ func ReceiveOnArrival(root State, a Act, due int64) (Event, error) {
 		return Event{}, r
 	}
 	body.Due = due
-	return a.event(State{Chain: c.ID}, act.Received, body)
+	return a.event(State{Chain: c.ID}, action.Received, body)
 }
 
 func foldArrived(s State, e Signed, b Arrived) (State, error) {

@@ -1,19 +1,19 @@
 package dossier
 
-import "motcua/crypto/record"
+import "motcua/crypto/signed"
 
 // Some bodies enclose files, or a record that a portal has signed.
 type (
-	withSubmission interface{ submission() record.Record }
-	withReply      interface{ reply() *record.Record } // nil for none
+	withSubmission interface{ submission() signed.Record }
+	withReply      interface{ reply() *signed.Record } // nil for none
 	withFiles      interface{ files() []Attachment }
 )
 
-func (b Accepted) submission() record.Record  { return b.Submission }
-func (b Refused) submission() record.Record   { return b.Submission }
-func (b Submitted) submission() record.Record { return b.Submission }
-func (b Supplemented) reply() *record.Record  { return &b.Reply }
-func (b Stopped) reply() *record.Record       { return b.Reply }
+func (b Accepted) submission() signed.Record  { return b.Submission }
+func (b Refused) submission() signed.Record   { return b.Submission }
+func (b Submitted) submission() signed.Record { return b.Submission }
+func (b Supplemented) reply() *signed.Record  { return &b.Reply }
+func (b Stopped) reply() *signed.Record       { return b.Reply }
 func (b Decided) files() []Attachment         { return b.Results }
 
 func (b Supplemented) files() []Attachment {
@@ -38,17 +38,17 @@ func AttachmentsOf(e Signed) []Attachment {
 }
 
 // SubmissionOf is the submission in an event that takes it in; false for every other event.
-func SubmissionOf(e Signed) (record.Record, bool) {
+func SubmissionOf(e Signed) (signed.Record, bool) {
 	if b, ok, err := bodyAs[withSubmission](e.Event); ok && err == nil {
 		return b.submission(), true
 	}
-	return record.Record{}, false
+	return signed.Record{}, false
 }
 
 // ReplyOf is the applicant's reply in an event that takes it in; false for every other event.
-func ReplyOf(e Signed) (record.Record, bool) {
+func ReplyOf(e Signed) (signed.Record, bool) {
 	if b, ok, err := bodyAs[withReply](e.Event); ok && err == nil && b.reply() != nil {
 		return *b.reply(), true
 	}
-	return record.Record{}, false
+	return signed.Record{}, false
 }

@@ -4,14 +4,14 @@ import (
 	"slices"
 
 	"motcua/crypto/digest"
-	"motcua/node/act"
+	"motcua/node/dossier/action"
 )
 
 // BearsOnDecision tells whether a decision may rest on an event of a kind.
-func BearsOnDecision(k act.Kind) bool {
-	immaterial := []act.Kind{
-		act.Extended, act.Apologised, act.Interrupted, act.Linked, act.DeliveryChosen, act.PartReturned,
-		act.SlipRenewed,
+func BearsOnDecision(k action.Kind) bool {
+	immaterial := []action.Kind{
+		action.Extended, action.Apologised, action.Interrupted, action.Linked, action.DeliveryChosen, action.PartReturned,
+		action.SlipRenewed,
 	}
 	return !k.OfFee() && !k.OfMessages() && !slices.Contains(immaterial, k)
 }
@@ -20,6 +20,6 @@ func BearsOnDecision(k act.Kind) bool {
 func (s State) LastAct() digest.Digest { return s.lastAct }
 
 // isAct is false also for what a root only notes of the asked offices' progress.
-func isAct(k act.Kind) bool {
-	return BearsOnDecision(k) && k != act.Arrived && k != act.Progressed && k != act.PaperArrived
+func isAct(k action.Kind) bool {
+	return BearsOnDecision(k) && k != action.Arrived && k != action.Progressed && k != action.PaperArrived
 }

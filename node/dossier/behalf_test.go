@@ -5,9 +5,9 @@ import (
 	"testing"
 
 	"motcua/crypto/golden"
-	"motcua/crypto/record"
+	"motcua/crypto/signed"
 	"motcua/directory"
-	"motcua/node/act"
+	"motcua/node/dossier/action"
 )
 
 func principal() Principal {
@@ -21,7 +21,7 @@ func TestActsOnBehalf(t *testing.T) {
 	a := Act{
 		At: s.at, Account: "o1", Name: "Trần Văn Bình", Office: xa, Acting: []Acting{{directory.Specialist, principal()}},
 	}
-	e, err := Record(act.StepDone, s.root, s.plan, a, "đủ")
+	e, err := Record(action.StepDone, s.root, s.plan, a, "đủ")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -42,12 +42,12 @@ func TestActsOnBehalf(t *testing.T) {
 		t.Error(err)
 	}
 	a.Roles = []directory.Role{directory.DeskOfficer}
-	if e, err = Record(act.StepDone, s.root, s.plan, a, ""); err != nil || e.Version != 1 || e.Actor.For != nil ||
+	if e, err = Record(action.StepDone, s.root, s.plan, a, ""); err != nil || e.Version != 1 || e.Actor.For != nil ||
 		e.Actor.Role != "desk" {
 		t.Errorf("who may do it himself acts for another: %+v, %v", e.Actor, err)
 	}
 	a.Roles, a.Acting = nil, []Acting{{directory.Admin, principal()}}
-	if _, err = Record(act.StepDone, s.root, s.plan, a, ""); err == nil {
+	if _, err = Record(action.StepDone, s.root, s.plan, a, ""); err == nil {
 		t.Error("another role than the one delegated was taken")
 	}
 }
@@ -55,7 +55,7 @@ func TestActsOnBehalf(t *testing.T) {
 // TestMalformedBehalfIsRefused: a delegation without its parts, and one in the format that knows none, are no events.
 func TestMalformedBehalfIsRefused(t *testing.T) {
 	s := story(t).run("xa accept")
-	e, err := Record(act.StepDone, s.root, s.plan,
+	e, err := Record(action.StepDone, s.root, s.plan,
 		Act{At: s.at, Account: "o1", Office: xa, Acting: []Acting{{directory.Specialist, principal()}}}, "")
 	if err != nil {
 		t.Fatal(err)
@@ -71,11 +71,11 @@ func TestMalformedBehalfIsRefused(t *testing.T) {
 		odd, p := e, principal()
 		odd.Actor.For = &p
 		spoil(&odd)
-		signed, err := Sign(keyFor(xa), odd)
+		event, err := Sign(keyFor(xa), odd)
 		if err != nil {
 			t.Fatal(err)
 		}
-		if _, err := ReadEvent(record.Record{Body: signed.Record.Body}); err == nil {
+		if _, err := ReadEvent(signed.Record{Body: event.Record.Body}); err == nil {
 			t.Errorf("%s: read", name)
 		}
 	}

@@ -7,12 +7,12 @@ import (
 	"fmt"
 	"unicode/utf8"
 
+	"motcua/crypto/cbor"
 	"motcua/crypto/digest"
-	"motcua/crypto/record"
-	"motcua/crypto/seal"
-	"motcua/crypto/wire"
+	"motcua/crypto/encrypt"
+	"motcua/crypto/signed"
 	"motcua/directory"
-	"motcua/node/internal/base/lazy"
+	"motcua/node/base/lazy"
 )
 
 // Bounds of what an event or submission may hold.
@@ -36,17 +36,17 @@ func ChildID(root digest.Digest, n int) digest.Digest {
 }
 
 // Sign encodes and signs an event.
-func Sign(key *record.Key, e Event) (Signed, error) { return SignAmong(key, e, nil) }
+func Sign(key *signed.Key, e Event) (Signed, error) { return SignAmong(key, e, nil) }
 
-// SignAmong is Sign on a busy machine. Events of the same moment share one signature: see [record.SignAmong].
-func SignAmong(key *record.Key, e Event, giveWay func()) (Signed, error) {
+// SignAmong is Sign on a busy machine. Events of the same moment share one signature: see [signed.SignAmong].
+func SignAmong(key *signed.Key, e Event, giveWay func()) (Signed, error) {
 	sent := e
 	sent.Kind = e.wireKind()
-	b, err := wire.Marshal(sent)
+	b, err := cbor.Marshal(sent)
 	if err != nil {
 		return Signed{}, fmt.Errorf("sign event: %w", err)
 	}
-	r, err := record.SignAmong(key, EventLabel, b, giveWay)
+	r, err := signed.SignAmong(key, EventLabel, b, giveWay)
 	if err != nil {
 		return Signed{}, fmt.Errorf("sign event: %w", err)
 	}
@@ -54,26 +54,26 @@ func SignAmong(key *record.Key, e Event, giveWay func()) (Signed, error) {
 }
 
 // SignSubmission encodes and signs a submission.
-func SignSubmission(key *record.Key, s Submission) (record.Record, error) {
+func SignSubmission(key *signed.Key, s Submission) (signed.Record, error) {
 	return signValid(key, SubmissionLabel, "submission", s)
 }
 
 // signValid validates, encodes and signs a body. The name is for errors.
-func signValid(key *record.Key, label, name string, body validated) (record.Record, error) {
+func signValid(key *signed.Key, label, name string, body validated) (signed.Record, error) {
 	if err := body.Validate(); err != nil {
-		return record.Record{}, fmt.Errorf("sign %s: %w", name, err)
+		return signed.Record{}, fmt.Errorf("sign %s: %w", name, err)
 	}
-	b, err := wire.Marshal(body)
+	b, err := cbor.Marshal(body)
 	if err != nil {
-		return record.Record{}, fmt.Errorf("sign %s: %w", name, err)
+		return signed.Record{}, fmt.Errorf("sign %s: %w", name, err)
 	}
-	return record.SignOne(key, label, b)
+	return signed.SignOne(key, label, b)
 }
 
 // ReadSubmission decodes and validates the submission of a record, without checking the signature.
-func ReadSubmission(r record.Record) (Submission, error) {
+func ReadSubmission(r signed.Record) (Submission, error) {
 	var s Submission
-	if err := wire.UnmarshalVersioned(r.Body, &s, 1); err != nil {
+	if err := cbor.UnmarshalVersioned(r.Body, &s, 1); err != nil {
 		return s, fmt.Errorf("submission: %w: %w", ErrMalformed, err)
 	}
 	if s.Version != 1 {
@@ -130,7 +130,7 @@ func validFiles(as []Attachment) error {
 		if a.Blob.IsZero() || a.Size < 0 || a.Size > MaxFile || a.Sealed < a.Size || a.Sealed > 2*MaxFile {
 			return errors.New("a file without a proper size and name")
 		}
-		if len(a.Key) != seal.KeySize || a.Name == "" || len(a.Name) > MaxName || len(a.MediaType) > 128 ||
+		if len(a.Key) != encrypt.KeySize || a.Name == "" || len(a.Name) > MaxName || len(a.MediaType) > 128 ||
 			len(a.Requirement) > 40 {
 			return errors.New("a file without a proper key, name or type")
 		}

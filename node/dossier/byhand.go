@@ -5,8 +5,8 @@ import (
 	"slices"
 	"strings"
 
-	"motcua/crypto/wire"
-	"motcua/node/act"
+	"motcua/crypto/cbor"
+	"motcua/node/dossier/action"
 )
 
 // The original of a result without a digital signature is a sheet of paper. Such a result is unsigned until somebody
@@ -45,22 +45,22 @@ const signedMark = "signed:"
 
 // wireKind is the kind that the bytes of an event have. An older node refuses a keeper's entry for good, so there it
 // must wait.
-func (e Event) wireKind() act.Kind {
-	if e.Kind == act.HandSigned && e.KeptFor == "" {
-		return act.Registered
+func (e Event) wireKind() action.Kind {
+	if e.Kind == action.HandSigned && e.KeptFor == "" {
+		return action.Registered
 	}
 	return e.Kind
 }
 
 // meantKind reverses wireKind.
-func (e Event) meantKind() act.Kind {
-	if e.Kind != act.Registered || e.KeptFor != "" {
+func (e Event) meantKind() action.Kind {
+	if e.Kind != action.Registered || e.KeptFor != "" {
 		return e.Kind
 	}
 
 	var b handSigned
-	if wire.Unmarshal(e.Body, &b) == nil && strings.HasPrefix(b.Step, signedMark) {
-		return act.HandSigned
+	if cbor.Unmarshal(e.Body, &b) == nil && strings.HasPrefix(b.Step, signedMark) {
+		return action.HandSigned
 	}
 	return e.Kind
 }
@@ -84,7 +84,7 @@ func (b handSigned) files() []Attachment {
 // paperOf finds a result on paper that holds, and its file among those of the result.
 func paperOf(s State, ref string) (issue, file int, found bool) {
 	for i, is := range s.Issues {
-		if is.Ref == ref && is.takes(act.Recalled) {
+		if is.Ref == ref && is.takes(action.Recalled) {
 			file = slices.IndexFunc(is.Files, Attachment.OnPaper)
 			return i, file, file >= 0
 		}
@@ -95,7 +95,7 @@ func paperOf(s State, ref string) (issue, file int, found bool) {
 // ConfirmSigned records that the sheet of a result is signed and stamped. The scan may be nil. It may also follow the
 // confirmation, but not a child's report: the asker would take it for a correction.
 func ConfirmSigned(s State, a Act, ref string, scan *Attachment) (Event, error) {
-	if r := permit(act.HandSigned, s, Plan{}, a); r != nil {
+	if r := permit(action.HandSigned, s, Plan{}, a); r != nil {
 		return Event{}, r
 	}
 
@@ -116,7 +116,7 @@ func ConfirmSigned(s State, a Act, ref string, scan *Attachment) (Event, error) 
 		b.File = *scan
 		b.File.Requirement = PaperScan
 	}
-	return a.event(s, act.HandSigned, b)
+	return a.event(s, action.HandSigned, b)
 }
 
 func foldHandSigned(s State, e Signed, b handSigned) (State, error) {

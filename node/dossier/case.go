@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"motcua/directory"
-	"motcua/directory/tariff"
+	"motcua/directory/catalogue/tariff"
 )
 
 // Case is what the case and the place of a dossier change in its procedure. The acceptance records it with the words

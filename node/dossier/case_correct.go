@@ -9,7 +9,7 @@ import (
 
 	"motcua/crypto/digest"
 	"motcua/directory"
-	"motcua/node/act"
+	"motcua/node/dossier/action"
 )
 
 // CaseCorrected gives an accepted dossier another case, and the due date that it would have had with that case.
@@ -47,7 +47,7 @@ func (b CaseCorrected) facts() Facts {
 // CorrectCase records another case. A date that a letter of apology has promised stays. Only a signatory can give an
 // overdue dossier more time.
 func CorrectCase(s State, pl Plan, a Act, in CaseCorrected) (Event, error) {
-	if r := permit(act.CaseCorrected, s, pl, a); r != nil {
+	if r := permit(action.CaseCorrected, s, pl, a); r != nil {
 		return Event{}, r
 	}
 
@@ -71,7 +71,7 @@ func CorrectCase(s State, pl Plan, a Act, in CaseCorrected) (Event, error) {
 			"Hồ sơ đã quá hạn, nên chỉ người ký duyệt mới đổi được sang trường hợp có thời hạn dài hơn.",
 			"The dossier is overdue, so only a signatory can choose a case with a longer time limit.")
 	}
-	return a.event(s, act.CaseCorrected, in)
+	return a.event(s, action.CaseCorrected, in)
 }
 
 // signs tells whether the actor is a signatory, or stands in for one.
@@ -116,7 +116,7 @@ func (b Rescheduled) facts() Facts { return Facts{Until: b.Due} }
 
 // Reschedule gives a child chain the date that its request has. The node does it by itself.
 func Reschedule(child State, a Act, asked Child) (Event, error) {
-	return a.permitted(child, act.Rescheduled, Rescheduled{Child: asked.ID, Due: asked.Due})
+	return a.permitted(child, action.Rescheduled, Rescheduled{Child: asked.ID, Due: asked.Due})
 }
 
 func foldRescheduled(s State, _ Signed, b Rescheduled) (State, error) {

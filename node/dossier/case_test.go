@@ -5,21 +5,21 @@ import (
 
 	"motcua/crypto/digest"
 	"motcua/directory"
-	"motcua/node/act"
+	"motcua/node/dossier/action"
 )
 
 func init() {
 	moved := Rescheduled{Child: digest.Of([]byte("child")), Due: 1798400000}
-	sampleBodies[act.Rescheduled] = moved
-	sampleBodies[act.Apologised] = apologised{Due: 1798500000, Reason: "Chờ xác minh", Was: 1798400000}
-	sampleBodies[act.ScanAdded] = Scanned{
+	sampleBodies[action.Rescheduled] = moved
+	sampleBodies[action.Apologised] = apologised{Due: 1798500000, Reason: "Chờ xác minh", Was: 1798400000}
+	sampleBodies[action.ScanAdded] = Scanned{
 		File: paper(9), Paper: Particulars{Title: "Biên bản", Owner: "Sáu"}, Source: FromFile, Pages: 1,
 	}
 
-	sampleBodies[act.ProcedureChanged] = procedureChanged{Code: "H32.22327-261125-0002"}
+	sampleBodies[action.ProcedureChanged] = procedureChanged{Code: "H32.22327-261125-0002"}
 
 	limit := directory.Limit{Amount: 13, Unit: directory.WorkingDay}
-	sampleBodies[act.CaseCorrected] = CaseCorrected{Due: 1798500000, Reason: "Chọn nhầm", Case: Case{
+	sampleBodies[action.CaseCorrected] = CaseCorrected{Due: 1798500000, Reason: "Chọn nhầm", Case: Case{
 		Answers: []CaseAnswer{{"again", "yes", directory.Text{VI: "Cấp lại?"}, directory.Text{VI: "Có"}}},
 		Place:   directory.Text{VI: "Hải đảo"}, Limit: limit, Parts: map[string]directory.Limit{"decide": limit},
 		Needs: []string{"report"}, RulesOut: []string{"first"}, Owes: 2, Spared: 1, Undecided: 4,

@@ -4,7 +4,7 @@ import (
 	"errors"
 
 	"motcua/crypto/digest"
-	"motcua/node/act"
+	"motcua/node/dossier/action"
 )
 
 // A dossier that was accepted under a wrong procedure is received again under the right one. One commit ends the
@@ -61,7 +61,7 @@ func (s State) workBegun() bool {
 
 // MayChangeProcedure is the rule that forbids changing the procedure of a dossier, nil for none.
 func MayChangeProcedure(s State, pl Plan, a Act) *Rule {
-	if r := permit(act.ProcedureChanged, s, pl, a); r != nil {
+	if r := permit(action.ProcedureChanged, s, pl, a); r != nil {
 		return r
 	}
 	if s.workBegun() {
@@ -77,7 +77,7 @@ func ChangeProcedure(s State, pl Plan, a Act, code string) (Event, error) {
 	if r := MayChangeProcedure(s, pl, a); r != nil {
 		return Event{}, r
 	}
-	return a.event(s, act.ProcedureChanged, procedureChanged{code})
+	return a.event(s, action.ProcedureChanged, procedureChanged{code})
 }
 
 func foldProcedureChanged(s State, e Signed, b procedureChanged) (State, error) {

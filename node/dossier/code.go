@@ -8,8 +8,8 @@ import (
 	"unicode"
 
 	"motcua/directory"
-	"motcua/directory/input"
-	"motcua/node/internal/base/lazy"
+	"motcua/directory/normalize/input"
+	"motcua/node/base/lazy"
 )
 
 // NewCode makes the official code of the n-th dossier an office accepts on a day: office, date and running number, as

@@ -9,7 +9,7 @@ import (
 
 	"motcua/crypto/digest"
 	"motcua/directory"
-	"motcua/node/act"
+	"motcua/node/dossier/action"
 )
 
 // MaxAsked bounds how often one chain consults offices and writes to outside bodies. The route's own letters go
@@ -141,7 +141,7 @@ func (q Question) silence(pl Plan) string {
 
 // Consult asks another office for its opinion. The clock runs on.
 func Consult(s State, pl Plan, a Act, q Question) (Event, error) {
-	if r := cmp.Or(permit(act.Consulted, s, pl, a), q.refused(a)); r != nil {
+	if r := cmp.Or(permit(action.Consulted, s, pl, a), q.refused(a)); r != nil {
 		return Event{}, r
 	}
 	if slices.ContainsFunc(Pending(s), func(c Child) bool { return c.To == q.To && c.Consults() }) {
@@ -151,7 +151,7 @@ func Consult(s State, pl Plan, a Act, q Question) (Event, error) {
 	if i, left := pl.Next(s); left {
 		step = pl.Procedure.Route[i].ID
 	}
-	return a.event(s, act.Consulted, Consulted{
+	return a.event(s, action.Consulted, Consulted{
 		Child: ChildID(s.Chain, len(s.Children)), To: q.To, Step: step, Question: strings.TrimSpace(q.Text),
 		Due: q.Due, Silence: q.silence(pl),
 	})
@@ -159,13 +159,13 @@ func Consult(s State, pl Plan, a Act, q Question) (Event, error) {
 
 // Opine answers a consultation.
 func Opine(s State, pl Plan, a Act, in Opined) (Event, error) {
-	if r := permit(act.Opined, s, pl, a); r != nil {
+	if r := permit(action.Opined, s, pl, a); r != nil {
 		return Event{}, r
 	}
 	if in.Opinion.unexplained() {
 		return Event{}, rule(RuleReason)
 	}
-	return a.event(s, act.Opined, in)
+	return a.event(s, action.Opined, in)
 }
 
 func (o Opinion) unexplained() bool { return o.Verdict != Agrees && strings.TrimSpace(o.Text) == "" }
@@ -182,7 +182,7 @@ func dayStart(at int64) int64 { return directory.DateOf(time.Unix(at, 0)).Time()
 // the node may do it by itself. Otherwise it takes a reason, and counts as no opinion. A step that an outside body
 // was asked for is then to be asked for again. Received is as in [Child.ConsentAfter].
 func Lapse(s State, pl Plan, a Act, of digest.Digest, received int64, reason string) (Event, error) {
-	if r := permit(act.Lapsed, s, pl, a); r != nil {
+	if r := permit(action.Lapsed, s, pl, a); r != nil {
 		return Event{}, r
 	}
 	if !slices.Contains(Lapsable(s), of) {
@@ -203,7 +203,7 @@ func Lapse(s State, pl Plan, a Act, of digest.Digest, received int64, reason str
 	if b.Reason == "" {
 		return Event{}, rule(RuleReason)
 	}
-	return a.event(s, act.Lapsed, b)
+	return a.event(s, action.Lapsed, b)
 }
 
 // openQuestions are the ids of the offices and outside bodies whose opinion is expected.

@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"motcua/directory"
-	"motcua/directory/course"
+	"motcua/directory/catalogue/course"
 )
 
 // State.Done is a cursor: the steps up to it are behind the chain. A step that is done in parallel, or by an outside

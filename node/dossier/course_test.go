@@ -7,13 +7,13 @@ import (
 	"slices"
 	"testing"
 
+	"motcua/crypto/cbor"
 	"motcua/crypto/digest"
-	"motcua/crypto/record"
-	"motcua/crypto/testdata/testenv"
-	"motcua/crypto/wire"
+	"motcua/crypto/signed"
+	"motcua/crypto/testenv"
 	"motcua/directory"
-	"motcua/directory/course"
-	"motcua/node/act"
+	"motcua/directory/catalogue/course"
+	"motcua/node/dossier/action"
 )
 
 func init() {
@@ -21,31 +21,31 @@ func init() {
 	files := []Attachment{{Blob: one, Plain: two, Size: 3, Sealed: 40, Name: "cv.pdf", Key: make([]byte, 32)}}
 	opinion, letter := Opinion{Objects, "Vượt chỉ giới", "12/CV"}, Letter{"Công an xã", "police", "Xác minh", 9, "Luật"}
 	progress := Progress{"H32.03", []Duty{{one, "Thuế", 1, 2, 3, 4}}, []string{"birth"}, 0}
-	sampleBodies[act.Consulted] = Consulted{one, "H32.05", "check", "Có phù hợp?", 9, "Luật"}
-	sampleBodies[act.Opined] = Opined{opinion, files}
-	sampleBodies[act.Referred], sampleBodies[act.DutyAsked] = letter, letter
-	sampleBodies[act.Answered] = Answered{one, "Công an xã", opinion, files, "police", Rejected, true, 5}
-	sampleBodies[act.Lapsed] = Lapsed{Of: one, Consent: true, Reason: "Luật", To: "H32.05", Body: "Công an xã"}
-	sampleBodies[act.DutySettled] = DutySettled{DutyPaid, "0012", files, "tax", 9, 1}
-	sampleBodies[act.Progressed] = Progressed{one, two, 3, progress, opinion, 9, 8, 1}
-	sampleBodies[act.PartReturned] = PartReturned{"birth", AtDesk, "Mẹ nhận"}
-	sampleBodies[act.Registered] = Registered{"birth", "Hộ tịch", "125", "01/2026", "2026-12-01", files[0], "Bản chính"}
+	sampleBodies[action.Consulted] = Consulted{one, "H32.05", "check", "Có phù hợp?", 9, "Luật"}
+	sampleBodies[action.Opined] = Opined{opinion, files}
+	sampleBodies[action.Referred], sampleBodies[action.DutyAsked] = letter, letter
+	sampleBodies[action.Answered] = Answered{one, "Công an xã", opinion, files, "police", Rejected, true, 5}
+	sampleBodies[action.Lapsed] = Lapsed{Of: one, Consent: true, Reason: "Luật", To: "H32.05", Body: "Công an xã"}
+	sampleBodies[action.DutySettled] = DutySettled{DutyPaid, "0012", files, "tax", 9, 1}
+	sampleBodies[action.Progressed] = Progressed{one, two, 3, progress, opinion, 9, 8, 1}
+	sampleBodies[action.PartReturned] = PartReturned{"birth", AtDesk, "Mẹ nhận"}
+	sampleBodies[action.Registered] = Registered{"birth", "Hộ tịch", "125", "01/2026", "2026-12-01", files[0], "Bản chính"}
 	document := files[0]
 	document.Requirement = MemoSigned
-	sampleBodies[act.MemoIssued] = Memo{"H32", "decide", opinion, []Attachment{document}, "Điều 1."}
-	sampleBodies[act.MemoReturned] = memoReturned{"Chưa rõ vốn"}
-	sampleBodies[act.PaperArrived] = paperArrived{"H32.01", "Nhận trực tiếp", "Lê Thị Lan"}
-	for _, kind := range []act.Kind{act.Mailed, act.Delivered, act.Undelivered, act.Lost, act.StillMailed} {
+	sampleBodies[action.MemoIssued] = Memo{"H32", "decide", opinion, []Attachment{document}, "Điều 1."}
+	sampleBodies[action.MemoReturned] = memoReturned{"Chưa rõ vốn"}
+	sampleBodies[action.PaperArrived] = paperArrived{"H32.01", "Nhận trực tiếp", "Lê Thị Lan"}
+	for _, kind := range []action.Kind{action.Mailed, action.Delivered, action.Undelivered, action.Lost, action.StillMailed} {
 		sampleBodies[kind] = mailed{Item: "EB123456789VN"}
 	}
 	scan := files[0]
 	scan.Requirement = PaperScan
-	sampleBodies[act.HandSigned] = handSigned{
+	sampleBodies[action.HandSigned] = handSigned{
 		Step: signedMark + "ABCDEFGHIJKLMNOP", Register: "Bản giấy", Number: "ABCDEFGHIJKLMNOP",
 		Day: "2026-12-01", File: scan,
 	}
-	sampleBodies[act.SlipRenewed] = slipRenewed{"Mất giấy hẹn"}
-	sampleBodies[act.Remarked] = Remarked{"post", "Ranh giới sai"}
+	sampleBodies[action.SlipRenewed] = slipRenewed{"Mất giấy hẹn"}
+	sampleBodies[action.Remarked] = Remarked{"post", "Ranh giới sai"}
 }
 
 // tangle is a dossier on a random route, on whose chains random acts are tried.
@@ -102,9 +102,9 @@ func byTheSecond(due int64, x Stretch) int64 { return due + (x.To-x.From)/1000 }
 
 // write folds an event that was decided into chain n, and sends what follows from it.
 func (g *tangle) write(n int, e Event, err error) {
-	body, _ := wire.Marshal(e)
+	body, _ := cbor.Marshal(e)
 	before := g.chains[n]
-	s, errFold := Apply(before, Signed{record.Record{Body: body}, e})
+	s, errFold := Apply(before, Signed{signed.Record{Body: body}, e})
 	if err = cmp.Or(err, errFold); err != nil {
 		g.Fatalf("%v\n%+v", err, g.plan)
 	}
@@ -148,9 +148,9 @@ func (g *tangle) try(s State) (Event, error) {
 	case n == 0:
 		return Forward(s, pl, a, "", farDue)
 	case n == 1:
-		return Decide(s, pl, a, Decision{Outcome(verdict), "vì", sampleBodies[act.Opined].(Opined).Files})
+		return Decide(s, pl, a, Decision{Outcome(verdict), "vì", sampleBodies[action.Opined].(Opined).Files})
 	case n == 2 && (rare || pl.OutsideAct(s) != 0):
-		return Refer(cmp.Or(pl.OutsideAct(s), act.DutyAsked), s, pl, a, q)
+		return Refer(cmp.Or(pl.OutsideAct(s), action.DutyAsked), s, pl, a, q)
 	case n == 3 && len(s.Referrals) > 0:
 		r := s.Referrals[g.IntN(len(s.Referrals))]
 		return Answer(s, pl, a, Answered{Referral: r.ID, Opinion: Opinion{verdict, "vì", ""}})
@@ -165,9 +165,9 @@ func (g *tangle) try(s State) (Event, error) {
 	case n == 8:
 		return Return(s, pl, a, AtDesk, "")
 	case n == 9:
-		return Record(act.Reported, s, pl, a, "")
+		return Record(action.Reported, s, pl, a, "")
 	}
-	return Record(act.StepDone, s, pl, a, "")
+	return Record(action.StepDone, s, pl, a, "")
 }
 
 // check holds of a dossier that was returned: nothing is open, no step was left out, and each second in which the

@@ -6,12 +6,12 @@ import (
 	"slices"
 	"strings"
 
+	"motcua/crypto/cbor"
 	"motcua/crypto/digest"
-	"motcua/crypto/record"
-	"motcua/crypto/wire"
+	"motcua/crypto/signed"
 	"motcua/directory"
-	"motcua/node/act"
-	"motcua/node/internal/catalogue/local"
+	"motcua/node/dossier/action"
+	"motcua/node/dossier/localterms"
 )
 
 // Act is who does something, when and where. The functions of this package decide on it without touching a store: each
@@ -51,13 +51,13 @@ type Acceptance struct {
 
 // Accept makes a dossier of a verified submission. The state is zero, unless the submission has a chain already, as
 // after a hand-over.
-func Accept(state State, submission record.Record, plan Plan, by Act, in Acceptance) (Event, error) {
+func Accept(state State, submission signed.Record, plan Plan, by Act, in Acceptance) (Event, error) {
 	filed, err := toBeDecided(state, submission, by)
 	if err != nil {
 		return Event{}, err
 	}
-	version, lacksTerms := plan.Procedure.Version, filed.ProcVersion == local.Unentered
-	fits := version != local.Unentered && (lacksTerms || version == filed.ProcVersion)
+	version, lacksTerms := plan.Procedure.Version, filed.ProcVersion == localterms.Unentered
+	fits := version != localterms.Unentered && (lacksTerms || version == filed.ProcVersion)
 	if plan.Procedure.Code != filed.Procedure || !fits {
 		return Event{}, rule(RuleProcedure)
 	}
@@ -76,7 +76,7 @@ func Accept(state State, submission record.Record, plan Plan, by Act, in Accepta
 		body.Due = 0
 		body.OnArrival = true
 	}
-	return begin(state, submission.ID(), by, act.Accepted, body)
+	return begin(state, submission.ID(), by, action.Accepted, body)
 }
 
 // startsOnArrival tells whether a counter receives a dossier for another office, whose clock starts when it has it.
@@ -85,18 +85,18 @@ func startsOnArrival(filed Submission, plan Plan, counter string) bool {
 }
 
 // Refuse ends the root chain of a verified submission that is not accepted. The state is as for [Accept].
-func Refuse(state State, submission record.Record, by Act, reason string) (Event, error) {
+func Refuse(state State, submission signed.Record, by Act, reason string) (Event, error) {
 	if _, err := toBeDecided(state, submission, by); err != nil {
 		return Event{}, err
 	}
 	if reason = strings.TrimSpace(reason); reason == "" {
 		return Event{}, rule(RuleReason)
 	}
-	return begin(state, submission.ID(), by, act.Refused, Refused{Submission: submission, Reason: reason})
+	return begin(state, submission.ID(), by, action.Refused, Refused{Submission: submission, Reason: reason})
 }
 
 // toBeDecided reads a submission that is for the office of an act, or has the chain that this one took over.
-func toBeDecided(state State, submission record.Record, by Act) (Submission, error) {
+func toBeDecided(state State, submission signed.Record, by Act) (Submission, error) {
 	filed, err := ReadSubmission(submission)
 	if err != nil {
 		return filed, err
@@ -112,13 +112,13 @@ func toBeDecided(state State, submission record.Record, by Act) (Submission, err
 type validated interface{ Validate() error }
 
 // begin makes the first event of a chain, or that by which a submission which was handed over is decided.
-func begin(state State, chain digest.Digest, by Act, kind act.Kind, body validated) (Event, error) {
+func begin(state State, chain digest.Digest, by Act, kind action.Kind, body validated) (Event, error) {
 	state.Chain = chain
 	return by.permitted(state, kind, body)
 }
 
 // permitted makes the event of an action that needs no plan, or returns the rule that forbids the action.
-func (by Act) permitted(state State, kind act.Kind, body validated) (Event, error) {
+func (by Act) permitted(state State, kind action.Kind, body validated) (Event, error) {
 	if why := permit(kind, state, Plan{}, by); why != nil {
 		return Event{}, why
 	}
@@ -132,13 +132,13 @@ type plainBody interface {
 }
 
 // IsPlain tells whether [Record] does the acts of a kind.
-func IsPlain(kind act.Kind) bool {
+func IsPlain(kind action.Kind) bool {
 	_, ok := bodies[kind].zero.(plainBody)
 	return ok
 }
 
 // Record does an act for which a person gives one text and no more, such as ending a check step.
-func Record(kind act.Kind, state State, plan Plan, by Act, text string) (Event, error) {
+func Record(kind action.Kind, state State, plan Plan, by Act, text string) (Event, error) {
 	plain, ok := bodies[kind].zero.(plainBody)
 	if !ok {
 		return Event{}, fmt.Errorf("an event of kind %d cannot be made from a text alone", kind)
@@ -170,14 +170,14 @@ func (Reported) fromText(_ State, _ Plan, note string) (eventBody, *Rule) {
 // Forward asks the office of the step at hand for it and the steps after it that are done there too. Due is when its
 // answer is expected, Unix seconds.
 func Forward(state State, plan Plan, by Act, note string, due int64) (Event, error) {
-	if why := permit(act.Requested, state, plan, by); why != nil {
+	if why := permit(action.Requested, state, plan, by); why != nil {
 		return Event{}, why
 	}
 
 	request := plan.request(state)
 	request.Note = strings.TrimSpace(note)
 	request.Due = due
-	return by.event(state, act.Requested, request)
+	return by.event(state, action.Requested, request)
 }
 
 // Receive begins the child chain that a chain asks this office for.
@@ -186,7 +186,7 @@ func Receive(asker State, child digest.Digest, by Act) (Event, error) {
 	if why != nil {
 		return Event{}, why
 	}
-	return begin(State{}, child, by, act.Received, body)
+	return begin(State{}, child, by, action.Received, body)
 }
 
 // Decision is an outcome with its reason and results.
@@ -199,7 +199,7 @@ type Decision struct {
 // Decide ends the decide step at hand. A rejection needs a reason; the approval that concludes the route needs a
 // result. The file of an entry in a ministry's register is one.
 func Decide(state State, plan Plan, by Act, in Decision) (Event, error) {
-	if why := permit(act.Decided, state, plan, by); why != nil {
+	if why := permit(action.Decided, state, plan, by); why != nil {
 		return Event{}, why
 	}
 
@@ -219,13 +219,13 @@ func Decide(state State, plan Plan, by Act, in Decision) (Event, error) {
 	}
 
 	body := Decided{Step: step, Outcome: in.Outcome, Reason: in.Reason, Results: in.Results}
-	return by.event(state, act.Decided, body)
+	return by.event(state, action.Decided, body)
 }
 
 // Note takes note of a child that has been verified and has reported. The plan is that of the asker. The child must
 // have done all that it was asked for, because what it says is a decision of the dossier from here on.
 func Note(asker, child State, plan Plan, by Act) (Event, error) {
-	if why := permit(act.Noted, asker, Plan{}, by); why != nil {
+	if why := permit(action.Noted, asker, Plan{}, by); why != nil {
 		return Event{}, why
 	}
 
@@ -258,7 +258,7 @@ func Note(asker, child State, plan Plan, by Act) (Event, error) {
 	} else if body.unfinished() {
 		body.Done = plan.reached(child)
 	}
-	return by.event(asker, act.Noted, body)
+	return by.event(asker, action.Noted, body)
 }
 
 // answers checks that a child chain was begun for a request.
@@ -278,7 +278,7 @@ func answers(asker State, asked Child, child State) *Rule {
 // Return hands the result to the applicant. Where the fee is not settled the note says why, unless
 // all that is handed over is a rejection.
 func Return(state State, plan Plan, by Act, method, note string) (Event, error) {
-	if why := permit(act.Returned, state, plan, by); why != nil {
+	if why := permit(action.Returned, state, plan, by); why != nil {
 		return Event{}, why
 	}
 
@@ -288,20 +288,20 @@ func Return(state State, plan Plan, by Act, method, note string) (Event, error) 
 	if grants && !plan.Bill(state).Settled() && note == "" {
 		return Event{}, rule(RuleOwed)
 	}
-	return by.event(state, act.Returned, Returned{Method: method, Note: note})
+	return by.event(state, action.Returned, Returned{Method: method, Note: note})
 }
 
 // event makes the event that follows a state.
-func (by Act) event(state State, kind act.Kind, body validated) (Event, error) {
+func (by Act) event(state State, kind action.Kind, body validated) (Event, error) {
 	if body.Validate() != nil {
 		return Event{}, rule(RuleText)
 	}
-	encoded, err := wire.Marshal(body)
+	encoded, err := cbor.Marshal(body)
 	if err != nil {
 		return Event{}, fmt.Errorf("make event: %w", err)
 	}
 
-	role, behalf, _ := by.role(act.Of(kind), state)
+	role, behalf, _ := by.role(action.Of(kind), state)
 	actor := Actor{Account: by.Account, Name: by.Name, Role: role, For: behalf}
 	if role == SystemRole {
 		actor = Actor{Role: role}
@@ -313,7 +313,7 @@ func (by Act) event(state State, kind act.Kind, body validated) (Event, error) {
 	}
 	event.Version = event.format()
 	event.Back = state.Length > 0 && event.At < state.Dated()
-	if kind == act.Decided || kind == act.Corrected || kind == act.Answered {
+	if kind == action.Decided || kind == action.Corrected || kind == action.Answered {
 		event.AfterLoss = state.AfterLoss
 	}
 	if state.Keeper != "" {

@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"motcua/directory"
-	"motcua/node/act"
+	"motcua/node/dossier/action"
 )
 
 // Delivery is where and how an applicant gets the result. The zero value is the desk of the root office.
@@ -85,7 +85,7 @@ const maxChoices = 10
 
 // ChooseDelivery changes where and how the result is returned.
 func ChooseDelivery(s State, pl Plan, a Act, b DeliveryChosen) (Event, error) {
-	if r := permit(act.DeliveryChosen, s, pl, a); r != nil {
+	if r := permit(action.DeliveryChosen, s, pl, a); r != nil {
 		return Event{}, r
 	}
 	if a.Account == "" && s.Choices >= maxChoices {
@@ -93,7 +93,7 @@ func ChooseDelivery(s State, pl Plan, a Act, b DeliveryChosen) (Event, error) {
 			"Nơi nhận kết quả đã đổi quá nhiều lần. Liên hệ cơ quan đã tiếp nhận hồ sơ.",
 			"The place of return was changed too often. Ask the office that accepted the dossier.")
 	}
-	return a.event(s, act.DeliveryChosen, b)
+	return a.event(s, action.DeliveryChosen, b)
 }
 
 func foldDeliveryChosen(s State, _ Signed, b DeliveryChosen) (State, error) {
@@ -183,7 +183,7 @@ func (b Collected) facts() Facts {
 // Collect records who took the result. It is allowed in any state: a desk whose line was cut may have handed out a
 // result that the root had returned or taken back meanwhile, and the history must say so.
 func Collect(s State, a Act, b Collected) (Event, error) {
-	return a.permitted(s, act.Collected, b)
+	return a.permitted(s, action.Collected, b)
 }
 
 // ReturnElsewhere ends a dossier whose result another desk has handed out. The node does it by itself.
@@ -191,12 +191,12 @@ func ReturnElsewhere(s State, pl Plan, a Act, note string) (Event, error) {
 	if pl.StatusIn(s) != StatusDone {
 		return Event{}, rule(RuleStepsLeft)
 	}
-	return a.event(s, act.Returned, Returned{Method: AtDesk, Note: note})
+	return a.event(s, action.Returned, Returned{Method: AtDesk, Note: note})
 }
 
 // ReturnPartElsewhere is ReturnElsewhere for the result of one step. The dossier goes on.
 func ReturnPartElsewhere(s State, a Act, step, note string) (Event, error) {
-	return a.event(s, act.PartReturned, PartReturned{Step: step, Method: AtDesk, Note: note})
+	return a.event(s, action.PartReturned, PartReturned{Step: step, Method: AtDesk, Note: note})
 }
 
 func foldCollected(s State, e Signed, b Collected) (State, error) {

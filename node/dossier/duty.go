@@ -7,9 +7,9 @@ import (
 	"strings"
 
 	"motcua/crypto/digest"
-	"motcua/directory/course"
-	"motcua/node/act"
-	"motcua/node/internal/base/sorting"
+	"motcua/directory/catalogue/course"
+	"motcua/node/base/sorting"
+	"motcua/node/dossier/action"
 )
 
 // The clock stands while the tax office sets a financial duty and the applicant meets it. It stands on the chain that
@@ -139,7 +139,7 @@ func (resume Resume) after(s State, stops ...Stretch) int64 {
 
 // Settle ends the financial duty of a chain. Of in it reads How, Proof and Files.
 func Settle(s State, pl Plan, a Act, in DutySettled, resume Resume) (Event, error) {
-	if r := permit(act.DutySettled, s, pl, a); r != nil {
+	if r := permit(action.DutySettled, s, pl, a); r != nil {
 		return Event{}, r
 	}
 	if in.Proof = strings.TrimSpace(in.Proof); in.Proof == "" && len(in.Files) == 0 {
@@ -150,7 +150,7 @@ func Settle(s State, pl Plan, a Act, in DutySettled, resume Resume) (Event, erro
 	if in.How == DutyDropped {
 		in.Step = ""
 	}
-	return a.event(s, act.DutySettled, in)
+	return a.event(s, action.DutySettled, in)
 }
 
 func foldDutySettled(s State, e Signed, b DutySettled) (State, error) {

@@ -10,9 +10,9 @@ import (
 	"unicode"
 
 	"motcua/crypto/digest"
-	"motcua/crypto/record"
-	"motcua/directory/input"
-	"motcua/node/act"
+	"motcua/crypto/signed"
+	"motcua/directory/normalize/input"
+	"motcua/node/dossier/action"
 )
 
 // Earlier is what the system before this one had recorded of a dossier that was moved in. The node signs that it was
@@ -113,25 +113,25 @@ type Move struct {
 }
 
 // MoveIn makes the first events of a submission that has an [Earlier]. Add signs each and returns the state after it.
-func MoveIn(sub record.Record, a Act, m Move, add func(Event) (State, error)) error {
+func MoveIn(sub signed.Record, a Act, m Move, add func(Event) (State, error)) error {
 	v, err := toBeDecided(State{}, sub, a)
 	if err != nil || v.Earlier == nil {
 		return cmp.Or(err, errors.New("move in: the submission comes from no earlier system"))
 	}
 	s := State{Chain: sub.ID()}
-	next := func(k act.Kind, body eventBody) error {
+	next := func(k action.Kind, body eventBody) error {
 		e, err := a.event(s, k, body)
 		if err == nil {
 			s, err = add(e)
 		}
 		return err
 	}
-	err = next(act.Accepted, Accepted{Code: m.Code, Submission: sub, Due: m.Due, Calendar: m.Calendar})
+	err = next(action.Accepted, Accepted{Code: m.Code, Submission: sub, Due: m.Due, Calendar: m.Calendar})
 	if err == nil && m.Charged != nil {
-		err = next(act.Charged, *m.Charged)
+		err = next(action.Charged, *m.Charged)
 	}
 	if err == nil && m.Asked != nil {
-		err = next(act.Asked, *m.Asked)
+		err = next(action.Asked, *m.Asked)
 	}
 	return err
 }

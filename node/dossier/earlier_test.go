@@ -3,8 +3,8 @@ package dossier
 import (
 	"testing"
 
+	"motcua/crypto/cbor"
 	"motcua/crypto/golden"
-	"motcua/crypto/wire"
 )
 
 func sampleEarlier() *Earlier {
@@ -16,7 +16,7 @@ func sampleEarlier() *Earlier {
 
 func TestEarlierKeepsItsBytesAndAlias(t *testing.T) {
 	alias, _ := EarlierAlias(" 118/2026.")
-	b, err := wire.Marshal([]any{Submission{Code: alias, Earlier: sampleEarlier()}, Asked{Since: 2}})
+	b, err := cbor.Marshal([]any{Submission{Code: alias, Earlier: sampleEarlier()}, Asked{Since: 2}})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -4,12 +4,12 @@ import (
 	"errors"
 	"slices"
 
-	"motcua/node/internal/catalogue/local"
+	"motcua/node/dossier/localterms"
 )
 
 func (s Submission) validLocal() error {
 	switch {
-	case s.Local == nil && s.ProcVersion != local.Unentered:
+	case s.Local == nil && s.ProcVersion != localterms.Unentered:
 		return nil
 	case s.Local == nil || s.Local.Code != s.Procedure || s.Local.Version() != s.ProcVersion:
 		return errors.New("submission: the entered procedure has another code or version")
@@ -23,14 +23,14 @@ func (s Submission) validLocal() error {
 
 // underTerms puts a dossier that was filed without terms under those of its acceptance.
 func (s State) underTerms(b Accepted) (State, error) {
-	if s.ProcVersion != local.Unentered {
+	if s.ProcVersion != localterms.Unentered {
 		if b.ProcVersion != 0 || b.Local != nil {
 			return s, chainError("a dossier keeps the terms that it was filed under")
 		}
 		return s, nil
 	}
 
-	named := b.ProcVersion != 0 && !local.IsVersion(b.ProcVersion)
+	named := b.ProcVersion != 0 && !localterms.IsVersion(b.ProcVersion)
 	if e := b.Local; e != nil {
 		named = e.Validate() == nil && e.Code == s.Procedure && e.Version() == b.ProcVersion
 	}

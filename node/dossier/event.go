@@ -36,7 +36,7 @@
 // [Verify] checks that the events are linked, and signed by those whom they name. [Apply] folds one event into a
 // [State], and refuses an event that no office may write. The functions of decide.go (Accept, Record, …) turn an act
 // into the event to sign, or into a [Rule] that forbids it. Apply takes every event that they return. The table of
-// package [act] says who may do an act, and from which states. That package also says how to add one.
+// package [action] says who may do an act, and from which states. That package also says how to add one.
 //
 // # Limits
 //
@@ -50,12 +50,12 @@ import (
 	"fmt"
 	"time"
 
+	"motcua/crypto/cbor"
 	"motcua/crypto/digest"
-	"motcua/crypto/record"
-	"motcua/crypto/wire"
+	"motcua/crypto/signed"
 	"motcua/directory"
-	"motcua/node/act"
-	"motcua/node/internal/catalogue/local"
+	"motcua/node/dossier/action"
+	"motcua/node/dossier/localterms"
 )
 
 // Labels of the signed formats of this package.
@@ -101,8 +101,8 @@ type Event struct {
 	At      int64         `cbor:"6,keyasint"` // Unix milliseconds of the writer's clock
 	Actor   Actor         `cbor:"7,keyasint"`
 	Edition uint64        `cbor:"8,keyasint"` // of the directory, that the act was decided under
-	Kind    act.Kind      `cbor:"9,keyasint"`
-	Body    wire.Raw      `cbor:"10,keyasint"` // the struct of the Kind, below
+	Kind    action.Kind   `cbor:"9,keyasint"`
+	Body    cbor.Raw      `cbor:"10,keyasint"` // the struct of the Kind, below
 	// Back says that At lies before the date of the event before: that one had a wrong clock. The key makes an older
 	// node wait for its upgrade.
 	Back bool `cbor:"33,keyasint,omitempty"`
@@ -173,7 +173,7 @@ type Submission struct {
 
 	// Local is the procedure as the office has entered it, where the catalogue does not have it. That of an online
 	// filing has no terms: in a [State], those of [Accepted] take its place.
-	Local *local.Entry `cbor:"980,keyasint,omitempty"`
+	Local *localterms.Entry `cbor:"980,keyasint,omitempty"`
 
 	// InCharge is the department for which the provincial centre receives an online filing. See ForAnother.
 	InCharge string `cbor:"990,keyasint,omitempty"`
@@ -183,7 +183,7 @@ type Submission struct {
 // submission record, so a submission can be accepted once only.
 type Accepted struct {
 	Code       string        `cbor:"1,keyasint"` // official dossier code
-	Submission record.Record `cbor:"2,keyasint"`
+	Submission signed.Record `cbor:"2,keyasint"`
 	Due        int64         `cbor:"3,keyasint"` // Unix seconds
 	// Calendar is the version of the calendar the due date was computed with; Clock the words that explain it
 	// can be recomputed from At, the procedure's limit and that calendar.
@@ -195,13 +195,13 @@ type Accepted struct {
 
 	// ProcVersion is set for a submission that was filed without terms. It is the version of Local, or else one of the
 	// catalogue.
-	ProcVersion uint32       `cbor:"981,keyasint,omitempty"`
-	Local       *local.Entry `cbor:"980,keyasint,omitempty"`
+	ProcVersion uint32            `cbor:"981,keyasint,omitempty"`
+	Local       *localterms.Entry `cbor:"980,keyasint,omitempty"`
 }
 
 // Refused ends the chain of a submission that was not accepted, and starts it where Submitted has not.
 type Refused struct {
-	Submission record.Record `cbor:"1,keyasint"`
+	Submission signed.Record `cbor:"1,keyasint"`
 	Reason     string        `cbor:"2,keyasint"`
 }
 
@@ -309,16 +309,16 @@ type Taken struct {
 // Submitted starts the root chain of a submission that its office has neither accepted nor refused before it closed.
 // It is accepted or refused on this same chain by the office that takes it, and so by one alone.
 type Submitted struct {
-	Submission record.Record `cbor:"1,keyasint"`
+	Submission signed.Record `cbor:"1,keyasint"`
 }
 
 // ErrMalformed is wrapped by every error about bytes that are no event or submission of a version this program
-// knows. Where a later version may know it, the error wraps wire.ErrNewer too: upgrade, and refuse nothing for good.
+// knows. Where a later version may know it, the error wraps cbor.ErrNewer too: upgrade, and refuse nothing for good.
 var ErrMalformed = errors.New("malformed dossier record")
 
 // Signed is an event with the record it was read from.
 type Signed struct {
-	Record record.Record
+	Record signed.Record
 	Event  Event
 }
 
@@ -327,9 +327,9 @@ func (s Signed) ID() digest.Digest { return s.Record.ID() }
 
 // ReadEvent decodes the event of a record, without checking its signature. An unknown kind or version is an error that
 // says so: a legal record is never skipped.
-func ReadEvent(r record.Record) (Signed, error) {
+func ReadEvent(r signed.Record) (Signed, error) {
 	var e Event
-	if err := wire.UnmarshalVersioned(r.Body, &e, byDelegation); err != nil {
+	if err := cbor.UnmarshalVersioned(r.Body, &e, byDelegation); err != nil {
 		return Signed{}, fmt.Errorf("event: %w: %w", ErrMalformed, err)
 	}
 	switch {
@@ -359,7 +359,7 @@ func (e Event) format() uint8 {
 
 // newer is the error for a value of an append-only list that this program does not know.
 func newer(what string, value any) error {
-	return fmt.Errorf("%s %v is not known to this version: %w: %w", what, value, wire.ErrNewer, ErrMalformed)
+	return fmt.Errorf("%s %v is not known to this version: %w: %w", what, value, cbor.ErrNewer, ErrMalformed)
 }
 
 // dayOf returns the day of a moment in Unix milliseconds.

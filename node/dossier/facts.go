@@ -2,7 +2,7 @@ package dossier
 
 import (
 	"motcua/crypto/digest"
-	"motcua/node/act"
+	"motcua/node/dossier/action"
 )
 
 // Facts are what an event says, whatever its kind. History, evidence and letters are made from them. What an event
@@ -89,18 +89,18 @@ func (m Means) Name() string { return meansNames[m] }
 // ChildNamed is the child chain that an event asks for or takes note of; zero for none.
 func ChildNamed(e Event) digest.Digest {
 	switch e.Kind {
-	case act.Requested:
+	case action.Requested:
 		b, _ := BodyOf[Requested](e)
 		return b.Child
-	case act.Consulted:
+	case action.Consulted:
 		b, _ := BodyOf[Consulted](e)
 		return b.Child
-	case act.Progressed:
+	case action.Progressed:
 		b, _ := BodyOf[Progressed](e)
 		return b.Child
-	case act.Noted:
+	case action.Noted:
 		return FactsOf(e).Child
-	case act.AmendmentNoted:
+	case action.AmendmentNoted:
 		b, _ := BodyOf[AmendmentNoted](e)
 		return b.Child
 	}
@@ -109,7 +109,7 @@ func ChildNamed(e Event) digest.Digest {
 
 // SentTo is the office that an event asks for work, or hands the chain over to; "" for none.
 func SentTo(e Event) string {
-	if !e.Kind.Asks() && e.Kind != act.HandedOver {
+	if !e.Kind.Asks() && e.Kind != action.HandedOver {
 		return ""
 	}
 	return FactsOf(e).To

@@ -8,9 +8,9 @@ import (
 
 	"motcua/crypto/digest"
 	"motcua/directory"
-	"motcua/directory/tariff"
-	"motcua/node/act"
-	"motcua/node/internal/base/lazy"
+	"motcua/directory/catalogue/tariff"
+	"motcua/node/base/lazy"
+	"motcua/node/dossier/action"
 )
 
 // What a dossier costs its applicant (phí, lệ phí) and what he has paid. The root's desk alone talks to him, so it
@@ -249,7 +249,7 @@ func fixed(f directory.Fee) bool { return !f.ByRule && f.Amount > 0 && f.Note ==
 
 // Impose says what the applicant owes: fees that the catalogue has for the procedure, and none else.
 func Impose(s State, pl Plan, a Act, in Charged) (Event, error) {
-	if r := permit(act.Charged, s, pl, a); r != nil {
+	if r := permit(action.Charged, s, pl, a); r != nil {
 		return Event{}, r
 	}
 	in.Reason = strings.TrimSpace(in.Reason)
@@ -270,12 +270,12 @@ func Impose(s State, pl Plan, a Act, in Charged) (Event, error) {
 	case more:
 		return Event{}, rule(RuleExcess)
 	}
-	return a.event(s, act.Charged, in)
+	return a.event(s, action.Charged, in)
 }
 
 // Pay records money that the desk has received: at most what is still owed.
 func Pay(s State, pl Plan, a Act, in Paid) (Event, error) {
-	if r := permit(act.Paid, s, pl, a); r != nil {
+	if r := permit(action.Paid, s, pl, a); r != nil {
 		return Event{}, r
 	}
 	switch {
@@ -284,12 +284,12 @@ func Pay(s State, pl Plan, a Act, in Paid) (Event, error) {
 	case !receiptSeries().MatchString(in.Series) || !receiptNumber().MatchString(in.Number):
 		return Event{}, rule(RuleReceipt)
 	}
-	return a.event(s, act.Paid, in)
+	return a.event(s, action.Paid, in)
 }
 
 // Refund takes a payment back.
 func Refund(s State, pl Plan, a Act, payment digest.Digest, reason string) (Event, error) {
-	if r := permit(act.Refunded, s, pl, a); r != nil {
+	if r := permit(action.Refunded, s, pl, a); r != nil {
 		return Event{}, r
 	}
 	reason = strings.TrimSpace(reason)
@@ -299,7 +299,7 @@ func Refund(s State, pl Plan, a Act, payment digest.Digest, reason string) (Even
 	case reason == "":
 		return Event{}, rule(RuleReason)
 	}
-	return a.event(s, act.Refunded, Refunded{Payment: payment, Reason: reason})
+	return a.event(s, action.Refunded, Refunded{Payment: payment, Reason: reason})
 }
 
 // standing is the place of a payment that was not taken back, -1 if there is none.

@@ -7,7 +7,7 @@ import (
 
 	"motcua/crypto/digest"
 	"motcua/directory"
-	"motcua/node/act"
+	"motcua/node/dossier/action"
 )
 
 // The fees of a procedure: one of a fixed amount for each case, one that the province sets.
@@ -174,18 +174,18 @@ func TestMoneyIsOnlyOnADossier(t *testing.T) {
 	ok := Paid{Amount: 1, Means: Cash, Series: "A", Number: "1"}
 	for what, c := range map[string]struct {
 		state State
-		kind  act.Kind
+		kind  action.Kind
 		body  any
 	}{
-		"":                         {s.root, act.Paid, ok},
-		"on a child":               {child, act.Paid, ok},
-		"on a refusal":             {paying(t, fees...).run("xa refuse").root, act.Paid, ok},
-		"before the acceptance":    {paying(t, fees...).run("xa enter").root, act.Paid, ok},
-		"nothing":                  {s.root, act.Paid, altered(ok, func(b *Paid) { b.Amount = 0 })},
-		"by means to come":         {s.root, act.Paid, altered(ok, func(b *Paid) { b.Means = 3 })},
-		"a payment never made":     {s.root, act.Refunded, Refunded{s.root.Head, "x"}},
-		"more than there is":       {s.root, act.Charged, Charged{Items: []Charge{{"Phí", MaxMoney + 1, 0}}}},
-		"an exemption for nothing": {s.root, act.Charged, Charged{}},
+		"":                         {s.root, action.Paid, ok},
+		"on a child":               {child, action.Paid, ok},
+		"on a refusal":             {paying(t, fees...).run("xa refuse").root, action.Paid, ok},
+		"before the acceptance":    {paying(t, fees...).run("xa enter").root, action.Paid, ok},
+		"nothing":                  {s.root, action.Paid, altered(ok, func(b *Paid) { b.Amount = 0 })},
+		"by means to come":         {s.root, action.Paid, altered(ok, func(b *Paid) { b.Means = 3 })},
+		"a payment never made":     {s.root, action.Refunded, Refunded{s.root.Head, "x"}},
+		"more than there is":       {s.root, action.Charged, Charged{Items: []Charge{{"Phí", MaxMoney + 1, 0}}}},
+		"an exemption for nothing": {s.root, action.Charged, Charged{}},
 	} {
 		e := Event{
 			Version: 1, Chain: c.state.Chain, Seq: c.state.Length, Prev: c.state.Head, Office: c.state.Office,

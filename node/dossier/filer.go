@@ -6,7 +6,7 @@ import (
 	"slices"
 
 	"motcua/crypto/digest"
-	"motcua/crypto/record"
+	"motcua/crypto/signed"
 	"motcua/directory"
 )
 
@@ -58,7 +58,7 @@ func (f *Filer) Or(in *Intake) *Intake {
 func (s Submission) Handing() *Intake { return s.Filer.Or(s.Intake) }
 
 // agentOf is who sent a reply under a mandate, "" if nobody did or there is no reply.
-func agentOf(reply *record.Record) string {
+func agentOf(reply *signed.Record) string {
 	if reply == nil {
 		return ""
 	}

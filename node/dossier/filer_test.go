@@ -3,9 +3,9 @@ package dossier
 import (
 	"testing"
 
+	"motcua/crypto/cbor"
 	"motcua/crypto/digest"
 	"motcua/crypto/golden"
-	"motcua/crypto/wire"
 	"motcua/directory"
 )
 
@@ -18,7 +18,7 @@ func TestAFilerKeepsItsFormAndIsToldUnlessThereIsAMandate(t *testing.T) {
 			Waived: []string{"agent"}, Proved: true, GiverProved: true,
 		},
 	}
-	b, err := wire.Marshal(s)
+	b, err := cbor.Marshal(s)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -9,13 +9,13 @@ import (
 
 	"pgregory.net/rapid"
 
+	"motcua/crypto/cbor"
 	"motcua/crypto/golden"
-	"motcua/crypto/record"
-	"motcua/crypto/testdata/testenv"
-	"motcua/crypto/wire"
+	"motcua/crypto/signed"
+	"motcua/crypto/testenv"
 	"motcua/directory"
 	"motcua/directory/command"
-	"motcua/node/act"
+	"motcua/node/dossier/action"
 )
 
 // formats are the bytes that are signed and kept for ever, of a life that meets the kinds of release 0.1.
@@ -53,17 +53,17 @@ func TestGoldenFormats(t *testing.T) {
 
 // sampleBodies has a body, with every field set, of each kind that the life of formats does not meet. The test file
 // of the kind adds it.
-var sampleBodies = map[act.Kind]eventBody{}
+var sampleBodies = map[action.Kind]eventBody{}
 
 func TestGoldenBodies(t *testing.T) {
 	for k, body := range sampleBodies {
-		goldenValue(t, act.Of(k).Event, body)
+		goldenValue(t, action.Of(k).Event, body)
 	}
 }
 
 func goldenValue(t *testing.T, name string, v interface{ Validate() error }) {
 	t.Helper()
-	b, err := wire.Marshal(v)
+	b, err := cbor.Marshal(v)
 	if err = errors.Join(err, v.Validate()); err != nil {
 		t.Fatalf("%s: %v", name, err)
 	}
@@ -75,7 +75,7 @@ func FuzzReadEvent(f *testing.F) {
 		f.Add(g.Bytes)
 	}
 	f.Fuzz(func(t *testing.T, b []byte) {
-		e, err := ReadEvent(record.Record{Body: b, Size: 1})
+		e, err := ReadEvent(signed.Record{Body: b, Size: 1})
 		if err != nil {
 			return
 		}
@@ -93,7 +93,7 @@ func FuzzReadReply(f *testing.F) {
 	f.Add(s.reply(s.root, false).Body)
 	f.Add(s.reply(s.root, true).Body)
 	f.Fuzz(func(t *testing.T, b []byte) {
-		r, err := ReadReply(record.Record{Body: b, Size: 1})
+		r, err := ReadReply(signed.Record{Body: b, Size: 1})
 		if err == nil && r.Validate() != nil {
 			t.Fatal("a reply was read that does not validate")
 		}
@@ -103,7 +103,7 @@ func FuzzReadReply(f *testing.F) {
 func FuzzReadSubmission(f *testing.F) {
 	f.Add(story(f).sub.Body)
 	f.Fuzz(func(t *testing.T, b []byte) {
-		s, err := ReadSubmission(record.Record{Body: b, Size: 1})
+		s, err := ReadSubmission(signed.Record{Body: b, Size: 1})
 		if err == nil && s.Validate() != nil {
 			t.Fatal("a submission was read that does not validate")
 		}
@@ -209,10 +209,10 @@ func TestRandomActs(t *testing.T) {
 
 // sensible finds something that is allowed, so that random lives get far.
 func sensible(s *scenario, otherwise string) (who, verb string) {
-	words := map[act.Kind]string{
-		act.Accepted: "accept", act.StepDone: "step", act.Requested: "forward", act.Decided: "approve",
-		act.Reported: "report", act.Returned: "return unpaid",
-		act.Supplemented: "complete",
+	words := map[action.Kind]string{
+		action.Accepted: "accept", action.StepDone: "step", action.Requested: "forward", action.Decided: "approve",
+		action.Reported: "report", action.Returned: "return unpaid",
+		action.Supplemented: "complete",
 	}
 	asked, open := s.root.Open()
 	for name, code := range offices {

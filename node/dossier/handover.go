@@ -2,9 +2,9 @@ package dossier
 
 import (
 	"motcua/crypto/digest"
-	"motcua/crypto/record"
+	"motcua/crypto/signed"
 	"motcua/directory"
-	"motcua/node/act"
+	"motcua/node/dossier/action"
 )
 
 // Closing is what the directory says of an office that has closed: by which decision, which day was its last, and
@@ -27,7 +27,7 @@ func HandOver(s State, a Act, c Closing) (Event, error) {
 	if !c.allows(a) {
 		return Event{}, rule(RuleOpen)
 	}
-	return a.permitted(s, act.HandedOver, HandedOver{To: c.To, Decision: c.Decision, Closed: c.Closed})
+	return a.permitted(s, action.HandedOver, HandedOver{To: c.To, Decision: c.Decision, Closed: c.Closed})
 }
 
 // ReceiveForSuccessor begins the child chain that a chain asks this office for, so that it can be handed over: the
@@ -42,7 +42,7 @@ func ReceiveForSuccessor(asker State, child digest.Digest, a Act, c Closing) (Ev
 
 // SubmitForSuccessor begins the root chain of a submission that nobody has accepted or refused here, so that it can be
 // handed over: who takes it decides. The node does it by itself.
-func SubmitForSuccessor(sub record.Record, a Act, c Closing) (Event, error) {
+func SubmitForSuccessor(sub signed.Record, a Act, c Closing) (Event, error) {
 	if !c.allows(a) {
 		return Event{}, rule(RuleOpen)
 	}
@@ -73,7 +73,7 @@ func Take(s State, a Act) (Event, error) {
 	if s.Successor == "" || s.Successor != a.Office {
 		return Event{}, rule(RuleAddressee)
 	}
-	return a.event(s, act.Taken, Taken{From: s.Office})
+	return a.event(s, action.Taken, Taken{From: s.Office})
 }
 
 // receive begins a child's chain without an officer's permission, for a node that must end it or hand it over.
@@ -82,5 +82,5 @@ func (a Act) receive(asker State, child digest.Digest) (Event, error) {
 	if r != nil {
 		return Event{}, r
 	}
-	return a.event(State{Chain: child}, act.Received, body)
+	return a.event(State{Chain: child}, action.Received, body)
 }

@@ -7,9 +7,9 @@ import (
 
 	"pgregory.net/rapid"
 
-	"motcua/crypto/testdata/testenv"
+	"motcua/crypto/testenv"
 	"motcua/directory"
-	"motcua/node/act"
+	"motcua/node/dossier/action"
 )
 
 // TestAnOfficeClosesInTheMiddle: the commune and its district close while the one waits for the other; both chains go
@@ -91,7 +91,7 @@ func TestASubmissionIsDecidedOnce(t *testing.T) {
 	taken := story(t).run("xa submit for successor\nxa hand over\nmoi take")
 	accepted := story(t).run("xa submit for successor\nxa hand over\nmoi take\nmoi accept")
 	straight := story(t).run("xa accept")
-	next := func(s *scenario, by string, k act.Kind, body any) Signed {
+	next := func(s *scenario, by string, k action.Kind, body any) Signed {
 		e := Event{
 			Version: 1, Chain: s.root.Chain, Seq: s.root.Length, Prev: s.root.Head, Office: by, At: s.at + 1, Kind: k,
 			Actor: Actor{Role: SystemRole},
@@ -103,16 +103,16 @@ func TestASubmissionIsDecidedOnce(t *testing.T) {
 		s *scenario
 		e Signed
 	}{
-		"accepted twice":               {accepted, next(accepted, moi, act.Accepted, acceptance)},
-		"refused once accepted":        {accepted, next(accepted, moi, act.Refused, Refused{taken.sub, "không"})},
-		"entered once accepted":        {straight, next(straight, xa, act.Submitted, Submitted{taken.sub})},
-		"entered twice":                {taken, next(taken, moi, act.Submitted, Submitted{taken.sub})},
-		"a step before it is accepted": {taken, next(taken, moi, act.StepDone, StepDone{Step: "check"})},
+		"accepted twice":               {accepted, next(accepted, moi, action.Accepted, acceptance)},
+		"refused once accepted":        {accepted, next(accepted, moi, action.Refused, Refused{taken.sub, "không"})},
+		"entered once accepted":        {straight, next(straight, xa, action.Submitted, Submitted{taken.sub})},
+		"entered twice":                {taken, next(taken, moi, action.Submitted, Submitted{taken.sub})},
+		"a step before it is accepted": {taken, next(taken, moi, action.StepDone, StepDone{Step: "check"})},
 		"accepted by who handed it over": {
-			taken, next(taken, xa, act.Accepted, Accepted{Code: NewCode(xa, "2026-11-25", 2), Submission: taken.sub, Due: 1}),
+			taken, next(taken, xa, action.Accepted, Accepted{Code: NewCode(xa, "2026-11-25", 2), Submission: taken.sub, Due: 1}),
 		},
-		"received as if it were a request":   {taken, next(taken, moi, act.Received, Received{})},
-		"accepted in the place of the start": {straight, next(straight, xa, act.Accepted, acceptance)},
+		"received as if it were a request":   {taken, next(taken, moi, action.Received, Received{})},
+		"accepted in the place of the start": {straight, next(straight, xa, action.Accepted, acceptance)},
 	} {
 		if _, err := Apply(c.s.root, c.e); !errors.Is(err, ErrChain) {
 			t.Errorf("%s: folded: %v", what, err)
@@ -127,7 +127,7 @@ func TestASubmissionIsDecidedOnce(t *testing.T) {
 		t.Fatal(err)
 	}
 	acceptance.Submission = foreign
-	if _, err := Apply(taken.root, next(taken, moi, act.Accepted, acceptance)); !errors.Is(err, ErrChain) {
+	if _, err := Apply(taken.root, next(taken, moi, action.Accepted, acceptance)); !errors.Is(err, ErrChain) {
 		t.Errorf("another submission was accepted on the chain: %v", err)
 	}
 }
@@ -166,7 +166,7 @@ func TestNoOtherChangeOfOffice(t *testing.T) {
 	held := story(t).run("xa accept\nxa step")
 	handed := story(t).run("xa accept\nxa hand over")
 	taken := story(t).run("xa accept\nxa hand over\nmoi take")
-	after := func(s *scenario, by string, k act.Kind, body any) Signed {
+	after := func(s *scenario, by string, k action.Kind, body any) Signed {
 		e := Event{
 			Version: 1, Chain: s.root.Chain, Seq: s.root.Length, Prev: s.root.Head, Office: by, At: s.at + 1, Kind: k,
 			Actor: Actor{Role: SystemRole},
@@ -178,15 +178,15 @@ func TestNoOtherChangeOfOffice(t *testing.T) {
 		s *scenario
 		e Signed
 	}{
-		"another office goes on":                      {held, after(held, moi, act.StepDone, StepDone{Step: "appraise"})},
-		"another office takes what was not handed":    {held, after(held, moi, act.Taken, Taken{From: xa})},
-		"another than the one named takes":            {handed, after(handed, huyen, act.Taken, Taken{From: xa})},
-		"the former office goes on":                   {handed, after(handed, xa, act.StepDone, StepDone{Step: "check"})},
-		"the former office takes it back":             {handed, after(handed, xa, act.Taken, Taken{From: xa})},
-		"the former office hands it to somebody else": {handed, after(handed, xa, act.HandedOver, over)},
-		"the successor goes on without taking":        {handed, after(handed, moi, act.StepDone, StepDone{Step: "check"})},
-		"the former office goes on after the taking":  {taken, after(taken, xa, act.StepDone, StepDone{Step: "check"})},
-		"it is taken twice":                           {taken, after(taken, moi, act.Taken, Taken{From: xa})},
+		"another office goes on":                      {held, after(held, moi, action.StepDone, StepDone{Step: "appraise"})},
+		"another office takes what was not handed":    {held, after(held, moi, action.Taken, Taken{From: xa})},
+		"another than the one named takes":            {handed, after(handed, huyen, action.Taken, Taken{From: xa})},
+		"the former office goes on":                   {handed, after(handed, xa, action.StepDone, StepDone{Step: "check"})},
+		"the former office takes it back":             {handed, after(handed, xa, action.Taken, Taken{From: xa})},
+		"the former office hands it to somebody else": {handed, after(handed, xa, action.HandedOver, over)},
+		"the successor goes on without taking":        {handed, after(handed, moi, action.StepDone, StepDone{Step: "check"})},
+		"the former office goes on after the taking":  {taken, after(taken, xa, action.StepDone, StepDone{Step: "check"})},
+		"it is taken twice":                           {taken, after(taken, moi, action.Taken, Taken{From: xa})},
 	} {
 		if _, err := Apply(c.s.root, c.e); !errors.Is(err, ErrChain) {
 			t.Errorf("%s: folded: %v", what, err)
@@ -196,21 +196,21 @@ func TestNoOtherChangeOfOffice(t *testing.T) {
 		}
 	}
 	for what, e := range map[string]Signed{
-		"to the office itself": after(held, xa, act.HandedOver, HandedOver{To: xa, Decision: "QĐ", Closed: "2026-11-20"}),
-		"without a decision":   after(held, xa, act.HandedOver, HandedOver{To: moi, Closed: "2026-11-20"}),
-		"without a day":        after(held, xa, act.HandedOver, HandedOver{To: moi, Decision: "QĐ"}),
-		"from somebody else":   after(handed, moi, act.Taken, Taken{From: huyen}),
-		"to what is no office": after(held, xa, act.HandedOver, HandedOver{
+		"to the office itself": after(held, xa, action.HandedOver, HandedOver{To: xa, Decision: "QĐ", Closed: "2026-11-20"}),
+		"without a decision":   after(held, xa, action.HandedOver, HandedOver{To: moi, Closed: "2026-11-20"}),
+		"without a day":        after(held, xa, action.HandedOver, HandedOver{To: moi, Decision: "QĐ"}),
+		"from somebody else":   after(handed, moi, action.Taken, Taken{From: huyen}),
+		"to what is no office": after(held, xa, action.HandedOver, HandedOver{
 			To: "moi", Decision: "QĐ", Closed: "2026-11-20",
 		}),
-		"with a huge decision": after(held, xa, act.HandedOver, HandedOver{
+		"with a huge decision": after(held, xa, action.HandedOver, HandedOver{
 			To: moi, Decision: string(make([]byte, MaxDecision+1)), Closed: "2026-11-20",
 		}),
 		"as the first of events": forge(t, moi,
-			Event{Version: 1, Chain: held.root.Chain, Office: moi, At: 1, Kind: act.Taken}, Taken{From: xa}),
+			Event{Version: 1, Chain: held.root.Chain, Office: moi, At: 1, Kind: action.Taken}, Taken{From: xa}),
 	} {
 		at := held.root
-		if e.Event.Kind == act.Taken {
+		if e.Event.Kind == action.Taken {
 			at = handed.root
 		}
 		if _, err := Apply(at, e); !errors.Is(err, ErrChain) && !errors.Is(err, ErrMalformed) {
@@ -256,7 +256,7 @@ func mapped[K comparable, V any](m map[K]V) (out []V) {
 func oneWriter(t *rapid.T, chain []Signed) {
 	var s State
 	for _, e := range chain {
-		if s.Length > 0 && e.Event.Kind != act.Taken && !s.Holds(e.Event.Office) {
+		if s.Length > 0 && e.Event.Kind != action.Taken && !s.Holds(e.Event.Office) {
 			t.Fatalf("event %d was written by %s, the chain was %s's", s.Length, e.Event.Office, s.Office)
 		}
 		var err error

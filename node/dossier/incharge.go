@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"motcua/node/act"
+	"motcua/node/dossier/action"
 )
 
 // The office in charge apologises for a dossier that another counter has received, and adds documents to it. It writes
@@ -26,35 +26,35 @@ type apologised struct {
 func (b apologised) Validate() error { return Extended{Due: b.Due, Reason: b.Reason}.Validate() }
 func (b apologised) facts() Facts    { return Facts{Until: b.Due, Was: b.Was, Note: b.Reason} }
 
-// MayInCharge is the rule that forbids [act.Extended] or [act.Scanned] on a child chain, nil for none.
-func MayInCharge(k act.Kind, root, child State, pl Plan, a Act) *Rule {
-	if k == act.Extended {
-		return cmp.Or(permit(act.Apologised, child, pl, a), unless(!root.Extended, RuleExtended))
+// MayInCharge is the rule that forbids [action.Extended] or [action.Scanned] on a child chain, nil for none.
+func MayInCharge(k action.Kind, root, child State, pl Plan, a Act) *Rule {
+	if k == action.Extended {
+		return cmp.Or(permit(action.Apologised, child, pl, a), unless(!root.Extended, RuleExtended))
 	}
 	if len(root.Scans)+len(UnrecordedScans(root, child)) >= MaxScans {
 		return rule(RuleManyScans)
 	}
-	return permit(act.ScanAdded, child, pl, a)
+	return permit(action.ScanAdded, child, pl, a)
 }
 
 // ExtendInCharge is [Extend] on a child chain.
 func ExtendInCharge(root, child State, pl Plan, a Act, due int64, reason string) (Event, error) {
 	b := apologised{Due: due, Reason: strings.TrimSpace(reason), Was: max(root.Due, child.Due)}
-	r := cmp.Or(MayInCharge(act.Extended, root, child, pl, a), unless(b.Reason != "", RuleReason),
+	r := cmp.Or(MayInCharge(action.Extended, root, child, pl, a), unless(b.Reason != "", RuleReason),
 		unless(due > b.Was && due > a.At/1000, RuleDate))
 	if r != nil {
 		return Event{}, r
 	}
-	return a.event(child, act.Apologised, b)
+	return a.event(child, action.Apologised, b)
 }
 
 // AddScanInCharge is [AddScan] on a child chain.
 func AddScanInCharge(root, child State, pl Plan, a Act, in Scanned) (Event, error) {
 	papers := slices.Concat(root.Papers(), UnrecordedScans(root, child))
-	if r := cmp.Or(MayInCharge(act.Scanned, root, child, pl, a), in.refusedAmong(papers, pl)); r != nil {
+	if r := cmp.Or(MayInCharge(action.Scanned, root, child, pl, a), in.refusedAmong(papers, pl)); r != nil {
 		return Event{}, r
 	}
-	return a.event(child, act.ScanAdded, in)
+	return a.event(child, action.ScanAdded, in)
 }
 
 // UnrecordedScans are the files that a child has added, and that this state of its root does not have.
@@ -72,20 +72,20 @@ func UnrecordedScans(root, child State) (out []Attachment) {
 func NoteInCharge(root, child State, pl Plan, a Act, e Signed) (out Event, noted bool, err error) {
 	from := Asker{ID: e.ID(), Office: e.Event.Office, Officer: e.Event.Actor.Name}
 	switch e.Event.Kind {
-	case act.Apologised:
+	case action.Apologised:
 		if root.Ended() || root.Extended || child.Due <= root.Due {
 			return out, false, nil
 		}
 		from.ID = child.Chain
-		out, err = a.event(root, act.Extended, Extended{Due: child.Due, Reason: FactsOf(e.Event).Note, From: from})
-	case act.ScanAdded:
+		out, err = a.event(root, action.Extended, Extended{Due: child.Due, Reason: FactsOf(e.Event).Note, From: from})
+	case action.ScanAdded:
 		b, _ := BodyOf[Scanned](e.Event) // its chain is verified
 		b.From = from
 		known := slices.ContainsFunc(root.Scans, func(r Scan) bool { return r.From == from })
 		if known || len(root.Scans) >= MaxScans || b.refusedAmong(root.Papers(), pl) != nil {
 			return out, false, nil
 		}
-		out, err = a.event(root, act.Scanned, b)
+		out, err = a.event(root, action.Scanned, b)
 	default:
 		return out, false, nil
 	}

@@ -4,7 +4,7 @@ import (
 	"testing"
 
 	"motcua/crypto/digest"
-	"motcua/node/act"
+	"motcua/node/dossier/action"
 )
 
 func TestAPausedRootRecordsTheApologyOfTheOfficeInCharge(t *testing.T) {
@@ -12,7 +12,7 @@ func TestAPausedRootRecordsTheApologyOfTheOfficeInCharge(t *testing.T) {
 	root := State{Chain: id, Head: id, Length: 3, Due: 100, Pause: Pause{Ask: id, At: 5000}}
 	child := State{Chain: ChildID(id, 0), Head: id, Length: 1, IsChild: true, Due: 200}
 	by := Act{Office: "H32.01", At: 9000}
-	apology, err := by.event(child, act.Apologised, apologised{Due: 200, Was: 100, Reason: "Chờ xác minh"})
+	apology, err := by.event(child, action.Apologised, apologised{Due: 200, Was: 100, Reason: "Chờ xác minh"})
 	if err != nil {
 		t.Fatal(err)
 	}

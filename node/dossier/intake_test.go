@@ -4,14 +4,14 @@ import (
 	"errors"
 	"testing"
 
-	"motcua/crypto/record"
-	"motcua/crypto/wire"
-	"motcua/node/act"
+	"motcua/crypto/cbor"
+	"motcua/crypto/signed"
+	"motcua/node/dossier/action"
 )
 
 func init() {
-	sampleBodies[act.Arrived] = Arrived{At: 1798160000, Due: 1798500000, Calendar: 3, PartDue: 1798400000}
-	sampleBodies[act.Served] = Served{Note: "Số 125, quyển 01/2026-SCT/BS"}
+	sampleBodies[action.Arrived] = Arrived{At: 1798160000, Due: 1798500000, Calendar: 3, PartDue: 1798400000}
+	sampleBodies[action.Served] = Served{Note: "Số 125, quyển 01/2026-SCT/BS"}
 }
 
 func sampleIntake() Intake {
@@ -30,12 +30,12 @@ func TestGoldenIntake(t *testing.T) { goldenValue(t, "intake", sampleIntake()) }
 func TestTheFirstReleaseWaitsOnAnAcceptanceWithoutADate(t *testing.T) {
 	var released struct {
 		Code       string        `cbor:"1,keyasint"`
-		Submission record.Record `cbor:"2,keyasint"`
+		Submission signed.Record `cbor:"2,keyasint"`
 		Due        int64         `cbor:"3,keyasint"`
 		Calendar   uint32        `cbor:"4,keyasint"`
 	}
-	b, _ := wire.Marshal(Accepted{Submission: story(t).sub, OnArrival: true})
-	if err := wire.Unmarshal(b, &released); !errors.Is(err, wire.ErrNewer) {
+	b, _ := cbor.Marshal(Accepted{Submission: story(t).sub, OnArrival: true})
+	if err := cbor.Unmarshal(b, &released); !errors.Is(err, cbor.ErrNewer) {
 		t.Errorf("it reads: %v", err)
 	}
 	if (Accepted{}).Validate() == nil || (Accepted{Due: 1, OnArrival: true}).Validate() == nil {

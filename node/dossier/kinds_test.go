@@ -4,11 +4,11 @@ import (
 	"slices"
 	"testing"
 
-	"motcua/node/act"
+	"motcua/node/dossier/action"
 )
 
 func TestEveryActHasItsRule(t *testing.T) {
-	for e := range act.All() {
+	for e := range action.All() {
 		if _, ok := bodies[e.Kind]; !ok {
 			t.Errorf("act %s lacks a body and its fold: add them to bodies", e.Event)
 		}
@@ -27,16 +27,16 @@ func TestEveryActHasItsRule(t *testing.T) {
 
 // TestEveryActIsRefusedWhereItIsNotOffered: a form can be sent without its button, so On alone forbids nothing.
 func TestEveryActIsRefusedWhereItIsNotOffered(t *testing.T) {
-	for e := range act.All() {
-		if e.On == 0 || e.Place == act.Admission {
+	for e := range action.All() {
+		if e.On == 0 || e.Place == action.Admission {
 			continue
 		}
-		for chains, bars := range map[act.Chains][]act.Need{
-			act.Submission: {act.Admitted, act.HasCode, act.IsChild},
-			act.Root:       {act.IsChild},
-			act.Child:      {act.IsRoot, act.MayForward, act.IsConsulted},
+		for chains, bars := range map[action.Chains][]action.Need{
+			action.Submission: {action.Admitted, action.HasCode, action.IsChild},
+			action.Root:       {action.IsChild},
+			action.Child:      {action.IsRoot, action.MayForward, action.IsConsulted},
 		} {
-			barred := slices.ContainsFunc(bars, func(n act.Need) bool { return slices.Contains(e.Needs, n) })
+			barred := slices.ContainsFunc(bars, func(n action.Need) bool { return slices.Contains(e.Needs, n) })
 			if e.On&chains == 0 && !barred {
 				t.Errorf("act %s lacks the need that %s", e.Event, bars[0])
 			}

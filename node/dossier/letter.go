@@ -4,7 +4,7 @@ import (
 	"strings"
 
 	"motcua/directory"
-	"motcua/directory/fold"
+	"motcua/directory/normalize"
 )
 
 // An office without a node takes part like an outside body: it gets a letter, and its answer is recorded. One letter
@@ -74,7 +74,7 @@ func (p Plan) stepOfLetter(s State, to string) string {
 	if p.How(i).Outside != "" {
 		return p.Procedure.Route[i].ID
 	}
-	typed, name := fold.Fold(to), fold.Fold(p.ByLetter(i))
+	typed, name := normalize.Fold(to), normalize.Fold(p.ByLetter(i))
 	if !strings.Contains(typed, name) && !strings.HasPrefix(name, typed+" ") {
 		return ""
 	}

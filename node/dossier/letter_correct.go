@@ -5,7 +5,7 @@ import (
 	"strings"
 
 	"motcua/crypto/digest"
-	"motcua/node/act"
+	"motcua/node/dossier/action"
 )
 
 // An answer that was recorded wrongly is corrected in one commit, by events that every release reads. Its result is
@@ -21,8 +21,8 @@ func CorrectsAnswer(question string) bool { return strings.HasPrefix(question, c
 // gone on from it. It takes the role that reopens a dossier.
 func CorrectableAnswers(s State, pl Plan, a Act) (out []Referral) {
 	t := attempt{s, pl, a}
-	needs := []act.Need{act.ClockRuns, act.NotAway, act.NotStopping, act.SameProcedure}
-	entry := act.Entry{Place: act.InProgress, Roles: act.Of(act.Reopened).Roles, Needs: needs}
+	needs := []action.Need{action.ClockRuns, action.NotAway, action.NotStopping, action.SameProcedure}
+	entry := action.Entry{Place: action.InProgress, Roles: action.Of(action.Reopened).Roles, Needs: needs}
 	if t.permit(entry) != nil || len(s.Issues) >= maxIssues || s.Length > maxUndoLength {
 		return nil
 	}
@@ -76,7 +76,7 @@ func TakeBackAnswer(s State, pl Plan, a Act, in AnswerCorrection, add func(Event
 	r := all[i]
 	if r.Answer.Step != "" {
 		for _, is := range ResultsOfAnswer(s, r) {
-			if err := write(a.event(s, act.Recalled, Recalled{is.Ref, in.Reason})); err != nil {
+			if err := write(a.event(s, action.Recalled, Recalled{is.Ref, in.Reason})); err != nil {
 				return err
 			}
 		}
@@ -90,7 +90,7 @@ func TakeBackAnswer(s State, pl Plan, a Act, in AnswerCorrection, add func(Event
 	if r.IsDispatch() {
 		correction.Question += dispatchAgain
 	}
-	return write(a.event(s, act.Referred, correction))
+	return write(a.event(s, action.Referred, correction))
 }
 
 // ResultsOfAnswer are the results that hold of the step that an answer has approved.

@@ -5,7 +5,7 @@ import (
 	"strings"
 
 	"motcua/directory"
-	"motcua/node/act"
+	"motcua/node/dossier/action"
 )
 
 // A dispatch is the letter with which the root office hands the paper dossier to an office without a node. It covers
@@ -78,7 +78,7 @@ func (p Plan) DispatchSteps(s State) (first, last int, ok bool) {
 // Dispatch hands the dossier over for its [Plan.DispatchSteps], once the desk's check is done. The text of q lists the
 // documents, one a line. Whoever is addressed, such as a branch, stands for the office of those steps.
 func Dispatch(s State, pl Plan, a Act, q Question) (Event, error) {
-	if r := permit(act.Referred, s, pl, a); r != nil {
+	if r := permit(action.Referred, s, pl, a); r != nil {
 		return Event{}, r
 	}
 
@@ -94,7 +94,7 @@ func Dispatch(s State, pl Plan, a Act, q Question) (Event, error) {
 	if dayStart(q.Due) == dayStart(s.Due) && s.Due > a.At/1000 {
 		q.Due = min(q.Due, s.Due)
 	}
-	return a.event(s, act.Referred, Letter{
+	return a.event(s, action.Referred, Letter{
 		Body: strings.TrimSpace(q.To), Step: pl.Procedure.Route[last].ID, Due: q.Due,
 		Question: dispatchLead + "\n" + strings.TrimSpace(q.Text),
 	})
@@ -103,8 +103,8 @@ func Dispatch(s State, pl Plan, a Act, q Question) (Event, error) {
 // RelayDuty stops the clock of a dispatched dossier, because a tax notice has come. That notice is then recorded as
 // the answer to this event. Whoever records answers may do it.
 func RelayDuty(s State, pl Plan, a Act, taxOffice string) (Event, error) {
-	entry := act.Of(act.Answered)
-	entry.Needs = append([]act.Need{act.ClockRuns, act.NoDuty, act.FewAsked}, entry.Needs...)
+	entry := action.Of(action.Answered)
+	entry.Needs = append([]action.Need{action.ClockRuns, action.NoDuty, action.FewAsked}, entry.Needs...)
 	if r := (&attempt{s, pl, a}).permit(entry); r != nil {
 		return Event{}, r
 	}
@@ -114,8 +114,8 @@ func RelayDuty(s State, pl Plan, a Act, taxOffice string) (Event, error) {
 		return Event{}, rule(RuleNoDuty)
 	}
 
-	e, err := a.event(s, act.Answered, Letter{Body: taxOffice, Question: relayedDuty, Due: sent.Due})
-	e.Kind = act.DutyAsked
+	e, err := a.event(s, action.Answered, Letter{Body: taxOffice, Question: relayedDuty, Due: sent.Due})
+	e.Kind = action.DutyAsked
 	return e, err
 }
 

@@ -4,7 +4,7 @@ import (
 	"testing"
 
 	"motcua/directory"
-	"motcua/node/act"
+	"motcua/node/dossier/action"
 )
 
 func TestOnlyTheLastApprovalByLetterNeedsItsFile(t *testing.T) {
@@ -12,7 +12,7 @@ func TestOnlyTheLastApprovalByLetterNeedsItsFile(t *testing.T) {
 	s.plan.WithoutNode = map[string]string{huyen: "UBND huyện", tinh: "UBND tỉnh"}
 	approve := func(office string) (Event, error) {
 		q := Question{To: s.plan.WithoutNode[office], Text: "Đề nghị duyệt", Due: s.root.Due}
-		s.do(Refer(act.Referred, s.root, s.plan, s.by(xa), q))
+		s.do(Refer(action.Referred, s.root, s.plan, s.by(xa), q))
 
 		in := Answered{Referral: s.root.Head, Opinion: Opinion{Verdict: Agrees, Number: "12/UBND"}}
 		return Answer(s.root, s.plan, s.by(xa), in)

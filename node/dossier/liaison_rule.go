@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"motcua/directory"
-	"motcua/node/act"
+	"motcua/node/dossier/action"
 )
 
 // The rules of working with other offices and outside bodies.
@@ -55,13 +55,13 @@ func atReturn(t *attempt) bool { return stepIs(directory.StepReturn, RuleKind)(t
 func hasDuty(t *attempt) bool {
 	for i := range t.plan.Procedure.Route {
 		if t.plan.How(i).Duty {
-			return t.plan.OutsideAct(t.State) == act.DutyAsked
+			return t.plan.OutsideAct(t.State) == action.DutyAsked
 		}
 	}
 	return t.plan.Course.Duty
 }
 
 // roomToWrite bounds the letters of a kind, but for the one without which the route cannot go on.
-func roomToWrite(k act.Kind) needCheck {
+func roomToWrite(k action.Kind) needCheck {
 	return func(t *attempt) *Rule { return unless(fewAsked(t) || t.plan.OutsideAct(t.State) == k, RuleMany) }
 }

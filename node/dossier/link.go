@@ -4,7 +4,7 @@ import (
 	"errors"
 
 	"motcua/directory"
-	"motcua/node/act"
+	"motcua/node/dossier/action"
 )
 
 // Linked puts a dossier that a counter received into the account of the person concerned. From here on, that is the
@@ -37,5 +37,5 @@ func foldLinked(s State, _ Signed, b Linked) (State, error) {
 
 // Link puts a dossier into an account. The caller has checked that it is the account of the person concerned.
 func Link(s State, a Act, b Linked) (Event, error) {
-	return a.permitted(s, act.Linked, b)
+	return a.permitted(s, action.Linked, b)
 }

@@ -4,10 +4,10 @@ import (
 	"errors"
 	"testing"
 
-	"motcua/node/act"
+	"motcua/node/dossier/action"
 )
 
-func init() { sampleBodies[act.Linked] = Linked{Account: "anh", SeenAt: "H32.22327"} }
+func init() { sampleBodies[action.Linked] = Linked{Account: "anh", SeenAt: "H32.22327"} }
 
 func TestNoEventMovesAnOnlineDossierToAnotherAccount(t *testing.T) {
 	s := State{Submission: Submission{Applicant: Applicant{Account: "anh"}}}

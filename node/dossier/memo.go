@@ -6,7 +6,7 @@ import (
 	"strings"
 	"unicode/utf8"
 
-	"motcua/node/act"
+	"motcua/node/dossier/action"
 )
 
 // Memo is a document that a signatory issues to another office: a memorandum (tờ trình), or a written opinion. It is
@@ -52,7 +52,7 @@ func (b Memo) files() []Attachment { return b.Files }
 
 // IssueMemo records a memo. Commit it together with the event that sends it.
 func IssueMemo(s State, a Act, m Memo) (Event, error) {
-	return a.permitted(s, act.MemoIssued, m)
+	return a.permitted(s, action.MemoIssued, m)
 }
 
 func foldMemo(s State, _ Signed, _ Memo) (State, error) { return s, s.free() }

@@ -5,11 +5,11 @@ import (
 	"fmt"
 	"slices"
 
+	"motcua/crypto/cbor"
 	"motcua/crypto/digest"
-	"motcua/crypto/record"
-	"motcua/crypto/wire"
+	"motcua/crypto/signed"
 	"motcua/directory"
-	"motcua/node/act"
+	"motcua/node/dossier/action"
 )
 
 // MessageLabel is what a Message is signed under.
@@ -18,9 +18,9 @@ const MessageLabel = "motcua message v1"
 // Message is what an applicant and an officer write to each other about a dossier. The node at which it is written
 // signs it, and the root chain encloses it. It moves neither status nor clock, and its files are no papers.
 type Message struct {
-	Version uint8    `cbor:"1,keyasint"` // 1
-	Kind    act.Kind `cbor:"2,keyasint"` // of its event; see [act.Kind.OfMessages]
-	Code    string   `cbor:"3,keyasint"` // of the submission
+	Version uint8       `cbor:"1,keyasint"` // 1
+	Kind    action.Kind `cbor:"2,keyasint"` // of its event; see [action.Kind.OfMessages]
+	Code    string      `cbor:"3,keyasint"` // of the submission
 	// Chain is the root chain. It is zero where the portal was cut off, and knew the dossier only by its code.
 	Chain   digest.Digest       `cbor:"4,keyasint,omitzero"`
 	Office  string              `cbor:"5,keyasint"`           // whose node signed it
@@ -40,13 +40,13 @@ type Message struct {
 
 // Validate checks form and bounds.
 func (m Message) Validate() error {
-	silent := m.Kind == act.MessageSettled
+	silent := m.Kind == action.MessageSettled
 	switch code, ok := NormalCode(m.Code); {
 	case m.Version != 1 || !m.Kind.OfMessages() || !ok || code != m.Code:
 		return errors.New("message: of no kind, or about no dossier")
 	case m.At <= 0 || m.At > MaxAt || m.Name == "":
 		return errors.New("message: not dated, or by nobody")
-	case (m.Kind == act.MessageReceived) != accountForm().MatchString(string(m.Account)):
+	case (m.Kind == action.MessageReceived) != accountForm().MatchString(string(m.Account)):
 		return errors.New("message: only the applicant's has an account")
 	case silent && len(m.Text)+len(m.Files) > 0:
 		return errors.New("message: a mark brings nothing")
@@ -56,13 +56,13 @@ func (m Message) Validate() error {
 }
 
 // SignMessage encodes and signs a message.
-func SignMessage(key *record.Key, m Message) (record.Record, error) {
+func SignMessage(key *signed.Key, m Message) (signed.Record, error) {
 	return signValid(key, MessageLabel, "message", m)
 }
 
 // ReadMessage decodes and validates the message of a record, without checking the signature.
-func ReadMessage(r record.Record) (m Message, err error) {
-	if err = wire.UnmarshalVersioned(r.Body, &m, 1); err == nil {
+func ReadMessage(r signed.Record) (m Message, err error) {
+	if err = cbor.UnmarshalVersioned(r.Body, &m, 1); err == nil {
 		err = m.Validate()
 	}
 	if err != nil {
@@ -72,7 +72,7 @@ func ReadMessage(r record.Record) (m Message, err error) {
 }
 
 // VerifyMessage checks that a message was signed by the office it names, and returns it.
-func VerifyMessage(r record.Record, key KeyOf) (Message, error) {
+func VerifyMessage(r signed.Record, key KeyOf) (Message, error) {
 	m, err := ReadMessage(r)
 	if err != nil {
 		return m, err
@@ -82,7 +82,7 @@ func VerifyMessage(r record.Record, key KeyOf) (Message, error) {
 
 // Messaged is the body of the events that record a message.
 type Messaged struct {
-	Message record.Record `cbor:"1,keyasint"`
+	Message signed.Record `cbor:"1,keyasint"`
 }
 
 // Validate checks form and bounds.
@@ -111,12 +111,12 @@ type RecordedMessage struct {
 
 // MayWrite tells whether an officer has a role in which one writes to applicants.
 func MayWrite(a Act) bool {
-	_, _, ok := a.role(act.Of(act.MessageSent), State{})
+	_, _, ok := a.role(action.Of(action.MessageSent), State{})
 	return ok && a.Account != ""
 }
 
 // RecordMessage puts a message on its root chain. The caller has checked its signature and who wrote it.
-func RecordMessage(s State, a Act, r record.Record) (Event, error) {
+func RecordMessage(s State, a Act, r signed.Record) (Event, error) {
 	m, err := ReadMessage(r)
 	if err != nil {
 		return Event{}, err

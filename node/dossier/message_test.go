@@ -5,21 +5,21 @@ import (
 	"reflect"
 	"testing"
 
+	"motcua/crypto/cbor"
 	"motcua/crypto/digest"
-	"motcua/crypto/record"
-	"motcua/crypto/wire"
-	"motcua/node/act"
+	"motcua/crypto/signed"
+	"motcua/node/dossier/action"
 )
 
 func init() {
-	for _, k := range []act.Kind{act.MessageReceived, act.MessageSent, act.MessageSettled} {
-		sampleBodies[k] = Messaged{record.Record{Body: []byte("message")}}
+	for _, k := range []action.Kind{action.MessageReceived, action.MessageSent, action.MessageSettled} {
+		sampleBodies[k] = Messaged{signed.Record{Body: []byte("message")}}
 	}
 }
 
 func sampleMessage() Message {
 	return Message{
-		Version: 1, Kind: act.MessageReceived, Code: submission().Code, Chain: digest.Of([]byte("root")), Office: huyen,
+		Version: 1, Kind: action.MessageReceived, Code: submission().Code, Chain: digest.Of([]byte("root")), Office: huyen,
 		At: 1_795_500_200_000, Account: "anh", Name: "Nguyễn Thị Ánh", Text: "Bao giờ có kết quả?",
 		Files: []Attachment{paper(1)}, After: digest.Of([]byte("before")), Seen: 2,
 	}
@@ -80,10 +80,10 @@ func TestNoOfficePutsWordsIntoAnothersMouth(t *testing.T) {
 }
 
 func FuzzReadMessage(f *testing.F) {
-	b, _ := wire.Marshal(sampleMessage())
+	b, _ := cbor.Marshal(sampleMessage())
 	f.Add(b)
 	f.Fuzz(func(t *testing.T, b []byte) {
-		if m, err := ReadMessage(record.Record{Body: b}); err == nil && m.Validate() != nil {
+		if m, err := ReadMessage(signed.Record{Body: b}); err == nil && m.Validate() != nil {
 			t.Errorf("read %+v", m)
 		}
 	})

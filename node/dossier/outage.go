@@ -6,7 +6,7 @@ import (
 	"slices"
 
 	"motcua/crypto/digest"
-	"motcua/node/act"
+	"motcua/node/dossier/action"
 )
 
 // OutageOrder is a head's order that the time in which a system was down does not count.
@@ -91,13 +91,13 @@ func LostTo(s State, o OutageOrder) []Stretch {
 
 // Interrupt carries out an order on a chain. The node does it by itself. Due is in Unix seconds.
 func Interrupt(s State, pl Plan, a Act, o OutageOrder, due int64) (Event, error) {
-	if r := permit(act.Interrupted, s, pl, a); r != nil {
+	if r := permit(action.Interrupted, s, pl, a); r != nil {
 		return Event{}, r
 	}
 	if due <= s.Due || len(LostTo(s, o)) == 0 {
 		return Event{}, rule(RuleDate)
 	}
-	return a.event(s, act.Interrupted, Interrupted{Order: o, Was: s.Due, Due: due})
+	return a.event(s, action.Interrupted, Interrupted{Order: o, Was: s.Due, Due: due})
 }
 
 func foldInterrupted(s State, e Signed, b Interrupted) (State, error) {

@@ -6,11 +6,11 @@ import (
 	"testing"
 
 	"motcua/crypto/digest"
-	"motcua/node/act"
+	"motcua/node/dossier/action"
 )
 
 func init() {
-	sampleBodies[act.Interrupted] = Interrupted{Was: 1798400000, Due: 1798500000, Order: OutageOrder{
+	sampleBodies[action.Interrupted] = Interrupted{Was: 1798400000, Due: 1798500000, Order: OutageOrder{
 		System: "Điện lưới", From: 1798160000000, To: 1798260000000, Number: "12/TB-UBND", By: "Chủ tịch",
 		Notice: digest.Of([]byte("thông báo")),
 	}}

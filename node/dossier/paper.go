@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"motcua/directory"
-	"motcua/node/act"
+	"motcua/node/dossier/action"
 )
 
 // An original that is signed by hand has to reach the desk that returns the result. Until that desk confirms it, the
@@ -70,10 +70,10 @@ func (paperArrived) fromText(s State, _ Plan, note string) (eventBody, *Rule) {
 
 // NoteArrival records that an officer of another desk has confirmed the originals. The node does it by itself.
 func NoteArrival(s State, pl Plan, a Act, officer string) (Event, error) {
-	if why := permit(act.PaperArrived, s, pl, a); why != nil {
+	if why := permit(action.PaperArrived, s, pl, a); why != nil {
 		return Event{}, why
 	}
-	return a.event(s, act.PaperArrived, paperArrived{Desk: ReturnDesk(&s), By: officer})
+	return a.event(s, action.PaperArrived, paperArrived{Desk: ReturnDesk(&s), By: officer})
 }
 
 func foldPaperArrived(s State, _ Signed, b paperArrived) (State, error) {
@@ -86,9 +86,9 @@ func foldPaperArrived(s State, _ Signed, b paperArrived) (State, error) {
 
 // Mail is what is known of a result that was returned by post.
 type Mail struct {
-	Last   act.Kind // of the post; 0 if it is not followed, or was collected after all
-	Item   string   // the tracking number
-	SentAt int64    // when the carrier got it, Unix milliseconds
+	Last   action.Kind // of the post; 0 if it is not followed, or was collected after all
+	Item   string      // the tracking number
+	SentAt int64       // when the carrier got it, Unix milliseconds
 	// Address is "" unless it was sent again, to another address than the applicant had given.
 	Address string
 
@@ -103,10 +103,10 @@ func (m Mail) WasSentAs(number string) bool {
 
 // SendAgain records that the carrier has got a result which was back or lost. Address is "" for the same as before.
 func SendAgain(s State, pl Plan, a Act, number, address string) (Event, error) {
-	if why := cmp.Or(permit(act.Mailed, s, pl, a), unless(s.Mail.events < maxMailEvents, RuleOften)); why != nil {
+	if why := cmp.Or(permit(action.Mailed, s, pl, a), unless(s.Mail.events < maxMailEvents, RuleOften)); why != nil {
 		return Event{}, why
 	}
-	return a.event(s, act.Mailed, mailed{Item: number, Address: address})
+	return a.event(s, action.Mailed, mailed{Item: number, Address: address})
 }
 
 // maxMailEvents bounds what is recorded of one result's way through the post.
@@ -144,14 +144,14 @@ func foldMail(s State, e Signed, b mailed) (State, error) {
 	}
 
 	kind := e.Event.Kind
-	if kind == act.Mailed && s.Mail.Last != act.Mailed {
+	if kind == action.Mailed && s.Mail.Last != action.Mailed {
 		s.Mail.former += " " + s.Mail.Item
 		s.Mail.Item = ""
 		s.Mail.SentAt = e.Event.At
 	}
 	s.Mail.Last = kind
-	if kind == act.StillMailed {
-		s.Mail.Last = act.Mailed
+	if kind == action.StillMailed {
+		s.Mail.Last = action.Mailed
 	}
 	s.Mail.Item = cmp.Or(b.Item, s.Mail.Item)
 	s.Mail.Address = cmp.Or(b.Address, s.Mail.Address)

@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"motcua/directory"
-	"motcua/node/act"
+	"motcua/node/dossier/action"
 )
 
 // PartReturned hands the result of one step to the applicant, while the rest of the dossier goes on.
@@ -87,7 +87,7 @@ func granted(s State, step string) bool {
 
 // ReturnPart hands one result to the applicant before the rest. Where the fee is not settled the note says why.
 func ReturnPart(s State, pl Plan, a Act, in PartReturned) (Event, error) {
-	if r := permit(act.PartReturned, s, pl, a); r != nil {
+	if r := permit(action.PartReturned, s, pl, a); r != nil {
 		return Event{}, r
 	}
 	if !slices.ContainsFunc(pl.Parts(s), func(p Part) bool { return p.Step == in.Step && p.Waits() }) {
@@ -96,7 +96,7 @@ func ReturnPart(s State, pl Plan, a Act, in PartReturned) (Event, error) {
 	if in.Note = strings.TrimSpace(in.Note); in.Note == "" && !pl.Bill(s).Settled() {
 		return Event{}, rule(RuleOwed)
 	}
-	return a.event(s, act.PartReturned, in)
+	return a.event(s, action.PartReturned, in)
 }
 
 func foldPartReturned(s State, e Signed, b PartReturned) (State, error) {

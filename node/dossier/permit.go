@@ -4,25 +4,25 @@ import (
 	"slices"
 
 	"motcua/directory"
-	"motcua/node/act"
+	"motcua/node/dossier/action"
 )
 
 // Action is something a person may want to do to a chain. Why is nil where it is allowed.
 type Action struct {
-	Kind act.Kind
+	Kind action.Kind
 	Why  *Rule
 }
 
 // Allowed lists what can be done to a chain, and why not where it cannot. A zero state stands for a submission that
 // has no chain.
 func Allowed(s State, pl Plan, a Act) []Action {
-	return AllowedOf(s, pl, a, func(act.Kind) bool { return true })
+	return AllowedOf(s, pl, a, func(action.Kind) bool { return true })
 }
 
 // AllowedOf is [Allowed] for the kinds that are wanted.
-func AllowedOf(s State, pl Plan, a Act, wanted func(act.Kind) bool) (out []Action) {
+func AllowedOf(s State, pl Plan, a Act, wanted func(action.Kind) bool) (out []Action) {
 	on, t := sortOf(s), attempt{s, pl, a}
-	for e := range act.All() {
+	for e := range action.All() {
 		if e.On&on != 0 && wanted(e.Kind) {
 			out = append(out, Action{e.Kind, t.permit(e)})
 		}
@@ -30,22 +30,24 @@ func AllowedOf(s State, pl Plan, a Act, wanted func(act.Kind) bool) (out []Actio
 	return out
 }
 
-func sortOf(s State) act.Chains {
+func sortOf(s State) action.Chains {
 	switch {
 	case s.Length == 0 || s.Status == StatusSubmitted:
-		return act.Submission
+		return action.Submission
 	case s.Question != "":
-		return act.Consultation
+		return action.Consultation
 	case s.Nests:
-		return act.Child | act.Nesting
+		return action.Child | action.Nesting
 	case s.IsChild:
-		return act.Child
+		return action.Child
 	}
-	return act.Root
+	return action.Root
 }
 
 // permit is the whole of the rules on who may do what when; what an act says is checked by its own function.
-func permit(k act.Kind, s State, pl Plan, a Act) *Rule { return (&attempt{s, pl, a}).permit(act.Of(k)) }
+func permit(k action.Kind, s State, pl Plan, a Act) *Rule {
+	return (&attempt{s, pl, a}).permit(action.Of(k))
+}
 
 // attempt is a chain, its plan, and who wants to act on it.
 type attempt struct {
@@ -54,11 +56,11 @@ type attempt struct {
 	by   Act
 }
 
-func (t *attempt) permit(e act.Entry) *Rule {
+func (t *attempt) permit(e action.Entry) *Rule {
 	if r := t.writable(e); r != nil {
 		return r
 	}
-	if r := notStopping(t); r != nil && e.Group == act.Route {
+	if r := notStopping(t); r != nil && e.Group == action.Route {
 		return r
 	}
 	if r := t.unmet(e.Needs); r != nil {
@@ -74,13 +76,13 @@ func (t *attempt) permit(e act.Entry) *Rule {
 }
 
 // writable checks that the actor's office may add an event of an act to the chain.
-func (t *attempt) writable(e act.Entry) *Rule {
+func (t *attempt) writable(e action.Entry) *Rule {
 	switch p := e.Place; {
 	case t.Length == 0:
 		return unless(inPlace(t.State, p), RuleNotBegun)
-	case p == act.First, p == act.Admission && t.Status != StatusSubmitted:
+	case p == action.First, p == action.Admission && t.Status != StatusSubmitted:
 		return rule(RuleBegun)
-	case t.Ended() && p < act.BeyondEnd, t.ChangedTo != "" && p < act.AnyTime:
+	case t.Ended() && p < action.BeyondEnd, t.ChangedTo != "" && p < action.AnyTime:
 		return rule(RuleEnded)
 	case t.Keeper != "" && t.by.Office == t.Keeper:
 		return unless(byKeeper(e.Kind), RuleEnded)
@@ -91,7 +93,7 @@ func (t *attempt) writable(e act.Entry) *Rule {
 }
 
 // unmet is the rule of the first need that does not hold.
-func (t *attempt) unmet(needs []act.Need) *Rule {
+func (t *attempt) unmet(needs []action.Need) *Rule {
 	for _, n := range needs {
 		if r := checks[n](t); r != nil {
 			return r
@@ -101,16 +103,16 @@ func (t *attempt) unmet(needs []act.Need) *Rule {
 }
 
 // again tells whether the act takes other roles because the applicant was asked before.
-func again(e act.Entry, s State) bool { return e.Again != nil && s.Asks > 0 }
+func again(e action.Entry, s State) bool { return e.Again != nil && s.Asks > 0 }
 
 // role is the role the actor does an act in, and on whose behalf; false if none of the actor's allows it. Nobody acts
 // for another who may act himself.
-func (a Act) role(e act.Entry, s State) (role string, behalf *Principal, ok bool) {
+func (a Act) role(e action.Entry, s State) (role string, behalf *Principal, ok bool) {
 	may := e.Roles
 	if again(e, s) {
 		may = e.Again
 	}
-	if a.DeskAside && (e.Kind == act.StepDone || e.Kind == act.StepUndone) {
+	if a.DeskAside && (e.Kind == action.StepDone || e.Kind == action.StepUndone) {
 		may = slices.DeleteFunc(slices.Clone(may), func(r directory.Role) bool { return r == directory.DeskOfficer })
 	}
 	for _, r := range may {
@@ -132,75 +134,75 @@ func (a Act) role(e act.Entry, s State) (role string, behalf *Principal, ok bool
 type needCheck func(*attempt) *Rule
 
 // checks judge the needs of the table of acts.
-var checks = map[act.Need]needCheck{
-	act.IsRoot:        func(t *attempt) *Rule { return unless(!t.IsChild, RuleRootOnly) },
-	act.IsChild:       func(t *attempt) *Rule { return unless(t.IsChild, RuleChildOnly) },
-	act.Admitted:      func(t *attempt) *Rule { return unless(t.Status != StatusSubmitted, RuleNotBegun) },
-	act.HasCode:       func(t *attempt) *Rule { return unless(t.Code != "", RuleNotBegun) },
-	act.ClockRuns:     func(t *attempt) *Rule { return unless(!t.Paused(), RuleAsked) },
-	act.NoRequest:     func(t *attempt) *Rule { return unless(!t.waits(), RuleWaiting) },
-	act.OpenRequest:   func(t *attempt) *Rule { return unless(t.waits(), RuleNoRequest) },
-	act.SameProcedure: func(t *attempt) *Rule { return unless(t.plan.fits(t.State), RuleProcedure) },
-	act.WorkLeft:      func(t *attempt) *Rule { return unless(!t.concluded(), RuleConcluded) },
-	act.Unsettled:     func(t *attempt) *Rule { return unless(!t.concluded() || Withheld(t.State), RuleConcluded) },
-	act.NotExtended:   func(t *attempt) *Rule { return unless(!t.Extended, RuleExtended) },
-	act.OnItsWay:      func(t *attempt) *Rule { return unless(t.OnItsWay(), RuleBegun) },
-	act.ClockStarted:  clockStarted,
-	act.AtOnce:        doneAtOnce,
-	act.HasSlip:       hasSlip,
-	act.Rectifiable:   rectifiable,
-	act.ReplyAwaited: func(t *attempt) *Rule {
+var checks = map[action.Need]needCheck{
+	action.IsRoot:        func(t *attempt) *Rule { return unless(!t.IsChild, RuleRootOnly) },
+	action.IsChild:       func(t *attempt) *Rule { return unless(t.IsChild, RuleChildOnly) },
+	action.Admitted:      func(t *attempt) *Rule { return unless(t.Status != StatusSubmitted, RuleNotBegun) },
+	action.HasCode:       func(t *attempt) *Rule { return unless(t.Code != "", RuleNotBegun) },
+	action.ClockRuns:     func(t *attempt) *Rule { return unless(!t.Paused(), RuleAsked) },
+	action.NoRequest:     func(t *attempt) *Rule { return unless(!t.waits(), RuleWaiting) },
+	action.OpenRequest:   func(t *attempt) *Rule { return unless(t.waits(), RuleNoRequest) },
+	action.SameProcedure: func(t *attempt) *Rule { return unless(t.plan.fits(t.State), RuleProcedure) },
+	action.WorkLeft:      func(t *attempt) *Rule { return unless(!t.concluded(), RuleConcluded) },
+	action.Unsettled:     func(t *attempt) *Rule { return unless(!t.concluded() || Withheld(t.State), RuleConcluded) },
+	action.NotExtended:   func(t *attempt) *Rule { return unless(!t.Extended, RuleExtended) },
+	action.OnItsWay:      func(t *attempt) *Rule { return unless(t.OnItsWay(), RuleBegun) },
+	action.ClockStarted:  clockStarted,
+	action.AtOnce:        doneAtOnce,
+	action.HasSlip:       hasSlip,
+	action.Rectifiable:   rectifiable,
+	action.ReplyAwaited: func(t *attempt) *Rule {
 		return unless(!t.LastAsk.IsZero() && (t.Paused() || t.by.Account == ""), RuleNotAsked)
 	},
-	act.Stoppable: func(t *attempt) *Rule {
+	action.Stoppable: func(t *attempt) *Rule {
 		if t.Paused() {
 			return nil
 		}
 		return unless(!t.concluded() && t.DecidedAt <= 0, RuleConcluded)
 	},
-	act.NotStopping: notStopping,
-	act.WorkEnded:   workEnded,
+	action.NotStopping: notStopping,
+	action.WorkEnded:   workEnded,
 
-	act.StepsDone:     func(t *attempt) *Rule { return unless(!t.stepLeft(), RuleStepsLeft) },
-	act.StepLeft:      func(t *attempt) *Rule { return unless(t.stepLeft(), RuleNoStep) },
-	act.StepHere:      atStep(stepHere),
-	act.StepElsewhere: atStep(func(t *attempt, i int) *Rule { return unless(!t.here(i), RuleHere) }),
-	act.CheckStep:     stepIs(directory.StepCheck, RuleKind),
-	act.DecideStep:    stepIs(directory.StepDecide, RuleKind),
-	act.ReturnStep:    stepIs(directory.StepReturn, RuleStepsLeft),
-	act.PostingOver:   atStep(func(t *attempt, _ int) *Rule { return stillPosted(t.State, t.plan, t.by) }),
+	action.StepsDone:     func(t *attempt) *Rule { return unless(!t.stepLeft(), RuleStepsLeft) },
+	action.StepLeft:      func(t *attempt) *Rule { return unless(t.stepLeft(), RuleNoStep) },
+	action.StepHere:      atStep(stepHere),
+	action.StepElsewhere: atStep(func(t *attempt, i int) *Rule { return unless(!t.here(i), RuleHere) }),
+	action.CheckStep:     stepIs(directory.StepCheck, RuleKind),
+	action.DecideStep:    stepIs(directory.StepDecide, RuleKind),
+	action.ReturnStep:    stepIs(directory.StepReturn, RuleStepsLeft),
+	action.PostingOver:   atStep(func(t *attempt, _ int) *Rule { return stillPosted(t.State, t.plan, t.by) }),
 
-	act.RouteFree:   routeFree,
-	act.NotAway:     needing(RuleWaiting, notAway),
-	act.MayForward:  needing(RuleRootOnly, mayForward),
-	act.IsConsulted: needing(RuleOpinion, consulted),
-	act.HasSteps:    needing(RuleOpinion, hasSteps),
-	act.StepInside:  needing(RuleOutside, stepInside),
-	act.WorthAsking: needing(RuleConcluded, worthAsking),
-	act.FewAsked:    needing(RuleMany, fewAsked),
-	act.FewLetters:  roomToWrite(act.Referred),
-	act.FewDuties:   roomToWrite(act.DutyAsked),
-	act.LetterOut:   needing(RuleNoRequest, letterOut),
-	act.MayLapse:    needing(RuleNoRequest, mayLapse),
-	act.HasDuty:     needing(RuleNoDuty, hasDuty),
-	act.NoDuty:      needing(RuleDuty, noDuty),
-	act.DutyOpen:    needing(RuleNoDuty, dutyOpen),
-	act.PartWaits:   needing(RuleNoPart, partWaits),
-	act.IsPosted:    needing(RuleNoPosting, posted),
+	action.RouteFree:   routeFree,
+	action.NotAway:     needing(RuleWaiting, notAway),
+	action.MayForward:  needing(RuleRootOnly, mayForward),
+	action.IsConsulted: needing(RuleOpinion, consulted),
+	action.HasSteps:    needing(RuleOpinion, hasSteps),
+	action.StepInside:  needing(RuleOutside, stepInside),
+	action.WorthAsking: needing(RuleConcluded, worthAsking),
+	action.FewAsked:    needing(RuleMany, fewAsked),
+	action.FewLetters:  roomToWrite(action.Referred),
+	action.FewDuties:   roomToWrite(action.DutyAsked),
+	action.LetterOut:   needing(RuleNoRequest, letterOut),
+	action.MayLapse:    needing(RuleNoRequest, mayLapse),
+	action.HasDuty:     needing(RuleNoDuty, hasDuty),
+	action.NoDuty:      needing(RuleDuty, noDuty),
+	action.DutyOpen:    needing(RuleNoDuty, dutyOpen),
+	action.PartWaits:   needing(RuleNoPart, partWaits),
+	action.IsPosted:    needing(RuleNoPosting, posted),
 
-	act.EntryDue:    entryDue,
-	act.Correctable: hasResultFor(act.Corrected),
-	act.Recallable:  hasResultFor(act.Recalled),
-	act.PaperDue:    paperDue,
-	act.SentByPost:  sentByPost,
-	act.CheckedLast: undoableBy(act.StepUndone),
-	act.DecidedLast: undoableBy(act.DecisionUndone),
+	action.EntryDue:    entryDue,
+	action.Correctable: hasResultFor(action.Corrected),
+	action.Recallable:  hasResultFor(action.Recalled),
+	action.PaperDue:    paperDue,
+	action.SentByPost:  sentByPost,
+	action.CheckedLast: undoableBy(action.StepUndone),
+	action.DecidedLast: undoableBy(action.DecisionUndone),
 
-	act.HasFees:     func(t *attempt) *Rule { return unless(len(t.plan.Procedure.Fees) > 0, RuleFree) },
-	act.FeeSaid:     func(t *attempt) *Rule { return unless(t.plan.Bill(t.State).Said, RuleUncharged) },
-	act.FeeLeft:     func(t *attempt) *Rule { return unless(t.plan.Bill(t.State).Left() > 0, RuleSettled) },
-	act.FewPayments: func(t *attempt) *Rule { return unless(len(t.Bill.Payments) < MaxPayments, RuleOften) },
-	act.HasPayment:  func(t *attempt) *Rule { return unless(t.Bill.Received() > 0, RuleNoPayment) },
+	action.HasFees:     func(t *attempt) *Rule { return unless(len(t.plan.Procedure.Fees) > 0, RuleFree) },
+	action.FeeSaid:     func(t *attempt) *Rule { return unless(t.plan.Bill(t.State).Said, RuleUncharged) },
+	action.FeeLeft:     func(t *attempt) *Rule { return unless(t.plan.Bill(t.State).Left() > 0, RuleSettled) },
+	action.FewPayments: func(t *attempt) *Rule { return unless(len(t.Bill.Payments) < MaxPayments, RuleOften) },
+	action.HasPayment:  func(t *attempt) *Rule { return unless(t.Bill.Received() > 0, RuleNoPayment) },
 }
 
 func unless(holds bool, c RuleCode) *Rule {

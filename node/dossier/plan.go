@@ -6,10 +6,10 @@ import (
 	"time"
 
 	"motcua/directory"
-	"motcua/directory/course"
-	"motcua/directory/tariff"
-	"motcua/node/act"
-	"motcua/node/internal/catalogue/local"
+	"motcua/directory/catalogue/course"
+	"motcua/directory/catalogue/tariff"
+	"motcua/node/dossier/action"
+	"motcua/node/dossier/localterms"
 )
 
 // Plan is a procedure with the office of each step of its route, as it is for one root office.
@@ -25,7 +25,7 @@ type Plan struct {
 	// OwnCounter tells [Accept] that the root office is the counter of the office in charge, so the clock starts at once.
 	OwnCounter bool
 	// Local tells [Accept] the entry of Procedure, where the submission has no terms.
-	Local *local.Entry
+	Local *localterms.Entry
 }
 
 // NewPlan places the steps of a procedure for a root office. Ancestor returns the office above the root at a level; a
@@ -201,9 +201,9 @@ func finishedAll(child State) bool {
 // finished checks how step i was done.
 func (p Plan) finished(i int, f Finished) *Rule {
 	switch want := p.Procedure.Route[i].Kind; {
-	case want == directory.StepCheck && f.Kind == act.StepDone:
+	case want == directory.StepCheck && f.Kind == action.StepDone:
 		return nil
-	case want != directory.StepDecide || f.Kind != act.Decided:
+	case want != directory.StepDecide || f.Kind != action.Decided:
 		return rule(RuleKind)
 	case f.Outcome == Approved && f.Results == 0 && p.finalDecision(i):
 		return rule(RuleResult)

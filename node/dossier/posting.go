@@ -9,8 +9,8 @@ import (
 	"strings"
 
 	"motcua/directory"
-	"motcua/directory/fold"
-	"motcua/node/internal/base/lazy"
+	"motcua/directory/normalize"
+	"motcua/node/base/lazy"
 )
 
 // A public posting (niêm yết) gives others time to object, and nothing shortens it. The catalogue says it in the name
@@ -33,13 +33,13 @@ const numberWords = `(?:(?:mot|hai|ba|bon|nam|lam|sau|bay|tam|chin|muoi) )*`
 // other one day.
 func Posting(s directory.Step) (directory.Limit, bool) {
 	for i, clause := range strings.FieldsFunc(s.Name.VI, func(r rune) bool { return r == ',' || r == ';' }) {
-		clause = fold.Fold(clause)
+		clause = normalize.Fold(clause)
 		m := posts().FindStringSubmatch(clause)
 		if m == nil || s.Kind != directory.StepCheck || mentions().MatchString(clause) {
 			continue
 		}
 		if m[1] == "" { // "Niêm yết, thông báo công khai 5 ngày"
-			m = posts().FindStringSubmatch(fold.Fold(s.Name.VI))
+			m = posts().FindStringSubmatch(normalize.Fold(s.Name.VI))
 		}
 		switch days, err := strconv.ParseUint(m[1], 10, 16); {
 		case err == nil && m[2] != "":

@@ -7,8 +7,8 @@ import (
 	"time"
 
 	"motcua/directory"
-	"motcua/directory/khanhhoa"
-	"motcua/node/act"
+	"motcua/directory/catalogue/khanhhoa"
+	"motcua/node/dossier/action"
 )
 
 func checkStep(name string) directory.Step {
@@ -50,17 +50,17 @@ func TestAPostingLastsItsTime(t *testing.T) {
 		a := Act{Account: "a", Roles: everyone, Office: xa, At: free.Time().Add(-time.Second).UnixMilli()}
 		a.Working = func(d directory.Date) bool { return !d.Weekend() && d != "2026-11-26" }
 		s.plan.Procedure.Route[0] = checkStep(name)
-		_, err := Record(act.StepDone, s.root, s.plan, a, "")
+		_, err := Record(action.StepDone, s.root, s.plan, a, "")
 		if r, ok := errors.AsType[*Rule](err); !ok || r.Code != RulePosted {
 			t.Errorf("%s, in its last second: %v", name, err)
 		}
-		early, _ := a.event(s.root, act.StepDone, StepDone{Step: "check"})
+		early, _ := a.event(s.root, action.StepDone, StepDone{Step: "check"})
 		signed, _ := Sign(keyFor(xa), early)
 		if after, err := Replay(append(s.chain, signed)); err != nil || after.Done != "check" {
 			t.Errorf("%s, signed early by a release without the rule: %v", name, err)
 		}
 		a.At = free.Time().UnixMilli()
-		if _, err := Record(act.StepDone, s.root, s.plan, a, ""); err != nil {
+		if _, err := Record(action.StepDone, s.root, s.plan, a, ""); err != nil {
 			t.Errorf("%s, on %s: %v", name, free, err)
 		}
 	}

@@ -7,7 +7,7 @@ import (
 
 	"motcua/crypto/digest"
 	"motcua/directory"
-	"motcua/node/act"
+	"motcua/node/dossier/action"
 )
 
 // Progress is what cannot wait for a child's report, because the applicant or the due date depends on it. A child
@@ -89,8 +89,8 @@ func amendments(s State) (n uint32) {
 }
 
 // HasNews tells whether a child is to send its chain to its asker after an event of a kind.
-func (p Plan) HasNews(before, next State, k act.Kind) bool {
-	urgent := k == act.AmendmentNoted || k == act.Apologised || k == act.ScanAdded
+func (p Plan) HasNews(before, next State, k action.Kind) bool {
+	urgent := k == action.AmendmentNoted || k == action.Apologised || k == action.ScanAdded
 	return next.Ended() || urgent || !p.Progress(next).Equal(p.Progress(before))
 }
 
@@ -102,7 +102,7 @@ func NoteProgress(s, child State, pl Plan, a Act, resume Resume) (Event, bool, e
 		return Event{}, false, rule(RuleNoRequest)
 	}
 	c := s.Children[i]
-	if r := cmp.Or(permit(act.Progressed, s, pl, a), answers(s, c, child)); r != nil {
+	if r := cmp.Or(permit(action.Progressed, s, pl, a), answers(s, c, child)); r != nil {
 		return Event{}, false, r
 	}
 	b := Progressed{Child: c.ID, Head: child.Head, Length: child.Length, Progress: pl.Progress(child)}
@@ -117,7 +117,7 @@ func NoteProgress(s, child State, pl Plan, a Act, resume Resume) (Event, bool, e
 	if stops := endedDuties(c, b.Progress, a.At); len(stops) > 0 {
 		b.Due, b.PartDue, b.Since = resume.after(s, stops...), resume.after(State{Due: c.Due}, stops...), stops[0].From
 	}
-	e, err := a.event(s, act.Progressed, b)
+	e, err := a.event(s, action.Progressed, b)
 	return e, err == nil, err
 }
 

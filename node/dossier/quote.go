@@ -2,7 +2,7 @@ package dossier
 
 import (
 	"motcua/directory"
-	"motcua/directory/tariff"
+	"motcua/directory/catalogue/tariff"
 )
 
 // Tariff is the channel as tariffs know it. Filing with an officer's help is filing online.

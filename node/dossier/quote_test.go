@@ -4,7 +4,7 @@ import (
 	"testing"
 
 	"motcua/directory"
-	"motcua/directory/tariff"
+	"motcua/directory/catalogue/tariff"
 )
 
 const byPages = "Mỗi trang; từ trang thứ 3 thu 1.000 đồng, tối đa 200.000 đồng một bản"

@@ -8,7 +8,7 @@ import (
 
 	"motcua/crypto/digest"
 	"motcua/directory"
-	"motcua/node/act"
+	"motcua/node/dossier/action"
 )
 
 // MaxCorrections bounds the corrections of one dossier.
@@ -78,7 +78,7 @@ func rectifiable(t *attempt) *Rule {
 }
 
 // MayRectify is the rule that forbids the actor any correction from a chain, root or child; nil for none.
-func MayRectify(s State, a Act) *Rule { return permit(act.Rectified, s, Plan{}, a) }
+func MayRectify(s State, a Act) *Rule { return permit(action.Rectified, s, Plan{}, a) }
 
 // Correcting applies to a root what somebody has changed from in.Was to in.Now, and returns the correction that this
 // comes to. Account names the account of a person whose number is corrected, "" for none.
@@ -143,7 +143,7 @@ func Rectify(root State, a Act, b Rectified) (Event, error) {
 	if root.IsChild {
 		return Event{}, rule(RuleRootOnly)
 	}
-	return a.permitted(root, act.Rectified, b)
+	return a.permitted(root, action.Rectified, b)
 }
 
 func foldRectified(s State, e Signed, b Rectified) (State, error) {

@@ -5,12 +5,12 @@ import (
 	"testing"
 
 	"motcua/crypto/digest"
-	"motcua/node/act"
+	"motcua/node/dossier/action"
 )
 
 func init() {
 	was := Details{Applicant: Applicant{Name: "Nguyễn Văn Hãi", Identity: "056185000123"}, Answers: []byte(`{}`)}
-	sampleBodies[act.Rectified] = Rectified{
+	sampleBodies[action.Rectified] = Rectified{
 		Was: was, Reason: "Gõ nhầm dấu", From: Asker{digest.Of([]byte("request")), "H32.568", "Lê Ba"},
 		Now: Details{
 			Applicant: Applicant{Name: "Nguyễn Văn Hải", Identity: "056185000123"}, Filer: Applicant{Name: "Trần Thị Sáu"},

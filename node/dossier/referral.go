@@ -7,13 +7,13 @@ import (
 	"strings"
 
 	"motcua/crypto/digest"
-	"motcua/node/act"
+	"motcua/node/dossier/action"
 )
 
 // Police, insurance, tax and other bodies outside the federation write no chain. The office that has the dossier
 // records its letter to them, and their answer.
 
-// Letter records a letter to an outside body. It is the body of act.Referred and act.DutyAsked.
+// Letter records a letter to an outside body. It is the body of action.Referred and action.DutyAsked.
 type Letter struct {
 	Body     string `cbor:"1,keyasint"`           // its name
 	Step     string `cbor:"2,keyasint,omitempty"` // that it does; "" where the route has none for it
@@ -92,22 +92,22 @@ func (b Answered) facts() Facts {
 }
 
 // OutsideAct is the act that the step at hand calls for if an outside body or an office without a node does it:
-// act.Referred or act.DutyAsked. It is 0 for any other step, and once the letter is out.
-func (p Plan) OutsideAct(s State) act.Kind {
+// action.Referred or action.DutyAsked. It is 0 for any other step, and once the letter is out.
+func (p Plan) OutsideAct(s State) action.Kind {
 	switch i, left := p.Next(s); {
 	case !left || p.Away(s, i):
 		return 0
 	case p.ByLetter(i) == "" && (p.How(i).Outside == "" || p.Places[i] != s.Office):
 		return 0
 	case p.How(i).Duty:
-		return act.DutyAsked
+		return action.DutyAsked
 	}
-	return act.Referred
+	return action.Referred
 }
 
-// Refer records a letter to an outside body. K is act.Referred, or act.DutyAsked, which stops the clock. The letter
+// Refer records a letter to an outside body. K is action.Referred, or action.DutyAsked, which stops the clock. The letter
 // is for the step at hand if that calls for it.
-func Refer(k act.Kind, s State, pl Plan, a Act, q Question) (Event, error) {
+func Refer(k action.Kind, s State, pl Plan, a Act, q Question) (Event, error) {
 	if r := cmp.Or(permit(k, s, pl, a), q.refused(a)); r != nil {
 		return Event{}, r
 	}
@@ -115,7 +115,7 @@ func Refer(k act.Kind, s State, pl Plan, a Act, q Question) (Event, error) {
 	if pl.OutsideAct(s) == k {
 		b.Step = pl.stepOfLetter(s, b.Body)
 	}
-	if b.Step == "" && k == act.Referred {
+	if b.Step == "" && k == action.Referred {
 		b.Silence = q.silence(pl)
 	}
 	return a.event(s, k, b)
@@ -123,7 +123,7 @@ func Refer(k act.Kind, s State, pl Plan, a Act, q Question) (Event, error) {
 
 // Answer records the answer of an outside body. Of in it reads Referral, Opinion, Files and Amount.
 func Answer(s State, pl Plan, a Act, in Answered) (Event, error) {
-	if r := permit(act.Answered, s, pl, a); r != nil {
+	if r := permit(action.Answered, s, pl, a); r != nil {
 		return Event{}, r
 	}
 	n := referralIndex(s, in.Referral)
@@ -151,11 +151,11 @@ func Answer(s State, pl Plan, a Act, in Answered) (Event, error) {
 	default:
 		b.Step, b.Outcome, b.Apart = r.Step, Rejected, pl.standsApart(s, r.Step)
 	}
-	return a.event(s, act.Answered, b)
+	return a.event(s, action.Answered, b)
 }
 
 func foldReferred(s State, e Signed, b Letter) (State, error) {
-	r := Referral{Letter: b, ID: e.ID(), At: e.Event.At, Duty: e.Event.Kind == act.DutyAsked}
+	r := Referral{Letter: b, ID: e.ID(), At: e.Event.At, Duty: e.Event.Kind == action.DutyAsked}
 	if r.Duty && owesDuty(s) {
 		return s, chainError("one financial duty at a time")
 	}
@@ -192,7 +192,7 @@ func foldAnswered(s State, e Signed, b Answered) (State, error) {
 // Enclosures are the files that an event brings as an answer or a proof. They are papers of the dossier, not results.
 func Enclosures(e Signed) []Attachment {
 	k := e.Event.Kind
-	if k == act.Opined || k == act.DutySettled || k == act.Answered && FactsOf(e.Event).Outcome != Approved {
+	if k == action.Opined || k == action.DutySettled || k == action.Answered && FactsOf(e.Event).Outcome != Approved {
 		return AttachmentsOf(e)
 	}
 	return nil

@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"motcua/directory"
-	"motcua/node/act"
+	"motcua/node/dossier/action"
 )
 
 // Some results are issued by a ministry's register. The office enters the dossier there, and records the number and
@@ -157,7 +157,7 @@ const (
 // RecordEntry records an entry. Without a file it keeps that of the one before. Once the result is given, the entry is
 // about that file, and takes no other. Its day may lie before the acceptance: a copy cites an old entry.
 func RecordEntry(s State, pl Plan, a Act, in Registered) (Event, error) {
-	if r := permit(act.Registered, s, pl, a); r != nil {
+	if r := permit(action.Registered, s, pl, a); r != nil {
 		return Event{}, r
 	}
 	in.Step, in.Register = pl.Register.Step, pl.Register.Name
@@ -185,5 +185,5 @@ func RecordEntry(s State, pl Plan, a Act, in Registered) (Event, error) {
 	case in.File.Blob.IsZero():
 		in.File = before.File
 	}
-	return a.event(s, act.Registered, in)
+	return a.event(s, action.Registered, in)
 }

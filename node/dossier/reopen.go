@@ -7,7 +7,7 @@ import (
 
 	"motcua/crypto/digest"
 	"motcua/directory"
-	"motcua/node/act"
+	"motcua/node/dossier/action"
 )
 
 // The rules of reopening.
@@ -56,7 +56,7 @@ func (p Plan) Repeatable(s State) []directory.Step { return p.Procedure.Route[:p
 // Reopen has a dossier go on. Kids are the chains below it, and issues the results of all. Those of the steps that are
 // done again must have been recalled, so that no two decisions hold at once.
 func Reopen(s State, pl Plan, a Act, in Reopened, kids map[digest.Digest][]Signed, issues []Issue) (Event, error) {
-	if r := permit(act.Reopened, s, pl, a); r != nil {
+	if r := permit(action.Reopened, s, pl, a); r != nil {
 		return Event{}, r
 	}
 	return reopen(s, pl, a, in, kids, issues)
@@ -89,7 +89,7 @@ func reopen(s State, pl Plan, a Act, in Reopened, kids map[digest.Digest][]Signe
 			in.Again = append(in.Again, st.ID)
 		}
 	}
-	return a.event(s, act.Reopened, in)
+	return a.event(s, action.Reopened, in)
 }
 
 // rejections are the steps at which a rejected chain was rejected, by its office or by those that it asked.

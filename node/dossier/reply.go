@@ -5,9 +5,9 @@ import (
 	"errors"
 	"fmt"
 
+	"motcua/crypto/cbor"
 	"motcua/crypto/digest"
-	"motcua/crypto/record"
-	"motcua/crypto/wire"
+	"motcua/crypto/signed"
 	"motcua/directory"
 )
 
@@ -42,14 +42,14 @@ type Reply struct {
 }
 
 // SignReply encodes and signs a reply.
-func SignReply(key *record.Key, r Reply) (record.Record, error) {
+func SignReply(key *signed.Key, r Reply) (signed.Record, error) {
 	return signValid(key, ReplyLabel, "reply", r)
 }
 
 // ReadReply decodes and validates the reply of a record, without checking the signature.
-func ReadReply(r record.Record) (Reply, error) {
+func ReadReply(r signed.Record) (Reply, error) {
 	var v Reply
-	if err := wire.UnmarshalVersioned(r.Body, &v, 1); err != nil {
+	if err := cbor.UnmarshalVersioned(r.Body, &v, 1); err != nil {
 		return v, fmt.Errorf("reply: %w: %w", ErrMalformed, err)
 	}
 	if v.Version != 1 {
@@ -62,7 +62,7 @@ func ReadReply(r record.Record) (Reply, error) {
 }
 
 // VerifyReply checks that a reply was signed by the portal it names and returns it.
-func VerifyReply(r record.Record, key KeyOf) (Reply, error) {
+func VerifyReply(r signed.Record, key KeyOf) (Reply, error) {
 	v, err := ReadReply(r)
 	if err != nil {
 		return v, err

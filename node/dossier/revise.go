@@ -4,8 +4,8 @@ import (
 	"slices"
 
 	"motcua/crypto/digest"
-	"motcua/crypto/record"
-	"motcua/node/act"
+	"motcua/crypto/signed"
+	"motcua/node/dossier/action"
 )
 
 // Revision makes a [Reply] the correction of a submission.
@@ -22,13 +22,13 @@ const (
 
 // Revised takes a correction in. What was handed in before stays in the chain, and leaves the state.
 type Revised struct {
-	Reply record.Record `cbor:"1,keyasint"`
+	Reply signed.Record `cbor:"1,keyasint"`
 }
 
 // Validate checks nothing: ReadReply does.
 func (b Revised) Validate() error { return nil }
 
-func (b Revised) reply() *record.Record { return &b.Reply }
+func (b Revised) reply() *signed.Record { return &b.Reply }
 func (b Revised) files() []Attachment   { return Supplemented{Reply: b.Reply}.files() }
 func (b Revised) facts() Facts          { return Facts{By: agentOf(&b.Reply)} }
 
@@ -43,8 +43,8 @@ func Revisions(s State) (n int) {
 }
 
 // Revise takes in the verified correction of a submission that is neither accepted nor refused.
-func Revise(s State, reply record.Record, a Act) (Event, error) {
-	if r := permit(act.Revised, s, Plan{}, a); r != nil {
+func Revise(s State, reply signed.Record, a Act) (Event, error) {
+	if r := permit(action.Revised, s, Plan{}, a); r != nil {
 		return Event{}, r
 	}
 	v, err := ReadReply(reply)
@@ -54,7 +54,7 @@ func Revise(s State, reply record.Record, a Act) (Event, error) {
 	if r := againstRevision(s, v); r != nil {
 		return Event{}, r
 	}
-	return a.event(s, act.Revised, Revised{reply})
+	return a.event(s, action.Revised, Revised{reply})
 }
 
 func againstRevision(s State, v Reply) *Rule {

@@ -1,8 +1,8 @@
 package dossier
 
 import (
-	"motcua/crypto/record"
-	"motcua/node/act"
+	"motcua/crypto/signed"
+	"motcua/node/dossier/action"
 )
 
-func init() { sampleBodies[act.Revised] = Revised{Reply: record.Record{Body: []byte("correction")}} }
+func init() { sampleBodies[action.Revised] = Revised{Reply: signed.Record{Body: []byte("correction")}} }

@@ -9,7 +9,7 @@ import (
 
 	"motcua/crypto/digest"
 	"motcua/directory"
-	"motcua/node/act"
+	"motcua/node/dossier/action"
 )
 
 // Bounds of scans.
@@ -148,7 +148,7 @@ func MayScan(s State, pl Plan, a Act) *Rule {
 	if len(s.Scans) >= MaxScans {
 		return rule(RuleManyScans)
 	}
-	return permit(act.Scanned, s, pl, a)
+	return permit(action.Scanned, s, pl, a)
 }
 
 // AddScan adds a paper to a dossier: while it is worked on, while it waits, and after its end.
@@ -156,7 +156,7 @@ func AddScan(s State, pl Plan, a Act, in Scanned) (Event, error) {
 	if r := cmp.Or(MayScan(s, pl, a), in.refusedAmong(s.Papers(), pl)); r != nil {
 		return Event{}, r
 	}
-	return a.event(s, act.Scanned, in)
+	return a.event(s, action.Scanned, in)
 }
 
 // refusedAmong is the rule that keeps a scan from joining the documents of a dossier, nil for none.
@@ -175,7 +175,7 @@ func (b Scanned) refusedAmong(papers []Attachment, pl Plan) *Rule {
 
 // Strike takes a scan out of the papers, unless a decision has been made since it was added.
 func Strike(s State, pl Plan, a Act, in Struck) (Event, error) {
-	if r := permit(act.Struck, s, pl, a); r != nil {
+	if r := permit(action.Struck, s, pl, a); r != nil {
 		return Event{}, r
 	}
 	switch i := slices.IndexFunc(s.Scans, func(v Scan) bool { return v.ID == in.Scan && !v.Struck }); {
@@ -186,5 +186,5 @@ func Strike(s State, pl Plan, a Act, in Struck) (Event, error) {
 	case in.Reason == "":
 		return Event{}, rule(RuleReason)
 	}
-	return a.event(s, act.Struck, in)
+	return a.event(s, action.Struck, in)
 }

@@ -4,15 +4,15 @@ import (
 	"testing"
 
 	"motcua/crypto/digest"
-	"motcua/crypto/seal"
-	"motcua/node/act"
+	"motcua/crypto/encrypt"
+	"motcua/node/dossier/action"
 )
 
 func sampleScan() Scanned {
 	return Scanned{
 		File: Attachment{
 			Blob: digest.Of([]byte("sealed")), Plain: digest.Of([]byte("plain")), Size: 900, Sealed: 916,
-			Name: "Giấy khai sinh.pdf", MediaType: "application/pdf", Key: make([]byte, seal.KeySize),
+			Name: "Giấy khai sinh.pdf", MediaType: "application/pdf", Key: make([]byte, encrypt.KeySize),
 		},
 		Paper: Particulars{
 			Title: "Giấy khai sinh", KindCode: "KQ.G15.000031", Number: "12/2020", Date: "2020-03-04",
@@ -23,8 +23,8 @@ func sampleScan() Scanned {
 }
 
 func init() {
-	sampleBodies[act.Scanned] = sampleScan()
-	sampleBodies[act.Struck] = Struck{Scan: digest.Of([]byte("scan")), Reason: "Quét nhầm hồ sơ"}
+	sampleBodies[action.Scanned] = sampleScan()
+	sampleBodies[action.Struck] = Struck{Scan: digest.Of([]byte("scan")), Reason: "Quét nhầm hồ sơ"}
 }
 
 func TestAMalformedScanIsNoEvent(t *testing.T) {

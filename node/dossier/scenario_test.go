@@ -9,9 +9,9 @@ import (
 	"testing"
 
 	"motcua/crypto/digest"
-	"motcua/crypto/record"
+	"motcua/crypto/signed"
 	"motcua/directory"
-	"motcua/node/act"
+	"motcua/node/dossier/action"
 )
 
 // The scenarios below are stories in lines of "who does" or "who does !rule", where the rule must forbid it. The
@@ -28,16 +28,16 @@ const (
 
 var offices = map[string]string{"xa": xa, "huyen": huyen, "tinh": tinh, "moi": moi, "la": la}
 
-func keyFor(name string) *record.Key {
-	seed := bytes.Repeat([]byte(name+"·"), record.SeedSize)[:record.SeedSize]
-	k, err := record.NewKey(seed)
+func keyFor(name string) *signed.Key {
+	seed := bytes.Repeat([]byte(name+"·"), signed.SeedSize)[:signed.SeedSize]
+	k, err := signed.NewKey(seed)
 	if err != nil {
 		panic(err)
 	}
 	return k
 }
 
-func keys(office string, _ int64, _ digest.Digest) (*record.PublicKey, error) {
+func keys(office string, _ int64, _ digest.Digest) (*signed.PublicKey, error) {
 	if office == la {
 		return nil, errors.New("no such office")
 	}
@@ -87,7 +87,7 @@ func submission() Submission {
 type scenario struct {
 	t      testing.TB
 	plan   Plan
-	sub    record.Record
+	sub    signed.Record
 	root   State
 	chain  []Signed
 	kids   map[digest.Digest]State
@@ -206,7 +206,7 @@ func (s *scenario) act(office, verb string) error {
 	st := s.mine(office)
 	asked, _ := s.root.Open()
 	// Whether a chain has begun already is known where chains are kept, not to the functions that begin one.
-	begins := map[string]act.Kind{"accept": act.Accepted, "refuse": act.Refused}
+	begins := map[string]action.Kind{"accept": action.Accepted, "refuse": action.Refused}
 	if k, ok := begins[verb]; ok && s.root.Length > 0 && s.root.Status != StatusSubmitted {
 		return permit(k, s.root, s.plan, a)
 	}
@@ -214,7 +214,7 @@ func (s *scenario) act(office, verb string) error {
 		return rule(RuleBegun)
 	}
 	if k, ok := s.kids[asked.ID]; ok && strings.HasPrefix(verb, "receive") {
-		return permit(act.Received, k, s.plan, a)
+		return permit(action.Received, k, s.plan, a)
 	}
 	e, begun, err := s.begin(a, asked, verb)
 	if begun && e.Seq == 0 {
@@ -272,9 +272,9 @@ func (s *scenario) goOn(st State, a Act, verb string) (Event, error) {
 	case "take":
 		return Take(st, a)
 	case "step":
-		return Record(act.StepDone, st, plan, a, "đủ")
+		return Record(action.StepDone, st, plan, a, "đủ")
 	case "step at length":
-		return Record(act.StepDone, st, plan, a, strings.Repeat("đủ", MaxNote))
+		return Record(action.StepDone, st, plan, a, strings.Repeat("đủ", MaxNote))
 	case "forward":
 		return Forward(st, plan, a, "", 1_795_900_000)
 	case "approve":
@@ -284,7 +284,7 @@ func (s *scenario) goOn(st State, a Act, verb string) (Event, error) {
 	case "reject without reason":
 		return Decide(st, plan, a, Decision{Outcome: Rejected})
 	case "report":
-		return Record(act.Reported, st, plan, a, "")
+		return Record(action.Reported, st, plan, a, "")
 	case "note":
 		asked, _ := s.root.Open()
 		return Note(s.root, s.kids[asked.ID], s.plan, a)
@@ -477,9 +477,9 @@ func TestAllowedAgreesWithTheActs(t *testing.T) {
 		}
 		s.run(line)
 	}
-	for _, action := range Allowed(s.root, s.plan, Act{Roles: everyone, Office: xa}) {
-		if action.Why == nil && !action.Kind.OfPapers() && action.Kind != act.Reopened {
-			t.Errorf("kind %d is allowed after the end", action.Kind)
+	for _, allowed := range Allowed(s.root, s.plan, Act{Roles: everyone, Office: xa}) {
+		if allowed.Why == nil && !allowed.Kind.OfPapers() && allowed.Kind != action.Reopened {
+			t.Errorf("kind %d is allowed after the end", allowed.Kind)
 		}
 	}
 }

@@ -4,7 +4,7 @@ import (
 	"strings"
 
 	"motcua/directory"
-	"motcua/directory/fold"
+	"motcua/directory/normalize"
 )
 
 // RuleNotAtOnce refuses to finish at the counter what has to go its route.
@@ -35,7 +35,7 @@ func AtOnce(p directory.Procedure) bool {
 	if p.Limit.Amount != 0 || p.Interlinked() {
 		return false
 	}
-	name := strings.TrimPrefix(strings.Join(fold.Words(p.Name.VI), " "), "thu tuc ")
+	name := strings.TrimPrefix(strings.Join(normalize.Words(p.Name.VI), " "), "thu tuc ")
 	return strings.HasPrefix(name, "chung thuc ") || strings.HasPrefix(name, "cap ban sao ")
 }
 

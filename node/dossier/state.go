@@ -7,8 +7,8 @@ import (
 	"slices"
 
 	"motcua/crypto/digest"
-	"motcua/crypto/record"
-	"motcua/node/act"
+	"motcua/crypto/signed"
+	"motcua/node/dossier/action"
 )
 
 // Status is where a chain stands. It crosses the wire in tracks. Append only.
@@ -39,9 +39,9 @@ type Stretch struct{ From, To int64 }
 // Finished is a step that was done on a chain.
 type Finished struct {
 	Step    string
-	Kind    act.Kind // act.StepDone or act.Decided
-	Outcome Outcome  // of a decision
-	Results int      // number of files of a decision
+	Kind    action.Kind // action.StepDone or action.Decided
+	Outcome Outcome     // of a decision
+	Results int         // number of files of a decision
 }
 
 // State is a chain folded. The zero State is that of a chain that has not begun. Values share no memory that Apply
@@ -248,7 +248,7 @@ func Replay(chain []Signed) (State, error) {
 
 // follows checks the place of an event behind a state.
 func follows(s State, e Event) error {
-	switch place := act.Of(e.Kind).Place; {
+	switch place := action.Of(e.Kind).Place; {
 	case e.Seq != s.Length:
 		return chainError("stands at place %d, want %d", e.Seq, s.Length)
 	case e.Prev != s.Head:
@@ -257,7 +257,7 @@ func follows(s State, e Event) error {
 		return chainError("a chain that was handed over after its end is only amended, by its keeper")
 	case e.Office == "" || s.Length > 0 && e.Office != s.Answers() && e.KeptFor == "":
 		return chainError("written by %q, the chain is %q's", e.Office, s.Answers())
-	case (e.Kind == act.Taken) != (s.Successor != ""):
+	case (e.Kind == action.Taken) != (s.Successor != ""):
 		return chainError("a hand-over is followed by its taking, and nothing else is")
 	case s.Length > 0 && e.Chain != s.Chain:
 		return chainError("of another chain")
@@ -268,26 +268,26 @@ func follows(s State, e Event) error {
 		return chainError("dated before the event it follows")
 	case e.Back && (e.At <= 0 || s.Dated()-e.At <= clocksApart):
 		return chainError("it says that the event before is dated ahead, which is not so")
-	case s.Ended() && place < act.BeyondEnd:
+	case s.Ended() && place < action.BeyondEnd:
 		return chainError("the chain has ended")
 	}
 	return nil
 }
 
 // inPlace tells whether an event of such a place can stand behind a state.
-func inPlace(s State, p act.Place) bool {
-	switch begins := p == act.First || p == act.Admission; {
+func inPlace(s State, p action.Place) bool {
+	switch begins := p == action.First || p == action.Admission; {
 	case s.Length == 0:
 		return begins
 	case s.Status == StatusSubmitted:
-		return p == act.Admission || p == act.UntilEnd || p == act.AnyTime
+		return p == action.Admission || p == action.UntilEnd || p == action.AnyTime
 	default:
 		return !begins
 	}
 }
 
 // take puts the submission of a root chain into the state, if the chain is that of the submission.
-func (s State) take(e Signed, r record.Record) (State, error) {
+func (s State) take(e Signed, r signed.Record) (State, error) {
 	sub, err := ReadSubmission(r)
 	if err != nil {
 		return s, err
@@ -338,7 +338,7 @@ func foldReceived(s State, _ Signed, b Received) (State, error) {
 
 func foldStepDone(s State, e Signed, b StepDone) (State, error) {
 	s.Done, s.DoneAt, s.Status = b.Step, e.Event.At, StatusProcessing
-	s.Steps = append(slices.Clip(s.Steps), Finished{Step: b.Step, Kind: act.StepDone})
+	s.Steps = append(slices.Clip(s.Steps), Finished{Step: b.Step, Kind: action.StepDone})
 	return s, s.free()
 }
 
@@ -346,7 +346,7 @@ func foldDecided(s State, e Signed, b Decided) (State, error) {
 	s.DecidedAt, s.DoneAt = e.Event.At, e.Event.At
 	s.Done, s.Status, s.Outcome, s.Reason = b.Step, StatusDecided, b.Outcome, b.Reason
 	s = s.issued(e, b.Step, b.Results)
-	s.Steps = append(slices.Clip(s.Steps), Finished{b.Step, act.Decided, b.Outcome, len(b.Results)})
+	s.Steps = append(slices.Clip(s.Steps), Finished{b.Step, action.Decided, b.Outcome, len(b.Results)})
 	return s, s.free()
 }
 

@@ -6,8 +6,8 @@ import (
 	"strings"
 
 	"motcua/crypto/digest"
-	"motcua/crypto/record"
-	"motcua/node/act"
+	"motcua/crypto/signed"
+	"motcua/node/dossier/action"
 )
 
 // A dossier may be withdrawn only while nobody has decided on it, and the stop notice certifies that (Circular
@@ -53,13 +53,13 @@ type Continuation struct {
 // ContinueElsewhere ends a dossier as [EnteredElsewhere]. No other office may have it. The reason says the same as
 // next, in Vietnamese, for the prints and for programs that read only the reason.
 func ContinueElsewhere(s State, pl Plan, a Act, next Continuation, reason string) (Event, error) {
-	if r := permit(act.Stopped, s, pl, a); r != nil {
+	if r := permit(action.Stopped, s, pl, a); r != nil {
 		return Event{}, r
 	}
 	if _, away := s.Open(); away {
 		return Event{}, rule(RuleWaiting)
 	}
-	return a.stop(s, act.Stopped, Stopped{Cause: EnteredElsewhere, Reason: reason, Continuation: next})
+	return a.stop(s, action.Stopped, Stopped{Cause: EnteredElsewhere, Reason: reason, Continuation: next})
 }
 
 // Grounds lists the causes for which a signatory ends a dossier.
@@ -90,24 +90,24 @@ func (b StopDeclined) Validate() error { return nil }
 func (b StopDeclined) facts() Facts { return Facts{Undoes: b.Ask} }
 
 // stop makes the event of a kind that ends a chain, or the request for that while other offices have a part.
-func (a Act) stop(s State, k act.Kind, b Stopped) (Event, error) {
+func (a Act) stop(s State, k action.Kind, b Stopped) (Event, error) {
 	b.Reason = strings.TrimSpace(b.Reason)
 	e, err := a.event(s, k, b)
 	if _, away := s.Open(); away {
-		e.Kind = act.StopAsked
+		e.Kind = action.StopAsked
 	}
 	return e, err
 }
 
 // Discontinue ends a dossier on one of the [Grounds], with the reason that the applicant is told.
 func Discontinue(s State, pl Plan, a Act, ground Cause, reason string) (Event, error) {
-	if r := permit(act.Discontinued, s, pl, a); r != nil {
+	if r := permit(action.Discontinued, s, pl, a); r != nil {
 		return Event{}, r
 	}
 	if !slices.Contains(Grounds(), ground) || strings.TrimSpace(reason) == "" {
 		return Event{}, rule(RuleReason)
 	}
-	return a.stop(s, act.Discontinued, Stopped{Cause: ground, Reason: reason})
+	return a.stop(s, action.Discontinued, Stopped{Cause: ground, Reason: reason})
 }
 
 // ReceiveToCallOff begins the chain of a request that nobody has taken in hand, so that it can end.
@@ -124,19 +124,19 @@ func tooLate(s State, pl Plan, cause Cause) bool {
 
 // CallOff ends a child chain because its dossier is being stopped. The node does it by itself.
 func CallOff(s State, pl Plan, a Act, cause Cause, reason string) (Event, error) {
-	if r := permit(act.CalledOff, s, pl, a); r != nil {
+	if r := permit(action.CalledOff, s, pl, a); r != nil {
 		return Event{}, r
 	}
 	if tooLate(s, pl, cause) {
 		return Event{}, rule(RuleConcluded)
 	}
-	return a.stop(s, act.CalledOff, Stopped{Cause: cause, Reason: reason})
+	return a.stop(s, action.CalledOff, Stopped{Cause: cause, Reason: reason})
 }
 
 // SettleStop ends a chain whose stop has waited, or declines the stop. Where one office has decided and another has
 // ended its part, the rest of the dossier stops and the result stays. The node does it by itself.
 func SettleStop(s State, pl Plan, a Act) (Event, error) {
-	if r := permit(act.StopDeclined, s, pl, a); r != nil {
+	if r := permit(action.StopDeclined, s, pl, a); r != nil {
 		return Event{}, r
 	}
 	p := s.Stopping
@@ -146,12 +146,12 @@ func SettleStop(s State, pl Plan, a Act) (Event, error) {
 	case !p.Waits():
 		return Event{}, rule(RuleNoRequest)
 	case tooLate(s, pl, p.Cause) && !p.PartEnded:
-		return a.event(s, act.StopDeclined, StopDeclined{p.Ask})
+		return a.event(s, action.StopDeclined, StopDeclined{p.Ask})
 	case s.IsChild:
-		return a.event(s, act.CalledOff, p.Stopped)
+		return a.event(s, action.CalledOff, p.Stopped)
 	}
 	p.AskedAt = p.At
-	return a.event(s, act.Discontinued, p.Stopped)
+	return a.event(s, action.Discontinued, p.Stopped)
 }
 
 // dropQuestions closes the consultations of a chain that stops. A consulted office decides nothing, so no stop waits
@@ -189,7 +189,7 @@ func notStopping(t *attempt) *Rule {
 }
 
 // withdrawnBy checks the applicant's own word, if there is one.
-func withdrawnBy(s State, reply *record.Record) error {
+func withdrawnBy(s State, reply *signed.Record) error {
 	if reply == nil {
 		return nil
 	}

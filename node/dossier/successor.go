@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"motcua/directory"
-	"motcua/node/act"
+	"motcua/node/dossier/action"
 )
 
 // Successors lists the offices to which a dossier of an office may have passed by a day, also through others. Had is
@@ -30,13 +30,15 @@ func Successors(
 }
 
 // byKeeper tells whether the keeper of an ended chain may write events of a kind.
-func byKeeper(k act.Kind) bool {
-	ofResult := k.Amends() || k == act.HandSigned || k.OfPost()
-	return ofResult || k.OfFee() || amendsDetails(k) || k == act.AmendmentNoted || k == act.Progressed
+func byKeeper(k action.Kind) bool {
+	ofResult := k.Amends() || k == action.HandSigned || k.OfPost()
+	return ofResult || k.OfFee() || amendsDetails(k) || k == action.AmendmentNoted || k == action.Progressed
 }
 
 // amendsDetails tells whether an event changes the persons, answers, scans or account of a dossier.
-func amendsDetails(k act.Kind) bool { return k.OfPapers() || k == act.Linked || k == act.SlipRenewed }
+func amendsDetails(k action.Kind) bool {
+	return k.OfPapers() || k == action.Linked || k == action.SlipRenewed
+}
 
 // ErrKeeper says that an office has amended an ended chain, and is not known as a successor of its last writer.
 var ErrKeeper = chainError("its office is not known to have taken the chain over")

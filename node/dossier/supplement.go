@@ -11,8 +11,8 @@ import (
 	"unicode/utf8"
 
 	"motcua/crypto/digest"
-	"motcua/crypto/record"
-	"motcua/node/act"
+	"motcua/crypto/signed"
+	"motcua/node/dossier/action"
 )
 
 // MaxWants bounds what an applicant is asked for at one go.
@@ -43,7 +43,7 @@ type Asked struct {
 // Supplemented takes the applicant's reply in. Due is the due date from then on, with the version of the calendar it
 // was computed with; both are 0 before the acceptance.
 type Supplemented struct {
-	Reply    record.Record `cbor:"1,keyasint"`
+	Reply    signed.Record `cbor:"1,keyasint"`
 	Due      int64         `cbor:"2,keyasint,omitempty"`
 	Calendar uint32        `cbor:"3,keyasint,omitempty"`
 	// Open is what the reply still lacks. With it the clock goes on standing, and the next reply answers this event.
@@ -75,7 +75,7 @@ const (
 type Stopped struct {
 	Cause  Cause          `cbor:"1,keyasint"`
 	Reason string         `cbor:"2,keyasint,omitempty"`
-	Reply  *record.Record `cbor:"3,keyasint,omitempty"`
+	Reply  *signed.Record `cbor:"3,keyasint,omitempty"`
 	By     string         `cbor:"45,keyasint,omitempty"` // who asked at the desk, if not the applicant
 	// AskedAt is when the stop was asked for, where it had to wait; Unix milliseconds.
 	AskedAt int64 `cbor:"130,keyasint,omitempty"`
@@ -180,21 +180,21 @@ func (s State) Papers() []Attachment {
 
 // Enter begins the root chain of a submission that nobody has accepted or refused, so that its applicant can be asked
 // for what it misses, or can withdraw it. The node does it by itself.
-func Enter(sub record.Record, a Act) (Event, error) {
+func Enter(sub signed.Record, a Act) (Event, error) {
 	if _, err := toBeDecided(State{}, sub, a); err != nil {
 		return Event{}, err
 	}
-	return a.event(State{Chain: sub.ID()}, act.Submitted, Submitted{sub})
+	return a.event(State{Chain: sub.ID()}, action.Submitted, Submitted{sub})
 }
 
 // Ask asks the applicant to complete a dossier or submission, with everything that is missing at one go. A second time
 // it takes a signatory.
 func Ask(s State, pl Plan, a Act, in Asked) (Event, error) {
-	r := cmp.Or(permit(act.Asked, s, pl, a), againstWants(in.Wants), unless(in.Until > a.At/1000, RuleDate))
+	r := cmp.Or(permit(action.Asked, s, pl, a), againstWants(in.Wants), unless(in.Until > a.At/1000, RuleDate))
 	if r != nil {
 		return Event{}, r
 	}
-	return a.event(s, act.Asked, in)
+	return a.event(s, action.Asked, in)
 }
 
 // Resumption is the due date of a dossier whose clock goes on, and the version of the calendar that it was computed
@@ -209,8 +209,8 @@ type Resumption struct {
 // Complete takes in the verified reply to what the applicant was asked for. The clock goes on; before the acceptance
 // there is none. Papers that come when the question has been answered already, as over the counter, are taken in too,
 // and change nothing else.
-func Complete(s State, pl Plan, reply record.Record, a Act, in Resumption) (Event, error) {
-	if r := permit(act.Supplemented, s, pl, a); r != nil {
+func Complete(s State, pl Plan, reply signed.Record, a Act, in Resumption) (Event, error) {
+	if r := permit(action.Supplemented, s, pl, a); r != nil {
 		return Event{}, r
 	}
 	v, err := ReadReply(reply)
@@ -224,7 +224,7 @@ func Complete(s State, pl Plan, reply record.Record, a Act, in Resumption) (Even
 		return Event{}, rule(RuleUnasked)
 	}
 	if s.Paused() && len(in.Open) > 0 {
-		return a.event(s, act.Supplemented, Supplemented{Reply: reply, Due: s.Due, Open: in.Open})
+		return a.event(s, action.Supplemented, Supplemented{Reply: reply, Due: s.Due, Open: in.Open})
 	}
 	if !s.Paused() || pausedInDuty(s) {
 		in = Resumption{Due: s.Due}
@@ -232,12 +232,12 @@ func Complete(s State, pl Plan, reply record.Record, a Act, in Resumption) (Even
 	if s.Status == StatusSubmitted {
 		in = Resumption{}
 	}
-	return a.event(s, act.Supplemented, Supplemented{Reply: reply, Due: in.Due, Calendar: in.Calendar, Sent: in.Sent})
+	return a.event(s, action.Supplemented, Supplemented{Reply: reply, Due: in.Due, Calendar: in.Calendar, Sent: in.Sent})
 }
 
 // Extend gives a later due date, with the reason that the applicant is told.
 func Extend(s State, pl Plan, a Act, due int64, reason string) (Event, error) {
-	if r := permit(act.Extended, s, pl, a); r != nil {
+	if r := permit(action.Extended, s, pl, a); r != nil {
 		return Event{}, r
 	}
 	reason = strings.TrimSpace(reason)
@@ -247,12 +247,12 @@ func Extend(s State, pl Plan, a Act, due int64, reason string) (Event, error) {
 	case due <= s.Due || due <= a.At/1000:
 		return Event{}, rule(RuleDate)
 	}
-	return a.event(s, act.Extended, Extended{Due: due, Reason: reason})
+	return a.event(s, action.Extended, Extended{Due: due, Reason: reason})
 }
 
 // Withdraw ends a dossier or submission because its applicant says so: in a verified reply, or nil at the desk.
-func Withdraw(s State, pl Plan, a Act, reason string, reply *record.Record) (Event, error) {
-	if r := permit(act.Stopped, s, pl, a); r != nil {
+func Withdraw(s State, pl Plan, a Act, reason string, reply *signed.Record) (Event, error) {
+	if r := permit(action.Stopped, s, pl, a); r != nil {
 		return Event{}, r
 	}
 	if reply != nil {
@@ -265,34 +265,34 @@ func Withdraw(s State, pl Plan, a Act, reason string, reply *record.Record) (Eve
 		}
 		reason = v.Note
 	}
-	return a.stop(s, act.Stopped, Stopped{Cause: Withdrawn, Reason: reason, Reply: reply})
+	return a.stop(s, action.Stopped, Stopped{Cause: Withdrawn, Reason: reason, Reply: reply})
 }
 
 // WithdrawFor is Withdraw at the desk, at the request of somebody who acts for the applicant.
 func WithdrawFor(s State, pl Plan, a Act, by, reason string) (Event, error) {
-	if r := permit(act.Stopped, s, pl, a); r != nil {
+	if r := permit(action.Stopped, s, pl, a); r != nil {
 		return Event{}, r
 	}
-	return a.stop(s, act.Stopped, Stopped{Cause: Withdrawn, Reason: reason, By: by})
+	return a.stop(s, action.Stopped, Stopped{Cause: Withdrawn, Reason: reason, By: by})
 }
 
 // GiveUp ends a dossier or submission that its applicant has not completed in time.
 func GiveUp(s State, pl Plan, a Act, reason string) (Event, error) {
-	if r := permit(act.Stopped, s, pl, a); r != nil {
+	if r := permit(action.Stopped, s, pl, a); r != nil {
 		return Event{}, r
 	}
 	if !s.Paused() || a.At/1000 <= s.Pause.Until {
 		return Event{}, rule(RuleInTime)
 	}
-	return a.stop(s, act.Stopped, Stopped{Cause: Unanswered, Reason: reason})
+	return a.stop(s, action.Stopped, Stopped{Cause: Unanswered, Reason: reason})
 }
 
 // SendBack ends a child chain because something is missing that the applicant must be asked for. The root's desk does.
 func SendBack(s State, pl Plan, a Act, wants []Want, note string) (Event, error) {
-	if r := cmp.Or(permit(act.SentBack, s, pl, a), againstWants(wants)); r != nil {
+	if r := cmp.Or(permit(action.SentBack, s, pl, a), againstWants(wants)); r != nil {
 		return Event{}, r
 	}
-	return a.event(s, act.SentBack, SentBack{Wants: wants, Note: strings.TrimSpace(note)})
+	return a.event(s, action.SentBack, SentBack{Wants: wants, Note: strings.TrimSpace(note)})
 }
 
 // replied checks that a reply answers what was asked last, and changes no other answer of the form. Where that was

@@ -4,9 +4,9 @@ import (
 	"strings"
 	"testing"
 
-	"motcua/crypto/record"
+	"motcua/crypto/signed"
 	"motcua/directory"
-	"motcua/node/act"
+	"motcua/node/dossier/action"
 )
 
 // completed is a life that meets everything between the offices and the applicant.
@@ -81,7 +81,7 @@ func (s *scenario) withApplicant(st State, pl Plan, a Act, verb string) (e Event
 }
 
 // reply is what the applicant says at a portal.
-func (s *scenario) reply(st State, withdraw bool) record.Record {
+func (s *scenario) reply(st State, withdraw bool) signed.Record {
 	v := Reply{Version: 1, Chain: st.Chain, Portal: huyen, At: s.at, Edition: 7, Account: "a1", Withdraw: withdraw}
 	if !withdraw {
 		v.Ask, v.Answers, v.Attachments = st.LastAsk, []byte(`{"reason":"mất thẻ"}`), []Attachment{paper(5)}
@@ -228,7 +228,7 @@ func TestAReplyChangesOnlyWhatWasAsked(t *testing.T) {
 		_, decided := Complete(s.root, s.plan, signed, Act{At: s.at, Office: xa}, Resumption{Due: s.root.Due})
 		e := Event{
 			Version: 1, Chain: s.root.Chain, Seq: s.root.Length, Prev: s.root.Head, Office: xa, At: s.root.At,
-			Kind: act.Supplemented,
+			Kind: action.Supplemented,
 		}
 		_, folded := Apply(s.root, forge(t, xa, e, Supplemented{Reply: signed, Due: s.root.Due}))
 		if (decided == nil) != (what == "") || (folded == nil) != (what == "") {
@@ -241,7 +241,7 @@ func TestAReplyChangesOnlyWhatWasAsked(t *testing.T) {
 	}
 	e := Event{
 		Version: 1, Chain: s.root.Chain, Seq: s.root.Length, Prev: s.root.Head, Office: xa, At: s.root.At,
-		Kind: act.Supplemented,
+		Kind: action.Supplemented,
 	}
 	if Verify(append(s.chain[:len(s.chain):len(s.chain)],
 		forge(t, xa, e, Supplemented{Reply: forged, Due: s.root.Due})), keys) == nil {

@@ -4,14 +4,14 @@ import (
 	"slices"
 
 	"motcua/crypto/digest"
-	"motcua/node/act"
+	"motcua/node/dossier/action"
 )
 
 // TakeBack ends a request for steps that no office has or can get. The node does it by itself. The steps are then to
 // be asked for again, of whoever is in charge that day. A dossier that was on its way needs a clock: its time limit
 // starts, although the office in charge has not got it.
 func TakeBack(s State, a Act, child digest.Digest, reason string, clock Arrived) (Event, error) {
-	if r := (&attempt{State: s, by: a}).writable(act.Of(act.Lapsed)); r != nil {
+	if r := (&attempt{State: s, by: a}).writable(action.Of(action.Lapsed)); r != nil {
 		return Event{}, r
 	}
 	i := untouchedIndex(s, child)
@@ -19,7 +19,7 @@ func TakeBack(s State, a Act, child digest.Digest, reason string, clock Arrived)
 		return Event{}, rule(RuleNoRequest)
 	}
 	b := Lapsed{Of: child, To: s.Children[i].To, Reason: reason, TakenBack: true, Clock: clock}
-	return a.event(s, act.Lapsed, b)
+	return a.event(s, action.Lapsed, b)
 }
 
 // TakenBack tells whether the request was ended by [TakeBack]. Nothing that its office does afterwards counts.

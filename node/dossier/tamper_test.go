@@ -5,16 +5,16 @@ import (
 	"reflect"
 	"testing"
 
-	"motcua/crypto/record"
-	"motcua/crypto/wire"
-	"motcua/node/act"
+	"motcua/crypto/cbor"
+	"motcua/crypto/signed"
+	"motcua/node/dossier/action"
 )
 
 // forge signs an event that the decide functions would not make.
 func forge(t *testing.T, by string, e Event, body any) Signed {
 	t.Helper()
 	if body != nil {
-		b, err := wire.Marshal(body)
+		b, err := cbor.Marshal(body)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -31,37 +31,37 @@ func TestApplyRefusesWhatDoesNotFollow(t *testing.T) {
 	free := story(t).run("xa accept\nxa step").root
 	waits := story(t).run("xa accept\nxa step\nxa forward").root
 	ended := story(t).run("xa refuse").root
-	next := func(s State, k act.Kind) Event {
+	next := func(s State, k action.Kind) Event {
 		return Event{Version: 1, Chain: s.Chain, Seq: s.Length, Prev: s.Head, Office: xa, At: s.At, Kind: k}
 	}
 	ret := Returned{Method: AtDesk}
-	if _, err := Apply(free, forge(t, xa, next(free, act.Returned), ret)); err != nil {
+	if _, err := Apply(free, forge(t, xa, next(free, action.Returned), ret)); err != nil {
 		t.Fatalf("the honest event that the others are made from: %v", err)
 	}
 	ask := Requested{Child: ChildID(free.Chain, 0), To: huyen, First: "appraise", Last: "approve", Due: 1}
 	for name, c := range map[string]struct {
 		state  State
-		kind   act.Kind
+		kind   action.Kind
 		body   any
 		change func(*Event)
 	}{
-		"another writer": {free, act.Returned, ret, func(e *Event) { e.Office = huyen }},
-		"no writer":      {free, act.Returned, ret, func(e *Event) { e.Office = "" }},
-		"a gap":          {free, act.Returned, ret, func(e *Event) { e.Seq++ }},
-		"another parent": {free, act.Returned, ret, func(e *Event) { e.Prev = free.Chain }},
-		"another chain":  {free, act.Returned, ret, func(e *Event) { e.Chain = free.Head }},
-		"back in time":   {free, act.Returned, ret, func(e *Event) { e.At-- }},
-		"after the end":  {ended, act.Returned, ret, nil},
-		"a second start": {free, act.Refused, Refused{Submission: forgedSubmission(t), Reason: "x"}, nil},
-		"while it waits": {waits, act.Returned, ret, nil},
+		"another writer": {free, action.Returned, ret, func(e *Event) { e.Office = huyen }},
+		"no writer":      {free, action.Returned, ret, func(e *Event) { e.Office = "" }},
+		"a gap":          {free, action.Returned, ret, func(e *Event) { e.Seq++ }},
+		"another parent": {free, action.Returned, ret, func(e *Event) { e.Prev = free.Chain }},
+		"another chain":  {free, action.Returned, ret, func(e *Event) { e.Chain = free.Head }},
+		"back in time":   {free, action.Returned, ret, func(e *Event) { e.At-- }},
+		"after the end":  {ended, action.Returned, ret, nil},
+		"a second start": {free, action.Refused, Refused{Submission: forgedSubmission(t), Reason: "x"}, nil},
+		"while it waits": {waits, action.Returned, ret, nil},
 		"asked twice": {
-			waits, act.Requested, Requested{ChildID(waits.Chain, 1), huyen, "appraise", "approve", "", 1, false, false}, nil,
+			waits, action.Requested, Requested{ChildID(waits.Chain, 1), huyen, "appraise", "approve", "", 1, false, false}, nil,
 		},
-		"another's body":   {free, act.Noted, ret, nil},
-		"a foreign child":  {waits, act.Noted, Noted{Child: waits.Chain, Head: waits.Head}, nil},
-		"a report at root": {free, act.Reported, Reported{}, nil},
-		"a chosen child":   {free, act.Requested, altered(ask, func(b *Requested) { b.Child = free.Head }), nil},
-		"asking oneself":   {free, act.Requested, altered(ask, func(b *Requested) { b.To = xa }), nil},
+		"another's body":   {free, action.Noted, ret, nil},
+		"a foreign child":  {waits, action.Noted, Noted{Child: waits.Chain, Head: waits.Head}, nil},
+		"a report at root": {free, action.Reported, Reported{}, nil},
+		"a chosen child":   {free, action.Requested, altered(ask, func(b *Requested) { b.Child = free.Head }), nil},
+		"asking oneself":   {free, action.Requested, altered(ask, func(b *Requested) { b.To = xa }), nil},
 	} {
 		e := next(c.state, c.kind)
 		if c.change != nil {
@@ -134,12 +134,12 @@ func TestNoteWantsTheResult(t *testing.T) {
 // apply folds an act that its office signed, whatever the rules say of it.
 func apply(t *testing.T, s State, body any) State {
 	t.Helper()
-	k := act.Reported
+	k := action.Reported
 	switch body.(type) {
 	case StepDone:
-		k = act.StepDone
+		k = action.StepDone
 	case Decided:
-		k = act.Decided
+		k = action.Decided
 	}
 	e := Event{Version: 1, Chain: s.Chain, Seq: s.Length, Prev: s.Head, Office: s.Office, At: s.At + 1, Kind: k}
 	next, err := Apply(s, forge(t, s.Office, e, body))
@@ -215,12 +215,12 @@ func TestVerifyFindsTampering(t *testing.T) {
 }
 
 // forgedSubmission names one portal and is signed by another.
-func forgedSubmission(t *testing.T) record.Record {
-	b, err := wire.Marshal(submission())
+func forgedSubmission(t *testing.T) signed.Record {
+	b, err := cbor.Marshal(submission())
 	if err != nil {
 		t.Fatal(err)
 	}
-	r, err := record.SignOne(keyFor(xa), SubmissionLabel, b)
+	r, err := signed.SignOne(keyFor(xa), SubmissionLabel, b)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -244,21 +244,21 @@ func TestFork(t *testing.T) {
 func TestUnknownKindsAndVersionsStop(t *testing.T) {
 	s := story(t).run("xa accept")
 	e := Event{
-		Version: 1, Chain: s.root.Chain, Seq: 1, Prev: s.root.Head, Office: xa, At: s.at, Kind: act.Returned,
-		Body: wire.Raw{0xa0},
+		Version: 1, Chain: s.root.Chain, Seq: 1, Prev: s.root.Head, Office: xa, At: s.at, Kind: action.Returned,
+		Body: cbor.Raw{0xa0},
 	}
 	for _, c := range []struct {
 		odd   Event
 		newer bool
 	}{
-		{altered(e, func(e *Event) { e.Kind = act.Kind(len(bodies) + 1) }), true},
+		{altered(e, func(e *Event) { e.Kind = action.Kind(len(bodies) + 1) }), true},
 		{altered(e, func(e *Event) { e.Version = 3 }), true},
 		{altered(e, func(e *Event) { e.Version = 2 }), false}, // on behalf of nobody
 		{altered(e, func(e *Event) { e.Version = 0 }), false},
 		{altered(e, func(e *Event) { e.Kind = 0 }), false},
 	} {
 		_, err := ReadEvent(forge(t, xa, c.odd, nil).Record)
-		if !errors.Is(err, ErrMalformed) || errors.Is(err, wire.ErrNewer) != c.newer {
+		if !errors.Is(err, ErrMalformed) || errors.Is(err, cbor.ErrNewer) != c.newer {
 			t.Errorf("version %d, kind %d, newer should be %t: %v", c.odd.Version, c.odd.Kind, c.newer, err)
 		}
 	}
@@ -271,16 +271,16 @@ func TestUnknownKindsAndVersionsStop(t *testing.T) {
 // withKey adds a key to an encoded struct, as a later version of its format would.
 func withKey(t *testing.T, v any, key uint64) []byte {
 	t.Helper()
-	b, err := wire.Marshal(v)
+	b, err := cbor.Marshal(v)
 	if err != nil {
 		t.Fatal(err)
 	}
-	var m map[uint64]wire.Raw
-	if err := wire.Unmarshal(b, &m); err != nil {
+	var m map[uint64]cbor.Raw
+	if err := cbor.Unmarshal(b, &m); err != nil {
 		t.Fatal(err)
 	}
-	m[key] = wire.Raw{0xf5}
-	if b, err = wire.Marshal(m); err != nil {
+	m[key] = cbor.Raw{0xf5}
+	if b, err = cbor.Marshal(m); err != nil {
 		t.Fatal(err)
 	}
 	return b
@@ -289,35 +289,35 @@ func withKey(t *testing.T, v any, key uint64) []byte {
 // TestRecordsOfANewerVersionAreToldFromBadOnes: nobody may refuse for good what a later version reads.
 func TestRecordsOfANewerVersionAreToldFromBadOnes(t *testing.T) {
 	s := story(t).run("xa accept\nxa step")
-	sub := func(b []byte) error { _, err := ReadSubmission(record.Record{Body: b}); return err }
-	event := func(b []byte) error { _, err := ReadEvent(record.Record{Body: b}); return err }
-	body := func(k act.Kind, b []byte) error {
+	sub := func(b []byte) error { _, err := ReadSubmission(signed.Record{Body: b}); return err }
+	event := func(b []byte) error { _, err := ReadEvent(signed.Record{Body: b}); return err }
+	body := func(k action.Kind, b []byte) error {
 		_, err := Apply(s.root, forge(t, xa, Event{Version: 1, Chain: s.root.Chain, Seq: 2, Prev: s.root.Head,
 			Office: xa, At: s.at, Kind: k, Body: b}, nil))
 		return err
 	}
-	plain := func(v any) []byte { b, _ := wire.Marshal(v); return b }
+	plain := func(v any) []byte { b, _ := cbor.Marshal(v); return b }
 	for what, err := range map[string]error{
 		"a key of a submission":    sub(withKey(t, submission(), 999)),
 		"a format of a submission": sub(plain(altered(submission(), func(s *Submission) { s.Version = 2 }))),
 		"a key of an event":        event(withKey(t, s.chain[1].Event, 11)),
-		"a key of a body":          body(act.Returned, withKey(t, Returned{Method: AtDesk}, 3)),
-		"a way of returning":       body(act.Returned, plain(Returned{Method: "locker"})),
-		"an outcome":               body(act.Decided, plain(Decided{Step: "approve", Outcome: Rejected + 1})),
-		"a noted outcome": body(act.Noted, plain(Noted{
+		"a key of a body":          body(action.Returned, withKey(t, Returned{Method: AtDesk}, 3)),
+		"a way of returning":       body(action.Returned, plain(Returned{Method: "locker"})),
+		"an outcome":               body(action.Decided, plain(Decided{Step: "approve", Outcome: Rejected + 1})),
+		"a noted outcome": body(action.Noted, plain(Noted{
 			Child: s.root.Chain, Head: s.root.Head, Outcome: Rejected + 1,
 		})),
 	} {
-		if !errors.Is(err, wire.ErrNewer) || !errors.Is(err, ErrMalformed) {
+		if !errors.Is(err, cbor.ErrNewer) || !errors.Is(err, ErrMalformed) {
 			t.Errorf("%s to come: %v", what, err)
 		}
 	}
 	for what, err := range map[string]error{
-		"no method":  body(act.Returned, plain(Returned{})),
-		"no outcome": body(act.Decided, plain(Decided{Step: "approve"})),
+		"no method":  body(action.Returned, plain(Returned{})),
+		"no outcome": body(action.Decided, plain(Decided{Step: "approve"})),
 		"no code":    sub(plain(altered(submission(), func(s *Submission) { s.Code = "" }))),
 	} {
-		if errors.Is(err, wire.ErrNewer) || !errors.Is(err, ErrMalformed) {
+		if errors.Is(err, cbor.ErrNewer) || !errors.Is(err, ErrMalformed) {
 			t.Errorf("%s: %v", what, err)
 		}
 	}

@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"motcua/crypto/digest"
-	"motcua/node/act"
+	"motcua/node/dossier/action"
 )
 
 // A step or decision that was finished in error is taken back on its chain, the last one first. Both events stay in
@@ -16,7 +16,7 @@ import (
 type Undoable struct {
 	Event digest.Digest
 	Step  string
-	By    act.Kind // the act that takes it back
+	By    action.Kind // the act that takes it back
 
 	seq               uint64
 	steps             int
@@ -53,13 +53,13 @@ func LastUndoable(s State) (u Undoable) {
 
 // undoableAfter is what can be taken back once an event has led from one state to the next.
 func undoableAfter(s, next State, e Signed) []Undoable {
-	by := act.StepUndone
+	by := action.StepUndone
 	switch k := e.Event.Kind; {
-	case k == act.Decided:
-		by = act.DecisionUndone
-	case k == act.StepDone:
+	case k == action.Decided:
+		by = action.DecisionUndone
+	case k == action.StepDone:
 	case !k.Undoes() && (next.Done != s.Done || len(next.Children) != len(s.Children)),
-		!k.Undoes() && next.DoneAt != s.DoneAt, len(next.Referrals) != len(s.Referrals), k == act.PartReturned:
+		!k.Undoes() && next.DoneAt != s.DoneAt, len(next.Referrals) != len(s.Referrals), k == action.PartReturned:
 		return nil
 	default:
 		return next.Undoable
@@ -110,7 +110,7 @@ func notLast() *Rule {
 // maxUndoLength keeps room in a chain for its end, however often steps were taken back: it travels in one parcel.
 const maxUndoLength = 1000
 
-func undoableBy(k act.Kind) needCheck {
+func undoableBy(k action.Kind) needCheck {
 	return func(t *attempt) *Rule {
 		if LastUndoable(t.State).By != k {
 			return notLast()
@@ -125,7 +125,7 @@ func undoableBy(k act.Kind) needCheck {
 }
 
 // Undo takes back the last step or decision, if that is the step which the actor means.
-func Undo(k act.Kind, s State, pl Plan, a Act, step, reason string) (Event, error) {
+func Undo(k action.Kind, s State, pl Plan, a Act, step, reason string) (Event, error) {
 	if r := permit(k, s, pl, a); r != nil {
 		return Event{}, r
 	}

@@ -2,11 +2,11 @@ package dossier
 
 import (
 	"motcua/crypto/digest"
-	"motcua/node/act"
+	"motcua/node/dossier/action"
 )
 
 func init() {
 	event := digest.Of([]byte("event"))
-	sampleBodies[act.StepUndone] = Undone{Event: event, Reason: "Nhầm hồ sơ"}
-	sampleBodies[act.DecisionUndone] = Undone{Event: event, Reason: "Nhầm hồ sơ", Ref: RefAfter(event)}
+	sampleBodies[action.StepUndone] = Undone{Event: event, Reason: "Nhầm hồ sơ"}
+	sampleBodies[action.DecisionUndone] = Undone{Event: event, Reason: "Nhầm hồ sơ", Ref: RefAfter(event)}
 }

@@ -5,19 +5,19 @@ import (
 	"slices"
 
 	"motcua/crypto/digest"
-	"motcua/crypto/record"
+	"motcua/crypto/signed"
 	"motcua/directory"
-	"motcua/node/act"
+	"motcua/node/dossier/action"
 )
 
 // KeyOf returns the signing key that an office had at a time (Unix milliseconds), or why there is none. An office may
 // have had several: signer is the ID of the one wanted.
-type KeyOf func(office string, at int64, signer digest.Digest) (*record.PublicKey, error)
+type KeyOf func(office string, at int64, signer digest.Digest) (*signed.PublicKey, error)
 
 // Verify checks that every event of a chain, from its first, was signed by the office it names and hangs on the one
 // before, that the office changes only from a hand-over to its taking by the office named there, and that a submission
 // or reply inside was signed by its portal. What the events mean is for Replay. The error wraps
-// record.ErrSignature, ErrChain, ErrMalformed or that of key.
+// signed.ErrSignature, ErrChain, ErrMalformed or that of key.
 //
 // It refuses the events of a keeper, whose right only the directory shows: use [VerifiedAmong] for those.
 func Verify(chain []Signed, key KeyOf) error {
@@ -55,7 +55,7 @@ func verifyOne(chain []Signed, i int, key KeyOf) error {
 	if i > 0 {
 		p := chain[i-1]
 		prev = State{Chain: p.Event.Chain, Head: p.ID(), Length: uint64(i), Office: p.Event.Office, At: p.Event.At}
-		if p.Event.Kind == act.HandedOver {
+		if p.Event.Kind == action.HandedOver {
 			b, err := BodyOf[HandedOver](p.Event)
 			if err != nil {
 				return err
@@ -77,8 +77,8 @@ func verifyOne(chain []Signed, i int, key KeyOf) error {
 
 // undecided tells whether a chain is that of a submission which nobody has accepted or refused.
 func undecided(chain []Signed) bool {
-	return chain[0].Event.Kind == act.Submitted &&
-		!slices.ContainsFunc(chain, func(e Signed) bool { return act.Of(e.Event.Kind).Place == act.Admission })
+	return chain[0].Event.Kind == action.Submitted &&
+		!slices.ContainsFunc(chain, func(e Signed) bool { return action.Of(e.Event.Kind).Place == action.Admission })
 }
 
 // verifyEnclosed checks the submission, reply or message in an event, if there is one.
@@ -103,7 +103,7 @@ func verifyEnclosed(e Signed, key KeyOf) error {
 }
 
 // VerifySubmission checks that a submission was signed by the portal it names and returns it.
-func VerifySubmission(r record.Record, key KeyOf) (Submission, error) {
+func VerifySubmission(r signed.Record, key KeyOf) (Submission, error) {
 	s, err := ReadSubmission(r)
 	if err != nil {
 		return s, err
@@ -112,7 +112,7 @@ func VerifySubmission(r record.Record, key KeyOf) (Submission, error) {
 }
 
 // ReadChain decodes the events of records. It checks neither signatures nor order.
-func ReadChain(rs []record.Record) ([]Signed, error) {
+func ReadChain(rs []signed.Record) ([]Signed, error) {
 	out := make([]Signed, len(rs))
 	for i, r := range rs {
 		e, err := ReadEvent(r)
@@ -125,7 +125,7 @@ func ReadChain(rs []record.Record) ([]Signed, error) {
 }
 
 // verify checks that an office has signed a record with a key that it had at that time.
-func (key KeyOf) verify(r record.Record, label, office string, at int64) error {
+func (key KeyOf) verify(r signed.Record, label, office string, at int64) error {
 	k, err := key(office, at, r.Signer)
 	if err != nil {
 		return err

@@ -7,18 +7,18 @@ import (
 
 	"motcua/crypto/digest"
 	"motcua/directory"
-	"motcua/node/act"
-	"motcua/node/blob"
+	"motcua/node/casework/centrecopy"
+	"motcua/node/casework/notify"
+	"motcua/node/casework/team"
 	"motcua/node/dossier"
-	"motcua/node/internal/casework/centrecopy"
-	"motcua/node/internal/casework/memo"
-	"motcua/node/internal/certification/certify"
-	"motcua/node/ledger"
-	"motcua/node/notify"
-	"motcua/node/premises"
+	"motcua/node/dossier/action"
+	"motcua/node/payment"
+	"motcua/node/result/certification"
 	"motcua/node/store"
-	"motcua/node/team"
-	"motcua/node/till"
+	"motcua/node/store/blob"
+	"motcua/node/store/env"
+	"motcua/node/store/ledger"
+	"motcua/node/store/ledger/memo"
 )
 
 // Acts are what staff do with dossiers.
@@ -26,7 +26,7 @@ import (
 // Each takes the actor, who must have a role at this office, and the token of the form that it came from. The same
 // token has no second effect and gets the same answer. The error is a *dossier.Rule where the law forbids the act.
 type Acts struct {
-	*premises.Premises
+	*env.Premises
 	Arrivals *Arrivals
 	Ledger   *ledger.Ledger
 	Post     *Post
@@ -35,18 +35,18 @@ type Acts struct {
 		CodeFor(ctx context.Context, c *ledger.Change, name digest.Digest, submission string) (string, error)
 	}
 	Desk interface {
-		FeeClosed(act.Kind, dossier.State) *dossier.Rule
+		FeeClosed(action.Kind, dossier.State) *dossier.Rule
 	}
 	Notifier interface {
 		Notices(dossier.State, dossier.State, dossier.Plan, dossier.Event) []store.Notice
 	}
 	Rights interface {
 		ActOn(directory.Account, ...directory.Work) dossier.Act
-		NameWhoMay(error, act.Kind, ...directory.Work) error
+		NameWhoMay(error, action.Kind, ...directory.Work) error
 		RequireSight(op string, a directory.Account, procedure string, version uint32) error
 	}
 	Till interface {
-		Drawer() *till.Drawer
+		Drawer() *payment.Drawer
 	}
 	Books interface {
 		Serve(ctx context.Context, actor directory.Account, chain digest.Digest, note, token string) error
@@ -55,7 +55,7 @@ type Acts struct {
 	team     *team.Team
 	contacts *notify.Notifier
 	copies   *centrecopy.Service
-	entries  *certify.Books // follow the bills of their dossiers
+	entries  *certification.Books // follow the bills of their dossiers
 }
 
 // decider makes the event of an act.
@@ -63,7 +63,7 @@ type decider = func(ledger.Held, dossier.Act) (dossier.Event, error)
 
 // perform is the shape of every act on a chain of this office: load, decide, sign, append.
 func (ac *Acts) perform(
-	ctx context.Context, actor directory.Account, kind act.Kind, chain digest.Digest, token string, decide decider,
+	ctx context.Context, actor directory.Account, kind action.Kind, chain digest.Digest, token string, decide decider,
 ) error {
 	return Batches{ac}.Do(ctx, actor, kind, chain, token, func(batch *ledger.Batch, by dossier.Act) error {
 		event, err := decide(batch.Held, by)
@@ -107,21 +107,21 @@ func (ac *Acts) append(
 
 // Record does an act for which a person gives one text and no more: see [dossier.Record].
 func (ac *Acts) Record(
-	ctx context.Context, actor directory.Account, kind act.Kind, chain digest.Digest, text, token string,
+	ctx context.Context, actor directory.Account, kind action.Kind, chain digest.Digest, text, token string,
 ) error {
-	if kind == act.Served { // a certification gets its number in the same commit
-		return ac.Books.Serve(ctx, actor, chain, premises.Visible(text), token)
+	if kind == action.Served { // a certification gets its number in the same commit
+		return ac.Books.Serve(ctx, actor, chain, env.Visible(text), token)
 	}
 
 	decide := func(held ledger.Held, by dossier.Act) (dossier.Event, error) {
-		if kind == act.MemoReturned && !memo.MayReturn(ac.Premises, held.Plan, held.State) {
+		if kind == action.MemoReturned && !memo.MayReturn(ac.Premises, held.Plan, held.State) {
 			return dossier.Event{}, noMemoToReturn()
 		}
 
-		return dossier.Record(kind, held.State, held.Plan, by, premises.Visible(text))
+		return dossier.Record(kind, held.State, held.Plan, by, env.Visible(text))
 	}
 	err := ac.perform(ctx, actor, kind, chain, token, decide)
-	if err != nil && kind == act.Reported && ac.reportedByNode(actor, chain) {
+	if err != nil && kind == action.Reported && ac.reportedByNode(actor, chain) {
 		return nil
 	}
 	return err
@@ -131,7 +131,7 @@ func (ac *Acts) Record(
 func (ac *Acts) reportedByNode(actor directory.Account, chain digest.Digest) bool {
 	held, err := ac.loadFor(actor, "report", chain)
 	return err == nil && slices.ContainsFunc(held.Chain, func(signed dossier.Signed) bool {
-		return signed.Event.Kind == act.Reported && signed.Event.Actor.Role == dossier.SystemRole
+		return signed.Event.Kind == action.Reported && signed.Event.Actor.Role == dossier.SystemRole
 	})
 }
 
@@ -139,7 +139,7 @@ func (ac *Acts) reportedByNode(actor directory.Account, chain digest.Digest) boo
 func (ac *Acts) FinishStep(
 	ctx context.Context, actor directory.Account, chain digest.Digest, note, token string,
 ) error {
-	return ac.Record(ctx, actor, act.StepDone, chain, note, token)
+	return ac.Record(ctx, actor, action.StepDone, chain, note, token)
 }
 
 // MaxResult bounds the file of a result, in bytes.
@@ -152,7 +152,7 @@ func (ac *Acts) Decide(
 	result *blob.Upload, token string,
 ) error {
 	decide := func(held ledger.Held, by dossier.Act) (dossier.Event, error) {
-		decision := dossier.Decision{Outcome: outcome, Reason: premises.Visible(reason)}
+		decision := dossier.Decision{Outcome: outcome, Reason: env.Visible(reason)}
 		if result != nil {
 			if err := checkBeforeUpload(held, by, decision); err != nil {
 				return dossier.Event{}, err
@@ -167,13 +167,13 @@ func (ac *Acts) Decide(
 
 		return dossier.Decide(held.State, held.Plan, by, decision)
 	}
-	return ac.perform(ctx, actor, act.Decided, chain, token, decide)
+	return ac.perform(ctx, actor, action.Decided, chain, token, decide)
 }
 
 // checkBeforeUpload refuses a decision that lacks the role, the step or the reason. The file of its result is then
 // still unread when the form is shown again.
 func checkBeforeUpload(held ledger.Held, by dossier.Act, decision dossier.Decision) error {
-	if why := reasonAgainst(dossier.Allowed(held.State, held.Plan, by), act.Decided); why != nil {
+	if why := reasonAgainst(dossier.Allowed(held.State, held.Plan, by), action.Decided); why != nil {
 		return why
 	}
 
@@ -185,7 +185,7 @@ func checkBeforeUpload(held ledger.Held, by dossier.Act, decision dossier.Decisi
 }
 
 // reasonAgainst is the rule that forbids one of some actions, or nil.
-func reasonAgainst(actions []dossier.Action, kind act.Kind) error {
+func reasonAgainst(actions []dossier.Action, kind action.Kind) error {
 	for _, action := range actions {
 		if action.Kind == kind && action.Why != nil {
 			return action.Why
@@ -203,7 +203,7 @@ func sealUpload(
 		return dossier.Attachment{}, err
 	}
 
-	file.Name = premises.FileName(upload.Name, file.MediaType)
+	file.Name = env.FileName(upload.Name, file.MediaType)
 	file.Requirement = requirement
 	return file, nil
 }
@@ -218,7 +218,7 @@ func (ac *Acts) ReturnUnpaid(
 	ctx context.Context, actor directory.Account, chain digest.Digest, method, reason, token string,
 ) error {
 	decide := func(held ledger.Held, by dossier.Act) (dossier.Event, error) {
-		event, err := dossier.Return(held.State, held.Plan, by, method, premises.Visible(reason))
+		event, err := dossier.Return(held.State, held.Plan, by, method, env.Visible(reason))
 		if err != nil {
 			return event, err
 		}
@@ -227,5 +227,5 @@ func (ac *Acts) ReturnUnpaid(
 		}
 		return event, ledger.CheckReturn(ac.Ledger, chain)
 	}
-	return ac.perform(ctx, actor, act.Returned, chain, token, decide)
+	return ac.perform(ctx, actor, action.Returned, chain, token, decide)
 }

@@ -8,29 +8,29 @@ import (
 
 	"motcua/crypto/digest"
 	"motcua/directory"
-	"motcua/node/blob"
+	"motcua/node/casework/centrecopy"
+	"motcua/node/casework/filing"
+	"motcua/node/casework/inbox"
+	"motcua/node/casework/reuse"
+	"motcua/node/casework/slip"
 	"motcua/node/dossier"
-	"motcua/node/filing"
-	"motcua/node/internal/casework/centrecopy"
-	"motcua/node/internal/casework/inbox"
-	"motcua/node/internal/casework/slip"
-	"motcua/node/internal/casework/vouched"
-	"motcua/node/internal/module"
-	"motcua/node/internal/records/lifecycle"
-	"motcua/node/internal/records/personal"
-	"motcua/node/ledger"
-	"motcua/node/peer"
-	"motcua/node/premises"
+	"motcua/node/dossier/overview"
+	"motcua/node/records/privacy"
 	"motcua/node/result"
-	"motcua/node/reuse"
-	"motcua/node/sheet"
 	"motcua/node/store"
+	"motcua/node/store/blob"
+	"motcua/node/store/env"
+	"motcua/node/store/ledger"
+	"motcua/node/store/lifecycle"
+	"motcua/node/store/module"
+	"motcua/node/store/peer"
+	"motcua/node/store/peer/vouched"
 	"motcua/replication"
 )
 
 // Answers serves the questions of other offices.
 type Answers struct {
-	*premises.Premises
+	*env.Premises
 	Ledger   *ledger.Ledger
 	Looks    *ledger.Looks
 	Mover    *filing.Mover
@@ -41,7 +41,7 @@ type Answers struct {
 	inbox    *inbox.Service
 	guard    *vouched.Guard
 	Recalls  *result.Recalls
-	Personal *personal.Service
+	Personal *privacy.Service
 	Accounts interface {
 		Account(context.Context, directory.AccountID) (directory.Account, error)
 	}
@@ -59,7 +59,7 @@ type Answers struct {
 	Portal interface {
 		LineAnswer(store.Row) peer.Answer
 		OpenOwn(context.Context, digest.Digest, []dossier.Attachment, digest.Digest) (peer.File, io.ReadCloser, error)
-		OwnSheet(store.Row) (sheet.Sheet, error)
+		OwnSheet(store.Row) (overview.Sheet, error)
 		ServeTrack(replication.Name, peer.Question) (peer.Answer, error)
 	}
 	packHeadline func(store.Row) []byte
@@ -209,7 +209,7 @@ func (an *Answers) serveApplicant(
 	}
 	if q.Kind == peer.AskSheet {
 		s, err := an.Portal.OwnSheet(row)
-		s.Written = sheet.Millis(an.Now().UnixMilli())
+		s.Written = overview.Millis(an.Now().UnixMilli())
 		if q.After != peer.WithCorrections {
 			s.Corrections = nil
 			s.DropMessages()
@@ -266,7 +266,7 @@ func (an *Answers) fileFor(ctx context.Context, row store.Row, q peer.Question) 
 	}
 	files, _, err := an.Ledger.FilesOf(row.Chain)
 	if err != nil {
-		return peer.File{}, nil, premises.AsNotFound("file", err)
+		return peer.File{}, nil, env.AsNotFound("file", err)
 	}
 	info, r, err := an.Portal.OpenOwn(ctx, row.Chain, files, q.Blob)
 	if why, ok := errors.AsType[*dossier.Rule](err); ok { // a receipt that is not signed yet

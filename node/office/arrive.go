@@ -7,27 +7,27 @@ import (
 	"fmt"
 	"slices"
 
+	"motcua/crypto/cbor"
 	"motcua/crypto/digest"
-	"motcua/crypto/record"
-	"motcua/crypto/wire"
+	"motcua/crypto/signed"
 	"motcua/directory"
-	"motcua/node/content"
+	"motcua/node/base/clock"
 	"motcua/node/dossier"
-	"motcua/node/internal/base/clock"
-	"motcua/node/internal/casework/status"
-	"motcua/node/internal/module"
-	"motcua/node/internal/records/custody"
-	"motcua/node/internal/records/quota"
-	"motcua/node/ledger"
-	"motcua/node/peer"
-	"motcua/node/premises"
+	"motcua/node/dossier/status"
 	"motcua/node/store"
+	"motcua/node/store/custody"
+	"motcua/node/store/env"
+	"motcua/node/store/ledger"
+	"motcua/node/store/message"
+	"motcua/node/store/module"
+	"motcua/node/store/peer"
+	"motcua/node/store/quota"
 	"motcua/replication"
 )
 
 // Arrivals decides what the parcels of other offices change here.
 type Arrivals struct {
-	*premises.Premises
+	*env.Premises
 	Topics map[string]ledger.Reader // of the office's own services
 	added  *module.Set              // see [Office.Declare]
 	asker  *peer.Asker
@@ -48,67 +48,67 @@ type Arrivals struct {
 		IsComplete() bool
 	}
 	Taker interface {
-		TakeEnded(from string, b content.HandOver, files []replication.File) (ledger.Change, error)
-		Take(ctx context.Context, from string, b content.HandOver) (ledger.Change, error)
+		TakeEnded(from string, b message.HandOver, files []replication.File) (ledger.Change, error)
+		Take(ctx context.Context, from string, b message.HandOver) (ledger.Change, error)
 		TookOver() bool
 	}
 }
 
-// judge decides what a content does. The error is an *content.Unwelcome for what can never be taken; any other means
+// judge decides what a content does. The error is an *message.Unwelcome for what can never be taken; any other means
 // "not now".
 func (ar *Arrivals) judge(ctx context.Context, p replication.Parcel, c replication.Content) (ledger.Change, error) {
-	body, err := content.Decode(c.Body)
+	body, err := message.Decode(c.Body)
 	if err != nil {
-		return ledger.Change{}, content.Unreadable(err)
+		return ledger.Change{}, message.Unreadable(err)
 	}
 	from := string(p.Manifest.From)
 	store := func(files []dossier.Attachment) error { return ar.storeFiles(ctx, files, c.Files) }
 	switch body.Kind {
-	case content.KindSubmission:
-		return judged(ctx, ar, body, from, c.Files, func(from string, b content.Submission) (ledger.Change, error) {
+	case message.KindSubmission:
+		return judged(ctx, ar, body, from, c.Files, func(from string, b message.Submission) (ledger.Change, error) {
 			return ar.takeSubmission(ctx, p.ID(), from, b)
 		})
-	case content.KindRequest:
+	case message.KindRequest:
 		return judged(ctx, ar, body, from, c.Files, ar.takeRequest)
-	case content.KindMessage:
-		return judged(ctx, ar, body, from, c.Files, func(from string, m content.Message) (ledger.Change, error) {
+	case message.KindMessage:
+		return judged(ctx, ar, body, from, c.Files, func(from string, m message.Message) (ledger.Change, error) {
 			change, err := ar.takeMessage(ledger.WithParcelFiles(ctx, store), from, m)
 			return change, ar.refuseIfLost(err, p.Manifest.Created)
 		})
-	case content.KindScans:
-		return judged(ctx, ar, body, from, c.Files, func(from string, b content.Request) (ledger.Change, error) {
+	case message.KindScans:
+		return judged(ctx, ar, body, from, c.Files, func(from string, b message.Request) (ledger.Change, error) {
 			return ar.takeScans(ctx, from, b, c.Files)
 		})
-	case content.KindHandOver:
-		return judged(ctx, ar, body, from, c.Files, func(from string, b content.HandOver) (ledger.Change, error) {
+	case message.KindHandOver:
+		return judged(ctx, ar, body, from, c.Files, func(from string, b message.HandOver) (ledger.Change, error) {
 			return ar.Taker.Take(ctx, from, b)
 		})
-	case content.KindEnded:
-		return judged(ctx, ar, body, from, c.Files, func(from string, b content.HandOver) (ledger.Change, error) {
+	case message.KindEnded:
+		return judged(ctx, ar, body, from, c.Files, func(from string, b message.HandOver) (ledger.Change, error) {
 			return ar.Taker.TakeEnded(from, b, c.Files)
 		})
-	case content.KindReply:
-		return judged(ctx, ar, body, from, c.Files, func(from string, b content.Reply) (ledger.Change, error) {
+	case message.KindReply:
+		return judged(ctx, ar, body, from, c.Files, func(from string, b message.Reply) (ledger.Change, error) {
 			return ar.takeReply(ledger.WithParcelFiles(ctx, store), p.ID(), from, b)
 		})
-	case content.KindReport:
-		return judged(ctx, ar, body, from, c.Files, func(from string, b content.Report) (ledger.Change, error) {
+	case message.KindReport:
+		return judged(ctx, ar, body, from, c.Files, func(from string, b message.Report) (ledger.Change, error) {
 			return ar.takeReport(ctx, from, b, c.Files)
 		})
 	}
-	return judged(ctx, ar, body, from, c.Files, func(from string, b content.Status) (ledger.Change, error) {
+	return judged(ctx, ar, body, from, c.Files, func(from string, b message.Status) (ledger.Change, error) {
 		return ar.takeStatus(ctx, from, b)
 	})
 }
 
 // judged reads the body, lets f judge it and stores the files that belong to it.
 func judged[T any](
-	ctx context.Context, ar *Arrivals, c content.Envelope, from string, files []replication.File,
+	ctx context.Context, ar *Arrivals, c message.Envelope, from string, files []replication.File,
 	f func(string, T) (ledger.Change, error),
 ) (ledger.Change, error) {
-	b, err := content.BodyOf[T](c)
+	b, err := message.BodyOf[T](c)
 	if err != nil {
-		return ledger.Change{}, content.Unreadable(err)
+		return ledger.Change{}, message.Unreadable(err)
 	}
 	ch, err := f(from, b)
 	if err != nil {
@@ -136,7 +136,7 @@ func (ar *Arrivals) storeFiles(ctx context.Context, want []dossier.Attachment, h
 		}
 		f, ok := byName[a.Blob]
 		if !ok || f.Size != a.Sealed {
-			return content.Refuse("a file that the dossier names is not in the parcel", nil)
+			return message.Refuse("a file that the dossier names is not in the parcel", nil)
 		}
 		if err := ar.storeFile(ctx, f); err != nil {
 			return err
@@ -156,14 +156,14 @@ func (ar *Arrivals) storeFile(ctx context.Context, f replication.File) error {
 
 // takeSubmission takes in a submission handed in at another portal.
 func (ar *Arrivals) takeSubmission(
-	ctx context.Context, parcel digest.Digest, from string, b content.Submission,
+	ctx context.Context, parcel digest.Digest, from string, b message.Submission,
 ) (ledger.Change, error) {
 	s, err := dossier.VerifySubmission(b.Submission, ar.KeyOf)
 	switch {
 	case err != nil:
-		return ledger.Change{}, content.UnlessLater("the submission does not verify", err)
+		return ledger.Change{}, message.UnlessLater("the submission does not verify", err)
 	case s.Portal != from || s.Office != string(ar.Code):
-		return ledger.Change{}, content.Refuse("the submission is of another portal or for another office", nil)
+		return ledger.Change{}, message.Refuse("the submission is of another portal or for another office", nil)
 	}
 	ch, who := ar.Arrive(b.Submission, s), s.Applicant
 	if s.Filer != nil {
@@ -176,7 +176,7 @@ func (ar *Arrivals) takeSubmission(
 
 // takeReply takes in a reply from another portal. A withdrawal needs no room.
 func (ar *Arrivals) takeReply(
-	ctx context.Context, parcel digest.Digest, from string, b content.Reply,
+	ctx context.Context, parcel digest.Digest, from string, b message.Reply,
 ) (ledger.Change, error) {
 	ch, err := ar.Drafts.takeReply(ctx, from, b)
 	if err != nil {
@@ -194,7 +194,7 @@ func (ar *Arrivals) takeReply(
 
 // Arrive is how every submission arrives at the office in charge, from its own portal too. That office reports it by
 // its own clock: a portal whose clock is fast would else outdate what the office says next.
-func (ar *Arrivals) Arrive(r record.Record, s dossier.Submission) ledger.Change {
+func (ar *Arrivals) Arrive(r signed.Record, s dossier.Submission) ledger.Change {
 	tr := ledger.SubmittedTrack(s)
 	if s.Office == string(ar.Code) {
 		tr.Root, tr.AsOf = ar.Code, ar.Now().UnixMilli()
@@ -211,7 +211,7 @@ func (ar *Arrivals) Arrive(r record.Record, s dossier.Submission) ledger.Change 
 }
 
 // takeRequest takes in a dossier in which a chain asks this office.
-func (ar *Arrivals) takeRequest(from string, b content.Request) (ledger.Change, error) {
+func (ar *Arrivals) takeRequest(from string, b message.Request) (ledger.Change, error) {
 	chain, root, err := ar.Ledger.VerifyChain(b.Root)
 	if err != nil {
 		return ledger.Change{}, err
@@ -223,7 +223,7 @@ func (ar *Arrivals) takeRequest(from string, b content.Request) (ledger.Change, 
 	asked, asker := tree.Request(b.Child)
 	hasAsked := asker.Office == from || slices.Contains(asker.Former, from) // a lost request comes again after a merger
 	if asked.To != string(ar.Code) || !hasAsked || root.IsChild {
-		return ledger.Change{}, content.Refuse("the request is of another office or for another office", nil)
+		return ledger.Change{}, message.Refuse("the request is of another office or for another office", nil)
 	}
 	pl, err := ar.Routes.PlanOf(root)
 	if err != nil {
@@ -254,14 +254,14 @@ func (ar *Arrivals) storeRequest(t *store.Tx, root, request digest.Digest, copie
 }
 
 // takeStatus takes in what became of a submission that was handed in here.
-func (ar *Arrivals) takeStatus(ctx context.Context, from string, b content.Status) (ledger.Change, error) {
+func (ar *Arrivals) takeStatus(ctx context.Context, from string, b message.Status) (ledger.Change, error) {
 	chain, root, err := ar.Ledger.VerifyChain(b.Chain)
 	if err != nil {
 		return ledger.Change{}, err
 	}
-	if len(chain) != len(content.ForPortal(chain)) || !ar.mayTellStatus(from, root, b.Track) || root.IsChild ||
+	if len(chain) != len(message.ForPortal(chain)) || !ar.mayTellStatus(from, root, b.Track) || root.IsChild ||
 		root.Submission.Portal != string(ar.Code) {
-		return ledger.Change{}, content.Refuse("the status is of another office or for another portal", nil)
+		return ledger.Change{}, message.Refuse("the status is of another office or for another portal", nil)
 	}
 	if err := ar.validStatus(root, b.Track); err != nil {
 		return ledger.Change{}, err
@@ -270,10 +270,10 @@ func (ar *Arrivals) takeStatus(ctx context.Context, from string, b content.Statu
 		return ledger.Change{}, err
 	}
 	if b.Bill != nil {
-		if err := b.Bill.Validate(); errors.Is(err, wire.ErrNewer) {
+		if err := b.Bill.Validate(); errors.Is(err, cbor.ErrNewer) {
 			return ledger.Change{}, err
 		} else if err != nil {
-			return ledger.Change{}, content.Refuse("the status has a malformed bill", err)
+			return ledger.Change{}, message.Refuse("the status has a malformed bill", err)
 		}
 	}
 	return ledger.Change{
@@ -302,9 +302,9 @@ func (ar *Arrivals) validStatus(root dossier.State, tr directory.Track) error {
 	code := cmp.Or(root.Code, root.Submission.Code)
 	switch {
 	case tr.Code != code || tr.Holder.Validate() != nil || tr.Due < 0 || tr.AsOf < root.Begun:
-		return content.Refuse("the status does not fit its dossier", nil)
+		return message.Refuse("the status does not fit its dossier", nil)
 	case !rootStatus(tr.State):
-		return fmt.Errorf("status %.40q is not known to this version: %w", tr.State, wire.ErrNewer)
+		return fmt.Errorf("status %.40q is not known to this version: %w", tr.State, cbor.ErrNewer)
 	case tr.AsOf > ar.Now().Add(statusAhead).UnixMilli():
 		return fmt.Errorf("the status is dated months ahead: the clock of office %s or of this one is wrong",
 			root.Office)

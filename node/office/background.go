@@ -7,11 +7,11 @@ import (
 	"time"
 
 	"motcua/crypto/digest"
-	"motcua/crypto/job"
-	"motcua/node/internal/records/lifecycle"
-	"motcua/node/premises"
-	"motcua/node/proof"
+	"motcua/node/result/proof"
 	"motcua/node/store"
+	"motcua/node/store/env"
+	"motcua/node/store/lifecycle"
+	"motcua/replication/job"
 )
 
 // The measures of what runs by itself.
@@ -33,7 +33,7 @@ func (o *Office) Background(ctx context.Context) {
 
 // ownJobs are those that belong to no service.
 func (o *Office) ownJobs() []job.Job {
-	const minute = premises.RefreshEvery
+	const minute = env.RefreshEvery
 	showLog := func(ctx context.Context) error { return o.Prover.ShowLog(ctx, proof.ShowEvery) }
 	returnDrafts := func(ctx context.Context) error { return o.Proposals.Drafts.ReturnOutdated(ctx, digest.Digest{}) }
 	sweep := func(ctx context.Context) error { return o.sweep(ctx, sweepAllEvery) }

@@ -7,8 +7,8 @@ import (
 	"time"
 
 	"motcua/crypto/digest"
-	ot "motcua/node/office/officetest"
 	"motcua/node/store"
+	ot "motcua/node/testkit/officetest"
 )
 
 // The office's day stays the same, so only the first sweep lists all files.

@@ -5,13 +5,13 @@ import (
 
 	"motcua/crypto/digest"
 	"motcua/directory"
-	"motcua/node/act"
-	"motcua/node/apikey"
-	"motcua/node/blob"
+	"motcua/node/account"
+	"motcua/node/account/apikey"
+	"motcua/node/casework/warnings"
 	"motcua/node/dossier"
-	"motcua/node/internal/casework/warned"
-	"motcua/node/ledger"
-	"motcua/node/people"
+	"motcua/node/dossier/action"
+	"motcua/node/store/blob"
+	"motcua/node/store/ledger"
 )
 
 // Batches does acts that may write several events on one chain. Actor, token and errors are as with [Acts].
@@ -19,10 +19,10 @@ type Batches struct{ Acts *Acts }
 
 // Do loads a chain for an act, lets decide add events with [Batches.Add], and commits all of them or none.
 func (bs Batches) Do(
-	ctx context.Context, actor directory.Account, k act.Kind, chain digest.Digest, token string,
+	ctx context.Context, actor directory.Account, k action.Kind, chain digest.Digest, token string,
 	decide func(*ledger.Batch, dossier.Act) error,
 ) error {
-	ac, op := bs.Acts, act.Of(k).Name
+	ac, op := bs.Acts, action.Of(k).Name
 	token = ledger.ActToken(op, token)
 	_, err := ac.Ledger.OnlyOnce(token, func() (string, error) {
 		h, err := ac.loadFor(actor, op, chain)
@@ -32,15 +32,15 @@ func (bs Batches) Do(
 		if err := ac.requireHead(actor, k, h); err != nil {
 			return "", err
 		}
-		if act.Of(k).Form.OfStep {
-			if err := warned.RequireStep(ctx, h); err != nil {
+		if action.Of(k).Form.OfStep {
+			if err := warnings.RequireStep(ctx, h); err != nil {
 				return "", err
 			}
 		}
 
-		b, works := &ledger.Batch{Held: h}, people.WorksFor(k, h.Plan, h.State)
+		b, works := &ledger.Batch{Held: h}, account.WorksFor(k, h.Plan, h.State)
 		a := ac.Rights.ActOn(actor, works...)
-		wantsSignatory := k != act.StepDone && ac.replacesMemo(k, h)
+		wantsSignatory := k != action.StepDone && ac.replacesMemo(k, h)
 		if wantsSignatory && actor.Kind != apikey.Kind { // a program's mandate is for decisions
 			a = asSignatory(a)
 		}

@@ -4,9 +4,9 @@ import (
 	"slices"
 
 	"motcua/directory"
-	"motcua/node/internal/catalogue/branch"
-	"motcua/node/ledger"
-	"motcua/node/premises"
+	"motcua/node/dossier/terms/branch"
+	"motcua/node/store/env"
+	"motcua/node/store/ledger"
 )
 
 // isBranchFor tells whether an office is in charge of a procedure for the plots that it serves.
@@ -19,7 +19,7 @@ func (dr *Drafts) isBranchFor(p directory.Procedure, office directory.OfficeCode
 
 // officeOfPlot returns the office to which a draft goes. For a branch without a node that is its department, which
 // passes the dossier on.
-func (dr *Drafts) officeOfPlot(c premises.Citizen, d ledger.Draft) string {
+func (dr *Drafts) officeOfPlot(c env.Citizen, d ledger.Draft) string {
 	if d.Reply != nil || len(dr.Routes.Branches(dr.Today()).Branches) == 0 {
 		return d.Office
 	}

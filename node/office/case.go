@@ -6,12 +6,12 @@ import (
 
 	"motcua/crypto/digest"
 	"motcua/directory"
-	"motcua/node/act"
 	"motcua/node/dossier"
-	"motcua/node/internal/casework/status"
-	"motcua/node/internal/catalogue/terms"
-	"motcua/node/ledger"
-	"motcua/node/premises"
+	"motcua/node/dossier/action"
+	"motcua/node/dossier/status"
+	"motcua/node/dossier/terms"
+	"motcua/node/store/env"
+	"motcua/node/store/ledger"
 )
 
 // CorrectCase changes answers about the case of a dossier; the others stay. The dossier gets the documents, fees and
@@ -19,9 +19,9 @@ import (
 func (bs Batches) CorrectCase(
 	ctx context.Context, actor directory.Account, chain digest.Digest, chosen map[string]string, reason, token string,
 ) error {
-	return bs.Do(ctx, actor, act.CaseCorrected, chain, token, func(b *ledger.Batch, by dossier.Act) error {
+	return bs.Do(ctx, actor, action.CaseCorrected, chain, token, func(b *ledger.Batch, by dossier.Act) error {
 		next := bs.Acts.Routes.Terms(b.Plan.Procedure, terms.Corrected(b.State, chosen))
-		in := dossier.CaseCorrected{Reason: premises.Visible(reason)}
+		in := dossier.CaseCorrected{Reason: env.Visible(reason)}
 		if next.Case != nil {
 			in.Case = *next.Case
 		}

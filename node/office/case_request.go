@@ -6,11 +6,11 @@ import (
 	"slices"
 	"time"
 
-	"motcua/node/act"
 	"motcua/node/dossier"
-	"motcua/node/internal/casework/status"
-	"motcua/node/ledger"
+	"motcua/node/dossier/action"
+	"motcua/node/dossier/status"
 	"motcua/node/store"
+	"motcua/node/store/ledger"
 )
 
 // requestsWith gives the open requests of a dossier the dates that they would have had under another plan and due
@@ -69,7 +69,7 @@ func (ar *Arrivals) followCase(
 }
 
 func movesRequest(e dossier.Event, asked dossier.Child) bool {
-	if e.Kind != act.CaseCorrected {
+	if e.Kind != action.CaseCorrected {
 		return false
 	}
 	b, _ := dossier.BodyOf[dossier.CaseCorrected](e) // its chain is verified

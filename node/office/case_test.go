@@ -6,12 +6,12 @@ import (
 
 	"motcua/crypto/digest"
 	"motcua/directory"
+	"motcua/node/casework/warnings"
 	"motcua/node/dossier"
-	"motcua/node/internal/casework/warned"
-	"motcua/node/internal/casework/warning"
-	"motcua/node/internal/catalogue/terms"
+	"motcua/node/dossier/terms"
+	"motcua/node/dossier/warning"
 	"motcua/node/office"
-	"motcua/node/office/officetest"
+	"motcua/node/testkit/officetest"
 )
 
 const reissueRules = `{
@@ -78,8 +78,8 @@ func TestAnAddedFeeWithoutAPriceWarnsUntilTheFeeIsSet(t *testing.T) {
 		chain := n.ChainOf(officetest.MustOf(n.Acts.Accept(t.Context(), p.Officer(xa), alias, "")))
 		warns := func(when string, want bool) {
 			t.Helper()
-			found := warned.Of(t.Context(), &n.Ledger, p.Officer(xa), chain)
-			if slices.Contains(found.IDs(), warning.New(warned.MissingFee, "again").ID()) != want {
+			found := warnings.Of(t.Context(), &n.Ledger, p.Officer(xa), chain)
+			if slices.Contains(found.IDs(), warning.New(warnings.MissingFee, "again").ID()) != want {
 				t.Errorf("%s, %s: warnings = %v, want a missing fee: %t", name, when, found, want)
 			}
 		}
@@ -134,8 +134,8 @@ func TestACorrectedCaseKeepsAFeeThatWasSetByHand(t *testing.T) {
 	if got := correctCase(p, chain, "yes").Bill.Total(); got != 0 {
 		t.Errorf("the waived fee became %d", got)
 	}
-	found := warned.Of(t.Context(), &n.Ledger, p.Officer(xa), chain)
-	if !slices.Contains(found.IDs(), warning.New(warned.FeeOutdated).ID()) {
+	found := warnings.Of(t.Context(), &n.Ledger, p.Officer(xa), chain)
+	if !slices.Contains(found.IDs(), warning.New(warnings.FeeOutdated).ID()) {
 		t.Errorf("warnings = %v, want an outdated fee", found)
 	}
 }

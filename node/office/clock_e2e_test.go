@@ -8,10 +8,10 @@ import (
 	"testing"
 	"time"
 
-	"motcua/node/blob"
+	"motcua/node/base/clock"
 	"motcua/node/dossier"
-	"motcua/node/internal/base/clock"
-	"motcua/node/office/officetest"
+	"motcua/node/store/blob"
+	"motcua/node/testkit/officetest"
 	"motcua/replication/replicationtest"
 )
 

@@ -7,12 +7,12 @@ import (
 	"testing"
 	"time"
 
-	"motcua/crypto/wire"
+	"motcua/crypto/cbor"
 	"motcua/directory"
+	"motcua/node/base/clock"
 	"motcua/node/dossier"
-	"motcua/node/internal/base/clock"
 	"motcua/node/office"
-	"motcua/node/office/officetest"
+	"motcua/node/testkit/officetest"
 )
 
 // startsWith gives an office a clock whose machine is off since its last record.
@@ -69,19 +69,19 @@ func TestOneWrongTimeDragsNoLaterAct(t *testing.T) {
 
 	type released struct { // an event as release 0.2 reads it
 		Version uint8                `cbor:"1,keyasint"`
-		Chain   wire.Raw             `cbor:"2,keyasint"`
+		Chain   cbor.Raw             `cbor:"2,keyasint"`
 		Seq     uint64               `cbor:"3,keyasint"`
-		Prev    wire.Raw             `cbor:"4,keyasint"`
+		Prev    cbor.Raw             `cbor:"4,keyasint"`
 		Office  directory.OfficeCode `cbor:"5,keyasint"`
 		At      int64                `cbor:"6,keyasint"`
 		Actor   dossier.Actor        `cbor:"7,keyasint"`
 		Edition uint64               `cbor:"8,keyasint"`
 		Kind    uint64               `cbor:"9,keyasint"`
-		Body    wire.Raw             `cbor:"10,keyasint"`
+		Body    cbor.Raw             `cbor:"10,keyasint"`
 	}
 	for _, e := range h.Chain {
-		err := wire.UnmarshalVersioned(e.Record.Body, new(released), 2)
-		if errors.Is(err, wire.ErrNewer) != e.Event.Back || err != nil && !e.Event.Back {
+		err := cbor.UnmarshalVersioned(e.Record.Body, new(released), 2)
+		if errors.Is(err, cbor.ErrNewer) != e.Event.Back || err != nil && !e.Event.Back {
 			t.Errorf("an older node reads event %d: %v", e.Event.Seq, err)
 		}
 	}

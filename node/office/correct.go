@@ -7,25 +7,25 @@ import (
 	"strings"
 
 	"motcua/crypto/digest"
-	"motcua/crypto/record"
+	"motcua/crypto/signed"
 	"motcua/directory"
-	"motcua/node/act"
+	"motcua/node/casework/query"
 	"motcua/node/dossier"
-	"motcua/node/form"
-	"motcua/node/ledger"
-	"motcua/node/premises"
-	"motcua/node/view"
+	"motcua/node/dossier/action"
+	"motcua/node/dossier/form"
+	"motcua/node/store/env"
+	"motcua/node/store/ledger"
 )
 
 // StartCorrection begins the correction of a submission that waits for its acceptance, and returns its draft's id.
 // There is one for each state of the submission: while it is on its way, [Drafts.Submitted] is true of the id.
-func (dr *Drafts) StartCorrection(ctx context.Context, c premises.Citizen, code string) (string, error) {
+func (dr *Drafts) StartCorrection(ctx context.Context, c env.Citizen, code string) (string, error) {
 	v, err := dr.correctable(ctx, c, code)
 	if err != nil {
 		return "", err
 	}
 	v.DropMessages()
-	if len(v.History) == 1 && v.History[0].Kind == act.Submitted { // a message has begun the chain
+	if len(v.History) == 1 && v.History[0].Kind == action.Submitted { // a message has begun the chain
 		v.History = nil
 	}
 	first := replyDraft(digest.Of(fmt.Appendln(nil, "correction", c.ID, v.Chain, len(v.History))))
@@ -44,7 +44,7 @@ func (dr *Drafts) StartCorrection(ctx context.Context, c premises.Citizen, code 
 	return id, dr.Add(ctx, c, id, d)
 }
 
-func (dr *Drafts) correctable(ctx context.Context, c premises.Citizen, code string) (view.Dossier, error) {
+func (dr *Drafts) correctable(ctx context.Context, c env.Citizen, code string) (query.Dossier, error) {
 	v, err := dr.Portal.MyDossier(ctx, c, code)
 	switch {
 	case err == nil && v.Correctable() && dr.Asker.NeedsUpgrade(ctx, string(v.Office.Code)):
@@ -52,7 +52,7 @@ func (dr *Drafts) correctable(ctx context.Context, c premises.Citizen, code stri
 	case err != nil || v.Correctable():
 		return v, err
 	case v.Chain.IsZero(), v.LacksForm():
-		return v, premises.NoAnswerFrom("office " + string(v.Office.Code))
+		return v, env.NoAnswerFrom("office " + string(v.Office.Code))
 	}
 	return v, &dossier.Rule{Code: dossier.RuleBegun, Message: directory.Text{
 		VI: "Cơ quan đã xem xét hồ sơ nên ông/bà không tự sửa được nữa. Hãy mở hồ sơ, hoặc gọi cho cơ quan.",
@@ -61,17 +61,17 @@ func (dr *Drafts) correctable(ctx context.Context, c premises.Citizen, code stri
 }
 
 // Explain notes why a reply lacks something. With that the office gets the dossier back, and judges.
-func (dr *Drafts) Explain(ctx context.Context, c premises.Citizen, id, why string) error {
+func (dr *Drafts) Explain(ctx context.Context, c env.Citizen, id, why string) error {
 	return dr.Edit(ctx, c, id, func(d *ledger.Draft) error {
 		if d.Reply != nil {
-			d.Reply.Note = strings.TrimSpace(premises.Visible(why))
+			d.Reply.Note = strings.TrimSpace(env.Visible(why))
 		}
 		return nil
 	})
 }
 
 // leftOpen is what a reply from a portal neither brings nor explains. For the desk see [KeepRest].
-func leftOpen(s dossier.State, reply record.Record) []dossier.Want {
+func leftOpen(s dossier.State, reply signed.Record) []dossier.Want {
 	r, err := dossier.ReadReply(reply)
 	if err != nil || r.Account == "" || r.Note != "" {
 		return nil
@@ -93,7 +93,7 @@ func lacking(wants []dossier.Want, before, after []byte, files []dossier.Attachm
 			return mended[w.Reason]
 		}
 		return slices.ContainsFunc(files, func(f dossier.Attachment) bool {
-			named := f.Name == premises.FileName(strings.ReplaceAll(w.Title, "/", "-"), f.MediaType)
+			named := f.Name == env.FileName(strings.ReplaceAll(w.Title, "/", "-"), f.MediaType)
 			return f.Requirement == w.Requirement && (w.Title == "" || named)
 		})
 	})

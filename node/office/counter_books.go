@@ -5,27 +5,27 @@ import (
 
 	"motcua/crypto/digest"
 	"motcua/directory"
-	"motcua/directory/tariff"
-	"motcua/node/counter"
+	"motcua/directory/catalogue/tariff"
+	"motcua/node/casework/counter"
 	"motcua/node/dossier"
-	"motcua/node/internal/certification/certbook"
-	"motcua/node/internal/certification/certify"
-	"motcua/node/ledger"
+	"motcua/node/dossier/certentry"
+	"motcua/node/payment"
+	"motcua/node/result/certification"
 	"motcua/node/store"
-	"motcua/node/till"
+	"motcua/node/store/ledger"
 )
 
 // counterBooks gives the counter the books of certification.
-type counterBooks struct{ *certify.Books }
+type counterBooks struct{ *certification.Books }
 
 func (b counterBooks) Implied(
 	p directory.Procedure, who dossier.Applicant, subject string, counts tariff.Case, note string,
-) ([]certbook.Entry, error) {
-	return b.Books.Implied(p, certify.PlainEntry(who, subject, counts), note)
+) ([]certentry.Entry, error) {
+	return b.Books.Implied(p, certification.PlainEntry(who, subject, counts), note)
 }
 
-func (counterBooks) Prepare(t *store.Tx, chain digest.Digest, entries []certbook.Entry) error {
-	return certify.Prepare(t, chain, entries)
+func (counterBooks) Prepare(t *store.Tx, chain digest.Digest, entries []certentry.Entry) error {
+	return certification.Prepare(t, chain, entries)
 }
 
 func (b counterBooks) HasEntries(chain digest.Digest) (bool, error) {
@@ -34,7 +34,7 @@ func (b counterBooks) HasEntries(chain digest.Digest) (bool, error) {
 }
 
 func (b counterBooks) CorrectFees(
-	ctx context.Context, actor directory.Account, batch *ledger.Batch, drawer *till.Drawer, c till.Correction,
+	ctx context.Context, actor directory.Account, batch *ledger.Batch, drawer *payment.Drawer, c payment.Correction,
 ) error {
 	return b.Fees.Correct(ctx, actor, batch, drawer, c)
 }

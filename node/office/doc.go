@@ -18,7 +18,7 @@
 // The other services are packages of their own, listed in node/README.md. None of them imports this one: a service
 // that needs the post declares an interface of the methods that it calls.
 //
-// The tests of one service stand beside it, and use the province of [motcua/node/office/officetest]. Journeys through
+// The tests of one service stand beside it, and use the province of [motcua/node/testkit/officetest]. Journeys through
 // many services, fees and the bytes between offices are tested here.
 //
 // # What it promises
@@ -36,7 +36,7 @@
 // It shows nothing and parses no requests: package web does. It carries no parcels: it is the courier's outbox and
 // inbox.
 //
-// A node restored from an old disk image has lost acts that were acknowledged. Package regain fetches them from the
+// A node restored from an old disk image has lost acts that were acknowledged. Package recovery fetches them from the
 // offices that have copies. Nothing is appended to a chain that is known to be longer elsewhere. But an act waits only
 // some seconds for that news, and not at all offline. If the news comes too late, the act makes a fork. Both sides
 // keep and show the fork, and nobody repairs it.

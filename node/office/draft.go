@@ -11,29 +11,29 @@ import (
 
 	"motcua/crypto/digest"
 	"motcua/directory"
-	"motcua/node/blob"
+	"motcua/node/account/techid"
+	"motcua/node/base/sorting"
+	"motcua/node/casework/inbox"
+	"motcua/node/casework/query"
 	"motcua/node/dossier"
-	"motcua/node/form"
-	"motcua/node/internal/base/sorting"
-	"motcua/node/internal/casework/inbox"
-	"motcua/node/internal/casework/vouched"
-	"motcua/node/internal/catalogue/local"
-	"motcua/node/internal/provider/techid"
-	"motcua/node/internal/records/lifecycle"
-	"motcua/node/internal/records/quota"
-	"motcua/node/internal/records/retention"
-	"motcua/node/ledger"
-	"motcua/node/peer"
-	"motcua/node/premises"
-	"motcua/node/sheet"
+	"motcua/node/dossier/form"
+	"motcua/node/dossier/localterms"
+	"motcua/node/dossier/overview"
 	"motcua/node/store"
-	"motcua/node/view"
+	"motcua/node/store/blob"
+	"motcua/node/store/env"
+	"motcua/node/store/ledger"
+	"motcua/node/store/lifecycle"
+	"motcua/node/store/peer"
+	"motcua/node/store/peer/vouched"
+	"motcua/node/store/quota"
+	"motcua/node/store/retention"
 	"motcua/replication"
 )
 
 // Drafts are what applicants write and send: submissions, replies and withdrawals.
 type Drafts struct {
-	*premises.Premises
+	*env.Premises
 	Acts     *Acts
 	Arrivals *Arrivals
 	Ledger   *ledger.Ledger
@@ -54,10 +54,10 @@ type Drafts struct {
 	}
 	Mender interface {
 		AreWhole(context.Context, []dossier.Attachment) error
-		Mark(context.Context, []sheet.File) error
+		Mark(context.Context, []overview.File) error
 	}
 	Portal interface {
-		MyDossier(ctx context.Context, c premises.Citizen, code string) (view.Dossier, error)
+		MyDossier(ctx context.Context, c env.Citizen, code string) (query.Dossier, error)
 	}
 
 	whom    *Whom
@@ -83,7 +83,7 @@ func (dr *Drafts) InCharge(p directory.Procedure, code directory.OfficeCode) boo
 
 // Start begins a submission to the office in charge and returns its id.
 func (dr *Drafts) Start(
-	ctx context.Context, c premises.Citizen, procedure string, office directory.OfficeCode,
+	ctx context.Context, c env.Citizen, procedure string, office directory.OfficeCode,
 ) (string, error) {
 	ids, err := dr.StartAll(ctx, c, []NewDraft{{Procedure: procedure, Office: office}})
 	if err != nil {
@@ -102,7 +102,7 @@ type NewDraft struct {
 }
 
 // StartAll begins several submissions, all or none, and returns their ids.
-func (dr *Drafts) StartAll(ctx context.Context, c premises.Citizen, all []NewDraft) (ids []string, err error) {
+func (dr *Drafts) StartAll(ctx context.Context, c env.Citizen, all []NewDraft) (ids []string, err error) {
 	drafts := make([]ledger.Draft, len(all))
 	for i, n := range all {
 		if drafts[i], err = dr.newDraft(n); err != nil {
@@ -149,7 +149,7 @@ func (dr *Drafts) newDraft(n NewDraft) (d ledger.Draft, err error) {
 	}, nil
 }
 
-func (dr *Drafts) putDraft(t *store.Tx, c premises.Citizen, id string, d ledger.Draft) error {
+func (dr *Drafts) putDraft(t *store.Tx, c env.Citizen, id string, d ledger.Draft) error {
 	dr.Pointers.Wake()
 	d.Office = dr.officeOfPlot(c, d)
 	return ledger.PutDraft(t, c, id, d, dr.Now())
@@ -157,7 +157,7 @@ func (dr *Drafts) putDraft(t *store.Tx, c premises.Citizen, id string, d ledger.
 
 // changeDraft changes a draft in one transaction.
 func (dr *Drafts) changeDraft(
-	ctx context.Context, c premises.Citizen, id string, f func(*store.Tx, *ledger.Draft) error,
+	ctx context.Context, c env.Citizen, id string, f func(*store.Tx, *ledger.Draft) error,
 ) error {
 	return dr.Store.Update(ctx, func(t *store.Tx) error {
 		d, _, err := ledger.GetDraft(t, c, id)
@@ -172,7 +172,7 @@ func (dr *Drafts) changeDraft(
 }
 
 // View shows a draft.
-func (dr *Drafts) View(ctx context.Context, c premises.Citizen, id string) (v view.Draft, err error) {
+func (dr *Drafts) View(ctx context.Context, c env.Citizen, id string) (v query.Draft, err error) {
 	err = dr.Store.View(func(t *store.Tx) error {
 		d, kept, err := ledger.GetDraft(t, c, id)
 		if err != nil {
@@ -185,11 +185,11 @@ func (dr *Drafts) View(ctx context.Context, c premises.Citizen, id string) (v vi
 }
 
 // List lists a citizen's drafts on this node, newest first.
-func (dr *Drafts) List(ctx context.Context, c premises.Citizen) (out []view.Draft, err error) {
+func (dr *Drafts) List(ctx context.Context, c env.Citizen) (out []query.Draft, err error) {
 	err = dr.Store.View(func(t *store.Tx) error {
 		var kept []store.Draft
 		var err error
-		for _, id := range view.AccountIDs(c) {
+		for _, id := range query.AccountIDs(c) {
 			of, e := t.Drafts().Of(string(id), ledger.MaxDrafts)
 			kept, err = append(kept, of...), errors.Join(err, e)
 		}
@@ -210,20 +210,20 @@ func (dr *Drafts) List(ctx context.Context, c premises.Citizen) (out []view.Draf
 	return out, err
 }
 
-func (dr *Drafts) draftView(c premises.Citizen, d ledger.Draft, kept store.Draft) (view.Draft, error) {
+func (dr *Drafts) draftView(c env.Citizen, d ledger.Draft, kept store.Draft) (query.Draft, error) {
 	_, f, err := dr.formOf(d)
 	if err != nil {
-		return view.Draft{}, err
+		return query.Draft{}, err
 	}
 
 	demands := dr.termsOf(c, d)
-	v := view.Draft{
+	v := query.Draft{
 		Delivery: demands.Delivery.Granted(d.Delivery), Case: d.Case, Ticks: d.Ticks, Terms: demands,
 		ID: kept.ID, Procedure: demands.Procedure, Office: dr.Ref(d.Office, dr.Today()), Answers: d.Answers,
-		Updated: premises.Millis(kept.Updated),
+		Updated: env.Millis(kept.Updated),
 		For:     d.For, Counter: dr.Ref(inbox.For(dr.Premises, d.Office), dr.Today()),
 		Alias: d.Code, Mark: dr.markOf(d, demands),
-		Papers: view.SafeNames(sheet.Files(d.Papers)),
+		Papers: query.SafeNames(overview.Files(d.Papers)),
 	}
 	if err := dr.Mender.Mark(context.Background(), v.Papers); err != nil {
 		return v, err
@@ -233,7 +233,7 @@ func (dr *Drafts) draftView(c premises.Citizen, d ledger.Draft, kept store.Draft
 		v.FormDone = err == nil && len(problems) == 0
 	}
 	if a := d.Reply; a != nil {
-		v.Code, v.Ask = a.Code, sheet.Ask{ID: a.Ask, Until: sheet.Seconds(a.Until), Wants: a.Wants}
+		v.Code, v.Ask = a.Code, overview.Ask{ID: a.Ask, Until: overview.Seconds(a.Until), Wants: a.Wants}
 		v.Changed = string(d.Answers) != string(a.Before)
 		v.Excerpt = a.Excerpt
 		if v.Corrects = a.Corrects(); !v.Corrects {
@@ -250,9 +250,9 @@ func (dr *Drafts) draftView(c premises.Citizen, d ledger.Draft, kept store.Draft
 	}
 
 	v.Missing = demands.Missing(func(id string) bool {
-		return slices.ContainsFunc(v.Papers, func(file sheet.File) bool { return file.Requirement == id })
+		return slices.ContainsFunc(v.Papers, func(file overview.File) bool { return file.Requirement == id })
 	})
-	if due, x, err := dr.Due(dr.Now(), v.Procedure.Limit); err == nil && d.ProcVersion != local.Unentered {
+	if due, x, err := dr.Due(dr.Now(), v.Procedure.Limit); err == nil && d.ProcVersion != localterms.Unentered {
 		v.IfToday, v.Explanation = due, x
 	}
 	return v, nil
@@ -277,7 +277,7 @@ func (dr *Drafts) formOf(d ledger.Draft) (directory.Procedure, *form.Form, error
 
 // Attach adds a paper to a draft. It is sealed and on disk before the draft names it; a crash in between leaves a file
 // that a sweep removes.
-func (dr *Drafts) Attach(ctx context.Context, c premises.Citizen, id, requirement string, u blob.Upload) error {
+func (dr *Drafts) Attach(ctx context.Context, c env.Citizen, id, requirement string, u blob.Upload) error {
 	v, err := dr.View(ctx, c, id)
 	if err != nil {
 		return err
@@ -316,7 +316,7 @@ func tooManyPapers() error {
 }
 
 // roomFor refuses a paper that an account has no room for in its drafts.
-func roomFor(t *store.Tx, c premises.Citizen, size int64) error {
+func roomFor(t *store.Tx, c env.Citizen, size int64) error {
 	kept, err := t.Drafts().Of(string(c.ID), ledger.MaxDrafts)
 	if err != nil {
 		return err
@@ -338,7 +338,7 @@ func roomFor(t *store.Tx, c premises.Citizen, size int64) error {
 }
 
 // Detach takes a paper off a draft. One that is not there is no error.
-func (dr *Drafts) Detach(ctx context.Context, c premises.Citizen, id string, blob digest.Digest) error {
+func (dr *Drafts) Detach(ctx context.Context, c env.Citizen, id string, blob digest.Digest) error {
 	return dr.changeDraft(ctx, c, id, func(t *store.Tx, d *ledger.Draft) error {
 		d.Papers = slices.DeleteFunc(d.Papers, func(a dossier.Attachment) bool { return a.Blob == blob })
 		d.Reply.TakeBack(blob)
@@ -347,7 +347,7 @@ func (dr *Drafts) Detach(ctx context.Context, c premises.Citizen, id string, blo
 }
 
 // Delete throws a draft away with its papers.
-func (dr *Drafts) Delete(ctx context.Context, c premises.Citizen, id string) error {
+func (dr *Drafts) Delete(ctx context.Context, c env.Citizen, id string) error {
 	return dr.Store.Update(ctx, func(t *store.Tx) error {
 		d, _, err := ledger.GetDraft(t, c, id)
 		if err != nil {
@@ -359,7 +359,7 @@ func (dr *Drafts) Delete(ctx context.Context, c premises.Citizen, id string) err
 
 // File opens a paper of a draft. Close the reader.
 func (dr *Drafts) File(
-	ctx context.Context, c premises.Citizen, id string, blob digest.Digest,
+	ctx context.Context, c env.Citizen, id string, blob digest.Digest,
 ) (peer.File, io.ReadCloser, error) {
 	d, err := dr.Load(c, id)
 	if err != nil {
@@ -382,7 +382,7 @@ func (dr *Drafts) sweepDrafts(ctx context.Context) error {
 
 // expire throws away one draft, unless it was touched after all.
 func expire(t *store.Tx, k store.Draft, before int64) error {
-	owner := premises.Citizen{ID: directory.AccountID(k.Account)}
+	owner := env.Citizen{ID: directory.AccountID(k.Account)}
 	d, kept, err := ledger.GetDraft(t, owner, k.ID)
 	if directory.CodeOf(err) == directory.NotFound || err == nil && kept.Updated >= before {
 		return nil

@@ -6,17 +6,17 @@ import (
 
 	"motcua/crypto/digest"
 	"motcua/directory"
+	"motcua/node/casework/inbox"
+	"motcua/node/casework/warnings/stated"
 	"motcua/node/dossier"
-	"motcua/node/internal/casework/inbox"
-	"motcua/node/internal/casework/stated"
-	"motcua/node/internal/catalogue/terms"
-	"motcua/node/ledger"
-	"motcua/node/premises"
+	"motcua/node/dossier/terms"
 	"motcua/node/store"
+	"motcua/node/store/env"
+	"motcua/node/store/ledger"
 )
 
 // SaveCase replaces the answers about a draft's case. Those that fit no question are not handed in.
-func (dr *Drafts) SaveCase(ctx context.Context, c premises.Citizen, id string, answers map[string]string) error {
+func (dr *Drafts) SaveCase(ctx context.Context, c env.Citizen, id string, answers map[string]string) error {
 	return dr.changeDraft(ctx, c, id, func(t *store.Tx, d *ledger.Draft) error {
 		d.Case = answers
 		if len(answers) == 0 {
@@ -27,7 +27,7 @@ func (dr *Drafts) SaveCase(ctx context.Context, c premises.Citizen, id string, a
 }
 
 // termsOf returns the terms of a draft, if it is sent today.
-func (dr *Drafts) termsOf(c premises.Citizen, d ledger.Draft) terms.Terms {
+func (dr *Drafts) termsOf(c env.Citizen, d ledger.Draft) terms.Terms {
 	_, filer := d.For.People(c)
 	return dr.Routes.Terms(directory.Procedure{Code: d.Procedure, Version: d.ProcVersion}, terms.Situation{
 		Day: dr.Today(), Channel: dossier.Online, Office: d.Office, Chosen: d.Case, Answers: d.Answers, Filer: filer,

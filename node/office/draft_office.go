@@ -4,14 +4,14 @@ import (
 	"context"
 
 	"motcua/directory"
-	"motcua/node/internal/casework/inbox"
-	"motcua/node/ledger"
-	"motcua/node/premises"
+	"motcua/node/casework/inbox"
+	"motcua/node/store/env"
+	"motcua/node/store/ledger"
 )
 
 // SetOffice moves a draft to another office in charge. Its code, answers, case and documents stay. The error's code
 // is Conflict for a reply or correction, and else as with [Drafts.Start].
-func (dr *Drafts) SetOffice(ctx context.Context, c premises.Citizen, id string, office directory.OfficeCode) error {
+func (dr *Drafts) SetOffice(ctx context.Context, c env.Citizen, id string, office directory.OfficeCode) error {
 	d, err := dr.Load(c, id)
 	if err != nil || d.Office == string(office) {
 		return err

@@ -8,12 +8,12 @@ import (
 	"strings"
 
 	"motcua/directory"
+	"motcua/node/casework/inbox"
+	"motcua/node/casework/query"
 	"motcua/node/dossier"
-	"motcua/node/form"
-	"motcua/node/internal/casework/inbox"
-	"motcua/node/ledger"
-	"motcua/node/premises"
-	"motcua/node/view"
+	"motcua/node/dossier/form"
+	"motcua/node/store/env"
+	"motcua/node/store/ledger"
 )
 
 // The reasons for which a draft is outdated.
@@ -48,7 +48,7 @@ func (dr *Drafts) whyOutdated(d ledger.Draft) (directory.Text, bool) {
 }
 
 // outdated compares a draft with what is in force. It returns nil where they agree.
-func (dr *Drafts) outdated(c premises.Citizen, d ledger.Draft) (*view.Outdated, error) {
+func (dr *Drafts) outdated(c env.Citizen, d ledger.Draft) (*query.Outdated, error) {
 	why, is := dr.whyOutdated(d)
 	if !is {
 		return nil, nil
@@ -56,21 +56,21 @@ func (dr *Drafts) outdated(c premises.Citizen, d ledger.Draft) (*view.Outdated, 
 
 	next, err := dr.updated(d)
 	if err != nil { // no office takes it, or this node cannot read the form: the answers stay readable
-		return &view.Outdated{Why: why}, nil
+		return &query.Outdated{Why: why}, nil
 	}
 
 	unfit, err := dr.unfitAnswers(d, next)
 	if err != nil {
 		return nil, err
 	}
-	return &view.Outdated{
+	return &query.Outdated{
 		Why: why, Office: dr.Ref(next.Office, dr.Today()), Terms: dr.termsOf(c, next), Unfit: unfit,
 	}, nil
 }
 
 // Update moves an outdated draft to the version and the office in force. It keeps its code, its files and the answers
 // that fit. Any other draft stays as it is.
-func (dr *Drafts) Update(ctx context.Context, c premises.Citizen, id string) error {
+func (dr *Drafts) Update(ctx context.Context, c env.Citizen, id string) error {
 	return dr.Edit(ctx, c, id, func(d *ledger.Draft) error {
 		if _, is := dr.whyOutdated(*d); !is {
 			return nil
@@ -91,7 +91,7 @@ func (dr *Drafts) updated(d ledger.Draft) (ledger.Draft, error) {
 }
 
 // inForce returns a draft as it is sent today. It changes the version only if that changes no answer.
-func (dr *Drafts) inForce(c premises.Citizen, d ledger.Draft) (ledger.Draft, error) {
+func (dr *Drafts) inForce(c env.Citizen, d ledger.Draft) (ledger.Draft, error) {
 	why, is := dr.whyOutdated(d)
 	if !is {
 		return d, nil

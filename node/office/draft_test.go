@@ -8,23 +8,23 @@ import (
 	"testing"
 	"time"
 
-	"motcua/crypto/record"
-	"motcua/crypto/seal"
+	"motcua/crypto/encrypt"
+	"motcua/crypto/signed"
 	"motcua/directory"
-	"motcua/node/blob"
 	"motcua/node/dossier"
-	"motcua/node/ledger"
 	"motcua/node/office"
-	"motcua/node/office/officetest"
-	"motcua/node/premises"
 	"motcua/node/store"
+	"motcua/node/store/blob"
+	"motcua/node/store/env"
+	"motcua/node/store/ledger"
+	"motcua/node/testkit/officetest"
 	"motcua/replication"
 	"motcua/replication/replicationtest"
 	"motcua/replication/spool"
 )
 
 // started is a draft with its form filled in.
-func started(p *officetest.Province, n *officetest.Node, c premises.Citizen) string {
+func started(p *officetest.Province, n *officetest.Node, c env.Citizen) string {
 	p.T.Helper()
 	id, err := n.Drafts.Start(p.T.Context(), c, "1.001776", xa)
 	must(p.T, err)
@@ -40,7 +40,7 @@ type meanwhile struct {
 }
 
 func (m meanwhile) Pack(
-	d spool.Draft, signer *record.Key, to *seal.PublicKey, body []byte, files []replication.File,
+	d spool.Draft, signer *signed.Key, to *encrypt.PublicKey, body []byte, files []replication.File,
 ) (replication.Parcel, error) {
 	m.happens()
 	return m.Spool.Pack(d, signer, to, body, files)
@@ -165,7 +165,7 @@ func TestDrafts(t *testing.T) {
 	if v, err = n.Drafts.View(ctx, c, id); err != nil || len(v.Papers) != 0 || len(v.Missing) != 1 {
 		t.Errorf("after taking it off: %+v %v", v, err)
 	}
-	other := premises.Citizen{ID: "other"}
+	other := env.Citizen{ID: "other"}
 	if _, err := n.Drafts.View(ctx, other, id); directory.CodeOf(err) != directory.NotFound {
 		t.Errorf("another's draft: %v", err)
 	}

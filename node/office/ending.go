@@ -5,18 +5,18 @@ import (
 
 	"motcua/crypto/digest"
 	"motcua/directory"
-	"motcua/node/act"
-	"motcua/node/delivery"
+	"motcua/node/casework/inbox"
 	"motcua/node/dossier"
-	"motcua/node/internal/casework/inbox"
-	"motcua/node/ledger"
-	"motcua/node/premises"
+	"motcua/node/dossier/action"
+	"motcua/node/result/delivery"
 	"motcua/node/store"
+	"motcua/node/store/env"
+	"motcua/node/store/ledger"
 )
 
 // performer is [Batches.Do] for acts that a closed office may not do on what has ended.
 func performer(ac *Acts) ledger.Performer {
-	return func(ctx context.Context, actor directory.Account, k act.Kind, chain digest.Digest, token string,
+	return func(ctx context.Context, actor directory.Account, k action.Kind, chain digest.Digest, token string,
 		decide func(*ledger.Batch, dossier.Act) (dossier.Event, error)) error {
 		return Batches{ac}.Do(ctx, actor, k, chain, token, func(b *ledger.Batch, by dossier.Act) error {
 			if closed := ac.Desk.FeeClosed(k, b.State); closed != nil {
@@ -31,7 +31,7 @@ func performer(ac *Acts) ledger.Performer {
 			if err := ac.Add(ctx, b, e); err != nil {
 				return err
 			}
-			if err := ac.priceAgain(ctx, b, by, before); err != nil || k != act.Supplemented {
+			if err := ac.priceAgain(ctx, b, by, before); err != nil || k != action.Supplemented {
 				return err
 			}
 			return ac.followSupplement(ctx, b, before)
@@ -40,7 +40,7 @@ func performer(ac *Acts) ledger.Performer {
 }
 
 // ChooseDelivery notes in a draft how its result is to be returned.
-func (dr *Drafts) ChooseDelivery(ctx context.Context, c premises.Citizen, id string, to dossier.Delivery) error {
+func (dr *Drafts) ChooseDelivery(ctx context.Context, c env.Citizen, id string, to dossier.Delivery) error {
 	if err := delivery.Check(dr.Premises, to); err != nil {
 		return err
 	}

@@ -4,12 +4,12 @@ import (
 	"context"
 	"time"
 
-	"motcua/crypto/job"
-	"motcua/node/blob"
-	"motcua/node/ledger"
-	"motcua/node/premises"
 	"motcua/node/store"
+	"motcua/node/store/blob"
+	"motcua/node/store/env"
+	"motcua/node/store/ledger"
 	"motcua/replication"
+	"motcua/replication/job"
 )
 
 // The tests stand outside the package, because officetest imports it. This is what they need from inside.
@@ -32,7 +32,7 @@ func Assemble(c Config) *Office {
 type Retold = retold
 
 func (dr *Drafts) ChangeDraft(
-	ctx context.Context, c premises.Citizen, id string, f func(*store.Tx, *ledger.Draft) error,
+	ctx context.Context, c env.Citizen, id string, f func(*store.Tx, *ledger.Draft) error,
 ) error {
 	return dr.changeDraft(ctx, c, id, f)
 }

@@ -6,7 +6,7 @@ import (
 	"fmt"
 	"testing"
 
-	"motcua/crypto/testdata/testenv"
+	"motcua/crypto/testenv"
 )
 
 func TestOfficesSurviveMoreSchedules(t *testing.T) {

@@ -19,27 +19,27 @@ import (
 	"time"
 
 	"motcua/crypto/digest"
-	"motcua/crypto/identity"
-	"motcua/crypto/record"
-	"motcua/crypto/seal"
-	"motcua/crypto/testdata/testenv"
+	"motcua/crypto/encrypt"
+	"motcua/crypto/machinekey"
+	"motcua/crypto/signed"
+	"motcua/crypto/testenv"
 	"motcua/directory"
 	"motcua/directory/client"
-	"motcua/node/act"
-	"motcua/node/blob"
+	"motcua/node/casework/query"
 	"motcua/node/dossier"
-	"motcua/node/ledger"
+	"motcua/node/dossier/action"
 	"motcua/node/office"
-	"motcua/node/office/officetest"
-	"motcua/node/peer"
-	"motcua/node/premises"
 	"motcua/node/store"
-	"motcua/node/view"
+	"motcua/node/store/blob"
+	"motcua/node/store/env"
+	"motcua/node/store/ledger"
+	"motcua/node/store/peer"
+	"motcua/node/testkit/officetest"
 	"motcua/replication"
-	"motcua/replication/courier"
-	"motcua/replication/link"
 	"motcua/replication/replicationtest"
 	"motcua/replication/spool"
+	"motcua/replication/transfer"
+	"motcua/replication/transport"
 )
 
 // stepsEach is the length of a random schedule.
@@ -53,9 +53,9 @@ const stepsEach = 16
 func TestOfficesSurviveRandomFaults(t *testing.T) { surviveSchedule(t, testenv.Seed()) }
 
 func surviveSchedule(t *testing.T, seed uint64) {
-	ids := map[directory.OfficeCode]*identity.Private{}
+	ids := map[directory.OfficeCode]*machinekey.Private{}
 	for _, c := range []directory.OfficeCode{xa, huyen} {
-		id, err := identity.Generate()
+		id, err := machinekey.Generate()
 		must(t, err)
 		ids[c] = id
 	}
@@ -140,7 +140,7 @@ type mortalSpool struct {
 }
 
 func (s mortalSpool) Pack(
-	d spool.Draft, signer *record.Key, to *seal.PublicKey, body []byte, files []replication.File,
+	d spool.Draft, signer *signed.Key, to *encrypt.PublicKey, body []byte, files []replication.File,
 ) (p replication.Parcel, err error) {
 	if err = s.v.step("pack"); err == nil {
 		p, err = s.Spool.Pack(d, signer, to, body, files)
@@ -155,7 +155,7 @@ type mortalInbox struct {
 
 func (in mortalInbox) Take(
 	ctx context.Context, p replication.Parcel, c replication.Content,
-) (r record.Record, err error) {
+) (r signed.Record, err error) {
 	if err = in.v.step("take"); err == nil {
 		r, err = in.Inbox.Take(ctx, p, c)
 	}
@@ -167,7 +167,7 @@ type mortalOutbox struct {
 	v *sufferer
 }
 
-func (b mortalOutbox) Settle(ctx context.Context, p replication.Parcel, r record.Record, a replication.Receipt) error {
+func (b mortalOutbox) Settle(ctx context.Context, p replication.Parcel, r signed.Record, a replication.Receipt) error {
 	err := b.v.step("settle")
 	if err == nil {
 		err = b.Outbox.Settle(ctx, p, r, a)
@@ -231,7 +231,7 @@ func (s near) Ask(
 	return officetest.OverWire(s.w.T, a, peer.MaxAnswer), r, nil
 }
 
-func newOrdeal(t *testing.T, seed uint64, ids map[directory.OfficeCode]*identity.Private) *ordeal {
+func newOrdeal(t *testing.T, seed uint64, ids map[directory.OfficeCode]*machinekey.Private) *ordeal {
 	w := &ordeal{
 		Province: &officetest.Province{
 			T: t, Book: replicationtest.NewBook(), Offices: map[directory.OfficeCode]*officetest.Node{}, Version: 1,
@@ -284,7 +284,7 @@ func (v *sufferer) begin(c directory.OfficeCode) {
 	must(t, err)
 	v.Spool, err = spool.Open(filepath.Join(v.Dir, "spool"))
 	must(t, err)
-	var post *courier.Courier
+	var post *transfer.Courier
 	v.Office = office.New(office.Config{
 		Code: c, Identity: v.Identity, Store: st, Blobs: bl, Spool: mortalSpool{v.Spool, v}, Directory: v.w.Tables(),
 		Catalogue: v.w.Tables(), Calls: callsOf(deaf{}), Peers: near{v.w, c},
@@ -294,11 +294,11 @@ func (v *sufferer) begin(c directory.OfficeCode) {
 		},
 		Offices: func() []replication.Name { return []replication.Name{replication.Name(xa), replication.Name(huyen)} },
 	})
-	l, err := link.New(link.Config{
+	l, err := transport.New(transport.Config{
 		Name: replication.Name(c), Identity: v.Identity, Resolver: v.w.Book, Conn: v.w.net.Listen(v.addr),
 	})
 	must(t, err)
-	post = courier.New(courier.Config{
+	post = transfer.New(transfer.Config{
 		Self: replication.Name(c), Identity: v.Identity, Link: l, Spool: v.Spool,
 		Outbox: mortalOutbox{v.Post.Outbox(), v}, Inbox: mortalInbox{v.Arrivals.Inbox(), v}, Resolver: v.w.Book,
 	})
@@ -470,7 +470,7 @@ func (w *ordeal) begins() {
 }
 
 // handIn hands in at the commune.
-func handIn(ctx context.Context, o *office.Office, c premises.Citizen, paper []byte) error {
+func handIn(ctx context.Context, o *office.Office, c env.Citizen, paper []byte) error {
 	id, err := o.Drafts.Start(ctx, c, "1.001776", xa)
 	if err == nil {
 		_, err = o.Drafts.SaveAnswers(ctx, c, id, url.Values{"reason": {"Người cao tuổi"}})
@@ -497,9 +497,9 @@ func (w *ordeal) works() {
 
 func (w *ordeal) workOn(c directory.OfficeCode, b ledger.Bucket) {
 	officer := w.Officer(c)
-	var lines []view.Line
+	var lines []query.Line
 	w.try(c, func(o *office.Office) (digest.Digest, error) {
-		p, err := o.Lists.List(context.Background(), officer, view.Filter{Bucket: b})
+		p, err := o.Lists.List(context.Background(), officer, query.Filter{Bucket: b})
 		lines = p.Lines
 		return digest.Digest{}, err
 	})
@@ -523,7 +523,7 @@ func (w *ordeal) workOn(c directory.OfficeCode, b ledger.Bucket) {
 
 // misses asks for more than there is, once of every dossier: before it is accepted, or by the district.
 func misses(
-	ctx context.Context, o *office.Office, officer directory.Account, b ledger.Bucket, l view.Line, token string,
+	ctx context.Context, o *office.Office, officer directory.Account, b ledger.Bucket, l query.Line, token string,
 ) (asked bool, err error) {
 	if b == ledger.BucketNew && l.Status == dossier.StatusSubmitted {
 		return true, o.Acts.Ask(ctx, officer, l.Chain, office.Demand{
@@ -540,7 +540,7 @@ func misses(
 }
 
 // answers has the applicant reply, at the district's portal where that has the dossier.
-func (w *ordeal) answers(l view.Line) {
+func (w *ordeal) answers(l query.Line) {
 	at := xa
 	if o, _ := w.ends[huyen].running(); o != nil {
 		if _, _, err := o.Ledger.ChainHere(l.Chain); err == nil {
@@ -553,7 +553,7 @@ func (w *ordeal) answers(l view.Line) {
 }
 
 // reply supplies all that is asked for, unless that is done.
-func reply(ctx context.Context, o *office.Office, c premises.Citizen, code string) error {
+func reply(ctx context.Context, o *office.Office, c env.Citizen, code string) error {
 	id, err := o.Drafts.StartReply(ctx, c, code)
 	if err != nil {
 		return err
@@ -566,7 +566,7 @@ func reply(ctx context.Context, o *office.Office, c premises.Citizen, code strin
 		if err == nil && want.Field != "" {
 			_, err = o.Drafts.SaveAnswers(ctx, c, id, url.Values{want.Field: {"Hộ nghèo"}})
 		} else if err == nil {
-			err = o.Drafts.Attach(ctx, c, id, view.Slot(i, want), blob.Upload{
+			err = o.Drafts.Attach(ctx, c, id, query.Slot(i, want), blob.Upload{
 				Name: "giấy.pdf", Body: bytes.NewReader(append(bytes.Clone(officetest.PDF), secret...)),
 			})
 		}
@@ -579,7 +579,7 @@ func reply(ctx context.Context, o *office.Office, c premises.Citizen, code strin
 
 // actOn does the next thing with a dossier.
 func actOn(
-	ctx context.Context, o *office.Office, officer directory.Account, b ledger.Bucket, l view.Line, token string,
+	ctx context.Context, o *office.Office, officer directory.Account, b ledger.Bucket, l query.Line, token string,
 ) error {
 	switch b {
 	case ledger.BucketNew:
@@ -735,7 +735,7 @@ func (w *ordeal) settle() {
 func (w *ordeal) idle() bool {
 	for c, v := range w.ends {
 		for _, b := range ledger.Buckets() {
-			p, err := v.Lists.List(context.Background(), w.Officer(c), view.Filter{Bucket: b})
+			p, err := v.Lists.List(context.Background(), w.Officer(c), query.Filter{Bucket: b})
 			if must(w.T, err); len(p.Lines) > 0 {
 				return false
 			}
@@ -802,7 +802,7 @@ func (w *ordeal) checkVersions(chain digest.Digest) {
 	}
 	noted := map[digest.Digest]int{}
 	for _, e := range x {
-		if n, err := dossier.BodyOf[dossier.Noted](e.Event); e.Event.Kind == act.Noted && err == nil {
+		if n, err := dossier.BodyOf[dossier.Noted](e.Event); e.Event.Kind == action.Noted && err == nil {
 			noted[n.Child]++
 		}
 	}

@@ -7,20 +7,20 @@ import (
 	"slices"
 	"strings"
 
+	"motcua/crypto/cbor"
 	"motcua/crypto/digest"
-	"motcua/crypto/wire"
 	"motcua/directory"
-	"motcua/node/act"
-	"motcua/node/credit"
+	"motcua/node/account"
 	"motcua/node/dossier"
+	"motcua/node/dossier/action"
 	"motcua/node/dossier/label"
-	"motcua/node/internal/catalogue/terms"
-	"motcua/node/internal/certification/certify"
-	"motcua/node/ledger"
-	"motcua/node/people"
-	"motcua/node/premises"
+	"motcua/node/dossier/terms"
+	"motcua/node/payment"
+	"motcua/node/payment/reconcile"
+	"motcua/node/result/certification"
 	"motcua/node/store"
-	"motcua/node/till"
+	"motcua/node/store/env"
+	"motcua/node/store/ledger"
 )
 
 // feeAct is an act about the fee in progress. Its events go into one commit, with their receipts.
@@ -28,28 +28,28 @@ type feeAct struct {
 	ledger.Held // as it was before
 	officer     directory.Account
 	act         dossier.Act
-	drawer      *till.Drawer
-	add         till.AddEvent
+	drawer      *payment.Drawer
+	add         payment.AddEvent
 }
 
 // performFee is perform for what is about the fee. It refuses a token that was used for other values, which
 // callers of the library rely on. The pages hold such a form back before it gets here.
-func (ac *Acts) performFee(ctx context.Context, actor directory.Account, k act.Kind, chain digest.Digest,
+func (ac *Acts) performFee(ctx context.Context, actor directory.Account, k action.Kind, chain digest.Digest,
 	token string, typed any, decide func(feeAct) error) error {
-	said, err := wire.Marshal(typed)
+	said, err := cbor.Marshal(typed)
 	if err != nil {
 		return err
 	}
-	token, answer := ledger.ActToken(act.Of(k).Name, token), digest.Of(said).String()
+	token, answer := ledger.ActToken(action.Of(k).Name, token), digest.Of(said).String()
 	stored, err := ac.Ledger.OnlyOnce(token, func() (string, error) {
-		h, err := ac.loadFor(actor, act.Of(k).Name, chain)
+		h, err := ac.loadFor(actor, action.Of(k).Name, chain)
 		if err != nil {
 			return "", err
 		}
 		if why := ac.Desk.FeeClosed(k, h.State); why != nil {
 			return "", why
 		}
-		works := people.WorksFor(k, h.Plan, h.State)
+		works := account.WorksFor(k, h.Plan, h.State)
 		f := feeAct{Held: h, officer: actor, act: ac.Rights.ActOn(actor, works...), drawer: ac.Till.Drawer()}
 		defer f.drawer.Close()
 		c, err := f.change(ctx, ac, decide)
@@ -95,8 +95,8 @@ func (f feeAct) change(ctx context.Context, ac *Acts, decide func(feeAct) error)
 	c.Also(confirmed)
 	if ac.entries != nil {
 		c.Also(func(t *store.Tx) error { return ac.entries.FollowBill(t, f.State, next, f.Plan) })
-		err := ac.entries.TellKeepers(f.State, next, f.Plan, func(to string, bill certify.BillChange) error {
-			return ac.Post.Send(ctx, &c, to, certify.BillTopic, bill)
+		err := ac.entries.TellKeepers(f.State, next, f.Plan, func(to string, bill certification.BillChange) error {
+			return ac.Post.Send(ctx, &c, to, certification.BillTopic, bill)
 		})
 		if err != nil {
 			return c, err
@@ -109,15 +109,15 @@ func (f feeAct) change(ctx context.Context, ac *Acts, decide func(feeAct) error)
 // followReceipts has a change cancel the receipts of its refunds and open their credits, and store the receipts of
 // its payments.
 func (ac *Acts) followReceipts(
-	ctx context.Context, c *ledger.Change, d *till.Drawer, before dossier.Bill, next dossier.State,
+	ctx context.Context, c *ledger.Change, d *payment.Drawer, before dossier.Bill, next dossier.State,
 ) error {
-	c.Also(func(t *store.Tx) error { return till.CancelRefunded(t, next) })
+	c.Also(func(t *store.Tx) error { return payment.CancelRefunded(t, next) })
 	c.Also(d.Write)
 	if !slices.Equal(before.Payments, next.Bill.Payments[:len(before.Payments)]) {
-		c.Also(func(t *store.Tx) error { return credit.Reopen(t, next.Chain) })
+		c.Also(func(t *store.Tx) error { return reconcile.Reopen(t, next.Chain) })
 	}
-	return d.TellKeepers(before, next.Bill, func(to string, refund till.Cancellation) error {
-		return ac.Post.Send(ctx, c, to, till.CancelTopic, refund)
+	return d.TellKeepers(before, next.Bill, func(to string, refund payment.Cancellation) error {
+		return ac.Post.Send(ctx, c, to, payment.CancelTopic, refund)
 	})
 }
 
@@ -134,8 +134,8 @@ func (f feeAct) record(e dossier.Event, refused error) (dossier.State, error) {
 func (ac *Acts) Charge(
 	ctx context.Context, actor directory.Account, chain digest.Digest, items []dossier.Charge, reason, token string,
 ) error {
-	in := dossier.Charged{Items: items, Reason: strings.TrimSpace(premises.Visible(reason))}
-	return ac.performFee(ctx, actor, act.Charged, chain, token, in, func(f feeAct) error {
+	in := dossier.Charged{Items: items, Reason: strings.TrimSpace(env.Visible(reason))}
+	return ac.performFee(ctx, actor, action.Charged, chain, token, in, func(f feeAct) error {
 		_, err := f.record(dossier.Impose(f.State, f.Plan, f.act, in))
 		return err
 	})
@@ -146,14 +146,14 @@ func (ac *Acts) Charge(
 func (ac *Acts) Pay(
 	ctx context.Context, actor directory.Account, chain digest.Digest, in dossier.Paid, token string,
 ) error {
-	return ac.PayAs(ctx, actor, chain, till.Tender{Paid: in}, token)
+	return ac.PayAs(ctx, actor, chain, payment.Tender{Paid: in}, token)
 }
 
 // PayAs is Pay with the payer whom the receipt names.
 func (ac *Acts) PayAs(
-	ctx context.Context, actor directory.Account, chain digest.Digest, in till.Tender, token string,
+	ctx context.Context, actor directory.Account, chain digest.Digest, in payment.Tender, token string,
 ) error {
-	return ac.performFee(ctx, actor, act.Paid, chain, token, in.Clean(), func(f feeAct) error {
+	return ac.performFee(ctx, actor, action.Paid, chain, token, in.Clean(), func(f feeAct) error {
 		_, err := f.drawer.Pay(ctx, f.State, f.Plan, f.act, in, f.add)
 		return err
 	})
@@ -162,12 +162,12 @@ func (ac *Acts) PayAs(
 // Settle takes an amount, or for 0 all that is still owed, in the way that an officer chose. Where nobody has said
 // what is owed, the choice says that too, in the same commit.
 func (bs Batches) Settle(
-	ctx context.Context, actor directory.Account, chain digest.Digest, ch till.Choice, amount uint64, token string,
+	ctx context.Context, actor directory.Account, chain digest.Digest, ch payment.Choice, amount uint64, token string,
 ) error {
-	return bs.Acts.performFee(ctx, actor, act.Paid, chain, token, fmt.Sprint(ch, amount), func(f feeAct) (err error) {
+	return bs.Acts.performFee(ctx, actor, action.Paid, chain, token, fmt.Sprint(ch, amount), func(f feeAct) (err error) {
 		if b := f.Plan.Bill(f.State); b.Said {
 			in := dossier.Paid{Amount: cmp.Or(amount, b.Left()), Means: ch.Means, Series: ch.Series, Number: ch.Number}
-			_, err = f.drawer.Pay(ctx, f.State, f.Plan, f.act, till.Tender{Paid: in, Payer: ch.Payer}, f.add)
+			_, err = f.drawer.Pay(ctx, f.State, f.Plan, f.act, payment.Tender{Paid: in, Payer: ch.Payer}, f.add)
 			return err
 		}
 		after, err := f.drawer.Take(ctx, f.State, f.Plan, f.act, ch, f.add)
@@ -180,9 +180,9 @@ func (bs Batches) Settle(
 
 // chargeAccepted says what a dossier that was just accepted owes: as its officer chose, or else by its terms. Where
 // neither gives an amount, it is left to be said later.
-func (ac *Acts) chargeAccepted(ctx context.Context, b *ledger.Batch, by dossier.Act, ch till.Choice) error {
+func (ac *Acts) chargeAccepted(ctx context.Context, b *ledger.Batch, by dossier.Act, ch payment.Choice) error {
 	isChosen := ch.Relief != "" || len(ch.Amounts) > 0 || ch.Copies+ch.Pages+ch.Cases > 0
-	if _, known := till.StandingCharge(b.State, b.Plan); !known && !isChosen {
+	if _, known := payment.StandingCharge(b.State, b.Plan); !known && !isChosen {
 		return nil
 	}
 	for place := range ch.Amounts {
@@ -201,9 +201,9 @@ func (ac *Acts) chargeAccepted(ctx context.Context, b *ledger.Batch, by dossier.
 
 // ReplaceReceipt takes a payment back and records it anew, in one commit. The new receipt replaces the wrong one.
 func (ac *Acts) ReplaceReceipt(ctx context.Context, actor directory.Account, chain digest.Digest,
-	wrong dossier.Refunded, in till.Tender, token string) error {
-	return ac.performFee(ctx, actor, act.Paid, chain, token, []any{wrong, in}, func(f feeAct) error {
-		s, err := f.record(dossier.Refund(f.State, f.Plan, f.act, wrong.Payment, premises.Visible(wrong.Reason)))
+	wrong dossier.Refunded, in payment.Tender, token string) error {
+	return ac.performFee(ctx, actor, action.Paid, chain, token, []any{wrong, in}, func(f feeAct) error {
+		s, err := f.record(dossier.Refund(f.State, f.Plan, f.act, wrong.Payment, env.Visible(wrong.Reason)))
 		if err == nil {
 			_, err = f.drawer.Pay(ctx, s, f.Plan, f.act, in, f.add)
 		}
@@ -215,8 +215,8 @@ func (ac *Acts) ReplaceReceipt(ctx context.Context, actor directory.Account, cha
 func (ac *Acts) Refund(
 	ctx context.Context, actor directory.Account, chain, payment digest.Digest, reason, token string,
 ) error {
-	in := dossier.Refunded{Payment: payment, Reason: strings.TrimSpace(premises.Visible(reason))}
-	return ac.performFee(ctx, actor, act.Refunded, chain, token, in, func(f feeAct) error {
+	in := dossier.Refunded{Payment: payment, Reason: strings.TrimSpace(env.Visible(reason))}
+	return ac.performFee(ctx, actor, action.Refunded, chain, token, in, func(f feeAct) error {
 		_, err := f.record(dossier.Refund(f.State, f.Plan, f.act, in.Payment, in.Reason))
 		return err
 	})

@@ -6,19 +6,19 @@ import (
 	"context"
 	"fmt"
 
-	"motcua/directory/tariff"
-	"motcua/node/act"
+	"motcua/directory/catalogue/tariff"
+	"motcua/node/base/i18n"
 	"motcua/node/dossier"
-	"motcua/node/internal/catalogue/terms"
-	"motcua/node/internal/certification/certify"
-	"motcua/node/ledger"
+	"motcua/node/dossier/action"
+	"motcua/node/dossier/terms"
+	"motcua/node/payment"
+	"motcua/node/result/certification"
 	"motcua/node/store"
-	"motcua/node/text"
-	"motcua/node/till"
+	"motcua/node/store/ledger"
 )
 
 // priceAgain adds another bill to a batch whose events have changed what a dossier costs. Before is the state without
-// those events. Where only an officer can say the amount, the bill stays, and package warned says so.
+// those events. Where only an officer can say the amount, the bill stays, and package warnings says so.
 func (ac *Acts) priceAgain(ctx context.Context, b *ledger.Batch, by dossier.Act, before dossier.State) error {
 	unchanged := before.Case == b.State.Case && bytes.Equal(before.Submission.Answers, b.State.Submission.Answers)
 	if unchanged || b.State.Code == "" {
@@ -35,7 +35,7 @@ func (ac *Acts) priceAgain(ctx context.Context, b *ledger.Batch, by dossier.Act,
 	}
 
 	for _, actor := range []dossier.Act{by, ac.System()} {
-		if reasonAgainst(dossier.Allowed(b.State, b.Plan, actor), act.Charged) != nil {
+		if reasonAgainst(dossier.Allowed(b.State, b.Plan, actor), action.Charged) != nil {
 			continue
 		}
 
@@ -51,7 +51,7 @@ func (ac *Acts) priceAgain(ctx context.Context, b *ledger.Batch, by dossier.Act,
 // hasEntries tells whether a register of certifications names a dossier.
 func (ac *Acts) hasEntries(s dossier.State) (has bool, err error) {
 	err = ac.Store.View(func(t *store.Tx) error {
-		entries, err := certify.EntriesOf(t, s.Chain)
+		entries, err := certification.EntriesOf(t, s.Chain)
 		has = len(entries) > 0
 		return err
 	})
@@ -77,7 +77,7 @@ func correctedBill(h ledger.Held, before dossier.State) (owed dossier.Charged, k
 	}
 
 	if now.Free() {
-		return dossier.Charged{Reason: text.VI.T("act.case_free")}, true, nil
+		return dossier.Charged{Reason: i18n.VI.T("act.case_free")}, true, nil
 	}
 	choice, ok := keptChoice(bill.Charged, was, now)
 	if !ok {
@@ -89,9 +89,9 @@ func correctedBill(h ledger.Held, before dossier.State) (owed dossier.Charged, k
 
 // keptChoice carries over from a bill its relief, and its amounts for quantities that the form does not have. It is
 // false for a bill that was set by hand, and where such a quantity is needed again: a bill records only amounts.
-func keptChoice(bill dossier.Charged, was, now terms.Terms) (till.Choice, bool) {
-	granted, _ := till.ChoiceOf(bill, was.Fees)
-	kept := till.Choice{Relief: reliefAfter(granted.Relief, was.Fees, now.Fees), Amounts: map[int]uint64{}}
+func keptChoice(bill dossier.Charged, was, now terms.Terms) (payment.Choice, bool) {
+	granted, _ := payment.ChoiceOf(bill, was.Fees)
+	kept := payment.Choice{Relief: reliefAfter(granted.Relief, was.Fees, now.Fees), Amounts: map[int]uint64{}}
 	fees := now.Fees.Grant(kept.Relief)
 
 	charged := map[int]uint64{}

@@ -5,12 +5,12 @@ import (
 
 	"motcua/crypto/digest"
 	"motcua/directory"
-	"motcua/node/act"
+	"motcua/node/account"
 	"motcua/node/dossier"
-	"motcua/node/ledger"
-	"motcua/node/people"
-	"motcua/node/premises"
-	"motcua/node/till"
+	"motcua/node/dossier/action"
+	"motcua/node/payment"
+	"motcua/node/store/env"
+	"motcua/node/store/ledger"
 )
 
 // RefundPart gives part.Amount of a payment back, up to all of it, and lowers the fee by as much. The rest gets a
@@ -19,12 +19,12 @@ func (bs Batches) RefundPart(
 	ctx context.Context, actor directory.Account, chain digest.Digest, of dossier.Refunded, part dossier.Paid,
 	token string,
 ) error {
-	return bs.Acts.performFee(ctx, actor, act.Refunded, chain, token, []any{of, part}, func(f feeAct) error {
-		c, err := till.Refunding(f.Plan.Bill(f.State), of.Payment, part.Amount)
+	return bs.Acts.performFee(ctx, actor, action.Refunded, chain, token, []any{of, part}, func(f feeAct) error {
+		c, err := payment.Refunding(f.Plan.Bill(f.State), of.Payment, part.Amount)
 		if err != nil {
 			return err
 		}
-		c.Reason = premises.Visible(of.Reason)
+		c.Reason = env.Visible(of.Reason)
 		c.Series = part.Series
 		c.Number = part.Number
 		_, err = f.drawer.Correct(ctx, f.State, f.Plan, f.act, c, f.add)
@@ -35,18 +35,18 @@ func (bs Batches) RefundPart(
 // corrector corrects a bill within another service's commit.
 type corrector struct{ acts *Acts }
 
-func (co corrector) Drawer() *till.Drawer { return co.acts.Till.Drawer() }
+func (co corrector) Drawer() *payment.Drawer { return co.acts.Till.Drawer() }
 
 // Correct adds the events and receipts of a correction to a batch.
 func (co corrector) Correct(
-	ctx context.Context, actor directory.Account, b *ledger.Batch, d *till.Drawer, c till.Correction,
+	ctx context.Context, actor directory.Account, b *ledger.Batch, d *payment.Drawer, c payment.Correction,
 ) error {
 	ac := co.acts
-	if why := ac.Desk.FeeClosed(act.Charged, b.State); why != nil {
+	if why := ac.Desk.FeeClosed(action.Charged, b.State); why != nil {
 		return why
 	}
 	before := b.State.Bill
-	by := ac.Rights.ActOn(actor, people.WorksFor(act.Charged, b.Plan, b.State)...)
+	by := ac.Rights.ActOn(actor, account.WorksFor(action.Charged, b.Plan, b.State)...)
 	after, err := d.Correct(ctx, b.State, b.Plan, by, c, func(e dossier.Event) (dossier.State, error) {
 		err := ac.Add(ctx, b, e)
 		return b.State, err

@@ -10,17 +10,17 @@ import (
 
 	"motcua/crypto/digest"
 	"motcua/directory"
-	"motcua/directory/tariff"
-	"motcua/node/act"
+	"motcua/directory/catalogue/tariff"
+	"motcua/node/backup/recovery"
+	"motcua/node/casework/query"
+	"motcua/node/document/vietqr"
+	"motcua/node/document/vietqr/paycode"
 	"motcua/node/dossier"
-	"motcua/node/internal/provider/paycode"
-	"motcua/node/office/officetest"
-	"motcua/node/premises"
-	"motcua/node/regain"
+	"motcua/node/dossier/action"
+	"motcua/node/payment"
 	"motcua/node/store"
-	"motcua/node/till"
-	"motcua/node/vietqr"
-	"motcua/node/view"
+	"motcua/node/store/env"
+	"motcua/node/testkit/officetest"
 )
 
 // copies is a fee that depends on how many are asked for.
@@ -29,7 +29,7 @@ var copies = directory.Fee{
 }
 
 // costly is a dossier of xa that costs something, handed in at bien.
-func costly(p *officetest.Province, c premises.Citizen) (code string, chain digest.Digest) {
+func costly(p *officetest.Province, c env.Citizen) (code string, chain digest.Digest) {
 	p.T.Helper()
 	p.Fees = []directory.Fee{copies}
 	alias := p.Submit(bien, c)
@@ -118,7 +118,7 @@ func TestAReceiptIsGivenOnce(t *testing.T) {
 		t.Errorf("the series used last is %q, by somebody else %q", s, other)
 	}
 	for _, words := range []string{"0000007", "7", dossier.Reference(code), strings.ToLower(dossier.Reference(code))} {
-		found, err := root.Lists.List(ctx, officer, view.Filter{Search: words})
+		found, err := root.Lists.List(ctx, officer, query.Filter{Search: words})
 		if err != nil || len(found.Lines) == 0 {
 			t.Errorf("%s finds nothing: %v", words, err)
 		}
@@ -176,7 +176,7 @@ func TestALongNameIsFoundAfterPayments(t *testing.T) {
 		return errors.Join(err, tx.Rows().Put(r))
 	}))
 	for _, words := range []string{"Khánh Hòa", dossier.Reference(code), paycode.Of(dossier.Reference(code))} {
-		if found, err := root.Lists.List(ctx, officer, view.Filter{Search: words}); err != nil ||
+		if found, err := root.Lists.List(ctx, officer, query.Filter{Search: words}); err != nil ||
 			len(found.Lines) != 1 {
 			t.Errorf("%s finds %d: %v", words, len(found.Lines), err)
 		}
@@ -243,7 +243,7 @@ func TestEveryAccountIsRemembered(t *testing.T) {
 		all[1].At == 0 {
 		t.Fatalf("changes: %+v %v %v", all, doubtful, err)
 	}
-	must(t, n.Store.Update(ctx, func(tx *store.Tx) error { return regain.MarkRestored(tx, p.Now) }))
+	must(t, n.Store.Update(ctx, func(tx *store.Tx) error { return recovery.MarkRestored(tx, p.Now) }))
 	if _, ok, err := n.Till.FeeAccount(); ok || err != nil {
 		t.Errorf("an account that may be a former one is shown: %v", err)
 	}
@@ -287,7 +287,7 @@ func TestTakingsCloseTheDay(t *testing.T) {
 		}
 	}
 	if _, _, err := root.Till.Takings(officer, today,
-		today.AddDays(till.MaxTakingDays)); directory.CodeOf(err) != directory.Invalid {
+		today.AddDays(payment.MaxTakingDays)); directory.CodeOf(err) != directory.Invalid {
 		t.Errorf("too long a period: %v", err)
 	}
 	land := directory.Account{
@@ -316,8 +316,8 @@ func TestAFeeIsSettledAfterTheReturn(t *testing.T) {
 			{Office: xa, Role: directory.DeskOfficer, Steps: []string{"accept"}},
 		},
 	}
-	if v, err := root.Desk.Dossier(ctx, cashier, chain); err != nil || officetest.WhyNot(v.Allowed, act.Paid) != nil ||
-		officetest.WhyNot(v.Allowed, act.Stopped) == nil {
+	if v, err := root.Desk.Dossier(ctx, cashier, chain); err != nil || officetest.WhyNot(v.Allowed, action.Paid) != nil ||
+		officetest.WhyNot(v.Allowed, action.Stopped) == nil {
 		t.Errorf("what a cashier may do while the district works on it: %+v %v", v.Allowed, err)
 	}
 	p.Carry()
@@ -363,13 +363,13 @@ func TestNobodyIsAskedForWhatCannotBePaid(t *testing.T) {
 	ctx, root, officer, c := t.Context(), p.Offices[xa], p.Officer(xa), p.Citizen("anh")
 	must(t,
 		root.Till.SetFeeAccount(ctx, p.Admin(xa), vietqr.Account{Bank: "970436", Number: "1111111", Holder: "UBND"}))
-	owing := func(code string, want uint64) view.Dossier {
+	owing := func(code string, want uint64) query.Dossier {
 		t.Helper()
 		v, err := p.Offices[bien].Portal.MyDossier(ctx, c, code)
 		if err != nil || v.Bill.Owed() != want || v.Bill.Left() != 24_000 || (v.Giro != nil) != (want > 0) {
 			t.Errorf("asked for %d by %+v, want %d: %v", v.Bill.Owed(), v.Giro, want, err)
 		}
-		found, err := root.Lists.List(ctx, officer, view.Filter{Search: code})
+		found, err := root.Lists.List(ctx, officer, query.Filter{Search: code})
 		if err != nil || len(found.Lines) != 1 || found.Lines[0].Owed != want {
 			t.Errorf("in the lists of the desk: %+v %v", found.Lines, err)
 		}

@@ -8,16 +8,16 @@ import (
 	"net/url"
 
 	"motcua/directory"
+	"motcua/node/casework/filing"
+	"motcua/node/casework/inbox"
+	"motcua/node/casework/query"
 	"motcua/node/dossier"
-	"motcua/node/filing"
-	"motcua/node/form"
-	"motcua/node/internal/casework/inbox"
-	"motcua/node/internal/catalogue/sameas"
-	"motcua/node/internal/records/quota"
-	"motcua/node/ledger"
-	"motcua/node/premises"
+	"motcua/node/dossier/form"
+	"motcua/node/dossier/form/sameas"
 	"motcua/node/store"
-	"motcua/node/view"
+	"motcua/node/store/env"
+	"motcua/node/store/ledger"
+	"motcua/node/store/quota"
 )
 
 // Filing is the room in which applicants go on from anywhere.
@@ -30,13 +30,13 @@ type Filing struct {
 }
 
 // Load reads a draft as it is stored.
-func (dr *Drafts) Load(c premises.Citizen, id string) (d ledger.Draft, err error) {
+func (dr *Drafts) Load(c env.Citizen, id string) (d ledger.Draft, err error) {
 	err = dr.Store.View(func(t *store.Tx) (err error) { d, _, err = ledger.GetDraft(t, c, id); return err })
 	return d, err
 }
 
 // Add stores a draft whose papers are sealed here. One that has the id already stays as it is.
-func (dr *Drafts) Add(ctx context.Context, c premises.Citizen, id string, d ledger.Draft) error {
+func (dr *Drafts) Add(ctx context.Context, c env.Citizen, id string, d ledger.Draft) error {
 	if _, _, err := dr.formOf(d); err != nil {
 		return err
 	}
@@ -60,7 +60,7 @@ func (dr *Drafts) Add(ctx context.Context, c premises.Citizen, id string, d ledg
 	})
 }
 
-func roomForDrafts(t *store.Tx, c premises.Citizen, more int) error {
+func roomForDrafts(t *store.Tx, c env.Citizen, more int) error {
 	mine, err := t.Drafts().Of(string(c.ID), ledger.MaxDrafts)
 	if err == nil && len(mine)+more > ledger.MaxDrafts {
 		err = directory.Errorf("start", directory.Exhausted,
@@ -70,7 +70,7 @@ func roomForDrafts(t *store.Tx, c premises.Citizen, more int) error {
 }
 
 // Edit changes a draft in one transaction, and keeps the files that it names afterwards.
-func (dr *Drafts) Edit(ctx context.Context, c premises.Citizen, id string, change func(*ledger.Draft) error) error {
+func (dr *Drafts) Edit(ctx context.Context, c env.Citizen, id string, change func(*ledger.Draft) error) error {
 	return dr.changeDraft(ctx, c, id, func(t *store.Tx, d *ledger.Draft) error {
 		before, code := d.Files(), d.Code
 		err := change(d)
@@ -104,7 +104,7 @@ func (dr *Drafts) Renew(old ledger.Draft) (ledger.Draft, error) {
 		return d, err
 	}
 	for _, paper := range old.Papers {
-		if !(view.Draft{Procedure: p}).AsksFor(paper.Requirement) {
+		if !(query.Draft{Procedure: p}).AsksFor(paper.Requirement) {
 			paper.Requirement = ""
 		}
 		d.Papers = append(d.Papers, paper)
@@ -116,7 +116,7 @@ func (dr *Drafts) Renew(old ledger.Draft) (ledger.Draft, error) {
 // SaveAnswers keeps the answers of a form that are right, and says what is wrong with the others. A reply keeps all or
 // none. What another window has saved meanwhile is merged in, also into the values: see [form.Form.Merge].
 func (dr *Drafts) SaveAnswers(
-	ctx context.Context, c premises.Citizen, id string, values url.Values,
+	ctx context.Context, c env.Citizen, id string, values url.Values,
 ) (problems []form.Problem, err error) {
 	var merged url.Values
 	err = dr.Edit(ctx, c, id, func(d *ledger.Draft) error {

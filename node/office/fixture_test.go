@@ -1,11 +1,11 @@
 package office_test
 
 import (
-	"motcua/node/figures"
+	"motcua/node/account"
+	"motcua/node/casework/query"
 	"motcua/node/office"
-	"motcua/node/office/officetest"
-	"motcua/node/people"
-	"motcua/node/view"
+	"motcua/node/oversight/statistics"
+	"motcua/node/testkit/officetest"
 )
 
 // Short names for what most tests use.
@@ -20,15 +20,15 @@ var must = officetest.Must
 
 // servers stands in for the directory's servers.
 type servers interface {
-	people.Logins
-	view.Tracks
+	account.Logins
+	query.Tracks
 	office.Reports
-	figures.Numbers
+	statistics.Numbers
 }
 
 // callsOf has one stand-in answer the calls of all rooms.
 func callsOf(s servers) office.Calls {
-	return office.Calls{People: people.Servers{Logins: s}, Tracks: s, Reports: s, Numbers: s}
+	return office.Calls{People: account.Servers{Logins: s}, Tracks: s, Reports: s, Numbers: s}
 }
 
 // useCalls puts other servers in the place of those that a node was opened with.

@@ -5,12 +5,12 @@ import (
 	"fmt"
 	"slices"
 
+	"motcua/node/casework/attachment/papermark"
+	"motcua/node/casework/correction/replacement"
+	"motcua/node/casework/warnings"
 	"motcua/node/dossier"
-	"motcua/node/internal/casework/papermark"
-	"motcua/node/internal/casework/registry"
-	"motcua/node/internal/casework/replacement"
-	"motcua/node/internal/casework/warned"
-	"motcua/node/ledger"
+	"motcua/node/result/registry"
+	"motcua/node/store/ledger"
 )
 
 // following signs an event and returns all that follows from it: rows, tracks, notices and parcels.
@@ -35,7 +35,7 @@ func (ac *Acts) following(ctx context.Context, held ledger.Held, event dossier.E
 	if err != nil {
 		return ledger.Change{}, err
 	}
-	recordWarnings, err := warned.FollowEvent(ctx, ac.Ledger, event.Kind, next)
+	recordWarnings, err := warnings.FollowEvent(ctx, ac.Ledger, event.Kind, next)
 	if err != nil {
 		return ledger.Change{}, err
 	}

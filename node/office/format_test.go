@@ -5,21 +5,21 @@ import (
 	"testing"
 	"time"
 
+	"motcua/crypto/cbor"
 	"motcua/crypto/digest"
 	"motcua/crypto/golden"
-	"motcua/crypto/identity"
-	"motcua/crypto/record"
-	"motcua/crypto/wire"
+	"motcua/crypto/machinekey"
+	"motcua/crypto/signed"
 	"motcua/directory"
-	"motcua/node/content"
+	"motcua/node/document/vietqr"
 	"motcua/node/dossier"
-	"motcua/node/ledger"
+	"motcua/node/dossier/overview"
 	"motcua/node/office"
-	"motcua/node/office/officetest"
-	"motcua/node/peer"
-	"motcua/node/sheet"
-	"motcua/node/till"
-	"motcua/node/vietqr"
+	"motcua/node/payment"
+	"motcua/node/store/ledger"
+	"motcua/node/store/message"
+	"motcua/node/store/peer"
+	"motcua/node/testkit/officetest"
 	"motcua/replication"
 	"motcua/replication/replicationtest"
 )
@@ -33,46 +33,46 @@ func formats(t testing.TB) (out []golden.Format) {
 		AsOf: 6, Applicant: "a1",
 	}
 	for _, c := range []struct {
-		kind content.Kind
+		kind message.Kind
 		body any
 	}{
-		{content.KindSubmission, content.Submission{Submission: sub}},
+		{message.KindSubmission, message.Submission{Submission: sub}},
 		{
-			content.KindRequest,
-			content.Request{
-				Root: []record.Record{ev}, Child: digest.Of([]byte("child")), Chains: [][]record.Record{{ev}},
+			message.KindRequest,
+			message.Request{
+				Root: []signed.Record{ev}, Child: digest.Of([]byte("child")), Chains: [][]signed.Record{{ev}},
 			},
 		},
-		{content.KindReport, content.Report{Child: []record.Record{ev}}},
-		{content.KindStatus, content.Status{Chain: []record.Record{ev}, Track: tr, Bill: nil}},
-		{content.KindHandOver,
-			content.HandOver{
-				Chain: []record.Record{ev}, Root: []record.Record{ev}, Chains: [][]record.Record{{ev}},
-				Looks: []sheet.Look{{Chain: digest.Of([]byte("root")), At: 1, Account: "a1", Office: string(xa)}},
+		{message.KindReport, message.Report{Child: []signed.Record{ev}}},
+		{message.KindStatus, message.Status{Chain: []signed.Record{ev}, Track: tr, Bill: nil}},
+		{message.KindHandOver,
+			message.HandOver{
+				Chain: []signed.Record{ev}, Root: []signed.Record{ev}, Chains: [][]signed.Record{{ev}},
+				Looks: []overview.Look{{Chain: digest.Of([]byte("root")), At: 1, Account: "a1", Office: string(xa)}},
 			}},
-		{content.KindEnded, content.HandOver{Chain: []record.Record{ev}}},
-		{content.KindReply, content.Reply{Reply: sub}},
+		{message.KindEnded, message.HandOver{Chain: []signed.Record{ev}}},
+		{message.KindReply, message.Reply{Reply: sub}},
 	} {
-		b, err := content.Encode(c.kind, c.body)
+		b, err := message.Encode(c.kind, c.body)
 		if err != nil {
 			t.Fatal(err)
 		}
 		out = append(out, golden.Format{Name: c.kind.String(), Bytes: b})
 	}
-	file := sheet.File{
+	file := overview.File{
 		Blob: digest.Of([]byte("f")), Name: "đơn.pdf", MediaType: "application/pdf", Size: 9, Requirement: "form",
 	}
-	whole := sheet.Sheet{
+	whole := overview.Sheet{
 		Version: 1, Chain: digest.Of([]byte("root")), Code: tr.Code, Alias: tr.Alias, Status: "waiting",
 		ProcCode: "1.001776", ProcVersion: 2,
-		Office: sheet.Ref{Code: xa}, Holder: sheet.Ref{Code: huyen}, Portal: sheet.Ref{Code: bien},
+		Office: overview.Ref{Code: xa}, Holder: overview.Ref{Code: huyen}, Portal: overview.Ref{Code: bien},
 		Applicant: dossier.Applicant{Name: "Ánh"}, Answers: []byte("{}"),
 		Submitted: 1, Accepted: 2, Due: 3, Decided: 4, Returned: 5, Outcome: 1, Reason: "r",
-		Papers: []sheet.File{file}, Results: []sheet.File{file},
-		Steps: []sheet.Step{{Office: sheet.Ref{Code: xa}, State: sheet.StepDone, At: 1, By: "b", Note: "n", For: ""}},
-		History: []sheet.Event{{
-			At: 1, Office: sheet.Ref{Code: xa}, Actor: "b", Role: "desk", Kind: 4, StepID: "check", Note: "n",
-			Outcome: 1, To: sheet.Ref{Code: huyen}, Due: 2, Method: "desk", Child: true,
+		Papers: []overview.File{file}, Results: []overview.File{file},
+		Steps: []overview.Step{{Office: overview.Ref{Code: xa}, State: overview.StepDone, At: 1, By: "b", Note: "n", For: ""}},
+		History: []overview.Event{{
+			At: 1, Office: overview.Ref{Code: xa}, Actor: "b", Role: "desk", Kind: 4, StepID: "check", Note: "n",
+			Outcome: 1, To: overview.Ref{Code: huyen}, Due: 2, Method: "desk", Child: true,
 		}}, Written: 7,
 	}
 	wants := []dossier.Want{{Requirement: "form", Reason: "r"}, {Field: "f", Reason: "r"}, {Title: "t", Reason: "r"}}
@@ -98,7 +98,7 @@ func formats(t testing.TB) (out []golden.Format) {
 			Parcels: []digest.Digest{digest.Of([]byte("p"))},
 		},
 		"held": peer.Answer{
-			Version: 1, Chain: []record.Record{ev}, Submission: &sub,
+			Version: 1, Chain: []signed.Record{ev}, Submission: &sub,
 			Holding: &peer.Holding{
 				Chains:  []peer.Kept{{Chain: digest.Of([]byte("root")), Length: 3, Head: digest.Of([]byte("h"))}},
 				Parcels: []digest.Digest{digest.Of([]byte("p"))}, Next: "n",
@@ -117,17 +117,17 @@ func formats(t testing.TB) (out []golden.Format) {
 				Before: []byte("{}"),
 			},
 		},
-		"sheet-asked": sheet.Sheet{
-			Version: 1, Ask: sheet.Ask{ID: digest.Of([]byte("a")), Since: 1, Until: 2, Wants: wants, Note: "n"},
-			Cause: dossier.Withdrawn, Papers: []sheet.File{{Added: 3}},
-			History: []sheet.Event{{Wants: wants, Cause: dossier.Withdrawn}},
+		"sheet-asked": overview.Sheet{
+			Version: 1, Ask: overview.Ask{ID: digest.Of([]byte("a")), Since: 1, Until: 2, Wants: wants, Note: "n"},
+			Cause: dossier.Withdrawn, Papers: []overview.File{{Added: 3}},
+			History: []overview.Event{{Wants: wants, Cause: dossier.Withdrawn}},
 		},
-		"status-owed": content.Status{Chain: []record.Record{ev}, Track: tr, Bill: bill},
-		"sheet-owed": sheet.Sheet{
+		"status-owed": message.Status{Chain: []signed.Record{ev}, Track: tr, Bill: bill},
+		"sheet-owed": overview.Sheet{
 			Version: 1, Bill: bill, FeeAccount: &vietqr.Account{Bank: "970436", Number: "0123456789", Holder: "UBND"},
-			History: []sheet.Event{{Amount: 8000, Receipt: "AA/26P 0000007"}},
+			History: []overview.Event{{Amount: 8000, Receipt: "AA/26P 0000007"}},
 		},
-		"accounts": []till.AccountSet{
+		"accounts": []payment.AccountSet{
 			{Bank: "970436", Number: "0123456789", Holder: "UBND", By: "b", At: 5, Who: "a1"},
 		},
 		"trouble": ledger.Trouble{
@@ -135,7 +135,7 @@ func formats(t testing.TB) (out []golden.Format) {
 			Refusal: "unwelcome", Note: "n", At: 8,
 		},
 	} {
-		b, err := wire.Marshal(m)
+		b, err := cbor.Marshal(m)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -152,26 +152,26 @@ func FuzzContent(f *testing.F) {
 		f.Add(g.Bytes)
 	}
 	f.Fuzz(func(t *testing.T, b []byte) {
-		c, err := content.Decode(b)
+		c, err := message.Decode(b)
 		if err != nil {
 			return
 		}
-		know := func(string, int64, digest.Digest) (*record.PublicKey, error) { return nil, replication.ErrUnknown }
-		if v, err := content.BodyOf[content.Request](c); err == nil {
+		know := func(string, int64, digest.Digest) (*signed.PublicKey, error) { return nil, replication.ErrUnknown }
+		if v, err := message.BodyOf[message.Request](c); err == nil {
 			if chain, err := dossier.ReadChain(v.Root); err == nil && dossier.Verify(chain, know) == nil {
 				t.Fatal("a chain without keys verified")
 			}
 		}
-		content.BodyOf[content.Submission](c)
-		content.BodyOf[content.Report](c)
-		content.BodyOf[content.Status](c)
-		content.BodyOf[content.HandOver](c)
+		message.BodyOf[message.Submission](c)
+		message.BodyOf[message.Report](c)
+		message.BodyOf[message.Status](c)
+		message.BodyOf[message.HandOver](c)
 	})
 }
 
 // fuzzIdentity is made once: it takes long.
-var fuzzIdentity = sync.OnceValue(func() *identity.Private {
-	id, err := identity.Generate()
+var fuzzIdentity = sync.OnceValue(func() *machinekey.Private {
+	id, err := machinekey.Generate()
 	if err != nil {
 		panic(err)
 	}
@@ -185,14 +185,14 @@ func FuzzQuestion(f *testing.F) {
 	f.Fuzz(func(t *testing.T, b []byte) {
 		var q peer.Question
 		var a peer.Answer
-		wire.Unmarshal(b, &q)
-		wire.Unmarshal(b, &peer.Behalf{})
-		if wire.Unmarshal(b, &a) != nil {
+		cbor.Unmarshal(b, &q)
+		cbor.Unmarshal(b, &peer.Behalf{})
+		if cbor.Unmarshal(b, &a) != nil {
 			return
 		}
 		p := &officetest.Province{Version: 1, Book: replicationtest.NewBook()}
 		o := office.Assemble(office.Config{
-			Code: xa, Directory: p.Tables(), Catalogue: p.Tables(), Now: time.Now, Ring: identity.NewRing(fuzzIdentity()),
+			Code: xa, Directory: p.Tables(), Catalogue: p.Tables(), Now: time.Now, Ring: machinekey.NewRing(fuzzIdentity()),
 		})
 		if a.Sheet != nil {
 			o.Sheets.View(*a.Sheet) // a peer's sheet never breaks a page

@@ -7,19 +7,19 @@ import (
 
 	"motcua/crypto/digest"
 	"motcua/directory"
-	"motcua/node/act"
+	"motcua/node/account"
 	"motcua/node/dossier"
-	"motcua/node/ledger"
-	"motcua/node/people"
-	"motcua/node/premises"
+	"motcua/node/dossier/action"
 	"motcua/node/store"
+	"motcua/node/store/env"
+	"motcua/node/store/ledger"
 )
 
 // Forward asks the office of the step at hand for it, and the offices of the steps that run in parallel to it. The
 // requests are in the outbox when it returns. If the node has asked by itself, Forward does nothing, and the note is
 // not kept.
 func (ac *Acts) Forward(ctx context.Context, actor directory.Account, chain digest.Digest, note, token string) error {
-	err := Batches{ac}.Do(ctx, actor, act.Requested, chain, token, func(batch *ledger.Batch, by dossier.Act) error {
+	err := Batches{ac}.Do(ctx, actor, action.Requested, chain, token, func(batch *ledger.Batch, by dossier.Act) error {
 		return ac.forward(ctx, batch, by, note)
 	})
 	if _, refused := errors.AsType[*dossier.Rule](err); refused && ac.forwardedByNode(actor, chain) {
@@ -35,7 +35,7 @@ func (ac *Acts) forward(ctx context.Context, batch *ledger.Batch, by dossier.Act
 			return err
 		}
 
-		event, err := dossier.Forward(batch.State, batch.Plan, by, premises.Visible(note), due)
+		event, err := dossier.Forward(batch.State, batch.Plan, by, env.Visible(note), due)
 		if _, refused := errors.AsType[*dossier.Rule](err); refused && asked > 0 {
 			return nil // no other office can be asked yet
 		}
@@ -69,7 +69,7 @@ func (ac *Acts) childDue(held ledger.Held, at int64) (int64, error) {
 
 // Receive takes a request of another office in hand: the first event of its child chain.
 func (ac *Acts) Receive(ctx context.Context, actor directory.Account, child digest.Digest, token string) error {
-	token = ledger.ActToken(act.Of(act.Received).Name, token)
+	token = ledger.ActToken(action.Of(action.Received).Name, token)
 	_, err := ac.Ledger.OnlyOnce(token, func() (string, error) { return "", ac.receive(ctx, actor, child, token) })
 	return err
 }
@@ -81,7 +81,7 @@ func (ac *Acts) receive(ctx context.Context, actor directory.Account, child dige
 
 	root, err := ac.rootOfRequest(child)
 	if err != nil {
-		return premises.AsNotFound("receive", err)
+		return env.AsNotFound("receive", err)
 	}
 	plan, err := ac.Routes.PlanOf(root)
 	if err != nil {
@@ -93,12 +93,12 @@ func (ac *Acts) receive(ctx context.Context, actor directory.Account, child dige
 
 	request, asker, err := ac.Ledger.RequestHere(root, child)
 	if err != nil {
-		return premises.AsNotFound("receive", err)
+		return env.AsNotFound("receive", err)
 	}
-	works := people.Receiving(plan.Procedure, request.First)
+	works := account.Receiving(plan.Procedure, request.First)
 	event, err := dossier.Receive(asker, child, ac.Rights.ActOn(actor, works...))
 	if err != nil {
-		return ac.Rights.NameWhoMay(err, act.Received, works...)
+		return ac.Rights.NameWhoMay(err, action.Received, works...)
 	}
 
 	return ac.append(ctx, ledger.Held{Plan: plan}, event, token)
@@ -120,5 +120,5 @@ func (ac *Acts) rootOfRequest(child digest.Digest) (root dossier.State, err erro
 // Report sends a child chain whose steps are done back to its asker. If the node has done that by itself, Report
 // does nothing, and the note is not kept.
 func (ac *Acts) Report(ctx context.Context, actor directory.Account, chain digest.Digest, note, token string) error {
-	return ac.Record(ctx, actor, act.Reported, chain, note, token)
+	return ac.Record(ctx, actor, action.Reported, chain, note, token)
 }

@@ -7,19 +7,19 @@ import (
 	"testing"
 	"time"
 
+	"motcua/crypto/cbor"
 	"motcua/crypto/digest"
-	"motcua/crypto/record"
-	"motcua/crypto/wire"
+	"motcua/crypto/signed"
 	"motcua/directory"
-	"motcua/node/act"
-	"motcua/node/content"
+	"motcua/node/casework/query"
 	"motcua/node/dossier"
-	"motcua/node/ledger"
-	"motcua/node/office/officetest"
-	"motcua/node/premises"
-	"motcua/node/sheet"
+	"motcua/node/dossier/action"
+	"motcua/node/dossier/overview"
 	"motcua/node/store"
-	"motcua/node/view"
+	"motcua/node/store/env"
+	"motcua/node/store/ledger"
+	"motcua/node/store/message"
+	"motcua/node/testkit/officetest"
 	"motcua/replication"
 )
 
@@ -37,14 +37,14 @@ func TestLaterFormatsAreNotRefused(t *testing.T) {
 	_, _, h, asked := p.UnderWay()
 	key := p.Offices[bien].Key()
 	grown := func(v any) []byte {
-		b, err := wire.Marshal(v)
+		b, err := cbor.Marshal(v)
 		must(t, err)
 		return b
 	}
-	submission := func(v any) content.Submission {
-		r, err := record.SignOne(key, dossier.SubmissionLabel, grown(v))
+	submission := func(v any) message.Submission {
+		r, err := signed.SignOne(key, dossier.SubmissionLabel, grown(v))
 		must(t, err)
-		return content.Submission{Submission: r}
+		return message.Submission{Submission: r}
 	}
 	sub := another(h, 1)
 	newer := sub
@@ -55,29 +55,29 @@ func TestLaterFormatsAreNotRefused(t *testing.T) {
 	must(t, err)
 	for name, v := range map[string]struct {
 		from, to directory.OfficeCode
-		kind     content.Kind
+		kind     message.Kind
 		body     any
 	}{
-		"a submission with a new key": {bien, xa, content.KindSubmission, submission(struct {
+		"a submission with a new key": {bien, xa, message.KindSubmission, submission(struct {
 			dossier.Submission
 			More string `cbor:"99,keyasint"`
 		}{sub, "new"})},
-		"a submission of format 2": {bien, xa, content.KindSubmission, submission(newer)},
-		"a body with a new key": {bien, xa, content.KindSubmission, struct {
-			content.Submission
+		"a submission of format 2": {bien, xa, message.KindSubmission, submission(newer)},
+		"a body with a new key": {bien, xa, message.KindSubmission, struct {
+			message.Submission
 			More string `cbor:"99,keyasint"`
 		}{submission(sub), "new"}},
-		"an event of a new kind": {xa, huyen, content.KindRequest,
-			content.Request{Root: append(ledger.Records(h.Chain), next.Record), Child: asked.ID}},
-		"a status of a new name": {xa, bien, content.KindStatus,
-			content.Status{Chain: ledger.Records(h.Chain[:1]), Track: directory.Track{
+		"an event of a new kind": {xa, huyen, message.KindRequest,
+			message.Request{Root: append(ledger.Records(h.Chain), next.Record), Child: asked.ID}},
+		"a status of a new name": {xa, bien, message.KindStatus,
+			message.Status{Chain: ledger.Records(h.Chain[:1]), Track: directory.Track{
 				Code: h.State.Code, Root: xa, Holder: xa, State: "archived", AsOf: h.State.At}, Bill: nil}},
 	} {
-		if r, err := p.Send(v.from, v.to, v.kind, v.body); !errors.Is(err, wire.ErrNewer) {
+		if r, err := p.Send(v.from, v.to, v.kind, v.body); !errors.Is(err, cbor.ErrNewer) {
 			t.Errorf("%s: %+v %v", name, r, err)
 		}
 	}
-	if r, err := p.Send(bien, xa, content.KindSubmission, submission(sub)); err != nil ||
+	if r, err := p.Send(bien, xa, message.KindSubmission, submission(sub)); err != nil ||
 		r.Outcome != replication.Delivered {
 		t.Errorf("today's format: %+v %v", r, err)
 	}
@@ -98,18 +98,18 @@ func TestStatusIsOfItsDossier(t *testing.T) {
 	} {
 		tr := good
 		change(&tr)
-		if r, err := p.Send(xa, bien, content.KindStatus, content.Status{Chain: ledger.Records(h.Chain[:1]), Track: tr,
+		if r, err := p.Send(xa, bien, message.KindStatus, message.Status{Chain: ledger.Records(h.Chain[:1]), Track: tr,
 			Bill: nil}); err != nil || r.Refusal != replication.Unwelcome {
 			t.Errorf("%s: %+v %v", name, r, err)
 		}
 	}
 	ahead := good
 	ahead.AsOf = p.Now.AddDate(1, 0, 0).UnixMilli()
-	if r, err := p.Send(xa, bien, content.KindStatus,
-		content.Status{Chain: ledger.Records(h.Chain[:1]), Track: ahead, Bill: nil}); err == nil {
+	if r, err := p.Send(xa, bien, message.KindStatus,
+		message.Status{Chain: ledger.Records(h.Chain[:1]), Track: ahead, Bill: nil}); err == nil {
 		t.Errorf("a word that would outlast all others: %+v", r)
 	}
-	if r, err := p.Send(xa, bien, content.KindStatus, content.Status{Chain: ledger.Records(h.Chain[:1]), Track: good,
+	if r, err := p.Send(xa, bien, message.KindStatus, message.Status{Chain: ledger.Records(h.Chain[:1]), Track: good,
 		Bill: nil}); err != nil || r.Outcome != replication.Delivered {
 		t.Errorf("%+v %v", r, err)
 	}
@@ -127,12 +127,12 @@ func TestSecondEndIsKept(t *testing.T) {
 	must(t, err)
 	must(t, p.Offices[huyen].Acts.Report(ctx, leader, asked.ID, "", "e"))
 	p.Carry()
-	e, err := dossier.Record(act.Reported, before.State, before.Plan, p.Offices[huyen].Act(leader), "khác")
+	e, err := dossier.Record(action.Reported, before.State, before.Plan, p.Offices[huyen].Act(leader), "khác")
 	must(t, err)
 	other, err := dossier.Sign(p.Offices[huyen].Key(), e)
 	must(t, err)
-	r, err := p.Send(huyen, xa, content.KindReport,
-		content.Report{Child: append(ledger.Records(before.Chain), other.Record)})
+	r, err := p.Send(huyen, xa, message.KindReport,
+		message.Report{Child: append(ledger.Records(before.Chain), other.Record)})
 	if err != nil || r.Refusal != replication.Unwelcome {
 		t.Fatalf("%+v %v", r, err)
 	}
@@ -188,7 +188,7 @@ func TestLooksTravel(t *testing.T) {
 	v, err := p.Offices[bien].Portal.MyDossier(ctx, c, h.State.Code)
 	must(t, err)
 	for _, want := range []string{"H32.568 " + leader.Name, "H32.22327 " + printer.Name} {
-		if !slices.ContainsFunc(v.Looks, func(l view.Look) bool {
+		if !slices.ContainsFunc(v.Looks, func(l query.Look) bool {
 			return fmt.Sprint(l.ShownBy.Code, " ", l.Name) == want && l.Purpose == ledger.LookWork
 		}) {
 			t.Errorf("no look of %s in %+v", want, v.Looks)
@@ -201,14 +201,14 @@ func TestBroughtLooksAreBounded(t *testing.T) {
 	p := officetest.NewProvince(t)
 	n := p.Offices[xa]
 	root := digest.Of([]byte("root"))
-	good := sheet.Look{
+	good := overview.Look{
 		Chain: root, At: 5, Account: "a", Name: "A", Role: "desk", Office: string(huyen), Purpose: ledger.LookWork,
 	}
 	ahead, other, foreign := good, good, good
 	ahead.At, ahead.Account = p.Now.AddDate(9, 0, 0).UnixMilli(), "b"
 	other.Chain, foreign.Office = digest.Of([]byte("x")), string(xa)
 	must(t, n.Store.Update(t.Context(), func(tx *store.Tx) error {
-		return n.Looks.Put(tx, root, []sheet.Look{good, ahead, other, foreign, good}, string(huyen))
+		return n.Looks.Put(tx, root, []overview.Look{good, ahead, other, foreign, good}, string(huyen))
 	}))
 	must(t, n.Store.View(func(tx *store.Tx) error {
 		ls, err := tx.Looks(root, 10)
@@ -217,18 +217,18 @@ func TestBroughtLooksAreBounded(t *testing.T) {
 		}
 		return err
 	}))
-	var many []sheet.Look
+	var many []overview.Look
 	for i := range int64(2 * ledger.MaxLooks) {
 		good.At = 10 + i
 		many = append(many, good)
 	}
-	own := sheet.Look{Chain: root, At: 4, Account: "o", Office: string(xa), Purpose: ledger.LookWork}
+	own := overview.Look{Chain: root, At: 4, Account: "o", Office: string(xa), Purpose: ledger.LookWork}
 	must(t, n.Store.Update(t.Context(), func(tx *store.Tx) error {
 		return errors.Join(tx.PutLook(own), n.Looks.Put(tx, root, many, string(huyen)))
 	}))
 	must(t, n.Store.View(func(tx *store.Tx) error {
 		ls, err := ledger.LooksAt(tx, root)
-		ls = ledger.FairShare(ls, ledger.MaxLooks+1, func(l sheet.Look) string { return l.Office })
+		ls = ledger.FairShare(ls, ledger.MaxLooks+1, func(l overview.Look) string { return l.Office })
 		if len(ls) != ledger.MaxLooks+1 || !slices.Contains(ls, own) {
 			t.Errorf("%d looks; the look here is among them: %v", len(ls), slices.Contains(ls, own))
 		}
@@ -246,7 +246,7 @@ func TestFastPortal(t *testing.T) {
 	must(t, err)
 	n := p.Offices[xa]
 	bring := func() {
-		_, err := p.Send(bien, xa, content.KindSubmission, content.Submission{Submission: r})
+		_, err := p.Send(bien, xa, message.KindSubmission, message.Submission{Submission: r})
 		must(t, err)
 	}
 	bring()
@@ -273,7 +273,7 @@ func TestUnknownProcedureCanBeRefused(t *testing.T) {
 	sub.ProcVersion = 9
 	r, err := dossier.SignSubmission(p.Offices[bien].Key(), sub)
 	must(t, err)
-	_, err = p.Send(bien, xa, content.KindSubmission, content.Submission{Submission: r})
+	_, err = p.Send(bien, xa, message.KindSubmission, message.Submission{Submission: r})
 	must(t, err)
 	v, err := p.Offices[xa].Desk.Submission(ctx, officer, sub.Code)
 	if err != nil || v.Allowed[0].Why == nil || v.Allowed[1].Why != nil {
@@ -283,11 +283,11 @@ func TestUnknownProcedureCanBeRefused(t *testing.T) {
 		t.Error("accepted without a plan")
 	}
 	must(t, p.Offices[xa].Acts.Refuse(ctx, officer, sub.Code, "Không có thủ tục này", "refusal"))
-	if page, err := p.Offices[xa].Lists.List(ctx, officer, view.Filter{Bucket: ledger.BucketNew}); err != nil ||
+	if page, err := p.Offices[xa].Lists.List(ctx, officer, query.Filter{Bucket: ledger.BucketNew}); err != nil ||
 		len(page.Lines) > 0 {
 		t.Errorf("still on the desk: %+v %v", page, err)
 	}
-	c := premises.Citizen{ID: sub.Applicant.Account, SignedInAt: xa}
+	c := env.Citizen{ID: sub.Applicant.Account, SignedInAt: xa}
 	got, err := p.Offices[xa].Portal.MyDossier(ctx, c, sub.Code)
 	if err != nil || got.Status != dossier.StatusRefused || got.Reason == "" {
 		t.Errorf("%+v %v", got, err)
@@ -313,14 +313,14 @@ func TestSquattedCode(t *testing.T) {
 	sub.Applicant.Account = "h1"
 	r, err := dossier.SignSubmission(p.Offices[huyen].Key(), sub)
 	must(t, err)
-	if got, err := p.Send(huyen, xa, content.KindSubmission, content.Submission{Submission: r}); err != nil ||
+	if got, err := p.Send(huyen, xa, message.KindSubmission, message.Submission{Submission: r}); err != nil ||
 		got.Outcome != replication.Delivered {
 		t.Fatal(got, err)
 	}
 	if p.Carry() != 1 {
 		t.Fatal("the genuine submission does not arrive")
 	}
-	page, err := n.Lists.List(ctx, officer, view.Filter{Bucket: ledger.BucketNew})
+	page, err := n.Lists.List(ctx, officer, query.Filter{Bucket: ledger.BucketNew})
 	if err != nil || len(page.Lines) != 2 || page.Lines[0].Code == page.Lines[1].Code {
 		t.Fatalf("%+v %v", page.Lines, err)
 	}

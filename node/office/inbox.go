@@ -8,11 +8,11 @@ import (
 	"strings"
 
 	"motcua/crypto/digest"
-	"motcua/crypto/record"
-	"motcua/node/content"
-	"motcua/node/internal/records/lifecycle"
-	"motcua/node/ledger"
+	"motcua/crypto/signed"
 	"motcua/node/store"
+	"motcua/node/store/ledger"
+	"motcua/node/store/lifecycle"
+	"motcua/node/store/message"
 	"motcua/replication"
 )
 
@@ -26,7 +26,7 @@ func (ar *Arrivals) Inbox() Inbox { return Inbox{ar} }
 
 // Taken returns the receipt that was given for a transfer, and false if none was. It fails for a transfer for which
 // this node still has no room.
-func (in Inbox) Taken(ctx context.Context, id digest.Digest) (receipt record.Record, given bool, err error) {
+func (in Inbox) Taken(ctx context.Context, id digest.Digest) (receipt signed.Record, given bool, err error) {
 	err = in.arrivals.Store.View(func(t *store.Tx) error {
 		receipt, given, err = t.Parcels().Receipt(id)
 		return err
@@ -49,14 +49,14 @@ const attempts = 5
 
 // Take commits the effect of a transfer once, and returns the signed receipt. Files are stored before the commit. A
 // crash in between leaves files that a sweep removes, and the sender sends the transfer again.
-func (in Inbox) Take(ctx context.Context, parcel replication.Parcel, body replication.Content) (record.Record, error) {
+func (in Inbox) Take(ctx context.Context, parcel replication.Parcel, body replication.Content) (signed.Record, error) {
 	if err := in.arrivals.Clock.Ready(); err != nil { // a receipt is dated; the transfer comes again
-		return record.Record{}, err
+		return signed.Record{}, err
 	}
 	in.arrivals.Regainer.AwaitOffice(ctx, parcel.Manifest.From)
 	if r, ok := in.arrivals.Regainer.(interface{ AdmitTransfer(context.Context) error }); ok {
 		if err := r.AdmitTransfer(ctx); err != nil {
-			return record.Record{}, err
+			return signed.Record{}, err
 		}
 	}
 
@@ -69,29 +69,29 @@ func (in Inbox) Take(ctx context.Context, parcel replication.Parcel, body replic
 			return receipt, err
 		}
 	}
-	return record.Record{}, fmt.Errorf("take parcel %s: its dossier changes too fast; it will be sent again",
+	return signed.Record{}, fmt.Errorf("take parcel %s: its dossier changes too fast; it will be sent again",
 		parcel.ID().Short())
 }
 
 // take is one attempt of [Inbox.Take].
-func (in Inbox) take(ctx context.Context, parcel replication.Parcel, body replication.Content) (record.Record, error) {
+func (in Inbox) take(ctx context.Context, parcel replication.Parcel, body replication.Content) (signed.Record, error) {
 	ar, sender := in.arrivals, parcel.Manifest.From
 	change, err := ar.judge(ctx, parcel, body)
 
 	// A node that still recovers lost data refuses nothing for good: the transfer may fit what comes back.
-	refusal, refused := errors.AsType[*content.Unwelcome](err)
+	refusal, refused := errors.AsType[*message.Unwelcome](err)
 	if refused && ar.Regainer.IsComplete() {
 		ar.Log.Warn("parcel refused", "parcel", parcel.ID().Short(), "from", sender, "refusal", refusal.Why)
 		return in.settle(ctx, parcel, refusal.Why, refusal.Note, ledger.Change{Extra: refusal.Evidence})
 	}
 	if err != nil {
-		return record.Record{}, err
+		return signed.Record{}, err
 	}
 
 	// If this brings lost events back, the commit below finds that the head has moved.
 	if err := ar.Regainer.CatchUp(ctx, change.Chain); err != nil {
 		ar.Post.drop(change.Sends)
-		return record.Record{}, err
+		return signed.Record{}, err
 	}
 	receipt, err := in.settle(ctx, parcel, "", "", change)
 	if err != nil {
@@ -109,9 +109,9 @@ func (in Inbox) take(ctx context.Context, parcel replication.Parcel, body replic
 // Refuse stores and returns a signed refusal.
 func (in Inbox) Refuse(
 	ctx context.Context, parcel replication.Parcel, why replication.Refusal, note string,
-) (record.Record, error) {
+) (signed.Record, error) {
 	if err := in.arrivals.Clock.Ready(); err != nil {
-		return record.Record{}, err
+		return signed.Record{}, err
 	}
 	return in.settle(ctx, parcel, why, note, ledger.Change{})
 }
@@ -120,18 +120,18 @@ func (in Inbox) Refuse(
 // Why is "" for a transfer that is taken.
 func (in Inbox) settle(
 	ctx context.Context, parcel replication.Parcel, why replication.Refusal, note string, change ledger.Change,
-) (record.Record, error) {
+) (signed.Record, error) {
 	if len(note) > maxReceiptNote {
 		note = strings.ToValidUTF8(note[:maxReceiptNote], "")
 	}
 	receipt, statement, err := in.arrivals.receipt(parcel, why, note, change)
 	if err != nil {
-		return record.Record{}, fmt.Errorf("make the receipt of parcel %s: %w", parcel.ID().Short(), err)
+		return signed.Record{}, fmt.Errorf("make the receipt of parcel %s: %w", parcel.ID().Short(), err)
 	}
 
-	var answer record.Record
+	var answer signed.Record
 	repeated := false
-	err = in.arrivals.Store.UpdateSigned(ctx, statement, func(t *store.Tx, signed record.Record) error {
+	err = in.arrivals.Store.UpdateSigned(ctx, statement, func(t *store.Tx, signed signed.Record) error {
 		earlier, given, err := t.Parcels().Receipt(parcel.ID())
 		if err != nil || given {
 			answer, repeated = earlier, given

@@ -6,37 +6,37 @@ import (
 	"time"
 
 	"motcua/crypto/digest"
-	"motcua/crypto/record"
+	"motcua/crypto/signed"
 	"motcua/directory"
-	"motcua/node/act"
+	"motcua/node/account"
+	"motcua/node/casework/query"
+	"motcua/node/catalogue/entered"
 	"motcua/node/dossier"
-	"motcua/node/internal/catalogue/localmemory"
-	"motcua/node/ledger"
-	"motcua/node/people"
-	"motcua/node/premises"
+	"motcua/node/dossier/action"
+	"motcua/node/payment"
 	"motcua/node/store"
-	"motcua/node/till"
-	"motcua/node/view"
+	"motcua/node/store/env"
+	"motcua/node/store/ledger"
 )
 
 // Accept accepts a submission by its code, charges its fee if that is known, and returns the dossier's code.
 func (ac *Acts) Accept(ctx context.Context, actor directory.Account, code, token string) (string, error) {
-	return ac.AcceptWithFee(ctx, actor, code, till.Choice{}, token)
+	return ac.AcceptWithFee(ctx, actor, code, payment.Choice{}, token)
 }
 
 // AcceptWithFee is Accept with what the officer says of the fee. It takes no money.
 func (ac *Acts) AcceptWithFee(
-	ctx context.Context, actor directory.Account, code string, fee till.Choice, token string,
+	ctx context.Context, actor directory.Account, code string, fee payment.Choice, token string,
 ) (string, error) {
-	token = ledger.ActToken(act.Of(act.Accepted).Name, token)
+	token = ledger.ActToken(action.Of(action.Accepted).Name, token)
 	asOfficer := func(p directory.Procedure) (dossier.Act, error) {
-		return ac.Rights.ActOn(actor, people.Accepting(p)), ac.Rights.RequireSight("accept", actor, p.Code, p.Version)
+		return ac.Rights.ActOn(actor, account.Accepting(p)), ac.Rights.RequireSight("accept", actor, p.Code, p.Version)
 	}
 	return ac.Ledger.OnlyOnce(token, func() (string, error) { return ac.accept(ctx, asOfficer, code, fee, token) })
 }
 
 // acceptAs is AcceptWithFee for an officer of the office in charge, whose node has checked the officer's rights.
-func (ac *Acts) acceptAs(ctx context.Context, officer, code string, fee till.Choice, token string) (string, error) {
+func (ac *Acts) acceptAs(ctx context.Context, officer, code string, fee payment.Choice, token string) (string, error) {
 	token = ledger.ActToken("accept for", token)
 	asOfficer := func(directory.Procedure) (dossier.Act, error) {
 		by := ac.System()
@@ -49,13 +49,13 @@ func (ac *Acts) acceptAs(ctx context.Context, officer, code string, fee till.Cho
 
 func (ac *Acts) accept(
 	ctx context.Context, actOn func(directory.Procedure) (dossier.Act, error),
-	code string, fee till.Choice, token string,
+	code string, fee payment.Choice, token string,
 ) (string, error) {
 	waiting, err := ac.Ledger.LoadUndecided("accept", code)
 	if err != nil {
 		return "", err
 	}
-	filed, err := (&localmemory.Memory{Premises: ac.Premises}).WithTerms(waiting.Submission)
+	filed, err := (&entered.Memory{Premises: ac.Premises}).WithTerms(waiting.Submission)
 	if err != nil {
 		return "", err
 	}
@@ -89,7 +89,7 @@ func (ac *Acts) accept(
 // Admit adds the acceptance of a submission to a batch: it gives the dossier its code and its due date. The code is
 // reserved under a name, and whoever tries again under that name gets the same code.
 func (ac *Acts) Admit(
-	ctx context.Context, batch *ledger.Batch, by dossier.Act, signed record.Record, name digest.Digest,
+	ctx context.Context, batch *ledger.Batch, by dossier.Act, signed signed.Record, name digest.Digest,
 ) error {
 	submission, err := dossier.ReadSubmission(signed)
 	if err != nil {
@@ -106,8 +106,8 @@ func (ac *Acts) Admit(
 	}
 
 	// The rules are asked first, so that a refused action uses up no code.
-	if err := reasonAgainst(dossier.Allowed(batch.State, batch.Plan, by), act.Accepted); err != nil {
-		return ac.Rights.NameWhoMay(err, act.Accepted, people.Accepting(batch.Plan.Procedure))
+	if err := reasonAgainst(dossier.Allowed(batch.State, batch.Plan, by), action.Accepted); err != nil {
+		return ac.Rights.NameWhoMay(err, action.Accepted, account.Accepting(batch.Plan.Procedure))
 	}
 	code, err := ac.Auditor.CodeFor(ctx, &batch.Change, name, submission.Code)
 	if err != nil {
@@ -121,7 +121,7 @@ func (ac *Acts) Admit(
 		return err
 	}
 
-	batch.Change.Also(func(t *store.Tx) error { return view.KeepCalendar(t, ac.Catalogue) })
+	batch.Change.Also(func(t *store.Tx) error { return query.KeepCalendar(t, ac.Catalogue) })
 	return ac.Add(ctx, batch, event)
 }
 
@@ -139,7 +139,7 @@ func (ac *Acts) Add(ctx context.Context, batch *ledger.Batch, event dossier.Even
 
 // Refuse refuses a submission by its code, with the reason that the applicant is told.
 func (ac *Acts) Refuse(ctx context.Context, actor directory.Account, code, reason, token string) error {
-	token = ledger.ActToken(act.Of(act.Refused).Name, token)
+	token = ledger.ActToken(action.Of(action.Refused).Name, token)
 	_, err := ac.Ledger.OnlyOnce(token, func() (string, error) { return ac.refuse(ctx, actor, code, reason, token) })
 	return err
 }
@@ -154,10 +154,10 @@ func (ac *Acts) refuse(ctx context.Context, actor directory.Account, code, reaso
 	}
 
 	procedure, _ := ac.Catalogue.Procedure(waiting.Procedure, waiting.ProcVersion)
-	work := people.Accepting(procedure)
-	event, err := dossier.Refuse(waiting.State, waiting.Record, ac.Rights.ActOn(actor, work), premises.Visible(reason))
+	work := account.Accepting(procedure)
+	event, err := dossier.Refuse(waiting.State, waiting.Record, ac.Rights.ActOn(actor, work), env.Visible(reason))
 	if err != nil {
-		return "", ac.Rights.NameWhoMay(err, act.Refused, work)
+		return "", ac.Rights.NameWhoMay(err, action.Refused, work)
 	}
 
 	// A refusal needs no plan. So a submission whose steps cannot be placed can still be refused.

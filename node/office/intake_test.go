@@ -8,12 +8,12 @@ import (
 	"sync"
 	"testing"
 
-	"motcua/crypto/disk"
 	"motcua/directory"
+	"motcua/node/casework/query"
 	"motcua/node/dossier"
-	"motcua/node/office/officetest"
 	"motcua/node/store"
-	"motcua/node/view"
+	"motcua/node/testkit/officetest"
+	"motcua/replication/storage/disk"
 )
 
 // TestOneSubmissionAcceptedByMany: of many officers who accept at once, one does, and no code is given twice.
@@ -112,7 +112,7 @@ func TestWhoMay(t *testing.T) {
 		_, e2 := n.Desk.Submission(ctx, a, alias)
 		_, e3 := n.Desk.Dossier(ctx, a, chain)
 		_, e4 := n.Lists.Today(ctx, a)
-		_, e5 := n.Lists.List(ctx, a, view.Filter{Search: alias})
+		_, e5 := n.Lists.List(ctx, a, query.Filter{Search: alias})
 		_, _, e6 := n.Desk.File(ctx, a, chain, chain)
 		_, _, e7 := n.Sendings.ForDesk(a)
 		_, e8 := n.Desk.Slip(ctx, a, alias)

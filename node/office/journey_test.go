@@ -7,10 +7,10 @@ import (
 
 	"motcua/directory"
 	"motcua/node/dossier"
-	"motcua/node/ledger"
-	"motcua/node/office/officetest"
-	"motcua/node/premises"
-	"motcua/node/sheet"
+	"motcua/node/dossier/overview"
+	"motcua/node/store/env"
+	"motcua/node/store/ledger"
+	"motcua/node/testkit/officetest"
 )
 
 // TestJourney is the main job: handed in at one commune, accepted at another, decided at the district, returned, with
@@ -36,7 +36,7 @@ func TestJourney(t *testing.T) {
 }
 
 // seenByCitizen checks what the applicant sees at every node, signed in and not, after the end.
-func seenByCitizen(p *officetest.Province, c premises.Citizen, code, alias string) {
+func seenByCitizen(p *officetest.Province, c env.Citizen, code, alias string) {
 	ctx, t := p.T.Context(), p.T
 	for at, n := range p.Offices {
 		v, err := n.Portal.MyDossier(ctx, c, code)
@@ -54,7 +54,7 @@ func seenByCitizen(p *officetest.Province, c premises.Citizen, code, alias strin
 			t.Errorf("at %s, the result: %q %+v %v", at, got, info, err)
 		}
 		for _, s := range v.Steps {
-			if s.State != sheet.StepDone {
+			if s.State != overview.StepDone {
 				t.Errorf("at %s, step %s is %s", at, s.Step.ID, s.State)
 			}
 		}
@@ -72,7 +72,7 @@ func seenByCitizen(p *officetest.Province, c premises.Citizen, code, alias strin
 			list[0].Procedure.VI == "" {
 			t.Errorf("at %s, my dossiers: %+v %v", at, list, err)
 		}
-		stranger := premises.Citizen{ID: "stranger", SignedInAt: at}
+		stranger := env.Citizen{ID: "stranger", SignedInAt: at}
 		if _, err := n.Portal.MyDossier(ctx, stranger, code); directory.CodeOf(err) != directory.NotFound {
 			t.Errorf("at %s, a stranger sees it: %v", at, err)
 		}

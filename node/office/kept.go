@@ -5,13 +5,13 @@ import (
 	"slices"
 
 	"motcua/crypto/digest"
-	"motcua/crypto/record"
+	"motcua/crypto/signed"
 	"motcua/directory"
-	"motcua/node/act"
-	"motcua/node/content"
 	"motcua/node/dossier"
-	"motcua/node/ledger"
+	"motcua/node/dossier/action"
 	"motcua/node/store"
+	"motcua/node/store/ledger"
+	"motcua/node/store/message"
 )
 
 // The keeper of an ended chain tells the office at which it ended of each amendment. That office still shows its copy,
@@ -21,8 +21,8 @@ const keptTopic = "dossier/amended"
 
 // keptChain is the body of the message. Keys are append only.
 type keptChain struct {
-	Chain []record.Record   `cbor:"1,keyasint"`
-	Below [][]record.Record `cbor:"2,keyasint,omitempty"`
+	Chain []signed.Record   `cbor:"1,keyasint"`
+	Below [][]signed.Record `cbor:"2,keyasint,omitempty"`
 	Files []digest.Digest   `cbor:"3,keyasint,omitempty"` // the corrected results and later scans that come with it
 }
 
@@ -54,7 +54,7 @@ func (ps *Post) followKept(
 
 func correctedFiles(chains [][]dossier.Signed) []dossier.Attachment {
 	other := func(e dossier.Signed) bool {
-		return e.Event.Kind != act.Corrected && e.Event.KeptFor == ""
+		return e.Event.Kind != action.Corrected && e.Event.KeptFor == ""
 	}
 	return ledger.Attachments(slices.DeleteFunc(slices.Concat(chains...), other))
 }
@@ -66,7 +66,7 @@ func (ar *Arrivals) takeKept(_ context.Context, from string, m keptChain) (c led
 		return c, err
 	}
 	if s.Keeper != from {
-		return c, content.Refuse("the chain is kept by another office", nil)
+		return c, message.Refuse("the chain is kept by another office", nil)
 	}
 	if s.Office != string(ar.Code) {
 		return c, nil // it was sent on from a machine that is no more

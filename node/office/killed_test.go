@@ -18,19 +18,19 @@ import (
 	"time"
 
 	"motcua/crypto/digest"
-	"motcua/crypto/identity"
-	"motcua/crypto/testdata/testenv"
+	"motcua/crypto/machinekey"
+	"motcua/crypto/testenv"
 	"motcua/directory"
+	"motcua/node/casework/query"
 	"motcua/node/dossier"
-	"motcua/node/ledger"
-	"motcua/node/office/officetest"
 	"motcua/node/store"
-	"motcua/node/view"
+	"motcua/node/store/ledger"
+	"motcua/node/testkit/officetest"
 	"motcua/replication"
-	"motcua/replication/courier"
-	"motcua/replication/link"
 	"motcua/replication/replicationtest"
 	"motcua/replication/storage/keyfile"
+	"motcua/replication/transfer"
+	"motcua/replication/transport"
 )
 
 // The environment of a process that is an office: its code, and the folder of both.
@@ -53,7 +53,7 @@ func TestKilledWhileSending(t *testing.T) {
 	}
 	dir := t.TempDir()
 	for _, c := range []directory.OfficeCode{xa, huyen} {
-		id, err := identity.Generate()
+		id, err := machinekey.Generate()
 		must(t, err)
 		conn, err := net.ListenPacket("udp", "127.0.0.1:0")
 		must(t, err)
@@ -195,9 +195,9 @@ func beOffice(t *testing.T, dir string, c directory.OfficeCode) {
 	must(t, err)
 	conn, err := net.ListenPacket("udp", self.Addr)
 	must(t, err)
-	l, err := link.New(link.Config{Name: replication.Name(c), Identity: n.Identity, Resolver: p.Book, Conn: conn})
+	l, err := transport.New(transport.Config{Name: replication.Name(c), Identity: n.Identity, Resolver: p.Book, Conn: conn})
 	must(t, err)
-	post := courier.New(courier.Config{
+	post := transfer.New(transfer.Config{
 		Self: replication.Name(c), Identity: n.Identity, Link: l, Spool: n.Spool, Outbox: n.Post.Outbox(),
 		Inbox: n.Arrivals.Inbox(), Resolver: p.Book,
 	})
@@ -231,7 +231,7 @@ func workUntilKilled(p *officetest.Province, n *officetest.Node) {
 
 // workOne does the next thing with what a list shows, but what the district was asked to decide.
 func workOne(n *officetest.Node, ctx context.Context, officer directory.Account, b ledger.Bucket) (did bool) {
-	page, err := n.Lists.List(ctx, officer, view.Filter{Bucket: b})
+	page, err := n.Lists.List(ctx, officer, query.Filter{Bucket: b})
 	must(n.Province.T, err)
 	for _, l := range page.Lines {
 		if n.Code == huyen && b == ledger.BucketWork {

@@ -4,7 +4,7 @@ import (
 	"testing"
 
 	"motcua/node/dossier"
-	"motcua/node/office/officetest"
+	"motcua/node/testkit/officetest"
 )
 
 func TestAPortalTakesTheDirectorysStateWhereThatIsNewerThanItsCopy(t *testing.T) {

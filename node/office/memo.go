@@ -5,11 +5,11 @@ import (
 	"slices"
 
 	"motcua/directory"
-	"motcua/node/act"
+	"motcua/node/base/i18n"
 	"motcua/node/dossier"
-	"motcua/node/internal/casework/memo"
-	"motcua/node/ledger"
-	"motcua/node/text"
+	"motcua/node/dossier/action"
+	"motcua/node/store/ledger"
+	"motcua/node/store/ledger/memo"
 )
 
 // memoPost sends memos.
@@ -41,12 +41,12 @@ func (p memoPost) letter(h ledger.Held, a dossier.Act, m dossier.Memo) (dossier.
 		due = p.o.Now().AddDate(0, 0, 1).Unix()
 	}
 
-	list := text.VI.T("memo.by_letter", m.Opinion.Number) + "\n" + text.VI.T("memo.dossier", h.Root.Code)
+	list := i18n.VI.T("memo.by_letter", m.Opinion.Number) + "\n" + i18n.VI.T("memo.dossier", h.Root.Code)
 	q := dossier.Question{To: h.Plan.WithoutNode[m.To], Text: list, Due: due}
 	if _, _, ok := h.Plan.DispatchSteps(h.State); ok {
 		return dossier.Dispatch(h.State, h.Plan, a, q)
 	}
-	return dossier.Refer(act.Referred, h.State, h.Plan, a, q)
+	return dossier.Refer(action.Referred, h.State, h.Plan, a, q)
 }
 
 var errPastHead = &dossier.Rule{Code: dossier.RuleRole, Message: directory.Text{
@@ -55,7 +55,7 @@ var errPastHead = &dossier.Rule{Code: dossier.RuleRole, Message: directory.Text{
 }}
 
 // requireHead leaves an action that takes the place of a memo to the head of division, if any, and to signatories.
-func (ac *Acts) requireHead(actor directory.Account, k act.Kind, h ledger.Held) error {
+func (ac *Acts) requireHead(actor directory.Account, k action.Kind, h ledger.Held) error {
 	field := h.Plan.Procedure.Field
 	if ac.team == nil || !ac.replacesMemo(k, h) || ac.IsHead(actor.In(field)) {
 		return nil
@@ -73,13 +73,13 @@ func (ac *Acts) requireHead(actor directory.Account, k act.Kind, h ledger.Held) 
 }
 
 // replacesMemo tells whether an action sends the office's appraisal or opinion to another office.
-func (ac *Acts) replacesMemo(k act.Kind, h ledger.Held) bool {
-	if k != act.Requested && k != act.StepDone {
-		return k == act.Opined
+func (ac *Acts) replacesMemo(k action.Kind, h ledger.Held) bool {
+	if k != action.Requested && k != action.StepDone {
+		return k == action.Opined
 	}
 
 	i, left := h.Plan.Next(h.State)
-	if k == act.StepDone {
+	if k == action.StepDone {
 		return left && memo.GoesWithReport(ac.Premises, h, i)
 	}
 	return left && memo.Decision(h.Plan, i) != "" && h.Plan.Places[i-1] == h.State.Office
@@ -105,12 +105,12 @@ func (ps *Post) followLateOpinion(
 	ctx context.Context, c *ledger.Change, chain []dossier.Signed, brought [][]dossier.Signed,
 ) error {
 	last := chain[len(chain)-1].Event
-	if last.Kind != act.Progressed && last.Kind != act.Answered || dossier.FactsOf(last).Verdict == 0 {
+	if last.Kind != action.Progressed && last.Kind != action.Answered || dossier.FactsOf(last).Verdict == 0 {
 		return nil
 	}
 
 	for _, asked := range slices.DeleteFunc(dossier.Pending(*c.State), dossier.Child.Consults) {
-		if asked.Parallel && last.Kind == act.Answered || !ps.Routes.IsOpen(directory.OfficeCode(asked.To)) {
+		if asked.Parallel && last.Kind == action.Answered || !ps.Routes.IsOpen(directory.OfficeCode(asked.To)) {
 			continue // beside parallel steps, answers by letter are the ordinary course
 		}
 		out, err := ps.requestParcel(ctx, *c.State, asked, chain, brought...)

@@ -15,14 +15,14 @@ import (
 	"syscall"
 	"testing"
 
-	"motcua/node/blob"
-	"motcua/node/docx"
-	"motcua/node/internal/base/heavy"
-	"motcua/node/internal/base/papertest"
-	"motcua/node/office/officetest"
-	"motcua/node/pdf"
-	"motcua/node/scan"
-	"motcua/node/stamp"
+	"motcua/node/base/workpool"
+	"motcua/node/document/docx"
+	"motcua/node/document/pdf"
+	"motcua/node/document/scan"
+	"motcua/node/document/signedqr"
+	"motcua/node/store/blob"
+	"motcua/node/testkit/officetest"
+	"motcua/node/testkit/papertest"
 )
 
 const (
@@ -80,8 +80,8 @@ func readWorst(t *testing.T, dir string) {
 			var all sync.WaitGroup
 			check := func(what string, want error, read func(context.Context) error) {
 				all.Go(func() {
-					err := heavy.ErrBusy
-					for errors.Is(err, heavy.ErrBusy) { // on a slow machine a turn may not come in time
+					err := workpool.ErrBusy
+					for errors.Is(err, workpool.ErrBusy) { // on a slow machine a turn may not come in time
 						err = read(t.Context())
 					}
 					if !errors.Is(err, want) {
@@ -101,7 +101,7 @@ func readWorst(t *testing.T, dir string) {
 				return err
 			})
 			check("search for a stamp", nil, func(ctx context.Context) error {
-				return n.Blobs.Heavy.Do(ctx, func(t *heavy.Turn) error { stamp.Keys{}.ExamineWith(t, b); return nil })
+				return n.Blobs.Heavy.Do(ctx, func(t *workpool.Turn) error { signedqr.Keys{}.ExamineWith(t, b); return nil })
 			})
 			check("signatures", pdf.ErrMalformed, func(ctx context.Context) error {
 				_, err := n.Signatures.File(ctx, b)
@@ -111,7 +111,7 @@ func readWorst(t *testing.T, dir string) {
 				return err
 			})
 			check("document", nil, func(ctx context.Context) error {
-				return n.Blobs.Heavy.DoLarge(ctx, func(*heavy.Turn) error { readDocument(b); return nil })
+				return n.Blobs.Heavy.DoLarge(ctx, func(*workpool.Turn) error { readDocument(b); return nil })
 			})
 			all.Wait()
 			if used := peak(t); used > mostUsed {

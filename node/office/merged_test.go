@@ -5,9 +5,9 @@ import (
 	"testing"
 
 	"motcua/directory"
-	"motcua/node/office/officetest"
-	"motcua/node/premises"
-	"motcua/node/view"
+	"motcua/node/casework/query"
+	"motcua/node/store/env"
+	"motcua/node/testkit/officetest"
 )
 
 // TestAMergedAccountsDossiersAreTheOthers: what was handed in under an account that has become part of another is the
@@ -23,16 +23,16 @@ func TestAMergedAccountsDossiersAreTheOthers(t *testing.T) {
 	stranger.ID, stranger.Former = "stranger", nil
 	for at, name := range map[directory.OfficeCode]string{xa: code, bien: h.State.Submission.Code} {
 		n := p.Offices[at]
-		if v, err := n.Portal.MyDossier(ctx, premises.Citizen{Account: now, SignedInAt: at}, name); err != nil ||
+		if v, err := n.Portal.MyDossier(ctx, env.Citizen{Account: now, SignedInAt: at}, name); err != nil ||
 			v.Code != code || !v.Fresh {
 			t.Errorf("at %s: %q, %v", at, v.Code, err)
 		}
-		if _, err := n.Portal.MyDossier(ctx, premises.Citizen{Account: stranger, SignedInAt: at}, name); err == nil {
+		if _, err := n.Portal.MyDossier(ctx, env.Citizen{Account: stranger, SignedInAt: at}, name); err == nil {
 			t.Errorf("at %s a stranger sees it", at)
 		}
 	}
-	list, _, err := p.Offices[xa].Portal.MyDossiers(ctx, premises.Citizen{Account: now, SignedInAt: xa})
-	if err != nil || !slices.ContainsFunc(list, func(m view.Track) bool { return m.Code == code }) {
+	list, _, err := p.Offices[xa].Portal.MyDossiers(ctx, env.Citizen{Account: now, SignedInAt: xa})
+	if err != nil || !slices.ContainsFunc(list, func(m query.Track) bool { return m.Code == code }) {
 		t.Errorf("the list: %+v %v", list, err)
 	}
 }

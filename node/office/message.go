@@ -6,16 +6,16 @@ import (
 	"strings"
 	"time"
 
+	"motcua/crypto/cbor"
 	"motcua/crypto/digest"
-	"motcua/crypto/wire"
 	"motcua/directory"
-	"motcua/node/content"
+	"motcua/node/casework/attribution"
 	"motcua/node/dossier"
-	"motcua/node/internal/records/lifecycle"
-	"motcua/node/internal/statistics/charge"
-	"motcua/node/ledger"
-	"motcua/node/premises"
 	"motcua/node/store"
+	"motcua/node/store/env"
+	"motcua/node/store/ledger"
+	"motcua/node/store/lifecycle"
+	"motcua/node/store/message"
 )
 
 const (
@@ -34,13 +34,13 @@ func (ps *Post) Send(
 		recipient, body = wrapped.Recipient, wrapped.Body
 		to = ps.heirOf(to, recipient, ps.Routes.AddresseeOf)
 	}
-	raw, err := wire.Marshal(body)
+	raw, err := cbor.Marshal(body)
 	if err != nil {
 		return fmt.Errorf("send %s: %w", topic, err)
 	}
 	m := ledger.SentMessage{
 		To: ps.Routes.Addressee(to), At: ps.Now().UnixMilli(), Files: files,
-		Message: content.Message{Topic: topic, Body: raw},
+		Message: message.Message{Topic: topic, Body: raw},
 	}
 	if m.To == string(ps.Code) {
 		effect, err := ps.Arrivals.takeMessage(ctx, m.To, m.Message)
@@ -49,7 +49,7 @@ func (ps *Post) Send(
 		}
 		return err
 	}
-	out, err := ps.Pack(ctx, m.To, m.ID(), content.KindMessage, m.Message, files)
+	out, err := ps.Pack(ctx, m.To, m.ID(), message.KindMessage, m.Message, files)
 	if err == nil {
 		c.Sends = append(c.Sends, out)
 		c.Also(func(t *store.Tx) error { return m.KeepFor(t, recipient) })
@@ -90,13 +90,13 @@ func (ps *Post) messageTo(ctx context.Context, w store.Waiting) string {
 	return to
 }
 
-func (ar *Arrivals) takeMessage(ctx context.Context, from string, m content.Message) (ledger.Change, error) {
+func (ar *Arrivals) takeMessage(ctx context.Context, from string, m message.Message) (ledger.Change, error) {
 	read := ar.Topics[m.Topic]
 	if read == nil {
 		read = ar.added.Reader(m.Topic)
 	}
 	if read == nil {
-		return ledger.Change{}, fmt.Errorf("message about %.40q: %w", m.Topic, wire.ErrNewer)
+		return ledger.Change{}, fmt.Errorf("message about %.40q: %w", m.Topic, cbor.ErrNewer)
 	}
 	return read(ctx, from, m.Body)
 }
@@ -112,10 +112,10 @@ func (ar *Arrivals) refuseIfLost(why error, sent int64) error {
 		switch {
 		case err != nil:
 			return err
-		case loss == 0 || ar.Now().Sub(premises.Millis(loss)) < lostWait:
+		case loss == 0 || ar.Now().Sub(env.Millis(loss)) < lostWait:
 			return why
 		}
-		return content.Refuse("this office has lost the dossier", nil)
+		return message.Refuse("this office has lost the dossier", nil)
 	})
 }
 
@@ -124,9 +124,9 @@ func (ps *Post) messageAnew(ctx context.Context, w store.Waiting) (ledger.Outgoi
 		return ledger.MessageOf(t, w.About)
 	})
 	if err != nil {
-		return ledger.Outgoing{}, premises.AsNotFound("send again", err)
+		return ledger.Outgoing{}, env.AsNotFound("send again", err)
 	}
-	return ps.Pack(ctx, ps.nowTo(ctx, w), w.About, content.KindMessage, m.Message, m.Files)
+	return ps.Pack(ctx, ps.nowTo(ctx, w), w.About, message.KindMessage, m.Message, m.Files)
 }
 
 // sweepMessages forgets the copies of old messages that have arrived, except those that statistics rest on.
@@ -161,7 +161,7 @@ func (ps *Post) oldMessages(start string) (old []ledger.SentMessage, err error) 
 			if to, _, _ := strings.Cut(place, "/"); place >= ledger.MessagePlace(to, before) {
 				return true, nil
 			}
-			if out, sent, err := ledger.LastSent(t, content.KindMessage, id); err != nil || sent && out.Waits() {
+			if out, sent, err := ledger.LastSent(t, message.KindMessage, id); err != nil || sent && out.Waits() {
 				return true, ledger.UnlessDamaged(err) // the copy stays: its parcel may have to be packed again
 			}
 
@@ -169,7 +169,7 @@ func (ps *Post) oldMessages(start string) (old []ledger.SentMessage, err error) 
 			if err != nil {
 				return false, err
 			}
-			if needed, err := charge.NeedsCopy(t, m); err != nil || needed {
+			if needed, err := attribution.NeedsCopy(t, m); err != nil || needed {
 				return true, ledger.UnlessDamaged(err)
 			}
 

@@ -6,12 +6,12 @@ import (
 	"testing"
 
 	"motcua/directory"
+	"motcua/node/casework/attribution"
 	"motcua/node/dossier"
-	"motcua/node/internal/statistics/charge"
-	"motcua/node/ledger"
-	"motcua/node/office/officetest"
-	"motcua/node/peer"
 	"motcua/node/store"
+	"motcua/node/store/ledger"
+	"motcua/node/store/peer"
+	"motcua/node/testkit/officetest"
 )
 
 const greetings store.Book[string] = "test/greetings"
@@ -91,7 +91,7 @@ func TestTheLastStatisticsOfADossierComeAgainAfterALongLoss(t *testing.T) {
 	p.Carry()
 
 	officetest.Must(t, to.Store.View(func(tx *store.Tx) error {
-		entry, err := charge.Of(tx, received.Chain)
+		entry, err := attribution.Of(tx, received.Chain)
 		if entry.Office != to.Code {
 			t.Errorf("counted at %q, want %s", entry.Office, to.Code)
 		}

@@ -5,29 +5,29 @@ import (
 	"maps"
 	"slices"
 
-	"motcua/crypto/job"
-	"motcua/node/apikey"
-	"motcua/node/bridge"
-	"motcua/node/centre"
-	"motcua/node/filing"
-	"motcua/node/internal/casework/registry"
-	"motcua/node/internal/casework/stated"
-	"motcua/node/internal/casework/warned"
-	"motcua/node/internal/module"
-	"motcua/node/internal/records/archive"
-	"motcua/node/internal/records/dossieraudit"
-	"motcua/node/internal/records/lifecycle"
-	"motcua/node/internal/records/quota"
-	"motcua/node/internal/recovery/revocation"
-	"motcua/node/internal/statistics/charge"
-	"motcua/node/ledger"
-	"motcua/node/lobby"
-	"motcua/node/premises"
-	"motcua/node/proposal"
+	"motcua/node/account/apikey"
+	"motcua/node/casework/attribution"
+	"motcua/node/casework/filing"
+	"motcua/node/casework/query"
+	"motcua/node/casework/queue"
+	"motcua/node/casework/team"
+	"motcua/node/casework/warnings"
+	"motcua/node/casework/warnings/stated"
+	"motcua/node/integration/national/bridge"
+	"motcua/node/office/console"
+	"motcua/node/payment"
+	"motcua/node/records/archive"
+	"motcua/node/records/selfaudit/dossieraudit"
+	"motcua/node/result/approval"
+	"motcua/node/result/registry"
 	"motcua/node/store"
-	"motcua/node/team"
-	"motcua/node/till"
-	"motcua/node/view"
+	"motcua/node/store/env"
+	"motcua/node/store/ledger"
+	"motcua/node/store/lifecycle"
+	"motcua/node/store/module"
+	"motcua/node/store/quota"
+	"motcua/node/store/tombstone/revocation"
+	"motcua/replication/job"
 )
 
 // Declare adds a service that the office has not made, in the place of the one with its name. Call it before the jobs
@@ -94,9 +94,9 @@ func (o *Office) featureModules() []module.Module {
 		apikey.Module(),
 		archive.Module(),
 		bridge.Module(&o.Bridge, &o.Branch, &o.Mirrors),
-		centre.Module(),
+		console.Module(),
 		filing.Module(&o.Filing.Pointers, &o.Filing.Mover, &o.Filing.Guests),
-		lobby.Module(),
+		queue.Module(),
 		o.Checkout.Module(),
 		o.Clocks.Module(),
 		o.Complaints.Module(),
@@ -133,18 +133,18 @@ func (o *Office) featureModules() []module.Module {
 		o.Whom.Pointers.Module(),
 		o.Results.Outgoing.Module(),
 		o.Press.Module(),
-		proposal.Module(),
+		approval.Module(),
 		o.Proposals.Drafts.Replacements().Module(),
 		quota.Module(),
 		registry.Module(),
 		revocation.Module(),
 		team.Module(),
-		till.Module(&o.Till),
-		view.Module(),
-		warned.Module(o.Premises),
+		payment.Module(&o.Till),
+		query.Module(),
+		warnings.Module(o.Premises),
 	}
 }
 
-func (o *Office) charges(here *premises.Premises) *charge.Service {
-	return &charge.Service{Premises: here, Ledger: &o.Ledger, Asker: &o.Asker, Post: &o.Post}
+func (o *Office) charges(here *env.Premises) *attribution.Service {
+	return &attribution.Service{Premises: here, Ledger: &o.Ledger, Asker: &o.Asker, Post: &o.Post}
 }

@@ -4,12 +4,12 @@ import (
 	"context"
 
 	"motcua/directory"
-	"motcua/node/act"
+	"motcua/node/account"
 	"motcua/node/dossier"
-	"motcua/node/ledger"
-	"motcua/node/people"
+	"motcua/node/dossier/action"
+	"motcua/node/payment"
 	"motcua/node/store"
-	"motcua/node/till"
+	"motcua/node/store/ledger"
 )
 
 // outsideActs are the acts that a word from outside the province brings about.
@@ -45,12 +45,12 @@ func (oa outsideActs) Take(ctx context.Context, h ledger.Held, r dossier.Reply) 
 func (oa outsideActs) Pay(ctx context.Context, by directory.Account, h ledger.Held, amount uint64,
 	note func(*store.Tx, dossier.Payment) error) error {
 	ac := oa.acts
-	works := people.WorksFor(act.Paid, h.Plan, h.State)
+	works := account.WorksFor(action.Paid, h.Plan, h.State)
 	f := feeAct{Held: h, act: ac.Rights.ActOn(by, works...), drawer: ac.Till.Drawer()}
 	defer f.drawer.Close()
 	var after dossier.State
 	c, err := f.change(ctx, ac, func(f feeAct) (err error) {
-		in := till.Tender{Amount: amount, Means: dossier.Transfer}
+		in := payment.Tender{Amount: amount, Means: dossier.Transfer}
 		after, err = f.drawer.Pay(ctx, f.State, f.Plan, f.act, in, f.add)
 		return err
 	})

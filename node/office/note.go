@@ -7,19 +7,19 @@ import (
 	"slices"
 
 	"motcua/directory"
-	"motcua/node/act"
-	"motcua/node/content"
 	"motcua/node/dossier"
-	"motcua/node/internal/casework/incharge"
-	"motcua/node/internal/records/custody"
-	"motcua/node/ledger"
+	"motcua/node/dossier/action"
+	"motcua/node/dossier/incharge"
 	"motcua/node/store"
+	"motcua/node/store/custody"
+	"motcua/node/store/ledger"
+	"motcua/node/store/message"
 	"motcua/replication"
 )
 
 // takeReport takes note of a child chain that has ended, or has news before its end.
 func (ar *Arrivals) takeReport(
-	ctx context.Context, from string, report content.Report, files []replication.File,
+	ctx context.Context, from string, report message.Report, files []replication.File,
 ) (ledger.Change, error) {
 	chains, child, err := ar.verifyReport(from, report)
 	if err != nil {
@@ -63,7 +63,7 @@ func (ar *Arrivals) takeReport(
 }
 
 // verifyReport returns the chains of a report, the child's own first, and the state of the child.
-func (ar *Arrivals) verifyReport(from string, report content.Report) ([][]dossier.Signed, dossier.State, error) {
+func (ar *Arrivals) verifyReport(from string, report message.Report) ([][]dossier.Signed, dossier.State, error) {
 	chain, child, err := ar.Ledger.VerifyChain(report.Child)
 	if err != nil {
 		return nil, child, err
@@ -71,10 +71,10 @@ func (ar *Arrivals) verifyReport(from string, report content.Report) ([][]dossie
 
 	isSenders := child.Office == from || child.Keeper == from
 	if !isSenders || !child.IsChild {
-		return nil, child, content.Refuse("the report is another office's", nil)
+		return nil, child, message.Refuse("the report is another office's", nil)
 	}
 	if !child.Ended() && !report.Interim {
-		return nil, child, content.Refuse("the report does not answer the request: its chain has not ended", nil)
+		return nil, child, message.Refuse("the report does not answer the request: its chain has not ended", nil)
 	}
 
 	below, _, err := ar.Ledger.VerifyBelow(child, report.Chains)
@@ -83,7 +83,7 @@ func (ar *Arrivals) verifyReport(from string, report content.Report) ([][]dossie
 
 // refuseReport words why a report is not taken. A second ending of a child that has reported is kept as evidence.
 func (ar *Arrivals) refuseReport(asker ledger.Held, chain []dossier.Signed, why *dossier.Rule) error {
-	refusal := &content.Unwelcome{
+	refusal := &message.Unwelcome{
 		Why:  replication.Unwelcome,
 		Note: "the report does not answer the request: " + why.Error(),
 	}
@@ -118,9 +118,9 @@ func (ar *Arrivals) loadAsker(ctx context.Context, child dossier.State) (ledger.
 	case !found:
 		return asker, ar.Ledger.RefuseUnasked("this office has not asked for it")
 	case child.Origin != request.To:
-		return asker, content.Refuse("the report does not answer the request: another office was asked", nil)
+		return asker, message.Refuse("the report does not answer the request: another office was asked", nil)
 	case request.TakenBack():
-		return asker, content.Refuse("the request was taken back, because it had not arrived", nil)
+		return asker, message.Refuse("the request was taken back, because it had not arrived", nil)
 	case !asker.State.OnItsWay():
 		return asker, nil
 	}
@@ -168,7 +168,7 @@ func (ar *Arrivals) note(ctx context.Context, batch *ledger.Batch, child dossier
 	case asker.Ended() && isOwnChild && ar.HasClosed() && reported:
 		return ar.passUp(ctx, batch)
 	case !holds && asker.Keeper != "" && reported:
-		return &content.Unwelcome{Why: replication.HandedOver, Note: asker.Keeper}
+		return &message.Unwelcome{Why: replication.HandedOver, Note: asker.Keeper}
 	case asker.Ended() && (!holds || ar.HasClosed() || !request.Noted):
 		return nil // nobody writes on this chain any more, or waits for the answer
 	}
@@ -243,7 +243,7 @@ func amended(chain []dossier.Signed, request dossier.Child) bool {
 		return false // a later report has overtaken this one
 	}
 
-	amends := func(signed dossier.Signed) bool { return signed.Event.Kind != act.Progressed }
+	amends := func(signed dossier.Signed) bool { return signed.Event.Kind != action.Progressed }
 	return slices.ContainsFunc(chain[at+1:], amends)
 }
 

@@ -5,11 +5,11 @@ import (
 
 	"motcua/crypto/digest"
 	"motcua/directory"
+	"motcua/node/base/i18n"
 	"motcua/node/dossier"
-	"motcua/node/internal/casework/outgoing"
-	"motcua/node/ledger"
+	"motcua/node/result/outgoing"
 	"motcua/node/store"
-	"motcua/node/text"
+	"motcua/node/store/ledger"
 )
 
 // numbered tells whether a result stands in the register of outgoing documents.
@@ -43,7 +43,7 @@ func inPlaceOf(file digest.Digest) origin {
 func (rs *Results) number(
 	ctx context.Context, actor directory.Account, h ledger.Held, g *Given, from origin,
 ) (enter func(*store.Tx) error, err error) {
-	d := outgoing.DocumentOf(h, text.VI.T("outgoing.file"), g.Number, actor.Name)
+	d := outgoing.DocumentOf(h, i18n.VI.T("outgoing.file"), g.Number, actor.Name)
 	if g.Draft != nil {
 		d = outgoing.DocumentOf(h, g.Draft.Title, g.Draft.Number, actor.Name)
 		d.Digital = true

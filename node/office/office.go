@@ -7,118 +7,118 @@ import (
 	"time"
 
 	"motcua/crypto/digest"
-	"motcua/crypto/identity"
+	"motcua/crypto/machinekey"
 	"motcua/directory"
+	"motcua/directory/admin"
 	"motcua/directory/client"
-	"motcua/directory/steward"
-	"motcua/node/apikey"
-	"motcua/node/blob"
-	"motcua/node/bridge"
-	"motcua/node/centre"
-	"motcua/node/complaint"
-	"motcua/node/counter"
-	"motcua/node/credit"
-	"motcua/node/delivery"
-	"motcua/node/ending"
-	"motcua/node/feed"
-	"motcua/node/figures"
-	"motcua/node/finder"
-	"motcua/node/handover"
-	"motcua/node/internal/base/clock"
-	"motcua/node/internal/casework/inbox"
-	"motcua/node/internal/casework/messaging"
-	"motcua/node/internal/casework/rectify"
-	"motcua/node/internal/casework/registry"
-	"motcua/node/internal/casework/urge"
-	"motcua/node/internal/certification/certify"
-	"motcua/node/internal/certification/plots"
-	"motcua/node/internal/offers/outreach"
-	"motcua/node/internal/provider/checkout"
-	"motcua/node/internal/provider/techid"
-	"motcua/node/internal/records/disposal"
-	"motcua/node/internal/records/erasure"
-	"motcua/node/internal/records/exposure"
-	"motcua/node/internal/records/money"
-	"motcua/node/internal/records/personal"
-	"motcua/node/internal/records/quota"
-	"motcua/node/internal/recovery/deposit"
-	"motcua/node/internal/recovery/revocation"
-	"motcua/node/internal/statistics/publish"
-	"motcua/node/ledger"
-	"motcua/node/liaison"
-	"motcua/node/lobby"
-	"motcua/node/mandate"
-	"motcua/node/movein"
-	"motcua/node/notify"
-	"motcua/node/outage"
-	"motcua/node/papers"
-	"motcua/node/peer"
-	"motcua/node/people"
-	"motcua/node/persons"
-	"motcua/node/premises"
-	"motcua/node/press"
-	"motcua/node/proof"
-	"motcua/node/proposal"
-	"motcua/node/regain"
+	"motcua/node/account"
+	"motcua/node/account/apikey"
+	"motcua/node/account/techid"
+	"motcua/node/backup/recovery"
+	"motcua/node/base/clock"
+	"motcua/node/casework/attachment"
+	"motcua/node/casework/consultation"
+	"motcua/node/casework/correction"
+	"motcua/node/casework/counter"
+	"motcua/node/casework/customer"
+	"motcua/node/casework/inbox"
+	"motcua/node/casework/mandate"
+	"motcua/node/casework/messaging"
+	"motcua/node/casework/notify"
+	"motcua/node/casework/offer"
+	"motcua/node/casework/outage"
+	"motcua/node/casework/query"
+	"motcua/node/casework/queue"
+	"motcua/node/casework/reuse"
+	"motcua/node/casework/team"
+	"motcua/node/casework/termination"
+	"motcua/node/catalogue/finder"
+	"motcua/node/integration/events"
+	"motcua/node/integration/migrate"
+	"motcua/node/integration/national/bridge"
+	"motcua/node/integration/national/checkout"
+	"motcua/node/office/console"
+	"motcua/node/oversight/complaint"
+	"motcua/node/oversight/escalation"
+	"motcua/node/oversight/escalation/urge"
+	"motcua/node/oversight/statistics"
+	"motcua/node/oversight/statistics/publish"
+	"motcua/node/payment"
+	"motcua/node/payment/reconcile"
+	"motcua/node/records/destruction"
+	"motcua/node/records/destruction/erasure"
+	"motcua/node/records/handover"
+	"motcua/node/records/privacy"
+	"motcua/node/records/privacy/exposure"
+	"motcua/node/records/selfaudit/money"
 	"motcua/node/result"
-	"motcua/node/reuse"
+	"motcua/node/result/approval"
+	"motcua/node/result/certification"
+	"motcua/node/result/certification/plots"
+	"motcua/node/result/delivery"
+	"motcua/node/result/printing"
+	"motcua/node/result/proof"
+	"motcua/node/result/registry"
 	"motcua/node/signing"
 	"motcua/node/store"
-	"motcua/node/team"
-	"motcua/node/till"
-	"motcua/node/view"
-	"motcua/node/watch"
+	"motcua/node/store/blob"
+	"motcua/node/store/env"
+	"motcua/node/store/ledger"
+	"motcua/node/store/peer"
+	"motcua/node/store/quota"
+	"motcua/node/store/tombstone"
+	"motcua/node/store/tombstone/revocation"
 	"motcua/replication"
 )
 
 // Office is the rooms of one office, wired together. Each is safe for concurrent use.
 type Office struct {
-	*premises.Premises
+	*env.Premises
 	Looks    ledger.Looks
 	Ledger   ledger.Ledger
-	Rights   people.Rights
-	SignIns  people.SignIns
-	Accounts people.Accounts
-	Staff    people.Staff
-	Proofs   people.Proofs
+	Rights   account.Rights
+	SignIns  account.SignIns
+	Accounts account.Accounts
+	Staff    account.Staff
+	Proofs   account.Proofs
 	TechIDs  techid.Register
 	Team     team.Team
 	Signing  signing.Keys
 	Asker    peer.Asker
 	Keys     apikey.Keys
-	Till     till.Till
-	Receipts till.Receipts
-	Reporter till.Reporter
-	Cash     till.Cash
-	Lobby    lobby.Lobby
+	Till     payment.Till
+	Receipts payment.Receipts
+	Reporter payment.Reporter
+	Cash     payment.Cash
+	Lobby    queue.Lobby
 
 	Revocations *revocation.Register // nil in a simulation
 
 	Notifier notify.Notifier
-	Sendings view.Sendings
-	Lists    view.Lists
-	Sheets   view.Sheets
-	Desk     view.Desk
-	Portal   view.Portal
-	Holdings papers.Holdings
-	Trays    papers.Trays
-	Viewer   papers.Viewer
+	Sendings query.Sendings
+	Lists    query.Lists
+	Sheets   query.Sheets
+	Desk     query.Desk
+	Portal   query.Portal
+	Holdings attachment.Holdings
+	Trays    attachment.Trays
+	Viewer   attachment.Viewer
 	Prover   proof.Prover
-	Press    press.Press
-	Checker  press.Checker
-	Figures  figures.Counter
+	Press    printing.Press
+	Checker  printing.Checker
+	Figures  statistics.Counter
 	Public   publish.Service
 	Outages  outage.Register
 	Clocks   outage.Clocks
-	Watch    watch.Watch
+	Watch    escalation.Watch
 	Urges    urge.Service
 	Misses   finder.Misses
-	Feed     feed.Feed
-	Webhooks feed.Webhooks
-	Regainer regain.Regainer
-	Mender   regain.Mender
-	Auditor  regain.Auditor
-	Keeper   regain.Keeper
+	Feed     events.Feed
+	Webhooks events.Webhooks
+	Regainer recovery.Regainer
+	Mender   recovery.Mender
+	Auditor  recovery.Auditor
+	Keeper   recovery.Keeper
 	Giver    handover.Giver
 	Taker    handover.Taker
 	Post     Post
@@ -128,28 +128,28 @@ type Office struct {
 	Ratings  Ratings
 	Answers  Answers
 
-	Centre        centre.Centre
-	Persons       persons.Register
-	Links         persons.Links
+	Centre        console.Centre
+	Persons       customer.Register
+	Links         customer.Links
 	CentreInbox   inbox.Service
-	Liaison       liaison.Liaison
+	Liaison       consultation.Liaison
 	Filing        Filing
 	Quota         *quota.Quota
 	Whom          Whom
 	Reception     counter.Reception
-	Certification *certify.Books
+	Certification *certification.Books
 	Plots         *plots.Register
-	Outreach      outreach.Service
-	Mover         movein.Mover
+	Outreach      offer.Service
+	Mover         migrate.Mover
 
-	Personal   personal.Service
+	Personal   privacy.Service
 	Exposure   exposure.Service
 	Complaints complaint.Register
-	Endings    ending.Endings
+	Endings    termination.Endings
 	Eraser     erasure.Eraser
-	Disposal   *disposal.Service
+	Disposal   *destruction.Service
 
-	Corrections rectify.Corrections
+	Corrections correction.Corrections
 	Messages    messaging.Service
 
 	Returns delivery.Returns
@@ -160,9 +160,9 @@ type Office struct {
 	Signatures result.Checker
 	Results    Results
 	Registry   registry.Registry
-	Proposals  proposal.Queue
+	Proposals  approval.Queue
 
-	Credits credit.Credits
+	Credits reconcile.Credits
 	Money   money.Service
 	Mirrors bridge.Mirrors
 	Branch  bridge.Branch
@@ -192,7 +192,7 @@ func New(c Config) *Office {
 		c.Progress = func(replication.Name, replication.Queued) (p replication.Progress) { return p }
 	}
 	if c.Ring == nil {
-		c.Ring = identity.NewRing(c.Identity)
+		c.Ring = machinekey.NewRing(c.Identity)
 	}
 	o := assemble(c)
 	o.Store.SetHousekeeping(o.LifeCycles.IsRebuilt)
@@ -210,23 +210,23 @@ func New(c Config) *Office {
 // Clock, Log, Registry, Wake and Progress are required.
 type Config struct {
 	Code     directory.OfficeCode
-	Identity *identity.Private
+	Identity *machinekey.Private
 	// Ring holds Identity and is where another takes its place; by default there is none.
-	Ring      *identity.Ring
+	Ring      *machinekey.Ring
 	Store     *store.Store
 	Blobs     *blob.Store
 	Spool     Spool
-	Directory premises.Directory
-	Catalogue premises.Catalogue
+	Directory env.Directory
+	Catalogue env.Catalogue
 	Calls
 	Peers     peer.Peers
-	Passwords people.Passwords
+	Passwords account.Passwords
 	// Province and Witness are for evidence that outsiders check. They may be nil: then none is given, and without a
 	// witness all of it is dated by this office's clock alone.
 	Province proof.Province
 	Witness  proof.Witness
 	// Registry keeps the lease of codes, and tells whether this node is an old copy. It may be nil (a simulation).
-	Registry regain.Registry
+	Registry recovery.Registry
 	// Offices are those that have a node. Some of them are asked after the start what they keep of this one; nil:
 	// nobody is.
 	Offices func() []replication.Name
@@ -235,7 +235,7 @@ type Config struct {
 	// OpenOffices lists those of a day, with or without a node. Moving in needs it to find an office by its name.
 	OpenOffices func(directory.Date) []directory.Office
 	// Nodes gives the addresses of portals, for printed sheets; it may be nil.
-	Nodes press.Nodes
+	Nodes printing.Nodes
 	// Carrier brings notices to applicants; nil: they are told nothing. Portal is the address in them that people
 	// type, "" for none.
 	Carrier notify.Carrier
@@ -244,7 +244,7 @@ type Config struct {
 	Backup func(ctx context.Context, blob digest.Digest, size int64, w io.Writer) error
 	// Scans is the folder into which the scanner writes, and Addresses where phones reach the node. Both may be zero.
 	Scans     string
-	Addresses papers.Addresses
+	Addresses attachment.Addresses
 	// Now is the time, time.Now by default. Clock tells when it is in doubt; nil: never.
 	Now   func() time.Time
 	Clock *clock.Clock
@@ -258,10 +258,10 @@ type Config struct {
 
 // Calls are the questions that only the directory's servers answer, by the room that asks them.
 type Calls struct {
-	People  people.Servers
-	Tracks  view.Tracks
+	People  account.Servers
+	Tracks  query.Tracks
 	Reports Reports
-	Numbers figures.Numbers
+	Numbers statistics.Numbers
 
 	// Mandates and Pointers may be nil in a simulation.
 	Mandates mandate.Servers
@@ -272,15 +272,15 @@ type Calls struct {
 		Unpoint(context.Context, []directory.Tag) error
 	}
 	// Deposits may be nil in a simulation.
-	Deposits deposit.Servers
+	Deposits tombstone.Servers
 	// Steward asks for the people of the province; nil in a simulation that has none.
-	Steward func(directory.Account) steward.Tool
+	Steward func(directory.Account) admin.Tool
 }
 
 // CallsOf has a client of the directory answer all calls.
 func CallsOf(c *client.Client) Calls {
 	return Calls{
-		People: people.Servers{
+		People: account.Servers{
 			Logins: c, Doors: c, Own: c, Factors: c, Grants: c, Access: c, Proofs: c, Erasures: c, Vouchers: c,
 			Declarations: client.Persons{Client: c},
 		},

@@ -5,14 +5,14 @@ import (
 
 	"motcua/directory"
 	"motcua/directory/command"
-	"motcua/node/act"
-	"motcua/node/delivery"
+	"motcua/node/casework/progress"
 	"motcua/node/dossier"
+	"motcua/node/dossier/action"
 	"motcua/node/dossier/label"
-	"motcua/node/internal/casework/homeward"
-	"motcua/node/ledger"
-	"motcua/node/peer"
-	"motcua/node/premises"
+	"motcua/node/result/delivery"
+	"motcua/node/store/env"
+	"motcua/node/store/ledger"
+	"motcua/node/store/peer"
 )
 
 const ruleUpgrade dossier.RuleCode = "upgrade"
@@ -36,15 +36,15 @@ func readableThere(ctx context.Context, k Releases, s dossier.Submission) error 
 }
 
 // reportable refuses an act on a child chain after which its report would wait for the upgrade of the root's node.
-func reportable(ctx context.Context, k Releases, h ledger.Held, kind act.Kind) error {
+func reportable(ctx context.Context, k Releases, h ledger.Held, kind action.Kind) error {
 	switch kind {
-	case act.Apologised, act.ScanAdded:
+	case action.Apologised, action.ScanAdded:
 		asker, asks := k.(*peer.Asker)
-		if to := h.Root.Answers(); asks && to != h.State.Office && homeward.IsOlder(ctx, asker, to) {
+		if to := h.Root.Answers(); asks && to != h.State.Office && progress.IsOlder(ctx, asker, to) {
 			return notUpgraded("older.asker")
 		}
-	case act.Consulted, act.Referred, act.DutyAsked, act.Remarked, act.StepUndone, act.DecisionUndone, act.Interrupted,
-		act.Registered, act.MemoIssued, act.MemoReturned:
+	case action.Consulted, action.Referred, action.DutyAsked, action.Remarked, action.StepUndone, action.DecisionUndone, action.Interrupted,
+		action.Registered, action.MemoIssued, action.MemoReturned:
 		if h.State.IsChild && k.NeedsUpgrade(ctx, h.Root.Answers()) {
 			return notUpgraded("older.asker")
 		}
@@ -53,8 +53,8 @@ func reportable(ctx context.Context, k Releases, h ledger.Held, kind act.Kind) e
 }
 
 // survivesGoingBack refuses an act that release 0.6 cannot read, while the province may go back to that release.
-func survivesGoingBack(here *premises.Premises, kind act.Kind) error {
-	if kind != act.SlipRenewed && kind != act.Lost && kind != act.StillMailed {
+func survivesGoingBack(here *env.Premises, kind action.Kind) error {
+	if kind != action.SlipRenewed && kind != action.Lost && kind != action.StillMailed {
 		return nil
 	}
 

@@ -8,13 +8,13 @@ import (
 
 	"motcua/crypto/digest"
 	"motcua/directory"
-	"motcua/node/content"
+	"motcua/node/casework/attribution"
 	"motcua/node/dossier"
-	"motcua/node/internal/casework/incharge"
-	"motcua/node/internal/statistics/charge"
-	"motcua/node/ledger"
-	"motcua/node/premises"
+	"motcua/node/dossier/incharge"
 	"motcua/node/store"
+	"motcua/node/store/env"
+	"motcua/node/store/ledger"
+	"motcua/node/store/message"
 	"motcua/replication"
 )
 
@@ -22,13 +22,13 @@ import (
 // begins its chain at that moment, and its receipt tells the receiving office, which sets the due date.
 
 // atOwnCounter tells whether a dossier's clock starts at the counter that receives it for another office.
-func atOwnCounter(here *premises.Premises, counter string, s dossier.Submission) bool {
+func atOwnCounter(here *env.Premises, counter string, s dossier.Submission) bool {
 	office := directory.OfficeCode(s.ForAnother())
 	return incharge.OwnCounter(directory.OfficeCode(counter), office, here.Today(), here.Directory.Office)
 }
 
 // arrivalAt computes the dates of a dossier that reaches the office in charge at a moment.
-func arrivalAt(here *premises.Premises, pl dossier.Plan, at time.Time) (dossier.Arrived, error) {
+func arrivalAt(here *env.Premises, pl dossier.Plan, at time.Time) (dossier.Arrived, error) {
 	days, err := here.Days()
 	if err != nil {
 		return dossier.Arrived{}, err
@@ -44,7 +44,7 @@ func arrivalAt(here *premises.Premises, pl dossier.Plan, at time.Time) (dossier.
 
 // SendOn forwards a dossier that was just accepted for another office. It does nothing to any other.
 func (ac *Acts) SendOn(ctx context.Context, b *ledger.Batch, by dossier.Act) error {
-	b.Change.Also(charge.Begin(b.State))
+	b.Change.Also(attribution.Begin(b.State))
 
 	sub := b.State.Submission
 	forNode := sub.ForAnother() != "" && b.Plan.Places[0] != by.Office && b.Plan.ByLetter(0) == ""
@@ -83,7 +83,7 @@ func (ar *Arrivals) beginOnArrival(
 	}
 	e, err := dossier.ReceiveOnArrival(root, by, in.PartDue)
 	if err != nil {
-		return request, content.Refuse("the dossier is not on its way to this office", err)
+		return request, message.Refuse("the dossier is not on its way to this office", err)
 	}
 	signed, _, err := ar.Ledger.Sign(dossier.State{}, e)
 	c := ledger.Change{
@@ -105,7 +105,7 @@ func (ar *Arrivals) delivered(ctx context.Context, v replication.Receipt) error 
 	var row store.Row
 	err := ar.Store.View(func(t *store.Tx) error {
 		out, err := t.Parcels().Outgoing(v.Parcel)
-		if err == nil && out.Kind == content.KindRequest.String() {
+		if err == nil && out.Kind == message.KindRequest.String() {
 			row, err = t.Rows().Get(out.About)
 		}
 		return err

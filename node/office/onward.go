@@ -7,10 +7,10 @@ import (
 
 	"motcua/crypto/digest"
 	"motcua/directory"
-	"motcua/node/content"
-	"motcua/node/internal/records/lifecycle"
-	"motcua/node/ledger"
 	"motcua/node/store"
+	"motcua/node/store/ledger"
+	"motcua/node/store/lifecycle"
+	"motcua/node/store/message"
 	"motcua/replication"
 )
 
@@ -29,7 +29,7 @@ func (ar *Arrivals) heldBy(holder string) error {
 	if holder == string(ar.Code) || known && ar.Ledger.IsClosed(f.Code) && ar.Routes.TookOver(f, ar.Code) {
 		return directory.Errorf("take parcel", directory.Conflict, "the dossier is still on its way here")
 	}
-	return &content.Unwelcome{Why: replication.HandedOver, Note: holder}
+	return &message.Unwelcome{Why: replication.HandedOver, Note: holder}
 }
 
 // sendOn sends a report or reply that an office has refused because its dossier is another's by now to that one: the
@@ -80,7 +80,7 @@ var errSettled = errors.New("the parcel was settled meanwhile")
 
 // onward is what a parcel carries, for another office or for this one.
 func (ar *Arrivals) onward(ctx context.Context, w store.Waiting, to string) (c ledger.Change, err error) {
-	if w.Kind == content.KindReport.String() {
+	if w.Kind == message.KindReport.String() {
 		return ar.reportTo(ctx, w.About, to)
 	}
 	signed, r, err := ar.Drafts.replyOf(w)
@@ -91,7 +91,7 @@ func (ar *Arrivals) onward(ctx context.Context, w store.Waiting, to string) (c l
 		out, err := ar.Drafts.replyParcel(ctx, signed, r, to)
 		return ledger.Change{Sends: []ledger.Outgoing{out}}, err
 	}
-	return ar.Drafts.takeReply(ctx, to, content.Reply{Reply: signed})
+	return ar.Drafts.takeReply(ctx, to, message.Reply{Reply: signed})
 }
 
 // reportTo is the report of a child chain to an office that has its asker, which may be this one.

@@ -6,12 +6,12 @@ import (
 	"time"
 
 	"motcua/directory"
-	"motcua/node/blob"
-	"motcua/node/content"
 	"motcua/node/dossier"
-	"motcua/node/ledger"
-	"motcua/node/office/officetest"
 	"motcua/node/store"
+	"motcua/node/store/blob"
+	"motcua/node/store/ledger"
+	"motcua/node/store/message"
+	"motcua/node/testkit/officetest"
 	"motcua/replication"
 	"motcua/replication/replicationtest"
 )
@@ -107,14 +107,14 @@ func TestHandOverRules(t *testing.T) {
 		t.Error("taken over though the directory says nothing of it")
 	}
 	p.Closed = closed
-	body := content.HandOver{Chain: ledger.Records(h.Chain)}
-	if r, err := p.Send(xa, moi, content.KindHandOver, body, h.State.Submission.Attachments...); err != nil ||
+	body := message.HandOver{Chain: ledger.Records(h.Chain)}
+	if r, err := p.Send(xa, moi, message.KindHandOver, body, h.State.Submission.Attachments...); err != nil ||
 		r.Refusal != replication.Unwelcome {
 		t.Errorf("a chain that is not handed over: %+v %v", r, err)
 	}
 	if chain, _, err := n.Ledger.ChainHere(h.State.Chain); err != nil {
 		t.Error(err)
-	} else if r, err := p.Send(huyen, moi, content.KindHandOver, content.HandOver{Chain: ledger.Records(chain)},
+	} else if r, err := p.Send(huyen, moi, message.KindHandOver, message.HandOver{Chain: ledger.Records(chain)},
 		h.State.Submission.Attachments...); err != nil || r.Refusal != replication.Unwelcome {
 		t.Errorf("sent on by another office: %+v %v", r, err)
 	}
@@ -122,7 +122,7 @@ func TestHandOverRules(t *testing.T) {
 		t.Errorf("the receipt of a chain that was taken over: %+v %v", r, err)
 	}
 	anew, err := n.Post.PackAnew(ctx, store.Waiting{
-		ID: ps[0].ID(), To: "H32.22333", About: h.State.Chain, Kind: content.KindHandOver.String(),
+		ID: ps[0].ID(), To: "H32.22333", About: h.State.Chain, Kind: message.KindHandOver.String(),
 	})
 	must(t, err)
 	if r, err := p.Take(xa, moi, anew.Parcel); err != nil || r.Outcome != replication.TakenOver {

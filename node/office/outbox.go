@@ -5,12 +5,12 @@ import (
 	"errors"
 
 	"motcua/crypto/digest"
-	"motcua/crypto/record"
+	"motcua/crypto/signed"
 	"motcua/directory"
-	"motcua/node/content"
-	"motcua/node/handover"
-	"motcua/node/ledger"
+	"motcua/node/records/handover"
 	"motcua/node/store"
+	"motcua/node/store/ledger"
+	"motcua/node/store/message"
 	"motcua/replication"
 )
 
@@ -27,7 +27,7 @@ func (ps *Post) Outbox() Outbox { return Outbox{ps.Store.Outbox(), ps} }
 
 // Settle stores the verified receipt and takes the parcel off the outbox. A refusal is kept for the desk in the same
 // transaction.
-func (b Outbox) Settle(ctx context.Context, p replication.Parcel, r record.Record, v replication.Receipt) error {
+func (b Outbox) Settle(ctx context.Context, p replication.Parcel, r signed.Record, v replication.Receipt) error {
 	switch {
 	case v.Outcome == replication.TakenOver:
 		return b.settleTaken(ctx, r, v)
@@ -69,7 +69,7 @@ func (b Outbox) Settle(ctx context.Context, p replication.Parcel, r record.Recor
 }
 
 // settleTaken settles a parcel that has handed a chain over.
-func (b Outbox) settleTaken(ctx context.Context, r record.Record, v replication.Receipt) error {
+func (b Outbox) settleTaken(ctx context.Context, r signed.Record, v replication.Receipt) error {
 	err := b.post.Store.Update(ctx, func(t *store.Tx) error {
 		settled, err := t.Parcels().Settle(r, v)
 		if err != nil || !settled {
@@ -77,7 +77,7 @@ func (b Outbox) settleTaken(ctx context.Context, r record.Record, v replication.
 		}
 		out, err := t.Parcels().Outgoing(v.Parcel)
 		// nothing was offered to be taken over
-		if err != nil || out.Kind != content.KindHandOver.String() && out.Kind != content.KindEnded.String() {
+		if err != nil || out.Kind != message.KindHandOver.String() && out.Kind != message.KindEnded.String() {
 			return err
 		}
 		if err := handover.RelistKept(b.post.Ledger, t, out.About, string(out.To)); err != nil {

@@ -8,14 +8,14 @@ import (
 	"time"
 
 	"motcua/crypto/digest"
-	"motcua/crypto/record"
+	"motcua/crypto/signed"
 	"motcua/directory"
-	"motcua/node/content"
 	"motcua/node/dossier"
-	"motcua/node/internal/casework/status"
-	"motcua/node/internal/casework/unpaid"
-	"motcua/node/ledger"
+	"motcua/node/dossier/status"
+	"motcua/node/payment/unpaid"
 	"motcua/node/store"
+	"motcua/node/store/ledger"
+	"motcua/node/store/message"
 	"motcua/replication"
 	"motcua/replication/spool"
 )
@@ -26,9 +26,9 @@ const parcelLife = 30 * 24 * time.Hour
 // Pack makes a transfer for another office, and puts it into the spool. A crash before the commit that sends it leaves
 // an orphan there, which a sweep removes.
 func (ps *Post) Pack(
-	ctx context.Context, to string, about digest.Digest, kind content.Kind, body any, files []dossier.Attachment,
+	ctx context.Context, to string, about digest.Digest, kind message.Kind, body any, files []dossier.Attachment,
 ) (ledger.Outgoing, error) {
-	encoded, err := content.Encode(kind, body)
+	encoded, err := message.Encode(kind, body)
 	if err != nil {
 		return ledger.Outgoing{}, fmt.Errorf("send %s: %w", kind, err)
 	}
@@ -101,19 +101,19 @@ func (ps *Post) StatusParcel(
 
 	// An office that has handed the dossier over holds the beginnings of its children. A correction would bring it
 	// reports whose chains it lacks, and its evidence would not hold.
-	told := content.ForPortal(chain)
+	told := message.ForPortal(chain)
 	for told[len(told)-1].Event.Kind.Corrects() && ledger.Wrote(chain, portal) {
-		told = content.ForPortal(told[:len(told)-1])
+		told = message.ForPortal(told[:len(told)-1])
 	}
 
-	body := content.Status{Chain: ledger.Records(told), Track: ps.Ledger.TrackOf(root, plan)}
+	body := message.Status{Chain: ledger.Records(told), Track: ps.Ledger.TrackOf(root, plan)}
 	body.Track.Checks = nil
 	if ledger.BillIsTold(root) {
 		bill := unpaid.WithForked(ps.Store, root.Chain, ps.Ledger.BillOf(root, plan))
 		body.Bill = &bill
 	}
 
-	transfer, err := ps.Pack(ctx, portal, root.Chain, content.KindStatus, body, nil)
+	transfer, err := ps.Pack(ctx, portal, root.Chain, message.KindStatus, body, nil)
 	if err != nil {
 		return nil, err
 	}
@@ -156,18 +156,18 @@ func (ps *Post) requestParcel(
 	}
 
 	asks := func(signed dossier.Signed) bool { return signed.Event.Kind.Asks() }
-	body := content.Request{
+	body := message.Request{
 		Root: ledger.Records(rootChain), Child: asked.ID, Chains: recordsOf(children),
 		Nested: slices.ContainsFunc(slices.Concat(children...), asks),
 	}
 	files := ledger.Attachments(append([][]dossier.Signed{rootChain}, children...)...)
 
-	transfer, err := ps.Pack(ctx, asked.To, asker.Chain, content.KindRequest, body, files)
+	transfer, err := ps.Pack(ctx, asked.To, asker.Chain, message.KindRequest, body, files)
 	transfer.Key = asked.ID
 	return transfer, err
 }
 
-func recordsOf(chains [][]dossier.Signed) (records [][]record.Record) {
+func recordsOf(chains [][]dossier.Signed) (records [][]signed.Record) {
 	for _, chain := range chains {
 		records = append(records, ledger.Records(chain))
 	}
@@ -185,7 +185,7 @@ func (ps *Post) reportParcel(ctx context.Context, child ledger.Held, to string) 
 		}
 	}
 
-	body := content.Report{Child: ledger.Records(child.Chain), Interim: !child.State.Ended()}
+	body := message.Report{Child: ledger.Records(child.Chain), Interim: !child.State.Ended()}
 	all := [][]dossier.Signed{child.Chain}
 	err = ps.Store.View(func(t *store.Tx) error {
 		below, err := ledger.Below(t, child.State, child.Brought...)
@@ -201,5 +201,5 @@ func (ps *Post) reportParcel(ctx context.Context, child ledger.Held, to string) 
 	if err != nil {
 		return ledger.Outgoing{}, fmt.Errorf("read the report of chain %s: %w", child.State.Chain.Short(), err)
 	}
-	return ps.Pack(ctx, to, child.State.Chain, content.KindReport, body, ledger.Attachments(all...))
+	return ps.Pack(ctx, to, child.State.Chain, message.KindReport, body, ledger.Attachments(all...))
 }

@@ -4,15 +4,15 @@ import (
 	"slices"
 
 	"motcua/directory"
-	"motcua/node/act"
 	"motcua/node/dossier"
-	"motcua/node/ledger"
+	"motcua/node/dossier/action"
+	"motcua/node/store/ledger"
 )
 
 // paperAt is [dossier.Event.PaperAt] for an event by which a root takes note of another office's work. It is "" for
 // any other event, and unless the applicant is to get an original of that office.
 func (ac *Acts) paperAt(held *ledger.Held, event dossier.Event) (string, error) {
-	notes := event.Kind == act.Noted || event.Kind == act.AmendmentNoted || event.Kind == act.Progressed
+	notes := event.Kind == action.Noted || event.Kind == action.AmendmentNoted || event.Kind == action.Progressed
 	if !notes || held.State.IsChild || held.State.Ended() {
 		return "", nil
 	}
@@ -23,14 +23,14 @@ func (ac *Acts) paperAt(held *ledger.Held, event dossier.Event) (string, error) 
 	}
 
 	switch concluded := onlyDeskWorkLeft(&next, &held.Plan); {
-	case event.Kind == act.Progressed && !hasMoreParts(&held.State, &next):
+	case event.Kind == action.Progressed && !hasMoreParts(&held.State, &next):
 		return "", nil
-	case event.Kind == act.Noted && !concluded:
+	case event.Kind == action.Noted && !concluded:
 		return "", nil
-	case event.Kind == act.Noted && held.State.PaperAt == "": // an office that has reported earlier may have signed one
+	case event.Kind == action.Noted && held.State.PaperAt == "": // an office that has reported earlier may have signed one
 		stored, err := chainsBelow(ac.Post, held.State)
 		return signerOnPaper(slices.Concat(held.Brought, stored), &next), err
-	case event.Kind == act.AmendmentNoted && !concluded && held.State.PaperAt == "":
+	case event.Kind == action.AmendmentNoted && !concluded && held.State.PaperAt == "":
 		return "", nil
 	}
 	return signerOnPaper(held.Brought, &next), nil

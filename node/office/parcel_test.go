@@ -7,15 +7,15 @@ import (
 	"testing"
 	"time"
 
-	"motcua/crypto/record"
-	"motcua/crypto/wire"
+	"motcua/crypto/cbor"
+	"motcua/crypto/signed"
 	"motcua/directory"
-	"motcua/node/blob"
-	"motcua/node/content"
 	"motcua/node/dossier"
-	"motcua/node/ledger"
-	"motcua/node/office/officetest"
 	"motcua/node/store"
+	"motcua/node/store/blob"
+	"motcua/node/store/ledger"
+	"motcua/node/store/message"
+	"motcua/node/testkit/officetest"
 	"motcua/replication"
 	"motcua/replication/replicationtest"
 	"motcua/replication/spool"
@@ -26,10 +26,10 @@ func TestUnwelcomeContents(t *testing.T) {
 	p := officetest.NewProvince(t)
 	_, code, h, asked := p.UnderWay()
 	papers := h.State.Submission.Attachments
-	honest := content.Request{Root: ledger.Records(h.Chain), Child: asked.ID}
-	mutate := func(f func(*content.Request)) content.Request {
+	honest := message.Request{Root: ledger.Records(h.Chain), Child: asked.ID}
+	mutate := func(f func(*message.Request)) message.Request {
 		v := honest
-		v.Root = append([]record.Record(nil), honest.Root...)
+		v.Root = append([]signed.Record(nil), honest.Root...)
 		f(&v)
 		return v
 	}
@@ -41,57 +41,57 @@ func TestUnwelcomeContents(t *testing.T) {
 	must(t, err)
 	for name, v := range map[string]struct {
 		from, to directory.OfficeCode
-		kind     content.Kind
+		kind     message.Kind
 		body     any
 		files    []dossier.Attachment
 		want     replication.Refusal
 	}{
-		"a request sent on by another": {bien, huyen, content.KindRequest, honest, papers, replication.Unwelcome},
-		"a request for another office": {xa, bien, content.KindRequest, honest, papers, replication.Unwelcome},
-		"a request without its papers": {xa, huyen, content.KindRequest, honest, nil, replication.Unwelcome},
+		"a request sent on by another": {bien, huyen, message.KindRequest, honest, papers, replication.Unwelcome},
+		"a request for another office": {xa, bien, message.KindRequest, honest, papers, replication.Unwelcome},
+		"a request without its papers": {xa, huyen, message.KindRequest, honest, nil, replication.Unwelcome},
 		"a shortened chain": {
-			xa, huyen, content.KindRequest, mutate(func(v *content.Request) { v.Root = v.Root[:2] }), papers,
+			xa, huyen, message.KindRequest, mutate(func(v *message.Request) { v.Root = v.Root[:2] }), papers,
 			replication.Unwelcome,
 		},
 		"a chain without its start": {
-			xa, huyen, content.KindRequest, mutate(func(v *content.Request) { v.Root = v.Root[1:] }), papers,
+			xa, huyen, message.KindRequest, mutate(func(v *message.Request) { v.Root = v.Root[1:] }), papers,
 			replication.Unwelcome,
 		},
 		"a changed event": {
-			xa, huyen, content.KindRequest, mutate(func(v *content.Request) { v.Root[1].Body = v.Root[2].Body }),
+			xa, huyen, message.KindRequest, mutate(func(v *message.Request) { v.Root[1].Body = v.Root[2].Body }),
 			papers, replication.Unwelcome,
 		},
 		"a signature of another event": {
-			xa, huyen, content.KindRequest,
-			mutate(func(v *content.Request) { v.Root[2].Signature = v.Root[1].Signature }), papers,
+			xa, huyen, message.KindRequest,
+			mutate(func(v *message.Request) { v.Root[2].Signature = v.Root[1].Signature }), papers,
 			replication.Unwelcome,
 		},
 		"an empty chain": {
-			xa, huyen, content.KindRequest, mutate(func(v *content.Request) { v.Root = nil }), papers,
+			xa, huyen, message.KindRequest, mutate(func(v *message.Request) { v.Root = nil }), papers,
 			replication.Unwelcome,
 		},
 		"another's chain beside it": {
-			xa, huyen, content.KindRequest, mutate(func(v *content.Request) { v.Chains = [][]record.Record{v.Root} }),
+			xa, huyen, message.KindRequest, mutate(func(v *message.Request) { v.Chains = [][]signed.Record{v.Root} }),
 			papers, replication.Unwelcome,
 		},
 		"a report on nothing": {
-			huyen, xa, content.KindReport, content.Report{Child: honest.Root}, nil, replication.Unwelcome,
+			huyen, xa, message.KindReport, message.Report{Child: honest.Root}, nil, replication.Unwelcome,
 		},
 		"a status of another office": {
-			huyen, bien, content.KindStatus, content.Status{Chain: honest.Root[:1], Track: directory.Track{},
+			huyen, bien, message.KindStatus, message.Status{Chain: honest.Root[:1], Track: directory.Track{},
 				Bill: nil}, nil, replication.Unwelcome,
 		},
 		"a status with too much": {
-			xa, bien, content.KindStatus, content.Status{Chain: honest.Root, Track: directory.Track{}, Bill: nil}, nil,
+			xa, bien, message.KindStatus, message.Status{Chain: honest.Root, Track: directory.Track{}, Bill: nil}, nil,
 			replication.Unwelcome,
 		},
 		"a submission of another portal": {
-			huyen, xa, content.KindSubmission, content.Submission{Submission: stolen}, nil, replication.Unwelcome,
+			huyen, xa, message.KindSubmission, message.Submission{Submission: stolen}, nil, replication.Unwelcome,
 		},
-		"a submission to the wrong place": {bien, huyen, content.KindSubmission,
-			content.Submission{Submission: first.Submission}, papers, replication.Unwelcome},
+		"a submission to the wrong place": {bien, huyen, message.KindSubmission,
+			message.Submission{Submission: first.Submission}, papers, replication.Unwelcome},
 		"another kind's body": {
-			bien, huyen, content.KindReport, content.Submission{Submission: stolen}, nil, replication.Unreadable,
+			bien, huyen, message.KindReport, message.Submission{Submission: stolen}, nil, replication.Unreadable,
 		},
 	} {
 		r, err := p.Send(v.from, v.to, v.kind, v.body, v.files...)
@@ -103,7 +103,7 @@ func TestUnwelcomeContents(t *testing.T) {
 	if p.Carry() == 0 || p.Offices[huyen].Only(ledger.BucketArrived).Code != code {
 		t.Error("the honest request no longer arrives")
 	}
-	if r, err := p.Send(huyen, xa, content.KindSubmission, content.Submission{Submission: first.Submission},
+	if r, err := p.Send(huyen, xa, message.KindSubmission, message.Submission{Submission: first.Submission},
 		papers...); err != nil || r.Refusal != replication.Unwelcome {
 		t.Errorf("a submission sent on by another office: %+v %v", r, err)
 	}
@@ -125,32 +125,32 @@ func TestLateAndRepeatedContents(t *testing.T) {
 	must(t, err)
 	first, err := dossier.BodyOf[dossier.Accepted](h.Chain[0].Event)
 	must(t, err)
-	tell := func(from, to directory.OfficeCode, k content.Kind, body any) replication.Outcome {
+	tell := func(from, to directory.OfficeCode, k message.Kind, body any) replication.Outcome {
 		r, err := p.Send(from, to, k, body, h.State.Submission.Attachments...)
 		must(t, err)
 		return r.Outcome
 	}
 	for name, got := range map[string]replication.Outcome{
-		"a report by another office": tell(bien, xa, content.KindReport,
-			content.Report{Child: ledger.Records(kid.Chain)}),
-		"a report before its end": tell(huyen, xa, content.KindReport,
-			content.Report{Child: ledger.Records(early.Chain)}),
-		"a report to an office not the root": tell(huyen, bien, content.KindReport,
-			content.Report{Child: ledger.Records(kid.Chain)}),
+		"a report by another office": tell(bien, xa, message.KindReport,
+			message.Report{Child: ledger.Records(kid.Chain)}),
+		"a report before its end": tell(huyen, xa, message.KindReport,
+			message.Report{Child: ledger.Records(early.Chain)}),
+		"a report to an office not the root": tell(huyen, bien, message.KindReport,
+			message.Report{Child: ledger.Records(kid.Chain)}),
 	} {
 		if got != replication.Refused {
 			t.Errorf("%s: outcome %d", name, got)
 		}
 	}
-	if tell(bien, xa, content.KindSubmission, content.Submission{Submission: first.Submission}) !=
+	if tell(bien, xa, message.KindSubmission, message.Submission{Submission: first.Submission}) !=
 		replication.Delivered || p.Offices[xa].Only(ledger.BucketWait).Code != code {
 		t.Error("the submission, come again, set its dossier back")
 	}
 	for name, got := range map[string]replication.Outcome{
-		"the request again": tell(xa, huyen, content.KindRequest,
-			content.Request{Root: ledger.Records(h.Chain), Child: asked.ID}),
-		"the report":           tell(huyen, xa, content.KindReport, content.Report{Child: ledger.Records(kid.Chain)}),
-		"the report once more": tell(huyen, xa, content.KindReport, content.Report{Child: ledger.Records(kid.Chain)}),
+		"the request again": tell(xa, huyen, message.KindRequest,
+			message.Request{Root: ledger.Records(h.Chain), Child: asked.ID}),
+		"the report":           tell(huyen, xa, message.KindReport, message.Report{Child: ledger.Records(kid.Chain)}),
+		"the report once more": tell(huyen, xa, message.KindReport, message.Report{Child: ledger.Records(kid.Chain)}),
 	} {
 		if got != replication.Delivered {
 			t.Errorf("%s: outcome %d", name, got)
@@ -177,12 +177,12 @@ func TestNotNow(t *testing.T) {
 		t.Errorf("from an office not known yet: %v", err)
 	}
 	p.Book.Add(replication.Name(bien), "", p.Offices[bien].Identity.Public())
-	b, err := wire.Marshal(content.Envelope{Version: 1, Kind: 255, Body: wire.Raw{0xa0}})
+	b, err := cbor.Marshal(message.Envelope{Version: 1, Kind: 255, Body: cbor.Raw{0xa0}})
 	must(t, err)
 	later, err := p.Offices[bien].Post.Spool.Pack(draftFor(p, bien, xa), p.Offices[bien].Key(),
 		p.Offices[xa].Identity.Seal.Public(), b, nil)
 	must(t, err)
-	if _, err := p.Take(bien, xa, later); !errors.Is(err, wire.ErrNewer) {
+	if _, err := p.Take(bien, xa, later); !errors.Is(err, cbor.ErrNewer) {
 		t.Errorf("of a kind of a later version: %v", err)
 	}
 	if p.Carry() != 1 {
@@ -230,7 +230,7 @@ func TestForkIsKept(t *testing.T) {
 	must(t, err)
 	forked := append(ledger.Records(before.Chain), other.Record)
 	asked, _ := dossier.BodyOf[dossier.Requested](e)
-	r, err := p.Send(xa, huyen, content.KindRequest, content.Request{Root: forked, Child: asked.Child},
+	r, err := p.Send(xa, huyen, message.KindRequest, message.Request{Root: forked, Child: asked.Child},
 		before.State.Submission.Attachments...)
 	if err != nil || r.Outcome != replication.Delivered {
 		t.Fatalf("%+v %v", r, err)

@@ -5,22 +5,22 @@ import (
 	"errors"
 
 	"motcua/crypto/digest"
-	"motcua/crypto/record"
-	"motcua/crypto/seal"
+	"motcua/crypto/encrypt"
+	"motcua/crypto/signed"
 	"motcua/directory"
-	"motcua/node/act"
 	"motcua/node/dossier"
-	"motcua/node/ledger"
-	"motcua/node/premises"
-	"motcua/node/proposal"
+	"motcua/node/dossier/action"
+	"motcua/node/result/approval"
 	"motcua/node/store"
+	"motcua/node/store/env"
+	"motcua/node/store/ledger"
 	"motcua/replication"
 	"motcua/replication/spool"
 )
 
 // Post commits changes with the parcels that they send, and sees those parcels through.
 type Post struct {
-	*premises.Premises
+	*env.Premises
 	Arrivals *Arrivals
 	Drafts   *Drafts
 	Ledger   *ledger.Ledger
@@ -46,14 +46,14 @@ type Post struct {
 		AwaitChain(context.Context, digest.Digest)
 	}
 
-	proposals *proposal.Drafts
+	proposals *approval.Drafts
 	spooled   map[digest.Digest]bool // the waiting parcels whose chunks repack has found; only that job uses it
 }
 
 // Spool packs parcels durably.
 type Spool interface {
 	Pack(
-		d spool.Draft, signer *record.Key, to *seal.PublicKey, body []byte, files []replication.File,
+		d spool.Draft, signer *signed.Key, to *encrypt.PublicKey, body []byte, files []replication.File,
 	) (replication.Parcel, error)
 	Chunk(id digest.Digest, n int) ([]byte, error)
 	Drop(id digest.Digest) error
@@ -107,7 +107,7 @@ func (ps *Post) CommitNow(ctx context.Context, c ledger.Change) (string, error) 
 func (ps *Post) follow(ctx context.Context, c ledger.Change) {
 	ps.Watches.Follow(ctx, c)
 
-	proposes := len(c.Events) > 0 && c.Events[len(c.Events)-1].Event.Kind == act.StepDone
+	proposes := len(c.Events) > 0 && c.Events[len(c.Events)-1].Event.Kind == action.StepDone
 	if c.Chain.IsZero() || proposes {
 		return
 	}

@@ -6,8 +6,8 @@ import (
 	"time"
 
 	"motcua/directory"
-	"motcua/node/office/officetest"
-	"motcua/node/view"
+	"motcua/node/casework/query"
+	"motcua/node/testkit/officetest"
 	"motcua/replication"
 	"motcua/replication/replicationtest"
 )
@@ -30,12 +30,12 @@ func TestATransferRaisesItself(t *testing.T) {
 }
 
 // requestAt is the one that waits for the district.
-func requestAt(n *officetest.Node) (view.Sending, bool) {
+func requestAt(n *officetest.Node) (query.Sending, bool) {
 	list, _, err := n.Sendings.ForDesk(n.Province.Officer(n.Code))
 	must(n.Province.T, err)
-	i := slices.IndexFunc(list, func(s view.Sending) bool { return s.To.Code == huyen })
+	i := slices.IndexFunc(list, func(s query.Sending) bool { return s.To.Code == huyen })
 	if i < 0 {
-		return view.Sending{}, false
+		return query.Sending{}, false
 	}
 	return list[i], true
 }

@@ -4,30 +4,30 @@ import (
 	"context"
 
 	"motcua/directory"
+	"motcua/node/casework/attribution"
+	"motcua/node/casework/query"
 	"motcua/node/dossier"
-	"motcua/node/internal/statistics/charge"
-	"motcua/node/ledger"
-	"motcua/node/peer"
-	"motcua/node/premises"
 	"motcua/node/store"
-	"motcua/node/view"
+	"motcua/node/store/env"
+	"motcua/node/store/ledger"
+	"motcua/node/store/peer"
 	"motcua/replication"
 )
 
 // Ratings takes and shows what applicants say of how they were served.
 type Ratings struct {
-	*premises.Premises
+	*env.Premises
 	Ledger *ledger.Ledger
 	Asker  interface {
 		Ask(ctx context.Context, office string, q peer.Question) (peer.Answer, error)
 	}
 	Lists interface {
-		Line(store.Row) view.Line
+		Line(store.Row) query.Line
 	}
 	Portal interface {
 		ProvenRow(code string, lastFour string, among func(store.Row) bool) (store.Row, error)
 		ServeTrack(replication.Name, peer.Question) (peer.Answer, error)
-		Track(ctx context.Context, code string, lastFour string) (view.Track, error)
+		Track(ctx context.Context, code string, lastFour string) (query.Track, error)
 	}
 	Rights interface {
 		Leads(directory.Account) bool
@@ -77,7 +77,7 @@ func (rt *Ratings) keepOpinion(ctx context.Context, code, lastFour string, v pee
 		return errNotEnded()
 	}
 	return rt.Store.Update(ctx, func(t *store.Tx) error {
-		if err := charge.Renew(t, row.Chain, rt.Now()); err != nil {
+		if err := attribution.Renew(t, row.Chain, rt.Now()); err != nil {
 			return err
 		}
 		return t.PutRating(store.Rating{
@@ -105,7 +105,7 @@ func (rt *Ratings) serveRate(ctx context.Context, from replication.Name, q peer.
 // Rated is an opinion with the dossier it is of.
 type Rated struct {
 	peer.Opinion
-	view.Line
+	query.Line
 	At int64 // Unix milliseconds
 	// Before is the worst grade among the opinions that this one replaced, 0 for none: officers know what proves an
 	// applicant here, and must not be able to hide what he said.
@@ -118,7 +118,7 @@ func (rt *Ratings) Opinions(actor directory.Account, from, to directory.Date) (o
 		return nil, directory.Errorf("opinions", directory.Denied, "only who leads office %s may read them", rt.Code)
 	}
 	err = rt.Store.View(func(t *store.Tx) error {
-		all, err := charge.RatingsToRead(t, rt.Code, from.Time().UnixMilli(), to.AddDays(1).Time().UnixMilli())
+		all, err := attribution.RatingsToRead(t, rt.Code, from.Time().UnixMilli(), to.AddDays(1).Time().UnixMilli())
 		for _, r := range all {
 			row, err := t.Rows().Get(r.Chain)
 			if err != nil && row.Grave == nil {

@@ -4,8 +4,8 @@ import (
 	"testing"
 
 	"motcua/directory"
-	"motcua/node/office/officetest"
-	"motcua/node/peer"
+	"motcua/node/store/peer"
+	"motcua/node/testkit/officetest"
 	"motcua/replication"
 )
 

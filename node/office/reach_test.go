@@ -10,9 +10,9 @@ import (
 
 	"motcua/directory"
 	"motcua/node/dossier"
-	"motcua/node/office/officetest"
-	"motcua/node/peer"
-	"motcua/node/premises"
+	"motcua/node/store/env"
+	"motcua/node/store/peer"
+	"motcua/node/testkit/officetest"
 	"motcua/replication"
 )
 
@@ -66,7 +66,7 @@ func (m mutePeers) Ask(ctx context.Context, to replication.Name, q peer.Question
 // atOnce and waiting tell how long a page took.
 const (
 	atOnce  = 0
-	waiting = premises.AskTime
+	waiting = env.AskTime
 )
 
 // TestOnePageWaits: with the line cut, one page waits, and no longer than for one answer; those after it do not, until
@@ -104,7 +104,7 @@ func TestOnePageWaits(t *testing.T) {
 			n.Reach.Heard()
 			takes(first, waiting)
 			if first == "sign in" {
-				takes("dossier", premises.HurriedTime) // the office was not asked before
+				takes("dossier", env.HurriedTime) // the office was not asked before
 			}
 			for next := range pages {
 				if first == "dossier" {
@@ -112,7 +112,7 @@ func TestOnePageWaits(t *testing.T) {
 				}
 				takes(next, atOnce)
 			}
-			time.Sleep(premises.Silence)
+			time.Sleep(env.Silence)
 			takes(first, waiting)
 			p.Cut[bien] = false
 			n.Reach.Heard()
@@ -128,7 +128,7 @@ func TestOnePageWaits(t *testing.T) {
 }
 
 // handed is a submission of another portal that has come to xa.
-func handed(p *officetest.Province, c premises.Citizen) (alias string) {
+func handed(p *officetest.Province, c env.Citizen) (alias string) {
 	alias = p.Submit(bien, c)
 	p.Carry()
 	return alias
@@ -139,7 +139,7 @@ func TestASilentOfficeIsNotWaitedForWhileOthersAnswer(t *testing.T) {
 		r, away := officetest.NewProvince(t).Offices[bien].Reach, replication.Name(xa)
 		fail := func(who replication.Name) {
 			q, _ := r.Begin(who)
-			time.Sleep(premises.AskTime)
+			time.Sleep(env.AskTime)
 			r.End(t.Context(), q, context.DeadlineExceeded)
 		}
 		fail(away)
@@ -151,8 +151,8 @@ func TestASilentOfficeIsNotWaitedForWhileOthersAnswer(t *testing.T) {
 			t.Error("it is silent after its own word")
 		}
 		fail(away)
-		fail(premises.TheDirectory)
-		if r.HeardFrom("H32.1"); r.IsSilent(away) || r.IsSilent(premises.TheDirectory) {
+		fail(env.TheDirectory)
+		if r.HeardFrom("H32.1"); r.IsSilent(away) || r.IsSilent(env.TheDirectory) {
 			t.Error("the silence outlasts the cut of this node's line")
 		}
 	})

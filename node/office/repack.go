@@ -10,14 +10,14 @@ import (
 	"slices"
 
 	"motcua/crypto/digest"
-	"motcua/crypto/identity"
+	"motcua/crypto/machinekey"
 	"motcua/directory"
-	"motcua/node/content"
+	"motcua/node/backup/recovery"
 	"motcua/node/dossier"
-	"motcua/node/ledger"
-	"motcua/node/premises"
-	"motcua/node/regain"
 	"motcua/node/store"
+	"motcua/node/store/env"
+	"motcua/node/store/ledger"
+	"motcua/node/store/message"
 	"motcua/replication"
 )
 
@@ -100,13 +100,13 @@ func (ps *Post) repackOne(ctx context.Context, id digest.Digest, spooled bool) e
 
 // followsDossier tells whether a parcel of a kind is for whoever has the dossier by now.
 func followsDossier(kind string) bool {
-	return kind == content.KindReport.String() || kind == content.KindReply.String()
+	return kind == message.KindReport.String() || kind == message.KindReply.String()
 }
 
 // nowTo is whom a parcel that waits is for by now: a report or reply may be for who took over from its addressee.
 func (ps *Post) nowTo(ctx context.Context, w store.Waiting) string {
 	switch gone := ps.Routes.IsGone(string(w.To)); {
-	case gone && w.Kind == content.KindMessage.String():
+	case gone && w.Kind == message.KindMessage.String():
 		return ps.messageTo(ctx, w)
 	case !gone || !followsDossier(w.Kind):
 		return string(w.To)
@@ -121,7 +121,7 @@ func (ps *Post) nowTo(ctx context.Context, w store.Waiting) string {
 // stranded tells whether a parcel cannot arrive as it is, and might if it were packed anew: under our keys of now,
 // or with what a newer edition says of the recipient's.
 func (ps *Post) stranded(p replication.Parcel) bool {
-	ours := slices.ContainsFunc(ps.Ring.All(), func(id *identity.Private) bool {
+	ours := slices.ContainsFunc(ps.Ring.All(), func(id *machinekey.Private) bool {
 		return id.Sign.Public().ID() == p.Record.Signer
 	})
 	if !ours {
@@ -136,13 +136,13 @@ func (ps *Post) stranded(p replication.Parcel) bool {
 // packAnew packs what a parcel carries, as it is now.
 func (ps *Post) packAnew(ctx context.Context, w store.Waiting) (ledger.Outgoing, error) {
 	switch w.Kind {
-	case content.KindSubmission.String():
+	case message.KindSubmission.String():
 		return ps.submissionAnew(ctx, w)
-	case content.KindMessage.String():
+	case message.KindMessage.String():
 		return ps.messageAnew(ctx, w)
-	case content.KindEnded.String():
+	case message.KindEnded.String():
 		return ps.Giver.EndedParcel(ctx, string(w.To), w.About)
-	case content.KindReply.String():
+	case message.KindReply.String():
 		return ps.Drafts.replyAnew(ctx, w)
 	}
 	h, err := ps.Ledger.Load("send again", w.About)
@@ -150,17 +150,17 @@ func (ps *Post) packAnew(ctx context.Context, w store.Waiting) (ledger.Outgoing,
 		return ledger.Outgoing{}, err
 	}
 	switch w.Kind {
-	case content.KindScans.String():
+	case message.KindScans.String():
 		return ps.scansAnew(ctx, string(w.To), h)
-	case content.KindHandOver.String():
+	case message.KindHandOver.String():
 		return ps.handOverAnew(ctx, h.Chain)
-	case content.KindReport.String():
+	case message.KindReport.String():
 		_, asker, err := ps.Ledger.RequestHere(h.Root, h.State.Chain)
 		if err != nil {
 			return ledger.Outgoing{}, err
 		}
 		return ps.reportParcel(ctx, h, ps.answersNow(ctx, asker, h.Root))
-	case content.KindStatus.String():
+	case message.KindStatus.String():
 		outs, err := ps.StatusParcel(ctx, h.State, h.Plan, h.Chain)
 		if err == nil && len(outs) == 0 {
 			err = directory.Errorf("send again", directory.NotFound, "the portal is no more")
@@ -199,7 +199,7 @@ func (ps *Post) askedBy(root dossier.State, parcel digest.Digest) (asked dossier
 	found := false
 	err = ps.Store.View(func(t *store.Tx) error {
 		for _, c := range root.Children {
-			id, ok, err := t.Get(ledger.SentName(content.KindRequest, c.ID))
+			id, ok, err := t.Get(ledger.SentName(message.KindRequest, c.ID))
 			if err != nil {
 				return err
 			}
@@ -218,7 +218,7 @@ func (ps *Post) askedBy(root dossier.State, parcel digest.Digest) (asked dossier
 
 func (ps *Post) submissionAnew(ctx context.Context, w store.Waiting) (ledger.Outgoing, error) {
 	var s dossier.Submission
-	var body content.Submission
+	var body message.Submission
 	err := ps.Store.View(func(t *store.Tx) (err error) {
 		if body.Submission, err = t.Submission(w.About); err == nil {
 			s, err = dossier.ReadSubmission(body.Submission)
@@ -226,9 +226,9 @@ func (ps *Post) submissionAnew(ctx context.Context, w store.Waiting) (ledger.Out
 		return err
 	})
 	if err != nil {
-		return ledger.Outgoing{}, premises.AsNotFound("send again", err)
+		return ledger.Outgoing{}, env.AsNotFound("send again", err)
 	}
-	return ps.Pack(ctx, s.Office, w.About, content.KindSubmission, body, s.Attachments)
+	return ps.Pack(ctx, s.Office, w.About, message.KindSubmission, body, s.Attachments)
 }
 
 // answersNow is whom to report to about a dossier. Where several have taken over from an office whose machine is no
@@ -252,9 +252,9 @@ func (ps *Post) answersNow(ctx context.Context, asker, root dossier.State) strin
 
 // SendAnew sends what parcels carried that an office had taken and has lost since. Asked again, it sends nothing more.
 func (ps *Post) SendAnew(ctx context.Context, to string, parcels []digest.Digest) error {
-	if len(parcels) > regain.MaxAnew {
+	if len(parcels) > recovery.MaxAnew {
 		return directory.Errorf("send anew", directory.Invalid, "%d parcels, at most %d at once",
-			len(parcels), regain.MaxAnew)
+			len(parcels), recovery.MaxAnew)
 	}
 	for _, id := range parcels {
 		var w store.Waiting
@@ -277,7 +277,7 @@ func (ps *Post) SendAnew(ctx context.Context, to string, parcels []digest.Digest
 }
 
 func (ps *Post) sendOneAnew(ctx context.Context, w store.Waiting) error {
-	if w.Kind == content.KindStatus.String() {
+	if w.Kind == message.KindStatus.String() {
 		if h, err := ps.Ledger.Load("send again", w.About); err == nil && h.State.Answers() != string(ps.Code) {
 			return nil // a portal takes a status only from the office that has the dossier
 		}
@@ -301,7 +301,7 @@ func (ps *Post) sendOneAnew(ctx context.Context, w store.Waiting) error {
 // packLost packs a parcel for the office that has lost it. That office needs a report for its own copy even if it has
 // handed the dossier over. If the report is news, it refuses it and names its successor.
 func (ps *Post) packLost(ctx context.Context, w store.Waiting) (ledger.Outgoing, error) {
-	if w.Kind != content.KindReport.String() {
+	if w.Kind != message.KindReport.String() {
 		return ps.packAnew(ctx, w)
 	}
 	h, err := ps.Ledger.Load("send again", w.About)

@@ -6,14 +6,14 @@ import (
 	"time"
 
 	"motcua/crypto/digest"
-	"motcua/crypto/identity"
+	"motcua/crypto/machinekey"
 	"motcua/directory"
-	"motcua/node/content"
-	"motcua/node/ledger"
-	"motcua/node/office/officetest"
-	"motcua/node/regain"
+	"motcua/node/backup/recovery"
+	"motcua/node/casework/query"
 	"motcua/node/store"
-	"motcua/node/view"
+	"motcua/node/store/ledger"
+	"motcua/node/store/message"
+	"motcua/node/testkit/officetest"
 	"motcua/replication"
 	"motcua/replication/replicationtest"
 )
@@ -24,7 +24,7 @@ func newKeys(p *officetest.Province, c directory.OfficeCode) {
 	p.T.Helper()
 	n := p.Offices[c]
 	n.Close()
-	id, err := identity.Generate()
+	id, err := machinekey.Generate()
 	must(p.T, err)
 	old := n.Identity.Sign.Public().ID()
 	n.Identity = id
@@ -109,9 +109,9 @@ func TestAParcelWithoutItsChunksIsPackedAnew(t *testing.T) {
 func TestPackedAnewBehindManyOthers(t *testing.T) {
 	p := officetest.NewProvince(t)
 	n := p.Offices[xa]
-	for range view.MaxPage + 1 {
+	for range query.MaxPage + 1 {
 		out, err := n.Post.Pack(t.Context(), string(huyen), digest.Of([]byte("a chain that is not here")),
-			content.KindRequest, content.Request{}, nil)
+			message.KindRequest, message.Request{}, nil)
 		must(t, err)
 		_, err = n.Post.Commit(t.Context(), ledger.Change{Sends: []ledger.Outgoing{out}})
 		must(t, err)
@@ -121,7 +121,7 @@ func TestPackedAnewBehindManyOthers(t *testing.T) {
 	newKeys(p, xa)
 	n.Post.Repack(t.Context())
 	signed := 0
-	for _, w := range replicationtest.Waiting(t, n.Post.Outbox(), replication.Name(huyen), 2*view.MaxPage) {
+	for _, w := range replicationtest.Waiting(t, n.Post.Outbox(), replication.Name(huyen), 2*query.MaxPage) {
 		if w.Record.Signer == n.Identity.Sign.Public().ID() {
 			signed++
 		}
@@ -153,17 +153,17 @@ func TestSealedToKeysThatAreGone(t *testing.T) {
 func TestUnaskedAfterARestore(t *testing.T) {
 	p := officetest.NewProvince(t)
 	n := p.Offices[xa]
-	if _, ok := errors.AsType[*content.Unwelcome](n.Ledger.RefuseUnasked("nobody asked")); !ok {
+	if _, ok := errors.AsType[*message.Unwelcome](n.Ledger.RefuseUnasked("nobody asked")); !ok {
 		t.Error("it is not refused")
 	}
-	must(t, n.Store.Update(t.Context(), func(tx *store.Tx) error { return regain.MarkRestored(tx, p.Now) }))
+	must(t, n.Store.Update(t.Context(), func(tx *store.Tx) error { return recovery.MarkRestored(tx, p.Now) }))
 	if err := n.Ledger.RefuseUnasked("nobody asked"); err == nil {
 		t.Error("it is taken")
-	} else if _, ok := errors.AsType[*content.Unwelcome](err); ok {
+	} else if _, ok := errors.AsType[*message.Unwelcome](err); ok {
 		t.Error("it is refused for good")
 	}
 	p.Now = p.Now.Add(61 * 24 * time.Hour)
-	if _, ok := errors.AsType[*content.Unwelcome](n.Ledger.RefuseUnasked("nobody asked")); !ok {
+	if _, ok := errors.AsType[*message.Unwelcome](n.Ledger.RefuseUnasked("nobody asked")); !ok {
 		t.Error("it waits for ever")
 	}
 }

@@ -8,17 +8,17 @@ import (
 	"time"
 
 	"motcua/crypto/digest"
-	"motcua/crypto/record"
+	"motcua/crypto/signed"
 	"motcua/directory"
-	"motcua/node/content"
+	"motcua/node/casework/slip"
 	"motcua/node/dossier"
-	"motcua/node/internal/casework/slip"
-	"motcua/node/internal/casework/vouched"
-	"motcua/node/internal/records/quota"
-	"motcua/node/ledger"
-	"motcua/node/peer"
-	"motcua/node/premises"
 	"motcua/node/store"
+	"motcua/node/store/env"
+	"motcua/node/store/ledger"
+	"motcua/node/store/message"
+	"motcua/node/store/peer"
+	"motcua/node/store/peer/vouched"
+	"motcua/node/store/quota"
 	"motcua/replication"
 )
 
@@ -27,7 +27,7 @@ import (
 
 // StartReply begins the reply to what the applicant is asked for, and returns its draft's id. There is one draft for
 // each question, and another after each refusal.
-func (dr *Drafts) StartReply(ctx context.Context, c premises.Citizen, code string) (string, error) {
+func (dr *Drafts) StartReply(ctx context.Context, c env.Citizen, code string) (string, error) {
 	v, err := dr.Portal.MyDossier(ctx, c, code)
 	if err != nil {
 		return "", err
@@ -70,7 +70,7 @@ func replyDraft(ask digest.Digest) string { return ask.String()[:32] }
 
 // currentAttempt returns the draft of a reply, and whether it was sent. A draft is sent only once, so a refused one
 // gets a successor. Ask is zero for a correction; first is the id of the first draft.
-func (dr *Drafts) currentAttempt(c premises.Citizen, chain, ask digest.Digest, first string) (string, bool, error) {
+func (dr *Drafts) currentAttempt(c env.Citizen, chain, ask digest.Digest, first string) (string, bool, error) {
 	last, next := "", first
 	for {
 		_, _, sent, err := dr.Submitted(c, next)
@@ -95,14 +95,14 @@ func (dr *Drafts) currentAttempt(c premises.Citizen, chain, ask digest.Digest, f
 }
 
 // ReplyStands tells whether an applicant has sent a reply from this portal that the office has not refused.
-func (dr *Drafts) ReplyStands(c premises.Citizen, chain, ask digest.Digest) (bool, error) {
+func (dr *Drafts) ReplyStands(c env.Citizen, chain, ask digest.Digest) (bool, error) {
 	_, sent, err := dr.currentAttempt(c, chain, ask, replyDraft(ask))
 	return sent, err
 }
 
 // submitReply sends the reply that a draft holds and returns the code of its dossier.
 func (dr *Drafts) submitReply(
-	ctx context.Context, c premises.Citizen, id string, d ledger.Draft, token string,
+	ctx context.Context, c env.Citizen, id string, d ledger.Draft, token string,
 ) (string, error) {
 	r := dossier.Reply{
 		Version: 1, Chain: d.Reply.Chain, Ask: d.Reply.Ask, Portal: string(dr.Code), At: dr.Now().UnixMilli(),
@@ -127,7 +127,7 @@ func (dr *Drafts) submitReply(
 }
 
 // Withdraw ends a dossier or submission at its applicant's wish, as soon as its office has heard of it.
-func (dr *Drafts) Withdraw(ctx context.Context, c premises.Citizen, code, reason, token string) error {
+func (dr *Drafts) Withdraw(ctx context.Context, c env.Citizen, code, reason, token string) error {
 	token = ledger.ActToken("withdraw", token)
 	_, err := dr.Ledger.OnlyOnce(token, func() (string, error) {
 		v, err := dr.Portal.MyDossier(ctx, c, code)
@@ -150,7 +150,7 @@ func (dr *Drafts) Withdraw(ctx context.Context, c premises.Citizen, code, reason
 		r := dossier.Reply{
 			Version: 1, Chain: v.Chain, Portal: string(dr.Code), At: dr.Now().UnixMilli(),
 			Edition: dr.Directory.Number(), Account: c.ID, Agent: c.Agent.Signature(),
-			Note: premises.Visible(reason), Withdraw: true,
+			Note: env.Visible(reason), Withdraw: true,
 		}
 		return dr.sendReply(ctx, r, string(v.Office.Code), token, "done", nil)
 	})
@@ -193,10 +193,10 @@ func deedOf(r dossier.Reply) vouched.Deed {
 
 // replyTo is what a reply does here: the parcel to another office, or its effect.
 func (dr *Drafts) replyTo(
-	ctx context.Context, signed record.Record, r dossier.Reply, to string,
+	ctx context.Context, signed signed.Record, r dossier.Reply, to string,
 ) (ledger.Change, error) {
 	if to == string(dr.Code) {
-		return dr.takeReply(ctx, to, content.Reply{Reply: signed})
+		return dr.takeReply(ctx, to, message.Reply{Reply: signed})
 	}
 	if err := quota.Parcel(ctx, r.Chain, signed.ID(), r.Attachments); err != nil {
 		return ledger.Change{}, err
@@ -209,32 +209,32 @@ func (dr *Drafts) replyTo(
 }
 
 func (dr *Drafts) replyParcel(
-	ctx context.Context, signed record.Record, r dossier.Reply, to string,
+	ctx context.Context, signed signed.Record, r dossier.Reply, to string,
 ) (ledger.Outgoing, error) {
-	out, err := dr.Post.Pack(ctx, to, r.Chain, content.KindReply, content.Reply{Reply: signed}, r.Attachments)
+	out, err := dr.Post.Pack(ctx, to, r.Chain, message.KindReply, message.Reply{Reply: signed}, r.Attachments)
 	out.Key = signed.ID()
 	return out, err
 }
 
 // plainly is the rule behind a refusal of what was done here, for the person who did it.
 func plainly(err error) error {
-	if u, ok := errors.AsType[*content.Unwelcome](err); ok && u.Rule != nil {
+	if u, ok := errors.AsType[*message.Unwelcome](err); ok && u.Rule != nil {
 		return u.Rule
 	}
 	return err
 }
 
 // takeReply takes in what an applicant has replied. One that has been taken changes nothing more.
-func (dr *Drafts) takeReply(ctx context.Context, from string, b content.Reply) (ledger.Change, error) {
+func (dr *Drafts) takeReply(ctx context.Context, from string, b message.Reply) (ledger.Change, error) {
 	v, err := dossier.VerifyReply(b.Reply, dr.KeyOf)
 	switch {
 	case err != nil:
-		return ledger.Change{}, content.UnlessLater("the reply does not verify", err)
+		return ledger.Change{}, message.UnlessLater("the reply does not verify", err)
 	case v.Portal != from:
-		return ledger.Change{}, content.Refuse("the reply is of another portal", nil)
+		return ledger.Change{}, message.Refuse("the reply is of another portal", nil)
 	}
 	h, err := dr.Ledger.LoadOpen("take reply", v.Chain)
-	if directory.CodeOf(err) == directory.NotFound && dr.Now().Sub(premises.Millis(v.At)) < parcelLife {
+	if directory.CodeOf(err) == directory.NotFound && dr.Now().Sub(env.Millis(v.At)) < parcelLife {
 		return ledger.Change{},
 			errors.New("no such dossier here yet: a small parcel overtakes the large one of its submission")
 	}
@@ -244,7 +244,7 @@ func (dr *Drafts) takeReply(ctx context.Context, from string, b content.Reply) (
 	rule, forbidden := errors.AsType[*dossier.Rule](err)
 	switch {
 	case forbidden: // a submission to another office
-		return ledger.Change{}, &content.Unwelcome{Why: replication.Unwelcome, Note: rule.Error(), Rule: rule}
+		return ledger.Change{}, &message.Unwelcome{Why: replication.Unwelcome, Note: rule.Error(), Rule: rule}
 	case err != nil:
 		return ledger.Change{}, err
 	case slices.ContainsFunc(h.Chain, func(e dossier.Signed) bool { return replyIn(e) == b.Reply.ID() }):
@@ -256,7 +256,7 @@ func (dr *Drafts) takeReply(ctx context.Context, from string, b content.Reply) (
 		return ledger.Change{}, err
 	}
 	if err := dr.guard.CheckDeed(ctx, deedOf(v), v.Proof, h); errors.Is(err, directory.ErrVoucher) {
-		return ledger.Change{}, content.Refuse("the directory has not confirmed the applicant's sign-in", nil)
+		return ledger.Change{}, message.Refuse("the directory has not confirmed the applicant's sign-in", nil)
 	} else if err != nil {
 		return ledger.Change{}, err
 	}
@@ -274,7 +274,7 @@ func (dr *Drafts) takeReply(ctx context.Context, from string, b content.Reply) (
 		e, err = dr.Acts.complete(h, b.Reply, dr.System(), leftOpen(h.State, b.Reply))
 	}
 	if rule, ok := errors.AsType[*dossier.Rule](err); ok { // the office has moved on since
-		return ledger.Change{}, &content.Unwelcome{Why: replication.Unwelcome, Note: rule.Error(), Rule: rule}
+		return ledger.Change{}, &message.Unwelcome{Why: replication.Unwelcome, Note: rule.Error(), Rule: rule}
 	}
 	if err != nil {
 		return ledger.Change{}, err
@@ -325,11 +325,11 @@ func (dr *Drafts) isApplicant(ctx context.Context, id directory.AccountID, h *le
 	case err != nil && directory.CodeOf(err) != directory.NotFound:
 		return err // not now
 	}
-	return content.Refuse("the reply is of somebody else than the applicant", nil)
+	return message.Refuse("the reply is of somebody else than the applicant", nil)
 }
 
 // repliesSent lists what an applicant has sent from here about a dossier, the last one last.
-func (dr *Drafts) repliesSent(c premises.Citizen, chain digest.Digest) (out []ledger.SentReply, err error) {
+func (dr *Drafts) repliesSent(c env.Citizen, chain digest.Digest) (out []ledger.SentReply, err error) {
 	err = dr.Store.View(func(t *store.Tx) error {
 		all, err := ledger.RepliesOf(t, chain)
 		for _, r := range all {
@@ -338,10 +338,10 @@ func (dr *Drafts) repliesSent(c premises.Citizen, chain digest.Digest) (out []le
 				err = errors.Join(err, errRead)
 				continue
 			}
-			p, ok, errSent := ledger.LastSent(t, content.KindReply, r.ID())
+			p, ok, errSent := ledger.LastSent(t, message.KindReply, r.ID())
 			err = errors.Join(err, ledger.UnlessDamaged(errSent))
 			out = append(out, ledger.SentReply{
-				At: premises.Millis(v.At), Ask: v.Ask, Withdraw: v.Withdraw, Settled: ok && !p.Waits(),
+				At: env.Millis(v.At), Ask: v.Ask, Withdraw: v.Withdraw, Settled: ok && !p.Waits(),
 				Refused: ok && p.Outcome == replication.Refused,
 			})
 		}
@@ -352,7 +352,7 @@ func (dr *Drafts) repliesSent(c premises.Citizen, chain digest.Digest) (out []le
 
 // LostReply is the last thing that an applicant has sent from here about a dossier, if its office did not take it;
 // false otherwise.
-func (dr *Drafts) LostReply(c premises.Citizen, chain digest.Digest) (ledger.SentReply, bool, error) {
+func (dr *Drafts) LostReply(c env.Citizen, chain digest.Digest) (ledger.SentReply, bool, error) {
 	sent, err := dr.repliesSent(c, chain)
 	if err != nil || len(sent) == 0 || !sent[len(sent)-1].Refused {
 		return ledger.SentReply{}, false, err
@@ -370,12 +370,12 @@ func (dr *Drafts) replyAnew(ctx context.Context, w store.Waiting) (ledger.Outgoi
 }
 
 // replyOf is the reply that a parcel carries.
-func (dr *Drafts) replyOf(w store.Waiting) (signed record.Record, v dossier.Reply, err error) {
-	var found *record.Record
+func (dr *Drafts) replyOf(w store.Waiting) (stored signed.Record, v dossier.Reply, err error) {
+	var found *signed.Record
 	err = dr.Store.View(func(t *store.Tx) error {
 		all, err := ledger.RepliesOf(t, w.About)
 		for _, r := range all {
-			id, ok, errGet := t.Get(ledger.SentName(content.KindReply, r.ID()))
+			id, ok, errGet := t.Get(ledger.SentName(message.KindReply, r.ID()))
 			if err = errors.Join(err, errGet); ok && string(id) == string(w.ID[:]) {
 				found = &r
 			}
@@ -387,7 +387,7 @@ func (dr *Drafts) replyOf(w store.Waiting) (signed record.Record, v dossier.Repl
 			"parcel %s carries no reply that is known here", w.ID.Short())
 	}
 	if err != nil {
-		return signed, v, err
+		return stored, v, err
 	}
 	v, err = dossier.ReadReply(*found)
 	return *found, v, err

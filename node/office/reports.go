@@ -4,12 +4,12 @@ import (
 	"context"
 	"errors"
 
-	"motcua/crypto/job"
 	"motcua/directory"
-	"motcua/node/internal/records/lifecycle"
-	"motcua/node/internal/recovery/revocation"
-	"motcua/node/premises"
 	"motcua/node/store"
+	"motcua/node/store/env"
+	"motcua/node/store/lifecycle"
+	"motcua/node/store/tombstone/revocation"
+	"motcua/replication/job"
 )
 
 // Reports is the directory as it is told where dossiers are.
@@ -26,9 +26,9 @@ type Reports interface {
 // news it still compares the bookmark.
 func (o *Office) reportJob() job.Job {
 	return job.Job{
-		Name: "directory/report", Do: o.report, Every: premises.RefreshEvery,
+		Name: "directory/report", Do: o.report, Every: env.RefreshEvery,
 		Wake: o.Reach.Poked, Gather: gatherTime, Rest: reportEvery,
-		Retry: job.Backoff{First: premises.CallRetry}, Quiet: true,
+		Retry: job.Backoff{First: env.CallRetry}, Quiet: true,
 	}
 }
 
@@ -61,7 +61,7 @@ func (o *Office) ReportTracks(ctx context.Context) error {
 	sent := func(part []directory.Track) error {
 		// After a crash they may be reported again, which changes nothing at the directory.
 		fault = store.UpdateUnsynced(ctx, o.Store, func(t *store.Tx) error { return t.Tracks().Sent(part) })
-		o.Reach.HeardFrom(premises.TheDirectory)
+		o.Reach.HeardFrom(env.TheDirectory)
 		return fault
 	}
 	err := o.Reach.Insist(ctx, exchangeTime, func(ctx context.Context) error {

@@ -6,13 +6,13 @@ import (
 
 	"motcua/crypto/digest"
 	"motcua/directory"
-	"motcua/node/act"
-	"motcua/node/content"
+	"motcua/node/backup/recovery"
 	"motcua/node/dossier"
-	"motcua/node/internal/records/lifecycle"
-	"motcua/node/ledger"
-	"motcua/node/regain"
+	"motcua/node/dossier/action"
 	"motcua/node/store"
+	"motcua/node/store/ledger"
+	"motcua/node/store/lifecycle"
+	"motcua/node/store/message"
 )
 
 // resend sends those requests and the report of an own chain of which this node has no note. A recipient that has
@@ -42,9 +42,9 @@ func (ps *Post) resendRequest(ctx context.Context, h ledger.Held, asked dossier.
 		return ps.Store.Update(ctx, list)
 	}
 	if ps.mayReopen(asked.To) {
-		return regain.ErrRecipientClosed
+		return recovery.ErrRecipientClosed
 	}
-	return ps.sendUnlessNoted(ctx, asked.To, content.KindRequest, asked.ID, func() (ledger.Outgoing, error) {
+	return ps.sendUnlessNoted(ctx, asked.To, message.KindRequest, asked.ID, func() (ledger.Outgoing, error) {
 		return ps.requestParcel(ctx, h.State, asked, h.Chain)
 	})
 }
@@ -60,9 +60,9 @@ func (ps *Post) resendReport(ctx context.Context, h ledger.Held) error {
 		to = ps.answersNow(ctx, asker, h.Root)
 	}
 	if ps.mayReopen(to) {
-		return regain.ErrRecipientClosed
+		return recovery.ErrRecipientClosed
 	}
-	return ps.sendUnlessNoted(ctx, to, content.KindReport, h.State.Chain, func() (ledger.Outgoing, error) {
+	return ps.sendUnlessNoted(ctx, to, message.KindReport, h.State.Chain, func() (ledger.Outgoing, error) {
 		return ps.reportParcel(ctx, h, to)
 	})
 }
@@ -70,7 +70,7 @@ func (ps *Post) resendReport(ctx context.Context, h ledger.Held) error {
 // notedBy is the office that has taken note of a child up to an event, "" for none.
 func notedBy(asker []dossier.Signed, head digest.Digest) string {
 	for _, e := range asker {
-		if e.Event.Kind != act.Progressed && dossier.FactsOf(e.Event).Follows == head {
+		if e.Event.Kind != action.Progressed && dossier.FactsOf(e.Event).Follows == head {
 			return e.Event.Office
 		}
 	}
@@ -89,13 +89,13 @@ func (ps *Post) resendSubmission(ctx context.Context, id digest.Digest) error {
 	if err != nil {
 		return err
 	}
-	return ps.sendUnlessNoted(ctx, s.Office, content.KindSubmission, id, func() (ledger.Outgoing, error) {
+	return ps.sendUnlessNoted(ctx, s.Office, message.KindSubmission, id, func() (ledger.Outgoing, error) {
 		return ps.submissionAnew(ctx, store.Waiting{About: id})
 	})
 }
 
 func (ps *Post) sendUnlessNoted(
-	ctx context.Context, to string, kind content.Kind, key digest.Digest, pack func() (ledger.Outgoing, error),
+	ctx context.Context, to string, kind message.Kind, key digest.Digest, pack func() (ledger.Outgoing, error),
 ) error {
 	if to == string(ps.Code) || !ps.Routes.IsOpen(directory.OfficeCode(to)) {
 		return nil

@@ -9,22 +9,22 @@ import (
 	"time"
 
 	"motcua/crypto/digest"
-	"motcua/crypto/job"
 	"motcua/directory"
-	"motcua/node/apikey"
+	"motcua/node/account/apikey"
+	"motcua/node/casework/attachment"
+	"motcua/node/casework/customer"
+	"motcua/node/document/layout"
 	"motcua/node/dossier"
-	"motcua/node/ledger"
-	"motcua/node/letter"
+	"motcua/node/dossier/letter"
 	"motcua/node/office"
-	ot "motcua/node/office/officetest"
-	"motcua/node/papers"
-	"motcua/node/persons"
-	"motcua/node/printout"
+	"motcua/node/payment"
 	"motcua/node/result"
-	"motcua/node/scan/scantest"
-	"motcua/node/signer/trial"
 	"motcua/node/store"
-	"motcua/node/till"
+	"motcua/node/store/ledger"
+	"motcua/node/testkit/mock/trustmock"
+	ot "motcua/node/testkit/officetest"
+	"motcua/node/testkit/scantest"
+	"motcua/replication/job"
 )
 
 // busyDay is a dossier of the commune that has left something in every room.
@@ -46,18 +46,18 @@ func newBusyDay(t *testing.T) busyDay {
 
 	tray := ot.MustOf(n.Trays.Open(officer, d.root))
 	page := ot.MustOf(tray.AddFile(ctx, bytes.NewReader(scantest.Typed("Giay chung tu"))))[0]
-	paper := papers.Paper{Title: "Giấy", Owner: c.Name, Pages: []string{page.ID}}
+	paper := attachment.Paper{Title: "Giấy", Owner: c.Name, Pages: []string{page.ID}}
 	ot.Must(t, tray.Save(ctx, officer, paper, "scan"))
 	p.Carry()
 	d.signAndCorrect()
 
 	ot.Must(t, n.Acts.Pay(ctx, officer, d.root, dossier.Paid{Amount: 8000, Means: dossier.Cash}, "pay"))
-	cash := till.Handing{Day: n.Today(), Count: till.Count{Amount: 8000}, To: "Thủ quỹ"}
+	cash := payment.Handing{Day: n.Today(), Count: payment.Count{Amount: 8000}, To: "Thủ quỹ"}
 	d.closing = ot.MustOf(n.Cash.Close(ctx, officer, cash, "close"))
 	d.key, _ = n.ReadingKey(apikey.PersonalName)
 	hook := store.Webhook{Key: d.key, URL: "http://127.0.0.1/never-run", Loopback: true}
 	ot.Must(t, n.Reporter.Work(ctx), n.Store.NumberStored(ctx), n.Webhooks.Set(ctx, hook, ""))
-	ot.MustOf(n.Links.Confirm(ctx, officer, c.Identity, persons.Code(c.ID)))
+	ot.MustOf(n.Links.Confirm(ctx, officer, c.Identity, customer.Code(c.ID)))
 	return d
 }
 
@@ -65,7 +65,7 @@ func (d busyDay) signAndCorrect() {
 	ctx, n, leader := d.T.Context(), d.Offices[ot.District], d.Officer(ot.District)
 	n.ConnectSigner()
 	given := office.Given{
-		Draft: &result.Draft{Number: "1/QĐ", Title: "Quyết định", Role: "Chủ tịch", Text: "Cấp."}, PIN: trial.PIN,
+		Draft: &result.Draft{Number: "1/QĐ", Title: "Quyết định", Role: "Chủ tịch", Text: "Cấp."}, PIN: trustmock.PIN,
 	}
 	ot.Must(d.T, n.Acts.Receive(ctx, leader, d.part, "receive"),
 		n.Results.Decide(ctx, leader, d.part, dossier.Approved, "", given, "decide"),
@@ -86,7 +86,7 @@ func (d busyDay) kept() map[string]any {
 	ot.Must(d.T, errReceipts, errHook, errFeed)
 	who := dossier.Applicant{Name: ot.Applicant.Name, Identity: ot.Applicant.Identity}
 	return map[string]any{
-		"sheet":    ot.MustOf(n.Press.Print(ctx, officer, d.root, letter.Which{Kind: letter.Receipt}, printout.A4)),
+		"sheet":    ot.MustOf(n.Press.Print(ctx, officer, d.root, letter.Which{Kind: letter.Receipt}, layout.A4)),
 		"receipt":  ot.MustOf(n.Receipts.XML(ctx, receipts[0])),
 		"closing":  ot.MustOf(n.Cash.Closing(officer, d.closing)),
 		"key":      ot.MustOf(n.Keys.Current(d.key)),

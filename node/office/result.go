@@ -8,16 +8,16 @@ import (
 
 	"motcua/crypto/digest"
 	"motcua/directory"
-	"motcua/node/act"
-	"motcua/node/blob"
+	"motcua/node/base/workpool"
 	"motcua/node/dossier"
-	"motcua/node/internal/base/heavy"
-	"motcua/node/internal/casework/handsign"
-	"motcua/node/internal/casework/outgoing"
-	"motcua/node/ledger"
-	"motcua/node/premises"
+	"motcua/node/dossier/action"
 	"motcua/node/result"
+	"motcua/node/result/handsign"
+	"motcua/node/result/outgoing"
 	"motcua/node/store"
+	"motcua/node/store/blob"
+	"motcua/node/store/env"
+	"motcua/node/store/ledger"
 )
 
 // Results are the acts that sign, correct and recall results. Actor, token and errors are as with [Acts].
@@ -52,10 +52,10 @@ func (rs *Results) Decide(
 		if outcome == dossier.Approved && g.typed() && h.Plan.EntryAhead(h.State) {
 			return dossier.Event{}, result.Imitation("origin.no_imitation", h.Plan.Register.Name)
 		}
-		d := dossier.Decision{Outcome: outcome, Reason: premises.Visible(reason), Results: files}
+		d := dossier.Decision{Outcome: outcome, Reason: env.Visible(reason), Results: files}
 		return dossier.Decide(h.State, h.Plan, a, d)
 	}
-	return rs.give(ctx, actor, act.Decided, chain, g, token, ofDecision(outcome), decide)
+	return rs.give(ctx, actor, action.Decided, chain, g, token, ofDecision(outcome), decide)
 }
 
 // Correct gives a result in the place of the one that has the file old.
@@ -66,17 +66,17 @@ func (rs *Results) Correct(
 		if is, ok := dossier.IssueOf(h.State.Issues, old); ok && g.typed() && h.Plan.Registers(h.State, is) {
 			return dossier.Event{}, result.Imitation("origin.no_imitation", h.Plan.Register.Name)
 		}
-		return rs.amending(act.Corrected, old, reason)(h, a, files)
+		return rs.amending(action.Corrected, old, reason)(h, a, files)
 	}
-	return rs.give(ctx, actor, act.Corrected, chain, g, token, inPlaceOf(old), correct)
+	return rs.give(ctx, actor, action.Corrected, chain, g, token, inPlaceOf(old), correct)
 }
 
 // Recall takes back the result that has the file old.
 func (rs *Results) Recall(
 	ctx context.Context, actor directory.Account, chain, old digest.Digest, reason, token string,
 ) error {
-	recall := rs.amending(act.Recalled, old, reason)
-	return rs.give(ctx, actor, act.Recalled, chain, Given{}, token, inPlaceOf(old), recall)
+	recall := rs.amending(action.Recalled, old, reason)
+	return rs.give(ctx, actor, action.Recalled, chain, Given{}, token, inPlaceOf(old), recall)
 }
 
 // ConfirmSigned records that the sheet of a result without a digital signature is signed and stamped. Ref is that of
@@ -90,12 +90,12 @@ func (rs *Results) ConfirmSigned(
 // resultEvent makes the event that gives some files.
 type resultEvent func(ledger.Held, dossier.Act, []dossier.Attachment) (dossier.Event, error)
 
-func (rs *Results) amending(k act.Kind, old digest.Digest, reason string) resultEvent {
+func (rs *Results) amending(k action.Kind, old digest.Digest, reason string) resultEvent {
 	return func(h ledger.Held, a dossier.Act, files []dossier.Attachment) (dossier.Event, error) {
 		if closed := rs.Acts.Desk.FeeClosed(k, h.State); closed != nil {
 			return dossier.Event{}, closed
 		}
-		d := dossier.Decision{Reason: premises.Visible(reason), Results: files}
+		d := dossier.Decision{Reason: env.Visible(reason), Results: files}
 		return dossier.Amend(k, h.State, h.Plan, a, old, d)
 	}
 }
@@ -103,7 +103,7 @@ func (rs *Results) amending(k act.Kind, old digest.Digest, reason string) result
 // give asks the rules before a key is used or a file is stored. If the commit fails, the signed file was shown to
 // nobody, and a sweep removes it.
 func (rs *Results) give(
-	ctx context.Context, actor directory.Account, k act.Kind, chain digest.Digest, g Given, token string,
+	ctx context.Context, actor directory.Account, k action.Kind, chain digest.Digest, g Given, token string,
 	from origin, event resultEvent,
 ) error {
 	if g.numbered() {
@@ -140,7 +140,7 @@ func (rs *Results) keep(
 	ctx context.Context, actor directory.Account, h ledger.Held, g Given,
 ) (dossier.Attachment, error) {
 	if g.Draft != nil {
-		check := func(*heavy.Turn) error { return g.Draft.CheckFilled() }
+		check := func(*workpool.Turn) error { return g.Draft.CheckFilled() }
 		if err := rs.Acts.Blobs.Heavy.DoLarge(ctx, check); err != nil {
 			return dossier.Attachment{}, err
 		}
@@ -161,5 +161,5 @@ func sealResult(ctx context.Context, blobs *blob.Store, u blob.Upload) (dossier.
 		return f, err
 	}
 	open := func() (io.ReadCloser, error) { return blobs.Open(ctx, f.Blob, f.Key) }
-	return f, blobs.Heavy.Read(ctx, f.Size, open, func(_ *heavy.Turn, b []byte) error { return result.CheckFilled(b) })
+	return f, blobs.Heavy.Read(ctx, f.Size, open, func(_ *workpool.Turn, b []byte) error { return result.CheckFilled(b) })
 }

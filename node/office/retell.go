@@ -3,7 +3,7 @@ package office
 import (
 	"context"
 
-	"motcua/crypto/wire"
+	"motcua/crypto/cbor"
 	"motcua/node/store"
 )
 
@@ -41,7 +41,7 @@ func retellPart(t *store.Tx, epoch uint64) (done bool, err error) {
 	var r retold
 	b, ok, err := t.Get(retoldName)
 	if err == nil && ok {
-		err = wire.Unmarshal(b, &r)
+		err = cbor.Unmarshal(b, &r)
 	}
 	if err != nil || r.Recovery == epoch && r.Done {
 		return true, err
@@ -53,7 +53,7 @@ func retellPart(t *store.Tx, epoch uint64) (done bool, err error) {
 		return false, err
 	}
 	r.Done = r.After == ""
-	if b, err = wire.Marshal(r); err != nil {
+	if b, err = cbor.Marshal(r); err != nil {
 		return false, err
 	}
 	return r.Done, t.Set(retoldName, b)

@@ -8,8 +8,8 @@ import (
 	"testing"
 	"time"
 
+	"motcua/crypto/cbor"
 	"motcua/crypto/golden"
-	"motcua/crypto/wire"
 	"motcua/directory"
 	"motcua/node/office"
 	"motcua/node/store"
@@ -92,7 +92,7 @@ func TestARecoveredDirectoryIsToldAgain(t *testing.T) {
 	o.Reach.SetRecovery(2000)
 	again(count)
 	again(0)
-	b, err := wire.Marshal(office.Retold{Recovery: 2000, After: "H32.1-261124-0001", Done: true})
+	b, err := cbor.Marshal(office.Retold{Recovery: 2000, After: "H32.1-261124-0001", Done: true})
 	if err != nil {
 		t.Fatal(err)
 	}

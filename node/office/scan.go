@@ -8,23 +8,23 @@ import (
 
 	"motcua/crypto/digest"
 	"motcua/directory"
-	"motcua/node/act"
-	"motcua/node/content"
+	"motcua/node/casework/correction/replacement"
 	"motcua/node/dossier"
-	"motcua/node/internal/casework/incharge"
-	"motcua/node/internal/casework/replacement"
-	"motcua/node/internal/records/lifecycle"
-	"motcua/node/ledger"
+	"motcua/node/dossier/action"
+	"motcua/node/dossier/incharge"
 	"motcua/node/store"
+	"motcua/node/store/ledger"
+	"motcua/node/store/lifecycle"
+	"motcua/node/store/message"
 	"motcua/replication"
 )
 
-// AddScan adds a paper whose file is sealed already. Package papers prepares it.
+// AddScan adds a paper whose file is sealed already. Package attachment prepares it.
 func (ac *Acts) AddScan(
 	ctx context.Context, actor directory.Account, chain digest.Digest, in dossier.Scanned, token string,
 ) error {
 	decide := func(h ledger.Held, a dossier.Act) (dossier.Event, error) {
-		if why := ac.Desk.FeeClosed(act.Scanned, h.State); why != nil {
+		if why := ac.Desk.FeeClosed(action.Scanned, h.State); why != nil {
 			return dossier.Event{}, why
 		}
 		if h.State.IsChild && incharge.WorksOn(h.Root, h.State) {
@@ -32,7 +32,7 @@ func (ac *Acts) AddScan(
 		}
 		return dossier.AddScan(h.State, h.Plan, a, in)
 	}
-	return ac.perform(ctx, actor, act.Scanned, chain, token, decide)
+	return ac.perform(ctx, actor, action.Scanned, chain, token, decide)
 }
 
 // Strike takes a scan out of the papers of a dossier.
@@ -40,12 +40,12 @@ func (ac *Acts) Strike(
 	ctx context.Context, actor directory.Account, chain digest.Digest, in dossier.Struck, token string,
 ) error {
 	decide := func(h ledger.Held, a dossier.Act) (dossier.Event, error) {
-		if why := ac.Desk.FeeClosed(act.Struck, h.State); why != nil {
+		if why := ac.Desk.FeeClosed(action.Struck, h.State); why != nil {
 			return dossier.Event{}, why
 		}
 		return dossier.Strike(h.State, h.Plan, a, in)
 	}
-	return ac.perform(ctx, actor, act.Struck, chain, token, decide)
+	return ac.perform(ctx, actor, action.Struck, chain, token, decide)
 }
 
 // followScan tells the offices that work on child chains of a message, or of papers that were just added or struck
@@ -53,16 +53,16 @@ func (ac *Acts) Strike(
 func (ps *Post) followScan(ctx context.Context, c *ledger.Change, root dossier.State, chain []dossier.Signed) error {
 	k := chain[len(chain)-1].Event.Kind
 	byOfficer := chain[len(chain)-1].Event.Actor.Account != ""
-	counterApologised := k == act.Extended && byOfficer && root.Submission.ForAnother() != ""
+	counterApologised := k == action.Extended && byOfficer && root.Submission.ForAnother() != ""
 	counterCharged := k.OfFee() && root.Submission.ForAnother() != ""
 	always := k.OfPapers() || k.OfMessages() || k.Corrects() || counterApologised || counterCharged
 	request, open := root.Open()
 	whollyAway := open && !request.Parallel
-	if !always && (k != act.Supplemented || whollyAway) {
+	if !always && (k != action.Supplemented || whollyAway) {
 		return nil
 	}
 	var kids [][]dossier.Signed
-	if k == act.Rectified && len(root.Children) > 0 {
+	if k == action.Rectified && len(root.Children) > 0 {
 		var err error
 		if kids, err = chainsBelow(ps, root); err != nil {
 			return err
@@ -90,7 +90,7 @@ func chainsBelow(ps *Post, s dossier.State, brought ...[]dossier.Signed) (kids [
 // toTell are the requests of a chain whose offices are sent a root chain that has just grown.
 func toTell(asker dossier.State, root []dossier.Signed) []dossier.Child {
 	switch {
-	case root[len(root)-1].Event.Kind == act.Rectified:
+	case root[len(root)-1].Event.Kind == action.Rectified:
 		return slices.DeleteFunc(slices.Clone(asker.Children), dossier.Child.TakenBack)
 	case asker.IsChild && asker.Ended():
 		return nil
@@ -129,8 +129,8 @@ func (ps *Post) scansParcel(
 	ctx context.Context, to string, asked dossier.Child, chain []dossier.Signed, kids [][]dossier.Signed,
 	files []dossier.Attachment,
 ) (ledger.Outgoing, error) {
-	body := content.Request{Root: ledger.Records(chain), Child: asked.ID, Chains: recordsOf(kids)}
-	out, err := ps.Pack(ctx, to, chain[0].Event.Chain, content.KindScans, body, files)
+	body := message.Request{Root: ledger.Records(chain), Child: asked.ID, Chains: recordsOf(kids)}
+	out, err := ps.Pack(ctx, to, chain[0].Event.Chain, message.KindScans, body, files)
 	out.Key = asked.ID
 	return out, err
 }
@@ -161,7 +161,7 @@ var errOvertook = errors.New("the request or an earlier scan of this dossier is 
 
 // takeScans brings the copy of a root chain up to date, for which this office was asked to work.
 func (ar *Arrivals) takeScans(
-	ctx context.Context, from string, b content.Request, brought []replication.File,
+	ctx context.Context, from string, b message.Request, brought []replication.File,
 ) (ledger.Change, error) {
 	chain, root, err := ar.Ledger.VerifyChain(b.Root)
 	if err != nil {
@@ -223,7 +223,7 @@ func (ar *Arrivals) scannedFor(
 		ar.Routes.HeirFor(asker.Office, root.Submission, root.Answers()) == from
 	forUs := asked.To == string(ar.Code) || ar.Taker.TookOver()
 	if !byAsker || !forUs {
-		err = content.Refuse("the scans are of another office or for another office", nil)
+		err = message.Refuse("the scans are of another office or for another office", nil)
 	}
 	return asked, err
 }

@@ -3,8 +3,8 @@ package office
 import (
 	"slices"
 
-	"motcua/node/internal/records/reconcile"
-	"motcua/node/internal/records/selfaudit"
+	"motcua/node/records/selfaudit"
+	"motcua/node/store/consistency"
 )
 
 // SelfAudit returns what audits the office, with the checks of all its services.
@@ -12,7 +12,7 @@ func (o *Office) SelfAudit() selfaudit.Auditor {
 	return selfaudit.Auditor{Premises: o.Premises, Checks: o.audits}
 }
 
-func (o *Office) audits() (all []reconcile.Check) {
+func (o *Office) audits() (all []consistency.Check) {
 	for _, m := range slices.Concat(o.coreModules(), o.featureModules(), o.Arrivals.added.All()) {
 		all = append(all, m.Audits...)
 	}

@@ -8,12 +8,12 @@ import (
 
 	"motcua/crypto/digest"
 	"motcua/directory"
-	"motcua/node/act"
-	"motcua/node/blob"
 	"motcua/node/dossier"
+	"motcua/node/dossier/action"
 	"motcua/node/dossier/label"
-	"motcua/node/internal/casework/status"
-	"motcua/node/ledger"
+	"motcua/node/dossier/status"
+	"motcua/node/store/blob"
+	"motcua/node/store/ledger"
 )
 
 // Work that came back undone goes out again in the commit that makes this possible, and so exactly once.
@@ -91,7 +91,7 @@ func (ac *Acts) forwardedByNode(actor directory.Account, chain digest.Digest) bo
 
 	return slices.ContainsFunc(held.Chain, func(signed dossier.Signed) bool {
 		request, _ := ledger.ChildOf(held.State, dossier.ChildNamed(signed.Event))
-		byNode := signed.Event.Kind == act.Requested && signed.Event.Actor.Role == dossier.SystemRole
+		byNode := signed.Event.Kind == action.Requested && signed.Event.Actor.Role == dossier.SystemRole
 		return byNode && !request.Noted
 	})
 }

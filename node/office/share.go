@@ -6,12 +6,12 @@ import (
 	"slices"
 
 	"motcua/crypto/digest"
+	"motcua/node/casework/query"
 	"motcua/node/dossier"
-	"motcua/node/internal/records/lifecycle"
-	"motcua/node/ledger"
-	"motcua/node/premises"
 	"motcua/node/store"
-	"motcua/node/view"
+	"motcua/node/store/env"
+	"motcua/node/store/ledger"
+	"motcua/node/store/lifecycle"
 )
 
 // sharedFrom bounds how many of an applicant's submissions are looked through, the last changed first.
@@ -20,7 +20,7 @@ const sharedFrom = 20
 // handedInBefore finds the sealed files here that hold the same bytes as some papers, among those that an applicant
 // has handed in. It leaves out what is damaged, and finds nothing where the store cannot be read.
 func (dr *Drafts) handedInBefore(
-	ctx context.Context, c premises.Citizen, papers ...dossier.Attachment,
+	ctx context.Context, c env.Citizen, papers ...dossier.Attachment,
 ) (out []dossier.Attachment) {
 	wanted := map[digest.Digest]int{}
 	for _, p := range papers {
@@ -47,9 +47,9 @@ func (dr *Drafts) handedInBefore(
 
 // papersOf returns the papers of an applicant's last submissions. A guest has another id at each visit, so those of
 // guests with the same identity number and phone are among them.
-func papersOf(t *store.Tx, c premises.Citizen) (out []dossier.Attachment, err error) {
+func papersOf(t *store.Tx, c env.Citizen) (out []dossier.Attachment, err error) {
 	var rows []store.Row
-	for _, id := range view.AccountIDs(c) {
+	for _, id := range query.AccountIDs(c) {
 		more, _, errList := t.Rows().ByAccount(string(id), "", sharedFrom)
 		rows, err = append(rows, more...), errors.Join(err, errList)
 	}

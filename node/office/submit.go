@@ -6,24 +6,24 @@ import (
 	"maps"
 	"strings"
 
-	"motcua/crypto/record"
+	"motcua/crypto/signed"
 	"motcua/directory"
-	"motcua/directory/card"
-	"motcua/node/content"
+	"motcua/directory/catalogue/summary"
+	"motcua/node/casework/inbox"
 	"motcua/node/dossier"
-	"motcua/node/internal/casework/inbox"
-	"motcua/node/internal/catalogue/local"
-	"motcua/node/internal/catalogue/terms"
-	"motcua/node/internal/records/quota"
-	"motcua/node/ledger"
-	"motcua/node/premises"
+	"motcua/node/dossier/localterms"
+	"motcua/node/dossier/terms"
 	"motcua/node/store"
+	"motcua/node/store/env"
+	"motcua/node/store/ledger"
+	"motcua/node/store/message"
+	"motcua/node/store/quota"
 )
 
 // Submit hands a draft in and returns its submission code. The draft's id is the identity of the action: handed in
 // again, it gets the same answer. A submission is filed under the version in force. It is refused with a
 // [dossier.Rule] if the procedure is withdrawn, the office is not in charge, or the answers do not fit that version.
-func (dr *Drafts) Submit(ctx context.Context, citizen premises.Citizen, id, lang string) (string, error) {
+func (dr *Drafts) Submit(ctx context.Context, citizen env.Citizen, id, lang string) (string, error) {
 	if err := citizen.May(directory.MaySend); err != nil {
 		return "", err
 	}
@@ -33,7 +33,7 @@ func (dr *Drafts) Submit(ctx context.Context, citizen premises.Citizen, id, lang
 	return strings.TrimPrefix(code, replied), err
 }
 
-func submitToken(citizen premises.Citizen, draft string) string {
+func submitToken(citizen env.Citizen, draft string) string {
 	return ledger.ActToken("submit", string(citizen.ID)+"/"+draft)
 }
 
@@ -42,13 +42,13 @@ const replied = "reply/"
 
 // Submitted returns the submission code of a draft that was handed in, or the code of the dossier that it was a reply
 // about; false for one that was not.
-func (dr *Drafts) Submitted(citizen premises.Citizen, id string) (code string, reply, ok bool, err error) {
+func (dr *Drafts) Submitted(citizen env.Citizen, id string) (code string, reply, ok bool, err error) {
 	code, ok, err = dr.Ledger.AnswerTo(submitToken(citizen, id))
 	code, reply = strings.CutPrefix(code, replied)
 	return code, reply, ok, err
 }
 
-func (dr *Drafts) submit(ctx context.Context, citizen premises.Citizen, id, lang, token string) (string, error) {
+func (dr *Drafts) submit(ctx context.Context, citizen env.Citizen, id, lang, token string) (string, error) {
 	stored, err := dr.Load(citizen, id)
 	if err != nil {
 		return "", err
@@ -85,7 +85,7 @@ func (dr *Drafts) submit(ctx context.Context, citizen premises.Citizen, id, lang
 }
 
 // readyToFile returns a stored draft under the version in force, or the reason why it cannot be handed in.
-func (dr *Drafts) readyToFile(citizen premises.Citizen, stored ledger.Draft) (ledger.Draft, error) {
+func (dr *Drafts) readyToFile(citizen env.Citizen, stored ledger.Draft) (ledger.Draft, error) {
 	if citizen.Agent != nil && stored.For != nil { // the dossier would call the agent that person's relative
 		return stored, &dossier.Rule{Code: "mandate", Message: directory.Text{
 			VI: "Đây là hồ sơ " + citizen.Name + " làm thay cho người khác, nên phải do chính " + citizen.Name + " nộp.",
@@ -103,7 +103,7 @@ func (dr *Drafts) readyToFile(citizen premises.Citizen, stored ledger.Draft) (le
 // filing signs a draft as a submission. It returns the change that stores the submission, and that sends it to its
 // office if that is another one.
 func (dr *Drafts) filing(
-	ctx context.Context, citizen premises.Citizen, draft ledger.Draft, lang string,
+	ctx context.Context, citizen env.Citizen, draft ledger.Draft, lang string,
 ) (ledger.Change, error) {
 	demands := dr.termsOf(citizen, draft)
 	signed, submission, err := dr.signSubmission(citizen, draft, demands, lang)
@@ -123,8 +123,8 @@ func (dr *Drafts) filing(
 		if err := quota.Parcel(ctx, chain, chain, submission.Attachments); err != nil {
 			return change, err
 		}
-		body := content.Submission{Submission: signed}
-		transfer, err := dr.Post.Pack(ctx, submission.Office, chain, content.KindSubmission, body, submission.Attachments)
+		body := message.Submission{Submission: signed}
+		transfer, err := dr.Post.Pack(ctx, submission.Office, chain, message.KindSubmission, body, submission.Attachments)
 		if err != nil {
 			return change, err
 		}
@@ -143,7 +143,7 @@ func (dr *Drafts) filing(
 
 // sameDraft refuses a draft that has changed since it was signed. Else a document or an answer that came meanwhile
 // would be dropped unseen.
-func sameDraft(t *store.Tx, citizen premises.Citizen, id string, signed ledger.Draft) error {
+func sameDraft(t *store.Tx, citizen env.Citizen, id string, signed ledger.Draft) error {
 	current, _, err := ledger.GetDraft(t, citizen, id)
 	if err != nil {
 		return err
@@ -157,7 +157,7 @@ func sameDraft(t *store.Tx, citizen premises.Citizen, id string, signed ledger.D
 }
 
 // isComplete refuses a draft whose form is not filled in. Missing documents do not keep it back: the desk decides.
-func (dr *Drafts) isComplete(citizen premises.Citizen, draft ledger.Draft) error {
+func (dr *Drafts) isComplete(citizen env.Citizen, draft ledger.Draft) error {
 	if draft.For.Open() {
 		return directory.Errorf("submit", directory.Invalid, "the draft does not say for whom it is; say so first")
 	}
@@ -175,10 +175,10 @@ func (dr *Drafts) isComplete(citizen premises.Citizen, draft ledger.Draft) error
 
 // signSubmission signs a draft with this node's key. It refuses while the node's clock is in doubt.
 func (dr *Drafts) signSubmission(
-	citizen premises.Citizen, draft ledger.Draft, demands terms.Terms, lang string,
-) (record.Record, dossier.Submission, error) {
+	citizen env.Citizen, draft ledger.Draft, demands terms.Terms, lang string,
+) (signed.Record, dossier.Submission, error) {
 	if err := dr.Clock.Ready(); err != nil {
-		return record.Record{}, dossier.Submission{}, err
+		return signed.Record{}, dossier.Submission{}, err
 	}
 
 	submission := dossier.Submission{
@@ -187,8 +187,8 @@ func (dr *Drafts) signSubmission(
 		Answers: draft.Answers, Attachments: draft.Papers, Reused: draft.StillReused(),
 		Lang: lang, Delivery: demands.Delivery.Granted(draft.Delivery),
 	}
-	if p := &demands.Procedure; p.Version == local.Unentered {
-		submission.Local = local.Named(&card.Listed{Code: p.Code, Name: p.Name, Field: p.Field, Level: p.Level})
+	if p := &demands.Procedure; p.Version == localterms.Unentered {
+		submission.Local = localterms.Named(&summary.Listed{Code: p.Code, Name: p.Name, Field: p.Field, Level: p.Level})
 	}
 	inbox.Address(dr.Premises, &submission)
 	submission.Applicant, submission.Filer = draft.For.People(citizen)

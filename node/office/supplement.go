@@ -10,17 +10,17 @@ import (
 	"strings"
 
 	"motcua/crypto/digest"
-	"motcua/crypto/record"
+	"motcua/crypto/signed"
 	"motcua/directory"
-	"motcua/node/act"
-	"motcua/node/blob"
+	"motcua/node/casework/query"
 	"motcua/node/dossier"
-	"motcua/node/form"
-	"motcua/node/internal/casework/incharge"
-	"motcua/node/internal/casework/status"
-	"motcua/node/ledger"
-	"motcua/node/premises"
-	"motcua/node/view"
+	"motcua/node/dossier/action"
+	"motcua/node/dossier/form"
+	"motcua/node/dossier/incharge"
+	"motcua/node/dossier/status"
+	"motcua/node/store/blob"
+	"motcua/node/store/env"
+	"motcua/node/store/ledger"
 )
 
 // What a dossier misses is asked for here, and comes back by a reply: from a portal (reply.go), or over the counter.
@@ -72,7 +72,7 @@ func (ac *Acts) lastMoment(d directory.Date, within int) (int64, error) {
 
 // Ask asks the applicant of a dossier, or of a submission, for what is missing.
 func (ac *Acts) Ask(ctx context.Context, actor directory.Account, chain digest.Digest, in Demand, token string) error {
-	return ac.perform(ctx, actor, act.Asked, chain,
+	return ac.perform(ctx, actor, action.Asked, chain,
 		token, func(h ledger.Held, a dossier.Act) (dossier.Event, error) {
 			return ac.Asking(h, a, in.Wants, in.Note, in.Until)
 		})
@@ -87,7 +87,7 @@ func (ac *Acts) Asking(
 		return dossier.Event{}, err
 	}
 	return dossier.Ask(h.State, h.Plan, by, dossier.Asked{
-		Wants: visibleWants(withTies(h, wants)), Note: strings.TrimSpace(premises.Visible(note)), Until: until,
+		Wants: visibleWants(withTies(h, wants)), Note: strings.TrimSpace(env.Visible(note)), Until: until,
 	})
 }
 
@@ -111,12 +111,12 @@ func withTies(h ledger.Held, wants []dossier.Want) []dossier.Want {
 func (ac *Acts) SendBack(
 	ctx context.Context, actor directory.Account, chain digest.Digest, wants []dossier.Want, note, token string,
 ) error {
-	return ac.perform(ctx, actor, act.SentBack, chain,
+	return ac.perform(ctx, actor, action.SentBack, chain,
 		token, func(h ledger.Held, a dossier.Act) (dossier.Event, error) {
 			if err := known(h.Plan.Procedure, wants); err != nil {
 				return dossier.Event{}, err
 			}
-			return dossier.SendBack(h.State, h.Plan, a, visibleWants(wants), premises.Visible(note))
+			return dossier.SendBack(h.State, h.Plan, a, visibleWants(wants), env.Visible(note))
 		})
 }
 
@@ -124,16 +124,16 @@ func (ac *Acts) SendBack(
 func (ac *Acts) Extend(
 	ctx context.Context, actor directory.Account, chain digest.Digest, to directory.Date, reason, token string,
 ) error {
-	return ac.perform(ctx, actor, act.Extended, chain,
+	return ac.perform(ctx, actor, action.Extended, chain,
 		token, func(h ledger.Held, a dossier.Act) (dossier.Event, error) {
 			due, err := ac.lastMoment(to, maxExtendDays)
 			if err != nil {
 				return dossier.Event{}, err
 			}
 			if h.State.IsChild && incharge.WorksOn(h.Root, h.State) {
-				return dossier.ExtendInCharge(h.Root, h.State, h.Plan, a, due, premises.Visible(reason))
+				return dossier.ExtendInCharge(h.Root, h.State, h.Plan, a, due, env.Visible(reason))
 			}
-			return dossier.Extend(h.State, h.Plan, a, due, premises.Visible(reason))
+			return dossier.Extend(h.State, h.Plan, a, due, env.Visible(reason))
 		})
 }
 
@@ -142,15 +142,15 @@ func (ac *Acts) Extend(
 func (ac *Acts) Stop(
 	ctx context.Context, actor directory.Account, chain digest.Digest, cause dossier.Cause, reason, token string,
 ) error {
-	return ac.perform(ctx, actor, act.Stopped, chain,
+	return ac.perform(ctx, actor, action.Stopped, chain,
 		token, func(h ledger.Held, a dossier.Act) (e dossier.Event, err error) {
 			if cause == dossier.Unanswered {
-				e, err = dossier.GiveUp(h.State, h.Plan, a, premises.Visible(reason))
+				e, err = dossier.GiveUp(h.State, h.Plan, a, env.Visible(reason))
 				if err == nil {
 					err = ac.copies.CheckUnanswered(ctx, h.State)
 				}
 			} else {
-				e, err = dossier.Withdraw(h.State, h.Plan, a, premises.Visible(reason), nil)
+				e, err = dossier.Withdraw(h.State, h.Plan, a, env.Visible(reason), nil)
 			}
 			return e, err
 		})
@@ -165,16 +165,16 @@ func (ac *Acts) Complete(
 	ctx context.Context, actor directory.Account, chain digest.Digest, answers url.Values,
 	papers func() (*blob.Upload, error), token string,
 ) error {
-	return performer(ac)(ctx, actor, act.Supplemented, chain,
+	return performer(ac)(ctx, actor, action.Supplemented, chain,
 		token, func(b *ledger.Batch, a dossier.Act) (dossier.Event, error) {
 			h := b.Held
-			if why := reasonAgainst(dossier.Allowed(h.State, h.Plan, a), act.Supplemented); why != nil {
+			if why := reasonAgainst(dossier.Allowed(h.State, h.Plan, a), action.Supplemented); why != nil {
 				return dossier.Event{}, why
 			}
 			p := h.State.Pause
 			r := dossier.Reply{
 				Version: 1, Chain: chain, Ask: p.Ask, Portal: string(ac.Code), At: ac.Now().UnixMilli(),
-				Edition: ac.Directory.Number(), Note: strings.TrimSpace(premises.Visible(answers.Get("note"))),
+				Edition: ac.Directory.Number(), Note: strings.TrimSpace(env.Visible(answers.Get("note"))),
 			}
 			var err error
 			if r.Answers, err = ac.changedAnswers(h, answers); err != nil {
@@ -207,7 +207,7 @@ func (ac *Acts) Complete(
 
 // complete is the event that takes a reply in, and lets the clock run from when it was sent. Open is what it lacks.
 func (ac *Acts) complete(
-	h ledger.Held, reply record.Record, a dossier.Act, open []dossier.Want,
+	h ledger.Held, reply signed.Record, a dossier.Act, open []dossier.Want,
 ) (dossier.Event, error) {
 	in := dossier.Resumption{Due: h.State.Due, Open: open}
 	if h.State.Due > 0 && h.State.Paused() {
@@ -288,14 +288,14 @@ func titled(wants []dossier.Want, files []dossier.Attachment) []dossier.Attachme
 	for i, w := range wants {
 		n := 0
 		for j := range out {
-			if w.Title == "" || out[j].Requirement != view.Slot(i, w) {
+			if w.Title == "" || out[j].Requirement != query.Slot(i, w) {
 				continue
 			}
 			name := w.Title
 			if n++; n > 1 {
 				name += " " + strconv.Itoa(n)
 			}
-			out[j].Name, out[j].Requirement = premises.FileName(strings.ReplaceAll(name, "/", "-"),
+			out[j].Name, out[j].Requirement = env.FileName(strings.ReplaceAll(name, "/", "-"),
 				out[j].MediaType), ""
 		}
 	}
@@ -321,8 +321,8 @@ func known(p directory.Procedure, wants []dossier.Want) error {
 func visibleWants(ws []dossier.Want) []dossier.Want {
 	out := slices.Clone(ws)
 	for i := range out {
-		out[i].Title, out[i].Reason = strings.TrimSpace(premises.Visible(out[i].Title)),
-			strings.TrimSpace(premises.Visible(out[i].Reason))
+		out[i].Title, out[i].Reason = strings.TrimSpace(env.Visible(out[i].Title)),
+			strings.TrimSpace(env.Visible(out[i].Reason))
 	}
 	return out
 }
@@ -330,8 +330,8 @@ func visibleWants(ws []dossier.Want) []dossier.Want {
 // StopFor ends a dossier at the request of somebody who acts for its applicant.
 func (ac *Acts) StopFor(ctx context.Context, actor directory.Account, chain digest.Digest,
 	by, reason, token string) error {
-	return ac.perform(ctx, actor, act.Stopped, chain,
+	return ac.perform(ctx, actor, action.Stopped, chain,
 		token, func(h ledger.Held, a dossier.Act) (dossier.Event, error) {
-			return dossier.WithdrawFor(h.State, h.Plan, a, premises.Visible(by), premises.Visible(reason))
+			return dossier.WithdrawFor(h.State, h.Plan, a, env.Visible(by), env.Visible(reason))
 		})
 }

@@ -11,13 +11,13 @@ import (
 
 	"motcua/crypto/digest"
 	"motcua/directory"
-	"motcua/node/blob"
-	"motcua/node/content"
+	"motcua/node/casework/query"
 	"motcua/node/dossier"
-	"motcua/node/form"
-	"motcua/node/ledger"
-	"motcua/node/office/officetest"
-	"motcua/node/view"
+	"motcua/node/dossier/form"
+	"motcua/node/store/blob"
+	"motcua/node/store/ledger"
+	"motcua/node/store/message"
+	"motcua/node/testkit/officetest"
 	"motcua/replication"
 	"motcua/replication/replicationtest"
 )
@@ -158,7 +158,7 @@ func TestWhatIsBroughtToTheDesk(t *testing.T) {
 		&bad) || bad[0].Field != "reason" {
 		t.Errorf("an empty answer: %v", err)
 	}
-	plan := &blob.Upload{Field: view.Slot(1, officetest.NoPlan), Name: "x.pdf", Body: bytes.NewReader(officetest.PDF)}
+	plan := &blob.Upload{Field: query.Slot(1, officetest.NoPlan), Name: "x.pdf", Body: bytes.NewReader(officetest.PDF)}
 	must(t, root.Acts.Complete(ctx, officer, chain, url.Values{"reason": {"Hộ nghèo"}}, brought(plan), "e"))
 	v, err := root.Desk.Dossier(ctx, officer, chain)
 	if err != nil || v.Status != dossier.StatusAccepted || len(v.Papers) != 2 ||
@@ -203,7 +203,7 @@ func TestADossierIsWithdrawn(t *testing.T) {
 		t.Error("withdrawn twice")
 	}
 	for _, b := range ledger.Buckets() {
-		if l, err := root.Lists.List(ctx, officer, view.Filter{Bucket: b}); err != nil || len(l.Lines) > 0 {
+		if l, err := root.Lists.List(ctx, officer, query.Filter{Bucket: b}); err != nil || len(l.Lines) > 0 {
 			t.Errorf("list %q: %d lines, %v", b, len(l.Lines), err)
 		}
 	}
@@ -228,7 +228,7 @@ func TestAReplyIsOfTheApplicant(t *testing.T) {
 	} {
 		signed, err := dossier.SignReply(p.Offices[bien].Key(), r)
 		must(t, err)
-		if v, err := p.Send(bien, xa, content.KindReply, content.Reply{Reply: signed}); err == nil && v.Refusal == "" {
+		if v, err := p.Send(bien, xa, message.KindReply, message.Reply{Reply: signed}); err == nil && v.Refusal == "" {
 			t.Errorf("a reply %s was taken", what)
 		}
 	}
@@ -236,12 +236,12 @@ func TestAReplyIsOfTheApplicant(t *testing.T) {
 		r.Portal, r.Chain = string(huyen), p.Offices[bien].ChainOf(p.Submit(bien, c))
 	}))
 	must(t, err)
-	if v, err := p.Send(huyen, bien, content.KindReply, content.Reply{Reply: signed}); err != nil || v.Refusal == "" {
+	if v, err := p.Send(huyen, bien, message.KindReply, message.Reply{Reply: signed}); err != nil || v.Refusal == "" {
 		t.Errorf("a reply about a submission to another office: %+v %v", v, err)
 	}
 	signed, err = dossier.SignReply(p.Offices[bien].Key(), good)
 	must(t, err)
-	if v, err := p.Send(bien, xa, content.KindReply, content.Reply{Reply: signed}); err != nil || v.Refusal != "" {
+	if v, err := p.Send(bien, xa, message.KindReply, message.Reply{Reply: signed}); err != nil || v.Refusal != "" {
 		t.Errorf("the honest reply that the others are made from: %+v %v", v, err)
 	}
 }
@@ -276,7 +276,7 @@ func TestAReplyFindsTheSuccessor(t *testing.T) {
 	p.HandOver(xa, moi)
 	for p.Carry() > 0 {
 	}
-	if l, err := heir.Lists.List(ctx, p.Officer(moi), view.Filter{Bucket: ledger.BucketAsked}); err != nil ||
+	if l, err := heir.Lists.List(ctx, p.Officer(moi), query.Filter{Bucket: ledger.BucketAsked}); err != nil ||
 		len(l.Lines) != 3 {
 		t.Fatalf("asked, at the successor: %+v %v", l, err)
 	}
@@ -295,7 +295,7 @@ func TestAReplyFindsTheSuccessor(t *testing.T) {
 	p.Offices[huyen].Post.Repack(ctx)
 	for p.Carry() > 0 {
 	}
-	if l, err := heir.Lists.List(ctx, p.Officer(moi), view.Filter{Bucket: ledger.BucketNew}); err != nil ||
+	if l, err := heir.Lists.List(ctx, p.Officer(moi), query.Filter{Bucket: ledger.BucketNew}); err != nil ||
 		len(l.Lines) != 2 {
 		t.Errorf("from a third portal, after the end of the machine: %+v %v", l, err)
 	}

@@ -5,18 +5,18 @@ import (
 	"errors"
 
 	"motcua/crypto/digest"
-	"motcua/node/act"
-	"motcua/node/content"
 	"motcua/node/dossier"
-	"motcua/node/ledger"
+	"motcua/node/dossier/action"
 	"motcua/node/store"
+	"motcua/node/store/ledger"
+	"motcua/node/store/message"
 	"motcua/replication"
 )
 
 // followTakeBack stops sending a request that an event takes back, and the scans that would wait for it for ever.
 // The outbox does not tell which request a scan is for, so that office's other parts get theirs again.
 func (ps *Post) followTakeBack(ctx context.Context, c *ledger.Change, asker dossier.State, e dossier.Event) error {
-	if e.Kind != act.Lapsed {
+	if e.Kind != action.Lapsed {
 		return nil
 	}
 	b, err := dossier.BodyOf[dossier.Lapsed](e)
@@ -25,7 +25,7 @@ func (ps *Post) followTakeBack(ctx context.Context, c *ledger.Change, asker doss
 	}
 	scans, err := ps.waitingScans(b.To, dossier.RootOf(asker))
 	c.Also(func(t *store.Tx) error {
-		err := ledger.StopSending(t, content.KindRequest, b.Of)
+		err := ledger.StopSending(t, message.KindRequest, b.Of)
 		for _, id := range scans {
 			err = errors.Join(err, t.Parcels().Supersede(id, id))
 		}
@@ -40,7 +40,7 @@ func (ps *Post) followTakeBack(ctx context.Context, c *ledger.Change, asker doss
 // waitingScans are the parcels with scans of a dossier that wait for an office or its successors.
 func (ps *Post) waitingScans(office string, root digest.Digest) (ids []digest.Digest, err error) {
 	collect := func(w store.Waiting) bool {
-		if w.Kind == content.KindScans.String() && w.About == root {
+		if w.Kind == message.KindScans.String() && w.About == root {
 			ids = append(ids, w.ID)
 		}
 		return true

@@ -7,9 +7,9 @@ import (
 
 	"motcua/crypto/digest"
 	"motcua/directory"
-	"motcua/node/act"
-	"motcua/node/ledger"
+	"motcua/node/dossier/action"
 	"motcua/node/store"
+	"motcua/node/store/ledger"
 )
 
 // traceOf is the id by which logs name the dossier of a chain; "" where it is of none that this node knows.
@@ -34,7 +34,7 @@ func (ps *Post) logChange(c ledger.Change) {
 	}
 	trace := ps.traceOf(c.Chain)
 	for _, e := range c.Events {
-		ps.Log.Info("event", "trace", trace, "kind", act.Of(e.Event.Kind).Event, "chain", c.Chain.Short())
+		ps.Log.Info("event", "trace", trace, "kind", action.Of(e.Event.Kind).Event, "chain", c.Chain.Short())
 	}
 	for _, s := range c.Sends {
 		ps.Log.Info("parcel queued", "trace", cmp.Or(trace, ps.traceOf(s.About)), "kind", s.Kind,

@@ -6,13 +6,13 @@ import (
 	"testing"
 
 	"motcua/directory"
-	"motcua/node/blob"
+	"motcua/node/account"
+	"motcua/node/casework/query"
 	"motcua/node/dossier"
-	"motcua/node/office/officetest"
-	"motcua/node/people"
-	"motcua/node/premises"
-	"motcua/node/sheet"
-	"motcua/node/view"
+	"motcua/node/dossier/overview"
+	"motcua/node/store/blob"
+	"motcua/node/store/env"
+	"motcua/node/testkit/officetest"
 )
 
 // TestFalseEndingsReachNobody: what an applicant calls virus.exe is shown and handed out as what it is, at the desk
@@ -37,7 +37,7 @@ func TestFalseEndingsReachNobody(t *testing.T) {
 	}
 	r.Close()
 	// Another portal's node signs whatever name it likes.
-	foreign := view.SafeNames([]sheet.File{{Name: "virus\u202e.exe", MediaType: blob.PDF}})
+	foreign := query.SafeNames([]overview.File{{Name: "virus\u202e.exe", MediaType: blob.PDF}})
 	if foreign[0].Name != "virus.pdf" {
 		t.Error(foreign)
 	}
@@ -48,14 +48,14 @@ func TestTurnedWriting(t *testing.T) {
 	p := officetest.NewProvince(t)
 	ctx, n, officer := t.Context(), p.Offices[xa], p.Officer(xa)
 	const turned = "\u202e\u2066\u200fa\u202a\u2069"
-	a, _, err := n.Accounts.Register(ctx, people.Registration{
+	a, _, err := n.Accounts.Register(ctx, account.Registration{
 		Kind: directory.Citizen, Login: "anh", Password: "sóng vỗ bờ 1", Name: "Ánh" + turned, Identity: "056199000001",
 		Phone: "0901234567", Address: turned,
 	})
 	if err != nil || a.Name != "Ánha" || a.Address != "a" {
 		t.Fatalf("%q %q %v", a.Name, a.Address, err)
 	}
-	c := premises.Citizen{Account: a, SignedInAt: xa}
+	c := env.Citizen{Account: a, SignedInAt: xa}
 	id := started(p, n, c)
 	_, err = n.Drafts.SaveAnswers(ctx, c, id, url.Values{"reason": {turned}})
 	must(t, err)

@@ -6,10 +6,10 @@ import (
 	"time"
 
 	"motcua/crypto/digest"
-	"motcua/node/content"
-	"motcua/node/ledger"
-	"motcua/node/office/officetest"
 	"motcua/node/store"
+	"motcua/node/store/ledger"
+	"motcua/node/store/message"
+	"motcua/node/testkit/officetest"
 )
 
 func TestAReceiptDoesNotSayDeliveredWhereThatCannotBeRead(t *testing.T) {
@@ -19,7 +19,7 @@ func TestAReceiptDoesNotSayDeliveredWhereThatCannotBeRead(t *testing.T) {
 	if v := officetest.MustOf(portal.Portal.Receipt(t.Context(), c, code)); v.Delivered {
 		t.Fatal("delivered before the parcel has left")
 	}
-	portal.CannotReadSent(content.KindSubmission, portal.ChainOf(code))
+	portal.CannotReadSent(message.KindSubmission, portal.ChainOf(code))
 	if v, err := portal.Portal.Receipt(t.Context(), c, code); !errors.Is(err, store.ErrNewer) {
 		t.Errorf("delivered: %v, error: %v", v.Delivered, err)
 	}
@@ -40,7 +40,7 @@ func TestAnOldMessageIsKeptWhileItsParcelMayWait(t *testing.T) {
 		}))
 		return ids
 	}
-	n.CannotReadSent(content.KindMessage, messages()[0])
+	n.CannotReadSent(message.KindMessage, messages()[0])
 	p.Now = p.Now.Add(100 * 24 * time.Hour)
 	if n.Sweep(ctx); len(messages()) != 1 {
 		t.Error("the only copy of a message that has not arrived is gone")

@@ -8,20 +8,20 @@ import (
 	"strings"
 
 	"motcua/directory"
+	"motcua/node/casework/attachment"
+	"motcua/node/casework/mandate"
+	"motcua/node/casework/query"
+	"motcua/node/casework/reuse"
 	"motcua/node/dossier"
-	"motcua/node/form"
-	"motcua/node/ledger"
-	"motcua/node/mandate"
-	"motcua/node/papers"
-	"motcua/node/premises"
-	"motcua/node/reuse"
+	"motcua/node/dossier/form"
 	"motcua/node/store"
-	"motcua/node/view"
+	"motcua/node/store/env"
+	"motcua/node/store/ledger"
 )
 
 // Whom is the rooms that know for whom something is filed, and what is already held of them.
 type Whom struct {
-	Kinds    papers.Kinds
+	Kinds    attachment.Kinds
 	Mandates mandate.Register
 	Access   mandate.Access
 	Pointers reuse.Pointers
@@ -33,7 +33,7 @@ type Whom struct {
 
 // Name says for whom a draft is; nil for the account itself. Papers go that have no place any more, and those that
 // were taken from the dossiers of the person named before.
-func (w *Whom) Name(ctx context.Context, c premises.Citizen, id string, whom *ledger.Whom) error {
+func (w *Whom) Name(ctx context.Context, c env.Citizen, id string, whom *ledger.Whom) error {
 	return w.drafts.Edit(ctx, c, id, func(d *ledger.Draft) error {
 		if d.Reply != nil || c.Agent != nil {
 			return directory.Errorf("draft", directory.Conflict, "it is settled for whom this draft is")
@@ -47,7 +47,7 @@ func (w *Whom) Name(ctx context.Context, c premises.Citizen, id string, whom *le
 }
 
 // Pass moves a citizen's draft into the account of a giver, without what was taken from the citizen's dossiers.
-func (w *Whom) Pass(ctx context.Context, c, role premises.Citizen, id string) error {
+func (w *Whom) Pass(ctx context.Context, c, role env.Citizen, id string) error {
 	return w.drafts.Store.Update(ctx, func(t *store.Tx) error {
 		d, _, err := ledger.GetDraft(t, c, id)
 		if err = cmp.Or(err, roomForDrafts(t, role, 1)); err != nil {
@@ -64,7 +64,7 @@ func (w *Whom) Pass(ctx context.Context, c, role premises.Citizen, id string) er
 func (w *Whom) sortOut(d *ledger.Draft, another bool) error {
 	p, _, err := w.drafts.formOf(*d)
 	d.Papers = slices.DeleteFunc(d.Papers, func(a dossier.Attachment) bool {
-		return a.Requirement != papers.Requirement(p, a.Requirement).ID ||
+		return a.Requirement != attachment.Requirement(p, a.Requirement).ID ||
 			another && slices.ContainsFunc(d.Reused, func(r dossier.Reused) bool { return r.Blob == a.Blob })
 	})
 	return err
@@ -90,15 +90,15 @@ func (w *Whom) renewed(old *ledger.Whom, p directory.Procedure) *ledger.Whom {
 }
 
 // Offer is what earlier dossiers have for the empty places of a draft.
-func (w *Whom) Offer(c premises.Citizen, d view.Draft, found reuse.Found) reuse.Offer {
+func (w *Whom) Offer(c env.Citizen, d query.Draft, found reuse.Found) reuse.Offer {
 	if d.For.Open() {
 		return nil
 	}
 	n := w.needOf(c, d)
 	for i, want := range d.Ask.Wants {
 		if want.Field == "" {
-			name := cmp.Or(papers.Requirement(d.Procedure, want.Requirement).Name, directory.Text{VI: want.Title})
-			n.Papers = append(n.Papers, directory.Requirement{ID: view.Slot(i, want), Name: name, Optional: true})
+			name := cmp.Or(attachment.Requirement(d.Procedure, want.Requirement).Name, directory.Text{VI: want.Title})
+			n.Papers = append(n.Papers, directory.Requirement{ID: query.Slot(i, want), Name: name, Optional: true})
 		}
 	}
 	for _, has := range d.Papers {
@@ -110,8 +110,8 @@ func (w *Whom) Offer(c premises.Citizen, d view.Draft, found reuse.Found) reuse.
 }
 
 // needOf is all that the procedure of a draft asks for, less the answers that are there. A reply asks for nothing.
-func (w *Whom) needOf(c premises.Citizen, d view.Draft) reuse.Need {
-	n := reuse.Need{Procedure: d.Procedure.Code, Filer: premises.Details(c.Person())}
+func (w *Whom) needOf(c env.Citizen, d query.Draft) reuse.Need {
+	n := reuse.Need{Procedure: d.Procedure.Code, Filer: env.Details(c.Person())}
 	n.Subject, _ = d.For.People(c)
 	if f, err := w.drafts.FormOf(d.Procedure); err == nil && d.Code == "" {
 		n.Papers = slices.Clone(d.Procedure.Requirements)
@@ -121,7 +121,7 @@ func (w *Whom) needOf(c premises.Citizen, d view.Draft) reuse.Need {
 }
 
 // Recall is what the citizen has told before and a form that is not done asks again. An agent has told nothing.
-func (w *Whom) Recall(c premises.Citizen, d view.Draft, found reuse.Found) reuse.Offer {
+func (w *Whom) Recall(c env.Citizen, d query.Draft, found reuse.Found) reuse.Offer {
 	if d.For.Open() || d.FormDone || c.Agent != nil {
 		return nil
 	}
@@ -130,7 +130,7 @@ func (w *Whom) Recall(c premises.Citizen, d view.Draft, found reuse.Found) reuse
 
 // Use puts into a draft the items to which the citizen has agreed, and returns those that did not come. A repeat adds
 // nothing, and no answer that is there is changed.
-func (w *Whom) Use(ctx context.Context, c premises.Citizen, v view.Draft, picked reuse.Offer) (reuse.Offer, error) {
+func (w *Whom) Use(ctx context.Context, c env.Citizen, v query.Draft, picked reuse.Offer) (reuse.Offer, error) {
 	if err := w.drafts.Store.View(func(t *store.Tx) error { return roomFor(t, c, 0) }); err != nil {
 		return nil, err
 	}
@@ -167,7 +167,7 @@ func (w *Whom) Use(ctx context.Context, c premises.Citizen, v view.Draft, picked
 
 // withHolders makes the form of a draft refuse one number under two names, among them the account's. A supplement is
 // not checked, for it cannot change all answers.
-func withHolders(f *form.Form, c premises.Citizen, d ledger.Draft) *form.Form {
+func withHolders(f *form.Form, c env.Citizen, d ledger.Draft) *form.Form {
 	if d.Reply != nil && !d.Reply.Corrects() {
 		return f
 	}

@@ -5,73 +5,73 @@ import (
 	"time"
 
 	"motcua/directory"
-	"motcua/directory/khanhhoa"
-	"motcua/node/apikey"
-	"motcua/node/bridge"
-	"motcua/node/centre"
-	"motcua/node/complaint"
-	"motcua/node/counter"
-	"motcua/node/credit"
-	"motcua/node/delivery"
-	"motcua/node/ending"
-	"motcua/node/feed"
-	"motcua/node/figures"
-	"motcua/node/filing"
-	"motcua/node/finder"
-	"motcua/node/handover"
-	"motcua/node/internal/base/cache"
-	"motcua/node/internal/casework/centrecopy"
-	"motcua/node/internal/casework/inbox"
-	"motcua/node/internal/casework/messaging"
-	"motcua/node/internal/casework/outgoing"
-	"motcua/node/internal/casework/rectify"
-	"motcua/node/internal/casework/registry"
-	"motcua/node/internal/casework/replacement"
-	"motcua/node/internal/casework/urge"
-	"motcua/node/internal/casework/vouched"
-	"motcua/node/internal/certification/certify"
-	"motcua/node/internal/certification/plots"
-	"motcua/node/internal/module"
-	"motcua/node/internal/offers/outreach"
-	"motcua/node/internal/provider/checkout"
-	"motcua/node/internal/provider/techid"
-	"motcua/node/internal/records/archive"
-	"motcua/node/internal/records/disposal"
-	"motcua/node/internal/records/erasure"
-	"motcua/node/internal/records/exposure"
-	"motcua/node/internal/records/money"
-	"motcua/node/internal/records/personal"
-	"motcua/node/internal/records/quota"
-	"motcua/node/internal/records/retention"
-	"motcua/node/internal/recovery/deposit"
-	"motcua/node/internal/recovery/revocation"
-	"motcua/node/internal/statistics/charge"
-	"motcua/node/internal/statistics/publish"
-	"motcua/node/ledger"
-	"motcua/node/liaison"
-	"motcua/node/lobby"
-	"motcua/node/mandate"
-	"motcua/node/movein"
-	"motcua/node/notify"
-	"motcua/node/outage"
-	"motcua/node/papers"
-	"motcua/node/peer"
-	"motcua/node/people"
-	"motcua/node/persons"
-	"motcua/node/premises"
-	"motcua/node/press"
-	"motcua/node/proof"
-	"motcua/node/proposal"
-	"motcua/node/regain"
+	"motcua/directory/catalogue/khanhhoa"
+	"motcua/node/account"
+	"motcua/node/account/apikey"
+	"motcua/node/account/session"
+	"motcua/node/account/techid"
+	"motcua/node/backup/recovery"
+	"motcua/node/base/cache"
+	"motcua/node/casework/attachment"
+	"motcua/node/casework/attribution"
+	"motcua/node/casework/centrecopy"
+	"motcua/node/casework/consultation"
+	"motcua/node/casework/correction"
+	"motcua/node/casework/correction/replacement"
+	"motcua/node/casework/counter"
+	"motcua/node/casework/customer"
+	"motcua/node/casework/filing"
+	"motcua/node/casework/inbox"
+	"motcua/node/casework/mandate"
+	"motcua/node/casework/messaging"
+	"motcua/node/casework/notify"
+	"motcua/node/casework/offer"
+	"motcua/node/casework/outage"
+	"motcua/node/casework/query"
+	"motcua/node/casework/queue"
+	"motcua/node/casework/reuse"
+	"motcua/node/casework/team"
+	"motcua/node/casework/termination"
+	"motcua/node/catalogue/finder"
+	"motcua/node/integration/events"
+	"motcua/node/integration/migrate"
+	"motcua/node/integration/national/bridge"
+	"motcua/node/integration/national/checkout"
+	"motcua/node/office/console"
+	"motcua/node/oversight/complaint"
+	"motcua/node/oversight/escalation"
+	"motcua/node/oversight/escalation/urge"
+	"motcua/node/oversight/statistics"
+	"motcua/node/oversight/statistics/publish"
+	"motcua/node/payment"
+	"motcua/node/payment/reconcile"
+	"motcua/node/records/archive"
+	"motcua/node/records/destruction"
+	"motcua/node/records/destruction/erasure"
+	"motcua/node/records/handover"
+	"motcua/node/records/privacy"
+	"motcua/node/records/privacy/exposure"
+	"motcua/node/records/selfaudit/money"
 	"motcua/node/result"
-	"motcua/node/reuse"
-	"motcua/node/session"
+	"motcua/node/result/approval"
+	"motcua/node/result/certification"
+	"motcua/node/result/certification/plots"
+	"motcua/node/result/delivery"
+	"motcua/node/result/outgoing"
+	"motcua/node/result/printing"
+	"motcua/node/result/proof"
+	"motcua/node/result/registry"
 	"motcua/node/signing"
 	"motcua/node/store"
-	"motcua/node/team"
-	"motcua/node/till"
-	"motcua/node/view"
-	"motcua/node/watch"
+	"motcua/node/store/env"
+	"motcua/node/store/ledger"
+	"motcua/node/store/module"
+	"motcua/node/store/peer"
+	"motcua/node/store/peer/vouched"
+	"motcua/node/store/quota"
+	"motcua/node/store/retention"
+	"motcua/node/store/tombstone"
+	"motcua/node/store/tombstone/revocation"
 	"motcua/replication"
 )
 
@@ -85,7 +85,7 @@ const maxOpenedDrafts = 256
 // is assigned, take only addresses and methods of o's fields, and never read one.
 func assemble(c Config) *Office {
 	o := new(Office)
-	here := premises.New(premises.Config{
+	here := env.New(env.Config{
 		Code: c.Code, Ring: c.Ring, Store: c.Store, Blobs: c.Blobs, Directory: c.Directory, Catalogue: c.Catalogue,
 		Now: c.Now, Clock: c.Clock, Log: c.Log, BuiltinCards: khanhhoa.BuiltinCards,
 	})
@@ -109,9 +109,9 @@ func assemble(c Config) *Office {
 		line       = &bridge.Line{
 			Premises: here, Asker: &o.Asker, Post: &o.Post, Questions: questions, Messages: messages,
 		}
-		proposals = &proposal.Drafts{
+		proposals = &approval.Drafts{
 			Premises: here, Ledger: &o.Ledger, Looks: &o.Looks, Rights: &o.Rights, Acts: &o.Acts, Post: &o.Post,
-			Outgoing: register, Templates: &proposal.Templates{Premises: here, Rights: &o.Rights, Files: &o.Mender},
+			Outgoing: register, Templates: &approval.Templates{Premises: here, Rights: &o.Rights, Files: &o.Mender},
 			Team: &o.Team, Memos: memoPost{o},
 		}
 		copies = &centrecopy.Service{
@@ -124,7 +124,7 @@ func assemble(c Config) *Office {
 			Ended:  func(v directory.Voucher) bool { return o.SignIns.Ended(session.OfVoucher(v)) },
 			Opened: cache.NewLRU[string, time.Time](maxOpenedDrafts),
 		}
-		books = certify.New(here, certify.Config{
+		books = certification.New(here, certification.Config{
 			Team:   &o.Team,
 			Rights: &o.Rights, Staff: &o.Staff, Looks: &o.Looks, Plots: onLand, Auditor: &o.Auditor, Batches: batches,
 			Trays: &o.Trays, Issuer: &o.Issuer, Files: &o.Mender, Pointers: &o.Whom.Pointers,
@@ -135,20 +135,20 @@ func assemble(c Config) *Office {
 	*o = Office{
 		Premises: here,
 		Reports:  c.Reports,
-		Ledger:   ledger.Ledger{Premises: here, Books: books, Recounted: charge.Renew, Deposits: deposit.Progress{}},
+		Ledger:   ledger.Ledger{Premises: here, Books: books, Recounted: attribution.Renew, Deposits: tombstone.Progress{}},
 		Looks:    ledger.Looks{Premises: here},
 		Asker:    peer.Asker{Premises: here, Peers: c.Peers},
 		Quota:    room,
 
 		// Accounts, rights and keys.
 		Revocations: revocations,
-		Rights:      people.Rights{Premises: here},
-		SignIns:     people.SignIns{Premises: here, Revocations: revocations},
-		Accounts: people.Accounts{
+		Rights:      account.Rights{Premises: here},
+		SignIns:     account.SignIns{Premises: here, Revocations: revocations},
+		Accounts: account.Accounts{
 			Premises: here, Rights: &o.Rights, SignIns: &o.SignIns, Servers: c.People, Passwords: c.Passwords,
 		},
-		Proofs:  people.Proofs{Accounts: &o.Accounts},
-		Staff:   people.Staff{Premises: here, Accounts: &o.Accounts, Rights: &o.Rights},
+		Proofs:  account.Proofs{Accounts: &o.Accounts},
+		Staff:   account.Staff{Premises: here, Accounts: &o.Accounts, Rights: &o.Rights},
 		Team:    team.Team{Premises: here, Ledger: &o.Ledger, Rights: &o.Rights, Staff: &o.Staff},
 		Keys:    apikey.Keys{Premises: here, Rights: &o.Rights, Revocations: revocations},
 		Signing: signing.Keys{Premises: here, Rights: &o.Rights, OtherTitle: books.TitleInSettings},
@@ -180,9 +180,9 @@ func assemble(c Config) *Office {
 			Asker: &o.Asker, Ledger: &o.Ledger, Looks: &o.Looks, Portal: &o.Portal, Rights: &o.Rights,
 			AcceptFor: o.Acts.acceptAs,
 		},
-		Liaison: liaison.Liaison{Premises: here, Ledger: &o.Ledger, Asker: &o.Asker, Acts: batches, Post: &o.Post},
-		Endings: ending.Endings{Premises: here, Ledger: &o.Ledger, Perform: perform, Acts: &o.Acts, Post: &o.Post},
-		Corrections: rectify.Corrections{
+		Liaison: consultation.Liaison{Premises: here, Ledger: &o.Ledger, Asker: &o.Asker, Acts: batches, Post: &o.Post},
+		Endings: termination.Endings{Premises: here, Ledger: &o.Ledger, Perform: perform, Acts: &o.Acts, Post: &o.Post},
+		Corrections: correction.Corrections{
 			Premises: here, Ledger: &o.Ledger, Acts: batches, Post: &o.Post, Links: &o.Links, Asker: &o.Asker,
 			Books: books, PriceAgain: o.Acts.priceAgain,
 		},
@@ -192,17 +192,17 @@ func assemble(c Config) *Office {
 		},
 
 		// Dossiers and lists as desk and portal show them.
-		Sendings: view.Sendings{Premises: here, Progress: c.Progress},
-		Sheets:   view.Sheets{Premises: here, Ledger: &o.Ledger, Till: &o.Till, Books: books},
-		Lists: view.Lists{
+		Sendings: query.Sendings{Premises: here, Progress: c.Progress},
+		Sheets:   query.Sheets{Premises: here, Ledger: &o.Ledger, Till: &o.Till, Books: books},
+		Lists: query.Lists{
 			Premises: here, Ledger: &o.Ledger, Sendings: &o.Sendings, Notifier: &o.Notifier, Rights: &o.Rights,
 			Team: &o.Team, Books: books,
 		},
-		Desk: view.Desk{
+		Desk: query.Desk{
 			Premises: here, Ledger: &o.Ledger, Looks: &o.Looks, Sendings: &o.Sendings, Sheets: &o.Sheets,
 			Mender: &o.Mender, Notifier: &o.Notifier, Rights: &o.Rights,
 		},
-		Portal: view.Portal{
+		Portal: query.Portal{
 			Premises: here, Desk: &o.Desk, Ledger: &o.Ledger, Lists: &o.Lists, Looks: &o.Looks, Sheets: &o.Sheets,
 			Asker: copies, Copies: copies, Tracks: c.Tracks, Receipts: &o.Receipts,
 		},
@@ -226,7 +226,7 @@ func assemble(c Config) *Office {
 		Ratings: Ratings{
 			Premises: here, Ledger: &o.Ledger, Asker: &o.Asker, Lists: &o.Lists, Portal: &o.Portal, Rights: &o.Rights,
 		},
-		Personal: personal.Service{
+		Personal: privacy.Service{
 			Premises: here, Asker: &o.Asker, Ledger: &o.Ledger, Looks: &o.Looks, Portal: &o.Portal, Proofs: &o.Proofs,
 			Mandates: &o.Whom.Mandates, Complaints: &o.Complaints, Outreach: &o.Outreach, Offices: c.Offices,
 		},
@@ -240,44 +240,44 @@ func assemble(c Config) *Office {
 
 		// The counter.
 		Plots: onLand,
-		Lobby: lobby.Lobby{Premises: here, Rights: &o.Rights, Revocations: revocations},
+		Lobby: queue.Lobby{Premises: here, Rights: &o.Rights, Revocations: revocations},
 		Reception: counter.Reception{
 			Premises: here, Ledger: &o.Ledger, Acts: &o.Acts, Drafts: &o.Drafts, Post: &o.Post, Rights: &o.Rights,
 			Till: &o.Till, Links: &o.Links, Books: counterBooks{books},
 		},
 		Certification: books,
-		Persons:       persons.Register{Premises: here, Ledger: &o.Ledger, Looks: &o.Looks, Lists: &o.Lists, Rights: &o.Rights},
-		Links: persons.Links{
+		Persons:       customer.Register{Premises: here, Ledger: &o.Ledger, Looks: &o.Looks, Lists: &o.Lists, Rights: &o.Rights},
+		Links: customer.Links{
 			Premises: here, Ledger: &o.Ledger, Peers: c.Peers, Offices: c.Offices, Accounts: &o.Accounts,
 			Acts: &o.Acts, Asker: &o.Asker, Proofs: &o.Proofs,
 		},
 
 		// Scanning and printing.
-		Viewer: papers.Viewer{Desk: &o.Desk, Mender: &o.Mender, Heavy: &c.Blobs.Heavy, Trays: &o.Trays},
-		Trays: papers.Trays{
+		Viewer: attachment.Viewer{Desk: &o.Desk, Mender: &o.Mender, Heavy: &c.Blobs.Heavy, Trays: &o.Trays},
+		Trays: attachment.Trays{
 			Premises: here, Ledger: &o.Ledger, Holdings: &o.Holdings, Acts: &o.Acts, Rights: &o.Rights,
-			Folder: &papers.Folder{Path: c.Scans, Now: c.Now}, Addresses: c.Addresses,
+			Folder: &attachment.Folder{Path: c.Scans, Now: c.Now}, Addresses: c.Addresses,
 		},
-		Holdings: papers.Holdings{
+		Holdings: attachment.Holdings{
 			Premises: here, Ledger: &o.Ledger, Looks: &o.Looks, Mender: &o.Mender, Rights: &o.Rights,
 			Kinds: &o.Whom.Kinds, Copies: books,
 		},
-		Press: press.Press{
+		Press: printing.Press{
 			Premises: here, Ledger: &o.Ledger, Looks: &o.Looks, Asker: copies, Desk: &o.Desk, Portal: &o.Portal,
 			Rights: &o.Rights, Nodes: c.Nodes, Staff: &o.Staff, Titles: &o.Signing, Lists: &o.Lists,
 			Notifier: &o.Notifier,
 		},
-		Checker: press.Checker{Premises: here, Province: c.Province, Recalls: &o.Recalls},
+		Checker: printing.Checker{Premises: here, Province: c.Province, Recalls: &o.Recalls},
 
 		// Payments.
-		Till:     till.New(here, &o.Rights, &o.Press),
-		Receipts: till.Receipts{Till: &o.Till, Looks: &o.Looks, Keys: &o.Signing, Portal: c.Portal},
-		Reporter: till.Reporter{Till: &o.Till, Receipts: &o.Receipts},
-		Cash:     till.Cash{Till: &o.Till, Reporter: &o.Reporter},
+		Till:     payment.New(here, &o.Rights, &o.Press),
+		Receipts: payment.Receipts{Till: &o.Till, Looks: &o.Looks, Keys: &o.Signing, Portal: c.Portal},
+		Reporter: payment.Reporter{Till: &o.Till, Receipts: &o.Receipts},
+		Cash:     payment.Cash{Till: &o.Till, Reporter: &o.Reporter},
 		Money: money.Service{
 			Premises: here, Ledger: &o.Ledger, Rights: &o.Rights, Credits: &o.Credits, SelfAudit: o.SelfAudit,
 		},
-		Credits: credit.Credits{
+		Credits: reconcile.Credits{
 			Premises: here, Ledger: &o.Ledger, Till: &o.Till, Payer: outsideActs{&o.Acts}, Post: &o.Post,
 		},
 
@@ -286,7 +286,7 @@ func assemble(c Config) *Office {
 		Results:   Results{Acts: &o.Acts, Issuer: &o.Issuer, Outgoing: register},
 		Recalls:   result.Recalls{Premises: here, Ledger: &o.Ledger, Asker: &o.Asker, Offices: c.Offices},
 		Registry:  registry.Registry{Premises: here, Rights: &o.Rights, Acts: batches},
-		Proposals: proposal.Queue{Issuer: &o.Issuer, Drafts: proposals},
+		Proposals: approval.Queue{Issuer: &o.Issuer, Drafts: proposals},
 		Signatures: result.Checker{
 			Premises: here, Keys: &o.Signing, Ledger: &o.Ledger, Recalls: &o.Recalls, Files: &o.Mender,
 			OfficeKeys: o.Checker.Keys,
@@ -304,7 +304,7 @@ func assemble(c Config) *Office {
 		},
 
 		// Oversight, and the province's console.
-		Figures: figures.Counter{
+		Figures: statistics.Counter{
 			Premises: here, Ledger: &o.Ledger, Lists: &o.Lists, Rights: &o.Rights, Numbers: c.Numbers,
 			Complaints: &o.Complaints, Nation: &o.Branch, Copies: books,
 		},
@@ -316,17 +316,17 @@ func assemble(c Config) *Office {
 			Premises: here, Ledger: &o.Ledger, Asker: &o.Asker, Post: &o.Post, Rights: &o.Rights, Team: &o.Team,
 			Watch: &o.Watch,
 		},
-		Watch: watch.Watch{
+		Watch: escalation.Watch{
 			Premises: here, Ledger: &o.Ledger, Asker: &o.Asker, Post: &o.Post, Team: &o.Team, Rights: &o.Rights,
 			Offices: c.Offices, Complaints: &o.Complaints,
 		},
 		Outages: outage.Register{Premises: here, Rights: &o.Rights, Files: &o.Mender},
 		Clocks:  outage.Clocks{Premises: here, Ledger: &o.Ledger, Acts: &o.Acts, Post: &o.Post},
-		Centre:  centre.Centre{Premises: here, As: c.Steward},
+		Centre:  console.Centre{Premises: here, As: c.Steward},
 
 		// Other systems: programs, the nation, and the system before.
-		Feed:     feed.New(here, &o.Ledger, &o.Looks, &o.Keys, c.Province),
-		Webhooks: feed.Webhooks{Feed: &o.Feed},
+		Feed:     events.New(here, &o.Ledger, &o.Looks, &o.Keys, c.Province),
+		Webhooks: events.Webhooks{Feed: &o.Feed},
 		Mirrors:  bridge.Mirrors{Line: line, Looks: &o.Looks, Rights: &o.Rights},
 		Branch: bridge.Branch{
 			Line: line, Ledger: &o.Ledger, Looks: &o.Looks, Credits: &o.Credits, Outages: &o.Outages,
@@ -340,13 +340,13 @@ func assemble(c Config) *Office {
 			Line: line, Outages: &o.Outages, Portal: c.Portal, Offices: c.Offices, Procedures: c.Procedures,
 			InCharge: o.Drafts.InCharge, Leads: o.Rights.Leads,
 		},
-		Mover: movein.Mover{
+		Mover: migrate.Mover{
 			Premises: here, Ledger: &o.Ledger, Offices: c.OpenOffices, InCharge: o.Drafts.InCharge, Tracks: c.Tracks,
 			CodeFor: o.Auditor.CodeFor, Add: o.Acts.Add, Commit: o.Post.Commit, Expect: o.Links.Expect,
 			Procedures: c.Procedures,
 		},
 
-		Outreach: outreach.Service{
+		Outreach: offer.Service{
 			Premises: here, Rights: &o.Rights, Looks: &o.Looks, Asker: &o.Asker, Guests: &o.Filing.Guests,
 			Reception: &o.Reception, Drafts: &o.Drafts, Carrier: c.Carrier, Portal: c.Portal,
 			Offices: withNode(here, c.Offices),
@@ -361,13 +361,13 @@ func assemble(c Config) *Office {
 		},
 
 		// Recovery of lost data, and the hand-over to a successor.
-		Regainer: regain.NewRegainer(here, &o.Auditor, &o.Ledger, watches, c.Peers, c.Offices, &o.Arrivals, &o.Post),
-		Mender:   regain.Mender{Premises: here, Ledger: &o.Ledger, Regainer: &o.Regainer, Backup: c.Backup},
-		Auditor: regain.Auditor{
+		Regainer: recovery.NewRegainer(here, &o.Auditor, &o.Ledger, watches, c.Peers, c.Offices, &o.Arrivals, &o.Post),
+		Mender:   recovery.Mender{Premises: here, Ledger: &o.Ledger, Regainer: &o.Regainer, Backup: c.Backup},
+		Auditor: recovery.Auditor{
 			Premises: here, Ledger: &o.Ledger, Regainer: &o.Regainer, Registry: c.Registry, KeepMoney: o.Till.KeepForked,
-			Deposits: &deposit.Keeper{Premises: here, Ledger: &o.Ledger, Servers: c.Deposits, Worked: o.Auditor.Worked},
+			Deposits: &tombstone.Keeper{Premises: here, Ledger: &o.Ledger, Servers: c.Deposits, Worked: o.Auditor.Worked},
 		},
-		Keeper: regain.Keeper{Premises: here, Post: &o.Post},
+		Keeper: recovery.Keeper{Premises: here, Post: &o.Post},
 		Giver: handover.Giver{
 			Premises: here, Ledger: &o.Ledger, Looks: &o.Looks, Mender: &o.Mender, Post: &o.Post, Rights: &o.Rights,
 			Asker: &o.Asker, Belongings: belongings,
@@ -386,7 +386,7 @@ func assemble(c Config) *Office {
 }
 
 // filing is assemble's value for [Office.Filing].
-func (o *Office) filing(here *premises.Premises, revocations *revocation.Register, c Config) Filing {
+func (o *Office) filing(here *env.Premises, revocations *revocation.Register, c Config) Filing {
 	f := &o.Filing
 	return Filing{
 		Pointers: filing.Pointers{Premises: here, Asker: &o.Asker, Offices: c.Offices},
@@ -401,10 +401,10 @@ func (o *Office) filing(here *premises.Premises, revocations *revocation.Registe
 }
 
 // whom is assemble's value for [Office.Whom].
-func (o *Office) whom(here *premises.Premises, copies reuse.Copies, c Config) Whom {
+func (o *Office) whom(here *env.Premises, copies reuse.Copies, c Config) Whom {
 	w := &o.Whom
 	return Whom{
-		Kinds: papers.Kinds{Premises: here},
+		Kinds: attachment.Kinds{Premises: here},
 		Mandates: mandate.Register{
 			Premises: here, Servers: c.Mandates, Accounts: &o.Accounts, Proofs: &o.Proofs, Notifier: &o.Notifier,
 			Limiter: session.NewLimiter(c.Now),
@@ -426,8 +426,8 @@ func (o *Office) whom(here *premises.Premises, copies reuse.Copies, c Config) Wh
 }
 
 // disposal is assemble's value for [Office.Disposal].
-func (o *Office) disposal(here *premises.Premises, register *outgoing.Register, c Config) *disposal.Service {
-	return &disposal.Service{
+func (o *Office) disposal(here *env.Premises, register *outgoing.Register, c Config) *destruction.Service {
+	return &destruction.Service{
 		Premises: here, Ledger: &o.Ledger, Rights: &o.Rights, Eraser: &o.Eraser, Asker: &o.Asker,
 		Offices: withNode(here, c.Offices), IsClerk: register.IsClerk, Compare: o.Auditor.Compare,
 		KeyFile: o.Checker.KeyFile, Archived: archive.HandedOver,
@@ -436,7 +436,7 @@ func (o *Office) disposal(here *premises.Premises, register *outgoing.Register, 
 }
 
 // withNode lists the offices that are open and have a node. In a simulation all may be nil.
-func withNode(here *premises.Premises, all func() []replication.Name) func() []directory.OfficeCode {
+func withNode(here *env.Premises, all func() []replication.Name) func() []directory.OfficeCode {
 	return func() (out []directory.OfficeCode) {
 		if all == nil {
 			return nil
@@ -450,7 +450,7 @@ func withNode(here *premises.Premises, all func() []replication.Name) func() []d
 	}
 }
 
-// centrePortal is [premises.Premises.CentrePortal].
+// centrePortal is [env.Premises.CentrePortal].
 func (o *Office) centrePortal() string {
 	if o.Press.Nodes == nil {
 		return ""

@@ -7,10 +7,10 @@ import (
 	"strings"
 	"time"
 
-	"motcua/node/internal/base/sorting"
-	"motcua/node/pades"
-	"motcua/node/pdf"
-	"motcua/node/text"
+	"motcua/node/base/i18n"
+	"motcua/node/base/sorting"
+	"motcua/node/document/pades"
+	"motcua/node/document/pdf"
 )
 
 // Blanks are spaces, each a quarter of an em wide. A digit takes two.
@@ -110,7 +110,7 @@ func (p lettered) days(at time.Time) (out []pades.Entry) {
 func (p lettered) onSheet(number string, at time.Time) (out []pades.Entry) {
 	digits, _, _ := strings.Cut(number, "/")
 	for _, line := range [][2]string{
-		{text.VI.T("outgoing.sheet_day"), text.VI.Date(at)}, {text.VI.T("outgoing.sheet_number"), digits},
+		{i18n.VI.T("outgoing.sheet_day"), i18n.VI.Date(at)}, {i18n.VI.T("outgoing.sheet_number"), digits},
 	} {
 		for _, i := range p.find(line[0]) {
 			length := len([]rune(strings.Join(strings.Fields(line[0]), "")))

@@ -9,25 +9,25 @@ import (
 
 	"motcua/crypto/digest"
 	"motcua/directory"
+	"motcua/node/base/workpool"
+	"motcua/node/document/pades"
+	"motcua/node/document/pdf"
+	"motcua/node/document/signedqr"
 	"motcua/node/dossier"
-	"motcua/node/evidence"
-	"motcua/node/internal/base/heavy"
-	"motcua/node/ledger"
-	"motcua/node/pades"
-	"motcua/node/pdf"
-	"motcua/node/premises"
+	"motcua/node/dossier/evidence"
 	"motcua/node/signing"
-	"motcua/node/stamp"
+	"motcua/node/store/env"
+	"motcua/node/store/ledger"
 )
 
 // Checker checks signed files by the roots that the office trusts. It is safe for concurrent use.
 type Checker struct {
-	*premises.Premises
+	*env.Premises
 	Keys    *signing.Keys
 	Ledger  *ledger.Ledger
 	Recalls *Recalls
 	// OfficeKeys fails with directory.NotFound at a node that knows no province.
-	OfficeKeys func() (stamp.Keys, error)
+	OfficeKeys func() (signedqr.Keys, error)
 	Files      interface {
 		OpenWhole(context.Context, dossier.Attachment) (io.ReadCloser, error)
 	}
@@ -38,7 +38,7 @@ type Checker struct {
 
 // File checks a PDF that anybody brings. The error is the context's, the pool's, or one of package pdf.
 func (ck *Checker) File(ctx context.Context, file []byte) (s evidence.Signed, err error) {
-	err = ck.Blobs.Heavy.DoLarge(ctx, func(*heavy.Turn) (err error) {
+	err = ck.Blobs.Heavy.DoLarge(ctx, func(*workpool.Turn) (err error) {
 		s, err = evidence.CheckSigned(file, ck.Keys.Roots().Trust, ck.Now())
 		return err
 	})
@@ -85,7 +85,7 @@ const (
 func (ck *Checker) Papers(ctx context.Context, chain digest.Digest) (map[digest.Digest]Paper, error) {
 	files, _, err := ck.Ledger.FilesOf(chain)
 	if err != nil {
-		return nil, premises.AsNotFound("check signatures", err)
+		return nil, env.AsNotFound("check signatures", err)
 	}
 	soon, cancel := context.WithTimeout(ctx, pageTime)
 	defer cancel()
@@ -125,14 +125,14 @@ func (ck *Checker) paper(ctx, soon context.Context, a dossier.Attachment) Paper 
 		return Paper{Later: true}
 	}
 	open := func() (io.ReadCloser, error) { return ck.Files.OpenWhole(ctx, a) }
-	err := ck.Blobs.Heavy.Read(soon, a.Size, open, func(t *heavy.Turn, file []byte) error {
+	err := ck.Blobs.Heavy.Read(soon, a.Size, open, func(t *workpool.Turn, file []byte) error {
 		if pades.LooksSigned(file) && t.Large() == nil {
 			p.Signed, p.Err = evidence.CheckSigned(file, roots.Trust, ck.Now())
 		}
 		return nil
 	})
 	if err != nil { // or else the page says that the file is not here
-		return Paper{Later: errors.Is(err, context.DeadlineExceeded) || errors.Is(err, heavy.ErrBusy)}
+		return Paper{Later: errors.Is(err, context.DeadlineExceeded) || errors.Is(err, workpool.ErrBusy)}
 	}
 	ck.mu.Lock()
 	defer ck.mu.Unlock()

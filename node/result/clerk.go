@@ -9,12 +9,12 @@ import (
 	"time"
 
 	"motcua/directory"
-	"motcua/node/pades"
-	"motcua/node/pdf"
-	"motcua/node/printout"
+	"motcua/node/base/i18n"
+	"motcua/node/document/layout"
+	"motcua/node/document/pades"
+	"motcua/node/document/pdf"
+	"motcua/node/document/signedqr"
 	"motcua/node/signing"
-	"motcua/node/stamp"
-	"motcua/node/text"
 )
 
 // Where a records clerk issues documents, the signatory signs a PDF in which number and day are blank, as on paper.
@@ -46,7 +46,7 @@ func (is *Issuer) SignAlone(
 			return nil
 		}
 		if err = d.CheckSignatures(is.Now()); err == nil {
-			asItIs := func(s printout.Sheet) (printout.Sheet, error) { return s, nil }
+			asItIs := func(s layout.Sheet) (layout.Sheet, error) { return s, nil }
 			file, at, err = layOut(d.PDF, is.blankSheet(actor, c, d), asItIs)
 		}
 		return err
@@ -68,9 +68,9 @@ func (is *Issuer) SignAlone(
 }
 
 // blankSheet is the page that follows a draft whose number and day are still to be given.
-func (is *Issuer) blankSheet(actor directory.Account, c Case, d Draft) printout.Sheet {
-	l, s := text.VI, is.sheet(actor, c, d)
-	s.Blocks = append(s.Blocks[:2], printout.Block{Text: l.T("outgoing.sheet_belongs", d.Title)})
+func (is *Issuer) blankSheet(actor directory.Account, c Case, d Draft) layout.Sheet {
+	l, s := i18n.VI, is.sheet(actor, c, d)
+	s.Blocks = append(s.Blocks[:2], layout.Block{Text: l.T("outgoing.sheet_belongs", d.Title)})
 	s.Notes = []string{
 		l.T("outgoing.sheet_note", actor.Name, is.signedAt(actor)),
 		l.T("result.sheet_digest", fmt.Sprintf("%x", sha256.Sum256(d.PDF))), l.T("outgoing.sheet_day"),
@@ -91,9 +91,9 @@ func (is *Issuer) Seal(
 		return nil, err
 	}
 	at = at.In(directory.Zone)
-	claim := stamp.Claim{
+	claim := signedqr.Claim{
 		Kind: c.stampKind(), Title: strings.ToUpper(d.Title), Number: d.Number, Code: c.Code, Name: c.Applicant,
-		At: at, Ref: c.Ref, Digest: stamp.DigestOf(u.PDF),
+		At: at, Ref: c.Ref, Digest: signedqr.DigestOf(u.PDF),
 	}
 	var above place
 	var fills []fill
@@ -106,7 +106,7 @@ func (is *Issuer) Seal(
 	if err != nil {
 		return nil, err
 	}
-	word, err := stamp.Vouch(is.Key(), c.Ref, pades.SignersOf(key.Chain[0], key.Chain[0]))
+	word, err := signedqr.Vouch(is.Key(), c.Ref, pades.SignersOf(key.Chain[0], key.Chain[0]))
 	if err != nil {
 		return nil, err
 	}
@@ -160,7 +160,7 @@ func around(a, b pdf.Rect) pdf.Rect {
 }
 
 // fills finds the blanks of a file. There is at least one fill, for the checker expects a signature before the seal.
-func (is *Issuer) fills(u Unsealed, c stamp.Claim) (out []fill, err error) {
+func (is *Issuer) fills(u Unsealed, c signedqr.Claim) (out []fill, err error) {
 	f, pages, err := openPages(u.PDF)
 	if err != nil {
 		return nil, err

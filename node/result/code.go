@@ -3,11 +3,11 @@ package result
 import (
 	"image"
 
-	"motcua/node/internal/base/pagecode"
-	"motcua/node/internal/base/qrcode"
-	"motcua/node/pades"
-	"motcua/node/pdf"
-	"motcua/node/stamp"
+	"motcua/node/document/layout/pagecode"
+	"motcua/node/document/pades"
+	"motcua/node/document/pdf"
+	"motcua/node/document/qrcode"
+	"motcua/node/document/signedqr"
 )
 
 // The QR code of a draft stands left of its signature, below the recipients. Only a draft without that room gets
@@ -61,8 +61,8 @@ func findRoom(file []byte, signatory string) (room codeRoom, found bool) {
 }
 
 // withCode draws the code and its caption in a further revision of a draft.
-func (is *Issuer) withCode(draft []byte, room codeRoom, c stamp.Claim) ([]byte, error) {
-	signed, err := stamp.Sign(is.Key(), c)
+func (is *Issuer) withCode(draft []byte, room codeRoom, c signedqr.Claim) ([]byte, error) {
+	signed, err := signedqr.Sign(is.Key(), c)
 	if err != nil {
 		return nil, err
 	}
@@ -70,9 +70,9 @@ func (is *Issuer) withCode(draft []byte, room codeRoom, c stamp.Claim) ([]byte, 
 }
 
 // codeEntries show the code and its caption with a signature, in a file that is signed already.
-func (is *Issuer) codeEntries(c stamp.Claim, r pdf.Rect) ([]pades.Entry, error) {
+func (is *Issuer) codeEntries(c signedqr.Claim, r pdf.Rect) ([]pades.Entry, error) {
 	const pixels = 6 // of a module
-	signed, err := stamp.Sign(is.Key(), c)
+	signed, err := signedqr.Sign(is.Key(), c)
 	if err != nil {
 		return nil, err
 	}

@@ -5,11 +5,11 @@ import (
 	"fmt"
 
 	"motcua/directory"
-	"motcua/node/internal/base/heavy"
-	"motcua/node/printout"
+	"motcua/node/base/i18n"
+	"motcua/node/base/workpool"
+	"motcua/node/document/layout"
+	"motcua/node/document/signedqr"
 	"motcua/node/signing"
-	"motcua/node/stamp"
-	"motcua/node/text"
 )
 
 // Copy is a certified electronic copy that is to be signed.
@@ -17,7 +17,7 @@ type Copy struct {
 	Case
 	Number   string // in the book of copies
 	Scan     []byte // a PDF
-	Formula  printout.Sheet
+	Formula  layout.Sheet
 	Stamping *Stamping // as in [Draft]
 }
 
@@ -29,11 +29,11 @@ func (is *Issuer) SignCopy(ctx context.Context, actor directory.Account, c Copy,
 		return nil, err
 	}
 	now := is.Now().In(directory.Zone)
-	claim := stamp.Claim{Kind: StampKind, Number: c.Number, Code: c.Code, Name: c.Applicant, At: now, Ref: c.Ref}
+	claim := signedqr.Claim{Kind: StampKind, Number: c.Number, Code: c.Code, Name: c.Applicant, At: now, Ref: c.Ref}
 	var file []byte
 	var at place
-	err = is.Blobs.Heavy.DoLarge(ctx, func(*heavy.Turn) error {
-		sheet, err := stamp.Put(is.Key(), c.Formula, claim)
+	err = is.Blobs.Heavy.DoLarge(ctx, func(*workpool.Turn) error {
+		sheet, err := signedqr.Put(is.Key(), c.Formula, claim)
 		if err == nil {
 			file, at, err = layOutCopy(c.Scan, sheet)
 		}
@@ -43,7 +43,7 @@ func (is *Issuer) SignCopy(ctx context.Context, actor directory.Account, c Copy,
 		return nil, err
 	}
 	d := Draft{
-		Title: text.VI.T("ecopy.file"), Number: c.Number, Text: c.Formula.Text(), PDF: c.Scan, Stamping: c.Stamping,
+		Title: i18n.VI.T("ecopy.file"), Number: c.Number, Text: c.Formula.Text(), PDF: c.Scan, Stamping: c.Stamping,
 	}
 	return is.signBoth(is.paper(actor, c.Case, d, file, is.options(ctx, c.Case, d, now)), at, c.Case, keys)
 }
@@ -55,12 +55,12 @@ func (c Copy) Preview() ([]byte, error) {
 }
 
 // layOutCopy looks for the place of the signatures in the formula alone: the original may bear the same name.
-func layOutCopy(scan []byte, formula printout.Sheet) (file []byte, at place, err error) {
+func layOutCopy(scan []byte, formula layout.Sheet) (file []byte, at place, err error) {
 	_, pages, err := openPages(scan)
 	if err != nil {
 		return nil, at, fmt.Errorf("open scan: %w", err)
 	}
-	last, err := printout.PDF(formula, printout.A4)
+	last, err := layout.PDF(formula, layout.A4)
 	if err == nil {
 		at, err = findPlace(last, formula.Signs[0].Name)
 	}

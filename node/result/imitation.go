@@ -8,7 +8,7 @@ import (
 // RuleImitation refuses to lay out a paper that only a ministry's register issues.
 const RuleImitation dossier.RuleCode = "imitation"
 
-// Imitation is that rule, in the words of a key of package text that names the register.
+// Imitation is that rule, in the words of a key of package i18n that names the register.
 func Imitation(key, register string) *dossier.Rule {
 	return label.Refusal(RuleImitation, key, register)
 }

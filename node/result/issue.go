@@ -12,25 +12,25 @@ import (
 
 	"motcua/crypto/digest"
 	"motcua/directory"
+	"motcua/node/base/i18n"
+	"motcua/node/base/workpool"
+	"motcua/node/document/layout"
+	"motcua/node/document/letterhead"
+	"motcua/node/document/pades"
+	"motcua/node/document/pdf"
+	"motcua/node/document/pdf/pdfa"
+	"motcua/node/document/signedqr"
 	"motcua/node/dossier"
-	"motcua/node/internal/base/formality"
-	"motcua/node/internal/base/heavy"
-	"motcua/node/internal/base/pdfa"
-	"motcua/node/ledger"
-	"motcua/node/letter"
-	"motcua/node/pades"
-	"motcua/node/pdf"
-	"motcua/node/premises"
-	"motcua/node/printout"
-	"motcua/node/signer"
+	"motcua/node/dossier/letter"
 	"motcua/node/signing"
-	"motcua/node/stamp"
-	"motcua/node/text"
+	"motcua/node/signing/signer"
+	"motcua/node/store/env"
+	"motcua/node/store/ledger"
 )
 
 // Issuer lays results out and signs them. Its caller has checked that the actor may give the result.
 type Issuer struct {
-	*premises.Premises
+	*env.Premises
 	Keys *signing.Keys
 }
 
@@ -55,7 +55,7 @@ func (d Draft) FileName() string {
 }
 
 // RefusalTitle is the title of the notice of a rejection.
-func RefusalTitle() string { return text.VI.T("refusal.title") }
+func RefusalTitle() string { return i18n.VI.T("refusal.title") }
 
 // IsRefusal tells by its name whether a result is the notice of a rejection. It takes the place of the plain letter.
 func IsRefusal(fileName string) bool { return strings.HasPrefix(fileName, RefusalTitle()+" ") }
@@ -117,8 +117,8 @@ func (is *Issuer) Preview(actor directory.Account, c Case, d Draft) ([]byte, err
 		return d.PDF, nil
 	}
 	s := is.sheet(actor, c, d)
-	s.Form = text.VI.T("result.sheet_draft")
-	file, _, err := layOut(d.PDF, s, func(s printout.Sheet) (printout.Sheet, error) { return s, nil })
+	s.Form = i18n.VI.T("result.sheet_draft")
+	file, _, err := layOut(d.PDF, s, func(s layout.Sheet) (layout.Sheet, error) { return s, nil })
 	return file, err
 }
 
@@ -137,18 +137,18 @@ func (is *Issuer) Sign(ctx context.Context, actor directory.Account, c Case, d D
 		return nil, err
 	}
 	now := is.Now().In(directory.Zone)
-	claim := stamp.Claim{Kind: c.stampKind(), Number: d.Number, Code: c.Code, Name: c.Applicant, At: now, Ref: c.Ref}
+	claim := signedqr.Claim{Kind: c.stampKind(), Number: d.Number, Code: c.Code, Name: c.Applicant, At: now, Ref: c.Ref}
 	var file []byte
 	var at place
 	err = is.reading(ctx, d, func() (err error) {
 		if room, found := roomInDraft(d.PDF, actor.Name); found {
-			claim.Title, claim.Digest = strings.ToUpper(d.Title), stamp.DigestOf(d.PDF)
+			claim.Title, claim.Digest = strings.ToUpper(d.Title), signedqr.DigestOf(d.PDF)
 			at = room.at
 			file, err = is.withCode(d.PDF, room, claim)
 			return err
 		}
-		file, at, err = layOut(d.PDF, is.sheet(actor, c, d), func(s printout.Sheet) (printout.Sheet, error) {
-			return stamp.Put(is.Key(), s, claim)
+		file, at, err = layOut(d.PDF, is.sheet(actor, c, d), func(s layout.Sheet) (layout.Sheet, error) {
+			return signedqr.Put(is.Key(), s, claim)
 		})
 		return err
 	})
@@ -163,7 +163,7 @@ func (is *Issuer) Sign(ctx context.Context, actor directory.Account, c Case, d D
 func (is *Issuer) paper(actor directory.Account, c Case, d Draft, file []byte, o pades.Options) signing.Paper {
 	facts := fmt.Appendf(nil, "%q %q %s %s", []string{actor.Name, d.Number, d.Title, d.Role, d.Text}, c,
 		digest.Of(d.PDF), is.Today())
-	label := text.Address(strings.TrimSpace(d.Title+" "+d.Number), c.Code, c.Applicant)
+	label := i18n.Address(strings.TrimSpace(d.Title+" "+d.Number), c.Code, c.Applicant)
 	return signing.Paper{PDF: pdfa.Complete(file), Options: o, Facts: digest.Of(facts), Label: label}
 }
 
@@ -174,7 +174,7 @@ func (is *Issuer) signBoth(p signing.Paper, at place, c Case, keys [2]signing.Ke
 	if marker.Place == signing.OnPC {
 		marker = keys[1]
 	}
-	word, err := stamp.Vouch(is.Key(), c.Ref, pades.SignersOf(marker.Chain[0], keys[1].Chain[0]))
+	word, err := signedqr.Vouch(is.Key(), c.Ref, pades.SignersOf(marker.Chain[0], keys[1].Chain[0]))
 	if err != nil {
 		return nil, err
 	}
@@ -201,12 +201,12 @@ func (is *Issuer) signBoth(p signing.Paper, at place, c Case, keys [2]signing.Ke
 
 func (is *Issuer) options(ctx context.Context, c Case, d Draft, now time.Time) pades.Options {
 	return pades.Options{
-		At: now, Reason: text.VI.T("result.sheet_reason", c.Code),
+		At: now, Reason: i18n.VI.T("result.sheet_reason", c.Code),
 		Stamp: is.stamper(ctx, cmp.Or(d.Stamping, new(Stamping))),
 	}
 }
 
-// mark tells programs which result a signature belongs to. Word is from [stamp.Vouch].
+// mark tells programs which result a signature belongs to. Word is from [signedqr.Vouch].
 func (is *Issuer) mark(c Case, word string) string { return string(is.Code) + " " + c.Ref + " " + word }
 
 // reading does work on a draft: in the pool of heavy work if the draft is a PDF.
@@ -214,7 +214,7 @@ func (is *Issuer) reading(ctx context.Context, d Draft, work func() error) error
 	if d.PDF == nil {
 		return work()
 	}
-	return is.Blobs.Heavy.DoLarge(ctx, func(*heavy.Turn) error { return work() })
+	return is.Blobs.Heavy.DoLarge(ctx, func(*workpool.Turn) error { return work() })
 }
 
 // maxList bounds a revocation list that is kept in a result, in bytes.
@@ -261,20 +261,20 @@ func (is *Issuer) stamper(ctx context.Context, s *Stamping) func([]byte) []byte 
 }
 
 // sheet is the whole of a result that was typed, and the page that follows one that came as a PDF.
-func (is *Issuer) sheet(actor directory.Account, c Case, d Draft) printout.Sheet {
-	l, now := text.VI, is.Now().In(directory.Zone)
+func (is *Issuer) sheet(actor directory.Account, c Case, d Draft) layout.Sheet {
+	l, now := i18n.VI, is.Now().In(directory.Zone)
 	head := letter.HeadAt(is.Code, now, is.Directory.Office)
-	above, issuer := formality.Letterhead(head.Name, head.Above)
-	s := printout.Sheet{
+	above, issuer := letterhead.Letterhead(head.Name, head.Above)
+	s := layout.Sheet{
 		Above: strings.ToUpper(above), Issuer: strings.ToUpper(issuer), Number: l.T("result.sheet_number", d.Number),
 		Nation: strings.ToUpper(l.T("sheet.nation")), Motto: l.T("sheet.motto"),
-		Place: text.Upper(l.T("sheet.place", head.Place, now.Day(), int(now.Month()), now.Year())),
-		Title: strings.ToUpper(d.Title), Subtitle: formality.Subject(c.Procedure), At: now.Unix(), Sealed: true,
-		Blocks: []printout.Block{
+		Place: i18n.Upper(l.T("sheet.place", head.Place, now.Day(), int(now.Month()), now.Year())),
+		Title: strings.ToUpper(d.Title), Subtitle: letterhead.Subject(c.Procedure), At: now.Unix(), Sealed: true,
+		Blocks: []layout.Block{
 			{Label: l.T("result.sheet_for"), Text: c.Applicant, Bold: true},
 			{Label: l.T("result.sheet_code"), Text: c.Code},
 		},
-		Signs: []printout.Sign{{Role: strings.ToUpper(d.Role), Name: actor.Name}},
+		Signs: []layout.Sign{{Role: strings.ToUpper(d.Role), Name: actor.Name}},
 		Notes: []string{l.T("result.sheet_note", actor.Name, head.Name, is.signedAt(actor))},
 	}
 	if d.PDF != nil {
@@ -286,7 +286,7 @@ func (is *Issuer) sheet(actor directory.Account, c Case, d Draft) printout.Sheet
 	}
 	for line := range strings.Lines(d.Text) {
 		if line = strings.TrimSpace(line); line != "" {
-			s.Blocks = append(s.Blocks, printout.Block{Text: line})
+			s.Blocks = append(s.Blocks, layout.Block{Text: line})
 		}
 	}
 	return s
@@ -296,7 +296,7 @@ func (is *Issuer) sheet(actor directory.Account, c Case, d Draft) printout.Sheet
 // sheet is made, so only the day is known.
 func (is *Issuer) signedAt(actor directory.Account) string {
 	if is.Keys.PlaceOf(actor.ID) != signing.AtNode {
-		return text.VI.T("result.sheet_day", text.VI.Date(is.Now()))
+		return i18n.VI.T("result.sheet_day", i18n.VI.Date(is.Now()))
 	}
-	return text.VI.Time(is.Now())
+	return i18n.VI.Time(is.Now())
 }

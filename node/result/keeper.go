@@ -9,9 +9,9 @@ import (
 	"time"
 
 	"motcua/directory"
-	"motcua/node/ledger"
-	"motcua/node/peer"
 	"motcua/node/store"
+	"motcua/node/store/ledger"
+	"motcua/node/store/peer"
 )
 
 // A former successor may recall only the results that it was handed. A recall names no dossier, so the reopened office

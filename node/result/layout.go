@@ -6,12 +6,12 @@ import (
 	"math"
 	"strings"
 
-	"motcua/directory/fold"
-	"motcua/node/internal/base/heavy"
-	"motcua/node/internal/base/sorting"
-	"motcua/node/pades"
-	"motcua/node/pdf"
-	"motcua/node/printout"
+	"motcua/directory/normalize"
+	"motcua/node/base/sorting"
+	"motcua/node/base/workpool"
+	"motcua/node/document/layout"
+	"motcua/node/document/pades"
+	"motcua/node/document/pdf"
 )
 
 // Sizes in points. The seal has the diameter of a State office's.
@@ -28,15 +28,15 @@ const (
 // A draft is signed above the signatory's name, and the sheet follows as a page of its own. If the draft has no such
 // place, that page has it. A draft that somebody has signed already gets no page: it would break that signature.
 func layOut(
-	draft []byte, s printout.Sheet, finish func(printout.Sheet) (printout.Sheet, error),
+	draft []byte, s layout.Sheet, finish func(layout.Sheet) (layout.Sheet, error),
 ) (file []byte, at place, err error) {
 	name := s.Signs[0].Name
-	page := func(s printout.Sheet) ([]byte, error) {
+	page := func(s layout.Sheet) ([]byte, error) {
 		s, err := finish(s)
 		if err != nil {
 			return nil, err
 		}
-		return printout.PDF(s, printout.A4)
+		return layout.PDF(s, layout.A4)
 	}
 	if pades.LooksSigned(draft) {
 		at, err = findPlace(draft, name)
@@ -46,7 +46,7 @@ func layOut(
 		var unprinted error
 		plain := s
 		plain.Signs = nil
-		heavy.Both(func() { at, err = findPlace(draft, name) }, func() { file, unprinted = page(plain) })
+		workpool.Both(func() { at, err = findPlace(draft, name) }, func() { file, unprinted = page(plain) })
 		if err = cmp.Or(err, unprinted); err != nil {
 			return nil, at, err
 		}
@@ -131,7 +131,7 @@ func findPlace(file []byte, name string) (place, error) {
 	return place{}, err
 }
 
-func bare(s string) string { return strings.Join(strings.Fields(fold.Fold(s)), "") }
+func bare(s string) string { return strings.Join(strings.Fields(normalize.Fold(s)), "") }
 
 func gapAbove(runs []pdf.Letter, x, y float64) float64 {
 	gap := math.Inf(1)

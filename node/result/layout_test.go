@@ -10,8 +10,8 @@ import (
 	"strings"
 	"testing"
 
-	"motcua/node/pdf"
-	"motcua/node/printout"
+	"motcua/node/document/layout"
+	"motcua/node/document/pdf"
 )
 
 func TestSignaturesStandAboveTheName(t *testing.T) {
@@ -30,11 +30,11 @@ func TestSignaturesStandAboveTheName(t *testing.T) {
 		{draft, "VÕ THÀNH LONG", 1, 0, 3},
 		{draft, "Lê Quang Minh", 1, 2, 3},
 	} {
-		s := printout.Sheet{
-			Title: "QUYẾT ĐỊNH", Blocks: []printout.Block{{Text: strings.Repeat(c.name+"\n", c.lines)}},
-			Signs: []printout.Sign{{Role: "NGƯỜI KÝ", Name: c.name}}, Sealed: true,
+		s := layout.Sheet{
+			Title: "QUYẾT ĐỊNH", Blocks: []layout.Block{{Text: strings.Repeat(c.name+"\n", c.lines)}},
+			Signs: []layout.Sign{{Role: "NGƯỜI KÝ", Name: c.name}}, Sealed: true,
 		}
-		file, at, err := layOut(c.draft, s, func(s printout.Sheet) (printout.Sheet, error) { return s, nil })
+		file, at, err := layOut(c.draft, s, func(s layout.Sheet) (layout.Sheet, error) { return s, nil })
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -54,15 +54,15 @@ func TestSignaturesStandAboveTheName(t *testing.T) {
 }
 
 func TestPagesAcrossLeaveSignatureAndCodeInTheirPlaces(t *testing.T) {
-	line := func(text string, before float64) printout.Part {
-		spans := []printout.Span{{Text: text, Look: printout.Look{Size: 13}}}
-		return printout.Part{Paragraph: printout.Paragraph{Spans: spans, Align: printout.Right, Before: before}}
+	line := func(text string, before float64) layout.Part {
+		spans := []layout.Span{{Text: text, Look: layout.Look{Size: 13}}}
+		return layout.Part{Paragraph: layout.Paragraph{Spans: spans, Align: layout.Right, Before: before}}
 	}
-	section := func(width, height float64, parts ...printout.Part) printout.Document {
-		return printout.Document{Width: width, Height: height, Left: 85, Right: 85, Top: 57, Bottom: 57, Parts: parts}
+	section := func(width, height float64, parts ...layout.Part) layout.Document {
+		return layout.Document{Width: width, Height: height, Left: 85, Right: 85, Top: 57, Bottom: 57, Parts: parts}
 	}
-	annex, signed := line("PHỤ LỤC", 0), []printout.Part{line("CHỦ TỊCH", 0), line("Võ Thành Long", 80)}
-	for page, sections := range [][]printout.Document{
+	annex, signed := line("PHỤ LỤC", 0), []layout.Part{line("CHỦ TỊCH", 0), line("Võ Thành Long", 80)}
+	for page, sections := range [][]layout.Document{
 		{section(595, 842, signed...), section(842, 595, annex)},
 		{section(842, 595, annex), section(595, 842, signed...)},
 		{section(595, 842, annex), section(595, 842, annex), section(842, 595, signed...)},
@@ -73,8 +73,8 @@ func TestPagesAcrossLeaveSignatureAndCodeInTheirPlaces(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		s := printout.Sheet{Title: "x", Signs: []printout.Sign{{Name: "Võ Thành Long"}}}
-		file, at, err := layOut(draft, s, func(s printout.Sheet) (printout.Sheet, error) { return s, nil })
+		s := layout.Sheet{Title: "x", Signs: []layout.Sign{{Name: "Võ Thành Long"}}}
+		file, at, err := layOut(draft, s, func(s layout.Sheet) (layout.Sheet, error) { return s, nil })
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -6,11 +6,11 @@ import (
 	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/node/dossier"
-	"motcua/node/internal/module"
-	"motcua/node/internal/records/lifecycle"
-	"motcua/node/ledger"
-	"motcua/node/peer"
 	"motcua/node/store"
+	"motcua/node/store/ledger"
+	"motcua/node/store/lifecycle"
+	"motcua/node/store/module"
+	"motcua/node/store/peer"
 )
 
 const heardPrefix = "recalls/"

@@ -4,10 +4,10 @@ import (
 	"image"
 
 	"motcua/crypto/digest"
-	"motcua/node/internal/base/cache"
-	"motcua/node/pdf"
-	"motcua/node/signer"
+	"motcua/node/base/cache"
+	"motcua/node/document/pdf"
 	"motcua/node/signing"
+	"motcua/node/signing/signer"
 )
 
 // pictures are the last ones that were read, by the digest of their file: every result bears the same seal and hand.

@@ -7,27 +7,27 @@ import (
 	"strconv"
 	"time"
 
+	"motcua/crypto/cbor"
 	"motcua/crypto/digest"
-	"motcua/crypto/job"
-	"motcua/crypto/wire"
 	"motcua/directory"
+	"motcua/node/base/sorting"
+	"motcua/node/document/signedqr"
 	"motcua/node/dossier"
-	"motcua/node/evidence"
-	"motcua/node/internal/base/sorting"
-	"motcua/node/internal/records/lifecycle"
-	"motcua/node/internal/recovery/deposit"
-	"motcua/node/ledger"
-	"motcua/node/peer"
-	"motcua/node/premises"
-	"motcua/node/stamp"
+	"motcua/node/dossier/evidence"
 	"motcua/node/store"
+	"motcua/node/store/env"
+	"motcua/node/store/ledger"
+	"motcua/node/store/lifecycle"
+	"motcua/node/store/peer"
+	"motcua/node/store/tombstone"
 	"motcua/replication"
+	"motcua/replication/job"
 )
 
 // Recalls knows which results do not hold. It asks other offices for their whole lists, so none of them learns which
 // result somebody checks, and the answer serves later checks with the line cut.
 type Recalls struct {
-	*premises.Premises
+	*env.Premises
 	Ledger  *ledger.Ledger
 	Offices func() []replication.Name // that have a node; nil: they are asked at checks alone
 	Asker   interface {
@@ -78,10 +78,10 @@ func (rc *Recalls) longestUnheard() []replication.Name {
 }
 
 // ForStamps are the recalls that this node knows, for checks without a network.
-func (rc *Recalls) ForStamps() (out []stamp.Recall, err error) {
+func (rc *Recalls) ForStamps() (out []signedqr.Recall, err error) {
 	all, err := rc.list("")
 	for _, r := range all {
-		out = append(out, stamp.Recall{
+		out = append(out, signedqr.Recall{
 			Office: directory.OfficeCode(r.Office), Ref: r.Ref, At: r.At / 1000, Corrected: r.Corrected,
 		})
 	}
@@ -156,7 +156,7 @@ func heardKey(office directory.OfficeCode) string { return heardPrefix + string(
 
 // caughtUp tells whether this office knows all its own recalls. After a loss of data they first have to come back.
 func (rc *Recalls) caughtUp() bool {
-	status, err := deposit.StatusOf(rc.Store)
+	status, err := tombstone.StatusOf(rc.Store)
 	return err == nil && status.CaughtUp()
 }
 
@@ -170,7 +170,7 @@ func (rc *Recalls) heard(office directory.OfficeCode) time.Time {
 		return time.Time{}
 	}
 	ms, _ := strconv.ParseInt(string(b), 10, 64)
-	return premises.Millis(ms)
+	return env.Millis(ms)
 }
 
 // listOf encodes what is known of an office's recalls.
@@ -179,7 +179,7 @@ func (rc *Recalls) listOf(office directory.OfficeCode) ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
-	return wire.Marshal(slices.DeleteFunc(all, func(r store.Recall) bool { return !rc.concerns(r, office) }))
+	return cbor.Marshal(slices.DeleteFunc(all, func(r store.Recall) bool { return !rc.concerns(r, office) }))
 }
 
 // Serve answers [peer.AskRecalls]. It leaves the list out where the asker has it.
@@ -215,7 +215,7 @@ func (rc *Recalls) fetch(ctx context.Context, office directory.OfficeCode) error
 	a, err := rc.Asker.Ask(ctx, string(office), peer.Question{Kind: peer.AskRecalls, Blob: digest.Of(held)})
 	var told []store.Recall
 	if err == nil && len(a.Recalls) > 0 {
-		err = wire.Unmarshal(a.Recalls, &told)
+		err = cbor.Unmarshal(a.Recalls, &told)
 	}
 	if err != nil {
 		return err

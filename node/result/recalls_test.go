@@ -5,9 +5,9 @@ import (
 	"testing"
 	"time"
 
-	"motcua/node/premises"
 	"motcua/node/result"
 	"motcua/node/store"
+	"motcua/node/store/env"
 	"motcua/replication"
 )
 
@@ -19,7 +19,7 @@ func TestALargerProvinceIsNotAskedMoreOften(t *testing.T) {
 	defer s.Close()
 
 	for offices, want := range map[int]time.Duration{11: 30 * time.Minute, 100: 4 * time.Minute, 172: 4 * time.Minute} {
-		recalls := result.Recalls{Premises: &premises.Premises{Store: s}}
+		recalls := result.Recalls{Premises: &env.Premises{Store: s}}
 		recalls.Offices = func() (all []replication.Name) {
 			for i := range offices {
 				all = append(all, replication.Name(fmt.Sprint("H32.", i)))

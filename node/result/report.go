@@ -4,7 +4,7 @@ import (
 	"context"
 
 	"motcua/directory"
-	"motcua/node/pades"
+	"motcua/node/document/pades"
 	"motcua/node/signing"
 )
 

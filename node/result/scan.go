@@ -8,14 +8,14 @@ import (
 	"time"
 
 	"motcua/directory"
-	"motcua/node/internal/base/pdfa"
-	"motcua/node/letter"
-	"motcua/node/pades"
-	"motcua/node/pdf"
-	"motcua/node/printout"
-	"motcua/node/signer"
+	"motcua/node/base/i18n"
+	"motcua/node/document/layout"
+	"motcua/node/document/pades"
+	"motcua/node/document/pdf"
+	"motcua/node/document/pdf/pdfa"
+	"motcua/node/dossier/letter"
 	"motcua/node/signing"
-	"motcua/node/text"
+	"motcua/node/signing/signer"
 )
 
 // A scan is signed by who has made it (Circular 14/2026/TT-BTP). The office signs it as a true copy: at the top right
@@ -64,7 +64,7 @@ func (is *Issuer) SignScan(ctx context.Context, actor directory.Account, s Scan,
 		return nil, errOwn
 	}
 	o := pades.Options{
-		At: is.Now().In(directory.Zone), Reason: text.VI.T("scan.sign_reason", s.Code),
+		At: is.Now().In(directory.Zone), Reason: i18n.VI.T("scan.sign_reason", s.Code),
 		Stamp: is.stamper(ctx, new(Stamping)),
 	}
 	file, err := s.PDF, error(nil)
@@ -93,17 +93,17 @@ func (is *Issuer) SignScan(ctx context.Context, actor directory.Account, s Scan,
 // trueCopyMark draws the three lines of a true copy, and finds their place on the first page of a file.
 func trueCopyMark(file []byte, office string, at time.Time) (drawing []byte, r pdf.Rect, err error) {
 	const size, margin, widest = 10, 3 * mm, 90 * mm
-	var parts []printout.Part
-	look, width := printout.Look{Size: size}, 0.0
-	for _, line := range []string{text.VI.T("scan.true_copy"), printout.Printable(office), at.Format(time.RFC3339)} {
+	var parts []layout.Part
+	look, width := layout.Look{Size: size}, 0.0
+	for _, line := range []string{i18n.VI.T("scan.true_copy"), layout.Printable(office), at.Format(time.RFC3339)} {
 		line = strings.Join(strings.Fields(line), " ")
 		width = min(widest, max(width, look.Width(line)+1))
-		parts = append(parts, printout.Part{Paragraph: printout.Paragraph{
-			Spans: []printout.Span{{Text: line, Look: look}}, Size: size, Align: printout.Right,
+		parts = append(parts, layout.Part{Paragraph: layout.Paragraph{
+			Spans: []layout.Span{{Text: line, Look: look}}, Size: size, Align: layout.Right,
 		}})
 	}
-	height := printout.Height(width, parts) + 2
-	page := printout.Document{Width: width + 2, Height: height, Left: 1, Right: 1, Parts: parts}
+	height := layout.Height(width, parts) + 2
+	page := layout.Document{Width: width + 2, Height: height, Left: 1, Right: 1, Parts: parts}
 	if drawing, err = page.PDF(); err != nil {
 		return nil, r, err
 	}

@@ -9,16 +9,16 @@ import (
 	"time"
 
 	"motcua/directory"
-	"motcua/node/pades"
-	"motcua/node/pdf"
-	"motcua/node/printout/printtest"
-	"motcua/node/signer/trial"
+	"motcua/node/document/pades"
+	"motcua/node/document/pdf"
+	"motcua/node/testkit/mock/trustmock"
+	"motcua/node/testkit/printtest"
 )
 
 func TestTheMarkOfATrueCopyStandsAtTheTopRight(t *testing.T) {
 	now := time.Date(2026, 11, 25, 9, 30, 5, 0, directory.Zone)
-	ca := trial.NewAuthority(trial.ECDSA(), func() time.Time { return now })
-	key := ca.Issue("UBND", trial.ECDSA())
+	ca := trustmock.NewAuthority(trustmock.ECDSA(), func() time.Time { return now })
+	key := ca.Issue("UBND", trustmock.ECDSA())
 	a4, card := pdf.Rect{W: 595, H: 842}, pdf.Rect{X: 10, Y: 10, W: 153, H: 243}
 	for i, c := range []struct {
 		page       pdf.Rect

@@ -5,12 +5,12 @@ import (
 	"slices"
 	"strings"
 
-	"motcua/node/docx"
+	"motcua/node/base/lazy"
+	"motcua/node/document/docx"
+	"motcua/node/document/layout"
+	"motcua/node/document/pdf"
 	"motcua/node/dossier"
 	"motcua/node/dossier/label"
-	"motcua/node/internal/base/lazy"
-	"motcua/node/pdf"
-	"motcua/node/printout"
 )
 
 // MarkUnfilled is what the preview of a draft has in the place of an empty field.
@@ -25,7 +25,7 @@ func Words(file []byte) (string, error) {
 	f, pages, err := openPages(file)
 	var b strings.Builder
 	var last pdf.Letter
-	for _, page := range pages[:min(len(pages), printout.MaxPages)] {
+	for _, page := range pages[:min(len(pages), layout.MaxPages)] {
 		letters, _ := f.Letters(page) // a font that cannot be read leaves its words out
 		for _, l := range letters {
 			if l.Text == "{" && last.Text == "{" && l.Y != last.Y {

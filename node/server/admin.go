@@ -9,26 +9,26 @@ import (
 	"slices"
 	"time"
 
-	"motcua/crypto/job"
 	"motcua/directory"
 	"motcua/directory/edition"
-	"motcua/node/drill"
-	"motcua/node/guardian"
-	"motcua/node/https"
-	"motcua/node/internal/base/atom"
-	"motcua/node/internal/base/sorting"
-	"motcua/node/internal/catalogue/contact"
-	"motcua/node/internal/records/archive/pack"
-	"motcua/node/internal/recovery/settingscopy"
-	"motcua/node/setup"
+	"motcua/node/backup"
+	"motcua/node/backup/restorecheck"
+	"motcua/node/backup/scrub"
+	"motcua/node/backup/settingscopy"
+	"motcua/node/base/atom"
+	"motcua/node/base/sorting"
+	"motcua/node/catalogue/contact"
+	"motcua/node/office/config"
+	"motcua/node/payment"
+	"motcua/node/server/https"
+	"motcua/node/server/update"
 	"motcua/node/signing"
 	"motcua/node/store"
-	"motcua/node/till"
-	"motcua/node/update"
-	"motcua/node/upkeep"
+	"motcua/node/web/archivepack"
 	"motcua/replication"
 	"motcua/replication/bundle"
-	"motcua/replication/courier"
+	"motcua/replication/job"
+	"motcua/replication/transfer"
 )
 
 // tools answers the commands that only pass a request on to one part of the node.
@@ -59,17 +59,17 @@ type Status struct {
 	Forks int       `json:"forks,omitempty"`
 	Keys  KeyStatus `json:"keys"`
 	// Backup tells how far the guardian has this node's backup.
-	Backup   guardian.Status `json:"backup"`
-	HTTPS    *https.Status   `json:"https,omitempty"`
-	Settings setup.Status    `json:"settings"`
+	Backup   backup.Status `json:"backup"`
+	HTTPS    *https.Status `json:"https,omitempty"`
+	Settings config.Status `json:"settings"`
 	// Standby is nil where the office has none. A standby itself fills only this, Office, Version and Started.
 	Standby *StandbyStatus `json:"standby,omitempty"`
 	// UnreadFiles are those of the settings that cannot be read for the backup.
 	UnreadFiles []UnreadFile `json:"unread_files,omitempty"`
 	// Drills tell whether that backup restores.
-	Drills drill.Record `json:"drills"`
+	Drills restorecheck.Record `json:"drills"`
 	// Data tells what is lost or damaged, and when everything was last read through.
-	Data upkeep.Report `json:"data"`
+	Data scrub.Report `json:"data"`
 	// Audit tells whether the office's records agreed at the last self-audit.
 	Audit AuditSummary `json:"audit,omitzero"`
 	// Calendar tells how far the calendar of working days reaches that this node has.
@@ -80,11 +80,11 @@ type Status struct {
 	Unsent  []Unsent  `json:"unsent"`
 	Refused []Refused `json:"refused"`
 	// Limits are those of large parcels.
-	Limits courier.Limits `json:"limits"`
+	Limits transfer.Limits `json:"limits"`
 	// Lanes are the ways of bulk over long and lossy lines; none where plain streams fill the line.
 	Lanes []LaneStatus `json:"lanes,omitempty"`
 	// Receipts tells how the electronic fee receipts stand.
-	Receipts *till.Standing `json:"receipts,omitempty"`
+	Receipts *payment.Standing `json:"receipts,omitempty"`
 	// Signing is about the certified keys and the trusted roots.
 	Signing signing.Status `json:"signing"`
 	// Reading is nil on a node without pages.
@@ -131,15 +131,15 @@ func (n *Server) Status() (Status, error) {
 	if err == nil {
 		s.Unsent, s.Refused, err = n.settings.unsettled()
 	}
-	if s.Receipts = new(till.Standing); err == nil {
+	if s.Receipts = new(payment.Standing); err == nil {
 		*s.Receipts, err = n.office.Reporter.Standing()
 	}
 	if err == nil {
 		s.Notices, err = n.settings.noticeStatus()
 	}
 	if err == nil {
-		s.Drills, _ = drill.RecordOf(n.store) // damage to it is told by Data
-		s.Data, err = upkeep.ReportOf(n.store, n.cfg.Now())
+		s.Drills, _ = restorecheck.RecordOf(n.store) // damage to it is told by Data
+		s.Data, err = scrub.ReportOf(n.store, n.cfg.Now())
 	}
 	if err == nil {
 		s.Audit, err = n.office.SelfAudit().Summary()
@@ -169,7 +169,7 @@ func (n *Server) Admin() http.Handler {
 	mux.HandleFunc("POST /identity", n.settings.adminIdentity)
 	mux.HandleFunc("POST /connections", n.adminConnections)
 	outside{n.parts}.routes(mux)
-	archiveRoutes(mux, pack.Packer{Office: n.office, Offices: n.replica, Version: n.cfg.Version})
+	archiveRoutes(mux, archivepack.Packer{Office: n.office, Offices: n.replica, Version: n.cfg.Version})
 	moveInRoutes(mux, &n.office.Mover)
 	mux.HandleFunc("POST /receipts", n.settings.adminReceipts)
 	mux.HandleFunc("GET /signing", n.settings.adminShowSigning)

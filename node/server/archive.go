@@ -7,10 +7,10 @@ import (
 	"sync"
 
 	"motcua/crypto/digest"
-	"motcua/node/dataset"
-	"motcua/node/evidence"
-	"motcua/node/internal/records/archive"
-	"motcua/node/internal/records/archive/pack"
+	"motcua/node/dossier/evidence"
+	"motcua/node/integration/dataset"
+	"motcua/node/records/archive"
+	"motcua/node/web/archivepack"
 )
 
 // What motcua node archive sends.
@@ -18,7 +18,7 @@ type (
 	// ArchiveOrder begins a hand-over to the archive, or goes on with one.
 	ArchiveOrder = archive.Order
 	// ArchiveRequest asks for its next package, or for its record.
-	ArchiveRequest = pack.Request
+	ArchiveRequest = archivepack.Request
 	// ArchiveReceipt confirms that a package is stored and was read back.
 	ArchiveReceipt struct {
 		Number string        `json:"number"`
@@ -45,11 +45,11 @@ const keptOutNamed = 200
 
 // archiveTools serves motcua node archive, one request at a time.
 type archiveTools struct {
-	pack.Packer
+	archivepack.Packer
 	busy sync.Mutex
 }
 
-func archiveRoutes(mux *http.ServeMux, p pack.Packer) {
+func archiveRoutes(mux *http.ServeMux, p archivepack.Packer) {
 	a := &archiveTools{Packer: p}
 	mux.HandleFunc("GET /archive", func(w http.ResponseWriter, r *http.Request) {
 		years, errYears := p.Register().Years(r.Context())

@@ -7,9 +7,9 @@ import (
 	"io"
 	"time"
 
-	"motcua/node/peer"
+	"motcua/node/store/peer"
 	"motcua/replication"
-	"motcua/replication/link"
+	"motcua/replication/transport"
 )
 
 // The times of a question. A file may take long, but not stand still.
@@ -19,7 +19,7 @@ const (
 )
 
 // peers asks other nodes over the link.
-type peers struct{ link *link.Link }
+type peers struct{ link *transport.Link }
 
 // Ask implements peer.Peers.
 func (p peers) Ask(
@@ -51,7 +51,7 @@ func (p peers) Ask(
 
 // fileStream is a file that comes after an answer. It has exactly the announced size, or its reading fails.
 type fileStream struct {
-	s    *link.Stream
+	s    *transport.Stream
 	left int64
 	stop func() bool
 }
@@ -81,7 +81,7 @@ func (f *fileStream) Close() error {
 }
 
 // answer serves the questions of other nodes.
-func (n *parts) answer(ctx context.Context, from link.Caller, s *link.Stream) {
+func (n *parts) answer(ctx context.Context, from transport.Caller, s *transport.Stream) {
 	var q peer.Question
 	s.SetDeadline(time.Now().Add(questionTime))
 	if err := s.Receive(&q, peer.MaxQuestion); err != nil {
@@ -104,7 +104,7 @@ func (n *parts) answer(ctx context.Context, from link.Caller, s *link.Stream) {
 }
 
 // moving is a stream that each write gets new time for.
-type moving struct{ s *link.Stream }
+type moving struct{ s *transport.Stream }
 
 func (m moving) Write(p []byte) (int, error) {
 	m.s.SetWriteDeadline(time.Now().Add(stallTime))

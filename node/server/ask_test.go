@@ -8,19 +8,19 @@ import (
 	"net"
 	"testing"
 
-	"motcua/crypto/identity"
-	"motcua/node/peer"
+	"motcua/crypto/machinekey"
+	"motcua/node/store/peer"
 	"motcua/replication"
-	"motcua/replication/link"
 	"motcua/replication/replicationtest"
+	"motcua/replication/transport"
 )
 
 // pair is two links that know each other.
-func pair(t *testing.T) (asking, answering *link.Link) {
+func pair(t *testing.T) (asking, answering *transport.Link) {
 	t.Helper()
 	book := replicationtest.NewBook()
-	open := func(name replication.Name) *link.Link {
-		id, err := identity.Generate()
+	open := func(name replication.Name) *transport.Link {
+		id, err := machinekey.Generate()
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -29,7 +29,7 @@ func pair(t *testing.T) (asking, answering *link.Link) {
 			t.Fatal(err)
 		}
 		book.Add(name, conn.LocalAddr().String(), id.Public())
-		l, err := link.New(link.Config{Name: name, Identity: id, Resolver: book, Conn: conn})
+		l, err := transport.New(transport.Config{Name: name, Identity: id, Resolver: book, Conn: conn})
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -45,15 +45,15 @@ func TestFilesAreWholeOrFail(t *testing.T) {
 	whole := bytes.Repeat([]byte("giấy tờ "), 40_000)
 	for name, c := range map[string]struct {
 		sent int
-		end  func(*link.Stream)
+		end  func(*transport.Stream)
 		fine bool
 	}{
-		"whole":                {len(whole), func(*link.Stream) {}, true},
-		"ended early":          {len(whole) / 2, func(*link.Stream) {}, false},
-		"broken off":           {len(whole) / 2, (*link.Stream).Cancel, false},
-		"nothing but the head": {0, func(*link.Stream) {}, false},
+		"whole":                {len(whole), func(*transport.Stream) {}, true},
+		"ended early":          {len(whole) / 2, func(*transport.Stream) {}, false},
+		"broken off":           {len(whole) / 2, (*transport.Stream).Cancel, false},
+		"nothing but the head": {0, func(*transport.Stream) {}, false},
 	} {
-		answering.Handle(peer.Protocol, link.Known, func(_ context.Context, _ link.Caller, s *link.Stream) {
+		answering.Handle(peer.Protocol, transport.Known, func(_ context.Context, _ transport.Caller, s *transport.Stream) {
 			var q peer.Question
 			if err := s.Receive(&q, peer.MaxQuestion); err != nil {
 				t.Error(err)
@@ -83,7 +83,7 @@ func TestFilesAreWholeOrFail(t *testing.T) {
 // TestAnswersWithoutFile: an error and a line come back as they are, and no reader with them.
 func TestAnswersWithoutFile(t *testing.T) {
 	asking, answering := pair(t)
-	answering.Handle(peer.Protocol, link.Known, func(_ context.Context, _ link.Caller, s *link.Stream) {
+	answering.Handle(peer.Protocol, transport.Known, func(_ context.Context, _ transport.Caller, s *transport.Stream) {
 		var q peer.Question
 		s.Receive(&q, peer.MaxQuestion)
 		s.Send(peer.Answer{Version: 1, Procedure: q.Code})

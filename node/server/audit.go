@@ -3,7 +3,7 @@ package server
 import (
 	"net/http"
 
-	"motcua/node/internal/records/selfaudit"
+	"motcua/node/records/selfaudit"
 )
 
 // AuditReport is the outcome of an office's self-audit.

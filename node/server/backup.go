@@ -14,23 +14,23 @@ import (
 	"time"
 
 	"motcua/crypto/digest"
-	"motcua/crypto/disk"
-	"motcua/crypto/recovery"
+	"motcua/crypto/escrow"
 	"motcua/directory"
-	"motcua/directory/follow"
 	"motcua/directory/replica"
-	"motcua/node/blob"
-	"motcua/node/guardian"
-	"motcua/node/internal/recovery/restorepoint"
-	"motcua/node/internal/recovery/settingscopy"
+	"motcua/directory/replica/follow"
+	"motcua/node/backup"
+	"motcua/node/backup/recovery"
+	"motcua/node/backup/settingscopy"
 	"motcua/node/office"
-	"motcua/node/regain"
 	"motcua/node/store"
+	"motcua/node/store/blob"
+	"motcua/node/store/ledger/restorepoint"
 	"motcua/replication"
-	keeping "motcua/replication/guardian"
-	"motcua/replication/link"
-	"motcua/replication/seat"
+	"motcua/replication/backupserver"
+	"motcua/replication/clonecheck"
+	"motcua/replication/storage/disk"
 	"motcua/replication/storage/keyfile"
+	"motcua/replication/transport"
 )
 
 // The names in the data folder of what is backed up, kept for others, and being restored.
@@ -45,13 +45,13 @@ const (
 
 // backups are a node's own backup, and those that it keeps for other offices.
 type backups struct {
-	backupKey *keeping.KeyFile
-	backup    *guardian.Streamer
-	guardian  *keeping.Guardian
-	claim     *seat.Claim // only the machine with the seat writes the backup
+	backupKey *backupserver.KeyFile
+	backup    *backup.Streamer
+	guardian  *backupserver.Guardian
+	claim     *clonecheck.Claim // only the machine with the seat writes the backup
 }
 
-func (n *folder) openBackups(l *link.Link, o *office.Office) (backups, error) {
+func (n *folder) openBackups(l *transport.Link, o *office.Office) (backups, error) {
 	// A crash at the end of a restore leaves the segments that were fetched, and may have come before the settings.
 	if _, err := os.Stat(n.path(restoreFolder)); err == nil {
 		if _, err := settingscopy.PutBack(n.store, n.cfg.Dir); err != nil {
@@ -62,12 +62,12 @@ func (n *folder) openBackups(l *link.Link, o *office.Office) (backups, error) {
 	if err := os.RemoveAll(n.path(restoreFolder)); err != nil {
 		return backups{}, err
 	}
-	key, err := keeping.OpenKeyFile(n.path(backupKeyFile), n.genesis.Recovery)
+	key, err := backupserver.OpenKeyFile(n.path(backupKeyFile), n.genesis.Recovery)
 	if err != nil {
 		return backups{}, err
 	}
 	g := &guardianship{folder: n}
-	others, err := keeping.Open(keeping.Config{
+	others, err := backupserver.Open(backupserver.Config{
 		Dir: n.path(keepFolder), Link: l, Resolver: n.replica, Key: key, Limits: g.limits, Log: n.log,
 		Serves: g.serves, Now: n.cfg.Now,
 		Succeeds: func(heir, closed replication.Name) bool {
@@ -85,12 +85,12 @@ func (n *folder) openBackups(l *link.Link, o *office.Office) (backups, error) {
 		o.Regainer.ExpectBackup()
 		return o.Regainer.PutBack(ctx, until)
 	}
-	own, err := guardian.New(guardian.Config{
+	own, err := backup.New(backup.Config{
 		Dir: n.path(backupFolder), Self: n.self(), Ring: n.ring, Link: l, Guardians: g.guardians, Key: key,
 		Store: n.store, Blobs: n.blobs, Now: n.cfg.Now, Log: n.log, PutBack: putBack,
 		Scratch: filepath.Join(n.path(drillFolder), backupFolder),
 		Former:  func() []replication.Name { return g.everGuarding(n.enrolment.Office) }, Local: others,
-		Closed: func() ([]guardian.Closed, error) { return n.closedBefore(o, g) }, Rewrites: n.rewrites,
+		Closed: func() ([]backup.Closed, error) { return n.closedBefore(o, g) }, Rewrites: n.rewrites,
 		Via: g.via, Wanted: g.wanted, Before: n.copySettings, Current: o.Auditor.EndDoubt, RolledBack: n.rolledBack(),
 		Admit: func(ctx context.Context) error {
 			claim.Confirm(ctx, seatWait)
@@ -128,12 +128,12 @@ func (n *folder) rewrites() (done uint64, err error) {
 }
 
 // closedBefore lists the closed offices that this one has taken over from, with who may have their backups.
-func (n *folder) closedBefore(own *office.Office, g *guardianship) (out []guardian.Closed, err error) {
+func (n *folder) closedBefore(own *office.Office, g *guardianship) (out []backup.Closed, err error) {
 	today := n.today()
 	var destroyed map[directory.OfficeCode]time.Time
 	for todo := n.replica.Formerly(n.enrolment.Office); len(todo) > 0; todo = todo[1:] {
 		o := todo[0]
-		listed := func(c guardian.Closed) bool { return c.Office == replication.Name(o.Code) }
+		listed := func(c backup.Closed) bool { return c.Office == replication.Name(o.Code) }
 		if slices.ContainsFunc(out, listed) || !directory.Succeeds(n.enrolment.Office, o.Code, today, n.replica.Office) {
 			continue
 		}
@@ -144,7 +144,7 @@ func (n *folder) closedBefore(own *office.Office, g *guardianship) (out []guardi
 		}
 		earlier := n.replica.Formerly(o.Code) // it has had their dossiers too
 		todo = append(todo, earlier...)
-		c := guardian.Closed{Office: replication.Name(o.Code), Guardians: g.everGuarding(o.Code)}
+		c := backup.Closed{Office: replication.Name(o.Code), Guardians: g.everGuarding(o.Code)}
 		for _, gave := range append(earlier, o) {
 			if destroyed[gave.Code].After(c.Destroyed) {
 				c.Destroyed = destroyed[gave.Code]
@@ -157,14 +157,14 @@ func (n *folder) closedBefore(own *office.Office, g *guardianship) (out []guardi
 
 // Guarding is what a guardian says of itself.
 type Guarding struct {
-	Key  uint32         `json:"key"` // number of the province's key for backups; 0: it has none
-	Kept []keeping.Kept `json:"kept"`
+	Key  uint32              `json:"key"` // number of the province's key for backups; 0: it has none
+	Kept []backupserver.Kept `json:"kept"`
 }
 
 func (tl *tools) adminGuardian(w http.ResponseWriter, _ *http.Request) {
 	kept, err := tl.guardian.Kept(tl.offices())
 	key, _, _ := tl.backupKey.Now()
-	answer(w, Guarding{key.Number, append([]keeping.Kept{}, kept...)}, err)
+	answer(w, Guarding{key.Number, append([]backupserver.Kept{}, kept...)}, err)
 }
 
 // adminForgetBackup takes {"office": "a closed office, or empty for this one", "reason": "why"}.
@@ -183,10 +183,10 @@ func (tl *tools) adminForgetBackup(w http.ResponseWriter, r *http.Request) {
 	answer(w, struct{}{}, err)
 }
 
-// adminBackupKey takes {"record": …}, the record of a recovery.Key: {"newer": true} where it was.
+// adminBackupKey takes {"record": …}, the record of a escrow.Key: {"newer": true} where it was.
 func (tl *tools) adminBackupKey(w http.ResponseWriter, r *http.Request) {
 	var q struct{ Record []byte }
-	if !readRequest(w, r, "take key for backups", 2*recovery.MaxKey, &q) {
+	if !readRequest(w, r, "take key for backups", 2*escrow.MaxKey, &q) {
 		return
 	}
 	newer, err := tl.backupKey.TakeBytes(q.Record)
@@ -222,8 +222,8 @@ type Restoration struct {
 	Addr   string
 	Portal string
 	At     time.Time // the point in time to restore to; zero for the newest
-	Newest bool      // see [guardian.Source]
-	Point  string    // see [guardian.Source]
+	Newest bool      // see [backup.Source]
+	Point  string    // see [backup.Source]
 	// Lost are offices that were lost together with this one. They are not asked for its backup.
 	Lost []directory.OfficeCode
 	// Attempts is how often it tries; 0 for as long as the context lasts.
@@ -237,7 +237,7 @@ type Restoration struct {
 
 // Fetch enrols the machine, unless it is, and fetches the office's backup, still sealed. The request for the officials
 // is in the folder, too. It goes on where an earlier call broke off.
-func (r Restoration) Fetch(ctx context.Context) (f guardian.Found, err error) {
+func (r Restoration) Fetch(ctx context.Context) (f backup.Found, err error) {
 	if err := r.enrol(ctx); err != nil {
 		return f, err
 	}
@@ -258,8 +258,8 @@ func (r Restoration) Fetch(ctx context.Context) (f guardian.Found, err error) {
 		if f, err = r.fetch(ctx, e, g); err == nil {
 			return f, disk.WriteFile(filepath.Join(r.Dir, restoreFolder, requestFile), f.Request)
 		}
-		absent := errors.Is(err, guardian.ErrTooEarly) || errors.Is(err, guardian.ErrNoPoint)
-		if absent || errors.Is(err, guardian.ErrBeganEmpty) || attempt == r.Attempts {
+		absent := errors.Is(err, backup.ErrTooEarly) || errors.Is(err, backup.ErrNoPoint)
+		if absent || errors.Is(err, backup.ErrBeganEmpty) || attempt == r.Attempts {
 			return f, err
 		}
 		if r.Log != nil {
@@ -328,7 +328,7 @@ func (r Restoration) enrolAsItIs(ctx context.Context) error {
 	return Enrol(ctx, Enrolment{Dir: r.Dir, Conn: conn, Token: r.Token, Addr: r.Addr, Portal: r.Portal})
 }
 
-func (r Restoration) fetch(ctx context.Context, e enrolment, g directory.Genesis) (f guardian.Found, err error) {
+func (r Restoration) fetch(ctx context.Context, e enrolment, g directory.Genesis) (f backup.Found, err error) {
 	known, err := replica.Open(filepath.Join(r.Dir, replicaFolder), g)
 	if err != nil {
 		return f, err
@@ -352,7 +352,7 @@ func (r Restoration) fetch(ctx context.Context, e enrolment, g directory.Genesis
 }
 
 // source leads to all who may have the office's backup. Close its link.
-func (r Restoration) source(e enrolment, known *replica.Replica) (s guardian.Source, err error) {
+func (r Restoration) source(e enrolment, known *replica.Replica) (s backup.Source, err error) {
 	id, err := keyfile.Load(filepath.Join(r.Dir, identityFile))
 	if err != nil {
 		return s, err
@@ -362,7 +362,7 @@ func (r Restoration) source(e enrolment, known *replica.Replica) (s guardian.Sou
 		return s, err
 	}
 	self := replication.Name(e.Office)
-	l, err := link.New(link.Config{
+	l, err := transport.New(transport.Config{
 		Name: self, Identity: id, Resolver: known, Conn: conn, Machine: hostOf(r.Dir).machine(),
 	})
 	if err != nil {
@@ -370,7 +370,7 @@ func (r Restoration) source(e enrolment, known *replica.Replica) (s guardian.Sou
 	}
 	places := &guardianship{folder: &folder{enrolment: e, replica: known, cfg: Config{Now: time.Now}}}
 	lost := func(n replication.Name) bool { return slices.Contains(r.Lost, directory.OfficeCode(n)) }
-	return guardian.Source{
+	return backup.Source{
 		Dir: filepath.Join(r.Dir, restoreFolder), Self: self, Identity: id, Link: l, Resolver: known, Via: places.via,
 		Guardians: slices.DeleteFunc(places.toRestoreFrom(), lost), Others: slices.DeleteFunc(places.offices(), lost),
 		At: r.At, Newest: r.Newest, Point: r.Point, Dropped: true, Progress: r.Progress,
@@ -392,7 +392,7 @@ type RestoredSettings = settingscopy.Back
 // FinishRestore opens a backup that was fetched with the officials' answer. Then the node can be served.
 // After a crash it does what is left.
 func FinishRestore(ctx context.Context, dir string, answer []byte, o store.Options) (out Restored, err error) {
-	err = withOpening(dir, o, func(into guardian.Opening, _ *replica.Replica) (err error) {
+	err = withOpening(dir, o, func(into backup.Opening, _ *replica.Replica) (err error) {
 		out.Office = directory.OfficeCode(into.Self)
 		if Restoring(dir) && HasStore(dir) {
 			out.Until = fetchedUntil(dir)
@@ -414,7 +414,7 @@ func FinishRestore(ctx context.Context, dir string, answer []byte, o store.Optio
 // fetchedUntil is zero if a crash has come while what was fetched was being deleted.
 func fetchedUntil(dir string) time.Time {
 	b, _ := os.ReadFile(filepath.Join(dir, restoreFolder, requestFile))
-	q, err := recovery.ReadRequest(b)
+	q, err := escrow.ReadRequest(b)
 	if err != nil {
 		return time.Time{}
 	}
@@ -435,7 +435,7 @@ func restoreSettings(dir string, o store.Options) (*RestoredSettings, error) {
 }
 
 // withOpening locks a folder into which a backup was fetched, and calls f with what opens it.
-func withOpening(dir string, o store.Options, f func(guardian.Opening, *replica.Replica) error) error {
+func withOpening(dir string, o store.Options, f func(backup.Opening, *replica.Replica) error) error {
 	e, g, err := loadEnrolment(dir)
 	if err != nil {
 		return err
@@ -453,7 +453,7 @@ func withOpening(dir string, o store.Options, f func(guardian.Opening, *replica.
 	if err != nil {
 		return err
 	}
-	return f(guardian.Opening{
+	return f(backup.Opening{
 		Dir: filepath.Join(dir, restoreFolder), Store: filepath.Join(dir, storeFolder),
 		Self: replication.Name(e.Office), Identity: id, Resolver: known, Options: o,
 		State: filepath.Join(dir, backupFolder),
@@ -475,7 +475,7 @@ func afterRestore(ctx context.Context, dir string, o store.Options, until time.T
 	defer blobs.Close()
 	at := time.Unix(max(time.Now().Unix(), until.Unix()), 0) // nobody has judged the new machine's clock yet
 	err = s.Update(ctx, func(t *store.Tx) error {
-		if err := regain.MarkRestored(t, at); err != nil {
+		if err := recovery.MarkRestored(t, at); err != nil {
 			return err
 		}
 		return restorepoint.Set(t, restorepoint.Point{Until: until, At: at})

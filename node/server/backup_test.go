@@ -6,9 +6,9 @@ import (
 	"testing"
 	"time"
 
-	"motcua/node/internal/recovery/restorepoint"
-	"motcua/node/ledger"
 	"motcua/node/store"
+	"motcua/node/store/ledger"
+	"motcua/node/store/ledger/restorepoint"
 )
 
 func TestARestoreIsNotDatedBeforeItsBackup(t *testing.T) {

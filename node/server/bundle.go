@@ -8,7 +8,7 @@ import (
 	"slices"
 	"strings"
 
-	"motcua/crypto/record"
+	"motcua/crypto/signed"
 	"motcua/directory"
 	"motcua/directory/edition"
 	"motcua/replication"
@@ -63,7 +63,7 @@ func (s sink) Edition(_ context.Context, b []byte) error {
 }
 
 // Receipt settles a parcel of ours. A receipt for somebody else is sent on, or passed over like one that is known.
-func (s sink) Receipt(ctx context.Context, r record.Record) error {
+func (s sink) Receipt(ctx context.Context, r signed.Record) error {
 	if v, _ := replication.ReadReceipt(r); v.To != s.n.self() && s.onward != nil {
 		return s.onward.Receipt(ctx, r)
 	}
@@ -106,7 +106,7 @@ func (n *Server) sendsOnFor(writer replication.Name) bool {
 }
 
 // Roster takes the accounts of this office's staff, if a server of the directory has signed them.
-func (s *fileSink) Roster(ctx context.Context, r record.Record) error {
+func (s *fileSink) Roster(ctx context.Context, r signed.Record) error {
 	n := s.n
 	if !s.addressed {
 		return bundle.ErrPassed

@@ -10,9 +10,9 @@ import (
 	"motcua/directory"
 	"motcua/directory/client"
 	"motcua/directory/replica"
-	"motcua/node/internal/base/clock"
-	"motcua/node/premises"
+	"motcua/node/base/clock"
 	"motcua/node/store"
+	"motcua/node/store/env"
 	"motcua/replication"
 )
 
@@ -35,7 +35,7 @@ func lastRecord(s *store.Store, self directory.OfficeCode) time.Time {
 	err := s.View(func(t *store.Tx) (err error) { rows, _, err = t.Rows().Newest("", looked); return err })
 	own := func(r store.Row) bool { return r.Kind == store.RowRoot && r.Root == string(self) }
 	if i := slices.IndexFunc(rows, own); err == nil && i >= 0 {
-		return premises.Millis(rows[i].Updated)
+		return env.Millis(rows[i].Updated)
 	}
 	return time.Time{} // damage is found and told by upkeep
 }

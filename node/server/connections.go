@@ -7,12 +7,12 @@ import (
 	"slices"
 
 	"motcua/directory"
-	"motcua/node/https"
-	"motcua/node/internal/provider/probe"
-	"motcua/node/notice"
-	"motcua/node/signer"
+	"motcua/node/account/sso"
+	"motcua/node/base/probe"
+	"motcua/node/mail"
+	"motcua/node/server/https"
 	"motcua/node/signing"
-	"motcua/node/sso"
+	"motcua/node/signing/signer"
 )
 
 // Connections is the report on a node's outside systems. It holds no secret and no personal data.
@@ -48,7 +48,7 @@ func (n *parts) systems() []probe.System {
 func (n *Server) Connections(ctx context.Context) Connections {
 	return Connections{
 		Version: n.cfg.Version, Office: string(n.enrolment.Office), At: n.cfg.Now().In(directory.Zone),
-		Systems: probe.Run(ctx, n.systems(), notice.SecretsIn(probe.SecretFiles(os.DirFS(n.cfg.Dir))...)...),
+		Systems: probe.Run(ctx, n.systems(), mail.SecretsIn(probe.SecretFiles(os.DirFS(n.cfg.Dir))...)...),
 	}
 }
 

@@ -16,9 +16,9 @@
 //	payment.json, bank.json  the payment platform and the bank; they name the files with the secrets
 //	signing.json   the signing program, the trusted roots and the phones' services, absent where there are none
 //	notices.json   the office's own ways to applicants; it names the files with the secrets
-//	common/        the secrets of the province's ways (package setup)
+//	common/        the secrets of the province's ways (package config)
 //	https/         keys and certificates of the pages (package https)
-//	drill/         scratch, while a restore drill runs (package drill)
+//	drill/         scratch, while a restore drill runs (package restorecheck)
 //	update/        programs that the province has offered, and the snapshot (package update)
 //	standby.json   the office's standby or move, or that it has left this machine (package standby)
 //	standby/       in the place of all else on a standby: its copy of the office

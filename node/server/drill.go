@@ -10,38 +10,38 @@ import (
 	"time"
 
 	"motcua/crypto/digest"
-	"motcua/crypto/record"
+	"motcua/crypto/signed"
 	"motcua/directory/health"
 	"motcua/directory/replica"
-	"motcua/node/blob"
-	"motcua/node/drill"
-	"motcua/node/guardian"
+	"motcua/node/backup"
+	"motcua/node/backup/recovery"
+	"motcua/node/backup/restorecheck"
 	"motcua/node/office"
-	"motcua/node/regain"
 	"motcua/node/store"
+	"motcua/node/store/blob"
 )
 
 // drillFolder is scratch, also of the backup. Release 0.6 empties it within hours of its start, so after going back
 // no segment stays that would outlive a destruction.
 const drillFolder = "drill"
 
-func (n *folder) newDriller(o *office.Office, backup *guardian.Streamer) *drill.Driller {
-	return &drill.Driller{
+func (n *folder) newDriller(o *office.Office, backup *backup.Streamer) *restorecheck.Driller {
+	return &restorecheck.Driller{
 		Dir: n.path(drillFolder), Self: n.self(), Resolver: n.replica,
-		Keys: regain.RepairsOf(&o.Regainer).Key, Backup: backup, Store: n.store, Blobs: n.blobs,
+		Keys: recovery.RepairsOf(&o.Regainer).Key, Backup: backup, Store: n.store, Blobs: n.blobs,
 		Options: n.cfg.Store, Now: n.cfg.Now, Log: n.log,
 	}
 }
 
-// adminDrill takes a drill.Order, and answers with the report when the drill has ended.
+// adminDrill takes a restorecheck.Order, and answers with the report when the drill has ended.
 func (tl *tools) adminDrill(w http.ResponseWriter, r *http.Request) {
-	var o drill.Order
+	var o restorecheck.Order
 	if !readRequest(w, r, "verify backup", 1024, &o) {
 		return
 	}
 	report, err := tl.drills.Hold(r.Context(), o)
-	if errors.Is(err, guardian.ErrNoBackup) && tl.backup.Status().Key == 0 {
-		err = guardian.ErrNoKey
+	if errors.Is(err, backup.ErrNoBackup) && tl.backup.Status().Key == 0 {
+		err = backup.ErrNoKey
 	}
 	if err != nil {
 		err = fmt.Errorf("the backup could not be tried: %w", err)
@@ -50,7 +50,7 @@ func (tl *tools) adminDrill(w http.ResponseWriter, r *http.Request) {
 }
 
 func pulseOfDrills(n *parts, p *health.Pulse) error {
-	r, err := drill.RecordOf(n.store)
+	r, err := restorecheck.RecordOf(n.store)
 	if p.DrillFailed = r.Failed(); !r.Last().IsZero() {
 		p.DrillAge = new(max(0, n.cfg.Now().Unix()-r.Last().Unix()))
 	}
@@ -58,9 +58,9 @@ func pulseOfDrills(n *parts, p *health.Pulse) error {
 }
 
 // VerifyRestore opens a fetched backup into a scratch folder and examines it. FinishRestore can follow.
-func VerifyRestore(ctx context.Context, dir string, answer []byte, o store.Options) (r drill.Report, err error) {
+func VerifyRestore(ctx context.Context, dir string, answer []byte, o store.Options) (r restorecheck.Report, err error) {
 	r.At = time.Now()
-	err = withOpening(dir, o, func(into guardian.Opening, known *replica.Replica) (err error) {
+	err = withOpening(dir, o, func(into backup.Opening, known *replica.Replica) (err error) {
 		scratch := filepath.Join(dir, drillFolder)
 		if err := errors.Join(os.RemoveAll(scratch), os.Mkdir(scratch, 0o700)); err != nil {
 			return err
@@ -70,7 +70,7 @@ func VerifyRestore(ctx context.Context, dir string, answer []byte, o store.Optio
 		if r.Until, err = into.Open(ctx, answer); err != nil {
 			return err
 		}
-		missing, err := r.Examine(ctx, into.Store, o, func(id digest.Digest) (*record.PublicKey, bool) {
+		missing, err := r.Examine(ctx, into.Store, o, func(id digest.Digest) (*signed.PublicKey, bool) {
 			if p, ok := known.Signer(id); ok && p.Keys != nil {
 				return p.Keys.Sign, true
 			}

@@ -11,10 +11,10 @@ import (
 	"slices"
 	"time"
 
-	"motcua/crypto/wire"
+	"motcua/crypto/cbor"
 	"motcua/directory"
 	"motcua/directory/edition"
-	"motcua/node/internal/base/sorting"
+	"motcua/node/base/sorting"
 	"motcua/replication"
 	"motcua/replication/gossip"
 )
@@ -75,7 +75,7 @@ func (tl *tools) adminInstallEdition(w http.ResponseWriter, r *http.Request) {
 	if err == nil {
 		taken, err = tl.follower.Install(b)
 	}
-	if errors.Is(err, wire.ErrMalformed) {
+	if errors.Is(err, cbor.ErrMalformed) {
 		err = fmt.Errorf("this is no edition, or one that was cut short: "+
 			"write the file again, from a server or another office (%w)", err)
 	}

@@ -11,17 +11,17 @@ import (
 	"path/filepath"
 	"time"
 
-	"motcua/crypto/disk"
-	"motcua/crypto/identity"
-	"motcua/crypto/wire"
+	"motcua/crypto/cbor"
+	"motcua/crypto/machinekey"
 	"motcua/directory"
 	"motcua/directory/client"
 	"motcua/directory/edition"
 	"motcua/directory/replica"
-	"motcua/node/internal/recovery/standby"
+	"motcua/node/server/standby"
 	"motcua/replication"
-	"motcua/replication/link"
+	"motcua/replication/storage/disk"
 	"motcua/replication/storage/keyfile"
+	"motcua/replication/transport"
 )
 
 // The names in the data folder.
@@ -71,7 +71,7 @@ func Enrol(ctx context.Context, e Enrolment) error {
 	if err != nil {
 		return fmt.Errorf("enrol: %w", err)
 	}
-	l, err := link.New(link.Config{
+	l, err := transport.New(transport.Config{
 		Name: replication.Name(e.Token.Office), Identity: id, Resolver: standby.Nobody{}, Conn: e.Conn,
 		Machine: hostOf(e.Dir).machine(),
 	})
@@ -118,7 +118,7 @@ func editionKeeper(dir string) func(client.Welcome) error {
 
 // keep stores the enrolment, durably.
 func (e enrolment) keep(dir string) error {
-	b, err := wire.Marshal(e)
+	b, err := cbor.Marshal(e)
 	if err := errors.Join(err, disk.DropSpare(filepath.Join(dir, enrolmentFile))); err != nil {
 		return err
 	}
@@ -139,12 +139,12 @@ func (e *enrolment) move(dir, addr, portal string) error {
 
 // loadOrMakeIdentity reuses the identity of an enrolment that failed half-way, so that a token that was used up by it
 // is not lost.
-func loadOrMakeIdentity(path string) (*identity.Private, error) {
+func loadOrMakeIdentity(path string) (*machinekey.Private, error) {
 	id, err := keyfile.Load(path)
 	if !errors.Is(err, fs.ErrNotExist) {
 		return id, err
 	}
-	if id, err = identity.Generate(); err != nil {
+	if id, err = machinekey.Generate(); err != nil {
 		return nil, err
 	}
 	if err := disk.DropSpare(path); err != nil { // of keys that were removed by hand
@@ -173,7 +173,7 @@ func PlaceOf(dir string) (Place, error) {
 	if errors.Is(err, fs.ErrNotExist) {
 		return Place{}, errors.New("no office is enrolled in this folder yet")
 	}
-	if err != nil || wire.Unmarshal(b, &e) != nil { // its spare may mend it
+	if err != nil || cbor.Unmarshal(b, &e) != nil { // its spare may mend it
 		e, _, err = loadEnrolment(dir)
 	}
 	return Place{e.Office, e.Addr, e.Portal}, err
@@ -195,7 +195,7 @@ func loadEnrolment(dir string) (e enrolment, g directory.Genesis, err error) {
 	if err != nil {
 		return e, g, fmt.Errorf("open node: %w", err)
 	}
-	if err := wire.Unmarshal(b, &e); err != nil {
+	if err := cbor.Unmarshal(b, &e); err != nil {
 		return e, g, fmt.Errorf("open node %s: enrolment: %w", dir, err)
 	}
 	if e.Version != 1 {

@@ -8,9 +8,9 @@ import (
 	"path/filepath"
 	"time"
 
-	"motcua/crypto/disk"
 	"motcua/directory/replica"
-	"motcua/node/guardian"
+	"motcua/node/backup"
+	"motcua/replication/storage/disk"
 )
 
 // BackupError is why an office does not begin empty. Its machine is enrolled, and a restore needs no other token.
@@ -64,7 +64,7 @@ func (r Restoration) leavePast(ctx context.Context, anyway bool) error {
 			return err
 		}
 	}
-	return guardian.BeginEmpty(filepath.Join(r.Dir, backupFolder))
+	return backup.BeginEmpty(filepath.Join(r.Dir, backupFolder))
 }
 
 func (r Restoration) checkNoBackup(ctx context.Context, e enrolment, known *replica.Replica) error {

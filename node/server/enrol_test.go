@@ -6,8 +6,8 @@ import (
 	"strings"
 	"testing"
 
+	"motcua/crypto/cbor"
 	"motcua/crypto/golden"
-	"motcua/crypto/wire"
 )
 
 func TestEnrolmentIsKeptInOneForm(t *testing.T) {
@@ -25,7 +25,7 @@ func TestEnrolmentIsKeptInOneForm(t *testing.T) {
 		t.Fatal(err)
 	}
 	var moved enrolment
-	if b, err = os.ReadFile(filepath.Join(dir, enrolmentFile)); err != nil || wire.Unmarshal(b, &moved) != nil {
+	if b, err = os.ReadFile(filepath.Join(dir, enrolmentFile)); err != nil || cbor.Unmarshal(b, &moved) != nil {
 		t.Fatalf("after a move: %v", err)
 	}
 	if moved.Addr != "dien-an.example.vn:8600" || moved.Portal != "https://moi.example.vn" ||

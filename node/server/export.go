@@ -3,7 +3,7 @@ package server
 import (
 	"context"
 
-	"motcua/node/dataset"
+	"motcua/node/integration/dataset"
 )
 
 // maxExportRequest has room for a cursor with all dossiers that may wait.

@@ -4,7 +4,7 @@ import (
 	"context"
 
 	"motcua/directory/health"
-	"motcua/node/internal/base/atom"
+	"motcua/node/base/atom"
 )
 
 const maxFindings = 1 << 20 // bytes

@@ -9,17 +9,17 @@ import (
 	"sync"
 	"time"
 
-	"motcua/crypto/disk"
-	"motcua/crypto/identity"
+	"motcua/crypto/machinekey"
 	"motcua/directory"
 	"motcua/directory/replica"
-	"motcua/node/blob"
-	"motcua/node/guardian"
-	"motcua/node/internal/base/clock"
-	"motcua/node/internal/recovery/standby"
+	"motcua/node/backup"
+	"motcua/node/base/clock"
+	"motcua/node/server/standby"
 	"motcua/node/store"
+	"motcua/node/store/blob"
 	"motcua/replication"
 	"motcua/replication/spool"
+	"motcua/replication/storage/disk"
 )
 
 // folder is a node's data folder, locked and open.
@@ -29,7 +29,7 @@ type folder struct {
 	started   time.Time // by the machine's clock
 	enrolment enrolment
 	genesis   directory.Genesis
-	ring      *identity.Ring
+	ring      *machinekey.Ring
 	replica   *replica.Replica
 	clock     *clock.Clock
 	primary   *standby.Primary
@@ -125,7 +125,7 @@ func openStores(cfg Config, opened *closers) (s *stores, err error) {
 
 func (s *stores) openStore(cfg Config) error {
 	dir := filepath.Join(cfg.Dir, storeFolder)
-	if err := guardian.FinishReplay(filepath.Join(cfg.Dir, backupFolder), dir); err != nil {
+	if err := backup.FinishReplay(filepath.Join(cfg.Dir, backupFolder), dir); err != nil {
 		return err
 	}
 

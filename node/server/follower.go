@@ -12,12 +12,12 @@ import (
 	"sync"
 	"time"
 
-	"motcua/directory/common"
-	"motcua/node/guardian"
-	"motcua/node/https"
-	"motcua/node/internal/recovery/settingscopy"
-	"motcua/node/internal/recovery/standby"
-	"motcua/node/regain"
+	"motcua/directory/settings"
+	"motcua/node/backup"
+	"motcua/node/backup/recovery"
+	"motcua/node/backup/settingscopy"
+	"motcua/node/server/https"
+	"motcua/node/server/standby"
 	"motcua/node/store"
 )
 
@@ -63,7 +63,7 @@ func adoptCopy(ctx context.Context, t standby.Takeover, dir string, o store.Opti
 	if err != nil {
 		return err
 	}
-	err = errors.Join(e.move(t.Copy, t.Addr, t.Portal), guardian.Moved(filepath.Join(t.Copy, backupFolder), t.Left))
+	err = errors.Join(e.move(t.Copy, t.Addr, t.Portal), backup.Moved(filepath.Join(t.Copy, backupFolder), t.Left))
 	if err != nil {
 		return err
 	}
@@ -78,9 +78,9 @@ func adoptCopy(ctx context.Context, t standby.Takeover, dir string, o store.Opti
 	if err == nil {
 		err = s.Update(ctx, func(tx *store.Tx) error {
 			if t.Left.IsZero() {
-				return regain.MarkTakenOver(tx, time.Now())
+				return recovery.MarkTakenOver(tx, time.Now())
 			}
-			return regain.MarkMoved(tx, place)
+			return recovery.MarkMoved(tx, place)
 		})
 	}
 	return errors.Join(err, s.Close())
@@ -144,7 +144,7 @@ func (s *Standby) entrances() map[net.Listener]http.Handler {
 				page.ServeHTTP(w, r)
 				return
 			}
-			http.Redirect(w, r, "https://"+net.JoinHostPort(common.Host("https://"+r.Host), port), http.StatusFound)
+			http.Redirect(w, r, "https://"+net.JoinHostPort(settings.Host("https://"+r.Host), port), http.StatusFound)
 		})
 	}
 	delete(all, nil)
@@ -185,8 +185,8 @@ func (s *Standby) certificates() (*https.Keeper, error) {
 		return nil, err
 	}
 	return https.Open(https.Config{
-		Dir: filepath.Join(dir, "https"), Host: common.Host(e.Portal), File: s.cfg.HTTPS.Certificate,
-		Settings:  func() (common.Settings, <-chan struct{}) { return common.Settings{}, nil },
+		Dir: filepath.Join(dir, "https"), Host: settings.Host(e.Portal), File: s.cfg.HTTPS.Certificate,
+		Settings:  func() (settings.Settings, <-chan struct{}) { return settings.Settings{}, nil },
 		Addresses: net.InterfaceAddrs, Now: time.Now, Log: s.log,
 	})
 }

@@ -10,17 +10,17 @@ import (
 	"motcua/directory/client"
 	"motcua/directory/edition"
 	"motcua/directory/replica"
-	"motcua/node/guardian"
-	"motcua/node/internal/recovery/standby"
+	"motcua/node/backup"
+	"motcua/node/server/standby"
 	"motcua/node/store"
-	"motcua/replication/link"
+	"motcua/replication/transport"
 )
 
 // standbyProvince is the [standby.Province].
 type standbyProvince struct {
 	*client.Client
 	copy *folder // without its stores
-	link *link.Link
+	link *transport.Link
 }
 
 // asOffice reaches the other machines under the keys in a copy.
@@ -42,7 +42,7 @@ func (cfg StandbyConfig) asOffice(dir string, use func(standby.Province) error) 
 		return err
 	}
 	f := &folder{cfg: Config{Dir: dir, Now: time.Now}, log: cfg.Log, enrolment: e, genesis: g, ring: ring, replica: known}
-	l, err := link.New(link.Config{Name: f.self(), Identity: ring.Now(), Resolver: known, Conn: conn})
+	l, err := transport.New(transport.Config{Name: f.self(), Identity: ring.Now(), Resolver: known, Conn: conn})
 	if err != nil {
 		return errors.Join(err, conn.Close())
 	}
@@ -79,12 +79,12 @@ func (p standbyProvince) RecoveredSinceCopy(ctx context.Context, scratch string)
 func (p standbyProvince) FetchBackup(ctx context.Context, q standby.BackupRequest) (time.Time, error) {
 	f := p.copy
 	places := &guardianship{folder: f}
-	return guardian.CatchUp{
-		From: guardian.Source{
+	return backup.CatchUp{
+		From: backup.Source{
 			Dir: q.Scratch, Self: f.self(), Identity: f.ring.Now(), Link: p.link, Guardians: places.toRestoreFrom(),
 			Via: places.via, Resolver: f.replica, Blobs: q.Blobs,
 		},
-		Into: guardian.Opening{
+		Into: backup.Opening{
 			Dir: q.Scratch, Store: q.Store, Self: f.self(), Resolver: f.replica, Options: store.Options{Log: f.log},
 		},
 		Ring: f.ring, State: f.path(backupFolder), After: q.After,

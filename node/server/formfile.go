@@ -8,12 +8,12 @@ import (
 	"time"
 
 	"motcua/crypto/digest"
-	"motcua/crypto/job"
 	"motcua/directory"
-	"motcua/directory/depot"
-	"motcua/node/internal/catalogue/formfile"
+	"motcua/directory/release/depot"
+	"motcua/node/catalogue/formfile"
 	"motcua/replication"
 	"motcua/replication/bundle"
+	"motcua/replication/job"
 )
 
 // formFilesJob fetches the files that the edition names. Its hourly pass replaces those that were found damaged.

@@ -5,8 +5,8 @@ import (
 	"sync"
 
 	"motcua/directory"
-	"motcua/directory/guarding"
-	"motcua/node/internal/base/sorting"
+	"motcua/directory/backuppolicy"
+	"motcua/node/base/sorting"
 	"motcua/replication"
 )
 
@@ -17,16 +17,16 @@ type guardianship struct {
 	mu      sync.Mutex
 	edition uint64
 	day     directory.Date
-	policy  guarding.Policy
-	plan    guarding.Plan
+	policy  backuppolicy.Policy
+	plan    backuppolicy.Plan
 }
 
-func (g *guardianship) now() (guarding.Policy, guarding.Plan) {
+func (g *guardianship) now() (backuppolicy.Policy, backuppolicy.Plan) {
 	g.mu.Lock()
 	defer g.mu.Unlock()
 	edition, day := g.replica.Number(), g.today()
 	if edition != g.edition || day != g.day {
-		g.edition, g.day, g.policy = edition, day, guarding.In(g.replica.Annex(guarding.Annex, day))
+		g.edition, g.day, g.policy = edition, day, backuppolicy.In(g.replica.Annex(backuppolicy.Annex, day))
 		nodes := g.replica.Nodes()
 		if !slices.ContainsFunc(nodes, func(n directory.Node) bool { return n.Office == g.enrolment.Office }) {
 			// The edition is older than this machine's enrolment.
@@ -34,7 +34,7 @@ func (g *guardianship) now() (guarding.Policy, guarding.Plan) {
 				Office: g.enrolment.Office, Addr: g.enrolment.Addr, Enrolled: g.cfg.Now().Unix(),
 			})
 		}
-		g.plan = guarding.Province{Policy: g.policy, Servers: g.replica.Members(), Nodes: nodes, Above: g.above}.Plan()
+		g.plan = backuppolicy.Province{Policy: g.policy, Servers: g.replica.Members(), Nodes: nodes, Above: g.above}.Plan()
 	}
 	return g.policy, g.plan
 }

@@ -5,7 +5,7 @@ import (
 	"net/http"
 
 	"motcua/directory"
-	"motcua/node/handover"
+	"motcua/node/records/handover"
 )
 
 // HandOver tells how the hand-over of an office that closes stands.

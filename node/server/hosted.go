@@ -4,7 +4,7 @@ import (
 	"path/filepath"
 
 	"motcua/directory"
-	files "motcua/directory/folder"
+	"motcua/directory/datadir"
 )
 
 // hostSettings are what an office reads of its host's host.json. The host restarts the office when they change.
@@ -18,7 +18,7 @@ type hostSettings struct {
 // hostOf returns the settings of the host in whose folder dir lies. They are zero for an office's own machine.
 func hostOf(dir string) (h hostSettings) {
 	if directory.OfficeCode(filepath.Base(dir)).Validate() == nil {
-		files.JSONFile{Path: filepath.Join(dir, "..", "host.json")}.Load(&h) // the host reports a damaged file
+		datadir.JSONFile{Path: filepath.Join(dir, "..", "host.json")}.Load(&h) // the host reports a damaged file
 	}
 	if h.Certificate != "" {
 		h.Certificate = filepath.Join(dir, "..", "certificate.pem")

@@ -8,15 +8,15 @@ import (
 	"net/url"
 	"slices"
 
-	"motcua/directory/common"
-	"motcua/directory/gateway"
 	"motcua/directory/health"
-	"motcua/node/https"
-	"motcua/node/notice"
+	"motcua/directory/provision"
+	"motcua/directory/settings"
+	"motcua/node/mail"
 	"motcua/node/office"
-	"motcua/node/setup"
-	"motcua/replication/courier"
-	"motcua/replication/link"
+	"motcua/node/office/config"
+	"motcua/node/server/https"
+	"motcua/replication/transfer"
+	"motcua/replication/transport"
 )
 
 // HTTPS is how a node serves it by itself. The caller closes the listeners.
@@ -31,34 +31,34 @@ type HTTPS struct {
 }
 
 // common returns the province's settings with the office's choice of ACME, and when to ask again.
-func (n *folder) common() (common.Settings, <-chan struct{}) {
+func (n *folder) common() (settings.Settings, <-chan struct{}) {
 	changed := n.replica.Watch()
-	s := common.In(n.replica.Annex(common.Annex, n.today()))
+	s := settings.In(n.replica.Annex(settings.Annex, n.today()))
 	switch h := n.cfg.HTTPS; {
 	case h == nil, h.ACME == "":
-	case h.ACME == setup.None:
-		s.ACME = common.ACME{}
+	case h.ACME == config.None:
+		s.ACME = settings.ACME{}
 	default:
-		s.ACME = common.ACME{URL: h.ACME}
+		s.ACME = settings.ACME{URL: h.ACME}
 	}
 	return s, changed
 }
 
 // openSetup puts the settings in force.
 func (n *folder) openSetup(
-	l *link.Link, o *office.Office, c *courier.Courier, post *notice.Post,
-) (*setup.Setup, error) {
-	s := &setup.Setup{
+	l *transport.Link, o *office.Office, c *transfer.Courier, post *mail.Post,
+) (*config.Setup, error) {
+	s := &config.Setup{
 		Dir: n.cfg.Dir, Office: n.enrolment.Office, Common: n.common, Ask: n.province(l).Ask, Log: n.log,
 		UseLimits:  c.SetLimits,
-		UseNotices: func(s notice.Settings) { post.Set(s); o.Notifier.Wake() },
+		UseNotices: func(s mail.Settings) { post.Set(s); o.Notifier.Wake() },
 	}
 	return s, s.Load()
 }
 
 // openHTTPS reads the certificates. It returns nil where the node does not serve HTTPS itself.
-func (n *folder) openHTTPS(l *link.Link) (*https.Keeper, error) {
-	host := common.Host(n.enrolment.Portal)
+func (n *folder) openHTTPS(l *transport.Link) (*https.Keeper, error) {
+	host := settings.Host(n.enrolment.Portal)
 	if n.cfg.HTTPS == nil || host == "" {
 		return nil, nil
 	}
@@ -71,8 +71,8 @@ func (n *folder) openHTTPS(l *link.Link) (*https.Keeper, error) {
 	})
 }
 
-func (n *folder) province(l *link.Link) gateway.Client {
-	return gateway.Client{Link: l, Servers: n.servers}
+func (n *folder) province(l *transport.Link) provision.Client {
+	return provision.Client{Link: l, Servers: n.servers}
 }
 
 // entrances are the listeners of browsers, each with what it serves.
@@ -84,7 +84,7 @@ func entrances(n *Server, pages http.Handler) map[net.Listener]http.Handler {
 	switch h := n.cfg.HTTPS; {
 	case n.https != nil:
 		passage := https.NewPassage()
-		n.link.Handle(gateway.PagesProtocol, link.Known, func(ctx context.Context, from link.Caller, s *link.Stream) {
+		n.link.Handle(provision.PagesProtocol, transport.Known, func(ctx context.Context, from transport.Caller, s *transport.Stream) {
 			if slices.Contains(n.servers(), from.Peer.Name) {
 				passage.Take(ctx, s)
 			}

@@ -5,21 +5,21 @@ import (
 	"strings"
 
 	"motcua/directory"
-	"motcua/node/openid"
-	"motcua/node/sso"
+	"motcua/node/account/oidc"
+	"motcua/node/account/sso"
 )
 
 // IdentityChange sets the national identity of a node. Nil changes nothing; a service without an issuer is none.
 type IdentityChange struct {
-	Service *openid.Service `json:"service,omitempty"`
+	Service *oidc.Service `json:"service,omitempty"`
 }
 
 // IdentityStatus is how the national identity stands at a node.
 type IdentityStatus struct {
-	Service  openid.Service `json:"service,omitzero"`
-	Callback string         `json:"callback"`          // to be registered with the service
-	Problem  string         `json:"problem,omitempty"` // why nobody could sign in at this moment
-	Unnamed  bool           `json:"unnamed,omitempty"` // the directory does not believe its tokens
+	Service  oidc.Service `json:"service,omitzero"`
+	Callback string       `json:"callback"`          // to be registered with the service
+	Problem  string       `json:"problem,omitempty"` // why nobody could sign in at this moment
+	Unnamed  bool         `json:"unnamed,omitempty"` // the directory does not believe its tokens
 }
 
 func (st *sendSettings) adminIdentity(w http.ResponseWriter, r *http.Request) {
@@ -41,7 +41,7 @@ func (st *sendSettings) adminIdentity(w http.ResponseWriter, r *http.Request) {
 	if st.enrolment.Portal == "" {
 		out.Problem = "the node has no address; give it one with motcua node serve --portal"
 	} else if ok {
-		if _, err := service.Begin(r.Context(), openid.Attempt{Callback: out.Callback}, "vi"); err != nil {
+		if _, err := service.Begin(r.Context(), oidc.Attempt{Callback: out.Callback}, "vi"); err != nil {
 			out.Problem = err.Error()
 		}
 	}

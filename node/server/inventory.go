@@ -3,8 +3,8 @@ package server
 import (
 	"net/http"
 
-	"motcua/node/internal/records/inventory"
-	"motcua/node/text"
+	"motcua/node/base/i18n"
+	"motcua/node/records/privacy/inventory"
 )
 
 // Inventory lists the personal data that an office holds.
@@ -12,9 +12,9 @@ type Inventory = inventory.Inventory
 
 // adminInventory answers with the inventory, in English unless Vietnamese is asked for.
 func (tl *tools) adminInventory(w http.ResponseWriter, r *http.Request) {
-	l := text.EN
-	if r.URL.Query().Get("lang") == string(text.VI) {
-		l = text.VI
+	l := i18n.EN
+	if r.URL.Query().Get("lang") == string(i18n.VI) {
+		l = i18n.VI
 	}
 	v, err := inventory.Take(r.Context(), tl.office.Premises, l)
 	answer(w, v, err)

@@ -5,12 +5,12 @@ import (
 	"slices"
 	"sync"
 
-	"motcua/crypto/job"
-	"motcua/replication/seat"
+	"motcua/replication/clonecheck"
+	"motcua/replication/job"
 )
 
 // runJobs runs all background work of the node until ctx ends. It fails at once if the outbox cannot be read.
-func (n *Server) runJobs(ctx context.Context, claim *seat.Claim) error {
+func (n *Server) runJobs(ctx context.Context, claim *clonecheck.Claim) error {
 	if n.primary.AwaitLease(ctx) != nil { // a machine that was replaced must send nothing
 		return nil
 	}

@@ -6,7 +6,7 @@ import (
 	"testing"
 	"testing/synctest"
 
-	"motcua/crypto/job"
+	"motcua/replication/job"
 )
 
 // The provinces in virtual time have no pages, and so they test the other case.

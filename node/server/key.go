@@ -11,23 +11,23 @@ import (
 	"sync"
 	"time"
 
-	"motcua/crypto/disk"
-	"motcua/crypto/identity"
-	"motcua/crypto/job"
+	"motcua/crypto/machinekey"
 	"motcua/directory"
 	"motcua/directory/client"
-	"motcua/node/session"
+	"motcua/node/account/session"
+	"motcua/replication/job"
+	"motcua/replication/storage/disk"
 	"motcua/replication/storage/keyfile"
 )
 
 // rotation replaces the node's keys.
 type rotation struct {
 	*folder
-	rotating sync.Mutex        // guards the three below
-	next     *identity.Private // keys to be taken into use, nil for none
-	refusal  error             // of the last that were to be
-	rotated  chan struct{}     // closed when a rotation has ended
-	rotate   job.Signal        // a rotation has begun
+	rotating sync.Mutex          // guards the three below
+	next     *machinekey.Private // keys to be taken into use, nil for none
+	refusal  error               // of the last that were to be
+	rotated  chan struct{}       // closed when a rotation has ended
+	rotate   job.Signal          // a rotation has begun
 }
 
 // The names in the data folder: keys to come, and keys once in use.
@@ -47,7 +47,7 @@ const (
 )
 
 // loadRing reads the keys in use and the former ones.
-func loadRing(dir string) (*identity.Ring, error) {
+func loadRing(dir string) (*machinekey.Ring, error) {
 	id, err := keyfile.Load(filepath.Join(dir, identityFile))
 	if err != nil {
 		return nil, err
@@ -56,7 +56,7 @@ func loadRing(dir string) (*identity.Ring, error) {
 	if err != nil {
 		return nil, err
 	}
-	return identity.NewRing(id, former...), nil
+	return machinekey.NewRing(id, former...), nil
 }
 
 // openRotation reads the keys to come, if a change of keys was under way when the node stopped.
@@ -73,7 +73,7 @@ func openRotation(f *folder) (*rotation, error) {
 	return &rotation{folder: f, next: next, rotated: make(chan struct{})}, nil
 }
 
-func loadFormer(dir string) (out []*identity.Private, err error) {
+func loadFormer(dir string) (out []*machinekey.Private, err error) {
 	files, err := filepath.Glob(filepath.Join(dir, formerFolder, "*.pem"))
 	for _, f := range files {
 		id, bad := keyfile.Load(f)
@@ -109,13 +109,13 @@ func (ro *rotation) adopt() error {
 }
 
 // named tells whether the edition at hand has these keys as this office's.
-func (ro *rotation) named(id *identity.Private) bool {
+func (ro *rotation) named(id *machinekey.Private) bool {
 	node, ok := ro.replica.Node(ro.enrolment.Office)
 	return ok && node.Identity.ID() == id.Public().ID()
 }
 
 // keepFormer puts keys where the next start finds them among the former ones.
-func (ro *rotation) keepFormer(id *identity.Private) error {
+func (ro *rotation) keepFormer(id *machinekey.Private) error {
 	dir := ro.path(formerFolder)
 	if err := os.MkdirAll(dir, 0o700); err != nil {
 		return err
@@ -132,7 +132,7 @@ func (ro *rotation) begin() (done <-chan struct{}, err error) {
 	ro.rotating.Lock()
 	defer ro.rotating.Unlock()
 	if ro.next == nil {
-		next, err := identity.Generate()
+		next, err := machinekey.Generate()
 		if err != nil {
 			return nil, err
 		}
@@ -147,7 +147,7 @@ func (ro *rotation) begin() (done <-chan struct{}, err error) {
 }
 
 // pending returns the next keys, nil if none are to be taken.
-func (ro *rotation) pending() *identity.Private {
+func (ro *rotation) pending() *machinekey.Private {
 	ro.rotating.Lock()
 	defer ro.rotating.Unlock()
 	return ro.next
@@ -169,7 +169,7 @@ func (ro *rotation) job(calls *client.Client) job.Job {
 
 // askForKeys asks the directory once. A refusal that will not change ends the rotation; an error means that it is to
 // be tried again.
-func (ro *rotation) askForKeys(ctx context.Context, calls *client.Client, next *identity.Private) error {
+func (ro *rotation) askForKeys(ctx context.Context, calls *client.Client, next *machinekey.Private) error {
 	ctx, cancel := context.WithTimeout(ctx, questionTime)
 	defer cancel()
 	s, err := directory.SignRotation(ro.genesis.Digest(), ro.enrolment.Office, ro.ring.Now(), next)
@@ -186,7 +186,7 @@ func (ro *rotation) askForKeys(ctx context.Context, calls *client.Client, next *
 
 // giveUp ends a rotation that the directory has refused. The keys are kept: should it be wrong, something may be
 // sealed to them.
-func (ro *rotation) giveUp(next *identity.Private, why error) error {
+func (ro *rotation) giveUp(next *machinekey.Private, why error) error {
 	ro.rotating.Lock()
 	defer ro.rotating.Unlock()
 	if ro.next != next {
@@ -277,7 +277,7 @@ func (n *Server) Session(token string) (s session.Session, err error) {
 	s, err = n.sessions.Verify(token, n.keys, n.cfg.Now())
 	for i := 0; errors.Is(err, session.ErrInvalid); i++ {
 		more, former := false, time.Time{}
-		before := func(code directory.OfficeCode) (*identity.Keys, error) {
+		before := func(code directory.OfficeCode) (*machinekey.Keys, error) {
 			all := n.replica.Retired(code)
 			if more = i < len(all); !more {
 				return nil, session.ErrInvalid

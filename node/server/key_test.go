@@ -8,12 +8,12 @@ import (
 	"testing"
 	"time"
 
-	"motcua/crypto/identity"
+	"motcua/crypto/machinekey"
 	"motcua/directory"
 	"motcua/directory/directorytest"
 	"motcua/directory/edition"
 	"motcua/directory/replica"
-	"motcua/node/session"
+	"motcua/node/account/session"
 	"motcua/replication/storage/keyfile"
 )
 
@@ -54,7 +54,7 @@ func keyFolder(t *testing.T) string {
 }
 
 // retired is an edition in which this office's node has other keys, in place of those it had.
-func retired(t *testing.T, number uint64, to identity.Public, at int64, former ...byte) []byte {
+func retired(t *testing.T, number uint64, to machinekey.Public, at int64, former ...byte) []byte {
 	return signedEdition(t, number, func(e *edition.Edition) {
 		e.Nodes[0].Identity, e.Nodes[0].Rotated = to, at
 		for _, f := range former {

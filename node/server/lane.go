@@ -1,6 +1,6 @@
 package server
 
-import "motcua/replication/link"
+import "motcua/replication/transport"
 
 // LaneStatus is how bulk fares on a long or lossy line to a peer, where it does not go as plain streams.
 type LaneStatus struct {
@@ -12,7 +12,7 @@ type LaneStatus struct {
 	Dark    bool    `json:"dark,omitempty"`    // nothing comes back just now
 }
 
-func laneStatus(l *link.Link) (out []LaneStatus) {
+func laneStatus(l *transport.Link) (out []LaneStatus) {
 	for _, n := range l.Lanes() {
 		s := n.State
 		out = append(out, LaneStatus{

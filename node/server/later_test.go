@@ -8,9 +8,9 @@ import (
 	"testing"
 	"time"
 
-	"motcua/node/internal/base/clock"
-	"motcua/node/ledger"
+	"motcua/node/base/clock"
 	"motcua/node/store"
+	"motcua/node/store/ledger"
 )
 
 func (m *machine) awaitLaterWork() {

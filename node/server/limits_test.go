@@ -8,13 +8,13 @@ import (
 	"testing"
 	"time"
 
-	"motcua/crypto/identity"
+	"motcua/crypto/machinekey"
 	"motcua/directory"
-	"motcua/node/notice"
+	"motcua/node/mail"
 	"motcua/node/office"
 	"motcua/replication"
-	"motcua/replication/courier"
 	"motcua/replication/replicationtest"
+	"motcua/replication/transfer"
 )
 
 // TestLimitsOutliveARestart, and what is no limit is neither put in force nor kept.
@@ -22,7 +22,7 @@ func TestLimitsOutliveARestart(t *testing.T) {
 	dir := t.TempDir()
 	start := func() *Server { return setUp(t, dir) }
 	n := start()
-	if !reflect.DeepEqual(n.courier.Limits(), courier.Limits{Zone: directory.Zone}) {
+	if !reflect.DeepEqual(n.courier.Limits(), transfer.Limits{Zone: directory.Zone}) {
 		t.Errorf("limits of a new node: %+v", n.courier.Limits())
 	}
 	set := func(body string) int {
@@ -39,7 +39,7 @@ func TestLimitsOutliveARestart(t *testing.T) {
 	if code := set(`{"rate":250000,"to":{"H32.9":32000}}`); code == 200 {
 		t.Error("a limit to an office that does not exist is taken")
 	}
-	want := courier.Limits{
+	want := transfer.Limits{
 		Rate: 250000, To: map[replication.Name]int64{replication.Name(other): 32000}, From: 1200, Until: 360,
 		Zone: directory.Zone,
 	}
@@ -52,7 +52,7 @@ func TestLimitsOutliveARestart(t *testing.T) {
 
 // setUp opens no more of a node than its settings.
 func setUp(t *testing.T, dir string) *Server {
-	id, err := identity.Generate()
+	id, err := machinekey.Generate()
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -60,8 +60,8 @@ func setUp(t *testing.T, dir string) *Server {
 	f := &folder{
 		cfg: Config{Dir: dir, Now: time.Now}, log: slog.New(slog.DiscardHandler), replica: offline(t, time.Now()).replica,
 	}
-	c := courier.New(courier.Config{Self: "H32.1", Identity: id, Link: l, Outbox: replicationtest.NewOutbox()})
-	o, post := &office.Office{}, &notice.Post{Up: l.Line}
+	c := transfer.New(transfer.Config{Self: "H32.1", Identity: id, Link: l, Outbox: replicationtest.NewOutbox()})
+	o, post := &office.Office{}, &mail.Post{Up: l.Line}
 	s, err := f.openSetup(l, o, c, post)
 	if err != nil {
 		t.Fatal(err)

@@ -9,8 +9,8 @@ import (
 	"strings"
 	"time"
 
-	"motcua/node/bridge"
-	"motcua/node/national"
+	"motcua/node/integration/national"
+	"motcua/node/integration/national/bridge"
 )
 
 // BridgeSettings connect a node to the nation. Without a URL it is not connected.

@@ -9,10 +9,10 @@ import (
 	"time"
 
 	"motcua/directory"
-	"motcua/node/internal/catalogue/contact"
-	"motcua/node/notice"
-	"motcua/node/setup"
-	"motcua/node/text"
+	"motcua/node/base/i18n"
+	"motcua/node/catalogue/contact"
+	"motcua/node/mail"
+	"motcua/node/office/config"
 )
 
 // NoticeStatus is how a channel to applicants is doing.
@@ -29,7 +29,7 @@ func (st *sendSettings) noticeStatus() (out []NoticeStatus, err error) {
 	s := st.post.Settings()
 	all, err := st.office.Notifier.Channels()
 	for _, v := range all {
-		on := v.Channel == notice.Email && s.Mail != nil || v.Channel == notice.SMS && s.SMS != nil
+		on := v.Channel == mail.Email && s.Mail != nil || v.Channel == mail.SMS && s.SMS != nil
 		out = append(out, NoticeStatus{
 			Channel: v.Channel.String(), On: on, Waiting: v.Waiting, Since: unix(v.Since), Failed: v.Failed, Problem: v.Shut,
 		})
@@ -38,8 +38,8 @@ func (st *sendSettings) noticeStatus() (out []NoticeStatus, err error) {
 }
 
 // KeepNotices writes the settings into the folder of a node that does not run; it takes them at its start.
-func KeepNotices(dir string, s notice.Settings) error {
-	return setup.KeepNotices(dir, setup.Own{Settings: s})
+func KeepNotices(dir string, s mail.Settings) error {
+	return config.KeepNotices(dir, config.Own{Settings: s})
 }
 
 // maxNoticeRequest bounds settings, in bytes.
@@ -51,7 +51,7 @@ func (st *sendSettings) adminShowNotices(w http.ResponseWriter, _ *http.Request)
 
 // adminNotices puts settings in force and keeps them.
 func (st *sendSettings) adminNotices(w http.ResponseWriter, r *http.Request) {
-	var s setup.Change
+	var s config.Change
 	if !readRequest(w, r, "notices", maxNoticeRequest, &s) {
 		return
 	}
@@ -75,15 +75,15 @@ func (st *sendSettings) adminTryNotices(w http.ResponseWriter, r *http.Request) 
 	defer cancel()
 	err := st.tryNotice(ctx, in.To)
 	if err != nil {
-		err = fmt.Errorf("nothing was sent: %s", notice.Explain(err))
+		err = fmt.Errorf("nothing was sent: %s", mail.Explain(err))
 	}
 	answer(w, map[string]bool{"taken": true}, err)
 }
 
 func (st *sendSettings) tryNotice(ctx context.Context, to string) error {
-	c, at := notice.SMS, directory.NormalPhone(to)
+	c, at := mail.SMS, directory.NormalPhone(to)
 	if strings.Contains(to, "@") {
-		c, at = notice.Email, directory.NormalEmail(to)
+		c, at = mail.Email, directory.NormalEmail(to)
 	}
 	if !c.Reachable(at) {
 		return errors.New("want an e-mail address, or the number of a mobile telephone in Việt Nam")
@@ -96,5 +96,5 @@ func (st *sendSettings) tryNotice(ctx context.Context, to string) error {
 	now := st.cfg.Now()
 	f, _ := st.replica.Office(st.enrolment.Office)
 	portal := contact.PortalOf(st.office.Premises, st.enrolment.Portal).Address()
-	return line.Send(ctx, at, notice.Trial(text.VI, f.NameOn(directory.DateOf(now)).VI, portal, now))
+	return line.Send(ctx, at, mail.Trial(i18n.VI, f.NameOn(directory.DateOf(now)).VI, portal, now))
 }

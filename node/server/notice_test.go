@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"motcua/node/notice"
+	"motcua/node/mail"
 )
 
 // TestNoticesAreSetForGood: they outlive a restart, what cannot work is refused with its reason, and a spoilt file
@@ -30,7 +30,7 @@ func TestNoticesAreSetForGood(t *testing.T) {
 		t.Errorf("a secret that is not there: %d %s", code, out)
 	}
 	for _, n := range []*Server{n, start()} {
-		if !n.post.Takes(notice.Email, notice.Accepted) || n.post.Takes(notice.SMS, notice.Asked) ||
+		if !n.post.Takes(mail.Email, mail.Accepted) || n.post.Takes(mail.SMS, mail.Asked) ||
 			n.post.Settings().Mail.User != "" {
 			t.Errorf("%+v", n.post.Settings())
 		}
@@ -38,7 +38,7 @@ func TestNoticesAreSetForGood(t *testing.T) {
 	if err := os.WriteFile(filepath.Join(dir, "notices.json"), []byte("{"), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	if n := start(); n.post.Takes(notice.Email, notice.Accepted) {
+	if n := start(); n.post.Takes(mail.Email, mail.Accepted) {
 		t.Error("settings come out of a spoilt file")
 	}
 }

@@ -7,11 +7,11 @@ import (
 	"golang.org/x/mod/semver"
 
 	"motcua/crypto/digest"
-	"motcua/node/internal/casework/outgoing"
-	"motcua/node/internal/certification/certify"
-	"motcua/node/ledger"
+	"motcua/node/result/certification"
+	"motcua/node/result/outgoing"
+	"motcua/node/server/update"
 	"motcua/node/store"
-	"motcua/node/update"
+	"motcua/node/store/ledger"
 )
 
 // served is the last change of program that the data have seen. Releases up to 0.3 do not write it. Keys are append
@@ -50,7 +50,7 @@ func (n *folder) noteProgram(t *store.Tx, s update.State) error {
 		return err
 	}
 	if s.Before != nil && lacksBooks(*s.Before, last) {
-		err = errors.Join(outgoing.NoteInterruption(t, n.cfg.Now()), certify.NoteInterruption(t, n.cfg.Now()))
+		err = errors.Join(outgoing.NoteInterruption(t, n.cfg.Now()), certification.NoteInterruption(t, n.cfg.Now()))
 	}
 	return errors.Join(err, lastServed.Put(t, "", now))
 }

@@ -5,7 +5,7 @@ import (
 	"time"
 
 	"motcua/crypto/digest"
-	"motcua/node/update"
+	"motcua/node/server/update"
 )
 
 func TestOnlyAProgramWithoutBooksPutsThemInDoubt(t *testing.T) {

@@ -12,23 +12,23 @@ import (
 	"time"
 
 	"motcua/crypto/digest"
-	"motcua/crypto/record"
+	"motcua/crypto/signed"
 	"motcua/directory/client"
-	"motcua/directory/follow"
 	"motcua/directory/health"
-	"motcua/node/internal/reading/malware"
-	"motcua/node/internal/services"
-	"motcua/node/notice"
+	"motcua/directory/replica/follow"
+	"motcua/node/account/session"
+	"motcua/node/casework/attachment"
+	"motcua/node/casework/attachment/malware"
+	"motcua/node/mail"
 	"motcua/node/office"
-	"motcua/node/papers"
-	"motcua/node/peer"
-	"motcua/node/premises"
-	"motcua/node/session"
+	"motcua/node/office/services"
+	"motcua/node/store/env"
+	"motcua/node/store/peer"
 	"motcua/replication"
-	"motcua/replication/courier"
 	"motcua/replication/gossip"
-	"motcua/replication/link"
 	"motcua/replication/relay"
+	"motcua/replication/transfer"
+	"motcua/replication/transport"
 )
 
 // checksAtOnce bounds the memory that password checks take: 19 MiB each. One is the desk's alone.
@@ -62,7 +62,7 @@ func Open(cfg Config) (_ *Server, err error) {
 	}
 
 	handled := make(chan struct{})
-	l, err := link.New(link.Config{
+	l, err := transport.New(transport.Config{
 		Name: f.self(), Identity: f.ring.Now(), Ring: f.ring, Resolver: f.primary.Resolver(f.replica),
 		Conn: f.cfg.Conn, Listener: f.cfg.TCP, Now: f.cfg.Now, Log: f.log, Ready: handled,
 		Machine: hostOf(f.cfg.Dir).machine(),
@@ -85,22 +85,22 @@ func Open(cfg Config) (_ *Server, err error) {
 }
 
 // connect makes the parts of a node, each from those above it.
-func connect(f *folder, l *link.Link, keys *rotation, opened *closers) (_ *Server, err error) {
+func connect(f *folder, l *transport.Link, keys *rotation, opened *closers) (_ *Server, err error) {
 	// These three are called back by parts that they need themselves, so they are declared before they are made.
 	var (
-		copies  backups          // the office asks them for lost files; they tell the office of an old disk
-		carrier *courier.Courier // the office and the relays wake it; it takes the office's parcels to the relays
-		n       *Server          // the follower and the updates call it, and only once Open has returned
+		copies  backups           // the office asks them for lost files; they tell the office of an old disk
+		carrier *transfer.Courier // the office and the relays wake it; it takes the office's parcels to the relays
+		n       *Server           // the follower and the updates call it, and only once Open has returned
 	)
 	calls := client.New(l, f.replica)
-	post := &notice.Post{Up: l.Line, Dir: f.cfg.Dir}
+	post := &mail.Post{Up: l.Line, Dir: f.cfg.Dir}
 	o := office.New(office.Config{
 		Code: f.enrolment.Office, Identity: f.ring.Now(), Ring: f.ring, Store: f.store, Blobs: f.blobs, Spool: f.spool,
 		Directory: f.replica, Catalogue: f.replica, Province: f.replica, Nodes: f.replica,
 		Procedures: f.replica.Procedures, OpenOffices: f.replica.Offices, Offices: f.offices,
 		Calls: office.CallsOf(calls), Witness: calls, Registry: calls, Peers: peers{l},
 		Passwords: session.NewPasswords(checksAtOnce), Carrier: post, Portal: f.enrolment.Portal,
-		Scans: f.cfg.Scans, Addresses: papers.Addresses{
+		Scans: f.cfg.Scans, Addresses: attachment.Addresses{
 			Phones: f.cfg.Phones, Pages: f.cfg.HTTP, Portal: f.enrolment.Portal, Interfaces: net.InterfaceAddrs,
 		},
 		Now: f.cfg.Now, Clock: f.clock, Log: f.log,
@@ -122,9 +122,9 @@ func connect(f *folder, l *link.Link, keys *rotation, opened *closers) (_ *Serve
 	}
 	relays := relay.NewClient(relay.ClientConfig{
 		Link: l, Relays: f.relaysFor, Own: func() []replication.Name { return f.relaysFor(f.self()) }, Log: f.log,
-		Settle: func(ctx context.Context, rs ...record.Record) (int, error) { return carrier.Settle(ctx, rs...) },
+		Settle: func(ctx context.Context, rs ...signed.Record) (int, error) { return carrier.Settle(ctx, rs...) },
 	})
-	carrier = courier.New(courier.Config{
+	carrier = transfer.New(transfer.Config{
 		Self: f.self(), Identity: f.ring.Now(), Ring: f.ring, Link: l, Spool: f.spool, Outbox: o.Post.Outbox(),
 		Inbox: o.Arrivals.Inbox(), Resolver: f.replica, Relay: relays, Log: f.log,
 	})
@@ -150,7 +150,7 @@ func connect(f *folder, l *link.Link, keys *rotation, opened *closers) (_ *Serve
 			Replica: f.replica, Link: l, Client: calls, Dir: f.cfg.Dir, Log: f.log,
 			Installed: func() error { return n.useEdition() },
 			Answered: func() {
-				o.Reach.HeardFrom(premises.TheDirectory)
+				o.Reach.HeardFrom(env.TheDirectory)
 				online()
 			},
 		}),
@@ -182,10 +182,10 @@ func (n *parts) servePeers() (*gossip.Gossip, error) {
 	n.link.Stay(n.keeps)
 	n.link.Splice()
 	client.ServeTime(n.link, func() time.Time { return sureTime(n.clock.Status()) })
-	n.link.Handle(health.Protocol, link.Known, n.servePulse)
-	n.link.Handle(health.FormsProtocol, link.Known, func(context.Context, link.Caller, *link.Stream) {})
-	n.link.Handle(health.CasesProtocol, link.Known, func(context.Context, link.Caller, *link.Stream) {})
-	n.link.Handle(peer.Protocol, link.Known, n.answer)
+	n.link.Handle(health.Protocol, transport.Known, n.servePulse)
+	n.link.Handle(health.FormsProtocol, transport.Known, func(context.Context, transport.Caller, *transport.Stream) {})
+	n.link.Handle(health.CasesProtocol, transport.Known, func(context.Context, transport.Caller, *transport.Stream) {})
+	n.link.Handle(peer.Protocol, transport.Known, n.answer)
 	return gossip.New(gossip.Config{
 		Name: n.self(), Link: n.link, Key: n.genesis.GossipKey, Advertise: n.enrolment.Addr, Seeds: n.seeds,
 		OnPeer: n.seen, Log: n.log,

@@ -6,13 +6,13 @@ import (
 	"net/http"
 	"slices"
 
-	"motcua/node/credit"
-	"motcua/node/internal/base/sorting"
-	"motcua/node/internal/provider/bankfeed"
-	"motcua/node/internal/provider/checkout"
-	"motcua/node/internal/provider/paygate"
-	"motcua/node/internal/provider/probe"
-	"motcua/node/notice"
+	"motcua/node/base/probe"
+	"motcua/node/base/sorting"
+	"motcua/node/integration/national/checkout"
+	"motcua/node/integration/national/paygate"
+	"motcua/node/mail"
+	"motcua/node/payment/bankfeed"
+	"motcua/node/payment/reconcile"
 )
 
 // PaymentSettings connect the bridge's node to the national payment platform. Without InitURL it is not connected.
@@ -21,7 +21,7 @@ type PaymentSettings = paygate.Settings
 // PaymentStatus is how online payment stands.
 type PaymentStatus = checkout.Status
 
-// BankSettings connect a node to SePay or Casso. Without a provider they are those of a [credit.Gateway].
+// BankSettings connect a node to SePay or Casso. Without a provider they are those of a [reconcile.Gateway].
 type BankSettings = bankfeed.Settings
 
 func (o outside) paymentRoutes(mux *http.ServeMux) {
@@ -67,7 +67,7 @@ func (o outside) changePlatform(s PaymentSettings, bridge string) error {
 }
 
 // bank returns the office's feed or gateway, or neither.
-func (o outside) bank() (BankSettings, *bankfeed.Feed, credit.Bank) {
+func (o outside) bank() (BankSettings, *bankfeed.Feed, reconcile.Bank) {
 	var s BankSettings
 	switch o.read(bankFile, &s); {
 	case s.Provider != "":
@@ -77,7 +77,7 @@ func (o outside) bank() (BankSettings, *bankfeed.Feed, credit.Bank) {
 		}
 		return s, feed, nil
 	case s.URL != "":
-		return s, nil, credit.Gateway{URL: s.URL, Secret: s.Secret, Up: o.link.Line}
+		return s, nil, reconcile.Gateway{URL: s.URL, Secret: s.Secret, Up: o.link.Line}
 	}
 	return s, nil, nil
 }
@@ -99,13 +99,13 @@ func (o outside) connectBank() {
 }
 
 // setBank sets the bank, unless the request is null.
-func (o outside) setBank(_ context.Context, s *BankSettings) (_ credit.Contact, err error) {
+func (o outside) setBank(_ context.Context, s *BankSettings) (_ reconcile.Contact, err error) {
 	switch {
 	case s == nil:
 	case s.Provider != "":
 		err = s.Validate()
 	case s.URL != "":
-		err = credit.Gateway{URL: s.URL, Secret: s.Secret}.Validate()
+		err = reconcile.Gateway{URL: s.URL, Secret: s.Secret}.Validate()
 	}
 	if err == nil && s != nil {
 		err = bankFile.in(o.cfg.Dir).Save(s)
@@ -117,10 +117,10 @@ func (o outside) setBank(_ context.Context, s *BankSettings) (_ credit.Contact, 
 func (o outside) paymentSystems() []probe.System {
 	platform := probe.System{Name: "payment platform", Command: "motcua node payment"}
 	if c := o.office.Checkout.Client(); c != nil {
-		platform.Try, platform.Secrets = c.Probe, notice.SecretsIn(c.Secret, c.Token, c.LookupSecret)
+		platform.Try, platform.Secrets = c.Probe, mail.SecretsIn(c.Secret, c.Token, c.LookupSecret)
 	}
 	s, feed, gateway := o.bank()
-	bank := probe.System{Name: "bank", Command: "motcua node bank", Secrets: notice.SecretsIn(s.Secret)}
+	bank := probe.System{Name: "bank", Command: "motcua node bank", Secrets: mail.SecretsIn(s.Secret)}
 	accounts, _ := o.office.Credits.Accounts() // without them the probe says that there is none
 	switch {
 	case feed != nil:

@@ -5,10 +5,10 @@ import (
 	"math/bits"
 	"time"
 
-	"motcua/crypto/job"
 	"motcua/node/store"
 	"motcua/replication"
 	"motcua/replication/gossip"
+	"motcua/replication/job"
 )
 
 // How often others are told of what changes by itself. Each change reaches every node several times.

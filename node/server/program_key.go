@@ -4,7 +4,7 @@ import (
 	"net/http"
 	"strconv"
 
-	"motcua/node/apikey"
+	"motcua/node/account/apikey"
 )
 
 // ProgramKey is a key for a program that was just made.

@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"motcua/node/office/officetest"
+	"motcua/node/testkit/officetest"
 )
 
 func TestAKeysDaysCountFromTheOfficesDate(t *testing.T) {

@@ -2,7 +2,7 @@ package server
 
 import (
 	"motcua/directory"
-	"motcua/node/internal/reading/malware"
+	"motcua/node/casework/attachment/malware"
 )
 
 // ScannerStatus tells how the scan for malware stands.

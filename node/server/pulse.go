@@ -7,14 +7,14 @@ import (
 	"slices"
 	"time"
 
-	"motcua/crypto/disk"
 	"motcua/directory/health"
-	"motcua/node/damage"
-	"motcua/node/ledger"
-	"motcua/node/signer"
+	"motcua/node/backup/scrub"
+	"motcua/node/signing/signer"
 	"motcua/node/store"
-	"motcua/node/upkeep"
-	"motcua/replication/link"
+	"motcua/node/store/damage"
+	"motcua/node/store/ledger"
+	"motcua/replication/storage/disk"
+	"motcua/replication/transport"
 )
 
 const (
@@ -23,7 +23,7 @@ const (
 )
 
 // servePulse tells a server of the directory how this node is. Other offices are told nothing.
-func (n *parts) servePulse(ctx context.Context, from link.Caller, st *link.Stream) {
+func (n *parts) servePulse(ctx context.Context, from transport.Caller, st *transport.Stream) {
 	if !slices.Contains(n.servers(), from.Peer.Name) {
 		return
 	}
@@ -90,7 +90,7 @@ func (n *parts) pulseOfData(p *health.Pulse) error {
 	if b := n.backup.Status(); !b.Until.IsZero() {
 		p.BackupAge = new(max(0, n.cfg.Now().Unix()-max(b.Until.Unix(), b.Files.Unix())))
 	}
-	r, err := upkeep.ReportOf(n.store, n.cfg.Now())
+	r, err := scrub.ReportOf(n.store, n.cfg.Now())
 	for _, g := range r.Damage {
 		if g.State == damage.Open && !g.Replayed {
 			p.Damaged += g.Count

@@ -4,15 +4,15 @@ import (
 	"errors"
 	"slices"
 
-	"motcua/crypto/identity"
+	"motcua/crypto/machinekey"
 	"motcua/directory"
-	"motcua/replication/link"
+	"motcua/replication/transport"
 )
 
 // Revoked tells whether this machine's key is revoked: by the edition at hand, or by what a server of the directory
 // answers. A machine that is turned away gets no edition that would say so.
 func (n *Server) Revoked() bool {
-	me, err := n.replica.Identify(identity.TLSID(n.ring.Now().Public().TLS))
+	me, err := n.replica.Identify(machinekey.TLSID(n.ring.Now().Public().TLS))
 	return err == nil && !me.Revoked.IsZero() || slices.ContainsFunc(n.link.TurnedAway(), n.replica.IsMember)
 }
 
@@ -34,6 +34,6 @@ func (n *Server) DirectoryInReach() bool { return n.link.ConnectedToAny(n.replic
 
 // isOutage tells whether an error only says that this node is offline.
 func (n *Server) isOutage(err error) bool {
-	unanswered := errors.Is(err, link.ErrUnreachable) || directory.CodeOf(err) == directory.NoLeader
+	unanswered := errors.Is(err, transport.ErrUnreachable) || directory.CodeOf(err) == directory.NoLeader
 	return unanswered && !n.DirectoryInReach()
 }

@@ -4,9 +4,9 @@ import (
 	"context"
 	"errors"
 
-	"motcua/node/internal/base/atom"
-	"motcua/node/internal/reading/ocr"
-	"motcua/node/internal/reading/textlayer"
+	"motcua/node/base/atom"
+	"motcua/node/casework/attachment/textlayer"
+	"motcua/node/document/ocr"
 )
 
 // ReadingStatus tells whether the words of scans are read.

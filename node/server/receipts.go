@@ -8,12 +8,12 @@ import (
 	"net/http"
 	"strings"
 
-	"motcua/directory/input"
-	"motcua/node/ereceipt"
-	"motcua/node/form"
-	"motcua/node/internal/provider/einvoice"
-	"motcua/node/taxoffice"
-	"motcua/node/till"
+	"motcua/directory/normalize/input"
+	"motcua/node/dossier/form"
+	"motcua/node/payment"
+	"motcua/node/payment/receipt"
+	"motcua/node/payment/receipt/einvoice"
+	"motcua/node/payment/receipt/taxoffice"
 )
 
 // ReceiptChange changes how a node gives electronic receipts. What is zero stays as it is.
@@ -27,7 +27,7 @@ type ReceiptChange struct {
 // ProviderChange is an account at a provider of receipts. Its secrets are the names of files.
 type ProviderChange = einvoice.Settings
 
-// IssuerChange has the fields of an [motcua/node/ereceipt.Issuer]. At first, name and address are those of the office.
+// IssuerChange has the fields of an [motcua/node/payment/receipt.Issuer]. At first, name and address are those of the office.
 type IssuerChange struct {
 	Name    string  `json:"name,omitempty"`
 	TaxCode string  `json:"tax_code,omitempty"`
@@ -124,7 +124,7 @@ func (st *sendSettings) changeTaxGateway(g *taxoffice.Gateway) error {
 	return taxFile.in(st.cfg.Dir).Save(g)
 }
 
-func (st *sendSettings) changeIssuer(ctx context.Context, in IssuerChange, provider *ereceipt.Provider) error {
+func (st *sendSettings) changeIssuer(ctx context.Context, in IssuerChange, provider *receipt.Provider) error {
 	s, err := st.office.Reporter.Standing()
 	if err != nil {
 		return err
@@ -132,13 +132,13 @@ func (st *sendSettings) changeIssuer(ctx context.Context, in IssuerChange, provi
 	is := s.Setup.Issuer
 	if !s.SetUp {
 		o, _ := st.replica.Office(st.enrolment.Office)
-		is = ereceipt.IssuerOf(o, st.office.Today())
+		is = receipt.IssuerOf(o, st.office.Today())
 	}
 	p := &is.Party
 	p.Name, p.Address = cmp.Or(input.Line(in.Name), p.Name), cmp.Or(input.Line(in.Address), p.Address)
 	p.TaxCode, is.Letters = cmp.Or(in.TaxCode, p.TaxCode), cmp.Or(strings.ToUpper(in.Letters), is.Letters)
 	is.First, is.Last = cmp.Or(in.First, is.First), cmp.Or(in.Last, is.Last)
-	err = st.office.Till.SetUpAs(ctx, "motcua node receipts", till.Change{Issuer: is, Used: in.Used, Provider: provider})
+	err = st.office.Till.SetUpAs(ctx, "motcua node receipts", payment.Change{Issuer: is, Used: in.Used, Provider: provider})
 	if wrong, ok := errors.AsType[form.Problems](err); ok {
 		return fmt.Errorf("receipts: --%s is missing or wrong; motcua node receipts --help says what it takes",
 			strings.ReplaceAll(wrong[0].Field, "_", "-"))

@@ -3,11 +3,11 @@ package server
 import (
 	"net/http"
 
-	"motcua/node/internal/records/disposal"
+	"motcua/node/records/destruction"
 )
 
 // Records is what a node says of the end of its records: what is due, held and destroyed.
-type Records = disposal.Status
+type Records = destruction.Status
 
 func (tl *tools) adminRecords(w http.ResponseWriter, r *http.Request) {
 	s, err := tl.office.Disposal.Status(r.Context())

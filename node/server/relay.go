@@ -6,10 +6,10 @@ import (
 	"net/http"
 
 	"motcua/directory"
-	"motcua/node/internal/base/sorting"
+	"motcua/node/base/sorting"
 	"motcua/replication"
-	"motcua/replication/link"
 	"motcua/replication/relay"
+	"motcua/replication/transport"
 )
 
 // relayFolder is where an office keeps parcels for the offices below it.
@@ -22,7 +22,7 @@ var officeQuota = relay.Quota{
 }
 
 // openRelay makes this node a relay for the offices below it.
-func (n *folder) openRelay(l *link.Link) (*relay.Relay, error) {
+func (n *folder) openRelay(l *transport.Link) (*relay.Relay, error) {
 	return relay.Open(relay.Config{
 		Dir: n.path(relayFolder), Self: n.self(), Identity: n.ring.Now(), Ring: n.ring, Link: l, Resolver: n.replica,
 		Serves: n.keepsFor, Quota: officeQuota, Now: n.cfg.Now, Log: n.log,

@@ -5,27 +5,27 @@ import (
 	"context"
 	"time"
 
-	"motcua/crypto/job"
-	"motcua/node/damage"
-	"motcua/node/guardian"
-	"motcua/node/internal/catalogue/localversions"
-	"motcua/node/internal/recovery/revocation"
-	"motcua/node/internal/recovery/settingscopy"
+	"motcua/node/backup"
+	"motcua/node/backup/recovery"
+	"motcua/node/backup/settingscopy"
 	"motcua/node/office"
-	"motcua/node/regain"
+	"motcua/node/server/update"
 	"motcua/node/store"
-	"motcua/node/update"
-	"motcua/replication/link"
+	"motcua/node/store/damage"
+	"motcua/node/store/procedures"
+	"motcua/node/store/tombstone/revocation"
+	"motcua/replication/job"
+	"motcua/replication/transport"
 )
 
 // replayBackup brings an old data folder up to its backup, before the office opens. Where that cannot be done, the
 // node opens with what it has: see takeBackupJob.
-func (n *folder) replayBackup(ctx context.Context, l *link.Link) (err error) {
+func (n *folder) replayBackup(ctx context.Context, l *transport.Link) (err error) {
 	if _, offline := n.cfg.Conn.(unplugged); offline || n.hasLeft() {
 		return nil
 	}
 
-	r := &guardian.Replayer{
+	r := &backup.Replayer{
 		Dir: n.path(backupFolder), Self: n.self(), Ring: n.ring, Link: l, Store: n.store, Blobs: n.blobs,
 		Now: n.cfg.Now, Log: n.log, Via: (&guardianship{folder: n}).via, RolledBack: n.rolledBack(),
 		Resolver: n.replica, Options: store.Options{Log: n.log, NoMerging: n.cfg.Store.NoMerging},
@@ -50,7 +50,7 @@ func (n *folder) replayBackup(ctx context.Context, l *link.Link) (err error) {
 }
 
 // replaceStore fails only if it leaves no store open.
-func (n *folder) replaceStore(ctx context.Context, r *guardian.Replayer) error {
+func (n *folder) replaceStore(ctx context.Context, r *backup.Replayer) error {
 	n.log.Warn("this folder is an old copy: the node replays its backup before it opens")
 	until, failed := r.Stage(ctx)
 	if failed == nil {
@@ -74,7 +74,7 @@ func (n *folder) replaceStore(ctx context.Context, r *guardian.Replayer) error {
 // prepareReplayed treats the backup like a standby's copy. Nobody knows what the lost disk did after its last segment,
 // so numbers skip, other offices are asked, and the admin is told.
 func (n *folder) prepareReplayed(ctx context.Context, staged *store.Store) error {
-	if err := staged.Update(ctx, func(t *store.Tx) error { return regain.MarkReplayed(t, n.cfg.Now()) }); err != nil {
+	if err := staged.Update(ctx, func(t *store.Tx) error { return recovery.MarkReplayed(t, n.cfg.Now()) }); err != nil {
 		return err
 	}
 	return settingscopy.Advance(n.store, staged, n.cfg.Dir)
@@ -82,7 +82,7 @@ func (n *folder) prepareReplayed(ctx context.Context, staged *store.Store) error
 
 // doubtNumbers keeps a node that may be an old copy from giving a number twice. Without a backup, nothing could end
 // the doubt.
-func (n *folder) doubtNumbers(ctx context.Context, o *office.Office, backup *guardian.Streamer) {
+func (n *folder) doubtNumbers(ctx context.Context, o *office.Office, backup *backup.Streamer) {
 	if backup.Status().Segments == 0 {
 		return
 	}
@@ -103,7 +103,7 @@ func (n *folder) extendDoubt(o *office.Office) {
 
 // takeBackupJob brings a later backup into the running node, and reads again what that keeps in memory.
 func (n *Server) takeBackupJob() job.Job {
-	take := func(ctx context.Context, from guardian.Later) (bool, error) {
+	take := func(ctx context.Context, from backup.Later) (bool, error) {
 		whole, err := n.office.Regainer.TakeBackup(ctx, from)
 		n.office.Till.LoadRates()
 		if err != nil {
@@ -115,7 +115,7 @@ func (n *Server) takeBackupJob() job.Job {
 		return whole && allSettings, err
 	}
 
-	return n.backup.TakeJob(guardian.Taker{
+	return n.backup.TakeJob(backup.Taker{
 		Resolver: n.replica, Options: store.Options{Log: n.log, NoMerging: n.cfg.Store.NoMerging}, Take: take,
 		Failed: n.office.Regainer.BackupWaits,
 	})
@@ -143,7 +143,7 @@ func (n *Server) takeSettings(ctx context.Context, base, later *store.Store) (wh
 // revocation itself also changes the table of its credential.
 func housekeeping(o *office.Office) func(store.Place) bool {
 	counts := revocation.Module().Tables[0].Place
-	return func(p store.Place) bool { return p == counts || localversions.IsCopy(p) || o.LifeCycles.IsRebuilt(p) }
+	return func(p store.Place) bool { return p == counts || procedures.IsCopy(p) || o.LifeCycles.IsRebuilt(p) }
 }
 
 // rolledBack is when an update was rolled back, if that was the last change of program. Otherwise it is zero.

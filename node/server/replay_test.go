@@ -12,25 +12,25 @@ import (
 	"testing/synctest"
 	"time"
 
+	"motcua/crypto/cbor"
 	"motcua/crypto/digest"
-	"motcua/crypto/disk"
-	"motcua/crypto/recovery"
-	"motcua/crypto/testdata/testenv"
-	"motcua/crypto/wire"
+	"motcua/crypto/escrow"
+	"motcua/crypto/testenv"
 	"motcua/directory"
 	dirserver "motcua/directory/server"
-	"motcua/node/ledger"
-	"motcua/node/premises"
+	"motcua/node/server/update"
 	"motcua/node/store"
-	"motcua/node/update"
+	"motcua/node/store/env"
+	"motcua/node/store/ledger"
 	"motcua/replication/replicationtest"
+	"motcua/replication/storage/disk"
 )
 
 // withOldImage runs a test on an office with a backup. Its image was made when "first" was stored and not yet sent.
 func withOldImage(t *testing.T, test func(t *testing.T, m *machine, image string)) {
 	withOffice(t, func(t *testing.T, w *twoMachines, m *machine) {
-		key, _, errKey := recovery.NewKey(1, 3, 2, time.Now(), w.recovery)
-		b, err := wire.Marshal(key)
+		key, _, errKey := escrow.NewKey(1, 3, 2, time.Now(), w.recovery)
+		b, err := cbor.Marshal(key)
 		q := dirserver.BackupKeyRequest{Record: b}
 		w.must(errKey, err, w.order(w.directory, "/backup-key", q, nil), w.order(m.node.Admin(), "/backup-key", q, nil))
 		m.awaitBackup()
@@ -219,7 +219,7 @@ func TestADraftWithADocumentStartsNoRound(t *testing.T) {
 		before := m.node.backup.Status().Segments
 		m.w.must(m.node.store.Update(t.Context(), func(tx *store.Tx) error {
 			d := ledger.Draft{Version: 1, Code: "ABC", Case: map[string]string{"a": "1"}, Ticks: []string{"b"}}
-			err := ledger.PutDraft(tx, premises.Citizen{}, "draft", d, time.Now())
+			err := ledger.PutDraft(tx, env.Citizen{}, "draft", d, time.Now())
 			return errors.Join(err, tx.HoldBlob(digest.Of(nil), ledger.DraftOwner("draft")))
 		}))
 

@@ -5,8 +5,8 @@ import (
 	"sync"
 	"time"
 
-	"motcua/crypto/job"
 	"motcua/node/store"
+	"motcua/replication/job"
 )
 
 // A machine that is resumed from a snapshot with its memory passes no check at a start. Its signs are a clock that

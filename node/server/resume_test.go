@@ -10,8 +10,8 @@ import (
 	"time"
 
 	"motcua/directory"
-	"motcua/node/damage"
-	"motcua/node/upkeep"
+	"motcua/node/backup/scrub"
+	"motcua/node/store/damage"
 )
 
 // serveWithClock starts a node that watches its clock. Jump moves its machine's clock.
@@ -52,7 +52,7 @@ func (m *machine) awaitEnd(want error) {
 
 // openLoss returns the open report of an old copy, or nil.
 func (m *machine) openLoss() *damage.Group {
-	r, err := upkeep.ReportOf(m.node.store, time.Now())
+	r, err := scrub.ReportOf(m.node.store, time.Now())
 	m.w.must(err)
 	for _, g := range r.Damage {
 		if g.Kind == damage.OldCopy && g.State == damage.Open {
@@ -106,9 +106,9 @@ func TestAResumedNodeKeepsItsOfflineWorkAndTells(t *testing.T) {
 	withOldImage(t, func(t *testing.T, m *machine, image string) {
 		m.rollBack(image) // an earlier loss, which is settled
 		m.serveWithClock()
-		decision := upkeep.Decision{Kind: damage.OldCopy, Seen: time.Now()}
+		decision := scrub.Decision{Kind: damage.OldCopy, Seen: time.Now()}
 		decision.Reason = "compared"
-		_, err := upkeep.Settle(t.Context(), m.node.store, decision)
+		_, err := scrub.Settle(t.Context(), m.node.store, decision)
 		m.w.must(err)
 		m.stop()
 

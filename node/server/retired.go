@@ -7,7 +7,7 @@ import (
 	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/directory/replica"
-	"motcua/node/internal/catalogue/local"
+	"motcua/node/dossier/localterms"
 	"motcua/node/store"
 	"motcua/replication"
 	"motcua/replication/bundle"
@@ -26,7 +26,7 @@ func (n *Server) usedVersions() (used []replica.Use, err error) {
 			return err
 		}
 		for _, row := range kinds {
-			if !local.IsVersion(row.ProcVersion) {
+			if !localterms.IsVersion(row.ProcVersion) {
 				used = append(used, replica.Use{Code: row.Procedure, Version: row.ProcVersion})
 			}
 		}

@@ -7,8 +7,8 @@ import (
 
 	"motcua/directory"
 	"motcua/replication"
-	"motcua/replication/link"
-	"motcua/replication/seat"
+	"motcua/replication/clonecheck"
+	"motcua/replication/transport"
 )
 
 const (
@@ -16,14 +16,14 @@ const (
 	seatWait  = 5 * time.Second // in which an arbiter also gives up on one that has died
 )
 
-func (n *folder) newClaim(l *link.Link) *seat.Claim {
-	claim := seat.NewClaim(l, n.started, n.servers)
+func (n *folder) newClaim(l *transport.Link) *clonecheck.Claim {
+	claim := clonecheck.NewClaim(l, n.started, n.servers)
 	claim.Outrank(n.primary.Term())
 	return claim
 }
 
 // checkAlone fails if another machine runs this folder. Only a suspect folder waits for the arbiter's last word.
-func (n *folder) checkAlone(ctx context.Context, l *link.Link, suspect bool) error {
+func (n *folder) checkAlone(ctx context.Context, l *transport.Link, suspect bool) error {
 	wait := rivalWait
 	if suspect {
 		wait = seatWait
@@ -36,7 +36,7 @@ func (n *folder) checkAlone(ctx context.Context, l *link.Link, suspect bool) err
 		claim.Await(ctx)
 		cancel()
 	}()
-	return n.yieldTo(claim.Hold(ctx, func(seat.Machine) {}))
+	return n.yieldTo(claim.Hold(ctx, func(clonecheck.Machine) {}))
 }
 
 // servers names the servers of the directory.
@@ -48,8 +48,8 @@ func (n *folder) servers() (names []replication.Name) {
 }
 
 // keepSeat returns an error when another machine runs this folder and began before this one; nil when ctx ends.
-func (n *Server) keepSeat(ctx context.Context, claim *seat.Claim) error {
-	first := claim.Hold(ctx, func(second seat.Machine) {
+func (n *Server) keepSeat(ctx context.Context, claim *clonecheck.Claim) error {
+	first := claim.Hold(ctx, func(second clonecheck.Machine) {
 		n.log.Warn("a second machine ran a copy of this data folder and was told to stop", "addr", second.Addr)
 		n.office.Auditor.AskAround(ctx)
 	})
@@ -62,7 +62,7 @@ func (n *Server) keepSeat(ctx context.Context, claim *seat.Claim) error {
 }
 
 // yieldTo says why this machine stops for another; nil for none.
-func (n *folder) yieldTo(first *seat.Machine) error {
+func (n *folder) yieldTo(first *clonecheck.Machine) error {
 	if first == nil {
 		return nil
 	}

@@ -10,30 +10,30 @@ import (
 	"sync"
 	"time"
 
-	"motcua/crypto/identity"
-	"motcua/crypto/job"
+	"motcua/crypto/machinekey"
 	"motcua/directory"
 	"motcua/directory/client"
-	"motcua/directory/follow"
 	"motcua/directory/health"
 	"motcua/directory/replica"
-	"motcua/node/drill"
-	"motcua/node/https"
-	"motcua/node/internal/base/atom"
-	"motcua/node/internal/reading/malware"
-	"motcua/node/notice"
+	"motcua/directory/replica/follow"
+	"motcua/node/account/session"
+	"motcua/node/backup/restorecheck"
+	"motcua/node/backup/scrub"
+	"motcua/node/base/atom"
+	"motcua/node/casework/attachment/malware"
+	"motcua/node/mail"
 	"motcua/node/office"
-	"motcua/node/session"
-	"motcua/node/setup"
+	"motcua/node/office/config"
+	"motcua/node/server/https"
+	"motcua/node/server/update"
 	"motcua/node/store"
-	"motcua/node/update"
-	"motcua/node/upkeep"
-	"motcua/node/visitor"
+	"motcua/node/web/site/visitor"
 	"motcua/replication"
-	"motcua/replication/courier"
 	"motcua/replication/gossip"
-	"motcua/replication/link"
+	"motcua/replication/job"
 	"motcua/replication/relay"
+	"motcua/replication/transfer"
+	"motcua/replication/transport"
 )
 
 // Config is how a node is run.
@@ -94,20 +94,20 @@ type Server struct {
 // parts are what a node has connected to its link.
 type parts struct {
 	*folder
-	link     *link.Link
+	link     *transport.Link
 	calls    *client.Client
 	office   *office.Office
 	follower *follow.Follower
-	courier  *courier.Courier
+	courier  *transfer.Courier
 	relays   *relay.Client
 	relay    *relay.Relay
 	backups
-	upkeep  *upkeep.Keeper
-	drills  *drill.Driller
+	upkeep  *scrub.Keeper
+	drills  *restorecheck.Driller
 	updates *update.Taker
-	setup   *setup.Setup
+	setup   *config.Setup
 	https   *https.Keeper // nil where the node does not serve it
-	post    *notice.Post  // to applicants
+	post    *mail.Post    // to applicants
 
 	scanner *malware.Scanner // nil where files are not scanned
 }
@@ -132,9 +132,9 @@ func (n *Server) Issue(a directory.Account) (string, error) {
 }
 
 // keys are those of an office whose node is trusted now. A server of the directory is no office: it signs nobody in.
-func (n *Server) keys(code directory.OfficeCode) (*identity.Keys, error) {
+func (n *Server) keys(code directory.OfficeCode) (*machinekey.Keys, error) {
 	if code == n.enrolment.Office {
-		return &identity.Keys{TLS: &n.ring.Now().TLS.PublicKey}, nil // sessions need no other
+		return &machinekey.Keys{TLS: &n.ring.Now().TLS.PublicKey}, nil // sessions need no other
 	}
 	if node, ok := n.replica.Node(code); !ok || node.Revoked != 0 {
 		return nil, fmt.Errorf("node of %s: %w", code, session.ErrInvalid)

@@ -3,7 +3,7 @@ package server
 import (
 	"path/filepath"
 
-	datafolder "motcua/directory/folder"
+	"motcua/directory/datadir"
 )
 
 // settingsFile names a file of settings in the data folder, and the command that writes it. Package settingscopy lists
@@ -19,6 +19,6 @@ var (
 	providerFile = settingsFile{"receipts.json", "receipts"} // ProviderChange
 )
 
-func (f settingsFile) in(dir string) datafolder.JSONFile {
-	return datafolder.JSONFile{Path: filepath.Join(dir, f.name), Remedy: "set it up anew with motcua node " + f.command}
+func (f settingsFile) in(dir string) datadir.JSONFile {
+	return datadir.JSONFile{Path: filepath.Join(dir, f.name), Remedy: "set it up anew with motcua node " + f.command}
 }

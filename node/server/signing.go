@@ -7,9 +7,9 @@ import (
 	"os"
 	"strconv"
 
-	"motcua/node/notice"
-	"motcua/node/signer"
+	"motcua/node/mail"
 	"motcua/node/signing"
+	"motcua/node/signing/signer"
 )
 
 // SigningSettings say where the signing program and the trusted roots are; "" for none.
@@ -31,7 +31,7 @@ func (s SigningSettings) checkServices(was SigningSettings) error {
 	for place, service := range s.services() {
 		err := service.Validate(place)
 		if err == nil && service.URL != "" && service != was.services()[place] {
-			_, err = notice.ReadSecret(service.Secret)
+			_, err = mail.ReadSecret(service.Secret)
 		}
 		if err != nil {
 			return fmt.Errorf("%s: %w", place, err)
@@ -60,7 +60,7 @@ func (st *sendSettings) loadSigning() (s SigningSettings) {
 	}
 	st.office.Signing.Connect(program)
 	st.office.Signing.TrustIn(s.Folder)
-	st.office.Signing.Reach(signing.Outside{Services: s.services(), ReadSecret: notice.ReadSecret, NoOCSP: s.NoOCSP})
+	st.office.Signing.Reach(signing.Outside{Services: s.services(), ReadSecret: mail.ReadSecret, NoOCSP: s.NoOCSP})
 	return s
 }
 

@@ -7,8 +7,8 @@ import (
 	"log/slog"
 	"path/filepath"
 
-	"motcua/crypto/dbfiles"
-	"motcua/crypto/disk"
+	"motcua/replication/storage/badgerfiles"
+	"motcua/replication/storage/disk"
 )
 
 // Keys and enrolment have spares. Neither is in a backup, and most changed bytes of a key give another valid key: the
@@ -19,7 +19,7 @@ func mendFromSpares(dir string) error {
 	for _, name := range []string{identityFile, enrolmentFile} {
 		mended, err := disk.MendFromSpare(filepath.Join(dir, name))
 		if mended {
-			err = dbfiles.NoteSetRight(filepath.Join(dir, storeFolder), name)
+			err = badgerfiles.NoteSetRight(filepath.Join(dir, storeFolder), name)
 		}
 		if err != nil && !errors.Is(err, fs.ErrNotExist) { // there may be no store yet
 			return fmt.Errorf("open node %s: mend %s from its spare: %w", dir, name, err)

@@ -9,8 +9,8 @@ import (
 	"testing"
 	"time"
 
-	"motcua/crypto/dbfiles"
 	"motcua/directory/directorytest"
+	"motcua/replication/storage/badgerfiles"
 	"motcua/replication/storage/keyfile"
 )
 
@@ -56,7 +56,7 @@ func TestDamagedKeysEnrolmentAndMarksAreMended(t *testing.T) {
 			}
 		}
 	}
-	if found := dbfiles.Findings(filepath.Join(dir, storeFolder)); len(found) != 2 {
+	if found := badgerfiles.Findings(filepath.Join(dir, storeFolder)); len(found) != 2 {
 		t.Errorf("the doctor is told of %v", found)
 	}
 }

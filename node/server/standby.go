@@ -7,11 +7,11 @@ import (
 	"net/http"
 	"time"
 
+	"motcua/directory/admin"
 	"motcua/directory/client"
 	"motcua/directory/health"
-	"motcua/directory/steward"
-	"motcua/node/internal/recovery/standby"
-	"motcua/node/internal/site"
+	"motcua/node/server/standby"
+	"motcua/node/web/site"
 )
 
 // StandbyStatus is how an office's standby stands, or the copy for a move.
@@ -61,7 +61,7 @@ func standbyRoutes(mux *http.ServeMux, n *folder) {
 			return
 		}
 		n.copySettings(r.Context()) // their secrets travel in the store
-		who, _ := steward.ShellOf(r.Context())
+		who, _ := admin.ShellOf(r.Context())
 		n.log.Warn("an invitation for a second machine is asked for", "move", q.Move, "user", who.User, "login", who.Login)
 		v, err := p.Invite(r.Context(), q.Move)
 		answer(w, map[string]string{"invitation": v.Text()}, err)

@@ -12,14 +12,14 @@ import (
 	"testing"
 	"time"
 
+	"motcua/crypto/cbor"
 	"motcua/crypto/digest"
-	"motcua/crypto/recovery"
-	"motcua/crypto/wire"
+	"motcua/crypto/escrow"
 	"motcua/directory"
 	dirserver "motcua/directory/server"
-	"motcua/node/internal/recovery/standby"
-	"motcua/node/ledger"
+	"motcua/node/server/standby"
 	"motcua/node/store"
+	"motcua/node/store/ledger"
 )
 
 // stores waits until any lease has ended, and checks whether the node stores an action.
@@ -184,7 +184,7 @@ func TestAStandbyDistrustsADirectoryThatMayHaveForgottenItsBar(t *testing.T) {
 		second.kill()
 		office.cut(true)
 		w.server.stop()
-		genesis, err := wire.Marshal(w.config.Genesis)
+		genesis, err := cbor.Marshal(w.config.Genesis)
 		w.must(err, os.WriteFile(filepath.Join(w.config.Dir, dirserver.GenesisFile), genesis, 0o600))
 		w.must(dirserver.Recover(dirserver.Recovery{
 			Dir: w.config.Dir, Identity: w.config.Identity, Key: w.recovery, Now: time.Now(), Log: office.node.log,
@@ -206,8 +206,8 @@ func TestAStandbyDistrustsADirectoryThatMayHaveForgottenItsBar(t *testing.T) {
 
 func TestATakeoverFetchesTheBackupAndNamesWhatIsLost(t *testing.T) {
 	withOffice(t, func(t *testing.T, w *twoMachines, office *machine) {
-		key, _, errKey := recovery.NewKey(1, 3, 2, time.Now(), w.recovery)
-		b, err := wire.Marshal(key)
+		key, _, errKey := escrow.NewKey(1, 3, 2, time.Now(), w.recovery)
+		b, err := cbor.Marshal(key)
 		q := dirserver.BackupKeyRequest{Record: b}
 		w.must(errKey, err, w.order(w.directory, "/backup-key", q, nil), w.order(office.node.Admin(), "/backup-key", q, nil))
 		second := w.standbyOf(office)

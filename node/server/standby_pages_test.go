@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"motcua/node/finder"
+	"motcua/node/catalogue/finder"
 	"motcua/node/store"
 	"motcua/node/web"
 )

@@ -18,22 +18,22 @@ import (
 	"testing"
 	"time"
 
-	"motcua/crypto/dbfiles/dbfilestest"
 	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/directory/health"
-	"motcua/node/internal/casework/serial"
-	"motcua/node/internal/recovery/standby"
-	"motcua/node/ledger"
-	"motcua/node/session"
+	"motcua/node/account/session"
+	"motcua/node/server/standby"
 	"motcua/node/store"
+	"motcua/node/store/ledger"
+	"motcua/node/store/numbering"
+	"motcua/replication/storage/badgerfiles/badgertest"
 )
 
 // numbers gives a dossier code, and a number of a book.
 func (m *machine) numbers() (code string, number uint32) {
 	m.w.t.Helper()
-	const book = serial.Book[string]("test/numbers")
-	ctx, name, series := m.w.t.Context(), fmt.Sprint(time.Now().UnixNano()), serial.Series{Year: 2026, Kind: "x"}
+	const book = numbering.Book[string]("test/numbers")
+	ctx, name, series := m.w.t.Context(), fmt.Sprint(time.Now().UnixNano()), numbering.Series{Year: 2026, Kind: "x"}
 	time.Sleep(time.Millisecond)
 	var change ledger.Change
 	code, err := m.node.office.Auditor.CodeFor(ctx, &change, digest.Of([]byte(name)), "")
@@ -41,7 +41,7 @@ func (m *machine) numbers() (code string, number uint32) {
 		if number, err = book.Next(t, series, nil); err == nil && change.Extra != nil {
 			err = change.Extra(t)
 		}
-		return errors.Join(err, book.Take(t, series, serial.Entry[string]{Number: number, At: time.Now().UnixMilli()}))
+		return errors.Join(err, book.Take(t, series, numbering.Entry[string]{Number: number, At: time.Now().UnixMilli()}))
 	}))
 	return code, number
 }
@@ -301,7 +301,7 @@ func TestAStandbyForgetsWhatIsDestroyed(t *testing.T) {
 				}
 				return err
 			}))
-			return bytes.Contains(dbfilestest.Remains(w.t, dir, key), []byte(marked)), papers
+			return bytes.Contains(badgertest.Remains(w.t, dir, key), []byte(marked)), papers
 		}
 		if rows, papers := remains(); !rows || !papers {
 			t.Fatalf("before the destruction: rows %v, papers %v", rows, papers)

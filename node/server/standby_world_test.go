@@ -17,13 +17,13 @@ import (
 	"testing/synctest"
 	"time"
 
-	"motcua/crypto/identity"
-	"motcua/crypto/record"
+	"motcua/crypto/machinekey"
+	"motcua/crypto/signed"
 	"motcua/directory"
-	"motcua/directory/khanhhoa"
+	"motcua/directory/catalogue/khanhhoa"
 	dirserver "motcua/directory/server"
+	"motcua/node/account/session"
 	"motcua/node/dossier"
-	"motcua/node/session"
 	"motcua/node/store"
 	"motcua/replication/gossip"
 	"motcua/replication/replicationtest"
@@ -45,7 +45,7 @@ type twoMachines struct {
 
 	server   *process // of the directory
 	config   dirserver.Config
-	recovery *record.Key
+	recovery *signed.Key
 }
 
 // process is a server from its start to its end.
@@ -141,7 +141,7 @@ func (w *twoMachines) order(admin http.Handler, path string, in, out any) error 
 }
 
 func (w *twoMachines) found() {
-	id, errID := identity.Generate()
+	id, errID := machinekey.Generate()
 	members := []directory.Member{{Name: "dir-1", Identity: id.Public(), Addr: twoDirectory}}
 	genesis, errGenesis := dirserver.Found(directory.Text{VI: "tỉnh Khánh Hòa"}, "H32", members, time.Now())
 	key, _, err := dirserver.NewRecoveryKey()

@@ -5,12 +5,12 @@ import (
 	"testing"
 	"time"
 
-	"motcua/crypto/identity"
+	"motcua/crypto/machinekey"
 	"motcua/directory"
 	"motcua/directory/directorytest"
 	"motcua/directory/edition"
 	"motcua/directory/replica"
-	"motcua/node/session"
+	"motcua/node/account/session"
 )
 
 // The offices of the editions of these tests. The first is this node's.
@@ -67,7 +67,7 @@ func offline(t *testing.T, now time.Time) *Server {
 	}
 	return newServer(&parts{folder: &folder{
 		cfg: Config{Dir: t.TempDir(), Now: func() time.Time { return now }}, enrolment: enrolment{Office: own},
-		ring: identity.NewRing(directorytest.Identity(100)), replica: r,
+		ring: machinekey.NewRing(directorytest.Identity(100)), replica: r,
 	}}, nil, nil, nil)
 }
 

@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"motcua/directory"
-	"motcua/replication/courier"
+	"motcua/replication/transfer"
 )
 
 // sendSettings shows and keeps what an admin sets for sending: the limits of the line, and the ways to applicants.
@@ -86,7 +86,7 @@ func (st *sendSettings) adminRetry(w http.ResponseWriter, r *http.Request) {
 
 // adminLimits puts limits in force and keeps them.
 func (st *sendSettings) adminLimits(w http.ResponseWriter, r *http.Request) {
-	var l courier.Limits
+	var l transfer.Limits
 	if !readRequest(w, r, "limits", 64<<10, &l) {
 		return
 	}
@@ -99,7 +99,7 @@ func (st *sendSettings) adminLimits(w http.ResponseWriter, r *http.Request) {
 }
 
 // knowsLimited tells whether everybody has a node who is limited from now on. Who was before may have closed since.
-func (st *sendSettings) knowsLimited(l courier.Limits) error {
+func (st *sendSettings) knowsLimited(l transfer.Limits) error {
 	before := st.courier.Limits().To
 	for name := range l.To {
 		if _, old := before[name]; old {

@@ -7,15 +7,15 @@ import (
 	"net"
 	"net/http"
 
-	"motcua/directory/depot"
 	"motcua/directory/health"
+	"motcua/directory/release/depot"
 	"motcua/node/office"
+	"motcua/node/server/update"
 	"motcua/node/store"
-	"motcua/node/update"
-	"motcua/replication/link"
+	"motcua/replication/transport"
 )
 
-func (n *folder) newUpdates(l *link.Link, o *office.Office, directoryInReach func() bool) *update.Taker {
+func (n *folder) newUpdates(l *transport.Link, o *office.Office, directoryInReach func() bool) *update.Taker {
 	taker := update.New(update.Config{
 		Folder: update.Folder(n.cfg.Dir), Program: n.cfg.Program, Version: n.cfg.Release, Office: n.enrolment.Office,
 		Recovery: n.genesis.Recovery, Edition: n.replica, Depot: depot.Client{Link: l, Servers: n.servers},

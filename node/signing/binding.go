@@ -5,8 +5,8 @@ import (
 
 	"motcua/crypto/digest"
 	"motcua/directory"
-	"motcua/node/internal/records/lifecycle"
 	"motcua/node/store"
+	"motcua/node/store/lifecycle"
 )
 
 // binding says whether a certificate was taken from an account. It is deposited. Keys are append only.

@@ -11,13 +11,13 @@ import (
 	"strings"
 
 	"motcua/directory"
-	"motcua/directory/fold"
-	"motcua/node/internal/base/sorting"
-	"motcua/node/internal/provider/remotesign"
-	"motcua/node/internal/records/lifecycle"
-	"motcua/node/pades"
-	"motcua/node/signer"
+	"motcua/directory/normalize"
+	"motcua/node/base/sorting"
+	"motcua/node/document/pades"
+	"motcua/node/signing/remotesign"
+	"motcua/node/signing/signer"
 	"motcua/node/store"
+	"motcua/node/store/lifecycle"
 )
 
 // Place is where an official's key is. The values are stored.
@@ -212,5 +212,5 @@ func (ks *Keys) choose(h Holder, name string, offered []remotesign.Credential) (
 
 // bearsName ignores case and accents, and what an authority writes around the name.
 func bearsName(c *x509.Certificate, name string) bool {
-	return strings.Contains(" "+fold.Fold(c.Subject.CommonName)+" ", " "+fold.Fold(name)+" ")
+	return strings.Contains(" "+normalize.Fold(c.Subject.CommonName)+" ", " "+normalize.Fold(name)+" ")
 }

@@ -12,10 +12,10 @@ import (
 	"time"
 
 	"motcua/directory"
-	"motcua/node/pades"
-	"motcua/node/people"
-	"motcua/node/premises"
-	"motcua/node/signer"
+	"motcua/node/account"
+	"motcua/node/document/pades"
+	"motcua/node/signing/signer"
+	"motcua/node/store/env"
 )
 
 // Program is the signing program: a [signer.Client], or the [signer.Program] itself.
@@ -28,8 +28,8 @@ type Program interface {
 
 // Keys gives access to the office's keys. It is safe for concurrent use.
 type Keys struct {
-	*premises.Premises
-	Rights *people.Rights
+	*env.Premises
+	Rights *account.Rights
 	// OtherTitle finds a title that another service has stored: see [Keys.TitleOf]. It may be nil.
 	OtherTitle func(directory.AccountID) string
 

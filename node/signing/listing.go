@@ -7,8 +7,8 @@ import (
 	"time"
 
 	"motcua/crypto/digest"
-	"motcua/node/pades"
-	"motcua/node/signer"
+	"motcua/node/document/pades"
+	"motcua/node/signing/signer"
 )
 
 // Listing is the keys of the signing program, as one request has read and judged them. The documents of a batch share

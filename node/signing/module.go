@@ -2,9 +2,9 @@ package signing
 
 import (
 	"motcua/directory"
-	"motcua/node/internal/module"
-	"motcua/node/internal/records/lifecycle"
 	"motcua/node/store"
+	"motcua/node/store/lifecycle"
+	"motcua/node/store/module"
 )
 
 // Module declares the signatories' keys and their uses.

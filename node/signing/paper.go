@@ -9,10 +9,10 @@ import (
 	"slices"
 
 	"motcua/crypto/digest"
+	"motcua/node/base/workpool"
+	"motcua/node/document/pades"
 	"motcua/node/dossier"
-	"motcua/node/internal/base/heavy"
-	"motcua/node/pades"
-	"motcua/node/signer"
+	"motcua/node/signing/signer"
 )
 
 // Why a paper that comes back is not taken.
@@ -192,7 +192,7 @@ func (ks *Keys) checkSigned(ctx context.Context, file []byte, shown int, r *roun
 }
 
 func (ks *Keys) heavily(ctx context.Context, work func() error) error {
-	return ks.Blobs.Heavy.DoLarge(ctx, func(*heavy.Turn) error { return work() })
+	return ks.Blobs.Heavy.DoLarge(ctx, func(*workpool.Turn) error { return work() })
 }
 
 func (ks *Keys) read(ctx context.Context, a dossier.Attachment) ([]byte, error) {

@@ -10,7 +10,7 @@ import (
 	"slices"
 
 	"motcua/crypto/digest"
-	"motcua/node/signer"
+	"motcua/node/signing/signer"
 )
 
 // VGCASocket is where VGCA Sign Service listens on an official's PC.

@@ -11,9 +11,9 @@ import (
 	"net/url"
 	"time"
 
-	"motcua/node/internal/provider/remotesign"
-	"motcua/node/signer"
-	"motcua/node/text"
+	"motcua/node/base/i18n"
+	"motcua/node/signing/remotesign"
+	"motcua/node/signing/signer"
 )
 
 // Why a phone has signed nothing.
@@ -132,7 +132,7 @@ func (ks *Keys) ring(ctx context.Context, r *round) error {
 	}
 	request := remotesign.Request{
 		Subscriber: r.holder.Subscriber, Credential: r.holder.Credential,
-		Description: text.VI.T("round.on_phone", len(r.papers), r.code),
+		Description: i18n.VI.T("round.on_phone", len(r.papers), r.code),
 	}
 	for _, p := range r.papers {
 		request.Documents = append(request.Documents, remotesign.Document{Name: p.use.Subject, Digest: p.use.Digest})

@@ -5,10 +5,10 @@ import (
 	"crypto/x509"
 	"slices"
 
-	"motcua/node/internal/provider/certstatus"
-	"motcua/node/internal/provider/probe"
-	"motcua/node/internal/provider/remotesign"
-	"motcua/node/pades"
+	"motcua/node/base/probe"
+	"motcua/node/document/pades"
+	"motcua/node/signing/certstatus"
+	"motcua/node/signing/remotesign"
 )
 
 // Systems lists the outside systems that an office can sign with, for a check of its connections.

@@ -9,10 +9,10 @@ import (
 	"time"
 
 	"motcua/crypto/digest"
-	"motcua/crypto/job"
-	"motcua/node/internal/provider/certstatus"
-	"motcua/node/pades"
+	"motcua/node/document/pades"
+	"motcua/node/signing/certstatus"
 	"motcua/node/store"
+	"motcua/replication/job"
 )
 
 // Bounds of asking authorities.

@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"motcua/crypto/digest"
-	"motcua/node/pades"
+	"motcua/node/document/pades"
 )
 
 // Roots are the authorities and revocation lists in a folder.

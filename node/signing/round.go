@@ -12,8 +12,8 @@ import (
 	"time"
 
 	"motcua/directory"
-	"motcua/node/internal/provider/remotesign"
-	"motcua/node/signer"
+	"motcua/node/signing/remotesign"
+	"motcua/node/signing/signer"
 )
 
 // RoundLife is how long the papers of a round can be fetched, sent back and used.

@@ -7,9 +7,9 @@ import (
 	"fmt"
 	"time"
 
-	"motcua/node/internal/provider/probe"
-	"motcua/node/pades"
-	"motcua/node/signer"
+	"motcua/node/base/probe"
+	"motcua/node/document/pades"
+	"motcua/node/signing/signer"
 )
 
 // maxStampSkew is by how much the time of a fresh stamp may differ from this machine's.

@@ -5,8 +5,8 @@ import (
 	"errors"
 	"time"
 
-	"motcua/node/pades"
-	"motcua/node/signer"
+	"motcua/node/document/pades"
+	"motcua/node/signing/signer"
 )
 
 // Status tells whether the office can sign, and check signatures.

@@ -7,10 +7,10 @@ import (
 	"time"
 
 	"motcua/directory"
-	"motcua/node/internal/base/formality"
-	"motcua/node/internal/records/lifecycle"
-	"motcua/node/signer"
+	"motcua/node/document/letterhead"
+	"motcua/node/signing/signer"
 	"motcua/node/store"
+	"motcua/node/store/lifecycle"
 )
 
 const titles = store.Book[string]("signing/titles") // by account
@@ -41,7 +41,7 @@ func (ks *Keys) TitleOf(id directory.AccountID) string {
 	if title == "" && ks.OtherTitle != nil {
 		title = ks.OtherTitle(id)
 	}
-	return formality.Block(title)
+	return letterhead.Block(title)
 }
 
 // SetTitle sets a person's title for all documents to come. Its lines end at semicolons. An empty one changes nothing.
@@ -51,7 +51,7 @@ func (ks *Keys) SetTitle(ctx context.Context, actor directory.Account, id direct
 		return directory.Errorf("set title", directory.Denied, "only a signatory or admin of office %s may", ks.Code)
 	}
 
-	title = formality.Lines(title)
+	title = letterhead.Lines(title)
 	if title == "" {
 		return nil
 	}

@@ -9,12 +9,12 @@ import (
 	"math"
 	"slices"
 
-	"motcua/crypto/record"
-	"motcua/crypto/wire"
-	"motcua/node/internal/base/sorting"
-	"motcua/node/internal/records/custody"
-	"motcua/node/signer"
+	"motcua/crypto/cbor"
+	"motcua/crypto/signed"
+	"motcua/node/base/sorting"
+	"motcua/node/signing/signer"
 	"motcua/node/store"
+	"motcua/node/store/custody"
 )
 
 // UseLabel is the label under which a node signs a [Use].
@@ -58,12 +58,12 @@ func (ks *Keys) recordWith(ctx context.Context, u Use, change func(*store.Tx) er
 		return err
 	}
 	u.At = ks.Now().UnixMilli()
-	body, err := wire.Marshal(u)
+	body, err := cbor.Marshal(u)
 	if err != nil {
 		return err
 	}
 	return ks.Store.UpdateSigned(ctx, store.Statement{Key: ks.Key(), Label: UseLabel, Body: body},
-		func(t *store.Tx, r record.Record) error {
+		func(t *store.Tx, r signed.Record) error {
 			return errors.Join(change(t), store.KeyUsesOf(t).Add(u.At, r))
 		})
 }
@@ -90,7 +90,7 @@ func (ks *Keys) Uses(until int64, n int) ([]Use, error) {
 
 	uses := make([]Use, len(bodies))
 	for i, body := range bodies {
-		if err := wire.Unmarshal(body, &uses[i]); err != nil {
+		if err := cbor.Unmarshal(body, &uses[i]); err != nil {
 			return nil, err
 		}
 	}
@@ -113,7 +113,7 @@ func (ks *Keys) extractUses() (map[string][]byte, error) {
 			records, err := store.KeyUsesOf(t).Until(until, page)
 			for _, r := range records {
 				last = Use{}
-				err = cmp.Or(err, wire.Unmarshal(r.Body, &last))
+				err = cmp.Or(err, cbor.Unmarshal(r.Body, &last))
 				rows[newestFirst(last.At)+r.ID().String()] = slices.Clone(r.Body)
 			}
 			if err != nil || len(records) < page {

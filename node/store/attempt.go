@@ -9,9 +9,9 @@ import (
 	"path/filepath"
 	"time"
 
+	"motcua/crypto/cbor"
 	"motcua/crypto/digest"
-	"motcua/crypto/wire"
-	"motcua/node/internal/base/sorting"
+	"motcua/node/base/sorting"
 	"motcua/replication"
 )
 
@@ -85,7 +85,7 @@ func (s *Store) attemptRows() (rows []attemptRow) {
 func (s *Store) keepAttempts() {
 	s.attemptsBusy.Lock()
 	defer s.attemptsBusy.Unlock()
-	b, err := wire.Marshal(s.attemptRows())
+	b, err := cbor.Marshal(s.attemptRows())
 	path := filepath.Join(s.dir, attemptsFile)
 	if err == nil {
 		err = os.WriteFile(path+".new", b, 0o600)
@@ -106,7 +106,7 @@ func (s *Store) loadAttempts() {
 	}
 	var rows []attemptRow
 	if err == nil {
-		err = wire.Unmarshal(b, &rows)
+		err = cbor.Unmarshal(b, &rows)
 	}
 	if err != nil {
 		s.options.Log.Warn("failed attempts of before not read", "err", err)

@@ -7,8 +7,8 @@ import (
 	"testing"
 	"time"
 
+	"motcua/crypto/cbor"
 	"motcua/crypto/golden"
-	"motcua/crypto/wire"
 	"motcua/replication"
 )
 
@@ -55,7 +55,7 @@ func TestAttemptsOutliveARestart(t *testing.T) {
 
 // TestAttemptFormatStays holds the bytes of the file.
 func TestAttemptFormatStays(t *testing.T) {
-	b, err := wire.Marshal([]attemptRow{{name("a"), 1_796_000_000, replication.Unreachable, 3}})
+	b, err := cbor.Marshal([]attemptRow{{name("a"), 1_796_000_000, replication.Unreachable, 3}})
 	if err != nil {
 		t.Fatal(err)
 	}

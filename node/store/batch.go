@@ -7,8 +7,8 @@ import (
 
 	"github.com/dgraph-io/badger/v4"
 
-	"motcua/crypto/disk"
-	"motcua/node/internal/base/atom"
+	"motcua/node/base/atom"
+	"motcua/replication/storage/disk"
 )
 
 // batch is a group of updates that share one commit.

@@ -1,10 +1,10 @@
 package store
 
-import "motcua/crypto/record"
+import "motcua/crypto/signed"
 
 // Book is a table that one service keeps for itself: values of one type, ordered by their names.
 // Its own name is stored, so it never changes. Begin it with that of the service: "outage/declared".
-// The service declares its life cycle: see [motcua/node/internal/records/lifecycle].
+// The service declares its life cycle: see [motcua/node/store/lifecycle].
 type Book[T any] string
 
 // Put stores a value in the place of the one before.
@@ -66,7 +66,7 @@ func eachNamed(t *Tx, book, prefix, start string, fn func(name string, value []b
 }
 
 // PutSigned stores a record of this node in a book and adds it to the node's log, which the directory witnesses.
-func PutSigned(t *Tx, b Book[record.Record], name string, r record.Record) error {
+func PutSigned(t *Tx, b Book[signed.Record], name string, r signed.Record) error {
 	if err := b.Put(t, name, r); err != nil {
 		return err
 	}

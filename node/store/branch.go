@@ -10,8 +10,8 @@ import (
 	"github.com/dgraph-io/badger/v4"
 
 	"motcua/crypto/digest"
-	"motcua/crypto/record"
-	"motcua/node/internal/records/mention"
+	"motcua/crypto/signed"
+	"motcua/node/store/mention"
 )
 
 // Branch is a backup that has gone on from an earlier state of a store, which has done other work since. Its rows come
@@ -193,7 +193,7 @@ func joinCore(t *Tx, v Versions) (done bool, err error) {
 	case tb == tOutgoing:
 		t.then(func(s *Store) { s.queue.doubt() })
 	case tb == tReceipt && v.Ours == nil && !v.Both:
-		r, err := decode[record.Record](v.Theirs)
+		r, err := decode[signed.Record](v.Theirs)
 		return true, errors.Join(err, t.addToLog(r.ID()), v.Take())
 	case !inBoth:
 	case tb == tOnce:

@@ -5,7 +5,7 @@ import (
 	"maps"
 	"testing"
 
-	"motcua/node/damage"
+	"motcua/node/store/damage"
 )
 
 func TestTheCensusSeesWorkAndNoHousekeeping(t *testing.T) {

@@ -5,7 +5,7 @@ import (
 	"fmt"
 
 	"motcua/crypto/digest"
-	"motcua/crypto/record"
+	"motcua/crypto/signed"
 	"motcua/node/dossier"
 )
 
@@ -69,7 +69,7 @@ func (t *Tx) link(chain digest.Digest, h Head, e dossier.Signed) (Head, error) {
 	case v.Seq != h.Length || v.Prev != h.ID:
 		return h, fmt.Errorf("event %d of chain %s does not follow its head: %w", v.Seq, chain.Short(), ErrFork)
 	}
-	if old, ok, _ := load[record.Record](t, tEvent.of(chain).number(v.Seq)); ok && old.ID() != e.ID() {
+	if old, ok, _ := load[signed.Record](t, tEvent.of(chain).number(v.Seq)); ok && old.ID() != e.ID() {
 		return h, fmt.Errorf("head of chain %s: %w", chain.Short(), ErrDamaged) // it is behind its events
 	}
 	if err := t.put(tEvent.of(chain).number(v.Seq), e.Record); err != nil {
@@ -149,7 +149,7 @@ func (t *Tx) contradiction(chain digest.Digest, h Head, events []dossier.Signed)
 		if e.Event.Seq >= h.Length {
 			return nil, nil
 		}
-		held, ok, err := load[record.Record](t, tEvent.of(chain).number(e.Event.Seq))
+		held, ok, err := load[signed.Record](t, tEvent.of(chain).number(e.Event.Seq))
 		if err != nil {
 			return nil, err
 		}
@@ -161,11 +161,11 @@ func (t *Tx) contradiction(chain digest.Digest, h Head, events []dossier.Signed)
 }
 
 // Chain returns the records of a chain from the first on; ErrNotFound if this node has none of it.
-func (t *Tx) Chain(chain digest.Digest) ([]record.Record, error) { return t.ChainFrom(chain, 0) }
+func (t *Tx) Chain(chain digest.Digest) ([]signed.Record, error) { return t.ChainFrom(chain, 0) }
 
 // ChainFrom returns the records of a chain from event seq on, none when it is no longer than that. It fails with
 // ErrNotFound if this node has none of the chain.
-func (t *Tx) ChainFrom(chain digest.Digest, seq uint64) ([]record.Record, error) {
+func (t *Tx) ChainFrom(chain digest.Digest, seq uint64) ([]signed.Record, error) {
 	h, err := t.Head(chain)
 	if err != nil {
 		return nil, err
@@ -173,9 +173,9 @@ func (t *Tx) ChainFrom(chain digest.Digest, seq uint64) ([]record.Record, error)
 	if h.Length == 0 {
 		return nil, fmt.Errorf("chain %s: %w", chain.Short(), ErrNotFound)
 	}
-	var out []record.Record
+	var out []signed.Record
 	for ; seq < h.Length; seq++ {
-		r, ok, err := load[record.Record](t, tEvent.of(chain).number(seq))
+		r, ok, err := load[signed.Record](t, tEvent.of(chain).number(seq))
 		if errors.Is(err, ErrNewer) {
 			return nil, err
 		}
@@ -188,6 +188,6 @@ func (t *Tx) ChainFrom(chain digest.Digest, seq uint64) ([]record.Record, error)
 }
 
 // Forks returns the events that contradict a chain, at most n; none when all is well.
-func (t *Tx) Forks(chain digest.Digest, n int) ([]record.Record, error) {
-	return collect[record.Record](t, tFork.of(chain), nil, max(n, 1))
+func (t *Tx) Forks(chain digest.Digest, n int) ([]signed.Record, error) {
+	return collect[signed.Record](t, tFork.of(chain), nil, max(n, 1))
 }

@@ -6,7 +6,7 @@ import (
 	"runtime"
 	"sync/atomic"
 
-	"motcua/crypto/record"
+	"motcua/crypto/signed"
 )
 
 // The bounds of one commit, below Badger's own (15 % of a memtable).
@@ -37,7 +37,7 @@ type job struct {
 	rowsRead   *atomic.Int64 // it may be nil
 	// Of UpdateSigned: what is to be signed before fn runs, and what came of it.
 	statement *Statement
-	signed    record.Record
+	signed    signed.Record
 	unsigned  error
 }
 

@@ -15,8 +15,8 @@ import (
 	"testing"
 
 	"motcua/crypto/digest"
-	"motcua/crypto/disk"
-	"motcua/crypto/record"
+	"motcua/crypto/signed"
+	"motcua/replication/storage/disk"
 )
 
 // writeAct is one use case in small: an event, its row and an outgoing note, all or nothing.
@@ -27,7 +27,7 @@ func writeAct(s *Store, writer, n int, note []byte) error {
 		if err != nil {
 			return err
 		}
-		r := record.Record{Body: note, Signer: chain, Signature: note, Size: 1}
+		r := signed.Record{Body: note, Signer: chain, Signature: note, Size: 1}
 		return errors.Join(
 			tx.PutSubmission(r),
 			tx.Rows().Put(Row{

@@ -8,7 +8,7 @@ import (
 	"sync"
 	"time"
 
-	"motcua/node/damage"
+	"motcua/node/store/damage"
 )
 
 // MaxDamages bounds the damages of one kind. Further ones take the places of mended ones, then of settled ones;

@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"motcua/crypto/golden"
-	"motcua/node/damage"
+	"motcua/node/store/damage"
 )
 
 // TestADamageIsNotedOnceAndMended: the first time stays, a code that was learned stays, and one that comes back begins

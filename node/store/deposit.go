@@ -8,8 +8,8 @@ import (
 	"fmt"
 	"slices"
 
+	"motcua/crypto/cbor"
 	"motcua/crypto/digest"
-	"motcua/crypto/wire"
 	"motcua/directory"
 )
 
@@ -65,7 +65,7 @@ func DepositPlaces() (all, index, queue Place) {
 // Of the values with one name only the latest comes back; at is its time in Unix milliseconds. So deposit the end of
 // a prohibition too. The same value with the same time changes nothing. Name and value may have 31 KiB.
 func (p Place) Deposit(t *Tx, name string, at int64, value any) error {
-	b, err := wire.Marshal(value)
+	b, err := cbor.Marshal(value)
 	if err != nil {
 		return t.fail(err)
 	}

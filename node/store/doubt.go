@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"time"
 
-	"motcua/crypto/wire"
+	"motcua/crypto/cbor"
 	"motcua/directory"
 )
 
@@ -23,7 +23,7 @@ type Doubt struct {
 // DoubtWait is for how long the node puts off what the backup may show to be done already.
 const DoubtWait = 24 * time.Hour
 
-// doubtName is among the settings that package regain declares.
+// doubtName is among the settings that package recovery declares.
 const doubtName = "numbers/doubt"
 
 // DoubtOf returns the doubt, zero for none. A damaged one counts as none: it must not stop the counter.
@@ -33,7 +33,7 @@ func DoubtOf(t *Tx) (d Doubt, _ error) {
 	case errors.Is(err, ErrDamaged), t.inheritedFrom != "":
 		return d, nil
 	case found:
-		err = wire.Unmarshal(b, &d)
+		err = cbor.Unmarshal(b, &d)
 	}
 	return d, err
 }
@@ -44,7 +44,7 @@ func (d Doubt) Put(t *Tx) error {
 		return t.Unset(doubtName)
 	}
 
-	b, err := wire.Marshal(d)
+	b, err := cbor.Marshal(d)
 	if err != nil {
 		return fmt.Errorf("encode doubt: %w", err)
 	}

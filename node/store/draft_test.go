@@ -6,14 +6,14 @@ import (
 	"slices"
 	"testing"
 
-	"motcua/crypto/dbfiles"
+	"motcua/replication/storage/badgerfiles"
 )
 
 // inValueLog lists the keys whose values can be read in the closed value logs.
 func inValueLog(t *testing.T, s *Store) (keys []string) {
 	t.Helper()
 	secret, err := loadKey(s.dir, false)
-	err = errors.Join(err, dbfiles.Checker{
+	err = errors.Join(err, badgerfiles.Checker{
 		Dir: s.dir, Secret: secret, Log: s.options.Log, Failure: engineOf(s).failure,
 		Erase: func(k []byte, _ uint64) bool { keys = append(keys, string(k)); return false },
 	}.Run(t.Context()))

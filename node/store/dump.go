@@ -12,8 +12,8 @@ import (
 
 	"github.com/dgraph-io/badger/v4"
 
-	"motcua/crypto/dbfiles"
 	"motcua/crypto/digest"
+	"motcua/replication/storage/badgerfiles"
 )
 
 // dumpHead begins every dump: what the rows are of.
@@ -127,7 +127,7 @@ func (s *Store) Unchanged(version uint64) bool {
 // dumpRow writes a row. One that the disk has damaged is left out: an earlier dump may have it whole.
 func dumpRow(w *bufio.Writer, item *badger.Item) error {
 	v, err := item.ValueCopy(nil)
-	if err != nil || dbfiles.Unreadable(item, v) {
+	if err != nil || badgerfiles.Unreadable(item, v) {
 		return err
 	}
 	writeBytes(w, item.Key())

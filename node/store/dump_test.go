@@ -11,7 +11,7 @@ import (
 	"testing"
 
 	"motcua/crypto/golden"
-	"motcua/crypto/testdata/testenv"
+	"motcua/crypto/testenv"
 )
 
 // TestDumpsMakeTheStore: dumps taken at any moments between any updates make, in their order, the same store.

@@ -3,7 +3,7 @@ package store
 import (
 	"github.com/dgraph-io/badger/v4"
 
-	"motcua/crypto/dbfiles"
+	"motcua/replication/storage/badgerfiles"
 )
 
 // No field or method of Store and Tx names a type of Badger, not even a private one. Go compiles Badger's generic
@@ -13,10 +13,10 @@ import (
 type engine struct {
 	db      *badger.DB
 	opening *opening
-	last    *dbfiles.Mark
-	failure *dbfiles.Failure
-	files   dbfiles.Tables
-	merges  *dbfiles.Merges
+	last    *badgerfiles.Mark
+	failure *badgerfiles.Failure
+	files   badgerfiles.Tables
+	merges  *badgerfiles.Merges
 }
 
 func engineOf(s *Store) *engine { return s.engine.(*engine) }

@@ -7,8 +7,8 @@ import (
 	"strings"
 
 	"motcua/crypto/digest"
-	"motcua/crypto/record"
-	"motcua/node/internal/records/mention"
+	"motcua/crypto/signed"
+	"motcua/node/store/mention"
 )
 
 // Erasure says what [Store.Erase] deletes.
@@ -234,7 +234,7 @@ func (t *Tx) EventIDs(chain digest.Digest) (out []digest.Digest, err error) {
 	quiet := *t
 	quiet.suspects = nil
 	err = t.scan(tEvent.of(chain), nil, func(k key) (bool, error) {
-		if r, whole, _ := load[record.Record](&quiet, k); whole {
+		if r, whole, _ := load[signed.Record](&quiet, k); whole {
 			out = append(out, r.ID())
 		}
 		return true, nil

@@ -9,7 +9,7 @@ import (
 	"strings"
 	"testing"
 
-	"motcua/crypto/dbfiles/dbfilestest"
+	"motcua/replication/storage/badgerfiles/badgertest"
 )
 
 // TestAFailedSyncIsTheLast: when the disk fails, nobody is told that his act is stored, the store takes nothing more
@@ -29,7 +29,7 @@ func TestAFailedSyncIsTheLast(t *testing.T) {
 			if unresolved != nil {
 				t.Fatal(unresolved)
 			}
-			dbfilestest.BreakSync(t, db, kind)
+			badgertest.BreakSync(t, db, kind)
 			if err := writeAct(s, 1, 1, append(note, '1')); !errors.Is(err, ErrUnsure) {
 				t.Errorf("an act whose sync failed: %v", err)
 			}

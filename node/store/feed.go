@@ -11,10 +11,10 @@ import (
 	"sync"
 
 	"motcua/crypto/digest"
-	"motcua/crypto/record"
-	"motcua/node/act"
+	"motcua/crypto/signed"
+	"motcua/node/base/sorting"
 	"motcua/node/dossier"
-	"motcua/node/internal/base/sorting"
+	"motcua/node/dossier/action"
 )
 
 // Feed numbers the submissions and events of the store from 1 on, own and copied, in the update that stores them.
@@ -151,7 +151,7 @@ func compareIDs(a, b digest.Digest) int { return bytes.Compare(a[:], b[:]) }
 
 // RootOf is the id of the dossier that a chain belongs to. A chain whose first event is damaged stands for itself.
 func (f Feed) RootOf(chain digest.Digest) digest.Digest {
-	if e := f.event(chain, 0); e.Kind == act.Received {
+	if e := f.event(chain, 0); e.Kind == action.Received {
 		if b, err := dossier.BodyOf[dossier.Received](e); err == nil {
 			return b.Root
 		}
@@ -161,7 +161,7 @@ func (f Feed) RootOf(chain digest.Digest) digest.Digest {
 
 // event reads an event. One that cannot be read has no kind; it gets its number all the same.
 func (f Feed) event(chain digest.Digest, seq uint64) dossier.Event {
-	r, _, _ := load[record.Record](f.tx, tEvent.of(chain).number(seq))
+	r, _, _ := load[signed.Record](f.tx, tEvent.of(chain).number(seq))
 	e, _ := dossier.ReadEvent(r)
 	e.Event.Chain, e.Event.Seq = chain, seq
 	return e.Event
@@ -191,7 +191,7 @@ func (u unnumbered) entries() (out []FeedEntry) {
 	for i, e := range u.events {
 		waiting, n := children[named[i]], len(children[named[i]])
 		if n > 0 && slices.Contains(named[i+1:], named[i]) { // what follows the report waits for the later note
-			n = 1 + slices.IndexFunc(waiting, func(e dossier.Event) bool { return e.Kind == act.Reported })
+			n = 1 + slices.IndexFunc(waiting, func(e dossier.Event) bool { return e.Kind == action.Reported })
 		}
 		switch children[named[i]] = waiting[n:]; {
 		case slices.Contains(named, e.Chain):

@@ -7,16 +7,16 @@ import (
 	"path/filepath"
 	"time"
 
-	"motcua/crypto/dbfiles"
-	"motcua/crypto/disk"
-	"motcua/node/internal/base/atom"
+	"motcua/node/base/atom"
+	"motcua/replication/storage/badgerfiles"
+	"motcua/replication/storage/disk"
 )
 
 var (
 	// ErrFailed is returned for every update after a write to the disk has failed. The process must start again.
-	ErrFailed = dbfiles.ErrFailed
+	ErrFailed = badgerfiles.ErrFailed
 	// ErrDamaged is returned for a record that the disk has lost, or that cannot be had without it.
-	ErrDamaged = dbfiles.ErrDamaged
+	ErrDamaged = badgerfiles.ErrDamaged
 )
 
 // Failed is closed when a write to the disk has failed: [Store.Err] says why. The process must then end, and start
@@ -57,9 +57,9 @@ func (s *Store) closeDatabase() error {
 // mendFiles makes the database fit to be opened, and writes its key back if a byte of that was set right.
 func mendFiles(dir string, secret []byte, log *slog.Logger, butTables bool) error {
 	found := bytes.Clone(secret)
-	mend := dbfiles.Mend
+	mend := badgerfiles.Mend
 	if butTables {
-		mend = dbfiles.MendButTables
+		mend = badgerfiles.MendButTables
 	}
 	_, err := mend(dir, secret, log)
 	if err == nil && !bytes.Equal(found, secret) {
@@ -78,7 +78,7 @@ func (c Care) Patrol(ctx context.Context) {
 		select {
 		case <-ctx.Done():
 			return
-		case <-time.After(dbfiles.PatrolEvery):
+		case <-time.After(badgerfiles.PatrolEvery):
 		}
 	}
 }

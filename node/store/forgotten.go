@@ -9,7 +9,7 @@ import (
 
 	"github.com/dgraph-io/badger/v4"
 
-	"motcua/node/internal/base/sorting"
+	"motcua/node/base/sorting"
 )
 
 // A dump finds a deletion by its mark. A rewrite leaves the marks out, whose keys may be personal data, and a merge

@@ -4,7 +4,7 @@ import (
 	"bytes"
 
 	"motcua/crypto/digest"
-	"motcua/directory/fold"
+	"motcua/directory/normalize"
 )
 
 // Rows, and all that finds them (lists, words, figures), are derived from dossiers. How they are made has a number,
@@ -15,9 +15,9 @@ import (
 type generation uint8
 
 const (
-	// firstRows has lists of buckets by due date, and words as fold.Words makes them.
+	// firstRows has lists of buckets by due date, and words as normalize.Words makes them.
 	firstRows generation = 1
-	// countedRows has lists by kind of work, with their numbers, and words as fold.AlikeWords makes them.
+	// countedRows has lists by kind of work, with their numbers, and words as normalize.AlikeWords makes them.
 	// No release has written the number 2.
 	countedRows generation = 3
 
@@ -65,7 +65,7 @@ func (rs Rows) putStanding(s standing) error {
 
 // enter stores a row among those of a generation and keeps their lists in step.
 func (rs Rows) enter(g generation, r Row) error {
-	r.Respelt = g != firstRows && fold.Respell(r.Applicant) != r.Applicant
+	r.Respelt = g != firstRows && normalize.Respell(r.Applicant) != r.Applicant
 	old, existed, err := load[Row](rs.tx, g.row(r.Chain))
 	if err != nil {
 		return rs.tx.fail(err)
@@ -112,7 +112,7 @@ type listed struct {
 func (g generation) list(r Row, other listed) listed {
 	l := listed{Row: r, g: g, places: places(r), name: other.name, plain: other.plain}
 	if other.g != g || other.Applicant != r.Applicant || other.Own() != r.Own() || other.Respelt != r.Respelt {
-		l.name, l.plain = g.nameOf(r), fold.Words(r.Applicant)
+		l.name, l.plain = g.nameOf(r), normalize.Words(r.Applicant)
 	}
 	return l
 }

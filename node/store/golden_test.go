@@ -11,7 +11,7 @@ import (
 	"motcua/crypto/digest"
 	"motcua/crypto/golden"
 	"motcua/directory"
-	"motcua/node/sheet"
+	"motcua/node/dossier/overview"
 )
 
 // TestGoldenTables holds every key and value of one of each thing still.
@@ -40,7 +40,7 @@ func TestGoldenTables(t *testing.T) {
 			tx.Append(chain, digest.Digest{}, chainOf(t, chain, 2, "")), tx.Rows().Put(row),
 			tx.Parcels().PutOutgoing(p, chain, "request"),
 			tx.Parcels().PutReceipt(rec, rcpt), tx.PutSubmission(rec), tx.PutRequest(chain, []byte("r")),
-			tx.PutLook(sheet.Look{Chain: chain, At: 1, Account: "acct", Name: "An", Role: "desk", Office: "H32.22327",
+			tx.PutLook(overview.Look{Chain: chain, At: 1, Account: "acct", Name: "An", Role: "desk", Office: "H32.22327",
 				Purpose: "work"}), tx.Tracks().Queue(directory.Track{Code: "H32-1", AsOf: 1}),
 			tx.Drafts().Put(Draft{"d", "acct", 1, []byte("b")}), tx.SetOnce("token", "answer"),
 			tx.Accounts().Put(account), tx.Accounts().PutProvisional(waits),

@@ -24,7 +24,7 @@ const (
 	tRowTerm    table = 0x09 // term ‖ late updated ‖ chain: index
 	tSubmission table = 0x0a // id → record
 	tRequest    table = 0x0b // child chain → bytes of a request not yet taken in hand
-	tLook       table = 0x0c // chain ‖ late at ‖ account → sheet.Look
+	tLook       table = 0x0c // chain ‖ late at ‖ account → overview.Look
 	tRowAlias   table = 0x0d // submission code ‖ chain: of further chains than that in tRowCode
 	// office ‖ at ‖ chain: index of money taken and given back; number of a receipt ‖ office ‖ chain: index of payments
 	tMoney        table = 0x0e
@@ -62,7 +62,7 @@ const (
 	tRatingAt    table = 0x3a // at ‖ chain: index
 	tDamage      table = 0x3b // kind, one byte ‖ key → damageRow
 	tDraftPart   table = 0x3c // draft id ‖ number → bytes: a part of a long draft
-	tFiller      table = 0x3d // gives a value to a commit that has none: see dbfiles.Mark
+	tFiller      table = 0x3d // gives a value to a commit that has none: see badgerfiles.Mark
 	tStanding    table = 0x40 // → standing of the derived rows
 	tAgain       table = 0x41 // chain: its row has changed since rows of the next generation were made of it
 	// generation ‖ table ‖ …: derived rows after those of release 0.1. Their tables are tRow, tRowTerm (term ‖

@@ -1,6 +1,6 @@
 package store
 
-import "motcua/crypto/record"
+import "motcua/crypto/signed"
 
 // KeyUses are the signed records of the uses of the office's certified keys.
 type KeyUses struct{ tx *Tx }
@@ -9,7 +9,7 @@ type KeyUses struct{ tx *Tx }
 func KeyUsesOf(t *Tx) KeyUses { return KeyUses{t} }
 
 // Add stores the record of a time, in Unix milliseconds, and enters it in the log.
-func (us KeyUses) Add(at int64, r record.Record) error {
+func (us KeyUses) Add(at int64, r signed.Record) error {
 	head, err := us.tx.LogHead()
 	if err != nil {
 		return us.tx.fail(err)
@@ -21,6 +21,6 @@ func (us KeyUses) Add(at int64, r record.Record) error {
 }
 
 // Until returns at most n records up to a time, the newest first.
-func (us KeyUses) Until(at int64, n int) (out []record.Record, err error) {
-	return collect[record.Record](us.tx, tKeyUse.key(), tKeyUse.key().late(at), n)
+func (us KeyUses) Until(at int64, n int) (out []signed.Record, err error) {
+	return collect[signed.Record](us.tx, tKeyUse.key(), tKeyUse.key().late(at), n)
 }

@@ -11,7 +11,7 @@ import (
 
 	"pgregory.net/rapid"
 
-	"motcua/crypto/testdata/testenv"
+	"motcua/crypto/testenv"
 )
 
 func TestUpdatesAreBounded(t *testing.T) {

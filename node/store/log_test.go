@@ -5,10 +5,10 @@ import (
 	"fmt"
 	"testing"
 
+	"motcua/crypto/cbor"
 	"motcua/crypto/digest"
 	"motcua/crypto/golden"
 	"motcua/crypto/translog"
-	"motcua/crypto/wire"
 	"motcua/replication"
 )
 
@@ -39,7 +39,7 @@ func TestTheLogIsTheTreeOfTheStandard(t *testing.T) {
 		leaves = append(leaves, l.hash())
 		s.add(l.hash())
 	}
-	b, err := wire.Marshal(s)
+	b, err := cbor.Marshal(s)
 	if err != nil {
 		t.Fatal(err)
 	}

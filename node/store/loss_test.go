@@ -13,8 +13,8 @@ import (
 	"testing"
 	"time"
 
-	"motcua/node/damage"
-	"motcua/node/sheet"
+	"motcua/node/dossier/overview"
+	"motcua/node/store/damage"
 )
 
 func dumpOf(t *testing.T, s *Store) (dump []byte, until uint64, rows map[string]string) {
@@ -121,14 +121,14 @@ func TestAFullDiskHoldsLooksUntilThereIsRoom(t *testing.T) {
 	look := func(from, n int) error {
 		return s.UpdateEvenIfFull(context.Background(), func(tx *Tx) (err error) {
 			for i := range n {
-				err = errors.Join(err, tx.PutLook(sheet.Look{Chain: name("a"), At: int64(from + i)}))
+				err = errors.Join(err, tx.PutLook(overview.Look{Chain: name("a"), At: int64(from + i)}))
 			}
 			return err
 		})
 	}
 	has := func(s *Store, seen, stored int) {
 		t.Helper()
-		var looks []sheet.Look
+		var looks []overview.Look
 		view(t, s, func(tx *Tx) (err error) { looks, err = tx.Looks(name("a"), maxCount); return err })
 		if _, _, rows := dumpOf(t, s); len(looks) != seen || len(rows) != stored {
 			t.Errorf("%d looks, %d on the disk; want %d and %d", len(looks), len(rows), seen, stored)

@@ -5,8 +5,8 @@ import (
 	"strings"
 
 	"motcua/crypto/digest"
-	"motcua/node/act"
 	"motcua/node/dossier"
+	"motcua/node/dossier/action"
 )
 
 // The money of a desk is found by its day and by its receipts. Both follow from the events alone, which bring them
@@ -15,7 +15,7 @@ import (
 // indexMoney enters an event about a payment.
 func (rs Rows) indexMoney(v dossier.Event) error {
 	switch v.Kind {
-	case act.Paid:
+	case action.Paid:
 		b, err := dossier.BodyOf[dossier.Paid](v)
 		if err != nil {
 			return err
@@ -23,7 +23,7 @@ func (rs Rows) indexMoney(v dossier.Event) error {
 		if err := rs.tx.set(receiptKey(b.Number).text(v.Office).id(v.Chain), mark); err != nil {
 			return err
 		}
-	case act.Refunded:
+	case action.Refunded:
 	default:
 		return nil
 	}

@@ -5,19 +5,19 @@ import (
 	"fmt"
 	"testing"
 
+	"motcua/crypto/cbor"
 	"motcua/crypto/digest"
 	"motcua/crypto/golden"
-	"motcua/crypto/wire"
-	"motcua/node/act"
 	"motcua/node/dossier"
+	"motcua/node/dossier/action"
 )
 
 // TestMoneyIsFoundByDayAndReceipt, and both indexes hold still.
 func TestMoneyIsFoundByDayAndReceipt(t *testing.T) {
 	s := open(t, t.TempDir())
 	one, other := name("one"), name("other")
-	took := func(chain digest.Digest, office string, at int64, k act.Kind, body any) dossier.Event {
-		b, err := wire.Marshal(body)
+	took := func(chain digest.Digest, office string, at int64, k action.Kind, body any) dossier.Event {
+		b, err := cbor.Marshal(body)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -26,9 +26,9 @@ func TestMoneyIsFoundByDayAndReceipt(t *testing.T) {
 	paid := dossier.Paid{Amount: 8000, Means: dossier.Cash, Series: "AA/26P", Number: "0000007"}
 	update(t, s, func(tx *Tx) error {
 		for _, e := range []dossier.Event{
-			took(one, "H32.1", 10, act.Paid, paid),
-			took(one, "H32.1", 11, act.Refunded, dossier.Refunded{Payment: one, Reason: "x"}),
-			took(other, "H32.1", 20, act.Paid, paid), took(other, "H32.10", 12, act.Paid, paid),
+			took(one, "H32.1", 10, action.Paid, paid),
+			took(one, "H32.1", 11, action.Refunded, dossier.Refunded{Payment: one, Reason: "x"}),
+			took(other, "H32.1", 20, action.Paid, paid), took(other, "H32.10", 12, action.Paid, paid),
 		} {
 			if err := tx.Rows().indexMoney(e); err != nil {
 				return err

@@ -7,7 +7,7 @@ import (
 )
 
 // Notice is what an applicant is told of an event by one channel: a message to be sent, or what became of it. The
-// address is looked up when the notice is sent. Package notice gives channels and news their meaning. Times are Unix
+// address is looked up when the notice is sent. Package mail gives channels and news their meaning. Times are Unix
 // milliseconds.
 type Notice struct {
 	Chain   digest.Digest `cbor:"1,keyasint"`

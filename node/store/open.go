@@ -18,11 +18,11 @@ import (
 	"github.com/dgraph-io/badger/v4"
 	"github.com/dgraph-io/badger/v4/options"
 
-	"motcua/crypto/dbfiles"
 	"motcua/crypto/digest"
-	"motcua/crypto/disk"
-	"motcua/node/internal/base/atom"
-	"motcua/node/internal/base/cache"
+	"motcua/node/base/atom"
+	"motcua/node/base/cache"
+	"motcua/replication/storage/badgerfiles"
+	"motcua/replication/storage/disk"
 )
 
 // Options of a store. The zero value is right for a node.
@@ -150,7 +150,7 @@ func Open(dir string, o Options) (*Store, error) {
 	}
 	s.lock = lock
 	keepBallast(dir, o)
-	if err := dbfiles.KeepHeads(dir, false); err != nil {
+	if err := badgerfiles.KeepHeads(dir, false); err != nil {
 		o.Log.Warn("heads of the logs have no spares", "err", err)
 	}
 	s.loadAttempts()
@@ -179,12 +179,12 @@ func openLocked(dir string, o Options) (*Store, error) {
 			return nil, err
 		}
 	}
-	if err := errors.Join(dbfiles.FinishReplacement(dir), dbfiles.DropLeftovers(dir)); err != nil {
+	if err := errors.Join(badgerfiles.FinishReplacement(dir), badgerfiles.DropLeftovers(dir)); err != nil {
 		return nil, err
 	}
 	s := &Store{
 		dir: dir, options: o,
-		engine:   &engine{failure: dbfiles.NewFailure(dir), files: dbfiles.Tables{Dir: dir, Secret: secret, Log: o.Log}},
+		engine:   &engine{failure: badgerfiles.NewFailure(dir), files: badgerfiles.Tables{Dir: dir, Secret: secret, Log: o.Log}},
 		suspects: &suspects{all: map[Subject]bool{}, wake: make(chan struct{}, 1)},
 		jobs:     make(chan *job), closing: make(chan struct{}), stopped: make(chan struct{}),
 		attempts: make(map[digest.Digest]Attempt), feed: newFeedRun(), depositsDue: make(chan struct{}, 1),
@@ -211,9 +211,9 @@ func (s *Store) openDatabase(quick bool) error {
 		return fmt.Errorf("%w: if store.key is another folder's, put the right one back; "+
 			"else restore from the backup target (motcua restore)", err)
 	}
-	merges := dbfiles.NewMerges(e.files.GuardMerges(e.failure))
+	merges := badgerfiles.NewMerges(e.files.GuardMerges(e.failure))
 	b := settings(dir, secret, o).WithLogger(merges)
-	db, last, err := dbfiles.OpenMarked(dir, b, badger.NewEntry(tFiller.key(), mark))
+	db, last, err := badgerfiles.OpenMarked(dir, b, badger.NewEntry(tFiller.key(), mark))
 	if err != nil {
 		return fmt.Errorf("%s: %w: if store.key is another folder's, put the right one back; "+
 			"else restore from the backup", dir, err)
@@ -294,7 +294,7 @@ func (s *Store) Close() error {
 		defer s.open.Unlock()
 		dropSound(s.dir)
 		if err = s.closeDatabase(); err == nil {
-			_ = dbfiles.KeepHeads(s.dir, true) // the older spares serve too
+			_ = badgerfiles.KeepHeads(s.dir, true) // the older spares serve too
 			s.markSound()
 			retakeBallast(s.dir)
 		}

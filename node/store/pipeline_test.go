@@ -6,7 +6,7 @@ import (
 	"testing"
 	"testing/synctest"
 
-	"motcua/crypto/disk"
+	"motcua/replication/storage/disk"
 )
 
 // slowDisk holds the next sync of a store back, until it is given its outcome.

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"motcua/node/internal/base/sorting"
+	"motcua/node/base/sorting"
 )
 
 // Place is where the rows of one table are: a [Book], some settings, some printed sheets, or a part of the store's

@@ -8,8 +8,8 @@ import (
 	"strings"
 
 	"motcua/crypto/digest"
-	"motcua/crypto/record"
-	"motcua/node/internal/base/sorting"
+	"motcua/crypto/signed"
+	"motcua/node/base/sorting"
 	"motcua/replication"
 )
 
@@ -67,7 +67,7 @@ func (ps Parcels) Outgoing(id digest.Digest) (Outgoing, error) {
 
 // Settle stores the verified receipt of a parcel and takes it off the outbox. It returns false, and changes nothing,
 // for a parcel that is settled or was never sent.
-func (ps Parcels) Settle(receipt record.Record, r replication.Receipt) (bool, error) {
+func (ps Parcels) Settle(receipt signed.Record, r replication.Receipt) (bool, error) {
 	o, ok, err := load[Outgoing](ps.tx, tOutgoing.of(r.Parcel))
 	if err != nil || !ok || !o.Waits() || r.Outcome == 0 {
 		return false, err
@@ -101,8 +101,8 @@ func (ps Parcels) Extend(id digest.Digest, until int64) error {
 }
 
 // Settlement returns the receipt that came for a parcel of ours, false if none did.
-func (ps Parcels) Settlement(id digest.Digest) (record.Record, bool, error) {
-	return load[record.Record](ps.tx, tSettlement.of(id))
+func (ps Parcels) Settlement(id digest.Digest) (signed.Record, bool, error) {
+	return load[signed.Record](ps.tx, tSettlement.of(id))
 }
 
 // Waiting is a parcel in the outbox with its state.
@@ -167,7 +167,7 @@ func (ps Parcels) Waiting(to replication.Name, n int) ([]replication.Parcel, err
 
 // Get returns a parcel this node has put in its outbox, ErrNotFound if it never did.
 func (ps Parcels) Get(id digest.Digest) (replication.Parcel, error) {
-	r, ok, err := load[record.Record](ps.tx, tParcel.of(id))
+	r, ok, err := load[signed.Record](ps.tx, tParcel.of(id))
 	if err != nil {
 		return replication.Parcel{}, err
 	}
@@ -204,7 +204,7 @@ func (ps Parcels) OutgoingPeers() ([]replication.Name, error) {
 
 // PutReceipt stores the receipt this node gives for a parcel, in the update in which the parcel takes effect. A second
 // receipt for one parcel fails with ErrTaken: give the first again.
-func (ps Parcels) PutReceipt(receipt record.Record, r replication.Receipt) error {
+func (ps Parcels) PutReceipt(receipt signed.Record, r replication.Receipt) error {
 	if _, ok, err := ps.tx.get(tReceipt.of(r.Parcel)); err != nil || ok {
 		if ok {
 			err = fmt.Errorf("receipt of parcel %s: %w", r.Parcel.Short(), ErrTaken)
@@ -221,13 +221,13 @@ func (ps Parcels) PutReceipt(receipt record.Record, r replication.Receipt) error
 }
 
 // Receipt returns the receipt this node gave for a parcel, false if it gave none.
-func (ps Parcels) Receipt(parcel digest.Digest) (record.Record, bool, error) {
-	return load[record.Record](ps.tx, tReceipt.of(parcel))
+func (ps Parcels) Receipt(parcel digest.Digest) (signed.Record, bool, error) {
+	return load[signed.Record](ps.tx, tReceipt.of(parcel))
 }
 
 // ReceiptsTo returns at most n receipts given to a peer, newest first: a bundle carries them too.
-func (ps Parcels) ReceiptsTo(to replication.Name, n int) ([]record.Record, error) {
-	var out []record.Record
+func (ps Parcels) ReceiptsTo(to replication.Name, n int) ([]signed.Record, error) {
+	var out []signed.Record
 	err := ps.tx.scan(tReceiptTo.named(string(to)), nil, func(k key) (bool, error) {
 		if len(out) >= n {
 			return false, nil
@@ -267,7 +267,7 @@ var _ replication.Outbox = (*Outbox)(nil)
 
 // Settle stores the verified receipt and takes the parcel off the outbox, durably.
 func (o *Outbox) Settle(
-	ctx context.Context, p replication.Parcel, receipt record.Record, r replication.Receipt,
+	ctx context.Context, p replication.Parcel, receipt signed.Record, r replication.Receipt,
 ) error {
 	if r.Parcel != p.ID() {
 		return fmt.Errorf("settle parcel %s: the receipt is for %s: %w", p.ID().Short(), r.Parcel.Short(),

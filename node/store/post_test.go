@@ -8,9 +8,9 @@ import (
 	"testing"
 	"time"
 
+	"motcua/crypto/cbor"
 	"motcua/crypto/digest"
-	"motcua/crypto/record"
-	"motcua/crypto/wire"
+	"motcua/crypto/signed"
 	"motcua/replication"
 	"motcua/replication/replicationtest"
 )
@@ -21,23 +21,23 @@ func parcelTo(t testing.TB, to replication.Name, n int64) replication.Parcel {
 	m := replication.Manifest{Version: 1, From: "H32.22327", To: to, Created: n, Expires: n + 100,
 		Nonce: [16]byte{byte(n)}, Key: []byte{1},
 		Chunks: []replication.Chunk{{Hash: name("chunk"), Size: 20}}, Edition: 1}
-	b, err := wire.Marshal(m)
+	b, err := cbor.Marshal(m)
 	if err != nil {
 		t.Fatal(err)
 	}
-	r, err := record.SignOne(testKey(t), replication.ManifestLabel, b)
+	r, err := signed.SignOne(testKey(t), replication.ManifestLabel, b)
 	if err != nil {
 		t.Fatal(err)
 	}
 	return replication.Parcel{Record: r, Manifest: m}
 }
 
-func receiptFor(p replication.Parcel) (record.Record, replication.Receipt) {
+func receiptFor(p replication.Parcel) (signed.Record, replication.Receipt) {
 	r := replication.Receipt{
 		Version: 1, Parcel: p.ID(), From: p.Manifest.To, To: p.Manifest.From, Outcome: replication.Delivered, At: 77,
 	}
-	b, _ := wire.Marshal(r)
-	return record.Record{Body: b, Signature: []byte{1}, Size: 1}, r
+	b, _ := cbor.Marshal(r)
+	return signed.Record{Body: b, Signature: []byte{1}, Size: 1}, r
 }
 
 func TestParcelsWaitForTheirReceipt(t *testing.T) {
@@ -131,11 +131,11 @@ func TestOneReceiptForEachParcel(t *testing.T) {
 	s := open(t, t.TempDir())
 	give := func(n, at int64, to replication.Name) (digest.Digest, error) {
 		r := replication.Receipt{Version: 1, Parcel: name(fmt.Sprint(n)), To: to, Outcome: replication.Delivered, At: at}
-		b, err := wire.Marshal(r)
+		b, err := cbor.Marshal(r)
 		if err != nil {
 			t.Fatal(err)
 		}
-		rec := record.Record{Body: b, Signature: []byte{1}, Size: 1}
+		rec := signed.Record{Body: b, Signature: []byte{1}, Size: 1}
 		return rec.ID(), s.Update(context.Background(), func(tx *Tx) error { return tx.Parcels().PutReceipt(rec, r) })
 	}
 	first, err1 := give(1, 5, "H32.2")

@@ -7,7 +7,7 @@ import (
 	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/node/dossier"
-	"motcua/node/letter"
+	"motcua/node/dossier/letter"
 )
 
 // Prints are the sheets that the office has given out, and the series that number them.

@@ -6,7 +6,7 @@ import (
 	"errors"
 	"fmt"
 
-	"motcua/node/letter"
+	"motcua/node/dossier/letter"
 )
 
 // gapName names the setting with how many numbers a series has left out, or for no kind, how many each has to. Package

@@ -10,7 +10,7 @@ import (
 	"pgregory.net/rapid"
 
 	"motcua/crypto/digest"
-	"motcua/crypto/testdata/testenv"
+	"motcua/crypto/testenv"
 )
 
 // asFirstRelease are rows as release 0.1 wrote them: words folded its way among the terms.

@@ -4,8 +4,8 @@ import (
 	"fmt"
 	"math"
 
-	"motcua/node/act"
 	"motcua/node/dossier"
+	"motcua/node/dossier/action"
 )
 
 // Recall is an office's word that a result does not hold. It names no person and no dossier.
@@ -49,7 +49,7 @@ func withRecall(e dossier.Event, add func(Recall) error) error {
 	if !e.Kind.Amends() && (!e.Kind.Undoes() || dossier.FactsOf(e).Amends == "") {
 		return nil
 	}
-	r := Recall{dossier.FactsOf(e).Amends, e.Office, e.At, e.Kind == act.Corrected}
+	r := Recall{dossier.FactsOf(e).Amends, e.Office, e.At, e.Kind == action.Corrected}
 	if err := add(r); err != nil || e.KeptFor == "" {
 		return err
 	}

@@ -7,7 +7,7 @@ import (
 
 	"github.com/dgraph-io/badger/v4"
 
-	"motcua/node/internal/base/sorting"
+	"motcua/node/base/sorting"
 )
 
 // maxRecent bounds the keys that recentKeys remembers.

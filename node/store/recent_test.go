@@ -7,7 +7,7 @@ import (
 	"math/rand/v2"
 	"testing"
 
-	"motcua/crypto/testdata/testenv"
+	"motcua/crypto/testenv"
 )
 
 func TestRecentRowsAreThoseOfAScan(t *testing.T) {

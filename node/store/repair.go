@@ -11,11 +11,11 @@ import (
 
 	"github.com/dgraph-io/badger/v4"
 
-	"motcua/crypto/dbfiles"
 	"motcua/crypto/digest"
-	"motcua/crypto/record"
-	"motcua/node/damage"
+	"motcua/crypto/signed"
 	"motcua/node/dossier"
+	"motcua/node/store/damage"
+	"motcua/replication/storage/badgerfiles"
 )
 
 // Replace puts a whole entry in the place of a damaged one. It returns false, and writes nothing, if the stored value
@@ -41,7 +41,7 @@ func (c Care) Replace(ctx context.Context, damaged, whole Entry) (done bool, err
 }
 
 // belongs tells whether nothing stored contradicts a record under a key.
-func belongs(t *Tx, k key, r record.Record) bool {
+func belongs(t *Tx, k key, r signed.Record) bool {
 	switch table(k[0]) {
 	case tSubmission, tParcel, tFork:
 		return r.ID() == tail(k)
@@ -49,7 +49,7 @@ func belongs(t *Tx, k key, r record.Record) bool {
 		if h, err := t.Head(idOf(k)); err == nil && h.Length == seqOf(k)+1 {
 			return r.ID() == h.ID
 		}
-		next, _, _ := load[record.Record](t, tEvent.of(idOf(k)).number(seqOf(k)+1))
+		next, _, _ := load[signed.Record](t, tEvent.of(idOf(k)).number(seqOf(k)+1))
 		e, err := dossier.ReadEvent(next)
 		return err != nil || e.Event.Prev == r.ID()
 	}
@@ -59,7 +59,7 @@ func belongs(t *Tx, k key, r record.Record) bool {
 // NoteFindings notes as damage what was found in the files of the database. If rows may be missing, rowsLost runs in
 // the same update. Damaged values are not among the findings: they show when they are read.
 func (c Care) NoteFindings(ctx context.Context, now time.Time, rowsLost func(*Tx) error) error {
-	found := dbfiles.Findings(c.s.dir)
+	found := badgerfiles.Findings(c.s.dir)
 	if len(found) == 0 {
 		return nil
 	}
@@ -80,13 +80,13 @@ func (c Care) NoteFindings(ctx context.Context, now time.Time, rowsLost func(*Tx
 		return err
 	}
 	// A crash here has them noted a second time.
-	return dbfiles.ForgetFindings(c.s.dir)
+	return badgerfiles.ForgetFindings(c.s.dir)
 }
 
 // MayLackRows tells whether the database has lost rows, and no admin has settled that. Then a file that no row names
 // must not be swept away.
 func (c Care) MayLackRows() bool {
-	if slices.ContainsFunc(dbfiles.Findings(c.s.dir), func(f dbfiles.Finding) bool { return f.Rows }) {
+	if slices.ContainsFunc(badgerfiles.Findings(c.s.dir), func(f badgerfiles.Finding) bool { return f.Rows }) {
 		return true
 	}
 	all, err := c.s.Damages()
@@ -141,7 +141,7 @@ func regrowHead(t *Tx, chain digest.Digest) error {
 		return err
 	}
 	return t.scan(tEvent.of(chain), tEvent.of(chain).number(h.Length), func(k key) (bool, error) {
-		if r, whole, _ := load[record.Record](t, k); whole {
+		if r, whole, _ := load[signed.Record](t, k); whole {
 			return true, t.put(tHead.of(chain), Head{r.ID(), seqOf(k) + 1})
 		}
 		return true, nil

@@ -7,9 +7,9 @@ import (
 	"sync/atomic"
 
 	"motcua/crypto/digest"
+	"motcua/node/base/cache"
 	"motcua/node/dossier"
-	"motcua/node/internal/base/cache"
-	"motcua/node/internal/base/deep"
+	"motcua/node/store/deep"
 )
 
 // The bounds of the chains that stay in memory. An ordinary one has 30 KiB.

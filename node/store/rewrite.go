@@ -12,9 +12,9 @@ import (
 
 	"github.com/dgraph-io/badger/v4"
 
-	"motcua/crypto/dbfiles"
-	"motcua/crypto/disk"
-	"motcua/node/internal/base/atom"
+	"motcua/node/base/atom"
+	"motcua/replication/storage/badgerfiles"
+	"motcua/replication/storage/disk"
 )
 
 // Badger keeps the bytes of deleted rows in its files, those of the value log for ever. So the rows that are left are
@@ -48,9 +48,9 @@ func (s *Store) Rewrite(ctx context.Context) error {
 	s.rewriting.Lock()
 	defer s.rewriting.Unlock()
 	if err := s.rewrite(ctx); err != nil {
-		return errors.Join(fmt.Errorf("rewrite the database: %w", err), dbfiles.DropLeftovers(s.dir))
+		return errors.Join(fmt.Errorf("rewrite the database: %w", err), badgerfiles.DropLeftovers(s.dir))
 	}
-	return dbfiles.DropLeftovers(s.dir)
+	return badgerfiles.DropLeftovers(s.dir)
 }
 
 func (s *Store) rewrite(ctx context.Context) error {
@@ -105,18 +105,18 @@ type copier struct {
 	s       *Store
 	before  erasures
 	to      *badger.DB
-	failure *dbfiles.Failure
+	failure *badgerfiles.Failure
 	until   uint64 // the version of the first that the second has reached
 
 	forgotten forgotten
 }
 
 func (c *copier) begin() (err error) {
-	dir, err := dbfiles.BeginReplacement(c.s.dir)
+	dir, err := badgerfiles.BeginReplacement(c.s.dir)
 	if err != nil {
 		return err
 	}
-	c.failure = dbfiles.NewFailure("")
+	c.failure = badgerfiles.NewFailure("")
 	o := c.s.options
 	o.NoMerging, o.memtable = false, min(o.memtable, copyMemtable)
 	b := settings(dir, engineOf(c.s).files.Secret, o).WithIndexCacheSize(copyIndexCache)
@@ -182,9 +182,9 @@ func (c *copier) copy(to *badger.WriteBatch, item *badger.Item) error {
 	k := key(item.KeyCopy(nil))
 	v, err := item.ValueCopy(nil)
 	switch {
-	case err != nil || dbfiles.LostBlock(v):
+	case err != nil || badgerfiles.LostBlock(v):
 		return err
-	case !dbfiles.Unreadable(item, v):
+	case !badgerfiles.Unreadable(item, v):
 		return to.SetEntryAt(badger.NewEntry(k, v), item.Version())
 	case c.s.givenUp(k):
 		return nil
@@ -219,7 +219,7 @@ func (c *copier) swap() error {
 	s.forgotten = new(c.forgotten)
 	err := errors.Join(s.closeDatabase(), engineOf(s).last.Close())
 	if err == nil {
-		err = dbfiles.Replace(s.dir)
+		err = badgerfiles.Replace(s.dir)
 	}
 	if err == nil {
 		err = s.openDatabase(true)
@@ -228,7 +228,7 @@ func (c *copier) swap() error {
 		engineOf(s).failure.Set(err) // the next start finds one of the two
 		return err
 	}
-	if err := dbfiles.KeepHeads(s.dir, false); err != nil {
+	if err := badgerfiles.KeepHeads(s.dir, false); err != nil {
 		s.options.Log.Warn("heads of the logs have no spares", "err", err)
 	}
 	return nil

@@ -17,8 +17,8 @@ import (
 	"testing/synctest"
 	"time"
 
-	"motcua/crypto/dbfiles"
-	"motcua/crypto/dbfiles/dbfilestest"
+	"motcua/replication/storage/badgerfiles"
+	"motcua/replication/storage/badgerfiles/badgertest"
 )
 
 const rewritten Book[string] = "test/rewritten"
@@ -29,7 +29,7 @@ func remains(t *testing.T, dir string) []byte {
 	if err != nil {
 		t.Fatal(err)
 	}
-	return dbfilestest.Remains(t, dir, secret)
+	return badgertest.Remains(t, dir, secret)
 }
 
 func sure(t *testing.T, errs ...error) {
@@ -62,7 +62,7 @@ func hasKept(t *testing.T, s *Store, rewrites uint64) {
 		}
 		return errors.Join(err, errDone)
 	})
-	if found := dbfiles.Findings(s.dir); len(found) > 0 {
+	if found := badgerfiles.Findings(s.dir); len(found) > 0 {
 		t.Errorf("taken for damage: %+v", found)
 	}
 }

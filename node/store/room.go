@@ -8,8 +8,8 @@ import (
 	"os"
 	"path/filepath"
 
-	"motcua/crypto/disk"
-	"motcua/node/internal/base/atom"
+	"motcua/node/base/atom"
+	"motcua/replication/storage/disk"
 )
 
 // Badger writes through memory maps, where a full disk kills the process instead of failing the write. So the store

@@ -51,7 +51,7 @@ type Row struct {
 	// Born and Place tell applicants of one name apart: the year of birth, 0 if unknown, and the address.
 	Born  int    `cbor:"92,keyasint,omitempty"`
 	Place string `cbor:"93,keyasint,omitempty"`
-	// Respelt is set by the store where the row is also found by its name as fold.Respell writes it. Rows that an
+	// Respelt is set by the store where the row is also found by its name as normalize.Respell writes it. Rows that an
 	// earlier release wrote are not, until they change.
 	Respelt bool `cbor:"330,keyasint,omitempty"`
 	// Elsewhere tells of a child that its Step is done by yet another office.

@@ -3,12 +3,12 @@ package store
 import (
 	"context"
 
-	"motcua/crypto/record"
+	"motcua/crypto/signed"
 )
 
 // Statement is what an update stores signed.
 type Statement struct {
-	Key   *record.Key
+	Key   *signed.Key
 	Label string
 	Body  []byte
 }
@@ -17,8 +17,8 @@ type Statement struct {
 const maxShared = 64
 
 // UpdateSigned is Update for an update that stores a statement: those of one commit share a signature, so that a busy
-// machine makes few. Like those of record.SignAmong, the record holds digests of its neighbours' bodies.
-func (s *Store) UpdateSigned(ctx context.Context, st Statement, fn func(*Tx, record.Record) error) error {
+// machine makes few. Like those of signed.SignAmong, the record holds digests of its neighbours' bodies.
+func (s *Store) UpdateSigned(ctx context.Context, st Statement, fn func(*Tx, signed.Record) error) error {
 	j := &job{statement: &st}
 	j.fn = func(t *Tx) error {
 		if j.unsigned != nil {
@@ -51,7 +51,7 @@ func sign(jobs []*job) {
 }
 
 func signTogether(jobs []*job, bodies [][]byte) {
-	rs, err := record.Sign(jobs[0].statement.Key, jobs[0].statement.Label, bodies...)
+	rs, err := signed.Sign(jobs[0].statement.Key, jobs[0].statement.Label, bodies...)
 	for i, j := range jobs {
 		if j.unsigned = err; err == nil {
 			j.signed = rs[i]

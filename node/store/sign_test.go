@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"testing"
 
-	"motcua/crypto/record"
+	"motcua/crypto/signed"
 )
 
 // TestACommitSignsOnce: statements of one commit share a signature for each key and label, each verifies by itself,
@@ -42,29 +42,29 @@ func TestACommitSignsOnce(t *testing.T) {
 	no := errors.New("no")
 	st := Statement{key, "a test v1", []byte("one")}
 	if err := s.UpdateSigned(t.Context(), st,
-		func(tx *Tx, r record.Record) error { return errors.Join(tx.Set("it", r.Body), no) }); !errors.Is(err, no) {
+		func(tx *Tx, r signed.Record) error { return errors.Join(tx.Set("it", r.Body), no) }); !errors.Is(err, no) {
 		t.Errorf("an update that fails: %v", err)
 	}
 	if err := s.UpdateSigned(t.Context(), st,
-		func(tx *Tx, r record.Record) error { return tx.Set("that", r.Signature) }); err != nil {
+		func(tx *Tx, r signed.Record) error { return tx.Set("that", r.Signature) }); err != nil {
 		t.Error(err)
 	}
 	view(t, s, func(tx *Tx) error {
 		_, it, _ := tx.Get("it")
 		b, _, err := tx.Get("that")
-		if it || len(b) != record.SignatureSize {
+		if it || len(b) != signed.SignatureSize {
 			t.Errorf("what failed is stored: %v; signature of %d bytes", it, len(b))
 		}
 		return err
 	})
 }
 
-func otherKey(t *testing.T) *record.Key {
+func otherKey(t *testing.T) *signed.Key {
 	t.Helper()
 	seed := testKey(t).Seed()
 	b := append([]byte(nil), seed...)
 	b[len(b)-1] ^= 1
-	k, err := record.NewKey(b)
+	k, err := signed.NewKey(b)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -4,9 +4,9 @@ import (
 	"fmt"
 
 	"motcua/crypto/digest"
-	"motcua/crypto/record"
+	"motcua/crypto/signed"
 	"motcua/directory"
-	"motcua/node/sheet"
+	"motcua/node/dossier/overview"
 )
 
 // The bounds of what callers put in small tables.
@@ -18,7 +18,7 @@ const (
 
 // PutSubmission stores the record of a submission under its id, which becomes the id of the root chain. It is written
 // once.
-func (t *Tx) PutSubmission(r record.Record) error {
+func (t *Tx) PutSubmission(r signed.Record) error {
 	if _, ok, err := t.get(tSubmission.of(r.ID())); err != nil || ok {
 		return err
 	}
@@ -30,8 +30,8 @@ func (t *Tx) PutSubmission(r record.Record) error {
 }
 
 // Submission returns the record of a submission, ErrNotFound if there is none.
-func (t *Tx) Submission(id digest.Digest) (record.Record, error) {
-	return found[record.Record](t, tSubmission.of(id), "submission")
+func (t *Tx) Submission(id digest.Digest) (signed.Record, error) {
+	return found[signed.Record](t, tSubmission.of(id), "submission")
 }
 
 // PutRequest stores what came with a request of another office until it is taken in hand, and after.
@@ -60,10 +60,10 @@ func found[T any](t *Tx, k key, what string) (T, error) {
 }
 
 // PutLook records a look. Two of one account in one millisecond are both kept; the same one again changes nothing.
-func (t *Tx) PutLook(l sheet.Look) error {
+func (t *Tx) PutLook(l overview.Look) error {
 	for at := l.At; ; at++ {
 		k := tLook.of(l.Chain).late(at).text(l.Account)
-		old, taken, err := load[sheet.Look](t, k)
+		old, taken, err := load[overview.Look](t, k)
 		if err != nil {
 			return t.fail(err)
 		}
@@ -77,8 +77,8 @@ func (t *Tx) PutLook(l sheet.Look) error {
 }
 
 // Looks returns at most n looks at a dossier, newest first.
-func (t *Tx) Looks(chain digest.Digest, n int) ([]sheet.Look, error) {
-	return collect[sheet.Look](t, tLook.of(chain), nil, n)
+func (t *Tx) Looks(chain digest.Digest, n int) ([]overview.Look, error) {
+	return collect[overview.Look](t, tLook.of(chain), nil, n)
 }
 
 // collect reads at most n values under a prefix, from start on.

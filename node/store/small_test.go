@@ -9,9 +9,9 @@ import (
 	"slices"
 	"testing"
 
-	"motcua/crypto/record"
+	"motcua/crypto/signed"
 	"motcua/directory"
-	"motcua/node/sheet"
+	"motcua/node/dossier/overview"
 )
 
 func TestTracksWaitUntilTold(t *testing.T) {
@@ -125,11 +125,11 @@ func TestSmallTables(t *testing.T) {
 		}
 		return errors.Join(err1, err2, err3, tx.SetOnce("token", "answer"), tx.HoldBlob(name("f"), "draft"),
 			tx.HoldBlob(name("f"), "chain"),
-			tx.PutLook(sheet.Look{Chain: name("a"), At: 1, Account: "x"}), tx.PutLook(sheet.Look{Chain: name("a"),
-				At: 2, Account: "y"}), tx.PutLook(sheet.Look{Chain: name("b"), At: 3}),
+			tx.PutLook(overview.Look{Chain: name("a"), At: 1, Account: "x"}), tx.PutLook(overview.Look{Chain: name("a"),
+				At: 2, Account: "y"}), tx.PutLook(overview.Look{Chain: name("b"), At: 3}),
 			tx.Drafts().Put(Draft{ID: "1", Account: "me", Updated: 1}), tx.Drafts().Put(Draft{ID: "2", Account: "me",
 				Updated: 5}), tx.Drafts().Put(Draft{ID: "3", Account: "you", Updated: 6}),
-			tx.PutRequest(name("child"), []byte("request")), tx.PutSubmission(record.Record{Body: []byte("s"), Size: 1}))
+			tx.PutRequest(name("child"), []byte("request")), tx.PutSubmission(signed.Record{Body: []byte("s"), Size: 1}))
 	})
 	if err := s.Update(context.Background(),
 		func(tx *Tx) error { return tx.SetOnce("token", "another") }); !errors.Is(err, ErrTaken) {

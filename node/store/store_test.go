@@ -16,11 +16,11 @@ import (
 	"testing/synctest"
 	"time"
 
+	"motcua/crypto/cbor"
 	"motcua/crypto/digest"
-	"motcua/crypto/record"
-	"motcua/crypto/wire"
-	"motcua/node/act"
+	"motcua/crypto/signed"
 	"motcua/node/dossier"
+	"motcua/node/dossier/action"
 )
 
 func quiet() Options { return Options{Log: slog.New(slog.NewTextHandler(io.Discard, nil))} }
@@ -61,11 +61,11 @@ type failer interface {
 	Fatal(...any)
 }
 
-func testKey(t failer) *record.Key {
+func testKey(t failer) *signed.Key {
 	t.Helper()
-	seed := make([]byte, record.SeedSize)
+	seed := make([]byte, signed.SeedSize)
 	seed[31] = 1
-	k, err := record.NewKey(seed)
+	k, err := signed.NewKey(seed)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -79,19 +79,19 @@ func chainOf(t failer, chain digest.Digest, n int, note string) []dossier.Signed
 	var out []dossier.Signed
 	prev := digest.Digest{}
 	for i := range n {
-		body, err := wire.Marshal(dossier.StepDone{Step: "check", Note: note})
+		body, err := cbor.Marshal(dossier.StepDone{Step: "check", Note: note})
 		if err != nil {
 			t.Fatal(err)
 		}
 		e := dossier.Event{
 			Version: 1, Chain: chain, Seq: uint64(i), Prev: prev, Office: "H32.22327", At: 1_795_500_000_000 + int64(i),
-			Actor: dossier.Actor{Role: "system"}, Edition: 1, Kind: act.StepDone, Body: body,
+			Actor: dossier.Actor{Role: "system"}, Edition: 1, Kind: action.StepDone, Body: body,
 		}
-		b, err := wire.Marshal(e)
+		b, err := cbor.Marshal(e)
 		if err != nil {
 			t.Fatal(err)
 		}
-		r, err := record.SignOne(k, dossier.EventLabel, b)
+		r, err := signed.SignOne(k, dossier.EventLabel, b)
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -11,15 +11,15 @@ import (
 
 	"pgregory.net/rapid"
 
+	"motcua/crypto/cbor"
 	"motcua/crypto/digest"
-	"motcua/crypto/record"
-	"motcua/crypto/testdata/testenv"
-	"motcua/crypto/wire"
+	"motcua/crypto/signed"
+	"motcua/crypto/testenv"
 	"motcua/directory"
 	"motcua/node/dossier"
 )
 
-func ids(rs []record.Record) (out []digest.Digest) {
+func ids(rs []signed.Record) (out []digest.Digest) {
 	for _, r := range rs {
 		out = append(out, r.ID())
 	}
@@ -72,11 +72,11 @@ func TestChainGrowsFromTheExpectedHeadAlone(t *testing.T) {
 			t.Errorf("%d events: %v", len(rs), err)
 		}
 		for i, r := range rs {
-			want, err := wire.Marshal(events[i].Record)
+			want, err := cbor.Marshal(events[i].Record)
 			if err != nil {
 				return err
 			}
-			if have, err := wire.Marshal(r); err != nil || !bytes.Equal(have, want) {
+			if have, err := cbor.Marshal(r); err != nil || !bytes.Equal(have, want) {
 				t.Errorf("event %d came back as other bytes: %v", i, err)
 			}
 		}

@@ -11,15 +11,15 @@ import (
 	"strings"
 	"sync"
 
-	"motcua/crypto/dbfiles"
 	"motcua/crypto/digest"
-	"motcua/crypto/record"
-	"motcua/node/act"
+	"motcua/crypto/signed"
 	"motcua/node/dossier"
+	"motcua/node/dossier/action"
 	"motcua/replication"
+	"motcua/replication/storage/badgerfiles"
 )
 
-// Care is the store as package upkeep sees it: keys and values, whatever their table.
+// Care is the store as package scrub sees it: keys and values, whatever their table.
 type Care struct{ s *Store }
 
 // Care returns what reads the store through, and puts back what the disk has damaged.
@@ -85,12 +85,12 @@ func (e Entry) Label() string {
 }
 
 // Record decodes an entry that has a label.
-func (e Entry) Record() (record.Record, error) { return decode[record.Record](e.Value) }
+func (e Entry) Record() (signed.Record, error) { return decode[signed.Record](e.Value) }
 
 // EntriesOf returns the entries in which events and submissions would be stored, the last first. Submissions within
 // events are among them.
-func EntriesOf(records []record.Record) (out []Entry) {
-	add := func(k key, r record.Record) {
+func EntriesOf(records []signed.Record) (out []Entry) {
+	add := func(k key, r signed.Record) {
 		if v, err := EncodeBytes(r); err == nil {
 			out = append(out, Entry{string(k), v})
 		}
@@ -198,8 +198,8 @@ func codeOf(t *Tx, id digest.Digest) string {
 	case r.Kind == RowChild:
 		id = r.Parent
 	}
-	first, _, _ := load[record.Record](t, tEvent.of(id).number(0))
-	if e, err := dossier.ReadEvent(first); err == nil && e.Event.Kind == act.Accepted {
+	first, _, _ := load[signed.Record](t, tEvent.of(id).number(0))
+	if e, err := dossier.ReadEvent(first); err == nil && e.Event.Kind == action.Accepted {
 		if b, err := dossier.BodyOf[dossier.Accepted](e.Event); err == nil {
 			return b.Code
 		}
@@ -216,7 +216,7 @@ func (c Care) CheckFiles(ctx context.Context, pause func(bytes int)) error {
 	if err != nil {
 		return err
 	}
-	return dbfiles.Checker{
+	return badgerfiles.Checker{
 		Dir: c.s.dir, Secret: secret, Log: c.s.options.Log, Failure: engineOf(c.s).failure, Pause: pause, Erase: c.deadDraft,
 	}.Run(ctx)
 }
@@ -233,7 +233,7 @@ func (c Care) Tend(ctx context.Context) error {
 	err := c.s.Update(ctx, func(*Tx) error { return nil })
 	c.s.inPlace.RLock()
 	defer c.s.inPlace.RUnlock()
-	return errors.Join(err, c.s.fitToTables(), dbfiles.KeepHeads(c.s.dir, true))
+	return errors.Join(err, c.s.fitToTables(), badgerfiles.KeepHeads(c.s.dir, true))
 }
 
 // suspects are the subjects that readers have found damaged.
@@ -278,7 +278,7 @@ func (c Care) TakeSuspects() []Subject {
 }
 
 // CheckLinks fails with ErrDamaged if a stored event is not the one that the next event, or the head, names.
-func CheckLinks(t *Tx, chain digest.Digest, events []record.Record) error {
+func CheckLinks(t *Tx, chain digest.Digest, events []signed.Record) error {
 	for seq, r := range slices.Backward(events) {
 		if k := tEvent.of(chain).number(uint64(seq)); !belongs(t, k, r) {
 			return t.suspects.report(k)

@@ -10,9 +10,9 @@ import (
 
 	"github.com/dgraph-io/badger/v4"
 
-	"motcua/crypto/dbfiles"
-	"motcua/crypto/wire"
-	"motcua/node/internal/base/sorting"
+	"motcua/crypto/cbor"
+	"motcua/node/base/sorting"
+	"motcua/replication/storage/badgerfiles"
 )
 
 // Tx is one update or view. It is valid within its function only, on that goroutine.
@@ -164,10 +164,10 @@ func (t *Tx) stored(k key) ([]byte, bool, error) {
 		return nil, false, fmt.Errorf("store: %w", err)
 	}
 	v, err := item.ValueCopy(nil)
-	if dbfiles.LostBlock(v) { // gone like the rows around it, which was noted when the store opened
+	if badgerfiles.LostBlock(v) { // gone like the rows around it, which was noted when the store opened
 		return nil, false, nil
 	}
-	if err == nil && dbfiles.Unreadable(item, v) {
+	if err == nil && badgerfiles.Unreadable(item, v) {
 		err = t.suspects.report(k)
 	}
 	if err != nil {
@@ -237,7 +237,7 @@ func decodeInto(b []byte, v any) error {
 			"install that version or a later one",
 			b[:min(1, len(b))], format, ErrNewer)
 	}
-	if err := wire.UnmarshalKept(b[1:], v); err != nil {
+	if err := cbor.UnmarshalKept(b[1:], v); err != nil {
 		return fmt.Errorf("store: %w", err)
 	}
 	return nil

@@ -4,7 +4,7 @@ import (
 	"context"
 	"slices"
 
-	"motcua/node/internal/base/atom"
+	"motcua/node/base/atom"
 )
 
 // The bounds of what waits in memory for the next commit.

@@ -7,7 +7,7 @@ import (
 	"sync/atomic"
 	"testing"
 
-	"motcua/crypto/disk"
+	"motcua/replication/storage/disk"
 )
 
 func setUnsynced(t *testing.T, s *Store, name, value string) {

@@ -8,8 +8,8 @@ import (
 	"strings"
 
 	"motcua/crypto/digest"
-	"motcua/directory/fold"
-	"motcua/node/internal/base/sorting"
+	"motcua/directory/normalize"
+	"motcua/node/base/sorting"
 )
 
 const (
@@ -21,9 +21,9 @@ const (
 
 // wordsOf are the words of a name as rows of a generation are found by them.
 func (g generation) wordsOf(s string) (out []string) {
-	words := fold.AlikeWords
+	words := normalize.AlikeWords
 	if g == firstRows {
-		words = fold.Words
+		words = normalize.Words
 	}
 	room := maxNamed
 	for _, w := range words(s) {
@@ -42,7 +42,7 @@ func (g generation) nameOf(r Row) []string {
 	out := g.wordsOf(r.Applicant)
 	if r.Respelt {
 		own := func(w string) bool { return slices.Contains(out, w) }
-		out = append(out, slices.DeleteFunc(g.wordsOf(fold.Respell(r.Applicant)), own)...)
+		out = append(out, slices.DeleteFunc(g.wordsOf(normalize.Respell(r.Applicant)), own)...)
 	}
 	return out
 }
@@ -119,7 +119,7 @@ func (rs Rows) searching(s Search) (*searching, error) {
 	out := &searching{
 		Search: s, t: rs.tx, g: now.Number, words: words[:len(words)-1], last: words[len(words)-1:], sees: map[string]bool{},
 	}
-	if typed := fold.Words(s.Name); typed[len(typed)-1] != out.last[0] {
+	if typed := normalize.Words(s.Name); typed[len(typed)-1] != out.last[0] {
 		out.last = append(out.last, typed[len(typed)-1]) // "quy" may become "quyền"
 	}
 	return out, nil

@@ -4,7 +4,7 @@ import (
 	"crypto/rand"
 	"errors"
 
-	"motcua/node/internal/base/atom"
+	"motcua/node/base/atom"
 )
 
 // WorkCounts has, for each run of the program, how many updates with acknowledged work it has stored. It is a version

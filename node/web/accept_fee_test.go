@@ -10,7 +10,7 @@ import (
 	"time"
 
 	"motcua/directory"
-	"motcua/node/notice"
+	"motcua/node/mail"
 )
 
 // mailTray takes the e-mails of an office.
@@ -26,13 +26,13 @@ func (n *node) mailTray(t *testing.T) *mailTray {
 	return tray
 }
 
-func (*mailTray) Takes(c notice.Channel, _ notice.News) bool                  { return c == notice.Email }
-func (*mailTray) TakesAll() bool                                              { return false }
-func (*mailTray) Rests(notice.Channel, time.Time) time.Time                   { return time.Time{} }
-func (*mailTray) Close() error                                                { return nil }
-func (m *mailTray) Open(context.Context, notice.Channel) (notice.Line, error) { return m, nil }
+func (*mailTray) Takes(c mail.Channel, _ mail.News) bool                  { return c == mail.Email }
+func (*mailTray) TakesAll() bool                                          { return false }
+func (*mailTray) Rests(mail.Channel, time.Time) time.Time                 { return time.Time{} }
+func (*mailTray) Close() error                                            { return nil }
+func (m *mailTray) Open(context.Context, mail.Channel) (mail.Line, error) { return m, nil }
 
-func (m *mailTray) Send(_ context.Context, _ string, n notice.Notice) error {
+func (m *mailTray) Send(_ context.Context, _ string, n mail.Notice) error {
 	m.mails = append(m.mails, n.Subject()+"\n"+n.Text())
 	return nil
 }

@@ -11,10 +11,10 @@ import (
 
 	"github.com/pquerna/otp/totp"
 
-	"motcua/crypto/testdata/testenv"
+	"motcua/crypto/testenv"
 	"motcua/directory"
-	"motcua/node/internal/site"
-	"motcua/node/people"
+	"motcua/node/account"
+	"motcua/node/web/site"
 )
 
 var (
@@ -118,7 +118,7 @@ func TestTheAdminLooksAfterStaff(t *testing.T) {
 	out.fill("/desk/sign-in", "login", "lan", "password", "gió lùa khe 1").says("Tài khoản này đã bị khóa")
 	out.fill("/desk/sign-in", "login", "lan", "password", "sai mật khẩu").says("Tên đăng nhập hoặc mật khẩu không đúng")
 	b.get("/vi/desk/staff/id-lan").link("/enable").fill("/enable", "reason", "nhầm").sees("Đã mở lại tài khoản")
-	p.later(people.AccountFresh + time.Minute)
+	p.later(account.AccountFresh + time.Minute)
 	if b.get("/vi/desk/staff/id-lan/disable"); !strings.Contains(b.path, "/sign-in") {
 		t.Errorf("after a while nothing is asked again: %s", b.path)
 	}
@@ -144,13 +144,13 @@ func TestChangesOfAccountsAskAgain(t *testing.T) {
 			t.Errorf("%s asks again at once", path)
 		}
 	}
-	p.later(people.AccountFresh + time.Minute)
+	p.later(account.AccountFresh + time.Minute)
 	for _, path := range at {
 		if b.get("/vi/desk/" + path); !strings.Contains(b.path, "/sign-in") {
 			t.Errorf("%s is open after a while: %d at %s", path, b.status, b.path)
 		}
 	}
-	p.later(people.FormGrace)
+	p.later(account.FormGrace)
 	for _, path := range at[1:] {
 		if b.send(formSeen{action: "/vi/desk/" + path, post: true, values: url.Values{}}, "",
 			nil); !strings.Contains(b.path, "/sign-in") {
@@ -246,7 +246,7 @@ func TestDecidingAsksAgain(t *testing.T) {
 	if asked() {
 		t.Errorf("just shown, asked again: %s", b.path)
 	}
-	p.later(people.SignFresh + time.Minute)
+	p.later(account.SignFresh + time.Minute)
 	if b.get("/vi/desk/list").sees("Tất cả hồ sơ"); !asked() {
 		t.Error("not asked again")
 	}
@@ -255,7 +255,7 @@ func TestDecidingAsksAgain(t *testing.T) {
 	if b.path != at {
 		t.Errorf("it goes on to %s", b.path)
 	}
-	p.later(people.SignFresh + time.Minute)
+	p.later(account.SignFresh + time.Minute)
 	b.get(at).fill("/confirm", "code", codes[0])
 	if b.path != at {
 		t.Errorf("with a recovery code it goes on to %s", b.path)

@@ -7,9 +7,9 @@ import (
 	"strings"
 	"testing"
 
-	"motcua/node/act"
-	"motcua/node/internal/site"
-	"motcua/node/text"
+	"motcua/node/base/i18n"
+	"motcua/node/dossier/action"
+	"motcua/node/web/site"
 )
 
 // TestEveryActShowsItsForm sends each form with too long a text, which brings it back whatever the dossier's state.
@@ -21,11 +21,11 @@ func TestEveryActShowsItsForm(t *testing.T) {
 	xa := p.nodes[commune].officer(t, "xa")
 	at := strings.TrimPrefix(xa.get("/vi/desk/submissions/"+alias).fill("/accept").path, "/vi")
 	long := strings.Repeat("x", 4001)
-	for e := range act.All() {
+	for e := range action.All() {
 		if len(e.Form.Fields) == 0 {
 			continue
 		}
-		for _, l := range text.Langs() {
+		for _, l := range i18n.Langs() {
 			xa.send(formSeen{
 				action: "/" + string(l) + at + "/" + e.Name, post: true,
 				multipart: slices.ContainsFunc(e.Form.Fields, bringsFiles),
@@ -47,6 +47,6 @@ func TestEveryActShowsItsForm(t *testing.T) {
 	}
 }
 
-func bringsFiles(f act.Field) bool {
-	return slices.Contains([]act.Field{act.Enclosure, act.Result, act.RegisterEntry, act.Brought}, f)
+func bringsFiles(f action.Field) bool {
+	return slices.Contains([]action.Field{action.Enclosure, action.Result, action.RegisterEntry, action.Brought}, f)
 }

@@ -10,12 +10,12 @@ import (
 
 	"motcua/crypto/digest"
 	"motcua/directory"
-	"motcua/node/act"
-	"motcua/node/blob"
 	"motcua/node/dossier"
-	"motcua/node/internal/feature/consultation"
-	"motcua/node/internal/site"
-	"motcua/node/office/officetest"
+	"motcua/node/dossier/action"
+	"motcua/node/store/blob"
+	"motcua/node/testkit/officetest"
+	"motcua/node/web/pages/consultation"
+	"motcua/node/web/site"
 )
 
 // TestEveryProcedureOfACommuneEndsWithoutAnotherNode receives each at the counter, and ends it with a result. Letters
@@ -64,7 +64,7 @@ func (p *province) finishAlone(b *browser, at string) dossier.Plan {
 				p.later(49 * 24 * time.Hour)
 				b = n.officer(t, "xa")
 			}
-			must(t, n.Acts.Record(t.Context(), officer, act.StepDone, chain, "", site.NewOnce()))
+			must(t, n.Acts.Record(t.Context(), officer, action.StepDone, chain, "", site.NewOnce()))
 		case kind == directory.StepDecide:
 			result := &blob.Upload{Name: "ket qua.pdf", Body: strings.NewReader("%PDF-1.4\n%%EOF\n")}
 			must(t, n.Acts.Decide(t.Context(), officer, chain, dossier.Approved, "", result, site.NewOnce()))

@@ -6,7 +6,7 @@ import (
 	"testing"
 
 	"motcua/directory"
-	"motcua/directory/khanhhoa"
+	"motcua/directory/catalogue/khanhhoa"
 )
 
 // The only office with a node, and the department of home affairs.

@@ -7,8 +7,8 @@ import (
 
 	"motcua/crypto/digest"
 	"motcua/directory"
+	"motcua/node/document/layout"
 	"motcua/node/dossier"
-	"motcua/node/printout"
 )
 
 const letterCode = "H32.22651-261125-0001"
@@ -22,7 +22,7 @@ func (b *browser) sendsByLetter() string {
 }
 
 func decisionAbout(t *testing.T, whom string) []byte {
-	file, err := printout.PDF(printout.Sheet{Title: "Quyết định: " + whom}, printout.A4)
+	file, err := layout.PDF(layout.Sheet{Title: "Quyết định: " + whom}, layout.A4)
 	must(t, err)
 	return file
 }

@@ -7,7 +7,7 @@ import (
 	"testing"
 	"time"
 
-	"motcua/node/office/officetest"
+	"motcua/node/testkit/officetest"
 )
 
 // navigator asks for pages as real browsers do.

@@ -10,7 +10,7 @@ import (
 	"strings"
 	"testing"
 
-	"motcua/crypto/testdata/testenv"
+	"motcua/crypto/testenv"
 )
 
 // TestAWalkBackAndForthSendsWhatWasChecked goes back, reloads, errs and changes answers at random through ten forms in

@@ -8,9 +8,9 @@ import (
 
 	"motcua/crypto/digest"
 	"motcua/directory"
-	"motcua/node/api"
-	"motcua/node/apikey"
-	"motcua/node/office/officetest"
+	"motcua/node/account/apikey"
+	"motcua/node/testkit/officetest"
+	"motcua/node/web/api"
 )
 
 func TestBehalfAKeyIsNamedToThePersonAndToWhoeverSigns(t *testing.T) {

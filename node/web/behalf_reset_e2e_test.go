@@ -8,7 +8,7 @@ import (
 
 	"motcua/directory"
 	dirserver "motcua/directory/server"
-	"motcua/node/office/officetest"
+	"motcua/node/testkit/officetest"
 )
 
 // resetByProvince issues a code at the directory, and uses it.

@@ -7,12 +7,12 @@ import (
 	"testing"
 	"time"
 
+	"motcua/node/account"
+	"motcua/node/account/signinlog"
 	"motcua/node/dossier"
-	"motcua/node/internal/casework/warning"
-	"motcua/node/internal/records/signinlog"
-	"motcua/node/notice/mailbox"
-	"motcua/node/office/officetest"
-	"motcua/node/people"
+	"motcua/node/dossier/warning"
+	"motcua/node/testkit/mock/mailbox"
+	"motcua/node/testkit/officetest"
 )
 
 const (
@@ -202,7 +202,7 @@ func TestSignInsHaveALog(t *testing.T) {
 
 	log := signinlog.Log{Office: n.Premises}
 	for range signinlog.Most + 5 {
-		log.Failed(t.Context(), signinlog.Password, people.Origin{}, "id-sau")
+		log.Failed(t.Context(), signinlog.Password, account.Origin{}, "id-sau")
 	}
 	for _, want := range []int{signinlog.Most + 1, 0} {
 		p.later((signinlog.Days - 1) * 24 * time.Hour)

@@ -8,13 +8,13 @@ import (
 	"time"
 
 	"motcua/crypto/digest"
-	"motcua/node/internal/casework/outgoing"
-	"motcua/node/internal/feature/reuse"
-	"motcua/node/internal/records/erasure"
-	"motcua/node/internal/ui"
-	"motcua/node/office/officetest"
+	"motcua/node/base/i18n"
+	"motcua/node/records/destruction/erasure"
+	"motcua/node/result/outgoing"
 	"motcua/node/store"
-	"motcua/node/text"
+	"motcua/node/testkit/officetest"
+	"motcua/node/web/pages/reuse"
+	"motcua/node/web/ui"
 )
 
 // keptCopy is a signed copy, with the ways to it from the district's portal.
@@ -102,7 +102,7 @@ func TestBooksAndCopiesOutliveTheirDossier(t *testing.T) {
 	sau.get(sau.sees().path + "/reuse").sees(ecopyTitle).enter().link("/papers").sees("Bản sao chứng thực 125")
 	w.nodes[island].portalOf(t, "lan").get("/vi/papers").omits(ecopyTitle)
 
-	w.chair.get(w.entry(125)+"/strike").enter("why", "Giả").sees("Đã thu hồi").omits(text.VI.T("certify.struck_open"))
+	w.chair.get(w.entry(125)+"/strike").enter("why", "Giả").sees("Đã thu hồi").omits(i18n.VI.T("certify.struck_open"))
 	w.keeps(0)
 	w.isRecalled()
 }
@@ -112,7 +112,7 @@ func TestALostCopyIsNotCalledAWrongCode(t *testing.T) {
 	w := newKeptCopy(t)
 	file := officetest.MustOf(w.node.Certification.PickUp(w.chain, w.secret))
 	must(t, w.node.Blobs.Remove(t.Context(), file.Blob))
-	w.picksUp().says(ui.LostFile(text.VI).Heading)
+	w.picksUp().says(ui.LostFile(i18n.VI).Heading)
 }
 
 func TestACopyThatWentWithItsDossierSaysSo(t *testing.T) {
@@ -168,7 +168,7 @@ func TestTheKeeperReadsInheritedBooksAndStrikesOut(t *testing.T) {
 	desk = w.nodes[island].officer(t, "dao")
 	desk.get(books).sees().omits(sauName).link(former).sees(sauName, "Vĩnh Hòa")
 	desk.fill("/certify/books"+former, "q", sauNumber).sees("Thẻ căn cước").link("/entries/").sees("Vĩnh Hòa")
-	desk.link("/desk/dossiers/").sees("125").omits(text.VI.T("certify.unentered")).omits(text.VI.T("certify.enter"))
+	desk.link("/desk/dossiers/").sees("125").omits(i18n.VI.T("certify.unentered")).omits(i18n.VI.T("certify.enter"))
 	for _, part := range []string{"/pdf?", "/cover?", "xlsx="} {
 		if got := desk.get(books + former).link(part); got.status != http.StatusOK {
 			t.Errorf("%s: status %d", got.path, got.status)
@@ -180,6 +180,6 @@ func TestTheKeeperReadsInheritedBooksAndStrikesOut(t *testing.T) {
 	desk.get("/vi/desk/outgoing" + former).sees("Người Ký Cũ").link("/pdf?").sees()
 
 	desk.get(w.entry(125)+former).link("/strike").enter("why", "Giả").sees("Đã thu hồi")
-	desk.omits(text.VI.T("certify.enter_again"))
+	desk.omits(i18n.VI.T("certify.enter_again"))
 	w.isRecalled()
 }

@@ -11,7 +11,7 @@ import (
 	"sync"
 	"testing"
 
-	webclient "motcua/node/testdata/browser"
+	webclient "motcua/node/testkit/browser"
 )
 
 // browser is a person with a browser that runs no script: it follows links and fills in the forms that pages show.

@@ -6,7 +6,7 @@ import (
 	"testing"
 
 	"motcua/directory"
-	"motcua/node/internal/ui"
+	"motcua/node/web/ui"
 )
 
 const (

@@ -6,22 +6,22 @@ import (
 	"testing"
 
 	"motcua/directory"
-	"motcua/directory/card"
 	"motcua/directory/catalogue"
-	"motcua/node/bridge"
+	"motcua/directory/catalogue/summary"
+	"motcua/node/integration/national/bridge"
 )
 
 // withCards publishes a card, a mark and another system for the birth, and two listed entries.
 func withCards(t *testing.T) *province {
 	vi := func(s string) directory.Text { return directory.Text{VI: s} }
-	all := card.Body{
-		Cards: []card.Entry{
+	all := summary.Body{
+		Cards: []summary.Entry{
 			{Procedure: "1.001193",
-				Short: vi("Giấy cho bé"), Purpose: vi("Tờ giấy đầu đời."), Online: card.Partly, Why: card.Sign,
+				Short: vi("Giấy cho bé"), Purpose: vi("Tờ giấy đầu đời."), Online: summary.Partly, Why: summary.Sign,
 				ModelWritten: true},
-			{Procedure: "1.000894", Short: vi("Lấy nhau"), Online: card.Whole, Why: card.NothingInPerson},
+			{Procedure: "1.000894", Short: vi("Lấy nhau"), Online: summary.Whole, Why: summary.NothingInPerson},
 		},
-		Listed: []card.Listed{
+		Listed: []summary.Listed{
 			{Code: "L.000001", Name: vi("Cho phép nuôi đà điểu"), Field: "civil_status", Level: "commune"},
 			{
 				Code: "1.099992", Name: vi("Cấp giấy thông hành"), Field: "civil_status", Level: "department",
@@ -100,10 +100,10 @@ func TestListedEntriesAreReadAndNotFiled(t *testing.T) {
 func TestTheProvincesListHasPagesAndIsFound(t *testing.T) {
 	t.Parallel()
 	both := []directory.LevelID{"commune", "department"}
-	cards := card.Body{Listed: []card.Listed{
+	cards := summary.Body{Listed: []summary.Listed{
 		{Code: "L.000001", Name: directory.Text{VI: "Cho phép nuôi đà điểu"}, Field: "civil_status", Level: "commune"},
 	}}
-	list := card.List{Rows: []card.Row{
+	list := summary.List{Rows: []summary.Row{
 		{Code: "1.099991", Name: "Nuôi đà điểu", Field: "civil_status", Levels: both, KnownAs: "L.000001"},
 		{Code: "1.099992", Name: "Xác nhận kim cương thô", Field: "civil_status", Levels: both},
 		{Code: "1.099993", Name: "Tất toán ngân quỹ", Field: "civil_status", Levels: both, Agency: "treasury"},
@@ -127,7 +127,7 @@ func TestTheProvincesListHasPagesAndIsFound(t *testing.T) {
 func TestAnEmbeddedRowSaysThatNobodyHasCheckedIt(t *testing.T) {
 	t.Parallel()
 	p := newProvince(t)
-	p.Annexes = card.List{Embedded: true}.Annexes()
+	p.Annexes = summary.List{Embedded: true}.Annexes()
 	p.staff("xa", commune)
 	p.nodes[commune].browser(t).get("/vi/procedures/2.001955").sees("nội quy lao động", "do máy chép")
 }
@@ -136,7 +136,7 @@ func TestAListedEntryIsFoundInEnglishUnderAMarkedName(t *testing.T) {
 	t.Parallel()
 	const marked = "A language model wrote this English name"
 	p := newProvince(t)
-	p.Annexes = card.List{Embedded: true}.Annexes()
+	p.Annexes = summary.List{Embedded: true}.Annexes()
 	p.staff("xa", commune)
 	b := p.nodes[commune].browser(t)
 
@@ -149,7 +149,7 @@ func TestTheCounterTicksOnlyWhatIsClear(t *testing.T) {
 	t.Parallel()
 	const unlisted = "Thủ tục khác"
 	p := newProvince(t)
-	p.Annexes = card.List{Embedded: true}.Annexes()
+	p.Annexes = summary.List{Embedded: true}.Annexes()
 	p.staff("xa", commune)
 	b := p.nodes[commune].officer(t, "xa").get(counterPath).enter("identity", haiCard)
 

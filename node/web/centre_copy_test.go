@@ -7,8 +7,8 @@ import (
 	"testing"
 	"time"
 
-	"motcua/crypto/testdata/testenv"
-	"motcua/node/office/officetest"
+	"motcua/crypto/testenv"
+	"motcua/node/testkit/officetest"
 )
 
 func TestACitizenPaysOnceWhileTheOfficeIsOff(t *testing.T) {

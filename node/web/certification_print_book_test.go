@@ -5,22 +5,22 @@ import (
 	"strings"
 	"testing"
 
-	"motcua/node/internal/certification/certbook"
-	"motcua/node/internal/certification/certify"
-	"motcua/node/internal/certification/formula"
-	"motcua/node/internal/certification/formula/formulatest"
-	"motcua/node/internal/feature/certification"
+	"motcua/node/dossier/certentry"
+	"motcua/node/result/certification"
+	"motcua/node/result/certification/formula"
+	"motcua/node/testkit/formulatest"
+	certificationpages "motcua/node/web/pages/certification"
 )
 
 func TestThePartsOfAMonthHaveEachLineOnce(t *testing.T) {
-	e := formulatest.Entry(certbook.Copy)
-	b := certification.Binder{
+	e := formulatest.Entry(certentry.Copy)
+	b := certificationpages.Binder{
 		Series: e.Ref.Series, Wording: new(formula.Cache).On(formulatest.Annexes{}, e.Day()),
 	}
-	var lines []certify.Line
+	var lines []certification.Line
 	for n := range uint32(11) {
 		e.Ref.Number, e.Volume = 100+n, 1+n/8
-		lines = append(lines, certify.Line{Entry: e})
+		lines = append(lines, certification.Line{Entry: e})
 	}
 	next := 100
 	for part := 1; part <= 3; part++ {

@@ -8,11 +8,11 @@ import (
 	"time"
 
 	"motcua/directory"
-	"motcua/node/internal/certification/certbook"
-	"motcua/node/letter"
-	"motcua/node/office/officetest"
-	"motcua/node/peer"
-	"motcua/node/team"
+	"motcua/node/casework/team"
+	"motcua/node/dossier/certentry"
+	"motcua/node/dossier/letter"
+	"motcua/node/store/peer"
+	"motcua/node/testkit/officetest"
 )
 
 const (
@@ -36,7 +36,7 @@ func withOpenBooks(t *testing.T) (p *province, clerk, signer *browser) {
 func (p *province) formulaSays(id, want string) {
 	p.t.Helper()
 	books := p.nodes[commune].Certification
-	ref, _ := certbook.ParseRef(id)
+	ref, _ := certentry.ParseRef(id)
 	e := officetest.MustOf(books.Entry(p.t.Context(), p.Accounts["lan"], ref))
 	if got := fmt.Sprint(books.Wording(e.Day()).Formula(e, "")); !strings.Contains(got, want) {
 		p.t.Errorf("formula = %s, want %q in it", got, want)
@@ -238,7 +238,7 @@ func TestAFalseCopyIsRecalledAfterTheClosing(t *testing.T) {
 			w := newKeptCopy(t)
 			entry := w.entry(125)
 			w.later(40 * 24 * time.Hour)
-			series := certbook.Series{Year: 2026, Book: certbook.Copies}
+			series := certentry.Series{Year: 2026, Book: certentry.Copies}
 			must(t, w.node.Certification.Close(t.Context(), w.Accounts["vinh"], series))
 			recall := func(b *browser, query string) {
 				w.isHandedOut()
@@ -265,7 +265,7 @@ func TestAnUnsignedContractIsDeclinedAfterTheClosing(t *testing.T) {
 	const deed, cited = certifyPath + "/deed", "01/2026-SCT/GD"
 	b.get(deed).enter(sale...).enter().sees("Giao dịch: số 01")
 	p.later(40 * 24 * time.Hour)
-	series := certbook.Series{Year: 2026, Book: certbook.Transactions}
+	series := certentry.Series{Year: 2026, Book: certentry.Transactions}
 	must(t, n.Certification.Close(t.Context(), p.Accounts["vinh"], series))
 	p.setLine(commune, true)
 	lan, vinh := n.officer(t, "lan"), n.officer(t, "vinh")

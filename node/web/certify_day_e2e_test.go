@@ -17,13 +17,13 @@ import (
 	"time"
 
 	"motcua/directory"
-	"motcua/directory/input"
+	"motcua/directory/normalize/input"
+	"motcua/node/base/i18n"
 	"motcua/node/dossier"
-	"motcua/node/internal/casework/serial"
-	"motcua/node/internal/certification/certbook"
-	"motcua/node/office/officetest"
-	"motcua/node/testdata/chromium"
-	"motcua/node/text"
+	"motcua/node/dossier/certentry"
+	"motcua/node/store/numbering"
+	"motcua/node/testkit/chromium"
+	"motcua/node/testkit/officetest"
 	"motcua/replication/replicationtest"
 )
 
@@ -43,7 +43,7 @@ type certifyingDay struct {
 
 	mu      sync.Mutex
 	visits  int
-	given   map[certbook.Ref]*givenPaper
+	given   map[certentry.Ref]*givenPaper
 	codes   map[string]bool
 	resends int
 }
@@ -71,7 +71,7 @@ func TestADayOfThreeHundredCertifications(t *testing.T) {
 		return
 	}
 	m := newWardMachine(t, oldDay.Time().Add(14*time.Hour))
-	d := &certifyingDay{t: t, machine: m, today: oldDay, given: map[certbook.Ref]*givenPaper{}, codes: map[string]bool{}}
+	d := &certifyingDay{t: t, machine: m, today: oldDay, given: map[certentry.Ref]*givenPaper{}, codes: map[string]bool{}}
 	first := chromium.Start(t)
 	for _, login := range wardClerks {
 		k := (&node{url: m.url}).inTab(t, first.NewPerson()).open(certifyPath).signIn(login)
@@ -82,7 +82,7 @@ func TestADayOfThreeHundredCertifications(t *testing.T) {
 	d.round()
 	m.killWhen(whileItStores, certifyPath)
 	d.round()
-	lan.makesAgain(certbook.Ref{Series: seriesOn(oldDay, certbook.Copies), Number: lastOnPaper + 1})
+	lan.makesAgain(certentry.Ref{Series: seriesOn(oldDay, certentry.Copies), Number: lastOnPaper + 1})
 	lostCash := d.loseARound()
 	d.round()
 	d.clerks[1].paysBack()
@@ -109,22 +109,22 @@ func TestADayOfThreeHundredCertifications(t *testing.T) {
 	d.checkMoney(n, newDay, nil)
 }
 
-func seriesOn(day directory.Date, book certbook.Book) certbook.Series {
-	return certbook.Series{Year: day.Time().Year(), Book: book}
+func seriesOn(day directory.Date, book certentry.Book) certentry.Series {
+	return certentry.Series{Year: day.Time().Year(), Book: book}
 }
 
-func seriesPage(s certbook.Series) string { return certifyPath + "/books/" + s.String() }
+func seriesPage(s certentry.Series) string { return certifyPath + "/books/" + s.String() }
 
 const wardTranslator = "056080000002"
 
 // openBooks begins three books at 01. That of copies goes on from paper in the first visit, whose answer is lost.
 func (d *certifyingDay) openBooks() {
 	lan := d.clerks[0]
-	for _, book := range certbook.Books()[1:] {
+	for _, book := range certentry.Books()[1:] {
 		lan.open(seriesPage(seriesOn(oldDay, book))+"/last").sendsForm("last", "0")
 	}
 	d.machine.killWhen(onceItStored, certifyPath)
-	v := d.nextVisit(certbook.Copy)
+	v := d.nextVisit(certentry.Copy)
 	v.fields["copies-last"] = strconv.Itoa(lastOnPaper)
 	lan.serves(v)
 	(&node{url: d.machine.url}).officer(d.t, wardSigner).get(certifyPath+"/settings/translator").
@@ -135,16 +135,16 @@ func (d *certifyingDay) openBooks() {
 type wardVisit struct {
 	path   string
 	fields map[string]string
-	titles map[certbook.Book][]string
+	titles map[certentry.Book][]string
 }
 
 // nextVisit makes up a person with some papers. Each title is unique.
-func (d *certifyingDay) nextVisit(kinds ...certbook.Kind) wardVisit {
+func (d *certifyingDay) nextVisit(kinds ...certentry.Kind) wardVisit {
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	d.visits++
 	card := strings.Replace(haiCard, haiNumber, numberOf(d.visits), 1)
-	v := wardVisit{certifyPath, map[string]string{"identity": card}, map[certbook.Book][]string{}}
+	v := wardVisit{certifyPath, map[string]string{"identity": card}, map[certentry.Book][]string{}}
 	for i, kind := range kinds {
 		title := fmt.Sprintf("Giấy %d của lượt %d", i+1, d.visits)
 		v.titles[kind.Book()] = append(v.titles[kind.Book()], title)
@@ -152,14 +152,14 @@ func (d *certifyingDay) nextVisit(kinds ...certbook.Kind) wardVisit {
 			"paper": title, "pages": strconv.Itoa(1 + d.visits%4), "copies": strconv.Itoa(1 + (d.visits+i)%3),
 		}
 		switch kind {
-		case certbook.Transaction:
+		case certentry.Transaction:
 			maps.Copy(line, map[string]string{
 				"sheets": "1", "a1-identity": card, "b1-identity": baCard, "plot1-serial": fmt.Sprint("CS ", 100000+d.visits),
 			})
 			return wardVisit{certifyPath + "/deed", line, v.titles}
-		case certbook.Translation:
+		case certentry.Translation:
 			maps.Copy(line, map[string]string{"kind": string(kind), "from": "Anh", "to": "Việt", "translator": wardTranslator})
-		case certbook.Signature:
+		case certentry.Signature:
 			line["kind"] = string(kind)
 		}
 		for name, value := range line {
@@ -188,11 +188,11 @@ func (d *certifyingDay) atOnce(do func(i int, c *clerk)) {
 
 // round is ten papers at each counter.
 func (d *certifyingDay) round() {
-	const one = certbook.Copy
+	const one = certentry.Copy
 	d.atOnce(func(i int, c *clerk) {
-		rare := []certbook.Kind{certbook.Transaction, certbook.Translation, certbook.Signature}[i]
-		two := []certbook.Kind{one, one}
-		for _, kinds := range [][]certbook.Kind{two, {one, certbook.Signature}, {rare}, two, two, {one}} {
+		rare := []certentry.Kind{certentry.Transaction, certentry.Translation, certentry.Signature}[i]
+		two := []certentry.Kind{one, one}
+		for _, kinds := range [][]certentry.Kind{two, {one, certentry.Signature}, {rare}, two, two, {one}} {
 			c.serves(d.nextVisit(kinds...))
 		}
 	})
@@ -296,8 +296,8 @@ func (c *clerk) stores(v wardVisit) (paid int64) {
 		c.t.Fatalf("%v are not given: %s", v.titles, page)
 	}
 	for _, line := range lines {
-		book := certbook.Books()[slices.IndexFunc(certbook.Books(), func(b certbook.Book) bool {
-			return text.VI.T("certify.book."+string(b)) == line[1]
+		book := certentry.Books()[slices.IndexFunc(certentry.Books(), func(b certentry.Book) bool {
+			return i18n.VI.T("certify.book."+string(b)) == line[1]
 		})]
 		numbers, code := strings.Split(line[2], ", "), line[3]
 		if isAgain := v.fields == nil; d.codes[code] != isAgain || len(numbers) != len(v.titles[book]) {
@@ -305,7 +305,7 @@ func (c *clerk) stores(v wardVisit) (paid int64) {
 		}
 		d.codes[code] = true
 		for i, number := range numbers {
-			ref := certbook.Ref{Series: seriesOn(d.today, book), Number: uint32(officetest.MustOf(strconv.Atoi(number)))}
+			ref := certentry.Ref{Series: seriesOn(d.today, book), Number: uint32(officetest.MustOf(strconv.Atoi(number)))}
 			if d.given[ref] != nil {
 				c.t.Fatalf("%s is given twice", ref)
 			}
@@ -323,18 +323,18 @@ func (c *clerk) stores(v wardVisit) (paid int64) {
 }
 
 // oneCopy serves a person with one paper, and returns its number.
-func (c *clerk) oneCopy() (ref certbook.Ref) {
-	v := c.day.nextVisit(certbook.Copy)
+func (c *clerk) oneCopy() (ref certentry.Ref) {
+	v := c.day.nextVisit(certentry.Copy)
 	c.serves(v)
 	for r, p := range c.day.given {
-		if p.title == v.titles[certbook.Copies][0] {
+		if p.title == v.titles[certentry.Copies][0] {
 			ref = r
 		}
 	}
 	return ref
 }
 
-func (c *clerk) strikes(ref certbook.Ref) {
+func (c *clerk) strikes(ref certentry.Ref) {
 	c.open(certifyPath+"/entries/"+ref.String()+"/strike").sendsForm("why", "Ghi sai").sees("Đã gạch bỏ")
 	c.day.given[ref].struck = true
 }
@@ -344,12 +344,12 @@ func (c *clerk) link(part string) string {
 }
 
 // makesAgain strikes the only entry of a visit out, and enters the paper under another title.
-func (c *clerk) makesAgain(ref certbook.Ref) {
+func (c *clerk) makesAgain(ref certentry.Ref) {
 	c.strikes(ref)
 	title := c.day.given[ref].title + ", đã sửa"
 	c.open(c.link("/certify?dossier=")).setsFields(map[string]string{"p1-paper": title})
 	c.enter()
-	c.stores(wardVisit{titles: map[certbook.Book][]string{ref.Book: {title}}})
+	c.stores(wardVisit{titles: map[certentry.Book][]string{ref.Book: {title}}})
 }
 
 // paysBack serves a person who then does not want the copy.
@@ -376,7 +376,7 @@ func (d *certifyingDay) loseARound() (cash map[string]int64) {
 	m.kill()
 	must(d.t, os.RemoveAll(m.dir), os.Rename(copied, m.dir))
 	m.start(d.t)
-	last := map[certbook.Series]uint32{}
+	last := map[certentry.Series]uint32{}
 	for ref, p := range d.given {
 		p.lost, last[ref.Series] = kept[ref] == nil, max(last[ref.Series], ref.Number)
 	}
@@ -395,7 +395,7 @@ func (d *certifyingDay) loseARound() (cash map[string]int64) {
 func (d *certifyingDay) crossMidnight() {
 	d.machine.advanceTo(oldDay.Time().Add(23 * time.Hour))
 	visits := make([]wardVisit, len(d.clerks))
-	d.atOnce(func(i int, c *clerk) { visits[i] = d.nextVisit(certbook.Copy); c.types(visits[i]) })
+	d.atOnce(func(i int, c *clerk) { visits[i] = d.nextVisit(certentry.Copy); c.types(visits[i]) })
 	d.machine.advanceTo(newDay.Time())
 	d.today = newDay
 	d.atOnce(func(i int, c *clerk) { c.stores(visits[i]) })
@@ -413,7 +413,7 @@ func (d *certifyingDay) closeCash(lost map[string]int64) {
 }
 
 // tally counts the papers of a series as the clerks know them.
-func (d *certifyingDay) tally(s certbook.Series) (holding, struck int) {
+func (d *certifyingDay) tally(s certentry.Series) (holding, struck int) {
 	for ref, p := range d.given {
 		switch {
 		case ref.Series != s || p.lost:
@@ -433,7 +433,7 @@ func (d *certifyingDay) signAndClose() {
 		k.eval(`document.querySelector("button[name=all]").focus()`)
 		k.asks("\n").sees(words)
 	}
-	for _, book := range certbook.Books() {
+	for _, book := range certentry.Books() {
 		s := seriesOn(oldDay, book)
 		holding, struck := d.tally(s)
 		k.open(seriesPage(s)+"/close").sees(fmt.Sprintf(" %d việc, từ số", holding), fmt.Sprintf("; %d số gạch bỏ", struck))
@@ -442,7 +442,7 @@ func (d *certifyingDay) signAndClose() {
 	k.open(certifyPath+"/report?from=2026-01-01&to=2026-12-31").shot("certify-report").
 		sees("“Bản sao” ghi trên giấy từ 01/01/2026 đến 31/12/2026", "“Giao dịch” có thể thiếu")
 	k.open(k.eval(`document.querySelector("main td a").getAttribute("href")`)).shot("certify-counted")
-	holding, _ := d.tally(seriesOn(oldDay, certbook.Copies))
+	holding, _ := d.tally(seriesOn(oldDay, certentry.Copies))
 	k.sees(fmt.Sprintf(" %d việc, ", holding)).open("/vi/desk/figures").shot("certify-figures")
 }
 
@@ -450,7 +450,7 @@ func (d *certifyingDay) signAndClose() {
 func (d *certifyingDay) checkBooks(n *realNode) {
 	books, found := n.Office().Certification, 0
 	for _, day := range []directory.Date{oldDay, newDay} {
-		for _, book := range certbook.Books() {
+		for _, book := range certentry.Books() {
 			s, next := seriesOn(day, book), uint32(1)
 			for _, l := range officetest.MustOf(books.Month(wardAccount(wardSigner), s, int(day.Time().Month()))) {
 				first, last := l.Ref.Number, l.Ref.Number
@@ -461,12 +461,12 @@ func (d *certifyingDay) checkBooks(n *realNode) {
 					d.t.Errorf("%s goes on at %d, want %d", s, first, next)
 				}
 				next = last + 1
-				if l.Run.Cause == serial.Paper && last == lastOnPaper {
+				if l.Run.Cause == numbering.Paper && last == lastOnPaper {
 					continue
 				}
 				for number := first; number <= last; number++ {
-					p := d.given[certbook.Ref{Series: s, Number: number}]
-					if found++; p == nil || p.lost != (l.Run.Cause == serial.Lost) || !p.lost &&
+					p := d.given[certentry.Ref{Series: s, Number: number}]
+					if found++; p == nil || p.lost != (l.Run.Cause == numbering.Lost) || !p.lost &&
 						(l.Paper != p.title || l.Code != p.code || l.Day() != p.day || p.struck != (l.Struck != nil) ||
 							p.struck != (l.SignedAt == 0)) {
 						d.t.Fatalf("%s has at %d %+v, and the clerk gave %+v", s, number, l, p)
@@ -493,7 +493,7 @@ func (d *certifyingDay) checkMoney(n *realNode, day directory.Date, lost map[str
 		sums["drawers"] += c.cash[day] - lost[c.login]
 		sums["counted"] -= lost[c.login]
 	}
-	for _, book := range certbook.Books() {
+	for _, book := range certentry.Books() {
 		sums["books"] += int64(officetest.MustOf(o.Certification.Months(seriesOn(day, book))).Sum().Fees)
 	}
 	for _, p := range d.given {

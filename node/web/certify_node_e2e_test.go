@@ -23,12 +23,12 @@ import (
 	"testing/synctest"
 	"time"
 
-	"motcua/crypto/identity"
+	"motcua/crypto/machinekey"
 	"motcua/directory"
-	"motcua/directory/khanhhoa"
+	"motcua/directory/catalogue/khanhhoa"
 	dirserver "motcua/directory/server"
+	"motcua/node/account/session"
 	nodeserver "motcua/node/server"
-	"motcua/node/session"
 	"motcua/replication/gossip"
 	"motcua/replication/replicationtest"
 )
@@ -78,7 +78,7 @@ func enrolWard(t *testing.T, dir string, at time.Time) {
 }
 
 func (w *entranceWorld) foundWithWard(network *replicationtest.Network) (stop func()) {
-	id, errID := identity.Generate()
+	id, errID := machinekey.Generate()
 	members := []directory.Member{{Name: "dir-1", Identity: id.Public(), Addr: "10.0.0.1:7400"}}
 	genesis, errGenesis := dirserver.Found(directory.Text{VI: "tỉnh Khánh Hòa"}, "H32", members, time.Now())
 	s, errServer := dirserver.New(dirserver.Config{

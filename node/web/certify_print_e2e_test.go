@@ -9,12 +9,12 @@ import (
 	"time"
 
 	"motcua/directory"
-	"motcua/node/internal/certification/certbook"
-	"motcua/node/internal/certification/certify"
-	"motcua/node/internal/certification/formula"
-	"motcua/node/ledger"
-	"motcua/node/printout/printtest"
+	"motcua/node/dossier/certentry"
+	"motcua/node/result/certification"
+	"motcua/node/result/certification/formula"
 	"motcua/node/store"
+	"motcua/node/store/ledger"
+	"motcua/node/testkit/printtest"
 )
 
 // copiesAndSignature is a visit with three copies of one paper and a signature.
@@ -113,8 +113,8 @@ func TestPrintingIsALookAndNeedsTheRight(t *testing.T) {
 func TestAYearIsPrintedForBinding(t *testing.T) {
 	p, b := certifying(t)
 	books := p.nodes[commune].Certification
-	for _, book := range []certbook.Book{certbook.Copies, certbook.Signatures} {
-		must(t, books.GoOn(t.Context(), p.Accounts["lan"], certify.GoOn{Series: books.Current(book), Last: 70, Volume: 2}))
+	for _, book := range []certentry.Book{certentry.Copies, certentry.Signatures} {
+		must(t, books.GoOn(t.Context(), p.Accounts["lan"], certification.GoOn{Series: books.Current(book), Last: 70, Volume: 2}))
 	}
 	b.enter(copiesAndSignature...).enter()
 	const at = certifyPath + "/books/2026-copies"

@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"motcua/directory"
-	"motcua/node/report"
+	"motcua/node/dossier/indicator"
 )
 
 func TestTheReportOfCertificationLeadsToItsBook(t *testing.T) {
@@ -25,8 +25,8 @@ func TestTheReportOfCertificationLeadsToItsBook(t *testing.T) {
 		t.Errorf("no workbook: %.100q", b.body)
 	}
 
-	inFees := bytes.Replace(report.BuiltinCertification(), []byte(`"counts": "copies"`), []byte(`"counts": "fees"`), 1)
-	p.Annexes = []directory.Annex{{Name: report.CertificationAnnex, From: "2026-12-01", Body: inFees}}
+	inFees := bytes.Replace(indicator.BuiltinCertification(), []byte(`"counts": "copies"`), []byte(`"counts": "fees"`), 1)
+	p.Annexes = []directory.Annex{{Name: indicator.CertificationAnnex, From: "2026-12-01", Body: inFees}}
 	p.later(time.Hour)
 	b.get(certifyPath + "/report").sees("68.000")
 	b.get(certifyPath + "/report?from=2026-11-01&to=2026-11-30").omits("68.000")

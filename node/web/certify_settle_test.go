@@ -4,9 +4,9 @@ import (
 	"testing"
 	"time"
 
-	"motcua/node/counter"
+	"motcua/node/casework/counter"
 	"motcua/node/dossier"
-	"motcua/node/internal/certification/certbook"
+	"motcua/node/dossier/certentry"
 )
 
 const (
@@ -149,7 +149,7 @@ func TestTheBookOfAClosedYearShowsARefund(t *testing.T) {
 	p.later(40 * 24 * time.Hour)
 	p.setLine(commune, true)
 	n := p.nodes[commune]
-	must(t, n.Certification.Close(t.Context(), p.Accounts["vinh"], certbook.Series{Year: 2026, Book: certbook.Copies}))
+	must(t, n.Certification.Close(t.Context(), p.Accounts["vinh"], certentry.Series{Year: 2026, Book: certentry.Copies}))
 	b = n.officer(t, "vinh").get(copyEntry + "1").omits("sau khi khóa sổ").link("/desk/dossiers/").link("/refund")
 	b.fill("/refund", "payment", paymentNamed(t, b, "00000001"), "amount", "500", "reason", "Giảm")
 	b.get(certifyPath+"/books/2026-copies").sees("phí 2.000", "sau khi khóa sổ: phí 1.500", "27TAA 00000001")

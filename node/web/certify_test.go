@@ -9,12 +9,12 @@ import (
 	"time"
 
 	"motcua/directory"
-	"motcua/node/counter"
+	"motcua/node/casework/counter"
 	"motcua/node/dossier"
-	"motcua/node/internal/certification/certbook"
-	"motcua/node/internal/certification/certify"
-	"motcua/node/office/officetest"
-	"motcua/node/till"
+	"motcua/node/dossier/certentry"
+	"motcua/node/payment"
+	"motcua/node/result/certification"
+	"motcua/node/testkit/officetest"
 )
 
 const (
@@ -46,12 +46,12 @@ func certifying(t *testing.T) (*province, *browser) {
 // opensBooks begins all four books at 01.
 func (p *province) opensBooks() {
 	books := p.nodes[commune].Certification
-	for _, book := range certbook.Books() {
-		must(p.t, books.GoOn(p.t.Context(), p.Accounts["lan"], certify.GoOn{Series: books.Current(book)}))
+	for _, book := range certentry.Books() {
+		must(p.t, books.GoOn(p.t.Context(), p.Accounts["lan"], certification.GoOn{Series: books.Current(book)}))
 	}
 }
 
-func (n *node) certified(book certbook.Book) certbook.Tally {
+func (n *node) certified(book certentry.Book) certentry.Tally {
 	return officetest.MustOf(n.Certification.Months(n.Certification.Current(book))).Sum()
 }
 
@@ -77,7 +77,7 @@ func TestOneVisitIsOneScreen(t *testing.T) {
 	b.send(sent, "", nil).send(sent, "", nil).sees("Bản sao: số 7431, 7432", "Chữ ký, điểm chỉ: số 01", "Đã thu 24.000")
 	all := n.roots()
 	if len(all) != 2 || !all[0].Served || all[0].Bill.Received()+all[1].Bill.Received() != 34_000 ||
-		n.certified(certbook.Copies).Fees != 24_000 || n.certified(certbook.Signatures).Fees != 10_000 {
+		n.certified(certentry.Copies).Fees != 24_000 || n.certified(certentry.Signatures).Fees != 10_000 {
 		t.Errorf("stored %+v", all)
 	}
 	b.get("/vi/desk/dossiers/"+all[0].Chain.String()).sees("quyển số 01/2026-SCT/", "Chờ ký").omits("Còn thiếu")
@@ -121,7 +121,7 @@ func TestAStoppedDossierAsksForItsNumbersToBeStruckOut(t *testing.T) {
 	s, err := n.Reception.Receive(ctx, lan, counter.Visit{
 		Procedure: "2.000815", Applicant: dossier.Applicant{Name: "Lê Ba"},
 		Intake: dossier.Intake{Channel: dossier.Postal},
-		Fee:    till.Choice{Pages: 1, Copies: 1},
+		Fee:    payment.Choice{Pages: 1, Copies: 1},
 	}, "")
 	must(t, err)
 	page := "/vi/desk/dossiers/" + s.Chain.String()
@@ -202,7 +202,7 @@ func TestTheReleasedFormsUseTheBooks(t *testing.T) {
 	b.get(counterPath + "/copies").enter(append(copies, "p1-book", "7431")...).enter().sees(firstCode)
 	b.enter(append(copies, "p1-book", "7431")...).enter().says("Số 7431 đã được cấp")
 	books := p.nodes[commune].Certification
-	onPaper := certify.GoOn{Series: books.Current(certbook.Copies), Last: 7431}
+	onPaper := certification.GoOn{Series: books.Current(certentry.Copies), Last: 7431}
 	must(t, books.GoOn(t.Context(), p.Accounts["lan"], onPaper))
 	b.enter("p1-book", "").sees("Số chứng thực 7432 quyển số 01/2026-SCT/BS")
 	if b.get(counterPath + "/copies"); b.last().values.Get("procedure") == "2.000815" {

@@ -7,7 +7,7 @@ import (
 	"testing"
 
 	"motcua/directory"
-	"motcua/node/internal/feature/payment"
+	"motcua/node/web/pages/payment"
 )
 
 // These tests do a job from the first page. They follow only links and forms that the page shows, so one more page on

@@ -12,10 +12,10 @@ import (
 	"github.com/pquerna/otp/totp"
 
 	"motcua/directory"
-	"motcua/directory/khanhhoa"
+	"motcua/directory/catalogue/khanhhoa"
 	dirserver "motcua/directory/server"
-	"motcua/node/evidence"
-	"motcua/node/text"
+	"motcua/node/base/i18n"
+	"motcua/node/dossier/evidence"
 )
 
 const deadBattery = -16 * 365 * 24 * time.Hour
@@ -59,7 +59,7 @@ func (b *browser) receivesToday() evidence.Told {
 	if err != nil || !r.Good || len(r.Doubts) > 0 {
 		b.t.Fatalf("%v: %+v", err, r)
 	}
-	return r.Tell(text.EN)
+	return r.Tell(i18n.EN)
 }
 
 func TestTheCounterGoesByTheProvincesTime(t *testing.T) {
@@ -132,7 +132,7 @@ func TestASecondFactorNeedsNoRightClock(t *testing.T) {
 	if n.Office().Clock.Ready() == nil {
 		t.Fatal("a password alone has set the time")
 	}
-	b.enter("code", code(day)).sees("Today", text.EN.Date(time.Now().Add(day)))
+	b.enter("code", code(day)).sees("Today", i18n.EN.Date(time.Now().Add(day)))
 	if b.get("/en/desk/counter"); b.status != http.StatusOK || b.path != "/en/desk/counter" {
 		t.Errorf("the officer is sent to %s", b.path)
 	}

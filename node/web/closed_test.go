@@ -6,8 +6,8 @@ import (
 	"time"
 
 	"motcua/directory"
-	"motcua/node/internal/site"
-	"motcua/node/text"
+	"motcua/node/base/i18n"
+	"motcua/node/web/site"
 )
 
 func TestAClosedOfficeSendsPeopleToItsSuccessor(t *testing.T) {
@@ -54,7 +54,7 @@ func TestASuccessorThatHasClosedIsPassedOver(t *testing.T) {
 	t.Parallel()
 	p := provinceOf(t, allOffices())
 	p.Closed = successors{commune: {district}, district: {island}}
-	got := site.ClosedOffice(withPortals{p.tables()}, text.EN, commune, lastOpen.AddDays(1)).Successors
+	got := site.ClosedOffice(withPortals{p.tables()}, i18n.EN, commune, lastOpen.AddDays(1)).Successors
 	if len(got) != 1 || got[0].Portal != "https://H32.22736.example/en/" {
 		t.Errorf("people are sent to %+v", got)
 	}

@@ -10,10 +10,10 @@ import (
 
 	"golang.org/x/text/unicode/norm"
 
-	"motcua/directory/catalogue/sheet"
-	"motcua/node/internal/feature/account"
-	"motcua/node/printout/printtest"
-	"motcua/node/text"
+	"motcua/directory/catalogue/spreadsheet"
+	"motcua/node/base/i18n"
+	"motcua/node/testkit/printtest"
+	"motcua/node/web/pages/account"
 )
 
 func TestTheAdminMakesColleaguesAndPrintsTheirLetters(t *testing.T) {
@@ -32,7 +32,7 @@ func TestTheAdminMakesColleaguesAndPrintsTheirLetters(t *testing.T) {
 
 	give := func(rows ...[]any) *browser {
 		head := [][]any{{}, {"STT", "VAI TRÒ", "Họ tên ", "Lĩnh vực", "SĐT", "Tài khoản (nếu có)"}}
-		file, err := sheet.Table("DS", []string{"Danh sách cán bộ"}, []float64{9}, append(head, rows...))
+		file, err := spreadsheet.Table("DS", []string{"Danh sách cán bộ"}, []float64{9}, append(head, rows...))
 		must(t, err)
 		return b.get(at+"/workbook").bringList("ds.xlsx", file)
 	}
@@ -62,5 +62,5 @@ func TestTheAdminMakesColleaguesAndPrintsTheirLetters(t *testing.T) {
 	b.bringList("a.csv", []byte("\ufeffName;Role\r\nLê An;specialist\r\n")).sees("anl.22327")
 	b.get(at + "/roles").sees("Cán bộ lan").fill("/roles").get(at + "/roles").sees("đã đúng")
 	p.setLine(commune, false)
-	b.get(at).fill(at, "name", "Lê Bình", "role", "desk").says(text.VI.T("fault.no_directory"))
+	b.get(at).fill(at, "name", "Lê Bình", "role", "desk").says(i18n.VI.T("fault.no_directory"))
 }

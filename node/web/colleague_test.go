@@ -6,9 +6,9 @@ import (
 	"strings"
 	"testing"
 
-	"motcua/directory/catalogue/sheet/testdata/sheettest"
-	"motcua/directory/fold"
-	"motcua/node/internal/feature/account"
+	"motcua/directory/directorytest/sheettest"
+	"motcua/directory/normalize"
+	"motcua/node/web/pages/account"
 )
 
 // bringList uploads a list, and confirms its preview if there is one.
@@ -66,7 +66,7 @@ func TestAColleagueGetsSeveralOfTheOfficesFields(t *testing.T) {
 	}
 
 	sorted := slices.Clone(names)
-	fold.Sort(sorted, func(name string) string { return name })
+	normalize.Sort(sorted, func(name string) string { return name })
 	if !slices.Equal(names, sorted) {
 		t.Errorf("fields = %q, want %q", names, sorted)
 	}

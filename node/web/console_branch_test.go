@@ -7,13 +7,13 @@ import (
 	"testing"
 
 	"motcua/directory"
+	"motcua/directory/admin"
 	"motcua/directory/catalogue"
-	"motcua/directory/khanhhoa"
-	"motcua/directory/steward"
-	"motcua/node/centre"
-	"motcua/node/internal/catalogue/branch"
-	"motcua/node/internal/feature/console"
-	"motcua/node/text"
+	"motcua/directory/catalogue/khanhhoa"
+	"motcua/node/base/i18n"
+	"motcua/node/dossier/terms/branch"
+	"motcua/node/office/console"
+	consolepages "motcua/node/web/pages/console"
 )
 
 func TestTwoBranchesCannotServeOneCommune(t *testing.T) {
@@ -21,12 +21,12 @@ func TestTwoBranchesCannotServeOneCommune(t *testing.T) {
 		directory.Office{Code: "H32.10.1", Parent: "H32.10"}, directory.Office{Code: "H32.10.2", Parent: "H32.10"})}
 	m := branch.Map{On: tables.On, Find: branch.Among(tables.Offices)}
 	serve := func(office directory.OfficeCode, communes ...string) error {
-		m.Book = console.WithBranch(m, office, nil, url.Values{console.ServedField: communes})
+		m.Book = consolepages.WithBranch(m, office, nil, url.Values{consolepages.ServedField: communes})
 		file, err := json.Marshal(map[string]any{"annex": directory.BranchesAnnex, "body": m.Book})
 		if err != nil {
 			t.Fatal(err)
 		}
-		return new(centre.Draft).AddFile("branches.json", file, tables)
+		return new(console.Draft).AddFile("branches.json", file, tables)
 	}
 
 	if err := serve("H32.10.1", "H32.22651"); err != nil {
@@ -47,7 +47,7 @@ func TestTheReviewNamesBranchAndCommune(t *testing.T) {
 	}
 	tables := catalogue.Tables{On: "2026-11-25", Offices: khanhhoa.Offices2025(), Annexes: table(`"H32.22651"`)}
 
-	changes := console.BranchChanges(text.VI, steward.Order{Annexes: table(`"H32.22651", "H32.22366"`)}, tables)
+	changes := consolepages.BranchChanges(i18n.VI, admin.Order{Annexes: table(`"H32.22651", "H32.22366"`)}, tables)
 	if len(changes) != 1 || !strings.Contains(changes[0].Cells[1].Text, "Nha Trang") {
 		t.Errorf("changes = %+v, want the added commune by its name", changes)
 	}

@@ -10,17 +10,17 @@ import (
 	"time"
 
 	"motcua/directory"
+	"motcua/directory/admin"
 	"motcua/directory/catalogue"
-	"motcua/directory/khanhhoa"
-	"motcua/directory/steward"
-	"motcua/node/centre"
-	"motcua/node/internal/catalogue/terms"
+	"motcua/directory/catalogue/khanhhoa"
+	"motcua/node/dossier/terms"
+	"motcua/node/office/console"
 )
 
 // editingDirectory has a catalogue of its own, and keeps, returns and publishes proposals.
 type editingDirectory struct {
-	steward.Catalogue
-	cases []steward.Case
+	admin.Catalogue
+	cases []admin.Case
 	who   directory.Account
 }
 
@@ -38,24 +38,24 @@ func (d *editingDirectory) Get(_ context.Context, path string, out any) error {
 	return json.Unmarshal(b, out)
 }
 
-func (d *editingDirectory) caseOf(id string) *steward.Case {
-	return &d.cases[slices.IndexFunc(d.cases, func(c steward.Case) bool { return c.ID == id })]
+func (d *editingDirectory) caseOf(id string) *admin.Case {
+	return &d.cases[slices.IndexFunc(d.cases, func(c admin.Case) bool { return c.ID == id })]
 }
 
 func (d *editingDirectory) Post(_ context.Context, path string, in, out any) error {
 	switch path {
 	case "/proposals":
-		o := in.(steward.Order)
+		o := in.(admin.Order)
 		p := directory.Proposal{
 			ID: fmt.Sprint(len(d.cases) + 1), Role: directory.Editor, State: directory.ProposalWaits, Terms: o.Terms,
 			Author: directory.Signoff{Account: d.who.ID},
 		}
-		d.cases = append(d.cases, steward.Case{Proposal: p, Order: o})
+		d.cases = append(d.cases, admin.Case{Proposal: p, Order: o})
 		*out.(*directory.Proposal) = p
 	case "/proposal/return":
-		d.caseOf(in.(steward.Decision).ID).State = directory.ProposalReturned
+		d.caseOf(in.(admin.Decision).ID).State = directory.ProposalReturned
 	case "/proposal/approve":
-		c := d.caseOf(in.(steward.Decision).ID)
+		c := d.caseOf(in.(admin.Decision).ID)
 		c.State = directory.ProposalPublished
 		d.Procedures = append(d.Procedures, c.Order.Procedures...)
 		for _, a := range c.Order.Annexes {
@@ -78,7 +78,7 @@ func twoEditors(t *testing.T) editors {
 	e := editors{editingDirectory: new(editingDirectory), p: p}
 	e.author, e.second = editorOf(t, p, "bientap"), editorOf(t, p, "duyet")
 	e.Levels, e.Offices, e.Fields = khanhhoa.TwoTiers.Levels(), khanhhoa.Offices2025(), khanhhoa.TwoTiers.Fields()
-	p.nodes[firstWard].Centre.As = func(a directory.Account) steward.Tool {
+	p.nodes[firstWard].Centre.As = func(a directory.Account) admin.Tool {
 		e.who = a
 		return e.editingDirectory
 	}
@@ -115,14 +115,14 @@ func withProxy(e catalogue.Entry) catalogue.Entry {
 
 // drafts stores a draft of the author, and returns its address.
 func (e editors) drafts(entries ...catalogue.Entry) string {
-	d := &centre.Draft{Head: centre.Head{ID: "d", Role: directory.Editor}}
+	d := &console.Draft{Head: console.Head{ID: "d", Role: directory.Editor}}
 	d.Terms = directory.Terms{Decision: "2/QĐ", From: directory.DateOf(e.p.clock())}
 	d.Catalogue.Entries = entries
 	must(e.p.t, e.p.nodes[firstWard].Centre.Save(e.p.t.Context(), e.p.Accounts["bientap"], d))
 	return "/en/desk/province/drafts/d"
 }
 
-func (e editors) proposes(draft string) steward.Order {
+func (e editors) proposes(draft string) admin.Order {
 	e.p.t.Helper()
 	e.author.get(draft + "/check").sees("Nothing changes until").enter().sees("somebody else")
 	return e.cases[len(e.cases)-1].Order

@@ -8,21 +8,21 @@ import (
 
 	"motcua/directory"
 	"motcua/directory/catalogue"
-	"motcua/directory/khanhhoa"
-	"motcua/node/centre"
-	"motcua/node/docx"
-	"motcua/node/form"
-	"motcua/node/internal/casework/resultdraft"
-	"motcua/node/internal/catalogue/formdraft"
-	"motcua/node/internal/catalogue/terms"
-	"motcua/node/internal/feature/console"
-	"motcua/node/text"
+	"motcua/directory/catalogue/khanhhoa"
+	"motcua/node/base/i18n"
+	"motcua/node/catalogue/wordimport"
+	"motcua/node/catalogue/wordimport/resultdraft"
+	"motcua/node/document/docx"
+	"motcua/node/dossier/form"
+	"motcua/node/dossier/terms"
+	"motcua/node/office/console"
+	consolepages "motcua/node/web/pages/console"
 )
 
 // wordEditor has begun the check of a Word file.
 type wordEditor struct {
-	console.WordQuestions
-	draft  centre.Draft
+	consolepages.WordQuestions
+	draft  console.Draft
 	entry  catalogue.Entry
 	tables catalogue.Tables
 }
@@ -37,7 +37,7 @@ func beginWordCheck(t *testing.T, code string, labels ...string) *wordEditor {
 	if err != nil {
 		t.Fatal(err)
 	}
-	check, err := centre.ReadWord("mau.docx", file, formdraft.Application)
+	check, err := console.ReadWord("mau.docx", file, wordimport.Application)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -45,7 +45,7 @@ func beginWordCheck(t *testing.T, code string, labels ...string) *wordEditor {
 	e := &wordEditor{tables: catalogue.Tables{Procedures: khanhhoa.TwoTiers.Procedures(), On: "2026-11-25"}}
 	e.entry.Procedure = e.tables.Newest()[code]
 	e.draft.BeginWord(e.entry.Procedure, check)
-	e.WordQuestions = console.QuestionsOf(text.EN, check, e.entry.Procedure)
+	e.WordQuestions = consolepages.QuestionsOf(i18n.EN, check, e.entry.Procedure)
 	return e
 }
 
@@ -110,7 +110,7 @@ func TestTheReviewNamesWhatAWordFormLoses(t *testing.T) {
 	e := beginWordCheck(t, "1.001653", "Họ và tên")
 	e.tables.Annexes = []directory.Annex{{Name: terms.Annex, Body: []byte(cases)}}
 	e.confirm(t)
-	found := centre.FormFindings(t.Context(), nil, catalogue.Catalogue{Entries: []catalogue.Entry{e.entry}},
+	found := console.FormFindings(t.Context(), nil, catalogue.Catalogue{Entries: []catalogue.Entry{e.entry}},
 		e.tables, nil)
 
 	for loss, label := range map[string]string{

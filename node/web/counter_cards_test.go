@@ -6,7 +6,7 @@ import (
 	"testing"
 
 	"motcua/node/dossier"
-	"motcua/node/form"
+	"motcua/node/dossier/form"
 )
 
 const (

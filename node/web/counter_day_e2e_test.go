@@ -10,14 +10,14 @@ import (
 	"testing"
 	"time"
 
-	"motcua/crypto/testdata/testenv"
-	"motcua/directory/input"
+	"motcua/crypto/testenv"
+	"motcua/directory/normalize/input"
+	"motcua/node/casework/query"
 	"motcua/node/dossier"
-	"motcua/node/internal/ui/present"
-	"motcua/node/ledger"
-	"motcua/node/scan/scantest"
-	"motcua/node/testdata/chromium"
-	"motcua/node/view"
+	"motcua/node/store/ledger"
+	"motcua/node/testkit/chromium"
+	"motcua/node/testkit/scantest"
+	"motcua/node/web/present"
 )
 
 // officersDay is a day at the commune's counter.
@@ -145,7 +145,7 @@ func (d *officersDay) checkEvening(total int) {
 			got["pages"] += scan.Pages
 		}
 	}
-	there, err := p.nodes[island].Lists.List(t.Context(), p.Accounts["dao"], view.Filter{Bucket: ledger.BucketWork})
+	there, err := p.nodes[island].Lists.List(t.Context(), p.Accounts["dao"], query.Filter{Bucket: ledger.BucketWork})
 	must(t, err)
 	got["persons"], got["on the island's desk"], got["parcels left"] = len(persons), there.Total, p.carry()
 	n := total - 1 // the duplicate was not received

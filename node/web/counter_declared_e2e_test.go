@@ -6,8 +6,8 @@ import (
 	"strings"
 	"testing"
 
-	"motcua/node/printout/printtest"
 	"motcua/node/store"
+	"motcua/node/testkit/printtest"
 )
 
 func TestAHighlandNameAndAPartialBirthFromCardToPrint(t *testing.T) {

@@ -8,7 +8,7 @@ import (
 	"testing"
 
 	"motcua/node/dossier"
-	"motcua/node/testdata/chromium"
+	"motcua/node/testkit/chromium"
 )
 
 // accept is the key that confirms the documents and receives the dossier.

@@ -9,7 +9,7 @@ import (
 	"testing"
 
 	"motcua/node/dossier"
-	"motcua/node/testdata/chromium"
+	"motcua/node/testkit/chromium"
 )
 
 // controlsJS counts the fields, choices, buttons and links that the page shows beside its frame.

@@ -9,13 +9,13 @@ import (
 	"testing"
 
 	"motcua/crypto/digest"
+	"motcua/node/document/layout"
 	"motcua/node/dossier"
-	"motcua/node/internal/feature/payment"
-	"motcua/node/letter"
-	"motcua/node/office/officetest"
-	"motcua/node/printout"
-	"motcua/node/printout/printtest"
-	"motcua/node/testdata/chromium"
+	"motcua/node/dossier/letter"
+	"motcua/node/testkit/chromium"
+	"motcua/node/testkit/officetest"
+	"motcua/node/testkit/printtest"
+	"motcua/node/web/pages/payment"
 )
 
 // overflowJS names the page and each box in it that has to be scrolled, with the pixels that are out of sight.
@@ -184,7 +184,7 @@ func TestTheCounterPrintsOnce(t *testing.T) {
 
 // certificatePDF looks signed, so as a result it needs no signature by hand.
 func certificatePDF(words string) []byte {
-	sheet := officetest.MustOf(printout.PDF(printout.Sheet{Title: words}, printout.A4))
+	sheet := officetest.MustOf(layout.PDF(layout.Sheet{Title: words}, layout.A4))
 	return append(sheet, "% /ByteRange\n"...)
 }
 

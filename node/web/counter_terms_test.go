@@ -7,10 +7,10 @@ import (
 	"testing"
 
 	"motcua/directory"
-	"motcua/node/counter"
+	"motcua/node/casework/counter"
 	"motcua/node/dossier"
-	"motcua/node/form"
-	"motcua/node/internal/catalogue/terms"
+	"motcua/node/dossier/form"
+	"motcua/node/dossier/terms"
 )
 
 const namesNobody = "Hồ sơ chưa ghi họ tên"

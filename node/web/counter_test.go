@@ -8,17 +8,17 @@ import (
 	"testing"
 	"time"
 
-	"motcua/crypto/testdata/testenv"
+	"motcua/crypto/testenv"
 	"motcua/directory"
-	"motcua/directory/khanhhoa"
-	"motcua/node/counter"
+	"motcua/directory/catalogue/khanhhoa"
+	"motcua/node/casework/counter"
+	"motcua/node/casework/customer"
 	"motcua/node/dossier"
-	counterpages "motcua/node/internal/feature/counter"
-	"motcua/node/ledger"
-	"motcua/node/office/officetest"
-	"motcua/node/persons"
-	"motcua/node/scan/scantest"
 	"motcua/node/store"
+	"motcua/node/store/ledger"
+	"motcua/node/testkit/officetest"
+	"motcua/node/testkit/scantest"
+	counterpages "motcua/node/web/pages/counter"
 	"motcua/replication"
 )
 
@@ -298,7 +298,7 @@ func TestCounterDossiersReachAnAccountOnlyByADesk(t *testing.T) {
 			t.Fatalf("claiming the number opens the dossier at %s: %d", n.code, got)
 		}
 	}
-	id := persons.Code(p.Accounts["hai"].ID)
+	id := customer.Code(p.Accounts["hai"].ID)
 	hai.get("/vi/dossiers").link("/account/pass").sees(id)
 
 	p.staff("huyen", district)
@@ -324,7 +324,7 @@ func TestCounterDossiersReachAnAccountOnlyByADesk(t *testing.T) {
 	b.get(counterPath).enter("identity", haiCard, "q", "1.001653").confirms().enter().sees("-0003")
 	all := p.nodes[commune].roots()
 	if all[0].Length != 3 || all[0].Status != dossier.StatusStopped ||
-		persons.Code(all[2].Submission.Applicant.Account) != id {
+		customer.Code(all[2].Submission.Applicant.Account) != id {
 		t.Errorf("%d events, %s; the next dossier is of %+v",
 			all[0].Length, all[0].Status, all[2].Submission.Applicant)
 	}

@@ -14,11 +14,11 @@ import (
 
 	"golang.org/x/net/html"
 
-	"motcua/crypto/testdata/testenv"
+	"motcua/crypto/testenv"
 	"motcua/directory"
-	"motcua/node/internal/site"
-	"motcua/node/ledger"
 	"motcua/node/store"
+	"motcua/node/store/ledger"
+	"motcua/node/web/site"
 )
 
 // countingPages are where counts are looked for. Every page has the rail.

@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"motcua/node/scan/scantest"
+	"motcua/node/testkit/scantest"
 )
 
 // files hands in a draft, and returns the submission code.

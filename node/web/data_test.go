@@ -10,11 +10,11 @@ import (
 	"time"
 
 	"motcua/directory"
-	"motcua/node/damage"
-	"motcua/node/internal/recovery/restorepoint"
-	"motcua/node/ledger"
+	"motcua/node/base/i18n"
 	"motcua/node/store"
-	"motcua/node/text"
+	"motcua/node/store/damage"
+	"motcua/node/store/ledger"
+	"motcua/node/store/ledger/restorepoint"
 )
 
 func noteDamage(t *testing.T, n *node, k damage.Kind, code string) {
@@ -29,11 +29,11 @@ func TestTheDeskTellsOfEveryDamage(t *testing.T) {
 	p := newProvince(t)
 	p.staff("xa", commune)
 	n := p.nodes[commune]
-	xa := n.officer(t, "xa").link("/settings").link("/desk/data").sees(text.VI.T("data.whole"))
+	xa := n.officer(t, "xa").link("/settings").link("/desk/data").sees(i18n.VI.T("data.whole"))
 	for _, k := range damage.Kinds() {
 		code := fmt.Sprintf("H32.22327-261120-%04d", uint8(k))
 		noteDamage(t, n, k, code)
-		what, remedy := k.Words(text.VI)
+		what, remedy := k.Words(i18n.VI)
 		xa.get("/vi/desk/list").sees(what, code).link("/desk/data").sees(what, remedy, code, "25/11/2026")
 	}
 	xa.get("/vi/desk/data/paper").stuck(http.StatusForbidden)
@@ -73,7 +73,7 @@ func TestADamagedDossierIsExplained(t *testing.T) {
 	must(t, err, f.Close())
 	must(t, n.Office.Store.Care().Tend(t.Context())) // until then, the dossier is read from memory
 
-	words := text.VI.T("problem.damaged.what")
+	words := i18n.VI.T("problem.damaged.what")
 	for _, path := range []string{at, at + "/step", "/vi/desk/slips/" + code} {
 		xa.get(path).stuck(http.StatusServiceUnavailable, words)
 	}
@@ -132,7 +132,7 @@ func TestTheDeskTellsHowFarARestoreReaches(t *testing.T) {
 			return restorepoint.Set(tx, restorepoint.Point{Until: until, At: at})
 		}))
 	}
-	reach := "tính đến " + text.VI.Time(until)
+	reach := "tính đến " + i18n.VI.Time(until)
 
 	restore(p.clock().AddDate(0, 0, -8))
 	if strings.Contains(xa.get("/vi/desk/list").text(), reach) {

@@ -5,8 +5,8 @@ import (
 	"strings"
 	"testing"
 
-	"motcua/node/act"
-	"motcua/node/internal/feature/desk"
+	"motcua/node/dossier/action"
+	"motcua/node/web/pages/desk"
 )
 
 // New makes the same check with all features mounted, so every test of a page holds it.
@@ -23,8 +23,8 @@ func TestEveryActHasItsHandlerAndFields(t *testing.T) {
 func TestAnActIsMountedOnce(t *testing.T) {
 	acts := desk.NewActPages(nil, nil, new(desk.DossierPages))
 	for name, mount := range map[string]func(){
-		"handler": func() { acts.Handle(act.Received, desk.ActHandler{}) },
-		"field":   func() { acts.Field(act.Note, desk.ActField{}) },
+		"handler": func() { acts.Handle(action.Received, desk.ActHandler{}) },
+		"field":   func() { acts.Field(action.Note, desk.ActField{}) },
 	} {
 		t.Run(name, func(t *testing.T) {
 			defer func() {

@@ -8,10 +8,10 @@ import (
 
 	"motcua/crypto/digest"
 	"motcua/directory"
-	"motcua/node/formset"
-	"motcua/node/letter"
-	"motcua/node/office/officetest"
+	"motcua/node/catalogue/printtemplate"
+	"motcua/node/dossier/letter"
 	"motcua/node/store"
+	"motcua/node/testkit/officetest"
 )
 
 const (
@@ -110,7 +110,7 @@ func TestAStopNoticeHasOneCommitteeATitleAndNoLocalAddress(t *testing.T) {
 func TestADepartmentsLetterStandsUnderItsCommittee(t *testing.T) {
 	t.Parallel()
 	head := letter.Head{Name: "Sở Nội vụ tỉnh Khánh Hòa", Above: "Ủy ban nhân dân tỉnh Khánh Hòa", Place: "Khánh Hòa"}
-	got := formset.Set{}.FillForm(formset.Form{Head: "office"}, head, time.Unix(0, 0), nil, nil)
+	got := printtemplate.Set{}.FillForm(printtemplate.Form{Head: "office"}, head, time.Unix(0, 0), nil, nil)
 	if got.Above != head.Above || got.Issuer != "Sở Nội vụ" {
 		t.Errorf("letterhead = %q, %q, want the Committee above Sở Nội vụ", got.Above, got.Issuer)
 	}

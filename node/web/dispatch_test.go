@@ -9,12 +9,12 @@ import (
 
 	"motcua/crypto/digest"
 	"motcua/directory"
+	"motcua/node/account"
 	"motcua/node/dossier"
-	"motcua/node/internal/feature/result"
-	"motcua/node/ledger"
-	"motcua/node/office/officetest"
-	"motcua/node/people"
-	"motcua/node/stall"
+	"motcua/node/oversight/escalation/stall"
+	"motcua/node/store/ledger"
+	"motcua/node/testkit/officetest"
+	"motcua/node/web/pages/result"
 )
 
 const (
@@ -30,7 +30,7 @@ func clerkAlone(t *testing.T) (*province, *browser) {
 
 	clerk := p.Accounts["clerk"]
 	clerk.Grants = clerk.Grants[:1]
-	clerk.Grants[0].Steps = people.DeskSteps()
+	clerk.Grants[0].Steps = account.DeskSteps()
 	p.putAccount(clerk)
 	return p, p.nodes[firstWard].officer(t, "clerk")
 }

@@ -7,9 +7,9 @@ import (
 	"time"
 
 	"motcua/directory"
-	"motcua/node/internal/casework/urge"
-	"motcua/node/ledger"
-	"motcua/node/signer/trial"
+	"motcua/node/oversight/escalation/urge"
+	"motcua/node/store/ledger"
+	"motcua/node/testkit/mock/trustmock"
 	"motcua/replication"
 )
 
@@ -71,7 +71,7 @@ func TestAHeadOfDivisionAssignsAndReviews(t *testing.T) {
 	d.officer.get(d.at+"/draft").proposes("", nil, "number", "8/QĐ-UBND")
 	d.director.get(d.at + "/review").sees(notReviewed)
 	d.head.get(d.at+"/draft").proposes("", nil)
-	d.director.get(d.at+"/review").sees("Cán bộ truong tự xem xét").fill("/signing", "pin", trial.PIN).sees("Đã ký 1")
+	d.director.get(d.at+"/review").sees("Cán bộ truong tự xem xét").fill("/signing", "pin", trustmock.PIN).sees("Đã ký 1")
 	d.carry()
 	d.citizen.get("/vi/dossiers/" + firstCode).sees().omits("nội bộ")
 }
@@ -137,7 +137,7 @@ func TestAnUrgeReachesTheHolderUntilTheWorkMovesOn(t *testing.T) {
 	d.carry()
 	d.officer.get(d.at).omits("Người ngoài").get(d.at+"/draft").proposes("", nil, "number", "7/QĐ-UBND")
 
-	d.director.get(d.at+"/review").fill("/signing", "pin", trial.PIN).post(d.at + "/report")
+	d.director.get(d.at+"/review").fill("/signing", "pin", trustmock.PIN).post(d.at + "/report")
 	d.head.get("/vi/desk").omits(words).get(d.at).omits(words)
 }
 

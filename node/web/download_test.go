@@ -8,7 +8,7 @@ import (
 	"testing"
 	"time"
 
-	"motcua/node/internal/site"
+	"motcua/node/web/site"
 )
 
 func (b *browser) getRange(bytes, tag string) *browser {

@@ -5,10 +5,10 @@ import (
 	"testing"
 
 	"motcua/directory"
-	"motcua/directory/khanhhoa"
-	"motcua/directory/tariff"
-	"motcua/node/ledger"
+	"motcua/directory/catalogue/khanhhoa"
+	"motcua/directory/catalogue/tariff"
 	"motcua/node/store"
+	"motcua/node/store/ledger"
 )
 
 const financeOffice directory.OfficeCode = "H32.08"

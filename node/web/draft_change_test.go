@@ -5,7 +5,7 @@ import (
 	"testing"
 
 	"motcua/directory"
-	"motcua/directory/khanhhoa"
+	"motcua/directory/catalogue/khanhhoa"
 )
 
 // fillsBirth answers the whole form of a birth as the father, and returns the address of the draft.

@@ -15,17 +15,17 @@ import (
 
 	"motcua/crypto/digest"
 	"motcua/directory"
-	"motcua/node/blob"
-	"motcua/node/internal/certification/certbook"
-	"motcua/node/internal/certification/certify"
-	"motcua/node/internal/feature/reuse"
-	"motcua/node/papers"
-	"motcua/node/scan/scantest"
-	"motcua/node/signer"
-	"motcua/node/signer/trial"
+	"motcua/node/base/i18n"
+	"motcua/node/casework/attachment"
+	"motcua/node/dossier/certentry"
+	"motcua/node/result/certification"
 	"motcua/node/signing"
+	"motcua/node/signing/signer"
 	"motcua/node/store"
-	"motcua/node/text"
+	"motcua/node/store/blob"
+	"motcua/node/testkit/mock/trustmock"
+	"motcua/node/testkit/scantest"
+	"motcua/node/web/pages/reuse"
 )
 
 const (
@@ -39,7 +39,7 @@ type copyWard struct {
 	*province
 	node         *node
 	clerk, chair *browser
-	ca           *trial.Authority
+	ca           *trustmock.Authority
 }
 
 func newCopyWard(t *testing.T) *copyWard {
@@ -53,7 +53,7 @@ func newCopyWard(t *testing.T) *copyWard {
 	w.node.makeReceipts()
 	w.clerk, w.chair = w.node.officer(t, "xa"), w.node.officer(t, "vinh")
 	books := w.node.Certification
-	must(t, books.GoOn(t.Context(), p.Accounts["xa"], certify.GoOn{Series: books.Current(certbook.Copies), Last: 124}))
+	must(t, books.GoOn(t.Context(), p.Accounts["xa"], certification.GoOn{Series: books.Current(certentry.Copies), Last: 124}))
 	return w
 }
 
@@ -62,8 +62,8 @@ func (w *copyWard) connect(holders ...string) { w.node.Signing.Connect(w.program
 func (w *copyWard) program(holders ...string) signing.Program {
 	var slots []*signer.Slot
 	for _, holder := range holders {
-		slot := w.ca.Issue("Khóa "+holder, trial.ECDSA()).Slot(holder)
-		if slot.Picture = trial.Hand(); holder == signer.Office {
+		slot := w.ca.Issue("Khóa "+holder, trustmock.ECDSA()).Slot(holder)
+		if slot.Picture = trustmock.Hand(); holder == signer.Office {
 			slot.Picture = sealPicture()
 		}
 		slots = append(slots, slot)
@@ -110,7 +110,7 @@ func (w *copyWard) keeps(want int) {
 func (w *copyWard) codes(number uint32) (dossier, secret string) {
 	books := w.node.Certification
 	e, errEntry := books.Entry(w.t.Context(), w.Accounts["xa"],
-		certbook.Ref{Series: books.Current(certbook.Copies), Number: number})
+		certentry.Ref{Series: books.Current(certentry.Copies), Number: number})
 	c, err := books.ECopyOf(e)
 	must(w.t, errEntry, err)
 	return e.Code, c.PickUp
@@ -119,7 +119,7 @@ func (w *copyWard) codes(number uint32) (dossier, secret string) {
 // restarts forgets what the node has only in memory: its trays.
 func (w *copyWard) restarts() {
 	old := &w.node.Trays
-	*old = papers.Trays{
+	*old = attachment.Trays{
 		Premises: old.Premises, Ledger: old.Ledger, Holdings: old.Holdings, Folder: old.Folder, Acts: old.Acts,
 		Rights: old.Rights,
 	}
@@ -159,8 +159,8 @@ func TestAnElectronicCopyIsSignedWithTheLineCutAndOnlyItIsKept(t *testing.T) {
 		t.Errorf("a wrong PIN is shown again, or was tried more than once: %v", uses)
 	}
 	sent := *w.chair.get(ecopyPile).last()
-	w.chair.send(sent, "", nil, "all", "shown", "pin", trial.PIN).sees("Đã ghi nhận văn bản").omits("Thẻ căn cước")
-	w.chair.send(sent, "", nil, "all", "shown", "pin", trial.PIN).sees()
+	w.chair.send(sent, "", nil, "all", "shown", "pin", trustmock.PIN).sees("Đã ghi nhận văn bản").omits("Thẻ căn cước")
+	w.chair.send(sent, "", nil, "all", "shown", "pin", trustmock.PIN).sees()
 	w.keeps(2)
 	for _, gone := range []string{picture, w.entry(125) + "/draft"} {
 		w.chair.get(gone).isRefused(http.StatusNotFound)
@@ -187,7 +187,7 @@ func signedCopy(t *testing.T) *copyWard {
 	w := newCopyWard(t)
 	w.asks("Thẻ căn cước").enter()
 	w.scans("Can cuoc")
-	w.signsAll(trial.PIN).sees()
+	w.signsAll(trustmock.PIN).sees()
 	must(t, w.node.Whom.Pointers.Tell(t.Context()))
 	return w
 }
@@ -204,10 +204,10 @@ func TestAnElectronicCopyReachesItsOwnerAtAnyOffice(t *testing.T) {
 		return far.browser(t).get("/vi/track").link("/copies").fill("/copies", "code", code, "secret", secret)
 	}
 	picksUp(code, secret).says("chưa được ký")
-	w.signsAll(trial.PIN).sees()
+	w.signsAll(trustmock.PIN).sees()
 	picksUp(code, strings.Repeat("A", len(secret))).says("Không có bản sao nào")
 	picksUp(code, "-").says("Không có bản sao nào")
-	picksUp("125", secret).says(text.VI.T("fault.code"))
+	picksUp("125", secret).says(i18n.VI.T("fault.code"))
 	signed := picksUp(strings.ToLower(code), strings.ToLower(secret[:4]+" - "+secret[4:])).body
 	check(t, far.browser(t), signed, "", nil).sees("Tệp đúng như khi được ký")
 
@@ -297,7 +297,7 @@ func TestAScanThatIsReplacedOrStruckOutIsErased(t *testing.T) {
 	w.clerk.get(w.entry(125)).link("/scan").sees("Chưa có trang")
 	w.scans("Ba", "date", "02/11/2026").sees("Đã quét")
 	w.keeps(1)
-	w.chair.send(stale, "", nil, "all", "shown", "pin", trial.PIN).says("Số 125 chưa được ký", "đã thay đổi")
+	w.chair.send(stale, "", nil, "all", "shown", "pin", trustmock.PIN).says("Số 125 chưa được ký", "đã thay đổi")
 	w.clerk.get(w.entry(125)+"/strike").enter("why", "Người dân rút").sees("Không cấp")
 	w.keeps(0)
 	must(t, w.node.Store.View(func(tx *store.Tx) error {
@@ -319,7 +319,7 @@ func TestAnElectronicCopyGoesOnAfterARestart(t *testing.T) {
 	w.clerk.get("/vi/desk").sees("Bản sao điện tử chưa quét").link("/entries/").link("/scan")
 	w.scans("Can cuoc").sees("Đã quét")
 	w.restarts()
-	w.signsAll(trial.PIN).sees()
+	w.signsAll(trustmock.PIN).sees()
 	w.restarts()
 	if !strings.HasPrefix(w.node.portalOf(t, "sau").get("/vi/papers").link("/papers/").body, "%PDF") {
 		t.Error("the owner gets no file")
@@ -348,13 +348,13 @@ func TestAnElectronicCopyThatIsHalfSignedLeavesNoFile(t *testing.T) {
 	w.scans("Can cuoc")
 	program, books := w.program("id-vinh", signer.Office), w.node.Certification
 	w.node.Signing.Connect(interrupted{program, func() error { return signer.ErrUnavailable }})
-	w.signsAll(trial.PIN).says("không trả lời", "Thẻ căn cước")
+	w.signsAll(trustmock.PIN).says("không trả lời", "Thẻ căn cước")
 	w.keeps(1)
 	w.node.Signing.Connect(interrupted{program, func() error {
-		ref := certbook.Ref{Series: books.Current(certbook.Copies), Number: 125}
+		ref := certentry.Ref{Series: books.Current(certentry.Copies), Number: 125}
 		return books.Strike(t.Context(), w.Accounts["xa"], ref, "Người dân rút")
 	}})
-	w.signsAll(trial.PIN).says("Số 125 chưa được ký", "đã bị gạch")
+	w.signsAll(trustmock.PIN).says("Số 125 chưa được ký", "đã bị gạch")
 	w.keeps(0)
 }
 

@@ -8,8 +8,8 @@ import (
 
 	"motcua/directory"
 	"motcua/node/dossier"
-	"motcua/node/internal/feature/result"
-	"motcua/node/signer/trial"
+	"motcua/node/testkit/mock/trustmock"
+	"motcua/node/web/pages/result"
 )
 
 // endStory is a dossier that was filed at the island, and that the commune has accepted and checked.
@@ -175,7 +175,7 @@ func TestEndingWithAllRecalledSaysWhatToDo(t *testing.T) {
 	p := newProvince(t)
 	_, b, paths := p.atDistrict(t, 1)
 	b.get(paths[0]+"/draft").proposes("", nil, "number", "7/QĐ-UBND")
-	b.get(paths[0]+"/review").fill(result.SigningPath, "pin", trial.PIN)
+	b.get(paths[0]+"/review").fill(result.SigningPath, "pin", trustmock.PIN)
 	doesAct(b.get(paths[0]), "/report")
 	p.carry()
 	xa := p.nodes[commune].officer(t, "xa").link("/desk/dossiers/").omits("không có gì để trả")

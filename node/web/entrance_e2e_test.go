@@ -15,8 +15,8 @@ import (
 	"golang.org/x/oauth2"
 
 	"motcua/directory"
-	"motcua/node/internal/provider/techid"
-	"motcua/node/openid/mock"
+	"motcua/node/account/techid"
+	"motcua/node/testkit/mock/identitymock"
 )
 
 // The stories share one province, for founding it takes longer than they do. The last two take it apart.
@@ -176,7 +176,7 @@ func (w *entranceWorld) nationForEnterprises(t *testing.T) {
 	o := w.a.Office()
 	a, err := o.Proofs.Holder(t.Context(), taxCode)
 	id, errID := o.TechIDs.Serve(t.Context(), "", techid.Account{ID: a.ID, Identity: taxCode})
-	if must(t, err, errID); a.Kind != directory.Business || id != mock.TechID(taxCode) {
+	if must(t, err, errID); a.Kind != directory.Business || id != identitymock.TechID(taxCode) {
 		t.Errorf("an account of the kind %v with the id %q", a.Kind, id)
 	}
 	report := w.a.Connections(t.Context()).String()

@@ -12,11 +12,11 @@ import (
 	"time"
 
 	"motcua/directory"
-	"motcua/node/internal/feature/account"
-	"motcua/node/internal/site"
-	"motcua/node/people"
-	"motcua/node/session"
-	"motcua/node/text"
+	"motcua/node/account"
+	"motcua/node/account/session"
+	"motcua/node/base/i18n"
+	accountpages "motcua/node/web/pages/account"
+	"motcua/node/web/site"
 )
 
 func (w *entranceWorld) namesakeAtADesk(t *testing.T) {
@@ -57,7 +57,7 @@ func (w *entranceWorld) bounds(t *testing.T) {
 	limiter := session.NewLimiter(func() time.Time { return now })
 	w.a.register(t, ownerName, "056190000151", "0905000151")
 	w.a.register(t, "Lê Văn Khác", "056090000152", "0905000151")
-	h, c := &account.SignInPages{Accounts: &o.Accounts, Limiter: limiter}, &site.Request{R: &http.Request{}}
+	h, c := &accountpages.SignInPages{Accounts: &o.Accounts, Limiter: limiter}, &site.Request{R: &http.Request{}}
 	for name, want := range map[string]int{"0905000151": 5, "056190000151": 9} {
 		n := 0
 		for ; n < 9 && limiter.Try(name, c.Address()) == 0; n++ {
@@ -68,13 +68,13 @@ func (w *entranceWorld) bounds(t *testing.T) {
 		}
 	}
 
-	codes := people.NewCodes(&o.Proofs, o.Notifier.Carrier, limiter)
+	codes := account.NewCodes(&o.Proofs, o.Notifier.Carrier, limiter)
 	sent := func(accounts int) (n int) {
 		for i := range 220 {
 			a := directory.Account{
 				ID: directory.AccountID(fmt.Sprint(i % accounts)), Login: "ngoc", Phone: fmt.Sprintf("0906000%03d", i),
 			}
-			if _, err := codes.AskToConfirm(t.Context(), text.EN, a, directory.ByPhone); err == nil {
+			if _, err := codes.AskToConfirm(t.Context(), i18n.EN, a, directory.ByPhone); err == nil {
 				<-w.letters
 				n++
 			}
@@ -86,9 +86,9 @@ func (w *entranceWorld) bounds(t *testing.T) {
 	}
 	var err error
 	for i := 0; i < 220 && err == nil; i++ {
-		_, err = codes.AskToRecover(t.Context(), text.EN, fmt.Sprint("nobody", i), directory.ByPhone)
+		_, err = codes.AskToRecover(t.Context(), i18n.EN, fmt.Sprint("nobody", i), directory.ByPhone)
 	}
-	if !errors.Is(err, people.ErrManyCodes) {
+	if !errors.Is(err, account.ErrManyCodes) {
 		t.Errorf("220 lost passwords at once: %v", err)
 	}
 }

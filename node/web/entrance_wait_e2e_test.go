@@ -10,8 +10,8 @@ import (
 	"testing"
 
 	"motcua/directory"
+	"motcua/node/casework/reuse"
 	"motcua/node/dossier"
-	"motcua/node/reuse"
 )
 
 func (w *entranceWorld) ownerStopsARecovery(t *testing.T) {

@@ -21,27 +21,27 @@ import (
 	"testing"
 	"time"
 
-	"motcua/crypto/identity"
-	"motcua/crypto/testdata/testenv"
+	"motcua/crypto/machinekey"
+	"motcua/crypto/testenv"
 	"motcua/directory"
-	"motcua/directory/fold"
-	"motcua/directory/khanhhoa"
+	"motcua/directory/catalogue/khanhhoa"
+	"motcua/directory/normalize"
 	dirserver "motcua/directory/server"
-	"motcua/node/finder"
-	"motcua/node/front"
-	"motcua/node/internal/site"
-	"motcua/node/notice"
-	"motcua/node/notice/mailbox"
+	"motcua/node/account/entrypoint"
+	"motcua/node/account/oidc"
+	"motcua/node/catalogue/finder"
+	"motcua/node/mail"
 	"motcua/node/office"
-	"motcua/node/openid"
-	"motcua/node/openid/mock"
 	nodeserver "motcua/node/server"
+	"motcua/node/testkit/mock/identitymock"
+	"motcua/node/testkit/mock/mailbox"
+	"motcua/node/web/site"
 )
 
 // entranceWorld is a real directory server, two real nodes, the province's door and the national identity. Each site
 // has a loopback address of its own, so that none gets another's cookies.
 //
-// Its tests do not run in parallel: the desk of a real node waits only premises.DeskGlance for another machine.
+// Its tests do not run in parallel: the desk of a real node waits only env.DeskGlance for another machine.
 type entranceWorld struct {
 	t             *testing.T
 	directory     http.Handler
@@ -51,7 +51,7 @@ type entranceWorld struct {
 	doorOff, dark atomic.Bool
 	letters       chan mailbox.Message
 	told          chan mailbox.Message // of actions in a person's name, which a job sends
-	notices       notice.Settings
+	notices       mail.Settings
 }
 
 type realNode struct {
@@ -122,7 +122,7 @@ func newEntranceWorld(t *testing.T) *entranceWorld {
 	w.door = doorURL
 	w.found()
 	box := &mailbox.Box{Take: func(m mailbox.Message) error {
-		if strings.Contains(fold.Plain(m.Text), "nhan danh") {
+		if strings.Contains(normalize.Plain(m.Text), "nhan danh") {
 			w.told <- m
 		} else {
 			w.letters <- m
@@ -130,15 +130,15 @@ func newEntranceWorld(t *testing.T) *entranceWorld {
 		return nil
 	}}
 	sms, smsURL := w.tcp(1)
-	mail, _ := w.tcp(1)
+	smtpListener, _ := w.tcp(1)
 	go http.Serve(sms, box)
-	go box.Serve(mail)
-	w.notices = notice.Settings{
-		SMS:  &notice.Gateway{URL: smsURL},
-		Mail: &notice.MailServer{Server: "smtp://" + mail.Addr().String(), From: "office@example.vn"},
+	go box.Serve(smtpListener)
+	w.notices = mail.Settings{
+		SMS:  &mail.Gateway{URL: smsURL},
+		Mail: &mail.MailServer{Server: "smtp://" + smtpListener.Addr().String(), From: "office@example.vn"},
 	}
 	w.a, w.b = w.node(commune, 3), w.node(district, 4)
-	door, err := front.NewDoor([]string{w.b.url}, time.Now, slog.New(slog.DiscardHandler))
+	door, err := entrypoint.NewDoor([]string{w.b.url}, time.Now, slog.New(slog.DiscardHandler))
 	must(t, err)
 	serveUnless(&w.doorOff, doorListener, door)
 	w.openNation()
@@ -146,12 +146,12 @@ func newEntranceWorld(t *testing.T) *entranceWorld {
 }
 
 func (w *entranceWorld) found() {
-	id, errID := identity.Generate()
+	id, errID := machinekey.Generate()
 	conn := w.udp()
 	members := []directory.Member{{Name: "dir-1", Identity: id.Public(), Addr: conn.LocalAddr().String()}}
 	genesis, errGenesis := dirserver.Found(directory.Text{VI: "tỉnh Khánh Hòa"}, "H32", members, time.Now())
 	s, errServer := dirserver.New(dirserver.Config{
-		Dir: w.t.TempDir(), Conn: conn, Genesis: genesis, Identity: id, Tokens: openid.CheckToken,
+		Dir: w.t.TempDir(), Conn: conn, Genesis: genesis, Identity: id, Tokens: oidc.CheckToken,
 	})
 	verifier, err := passwords.Hash(w.t.Context(), password)
 	must(w.t, errID, errGenesis, errServer, err)
@@ -159,7 +159,7 @@ func (w *entranceWorld) found() {
 	w.directory = s.Admin()
 	w.order(w.directory, "/publish", dirserver.Publication{
 		Levels: khanhhoa.Levels(), Offices: khanhhoa.Offices(), Calendar: new(khanhhoa.Calendar()),
-		Annexes: []directory.Annex{{Name: front.Annex, Body: []byte(`{"address": "` + w.door + `"}`)}},
+		Annexes: []directory.Annex{{Name: entrypoint.Annex, Body: []byte(`{"address": "` + w.door + `"}`)}},
 	})
 	for i, role := range []directory.Role{directory.DeskOfficer, directory.Admin, directory.Signatory} {
 		w.order(w.directory, "/account", dirserver.AccountRequest{Verifier: verifier, Account: directory.Account{
@@ -203,18 +203,18 @@ func (w *entranceWorld) serve(dir string, conn net.PacketConn, pages net.Listene
 func (w *entranceWorld) openNation() {
 	l, at := w.tcp(5)
 	w.nation = at + "/identity"
-	h, err := mock.New(w.nation, "secret", nil)
+	h, err := identitymock.New(w.nation, "secret", nil)
 	secret := filepath.Join(w.t.TempDir(), "secret")
 	must(w.t, err, os.WriteFile(secret, []byte("secret\n"), 0o600))
 	serveUnless(&w.dark, l, h)
 	// One office has the national preset, and the other finds a standard service by discovery.
-	var services []openid.Service
-	for n, s := range map[*realNode]openid.Service{w.a: openid.National(w.nation), w.b: {Issuer: w.nation}} {
-		s.Client, s.Secret, s.Levels = mock.Client, secret, []string{mock.Level}
+	var services []oidc.Service
+	for n, s := range map[*realNode]oidc.Service{w.a: oidc.National(w.nation), w.b: {Issuer: w.nation}} {
+		s.Client, s.Secret, s.Levels = identitymock.Client, secret, []string{identitymock.Level}
 		w.order(n.Admin(), "/identity", nodeserver.IdentityChange{Service: &s})
 		services = append(services, s)
 	}
-	w.order(w.directory, "/publish", dirserver.Publication{Annexes: []directory.Annex{openid.Annex(services...)}})
+	w.order(w.directory, "/publish", dirserver.Publication{Annexes: []directory.Annex{oidc.Annex(services...)}})
 
 	for _, n := range []*realNode{w.a, w.b} {
 		for next := n.Replica().Watch(); !n.Office().Strict(); next = n.Replica().Watch() {

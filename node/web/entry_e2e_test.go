@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"motcua/node/testdata/chromium"
+	"motcua/node/testkit/chromium"
 )
 
 // TestAnswersAreCopiedByOneKey pastes what the script has copied, over plain HTTP as in an office.

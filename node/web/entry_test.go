@@ -10,12 +10,12 @@ import (
 
 	"motcua/crypto/digest"
 	"motcua/directory"
-	"motcua/node/blob"
+	"motcua/node/casework/outage"
+	"motcua/node/document/layout"
 	"motcua/node/dossier"
-	"motcua/node/internal/feature/result"
-	"motcua/node/office/officetest"
-	"motcua/node/outage"
-	"motcua/node/printout"
+	"motcua/node/store/blob"
+	"motcua/node/testkit/officetest"
+	"motcua/node/web/pages/result"
 )
 
 const (
@@ -57,7 +57,7 @@ func (b *browser) proposesOwnFile(at string) *browser {
 	b.t.Helper()
 	typed := []string{"outcome", "approved", "title", "Giấy khai sinh", "number", "12/2026"}
 	code := b.get(at).first(`(H32[.\d]+-\d{6}-\d{4})`)
-	file := officetest.MustOf(printout.PDF(printout.Sheet{Title: code + " 12/2026"}, printout.A4))
+	file := officetest.MustOf(layout.PDF(layout.Sheet{Title: code + " 12/2026"}, layout.A4))
 	return b.get(at+"/draft").proposes("khai sinh.pdf", file, typed...)
 }
 

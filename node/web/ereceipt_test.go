@@ -7,12 +7,12 @@ import (
 	"testing"
 
 	"motcua/directory"
-	"motcua/directory/tariff"
-	"motcua/node/ledger"
-	"motcua/node/office/officetest"
-	"motcua/node/signer"
-	"motcua/node/signer/trial"
+	"motcua/directory/catalogue/tariff"
+	"motcua/node/signing/signer"
 	"motcua/node/store"
+	"motcua/node/store/ledger"
+	"motcua/node/testkit/mock/trustmock"
+	"motcua/node/testkit/officetest"
 )
 
 // TestMoneyFromTheTariffToTheTaxOffice: a dated rate with a reduction, its receipt for a payer at another portal and
@@ -45,7 +45,7 @@ func TestMoneyFromTheTariffToTheTaxOffice(t *testing.T) {
 	hai.get("/vi/dossiers").link("/dossiers/H32")
 	files := regexp.MustCompile(`href="([^"]+)">(?:Biên lai|Tệp ký số) \(`).FindAllStringSubmatch(hai.body, -1)
 	hai.get(files[1][1]).stuck(http.StatusConflict, "đang chờ ký số")
-	ca := trial.NewAuthority(trial.ECDSA(), p.clock)
+	ca := trustmock.NewAuthority(trustmock.ECDSA(), p.clock)
 	p.nodes[commune].Signing.Connect(ca.Program(ca.Issue("UBND", officialsRSA()).Slot(signer.Office)))
 	holds := func(b *browser, path, want, name string) {
 		t.Helper()

@@ -3,7 +3,7 @@ package web
 import (
 	"testing"
 
-	"motcua/node/dataset"
+	"motcua/node/integration/dataset"
 )
 
 func TestTheApplicantSeesWhoGotAnExport(t *testing.T) {

@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"motcua/directory"
-	"motcua/directory/tariff"
+	"motcua/directory/catalogue/tariff"
 )
 
 const (

@@ -7,8 +7,8 @@ import (
 	"testing"
 
 	"motcua/node/dossier"
-	"motcua/node/internal/feature/payment"
-	"motcua/node/office/officetest"
+	"motcua/node/testkit/officetest"
+	"motcua/node/web/pages/payment"
 )
 
 const marriageAgain = "1.004746" // its fee is left to the province's council

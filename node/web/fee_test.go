@@ -10,8 +10,8 @@ import (
 	"testing"
 
 	"motcua/directory"
-	"motcua/directory/catalogue/sheet"
-	"motcua/node/internal/site"
+	"motcua/directory/catalogue/spreadsheet"
+	"motcua/node/web/site"
 )
 
 const copies = "2.000635" // extracts of the civil register: 8.000 đồng each
@@ -116,7 +116,7 @@ func TestAFeeIsPaidThroughThePages(t *testing.T) {
 	xa.sees("phường Vĩnh Hòa, từ ngày 25/11/2026 đến ngày 25/11/2026", "Thủ quỹ",
 		"Vietcombank 0123456789, UBND phường Vĩnh Hòa – Cán bộ xa đặt lúc")
 	xa.link("/takings/table")
-	book, err := sheet.ReadXLSX("x.xlsx", []byte(xa.body))
+	book, err := spreadsheet.ReadXLSX("x.xlsx", []byte(xa.body))
 	if err != nil || len(book.Sheets) != 1 || len(book.Sheets[0].Rows) != 6 ||
 		book.Sheets[0].Rows[5][10] != "24000" ||
 		book.Sheets[0].Rows[1][2] != "0000007" || book.Sheets[0].Rows[1][3] != "8000" {
@@ -129,7 +129,7 @@ func TestAFeeIsPaidThroughThePages(t *testing.T) {
 	land := p.Accounts["dat"]
 	land.Grants = []directory.Grant{{Office: commune, Role: directory.DeskOfficer, Fields: []string{"land"}}}
 	p.putAccount(land)
-	part, err := sheet.ReadXLSX("x.xlsx", []byte(p.nodes[commune].officer(t, "dat").get("/vi/desk/takings/table").body))
+	part, err := spreadsheet.ReadXLSX("x.xlsx", []byte(p.nodes[commune].officer(t, "dat").get("/vi/desk/takings/table").body))
 	if err != nil || len(part.Sheets[0].Rows) != 2 ||
 		!strings.Contains(strings.Join(part.Sheets[0].Rows[1], ""), "Chỉ gồm hồ sơ") {
 		t.Errorf("the table of somebody who does not see all: %+v %v", part, err)

@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"motcua/directory"
-	"motcua/directory/catalogue/sheet"
+	"motcua/directory/catalogue/spreadsheet"
 )
 
 // TestFiguresLeadToTheirDossiers: from the first page of the desk to a number, to its list, to the dossier; on paper,
@@ -43,13 +43,13 @@ func TestFiguresLeadToTheirDossiers(t *testing.T) {
 		"cell=overdue").sees("Quá hạn", "Thời gian làm việc ở từng nơi", "thành phố Nha Trang 12 ngày")
 
 	xa.get(figures).link("/desk/figures/table")
-	book, err := sheet.ReadXLSX("x.xlsx", []byte(xa.body))
+	book, err := spreadsheet.ReadXLSX("x.xlsx", []byte(xa.body))
 	if err != nil || len(book.Sheets) != 1 || !strings.Contains(strings.Join(book.Sheets[0].Rows[1], ""),
 		"phường Vĩnh Hòa, từ ngày 15/09/2026 đến ngày 14/12/2026") {
 		t.Errorf("the form: %+v %v", book, err)
 	}
 	xa.get(figures).link("/figures?field=").link("/desk/figures/table")
-	book, err = sheet.ReadXLSX("x.xlsx", []byte(xa.body))
+	book, err = spreadsheet.ReadXLSX("x.xlsx", []byte(xa.body))
 	if err != nil || !strings.Contains(strings.Join(book.Sheets[0].Rows[2], ""), "Lĩnh vực: Bảo trợ xã hội") {
 		t.Errorf("the form of one field of work does not say so: %+v %v", book, err)
 	}

@@ -15,10 +15,10 @@ import (
 	"testing"
 	"time"
 
-	"motcua/node/office/officetest"
-	"motcua/node/scan"
-	"motcua/node/scan/scantest"
-	"motcua/node/testdata/chromium"
+	"motcua/node/document/scan"
+	"motcua/node/testkit/chromium"
+	"motcua/node/testkit/officetest"
+	"motcua/node/testkit/scantest"
 )
 
 // handset is an applicant at a Chromium that is 360 pixels wide.

@@ -8,13 +8,13 @@ import (
 	"testing"
 	"time"
 
-	"motcua/crypto/testdata/testenv"
-	"motcua/node/internal/feature/mandate"
-	"motcua/node/internal/feature/reuse"
-	"motcua/node/notice"
-	"motcua/node/notice/mailbox"
-	"motcua/node/notify"
-	"motcua/node/office/officetest"
+	"motcua/crypto/testenv"
+	"motcua/node/casework/notify"
+	"motcua/node/mail"
+	"motcua/node/testkit/mock/mailbox"
+	"motcua/node/testkit/officetest"
+	"motcua/node/web/pages/mandate"
+	"motcua/node/web/pages/reuse"
 )
 
 // sendsSMS gives a node a gateway, and pages that know of it.
@@ -22,8 +22,8 @@ func (n *node) sendsSMS(t *testing.T) <-chan mailbox.Message {
 	sent := make(chan mailbox.Message, 10)
 	gateway := httptest.NewServer(&mailbox.Box{Take: func(m mailbox.Message) error { sent <- m; return nil }})
 	testenv.Cleanup(t, gateway.Close)
-	post := &notice.Post{Hasty: true}
-	post.Set(notice.Settings{SMS: &notice.Gateway{URL: gateway.URL}})
+	post := &mail.Post{Hasty: true}
+	post.Set(mail.Settings{SMS: &mail.Gateway{URL: gateway.URL}})
 	n.carriedBy(t, post)
 	return sent
 }

@@ -10,8 +10,8 @@ import (
 	"testing"
 
 	"motcua/directory"
-	"motcua/node/filing"
-	"motcua/node/office/officetest"
+	"motcua/node/casework/filing"
+	"motcua/node/testkit/officetest"
 	"motcua/replication"
 )
 

@@ -3,8 +3,8 @@ package web
 import (
 	"testing"
 
-	"motcua/node/internal/casework/subjects"
-	"motcua/node/signer/trial"
+	"motcua/node/casework/subjects"
+	"motcua/node/testkit/mock/trustmock"
 )
 
 func TestSearchFindsWhomADossierIsAbout(t *testing.T) {
@@ -44,7 +44,7 @@ func TestSearchFindsOutgoingNumbers(t *testing.T) {
 	p := newProvince(t)
 	_, b, paths := p.atDistrict(t, 1)
 	b.seeksInBox("1/QD-UBND").omits(firstCode)
-	b.get(paths[0]+"/draft").proposes("", nil).link("/review").fill(queuePage, "pin", trial.PIN)
+	b.get(paths[0]+"/draft").proposes("", nil).link("/review").fill(queuePage, "pin", trustmock.PIN)
 	b.seeksInBox("1/QD-UBND").sees(firstCode, "số 01/QĐ-UBND").seeksInBox("01/TB-UBND").omits(firstCode)
 }
 

@@ -16,17 +16,17 @@ import (
 	"time"
 
 	"motcua/crypto/digest"
-	"motcua/crypto/testdata/testenv"
+	"motcua/crypto/testenv"
 	"motcua/directory"
-	"motcua/directory/tariff"
-	"motcua/node/internal/catalogue/branding"
-	"motcua/node/internal/catalogue/contact"
-	"motcua/node/internal/catalogue/formfile"
-	"motcua/node/internal/site"
-	"motcua/node/office/officetest"
-	"motcua/node/outage"
+	"motcua/directory/catalogue/tariff"
+	"motcua/node/casework/outage"
+	"motcua/node/catalogue/branding"
+	"motcua/node/catalogue/contact"
+	"motcua/node/catalogue/formfile"
+	"motcua/node/payment"
 	"motcua/node/store"
-	"motcua/node/till"
+	"motcua/node/testkit/officetest"
+	"motcua/node/web/site"
 )
 
 // ownRateCode is a procedure whose fee an office sets for itself.
@@ -131,10 +131,10 @@ func (w *watchedPortal) attachForm() {
 	w.setAnnex(formfile.AnnexOf(funeral), formfile.Table{Files: []formfile.Attachment{row}})
 }
 
-func (w *watchedPortal) ownRate() till.OwnRate {
+func (w *watchedPortal) ownRate() payment.OwnRate {
 	p, _ := w.p.full.Procedure(ownRateCode)
 	amount := 1000 * (1 + w.dice.Uint64N(1000))
-	return till.OwnRate{Procedure: p.Code, Fee: p.Fees[0].Name.VI, Amount: amount, From: "2026-01-01", Basis: "NQ 1"}
+	return payment.OwnRate{Procedure: p.Code, Fee: p.Fees[0].Name.VI, Amount: amount, From: "2026-01-01", Basis: "NQ 1"}
 }
 
 func (w *watchedPortal) changeProcedures() {

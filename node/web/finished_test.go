@@ -14,9 +14,9 @@ import (
 	"testing"
 	"time"
 
-	"motcua/node/internal/site"
-	"motcua/node/internal/ui"
-	"motcua/node/office/officetest"
+	"motcua/node/testkit/officetest"
+	"motcua/node/web/site"
+	"motcua/node/web/ui"
 )
 
 // pageVisit is a request for a page of the public.

@@ -11,10 +11,10 @@ import (
 
 	"motcua/crypto/digest"
 	"motcua/directory"
-	"motcua/node/docx"
-	"motcua/node/internal/catalogue/formfile"
-	"motcua/node/internal/feature/payment"
-	"motcua/node/office/officetest"
+	"motcua/node/catalogue/formfile"
+	"motcua/node/document/docx"
+	"motcua/node/testkit/officetest"
+	"motcua/node/web/pages/payment"
 )
 
 // marriesOnOriginal gives the form of a marriage a Word file with one blank, which no node has yet.

@@ -9,9 +9,9 @@ import (
 	"testing"
 	"time"
 
-	"motcua/node/internal/feature/payment"
-	"motcua/node/printout/printtest"
-	"motcua/node/testdata/chromium"
+	"motcua/node/testkit/chromium"
+	"motcua/node/testkit/printtest"
+	"motcua/node/web/pages/payment"
 )
 
 const (

@@ -5,8 +5,8 @@ import (
 	"strings"
 	"testing"
 
-	"motcua/node/internal/catalogue/formfile"
-	"motcua/node/office/officetest"
+	"motcua/node/catalogue/formfile"
+	"motcua/node/testkit/officetest"
 )
 
 func TestAPrescribedFormIsOfferedBesideItsDocument(t *testing.T) {

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"testing"
 
-	"motcua/directory/khanhhoa"
+	"motcua/directory/catalogue/khanhhoa"
 )
 
 // TestTheFrontFitsAPhone holds the heights with today's catalogue, for a citizen who is signed in at a portal that has

@@ -15,10 +15,10 @@ import (
 	"time"
 
 	"motcua/directory"
-	"motcua/directory/khanhhoa"
-	"motcua/directory/tariff"
-	"motcua/node/internal/catalogue/branding"
-	"motcua/node/internal/catalogue/topic"
+	"motcua/directory/catalogue/khanhhoa"
+	"motcua/directory/catalogue/tariff"
+	"motcua/node/catalogue/branding"
+	"motcua/node/catalogue/topic"
 )
 
 // brandAnnex sets all that a province can set of its portal.

@@ -10,9 +10,9 @@ import (
 	"time"
 
 	"motcua/directory"
-	"motcua/directory/search"
-	"motcua/node/finder"
-	"motcua/node/text"
+	"motcua/directory/catalogue/search"
+	"motcua/node/base/i18n"
+	"motcua/node/catalogue/finder"
 )
 
 func (b *browser) seeks(query string) *browser {
@@ -58,7 +58,7 @@ func TestAQuestionAboutThePortalIsAnsweredWithItsPage(t *testing.T) {
 	button := regexp.MustCompile(`<a class="button" href="([^"]+)"`)
 	for _, topic := range search.Topics() {
 		key := "search.topic." + string(topic)
-		b.seeks(asked[topic]).sees(text.Lang("vi").T(key + ".text")).omits("Các thủ tục gần nhất").omits(key)
+		b.seeks(asked[topic]).sees(i18n.Lang("vi").T(key + ".text")).omits("Các thủ tục gần nhất").omits(key)
 		switch to := button.FindStringSubmatch(b.body); {
 		case topic == "hours":
 			b.sees("Thứ Hai đến thứ Sáu")

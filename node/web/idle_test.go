@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"motcua/directory"
-	"motcua/node/internal/site"
+	"motcua/node/web/site"
 )
 
 // idleOffice is an office whose desks lock after 15 minutes.

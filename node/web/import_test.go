@@ -6,8 +6,8 @@ import (
 
 	"motcua/directory"
 	"motcua/directory/catalogue"
-	"motcua/directory/tariff"
-	"motcua/node/report"
+	"motcua/directory/catalogue/tariff"
+	"motcua/node/dossier/indicator"
 )
 
 // explains answers what a word in a column means, or a heading for the column "".
@@ -71,7 +71,7 @@ func TestTheMonthlyReportCountsOwnAndListedDossiersOnce(t *testing.T) {
 	above := p.nodes[district].officer(t, "huyen").get("/en/desk/lead/below" + month + "&cell=received")
 	above.sees(firstCode, "BT-0002", "BT-0003", "Bộ Thử").omits(own).omits("Lê Ba")
 	must(t, p.nodes[commune].Figures.Jobs()[0].Do(t.Context()))
-	if told := report.Sum(p.Months[commune][0]); told[report.Begun] != 4 || told[report.Settled] != 1 {
+	if told := indicator.Sum(p.Months[commune][0]); told[indicator.Begun] != 4 || told[indicator.Settled] != 1 {
 		t.Errorf("dossiers told to the directory = %v, want 4 begun and 1 settled", told)
 	}
 
@@ -111,8 +111,8 @@ func TestWhatALaterListOmitsIsUnknown(t *testing.T) {
 	}
 	above.get("/vi/desk/figures/offices").sees(note)
 	must(t, p.nodes[commune].Figures.Jobs()[0].Do(t.Context()))
-	if told := report.Sum(p.Months[commune][0]); told[report.Overdue] != 0 {
-		t.Errorf("overdue dossiers told to the directory = %d, want 0", told[report.Overdue])
+	if told := indicator.Sum(p.Months[commune][0]); told[indicator.Overdue] != 0 {
+		t.Errorf("overdue dossiers told to the directory = %d, want 0", told[indicator.Overdue])
 	}
 
 	b.previewsList(first, later).sees("To add or update: 1").takesList()

@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"motcua/directory"
-	"motcua/node/internal/casework/inbox"
+	"motcua/node/casework/inbox"
 )
 
 const theCentre directory.OfficeCode = "H32.01"

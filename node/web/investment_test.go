@@ -7,11 +7,11 @@ import (
 	"time"
 
 	"motcua/directory"
-	"motcua/directory/khanhhoa"
-	"motcua/node/counter"
+	"motcua/directory/catalogue/khanhhoa"
+	"motcua/node/casework/counter"
 	"motcua/node/dossier"
-	"motcua/node/signer"
-	"motcua/node/signer/trial"
+	"motcua/node/signing/signer"
+	"motcua/node/testkit/mock/trustmock"
 )
 
 // signingProvince has a node for each office, and there a leader with a token. The login is the office's code.
@@ -21,7 +21,7 @@ func signingProvince(t *testing.T, offices ...directory.OfficeCode) *province {
 	p.full.Procedures = procedures2025()
 	p.Annexes = slices.Clone(annexes2025())
 
-	ca, roots := trial.NewAuthority(trial.ECDSA(), p.clock), t.TempDir()
+	ca, roots := trustmock.NewAuthority(trustmock.ECDSA(), p.clock), t.TempDir()
 	must(t, ca.WriteRoots(roots))
 	for _, code := range offices {
 		login := strings.ToLower(string(code))
@@ -29,8 +29,8 @@ func signingProvince(t *testing.T, offices ...directory.OfficeCode) *province {
 
 		keys := &p.nodes[code].Signing
 		keys.TrustIn(roots)
-		own := ca.Issue("Cán bộ "+login, trial.ECDSA()).Slot("id-" + login)
-		keys.Connect(ca.Program(own, ca.Issue(string(code), trial.ECDSA()).Slot(signer.Office)))
+		own := ca.Issue("Cán bộ "+login, trustmock.ECDSA()).Slot("id-" + login)
+		keys.Connect(ca.Program(own, ca.Issue(string(code), trustmock.ECDSA()).Slot(signer.Office)))
 	}
 	return p
 }
@@ -101,14 +101,14 @@ func TestAnInvestmentGoesFromTheCentreToTheCommitteeAndBack(t *testing.T) {
 	director := leader(appraising).omits("Chờ tôi ký")
 	department.officer(t, "truong").sees("Chờ tôi xem xét: 1").link("?review").link("/review").fill("/tick").sees()
 	director.get(x.at + "/review").sees("Cán bộ truong").omits(notReviewed)
-	director.fill(queuePage, "pin", trial.PIN).sees("văn bản gửi cơ quan khác").get(x.at).omits(onPaper)
+	director.fill(queuePage, "pin", trustmock.PIN).sees("văn bản gửi cơ quan khác").get(x.at).omits(onPaper)
 	carryAll()
 
 	// The chairman has the draft, and knows of the objection.
 	chair, at := x.takenUp(deciding, 3)
 	chair.get(at+"/draft").sees(decision).proposes("", nil, "number", "7/QĐ-UBND")
 	chair.get(at+"/review").sees("có ý kiến không đồng ý", "Tờ trình 01-TTr-STC.pdf")
-	chair.fill(queuePage, "pin", trial.PIN).sees("Đã ký 1")
+	chair.fill(queuePage, "pin", trustmock.PIN).sees("Đã ký 1")
 
 	// Nobody sends the result back.
 	p.sendsHome(t, deciding)

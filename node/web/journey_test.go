@@ -7,8 +7,8 @@ import (
 	"strings"
 	"testing"
 
-	"motcua/node/blob"
-	"motcua/node/internal/site"
+	"motcua/node/store/blob"
+	"motcua/node/web/site"
 )
 
 // pdf looks signed, so as a result it needs no signature by hand.

@@ -6,8 +6,8 @@ import (
 	"strings"
 	"testing"
 
-	"motcua/node/internal/base/papertest"
-	"motcua/node/scan"
+	"motcua/node/document/scan"
+	"motcua/node/testkit/papertest"
 )
 
 // reasons are words that every page has for a refusal.

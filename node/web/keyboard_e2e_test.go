@@ -11,8 +11,8 @@ import (
 
 	"golang.org/x/text/unicode/norm"
 
-	"motcua/node/internal/ui/present"
-	"motcua/node/testdata/chromium"
+	"motcua/node/testkit/chromium"
+	"motcua/node/web/present"
 )
 
 // keyboard is an officer at a real Chromium, without a mouse.

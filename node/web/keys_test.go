@@ -8,7 +8,7 @@ import (
 	"testing"
 
 	"motcua/directory"
-	"motcua/node/apikey"
+	"motcua/node/account/apikey"
 	"motcua/node/store"
 )
 

@@ -8,10 +8,10 @@ import (
 	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/node/dossier"
-	"motcua/node/internal/catalogue/terms"
-	"motcua/node/office/officetest"
-	"motcua/node/premises"
-	"motcua/node/report"
+	"motcua/node/dossier/indicator"
+	"motcua/node/dossier/terms"
+	"motcua/node/store/env"
+	"motcua/node/testkit/officetest"
 )
 
 // The west branch has a node. The city's has none.
@@ -97,7 +97,7 @@ func TestACorrectedPlotMovesTheCount(t *testing.T) {
 
 		var got []directory.OfficeCode
 		for code, n := range p.nodes {
-			note := func(digest.Digest, report.Item, report.Cells) { got = append(got, code) }
+			note := func(digest.Digest, indicator.Item, indicator.Cells) { got = append(got, code) }
 			officetest.MustOf(n.Figures.Each(n.Today(), n.Today(), n.Now(), note))
 		}
 		if !slices.Equal(got, []directory.OfficeCode{want}) {
@@ -121,7 +121,7 @@ func TestADraftFollowsItsPlot(t *testing.T) {
 	t.Parallel()
 	p, _ := wardWithBranches(t)
 	n := p.nodes[firstWard]
-	who := premises.Citizen{ID: "owner", Kind: directory.Citizen, SignedInAt: firstWard}
+	who := env.Citizen{ID: "owner", Kind: directory.Citizen, SignedInAt: firstWard}
 	id := officetest.MustOf(n.Drafts.Start(t.Context(), who, "1.012789", headOfBranches))
 
 	for _, c := range [][2]string{{"22651", westBranch}, {"22366", headOfBranches}} {

@@ -6,9 +6,9 @@ import (
 	"testing"
 	"time"
 
-	"motcua/node/national"
-	"motcua/node/national/nationmock"
-	"motcua/node/office/officetest"
+	"motcua/node/integration/national"
+	"motcua/node/testkit/mock/nationmock"
+	"motcua/node/testkit/officetest"
 )
 
 // takesPushes connects the bridge as to a real adapter, and has the mock push to its portal.

@@ -7,9 +7,9 @@ import (
 	"time"
 
 	"motcua/directory"
-	"motcua/directory/khanhhoa"
-	"motcua/directory/law"
-	"motcua/directory/steward"
+	"motcua/directory/admin"
+	"motcua/directory/catalogue/khanhhoa"
+	"motcua/directory/catalogue/law"
 	"motcua/node/result"
 )
 
@@ -19,7 +19,7 @@ type readOnlyDirectory struct {
 }
 
 func (d readOnlyDirectory) Get(_ context.Context, _ string, out any) error {
-	if c, ok := out.(*steward.Catalogue); ok {
+	if c, ok := out.(*admin.Catalogue); ok {
 		c.Offices = khanhhoa.Offices2025()
 		c.Procedures = d.p.full.Procedures
 		c.Annexes = d.p.Annexes
@@ -32,7 +32,7 @@ func (readOnlyDirectory) Post(context.Context, string, any, any) error { return 
 // editorOf appoints an editor at the first ward, and signs them in.
 func editorOf(t *testing.T, p *province, login string) *browser {
 	n := p.nodes[firstWard]
-	n.Centre.As = func(directory.Account) steward.Tool { return readOnlyDirectory{p: p} }
+	n.Centre.As = func(directory.Account) admin.Tool { return readOnlyDirectory{p: p} }
 	p.staff(login, firstWard)
 	b := n.officer(t, login)
 	n.enrol(b)

@@ -5,7 +5,7 @@ import (
 	"testing"
 
 	"motcua/directory"
-	"motcua/directory/law"
+	"motcua/directory/catalogue/law"
 )
 
 func TestAProcedureSaysThatItsBasisHasEnded(t *testing.T) {

@@ -5,10 +5,10 @@ import (
 	"time"
 
 	"motcua/directory"
-	"motcua/node/counter"
+	"motcua/node/casework/counter"
 	"motcua/node/dossier"
-	"motcua/node/internal/statistics/below"
-	"motcua/node/internal/statistics/goals"
+	"motcua/node/oversight/statistics/below"
+	"motcua/node/oversight/statistics/goals"
 )
 
 func TestALeaderSumsTheOfficesBelow(t *testing.T) {

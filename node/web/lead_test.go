@@ -13,20 +13,20 @@ import (
 	"time"
 
 	"motcua/crypto/digest"
-	"motcua/crypto/testdata/testenv"
+	"motcua/crypto/testenv"
 	"motcua/directory"
-	"motcua/node/counter"
+	"motcua/node/casework/counter"
+	"motcua/node/casework/team"
 	"motcua/node/dossier"
-	"motcua/node/movein"
+	"motcua/node/integration/migrate"
 	"motcua/node/office"
 	"motcua/node/store"
-	"motcua/node/team"
 )
 
 // movesIn moves a dossier into the commune. It was accepted 11 days ago, and since is when it came to its step.
 func (p *province) movesIn(code string, due, since time.Time) digest.Digest {
 	n := p.nodes[commune]
-	codes, err := n.Mover.Move(p.t.Context(), movein.Order{System: "Một cửa cũ", By: "Thử", Dossiers: []*movein.Dossier{{
+	codes, err := n.Mover.Move(p.t.Context(), migrate.Order{System: "Một cửa cũ", By: "Thử", Dossiers: []*migrate.Dossier{{
 		Code: code, Procedure: funeral, Applicant: dossier.Applicant{Name: "Võ Văn Minh"}, Status: "processing",
 		Accepted: p.clock().AddDate(0, 0, -11), Due: due, Since: since,
 	}}})

@@ -9,9 +9,9 @@ import (
 
 	"motcua/crypto/digest"
 	"motcua/directory"
-	"motcua/directory/khanhhoa"
+	"motcua/directory/catalogue/khanhhoa"
 	"motcua/node/dossier"
-	"motcua/node/office/officetest"
+	"motcua/node/testkit/officetest"
 )
 
 // handedOut keeps every paper of a dossier as it was first printed, by its address.

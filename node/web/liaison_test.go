@@ -7,7 +7,7 @@ import (
 
 	"motcua/crypto/digest"
 	"motcua/directory"
-	"motcua/node/counter"
+	"motcua/node/casework/counter"
 	"motcua/node/dossier"
 )
 

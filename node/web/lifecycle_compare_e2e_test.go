@@ -9,8 +9,8 @@ import (
 	"strings"
 
 	"motcua/directory"
-	"motcua/node/internal/records/lifecycle"
 	"motcua/node/store"
+	"motcua/node/store/lifecycle"
 )
 
 // operation is something that happens to the commune's records.

@@ -11,23 +11,23 @@ import (
 
 	"motcua/directory"
 	"motcua/directory/breach"
-	"motcua/node/apikey"
-	"motcua/node/counter"
+	"motcua/node/account/apikey"
+	"motcua/node/casework/counter"
+	"motcua/node/casework/offer"
+	"motcua/node/casework/warnings/stated"
+	"motcua/node/document/vietqr"
 	"motcua/node/dossier"
-	"motcua/node/internal/casework/stated"
-	"motcua/node/internal/certification/certbook"
-	"motcua/node/internal/certification/certify"
-	"motcua/node/internal/feature/reuse"
-	"motcua/node/internal/offers/outreach"
-	"motcua/node/internal/reading/ocr/ocrtest"
-	"motcua/node/internal/records/archive"
-	"motcua/node/internal/records/disposal"
-	"motcua/node/national"
-	"motcua/node/office/officetest"
-	"motcua/node/signer/trial"
+	"motcua/node/dossier/certentry"
+	"motcua/node/integration/national"
+	"motcua/node/records/archive"
+	"motcua/node/records/destruction"
+	"motcua/node/result/certification"
 	"motcua/node/signing"
 	"motcua/node/store"
-	"motcua/node/vietqr"
+	"motcua/node/testkit/mock/trustmock"
+	"motcua/node/testkit/ocrtest"
+	"motcua/node/testkit/officetest"
+	"motcua/node/web/pages/reuse"
 )
 
 // neverFilled are the tables that this test leaves empty, by the reason.
@@ -87,8 +87,8 @@ func (w *fullProvince) setUp() {
 	must(w.t, w.node.Till.SetIssuerAs(ctx, "test", officetest.Issuer(), new(uint32(40))))
 	must(w.t, w.node.Till.SetFeeAccount(ctx, head, vietqr.Account{Bank: "970436", Number: "0123456789", Holder: "UBND"}))
 	books := w.node.Certification
-	for _, book := range certbook.Books() {
-		must(w.t, books.GoOn(ctx, head, certify.GoOn{Series: books.Current(book), Last: 124}))
+	for _, book := range certentry.Books() {
+		must(w.t, books.GoOn(ctx, head, certification.GoOn{Series: books.Current(book), Last: 124}))
 	}
 	must(w.t, w.nodes[district].TechIDs.Keep(ctx, w.Accounts["hai"], "tech-1"))
 	w.node.officer(w.t, "pho")
@@ -132,7 +132,7 @@ func (w *fullProvince) decideAtDistrict() {
 	huyen.get(bookPage+"/settings").fill("/settings", "sign", "UBND", "clerk-huyen", "true").sees()
 	doesAct(huyen.get(part), "/receive").get(part+"/draft").proposes("", nil)
 	w.runJobs("dossiers/steps")
-	huyen.get(part+"/review").fill(queuePage, "pin", trial.PIN).sees("Đã chuyển văn thư")
+	huyen.get(part+"/review").fill(queuePage, "pin", trustmock.PIN).sees("Đã chuyển văn thư")
 	w.noteFilled()
 	huyen.get(issuePage + "?all").fill(issuePage).sees("Đã ban hành").get(part + "/report").fill("/report").sees()
 	w.runJobs()
@@ -180,7 +180,7 @@ func (w *fullProvince) certify() {
 	w.scans("Hoc ba")
 	w.clerk.get(certifyPath + "/deed").enter(append([]string{"signer", "id-vinh"}, sale...)...).enter(forBank...)
 	w.clerk.enter().sees("Giao dịch: số 125")
-	w.signsAll(trial.PIN).sees()
+	w.signsAll(trustmock.PIN).sees()
 	const deed = "Hợp đồng chuyển nhượng"
 	at := w.clerk.get(certifyPath + "/entries/2026-transactions-125").first(`/vi/desk(/dossiers/\w+)`)
 	w.expect("dossiers", deskPage(at), "quyển số 01/2026-SCT/GD")
@@ -210,7 +210,7 @@ func (w *fullProvince) rejectInWriting() {
 	b := w.clerk
 	at := b.takesIn(2, birthAlone)
 	b.get(at+"/draft").proposes("", nil, "outcome", "rejected", "reason", "Trẻ đã được đăng ký khai sinh")
-	b.get(at+"/review").fill(queuePage, "pin", trial.PIN).sees("01/TB-UBND")
+	b.get(at+"/review").fill(queuePage, "pin", trustmock.PIN).sees("01/TB-UBND")
 	b.get(returnPath).looksFor(cardOf(2)).enter().sees()
 	b.get(at+"/rectify").enter("address", "Thôn Nam", "reason", "Theo thẻ").sees()
 	w.noteFilled()
@@ -367,7 +367,7 @@ func (w *fullProvince) useHall() {
 }
 
 func (w *fullProvince) report() {
-	w.clerk.get(quartersReport).fill(reportForm, "do", "sign", "role", "Chủ tịch", "pin", trial.PIN).sees("Báo cáo đã ký")
+	w.clerk.get(quartersReport).fill(reportForm, "do", "sign", "role", "Chủ tịch", "pin", trustmock.PIN).sees("Báo cáo đã ký")
 	w.expect("reports/signed", deskPage(strings.TrimPrefix(reportForm, "/desk")), "/BC-UBND")
 	w.clerk.get("/vi/desk/registers/book").fill("/book", "to", "30/11/2026").sees()
 	w.clerk.get("/vi/desk/registers/hand-over").fill("/hand-over", "taker", "Phòng Kinh tế", "codes", firstCode).sees()
@@ -424,13 +424,13 @@ func (w *fullProvince) offer() {
 	must(w.t, err)
 	at := "/offer/" + all[0].Offer.Code
 	w.node.browser(w.t).get("/en"+at).fill(at, "_last", "0000").says("fit no offer")
-	w.noteOfResident(0, outreach.DeclineAll)
+	w.noteOfResident(0, offer.DeclineAll)
 	w.expect("offers/made", deskPage("/offers?view=closed&q="+all[0].Offer.Code), "Cao Văn Phú")
 	w.expect("offers/list", ownData("hai"), "Xóm Cồn")
 	w.expect("offers/stops", deskPage("/offers?view=closed"), "Cao Văn Phú")
 }
 
-func (w *fullProvince) noteOfResident(i int, word outreach.Word) {
+func (w *fullProvince) noteOfResident(i int, word offer.Word) {
 	_, all, err := w.node.Outreach.Items(w.t.Context(), w.Accounts["xa"])
 	must(w.t, err)
 	must(w.t, w.node.Outreach.Note(w.t.Context(), w.Accounts["xa"], all[i].ID, word, ""))
@@ -474,12 +474,12 @@ func (w *fullProvince) beginDraft() {
 
 // forbid enters a hold, strikes an electronic copy out, and notes a death.
 func (w *fullProvince) forbid() {
-	order := disposal.Order{Reference: "58/TTr", Year: 2025}
+	order := destruction.Order{Reference: "58/TTr", Year: 2025}
 	must(w.t, w.node.Disposal.Hold(w.t.Context(), w.Accounts["xa"], order, "hold"))
 	w.expect("records/orders", deskPage("/records/holds"), "58/TTr")
 	w.chair.get(certifyPath+"/entries/2026-copies-126/strike").enter("why", "Bản chính bị tẩy xóa").sees()
 	w.expect("certify/entries", deskPage("/certify/entries/2026-copies-126"), "Đã gạch bỏ", "Đã thu hồi")
-	w.noteOfResident(1, outreach.HasDied)
+	w.noteOfResident(1, offer.HasDied)
 	w.expect("offers/stops", deskPage("/offers?view=closed"), "Đã mất")
 }
 

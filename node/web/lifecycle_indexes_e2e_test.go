@@ -6,10 +6,10 @@ import (
 	"errors"
 	"maps"
 
-	"motcua/node/complaint"
-	"motcua/node/internal/module"
-	"motcua/node/internal/records/lifecycle"
+	"motcua/node/oversight/complaint"
 	"motcua/node/store"
+	"motcua/node/store/lifecycle"
+	"motcua/node/store/module"
 )
 
 const trialIndex store.Book[int] = "trial/complaints"

@@ -12,9 +12,9 @@ import (
 	"unicode/utf8"
 
 	"motcua/directory"
-	"motcua/node/dataset"
-	"motcua/node/office/officetest"
-	"motcua/node/printout/printtest"
+	"motcua/node/integration/dataset"
+	"motcua/node/testkit/officetest"
+	"motcua/node/testkit/printtest"
 )
 
 // source is something that somebody reads.

@@ -15,16 +15,16 @@ import (
 
 	"motcua/crypto/digest"
 	"motcua/directory"
-	"motcua/node/damage"
-	"motcua/node/guardian"
-	"motcua/node/internal/certification/certbook"
-	"motcua/node/internal/records/disposal"
-	"motcua/node/internal/records/lifecycle"
-	"motcua/node/internal/records/mention"
-	"motcua/node/internal/records/reconcile"
-	"motcua/node/office/officetest"
-	"motcua/node/regain"
+	"motcua/node/backup"
+	"motcua/node/backup/recovery"
+	"motcua/node/dossier/certentry"
+	"motcua/node/records/destruction"
 	"motcua/node/store"
+	"motcua/node/store/consistency"
+	"motcua/node/store/damage"
+	"motcua/node/store/lifecycle"
+	"motcua/node/store/mention"
+	"motcua/node/testkit/officetest"
 )
 
 // Each operation gets a province whose tables are filled by use. Pages, sheets, the API and exports are compared
@@ -70,7 +70,7 @@ func (w *fullProvince) checkAudits(unsettledAt directory.OfficeCode) {
 		auditor := n.SelfAudit()
 		scope := officetest.MustOf(auditor.WholeScope(w.t.Context()))
 		for _, check := range auditor.Checks() {
-			var found reconcile.Findings
+			var found consistency.Findings
 			must(w.t, check.Run(w.t.Context(), scope, &found))
 			for _, d := range found.Differences {
 				if code == unsettledAt && d.Kind == "fee_unsettled" {
@@ -122,7 +122,7 @@ func (w *fullProvince) checkListed(problem string, tables []string, reasons map[
 func (w *fullProvince) destroyDossiers() {
 	w.fill(3 * 365)
 	w.do(w.forbid, w.approveDestruction)
-	w.later(disposal.Wait)
+	w.later(destruction.Wait)
 	ofDossier := func(table lifecycle.Table) bool { return table.Owner.Kind == lifecycle.OwnerDossier }
 	ended := w.endedDossiers()
 	if found := w.mentions(ended, ofDossier); len(found) < 20 {
@@ -177,7 +177,7 @@ func (w *fullProvince) approveDestruction() {
 
 // endedDossiers leaves out that of the struck copy: its fee is still to be refunded, which holds it.
 func (w *fullProvince) endedDossiers() *mention.Set {
-	ref := certbook.Ref{Series: certbook.Series{Year: 2026, Book: certbook.Copies}, Number: 126}
+	ref := certentry.Ref{Series: certentry.Series{Year: 2026, Book: certentry.Copies}, Number: 126}
 	struck := officetest.MustOf(w.node.Certification.Entry(w.t.Context(), w.Accounts["vinh"], ref))
 	var ended mention.Set
 	must(w.t, w.node.Store.View(func(tx *store.Tx) error {
@@ -253,7 +253,7 @@ func (w *fullProvince) runFromOldDisk() {
 			w.serve(w.node)
 			w.connectSigner()
 			must(w.t, w.node.Store.Update(w.t.Context(), func(tx *store.Tx) error {
-				return regain.MarkRestored(tx, w.clock())
+				return recovery.MarkRestored(tx, w.clock())
 			}))
 			w.startRecovery(w.node)
 			w.runJobs("directory/report", "directory/deposits", "repair/papers", "reuse/pointers", "oversight/escalation")
@@ -278,15 +278,15 @@ func (w *fullProvince) takeLateBackup() {
 
 	w.compare(operation{
 		run: func() {
-			backup := w.diskImage()
+			saved := w.diskImage()
 			must(w.t, os.RemoveAll(filepath.Join(image, "blob")))
-			must(w.t, os.CopyFS(filepath.Join(image, "blob"), os.DirFS(filepath.Join(backup, "blob"))))
+			must(w.t, os.CopyFS(filepath.Join(image, "blob"), os.DirFS(filepath.Join(saved, "blob"))))
 			w.node = w.startFrom(image)
 			w.serve(w.node)
 			w.connectSigner()
 
 			hasAll := func(func(digest.Digest) bool) error { return nil }
-			later := guardian.Later{Store: w.storeIn(backup), Base: w.storeIn(base), Fetch: hasAll}
+			later := backup.Later{Store: w.storeIn(saved), Base: w.storeIn(base), Fetch: hasAll}
 			if !officetest.MustOf(w.node.Regainer.TakeBackup(w.t.Context(), later)) {
 				w.t.Errorf("conflicts = %+v", officetest.MustOf(w.node.Store.Damages()))
 			}

@@ -11,7 +11,7 @@ import (
 	"motcua/node/store"
 )
 
-// bookInSource finds the name of a store.Book or a serial.Book where it is defined.
+// bookInSource finds the name of a store.Book or a numbering.Book where it is defined.
 var bookInSource = regexp.MustCompile(`(?:(store|serial)\.Book\[.*\](?:\(| +?= )|Marks: +)"([^"]+)"`)
 
 // booksInSource returns the files that define tables, by the tables' names.

@@ -15,24 +15,24 @@ import (
 	"testing"
 	"time"
 
-	"motcua/crypto/job"
 	"motcua/directory"
-	"motcua/node/api"
-	"motcua/node/bridge"
-	"motcua/node/credit"
-	"motcua/node/credit/paymock"
-	"motcua/node/internal/records/retention"
-	"motcua/node/national"
-	"motcua/node/national/nationmock"
-	"motcua/node/notice"
-	"motcua/node/notice/mailbox"
+	"motcua/node/account"
+	"motcua/node/integration/national"
+	"motcua/node/integration/national/bridge"
+	"motcua/node/mail"
 	"motcua/node/office"
-	"motcua/node/office/officetest"
-	"motcua/node/people"
-	"motcua/node/signer"
-	"motcua/node/signer/trial"
+	"motcua/node/payment/reconcile"
+	"motcua/node/signing/signer"
 	"motcua/node/store"
+	"motcua/node/store/retention"
+	"motcua/node/testkit/mock/mailbox"
+	"motcua/node/testkit/mock/nationmock"
+	"motcua/node/testkit/mock/paymock"
+	"motcua/node/testkit/mock/trustmock"
+	"motcua/node/testkit/officetest"
+	"motcua/node/web/api"
 	"motcua/replication"
+	"motcua/replication/job"
 )
 
 // fullProvince has every service connected. The commune does the work, the district is the bridge and the citizens'
@@ -41,7 +41,7 @@ type fullProvince struct {
 	*copyWard
 	nation   *nationmock.Nation
 	platform *paymock.Platform
-	sms      *notice.Post
+	sms      *mail.Post
 	phoneKey *ownKey
 	ocr      *reader
 	apiKeys  map[directory.OfficeCode]string
@@ -87,8 +87,8 @@ func newFullProvince(t *testing.T) *fullProvince {
 	}
 	gateway := httptest.NewServer(&mailbox.Box{Take: func(mailbox.Message) error { return nil }})
 	t.Cleanup(gateway.Close)
-	w.sms = &notice.Post{Hasty: true}
-	w.sms.Set(notice.Settings{SMS: &notice.Gateway{URL: gateway.URL}})
+	w.sms = &mail.Post{Hasty: true}
+	w.sms.Set(mail.Settings{SMS: &mail.Gateway{URL: gateway.URL}})
 	p.configure = w.connectDirectory
 	p.addNodes(commune, district, island)
 	w.addAccounts()
@@ -109,7 +109,7 @@ func (w *fullProvince) connectDirectory(cfg *office.Config) {
 	connectProofs(&cfg.People)
 	cfg.Portal = "http://127.0.0.1"
 	cfg.Carrier = w.sms
-	cfg.People.Erasures = cfg.People.Logins.(people.Erasures)
+	cfg.People.Erasures = cfg.People.Logins.(account.Erasures)
 	cfg.Procedures = w.tables().Procedures
 	cfg.Offices = func() []replication.Name {
 		return []replication.Name{replication.Name(commune), replication.Name(district), replication.Name(island)}
@@ -161,7 +161,7 @@ func (w *fullProvince) connectSigner() {
 	var slots []*signer.Slot
 	for _, holder := range []string{"id-vinh", "id-xa", signer.Office} {
 		slot := w.ca.Issue("Khóa "+holder, officialsRSA()).Slot(holder) // the tax office takes no other kind
-		slot.Picture = trial.Hand()
+		slot.Picture = trustmock.Hand()
 		slots = append(slots, slot)
 	}
 	w.node.Signing.Connect(w.ca.Program(slots...))
@@ -179,7 +179,7 @@ func (w *fullProvince) connectNation() {
 	must(w.t, os.WriteFile(secret, []byte("s3cret"), 0o600))
 	portal := national.NewClient(national.Settings{URL: server.URL, Secret: secret, Unit: "H32"})
 	w.nodes[district].Bridge.Connect(portal, time.Second)
-	w.nodes[island].Credits.Connect(credit.Gateway{URL: server.URL + nationmock.BankPath, Secret: secret})
+	w.nodes[island].Credits.Connect(reconcile.Gateway{URL: server.URL + nationmock.BankPath, Secret: secret})
 	w.platform = w.joinPlatform()
 }
 

@@ -1,9 +1,9 @@
 package web
 
 import (
-	"motcua/node/internal/records/lifecycle"
-	"motcua/node/internal/services"
 	"motcua/node/office"
+	"motcua/node/office/services"
+	"motcua/node/store/lifecycle"
 )
 
 // LifeCycles returns the tables that an office and all its services declare, for commands that have no office.

@@ -9,12 +9,12 @@ import (
 
 	"motcua/directory"
 	"motcua/directory/reform"
-	"motcua/node/centre"
-	"motcua/node/internal/module"
-	"motcua/node/internal/records/lifecycle"
-	"motcua/node/internal/statistics/periodic"
+	"motcua/node/base/i18n"
+	"motcua/node/office/console"
+	"motcua/node/oversight/statistics/periodic"
 	"motcua/node/store"
-	"motcua/node/text"
+	"motcua/node/store/lifecycle"
+	"motcua/node/store/module"
 )
 
 func TestThePreviewNamesDeclaredRecordsWithoutAnOffice(t *testing.T) {
@@ -27,13 +27,13 @@ func TestThePreviewNamesDeclaredRecordsWithoutAnOffice(t *testing.T) {
 	if !slices.ContainsFunc(tables, func(x lifecycle.Table) bool { return x.Place == ofFeature }) {
 		t.Errorf("%s is missing, which a feature declares", ofFeature)
 	}
-	records := centre.InheritanceOf(append(tables,
+	records := console.InheritanceOf(append(tables,
 		lifecycle.Table{Title: directory.Text{EN: "Trial book"}, Merger: lifecycle.ReadOnly},
 		lifecycle.Table{Title: directory.Text{EN: "Trial diary"}, Merger: lifecycle.Stays(directory.Text{})},
 	))
 	for _, closes := range []bool{false, true} {
 		effect := reform.OfficeEffect{Before: reform.Facts{Open: true}, After: reform.Facts{Open: !closes}}
-		chapters := records.Chapters(text.EN, reform.Preview{Act: reform.Publish, Offices: []reform.OfficeEffect{effect}})
+		chapters := records.Chapters(i18n.EN, reform.Preview{Act: reform.Publish, Offices: []reform.OfficeEffect{effect}})
 		for i, title := range []string{"Trial book", "Trial diary"} {
 			if strings.Contains(fmt.Sprint(chapters[i]), title) != closes {
 				t.Errorf("an office closes: %v; chapter %d is %v", closes, i, chapters[i])

@@ -6,9 +6,9 @@ import (
 	"fmt"
 	"testing"
 
-	"motcua/node/printout/printtest"
-	"motcua/node/signer/trial"
-	"motcua/node/testdata/chromium"
+	"motcua/node/testkit/chromium"
+	"motcua/node/testkit/mock/trustmock"
+	"motcua/node/testkit/printtest"
 )
 
 // rowsInSight counts the rows that are wholly visible. The page itself must not scroll.
@@ -71,7 +71,7 @@ func TestTwelveRowsAreInSightAndTenAreSignedInThreeClicks(t *testing.T) {
 	if n := k.clicksThrough(".attention [href$=signing]").rowsInSight(); n < 10 {
 		t.Errorf("the queue shows %d rows", n)
 	}
-	k.clicksThrough("[href$='&all']").clicks("[name=pin]").types(trial.PIN + "\n").sees("Đã ký 10 quyết định")
+	k.clicksThrough("[href$='&all']").clicks("[name=pin]").types(trustmock.PIN + "\n").sees("Đã ký 10 quyết định")
 }
 
 func TestTheResultsOfManyAreOnePDF(t *testing.T) {
@@ -81,7 +81,7 @@ func TestTheResultsOfManyAreOnePDF(t *testing.T) {
 	for i, at := range paths[:2] {
 		b.get(at+"/draft").proposes("", nil, "number", fmt.Sprint(7+i, "/QĐ-UBND"))
 	}
-	b.get("/vi/desk/signing?all").fill("/signing", "pin", trial.PIN).sees("Đã ký 2")
+	b.get("/vi/desk/signing?all").fill("/signing", "pin", trustmock.PIN).sees("Đã ký 2")
 	b.get(list).tickAll("print").sees("2 trong 3", "-0003", "không có kết quả").omits("-0001")
 	file := b.link("?rest").printed("7/QĐ-UBND", "8/QĐ-UBND")
 	printtest.Save(t, "results.pdf", file)

@@ -5,13 +5,13 @@ import (
 	"strings"
 	"testing"
 
-	"motcua/directory/catalogue/sheet"
+	"motcua/directory/catalogue/spreadsheet"
 )
 
 // exports checks that the workbook of the list that a browser shows has some words.
 func exports(t *testing.T, b *browser, words string) {
 	t.Helper()
-	book, err := sheet.ReadXLSX("", []byte(b.link("xlsx=").body))
+	book, err := spreadsheet.ReadXLSX("", []byte(b.link("xlsx=").body))
 	if err != nil || !strings.Contains(fmt.Sprint(book.Sheets), words) {
 		t.Errorf("no %q in %v: %v", words, book.Sheets, err)
 	}
@@ -24,7 +24,7 @@ func TestAWorkbookNamesWhoHasADispatchedDossier(t *testing.T) {
 	b.link("/dispatch").fill("/dispatch", "body", registryBranch)
 
 	list := p.nodes[firstWard].officer(t, "xa").get("/vi/desk/list/xlsx?view=progress&scope=all")
-	book, err := sheet.ReadXLSX("x.xlsx", []byte(list.body))
+	book, err := spreadsheet.ReadXLSX("x.xlsx", []byte(list.body))
 	must(t, err)
 
 	const officeColumn = 5

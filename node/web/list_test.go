@@ -13,8 +13,8 @@ import (
 
 	"github.com/xuri/excelize/v2"
 
-	"motcua/node/signer/trial"
-	"motcua/node/team"
+	"motcua/node/casework/team"
+	"motcua/node/testkit/mock/trustmock"
 )
 
 var tickValues = regexp.MustCompile(`name="tick" value="([^"]*)" checked`)
@@ -155,7 +155,7 @@ func TestTheQueueShowsTheDraftOfTheRowThatIsChosen(t *testing.T) {
 	}
 	b.get("/vi/desk").link("/desk/signing").link("&all").sees("Số: 7/QĐ-UBND").omits("Số: 8/QĐ-UBND")
 	b.link("show=" + path.Base(paths[1])).sees("Số: 8/QĐ-UBND").omits("Số: 7/QĐ-UBND")
-	b.fill("/signing", "pin", trial.PIN).sees("Đã ký 2 quyết định")
+	b.fill("/signing", "pin", trustmock.PIN).sees("Đã ký 2 quyết định")
 }
 
 func TestADossierHasOneTimeLeftOnAllPages(t *testing.T) {

@@ -9,11 +9,11 @@ import (
 	"time"
 
 	"motcua/directory"
-	"motcua/directory/card"
-	"motcua/directory/khanhhoa"
-	"motcua/node/bridge"
-	"motcua/node/centre"
-	"motcua/node/internal/catalogue/local"
+	"motcua/directory/catalogue/khanhhoa"
+	"motcua/directory/catalogue/summary"
+	"motcua/node/dossier/localterms"
+	"motcua/node/integration/national/bridge"
+	"motcua/node/office/console"
 )
 
 const (
@@ -34,7 +34,7 @@ func (b *browser) inventsNothing() *browser {
 
 // listedProvince has a centre that takes everything online, and some more offices with a node.
 func listedProvince(t *testing.T, more ...directory.OfficeCode) (p *province, applicant, clerk *browser) {
-	p, applicant, clerk = onlyOffice(t, theCentre, centre.InboxAt(theCentre))
+	p, applicant, clerk = onlyOffice(t, theCentre, console.InboxAt(theCentre))
 	p.addNodes(more...)
 	return p, applicant, clerk
 }
@@ -146,11 +146,11 @@ func TestAWaitingFilingIsAcceptedUnderTheProcedureThatTheEditorPublishes(t *test
 	p, applicant, clerk := listedProvince(t, tradeOffice)
 	alias := applicant.filesListed(officeLicence, tradeOffice)
 
-	adopted := (&local.Entry{
+	adopted := (&localterms.Entry{
 		Code: officeLicence, Name: directory.Text{VI: officeName}, Field: "trade", Level: "department",
 		Limit: directory.Limit{Amount: 10, Unit: directory.WorkingDay},
 
-		Documents: []local.Document{{Name: "Đơn đề nghị cấp phép", Originals: 1}},
+		Documents: []localterms.Document{{Name: "Đơn đề nghị cấp phép", Originals: 1}},
 	}).Procedure()
 	adopted.Version = 1
 	p.Locked(func() { p.full.Procedures = append(slices.Clone(p.full.Procedures), adopted) })
@@ -221,12 +221,12 @@ func TestBothDesksAreToldThatTheDepartmentHasEnteredOtherTerms(t *testing.T) {
 
 func TestAWaitingFilingIsAcceptedAfterTheCatalogueHasReplacedItsCode(t *testing.T) {
 	t.Parallel()
-	p, applicant, _ := onlyOffice(t, firstWard, centre.InboxAt(""))
+	p, applicant, _ := onlyOffice(t, firstWard, console.InboxAt(""))
 	code := applicant.seeks(alcoholWords).first(`/vi/procedures/(L\.\d{6})"`)
 	alias := applicant.filesListed(code, firstWard)
 
 	listed := p.nodes[firstWard].Routes.Cards().Listed(nil)
-	entry := local.Named(&listed[slices.IndexFunc(listed, func(l card.Listed) bool { return l.Code == code })])
+	entry := localterms.Named(&listed[slices.IndexFunc(listed, func(l summary.Listed) bool { return l.Code == code })])
 	published := entry.Procedure()
 	published.Code, published.Version = "2.999999", 1
 	p.Locked(func() { p.full.Procedures = append(slices.Clone(p.full.Procedures), published) })
@@ -242,7 +242,7 @@ func TestAWaitingFilingIsAcceptedAfterTheCatalogueHasReplacedItsCode(t *testing.
 
 func TestALoneWardTakesItsOwnListedProcedures(t *testing.T) {
 	t.Parallel()
-	_, applicant, clerk := onlyOffice(t, firstWard, centre.InboxAt(""))
+	_, applicant, clerk := onlyOffice(t, firstWard, console.InboxAt(""))
 	code := applicant.seeks(alcoholWords).first(`/vi/procedures/([L\d]\.\d{6})"`)
 	clerk.entersAndAccepts(applicant.filesListed(code, firstWard))
 	applicant.get("/vi/procedures/"+code).sees("200.000", "Hợp đồng thuê địa điểm")
@@ -274,8 +274,8 @@ func TestAListedProcedureKeepsTheLinkToAMinistry(t *testing.T) {
 	national := `{"bridge": "H32.01", "elsewhere":
 		[{"procedure": "2.000063", "system": "Hệ thống của Bộ", "url": "https://example.org/apply"}]}`
 	p := provinceOf(t, khanhhoa.Offices2025(), theCentre)
-	p.Annexes = slices.Concat(card.List{Embedded: true}.Annexes(),
-		[]directory.Annex{centre.InboxAt(theCentre), {Name: bridge.Annex, Body: []byte(national)}})
+	p.Annexes = slices.Concat(summary.List{Embedded: true}.Annexes(),
+		[]directory.Annex{console.InboxAt(theCentre), {Name: bridge.Annex, Body: []byte(national)}})
 
 	applicant := p.nodes[theCentre].browser(t).get("/vi/procedures/" + officeLicence).sees("Hệ thống của Bộ")
 	if n := applicant.countLinks("example.org/apply"); n != 1 {

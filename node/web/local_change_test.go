@@ -8,8 +8,8 @@ import (
 	"testing"
 
 	"motcua/directory"
-	"motcua/directory/khanhhoa"
-	"motcua/directory/steward"
+	"motcua/directory/admin"
+	"motcua/directory/catalogue/khanhhoa"
 )
 
 const (
@@ -90,14 +90,14 @@ func TestAnOldFormUndoesNoColleaguesChange(t *testing.T) {
 // proposingDirectory also has fields and levels, and keeps what is proposed.
 type proposingDirectory struct {
 	readOnlyDirectory
-	orders *[]steward.Order
+	orders *[]admin.Order
 }
 
 func (d proposingDirectory) Get(ctx context.Context, path string, out any) error {
-	if c, ok := out.(*steward.Catalogue); ok {
+	if c, ok := out.(*admin.Catalogue); ok {
 		c.Fields, c.Levels = khanhhoa.TwoTiers.Fields(), khanhhoa.TwoTiers.Levels()
 	}
-	if c, ok := out.(*steward.Case); ok {
+	if c, ok := out.(*admin.Case); ok {
 		c.ID = "1"
 	}
 	return d.readOnlyDirectory.Get(ctx, path, out)
@@ -105,7 +105,7 @@ func (d proposingDirectory) Get(ctx context.Context, path string, out any) error
 
 func (d proposingDirectory) Post(_ context.Context, path string, in, out any) error {
 	if path == "/proposals" {
-		*d.orders = append(*d.orders, in.(steward.Order))
+		*d.orders = append(*d.orders, in.(admin.Order))
 		out.(*directory.Proposal).ID = "1"
 	}
 	return nil
@@ -123,9 +123,9 @@ func TestTheDepartmentStaysFromThePageToTheAdoption(t *testing.T) {
 	clerk.enter(licenceTerms...).sees(agriculture)
 	clerk.get(clerk.receivesChosen()).sees(agriculture)
 
-	var orders []steward.Order
+	var orders []admin.Order
 	b := editorOf(t, p, "bientap")
-	p.nodes[firstWard].Centre.As = func(directory.Account) steward.Tool {
+	p.nodes[firstWard].Centre.As = func(directory.Account) admin.Tool {
 		return proposingDirectory{readOnlyDirectory{p}, &orders}
 	}
 	id := b.get(enteredPage).sees(agriculture).first(`name="legal-([^"]+)"`)

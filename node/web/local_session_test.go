@@ -6,8 +6,8 @@ import (
 	"strings"
 	"testing"
 
-	"motcua/node/internal/site"
-	"motcua/node/office/officetest"
+	"motcua/node/testkit/officetest"
+	"motcua/node/web/site"
 )
 
 func TestASessionHoldsElsewhereOnlyWithItsVoucher(t *testing.T) {

@@ -8,11 +8,11 @@ import (
 	"time"
 
 	"motcua/directory"
-	"motcua/directory/khanhhoa"
-	"motcua/node/dataset"
-	"motcua/node/premises"
-	"motcua/node/printout/printtest"
+	"motcua/directory/catalogue/khanhhoa"
+	"motcua/node/integration/dataset"
 	"motcua/node/result"
+	"motcua/node/store/env"
+	"motcua/node/testkit/printtest"
 )
 
 const (
@@ -212,7 +212,7 @@ func TestTheCentreEntersADepartmentsProcedure(t *testing.T) {
 
 	// A restart forgets what the node has only in memory.
 	n := p.nodes[department]
-	restarted := premises.New(premises.Config{Store: n.Store, Catalogue: p.Tables(), Directory: p.Tables(), Now: n.Now})
+	restarted := env.New(env.Config{Store: n.Store, Catalogue: p.Tables(), Directory: p.Tables(), Now: n.Now})
 	rows, err := n.Ledger.InProgress()
 	must(t, err)
 	if got, ok := restarted.Catalogue.Procedure(rows[0].Procedure, rows[0].ProcVersion); !ok || got.Name.VI != kiteName {

@@ -6,9 +6,9 @@ import (
 	"testing"
 
 	"motcua/crypto/digest"
-	"motcua/crypto/job"
-	"motcua/node/internal/records/longread"
 	"motcua/node/store"
+	"motcua/node/store/longread"
+	"motcua/replication/job"
 )
 
 func (n *node) job(name string) job.Job {

@@ -5,7 +5,7 @@ import (
 	"testing"
 
 	"motcua/directory"
-	"motcua/node/internal/site"
+	"motcua/node/web/site"
 )
 
 // TestForgedCitizenIsSeen: whoever looks with a session that another office's node has made up is on the applicant's

@@ -4,12 +4,12 @@ import (
 	"testing"
 	"time"
 
-	"motcua/node/internal/certification/certbook"
-	"motcua/node/internal/certification/certify"
-	"motcua/node/office/officetest"
-	"motcua/node/regain"
+	"motcua/node/backup/recovery"
+	"motcua/node/base/i18n"
+	"motcua/node/dossier/certentry"
+	"motcua/node/result/certification"
 	"motcua/node/store"
-	"motcua/node/text"
+	"motcua/node/testkit/officetest"
 )
 
 func TestLostWorkIsEnteredUnderItsOwnNumbers(t *testing.T) {
@@ -23,15 +23,15 @@ func TestLostWorkIsEnteredUnderItsOwnNumbers(t *testing.T) {
 	}
 	visit().omits("mất dữ liệu").enter().sees("In lời chứng")
 
-	day := text.VI.Day(n.Today())
+	day := i18n.VI.Day(n.Today())
 	for range 4 { // the session stays alive
 		p.later(6 * time.Hour)
 		b.get("/vi/desk")
 	}
-	must(t, n.Store.Update(ctx, func(tx *store.Tx) error { return regain.MarkRestored(tx, p.clock()) }))
+	must(t, n.Store.Update(ctx, func(tx *store.Tx) error { return recovery.MarkRestored(tx, p.clock()) }))
 	books := n.Certification
-	copies := books.Current(certbook.Copies)
-	must(t, books.GoOn(ctx, p.Accounts["lan"], certify.GoOn{Series: copies, Last: 2}))
+	copies := books.Current(certentry.Copies)
+	must(t, books.GoOn(ctx, p.Accounts["lan"], certification.GoOn{Series: copies, Last: 2}))
 
 	again := func(entry, receipt string) *browser {
 		return visit().enter("p1-lost", entry, "lost-day", day).stays().enter("series", "26TAA", "number", receipt).enter()

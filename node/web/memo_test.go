@@ -11,16 +11,16 @@ import (
 
 	"motcua/crypto/digest"
 	"motcua/directory"
-	"motcua/directory/khanhhoa"
+	"motcua/directory/catalogue/khanhhoa"
+	"motcua/node/casework/consultation"
+	"motcua/node/document/pades"
 	"motcua/node/dossier"
-	"motcua/node/evidence"
-	"motcua/node/internal/casework/status"
-	"motcua/node/ledger"
-	"motcua/node/liaison"
-	"motcua/node/pades"
-	"motcua/node/printout/printtest"
-	"motcua/node/signer"
-	"motcua/node/signer/trial"
+	"motcua/node/dossier/evidence"
+	"motcua/node/dossier/status"
+	"motcua/node/signing/signer"
+	"motcua/node/store/ledger"
+	"motcua/node/testkit/mock/trustmock"
+	"motcua/node/testkit/printtest"
 )
 
 const (
@@ -81,18 +81,18 @@ func (b *browser) savesWith(control, name string, file []byte) *browser {
 func (b *browser) issuesMemo(at string, typed ...string) *browser {
 	b.t.Helper()
 	b.get(at+"/draft").proposes("", nil, typed...).sees("Đã trình ký")
-	return b.get(queuePage).link("/review").fill(queuePage, "pin", trial.PIN).sees("văn bản gửi cơ quan khác")
+	return b.get(queuePage).link("/review").fill(queuePage, "pin", trustmock.PIN).sees("văn bản gửi cơ quan khác")
 }
 
 func TestAMemorandumBringsOpinionAppraisalAndDraft(t *testing.T) {
 	t.Parallel()
 	x := newInvestment(t, deciding, firstWard)
-	ca, roots := trial.NewAuthority(trial.ECDSA(), x.clock), t.TempDir()
+	ca, roots := trustmock.NewAuthority(trustmock.ECDSA(), x.clock), t.TempDir()
 	must(t, ca.WriteRoots(roots))
 	keys := &x.nodes[appraising].Signing
 	keys.TrustIn(roots)
-	own := ca.Issue("A", trial.ECDSA()).Slot("id-chu")
-	keys.Connect(ca.Program(own, ca.Issue("B", trial.ECDSA()).Slot(signer.Office)))
+	own := ca.Issue("A", trustmock.ECDSA()).Slot("id-chu")
+	keys.Connect(ca.Program(own, ca.Issue("B", trustmock.ECDSA()).Slot(signer.Office)))
 
 	doesAct(x.b, "/consult", "note", "Có vướng đất lúa?", "office-1", string(firstWard))
 	ward, asked := x.takenUp(firstWard, 0)
@@ -322,7 +322,7 @@ func TestASignatoryByDelegationCausesNoWarning(t *testing.T) {
 
 	doesAct(x.b, "/consult", "note", "Xin ý kiến", "office-1", string(firstWard))
 	x.takenUp(firstWard, 0)
-	on := liaison.On{Actor: deputyOf(strings.ToLower(string(firstWard)), firstWard), Chain: dossier.ChildID(root, 0)}
+	on := consultation.On{Actor: deputyOf(strings.ToLower(string(firstWard)), firstWard), Chain: dossier.ChildID(root, 0)}
 	must(t, x.nodes[firstWard].Liaison.Opine(t.Context(), on, dossier.Opinion{Verdict: dossier.Agrees}, nil))
 	x.carry()
 
@@ -382,7 +382,7 @@ func TestADepartmentThatReportsBackIssuesAMemorandum(t *testing.T) {
 		officer.mainAction(part).sees("TỜ TRÌNH").proposes("", nil, "outcome", "approved", "decision", "Điều 1. Cho phép.")
 		p.sendsHome(t, homeAffairs)
 		head.get("/vi/desk").link("?review").link("/review").fill("/tick").sees()
-		director.get(queuePage).link("/review").fill(queuePage, "pin", trial.PIN).sees("văn bản gửi cơ quan khác")
+		director.get(queuePage).link("/review").fill(queuePage, "pin", trustmock.PIN).sees("văn bản gửi cơ quan khác")
 		p.carry()
 
 		doesAct(b.get(x.at), "/forward").sees()

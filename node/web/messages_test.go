@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"motcua/node/internal/casework/messaging"
+	"motcua/node/casework/messaging"
 )
 
 var messagesFilter = regexp.MustCompile(`(?s)href="/vi/desk/messages".*?</a>`)

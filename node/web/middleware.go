@@ -5,8 +5,8 @@ import (
 	"net/http"
 	"net/netip"
 
-	"motcua/node/internal/base/middleware"
-	"motcua/node/internal/feature/scanning"
+	"motcua/node/web/pages/scan"
+	"motcua/node/web/site/middleware"
 )
 
 // BehindProxy believes what a reverse proxy on this machine says of a request: the last address of X-Forwarded-For is
@@ -25,5 +25,5 @@ func TrustProxies(next http.Handler, proxies []netip.Prefix, log *slog.Logger) h
 // PhonesOnly serves the page that takes pictures and nothing else, so that it can be offered over plain HTTP where
 // desk and portal are not.
 func PhonesOnly(next http.Handler) http.Handler {
-	return scanning.PhonesOnly(next)
+	return scan.PhonesOnly(next)
 }

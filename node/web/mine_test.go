@@ -15,8 +15,8 @@ import (
 	"testing"
 
 	"motcua/node/office"
-	"motcua/node/peer"
-	"motcua/node/scan/scantest"
+	"motcua/node/store/peer"
+	"motcua/node/testkit/scantest"
 	"motcua/replication"
 )
 

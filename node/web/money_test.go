@@ -5,7 +5,7 @@ import (
 	"time"
 
 	"motcua/directory"
-	"motcua/node/people"
+	"motcua/node/account"
 )
 
 func TestARefundOfSignedWorkWaitsForASecondOfficer(t *testing.T) {
@@ -111,7 +111,7 @@ func TestAnAdminGainsNothingByRemovingTheSignatory(t *testing.T) {
 				return n.officer(t, "lan").get(page).fill("/replace", "means", "2", "reason", "Ghi nhầm")
 			}
 
-			p.Now = p.Now.AddDate(0, 0, people.LeaderGapDays-1)
+			p.Now = p.Now.AddDate(0, 0, account.LeaderGapDays-1)
 			changeMeans().says("hãy chờ đến ngày 25/12/2026")
 			n.officer(t, "quan").get(confirmationsPage).omits("Ghi nhầm")
 

@@ -16,18 +16,18 @@ import (
 	"testing"
 	"time"
 
-	"motcua/crypto/testdata/testenv"
+	"motcua/crypto/testenv"
 	"motcua/directory"
-	"motcua/directory/khanhhoa"
-	"motcua/node/form"
-	"motcua/node/form/testdata/formtest"
-	"motcua/node/internal/casework/resultkind"
-	"motcua/node/internal/feature/payment"
-	"motcua/node/internal/feature/result"
-	"motcua/node/printout/printtest"
-	"motcua/node/signer"
-	"motcua/node/signer/trial"
-	"motcua/node/testdata/chromium"
+	"motcua/directory/catalogue/khanhhoa"
+	"motcua/node/dossier/form"
+	"motcua/node/dossier/resultkind"
+	"motcua/node/signing/signer"
+	"motcua/node/testkit/chromium"
+	"motcua/node/testkit/formtest"
+	"motcua/node/testkit/mock/trustmock"
+	"motcua/node/testkit/printtest"
+	"motcua/node/web/pages/payment"
+	"motcua/node/web/pages/result"
 	"motcua/replication/replicationtest"
 )
 
@@ -89,16 +89,16 @@ func newCutOff(t *testing.T) *cutOff {
 	p := provinceOf(t, state.Offices(), ward, justice, landOffice)
 	p.full.Procedures, p.Annexes = state.Procedures(), state.Annexes()
 	p.later(6 * 24 * time.Hour) // a Tuesday
-	ca, roots := trial.NewAuthority(trial.ECDSA(), p.clock), t.TempDir()
+	ca, roots := trustmock.NewAuthority(trustmock.ECDSA(), p.clock), t.TempDir()
 	must(t, ca.WriteRoots(roots))
 	p.nodes[ward].browser(t).get("/vi/register").fill("/register", "name", "Nguyễn Thị Hồng", "identity", hongsCard[:12],
 		"phone", "0905123456", "login", "hong", "password", password).sees("Đã tạo tài khoản")
 	for c, n := range p.nodes {
 		p.staff(loginAt(c), c)
-		own := ca.Issue("Trần Quốc Bảo", trial.ECDSA()).Slot("id-" + loginAt(c))
+		own := ca.Issue("Trần Quốc Bảo", trustmock.ECDSA()).Slot("id-" + loginAt(c))
 		own.Title = "CHỦ TỊCH"
 		n.Signing.TrustIn(roots)
-		n.Signing.Connect(ca.Program(own, ca.Issue("Cơ quan", trial.RSA()).Slot(signer.Office)))
+		n.Signing.Connect(ca.Program(own, ca.Issue("Cơ quan", trustmock.RSA()).Slot(signer.Office)))
 		n.makeReceipts()
 		n.officer(t, loginAt(c)) // so the office knows them
 		n.browser(t).get("/vi/sign-in").signInAs("hong")
@@ -335,7 +335,7 @@ func (w *cutOff) do(page string) {
 		const sign = "form[action$='" + result.SigningPath + "']"
 		k.eval(fmt.Sprintf(`document.querySelector(%q).closest("details").open = true`, sign))
 		if k.eval(`!!document.querySelector("[name=pin]")`) == "true" {
-			k.fills("pin", trial.PIN)
+			k.fills("pin", trustmock.PIN)
 		}
 		k.activates(sign + " button")
 		return
@@ -373,7 +373,7 @@ const mendsJS = `[...document.querySelectorAll("main .bad [name]")].filter(e => 
 }).map(e => e.name).join(" ")`
 
 func (k *keyboard) mends() *keyboard {
-	for name := range strings.FieldsSeq(k.eval(fmt.Sprintf(mendsJS, trial.PIN))) {
+	for name := range strings.FieldsSeq(k.eval(fmt.Sprintf(mendsJS, trustmock.PIN))) {
 		k.fills(name, weekPaper)
 	}
 	return k

@@ -4,9 +4,9 @@ import (
 	"slices"
 	"testing"
 
-	"motcua/crypto/job"
-	"motcua/node/internal/module"
-	"motcua/node/internal/site"
+	"motcua/node/store/module"
+	"motcua/node/web/site"
+	"motcua/replication/job"
 )
 
 // jobNames stands in for the runner.

@@ -5,8 +5,8 @@ import (
 	"testing"
 
 	"motcua/directory"
-	"motcua/node/internal/feature/portal"
-	"motcua/node/internal/site"
+	"motcua/node/web/pages/portal"
+	"motcua/node/web/site"
 )
 
 // heirs are tables in which one office has taken over another.

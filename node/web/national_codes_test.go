@@ -4,8 +4,8 @@ import (
 	"testing"
 
 	"motcua/directory"
-	"motcua/node/bridge"
-	"motcua/node/national"
+	"motcua/node/integration/national"
+	"motcua/node/integration/national/bridge"
 )
 
 func TestANationalCodeWinsOverTheSameCodeHere(t *testing.T) {

@@ -9,14 +9,14 @@ import (
 	"testing"
 	"time"
 
-	"motcua/crypto/testdata/testenv"
+	"motcua/crypto/testenv"
 	"motcua/directory"
-	"motcua/node/bridge"
-	"motcua/node/credit"
-	"motcua/node/national"
-	"motcua/node/national/nationmock"
-	"motcua/node/office/officetest"
-	"motcua/node/vietqr"
+	"motcua/node/document/vietqr"
+	"motcua/node/integration/national"
+	"motcua/node/integration/national/bridge"
+	"motcua/node/payment/reconcile"
+	"motcua/node/testkit/mock/nationmock"
+	"motcua/node/testkit/officetest"
 	"motcua/replication"
 )
 
@@ -42,7 +42,7 @@ func joinNation(t *testing.T) joined {
 	j.desk.get("/en/desk/national").sees("has no connection")
 	b.Offices = func() []replication.Name { return []replication.Name{"H32.22327", "H32.568", "H32.22736"} }
 	b.Connect(national.NewClient(national.Settings{URL: server.URL, Secret: secret, Unit: "H32"}), time.Second)
-	p.nodes[commune].Credits.Connect(credit.Gateway{URL: server.URL + nationmock.BankPath, Secret: secret})
+	p.nodes[commune].Credits.Connect(reconcile.Gateway{URL: server.URL + nationmock.BankPath, Secret: secret})
 	j.pass()
 	return j
 }

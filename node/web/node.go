@@ -1,6 +1,6 @@
 package web
 
-import "motcua/node/internal/site"
+import "motcua/node/web/site"
 
 type (
 	// Node is what the pages need of the node beside its office. Every field but Jobs must be set.

@@ -9,16 +9,16 @@ import (
 	"slices"
 	"sync"
 
-	"motcua/crypto/identity"
-	"motcua/crypto/testdata/testenv"
+	"motcua/crypto/machinekey"
+	"motcua/crypto/testenv"
 	"motcua/directory"
 	"motcua/directory/directorytest"
 	"motcua/directory/health"
-	"motcua/node/finder"
-	"motcua/node/internal/site"
+	"motcua/node/account/session"
+	"motcua/node/catalogue/finder"
 	"motcua/node/office"
-	"motcua/node/office/officetest"
-	"motcua/node/session"
+	"motcua/node/testkit/officetest"
+	"motcua/node/web/site"
 	"motcua/replication"
 	"motcua/replication/bundle"
 )
@@ -118,7 +118,7 @@ func (n *node) DirectoryInReach() (up bool) {
 	return up
 }
 
-func (p *province) keys(c directory.OfficeCode) (*identity.Keys, error) {
+func (p *province) keys(c directory.OfficeCode) (*machinekey.Keys, error) {
 	peer, err := p.Book.Resolve(replication.Name(c))
 	return peer.Keys, err
 }

@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"motcua/directory"
-	"motcua/node/office/officetest"
+	"motcua/node/testkit/officetest"
 )
 
 const questionPage = numbersPage + "/check"

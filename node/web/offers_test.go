@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	pdffile "motcua/node/pdf"
+	pdffile "motcua/node/document/pdf"
 )
 
 const residents = `DANH SÁCH NGƯỜI CAO TUỔI

@@ -6,8 +6,8 @@ import (
 	"strings"
 	"testing"
 
-	"motcua/node/printout/printtest"
-	"motcua/node/signer/trial"
+	"motcua/node/testkit/mock/trustmock"
+	"motcua/node/testkit/printtest"
 )
 
 func TestTheRegisterGoesOnFromPaperAndIsPrinted(t *testing.T) {
@@ -17,7 +17,7 @@ func TestTheRegisterGoesOnFromPaperAndIsPrinted(t *testing.T) {
 	b.get(queuePage).sees("…/QĐ-UBND", "sẽ mang số 01/QĐ-UBND").get(bookPage).link("/last")
 	b.fill("/last", "last-QĐ", "124/QĐ").says("Nhập một số").fill("/last", "last-QĐ", "124")
 	b.get(bookPage).sees("125/QĐ-UBND", "sổ giấy")
-	b.get(queuePage+"?all").omits("sẽ mang số").fill(queuePage, "pin", trial.PIN).sees("Đã ký 1", "125/QĐ-UBND")
+	b.get(queuePage+"?all").omits("sẽ mang số").fill(queuePage, "pin", trustmock.PIN).sees("Đã ký 1", "125/QĐ-UBND")
 	b.get(paths[1]+"/draft").proposes("", nil, "number", "125/QĐ-UBND").says("Số 125/QĐ-UBND đã cấp ngày")
 	b.proposes("", nil, "number", "100/QĐ-UBND").says("đã dùng trong sổ giấy")
 	doesAct(b.get(paths[0]), "/recall", "reason", "Cấp nhầm")
@@ -34,7 +34,7 @@ func TestARefusalReachesItsApplicantSigned(t *testing.T) {
 	reject := []string{"outcome", "rejected", "reason", "Đã nhận hỗ trợ ở nơi khác"}
 	b.get(paths[0]+"/draft").proposes("", nil, reject...).get(paths[0] + "/draft").omits("Chưa trình ký được")
 	b.get(paths[0]).link("/review").sees("THÔNG BÁO", "khiếu nại")
-	b.fill(queuePage, "pin", trial.PIN).sees("Đã ký 1", "01/TB-UBND")
+	b.fill(queuePage, "pin", trustmock.PIN).sees("Đã ký 1", "01/TB-UBND")
 	doesAct(b.get(paths[0]), "/report")
 	p.carry()
 	hai.get("/vi/dossiers/H32.22327-261125-0001").sees("01-TB-UBND")
@@ -50,7 +50,7 @@ func TestARefusalReachesItsApplicantSigned(t *testing.T) {
 	preview.action += "?preview"
 	b.attach(preview, "", nil, reject...).printed("THÔNG BÁO", "Đã nhận hỗ trợ")
 	b.attach(form, "", nil, append(reject, "pin", "sai")...).says("Mã PIN không đúng")
-	b.attach(b.form("/decide"), "", nil, "pin", trial.PIN).sees("02-TB-UBND", "Chữ ký số hợp lệ")
+	b.attach(b.form("/decide"), "", nil, "pin", trustmock.PIN).sees("02-TB-UBND", "Chữ ký số hợp lệ")
 
 	b.attach(b.get(paths[2]+"/decide").form("/decide"), "", nil, reject...).says("Nhập mã PIN ký số")
 	bare := b.get(paths[2] + "/decide").form("/decide").asReleased()

@@ -5,11 +5,11 @@ import (
 	"testing"
 
 	"motcua/directory"
-	"motcua/node/internal/feature/consultation"
-	"motcua/node/internal/feature/result"
-	"motcua/node/printout"
-	"motcua/node/printout/printtest"
-	"motcua/node/signer/trial"
+	"motcua/node/document/layout"
+	"motcua/node/testkit/mock/trustmock"
+	"motcua/node/testkit/printtest"
+	"motcua/node/web/pages/consultation"
+	"motcua/node/web/pages/result"
 )
 
 const (
@@ -33,12 +33,12 @@ func TestARecordsClerkIssuesFromTheList(t *testing.T) {
 	b.get(bookPage).link("/settings").fill("/settings", "sign", "UB/ND", "clerk-vanthu", "true").says("tối đa 16")
 	b.fill("/settings", "sign", "UBND").sees("Văn thư: Cán bộ vanthu")
 	for _, at := range paths {
-		b.get(at+"/draft").proposes("", nil).link("/review").fill(queuePage, "pin", trial.PIN).sees("Đã chuyển văn thư")
+		b.get(at+"/draft").proposes("", nil).link("/review").fill(queuePage, "pin", trustmock.PIN).sees("Đã chuyển văn thư")
 	}
 	b.omits("Đã ký 1").get(paths[0]).sees("Chờ văn thư ban hành").get(paths[0] + "/draft").sees("không sửa được")
 	p.staff("pho", district)
 	p.nodes[district].officer(t, "pho").get(paths[0]+"/decide").
-		fill("/decide", "outcome", "rejected", "reason", "Không đủ", "pin", trial.PIN).says("không sửa được")
+		fill("/decide", "outcome", "rejected", "reason", "Không đủ", "pin", trustmock.PIN).says("không sửa được")
 	clerk.get("/vi/desk").sees("Chờ cấp số").link(result.IssuePath).sees("2 văn bản chờ").link(result.IssuePath + "/")
 	clerk.filterCounts(result.IssuePath, "2")
 	clerk.fill("/back", "reason", "Sai thể thức").sees("Đã trả lại hồ sơ vừa xem", "1 văn bản chờ")
@@ -86,7 +86,7 @@ func TestAMinistrysResultTakesNoNumberButItsRefusalDoes(t *testing.T) {
 }
 
 func registersPDF(t *testing.T) []byte {
-	file, err := printout.PDF(printout.Sheet{Title: "Trần Thị Sáu 12/2026"}, printout.A4)
+	file, err := layout.PDF(layout.Sheet{Title: "Trần Thị Sáu 12/2026"}, layout.A4)
 	must(t, err)
 	return file
 }

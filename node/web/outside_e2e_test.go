@@ -18,22 +18,22 @@ import (
 	"time"
 
 	"motcua/directory"
-	"motcua/node/bridge"
-	"motcua/node/credit/paymock"
-	"motcua/node/ereceipt"
-	"motcua/node/internal/provider/einvoice/einvoicemock"
-	"motcua/node/internal/provider/signmock"
-	"motcua/node/internal/provider/sms/smsmock"
-	"motcua/node/national"
-	"motcua/node/national/nationmock"
-	"motcua/node/notice"
-	"motcua/node/openid"
-	"motcua/node/openid/mock"
-	"motcua/node/printout/printtest"
-	"motcua/node/signer"
-	"motcua/node/signer/trial"
+	"motcua/node/account/oidc"
+	"motcua/node/account/sso"
+	"motcua/node/integration/national"
+	"motcua/node/integration/national/bridge"
+	"motcua/node/mail"
+	"motcua/node/payment/receipt"
 	"motcua/node/signing"
-	"motcua/node/sso"
+	"motcua/node/signing/signer"
+	"motcua/node/testkit/mock/einvoicemock"
+	"motcua/node/testkit/mock/identitymock"
+	"motcua/node/testkit/mock/nationmock"
+	"motcua/node/testkit/mock/paymock"
+	"motcua/node/testkit/mock/signmock"
+	"motcua/node/testkit/mock/smsmock"
+	"motcua/node/testkit/mock/trustmock"
+	"motcua/node/testkit/printtest"
 	"motcua/replication"
 )
 
@@ -95,11 +95,11 @@ func newBadDay(t *testing.T) *badDay {
 	d.platform = d.joinPlatform()
 
 	n, ca := d.nodes[commune], d.signing(t)
-	n.Signing.Connect(ca.Program(ca.Issue("UBND", trial.ECDSA()).Slot(signer.Office)))
+	n.Signing.Connect(ca.Program(ca.Issue("UBND", trustmock.ECDSA()).Slot(signer.Office)))
 	d.key = n.newOwnKey(t, ca, "xa").at(signing.OnPC)
 
-	post := &notice.Post{Hasty: true, Transport: d.gateway}
-	post.Set(notice.Settings{SMS: new(d.gateway.Gateway("esms", "http://127.0.0.1", d.secret(smsmock.Secret("esms"))))})
+	post := &mail.Post{Hasty: true, Transport: d.gateway}
+	post.Set(mail.Settings{SMS: new(d.gateway.Gateway("esms", "http://127.0.0.1", d.secret(smsmock.Secret("esms"))))})
 	n.carriedBy(t, post)
 
 	d.clerk = n.officer(t, "xa")
@@ -107,7 +107,7 @@ func newBadDay(t *testing.T) *badDay {
 		fill("/setup", "provider", "vnpt", "tax_code", einvoicemock.TaxCode, "address", "Khánh Hòa").sees()
 	d.clerk.get("/vi/desk/settings").link("/fee-account").
 		fill("/fee-account", "bank", "970436", "number", "0123456789", "holder", "UBND").sees()
-	n.Receipts.ConnectProvider(d.provider.Client(t, ereceipt.VNPT))
+	n.Receipts.ConnectProvider(d.provider.Client(t, receipt.VNPT))
 	return d
 }
 
@@ -126,10 +126,10 @@ func (d *badDay) serve(h http.Handler) string {
 func (d *badDay) connectIdentity() {
 	d.identity = new(lossy)
 	issuer, n := d.serve(d.identity)+"/identity", d.nodes[island]
-	h, err := mock.NewWithClock(issuer, "secret", nil, d.clock)
+	h, err := identitymock.NewWithClock(issuer, "secret", nil, d.clock)
 	d.identity.next = h
-	s := openid.National(issuer)
-	s.Client, s.Secret, s.Levels = mock.Client, d.secret("secret"), []string{mock.Level}
+	s := oidc.National(issuer)
+	s.Client, s.Secret, s.Levels = identitymock.Client, d.secret("secret"), []string{identitymock.Level}
 	must(d.t, err, sso.National{Premises: n.Premises}.Set(d.t.Context(), s))
 	connectProofs(&n.Accounts.Servers)
 }
@@ -344,7 +344,7 @@ func (d *badDay) hasOneReport(result string) {
 	h := all[badDayCode]
 	d.equal("dossiers at the Portal", len(all), 1)
 	d.equal("the applicant", []any{h.Applicant, h.Identity, h.Verified, h.Numbers, h.Phone},
-		[]any{ownerName, mock.TechID(badDayNumber), 1, []national.Number{{Kind: "1", Value: badDayNumber}}, badDayPhone})
+		[]any{ownerName, identitymock.TechID(badDayNumber), 1, []national.Number{{Kind: "1", Value: badDayNumber}}, badDayPhone})
 	d.equal("the dossier", []any{h.Procedure, h.State, h.PaidOnline}, []any{confirmation, national.Done, 1})
 	d.equal("its days", []any{h.Accepted[:8], h.Due[:8], h.Settled[:8]}, "[20261125 20261130 20261125]")
 	fee := national.Fee{Name: badDayFee, Amount: "8000", Kind: "1", Code: "2"} // the code is the mock's catalogue's

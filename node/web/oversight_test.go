@@ -6,8 +6,8 @@ import (
 	"time"
 
 	"motcua/directory"
-	"motcua/node/office/officetest"
-	"motcua/node/report"
+	"motcua/node/dossier/indicator"
+	"motcua/node/testkit/officetest"
 )
 
 // sweepAfter lets time pass, and has all nodes raise what stands still.
@@ -74,9 +74,9 @@ func TestAPublishedFormTakesThePlaceOfTheBuiltInOne(t *testing.T) {
 	p.staff("xa", commune)
 	alias := file(t, p.nodes[commune].registered(t, "hai.nguyen"), "Vĩnh Hòa")
 	xa := p.nodes[commune].officer(t, "xa").get("/vi/desk/submissions/" + alias).fill("/accept")
-	body := bytes.ReplaceAll(report.Builtin(), []byte("Từ kỳ trước"), []byte("Cột khác"))
+	body := bytes.ReplaceAll(indicator.Builtin(), []byte("Từ kỳ trước"), []byte("Cột khác"))
 	body = bytes.ReplaceAll(body, []byte(`"carried"`), []byte(`"begun"`))
-	p.Annexes = []directory.Annex{{Name: report.Annex, From: "2026-12-01", Body: body}}
+	p.Annexes = []directory.Annex{{Name: indicator.Annex, From: "2026-12-01", Body: body}}
 	xa.get("/vi/desk/figures?to=30/11/2026").sees("09/2026/TT-BTP", "Chưa đối chiếu", "Tổng cộng 1 1 0 0")
 	xa.get("/vi/desk/figures").sees("Cột khác", "Tổng cộng 1 1 0 1").link("as=csv").says("Cột khác")
 }

@@ -8,7 +8,7 @@ import (
 	"testing"
 
 	"motcua/crypto/digest"
-	"motcua/crypto/record"
+	"motcua/crypto/signed"
 	"motcua/node/dossier"
 	"motcua/node/store"
 	"motcua/replication"
@@ -45,7 +45,7 @@ func TestLongListsAreWholeAndInOrder(t *testing.T) {
 		m := replication.Manifest{
 			To: replication.Name(fmt.Sprint("H32.", 9-i/500)), Created: now.Unix() - 90_000 + int64(30*i), Expires: 1 << 40,
 		}
-		parcel := replication.Parcel{Record: record.Record{Body: []byte(placeCode(i))}, Manifest: m}
+		parcel := replication.Parcel{Record: signed.Record{Body: []byte(placeCode(i))}, Manifest: m}
 		return tx.Parcels().PutOutgoing(parcel, placeChain(i), "request")
 	})
 	xa.readsAll("/vi/desk/outbox")

@@ -8,9 +8,9 @@ import (
 	"strings"
 	"testing"
 
-	"motcua/crypto/testdata/testenv"
+	"motcua/crypto/testenv"
 	"motcua/directory"
-	"motcua/node/sheet"
+	"motcua/node/dossier/overview"
 	"motcua/node/store"
 )
 
@@ -72,7 +72,7 @@ func TestAnApplicantSeesEveryLook(t *testing.T) {
 		if err != nil {
 			return err
 		}
-		return tx.PutLook(sheet.Look{
+		return tx.PutLook(overview.Look{
 			Chain: row.Chain, At: p.clock().UnixMilli() - 60_000 - int64(i), Account: "cb", Name: placeCode(i),
 			Role: string(directory.Specialist), Office: string(commune), Purpose: "work",
 		})

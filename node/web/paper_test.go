@@ -10,7 +10,7 @@ import (
 	"time"
 
 	"motcua/directory"
-	"motcua/node/notice"
+	"motcua/node/mail"
 )
 
 const (
@@ -28,16 +28,16 @@ type paperProvince struct {
 }
 
 // toldLog is a gateway for SMS that keeps the news.
-type toldLog struct{ news []notice.News }
+type toldLog struct{ news []mail.News }
 
-func (*toldLog) Takes(c notice.Channel, _ notice.News) bool { return c == notice.SMS }
-func (*toldLog) TakesAll() bool                             { return true }
-func (*toldLog) Rests(notice.Channel, time.Time) time.Time  { return time.Time{} }
-func (*toldLog) Close() error                               { return nil }
+func (*toldLog) Takes(c mail.Channel, _ mail.News) bool  { return c == mail.SMS }
+func (*toldLog) TakesAll() bool                          { return true }
+func (*toldLog) Rests(mail.Channel, time.Time) time.Time { return time.Time{} }
+func (*toldLog) Close() error                            { return nil }
 
-func (l *toldLog) Open(context.Context, notice.Channel) (notice.Line, error) { return l, nil }
+func (l *toldLog) Open(context.Context, mail.Channel) (mail.Line, error) { return l, nil }
 
-func (l *toldLog) Send(_ context.Context, _ string, n notice.Notice) error {
+func (l *toldLog) Send(_ context.Context, _ string, n mail.Notice) error {
 	l.news = append(l.news, n.News)
 	return nil
 }
@@ -82,7 +82,7 @@ func (b *browser) approvesOnPaper() {
 }
 
 // hasTold checks how often the commune has sent some news.
-func (x paperProvince) hasTold(news notice.News, want int) {
+func (x paperProvince) hasTold(news mail.News, want int) {
 	x.t.Helper()
 	for _, job := range x.nodes[commune].Notifier.Jobs() {
 		must(x.t, job.Do(x.t.Context()))
@@ -104,20 +104,20 @@ func TestAnApplicantIsCalledOnlyWhenTheOriginalHasArrived(t *testing.T) {
 	x := signedAtDistrict(t, 3)
 	x.signer.sees("bản giấy phải được chuyển đến Ủy ban nhân dân phường Vĩnh Hòa")
 	x.applicant.get("/vi/dossiers/" + firstCode).sees("đang chuyển đến nơi trả").omits("sẵn sàng")
-	x.hasTold(notice.Ready, 0)
+	x.hasTold(mail.Ready, 0)
 
 	x.clerk.get("/vi/desk").sees("Bản giấy đang đến").link("/arrivals").sees(firstCode, "từ Ủy ban nhân dân thành phố")
 	x.clerk.fill("/arrivals", "code", "H32.22327-261125-0009").says("không có trong danh sách")
 	x.clerk.fill("/arrivals", "code", " h32.22327-261125-0001").sees("Đã ghi nhận").omits(firstCode)
 	x.applicant.get("/vi/dossiers/" + firstCode).sees("sẵn sàng tại Bộ phận Một cửa")
-	x.hasTold(notice.Ready, 1)
+	x.hasTold(mail.Ready, 1)
 
 	list := x.clerk.lastForm("/arrivals")
 	x.clerk.send(list, "", nil).says("Chọn ít nhất một hồ sơ")
 	for range 2 {
 		x.clerk.send(list, "", nil, "do", "all").sees("Không có bản giấy nào đang đến")
 	}
-	x.hasTold(notice.Ready, 3)
+	x.hasTold(mail.Ready, 3)
 }
 
 // lastForm is [browser.form] where a page has several with one action.
@@ -138,12 +138,12 @@ func TestAnOriginalIsFollowedToAnotherDesk(t *testing.T) {
 
 	desk := x.nodes[island].officer(t, "dao")
 	desk.get("/vi/desk/return").sees(firstCode, "đang chuyển đến nơi trả")
-	x.hasTold(notice.Ready, 0)
+	x.hasTold(mail.Ready, 0)
 
 	desk.get(arrivals).fill("/arrivals", "code", firstCode).sees("Đã ghi nhận")
 	x.passes()
 	x.applicant.get("/vi/dossiers/" + firstCode).sees("Đã có kết quả")
-	x.hasTold(notice.Ready, 1)
+	x.hasTold(mail.Ready, 1)
 	desk.get(arrivals).sees("Không có bản giấy nào đang đến")
 }
 
@@ -160,7 +160,7 @@ func TestAnOriginalThatIsCollectedWhereItWasSignedDoesNotTravel(t *testing.T) {
 	t.Parallel()
 	x := signedAtDistrict(t, 1, "method", "elsewhere", "desk", string(district))
 	x.applicant.get("/vi/dossiers/" + firstCode).sees("Đã có kết quả")
-	x.hasTold(notice.Ready, 1)
+	x.hasTold(mail.Ready, 1)
 }
 
 // inThePost has three results that the carrier has got.
@@ -191,7 +191,7 @@ func TestAResultIsFollowedThroughThePost(t *testing.T) {
 
 	x.clerk.fill("/news", "outcome-"+id, "came_back").sees("Đã lưu")
 	x.applicant.get(page).sees("Bưu chính không phát được")
-	x.hasTold(notice.Undelivered, 1)
+	x.hasTold(mail.Undelivered, 1)
 
 	x.clerk.get("/vi/desk/return").sees(firstCode, "Bưu chính chuyển hoàn")
 	exports(t, x.clerk.get(thePost), firstCode)

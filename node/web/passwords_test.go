@@ -3,8 +3,8 @@ package web
 import (
 	"context"
 
-	"motcua/node/internal/base/cache"
-	"motcua/node/session"
+	"motcua/node/account/session"
+	"motcua/node/base/cache"
 )
 
 // passwords computes each of production's hashes once for all tests. Argon2 would take a fifth of their time.

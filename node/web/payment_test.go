@@ -9,11 +9,11 @@ import (
 	"testing"
 
 	"motcua/directory"
-	"motcua/node/bridge"
-	"motcua/node/credit/paymock"
-	"motcua/node/internal/provider/paygate"
-	"motcua/node/office/officetest"
-	"motcua/node/vietqr"
+	"motcua/node/document/vietqr"
+	"motcua/node/integration/national/bridge"
+	"motcua/node/integration/national/paygate"
+	"motcua/node/testkit/mock/paymock"
+	"motcua/node/testkit/officetest"
 )
 
 // joinPlatform connects the district, as the bridge, to a mock of the payment platform.

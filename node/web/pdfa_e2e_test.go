@@ -9,11 +9,11 @@ import (
 	"strings"
 	"testing"
 
-	"motcua/crypto/testdata/testenv"
+	"motcua/crypto/testenv"
 	"motcua/directory"
-	"motcua/node/internal/feature/result"
-	"motcua/node/printout/printtest"
-	"motcua/node/signer/trial"
+	"motcua/node/testkit/mock/trustmock"
+	"motcua/node/testkit/printtest"
+	"motcua/node/web/pages/result"
 )
 
 func TestSignedResultsArePDFA(t *testing.T) {
@@ -28,7 +28,7 @@ func TestSignedResultsArePDFA(t *testing.T) {
 
 	sign := func(dossier string, typed ...string) {
 		b.get(dossier+"/draft").proposes("", nil, typed...)
-		b.get(dossier).link("/review").fill(queuePage, "pin", trial.PIN).sees()
+		b.get(dossier).link("/review").fill(queuePage, "pin", trustmock.PIN).sees()
 	}
 	issued := func(dossier, name string) string {
 		return unzipped(t, b.get(dossier).link("/proof").body)["ket-qua/01 "+name+".pdf"]
@@ -43,7 +43,7 @@ func TestSignedResultsArePDFA(t *testing.T) {
 	w := newCopyWard(t)
 	w.asks("Thẻ căn cước").enter()
 	slip := w.scans("Can cuoc").link("/slip").body
-	w.signsAll(trial.PIN).sees()
+	w.signsAll(trustmock.PIN).sees()
 
 	files := map[string]string{
 		"decision": issued(paths[0], "Quyết định 01-QĐ-UBND"),

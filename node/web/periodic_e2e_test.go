@@ -9,9 +9,9 @@ import (
 	"time"
 
 	"motcua/directory"
-	"motcua/node/internal/casework/outgoing"
-	"motcua/node/pades"
-	"motcua/node/signer/trial"
+	"motcua/node/document/pades"
+	"motcua/node/result/outgoing"
+	"motcua/node/testkit/mock/trustmock"
 )
 
 const (
@@ -54,7 +54,7 @@ func TestASignedReportIsNumberedOnceAndKept(t *testing.T) {
 		omits("Báo cáo đã ký")
 	form := head.form(reportForm)
 	for range 2 {
-		head.send(form, "", nil, "do", "sign", "pin", trial.PIN).sees("Báo cáo đã ký", "lấy số 02/BC-UBND")
+		head.send(form, "", nil, "do", "sign", "pin", trustmock.PIN).sees("Báo cáo đã ký", "lấy số 02/BC-UBND")
 	}
 	signatures := func(want int, words ...string) {
 		t.Helper()
@@ -64,14 +64,14 @@ func TestASignedReportIsNumberedOnceAndKept(t *testing.T) {
 		}
 	}
 	signatures(2, "Số: 01/BC-UBND", "ngày 25 tháng 11 năm 2026", "II. NHẬN XÉT, ĐÁNH GIÁ Giữ lại", "CHỦ TỊCH")
-	head.get(quartersReport).fill(reportForm, "do", "sign", "pin", trial.PIN, "number", "1/BC-UBND").
+	head.get(quartersReport).fill(reportForm, "do", "sign", "pin", trustmock.PIN, "number", "1/BC-UBND").
 		says("01/BC-UBND")
 	head.get("/vi/desk/outgoing?kind=BC").sees("01/BC-UBND", "Báo cáo tình hình, kết quả")
 
 	p.later(time.Minute)
 	withClerk := outgoing.Settings{Office: "UBND", Clerks: []directory.AccountID{"id-huyen"}}
 	must(t, n.Results.Outgoing.Set(t.Context(), p.Accounts["huyen"], withClerk))
-	head.get(quartersReport).sees("chuyển tệp cho văn thư").fill(reportForm, "do", "sign", "pin", trial.PIN)
+	head.get(quartersReport).sees("chuyển tệp cho văn thư").fill(reportForm, "do", "sign", "pin", trustmock.PIN)
 	signatures(1, "/BC-UBND")
 	if next, err := n.Results.Outgoing.Next("Báo cáo"); next != "02/BC-UBND" {
 		t.Errorf("the head has taken a number that is the records clerk's to give: the next is %s: %v", next, err)
@@ -85,10 +85,10 @@ func TestAReportIsSignedOnlyAsItWasShown(t *testing.T) {
 	head := p.nodes[district].officer(t, "huyen")
 	form := head.get(quartersReport).omits("Tổng số 1 hồ sơ").form(reportForm)
 	receivedAt(t, p, district, "1.009994")
-	head.send(form, "", nil, "do", "sign", "pin", trial.PIN, "remarks", "Giữ lại").
+	head.send(form, "", nil, "do", "sign", "pin", trustmock.PIN, "remarks", "Giữ lại").
 		says("Số liệu đã thay đổi", "Tổng số 1 hồ sơ", "Giữ lại").omits("Báo cáo đã ký")
 	p.later(2 * time.Minute) // the hour of the figures is no figure
-	head.fill(reportForm, "do", "sign", "pin", " "+trial.PIN+" ").sees("Báo cáo đã ký")
+	head.fill(reportForm, "do", "sign", "pin", " "+trustmock.PIN+" ").sees("Báo cáo đã ký")
 }
 
 func TestSigningAReportAsksForTheSecondFactor(t *testing.T) {
@@ -99,9 +99,9 @@ func TestSigningAReportAsksForTheSecondFactor(t *testing.T) {
 	secret, _ := p.nodes[district].enrol(head)
 	form := head.get(quartersReport).form(reportForm)
 	p.later(2 * time.Hour)
-	head.send(form, "", nil, "do", "sign", "pin", trial.PIN, "remarks", "Giữ lại").omits("Báo cáo đã ký")
+	head.send(form, "", nil, "do", "sign", "pin", trustmock.PIN, "remarks", "Giữ lại").omits("Báo cáo đã ký")
 	head.fill("/desk/confirm", "code", p.code(secret, 0)).sees("Giữ lại").omits("Báo cáo đã ký")
-	head.fill(reportForm, "do", "sign", "pin", trial.PIN).sees("Báo cáo đã ký")
+	head.fill(reportForm, "do", "sign", "pin", trustmock.PIN).sees("Báo cáo đã ký")
 }
 
 func TestAReportOfSomeFieldsSaysSoToItsReader(t *testing.T) {

@@ -8,8 +8,8 @@ import (
 	"testing"
 	"time"
 
-	"motcua/node/notice"
-	"motcua/node/premises"
+	"motcua/node/mail"
+	"motcua/node/store/env"
 )
 
 // The people of a counter share an address. A code must not use up the turn of the visit that it leads to.
@@ -33,11 +33,11 @@ func TestThirtyGuestsAtOneAddressGetCodesAndNobodyMore(t *testing.T) {
 
 // deadGateway does not answer. It notes for how long each caller would have waited.
 type deadGateway struct {
-	notice.Post
+	mail.Post
 	patience chan time.Duration
 }
 
-func (g *deadGateway) Open(ctx context.Context, _ notice.Channel) (notice.Line, error) {
+func (g *deadGateway) Open(ctx context.Context, _ mail.Channel) (mail.Line, error) {
 	deadline, _ := ctx.Deadline()
 	g.patience <- time.Until(deadline)
 	return nil, os.ErrDeadlineExceeded
@@ -47,7 +47,7 @@ func TestAFormDoesNotWaitLongForADeadGateway(t *testing.T) {
 	t.Parallel()
 	n := filingProvince(t).nodes[commune]
 	gateway := &deadGateway{patience: make(chan time.Duration, 10)}
-	gateway.Set(notice.Settings{SMS: &notice.Gateway{URL: "http://sms.invalid"}})
+	gateway.Set(mail.Settings{SMS: &mail.Gateway{URL: "http://sms.invalid"}})
 	n.carriedBy(t, gateway)
 	for form, send := range map[string]func() *browser{
 		"guest":        func() *browser { return n.asGuest(t) },
@@ -57,7 +57,7 @@ func TestAFormDoesNotWaitLongForADeadGateway(t *testing.T) {
 		if len(gateway.patience) != 1 {
 			t.Fatalf("%s: the gateway was tried %d times", form, len(gateway.patience))
 		}
-		if wait := <-gateway.patience; wait <= 0 || wait > 2*premises.AskTime {
+		if wait := <-gateway.patience; wait <= 0 || wait > 2*env.AskTime {
 			t.Errorf("%s: would wait %v", form, wait)
 		}
 	}

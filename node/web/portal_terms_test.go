@@ -5,7 +5,7 @@ import (
 	"testing"
 
 	"motcua/directory"
-	"motcua/node/form"
+	"motcua/node/dossier/form"
 )
 
 const fisheriesOffice directory.OfficeCode = "H32.10"

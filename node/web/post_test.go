@@ -6,7 +6,7 @@ import (
 	"testing"
 
 	"motcua/directory"
-	"motcua/node/notice"
+	"motcua/node/mail"
 )
 
 const (
@@ -53,7 +53,7 @@ func TestTheLatestNewsOfThePostHolds(t *testing.T) {
 
 	x.clerk.previewsFile(back).sees("Tệp mâu thuẫn với điều đã ghi nhận").recordsFile().sees("có tin mới: 1")
 	x.firstPage().sees("Bưu chính không phát được")
-	x.hasTold(notice.Undelivered, 1)
+	x.hasTold(mail.Undelivered, 1)
 
 	x.clerk.previewsFile(delivered).sees("cũ hơn điều đã ghi nhận").recordsFile().sees("có tin mới: 0", "Không đổi")
 	x.firstPage().sees("Bưu chính không phát được")
@@ -82,12 +82,12 @@ func TestADeliveryIsTakenBackAndALostLetterIsSentAgain(t *testing.T) {
 
 	x.clerk.get("/vi/desk/return?dossier="+id).link("/post/correct").fill("/news", "outcome-"+id, "lost").sees("Đã lưu")
 	x.firstPage().sees("Bưu gửi bị thất lạc")
-	x.hasTold(notice.ParseNews("lost"), 1)
+	x.hasTold(mail.ParseNews("lost"), 1)
 	x.clerk.get("/vi/desk").sees("Bưu gửi bị thất lạc")
 
 	x.clerk.get(thePost).fill("/news", "outcome-"+id, "again", "number-"+id, "EB000000028VN").sees("Đã lưu")
 	x.firstPage().sees("Đã gửi lại", "EB000000028VN").omits(firstNumber)
-	x.hasTold(notice.Returned, 3) // two are of the other letters
+	x.hasTold(mail.Returned, 3) // two are of the other letters
 
 	x.clerk.previewsFile("Số hiệu,Trạng thái\nEB000000028VN,Thất lạc\n").recordsFile().sees("có tin mới: 1")
 	x.clerk.get("/vi/desk/return?dossier=" + id).first(`href="([^"]*/files/[^"]*)"`) // to print it again

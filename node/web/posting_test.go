@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"motcua/directory"
-	"motcua/node/internal/site"
+	"motcua/node/web/site"
 )
 
 // withPosting is the directory with a posting as the first step of every procedure, and a holiday on 26 November.

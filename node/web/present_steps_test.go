@@ -3,20 +3,20 @@ package web
 import (
 	"testing"
 
-	"motcua/node/act"
+	"motcua/node/base/i18n"
+	"motcua/node/casework/query"
 	"motcua/node/dossier"
-	"motcua/node/internal/site"
-	"motcua/node/internal/ui/present"
-	"motcua/node/sheet"
-	"motcua/node/text"
-	"motcua/node/view"
+	"motcua/node/dossier/action"
+	"motcua/node/dossier/overview"
+	"motcua/node/web/present"
+	"motcua/node/web/site"
 )
 
 func TestAStepElsewhereIsNotInProgressBeforeItIsSent(t *testing.T) {
-	ward, land, tax := sheet.RefTo("ward"), sheet.RefTo("land"), sheet.RefTo("tax")
+	ward, land, tax := overview.RefTo("ward"), overview.RefTo("land"), overview.RefTo("tax")
 	for _, c := range []struct {
 		name              string
-		at, asked, holder sheet.Ref
+		at, asked, holder overview.Ref
 		status            dossier.Status
 		want              string
 	}{
@@ -27,10 +27,10 @@ func TestAStepElsewhereIsNotInProgressBeforeItIsSent(t *testing.T) {
 		{"sent back", land, land, ward, dossier.StatusProcessing, "To come"},
 		{"sent", land, land, land, dossier.StatusWaiting, "In progress"},
 	} {
-		v := view.Dossier{Office: ward, Holder: c.holder, Status: c.status}
-		v.History = []sheet.Event{{Kind: act.Requested, To: c.asked}}
+		v := query.Dossier{Office: ward, Holder: c.holder, Status: c.status}
+		v.History = []overview.Event{{Kind: action.Requested, To: c.asked}}
 
-		got := present.StepOf(&site.Request{Lang: text.EN}, v, sheet.Step{Office: c.at, State: sheet.StepCurrent})
+		got := present.StepOf(&site.Request{Lang: i18n.EN}, v, overview.Step{Office: c.at, State: overview.StepCurrent})
 		if got.Label != c.want {
 			t.Errorf("%s: label = %q, want %q", c.name, got.Label, c.want)
 		}
@@ -38,10 +38,10 @@ func TestAStepElsewhereIsNotInProgressBeforeItIsSent(t *testing.T) {
 }
 
 func TestADossierSentOnPaperIsAtTheOutsideBody(t *testing.T) {
-	v := view.Dossier{Status: dossier.StatusWaiting}
-	v.Steps = []sheet.Step{{State: sheet.StepDone, Body: "Công an"}, {State: sheet.StepSent, Body: "Sở Nội vụ"}}
+	v := query.Dossier{Status: dossier.StatusWaiting}
+	v.Steps = []overview.Step{{State: overview.StepDone, Body: "Công an"}, {State: overview.StepSent, Body: "Sở Nội vụ"}}
 
-	if got := present.HolderName(&site.Request{Lang: text.VI}, v.Summary(), v.Holder); got != "Sở Nội vụ" {
+	if got := present.HolderName(&site.Request{Lang: i18n.VI}, v.Summary(), v.Holder); got != "Sở Nội vụ" {
 		t.Errorf("holder = %q, want Sở Nội vụ", got)
 	}
 }
@@ -52,8 +52,8 @@ func TestAnOutsideStepIsOnlyRecordedByTheClerk(t *testing.T) {
 		{"Sở Nội vụ", "Lan", "recorded by Lan"},
 		{"Sở Nội vụ", "", ""},
 	} {
-		step := sheet.Step{State: sheet.StepDone, Body: c.body, By: c.by}
-		if got := present.StepOf(&site.Request{Lang: text.EN}, view.Dossier{}, step).By; got != c.want {
+		step := overview.Step{State: overview.StepDone, Body: c.body, By: c.by}
+		if got := present.StepOf(&site.Request{Lang: i18n.EN}, query.Dossier{}, step).By; got != c.want {
 			t.Errorf("body %q: by = %q, want %q", c.body, got, c.want)
 		}
 	}

@@ -8,8 +8,8 @@ import (
 	"strings"
 	"testing"
 
-	"motcua/node/printout/printtest"
-	"motcua/node/stamp"
+	"motcua/node/document/signedqr"
+	"motcua/node/testkit/printtest"
 )
 
 // printed is the PDF that the browser shows, which has these words.
@@ -63,7 +63,7 @@ func TestPrintedSheetsReachDeskApplicantAndStranger(t *testing.T) {
 	b.attach(b.form("/sheet"), "", nil, "text", strings.ReplaceAll(scanned, "-0001", "-0002")).sees("Không hợp lệ")
 	b.lacks("261125-0002")
 	b.attach(b.form("/sheet"), "giấy.pdf", given).sees("nguyên vẹn", "Thành phần hồ sơ")
-	keys, err := stamp.ReadKeys([]byte(b.link("/keys").body))
+	keys, err := signedqr.ReadKeys([]byte(b.link("/keys").body))
 	must(t, err)
 	if !strings.Contains(b.get("/en/verify/pocket?save=1").body, keys.All[0].Name) {
 		t.Errorf("the page for phones lacks a key: status %d", b.status)

@@ -6,7 +6,7 @@ import (
 	"testing"
 
 	"motcua/directory"
-	"motcua/node/internal/site"
+	"motcua/node/web/site"
 )
 
 func TestOnlySignedInStaffGoFirst(t *testing.T) {

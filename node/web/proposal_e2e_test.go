@@ -11,8 +11,8 @@ import (
 	"io"
 	"testing"
 
-	"motcua/node/internal/feature/result"
-	"motcua/node/signer/trial"
+	"motcua/node/testkit/mock/trustmock"
+	"motcua/node/web/pages/result"
 )
 
 func TestABrowserSignsAllWithOnePIN(t *testing.T) {
@@ -26,7 +26,7 @@ func TestABrowserSignsAllWithOnePIN(t *testing.T) {
 	k.eval(`(window.emblem = new Image()).src = document.querySelector(".sheets image").href.baseVal`)
 	k.await(`emblem.naturalWidth == 2`)
 	k.open("/vi" + result.SigningPath).reach("[href$='&all']").types("\n").shot("sign-queue")
-	k.tabTo("pin").types(trial.PIN + "\n").sees("Đã ký 2 quyết định")
+	k.tabTo("pin").types(trustmock.PIN + "\n").sees("Đã ký 2 quyết định")
 }
 
 // withEmblem is a Word document that begins with a red picture.

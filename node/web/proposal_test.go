@@ -5,9 +5,9 @@ import (
 	"testing"
 	"time"
 
-	"motcua/node/internal/feature/result"
-	"motcua/node/printout/printtest"
-	"motcua/node/signer/trial"
+	"motcua/node/testkit/mock/trustmock"
+	"motcua/node/testkit/printtest"
+	"motcua/node/web/pages/result"
 )
 
 // atDistrict brings dossiers to the district's last check, and returns their addresses.
@@ -72,15 +72,15 @@ func TestADraftIsProposedSentBackSignedAndTakenBack(t *testing.T) {
 	b.link("/review").sees("Ý kiến nội bộ", "Số: 7/QĐ-UBND", "CHỦ TỊCH").fill("/back").says("Nhập lý do trả lại")
 	b.fill("/back", "reason", "Sai nội bộ").sees("Đã trả lại hồ sơ vừa xem").get("/vi/desk").sees("Dự thảo bị trả lại")
 	b.get(at+"/draft").sees("Sai nội bộ", "da sua.docx").proposes("", nil)
-	b.send(stale, "", nil, "pin", trial.PIN).says("Chưa ký H32.", "đã thay đổi")
+	b.send(stale, "", nil, "pin", trustmock.PIN).says("Chưa ký H32.", "đã thay đổi")
 
 	seen := b.get(at + "/review").link("/draft/pdf").body
 	secret, _ := p.nodes[district].enrol(b)
 	form := b.get(at + "/review").fill("/tick").form(queue)
 	p.later(2 * time.Hour)
-	b.send(form, "", nil, "pin", trial.PIN).fill("/desk/confirm", "code", p.code(secret, 0)).sees("1 hồ sơ chờ ký")
+	b.send(form, "", nil, "pin", trustmock.PIN).fill("/desk/confirm", "code", p.code(secret, 0)).sees("1 hồ sơ chờ ký")
 	b.fill(queue).says("Nhập mã PIN").fill(queue, "pin", "sai").says("Mã PIN không đúng")
-	b.fill(queue, "pin", trial.PIN).sees("Đã ký 1 quyết định")
+	b.fill(queue, "pin", trustmock.PIN).sees("Đã ký 1 quyết định")
 	slim := b.get(at).sees("Chữ ký số hợp lệ").link("/proof").body
 	signed := unzipped(t, slim)["ket-qua/01 Quyết định 7-QĐ-UBND.pdf"]
 	if printtest.Save(t, "signed.pdf", []byte(signed)); !strings.HasPrefix(signed, seen) {
@@ -90,7 +90,7 @@ func TestADraftIsProposedSentBackSignedAndTakenBack(t *testing.T) {
 	b.get(at).link("/undo_decision").fill("/undo_decision", "reason", "Ký nhầm").sees("đã bị thu hồi", "cần trình lại")
 	check(t, p.nodes[island].browser(t), signed, "", nil).sees("đã bị thu hồi")
 	b.get(queue).link("/review").form("/back") // an outdated proposal can go back to its specialist
-	b.link("/draft").proposes("", nil, "number", "8/QĐ-UBND").link("/review").fill(queue, "pin", trial.PIN)
+	b.link("/draft").proposes("", nil, "number", "8/QĐ-UBND").link("/review").fill(queue, "pin", trustmock.PIN)
 	b.get(at).link("/report").fill("/report")
 	p.carry()
 	const mine = "/vi/dossiers/H32.22327-261125-0001"
@@ -106,7 +106,7 @@ func TestAnOutdatedProposalIsNotCounted(t *testing.T) {
 	b.get(paths[0]+"/draft").proposes("", nil, "number", "7/QĐ-UBND").get("/vi/desk").sees("Chờ tôi ký")
 	exports(t, b.get("/vi"+result.SigningPath), "7/QĐ-UBND")
 	b.get(paths[0]+"/decide").fill("/decide", "outcome", "rejected", "reason", "Nhầm").says("Nhập mã PIN ký số")
-	b.fill("/decide", "pin", trial.PIN).sees()
+	b.fill("/decide", "pin", trustmock.PIN).sees()
 	b.get(paths[0]).link("/undo_decision").fill("/undo_decision", "reason", "Ký nhầm").sees("cần trình lại")
 	b.get("/vi/desk").omits("Chờ tôi ký")
 }

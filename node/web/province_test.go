@@ -12,12 +12,12 @@ import (
 	"time"
 
 	"motcua/directory"
-	"motcua/directory/khanhhoa"
-	"motcua/node/internal/testsetup"
+	"motcua/directory/catalogue/khanhhoa"
+	"motcua/node/account"
 	"motcua/node/office"
-	"motcua/node/office/officetest"
-	"motcua/node/people"
 	"motcua/node/store"
+	"motcua/node/testkit/officetest"
+	"motcua/node/testkit/officetest/testsetup"
 	"motcua/replication"
 )
 
@@ -86,7 +86,7 @@ func (p *province) configureOffice(cfg *office.Config) {
 }
 
 // connectProofs lets an office find accounts by identity number, prove them and erase them.
-func connectProofs(servers *people.Servers) { servers.Proofs = servers.Logins.(people.ProofKeeper) }
+func connectProofs(servers *account.Servers) { servers.Proofs = servers.Logins.(account.ProofKeeper) }
 
 func (p *province) addNodes(codes ...directory.OfficeCode) {
 	for _, code := range codes {

@@ -8,7 +8,7 @@ import (
 	"strings"
 	"testing"
 
-	"motcua/node/internal/base/middleware"
+	"motcua/node/web/site/middleware"
 )
 
 // proxy is a reverse proxy's way to a node: it adds where each request comes from, and notes the cookies that are set.

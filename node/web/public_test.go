@@ -11,9 +11,9 @@ import (
 	"time"
 
 	"motcua/directory"
-	"motcua/node/audit"
 	"motcua/node/dossier"
-	"motcua/node/office/officetest"
+	"motcua/node/dossier/indicator/published"
+	"motcua/node/testkit/officetest"
 )
 
 // lateMonth has the commune accept six dossiers, and settle five in time and the last one late. It returns that one's
@@ -59,7 +59,7 @@ func TestAJournalistGetsTheFigures(t *testing.T) {
 	b.get("/vi/figures/months/2026-12/offices").sees("Xếp hạng, tháng 12/2026", "Không xếp hạng")
 	b.link("/offices/"+string(commune)).sees("Liên lạc được lần cuối lúc 15/12/2026 09:00", "Mã đã cấp và được tính 6")
 	page := b.path
-	if f, err := audit.Read([]byte(b.link("/figures/files/").body)); err != nil || len(f.Versions) != 1 {
+	if f, err := published.Read([]byte(b.link("/figures/files/").body)); err != nil || len(f.Versions) != 1 {
 		t.Errorf("the signed file: %v", err)
 	}
 	b.get(page).link("/apologies").sees(code+" Đã giải quyết", "Tính đến 15/12/2026 09:00")
@@ -119,11 +119,11 @@ func TestAReceiptCatchesAnOfficeThatMiscounts(t *testing.T) {
 
 	const month = 30 * 24 * 3600
 	for _, x := range []struct {
-		lie  func(*audit.Draft)
+		lie  func(*published.Draft)
 		says string
 	}{
 		{officetest.LeavingOut(code), "The dossier was left out"},
-		{officetest.Changing(code, func(e *audit.Entry) { e.Due += month }), "The due date was moved. Signed: "},
+		{officetest.Changing(code, func(e *published.Entry) { e.Due += month }), "The due date was moved. Signed: "},
 	} {
 		p.later(time.Minute)
 		p.setLine(commune, true)

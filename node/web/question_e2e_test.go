@@ -7,9 +7,9 @@ import (
 	"strings"
 	"testing"
 
-	"motcua/node/internal/feature/counter"
-	"motcua/node/internal/site"
-	"motcua/node/testdata/chromium"
+	"motcua/node/testkit/chromium"
+	"motcua/node/web/pages/counter"
+	"motcua/node/web/site"
 )
 
 func TestTheLargestFormsKeepThePortalsBudget(t *testing.T) {

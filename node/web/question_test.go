@@ -8,9 +8,9 @@ import (
 	"testing"
 
 	"motcua/directory"
-	"motcua/node/form"
-	"motcua/node/form/testdata/formtest"
-	"motcua/node/internal/feature/payment"
+	"motcua/node/dossier/form"
+	"motcua/node/testkit/formtest"
+	"motcua/node/web/pages/payment"
 )
 
 // Procedures whose official forms are tried.

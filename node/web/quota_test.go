@@ -9,12 +9,12 @@ import (
 	"time"
 
 	"motcua/directory"
-	"motcua/node/blob"
-	"motcua/node/internal/records/quota"
-	"motcua/node/internal/site"
-	"motcua/node/office/officetest"
-	"motcua/node/scan/scantest"
 	"motcua/node/store"
+	"motcua/node/store/blob"
+	"motcua/node/store/quota"
+	"motcua/node/testkit/officetest"
+	"motcua/node/testkit/scantest"
+	"motcua/node/web/site"
 )
 
 // files counts the sealed files on a node's disk.

@@ -8,8 +8,8 @@ import (
 	"testing"
 
 	"motcua/directory"
-	"motcua/node/internal/records/quota"
-	"motcua/node/reuse"
+	"motcua/node/casework/reuse"
+	"motcua/node/store/quota"
 )
 
 func TestAGuestsNextVisitStoresNoPaperAgain(t *testing.T) {

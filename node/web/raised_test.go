@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"motcua/node/dossier"
-	"motcua/node/national/nationmock"
+	"motcua/node/testkit/mock/nationmock"
 )
 
 func TestALateComplaintRisesWithoutItsCode(t *testing.T) {

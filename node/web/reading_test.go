@@ -10,12 +10,12 @@ import (
 	"testing"
 	"time"
 
-	"motcua/crypto/job"
-	"motcua/crypto/testdata/testenv"
-	"motcua/node/internal/reading/ocr/ocrtest"
-	"motcua/node/internal/reading/textlayer"
-	"motcua/node/office/officetest"
-	"motcua/node/scan/scantest"
+	"motcua/crypto/testenv"
+	"motcua/node/casework/attachment/textlayer"
+	"motcua/node/testkit/ocrtest"
+	"motcua/node/testkit/officetest"
+	"motcua/node/testkit/scantest"
+	"motcua/replication/job"
 )
 
 // reader gives a node a fake recogniser, and runs its job by hand.

@@ -6,9 +6,9 @@ import (
 	"regexp"
 	"testing"
 
-	"motcua/node/ereceipt"
-	"motcua/node/internal/provider/einvoice/einvoicemock"
-	"motcua/node/printout/printtest"
+	"motcua/node/payment/receipt"
+	"motcua/node/testkit/mock/einvoicemock"
+	"motcua/node/testkit/printtest"
 )
 
 // paidWithProvider has an admin choose a provider, and take the fee of a dossier that was filed at another office.
@@ -33,7 +33,7 @@ func TestAProviderNumbersAReceiptOnABadDay(t *testing.T) {
 	n, provider, page := p.nodes[commune], new(einvoicemock.Provider), clerk.path
 	code := regexp.MustCompile(`(\w{4}-){3}\w{4}`).FindString(clerk.sees("chưa có tài khoản VNPT").text())
 	guest, lookUp := n.browser(t), "/vi/receipts?code="+code
-	n.Receipts.ConnectProvider(provider.Client(t, ereceipt.VNPT))
+	n.Receipts.ConnectProvider(provider.Client(t, receipt.VNPT))
 	provider.Cut(true)
 	n.Receipts.Order(t.Context())
 	clerk.get("/vi/desk").sees("Biên lai chờ cấp số: 1", "Không kết nối được VNPT")

@@ -7,17 +7,17 @@ import (
 	"time"
 
 	"motcua/directory"
-	"motcua/node/dataset"
-	"motcua/node/ereceipt"
-	"motcua/node/office/officetest"
-	"motcua/node/till"
+	"motcua/node/integration/dataset"
+	"motcua/node/payment"
+	"motcua/node/payment/receipt"
+	"motcua/node/testkit/officetest"
 )
 
 // typingNumbers is a commune that certifies, and whose clerk makes the receipts at a provider.
 func typingNumbers(t *testing.T) (*province, *browser) {
 	p, clerk := certifying(t)
 	p.opensBooks()
-	setup := till.Change{Issuer: officetest.Issuer(), Provider: new(ereceipt.Typed)}
+	setup := payment.Change{Issuer: officetest.Issuer(), Provider: new(receipt.Typed)}
 	must(t, p.nodes[commune].Till.SetUpAs(t.Context(), "test", setup))
 	return p, clerk
 }
@@ -108,7 +108,7 @@ func TestInheritedEntriesAndTheirExportNameTheReceipt(t *testing.T) {
 func TestIntakeTakesATypedNumber(t *testing.T) {
 	t.Parallel()
 	p, _, b := onlyOffice(t, firstWard)
-	setup := till.Change{Issuer: officetest.Issuer(), Provider: new(ereceipt.Typed)}
+	setup := payment.Change{Issuer: officetest.Issuer(), Provider: new(receipt.Typed)}
 	must(t, p.nodes[firstWard].Till.SetUpAs(t.Context(), "test", setup))
 
 	b.beginsVisit(hoaCard, statusCode).hasControls("pay-number", 1)
@@ -128,7 +128,7 @@ func TestIntakeQueriesANumberWithoutAPayment(t *testing.T) {
 func TestNoPaperReceiptIsDemandedOnceTheyHaveEnded(t *testing.T) {
 	t.Parallel()
 	p, _, _ := onlyOffice(t, firstWard)
-	p.setClock(ereceipt.Mandatory.AddDays(3).Time().Add(9 * time.Hour))
+	p.setClock(receipt.Mandatory.AddDays(3).Time().Add(9 * time.Hour))
 	b := p.nodes[firstWard].officer(t, "xa")
 
 	b.beginsVisit(hoaCard, statusCode).sees("nhập sau").confirms("pay-fee-0", "15000").stores().prints()
@@ -139,7 +139,7 @@ func TestNoPaperReceiptIsDemandedOnceTheyHaveEnded(t *testing.T) {
 func TestTheDaysReceiptsHaveOneTypedBeforeTheSetup(t *testing.T) {
 	t.Parallel()
 	p, _, _ := onlyOffice(t, firstWard)
-	p.setClock(ereceipt.Mandatory.AddDays(3).Time().Add(9 * time.Hour))
+	p.setClock(receipt.Mandatory.AddDays(3).Time().Add(9 * time.Hour))
 	b := p.nodes[firstWard].officer(t, "xa")
 
 	b.beginsVisit(hoaCard, statusCode).confirms("pay-fee-0", "15000", "pay-series", "27TBB", "pay-number", "12").stores()

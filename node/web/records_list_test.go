@@ -3,16 +3,16 @@ package web
 import (
 	"testing"
 
-	"motcua/node/internal/feature/records"
-	"motcua/node/internal/records/disposal"
-	"motcua/node/text"
+	"motcua/node/base/i18n"
+	"motcua/node/records/destruction"
+	destructionpages "motcua/node/web/pages/destruction"
 )
 
 func TestOnlyAProposedListAsksForACheckBeforeApproval(t *testing.T) {
-	r := records.Review{Number: "1", Parts: []disposal.Part{{Unconfirmed: true}}}
-	before := r.Warnings(text.EN)
-	r.Approvals = make([]disposal.Approval, 2)
-	if after := r.Warnings(text.EN); len(before) != 1 || len(after) != 0 {
+	r := destructionpages.Review{Number: "1", Parts: []destruction.Part{{Unconfirmed: true}}}
+	before := r.Warnings(i18n.EN)
+	r.Approvals = make([]destruction.Approval, 2)
+	if after := r.Warnings(i18n.EN); len(before) != 1 || len(after) != 0 {
 		t.Errorf("warnings before approval: %q; after: %q", before, after)
 	}
 }

@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"motcua/directory"
-	"motcua/node/internal/records/disposal"
+	"motcua/node/records/destruction"
 )
 
 func TestAWithdrawnSubmissionIsDestroyedThroughThePages(t *testing.T) {
@@ -56,7 +56,7 @@ func TestAWithdrawnSubmissionIsDestroyedThroughThePages(t *testing.T) {
 	xa.fill("/holds/new", "year", "").sees("58/TTr", held, "In force")
 	xa.get(list).sees("some dossiers will stay: held by an order (1)")
 
-	p.later(disposal.Wait)
+	p.later(destruction.Wait)
 	must(t, n.Disposal.CarryOut(t.Context()))
 	xa = n.officer(t, "xa")
 	xa.get(list).sees("Destroyed: 1 dossier", "Database written anew").link("/sheet").showsPDF()

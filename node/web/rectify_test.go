@@ -7,10 +7,10 @@ import (
 	"testing"
 	"time"
 
-	"motcua/node/form"
-	"motcua/node/internal/feature/payment"
-	"motcua/node/internal/feature/result"
-	"motcua/node/signer/trial"
+	"motcua/node/dossier/form"
+	"motcua/node/testkit/mock/trustmock"
+	"motcua/node/web/pages/payment"
+	"motcua/node/web/pages/result"
 )
 
 func TestNoPaperIsRecordedThatNobodyConfirmed(t *testing.T) {
@@ -144,11 +144,11 @@ func TestADraftThatUsedTheOldValueSaysSoAndIsNotSigned(t *testing.T) {
 	for _, page := range []string{"/draft", "/review"} {
 		b.get(at+page).sees("chưa ký được", "Hồ sơ đã đính chính Họ và tên: "+changed)
 	}
-	b.send(stale, "", nil, "pin", trial.PIN).get(at).omits("Phê duyệt")
+	b.send(stale, "", nil, "pin", trustmock.PIN).get(at).omits("Phê duyệt")
 
 	b.get(at+"/draft").proposes("cu.docx", word).get(at+"/review").sees("vẫn còn nội dung cũ", changed)
 	b.get(at+"/draft").proposes("", nil, "source", "template").get(at + "/review").sees("Nguyễn Văn Hài")
-	b.omits("vẫn còn nội dung cũ").omits("chưa ký được").fill(queue, "pin", trial.PIN)
+	b.omits("vẫn còn nội dung cũ").omits("chưa ký được").fill(queue, "pin", trustmock.PIN)
 	b.get(at).link("/rectify").sees("không sửa kết quả").enter("name", "Nguyễn Văn Hai", "reason", "Theo sổ")
 	p.carry()
 	p.carry()
@@ -165,7 +165,7 @@ func TestBothOfficesAreWarnedOfAResultThatCrossedACorrection(t *testing.T) {
 	xa.get(at+"/rectify").enter("name", "Nguyễn Văn Hài", "reason", "Theo thẻ").omits(warning)
 	p.later(time.Minute)
 	huyen.get(paths[0]+"/draft").proposes("", nil).get(paths[0]+"/review").fill("/vi"+result.SigningPath, "pin",
-		trial.PIN)
+		trustmock.PIN)
 	p.carry()
 	huyen.get(paths[0]).sees(warning).link("/report").fill("/report")
 	p.carry()

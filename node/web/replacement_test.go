@@ -7,13 +7,13 @@ import (
 	"time"
 
 	"motcua/directory"
-	"motcua/node/internal/casework/replacement"
-	"motcua/node/internal/casework/warning"
-	"motcua/node/printout/printtest"
+	"motcua/node/casework/correction/replacement"
+	"motcua/node/dossier/warning"
 	"motcua/node/result"
-	"motcua/node/signer/trial"
 	"motcua/node/signing"
 	"motcua/node/store"
+	"motcua/node/testkit/mock/trustmock"
+	"motcua/node/testkit/printtest"
 )
 
 // asReleased is the form of a decision or correction as a script of release 0.3 sends it: its text is the result.
@@ -64,11 +64,11 @@ func newReturnedFuneral(t *testing.T) returnedFuneral {
 	hai, huyen, paths := p.atDistrict(t, 1)
 	root := "/vi/desk/dossiers/" + p.nodes[commune].roots()[0].Chain.String()
 	f := returnedFuneral{p, t, hai, p.nodes[commune].officer(t, "xa"), huyen, root, paths[0]}
-	huyen.get(f.part+"/decide").fill("/decide", "outcome", "approved", "content", "Đồng ý.", "pin", trial.PIN).
+	huyen.get(f.part+"/decide").fill("/decide", "outcome", "approved", "content", "Đồng ý.", "pin", trustmock.PIN).
 		says("Có nội dung cần sửa", "[chưa điền: Mức hỗ trợ]")
-	huyen.fill("/decide", append([]string{"content", "", "pin", trial.PIN}, funeralFields...)...).
+	huyen.fill("/decide", append([]string{"content", "", "pin", trustmock.PIN}, funeralFields...)...).
 		says("Hãy đọc lại văn bản")
-	huyen.fill("/decide", "pin", trial.PIN).sees("Chữ ký số hợp lệ").link("/report").fill("/report")
+	huyen.fill("/decide", "pin", trustmock.PIN).sees("Chữ ký số hợp lệ").link("/report").fill("/report")
 	f.settle()
 	f.xa.get(root+"/return").fill("/return", "method", "desk").sees("Đã trả kết quả")
 	f.settle()
@@ -113,8 +113,8 @@ func TestAnOutdatedResultIsReplacedFromItsTemplateAndCollected(t *testing.T) {
 
 	f.huyen.get("/vi/desk").sees(compareTask)
 	f.huyen.get("/vi/desk/list?view=todo").sees(compareTask+": ", "H32.22327-261125-0001")
-	f.huyen.link(f.part).link("/correct?result=").fill("/correct", "pin", trial.PIN).says("Nhập lý do")
-	f.huyen.fill("/correct", "reason", "Sai tên", "pin", trial.PIN).sees("Đã cấp bản thay thế", "02-QĐ")
+	f.huyen.link(f.part).link("/correct?result=").fill("/correct", "pin", trustmock.PIN).says("Nhập lý do")
+	f.huyen.fill("/correct", "reason", "Sai tên", "pin", trustmock.PIN).sees("Đã cấp bản thay thế", "02-QĐ")
 	f.huyen.resultSays(f.part, "Nguyễn Văn Hài", "10.800.000", "Thôn Đông",
 		"thay thế Quyết định số 01/QĐ-UBND ngày 25/11/2026./.")
 	f.huyen.get("/vi/desk").omits(compareTask)
@@ -179,7 +179,7 @@ func TestACorrectedValueWinsOverTheOneTypedForTheReplacedResult(t *testing.T) {
 	f := newReturnedFuneral(t)
 	f.huyen.resultSays(f.part, "NGUYỄN VĂN TÁM")
 	f.rectify("form-deceased_name", "Nguyễn Văn Chín")
-	f.huyen.get(f.part+"/correct").fill("/correct", "reason", "Sai tên", "pin", trial.PIN).sees()
+	f.huyen.get(f.part+"/correct").fill("/correct", "reason", "Sai tên", "pin", trustmock.PIN).sees()
 	f.huyen.resultSays(f.part, "NGUYỄN VĂN CHÍN")
 }
 
@@ -221,13 +221,13 @@ func TestASuccessorReplacesFromWhatWasTypedAndHandsOver(t *testing.T) {
 func TestARecordsClerkIssuesADirectDecisionAndANoticeIsReplaced(t *testing.T) {
 	t.Parallel()
 	_, b, paths := newProvince(t).atDistrict(t, 2)
-	b.get(paths[1]+"/decide").fill("/decide", "outcome", "rejected", "reason", "Đã nhận hỗ trợ", "pin", trial.PIN).sees()
+	b.get(paths[1]+"/decide").fill("/decide", "outcome", "rejected", "reason", "Đã nhận hỗ trợ", "pin", trustmock.PIN).sees()
 	b.get(bookPage+"/settings").fill("/settings", "sign", "UBND", "clerk-huyen", "true")
 	b.get(paths[0]+"/decide").previews("/decide", funeralFields[2:]...).
-		fill("/decide", "outcome", "approved", "pin", trial.PIN)
+		fill("/decide", "outcome", "approved", "pin", trustmock.PIN)
 	b.sees().get(issuePage+"?all").fill(issuePage).sees("01/QĐ-UBND").resultSays(paths[0], "10.800.000")
 
-	b.get(paths[1]+"/correct").fill("/correct", "reason", "Sai số", "pin", trial.PIN).says("Nhập số do văn thư cấp")
-	b.previews("/correct", "number", "02/TB-UBND").fill("/correct", "pin", trial.PIN).sees("Đã cấp bản thay thế")
+	b.get(paths[1]+"/correct").fill("/correct", "reason", "Sai số", "pin", trustmock.PIN).says("Nhập số do văn thư cấp")
+	b.previews("/correct", "number", "02/TB-UBND").fill("/correct", "pin", trustmock.PIN).sees("Đã cấp bản thay thế")
 	b.resultSays(paths[1], "THÔNG BÁO", "Đã nhận hỗ trợ", "số 01/TB-UBND ngày")
 }

@@ -13,7 +13,7 @@ import (
 	"testing"
 
 	"motcua/directory"
-	"motcua/node/apikey"
+	"motcua/node/account/apikey"
 )
 
 // whileDown stops a node, does something to its folder, and starts it at the same addresses.

@@ -8,20 +8,20 @@ import (
 	"testing"
 	"time"
 
-	"motcua/node/pades"
-	"motcua/node/signer"
-	"motcua/node/signer/trial"
+	"motcua/node/document/pades"
+	"motcua/node/signing/signer"
+	"motcua/node/testkit/mock/trustmock"
 )
 
 // signing gives the district's signatory "huyen" a key, and has every node trust its authority.
-func (p *province) signing(t *testing.T) *trial.Authority {
-	ca, roots := trial.NewAuthority(trial.ECDSA(), p.clock), t.TempDir()
+func (p *province) signing(t *testing.T) *trustmock.Authority {
+	ca, roots := trustmock.NewAuthority(trustmock.ECDSA(), p.clock), t.TempDir()
 	must(t, ca.WriteRoots(roots))
 	for _, n := range p.nodes {
 		n.Signing.TrustIn(roots)
 	}
-	own, seal := ca.Issue("Người ký", trial.ECDSA()).Slot("id-huyen"), ca.Issue("UBND", trial.ECDSA()).Slot(signer.Office)
-	own.Title, own.Picture, seal.Picture = "TM. ỦY BAN NHÂN DÂN\nCHỦ TỊCH", trial.Hand(), sealPicture()
+	own, seal := ca.Issue("Người ký", trustmock.ECDSA()).Slot("id-huyen"), ca.Issue("UBND", trustmock.ECDSA()).Slot(signer.Office)
+	own.Title, own.Picture, seal.Picture = "TM. ỦY BAN NHÂN DÂN\nCHỦ TỊCH", trustmock.Hand(), sealPicture()
 	p.nodes[district].Signing.Connect(ca.Program(own, seal))
 	return ca
 }
@@ -51,12 +51,12 @@ func TestAResultIsSignedCheckedCorrectedAndRecalled(t *testing.T) {
 		t.Fatalf("the preview: %.200s", b)
 	}
 	huyen.attach(form, "", nil, typed...).says("cần nhập: Mã PIN")
-	huyen.attach(form, "a.pdf", pdf, with("pin", trial.PIN)...).says("chỉ một trong hai")
-	huyen.attach(form, "a.docx", []byte("PK"), with("pin", trial.PIN, "content", "")...).says("Không ký được tệp này")
+	huyen.attach(form, "a.pdf", pdf, with("pin", trustmock.PIN)...).says("chỉ một trong hai")
+	huyen.attach(form, "a.docx", []byte("PK"), with("pin", trustmock.PIN, "content", "")...).says("Không ký được tệp này")
 	if uses, _ := p.nodes[district].Signing.Uses(math.MaxInt64, 9); len(uses) > 0 {
 		t.Errorf("keys were used for nothing: %v", uses)
 	}
-	huyen.attach(form, "", nil, with("pin", trial.PIN)...).sees("Quyết định 125-QĐ-UBND.pdf", "Chữ ký số hợp lệ")
+	huyen.attach(form, "", nil, with("pin", trustmock.PIN)...).sees("Quyết định 125-QĐ-UBND.pdf", "Chữ ký số hợp lệ")
 	huyen.link("/report").fill("/report")
 	p.carry()
 
@@ -74,12 +74,12 @@ func TestAResultIsSignedCheckedCorrectedAndRecalled(t *testing.T) {
 	must(t, err)
 	typed = []string{"reason", "Sai năm sinh", "title", "Quyết định", "number", "131/QĐ-UBND"}
 	form = huyen.get(atDistrict).link("/correct").form("/correct")
-	huyen.attach(form, "du thao.pdf", draft, with("pin", trial.PIN)...).says(warningArrived, "du thao.pdf")
+	huyen.attach(form, "du thao.pdf", draft, with("pin", trustmock.PIN)...).says(warningArrived, "du thao.pdf")
 	huyen.fill("/correct", "pin", "sai-pin").says("Mã PIN không đúng", "du thao.pdf")
 	if strings.Contains(huyen.body, "sai-pin") {
 		t.Error("the page holds the PIN")
 	}
-	huyen.attach(huyen.form("/correct"), "", nil, with("pin", trial.PIN)...).sees("Đã cấp bản thay thế", "131-QĐ")
+	huyen.attach(huyen.form("/correct"), "", nil, with("pin", trustmock.PIN)...).sees("Đã cấp bản thay thế", "131-QĐ")
 	for _, old := range []string{signed, slim, whole} {
 		check(t, bank, old, "", nil).sees("đã được thay bằng bản đính chính")
 	}
@@ -96,7 +96,7 @@ func TestTheDeskIsToldWhoSignedAPaper(t *testing.T) {
 	t.Parallel()
 	p := newProvince(t)
 	p.staff("xa", commune)
-	signed, err := os.ReadFile("../pades/testdata/pkcs7.pdf")
+	signed, err := os.ReadFile("../document/pades/testdata/pkcs7.pdf")
 	must(t, err)
 	hai := p.nodes[commune].registered(t, "hai.nguyen")
 	hai.get("/vi/procedures/"+funeral+"/start").fill("/start", "office", string(commune))
@@ -109,28 +109,28 @@ func TestTheDeskIsToldWhoSignedAPaper(t *testing.T) {
 	xa.sees("Công ty thử nghiệm", "Chưa cài chứng thư gốc", "Tệp đã bị sửa")
 	p.signing(t)
 	xa.get(xa.path).sees("không dẫn về chứng thư gốc tin cậy")
-	p.nodes[commune].Signing.TrustIn("../pades/testdata/root.pem")
+	p.nodes[commune].Signing.TrustIn("../document/pades/testdata/root.pem")
 	xa.fill("/accept").sees("Chữ ký số hợp lệ", "do CA trung gian cấp", "Tệp đã bị sửa")
 }
 
 func TestPortalAndDeskTellOfSHA1AndOfAMissingIssuer(t *testing.T) {
 	t.Parallel()
 	p := newProvince(t)
-	signed, err := os.ReadFile("../pades/testdata/sha1.pdf")
+	signed, err := os.ReadFile("../document/pades/testdata/sha1.pdf")
 	must(t, err)
 	n := p.nodes[island]
-	n.Signing.TrustIn("../pades/testdata/root.pem")
+	n.Signing.TrustIn("../document/pades/testdata/root.pem")
 	bank := check(t, n.browser(t), string(signed), "", nil)
 	bank.sees("cần xác minh thêm", "“CA thử nghiệm SHA-1”", "ca.example")
 	if strings.Contains(bank.body, `"http://ca.example`) {
 		t.Error("a stranger's address is a link")
 	}
-	n.Signing.TrustIn("../pades/testdata/sha1-root.pem")
+	n.Signing.TrustIn("../document/pades/testdata/sha1-root.pem")
 	check(t, bank, string(signed), "", nil).sees("dùng thuật toán cũ SHA-1", "không phải dấu hiệu giả mạo")
 	bank.lacks("hợp lệ")
 
 	p.staff("xa", commune)
-	p.nodes[commune].Signing.TrustIn("../pades/testdata/sha1-root.pem")
+	p.nodes[commune].Signing.TrustIn("../document/pades/testdata/sha1-root.pem")
 	hai := p.nodes[commune].registered(t, "hai.nguyen")
 	hai.get("/vi/procedures/"+funeral+"/start").fill("/start", "office", string(commune))
 	hai.link("/form").fill("/form").mend()
@@ -163,7 +163,7 @@ func TestASuccessorCorrectsAndRecallsThroughThePages(t *testing.T) {
 	huyen := p.nodes[district].officer(t, "huyen")
 	part := huyen.get("/vi/desk").link("/desk/dossiers/").link("/receive").fill("/receive").path
 	huyen.attach(huyen.link("/decide").form("/decide").asReleased(), "", nil,
-		"outcome", "approved", "title", "Quyết định", "number", "125/QĐ-UBND", "content", "Cấp.", "pin", trial.PIN)
+		"outcome", "approved", "title", "Quyết định", "number", "125/QĐ-UBND", "content", "Cấp.", "pin", trustmock.PIN)
 	huyen.link("/report").fill("/report")
 	settle()
 	first := hai.get(mine).link("/proof").body

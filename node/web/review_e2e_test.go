@@ -8,9 +8,9 @@ import (
 	"time"
 
 	"motcua/directory"
+	"motcua/directory/admin"
 	dirserver "motcua/directory/server"
-	"motcua/directory/steward"
-	"motcua/node/office/officetest"
+	"motcua/node/testkit/officetest"
 )
 
 func TestTheHeadReviewsWhatWasTypedAtAShell(t *testing.T) {
@@ -19,7 +19,7 @@ func TestTheHeadReviewsWhatWasTypedAtAShell(t *testing.T) {
 	n := &node{Office: w.a.Office(), url: w.a.url}
 	shell := http.HandlerFunc(func(rw http.ResponseWriter, r *http.Request) {
 		r.Header.Set("Content-Type", "application/json")
-		w.directory.ServeHTTP(rw, r.WithContext(steward.WithShell(r.Context(), steward.Shell{User: "root"})))
+		w.directory.ServeHTTP(rw, r.WithContext(admin.WithShell(r.Context(), admin.Shell{User: "root"})))
 	})
 	hire := func(login string, office directory.OfficeCode, role directory.Role) {
 		w.order(shell, "/account", dirserver.AccountRequest{

@@ -9,8 +9,8 @@ import (
 	"testing"
 	"time"
 
-	"motcua/node/scan/scantest"
-	"motcua/node/testdata/chromium"
+	"motcua/node/testkit/chromium"
+	"motcua/node/testkit/scantest"
 )
 
 // TestPapersInABrowser scans from folder and phone over plain HTTP, and turns pages by key beside a form.

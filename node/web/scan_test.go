@@ -9,7 +9,7 @@ import (
 	"strings"
 	"testing"
 
-	"motcua/node/scan/scantest"
+	"motcua/node/testkit/scantest"
 )
 
 // scanning accepts a dossier that was filed online, and opens its page for scans.

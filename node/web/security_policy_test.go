@@ -9,11 +9,11 @@ import (
 	"testing"
 	"time"
 
-	"motcua/crypto/wire"
+	"motcua/crypto/cbor"
 	"motcua/directory"
-	"motcua/node/internal/base/middleware"
-	"motcua/node/office/officetest"
 	"motcua/node/store"
+	"motcua/node/testkit/officetest"
+	"motcua/node/web/site/middleware"
 )
 
 // officeWithRules has an admin, quan.tri, and a clerk, hoa.
@@ -152,7 +152,7 @@ func TestTheStoredPolicyHasOnlyRulesOfTheLastRelease(t *testing.T) {
 	}
 
 	policy.Rules = &directory.SecurityRules{DormantDays: 14}
-	want, err := wire.Marshal(policy)
+	want, err := cbor.Marshal(policy)
 	must(t, err)
 	must(t, n.Store.View(func(tx *store.Tx) error {
 		got, _, err := tx.Get("factor-policy")

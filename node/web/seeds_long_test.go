@@ -5,7 +5,7 @@ package web
 import (
 	"testing"
 
-	"motcua/crypto/testdata/testenv"
+	"motcua/crypto/testenv"
 )
 
 func TestTheHeadsNumbersAreTheirListsInMoreHistories(t *testing.T) {

@@ -9,7 +9,7 @@ import (
 
 	"motcua/directory"
 	"motcua/directory/client"
-	"motcua/node/session"
+	"motcua/node/account/session"
 )
 
 // in fails unless a page is open to the browser, or else closed to it.

@@ -4,7 +4,7 @@ import (
 	"testing"
 
 	"motcua/directory"
-	"motcua/node/internal/catalogue/codelist"
+	"motcua/node/base/codelist"
 )
 
 func TestPagesTakeACommuneThatTheAnnexAdds(t *testing.T) {

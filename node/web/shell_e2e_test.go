@@ -5,7 +5,7 @@ package web
 import (
 	"testing"
 
-	"motcua/node/testdata/chromium"
+	"motcua/node/testkit/chromium"
 )
 
 func TestTheShellInABrowser(t *testing.T) {

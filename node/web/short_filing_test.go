@@ -7,9 +7,9 @@ import (
 	"testing"
 
 	"motcua/directory"
-	"motcua/directory/khanhhoa"
-	"motcua/node/internal/feature/portal"
-	"motcua/node/internal/feature/reuse"
+	"motcua/directory/catalogue/khanhhoa"
+	"motcua/node/web/pages/portal"
+	"motcua/node/web/pages/reuse"
 )
 
 const (

@@ -10,10 +10,10 @@ import (
 	"testing"
 	"time"
 
-	"motcua/node/internal/provider/signmock"
-	"motcua/node/printout/printtest"
 	"motcua/node/signing"
-	"motcua/node/testdata/chromium"
+	"motcua/node/testkit/chromium"
+	"motcua/node/testkit/mock/signmock"
+	"motcua/node/testkit/printtest"
 )
 
 // pcServer serves the mock of a PC over TLS, as the program does, and points the node's pages at it.

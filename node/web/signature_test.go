@@ -15,21 +15,21 @@ import (
 	"time"
 
 	"motcua/directory"
-	"motcua/node/internal/provider/signmock"
-	"motcua/node/pades"
-	"motcua/node/printout/printtest"
-	"motcua/node/scan/scantest"
-	"motcua/node/signer"
-	"motcua/node/signer/trial"
+	"motcua/node/document/pades"
 	"motcua/node/signing"
+	"motcua/node/signing/signer"
+	"motcua/node/testkit/mock/signmock"
+	"motcua/node/testkit/mock/trustmock"
+	"motcua/node/testkit/printtest"
+	"motcua/node/testkit/scantest"
 )
 
 // ownKey is an official's key with the mocks of the PC, the phone's services and the authority's responder.
 type ownKey struct {
 	t         *testing.T
 	node      *node
-	ca        *trial.Authority
-	key       *trial.Key
+	ca        *trustmock.Authority
+	key       *trustmock.Key
 	official  directory.Account
 	pc        *signmock.PC
 	phone     *signmock.Phone
@@ -39,20 +39,20 @@ type ownKey struct {
 
 const subscriberNumber = "056080001234"
 
-var officialsRSA = sync.OnceValue(trial.RSA)
+var officialsRSA = sync.OnceValue(trustmock.RSA)
 
 // sealPicture is drawn once for all tests.
-var sealPicture = sync.OnceValue(trial.Seal)
+var sealPicture = sync.OnceValue(trustmock.Seal)
 
 // newOwnKey connects a node to the mocks, and has its authority certify a key for an official.
-func (n *node) newOwnKey(t *testing.T, ca *trial.Authority, login string) *ownKey {
+func (n *node) newOwnKey(t *testing.T, ca *trustmock.Authority, login string) *ownKey {
 	k := &ownKey{t: t, node: n, ca: ca, official: n.p.Accounts[login], responder: signmock.NewResponder(ca)}
 	k.key = ca.Issue(k.official.Name, officialsRSA(), func(c *x509.Certificate) {
 		c.OCSPServer = []string{"http://127.0.0.1/ocsp"}
 	})
 	k.pc = &signmock.PC{Now: n.p.clock}
 	k.pc.Plug(k.key)
-	k.phone = &signmock.Phone{Now: n.p.clock, Keys: map[string]*trial.Key{subscriberNumber: k.key}}
+	k.phone = &signmock.Phone{Now: n.p.clock, Keys: map[string]*trustmock.Key{subscriberNumber: k.key}}
 	mocks := http.NewServeMux()
 	mocks.Handle("/", k.phone)
 	mocks.Handle("/ocsp", k.responder)
@@ -77,7 +77,7 @@ func (k *ownKey) at(place signing.Place) *ownKey {
 	}
 	h := signing.Holder{Place: place, Title: "TM. ỦY BAN NHÂN DÂN\nCHỦ TỊCH", Subscriber: subscriberNumber}
 	if place.ByPhone() {
-		h.Picture = trial.Hand()
+		h.Picture = trustmock.Hand()
 	}
 	must(k.t, k.node.Signing.Bind(k.t.Context(), admin, k.official, h, k.key.Chain[0].Raw))
 	return k
@@ -184,7 +184,7 @@ func TestWhatComesBackFromAPCIsChecked(t *testing.T) {
 		k.signsOnPC(b).sees(words).omits("Hoàn tất")
 	}
 	k.pc.SetFault(signmock.LostAnswer)
-	k.pc.Plug(k.ca.Issue(k.official.Name, trial.ECDSA()))
+	k.pc.Plug(k.ca.Issue(k.official.Name, trustmock.ECDSA()))
 	k.signsOnPC(b).sees("không phải của chứng thư số đã khai báo cho bạn").omits("Hoàn tất")
 	k.pc.Plug(k.key)
 	k.signs(b).sees("Đã ký 1 quyết định")
@@ -235,11 +235,11 @@ func TestAPaperThatChangesMeanwhileIsNotIssued(t *testing.T) {
 func TestNothingIsSignedAgainWhenTheOfficesKeyHasFailed(t *testing.T) {
 	t.Parallel()
 	k, b, _ := proposedForKey(t, signing.OnPC, 2)
-	seal := k.ca.Issue("UBND", trial.ECDSA()).Slot(signer.Office)
+	seal := k.ca.Issue("UBND", trustmock.ECDSA()).Slot(signer.Office)
 	seal.PIN = "sai"
 	k.node.Signing.Connect(k.ca.Program(seal))
 	k.signs(b.asksToSignAll()).says().omits("Đã ký 2")
-	k.node.Signing.Connect(k.ca.Program(&signer.Slot{Key: seal.Key, Device: seal.Device, PIN: trial.PIN}))
+	k.node.Signing.Connect(k.ca.Program(&signer.Slot{Key: seal.Key, Device: seal.Device, PIN: trustmock.PIN}))
 	b.asksToSignAll().finishes().sees("Đã ký 2 quyết định", "01/QĐ-UBND", "02/QĐ-UBND")
 }
 
@@ -347,10 +347,10 @@ func TestAScanIsSignedAsATrueCopy(t *testing.T) {
 		return b.get(u.Path + "/" + u.Query().Get("file") + "/whole").body
 	}
 	b.get(at).omits("Ký số và lưu")
-	n.Signing.Connect(ca.Program(k.key.Slot("id-xa"), ca.Issue("UBND", trial.ECDSA()).Slot(signer.Office)))
+	n.Signing.Connect(ca.Program(k.key.Slot("id-xa"), ca.Issue("UBND", trustmock.ECDSA()).Slot(signer.Office)))
 	scans("Giay mot", "pin", "sai").says("Mã PIN không đúng")
 	b.attach(b.form("/scan"), "", nil, "do", "sign").says("Nhập mã PIN")
-	b.attach(b.form("/scan"), "", nil, "do", "save", "pin", trial.PIN).sees("Chưa có trang nào") // by the Enter key
+	b.attach(b.form("/scan"), "", nil, "do", "save", "pin", trustmock.PIN).sees("Chưa có trang nào") // by the Enter key
 	k.hasSigned(saved("Giay mot"), 2)
 	for _, place := range placesAway[:2] {
 		k.at(place).signs(scans("Giay " + string(place))).sees("Chưa có trang nào")
@@ -381,10 +381,10 @@ func TestTheAdminBindsACertificate(t *testing.T) {
 		return b.attach(b.get(list+"/"+id).form(id), "a.cer", file, append([]string{"place", "vgca"}, typed...)...)
 	}
 	ended := func(c *x509.Certificate) { c.NotAfter = p.clock().Add(-time.Hour) }
-	for words, key := range map[string]*trial.Key{
-		"không mang họ tên": k.ca.Issue("Cán bộ huyenx", trial.ECDSA()),
-		"đã hết hạn":        k.ca.Issue("Cán bộ huyen", trial.ECDSA(), ended),
-		"chưa tin cậy":      trial.NewAuthority(trial.ECDSA(), p.clock).Issue("Cán bộ huyen", trial.ECDSA()),
+	for words, key := range map[string]*trustmock.Key{
+		"không mang họ tên": k.ca.Issue("Cán bộ huyenx", trustmock.ECDSA()),
+		"đã hết hạn":        k.ca.Issue("Cán bộ huyen", trustmock.ECDSA(), ended),
+		"chưa tin cậy":      trustmock.NewAuthority(trustmock.ECDSA(), p.clock).Issue("Cán bộ huyen", trustmock.ECDSA()),
 	} {
 		binds("id-huyen", key.Chain[0].Raw).says(words)
 	}

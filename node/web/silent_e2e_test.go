@@ -15,8 +15,8 @@ import (
 
 	"motcua/directory"
 	dirserver "motcua/directory/server"
-	"motcua/node/internal/site"
-	"motcua/node/premises"
+	"motcua/node/store/env"
+	"motcua/node/web/site"
 )
 
 // Once the node has noticed that its line is silent, which takes some seconds, no route waits at all. Until then only
@@ -306,7 +306,7 @@ func TestFewRoutesWaitForALineThatHasJustFallenSilent(t *testing.T) {
 		people := w.people()
 		s := newSweep(w, func() {
 			w.net.Heal(w.here.addr)
-			time.Sleep(premises.Silence + 5*time.Second)
+			time.Sleep(env.Silence + 5*time.Second)
 			synctest.Wait()
 			w.net.Cut(w.here.addr)
 		})
@@ -314,7 +314,7 @@ func TestFewRoutesWaitForALineThatHasJustFallenSilent(t *testing.T) {
 		s.checkReach()
 		for _, route := range slices.Sorted(maps.Keys(s.waited)) {
 			took := s.waited[route]
-			glanced := glancing.has(route) && took <= premises.PortalGlance
+			glanced := glancing.has(route) && took <= env.PortalGlance
 			if !glanced && !asking.has(route) {
 				w.t.Errorf("%s has waited %v", route, took)
 			}

@@ -16,16 +16,16 @@ import (
 	"testing/synctest"
 	"time"
 
-	"motcua/crypto/identity"
+	"motcua/crypto/machinekey"
 	"motcua/directory"
-	"motcua/directory/khanhhoa"
+	"motcua/directory/catalogue/khanhhoa"
 	dirserver "motcua/directory/server"
-	"motcua/node/finder"
-	"motcua/node/internal/site"
+	"motcua/node/account/session"
+	"motcua/node/catalogue/finder"
 	"motcua/node/office"
 	nodeserver "motcua/node/server"
-	"motcua/node/session"
 	"motcua/node/store"
+	"motcua/node/web/site"
 	"motcua/replication/gossip"
 	"motcua/replication/replicationtest"
 )
@@ -72,7 +72,7 @@ func (w *silentWorld) weather(latency time.Duration) {
 
 func (w *silentWorld) foundSilent() {
 	const addr = "10.0.0.1:7400"
-	id, errID := identity.Generate()
+	id, errID := machinekey.Generate()
 	members := []directory.Member{{Name: "dir-1", Identity: id.Public(), Addr: addr}}
 	genesis, errGenesis := dirserver.Found(directory.Text{VI: "tỉnh Khánh Hòa"}, "H32", members, time.Now())
 	s, errServer := dirserver.New(dirserver.Config{

@@ -7,11 +7,11 @@ import (
 	"strings"
 	"testing"
 
-	"motcua/node/internal/base/heavy"
-	"motcua/node/internal/site"
-	"motcua/node/internal/ui"
-	"motcua/node/session"
-	"motcua/node/text"
+	"motcua/node/account/session"
+	"motcua/node/base/i18n"
+	"motcua/node/base/workpool"
+	"motcua/node/web/site"
+	"motcua/node/web/ui"
 )
 
 func TestOnlyWhoIsSignedInAtTheDeskGoesFirst(t *testing.T) {
@@ -29,8 +29,8 @@ func TestOnlyWhoIsSignedInAtTheDeskGoesFirst(t *testing.T) {
 }
 
 func TestAFileThatGotNoTurnIsToldSo(t *testing.T) {
-	c := &site.Request{Lang: text.EN}
-	fault, err := c.FileFault(fmt.Errorf("attachment: %w", heavy.ErrBusy), 0)
+	c := &site.Request{Lang: i18n.EN}
+	fault, err := c.FileFault(fmt.Errorf("attachment: %w", workpool.ErrBusy), 0)
 	if !strings.Contains(fault, "busy") || err != nil || c.Status != http.StatusServiceUnavailable {
 		t.Errorf("%q, %v, status %d", fault, err, c.Status)
 	}

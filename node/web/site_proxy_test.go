@@ -8,8 +8,8 @@ import (
 	"strings"
 	"testing"
 
-	"motcua/node/internal/base/middleware"
-	"motcua/node/internal/site"
+	"motcua/node/web/site"
+	"motcua/node/web/site/middleware"
 )
 
 // TestWhatAProxyIsBelieved: the address and the encryption that a proxy on this machine adds; nothing that a browser

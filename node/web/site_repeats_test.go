@@ -8,7 +8,7 @@ import (
 	"testing/synctest"
 	"time"
 
-	"motcua/node/internal/site"
+	"motcua/node/web/site"
 )
 
 // TestAnActIsDoneOnce: of the same act sent many times at once one is done, and all are given its answer; one that

@@ -7,17 +7,17 @@ import (
 	"strings"
 	"testing"
 
-	"motcua/node/blob"
-	"motcua/node/internal/site"
+	"motcua/node/base/i18n"
 	"motcua/node/office"
-	"motcua/node/text"
+	"motcua/node/store/blob"
+	"motcua/node/web/site"
 	"motcua/replication/spool"
 )
 
 // TestFullDiskForFiles: a paper that finds no room says so beside its slot, and a parcel too, each with the status of
 // a full disk.
 func TestFullDiskForFiles(t *testing.T) {
-	c := &site.Request{Lang: text.VI, R: httptest.NewRequest(http.MethodPost, "/vi/", nil)}
+	c := &site.Request{Lang: i18n.VI, R: httptest.NewRequest(http.MethodPost, "/vi/", nil)}
 	fault, err := c.FileFault(fmt.Errorf("put: %w", blob.ErrFull), office.MaxPaper)
 	if err != nil || !strings.Contains(fault, "hết chỗ") || c.Status != http.StatusInsufficientStorage {
 		t.Errorf("%q %v, status %d", fault, err, c.Status)

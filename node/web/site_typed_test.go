@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"motcua/directory"
-	"motcua/node/internal/site"
+	"motcua/node/web/site"
 )
 
 func TestMomentsAsPeopleTypeThem(t *testing.T) {

@@ -8,13 +8,13 @@ import (
 	"testing"
 
 	"motcua/directory"
-	"motcua/node/bridge"
-	"motcua/node/counter"
+	"motcua/node/account"
+	"motcua/node/base/i18n"
+	"motcua/node/casework/counter"
+	"motcua/node/casework/filing"
 	"motcua/node/dossier"
-	"motcua/node/filing"
-	"motcua/node/notice/mailbox"
-	"motcua/node/people"
-	"motcua/node/text"
+	"motcua/node/integration/national/bridge"
+	"motcua/node/testkit/mock/mailbox"
 )
 
 const slipPhone = "0905123456"
@@ -225,13 +225,13 @@ func TestTheDossiersOfficeSendsAndChecksTheOneTimeCode(t *testing.T) {
 	visit := counter.Visit{Procedure: funeral, Applicant: who}
 	own, err := p.nodes[commune].Reception.Receive(ctx, p.Accounts["xa"], visit, "")
 	must(t, err)
-	ticket, err := guests.SendCode(ctx, text.VI, string(commune), filing.Proof{Code: own.Code, Phone: who.Phone})
+	ticket, err := guests.SendCode(ctx, i18n.VI, string(commune), filing.Proof{Code: own.Code, Phone: who.Phone})
 	must(t, err)
 
 	others := filing.Proof{Code: firstCode, Phone: slipPhone}
 	_, err = guests.OpenByCode(ctx, string(commune), others, ticket, nextCode(), haiNumber[8:])
-	if !errors.Is(err, people.ErrOldCode) {
-		t.Errorf("the code of another dossier: %v, want %v", err, people.ErrOldCode)
+	if !errors.Is(err, account.ErrOldCode) {
+		t.Errorf("the code of another dossier: %v, want %v", err, account.ErrOldCode)
 	}
 }
 

@@ -13,12 +13,12 @@ import (
 	"time"
 
 	"motcua/directory"
+	"motcua/node/base/i18n"
 	"motcua/node/dossier"
-	"motcua/node/internal/base/middleware"
-	"motcua/node/letter"
-	"motcua/node/notice/mailbox"
-	"motcua/node/premises"
-	"motcua/node/text"
+	"motcua/node/dossier/letter"
+	"motcua/node/store/env"
+	"motcua/node/testkit/mock/mailbox"
+	"motcua/node/web/site/middleware"
 )
 
 // isShutOut checks that a browser has lost the first dossier: its page and its line in the list.
@@ -96,7 +96,7 @@ func TestTheDeskAndTheCheckSayThatASlipIsVoid(t *testing.T) {
 
 	p.later(time.Minute)
 	clerk.get(at).link("/new_slip").fill("/new_slip", "reason", "Mất giấy").sees()
-	notice := "Giấy hẹn cấp trước " + text.VI.Time(n.Now()) + " đã bị hủy."
+	notice := "Giấy hẹn cấp trước " + i18n.VI.Time(n.Now()) + " đã bị hủy."
 
 	clerk.get(returnPage).sees(notice, "kiểm tra giấy tờ tùy thân")
 	check(first).sees(notice).first(`standing tone-(wait)`)
@@ -181,7 +181,7 @@ func TestTheWrongPersonsMessagesAndAddressEndWithTheCorrection(t *testing.T) {
 }
 
 // foundedEarlier is the directory of a province that release 0.6 has founded.
-type foundedEarlier struct{ premises.Directory }
+type foundedEarlier struct{ env.Directory }
 
 func (foundedEarlier) Genesis() directory.Genesis { return directory.Genesis{Level: 10} }
 

@@ -5,7 +5,7 @@ import (
 	"testing"
 
 	"motcua/directory"
-	"motcua/directory/khanhhoa"
+	"motcua/directory/catalogue/khanhhoa"
 )
 
 func TestAFormFinishesOnlyTheStepThatItNames(t *testing.T) {

@@ -14,8 +14,8 @@ import (
 	"testing"
 
 	"motcua/directory"
-	"motcua/node/national"
-	"motcua/node/notice"
+	"motcua/node/integration/national"
+	"motcua/node/mail"
 )
 
 // A phaseRow brings one dossier into a phase, and says what everybody must be told of it.
@@ -33,7 +33,7 @@ type phaseRow struct {
 	headline      bilingual // how the heading begins for whoever may open it; zero for the same
 	fromDirectory bilingual // what the applicant reads when only the directory answers; zero for the same
 	cell          string    // of the periodic report; "" where it is not counted
-	notice        notice.News
+	notice        mail.News
 	book          string         // how the follow-up book says that it has ended; "" while it has not
 	national      national.State // "" where the National Portal is not told of it
 }
@@ -81,7 +81,7 @@ func rowsBeforeAcceptance() []phaseRow {
 			label: "Đã nộp, chờ tiếp nhận", listed: "Chờ tiếp nhận",
 		},
 		applicant: bilingual{"Đã nộp, chờ tiếp nhận", "Submitted, waiting to be accepted"},
-		notice:    notice.Filed,
+		notice:    mail.Filed,
 	}, {
 		name:   "completed before the acceptance",
 		monday: func(d *rowDossier) { d.file(funeral).ask("04/12/2026").complete() },
@@ -90,13 +90,13 @@ func rowsBeforeAcceptance() []phaseRow {
 			label: "Đã bổ sung, chờ tiếp nhận", listed: "Đã bổ sung",
 		},
 		applicant: bilingual{"Đã bổ sung, chờ tiếp nhận", "Completed, waiting to be accepted"},
-		notice:    notice.Completed,
+		notice:    mail.Completed,
 	}, {
 		name:      "refused",
 		monday:    func(d *rowDossier) { d.file(funeral).do("/refuse", "reason", "Sai nơi nộp") },
 		want:      expected{phase: "refused", status: "refused", label: "Không được tiếp nhận"},
 		applicant: bilingual{"Không được tiếp nhận", "Not accepted"},
-		notice:    notice.Refused,
+		notice:    mail.Refused,
 	}}
 }
 
@@ -110,7 +110,7 @@ func rowsInProgress() []phaseRow {
 		},
 		applicant: bilingual{"Đã tiếp nhận", "Accepted"},
 		headline:  inTime,
-		cell:      "in-time", notice: notice.Accepted, national: national.Accepted,
+		cell:      "in-time", notice: mail.Accepted, national: national.Accepted,
 	}, {
 		name:      "checked and forgotten",
 		wednesday: func(d *rowDossier) { d.accept(funeral).do("/step") },
@@ -120,7 +120,7 @@ func rowsInProgress() []phaseRow {
 		},
 		applicant: inProgress,
 		headline:  tooLate,
-		cell:      "overdue", notice: notice.Accepted, national: national.Processing,
+		cell:      "overdue", notice: mail.Accepted, national: national.Processing,
 	}, {
 		name:   "checked while an opinion is awaited",
 		monday: func(d *rowDossier) { d.accept(funeral).askOpinion() },
@@ -130,7 +130,7 @@ func rowsInProgress() []phaseRow {
 		},
 		applicant: inProgress,
 		headline:  inTime,
-		cell:      "in-time", notice: notice.Accepted, national: national.Processing,
+		cell:      "in-time", notice: mail.Accepted, national: national.Processing,
 	}, {
 		name:      "asked for a supplement",
 		wednesday: func(d *rowDossier) { d.accept(funeral).ask("04/12/2026") },
@@ -139,7 +139,7 @@ func rowsInProgress() []phaseRow {
 			label: "Cần bổ sung hồ sơ", listed: "Chờ bổ sung",
 		},
 		applicant: bilingual{"Cần bổ sung hồ sơ", "More is needed from you"},
-		cell:      "in-time", notice: notice.Asked, national: national.Supplement,
+		cell:      "in-time", notice: mail.Asked, national: national.Supplement,
 	}, {
 		name:      "no supplement by the last day",
 		wednesday: func(d *rowDossier) { d.accept(funeral).ask("27/11/2026") },
@@ -149,7 +149,7 @@ func rowsInProgress() []phaseRow {
 			atLastAction: recorded{"supplement", "Cần bổ sung hồ sơ"},
 		},
 		applicant: bilingual{"Đã hết hạn bổ sung", "Last day for the reply has passed"},
-		cell:      "in-time", notice: notice.Unanswered, national: national.Supplement,
+		cell:      "in-time", notice: mail.Unanswered, national: national.Supplement,
 	}, {
 		name:      "paused for a financial duty",
 		wednesday: func(d *rowDossier) { d.accept(withDuty).do("/ask_duty").recordTaxNotice() },
@@ -158,7 +158,7 @@ func rowsInProgress() []phaseRow {
 		},
 		applicant: inProgress,
 		headline:  bilingual{"Cần nộp tiền theo thông báo thuế", "Pay the tax notice"},
-		cell:      "in-time", notice: notice.DutySet, national: national.Paying,
+		cell:      "in-time", notice: mail.DutySet, national: national.Paying,
 	}, {
 		name:   "decided, with a step left",
 		monday: func(d *rowDossier) { d.accept(withLastStep).do("/step").uploadResult().sign() },
@@ -168,7 +168,7 @@ func rowsInProgress() []phaseRow {
 		},
 		applicant: bilingual{"Đã có quyết định", "Decided"},
 		headline:  inTime,
-		cell:      "in-time", notice: notice.Accepted, national: national.Processing,
+		cell:      "in-time", notice: mail.Accepted, national: national.Processing,
 	}, {
 		name:      "rejected in time, and left unsigned",
 		wednesday: func(d *rowDossier) { d.accept(funeral).rejectDirectly() },
@@ -178,7 +178,7 @@ func rowsInProgress() []phaseRow {
 		},
 		applicant: bilingual{"Đã có quyết định", "Decided"},
 		headline:  tooLate,
-		cell:      "overdue", notice: notice.Accepted, national: national.Processing,
+		cell:      "overdue", notice: mail.Accepted, national: national.Processing,
 	}, {
 		name:      "approved in time, and left unsigned",
 		wednesday: func(d *rowDossier) { d.accept(funeral).approveDraft() },
@@ -188,7 +188,7 @@ func rowsInProgress() []phaseRow {
 		},
 		applicant: bilingual{"Đã có quyết định", "Decided"},
 		headline:  tooLate,
-		cell:      "overdue", notice: notice.Accepted, national: national.Processing,
+		cell:      "overdue", notice: mail.Accepted, national: national.Processing,
 	}}
 }
 
@@ -204,7 +204,7 @@ func rowsElsewhere() []phaseRow {
 		},
 		applicant: inProgress,
 		headline:  inTime,
-		cell:      "in-time", notice: notice.Accepted, national: national.Processing,
+		cell:      "in-time", notice: mail.Accepted, national: national.Processing,
 	}, {
 		name:   "sent back by the district",
 		monday: func(d *rowDossier) { d.accept(byDistrict).forward().sendBack() },
@@ -215,7 +215,7 @@ func rowsElsewhere() []phaseRow {
 		part:      expected{phase: "sent_back", status: "reported", label: "Trả lại để yêu cầu bổ sung"},
 		applicant: inProgress,
 		headline:  inTime,
-		cell:      "in-time", notice: notice.Accepted, national: national.Processing,
+		cell:      "in-time", notice: mail.Accepted, national: national.Processing,
 	}, {
 		name:   "on paper at an office without a node",
 		monday: func(d *rowDossier) { d.accept(byDepartment).do("/step").dispatch() },
@@ -225,14 +225,14 @@ func rowsElsewhere() []phaseRow {
 		},
 		applicant: inProgress,
 		headline:  inTime,
-		cell:      "in-time", notice: notice.Accepted, national: national.Processing,
+		cell:      "in-time", notice: mail.Accepted, national: national.Processing,
 	}, {
 		name:      "on paper at an outside body",
 		wednesday: func(d *rowDossier) { d.accept(byPolice).do("/refer") },
 		want:      expected{phase: "waiting", status: "waiting", turn: "other", onPaperAt: policeName, label: waiting},
 		applicant: inProgress,
 		headline:  tooLate,
-		cell:      "overdue", notice: notice.Accepted, national: national.Processing,
+		cell:      "overdue", notice: mail.Accepted, national: national.Processing,
 	}, {
 		name:   "asked for a supplement while on paper",
 		monday: func(d *rowDossier) { d.accept(byPolice).do("/refer").ask("04/12/2026") },
@@ -241,7 +241,7 @@ func rowsElsewhere() []phaseRow {
 			label: "Cần bổ sung hồ sơ", listed: "Chờ bổ sung",
 		},
 		applicant: bilingual{"Cần bổ sung hồ sơ", "More is needed from you"},
-		cell:      "in-time", notice: notice.Asked, national: national.Supplement,
+		cell:      "in-time", notice: mail.Asked, national: national.Supplement,
 	}}
 }
 
@@ -255,14 +255,14 @@ func rowsWithResult() []phaseRow {
 		want:      ready,
 		applicant: bilingual{"Đã có kết quả", "Result ready"},
 		headline:  granted,
-		cell:      "before", notice: notice.Ready, national: national.Done,
+		cell:      "before", notice: mail.Ready, national: national.Done,
 	}, {
 		name:      "rejected in time, and signed",
 		wednesday: func(d *rowDossier) { d.accept(funeral).rejectDirectly().sign() },
 		want:      ready,
 		applicant: bilingual{"Đã có kết quả", "Result ready"},
 		headline:  bilingual{"Không được chấp thuận", "Not granted"},
-		cell:      "before", notice: notice.Ready, national: national.Stopped,
+		cell:      "before", notice: mail.Ready, national: national.Stopped,
 	}, {
 		name:      "approved in time, and signed late",
 		wednesday: func(d *rowDossier) { d.accept(funeral).approveDraft() },
@@ -270,7 +270,7 @@ func rowsWithResult() []phaseRow {
 		want:      ready,
 		applicant: bilingual{"Đã có kết quả", "Result ready"},
 		headline:  granted,
-		cell:      "late", notice: notice.Ready, national: national.Done,
+		cell:      "late", notice: mail.Ready, national: national.Done,
 	}, {
 		name:   "signed by hand at the district, and on its way",
 		monday: func(d *rowDossier) { d.accept(byDistrict).forward().signByHandAtDistrict() },
@@ -282,7 +282,7 @@ func rowsWithResult() []phaseRow {
 		applicant:     bilingual{"Kết quả đang chuyển đến nơi trả", "Result on its way"},
 		headline:      granted,
 		fromDirectory: bilingual{"Đã có quyết định", "Decided"},
-		cell:          "before", notice: notice.Accepted, national: national.Done,
+		cell:          "before", notice: mail.Accepted, national: national.Done,
 	}, {
 		name:      "approved by the district",
 		monday:    func(d *rowDossier) { d.accept(byDistrict).forward().approveAtDistrict() },
@@ -290,7 +290,7 @@ func rowsWithResult() []phaseRow {
 		part:      expected{phase: "reported", status: "reported", label: "Đã báo kết quả"},
 		applicant: bilingual{"Đã có kết quả", "Result ready"},
 		headline:  granted,
-		cell:      "before", notice: notice.Ready, national: national.Done,
+		cell:      "before", notice: mail.Ready, national: national.Done,
 	}, {
 		name:   "recalled before the return",
 		monday: func(d *rowDossier) { d.accept(funeral).approveDraft().sign().do("/recall", "reason", "Cấp nhầm") },
@@ -299,7 +299,7 @@ func rowsWithResult() []phaseRow {
 		},
 		applicant:     bilingual{"Kết quả bị thu hồi", "Result recalled"},
 		fromDirectory: bilingual{"Đã có quyết định", "Decided"},
-		cell:          "before", notice: notice.Amended, national: national.Processing,
+		cell:          "before", notice: mail.Amended, national: national.Processing,
 	}, {
 		name:      "recalled before its signature",
 		wednesday: func(d *rowDossier) { d.accept(funeral).approveDraft().do("/recall", "reason", "Cấp nhầm") },
@@ -308,7 +308,7 @@ func rowsWithResult() []phaseRow {
 		},
 		applicant: bilingual{"Đã có quyết định", "Decided"},
 		headline:  tooLate,
-		cell:      "overdue", notice: notice.Accepted, national: national.Processing,
+		cell:      "overdue", notice: mail.Accepted, national: national.Processing,
 	}, {
 		name:      "signed in time, and collected late",
 		wednesday: func(d *rowDossier) { d.accept(funeral).approveDraft().sign() },
@@ -316,7 +316,7 @@ func rowsWithResult() []phaseRow {
 		want:      expected{phase: "returned", status: "returned", label: "Đã trả kết quả"},
 		applicant: bilingual{"Đã trả kết quả", "Result returned"},
 		headline:  granted,
-		cell:      "before", notice: notice.Ready, book: "Tại Bộ phận Một cửa", national: national.Returned,
+		cell:      "before", notice: mail.Ready, book: "Tại Bộ phận Một cửa", national: national.Returned,
 	}}
 }
 
@@ -328,26 +328,26 @@ func rowsWithoutResult() []phaseRow {
 		want:      stopped,
 		part:      expected{phase: "stopped", status: "reported", label: "Đã dừng giải quyết"},
 		applicant: bilingual{"Đã dừng giải quyết", "Stopped"}, fromDirectory: closedAtOffice,
-		cell: "on-time", notice: notice.Stopped, book: "Đã dừng giải quyết", national: national.Withdrawn,
+		cell: "on-time", notice: mail.Stopped, book: "Đã dừng giải quyết", national: national.Withdrawn,
 	}, {
 		name:      "stopped late by the office",
 		wednesday: func(d *rowDossier) { d.accept(funeral) },
 		monday:    func(d *rowDossier) { d.do("/discontinue", "cause", "5", "reason", "Đã có hồ sơ số 7") },
 		want:      stopped,
 		applicant: bilingual{"Đã dừng giải quyết", "Stopped"}, fromDirectory: closedAtOffice,
-		cell: "late", notice: notice.Stopped, book: "Đã dừng giải quyết", national: national.Stopped,
+		cell: "late", notice: mail.Stopped, book: "Đã dừng giải quyết", national: national.Stopped,
 	}, {
 		name:      "procedure changed",
 		monday:    func(d *rowDossier) { d.accept(funeral).changeProcedure(withDuty) },
 		want:      expected{phase: "procedure_changed", status: "stopped", label: "Đã đổi thủ tục"},
 		applicant: bilingual{"Đã đổi thủ tục", "Procedure changed"}, fromDirectory: closedAtOffice,
-		notice: notice.Changed, book: "Đã đổi thủ tục", national: national.Refused,
+		notice: mail.Changed, book: "Đã đổi thủ tục", national: national.Refused,
 	}, {
 		name:      "continued in another system",
 		monday:    func(d *rowDossier) { d.accept(funeral).continueIn("Bộ Thử", "BT-0001") },
 		want:      expected{phase: "continued", status: "stopped", label: "Đã nhập vào hệ thống khác"},
 		applicant: bilingual{"Đã nhập vào hệ thống khác", "Entered in another system"}, fromDirectory: closedAtOffice,
-		notice: notice.Accepted, book: "Đã nhập vào Bộ Thử với mã BT-0001", national: national.Refused,
+		notice: mail.Accepted, book: "Đã nhập vào Bộ Thử với mã BT-0001", national: national.Refused,
 	}}
 }
 
@@ -386,7 +386,7 @@ func rowsOfCertification() []phaseRow {
 }
 
 func TestEveryPhaseHasARow(t *testing.T) {
-	source, err := os.ReadFile("../internal/casework/status/phase.go")
+	source, err := os.ReadFile("../dossier/status/phase.go")
 	must(t, err)
 	declared := regexp.MustCompile(`(?m)^\t\w+ +Phase = "(\w+)"`).FindAllStringSubmatch(string(source), -1)
 	if len(declared) == 0 {

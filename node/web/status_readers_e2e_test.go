@@ -22,15 +22,15 @@ import (
 	"golang.org/x/net/html"
 
 	"motcua/directory"
-	workbook "motcua/directory/catalogue/sheet"
-	"motcua/node/api"
-	"motcua/node/dataset"
-	"motcua/node/internal/records/archive/pack"
-	"motcua/node/ledger"
-	"motcua/node/national"
-	"motcua/node/office/officetest"
-	pdffile "motcua/node/pdf"
-	"motcua/node/sheet"
+	"motcua/directory/catalogue/spreadsheet"
+	pdffile "motcua/node/document/pdf"
+	"motcua/node/dossier/overview"
+	"motcua/node/integration/dataset"
+	"motcua/node/integration/national"
+	"motcua/node/store/ledger"
+	"motcua/node/testkit/officetest"
+	"motcua/node/web/api"
+	"motcua/node/web/archivepack"
 )
 
 // A phaseReader is a column of the matrix: a list, page, message, book, report, export or answer of the API.
@@ -275,7 +275,7 @@ func (r *phaseReading) deskList() {
 
 func (r *phaseReading) workbook() {
 	const codeColumn, stateColumn, holderColumn = 0, 3, 5
-	book, err := workbook.ReadXLSX("list.xlsx", []byte(r.officer().get("/vi/desk/list/xlsx"+wholeList).body))
+	book, err := spreadsheet.ReadXLSX("list.xlsx", []byte(r.officer().get("/vi/desk/list/xlsx"+wholeList).body))
 	must(r.t, err)
 
 	rows := map[string][]string{}
@@ -532,8 +532,8 @@ func (r *phaseReading) archive() {
 	}
 
 	var stream bytes.Buffer
-	by := sheet.Look{Account: "export:1", Name: "Lưu trữ", Role: "database", Purpose: ledger.LookExport + "register"}
-	must(r.t, pack.Packer{Office: r.node.Office, Offices: r.m.tables()}.WriteAll(r.t.Context(), &stream, by))
+	by := overview.Look{Account: "export:1", Name: "Lưu trữ", Role: "database", Purpose: ledger.LookExport + "register"}
+	must(r.t, archivepack.Packer{Office: r.node.Office, Offices: r.m.tables()}.WriteAll(r.t.Context(), &stream, by))
 
 	all := map[string]metadata{}
 	for files := tar.NewReader(&stream); ; {

@@ -14,11 +14,11 @@ import (
 	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/node/dossier"
-	"motcua/node/internal/certification/certbook"
-	"motcua/node/internal/certification/certify"
-	"motcua/node/internal/feature/reuse"
-	"motcua/node/notice"
-	"motcua/node/office/officetest"
+	"motcua/node/dossier/certentry"
+	"motcua/node/mail"
+	"motcua/node/result/certification"
+	"motcua/node/testkit/officetest"
+	"motcua/node/web/pages/reuse"
 	"motcua/replication"
 )
 
@@ -59,7 +59,7 @@ type rowDossier struct {
 
 // playRows plays Wednesday and Monday at the commune, and lets all news arrive.
 func playRows(t *testing.T, rows []phaseRow) *phaseMatrix {
-	m := &phaseMatrix{joined: joinNation(t), notices: &noticeLog{last: map[string]notice.News{}}}
+	m := &phaseMatrix{joined: joinNation(t), notices: &noticeLog{last: map[string]mail.News{}}}
 	m.publishProcedures()
 	m.setUpOffices()
 	m.addCitizen("lan", lanName, lanNumber, "0905000000")
@@ -127,7 +127,7 @@ func (m *phaseMatrix) setUpOffices() {
 	n.makeReceipts()
 	n.officer(m.t, "vinh")
 	books := n.Certification
-	must(m.t, books.GoOn(m.t.Context(), m.Accounts["xa"], certify.GoOn{Series: books.Current(certbook.Copies)}))
+	must(m.t, books.GoOn(m.t.Context(), m.Accounts["xa"], certification.GoOn{Series: books.Current(certentry.Copies)}))
 }
 
 func (m *phaseMatrix) addCitizen(login, name, identity, phone string) directory.Account {
@@ -213,16 +213,16 @@ func (m *phaseMatrix) asDirectoryTells() (all []*rowDossier) {
 }
 
 // noticeLog is a gateway for SMS that keeps the last news of each telephone.
-type noticeLog struct{ last map[string]notice.News }
+type noticeLog struct{ last map[string]mail.News }
 
-func (*noticeLog) Takes(c notice.Channel, _ notice.News) bool { return c == notice.SMS }
-func (*noticeLog) TakesAll() bool                             { return true }
-func (*noticeLog) Rests(notice.Channel, time.Time) time.Time  { return time.Time{} }
-func (*noticeLog) Close() error                               { return nil }
+func (*noticeLog) Takes(c mail.Channel, _ mail.News) bool  { return c == mail.SMS }
+func (*noticeLog) TakesAll() bool                          { return true }
+func (*noticeLog) Rests(mail.Channel, time.Time) time.Time { return time.Time{} }
+func (*noticeLog) Close() error                            { return nil }
 
-func (l *noticeLog) Open(context.Context, notice.Channel) (notice.Line, error) { return l, nil }
+func (l *noticeLog) Open(context.Context, mail.Channel) (mail.Line, error) { return l, nil }
 
-func (l *noticeLog) Send(_ context.Context, to string, n notice.Notice) error {
+func (l *noticeLog) Send(_ context.Context, to string, n mail.Notice) error {
 	l.last[to] = n.News
 	return nil
 }

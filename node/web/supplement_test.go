@@ -5,10 +5,10 @@ import (
 	"testing"
 
 	"motcua/directory"
+	"motcua/node/base/i18n"
 	"motcua/node/dossier"
-	"motcua/node/internal/site"
-	"motcua/node/internal/ui/present"
-	"motcua/node/text"
+	"motcua/node/web/present"
+	"motcua/node/web/site"
 )
 
 // wantPaper is the name of the first paper's field on the form that asks for more.
@@ -174,14 +174,14 @@ func TestStandardReasonsReachAnEnglishReaderInEnglish(t *testing.T) {
 func TestTheCountersProposedReasonIsTranslated(t *testing.T) {
 	required := directory.Requirement{ID: "plan", Originals: 2}
 	procedure := directory.Procedure{Requirements: []directory.Requirement{required}}
-	proposed := present.NotBrought(text.VI, required)
+	proposed := present.NotBrought(i18n.VI, required)
 
 	for given, want := range map[string]string{
 		proposed:              "Not handed in; needed: 2 originals",
 		proposed + ", có dấu": proposed + ", có dấu",
 	} {
 		wants := []dossier.Want{{Requirement: required.ID, Reason: given}}
-		if got := present.WantedItems(&site.Request{Lang: text.EN}, procedure, wants)[0].Reason; got != want {
+		if got := present.WantedItems(&site.Request{Lang: i18n.EN}, procedure, wants)[0].Reason; got != want {
 			t.Errorf("%q reads %q, want %q", given, got, want)
 		}
 	}

@@ -5,11 +5,11 @@ import (
 	"time"
 
 	"motcua/crypto/digest"
-	"motcua/node/content"
-	"motcua/node/counter"
+	"motcua/node/casework/counter"
 	"motcua/node/dossier"
-	"motcua/node/ledger"
 	"motcua/node/store"
+	"motcua/node/store/ledger"
+	"motcua/node/store/message"
 	"motcua/replication"
 )
 
@@ -18,7 +18,7 @@ func (n *node) refuseRequest(t *testing.T, chain digest.Digest) {
 	h, err := n.Ledger.Load("test", chain)
 	must(t, err)
 	must(t, n.Store.Update(t.Context(), func(tx *store.Tx) error {
-		id, _, err := tx.Get(ledger.SentName(content.KindRequest, h.State.Children[0].ID))
+		id, _, err := tx.Get(ledger.SentName(message.KindRequest, h.State.Children[0].ID))
 		if err != nil {
 			return err
 		}

@@ -7,12 +7,12 @@ import (
 	"time"
 
 	"motcua/crypto/digest"
-	"motcua/node/ereceipt"
-	"motcua/node/internal/records/erasure"
-	"motcua/node/office/officetest"
-	"motcua/node/signer"
-	"motcua/node/signer/trial"
+	"motcua/node/payment/receipt"
+	"motcua/node/records/destruction/erasure"
+	"motcua/node/signing/signer"
 	"motcua/node/store"
+	"motcua/node/testkit/mock/trustmock"
+	"motcua/node/testkit/officetest"
 	"motcua/replication"
 )
 
@@ -20,21 +20,21 @@ import (
 const takingsOfFirstDay = "/vi/desk/takings?from=24/11/2026&to=25/11/2026"
 
 // paidForCopies ends a dossier with cash and a signed receipt.
-func paidForCopies(t *testing.T) (*province, *browser, ereceipt.Receipt) {
+func paidForCopies(t *testing.T) (*province, *browser, receipt.Receipt) {
 	p := newProvince(t)
 	p.staff("xa", commune)
 	n := p.nodes[commune]
 	n.makeReceipts()
 	b := n.officer(t, "xa").get("/vi/desk/counter/copies")
 	b.enter("p1-name", "Lê Hai", "p1-pages", "3", "p1-copies", "2").enter()
-	ca := trial.NewAuthority(trial.ECDSA(), p.clock)
+	ca := trustmock.NewAuthority(trustmock.ECDSA(), p.clock)
 	n.Signing.Connect(ca.Program(ca.Issue("UBND", officialsRSA()).Slot(signer.Office)))
 	all, _, err := n.Receipts.OfDay(p.Accounts["xa"], n.Today())
 	must(t, err, n.Reporter.Work(t.Context()))
 	return p, b, all[0]
 }
 
-func (n *node) destroyDossierOf(r ereceipt.Receipt) {
+func (n *node) destroyDossierOf(r receipt.Receipt) {
 	ctx := n.p.t.Context()
 	officetest.MustOf(n.Eraser.Destroy(ctx, erasure.Decision{Number: "1"}, []digest.Digest{r.Chain}, nil))
 	must(n.p.t, n.Eraser.Erase(ctx))

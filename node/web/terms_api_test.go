@@ -10,8 +10,8 @@ import (
 	"time"
 
 	"motcua/directory"
-	"motcua/node/api"
-	"motcua/node/apikey"
+	"motcua/node/account/apikey"
+	"motcua/node/web/api"
 )
 
 // apiClient is a program with a desk's key.

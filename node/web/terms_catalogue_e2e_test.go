@@ -18,18 +18,18 @@ import (
 	"time"
 
 	"motcua/directory"
-	"motcua/directory/khanhhoa"
-	"motcua/node/blob"
+	"motcua/directory/catalogue/khanhhoa"
+	"motcua/node/base/i18n"
+	"motcua/node/catalogue/printtemplate"
 	"motcua/node/dossier"
-	"motcua/node/form"
-	"motcua/node/form/testdata/formtest"
-	"motcua/node/formset"
-	"motcua/node/guide"
-	"motcua/node/internal/catalogue/terms"
-	"motcua/node/internal/offers/eligibility"
+	"motcua/node/dossier/eligibility"
+	"motcua/node/dossier/form"
+	"motcua/node/dossier/terms"
+	"motcua/node/dossier/wizard"
 	"motcua/node/office"
-	"motcua/node/premises"
-	"motcua/node/text"
+	"motcua/node/store/blob"
+	"motcua/node/store/env"
+	"motcua/node/testkit/formtest"
 )
 
 // TestEveryProcedureAndCaseHasOneAnswer files each case of each procedure of 2025, with random answers, online and on
@@ -80,7 +80,7 @@ type drawnCase struct {
 	terms.Definition
 	typed   url.Values
 	answers []byte
-	chosen  guide.Answers
+	chosen  wizard.Answers
 }
 
 func (w *caseOffice) fileEachCase(t *testing.T, p directory.Procedure) {
@@ -89,9 +89,9 @@ func (w *caseOffice) fileEachCase(t *testing.T, p directory.Procedure) {
 	random := rand.New(rand.NewPCG(uint64(seed), 0))
 
 	d := w.Routes.Define(p, w.Today())
-	var filed []guide.Answers
+	var filed []wizard.Answers
 	for _, example := range d.Examples() {
-		if slices.ContainsFunc(filed, func(chosen guide.Answers) bool { return includes(chosen, example) }) {
+		if slices.ContainsFunc(filed, func(chosen wizard.Answers) bool { return includes(chosen, example) }) {
 			continue
 		}
 
@@ -104,20 +104,20 @@ func (w *caseOffice) fileEachCase(t *testing.T, p directory.Procedure) {
 	}
 }
 
-func includes(all, some guide.Answers) bool {
-	merged := guide.Answers{}
+func includes(all, some wizard.Answers) bool {
+	merged := wizard.Answers{}
 	maps.Copy(merged, all)
 	maps.Copy(merged, some)
 	return maps.Equal(merged, all)
 }
 
 // draw answers at random until the form is valid and fits an example.
-func (w *caseOffice) draw(t *testing.T, d terms.Definition, example guide.Answers, random *rand.Rand) drawnCase {
+func (w *caseOffice) draw(t *testing.T, d terms.Definition, example wizard.Answers, random *rand.Rand) drawnCase {
 	f, err := w.FormOf(d.Procedure)
 	must(t, err)
 
 	for range 500 {
-		chosen := guide.Answers{}
+		chosen := wizard.Answers{}
 		for _, q := range d.Questions {
 			chosen[q.ID] = cmp.Or(example[q.ID], q.Choices()[random.IntN(len(q.Choices()))].ID)
 		}
@@ -198,16 +198,16 @@ func (p promise) isOn(b *browser) {
 	for _, r := range p.documents {
 		b.says(r.Name.VI)
 	}
-	if amount, known := p.fee(); known && !strings.Contains(b.text(), text.VI.Number(int64(amount))) {
+	if amount, known := p.fee(); known && !strings.Contains(b.text(), i18n.VI.Number(int64(amount))) {
 		for _, line := range p.Fees.Lines {
-			b.says(text.VI.Number(int64(line.Amount)))
+			b.says(i18n.VI.Number(int64(line.Amount)))
 		}
 	}
 }
 
 func (w *caseOffice) fileOnline(t *testing.T, c drawnCase) {
 	want := w.promiseOf(t, c, dossier.Online, c.answers)
-	who := premises.Citizen{Account: w.p.Accounts["hong"]}
+	who := env.Citizen{Account: w.p.Accounts["hong"]}
 	ids, err := w.Drafts.StartAll(t.Context(), who, []office.NewDraft{
 		{Procedure: c.Procedure.Code, Office: w.code, Answers: c.answers, Case: c.chosen},
 	})
@@ -221,9 +221,9 @@ func (w *caseOffice) fileOnline(t *testing.T, c drawnCase) {
 		must(t, w.Drafts.Attach(t.Context(), who, ids[0], id, blob.Upload{Name: id + ".pdf", Body: bytes.NewReader(pdf)}))
 	}
 
-	want.isOn(w.citizen.get(check).sees(text.VI.Date(want.due)).omits(text.VI.T("check.warn")))
+	want.isOn(w.citizen.get(check).sees(i18n.VI.Date(want.due)).omits(i18n.VI.T("check.warn")))
 	alias := w.citizen.fill("/submit").sees("Đã nộp hồ sơ").first(`(\w{4}-\w{4}-\w{4})<`)
-	w.clerk.get("/vi/desk/submissions/" + alias).sees(text.VI.Date(want.due)).fill("/accept").sees()
+	w.clerk.get("/vi/desk/submissions/" + alias).sees(i18n.VI.Date(want.due)).fill("/accept").sees()
 	w.agrees(t, w.clerk.first(`/vi/desk/dossiers/(\w{64})`), want)
 }
 
@@ -269,7 +269,7 @@ func (w *caseOffice) fileOnPaper(t *testing.T, c drawnCase) {
 	}
 
 	b.enter(append(typed, "outcome", "accept", "look", "true")...)
-	want.isOn(b.says(text.VI.Date(want.due)))
+	want.isOn(b.says(i18n.VI.Date(want.due)))
 	for i := 0; i < 3 && !strings.Contains(b.path, "done="); i++ {
 		b.enter("confirm", "store", "pay-means", "0")
 	}
@@ -311,10 +311,10 @@ func (w *caseOffice) agrees(t *testing.T, id string, want promise) {
 		t.Errorf("bill = %d, want %d", got.Bill.Total, amount)
 	}
 
-	desk := w.clerk.get("/vi/desk/dossiers/" + id).sees(text.VI.Date(want.due))
-	desk.lacks(`late-text">` + text.VI.T("papers.missing"))
+	desk := w.clerk.get("/vi/desk/dossiers/" + id).sees(i18n.VI.Date(want.due))
+	desk.lacks(`late-text">` + i18n.VI.T("papers.missing"))
 	want.isOn(desk)
-	want.isOn(w.clerk.get("/vi/desk/slips/" + got.Code).sees(formset.Moment(want.due)))
+	want.isOn(w.clerk.get("/vi/desk/slips/" + got.Code).sees(printtemplate.Moment(want.due)))
 	for _, q := range want.Questions {
 		w.clerk.omits(q.Text.VI)
 	}

@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"motcua/directory"
-	"motcua/node/internal/catalogue/terms"
+	"motcua/node/dossier/terms"
 )
 
 func TestAClerkCorrectsTheCaseOnTheRecord(t *testing.T) {

@@ -6,7 +6,7 @@ import (
 	"testing"
 	"time"
 
-	"motcua/node/internal/base/formtoken"
+	"motcua/node/base/formtoken"
 )
 
 func TestFormTokensExpireAndAreForgotten(t *testing.T) {

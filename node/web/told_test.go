@@ -7,8 +7,8 @@ import (
 	"testing"
 	"time"
 
-	"motcua/node/notice"
-	"motcua/node/notice/mailbox"
+	"motcua/node/mail"
+	"motcua/node/testkit/mock/mailbox"
 )
 
 // TestTheDeskSeesWhoWasNotTold: first on the page of the dossier, and in what has not arrived; and no log holds the
@@ -25,8 +25,8 @@ func TestTheDeskSeesWhoWasNotTold(t *testing.T) {
 		asked <- to
 		return &textproto.Error{Code: 550, Msg: "5.1.1 <" + to + "> unknown"}
 	}}).Serve(l)
-	post := &notice.Post{Hasty: true}
-	post.Set(notice.Settings{Mail: &notice.MailServer{Server: "smtp://" + l.Addr().String(), From: "xa@vidu.gov.vn"}})
+	post := &mail.Post{Hasty: true}
+	post.Set(mail.Settings{Mail: &mail.MailServer{Server: "smtp://" + l.Addr().String(), From: "xa@vidu.gov.vn"}})
 	n := p.nodes[commune]
 	n.Notifier.Carrier = post
 	n.background(t)

@@ -8,15 +8,15 @@ import (
 	"testing"
 	"time"
 
-	"motcua/crypto/job"
 	"motcua/directory"
-	"motcua/node/internal/module"
-	"motcua/node/internal/records/disposal"
-	"motcua/node/internal/records/lifecycle"
-	"motcua/node/internal/site"
-	"motcua/node/office/officetest"
-	"motcua/node/peer"
+	"motcua/node/records/destruction"
 	"motcua/node/store"
+	"motcua/node/store/lifecycle"
+	"motcua/node/store/module"
+	"motcua/node/store/peer"
+	"motcua/node/testkit/officetest"
+	"motcua/node/web/site"
+	"motcua/replication/job"
 )
 
 // Both tables have a row for each dossier, under its id. Only the declarations tell them apart.
@@ -109,7 +109,7 @@ func TestAFeatureNeedsOnlyItsDeclaration(t *testing.T) {
 	must(t, err)
 	must(t, n.Disposal.Approve(ctx, p.Accounts["xa"], list, ""))
 	must(t, n.Disposal.Approve(ctx, p.Accounts["pho"], list, "5/QĐ-UBND"))
-	p.later(disposal.Wait)
+	p.later(destruction.Wait)
 	must(t, n.Disposal.CarryOut(ctx))
 	must(t, n.Eraser.Erase(ctx))
 	hasRows("remarks", 1)

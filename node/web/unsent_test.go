@@ -10,7 +10,7 @@ import (
 	"testing"
 	"time"
 
-	"motcua/node/internal/site"
+	"motcua/node/web/site"
 )
 
 // loseSession drops the cookies, as a browser does when they expire.

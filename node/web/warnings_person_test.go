@@ -6,10 +6,10 @@ import (
 	"testing"
 
 	"motcua/crypto/digest"
-	"motcua/node/internal/casework/warned"
-	"motcua/node/internal/records/lifecycle"
-	"motcua/node/office/officetest"
+	"motcua/node/casework/warnings"
 	"motcua/node/store"
+	"motcua/node/store/lifecycle"
+	"motcua/node/testkit/officetest"
 )
 
 const askedTwice = "đang giải quyết cùng việc này"
@@ -28,7 +28,7 @@ func TestASecondBirthNamesTheFirstUntilThatIsCorrected(t *testing.T) {
 	b.issues(second, pdf, "62").sees("Cảnh báo khi ghi số")
 
 	chain := officetest.MustOf(digest.Parse(second[strings.LastIndex(second, "/")+1:]))
-	records := fmt.Sprint(officetest.MustOf(warned.Records(p.nodes[firstWard].Store, chain)))
+	records := fmt.Sprint(officetest.MustOf(warnings.Records(p.nodes[firstWard].Store, chain)))
 	if !strings.Contains(records, "second_birth") || strings.Contains(records, code) {
 		t.Errorf("records = %s, want the warning without its source", records)
 	}

@@ -6,10 +6,10 @@ import (
 	"testing"
 	"time"
 
-	"motcua/node/internal/ui"
-	"motcua/node/office/officetest"
-	"motcua/node/printout"
-	"motcua/node/signer/trial"
+	"motcua/node/document/layout"
+	"motcua/node/testkit/mock/trustmock"
+	"motcua/node/testkit/officetest"
+	"motcua/node/web/ui"
 )
 
 const (
@@ -72,7 +72,7 @@ func TestASignatorysFileWarnsAndIsRecorded(t *testing.T) {
 	t.Parallel()
 	_, b := wardAlone(t)
 	file := func(title string) []byte {
-		return officetest.MustOf(printout.PDF(printout.Sheet{Title: title}, printout.A4))
+		return officetest.MustOf(layout.PDF(layout.Sheet{Title: title}, layout.A4))
 	}
 	decides := func(at, title, number string) *browser {
 		b.get(at + "/step").fill("/step")
@@ -131,8 +131,8 @@ func TestAPINThatStandsBehindTheFileSigns(t *testing.T) {
 	if !slices.Contains(f.afterFile, "pin") {
 		t.Fatalf("behind the file = %v, want the PIN", f.afterFile)
 	}
-	file := officetest.MustOf(printout.PDF(printout.Sheet{Title: "01/QĐ-UBND Nguyễn Văn Hải"}, printout.A4))
-	b.attach(f, "qd.pdf", file, "outcome", "approved", "number", "01/QĐ-UBND", "pin", trial.PIN).sees("Chữ ký số hợp lệ")
+	file := officetest.MustOf(layout.PDF(layout.Sheet{Title: "01/QĐ-UBND Nguyễn Văn Hải"}, layout.A4))
+	b.attach(f, "qd.pdf", file, "outcome", "approved", "number", "01/QĐ-UBND", "pin", trustmock.PIN).sees("Chữ ký số hợp lệ")
 }
 
 func TestAnotherMaritalStatusThanInTheFormWarns(t *testing.T) {

@@ -4,9 +4,9 @@ import (
 	"strings"
 	"testing"
 
-	"motcua/node/internal/ui"
-	"motcua/node/office/officetest"
-	"motcua/node/printout"
+	"motcua/node/document/layout"
+	"motcua/node/testkit/officetest"
+	"motcua/node/web/ui"
 )
 
 const (
@@ -150,7 +150,7 @@ func TestARegistersFileOfAStrangerWarns(t *testing.T) {
 	_, b := wardAlone(t)
 	at := b.takesWhole(1, birthAlone, "form-child.name", "Nguyễn Bảo An")
 	enters := func(name string) *browser {
-		return b.records(at, officetest.MustOf(printout.PDF(printout.Sheet{Title: name}, printout.A4)), "9", "25/11/2026")
+		return b.records(at, officetest.MustOf(layout.PDF(layout.Sheet{Title: name}, layout.A4)), "9", "25/11/2026")
 	}
 	enters("Lê Thị Khác").says("Có nhầm tệp không?").get(at).omits("Số 9")
 	enters("NGUYỄN BẢO AN").sees("Số 9")

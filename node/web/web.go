@@ -3,44 +3,44 @@ package web
 import (
 	"net/http"
 
-	"motcua/node/internal/feature/about"
-	"motcua/node/internal/feature/account"
-	"motcua/node/internal/feature/archive"
-	"motcua/node/internal/feature/certification"
-	"motcua/node/internal/feature/complaint"
-	"motcua/node/internal/feature/console"
-	"motcua/node/internal/feature/consultation"
-	"motcua/node/internal/feature/correction"
-	"motcua/node/internal/feature/counter"
-	"motcua/node/internal/feature/delivery"
-	"motcua/node/internal/feature/desk"
-	"motcua/node/internal/feature/golive"
-	"motcua/node/internal/feature/integration"
-	"motcua/node/internal/feature/machine"
-	"motcua/node/internal/feature/mandate"
-	"motcua/node/internal/feature/messages"
-	"motcua/node/internal/feature/national"
-	"motcua/node/internal/feature/offers"
-	"motcua/node/internal/feature/outage"
-	"motcua/node/internal/feature/oversight"
-	"motcua/node/internal/feature/payment"
-	"motcua/node/internal/feature/plots"
-	"motcua/node/internal/feature/portal"
-	"motcua/node/internal/feature/printing"
-	"motcua/node/internal/feature/privacy"
-	"motcua/node/internal/feature/public"
-	"motcua/node/internal/feature/queue"
-	"motcua/node/internal/feature/reading"
-	"motcua/node/internal/feature/records"
-	"motcua/node/internal/feature/result"
-	"motcua/node/internal/feature/reuse"
-	"motcua/node/internal/feature/scanning"
-	"motcua/node/internal/feature/search"
-	"motcua/node/internal/feature/selfcheck"
-	"motcua/node/internal/feature/signature"
-	"motcua/node/internal/feature/verification"
-	"motcua/node/internal/site"
 	"motcua/node/office"
+	"motcua/node/web/pages/about"
+	"motcua/node/web/pages/account"
+	"motcua/node/web/pages/apikey"
+	"motcua/node/web/pages/archive"
+	"motcua/node/web/pages/catalogue"
+	"motcua/node/web/pages/certification"
+	"motcua/node/web/pages/complaint"
+	"motcua/node/web/pages/console"
+	"motcua/node/web/pages/consultation"
+	"motcua/node/web/pages/correction"
+	"motcua/node/web/pages/counter"
+	"motcua/node/web/pages/delivery"
+	"motcua/node/web/pages/desk"
+	"motcua/node/web/pages/destruction"
+	"motcua/node/web/pages/doctor"
+	"motcua/node/web/pages/golive"
+	"motcua/node/web/pages/mandate"
+	"motcua/node/web/pages/messaging"
+	"motcua/node/web/pages/national"
+	"motcua/node/web/pages/ocr"
+	"motcua/node/web/pages/offer"
+	"motcua/node/web/pages/outage"
+	"motcua/node/web/pages/oversight"
+	"motcua/node/web/pages/payment"
+	"motcua/node/web/pages/plots"
+	"motcua/node/web/pages/portal"
+	"motcua/node/web/pages/printing"
+	"motcua/node/web/pages/privacy"
+	"motcua/node/web/pages/queue"
+	"motcua/node/web/pages/result"
+	"motcua/node/web/pages/reuse"
+	"motcua/node/web/pages/scan"
+	"motcua/node/web/pages/selfaudit"
+	"motcua/node/web/pages/signing"
+	"motcua/node/web/pages/statistics"
+	"motcua/node/web/pages/verification"
+	"motcua/node/web/site"
 )
 
 // New makes the handler of a node's pages.
@@ -61,13 +61,13 @@ func New(o *office.Office, n Node) (http.Handler, error) {
 // mountFeatures lists the features. Each may import those before it, and fills their slots in this order.
 func mountFeatures(h *site.Host) error {
 	accounts := account.Mount(h)
-	catalogue := search.Mount(h)
+	catalogue := catalogue.Mount(h)
 	about.Mount(h, catalogue)
 	applicants := portal.Mount(h, accounts, catalogue)
 	staff := desk.Mount(h, accounts)
-	signature.Mount(h)
+	signing.Mount(h)
 	fees := payment.Mount(h, catalogue, applicants, staff)
-	scans := scanning.Mount(h, staff)
+	scans := scan.Mount(h, staff)
 	checks := verification.Mount(h, staff)
 	printing.Mount(h, catalogue, applicants, staff)
 	outage.Mount(h)
@@ -77,24 +77,24 @@ func mountFeatures(h *site.Host) error {
 	held := reuse.Mount(h, applicants)
 	nation := national.Mount(h, catalogue, applicants, staff)
 	leaders := oversight.Mount(h, applicants, staff, nation)
-	public.Mount(h, catalogue, applicants, checks)
+	statistics.Mount(h, catalogue, applicants, checks)
 	complaint.Mount(h, accounts, applicants, staff, leaders)
 	walkIn := counter.Mount(h, catalogue, applicants, mandates, held, staff, accounts)
 	corrections := correction.Mount(h, accounts, applicants, staff)
-	reading.Mount(h, staff, scans, corrections)
-	messages.Mount(h, applicants, staff)
+	ocr.Mount(h, staff, scans, corrections)
+	messaging.Mount(h, applicants, staff)
 	pen := result.Mount(h, catalogue, staff)
 	onLand := plots.Mount(h)
 	certification.Mount(h, staff, walkIn, onLand, leaders, scans, fees, pen)
-	records.Mount(h, staff)
+	destruction.Mount(h, staff)
 	privacy.Mount(h, accounts)
-	offers.Mount(h, accounts, applicants)
+	offer.Mount(h, accounts, applicants)
 	queue.Mount(h, catalogue, applicants)
 	archive.Mount(h)
-	integration.Mount(h)
+	apikey.Mount(h)
 	console.Mount(h, catalogue)
-	selfcheck.Mount(h, staff, leaders)
-	machine.Mount(h, staff)
+	selfaudit.Mount(h, staff, leaders)
+	doctor.Mount(h, staff)
 	golive.Mount(h, fees)
 	return staff.Acts.Check()
 }

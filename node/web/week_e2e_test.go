@@ -8,12 +8,12 @@ import (
 	"strings"
 	"testing"
 
-	"motcua/crypto/testdata/testenv"
-	"motcua/node/counter"
-	counterpages "motcua/node/internal/feature/counter"
-	"motcua/node/internal/feature/result"
-	"motcua/node/internal/ui/present"
-	"motcua/node/signer/trial"
+	"motcua/crypto/testenv"
+	"motcua/node/casework/counter"
+	"motcua/node/testkit/mock/trustmock"
+	counterpages "motcua/node/web/pages/counter"
+	"motcua/node/web/pages/result"
+	"motcua/node/web/present"
 )
 
 const (
@@ -111,7 +111,7 @@ func (w *week) proposeAll() {
 func (w *week) signAll() {
 	if w.complaint == "" && slices.Contains(w.toPropose, w.rejected) {
 		k := w.as(weekChairman, "/vi/desk").follows(result.SigningPath).follows("&all").shot("week-queue")
-		k.submits("pin", trial.PIN).sees("Đã ký 1 quyết định")
+		k.submits("pin", trustmock.PIN).sees("Đã ký 1 quyết định")
 	}
 	w.toReturn, w.toPropose = w.toPropose, nil
 }
@@ -172,8 +172,8 @@ func (w *week) somebodyComplains() {
 func (w *week) aResultWasWrong() {
 	proof := w.byForms(weekDesk).get(w.wrong).link("/proof").body
 	w.as(weekChairman, w.wrong).shot("week-dossier-returned").menuAct("/correct").submits(
-		"reason", "Sai năm sinh", "file", weekPaper, "title", "Quyết định", "number", w.nextNumber(), "pin", trial.PIN,
-	).sees(strangersFile).submits("pin", trial.PIN).sees("Đã cấp bản thay thế")
+		"reason", "Sai năm sinh", "file", weekPaper, "title", "Quyết định", "number", w.nextNumber(), "pin", trustmock.PIN,
+	).sees(strangersFile).submits("pin", trustmock.PIN).sees("Đã cấp bản thay thế")
 	check(w.t, w.nodes[island].browser(w.t), proof, "", nil).sees("đã được thay bằng bản đính chính")
 }
 

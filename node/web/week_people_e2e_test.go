@@ -9,9 +9,9 @@ import (
 	"time"
 
 	"motcua/directory"
-	"motcua/node/signer"
-	"motcua/node/signer/trial"
-	"motcua/node/testdata/chromium"
+	"motcua/node/signing/signer"
+	"motcua/node/testkit/chromium"
+	"motcua/node/testkit/mock/trustmock"
 )
 
 // The logins of the week. The commune's people have one role each.
@@ -47,9 +47,9 @@ func newWeekPeople(t *testing.T) *weekPeople {
 	p.staff(weekDistrict, district)
 	p.staff(weekIsland, island)
 	ca, n := p.signing(t), p.nodes[commune]
-	own := ca.Issue("Chủ tịch phường", trial.ECDSA()).Slot("id-" + weekChairman)
+	own := ca.Issue("Chủ tịch phường", trustmock.ECDSA()).Slot("id-" + weekChairman)
 	own.Title = "TM. ỦY BAN NHÂN DÂN\nCHỦ TỊCH"
-	n.Signing.Connect(ca.Program(own, ca.Issue("UBND phường", trial.RSA()).Slot(signer.Office)))
+	n.Signing.Connect(ca.Program(own, ca.Issue("UBND phường", trustmock.RSA()).Slot(signer.Office)))
 	n.makeReceipts()
 	return &weekPeople{province: p, chromium: n.inChromium(t), midnight: n.Today().Time()}
 }

@@ -8,8 +8,8 @@ import (
 	"path/filepath"
 	"testing"
 
-	"motcua/node/internal/feature/reuse"
-	"motcua/node/testdata/chromium"
+	"motcua/node/testkit/chromium"
+	"motcua/node/web/pages/reuse"
 )
 
 // barFaults tells whether the page is wider than the window, or heavier than 50 KB with its style.

@@ -8,8 +8,8 @@ import (
 
 	"motcua/directory"
 	"motcua/node/dossier"
-	"motcua/node/internal/feature/reuse"
-	"motcua/node/office/officetest"
+	"motcua/node/testkit/officetest"
+	"motcua/node/web/pages/reuse"
 )
 
 const (

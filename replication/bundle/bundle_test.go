@@ -14,10 +14,10 @@ import (
 	"testing"
 	"time"
 
+	"motcua/crypto/cbor"
 	"motcua/crypto/digest"
-	"motcua/crypto/record"
-	"motcua/crypto/seal"
-	"motcua/crypto/wire"
+	"motcua/crypto/encrypt"
+	"motcua/crypto/signed"
 	"motcua/replication"
 	"motcua/replication/replicationtest"
 	"motcua/replication/spool"
@@ -27,7 +27,7 @@ import (
 type basket struct {
 	index    Index
 	edition  []byte
-	receipts []record.Record
+	receipts []signed.Record
 	parcels  map[digest.Digest][][]byte
 	refuse   digest.Digest
 	pass     replication.Name
@@ -44,7 +44,7 @@ func (b *basket) Edition(_ context.Context, e []byte) error {
 	return nil
 }
 
-func (b *basket) Receipt(_ context.Context, r record.Record) error {
+func (b *basket) Receipt(_ context.Context, r signed.Record) error {
 	if _, err := replication.ReadReceipt(r); err != nil {
 		return err
 	}
@@ -87,7 +87,7 @@ func contents(t testing.TB) Contents {
 	if err != nil {
 		t.Fatal(err)
 	}
-	to, err := seal.GeneratePrivateKey()
+	to, err := encrypt.GeneratePrivateKey()
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -126,7 +126,7 @@ func TestABundleOfANewerVersionIsNotCalledDamaged(t *testing.T) {
 			if parts[k] == nil {
 				continue
 			}
-			raw, err := wire.Marshal(parts[k])
+			raw, err := cbor.Marshal(parts[k])
 			if err == nil {
 				err = writeSection(b, k, raw)
 			}
@@ -145,7 +145,7 @@ func TestAParcelOfANewerVersionIsPassedOver(t *testing.T) {
 	c := contents(t)
 	b := bytes.NewBufferString(magic + version + "\n")
 	section := func(k kind, v any) {
-		raw, err := wire.Marshal(v)
+		raw, err := cbor.Marshal(v)
 		if err == nil {
 			err = writeSection(b, k, raw)
 		}
@@ -153,7 +153,7 @@ func TestAParcelOfANewerVersionIsPassedOver(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	tooNew := record.Record{Body: []byte{0xa1, 1, 2}, Size: 1}
+	tooNew := signed.Record{Body: []byte{0xa1, 1, 2}, Size: 1}
 	section(kindIndex, Index{From: "H32.1"})
 	section(kindParcel, tooNew)
 	for range 3 {
@@ -299,7 +299,7 @@ func TestCutOffFile(t *testing.T) {
 
 func TestFilesThatAreNoGoodBundles(t *testing.T) {
 	section := func(k kind, v any) string {
-		b, err := wire.Marshal(v)
+		b, err := cbor.Marshal(v)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -322,7 +322,7 @@ func TestFilesThatAreNoGoodBundles(t *testing.T) {
 		"a chunk of nothing": {head + index + "\x05\x00\x00\x00\x01x", ErrDamaged},
 		"a huge section":     {head + index + "\x04\xff\xff\xff\xff", ErrDamaged},
 		"a parcel of garbage": {
-			head + index + section(kindParcel, record.Record{Body: []byte("garbage"), Size: 1}), ErrDamaged,
+			head + index + section(kindParcel, signed.Record{Body: []byte("garbage"), Size: 1}), ErrDamaged,
 		},
 		"a record of garbage": {head + index + section(kindReceipt, "garbage"), ErrDamaged},
 		"an index of nobody":  {head + section(kindIndex, Index{}), ErrDamaged},
@@ -338,14 +338,14 @@ func TestFilesThatAreNoGoodBundles(t *testing.T) {
 
 // A bundle, byte by byte.
 func TestGoldenBundle(t *testing.T) {
-	r := record.Record{Body: []byte{1}, Signer: digest.Of(nil), Signature: []byte{2}, Size: 1}
-	body, err := wire.Marshal(replication.Receipt{Version: 1, From: "B", To: "A", Outcome: replication.Delivered})
+	r := signed.Record{Body: []byte{1}, Signer: digest.Of(nil), Signature: []byte{2}, Size: 1}
+	body, err := cbor.Marshal(replication.Receipt{Version: 1, From: "B", To: "A", Outcome: replication.Delivered})
 	if err != nil {
 		t.Fatal(err)
 	}
 	r.Body = body
 	file := written(t, Contents{
-		From: "B", Created: time.Unix(1000, 0), Receipts: []record.Record{r}, Edition: []byte{9}, EditionNumber: 3,
+		From: "B", Created: time.Unix(1000, 0), Receipts: []signed.Record{r}, Edition: []byte{9}, EditionNumber: 3,
 	})
 	want := hex.EncodeToString([]byte("MOTCUA BUNDLE 1\n")) +
 		"01" + "00000012" + "a6" + "016142" + "02816141" + "031903e8" + "0400" + "0501" + "0603" + // index

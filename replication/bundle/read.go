@@ -7,9 +7,9 @@ import (
 	"fmt"
 	"io"
 
+	"motcua/crypto/cbor"
 	"motcua/crypto/digest"
-	"motcua/crypto/record"
-	"motcua/crypto/wire"
+	"motcua/crypto/signed"
 	"motcua/replication"
 )
 
@@ -21,7 +21,7 @@ type Sink interface {
 	// Edition takes the bytes of an edition, unverified.
 	Edition(ctx context.Context, b []byte) error
 	// Receipt takes a receipt, unverified.
-	Receipt(ctx context.Context, r record.Record) error
+	Receipt(ctx context.Context, r signed.Record) error
 	// Parcel takes a parcel, unverified. chunk returns chunk i, for growing i only, as the bundle has it.
 	Parcel(ctx context.Context, p replication.Parcel, chunk func(i int) ([]byte, error)) error
 }
@@ -110,7 +110,7 @@ func (b *reader) index() error {
 	if err != nil {
 		return err
 	}
-	if err := wire.Unmarshal(body, &b.report.Index); err != nil {
+	if err := cbor.Unmarshal(body, &b.report.Index); err != nil {
 		return fmt.Errorf("index: %w: %w", newerOr(ErrDamaged, err), err)
 	}
 	if err := b.report.Index.validate(); err != nil {
@@ -144,8 +144,8 @@ func (b *reader) part(k kind, n uint32) error {
 		}
 		return nil
 	}
-	var rec record.Record
-	if err := wire.Unmarshal(body, &rec); err != nil {
+	var rec signed.Record
+	if err := cbor.Unmarshal(body, &rec); err != nil {
 		return fmt.Errorf("section %d: %w: %w", k, newerOr(ErrDamaged, err), err)
 	}
 	if k == kindParcel {
@@ -171,7 +171,7 @@ func (b *reader) fault(id digest.Digest, err error) {
 	b.report.Faults = append(b.report.Faults, Fault{id, err})
 }
 
-func (b *reader) parcel(rec record.Record) error {
+func (b *reader) parcel(rec signed.Record) error {
 	p, err := replication.Read(rec)
 	switch {
 	case errors.Is(err, replication.ErrTooNew): // nor is it known how many chunks follow

@@ -4,11 +4,11 @@ import (
 	"context"
 	"fmt"
 
+	"motcua/crypto/cbor"
 	"motcua/crypto/digest"
-	"motcua/crypto/identity"
-	"motcua/crypto/record"
-	"motcua/crypto/seal"
-	"motcua/crypto/wire"
+	"motcua/crypto/encrypt"
+	"motcua/crypto/machinekey"
+	"motcua/crypto/signed"
 	"motcua/replication"
 )
 
@@ -23,38 +23,38 @@ type sealedRoster struct {
 // RosterSink is a [Sink] that also takes a roster.
 type RosterSink interface {
 	// Roster takes the record, unverified: see [OpenRoster]. It returns ErrPassed for one that changes nothing.
-	Roster(context.Context, record.Record) error
+	Roster(context.Context, signed.Record) error
 }
 
 // SealRoster adds the accounts of an office's staff. They are encrypted to that office, and signed by the writer.
-func (c *Contents) SealRoster(writer *record.Key, office replication.Peer, accounts any) error {
-	plain, err := wire.Marshal(accounts)
+func (c *Contents) SealRoster(writer *signed.Key, office replication.Peer, accounts any) error {
+	plain, err := cbor.Marshal(accounts)
 	if err != nil {
 		return err
 	}
 
-	key := seal.NewKey()
-	sealedKey, err := seal.SealKey(office.Keys.Seal, rosterLabel, key)
+	key := encrypt.NewKey()
+	sealedKey, err := encrypt.SealKey(office.Keys.Seal, rosterLabel, key)
 	if err != nil {
 		return err
 	}
-	body, err := wire.Marshal(sealedRoster{sealedKey, seal.NewCipher(key).Seal(0, true, plain)})
+	body, err := cbor.Marshal(sealedRoster{sealedKey, encrypt.NewCipher(key).Seal(0, true, plain)})
 	if err != nil {
 		return err
 	}
 
 	c.rosterFor = office.Name
-	c.roster, err = record.SignOne(writer, rosterLabel, body)
+	c.roster, err = signed.SignOne(writer, rosterLabel, body)
 	return err
 }
 
 // OpenRoster checks that the writer has signed a roster, and decodes its accounts with one of the office's keys.
-func OpenRoster(r record.Record, writer *record.PublicKey, office *identity.Ring, accounts any) error {
+func OpenRoster(r signed.Record, writer *signed.PublicKey, office *machinekey.Ring, accounts any) error {
 	if err := r.Verify(writer, rosterLabel); err != nil {
 		return err
 	}
 	var sealed sealedRoster
-	if err := wire.Unmarshal(r.Body, &sealed); err != nil {
+	if err := cbor.Unmarshal(r.Body, &sealed); err != nil {
 		return err
 	}
 
@@ -63,16 +63,16 @@ func OpenRoster(r record.Record, writer *record.PublicKey, office *identity.Ring
 		if err != nil {
 			continue
 		}
-		plain, err := seal.NewCipher(key).Open(0, true, sealed.Accounts)
+		plain, err := encrypt.NewCipher(key).Open(0, true, sealed.Accounts)
 		if err != nil {
 			return err
 		}
-		return wire.Unmarshal(plain, accounts)
+		return cbor.Unmarshal(plain, accounts)
 	}
-	return fmt.Errorf("it is for another key of this office: %w", seal.ErrOpen)
+	return fmt.Errorf("it is for another key of this office: %w", encrypt.ErrOpen)
 }
 
-func (b *reader) roster(r record.Record) {
+func (b *reader) roster(r signed.Record) {
 	sink, takes := b.sink.(RosterSink)
 	if !takes {
 		return

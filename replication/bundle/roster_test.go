@@ -7,33 +7,33 @@ import (
 	"slices"
 	"testing"
 
-	"motcua/crypto/identity"
-	"motcua/crypto/record"
-	"motcua/crypto/seal"
+	"motcua/crypto/encrypt"
+	"motcua/crypto/machinekey"
+	"motcua/crypto/signed"
 	"motcua/replication"
 )
 
 type rosterBasket struct {
 	passing
-	roster record.Record
+	roster signed.Record
 }
 
-func (b *rosterBasket) Roster(_ context.Context, r record.Record) error {
+func (b *rosterBasket) Roster(_ context.Context, r signed.Record) error {
 	b.roster = r
 	return nil
 }
 
 func TestARosterOpensOnlyAtItsOfficeAndUnderItsWritersKey(t *testing.T) {
-	var server, office, other *identity.Private
-	for _, id := range []**identity.Private{&server, &office, &other} {
+	var server, office, other *machinekey.Private
+	for _, id := range []**machinekey.Private{&server, &office, &other} {
 		var err error
-		if *id, err = identity.Generate(); err != nil {
+		if *id, err = machinekey.Generate(); err != nil {
 			t.Fatal(err)
 		}
 	}
 	staff := []string{"Nguyễn Thị Hoa"}
 	c := Contents{From: "dir-1"}
-	to := replication.Peer{Name: "H32.1", Keys: &identity.Keys{Seal: office.Seal.Public()}}
+	to := replication.Peer{Name: "H32.1", Keys: &machinekey.Keys{Seal: office.Seal.Public()}}
 	if err := c.SealRoster(server.Sign, to, staff); err != nil {
 		t.Fatal(err)
 	}
@@ -49,14 +49,14 @@ func TestARosterOpensOnlyAtItsOfficeAndUnderItsWritersKey(t *testing.T) {
 	}
 
 	var got []string
-	err = OpenRoster(b.roster, other.Sign.Public(), identity.NewRing(office), &got)
-	if !errors.Is(err, record.ErrSignature) {
-		t.Errorf("under another writer's key: %v, want %v", err, record.ErrSignature)
+	err = OpenRoster(b.roster, other.Sign.Public(), machinekey.NewRing(office), &got)
+	if !errors.Is(err, signed.ErrSignature) {
+		t.Errorf("under another writer's key: %v, want %v", err, signed.ErrSignature)
 	}
-	if err := OpenRoster(b.roster, server.Sign.Public(), identity.NewRing(other), &got); !errors.Is(err, seal.ErrOpen) {
-		t.Errorf("at another office: %v, want %v", err, seal.ErrOpen)
+	if err := OpenRoster(b.roster, server.Sign.Public(), machinekey.NewRing(other), &got); !errors.Is(err, encrypt.ErrOpen) {
+		t.Errorf("at another office: %v, want %v", err, encrypt.ErrOpen)
 	}
-	rotated := identity.NewRing(other, office)
+	rotated := machinekey.NewRing(other, office)
 	if err := OpenRoster(b.roster, server.Sign.Public(), rotated, &got); err != nil || !slices.Equal(got, staff) {
 		t.Errorf("with the office's former key: %q, %v; want %q", got, err, staff)
 	}

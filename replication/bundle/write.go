@@ -14,11 +14,11 @@ import (
 	"syscall"
 	"time"
 
+	"motcua/crypto/cbor"
 	"motcua/crypto/digest"
-	"motcua/crypto/disk"
-	"motcua/crypto/record"
-	"motcua/crypto/wire"
+	"motcua/crypto/signed"
 	"motcua/replication"
+	"motcua/replication/storage/disk"
 )
 
 // Suffix ends the names of bundles.
@@ -32,14 +32,14 @@ type Contents struct {
 	Parcels []replication.Parcel
 	// Chunk returns the chunks of the parcels, as spool.Chunk does.
 	Chunk    func(id digest.Digest, i int) ([]byte, error)
-	Receipts []record.Record
+	Receipts []signed.Record
 	// Edition is the bytes of an edition and EditionNumber its number; nil and 0: none.
 	Edition       []byte
 	EditionNumber uint64
 	Files         Files
 	Retired       Retired
 
-	roster    record.Record
+	roster    signed.Record
 	rosterFor replication.Name // "": there is none
 }
 
@@ -97,7 +97,7 @@ func share[T any](parts []T, most int, to func(T) replication.Name) []T {
 	return out
 }
 
-func addressee(r record.Record) replication.Name {
+func addressee(r signed.Record) replication.Name {
 	v, _ := replication.ReadReceipt(r) // what cannot be read is found by index
 	return v.To
 }
@@ -171,7 +171,7 @@ func (c Contents) write(out io.Writer, chunks func(replication.Parcel) error) er
 	put := func(k kind, v any) {
 		if err == nil {
 			var b []byte
-			if b, err = wire.Marshal(v); err == nil {
+			if b, err = cbor.Marshal(v); err == nil {
 				err = writeSection(out, k, b)
 			}
 		}
@@ -260,7 +260,7 @@ func (passing) Retired([]byte) error                         { return nil }
 func (passing) Wanted([]digest.Digest) error                 { return nil }
 func (passing) Index(Index) error                            { return nil }
 func (passing) Edition(context.Context, []byte) error        { return nil }
-func (passing) Receipt(context.Context, record.Record) error { return nil }
+func (passing) Receipt(context.Context, signed.Record) error { return nil }
 func (passing) Parcel(context.Context, replication.Parcel, func(int) ([]byte, error)) error {
 	return nil
 }

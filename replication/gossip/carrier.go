@@ -10,7 +10,7 @@ import (
 	"github.com/hashicorp/memberlist"
 
 	"motcua/replication"
-	"motcua/replication/link"
+	"motcua/replication/transport"
 )
 
 // protocol carries memberlist's full exchanges.
@@ -36,12 +36,12 @@ func newCarrier(ctx context.Context, cfg Config) *carrier {
 	}
 	// Its own context: memberlist still says goodbye when gossip is stopping.
 	c.ctx, c.stop = context.WithCancel(context.WithoutCancel(ctx))
-	cfg.Link.Handle(protocol, link.Known, c.serve)
+	cfg.Link.Handle(protocol, transport.Known, c.serve)
 	go c.read()
 	return c
 }
 
-func (c *carrier) serve(ctx context.Context, _ link.Caller, s *link.Stream) {
+func (c *carrier) serve(ctx context.Context, _ transport.Caller, s *transport.Stream) {
 	select {
 	case c.streams <- s:
 	case <-c.ctx.Done():
@@ -78,7 +78,7 @@ func (c *carrier) FinalAdvertiseAddr(string, int) (net.IP, int, error) {
 	if c.cfg.Advertise != "" {
 		ctx, cancel := context.WithTimeout(c.ctx, 2*time.Second)
 		defer cancel()
-		if a, err := link.Lookup(ctx, c.cfg.Advertise); err == nil {
+		if a, err := transport.Lookup(ctx, c.cfg.Advertise); err == nil {
 			return a.IP, a.Port, nil
 		}
 	}

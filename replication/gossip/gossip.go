@@ -18,10 +18,10 @@ import (
 
 	"github.com/hashicorp/memberlist"
 
-	"motcua/crypto/job"
-	"motcua/crypto/wire"
+	"motcua/crypto/cbor"
 	"motcua/replication"
-	"motcua/replication/link"
+	"motcua/replication/job"
+	"motcua/replication/transport"
 )
 
 // Linger is how long after Close a last goroutine may wait for an answer to its probe.
@@ -50,7 +50,7 @@ const (
 	leaveTime      = time.Second
 	waved          = 12 // members that hear news of ourselves at once
 	updateTime     = time.Second
-	packetSize     = link.MaxPacket - 64
+	packetSize     = transport.MaxPacket - 64
 )
 
 // retransmitMult has each member of a province pass a piece of news to twelve others or more, chosen by chance. Then
@@ -84,7 +84,7 @@ type Member struct {
 // Config is what gossip works with. All fields but OnPeer, Advertise and Log are required.
 type Config struct {
 	Name replication.Name
-	Link *link.Link
+	Link *transport.Link
 	// Key is the province's gossip key, KeySize bytes.
 	Key []byte
 	// Advertise is where others reach us, host:port; "" is the address of the link's socket.
@@ -279,15 +279,15 @@ func (g *Gossip) hurry() {
 
 func decodeMeta(b []byte) (Meta, error) {
 	var m Meta
-	err := wire.Unmarshal(b, &m)
-	if errors.Is(err, wire.ErrNewer) {
+	err := cbor.Unmarshal(b, &m)
+	if errors.Is(err, cbor.ErrNewer) {
 		return Meta{}, nil // it is there, whatever else it says
 	}
 	if err != nil {
 		return m, fmt.Errorf("gossip: %w", err)
 	}
 	if len(m.Version) > maxVersion {
-		return m, fmt.Errorf("gossip: version of %d bytes: %w", len(m.Version), wire.ErrMalformed)
+		return m, fmt.Errorf("gossip: version of %d bytes: %w", len(m.Version), cbor.ErrMalformed)
 	}
 	return m, nil
 }
@@ -298,7 +298,7 @@ type delegate Gossip
 func (d *delegate) NodeMeta(limit int) []byte {
 	m := (*Gossip)(d).Meta()
 	m.Version = m.Version[:min(len(m.Version), maxVersion)]
-	b, err := wire.Marshal(m)
+	b, err := cbor.Marshal(m)
 	if err != nil || len(b) > limit {
 		return nil
 	}

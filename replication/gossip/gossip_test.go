@@ -8,11 +8,11 @@ import (
 	"testing/synctest"
 	"time"
 
-	"motcua/crypto/identity"
-	"motcua/crypto/wire"
+	"motcua/crypto/cbor"
+	"motcua/crypto/machinekey"
 	"motcua/replication"
-	"motcua/replication/link"
 	"motcua/replication/replicationtest"
+	"motcua/replication/transport"
 )
 
 // hamlet is a few members on a simulated network.
@@ -20,10 +20,10 @@ type hamlet struct {
 	t     *testing.T
 	net   *replicationtest.Network
 	book  *replicationtest.Book
-	ids   []*identity.Private
+	ids   []*machinekey.Private
 	seeds []Seed
 	seen  chan replication.Name
-	links []*link.Link
+	links []*transport.Link
 	up    []*Gossip
 }
 
@@ -33,7 +33,7 @@ func newHamlet(t *testing.T, n int) *hamlet {
 	}
 	h.net.SetWeather(replicationtest.Weather{Loss: 0.05, Latency: 20 * time.Millisecond, Jitter: 10 * time.Millisecond})
 	for i := range n {
-		id, err := identity.Generate()
+		id, err := machinekey.Generate()
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -53,7 +53,7 @@ func newHamlet(t *testing.T, n int) *hamlet {
 
 func (h *hamlet) start(i int, key byte) {
 	s := h.seeds[i]
-	l, err := link.New(link.Config{
+	l, err := transport.New(transport.Config{
 		Name: s.Name, Identity: h.ids[i], Resolver: h.book, Conn: h.net.Listen(s.Addr),
 		Listener: h.net.ListenTCP(s.Addr), DialTCP: h.net.DialTCP(s.Addr),
 	})
@@ -238,7 +238,7 @@ func TestGoldenMeta(t *testing.T) {
 		"a3" + before:            {Edition: 7, Oldest: 60, Version: "1.0"},
 		"a4" + before + "041864": {Edition: 7, Oldest: 60, Version: "1.0", Log: 100},
 	} {
-		if b, err := wire.Marshal(m); err != nil || hex.EncodeToString(b) != want {
+		if b, err := cbor.Marshal(m); err != nil || hex.EncodeToString(b) != want {
 			t.Errorf("got %x, %v; want %s", b, err, want)
 		}
 	}
@@ -250,7 +250,7 @@ func TestGoldenMeta(t *testing.T) {
 
 // FuzzMeta feeds what a member says of itself.
 func FuzzMeta(f *testing.F) {
-	b, _ := wire.Marshal(Meta{Edition: 7, Version: "1.0"})
+	b, _ := cbor.Marshal(Meta{Edition: 7, Version: "1.0"})
 	f.Add(b)
 	f.Add([]byte{})
 	f.Fuzz(func(t *testing.T, b []byte) {
@@ -258,7 +258,7 @@ func FuzzMeta(f *testing.F) {
 		if err != nil || m == (Meta{}) { // the latter also where a newer version has written it
 			return
 		}
-		if again, err := wire.Marshal(m); err != nil || !bytes.Equal(again, b) || len(b) > 512 {
+		if again, err := cbor.Marshal(m); err != nil || !bytes.Equal(again, b) || len(b) > 512 {
 			t.Errorf("%x reads as %+v", b, m)
 		}
 	})

@@ -6,7 +6,7 @@ import (
 	"testing/synctest"
 	"time"
 
-	"motcua/crypto/testdata/testenv"
+	"motcua/crypto/testenv"
 	"motcua/replication/replicationtest"
 )
 

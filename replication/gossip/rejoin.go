@@ -5,7 +5,7 @@ import (
 	"sync"
 	"time"
 
-	"motcua/replication/link"
+	"motcua/replication/transport"
 )
 
 const (
@@ -88,7 +88,7 @@ func (g *Gossip) compare(there []Member) {
 }
 
 func (g *Gossip) join(s Seed) {
-	at, err := link.Lookup(g.ctx, s.Addr)
+	at, err := transport.Lookup(g.ctx, s.Addr)
 	if err == nil {
 		_, err = g.list.Join([]string{string(s.Name) + "/" + at.String()})
 	}

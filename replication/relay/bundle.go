@@ -8,7 +8,7 @@ import (
 	"slices"
 
 	"motcua/crypto/digest"
-	"motcua/crypto/record"
+	"motcua/crypto/signed"
 	"motcua/replication"
 	"motcua/replication/bundle"
 	"motcua/replication/spool"
@@ -89,7 +89,7 @@ func (s *sink) Parcel(_ context.Context, p replication.Parcel, chunk func(int) (
 
 // Receipt keeps a receipt for the parcel's sender. A bundle repeats old receipts, so one for a parcel that is not here
 // counts only while it is recent.
-func (s *sink) Receipt(_ context.Context, receipt record.Record) error {
+func (s *sink) Receipt(_ context.Context, receipt signed.Record) error {
 	r := s.r
 	v, err := replication.ReadReceipt(receipt)
 	if err != nil {

@@ -9,22 +9,22 @@ import (
 	"time"
 
 	"motcua/crypto/digest"
-	"motcua/crypto/job"
-	"motcua/crypto/record"
+	"motcua/crypto/signed"
 	"motcua/replication"
-	"motcua/replication/courier"
-	"motcua/replication/link"
+	"motcua/replication/job"
+	"motcua/replication/transfer"
+	"motcua/replication/transport"
 )
 
 // ClientConfig is what a client works with. All fields but Log are required.
 type ClientConfig struct {
-	Link *link.Link
+	Link *transport.Link
 	// Relays returns those who may keep parcels for a recipient, the likeliest first.
 	Relays func(to replication.Name) []replication.Name
 	// Own returns those at whom parcels for us may be kept.
 	Own func() []replication.Name
-	// Settle takes in receipts, as courier.Courier.Settle.
-	Settle func(context.Context, ...record.Record) (int, error)
+	// Settle takes in receipts, as transfer.Courier.Settle.
+	Settle func(context.Context, ...signed.Record) (int, error)
 	Log    *slog.Logger
 }
 
@@ -34,7 +34,7 @@ type Client struct {
 	places places
 }
 
-var _ courier.Carrier = (*Client)(nil)
+var _ transfer.Carrier = (*Client)(nil)
 
 // NewClient makes a client and has the link bring it receipts.
 func NewClient(cfg ClientConfig) *Client {
@@ -42,7 +42,7 @@ func NewClient(cfg ClientConfig) *Client {
 		cfg.Log = slog.New(slog.DiscardHandler)
 	}
 	c := &Client{cfg: cfg}
-	cfg.Link.Handle(ReceiptProtocol, link.Known, c.receive)
+	cfg.Link.Handle(ReceiptProtocol, transport.Known, c.receive)
 	return c
 }
 
@@ -89,7 +89,7 @@ func (c *Client) call(ctx context.Context, name replication.Name) error {
 // Carry gives a parcel to the first relay that takes it; each turn begins with another.
 func (c *Client) Carry(
 	ctx context.Context, p replication.Parcel, turn int, chunk func(i int) ([]byte, error),
-) (*record.Record, error) {
+) (*signed.Record, error) {
 	names := c.cfg.Relays(p.Manifest.To)
 	errs := []error{fmt.Errorf("no relay for %s", p.Manifest.To)}
 	for i := range names {
@@ -105,7 +105,7 @@ func (c *Client) Carry(
 
 func (c *Client) offer(
 	ctx context.Context, name replication.Name, p replication.Parcel, chunk func(i int) ([]byte, error),
-) (*record.Record, error) {
+) (*signed.Record, error) {
 	s, err := c.cfg.Link.BeginBulk(ctx, name, Protocol)
 	if err != nil {
 		return nil, err
@@ -139,7 +139,7 @@ func (c *Client) offer(
 
 // supply sends the chunks that the relay lacks.
 func supply(
-	s *link.Stream, p replication.Parcel, have replication.Bitmap, chunk func(i int) ([]byte, error),
+	s *transport.Stream, p replication.Parcel, have replication.Bitmap, chunk func(i int) ([]byte, error),
 ) (reply, error) {
 	for i := range p.Manifest.Chunks {
 		if have.Has(i) {
@@ -157,7 +157,7 @@ func supply(
 	return answer(s, p)
 }
 
-func answer(s *link.Stream, p replication.Parcel) (r reply, err error) {
+func answer(s *transport.Stream, p replication.Parcel) (r reply, err error) {
 	s.SetStall(commitTime)
 	if err := s.Receive(&r, maxReply); err != nil {
 		return r, err
@@ -166,7 +166,7 @@ func answer(s *link.Stream, p replication.Parcel) (r reply, err error) {
 }
 
 // receive takes in receipts that a relay brings. One that does not hold is left with the relay.
-func (c *Client) receive(ctx context.Context, from link.Caller, s *link.Stream) {
+func (c *Client) receive(ctx context.Context, from transport.Caller, s *transport.Stream) {
 	defer context.AfterFunc(ctx, s.Cancel)()
 	if !c.places.enter(from.Peer.Name) {
 		s.Cancel()
@@ -182,7 +182,7 @@ func (c *Client) receive(ctx context.Context, from link.Caller, s *link.Stream) 
 	s.Send(c.settle(ctx, from.Peer.Name, d.Receipts))
 }
 
-func (c *Client) settle(ctx context.Context, from replication.Name, rs []record.Record) (t thanks) {
+func (c *Client) settle(ctx context.Context, from replication.Name, rs []signed.Record) (t thanks) {
 	t.Parcels = []digest.Digest{}
 	_, err := c.cfg.Settle(ctx, rs...)
 	for _, r := range rs {

@@ -7,10 +7,10 @@ import (
 	"testing"
 	"time"
 
-	"motcua/crypto/record"
+	"motcua/crypto/signed"
 	"motcua/replication"
-	"motcua/replication/link"
 	"motcua/replication/relay"
+	"motcua/replication/transport"
 )
 
 // The messages as a liar writes them.
@@ -22,10 +22,10 @@ type (
 	anyReply struct {
 		Want    *replication.Want `cbor:"1,keyasint,omitempty"`
 		Kept    bool              `cbor:"2,keyasint,omitempty"`
-		Receipt *record.Record    `cbor:"3,keyasint,omitempty"`
+		Receipt *signed.Record    `cbor:"3,keyasint,omitempty"`
 	}
 	anyDelivery struct {
-		Receipts []record.Record `cbor:"1,keyasint"`
+		Receipts []signed.Record `cbor:"1,keyasint"`
 	}
 )
 
@@ -34,13 +34,13 @@ func (p *province) liar(name replication.Name, lie func(*machine, replication.Pa
 	p.t.Helper()
 	m := p.machine(name)
 	var err error
-	m.link, err = link.New(link.Config{Name: m.name, Identity: m.id, Resolver: p.book, Conn: p.net.Listen(m.addr)})
+	m.link, err = transport.New(transport.Config{Name: m.name, Identity: m.id, Resolver: p.book, Conn: p.net.Listen(m.addr)})
 	if err != nil {
 		p.t.Fatal(err)
 	}
 	m.stop = func() { m.link.Close() }
 	p.addRelay(name)
-	m.link.Handle(relay.Protocol, link.Known, func(_ context.Context, _ link.Caller, s *link.Stream) {
+	m.link.Handle(relay.Protocol, transport.Known, func(_ context.Context, _ transport.Caller, s *transport.Stream) {
 		var q anyRequest
 		if s.Receive(&q, 2<<20) != nil || q.Offer == nil {
 			return
@@ -126,7 +126,7 @@ func TestRelayThatLies(t *testing.T) {
 }
 
 // bring brings receipts to an office as a relay does.
-func (m *machine) bring(to *machine, rs ...record.Record) {
+func (m *machine) bring(to *machine, rs ...signed.Record) {
 	s, err := m.link.Dial(context.Background(), to.name, relay.ReceiptProtocol)
 	if err != nil {
 		m.p.t.Error(err)

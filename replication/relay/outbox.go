@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"motcua/crypto/digest"
-	"motcua/crypto/record"
+	"motcua/crypto/signed"
 	"motcua/replication"
 )
 
@@ -54,7 +54,7 @@ func (o outbox) Parcel(_ context.Context, id digest.Digest) (p replication.Parce
 }
 
 // Settle puts the verified receipt in the place of the parcel, and has it brought to the sender.
-func (o outbox) Settle(_ context.Context, p replication.Parcel, receipt record.Record, _ replication.Receipt) error {
+func (o outbox) Settle(_ context.Context, p replication.Parcel, receipt signed.Record, _ replication.Receipt) error {
 	i, ok := o.r.shelf.get(p.ID())
 	if !ok || i.state != Waiting {
 		return nil

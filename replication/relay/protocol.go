@@ -4,7 +4,7 @@ import (
 	"fmt"
 
 	"motcua/crypto/digest"
-	"motcua/crypto/record"
+	"motcua/crypto/signed"
 	"motcua/replication"
 )
 
@@ -27,7 +27,7 @@ type request struct {
 type reply struct {
 	Want    *replication.Want `cbor:"1,keyasint,omitempty"`
 	Kept    bool              `cbor:"2,keyasint,omitempty"` // the parcel is; for Here: it was heard
-	Receipt *record.Record    `cbor:"3,keyasint,omitempty"` // the recipient's, of a parcel brought to it before
+	Receipt *signed.Record    `cbor:"3,keyasint,omitempty"` // the recipient's, of a parcel brought to it before
 	No      Denial            `cbor:"4,keyasint,omitempty"`
 }
 
@@ -50,7 +50,7 @@ func (r reply) validate(chunks int) error {
 
 // delivery is some receipts on their way to the sender of the parcels.
 type delivery struct {
-	Receipts []record.Record `cbor:"1,keyasint"`
+	Receipts []signed.Record `cbor:"1,keyasint"`
 }
 
 // thanks lists the parcels whose receipts were taken in.

@@ -5,15 +5,15 @@ import (
 	"os"
 	"testing"
 
+	"motcua/crypto/cbor"
 	"motcua/crypto/digest"
 	"motcua/crypto/golden"
-	"motcua/crypto/record"
-	"motcua/crypto/wire"
+	"motcua/crypto/signed"
 	"motcua/replication"
 )
 
-func sampleRecord(text string) record.Record {
-	return record.Record{Body: []byte(text), Signer: digest.Of([]byte("key")), Signature: []byte("signature"), Size: 1}
+func sampleRecord(text string) signed.Record {
+	return signed.Record{Body: []byte(text), Signer: digest.Of([]byte("key")), Signature: []byte("signature"), Size: 1}
 }
 
 // TestGolden holds what is sent and what is stored.
@@ -29,7 +29,7 @@ func TestGolden(t *testing.T) {
 		"reply-kept":    reply{Kept: true},
 		"reply-receipt": reply{Receipt: &r},
 		"reply-no":      reply{No: Full},
-		"delivery":      delivery{Receipts: []record.Record{r}},
+		"delivery":      delivery{Receipts: []signed.Record{r}},
 		"thanks":        thanks{Parcels: []digest.Digest{digest.Of([]byte("p"))}},
 		"entry-waiting": entry{
 			Version: 1, From: "A", To: "B", Bytes: 21, Kept: 1700000000, Expires: 1800000000, Parcel: &p,
@@ -41,7 +41,7 @@ func TestGolden(t *testing.T) {
 			Version: 1, From: "A", To: "B", Bytes: 21, Kept: 1700000000, Expires: 1800000000, Ended: 1700000100, Reason: "why",
 		},
 	} {
-		b, err := wire.Marshal(v)
+		b, err := cbor.Marshal(v)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -61,7 +61,7 @@ func TestEntryOfALaterVersion(t *testing.T) {
 	if s, err = openShelf(s.dir, DefaultQuota); err != nil || len(s.items) != 1 {
 		t.Fatal(err)
 	}
-	b, err := wire.Marshal(struct {
+	b, err := cbor.Marshal(struct {
 		Version uint8 `cbor:"1,keyasint"`
 		New     bool  `cbor:"99,keyasint"`
 	}{2, true})
@@ -79,8 +79,8 @@ func TestEntryOfALaterVersion(t *testing.T) {
 // FuzzMessages: whatever a peer sends decodes to a message that encodes to the same bytes, or to an error.
 func FuzzMessages(f *testing.F) {
 	for _, v := range []any{request{Here: true}, reply{No: Full},
-		delivery{Receipts: []record.Record{sampleRecord("r")}}, thanks{}} {
-		b, err := wire.Marshal(v)
+		delivery{Receipts: []signed.Record{sampleRecord("r")}}, thanks{}} {
+		b, err := cbor.Marshal(v)
 		if err != nil {
 			f.Fatal(err)
 		}
@@ -97,10 +97,10 @@ func FuzzMessages(f *testing.F) {
 }
 
 func again[T any](t *testing.T, b []byte) (v T, ok bool) {
-	if wire.Unmarshal(b, &v) != nil {
+	if cbor.Unmarshal(b, &v) != nil {
 		return v, false
 	}
-	out, err := wire.Marshal(v)
+	out, err := cbor.Marshal(v)
 	if err != nil || !bytes.Equal(out, b) {
 		t.Fatalf("%x encodes to %x: %v", b, out, err)
 	}

@@ -12,13 +12,13 @@ import (
 	"time"
 
 	"motcua/crypto/digest"
-	"motcua/crypto/disk"
-	"motcua/crypto/identity"
-	"motcua/crypto/job"
+	"motcua/crypto/machinekey"
 	"motcua/replication"
-	"motcua/replication/courier"
-	"motcua/replication/link"
+	"motcua/replication/job"
 	"motcua/replication/spool"
+	"motcua/replication/storage/disk"
+	"motcua/replication/transfer"
+	"motcua/replication/transport"
 )
 
 // The measures of a relay.
@@ -38,10 +38,10 @@ const (
 type Config struct {
 	Dir      string
 	Self     replication.Name
-	Identity *identity.Private
-	// Ring is that of courier.Config.
-	Ring     *identity.Ring
-	Link     *link.Link
+	Identity *machinekey.Private
+	// Ring is that of transfer.Config.
+	Ring     *machinekey.Ring
+	Link     *transport.Link
 	Resolver replication.Resolver
 	// Serves tells whether parcels from one to another are kept here; nil: all are.
 	Serves func(from, to replication.Name) bool
@@ -58,7 +58,7 @@ type Relay struct {
 	log     *slog.Logger
 	shelf   *shelf
 	spool   *spool.Spool
-	courier *courier.Courier
+	courier *transfer.Courier
 	wake    job.Signal
 	places  places
 
@@ -90,11 +90,11 @@ func Open(cfg Config) (*Relay, error) {
 	if _, err := r.spool.Sweep(r.waits); err != nil {
 		return nil, fmt.Errorf("open relay: %w", err)
 	}
-	r.courier = courier.New(courier.Config{
+	r.courier = transfer.New(transfer.Config{
 		Self: cfg.Self, Identity: cfg.Identity, Ring: cfg.Ring, Link: cfg.Link, Spool: r.spool, Outbox: outbox{r},
 		Resolver: cfg.Resolver, Log: cfg.Log,
 	})
-	cfg.Link.Handle(Protocol, link.Known, r.serve)
+	cfg.Link.Handle(Protocol, transport.Known, r.serve)
 	cfg.Link.OnContact(r.tell)
 	return r, nil
 }
@@ -122,7 +122,7 @@ func (r *Relay) Seen(name replication.Name) {
 }
 
 // serve answers one request.
-func (r *Relay) serve(ctx context.Context, from link.Caller, s *link.Stream) {
+func (r *Relay) serve(ctx context.Context, from transport.Caller, s *transport.Stream) {
 	defer context.AfterFunc(ctx, s.Cancel)()
 	var q request
 	s.SetStall(stallTime)
@@ -165,7 +165,7 @@ func deny(why Denial, err error) error {
 }
 
 // keep takes in a parcel that is offered.
-func (r *Relay) keep(from replication.Name, s *link.Stream, o replication.Offer) (reply, error) {
+func (r *Relay) keep(from replication.Name, s *transport.Stream, o replication.Offer) (reply, error) {
 	p, err := replication.Read(o.Record)
 	switch {
 	case errors.Is(err, replication.ErrTooNew):
@@ -273,7 +273,7 @@ func (r *Relay) take(p replication.Parcel, fill func(*spool.Partial) error) erro
 	return err
 }
 
-func collect(s *link.Stream, t *spool.Partial, p replication.Parcel, eager []byte) error {
+func collect(s *transport.Stream, t *spool.Partial, p replication.Parcel, eager []byte) error {
 	chunks := len(p.Manifest.Chunks)
 	if len(eager) > 0 && chunks == 1 {
 		return t.Put(0, eager)

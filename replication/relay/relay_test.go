@@ -15,15 +15,15 @@ import (
 	"testing/synctest"
 	"time"
 
-	"motcua/crypto/identity"
-	"motcua/crypto/job"
-	"motcua/crypto/record"
+	"motcua/crypto/machinekey"
+	"motcua/crypto/signed"
 	"motcua/replication"
-	"motcua/replication/courier"
-	"motcua/replication/link"
+	"motcua/replication/job"
 	"motcua/replication/relay"
 	"motcua/replication/replicationtest"
 	"motcua/replication/spool"
+	"motcua/replication/transfer"
+	"motcua/replication/transport"
 )
 
 // province is a few machines on one simulated network.
@@ -60,23 +60,23 @@ type machine struct {
 	p      *province
 	name   replication.Name
 	addr   string
-	id     *identity.Private
+	id     *machinekey.Private
 	dir    string
 	config relay.Config // of a relay
 	serves bool
 	outbox *replicationtest.Outbox
 	inbox  *replicationtest.Inbox
 
-	link    *link.Link
+	link    *transport.Link
 	spool   *spool.Spool
-	courier *courier.Courier
+	courier *transfer.Courier
 	relay   *relay.Relay
 	stop    func()
 }
 
 func (p *province) machine(name replication.Name) *machine {
 	p.t.Helper()
-	id, err := identity.Generate()
+	id, err := machinekey.Generate()
 	if err != nil {
 		p.t.Fatal(err)
 	}
@@ -108,7 +108,7 @@ func (p *province) relay(name replication.Name, q relay.Quota) *machine {
 func (m *machine) start() {
 	m.p.t.Helper()
 	var err error
-	m.link, err = link.New(link.Config{Name: m.name, Identity: m.id, Resolver: m.p.book, Conn: m.p.net.Listen(m.addr)})
+	m.link, err = transport.New(transport.Config{Name: m.name, Identity: m.id, Resolver: m.p.book, Conn: m.p.net.Listen(m.addr)})
 	if err != nil {
 		m.p.t.Fatal(err)
 	}
@@ -139,9 +139,9 @@ func (m *machine) open(ctx context.Context, work *sync.WaitGroup) {
 	}
 	client := relay.NewClient(relay.ClientConfig{
 		Link: m.link, Relays: func(replication.Name) []replication.Name { return m.p.allRelays() }, Own: m.p.allRelays,
-		Settle: func(ctx context.Context, rs ...record.Record) (int, error) { return m.courier.Settle(ctx, rs...) },
+		Settle: func(ctx context.Context, rs ...signed.Record) (int, error) { return m.courier.Settle(ctx, rs...) },
 	})
-	m.courier = courier.New(courier.Config{
+	m.courier = transfer.New(transfer.Config{
 		Self: m.name, Identity: m.id, Link: m.link, Spool: m.spool, Outbox: m.outbox, Inbox: m.inbox,
 		Resolver: m.p.book, Relay: client,
 	})

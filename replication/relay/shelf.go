@@ -11,11 +11,11 @@ import (
 	"sync"
 	"time"
 
+	"motcua/crypto/cbor"
 	"motcua/crypto/digest"
-	"motcua/crypto/disk"
-	"motcua/crypto/record"
-	"motcua/crypto/wire"
+	"motcua/crypto/signed"
 	"motcua/replication"
+	"motcua/replication/storage/disk"
 )
 
 // entry is what is kept of a parcel beside its chunks: a file. It has the parcel until the recipient has answered or a
@@ -27,8 +27,8 @@ type entry struct {
 	Bytes   int64            `cbor:"4,keyasint"` // of the chunks
 	Kept    int64            `cbor:"5,keyasint"` // since when: Unix seconds
 	Expires int64            `cbor:"6,keyasint"` // by the word of its sender
-	Parcel  *record.Record   `cbor:"7,keyasint,omitempty"`
-	Receipt *record.Record   `cbor:"8,keyasint,omitempty"`
+	Parcel  *signed.Record   `cbor:"7,keyasint,omitempty"`
+	Receipt *signed.Record   `cbor:"8,keyasint,omitempty"`
 	Ended   int64            `cbor:"9,keyasint,omitempty"`  // when it was answered or dropped
 	Reason  string           `cbor:"10,keyasint,omitempty"` // why it was dropped
 }
@@ -132,7 +132,7 @@ func (s *shelf) read(id digest.Digest) (e entry, err error) {
 	if err != nil {
 		return e, err
 	}
-	if err := wire.UnmarshalVersioned(b, &e, 1); err != nil {
+	if err := cbor.UnmarshalVersioned(b, &e, 1); err != nil {
 		return e, fmt.Errorf("read %s: %w; use the program that wrote it, or a newer one", s.path(id), err)
 	}
 	return e, nil
@@ -141,7 +141,7 @@ func (s *shelf) read(id digest.Digest) (e entry, err error) {
 // write stores an entry, durably, and shows it.
 func (s *shelf) write(id digest.Digest, e entry) error {
 	e.Version = 1
-	b, err := wire.Marshal(e)
+	b, err := cbor.Marshal(e)
 	if err != nil {
 		return err
 	}

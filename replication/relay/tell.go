@@ -6,8 +6,8 @@ import (
 	"time"
 
 	"motcua/crypto/digest"
-	"motcua/crypto/job"
 	"motcua/replication"
+	"motcua/replication/job"
 )
 
 // tell has the receipts for a sender brought to it. It does not block.

@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"motcua/crypto/digest"
-	"motcua/crypto/identity"
+	"motcua/crypto/machinekey"
 	"motcua/replication"
 )
 
@@ -29,7 +29,7 @@ func NewBook() *Book {
 
 // Add binds a name to an address and keys, replacing what was bound before: other keys that it had count as revoked
 // from now on.
-func (b *Book) Add(name replication.Name, addr string, p identity.Public) {
+func (b *Book) Add(name replication.Name, addr string, p machinekey.Public) {
 	keys, err := p.Keys()
 	if err != nil {
 		panic(err) // a test made it
@@ -44,12 +44,12 @@ func (b *Book) Add(name replication.Name, addr string, p identity.Public) {
 	}
 	b.forget(name)
 	b.peers[name] = replication.Peer{Name: name, Addr: addr, Keys: keys}
-	b.byTLS[identity.TLSID(p.TLS)] = name
+	b.byTLS[machinekey.TLSID(p.TLS)] = name
 }
 
 // Rotate binds a name to the keys that it has itself put in the place of its old ones, which count as retired from now
 // on.
-func (b *Book) Rotate(name replication.Name, old, next identity.Public) {
+func (b *Book) Rotate(name replication.Name, old, next machinekey.Public) {
 	b.mu.Lock()
 	p := b.peers[name]
 	b.mu.Unlock()
@@ -58,7 +58,7 @@ func (b *Book) Rotate(name replication.Name, old, next identity.Public) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	b.former[p.Keys.Sign.ID()] = p
-	b.tls[identity.TLSID(old.TLS)] = p
+	b.tls[machinekey.TLSID(old.TLS)] = p
 }
 
 // Revoke marks the key of a name as revoked at a time.

@@ -7,7 +7,7 @@ import (
 	"os"
 	"path/filepath"
 
-	"motcua/crypto/disk"
+	"motcua/replication/storage/disk"
 )
 
 // Freeze copies a folder as it is at this instant, with the modes and dates of its files. Files that are mostly empty,

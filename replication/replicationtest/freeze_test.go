@@ -7,7 +7,7 @@ import (
 	"path/filepath"
 	"testing"
 
-	"motcua/crypto/testdata/testenv"
+	"motcua/crypto/testenv"
 )
 
 // TestFreeze sees that a frozen folder is the folder.

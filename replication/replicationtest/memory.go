@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"motcua/crypto/digest"
-	"motcua/crypto/record"
+	"motcua/crypto/signed"
 	"motcua/replication"
 )
 
@@ -88,7 +88,7 @@ func Waiting(t testing.TB, o replication.Outbox, to replication.Name, n int) (ou
 }
 
 // Settle implements replication.Outbox.
-func (o *Outbox) Settle(_ context.Context, p replication.Parcel, _ record.Record, v replication.Receipt) error {
+func (o *Outbox) Settle(_ context.Context, p replication.Parcel, _ signed.Record, v replication.Receipt) error {
 	o.mu.Lock()
 	defer o.mu.Unlock()
 	i := slices.IndexFunc(o.parcels, func(q replication.Parcel) bool { return q.ID() == p.ID() })
@@ -138,12 +138,12 @@ func (o *Outbox) Attempts(id digest.Digest) []string {
 
 // Inbox is an inbox in memory. It outlives a courier, as the disk does.
 type Inbox struct {
-	key *record.Key
+	key *signed.Key
 	// Accept judges a content: an error that is a Rule refuses it, another means "not now". nil takes everything.
 	Accept func(replication.Parcel, replication.Content) error
 
 	mu       sync.Mutex
-	receipts map[digest.Digest]record.Record
+	receipts map[digest.Digest]signed.Record
 	effects  map[digest.Digest]int
 	bodies   map[digest.Digest][]byte
 }
@@ -154,15 +154,15 @@ type Rule string
 func (r Rule) Error() string { return string(r) }
 
 // NewInbox makes an empty inbox that signs with a key.
-func NewInbox(key *record.Key) *Inbox {
+func NewInbox(key *signed.Key) *Inbox {
 	return &Inbox{
-		key: key, receipts: map[digest.Digest]record.Record{},
+		key: key, receipts: map[digest.Digest]signed.Record{},
 		effects: map[digest.Digest]int{}, bodies: map[digest.Digest][]byte{},
 	}
 }
 
 // Taken implements replication.Inbox.
-func (b *Inbox) Taken(_ context.Context, id digest.Digest) (record.Record, bool, error) {
+func (b *Inbox) Taken(_ context.Context, id digest.Digest) (signed.Record, bool, error) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	r, ok := b.receipts[id]
@@ -170,7 +170,7 @@ func (b *Inbox) Taken(_ context.Context, id digest.Digest) (record.Record, bool,
 }
 
 // Take implements replication.Inbox.
-func (b *Inbox) Take(ctx context.Context, p replication.Parcel, c replication.Content) (record.Record, error) {
+func (b *Inbox) Take(ctx context.Context, p replication.Parcel, c replication.Content) (signed.Record, error) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	if r, ok := b.receipts[p.ID()]; ok {
@@ -182,7 +182,7 @@ func (b *Inbox) Take(ctx context.Context, p replication.Parcel, c replication.Co
 			return b.answer(p, replication.Unwelcome, string(rule))
 		}
 		if err != nil {
-			return record.Record{}, err
+			return signed.Record{}, err
 		}
 	}
 	b.effects[p.ID()]++
@@ -193,7 +193,7 @@ func (b *Inbox) Take(ctx context.Context, p replication.Parcel, c replication.Co
 // Refuse implements replication.Inbox.
 func (b *Inbox) Refuse(
 	_ context.Context, p replication.Parcel, why replication.Refusal, note string,
-) (record.Record, error) {
+) (signed.Record, error) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	if r, ok := b.receipts[p.ID()]; ok {
@@ -202,7 +202,7 @@ func (b *Inbox) Refuse(
 	return b.answer(p, why, note)
 }
 
-func (b *Inbox) answer(p replication.Parcel, why replication.Refusal, note string) (record.Record, error) {
+func (b *Inbox) answer(p replication.Parcel, why replication.Refusal, note string) (signed.Record, error) {
 	v := p.Answer(why, note, time.Now().Unix())
 	v.Log = &replication.LogHead{Size: uint64(len(b.receipts))}
 	r, err := v.Sign(b.key)

@@ -8,7 +8,7 @@ import (
 	"sync"
 	"time"
 
-	"motcua/crypto/testdata/testenv"
+	"motcua/crypto/testenv"
 )
 
 // Weather is how badly packets fare. The zero Weather delivers everything at once.

@@ -9,9 +9,9 @@ import (
 	"testing"
 	"time"
 
+	"motcua/crypto/cbor"
 	"motcua/crypto/digest"
-	"motcua/crypto/record"
-	"motcua/crypto/wire"
+	"motcua/crypto/signed"
 	"motcua/replication"
 )
 
@@ -113,7 +113,7 @@ type InboxUnderTest struct {
 	replication.Inbox
 	// Self is the name it receives as, From a sender it knows, Key what it signs with.
 	Self, From replication.Name
-	Key        *record.PublicKey
+	Key        *signed.PublicKey
 	// Good returns a body that takes effect, another each time; Bad one that breaks a rule.
 	Good, Bad func() []byte
 	// Effects counts the effects committed so far.
@@ -135,7 +135,7 @@ func inboxOnce(t *testing.T, b InboxUnderTest) {
 		t.Fatalf("a parcel that never came: taken %t, %v", ok, err)
 	}
 	body := b.Good()
-	got := make([]record.Record, 8)
+	got := make([]signed.Record, 8)
 	var all sync.WaitGroup
 	for i := range got {
 		all.Go(func() {
@@ -188,7 +188,7 @@ func inboxRefuse(t *testing.T, b InboxUnderTest) {
 	b.remembers(t, p, r)
 }
 
-func (b InboxUnderTest) holds(t *testing.T, p replication.Parcel, r record.Record, o replication.Outcome) {
+func (b InboxUnderTest) holds(t *testing.T, p replication.Parcel, r signed.Record, o replication.Outcome) {
 	t.Helper()
 	v, err := replication.ReadReceipt(r)
 	must(t, err)
@@ -200,7 +200,7 @@ func (b InboxUnderTest) holds(t *testing.T, p replication.Parcel, r record.Recor
 	}
 }
 
-func (b InboxUnderTest) remembers(t *testing.T, p replication.Parcel, want record.Record) {
+func (b InboxUnderTest) remembers(t *testing.T, p replication.Parcel, want signed.Record) {
 	t.Helper()
 	in := b.Inbox
 	if b.Reopen != nil {
@@ -212,30 +212,30 @@ func (b InboxUnderTest) remembers(t *testing.T, p replication.Parcel, want recor
 	}
 }
 
-func same(a, b record.Record) bool {
+func same(a, b signed.Record) bool {
 	return bytes.Equal(a.Body, b.Body) && bytes.Equal(a.Signature, b.Signature)
 }
 
 // Key returns the signing key of a role in a test, the same each time.
-func Key(t testing.TB, role string) *record.Key {
+func Key(t testing.TB, role string) *signed.Key {
 	seed := sha512.Sum512([]byte(role))
-	k, err := record.NewKey(seed[:record.SeedSize])
+	k, err := signed.NewKey(seed[:signed.SeedSize])
 	must(t, err)
 	return k
 }
 
 // Parcel makes a parcel of one chunk that holds nothing, for tests that never open it.
-func Parcel(t testing.TB, from *record.Key, sender, recipient replication.Name, at time.Time) replication.Parcel {
+func Parcel(t testing.TB, from *signed.Key, sender, recipient replication.Name, at time.Time) replication.Parcel {
 	return sized(t, from, sender, recipient, at, 1, 16)
 }
 
 // Large makes a parcel that is not small, of chunks that nobody has.
-func Large(t testing.TB, from *record.Key, sender, recipient replication.Name, at time.Time) replication.Parcel {
+func Large(t testing.TB, from *signed.Key, sender, recipient replication.Name, at time.Time) replication.Parcel {
 	return sized(t, from, sender, recipient, at, 3, replication.ChunkSize+16)
 }
 
 func sized(
-	t testing.TB, from *record.Key, sender, recipient replication.Name, at time.Time, chunks int, size uint32,
+	t testing.TB, from *signed.Key, sender, recipient replication.Name, at time.Time, chunks int, size uint32,
 ) replication.Parcel {
 	nonce := digest.Of([]byte(string(sender) + string(recipient) + at.String()))
 	m := replication.Manifest{
@@ -245,9 +245,9 @@ func sized(
 	for range chunks {
 		m.Chunks = append(m.Chunks, replication.Chunk{Hash: nonce, Size: size})
 	}
-	b, err := wire.Marshal(m)
+	b, err := cbor.Marshal(m)
 	must(t, err)
-	r, err := record.SignOne(from, replication.ManifestLabel, b)
+	r, err := signed.SignOne(from, replication.ManifestLabel, b)
 	must(t, err)
 	p, err := replication.Read(r)
 	must(t, err)
@@ -255,7 +255,7 @@ func sized(
 }
 
 // Receipt makes the recipient's receipt for a parcel.
-func Receipt(t testing.TB, p replication.Parcel, from *record.Key) (record.Record, replication.Receipt) {
+func Receipt(t testing.TB, p replication.Parcel, from *signed.Key) (signed.Record, replication.Receipt) {
 	r, err := replication.NewReceipt(p, "", "", 5000, from)
 	must(t, err)
 	v, err := replication.ReadReceipt(r)

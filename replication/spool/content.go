@@ -9,9 +9,9 @@ import (
 	"hash"
 	"io"
 
+	"motcua/crypto/cbor"
 	"motcua/crypto/digest"
-	"motcua/crypto/seal"
-	"motcua/crypto/wire"
+	"motcua/crypto/encrypt"
 	"motcua/replication"
 )
 
@@ -60,7 +60,7 @@ func encodeHeader(body []byte, files []replication.File) ([]byte, header, error)
 		}
 		h.Files = append(h.Files, entry{f.Digest, uint64(f.Size)})
 	}
-	b, err := wire.Marshal(h)
+	b, err := cbor.Marshal(h)
 	if err != nil {
 		return nil, h, err
 	}
@@ -81,7 +81,7 @@ func decodeHeader(first []byte, total int64) (header, int64, error) {
 	if n > maxHeader || n > int64(len(first))-4 {
 		return h, 0, fmt.Errorf("content header of %d bytes: %w", n, ErrUnreadable)
 	}
-	err := wire.UnmarshalVersioned(first[4:4+n], &h, 1)
+	err := cbor.UnmarshalVersioned(first[4:4+n], &h, 1)
 	switch {
 	case errors.Is(err, replication.ErrTooNew):
 		return h, 0, fmt.Errorf("content header: %w", err) // not ErrUnreadable: it will be read after the upgrade
@@ -107,11 +107,11 @@ func decodeHeader(first []byte, total int64) (header, int64, error) {
 // Unpack opens the content of a parcel all of whose chunks are here, with the key that OpenKey has found. Files stay
 // in the spool and are read from it, so the content is good until Drop. The error wraps ErrUnreadable if the content
 // will never open, or replication.ErrTooNew if a later version reads it; others are of this machine.
-func (s *Spool) Unpack(p replication.Parcel, key seal.Key) (replication.Content, error) {
+func (s *Spool) Unpack(p replication.Parcel, key encrypt.Key) (replication.Content, error) {
 	fail := func(err error) (replication.Content, error) {
 		return replication.Content{}, fmt.Errorf("unpack parcel %s: %w", p.ID().Short(), err)
 	}
-	v := &view{s: s, p: p, cipher: seal.NewCipher(key)}
+	v := &view{s: s, p: p, cipher: encrypt.NewCipher(key)}
 	first, err := v.chunk(0)
 	if err != nil {
 		return fail(err)
@@ -119,7 +119,7 @@ func (s *Spool) Unpack(p replication.Parcel, key seal.Key) (replication.Content,
 	if p.Manifest.Small() {
 		v.first = first
 	}
-	h, at, err := decodeHeader(first, p.Manifest.Bytes()-int64(seal.Overhead*len(p.Manifest.Chunks)))
+	h, at, err := decodeHeader(first, p.Manifest.Bytes()-int64(encrypt.Overhead*len(p.Manifest.Chunks)))
 	if err != nil {
 		return fail(err)
 	}
@@ -141,7 +141,7 @@ func (s *Spool) Unpack(p replication.Parcel, key seal.Key) (replication.Content,
 
 // OpenKey opens the data key of a parcel from its manifest. The error wraps ErrOtherKey if it is sealed to another
 // key.
-func OpenKey(p replication.Parcel, key *seal.PrivateKey) (seal.Key, error) {
+func OpenKey(p replication.Parcel, key *encrypt.PrivateKey) (encrypt.Key, error) {
 	k, err := key.OpenKey(purpose, p.Manifest.Key)
 	if err != nil {
 		return k, fmt.Errorf("parcel %s: %w: %w", p.ID().Short(), ErrOtherKey, err)
@@ -153,7 +153,7 @@ func OpenKey(p replication.Parcel, key *seal.PrivateKey) (seal.Key, error) {
 type view struct {
 	s      *Spool
 	p      replication.Parcel
-	cipher *seal.Cipher
+	cipher *encrypt.Cipher
 	first  []byte // chunk 0 of a small parcel, so that it is opened once; do not modify it
 }
 

@@ -3,9 +3,9 @@ package spool
 import (
 	"testing"
 
-	"motcua/crypto/disk/disktest"
 	"motcua/replication"
 	"motcua/replication/replicationtest"
+	"motcua/replication/storage/disk/disktest"
 )
 
 func TestAParcelWaitsForTheDisk(t *testing.T) {

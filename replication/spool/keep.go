@@ -6,7 +6,7 @@ import (
 	"os"
 
 	"motcua/crypto/digest"
-	"motcua/crypto/disk"
+	"motcua/replication/storage/disk"
 )
 
 // Keep makes a parcel that has come in whole one that goes out, for whoever keeps it on behalf of its recipient. Its

@@ -11,12 +11,12 @@ import (
 	"sync"
 	"time"
 
+	"motcua/crypto/cbor"
 	"motcua/crypto/digest"
-	"motcua/crypto/disk"
-	"motcua/crypto/record"
-	"motcua/crypto/seal"
-	"motcua/crypto/wire"
+	"motcua/crypto/encrypt"
+	"motcua/crypto/signed"
 	"motcua/replication"
+	"motcua/replication/storage/disk"
 )
 
 // Draft is what the sender says of a parcel.
@@ -30,7 +30,7 @@ type Draft struct {
 // Pack makes a parcel: content encrypted under a fresh key, the key sealed to the recipient, the manifest signed. Its
 // chunks are durable when Pack returns. The file readers are read once, and must be what their digests say.
 func (s *Spool) Pack(
-	d Draft, signer *record.Key, to *seal.PublicKey, body []byte, files []replication.File,
+	d Draft, signer *signed.Key, to *encrypt.PublicKey, body []byte, files []replication.File,
 ) (replication.Parcel, error) {
 	p, err := s.pack(d, signer, to, body, files)
 	if err != nil {
@@ -40,14 +40,14 @@ func (s *Spool) Pack(
 }
 
 func (s *Spool) pack(
-	d Draft, signer *record.Key, to *seal.PublicKey, body []byte, files []replication.File,
+	d Draft, signer *signed.Key, to *encrypt.PublicKey, body []byte, files []replication.File,
 ) (p replication.Parcel, err error) {
 	m := replication.Manifest{
 		Version: 1, From: d.From, To: d.To, Created: d.Created.Unix(), Expires: d.Expires.Unix(), Edition: d.Edition,
 	}
 	rand.Read(m.Nonce[:])
-	key := seal.NewKey()
-	if m.Key, err = seal.SealKey(to, purpose, key); err != nil {
+	key := encrypt.NewKey()
+	if m.Key, err = encrypt.SealKey(to, purpose, key); err != nil {
 		return p, err
 	}
 	prefix, h, err := encodeHeader(body, files)
@@ -70,14 +70,14 @@ type plain struct {
 }
 
 // maxSmallPlain is how much content makes a small parcel: two chunks at most.
-const maxSmallPlain = replication.MaxSmall - 2*seal.Overhead
+const maxSmallPlain = replication.MaxSmall - 2*encrypt.Overhead
 
 // contents are the buffers of small contents before they are encrypted.
 var contents = sync.Pool{New: func() any { return new(bytes.Buffer) }}
 
 // packSmall encrypts in memory and writes together with others.
 func (s *Spool) packSmall(
-	m replication.Manifest, key seal.Key, c plain, signer *record.Key,
+	m replication.Manifest, key encrypt.Key, c plain, signer *signed.Key,
 ) (p replication.Parcel, err error) {
 	read := contents.Get().(*bytes.Buffer)
 	defer contents.Put(read)
@@ -88,7 +88,7 @@ func (s *Spool) packSmall(
 		return p, c.wrongSize(n)
 	}
 	all := read.Bytes()
-	cipher := seal.NewCipher(key)
+	cipher := encrypt.NewCipher(key)
 	var sealed [][]byte
 	for i, last := uint64(0), false; !last; i++ {
 		n := min(len(all), replication.ChunkSize)
@@ -110,7 +110,7 @@ func (s *Spool) packSmall(
 
 // packLarge encrypts into a file, a chunk in memory at a time.
 func (s *Spool) packLarge(
-	m replication.Manifest, key seal.Key, c plain, signer *record.Key,
+	m replication.Manifest, key encrypt.Key, c plain, signer *signed.Key,
 ) (p replication.Parcel, err error) {
 	f, err := os.CreateTemp(s.outDir(), temporaryPrefix+"*")
 	if err != nil {
@@ -135,15 +135,15 @@ func encode(m replication.Manifest) ([]byte, error) {
 	if err := m.Validate(); err != nil {
 		return nil, err
 	}
-	return wire.Marshal(m)
+	return cbor.Marshal(m)
 }
 
-func sign(m replication.Manifest, signer *record.Key) (replication.Parcel, error) {
+func sign(m replication.Manifest, signer *signed.Key) (replication.Parcel, error) {
 	b, err := encode(m)
 	if err != nil {
 		return replication.Parcel{}, err
 	}
-	r, err := record.SignAmong(signer, replication.ManifestLabel, b, nil)
+	r, err := signed.SignAmong(signer, replication.ManifestLabel, b, nil)
 	if err != nil {
 		return replication.Parcel{}, err
 	}
@@ -163,8 +163,8 @@ func (c plain) wrongSize(n int64) error {
 	return fmt.Errorf("read %d bytes of content, expected %d", n, c.size)
 }
 
-func (c plain) writeChunks(w io.Writer, key seal.Key) (chunks []replication.Chunk, err error) {
-	n, err := seal.NewCipher(key).Encrypt(c.reader(), replication.ChunkSize, func(b []byte) error {
+func (c plain) writeChunks(w io.Writer, key encrypt.Key) (chunks []replication.Chunk, err error) {
+	n, err := encrypt.NewCipher(key).Encrypt(c.reader(), replication.ChunkSize, func(b []byte) error {
 		chunks = append(chunks, replication.Chunk{Hash: digest.Of(b), Size: uint32(len(b))})
 		_, err := w.Write(b)
 		return err

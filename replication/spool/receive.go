@@ -8,8 +8,8 @@ import (
 	"sync"
 
 	"motcua/crypto/digest"
-	"motcua/crypto/disk"
 	"motcua/replication"
+	"motcua/replication/storage/disk"
 )
 
 // Partial is a parcel that is coming in. A small parcel is held in memory: it is as quickly sent again as read from

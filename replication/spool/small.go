@@ -7,9 +7,9 @@ import (
 	"io"
 
 	"motcua/crypto/digest"
-	"motcua/crypto/packs"
-	"motcua/crypto/record"
+	"motcua/crypto/signed"
 	"motcua/replication"
+	"motcua/replication/storage/packfile"
 )
 
 // The chunks of small parcels going out are kept in packs. The head of a parcel is a mark, the id, the length of the
@@ -23,16 +23,16 @@ const (
 
 var castagnoli = crc32.MakeTable(crc32.Castagnoli)
 
-func appendSmallHead(b []byte, f *packs.File) []byte {
+func appendSmallHead(b []byte, f *packfile.File) []byte {
 	from := len(b)
 	b = append(append(b, smallMark), f.Name[:]...)
 	b = binary.BigEndian.AppendUint32(b, uint32(f.Size()))
 	return binary.BigEndian.AppendUint32(b, crc32.Checksum(b[from:], castagnoli))
 }
 
-func parseSmallHead(b [packs.MaxHead]byte, titled bool) (packs.Head, bool) {
+func parseSmallHead(b [packfile.MaxHead]byte, titled bool) (packfile.Head, bool) {
 	size := int64(binary.BigEndian.Uint32(b[smallHead1-4:]))
-	h, ok := packs.Head{Name: digest.Digest(b[1:]), Length: smallHead1, Size: size}, size <= replication.MaxSmall
+	h, ok := packfile.Head{Name: digest.Digest(b[1:]), Length: smallHead1, Size: size}, size <= replication.MaxSmall
 	if titled {
 		h.Length += 4
 		ok = ok && binary.BigEndian.Uint32(b[smallHead1:]) == crc32.Checksum(b[:smallHead1], castagnoli)
@@ -41,10 +41,10 @@ func parseSmallHead(b [packs.MaxHead]byte, titled bool) (packs.Head, bool) {
 }
 
 // smalls are the small parcels going out.
-type smalls struct{ packs *packs.Store }
+type smalls struct{ packs *packfile.Store }
 
 func openSmalls(dir string) (smalls, error) {
-	p, err := packs.Open(dir, packs.Format{
+	p, err := packfile.Open(dir, packfile.Format{
 		Kind: smallKind, Version: smallVersion, Prefix: "small-", Mark: smallMark, Size: 8 << 20, Passing: true,
 		AppendHead: appendSmallHead, ParseHead: parseSmallHead, Prepare: signTogether,
 	})
@@ -53,33 +53,33 @@ func openSmalls(dir string) (smalls, error) {
 
 // put stores the chunks of a parcel. They are durable when it returns.
 func (s smalls) put(id digest.Digest, chunks [][]byte) error {
-	return s.packs.Put(packs.File{Name: id, Parts: chunks, Replace: true})
+	return s.packs.Put(packfile.File{Name: id, Parts: chunks, Replace: true})
 }
 
 // signing is a manifest that waits for its signature.
 type signing struct {
-	key    *record.Key
+	key    *signed.Key
 	body   []byte
-	record record.Record
+	record signed.Record
 }
 
 // sign is put for a parcel whose manifest is to be signed: those that are written together share a signature.
-func (s smalls) sign(key *record.Key, body []byte, chunks [][]byte) (record.Record, error) {
+func (s smalls) sign(key *signed.Key, body []byte, chunks [][]byte) (signed.Record, error) {
 	m := &signing{key: key, body: body}
-	err := s.packs.Put(packs.File{Name: digest.Of(body), Parts: chunks, Replace: true, Note: m})
+	err := s.packs.Put(packfile.File{Name: digest.Of(body), Parts: chunks, Replace: true, Note: m})
 	return m.record, err
 }
 
 // signTogether signs the manifests of a batch, once for each key. There are two while one key replaces another.
-func signTogether(batch []*packs.File) error {
-	waiting, bodies := map[*record.Key][]*signing{}, map[*record.Key][][]byte{}
+func signTogether(batch []*packfile.File) error {
+	waiting, bodies := map[*signed.Key][]*signing{}, map[*signed.Key][][]byte{}
 	for _, f := range batch {
 		if m, ok := f.Note.(*signing); ok {
 			waiting[m.key], bodies[m.key] = append(waiting[m.key], m), append(bodies[m.key], m.body)
 		}
 	}
 	for key, same := range waiting {
-		rs, err := record.Sign(key, replication.ManifestLabel, bodies[key]...)
+		rs, err := signed.Sign(key, replication.ManifestLabel, bodies[key]...)
 		if err != nil {
 			return err
 		}
@@ -94,7 +94,7 @@ func signTogether(batch []*packs.File) error {
 func (s smalls) chunk(id digest.Digest, i int) ([]byte, bool, error) {
 	r, err := s.packs.Open(id)
 	if err != nil {
-		return nil, !errors.Is(err, packs.ErrNotFound), err
+		return nil, !errors.Is(err, packfile.ErrNotFound), err
 	}
 	defer r.Close()
 	from := replication.Offset(i)
@@ -108,7 +108,7 @@ func (s smalls) chunk(id digest.Digest, i int) ([]byte, bool, error) {
 
 // drop forgets a parcel, false if it is not among the small.
 func (s smalls) drop(id digest.Digest) (bool, error) {
-	if err := s.packs.Forget(id); !errors.Is(err, packs.ErrNotFound) {
+	if err := s.packs.Forget(id); !errors.Is(err, packfile.ErrNotFound) {
 		return true, err
 	}
 	return false, nil
@@ -116,7 +116,7 @@ func (s smalls) drop(id digest.Digest) (bool, error) {
 
 // sweep drops what keep does not know.
 func (s smalls) sweep(keep func(digest.Digest) bool) (removed int, err error) {
-	err = s.packs.Each(func(h packs.Head) (err error) {
+	err = s.packs.Each(func(h packfile.Head) (err error) {
 		if !keep(h.Name) {
 			_, err = s.drop(h.Name)
 			removed++

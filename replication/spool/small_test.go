@@ -12,12 +12,12 @@ import (
 	"testing"
 
 	"motcua/crypto/digest"
-	"motcua/crypto/disk"
+	"motcua/crypto/encrypt"
 	"motcua/crypto/golden"
-	"motcua/crypto/packs"
-	"motcua/crypto/seal"
 	"motcua/replication"
 	"motcua/replication/replicationtest"
+	"motcua/replication/storage/disk"
+	"motcua/replication/storage/packfile"
 )
 
 const firstPack = "small-00000001"
@@ -29,7 +29,7 @@ type sealedBody struct {
 }
 
 // packMany packs small bodies from many sides at once.
-func packMany(t *testing.T, s *Spool, to *seal.PrivateKey, n, size int) []sealedBody {
+func packMany(t *testing.T, s *Spool, to *encrypt.PrivateKey, n, size int) []sealedBody {
 	t.Helper()
 	out := make([]sealedBody, n)
 	var work sync.WaitGroup
@@ -43,7 +43,7 @@ func packMany(t *testing.T, s *Spool, to *seal.PrivateKey, n, size int) []sealed
 	return out
 }
 
-func readable(t *testing.T, s *Spool, key *seal.PrivateKey, all ...sealedBody) {
+func readable(t *testing.T, s *Spool, key *encrypt.PrivateKey, all ...sealedBody) {
 	t.Helper()
 	for _, b := range all {
 		if c, err := unpack(s, b.p, key); err != nil || !bytes.Equal(c.Body, b.body) {
@@ -223,7 +223,7 @@ func TestAFailingDiskIsNotWrittenOn(t *testing.T) {
 }
 
 func BenchmarkPackSmall(b *testing.B) {
-	key, err := seal.GeneratePrivateKey()
+	key, err := encrypt.GeneratePrivateKey()
 	if err != nil {
 		b.Fatal(err)
 	}
@@ -244,9 +244,9 @@ func BenchmarkPackSmall(b *testing.B) {
 // TestWhatIsWrittenTogetherIsSignedOnce: one signature for the manifests of a batch, and each verifies.
 func TestWhatIsWrittenTogetherIsSignedOnce(t *testing.T) {
 	signer := replicationtest.Key(t, "sender")
-	batch := []*packs.File{{}} // the first is kept for another, and signed already
-	for i := range packs.BatchFiles - 1 {
-		batch = append(batch, &packs.File{Note: &signing{key: signer, body: fmt.Appendf(nil, "manifest %d", i)}})
+	batch := []*packfile.File{{}} // the first is kept for another, and signed already
+	for i := range packfile.BatchFiles - 1 {
+		batch = append(batch, &packfile.File{Note: &signing{key: signer, body: fmt.Appendf(nil, "manifest %d", i)}})
 	}
 	if err := signTogether(batch); err != nil {
 		t.Fatal(err)

@@ -12,8 +12,8 @@ import (
 	"time"
 
 	"motcua/crypto/digest"
-	"motcua/crypto/disk"
 	"motcua/replication"
+	"motcua/replication/storage/disk"
 )
 
 // The bounds on what comes in.

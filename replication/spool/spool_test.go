@@ -12,14 +12,14 @@ import (
 	"testing"
 	"time"
 
+	"motcua/crypto/cbor"
 	"motcua/crypto/digest"
-	"motcua/crypto/disk"
-	"motcua/crypto/record"
-	"motcua/crypto/seal"
-	"motcua/crypto/testdata/testenv"
-	"motcua/crypto/wire"
+	"motcua/crypto/encrypt"
+	"motcua/crypto/signed"
+	"motcua/crypto/testenv"
 	"motcua/replication"
 	"motcua/replication/replicationtest"
+	"motcua/replication/storage/disk"
 )
 
 func open(t testing.TB, dir string) *Spool {
@@ -32,9 +32,9 @@ func open(t testing.TB, dir string) *Spool {
 	return s
 }
 
-func sealing(t testing.TB) *seal.PrivateKey {
+func sealing(t testing.TB) *encrypt.PrivateKey {
 	t.Helper()
-	k, err := seal.GeneratePrivateKey()
+	k, err := encrypt.GeneratePrivateKey()
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -48,7 +48,7 @@ func noise(n int) []byte {
 }
 
 // unpack opens a parcel with a private key.
-func unpack(s *Spool, p replication.Parcel, key *seal.PrivateKey) (replication.Content, error) {
+func unpack(s *Spool, p replication.Parcel, key *encrypt.PrivateKey) (replication.Content, error) {
 	k, err := OpenKey(p, key)
 	if err != nil {
 		return replication.Content{}, err
@@ -60,7 +60,7 @@ func draft() Draft {
 	return Draft{From: "H32.1", To: "H32.2", Created: time.Unix(1000, 0), Expires: time.Unix(2000, 0), Edition: 7}
 }
 
-func pack(t testing.TB, s *Spool, to *seal.PrivateKey, body []byte, files ...[]byte) replication.Parcel {
+func pack(t testing.TB, s *Spool, to *encrypt.PrivateKey, body []byte, files ...[]byte) replication.Parcel {
 	t.Helper()
 	var fs []replication.File
 	for _, f := range files {
@@ -265,7 +265,7 @@ func TestSenderMayFillItsShareAndNoMore(t *testing.T) {
 // begun makes as much of a parcel as its recipient knows before the first chunk.
 func begun(from replication.Name, n, chunks int) replication.Parcel {
 	p := replication.Parcel{
-		Record: record.Record{Body: fmt.Append(nil, from, n)}, Manifest: replication.Manifest{From: from},
+		Record: signed.Record{Body: fmt.Append(nil, from, n)}, Manifest: replication.Manifest{From: from},
 	}
 	for range chunks {
 		p.Manifest.Chunks = append(p.Manifest.Chunks, replication.Chunk{Size: chunkStride})
@@ -446,7 +446,7 @@ func TestHeaderOfANewerFormatIsNotMisread(t *testing.T) {
 		"a new key":              map[uint64]any{1: 1, 2: 0, 4: true},
 		"a new key about a file": map[uint64]any{1: 1, 2: 0, 3: []any{map[uint64]any{1: make([]byte, 32), 2: 0, 3: "x"}}},
 	} {
-		b, err := wire.Marshal(h)
+		b, err := cbor.Marshal(h)
 		if err != nil {
 			t.Fatal(err)
 		}

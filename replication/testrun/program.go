@@ -10,8 +10,8 @@ import (
 	"testing"
 	"time"
 
-	"motcua/crypto/disk"
-	"motcua/crypto/testdata/testenv"
+	"motcua/crypto/testenv"
+	"motcua/replication/storage/disk"
 )
 
 // Motcua returns the path of the built program. The gate names it in MOTCUA_PROGRAM. Otherwise the first test that

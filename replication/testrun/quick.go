@@ -11,8 +11,8 @@ import (
 	"strings"
 	"testing"
 
-	"motcua/crypto/disk"
-	"motcua/crypto/testdata/testenv"
+	"motcua/crypto/testenv"
+	"motcua/replication/storage/disk"
 )
 
 const (

@@ -4,7 +4,7 @@ import (
 	"os"
 	"testing"
 
-	"motcua/crypto/disk"
+	"motcua/replication/storage/disk"
 )
 
 // SocketDir is t.TempDir with a path that is short enough for sockets.

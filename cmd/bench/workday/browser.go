@@ -9,8 +9,8 @@ import (
 	"strings"
 	"time"
 
-	"motcua/node/https"
-	webclient "motcua/node/testdata/browser"
+	"motcua/node/server/https"
+	webclient "motcua/node/testkit/browser"
 )
 
 // browser is one person at one portal. After an error it does nothing more.

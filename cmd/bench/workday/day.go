@@ -10,10 +10,10 @@ import (
 	"slices"
 	"sync"
 
-	"motcua/cmd/bench/census"
+	"motcua/cmd/internal/demo/invariants"
 	"motcua/crypto/digest"
 	"motcua/directory"
-	"motcua/node/act"
+	"motcua/node/dossier/action"
 )
 
 // Secret stands in every form and paper. No file of the province may show it.
@@ -29,7 +29,7 @@ type Day struct {
 	Communes, Districts []*Office
 
 	mu   sync.Mutex
-	Said census.Promises // read it when nobody works
+	Said invariants.Promises // read it when nobody works
 }
 
 // Office is the people at one node.
@@ -80,7 +80,7 @@ func (d *Day) File(ctx context.Context, portal *Office, n int) error {
 	x.alias = path.Base(b.path)
 	d.mu.Lock()
 	defer d.mu.Unlock()
-	d.Said.Handed = append(d.Said.Handed, census.Handed{Alias: x.alias, Portal: portal.Code, Office: to.Code})
+	d.Said.Handed = append(d.Said.Handed, invariants.Handed{Alias: x.alias, Portal: portal.Code, Office: to.Code})
 	to.open = append(to.open, x)
 	return nil
 }
@@ -124,7 +124,7 @@ func (d *Day) Work(ctx context.Context, o *Office) error {
 		if len(chain) < 2*digest.Size {
 			break
 		}
-		d.perform(ctx, o, b, dossiersPath+chain[:2*digest.Size], act.Received, act.Decided, act.Reported)
+		d.perform(ctx, o, b, dossiersPath+chain[:2*digest.Size], action.Received, action.Decided, action.Reported)
 	}
 	return o.err()
 }
@@ -136,16 +136,16 @@ func (d *Day) advance(ctx context.Context, o *Office, x *dossier) bool {
 			return false
 		}
 		if x.interlinked {
-			d.perform(ctx, o, o.specialist, x.path, act.StepDone, act.Requested)
+			d.perform(ctx, o, o.specialist, x.path, action.StepDone, action.Requested)
 			return false
 		}
-		d.perform(ctx, o, o.specialist, x.path, act.StepDone, act.Decided)
+		d.perform(ctx, o, o.specialist, x.path, action.StepDone, action.Decided)
 	}
 	if !o.desk.finds(ctx, x.path+"/return") {
 		return false
 	}
 	o.desk.send(ctx, x.path+"/return", "method", "desk")
-	d.note(o, o.desk, x.path, act.Returned)
+	d.note(o, o.desk, x.path, action.Returned)
 	return true
 }
 
@@ -165,10 +165,10 @@ func (d *Day) accept(ctx context.Context, o *Office, x *dossier) bool {
 	return b.err == nil
 }
 
-func (d *Day) perform(ctx context.Context, o *Office, b *browser, dossier string, kinds ...act.Kind) {
+func (d *Day) perform(ctx context.Context, o *Office, b *browser, dossier string, kinds ...action.Kind) {
 	for _, k := range kinds {
-		form := dossier + "/" + act.Of(k).Name
-		if b.open(ctx, form); k == act.Decided {
+		form := dossier + "/" + action.Of(k).Name
+		if b.open(ctx, form); k == action.Decided {
 			b.upload(ctx, form, "file", paper(), "outcome", "approved")
 		} else {
 			b.send(ctx, form)
@@ -178,12 +178,12 @@ func (d *Day) perform(ctx context.Context, o *Office, b *browser, dossier string
 }
 
 // note keeps an act that a page has confirmed.
-func (d *Day) note(o *Office, b *browser, dossier string, k act.Kind) {
+func (d *Day) note(o *Office, b *browser, dossier string, k action.Kind) {
 	chain, err := digest.Parse(path.Base(dossier))
 	if b.err = cmp.Or(b.err, err); b.err != nil {
 		return
 	}
 	d.mu.Lock()
 	defer d.mu.Unlock()
-	d.Said.Acts = append(d.Said.Acts, census.Act{Office: o.Code, Chain: chain, Kind: k})
+	d.Said.Acts = append(d.Said.Acts, invariants.Act{Office: o.Code, Chain: chain, Kind: k})
 }

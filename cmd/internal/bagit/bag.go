@@ -17,7 +17,7 @@ import (
 	"strings"
 
 	"motcua/crypto/digest"
-	"motcua/crypto/disk"
+	"motcua/replication/storage/disk"
 )
 
 // The tag files of a bag, and their bound in bytes.

@@ -10,7 +10,7 @@ import (
 	"slices"
 	"strings"
 
-	"motcua/directory/catalogue/sheet"
+	"motcua/directory/catalogue/spreadsheet"
 )
 
 //go:embed vietnamese.txt
@@ -75,7 +75,7 @@ func inVietnamese(err error) string {
 			return inVietnamese(joined[0])
 		}
 	}
-	if r, ok := errors.AsType[*sheet.Refusal](err); ok {
+	if r, ok := errors.AsType[*spreadsheet.Refusal](err); ok {
 		return strings.Replace(err.Error(), r.Why.EN, r.Why.VI, 1) // the name of the file stays
 	}
 	return cmp.Or(translation(err.Error()), "lỗi (nguyên văn tiếng Anh): "+err.Error())

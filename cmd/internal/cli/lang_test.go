@@ -35,9 +35,9 @@ func TestTranslateWordsTheCausesToo(t *testing.T) {
 
 // bilingual are the sources of the commands that have --lang.
 var bilingual = []string{
-	"../hostcmd/restore.go", "../provincecmd/answers.go",
-	"resolve/*.go", "../statuscmd/*.go", "../provincecmd/catalogue*.go", "../provincecmd/reform.go",
-	"../provincecmd/proposal.go", "../../motcua/verify*.go", "../../motcua/movein*.go", "../../motcua/doctor.go",
+	"../commands/hostcmd/restore.go", "../commands/provincecmd/answers.go",
+	"resolve/*.go", "../commands/statuscmd/*.go", "../commands/provincecmd/catalogue*.go", "../commands/provincecmd/reform.go",
+	"../commands/provincecmd/proposal.go", "../../motcua/verify*.go", "../../motcua/movein*.go", "../../motcua/doctor.go",
 	"../../motcua/node_enrol.go", "../../motcua/placeholder.go", "../pilot/*.go",
 }
 

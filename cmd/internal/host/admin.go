@@ -10,9 +10,9 @@ import (
 	"sync"
 	"time"
 
-	"motcua/cmd/admin"
+	"motcua/cmd/internal/adminsocket"
 	"motcua/directory"
-	"motcua/directory/steward"
+	"motcua/directory/admin"
 	"motcua/node/server"
 )
 
@@ -123,7 +123,7 @@ func (h *Host) askNodes(ctx context.Context, all []Office) {
 	for i, o := range all {
 		work.Go(func() {
 			var s server.Status
-			tool, err := admin.NewClient(h.folderOf(o.Office))
+			tool, err := adminsocket.NewClient(h.folderOf(o.Office))
 			if err == nil && o.State == Running && tool.Get(ctx, "/status", &s) == nil {
 				all[i].Node = &s
 			}
@@ -136,7 +136,7 @@ func (h *Host) askNodes(ctx context.Context, all []Office) {
 func (h *Host) passOnOffices(w http.ResponseWriter, r *http.Request) {
 	for _, o := range h.status().Offices {
 		var list json.RawMessage
-		tool, err := admin.NewClient(h.folderOf(o.Office))
+		tool, err := adminsocket.NewClient(h.folderOf(o.Office))
 		if err == nil && o.State == Running && tool.Get(r.Context(), "/offices", &list) == nil {
 			w.Write(list)
 			return
@@ -154,7 +154,7 @@ func (h *Host) order(name string, do func(*office, Order) error) func(context.Co
 		if o == nil {
 			return fmt.Errorf("this server has no office %q; motcua host status lists its offices", q.Office)
 		}
-		who, _ := steward.ShellOf(ctx)
+		who, _ := admin.ShellOf(ctx)
 		h.cfg.Log.Info("typed on this server", "command", "host "+name, "office", q.Office, "user", who.User,
 			"login", who.Login)
 		return do(o, q)

@@ -12,8 +12,8 @@ import (
 	"strings"
 	"time"
 
-	"motcua/directory/common"
-	"motcua/directory/gateway"
+	"motcua/directory/provision"
+	"motcua/directory/settings"
 )
 
 // An office has two sockets, whose paths end so.
@@ -51,7 +51,7 @@ func (h *Host) socketsFor(name string) (sockets string, ok bool) {
 	defer h.mu.Unlock()
 	lowest := math.MaxInt
 	for code, o := range h.offices {
-		if o.pid == 0 || name == "" || common.Host(o.place.Portal) != name {
+		if o.pid == 0 || name == "" || settings.Host(o.place.Portal) != name {
 			continue
 		}
 		if port := PortOf(o.place.Portal); port < lowest {
@@ -66,7 +66,7 @@ func (h *Host) socketsFor(name string) (sockets string, ok bool) {
 }
 
 func (h *Host) handOverTLS(browser net.Conn) {
-	name, hello := gateway.ReadHello(browser)
+	name, hello := provision.ReadHello(browser)
 	sockets, ok := h.socketsFor(name)
 	if name == "" || net.ParseIP(name) != nil { // browsers send no name for an IP address
 		sockets, ok = h.socketsAt(browser.LocalAddr())

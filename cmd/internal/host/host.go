@@ -17,13 +17,13 @@ import (
 	"sync"
 	"time"
 
-	"motcua/crypto/disk"
-	"motcua/crypto/job"
 	"motcua/directory"
-	"motcua/directory/folder"
-	"motcua/directory/gateway"
+	"motcua/directory/datadir"
+	"motcua/directory/provision"
 	"motcua/node/server"
-	"motcua/node/update"
+	"motcua/node/server/update"
+	"motcua/replication/job"
+	"motcua/replication/storage/disk"
 )
 
 // MaxOffices is how many offices a server runs at most, and so how many ports it may use.
@@ -107,8 +107,8 @@ func Open(cfg Config) (*Host, error) {
 	return h, nil
 }
 
-func (h *Host) settingsFile() folder.JSONFile {
-	return folder.JSONFile{
+func (h *Host) settingsFile() datadir.JSONFile {
+	return datadir.JSONFile{
 		Path: filepath.Join(h.cfg.Dir, "host.json"), Remedy: "remove it; offices that were stopped then run again",
 	}
 }
@@ -146,9 +146,9 @@ func (h *Host) Run(ctx context.Context) error {
 	defer h.work.Wait()
 	ctx, stop := context.WithCancel(ctx)
 	defer stop()
-	h.work.Go(func() { gateway.Accept(ctx, h.cfg.HTTPS, h.handOverTLS) })
+	h.work.Go(func() { provision.Accept(ctx, h.cfg.HTTPS, h.handOverTLS) })
 	if h.cfg.Redirect != nil {
-		h.work.Go(func() { gateway.Accept(ctx, h.cfg.Redirect, h.handOverPlain) })
+		h.work.Go(func() { provision.Accept(ctx, h.cfg.Redirect, h.handOverPlain) })
 	}
 	if err := h.scan(ctx); err != nil {
 		return err

@@ -11,11 +11,11 @@ import (
 	"strings"
 	"time"
 
-	"motcua/cmd/service"
-	"motcua/crypto/disk"
-	"motcua/crypto/job"
+	"motcua/cmd/internal/system"
 	"motcua/directory"
 	"motcua/node/server"
+	"motcua/replication/job"
+	"motcua/replication/storage/disk"
 )
 
 // State is how an office stands on its server.
@@ -151,7 +151,7 @@ func (o *office) ended(cause, err error) time.Duration {
 	}
 	o.interrupt, o.pid = nil, 0
 	exit, exited := errors.AsType[*exec.ExitError](err)
-	final := exited && exit.ExitCode() == service.ExitFinal
+	final := exited && exit.ExitCode() == system.ExitFinal
 	switch {
 	case errors.Is(cause, errOrdered), errors.Is(cause, context.Canceled):
 		o.set(Starting, "") // the order has woken the job, whose next pass says how it goes on

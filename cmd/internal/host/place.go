@@ -9,10 +9,10 @@ import (
 	"slices"
 
 	"motcua/crypto/digest"
-	"motcua/crypto/disk"
 	"motcua/directory"
-	"motcua/directory/common"
+	"motcua/directory/settings"
 	"motcua/node/server"
+	"motcua/replication/storage/disk"
 )
 
 // CertificateFile, in the host's folder, has a chain and its key for all portals.
@@ -118,7 +118,7 @@ func (h *Host) watchAddress(context.Context) error {
 
 // aliasOf finds the running office to which a name leads that is no portal's. The caller holds the lock.
 func (h *Host) aliasOf(name string) (sockets string, ok bool) {
-	hasName := func(url string) bool { return name != "" && common.Host(url) == name }
+	hasName := func(url string) bool { return name != "" && settings.Host(url) == name }
 	for _, code := range slices.Sorted(maps.Keys(h.settings.Aliases)) {
 		if o := h.offices[code]; o != nil && o.pid != 0 && slices.ContainsFunc(h.settings.Aliases[code], hasName) {
 			return h.socketsOf(code), !slices.ContainsFunc(h.places(code), func(p server.Place) bool {

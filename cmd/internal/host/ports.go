@@ -10,8 +10,8 @@ import (
 	"slices"
 	"strconv"
 
-	"motcua/directory/common"
-	"motcua/directory/gateway"
+	"motcua/directory/provision"
+	"motcua/directory/settings"
 	"motcua/node/server"
 )
 
@@ -32,7 +32,7 @@ func PortOf(portal string) int {
 
 // CheckPortalAt is [CheckPortal], but also accepts the IP address by which the server is known.
 func CheckPortalAt(server, portal string) error {
-	if PortOf(portal) != 0 && common.Host(portal) == server {
+	if PortOf(portal) != 0 && settings.Host(portal) == server {
 		return nil
 	}
 	return CheckPortal(portal)
@@ -40,14 +40,14 @@ func CheckPortalAt(server, portal string) error {
 
 // SamePortal tells whether a host could not tell the browsers of two portals apart.
 func SamePortal(a, b string) bool {
-	return common.Host(a) != "" && common.Host(a) == common.Host(b) && PortOf(a) == PortOf(b)
+	return settings.Host(a) != "" && settings.Host(a) == settings.Host(b) && PortOf(a) == PortOf(b)
 }
 
 // portOf is 0 unless the office's portal is or was this server's IP address. The caller holds the lock.
 func (h *Host) portOf(o *office) int {
 	for i, portal := range append([]string{o.place.Portal}, h.settings.Aliases[o.code]...) {
 		port := PortOf(portal)
-		if port == 0 || !h.isMe(common.Host(portal)) {
+		if port == 0 || !h.isMe(settings.Host(portal)) {
 			continue
 		}
 		if i == 0 || !slices.ContainsFunc(h.places(o.code), func(p server.Place) bool { return PortOf(p.Portal) == port }) {
@@ -87,6 +87,6 @@ func (h *Host) openPort(ctx context.Context, o *office) (closePort func(), _ err
 	if err != nil {
 		return nil, fmt.Errorf("open port %d for its portal: %w; stop the program that has it", port, errors.Unwrap(err))
 	}
-	h.work.Go(func() { gateway.Accept(ctx, l, h.handOverTLS) })
+	h.work.Go(func() { provision.Accept(ctx, l, h.handOverTLS) })
 	return func() { l.Close() }, nil
 }

@@ -17,8 +17,8 @@ import (
 	"syscall"
 	"time"
 
-	"motcua/cmd/admin"
-	"motcua/crypto/job"
+	"motcua/cmd/internal/adminsocket"
+	"motcua/replication/job"
 )
 
 const (
@@ -96,15 +96,15 @@ func officeEnvironment(env []string, processors int) []string {
 // program takes none, and is left alone.
 func (o *office) watchdog(frozen func(why error)) job.Job {
 	patience := o.host.cfg.Patience
-	tool, errTool := admin.NewClient(o.dir)
+	tool, errTool := adminsocket.NewClient(o.dir)
 	ask := func(ctx context.Context) error {
 		if errTool != nil {
 			return errTool
 		}
 		limited, cancel := context.WithTimeout(ctx, patience)
 		defer cancel()
-		err := admin.ErrFrozen
-		for errors.Is(err, admin.ErrFrozen) { // the client's own patience may be shorter
+		err := adminsocket.ErrFrozen
+		for errors.Is(err, adminsocket.ErrFrozen) { // the client's own patience may be shorter
 			err = tool.Get(limited, "/probe", nil)
 		}
 		if err != nil && errors.Is(limited.Err(), context.DeadlineExceeded) {

@@ -8,8 +8,8 @@ import (
 	"time"
 
 	"motcua/directory"
-	"motcua/directory/folder"
-	"motcua/node/guardian"
+	"motcua/directory/datadir"
+	"motcua/node/backup"
 	"motcua/node/server"
 	"motcua/node/store"
 	"motcua/replication"
@@ -21,7 +21,7 @@ const fetchAttempts = 2
 // Fetch is what POST /restore/fetch takes. It enrols an office and fetches its backup, still encrypted.
 type Fetch struct {
 	Enrolment
-	At     time.Time `json:"at,omitzero"` // see [guardian.Source]
+	At     time.Time `json:"at,omitzero"` // see [backup.Source]
 	Newest bool      `json:"newest,omitempty"`
 }
 
@@ -36,14 +36,14 @@ type Report struct {
 	server.Restored
 	Target     replication.Name   `json:"target,omitempty"` // "" where nothing was fetched
 	Documents  int                `json:"documents"`
-	PassedOver []guardian.Kept    `json:"passed_over,omitempty"`
+	PassedOver []backup.Kept      `json:"passed_over,omitempty"`
 	Silent     []replication.Name `json:"silent,omitempty"`    // targets that may have a newer backup
 	NoBackup   bool               `json:"no_backup,omitempty"` // all targets have answered, and have none
 	Request    []byte             `json:"request,omitempty"`   // while it waits for the officials
 }
 
-func reportFile(dir string) folder.JSONFile {
-	return folder.JSONFile{Path: filepath.Join(dir, "restore-report.json"), Remedy: "remove it"}
+func reportFile(dir string) datadir.JSONFile {
+	return datadir.JSONFile{Path: filepath.Join(dir, "restore-report.json"), Remedy: "remove it"}
 }
 
 func (h *Host) fetch(ctx context.Context, q Fetch) (Report, error) {
@@ -57,7 +57,7 @@ func (h *Host) fetch(ctx context.Context, q Fetch) (Report, error) {
 	r.At = q.At
 	r.Newest = q.Newest
 	r.Attempts = fetchAttempts
-	var f guardian.Found
+	var f backup.Found
 	err = h.holding(&r, q.Enrolment, func() (err error) {
 		f, err = r.Fetch(ctx)
 		return err
@@ -65,7 +65,7 @@ func (h *Host) fetch(ctx context.Context, q Fetch) (Report, error) {
 	v := Report{
 		Office: r.Token.Office, Until: f.Until,
 		Target: f.Guardian, Documents: f.Files, PassedOver: f.PassedOver, Silent: f.Silent,
-		NoBackup: errors.Is(err, guardian.ErrNoBackup) && len(f.Silent) == 0,
+		NoBackup: errors.Is(err, backup.ErrNoBackup) && len(f.Silent) == 0,
 	}
 	if v.NoBackup {
 		return v, nil

@@ -10,14 +10,14 @@ import (
 	"slices"
 	"strings"
 
-	"motcua/cmd/admin"
-	"motcua/cmd/ceremony"
+	"motcua/cmd/internal/adminsocket"
+	"motcua/cmd/internal/ceremony"
 	"motcua/cmd/internal/cli"
-	"motcua/cmd/internal/provincecmd"
+	"motcua/cmd/internal/commands/provincecmd"
 	"motcua/directory"
-	"motcua/directory/bucket"
-	"motcua/directory/common"
-	"motcua/directory/guarding"
+	"motcua/directory/backuppolicy"
+	"motcua/directory/server/s3"
+	"motcua/directory/settings"
 	node "motcua/node/server"
 )
 
@@ -47,17 +47,17 @@ func (p Plan) backupFolder() string {
 // dailyFolder is where the directory server writes its own backups.
 func (m *machine) dailyFolder() string { return cmp.Or(m.Backups, m.folder("backups")) }
 
-func (p Plan) store() guarding.Store {
-	s := guarding.Store{Name: storeName}
+func (p Plan) store() backuppolicy.Store {
+	s := backuppolicy.Store{Name: storeName}
 	s.Server = p.Backups
-	s.Secret = common.ReferencePrefix
+	s.Secret = settings.ReferencePrefix
 	return s
 }
 
 func (p *Plan) takeBackups(text string, m *machine) error {
 	p.Backups = destination(text)
 	if isBucket(text) {
-		return guarding.Policy{Stores: []guarding.Store{p.store()}}.Validate()
+		return backuppolicy.Policy{Stores: []backuppolicy.Store{p.store()}}.Validate()
 	}
 	dir := p.Backups
 	switch {
@@ -124,12 +124,12 @@ func (p *Plan) takeKeys(ctx context.Context, file string) error {
 	return client.Try(ctx)
 }
 
-func (p Plan) openBucket() (*bucket.Bucket, error) {
+func (p Plan) openBucket() (*s3.Bucket, error) {
 	b, err := provincecmd.FileStart(p.Keys, 1<<10)
 	if err != nil { // the error would repeat a key that was typed in the place of the file
 		return nil, cli.Errorf("that file cannot be read: put the keys into a file, and name that")
 	}
-	keys, err := guarding.ReadKeys(b)
+	keys, err := backuppolicy.ReadKeys(b)
 	if err != nil {
 		return nil, err
 	}
@@ -141,7 +141,7 @@ func (p Plan) openBucket() (*bucket.Bucket, error) {
 		}
 		store.Roots = strings.TrimPrefix(string(roots), "\ufeff")
 	}
-	return bucket.Open(store, keys)
+	return s3.Open(store, keys)
 }
 
 // chooseBackups comes before the offices start, so that their first backups go to the right place.
@@ -164,7 +164,7 @@ func (s *setup) chooseBackups(ctx context.Context) error {
 
 // backUpDirectory does so at once: an office's backup is of use only with a directory that has its key.
 func (m *machine) backUpDirectory(ctx context.Context) error {
-	tool, err := admin.NewClient(m.folder(directoryService))
+	tool, err := adminsocket.NewClient(m.folder(directoryService))
 	if err != nil {
 		return err
 	}

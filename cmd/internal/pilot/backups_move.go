@@ -6,15 +6,15 @@ import (
 	"slices"
 	"time"
 
-	"motcua/cmd/admin"
+	"motcua/cmd/internal/adminsocket"
 	"motcua/cmd/internal/cli"
 	"motcua/cmd/internal/host"
 	"motcua/crypto/digest"
 	"motcua/directory"
-	"motcua/directory/bucket"
-	"motcua/directory/guarding"
+	"motcua/directory/backuppolicy"
 	"motcua/directory/server"
-	"motcua/node/centre"
+	"motcua/directory/server/s3"
+	"motcua/node/office/console"
 	node "motcua/node/server"
 	"motcua/replication"
 )
@@ -43,7 +43,7 @@ func (s *setup) takeOtherBackups(ctx context.Context, a answers) error {
 // isDiskReplaced tells whether --backups names the same folder, on a disk that has no backups. The whole command of
 // the first day does not count: a script may repeat it while the disk is not mounted.
 func (s *setup) isDiskReplaced(a answers) bool {
-	return a.backups != "" && a.offices == "" && !isBucket(s.Backups) && bucket.Folder(s.Backups).Present() != nil
+	return a.backups != "" && a.offices == "" && !isBucket(s.Backups) && s3.Folder(s.Backups).Present() != nil
 }
 
 // moveBackups chooses the plan's target for all offices, and waits until those of this machine have a backup there.
@@ -54,7 +54,7 @@ func (s *setup) moveBackups(ctx context.Context) error {
 		return err
 	}
 	name := replication.Name("s3:" + digest.Of([]byte(s.Backups)).Short())
-	if i := slices.IndexFunc(policy.Stores, func(v guarding.Store) bool { return v.Server == s.Backups }); i >= 0 {
+	if i := slices.IndexFunc(policy.Stores, func(v backuppolicy.Store) bool { return v.Server == s.Backups }); i >= 0 {
 		name = policy.Stores[i].Name
 	}
 
@@ -102,14 +102,14 @@ func (m *machine) isKept(ctx context.Context, store replication.Name, n node.Sta
 	return false
 }
 
-func (m *machine) backupPolicy(ctx context.Context) (guarding.Policy, error) {
-	tool, err := admin.NewClient(m.folder(directoryService))
+func (m *machine) backupPolicy(ctx context.Context) (backuppolicy.Policy, error) {
+	tool, err := adminsocket.NewClient(m.folder(directoryService))
 	if err != nil {
-		return guarding.Policy{}, err
+		return backuppolicy.Policy{}, err
 	}
 	today := directory.DateOf(time.Now())
-	tables, _, err := centre.RecentTables(ctx, tool, today)
-	return guarding.In(directory.AnnexOn(tables.Annexes, guarding.Annex, today)), err
+	tables, _, err := console.RecentTables(ctx, tool, today)
+	return backuppolicy.In(directory.AnnexOn(tables.Annexes, backuppolicy.Annex, today)), err
 }
 
 // leaveFormerStores removes this machine's former disks that are dead. Any other store may hold the only backup of an
@@ -125,7 +125,7 @@ func (s *setup) leaveFormerStores(ctx context.Context, chosen []replication.Name
 	for _, v := range status.Stores {
 		switch {
 		case slices.Contains(chosen, v.Name):
-		case slices.Contains(m.FormerBackups, v.Folder) && bucket.Folder(v.Folder).Present() != nil:
+		case slices.Contains(m.FormerBackups, v.Folder) && s3.Folder(v.Folder).Present() != nil:
 			if err := m.atDirectory(ctx, "guardian store", s.terms("--remove", "--unchecked", string(v.Name))...); err != nil {
 				return err
 			}

@@ -11,7 +11,7 @@ import (
 
 	"motcua/cmd/internal/cli"
 	"motcua/cmd/internal/host"
-	"motcua/crypto/authority"
+	"motcua/crypto/ca"
 	"motcua/directory"
 	"motcua/directory/server"
 	node "motcua/node/server"
@@ -121,7 +121,7 @@ func (s *setup) checkChangeable(a answers) error {
 func (s *setup) checkCertifiable(ctx context.Context, before Plan) error {
 	s.Authority = before.authorityDomain()
 	text, _ := s.m.motcua(ctx, "settings", "show", "--data", s.m.folder(directoryService), "--authority")
-	if root, err := authority.ParseRoot(text); err == nil { // a running directory knows best
+	if root, err := ca.ParseRoot(text); err == nil { // a running directory knows best
 		s.Authority = root.Domain()
 	}
 

@@ -5,8 +5,8 @@ import (
 	"path/filepath"
 	"slices"
 
-	"motcua/cmd/doctor"
 	"motcua/cmd/internal/cli"
+	"motcua/cmd/internal/doctor"
 	"motcua/cmd/internal/host"
 	"motcua/directory/server"
 )

@@ -6,8 +6,8 @@ import (
 	"path/filepath"
 	"slices"
 
-	"motcua/cmd/engineer"
 	"motcua/cmd/internal/cli"
+	"motcua/cmd/internal/remoteadmin"
 	"motcua/directory/server"
 	node "motcua/node/server"
 )
@@ -24,7 +24,7 @@ func FolderOrDefault(typed string) string {
 func KindOf(dir string) string {
 	has := func(name string) bool { return exists(filepath.Join(dir, name)) }
 	switch {
-	case has(server.GenesisFile), has("raft"), engineer.Folder(dir).Exists():
+	case has(server.GenesisFile), has("raft"), remoteadmin.Folder(dir).Exists():
 		return directoryService
 	case has("enrolment"), node.HasStore(dir), node.StandsBy(dir):
 		return nodeService

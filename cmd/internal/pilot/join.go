@@ -9,10 +9,10 @@ import (
 	"runtime"
 	"strings"
 
-	"motcua/cmd/enrol"
 	"motcua/cmd/internal/cli"
+	"motcua/cmd/internal/commands/provincecmd"
+	"motcua/cmd/internal/enrol"
 	"motcua/cmd/internal/host"
-	"motcua/cmd/internal/provincecmd"
 	"motcua/directory"
 	"motcua/directory/server"
 	node "motcua/node/server"

@@ -10,14 +10,14 @@ import (
 	"regexp"
 	"time"
 
-	"motcua/cmd/admin"
+	"motcua/cmd/internal/adminsocket"
 	"motcua/cmd/internal/cli"
 	"motcua/cmd/internal/host"
-	"motcua/crypto/disk"
 	"motcua/directory"
-	"motcua/directory/folder"
+	"motcua/directory/datadir"
 	"motcua/directory/server"
 	"motcua/directory/state"
+	"motcua/replication/storage/disk"
 )
 
 const (
@@ -80,7 +80,7 @@ func KeepSettings(ctx context.Context, root string) error {
 	ctx, cancel := context.WithTimeout(ctx, keepTime)
 	defer cancel()
 
-	tool, err := admin.NewClient(m.folder(directoryService))
+	tool, err := adminsocket.NewClient(m.folder(directoryService))
 	if err != nil {
 		return err
 	}
@@ -115,8 +115,8 @@ func (m *machine) keepSettings(ctx context.Context) {
 	}
 }
 
-func (m *machine) fileOf(server, name string) folder.JSONFile {
-	return folder.JSONFile{Path: filepath.Join(m.folder(server), name)}
+func (m *machine) fileOf(server, name string) datadir.JSONFile {
+	return datadir.JSONFile{Path: filepath.Join(m.folder(server), name)}
 }
 
 func (m *machine) readSettings() (k kept, err error) {

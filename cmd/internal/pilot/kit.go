@@ -8,12 +8,12 @@ import (
 	"path/filepath"
 
 	"motcua/cmd/internal/cli"
-	"motcua/cmd/owner"
-	"motcua/crypto/disk"
-	"motcua/crypto/identity"
+	"motcua/cmd/internal/system/owner"
+	"motcua/crypto/machinekey"
 	"motcua/directory"
-	"motcua/directory/folder"
+	"motcua/directory/datadir"
 	"motcua/directory/server"
+	"motcua/replication/storage/disk"
 	"motcua/replication/storage/keyfile"
 )
 
@@ -74,7 +74,7 @@ func (m *machine) hasGenesis() bool {
 }
 
 // serverIdentity makes the identity of this machine's directory server, unless it has one.
-func (m *machine) serverIdentity(ctx context.Context, name string) (*identity.Private, error) {
+func (m *machine) serverIdentity(ctx context.Context, name string) (*machinekey.Private, error) {
 	if err := m.makeFolder(m.folder(directoryService)); err != nil {
 		return nil, err
 	}
@@ -135,7 +135,7 @@ func (s *setup) makeKeys(ctx context.Context) error {
 	return s.m.installGenesis(b)
 }
 
-func (s *setup) writeKit(ctx context.Context, dir string, id *identity.Private) error {
+func (s *setup) writeKit(ctx context.Context, dir string, id *machinekey.Private) error {
 	in := func(name string) string { return filepath.Join(dir, name) }
 	if err := os.RemoveAll(dir); err != nil {
 		return err
@@ -193,5 +193,5 @@ func (s *setup) describeKit(dir string) error {
 	if err := disk.WriteFile(filepath.Join(dir, "README.txt"), text); err != nil {
 		return err
 	}
-	return folder.JSONFile{Path: filepath.Join(dir, planFile)}.Save(s.Plan)
+	return datadir.JSONFile{Path: filepath.Join(dir, planFile)}.Save(s.Plan)
 }

@@ -16,10 +16,10 @@ import (
 
 	"motcua/cmd/internal/cli"
 	"motcua/cmd/internal/host"
-	"motcua/cmd/owner"
-	"motcua/cmd/service"
-	"motcua/crypto/disk"
-	"motcua/directory/folder"
+	"motcua/cmd/internal/system"
+	"motcua/cmd/internal/system/owner"
+	"motcua/directory/datadir"
+	"motcua/replication/storage/disk"
 )
 
 // The servers. Each name is also that of its folder, of its unit, and the first word of its commands.
@@ -65,7 +65,7 @@ type machine struct {
 	attached bool              // another command runs the servers
 }
 
-func packageRoot() string { return filepath.Dir(service.NodeFolder()) }
+func packageRoot() string { return filepath.Dir(system.NodeFolder()) }
 
 // machineFlags say where the servers run.
 type machineFlags struct {
@@ -91,7 +91,7 @@ func (f machineFlags) machine(ctx context.Context, std cli.Stdio, run Runner) (*
 	m := &machine{root: root, std: std, run: run, systemd: root == packageRoot() && hasUnits(ctx)}
 	m.children = map[string]*child{}
 	switch {
-	case m.systemd && os.Geteuid() != 0, root == packageRoot() && service.Prepare(ctx) != nil:
+	case m.systemd && os.Geteuid() != 0, root == packageRoot() && system.Prepare(ctx) != nil:
 		return nil, cli.Usagef("this needs root: put sudo in front, or name a folder of your own with --data")
 	case f.port != 0 && (m.systemd || f.port < 1024 || f.port > 64000):
 		return nil, cli.Usagef("--port needs --data, and a number from 1024 to 64000")
@@ -121,8 +121,8 @@ func (f machineFlags) machine(ctx context.Context, std cli.Stdio, run Runner) (*
 
 func (m *machine) folder(name string) string { return filepath.Join(m.root, name) }
 
-func (m *machine) file(name string) folder.JSONFile {
-	return folder.JSONFile{Path: filepath.Join(m.root, setupFolder, name)}
+func (m *machine) file(name string) datadir.JSONFile {
+	return datadir.JSONFile{Path: filepath.Join(m.root, setupFolder, name)}
 }
 
 // load reads a file of the setup folder. Root acts on the paths in it, so the services' user must not have made it.
@@ -161,13 +161,13 @@ func (m *machine) open(ctx context.Context) error {
 }
 
 // holds tells whether a file has this very value.
-func holds[T any](file folder.JSONFile, v T) bool {
+func holds[T any](file datadir.JSONFile, v T) bool {
 	var stored T
 	return file.Load(&stored) == nil && reflect.DeepEqual(stored, v)
 }
 
 // saveChanged writes only what has changed, so that a pilot starts on a full disk.
-func saveChanged[T any](file folder.JSONFile, v T) error {
+func saveChanged[T any](file datadir.JSONFile, v T) error {
 	if holds(file, v) {
 		return nil
 	}

@@ -11,13 +11,13 @@ import (
 	"strings"
 	"time"
 
-	"motcua/cmd/admin"
+	"motcua/cmd/internal/adminsocket"
 	"motcua/cmd/internal/cli"
+	"motcua/cmd/internal/commands/hostcmd"
 	"motcua/cmd/internal/host"
-	"motcua/cmd/internal/hostcmd"
-	"motcua/crypto/authority"
+	"motcua/crypto/ca"
 	"motcua/directory"
-	"motcua/directory/common"
+	"motcua/directory/settings"
 )
 
 // domainName is the domain without its port.
@@ -33,7 +33,7 @@ func (p *Plan) takeName(a answers) error {
 	p.Domain = retyped(p.Domain, strings.ToLower(a.domain))
 	p.ACME = cmp.Or(a.acme, p.ACME)
 	p.Certificate = absolute(retyped(p.Certificate, a.certificate))
-	if p.usesACME() && common.Host(p.ACME) == "" {
+	if p.usesACME() && settings.Host(p.ACME) == "" {
 		return cli.Usagef("--acme: want the https address of the authority's directory, or none")
 	}
 
@@ -44,7 +44,7 @@ func (p *Plan) takeName(a answers) error {
 		}
 		return nil
 	}
-	_, _, err := authority.NewRoot(p.domainName(), time.Now())
+	_, _, err := ca.NewRoot(p.domainName(), time.Now())
 	if err == nil {
 		err = host.CheckPortal("https://" + p.Domain)
 	}
@@ -74,7 +74,7 @@ func (p Plan) readCertificate(portals map[directory.OfficeCode]string) (string, 
 	fits := err == nil && time.Now().Before(pair.Leaf.NotAfter) &&
 		slices.ContainsFunc(pair.Leaf.DNSNames, func(name string) bool { return isBelow(name, p.domainName()) })
 	for _, portal := range portals {
-		fits = fits && pair.Leaf.VerifyHostname(common.Host(portal)) == nil
+		fits = fits && pair.Leaf.VerifyHostname(settings.Host(portal)) == nil
 	}
 	if !fits {
 		return "", cli.Usagef("--certificate: want one PEM file with a key and its valid chain for *.%s", p.domainName())
@@ -92,7 +92,7 @@ func (p Plan) placement(m *machine) host.Placement {
 }
 
 func (m *machine) place(ctx context.Context, q host.Placement) error {
-	tool, err := admin.NewClient(m.folder(hostService))
+	tool, err := adminsocket.NewClient(m.folder(hostService))
 	if err != nil {
 		return err
 	}
@@ -122,7 +122,7 @@ func (s *setup) placeNames(ctx context.Context) error {
 
 // portalsByName keeps the names that are below the domain already.
 func (s *setup) portalsByName(ctx context.Context, offices []host.Office) (map[directory.OfficeCode]string, error) {
-	tool, err := admin.NewClient(s.m.folder(directoryService))
+	tool, err := adminsocket.NewClient(s.m.folder(directoryService))
 	if err != nil {
 		return nil, err
 	}
@@ -130,8 +130,8 @@ func (s *setup) portalsByName(ctx context.Context, offices []host.Office) (map[d
 	portals := map[directory.OfficeCode]string{}
 	var renamed []directory.OfficeCode
 	for _, o := range offices {
-		if _, domain, _ := strings.Cut(common.Host(o.Portal), "."); domain == s.domainName() {
-			portals[o.Office] = s.m.namedPortal(common.Host(o.Portal))
+		if _, domain, _ := strings.Cut(settings.Host(o.Portal), "."); domain == s.domainName() {
+			portals[o.Office] = s.m.namedPortal(settings.Host(o.Portal))
 		} else {
 			renamed = append(renamed, o.Office)
 		}
@@ -139,7 +139,7 @@ func (s *setup) portalsByName(ctx context.Context, offices []host.Office) (map[d
 
 	proposed, err := hostcmd.Portals(ctx, tool, s.domainName(), renamed...)
 	for _, code := range renamed {
-		if name := common.Host(proposed[code]); name != "" { // a closed office gets none
+		if name := settings.Host(proposed[code]); name != "" { // a closed office gets none
 			portals[code] = s.m.namedPortal(name)
 		}
 	}

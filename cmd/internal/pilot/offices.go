@@ -11,14 +11,14 @@ import (
 	"strings"
 	"time"
 
-	"motcua/cmd/admin"
+	"motcua/cmd/internal/adminsocket"
 	"motcua/cmd/internal/cli"
+	"motcua/cmd/internal/commands/hostcmd"
+	"motcua/cmd/internal/commands/provincecmd"
 	"motcua/cmd/internal/host"
-	"motcua/cmd/internal/hostcmd"
-	"motcua/cmd/internal/provincecmd"
 	"motcua/directory"
-	"motcua/directory/common"
 	"motcua/directory/server"
+	"motcua/directory/settings"
 	node "motcua/node/server"
 )
 
@@ -32,7 +32,7 @@ type invitee struct {
 
 // invite issues tokens for an hour, for offices that have no machine. Of an earlier run it keeps those that were used.
 func invite(
-	ctx context.Context, tool *admin.Client, codes []directory.OfficeCode, domain string, earlier []invitee,
+	ctx context.Context, tool *adminsocket.Client, codes []directory.OfficeCode, domain string, earlier []invitee,
 ) (all []invitee, _ error) {
 	portals, err := hostcmd.Portals(ctx, tool, domain)
 	if err != nil {
@@ -61,7 +61,7 @@ func invite(
 			return nil, err
 		}
 		if domain != "" {
-			v.Name = common.Host(portals[code])
+			v.Name = settings.Host(portals[code])
 		}
 		all = append(all, v)
 	}
@@ -78,7 +78,7 @@ func isGood(t directory.Token, issued []server.TokenStatus) bool {
 
 // withoutRole returns the offices in which nobody has a role.
 func withoutRole(
-	ctx context.Context, tool *admin.Client, codes []directory.OfficeCode, role directory.Role,
+	ctx context.Context, tool *adminsocket.Client, codes []directory.OfficeCode, role directory.Role,
 ) (lacking []directory.OfficeCode, _ error) {
 	today := directory.DateOf(time.Now())
 	for _, code := range codes {
@@ -95,7 +95,7 @@ func withoutRole(
 }
 
 // addAdmin makes one account that is the admin of all the offices.
-func addAdmin(ctx context.Context, tool *admin.Client, of []directory.OfficeCode, login, name, password string) error {
+func addAdmin(ctx context.Context, tool *adminsocket.Client, of []directory.OfficeCode, login, name, password string) error {
 	a := directory.Account{Login: login, Name: name}
 	for _, code := range of {
 		a.Grants = append(a.Grants, directory.Grant{Office: code, Role: directory.Admin})
@@ -105,7 +105,7 @@ func addAdmin(ctx context.Context, tool *admin.Client, of []directory.OfficeCode
 
 // enrol has this machine's host run some offices, and waits until each has its certificate.
 func (m *machine) enrol(ctx context.Context, invited []invitee) error {
-	tool, err := admin.NewClient(m.folder(hostService))
+	tool, err := adminsocket.NewClient(m.folder(hostService))
 	if err != nil {
 		return err
 	}

@@ -16,10 +16,10 @@ import (
 
 	"motcua/cmd/internal/cli"
 	"motcua/cmd/internal/cli/resolve"
+	"motcua/cmd/internal/commands/provincecmd"
 	"motcua/cmd/internal/host"
-	"motcua/cmd/internal/provincecmd"
 	"motcua/directory"
-	"motcua/directory/input"
+	"motcua/directory/normalize/input"
 )
 
 const (

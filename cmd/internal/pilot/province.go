@@ -6,10 +6,10 @@ import (
 	"unicode"
 
 	"motcua/cmd/internal/cli"
-	"motcua/cmd/internal/provincecmd"
+	"motcua/cmd/internal/commands/provincecmd"
 	"motcua/directory"
-	"motcua/directory/khanhhoa"
-	"motcua/node/bridge"
+	"motcua/directory/catalogue/khanhhoa"
+	"motcua/node/integration/national/bridge"
 )
 
 // provinceOf is a value of --province as a plan keeps it.

@@ -12,15 +12,15 @@ import (
 	"strings"
 	"time"
 
-	"motcua/cmd/admin"
+	"motcua/cmd/internal/adminsocket"
 	"motcua/cmd/internal/cli"
+	"motcua/cmd/internal/commands/hostcmd"
 	"motcua/cmd/internal/host"
-	"motcua/cmd/internal/hostcmd"
-	"motcua/cmd/owner"
-	"motcua/crypto/disk"
+	"motcua/cmd/internal/system/owner"
 	"motcua/directory"
 	"motcua/directory/server"
 	node "motcua/node/server"
+	"motcua/replication/storage/disk"
 )
 
 const (
@@ -254,7 +254,7 @@ func (r *restore) restoreOffices(ctx context.Context) error {
 		return err
 	}
 	offices := hostcmd.Restore{Std: m.std, StartBare: true}
-	if offices.Host, err = admin.NewClient(m.folder(hostService)); err != nil {
+	if offices.Host, err = adminsocket.NewClient(m.folder(hostService)); err != nil {
 		return err
 	}
 	request, failed := offices.Fetch(ctx, invitation)
@@ -287,7 +287,7 @@ func (r *restore) invite(ctx context.Context) (file string, offices int, _ error
 			q.Spared = append(q.Spared, directory.OfficeCode(e.Name()))
 		}
 	}
-	tool, err := admin.NewClient(m.folder(directoryService))
+	tool, err := adminsocket.NewClient(m.folder(directoryService))
 	if err != nil {
 		return "", 0, err
 	}

@@ -11,10 +11,10 @@ import (
 	"slices"
 	"strings"
 
-	"motcua/cmd/enrol"
 	"motcua/cmd/internal/cli"
-	"motcua/cmd/internal/hostcmd"
-	"motcua/cmd/internal/provincecmd"
+	"motcua/cmd/internal/commands/hostcmd"
+	"motcua/cmd/internal/commands/provincecmd"
+	"motcua/cmd/internal/enrol"
 	node "motcua/node/server"
 )
 

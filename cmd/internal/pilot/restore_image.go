@@ -9,9 +9,9 @@ import (
 	"slices"
 	"time"
 
-	"motcua/crypto/disk"
 	"motcua/directory"
 	"motcua/directory/server"
+	"motcua/replication/storage/disk"
 )
 
 // setOldImageAside makes room for a restore on a pilot whose directory is behind its own backup. It deletes nothing.

@@ -13,27 +13,27 @@ import (
 
 	"motcua/cmd/internal/cli"
 	"motcua/directory"
-	"motcua/directory/bucket"
-	"motcua/directory/cluster"
-	"motcua/directory/guarding"
+	"motcua/directory/backuppolicy"
+	"motcua/directory/server/cluster"
+	"motcua/directory/server/s3"
 	"motcua/directory/state"
-	"motcua/replication/guardian"
+	"motcua/replication/backupserver"
 )
 
 // find is the newest whole backup of the directory in one store.
 type find struct {
-	store   guarding.Store
-	backups bucket.Backups
-	origin  bucket.Origin
-	backup  bucket.Backup
+	store   backuppolicy.Store
+	backups s3.Backups
+	origin  s3.Origin
+	backup  s3.Backup
 	made    time.Time
 	tables  rows
-	policy  guarding.Policy
+	policy  backuppolicy.Policy
 }
 
 // isChosen tells whether the offices' backups went to this store when the backup was made.
 func (f *find) isChosen() bool {
-	return slices.ContainsFunc(f.policy.Stores, func(s guarding.Store) bool {
+	return slices.ContainsFunc(f.policy.Stores, func(s backuppolicy.Store) bool {
 		return s.Server == f.store.Server && slices.Contains(f.policy.All, s.Name)
 	})
 }
@@ -49,7 +49,7 @@ func (s *source) search(ctx context.Context, first *find, named bool) error {
 	s.newest = first
 	s.found = []*find{first}
 	tried := map[string]error{first.store.Server: nil}
-	untried := func(v guarding.Store) bool {
+	untried := func(v backuppolicy.Store) bool {
 		_, done := tried[v.Server]
 		return v.Directory && !done
 	}
@@ -87,20 +87,20 @@ func (s *source) search(ctx context.Context, first *find, named bool) error {
 }
 
 // follow reads a store that the newest backup names. That backup has a bucket's keys too.
-func (s *source) follow(ctx context.Context, store guarding.Store) (*find, error) {
+func (s *source) follow(ctx context.Context, store backuppolicy.Store) (*find, error) {
 	if store.IsFolder() {
-		return s.readStore(ctx, store, bucket.Folder(store.Server))
+		return s.readStore(ctx, store, s3.Folder(store.Server))
 	}
 
 	deposit, err := state.Deposited(s.newest.tables, store.Deposit())
 	if err != nil {
 		return nil, err
 	}
-	keys, err := guarding.ReadKeys(deposit)
+	keys, err := backuppolicy.ReadKeys(deposit)
 	if err != nil {
 		return nil, err
 	}
-	client, err := bucket.Open(store, keys)
+	client, err := s3.Open(store, keys)
 	if err != nil {
 		return nil, err
 	}
@@ -108,12 +108,12 @@ func (s *source) follow(ctx context.Context, store guarding.Store) (*find, error
 }
 
 // readStore passes over a damaged backup, but never over one that the store fails to send.
-func (s *source) readStore(ctx context.Context, store guarding.Store, client guardian.Bucket) (*find, error) {
+func (s *source) readStore(ctx context.Context, store backuppolicy.Store, client backupserver.Bucket) (*find, error) {
 	place := store.Server
-	backups := bucket.Backups{Store: client, Genesis: s.genesis}
+	backups := s3.Backups{Store: client, Genesis: s.genesis}
 	origin, err := backups.Origin(ctx)
 	switch {
-	case errors.Is(err, bucket.ErrUnmarked):
+	case errors.Is(err, s3.ErrUnmarked):
 		return nil, cli.Errorf("mount the disk so that the backups are in %s, as on the lost machine", place)
 	case errors.Is(err, fs.ErrNotExist):
 		return nil, cli.Errorf("%s has no backup of this kit's province", place)
@@ -167,7 +167,7 @@ func (s *source) readBackup(r io.Reader, f *find) error {
 
 	annexes, err := state.Annexes(f.tables)
 	f.made = time.UnixMilli(b.Head.Created)
-	f.policy = guarding.In(directory.AnnexOn(annexes, guarding.Annex, directory.DateOf(f.made)))
+	f.policy = backuppolicy.In(directory.AnnexOn(annexes, backuppolicy.Annex, directory.DateOf(f.made)))
 	return err
 }
 

@@ -14,14 +14,14 @@ import (
 
 	"motcua/cmd/internal/cli"
 	"motcua/crypto/digest"
-	"motcua/crypto/record"
-	"motcua/crypto/recovery"
-	"motcua/crypto/seal"
+	"motcua/crypto/encrypt"
+	"motcua/crypto/escrow"
+	"motcua/crypto/signed"
 	"motcua/directory"
-	"motcua/directory/bucket"
-	"motcua/directory/folder"
-	"motcua/directory/guarding"
+	"motcua/directory/backuppolicy"
+	"motcua/directory/datadir"
 	"motcua/directory/server"
+	"motcua/directory/server/s3"
 )
 
 // source is what is left of a lost pilot: its kit, and its stores.
@@ -30,8 +30,8 @@ type source struct {
 	std  cli.Stdio
 
 	genesis     digest.Digest
-	recoveryKey *record.Key      // opens the directory's backups
-	key         *seal.PrivateKey // opens the offices' backups
+	recoveryKey *signed.Key         // opens the directory's backups
+	key         *encrypt.PrivateKey // opens the offices' backups
 
 	found  []*find
 	newest *find
@@ -71,7 +71,7 @@ func (s *source) readFirstStore(ctx context.Context, a answers) (*find, error) {
 	s.Keys = cmp.Or(a.keys, filepath.Join(s.Kit, kitBucketKeys))
 	s.Backups = destination(cmp.Or(a.backups, s.Backups))
 	if !isBucket(s.Backups) {
-		return s.readStore(ctx, s.store(), bucket.Folder(s.Backups))
+		return s.readStore(ctx, s.store(), s3.Folder(s.Backups))
 	}
 
 	client, err := s.openBucket()
@@ -82,7 +82,7 @@ func (s *source) readFirstStore(ctx context.Context, a answers) (*find, error) {
 }
 
 // target is the store to which the restored pilot backs up: the chosen one, if that was read.
-func (s *source) target() guarding.Store {
+func (s *source) target() backuppolicy.Store {
 	policy := s.newest.policy
 	for _, store := range policy.Stores {
 		wasRead := slices.ContainsFunc(s.found, func(f *find) bool { return f.store.Server == store.Server })
@@ -94,7 +94,7 @@ func (s *source) target() guarding.Store {
 }
 
 func (s *source) readKit(kit string) error {
-	if err := (folder.JSONFile{Path: filepath.Join(kit, planFile), Required: true}).Load(&s.Plan); err != nil {
+	if err := (datadir.JSONFile{Path: filepath.Join(kit, planFile), Required: true}).Load(&s.Plan); err != nil {
 		return err
 	}
 	s.Kit = kit
@@ -122,16 +122,16 @@ func (s *source) readKit(kit string) error {
 }
 
 // combineShares leaves out the shares that cannot be read, as long as enough can.
-func combineShares(ceremony fs.FS) (*seal.PrivateKey, error) {
+func combineShares(ceremony fs.FS) (*encrypt.PrivateKey, error) {
 	names, _ := fs.Glob(ceremony, "share-*.txt") // the pattern is well-formed
-	var shares []recovery.Share
+	var shares []escrow.Share
 	for _, name := range names {
 		text, _ := fs.ReadFile(ceremony, name)
-		if share, err := recovery.ParseShare(string(text)); err == nil {
+		if share, err := escrow.ParseShare(string(text)); err == nil {
 			shares = append(shares, share)
 		}
 	}
-	return recovery.Combine(shares)
+	return escrow.Combine(shares)
 }
 
 // lostServer returns the host:port of the lost machine's directory server, "" if that is not known.

@@ -7,14 +7,14 @@ import (
 	"path/filepath"
 	"slices"
 
-	"motcua/cmd/admin"
+	"motcua/cmd/internal/adminsocket"
 	"motcua/cmd/internal/cli"
+	"motcua/cmd/internal/commands/provincecmd"
 	"motcua/cmd/internal/host"
-	"motcua/cmd/internal/provincecmd"
-	"motcua/crypto/disk"
 	"motcua/directory"
 	"motcua/directory/server"
-	"motcua/node/session"
+	"motcua/node/account/session"
+	"motcua/replication/storage/disk"
 )
 
 const (
@@ -234,7 +234,7 @@ func (s *setup) makeAuthority(ctx context.Context) error {
 }
 
 func (s *setup) makeAccounts(ctx context.Context) error {
-	tool, err := admin.NewClient(s.m.folder(directoryService))
+	tool, err := adminsocket.NewClient(s.m.folder(directoryService))
 	if err != nil {
 		return err
 	}
@@ -250,7 +250,7 @@ func (s *setup) makeAccounts(ctx context.Context) error {
 }
 
 func (s *setup) startOffices(ctx context.Context) error {
-	tool, err := admin.NewClient(s.m.folder(directoryService))
+	tool, err := adminsocket.NewClient(s.m.folder(directoryService))
 	if err != nil {
 		return err
 	}

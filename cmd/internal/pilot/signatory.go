@@ -4,11 +4,11 @@ import (
 	"context"
 	"strings"
 
-	"motcua/cmd/admin"
+	"motcua/cmd/internal/adminsocket"
 	"motcua/cmd/internal/cli"
-	"motcua/cmd/internal/provincecmd"
+	"motcua/cmd/internal/commands/provincecmd"
 	"motcua/directory"
-	"motcua/directory/input"
+	"motcua/directory/normalize/input"
 )
 
 const firstSignatory = "lanhdao"
@@ -41,7 +41,7 @@ func (p Plan) signatoryLogin(office directory.OfficeCode) string {
 }
 
 // makeSignatories skips the offices that have one, as after a crash.
-func (s *setup) makeSignatories(ctx context.Context, tool *admin.Client) error {
+func (s *setup) makeSignatories(ctx context.Context, tool *adminsocket.Client) error {
 	lacking, err := withoutRole(ctx, tool, s.Offices, directory.Signatory)
 	if err != nil {
 		return err

@@ -13,9 +13,9 @@ import (
 	"time"
 
 	"motcua/cmd/internal/cli"
-	"motcua/cmd/service"
-	"motcua/crypto/disk"
-	"motcua/crypto/job"
+	"motcua/cmd/internal/system"
+	"motcua/replication/job"
+	"motcua/replication/storage/disk"
 )
 
 const (
@@ -46,7 +46,7 @@ func (c *child) stop() {
 
 // isFinal tells whether the server has ended, and no restart can help.
 func (c *child) isFinal() bool {
-	return c.ended.Err() != nil && c.cmd.ProcessState.ExitCode() == service.ExitFinal
+	return c.ended.Err() != nil && c.cmd.ProcessState.ExitCode() == system.ExitFinal
 }
 
 func (m *machine) logOf(server string) string { return filepath.Join(m.root, server+".log") }

@@ -10,7 +10,7 @@ import (
 
 	"motcua/cmd/internal/cli"
 	"motcua/cmd/internal/host"
-	"motcua/crypto/disk"
+	"motcua/replication/storage/disk"
 )
 
 func unitOf(server string) string { return "motcua-" + server }

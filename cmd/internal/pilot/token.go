@@ -10,19 +10,19 @@ import (
 	"slices"
 	"strings"
 
-	"motcua/cmd/admin"
-	"motcua/cmd/enrol"
+	"motcua/cmd/internal/adminsocket"
 	"motcua/cmd/internal/cli"
+	"motcua/cmd/internal/commands/hostcmd"
+	"motcua/cmd/internal/commands/provincecmd"
+	"motcua/cmd/internal/enrol"
 	"motcua/cmd/internal/host"
-	"motcua/cmd/internal/hostcmd"
-	"motcua/cmd/internal/provincecmd"
+	"motcua/crypto/cbor"
 	"motcua/crypto/digest"
-	"motcua/crypto/disk"
-	"motcua/crypto/wire"
 	"motcua/directory"
-	"motcua/directory/input"
+	"motcua/directory/normalize/input"
 	"motcua/directory/server"
-	"motcua/node/session"
+	"motcua/node/account/session"
+	"motcua/replication/storage/disk"
 )
 
 const (
@@ -41,7 +41,7 @@ type token struct {
 
 // text is one line. It is a secret.
 func (t token) text() (string, error) {
-	b, err := wire.Marshal(t)
+	b, err := cbor.Marshal(t)
 	check := digest.Of(b)
 	return tokenPrefix + base64.RawURLEncoding.EncodeToString(slices.Concat(check[:tokenCheck], b)) + "\n", err
 }
@@ -80,7 +80,7 @@ func parseToken(text string) (t token, ok bool) {
 		return t, false
 	}
 	check := digest.Of(b[tokenCheck:])
-	if !bytes.Equal(check[:tokenCheck], b[:tokenCheck]) || wire.Unmarshal(b[tokenCheck:], &t) != nil {
+	if !bytes.Equal(check[:tokenCheck], b[:tokenCheck]) || cbor.Unmarshal(b[tokenCheck:], &t) != nil {
 		return t, false
 	}
 	return t, (t.Server != nil) != (len(t.Hosted) > 0)
@@ -159,7 +159,7 @@ func hostTokenCommand() *cli.Command {
 }
 
 func issueHostToken(
-	ctx context.Context, std cli.Stdio, tool *admin.Client, codes []directory.OfficeCode, domain, name string,
+	ctx context.Context, std cli.Stdio, tool *adminsocket.Client, codes []directory.OfficeCode, domain, name string,
 ) error {
 	lacking, err := withoutRole(ctx, tool, codes, directory.Admin)
 	if err != nil {

@@ -7,9 +7,9 @@ import (
 	"strings"
 	"time"
 
-	"motcua/cmd/admin"
+	"motcua/cmd/internal/adminsocket"
 	"motcua/cmd/internal/cli"
-	"motcua/cmd/internal/provincecmd"
+	"motcua/cmd/internal/commands/provincecmd"
 	"motcua/directory"
 	"motcua/directory/server"
 )
@@ -49,7 +49,7 @@ func insist(ctx context.Context, step func(context.Context) error) error {
 
 // get asks the running server of a data folder.
 func get(ctx context.Context, dir, path string, answer any) error {
-	tool, err := admin.NewClient(dir)
+	tool, err := adminsocket.NewClient(dir)
 	if err != nil {
 		return err
 	}

@@ -7,8 +7,8 @@ import (
 	"unicode"
 
 	"motcua/directory"
-	"motcua/directory/fold"
-	"motcua/directory/input"
+	"motcua/directory/normalize"
+	"motcua/directory/normalize/input"
 )
 
 // know makes an office findable by a name.
@@ -21,7 +21,7 @@ func (r *reader) know(code directory.OfficeCode, names ...string) {
 }
 
 func nameKey(name string) string {
-	return strings.TrimPrefix(strings.TrimPrefix(fold.Alike(name), "ubnd "), "uy ban nhan dan ")
+	return strings.TrimPrefix(strings.TrimPrefix(normalize.Alike(name), "ubnd "), "uy ban nhan dan ")
 }
 
 // PlaceIn returns the unit that the name of a people's committee holds, and "" for any other name.
@@ -141,7 +141,7 @@ var commaOrAnd = regexp.MustCompile(`\s*,\s*| và | and `)
 // areasIn takes a cell of areas. Commas part only areas of one kind, as in "thôn 1, thôn 2". In "thôn 1, 2" the
 // second would fit any house number 2, and in "thôn 1, xã Cam An" every address of the commune.
 func (r *reader) areasIn(x *row) (out []string) {
-	kind := func(area string) string { return append(fold.Words(area), "")[0] }
+	kind := func(area string) string { return append(normalize.Words(area), "")[0] }
 	for _, typed := range x.list(colArea) {
 		areas := slices.DeleteFunc(commaOrAnd.Split(typed, -1), func(s string) bool { return s == "" })
 		unclear := func(s string) bool {

@@ -9,9 +9,9 @@ import (
 
 	"motcua/directory"
 	"motcua/directory/catalogue"
-	"motcua/directory/catalogue/sheet"
-	"motcua/directory/fold"
-	"motcua/directory/input"
+	"motcua/directory/catalogue/spreadsheet"
+	"motcua/directory/normalize"
+	"motcua/directory/normalize/input"
 	"motcua/directory/reform"
 )
 
@@ -23,7 +23,7 @@ func Read(name string, b []byte, t catalogue.Tables) ([]reform.Plan, error) {
 	if len(b) > MaxFile {
 		return nil, Faults{{catalogue.Place{File: name}, "rows", strconv.Itoa(maxRows)}}
 	}
-	book, err := sheet.Read(name, b, sheet.Upload())
+	book, err := spreadsheet.Read(name, b, spreadsheet.Upload())
 	if err != nil {
 		return nil, err
 	}
@@ -134,7 +134,7 @@ func (d *day) knowComing(rows []*row) {
 func (r *reader) has(x *row, needs ...column) bool {
 	all := true
 	for _, c := range needs {
-		if fold.Fold(x.cells[c]) == "" {
+		if normalize.Fold(x.cells[c]) == "" {
 			r.fault(x.place, "missing", written(headings[c]))
 			all = false
 		}

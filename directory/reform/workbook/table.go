@@ -9,8 +9,8 @@ import (
 	"strings"
 
 	"motcua/directory/catalogue"
-	"motcua/directory/fold"
-	"motcua/directory/input"
+	"motcua/directory/normalize"
+	"motcua/directory/normalize/input"
 )
 
 // column is a column, in the order in which they are written.
@@ -103,11 +103,11 @@ func Choices() catalogue.Choices {
 func written(spellings string) string { return strings.Split(spellings, "|")[0] }
 
 func spells(spellings, typed string) bool {
-	typed = fold.Alike(typed)
-	return slices.ContainsFunc(strings.Split(spellings, "|"), func(s string) bool { return fold.Alike(s) == typed })
+	typed = normalize.Alike(typed)
+	return slices.ContainsFunc(strings.Split(spellings, "|"), func(s string) bool { return normalize.Alike(s) == typed })
 }
 
-// Fault is something in a workbook that must be changed. Package node/text has the words of each code.
+// Fault is something in a workbook that must be changed. Package node/base/i18n has the words of each code.
 type Fault struct {
 	Place catalogue.Place `json:"place"`
 	Code  string          `json:"code"`
@@ -218,12 +218,12 @@ func tableOf(s catalogue.Sheet, m *catalogue.Meanings) *catalogue.Table[column] 
 	known := map[string]column{catalogue.Ignored: colNote + 1}
 	for c, spellings := range slices.Backward(headings[:]) {
 		for spelling := range strings.SplitSeq(spellings, "|") {
-			known[fold.Alike(spelling)] = column(c) + 1
+			known[normalize.Alike(spelling)] = column(c) + 1
 		}
 	}
 	s.Rows = s.Rows[:min(len(s.Rows), maxHeading)]
 	tables, _ := catalogue.FindAsking(m, s, nil, catalogue.Layout[column]{
-		Column: func(heading string) column { return known[fold.Alike(heading)] }, Required: []column{colAct + 1},
+		Column: func(heading string) column { return known[normalize.Alike(heading)] }, Required: []column{colAct + 1},
 	})
 	if len(tables) == 0 || !tables[0].Whole() {
 		return nil

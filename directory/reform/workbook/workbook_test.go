@@ -11,8 +11,8 @@ import (
 
 	"motcua/directory"
 	"motcua/directory/catalogue"
-	"motcua/directory/catalogue/sheet/testdata/sheettest"
-	"motcua/directory/khanhhoa"
+	"motcua/directory/catalogue/khanhhoa"
+	"motcua/directory/directorytest/sheettest"
 	"motcua/directory/reform"
 	"motcua/directory/reform/workbook"
 )

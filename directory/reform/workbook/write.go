@@ -7,7 +7,7 @@ import (
 
 	"motcua/directory"
 	"motcua/directory/catalogue"
-	"motcua/directory/catalogue/sheet"
+	"motcua/directory/catalogue/spreadsheet"
 	"motcua/directory/reform"
 )
 
@@ -43,7 +43,7 @@ func Write(plans []reform.Plan, t catalogue.Tables, guide []string) ([]byte, err
 	for c := range columns {
 		heads[c], widths[c] = written(headings[c]), max(wide[c], 14)
 	}
-	return sheet.Table("Phương án sắp xếp", heads, widths, rows)
+	return spreadsheet.Table("Phương án sắp xếp", heads, widths, rows)
 }
 
 type cells [columns]string

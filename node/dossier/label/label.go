@@ -6,26 +6,26 @@ import (
 	"cmp"
 
 	"motcua/directory"
-	"motcua/node/act"
-	"motcua/node/calendar"
+	"motcua/node/base/i18n"
 	"motcua/node/dossier"
-	"motcua/node/internal/casework/status"
-	"motcua/node/text"
+	"motcua/node/dossier/action"
+	"motcua/node/dossier/deadline"
+	"motcua/node/dossier/status"
 )
 
 // Summary says in plain words where a dossier stands. A phase that this version does not know says so.
-func Summary(l text.Lang, s status.Summary) text.StateWords {
+func Summary(l i18n.Lang, s status.Summary) i18n.StateWords {
 	keys := s.Words()
-	return text.StateWords{
+	return i18n.StateWords{
 		Label: l.T(keys.Label),
 		Means: cmp.Or(Continuation(l, s), l.T(keys.Means)),
 		Do:    l.T(keys.Do),
-		Tone:  text.Tone(keys.Tone),
+		Tone:  i18n.Tone(keys.Tone),
 	}
 }
 
 // Continuation says under which code, and in which system, a dossier goes on. It is "" unless it does.
-func Continuation(l text.Lang, s status.Summary) string {
+func Continuation(l i18n.Lang, s status.Summary) string {
 	switch next := s.Next; {
 	case next.System != "":
 		return l.T("entered.reason", next.System, next.Code)
@@ -37,12 +37,12 @@ func Continuation(l text.Lang, s status.Summary) string {
 }
 
 // State returns the words of a status code. Several phases share a code, so pages use [Summary].
-func State(l text.Lang, s dossier.Status) text.StateWords {
+func State(l i18n.Lang, s dossier.Status) i18n.StateWords {
 	return Summary(l, status.FromRecord(status.Record{Code: s}))
 }
 
 // Outcome names a decision.
-func Outcome(l text.Lang, o dossier.Outcome) string {
+func Outcome(l i18n.Lang, o dossier.Outcome) string {
 	switch o {
 	case dossier.Approved:
 		return l.T("outcome.approved")
@@ -53,15 +53,15 @@ func Outcome(l text.Lang, o dossier.Outcome) string {
 }
 
 // Act names the kind of an event, as a line of the history.
-func Act(l text.Lang, k act.Kind) string {
+func Act(l i18n.Lang, k action.Kind) string {
 	if !k.Known() {
 		return l.T("act.unknown")
 	}
-	return l.T(act.Of(k).Words().Event)
+	return l.T(action.Of(k).Words().Event)
 }
 
 // Explain says in sentences how a due date came about, so that anyone can check it with a calendar in hand.
-func Explain(l text.Lang, x calendar.Explanation) []string {
+func Explain(l i18n.Lang, x deadline.Explanation) []string {
 	lines := []string{l.T("due.from", l.Time(x.Received))}
 	if x.Rolled() {
 		lines = append(lines, l.T("due.rolled", l.Time(x.Start)))

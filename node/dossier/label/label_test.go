@@ -6,10 +6,10 @@ import (
 	"time"
 
 	"motcua/directory"
-	"motcua/node/act"
-	"motcua/node/calendar"
+	"motcua/node/base/i18n"
 	"motcua/node/dossier"
-	"motcua/node/text"
+	"motcua/node/dossier/action"
+	"motcua/node/dossier/deadline"
 	"motcua/replication"
 )
 
@@ -21,7 +21,7 @@ func TestEveryStateHasWords(t *testing.T) {
 		dossier.StatusDone, dossier.StatusReturned, dossier.StatusRefused, dossier.StatusRequested, dossier.StatusReported,
 		dossier.StatusSupplement, dossier.StatusResubmitted, dossier.StatusStopped,
 	}
-	for _, l := range text.Langs() {
+	for _, l := range i18n.Langs() {
 		for _, s := range append(all, "from_the_future") {
 			w := State(l, s)
 			for _, words := range []string{w.Label, w.Means, w.Do} {
@@ -33,7 +33,7 @@ func TestEveryStateHasWords(t *testing.T) {
 				t.Errorf("%s %s has the words of an unknown state, or the other way round", l, s)
 			}
 		}
-		for e := range act.All() {
+		for e := range action.All() {
 			if a := Act(l, e.Kind); a == l.T("act.unknown") || strings.Contains(a, "⟦") {
 				t.Errorf("%s: event kind %d has no words", l, e.Kind)
 			}
@@ -54,7 +54,7 @@ func TestNobodyReadsACode(t *testing.T) {
 		replication.Unreadable,
 		replication.Unwelcome, "from_the_future",
 	}
-	for _, l := range text.Langs() {
+	for _, l := range i18n.Langs() {
 		for _, r := range roles {
 			if s := l.Role(r); s == string(r) || s == "" || strings.Contains(s, "⟦") ||
 				(s == l.T("role.other")) != (r == "from_the_future") {
@@ -68,8 +68,8 @@ func TestNobodyReadsACode(t *testing.T) {
 			}
 		}
 	}
-	if text.VI.Role("citizen") != "Người nộp hồ sơ" || text.VI.Role("") != "" {
-		t.Errorf("an applicant is %q, no role %q", text.VI.Role("citizen"), text.VI.Role(""))
+	if i18n.VI.Role("citizen") != "Người nộp hồ sơ" || i18n.VI.Role("") != "" {
+		t.Errorf("an applicant is %q, no role %q", i18n.VI.Role("citizen"), i18n.VI.Role(""))
 	}
 }
 
@@ -79,7 +79,7 @@ func TestTheDayOfReceiptCountsWithinADay(t *testing.T) {
 		{Unit: directory.WorkingDay}: true, {Amount: 4, Unit: directory.WorkingHour}: true,
 		{Amount: 1, Unit: directory.WorkingDay}: false, {Amount: 30, Unit: directory.Day}: false,
 	} {
-		if lines := strings.Join(Explain(text.VI, calendar.Explanation{Limit: limit}), "\n"); strings.Contains(lines,
+		if lines := strings.Join(Explain(i18n.VI, deadline.Explanation{Limit: limit}), "\n"); strings.Contains(lines,
 			"không tính ngày tiếp nhận") == counts {
 			t.Errorf("%+v: %s", limit, lines)
 		}
@@ -89,7 +89,7 @@ func TestTheDayOfReceiptCountsWithinADay(t *testing.T) {
 // TestExplainNamesEverything: whatever moved a due date is said.
 func TestExplainNamesEverything(t *testing.T) {
 	at := time.Date(2026, 11, 23, 17, 30, 0, 0, directory.Zone)
-	lines := strings.Join(Explain(text.VI, calendar.Explanation{
+	lines := strings.Join(Explain(i18n.VI, deadline.Explanation{
 		Received: at, Start: at.Add(14 * time.Hour), Due: at.Add(96 * time.Hour),
 		Limit:    directory.Limit{Amount: 2, Unit: directory.WorkingDay},
 		Weekends: 2, Holidays: []directory.DayOff{{Date: "2026-11-24", Name: directory.Text{VI: "Ngày Văn hóa Việt Nam"}}},

@@ -1,8 +1,8 @@
 package label
 
 import (
+	"motcua/node/base/i18n/bilingual"
 	"motcua/node/dossier"
-	"motcua/node/internal/base/bilingual"
 )
 
 // Refusal is a rule with the message of a key.

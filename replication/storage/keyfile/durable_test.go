@@ -4,7 +4,7 @@ import (
 	"path/filepath"
 	"testing"
 
-	"motcua/crypto/disk/disktest"
+	"motcua/replication/storage/disk/disktest"
 )
 
 func TestSaveWaitsForTheDisk(t *testing.T) {

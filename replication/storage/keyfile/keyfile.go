@@ -9,13 +9,13 @@ import (
 	"os"
 	"path/filepath"
 
-	"motcua/crypto/disk"
-	"motcua/crypto/identity"
+	"motcua/crypto/machinekey"
+	"motcua/replication/storage/disk"
 )
 
 // Save writes an identity to a new file of mode 0600, durably, whole or not at all. It never replaces a file: the
 // error then is fs.ErrExist.
-func Save(p *identity.Private, path string) error {
+func Save(p *machinekey.Private, path string) error {
 	text, err := p.Marshal()
 	if err != nil {
 		return err
@@ -41,7 +41,7 @@ func Save(p *identity.Private, path string) error {
 const maxFile = 64 << 10
 
 // Load reads an identity file. It refuses one that others can read.
-func Load(path string) (*identity.Private, error) {
+func Load(path string) (*machinekey.Private, error) {
 	f, err := os.Open(path)
 	if err != nil {
 		return nil, fmt.Errorf("load identity: %w", err)
@@ -60,7 +60,7 @@ func Load(path string) (*identity.Private, error) {
 	if err != nil {
 		return nil, fmt.Errorf("load identity: %w", err)
 	}
-	p, err := identity.Parse(text)
+	p, err := machinekey.Parse(text)
 	if err != nil {
 		return nil, fmt.Errorf("%s: %w", path, err)
 	}

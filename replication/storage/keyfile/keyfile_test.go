@@ -8,8 +8,8 @@ import (
 	"path/filepath"
 	"testing"
 
-	"motcua/crypto/identity"
-	"motcua/crypto/testdata/testenv"
+	"motcua/crypto/machinekey"
+	"motcua/crypto/testenv"
 )
 
 func TestFileComesBackWhole(t *testing.T) {
@@ -40,9 +40,9 @@ func TestFileComesBackWhole(t *testing.T) {
 	}
 }
 
-func newIdentity(t *testing.T) *identity.Private {
+func newIdentity(t *testing.T) *machinekey.Private {
 	t.Helper()
-	p, err := identity.Generate()
+	p, err := machinekey.Generate()
 	if err != nil {
 		t.Fatal(err)
 	}

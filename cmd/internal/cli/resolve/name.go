@@ -8,7 +8,7 @@ import (
 
 	"motcua/cmd/internal/cli"
 	"motcua/directory"
-	"motcua/directory/fold"
+	"motcua/directory/normalize"
 )
 
 // officeNamed returns the one office of a name. Part of a name is never enough: it may be a slip, and the command may
@@ -65,7 +65,7 @@ func called(all []directory.Office, name string) []directory.Office {
 
 // key is a name without accents, case, punctuation and the leading "UBND".
 func key(name string) string {
-	folded := fold.Fold(strings.ReplaceAll(name, "-", " "))
+	folded := normalize.Fold(strings.ReplaceAll(name, "-", " "))
 	return strings.TrimPrefix(strings.TrimPrefix(folded, "ubnd "), "uy ban nhan dan ")
 }
 

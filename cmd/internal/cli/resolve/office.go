@@ -10,19 +10,19 @@ import (
 	"strings"
 	"time"
 
-	"motcua/cmd/admin"
+	"motcua/cmd/internal/adminsocket"
 	"motcua/cmd/internal/cli"
 	"motcua/directory"
-	"motcua/directory/input"
+	"motcua/directory/normalize/input"
 )
 
 // known asks the server of a command's --data for the offices of the province.
 func known(ctx context.Context, c *cli.Command) ([]directory.Office, error) {
 	data := c.Flags.Lookup("data")
 	if data == nil || data.Value.String() == "" {
-		return nil, admin.ErrNotRunning
+		return nil, adminsocket.ErrNotRunning
 	}
-	tool, err := admin.NewClient(data.Value.String())
+	tool, err := adminsocket.NewClient(data.Value.String())
 	if err != nil {
 		return nil, err
 	}
@@ -136,7 +136,7 @@ type reader struct {
 func (r *reader) offices() []directory.Office {
 	if !r.asked {
 		all, err := r.ask()
-		if r.asked, r.all = true, all; errors.Is(err, admin.ErrFrozen) {
+		if r.asked, r.all = true, all; errors.Is(err, adminsocket.ErrFrozen) {
 			r.failed = err // the command would wait as long again
 		}
 	}

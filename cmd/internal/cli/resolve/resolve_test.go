@@ -13,7 +13,7 @@ import (
 
 	"golang.org/x/text/unicode/norm"
 
-	"motcua/cmd/admin"
+	"motcua/cmd/internal/adminsocket"
 	"motcua/cmd/internal/cli"
 	"motcua/directory"
 	"motcua/replication/testrun"
@@ -83,7 +83,7 @@ func serveOffices(t *testing.T) string {
 	}
 	dir := testrun.SocketDir(t)
 	ctx, stop := context.WithCancel(context.Background())
-	wait, err := admin.Start(ctx, dir, http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {
+	wait, err := adminsocket.Start(ctx, dir, http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {
 		json.NewEncoder(w).Encode(map[string]any{"offices": all})
 	}))
 	if err != nil {

@@ -3,7 +3,7 @@ package phrase
 import (
 	"strings"
 
-	"motcua/directory/internal/lazy"
+	"motcua/directory/lazy"
 )
 
 // These match the names of documents in small letters. Accents stay: they tell "nếu" (if) from "nêu" (named).

@@ -8,7 +8,7 @@ import (
 	"unicode/utf8"
 
 	"motcua/directory"
-	"motcua/directory/internal/lazy"
+	"motcua/directory/lazy"
 )
 
 // Paper is a paper after mending.

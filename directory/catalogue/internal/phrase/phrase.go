@@ -8,7 +8,7 @@ import (
 	"unicode"
 	"unicode/utf8"
 
-	"motcua/directory/internal/lazy"
+	"motcua/directory/lazy"
 )
 
 // label matches the dash, number or letter before an item of a list: "-", "2.", "(iv)", "b.1)".

@@ -6,7 +6,7 @@ import (
 	"unicode"
 	"unicode/utf8"
 
-	"motcua/directory/internal/lazy"
+	"motcua/directory/lazy"
 )
 
 // The bounds of a name, in characters. A shorter beginning says too little, and a longer name is a paragraph.

@@ -1,8 +1,0 @@
-//go:build !unix
-
-package child
-
-import "os/exec"
-
-// detach does nothing here: the servers stop when their standard input closes.
-func detach(*exec.Cmd) {}

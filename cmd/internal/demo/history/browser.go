@@ -1,0 +1,75 @@
+package history
+
+import (
+	"context"
+	"fmt"
+	"html"
+	"io"
+	"net/http"
+	"net/url"
+	"regexp"
+	"strings"
+
+	"motcua/node/server/https"
+)
+
+// browser posts the desk's forms, for work that only pages offer.
+type browser struct{ *http.Client }
+
+func newBrowser() browser {
+	return browser{https.ClientOptions{Timeout: parcelTime, Connections: https.Connections{Direct: true}}.Client()}
+}
+
+var (
+	hiddenField = regexp.MustCompile(`<input type="hidden" name="([^"]*)" value="([^"]*)"`)
+	markup      = regexp.MustCompile(`(?s)^.*<main[^>]*>|(<[^>]*>|\s)+`)
+)
+
+// submit posts a form until it is stored, and returns the query of the page that follows. A form of the counter first
+// comes back, to show what it would store.
+func (b browser) submit(ctx context.Context, o *Office, by Officer, path string, form url.Values) (url.Values, error) {
+	session, err := o.Session(by.Account)
+	if err != nil {
+		return nil, err
+	}
+	var page string
+	for range 3 {
+		var next *url.URL
+		if next, page, err = b.post(ctx, o, session, path, form); err != nil {
+			return nil, err
+		}
+		if next != nil && strings.HasSuffix(next.Path, "/sign-in") {
+			return nil, fmt.Errorf("post %s: the session of %s is refused", path, by.Login)
+		}
+		if next != nil {
+			return next.Query(), nil
+		}
+		for _, field := range hiddenField.FindAllStringSubmatch(page, -1) {
+			form.Set(field[1], html.UnescapeString(field[2]))
+		}
+	}
+	return nil, fmt.Errorf("post %s: it is not stored: %.600s", path, markup.ReplaceAllString(page, " "))
+}
+
+// post returns where the answer leads, or else its page.
+func (b browser) post(
+	ctx context.Context, o *Office, session, path string, form url.Values,
+) (next *url.URL, page string, err error) {
+	body := strings.NewReader(form.Encode())
+	r, err := http.NewRequestWithContext(ctx, http.MethodPost, "http://"+o.Addr+"/vi"+path, body)
+	if err != nil {
+		return nil, "", err
+	}
+	r.Host = strings.TrimPrefix(o.Portal, "http://")
+	r.Header.Set("Content-Type", "application/x-www-form-urlencoded")
+	r.Header.Set("Accept-Encoding", "identity")
+	r.AddCookie(&http.Cookie{Name: "motcua-desk-" + string(o.Code), Value: session})
+	answer, err := b.Do(r)
+	if err != nil {
+		return nil, "", err
+	}
+	defer answer.Body.Close()
+	read, err := io.ReadAll(answer.Body)
+	next, _ = answer.Location() // nil where it has none
+	return next, string(read), err
+}

@@ -1,3 +1,0 @@
-// Package recordscmd holds the commands of records management: the hand-over to the archive, and giving up backups
-// that hold destroyed records.
-package recordscmd

@@ -1,0 +1,9 @@
+package backup_test
+
+import (
+	"testing"
+
+	"motcua/replication/testrun"
+)
+
+func TestMain(m *testing.M) { testrun.RunQuick(m) }

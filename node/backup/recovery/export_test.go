@@ -1,0 +1,62 @@
+package recovery
+
+import (
+	"context"
+
+	"motcua/crypto/digest"
+	"motcua/crypto/signed"
+	"motcua/node/store/ledger"
+	"motcua/node/store/peer"
+	"motcua/replication"
+)
+
+// The tests stand outside the package, because officetest imports it. This is what they need from inside.
+
+const (
+	MaxHeldPages = maxHeldPages
+	RegainLonger = regainLonger
+	RegainMargin = regainMargin
+	RegainWait   = regainWait
+	TakeAskTime  = takeAskTime
+)
+
+var NumbersFrom = numbersFrom
+
+func (rg *Regainer) ExpectAnswers() { rg.round = newRound(true) }
+
+func (rg *Regainer) HasTold(name replication.Name) bool { return rg.round.hasTold(name) }
+
+func (rg *Regainer) Remaining() map[replication.Name]int64 { return rg.round.remaining() }
+
+func (rg *Regainer) SetRemaining(left map[replication.Name]int64) { rg.round.left = left }
+
+func (rg *Regainer) HoldActs() { rg.round.first = make(chan struct{}) }
+
+func (rg *Regainer) ReleaseActs() { rg.round.open() }
+
+// Reserve stores a code for a submission, as before the directory is told of it.
+func (a *Auditor) Reserve(ctx context.Context, id digest.Digest) error {
+	n, err := a.count.take(a.Premises, id, "")
+	if err != nil {
+		return err
+	}
+	return a.storeReserved(ctx, n, id)
+}
+
+func (m *Mender) LackNoted() { m.lackNoted() }
+
+func (m *Mender) MendAsked(ctx context.Context) { m.mendAsked(ctx) }
+
+func (rg *Regainer) BeginRegain(ctx context.Context) error { return rg.beginRegain(ctx) }
+
+func (rg *Regainer) RegainChain(rs []signed.Record) (ledger.Change, error) {
+	return rg.regainChain(rs, false)
+}
+
+func (rg *Regainer) RegainFrom(ctx context.Context, from replication.Name) error {
+	return rg.regainFrom(ctx, from)
+}
+
+func (rg *Regainer) RegainSubmission(a peer.Answer) (ledger.Change, error) {
+	return rg.regainSubmission(a)
+}

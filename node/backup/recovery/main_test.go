@@ -1,0 +1,9 @@
+package recovery_test
+
+import (
+	"testing"
+
+	"motcua/replication/testrun"
+)
+
+func TestMain(m *testing.M) { testrun.RunQuick(m) }

@@ -1,0 +1,137 @@
+package slip
+
+import (
+	"context"
+	"crypto/rand"
+	"crypto/subtle"
+	"fmt"
+	"slices"
+	"strings"
+
+	"motcua/crypto/digest"
+	"motcua/directory"
+	"motcua/directory/normalize/input"
+	"motcua/node/dossier"
+	"motcua/node/store"
+	"motcua/node/store/env"
+	"motcua/node/store/ledger"
+	"motcua/node/store/lifecycle"
+)
+
+// secrets are by root chain. A successor may have several: its own, and the closed office's.
+// Those of a later slip begin with its [dossier.State.SlipFrom] and a colon.
+const secrets store.Book[[]string] = "slip/secrets"
+
+// Table declares the secrets.
+func Table() lifecycle.Table {
+	return lifecycle.Table{
+		Place:   lifecycle.Book(secrets),
+		Title:   directory.Text{VI: "Mã bí mật trên giấy hẹn", EN: "Secrets on slips"},
+		Owner:   lifecycle.AnyDossier(lifecycle.ByName),
+		Persons: lifecycle.OfDossier,
+		Kept:    lifecycle.WithOwner,
+		Merger:  lifecycle.Joined("slip-secrets", packSecrets, addSecret),
+		Loss: lifecycle.Lost(directory.Text{
+			VI: "In lại giấy hẹn cho người không mở được hồ sơ.",
+			EN: "Print the slip again for whoever cannot open their dossier.",
+		}),
+	}
+}
+
+func packSecrets(t *store.Tx, row store.Row) ([]string, []dossier.Attachment, error) {
+	all, _, err := secrets.Get(t, row.Chain.String())
+	return all, nil, ledger.UnlessDamaged(err)
+}
+
+func addSecret(t *store.Tx, chain digest.Digest, secret string) error {
+	all, _, err := secrets.Get(t, chain.String())
+	if ledger.UnlessDamaged(err) != nil || slices.Contains(all, secret) {
+		return err
+	}
+	return secrets.Put(t, chain.String(), append(all, secret))
+}
+
+// Secrets returns those that this office has given for the slip that holds from an event on. They are random, and
+// are in no event or evidence.
+func Secrets(here *env.Premises, chain digest.Digest, from uint64) (found []string, err error) {
+	return lifecycle.View(here.Store, func(t *store.Tx) ([]string, error) {
+		return secretsIn(t, chain, from)
+	})
+}
+
+func secretsIn(t *store.Tx, chain digest.Digest, from uint64) (found []string, _ error) {
+	all, _, err := secrets.Get(t, chain.String())
+	for _, stored := range all {
+		if secret, ok := strings.CutPrefix(stored, tagOf(from)); ok && !strings.Contains(secret, ":") {
+			found = append(found, secret)
+		}
+	}
+	return found, ledger.UnlessDamaged(err)
+}
+
+func tagOf(from uint64) string {
+	if from == 0 {
+		return ""
+	}
+	return fmt.Sprintf("%d:", from)
+}
+
+// Issue returns the secret that this office prints on that slip, and makes it if there is none.
+func Issue(ctx context.Context, here *env.Premises, chain digest.Digest, from uint64) (string, error) {
+	found, err := Secrets(here, chain, from)
+	if err == nil && len(found) == 0 {
+		err = here.Store.UpdateEvenIfFull(ctx, func(t *store.Tx) (err error) {
+			found, err = secretsIn(t, chain, from) // the slip and the centre's copy may be made at once
+			if err != nil || len(found) > 0 {
+				return err
+			}
+			found = []string{newSecret()}
+			return addSecret(t, chain, tagOf(from)+found[0])
+		})
+	}
+	if err != nil {
+		return "", fmt.Errorf("issue the secret of %s: %w", chain.Short(), err)
+	}
+	return found[0], nil
+}
+
+// newSecret returns 50 random bits in two groups. It leaves out I, L, O and U, as submission codes do.
+func newSecret() string {
+	text := strings.NewReplacer("I", "0", "L", "1", "O", "8", "U", "9").Replace(rand.Text())
+	return text[:5] + "-" + text[5:10]
+}
+
+// Fits tells whether somebody has typed one of some secrets. Case, spaces and hyphens do not count, nor O for 0, I or
+// L for 1.
+func Fits(secrets []string, typed string) bool {
+	got := plain(typed)
+	return len(got) > 0 && slices.ContainsFunc(secrets, func(secret string) bool {
+		return subtle.ConstantTimeCompare(plain(secret), got) == 1
+	})
+}
+
+// IsSecret tells whether what was typed has the length of a secret.
+func IsSecret(typed string) bool { return len(plain(typed)) == len("AAAAAAAAAA") }
+
+func plain(typed string) []byte {
+	return []byte(strings.NewReplacer("O", "0", "I", "1", "L", "1", "-", "", ".", "").Replace(input.Code(typed)))
+}
+
+// Notifier tells whether an office can send a person a one-time code.
+type Notifier interface{ SendsCodes(dossier.Applicant) bool }
+
+// HasSecret tells whether the slip that this office prints bears a secret: no account, one-time code or submission
+// code opens the dossier, or the slip replaces a void one. Only its office and the one where it was filed are asked
+// about a secret.
+func HasSecret(here *env.Premises, n Notifier, s *dossier.State) bool {
+	filed := &s.Submission
+	atCounter := filed.Intake != nil && filed.Applicant.Account == ""
+	asGuest := filed.Applicant.Account.IsGuest() && (here.DeskVouchers() || s.SlipFrom > 0)
+	isAsked := s.Holds(string(here.Code)) || filed.Portal == string(here.Code)
+	if n == nil || s.Served || !isAsked || !atCounter && !asGuest {
+		return false
+	}
+
+	who := dossier.Contact(filed.Applicant, filed.Handing())
+	return s.SlipFrom > 0 || !TakesCode(who) || !n.SendsCodes(who)
+}

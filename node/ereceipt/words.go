@@ -1,6 +1,0 @@
-package ereceipt
-
-import "motcua/node/internal/base/spell"
-
-// InWords writes an amount as accountants do: "Một trăm linh năm nghìn đồng".
-func InWords(dong uint64) string { return spell.Amount(dong) }

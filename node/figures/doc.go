@@ -1,3 +1,0 @@
-// Package figures computes statistics: it counts the dossiers of an office for its head and for the offices above.
-// Each number leads to the dossiers that it counts. Package report has the rules of counting.
-package figures

@@ -1,9 +1,0 @@
-package guardian_test
-
-import (
-	"testing"
-
-	"motcua/replication/testrun"
-)
-
-func TestMain(m *testing.M) { testrun.RunQuick(m) }

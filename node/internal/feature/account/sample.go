@@ -1,9 +1,0 @@
-package account
-
-import "motcua/node/internal/ui/sampler"
-
-// Samples adds the feature's pages in each of their states.
-func Samples(s *sampler.Sampler) {
-	sampleColleagues(s)
-	sampleAccounts(s)
-}

@@ -1,0 +1,138 @@
+package publish
+
+import (
+	"slices"
+	"time"
+
+	"motcua/crypto/digest"
+	"motcua/directory"
+	"motcua/node/dossier"
+	"motcua/node/dossier/deadline"
+	"motcua/node/dossier/indicator"
+	"motcua/node/dossier/indicator/published"
+	"motcua/node/store"
+	"motcua/node/store/ledger"
+	"motcua/node/store/lifecycle"
+)
+
+// partOf counts the part of a month that is signed. It replays the late dossiers once for each version.
+func (s *Service) partOf(t tally) (Part, error) {
+	held, err := s.Held()
+	if err != nil {
+		return Part{}, err
+	}
+	days, err := s.Days()
+	if err != nil {
+		return Part{}, err
+	}
+	n := s.countRequests(t, days)
+	p := Part{OnTime: n[indicator.Timely], Late: n[indicator.Late], InTime: n[indicator.InTime], Overdue: n[indicator.Overdue]}
+	if p.Requests() > 0 && p.Requests() < published.MinGroup {
+		p = Part{Withheld: true}
+	}
+	own := held.Offices[s.Code]
+	v, _ := own.Latest(t.month)
+	p.Version = v.ID
+	if before := own.parts.Months[t.month]; before.Version == v.ID && s.trusts(own.parts) {
+		p.Elsewhere = before.Elsewhere
+		return p, nil
+	}
+	p.Elsewhere = s.lateElsewhere(t, v.Figures, days)
+	return p, nil
+}
+
+// countRequests gives each request the whole budget of its steps. One that was forwarded late is due sooner, with its
+// dossier: that delay is the sender's.
+func (s *Service) countRequests(t tally, days *deadline.Calendar) (n indicator.Count) {
+	period := t.month.Period(t.at)
+	for chain, item := range t.requests {
+		if end := min(item.Settled, period.Until); item.Due < end {
+			behind := days.Left(time.UnixMilli(item.Due), time.UnixMilli(end))
+			if cut := s.timeCut(chain, days); cut >= time.Minute && behind <= cut {
+				item.Due = indicator.Never
+				item.Marks &^= indicator.Tardy
+			}
+		}
+		n.Add(period.Cells(item))
+	}
+	return n
+}
+
+// timeCut is the working time by which a request was due before its budget ended; 0 if it cannot be read.
+func (s *Service) timeCut(request digest.Digest, days *deadline.Calendar) time.Duration {
+	row, err := lifecycle.View(s.Store, func(t *store.Tx) (store.Row, error) { return t.Rows().Get(request) })
+	if err != nil {
+		return 0
+	}
+	tree, err := s.Ledger.ReadTree("publish", row.Parent)
+	if err != nil {
+		return 0
+	}
+	for _, asked := range tree.Requests() {
+		if asked.ID == request {
+			return days.Left(time.Unix(asked.Due, 0), budgetEnd(tree.Plan, asked, days))
+		}
+	}
+	return 0
+}
+
+// budgetEnd is when the budget of a request's steps ends. Without a budget, that is when it was made.
+func budgetEnd(pl dossier.Plan, asked dossier.Child, days *deadline.Calendar) time.Time {
+	index := func(id string) int {
+		return slices.IndexFunc(pl.Procedure.Route, func(s directory.Step) bool { return s.ID == id })
+	}
+	at, first, last := time.UnixMilli(asked.At), index(asked.First), index(asked.Last)
+	if asked.Consults() || first < 0 || last < first {
+		return at
+	}
+	return days.AddTime(at, pl.Time(first, last))
+}
+
+// lateElsewhere looks only at dossiers that the figures show as late or overdue, so it tells nothing that they
+// withhold. A dossier that cannot be read stays the office's own.
+func (s *Service) lateElsewhere(t tally, f published.Figures, days *deadline.Calendar) (n int) {
+	period := t.month.Period(t.at)
+	for i, item := range t.items {
+		cells := period.Cells(item)
+		shown := cells.Has(indicator.Late) && f.Late > 0 || cells.Has(indicator.Overdue) && f.Overdue > 0
+		if !shown {
+			continue
+		}
+		course, err := s.Figures.CourseOf(t.chains[i])
+		if err != nil {
+			continue
+		}
+		tree, err := s.Ledger.ReadTree("publish", t.chains[i])
+		if err == nil && delayedByOthers(tree, course.Legs, days, item.Due, min(item.Settled, period.Until)) {
+			n++
+		}
+	}
+	return n
+}
+
+// delayedByOthers tells whether other offices have exceeded their time by as much as a dossier is behind at a moment.
+// Where it lay when it fell due does not decide: it may have been forwarded late.
+func delayedByOthers(d ledger.Tree, legs []indicator.Leg, days *deadline.Calendar, due, at int64) bool {
+	type task struct{ office, step string }
+	over := map[task]time.Duration{}
+	budgets := map[task]time.Duration{}
+	for _, asked := range d.Requests() {
+		budgets[task{asked.To, asked.First}] += days.Left(time.UnixMilli(asked.At), budgetEnd(d.Plan, asked, days))
+	}
+	for _, l := range legs {
+		if l.Party != indicator.Another || !l.Counts || l.From >= at {
+			continue
+		}
+		key := task{l.Name, l.Step}
+		if _, begun := over[key]; !begun {
+			over[key] = -max(l.Allowed, budgets[key])
+		}
+		over[key] += days.Left(time.UnixMilli(l.From), time.UnixMilli(min(l.To, at)))
+	}
+	var excess time.Duration
+	for _, by := range over {
+		excess += max(0, by)
+	}
+	behind := days.Left(time.UnixMilli(due), time.UnixMilli(at))
+	return excess > 0 && excess+time.Minute >= behind // due dates are to the minute
+}

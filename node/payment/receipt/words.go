@@ -1,0 +1,6 @@
+package receipt
+
+import "motcua/node/base/i18n/spell"
+
+// InWords writes an amount as accountants do: "Một trăm linh năm nghìn đồng".
+func InWords(dong uint64) string { return spell.Amount(dong) }

@@ -1,0 +1,232 @@
+package plots
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"math"
+	"slices"
+	"sync"
+	"time"
+
+	"motcua/directory"
+	"motcua/node/base/sorting"
+	"motcua/node/casework/reuse"
+	"motcua/node/dossier/land"
+	"motcua/node/store"
+	"motcua/node/store/env"
+	"motcua/node/store/lifecycle"
+)
+
+// The times of a lookup.
+const (
+	// Patience is how long a lookup waits for other offices.
+	Patience = 2 * time.Second
+	// justHeard is for how long an office is not asked again. One that was heard longer ago, and does not answer, is
+	// behind.
+	justHeard = 30 * time.Second
+)
+
+// Findings are what the province knows of some plots.
+type Findings struct {
+	// Found has the stop notices that hold first, and then the latest acts.
+	Found []Finding
+	// Current counts the offices whose acts are all known as of AsOf, this one too. Behind are the others.
+	Current int
+	AsOf    time.Time
+	Behind  []Behind
+	// Unplaced are the communes that the list cannot identify. The search for their plots may be incomplete.
+	Unplaced []string
+}
+
+// Finding is a transaction or a stop notice on a plot.
+type Finding struct {
+	Act
+	Office directory.OfficeCode
+	Plots  []int // which of those that were looked up
+	By     Match // the surest of its matches
+	// Lifted is when a stop notice was lifted. Holds says that it is neither lifted nor past its last day.
+	Lifted time.Time
+	Holds  bool
+}
+
+// Behind is an office whose latest acts may be missing.
+type Behind struct {
+	Office directory.OfficeCode
+	AsOf   time.Time // zero if nothing is known of it
+	Older  bool      // its node is of a release that does not know the exchange
+}
+
+// Check looks plots up at all offices, and records the look. It waits for [Patience] at most, and needs no line. It
+// leaves out the mentions with the given IDs, so that a transaction is not warned of itself.
+//
+// The error is [motcua/node/dossier/form.Problems] for a wrong plot, and has the code Exhausted after too many looks.
+func (r *Register) Check(ctx context.Context, a directory.Account, on []Plot, except ...string) (Findings, error) {
+	out := Findings{AsOf: r.Now()}
+	if err := cmp.Or(r.RequireLooker(a), land.ValidateAll(on)); err != nil || len(on) == 0 {
+		return out, err
+	}
+	if err := r.recordLook(ctx, a, on); err != nil {
+		return out, err
+	}
+	r.AskAll(ctx)
+	for _, plot := range on {
+		plot = plot.Clean()
+		if r.IsUnplaced(plot) && !slices.Contains(out.Unplaced, plot.Commune) {
+			out.Unplaced = append(out.Unplaced, plot.Commune)
+		}
+	}
+	sought := r.soughtFor(on)
+	recent := r.recent()
+	err := r.Store.View(func(t *store.Tx) (err error) {
+		out.Found, err = r.find(t, sought, except)
+		return errors.Join(err, r.addStanding(t, recent, &out))
+	})
+	return out, err
+}
+
+// AskAll fetches the news of all offices at once. It sends them nothing of the plots.
+func (r *Register) AskAll(ctx context.Context) {
+	ctx, cancel := context.WithTimeout(ctx, Patience)
+	defer cancel()
+	var group sync.WaitGroup
+	defer group.Wait()
+	now, recent := r.Now(), r.recent()
+	offices, _ := r.others() // addStanding reports what cannot be read
+	group.Go(func() { r.regainOwn(ctx, offices) })
+	for _, office := range offices {
+		heard, err := lifecycle.View(r.Store, func(t *store.Tx) (hearing, error) { return recent.of(t, office) })
+		if err == nil && heard.isCurrent(now) {
+			continue
+		}
+		group.Go(func() {
+			if err := (source{r, office, true}).catchUp(ctx); err != nil {
+				r.Log.Debug("no news of plots", "peer", office, "err", err)
+			}
+		})
+	}
+}
+
+// isCurrent allows for a lookup that began a moment earlier than the hearing.
+func (h hearing) isCurrent(now time.Time) bool {
+	return now.Sub(time.UnixMilli(h.AsOf)).Abs() <= justHeard
+}
+
+// soughtFor returns the terms of each plot. That reads all earlier names of communes, so do it outside a snapshot.
+func (r *Register) soughtFor(on []Plot) (sought [][]term) {
+	for _, plot := range on {
+		plot = plot.Clean()
+		sought = append(sought, soughtTerms(plot, scopesToSeek(r.communes(), plot.Commune)))
+	}
+	return sought
+}
+
+// find looks the terms of each plot up under the keys of all offices.
+func (r *Register) find(t *store.Tx, sought [][]term, except []string) (out []Finding, _ error) {
+	hits, err := hitsOf(t, sought)
+	for _, id := range except {
+		name, _, errRead := mentioned.Get(t, id)
+		delete(hits, name)
+		err = errors.Join(err, errRead)
+	}
+	if err != nil {
+		return nil, err
+	}
+	for _, name := range sorting.Keys(hits) {
+		p, end, err := r.endedAct(t, name)
+		if err != nil {
+			return nil, err
+		}
+		if end.at != 0 && !p.Act.IsStop() {
+			continue
+		}
+		f := hits[name]
+		f.Act, f.Office, f.Lifted = *p.Act, p.Office, env.Millis(end.at)
+		f.Holds = f.IsStop() && end.at == 0 && !f.hasRunOut(r.Today())
+		sorting.Sort(f.Plots)
+		f.Plots = slices.Compact(f.Plots)
+		out = append(out, f)
+	}
+	sorting.SortStableFunc(out, func(a, b Finding) int {
+		return cmp.Or(first(a.Holds, b.Holds), cmp.Compare(b.Day, a.Day), cmp.Compare(a.Number, b.Number))
+	})
+	return out, nil
+}
+
+func (a Act) hasRunOut(today directory.Date) bool { return a.Until != "" && a.Until < today }
+
+// first orders true before false.
+func first(a, b bool) int {
+	switch {
+	case a == b:
+		return 0
+	case a:
+		return -1
+	}
+	return 1
+}
+
+// hitsOf returns Plots and By of the findings, by the names of their pointers.
+func hitsOf(t *store.Tx, sought [][]term) (map[string]Finding, error) {
+	all, err := keys.List(t, "", math.MaxInt)
+	hits := map[string]Finding{}
+	for i, terms := range sought {
+		for _, term := range terms {
+			names, errRead := pointersWith(t, all, term)
+			err = errors.Join(err, errRead)
+			for _, name := range names {
+				f, seen := hits[name]
+				if !seen || term.by < f.By {
+					f.By = term.by
+				}
+				f.Plots = append(f.Plots, i)
+				hits[name] = f
+			}
+		}
+	}
+	return hits, err
+}
+
+// pointersWith names the pointers that have a term, under any of the keys.
+func pointersWith(t *store.Tx, all []reuse.Secret, sought term) (names []string, err error) {
+	for _, key := range all {
+		prefix := tagPrefix(key.Tag(sought.text))
+		err = errors.Join(err, tagged.Each(t, prefix, "", func(row string, _ bool) (bool, error) {
+			name := row[len(prefix):]
+			if sought.older {
+				_, placed, err := tagged.Get(t, tagPrefix(key.Tag(placedTerm))+name)
+				if placed || err != nil {
+					return true, err
+				}
+			}
+			names = append(names, name)
+			return true, nil
+		}))
+	}
+	return names, err
+}
+
+// addStanding says as of when each office is known. Those that are least known come first.
+func (r *Register) addStanding(t *store.Tx, recent recentHearings, f *Findings) error {
+	offices, err := indexed(t, append(r.Offices(), r.Code)...)
+	began := f.AsOf
+	for _, office := range offices {
+		heard, errHeard := recent.of(t, office)
+		has, _, errSum := sums.Get(t, span{Office: office}.key())
+		err = errors.Join(err, errHeard, errSum)
+		switch asOf := env.Millis(heard.AsOf); {
+		case office == r.Code:
+			f.Current++
+		case r.isFinal(office, heard), r.Routes.IsGone(string(office)) && has.Count == 0:
+		case heard.isCurrent(began):
+			f.Current++
+			if asOf.Before(f.AsOf) {
+				f.AsOf = asOf
+			}
+		default:
+			f.Behind = append(f.Behind, Behind{office, asOf, heard.Older})
+		}
+	}
+	sorting.SortStableFunc(f.Behind, func(a, b Behind) int { return a.AsOf.Compare(b.AsOf) })
+	return err
+}

@@ -1,0 +1,29 @@
+package registry
+
+import (
+	"motcua/directory"
+	"motcua/node/store/lifecycle"
+	"motcua/node/store/module"
+)
+
+// Module declares the list of dossiers that were approved without an entry.
+func Module() module.Module {
+	return module.Module{Name: "registry", Tables: []lifecycle.Table{{
+		Place: lifecycle.Book(owed),
+		Title: directory.Text{
+			VI: "Hồ sơ đã duyệt chưa ghi sổ",
+			EN: "Approved dossiers without a register entry",
+		},
+		Owner:   lifecycle.Dossier(lifecycle.ByName),
+		Persons: lifecycle.Nobody,
+		Kept:    lifecycle.WithOwner,
+		Merger: lifecycle.Stays(directory.Text{
+			VI: "Ghi sổ các hồ sơ này trước khi bàn giao.",
+			EN: "Enter them in their register before the hand-over.",
+		}),
+		Loss: lifecycle.Lost(directory.Text{
+			VI: "Kiểm tra các hồ sơ đã duyệt đã được ghi sổ chưa.",
+			EN: "Check that the approved dossiers are in their register.",
+		}),
+	}}}
+}

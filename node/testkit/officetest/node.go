@@ -1,0 +1,119 @@
+package officetest
+
+import (
+	"errors"
+	"path/filepath"
+
+	"motcua/crypto/digest"
+	"motcua/crypto/machinekey"
+	"motcua/directory"
+	"motcua/node/account"
+	"motcua/node/casework/query"
+	"motcua/node/office"
+	"motcua/node/office/services"
+	"motcua/node/records/handover"
+	"motcua/node/store"
+	"motcua/node/store/blob"
+	"motcua/node/store/ledger"
+	"motcua/replication/spool"
+)
+
+// Node is an office with its machine.
+type Node struct {
+	*office.Office
+	Dir            string
+	Identity       *machinekey.Private
+	Province       *Province
+	Spool          *spool.Spool
+	ReceiptsToLose int
+}
+
+// Open opens the folders of an office, anew after a power cut.
+func (n *Node) Open(c directory.OfficeCode) {
+	options := store.Options{FirstRows: n.Province.FirstRelease}
+	if n.Province.full != nil {
+		options.Free = func(string) (uint64, error) { return n.Province.freeBytes(c), nil }
+	}
+	st, err := store.Open(filepath.Join(n.Dir, "store"), options)
+	Must(n.Province.T, err)
+	if n.Province.FirstRelease {
+		Must(n.Province.T, n.Province.figured(st, true))
+	}
+	bl, err := blob.Open(filepath.Join(n.Dir, "blob"))
+	Must(n.Province.T, err)
+	n.Spool, err = spool.Open(filepath.Join(n.Dir, "spool"))
+	Must(n.Province.T, err)
+
+	s := n.Province.Calls(c)
+	calls := office.Calls{People: account.Servers{Logins: s}, Tracks: s, Reports: s, Numbers: s}
+	persons := Persons{&n.Province.Persons, c, s.Line, n.Province.now}
+	calls.Mandates, calls.Pointers = persons, persons
+	calls.Destructions = Destructions{persons, n.Province}
+	calls.Deposits = Deposits{persons}
+	cfg := office.Config{
+		Code: c, Identity: n.Identity, Store: st, Blobs: bl, Spool: n.Spool, Directory: n.Province.Tables(),
+		Catalogue: n.Province.Tables(), Calls: calls, Peers: n.Province.Peers(c),
+		Passwords: PlainPasswords{}, Now: n.Province.now, Portal: "https://xa.example.vn",
+	}
+	if n.Province.full != nil {
+		n.configureFull(&cfg)
+	}
+	if n.Province.Post != nil {
+		cfg.Carrier = n.Province.Post
+	}
+	n.Office = office.New(cfg)
+	services.Declare(n.Office, nil)
+}
+
+// Close closes the folders of an office.
+func (n *Node) Close() {
+	if err := errors.Join(n.Store.Close(), n.Blobs.Close()); err != nil {
+		n.Province.T.Error(err)
+	}
+}
+
+// ChainOf finds a chain by its code.
+func (n *Node) ChainOf(code string) digest.Digest {
+	n.Province.T.Helper()
+	row, err := n.Ledger.RowByCode("test", code, func(store.Row) bool { return true })
+	Must(n.Province.T, err)
+	return row.Chain
+}
+
+// Only returns the line of a list that must have exactly one.
+func (n *Node) Only(b ledger.Bucket) query.Line {
+	n.Province.T.Helper()
+	page, err := n.Lists.List(n.Province.T.Context(), n.Province.Officer(n.Code), query.Filter{Bucket: b})
+	if err != nil || len(page.Lines) != 1 {
+		n.Province.T.Fatalf("%s, list %q: %v, %d lines, want 1", n.Code, b, err, len(page.Lines))
+	}
+	return page.Lines[0]
+}
+
+// Closure tells how far the hand-over of an office that closes has come.
+func (n *Node) Closure() handover.Closure {
+	n.Province.T.Helper()
+	c, ok, err := n.Giver.Closure()
+	if err != nil || !ok {
+		n.Province.T.Fatal(ok, err)
+	}
+	return c
+}
+
+// LengthAt is how many events of a chain an office has, and that of them contradict it.
+func (n *Node) LengthAt(chain digest.Digest) (length uint64, forks int) {
+	Must(n.Province.T, n.Store.View(func(t *store.Tx) error {
+		h, err := t.Head(chain)
+		list, ferr := t.Forks(chain, 9)
+		length, forks = h.Length, len(list)
+		return errors.Join(err, ferr)
+	}))
+	return length, forks
+}
+
+// Rows are all lines of an office.
+func (n *Node) Rows() (out []store.Row) {
+	Must(n.Province.T,
+		n.Store.View(func(t *store.Tx) (err error) { out, _, err = t.Rows().Newest("", 1000); return err }))
+	return out
+}
