@@ -48,14 +48,14 @@ func TestAFeatureImportsOnlyThoseBeforeIt(t *testing.T) {
 }
 
 func TestTheSamplesOfEveryFeatureAreShown(t *testing.T) {
-	shown := namesBefore(t, "node/web/storybook/sample/sample.go", "Samples")
+	shown := namesBefore(t, "node/web/storybook/sample.go", "Samples")
 	for _, s := range house(t) {
 		has := slices.ContainsFunc(s.file.Decls, func(d ast.Decl) bool {
 			f, ok := d.(*ast.FuncDecl)
 			return ok && f.Name.Name == "Samples"
 		})
 		if has && path.Dir(s.dir) == features && !slices.Contains(shown, path.Base(s.dir)) {
-			t.Errorf("nobody sees the samples of %s: call them in node/web/storybook/sample/sample.go", s.dir)
+			t.Errorf("nobody sees the samples of %s: call them in node/web/storybook/sample.go", s.dir)
 		}
 	}
 }

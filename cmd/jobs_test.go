@@ -23,7 +23,7 @@ var ownLoops = map[string]string{
 	"replication/storage/badgerfiles": "it is the storage engine: a fault or panic there must stop the process, not be retried",
 	"directory/server/tables":         "it is the storage engine: a fault or panic there must stop the server, not be retried",
 	"node/store/files.go":             "it is the storage engine's patrol, which goes on after a rewrite",
-	"cmd/internal/system/rest":        "it follows the garbage collector, and must let an idle process sleep",
+	"cmd/internal/system":             "it follows the garbage collector, and must let an idle process sleep",
 	"node/server/resume.go":           "it reads the clock for the fence, and a late pass would count as a jump",
 
 	"directory/client/edition.go":      "it answers one long poll",
@@ -43,7 +43,7 @@ var ownLoops = map[string]string{
 	"cmd/internal/export":                     "a command works in the foreground, and prints how it goes",
 	"cmd/internal/commands/hostcmd/orders.go": "a command waits for its result",
 	"cmd/internal/pilot/wait.go":              "a command waits for its result",
-	"cmd/internal/demo/retry":                 "the start of a demo waits for one answer",
+	"cmd/internal/demo":                       "the start of a demo waits for one answer",
 	"cmd/internal/demo/eventconsumer":         "it is an example for other programs",
 	"cmd/motcua/directory_members.go":         "a command waits for its result",
 	"cmd/internal/cli/terminal.go":            "a command redraws its screen",

@@ -112,7 +112,7 @@ func TestOneOfEach(t *testing.T) {
 // notInTheProduct is what no installed program may link. The demo's stand-ins for the nation, its sign-in, the tax
 // office and a signing authority stay: `motcua demo` runs from the installed program alone.
 var notInTheProduct = []string{
-	"testing", "motcua/node/web/storybook/sample", "motcua/node/testkit/mock/mailbox", "github.com/emersion/go-smtp",
+	"testing", "motcua/node/web/storybook", "motcua/node/testkit/mock/mailbox", "github.com/emersion/go-smtp",
 	"golang.org/x/text/language/display", // 2.5 MB
 }
 

@@ -10,8 +10,8 @@ import (
 	"strings"
 
 	"motcua/crypto/digest"
+	"motcua/directory/input"
 	"motcua/directory/lazy"
-	"motcua/directory/normalize/input"
 )
 
 // AccountID names an account for ever; it says nothing about the person.

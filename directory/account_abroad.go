@@ -3,8 +3,8 @@ package directory
 import (
 	"strings"
 
+	"motcua/directory/input"
 	"motcua/directory/lazy"
-	"motcua/directory/normalize/input"
 )
 
 var (

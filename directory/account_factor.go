@@ -8,7 +8,7 @@ import (
 	"strings"
 
 	"motcua/crypto/digest"
-	"motcua/directory/normalize/input"
+	"motcua/directory/input"
 )
 
 // FactorKind is the kind of a second factor. Append only.

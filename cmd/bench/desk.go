@@ -16,7 +16,7 @@ import (
 	"time"
 
 	"motcua/directory/normalize"
-	"motcua/node/server/https"
+	"motcua/node/base/httpclient"
 	"motcua/node/web/api"
 )
 
@@ -135,7 +135,7 @@ func (r *deskRun) signIn(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	r.browser = https.ClientOptions{Redirects: true, Cookies: jar}.Client()
+	r.browser = httpclient.Options{Redirects: true, Cookies: jar}.Client()
 	form := url.Values{"login": {string(officerID(0))}, "password": {r.password}}
 	return r.load(ctx, deskPage{path: "/sign-in", form: form})
 }

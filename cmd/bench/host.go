@@ -21,7 +21,7 @@ import (
 	"motcua/cmd/internal/demo/invariants"
 	"motcua/cmd/internal/host"
 	"motcua/directory"
-	"motcua/node/server/https"
+	"motcua/node/base/httpclient"
 )
 
 const (
@@ -126,7 +126,7 @@ func homePage(ctx context.Context, o *workday.Office) error {
 	if err != nil {
 		return err
 	}
-	a, err := https.ClientOptions{Timeout: time.Minute, Transport: o.Transport}.Client().Do(q)
+	a, err := httpclient.Options{Timeout: time.Minute, Transport: o.Transport}.Client().Do(q)
 	if err != nil {
 		return err
 	}

@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"motcua/cmd/internal/builtin"
-	"motcua/cmd/internal/system/rest"
+	"motcua/cmd/internal/system"
 	"motcua/directory"
 	"motcua/node/web/api"
 )
@@ -76,14 +76,14 @@ func (r *portalRun) firstPage(ctx context.Context) error {
 	return r.emit(newMeasure("first page after a start", "s", median(took)))
 }
 
-// atRest shows what each step of package rest gains: the node runs with none, with the first, and with both.
+// atRest shows what each step of package system gains: the node runs with none, with the first, and with both.
 func (r *portalRun) atRest(ctx context.Context) (err error) {
 	var m use
 	var memory, processor [3]float64
 	for i, setting := range []string{"off", "memory", ""} {
 		r.Progress(fmt.Sprintf("at rest, round %d of 3", i+1))
 		r.office.Stop(stopTime)
-		if err := errors.Join(os.Setenv(rest.Setting, setting), r.office.Start(startTime)); err != nil {
+		if err := errors.Join(os.Setenv(system.DozeSetting, setting), r.office.Start(startTime)); err != nil {
 			return err
 		}
 		if _, err := r.site().get(ctx, "/vi/search?q=khai+sinh", ""); err != nil {

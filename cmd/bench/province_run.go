@@ -18,8 +18,8 @@ import (
 	"motcua/cmd/internal/demo"
 	"motcua/directory"
 	"motcua/directory/catalogue/khanhhoa"
+	"motcua/node/base/httpclient"
 	nodeserver "motcua/node/server"
-	"motcua/node/server/https"
 )
 
 const (
@@ -369,7 +369,7 @@ func (r *provinceRun) firstPage(ctx context.Context) error {
 		if err := cmp.Or(errStop, r.order(ctx, "start", r.down)); err != nil {
 			return err
 		}
-		resp, err := https.ClientOptions{Timeout: time.Minute, Redirects: true}.Client().Get(r.down.Portal + "/vi/")
+		resp, err := httpclient.Options{Timeout: time.Minute, Redirects: true}.Client().Get(r.down.Portal + "/vi/")
 		if err != nil {
 			return err
 		}

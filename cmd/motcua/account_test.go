@@ -9,6 +9,7 @@ import (
 	"motcua/cmd/internal/cli"
 	"motcua/cmd/internal/commands/provincecmd"
 	"motcua/directory"
+	"motcua/directory/admin"
 	"motcua/directory/server"
 	"motcua/node/account/session"
 )
@@ -154,7 +155,7 @@ func TestResetCodesAreListed(t *testing.T) {
 
 func someField(t *testing.T, dir string) string {
 	t.Helper()
-	var c server.Catalogue
+	var c admin.Catalogue
 	if err := ask(t, dir).Get(t.Context(), "/catalogue", &c); err != nil || len(c.Fields) == 0 {
 		t.Fatal(err)
 	}

@@ -11,6 +11,7 @@ import (
 
 	"motcua/cmd/internal/doctor/approval"
 	"motcua/directory"
+	"motcua/node/casework/attachment/malware"
 	"motcua/node/server"
 )
 
@@ -20,7 +21,7 @@ func protected() *server.Status {
 	policy := directory.DefaultFactorPolicy("2027-03-01")
 	policy.Rules = new(directory.RecommendedRules())
 	return &server.Status{Portal: "https://a.example", Protection: &server.Protection{
-		Policy: policy, Scanner: &server.ScannerStatus{Signatures: now},
+		Policy: policy, Scanner: &malware.Status{Signatures: now},
 	}}
 }
 

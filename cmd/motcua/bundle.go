@@ -19,7 +19,6 @@ import (
 	"motcua/cmd/internal/cli"
 	"motcua/cmd/internal/commands/provincecmd"
 	"motcua/directory"
-	"motcua/node/server"
 	"motcua/replication"
 	"motcua/replication/bundle"
 )
@@ -236,7 +235,7 @@ func readBundles(ctx context.Context, std cli.Stdio, tool *adminsocket.Client, f
 
 func readBundle(
 	ctx context.Context, std cli.Stdio, tool *adminsocket.Client, path string,
-) (rep server.BundleReport, err error) {
+) (rep bundle.Summary, err error) {
 	f, err := os.Open(path)
 	if err != nil {
 		return rep, err

@@ -11,7 +11,7 @@ import (
 	"testing"
 
 	"motcua/cmd/internal/adminsocket"
-	"motcua/node/server"
+	"motcua/replication/bundle"
 )
 
 // reader is a node that answers for a bundle with the report that is in it.
@@ -42,7 +42,7 @@ func reader(t *testing.T) (dir string) {
 func TestAStickToAndFro(t *testing.T) {
 	node := reader(t)
 	stick := t.TempDir()
-	put := func(name string, r server.BundleReport) string {
+	put := func(name string, r bundle.Summary) string {
 		b, err := json.Marshal(r)
 		path := filepath.Join(stick, name+".bundle")
 		if err == nil {
@@ -53,10 +53,10 @@ func TestAStickToAndFro(t *testing.T) {
 		}
 		return path
 	}
-	ours := put("a-ours", server.BundleReport{
+	ours := put("a-ours", bundle.Summary{
 		From: "H32.1", Foreign: true, Error: "nothing in it is for this office: carry it to H32.2",
 	})
-	put("b-back", server.BundleReport{From: "H32.2", Receipts: 3, Complete: true})
+	put("b-back", bundle.Summary{From: "H32.2", Receipts: 3, Complete: true})
 	code, out, errs := typed(t, "bundle", "read", "--data", node, stick)
 	if code != 0 || !strings.Contains(out, "3 receipts taken") ||
 		!strings.Contains(errs, "a-ours.bundle: nothing in it is for this office") {
@@ -66,7 +66,7 @@ func TestAStickToAndFro(t *testing.T) {
 		!strings.Contains(errs, "carry it to H32.2") {
 		t.Errorf("alone: exit %d, %s", code, errs)
 	}
-	put("c-bad", server.BundleReport{From: "H32.3", Error: "the bundle is cut off"})
+	put("c-bad", bundle.Summary{From: "H32.3", Error: "the bundle is cut off"})
 	if code, _, errs := typed(t, "bundle", "read", "--data", node, stick); code != 1 ||
 		!strings.Contains(errs, "cut off") {
 		t.Errorf("with a bad one: exit %d, %s", code, errs)

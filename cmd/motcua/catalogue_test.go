@@ -8,6 +8,7 @@ import (
 	"strings"
 	"testing"
 
+	"motcua/directory/admin"
 	"motcua/directory/catalogue"
 	"motcua/directory/server"
 )
@@ -133,7 +134,7 @@ func edit(t *testing.T, path string, change func(*catalogue.Catalogue)) {
 	}
 }
 
-func publishedCatalogue(t *testing.T, dir string) (c server.Catalogue) {
+func publishedCatalogue(t *testing.T, dir string) (c admin.Catalogue) {
 	t.Helper()
 	if err := ask(t, dir).Get(t.Context(), "/catalogue", &c); err != nil {
 		t.Fatal(err)

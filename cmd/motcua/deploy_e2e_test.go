@@ -9,7 +9,7 @@ import (
 	"strings"
 	"testing"
 
-	"motcua/cmd/internal/system/owner"
+	"motcua/cmd/internal/system"
 	"motcua/crypto/testenv"
 	"motcua/replication/testrun"
 )
@@ -30,7 +30,7 @@ func staysStopped(t *testing.T, unit string, code int) {
 }
 
 // installImage installs into an empty image of a machine, and returns its root and the user that was made there.
-func installImage(t *testing.T) (string, owner.User) {
+func installImage(t *testing.T) (string, system.Owner) {
 	t.Helper()
 	testenv.Root(t)
 	testenv.Need(t, "systemd-sysusers")
@@ -43,11 +43,11 @@ func installImage(t *testing.T) (string, owner.User) {
 			t.Fatalf("deploy/install: %v\n%s", err, out)
 		}
 	}
-	home, err := owner.Of(root + "/var/lib/motcua")
+	home, err := system.OwnerOf(root + "/var/lib/motcua")
 	users, errUsers := os.ReadFile(root + "/etc/passwd")
 	noError(t, err, errUsers)
 	if !strings.Contains(string(users), "motcua:x:"+itoa(home.UID)+":") {
-		t.Fatalf("the folder belongs to %v, and the users are\n%s", home.User, users)
+		t.Fatalf("the folder belongs to %v, and the users are\n%s", home.Owner, users)
 	}
-	return root, home.User
+	return root, home.Owner
 }

@@ -10,7 +10,7 @@ import (
 	"syscall"
 	"testing"
 
-	"motcua/cmd/internal/system/owner"
+	"motcua/cmd/internal/system"
 )
 
 // TestWhatRootTypesTheServiceCanRead follows the manual as root, on a machine that deploy/install has set up.
@@ -46,7 +46,7 @@ func TestWhatRootTypesTheServiceCanRead(t *testing.T) {
 	p.until("dir-1", "alone", votes(1))
 }
 
-func allBelongTo(t *testing.T, user owner.User, dir string) {
+func allBelongTo(t *testing.T, user system.Owner, dir string) {
 	t.Helper()
 	noError(t, filepath.Walk(dir, func(path string, info fs.FileInfo, err error) error {
 		if err == nil && int(info.Sys().(*syscall.Stat_t).Uid) != user.UID {

@@ -16,7 +16,6 @@ import (
 	"motcua/cmd/internal/doctor"
 	"motcua/cmd/internal/doctor/findings"
 	"motcua/cmd/internal/system"
-	"motcua/cmd/internal/system/rest"
 	"motcua/crypto/machinekey"
 	"motcua/directory"
 	"motcua/directory/server"
@@ -204,7 +203,7 @@ func directoryServeCommand() *cli.Command {
 			metrics.of.Store(s)
 			d := withDoctor(watchedDirectory{s, watchdog}, findings.At(findings.Directory, *dir), newLog(std, *debug))
 			d.watcher.ProvinceMail = s.Mail
-			err = serve(ctx, std, *dir, d, *untilEOF, *listen, rest.Run)
+			err = serve(ctx, std, *dir, d, *untilEOF, *listen, system.ReleaseIdleMemory)
 			if !errors.Is(err, server.ErrRotated) {
 				return err
 			}

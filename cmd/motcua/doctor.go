@@ -13,6 +13,7 @@ import (
 	"motcua/cmd/internal/doctor"
 	"motcua/cmd/internal/doctor/findings"
 	"motcua/cmd/internal/pilot"
+	"motcua/directory/health"
 	"motcua/directory/server/s3"
 )
 
@@ -160,7 +161,7 @@ func (f doctorFlags) carryOut(ctx context.Context, s findings.Server, items []fi
 func printDoctor(std cli.Stdio, items []findings.Item, lang string, asJSON bool) error {
 	var ids []string
 	for _, it := range items {
-		if it.Grade == doctor.Doubt && !slices.Contains(ids, it.ID) {
+		if it.Grade == health.Doubt && !slices.Contains(ids, it.ID) {
 			ids = append(ids, it.ID)
 		}
 	}
@@ -179,9 +180,9 @@ func printDoctor(std cli.Stdio, items []findings.Item, lang string, asJSON bool)
 // verdict makes the exit code, by which a timer or a monitor knows.
 func verdict(found []doctor.Finding) error {
 	switch doctor.Worst(found) {
-	case doctor.Wrong:
+	case health.Wrong:
 		return cli.Errorf("something is wrong, see above")
-	case doctor.Doubt:
+	case health.Doubt:
 		return cli.Warningf("no errors, but there are warnings: see above")
 	}
 	return nil
@@ -189,7 +190,7 @@ func verdict(found []doctor.Finding) error {
 
 // warning says a finding in a line of a status.
 func warning(f doctor.Finding) string {
-	if f.Grade == doctor.Fine {
+	if f.Grade == health.Fine {
 		return f.Words
 	}
 	return fmt.Sprintf("WARNING: %s; %s", f.Words, f.Do)

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"motcua/cmd/internal/doctor"
+	"motcua/directory/health"
 	"motcua/node/server"
 )
 
@@ -18,7 +19,7 @@ func TestAClockInDoubtIsWrong(t *testing.T) {
 		doubt := server.ClockDoubt{Cause: "before_last_record", Source: source, By: "Hoa", Machine: machine, Now: now}
 		all := doctor.Node(server.Status{Clock: &doubt}, machine)
 		i := slices.IndexFunc(all, func(f doctor.Finding) bool { return f.Check == "clock" })
-		if i < 0 || all[i].Grade != doctor.Wrong || !strings.Contains(all[i].Words, "01/01/2010 09:00") ||
+		if i < 0 || all[i].Grade != health.Wrong || !strings.Contains(all[i].Words, "01/01/2010 09:00") ||
 			!strings.Contains(all[i].Words+all[i].Do, words) {
 			t.Errorf("%s: %+v", source, all)
 		}

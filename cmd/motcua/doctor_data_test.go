@@ -8,6 +8,7 @@ import (
 
 	"motcua/cmd/internal/doctor"
 	"motcua/directory"
+	"motcua/directory/health"
 	"motcua/node/backup/scrub"
 	"motcua/node/store/damage"
 )
@@ -20,11 +21,11 @@ func TestAReplayIsAnErrorOnlyIfSomethingIsMissing(t *testing.T) {
 		return doctor.Data(scrub.Report{Damage: damage.Groups(all, now)}, now)[0]
 	}
 
-	if f := judge(replay); f.Grade != doctor.Doubt || !strings.Contains(f.Do, "settle --kind old-copy") {
+	if f := judge(replay); f.Grade != health.Doubt || !strings.Contains(f.Do, "settle --kind old-copy") {
 		t.Errorf("a replay alone: %+v", f)
 	}
 	for _, f := range []doctor.Finding{judge(replay, lost), judge(lost, replay)} {
-		if f.Grade != doctor.Wrong {
+		if f.Grade != health.Wrong {
 			t.Errorf("with a lost dossier: %+v", f)
 		}
 	}
@@ -44,17 +45,17 @@ func TestEveryDamageIsTold(t *testing.T) {
 	for _, k := range damage.Kinds() {
 		d := damage.Damage{Kind: k, Code: "H32.01-261120-0001", Since: found}
 		f := judge(d, 30)
-		if f.Grade != doctor.Wrong || !strings.Contains(f.Words, "since 20/11/2026 09:30: "+d.Code) ||
+		if f.Grade != health.Wrong || !strings.Contains(f.Words, "since 20/11/2026 09:30: "+d.Code) ||
 			!strings.Contains(f.Do, "--kind "+k.String()) || said[f.Words] {
 			t.Errorf("open %s: %+v", k, f)
 		}
 		said[f.Words] = true
 		d.Settled = damage.Settlement{At: found, Reason: "filed again"}
-		if f := judge(d, 30); f.Grade != doctor.Fine || !strings.Contains(f.Words, "filed again") {
+		if f := judge(d, 30); f.Grade != health.Fine || !strings.Contains(f.Words, "filed again") {
 			t.Errorf("settled %s: %+v", k, f)
 		}
 		d.Mended = found
-		if fresh, old := judge(d, 6), judge(d, 8); fresh.Grade != doctor.Doubt || old.Grade != doctor.Fine {
+		if fresh, old := judge(d, 6), judge(d, 8); fresh.Grade != health.Doubt || old.Grade != health.Fine {
 			t.Errorf("mended %s: %+v, then %+v", k, fresh, old)
 		}
 	}

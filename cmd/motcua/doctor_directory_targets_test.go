@@ -17,7 +17,7 @@ func TestAMissingBackupDiskIsAnErrorInVietnameseToo(t *testing.T) {
 	s := directoryOf("dir-1", true, true, true)
 	s.Stores = []server.StoreStatus{{Name: "s3:main", Folder: dir, Problem: problem}}
 	store := findingOf(t, "guardian", doctor.Directory(s, checkedAt))
-	if store.Grade != doctor.Wrong || !strings.Contains(store.In("vi").Do, "setup --backups "+dir) {
+	if store.Grade != health.Wrong || !strings.Contains(store.In("vi").Do, "setup --backups "+dir) {
 		t.Errorf("%+v", store)
 	}
 

@@ -13,6 +13,7 @@ import (
 
 	"motcua/cmd/internal/doctor"
 	"motcua/directory"
+	"motcua/directory/health"
 	directorysrv "motcua/directory/server"
 	"motcua/node/backup"
 	"motcua/node/server"
@@ -35,56 +36,56 @@ func healthyNode() server.Status {
 
 // TestWhatIsWrongWithANodeIsNamed, and nothing where all is well.
 func TestWhatIsWrongWithANodeIsNamed(t *testing.T) {
-	if got := doctor.Node(healthyNode(), checkedAt); doctor.Worst(got) != doctor.Fine {
+	if got := doctor.Node(healthyNode(), checkedAt); doctor.Worst(got) != health.Fine {
 		t.Errorf("all is well: %+v", got)
 	}
 	for name, c := range map[string]struct {
 		harm  func(*server.Status)
 		check string
-		grade doctor.Grade
+		grade health.Grade
 	}{
-		"revoked":          {func(s *server.Status) { s.Keys.Revoked = true }, "keys", doctor.Wrong},
-		"new keys refused": {func(s *server.Status) { s.Keys.Refusal = "too soon" }, "keys", doctor.Doubt},
+		"revoked":          {func(s *server.Status) { s.Keys.Revoked = true }, "keys", health.Wrong},
+		"new keys refused": {func(s *server.Status) { s.Keys.Refusal = "too soon" }, "keys", health.Doubt},
 		"alone": {
-			func(s *server.Status) { s.Connected, s.Seen, s.Directory = nil, 0, false }, "line", doctor.Wrong,
+			func(s *server.Status) { s.Connected, s.Seen, s.Directory = nil, 0, false }, "line", health.Wrong,
 		},
-		"no directory":   {func(s *server.Status) { s.Directory = false }, "line", doctor.Doubt},
-		"drill":          {func(s *server.Status) { s.Line = false }, "line", doctor.Doubt},
-		"contradictions": {func(s *server.Status) { s.Forks = 1 }, "edition", doctor.Wrong},
-		"no edition":     {func(s *server.Status) { s.Edition = 0 }, "edition", doctor.Wrong},
+		"no directory":   {func(s *server.Status) { s.Directory = false }, "line", health.Doubt},
+		"drill":          {func(s *server.Status) { s.Line = false }, "line", health.Doubt},
+		"contradictions": {func(s *server.Status) { s.Forks = 1 }, "edition", health.Wrong},
+		"no edition":     {func(s *server.Status) { s.Edition = 0 }, "edition", health.Wrong},
 		"no calendar": {
 			func(s *server.Status) { s.Calendar = directory.Calendar{}.Reach(directory.DateOf(checkedAt)) },
-			"calendar", doctor.Wrong,
+			"calendar", health.Wrong,
 		},
-		"the calendar ends": {func(s *server.Status) { s.Calendar.Warning = "it ends" }, "calendar", doctor.Doubt},
+		"the calendar ends": {func(s *server.Status) { s.Calendar.Warning = "it ends" }, "calendar", health.Doubt},
 		"a late parcel": {
-			func(s *server.Status) { s.Waiting, s.Unsent = 1, []server.Unsent{{Raised: true}} }, "parcels", doctor.Doubt,
+			func(s *server.Status) { s.Waiting, s.Unsent = 1, []server.Unsent{{Raised: true}} }, "parcels", health.Doubt,
 		},
 		"a parcel too old": {
 			func(s *server.Status) { s.Waiting, s.Unsent = 1, []server.Unsent{{Raised: true, Overdue: true}} },
-			"parcels", doctor.Wrong,
+			"parcels", health.Wrong,
 		},
 		"a refused parcel": {
-			func(s *server.Status) { s.Refused = []server.Refused{{To: "H32.1"}} }, "refused", doctor.Doubt,
+			func(s *server.Status) { s.Refused = []server.Refused{{To: "H32.1"}} }, "refused", health.Doubt,
 		},
 		"untold applicants": {func(s *server.Status) {
 			since := beforeCheck(50 * time.Hour).Unix()
 			s.Notices = []server.NoticeStatus{{Channel: "mail", On: true, Waiting: 3, Since: since}}
-		}, "notices", doctor.Doubt},
-		"no key for backups":     {func(s *server.Status) { s.Backup = backup.Status{} }, "backup", doctor.Doubt},
-		"a backup that fills up": {func(s *server.Status) { s.Backup.FullIn = new(59) }, "backup room", doctor.Doubt},
-		"a full backup":          {func(s *server.Status) { s.Backup.FullIn = new(0) }, "backup room", doctor.Wrong},
-		"no other server":        {func(s *server.Status) { s.Backup.Alone = true }, "guardian", doctor.Doubt},
-		"no backup yet":          {func(s *server.Status) { s.Backup.Until = time.Time{} }, "backup", doctor.Doubt},
-		"a target that is down":  {func(s *server.Status) { s.Backup.Problem = "no answer" }, "backup", doctor.Doubt},
+		}, "notices", health.Doubt},
+		"no key for backups":     {func(s *server.Status) { s.Backup = backup.Status{} }, "backup", health.Doubt},
+		"a backup that fills up": {func(s *server.Status) { s.Backup.FullIn = new(59) }, "backup room", health.Doubt},
+		"a full backup":          {func(s *server.Status) { s.Backup.FullIn = new(0) }, "backup room", health.Wrong},
+		"no other server":        {func(s *server.Status) { s.Backup.Alone = true }, "guardian", health.Doubt},
+		"no backup yet":          {func(s *server.Status) { s.Backup.Until = time.Time{} }, "backup", health.Doubt},
+		"a target that is down":  {func(s *server.Status) { s.Backup.Problem = "no answer" }, "backup", health.Doubt},
 		"backup of yesterday": {func(s *server.Status) {
 			s.Backup.Until, s.Backup.Problem = beforeCheck(30*time.Hour),
 				"full"
-		}, "backup", doctor.Doubt},
+		}, "backup", health.Doubt},
 		"backup of last week": {func(s *server.Status) {
 			s.Backup.Until, s.Backup.Problem = beforeCheck(200*time.Hour),
 				"full"
-		}, "backup", doctor.Wrong},
+		}, "backup", health.Wrong},
 	} {
 		s := healthyNode()
 		c.harm(&s)
@@ -93,20 +94,20 @@ func TestWhatIsWrongWithANodeIsNamed(t *testing.T) {
 	quiet := healthyNode()
 	quiet.Backup.Until = beforeCheck(200 * time.Hour) // nothing was left to copy
 	quiet.Waiting, quiet.Unsent = 1, []server.Unsent{{Since: beforeCheck(time.Minute).Unix()}}
-	if got := doctor.Node(quiet, checkedAt); doctor.Worst(got) != doctor.Fine {
+	if got := doctor.Node(quiet, checkedAt); doctor.Worst(got) != health.Fine {
 		t.Errorf("a quiet office: %+v", got)
 	}
 }
 
 // findsOnly asserts that one check has found something, and says what to do.
-func findsOnly(t *testing.T, name string, found []doctor.Finding, check string, grade doctor.Grade) {
+func findsOnly(t *testing.T, name string, found []doctor.Finding, check string, grade health.Grade) {
 	t.Helper()
 	for _, f := range found {
-		want := doctor.Fine
+		want := health.Fine
 		if f.Check == check {
 			want = grade
 		}
-		if f.Grade != want || f.Words == "" || (f.Do == "") != (f.Grade == doctor.Fine) {
+		if f.Grade != want || f.Words == "" || (f.Do == "") != (f.Grade == health.Fine) {
 			t.Errorf("%s: %+v, want %s", name, f, want)
 		}
 	}
@@ -142,7 +143,7 @@ func directoryOf(leader string, up ...bool) directorysrv.Status {
 
 // TestWhatIsWrongWithTheDirectoryIsNamed, and nothing where all is well.
 func TestWhatIsWrongWithTheDirectoryIsNamed(t *testing.T) {
-	if got := doctor.Directory(directoryOf("dir-2", true, true, true), checkedAt); doctor.Worst(got) != doctor.Fine {
+	if got := doctor.Directory(directoryOf("dir-2", true, true, true), checkedAt); doctor.Worst(got) != health.Fine {
 		t.Errorf("all is well: %+v", got)
 	}
 	since := beforeCheck(time.Hour)
@@ -157,37 +158,37 @@ func TestWhatIsWrongWithTheDirectoryIsNamed(t *testing.T) {
 	for name, c := range map[string]struct {
 		s     directorysrv.Status
 		check string
-		grade doctor.Grade
+		grade health.Grade
 	}{
-		"a majority is away": {directoryOf("", true, false, false), "servers", doctor.Wrong},
-		"one is away":        {directoryOf("dir-1", true, true, false), "servers", doctor.Doubt},
-		"an election":        {directoryOf("", true, true, true), "servers", doctor.Doubt},
-		"one server":         {directoryOf("dir-1", true), "servers", doctor.Doubt},
-		"two servers":        {directoryOf("dir-1", true, true), "servers", doctor.Doubt},
-		"damaged tables":     {harmed(func(s *directorysrv.Status) { s.Failure = "damaged" }), "tables", doctor.Wrong},
-		"half an upgrade":    {harmed(func(s *directorysrv.Status) { s.Servers[1].Version = "2" }), "program", doctor.Doubt},
+		"a majority is away": {directoryOf("", true, false, false), "servers", health.Wrong},
+		"one is away":        {directoryOf("dir-1", true, true, false), "servers", health.Doubt},
+		"an election":        {directoryOf("", true, true, true), "servers", health.Doubt},
+		"one server":         {directoryOf("dir-1", true), "servers", health.Doubt},
+		"two servers":        {directoryOf("dir-1", true, true), "servers", health.Doubt},
+		"damaged tables":     {harmed(func(s *directorysrv.Status) { s.Failure = "damaged" }), "tables", health.Wrong},
+		"half an upgrade":    {harmed(func(s *directorysrv.Status) { s.Servers[1].Version = "2" }), "program", health.Doubt},
 		"a full edition": {
-			harmed(func(s *directorysrv.Status) { s.EditionSize = s.EditionMost - 1 }), "edition", doctor.Doubt,
+			harmed(func(s *directorysrv.Status) { s.EditionSize = s.EditionMost - 1 }), "edition", health.Doubt,
 		},
-		"no backups": {harmed(func(s *directorysrv.Status) { s.Backup.Folder = "" }), "backup", doctor.Doubt},
+		"no backups": {harmed(func(s *directorysrv.Status) { s.Backup.Folder = "" }), "backup", health.Doubt},
 		"a failed backup": {
-			harmed(func(s *directorysrv.Status) { s.Backup.Problem = "no room" }), "backup", doctor.Doubt,
+			harmed(func(s *directorysrv.Status) { s.Backup.Problem = "no room" }), "backup", health.Doubt,
 		},
 		"a failing target": {harmed(func(s *directorysrv.Status) { s.FailingTargets = []string{"H32"} }),
-			"guardian", doctor.Doubt},
+			"guardian", health.Doubt},
 		"an old backup": {harmed(func(s *directorysrv.Status) { s.Backup.Newest = beforeCheck(72 * time.Hour) }),
-			"backup", doctor.Doubt},
+			"backup", health.Doubt},
 		"too large for one": {
-			harmed(func(s *directorysrv.Status) { s.EditionSize, s.Pending = s.EditionMost+1, true }), "edition", doctor.Wrong,
+			harmed(func(s *directorysrv.Status) { s.EditionSize, s.Pending = s.EditionMost+1, true }), "edition", health.Wrong,
 		},
-		"a rewritten log": {node(directorysrv.NodeStatus{Connected: true, LogAnew: &since}), "offices' logs", doctor.Doubt},
-		"it has moved":    {harmed(func(s *directorysrv.Status) { s.Astray = true }), "address", doctor.Doubt},
+		"a rewritten log": {node(directorysrv.NodeStatus{Connected: true, LogAnew: &since}), "offices' logs", health.Doubt},
+		"it has moved":    {harmed(func(s *directorysrv.Status) { s.Astray = true }), "address", health.Doubt},
 		"not entered yet": {
 			harmed(func(s *directorysrv.Status) { s.Addr, s.Servers[0].Addr = "10.0.0.2:1", "10.0.0.1:1" }),
-			"address", doctor.Doubt,
+			"address", health.Doubt,
 		},
-		"an office is away": {node(directorysrv.NodeStatus{Office: "H32.1"}), "offices", doctor.Wrong},
-		"an old parcel":     {node(directorysrv.NodeStatus{Connected: true, Oldest: 90_000}), "offices", doctor.Doubt},
+		"an office is away": {node(directorysrv.NodeStatus{Office: "H32.1"}), "offices", health.Wrong},
+		"an old parcel":     {node(directorysrv.NodeStatus{Connected: true, Oldest: 90_000}), "offices", health.Doubt},
 	} {
 		findsOnly(t, name, doctor.Directory(c.s, checkedAt), c.check, c.grade)
 	}
@@ -196,11 +197,11 @@ func TestWhatIsWrongWithTheDirectoryIsNamed(t *testing.T) {
 	}
 	long := beforeCheck(40 * 24 * time.Hour)
 	restored := node(directorysrv.NodeStatus{Connected: true, LogAnew: &long})
-	if got := doctor.Directory(restored, checkedAt); doctor.Worst(got) != doctor.Fine {
+	if got := doctor.Directory(restored, checkedAt); doctor.Worst(got) != health.Fine {
 		t.Errorf("an office that was restored long ago: %+v", got)
 	}
 	gone := node(directorysrv.NodeStatus{Connected: true, Oldest: 90_000, LogAnew: &since, Revoked: &since})
-	if got := doctor.Directory(gone, checkedAt); doctor.Worst(got) != doctor.Fine {
+	if got := doctor.Directory(gone, checkedAt); doctor.Worst(got) != health.Fine {
 		t.Errorf("of a node that is revoked: %+v", got)
 	}
 }
@@ -209,7 +210,7 @@ func TestWhatIsWrongWithTheDirectoryIsNamed(t *testing.T) {
 func TestASilentServer(t *testing.T) {
 	for want, err := range map[string]error{"journalctl -u motcua-node ": errors.New("no server is running"),
 		"sudo -u motcua motcua doctor ": fmt.Errorf("dial: %w", syscall.EACCES)} {
-		if f := doctor.Silent("node", err); f.Grade != doctor.Wrong || !strings.Contains(f.Do, want) {
+		if f := doctor.Silent("node", err); f.Grade != health.Wrong || !strings.Contains(f.Do, want) {
 			t.Errorf("%v: %+v", err, f)
 		}
 	}
@@ -223,22 +224,22 @@ func TestWhatIsWrongWithTheMachineIsNamed(t *testing.T) {
 		harm  func(*doctor.Machine)
 		ahead *time.Duration
 		check string
-		grade doctor.Grade
+		grade health.Grade
 	}{
-		"all is well":          {func(*doctor.Machine) {}, nil, "", doctor.Fine},
-		"room is not known":    {func(m *doctor.Machine) { m.Free = math.MaxUint64 }, off(-time.Second), "", doctor.Fine},
-		"little room":          {func(m *doctor.Machine) { m.Free = 1 << 30 }, nil, "disk", doctor.Doubt},
-		"just room for papers": {func(m *doctor.Machine) { m.Free = 512 << 20 }, nil, "disk", doctor.Doubt},
-		"no room for papers":   {func(m *doctor.Machine) { m.Free = 512<<20 - 1 }, nil, "disk", doctor.Wrong},
-		"no room":              {func(m *doctor.Machine) { m.Free = 100 << 20 }, nil, "disk", doctor.Wrong},
+		"all is well":          {func(*doctor.Machine) {}, nil, "", health.Fine},
+		"room is not known":    {func(m *doctor.Machine) { m.Free = math.MaxUint64 }, off(-time.Second), "", health.Fine},
+		"little room":          {func(m *doctor.Machine) { m.Free = 1 << 30 }, nil, "disk", health.Doubt},
+		"just room for papers": {func(m *doctor.Machine) { m.Free = 512 << 20 }, nil, "disk", health.Doubt},
+		"no room for papers":   {func(m *doctor.Machine) { m.Free = 512<<20 - 1 }, nil, "disk", health.Wrong},
+		"no room":              {func(m *doctor.Machine) { m.Free = 100 << 20 }, nil, "disk", health.Wrong},
 		"keys for all to read": {
-			func(m *doctor.Machine) { m.Mode = fs.ModeDir | 0o755 }, nil, "data folder", doctor.Wrong,
+			func(m *doctor.Machine) { m.Mode = fs.ModeDir | 0o755 }, nil, "data folder", health.Wrong,
 		},
-		"Linux as it comes":       {func(m *doctor.Machine) { m.Buffer = 2 * 212992 }, nil, "UDP buffers", doctor.Doubt},
-		"large enough for bursts": {func(m *doctor.Machine) { m.Buffer = 7 << 20 }, nil, "", doctor.Fine},
-		"no time service":         {func(m *doctor.Machine) { m.Adrift = true }, off(0), "clock", doctor.Doubt},
-		"a clock behind":          {func(*doctor.Machine) {}, off(-5 * time.Minute), "clock", doctor.Doubt},
-		"another day":             {func(*doctor.Machine) {}, off(25 * time.Hour), "clock", doctor.Wrong},
+		"Linux as it comes":       {func(m *doctor.Machine) { m.Buffer = 2 * 212992 }, nil, "UDP buffers", health.Doubt},
+		"large enough for bursts": {func(m *doctor.Machine) { m.Buffer = 7 << 20 }, nil, "", health.Fine},
+		"no time service":         {func(m *doctor.Machine) { m.Adrift = true }, off(0), "clock", health.Doubt},
+		"a clock behind":          {func(*doctor.Machine) {}, off(-5 * time.Minute), "clock", health.Doubt},
+		"another day":             {func(*doctor.Machine) {}, off(25 * time.Hour), "clock", health.Wrong},
 	} {
 		m := fine
 		c.harm(&m)
@@ -255,7 +256,7 @@ func TestWhatIsWrongWithTheMachineIsNamed(t *testing.T) {
 func TestAServerBesideALaterDirectoryIsWrong(t *testing.T) {
 	s := directoryOf("dir-2", true, true, true)
 	s.Stores = []directorysrv.StoreStatus{{Name: "s3:main", Problem: "it fails"}}
-	findsOnly(t, "down", doctor.Directory(s, checkedAt), "guardian", doctor.Doubt)
+	findsOnly(t, "down", doctor.Directory(s, checkedAt), "guardian", health.Doubt)
 	s.Stores[0].Superseded = true
-	findsOnly(t, "superseded", doctor.Directory(s, checkedAt), "guardian", doctor.Wrong)
+	findsOnly(t, "superseded", doctor.Directory(s, checkedAt), "guardian", health.Wrong)
 }

@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"motcua/cmd/internal/doctor"
+	"motcua/directory/health"
 	"motcua/node/server"
 )
 
@@ -13,9 +14,9 @@ func TestWhatIsMissedWithoutTesseractIsSaid(t *testing.T) {
 	s.Reading = &server.ReadingStatus{Problem: "Tesseract is not installed"}
 	said := findingOf(t, "reading", doctor.Node(s, checkedAt))
 	explains := strings.Contains(said.Words, "no text layer") && strings.Contains(said.Do, "tesseract-ocr-vie")
-	if !explains || doctor.Worst(doctor.Node(s, checkedAt)) != doctor.Fine {
+	if !explains || doctor.Worst(doctor.Node(s, checkedAt)) != health.Fine {
 		t.Errorf("without Tesseract: %+v", said)
 	}
 	s.Reading = &server.ReadingStatus{Installed: true, Problem: "Tesseract lacks a language: vie"}
-	findsOnly(t, "no Vietnamese", doctor.Node(s, checkedAt), "reading", doctor.Doubt)
+	findsOnly(t, "no Vietnamese", doctor.Node(s, checkedAt), "reading", health.Doubt)
 }

@@ -5,20 +5,21 @@ import (
 	"testing"
 
 	"motcua/cmd/internal/doctor"
+	"motcua/directory/health"
 	"motcua/node/payment"
 )
 
 func TestAnOfficeIsToldWhatItsReceiptsLack(t *testing.T) {
 	for words, c := range map[string]struct {
 		payment.Standing
-		want doctor.Grade
+		want health.Grade
 	}{
-		"1 January 2027":   {payment.Standing{TakesFees: true}, doctor.Doubt},
-		"no fee":           {payment.Standing{Mandatory: true}, doctor.Fine},
-		"at once":          {payment.Standing{Mandatory: true, TakesFees: true}, doctor.Doubt},
-		"cannot be signed": {payment.Standing{SetUp: true, Left: 900, Unsigned: 1}, doctor.Wrong},
-		"left: 0":          {payment.Standing{SetUp: true, Signer: true}, doctor.Wrong},
-		"electronic; the":  {payment.Standing{SetUp: true, Signer: true, Left: 900}, doctor.Fine},
+		"1 January 2027":   {payment.Standing{TakesFees: true}, health.Doubt},
+		"no fee":           {payment.Standing{Mandatory: true}, health.Fine},
+		"at once":          {payment.Standing{Mandatory: true, TakesFees: true}, health.Doubt},
+		"cannot be signed": {payment.Standing{SetUp: true, Left: 900, Unsigned: 1}, health.Wrong},
+		"left: 0":          {payment.Standing{SetUp: true, Signer: true}, health.Wrong},
+		"electronic; the":  {payment.Standing{SetUp: true, Signer: true, Left: 900}, health.Fine},
 	} {
 		s := healthyNode()
 		s.Receipts = &c.Standing

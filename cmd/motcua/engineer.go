@@ -11,7 +11,7 @@ import (
 	"motcua/cmd/internal/remoteadmin"
 	"motcua/crypto/digest"
 	"motcua/directory/admin"
-	"motcua/directory/normalize/input"
+	"motcua/directory/input"
 )
 
 // engineerCommands give a person of the province an identity on their own machine.

@@ -11,7 +11,7 @@ import (
 	"motcua/cmd/internal/commands/provincecmd"
 	"motcua/directory/catalogue"
 	"motcua/directory/catalogue/spreadsheet"
-	"motcua/directory/normalize/input"
+	"motcua/directory/input"
 	"motcua/node/base/i18n"
 	"motcua/node/integration/migrate"
 )

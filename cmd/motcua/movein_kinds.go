@@ -17,7 +17,7 @@ import (
 	"motcua/directory"
 	"motcua/directory/admin"
 	changes "motcua/directory/command"
-	"motcua/directory/normalize/input"
+	"motcua/directory/input"
 	"motcua/directory/server"
 	"motcua/node/account/session"
 	"motcua/node/integration/migrate"

@@ -7,7 +7,7 @@ import (
 	"motcua/cmd/internal/cli"
 	"motcua/directory"
 	"motcua/directory/catalogue"
-	"motcua/directory/normalize/input"
+	"motcua/directory/input"
 	"motcua/node/integration/migrate"
 )
 

@@ -12,10 +12,9 @@ import (
 	"motcua/cmd/internal/commands/paymentcmd"
 	"motcua/cmd/internal/doctor/findings"
 	"motcua/cmd/internal/system"
-	"motcua/cmd/internal/system/rest"
 	"motcua/node/server"
 	"motcua/node/server/handler"
-	"motcua/node/web"
+	"motcua/node/web/pages/scan"
 	"motcua/replication/transport"
 )
 
@@ -72,7 +71,7 @@ func nodeServeCommand() *cli.Command {
 			https.Proxied = len(proxies) > 0
 		}
 		cfg.HTTPS, cfg.Store.Ballast, cfg.Program, cfg.Release = https, true, program, releaseVersion()
-		cfg.Scans, cfg.PhonePages = *scans, web.PhonesOnly
+		cfg.Scans, cfg.PhonePages = *scans, scan.PhonesOnly
 		cfg.Clamd = cli.Setting("MOTCUA_CLAMD")
 		if *phones != "" {
 			if cfg.Phones, err = listenTCP(*phones); err != nil {
@@ -94,7 +93,7 @@ func nodeServeCommand() *cli.Command {
 		}
 		return serve(ctx, std, *dir, d, *untilEOF, "http://"+*pages, func(ctx context.Context) {
 			watchdog.Ready(ctx, n.Probe)
-			rest.Doze(ctx)
+			system.Doze(ctx)
 		})
 	}
 	c.Run = func(ctx context.Context, std cli.Stdio, _ []string) error {

@@ -10,7 +10,7 @@ import (
 
 	"motcua/cmd/internal/cli"
 	"motcua/node/base/i18n"
-	"motcua/node/server"
+	"motcua/node/records/selfaudit"
 )
 
 func nodeAuditCommand() *cli.Command {
@@ -20,7 +20,7 @@ func nodeAuditCommand() *cli.Command {
 	lang := c.Language("en")
 	asJSON := c.JSONFlag()
 	c.Run = func(ctx context.Context, std cli.Stdio, _ []string) error {
-		var report server.AuditReport
+		var report selfaudit.Report
 		if err := node.Get(ctx, "/audit", &report); err != nil {
 			return err
 		}
@@ -36,7 +36,7 @@ func nodeAuditCommand() *cli.Command {
 }
 
 // auditVerdict makes the exit code: 1 if a check has failed, else 3 for differences. Open matters do not count.
-func auditVerdict(s server.AuditSummary) error {
+func auditVerdict(s selfaudit.Summary) error {
 	switch {
 	case s.Failed > 0:
 		return cli.Errorf("the audit is incomplete: see above")
@@ -46,7 +46,7 @@ func auditVerdict(s server.AuditSummary) error {
 	return nil
 }
 
-func printAudit(w io.Writer, l i18n.Lang, report server.AuditReport) {
+func printAudit(w io.Writer, l i18n.Lang, report selfaudit.Report) {
 	lang := string(l)
 	table := cli.Columns(w)
 	fmt.Fprintf(table, "%s\t%s\t%s\n", l.T("selfcheck.check"), l.T("selfcheck.compared"), l.T("selfcheck.result"))

@@ -8,11 +8,11 @@ import (
 
 	"motcua/cmd/internal/cli"
 	"motcua/node/base/i18n"
-	"motcua/node/server"
+	"motcua/node/records/selfaudit"
 )
 
 func TestAuditPrintsDifferencesAndFailures(t *testing.T) {
-	var report server.AuditReport
+	var report selfaudit.Report
 	err := json.Unmarshal([]byte(`{"at": 1, "differences": 3, "failed": 1, "checks": [
 		{"title": {"en": "Cash"}, "error": "disk"},
 		{"title": {"en": "Codes"}, "more": 2,
@@ -30,14 +30,14 @@ func TestAuditPrintsDifferencesAndFailures(t *testing.T) {
 }
 
 func TestAuditTellsDifferencesFromFailuresByItsExitCode(t *testing.T) {
-	if err := auditVerdict(server.AuditSummary{}); err != nil {
+	if err := auditVerdict(selfaudit.Summary{}); err != nil {
 		t.Errorf("no difference: %v", err)
 	}
 	var warning *cli.Warning
-	if err := auditVerdict(server.AuditSummary{Differences: 1}); !errors.As(err, &warning) {
+	if err := auditVerdict(selfaudit.Summary{Differences: 1}); !errors.As(err, &warning) {
 		t.Errorf("a difference: %v, want a warning", err)
 	}
-	if err := auditVerdict(server.AuditSummary{Differences: 1, Failed: 1}); err == nil || errors.As(err, &warning) {
+	if err := auditVerdict(selfaudit.Summary{Differences: 1, Failed: 1}); err == nil || errors.As(err, &warning) {
 		t.Errorf("a failed check: %v, want an error", err)
 	}
 }

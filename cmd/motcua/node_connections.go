@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"motcua/cmd/internal/cli"
-	"motcua/node/server"
+	"motcua/node/base/probe"
 )
 
 func nodeConnectionsCommand() *cli.Command {
@@ -20,7 +20,7 @@ func nodeConnectionsCommand() *cli.Command {
 		if *file != "" && exists(*file) {
 			return cli.Usagef("node connections: %s exists; name another file", *file)
 		}
-		var r server.Connections
+		var r probe.Report
 		if err := node.Post(ctx, "/connections", nil, &r); err != nil {
 			return err
 		}

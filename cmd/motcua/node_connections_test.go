@@ -12,7 +12,7 @@ import (
 	"testing"
 
 	"motcua/cmd/internal/adminsocket"
-	"motcua/node/server"
+	"motcua/node/base/probe"
 )
 
 // answering stands in for a running node that answers every request of a tool with the same text.
@@ -38,7 +38,7 @@ func TestConnectionsEndWithTheWorstVerdictAndWriteTheReport(t *testing.T) {
 			`{"version": "motcua v9", "systems": [{"system": "bank", "configured": true, "verdict": "`+verdict+`"}]}`)
 		file := filepath.Join(t.TempDir(), "report.json")
 		code, out := ran(t, "node", "connections", "--data", dir, "--json", "--report", file)
-		var r server.Connections
+		var r probe.Report
 		b, _ := os.ReadFile(file)
 		if code != want || json.Unmarshal(b, &r) != nil || r.Version != "motcua v9" || !strings.Contains(out, string(b)) {
 			t.Errorf("%s: exit code %d, report %s, output %s", verdict, code, b, out)

@@ -7,7 +7,7 @@ import (
 
 	"motcua/cmd/internal/cli"
 	"motcua/node/base/i18n"
-	"motcua/node/server"
+	"motcua/node/records/privacy/inventory"
 )
 
 func nodeInventoryCommand() *cli.Command {
@@ -17,7 +17,7 @@ func nodeInventoryCommand() *cli.Command {
 	lang := c.Language("en")
 	asJSON := c.JSONFlag()
 	c.Run = func(ctx context.Context, std cli.Stdio, _ []string) error {
-		var v server.Inventory
+		var v inventory.Inventory
 		if err := node.Get(ctx, "/inventory?lang="+*lang, &v); err != nil {
 			return err
 		}
@@ -30,7 +30,7 @@ func nodeInventoryCommand() *cli.Command {
 	return c
 }
 
-func printInventory(w io.Writer, l i18n.Lang, v server.Inventory) {
+func printInventory(w io.Writer, l i18n.Lang, v inventory.Inventory) {
 	fmt.Fprintln(w, l.T("inventory.title"))
 	fmt.Fprintln(w, v.Lead(l))
 	for _, section := range v.Sections(l) {

@@ -16,7 +16,6 @@ import (
 
 	"motcua/cmd/internal/cli"
 	"motcua/cmd/internal/system"
-	"motcua/cmd/internal/system/owner"
 	"motcua/node/server"
 	"motcua/node/server/handler"
 	"motcua/node/server/update"
@@ -69,7 +68,7 @@ func chooseProgram(ctx context.Context, std cli.Stdio, dir, self string) (string
 	if s, err := folder.State(); err != nil || s.Running == nil {
 		return unlessReplacing(std, self), err
 	}
-	if claim, err := owner.Of(dir); os.Geteuid() == 0 && (err != nil || claim.UID != 0) {
+	if claim, err := system.OwnerOf(dir); os.Geteuid() == 0 && (err != nil || claim.UID != 0) {
 		return "", errors.New("its program is in a folder of another user, so root does not run it; " +
 			"use systemctl start motcua-node, or run this as that user")
 	}

@@ -11,6 +11,7 @@ import (
 	"motcua/node/base/i18n"
 	"motcua/node/payment"
 	"motcua/node/payment/receipt"
+	"motcua/node/payment/receipt/einvoice"
 	"motcua/node/payment/receipt/taxoffice"
 	"motcua/node/server"
 )
@@ -26,7 +27,7 @@ func nodeReceiptsCommand() *cli.Command {
 	node := nodeServer(c)
 	var in server.ReceiptChange
 	addIssuerFlags(c, &in.Issuer)
-	var account server.ProviderChange
+	var account einvoice.Settings
 	provider := addProviderFlags(c, &account)
 	gateway := c.Flags.String("gateway", "", "`URL` to which the day's summaries are sent, or none")
 	secret := c.Flags.String("secret", "", "`file` with its token; a name without a folder is a credential of systemd")
@@ -42,11 +43,11 @@ func nodeReceiptsCommand() *cli.Command {
 			return cli.Usagef("node receipts: name the gateway of the secret or sender with --gateway")
 		}
 		if name := strings.ToLower(*provider); name == "own" {
-			in.Provider = &server.ProviderChange{}
+			in.Provider = &einvoice.Settings{}
 		} else if name != "" {
 			account.Provider, in.Provider = receipt.Provider(name), &account
 		}
-		if !account.Provider.IsOnline() && account != (server.ProviderChange{Provider: account.Provider}) {
+		if !account.Provider.IsOnline() && account != (einvoice.Settings{Provider: account.Provider}) {
 			return cli.Usagef("node receipts: the flags of an account need --provider vnpt or --provider viettel")
 		}
 		var s payment.Standing
@@ -58,7 +59,7 @@ func nodeReceiptsCommand() *cli.Command {
 	return c
 }
 
-func addProviderFlags(c *cli.Command, p *server.ProviderChange) *string {
+func addProviderFlags(c *cli.Command, p *einvoice.Settings) *string {
 	c.Flags.StringVar(&p.URL, "url", "", "the provider's `URL`, without the path of a service")
 	c.Flags.StringVar(&p.User, "user", "", "the `account` there; at VNPT the service account")
 	c.Flags.StringVar(&p.Secret, "user-secret", "", "`file` with its password, named as for --secret")

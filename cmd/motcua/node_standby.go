@@ -9,7 +9,7 @@ import (
 	"motcua/cmd/internal/commands/standbycmd"
 	"motcua/cmd/internal/system"
 	"motcua/node/server"
-	"motcua/node/web"
+	"motcua/node/web/site"
 )
 
 // standBy runs a folder as a standby, until it has taken its office over or is stopped.
@@ -18,7 +18,7 @@ func standBy(
 	watchdog *system.Watchdog,
 ) error {
 	cfg := server.StandbyConfig{Dir: dir, Listen: standbycmd.Listen, Version: versionLine(), Log: newLog(std, false)}
-	cfg.Wrap = func(h http.Handler) http.Handler { return web.TrustProxies(h, proxies, cfg.Log) }
+	cfg.Wrap = func(h http.Handler) http.Handler { return site.TrustProxies(h, proxies, cfg.Log) }
 	https, closePorts, err := secure.open(cfg.Log)
 	if err != nil {
 		return err

@@ -11,6 +11,7 @@ import (
 	"motcua/cmd/internal/cli"
 	"motcua/cmd/internal/commands/provincecmd"
 	"motcua/cmd/internal/doctor"
+	"motcua/directory/health"
 	"motcua/node/backup"
 	"motcua/node/server"
 )
@@ -83,9 +84,9 @@ func nodeProblems(s server.Status, now time.Time) []string {
 			line += "\n  → " + f.Do
 		}
 		switch f.Grade {
-		case doctor.Wrong:
+		case health.Wrong:
 			errs = append(errs, "ERROR: "+line)
-		case doctor.Doubt:
+		case health.Doubt:
 			warnings = append(warnings, "WARNING: "+line)
 		}
 	}
@@ -100,7 +101,7 @@ func nodeProblems(s server.Status, now time.Time) []string {
 // printHealthy prints the findings that [nodeProblems] leaves out, as rows of a table.
 func printHealthy(w io.Writer, found []doctor.Finding) {
 	for _, f := range found {
-		if f.Grade == doctor.Fine {
+		if f.Grade == health.Fine {
 			fmt.Fprintf(w, "%s\t%s\n", f.In("en").Check, f.Words)
 		}
 	}

@@ -19,7 +19,7 @@ import (
 	"motcua/cmd/internal/cli"
 	"motcua/cmd/internal/commands/provincecmd"
 	"motcua/cmd/internal/doctor/findings"
-	"motcua/cmd/internal/system/rest"
+	"motcua/cmd/internal/system"
 	"motcua/directory"
 	"motcua/directory/catalogue/khanhhoa"
 	editions "motcua/directory/edition"
@@ -61,7 +61,7 @@ func startDirectoryWith(t *testing.T, tables server.Publication) (dir string, g 
 	go func() {
 		done <- serve(ctx, cli.Stdio{
 			In: strings.NewReader(""), Out: io.Discard, Err: io.Discard,
-		}, dir, d, false, "", rest.Run)
+		}, dir, d, false, "", system.ReleaseIdleMemory)
 	}()
 	t.Cleanup(func() {
 		stop()

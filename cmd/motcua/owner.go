@@ -8,7 +8,7 @@ import (
 	"slices"
 
 	"motcua/cmd/internal/cli"
-	"motcua/cmd/internal/system/owner"
+	"motcua/cmd/internal/system"
 )
 
 // folderWriters are the commands that write into a data folder themselves. All others ask its running server,
@@ -25,7 +25,7 @@ func forOwner(c *cli.Command, run func() error) error {
 		return run()
 	}
 	dir := c.Flags.Lookup("data").Value.String()
-	claim, err := owner.Of(dir)
+	claim, err := system.OwnerOf(dir)
 	if dir == "" || err != nil {
 		return run() // it says what is wrong with the folder
 	}

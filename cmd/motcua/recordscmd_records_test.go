@@ -9,7 +9,7 @@ import (
 	"motcua/cmd/internal/commands/nodecmd"
 	"motcua/node/base/i18n"
 	"motcua/node/dossier/evidence"
-	"motcua/node/server"
+	"motcua/node/records/destruction"
 	ot "motcua/node/testkit/officetest"
 )
 
@@ -28,7 +28,7 @@ func TestStatusAndVerifyFollowARefusedSubmissionToItsEnd(t *testing.T) {
 		}
 	}
 	status := func() (out *bytes.Buffer) {
-		var s server.Records
+		var s destruction.Status
 		out = new(bytes.Buffer)
 		ot.Must(t, json.Unmarshal(ot.MustOf(json.Marshal(ot.MustOf(n.Disposal.Status(ctx)))), &s))
 		ot.Must(t, nodecmd.PrintStatus(out, s))

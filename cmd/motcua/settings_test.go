@@ -22,6 +22,7 @@ import (
 	"motcua/cmd/internal/doctor"
 	"motcua/directory"
 	"motcua/directory/edition"
+	"motcua/directory/health"
 	"motcua/node/testkit/mock/acmetest"
 )
 
@@ -257,16 +258,16 @@ func (p keptProvince) dailyBackups(t *testing.T) {
 	}
 
 	daily := &dailyBackup{data: p.data, folder: filepath.Join(t.TempDir(), "mount")}
-	grade := func(after time.Duration) doctor.Grade {
+	grade := func(after time.Duration) health.Grade {
 		return doctor.DirectoryBackup(daily.status(), time.Now().Add(after)).Grade
 	}
 	os.WriteFile(daily.folder, nil, 0o600)
-	if daily.job().Do(t.Context()) == nil || grade(0) != doctor.Doubt {
+	if daily.job().Do(t.Context()) == nil || grade(0) != health.Doubt {
 		t.Errorf("without its folder: %+v", daily.status())
 	}
 	os.Remove(daily.folder)
 	err = daily.job().Do(t.Context())
-	if err != nil || grade(0) != doctor.Fine || grade(8*24*time.Hour) != doctor.Wrong {
+	if err != nil || grade(0) != health.Fine || grade(8*24*time.Hour) != health.Wrong {
 		t.Errorf("with its folder: %v, %+v", err, daily.status())
 	}
 	awaitWords(t, "writes no daily backup", "directory", "doctor", "--data", p.data)

@@ -49,7 +49,7 @@ func (w *world) health() health.Province {
 	return p
 }
 
-func (w *world) doctor() doctor.Grade {
+func (w *world) doctor() health.Grade {
 	s, err := w.machines["dir-1"].server.Status()
 	w.fatal(err)
 	return doctor.Worst(doctor.Directory(s, time.Now()))
@@ -63,7 +63,7 @@ func TestAProvinceThatIsBrokenOnPurpose(t *testing.T) {
 		w.process(a, dienAn, action.Accepted)
 		// The last office has its edition from any server. This one hears of it a moment later, by gossip.
 		w.fatal(eventually(time.Minute, "all is well before anything is broken", func() error {
-			if p := w.health(); p.Grade == health.Wrong || len(p.Offices) != len(offices) || w.doctor() == doctor.Wrong {
+			if p := w.health(); p.Grade == health.Wrong || len(p.Offices) != len(offices) || w.doctor() == health.Wrong {
 				return fmt.Errorf("%+v", p)
 			}
 			return nil
@@ -80,7 +80,7 @@ func TestAProvinceThatIsBrokenOnPurpose(t *testing.T) {
 
 		p := w.health()
 		first, second := p.Offices[0], p.Offices[1]
-		if first.Code != locTho || first.Up || first.Seen.Sub(died).Abs() > 2*time.Minute || w.doctor() != doctor.Wrong {
+		if first.Code != locTho || first.Up || first.Seen.Sub(died).Abs() > 2*time.Minute || w.doctor() != health.Wrong {
 			w.t.Errorf("on top is %+v; it died at %v", first, died)
 		}
 		if second.Code != dienAn || second.Pulse.Overdue != 1 || p.Offices[2].Grade == health.Wrong {

@@ -8,6 +8,7 @@ import (
 
 	"motcua/directory"
 	node "motcua/node/server"
+	"motcua/replication/bundle"
 	"motcua/replication/replicationtest"
 )
 
@@ -53,10 +54,10 @@ func (t *turn) carryDrive() {
 	drive, err := t.ask(string(from), http.MethodGet, "/bundle", nil)
 	t.fatal(err)
 	for _, to := range t.running() {
-		first := askAdmin[node.BundleReport](t.world, string(to), "/bundle", drive)
-		again := askAdmin[node.BundleReport](t.world, string(to), "/bundle", drive)
+		first := askAdmin[bundle.Summary](t.world, string(to), "/bundle", drive)
+		again := askAdmin[bundle.Summary](t.world, string(to), "/bundle", drive)
 		if again.Parcels > 0 && t.isOnline(from) { // a relay forgets a transfer once its sender has the receipt
-			again = askAdmin[node.BundleReport](t.world, string(to), "/bundle", drive)
+			again = askAdmin[bundle.Summary](t.world, string(to), "/bundle", drive)
 		}
 		if again.Parcels > len(first.Faults) { // a transfer may have had to wait for another
 			t.fail("%s takes transfers twice: %+v, then %+v", to, first, again)

@@ -8,7 +8,9 @@ import (
 	"path"
 
 	"motcua/crypto/digest"
+	"motcua/node/records/archive"
 	node "motcua/node/server"
+	"motcua/node/web/archivepack"
 )
 
 // archiveYear hands a year's dossiers to the archive, by the requests of `motcua node archive`.
@@ -16,7 +18,7 @@ func (t *turn) archiveYear() {
 	d := pick(t, t.dossiers, func(d *toldDossier) bool { return !d.ended.IsZero() && t.isOn(d.keeper) })
 	t.hits(d.keeper)
 	at := string(d.keeper)
-	order := node.ArchiveOrder{Year: d.ended.Year(), Recipient: "Lưu trữ cơ quan"}
+	order := archive.Order{Year: d.ended.Year(), Recipient: "Lưu trữ cơ quan"}
 	if _, err := t.ask(at, http.MethodPost, "/archive", order); err != nil {
 		t.pass("%v", err)
 	}
@@ -24,7 +26,7 @@ func (t *turn) archiveYear() {
 	if !standing.Open() {
 		t.pass("nothing is left of %d", order.Year)
 	}
-	request := node.ArchiveRequest{Number: standing.Number(), Bytes: 1 << 30, AcceptDamage: len(t.losses) > 0}
+	request := archivepack.Request{Number: standing.Number(), Bytes: 1 << 30, AcceptDamage: len(t.losses) > 0}
 	bag, err := t.ask(at, http.MethodPost, "/archive/package", request)
 	t.fatal(err)
 	receipt := node.ArchiveReceipt{Number: request.Number, Digest: t.digestOfBag(bag)}

@@ -12,7 +12,7 @@ import (
 	"motcua/node/casework/query"
 	"motcua/node/dossier"
 	"motcua/node/dossier/action"
-	node "motcua/node/server"
+	"motcua/replication/bundle"
 )
 
 // An application is what the world's first citizen has handed in.
@@ -87,9 +87,9 @@ func (w *world) writeBundle(from, to directory.OfficeCode) []byte {
 }
 
 // readBundle has an office read a bundle. It checks how many transfers are taken, and why each other one is refused.
-func (w *world) readBundle(bundle []byte, at directory.OfficeCode, taken int, refused ...string) {
+func (w *world) readBundle(carried []byte, at directory.OfficeCode, taken int, refused ...string) {
 	w.t.Helper()
-	r := askAdmin[node.BundleReport](w, string(at), "/bundle", bundle)
+	r := askAdmin[bundle.Summary](w, string(at), "/bundle", carried)
 	if r.Error != "" || !r.Complete {
 		w.t.Fatalf("the bundle is not read to its end: %+v", r)
 	}

@@ -10,6 +10,7 @@ import (
 
 	"motcua/cmd/internal/demo/invariants"
 	"motcua/cmd/internal/doctor"
+	"motcua/directory/health"
 	"motcua/node/backup/restorecheck"
 	"motcua/node/dossier/action"
 )
@@ -56,7 +57,7 @@ func TestADrillReportsAndAnEarlierTimeComesBack(t *testing.T) {
 		w.fatal(err)
 		time.Sleep(11 * time.Second) // for so long a server repeats what the nodes last told it
 		if worst := w.health().Offices[0]; r.Missing != r.Papers || worst.Code != dienAn ||
-			worst.Troubles[0].Name != "DrillFailed" || doctor.Worst(doctor.Upkeep(s, time.Now())) != doctor.Wrong {
+			worst.Troubles[0].Name != "DrillFailed" || doctor.Worst(doctor.Upkeep(s, time.Now())) != health.Wrong {
 			t.Errorf("without papers: %+v; the province sees %+v", r, worst)
 		}
 		if r := hold(); !r.Passed || r.Fetched != r.Papers {

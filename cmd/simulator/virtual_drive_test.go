@@ -11,7 +11,7 @@ import (
 	"motcua/directory/server"
 	"motcua/node/dossier"
 	"motcua/node/dossier/action"
-	node "motcua/node/server"
+	"motcua/replication/bundle"
 )
 
 // untilRelayed is longer than senders try an offline office before they turn to a relay, and than gossip takes to
@@ -27,10 +27,10 @@ func (w *world) driveFromDirectory(to directory.OfficeCode) (drive [][]byte) {
 }
 
 // readDrive has a machine read bundles, and sums up what it has taken.
-func (w *world) readDrive(at string, drive ...[]byte) (sum node.BundleReport) {
+func (w *world) readDrive(at string, drive ...[]byte) (sum bundle.Summary) {
 	w.t.Helper()
 	for _, b := range drive {
-		r := askAdmin[node.BundleReport](w, at, "/bundle", b)
+		r := askAdmin[bundle.Summary](w, at, "/bundle", b)
 		if !r.Complete || r.Faults != nil {
 			w.t.Fatalf("%s reads %+v, want it whole and without faults", at, r)
 		}

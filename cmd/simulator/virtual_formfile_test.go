@@ -16,7 +16,7 @@ import (
 	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/directory/server"
-	node "motcua/node/server"
+	"motcua/replication/bundle"
 )
 
 const formSize = 400 << 10 // three pieces
@@ -69,10 +69,10 @@ func (w *world) publishForms(files [][]byte, online []directory.OfficeCode) (sen
 	return sent
 }
 
-func (w *world) carryBundle(from, to directory.OfficeCode) (size int, _ node.BundleReport) {
+func (w *world) carryBundle(from, to directory.OfficeCode) (size int, _ bundle.Summary) {
 	b, err := w.ask(string(from), http.MethodGet, "/bundle", nil)
 	w.fatal(err)
-	return len(b), askAdmin[node.BundleReport](w, string(to), "/bundle", b)
+	return len(b), askAdmin[bundle.Summary](w, string(to), "/bundle", b)
 }
 
 func TestOfficesAreSentOnlyTheChangedFormFiles(t *testing.T) {

@@ -10,8 +10,8 @@ import (
 	"time"
 
 	"motcua/directory"
+	"motcua/directory/admin"
 	"motcua/directory/command"
-	"motcua/directory/server"
 	"motcua/node/dossier"
 	"motcua/node/dossier/action"
 	node "motcua/node/server"
@@ -90,7 +90,7 @@ func (w *world) reform() {
 			{Kind: directory.ActClose, Office: dienKhanh, Others: []directory.OfficeCode{centre}},
 		},
 	}
-	askAdmin[server.OfficeAnswer](w, "dir-1", "/offices", server.OfficeRequest{ChangeOffices: change, Anyway: true})
+	askAdmin[admin.OfficeAnswer](w, "dir-1", "/offices", admin.OfficeRequest{ChangeOffices: change, Anyway: true})
 	w.fatal(eventually(time.Hour, "the reform is known", func() error {
 		for _, code := range w.running() {
 			if o, _ := w.machines[string(code)].node.Replica().Office(suoiHiep); o.Valid.To == "" {

@@ -18,6 +18,7 @@ import (
 	"motcua/crypto/digest"
 	"motcua/crypto/testenv"
 	"motcua/directory"
+	"motcua/directory/admin"
 	"motcua/directory/catalogue"
 	"motcua/directory/catalogue/khanhhoa"
 	"motcua/directory/command"
@@ -357,7 +358,7 @@ func (r *replay) decide() {
 }
 
 func (r *replay) showPreview(c command.Reform) {
-	q := server.ReformRequest{Reform: c, Ended: []string{string(dossier.StatusReturned)}}
+	q := admin.ReformRequest{Reform: c, Ended: []string{string(dossier.StatusReturned)}}
 	whole := console.PreviewChapters(i18n.EN, askAdmin[[]reform.Preview](r.world, "dir-1", "/reform/preview", q)[0])[0]
 	for _, x := range whole.Items {
 		whole.Title += "\n" + x.Subject + ": " + strings.Join(x.Lines, "; ")

@@ -24,7 +24,7 @@ import (
 	"motcua/node/dossier/evidence"
 	"motcua/node/dossier/indicator/published"
 	"motcua/node/dossier/letter"
-	node "motcua/node/server"
+	"motcua/replication/bundle"
 )
 
 // correct publishes the next version of the funeral's procedure under another name, with a table of courses, from
@@ -237,12 +237,12 @@ func TestAnEndedDossierWaitsForItsVersion(t *testing.T) {
 		w.handsOver(suoiHiep, dienAn)
 		time.Sleep(time.Minute)
 
-		first := askAdmin[node.BundleReport](w, string(dienAn), "/bundle", w.writeBundle(suoiHiep, dienAn))
+		first := askAdmin[bundle.Summary](w, string(dienAn), "/bundle", w.writeBundle(suoiHiep, dienAn))
 		if len(first.Faults) != 1 || !strings.Contains(first.Faults[0], "USB drive") {
 			t.Fatalf("faults = %q, want one that says to exchange a USB drive", first.Faults)
 		}
 
-		askAdmin[node.BundleReport](w, string(suoiHiep), "/bundle", w.writeBundle(dienAn, suoiHiep))
+		askAdmin[bundle.Summary](w, string(suoiHiep), "/bundle", w.writeBundle(dienAn, suoiHiep))
 		w.readBundle(w.writeBundle(suoiHiep, dienAn), dienAn, 1)
 		w.opensPrintsAndVerifies(d, dienAn)
 	})

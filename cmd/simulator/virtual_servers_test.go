@@ -11,6 +11,7 @@ import (
 
 	"motcua/crypto/machinekey"
 	"motcua/directory"
+	"motcua/directory/admin"
 	"motcua/directory/catalogue"
 	"motcua/directory/server"
 	"motcua/directory/server/cluster"
@@ -77,7 +78,7 @@ func (w *world) loseDirectory(backup []byte) {
 
 // nextVersion returns the number that an editor's tools give the version after one.
 func (w *world) nextVersion(after uint32) uint32 {
-	var tables server.Catalogue
+	var tables admin.Catalogue
 	b, err := w.ask("dir-1", http.MethodGet, "/catalogue", nil)
 	w.fatal(err)
 	w.fatal(json.Unmarshal(b, &tables))

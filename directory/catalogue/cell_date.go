@@ -7,8 +7,8 @@ import (
 	"time"
 
 	"motcua/directory"
+	"motcua/directory/input"
 	"motcua/directory/lazy"
-	"motcua/directory/normalize/input"
 )
 
 var (

@@ -4,9 +4,9 @@ import (
 	"slices"
 	"strings"
 
+	"motcua/directory/input"
 	"motcua/directory/lazy"
 	"motcua/directory/normalize"
-	"motcua/directory/normalize/input"
 )
 
 // take adds a row with text to the records, or says why it is none. Rows come in order.

@@ -4,8 +4,8 @@ import (
 	"slices"
 	"strings"
 
+	"motcua/directory/input"
 	"motcua/directory/normalize"
-	"motcua/directory/normalize/input"
 )
 
 // Table is a table that [Find] has found. Rows and columns are those of its sheet, from 0.

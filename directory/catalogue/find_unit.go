@@ -4,9 +4,9 @@ import (
 	"slices"
 	"strings"
 
+	"motcua/directory/input"
 	"motcua/directory/lazy"
 	"motcua/directory/normalize"
-	"motcua/directory/normalize/input"
 )
 
 // otherUnits are folded. Ngân and Triệu are also names of places.

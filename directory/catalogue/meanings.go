@@ -8,8 +8,8 @@ import (
 	"strings"
 
 	"motcua/crypto/digest"
+	"motcua/directory/input"
 	"motcua/directory/normalize"
-	"motcua/directory/normalize/input"
 )
 
 // Meanings are what a person has said of headings and words that an importer does not know. While a file is read,

@@ -13,8 +13,8 @@ import (
 	"strings"
 
 	"motcua/directory"
+	"motcua/directory/input"
 	"motcua/directory/lazy"
-	"motcua/directory/normalize/input"
 )
 
 // MaxFile bounds a file of JSON, in bytes; MaxRecords bounds its records.

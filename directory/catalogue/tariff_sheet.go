@@ -12,9 +12,9 @@ import (
 	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/directory/catalogue/tariff"
+	"motcua/directory/input"
 	"motcua/directory/lazy"
 	"motcua/directory/normalize"
-	"motcua/directory/normalize/input"
 )
 
 // TariffSheet names the one sheet of a workbook of tariffs. Each row is a rate or a relief.

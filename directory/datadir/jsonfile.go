@@ -10,7 +10,7 @@ import (
 	"io/fs"
 	"os"
 
-	"motcua/directory/normalize/input"
+	"motcua/directory/input"
 	"motcua/replication/storage/disk"
 )
 

@@ -19,16 +19,6 @@ type WithdrawRequest struct {
 	Terms       directory.Terms        `json:"terms"`
 }
 
-// Nodes use these requests and answers too. They are declared in package admin, so that a node's packages need
-// not import the server.
-type (
-	Catalogue     = admin.Catalogue
-	OfficeRequest = admin.OfficeRequest
-	OfficeAnswer  = admin.OfficeAnswer
-	TracksRequest = admin.TracksRequest
-	ReformRequest = admin.ReformRequest
-)
-
 // PublicationRows is a publication with the keys of the rows it changed.
 type PublicationRows struct {
 	directory.Publication
@@ -124,7 +114,7 @@ func (s *publicAdmin) sendCatalogue(w http.ResponseWriter, r *http.Request) {
 	reply(w, c, err)
 }
 
-func (s *publicAdmin) catalogue(ctx context.Context, since directory.Date) (out Catalogue, err error) {
+func (s *publicAdmin) catalogue(ctx context.Context, since directory.Date) (out admin.Catalogue, err error) {
 	err = s.store.consult(ctx, cluster.Linearizable, func(r state.Reader) error {
 		c, err := state.CatalogueSince(r, since)
 		if err != nil {

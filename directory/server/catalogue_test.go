@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"motcua/directory"
+	"motcua/directory/admin"
 	"motcua/directory/client"
 	"motcua/directory/server"
 )
@@ -96,7 +97,7 @@ func TestOpenDossiersComeFromTheirOffice(t *testing.T) {
 			all[0].Office != commune || all[0].Months[0] != months[0] {
 			t.Errorf("its own figures: %+v, %v", all, err)
 		}
-		c := must[server.Catalogue](w, "dir-2", http.MethodGet, "/catalogue", nil)
+		c := must[admin.Catalogue](w, "dir-2", http.MethodGet, "/catalogue", nil)
 		if len(c.Open) != 1 || c.Open[0].Office != commune || c.Open[0].Counts[0].Open != 4 || len(c.Nodes) != 2 ||
 			len(c.Offices) != 2 {
 			t.Errorf("%+v, nodes %v, %d offices", c.Open, c.Nodes, len(c.Offices))

@@ -9,6 +9,7 @@ import (
 	"strconv"
 
 	"motcua/directory"
+	"motcua/directory/admin"
 	"motcua/directory/command"
 	"motcua/directory/server/cluster"
 	"motcua/directory/state"
@@ -60,7 +61,7 @@ func unrevoked(r state.Reader) (offices []directory.OfficeCode, err error) {
 	return offices, err
 }
 
-func (s *publicAdmin) changeOffices(ctx context.Context, q OfficeRequest) (out OfficeAnswer, err error) {
+func (s *publicAdmin) changeOffices(ctx context.Context, q admin.OfficeRequest) (out admin.OfficeAnswer, err error) {
 	err = s.store.consult(ctx, cluster.Linearizable, func(r state.Reader) (err error) {
 		if out.Preview, err = state.PreviewOffices(r, &q.ChangeOffices, s.now().UnixMilli()); err != nil ||
 			len(q.Ended) == 0 {
@@ -116,7 +117,7 @@ func (s *publicAdmin) publishCalendar(ctx context.Context, c directory.Calendar)
 	return c.Reach(directory.DateOf(s.now())), nil
 }
 
-func (s *publicAdmin) openTracks(ctx context.Context, q TracksRequest) ([]state.OpenTracks, error) {
+func (s *publicAdmin) openTracks(ctx context.Context, q admin.TracksRequest) ([]state.OpenTracks, error) {
 	return readLocal(s.store, func(r state.Reader) ([]state.OpenTracks, error) {
 		return state.CountOpen(ctx, r, q.Ended, q.Root)
 	})

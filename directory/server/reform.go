@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"motcua/directory"
+	"motcua/directory/admin"
 	"motcua/directory/command"
 	"motcua/directory/reform"
 	"motcua/directory/server/monitor"
@@ -40,7 +41,7 @@ func (h reformAdmin) routes(mux *http.ServeMux) {
 	}))
 }
 
-func (h reformAdmin) preview(ctx context.Context, q ReformRequest) ([]reform.Preview, error) {
+func (h reformAdmin) preview(ctx context.Context, q admin.ReformRequest) ([]reform.Preview, error) {
 	return readFresh(ctx, h.store, func(r state.Reader) (_ []reform.Preview, err error) {
 		var open []state.OpenTracks
 		if len(q.Ended) > 0 {

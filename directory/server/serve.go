@@ -11,6 +11,7 @@ import (
 	"motcua/directory/client"
 	"motcua/directory/command"
 	"motcua/directory/server/cluster"
+	"motcua/directory/server/tables"
 	"motcua/directory/state"
 	"motcua/replication/transport"
 )
@@ -75,7 +76,7 @@ func failure(log *slog.Logger, q client.Request, from transport.Caller, err erro
 	if errors.Is(err, cbor.ErrMalformed) {
 		return directory.Errorf("read request", directory.Invalid, "its body is malformed")
 	}
-	if errors.Is(err, cluster.ErrClosed) || errors.Is(err, context.Canceled) {
+	if errors.Is(err, tables.ErrClosed) || errors.Is(err, context.Canceled) {
 		return directory.Errorf("answer", directory.NoLeader, "this server stops: ask another")
 	}
 	log.Error("request failed", "peer", from.Peer.Name, "op", q.Op, "err", err)

@@ -11,6 +11,7 @@ import (
 	"motcua/directory/command"
 	"motcua/directory/edition"
 	"motcua/directory/server/cluster"
+	"motcua/directory/server/tables"
 	"motcua/directory/state"
 )
 
@@ -33,7 +34,7 @@ func (s *store) look(f func(r state.Reader) error) error {
 // or after the server has closed or failed.
 func (s *store) lookOrLog(what string, f func(r state.Reader) error) {
 	err := s.look(f)
-	expected := directory.CodeOf(err) == directory.NoLeader || errors.Is(err, cluster.ErrClosed)
+	expected := directory.CodeOf(err) == directory.NoLeader || errors.Is(err, tables.ErrClosed)
 	if err != nil && !expected && s.cluster.Err() == nil {
 		s.log.Warn("the tables cannot be read", "op", what, "err", err)
 	}

@@ -8,6 +8,7 @@ import (
 	"testing/synctest"
 	"time"
 
+	"motcua/directory/admin"
 	"motcua/directory/server"
 	"motcua/directory/state"
 	"motcua/replication/replicationtest"
@@ -43,9 +44,9 @@ func TestAWeekIsReportedInOneExchange(t *testing.T) {
 		}
 		time.Sleep(10 * time.Second) // dir-1 counts its own tables, and may be a follower
 		open := must[[]state.OpenTracks](w, "dir-1", http.MethodPost, "/tracks/open",
-			server.TracksRequest{Ended: []string{"returned"}})
+			admin.TracksRequest{Ended: []string{"returned"}})
 		if none := must[[]state.OpenTracks](w, "dir-1", http.MethodPost, "/tracks/open",
-			server.TracksRequest{Root: other}); len(none) != 0 {
+			admin.TracksRequest{Root: other}); len(none) != 0 {
 			t.Errorf("another office has %+v", none)
 		}
 		if len(open) != 1 || open[0].Count != week || open[0].Root != commune {

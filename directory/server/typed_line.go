@@ -11,7 +11,7 @@ import (
 	"motcua/directory"
 	"motcua/directory/admin"
 	"motcua/directory/command"
-	"motcua/directory/normalize/input"
+	"motcua/directory/input"
 	"motcua/directory/state"
 )
 

@@ -86,7 +86,7 @@ func TracksOfPerson(r Reader, id directory.AccountID) ([]directory.Track, error)
 	}
 	slices.SortFunc(out, newestFirst)
 	out = slices.CompactFunc(out, func(a, b directory.Track) bool { return a.Code == b.Code }) // on two of the lists
-	return out[:min(len(out), MaxMine)], nil
+	return out[:min(len(out), directory.MaxMine)], nil
 }
 
 // HistoryOf returns the newest lines of an account's history and of those that have become part of it, newest first,

@@ -202,7 +202,7 @@ func (t reportTable) enlist(from directory.OfficeCode, n directory.Track) error 
 	}
 	places := "places/" + string(n.Applicant) + "/" + string(from)
 	taken, _, errTaken := get[uint64](t, places)
-	place := fmt.Sprintf("%s/%04d", places, taken%MaxMine)
+	place := fmt.Sprintf("%s/%04d", places, taken%directory.MaxMine)
 	oldest, full, errOldest := get[string](t, place)
 	if err := errors.Join(errTaken, errOldest); err != nil {
 		return err
@@ -250,9 +250,6 @@ func dossierOf(r Reader, submission string) (n directory.Track, ok bool, err err
 	return n, ok && (n.Alias == submission || n.Alias == ""), err
 }
 
-// MaxMine bounds the tracks returned for one account, and those that one office puts on its list.
-const MaxMine = directory.MaxMine
-
 // TracksOf returns the tracks of an applicant, at most MaxMine, newest first. If there are more, every root office has
 // as many of its own among them as every other: any office may name any applicant, and none shall crowd the others
 // out. A submission that has become a dossier appears once, as the dossier.
@@ -271,8 +268,8 @@ func TracksOf(r Reader, id directory.AccountID) ([]directory.Track, error) {
 		return err
 	})
 	slices.SortFunc(out, newestFirst)
-	if len(out) > MaxMine {
-		out = inTurn(out)[:MaxMine]
+	if len(out) > directory.MaxMine {
+		out = inTurn(out)[:directory.MaxMine]
 		slices.SortFunc(out, newestFirst)
 	}
 	return out, err

@@ -125,7 +125,7 @@ func TestNoOfficeCrowdsAnApplicantsListOut(t *testing.T) {
 		s.report(other, batch...)
 	}
 	mine, err := state.TracksOf(s, "a")
-	if err != nil || len(mine) != state.MaxMine {
+	if err != nil || len(mine) != directory.MaxMine {
 		t.Fatalf("%d tracks, %v", len(mine), err)
 	}
 	var own []string
@@ -173,7 +173,7 @@ func TestAnApplicantsListIsBoundedByOffice(t *testing.T) {
 		}
 		newest = newest || k == "mine/a/AAAA-2399"
 	}
-	if rows > state.MaxMine+3 || !newest {
+	if rows > directory.MaxMine+3 || !newest {
 		t.Errorf("one office has put %d dossiers on a list, the newest among them: %v", rows, newest)
 	}
 	for _, code := range []string{real.Code, shared.Code} {

@@ -12,7 +12,7 @@ import (
 	"motcua/crypto/encrypt"
 	"motcua/crypto/signed"
 	"motcua/directory"
-	"motcua/node/base/lazy"
+	"motcua/directory/lazy"
 )
 
 // Bounds of what an event or submission may hold.

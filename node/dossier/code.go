@@ -8,8 +8,8 @@ import (
 	"unicode"
 
 	"motcua/directory"
-	"motcua/directory/normalize/input"
-	"motcua/node/base/lazy"
+	"motcua/directory/input"
+	"motcua/directory/lazy"
 )
 
 // NewCode makes the official code of the n-th dossier an office accepts on a day: office, date and running number, as

@@ -11,7 +11,7 @@ import (
 
 	"motcua/crypto/digest"
 	"motcua/crypto/signed"
-	"motcua/directory/normalize/input"
+	"motcua/directory/input"
 	"motcua/node/dossier/action"
 )
 

@@ -9,7 +9,7 @@ import (
 	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/directory/catalogue/tariff"
-	"motcua/node/base/lazy"
+	"motcua/directory/lazy"
 	"motcua/node/dossier/action"
 )
 

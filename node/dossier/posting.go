@@ -9,8 +9,8 @@ import (
 	"strings"
 
 	"motcua/directory"
+	"motcua/directory/lazy"
 	"motcua/directory/normalize"
-	"motcua/node/base/lazy"
 )
 
 // A public posting (niêm yết) gives others time to object, and nothing shortens it. The catalogue says it in the name

@@ -7,7 +7,7 @@ import (
 	"fmt"
 	"strings"
 
-	"motcua/directory/normalize/input"
+	"motcua/directory/input"
 	"motcua/node/mail/sms"
 )
 

@@ -10,13 +10,10 @@ import (
 	"motcua/node/mail/sms"
 )
 
-// Template is the wording of one kind of message, which an office registers with its provider. All are in Vietnamese.
-type Template = sms.Template
-
 // wordings are the templates of messages about no dossier, by the keys of their words.
-func wordings() map[string]Template {
+func wordings() map[string]sms.Template {
 	code, mandate := []string{"otp", "ending"}, []string{"giver", "agent"}
-	return map[string]Template{
+	return map[string]sms.Template{
 		"behalf.told":        {Kind: "on_behalf", Params: []string{"action", "officer"}},
 		"code.to_allow":      {Kind: "code_allow", Params: []string{"otp", "action"}},
 		"code.to_confirm":    {Kind: "code_confirm", Params: code},
@@ -35,7 +32,7 @@ func Worded(l i18n.Lang, subject, key, first, second string) Wording {
 	return Wording{Subject: l.T(subject), Text: l.T(key, first, second), key: key, values: [2]string{first, second}}
 }
 
-func wordingTemplate(key string) Template {
+func wordingTemplate(key string) sms.Template {
 	t, known := wordings()[key]
 	if known {
 		t.Text = i18n.VI.T(key, "{"+t.Params[0]+"}", "{"+t.Params[1]+"}")
@@ -44,9 +41,9 @@ func wordingTemplate(key string) Template {
 }
 
 // newsTemplate says what [Notice.Short] says, without the address and the telephone: a provider wants these fixed.
-func newsTemplate(n News) Template {
+func newsTemplate(n News) sms.Template {
 	l, key := i18n.VI, "told."+n.String()
-	t := Template{Kind: n.String(), Params: []string{"office", "code"}}
+	t := sms.Template{Kind: n.String(), Params: []string{"office", "code"}}
 	if n == FeeDue {
 		t.Text = "{office}: " + l.T("told.about", "{code}", l.T("told.fee.amount", "{amount}")) + ". {how}"
 		t.Params = append(t.Params, "amount", "how")
@@ -67,7 +64,7 @@ func newsTemplate(n News) Template {
 }
 
 // templates lists those of some news, and of all messages about no dossier.
-func templates(takes func(News) bool) (all []Template) {
+func templates(takes func(News) bool) (all []sms.Template) {
 	for _, n := range sorting.Keys(names) {
 		if n == trial || takes(n) {
 			all = append(all, newsTemplate(n))
@@ -87,7 +84,7 @@ func allKinds() (kinds []string) {
 }
 
 // needed are the templates of all that the gateway may be given.
-func (g Gateway) needed() []Template { return templates(g.needs) }
+func (g Gateway) needed() []sms.Template { return templates(g.needs) }
 
 func (g Gateway) needs(n News) bool {
 	s := Settings{SMS: &g}
@@ -96,7 +93,7 @@ func (g Gateway) needs(n News) bool {
 
 // Registration is a template as an office registers it.
 type Registration struct {
-	Template
+	sms.Template
 	ID      string `json:"id,omitempty"`    // under which the provider has it
 	Title   string `json:"title,omitempty"` // for Zalo, which wants 9 to 65 characters
 	Lengths []int  `json:"lengths"`         // the characters to allow for each parameter
@@ -121,7 +118,7 @@ func (g Gateway) Registrations() (all []Registration) {
 	return all
 }
 
-func forProvider(t Template, s sms.Settings) Template {
+func forProvider(t sms.Template, s sms.Settings) sms.Template {
 	if !s.TakesAccents() {
 		t.Text = normalize.Plain(t.Text)
 	}

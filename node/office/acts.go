@@ -18,7 +18,6 @@ import (
 	"motcua/node/store/blob"
 	"motcua/node/store/env"
 	"motcua/node/store/ledger"
-	"motcua/node/store/ledger/memo"
 )
 
 // Acts are what staff do with dossiers.
@@ -114,7 +113,7 @@ func (ac *Acts) Record(
 	}
 
 	decide := func(held ledger.Held, by dossier.Act) (dossier.Event, error) {
-		if kind == action.MemoReturned && !memo.MayReturn(ac.Premises, held.Plan, held.State) {
+		if kind == action.MemoReturned && !ledger.MayReturnMemo(ac.Premises, held.Plan, held.State) {
 			return dossier.Event{}, noMemoToReturn()
 		}
 

@@ -65,11 +65,6 @@ type Drafts struct {
 	guard   *vouched.Guard
 }
 
-// The bounds of a draft.
-const (
-	MaxPaper = ledger.MaxPaper
-)
-
 // InCharge tells whether an office may be handed a procedure: the one it names, its successor or branch, or any of
 // its level.
 func (dr *Drafts) InCharge(p directory.Procedure, code directory.OfficeCode) bool {
@@ -291,7 +286,7 @@ func (dr *Drafts) Attach(ctx context.Context, c env.Citizen, id, requirement str
 	if err := dr.Store.View(func(t *store.Tx) error { return roomFor(t, c, 0) }); err != nil {
 		return err
 	}
-	f, err := sealUpload(ctx, dr.Blobs, u, requirement, MaxPaper)
+	f, err := sealUpload(ctx, dr.Blobs, u, requirement, ledger.MaxPaper)
 	if err != nil {
 		return err
 	}

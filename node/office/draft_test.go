@@ -148,7 +148,7 @@ func TestDrafts(t *testing.T) {
 	}
 	if err := n.Drafts.Attach(ctx, c, id, "form",
 		blob.Upload{Name: "a.pdf", Body: bytes.NewReader(append(officetest.PDF,
-			make([]byte, office.MaxPaper)...))}); !errors.Is(err, blob.ErrTooLarge) {
+			make([]byte, ledger.MaxPaper)...))}); !errors.Is(err, blob.ErrTooLarge) {
 		t.Errorf("too large: %v", err)
 	}
 	if err := n.Drafts.Attach(ctx, c, id, "other", blob.Upload{Name: "a.pdf",

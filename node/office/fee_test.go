@@ -14,7 +14,6 @@ import (
 	"motcua/node/backup/recovery"
 	"motcua/node/casework/query"
 	"motcua/node/document/vietqr"
-	"motcua/node/document/vietqr/paycode"
 	"motcua/node/dossier"
 	"motcua/node/dossier/action"
 	"motcua/node/payment"
@@ -175,7 +174,7 @@ func TestALongNameIsFoundAfterPayments(t *testing.T) {
 		r.Terms = slices.DeleteFunc(r.Terms, func(w string) bool { return strings.EqualFold(w, dossier.Reference(code)) })
 		return errors.Join(err, tx.Rows().Put(r))
 	}))
-	for _, words := range []string{"Khánh Hòa", dossier.Reference(code), paycode.Of(dossier.Reference(code))} {
+	for _, words := range []string{"Khánh Hòa", dossier.Reference(code), vietqr.PaymentCode(dossier.Reference(code))} {
 		if found, err := root.Lists.List(ctx, officer, query.Filter{Search: words}); err != nil ||
 			len(found.Lines) != 1 {
 			t.Errorf("%s finds %d: %v", words, len(found.Lines), err)

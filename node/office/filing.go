@@ -13,7 +13,6 @@ import (
 	"motcua/node/casework/query"
 	"motcua/node/dossier"
 	"motcua/node/dossier/form"
-	"motcua/node/dossier/form/sameas"
 	"motcua/node/store"
 	"motcua/node/store/env"
 	"motcua/node/store/ledger"
@@ -128,7 +127,7 @@ func (dr *Drafts) SaveAnswers(
 			return nil
 		}
 		if d.Reply == nil && values.Has(form.SeenField) { // any other post gives all answers anew
-			sameas.ForgetReplaced(f, merged, d.Answers)
+			form.ForgetReplaced(f, merged, d.Answers)
 		}
 
 		answers, wrong := withHolders(f, c, *d).Decode(merged)
@@ -138,7 +137,7 @@ func (dr *Drafts) SaveAnswers(
 			d.Answers = f.Sound(answers, d.Answers, wrong)
 		}
 		if d.Reply == nil {
-			d.Ticks = sameas.Ticks(f, merged, d.Answers)
+			d.Ticks = form.SameAsTicks(f, merged, d.Answers)
 		}
 		return nil
 	})

@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"slices"
 
-	"motcua/node/casework/attachment/papermark"
+	"motcua/node/casework/attachment"
 	"motcua/node/casework/correction/replacement"
 	"motcua/node/casework/warnings"
 	"motcua/node/dossier"
@@ -22,7 +22,7 @@ func (ac *Acts) following(ctx context.Context, held ledger.Held, event dossier.E
 		return ledger.Change{}, err
 	}
 
-	event, err := papermark.Mark(ctx, ac.Blobs, &held.State, event)
+	event, err := attachment.MarkForHandSigning(ctx, ac.Blobs, &held.State, event)
 	if err != nil {
 		return ledger.Change{}, err
 	}

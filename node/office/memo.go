@@ -9,7 +9,6 @@ import (
 	"motcua/node/dossier"
 	"motcua/node/dossier/action"
 	"motcua/node/store/ledger"
-	"motcua/node/store/ledger/memo"
 )
 
 // memoPost sends memos.
@@ -80,9 +79,9 @@ func (ac *Acts) replacesMemo(k action.Kind, h ledger.Held) bool {
 
 	i, left := h.Plan.Next(h.State)
 	if k == action.StepDone {
-		return left && memo.GoesWithReport(ac.Premises, h, i)
+		return left && ledger.MemoGoesWithReport(ac.Premises, h, i)
 	}
-	return left && memo.Decision(h.Plan, i) != "" && h.Plan.Places[i-1] == h.State.Office
+	return left && ledger.MemoDecision(h.Plan, i) != "" && h.Plan.Places[i-1] == h.State.Office
 }
 
 // asSignatory drops the other roles of a signatory, also of one by delegation. An event names one role, and the

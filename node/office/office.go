@@ -173,9 +173,6 @@ type Office struct {
 	Reports Reports
 }
 
-// MessageDraft is what [Office.Messages] takes, for programs that cannot import its package.
-type MessageDraft = messaging.Draft
-
 // New makes an office, and removes from the spool the parcels that no act came to send. Nothing runs before
 // Background.
 func New(c Config) *Office {

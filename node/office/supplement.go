@@ -243,7 +243,7 @@ func (ac *Acts) sealBrought(
 		if len(out) >= ledger.MaxPapers {
 			return nil, tooManyPapers()
 		}
-		f, err := sealUpload(ctx, ac.Blobs, *b, b.Field, MaxPaper)
+		f, err := sealUpload(ctx, ac.Blobs, *b, b.Field, ledger.MaxPaper)
 		if err != nil {
 			return nil, err
 		}

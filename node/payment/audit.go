@@ -7,7 +7,7 @@ import (
 	"slices"
 
 	"motcua/directory"
-	"motcua/node/base/i18n/bilingual"
+	"motcua/node/base/i18n"
 	"motcua/node/payment/receipt"
 	"motcua/node/store"
 	"motcua/node/store/consistency"
@@ -49,7 +49,7 @@ func (tl *Till) check(name, title string, steps ...func(auditor) error) consiste
 			return err
 		})
 	}
-	return consistency.Check{Name: name, Title: bilingual.Text(title), Run: run}
+	return consistency.Check{Name: name, Title: i18n.Both(title), Run: run}
 }
 
 // add lists a difference. Unless it has a page, its remedy begins at the cash of its day.

@@ -11,7 +11,6 @@ import (
 	"motcua/crypto/signed"
 	"motcua/directory"
 	"motcua/node/base/i18n"
-	"motcua/node/base/i18n/bilingual"
 	"motcua/node/payment/receipt"
 	"motcua/node/store/consistency"
 	"motcua/node/store/consistency/finding"
@@ -139,8 +138,8 @@ func (a auditor) counted(c Closing) error {
 	a.add(c.Day, consistency.Difference{
 		Kind:    "cash_differs",
 		Records: []string{c.Name()},
-		What:    bilingual.From(words),
-		Remedy:  bilingual.Text("differs.do.clear"),
+		What:    i18n.BothFrom(words),
+		Remedy:  i18n.Both("differs.do.clear"),
 		Page:    finding.Page(a.t, "/desk/cash/clear"),
 	})
 	return nil

@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"motcua/crypto/digest"
-	"motcua/node/base/i18n/bilingual"
+	"motcua/node/base/i18n"
 	"motcua/node/dossier"
 	"motcua/node/payment/receipt"
 	"motcua/node/store"
@@ -166,7 +166,7 @@ func (a auditor) providerNumbers(r receipt.Receipt) error {
 
 func receiptDifference(key, remedy string, r receipt.Receipt, more ...string) consistency.Difference {
 	d := finding.Of(key, append([]string{r.Name(), r.Code}, more...)...)
-	d.Remedy = bilingual.Text(remedy)
+	d.Remedy = i18n.Both(remedy)
 	d.Page = "/desk/receipts/" + r.Payment.String()
 	return d
 }

@@ -15,7 +15,6 @@ import (
 	"motcua/node/document/layout"
 	"motcua/node/document/signedqr"
 	"motcua/node/dossier"
-	"motcua/node/payment/feekind"
 	"motcua/node/payment/receipt"
 	"motcua/node/store"
 	"motcua/node/store/ledger"
@@ -136,11 +135,11 @@ func (c Closing) sheet(office string, takings []Taking) layout.Sheet {
 
 // byKind is the table of the sums of each kind of fee.
 func (c Closing) byKind(takings []Taking) layout.Block {
-	fees := map[digest.Digest]feekind.Split{}
+	fees := map[digest.Digest]FeeSplit{}
 	for _, x := range takings {
 		fees[x.Event] = x.Fees
 	}
-	all, cash := feekind.Sums{}, feekind.Sums{}
+	all, cash := FeeSums{}, FeeSums{}
 	for _, e := range c.Entries {
 		all.Add(fees[e.Event], e.Sum)
 		if e.Means == dossier.Cash {

@@ -12,8 +12,8 @@ import (
 
 	"motcua/crypto/digest"
 	"motcua/directory"
-	"motcua/directory/normalize/input"
-	"motcua/node/base/lazy"
+	"motcua/directory/input"
+	"motcua/directory/lazy"
 	"motcua/node/base/sorting"
 	"motcua/node/dossier"
 	"motcua/node/dossier/label"

@@ -11,7 +11,6 @@ import (
 	"motcua/node/dossier"
 	"motcua/node/dossier/action"
 	"motcua/node/dossier/terms"
-	"motcua/node/payment/feekind"
 	"motcua/node/payment/receipt"
 	"motcua/node/store"
 	"motcua/node/store/env"
@@ -42,7 +41,7 @@ type Booking struct {
 	By      string              `cbor:"5,keyasint,omitempty"`
 	Cashier directory.AccountID `cbor:"6,keyasint,omitempty"`
 	Reason  string              `cbor:"7,keyasint,omitempty"` // for a refund
-	Fees    feekind.Split       `cbor:"8,keyasint,omitempty"`
+	Fees    FeeSplit            `cbor:"8,keyasint,omitempty"`
 }
 
 func (b Booking) day() directory.Date { return directory.DateOf(env.Millis(b.At)) }
@@ -117,8 +116,8 @@ func (tl *Till) extractsFrom(t *store.Tx, r store.Row) (map[string]Extract, erro
 }
 
 // feesPaid splits each payment of a chain over the bill of its moment, as its receipt does.
-func (tl *Till) feesPaid(chain []dossier.Signed, s dossier.State) (map[digest.Digest]feekind.Split, error) {
-	all := map[digest.Digest]feekind.Split{}
+func (tl *Till) feesPaid(chain []dossier.Signed, s dossier.State) (map[digest.Digest]FeeSplit, error) {
+	all := map[digest.Digest]FeeSplit{}
 	if len(s.Bill.Payments) == 0 {
 		return all, nil
 	}
@@ -136,7 +135,7 @@ func (tl *Till) feesPaid(chain []dossier.Signed, s dossier.State) (map[digest.Di
 		case action.Paid:
 			var paid dossier.Paid
 			paid, err = dossier.BodyOf[dossier.Paid](e.Event)
-			all[e.ID()] = feekind.Of(receipt.ItemsOf(bill.Items, received, paid.Amount))
+			all[e.ID()] = SplitOf(receipt.ItemsOf(bill.Items, received, paid.Amount))
 			amounts[e.ID()] = paid.Amount
 			received += paid.Amount
 		case action.Refunded:

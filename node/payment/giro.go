@@ -9,7 +9,6 @@ import (
 	"motcua/crypto/cbor"
 	"motcua/directory"
 	"motcua/node/document/vietqr"
-	"motcua/node/document/vietqr/paycode"
 	"motcua/node/dossier"
 	"motcua/node/store"
 	"motcua/node/store/env"
@@ -42,7 +41,7 @@ func GiroOf(code string, bill dossier.Bill, to *vietqr.Account) *Giro {
 }
 
 // PurposeOf is what the payer of a dossier writes into a transfer: its reference, with check letters.
-func PurposeOf(code string) string { return paycode.Of(dossier.Reference(code)) }
+func PurposeOf(code string) string { return vietqr.PaymentCode(dossier.Reference(code)) }
 
 // LettersSince is the day from which the office's slips have check letters, "" if that is not known. The release
 // that brought them is also the first to run [Till.RebuildTakings], which notes its day.

@@ -7,7 +7,6 @@ import (
 	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/node/base/i18n"
-	"motcua/node/base/i18n/bilingual"
 	"motcua/node/dossier"
 	"motcua/node/payment/receipt"
 	"motcua/node/store"
@@ -37,7 +36,7 @@ func receiptRecords(t *store.Tx, r receipt.Receipt) ([]lifecycle.Record, error) 
 		return i18n.Address(l.Money(r.Amount), r.Code)
 	}
 	return []lifecycle.Record{{
-		At: r.At, Code: r.Name(), What: bilingual.From(what),
+		At: r.At, Code: r.Name(), What: i18n.BothFrom(what),
 		Persons: []dossier.Applicant{payer},
 		Readers: lifecycle.Readers{Procedure: row.Procedure, Version: row.ProcVersion, Dossier: r.Chain},
 	}}, ledger.UnlessGone(err)

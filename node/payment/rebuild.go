@@ -12,7 +12,6 @@ import (
 	"motcua/crypto/signed"
 	"motcua/directory"
 	"motcua/node/dossier"
-	"motcua/node/payment/feekind"
 	"motcua/node/payment/receipt"
 	"motcua/node/store"
 	"motcua/node/store/env"
@@ -162,7 +161,7 @@ func (tl *Till) fromReceipt(t *store.Tx, r receipt.Receipt) error {
 		}
 		paid := dossier.Paid{Amount: r.Amount, Means: r.Means, Series: r.Ref.Series, Number: r.Ref.Digits()}
 		x.Applicant = cmp.Or(x.Applicant, r.Payer.Name)
-		fees := feekind.Of(r.Items)
+		fees := SplitOf(r.Items)
 		x.Bookings = append(x.Bookings, Booking{
 			Event: r.Payment, At: r.At, Payment: r.Payment, Paid: paid, By: r.Cashier, Fees: fees,
 		})

@@ -9,7 +9,6 @@ import (
 	"motcua/node/base/i18n"
 	"motcua/node/base/sorting"
 	"motcua/node/dossier"
-	"motcua/node/payment/feekind"
 	"motcua/node/payment/receipt"
 	"motcua/node/store"
 	"motcua/node/store/consistency/finding"
@@ -30,7 +29,7 @@ type Taking struct {
 	Cashier   directory.AccountID // whose name By is
 	Reason    string              // why it was taken back
 	Payer     string              // on the receipt, if that is kept here and does not name the applicant
-	Fees      feekind.Split
+	Fees      FeeSplit
 }
 
 // MaxTakingDays bounds what can be asked for at once.

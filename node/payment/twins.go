@@ -9,7 +9,7 @@ import (
 	"motcua/crypto/digest"
 	"motcua/crypto/signed"
 	"motcua/directory"
-	"motcua/node/base/i18n/bilingual"
+	"motcua/node/base/i18n"
 	"motcua/node/store"
 	"motcua/node/store/consistency/finding"
 	"motcua/node/store/damage"
@@ -114,7 +114,7 @@ func (a auditor) addTwins(twins namedTwins, day directory.Date, key, first, seco
 	}
 
 	d := finding.Of(key, first, second)
-	d.Remedy = bilingual.Text("differs.do.twins")
+	d.Remedy = i18n.Both("differs.do.twins")
 	d.Page = "/desk/data"
 	a.add(day, d)
 }

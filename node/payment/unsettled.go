@@ -7,7 +7,6 @@ import (
 	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/node/base/i18n"
-	"motcua/node/base/i18n/bilingual"
 	"motcua/node/dossier"
 	"motcua/node/dossier/label"
 	"motcua/node/store"
@@ -180,7 +179,7 @@ func (tl *Till) unsettledCash(t *store.Tx) (all []directory.Text, _ error) {
 		words := func(l i18n.Lang) string {
 			return l.T("cash.unsettled", l.Number(sum), l.Date(open[0].At), l.Date(open[len(open)-1].At))
 		}
-		all = append(all, bilingual.From(words))
+		all = append(all, i18n.BothFrom(words))
 	}
 	return all, errors.Join(errOldest, err)
 }
@@ -213,5 +212,5 @@ func counted(key string, n int) []directory.Text {
 	if n == 0 {
 		return nil
 	}
-	return []directory.Text{bilingual.Text(key, n)}
+	return []directory.Text{i18n.Both(key, n)}
 }

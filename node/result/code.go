@@ -3,7 +3,7 @@ package result
 import (
 	"image"
 
-	"motcua/node/document/layout/pagecode"
+	"motcua/node/document/layout"
 	"motcua/node/document/pades"
 	"motcua/node/document/pdf"
 	"motcua/node/document/qrcode"
@@ -15,9 +15,9 @@ import (
 const (
 	codeLeft     = 32 * mm
 	codeSide     = 28 * mm
-	codeQuiet    = pagecode.Quiet
-	captionWidth = pagecode.CaptionWidth
-	captionSize  = pagecode.CaptionSize
+	codeQuiet    = layout.CodeQuiet
+	captionWidth = layout.CaptionWidth
+	captionSize  = layout.CaptionSize
 	leastMargin  = 7 * mm // printers reach no further
 )
 
@@ -41,7 +41,7 @@ func findRoom(file []byte, signatory string) (room codeRoom, found bool) {
 	if err != nil || at.gap == 0 || at.seal(nil, nil).X < codeLeft+codeSide+captionWidth {
 		return room, false
 	}
-	f, page, err := pagecode.OpenPage(file, at.page)
+	f, page, err := layout.OpenPage(file, at.page)
 	if err != nil || len(f.Dict(f.Dict(page.Dict["Resources"])["XObject"])) > 0 {
 		return room, false
 	}
@@ -66,7 +66,7 @@ func (is *Issuer) withCode(draft []byte, room codeRoom, c signedqr.Claim) ([]byt
 	if err != nil {
 		return nil, err
 	}
-	return pagecode.Draw(draft, room.at.page, room.square, signed, c.Mark())
+	return layout.DrawCode(draft, room.at.page, room.square, signed, c.Mark())
 }
 
 // codeEntries show the code and its caption with a signature, in a file that is signed already.

@@ -18,7 +18,7 @@ import (
 	"motcua/node/document/letterhead"
 	"motcua/node/document/pades"
 	"motcua/node/document/pdf"
-	"motcua/node/document/pdf/pdfa"
+	"motcua/node/document/pdfa"
 	"motcua/node/document/signedqr"
 	"motcua/node/dossier"
 	"motcua/node/dossier/letter"

@@ -12,7 +12,7 @@ import (
 	"motcua/node/document/layout"
 	"motcua/node/document/pades"
 	"motcua/node/document/pdf"
-	"motcua/node/document/pdf/pdfa"
+	"motcua/node/document/pdfa"
 	"motcua/node/dossier/letter"
 	"motcua/node/signing"
 	"motcua/node/signing/signer"

@@ -20,7 +20,9 @@ import (
 	"motcua/node/catalogue/contact"
 	"motcua/node/office/config"
 	"motcua/node/payment"
+	"motcua/node/records/selfaudit"
 	"motcua/node/server/https"
+	"motcua/node/server/standby"
 	"motcua/node/server/update"
 	"motcua/node/signing"
 	"motcua/node/store"
@@ -63,15 +65,15 @@ type Status struct {
 	HTTPS    *https.Status `json:"https,omitempty"`
 	Settings config.Status `json:"settings"`
 	// Standby is nil where the office has none. A standby itself fills only this, Office, Version and Started.
-	Standby *StandbyStatus `json:"standby,omitempty"`
+	Standby *standby.Status `json:"standby,omitempty"`
 	// UnreadFiles are those of the settings that cannot be read for the backup.
-	UnreadFiles []UnreadFile `json:"unread_files,omitempty"`
+	UnreadFiles []settingscopy.Unread `json:"unread_files,omitempty"`
 	// Drills tell whether that backup restores.
 	Drills restorecheck.Record `json:"drills"`
 	// Data tells what is lost or damaged, and when everything was last read through.
 	Data scrub.Report `json:"data"`
 	// Audit tells whether the office's records agreed at the last self-audit.
-	Audit AuditSummary `json:"audit,omitzero"`
+	Audit selfaudit.Summary `json:"audit,omitzero"`
 	// Calendar tells how far the calendar of working days reaches that this node has.
 	Calendar directory.CalendarReach `json:"calendar"`
 	// NoContact names this office if the directory has no telephone number or address of it.
@@ -218,9 +220,6 @@ func (tl *tools) adminLine(w http.ResponseWriter, r *http.Request) {
 	}
 	answer(w, map[string]bool{"up": in.Up}, nil)
 }
-
-// BundleReport says what was taken from a bundle.
-type BundleReport = bundle.Summary
 
 // decodeRequest reads a request's JSON body, of at most limit bytes.
 func decodeRequest(w http.ResponseWriter, r *http.Request, limit int64, v any) error {

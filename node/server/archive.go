@@ -15,10 +15,6 @@ import (
 
 // What motcua node archive sends.
 type (
-	// ArchiveOrder begins a hand-over to the archive, or goes on with one.
-	ArchiveOrder = archive.Order
-	// ArchiveRequest asks for its next package, or for its record.
-	ArchiveRequest = archivepack.Request
 	// ArchiveReceipt confirms that a package is stored and was read back.
 	ArchiveReceipt struct {
 		Number string        `json:"number"`
@@ -73,16 +69,16 @@ func inTurn[In, Out any](a *archiveTools, do func(context.Context, In) (Out, err
 	})
 }
 
-func (a *archiveTools) begin(ctx context.Context, o ArchiveOrder) (ArchiveStanding, error) {
+func (a *archiveTools) begin(ctx context.Context, o archive.Order) (ArchiveStanding, error) {
 	h, err := a.Register().Begin(ctx, o)
 	if err != nil {
 		return ArchiveStanding{}, err
 	}
 	a.Office.Log.Info("hand-over to the archive asked for", "number", h.Number(), "to", h.Recipient)
-	return a.standing(ctx, ArchiveRequest{Number: h.Number()})
+	return a.standing(ctx, archivepack.Request{Number: h.Number()})
 }
 
-func (a *archiveTools) standing(_ context.Context, q ArchiveRequest) (s ArchiveStanding, err error) {
+func (a *archiveTools) standing(_ context.Context, q archivepack.Request) (s ArchiveStanding, err error) {
 	if s.HandOver, s.Confirmed, err = a.Register().Find(q.Number); err != nil {
 		return s, err
 	}
@@ -99,11 +95,11 @@ func (a *archiveTools) confirm(ctx context.Context, r ArchiveReceipt) (ArchiveSt
 	if err := a.Register().Confirm(ctx, r.Number, r.Digest); err != nil {
 		return ArchiveStanding{}, err
 	}
-	return a.standing(ctx, ArchiveRequest{Number: r.Number})
+	return a.standing(ctx, archivepack.Request{Number: r.Number})
 }
 
 // finish answers with the files that lie beside the packages.
-func (a *archiveTools) finish(ctx context.Context, q ArchiveRequest) (map[string][]byte, error) {
+func (a *archiveTools) finish(ctx context.Context, q archivepack.Request) (map[string][]byte, error) {
 	if err := a.Register().Finish(ctx, q.Number, q.AcceptDamage); err != nil {
 		return nil, err
 	}
@@ -112,7 +108,7 @@ func (a *archiveTools) finish(ctx context.Context, q ArchiveRequest) (map[string
 
 // write answers with the next package as a tar stream.
 func (a *archiveTools) write(w http.ResponseWriter, r *http.Request) {
-	var q ArchiveRequest
+	var q archivepack.Request
 	if err := decodeRequest(w, r, 8<<10, &q); err != nil {
 		answer(w, nil, err)
 		return

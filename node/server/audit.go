@@ -1,16 +1,6 @@
 package server
 
-import (
-	"net/http"
-
-	"motcua/node/records/selfaudit"
-)
-
-// AuditReport is the outcome of an office's self-audit.
-type AuditReport = selfaudit.Report
-
-// AuditSummary is an [AuditReport] in one line.
-type AuditSummary = selfaudit.Summary
+import "net/http"
 
 // adminAudit runs a whole audit.
 func (n *Server) adminAudit(w http.ResponseWriter, r *http.Request) {

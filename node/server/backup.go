@@ -24,7 +24,7 @@ import (
 	"motcua/node/office"
 	"motcua/node/store"
 	"motcua/node/store/blob"
-	"motcua/node/store/ledger/restorepoint"
+	"motcua/node/store/ledger"
 	"motcua/replication"
 	"motcua/replication/backupserver"
 	"motcua/replication/clonecheck"
@@ -112,9 +112,6 @@ func (n *folder) openBackups(l *transport.Link, o *office.Office) (backups, erro
 	o.Eraser.LastCopy = own.LastCopy
 	return backups{key, own, others, claim}, nil
 }
-
-// UnreadFile is a file of the settings that cannot be read, and whether the backup has its last copy.
-type UnreadFile = settingscopy.Unread
 
 func (n *folder) copySettings(ctx context.Context) {
 	if err := settingscopy.Keep(ctx, n.store, n.cfg.Dir); err != nil && ctx.Err() == nil {
@@ -383,11 +380,8 @@ type Restored struct {
 	Until   time.Time            `json:"until"`   // everything up to then
 	Missing int                  `json:"missing"` // attachments that had not been streamed
 	// Settings are those of outside systems that came back; nil for none.
-	Settings *RestoredSettings `json:"settings,omitempty"`
+	Settings *settingscopy.Back `json:"settings,omitempty"`
 }
-
-// RestoredSettings names the files of settings that came back, and those that they name and the backup lacks.
-type RestoredSettings = settingscopy.Back
 
 // FinishRestore opens a backup that was fetched with the officials' answer. Then the node can be served.
 // After a crash it does what is left.
@@ -421,7 +415,7 @@ func fetchedUntil(dir string) time.Time {
 	return time.Unix(q.Until, 0)
 }
 
-func restoreSettings(dir string, o store.Options) (*RestoredSettings, error) {
+func restoreSettings(dir string, o store.Options) (*settingscopy.Back, error) {
 	s, err := store.Open(filepath.Join(dir, storeFolder), o)
 	if err != nil {
 		return nil, err
@@ -478,7 +472,7 @@ func afterRestore(ctx context.Context, dir string, o store.Options, until time.T
 		if err := recovery.MarkRestored(t, at); err != nil {
 			return err
 		}
-		return restorepoint.Set(t, restorepoint.Point{Until: until, At: at})
+		return ledger.SetRestorePoint(t, ledger.RestorePoint{Until: until, At: at})
 	})
 	if err != nil {
 		return 0, err

@@ -8,7 +8,6 @@ import (
 
 	"motcua/node/store"
 	"motcua/node/store/ledger"
-	"motcua/node/store/ledger/restorepoint"
 )
 
 func TestARestoreIsNotDatedBeforeItsBackup(t *testing.T) {
@@ -43,7 +42,7 @@ func TestARestoreRemembersHowFarItsBackupReached(t *testing.T) {
 	}
 	defer s.Close()
 
-	p, err := restorepoint.Last(s)
+	p, err := ledger.LastRestorePoint(s)
 	if err != nil {
 		t.Fatal(err)
 	}

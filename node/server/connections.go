@@ -15,9 +15,6 @@ import (
 	"motcua/node/signing/signer"
 )
 
-// Connections is the report on a node's outside systems. It holds no secret and no personal data.
-type Connections = probe.Report
-
 // systems lists every outside system that a node can use, in the order of a dossier's life. One that is not
 // configured is listed without Try.
 func (n *parts) systems() []probe.System {
@@ -45,8 +42,8 @@ func (n *parts) systems() []probe.System {
 }
 
 // Connections tries every configured outside system with harmless calls.
-func (n *Server) Connections(ctx context.Context) Connections {
-	return Connections{
+func (n *Server) Connections(ctx context.Context) probe.Report {
+	return probe.Report{
 		Version: n.cfg.Version, Office: string(n.enrolment.Office), At: n.cfg.Now().In(directory.Zone),
 		Systems: probe.Run(ctx, n.systems(), mail.SecretsIn(probe.SecretFiles(os.DirFS(n.cfg.Dir))...)...),
 	}

@@ -47,7 +47,7 @@ func (cfg StandbyConfig) follower() standby.Config {
 
 // Join makes an empty folder that of an office's second machine. The office will be reached at addr once it is here;
 // an empty portal stays as it is.
-func (cfg StandbyConfig) Join(ctx context.Context, v Invitation, addr, portal string) error {
+func (cfg StandbyConfig) Join(ctx context.Context, v standby.Invitation, addr, portal string) error {
 	if err := standby.Join(ctx, cfg.follower(), v, addr, portal); err != nil {
 		return fmt.Errorf("join office %s: %w", v.Office, err)
 	}

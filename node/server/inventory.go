@@ -7,9 +7,6 @@ import (
 	"motcua/node/records/privacy/inventory"
 )
 
-// Inventory lists the personal data that an office holds.
-type Inventory = inventory.Inventory
-
 // adminInventory answers with the inventory, in English unless Vietnamese is asked for.
 func (tl *tools) adminInventory(w http.ResponseWriter, r *http.Request) {
 	l := i18n.EN

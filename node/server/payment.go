@@ -15,15 +15,6 @@ import (
 	"motcua/node/payment/reconcile"
 )
 
-// PaymentSettings connect the bridge's node to the national payment platform. Without InitURL it is not connected.
-type PaymentSettings = paygate.Settings
-
-// PaymentStatus is how online payment stands.
-type PaymentStatus = checkout.Status
-
-// BankSettings connect a node to SePay or Casso. Without a provider they are those of a [reconcile.Gateway].
-type BankSettings = bankfeed.Settings
-
 func (o outside) paymentRoutes(mux *http.ServeMux) {
 	mux.HandleFunc("POST /bank", withRequest(16<<10, o.setBank))
 	mux.HandleFunc("POST /payment", withRequest(64<<10, o.setPayment))
@@ -42,7 +33,7 @@ func (o outside) connectPlatform() {
 }
 
 // setPayment sets the platform, unless the request is null.
-func (o outside) setPayment(_ context.Context, s *PaymentSettings) (PaymentStatus, error) {
+func (o outside) setPayment(_ context.Context, s *paygate.Settings) (checkout.Status, error) {
 	status, err := o.office.Checkout.Status()
 	if err != nil || s == nil {
 		return status, err
@@ -53,7 +44,7 @@ func (o outside) setPayment(_ context.Context, s *PaymentSettings) (PaymentStatu
 	return o.office.Checkout.Status()
 }
 
-func (o outside) changePlatform(s PaymentSettings, bridge string) error {
+func (o outside) changePlatform(s paygate.Settings, bridge string) error {
 	if s.InitURL != "" {
 		if err := s.Validate(); err != nil {
 			return fmt.Errorf("payment: %w", err)
@@ -67,8 +58,8 @@ func (o outside) changePlatform(s PaymentSettings, bridge string) error {
 }
 
 // bank returns the office's feed or gateway, or neither.
-func (o outside) bank() (BankSettings, *bankfeed.Feed, reconcile.Bank) {
-	var s BankSettings
+func (o outside) bank() (bankfeed.Settings, *bankfeed.Feed, reconcile.Bank) {
+	var s bankfeed.Settings
 	switch o.read(bankFile, &s); {
 	case s.Provider != "":
 		feed, err := bankfeed.New(bankfeed.Config{Settings: s, Now: o.office.Now, Place: o.place, Up: o.link.Line})
@@ -99,7 +90,7 @@ func (o outside) connectBank() {
 }
 
 // setBank sets the bank, unless the request is null.
-func (o outside) setBank(_ context.Context, s *BankSettings) (_ reconcile.Contact, err error) {
+func (o outside) setBank(_ context.Context, s *bankfeed.Settings) (_ reconcile.Contact, err error) {
 	switch {
 	case s == nil:
 	case s.Provider != "":

@@ -5,13 +5,10 @@ import (
 	"motcua/node/casework/attachment/malware"
 )
 
-// ScannerStatus tells how the scan for malware stands.
-type ScannerStatus = malware.Status
-
 // Protection has the facts about an office's security that the doctor judges.
 type Protection struct {
 	Policy        directory.FactorPolicy `json:"policy"`            // as this node last heard it
-	Scanner       *ScannerStatus         `json:"scanner,omitempty"` // nil where files are not scanned
+	Scanner       *malware.Status        `json:"scanner,omitempty"` // nil where files are not scanned
 	PlainPhones   bool                   `json:"plain_phones"`      // phones send scans by plain HTTP
 	SigningAdmins int                    `json:"signing_admins"`    // staff who are both admin and signatory
 }

@@ -8,7 +8,7 @@ import (
 	"net/http"
 	"strings"
 
-	"motcua/directory/normalize/input"
+	"motcua/directory/input"
 	"motcua/node/dossier/form"
 	"motcua/node/payment"
 	"motcua/node/payment/receipt"
@@ -21,11 +21,8 @@ type ReceiptChange struct {
 	Gateway *taxoffice.Gateway `json:"gateway,omitempty"` // one without a URL stands for none
 	Issuer  IssuerChange       `json:"issuer,omitzero"`
 	// Provider chooses who numbers the receipts. Of the same provider, what is empty stays as it is.
-	Provider *ProviderChange `json:"provider,omitempty"`
+	Provider *einvoice.Settings `json:"provider,omitempty"`
 }
-
-// ProviderChange is an account at a provider of receipts. Its secrets are the names of files.
-type ProviderChange = einvoice.Settings
 
 // IssuerChange has the fields of an [motcua/node/payment/receipt.Issuer]. At first, name and address are those of the office.
 type IssuerChange struct {
@@ -66,8 +63,8 @@ func (st *sendSettings) loadReceiptProvider() {
 }
 
 // withKeptAccount fills in what a change leaves empty, and checks the result.
-func (st *sendSettings) withKeptAccount(in ProviderChange) (ProviderChange, error) {
-	var old ProviderChange
+func (st *sendSettings) withKeptAccount(in einvoice.Settings) (einvoice.Settings, error) {
+	var old einvoice.Settings
 	if providerFile.in(st.cfg.Dir).Load(&old) == nil && old.Provider == in.Provider {
 		in.URL, in.Portal = cmp.Or(in.URL, old.URL), cmp.Or(in.Portal, old.Portal)
 		in.User, in.Secret = cmp.Or(in.User, old.User), cmp.Or(in.Secret, old.Secret)
@@ -82,7 +79,7 @@ func (st *sendSettings) withKeptAccount(in ProviderChange) (ProviderChange, erro
 }
 
 // changeProvider keeps the account of a provider that is left, for it may have to be asked about its last orders.
-func (st *sendSettings) changeProvider(ctx context.Context, issuer IssuerChange, in ProviderChange) (err error) {
+func (st *sendSettings) changeProvider(ctx context.Context, issuer IssuerChange, in einvoice.Settings) (err error) {
 	if !in.Provider.IsOnline() {
 		return st.changeIssuer(ctx, issuer, &in.Provider)
 	}

@@ -1,13 +1,6 @@
 package server
 
-import (
-	"net/http"
-
-	"motcua/node/records/destruction"
-)
-
-// Records is what a node says of the end of its records: what is due, held and destroyed.
-type Records = destruction.Status
+import "net/http"
 
 func (tl *tools) adminRecords(w http.ResponseWriter, r *http.Request) {
 	s, err := tl.office.Disposal.Status(r.Context())

@@ -14,14 +14,8 @@ import (
 	"motcua/node/web/site"
 )
 
-// StandbyStatus is how an office's standby stands, or the copy for a move.
-type StandbyStatus = standby.Status
-
-// Invitation lets one machine fetch an office, with its keys. It is a secret.
-type Invitation = standby.Invitation
-
-// ParseInvitation reads what [Invitation.Text] has made.
-func ParseInvitation(text string) (Invitation, error) { return standby.ParseInvitation(text) }
+// ParseInvitation reads what [standby.Invitation.Text] has made.
+func ParseInvitation(text string) (standby.Invitation, error) { return standby.ParseInvitation(text) }
 
 // Wipe deletes a data folder that its office has left, or that of a standby. It refuses any other. With force it does
 // not wait for the new machine to confirm a move, and deletes a standby's whole copy, which may be the only one.

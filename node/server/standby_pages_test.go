@@ -10,6 +10,7 @@ import (
 	"motcua/node/catalogue/finder"
 	"motcua/node/store"
 	"motcua/node/web"
+	"motcua/node/web/site"
 )
 
 // openWithPages opens the machine's node, and returns what reads the first page of its portal.
@@ -18,7 +19,7 @@ func (m *machine) openWithPages(readOnly bool) (home func() string) {
 	m.w.must(err)
 	m.node = n
 	t := n.replica
-	pages, err := web.New(n.office, web.Node{
+	pages, err := web.New(n.office, site.Node{
 		Edition: t, Offices: t, Procedures: t, Finder: finder.New(t, n.log), Signer: n, Line: n, Sticks: n,
 	})
 	m.w.must(err)

@@ -24,6 +24,7 @@ import (
 	dirserver "motcua/directory/server"
 	"motcua/node/account/session"
 	"motcua/node/dossier"
+	"motcua/node/server/standby"
 	"motcua/node/store"
 	"motcua/replication/gossip"
 	"motcua/replication/replicationtest"
@@ -211,7 +212,7 @@ func (m *machine) serve() error {
 	return err
 }
 
-func (m *machine) invite(move bool) Invitation {
+func (m *machine) invite(move bool) standby.Invitation {
 	m.w.t.Helper()
 	var made struct{ Invitation string }
 	m.w.must(m.w.order(m.node.Admin(), "/standby/invite", map[string]bool{"move": move}, &made))
@@ -220,7 +221,7 @@ func (m *machine) invite(move bool) Invitation {
 	return v
 }
 
-func (m *machine) join(v Invitation) error {
+func (m *machine) join(v standby.Invitation) error {
 	return StandbyConfig{Dir: m.dir, Listen: m.listen}.Join(m.w.t.Context(), v, m.addr(), "")
 }
 

@@ -7,7 +7,6 @@ import (
 
 	"motcua/node/base/probe"
 	"motcua/node/document/pades"
-	"motcua/node/signing/certstatus"
 	"motcua/node/signing/remotesign"
 )
 
@@ -33,7 +32,7 @@ func (ks *Keys) Systems(ctx context.Context) (out []probe.System) {
 	if questions := ks.ownQuestions(ctx); len(questions) > 0 && !ks.reached().NoOCSP {
 		authorities.Try = func(ctx context.Context) (all []probe.Finding) {
 			for _, q := range questions {
-				all = append(all, certstatus.Probe(ctx, ks.reached().Transport, q.certificate, q.issuer, ks.Now()))
+				all = append(all, ProbeOCSP(ctx, ks.reached().Transport, q.certificate, q.issuer, ks.Now()))
 			}
 			return all
 		}
@@ -62,7 +61,7 @@ func (ks *Keys) probe(ctx context.Context, place Place, subscriber string) []pro
 func (ks *Keys) ownQuestions(ctx context.Context) (out []question) {
 	trust, seen := ks.Roots().Trust, map[string]bool{"": true}
 	trust.Online = func(c, issuer *x509.Certificate) pades.Answer {
-		if address := certstatus.Address(c); !seen[address] {
+		if address := OCSPAddress(c); !seen[address] {
 			seen[address], out = true, append(out, question{c, issuer})
 		}
 		return pades.Answer{}

@@ -10,7 +10,6 @@ import (
 
 	"motcua/crypto/digest"
 	"motcua/node/document/pades"
-	"motcua/node/signing/certstatus"
 	"motcua/node/store"
 	"motcua/replication/job"
 )
@@ -75,7 +74,7 @@ func (ks *Keys) loadRevoked(rs *revocations) error {
 
 // lastAnswer is [pades.Trust.Online].
 func (ks *Keys) lastAnswer(c, issuer *x509.Certificate) pades.Answer {
-	if certstatus.Address(c) == "" {
+	if OCSPAddress(c) == "" {
 		return pades.Answer{}
 	}
 	name, asks := digest.Of(c.Raw).String(), !ks.reached().NoOCSP
@@ -118,10 +117,10 @@ func (ks *Keys) AskRevocations(ctx context.Context) (err error) {
 	silent := map[string]bool{}
 	for name, q := range questions {
 		var answer pades.Answer
-		if address := certstatus.Address(q.certificate); !silent[address] {
+		if address := OCSPAddress(q.certificate); !silent[address] {
 			var failed error
-			answer, failed = certstatus.Ask(ctx, ks.reached().Transport, q.certificate, q.issuer, ks.Now())
-			silent[address], err = errors.Is(failed, certstatus.ErrUnreachable), errors.Join(err, failed)
+			answer, failed = AskOCSP(ctx, ks.reached().Transport, q.certificate, q.issuer, ks.Now())
+			silent[address], err = errors.Is(failed, ErrOCSPUnreachable), errors.Join(err, failed)
 		}
 		err = errors.Join(err, ks.keepAnswer(ctx, name, answer))
 	}

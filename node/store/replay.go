@@ -9,7 +9,6 @@ import (
 	"motcua/crypto/digest"
 	"motcua/node/base/cache"
 	"motcua/node/dossier"
-	"motcua/node/store/deep"
 )
 
 // The bounds of the chains that stay in memory. An ordinary one has 30 KiB.
@@ -54,7 +53,7 @@ func Replay(t *Tx, chain digest.Digest) ([]dossier.Signed, dossier.State, error)
 	}
 
 	state := r.state
-	deep.Unshare(&state)
+	unshare(&state)
 	return slices.Clone(r.events), state, nil
 }
 

@@ -11,7 +11,7 @@ import (
 	"time"
 
 	"motcua/crypto/testenv"
-	"motcua/directory/normalize/input"
+	"motcua/directory/input"
 	"motcua/node/casework/query"
 	"motcua/node/dossier"
 	"motcua/node/store/ledger"

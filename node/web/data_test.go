@@ -14,7 +14,6 @@ import (
 	"motcua/node/store"
 	"motcua/node/store/damage"
 	"motcua/node/store/ledger"
-	"motcua/node/store/ledger/restorepoint"
 )
 
 func noteDamage(t *testing.T, n *node, k damage.Kind, code string) {
@@ -129,7 +128,7 @@ func TestTheDeskTellsHowFarARestoreReaches(t *testing.T) {
 			if err := ledger.SetRestored(tx, at); err != nil {
 				return err
 			}
-			return restorepoint.Set(tx, restorepoint.Point{Until: until, At: at})
+			return ledger.SetRestorePoint(tx, ledger.RestorePoint{Until: until, At: at})
 		}))
 	}
 	reach := "tính đến " + i18n.VI.Time(until)

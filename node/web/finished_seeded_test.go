@@ -62,7 +62,7 @@ func (w *watchedPortal) Reach() (up, known int) {
 
 // countedEdition counts the pages that are rendered: each asks once for the province's name.
 type countedEdition struct {
-	Edition
+	site.Edition
 	renders *int
 }
 
@@ -73,7 +73,7 @@ func (e countedEdition) Genesis() directory.Genesis {
 
 // restlessEdition has another number whenever it is asked, so no page is ever cached.
 type restlessEdition struct {
-	Edition
+	site.Edition
 	asked uint64
 }
 

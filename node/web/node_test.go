@@ -59,9 +59,9 @@ func (p *province) pagesOf(n *node) (http.Handler, error) {
 	return New(n.Office, n.tables(nil))
 }
 
-func (n *node) tables(jobs site.JobRunner) Node {
+func (n *node) tables(jobs site.JobRunner) site.Node {
 	tables := n.p.tables()
-	return Node{
+	return site.Node{
 		Edition: tables, Offices: tables, Procedures: tables, Finder: finder.New(tables, n.Office.Log),
 		Signer: n, Line: n, Sticks: n, Jobs: jobs,
 	}

@@ -17,7 +17,6 @@ import (
 	"motcua/node/office"
 	"motcua/node/store"
 	"motcua/node/testkit/officetest"
-	"motcua/node/testkit/officetest/testsetup"
 	"motcua/replication"
 )
 
@@ -45,7 +44,7 @@ var (
 // province is a full province of package officetest in which every node serves its pages on the loopback.
 type province struct {
 	*officetest.Province
-	full  *testsetup.Full
+	full  *officetest.FullSetup
 	t     *testing.T
 	nodes map[directory.OfficeCode]*node
 	log   logged
@@ -65,7 +64,7 @@ func newProvince(t *testing.T) *province {
 // provinceOf has some offices, and nodes for a few of them.
 func provinceOf(t *testing.T, offices []directory.Office, nodes ...directory.OfficeCode) *province {
 	p := &province{t: t, nodes: map[directory.OfficeCode]*node{}}
-	p.full = &testsetup.Full{
+	p.full = &officetest.FullSetup{
 		Offices: offices, Fields: allFields(), Procedures: allProcedures(), Calendar: theCalendar(),
 		Configure: p.configureOffice,
 	}

@@ -10,6 +10,7 @@ import (
 	"testing"
 
 	"motcua/node/testkit/scantest"
+	"motcua/node/web/pages/scan"
 )
 
 // scanning accepts a dossier that was filed online, and opens its page for scans.
@@ -90,7 +91,7 @@ func TestAPhoneSeesNothingOfTheDossier(t *testing.T) {
 	link := desk.fill("/scan", "do", "phone").sees("on this computer alone").first(`(/en/phone/\w+)`)
 	pages, err := p.pagesOf(p.nodes[commune])
 	must(t, err)
-	door := httptest.NewServer(PhonesOnly(pages))
+	door := httptest.NewServer(scan.PhonesOnly(pages))
 	defer door.Close()
 	phone := &browser{t: t, base: door.URL, client: door.Client()}
 	for _, other := range []string{"/en/", "/en/desk/sign-in", at, link + "/../../desk"} {

@@ -9,7 +9,6 @@ import (
 	"testing"
 
 	"motcua/node/web/site"
-	"motcua/node/web/site/middleware"
 )
 
 // TestWhatAProxyIsBelieved: the address and the encryption that a proxy on this machine adds; nothing that a browser
@@ -37,7 +36,7 @@ func TestWhatAProxyIsBelieved(t *testing.T) {
 			r.Header.Set("X-Forwarded-Proto", c.proto)
 		}
 		var log strings.Builder
-		middleware.BehindProxy(http.HandlerFunc(func(_ http.ResponseWriter, r *http.Request) {
+		site.BehindProxy(http.HandlerFunc(func(_ http.ResponseWriter, r *http.Request) {
 			if got := (&site.Request{R: r}).Address(); got != c.address || (r.TLS != nil) != c.secure {
 				t.Errorf("%s: address %s, encrypted %v", c.what, got, r.TLS != nil)
 			}
@@ -67,7 +66,7 @@ func TestOnlyNamedProxiesAreBelieved(t *testing.T) {
 
 		var got string
 		note := http.HandlerFunc(func(_ http.ResponseWriter, r *http.Request) { got = (&site.Request{R: r}).Address() })
-		middleware.TrustProxies(note, proxies, slog.New(slog.DiscardHandler)).ServeHTTP(httptest.NewRecorder(), r)
+		site.TrustProxies(note, proxies, slog.New(slog.DiscardHandler)).ServeHTTP(httptest.NewRecorder(), r)
 		if got != c.want {
 			t.Errorf("%s: address = %s, want %s", c.what, got, c.want)
 		}

@@ -8,8 +8,8 @@ import (
 	"testing"
 
 	"motcua/node/base/i18n"
-	"motcua/node/office"
 	"motcua/node/store/blob"
+	"motcua/node/store/ledger"
 	"motcua/node/web/site"
 	"motcua/replication/spool"
 )
@@ -18,7 +18,7 @@ import (
 // a full disk.
 func TestFullDiskForFiles(t *testing.T) {
 	c := &site.Request{Lang: i18n.VI, R: httptest.NewRequest(http.MethodPost, "/vi/", nil)}
-	fault, err := c.FileFault(fmt.Errorf("put: %w", blob.ErrFull), office.MaxPaper)
+	fault, err := c.FileFault(fmt.Errorf("put: %w", blob.ErrFull), ledger.MaxPaper)
 	if err != nil || !strings.Contains(fault, "hết chỗ") || c.Status != http.StatusInsufficientStorage {
 		t.Errorf("%q %v, status %d", fault, err, c.Status)
 	}

@@ -9,7 +9,7 @@ import (
 	"strings"
 	"time"
 
-	"motcua/node/server/https"
+	"motcua/node/base/httpclient"
 	webclient "motcua/node/testkit/browser"
 )
 
@@ -27,8 +27,8 @@ type browser struct {
 
 func (o *Office) newBrowser() *browser {
 	jar, _ := cookiejar.New(nil) // it has no error
-	options := https.ClientOptions{
-		Timeout: time.Minute, Redirects: true, Cookies: jar, Connections: https.Connections{Direct: true},
+	options := httpclient.Options{
+		Timeout: time.Minute, Redirects: true, Cookies: jar, Connections: httpclient.Connections{Direct: true},
 		Transport: o.Transport,
 	}
 	return &browser{portal: o.Portal, client: options.Client(), page: &webclient.Page{}}

@@ -24,6 +24,7 @@ import (
 
 	"motcua/cmd/internal/cli"
 	"motcua/cmd/internal/remoteadmin"
+	"motcua/node/base/httpclient"
 	"motcua/node/server/https"
 )
 
@@ -116,13 +117,13 @@ type Client struct {
 // NewClient returns a client of the server of dir. It does not connect yet.
 func NewClient(dir string) (*Client, error) {
 	if f := remoteadmin.Folder(dir); f.Exists() {
-		return &Client{dir: dir, http: https.ClientOptions{Transport: f}.Client(), Remote: true}, nil
+		return &Client{dir: dir, http: httpclient.Options{Transport: f}.Client(), Remote: true}, nil
 	}
 	path, err := socketPath(dir)
 	if err != nil {
 		return nil, err
 	}
-	client := https.ClientOptions{Connections: https.Connections{Socket: path, SingleUse: onLoopback}}.Client()
+	client := httpclient.Options{Connections: httpclient.Connections{Socket: path, SingleUse: onLoopback}}.Client()
 	return &Client{dir: dir, http: client, patience: patience{pause: 5 * time.Second, answer: 45 * time.Second}}, nil
 }
 

@@ -12,6 +12,7 @@ import (
 	"sync/atomic"
 	"testing"
 
+	"motcua/node/base/httpclient"
 	"motcua/node/server/https"
 	"motcua/replication/testrun"
 )
@@ -25,7 +26,7 @@ func TestOnLoopbackOnlyWhoReadsTheFolderAsksOrAnswers(t *testing.T) {
 	}
 	dir := testrun.SocketDir(t)
 	file := filepath.Join(dir, "admin.port")
-	client := https.ClientOptions{Connections: https.Connections{Socket: file, SingleUse: true}}.Client()
+	client := httpclient.Options{Connections: httpclient.Connections{Socket: file, SingleUse: true}}.Client()
 	tool := &Client{dir: dir, http: client, Remote: true}
 	wantNoServer := func(when string) {
 		t.Helper()
@@ -49,7 +50,7 @@ func TestOnLoopbackOnlyWhoReadsTheFolderAsksOrAnswers(t *testing.T) {
 	for _, certificate := range []*tls.Certificate{{}, &other.TLS.Certificates[0]} {
 		show := func(*tls.CertificateRequestInfo) (*tls.Certificate, error) { return certificate, nil }
 		config := &tls.Config{GetClientCertificate: show, InsecureSkipVerify: true}
-		client := https.ClientOptions{Connections: https.Connections{Direct: true, TLS: config}}.Client()
+		client := httpclient.Options{Connections: httpclient.Connections{Direct: true, TLS: config}}.Client()
 		if resp, err := client.Get("https://" + l.Addr().String()); err == nil {
 			resp.Body.Close()
 			t.Error("a user without the key is answered")

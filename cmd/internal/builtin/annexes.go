@@ -8,7 +8,6 @@ import (
 	"slices"
 	"strings"
 
-	"motcua/cmd/internal/builtin/merge"
 	"motcua/directory"
 	"motcua/directory/catalogue"
 	"motcua/directory/catalogue/course"
@@ -118,8 +117,8 @@ func (u *updater) merge(carried, old directory.Annex) bool {
 		return false
 	}
 	closed := func(line string) bool { return again && !slices.Contains(u.taken.Open, prefix+line) }
-	ours, theirs := merge.Read(carried.Body), merge.Read(old.Body)
-	merged, left := merge.Merge(u.baseOf(carried, theirs), ours, theirs, func(line string, o, t any) bool {
+	ours, theirs := readDocument(carried.Body), readDocument(old.Body)
+	merged, left := mergeDocuments(u.baseOf(carried, theirs), ours, theirs, func(line string, o, t any) bool {
 		return closed(line) || isAboutIDs(old.Name) && (u.isOfKept(o) || u.isOfKept(t))
 	})
 	if isAboutIDs(old.Name) {
@@ -127,12 +126,12 @@ func (u *updater) merge(carried, old directory.Annex) bool {
 	}
 	next := directory.Annex{Name: old.Name, From: old.From, Body: merged.JSON()}
 	if len(next.Body) > directory.MaxAnnex {
-		merged, left = theirs, merge.Differing(theirs.Lines(), merged.Lines())
+		merged, left = theirs, differingMembers(theirs.Lines(), merged.Lines())
 	}
 	for _, line := range slices.DeleteFunc(left, closed) {
 		u.KeptLines = append(u.KeptLines, prefix+line)
 	}
-	if merged.Equal(theirs) || again && len(merge.Differing(merged.Lines(), theirs.Lines())) == 0 {
+	if merged.Equal(theirs) || again && len(differingMembers(merged.Lines(), theirs.Lines())) == 0 {
 		return false
 	}
 	if old.Name == course.Annex || old.Name == casesAnnex {
@@ -149,7 +148,7 @@ func isAboutIDs(name string) bool {
 
 // isOfKept tells whether a line is that of a procedure that is kept, or a life event with a form that waits.
 func (u *updater) isOfKept(line any) bool {
-	key, text := merge.Key(line), ""
+	key, text := lineKey(line), ""
 	if len(u.waiting) > 0 {
 		text = textOf(line)
 	}
@@ -159,25 +158,25 @@ func (u *updater) isOfKept(line any) bool {
 }
 
 // baseOf finds the body that the province's annex began as.
-func (u *updater) baseOf(carried directory.Annex, theirs merge.Document) merge.Document {
+func (u *updater) baseOf(carried directory.Annex, theirs annexDocument) annexDocument {
 	all := u.candidates(carried.Name)
 	i, known := u.taken.Bases[carried.Name]
 	if !known || !u.taken.has(carried) || i < 0 || i >= len(all) {
-		i = merge.Nearest(theirs, all)
+		i = nearestDocument(theirs, all)
 	}
 	u.bases[carried.Name] = i
 	return all[i]
 }
 
 // candidates are what an annex may have begun as: the built-in one, then that of each earlier program.
-func (u *updater) candidates(name string) []merge.Document {
-	all := []merge.Document{merge.Read(builtinBody(name))}
+func (u *updater) candidates(name string) []annexDocument {
+	all := []annexDocument{readDocument(builtinBody(name))}
 	if slices.Contains(summary.AnnexNames(), name) {
-		all[0] = merge.Read(khanhhoa.Cards(nil, u.from).Body(u.have.Current(u.from)).Part(name).JSON())
+		all[0] = readDocument(khanhhoa.Cards(nil, u.from).Body(u.have.Current(u.from)).Part(name).JSON())
 	}
 	for _, e := range u.earlier {
 		if a, ok := directory.AnnexOn(e.Annexes, name, u.from); ok {
-			all = append(all, merge.Read(a.Body))
+			all = append(all, readDocument(a.Body))
 		}
 	}
 	return all
@@ -202,14 +201,14 @@ func (u *updater) findOwnLines(carried []directory.Annex) {
 		if !isAboutIDs(a.Name) {
 			continue
 		}
-		ours := merge.Read(a.Body).Lines()
+		ours := readDocument(a.Body).Lines()
 		for _, old := range u.inForce(a.Name) {
-			theirs := merge.Read(old.Body)
+			theirs := readDocument(old.Body)
 			lines := theirs.Lines()
-			notOurs := merge.Differing(ours, lines)
-			for _, name := range merge.Differing(u.baseOf(a, theirs).Lines(), lines) {
+			notOurs := differingMembers(ours, lines)
+			for _, name := range differingMembers(u.baseOf(a, theirs).Lines(), lines) {
 				if slices.Contains(notOurs, name) {
-					u.ownLines[merge.Key(lines[name])] += textOf(lines[name])
+					u.ownLines[lineKey(lines[name])] += textOf(lines[name])
 				}
 			}
 		}
@@ -218,12 +217,12 @@ func (u *updater) findOwnLines(carried []directory.Annex) {
 
 // askAll gives merged guides or cases every question and option that their lines name: one side may have removed
 // what a line of the other still asks. Such a question outlasts that line.
-func askAll(annex merge.Document, sides ...merge.Document) {
+func askAll(annex annexDocument, sides ...annexDocument) {
 	used, questions := textOf(annex), annex.List("questions")
 	for _, side := range sides {
 		for _, q := range side.List("questions") {
-			id := regexp.QuoteMeta(merge.Key(q))
-			i := slices.IndexFunc(questions, func(x any) bool { return merge.Key(x) == merge.Key(q) })
+			id := regexp.QuoteMeta(lineKey(q))
+			i := slices.IndexFunc(questions, func(x any) bool { return lineKey(x) == lineKey(q) })
 			if i < 0 && regexp.MustCompile(`"questions":\[[^]]*"`+id+`"`).MatchString(used) {
 				questions = append(questions, q)
 			}
@@ -243,9 +242,9 @@ func askAll(annex merge.Document, sides ...merge.Document) {
 func addOptions(to, from any, needed func(id string) bool) {
 	target, _ := to.(map[string]any)
 	source, _ := from.(map[string]any)
-	for _, o := range without(merge.Document(source).List("options"), merge.Document(target).List("options"), merge.Key) {
-		if target != nil && needed(merge.Key(o)) {
-			target["options"] = append(merge.Document(target).List("options"), o)
+	for _, o := range without(annexDocument(source).List("options"), annexDocument(target).List("options"), lineKey) {
+		if target != nil && needed(lineKey(o)) {
+			target["options"] = append(annexDocument(target).List("options"), o)
 		}
 	}
 }

@@ -8,7 +8,6 @@ import (
 	"sync"
 	"testing"
 
-	"motcua/cmd/internal/builtin/merge"
 	"motcua/crypto/cbor"
 	"motcua/directory"
 	"motcua/directory/catalogue"
@@ -114,23 +113,23 @@ func (p *province) change(code string, edit func(*directory.Procedure)) {
 	p.publish(server.Publication{Procedures: []directory.Procedure{v}})
 }
 
-func annexOf(all []directory.Annex, name string) merge.Document {
+func annexOf(all []directory.Annex, name string) annexDocument {
 	a, _ := directory.AnnexOn(all, name, someDay)
-	return merge.Read(a.Body)
+	return readDocument(a.Body)
 }
 
 // withLine returns annexes in which a line is added, or takes the place of that of its key. "-KEY" removes one.
 func withLine(all []directory.Annex, name, member, line string) []directory.Annex {
 	d := annexOf(all, name)
 	if d == nil {
-		d = merge.Document{}
+		d = annexDocument{}
 	}
 	key, removes := strings.CutPrefix(line, "-")
-	added := merge.Read([]byte(`{"l": [` + line + `]}`)).List("l")
+	added := readDocument([]byte(`{"l": [` + line + `]}`)).List("l")
 	if !removes {
-		key = merge.Key(added[0])
+		key = lineKey(added[0])
 	}
-	d[member] = append(slices.DeleteFunc(d.List(member), func(x any) bool { return merge.Key(x) == key }), added...)
+	d[member] = append(slices.DeleteFunc(d.List(member), func(x any) bool { return lineKey(x) == key }), added...)
 	a, _ := directory.AnnexOn(all, name, someDay)
 	a.Name, a.Body = name, d.JSON()
 	row := func(a directory.Annex) string { return a.Name + "/" + string(a.From) }
@@ -165,7 +164,7 @@ func (p *province) hasTheState() {
 		}
 	}
 	for _, a := range carriedNow().Annexes {
-		other := merge.Differing(annexOf(p.Annexes, a.Name).Lines(), merge.Read(a.Body).Lines())
+		other := differingMembers(annexOf(p.Annexes, a.Name).Lines(), readDocument(a.Body).Lines())
 		other = slices.DeleteFunc(other, func(line string) bool { return slices.Contains(questionsOfDropped, line) })
 		if a.Name != catalogue.MarksAnnex && len(other) > 0 {
 			p.t.Errorf("the annex %s differs in %v", a.Name, other)

@@ -8,7 +8,7 @@ import (
 
 	"motcua/crypto/escrow"
 	"motcua/directory"
-	"motcua/node/web/storybook"
+	"motcua/node/web/ui"
 )
 
 //go:embed sheet.html
@@ -22,11 +22,11 @@ type sheet struct {
 	Number uint32
 	Made   string
 	Lines  []string
-	QR     storybook.QR
+	QR     ui.QR
 }
 
 func newSheet(w Words, k escrow.Key, s escrow.Share) ([]byte, error) {
-	code, err := storybook.NewQR(s.String())
+	code, err := ui.NewQR(s.String())
 	if err != nil {
 		return nil, err
 	}

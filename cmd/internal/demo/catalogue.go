@@ -7,7 +7,6 @@ import (
 	"time"
 
 	"motcua/cmd/internal/adminsocket"
-	"motcua/cmd/internal/demo/retry"
 	"motcua/directory"
 	"motcua/directory/server"
 )
@@ -37,7 +36,7 @@ func (f *founder) catalogue(ctx context.Context) error {
 		return err
 	}
 	// This read is linearizable. After it, the server's status includes the publication.
-	if err := retry.Do(ctx, func() error { return tool.Get(ctx, "/publications", nil) }); err != nil {
+	if err := Retry(ctx, func() error { return tool.Get(ctx, "/publications", nil) }); err != nil {
 		return fmt.Errorf("publish the procedures: %w", err)
 	}
 
@@ -70,7 +69,7 @@ func (d *Demo) awaitEdition(ctx context.Context, name string, least uint64) (uin
 			Edition uint64
 			Pending bool
 		}
-		if err := retry.Do(ctx, func() error { return tool.Get(ctx, "/status", &status) }); err != nil {
+		if err := Retry(ctx, func() error { return tool.Get(ctx, "/status", &status) }); err != nil {
 			return 0, fmt.Errorf("wait for the catalogue at %s: %w", name, err)
 		}
 		if status.Edition >= least && !status.Pending {

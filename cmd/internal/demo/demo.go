@@ -16,7 +16,6 @@ import (
 
 	"motcua/cmd/internal/adminsocket"
 	"motcua/cmd/internal/demo/process"
-	"motcua/cmd/internal/demo/retry"
 	"motcua/directory"
 	"motcua/directory/catalogue/khanhhoa"
 	"motcua/directory/datadir"
@@ -338,7 +337,7 @@ func (d *Demo) post(ctx context.Context, name, path string, in, out any) error {
 	if err != nil {
 		return err
 	}
-	return retry.Do(ctx, func() error { return tool.Post(ctx, path, in, out) })
+	return Retry(ctx, func() error { return tool.Post(ctx, path, in, out) })
 }
 
 // tellDirectory is [Demo.post] to the first directory server.

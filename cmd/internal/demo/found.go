@@ -10,7 +10,6 @@ import (
 
 	"motcua/cmd/internal/builtin"
 	"motcua/cmd/internal/ceremony"
-	"motcua/cmd/internal/demo/retry"
 	"motcua/crypto/escrow"
 	"motcua/crypto/machinekey"
 	"motcua/directory"
@@ -148,7 +147,7 @@ func (f *founder) enrol(ctx context.Context, o OfficePlan) error {
 		return err
 	}
 
-	return retry.Do(ctx, func() error {
+	return Retry(ctx, func() error {
 		conn, err := net.ListenPacket("udp", "127.0.0.1:0")
 		if err != nil {
 			return err

@@ -21,7 +21,7 @@ import (
 	"motcua/directory/catalogue/spreadsheet"
 	"motcua/directory/settings"
 	"motcua/node/account/session"
-	"motcua/node/server/https"
+	"motcua/node/base/httpclient"
 )
 
 // The server of a hosted province has a loopback address of its own, so that it is not that of the directory.
@@ -182,7 +182,7 @@ func (h *Hosted) enrol(ctx context.Context, flags []string) error {
 // Transport leads to a portal as the DNS would, and trusts the province's authority.
 func (h *Hosted) Transport(portal string) http.RoundTripper {
 	trust := &tls.Config{RootCAs: h.roots, ServerName: settings.Host(portal)}
-	return toHost{https.ClientOptions{Connections: https.Connections{Direct: true, TLS: trust, MaxIdle: 64}}.Client()}
+	return toHost{httpclient.Options{Connections: httpclient.Connections{Direct: true, TLS: trust, MaxIdle: 64}}.Client()}
 }
 
 type toHost struct{ client *http.Client }

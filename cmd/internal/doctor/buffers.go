@@ -4,6 +4,8 @@ import (
 	"os"
 	"strconv"
 	"strings"
+
+	"motcua/directory/health"
 )
 
 // wantedBuffer is the room in bytes that QUIC asks for its socket, in each direction.
@@ -23,9 +25,9 @@ func socketBuffer() int {
 func (m Machine) buffers() Finding {
 	switch {
 	case m.Buffer == 0:
-		return Found("UDP buffers", Fine, Say("no limit is known", "không thấy giới hạn nào"))
+		return Found("UDP buffers", health.Fine, Say("no limit is known", "không thấy giới hạn nào"))
 	case m.Buffer < wantedBuffer:
-		return Found("UDP buffers", Doubt,
+		return Found("UDP buffers", health.Doubt,
 			Say("%d KiB: bursts of packets are lost and sent again",
 				"%d KiB: khi dữ liệu đến dồn dập, gói tin bị mất và phải gửi lại", m.Buffer>>10),
 			Say("set net.core.rmem_max and net.core.wmem_max to %d in /etc/sysctl.d, "+
@@ -33,5 +35,5 @@ func (m Machine) buffers() Finding {
 				"đặt net.core.rmem_max và net.core.wmem_max bằng %d trong /etc/sysctl.d, "+
 					"chạy sysctl --system rồi khởi động lại dịch vụ", wantedBuffer))
 	}
-	return Found("UDP buffers", Fine, Say("large enough for bursts", "đủ chỗ khi dữ liệu đến dồn dập"))
+	return Found("UDP buffers", health.Fine, Say("large enough for bursts", "đủ chỗ khi dữ liệu đến dồn dập"))
 }

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"motcua/directory"
+	"motcua/directory/health"
 	"motcua/node/backup/scrub"
 	"motcua/node/base/i18n"
 	"motcua/node/store/damage"
@@ -20,7 +21,7 @@ func Data(r scrub.Report, now time.Time) (out []Finding) {
 		out = append(out, damaged(g))
 	}
 	if len(out) == 0 {
-		out = append(out, Found("stored data", Fine, Say("no damage is known", "chưa thấy hư hỏng nào")))
+		out = append(out, Found("stored data", health.Fine, Say("no damage is known", "chưa thấy hư hỏng nào")))
 	}
 	return append(out, reading(r, now))
 }
@@ -35,11 +36,11 @@ func reading(r scrub.Report, now time.Time) Finding {
 		words = join(words, Say("running since %s", "đang rà soát từ %s", moment(r.Reading)))
 	}
 	if last := cmp.Or(r.Read, r.Reading); !last.IsZero() && now.Sub(last) > 4*scrub.ReadEvery {
-		return Found("read through", Doubt, words,
+		return Found("read through", health.Doubt, words,
 			Say("no integrity check has finished for four weeks; the log says why: journalctl -u motcua-node",
 				"bốn tuần nay chưa rà soát xong lần nào; xem lý do trong nhật ký: journalctl -u motcua-node"))
 	}
-	return Found("read through", Fine, words)
+	return Found("read through", health.Fine, words)
 }
 
 func damaged(g damage.Group) Finding {
@@ -62,9 +63,9 @@ func damaged(g damage.Group) Finding {
 	switch g.State {
 	case damage.Settled:
 		settled := Say("settled %s: %s", "đã xử lý %s: %s", moment(g.Settled.At), g.Settled.Reason)
-		return Found("stored data", Fine, join(words, settled))
+		return Found("stored data", health.Fine, join(words, settled))
 	case damage.Mended:
-		return Found("stored data", Doubt,
+		return Found("stored data", health.Doubt,
 			join(words, Say("repaired %s", "đã sửa %s", moment(g.Mended)), verbatim(g.Detail)),
 			Say("find the cause, and check the disk (smartctl -a, journalctl -k); shown for a week",
 				"tìm nguyên nhân và kiểm tra ổ đĩa (smartctl -a, journalctl -k); dòng này hiện trong một tuần"))
@@ -72,12 +73,12 @@ func damaged(g damage.Group) Finding {
 	if g.Replayed {
 		whole := Say("the backup is replayed, and nothing is known to be missing",
 			"đã lấy lại dữ liệu từ bản sao lưu, chưa thấy thiếu gì")
-		return Found("stored data", Doubt, join(words, whole),
+		return Found("stored data", health.Doubt, join(words, whole),
 			Say("compare the last slips with the dossiers, then settle it at /en/desk/data, or: %s",
 				"đối chiếu các giấy tiếp nhận gần nhất với hồ sơ, rồi ghi nhận đã xử lý tại /vi/desk/data, hoặc: %s",
 				"motcua node settle --kind old-copy --reason …"))
 	}
-	return Found("stored data", Wrong, join(words, verbatim(g.Detail)),
+	return Found("stored data", health.Wrong, join(words, verbatim(g.Detail)),
 		Say("%s If it stays: motcua node settle --kind %s --reason …",
 			"%s Nếu vẫn còn: motcua node settle --kind %s --reason …", remedy, g.Kind))
 }

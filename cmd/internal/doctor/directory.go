@@ -4,6 +4,7 @@ import (
 	"slices"
 	"time"
 
+	"motcua/directory/health"
 	"motcua/directory/server"
 )
 
@@ -17,7 +18,7 @@ func Directory(s server.Status, now time.Time) []Finding {
 
 func tables(s server.Status) Finding {
 	if s.Failure != "" {
-		return Found("tables", Wrong, verbatim(s.Failure), Say(
+		return Found("tables", health.Wrong, verbatim(s.Failure), Say(
 			"see the log of this server; while the others go on, put it in order or replace it (motcua directory token --help)",
 			"xem nhật ký của máy chủ này; khi các máy khác còn chạy, hãy sửa hoặc thay nó (motcua directory token --help)"))
 	}
@@ -26,7 +27,7 @@ func tables(s server.Status) Finding {
 	if s.KeyApart {
 		key = Say("their key is kept apart", "khóa được giữ ở nơi riêng")
 	}
-	return Found("tables", Fine, join(Say("at entry %d", "đến mục số %d", s.Applied), key))
+	return Found("tables", health.Fine, join(Say("at entry %d", "đến mục số %d", s.Applied), key))
 }
 
 // address judges whether other machines look for this server where it is.
@@ -39,20 +40,20 @@ func address(s server.Status) Finding {
 	}
 	switch {
 	case s.Addr != known:
-		return Found("address", Doubt,
+		return Found("address", health.Doubt,
 			Say("this server was started for %s, and the tables have %s",
 				"máy chủ này chạy với địa chỉ %s, còn danh bạ ghi %s", s.Addr, known),
 			Say("it is entered once a majority of the servers answers and all have this version: motcua directory status",
 				"địa chỉ sẽ được ghi khi đa số máy chủ trả lời và tất cả cùng phiên bản này: motcua directory status"))
 	case s.Astray:
-		return Found("address", Doubt,
+		return Found("address", health.Doubt,
 			Say("others look for this server at %s, and it listens on %s",
 				"các máy khác tìm máy chủ này ở %s, còn nó nhận kết nối ở %s", known, s.Listen),
 			Say("start it with --addr HOST:PORT, at which they reach it; after setup or join: motcua setup --address ADDRESS",
 				"chạy nó với --addr HOST:PORT mà các máy khác kết nối được; nếu cài bằng setup hoặc join: "+
 					"motcua setup --address ADDRESS"))
 	}
-	return Found("address", Fine, verbatim(known))
+	return Found("address", health.Fine, verbatim(known))
 }
 
 // Servers judges whether changes are possible, and how many servers may still fail.
@@ -61,37 +62,37 @@ func Servers(s server.Status) Finding {
 	answer := Say("%d of %d answer", "%d/%d máy trả lời", up, all)
 	switch needed := all/2 + 1; {
 	case up < needed:
-		return Found("servers", Wrong,
+		return Found("servers", health.Wrong,
 			Say("%s, and %d are needed: until then nothing can be changed",
 				"%s, cần có %d: chưa đủ thì không thay đổi được gì", answer, needed),
 			Say("start the others; if they are lost for good: motcua directory recover --help",
 				"bật các máy còn lại; nếu đã mất hẳn: motcua directory recover --help"))
 	case s.Leader == "":
-		return Found("servers", Doubt, Say("%s, and none leads just now", "%s, hiện chưa máy nào dẫn đầu", answer),
+		return Found("servers", health.Doubt, Say("%s, and none leads just now", "%s, hiện chưa máy nào dẫn đầu", answer),
 			Say("ask again in some seconds", "thử lại sau vài giây"))
 	case up == needed && up < all:
-		return Found("servers", Doubt,
+		return Found("servers", health.Doubt,
 			Say("%s: when one more fails nothing can be changed", "%s: hỏng thêm một máy là không thay đổi được gì", answer),
 			Say("start the others, or replace the dead one: motcua directory token --help",
 				"bật các máy còn lại hoặc thay máy hỏng: motcua directory token --help"))
 	case all < 3:
-		return Found("servers", Doubt,
+		return Found("servers", health.Doubt,
 			Say("%s: when one fails nothing can be changed", "%s: hỏng một máy là không thay đổi được gì", answer),
 			Say("grow to three: motcua directory token --help", "tăng lên ba máy: motcua directory token --help"))
 	}
-	return Found("servers", Fine, Say("%s, %s leads", "%s, %s dẫn đầu", answer, s.Leader))
+	return Found("servers", health.Fine, Say("%s, %s leads", "%s, %s dẫn đầu", answer, s.Leader))
 }
 
 func upgrades(s server.Status) Finding {
 	for _, m := range s.Servers {
 		if m.Version != "" && m.Version != s.Version {
-			return Found("program", Doubt,
+			return Found("program", health.Doubt,
 				Say("%s runs %s and this server %s", "%s chạy %s, còn máy chủ này chạy %s", m.Name, m.Version, s.Version),
 				Say("finish the upgrade: what is new is used once all have it",
 					"hoàn tất việc nâng cấp: tính năng mới chỉ dùng được khi mọi máy đều có"))
 		}
 	}
-	return Found("program", Fine, Say("the same everywhere", "mọi máy như nhau"))
+	return Found("program", health.Fine, Say("the same everywhere", "mọi máy như nhau"))
 }
 
 // WayBack tells until when an upgrade can be taken back; nothing once it cannot.
@@ -99,7 +100,7 @@ func WayBack(s server.Status) []Finding {
 	if s.WayBackUntil.IsZero() {
 		return nil
 	}
-	return []Finding{Found("way back", Fine, Say(
+	return []Finding{Found("way back", health.Fine, Say(
 		"to the release of upgrade level %d until %s, or until motcua directory finish-upgrade",
 		"quay lại được bản có mức nâng cấp %d đến %s, hoặc đến khi chạy motcua directory finish-upgrade",
 		s.Level, moment(s.WayBackUntil)))}
@@ -120,14 +121,14 @@ func Edition(s server.Status) Finding {
 
 	switch {
 	case s.Pending && s.EditionSize > s.EditionMost:
-		return Found("edition", Wrong, Say(
+		return Found("edition", health.Wrong, Say(
 			"%s: no edition is issued, and nodes learn of no change, not of revocations either",
 			"%s: không ra được ấn bản mới, các cơ quan không biết thay đổi nào, kể cả việc thu hồi khóa", size), todo)
 	case s.EditionSize > s.EditionMost/8*7:
-		return Found("edition", Doubt, Say("%s: soon publications will be refused", "%s: sắp không công bố thêm được", size),
+		return Found("edition", health.Doubt, Say("%s: soon publications will be refused", "%s: sắp không công bố thêm được", size),
 			todo)
 	}
-	return Found("edition", Fine, size)
+	return Found("edition", health.Fine, size)
 }
 
 // askedLong is how long an office is asked about whose log did not go on from where it was. The status tells of it for
@@ -138,14 +139,14 @@ const askedLong = 30 * 24 * time.Hour
 func logs(nodes []server.NodeStatus, now time.Time) Finding {
 	for _, n := range nodes {
 		if n.LogAnew != nil && n.Revoked == nil && n.Retired == nil && now.Sub(*n.LogAnew) < askedLong {
-			return Found("offices' logs", Doubt,
+			return Found("offices' logs", health.Doubt,
 				Say("that of %s does not go on from where it was since %s",
 					"nhật ký của %s không nối tiếp phần trước, từ %s", n.Office, moment(*n.LogAnew)),
 				Say("ask whether the office was restored from a backup; if not, somebody has rewritten what it had signed",
 					"hỏi xem cơ quan có khôi phục từ bản sao lưu không; nếu không, có người đã sửa những gì cơ quan đã ký"))
 		}
 	}
-	return Found("offices' logs", Fine, Say("each was only added to for 30 days", "30 ngày qua đều chỉ được ghi thêm"))
+	return Found("offices' logs", health.Fine, Say("each was only added to for 30 days", "30 ngày qua đều chỉ được ghi thêm"))
 }
 
 // longWait is how old a parcel is that the province ought to ask its office about.
@@ -167,15 +168,15 @@ func offices(nodes []server.NodeStatus) Finding {
 	}
 	words := Say("%d of %d connected here", "%d/%d đang kết nối với máy này", all-len(away), all)
 	if len(away) > 0 {
-		return Found("offices", Wrong, join(words, Say("unreachable: %s", "mất kết nối: %s", someOf(away))),
+		return Found("offices", health.Wrong, join(words, Say("unreachable: %s", "mất kết nối: %s", someOf(away))),
 			Say("motcua province status tells since when; after a start of this server, give them a minute",
 				"motcua province status cho biết từ khi nào; nếu máy chủ này vừa khởi động, hãy chờ một phút"))
 	}
 	if wait := time.Duration(oldest.Oldest) * time.Second; wait > longWait {
-		return Found("offices", Doubt,
+		return Found("offices", health.Doubt,
 			join(words, Say(
 				"a transfer of %s has waited for %s", "một gói chuyển của %s đã chờ %s", oldest.Office, age(wait))),
 			Say("ask that office for: motcua doctor", "đề nghị cơ quan đó chạy: motcua doctor"))
 	}
-	return Found("offices", Fine, words)
+	return Found("offices", health.Fine, words)
 }

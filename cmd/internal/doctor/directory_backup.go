@@ -9,17 +9,17 @@ import (
 // DirectoryBackup judges a server's daily backup. It is the only way back when all servers are lost.
 func DirectoryBackup(b health.Backup, now time.Time) Finding {
 	if b.Folder == "" {
-		return Found("backup", Doubt, Say("this server writes no daily backup", "máy chủ này không sao lưu hằng ngày"),
+		return Found("backup", health.Doubt, Say("this server writes no daily backup", "máy chủ này không sao lưu hằng ngày"),
 			Say("start it with --backups FOLDER", "khởi động máy chủ với --backups THƯ_MỤC"))
 	}
-	words, grade := Say("none yet in %s", "chưa có bản nào trong %s", b.Folder), Doubt
+	words, grade := Say("none yet in %s", "chưa có bản nào trong %s", b.Folder), health.Doubt
 	var old time.Duration
 	if !b.Newest.IsZero() {
 		old = now.Sub(b.Newest)
 		words = Say("the newest in %s is %s old", "bản mới nhất trong %s có từ %s trước", b.Folder, age(old))
 	}
 	if old > health.BackupLost {
-		grade = Wrong
+		grade = health.Wrong
 	}
 	switch {
 	case b.Problem != "":
@@ -33,5 +33,5 @@ func DirectoryBackup(b health.Backup, now time.Time) Finding {
 	case b.Newest.IsZero():
 		words = join(words, Say("the first is due five minutes after the start", "bản đầu có sau khi khởi động năm phút"))
 	}
-	return Found("backup", Fine, words)
+	return Found("backup", health.Fine, words)
 }

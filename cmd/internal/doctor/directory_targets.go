@@ -17,7 +17,7 @@ func hosts(s server.Status) []Finding {
 		return nil
 	}
 	words := Say("down, with all offices: %s", "mất liên lạc, cùng mọi cơ quan trên đó: %s", someOf(down))
-	return []Finding{Found("hosts", Wrong, words, health.HostRemedy)}
+	return []Finding{Found("hosts", health.Wrong, words, health.HostRemedy)}
 }
 
 // unusual has one finding for the offices that ask unusually much on their word.
@@ -32,7 +32,7 @@ func unusual(s server.Status) []Finding {
 		return nil
 	}
 	words := Say("unusual requests about people: %s", "yêu cầu bất thường về người dân: %s", someOf(offices))
-	return []Finding{Found("requests", Doubt, words, health.UnusualRemedy)}
+	return []Finding{Found("requests", health.Doubt, words, health.UnusualRemedy)}
 }
 
 // unheard has one finding for the machines that have not found a restored directory.
@@ -41,7 +41,7 @@ func unheard(s server.Status) []Finding {
 	if len(names) == 0 {
 		return nil
 	}
-	return []Finding{Found("hosts", Wrong,
+	return []Finding{Found("hosts", health.Wrong,
 		Say("not heard from since the directory was restored: %s",
 			"chưa liên lạc kể từ khi khôi phục danh bạ: %s", someOf(names)),
 		Say("if the machine runs, carry the edition to it: motcua directory edition, then motcua node edition install; "+
@@ -51,7 +51,7 @@ func unheard(s server.Status) []Finding {
 }
 
 func superseded(v server.StoreStatus) Finding {
-	return Found("guardian", Wrong,
+	return Found("guardian", health.Wrong,
 		Say("%s has the backup of a later directory: this server is behind, or a second directory runs",
 			"%s có bản sao lưu của danh bạ mới hơn: máy chủ này chưa cập nhật, hoặc đang có danh bạ thứ hai", v.Name),
 		Say("if the directory was restored elsewhere, stop this server for good; one of several may lack its network; "+
@@ -64,9 +64,9 @@ func superseded(v server.StoreStatus) Finding {
 func storeDown(v server.StoreStatus) Finding {
 	if !strings.Contains(v.Problem, s3.ErrUnmarked.Error()) {
 		words := Say("%s is down: %s", "không dùng được %s: %s", v.Name, v.Problem)
-		return Found("guardian", Doubt, words, health.TargetRemedy)
+		return Found("guardian", health.Doubt, words, health.TargetRemedy)
 	}
-	return Found("guardian", Wrong,
+	return Found("guardian", health.Wrong,
 		Say("%s is down: the backup disk is missing at %s", "không dùng được %s: không thấy ổ đĩa sao lưu tại %s",
 			v.Name, v.Folder),
 		Say("plug the disk in and mount it", "cắm lại và gắn (mount) ổ đĩa"),
@@ -94,14 +94,14 @@ func backupTargets(s server.Status) (out []Finding) {
 			out = append(out, storeDown(v))
 		case slices.Contains(reported, string(v.Name)): // it answers, but the offices fail
 		case v.Directory:
-			out = append(out, Found("guardian", Fine,
+			out = append(out, Found("guardian", health.Fine,
 				Say("%s has the directory as of %s", "%s có bản sao lưu danh bạ đến %s", v.Name, moment(v.Tried))))
 		default:
-			out = append(out, Found("guardian", Fine, Say("%s answers", "%s đang hoạt động", v.Name)))
+			out = append(out, Found("guardian", health.Fine, Say("%s answers", "%s đang hoạt động", v.Name)))
 		}
 	}
 	if len(reported) > 0 {
-		out = append(out, Found("guardian", Doubt, Say("by the offices' last reports, backups do not reach %s",
+		out = append(out, Found("guardian", health.Doubt, Say("by the offices' last reports, backups do not reach %s",
 			"theo báo cáo gần nhất của các cơ quan, không gửi được bản sao lưu đến %s", someOf(reported)),
 			health.TargetRemedy))
 	}

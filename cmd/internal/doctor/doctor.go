@@ -13,46 +13,36 @@ import (
 	"motcua/directory/health"
 )
 
-// Grade is how bad a finding is.
-type Grade = health.Grade
-
-// The grades.
-const (
-	Fine  = health.Fine
-	Doubt = health.Doubt
-	Wrong = health.Wrong
-)
-
 // Finding is what one check found, for the people who look after the machine. [Found] makes one in both
 // languages; the exported fields are English.
 type Finding struct {
-	Check string `json:"check"`
-	Grade Grade  `json:"grade"`
-	Words string `json:"words"`
-	Do    string `json:"do,omitempty"` // about what is not fine
+	Check string       `json:"check"`
+	Grade health.Grade `json:"grade"`
+	Words string       `json:"words"`
+	Do    string       `json:"do,omitempty"` // about what is not fine
 
 	wordsVI, doVI string
 }
 
 // Worst is the worst grade among findings.
-func Worst(fs []Finding) Grade {
-	for _, g := range []Grade{Wrong, Doubt} {
+func Worst(fs []Finding) health.Grade {
+	for _, g := range []health.Grade{health.Wrong, health.Doubt} {
 		if slices.ContainsFunc(fs, func(f Finding) bool { return f.Grade == g }) {
 			return g
 		}
 	}
-	return Fine
+	return health.Fine
 }
 
 // Silent is the finding for a server, "node" or "directory", that does not answer.
 func Silent(kind string, err error) Finding {
 	if errors.Is(err, fs.ErrPermission) {
-		return Found("running", Wrong, Say("this user may not ask it: %v", "người dùng này không có quyền hỏi: %v", err),
+		return Found("running", health.Wrong, Say("this user may not ask it: %v", "người dùng này không có quyền hỏi: %v", err),
 			Say("ask as the user that it runs as: sudo -u motcua motcua doctor …",
 				"chạy lệnh bằng người dùng của dịch vụ: sudo -u motcua motcua doctor …"))
 	}
 	if errors.Is(err, adminsocket.ErrFrozen) {
-		return Found("running", Wrong, Say("its process is there, but hangs", "tiến trình vẫn còn nhưng bị treo"),
+		return Found("running", health.Wrong, Say("its process is there, but hangs", "tiến trình vẫn còn nhưng bị treo"),
 			Say("look for a failing disk: journalctl -k -p warning; then: systemctl restart motcua-%s",
 				"xem ổ đĩa có hỏng không: journalctl -k -p warning; sau đó: systemctl restart motcua-%s", kind))
 	}
@@ -61,14 +51,14 @@ func Silent(kind string, err error) Finding {
 	if errors.Is(err, adminsocket.ErrNotRunning) {
 		words.VI = "dịch vụ không trả lời"
 	}
-	return Found("running", Wrong, words,
+	return Found("running", health.Wrong, words,
 		Say("see why it ended: journalctl -u motcua-%s -n 50; then: systemctl restart motcua-%s",
 			"xem vì sao nó dừng: journalctl -u motcua-%s -n 50; sau đó: systemctl restart motcua-%s", kind, kind))
 }
 
 // running tells since when a server runs.
 func running(version string, since, now time.Time) Finding {
-	return Found("running", Fine, Say("%s, for %s", "%s, đã chạy %s", version, age(now.Sub(since))))
+	return Found("running", health.Fine, Say("%s, for %s", "%s, đã chạy %s", version, age(now.Sub(since))))
 }
 
 // calendar judges how far the working days reach.
@@ -78,12 +68,12 @@ func calendar(r directory.CalendarReach) Finding {
 	switch {
 	case r.Version == 0:
 		const vi = "chưa công bố lịch: không cơ quan nào tính được hạn trả"
-		return Found("calendar", Wrong, directory.Text{EN: r.Warning, VI: vi}, todo)
+		return Found("calendar", health.Wrong, directory.Text{EN: r.Warning, VI: vi}, todo)
 	case r.Warning != "":
 		vi := "ngày nghỉ mới công bố chính thức đến " + day(r.Final.Time()) + ": hạn trả sau ngày đó chỉ là tạm tính"
-		return Found("calendar", Doubt, directory.Text{EN: r.Warning, VI: vi}, todo)
+		return Found("calendar", health.Doubt, directory.Text{EN: r.Warning, VI: vi}, todo)
 	}
-	return Found("calendar", Fine, Say("to %s", "đến %s", day(r.Until.Time())))
+	return Found("calendar", health.Fine, Say("to %s", "đến %s", day(r.Until.Time())))
 }
 
 func day(t time.Time) string { return t.Format("02/01/2006") }

@@ -4,6 +4,7 @@ import (
 	"time"
 
 	"motcua/directory"
+	"motcua/directory/health"
 	"motcua/node/backup/restorecheck"
 )
 
@@ -19,7 +20,7 @@ func Drills(r restorecheck.Record, now time.Time) []Finding {
 	switch {
 	case r.Failed():
 		failed := Say("failed %s: %s", "không đạt %s: %s", moment(r.Last()), r.Reports[0].Problem)
-		return []Finding{Found("restore drill", Wrong, join(failed, putOff),
+		return []Finding{Found("restore drill", health.Wrong, join(failed, putOff),
 			Say("a whole backup is streamed and tried again; if that fails too, check the disks here and at %s",
 				"máy sẽ sao lưu lại toàn bộ rồi thử lại; nếu vẫn không đạt, kiểm tra ổ đĩa ở đây và ở %s",
 				r.Reports[0].Guardian))}
@@ -31,9 +32,9 @@ func Drills(r restorecheck.Record, now time.Time) []Finding {
 		}
 	}
 	if now.Sub(r.Last()) > restorecheck.Overdue {
-		return []Finding{Found("restore drill", Doubt, join(words, putOff),
+		return []Finding{Found("restore drill", health.Doubt, join(words, putOff),
 			Say("the monthly drill is overdue: motcua restore --verify",
 				"đã quá hạn diễn tập hằng tháng: motcua restore --verify"))}
 	}
-	return []Finding{Found("restore drill", Fine, join(words, putOff))}
+	return []Finding{Found("restore drill", health.Fine, join(words, putOff))}
 }

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"motcua/directory"
+	"motcua/directory/health"
 	"motcua/node/office/config"
 	"motcua/node/server/https"
 )
@@ -29,17 +30,17 @@ func HTTPS(s *https.Status, now time.Time) []Finding {
 	remedy = cmp.Or(verbatim(strings.Join(s.Problems, "; ")), remedy)
 	switch {
 	case s.Source == https.FromProxy:
-		return []Finding{Found("https", Fine,
+		return []Finding{Found("https", health.Fine,
 			Say("%s: the proxy has the certificate", "%s: chứng thư nằm ở máy chủ proxy", s.Host))}
 	case s.Source == "":
 		words = Say("%s has no certificate yet, and browsers warn", "%s chưa có chứng thư, trình duyệt sẽ cảnh báo", s.Host)
-		return []Finding{Found("https", Wrong, words, remedy)}
+		return []Finding{Found("https", health.Wrong, words, remedy)}
 	case !now.Before(s.Ends):
-		return []Finding{Found("https", Wrong, Say("%s: it has ended", "%s: đã hết hạn", words), remedy)}
+		return []Finding{Found("https", health.Wrong, Say("%s: it has ended", "%s: đã hết hạn", words), remedy)}
 	case s.Late || len(s.Problems) > 0:
-		return []Finding{Found("https", Doubt, words, remedy)}
+		return []Finding{Found("https", health.Doubt, words, remedy)}
 	}
-	return []Finding{Found("https", Fine, words)}
+	return []Finding{Found("https", health.Fine, words)}
 }
 
 // Settings tells whose settings hold; nothing where the province has made none.
@@ -52,8 +53,8 @@ func Settings(s config.Status) []Finding {
 		words = join(words, Say("the office's own: %s", "của riêng cơ quan: %s", strings.Join(s.Own, ", ")))
 	}
 	if s.Problem != "" {
-		return []Finding{Found("settings", Doubt, words, Say("notices wait for a secret that has not come: %s",
+		return []Finding{Found("settings", health.Doubt, words, Say("notices wait for a secret that has not come: %s",
 			"thông báo đang chờ một mật khẩu chưa được gửi đến: %s", s.Problem))}
 	}
-	return []Finding{Found("settings", Fine, words)}
+	return []Finding{Found("settings", health.Fine, words)}
 }

@@ -6,8 +6,9 @@ import (
 	"os"
 	"time"
 
-	"motcua/cmd/internal/system/owner"
+	"motcua/cmd/internal/system"
 	"motcua/directory"
+	"motcua/directory/health"
 	"motcua/node/store/blob"
 	"motcua/replication/storage/disk"
 )
@@ -29,7 +30,7 @@ func Examine(dir string) (Machine, error) {
 		return Machine{}, err
 	}
 	m := Machine{Dir: dir, Mode: info.Mode(), Adrift: adrift()}
-	if claim, err := owner.Of(dir); err == nil && claim.UID != 0 { // root takes what it needs
+	if claim, err := system.OwnerOf(dir); err == nil && claim.UID != 0 { // root takes what it needs
 		m.Buffer = socketBuffer()
 	}
 	m.Free, err = disk.Free(dir)
@@ -47,7 +48,7 @@ func (m Machine) Check(ahead *time.Duration) []Finding {
 
 func (m Machine) room() Finding {
 	if m.Free == math.MaxUint64 {
-		return Found("disk", Fine,
+		return Found("disk", health.Fine,
 			Say("this system does not report its free disk space", "hệ điều hành không cho biết còn bao nhiêu chỗ trống"))
 	}
 	left := Say("%.1f GiB left", "còn %.1f GiB", float64(m.Free)/(1<<30))
@@ -55,21 +56,21 @@ func (m Machine) room() Finding {
 		"dọn bớt hoặc cấp ổ đĩa lớn hơn cho %s; dưới %d MiB, máy không nhận giấy tờ nữa", m.Dir, blob.Reserve>>20)
 	switch {
 	case m.Free < blob.Reserve:
-		return Found("disk", Wrong, left, todo)
+		return Found("disk", health.Wrong, left, todo)
 	case m.Free < someRoom:
-		return Found("disk", Doubt, left, todo)
+		return Found("disk", health.Doubt, left, todo)
 	}
-	return Found("disk", Fine, left)
+	return Found("disk", health.Fine, left)
 }
 
 func (m Machine) folder() Finding {
 	if disk.OpenToOthers(m.Mode) {
-		return Found("data folder", Wrong,
+		return Found("data folder", health.Wrong,
 			Say("other users of this machine can open it (mode %#o)", "người dùng khác trên máy này mở được (quyền %#o)",
 				m.Mode.Perm()),
 			Say("its keys are in it: chmod 700 %s", "thư mục chứa các khóa: chmod 700 %s", m.Dir))
 	}
-	return Found("data folder", Fine, Say("only its owner can read it", "chỉ chủ thư mục mở được"))
+	return Found("data folder", health.Fine, Say("only its owner can read it", "chỉ chủ thư mục mở được"))
 }
 
 // How far a clock may be off. What is signed with a wrong time is doubted later, and due dates are counted from it.
@@ -90,19 +91,19 @@ func (m Machine) clock(ahead *time.Duration) Finding {
 		right = Say(", and right by the directory", ", khớp với giờ của danh bạ")
 	}
 	if m.Adrift {
-		return Found("clock", Doubt, Say("no time service keeps it", "chưa bật đồng bộ giờ"), setClock)
+		return Found("clock", health.Doubt, Say("no time service keeps it", "chưa bật đồng bộ giờ"), setClock)
 	}
-	return Found("clock", Fine, Say("kept by a time service%s", "được đồng bộ giờ%s", right))
+	return Found("clock", health.Fine, Say("kept by a time service%s", "được đồng bộ giờ%s", right))
 }
 
 // clockOff judges a clock that differs from the directory's.
 func clockOff(ahead time.Duration) Finding {
-	grade, side := Doubt, Say("ahead of", "nhanh")
+	grade, side := health.Doubt, Say("ahead of", "nhanh")
 	if ahead < 0 {
 		side = Say("behind", "chậm")
 	}
 	if ahead.Abs() >= farOff {
-		grade = Wrong
+		grade = health.Wrong
 	}
 	return Found("clock", grade,
 		Say("%s %s the directory's when they were last compared", "%[2]s %[1]s so với danh bạ ở lần so giờ gần nhất",

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"motcua/directory"
+	"motcua/directory/health"
 	"motcua/node/backup"
 	"motcua/node/server"
 )
@@ -42,14 +43,14 @@ func clockDoubt(d *server.ClockDoubt) []Finding {
 		"%s. Nếu lần nào bật máy cũng sai giờ, hãy thay pin đồng hồ", setClock)
 	switch d.Source {
 	case "province":
-		return []Finding{Found("clock", Wrong, Say("%s; the office goes by the province's time, %s",
+		return []Finding{Found("clock", health.Wrong, Say("%s; the office goes by the province's time, %s",
 			"%s; cơ quan đang theo giờ của tỉnh, %s", shows, moment(d.Now)), todo)}
 	case "officer":
-		return []Finding{Found("clock", Wrong, Say("%s; the office goes by the time that %s has confirmed, %s",
+		return []Finding{Found("clock", health.Wrong, Say("%s; the office goes by the time that %s has confirmed, %s",
 			"%s; cơ quan đang theo giờ do %s xác nhận, %s", shows, d.By, moment(d.Now)), todo)}
 	}
 	cause := directory.Text{EN: strings.ReplaceAll(d.Cause, "_", " "), VI: cmp.Or(clockCausesVI[d.Cause], d.Cause)}
-	return []Finding{Found("clock", Wrong,
+	return []Finding{Found("clock", health.Wrong,
 		Say(
 			"%s and may be wrong (%s); nothing is dated", "%s và có thể sai (%s); máy tạm ngừng ghi ngày giờ", shows, cause),
 		Say("have an officer confirm the time at /vi/desk/clock", "nhờ một công chức xác nhận giờ tại /vi/desk/clock"),
@@ -64,16 +65,16 @@ var clockCausesVI = map[string]string{
 func keys(k server.KeyStatus) Finding {
 	switch {
 	case k.Revoked:
-		return Found("keys", Wrong,
+		return Found("keys", health.Wrong,
 			Say("the province has revoked this machine's key, and nothing that it sends is accepted",
 				"tỉnh đã thu hồi khóa của máy này, mọi thứ máy gửi đi đều bị từ chối"),
 			Say("ask the province why, then restore the office: manual/province/backup-and-recovery.md",
 				"hỏi tỉnh lý do, rồi khôi phục cơ quan: manual/province/backup-and-recovery.md"))
 	case k.Refusal != "":
-		return Found("keys", Doubt, Say("the directory refuses the new ones: %s", "danh bạ từ chối khóa mới: %s", k.Refusal),
+		return Found("keys", health.Doubt, Say("the directory refuses the new ones: %s", "danh bạ từ chối khóa mới: %s", k.Refusal),
 			verbatim("motcua key rotate --help"))
 	}
-	return Found("keys", Fine, verbatim(k.Key))
+	return Found("keys", health.Fine, verbatim(k.Key))
 }
 
 func reach(s server.Status) Finding {
@@ -83,38 +84,38 @@ func reach(s server.Status) Finding {
 			"quầy vẫn làm việc, gói chuyển có thể gửi qua USB bằng motcua bundle write")
 	switch {
 	case !s.Line:
-		return Found("line", Doubt, Say(
+		return Found("line", health.Doubt, Say(
 			"disconnected by hand, as a drill", "đang ngắt để diễn tập"), verbatim("motcua demo heal"))
 	case len(s.Connected) == 0:
-		return Found("line", Wrong,
+		return Found("line", health.Wrong,
 			Say("offline: no other machine answers", "mất kết nối: không máy nào khác trả lời"), todo)
 	case !s.Directory:
-		return Found("line", Doubt, Say("%d machines answer, and no server of the directory",
+		return Found("line", health.Doubt, Say("%d machines answer, and no server of the directory",
 			"%d máy trả lời, nhưng không có máy chủ danh bạ nào", s.Seen), todo)
 	}
-	return Found("line", Fine,
+	return Found("line", health.Fine,
 		Say("%d machines answer, the directory among them", "%d máy trả lời, trong đó có danh bạ", s.Seen))
 }
 
 func edition(s server.Status) Finding {
 	switch {
 	case s.Forks > 0:
-		return Found("edition", Wrong,
+		return Found("edition", health.Wrong,
 			Say("the directory has signed editions that contradict each other", "danh bạ đã ký các ấn bản mâu thuẫn nhau"),
 			Say("bring the files in the folder forks to the province", "gửi các tệp trong thư mục forks cho tỉnh"))
 	case s.Edition == 0:
-		return Found("edition", Wrong,
+		return Found("edition", health.Wrong,
 			Say("none has come yet, and without one no dossier is accepted", "chưa có ấn bản nên chưa tiếp nhận được hồ sơ"),
 			Say("repair the connection, or install one from a USB drive: motcua node edition install --help",
 				"sửa đường truyền, hoặc nạp ấn bản từ USB: motcua node edition install --help"))
 	}
-	return Found("edition", Fine, Say("number %d", "số %d", s.Edition))
+	return Found("edition", health.Fine, Say("number %d", "số %d", s.Edition))
 }
 
 // parcels judges what waits for its receipt. The oldest come first.
 func parcels(s server.Status, now time.Time) Finding {
 	if s.Waiting == 0 || len(s.Unsent) == 0 {
-		return Found("parcels", Fine, Say("none waits", "không gói nào đang chờ"))
+		return Found("parcels", health.Fine, Say("none waits", "không gói nào đang chờ"))
 	}
 	late, over := 0, 0
 	for _, u := range s.Unsent {
@@ -130,20 +131,20 @@ func parcels(s server.Status, now time.Time) Finding {
 		"motcua node status cho biết lý do, motcua node retry gửi lại ngay")
 	switch {
 	case over > 0:
-		return Found("parcels", Wrong, Say("%s; %d past their time, and a person has to decide about them",
+		return Found("parcels", health.Wrong, Say("%s; %d past their time, and a person has to decide about them",
 			"%s; %d gói đã quá hạn, cần có người quyết định", words, over), todo)
 	case late > 0:
-		return Found("parcels", Doubt,
+		return Found("parcels", health.Doubt,
 			Say("%s; %d should have been acknowledged by now", "%s; %d gói lẽ ra đã có biên nhận", words, late), todo)
 	}
-	return Found("parcels", Fine, words)
+	return Found("parcels", health.Fine, words)
 }
 
 func refused(r []server.Refused) Finding {
 	if len(r) == 0 {
-		return Found("refused", Fine, Say("nothing that was sent was refused", "không gói nào bị từ chối"))
+		return Found("refused", health.Fine, Say("nothing that was sent was refused", "không gói nào bị từ chối"))
 	}
-	return Found("refused", Doubt,
+	return Found("refused", health.Doubt,
 		Say("%s refused a transfer permanently: %s (%d refused in all)",
 			"%s từ chối hẳn một gói: %s (tất cả %d gói bị từ chối)",
 			r[0].To, r[0].Refusal, len(r)),
@@ -160,14 +161,14 @@ func notices(all []server.NoticeStatus, now time.Time) Finding {
 		case !n.On:
 			continue
 		case n.Waiting > 0 && wait > longWait:
-			return Found("notices", Doubt,
+			return Found("notices", health.Doubt,
 				Say("%d wait to go by %s, the oldest for %s: %s", "%d tin đang chờ gửi qua %s, lâu nhất là %s: %s",
 					n.Waiting, n.Channel, age(wait), orFine(n.Problem)),
 				Say("try it: motcua node notices try --help", "gửi thử: motcua node notices try --help"))
 		}
 		words = Say("applicants are told", "người nộp hồ sơ được báo tin")
 	}
-	return Found("notices", Fine, words)
+	return Found("notices", health.Fine, words)
 }
 
 // tooOldBackup is the age from which a backup that fails is an error.
@@ -185,19 +186,19 @@ func judgeBackup(b backup.Status, now time.Time) Finding {
 	unreached := b.Problem != "" && b.Problem != backup.ErrNoKey.Error() && !b.Alone // the target brings the key
 	switch {
 	case b.Key == 0 && !unreached:
-		return Found("backup", Doubt,
+		return Found("backup", health.Doubt,
 			Say("there is none: no key of the province for backups has come here yet",
 				"chưa có: máy chưa nhận được khóa sao lưu của tỉnh"),
 			Say("if it stays so, the province has none and makes one: motcua recovery init",
 				"nếu vẫn vậy thì tỉnh chưa có khóa và cần tạo: motcua recovery init"))
 	case b.Until.IsZero():
-		return Found("backup", Doubt, Say("not complete yet", "chưa hoàn tất"), todo)
+		return Found("backup", health.Doubt, Say("not complete yet", "chưa hoàn tất"), todo)
 	case b.Problem != "" && old > tooOldBackup:
-		return Found("backup", Wrong, words, todo)
+		return Found("backup", health.Wrong, words, todo)
 	case b.Problem != "":
-		return Found("backup", Doubt, words, todo)
+		return Found("backup", health.Doubt, words, todo)
 	}
-	return Found("backup", Fine, words)
+	return Found("backup", health.Fine, words)
 }
 
 // staleBackup tells of backups that may still hold destroyed records.
@@ -205,7 +206,7 @@ func staleBackup(b backup.Status) []Finding {
 	if b.Stale == "" {
 		return nil
 	}
-	return []Finding{Found("old backups", Doubt,
+	return []Finding{Found("old backups", health.Doubt,
 		Say("they may still hold destroyed records: %s", "có thể vẫn chứa tài liệu đã tiêu hủy: %s", b.Stale),
 		Say(`see "Backups forget what was destroyed" in manual/province/backup-and-recovery.md`,
 			`xem mục "Backups forget what was destroyed" trong manual/province/backup-and-recovery.md`))}

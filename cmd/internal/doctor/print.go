@@ -6,12 +6,13 @@ import (
 	"strings"
 
 	"motcua/cmd/internal/cli"
+	"motcua/directory/health"
 )
 
-var gradesVI = map[Grade]string{Fine: "tốt", Doubt: "lưu ý", Wrong: "sự cố"}
+var gradesVI = map[health.Grade]string{health.Fine: "tốt", health.Doubt: "lưu ý", health.Wrong: "sự cố"}
 
 // GradeIn is the word for a grade in a language. In English it is the grade itself, which scripts look for.
-func GradeIn(g Grade, lang string) string {
+func GradeIn(g health.Grade, lang string) string {
 	if lang == "vi" {
 		return gradesVI[g]
 	}
@@ -36,7 +37,7 @@ func Table(found []Finding, lang string) string {
 // Paint colours the grades that begin the lines of a table, if w is a terminal that wants colour.
 func Paint(w io.Writer, table string) string {
 	colours := map[string]cli.Colour{}
-	for g, colour := range map[Grade]cli.Colour{Fine: cli.Green, Doubt: cli.Yellow, Wrong: cli.Red} {
+	for g, colour := range map[health.Grade]cli.Colour{health.Fine: cli.Green, health.Doubt: cli.Yellow, health.Wrong: cli.Red} {
 		colours[GradeIn(g, "en")], colours[GradeIn(g, "vi")] = colour, colour
 	}
 	return cli.Paint(w, table, colours)

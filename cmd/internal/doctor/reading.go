@@ -1,6 +1,9 @@
 package doctor
 
-import "motcua/node/server"
+import (
+	"motcua/directory/health"
+	"motcua/node/server"
+)
 
 // recognition tells whether scans are read. An office may do without, so a machine that lacks Tesseract is fine.
 func recognition(s *server.ReadingStatus) []Finding {
@@ -12,10 +15,10 @@ func recognition(s *server.ReadingStatus) []Finding {
 		"bản quét không có lớp chữ, máy không gợi ý và không tìm được theo nội dung của chúng (%s)", s.Problem)
 	switch {
 	case !s.Installed:
-		return []Finding{Found("reading", Fine, missed, Say("to have them read: %s", "để máy đọc được: %s", install))}
+		return []Finding{Found("reading", health.Fine, missed, Say("to have them read: %s", "để máy đọc được: %s", install))}
 	case s.Problem != "":
-		return []Finding{Found("reading", Doubt, missed, verbatim(install))}
+		return []Finding{Found("reading", health.Doubt, missed, verbatim(install))}
 	}
-	return []Finding{Found("reading", Fine,
+	return []Finding{Found("reading", health.Fine,
 		Say("Tesseract reads the scans, in Vietnamese", "Tesseract đọc bản quét bằng tiếng Việt"))}
 }

@@ -3,14 +3,15 @@ package doctor
 import (
 	"time"
 
-	"motcua/node/server"
+	"motcua/directory/health"
+	"motcua/node/server/standby"
 )
 
 // lateStandby is how far behind a standby may be that is in contact.
 const lateStandby = time.Minute
 
 // Standby judges an office's standby, on either machine; nothing where there is none.
-func Standby(s *server.StandbyStatus, now time.Time) []Finding {
+func Standby(s *standby.Status, now time.Time) []Finding {
 	if s == nil {
 		return nil
 	}
@@ -37,31 +38,31 @@ func Standby(s *server.StandbyStatus, now time.Time) []Finding {
 	var f Finding
 	switch {
 	case s.Paused:
-		f = Found("standby", Wrong, join(where, Say("neither it nor the directory answers, so no action is stored",
+		f = Found("standby", health.Wrong, join(where, Say("neither it nor the directory answers, so no action is stored",
 			"cả nó lẫn danh bạ đều không trả lời, nên không thao tác nào được lưu")), start,
 			Say("if it has not taken over, and is switched off: motcua node standby --drop --risk-two-writers",
 				"nếu nó chưa tiếp quản và đã tắt: motcua node standby --drop --risk-two-writers"))
 	case s.Move:
-		f = Found("standby", Doubt, join(where, Say("a move is not finished", "việc chuyển máy chưa xong")),
+		f = Found("standby", health.Doubt, join(where, Say("a move is not finished", "việc chuyển máy chưa xong")),
 			Say("if it has stopped, repeat motcua node move on the new machine",
 				"nếu đã dừng, chạy lại motcua node move trên máy mới"))
 	case s.TakingOver:
-		f = Found("standby", Doubt, join(where, Say("it is taking over", "đang tiếp quản"), verbatim(s.Problem)),
+		f = Found("standby", health.Doubt, join(where, Say("it is taking over", "đang tiếp quản"), verbatim(s.Problem)),
 			Say("wait a minute", "chờ một phút"))
 	case !s.InContact && s.Until.IsZero():
-		f = Found("standby", Wrong, join(where, Say("no contact", "mất liên lạc")), start, drop)
+		f = Found("standby", health.Wrong, join(where, Say("no contact", "mất liên lạc")), start, drop)
 	case s.Until.IsZero():
-		f = Found("standby", Doubt, join(where, Say("its first copy is not whole yet", "bản sao đầu tiên chưa xong")),
+		f = Found("standby", health.Doubt, join(where, Say("its first copy is not whole yet", "bản sao đầu tiên chưa xong")),
 			Say("wait", "hãy chờ"))
 	case !s.InContact:
-		f = Found("standby", Wrong, join(where, Say("no contact", "mất liên lạc"), lag,
+		f = Found("standby", health.Wrong, join(where, Say("no contact", "mất liên lạc"), lag,
 			Say("a takeover may lose what was done after %s", "tiếp quản có thể mất những việc làm sau %s",
 				moment(s.Until))), start, drop)
 	case behind > lateStandby:
-		f = Found("standby", Doubt, join(where, lag),
+		f = Found("standby", health.Doubt, join(where, lag),
 			Say("check its disk, and the network between the two", "kiểm tra ổ đĩa của nó, và mạng giữa hai máy"))
 	default:
-		f = Found("standby", Fine, join(where, lag,
+		f = Found("standby", health.Fine, join(where, lag,
 			Say("while both answer, a takeover loses nothing", "khi cả hai máy trả lời, tiếp quản không mất gì")))
 	}
 	return []Finding{f}

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"motcua/directory"
+	"motcua/directory/health"
 )
 
 // Say formats a phrase in English and in Vietnamese, as [fmt.Sprintf] does. An argument that is itself a
@@ -40,7 +41,7 @@ func join(phrases ...directory.Text) directory.Text {
 
 // Found makes a finding in both languages: what a check has found, and the steps of its remedy. The check's own
 // Vietnamese name stands in this file's table.
-func Found(check string, g Grade, words directory.Text, do ...directory.Text) Finding {
+func Found(check string, g health.Grade, words directory.Text, do ...directory.Text) Finding {
 	remedy := join(do...)
 	return Finding{Check: check, Grade: g, Words: words.EN, Do: remedy.EN, wordsVI: words.VI, doVI: remedy.VI}
 }

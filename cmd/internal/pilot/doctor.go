@@ -8,6 +8,7 @@ import (
 	"motcua/cmd/internal/cli"
 	"motcua/cmd/internal/doctor"
 	"motcua/cmd/internal/host"
+	"motcua/directory/health"
 	"motcua/directory/server"
 )
 
@@ -22,7 +23,7 @@ func Findings(dir string, s server.Status, hosted host.Status) (found []doctor.F
 		found = append(found, addressLost(hosted.Name, m.root))
 	}
 	if len(s.Servers) == 1 {
-		found = append(found, doctor.Found("one machine", doctor.Doubt,
+		found = append(found, doctor.Found("one machine", health.Doubt,
 			doctor.Say("if it fails, its offices and the directory stop until a restore, and work since the last backup "+
 				"is lost; an office that cannot reach it cannot work; whoever has its disk can read all their dossiers",
 				"máy hỏng thì các cơ quan trên máy và danh bạ đều dừng đến khi khôi phục, và mất việc làm sau lần sao lưu "+
@@ -38,7 +39,7 @@ func Findings(dir string, s server.Status, hosted host.Status) (found []doctor.F
 		}
 	}
 	if kit := m.lastKit(); kit != "" && exists(filepath.Join(kit, kitRecoveryKey)) {
-		found = append(found, doctor.Found("recovery kit", doctor.Doubt,
+		found = append(found, doctor.Found("recovery kit", health.Doubt,
 			doctor.Say("it is still in %s, and would be lost or stolen with this machine",
 				"vẫn còn ở %s, nên sẽ mất hoặc bị lấy cắp cùng máy này", kit),
 			doctor.Say("lock two copies away, and take it off this machine",
@@ -56,7 +57,7 @@ func addressLost(address, root string) doctor.Finding {
 	if root != packageRoot() {
 		command += " --data " + root
 	}
-	return doctor.Found("address", doctor.Wrong,
+	return doctor.Found("address", health.Wrong,
 		doctor.Say("this machine does not have its address %s, at which people and other machines look for it",
 			"máy này không còn địa chỉ %s, nơi người dùng và các máy khác vẫn tìm đến", address),
 		doctor.Say("give it that address back, or name its present one: %s",
@@ -103,7 +104,7 @@ func backupsNearby(backups string, oneDisk bool) doctor.Finding {
 		words = doctor.Say("the backups in %s are on the same disk as the data: if it fails, all is lost",
 			"bản sao lưu trong %s nằm cùng ổ đĩa với dữ liệu: ổ hỏng là mất tất cả", backups)
 	}
-	return doctor.Found("off-site copy", doctor.Doubt, words,
+	return doctor.Found("off-site copy", health.Doubt, words,
 		doctor.Say("keep backups in another building, with motcua setup --backups: manual/province/backup-and-recovery.md",
 			"giữ bản sao lưu ở tòa nhà khác, bằng motcua setup --backups: manual/province/backup-and-recovery.md"))
 }

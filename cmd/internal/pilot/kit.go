@@ -8,7 +8,7 @@ import (
 	"path/filepath"
 
 	"motcua/cmd/internal/cli"
-	"motcua/cmd/internal/system/owner"
+	"motcua/cmd/internal/system"
 	"motcua/crypto/machinekey"
 	"motcua/directory"
 	"motcua/directory/datadir"
@@ -94,7 +94,7 @@ func (m *machine) makeFolder(dir string) error {
 	if err := os.MkdirAll(dir, 0o700); err != nil {
 		return err
 	}
-	claim, err := owner.Of(m.root)
+	claim, err := system.OwnerOf(m.root)
 	if err != nil {
 		return err
 	}

@@ -17,7 +17,6 @@ import (
 	"motcua/cmd/internal/cli"
 	"motcua/cmd/internal/host"
 	"motcua/cmd/internal/system"
-	"motcua/cmd/internal/system/owner"
 	"motcua/directory/datadir"
 	"motcua/replication/storage/disk"
 )
@@ -128,7 +127,7 @@ func (m *machine) file(name string) datadir.JSONFile {
 // load reads a file of the setup folder. Root acts on the paths in it, so the services' user must not have made it.
 func (m *machine) load(name string, v any) error {
 	dir := m.folder(setupFolder)
-	if claim, err := owner.Of(dir); err == nil && exists(dir) && claim.UID != max(0, os.Geteuid()) {
+	if claim, err := system.OwnerOf(dir); err == nil && exists(dir) && claim.UID != max(0, os.Geteuid()) {
 		return cli.Errorf("%s belongs to another user: run the command as that user", dir)
 	}
 	return m.file(name).Load(v)

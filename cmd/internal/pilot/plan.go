@@ -19,7 +19,7 @@ import (
 	"motcua/cmd/internal/commands/provincecmd"
 	"motcua/cmd/internal/host"
 	"motcua/directory"
-	"motcua/directory/normalize/input"
+	"motcua/directory/input"
 )
 
 const (

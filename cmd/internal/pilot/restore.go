@@ -16,7 +16,7 @@ import (
 	"motcua/cmd/internal/cli"
 	"motcua/cmd/internal/commands/hostcmd"
 	"motcua/cmd/internal/host"
-	"motcua/cmd/internal/system/owner"
+	"motcua/cmd/internal/system"
 	"motcua/directory"
 	"motcua/directory/server"
 	node "motcua/node/server"
@@ -204,7 +204,7 @@ func (r *restore) startServers(ctx context.Context) error {
 
 // adoptBackups gives the stores on this machine's disks to the services' user.
 func (r *restore) adoptBackups() error {
-	claim, err := owner.Of(r.m.root)
+	claim, err := system.OwnerOf(r.m.root)
 	if err != nil {
 		return err
 	}

@@ -8,7 +8,7 @@ import (
 	"motcua/cmd/internal/cli"
 	"motcua/cmd/internal/commands/provincecmd"
 	"motcua/directory"
-	"motcua/directory/normalize/input"
+	"motcua/directory/input"
 )
 
 const firstSignatory = "lanhdao"

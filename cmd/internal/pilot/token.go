@@ -19,7 +19,7 @@ import (
 	"motcua/crypto/cbor"
 	"motcua/crypto/digest"
 	"motcua/directory"
-	"motcua/directory/normalize/input"
+	"motcua/directory/input"
 	"motcua/directory/server"
 	"motcua/node/account/session"
 	"motcua/replication/storage/disk"

@@ -15,6 +15,7 @@ import (
 	"motcua/cmd/internal/doctor"
 	"motcua/directory"
 	"motcua/directory/catalogue/khanhhoa"
+	"motcua/directory/health"
 )
 
 const (
@@ -100,7 +101,7 @@ func (m machine) awaitContent(command string) {
 	m.t.Helper()
 	open := func(f doctor.Finding) bool {
 		excused := slices.Contains([]string{"clock", "UDP buffers", "encryption"}, f.Check)
-		return f.Grade == doctor.Wrong || f.Grade == doctor.Doubt && !excused
+		return f.Grade == health.Wrong || f.Grade == health.Doubt && !excused
 	}
 	for end := time.Now().Add(patience); time.Now().Before(end); time.Sleep(time.Second) {
 		var found []doctor.Finding

@@ -2,7 +2,7 @@
 //
 //	go run ./cmd/tools/storybook
 //
-// The pages are those of [motcua/node/web/storybook/sample]. Templates and styles are compiled in: after a change, start it
+// The pages are those of [motcua/node/web/storybook]. Templates and styles are compiled in: after a change, start it
 // again and reload.
 package main
 
@@ -14,8 +14,7 @@ import (
 	"os"
 	"time"
 
-	"motcua/node/web/storybook/book"
-	"motcua/node/web/storybook/sample"
+	"motcua/node/web/storybook"
 )
 
 func main() {
@@ -34,7 +33,7 @@ func serve(address string) error {
 	if err != nil {
 		return fmt.Errorf("%w; choose another address with --listen", err)
 	}
-	b := book.New(sample.All())
+	b := storybook.New(storybook.Samples())
 	states, pages := b.Size()
 	fmt.Printf("%d states of %d pages at http://%s/\n", states, pages, l.Addr())
 	return (&http.Server{Handler: b.Handler(), ReadHeaderTimeout: time.Minute}).Serve(l)

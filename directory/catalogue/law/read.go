@@ -7,8 +7,8 @@ import (
 	"strings"
 
 	"motcua/directory"
+	"motcua/directory/input"
 	"motcua/directory/lazy"
-	"motcua/directory/normalize/input"
 )
 
 // Bounds of a text that is read.

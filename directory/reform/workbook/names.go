@@ -7,8 +7,8 @@ import (
 	"unicode"
 
 	"motcua/directory"
+	"motcua/directory/input"
 	"motcua/directory/normalize"
-	"motcua/directory/normalize/input"
 )
 
 // know makes an office findable by a name.

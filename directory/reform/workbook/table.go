@@ -9,8 +9,8 @@ import (
 	"strings"
 
 	"motcua/directory/catalogue"
+	"motcua/directory/input"
 	"motcua/directory/normalize"
-	"motcua/directory/normalize/input"
 )
 
 // column is a column, in the order in which they are written.

@@ -14,6 +14,7 @@ import (
 	"motcua/directory"
 	"motcua/directory/directorytest"
 	"motcua/directory/server/raftlog"
+	"motcua/directory/server/tables"
 	"motcua/replication"
 	"motcua/replication/replicationtest"
 	"motcua/replication/transport"
@@ -40,7 +41,7 @@ func newPair(t *testing.T, before ...func(*pair)) *pair {
 	}
 	p.other = newCluster(Config{Self: "dir-2", Genesis: p.genesis, Link: p.link(2), Log: quiet})
 	p.other.ctx = t.Context()
-	p.other.m = &machine{err: ErrClosed, stopped: make(chan struct{})}
+	p.other.m = &machine{err: tables.ErrClosed, stopped: make(chan struct{})}
 	close(p.other.m.stopped)
 	p.other.contacts.gate.opened, p.other.contacts.peers.met = make(chan struct{}), map[string]error{"dir-1": nil}
 	close(p.other.contacts.gate.opened)

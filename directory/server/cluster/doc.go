@@ -76,8 +76,6 @@
 // recovery signed with the province's recovery key.
 package cluster
 
-import "motcua/directory/server/tables"
-
 // Level is how fresh a read is.
 type level uint8
 
@@ -110,6 +108,3 @@ var (
 
 // AtLeast reads a state that includes the change decided at the index: a writer sees its own writes with it.
 func AtLeast(index uint64) Freshness { return Freshness{level: atLeast, index: index} }
-
-// ErrClosed is returned once the cluster is closed.
-var ErrClosed = tables.ErrClosed

@@ -16,6 +16,7 @@ import (
 	"motcua/directory/command"
 	"motcua/directory/directorytest"
 	"motcua/directory/server/cluster"
+	"motcua/directory/server/tables"
 	"motcua/directory/state"
 	"motcua/replication/replicationtest"
 )
@@ -237,7 +238,7 @@ func (r *trial) put(client int, key, value string) {
 }
 
 func (r *trial) mayFail(err error) {
-	if err != nil && directory.CodeOf(err) != directory.NoLeader && !errors.Is(err, cluster.ErrClosed) {
+	if err != nil && directory.CodeOf(err) != directory.NoLeader && !errors.Is(err, tables.ErrClosed) {
 		r.t.Errorf("read: %v", err)
 	}
 }

@@ -10,6 +10,7 @@ import (
 
 	"motcua/directory"
 	"motcua/directory/command"
+	"motcua/directory/server/tables"
 )
 
 // forwarder brings changes and reads to the leader, whichever server that is.
@@ -102,7 +103,7 @@ func (f *forwarder) ask(ctx context.Context, op string, a ask) (reply, error) {
 		case <-moved:
 		case <-time.After(pause):
 		case <-f.ctx.Done():
-			return reply{}, ErrClosed
+			return reply{}, tables.ErrClosed
 		case <-ctx.Done():
 			return reply{}, directory.Errorf(op, directory.NoLeader,
 				"no majority of the directory's servers can be reached just now: try again later")

@@ -9,6 +9,7 @@ import (
 
 	"motcua/crypto/digest"
 	"motcua/directory"
+	"motcua/directory/server/tables"
 	"motcua/directory/state"
 	"motcua/replication"
 )
@@ -38,7 +39,7 @@ func (m *member) committed() uint64 { return m.logs.onDisk(m.raft.CommitIndex())
 // local reads this server's tables as they are, whatever their age.
 func (m *member) local(f func(r state.Reader, index uint64) error) error {
 	if m.ctx.Err() != nil {
-		return ErrClosed
+		return tables.ErrClosed
 	}
 	return m.m.view(f)
 }
@@ -62,7 +63,7 @@ func (m *member) wait(ctx context.Context, index uint64) error {
 		select {
 		case <-moved:
 		case <-m.ctx.Done():
-			return ErrClosed
+			return tables.ErrClosed
 		case <-ctx.Done():
 			return directory.Errorf("read", directory.NoLeader,
 				"this server is behind and has not caught up in time: try again, or ask another")

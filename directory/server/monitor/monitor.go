@@ -18,7 +18,7 @@ import (
 	"motcua/directory"
 	"motcua/directory/datadir"
 	"motcua/directory/health"
-	"motcua/directory/normalize/input"
+	"motcua/directory/input"
 	"motcua/replication"
 	"motcua/replication/gossip"
 	"motcua/replication/job"

@@ -13,7 +13,7 @@ import (
 	"motcua/crypto/cbor"
 	"motcua/crypto/digest"
 	"motcua/directory"
-	"motcua/directory/normalize/input"
+	"motcua/directory/input"
 	"motcua/directory/securitylog"
 	"motcua/node/base/sorting"
 	"motcua/node/store"
@@ -39,8 +39,6 @@ var (
 	ErrUnknown = errors.New("this office has no such key")
 	ErrRevoked = errors.New("the key was revoked")
 	ErrExpired = errors.New("the key's last day is over")
-	// ErrUnsure holds a key back after a restore, until the directory has told whether it was revoked since.
-	ErrUnsure = revocation.ErrUnsure
 )
 
 const (

@@ -6,7 +6,6 @@ import (
 	"motcua/directory"
 	"motcua/node/base/i18n"
 	"motcua/node/document/layout"
-	"motcua/node/document/layout/mailmerge"
 	"motcua/node/dossier/letter"
 )
 
@@ -18,7 +17,7 @@ func (m Maker) Letters(admin directory.Account, all []Entry, desk string) ([]byt
 			sheets = append(sheets, m.letter(admin, e, desk))
 		}
 	}
-	return mailmerge.PDF(sheets)
+	return layout.MailMerge(sheets)
 }
 
 func (m Maker) letter(admin directory.Account, e Entry, desk string) layout.Sheet {

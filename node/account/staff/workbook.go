@@ -11,9 +11,8 @@ import (
 	"motcua/directory"
 	"motcua/directory/catalogue"
 	"motcua/directory/catalogue/spreadsheet"
+	"motcua/directory/lazy"
 	"motcua/node/base/i18n"
-	"motcua/node/base/i18n/bilingual"
-	"motcua/node/base/lazy"
 	"motcua/node/base/officematch"
 	"motcua/node/dossier/form"
 )
@@ -80,7 +79,7 @@ func (f Fault) Unwrap() error { return Problems(f) }
 // Problems words faults for a form. The fault of a workbook's row names that row, and belongs to no field.
 func Problems(faults ...Fault) (out form.Problems) {
 	for _, f := range faults {
-		p := form.Problem{Field: f.Column, Message: bilingual.From(f.in)}
+		p := form.Problem{Field: f.Column, Message: i18n.BothFrom(f.in)}
 		if f.Place != "" {
 			p.Field = ""
 		}

@@ -13,7 +13,7 @@ import (
 
 	"motcua/crypto/digest"
 	"motcua/directory"
-	"motcua/node/base/lazy"
+	"motcua/directory/lazy"
 	"motcua/node/dossier"
 	"motcua/node/store"
 	"motcua/node/store/env"

@@ -5,7 +5,7 @@ import (
 	"strings"
 
 	"motcua/directory/catalogue"
-	"motcua/directory/normalize/input"
+	"motcua/directory/input"
 )
 
 // Table is one whose column of offices, if it has any, is named [Column].

@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"motcua/directory/catalogue"
-	"motcua/directory/normalize/input"
+	"motcua/directory/input"
 	"motcua/node/base/sorting"
 )
 

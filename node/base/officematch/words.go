@@ -4,10 +4,10 @@ import (
 	"slices"
 	"strings"
 
+	"motcua/directory/input"
+	"motcua/directory/lazy"
 	"motcua/directory/normalize"
-	"motcua/directory/normalize/input"
 	"motcua/node/base/codelist"
-	"motcua/node/base/lazy"
 )
 
 // Parts of the patterns below.

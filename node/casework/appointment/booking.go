@@ -4,7 +4,7 @@
 // another office's bookings. It asks that office, and gets an error while it is unreachable.
 //
 // A booking's secret code shows, moves and cancels it. The sender chooses the code, so a repeat has no second effect.
-// No change of the plan or the calendar removes a booking. On arrival it becomes a ticket of package hall.
+// No change of the plan or the calendar removes a booking. On arrival it becomes a ticket of package queue.
 package appointment
 
 import (
@@ -14,8 +14,8 @@ import (
 
 	"motcua/crypto/digest"
 	"motcua/directory"
-	"motcua/directory/normalize/input"
-	"motcua/node/base/lazy"
+	"motcua/directory/input"
+	"motcua/directory/lazy"
 )
 
 // Booking is one appointment. Times are Unix milliseconds.

@@ -10,7 +10,6 @@ import (
 	"motcua/directory"
 	"motcua/node/base/atom"
 	"motcua/node/casework/queue"
-	"motcua/node/casework/queue/hall"
 	"motcua/node/store"
 )
 
@@ -92,7 +91,7 @@ func (s *Service) ChangeAtDesk(ctx context.Context, actor directory.Account, c C
 }
 
 // Arrive gives a booking of today its ticket, as a clerk. A repeat gets the same ticket. The error may be
-// hall.ErrFull.
+// queue.ErrFull.
 func (s *Service) Arrive(ctx context.Context, actor directory.Account, code string) (Booking, error) {
 	if err := s.RequireStaff("note an arrival", actor); err != nil {
 		return Booking{}, err
@@ -160,7 +159,7 @@ func (s *Service) arrive(ctx context.Context, code string) (Booking, error) {
 }
 
 // ticketFor takes the next number of the booking's line, or of the first open one if that has been closed.
-func ticketFor(b *Booking, queue hall.Queue, open []uint8, now time.Time) (hall.Ticket, error) {
+func ticketFor(b *Booking, queue queue.Queue, open []uint8, now time.Time) (queue.Ticket, error) {
 	line := b.Line
 	if !slices.Contains(open, line) {
 		line = open[0]

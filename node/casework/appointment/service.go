@@ -9,7 +9,7 @@ import (
 	"unicode/utf8"
 
 	"motcua/directory"
-	"motcua/directory/normalize/input"
+	"motcua/directory/input"
 	"motcua/node/base/atom"
 	"motcua/node/base/sorting"
 	"motcua/node/casework/queue"

@@ -9,7 +9,6 @@ import (
 	"motcua/directory"
 	"motcua/node/account"
 	"motcua/node/base/i18n"
-	"motcua/node/casework/counter/carry"
 	"motcua/node/casework/customer"
 	"motcua/node/dossier"
 	"motcua/node/dossier/indicator"
@@ -66,14 +65,14 @@ func (r *Reception) takeOver(actor directory.Account, f *filing, p directory.Pro
 
 	f.wrong = &ledger.Batch{Held: h}
 	f.Lang = old.Lang
-	f.Intake.Channel = carry.Channel(old)
+	f.Intake.Channel = CarriedChannel(old)
 	if old.Applicant.Account != "" {
 		f.Applicant.Account = old.Applicant.Account
 	}
 
 	f.Reused = slices.Concat(f.Reused, old.Reused)
 	picked := f.Papers // from what the office holds, which includes these files
-	for _, file := range carry.Attachments(h, p) {
+	for _, file := range CarriedAttachments(h, p) {
 		if !slices.ContainsFunc(picked, func(a dossier.Attachment) bool { return a.Blob == file.Blob }) {
 			f.Papers = append(slices.Clip(f.Papers), file)
 		}
@@ -83,7 +82,7 @@ func (r *Reception) takeOver(actor directory.Account, f *filing, p directory.Pro
 	if err != nil {
 		return fmt.Errorf("due date of dossier %s: %w", h.State.Code, err)
 	}
-	f.changed = carry.Receipt(h.State, indicator.OfDossier(h.State, h.Plan, days), f.by.At)
+	f.changed = CarriedReceipt(h.State, indicator.OfDossier(h.State, h.Plan, days), f.by.At)
 	return nil
 }
 
@@ -110,7 +109,7 @@ func (r *Reception) replace(ctx context.Context, actor directory.Account, f *fil
 	}
 	right.Change.Also(confirmed)
 
-	for _, scan := range carry.Scans(wrong.Held, right.Plan.Procedure) {
+	for _, scan := range CarriedScans(wrong.Held, right.Plan.Procedure) {
 		if slices.ContainsFunc(right.State.Papers(), func(a dossier.Attachment) bool { return a.Plain == scan.File.Plain }) {
 			continue
 		}

@@ -9,7 +9,7 @@ import (
 	"motcua/crypto/cbor"
 	"motcua/crypto/digest"
 	"motcua/directory"
-	"motcua/node/base/lazy"
+	"motcua/directory/lazy"
 	"motcua/node/dossier"
 	"motcua/node/store"
 	"motcua/node/store/env"

@@ -10,7 +10,6 @@ import (
 	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/node/base/i18n"
-	"motcua/node/base/i18n/bilingual"
 	"motcua/node/dossier"
 	"motcua/node/store"
 	"motcua/node/store/countersign"
@@ -73,7 +72,7 @@ func waitsFor(step countersign.Step, seconds []directory.Account) *dossier.Rule 
 }
 
 func secondOfficerRule(words func(i18n.Lang) string) *dossier.Rule {
-	return &dossier.Rule{Code: countersign.RuleSecondOfficer, Message: bilingual.From(words)}
+	return &dossier.Rule{Code: countersign.RuleSecondOfficer, Message: i18n.BothFrom(words)}
 }
 
 // countersigners returns those who may confirm an officer's step: all who are surely another person. In an office

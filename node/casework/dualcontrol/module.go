@@ -5,7 +5,6 @@ import (
 
 	"motcua/directory"
 	"motcua/node/base/i18n"
-	"motcua/node/base/i18n/bilingual"
 	"motcua/node/dossier"
 	"motcua/node/dossier/warning"
 	"motcua/node/store"
@@ -97,7 +96,7 @@ func (r Record) listed() []lifecycle.Record {
 	}
 	what := func(l i18n.Lang) string { return r.Kind.In(l) + ": " + r.By(l) }
 	return []lifecycle.Record{{
-		At: r.At, What: bilingual.From(what),
+		At: r.At, What: i18n.BothFrom(what),
 		Persons: []dossier.Applicant{{Name: r.Name, Identity: r.Identity, Account: r.Account}},
 	}}
 }

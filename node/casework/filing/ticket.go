@@ -9,7 +9,7 @@ import (
 	"strings"
 
 	"motcua/crypto/cbor"
-	"motcua/directory/normalize/input"
+	"motcua/directory/input"
 	"motcua/node/dossier"
 	"motcua/node/store/ledger"
 )

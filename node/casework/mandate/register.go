@@ -12,7 +12,7 @@ import (
 	"motcua/directory"
 	"motcua/directory/client"
 	"motcua/directory/command"
-	"motcua/directory/normalize/input"
+	"motcua/directory/input"
 	"motcua/node/account/session"
 	"motcua/node/casework/customer"
 	"motcua/node/casework/notify"

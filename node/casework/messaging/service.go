@@ -10,7 +10,7 @@ import (
 	"motcua/crypto/digest"
 	"motcua/crypto/signed"
 	"motcua/directory"
-	"motcua/directory/normalize/input"
+	"motcua/directory/input"
 	"motcua/node/account"
 	"motcua/node/base/cache"
 	"motcua/node/base/sorting"

@@ -10,7 +10,7 @@ import (
 	"unicode/utf8"
 
 	"motcua/directory"
-	"motcua/directory/normalize/input"
+	"motcua/directory/input"
 	"motcua/node/dossier/eligibility"
 	"motcua/node/dossier/form"
 	"motcua/node/store"

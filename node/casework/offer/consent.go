@@ -9,7 +9,7 @@ import (
 
 	"motcua/crypto/digest"
 	"motcua/directory"
-	"motcua/directory/normalize/input"
+	"motcua/directory/input"
 	"motcua/node/casework/counter"
 	"motcua/node/dossier"
 	"motcua/node/dossier/eligibility"

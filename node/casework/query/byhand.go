@@ -6,7 +6,7 @@ import (
 
 	"motcua/crypto/digest"
 	"motcua/node/base/i18n"
-	"motcua/node/casework/attachment/papermark"
+	"motcua/node/casework/attachment"
 	"motcua/node/dossier"
 	"motcua/node/dossier/overview"
 	"motcua/node/dossier/status"
@@ -45,7 +45,7 @@ func (dk *Desk) deliverScans(ctx context.Context, v *Dossier, d ledger.Tree) {
 	}
 
 	for _, f := range d.ValidResults() {
-		if signed, err := papermark.IsSigned(ctx, dk.Blobs, f); err == nil && !signed {
+		if signed, err := attachment.IsSigned(ctx, dk.Blobs, f); err == nil && !signed {
 			v.Terms.Delivery = v.Terms.Delivery.Without(dossier.Electronic)
 		}
 	}

@@ -22,7 +22,6 @@ import (
 	"motcua/node/store"
 	"motcua/node/store/env"
 	"motcua/node/store/ledger"
-	"motcua/node/store/ledger/memo"
 	"motcua/node/store/message"
 	"motcua/replication"
 )
@@ -286,7 +285,7 @@ func (dk *Desk) turnToChild(v *Dossier, d ledger.Tree, row store.Row, actor dire
 		pl := d.Plan.Asked(child)
 		work := account.WorkAt(pl, child)
 		v.Allowed = dk.named(actor, dossier.Allowed(child, pl, dk.Rights.ActOn(actor, work)), work)
-		if !memo.MayReturn(dk.Premises, pl, child) {
+		if !ledger.MayReturnMemo(dk.Premises, pl, child) {
 			v.dropAction(action.MemoReturned)
 		}
 		dk.allowAmending(v, actor, child, pl)

@@ -9,11 +9,11 @@ import (
 
 	"motcua/crypto/digest"
 	"motcua/directory"
+	"motcua/directory/input"
 	"motcua/directory/normalize"
-	"motcua/directory/normalize/input"
 	"motcua/node/account/apikey"
 	"motcua/node/base/sorting"
-	"motcua/node/document/vietqr/paycode"
+	"motcua/node/document/vietqr"
 	"motcua/node/dossier"
 	"motcua/node/payment"
 	"motcua/node/store"
@@ -23,7 +23,7 @@ import (
 
 // search tries what is exact first, then names, then procedures. Those are the ones that the office has dossiers of.
 func (rd *reading) search(t *store.Tx, procedures map[string]directory.Text) (p Page, err error) {
-	rd.Search = paycode.Reference(rd.Search)
+	rd.Search = vietqr.ReferenceOf(rd.Search)
 	rows, err := rd.searchExact(t)
 	if err != nil {
 		return p, err

@@ -12,7 +12,6 @@ import (
 
 	"motcua/crypto/cbor"
 	"motcua/directory"
-	"motcua/node/casework/queue/hall"
 	"motcua/node/store"
 	"motcua/node/store/env"
 	"motcua/node/store/tombstone/revocation"
@@ -38,7 +37,7 @@ const (
 // Hall is the waiting hall today.
 type Hall struct {
 	Lines []string // their names by letter, "" for a letter without a line; none where there is one line for everything
-	Queue hall.Queue
+	Queue Queue
 }
 
 // Open are the lines that give numbers, as a queue knows them.
@@ -58,7 +57,7 @@ func (h Hall) Open() (out []uint8) {
 // still.
 func (h Hall) Numbers() (out []uint8) {
 	open := h.Open()
-	for i := range uint8(hall.MaxLines) {
+	for i := range uint8(MaxLines) {
 		if slices.Contains(open, i) || len(h.Queue.Waiting(i)) > 0 {
 			out = append(out, i)
 		}
@@ -113,9 +112,9 @@ func (l *Lobby) SetHallLines(ctx context.Context, actor directory.Account, names
 	for len(lines) > 0 && lines[len(lines)-1] == "" {
 		lines = lines[:len(lines)-1]
 	}
-	if len(lines) > hall.MaxLines {
+	if len(lines) > MaxLines {
 		return directory.Errorf("set lines of the hall", directory.Invalid, "%d lines, at most %d",
-			len(lines), hall.MaxLines)
+			len(lines), MaxLines)
 	}
 	b, err := cbor.Marshal(lines)
 	if err != nil {
@@ -176,7 +175,7 @@ func (l *Lobby) Kiosk(key string) (ok bool, err error) {
 	return ok, err
 }
 
-// TakeNumber gives the next number of a line; the same again for a token that had one. Its error wraps hall.ErrFull
+// TakeNumber gives the next number of a line; the same again for a token that had one. Its error wraps ErrFull
 // once there are none left.
 func (l *Lobby) TakeNumber(ctx context.Context, line uint8, priority bool, token string) (name string, err error) {
 	err = l.Store.Update(ctx, func(t *store.Tx) error {
@@ -215,14 +214,14 @@ type HallAct struct {
 	End, Missed bool
 }
 
-// ActInHall is an act of a counter. A token that has acted before does nothing. Its error wraps one of package hall
+// ActInHall is an act of a counter. A token that has acted before does nothing. Its error wraps one of package queue
 // where there is nobody to call.
 func (l *Lobby) ActInHall(ctx context.Context, actor directory.Account, act HallAct, token string) error {
 	if err := l.RequireStaff("call", actor); err != nil {
 		return err
 	}
-	if act.Counter == 0 || act.Counter > hall.MaxCounters {
-		return directory.Errorf("call", directory.Invalid, "counters are numbered from 1 to %d", hall.MaxCounters)
+	if act.Counter == 0 || act.Counter > MaxCounters {
+		return directory.Errorf("call", directory.Invalid, "counters are numbered from 1 to %d", MaxCounters)
 	}
 	var empty error // it has ended somebody's turn, too
 	err := l.Store.Update(ctx, func(t *store.Tx) error {
@@ -248,11 +247,11 @@ func (l *Lobby) ActInHall(ctx context.Context, actor directory.Account, act Hall
 }
 
 // on returns the tickets that an act changes.
-func (a HallAct) on(q hall.Queue, at int64) (hall.Queue, error) {
+func (a HallAct) on(q Queue, at int64) (Queue, error) {
 	if a.Call != "" {
-		line, number, ok := hall.ParseName(strings.ToUpper(strings.TrimSpace(a.Call)))
+		line, number, ok := ParseName(strings.ToUpper(strings.TrimSpace(a.Call)))
 		if !ok {
-			return nil, hall.ErrGone
+			return nil, ErrGone
 		}
 		return q.Call(a.Counter, line, number, at)
 	}

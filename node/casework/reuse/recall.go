@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"motcua/directory/normalize"
-	"motcua/node/base/i18n/bilingual"
+	"motcua/node/base/i18n"
 	"motcua/node/casework/customer"
 	"motcua/node/document/idcard"
 	"motcua/node/dossier"
@@ -167,7 +167,7 @@ func (f Found) personAs(n Need, from, to, label string) Offer {
 		}
 		it := Item{
 			ID: answerItem + "as-" + to + "-" + d.Code, From: d, sources: map[string]string{},
-			Topic: bilingual.Text(label),
+			Topic: i18n.Both(label),
 		}
 		for _, q := range n.Fields {
 			part, inside := strings.CutPrefix(q.ID, to+".")

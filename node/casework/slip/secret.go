@@ -10,7 +10,7 @@ import (
 
 	"motcua/crypto/digest"
 	"motcua/directory"
-	"motcua/directory/normalize/input"
+	"motcua/directory/input"
 	"motcua/node/dossier"
 	"motcua/node/store"
 	"motcua/node/store/env"

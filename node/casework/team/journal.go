@@ -11,9 +11,9 @@ import (
 
 	"motcua/crypto/digest"
 	"motcua/directory"
-	"motcua/directory/normalize/input"
+	"motcua/directory/input"
+	"motcua/directory/lazy"
 	"motcua/node/base/i18n"
-	"motcua/node/base/lazy"
 	"motcua/node/store"
 	"motcua/node/store/ledger"
 	"motcua/node/store/lifecycle"

@@ -11,7 +11,7 @@ import (
 	"motcua/node/dossier/status"
 	"motcua/node/dossier/warning"
 	"motcua/node/store/env"
-	"motcua/node/store/ledger/memo"
+	"motcua/node/store/ledger"
 )
 
 // The kinds that come from the offices and bodies on a dossier's way. The fact of each is that one's name.
@@ -29,7 +29,7 @@ const (
 
 // ofOthers reads every chain of the dossier that this node holds. After the last decision only objections remain.
 func (c checks) ofOthers(s warning.Subject) (warning.List, error) {
-	chains, err := memo.Chains(c.Store, *s.Root)
+	chains, err := ledger.MemoChains(c.Store, *s.Root)
 	if err != nil {
 		return nil, err
 	}
@@ -147,8 +147,8 @@ func (c checks) wantsMemorandum(pl dossier.Plan, before []dossier.Signed, reques
 	appraised := func(e dossier.Signed) bool {
 		return e.Event.Kind == action.StepDone && dossier.FactsOf(e.Event).Step == route[i-1].ID
 	}
-	return memo.Decision(pl, i) != "" && slices.ContainsFunc(before, appraised) &&
-		memo.Expected(c.Premises, request.Office, asked.To)
+	return ledger.MemoDecision(pl, i) != "" && slices.ContainsFunc(before, appraised) &&
+		ledger.ExpectsMemo(c.Premises, request.Office, asked.To)
 }
 
 // memorandums finds those of other offices that recommend a rejection, or that the dossier has outdated.
@@ -161,7 +161,7 @@ func (c checks) memorandums(s warning.Subject, chains [][]dossier.Signed) (found
 		changed = max(changed, correction.At)
 	}
 
-	for _, m := range memo.InForce(chains) {
+	for _, m := range ledger.MemosInForce(chains) {
 		if m.Step == "" || m.Event.Office == string(c.Code) {
 			continue
 		}

@@ -8,7 +8,7 @@ import (
 	"errors"
 
 	"motcua/directory"
-	"motcua/node/base/lazy"
+	"motcua/directory/lazy"
 	"motcua/node/store"
 	"motcua/node/store/env"
 )

@@ -11,7 +11,6 @@ import (
 	"motcua/directory"
 	"motcua/node/account"
 	"motcua/node/base/i18n"
-	"motcua/node/base/i18n/bilingual"
 	"motcua/node/dossier"
 	"motcua/node/dossier/action"
 	"motcua/node/dossier/localterms"
@@ -172,6 +171,6 @@ func (m *Memory) replace(t *store.Tx, by directory.Account, code string, seen Se
 func (m *Memory) report(t *store.Tx, c Change, e *localterms.Entry, what func(i18n.Lang) string) error {
 	at := m.Now().UnixMilli()
 	return countersign.Countersignatures.Put(t, fmt.Sprint(countersign.EnteredFee, at, "/", c.Number), countersign.Countersignature{
-		Code: e.Name.VI, What: bilingual.From(what), Account: c.By.Account, By: c.By.Name, At: at,
+		Code: e.Name.VI, What: i18n.BothFrom(what), Account: c.By.Account, By: c.By.Name, At: at,
 	})
 }

@@ -8,7 +8,7 @@ import (
 	"strings"
 
 	"motcua/directory"
-	"motcua/directory/normalize/input"
+	"motcua/directory/input"
 	"motcua/node/base/sorting"
 	"motcua/node/dossier/form"
 )

@@ -8,7 +8,7 @@ import (
 	"unicode/utf8"
 
 	"motcua/directory"
-	"motcua/directory/normalize/input"
+	"motcua/directory/input"
 	"motcua/node/base/i18n"
 	"motcua/node/base/sorting"
 	"motcua/node/dossier/form"

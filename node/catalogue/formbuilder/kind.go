@@ -9,9 +9,9 @@ import (
 	"strings"
 
 	"motcua/directory"
+	"motcua/directory/lazy"
 	"motcua/directory/normalize"
 	"motcua/node/base/codelist"
-	"motcua/node/base/lazy"
 )
 
 // The kinds of parts, as a page posts them. A shared list or block is a kind under its own name.

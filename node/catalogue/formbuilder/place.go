@@ -7,8 +7,8 @@ import (
 	"strings"
 
 	"motcua/directory"
+	"motcua/directory/lazy"
 	"motcua/node/base/i18n"
-	"motcua/node/base/lazy"
 )
 
 // Add adds a part. The page has shown the [Form.NewSettings] of parent. It returns the form and the part's id.

@@ -5,7 +5,7 @@ import (
 	"strconv"
 	"strings"
 
-	"motcua/node/base/lazy"
+	"motcua/directory/lazy"
 	"motcua/node/catalogue/formprint"
 	"motcua/node/dossier/form"
 )

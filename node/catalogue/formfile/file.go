@@ -11,7 +11,7 @@ import (
 
 	"motcua/crypto/digest"
 	"motcua/directory/command"
-	"motcua/directory/normalize/input"
+	"motcua/directory/input"
 	"motcua/node/store/blob"
 )
 

@@ -5,9 +5,9 @@ import (
 	"strings"
 
 	"motcua/directory/catalogue"
+	"motcua/directory/lazy"
 	"motcua/directory/normalize"
 	"motcua/node/base/i18n"
-	"motcua/node/base/lazy"
 )
 
 var codeForm = lazy.Regexp(`^[0-9]\.[0-9]{6}(\.[0-9A-Z]{1,8})*$`)

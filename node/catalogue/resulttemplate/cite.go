@@ -8,8 +8,8 @@ import (
 
 	"motcua/directory"
 	"motcua/directory/catalogue/law"
-	"motcua/node/base/i18n/bilingual"
-	"motcua/node/base/lazy"
+	"motcua/directory/lazy"
+	"motcua/node/base/i18n"
 )
 
 // actsOf reads the table of acts when it is first needed.
@@ -54,7 +54,7 @@ func (s Set) LeftOut(laws []string, day directory.Date) directory.Text {
 		return directory.Text{}
 	}
 	names := strings.Join(ended, "; ")
-	return bilingual.Text("proposal.basis_left_out", names)
+	return i18n.Both("proposal.basis_left_out", names)
 }
 
 func (s Set) hasEnded(named string, day directory.Date) bool {

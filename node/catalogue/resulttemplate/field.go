@@ -8,11 +8,10 @@ import (
 
 	"motcua/directory"
 	"motcua/directory/catalogue/law"
+	"motcua/directory/input"
+	"motcua/directory/lazy"
 	"motcua/directory/normalize"
-	"motcua/directory/normalize/input"
 	"motcua/node/base/i18n"
-	"motcua/node/base/i18n/spell"
-	"motcua/node/base/lazy"
 	"motcua/node/base/sorting"
 )
 
@@ -203,7 +202,7 @@ func (e Entry) Say(part string) string {
 	case Money:
 		dong, _ := strconv.ParseInt(e.read, 10, 64)
 		if part != "" {
-			return spell.Amount(uint64(dong))
+			return i18n.SpellAmount(uint64(dong))
 		}
 		return i18n.VI.Number(dong)
 	case Choice:

@@ -3,7 +3,7 @@ package resulttemplate
 import (
 	"strings"
 
-	"motcua/node/base/lazy"
+	"motcua/directory/lazy"
 )
 
 var (

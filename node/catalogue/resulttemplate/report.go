@@ -5,7 +5,7 @@ import (
 	"html"
 	"strings"
 
-	"motcua/node/base/lazy"
+	"motcua/directory/lazy"
 )
 
 // Report is a document with all of its words. It has no fields, so braces in it are text.

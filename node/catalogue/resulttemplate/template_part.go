@@ -5,7 +5,7 @@ import (
 	"strconv"
 	"strings"
 
-	"motcua/node/base/i18n/spell"
+	"motcua/node/base/i18n"
 	"motcua/node/document/wordform"
 )
 
@@ -68,7 +68,7 @@ func (e Entry) sayTied(part string) (string, bool) {
 	case part == "" || !e.Kind.isDate():
 		return "", false
 	case part == string(wordform.InWords):
-		return spell.Date(e.read), true
+		return i18n.SpellDate(e.read), true
 	}
 	numbers := append(strings.Split(e.read, "-"), dash, dash) // the day or month of a birth may be unknown
 	return numbers[map[wordform.Part]int{wordform.Month: 1, wordform.Day: 2}[wordform.Part(part)]], true

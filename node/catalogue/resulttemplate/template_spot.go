@@ -5,7 +5,7 @@ import (
 	"strings"
 	"unicode"
 
-	"motcua/node/base/lazy"
+	"motcua/directory/lazy"
 	"motcua/node/document/docx"
 	"motcua/node/document/wordform"
 )

@@ -7,7 +7,7 @@ import (
 	"html"
 	"strings"
 
-	"motcua/node/base/lazy"
+	"motcua/directory/lazy"
 )
 
 // The frame has the layout of Decree 30/2020, annex I.

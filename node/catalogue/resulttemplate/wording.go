@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"motcua/directory"
-	"motcua/node/base/lazy"
+	"motcua/directory/lazy"
 	"motcua/node/document/idcard"
 )
 

@@ -3,7 +3,7 @@ package wordimport
 import (
 	"slices"
 
-	"motcua/node/base/lazy"
+	"motcua/directory/lazy"
 	"motcua/node/document/wordform"
 )
 

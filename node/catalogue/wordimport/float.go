@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"motcua/node/base/lazy"
+	"motcua/directory/lazy"
 	"motcua/node/base/sorting"
 	"motcua/node/document/docx"
 )

@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"strings"
 
-	"motcua/node/base/lazy"
+	"motcua/directory/lazy"
 )
 
 // naming is the label of a blank.

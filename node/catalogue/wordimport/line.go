@@ -9,7 +9,7 @@ import (
 
 	"golang.org/x/text/unicode/norm"
 
-	"motcua/node/base/lazy"
+	"motcua/directory/lazy"
 	"motcua/node/document/docx"
 	"motcua/node/document/layout"
 )

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"motcua/node/base/lazy"
+	"motcua/directory/lazy"
 )
 
 // itemMark stands before the number of an item, as the mark of a note that names the item.

@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"slices"
 
-	"motcua/node/base/lazy"
+	"motcua/directory/lazy"
 )
 
 // settleSections gives a heading to the questions that stand under none, if others do.

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"motcua/node/base/lazy"
+	"motcua/directory/lazy"
 	"motcua/node/document/docx"
 )
 

@@ -5,8 +5,8 @@ import (
 	"unicode"
 	"unicode/utf8"
 
+	"motcua/directory/lazy"
 	"motcua/directory/normalize"
-	"motcua/node/base/lazy"
 )
 
 // The bounds of texts, in bytes. Package form takes 1,000.

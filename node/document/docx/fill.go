@@ -7,8 +7,8 @@ import (
 
 	"github.com/beevik/etree"
 
+	"motcua/directory/lazy"
 	"motcua/directory/normalize"
-	"motcua/node/base/lazy"
 )
 
 var field = lazy.Regexp(`\{\{([^{}]{1,300})\}\}`)

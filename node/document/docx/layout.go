@@ -6,7 +6,7 @@ import (
 	"strconv"
 	"strings"
 
-	"motcua/node/base/lazy"
+	"motcua/directory/lazy"
 	"motcua/node/document/layout"
 )
 

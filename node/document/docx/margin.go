@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"motcua/node/base/lazy"
+	"motcua/directory/lazy"
 	"motcua/node/document/layout"
 )
 

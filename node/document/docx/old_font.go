@@ -3,7 +3,7 @@ package docx
 import (
 	"strings"
 
-	"motcua/node/base/lazy"
+	"motcua/directory/lazy"
 )
 
 var oldFont = lazy.Regexp(`^(?i:\.vn|vni-)`)

@@ -7,8 +7,8 @@ import (
 	"unicode"
 	"unicode/utf8"
 
+	"motcua/directory/lazy"
 	"motcua/directory/normalize"
-	"motcua/node/base/lazy"
 	"motcua/node/document/layout"
 )
 

@@ -10,8 +10,8 @@ import (
 
 	"github.com/beevik/etree"
 
+	"motcua/directory/lazy"
 	"motcua/directory/normalize"
-	"motcua/node/base/lazy"
 )
 
 // Row is what is written into one row of a table or list.

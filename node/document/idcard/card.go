@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"motcua/directory"
-	"motcua/directory/normalize/input"
+	"motcua/directory/input"
 )
 
 // Card is what a counter needs of an identity card.

@@ -5,7 +5,7 @@ import (
 	"strings"
 
 	"motcua/directory"
-	"motcua/directory/normalize/input"
+	"motcua/directory/input"
 )
 
 // Details are what a card says beyond [Card], for the forms that ask it. Each is "" where it cannot be read.

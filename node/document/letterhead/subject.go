@@ -3,8 +3,8 @@ package letterhead
 import (
 	"strings"
 
+	"motcua/directory/lazy"
 	"motcua/node/base/i18n"
-	"motcua/node/base/lazy"
 )
 
 // catalogueWords are those of a procedure's name that sort it into a catalogue: its first words, and at its end who

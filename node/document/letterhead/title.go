@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"motcua/directory/normalize/input"
+	"motcua/directory/input"
 )
 
 var (

@@ -15,7 +15,7 @@ import (
 	"strings"
 	"time"
 
-	"motcua/directory/normalize/input"
+	"motcua/directory/input"
 	"motcua/node/document/ocr/extract"
 )
 

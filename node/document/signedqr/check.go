@@ -63,7 +63,7 @@ type Report struct {
 	key string
 }
 
-// Check verifies a stamp. pocket.js of package pocket does the same on a phone, and a test holds the two equal.
+// Check verifies a stamp. pocket.js of package verifier does the same on a phone, and a test holds the two equal.
 func (k Keys) Check(s Stamp) Report {
 	r := Report{Verdict: UnknownKey, Edition: k.Edition, AsOf: unix(k.Cut), key: s.key}
 	for _, key := range k.All {

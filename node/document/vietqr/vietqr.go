@@ -9,7 +9,7 @@ import (
 	"strconv"
 	"strings"
 
-	"motcua/node/base/lazy"
+	"motcua/directory/lazy"
 )
 
 // Account is where money goes.

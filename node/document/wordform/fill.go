@@ -7,7 +7,7 @@ import (
 	"strconv"
 	"strings"
 
-	"motcua/node/base/lazy"
+	"motcua/directory/lazy"
 	"motcua/node/base/sorting"
 	"motcua/node/document/docx"
 )

@@ -5,7 +5,7 @@ import (
 
 	"golang.org/x/text/unicode/norm"
 
-	"motcua/node/base/lazy"
+	"motcua/directory/lazy"
 )
 
 const areaKind = `(?i:xã|phường|đặc khu|thị trấn|tỉnh|thành phố)`

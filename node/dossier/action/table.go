@@ -118,7 +118,7 @@ var table = []Entry{
 		Needs: []Need{ClockRuns, Admitted, IsChild, NoRequest, SameProcedure, StepLeft},
 		Form:  Form{Fields: []Field{Wants, Note}, Text: "note", Lead: true},
 	},
-	{ // Package memo says where a memorandum is expected.
+	{ // Package ledger says where a memorandum is expected.
 		Kind: MemoReturned, Event: "memo_returned", Name: "return_memo", On: Child, Group: Aside, Place: InProgress,
 		Roles: roles{specialist, signatory},
 		Needs: []Need{Admitted, IsChild, HasSteps, NoRequest, NotStopping, SameProcedure, StepLeft},

@@ -6,8 +6,8 @@ import (
 	"strings"
 	"time"
 
+	"motcua/directory/lazy"
 	"motcua/directory/normalize"
-	"motcua/node/base/lazy"
 )
 
 // Kind is a paper that several procedures ask for.

@@ -8,7 +8,7 @@ import (
 
 	"motcua/directory"
 	"motcua/directory/catalogue"
-	"motcua/node/base/lazy"
+	"motcua/directory/lazy"
 	"motcua/node/base/sorting"
 	"motcua/node/dossier/form"
 )

@@ -12,8 +12,8 @@ import (
 	"github.com/santhosh-tekuri/jsonschema/v6"
 
 	"motcua/directory"
+	"motcua/directory/lazy"
 	"motcua/node/base/codelist"
-	"motcua/node/base/lazy"
 )
 
 // The bounds of a form and of its answers.

@@ -12,8 +12,8 @@ import (
 	"strings"
 
 	"motcua/directory"
-	"motcua/directory/normalize/input"
-	"motcua/node/base/lazy"
+	"motcua/directory/input"
+	"motcua/directory/lazy"
 )
 
 // Decode reads a posted page: one value a field, under the field's id. A date may also come in three parts, under the

@@ -10,8 +10,8 @@ import (
 	"strings"
 
 	"motcua/directory"
+	"motcua/directory/lazy"
 	"motcua/node/base/codelist"
-	"motcua/node/base/lazy"
 )
 
 type rawField struct {

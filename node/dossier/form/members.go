@@ -11,7 +11,7 @@ import (
 	"slices"
 	"strings"
 
-	"motcua/node/base/lazy"
+	"motcua/directory/lazy"
 )
 
 // members are the answers of a form or row by the ids of its fields. A value is a string, json.Number, bool, ticks,

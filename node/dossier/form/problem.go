@@ -5,7 +5,6 @@ import (
 
 	"motcua/directory"
 	"motcua/node/base/i18n"
-	"motcua/node/base/i18n/bilingual"
 )
 
 // Problem is one thing to mend, in the words of the page. Field is the id of the field, empty for the form as a whole.
@@ -35,5 +34,5 @@ func (s Sentinel) Unwrap() error { return Wrong(s.Field, s.Key) }
 
 // Wrong says that one field is wrong, in the words that package i18n has for a key.
 func Wrong(field, key string, args ...any) Problems {
-	return Problems{{Field: field, Message: bilingual.Text(key, args...)}}
+	return Problems{{Field: field, Message: i18n.Both(key, args...)}}
 }

@@ -8,8 +8,8 @@ import (
 	"strings"
 
 	"motcua/directory"
+	"motcua/directory/lazy"
 	"motcua/directory/normalize"
-	"motcua/node/base/lazy"
 )
 
 // hint is x-hint. It carries the rules because release 0.1 ignores unknown members here and refuses a form with

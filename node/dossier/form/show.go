@@ -10,9 +10,9 @@ import (
 	"time"
 
 	"motcua/directory"
+	"motcua/directory/lazy"
 	"motcua/directory/normalize"
-	"motcua/node/base/i18n/spell"
-	"motcua/node/base/lazy"
+	"motcua/node/base/i18n"
 )
 
 // Row is one line of the page that shows answers: check-answers, slips, the desk.
@@ -124,11 +124,11 @@ func (f Field) details(value any) map[string]string {
 // words spells a date or an amount; it is empty for anything else.
 func (f Field) words(value any) string {
 	if date, ok := value.(string); ok && f.Kind == Date && partlyCivil(date) {
-		return spell.Date(date)
+		return i18n.SpellDate(date)
 	}
 	if n, ok := value.(json.Number); ok && f.InWords {
 		if dong, err := strconv.ParseUint(n.String(), 10, 64); err == nil {
-			return spell.Amount(dong)
+			return i18n.SpellAmount(dong)
 		}
 	}
 	return ""

@@ -6,9 +6,9 @@ import (
 	"strings"
 	"unicode/utf8"
 
+	"motcua/directory/input"
+	"motcua/directory/lazy"
 	"motcua/directory/normalize"
-	"motcua/directory/normalize/input"
-	"motcua/node/base/lazy"
 	"motcua/node/dossier/form"
 )
 

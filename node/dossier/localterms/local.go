@@ -19,7 +19,7 @@ import (
 	"motcua/directory"
 	"motcua/directory/catalogue/summary"
 	"motcua/directory/catalogue/tariff"
-	"motcua/node/base/lazy"
+	"motcua/directory/lazy"
 )
 
 // Entry is what an officer has entered of a procedure. It names no person. Keys are append only.

@@ -4,8 +4,8 @@ import (
 	"slices"
 	"strings"
 
+	"motcua/directory/lazy"
 	"motcua/node/base/i18n"
-	"motcua/node/base/lazy"
 	"motcua/node/dossier"
 )
 

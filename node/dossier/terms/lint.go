@@ -7,7 +7,7 @@ import (
 	"motcua/directory"
 	"motcua/directory/catalogue"
 	"motcua/directory/catalogue/summary"
-	"motcua/node/base/lazy"
+	"motcua/directory/lazy"
 	"motcua/node/base/sorting"
 	"motcua/node/dossier/form"
 	"motcua/node/dossier/wizard"

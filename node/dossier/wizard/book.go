@@ -9,7 +9,7 @@ import (
 
 	"motcua/directory"
 	"motcua/directory/catalogue/search"
-	"motcua/node/base/i18n/bilingual"
+	"motcua/node/base/i18n"
 )
 
 // Annex is the name under which a province publishes its [Book].
@@ -44,7 +44,7 @@ func (q Question) Choices() []Option {
 	if len(q.Options) > 0 {
 		return q.Options
 	}
-	return []Option{{"yes", bilingual.Text("guide.yes")}, {"no", bilingual.Text("guide.no")}}
+	return []Option{{"yes", i18n.Both("guide.yes")}, {"no", i18n.Both("guide.no")}}
 }
 
 // Choice finds an option by its id.

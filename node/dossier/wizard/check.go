@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"motcua/directory"
-	"motcua/node/base/i18n/bilingual"
+	"motcua/node/base/i18n"
 )
 
 // Check tells whether a procedure fits a case, and which papers the case needs.
@@ -61,7 +61,7 @@ func (b Book) CheckOf(p directory.Procedure, most int) (Check, []Question) {
 			continue
 		}
 		if !asked {
-			q = Question{ID: "paper_" + r.ID, Text: bilingual.Text("guide.applies"), Hint: about}
+			q = Question{ID: "paper_" + r.ID, Text: i18n.Both("guide.applies"), Hint: about}
 			questions = append(questions, q)
 		}
 		c.Papers[r.ID] = Condition{q.ID: {"yes"}}
@@ -85,17 +85,17 @@ const shortestCondition = 30
 // eligibility asks who applies, and whether the conditions of the procedure are met.
 func eligibility(p directory.Procedure) (Check, []Question) {
 	c := Check{Procedure: p.Code, Papers: map[string]Condition{}}
-	who := Question{ID: "applicant", Text: bilingual.Text("guide.who")}
+	who := Question{ID: "applicant", Text: i18n.Both("guide.who")}
 	for _, id := range []string{"citizen", "business", "organisation"} {
-		who.Options = append(who.Options, Option{id, bilingual.Text("subject." + id)})
+		who.Options = append(who.Options, Option{id, i18n.Both("subject." + id)})
 		if len(p.Subjects) > 0 && !slices.Contains(p.Subjects, id) {
-			c.Stops = append(c.Stops, Stop{When: Condition{who.ID: {id}}, Why: bilingual.Text("guide.not_for")})
+			c.Stops = append(c.Stops, Stop{When: Condition{who.ID: {id}}, Why: i18n.Both("guide.not_for")})
 		}
 	}
 	if len(p.Conditions.VI) < shortestCondition {
 		return c, []Question{who}
 	}
-	met := Question{ID: "conditions", Text: bilingual.Text("guide.met"), Hint: p.Conditions}
-	c.Stops = append(c.Stops, Stop{When: Condition{met.ID: {"no"}}, Why: bilingual.Text("guide.not_met")})
+	met := Question{ID: "conditions", Text: i18n.Both("guide.met"), Hint: p.Conditions}
+	c.Stops = append(c.Stops, Stop{When: Condition{met.ID: {"no"}}, Why: i18n.Both("guide.not_met")})
 	return c, []Question{who, met}
 }

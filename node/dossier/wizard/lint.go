@@ -9,7 +9,7 @@ import (
 	"motcua/directory/catalogue"
 	"motcua/directory/catalogue/search"
 	"motcua/directory/catalogue/summary"
-	"motcua/node/base/lazy"
+	"motcua/directory/lazy"
 	"motcua/node/base/sorting"
 	"motcua/node/dossier/form"
 )

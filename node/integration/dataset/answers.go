@@ -9,8 +9,8 @@ import (
 	"time"
 
 	"motcua/directory"
+	"motcua/directory/lazy"
 	"motcua/node/base/codelist"
-	"motcua/node/base/lazy"
 	"motcua/node/dossier/form"
 )
 

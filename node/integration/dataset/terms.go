@@ -9,7 +9,7 @@ import (
 
 	"motcua/crypto/digest"
 	"motcua/directory"
-	"motcua/directory/normalize/input"
+	"motcua/directory/input"
 	"motcua/node/base/sorting"
 	"motcua/node/dossier/overview"
 	"motcua/node/store/ledger"

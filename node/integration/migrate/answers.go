@@ -9,7 +9,7 @@ import (
 
 	"motcua/directory"
 	"motcua/directory/catalogue"
-	"motcua/node/base/lazy"
+	"motcua/directory/lazy"
 	"motcua/node/dossier/form"
 )
 

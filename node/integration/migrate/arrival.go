@@ -9,10 +9,9 @@ import (
 	"time"
 
 	"motcua/directory"
+	"motcua/directory/input"
 	"motcua/directory/normalize"
-	"motcua/directory/normalize/input"
 	"motcua/node/base/i18n"
-	"motcua/node/base/i18n/bilingual"
 	"motcua/node/base/officematch"
 	"motcua/node/dossier"
 	"motcua/node/dossier/deadline"
@@ -232,5 +231,5 @@ func (a *arrival) change() Change {
 		}
 		return joined(parts...)
 	}
-	return Change{a.Code, true, bilingual.From(words)}
+	return Change{a.Code, true, i18n.BothFrom(words)}
 }

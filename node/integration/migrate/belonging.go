@@ -5,7 +5,7 @@ import (
 
 	"motcua/directory"
 	"motcua/directory/catalogue"
-	"motcua/node/base/i18n/bilingual"
+	"motcua/node/base/i18n"
 	"motcua/node/base/officematch"
 )
 
@@ -64,9 +64,9 @@ func (b *Book) isOurs(r row) bool {
 	case v.Elsewhere:
 		b.Elsewhere++
 	case v.Text != "" && b.Kind == OfList:
-		r.find(catalogue.Error, "office", "movein.unexplained", bilingual.Text("movein.whose", v.Text))
+		r.find(catalogue.Error, "office", "movein.unexplained", i18n.Both("movein.whose", v.Text))
 	case v.Text != "":
-		r.find(catalogue.Error, "office", "movein.no_office", bilingual.Text("movein.whose", v.Text))
+		r.find(catalogue.Error, "office", "movein.no_office", i18n.Both("movein.whose", v.Text))
 	}
 	return r.office.IsOurs()
 }

@@ -8,7 +8,7 @@ import (
 	"motcua/directory"
 	"motcua/directory/catalogue"
 	"motcua/directory/catalogue/spreadsheet"
-	"motcua/node/base/i18n/bilingual"
+	"motcua/node/base/i18n"
 	"motcua/node/base/officematch"
 )
 
@@ -37,7 +37,7 @@ func (b *Book) Read(name string, file []byte) error {
 		b.tables, b.hidden = map[string][]row{}, map[string][]row{}
 	}
 	for _, s := range all.Sheets {
-		if guide := bilingual.Text("movein.guide"); isOneOf(s.Name, guide.VI, guide.EN) {
+		if guide := i18n.Both("movein.guide"); isOneOf(s.Name, guide.VI, guide.EN) {
 			var left catalogue.Omissions
 			left.AddSheet(s, catalogue.RemarkRow)
 			b.leaveOut(name, left)

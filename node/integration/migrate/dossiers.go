@@ -11,7 +11,7 @@ import (
 	"time"
 
 	"motcua/directory"
-	"motcua/node/base/lazy"
+	"motcua/directory/lazy"
 	"motcua/node/base/sorting"
 	"motcua/node/dossier"
 	"motcua/node/dossier/form"

@@ -9,7 +9,7 @@ import (
 	"motcua/directory/command"
 	"motcua/directory/normalize"
 	"motcua/node/base/codelist"
-	"motcua/node/base/i18n/bilingual"
+	"motcua/node/base/i18n"
 	"motcua/node/base/sorting"
 )
 
@@ -98,7 +98,7 @@ func (f *founding) findProvince(rows []row) {
 
 	for _, r := range rows {
 		if f.prefix == "" && sizes[r.code("office_code")] > 1 {
-			message := bilingual.Text("movein.founding.which_province", r.line("office_name"))
+			message := i18n.Both("movein.founding.which_province", r.line("office_name"))
 			r.find(catalogue.Error, "office_name", "no_province", message)
 		}
 	}

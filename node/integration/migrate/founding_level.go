@@ -6,9 +6,9 @@ import (
 	"strings"
 
 	"motcua/directory/catalogue"
+	"motcua/directory/lazy"
 	"motcua/directory/normalize"
 	"motcua/node/base/codelist"
-	"motcua/node/base/lazy"
 )
 
 // The answers about a founding's list. The first three are levels.

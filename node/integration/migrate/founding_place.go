@@ -5,9 +5,9 @@ import (
 	"strings"
 
 	"motcua/directory"
+	"motcua/directory/lazy"
 	"motcua/directory/normalize"
 	"motcua/node/base/codelist"
-	"motcua/node/base/lazy"
 )
 
 const provinceKinds = `t[ỉi]nh|th[àa]nh ph[ốo]|tp\.?`

@@ -5,9 +5,9 @@ import (
 	"strings"
 
 	"motcua/directory/catalogue"
+	"motcua/directory/input"
+	"motcua/directory/lazy"
 	"motcua/directory/normalize"
-	"motcua/directory/normalize/input"
-	"motcua/node/base/lazy"
 )
 
 // What stands above a row of a founding's list is kept among its cells, under these names.

@@ -10,7 +10,6 @@ import (
 	"motcua/directory/normalize"
 	"motcua/node/account/staff"
 	"motcua/node/base/i18n"
-	"motcua/node/base/i18n/bilingual"
 )
 
 // Kind is what a workbook moves in.
@@ -58,7 +57,7 @@ func (k Kind) layouts() []layout {
 	return nil
 }
 
-func heading(column string) directory.Text { return bilingual.Text("movein.column." + column) }
+func heading(column string) directory.Text { return i18n.Both("movein.column." + column) }
 
 // otherHeadings are what other systems write above a column, folded.
 var otherHeadings = map[string]string{

@@ -6,9 +6,8 @@ import (
 
 	"motcua/directory"
 	"motcua/directory/catalogue"
-	"motcua/directory/normalize/input"
+	"motcua/directory/input"
 	"motcua/node/base/i18n"
-	"motcua/node/base/i18n/bilingual"
 	"motcua/node/dossier"
 	"motcua/node/integration/national"
 	"motcua/node/integration/national/bridge"
@@ -68,7 +67,7 @@ func (m *Mover) ReadList(list List, said *catalogue.Meanings) (Report, []bridge.
 	}
 	for i, f := range lr.Findings {
 		if f.Severity == catalogue.Error {
-			left := bilingual.Text("movein.row_left_out")
+			left := i18n.Both("movein.row_left_out")
 			lr.Findings[i].Severity = catalogue.Warning
 			lr.Findings[i].Message = directory.Text{VI: f.Message.VI + "; " + left.VI, EN: f.Message.EN + "; " + left.EN}
 		}

@@ -8,9 +8,9 @@ import (
 	"motcua/directory"
 	"motcua/directory/catalogue"
 	"motcua/directory/command"
+	"motcua/directory/lazy"
 	"motcua/directory/normalize"
 	"motcua/directory/reform/workbook"
-	"motcua/node/base/lazy"
 	"motcua/node/base/officematch"
 )
 

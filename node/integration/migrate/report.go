@@ -6,7 +6,7 @@ import (
 
 	"motcua/directory"
 	"motcua/directory/catalogue"
-	"motcua/node/base/i18n/bilingual"
+	"motcua/node/base/i18n"
 )
 
 // Report is what checking has found, and what publishing would do.
@@ -67,11 +67,11 @@ type spot struct {
 }
 
 func (s spot) fail(column, key string, args ...any) {
-	s.find(catalogue.Error, column, key, bilingual.Text(key, args...))
+	s.find(catalogue.Error, column, key, i18n.Both(key, args...))
 }
 
 func (s spot) warn(column, key string, args ...any) {
-	s.find(catalogue.Warning, column, key, bilingual.Text(key, args...))
+	s.find(catalogue.Warning, column, key, i18n.Both(key, args...))
 }
 
 func (s spot) find(severity catalogue.Severity, column, key string, message directory.Text) {
@@ -82,7 +82,7 @@ func (s spot) find(severity catalogue.Severity, column, key string, message dire
 		s.report.failures++
 	}
 	if s.report.full() {
-		column, key, message = "", "movein.many_errors", bilingual.Text("movein.many_errors", maxErrors)
+		column, key, message = "", "movein.many_errors", i18n.Both("movein.many_errors", maxErrors)
 	}
 	code := key[strings.Index(key, ".")+1:]
 	f := Finding{Severity: severity, Code: code, Place: s.place, Message: message}

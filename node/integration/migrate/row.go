@@ -6,8 +6,8 @@ import (
 	"time"
 
 	"motcua/directory/catalogue"
-	"motcua/directory/normalize/input"
-	"motcua/node/base/lazy"
+	"motcua/directory/input"
+	"motcua/directory/lazy"
 	"motcua/node/base/officematch"
 )
 

@@ -7,8 +7,8 @@ import (
 	"errors"
 	"strings"
 
+	"motcua/directory/input"
 	"motcua/directory/normalize"
-	"motcua/directory/normalize/input"
 	"motcua/node/base/loosejson"
 )
 

@@ -13,7 +13,7 @@ import (
 	"sync"
 	"time"
 
-	"motcua/directory/normalize/input"
+	"motcua/directory/input"
 	"motcua/node/base/httpclient"
 	"motcua/node/base/loosejson"
 	"motcua/node/mail"

@@ -5,8 +5,8 @@ import (
 	"slices"
 	"strings"
 
+	"motcua/directory/input"
 	"motcua/directory/normalize"
-	"motcua/directory/normalize/input"
 	"motcua/node/base/sorting"
 )
 

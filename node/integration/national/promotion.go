@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"motcua/directory"
-	"motcua/directory/normalize/input"
+	"motcua/directory/input"
 )
 
 // trader is what a notice of a sales promotion and its change have in common.

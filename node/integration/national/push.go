@@ -17,7 +17,7 @@ import (
 	"slices"
 	"strings"
 
-	"motcua/directory/normalize/input"
+	"motcua/directory/input"
 	"motcua/node/base/loosejson"
 	"motcua/node/mail"
 )

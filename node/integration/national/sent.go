@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"strings"
 
-	"motcua/directory/normalize/input"
+	"motcua/directory/input"
 )
 
 // The lengths to which a system in use cuts its texts, in characters.

@@ -7,7 +7,7 @@ import (
 	"slices"
 	"strings"
 
-	"motcua/directory/normalize/input"
+	"motcua/directory/input"
 )
 
 // Find returns what the nation has under a code, false for nothing. A front refuses it.

@@ -11,7 +11,7 @@ import (
 	"strings"
 
 	"motcua/directory"
-	"motcua/directory/normalize/input"
+	"motcua/directory/input"
 )
 
 // LandTax is one line of the tax office's notice for a dossier, or a payment on such a notice.

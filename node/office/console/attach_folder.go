@@ -21,11 +21,8 @@ type FormFolder struct {
 	AcceptGuesses bool
 }
 
-// FolderLine says what becomes of one of its files.
-type FolderLine = formfile.Line
-
 // Plan accounts for every file, and returns the annexes that change.
-func (f FormFolder) Plan(t catalogue.Tables) ([]FolderLine, []directory.Annex, error) {
+func (f FormFolder) Plan(t catalogue.Tables) ([]formfile.Line, []directory.Annex, error) {
 	planner := formfile.Planner{
 		Procedures: t.Current(f.From), AcceptGuesses: f.AcceptGuesses,
 		Attached: func(code string) map[string]formfile.File { return AttachedIn(t.Annexes, code, f.From) },
@@ -48,8 +45,8 @@ func (f FormFolder) Plan(t catalogue.Tables) ([]FolderLine, []directory.Annex, e
 const filesAtOnce = 8
 
 // Store stores the files that a plan attaches, and reports how many lines are done. It can be repeated.
-func (f FormFolder) Store(ctx context.Context, t admin.Tool, plan []FolderLine, progress func(int)) error {
-	plan = slices.DeleteFunc(slices.Clone(plan), func(l FolderLine) bool { return !l.Changes() })
+func (f FormFolder) Store(ctx context.Context, t admin.Tool, plan []formfile.Line, progress func(int)) error {
+	plan = slices.DeleteFunc(slices.Clone(plan), func(l formfile.Line) bool { return !l.Changes() })
 	done := 0
 	for some := range slices.Chunk(plan, filesAtOnce) {
 		var files [][]byte

@@ -21,7 +21,6 @@ import (
 	"motcua/node/base/sorting"
 	"motcua/node/catalogue/formprint"
 	"motcua/node/catalogue/refresh"
-	"motcua/node/catalogue/refresh/review"
 	"motcua/node/dossier/terms"
 )
 
@@ -47,7 +46,7 @@ type Draft struct {
 	// Refreshing is set for a draft that was made of a [Refresh].
 	Refreshing *refresh.Taken `json:"refreshing,omitempty"`
 	// Decisions are what the editor has decided about its procedures.
-	Decisions review.Decisions `json:"decisions,omitempty"`
+	Decisions refresh.Decisions `json:"decisions,omitempty"`
 }
 
 // Findings are the errors for which a file or a form was not taken into a draft.

@@ -189,11 +189,8 @@ func (r Refresh) Of(department directory.OfficeCode) Refresh {
 	return r
 }
 
-// Refusal says in which parts a procedure does not follow the National Portal.
-type Refusal = refresh.Refusal
-
 // Declined lists the procedures that do not follow the last record that was read of them.
-func Declined(t catalogue.Tables) []Refusal { return refresh.Declined(t) }
+func Declined(t catalogue.Tables) []refresh.Refusal { return refresh.Declined(t) }
 
 // Summary counts the changes by their kind, in one sentence.
 func (r Refresh) Summary(l i18n.Lang) string {

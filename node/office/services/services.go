@@ -28,7 +28,7 @@ import (
 	"motcua/node/oversight/statistics/below"
 	"motcua/node/oversight/statistics/periodic"
 	"motcua/node/records/privacy/exposure"
-	"motcua/node/result/approval/answercheck"
+	"motcua/node/result/approval"
 	"motcua/node/result/delivery/mailroom"
 	"motcua/node/store/longread"
 	"motcua/node/store/module"
@@ -76,7 +76,7 @@ func Declare(o *office.Office, ocr textlayer.Finder) *Services {
 	o.SecondOfficer.Set(s.Behalf.CheckStep)
 
 	for _, m := range []module.Module{
-		answercheck.Module(o.Proposals.Drafts),
+		approval.AnswerCheckModule(o.Proposals.Drafts),
 		dataset.Source{Premises: o.Premises, Ledger: &o.Ledger}.Module(),
 		restorecheck.Module(),
 		exposure.Module(),

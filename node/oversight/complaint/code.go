@@ -7,7 +7,7 @@ import (
 
 	"motcua/crypto/digest"
 	"motcua/directory"
-	"motcua/directory/normalize/input"
+	"motcua/directory/input"
 )
 
 // alphabet is Crockford's base 32: it lacks the letters that are taken for digits.

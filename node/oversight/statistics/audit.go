@@ -7,7 +7,7 @@ import (
 	"slices"
 
 	"motcua/crypto/digest"
-	"motcua/node/base/i18n/bilingual"
+	"motcua/node/base/i18n"
 	"motcua/node/casework/attribution"
 	"motcua/node/dossier"
 	"motcua/node/dossier/indicator"
@@ -19,7 +19,7 @@ import (
 )
 
 func (ct *Counter) audits() []consistency.Check {
-	return []consistency.Check{{Name: "statistics", Title: bilingual.Text("differs.in.statistics"), Run: ct.audit}}
+	return []consistency.Check{{Name: "statistics", Title: i18n.Both("differs.in.statistics"), Run: ct.audit}}
 }
 
 // audit holds the index that all statistics are counted from against the signed chains.

@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"motcua/directory"
-	"motcua/directory/normalize/input"
+	"motcua/directory/input"
 	"motcua/node/document/vietqr"
 	"motcua/node/dossier"
 	"motcua/node/payment/reconcile"

@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"motcua/directory"
-	"motcua/directory/normalize/input"
+	"motcua/directory/input"
 	"motcua/node/base/i18n"
 	"motcua/node/document/layout"
 	"motcua/node/document/letterhead"

@@ -1,6 +1,6 @@
 package receipt
 
-import "motcua/node/base/i18n/spell"
+import "motcua/node/base/i18n"
 
 // InWords writes an amount as accountants do: "Một trăm linh năm nghìn đồng".
-func InWords(dong uint64) string { return spell.Amount(dong) }
+func InWords(dong uint64) string { return i18n.SpellAmount(dong) }

@@ -12,7 +12,7 @@ import (
 	"strings"
 	"time"
 
-	"motcua/directory/normalize/input"
+	"motcua/directory/input"
 	"motcua/node/base/atom"
 	"motcua/node/base/httpclient"
 	"motcua/node/base/i18n"

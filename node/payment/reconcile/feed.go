@@ -6,7 +6,7 @@ import (
 	"slices"
 	"time"
 
-	"motcua/directory/normalize/input"
+	"motcua/directory/input"
 	"motcua/node/base/atom"
 	"motcua/node/payment"
 	"motcua/node/store/lifecycle"

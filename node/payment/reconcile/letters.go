@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"motcua/directory"
-	"motcua/node/document/vietqr/paycode"
+	"motcua/node/document/vietqr"
 	"motcua/node/dossier"
 	"motcua/node/store/env"
 )
@@ -13,7 +13,7 @@ import (
 func (cs *Credits) lacksLetters(n Notice, s dossier.State) bool {
 	reference := dossier.Reference(s.Code)
 	olderSlip := s.Origin == string(cs.Code) && directory.DateOf(env.Millis(s.Begun)) < cs.Till.LettersSince()
-	if n.Source == Platform || olderSlip || paycode.Of(reference) == reference {
+	if n.Source == Platform || olderSlip || vietqr.PaymentCode(reference) == reference {
 		return false
 	}
 	return !slices.ContainsFunc(cs.mentionFinder()(n.Text), mention.isChecked)

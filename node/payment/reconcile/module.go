@@ -3,7 +3,6 @@ package reconcile
 import (
 	"motcua/directory"
 	"motcua/node/base/i18n"
-	"motcua/node/base/i18n/bilingual"
 	"motcua/node/store"
 	"motcua/node/store/ledger"
 	"motcua/node/store/lifecycle"
@@ -68,5 +67,5 @@ func openWords(t *store.Tx) ([]directory.Text, error) {
 		sum += c.Rest()
 	}
 	words := func(l i18n.Lang) string { return l.T("credit.left", len(all), l.Money(sum)) }
-	return []directory.Text{bilingual.From(words)}, err
+	return []directory.Text{i18n.BothFrom(words)}, err
 }

@@ -11,7 +11,6 @@ import (
 	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/node/base/i18n"
-	"motcua/node/base/i18n/bilingual"
 	"motcua/node/store"
 	"motcua/node/store/countersign"
 )
@@ -195,7 +194,7 @@ func (cs *Credits) confirmStatement(ctx context.Context, a directory.Account, li
 	}
 
 	words := func(l i18n.Lang) string { return l.T("money.step.statement", len(step.Details), l.Money(sum)) }
-	step.What = bilingual.From(words)
+	step.What = i18n.BothFrom(words)
 	step.Code = i18n.Address(lines[0].Source, i18n.VI.Day(last))
 	confirmed, err := cs.SecondOfficer.Require(ctx, a, step)
 	if err != nil {

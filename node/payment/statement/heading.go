@@ -4,8 +4,8 @@ import (
 	"slices"
 	"strings"
 
+	"motcua/directory/lazy"
 	"motcua/directory/normalize"
-	"motcua/node/base/lazy"
 )
 
 // role is what a heading or a label stands for.

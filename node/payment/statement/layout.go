@@ -5,7 +5,7 @@ import (
 	"strings"
 
 	"motcua/directory/catalogue"
-	"motcua/directory/normalize/input"
+	"motcua/directory/input"
 	"motcua/node/base/sorting"
 )
 

@@ -6,8 +6,8 @@ import (
 	"strings"
 
 	"motcua/directory/catalogue"
+	"motcua/directory/lazy"
 	"motcua/directory/normalize"
-	"motcua/node/base/lazy"
 	"motcua/node/document/vietqr"
 )
 

@@ -8,8 +8,8 @@ import (
 
 	"motcua/directory"
 	"motcua/directory/catalogue"
-	"motcua/directory/normalize/input"
-	"motcua/node/base/lazy"
+	"motcua/directory/input"
+	"motcua/directory/lazy"
 )
 
 var (

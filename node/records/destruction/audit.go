@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"strings"
 
-	"motcua/node/base/i18n/bilingual"
+	"motcua/node/base/i18n"
 	"motcua/node/store"
 	"motcua/node/store/consistency"
 	"motcua/node/store/consistency/finding"
@@ -74,7 +74,7 @@ func auditBooks(l List, holding []Order, f *consistency.Findings) {
 
 func (o Order) broken(record, list string) consistency.Difference {
 	d := finding.Of("differs.destroyed_under_hold", record, list, o.Reference)
-	d.Remedy = bilingual.Text("differs.do.tell_issuer")
+	d.Remedy = i18n.Both("differs.do.tell_issuer")
 	d.Page = "/desk/records/holds"
 	return d
 }

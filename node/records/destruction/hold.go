@@ -7,7 +7,7 @@ import (
 
 	"motcua/crypto/digest"
 	"motcua/directory"
-	"motcua/directory/normalize/input"
+	"motcua/directory/input"
 	"motcua/node/dossier"
 	"motcua/node/oversight/complaint"
 	"motcua/node/payment/reconcile"

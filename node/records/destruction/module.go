@@ -2,7 +2,7 @@ package destruction
 
 import (
 	"motcua/directory"
-	"motcua/node/base/i18n/bilingual"
+	"motcua/node/base/i18n"
 	"motcua/node/store"
 	"motcua/node/store/consistency"
 	"motcua/node/store/lifecycle"
@@ -56,6 +56,6 @@ func (s *Service) Module() module.Module {
 		Jobs:      s.Jobs,
 		Questions: peer.Topics{holdsTopic: peer.Serving(s.serveHolds)},
 		Tables:    tables,
-		Audits:    []consistency.Check{{Name: "holds", Title: bilingual.Text("differs.in.holds"), Run: s.audit}},
+		Audits:    []consistency.Check{{Name: "holds", Title: i18n.Both("differs.in.holds"), Run: s.audit}},
 	}
 }

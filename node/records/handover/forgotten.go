@@ -10,8 +10,8 @@ import (
 	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/node/casework/query"
-	"motcua/node/records/destruction/erasure"
 	"motcua/node/store"
+	"motcua/node/store/custody"
 	"motcua/node/store/ledger"
 	"motcua/node/store/lifecycle"
 	"motcua/node/store/peer"
@@ -72,7 +72,7 @@ func (g *Giver) yieldKept(ctx context.Context, office string, rows []store.Row) 
 	if len(doubtful) == 0 {
 		return nil
 	}
-	kept, err := peer.Call[[]digest.Digest](ctx, g.Asker, office, erasure.ClaimsTopic, doubtful)
+	kept, err := peer.Call[[]digest.Digest](ctx, g.Asker, office, custody.ClaimsTopic, doubtful)
 	if err != nil {
 		return err
 	}

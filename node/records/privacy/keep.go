@@ -3,7 +3,6 @@ package privacy
 import (
 	"motcua/directory"
 	"motcua/node/base/i18n"
-	"motcua/node/base/i18n/bilingual"
 	"motcua/node/store/lifecycle"
 )
 
@@ -38,5 +37,5 @@ func TermOf(t lifecycle.Table) directory.Text {
 	if t.Owner.Kind == lifecycle.OwnerAccount {
 		key = "rights.with_account"
 	}
-	return bilingual.Text(key)
+	return i18n.Both(key)
 }

@@ -7,7 +7,7 @@ import (
 	"slices"
 	"strings"
 
-	"motcua/node/base/i18n/bilingual"
+	"motcua/node/base/i18n"
 	"motcua/node/store"
 	"motcua/node/store/consistency"
 	"motcua/node/store/consistency/finding"
@@ -34,7 +34,7 @@ func (a Auditor) compareIndexes(ctx context.Context, scope consistency.Scope, f 
 		f.Compared += rows
 		for _, m := range found {
 			d := finding.Of("differs.index", m.String())
-			d.Remedy = bilingual.Text("differs.do.index")
+			d.Remedy = i18n.Both("differs.do.index")
 			finding.Add(f, d)
 		}
 	}

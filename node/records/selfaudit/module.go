@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"motcua/directory"
-	"motcua/node/base/i18n/bilingual"
+	"motcua/node/base/i18n"
 	"motcua/node/store/consistency"
 	"motcua/node/store/lifecycle"
 	"motcua/node/store/module"
@@ -21,7 +21,7 @@ func (a Auditor) Module() module.Module {
 	return module.Module{
 		Name:   "selfaudit",
 		Jobs:   a.jobs,
-		Audits: []consistency.Check{{Name: indexCheck, Title: bilingual.Text("differs.in.indexes"), Run: a.compareIndexes}},
+		Audits: []consistency.Check{{Name: indexCheck, Title: i18n.Both("differs.in.indexes"), Run: a.compareIndexes}},
 		Tables: []lifecycle.Table{lifecycle.Cache(lifecycle.Book(reports))},
 	}
 }

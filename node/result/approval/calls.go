@@ -9,7 +9,7 @@ import (
 )
 
 // reached are the entries that some wording prints, each with the parts of it that are printed.
-type reached map[*Entry][]string
+type reached map[*resulttemplate.Entry][]string
 
 // reach finds the entries that some names print, whatever is chosen.
 func (f *filler) reach(names []string) reached {
@@ -44,13 +44,13 @@ func namesIn(wording string) (names []string) {
 }
 
 // withCalls returns an entry with those that its options print, beyond the entries that are printed with it anyway.
-func (f *filler) withCalls(e *Entry, anyway reached) Entry {
+func (f *filler) withCalls(e *resulttemplate.Entry, anyway reached) resulttemplate.Entry {
 	out := *e
 	if e.Kind != resulttemplate.Choice {
 		return out
 	}
 
-	out.Calls = map[string][]Entry{}
+	out.Calls = map[string][]resulttemplate.Entry{}
 	for _, o := range e.Options {
 		chosen := resulttemplate.Enter(e.Field, o.ID, nil, f.today)
 		var names []string

@@ -153,7 +153,7 @@ func (c *Case) findDocument(in resulttemplate.Set) {
 }
 
 // InDocument tells whether an entry is a field of the procedure's document.
-func (c *Case) InDocument(e Entry) bool {
+func (c *Case) InDocument(e resulttemplate.Entry) bool {
 	return slices.ContainsFunc(c.document.Fields, func(f resulttemplate.Field) bool { return f.ID == e.ID })
 }
 

@@ -6,7 +6,6 @@ import (
 
 	"motcua/node/base/i18n"
 	"motcua/node/document/layout"
-	"motcua/node/document/layout/pagefit"
 	"motcua/node/dossier"
 	"motcua/node/store/env"
 	"motcua/node/store/ledger"
@@ -70,7 +69,7 @@ func endOfText(parts []layout.Part) int {
 		}
 	}
 	for i, p := range slices.Backward(parts) {
-		if len(p.Cells) == 0 && !pagefit.IsBlank(p) {
+		if len(p.Cells) == 0 && !layout.IsBlank(p) {
 			return i + 1
 		}
 	}

@@ -61,7 +61,7 @@ func (ds *Drafts) departureWarnings(c *Case) (found warning.List) {
 }
 
 // namesAnother tells whether a field that differs from the dossier stands for another person.
-func namesAnother(e Entry, filed string) bool {
+func namesAnother(e resulttemplate.Entry, filed string) bool {
 	id := cmp.Or(e.Like, e.ID)
 	if _, isRole := meaning.RoleOf(id); isRole {
 		return filed != ""
@@ -81,7 +81,7 @@ var longNumber = regexp.MustCompile(`\d{6,}`)
 // numberIn finds the number of an identity document among its kind, day and issuer.
 func numberIn(s string) string { return longNumber.FindString(strings.Join(strings.Fields(s), "")) }
 
-func birthWarnings(entries []Entry) warning.List {
+func birthWarnings(entries []resulttemplate.Entry) warning.List {
 	var year, identity string
 	for _, e := range entries {
 		switch {

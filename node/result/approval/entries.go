@@ -7,9 +7,8 @@ import (
 	"strings"
 
 	"motcua/directory"
-	"motcua/directory/normalize/input"
+	"motcua/directory/input"
 	"motcua/node/base/i18n"
-	"motcua/node/base/i18n/bilingual"
 	"motcua/node/catalogue/resulttemplate"
 	"motcua/node/document/docx"
 	"motcua/node/result"
@@ -36,14 +35,11 @@ func (t Typed) Values() (values map[string]string) {
 	return values
 }
 
-// Entry is a field of a draft that the specialist sees beside the preview.
-type Entry = resulttemplate.Entry
-
 // TextEntry is the id of the entry that stands for [Content.Text], where a template has nothing else to say.
 const TextEntry = "content"
 
 // Unfilled refuses to propose a draft with fields that are empty or malformed. It has all entries of that draft.
-type Unfilled struct{ Entries []Entry }
+type Unfilled struct{ Entries []resulttemplate.Entry }
 
 func (u *Unfilled) Error() string {
 	var ids []string
@@ -55,10 +51,10 @@ func (u *Unfilled) Error() string {
 	return "refused: unfilled fields: " + strings.Join(ids, ", ")
 }
 
-func hasFault(e Entry) bool { return e.Fault != "" }
+func hasFault(e resulttemplate.Entry) bool { return e.Fault != "" }
 
 // Entries are the fields that the draft of a case has with some content, in the order in which they are asked.
-func (ds *Drafts) Entries(ctx context.Context, c *Case, in Content) ([]Entry, error) {
+func (ds *Drafts) Entries(ctx context.Context, c *Case, in Content) ([]resulttemplate.Entry, error) {
 	p := c.Proposal
 	if p.Content = in; !p.HasDraft() || in.Source == FromFile && !p.Own {
 		p.Source = FromTemplate // the page can change back to it
@@ -83,7 +79,7 @@ func (c *Case) WholeText(in Content) bool {
 
 // slot is what a name in a template stands for: an entry or a part of it, or else wording that may name others.
 type slot struct {
-	entry   *Entry
+	entry   *resulttemplate.Entry
 	part    string
 	wording string
 	hasText bool // the wording is the specialist's text
@@ -91,9 +87,9 @@ type slot struct {
 
 // filler gives the fields of one template their values, and notes the entries that it needed for that.
 type filler struct {
-	slots   map[string]slot // by docx.Key
-	order   []*Entry        // of asking
-	needed  map[*Entry]bool
+	slots   map[string]slot         // by docx.Key
+	order   []*resulttemplate.Entry // of asking
+	needed  map[*resulttemplate.Entry]bool
 	typed   map[string]string
 	today   directory.Date
 	marking bool // a field without a value says so in words; else it stays a field
@@ -108,7 +104,7 @@ type filler struct {
 func (ds *Drafts) newFiller(c *Case, in Content) *filler {
 	ts, p := ds.Templates, c.Plan.Procedure
 	f := &filler{
-		slots: map[string]slot{}, needed: map[*Entry]bool{}, typed: in.Typed.Values(), today: ds.Today(), budget: 5000,
+		slots: map[string]slot{}, needed: map[*resulttemplate.Entry]bool{}, typed: in.Typed.Values(), today: ds.Today(), budget: 5000,
 		whole: in.Source == FromTemplate, rows: map[string]int{},
 	}
 	facts := ds.facts(c)
@@ -164,11 +160,11 @@ func (f *filler) offer(field Field) slot {
 	key, id := docx.Key(field.Name), entryID(field.Name)
 	q := resulttemplate.Field{ID: id, Kind: field.kind, Label: field.Label, Hint: field.hint}
 	if q.Label.VI == "" {
-		q.Label = bilingual.Text("template.field." + id)
+		q.Label = i18n.Both("template.field." + id)
 	}
 	e := resulttemplate.Enter(q, field.Value, f.typed, f.today)
 	if field.Name == textField {
-		e = Entry{Field: q, Fault: resulttemplate.Empty}
+		e = resulttemplate.Entry{Field: q, Fault: resulttemplate.Empty}
 		e.ID = TextEntry
 	}
 	f.slots[key], f.order = slot{entry: &e}, append(f.order, &e)
@@ -234,7 +230,7 @@ func (f *filler) values(names []string) map[string]string {
 }
 
 // entries are those that the filler has needed so far.
-func (f *filler) entries() (all []Entry) {
+func (f *filler) entries() (all []resulttemplate.Entry) {
 	always := f.reach(f.names)
 	for _, e := range f.order {
 		if f.lacksRows(*e) {
@@ -275,7 +271,7 @@ func (ds *Drafts) newMarker(c *Case, in Content) *filler {
 }
 
 // Departures are the fields in which the draft says something else than the form.
-func (ds *Drafts) Departures(c *Case) (out []Entry) {
+func (ds *Drafts) Departures(c *Case) (out []resulttemplate.Entry) {
 	p := c.Proposal
 	if !p.HasDraft() || p.Source != FromTemplate {
 		return nil

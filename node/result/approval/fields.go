@@ -9,7 +9,7 @@ import (
 	"unicode/utf8"
 
 	"motcua/directory"
-	"motcua/directory/normalize/input"
+	"motcua/directory/input"
 	"motcua/node/base/i18n"
 	"motcua/node/catalogue/resulttemplate"
 	"motcua/node/document/docx"

@@ -13,7 +13,6 @@ import (
 	"motcua/node/base/workpool"
 	"motcua/node/document/docx"
 	"motcua/node/document/layout"
-	"motcua/node/document/layout/pagefit"
 	"motcua/node/document/pades"
 	"motcua/node/document/pdf"
 	"motcua/node/dossier"
@@ -107,7 +106,7 @@ func (ts *Templates) laidOut(
 		if err = cmp.Or(err, unknownFields(left)); err != nil {
 			return err
 		}
-		return use(pagefit.Signed(withClosing(d, values[closingValue]), values[docx.Key(titleField)]))
+		return use(layout.FitSigned(withClosing(d, values[closingValue]), values[docx.Key(titleField)]))
 	})
 }
 

@@ -12,7 +12,6 @@ import (
 	"motcua/node/result"
 	"motcua/node/store"
 	"motcua/node/store/ledger"
-	"motcua/node/store/ledger/memo"
 )
 
 // A memo is drafted, signed and numbered like an approval. Its own conclusion is in [Proposal.Memo], and its
@@ -39,8 +38,8 @@ func (ds *Drafts) findMemo(c *Case) error {
 	next, left := c.Plan.Next(c.State)
 	i := next
 	for ; left && c.Plan.Places[i] == here; i++ {
-		if memo.GoesWithReport(ds.Premises, c.Held, i) { // the check stays open, or the chain would return by itself
-			c.memo = dossier.Memo{To: c.Plan.Places[i+1], Step: memo.Decision(c.Plan, i+1)}
+		if ledger.MemoGoesWithReport(ds.Premises, c.Held, i) { // the check stays open, or the chain would return by itself
+			c.memo = dossier.Memo{To: c.Plan.Places[i+1], Step: ledger.MemoDecision(c.Plan, i+1)}
 			c.Decision = route[i]
 			c.Checks = i - next
 			c.reports = true
@@ -48,11 +47,11 @@ func (ds *Drafts) findMemo(c *Case) error {
 		}
 		left = route[i].Kind == directory.StepCheck && route[i].ID != c.State.Last && i+1 < len(route)
 	}
-	if !left || memo.Decision(c.Plan, i) == "" || c.Plan.Places[i-1] != here || c.Plan.Away(c.State, i) {
+	if !left || ledger.MemoDecision(c.Plan, i) == "" || c.Plan.Places[i-1] != here || c.Plan.Away(c.State, i) {
 		return ErrNoDecision
 	}
 
-	c.memo = dossier.Memo{To: c.Plan.Places[i], Step: memo.Decision(c.Plan, i)}
+	c.memo = dossier.Memo{To: c.Plan.Places[i], Step: ledger.MemoDecision(c.Plan, i)}
 	c.Decision = route[i]
 	c.Checks = i - next
 	return nil
@@ -150,9 +149,9 @@ func (ds *Drafts) adoptDraft(c *Case) error {
 		return nil
 	}
 
-	chains, err := memo.Chains(ds.Store, c.Root)
+	chains, err := ledger.MemoChains(ds.Store, c.Root)
 	var last dossier.Memo
-	for _, m := range memo.InForce(chains) {
+	for _, m := range ledger.MemosInForce(chains) {
 		if m.Step == c.Decision.ID {
 			last = m.Memo
 		}

@@ -12,7 +12,7 @@ import (
 )
 
 // original is the ministry's file of a template, with fields in its blanks. No other wording stands in for it.
-func (ts *Templates) original(ctx context.Context, t *resulttemplate.Template, entries []Entry) (word []byte, err error) {
+func (ts *Templates) original(ctx context.Context, t *resulttemplate.Template, entries []resulttemplate.Entry) (word []byte, err error) {
 	err = ts.Blobs.Heavy.DoLarge(ctx, func(*workpool.Turn) error {
 		file, err := formfile.Of(ts.Store).ScreenedBy(ts.Blobs).Read(t.Original.File)
 		if err == nil {
@@ -56,7 +56,7 @@ func (ds *Drafts) proofreadBlanks(ctx context.Context, c *Case, draft []byte, f 
 }
 
 // need notes an entry, and for a cell the entry that counts the rows of its table.
-func (f *filler) need(e *Entry) {
+func (f *filler) need(e *resulttemplate.Entry) {
 	f.needed[e] = !e.Spare
 	if e.Table != "" {
 		f.needed[f.slots[docx.Key(resulttemplate.Prefix+e.Table)].entry] = true
@@ -65,7 +65,7 @@ func (f *filler) need(e *Entry) {
 }
 
 // lacksRows tells that a table has more rows than the template. An office's own template does not grow.
-func (f *filler) lacksRows(e Entry) bool {
+func (f *filler) lacksRows(e resulttemplate.Entry) bool {
 	return f.whole && f.rows[e.ID] > 0 && e.RowCount() > f.rows[e.ID]
 }
 

@@ -55,7 +55,7 @@ func (ts *Templates) For(ctx context.Context, procedure string) ([]byte, error) 
 // choose takes the first that there is: the office's template for a procedure, the catalogue's document, the office's
 // general template, the built-in general one.
 func (ts *Templates) choose(
-	ctx context.Context, procedure string, d resulttemplate.Document, entries []Entry, in Content,
+	ctx context.Context, procedure string, d resulttemplate.Document, entries []resulttemplate.Entry, in Content,
 ) ([]byte, error) {
 	var own Template
 	var found bool

@@ -9,7 +9,6 @@ import (
 	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/node/base/i18n"
-	"motcua/node/base/i18n/bilingual"
 	"motcua/node/dossier/certentry"
 	"motcua/node/store"
 	"motcua/node/store/consistency"
@@ -20,10 +19,10 @@ import (
 
 func (b *Books) audits() []consistency.Check {
 	return []consistency.Check{
-		{Name: "fees", Title: bilingual.Text("differs.in.fees"), Run: b.auditFees},
-		{Name: "certification_numbers", Title: bilingual.Text("differs.in.numbers"), Run: b.auditNumbers},
-		{Name: "certification_books", Title: bilingual.Text("differs.in.books"), Run: b.auditEntries},
-		{Name: "certification_signers", Title: bilingual.Text("differs.in.signers"), Run: b.auditSigners},
+		{Name: "fees", Title: i18n.Both("differs.in.fees"), Run: b.auditFees},
+		{Name: "certification_numbers", Title: i18n.Both("differs.in.numbers"), Run: b.auditNumbers},
+		{Name: "certification_books", Title: i18n.Both("differs.in.books"), Run: b.auditEntries},
+		{Name: "certification_signers", Title: i18n.Both("differs.in.signers"), Run: b.auditSigners},
 	}
 }
 
@@ -83,8 +82,8 @@ func (a Account) difference() consistency.Difference {
 		Kind:    "fee_unsettled",
 		Records: []string{a.Code},
 		Chain:   a.Chain,
-		What:    bilingual.From(a.Words),
-		Remedy:  bilingual.Text("differs.do.refund"),
+		What:    i18n.BothFrom(a.Words),
+		Remedy:  i18n.Both("differs.do.refund"),
 	}
 	if !a.HasEntries {
 		return d
@@ -92,7 +91,7 @@ func (a Account) difference() consistency.Difference {
 	if a.Booked != a.Due {
 		d.Kind = "fee_differs"
 	}
-	d.Remedy = bilingual.Text("differs.do.settle")
+	d.Remedy = i18n.Both("differs.do.settle")
 	return d
 }
 
@@ -154,7 +153,7 @@ func (b *Books) auditECopy(t *store.Tx, e certentry.Entry, f *consistency.Findin
 	held, err := t.BlobHeld(c.Signed.Blob)
 	if err == nil && !held {
 		d := b.entryDifference(t, "differs.copy_missing", e)
-		d.Remedy = bilingual.Text("differs.do.strike")
+		d.Remedy = i18n.Both("differs.do.strike")
 		f.Add(d)
 	}
 	return err
@@ -182,7 +181,7 @@ func (b *Books) auditSigners(_ context.Context, _ consistency.Scope, f *consiste
 			}
 			if err == nil && Waits(e) {
 				d := b.entryDifference(t, "differs.signer_gone", e)
-				d.Remedy = bilingual.Text("differs.do.reassign")
+				d.Remedy = i18n.Both("differs.do.reassign")
 				f.Add(d)
 			}
 			return true, err

@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"motcua/directory"
-	"motcua/node/base/i18n/bilingual"
+	"motcua/node/base/i18n"
 	"motcua/node/dossier"
 	"motcua/node/dossier/action"
 	"motcua/node/dossier/certentry"
@@ -69,7 +69,7 @@ func (b *Books) auditDoubled(t *store.Tx, f *consistency.Findings) error {
 	all, err := listed(t, doubled, "", MaxListed)
 	for _, e := range all {
 		d := b.entryDifference(t, "differs.number_twice", e)
-		d.Remedy = bilingual.Text("certify.doubled_help")
+		d.Remedy = i18n.Both("certify.doubled_help")
 		f.Add(d)
 	}
 	return err
@@ -100,7 +100,7 @@ func (b *Books) auditNotes(t *store.Tx, row store.Row, book certentry.Book, f *c
 				d := b.entryDifference(books, "differs.number_twice", e)
 				d.Records = append(d.Records, row.Code)
 				d.Chain = row.Chain
-				d.Remedy = bilingual.Text("differs.do.strike")
+				d.Remedy = i18n.Both("differs.do.strike")
 				f.Add(d)
 			}
 		}
@@ -118,7 +118,7 @@ func (b *Books) auditCase(t *store.Tx, row store.Row, f *consistency.Findings) e
 		d := b.entryDifference(t, "differs.numbered_again", holding[own])
 		d.Records = append(d.Records, b.NumberOf(holding[former]))
 		d.Chain = row.Chain
-		d.Remedy = bilingual.Text("differs.do.strike_later")
+		d.Remedy = i18n.Both("differs.do.strike_later")
 		f.Add(d)
 	}
 	return err

@@ -25,7 +25,7 @@ import (
 	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/node/account"
-	"motcua/node/base/i18n/bilingual"
+	"motcua/node/base/i18n"
 	"motcua/node/casework/attachment"
 	"motcua/node/casework/team"
 	"motcua/node/dossier"
@@ -117,7 +117,7 @@ const (
 
 // refusal is a rule in the words of a key of package i18n.
 func refusal(code dossier.RuleCode, key string, args ...any) error {
-	return &dossier.Rule{Code: code, Message: bilingual.Text(key, args...)}
+	return &dossier.Rule{Code: code, Message: i18n.Both(key, args...)}
 }
 
 // ErrDenied refuses somebody who has no work in certification, or not the role for an act.

@@ -6,7 +6,7 @@ import (
 	"strconv"
 
 	"motcua/directory"
-	"motcua/node/base/i18n/bilingual"
+	"motcua/node/base/i18n"
 	"motcua/node/dossier/certentry"
 	"motcua/node/result/certification/plots"
 	"motcua/node/store"
@@ -84,10 +84,10 @@ func (b *Books) amend(t *store.Tx, e certentry.Entry, m *plots.Mention) error {
 		return err
 	}
 	r := certentry.Remark{Kind: certentry.Amended, At: e.At, By: e.Clerk.Name, Text: m.Number}
-	m.Kind = bilingual.Text("certify.amending", b.NumberOf(contract))
+	m.Kind = i18n.Both("certify.amending", b.NumberOf(contract))
 	if e.Contract.Cancels {
 		r.Kind = certentry.Cancelled
-		m.Kind = bilingual.Text("certify.cancelling", b.NumberOf(contract))
+		m.Kind = i18n.Both("certify.cancelling", b.NumberOf(contract))
 	}
 	if contract.Kind == certentry.Will {
 		m.Plots = nil

@@ -9,7 +9,6 @@ import (
 	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/node/base/i18n"
-	"motcua/node/base/i18n/bilingual"
 	"motcua/node/dossier/certentry"
 	"motcua/node/result/certification/formula"
 	"motcua/node/store"
@@ -115,7 +114,7 @@ func unsigned(t *store.Tx) ([]directory.Text, error) {
 		}
 		return l.T("certify.left_unsigned", n, strings.Join(names, "; "))
 	}
-	return []directory.Text{bilingual.From(words)}, err
+	return []directory.Text{i18n.BothFrom(words)}, err
 }
 
 // remindToClose names last year's books that are not closed.
@@ -131,7 +130,7 @@ func (b *Books) remindToClose(t *store.Tx) ([]directory.Text, error) {
 		}
 		return l.T("certify.left_unclosed", strings.Join(names, "; "))
 	}
-	return []directory.Text{bilingual.From(words)}, nil
+	return []directory.Text{i18n.BothFrom(words)}, nil
 }
 
 // SeriesName names a book of one year.

@@ -10,7 +10,7 @@ import (
 
 	"motcua/crypto/digest"
 	"motcua/directory"
-	"motcua/node/base/i18n/bilingual"
+	"motcua/node/base/i18n"
 	"motcua/node/dossier"
 	"motcua/node/dossier/certentry"
 	"motcua/node/result/certification/plots"
@@ -226,7 +226,7 @@ func (b *Books) notePlots(t *store.Tx, e certentry.Entry) error {
 	}
 	mention := plots.Mention{
 		ID: e.Ref.String(), Number: b.NumberOf(e), Day: e.Day(),
-		Kind: bilingual.Text("certify.kind." + string(e.Kind)), Plots: e.Deed.Plots,
+		Kind: i18n.Both("certify.kind." + string(e.Kind)), Plots: e.Deed.Plots,
 	}
 	if err := b.amend(t, e, &mention); err != nil {
 		return err

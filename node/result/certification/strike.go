@@ -10,7 +10,6 @@ import (
 	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/node/base/i18n"
-	"motcua/node/base/i18n/bilingual"
 	"motcua/node/dossier/certentry"
 	"motcua/node/store"
 	"motcua/node/store/countersign"
@@ -106,7 +105,7 @@ func (b *Books) confirmStrike(
 	number := b.NumberOf(e)
 	words := func(l i18n.Lang) string { return l.T("money.step.strike", number, l.Day(e.Day())) }
 	confirmed, err := b.SecondOfficer.Require(ctx, actor, countersign.Step{
-		Code: cmp.Or(e.Code, number), What: bilingual.From(words),
+		Code: cmp.Or(e.Code, number), What: i18n.BothFrom(words),
 		Details: []string{i18n.Address(e.Corrected().Names(), e.Paper), why}, Key: fmt.Sprint(e.From, e.Ref, e.At),
 	})
 

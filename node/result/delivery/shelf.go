@@ -11,7 +11,7 @@ import (
 	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/directory/client"
-	"motcua/directory/normalize/input"
+	"motcua/directory/input"
 	"motcua/node/account"
 	"motcua/node/base/sorting"
 	"motcua/node/casework/warnings"

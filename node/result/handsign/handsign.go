@@ -16,7 +16,7 @@ import (
 	"motcua/node/account"
 	"motcua/node/base/i18n"
 	"motcua/node/base/workpool"
-	"motcua/node/document/layout/pagecode"
+	"motcua/node/document/layout"
 	"motcua/node/document/pdf"
 	"motcua/node/document/scan"
 	"motcua/node/dossier"
@@ -159,7 +159,7 @@ var codeSquare = pdf.Rect{X: 22, Y: 28, W: 48, H: 48}
 // withCode draws a dossier's code on the first page of a PDF, for the desks that receive and return the original. The
 // code claims nothing, because the sheet is not signed yet. Any other file stays as it is.
 func withCode(file []byte, code string) []byte {
-	coded, err := pagecode.Draw(file, 0, codeSquare, code, "")
+	coded, err := layout.DrawCode(file, 0, codeSquare, code, "")
 	if err != nil {
 		return file
 	}

@@ -8,7 +8,7 @@ import (
 	"strings"
 
 	"motcua/directory"
-	"motcua/node/base/i18n/bilingual"
+	"motcua/node/base/i18n"
 	"motcua/node/store"
 	"motcua/node/store/consistency"
 	"motcua/node/store/consistency/finding"
@@ -16,7 +16,7 @@ import (
 )
 
 func (r *Register) audits() []consistency.Check {
-	return []consistency.Check{{Name: "outgoing", Title: bilingual.Text("differs.in.outgoing"), Run: r.audit}}
+	return []consistency.Check{{Name: "outgoing", Title: i18n.Both("differs.in.outgoing"), Run: r.audit}}
 }
 
 func (r *Register) audit(ctx context.Context, scope consistency.Scope, f *consistency.Findings) error {

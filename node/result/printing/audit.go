@@ -5,7 +5,7 @@ import (
 	"fmt"
 
 	"motcua/crypto/digest"
-	"motcua/node/base/i18n/bilingual"
+	"motcua/node/base/i18n"
 	"motcua/node/dossier/letter"
 	"motcua/node/store"
 	"motcua/node/store/consistency"
@@ -14,7 +14,7 @@ import (
 )
 
 func (p *Press) audits() []consistency.Check {
-	return []consistency.Check{{Name: "letters", Title: bilingual.Text("differs.in.letters"), Run: p.audit}}
+	return []consistency.Check{{Name: "letters", Title: i18n.Both("differs.in.letters"), Run: p.audit}}
 }
 
 // letterNumber is a number in a series of letters.

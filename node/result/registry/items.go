@@ -10,7 +10,6 @@ import (
 	"motcua/directory"
 	"motcua/node/base/codelist"
 	"motcua/node/base/i18n"
-	"motcua/node/base/i18n/bilingual"
 	"motcua/node/base/sorting"
 	"motcua/node/dossier/form"
 	"motcua/node/dossier/resultkind"
@@ -76,8 +75,8 @@ func (l *lister) addLine(all []form.Field, group form.Row) {
 		switch commune, province, both := strings.Cut(said, ", "); {
 		case style == "line", l.values[q.ID] == "":
 		case isCommune(q) && both:
-			l.add(q.ID, below(group.Label, bilingual.Text("entry.commune")), commune)
-			l.add(q.ID+".province", below(group.Label, bilingual.Text("entry.province")), province)
+			l.add(q.ID, below(group.Label, i18n.Both("entry.commune")), commune)
+			l.add(q.ID+".province", below(group.Label, i18n.Both("entry.province")), province)
 		default:
 			l.addAnswer(q, below(group.Label, q.Label))
 		}
@@ -118,7 +117,7 @@ func (l *lister) addAnswer(q form.Field, label directory.Text) {
 	}
 	l.add(q.ID, label, value)
 	if spelt := l.said[q.ID+".words"].VI; q.InWords && spelt != "" {
-		l.add(q.ID+".words", below(label, bilingual.Text("entry.in_words")), spelt)
+		l.add(q.ID+".words", below(label, i18n.Both("entry.in_words")), spelt)
 	}
 }
 

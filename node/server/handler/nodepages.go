@@ -11,6 +11,7 @@ import (
 	"motcua/node/server"
 	"motcua/node/web"
 	"motcua/node/web/api"
+	"motcua/node/web/site"
 )
 
 // Of makes the pages of a node, reached through some reverse proxies or by browsers themselves.
@@ -27,14 +28,14 @@ func pages(proxies []netip.Prefix, reads bool) func(*office.Office, *server.Serv
 	return func(o *office.Office, n *server.Server) (http.Handler, error) {
 		t := n.Replica()
 		found := finder.New(t, o.Log)
-		node := web.Node{Edition: t, Offices: t, Procedures: t, Finder: found, Signer: n, Line: n, Sticks: n, Jobs: n}
+		node := site.Node{Edition: t, Offices: t, Procedures: t, Finder: found, Signer: n, Line: n, Sticks: n, Jobs: n}
 		if reads {
 			node.OCR = n
 		}
 		h, err := web.New(o, node)
 		h = api.New(o, searchOf(found), h)
 		if err == nil && len(proxies) > 0 {
-			h = web.TrustProxies(h, proxies, o.Log)
+			h = site.TrustProxies(h, proxies, o.Log)
 		}
 		return h, err
 	}

@@ -13,7 +13,7 @@ import (
 
 	"motcua/crypto/digest"
 	"motcua/crypto/machinekey"
-	"motcua/directory/normalize/input"
+	"motcua/directory/input"
 	"motcua/node/store"
 	"motcua/node/store/blob"
 	"motcua/replication/storage/disk"

@@ -9,7 +9,6 @@ import (
 	"motcua/directory"
 	"motcua/node/base/atom"
 	"motcua/node/base/i18n"
-	"motcua/node/base/i18n/bilingual"
 	"motcua/node/dossier"
 	"motcua/node/dossier/action"
 	"motcua/node/store"
@@ -69,7 +68,7 @@ func (g *Gate) RequireForRefund(
 		return l.T("money.step.refund", l.Money(cash), l.Money(transfer), l.Money(after.Received()))
 	}
 	s := Step{
-		Code: before.Code, What: bilingual.From(words),
+		Code: before.Code, What: i18n.BothFrom(words),
 		Details: []string{before.Submission.Applicant.Name}, First: events[first],
 		Key: fmt.Sprint(before.Bill.Payments, after.Total()),
 	}

@@ -6,7 +6,7 @@ import (
 	"strings"
 	"unicode"
 
-	"motcua/directory/normalize/input"
+	"motcua/directory/input"
 	"motcua/node/store/blob"
 )
 

@@ -7,7 +7,6 @@ import (
 	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/node/store"
-	"motcua/node/store/ledger/restorepoint"
 	"motcua/node/store/lifecycle"
 	"motcua/node/store/retention"
 )
@@ -203,7 +202,7 @@ func caches() []lifecycle.Table {
 		lifecycle.DossierCache(lifecycle.Book(unanswered), lifecycle.AnyDossier(lifecycle.ByName)),
 		lifecycle.Cache(store.CorePlace("upkeep"), store.SettingPlace(figuresName), store.SettingPlace(listedName)),
 		lifecycle.Cache(
-			store.SettingPlace(RestoredName), store.SettingPlace(copiedName), store.SettingPlace(restorepoint.Setting),
+			store.SettingPlace(RestoredName), store.SettingPlace(copiedName), store.SettingPlace(RestorePointSetting),
 		),
 		gapTable(),
 		lifecycle.Cache(store.BookPlace("update/served")), // package server writes it before the office opens

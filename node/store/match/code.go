@@ -3,8 +3,8 @@ package match
 import (
 	"strings"
 
-	"motcua/directory/normalize/input"
-	"motcua/node/base/lazy"
+	"motcua/directory/input"
+	"motcua/directory/lazy"
 )
 
 // CodeEnd is the end of a dossier code, as people read it out. The zero value ends no code.

@@ -117,7 +117,7 @@ func OfRow(r store.Row) Matter {
 		case marked && role == "":
 			m.Object = name
 		case marked:
-			m.Persons = append(m.Persons, Person{Role: Role(role), Name: name})
+			m.Persons = append(m.Persons, Person{Role: meaning.Role(role), Name: name})
 		}
 	}
 	return m

@@ -11,18 +11,15 @@ import (
 	"motcua/node/dossier/form/meaning"
 )
 
-// Role is what somebody is in a dossier: one of the constants, or a role in its form.
-type Role = meaning.Role
-
 // The roles that no form has.
 const (
-	Applicant Role = "applicant"
-	Filer     Role = "filer"
+	Applicant meaning.Role = "applicant"
+	Filer     meaning.Role = "filer"
 )
 
 // Person is somebody whom a dossier names. Name or Identity may be empty.
 type Person struct {
-	Role           Role
+	Role           meaning.Role
 	Name, Identity string
 	// Acts tells that the person asks or benefits, and so must be alive.
 	Acts bool
@@ -56,7 +53,7 @@ func answersOf(s dossier.Submission) meaning.Answers {
 
 // mayBeDead tells whether a death is an ordinary cause of the dossier. That is so for the end of an allowance, and for
 // a civil status record that a relative asks for.
-func mayBeDead(role Role, answers meaning.Answers) bool {
+func mayBeDead(role meaning.Role, answers meaning.Answers) bool {
 	if role != meaning.Person {
 		return role == meaning.Deceased
 	}

@@ -6,7 +6,6 @@ import (
 	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/node/base/i18n"
-	"motcua/node/base/i18n/bilingual"
 	"motcua/node/dossier"
 	"motcua/node/store/blob"
 	"motcua/node/store/ledger"
@@ -129,6 +128,6 @@ func (r *Refusal) Error() string { return r.In(i18n.EN) }
 
 // Unwrap lets pages and the courier treat it as they treat its kin.
 func (r *Refusal) Unwrap() []error {
-	words := bilingual.From(r.In)
+	words := i18n.BothFrom(r.In)
 	return []error{&dossier.Rule{Code: "quota", Message: words}, spool.ErrNoRoom}
 }

@@ -7,12 +7,11 @@ import (
 	"motcua/directory"
 	"motcua/node/account"
 	"motcua/node/office"
-	"motcua/node/testkit/officetest/testsetup"
 )
 
 // NewFullProvince returns a province whose directory publishes the tables of full and also changes accounts. It has no
 // node until [Province.Enrol]. The province keeps the pointer, so a test steers it through the fields of full.
-func NewFullProvince(t *testing.T, full *testsetup.Full) *Province {
+func NewFullProvince(t *testing.T, full *FullSetup) *Province {
 	full.ResetCodes = map[string]string{}
 
 	p := emptyProvince(t)

@@ -10,7 +10,6 @@ import (
 	"motcua/directory"
 	"motcua/node/mail"
 	"motcua/node/store/peer"
-	"motcua/node/testkit/officetest/testsetup"
 	"motcua/replication"
 	"motcua/replication/replicationtest"
 )
@@ -69,7 +68,7 @@ type Province struct {
 	// Reopened are the offices whose closing was corrected, with the successors that they had.
 	Reopened map[directory.OfficeCode][]directory.OfficeCode
 
-	full *testsetup.Full // nil unless the province comes from NewFullProvince
+	full *FullSetup // nil unless the province comes from NewFullProvince
 	mu   sync.Mutex
 
 	server *machinekey.Private // nil until DemandVouchers

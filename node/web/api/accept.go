@@ -1,7 +1,7 @@
 package api
 
 import (
-	"motcua/directory/normalize/input"
+	"motcua/directory/input"
 	"motcua/node/base/i18n"
 	"motcua/node/dossier/action"
 	"motcua/node/dossier/terms"

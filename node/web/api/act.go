@@ -9,7 +9,7 @@ import (
 
 	"motcua/crypto/digest"
 	"motcua/directory"
-	"motcua/directory/normalize/input"
+	"motcua/directory/input"
 	"motcua/node/account/apikey"
 	"motcua/node/base/i18n"
 	"motcua/node/casework/warnings"

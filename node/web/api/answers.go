@@ -7,7 +7,7 @@ import (
 	"net/url"
 	"slices"
 
-	"motcua/directory/normalize/input"
+	"motcua/directory/input"
 	"motcua/node/casework/query"
 	"motcua/node/dossier"
 	"motcua/node/dossier/form"

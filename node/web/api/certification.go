@@ -12,8 +12,8 @@ import (
 
 	"motcua/crypto/digest"
 	"motcua/directory"
+	"motcua/directory/input"
 	"motcua/directory/normalize"
-	"motcua/directory/normalize/input"
 	"motcua/node/account"
 	"motcua/node/account/apikey"
 	"motcua/node/base/i18n"

@@ -2,7 +2,7 @@ package api
 
 import (
 	"motcua/directory"
-	"motcua/directory/normalize/input"
+	"motcua/directory/input"
 	"motcua/node/casework/query"
 	"motcua/node/dossier"
 	"motcua/node/store/env"

@@ -18,6 +18,7 @@ import (
 	"motcua/node/store"
 	"motcua/node/store/blob"
 	"motcua/node/store/ledger"
+	"motcua/node/store/tombstone/revocation"
 	"motcua/node/web/api/schema"
 	"motcua/replication/spool"
 	"motcua/replication/storage/disk"
@@ -83,7 +84,7 @@ var sentinels = []struct {
 	{apikey.ErrUnknown, 401, "key_unknown", "a key works only at the office that made it"},
 	{apikey.ErrRevoked, 401, "key_revoked", "ask the office's admin for another"},
 	{apikey.ErrExpired, 401, "key_expired", "ask the office's admin for another"},
-	{apikey.ErrUnsure, 503, "key_unconfirmed",
+	{revocation.ErrUnsure, 503, "key_unconfirmed",
 		"try again when the connection is back, or ask the admin for another key"},
 	{blob.ErrTooLarge, 413, "too_large", "a document may have 20 MiB and a result 50 MiB"},
 	{workpool.ErrBusy, 503, "busy", "send the request again in a moment"},

@@ -6,7 +6,7 @@ import (
 
 	"motcua/directory"
 	"motcua/directory/catalogue/summary"
-	"motcua/directory/normalize/input"
+	"motcua/directory/input"
 	"motcua/node/catalogue/formprint"
 	"motcua/node/dossier/localterms"
 	"motcua/node/integration/national/bridge"

@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"motcua/directory"
-	"motcua/directory/normalize/input"
+	"motcua/directory/input"
 	"motcua/node/base/i18n"
 	corrections "motcua/node/casework/correction"
 	"motcua/node/casework/dualcontrol"

@@ -4,7 +4,7 @@ import (
 	"time"
 
 	"motcua/crypto/digest"
-	"motcua/directory/normalize/input"
+	"motcua/directory/input"
 	"motcua/node/dossier"
 	"motcua/node/dossier/action"
 	"motcua/node/office"

@@ -5,7 +5,7 @@ import (
 
 	"motcua/crypto/digest"
 	"motcua/directory"
-	"motcua/directory/normalize/input"
+	"motcua/directory/input"
 	"motcua/node/account/apikey"
 	"motcua/node/dossier"
 	"motcua/node/dossier/overview"

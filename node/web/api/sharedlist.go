@@ -4,7 +4,7 @@ import (
 	"cmp"
 
 	"motcua/directory"
-	"motcua/directory/normalize/input"
+	"motcua/directory/input"
 	"motcua/node/base/codelist"
 )
 

@@ -9,13 +9,13 @@ import (
 	"strings"
 
 	"motcua/directory"
-	"motcua/directory/normalize/input"
+	"motcua/directory/input"
 	"motcua/node/account"
 	"motcua/node/casework/counter"
 	"motcua/node/casework/warnings"
 	"motcua/node/dossier"
 	"motcua/node/dossier/terms"
-	"motcua/node/office"
+	"motcua/node/store/ledger"
 	"motcua/node/web/api/schema"
 )
 
@@ -169,7 +169,7 @@ func (s *service) sealPaper(c *call, at string, p directory.Procedure, in paper)
 	if err != nil {
 		return dossier.Attachment{}, err
 	}
-	f, err := s.office.Blobs.PutPaper(c.ctx, u.Body, office.MaxPaper)
+	f, err := s.office.Blobs.PutPaper(c.ctx, u.Body, ledger.MaxPaper)
 	f.Name, f.Requirement = u.Name, in.Requirement
 	return f, err
 }

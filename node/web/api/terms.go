@@ -6,7 +6,7 @@ import (
 
 	"motcua/directory"
 	"motcua/directory/catalogue/tariff"
-	"motcua/directory/normalize/input"
+	"motcua/directory/input"
 	"motcua/node/dossier/terms"
 	"motcua/node/dossier/wizard"
 	"motcua/node/office"

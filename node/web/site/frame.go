@@ -11,7 +11,7 @@ import (
 	"motcua/node/casework/query"
 	"motcua/node/store"
 	"motcua/node/store/env"
-	"motcua/node/store/ledger/restorepoint"
+	"motcua/node/store/ledger"
 	"motcua/node/store/quota"
 	"motcua/node/web/ui"
 )
@@ -123,7 +123,7 @@ func (fr *framer) restoreAlarms(c *Request) []ui.Alarm {
 		return nil
 	}
 
-	p, err := restorepoint.Last(fr.store)
+	p, err := ledger.LastRestorePoint(fr.store)
 	if err != nil {
 		c.Log.Error("last restore not known", "err", err)
 	}

@@ -20,8 +20,6 @@ import (
 	"motcua/node/office"
 	"motcua/node/office/services"
 	"motcua/node/store/env"
-	"motcua/node/web/site/middleware"
-	"motcua/node/web/site/visitor"
 	"motcua/node/web/ui"
 )
 
@@ -88,7 +86,7 @@ func NewHost(o *office.Office, n Node) (*Host, error) {
 		Node: n, Office: o, Services: declared, Auth: auth, Lookup: lookup, Limiter: declared.Limiter,
 		Sessions: sessions, Repeats: NewRepeats(), Downloads: &Downloads{looks: &o.Looks}, Menu: frames.menu,
 		FrameSlot: &frames.slot, AgentSlot: &auth.agents, DetourSlot: &auth.detours,
-		log: visitor.Hide(o.Log), framer: frames, kept: kept,
+		log: HideAddresses(o.Log), framer: frames, kept: kept,
 		pages: pages, programs: http.NewServeMux(),
 		posts: &posts{store: o.Store, secret: kept.Stamps.Secret, latest: NewRepeats()},
 		shown: &shownPages{auth: auth},
@@ -169,7 +167,7 @@ func (h *Host) Handler() http.Handler {
 			pages.ServeHTTP(w, r)
 		}
 	})
-	return middleware.NewDeskPriority(all, h.IsStaff, runtime.GOMAXPROCS(0))
+	return NewDeskPriority(all, h.IsStaff, runtime.GOMAXPROCS(0))
 }
 
 // IsStaff reports whether a request bears a session of this office's desk that has not ended. Its path does not count.

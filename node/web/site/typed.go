@@ -11,8 +11,8 @@ import (
 	"unicode/utf8"
 
 	"motcua/directory"
+	"motcua/directory/input"
 	"motcua/directory/normalize"
-	"motcua/directory/normalize/input"
 	"motcua/node/account"
 	"motcua/node/base/i18n"
 	"motcua/node/document/idcard"

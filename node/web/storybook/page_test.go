@@ -14,13 +14,13 @@ import (
 	"golang.org/x/net/html"
 
 	"motcua/node/web/site"
-	"motcua/node/web/storybook/sample"
+	"motcua/node/web/storybook"
 	"motcua/node/web/ui"
 )
 
 // Making and rendering all samples takes seconds, so the tests share them.
 var (
-	samples  = sync.OnceValue(sample.All)
+	samples  = sync.OnceValue(storybook.Samples)
 	rendered = sync.OnceValues(renderSamples)
 )
 

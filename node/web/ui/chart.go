@@ -1,10 +1,6 @@
 package ui
 
-import (
-	"cmp"
-
-	"motcua/node/web/ui/chart"
-)
+import "cmp"
 
 // Chart is what the templates "columns", "bars" and "line" draw: an SVG, and behind it the same values as a table.
 // The picture is for the eye and the mouse. Screen readers and keyboards get the table, which has the same links.
@@ -56,16 +52,16 @@ type ChartValue struct {
 // Plot is a chart with its places.
 type Plot struct {
 	Chart
-	Ticks  []chart.Tick
-	GoalY  chart.Percent
+	Ticks  []Tick
+	GoalY  Percent
 	Groups []MarkGroup
 }
 
 // MarkGroup is a row as it is drawn.
 type MarkGroup struct {
 	ChartRow
-	X              chart.Percent // of the middle of a column or point
-	Labelled, Wide bool          // it has a label below; only where the plot is wide
+	X              Percent // of the middle of a column or point
+	Labelled, Wide bool    // it has a label below; only where the plot is wide
 	Marks          []ChartMark
 }
 
@@ -73,8 +69,8 @@ type MarkGroup struct {
 type ChartMark struct {
 	ChartValue
 	Series
-	X, Y, Width, Height chart.Percent
-	FromX, FromY        chart.Percent
+	X, Y, Width, Height Percent
+	FromX, FromY        Percent
 	Joined              bool
 }
 
@@ -120,7 +116,7 @@ func (c Chart) greatest() (most float64) {
 // stack returns the marks of a row as those of a bar: they have X and Width.
 func (c Chart) stack(r ChartRow, whole float64) (out []ChartMark) {
 	values, _ := c.drawn(r)
-	for i, s := range chart.Stack(values, whole) {
+	for i, s := range Stack(values, whole) {
 		if s.Length > 0 {
 			series := Series{c.Series[i].Name, cmp.Or(r.Tone, c.Series[i].Tone)}
 			out = append(out, ChartMark{ChartValue: r.Values[i], Series: series, X: s.From, Width: s.Length})
@@ -130,12 +126,12 @@ func (c Chart) stack(r ChartRow, whole float64) (out []ChartMark) {
 }
 
 // upright returns a plot with an axis and a labelled group for each row, but without marks.
-func (c Chart) upright(axis chart.Axis) Plot {
+func (c Chart) upright(axis Axis) Plot {
 	out, n := Plot{Chart: c, Ticks: axis.Ticks(), GoalY: axis.Y(c.Goal.N)}, len(c.Rows)
 	for i, r := range c.Rows {
 		out.Groups = append(out.Groups, MarkGroup{
-			ChartRow: r, X: chart.Column(i, n).Middle(),
-			Labelled: chart.Labelled(i, n, wideLabels), Wide: !chart.Labelled(i, n, narrowLabels),
+			ChartRow: r, X: Column(i, n).Middle(),
+			Labelled: Labelled(i, n, wideLabels), Wide: !Labelled(i, n, narrowLabels),
 		})
 	}
 	return out
@@ -143,10 +139,10 @@ func (c Chart) upright(axis chart.Axis) Plot {
 
 // Columns lays the rows out as stacked columns.
 func (c Chart) Columns() Plot {
-	axis := chart.AxisFor(c.greatest(), c.Goal.N)
+	axis := AxisFor(c.greatest(), c.Goal.N)
 	out := c.upright(axis)
 	for i, r := range c.Rows {
-		column := chart.Column(i, len(c.Rows))
+		column := Column(i, len(c.Rows))
 		for _, m := range c.stack(r, float64(axis.Top)) {
 			m.X, m.Y, m.Width, m.Height = column.From, 100-m.X-m.Width, column.Length, m.Width
 			out.Groups[i].Marks = append(out.Groups[i].Marks, m)
@@ -163,7 +159,7 @@ func (c Chart) Line() Plot {
 			most = max(most, r.Values[0].N)
 		}
 	}
-	axis := chart.AxisFor(most)
+	axis := AxisFor(most)
 	out := c.upright(axis)
 	var before ChartMark
 	for i, r := range c.Rows {
@@ -196,7 +192,7 @@ type Gauge struct {
 }
 
 // Bar is how far the bar of a gauge reaches.
-func (g Gauge) Bar() chart.Percent { return chart.Share(g.Value, 100) }
+func (g Gauge) Bar() Percent { return Share(g.Value, 100) }
 
 // Mark is the place of the goal on the bar.
-func (g Gauge) Mark() chart.Percent { return chart.Share(g.Goal, 100) }
+func (g Gauge) Mark() Percent { return Share(g.Goal, 100) }

@@ -1,7 +1,7 @@
 package ui
 
 import (
-	"motcua/directory/normalize/input"
+	"motcua/directory/input"
 	"motcua/node/base/i18n"
 )
 

@@ -11,9 +11,9 @@ import (
 	texttemplate "text/template"
 	tree "text/template/parse"
 
+	"motcua/directory/lazy"
 	"motcua/node/base/atom"
 	"motcua/node/base/i18n"
-	"motcua/node/base/lazy"
 )
 
 // slots are the templates that each page defines for itself. In a set they are named FILE/SLOT.

@@ -13,7 +13,7 @@ import (
 	"motcua/cmd/internal/adminsocket"
 	"motcua/cmd/internal/cli"
 	"motcua/directory"
-	"motcua/directory/normalize/input"
+	"motcua/directory/input"
 )
 
 // known asks the server of a command's --data for the offices of the province.

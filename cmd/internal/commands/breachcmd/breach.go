@@ -15,7 +15,7 @@ import (
 	"motcua/cmd/internal/cli"
 	"motcua/directory"
 	"motcua/directory/breach"
-	"motcua/directory/normalize/input"
+	"motcua/directory/input"
 )
 
 // options are the flags.

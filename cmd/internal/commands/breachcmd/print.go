@@ -11,7 +11,7 @@ import (
 	"motcua/directory"
 	"motcua/directory/breach"
 	"motcua/directory/catalogue/spreadsheet"
-	"motcua/directory/normalize/input"
+	"motcua/directory/input"
 )
 
 func moment(t time.Time) string   { return t.In(directory.Zone).Format("02/01/2006 15:04") }

@@ -14,7 +14,7 @@ import (
 	"motcua/cmd/internal/cli"
 	"motcua/cmd/internal/host"
 	"motcua/directory"
-	"motcua/directory/normalize/input"
+	"motcua/directory/input"
 )
 
 const (

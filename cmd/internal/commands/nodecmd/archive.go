@@ -12,6 +12,7 @@ import (
 	"motcua/cmd/internal/commands/provincecmd"
 	"motcua/directory"
 	"motcua/node/base/i18n"
+	"motcua/node/records/archive"
 	"motcua/node/server"
 )
 
@@ -31,7 +32,7 @@ func Archive(node provincecmd.NodeFlags) *cli.Command {
 		"hand damaged dossiers over with what is whole; packages and record name what is missing")
 	asJSON := c.JSONFlag()
 	c.Run = func(ctx context.Context, std cli.Stdio, args []string) (err error) {
-		lists := len(args) == 0 && h.Order == server.ArchiveOrder{}
+		lists := len(args) == 0 && h.Order == archive.Order{}
 		if !lists && (len(args) != 1 || h.Order.Year == 0) {
 			return cli.Usagef("node archive: give --year and then one folder, or neither; see motcua node archive --help")
 		}

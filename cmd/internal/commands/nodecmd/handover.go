@@ -16,14 +16,16 @@ import (
 	"motcua/cmd/internal/adminsocket"
 	"motcua/cmd/internal/bagit"
 	"motcua/node/base/i18n"
+	"motcua/node/records/archive"
 	"motcua/node/server"
+	"motcua/node/web/archivepack"
 	"motcua/replication/storage/disk"
 )
 
 // HandOver stores the packages of a hand-over to the archive in a folder. All fields but AcceptDamage are required.
 type HandOver struct {
 	Node         *adminsocket.Client
-	Order        server.ArchiveOrder
+	Order        archive.Order
 	Folder       string // it must be there: a disk that is not mounted is not made up
 	Bytes        int64  // of one package, at most
 	AcceptDamage bool
@@ -69,8 +71,8 @@ func (h *HandOver) path(s server.ArchiveStanding, names ...string) string {
 	return filepath.Join(h.Folder, s.Name, filepath.Join(names...))
 }
 
-func (h *HandOver) request(s server.ArchiveStanding) server.ArchiveRequest {
-	return server.ArchiveRequest{Number: s.Number(), Bytes: h.Bytes, AcceptDamage: h.AcceptDamage}
+func (h *HandOver) request(s server.ArchiveStanding) archivepack.Request {
+	return archivepack.Request{Number: s.Number(), Bytes: h.Bytes, AcceptDamage: h.AcceptDamage}
 }
 
 func (h *HandOver) ask(ctx context.Context, route string, s server.ArchiveStanding, out any) error {

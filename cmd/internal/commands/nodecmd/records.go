@@ -15,8 +15,8 @@ import (
 	"motcua/cmd/internal/commands/provincecmd"
 	"motcua/node/base/i18n"
 	"motcua/node/dossier/evidence"
+	"motcua/node/records/destruction"
 	"motcua/node/records/destruction/certificate"
-	"motcua/node/server"
 )
 
 // Commands are those that the help lists.
@@ -27,7 +27,7 @@ func Commands() []*cli.Command {
 	node := provincecmd.ServerFlag(c, "`folder` of a running node")
 	asJSON := c.JSONFlag()
 	c.Run = func(ctx context.Context, std cli.Stdio, _ []string) error {
-		var s server.Records
+		var s destruction.Status
 		if err := node.Get(ctx, "/records", &s); err != nil {
 			return err
 		}
@@ -40,7 +40,7 @@ func Commands() []*cli.Command {
 }
 
 // PrintStatus prints what is due for destruction, the lists for it, and what waits to be erased.
-func PrintStatus(out io.Writer, s server.Records) error {
+func PrintStatus(out io.Writer, s destruction.Status) error {
 	w := cli.Columns(out)
 	if len(s.Due) == 0 {
 		fmt.Fprintln(w, "Nothing has reached the end of its retention.")
@@ -83,7 +83,7 @@ func day(times ...time.Time) string {
 }
 
 // pending says what is still to be done for all destructions.
-func pending(s server.Records) (out []string) {
+func pending(s destruction.Status) (out []string) {
 	add := func(when bool, line string) {
 		if when {
 			out = append(out, line)

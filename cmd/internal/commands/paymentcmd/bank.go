@@ -8,8 +8,8 @@ import (
 	"motcua/cmd/internal/cli"
 	"motcua/cmd/internal/commands/provincecmd"
 	"motcua/node/base/i18n"
+	"motcua/node/payment/bankfeed"
 	"motcua/node/payment/reconcile"
-	"motcua/node/server"
 )
 
 // Bank is motcua node bank.
@@ -17,7 +17,7 @@ func Bank(addNode provincecmd.NodeFlags) *cli.Command {
 	c := cli.New("node bank", "", "match the bank's payment notices to fees; without flags, show whether it answers",
 		"motcua node bank --data /var/lib/motcua/node --provider sepay --secret bank\n"+
 			"motcua node bank --data /var/lib/motcua/node --url https://bank.example.vn/transactions --secret bank")
-	reach, s := addNode(c), new(server.BankSettings)
+	reach, s := addNode(c), new(bankfeed.Settings)
 	c.Flags.StringVar(&s.Provider, "provider", "", "`name` of the service: sepay or casso (default: a gateway at --url)")
 	c.Flags.StringVar(&s.URL, "url", "", "`address` of the bank's gateway, or none; a provider has its own")
 	c.Flags.StringVar(&s.Secret, "secret", "", "`file` with the secret"+secretUsage)
@@ -42,11 +42,11 @@ func Bank(addNode provincecmd.NodeFlags) *cli.Command {
 }
 
 // bankOrder is nil where the flags change nothing.
-func bankOrder(s *server.BankSettings) (*server.BankSettings, error) {
+func bankOrder(s *bankfeed.Settings) (*bankfeed.Settings, error) {
 	switch s.Provider = strings.ToLower(strings.TrimSpace(s.Provider)); {
 	case s.URL == "none" || s.Provider == "none":
-		return &server.BankSettings{}, nil
-	case *s == server.BankSettings{}:
+		return &bankfeed.Settings{}, nil
+	case *s == bankfeed.Settings{}:
 		return nil, nil
 	case s.Provider == "" && s.Alone:
 		return nil, cli.Usagef("node bank: --alone goes with --provider")

@@ -16,9 +16,10 @@ import (
 	"motcua/cmd/internal/adminsocket"
 	"motcua/cmd/internal/cli"
 	"motcua/cmd/internal/commands/provincecmd"
-	"motcua/directory/normalize/input"
+	"motcua/directory/input"
 	"motcua/node/base/i18n"
-	"motcua/node/server"
+	"motcua/node/integration/national/checkout"
+	"motcua/node/integration/national/paygate"
 )
 
 const secretUsage = "; a name without a folder is a credential of systemd"
@@ -49,7 +50,7 @@ func Payment(addNode provincecmd.NodeFlags) *cli.Command {
 		if *code != "" {
 			return fetchReceipt(ctx, c, tool, *code, *out)
 		}
-		var status server.PaymentStatus
+		var status checkout.Status
 		if err := tool.Post(ctx, "/payment", in, &status); err != nil {
 			return err
 		}
@@ -58,8 +59,8 @@ func Payment(addNode provincecmd.NodeFlags) *cli.Command {
 	return c
 }
 
-func addPaymentFlags(c *cli.Command) *server.PaymentSettings {
-	s, f := new(server.PaymentSettings), c.Flags
+func addPaymentFlags(c *cli.Command) *paygate.Settings {
+	s, f := new(paygate.Settings), c.Flags
 	f.StringVar(&s.InitURL, "init-url", "", "`address` for INIT, or none")
 	f.StringVar(&s.QueryURL, "query-url", "", "`address` for QUERY")
 	f.StringVar(&s.BillURL, "bill-url", "", "`address` for GET_BILL, which only --receipt needs")
@@ -87,11 +88,11 @@ func addPaymentFlags(c *cli.Command) *server.PaymentSettings {
 }
 
 // paymentOrder is nil where the flags change nothing.
-func paymentOrder(s *server.PaymentSettings) (*server.PaymentSettings, error) {
+func paymentOrder(s *paygate.Settings) (*paygate.Settings, error) {
 	s.Partner = input.Plain(s.Partner)
 	switch {
 	case s.InitURL == "none":
-		return &server.PaymentSettings{}, nil
+		return &paygate.Settings{}, nil
 	case s.InitURL != "" && s.QueryURL != "" && s.Partner != "" && s.Secret != "":
 		return s, nil
 	case reflect.ValueOf(*s).IsZero():
@@ -112,7 +113,7 @@ func fetchReceipt(ctx context.Context, c *cli.Command, tool *adminsocket.Client,
 	return os.WriteFile(path, pdf, 0o600)
 }
 
-func printStatus(w io.Writer, s server.PaymentStatus) {
+func printStatus(w io.Writer, s checkout.Status) {
 	switch {
 	case s.Connected:
 		fmt.Fprintln(w, "This node is connected to the payment platform.")

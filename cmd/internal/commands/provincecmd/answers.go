@@ -11,7 +11,7 @@ import (
 	"strings"
 
 	"motcua/cmd/internal/cli"
-	"motcua/cmd/internal/system/owner"
+	"motcua/cmd/internal/system"
 	"motcua/directory/catalogue"
 	"motcua/directory/datadir"
 	"motcua/node/base/i18n"
@@ -136,7 +136,7 @@ func (a *Answers) remember() error {
 	if a.kind == "" {
 		return nil
 	}
-	claim, err := owner.Of(a.flag("data"))
+	claim, err := system.OwnerOf(a.flag("data"))
 	if err != nil {
 		return err
 	}

@@ -12,7 +12,7 @@ import (
 	"motcua/cmd/internal/cli"
 	"motcua/directory/catalogue"
 	"motcua/directory/catalogue/law"
-	"motcua/directory/normalize/input"
+	"motcua/directory/input"
 	"motcua/node/office/console"
 )
 

@@ -11,6 +11,7 @@ import (
 
 	"motcua/cmd/internal/cli"
 	"motcua/directory"
+	"motcua/node/catalogue/formfile"
 	"motcua/node/office/console"
 )
 
@@ -34,13 +35,13 @@ func catalogueAttachCommand() *cli.Command {
 
 // attachReport is what catalogue attach prints as JSON.
 type attachReport struct {
-	Files   []console.FolderLine `json:"files"`
-	Changes int                  `json:"changes"`
-	LeftOut int                  `json:"left_out"`
-	Result  json.RawMessage      `json:"result,omitempty"` // the publication or proposal
+	Files   []formfile.Line `json:"files"`
+	Changes int             `json:"changes"`
+	LeftOut int             `json:"left_out"`
+	Result  json.RawMessage `json:"result,omitempty"` // the publication or proposal
 }
 
-func attachReportOf(lines []console.FolderLine) attachReport {
+func attachReportOf(lines []formfile.Line) attachReport {
 	r := attachReport{Files: lines}
 	for _, l := range lines {
 		if l.Changes() {

@@ -12,7 +12,7 @@ import (
 	"motcua/directory"
 	"motcua/directory/catalogue"
 	"motcua/directory/catalogue/spreadsheet"
-	"motcua/directory/normalize/input"
+	"motcua/directory/input"
 	"motcua/directory/server"
 	"motcua/node/base/i18n"
 	"motcua/node/office/console"

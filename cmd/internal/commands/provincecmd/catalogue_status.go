@@ -12,8 +12,9 @@ import (
 	"motcua/directory/catalogue"
 	"motcua/directory/catalogue/khanhhoa"
 	"motcua/directory/catalogue/summary"
-	"motcua/directory/normalize/input"
+	"motcua/directory/input"
 	"motcua/node/base/i18n"
+	"motcua/node/catalogue/refresh"
 	"motcua/node/office/console"
 )
 
@@ -26,7 +27,7 @@ type catalogueStatus struct {
 	// Absent are the codes that the editor must check because they may have ended.
 	Absent map[summary.Absence][]string `json:"absent,omitempty"`
 	// Declined are the procedures that do not follow the National Portal's last record.
-	Declined []console.Refusal `json:"declined,omitempty"`
+	Declined []refresh.Refusal `json:"declined,omitempty"`
 }
 
 type toConfirm struct {

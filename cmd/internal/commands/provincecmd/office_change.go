@@ -9,8 +9,8 @@ import (
 
 	"motcua/cmd/internal/cli"
 	"motcua/directory"
+	"motcua/directory/admin"
 	changes "motcua/directory/command"
-	"motcua/directory/server"
 	"motcua/node/office/console"
 )
 
@@ -72,11 +72,11 @@ func (f ChangeFlags) CarryOut(ctx context.Context, std cli.Stdio, name string, c
 	if tool.Remote {
 		return f.propose(ctx, std, tool, change)
 	}
-	q := server.OfficeRequest{ChangeOffices: change, DryRun: *f.DryRun, Anyway: *f.Anyway}
+	q := admin.OfficeRequest{ChangeOffices: change, DryRun: *f.DryRun, Anyway: *f.Anyway}
 	if q.DryRun {
 		q.Ended = console.EndedStates()
 	}
-	var a server.OfficeAnswer
+	var a admin.OfficeAnswer
 	if err := tool.Post(ctx, "/offices", q, &a); err != nil {
 		return err
 	}

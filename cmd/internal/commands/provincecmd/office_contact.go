@@ -12,8 +12,8 @@ import (
 	"motcua/directory"
 	"motcua/directory/catalogue"
 	changes "motcua/directory/command"
+	"motcua/directory/input"
 	"motcua/directory/normalize"
-	"motcua/directory/normalize/input"
 )
 
 func officeContactCommand() *cli.Command {

@@ -11,13 +11,14 @@ import (
 
 	"motcua/cmd/internal/cli"
 	"motcua/directory"
+	"motcua/directory/admin"
 	"motcua/directory/normalize"
 	"motcua/directory/server"
 	"motcua/directory/state"
 )
 
 // printOfficeAnswer says in words what a decision changes, and whom it concerns.
-func printOfficeAnswer(w io.Writer, a server.OfficeAnswer, dry bool) {
+func printOfficeAnswer(w io.Writer, a admin.OfficeAnswer, dry bool) {
 	p := a.Preview
 	for _, o := range p.After {
 		var before directory.Office

@@ -17,7 +17,7 @@ import (
 	"motcua/directory/admin"
 	changes "motcua/directory/command"
 	"motcua/directory/holiday"
-	"motcua/directory/normalize/input"
+	"motcua/directory/input"
 	"motcua/directory/server"
 	"motcua/node/base/i18n"
 	"motcua/node/office/console"

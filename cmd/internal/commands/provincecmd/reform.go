@@ -16,7 +16,7 @@ import (
 	"motcua/directory"
 	"motcua/directory/catalogue"
 	changes "motcua/directory/command"
-	"motcua/directory/normalize/input"
+	"motcua/directory/input"
 	"motcua/directory/reform"
 	"motcua/directory/reform/workbook"
 	"motcua/node/base/i18n"

@@ -16,13 +16,14 @@ import (
 	"motcua/cmd/internal/adminsocket"
 	"motcua/cmd/internal/cli"
 	"motcua/cmd/internal/system"
-	"motcua/cmd/internal/system/owner"
 	"motcua/node/server"
 	"motcua/replication/job"
 )
 
 // Commands returns them all.
-func Commands() []*cli.Command { return []*cli.Command{move(), standby(), takeOver(), read(), wipe()} }
+func Commands() []*cli.Command {
+	return []*cli.Command{move(), standbyCommand(), takeOver(), read(), wipe()}
+}
 
 // Listen opens the socket from which a second machine dials.
 func Listen() (net.PacketConn, error) { return net.ListenPacket("udp", ":0") }
@@ -117,7 +118,7 @@ func (e end) fill(ctx context.Context, write func() error) error {
 			return cli.Usagef("%s: %v", e.name, err)
 		}
 	}
-	claim, unknown := owner.Of(*e.dir)
+	claim, unknown := system.OwnerOf(*e.dir)
 	err := write()
 	if unknown == nil && (err == nil || server.StandsBy(*e.dir)) {
 		err = errors.Join(err, claim.Restore())
@@ -225,7 +226,7 @@ func progress(std cli.Stdio, s *server.Standby, giveUp func(error)) job.Job {
 	return job.Job{Name: "move/progress", Do: tell, Delay: progressEvery, Every: progressEvery}
 }
 
-func standby() *cli.Command {
+func standbyCommand() *cli.Command {
 	c := cli.New("node standby", "[-]", "give an office a standby: type it at the office, and then on the standby",
 		"motcua node standby --data /var/lib/motcua/node\n"+
 			"motcua node standby --data /var/lib/motcua/node --addr standby.trung-tam.example.vn:8600 -")

@@ -6,7 +6,7 @@ import (
 	"net"
 
 	"motcua/cmd/internal/cli"
-	"motcua/cmd/internal/system/owner"
+	"motcua/cmd/internal/system"
 	"motcua/node/server"
 	"motcua/node/server/handler"
 )
@@ -23,7 +23,7 @@ func read() *cli.Command {
 		}
 		defer l.Close()
 		cfg := server.Config{Dir: *dir, HTTP: l, Pages: handler.WithoutReading()}
-		if claim, err := owner.Of(*dir); err == nil {
+		if claim, err := system.OwnerOf(*dir); err == nil {
 			defer claim.Restore() // the database makes files
 		}
 		return server.ReadLeft(ctx, cfg, func() {

@@ -11,6 +11,7 @@ import (
 	"motcua/cmd/internal/cli"
 	"motcua/directory"
 	"motcua/node/server"
+	"motcua/node/server/standby"
 	"motcua/replication/job"
 )
 
@@ -70,7 +71,7 @@ func takeOver() *cli.Command {
 }
 
 // lossOf says what a forced takeover loses, one sentence a line.
-func lossOf(s server.StandbyStatus) string {
+func lossOf(s standby.Status) string {
 	lines := []string{"It has everything up to " + moment(s.Until) + ", and lacks whatever was done later"}
 	add := func(format string, args ...any) { lines = append(lines, fmt.Sprintf(format, args...)) }
 	l := s.Loss
@@ -102,7 +103,7 @@ func lossOf(s server.StandbyStatus) string {
 func moment(t time.Time) string { return t.In(directory.Zone).Format("02/01/2006 15:04:05") }
 
 // await asks until the node runs or the takeover is refused. It returns the standby's last status, and the node's.
-func await(ctx context.Context, tool *adminsocket.Client) (last server.StandbyStatus, node server.Status) {
+func await(ctx context.Context, tool *adminsocket.Client) (last standby.Status, node server.Status) {
 	ctx, cancel := context.WithTimeout(ctx, takeOverTime)
 	defer cancel()
 	job.Run(ctx, nil, job.Every("standby/await", lookEvery, func(ctx context.Context) error {

@@ -15,8 +15,8 @@ import (
 	"time"
 
 	"motcua/directory"
+	"motcua/node/base/httpclient"
 	"motcua/node/integration/events/cloudevent"
-	"motcua/node/server/https"
 )
 
 // Receiver takes the events of one key.
@@ -194,7 +194,7 @@ func (r *Receiver) ask(ctx context.Context, method, path string, body []byte) (i
 		return nil, err
 	}
 	req.Header.Set("Authorization", "Bearer "+r.Key)
-	resp, err := https.ClientOptions{Redirects: true}.Client().Do(req)
+	resp, err := httpclient.Options{Redirects: true}.Client().Do(req)
 	if err != nil {
 		return nil, err
 	}

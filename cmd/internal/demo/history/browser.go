@@ -10,14 +10,14 @@ import (
 	"regexp"
 	"strings"
 
-	"motcua/node/server/https"
+	"motcua/node/base/httpclient"
 )
 
 // browser posts the desk's forms, for work that only pages offer.
 type browser struct{ *http.Client }
 
 func newBrowser() browser {
-	return browser{https.ClientOptions{Timeout: parcelTime, Connections: https.Connections{Direct: true}}.Client()}
+	return browser{httpclient.Options{Timeout: parcelTime, Connections: httpclient.Connections{Direct: true}}.Client()}
 }
 
 var (

@@ -7,7 +7,7 @@ import (
 	"slices"
 	"time"
 
-	"motcua/cmd/internal/demo/retry"
+	"motcua/cmd/internal/demo"
 	"motcua/cmd/internal/demo/specimen"
 	"motcua/directory"
 	"motcua/node/account/session"
@@ -19,6 +19,7 @@ import (
 	"motcua/node/store"
 	"motcua/node/store/blob"
 	"motcua/node/store/env"
+	"motcua/node/store/ledger"
 )
 
 const inCash = dossier.Cash
@@ -101,7 +102,7 @@ func (s *story) takePaper(v *counter.Visit, r directory.Requirement) error {
 		if err != nil {
 			return err
 		}
-		file, err := s.at.Blobs.PutPaper(s.ctx, upload.Body, office.MaxPaper)
+		file, err := s.at.Blobs.PutPaper(s.ctx, upload.Body, ledger.MaxPaper)
 		if err != nil {
 			return err
 		}
@@ -164,7 +165,7 @@ func (s *story) signIn() error {
 			ID: session.NewAccountID(), Login: s.who.login(), Kind: directory.Citizen, Name: s.who.name,
 			Identity: s.who.identity, Phone: s.who.phone, Email: s.who.login() + "@demo.invalid", Address: s.who.address(),
 		}
-		if err := retry.Do(s.ctx, func() error { return s.Register(s.ctx, a) }); err != nil {
+		if err := demo.Retry(s.ctx, func() error { return s.Register(s.ctx, a) }); err != nil {
 			return err
 		}
 	}

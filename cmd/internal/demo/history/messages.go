@@ -5,7 +5,7 @@ import (
 
 	"motcua/crypto/digest"
 	"motcua/directory"
-	"motcua/node/office"
+	"motcua/node/casework/messaging"
 )
 
 // exchange is a message of an applicant whose dossier rests, and what the office does about it.
@@ -40,7 +40,7 @@ func (s *story) converse() error {
 	for i, x := range s.talk {
 		err := s.skip(2)
 		if err == nil {
-			err = s.at.Messages.Ask(s.ctx, s.account, s.code, office.MessageDraft{Text: x.question, Token: s.token()})
+			err = s.at.Messages.Ask(s.ctx, s.account, s.code, messaging.Draft{Text: x.question, Token: s.token()})
 		}
 		if err == nil && (x.answer != "" || x.settled) {
 			err = s.respond(o, by, x, 2*i+1)
@@ -74,7 +74,7 @@ func (s *story) respond(o *Office, by directory.Account, x exchange, seen int) e
 	if x.settled {
 		return o.Messages.Settle(s.ctx, by, chain, seen, s.token())
 	}
-	answer := office.MessageDraft{Text: x.answer, Seen: seen, Token: s.token()}
+	answer := messaging.Draft{Text: x.answer, Seen: seen, Token: s.token()}
 	if err := o.Messages.Answer(s.ctx, by, chain, answer); err != nil {
 		return err
 	}

@@ -6,12 +6,13 @@ import (
 	"slices"
 	"time"
 
-	"motcua/cmd/internal/demo/retry"
+	"motcua/cmd/internal/demo"
 	"motcua/cmd/internal/demo/timeline"
 	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/node/base/i18n"
 	"motcua/node/casework/consultation"
+	"motcua/node/catalogue/resulttemplate"
 	"motcua/node/dossier"
 	"motcua/node/dossier/action"
 	"motcua/node/result/approval"
@@ -131,7 +132,7 @@ func (s *story) propose(o *Office, chain digest.Digest) error {
 	}
 	err = drafts.Save(s.ctx, by, chain, edit)
 	if unfilled, ok := errors.AsType[*approval.Unfilled](err); ok {
-		i := slices.IndexFunc(unfilled.Entries, func(e approval.Entry) bool { return e.Fault != "" })
+		i := slices.IndexFunc(unfilled.Entries, func(e resulttemplate.Entry) bool { return e.Fault != "" })
 		return fmt.Errorf("result of %s: field %s: %w", s.procedure.code, unfilled.Entries[max(i, 0)].ID, err)
 	}
 	return err
@@ -177,7 +178,7 @@ func (s *story) decide(o *Office, h ledger.Held) error {
 		return o.Proposals.SendBack(s.ctx, by, c.Choice(s.asSignatory(o, by)), why, s.token())
 	}
 
-	return retry.Do(s.ctx, func() error { // the signing program may answer late
+	return demo.Retry(s.ctx, func() error { // the signing program may answer late
 		out, err := o.Proposals.Sign(s.ctx, by, only(c.Choice(s.asSignatory(o, by))), trustmock.PIN)
 		if err == nil && len(out.Left) > 0 {
 			err = fmt.Errorf("sign: %w", out.Left[0].Why)

@@ -8,7 +8,7 @@ import (
 	"sync"
 	"time"
 
-	"motcua/cmd/internal/demo/retry"
+	"motcua/cmd/internal/demo"
 	"motcua/cmd/internal/demo/timeline"
 	"motcua/directory"
 	"motcua/directory/admin"
@@ -122,7 +122,7 @@ func (d *director) evening(o *Office, day directory.Date, takesCash bool) error 
 		return err
 	}
 	const always = time.Nanosecond // also if the node's own timer has just shown the log: the night is skipped
-	return retry.Do(d.ctx, func() error { return o.Prover.ShowLog(d.ctx, always) })
+	return demo.Retry(d.ctx, func() error { return o.Prover.ShowLog(d.ctx, always) })
 }
 
 // uploadStatement has the bank report the transfers that the clerks have recorded.
@@ -161,7 +161,7 @@ func (d *director) closeCash(o *Office, c payment.Closing, taken bool) error {
 // finish brings the directory and the offices above up to date, and leaves work for the province's people.
 func (d *director) finish() error {
 	err := inParallel(d.offices(), func(o *Office) error {
-		return retry.Do(d.ctx, func() error { return d.report(o) })
+		return demo.Retry(d.ctx, func() error { return d.report(o) })
 	})
 	if err != nil {
 		return err
@@ -188,7 +188,7 @@ func (d *director) gatherMonths(o *Office) error {
 		if other == o {
 			return nil
 		}
-		return retry.Do(d.ctx, func() error { return o.Public.Ask(d.ctx, other.Code) })
+		return demo.Retry(d.ctx, func() error { return o.Public.Ask(d.ctx, other.Code) })
 	})
 }
 
@@ -216,7 +216,7 @@ func (d *director) proposeChanges() error {
 		Offices: &command.ChangeOffices{On: from, Decision: decision, Offices: only(moved)},
 	}} {
 		order.Once = d.token()
-		err := retry.Do(ctx, func() error {
+		err := demo.Retry(ctx, func() error {
 			return d.Centre.Centre.As(d.Steward).Post(ctx, "/proposals", order, new(directory.Proposal))
 		})
 		if err != nil {

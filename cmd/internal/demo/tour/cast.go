@@ -8,7 +8,6 @@ import (
 	"strings"
 
 	"motcua/cmd/internal/demo"
-	"motcua/cmd/internal/demo/retry"
 	"motcua/directory"
 	dirserver "motcua/directory/server"
 	"motcua/node/account"
@@ -161,7 +160,7 @@ func (t *Tour) addFactors(ctx context.Context) error {
 		if p.Part == Citizen || p.Part == Clerk || p.Part == Specialist {
 			continue
 		}
-		if err := retry.Do(ctx, func() error { return t.addFactor(ctx, p) }); err != nil {
+		if err := demo.Retry(ctx, func() error { return t.addFactor(ctx, p) }); err != nil {
 			return fmt.Errorf("second factor of %s: %w", p.Login, err)
 		}
 	}

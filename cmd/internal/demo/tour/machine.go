@@ -19,7 +19,7 @@ import (
 	"motcua/node/account/oidc"
 	"motcua/node/server"
 	"motcua/node/server/handler"
-	"motcua/node/web"
+	"motcua/node/web/pages/scan"
 	"motcua/replication/storage/keyfile"
 	"motcua/replication/transport"
 )
@@ -208,7 +208,7 @@ func (t *Tour) officeMachine(o demo.OfficePlan, dir, scanFolder string) demo.Mac
 	m := &machine{name: o.Slug, dir: dir, open: func(log *slog.Logger) (daemon, error) {
 		t.begin(StartOffices)
 		return t.openNode(o, server.Config{
-			Dir: dir, Scans: scanFolder, Pages: pages, PhonePages: web.PhonesOnly,
+			Dir: dir, Scans: scanFolder, Pages: pages, PhonePages: scan.PhonesOnly,
 			Version: t.options.Version, Log: log, Now: t.Clock.Now, CatchUp: t.historyMade,
 		})
 	}}

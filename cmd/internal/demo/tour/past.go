@@ -7,8 +7,8 @@ import (
 	"time"
 
 	"motcua/cmd/internal/adminsocket"
+	"motcua/cmd/internal/demo"
 	"motcua/cmd/internal/demo/history"
-	"motcua/cmd/internal/demo/retry"
 	"motcua/directory"
 	dirserver "motcua/directory/server"
 	"motcua/node/server"
@@ -78,7 +78,7 @@ func (t *Tour) Staffed(ctx context.Context, slug string) (*history.Office, error
 
 // awaitAccount is [Tour.Account] for an office that may have to ask a busy directory.
 func (t *Tour) awaitAccount(ctx context.Context, p Person) (a directory.Account, err error) {
-	err = retry.Do(ctx, func() (err error) {
+	err = demo.Retry(ctx, func() (err error) {
 		a, err = t.Account(ctx, p)
 		return err
 	})

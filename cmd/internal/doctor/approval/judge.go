@@ -8,6 +8,7 @@ import (
 
 	"motcua/cmd/internal/doctor"
 	"motcua/directory"
+	"motcua/directory/health"
 	"motcua/node/server"
 )
 
@@ -50,7 +51,7 @@ func both(a, b directory.Text) directory.Text {
 func (f facts) metUnless(here directory.Text, checks ...string) result {
 	r := result{state: Met, here: here}
 	for _, en := range doctor.Node(*f.Status, f.now) {
-		if vi := en.In("vi"); en.Grade != doctor.Fine && slices.Contains(checks, en.Check) {
+		if vi := en.In("vi"); en.Grade != health.Fine && slices.Contains(checks, en.Check) {
 			r.short(directory.Text{EN: en.Words, VI: vi.Words}, directory.Text{EN: en.Do, VI: vi.Do})
 		}
 	}

@@ -4,8 +4,8 @@ import (
 	"slices"
 	"time"
 
-	"motcua/cmd/internal/doctor"
 	"motcua/directory"
+	"motcua/directory/health"
 )
 
 // For how long a change must last before it is worth a mail.
@@ -18,11 +18,11 @@ const (
 // trouble is the worst grade under a key.
 type trouble struct {
 	Key
-	Grade doctor.Grade   `json:"grade"`
+	Grade health.Grade   `json:"grade"`
 	Name  directory.Text `json:"name"`
 }
 
-var severity = map[doctor.Grade]int{doctor.Doubt: 1, doctor.Wrong: 2}
+var severity = map[health.Grade]int{health.Doubt: 1, health.Wrong: 2}
 
 func troublesOf(items []Item) (all []trouble) {
 	for _, it := range items {
@@ -33,7 +33,7 @@ func troublesOf(items []Item) (all []trouble) {
 	return all
 }
 
-func (t trouble) isError() bool { return t.Grade == doctor.Wrong }
+func (t trouble) isError() bool { return t.Grade == health.Wrong }
 
 // otherErrors returns the errors of a kind that is not among the known ones. However young, one may be the cause of a
 // trouble that has lasted.
@@ -53,7 +53,7 @@ func severityIn(all []trouble, k Key) int {
 // with puts a trouble in the place of that with its key. One that is fine is left out.
 func with(all []trouble, t trouble) []trouble {
 	all = slices.DeleteFunc(all, func(old trouble) bool { return old.Key == t.Key })
-	if t.Grade == doctor.Fine {
+	if t.Grade == health.Fine {
 		return all
 	}
 	return append(all, t)
@@ -95,7 +95,7 @@ func (c *changes) due(told []trouble, items []Item, now time.Time) (worse, bette
 	}
 	for _, t := range told {
 		if left := severityIn(present, t.Key); left < severity[t.Grade] && !unknown(items, t.Key) {
-			t.Grade = []doctor.Grade{doctor.Fine, doctor.Doubt}[left]
+			t.Grade = []health.Grade{health.Fine, health.Doubt}[left]
 			better = append(better, t)
 		}
 	}

@@ -13,6 +13,7 @@ import (
 
 	"motcua/cmd/internal/doctor"
 	"motcua/directory"
+	"motcua/directory/health"
 )
 
 // Item is a finding with its identity.
@@ -50,7 +51,7 @@ func itemsOf(prefix string, office directory.OfficeCode, found ...doctor.Finding
 	return items
 }
 
-func (it Item) isFine() bool { return it.Grade == doctor.Fine }
+func (it Item) isFine() bool { return it.Grade == health.Fine }
 
 func (it Item) name() directory.Text {
 	name := directory.Text{EN: it.In("en").Check, VI: it.In("vi").Check}

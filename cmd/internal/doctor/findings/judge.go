@@ -14,6 +14,7 @@ import (
 	"motcua/cmd/internal/host"
 	"motcua/cmd/internal/pilot"
 	"motcua/directory"
+	"motcua/directory/health"
 	"motcua/directory/server"
 	node "motcua/node/server"
 )
@@ -146,13 +147,13 @@ const Encryption = "encryption"
 func judgeEncryption(disk approval.Disk) doctor.Finding {
 	switch disk {
 	case approval.Encrypted:
-		return doctor.Found(Encryption, doctor.Fine, doctor.Say("the data disk is encrypted", "ổ dữ liệu đã được mã hóa"))
+		return doctor.Found(Encryption, health.Fine, doctor.Say("the data disk is encrypted", "ổ dữ liệu đã được mã hóa"))
 	case approval.Unchecked:
-		return doctor.Found(Encryption, doctor.Fine,
+		return doctor.Found(Encryption, health.Fine,
 			doctor.Say("not visible from here: check yourself that the data disk is encrypted",
 				"không kiểm tra được từ đây: hãy tự xác nhận ổ dữ liệu đã được mã hóa"))
 	}
-	return doctor.Found(Encryption, doctor.Doubt,
+	return doctor.Found(Encryption, health.Doubt,
 		doctor.Say("the data disk is not encrypted by this machine: a thief gets its keys and data",
 			"máy này không mã hóa ổ dữ liệu: kẻ trộm ổ đĩa sẽ có cả khóa và dữ liệu"),
 		doctor.Say("encrypt it: manual/province/approval.md; if a drive or hypervisor does so, accept this warning",
@@ -192,7 +193,7 @@ func (all *statuses) judge(ctx context.Context, s Server) []Item {
 	}
 	if err := s.get(ctx, "/status", &all.node); err != nil {
 		if node.Restoring(s.Dir) {
-			return itemsOf("", office, doctor.Found("running", doctor.Wrong,
+			return itemsOf("", office, doctor.Found("running", health.Wrong,
 				doctor.Say("its restore is not finished", "chưa khôi phục xong"),
 				doctor.Say("go on with: motcua restore --data %s", "làm tiếp: motcua restore --data %s", s.keeper().Dir)))
 		}
@@ -217,5 +218,5 @@ func judgeHost(s host.Status) (items []Item) {
 	}
 
 	count := doctor.Say("%d of %d run here", "%d trong %d cơ quan đang chạy ở đây", running, len(s.Offices))
-	return append(itemsOf("", "", doctor.Found("offices", doctor.Fine, count)), items...)
+	return append(itemsOf("", "", doctor.Found("offices", health.Fine, count)), items...)
 }

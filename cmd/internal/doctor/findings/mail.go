@@ -15,6 +15,7 @@ import (
 	"motcua/cmd/internal/doctor"
 	"motcua/crypto/digest"
 	"motcua/directory"
+	"motcua/directory/health"
 	"motcua/node/base/i18n"
 	"motcua/node/mail"
 	"motcua/replication/storage/disk"
@@ -66,7 +67,7 @@ func (w *Watcher) compose(items []Item, changed []trouble) mail.Wording {
 			return it.Key != t.Key || it.isFine() && it.Accepted == nil
 		})
 		if len(found) == 0 {
-			gone := doctor.Found("", doctor.Fine, doctor.Say("the trouble is gone", "đã trở lại bình thường"))
+			gone := doctor.Found("", health.Fine, doctor.Say("the trouble is gone", "đã trở lại bình thường"))
 			found = []Item{{Finding: gone, Key: t.Key}}
 		}
 		lines = append(lines, found...)

@@ -12,6 +12,7 @@ import (
 	"motcua/cmd/internal/cli"
 	"motcua/cmd/internal/doctor"
 	"motcua/cmd/internal/pilot"
+	"motcua/directory/health"
 )
 
 const maxOrder = 1 << 20 // bytes
@@ -22,10 +23,10 @@ func (s Server) Accept(ctx context.Context, items []Item, ids []string, by, reas
 	for _, id := range ids {
 		known := false
 		for _, it := range items {
-			if it.ID == id && it.Grade == doctor.Doubt {
+			if it.ID == id && it.Grade == health.Doubt {
 				all = append(all, Acceptance{Key: it.Key, Words: it.Words, By: by, Reason: reason, At: time.Now()})
 			}
-			known = known || it.ID == id && (it.Grade == doctor.Doubt || it.Accepted != nil)
+			known = known || it.ID == id && (it.Grade == health.Doubt || it.Accepted != nil)
 		}
 		if !known {
 			return cli.Usagef("no warning has the id %q, and errors cannot be accepted; nothing was changed", id)

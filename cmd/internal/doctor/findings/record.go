@@ -15,6 +15,7 @@ import (
 	"motcua/cmd/internal/remoteadmin"
 	"motcua/directory"
 	"motcua/directory/datadir"
+	"motcua/directory/health"
 	"motcua/node/mail"
 )
 
@@ -48,7 +49,7 @@ var drifting = regexp.MustCompile(`\d\d/\d\d/\d{4} \d\d:\d\d|\d+ (seconds|minute
 
 // covers is false once the warning has become an error, or says something else.
 func (a Acceptance) covers(it Item) bool {
-	if a.Key != it.Key || it.Grade != doctor.Doubt {
+	if a.Key != it.Key || it.Grade != health.Doubt {
 		return false
 	}
 	return drifting.ReplaceAllString(a.Words, "") == drifting.ReplaceAllString(it.Words, "")
@@ -117,7 +118,7 @@ func (r record) review(s Server, items []Item) []Item {
 		}
 
 		a := r.Accepted[at]
-		it.Grade = doctor.Fine
+		it.Grade = health.Fine
 		it.Accepted = &a
 		words := doctor.Say("accepted by %s on %s (%s): %s", "%s đã chấp nhận ngày %s (%s): %s",
 			a.By, a.At.In(directory.Zone).Format("02/01/2006"), a.Reason, it.words())
@@ -132,12 +133,12 @@ func (r record) judgeMail(s Server) doctor.Finding {
 	nobody := doctor.Say("nobody gets a mail about trouble", "chưa ai nhận thư báo sự cố")
 	switch {
 	case r.MailProblem != "":
-		return doctor.Found("alerts", doctor.Doubt,
+		return doctor.Found("alerts", health.Doubt,
 			doctor.Say("mail about trouble is not sent: %s", "không gửi được thư báo sự cố: %s", r.MailProblem), remedy)
 	case len(r.MailTo) > 0:
-		return doctor.Found("alerts", doctor.Fine, doctor.Say("go to %s", "gửi đến %s", strings.Join(r.MailTo, ", ")))
+		return doctor.Found("alerts", health.Fine, doctor.Say("go to %s", "gửi đến %s", strings.Join(r.MailTo, ", ")))
 	case s.onPilot(): // a larger province may have Prometheus
-		return doctor.Found("alerts", doctor.Doubt, nobody, remedy)
+		return doctor.Found("alerts", health.Doubt, nobody, remedy)
 	}
-	return doctor.Found("alerts", doctor.Fine, doctor.Say("%s (--mail-to)", "%s (--mail-to)", nobody))
+	return doctor.Found("alerts", health.Fine, doctor.Say("%s (--mail-to)", "%s (--mail-to)", nobody))
 }

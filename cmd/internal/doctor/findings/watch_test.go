@@ -19,6 +19,7 @@ import (
 	"motcua/cmd/internal/doctor/approval"
 	"motcua/cmd/internal/host"
 	"motcua/directory"
+	"motcua/directory/health"
 	"motcua/node/mail"
 	"motcua/node/testkit/mock/mailbox"
 	"motcua/replication/testrun"
@@ -74,13 +75,13 @@ func (s *story) mailed(phrases ...string) {
 	}
 }
 
-func found(check string, g doctor.Grade, words string) Item {
+func found(check string, g health.Grade, words string) Item {
 	return itemsOf("", "H32.1", doctor.Found(check, g, directory.Text{EN: words, VI: words}))[0]
 }
 
 func TestEachChangeIsMailedOnce(t *testing.T) {
 	s := newStory(t)
-	warning := found("backup", doctor.Doubt, "fails")
+	warning := found("backup", health.Doubt, "fails")
 	flap := func() {
 		for range 20 {
 			s.lasts(2, warning)
@@ -97,9 +98,9 @@ func TestEachChangeIsMailedOnce(t *testing.T) {
 	s.lasts(90, warning)
 	s.mailed()
 
-	s.lasts(30, found("backup", doctor.Wrong, "lost"))
+	s.lasts(30, found("backup", health.Wrong, "lost"))
 	s.mailed("[wrong] backup")
-	s.lasts(30, found("running", doctor.Wrong, "ended")) // that does not repair its backup
+	s.lasts(30, found("running", health.Wrong, "ended")) // that does not repair its backup
 	s.mailed("[wrong] running")
 	s.lasts(30)
 	s.mailed("[ok] backup\nH32.1: the trouble is gone")
@@ -109,7 +110,7 @@ func TestOneCauseAtManyOfficesIsNoFlood(t *testing.T) {
 	s := newStory(t)
 	var items []Item
 	for i := range 80 {
-		it := found("backup", doctor.Doubt, "fails")
+		it := found("backup", health.Doubt, "fails")
 		it.Office = directory.OfficeCode(fmt.Sprint("H32.", i))
 		items = append(items, it)
 		s.lasts(i%2, items...)
@@ -123,9 +124,9 @@ func TestOneCauseAtManyOfficesIsNoFlood(t *testing.T) {
 
 func TestAMailThatFailsIsAFindingAndIsSentLater(t *testing.T) {
 	s := newStory(t)
-	full := found("disk", doctor.Wrong, "full")
+	full := found("disk", health.Wrong, "full")
 	must(t, os.Remove(s.inbox))
-	if alerts := s.lasts(5, full)[1]; alerts.Grade != doctor.Doubt {
+	if alerts := s.lasts(5, full)[1]; alerts.Grade != health.Doubt {
 		t.Errorf("alerts = %v, want a warning", alerts)
 	}
 
@@ -137,7 +138,7 @@ func TestAMailThatFailsIsAFindingAndIsSentLater(t *testing.T) {
 func TestTheRecordGrowsWithoutFreeSpace(t *testing.T) {
 	s := newStory(t)
 	s.lasts(1)
-	s.record.Told = troublesOf([]Item{found("disk", doctor.Wrong, "full")})
+	s.record.Told = troublesOf([]Item{found("disk", health.Wrong, "full")})
 	must(t, s.server.overwrite(s.record))
 	if got := s.server.load(); !slices.Equal(got.Told, s.record.Told) {
 		t.Errorf("stored %+v, want %+v", got, s.record)
@@ -146,18 +147,18 @@ func TestTheRecordGrowsWithoutFreeSpace(t *testing.T) {
 
 func TestAnAcceptedRiskReturnsIfItWorsens(t *testing.T) {
 	s := newStory(t)
-	risk := found("parcels", doctor.Doubt, "2 wait, for 5 hours")
+	risk := found("parcels", health.Doubt, "2 wait, for 5 hours")
 	must(t, s.accept(t.Context(), []Acceptance{{Key: risk.Key, Words: risk.Words, By: "Hoa", At: s.now}}))
 	s.lasts(30, risk)
 	s.mailed()
 
 	elsewhere := risk
 	elsewhere.Office = "H32.2"
-	for it, want := range map[Item]doctor.Grade{
-		found("parcels", doctor.Doubt, "2 wait, for 3 days"):  doctor.Fine,
-		found("parcels", doctor.Doubt, "9 wait, for 5 hours"): doctor.Doubt,
-		found("parcels", doctor.Wrong, risk.Words):            doctor.Wrong,
-		elsewhere: doctor.Doubt,
+	for it, want := range map[Item]health.Grade{
+		found("parcels", health.Doubt, "2 wait, for 3 days"):  health.Fine,
+		found("parcels", health.Doubt, "9 wait, for 5 hours"): health.Doubt,
+		found("parcels", health.Wrong, risk.Words):            health.Wrong,
+		elsewhere: health.Doubt,
 	} {
 		if got := s.server.Review([]Item{it})[0].Grade; got != want {
 			t.Errorf("%v is %s, want %s", it, got, want)
@@ -194,7 +195,7 @@ func TestRemediesFitAPilotWithoutSystemd(t *testing.T) {
 		"motcua node audit":               "--data " + filepath.Join(root, Host, "H32.1"),
 		"motcua guardian show":            "--data " + filepath.Join(root, Directory),
 	} {
-		it := found("audit", doctor.Doubt, "")
+		it := found("audit", health.Doubt, "")
 		it.Do = remedy
 		if got := s.fitRemedy(it).EN; !strings.Contains(got, want) {
 			t.Errorf("remedy = %q, want %q in it", got, want)
@@ -203,7 +204,7 @@ func TestRemediesFitAPilotWithoutSystemd(t *testing.T) {
 }
 
 func TestJSONKeepsTheReleasedNameOfACheck(t *testing.T) {
-	got, err := json.Marshal(itemsOf("", "", doctor.Finding{Check: "off-site copy", Grade: doctor.Doubt}))
+	got, err := json.Marshal(itemsOf("", "", doctor.Finding{Check: "off-site copy", Grade: health.Doubt}))
 	must(t, err)
 
 	for _, want := range []string{`"check":"one machine"`, `"id":"off-site-copy"`} {
@@ -231,8 +232,8 @@ func TestAServiceLearnsOfItsClockFromTheDoctor(t *testing.T) {
 
 func TestAWarningsMailNamesTheErrorBehindIt(t *testing.T) {
 	s := newStory(t)
-	effect := found("backup", doctor.Doubt, "fails")
-	cause := found("guardian", doctor.Wrong, "the disk is missing")
+	effect := found("backup", health.Doubt, "fails")
+	cause := found("guardian", health.Wrong, "the disk is missing")
 	s.lasts(2, effect)
 	s.lasts(1, effect, cause)
 	s.mailed("the disk is missing")
@@ -242,9 +243,9 @@ func TestAWarningsMailNamesTheErrorBehindIt(t *testing.T) {
 
 func TestTheFirstErrorDoesNotWaitForThePause(t *testing.T) {
 	s := newStory(t)
-	s.lasts(3, found("backup", doctor.Doubt, "fails"))
+	s.lasts(3, found("backup", health.Doubt, "fails"))
 	s.mailed("[doubt] backup")
-	s.lasts(3, found("backup", doctor.Wrong, "lost"))
+	s.lasts(3, found("backup", health.Wrong, "lost"))
 	s.mailed("[wrong] backup")
 }
 
@@ -276,7 +277,7 @@ func TestAPlainDiskIsARiskToAccept(t *testing.T) {
 	s.mailed("[doubt] encryption")
 
 	must(t, s.accept(t.Context(), []Acceptance{{Key: Key{ID: Encryption}, Words: risk.Words}}))
-	if got := s.lasts(1, risk)[0].Grade; got != doctor.Fine {
+	if got := s.lasts(1, risk)[0].Grade; got != health.Fine {
 		t.Errorf("the accepted risk is %s, want ok", got)
 	}
 }

@@ -3,7 +3,7 @@ package residents
 import (
 	"strings"
 
-	"motcua/node/base/lazy"
+	"motcua/directory/lazy"
 )
 
 var (

@@ -4,9 +4,9 @@ import (
 	"slices"
 	"strings"
 
+	"motcua/directory/input"
+	"motcua/directory/lazy"
 	"motcua/directory/normalize"
-	"motcua/directory/normalize/input"
-	"motcua/node/base/lazy"
 )
 
 var (

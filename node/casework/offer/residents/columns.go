@@ -7,8 +7,8 @@ import (
 
 	"motcua/directory"
 	"motcua/directory/catalogue"
+	"motcua/directory/lazy"
 	"motcua/directory/normalize"
-	"motcua/node/base/lazy"
 )
 
 // Column is what a column holds. It is stored, and is the end of a key of package i18n.

@@ -9,9 +9,9 @@ import (
 	"unicode"
 
 	"motcua/directory/catalogue"
+	"motcua/directory/input"
+	"motcua/directory/lazy"
 	"motcua/directory/normalize"
-	"motcua/directory/normalize/input"
-	"motcua/node/base/lazy"
 	"motcua/node/dossier/eligibility"
 )
 

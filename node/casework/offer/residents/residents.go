@@ -14,8 +14,8 @@ import (
 	"motcua/directory"
 	"motcua/directory/catalogue"
 	"motcua/directory/catalogue/spreadsheet"
+	"motcua/directory/input"
 	"motcua/directory/normalize"
-	"motcua/directory/normalize/input"
 	"motcua/node/base/sorting"
 	"motcua/node/dossier/eligibility"
 )

@@ -8,9 +8,9 @@ import (
 
 	"motcua/directory"
 	"motcua/directory/catalogue"
+	"motcua/directory/input"
+	"motcua/directory/lazy"
 	"motcua/directory/normalize"
-	"motcua/directory/normalize/input"
-	"motcua/node/base/lazy"
 	"motcua/node/document/idcard"
 	"motcua/node/dossier/eligibility"
 )

@@ -5,9 +5,9 @@ import (
 	"slices"
 	"strings"
 
+	"motcua/directory/input"
+	"motcua/directory/lazy"
 	"motcua/directory/normalize"
-	"motcua/directory/normalize/input"
-	"motcua/node/base/lazy"
 	"motcua/node/dossier"
 	"motcua/node/dossier/eligibility"
 	"motcua/node/dossier/form/meaning"

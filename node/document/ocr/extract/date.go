@@ -4,8 +4,8 @@ import (
 	"strings"
 	"time"
 
+	"motcua/directory/lazy"
 	"motcua/directory/normalize"
-	"motcua/node/base/lazy"
 )
 
 var (

@@ -4,8 +4,8 @@ import (
 	"slices"
 	"strings"
 
+	"motcua/directory/lazy"
 	"motcua/directory/normalize"
-	"motcua/node/base/lazy"
 )
 
 var (

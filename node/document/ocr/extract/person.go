@@ -5,8 +5,8 @@ import (
 	"strings"
 	"unicode"
 
+	"motcua/directory/lazy"
 	"motcua/directory/normalize"
-	"motcua/node/base/lazy"
 )
 
 // Role is what a label calls a person. Its values are stored: append only.

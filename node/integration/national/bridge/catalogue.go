@@ -7,8 +7,8 @@ import (
 	"sync"
 	"time"
 
+	"motcua/directory/input"
 	"motcua/directory/normalize"
-	"motcua/directory/normalize/input"
 	"motcua/node/base/atom"
 	"motcua/node/base/sorting"
 	"motcua/node/integration/national"

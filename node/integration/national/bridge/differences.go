@@ -8,8 +8,8 @@ import (
 	"time"
 
 	"motcua/directory"
+	"motcua/directory/lazy"
 	"motcua/node/base/atom"
-	"motcua/node/base/lazy"
 	"motcua/node/base/loosejson"
 	"motcua/node/base/sorting"
 	"motcua/node/integration/national"

@@ -9,7 +9,7 @@ import (
 	"sync/atomic"
 	"time"
 
-	"motcua/directory/normalize/input"
+	"motcua/directory/input"
 	"motcua/node/base/atom"
 	"motcua/node/base/sorting"
 	"motcua/node/integration/national"

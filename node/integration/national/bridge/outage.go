@@ -8,7 +8,7 @@ import (
 	"sync"
 	"time"
 
-	"motcua/directory/normalize/input"
+	"motcua/directory/input"
 	"motcua/node/casework/outage"
 	"motcua/node/integration/national"
 	"motcua/node/store"

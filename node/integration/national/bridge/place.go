@@ -13,8 +13,8 @@ import (
 
 	"motcua/crypto/digest"
 	"motcua/directory"
-	"motcua/directory/normalize/input"
-	"motcua/node/base/lazy"
+	"motcua/directory/input"
+	"motcua/directory/lazy"
 	"motcua/node/base/sorting"
 	"motcua/node/casework/inbox"
 	"motcua/node/dossier"

@@ -11,7 +11,7 @@ import (
 	"strings"
 
 	"motcua/crypto/digest"
-	"motcua/directory/normalize/input"
+	"motcua/directory/input"
 	"motcua/node/base/i18n"
 	"motcua/node/base/sorting"
 	"motcua/node/dossier"

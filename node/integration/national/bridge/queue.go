@@ -8,7 +8,7 @@ import (
 	"math"
 	"time"
 
-	"motcua/directory/normalize/input"
+	"motcua/directory/input"
 	"motcua/node/integration/national"
 	"motcua/node/store"
 	"motcua/node/store/lifecycle"

@@ -9,7 +9,7 @@ import (
 	"slices"
 
 	"motcua/directory"
-	"motcua/directory/normalize/input"
+	"motcua/directory/input"
 	"motcua/node/base/i18n"
 	"motcua/node/base/sorting"
 	"motcua/node/dossier"

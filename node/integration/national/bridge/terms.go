@@ -8,7 +8,7 @@ import (
 	"motcua/directory"
 	"motcua/directory/catalogue"
 	"motcua/directory/catalogue/summary"
-	"motcua/directory/normalize/input"
+	"motcua/directory/input"
 	"motcua/node/base/httpclient"
 	"motcua/node/base/sorting"
 	"motcua/node/store/env"

@@ -11,7 +11,7 @@ import (
 
 	"motcua/crypto/digest"
 	"motcua/directory"
-	"motcua/directory/normalize/input"
+	"motcua/directory/input"
 	"motcua/node/casework/outage"
 	"motcua/node/store"
 	"motcua/node/store/lifecycle"

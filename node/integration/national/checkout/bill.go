@@ -7,7 +7,7 @@ import (
 
 	"motcua/crypto/digest"
 	"motcua/directory"
-	"motcua/directory/normalize/input"
+	"motcua/directory/input"
 	"motcua/node/dossier/overview"
 	"motcua/node/integration/national/paygate"
 	"motcua/node/payment/receipt"

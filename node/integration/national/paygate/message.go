@@ -10,7 +10,7 @@ import (
 	"time"
 
 	"motcua/directory"
-	"motcua/node/base/lazy"
+	"motcua/directory/lazy"
 )
 
 const (

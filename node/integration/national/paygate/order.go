@@ -5,8 +5,8 @@ import (
 	"strconv"
 	"strings"
 
+	"motcua/directory/input"
 	"motcua/directory/normalize"
-	"motcua/directory/normalize/input"
 	"motcua/node/document/vietqr"
 	"motcua/node/dossier"
 )

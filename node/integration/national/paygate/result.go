@@ -10,8 +10,8 @@ import (
 	"time"
 
 	"motcua/directory"
-	"motcua/directory/normalize/input"
-	"motcua/node/base/lazy"
+	"motcua/directory/input"
+	"motcua/directory/lazy"
 	"motcua/node/dossier"
 	"motcua/node/mail"
 )

@@ -5,8 +5,8 @@ import (
 	"errors"
 	"fmt"
 
+	"motcua/directory/lazy"
 	"motcua/node/base/httpclient"
-	"motcua/node/base/lazy"
 	"motcua/node/mail"
 )
 

@@ -9,7 +9,7 @@ import (
 
 	"motcua/crypto/digest"
 	"motcua/directory"
-	"motcua/node/base/i18n/bilingual"
+	"motcua/node/base/i18n"
 	"motcua/node/casework/attribution"
 	"motcua/node/dossier/indicator"
 	"motcua/node/oversight/statistics"
@@ -110,7 +110,7 @@ func (rs *Reports) auditTotals(s Signed, stated Totals, f *consistency.Findings)
 		}
 		if unexplained > changed {
 			d := s.difference("differs.report_differs")
-			d.Remedy = bilingual.Text("differs.do.sign_again")
+			d.Remedy = i18n.Both("differs.do.sign_again")
 			f.Add(d)
 		}
 		return nil

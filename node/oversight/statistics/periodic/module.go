@@ -2,7 +2,7 @@ package periodic
 
 import (
 	"motcua/directory"
-	"motcua/node/base/i18n/bilingual"
+	"motcua/node/base/i18n"
 	"motcua/node/store"
 	"motcua/node/store/consistency"
 	"motcua/node/store/lifecycle"
@@ -11,7 +11,7 @@ import (
 
 // Module declares the signed reports.
 func (rs *Reports) Module() module.Module {
-	audits := []consistency.Check{{Name: "reports", Title: bilingual.Text("differs.in.reports"), Run: rs.audit}}
+	audits := []consistency.Check{{Name: "reports", Title: i18n.Both("differs.in.reports"), Run: rs.audit}}
 	return module.Module{Name: "periodic", Audits: audits, Tables: []lifecycle.Table{{
 		Place:   lifecycle.Book(signed),
 		Parts:   []store.Place{lifecycle.Book(files), lifecycle.Book(totals)},

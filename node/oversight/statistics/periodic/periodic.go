@@ -18,7 +18,7 @@ import (
 	"motcua/node/base/sorting"
 	"motcua/node/catalogue/resulttemplate"
 	"motcua/node/document/docx"
-	"motcua/node/document/layout/pagefit"
+	"motcua/node/document/layout"
 	"motcua/node/document/letterhead"
 	"motcua/node/oversight/statistics"
 	"motcua/node/result"
@@ -85,7 +85,7 @@ func PDF(r resulttemplate.Report) ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
-	return pagefit.Signed(d, r.Role).PDF()
+	return layout.FitSigned(d, r.Role).PDF()
 }
 
 // HasClerk tells whether a records clerk gives number, day and seal.

@@ -7,7 +7,7 @@ import (
 	"slices"
 
 	"motcua/directory"
-	"motcua/node/base/i18n/bilingual"
+	"motcua/node/base/i18n"
 	"motcua/node/casework/attribution"
 	"motcua/node/dossier"
 	"motcua/node/dossier/indicator"
@@ -19,7 +19,7 @@ import (
 )
 
 func (s *Service) audits() []consistency.Check {
-	return []consistency.Check{{Name: "published", Title: bilingual.Text("differs.in.published"), Run: s.auditMonths}}
+	return []consistency.Check{{Name: "published", Title: i18n.Both("differs.in.published"), Run: s.auditMonths}}
 }
 
 // auditMonths opens the months that this office has signed in the scope, as a citizen with a receipt would.
@@ -49,7 +49,7 @@ func (s *Service) auditMonth(m published.Month, f *consistency.Findings) error {
 	add := func(codes ...string) {
 		d := finding.Of("differs.month_differs", append([]string{m.String()}, codes...)...)
 		d.Day = finding.Day(book.At)
-		d.Remedy = bilingual.Text("differs.do.publish")
+		d.Remedy = i18n.Both("differs.do.publish")
 		d.Page = "/desk/figures"
 		f.Add(d)
 	}

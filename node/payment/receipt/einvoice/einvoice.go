@@ -34,10 +34,10 @@ import (
 	"time"
 
 	"motcua/directory"
-	"motcua/directory/normalize/input"
+	"motcua/directory/input"
+	"motcua/directory/lazy"
 	"motcua/node/base/httpclient"
 	"motcua/node/base/i18n"
-	"motcua/node/base/lazy"
 	"motcua/node/dossier"
 	"motcua/node/mail"
 	"motcua/node/payment/receipt"

@@ -9,8 +9,8 @@ import (
 	"strings"
 	"time"
 
+	"motcua/directory/lazy"
 	"motcua/node/base/i18n"
-	"motcua/node/base/lazy"
 	"motcua/node/payment/receipt"
 )
 

@@ -8,8 +8,8 @@ import (
 	"strings"
 
 	"motcua/crypto/xades"
+	"motcua/directory/lazy"
 	"motcua/node/base/i18n"
-	"motcua/node/base/lazy"
 	"motcua/node/payment/receipt"
 )
 

@@ -14,7 +14,7 @@ import (
 	"strings"
 
 	"motcua/crypto/xades"
-	"motcua/directory/normalize/input"
+	"motcua/directory/input"
 	"motcua/node/payment/receipt"
 )
 

@@ -72,9 +72,6 @@ type claim struct {
 	chain  digest.Digest
 }
 
-// ClaimsTopic asks an office which of some chains it keeps.
-const ClaimsTopic = custody.ClaimsTopic
-
 const claimsAtOnce = 300 // fit into a question
 
 // askRivals fills in the claims of the offices that answer.
@@ -87,7 +84,7 @@ func (b *batch) askRivals(ctx context.Context) error {
 	var mu sync.Mutex
 	reuse.EachOffice(slices.Collect(maps.Keys(doubts)), func(_ int, office directory.OfficeCode) {
 		for chains := range slices.Chunk(doubts[office], claimsAtOnce) {
-			has, err := peer.Call[[]digest.Digest](ctx, b.Asker, string(office), ClaimsTopic, chains)
+			has, err := peer.Call[[]digest.Digest](ctx, b.Asker, string(office), custody.ClaimsTopic, chains)
 			if err != nil {
 				return
 			}

@@ -5,7 +5,7 @@ import (
 
 	"motcua/crypto/signed"
 	"motcua/directory"
-	"motcua/node/base/i18n/bilingual"
+	"motcua/node/base/i18n"
 	"motcua/node/store"
 	"motcua/node/store/consistency"
 	"motcua/node/store/custody"
@@ -35,11 +35,11 @@ func (e *Eraser) Module() module.Module {
 		Name: "erasure",
 		Jobs: e.Jobs,
 		Questions: peer.Topics{
-			ClaimsTopic:            peer.Serving(e.serveClaims),
+			custody.ClaimsTopic:    peer.Serving(e.serveClaims),
 			custody.CodeClaimTopic: peer.Serving(e.serveCodeClaim),
 		},
 		Tables: tables,
-		Audits: []consistency.Check{{Name: "destroyed", Title: bilingual.Text("differs.in.destroyed"), Run: e.audit}},
+		Audits: []consistency.Check{{Name: "destroyed", Title: i18n.Both("differs.in.destroyed"), Run: e.audit}},
 	}
 }
 

@@ -7,7 +7,6 @@ import (
 
 	"motcua/crypto/digest"
 	"motcua/node/base/i18n"
-	"motcua/node/base/i18n/bilingual"
 	"motcua/node/store"
 	"motcua/node/store/countersign"
 	"motcua/node/store/ledger"
@@ -69,7 +68,7 @@ func (s Service) compareTerms(t *store.Tx, name string, then procedures.DayTerms
 		}
 		return l.T("money.ended.version")
 	}
-	matter := countersign.Countersignature{Code: root.Code, What: bilingual.From(words), By: events[0].Event.Actor.Name}
+	matter := countersign.Countersignature{Code: root.Code, What: i18n.BothFrom(words), By: events[0].Event.Actor.Name}
 	matter.At = root.Begun
 	return countersign.Countersignatures.Put(t, endedPrefix+name, matter)
 }

@@ -12,7 +12,6 @@ import (
 	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/node/base/i18n"
-	"motcua/node/base/i18n/bilingual"
 	"motcua/node/dossier"
 	"motcua/node/store/consistency"
 )
@@ -67,20 +66,20 @@ func (m Matter) What() directory.Text {
 		}
 		return l.T("money.is."+string(m.Kind), l.Number(m.Amount), l.Day(m.Day))
 	}
-	return bilingual.From(words)
+	return i18n.BothFrom(words)
 }
 
 // Remedy says what ends the matter.
 func (m Matter) Remedy() directory.Text {
 	switch m.Kind {
 	case DoneAlone, FeeChanged, FeeRefunded, FeeLowered, MeansChanged:
-		return bilingual.Text("money.do.countersign")
+		return i18n.Both("money.do.countersign")
 	case CashUnclosed, TransferUnreported:
 		if m.Books != "" { // inherited books take no closing and no statement
-			return bilingual.Text("money.do.former_" + string(m.Kind))
+			return i18n.Both("money.do.former_" + string(m.Kind))
 		}
 	}
-	return bilingual.Text("money.do." + string(m.Kind))
+	return i18n.Both("money.do." + string(m.Kind))
 }
 
 // Report puts matters into the findings of an audit, in the place of any earlier ones.

@@ -7,7 +7,7 @@ import (
 	"slices"
 
 	"motcua/node/account"
-	"motcua/node/base/i18n/bilingual"
+	"motcua/node/base/i18n"
 	"motcua/node/payment/reconcile"
 	"motcua/node/records/selfaudit"
 	"motcua/node/store"
@@ -34,7 +34,7 @@ type Service struct {
 
 // Module declares the check, and the search for ended terms.
 func (s Service) Module() module.Module {
-	check := consistency.Check{Name: CheckName, Title: bilingual.Text("money.check"), Run: s.audit}
+	check := consistency.Check{Name: CheckName, Title: i18n.Both("money.check"), Run: s.audit}
 	offline := lifecycle.DossierCache(lifecycle.Book(procedures.Offline), lifecycle.Dossier(lifecycle.ByName))
 	return module.Module{
 		Name: "money", Audits: []consistency.Check{check}, Jobs: s.jobs, Tables: []lifecycle.Table{offline},

@@ -10,7 +10,6 @@ import (
 
 	"motcua/directory"
 	"motcua/node/base/i18n"
-	"motcua/node/base/i18n/spell"
 	"motcua/node/catalogue/printtemplate"
 	"motcua/node/document/layout"
 	"motcua/node/document/letterhead"
@@ -126,7 +125,7 @@ func dayWords(t time.Time) string {
 func (s Set) valuesOf(e certentry.Entry) printtemplate.Values {
 	v := printtemplate.Values{
 		"number": certentry.Digits(e.Ref.Number), "volume": s.Volume(e), "code": e.Code, "paper": e.Paper,
-		"day": dayWords(e.Time()), "day_words": spell.Date(string(e.Day())), "outside": e.Place,
+		"day": dayWords(e.Time()), "day_words": i18n.SpellDate(string(e.Day())), "outside": e.Place,
 		"signer": cmp.Or(e.Signer.Name, printtemplate.Dots), "signer_title": cmp.Or(e.Signer.Title, printtemplate.Dots),
 		"copies": count(e.Copies), "pages": count(e.Pages), "sheets": shortDots,
 	}

@@ -61,7 +61,7 @@ type Behind struct {
 // leaves out the mentions with the given IDs, so that a transaction is not warned of itself.
 //
 // The error is [motcua/node/dossier/form.Problems] for a wrong plot, and has the code Exhausted after too many looks.
-func (r *Register) Check(ctx context.Context, a directory.Account, on []Plot, except ...string) (Findings, error) {
+func (r *Register) Check(ctx context.Context, a directory.Account, on []land.Plot, except ...string) (Findings, error) {
 	out := Findings{AsOf: r.Now()}
 	if err := cmp.Or(r.RequireLooker(a), land.ValidateAll(on)); err != nil || len(on) == 0 {
 		return out, err
@@ -113,7 +113,7 @@ func (h hearing) isCurrent(now time.Time) bool {
 }
 
 // soughtFor returns the terms of each plot. That reads all earlier names of communes, so do it outside a snapshot.
-func (r *Register) soughtFor(on []Plot) (sought [][]term) {
+func (r *Register) soughtFor(on []land.Plot) (sought [][]term) {
 	for _, plot := range on {
 		plot = plot.Clean()
 		sought = append(sought, soughtTerms(plot, scopesToSeek(r.communes(), plot.Commune)))

@@ -11,6 +11,7 @@ import (
 	"motcua/node/account"
 	"motcua/node/base/sorting"
 	"motcua/node/dossier"
+	"motcua/node/dossier/land"
 	"motcua/node/store"
 	"motcua/node/store/custody"
 	"motcua/node/store/lifecycle"
@@ -40,8 +41,8 @@ func (r *Register) stamp(a directory.Account) Stamp { return Stamp{a.ID, a.Name,
 
 // Look is a line of the access log.
 type Look struct {
-	By    Stamp  `cbor:"1,keyasint"`
-	Plots []Plot `cbor:"2,keyasint"`
+	By    Stamp       `cbor:"1,keyasint"`
+	Plots []land.Plot `cbor:"2,keyasint"`
 }
 
 // looks is the access log, the latest first.
@@ -63,7 +64,7 @@ func (r *Register) RequireLooker(a directory.Account) error {
 }
 
 // recordLook counts and logs the plots that an account has not just looked up.
-func (r *Register) recordLook(ctx context.Context, a directory.Account, on []Plot) (err error) {
+func (r *Register) recordLook(ctx context.Context, a directory.Account, on []land.Plot) (err error) {
 	now, look := r.Now(), Look{By: r.stamp(a)}
 	var taken []ratelimit.Use
 	defer func() {

@@ -10,6 +10,7 @@ import (
 
 	"motcua/node/base/codelist"
 	"motcua/node/dossier/form"
+	"motcua/node/dossier/land"
 )
 
 func homeCommunes() *codelist.List {
@@ -19,7 +20,7 @@ func homeCommunes() *codelist.List {
 }
 
 // meets tells whether a lookup of b finds a mention of a.
-func meets(a, b Plot) bool {
+func meets(a, b land.Plot) bool {
 	a, b = a.Clean(), b.Clean()
 	noted := notedTerms(a, scopesOf(homeCommunes(), a.Commune))
 	return slices.ContainsFunc(soughtTerms(b, scopesOf(homeCommunes(), b.Commune)),
@@ -28,10 +29,10 @@ func meets(a, b Plot) bool {
 		})
 }
 
-func in(commune string) Plot { return Plot{Parcel: "12", Sheet: "5", Commune: commune} }
+func in(commune string) land.Plot { return land.Plot{Parcel: "12", Sheet: "5", Commune: commune} }
 
 func TestWaysToWriteAPlotMeet(t *testing.T) {
-	for _, ways := range [][]Plot{
+	for _, ways := range [][]land.Plot{
 		{
 			{Serial: "CS 123456"}, {Serial: "cs123456"}, {Serial: "Số: CS-123.456"}, {Serial: "ＣＳ\u00a0１２３４５６\u200b"},
 			{Serial: "số phát hành CS 123 456"},
@@ -72,7 +73,7 @@ func TestWaysToWriteAPlotMeet(t *testing.T) {
 }
 
 func TestOtherPlotsDoNotMeet(t *testing.T) {
-	for _, pair := range [][2]Plot{
+	for _, pair := range [][2]land.Plot{
 		{{Serial: "CS 123456"}, {Serial: "CT 123456"}},
 		{{Serial: "CS 123456"}, {Book: "CS 123456", Commune: "Vĩnh Lương"}},
 		{in("Vĩnh Lương"), {Parcel: "5", Sheet: "12", Commune: "Vĩnh Lương"}},
@@ -105,7 +106,7 @@ func TestANamesakeDoesNotPlaceACommune(t *testing.T) {
 
 // Offices keep each other's tags for ever, so the terms behind them must stay as they are.
 func TestTermsNeverChange(t *testing.T) {
-	p := Plot{Serial: "CS 012345", Book: "CH01234", Parcel: "12a", Sheet: "05", Commune: "xã Vĩnh Lương"}
+	p := land.Plot{Serial: "CS 012345", Book: "CH01234", Parcel: "12a", Sheet: "05", Commune: "xã Vĩnh Lương"}
 	var got []string
 	for _, term := range notedTerms(p, scopesOf(homeCommunes(), p.Commune)) {
 		got = append(got, term.text)
@@ -125,7 +126,7 @@ func TestTermsNeverChange(t *testing.T) {
 }
 
 func TestAWrongPlotNamesItsField(t *testing.T) {
-	for p, field := range map[Plot]string{
+	for p, field := range map[land.Plot]string{
 		{}: "serial", {Address: "Thôn Văn Đăng", Sheet: "5"}: "serial", {Serial: "CS"}: "serial",
 		{Serial: "СЅ 123456"}: "serial", {Serial: "CS 123456, CS 123457"}: "serial", {Parcel: "12"}: "commune",
 		{Book: "không rõ", Commune: "Nha Trang"}: "book", {Parcel: "12, 13", Commune: "Nha Trang"}: "parcel",
@@ -139,7 +140,7 @@ func TestAWrongPlotNamesItsField(t *testing.T) {
 }
 
 func TestAPlotInAFormula(t *testing.T) {
-	for want, p := range map[string]Plot{
+	for want, p := range map[string]land.Plot{
 		"thửa đất số 12, tờ bản đồ số 5, diện tích 120,5 m², tại thôn Văn Đăng, xã Vĩnh Lương, " +
 			"theo Giấy chứng nhận số CS 123456, số vào sổ CH01234": {
 			Serial: "cs 123456", Book: "ch01234", Commune: "xã Vĩnh Lương", Sheet: "tờ 5", Parcel: "thửa số 12",
@@ -161,7 +162,7 @@ func FuzzAValidPlotFindsItself(f *testing.F) {
 	f.Add("", "", "(", "", "số số 0")
 	f.Add("\xff", "٣", "P.01", "tt", "1 2")
 	f.Fuzz(func(t *testing.T, serial, book, commune, sheet, parcel string) {
-		p := Plot{Serial: serial, Book: book, Commune: commune, Sheet: sheet, Parcel: parcel}
+		p := land.Plot{Serial: serial, Book: book, Commune: commune, Sheet: sheet, Parcel: parcel}
 		if p.Validate() == nil && (!meets(p, p) || !meets(p, p.Clean()) || p.String() != p.Clean().String()) {
 			t.Errorf("%#v, cleaned %#v", p, p.Clean())
 		}

@@ -40,9 +40,6 @@ type Register struct {
 	asOf        recentHearings
 }
 
-// Plot is what the register is about.
-type Plot = land.Plot
-
 // Mention is a certified transaction that names plots.
 type Mention struct {
 	// ID is the caller's name for it, unique in this office. It stays here.
@@ -51,7 +48,7 @@ type Mention struct {
 	Number string // in the book, as it is printed
 	Day    directory.Date
 	Kind   directory.Text
-	Plots  []Plot
+	Plots  []land.Plot
 }
 
 // mentioned has the name of each mention's pointer, by the mention's ID.
@@ -95,7 +92,7 @@ func (r *Register) communes() *codelist.List {
 }
 
 // pointerTo makes the pointer to an act on some plots.
-func (r *Register) pointerTo(t *store.Tx, act Act, on []Plot) (pointer, error) {
+func (r *Register) pointerTo(t *store.Tx, act Act, on []land.Plot) (pointer, error) {
 	p := pointer{Office: r.Code, At: r.Now().UnixMilli(), Act: &act, Nonce: rand.Text()}
 	if err := land.ValidateAll(on); err != nil {
 		return p, err

@@ -131,6 +131,6 @@ func scopesIn(units []codelist.Unit) (s scopes) {
 }
 
 // IsUnplaced tells whether a plot's numbers need a commune that the list cannot identify.
-func (r *Register) IsUnplaced(plot Plot) bool {
+func (r *Register) IsUnplaced(plot land.Plot) bool {
 	return plot.Parcel+plot.Book != "" && !scopesOf(r.communes(), plot.Commune).known
 }

@@ -12,8 +12,8 @@ import (
 
 	"motcua/crypto/digest"
 	"motcua/directory"
+	"motcua/directory/input"
 	"motcua/directory/normalize"
-	"motcua/directory/normalize/input"
 	"motcua/node/base/sorting"
 	"motcua/node/dossier"
 	"motcua/node/dossier/form"
@@ -38,10 +38,10 @@ type Stop struct {
 
 // Details are what stays at the office of a stop notice. After a restore there may be a notice without them.
 type Details struct {
-	ID      string `cbor:"1,keyasint"` // the name of its pointer
-	Plots   []Plot `cbor:"2,keyasint,omitempty"`
-	Reason  string `cbor:"3,keyasint,omitempty"`
-	Entered Stamp  `cbor:"4,keyasint,omitzero"`
+	ID      string      `cbor:"1,keyasint"` // the name of its pointer
+	Plots   []land.Plot `cbor:"2,keyasint,omitempty"`
+	Reason  string      `cbor:"3,keyasint,omitempty"`
+	Entered Stamp       `cbor:"4,keyasint,omitzero"`
 	// Ground is the paper or reason by which Lifter has lifted it.
 	Ground string `cbor:"5,keyasint,omitempty"`
 	Lifter Stamp  `cbor:"6,keyasint,omitzero"`
@@ -108,7 +108,7 @@ func (r *Register) Enter(ctx context.Context, a directory.Account, once string, 
 		return "", problems
 	}
 	if len(in.Plots) == 0 {
-		return "", Plot{}.Validate()
+		return "", land.Plot{}.Validate()
 	}
 	d := Details{Reason: in.Reason, Entered: r.stamp(a)}
 	for _, plot := range in.Plots {

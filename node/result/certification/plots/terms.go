@@ -29,10 +29,10 @@ type term struct {
 const placedTerm = "plot placed"
 
 // notedTerms are the terms under which a cleaned plot is found.
-func notedTerms(p Plot, in scopes) []term { return termsOf(p, in.noted, anySheet) }
+func notedTerms(p land.Plot, in scopes) []term { return termsOf(p, in.noted, anySheet) }
 
 // soughtTerms are the terms that a lookup of a cleaned plot tries.
-func soughtTerms(p Plot, in scopes) []term {
+func soughtTerms(p land.Plot, in scopes) []term {
 	standIn := noSheet
 	if p.Sheet == "" {
 		standIn = anySheet
@@ -54,7 +54,7 @@ const (
 )
 
 // termsOf names a plot in each of some scopes: with its map sheet, and with a stand-in.
-func termsOf(p Plot, in []string, standIn string) (out []term) {
+func termsOf(p land.Plot, in []string, standIn string) (out []term) {
 	if p.Serial != "" {
 		out = append(out, term{by: BySerial, text: "plot serial\n" + land.SerialKey(p.Serial)})
 	}

@@ -9,7 +9,7 @@ import (
 
 	"motcua/directory/catalogue"
 	"motcua/directory/catalogue/spreadsheet"
-	"motcua/directory/normalize/input"
+	"motcua/directory/input"
 )
 
 // Line is a row of a carrier's file.

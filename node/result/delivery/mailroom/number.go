@@ -1,6 +1,6 @@
 package mailroom
 
-import "motcua/node/base/lazy"
+import "motcua/directory/lazy"
 
 var (
 	numberForm = lazy.Regexp(`^[A-Z0-9][A-Z0-9./_-]{3,39}$`)

@@ -4,8 +4,8 @@ import (
 	"slices"
 	"strings"
 
+	"motcua/directory/lazy"
 	"motcua/directory/normalize"
-	"motcua/node/base/lazy"
 )
 
 // No real file of a carrier has been read. The headings and states are the words of the carriers' public tracking

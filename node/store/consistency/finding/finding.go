@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"motcua/directory"
-	"motcua/node/base/i18n/bilingual"
+	"motcua/node/base/i18n"
 	"motcua/node/store"
 	"motcua/node/store/consistency"
 	"motcua/node/store/ledger"
@@ -21,8 +21,8 @@ func Of(key string, records ...string) consistency.Difference {
 	return consistency.Difference{
 		Kind:    strings.TrimPrefix(key, "differs."),
 		Records: records,
-		What:    bilingual.Text(key),
-		Remedy:  bilingual.Text("differs.do.report"),
+		What:    i18n.Both(key),
+		Remedy:  i18n.Both("differs.do.report"),
 	}
 }
 

@@ -10,7 +10,7 @@ import (
 	"strings"
 	"time"
 
-	"motcua/node/base/lazy"
+	"motcua/directory/lazy"
 )
 
 // AdapterPath is where the adapter is, as provinces have it. It insists on the Portal's dstcode. The same services

@@ -9,7 +9,7 @@ import (
 	"motcua/node/base/i18n"
 	"motcua/node/casework/counter"
 	"motcua/node/document/layout"
-	"motcua/node/document/vietqr/paycode"
+	"motcua/node/document/vietqr"
 	"motcua/node/dossier"
 	"motcua/node/dossier/letter"
 	"motcua/node/payment"
@@ -88,7 +88,7 @@ func TestAChangedProcedureKeepsItsTransfers(t *testing.T) {
 	d := newBankDesk(t)
 	d.SetUpReceipts()
 	wrong := d.receive()
-	reference := paycode.Of(dossier.Reference(wrong.Code))
+	reference := vietqr.PaymentCode(dossier.Reference(wrong.Code))
 	d.bank.Transfer(bankAccount, 8000, reference)
 	d.stands(wrong, 8000, "")
 

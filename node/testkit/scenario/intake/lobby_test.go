@@ -8,7 +8,6 @@ import (
 
 	"motcua/directory"
 	"motcua/node/casework/queue"
-	"motcua/node/casework/queue/hall"
 	"motcua/node/testkit/officetest"
 )
 
@@ -46,7 +45,7 @@ func TestTheHallOfADay(t *testing.T) {
 	act("c2", two, nil, "A001")
 	act("c3", end, nil, "")
 	act("c4", missed, nil, "A003")
-	act("c5", one, hall.ErrEmpty, "")
+	act("c5", one, queue.ErrEmpty, "")
 	act("c6", again, nil, "A001")
 	h, err := o.Lobby.Hall()
 	must(t, err)
@@ -54,7 +53,7 @@ func TestTheHallOfADay(t *testing.T) {
 		t.Errorf("missed are %v", m)
 	}
 	again.Call = "A1"
-	act("c7", again, hall.ErrGone, "A001")
+	act("c7", again, queue.ErrGone, "A001")
 	p.Now = p.Now.Add(24 * time.Hour)
 	take("k1", false, "A001") // from a page that was left open
 }

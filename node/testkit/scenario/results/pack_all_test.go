@@ -11,6 +11,7 @@ import (
 	"strings"
 	"testing"
 
+	"motcua/node/dossier/land"
 	"motcua/node/dossier/overview"
 	"motcua/node/integration/national/bridge"
 	"motcua/node/oversight/statistics/periodic"
@@ -80,7 +81,7 @@ func TestAnOfficeIsWrittenWhole(t *testing.T) {
 
 	MustOf(c.Plots.Enter(t.Context(), head, "stop", plots.Stop{
 		Issuer: "Tòa án", Number: "07/QĐ", Day: "2026-11-20",
-		Reason: "Tranh chấp", Plots: []plots.Plot{{Serial: "CS 123456"}},
+		Reason: "Tranh chấp", Plots: []land.Plot{{Serial: "CS 123456"}},
 	}))
 
 	files := exportOf(t, c.Node)

@@ -13,6 +13,7 @@ import (
 
 	"motcua/crypto/cbor"
 	"motcua/directory"
+	"motcua/node/dossier/land"
 	"motcua/node/result/certification/plots"
 	"motcua/node/store"
 	"motcua/node/store/peer"
@@ -270,7 +271,7 @@ func TestAYearIsFetchedOverABadLineAndThenOnlyItsNews(t *testing.T) {
 		p.update(commune, func(r *plots.Register, t *store.Tx) (err error) {
 			for i := day * 20; i < (day+1)*20 && err == nil; i++ {
 				n := strconv.Itoa(i)
-				err = r.Note(t, plots.Mention{ID: n, Number: n, Day: r.Today(), Plots: []plots.Plot{numberedPlot(i)}})
+				err = r.Note(t, plots.Mention{ID: n, Number: n, Day: r.Today(), Plots: []land.Plot{numberedPlot(i)}})
 			}
 			return err
 		})

@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"motcua/directory"
+	"motcua/node/dossier/land"
 	"motcua/node/result/certification/plots"
 	"motcua/node/store"
 	"motcua/node/testkit/officetest"
@@ -20,9 +21,9 @@ import (
 var (
 	sale = directory.Text{VI: "Chuyển nhượng", EN: "Transfer"}
 	// field is named in full, and bySerial and byParcel each name it in one other way.
-	field    = plots.Plot{Serial: "CS 123456", Parcel: "712", Sheet: "35", Commune: "xã Vĩnh Lương", Address: "Văn Đăng"}
-	bySerial = plots.Plot{Serial: "cs123456"}
-	byParcel = plots.Plot{Parcel: "thửa 0712", Sheet: "35", Commune: "Bắc Nha Trang"}
+	field    = land.Plot{Serial: "CS 123456", Parcel: "712", Sheet: "35", Commune: "xã Vĩnh Lương", Address: "Văn Đăng"}
+	bySerial = land.Plot{Serial: "cs123456"}
+	byParcel = land.Plot{Parcel: "thửa 0712", Sheet: "35", Commune: "Bắc Nha Trang"}
 )
 
 // province has a register at each office.
@@ -77,14 +78,14 @@ func (p province) update(code directory.OfficeCode, change func(*plots.Register,
 }
 
 // certify notes a sale under a number, which is its ID too.
-func (p province) certify(code directory.OfficeCode, number string, on ...plots.Plot) {
+func (p province) certify(code directory.OfficeCode, number string, on ...land.Plot) {
 	p.T.Helper()
 	p.update(code, func(r *plots.Register, t *store.Tx) error {
 		return r.Note(t, plots.Mention{ID: number, Number: number, Day: r.Today(), Kind: sale, Plots: on})
 	})
 }
 
-func notice(number string, on ...plots.Plot) plots.Stop {
+func notice(number string, on ...land.Plot) plots.Stop {
 	return plots.Stop{
 		Issuer: "Tòa án nhân dân khu vực 1", Number: number, Day: "2026-11-20",
 		Reason: "Tranh chấp với bà Nguyễn Thị Ánh", Plots: on,
@@ -107,7 +108,7 @@ func (p province) compare(codes ...directory.OfficeCode) {
 	}
 }
 
-func (p province) check(code directory.OfficeCode, on ...plots.Plot) plots.Findings {
+func (p province) check(code directory.OfficeCode, on ...land.Plot) plots.Findings {
 	p.T.Helper()
 	f, err := p.at[code].Check(p.T.Context(), p.Officer(code), on)
 	must(p.T, err)
@@ -115,7 +116,7 @@ func (p province) check(code directory.OfficeCode, on ...plots.Plot) plots.Findi
 }
 
 // finds compares the numbers that a lookup finds. A stop notice that holds has a "!".
-func (p province) finds(code directory.OfficeCode, on plots.Plot, want string) plots.Findings {
+func (p province) finds(code directory.OfficeCode, on land.Plot, want string) plots.Findings {
 	p.T.Helper()
 	f := p.check(code, on)
 	var got []string
@@ -138,4 +139,4 @@ func (p province) isBehind(f plots.Findings, want ...plots.Behind) {
 	}
 }
 
-func numberedPlot(i int) plots.Plot { return plots.Plot{Serial: fmt.Sprintf("DA %06d", i)} }
+func numberedPlot(i int) land.Plot { return land.Plot{Serial: fmt.Sprintf("DA %06d", i)} }

@@ -28,10 +28,10 @@ func TestASaleAtOneOfficeIsFoundAtAnother(t *testing.T) {
 		t.Errorf("%+v", f)
 	}
 	p.finds(island, numberedPlot(2), "")
-	if f, err := p.at[commune].Check(t.Context(), p.Officer(commune), []plots.Plot{field}, "01"); len(f.Found) != 0 {
+	if f, err := p.at[commune].Check(t.Context(), p.Officer(commune), []land.Plot{field}, "01"); len(f.Found) != 0 {
 		t.Errorf("a sale is warned of itself: %v", err)
 	}
-	if f := p.check(island, plots.Plot{Parcel: "1", Commune: "xã Không Có"}); len(f.Unplaced) != 1 {
+	if f := p.check(island, land.Plot{Parcel: "1", Commune: "xã Không Có"}); len(f.Unplaced) != 1 {
 		t.Errorf("an unknown commune is not named: %+v", f)
 	}
 
@@ -50,7 +50,7 @@ func TestASaleThatIsNotCommittedWarnsNobody(t *testing.T) {
 	p := newProvince(t)
 	r, failed := p.at[commune], errors.New("the book is closed")
 	err := r.Store.Update(t.Context(), func(t *store.Tx) error {
-		m := plots.Mention{ID: "01", Number: "01", Day: r.Today(), Plots: []plots.Plot{field}}
+		m := plots.Mention{ID: "01", Number: "01", Day: r.Today(), Plots: []land.Plot{field}}
 		return errors.Join(r.Note(t, m), failed)
 	})
 	if !errors.Is(err, failed) {
@@ -103,7 +103,7 @@ func TestWhoMayAndWhatIsRefused(t *testing.T) {
 	builder := officetest.OnlyIn(p.Staff("xd", commune, directory.Specialist), directory.Specialist, "construction")
 	for _, a := range []directory.Account{desk, builder, p.Admin(commune), p.Officer(island)} {
 		_, errEnter := r.Enter(ctx, a, "once", notice("1", field))
-		_, errCheck := r.Check(ctx, a, []plots.Plot{field})
+		_, errCheck := r.Check(ctx, a, []land.Plot{field})
 		_, errList := r.Stops(a, "")
 		mayLook := a.ID == desk.ID
 		if errEnter == nil || r.Lift(ctx, a, id, "x") == nil || (errCheck == nil) != mayLook || (errList == nil) != mayLook {
@@ -137,7 +137,7 @@ func TestLooksAreRecordedAndBounded(t *testing.T) {
 		p.check(commune, numberedPlot(i), numberedPlot(i+1))
 		p.check(commune, numberedPlot(i)) // the page is shown again
 	}
-	if _, err := r.Check(t.Context(), officer, []plots.Plot{field}); directory.CodeOf(err) != directory.Exhausted {
+	if _, err := r.Check(t.Context(), officer, []land.Plot{field}); directory.CodeOf(err) != directory.Exhausted {
 		t.Errorf("one look too many: %v", err)
 	}
 	p.pass(24 * time.Hour)
@@ -157,8 +157,8 @@ func TestLooksAreRecordedAndBounded(t *testing.T) {
 
 func TestWhatAnOlderReleaseNotedUnderANamesakeIsFound(t *testing.T) {
 	p := newProvince(t)
-	ward := plots.Plot{Parcel: "12", Sheet: "5", Commune: "phường Vạn Thắng, thành phố Nha Trang"}
-	p.certify(commune, "01", plots.Plot{Parcel: "12", Sheet: "5", Commune: "xã Vạn Thắng"})
+	ward := land.Plot{Parcel: "12", Sheet: "5", Commune: "phường Vạn Thắng, thành phố Nha Trang"}
+	p.certify(commune, "01", land.Plot{Parcel: "12", Sheet: "5", Commune: "xã Vạn Thắng"})
 	p.finds(commune, ward, "")
 	act := plots.Act{Number: "02", Day: "2026-11-25", Kind: sale}
 	p.noteUnder(act, "plot parcel\nunit van thang in van ninh \n5\n12")
@@ -168,7 +168,7 @@ func TestWhatAnOlderReleaseNotedUnderANamesakeIsFound(t *testing.T) {
 func TestAnOlderStopNoticeIsFoundUnderThePresentName(t *testing.T) {
 	p := newProvince(t)
 	for parcel, scope := range map[string]string{"12": "unit van thang in van ninh ", "13": "name xuong huan"} {
-		in := func(name string) plots.Plot { return plots.Plot{Parcel: parcel, Sheet: "5", Commune: name} }
+		in := func(name string) land.Plot { return land.Plot{Parcel: parcel, Sheet: "5", Commune: name} }
 		p.finds(commune, in("phường Nha Trang"), "")
 		act := plots.Act{Number: "02", Day: "2026-11-25", Issuer: "Tòa án"}
 		p.noteUnder(act, "plot parcel\n"+scope+"\n5\n"+parcel)

@@ -20,7 +20,7 @@ import (
 )
 
 // believable is what a specialist might type into a field.
-func believable(e approval.Entry) string {
+func believable(e resulttemplate.Entry) string {
 	const place = "12 Nguyễn Khuyến, phường Bắc Nha Trang, tỉnh Khánh Hòa"
 	if v, ok := map[string]string{
 		"born": "14/03/1948", "deceased_born": "1941", "veteran_born": "05/08/1950", "enlisted": "tháng 02/1968",

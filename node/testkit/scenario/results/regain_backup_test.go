@@ -20,6 +20,7 @@ import (
 	"motcua/node/casework/counter"
 	"motcua/node/dossier"
 	"motcua/node/dossier/certentry"
+	"motcua/node/dossier/land"
 	"motcua/node/payment"
 	"motcua/node/result/certification"
 	"motcua/node/result/certification/plots"
@@ -153,7 +154,7 @@ func TestTheStopNoticesOfBothDisksHoldAfterALateBackup(t *testing.T) {
 	stops := func(serial string) {
 		of(o.Plots.Enter(t.Context(), o.head, serial, plots.Stop{
 			Issuer: "Tòa án", Number: serial, Day: "2026-11-20",
-			Reason: "Tranh chấp", Plots: []plots.Plot{{Serial: serial}},
+			Reason: "Tranh chấp", Plots: []land.Plot{{Serial: serial}},
 		}))
 	}
 	stops("CS 100001")

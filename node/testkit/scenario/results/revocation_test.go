@@ -69,8 +69,8 @@ func TestKeysWaitForTheDirectoryOnlyAfterALoss(t *testing.T) {
 	opens(n, kept, nil)
 
 	restore()
-	opens(n, revoked, apikey.ErrUnsure)
-	opens(n, kept, apikey.ErrUnsure)
+	opens(n, revoked, revocation.ErrUnsure)
+	opens(n, kept, revocation.ErrUnsure)
 	_, later := n.ReadingKey(apikey.PersonalNone)
 	opens(n, later, nil)
 

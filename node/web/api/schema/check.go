@@ -13,7 +13,7 @@ import (
 	"time"
 	"unicode/utf8"
 
-	"motcua/directory/normalize/input"
+	"motcua/directory/input"
 	"motcua/node/base/sorting"
 )
 

@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"motcua/directory/catalogue/tariff"
-	"motcua/directory/normalize/input"
+	"motcua/directory/input"
 	"motcua/node/base/i18n"
 	"motcua/node/base/sorting"
 	"motcua/node/casework/counter"

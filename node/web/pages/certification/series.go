@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"motcua/directory"
-	"motcua/directory/normalize/input"
+	"motcua/directory/input"
 	"motcua/node/base/i18n"
 	"motcua/node/dossier/certentry"
 	"motcua/node/result/certification"

@@ -12,7 +12,7 @@ import (
 	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/directory/catalogue/tariff"
-	"motcua/directory/normalize/input"
+	"motcua/directory/input"
 	"motcua/node/base/i18n"
 	"motcua/node/dossier"
 	"motcua/node/dossier/certentry"

@@ -9,8 +9,8 @@ import (
 
 	"motcua/directory"
 	"motcua/directory/catalogue/summary"
+	"motcua/directory/input"
 	"motcua/directory/normalize"
-	"motcua/directory/normalize/input"
 	"motcua/node/dossier/form"
 	"motcua/node/office/console"
 	"motcua/node/web/site"

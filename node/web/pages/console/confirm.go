@@ -12,7 +12,7 @@ import (
 	"motcua/directory/catalogue/summary"
 	"motcua/directory/normalize"
 	"motcua/node/base/sorting"
-	"motcua/node/catalogue/refresh/filedat"
+	"motcua/node/catalogue/refresh"
 	"motcua/node/office/console"
 	"motcua/node/web/site"
 	"motcua/node/web/ui"
@@ -131,7 +131,7 @@ func confirmList(k checkRequest) error {
 		row.Received = received[i.Code]
 		if !i.Listed {
 			row.Facts = facts(i.Procedure)
-			row.FiledAt = filedat.Words(k.Lang, i.Procedure)
+			row.FiledAt = refresh.FiledAtWords(k.Lang, i.Procedure)
 		}
 		out.Rows = append(out.Rows, row)
 	}

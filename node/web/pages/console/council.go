@@ -10,7 +10,7 @@ import (
 	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/directory/catalogue/tariff"
-	"motcua/directory/normalize/input"
+	"motcua/directory/input"
 	"motcua/node/dossier/terms"
 	"motcua/node/office/console"
 	"motcua/node/web/site"

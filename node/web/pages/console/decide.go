@@ -11,7 +11,6 @@ import (
 	editing "motcua/directory/catalogue"
 	"motcua/node/base/i18n"
 	"motcua/node/catalogue/refresh"
-	"motcua/node/catalogue/refresh/review"
 	"motcua/node/dossier/terms"
 	"motcua/node/office/console"
 	"motcua/node/web/site"
@@ -22,7 +21,7 @@ import (
 type decidePage struct {
 	ui.Form
 	Entry          editing.Entry // as the answers leave it
-	Decision       review.Decision
+	Decision       refresh.Decision
 	Heading, State string
 	Updated        string // when the record was written
 	List           string // the address of the draft or proposal
@@ -47,18 +46,18 @@ func acceptProcedure(e entryRequest, v url.Values) (next string, _ error) {
 		delete(e.draft.Decisions, e.entry.Code)
 		return e.below, e.saveDraft()
 	}
-	if v.Get("of") != review.Fingerprint(e.entry) {
+	if v.Get("of") != refresh.Fingerprint(e.entry) {
 		return "", e.fault("", "decide.changed")
 	}
 
 	answers := map[int]string{}
-	for i, doubt := range review.Doubts(e.entry) {
+	for i, doubt := range refresh.Doubts(e.entry) {
 		answers[i] = v.Get(markField(i))
-		if !slices.Contains(review.Answers(e.entry, doubt), answers[i]) {
+		if !slices.Contains(refresh.Answers(e.entry, doubt), answers[i]) {
 			return "", e.fault(markField(i), "decide.answer_first")
 		}
 	}
-	next = e.decide(e.entry, review.Decision{Answers: answers})
+	next = e.decide(e.entry, refresh.Decision{Answers: answers})
 	return next, e.saveDraft()
 }
 
@@ -66,7 +65,7 @@ func declineProcedure(e entryRequest) error {
 	return e.ask(draftForm{
 		Board: e.heading("decide.decline"), names: "reason",
 		apply: func(v url.Values) (string, error) {
-			return e.decide(e.entry, review.Decision{Declined: site.Typed(v, "reason")}), nil
+			return e.decide(e.entry, refresh.Decision{Declined: site.Typed(v, "reason")}), nil
 		},
 	})
 }
@@ -128,12 +127,12 @@ func (p *decidePage) addRows(e entryRequest, r console.Review, cases *terms.Book
 	}
 	isDue := len(c.Differs) > 0 || e.draft.Refreshing != nil || e.entry.Cases != nil
 	if isDue && !e.isProposal {
-		p.Of = review.Fingerprint(e.entry)
+		p.Of = refresh.Fingerprint(e.entry)
 	}
 
 	published := t.OpenMarks().Of(old)
 	p.State = e.stateOf(e.entry, published)
-	for i, doubt := range review.Doubts(e.entry) {
+	for i, doubt := range refresh.Doubts(e.entry) {
 		at := slices.IndexFunc(rows, func(r decideRow) bool { return r.isAbout(doubt) })
 		if at < 0 {
 			at = len(rows)
@@ -141,7 +140,7 @@ func (p *decidePage) addRows(e entryRequest, r console.Review, cases *terms.Book
 		}
 		answer := cmp.Or(posted.Get(markField(i)), p.Decision.Answers[i])
 		if isPublished(doubt, published) {
-			answer = cmp.Or(answer, review.Unsure)
+			answer = cmp.Or(answer, refresh.Unsure)
 		} else {
 			rows[at].Open = true
 		}
@@ -162,7 +161,7 @@ func (p *decidePage) addRows(e entryRequest, r console.Review, cases *terms.Book
 
 // question asks about a doubt. Where nothing can be decided, it tells the reason and the answer.
 func (p *decidePage) question(e entryRequest, i int, doubt editing.Doubt, answer string) ui.Field {
-	answers := review.Answers(e.entry, doubt)
+	answers := refresh.Answers(e.entry, doubt)
 	f := ui.Field{
 		Name: markField(i), Kind: ui.RadioField, Label: e.Lang.T("decide.ask." + answers[0]),
 		Hint: cmp.Or(e.In(doubt.Why), e.Lang.T("decide.unchecked")),
@@ -171,7 +170,7 @@ func (p *decidePage) question(e entryRequest, i int, doubt editing.Doubt, answer
 		f.Options = append(f.Options, ui.Option{Value: a, Label: e.Lang.T("decide." + a), Chosen: a == answer})
 	}
 	if p.Of == "" {
-		f.Kind, f.Label = ui.InfoField, f.Hint+" → "+e.Lang.T("decide."+cmp.Or(answer, review.Unsure))
+		f.Kind, f.Label = ui.InfoField, f.Hint+" → "+e.Lang.T("decide."+cmp.Or(answer, refresh.Unsure))
 	}
 	return f.With(p.Problems)
 }

@@ -9,7 +9,7 @@ import (
 	"motcua/directory/admin"
 	editing "motcua/directory/catalogue"
 	"motcua/node/base/sorting"
-	"motcua/node/catalogue/refresh/review"
+	"motcua/node/catalogue/refresh"
 	"motcua/node/office/console"
 	"motcua/node/web/site"
 	"motcua/node/web/ui"
@@ -24,7 +24,7 @@ func reviewOf(s stewardRequest, draft *console.Draft, at string) draftRequest {
 		return cmp.Or(len(b.Doubts)-len(a.Doubts), cmp.Compare(a.Code, b.Code))
 	})
 	if draft.Decisions == nil {
-		draft.Decisions = review.Decisions{}
+		draft.Decisions = refresh.Decisions{}
 	}
 	return draftRequest{stewardRequest: s, draft: draft, at: at}
 }
@@ -50,7 +50,7 @@ func openAsDraft(s stewardRequest) (d draftRequest, c admin.Case, err error) {
 }
 
 // decision does not lapse in a proposal, whose procedures differ from the draft's by their numbers and dates.
-func (d draftRequest) decision(e *editing.Entry) review.Decision {
+func (d draftRequest) decision(e *editing.Entry) refresh.Decision {
 	if d.isProposal {
 		return d.draft.Decisions[e.Code]
 	}
@@ -58,8 +58,8 @@ func (d draftRequest) decision(e *editing.Entry) review.Decision {
 }
 
 // decide stores a decision, and returns the path of the next procedure that has none, or "".
-func (d draftRequest) decide(e *editing.Entry, decision review.Decision) (next string) {
-	decision.Of = review.Fingerprint(e)
+func (d draftRequest) decide(e *editing.Entry, decision refresh.Decision) (next string) {
+	decision.Of = refresh.Fingerprint(e)
 	decision.Revised = d.draft.Proposal != ""
 	d.draft.Decisions[e.Code] = decision
 
@@ -87,7 +87,7 @@ func (d draftRequest) stateOf(e *editing.Entry, published []editing.Mark) string
 		return "revised"
 	case decision.Of != "":
 		return "accepted"
-	case d.draft.Decisions[e.Code].Of != "" || slices.ContainsFunc(review.Doubts(e), asks):
+	case d.draft.Decisions[e.Code].Of != "" || slices.ContainsFunc(refresh.Doubts(e), asks):
 		return stateMarked
 	}
 	return "unread"

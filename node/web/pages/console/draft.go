@@ -17,7 +17,6 @@ import (
 	"motcua/node/base/i18n"
 	"motcua/node/catalogue/formfile"
 	"motcua/node/catalogue/refresh"
-	"motcua/node/catalogue/refresh/review"
 	"motcua/node/catalogue/resulttemplate"
 	"motcua/node/dossier/eligibility"
 	"motcua/node/office/console"
@@ -265,7 +264,7 @@ func proposeChange(d draftRequest, p console.Prepared) error {
 
 	for _, e := range d.draft.Catalogue.Entries {
 		if d.decision(&e).Of == "" { // it has no mark
-			d.decide(&e, review.Decision{})
+			d.decide(&e, refresh.Decision{})
 		}
 	}
 	return d.centre.Propose(d.ctx, d.who, d.draft, p.Order)

@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"motcua/directory"
-	"motcua/directory/normalize/input"
+	"motcua/directory/input"
 	"motcua/node/dossier/form"
 	"motcua/node/web/site"
 	"motcua/node/web/ui"

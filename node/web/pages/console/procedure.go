@@ -13,7 +13,7 @@ import (
 
 	"motcua/directory"
 	editing "motcua/directory/catalogue"
-	"motcua/directory/normalize/input"
+	"motcua/directory/input"
 	"motcua/node/base/sorting"
 	"motcua/node/catalogue/formprint"
 	"motcua/node/dossier/form"

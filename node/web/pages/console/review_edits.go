@@ -9,7 +9,7 @@ import (
 	"motcua/directory"
 	editing "motcua/directory/catalogue"
 	"motcua/directory/catalogue/tariff"
-	"motcua/node/base/lazy"
+	"motcua/directory/lazy"
 )
 
 // cardPath matches the path of a member of a card: code, member, and the language of a text.

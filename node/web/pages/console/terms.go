@@ -8,7 +8,7 @@ import (
 	"motcua/directory"
 	editing "motcua/directory/catalogue"
 	"motcua/directory/catalogue/khanhhoa"
-	"motcua/node/catalogue/refresh/filedat"
+	"motcua/node/catalogue/refresh"
 	"motcua/node/dossier/terms"
 	"motcua/node/web/ui"
 )
@@ -44,7 +44,7 @@ func termsSection(s entryRequest, t editing.Tables, answers []byte) ui.BoardSect
 	if plain.Delivery.InPerson.VI != "" {
 		out.Notes = append(out.Notes, s.In(plain.Delivery.InPerson))
 	}
-	out.Notes = append(out.Notes, filedat.Words(s.Lang, p))
+	out.Notes = append(out.Notes, refresh.FiledAtWords(s.Lang, p))
 	return out
 }
 

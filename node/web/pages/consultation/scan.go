@@ -9,7 +9,6 @@ import (
 	"motcua/node/dossier/warning"
 	"motcua/node/office"
 	"motcua/node/result/approval"
-	"motcua/node/result/approval/answercheck"
 	"motcua/node/store/blob"
 	"motcua/node/store/env"
 	"motcua/node/web/pages/desk"
@@ -37,7 +36,7 @@ func (sc scanChecks) ofUpload(ctx context.Context, x *desk.ActRequest) (warning.
 	if !other {
 		return nil, err
 	}
-	return warning.List{warning.New(answercheck.OtherPerson, env.FileName(x.Input.File.Name, blob.PDF))}, nil
+	return warning.List{warning.New(approval.AnswerOfOtherPerson, env.FileName(x.Input.File.Name, blob.PDF))}, nil
 }
 
 // scanShownField has the IDs of the warnings that a form has shown about its file.

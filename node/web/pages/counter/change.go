@@ -9,7 +9,7 @@ import (
 	"motcua/crypto/digest"
 	"motcua/node/base/i18n"
 	"motcua/node/casework/attachment"
-	"motcua/node/casework/counter/carry"
+	"motcua/node/casework/counter"
 	"motcua/node/casework/dualcontrol"
 	"motcua/node/dossier"
 	"motcua/node/dossier/form"
@@ -49,7 +49,7 @@ func (f *visitForm) openWrong() error {
 	}
 	f.Forget("assist")
 	for name, channel := range present.Channels {
-		if channel == carry.Channel(wrong.State.Submission) {
+		if channel == counter.CarriedChannel(wrong.State.Submission) {
 			f.Values.Set("channel", name)
 		}
 	}
@@ -99,8 +99,8 @@ func (f *visitForm) askWrong() {
 	f.Fault(site.Typed(f.Values, "phone") != was.Phone, "phone", "change.other_contact")
 	f.Fault(site.Typed(f.Values, "email") != was.Email, "email", "change.other_contact")
 
-	f.draft.Papers = carry.Attachments(*f.wrong, f.procedure)
-	for _, scan := range carry.Scans(*f.wrong, f.procedure) {
+	f.draft.Papers = counter.CarriedAttachments(*f.wrong, f.procedure)
+	for _, scan := range counter.CarriedScans(*f.wrong, f.procedure) {
 		f.draft.Papers = append(f.draft.Papers, scan.File)
 	}
 
@@ -135,7 +135,7 @@ func (f *visitForm) fillWrongPapers() {
 			continue
 		}
 
-		id, title := carry.Requirement(*f.wrong, h.Requirement, f.procedure)
+		id, title := counter.CarriedRequirement(*f.wrong, h.Requirement, f.procedure)
 		field, value := "has-"+id, "true"
 		if id == "" {
 			field = "extra-" + strconv.Itoa(others)
@@ -189,7 +189,7 @@ func (f *visitForm) showChange(out *Counter) {
 	out.Button = f.Lang.T("change.title")
 
 	if days, err := f.reception.Days(); err == nil {
-		first := carry.Receipt(s, indicator.OfDossier(s, f.wrong.Plan, days), f.Call.Now().UnixMilli())
+		first := counter.CarriedReceipt(s, indicator.OfDossier(s, f.wrong.Plan, days), f.Call.Now().UnixMilli())
 		due, _, _ := days.Due(time.UnixMilli(first.Accepted), f.procedure.Limit) // storing reports the error
 		out.Sums[0].Value = dueWords(f.Call, time.Unix(min(due.Unix(), cmp.Or(first.Missed, due.Unix())), 0))
 	}

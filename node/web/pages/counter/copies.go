@@ -10,7 +10,7 @@ import (
 
 	"motcua/directory"
 	"motcua/directory/catalogue/tariff"
-	"motcua/directory/normalize/input"
+	"motcua/directory/input"
 	"motcua/node/base/sorting"
 	"motcua/node/casework/counter"
 	"motcua/node/dossier"

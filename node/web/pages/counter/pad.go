@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strconv"
 
-	"motcua/directory/normalize/input"
+	"motcua/directory/input"
 	"motcua/node/base/i18n"
 	"motcua/node/casework/counter"
 	"motcua/node/dossier"

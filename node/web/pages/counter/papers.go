@@ -5,8 +5,8 @@ import (
 	"slices"
 	"strings"
 
+	"motcua/directory/lazy"
 	"motcua/node/base/i18n"
-	"motcua/node/base/lazy"
 	"motcua/node/casework/attachment"
 	"motcua/node/dossier"
 	"motcua/node/dossier/terms"

@@ -7,7 +7,7 @@ import (
 	"slices"
 
 	"motcua/directory"
-	"motcua/directory/normalize/input"
+	"motcua/directory/input"
 	"motcua/node/base/i18n"
 	"motcua/node/casework/customer"
 	"motcua/node/document/idcard"

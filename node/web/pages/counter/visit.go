@@ -16,7 +16,7 @@ import (
 	"motcua/node/casework/customer"
 	"motcua/node/casework/query"
 	"motcua/node/catalogue/entered"
-	"motcua/node/catalogue/refresh/filedat"
+	"motcua/node/catalogue/refresh"
 	"motcua/node/document/idcard"
 	"motcua/node/dossier"
 	"motcua/node/dossier/action"
@@ -150,7 +150,7 @@ func (f *visitForm) askProcedure() bool {
 			f.heading = ui.Option{Label: s.Name, Hint: hint}
 			f.procedure, f.visit.Procedure, elsewhere = p, p.Code, s.Elsewhere
 			if elsewhere.Label == "" {
-				f.filedAt = filedat.Words(f.Lang, p)
+				f.filedAt = refresh.FiledAtWords(f.Lang, p)
 			}
 		} else if s.Elsewhere.Label != "" {
 			hint += " · " + s.Elsewhere.Label

@@ -4,7 +4,7 @@ import (
 	"context"
 
 	"motcua/directory"
-	"motcua/directory/normalize/input"
+	"motcua/directory/input"
 	"motcua/node/dossier"
 	"motcua/node/dossier/action"
 	"motcua/node/office"

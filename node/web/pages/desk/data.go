@@ -12,7 +12,6 @@ import (
 	"motcua/node/store"
 	"motcua/node/store/damage"
 	"motcua/node/store/ledger"
-	"motcua/node/store/ledger/restorepoint"
 	"motcua/node/store/tombstone"
 	"motcua/node/web/site"
 	"motcua/node/web/ui"
@@ -56,7 +55,7 @@ func (h *dataPages) loss(c *site.Request, groups []damage.Group) (p *Loss, err e
 		return errors.Join(errStatus, errLately)
 	})
 	if err == nil && p != nil {
-		p.Restore, err = restorepoint.Last(h.store)
+		p.Restore, err = ledger.LastRestorePoint(h.store)
 	}
 	return p, ledger.UnlessDamaged(err)
 }

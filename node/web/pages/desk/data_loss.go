@@ -6,7 +6,7 @@ import (
 
 	"motcua/node/base/i18n"
 	"motcua/node/store"
-	"motcua/node/store/ledger/restorepoint"
+	"motcua/node/store/ledger"
 	"motcua/node/store/lifecycle"
 	"motcua/node/store/tombstone"
 	"motcua/node/web/site"
@@ -21,7 +21,7 @@ type Loss struct {
 	Lost                []ui.Row // titles, and their advice
 	Other               []ui.Row // the same for lesser records
 
-	Restore restorepoint.Point // the last one; zero for none
+	Restore ledger.RestorePoint // the last one; zero for none
 }
 
 // newLoss words the declarations of the tables.

@@ -8,8 +8,8 @@ import (
 	"strings"
 
 	"motcua/directory"
+	"motcua/directory/input"
 	"motcua/directory/normalize"
-	"motcua/directory/normalize/input"
 	"motcua/node/base/i18n"
 	"motcua/node/casework/query"
 	"motcua/node/document/idcard"

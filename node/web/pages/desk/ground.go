@@ -5,7 +5,7 @@ import (
 	"strings"
 
 	"motcua/directory"
-	"motcua/directory/normalize/input"
+	"motcua/directory/input"
 	"motcua/node/casework/query"
 	"motcua/node/catalogue/printtemplate"
 	"motcua/node/dossier"

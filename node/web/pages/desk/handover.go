@@ -5,7 +5,7 @@ import (
 	"strings"
 
 	"motcua/directory"
-	"motcua/directory/normalize/input"
+	"motcua/directory/input"
 	"motcua/node/dossier/overview"
 	"motcua/node/records/handover"
 	"motcua/node/web/site"

@@ -13,6 +13,7 @@ import (
 	"motcua/node/dossier"
 	"motcua/node/dossier/form"
 	"motcua/node/office"
+	"motcua/node/store/ledger"
 	"motcua/node/web/present"
 	"motcua/node/web/site"
 	"motcua/node/web/ui"
@@ -216,7 +217,7 @@ func completeAtDesk(x *ActRequest) error {
 	} else if directory.CodeOf(err) == directory.Invalid {
 		faults = ui.FaultAt(c.Lang, "", "reply.nothing")
 	} else {
-		fault, err := c.FileFault(err, office.MaxPaper)
+		fault, err := c.FileFault(err, ledger.MaxPaper)
 		if err != nil {
 			return err
 		}

@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"motcua/directory"
-	"motcua/directory/normalize/input"
+	"motcua/directory/input"
 	"motcua/node/base/i18n"
 	"motcua/node/records/destruction"
 	"motcua/node/records/destruction/erasure"

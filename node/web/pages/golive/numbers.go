@@ -6,7 +6,7 @@ import (
 	"strconv"
 
 	"motcua/directory"
-	"motcua/directory/normalize/input"
+	"motcua/directory/input"
 	"motcua/node/base/i18n"
 	"motcua/node/payment/receipt"
 	"motcua/node/result/certification"

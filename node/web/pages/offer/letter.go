@@ -11,7 +11,6 @@ import (
 	"motcua/node/casework/offer"
 	"motcua/node/catalogue/contact"
 	"motcua/node/document/layout"
-	"motcua/node/document/layout/mailmerge"
 	"motcua/node/dossier/eligibility"
 	"motcua/node/dossier/letter"
 	"motcua/node/web/site"
@@ -37,7 +36,7 @@ func (p deskPages) letters(c *site.Request, a directory.Account) error {
 	for _, it := range all {
 		sheets = append(sheets, letterOf(head, it, p.offers.Link(it)))
 	}
-	return site.SendPrinted(c, "thu-moi", func() ([]byte, error) { return mailmerge.PDF(sheets) })
+	return site.SendPrinted(c, "thu-moi", func() ([]byte, error) { return layout.MailMerge(sheets) })
 }
 
 // letterOf writes to the addressee of a case, in Vietnamese. It has no identity number: its digits open the offer.

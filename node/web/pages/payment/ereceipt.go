@@ -9,7 +9,7 @@ import (
 
 	"motcua/directory"
 	"motcua/directory/catalogue/tariff"
-	"motcua/directory/normalize/input"
+	"motcua/directory/input"
 	"motcua/node/base/i18n"
 	"motcua/node/document/layout"
 	"motcua/node/dossier"

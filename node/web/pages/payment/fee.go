@@ -8,7 +8,7 @@ import (
 
 	"motcua/directory"
 	"motcua/directory/catalogue/tariff"
-	"motcua/directory/normalize/input"
+	"motcua/directory/input"
 	"motcua/node/account"
 	"motcua/node/base/i18n"
 	"motcua/node/casework/query"

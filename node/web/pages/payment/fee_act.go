@@ -9,7 +9,7 @@ import (
 
 	"motcua/crypto/digest"
 	"motcua/directory/catalogue/tariff"
-	"motcua/directory/normalize/input"
+	"motcua/directory/input"
 	"motcua/node/base/i18n"
 	"motcua/node/casework/query"
 	"motcua/node/dossier"

@@ -13,7 +13,6 @@ import (
 	"motcua/node/base/i18n"
 	"motcua/node/dossier"
 	"motcua/node/payment"
-	"motcua/node/payment/feekind"
 	"motcua/node/payment/receipt"
 	"motcua/node/records/selfaudit/money"
 	"motcua/node/store"
@@ -227,8 +226,8 @@ func SumRows(l i18n.Lang, lines []payment.Taking) []ui.Row {
 	return out
 }
 
-func sumKinds(lines ...payment.Taking) feekind.Sums {
-	all := feekind.Sums{}
+func sumKinds(lines ...payment.Taking) payment.FeeSums {
+	all := payment.FeeSums{}
 	for _, t := range lines {
 		all.Add(t.Fees, t.Sum)
 	}
@@ -236,7 +235,7 @@ func sumKinds(lines ...payment.Taking) feekind.Sums {
 }
 
 // withKinds adds to a row of the workbook a cell for each kind of fee.
-func withKinds(row []any, names []string, sums feekind.Sums) []any {
+func withKinds(row []any, names []string, sums payment.FeeSums) []any {
 	for _, name := range names {
 		row = append(row, sums[name])
 	}

@@ -6,14 +6,14 @@ import (
 
 	"motcua/node/base/i18n"
 	"motcua/node/dossier/form"
-	"motcua/node/result/certification/plots"
+	"motcua/node/dossier/land"
 	"motcua/node/web/site"
 	"motcua/node/web/ui"
 )
 
 // Fields ask for a plot, best in a form of the class "dense". Each name is the prefix and the plot's JSON member. The
 // first five fields identify the plot; address and area follow.
-func Fields(l i18n.Lang, prefix string, p plots.Plot) []ui.Field {
+func Fields(l i18n.Lang, prefix string, p land.Plot) []ui.Field {
 	field := func(name, label, value, width string) ui.Field {
 		return ui.Field{
 			Name: prefix + name, Label: l.T(label), Kind: ui.TextField, Value: value, Width: width,
@@ -35,8 +35,8 @@ func Fields(l i18n.Lang, prefix string, p plots.Plot) []ui.Field {
 const identifying = 5
 
 // Typed reads what was typed into [Fields].
-func Typed(v url.Values, prefix string) plots.Plot {
-	return plots.Plot{
+func Typed(v url.Values, prefix string) land.Plot {
+	return land.Plot{
 		Serial: v.Get(prefix + "serial"), Book: v.Get(prefix + "book"), Commune: v.Get(prefix + "commune"),
 		Sheet: v.Get(prefix + "sheet"), Parcel: v.Get(prefix + "parcel"), Address: v.Get(prefix + "address"),
 		Area: v.Get(prefix + "area"),
@@ -44,7 +44,7 @@ func Typed(v url.Values, prefix string) plots.Plot {
 }
 
 // Faults says what is wrong with a plot, beside its [Fields].
-func Faults(c *site.Request, prefix string, p plots.Plot) []ui.Problem {
+func Faults(c *site.Request, prefix string, p land.Plot) []ui.Problem {
 	problems, _ := errors.AsType[form.Problems](p.Validate())
 	return site.AnswerFaults(c, prefix, problems)
 }

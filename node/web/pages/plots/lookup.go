@@ -6,6 +6,7 @@ import (
 
 	"motcua/directory"
 	"motcua/node/base/i18n"
+	"motcua/node/dossier/land"
 	"motcua/node/result/certification/plots"
 	"motcua/node/web/site"
 	"motcua/node/web/ui"
@@ -38,7 +39,7 @@ func (p List) PageTitle(i18n.Lang) string { return p.Heading }
 
 func address(l i18n.Lang, path string) string { return "/" + string(l) + path }
 
-func lookupPage(l i18n.Lang, plot plots.Plot, form ui.Form) Lookup {
+func lookupPage(l i18n.Lang, plot land.Plot, form ui.Form) Lookup {
 	fields := ui.Beside(Fields(l, "", plot)[:identifying], form.Problems)
 	fields[0].Focus = plot.IsZero() && len(form.Problems) == 0
 	return Lookup{Form: form, Fields: fields, Links: []ui.Link{{URL: address(l, stopsPath), Label: l.T("plots.stops")}}}
@@ -60,7 +61,7 @@ func (f *Feature) lookup(c *site.Request, a directory.Account) error {
 	}
 	page := lookupPage(c.Lang, plot, form)
 	if v != nil && len(form.Problems) == 0 {
-		page.Warning = f.Warn(c, a, []plots.Plot{plot})
+		page.Warning = f.Warn(c, a, []land.Plot{plot})
 	}
 	if f.Register.Rights.Leads(a) {
 		page.Links = append(page.Links, c.Link(looksPath, "plots.looks"))
@@ -107,7 +108,7 @@ func looksPage(l i18n.Lang, day string, all []plots.Look, faults []ui.Problem) L
 	return page
 }
 
-func shortAll(l i18n.Lang, all []plots.Plot) string {
+func shortAll(l i18n.Lang, all []land.Plot) string {
 	var names []string
 	for _, p := range all {
 		names = append(names, short(l, p))

@@ -6,13 +6,14 @@ import (
 	"time"
 
 	"motcua/directory"
+	"motcua/node/dossier/land"
 	"motcua/node/result/certification/plots"
 	"motcua/node/web/sampler"
 	"motcua/node/web/ui"
 )
 
 var (
-	samplePlot = plots.Plot{Serial: "CS 123456", Book: "CH01234", Parcel: "12", Sheet: "5", Commune: "xã Vĩnh Lương"}
+	samplePlot = land.Plot{Serial: "CS 123456", Book: "CH01234", Parcel: "12", Sheet: "5", Commune: "xã Vĩnh Lương"}
 	sampleStop = plots.Act{
 		Number: "15/2026/QĐ-BPKCTT", Day: "2026-10-12", Issuer: "Tòa án nhân dân khu vực 1 - Khánh Hòa",
 	}
@@ -20,7 +21,7 @@ var (
 
 func sampleWording(s *sampler.Sampler) wording {
 	wards := []string{"Bắc Nha Trang", "Nha Trang", "Tây Nha Trang", "Nam Nha Trang", "Ninh Hòa"}
-	return wording{s.Lang, []plots.Plot{samplePlot}, func(code directory.OfficeCode, _ directory.Date) string {
+	return wording{s.Lang, []land.Plot{samplePlot}, func(code directory.OfficeCode, _ directory.Date) string {
 		n, _ := strconv.Atoi(string(code))
 		ward := wards[n%len(wards)]
 		return s.Say("Ủy ban nhân dân phường "+ward, "People’s Committee of "+ward+" Ward")
@@ -51,9 +52,9 @@ func Samples(s *sampler.Sampler) {
 
 func lookupSamples(s *sampler.Sampler) {
 	l, form := s.Lang, ui.Form{Once: "sample"}
-	s.AddDesk("plots-lookup", lookupPage(l, plots.Plot{}, form))
+	s.AddDesk("plots-lookup", lookupPage(l, land.Plot{}, form))
 	wrong := ui.Form{Once: "sample", Problems: ui.FaultAt(l, "parcel", "plots.fault.parcel")}
-	s.AddDesk("plots-lookup-wrong", lookupPage(l, plots.Plot{Parcel: "12, 13", Commune: "Vĩnh Lương"}, wrong))
+	s.AddDesk("plots-lookup-wrong", lookupPage(l, land.Plot{Parcel: "12, 13", Commune: "Vĩnh Lương"}, wrong))
 
 	page := lookupPage(l, samplePlot, form)
 	page.Warning = SampleWarning(s)
@@ -71,15 +72,15 @@ func lookupSamples(s *sampler.Sampler) {
 	s.Cut("plots-cut", ui.Desk, page)
 
 	by := plots.Stamp{Name: "Trần Thị Bích Ngọc", At: s.Now.UnixMilli()}
-	look := plots.Look{By: by, Plots: []plots.Plot{samplePlot}}
+	look := plots.Look{By: by, Plots: []land.Plot{samplePlot}}
 	s.AddDesk("plots-looks", looksPage(l, l.Date(s.Now), []plots.Look{look, look}, nil))
 }
 
 func stopSamples(s *sampler.Sampler) {
 	l, by := s.Lang, plots.Stamp{Name: "Trần Thị Bích Ngọc", At: s.Now.UnixMilli()}
-	second := plots.Plot{Parcel: "47", Sheet: "21", Commune: "phường Bắc Nha Trang"}
+	second := land.Plot{Parcel: "47", Sheet: "21", Commune: "phường Bắc Nha Trang"}
 	held := plots.Stop{Act: sampleStop, Holds: true,
-		ID: "H32.22327/1", Plots: []plots.Plot{samplePlot, second}, Entered: by,
+		ID: "H32.22327/1", Plots: []land.Plot{samplePlot, second}, Entered: by,
 		Reason: "Cấm chuyển dịch quyền về tài sản đang tranh chấp"}
 	lifted := held
 	lifted.Holds, lifted.Lifted, lifted.Ground, lifted.Lifter = false, s.Now, "Quyết định 21/2026/QĐ-HBPKCTT", by

@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"motcua/directory"
-	"motcua/directory/normalize/input"
+	"motcua/directory/input"
 	"motcua/node/base/i18n"
 	"motcua/node/dossier/land"
 	"motcua/node/result/certification/plots"
@@ -75,7 +75,7 @@ func stopsPage(l i18n.Lang, words string, all []plots.Stop, mayEnter bool) List 
 func plotPrefix(i int) string { return "plot" + strconv.Itoa(i+1) + "-" }
 
 // typedPlots reads the rows of a form, the empty ones too. There is one at least.
-func typedPlots(v url.Values) (all []plots.Plot) {
+func typedPlots(v url.Values) (all []land.Plot) {
 	for i := 0; i == 0 || i < land.MaxPlots && v.Has(plotPrefix(i)+"serial"); i++ {
 		all = append(all, Typed(v, plotPrefix(i)))
 	}
@@ -105,7 +105,7 @@ func (f *Feature) enter(c *site.Request, a directory.Account) error {
 		Issuer: site.Typed(v, "issuer"), Number: site.Typed(v, "number"),
 		Day: typedDay(v, "day"), Until: typedDay(v, "until"),
 	}}
-	in.Reason, in.Plots = site.Multiline(v, "reason"), slices.DeleteFunc(slices.Clone(rows), plots.Plot.IsZero)
+	in.Reason, in.Plots = site.Multiline(v, "reason"), slices.DeleteFunc(slices.Clone(rows), land.Plot.IsZero)
 	faults := site.AnswerFaults(c, "", in.Problems(c.Date()))
 	for i, plot := range rows {
 		if !plot.IsZero() || i == 0 && len(in.Plots) == 0 {
@@ -131,7 +131,7 @@ func (f *Feature) enter(c *site.Request, a directory.Account) error {
 const askedControl = "asked"
 
 // askAboutCommunes asks once about each commune that the list cannot identify, and notes that in the form's values.
-func (f *Feature) askAboutCommunes(l i18n.Lang, v url.Values, rows []plots.Plot) (out []ui.Problem) {
+func (f *Feature) askAboutCommunes(l i18n.Lang, v url.Values, rows []land.Plot) (out []ui.Problem) {
 	asked := v[askedControl]
 	v.Del(askedControl)
 	for i, plot := range rows {
@@ -161,7 +161,7 @@ func stopForm(l i18n.Lang, v url.Values, form ui.Form) StopForm {
 	rows := typedPlots(v)
 	added := v.Has("more") && len(rows) < land.MaxPlots
 	if added {
-		rows = append(rows, plots.Plot{})
+		rows = append(rows, land.Plot{})
 	}
 	for i, plot := range rows {
 		fields := ui.Beside(Fields(l, plotPrefix(i), plot)[:identifying], form.Problems)

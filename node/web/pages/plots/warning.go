@@ -8,6 +8,7 @@ import (
 
 	"motcua/directory"
 	"motcua/node/base/i18n"
+	"motcua/node/dossier/land"
 	"motcua/node/result/certification/plots"
 	"motcua/node/web/site"
 	"motcua/node/web/ui"
@@ -30,7 +31,7 @@ type Warning struct {
 const maxOpen = 3
 
 // Warn looks plots up, as [plots.Register.Check] does. If that fails, the warning says that they were not checked.
-func (f *Feature) Warn(c *site.Request, a directory.Account, on []plots.Plot, except ...string) Warning {
+func (f *Feature) Warn(c *site.Request, a directory.Account, on []land.Plot, except ...string) Warning {
 	if len(on) == 0 {
 		return Warning{}
 	}
@@ -67,7 +68,7 @@ func (f *Feature) officeName(c *site.Request) officeNamer {
 // wording puts findings about some plots into words.
 type wording struct {
 	i18n.Lang
-	plots  []plots.Plot
+	plots  []land.Plot
 	office officeNamer
 }
 
@@ -151,7 +152,7 @@ func standing(l i18n.Lang, a plots.Act, lifted time.Time, holds bool) string {
 }
 
 // short names a plot in a list.
-func short(l i18n.Lang, p plots.Plot) string {
+func short(l i18n.Lang, p land.Plot) string {
 	var parts []string
 	add := func(part string, filled bool) {
 		if filled {

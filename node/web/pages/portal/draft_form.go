@@ -7,7 +7,6 @@ import (
 
 	"motcua/node/casework/query"
 	"motcua/node/dossier/form"
-	"motcua/node/dossier/form/sameas"
 	"motcua/node/store/env"
 	"motcua/node/web/present"
 	"motcua/node/web/site"
@@ -115,7 +114,7 @@ func (dp *draftPages) questionsDo(c *site.Request, who env.Citizen) error {
 
 // replacedNotice names the notice for a save that has put copies in the place of typed answers; "" for any other.
 func replacedNotice(compiled *form.Form, before, after query.Draft) string {
-	if len(sameas.Replaced(compiled, compiled.Values(before.Answers), compiled.Values(after.Answers))) == 0 {
+	if len(form.Replaced(compiled, compiled.Values(before.Answers), compiled.Values(after.Answers))) == 0 {
 		return ""
 	}
 	return "person_replaced"

@@ -7,9 +7,9 @@ import (
 	"motcua/directory"
 	"motcua/node/casework/filing"
 	"motcua/node/dossier/terms"
-	"motcua/node/office"
 	"motcua/node/store/blob"
 	"motcua/node/store/env"
+	"motcua/node/store/ledger"
 	"motcua/node/web/pages/catalogue"
 	"motcua/node/web/site"
 	"motcua/node/web/ui"
@@ -35,7 +35,7 @@ func (h *paperPages) showPapers(c *site.Request, who env.Citizen, faults []ui.Pr
 	}
 	form := site.NewForm(faults...)
 	out := Papers{
-		Form: form, Draft: head, Slots: draftSlots(c, d), Max: office.MaxPaper,
+		Form: form, Draft: head, Slots: draftSlots(c, d), Max: ledger.MaxPaper,
 		Record: catalogue.NationalRecord(c, d.Procedure),
 	}
 	out.Open, out.Answered = caseQuestions(c, d)
@@ -154,7 +154,7 @@ func paperFault(c *site.Request, err error) (string, error) {
 	if directory.CodeOf(err) == directory.Exhausted {
 		return c.Lang.T("fault.files_many"), nil
 	}
-	return c.FileFault(err, office.MaxPaper)
+	return c.FileFault(err, ledger.MaxPaper)
 }
 
 func (h *paperPages) detach(c *site.Request, who env.Citizen) error {

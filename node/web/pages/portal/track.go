@@ -6,7 +6,7 @@ import (
 	"slices"
 
 	"motcua/directory"
-	"motcua/directory/normalize/input"
+	"motcua/directory/input"
 	"motcua/node/base/i18n"
 	"motcua/node/casework/query"
 	"motcua/node/casework/slip"

@@ -7,7 +7,7 @@ import (
 	"unicode"
 
 	"motcua/directory"
-	"motcua/directory/normalize/input"
+	"motcua/directory/input"
 	"motcua/node/account"
 	"motcua/node/base/i18n"
 	"motcua/node/base/sorting"

@@ -2,7 +2,7 @@ package printing
 
 import (
 	"motcua/directory"
-	"motcua/directory/normalize/input"
+	"motcua/directory/input"
 	"motcua/node/catalogue/contact"
 	"motcua/node/web/site"
 	"motcua/node/web/ui"

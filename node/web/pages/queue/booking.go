@@ -15,7 +15,6 @@ import (
 	"motcua/node/base/i18n"
 	"motcua/node/casework/appointment"
 	"motcua/node/casework/queue"
-	"motcua/node/casework/queue/hall"
 	"motcua/node/web/site"
 	"motcua/node/web/ui"
 )
@@ -54,7 +53,7 @@ func (c *booker) refusal(err error, office string) (string, error) {
 		return c.Lang.T("booking.no.closed", closed.Name), nil
 	case refused:
 		return c.Lang.T(cmp.Or(keys[refusal], "booking.no.other")), nil
-	case errors.Is(err, hall.ErrFull):
+	case errors.Is(err, queue.ErrFull):
 		return c.Lang.T("fault.hall_full"), nil
 	case errors.Is(err, errTooMany):
 		c.Status = http.StatusTooManyRequests
@@ -174,7 +173,7 @@ func (c *booker) newBooking(p Times, office, address string) error {
 
 func (c *booker) wishFields(o appointment.Offer, v url.Values) (out []ui.Field) {
 	if len(o.Lines) > 0 {
-		open := queue.Hall{Lines: o.Lines[:min(len(o.Lines), hall.MaxLines)]}.Open()
+		open := queue.Hall{Lines: o.Lines[:min(len(o.Lines), queue.MaxLines)]}.Open()
 		line := ui.Field{Name: "line", Label: c.Lang.T("booking.matter"), Kind: ui.RadioField}
 		for _, n := range open {
 			value := strconv.Itoa(int(n))

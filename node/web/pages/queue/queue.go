@@ -14,7 +14,6 @@ import (
 	"motcua/node/base/i18n"
 	"motcua/node/casework/appointment"
 	"motcua/node/casework/queue"
-	"motcua/node/casework/queue/hall"
 	"motcua/node/web/site"
 	"motcua/node/web/ui"
 )
@@ -170,7 +169,7 @@ func (hp *queuePages) takeNumber(c *site.Request) error {
 	}
 	name, err := hp.lobby.TakeNumber(c.R.Context(), uint8(n), priority, c.PostID())
 	switch {
-	case errors.Is(err, hall.ErrFull):
+	case errors.Is(err, queue.ErrFull):
 		return hp.askLine(c, again, ui.FaultAt(c.Lang, "", "fault.hall_full"))
 	case directory.CodeOf(err) == directory.Invalid: // the line was closed since the page was shown
 		return hp.askLine(c, again, ui.FaultAt(c.Lang, "", "fault.hall_line"))
@@ -196,7 +195,7 @@ func (hp *queuePages) arrive(c *site.Request) error {
 		switch {
 		case err == nil:
 			return c.Redirect("/hall/numbers/" + name)
-		case errors.Is(err, hall.ErrFull):
+		case errors.Is(err, queue.ErrFull):
 			out.Problems = ui.FaultAt(c.Lang, "", "fault.hall_full")
 		case errors.Is(err, appointment.ErrNotToday):
 			out.Problems = ui.FaultAt(c.Lang, "phone", "booking.no.phone")
@@ -221,7 +220,7 @@ func (hp *queuePages) number(c *site.Request) error {
 	if err != nil {
 		return err
 	}
-	i := slices.IndexFunc(h.Queue, func(t hall.Ticket) bool { return t.Name() == c.R.PathValue("name") })
+	i := slices.IndexFunc(h.Queue, func(t queue.Ticket) bool { return t.Name() == c.R.PathValue("name") })
 	if i < 0 {
 		return site.ErrNotFound
 	}
@@ -253,7 +252,7 @@ func (hp *queuePages) number(c *site.Request) error {
 }
 
 // turnWords says what somebody with a number is to do.
-func turnWords(l i18n.Lang, q hall.Queue, t hall.Ticket) string {
+func turnWords(l i18n.Lang, q queue.Queue, t queue.Ticket) string {
 	switch {
 	case t.Missed:
 		return l.T("hall.was_missed")
@@ -273,7 +272,7 @@ func turnWords(l i18n.Lang, q hall.Queue, t hall.Ticket) string {
 // counterOf is which counter an officer sits at, 0 where that is not said, and which lines it serves, all where none
 // is named: the address says so, for each device has its own.
 func counterOf(q url.Values, h queue.Hall) (out queue.HallAct) {
-	if n, err := strconv.ParseUint(site.TypedCode(q, "counter"), 10, 8); err == nil && n <= hall.MaxCounters {
+	if n, err := strconv.ParseUint(site.TypedCode(q, "counter"), 10, 8); err == nil && n <= queue.MaxCounters {
 		out.Counter = uint8(n)
 	}
 	for _, l := range h.Numbers() {
@@ -319,7 +318,7 @@ func (hp *queuePages) caller(c *site.Request, a directory.Account) error {
 	}
 	var faults []ui.Problem
 	if at.Counter == 0 && c.Param("counter") != "" {
-		faults = ui.FaultAt(c.Lang, "counter", "fault.counter", hall.MaxCounters)
+		faults = ui.FaultAt(c.Lang, "counter", "fault.counter", queue.MaxCounters)
 	}
 	return hp.showCaller(c, a, h, at, "", faults)
 }
@@ -346,7 +345,7 @@ func (hp *queuePages) showCaller(
 		out.Counter.Value = strconv.Itoa(int(at.Counter))
 	} else {
 		out.Counter.Value = site.Typed(c.R.URL.Query(), "counter")
-		out.Begin = c.Lang.T("hall.begin", hall.MaxCounters)
+		out.Begin = c.Lang.T("hall.begin", queue.MaxCounters)
 	}
 	if now, there := h.Queue.At(at.Counter); there {
 		out.Now = now.Name()
@@ -372,14 +371,14 @@ func (hp *queuePages) callerDo(c *site.Request, a directory.Account) error {
 	act := counterOf(c.R.URL.Query(), h)
 	act.Call, act.End, act.Missed = site.TypedCode(v, "call"), v.Get("act") == "end", v.Get("act") == "missed"
 	if v.Has("call") && act.Call == "" {
-		err = hall.ErrGone
+		err = queue.ErrGone
 	} else {
 		err = hp.lobby.ActInHall(c.R.Context(), a, act, c.Token(a, v))
 	}
 	switch {
-	case errors.Is(err, hall.ErrGone):
+	case errors.Is(err, queue.ErrGone):
 		return hp.showCaller(c, a, h, act, act.Call, ui.FaultAt(c.Lang, "call", "fault.ticket"))
-	case err != nil && !errors.Is(err, hall.ErrEmpty): // the page says that nobody waits
+	case err != nil && !errors.Is(err, queue.ErrEmpty): // the page says that nobody waits
 		return err
 	}
 	return c.Redirect("/desk/hall" + settings(act, h))
@@ -399,7 +398,7 @@ func (hp *queuePages) lines(c *site.Request, a directory.Account) error {
 
 func linesForm(l i18n.Lang, back string, names []string) ui.Ask {
 	out := ui.Ask{Heading: l.T("hall.lines"), Text: l.T("hall.lines_text"), Button: l.T("profile.do"), Back: back}
-	for i := range hall.MaxLines {
+	for i := range queue.MaxLines {
 		f := ui.Field{Name: "line-" + strconv.Itoa(i), Label: l.T("hall.line", string('A'+rune(i))),
 			Kind: ui.TextField, Max: 60, Optional: true, Auto: "off"}
 		if i < len(names) {
@@ -416,7 +415,7 @@ func (hp *queuePages) linesDo(c *site.Request, a directory.Account) error {
 		return err
 	}
 	var names []string
-	for i := range hall.MaxLines {
+	for i := range queue.MaxLines {
 		names = append(names, site.Typed(v, "line-"+strconv.Itoa(i)))
 	}
 	again := linesForm(c.Lang, c.Base()+"/desk/hall", names)

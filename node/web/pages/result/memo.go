@@ -13,7 +13,6 @@ import (
 	"motcua/node/store/blob"
 	"motcua/node/store/env"
 	"motcua/node/store/ledger"
-	"motcua/node/store/ledger/memo"
 	"motcua/node/web/pages/desk"
 	"motcua/node/web/present"
 	"motcua/node/web/site"
@@ -37,7 +36,7 @@ func draftHeading(l i18n.Lang, k *approval.Case) string {
 // optionalMemo tells that nobody has begun a memorandum, and that a plain forwarding will do.
 func optionalMemo(ds *approval.Drafts, k *approval.Case) bool {
 	m := k.Proposal.Memo
-	return m.Step != "" && k.Proposal.Stage == approval.Missing && !memo.Expected(ds.Premises, k.State.Office, m.To)
+	return m.Step != "" && k.Proposal.Stage == approval.Missing && !ledger.ExpectsMemo(ds.Premises, k.State.Office, m.To)
 }
 
 // memoFields turns the fields of a proposal into those of a memo.
@@ -119,12 +118,12 @@ func (x *proposalRequest) readMemo(file *site.UploadReader, e *approval.Edit) er
 
 // memoLinks lead to the memos that have come with a case, and to what is to go with its own.
 func memoLinks(c *site.Request, ds *approval.Drafts, k *approval.Case) (out []doneList) {
-	chains, err := memo.Chains(ds.Store, k.Root)
+	chains, err := ledger.MemoChains(ds.Store, k.Root)
 	if err != nil { // the warnings say that the dossier was not checked
 		c.Log.Error("memos not read", "chain", k.State.Chain.Short(), "err", err)
 	}
 
-	for _, m := range slices.Backward(memo.InForce(chains)) {
+	for _, m := range slices.Backward(ledger.MemosInForce(chains)) {
 		office := c.Lookup.OfficeName(c, directory.OfficeCode(m.Event.Office))
 		list := doneList{Heading: i18n.Address(office, m.Event.Actor.Name, present.VerdictWords(c.Lang, m.Opinion.Verdict))}
 		for _, a := range m.Files {

@@ -9,6 +9,7 @@ import (
 	"net/url"
 	"slices"
 
+	"motcua/node/catalogue/resulttemplate"
 	"motcua/node/dossier"
 	"motcua/node/result/approval"
 	"motcua/node/store/blob"
@@ -67,7 +68,7 @@ func (x *proposalRequest) showDraft(v url.Values, unfilled *approval.Unfilled, f
 		in.Outcome = dossier.Approved // whatever it concludes
 	}
 
-	var entries []approval.Entry
+	var entries []resulttemplate.Entry
 	if unfilled != nil {
 		entries = unfilled.Entries
 	} else if !onlyRefuses(k) {

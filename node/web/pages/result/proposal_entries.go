@@ -38,7 +38,7 @@ func typedEntries(before approval.Typed, v url.Values) approval.Typed {
 
 // addEntries puts the fields of a draft before the field with a name. Those that the dossier answers become Known.
 func addEntries(
-	c *site.Request, k *approval.Case, form *ProposalForm, in approval.Content, entries []approval.Entry, before string,
+	c *site.Request, k *approval.Case, form *ProposalForm, in approval.Content, entries []resulttemplate.Entry, before string,
 ) {
 	var fields []ui.Field
 	hasDocument, focused := false, c.R.Method != http.MethodGet || form.Fields[0].Focus
@@ -61,7 +61,7 @@ func addEntries(
 		hasDocument = hasDocument || k.InDocument(e)
 	}
 	switch content := ui.Named(form.Fields, "content"); {
-	case slices.ContainsFunc(entries, approval.Entry.InTemplate):
+	case slices.ContainsFunc(entries, resulttemplate.Entry.InTemplate):
 		content.Label, content.Hint = c.Lang.T("draft_field.content"), c.Lang.T("draft_field.no_place")
 		content.Optional = true
 		if labels := k.LeftOut(); len(labels) > 0 {
@@ -79,7 +79,7 @@ func addEntries(
 }
 
 // draftFieldProblems names the fields that cannot be printed. Those that are only empty count if a draft is proposed.
-func draftFieldProblems(l i18n.Lang, entries []approval.Entry, proposing bool) (out []ui.Problem) {
+func draftFieldProblems(l i18n.Lang, entries []resulttemplate.Entry, proposing bool) (out []ui.Problem) {
 	for _, e := range entries {
 		if e.Fault == "" || !proposing && (e.Fault == resulttemplate.Empty || e.Value == e.Taken) {
 			continue

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"motcua/node/result/approval"
+	"motcua/node/catalogue/resulttemplate"
 	"motcua/node/web/ui"
 )
 
@@ -16,7 +16,7 @@ type reveals struct {
 	meets   map[[2]string][]string // the classes, by choice and option
 }
 
-func revealsOf(entries []approval.Entry) *reveals {
+func revealsOf(entries []resulttemplate.Entry) *reveals {
 	r := &reveals{callers: map[string][]string{}, meets: map[[2]string][]string{}}
 	for _, e := range entries {
 		r.add(e)
@@ -24,7 +24,7 @@ func revealsOf(entries []approval.Entry) *reveals {
 	return r
 }
 
-func (r *reveals) add(choice approval.Entry) {
+func (r *reveals) add(choice resulttemplate.Entry) {
 	for _, o := range choice.Options {
 		option := [2]string{choice.ID, o.ID}
 		for _, e := range choice.Calls[o.ID] {
@@ -44,9 +44,9 @@ func appendOnce(all []string, s string) []string {
 }
 
 // arrange lists the entries, each choice followed by all that its options call for.
-func (r *reveals) arrange(entries []approval.Entry) (all []approval.Entry) {
-	var add func(approval.Entry)
-	add = func(e approval.Entry) {
+func (r *reveals) arrange(entries []resulttemplate.Entry) (all []resulttemplate.Entry) {
+	var add func(resulttemplate.Entry)
+	add = func(e resulttemplate.Entry) {
 		if !hasEntry(all, e.ID) {
 			all = append(all, e)
 		}
@@ -65,8 +65,8 @@ func (r *reveals) arrange(entries []approval.Entry) (all []approval.Entry) {
 	return all
 }
 
-func hasEntry(all []approval.Entry, id string) bool {
-	return slices.ContainsFunc(all, func(e approval.Entry) bool { return e.ID == id })
+func hasEntry(all []resulttemplate.Entry, id string) bool {
+	return slices.ContainsFunc(all, func(e resulttemplate.Entry) bool { return e.ID == id })
 }
 
 // tie gives the options of a field their classes, and hides the field while no option calls for it.

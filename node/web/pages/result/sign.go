@@ -8,7 +8,7 @@ import (
 	"strings"
 
 	"motcua/crypto/digest"
-	"motcua/directory/normalize/input"
+	"motcua/directory/input"
 	"motcua/node/catalogue/printtemplate"
 	"motcua/node/catalogue/resulttemplate"
 	"motcua/node/document/pades"

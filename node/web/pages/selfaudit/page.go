@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"motcua/directory"
-	"motcua/node/base/i18n/bilingual"
+	"motcua/node/base/i18n"
 	"motcua/node/records/selfaudit"
 	"motcua/node/records/selfaudit/dossieraudit"
 	"motcua/node/records/selfaudit/money"
@@ -75,7 +75,7 @@ func (p *auditPages) currentReport(ctx context.Context) (_ selfaudit.Report, com
 	i := slices.IndexFunc(report.Checks, func(r selfaudit.Result) bool { return r.Name == money.CheckName })
 	if i < 0 {
 		i = len(report.Checks)
-		report.Checks = append(report.Checks, selfaudit.Result{Title: bilingual.Text("money.check")})
+		report.Checks = append(report.Checks, selfaudit.Result{Title: i18n.Both("money.check")})
 	}
 	if err != nil {
 		report.Checks[i].Error = err.Error()

@@ -11,7 +11,7 @@ import (
 
 	"motcua/crypto/digest"
 	"motcua/directory"
-	"motcua/directory/normalize/input"
+	"motcua/directory/input"
 	"motcua/node/account/session"
 	"motcua/node/base/workpool"
 	"motcua/node/document/pades"

@@ -13,7 +13,7 @@ import (
 
 	"motcua/crypto/digest"
 	"motcua/directory"
-	"motcua/directory/normalize/input"
+	"motcua/directory/input"
 	"motcua/node/base/workpool"
 	"motcua/node/casework/query"
 	"motcua/node/document/pades"

@@ -12,7 +12,7 @@ import (
 	"motcua/node/casework/slip"
 	"motcua/node/document/pades"
 	"motcua/node/document/signedqr"
-	"motcua/node/document/signedqr/pocket"
+	"motcua/node/document/signedqr/verifier"
 	"motcua/node/dossier/letter"
 	"motcua/node/result/printing"
 	"motcua/node/store/ledger"
@@ -162,13 +162,13 @@ func (h *stampPages) pocket(c *site.Request) error {
 	if err != nil {
 		return err
 	}
-	b, err := pocket.Page(c.Lang, keys, c.Now())
+	b, err := verifier.Page(c.Lang, keys, c.Now())
 	if err != nil {
 		return err
 	}
 	head := c.W.Header()
 	head.Set("Content-Type", "text/html; charset=utf-8")
-	head.Set("Content-Security-Policy", pocket.Policy()+"; frame-ancestors 'none'")
+	head.Set("Content-Security-Policy", verifier.Policy()+"; frame-ancestors 'none'")
 	head.Set("Permissions-Policy", "camera=(self), microphone=(), geolocation=()")
 	if c.HasParam("save") {
 		head.Set("Content-Disposition", site.Disposition(c.Lang.T("stamp.file_name")))
@@ -184,6 +184,6 @@ func (h *stampPages) pocket(c *site.Request) error {
 func pocketWorker(c *site.Request) error {
 	c.W.Header().Set("Content-Type", "text/javascript; charset=utf-8")
 	c.W.Header().Set("Content-Security-Policy", "default-src 'none'; connect-src 'self'")
-	io.WriteString(c.W, pocket.Worker)
+	io.WriteString(c.W, verifier.Worker)
 	return nil
 }

@@ -6,7 +6,6 @@ import (
 	"slices"
 
 	"motcua/node/dossier/form"
-	"motcua/node/dossier/form/sameas"
 )
 
 // Pager says which pages of a form apply with the saved answers, and what each asks. A page is named by its index.
@@ -201,7 +200,7 @@ func (p Pager) Whole(page int, posted url.Values) url.Values {
 			maps.DeleteFunc(out, func(name string, _ []string) bool { return form.Field{ID: name}.Under(at.Optional) })
 		}
 	}
-	sameas.Untick(p.Form, out, p.Saved, asked)
+	form.UntickSameAs(p.Form, out, p.Saved, asked)
 	return out
 }
 

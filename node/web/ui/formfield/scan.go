@@ -4,7 +4,7 @@ import (
 	"net/url"
 	"strings"
 
-	"motcua/node/base/lazy"
+	"motcua/directory/lazy"
 	"motcua/node/base/sorting"
 	"motcua/node/document/idcard"
 	"motcua/node/dossier"

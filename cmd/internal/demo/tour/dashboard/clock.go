@@ -6,7 +6,7 @@ import (
 
 	"motcua/cmd/internal/demo/tour"
 	"motcua/directory"
-	"motcua/directory/normalize/input"
+	"motcua/directory/input"
 	"motcua/node/base/i18n"
 )
 

@@ -19,7 +19,7 @@ import (
 
 	"motcua/cmd/internal/demo/tour"
 	"motcua/directory"
-	"motcua/node/server/https"
+	"motcua/node/base/httpclient"
 )
 
 // codeLife is how long an authenticator program shows one code.
@@ -38,7 +38,7 @@ type signIns struct {
 }
 
 func newSignIns(t *tour.Tour) *signIns {
-	options := https.ClientOptions{Timeout: time.Minute, MaxAnswer: 1 << 20, Connections: https.Connections{Direct: true}}
+	options := httpclient.Options{Timeout: time.Minute, MaxAnswer: 1 << 20, Connections: httpclient.Connections{Direct: true}}
 	return &signIns{tour: t, client: options.Client(), used: map[string]time.Time{}}
 }
 

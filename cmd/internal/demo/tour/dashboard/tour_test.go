@@ -8,8 +8,8 @@ import (
 	"testing"
 	"testing/synctest"
 
+	"motcua/cmd/internal/demo"
 	"motcua/cmd/internal/demo/history"
-	"motcua/cmd/internal/demo/retry"
 	"motcua/cmd/internal/demo/tour"
 	"motcua/directory"
 )
@@ -44,12 +44,12 @@ func TestABusyDirectoryIsAskedAgain(t *testing.T) {
 		"answers at once": {nil},
 		"busy once":       {busy, nil},
 		"late once":       {context.DeadlineExceeded, nil},
-		"stays busy":      slices.Repeat([]error{busy}, retry.Attempts),
+		"stays busy":      slices.Repeat([]error{busy}, demo.RetryAttempts),
 		"refuses":         {denied},
 	} {
 		synctest.Test(t, func(t *testing.T) {
 			asked := 0
-			err := retry.Do(t.Context(), func() error {
+			err := demo.Retry(t.Context(), func() error {
 				if asked == len(answers) {
 					t.Fatalf("%s: more than %d requests", name, asked)
 				}
@@ -72,7 +72,7 @@ func TestAnInterruptedStartAsksNoMore(t *testing.T) {
 	interrupt()
 
 	asked := 0
-	retry.Do(ctx, func() error {
+	demo.Retry(ctx, func() error {
 		asked++
 		return ctx.Err()
 	})

@@ -1,7 +1,0 @@
-//go:build !unix
-
-package owner
-
-import "io/fs"
-
-func userOf(fs.FileInfo) User { return User{} }
