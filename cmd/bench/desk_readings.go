@@ -141,7 +141,7 @@ func (r *deskRun) export(ctx context.Context, o *office.Office) error {
 	return inScratch(filepath.Dir(r.office.Dir), func(dir string) (err error) {
 		var written int
 		job := export.Job{
-			Node:  exporting{dataset.Source{Premises: o.Premises, Ledger: &o.Ledger, Looks: &o.Looks}},
+			Node:  exporting{dataset.Source{Env: o.Env, Ledger: &o.Ledger, Looks: &o.Looks}},
 			Terms: dataset.Terms{Purpose: dataset.Statistics}, Once: true,
 			Done: func(done export.Report) { written = done.Dossiers },
 		}

@@ -24,7 +24,7 @@ import (
 // node is an enrolled office's connection to the directory, shared by its clients as in an office.
 type node struct {
 	office directory.OfficeCode
-	link   *transport.Link
+	link   *transport.Transport
 	client *client.Client
 	sure   *client.Client // its questions are linearizable
 }
@@ -101,7 +101,7 @@ func apply(ctx context.Context, id *machinekey.Private, t directory.Token) (clie
 	return client.Enrol(ctx, l, t, client.Applicant{Identity: id, Addr: addr, Portal: "http://" + addr})
 }
 
-func openLink(office directory.OfficeCode, id *machinekey.Private, r replication.Resolver) (*transport.Link, error) {
+func openLink(office directory.OfficeCode, id *machinekey.Private, r replication.Resolver) (*transport.Transport, error) {
 	conn, err := net.ListenPacket("udp", "127.0.0.1:0")
 	if err != nil {
 		return nil, err

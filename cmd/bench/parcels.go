@@ -190,8 +190,8 @@ type parcelEnd struct {
 	store    *store.Store
 	blobs    *blob.Store
 	spool    *spool.Spool
-	link     *transport.Link
-	courier  *transfer.Courier
+	link     *transport.Transport
+	courier  *transfer.Service
 	paper    []byte
 	sent     atomic.Uint64
 	settled  sync.Map // of parcels under way: id → chan struct{}

@@ -35,7 +35,7 @@ func faultyProxy(t *testing.T, n *ot.Node, change func(*http.Request)) string {
 }
 
 // streamUntil receives up to a number, and returns the register and all that went wrong.
-func streamUntil(t *testing.T, r *eventconsumer.Receiver, dir string, last uint64) (file []byte, failures error) {
+func streamUntil(t *testing.T, r *eventconsumer.Consumer, dir string, last uint64) (file []byte, failures error) {
 	ctx, stop := context.WithCancel(t.Context())
 	defer stop()
 	r.Office, r.Register = ot.Commune, ot.MustOf(eventconsumer.OpenRegister(dir))
@@ -57,7 +57,7 @@ func TestEachEventIsAppliedOnceWhateverTheLineDoes(t *testing.T) {
 	_, key := n.ReadingKey(apikey.PersonalAll)
 	_, other := n.ReadingKey(apikey.PersonalNone)
 	honest := faultyProxy(t, n, func(*http.Request) {})
-	want, err := streamUntil(t, &eventconsumer.Receiver{Node: honest, Key: key, Province: province}, dir, 9)
+	want, err := streamUntil(t, &eventconsumer.Consumer{Node: honest, Key: key, Province: province}, dir, 9)
 	if err != nil || bytes.Count(want, []byte("\n")) != 9 {
 		t.Fatalf("%v\n%s", err, want)
 	}
@@ -67,19 +67,19 @@ func TestEachEventIsAppliedOnceWhateverTheLineDoes(t *testing.T) {
 		cloudevent.ErrForged: func(r *http.Request) { r.Header.Set("Authorization", "Bearer "+other) },
 	} {
 		ot.Must(t, os.Truncate(filepath.Join(dir, eventconsumer.FileName), int64(len(want)/2))) // as a power cut leaves it
-		got, err := streamUntil(t, &eventconsumer.Receiver{Node: faultyProxy(t, n, change), Key: key, Province: province}, dir, 9)
+		got, err := streamUntil(t, &eventconsumer.Consumer{Node: faultyProxy(t, n, change), Key: key, Province: province}, dir, 9)
 		if !errors.Is(err, noticed) || !bytes.Equal(got, want) {
 			t.Errorf("%v, want %v\n%s", err, noticed, got)
 		}
 	}
 
-	stranger := &eventconsumer.Receiver{Node: honest, Key: key, Province: directory.Fingerprint{}}
+	stranger := &eventconsumer.Consumer{Node: honest, Key: key, Province: directory.Fingerprint{}}
 	got, err := streamUntil(t, stranger, t.TempDir(), 9)
 	if !errors.Is(err, cloudevent.ErrProvince) || len(got) > 0 {
 		t.Errorf("for another province: %v, want %v\n%s", err, cloudevent.ErrProvince, got)
 	}
 
-	got, err = streamUntil(t, &eventconsumer.Receiver{Node: honest, Key: "wrong", Province: province}, t.TempDir(), 9)
+	got, err = streamUntil(t, &eventconsumer.Consumer{Node: honest, Key: "wrong", Province: province}, t.TempDir(), 9)
 	if !strings.Contains(fmt.Sprint(err), "the node refuses") || len(got) > 0 {
 		t.Errorf("with a wrong key: %v, want a refusal\n%s", err, got)
 	}

@@ -22,7 +22,7 @@ const pairProtocol = "bench/1"
 
 // pair is two links of this process with a line between them.
 type pair struct {
-	from, to *transport.Link
+	from, to *transport.Transport
 	book     addressBook
 	read     atomic.Int64
 	last     atomic.Int64 // Unix nanoseconds, when the last bytes were read
@@ -83,7 +83,7 @@ func newPair(ctx context.Context, w *Wire) (p *pair, err error) {
 	return p, p.connect(ctx)
 }
 
-func (p *pair) open(i int, id *machinekey.Private) (*transport.Link, error) {
+func (p *pair) open(i int, id *machinekey.Private) (*transport.Transport, error) {
 	conn, err := net.ListenUDP("udp4", net.UDPAddrFromAddrPort(netip.MustParseAddrPort("127.0.0.1:0")))
 	if err != nil {
 		return nil, err
@@ -111,7 +111,7 @@ func (p *pair) connect(ctx context.Context) error {
 }
 
 func (p *pair) close() {
-	for _, l := range []*transport.Link{p.from, p.to} {
+	for _, l := range []*transport.Transport{p.from, p.to} {
 		if l != nil {
 			l.Close()
 		}

@@ -23,7 +23,7 @@ func eventsReceiveCommand() *cli.Command {
 	out := c.Flags.String("out", "", "`folder` for "+eventconsumer.FileName+" (made if missing)")
 	listen := c.Flags.String("listen", "", "be the key's webhook at this `address:port` (default: follow the stream)")
 	c.Run = func(ctx context.Context, std cli.Stdio, _ []string) (err error) {
-		r := eventconsumer.Receiver{
+		r := eventconsumer.Consumer{
 			Node:    strings.TrimSuffix(strings.TrimRight(*from, "/"), "/api/v1"),
 			Key:     strings.TrimSpace(os.Getenv("MOTCUA_KEY")),
 			Office:  directory.OfficeCode(strings.ToUpper(*office)),

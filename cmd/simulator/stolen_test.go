@@ -114,7 +114,7 @@ type theft struct {
 
 	office   directory.OfficeCode // that is stolen
 	keys     *machinekey.Private
-	link     *transport.Link
+	link     *transport.Transport
 	officer  directory.Account              // of that office, as it has cached them
 	puppet   directory.Account              // the thief's own
 	sessions map[directory.AccountID]string // that the thief has signed

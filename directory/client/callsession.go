@@ -28,7 +28,7 @@ const (
 
 // sessions are those of one client, by server.
 type sessions struct {
-	link    *transport.Link
+	link    *transport.Transport
 	servers *serverOrder
 
 	mu    sync.Mutex
@@ -36,7 +36,7 @@ type sessions struct {
 	alone map[string]time.Time // servers without sessions, and until when that is believed
 }
 
-func newSessions(l *transport.Link, servers *serverOrder) *sessions {
+func newSessions(l *transport.Transport, servers *serverOrder) *sessions {
 	return &sessions{link: l, servers: servers, open: map[string]*session{}, alone: map[string]time.Time{}}
 }
 

@@ -30,7 +30,7 @@ type stage struct {
 type actor struct {
 	t        *testing.T
 	name     string
-	link     *transport.Link
+	link     *transport.Transport
 	sessions atomic.Int32 // streams of the protocol that were opened
 	mute     atomic.Bool  // no beats
 
@@ -66,7 +66,7 @@ func play(t *testing.T, n int, f func(s *stage)) {
 	t.Helper()
 	synctest.Test(t, func(t *testing.T) {
 		net, book := replicationtest.NewNetwork(), replicationtest.NewBook()
-		open := func(name, addr string, key byte) *transport.Link {
+		open := func(name, addr string, key byte) *transport.Transport {
 			id := directorytest.Identity(key)
 			book.Add(replication.Name(name), addr, id.Public())
 			l, err := transport.New(transport.Config{Name: replication.Name(name), Identity: id, Resolver: book, Conn: net.Listen(addr)})

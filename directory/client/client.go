@@ -44,7 +44,7 @@ type Client struct {
 
 // core is what clients of every freshness share.
 type core struct {
-	link *transport.Link
+	link *transport.Transport
 	log  *slog.Logger
 
 	mu   sync.Mutex
@@ -58,7 +58,7 @@ type core struct {
 }
 
 // New makes a client, whose calls go over the link to the members that the replica knows.
-func New(l *transport.Link, r Replica) *Client {
+func New(l *transport.Transport, r Replica) *Client {
 	c := &core{link: l, log: slog.New(slog.DiscardHandler), servers: &serverOrder{replica: r}}
 	c.sessions = newSessions(l, c.servers)
 	rand.Read(c.salt[:])

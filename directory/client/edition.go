@@ -158,7 +158,7 @@ var ErrBusy = errors.New("it hands out too many editions just now")
 // has none. The other side waits for one as long as is said, at most MaxWait. Coming, unless nil, is called once it
 // begins to come.
 func AskEdition(
-	ctx context.Context, l *transport.Link, from replication.Name, held edition.Held, wait time.Duration, coming func(),
+	ctx context.Context, l *transport.Transport, from replication.Name, held edition.Held, wait time.Duration, coming func(),
 ) ([]byte, error) {
 	ctx, cancel := context.WithTimeout(ctx, transferTime)
 	defer cancel()

@@ -72,9 +72,9 @@ func (s tray) Update(held edition.Held) ([]byte, error) {
 func (s tray) Changed() <-chan struct{} { return s.changed }
 
 // pairOf is a node's link and a server's.
-func pairOf(t *testing.T) (node, server *transport.Link, net *replicationtest.Network) {
+func pairOf(t *testing.T) (node, server *transport.Transport, net *replicationtest.Network) {
 	net, book := replicationtest.NewNetwork(), replicationtest.NewBook()
-	open := func(name replication.Name, addr string, key byte) *transport.Link {
+	open := func(name replication.Name, addr string, key byte) *transport.Transport {
 		id := directorytest.Identity(key)
 		book.Add(name, addr, id.Public())
 		l, err := transport.New(transport.Config{Name: name, Identity: id, Resolver: book, Conn: net.Listen(addr)})

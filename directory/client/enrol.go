@@ -33,7 +33,7 @@ type Welcome struct {
 // that the token does not vouch for: the servers by their keys, the genesis by its digest, the edition by the members
 // in it. The directory makes the machine the office's only once it has judged and kept all that; until then nothing
 // changes for the machine that the office has. Done again after a lost answer it returns the same.
-func Enrol(ctx context.Context, l *transport.Link, t directory.Token, a Applicant) (Welcome, error) {
+func Enrol(ctx context.Context, l *transport.Transport, t directory.Token, a Applicant) (Welcome, error) {
 	q, err := application(t, a)
 	if err != nil {
 		return Welcome{}, fmt.Errorf("enrol %s: %w", t.Office, err)
@@ -80,7 +80,7 @@ func (e *elsewhere) Unwrap() error { return e.error }
 
 // joining is the conversation with one server.
 type joining struct {
-	l     *transport.Link
+	l     *transport.Transport
 	token directory.Token
 	at    directory.TokenServer
 	keep  func(Welcome) error

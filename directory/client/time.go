@@ -15,7 +15,7 @@ const TimeProtocol = "time/1"
 const maxTimeMessage = 16 // bytes
 
 // ServeTime answers the questions for the time on a link. Now returns the zero time while it is not sure.
-func ServeTime(l *transport.Link, now func() time.Time) {
+func ServeTime(l *transport.Transport, now func() time.Time) {
 	l.Handle(TimeProtocol, transport.Known, func(_ context.Context, _ transport.Caller, s *transport.Stream) {
 		s.SetStall(patience)
 		if s.Send(max(0, now().UnixMilli())) != nil {
@@ -25,7 +25,7 @@ func ServeTime(l *transport.Link, now func() time.Time) {
 }
 
 // AskTime returns the time of a server or node, the zero time if it is not sure.
-func AskTime(ctx context.Context, l *transport.Link, of replication.Name) (time.Time, error) {
+func AskTime(ctx context.Context, l *transport.Transport, of replication.Name) (time.Time, error) {
 	s, err := l.Dial(ctx, of, TimeProtocol)
 	if err != nil {
 		return time.Time{}, err

@@ -34,7 +34,7 @@ type reply struct {
 
 // Client is a node's side.
 type Client struct {
-	Link    *transport.Link
+	Link    *transport.Transport
 	Servers func() []replication.Name
 }
 
@@ -69,7 +69,7 @@ func (c Client) askServer(ctx context.Context, name replication.Name, q Request)
 }
 
 // Serve is the transport.Handler of Protocol, for known peers.
-func (g *Gateway) Serve(ctx context.Context, from transport.Caller, s *transport.Stream) {
+func (g *Service) Serve(ctx context.Context, from transport.Caller, s *transport.Stream) {
 	var q Request
 	s.SetDeadline(time.Now().Add(callTime))
 	if s.Receive(&q, maxMessage) != nil {

@@ -21,9 +21,9 @@ import (
 	"motcua/replication/transport"
 )
 
-// Gateway is that of one server. All fields are required.
-type Gateway struct {
-	Link    *transport.Link
+// Service is that of one server. All fields are required.
+type Service struct {
+	Link    *transport.Transport
 	Look    func(func(state.Reader) error) error // reads this server's tables
 	Propose func(context.Context, command.Command) error
 	Allow   func(office string) bool // false for one that asks too often
@@ -40,13 +40,13 @@ type Secret struct {
 }
 
 // Deposit keeps a secret and returns its reference. Nobody gets it before published settings refer to it.
-func (g *Gateway) Deposit(ctx context.Context, q Secret) (string, error) {
+func (g *Service) Deposit(ctx context.Context, q Secret) (string, error) {
 	s := settings.Service{Server: q.Server, Secret: settings.ReferencePrefix + rand.Text()}
 	return s.Secret, g.Propose(ctx, &command.Deposit{Name: s.Deposit(), Value: q.Value})
 }
 
 // NewAuthority makes an authority for a domain and returns its certificate. It signs nothing before that is published.
-func (g *Gateway) NewAuthority(ctx context.Context, domain string) (string, error) {
+func (g *Service) NewAuthority(ctx context.Context, domain string) (string, error) {
 	root, key, err := ca.NewRoot(domain, g.Now())
 	if err != nil {
 		return "", directory.Errorf("make authority", directory.Invalid, "%v", err)
@@ -58,12 +58,12 @@ func keyDeposit(root string) string { return "authority/" + digest.Of([]byte(roo
 
 func hostDeposit(host string) string { return "host/" + host }
 
-func (g *Gateway) deposited(name string) (value []byte, err error) {
+func (g *Service) deposited(name string) (value []byte, err error) {
 	err = g.Look(func(r state.Reader) (err error) { value, err = state.Deposited(r, name); return err })
 	return value, err
 }
 
-func (g *Gateway) answer(ctx context.Context, from replication.Name, q Request) ([]byte, error) {
+func (g *Service) answer(ctx context.Context, from replication.Name, q Request) ([]byte, error) {
 	if !g.Allow(string(from)) || len(q.Hosts) > MaxHosts {
 		return nil, errors.New("this office asks too often, or for too many names")
 	}
@@ -100,7 +100,7 @@ func provinceHost(annexes []directory.Annex, today directory.Date) string {
 }
 
 // Mail returns the province's mail server, and its password if it needs one.
-func (g *Gateway) Mail() (m settings.Mail, password []byte, err error) {
+func (g *Service) Mail() (m settings.Mail, password []byte, err error) {
 	err = g.Look(func(r state.Reader) error {
 		annexes, err := state.Annexes(r)
 		m = settings.In(directory.AnnexOn(annexes, settings.Annex, directory.DateOf(g.Now()))).Mail
@@ -112,7 +112,7 @@ func (g *Gateway) Mail() (m settings.Mail, password []byte, err error) {
 	return m, password, err
 }
 
-func (g *Gateway) secret(s settings.Settings, name string) ([]byte, error) {
+func (g *Service) secret(s settings.Settings, name string) ([]byte, error) {
 	if name != s.Mail.Deposit() && name != s.SMS.Deposit() {
 		return nil, errors.New("the settings in force do not refer to that secret")
 	}
@@ -123,7 +123,7 @@ func (g *Gateway) secret(s settings.Settings, name string) ([]byte, error) {
 	return value, err
 }
 
-func (g *Gateway) certify(s settings.Settings, office replication.Name, q Request) ([]byte, error) {
+func (g *Service) certify(s settings.Settings, office replication.Name, q Request) ([]byte, error) {
 	root, err := ca.ParseRoot(s.Authority)
 	if err != nil {
 		return nil, err
@@ -144,7 +144,7 @@ func serves(n directory.Node, host string) bool {
 }
 
 // holder is the office that a name belongs to, "" for none.
-func (g *Gateway) holder(host string) (office directory.OfficeCode, err error) {
+func (g *Service) holder(host string) (office directory.OfficeCode, err error) {
 	err = g.Look(func(r state.Reader) error {
 		code, err := state.Deposited(r, hostDeposit(host))
 		if code == nil {
@@ -160,7 +160,7 @@ func (g *Gateway) holder(host string) (office directory.OfficeCode, err error) {
 }
 
 // claim gives an office a name that no other portal has. IP addresses belong to nobody: many offices use the same.
-func (g *Gateway) claim(ctx context.Context, office directory.OfficeCode, host string) error {
+func (g *Service) claim(ctx context.Context, office directory.OfficeCode, host string) error {
 	if holder, err := g.holder(host); err != nil || holder == office || net.ParseIP(host) != nil {
 		return err
 	}

@@ -16,7 +16,7 @@ func TestOnlySecretsInForceAreHandedOut(t *testing.T) {
 	moved := settings.Service{Server: "smtp://other.example.vn", Secret: mail.Secret}
 	s := settings.Settings{Authority: "root", Mail: settings.Mail{Service: moved}}
 	for _, name := range []string{keyDeposit(s.Authority), mail.Deposit(), ""} {
-		if _, err := new(Gateway).secret(s, name); err == nil {
+		if _, err := new(Service).secret(s, name); err == nil {
 			t.Errorf("%q is handed out", name)
 		}
 	}

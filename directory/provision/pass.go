@@ -32,7 +32,7 @@ const (
 )
 
 // Pass passes the connections of browsers on until ctx ends. It closes the listener.
-func (g *Gateway) Pass(ctx context.Context, l net.Listener) {
+func (g *Service) Pass(ctx context.Context, l net.Listener) {
 	Accept(ctx, l, func(browser net.Conn) { g.pass(ctx, browser) })
 }
 
@@ -64,7 +64,7 @@ func Accept(ctx context.Context, l net.Listener, serve func(browser net.Conn)) {
 	}
 }
 
-func (g *Gateway) pass(ctx context.Context, browser net.Conn) {
+func (g *Service) pass(ctx context.Context, browser net.Conn) {
 	from := network(browser.RemoteAddr())
 	host, hello := ReadHello(browser)
 	office, _ := g.holder(host)

@@ -10,7 +10,7 @@ import (
 )
 
 func openGateway(s *Server) {
-	s.gateway = &provision.Gateway{
+	s.gateway = &provision.Service{
 		Link: s.link, Look: s.store.look, Now: s.cfg.Now, Log: s.log,
 		Allow: func(office string) bool { return s.limits.allow(directory.OfficeCode(office)) },
 		Propose: func(ctx context.Context, c command.Command) error {

@@ -32,7 +32,7 @@ type custody struct {
 	store     *store
 	log       *slog.Logger
 	relay     *relay.Relay
-	guardian  *backupserver.Guardian
+	guardian  *backupserver.Server
 	stores    *backupserver.Stores
 	policy    *guardianPolicy
 	watch     *storeWatch

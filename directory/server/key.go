@@ -52,7 +52,7 @@ const minKeyDigits = 8
 type keyAdmin struct {
 	store  *store
 	member *membership
-	link   *transport.Link
+	link   *transport.Transport
 	gossip *gossip.Gossip
 	now    func() time.Time
 }

@@ -87,7 +87,7 @@ func TestKeysThatWereReplacedAreAStrangers(t *testing.T) {
 	})
 }
 
-func opens(l *transport.Link, to replication.Name, proto string) error {
+func opens(l *transport.Transport, to replication.Name, proto string) error {
 	ctx, cancel := context.WithTimeout(context.Background(), 20*time.Second)
 	defer cancel()
 	s, err := l.Dial(ctx, to, proto)

@@ -195,7 +195,7 @@ func (t JoinToken) Redeem(
 	return r.Welcome, nil
 }
 
-func (t JoinToken) ask(ctx context.Context, l *transport.Link, card []byte) (r joinReply, err error) {
+func (t JoinToken) ask(ctx context.Context, l *transport.Transport, card []byte) (r joinReply, err error) {
 	ctx, cancel := context.WithTimeout(ctx, joinTime)
 	defer cancel()
 	st, err := l.DialPinned(ctx, t.Issuer.Addr, t.Issuer.TLSID, joinProtocol)

@@ -80,10 +80,10 @@ type Server struct {
 	started time.Time
 
 	roster  *roster
-	link    *transport.Link
+	link    *transport.Transport
 	gossip  *gossip.Gossip
 	monitor *monitor.Monitor
-	gateway *provision.Gateway
+	gateway *provision.Service
 	depot   *depot.Depot
 	limits  *limits
 	jobs    *job.Runner

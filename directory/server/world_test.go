@@ -223,7 +223,7 @@ type node struct {
 	office  directory.OfficeCode
 	addr    string
 	id      *machinekey.Private
-	link    *transport.Link
+	link    *transport.Transport
 	replica *replica.Replica
 	*client.Client
 }

@@ -20,7 +20,7 @@ import (
 
 // Accounts registers people, checks their passwords, and makes the changes that they ask for.
 type Accounts struct {
-	*env.Premises
+	*env.Env
 	Rights    *Rights
 	SignIns   *SignIns
 	Servers   Servers
@@ -230,7 +230,7 @@ func (ac *Accounts) fetchAccount(ctx context.Context, id directory.AccountID) (d
 
 	held, _ := ac.Rights.accountHere(id) // without a copy, this office knows only what ctx shows
 	known := client.Known{Name: held.Name, Identity: held.Identity, Verifier: held.Verifier}
-	a, err := ac.Servers.Logins.AccountByID(vouched.Knowing(ctx, ac.Premises, known), id)
+	a, err := ac.Servers.Logins.AccountByID(vouched.Knowing(ctx, ac.Env, known), id)
 	if err != nil {
 		return a, err
 	}

@@ -92,7 +92,7 @@ func (pf *Proofs) WithContacts(ctx context.Context, a directory.Account, g direc
 			break
 		}
 		if ask {
-			pf.Declare(vouched.Naming(ctx, pf.Accounts.Premises, a.Name, a.Identity), g, string(a.ID))
+			pf.Declare(vouched.Naming(ctx, pf.Accounts.Env, a.Name, a.Identity), g, string(a.ID))
 		}
 		if held, err := pf.Accounts.Rights.accountHere(a.ID); err == nil {
 			a = withKnownContacts(a, held)

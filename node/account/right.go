@@ -16,7 +16,7 @@ import (
 
 // Rights knows what each member of staff may see and do.
 type Rights struct {
-	*env.Premises
+	*env.Env
 }
 
 // IsAdmin tells whether an account is an admin of this office today, of its own: that role is not delegated.

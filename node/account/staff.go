@@ -17,7 +17,7 @@ import (
 
 // Staff is what officers change of others' accounts: roles, delegations and resets.
 type Staff struct {
-	*env.Premises
+	*env.Env
 	Accounts *Accounts
 	Rights   *Rights
 }

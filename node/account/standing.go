@@ -19,7 +19,7 @@ import (
 
 // SignIns keeps what this node knows of sessions and of the second factors that were shown.
 type SignIns struct {
-	*env.Premises
+	*env.Env
 	Revocations *revocation.Register // may be nil
 
 	spend  atomic.Bool // a recovery code was used and the directory may not know

@@ -17,7 +17,7 @@ import (
 
 // morning runs the drills of an office that is switched on for an hour, at eight on a day.
 func (o *office) morning(day int) restorecheck.Record {
-	d := &restorecheck.Driller{
+	d := &restorecheck.Checker{
 		Dir: filepath.Join(o.dir, "drill"), Self: o.name, Resolver: o.w.book, Backup: o.stream, Store: o.store,
 		Blobs: o.blobs, Options: store.Options{NoMerging: true}, Log: slog.New(slog.DiscardHandler),
 		Now: func() time.Time { return time.Date(2027, 1, day, 1, 0, 0, 0, time.UTC) },

@@ -69,12 +69,12 @@ type machine struct {
 	addr string
 	id   *machinekey.Private
 	dir  string
-	link *transport.Link
+	link *transport.Transport
 	off  func()
 	// former tells that it has stopped serving as a guardian.
 	former bool
 	// kept is the guardian that it runs, whose clock is ahead by skew, a duration.
-	kept *backupserver.Guardian
+	kept *backupserver.Server
 	skew atomic.Int64
 	// stores are those that it serves.
 	stores *backupserver.Stores
@@ -115,7 +115,7 @@ func (w *world) keeper(name replication.Name, quota int64) *machine {
 	return m
 }
 
-func (m *machine) keep(quota int64) *backupserver.Guardian {
+func (m *machine) keep(quota int64) *backupserver.Server {
 	g, err := backupserver.Open(backupserver.Config{
 		Dir: filepath.Join(m.dir, "kept"), Link: m.link, Resolver: m.w.book, Serves: func(n replication.Name) bool {
 			return n != "stranger" && !m.former

@@ -33,7 +33,7 @@ type Source struct {
 	Dir       string // of what is fetched; its files may be there already in part
 	Self      replication.Name
 	Identity  *machinekey.Private
-	Link      *transport.Link
+	Link      *transport.Transport
 	Guardians []replication.Name
 	Resolver  replication.Resolver
 	Blobs     *blob.Store

@@ -56,7 +56,7 @@ type Config struct {
 	Dir  string // of its state
 	Self replication.Name
 	Ring *machinekey.Ring
-	Link *transport.Link
+	Link *transport.Transport
 	// Guardians returns those who may be this node's guardian, the first choice first.
 	Guardians func() []replication.Name
 	Key       *backupserver.KeyFile
@@ -75,7 +75,7 @@ type Config struct {
 	// Closed returns the closed offices that this one has taken over from. It may be nil.
 	Closed func() ([]Closed, error)
 	// Local is this node's own guardian, which may have the backup of a closed office. It may be nil.
-	Local *backupserver.Guardian
+	Local *backupserver.Server
 	// Via returns the servers through which a store is reached: see [backupserver.Route]. It may be nil.
 	Via func(store replication.Name) []replication.Name
 	// Wanted returns the guardian to which the backup is to move from its present one, or "": see [Streamer.Move].

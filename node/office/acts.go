@@ -25,7 +25,7 @@ import (
 // Each takes the actor, who must have a role at this office, and the token of the form that it came from. The same
 // token has no second effect and gets the same answer. The error is a *dossier.Rule where the law forbids the act.
 type Acts struct {
-	*env.Premises
+	*env.Env
 	Arrivals *Arrivals
 	Ledger   *ledger.Ledger
 	Post     *Post
@@ -113,7 +113,7 @@ func (ac *Acts) Record(
 	}
 
 	decide := func(held ledger.Held, by dossier.Act) (dossier.Event, error) {
-		if kind == action.MemoReturned && !ledger.MayReturnMemo(ac.Premises, held.Plan, held.State) {
+		if kind == action.MemoReturned && !ledger.MayReturnMemo(ac.Env, held.Plan, held.State) {
 			return dossier.Event{}, noMemoToReturn()
 		}
 

@@ -30,7 +30,7 @@ import (
 
 // Answers serves the questions of other offices.
 type Answers struct {
-	*env.Premises
+	*env.Env
 	Ledger   *ledger.Ledger
 	Looks    *ledger.Looks
 	Mover    *filing.Mover
@@ -59,7 +59,7 @@ type Answers struct {
 	Portal interface {
 		LineAnswer(store.Row) peer.Answer
 		OpenOwn(context.Context, digest.Digest, []dossier.Attachment, digest.Digest) (peer.File, io.ReadCloser, error)
-		OwnSheet(store.Row) (overview.Sheet, error)
+		OwnSheet(store.Row) (overview.Overview, error)
 		ServeTrack(replication.Name, peer.Question) (peer.Answer, error)
 	}
 	packHeadline func(store.Row) []byte
@@ -231,7 +231,7 @@ func (an *Answers) serveApplicant(
 func (an *Answers) demandVoucher(
 	ctx context.Context, from replication.Name, kind peer.QuestionKind, id directory.AccountID, row store.Row,
 ) error {
-	if !an.Strict() || vouched.Follows(an.Premises, string(from), row.Chain) {
+	if !an.Strict() || vouched.Follows(an.Env, string(from), row.Chain) {
 		return nil
 	}
 

@@ -27,7 +27,7 @@ import (
 
 // Arrivals decides what the parcels of other offices change here.
 type Arrivals struct {
-	*env.Premises
+	*env.Env
 	Topics map[string]ledger.Reader // of the office's own services
 	added  *module.Set              // see [Office.Declare]
 	asker  *peer.Asker
@@ -235,7 +235,7 @@ func (ar *Arrivals) takeRequest(from string, b message.Request) (ledger.Change, 
 		Extra: func(t *store.Tx) error { return ar.storeRequest(t, root.Chain, asked.ID, copies) },
 	}
 	sentOn := asked.ID == root.Children[0].ID && asked.Untouched() && root.ArrivedAt == 0
-	if root.OnItsWay() && !asker.IsChild || sentOn && atOwnCounter(ar.Premises, root.Origin, root.Submission) {
+	if root.OnItsWay() && !asker.IsChild || sentOn && atOwnCounter(ar.Env, root.Origin, root.Submission) {
 		return ar.beginOnArrival(c, root, asked, pl)
 	}
 	return c, nil

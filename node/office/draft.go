@@ -33,7 +33,7 @@ import (
 
 // Drafts are what applicants write and send: submissions, replies and withdrawals.
 type Drafts struct {
-	*env.Premises
+	*env.Env
 	Acts     *Acts
 	Arrivals *Arrivals
 	Ledger   *ledger.Ledger
@@ -123,7 +123,7 @@ func (dr *Drafts) StartAll(ctx context.Context, c env.Citizen, all []NewDraft) (
 }
 
 func (dr *Drafts) newDraft(n NewDraft) (d ledger.Draft, err error) {
-	p, ok := inbox.Offered(dr.Premises, n.Procedure)
+	p, ok := inbox.Offered(dr.Env, n.Procedure)
 	if !ok {
 		return d, directory.Errorf("start", directory.NotFound, "procedure %s is not in force today", n.Procedure)
 	}
@@ -131,7 +131,7 @@ func (dr *Drafts) newDraft(n NewDraft) (d ledger.Draft, err error) {
 		return d, directory.Errorf("start", directory.Invalid, "office %s is not in charge of procedure %s",
 			n.Office, n.Procedure)
 	}
-	if !inbox.Reaches(dr.Premises, p, string(n.Office)) {
+	if !inbox.Reaches(dr.Env, p, string(n.Office)) {
 		return d, directory.Errorf("start", directory.NotFound,
 			"office %s has no node in edition %d, so nothing can be handed in to it from here; go to its desk",
 			n.Office, dr.Directory.Number())
@@ -216,7 +216,7 @@ func (dr *Drafts) draftView(c env.Citizen, d ledger.Draft, kept store.Draft) (qu
 		Delivery: demands.Delivery.Granted(d.Delivery), Case: d.Case, Ticks: d.Ticks, Terms: demands,
 		ID: kept.ID, Procedure: demands.Procedure, Office: dr.Ref(d.Office, dr.Today()), Answers: d.Answers,
 		Updated: env.Millis(kept.Updated),
-		For:     d.For, Counter: dr.Ref(inbox.For(dr.Premises, d.Office), dr.Today()),
+		For:     d.For, Counter: dr.Ref(inbox.For(dr.Env, d.Office), dr.Today()),
 		Alias: d.Code, Mark: dr.markOf(d, demands),
 		Papers: query.SafeNames(overview.Files(d.Papers)),
 	}

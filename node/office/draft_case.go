@@ -40,7 +40,7 @@ func (dr *Drafts) markOf(d ledger.Draft, t terms.Terms) string {
 		return d.Mark().Short()
 	}
 
-	current, _ := inbox.Offered(dr.Premises, d.Procedure)
+	current, _ := inbox.Offered(dr.Env, d.Procedure)
 	checked := fmt.Appendln(nil, d.Mark(), current.Version, t.Chosen(), t.Procedure.Limit, t.Fees.Total())
 	return digest.Of(checked).Short()
 }

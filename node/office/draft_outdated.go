@@ -34,7 +34,7 @@ var (
 
 // whyOutdated returns one of the reasons, or false. A reply or correction keeps the version of its dossier.
 func (dr *Drafts) whyOutdated(d ledger.Draft) (directory.Text, bool) {
-	current, inForce := inbox.Offered(dr.Premises, d.Procedure)
+	current, inForce := inbox.Offered(dr.Env, d.Procedure)
 	switch {
 	case d.Reply != nil:
 	case !inForce:

@@ -41,11 +41,11 @@ func performer(ac *Acts) ledger.Performer {
 
 // ChooseDelivery notes in a draft how its result is to be returned.
 func (dr *Drafts) ChooseDelivery(ctx context.Context, c env.Citizen, id string, to dossier.Delivery) error {
-	if err := delivery.Check(dr.Premises, to); err != nil {
+	if err := delivery.Check(dr.Env, to); err != nil {
 		return err
 	}
 	return dr.changeDraft(ctx, c, id, func(_ *store.Tx, d *ledger.Draft) error {
-		d.Delivery = to.At(inbox.For(dr.Premises, d.Office))
+		d.Delivery = to.At(inbox.For(dr.Env, d.Office))
 		return dr.termsOf(c, *d).Delivery.Check(d.Delivery)
 	})
 }

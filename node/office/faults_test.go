@@ -284,7 +284,7 @@ func (v *sufferer) begin(c directory.OfficeCode) {
 	must(t, err)
 	v.Spool, err = spool.Open(filepath.Join(v.Dir, "spool"))
 	must(t, err)
-	var post *transfer.Courier
+	var post *transfer.Service
 	v.Office = office.New(office.Config{
 		Code: c, Identity: v.Identity, Store: st, Blobs: bl, Spool: mortalSpool{v.Spool, v}, Directory: v.w.Tables(),
 		Catalogue: v.w.Tables(), Calls: callsOf(deaf{}), Peers: near{v.w, c},

@@ -83,7 +83,7 @@ func (dr *Drafts) Edit(ctx context.Context, c env.Citizen, id string, change fun
 // Renew makes a draft of an older one, with a code of its own, for the procedure and office as they are today. It
 // drops the answers that today's form does not take, and where papers came from: the old one may be anybody's file.
 func (dr *Drafts) Renew(old ledger.Draft) (ledger.Draft, error) {
-	p, _ := inbox.Offered(dr.Premises, old.Procedure)
+	p, _ := inbox.Offered(dr.Env, old.Procedure)
 	_, office := dr.Routes.Heirs().InCharge(p)
 	office = cmp.Or(office, dr.Routes.StandsFor(directory.OfficeCode(old.Office)))
 	d, err := dr.newDraft(NewDraft{Procedure: old.Procedure, Office: office, Case: old.Case})
@@ -96,7 +96,7 @@ func (dr *Drafts) Renew(old ledger.Draft) (ledger.Draft, error) {
 	d.For, d.Person, d.Giver, d.From = dr.whom.renewed(old.For, p), old.Person, old.Giver, old.From
 	desk := directory.OfficeCode(old.Delivery.Desk)
 	if old.Delivery.Validate() == nil && (desk == "" || dr.Routes.IsOpen(desk) && !dr.Routes.IsGone(string(desk))) {
-		d.Delivery = old.Delivery.At(inbox.For(dr.Premises, d.Office))
+		d.Delivery = old.Delivery.At(inbox.For(dr.Env, d.Office))
 	}
 	p, f, err := dr.formOf(d)
 	if err != nil {

@@ -18,7 +18,7 @@ func (ac *Acts) following(ctx context.Context, held ledger.Held, event dossier.E
 	if err := reportable(ctx, ac.Asker, held, event.Kind); err != nil {
 		return ledger.Change{}, err
 	}
-	if err := survivesGoingBack(ac.Premises, event.Kind); err != nil {
+	if err := survivesGoingBack(ac.Env, event.Kind); err != nil {
 		return ledger.Change{}, err
 	}
 

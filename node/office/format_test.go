@@ -62,7 +62,7 @@ func formats(t testing.TB) (out []golden.Format) {
 	file := overview.File{
 		Blob: digest.Of([]byte("f")), Name: "đơn.pdf", MediaType: "application/pdf", Size: 9, Requirement: "form",
 	}
-	whole := overview.Sheet{
+	whole := overview.Overview{
 		Version: 1, Chain: digest.Of([]byte("root")), Code: tr.Code, Alias: tr.Alias, Status: "waiting",
 		ProcCode: "1.001776", ProcVersion: 2,
 		Office: overview.Ref{Code: xa}, Holder: overview.Ref{Code: huyen}, Portal: overview.Ref{Code: bien},
@@ -117,13 +117,13 @@ func formats(t testing.TB) (out []golden.Format) {
 				Before: []byte("{}"),
 			},
 		},
-		"sheet-asked": overview.Sheet{
+		"sheet-asked": overview.Overview{
 			Version: 1, Ask: overview.Ask{ID: digest.Of([]byte("a")), Since: 1, Until: 2, Wants: wants, Note: "n"},
 			Cause: dossier.Withdrawn, Papers: []overview.File{{Added: 3}},
 			History: []overview.Event{{Wants: wants, Cause: dossier.Withdrawn}},
 		},
 		"status-owed": message.Status{Chain: []signed.Record{ev}, Track: tr, Bill: bill},
-		"sheet-owed": overview.Sheet{
+		"sheet-owed": overview.Overview{
 			Version: 1, Bill: bill, FeeAccount: &vietqr.Account{Bank: "970436", Number: "0123456789", Holder: "UBND"},
 			History: []overview.Event{{Amount: 8000, Receipt: "AA/26P 0000007"}},
 		},

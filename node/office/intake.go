@@ -55,7 +55,7 @@ func (ac *Acts) accept(
 	if err != nil {
 		return "", err
 	}
-	filed, err := (&entered.Memory{Premises: ac.Premises}).WithTerms(waiting.Submission)
+	filed, err := (&entered.Memory{Env: ac.Env}).WithTerms(waiting.Submission)
 	if err != nil {
 		return "", err
 	}
@@ -114,7 +114,7 @@ func (ac *Acts) Admit(
 		return err
 	}
 
-	batch.Plan.OwnCounter = atOwnCounter(ac.Premises, by.Office, submission)
+	batch.Plan.OwnCounter = atOwnCounter(ac.Env, by.Office, submission)
 	acceptance := dossier.Acceptance{Code: code, Due: due.Unix(), Calendar: explanation.Calendar}
 	event, err := dossier.Accept(batch.State, signed, batch.Plan, by, acceptance)
 	if err != nil {

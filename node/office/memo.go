@@ -79,7 +79,7 @@ func (ac *Acts) replacesMemo(k action.Kind, h ledger.Held) bool {
 
 	i, left := h.Plan.Next(h.State)
 	if k == action.StepDone {
-		return left && ledger.MemoGoesWithReport(ac.Premises, h, i)
+		return left && ledger.MemoGoesWithReport(ac.Env, h, i)
 	}
 	return left && ledger.MemoDecision(h.Plan, i) != "" && h.Plan.Places[i-1] == h.State.Office
 }

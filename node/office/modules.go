@@ -106,7 +106,7 @@ func (o *Office) featureModules() []module.Module {
 		o.Endings.Module(),
 		o.Feed.Module(),
 		o.Figures.Module(),
-		o.charges(o.Premises).Module(),
+		o.charges(o.Env).Module(),
 		o.CentreInbox.Module(),
 		o.Liaison.Module(),
 		o.Messages.Module(),
@@ -141,10 +141,10 @@ func (o *Office) featureModules() []module.Module {
 		team.Module(),
 		payment.Module(&o.Till),
 		query.Module(),
-		warnings.Module(o.Premises),
+		warnings.Module(o.Env),
 	}
 }
 
-func (o *Office) charges(here *env.Premises) *attribution.Service {
-	return &attribution.Service{Premises: here, Ledger: &o.Ledger, Asker: &o.Asker, Post: &o.Post}
+func (o *Office) charges(here *env.Env) *attribution.Service {
+	return &attribution.Service{Env: here, Ledger: &o.Ledger, Asker: &o.Asker, Post: &o.Post}
 }

@@ -73,7 +73,7 @@ import (
 
 // Office is the rooms of one office, wired together. Each is safe for concurrent use.
 type Office struct {
-	*env.Premises
+	*env.Env
 	Looks    ledger.Looks
 	Ledger   ledger.Ledger
 	Rights   account.Rights
@@ -86,11 +86,11 @@ type Office struct {
 	Signing  signing.Keys
 	Asker    peer.Asker
 	Keys     apikey.Keys
-	Till     payment.Till
+	Till     payment.Service
 	Receipts payment.Receipts
 	Reporter payment.Reporter
 	Cash     payment.Cash
-	Lobby    queue.Lobby
+	Lobby    queue.Service
 
 	Revocations *revocation.Register // nil in a simulation
 
@@ -104,18 +104,18 @@ type Office struct {
 	Trays    attachment.Trays
 	Viewer   attachment.Viewer
 	Prover   proof.Prover
-	Press    printing.Press
+	Press    printing.Printer
 	Checker  printing.Checker
 	Figures  statistics.Counter
 	Public   publish.Service
 	Outages  outage.Register
 	Clocks   outage.Clocks
-	Watch    escalation.Watch
+	Watch    escalation.Service
 	Urges    urge.Service
 	Misses   finder.Misses
 	Feed     events.Feed
 	Webhooks events.Webhooks
-	Regainer recovery.Regainer
+	Regainer recovery.Recoverer
 	Mender   recovery.Mender
 	Auditor  recovery.Auditor
 	Keeper   recovery.Keeper
@@ -128,11 +128,11 @@ type Office struct {
 	Ratings  Ratings
 	Answers  Answers
 
-	Centre        console.Centre
+	Centre        console.Console
 	Persons       customer.Register
 	Links         customer.Links
 	CentreInbox   inbox.Service
-	Liaison       consultation.Liaison
+	Liaison       consultation.Service
 	Filing        Filing
 	Quota         *quota.Quota
 	Whom          Whom
@@ -145,7 +145,7 @@ type Office struct {
 	Personal   privacy.Service
 	Exposure   exposure.Service
 	Complaints complaint.Register
-	Endings    termination.Endings
+	Endings    termination.Service
 	Eraser     erasure.Eraser
 	Disposal   *destruction.Service
 
@@ -162,7 +162,7 @@ type Office struct {
 	Registry   registry.Registry
 	Proposals  approval.Queue
 
-	Credits reconcile.Credits
+	Credits reconcile.Service
 	Money   money.Service
 	Mirrors bridge.Mirrors
 	Branch  bridge.Branch

@@ -53,7 +53,7 @@ func reportable(ctx context.Context, k Releases, h ledger.Held, kind action.Kind
 }
 
 // survivesGoingBack refuses an act that release 0.6 cannot read, while the province may go back to that release.
-func survivesGoingBack(here *env.Premises, kind action.Kind) error {
+func survivesGoingBack(here *env.Env, kind action.Kind) error {
 	if kind != action.SlipRenewed && kind != action.Lost && kind != action.StillMailed {
 		return nil
 	}

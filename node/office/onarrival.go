@@ -22,13 +22,13 @@ import (
 // begins its chain at that moment, and its receipt tells the receiving office, which sets the due date.
 
 // atOwnCounter tells whether a dossier's clock starts at the counter that receives it for another office.
-func atOwnCounter(here *env.Premises, counter string, s dossier.Submission) bool {
+func atOwnCounter(here *env.Env, counter string, s dossier.Submission) bool {
 	office := directory.OfficeCode(s.ForAnother())
 	return incharge.OwnCounter(directory.OfficeCode(counter), office, here.Today(), here.Directory.Office)
 }
 
 // arrivalAt computes the dates of a dossier that reaches the office in charge at a moment.
-func arrivalAt(here *env.Premises, pl dossier.Plan, at time.Time) (dossier.Arrived, error) {
+func arrivalAt(here *env.Env, pl dossier.Plan, at time.Time) (dossier.Arrived, error) {
 	days, err := here.Days()
 	if err != nil {
 		return dossier.Arrived{}, err
@@ -51,7 +51,7 @@ func (ac *Acts) SendOn(ctx context.Context, b *ledger.Batch, by dossier.Act) err
 	if !forNode {
 		return nil
 	}
-	soonest, err := arrivalAt(ac.Premises, b.Plan, time.UnixMilli(by.At))
+	soonest, err := arrivalAt(ac.Env, b.Plan, time.UnixMilli(by.At))
 	if err != nil {
 		return err
 	}
@@ -74,7 +74,7 @@ func (ar *Arrivals) beginOnArrival(
 	}
 	by := ar.System()
 	by.At = by.After(root)
-	in, err := arrivalAt(ar.Premises, pl, time.Unix(by.At/1000, 0))
+	in, err := arrivalAt(ar.Env, pl, time.Unix(by.At/1000, 0))
 	if err != nil {
 		return request, err
 	}
@@ -130,7 +130,7 @@ func (ar *Arrivals) startClock(ctx context.Context, chain digest.Digest, at int6
 	}
 	by := ar.System()
 	now := by.After(h.State) / 1000
-	in, err := arrivalAt(ar.Premises, h.Plan, time.Unix(min(max(h.State.Begun/1000, at), now), 0))
+	in, err := arrivalAt(ar.Env, h.Plan, time.Unix(min(max(h.State.Begun/1000, at), now), 0))
 	if err != nil {
 		return err
 	}

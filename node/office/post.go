@@ -20,7 +20,7 @@ import (
 
 // Post commits changes with the parcels that they send, and sees those parcels through.
 type Post struct {
-	*env.Premises
+	*env.Env
 	Arrivals *Arrivals
 	Drafts   *Drafts
 	Ledger   *ledger.Ledger

@@ -16,7 +16,7 @@ import (
 
 // Ratings takes and shows what applicants say of how they were served.
 type Ratings struct {
-	*env.Premises
+	*env.Env
 	Ledger *ledger.Ledger
 	Asker  interface {
 		Ask(ctx context.Context, office string, q peer.Question) (peer.Answer, error)

@@ -9,7 +9,7 @@ import (
 
 // SelfAudit returns what audits the office, with the checks of all its services.
 func (o *Office) SelfAudit() selfaudit.Auditor {
-	return selfaudit.Auditor{Premises: o.Premises, Checks: o.audits}
+	return selfaudit.Auditor{Env: o.Env, Checks: o.audits}
 }
 
 func (o *Office) audits() (all []consistency.Check) {

@@ -190,7 +190,7 @@ func (dr *Drafts) signSubmission(
 	if p := &demands.Procedure; p.Version == localterms.Unentered {
 		submission.Local = localterms.Named(&summary.Listed{Code: p.Code, Name: p.Name, Field: p.Field, Level: p.Level})
 	}
-	inbox.Address(dr.Premises, &submission)
+	inbox.Address(dr.Env, &submission)
 	submission.Applicant, submission.Filer = draft.For.People(citizen)
 	submission.Applicant.Address, _ = dr.Routes.SharedLists().Address(submission.Applicant.Address)
 	if dr.signsCase() {

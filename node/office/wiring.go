@@ -96,10 +96,10 @@ func assemble(c Config) *Office {
 		revocations = revocation.New(here, c.Registry)
 		room        = quota.New(here)
 		register    = outgoing.New(here, &o.Rights, &o.Staff, &o.Auditor)
-		replaced    = replacement.Service{Premises: here, Ledger: &o.Ledger}
+		replaced    = replacement.Service{Env: here, Ledger: &o.Ledger}
 		watches     = ledger.NewWatches(here, o.Endings.Watch(), o.Returns.Watch(), o.Returns.Telling(), replaced.Watch(),
 			o.charges(here).Watch())
-		onLand     = &plots.Register{Premises: here, Asker: &o.Asker, Rights: &o.Rights, Offices: withNode(here, c.Offices)}
+		onLand     = &plots.Register{Env: here, Asker: &o.Asker, Rights: &o.Rights, Offices: withNode(here, c.Offices)}
 		batches    = Batches{&o.Acts}
 		perform    = performer(&o.Acts)
 		questions  = peer.Topics{}
@@ -107,11 +107,11 @@ func assemble(c Config) *Office {
 		added      = module.NewSet(here.LifeCycles, here.Warnings)
 		belongings = map[string]handover.Belonging{}
 		line       = &bridge.Line{
-			Premises: here, Asker: &o.Asker, Post: &o.Post, Questions: questions, Messages: messages,
+			Env: here, Asker: &o.Asker, Post: &o.Post, Questions: questions, Messages: messages,
 		}
 		proposals = &approval.Drafts{
-			Premises: here, Ledger: &o.Ledger, Looks: &o.Looks, Rights: &o.Rights, Acts: &o.Acts, Post: &o.Post,
-			Outgoing: register, Templates: &approval.Templates{Premises: here, Rights: &o.Rights, Files: &o.Mender},
+			Env: here, Ledger: &o.Ledger, Looks: &o.Looks, Rights: &o.Rights, Acts: &o.Acts, Post: &o.Post,
+			Outgoing: register, Templates: &approval.Templates{Env: here, Rights: &o.Rights, Files: &o.Mender},
 			Team: &o.Team, Memos: memoPost{o},
 		}
 		copies = &centrecopy.Service{
@@ -120,7 +120,7 @@ func assemble(c Config) *Office {
 			NationalCode: o.Branch.Origin, WakeCourier: c.Wake, Words: o.Press.Words, Notifier: &o.Notifier,
 		}
 		guard = &vouched.Guard{
-			Premises: here, Account: o.Accounts.Account, Agents: o.Whom.Access.Roles,
+			Env: here, Account: o.Accounts.Account, Agents: o.Whom.Access.Roles,
 			Ended:  func(v directory.Voucher) bool { return o.SignIns.Ended(session.OfVoucher(v)) },
 			Opened: cache.NewLRU[string, time.Time](maxOpenedDrafts),
 		}
@@ -133,44 +133,44 @@ func assemble(c Config) *Office {
 		})
 	)
 	*o = Office{
-		Premises: here,
-		Reports:  c.Reports,
-		Ledger:   ledger.Ledger{Premises: here, Books: books, Recounted: attribution.Renew, Deposits: tombstone.Progress{}},
-		Looks:    ledger.Looks{Premises: here},
-		Asker:    peer.Asker{Premises: here, Peers: c.Peers},
-		Quota:    room,
+		Env:     here,
+		Reports: c.Reports,
+		Ledger:  ledger.Ledger{Env: here, Books: books, Recounted: attribution.Renew, Deposits: tombstone.Progress{}},
+		Looks:   ledger.Looks{Env: here},
+		Asker:   peer.Asker{Env: here, Peers: c.Peers},
+		Quota:   room,
 
 		// Accounts, rights and keys.
 		Revocations: revocations,
-		Rights:      account.Rights{Premises: here},
-		SignIns:     account.SignIns{Premises: here, Revocations: revocations},
+		Rights:      account.Rights{Env: here},
+		SignIns:     account.SignIns{Env: here, Revocations: revocations},
 		Accounts: account.Accounts{
-			Premises: here, Rights: &o.Rights, SignIns: &o.SignIns, Servers: c.People, Passwords: c.Passwords,
+			Env: here, Rights: &o.Rights, SignIns: &o.SignIns, Servers: c.People, Passwords: c.Passwords,
 		},
 		Proofs:  account.Proofs{Accounts: &o.Accounts},
-		Staff:   account.Staff{Premises: here, Accounts: &o.Accounts, Rights: &o.Rights},
-		Team:    team.Team{Premises: here, Ledger: &o.Ledger, Rights: &o.Rights, Staff: &o.Staff},
-		Keys:    apikey.Keys{Premises: here, Rights: &o.Rights, Revocations: revocations},
-		Signing: signing.Keys{Premises: here, Rights: &o.Rights, OtherTitle: books.TitleInSettings},
+		Staff:   account.Staff{Env: here, Accounts: &o.Accounts, Rights: &o.Rights},
+		Team:    team.Team{Env: here, Ledger: &o.Ledger, Rights: &o.Rights, Staff: &o.Staff},
+		Keys:    apikey.Keys{Env: here, Rights: &o.Rights, Revocations: revocations},
+		Signing: signing.Keys{Env: here, Rights: &o.Rights, OtherTitle: books.TitleInSettings},
 
 		// Acts, and the parcels and questions between offices.
 		Acts: Acts{
-			Premises: here, Arrivals: &o.Arrivals, Ledger: &o.Ledger, Post: &o.Post, Auditor: &o.Auditor,
+			Env: here, Arrivals: &o.Arrivals, Ledger: &o.Ledger, Post: &o.Post, Auditor: &o.Auditor,
 			Desk: &o.Desk, Notifier: &o.Notifier, Rights: &o.Rights, Till: &o.Till, Asker: &o.Asker, Books: books,
 			entries: books, copies: copies, contacts: &o.Notifier, team: &o.Team,
 		},
 		Post: Post{
-			Premises: here, Arrivals: &o.Arrivals, Drafts: &o.Drafts, Ledger: &o.Ledger, Looks: &o.Looks,
+			Env: here, Arrivals: &o.Arrivals, Drafts: &o.Drafts, Ledger: &o.Ledger, Looks: &o.Looks,
 			Auditor: &o.Auditor, Giver: &o.Giver, Notifier: &o.Notifier, Regainer: &o.Regainer, Watches: watches,
 			Spool: c.Spool, Wake: c.Wake, Finder: c.Tracks, proposals: proposals,
 		},
 		Arrivals: Arrivals{
-			Premises: here, Topics: messages, Drafts: &o.Drafts, Ledger: &o.Ledger, Looks: &o.Looks, Post: &o.Post,
+			Env: here, Topics: messages, Drafts: &o.Drafts, Ledger: &o.Ledger, Looks: &o.Looks, Post: &o.Post,
 			Notifier: &o.Notifier, Regainer: &o.Regainer, Taker: &o.Taker, Acts: &o.Acts, Quota: room,
 			added: added, asker: &o.Asker,
 		},
 		Answers: Answers{
-			Premises: here, Topics: questions, Ledger: &o.Ledger, Looks: &o.Looks, Ratings: &o.Ratings,
+			Env: here, Topics: questions, Ledger: &o.Ledger, Looks: &o.Looks, Ratings: &o.Ratings,
 			Accounts: &o.Accounts, Asker: &o.Asker, Keeper: &o.Keeper, Portal: &o.Portal, Prover: &o.Prover,
 			Press: &o.Press, Links: &o.Links, Recalls: &o.Recalls, Mover: &o.Filing.Mover, Holder: &o.Whom.Holder,
 			Personal: &o.Personal, added: added, copies: copies, guard: guard, inbox: &o.CentreInbox,
@@ -180,149 +180,149 @@ func assemble(c Config) *Office {
 			Asker: &o.Asker, Ledger: &o.Ledger, Looks: &o.Looks, Portal: &o.Portal, Rights: &o.Rights,
 			AcceptFor: o.Acts.acceptAs,
 		},
-		Liaison: consultation.Liaison{Premises: here, Ledger: &o.Ledger, Asker: &o.Asker, Acts: batches, Post: &o.Post},
-		Endings: termination.Endings{Premises: here, Ledger: &o.Ledger, Perform: perform, Acts: &o.Acts, Post: &o.Post},
+		Liaison: consultation.Service{Env: here, Ledger: &o.Ledger, Asker: &o.Asker, Acts: batches, Post: &o.Post},
+		Endings: termination.Service{Env: here, Ledger: &o.Ledger, Perform: perform, Acts: &o.Acts, Post: &o.Post},
 		Corrections: correction.Corrections{
-			Premises: here, Ledger: &o.Ledger, Acts: batches, Post: &o.Post, Links: &o.Links, Asker: &o.Asker,
+			Env: here, Ledger: &o.Ledger, Acts: batches, Post: &o.Post, Links: &o.Links, Asker: &o.Asker,
 			Books: books, PriceAgain: o.Acts.priceAgain,
 		},
 		Messages: messaging.Service{
-			Premises: here, Ledger: &o.Ledger, Acts: &o.Acts, Post: &o.Post, Accounts: &o.Accounts, Rights: &o.Rights,
+			Env: here, Ledger: &o.Ledger, Acts: &o.Acts, Post: &o.Post, Accounts: &o.Accounts, Rights: &o.Rights,
 			Asker: &o.Asker, Quota: room, Desk: &o.Desk, Portal: &o.Portal, Guard: guard,
 		},
 
 		// Dossiers and lists as desk and portal show them.
-		Sendings: query.Sendings{Premises: here, Progress: c.Progress},
-		Sheets:   query.Sheets{Premises: here, Ledger: &o.Ledger, Till: &o.Till, Books: books},
+		Sendings: query.Sendings{Env: here, Progress: c.Progress},
+		Sheets:   query.Sheets{Env: here, Ledger: &o.Ledger, Till: &o.Till, Books: books},
 		Lists: query.Lists{
-			Premises: here, Ledger: &o.Ledger, Sendings: &o.Sendings, Notifier: &o.Notifier, Rights: &o.Rights,
+			Env: here, Ledger: &o.Ledger, Sendings: &o.Sendings, Notifier: &o.Notifier, Rights: &o.Rights,
 			Team: &o.Team, Books: books,
 		},
 		Desk: query.Desk{
-			Premises: here, Ledger: &o.Ledger, Looks: &o.Looks, Sendings: &o.Sendings, Sheets: &o.Sheets,
+			Env: here, Ledger: &o.Ledger, Looks: &o.Looks, Sendings: &o.Sendings, Sheets: &o.Sheets,
 			Mender: &o.Mender, Notifier: &o.Notifier, Rights: &o.Rights,
 		},
 		Portal: query.Portal{
-			Premises: here, Desk: &o.Desk, Ledger: &o.Ledger, Lists: &o.Lists, Looks: &o.Looks, Sheets: &o.Sheets,
+			Env: here, Desk: &o.Desk, Ledger: &o.Ledger, Lists: &o.Lists, Looks: &o.Looks, Sheets: &o.Sheets,
 			Asker: copies, Copies: copies, Tracks: c.Tracks, Receipts: &o.Receipts,
 		},
 
 		// Applicants at the portal.
 		Drafts: Drafts{
-			Premises: here, Acts: &o.Acts, Arrivals: &o.Arrivals, Ledger: &o.Ledger, Post: &o.Post,
+			Env: here, Acts: &o.Acts, Arrivals: &o.Arrivals, Ledger: &o.Ledger, Post: &o.Post,
 			Accounts: &o.Accounts, Asker: &o.Asker, Desk: &o.Desk, Mender: &o.Mender, Portal: &o.Portal,
 			Pointers: &o.Filing.Pointers, Notifier: &o.Notifier, whom: &o.Whom, techIDs: &o.TechIDs, guard: guard,
 		},
-		TechIDs: techid.Register{Premises: here, Asker: &o.Asker, Post: &o.Post},
+		TechIDs: techid.Register{Env: here, Asker: &o.Asker, Post: &o.Post},
 		Filing:  o.filing(here, revocations, c),
 		Whom:    o.whom(here, books, c),
-		Misses:  finder.Misses{Premises: here, Editor: c.Numbers},
+		Misses:  finder.Misses{Env: here, Editor: c.Numbers},
 		Notifier: notify.Notifier{
 			CheckUnanswered: copies.CheckUnanswered,
-			Premises:        here, Ledger: &o.Ledger, Carrier: c.Carrier, Portal: c.Portal, Complaints: &o.Complaints,
+			Env:             here, Ledger: &o.Ledger, Carrier: c.Carrier, Portal: c.Portal, Complaints: &o.Complaints,
 			Accounts: &o.Proofs, Mandates: &o.Whom.Mandates, WithContacts: o.Proofs.WithContacts,
 			SheetOf: o.Portal.OwnSheet, PaysOnline: func() bool { return o.Checkout.Offered() || o.Branch.Joined() },
 		},
 		Ratings: Ratings{
-			Premises: here, Ledger: &o.Ledger, Asker: &o.Asker, Lists: &o.Lists, Portal: &o.Portal, Rights: &o.Rights,
+			Env: here, Ledger: &o.Ledger, Asker: &o.Asker, Lists: &o.Lists, Portal: &o.Portal, Rights: &o.Rights,
 		},
 		Personal: privacy.Service{
-			Premises: here, Asker: &o.Asker, Ledger: &o.Ledger, Looks: &o.Looks, Portal: &o.Portal, Proofs: &o.Proofs,
+			Env: here, Asker: &o.Asker, Ledger: &o.Ledger, Looks: &o.Looks, Portal: &o.Portal, Proofs: &o.Proofs,
 			Mandates: &o.Whom.Mandates, Complaints: &o.Complaints, Outreach: &o.Outreach, Offices: c.Offices,
 		},
 		Exposure: exposure.Service{
-			Premises: here, Ledger: &o.Ledger, Looks: &o.Looks, Keys: &o.Keys, Mandates: &o.Whom.Mandates,
+			Env: here, Ledger: &o.Ledger, Looks: &o.Looks, Keys: &o.Keys, Mandates: &o.Whom.Mandates,
 		},
 		Complaints: complaint.Register{
-			Premises: here, Asker: &o.Asker, Press: &o.Press, Post: &o.Post, Ledger: &o.Ledger, Notifier: &o.Notifier,
+			Env: here, Asker: &o.Asker, Press: &o.Press, Post: &o.Post, Ledger: &o.Ledger, Notifier: &o.Notifier,
 			Rights: &o.Rights,
 		},
 
 		// The counter.
 		Plots: onLand,
-		Lobby: queue.Lobby{Premises: here, Rights: &o.Rights, Revocations: revocations},
+		Lobby: queue.Service{Env: here, Rights: &o.Rights, Revocations: revocations},
 		Reception: counter.Reception{
-			Premises: here, Ledger: &o.Ledger, Acts: &o.Acts, Drafts: &o.Drafts, Post: &o.Post, Rights: &o.Rights,
+			Env: here, Ledger: &o.Ledger, Acts: &o.Acts, Drafts: &o.Drafts, Post: &o.Post, Rights: &o.Rights,
 			Till: &o.Till, Links: &o.Links, Books: counterBooks{books},
 		},
 		Certification: books,
-		Persons:       customer.Register{Premises: here, Ledger: &o.Ledger, Looks: &o.Looks, Lists: &o.Lists, Rights: &o.Rights},
+		Persons:       customer.Register{Env: here, Ledger: &o.Ledger, Looks: &o.Looks, Lists: &o.Lists, Rights: &o.Rights},
 		Links: customer.Links{
-			Premises: here, Ledger: &o.Ledger, Peers: c.Peers, Offices: c.Offices, Accounts: &o.Accounts,
+			Env: here, Ledger: &o.Ledger, Peers: c.Peers, Offices: c.Offices, Accounts: &o.Accounts,
 			Acts: &o.Acts, Asker: &o.Asker, Proofs: &o.Proofs,
 		},
 
 		// Scanning and printing.
 		Viewer: attachment.Viewer{Desk: &o.Desk, Mender: &o.Mender, Heavy: &c.Blobs.Heavy, Trays: &o.Trays},
 		Trays: attachment.Trays{
-			Premises: here, Ledger: &o.Ledger, Holdings: &o.Holdings, Acts: &o.Acts, Rights: &o.Rights,
+			Env: here, Ledger: &o.Ledger, Holdings: &o.Holdings, Acts: &o.Acts, Rights: &o.Rights,
 			Folder: &attachment.Folder{Path: c.Scans, Now: c.Now}, Addresses: c.Addresses,
 		},
 		Holdings: attachment.Holdings{
-			Premises: here, Ledger: &o.Ledger, Looks: &o.Looks, Mender: &o.Mender, Rights: &o.Rights,
+			Env: here, Ledger: &o.Ledger, Looks: &o.Looks, Mender: &o.Mender, Rights: &o.Rights,
 			Kinds: &o.Whom.Kinds, Copies: books,
 		},
-		Press: printing.Press{
-			Premises: here, Ledger: &o.Ledger, Looks: &o.Looks, Asker: copies, Desk: &o.Desk, Portal: &o.Portal,
+		Press: printing.Printer{
+			Env: here, Ledger: &o.Ledger, Looks: &o.Looks, Asker: copies, Desk: &o.Desk, Portal: &o.Portal,
 			Rights: &o.Rights, Nodes: c.Nodes, Staff: &o.Staff, Titles: &o.Signing, Lists: &o.Lists,
 			Notifier: &o.Notifier,
 		},
-		Checker: printing.Checker{Premises: here, Province: c.Province, Recalls: &o.Recalls},
+		Checker: printing.Checker{Env: here, Province: c.Province, Recalls: &o.Recalls},
 
 		// Payments.
 		Till:     payment.New(here, &o.Rights, &o.Press),
-		Receipts: payment.Receipts{Till: &o.Till, Looks: &o.Looks, Keys: &o.Signing, Portal: c.Portal},
-		Reporter: payment.Reporter{Till: &o.Till, Receipts: &o.Receipts},
-		Cash:     payment.Cash{Till: &o.Till, Reporter: &o.Reporter},
+		Receipts: payment.Receipts{Service: &o.Till, Looks: &o.Looks, Keys: &o.Signing, Portal: c.Portal},
+		Reporter: payment.Reporter{Service: &o.Till, Receipts: &o.Receipts},
+		Cash:     payment.Cash{Service: &o.Till, Reporter: &o.Reporter},
 		Money: money.Service{
-			Premises: here, Ledger: &o.Ledger, Rights: &o.Rights, Credits: &o.Credits, SelfAudit: o.SelfAudit,
+			Env: here, Ledger: &o.Ledger, Rights: &o.Rights, Credits: &o.Credits, SelfAudit: o.SelfAudit,
 		},
-		Credits: reconcile.Credits{
-			Premises: here, Ledger: &o.Ledger, Till: &o.Till, Payer: outsideActs{&o.Acts}, Post: &o.Post,
+		Credits: reconcile.Service{
+			Env: here, Ledger: &o.Ledger, Till: &o.Till, Payer: outsideActs{&o.Acts}, Post: &o.Post,
 		},
 
 		// Results, their delivery and their evidence.
-		Issuer:    result.Issuer{Premises: here, Keys: &o.Signing},
+		Issuer:    result.Issuer{Env: here, Keys: &o.Signing},
 		Results:   Results{Acts: &o.Acts, Issuer: &o.Issuer, Outgoing: register},
-		Recalls:   result.Recalls{Premises: here, Ledger: &o.Ledger, Asker: &o.Asker, Offices: c.Offices},
-		Registry:  registry.Registry{Premises: here, Rights: &o.Rights, Acts: batches},
+		Recalls:   result.Recalls{Env: here, Ledger: &o.Ledger, Asker: &o.Asker, Offices: c.Offices},
+		Registry:  registry.Registry{Env: here, Rights: &o.Rights, Acts: batches},
 		Proposals: approval.Queue{Issuer: &o.Issuer, Drafts: proposals},
 		Signatures: result.Checker{
-			Premises: here, Keys: &o.Signing, Ledger: &o.Ledger, Recalls: &o.Recalls, Files: &o.Mender,
+			Env: here, Keys: &o.Signing, Ledger: &o.Ledger, Recalls: &o.Recalls, Files: &o.Mender,
 			OfficeKeys: o.Checker.Keys,
 		},
 		Returns: delivery.Returns{
-			Premises: here, Ledger: &o.Ledger, Looks: &o.Looks, Asker: &o.Asker, Perform: perform, Post: &o.Post,
+			Env: here, Ledger: &o.Ledger, Looks: &o.Looks, Asker: &o.Asker, Perform: perform, Post: &o.Post,
 			Acts: &o.Acts, Portal: &o.Portal, Press: &o.Press, Desks: &o.Proofs,
 		},
 		Shelf: delivery.Shelf{
-			Premises: here, Returns: &o.Returns, Looks: &o.Looks, Post: &o.Post, Rights: &o.Rights, Mender: &o.Mender,
+			Env: here, Returns: &o.Returns, Looks: &o.Looks, Post: &o.Post, Rights: &o.Rights, Mender: &o.Mender,
 		},
 		Prover: proof.Prover{
-			Premises: here, Looks: &o.Looks, Asker: &o.Asker, Desk: &o.Desk, Portal: &o.Portal, Province: c.Province,
+			Env: here, Looks: &o.Looks, Asker: &o.Asker, Desk: &o.Desk, Portal: &o.Portal, Province: c.Province,
 			Witness: c.Witness, Standing: o.Recalls.Ask,
 		},
 
 		// Oversight, and the province's console.
 		Figures: statistics.Counter{
-			Premises: here, Ledger: &o.Ledger, Lists: &o.Lists, Rights: &o.Rights, Numbers: c.Numbers,
+			Env: here, Ledger: &o.Ledger, Lists: &o.Lists, Rights: &o.Rights, Numbers: c.Numbers,
 			Complaints: &o.Complaints, Nation: &o.Branch, Copies: books,
 		},
 		Public: publish.Service{
-			Premises: here, Ledger: &o.Ledger, Figures: &o.Figures, Asker: &o.Asker, Portal: &o.Portal,
+			Env: here, Ledger: &o.Ledger, Figures: &o.Figures, Asker: &o.Asker, Portal: &o.Portal,
 			Offices: withNode(here, c.Offices),
 		},
 		Urges: urge.Service{
-			Premises: here, Ledger: &o.Ledger, Asker: &o.Asker, Post: &o.Post, Rights: &o.Rights, Team: &o.Team,
+			Env: here, Ledger: &o.Ledger, Asker: &o.Asker, Post: &o.Post, Rights: &o.Rights, Team: &o.Team,
 			Watch: &o.Watch,
 		},
-		Watch: escalation.Watch{
-			Premises: here, Ledger: &o.Ledger, Asker: &o.Asker, Post: &o.Post, Team: &o.Team, Rights: &o.Rights,
+		Watch: escalation.Service{
+			Env: here, Ledger: &o.Ledger, Asker: &o.Asker, Post: &o.Post, Team: &o.Team, Rights: &o.Rights,
 			Offices: c.Offices, Complaints: &o.Complaints,
 		},
-		Outages: outage.Register{Premises: here, Rights: &o.Rights, Files: &o.Mender},
-		Clocks:  outage.Clocks{Premises: here, Ledger: &o.Ledger, Acts: &o.Acts, Post: &o.Post},
-		Centre:  console.Centre{Premises: here, As: c.Steward},
+		Outages: outage.Register{Env: here, Rights: &o.Rights, Files: &o.Mender},
+		Clocks:  outage.Clocks{Env: here, Ledger: &o.Ledger, Acts: &o.Acts, Post: &o.Post},
+		Centre:  console.Console{Env: here, As: c.Steward},
 
 		// Other systems: programs, the nation, and the system before.
 		Feed:     events.New(here, &o.Ledger, &o.Looks, &o.Keys, c.Province),
@@ -341,39 +341,39 @@ func assemble(c Config) *Office {
 			InCharge: o.Drafts.InCharge, Leads: o.Rights.Leads,
 		},
 		Mover: migrate.Mover{
-			Premises: here, Ledger: &o.Ledger, Offices: c.OpenOffices, InCharge: o.Drafts.InCharge, Tracks: c.Tracks,
+			Env: here, Ledger: &o.Ledger, Offices: c.OpenOffices, InCharge: o.Drafts.InCharge, Tracks: c.Tracks,
 			CodeFor: o.Auditor.CodeFor, Add: o.Acts.Add, Commit: o.Post.Commit, Expect: o.Links.Expect,
 			Procedures: c.Procedures,
 		},
 
 		Outreach: offer.Service{
-			Premises: here, Rights: &o.Rights, Looks: &o.Looks, Asker: &o.Asker, Guests: &o.Filing.Guests,
+			Env: here, Rights: &o.Rights, Looks: &o.Looks, Asker: &o.Asker, Guests: &o.Filing.Guests,
 			Reception: &o.Reception, Drafts: &o.Drafts, Carrier: c.Carrier, Portal: c.Portal,
 			Offices: withNode(here, c.Offices),
 		},
 
 		Disposal: o.disposal(here, register, c),
 		Eraser: erasure.Eraser{
-			Premises: here, Ledger: &o.Ledger, Servers: c.Destructions, Spool: c.Spool, Pointers: &o.Whom.Pointers,
+			Env: here, Ledger: &o.Ledger, Servers: c.Destructions, Spool: c.Spool, Pointers: &o.Whom.Pointers,
 			Registers: &o.Press, SweepFiles: o.sweepOrphans, Asker: &o.Asker,
 			Takings: &o.Till,
 			Held:    func(t *store.Tx, r store.Row) (bool, error) { return o.Disposal.HoldsCopy(t, r) },
 		},
 
 		// Recovery of lost data, and the hand-over to a successor.
-		Regainer: recovery.NewRegainer(here, &o.Auditor, &o.Ledger, watches, c.Peers, c.Offices, &o.Arrivals, &o.Post),
-		Mender:   recovery.Mender{Premises: here, Ledger: &o.Ledger, Regainer: &o.Regainer, Backup: c.Backup},
+		Regainer: recovery.NewRecoverer(here, &o.Auditor, &o.Ledger, watches, c.Peers, c.Offices, &o.Arrivals, &o.Post),
+		Mender:   recovery.Mender{Env: here, Ledger: &o.Ledger, Regainer: &o.Regainer, Backup: c.Backup},
 		Auditor: recovery.Auditor{
-			Premises: here, Ledger: &o.Ledger, Regainer: &o.Regainer, Registry: c.Registry, KeepMoney: o.Till.KeepForked,
-			Deposits: &tombstone.Keeper{Premises: here, Ledger: &o.Ledger, Servers: c.Deposits, Worked: o.Auditor.Worked},
+			Env: here, Ledger: &o.Ledger, Regainer: &o.Regainer, Registry: c.Registry, KeepMoney: o.Till.KeepForked,
+			Deposits: &tombstone.Keeper{Env: here, Ledger: &o.Ledger, Servers: c.Deposits, Worked: o.Auditor.Worked},
 		},
-		Keeper: recovery.Keeper{Premises: here, Post: &o.Post},
+		Keeper: recovery.Keeper{Env: here, Post: &o.Post},
 		Giver: handover.Giver{
-			Premises: here, Ledger: &o.Ledger, Looks: &o.Looks, Mender: &o.Mender, Post: &o.Post, Rights: &o.Rights,
+			Env: here, Ledger: &o.Ledger, Looks: &o.Looks, Mender: &o.Mender, Post: &o.Post, Rights: &o.Rights,
 			Asker: &o.Asker, Belongings: belongings,
 		},
 		Taker: handover.Taker{
-			Premises: here, Ledger: &o.Ledger, Looks: &o.Looks, Notifier: &o.Notifier, Post: &o.Post, Watches: watches,
+			Env: here, Ledger: &o.Ledger, Looks: &o.Looks, Notifier: &o.Notifier, Post: &o.Post, Watches: watches,
 			Belongings: belongings,
 			AskDirectory: func(ctx context.Context) error {
 				_, err := c.People.Logins.Staff(ctx, c.Code)
@@ -386,49 +386,49 @@ func assemble(c Config) *Office {
 }
 
 // filing is assemble's value for [Office.Filing].
-func (o *Office) filing(here *env.Premises, revocations *revocation.Register, c Config) Filing {
+func (o *Office) filing(here *env.Env, revocations *revocation.Register, c Config) Filing {
 	f := &o.Filing
 	return Filing{
-		Pointers: filing.Pointers{Premises: here, Asker: &o.Asker, Offices: c.Offices},
-		Mover:    filing.Mover{Premises: here, Asker: &o.Asker, Pointers: &f.Pointers, Drafts: &o.Drafts},
+		Pointers: filing.Pointers{Env: here, Asker: &o.Asker, Offices: c.Offices},
+		Mover:    filing.Mover{Env: here, Asker: &o.Asker, Pointers: &f.Pointers, Drafts: &o.Drafts},
 		Guests: filing.Guests{
-			Premises: here, Asker: &o.Asker, Ledger: &o.Ledger, Pointers: &f.Pointers, Portal: &o.Portal,
+			Env: here, Asker: &o.Asker, Ledger: &o.Ledger, Pointers: &f.Pointers, Portal: &o.Portal,
 			Accounts: &o.Accounts, Acts: &o.Acts, Notifier: &o.Notifier, Drafts: &o.Drafts, Revocations: revocations,
 		},
-		Carrier: filing.Carrier{Premises: here, Drafts: &o.Drafts, Guests: &f.Guests, Mover: &f.Mover, Portal: &o.Portal},
-		Uploads: filing.Uploads{Premises: here, Drafts: &o.Drafts, Attach: o.Drafts.Attach},
+		Carrier: filing.Carrier{Env: here, Drafts: &o.Drafts, Guests: &f.Guests, Mover: &f.Mover, Portal: &o.Portal},
+		Uploads: filing.Uploads{Env: here, Drafts: &o.Drafts, Attach: o.Drafts.Attach},
 	}
 }
 
 // whom is assemble's value for [Office.Whom].
-func (o *Office) whom(here *env.Premises, copies reuse.Copies, c Config) Whom {
+func (o *Office) whom(here *env.Env, copies reuse.Copies, c Config) Whom {
 	w := &o.Whom
 	return Whom{
-		Kinds: attachment.Kinds{Premises: here},
+		Kinds: attachment.Kinds{Env: here},
 		Mandates: mandate.Register{
-			Premises: here, Servers: c.Mandates, Accounts: &o.Accounts, Proofs: &o.Proofs, Notifier: &o.Notifier,
+			Env: here, Servers: c.Mandates, Accounts: &o.Accounts, Proofs: &o.Proofs, Notifier: &o.Notifier,
 			Limiter: session.NewLimiter(c.Now),
 		},
 		Access: mandate.Access{
 			Register: &w.Mandates, Kinds: &w.Kinds, Drafts: &o.Drafts, Mover: &o.Filing.Mover, Portal: &o.Portal,
 		},
 		Pointers: reuse.Pointers{
-			Premises: here, Ledger: &o.Ledger, Asker: &o.Asker, Servers: c.Pointers, Removals: c.Destructions,
+			Env: here, Ledger: &o.Ledger, Asker: &o.Asker, Servers: c.Pointers, Removals: c.Destructions,
 			Copies: copies,
 		},
 		Holder: reuse.Holder{
-			Premises: here, Ledger: &o.Ledger, Looks: &o.Looks, Asker: &o.Asker, Kinds: &w.Kinds, Mender: &o.Mender,
+			Env: here, Ledger: &o.Ledger, Looks: &o.Looks, Asker: &o.Asker, Kinds: &w.Kinds, Mender: &o.Mender,
 			Copies: copies, Desks: &o.Proofs,
 		},
-		Finder: reuse.Finder{Premises: here, Asker: &o.Asker, Holder: &w.Holder, Pointers: &w.Pointers, Tracks: c.Tracks},
+		Finder: reuse.Finder{Env: here, Asker: &o.Asker, Holder: &w.Holder, Pointers: &w.Pointers, Tracks: c.Tracks},
 		drafts: &o.Drafts,
 	}
 }
 
 // disposal is assemble's value for [Office.Disposal].
-func (o *Office) disposal(here *env.Premises, register *outgoing.Register, c Config) *destruction.Service {
+func (o *Office) disposal(here *env.Env, register *outgoing.Register, c Config) *destruction.Service {
 	return &destruction.Service{
-		Premises: here, Ledger: &o.Ledger, Rights: &o.Rights, Eraser: &o.Eraser, Asker: &o.Asker,
+		Env: here, Ledger: &o.Ledger, Rights: &o.Rights, Eraser: &o.Eraser, Asker: &o.Asker,
 		Offices: withNode(here, c.Offices), IsClerk: register.IsClerk, Compare: o.Auditor.Compare,
 		KeyFile: o.Checker.KeyFile, Archived: archive.HandedOver,
 		Books: map[retention.Book][]store.Walk{},
@@ -436,7 +436,7 @@ func (o *Office) disposal(here *env.Premises, register *outgoing.Register, c Con
 }
 
 // withNode lists the offices that are open and have a node. In a simulation all may be nil.
-func withNode(here *env.Premises, all func() []replication.Name) func() []directory.OfficeCode {
+func withNode(here *env.Env, all func() []replication.Name) func() []directory.OfficeCode {
 	return func() (out []directory.OfficeCode) {
 		if all == nil {
 			return nil
@@ -450,7 +450,7 @@ func withNode(here *env.Premises, all func() []replication.Name) func() []direct
 	}
 }
 
-// centrePortal is [env.Premises.CentrePortal].
+// centrePortal is [env.Env.CentrePortal].
 func (o *Office) centrePortal() string {
 	if o.Press.Nodes == nil {
 		return ""

@@ -18,7 +18,7 @@ import (
 	"motcua/node/store/retention"
 )
 
-func (tl *Till) audits() []consistency.Check {
+func (tl *Service) audits() []consistency.Check {
 	return []consistency.Check{
 		tl.check("receipts", "differs.in.receipts", auditor.payments, auditor.receipts),
 		tl.check("summaries", "differs.in.summaries", auditor.summaries),
@@ -35,13 +35,13 @@ type auditor struct {
 	found *consistency.Findings
 }
 
-func (tl *Till) check(name, title string, steps ...func(auditor) error) consistency.Check {
+func (tl *Service) check(name, title string, steps ...func(auditor) error) consistency.Check {
 	run := func(ctx context.Context, scope consistency.Scope, f *consistency.Findings) error {
-		period, err := finding.Days(tl.Premises, scope, lifecycle.Book(byDay), lifecycle.Book(closings))
+		period, err := finding.Days(tl.Env, scope, lifecycle.Book(byDay), lifecycle.Book(closings))
 		if err != nil {
 			return err
 		}
-		return finding.ByMonth(ctx, tl.Premises, period, func(t *store.Tx, days directory.Period) error {
+		return finding.ByMonth(ctx, tl.Env, period, func(t *store.Tx, days directory.Period) error {
 			loss, err := ledger.LastLoss(t)
 			for _, step := range steps {
 				err = errors.Join(err, step(auditor{Books{tl, t.InheritedFrom()}, t, days, loss, f}))
@@ -84,7 +84,7 @@ func (a auditor) eachReceipt(visit func(receipt.Receipt) error) error {
 }
 
 func (a auditor) mayBeDestroyed() bool {
-	return finding.MayBeDestroyed(a.till.Premises, retention.Receipts, a.days.From)
+	return finding.MayBeDestroyed(a.till.Env, retention.Receipts, a.days.From)
 }
 
 // knowsPayments tells whether these books must have all payments of a dossier on a day, by its chain or its extract.

@@ -140,7 +140,7 @@ func (a auditor) numberBefore(r receipt.Receipt) error {
 		return err
 	}
 	covers := func(g Gap) bool { return g.First.Number <= before.Number && before.Number <= g.Last }
-	if !slices.ContainsFunc(skipped, covers) && !finding.MayBeDestroyed(a.till.Premises, retention.Receipts, r.Day()) {
+	if !slices.ContainsFunc(skipped, covers) && !finding.MayBeDestroyed(a.till.Env, retention.Receipts, r.Day()) {
 		a.add(r.Day(), finding.Of("differs.gap", before.String()))
 	}
 	return nil

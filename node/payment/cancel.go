@@ -77,7 +77,7 @@ func (d *Drawer) TellKeepers(before, after dossier.Bill, send func(to string, c 
 	return err
 }
 
-func (tl *Till) takeCancellation(_ context.Context, from string, c Cancellation) (none ledger.Change, _ error) {
+func (tl *Service) takeCancellation(_ context.Context, from string, c Cancellation) (none ledger.Change, _ error) {
 	var r receipt.Receipt
 	books := tl.Books("")
 	err := tl.Store.View(func(t *store.Tx) error {

@@ -20,7 +20,7 @@ import (
 // Cash closes the day of each cashier. A closing never changes, and stops nothing: money that is taken or given back
 // after it goes into a further closing.
 type Cash struct {
-	*Till
+	*Service
 	Reporter *Reporter
 }
 

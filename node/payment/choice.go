@@ -161,7 +161,7 @@ type Offer struct {
 }
 
 // Offer proposes the fee of a procedure, for today if the case has no date.
-func (tl *Till) Offer(actor directory.Account, p directory.Procedure, c tariff.Case) Offer {
+func (tl *Service) Offer(actor directory.Account, p directory.Procedure, c tariff.Case) Offer {
 	c.On = cmp.Or(c.On, tl.Today())
 	defined := terms.Definition{Procedure: p, Tariffs: tl.Routes.Tariffs(c.On)}
 	out := Offer{Proposal: defined.FeesFor(c), Procedure: p}

@@ -83,7 +83,7 @@ func freeCollectionCode(t *store.Tx, taken []payment) (receipt.Ref, error) {
 }
 
 // collect stores a payment for a provider. Typed is a receipt that was made for all of it, zero for none.
-func (tl *Till) collect(t *store.Tx, r receipt.Receipt, provider receipt.Provider, typed receipt.Ref) error {
+func (tl *Service) collect(t *store.Tx, r receipt.Receipt, provider receipt.Provider, typed receipt.Ref) error {
 	r.Parts = receipt.PartsOf(r.Payment, r.Items, provider)
 	if typed.Number > 0 {
 		r.Parts = r.Parts[:1]
@@ -123,7 +123,7 @@ func holderOf(t *store.Tx, number receipt.Ref) (receipt.Receipt, int, error) {
 }
 
 // setNumber gives a part of r a typed number, unless a receipt of another visit has it. The caller stores r.
-func (tl *Till) setNumber(t *store.Tx, r receipt.Receipt, p *receipt.Part, is receipt.Issued) error {
+func (tl *Service) setNumber(t *store.Tx, r receipt.Receipt, p *receipt.Part, is receipt.Issued) error {
 	holder, i, err := holderOf(t, is.Ref)
 	if err != nil {
 		return err
@@ -356,7 +356,7 @@ func (rs *Receipts) Pending(actor directory.Account, most int) (out []receipt.Re
 
 // Collected returns the provider's receipts of a payment, false if it has no collection code or another office keeps
 // it. The caller checks who may see the dossier.
-func (tl *Till) Collected(payment digest.Digest) (r receipt.Receipt, ok bool) {
+func (tl *Service) Collected(payment digest.Digest) (r receipt.Receipt, ok bool) {
 	// What cannot be read is shown by its collection code. Package scrub reports damage.
 	_ = tl.Store.View(func(t *store.Tx) (err error) { r, _, err = locate(t, byPayment, payment.String()); return err })
 	return r, r.AtProvider()
@@ -364,7 +364,7 @@ func (tl *Till) Collected(payment digest.Digest) (r receipt.Receipt, ok bool) {
 
 // Numbered returns a payment with the series and numbers that a provider has given it, once it has given all. The
 // result is for reading: its Number may list two.
-func (tl *Till) Numbered(p dossier.Payment) dossier.Paid {
+func (tl *Service) Numbered(p dossier.Payment) dossier.Paid {
 	if _, ok := receipt.CollectionOf(p.Paid); !ok {
 		return p.Paid
 	}

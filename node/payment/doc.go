@@ -1,7 +1,7 @@
 // Package payment handles payments: an office's bank account, cash and receipts. Charging and paying are acts on a
 // dossier, in package office.
 //
-//   - [Till] has the bank account, the book of payments, and the numbers of electronic receipts.
+//   - [Service] has the bank account, the book of payments, and the numbers of electronic receipts.
 //   - A [Drawer] takes money. A receipt gets its number and is stored in the commit of its payment.
 //   - A [Correction] changes a bill and settles the difference, with a replacement for a receipt.
 //   - [Receipts] signs them afterwards, and gives them out. No payment waits for the token or the line.

@@ -21,7 +21,7 @@ import (
 // Drawer takes the payments of one commit. The number of a receipt is part of the signed event, so from the first
 // number until Close no other Drawer gets one. It is not safe for concurrent use.
 type Drawer struct {
-	till   *Till
+	till   *Service
 	locked bool
 	taken  []payment
 }
@@ -36,14 +36,14 @@ type payment struct {
 	numbering receiptNumbering // as it was before ref
 	typed     receipt.Ref      // the provider's receipt, where ref is a collection code and that is known at once
 	lostAt    int64            // when a receipt was made that is entered from its print; else 0
-	forked    digest.Digest    // the payment that this one repeats: see [Till.KeepForked]
+	forked    digest.Digest    // the payment that this one repeats: see [Service.KeepForked]
 }
 
 // AddEvent signs an event, keeps it for the commit, and returns the state after it.
 type AddEvent = func(dossier.Event) (dossier.State, error)
 
 // Drawer returns an empty drawer. Close it after the commit, or when there will be none.
-func (tl *Till) Drawer() *Drawer { return &Drawer{till: tl} }
+func (tl *Service) Drawer() *Drawer { return &Drawer{till: tl} }
 
 func (d *Drawer) lock(ctx context.Context) error {
 	if err := d.till.Store.AskFence(ctx); err != nil { // a resumed machine asks its backup target before it numbers
@@ -170,7 +170,7 @@ func (d *Drawer) name(
 
 // admitOutside refuses a typed number that is for this node to give, and paper once the law has ended it.
 // An office that is not set up is only warned: it has no other receipt to give.
-func (tl *Till) admitOutside(in dossier.Paid, day directory.Date) error {
+func (tl *Service) admitOutside(in dossier.Paid, day directory.Date) error {
 	return tl.Store.View(func(t *store.Tx) error {
 		s, setUp, err := setups.Get(t, "")
 		switch ref, electronic := receipt.RefOf(in); {
@@ -222,7 +222,7 @@ func (d *Drawer) number(
 }
 
 // defaultSetup stands in for a missing setup once the law has ended paper receipts.
-func (tl *Till) defaultSetup(day directory.Date) (s Setup) {
+func (tl *Service) defaultSetup(day directory.Date) (s Setup) {
 	office, _ := tl.Directory.Office(tl.Code)
 	s.Issuer.Party.Name = office.NameOn(day).VI
 	s.Provider = receipt.Typed
@@ -230,7 +230,7 @@ func (tl *Till) defaultSetup(day directory.Date) (s Setup) {
 }
 
 // isGiven tells whether a receipt or a payment has a number. Other offices bring payments back after a loss.
-func (tl *Till) isGiven(t *store.Tx, ref receipt.Ref) (bool, error) {
+func (tl *Service) isGiven(t *store.Tx, ref receipt.Ref) (bool, error) {
 	if _, kept, err := receipts.Get(t, ref.String()); kept || err != nil {
 		return kept, err
 	}

@@ -29,7 +29,7 @@ type Extract struct {
 	Length    uint64            `cbor:"7,keyasint,omitempty"` // of its chain; 0 if the extract was rebuilt without it
 	Payments  []dossier.Payment `cbor:"8,keyasint,omitempty"` // that the office took
 	Bookings  []Booking         `cbor:"9,keyasint,omitempty"`
-	Forked    []Booking         `cbor:"10,keyasint,omitempty"` // that only a late backup had: see [Till.KeepForked]
+	Forked    []Booking         `cbor:"10,keyasint,omitempty"` // that only a late backup had: see [Service.KeepForked]
 }
 
 // Booking is a payment or a refund in an [Extract].
@@ -72,7 +72,7 @@ func (x Extract) put(t *store.Tx) error {
 }
 
 // extractsFrom reads a dossier, and returns an extract for each office that has taken or refunded money for it.
-func (tl *Till) extractsFrom(t *store.Tx, r store.Row) (map[string]Extract, error) {
+func (tl *Service) extractsFrom(t *store.Tx, r store.Row) (map[string]Extract, error) {
 	chain, s, err := ledger.ReadChain(t, r.Chain)
 	if err != nil {
 		return nil, err
@@ -116,7 +116,7 @@ func (tl *Till) extractsFrom(t *store.Tx, r store.Row) (map[string]Extract, erro
 }
 
 // feesPaid splits each payment of a chain over the bill of its moment, as its receipt does.
-func (tl *Till) feesPaid(chain []dossier.Signed, s dossier.State) (map[digest.Digest]FeeSplit, error) {
+func (tl *Service) feesPaid(chain []dossier.Signed, s dossier.State) (map[digest.Digest]FeeSplit, error) {
 	all := map[digest.Digest]FeeSplit{}
 	if len(s.Bill.Payments) == 0 {
 		return all, nil
@@ -169,7 +169,7 @@ func (b Books) extractOf(t *store.Tx, chain digest.Digest) (Extract, error) {
 
 // KeepExtracts stores the extracts of a dossier in the books that are here. Call it in the update that destroys the
 // dossier, while that can still be read. A damaged dossier marks its period as incomplete.
-func (tl *Till) KeepExtracts(t *store.Tx, r store.Row) error {
+func (tl *Service) KeepExtracts(t *store.Tx, r store.Row) error {
 	all, err := tl.extractsFrom(t, r)
 	if errors.Is(err, store.ErrDamaged) {
 		return tl.markIncomplete(t, r)
@@ -250,7 +250,7 @@ func rowOf(t *store.Tx, chain digest.Digest) (store.Row, error) {
 }
 
 // KeptPayments returns the payments of a dossier as its extracts have them, in own and inherited books.
-func (tl *Till) KeptPayments(chain digest.Digest) (all []dossier.Payment, err error) {
+func (tl *Service) KeptPayments(chain digest.Digest) (all []dossier.Payment, err error) {
 	err = tl.Store.View(func(t *store.Tx) error {
 		stored, err := ExtractsOf(t, chain)
 		for _, x := range stored {
@@ -262,7 +262,7 @@ func (tl *Till) KeptPayments(chain digest.Digest) (all []dossier.Payment, err er
 }
 
 // HasDossier tells whether a link to a dossier leads somewhere.
-func (tl *Till) HasDossier(chain digest.Digest) bool {
+func (tl *Service) HasDossier(chain digest.Digest) bool {
 	err := tl.Store.View(func(t *store.Tx) error {
 		_, err := t.Rows().Get(chain)
 		return err

@@ -19,7 +19,7 @@ import (
 // dossier, a payment by the number of its receipt, and they do not count again.
 
 // KeepForked stores the payments and refunds of this office that only a backup's version of a dossier has.
-func (tl *Till) KeepForked(t, backup *store.Tx, chain digest.Digest) error {
+func (tl *Service) KeepForked(t, backup *store.Tx, chain digest.Digest) error {
 	row, _ := backup.Rows().Get(chain)
 	if row.Chain.IsZero() || row.Kind != store.RowRoot {
 		return nil
@@ -121,7 +121,7 @@ func (b Books) withForked(t *store.Tx, x Extract) Extract {
 
 // forkedPayment returns the payment that only a backup had, if a tender names its receipt. Else it is zero.
 // An officer may record no other payment while the bill has room for that one: it would be collected twice.
-func (tl *Till) forkedPayment(s dossier.State, left uint64, in dossier.Paid, a dossier.Act) (dossier.Payment, error) {
+func (tl *Service) forkedPayment(s dossier.State, left uint64, in dossier.Paid, a dossier.Act) (dossier.Payment, error) {
 	var found, waiting dossier.Payment
 	var receipt string
 	err := tl.Store.View(func(t *store.Tx) error {

@@ -44,8 +44,8 @@ func GiroOf(code string, bill dossier.Bill, to *vietqr.Account) *Giro {
 func PurposeOf(code string) string { return vietqr.PaymentCode(dossier.Reference(code)) }
 
 // LettersSince is the day from which the office's slips have check letters, "" if that is not known. The release
-// that brought them is also the first to run [Till.RebuildTakings], which notes its day.
-func (tl *Till) LettersSince() directory.Date {
+// that brought them is also the first to run [Service.RebuildTakings], which notes its day.
+func (tl *Service) LettersSince() directory.Date {
 	day, _ := read(tl.Store, progress, rebuiltName)
 	return day
 }
@@ -66,7 +66,7 @@ const accountsName = "fee-accounts"
 // FeeAccounts are all changes of the account, the last one first. Doubtful is true after the office was brought back
 // from a backup: the last may not be known here, and nobody is asked to transfer anything until an admin has set the
 // account anew.
-func (tl *Till) FeeAccounts() (all []AccountSet, doubtful bool, err error) {
+func (tl *Service) FeeAccounts() (all []AccountSet, doubtful bool, err error) {
 	err = tl.Store.View(func(t *store.Tx) (err error) { all, doubtful, err = feeAccounts(t); return err })
 	slices.Reverse(all)
 	return all, doubtful, err
@@ -86,7 +86,7 @@ func feeAccounts(t *store.Tx) (all []AccountSet, doubtful bool, err error) {
 }
 
 // FeeAccount is the office's account, false where it has none that is certain.
-func (tl *Till) FeeAccount() (v AccountSet, ok bool, err error) {
+func (tl *Service) FeeAccount() (v AccountSet, ok bool, err error) {
 	all, doubtful, err := tl.FeeAccounts()
 	if err != nil || doubtful || len(all) == 0 || all[0].Account == (vietqr.Account{}) {
 		return v, false, err
@@ -96,7 +96,7 @@ func (tl *Till) FeeAccount() (v AccountSet, ok bool, err error) {
 
 // SetFeeAccount sets the account, as an admin of this office; the zero value for none. Its error wraps one of package
 // vietqr where something is wrong with the account.
-func (tl *Till) SetFeeAccount(ctx context.Context, actor directory.Account, a vietqr.Account) error {
+func (tl *Service) SetFeeAccount(ctx context.Context, actor directory.Account, a vietqr.Account) error {
 	if err := tl.Rights.RequireAdmin("set account", actor); err != nil {
 		return err
 	}

@@ -20,12 +20,12 @@ import (
 
 // Books reads the takings, receipts and closings of one office: this one, or a closed one that it has taken over.
 type Books struct {
-	till   *Till
+	till   *Service
 	former string // "" for this office
 }
 
 // Books returns those of an office, the own for "".
-func (tl *Till) Books(office directory.OfficeCode) Books {
+func (tl *Service) Books(office directory.OfficeCode) Books {
 	if office == tl.Code {
 		office = ""
 	}
@@ -41,11 +41,11 @@ func (b Books) Office() directory.OfficeCode {
 func (b Books) AreOwn() bool { return b.former == "" }
 
 // Keeper keeps them today.
-func (b Books) Keeper() directory.OfficeCode { return custody.Of(b.till.Premises, b.Office()).Keeper() }
+func (b Books) Keeper() directory.OfficeCode { return custody.Of(b.till.Env, b.Office()).Keeper() }
 
 // AreHere tells whether this office has written or inherited them.
 func (b Books) AreHere() bool {
-	return b.AreOwn() || custody.Of(b.till.Premises, b.Office()).Has(b.till.Code)
+	return b.AreOwn() || custody.Of(b.till.Env, b.Office()).Has(b.till.Code)
 }
 
 // AreWritable tells whether this office settles what is open in them: they are its own, or it keeps them and no
@@ -57,7 +57,7 @@ func (b Books) AreWritable() bool {
 	runs := func(office directory.OfficeCode) bool {
 		return office != b.till.Code && !b.till.Routes.IsGone(string(office))
 	}
-	return b.Keeper() == b.till.Code && !slices.ContainsFunc(custody.Of(b.till.Premises, b.Office()).Offices, runs)
+	return b.Keeper() == b.till.Code && !slices.ContainsFunc(custody.Of(b.till.Env, b.Office()).Offices, runs)
 }
 
 // update changes them. The error is directory.NotFound unless they are writable.
@@ -71,7 +71,7 @@ func (b Books) update(ctx context.Context, fn func(*store.Tx) error) error {
 // AreWhole tells whether all of them have arrived.
 func (b Books) AreWhole() (bool, error) {
 	return lifecycle.View(b, func(t *store.Tx) (bool, error) {
-		return custody.IsWhole(b.till.Premises, t, b.Office())
+		return custody.IsWhole(b.till.Env, t, b.Office())
 	})
 }
 
@@ -84,7 +84,7 @@ func (b Books) View(fn func(*store.Tx) error) error {
 }
 
 // Former lists the books of the closed offices that this one has taken over. Another successor may keep them.
-func (tl *Till) Former() (all []Books, err error) {
+func (tl *Service) Former() (all []Books, err error) {
 	var offices []directory.OfficeCode
 	here, _ := tl.Directory.Office(tl.Code)
 	for _, a := range here.Acts {
@@ -143,7 +143,7 @@ func withRefund(t *store.Tx, r receipt.Receipt) receipt.Receipt {
 }
 
 // BooksOf returns the books that have a receipt.
-func (tl *Till) BooksOf(r receipt.Receipt) (Books, error) {
+func (tl *Service) BooksOf(r receipt.Receipt) (Books, error) {
 	b := tl.Books("")
 	err := tl.Store.View(func(t *store.Tx) error {
 		_, in, err := locate(t, byPayment, r.Payment.String())
@@ -156,7 +156,7 @@ func (tl *Till) BooksOf(r receipt.Receipt) (Books, error) {
 }
 
 // BooksOfPayment returns the books of the office that took a payment: see [Receipts.PaymentOf].
-func (tl *Till) BooksOfPayment(chain digest.Digest, n int) (Books, error) {
+func (tl *Service) BooksOfPayment(chain digest.Digest, n int) (Books, error) {
 	var s dossier.State
 	err := tl.Store.View(func(t *store.Tx) (err error) {
 		_, s, err = ledger.ReadChain(t, chain)
@@ -173,13 +173,13 @@ func (b Books) Gaps() ([]Gap, error) { return list(b, gaps, "") }
 
 // isScattered tells whether the office has closed, and the keeper of its books gets only some of its dossiers. The
 // others go to a further successor, or have stayed with one whose merger was undone.
-func (tl *Till) isScattered() bool {
+func (tl *Service) isScattered() bool {
 	here, _ := tl.Directory.Office(tl.Code)
 	return tl.HasClosed() && (len(here.Successors) > 1 || len(here.FormerSuccessors("")) > 0)
 }
 
 // unextracted lists the dossiers whose extracts must still be stored for that keeper.
-func (tl *Till) unextracted(t *store.Tx) (all []digest.Digest, _ error) {
+func (tl *Service) unextracted(t *store.Tx) (all []digest.Digest, _ error) {
 	if !tl.isScattered() {
 		return nil, nil
 	}
@@ -199,7 +199,7 @@ func (tl *Till) unextracted(t *store.Tx) (all []digest.Digest, _ error) {
 }
 
 // ExtractForSplit stores the extracts of all dossiers, if the office has closed and has or had several successors.
-func (tl *Till) ExtractForSplit(ctx context.Context) error {
+func (tl *Service) ExtractForSplit(ctx context.Context) error {
 	chains, err := lifecycle.View(tl.Store, tl.unextracted)
 	if err != nil {
 		return err

@@ -14,7 +14,7 @@ import (
 )
 
 // Module declares the tables of fees, receipts and cash.
-func Module(tl *Till) module.Module {
+func Module(tl *Service) module.Module {
 	return module.Module{
 		Name:     "till",
 		Jobs:     tl.jobs,
@@ -24,14 +24,14 @@ func Module(tl *Till) module.Module {
 	}
 }
 
-func (tl *Till) jobs() []job.Job {
+func (tl *Service) jobs() []job.Job {
 	return []job.Job{
 		{Name: "payment/split", Do: tl.ExtractForSplit, Every: time.Minute},
 		{Name: "payment/cash", Do: tl.checkCash, Delay: time.Hour, Every: 24 * time.Hour, Patient: true},
 	}
 }
 
-func (tl *Till) takingTables() []lifecycle.Table {
+func (tl *Service) takingTables() []lifecycle.Table {
 	title := directory.Text{VI: "Các khoản đã thu", EN: "Fees taken"}
 	arrived := func(t *store.Tx, _ store.Place, _ string) error { return countExtractChange(t) }
 	return []lifecycle.Table{
@@ -67,7 +67,7 @@ var (
 	closingsTitle = directory.Text{VI: "Chốt quỹ cuối ngày", EN: "Cash closings"}
 )
 
-func (tl *Till) tables() []lifecycle.Table {
+func (tl *Service) tables() []lifecycle.Table {
 	cancel := func(t *store.Tx, _ string, c Cancellation) error { return c.apply(t) }
 	lost := lifecycle.Lost(directory.Text{
 		VI: "Đối chiếu với cơ quan thuế hoặc nhà cung cấp biên lai.",

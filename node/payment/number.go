@@ -107,11 +107,11 @@ func (n receiptNumbering) skipTo(t *store.Tx, last uint32, at int64, by string) 
 
 // SetIssuer sets up electronic receipts, as an admin. Used is the last number that was given in this year's series,
 // by whatever machine; nil leaves the count as it is. A fault of the input is [motcua/node/dossier/form.Problems].
-func (tl *Till) SetIssuer(ctx context.Context, actor directory.Account, is receipt.Issuer, used *uint32) error {
+func (tl *Service) SetIssuer(ctx context.Context, actor directory.Account, is receipt.Issuer, used *uint32) error {
 	return tl.SetUp(ctx, actor, Change{Issuer: is, Used: used})
 }
 
-// Change is a setup of receipts. Used is as in [Till.SetIssuer]. A nil Provider stays as it is.
+// Change is a setup of receipts. Used is as in [Service.SetIssuer]. A nil Provider stays as it is.
 type Change struct {
 	Issuer   receipt.Issuer
 	Used     *uint32
@@ -119,7 +119,7 @@ type Change struct {
 }
 
 // SetUp is SetIssuer with the choice of who numbers the receipts.
-func (tl *Till) SetUp(ctx context.Context, actor directory.Account, ch Change) error {
+func (tl *Service) SetUp(ctx context.Context, actor directory.Account, ch Change) error {
 	if err := tl.Rights.RequireAdmin("set up receipts", actor); err != nil {
 		return err
 	}
@@ -127,12 +127,12 @@ func (tl *Till) SetUp(ctx context.Context, actor directory.Account, ch Change) e
 }
 
 // SetIssuerAs is SetIssuer for whoever runs the node.
-func (tl *Till) SetIssuerAs(ctx context.Context, by string, is receipt.Issuer, used *uint32) error {
+func (tl *Service) SetIssuerAs(ctx context.Context, by string, is receipt.Issuer, used *uint32) error {
 	return tl.SetUpAs(ctx, by, Change{Issuer: is, Used: used})
 }
 
 // SetUpAs is SetUp for whoever runs the node.
-func (tl *Till) SetUpAs(ctx context.Context, by string, ch Change) error {
+func (tl *Service) SetUpAs(ctx context.Context, by string, ch Change) error {
 	if p := ch.Provider; p != nil && *p != receipt.Own && *p != receipt.Typed && !p.IsOnline() {
 		return form.Wrong("provider", "bl.bad_provider")
 	}

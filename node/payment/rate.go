@@ -44,20 +44,20 @@ const (
 )
 
 // OwnRates lists the office's rates, the one that was entered last first.
-func (tl *Till) OwnRates() ([]OwnRate, error) {
+func (tl *Service) OwnRates() ([]OwnRate, error) {
 	all, err := list(tl.Store, ownRates, "")
 	slices.Reverse(all)
 	return all, err
 }
 
 // MaySetRates tells whether somebody takes fees at the desk, or leads the office.
-func (tl *Till) MaySetRates(a directory.Account) bool {
+func (tl *Service) MaySetRates(a directory.Account) bool {
 	return tl.Rights.Leads(a) || slices.Contains(tl.Roles(a), directory.DeskOfficer)
 }
 
 // SetRate enters an amount for the office. It takes the place of one with the same fee, channel and first day. What
 // dossiers were charged before stays as it is. The same rate again changes nothing.
-func (tl *Till) SetRate(ctx context.Context, actor directory.Account, in OwnRate) error {
+func (tl *Service) SetRate(ctx context.Context, actor directory.Account, in OwnRate) error {
 	in.Basis = strings.TrimSpace(env.Visible(in.Basis))
 	if err := tl.checkRate(actor, in); err != nil {
 		return err
@@ -91,7 +91,7 @@ func (r OwnRate) Replaces(old OwnRate) bool {
 	return r.Procedure == old.Procedure && r.Fee == old.Fee && r.Channel == old.Channel && r.From == old.From
 }
 
-func (tl *Till) checkRate(actor directory.Account, in OwnRate) error {
+func (tl *Service) checkRate(actor directory.Account, in OwnRate) error {
 	p, _ := tl.Catalogue.Current(in.Procedure, tl.Today())
 	unknown := func(f directory.Fee) bool { return f.ByRule && f.Name.VI == in.Fee }
 	switch {
@@ -112,7 +112,7 @@ func (tl *Till) checkRate(actor directory.Account, in OwnRate) error {
 }
 
 // LoadRates lets the stored rates hold. Without them officers type the amounts, so an error stops nothing.
-func (tl *Till) LoadRates() {
+func (tl *Service) LoadRates() {
 	all, err := tl.OwnRates()
 	if err != nil {
 		tl.Log.Error("the office's own rates cannot be read: officers must type these fees", "err", err)
@@ -120,7 +120,7 @@ func (tl *Till) LoadRates() {
 	tl.useRates(all)
 }
 
-func (tl *Till) useRates(all []OwnRate) {
+func (tl *Service) useRates(all []OwnRate) {
 	var rates []tariff.Rate
 	for _, r := range all {
 		rates = append(rates, r.Rate())

@@ -51,7 +51,7 @@ func SourceOf[T any](book store.Book[T], read func(*store.Tx, T) error) Source {
 
 // RebuildTakings makes the missing extracts, once. The most exact source comes first. After a crash it begins again,
 // and adds nothing twice.
-func (tl *Till) RebuildTakings(ctx context.Context, transfers Source) error {
+func (tl *Service) RebuildTakings(ctx context.Context, transfers Source) error {
 	if _, err := read(tl.Store, progress, rebuiltName); !isLost(err) {
 		return err
 	}
@@ -76,7 +76,7 @@ func (tl *Till) RebuildTakings(ctx context.Context, transfers Source) error {
 }
 
 // fromGraves marks the periods of the dossiers without an extract. No record proves that all their payments are found.
-func (tl *Till) fromGraves(t *store.Tx, from string) (next string, _ error) {
+func (tl *Service) fromGraves(t *store.Tx, from string) (next string, _ error) {
 	var chains []digest.Digest
 	err := t.Rows().Figures(nil, []byte(from), func(figure []byte, chain digest.Digest) bool {
 		if len(chains) == rebuiltAtOnce {
@@ -99,7 +99,7 @@ func (tl *Till) fromGraves(t *store.Tx, from string) (next string, _ error) {
 }
 
 // markIncomplete notes the days on which money may have been taken for a dossier that cannot be read.
-func (tl *Till) markIncomplete(t *store.Tx, r store.Row) error {
+func (tl *Service) markIncomplete(t *store.Tx, r store.Row) error {
 	p, known := tl.Catalogue.Procedure(r.Procedure, r.ProcVersion)
 	if r.Kind != store.RowRoot || r.Copy || r.Accepted == 0 || known && p.Free() {
 		return nil
@@ -123,7 +123,7 @@ func mayLack(t *store.Tx, from, to directory.Date) (may bool, err error) {
 }
 
 // rebuild edits the extract of a destroyed dossier, unless it was made from the dossier itself.
-func (tl *Till) rebuild(t *store.Tx, row store.Row, edit func(*Extract)) error {
+func (tl *Service) rebuild(t *store.Tx, row store.Row, edit func(*Extract)) error {
 	if row.Grave == nil {
 		return nil
 	}
@@ -153,7 +153,7 @@ func paymentsIn(bookings []Booking, office string) (all []dossier.Payment) {
 // unknownRefund stands for the event of a refund until a closing names it.
 func unknownRefund(payment digest.Digest) digest.Digest { return FileID(payment, "refund") }
 
-func (tl *Till) fromReceipt(t *store.Tx, r receipt.Receipt) error {
+func (tl *Service) fromReceipt(t *store.Tx, r receipt.Receipt) error {
 	row, _ := t.Rows().Get(r.Chain)
 	return tl.rebuild(t, row, func(x *Extract) {
 		if slices.ContainsFunc(x.Bookings, func(b Booking) bool { return b.Event == r.Payment }) {
@@ -174,7 +174,7 @@ func (tl *Till) fromReceipt(t *store.Tx, r receipt.Receipt) error {
 	})
 }
 
-func (tl *Till) fromClosing(t *store.Tx, signed signed.Record) error {
+func (tl *Service) fromClosing(t *store.Tx, signed signed.Record) error {
 	var c Closing
 	if err := cbor.Unmarshal(signed.Body, &c); err != nil {
 		return err
@@ -226,7 +226,7 @@ func paidWith(receipt string, amount uint64, means dossier.Means) dossier.Paid {
 }
 
 // RebuildTransfer is for a [Source] that knows of a bank transfer. At is when the money came, in Unix milliseconds.
-func (tl *Till) RebuildTransfer(t *store.Tx, chain digest.Digest, receipt string, amount uint64, at int64) error {
+func (tl *Service) RebuildTransfer(t *store.Tx, chain digest.Digest, receipt string, amount uint64, at int64) error {
 	row, _ := t.Rows().Get(chain)
 	return tl.rebuild(t, row, func(x *Extract) {
 		paid := paidWith(receipt, amount, dossier.Transfer)

@@ -33,7 +33,7 @@ import (
 
 // Receipts signs electronic receipts and gives them out.
 type Receipts struct {
-	*Till
+	*Service
 	Looks *ledger.Looks
 	Keys  interface {
 		OfficeKey(context.Context, signing.Purpose) (signing.Key, error)
@@ -207,7 +207,7 @@ func (b Books) ReceiptsOf(actor directory.Account, day directory.Date) (out []re
 }
 
 // visible reads the receipts whose dossiers an officer may see.
-func (tl *Till) visible(t *store.Tx, actor directory.Account, refs []receipt.Ref) ([]receipt.Receipt, error) {
+func (tl *Service) visible(t *store.Tx, actor directory.Account, refs []receipt.Ref) ([]receipt.Receipt, error) {
 	var out []receipt.Receipt
 	for _, ref := range refs {
 		r, kept, errReceipt := receipts.Get(t, ref.String())
@@ -279,7 +279,7 @@ func (rs *Receipts) PDF(ctx context.Context, r receipt.Receipt, paper layout.Pap
 
 // LookupPage is where payers type a lookup code, "" where they cannot do so from home.
 func (rs *Receipts) LookupPage() string {
-	return contact.PortalOf(rs.Premises, rs.Portal).PageAt(rs.Code, "/vi/receipts")
+	return contact.PortalOf(rs.Env, rs.Portal).PageAt(rs.Code, "/vi/receipts")
 }
 
 // sheetKind begins the names of the sheets of receipts.

@@ -29,7 +29,7 @@ import (
 // Reporter tells the tax office of each day's receipts. A summary is stored, then signed, then sent until it is
 // answered, oldest first. One that is refused, or held after a loss, waits for a person and holds up no other.
 type Reporter struct {
-	*Till
+	*Service
 	Receipts *Receipts
 	gateway  atom.Pointer[taxoffice.Gateway]
 	former   string // whose books it reports, "" for this office's
@@ -37,12 +37,12 @@ type Reporter struct {
 
 // For returns the reporter of some books. It signs with this office's key, and changes only [Books.AreWritable].
 func (rp *Reporter) For(b Books) *Reporter {
-	other := &Reporter{Till: rp.Till, Receipts: rp.Receipts, former: b.former}
+	other := &Reporter{Service: rp.Service, Receipts: rp.Receipts, former: b.former}
 	atom.Store(&other.gateway, atom.Load(&rp.gateway))
 	return other
 }
 
-func (rp *Reporter) books() Books { return Books{rp.Till, rp.former} }
+func (rp *Reporter) books() Books { return Books{rp.Service, rp.former} }
 
 // Report is a summary and how far it has come.
 type Report struct {
@@ -127,7 +127,7 @@ func (rp *Reporter) ReportNow(ctx context.Context, actor directory.Account) erro
 }
 
 // requireCashier refuses staff who neither work at the desk nor lead the office.
-func (tl *Till) requireCashier(op string, a directory.Account) error {
+func (tl *Service) requireCashier(op string, a directory.Account) error {
 	if slices.Contains(tl.Roles(a), directory.DeskOfficer) || tl.Rights.Leads(a) {
 		return nil
 	}

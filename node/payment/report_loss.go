@@ -42,7 +42,7 @@ func (r Report) isStandIn() bool { return r.Status == statusHeld || r.Status == 
 func (b Books) certainSince(t *store.Tx) (int64, error) {
 	loss, err := ledger.LastLoss(t)
 	if !b.AreOwn() {
-		for _, office := range custody.Of(b.till.Premises, b.Office()).Offices {
+		for _, office := range custody.Of(b.till.Env, b.Office()).Offices {
 			node, _ := b.till.Directory.Resolve(replication.Name(office))
 			loss = max(loss, node.Revoked.UnixMilli())
 		}

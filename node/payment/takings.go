@@ -38,11 +38,11 @@ const MaxTakingDays = 31
 // Takings are what this office has taken from one day to another, both among them, in the order in which it was
 // recorded. Whole is false where some of it is for dossiers that the officer may not look at. They are read from the
 // signed chains, so they agree with every dossier. A destroyed dossier is read from its [Extract].
-func (tl *Till) Takings(actor directory.Account, from, to directory.Date) (out []Taking, whole bool, err error) {
+func (tl *Service) Takings(actor directory.Account, from, to directory.Date) (out []Taking, whole bool, err error) {
 	return tl.Books("").Takings(actor, from, to)
 }
 
-// Takings is [Till.Takings] for these books.
+// Takings is [Service.Takings] for these books.
 func (b Books) Takings(actor directory.Account, from, to directory.Date) (out []Taking, whole bool, err error) {
 	return b.takings(actor, from, to, func(r store.Row) bool { return b.till.Rights.SeesRow(actor, r) })
 }
@@ -108,7 +108,7 @@ func (b Books) paidIn(t *store.Tx, from, to directory.Date) ([]digest.Digest, er
 	return finding.SortedSet(chains), err
 }
 
-func (tl *Till) taking(t *store.Tx, x Extract, b Booking) Taking {
+func (tl *Service) taking(t *store.Tx, x Extract, b Booking) Taking {
 	// A receipt that is lost keeps its collection code, and has no payer.
 	r, in, _ := locate(t, byPayment, b.Payment.String())
 	if in == nil { // it may have moved to another payment of the dossier: see [moveReceipt]
@@ -133,7 +133,7 @@ func (tl *Till) taking(t *store.Tx, x Extract, b Booking) Taking {
 	}
 }
 
-func (tl *Till) fieldName(id string, on directory.Date) string {
+func (tl *Service) fieldName(id string, on directory.Date) string {
 	for _, f := range tl.Catalogue.Fields(on) {
 		if f.ID == id {
 			return f.Name.VI

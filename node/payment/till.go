@@ -18,9 +18,9 @@ import (
 	"motcua/replication/job"
 )
 
-// Till keeps the office's bank account and its book of payments.
-type Till struct {
-	*env.Premises
+// Service keeps the office's bank account and its book of payments.
+type Service struct {
+	*env.Env
 	Rights rights
 	Press  sheetKeeper
 
@@ -45,14 +45,14 @@ type sheetKeeper = interface {
 }
 
 // New makes the till of an office.
-func New(here *env.Premises, r rights, press sheetKeeper) Till {
-	return Till{
-		Premises: here, Rights: r, Press: press, turn: make(chan struct{}, 1), signing: make(chan struct{}, 1),
+func New(here *env.Env, r rights, press sheetKeeper) Service {
+	return Service{
+		Env: here, Rights: r, Press: press, turn: make(chan struct{}, 1), signing: make(chan struct{}, 1),
 	}
 }
 
 // recordOutside checks the typed receipt of a dossier's last payment, and remembers it for the officer's next one.
-func (tl *Till) recordOutside(t *store.Tx, s dossier.State, by dossier.Actor) error {
+func (tl *Service) recordOutside(t *store.Tx, s dossier.State, by dossier.Actor) error {
 	last := s.Bill.Payments[len(s.Bill.Payments)-1].Paid
 	if err := tl.receiptUsed(t, s, last); err != nil {
 		return err
@@ -68,7 +68,7 @@ func (tl *Till) recordOutside(t *store.Tx, s dossier.State, by dossier.Actor) er
 // receiptUsed forbids the number of a receipt that stands for another payment for the same dossier, or for somebody
 // else's: it was mistyped, now or then, or a form was sent again. One person may have paid for several dossiers at
 // once.
-func (tl *Till) receiptUsed(t *store.Tx, to dossier.State, in dossier.Paid) error {
+func (tl *Service) receiptUsed(t *store.Tx, to dossier.State, in dossier.Paid) error {
 	chains, err := t.Rows().ByReceipt(in.Number, string(tl.Code))
 	if err != nil {
 		return err

@@ -88,7 +88,7 @@ type ClosedCash = func(t *store.Tx, day directory.Date, event digest.Digest) (bo
 func NewClosedCash() ClosedCash { return closedEvents{}.covers }
 
 // cashHold holds the dossiers whose cash is not closed in the books that are here.
-func (tl *Till) cashHold(t *store.Tx) (lifecycle.Held, error) {
+func (tl *Service) cashHold(t *store.Tx) (lifecycle.Held, error) {
 	closed := closedEvents{}
 	return func(r store.Row) (bool, error) {
 		if bill, err := ledger.RowBill(r); err != nil || bill == nil {
@@ -111,7 +111,7 @@ func (tl *Till) cashHold(t *store.Tx) (lifecycle.Held, error) {
 }
 
 // openCash lists the own cash of a period that is not closed.
-func (tl *Till) openCash(t *store.Tx, from, to directory.Date) (open []Taking, _ error) {
+func (tl *Service) openCash(t *store.Tx, from, to directory.Date) (open []Taking, _ error) {
 	if cleared, err := clearanceOf(t, to); err != nil || cleared.At > 0 {
 		return nil, err
 	}
@@ -134,10 +134,10 @@ const (
 	firstDay      directory.Date = "2020-01-01"
 )
 
-func (tl *Till) monthAgo() directory.Date { return tl.Today().AddDays(1 - MaxTakingDays) }
+func (tl *Service) monthAgo() directory.Date { return tl.Today().AddDays(1 - MaxTakingDays) }
 
 // oldestOpenCash finds the first month with open cash before the last one. All cash before from is closed.
-func (tl *Till) oldestOpenCash(ctx context.Context, t *store.Tx) (from directory.Date, open []Taking, err error) {
+func (tl *Service) oldestOpenCash(ctx context.Context, t *store.Tx) (from directory.Date, open []Taking, err error) {
 	from, _, err = progress.Get(t, uncheckedName)
 	end := tl.monthAgo()
 	for from = max(from, firstDay); err == nil && from < end; err = ctx.Err() {
@@ -152,7 +152,7 @@ func (tl *Till) oldestOpenCash(ctx context.Context, t *store.Tx) (from directory
 }
 
 // checkCash notes how far all cash is closed, so that the page of a hand-over need not read those dossiers.
-func (tl *Till) checkCash(ctx context.Context) error {
+func (tl *Service) checkCash(ctx context.Context) error {
 	var from directory.Date
 	err := tl.Store.View(func(t *store.Tx) (err error) {
 		from, _, err = tl.oldestOpenCash(ctx, t)
@@ -165,7 +165,7 @@ func (tl *Till) checkCash(ctx context.Context) error {
 }
 
 // unsettledCash names the open cash of the oldest month that has any, and of the last one.
-func (tl *Till) unsettledCash(t *store.Tx) (all []directory.Text, _ error) {
+func (tl *Service) unsettledCash(t *store.Tx) (all []directory.Text, _ error) {
 	_, oldest, errOldest := tl.oldestOpenCash(context.Background(), t)
 	recent, err := tl.openCash(t, tl.monthAgo(), tl.Today())
 	for _, open := range [][]Taking{oldest, recent} {
@@ -203,7 +203,7 @@ func unsettledReceipts(t *store.Tx) (all []directory.Text, _ error) {
 	return all, nil
 }
 
-func (tl *Till) unsettledExtracts(t *store.Tx) ([]directory.Text, error) {
+func (tl *Service) unsettledExtracts(t *store.Tx) ([]directory.Text, error) {
 	left, err := tl.unextracted(t)
 	return counted("takings.left", len(left)), err
 }

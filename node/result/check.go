@@ -22,7 +22,7 @@ import (
 
 // Checker checks signed files by the roots that the office trusts. It is safe for concurrent use.
 type Checker struct {
-	*env.Premises
+	*env.Env
 	Keys    *signing.Keys
 	Ledger  *ledger.Ledger
 	Recalls *Recalls

@@ -30,7 +30,7 @@ import (
 
 // Issuer lays results out and signs them. Its caller has checked that the actor may give the result.
 type Issuer struct {
-	*env.Premises
+	*env.Env
 	Keys *signing.Keys
 }
 

@@ -27,7 +27,7 @@ import (
 // Recalls knows which results do not hold. It asks other offices for their whole lists, so none of them learns which
 // result somebody checks, and the answer serves later checks with the line cut.
 type Recalls struct {
-	*env.Premises
+	*env.Env
 	Ledger  *ledger.Ledger
 	Offices func() []replication.Name // that have a node; nil: they are asked at checks alone
 	Asker   interface {

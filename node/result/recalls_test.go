@@ -19,7 +19,7 @@ func TestALargerProvinceIsNotAskedMoreOften(t *testing.T) {
 	defer s.Close()
 
 	for offices, want := range map[int]time.Duration{11: 30 * time.Minute, 100: 4 * time.Minute, 172: 4 * time.Minute} {
-		recalls := result.Recalls{Premises: &env.Premises{Store: s}}
+		recalls := result.Recalls{Env: &env.Env{Store: s}}
 		recalls.Offices = func() (all []replication.Name) {
 			for i := range offices {
 				all = append(all, replication.Name(fmt.Sprint("H32.", i)))

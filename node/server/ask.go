@@ -19,7 +19,7 @@ const (
 )
 
 // peers asks other nodes over the link.
-type peers struct{ link *transport.Link }
+type peers struct{ link *transport.Transport }
 
 // Ask implements peer.Peers.
 func (p peers) Ask(

@@ -16,10 +16,10 @@ import (
 )
 
 // pair is two links that know each other.
-func pair(t *testing.T) (asking, answering *transport.Link) {
+func pair(t *testing.T) (asking, answering *transport.Transport) {
 	t.Helper()
 	book := replicationtest.NewBook()
-	open := func(name replication.Name) *transport.Link {
+	open := func(name replication.Name) *transport.Transport {
 		id, err := machinekey.Generate()
 		if err != nil {
 			t.Fatal(err)

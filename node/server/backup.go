@@ -47,11 +47,11 @@ const (
 type backups struct {
 	backupKey *backupserver.KeyFile
 	backup    *backup.Streamer
-	guardian  *backupserver.Guardian
+	guardian  *backupserver.Server
 	claim     *clonecheck.Claim // only the machine with the seat writes the backup
 }
 
-func (n *folder) openBackups(l *transport.Link, o *office.Office) (backups, error) {
+func (n *folder) openBackups(l *transport.Transport, o *office.Office) (backups, error) {
 	// A crash at the end of a restore leaves the segments that were fetched, and may have come before the settings.
 	if _, err := os.Stat(n.path(restoreFolder)); err == nil {
 		if _, err := settingscopy.PutBack(n.store, n.cfg.Dir); err != nil {

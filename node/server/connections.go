@@ -20,7 +20,7 @@ import (
 func (n *parts) systems() []probe.System {
 	return slices.Concat(
 		// Signing in.
-		[]probe.System{sso.National{Premises: n.office.Premises}.Connection(n.enrolment.Portal)},
+		[]probe.System{sso.National{Env: n.office.Env}.Connection(n.enrolment.Portal)},
 		// Payment and banks.
 		outside{n}.paymentSystems(),
 

@@ -25,8 +25,8 @@ import (
 // no segment stays that would outlive a destruction.
 const drillFolder = "drill"
 
-func (n *folder) newDriller(o *office.Office, backup *backup.Streamer) *restorecheck.Driller {
-	return &restorecheck.Driller{
+func (n *folder) newDriller(o *office.Office, backup *backup.Streamer) *restorecheck.Checker {
+	return &restorecheck.Checker{
 		Dir: n.path(drillFolder), Self: n.self(), Resolver: n.replica,
 		Keys: recovery.RepairsOf(&o.Regainer).Key, Backup: backup, Store: n.store, Blobs: n.blobs,
 		Options: n.cfg.Store, Now: n.cfg.Now, Log: n.log,

@@ -11,7 +11,7 @@ const maxExportRequest = 256 << 10
 
 func (tl *tools) tables() dataset.Source {
 	o := tl.office
-	return dataset.Source{Premises: o.Premises, Ledger: &o.Ledger, Looks: &o.Looks, Version: tl.cfg.Version}
+	return dataset.Source{Env: o.Env, Ledger: &o.Ledger, Looks: &o.Looks, Version: tl.cfg.Version}
 }
 
 // settleExport settles the terms with which an export begins.

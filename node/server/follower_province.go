@@ -20,7 +20,7 @@ import (
 type standbyProvince struct {
 	*client.Client
 	copy *folder // without its stores
-	link *transport.Link
+	link *transport.Transport
 }
 
 // asOffice reaches the other machines under the keys in a copy.

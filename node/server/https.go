@@ -46,9 +46,9 @@ func (n *folder) common() (settings.Settings, <-chan struct{}) {
 
 // openSetup puts the settings in force.
 func (n *folder) openSetup(
-	l *transport.Link, o *office.Office, c *transfer.Courier, post *mail.Post,
-) (*config.Setup, error) {
-	s := &config.Setup{
+	l *transport.Transport, o *office.Office, c *transfer.Service, post *mail.Post,
+) (*config.Service, error) {
+	s := &config.Service{
 		Dir: n.cfg.Dir, Office: n.enrolment.Office, Common: n.common, Ask: n.province(l).Ask, Log: n.log,
 		UseLimits:  c.SetLimits,
 		UseNotices: func(s mail.Settings) { post.Set(s); o.Notifier.Wake() },
@@ -57,7 +57,7 @@ func (n *folder) openSetup(
 }
 
 // openHTTPS reads the certificates. It returns nil where the node does not serve HTTPS itself.
-func (n *folder) openHTTPS(l *transport.Link) (*https.Keeper, error) {
+func (n *folder) openHTTPS(l *transport.Transport) (*https.Keeper, error) {
 	host := settings.Host(n.enrolment.Portal)
 	if n.cfg.HTTPS == nil || host == "" {
 		return nil, nil
@@ -71,7 +71,7 @@ func (n *folder) openHTTPS(l *transport.Link) (*https.Keeper, error) {
 	})
 }
 
-func (n *folder) province(l *transport.Link) provision.Client {
+func (n *folder) province(l *transport.Transport) provision.Client {
 	return provision.Client{Link: l, Servers: n.servers}
 }
 

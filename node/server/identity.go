@@ -27,7 +27,7 @@ func (st *sendSettings) adminIdentity(w http.ResponseWriter, r *http.Request) {
 	if !readRequest(w, r, "national identity", 16<<10, &in) {
 		return
 	}
-	national := sso.National{Premises: st.office.Premises}
+	national := sso.National{Env: st.office.Env}
 	if in.Service != nil {
 		if err := national.Set(r.Context(), *in.Service); err != nil {
 			answer(w, nil, err)

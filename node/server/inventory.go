@@ -13,6 +13,6 @@ func (tl *tools) adminInventory(w http.ResponseWriter, r *http.Request) {
 	if r.URL.Query().Get("lang") == string(i18n.VI) {
 		l = i18n.VI
 	}
-	v, err := inventory.Take(r.Context(), tl.office.Premises, l)
+	v, err := inventory.Take(r.Context(), tl.office.Env, l)
 	answer(w, v, err)
 }

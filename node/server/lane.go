@@ -12,7 +12,7 @@ type LaneStatus struct {
 	Dark    bool    `json:"dark,omitempty"`    // nothing comes back just now
 }
 
-func laneStatus(l *transport.Link) (out []LaneStatus) {
+func laneStatus(l *transport.Transport) (out []LaneStatus) {
 	for _, n := range l.Lanes() {
 		s := n.State
 		out = append(out, LaneStatus{

@@ -61,5 +61,5 @@ func (o listOrder) run(ctx context.Context, m *migrate.Mover) (migrate.Report, e
 	if err != nil || !o.Publish {
 		return r, err
 	}
-	return r, bridge.Lists{Premises: m.Premises}.Take(ctx, news)
+	return r, bridge.Lists{Env: m.Env}.Take(ctx, news)
 }

@@ -91,7 +91,7 @@ func (o outside) changeBridge(ctx context.Context, s BridgeSettings) error {
 	if !o.office.Bridge.IsBridge() {
 		return fmt.Errorf(`bridge: offices give their dossiers to %s only. To give the role to this office, write `+
 			`{"annex": %q, "body": {"bridge": %q}} to a file and run motcua catalogue publish with it`,
-			bridge.TermsAt(o.office.Premises).Bridge, bridge.Annex, o.office.Code)
+			bridge.TermsAt(o.office.Env).Bridge, bridge.Annex, o.office.Code)
 	}
 	var old BridgeSettings
 	o.read(bridgeFile, &old)

@@ -95,6 +95,6 @@ func (st *sendSettings) tryNotice(ctx context.Context, to string) error {
 	defer line.Close()
 	now := st.cfg.Now()
 	f, _ := st.replica.Office(st.enrolment.Office)
-	portal := contact.PortalOf(st.office.Premises, st.enrolment.Portal).Address()
+	portal := contact.PortalOf(st.office.Env, st.enrolment.Portal).Address()
 	return line.Send(ctx, at, mail.Trial(i18n.VI, f.NameOn(directory.DateOf(now)).VI, portal, now))
 }

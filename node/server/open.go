@@ -85,11 +85,11 @@ func Open(cfg Config) (_ *Server, err error) {
 }
 
 // connect makes the parts of a node, each from those above it.
-func connect(f *folder, l *transport.Link, keys *rotation, opened *closers) (_ *Server, err error) {
+func connect(f *folder, l *transport.Transport, keys *rotation, opened *closers) (_ *Server, err error) {
 	// These three are called back by parts that they need themselves, so they are declared before they are made.
 	var (
 		copies  backups           // the office asks them for lost files; they tell the office of an old disk
-		carrier *transfer.Courier // the office and the relays wake it; it takes the office's parcels to the relays
+		carrier *transfer.Service // the office and the relays wake it; it takes the office's parcels to the relays
 		n       *Server           // the follower and the updates call it, and only once Open has returned
 	)
 	calls := client.New(l, f.replica)

@@ -22,7 +22,7 @@ var officeQuota = relay.Quota{
 }
 
 // openRelay makes this node a relay for the offices below it.
-func (n *folder) openRelay(l *transport.Link) (*relay.Relay, error) {
+func (n *folder) openRelay(l *transport.Transport) (*relay.Relay, error) {
 	return relay.Open(relay.Config{
 		Dir: n.path(relayFolder), Self: n.self(), Identity: n.ring.Now(), Ring: n.ring, Link: l, Resolver: n.replica,
 		Serves: n.keepsFor, Quota: officeQuota, Now: n.cfg.Now, Log: n.log,

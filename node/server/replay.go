@@ -20,7 +20,7 @@ import (
 
 // replayBackup brings an old data folder up to its backup, before the office opens. Where that cannot be done, the
 // node opens with what it has: see takeBackupJob.
-func (n *folder) replayBackup(ctx context.Context, l *transport.Link) (err error) {
+func (n *folder) replayBackup(ctx context.Context, l *transport.Transport) (err error) {
 	if _, offline := n.cfg.Conn.(unplugged); offline || n.hasLeft() {
 		return nil
 	}

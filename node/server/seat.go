@@ -16,14 +16,14 @@ const (
 	seatWait  = 5 * time.Second // in which an arbiter also gives up on one that has died
 )
 
-func (n *folder) newClaim(l *transport.Link) *clonecheck.Claim {
+func (n *folder) newClaim(l *transport.Transport) *clonecheck.Claim {
 	claim := clonecheck.NewClaim(l, n.started, n.servers)
 	claim.Outrank(n.primary.Term())
 	return claim
 }
 
 // checkAlone fails if another machine runs this folder. Only a suspect folder waits for the arbiter's last word.
-func (n *folder) checkAlone(ctx context.Context, l *transport.Link, suspect bool) error {
+func (n *folder) checkAlone(ctx context.Context, l *transport.Transport, suspect bool) error {
 	wait := rivalWait
 	if suspect {
 		wait = seatWait

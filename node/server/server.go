@@ -94,18 +94,18 @@ type Server struct {
 // parts are what a node has connected to its link.
 type parts struct {
 	*folder
-	link     *transport.Link
+	link     *transport.Transport
 	calls    *client.Client
 	office   *office.Office
 	follower *follow.Follower
-	courier  *transfer.Courier
+	courier  *transfer.Service
 	relays   *relay.Client
 	relay    *relay.Relay
 	backups
 	upkeep  *scrub.Keeper
-	drills  *restorecheck.Driller
+	drills  *restorecheck.Checker
 	updates *update.Taker
-	setup   *config.Setup
+	setup   *config.Service
 	https   *https.Keeper // nil where the node does not serve it
 	post    *mail.Post    // to applicants
 

@@ -15,7 +15,7 @@ import (
 	"motcua/replication/transport"
 )
 
-func (n *folder) newUpdates(l *transport.Link, o *office.Office, directoryInReach func() bool) *update.Taker {
+func (n *folder) newUpdates(l *transport.Transport, o *office.Office, directoryInReach func() bool) *update.Taker {
 	taker := update.New(update.Config{
 		Folder: update.Folder(n.cfg.Dir), Program: n.cfg.Program, Version: n.cfg.Release, Office: n.enrolment.Office,
 		Recovery: n.genesis.Recovery, Edition: n.replica, Depot: depot.Client{Link: l, Servers: n.servers},

@@ -28,7 +28,7 @@ type Program interface {
 
 // Keys gives access to the office's keys. It is safe for concurrent use.
 type Keys struct {
-	*env.Premises
+	*env.Env
 	Rights *account.Rights
 	// OtherTitle finds a title that another service has stored: see [Keys.TitleOf]. It may be nil.
 	OtherTitle func(directory.AccountID) string

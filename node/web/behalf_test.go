@@ -200,7 +200,7 @@ func TestSignInsHaveALog(t *testing.T) {
 	admin.get("/en/desk/staff/id-sau/sign-in-log").isRefused(http.StatusNotFound)
 	clerk.get("/en/desk/staff/id-admin/sign-in-log").isRefused(http.StatusForbidden)
 
-	log := signinlog.Log{Office: n.Premises}
+	log := signinlog.Log{Office: n.Env}
 	for range signinlog.Most + 5 {
 		log.Failed(t.Context(), signinlog.Password, account.Origin{}, "id-sau")
 	}

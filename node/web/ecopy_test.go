@@ -120,7 +120,7 @@ func (w *copyWard) codes(number uint32) (dossier, secret string) {
 func (w *copyWard) restarts() {
 	old := &w.node.Trays
 	*old = attachment.Trays{
-		Premises: old.Premises, Ledger: old.Ledger, Holdings: old.Holdings, Folder: old.Folder, Acts: old.Acts,
+		Env: old.Env, Ledger: old.Ledger, Holdings: old.Holdings, Folder: old.Folder, Acts: old.Acts,
 		Rights: old.Rights,
 	}
 }

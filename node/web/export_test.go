@@ -14,7 +14,7 @@ func TestTheApplicantSeesWhoGotAnExport(t *testing.T) {
 	applicant := n.registered(t, "hai.nguyen")
 	alias := file(t, applicant, "Vĩnh Hòa")
 	n.officer(t, "xa").get("/vi/desk/submissions/" + alias).fill("/accept")
-	source := dataset.Source{Premises: n.Office.Premises, Ledger: &n.Office.Ledger, Looks: &n.Office.Looks}
+	source := dataset.Source{Env: n.Office.Env, Ledger: &n.Office.Ledger, Looks: &n.Office.Looks}
 	for _, terms := range []dataset.Terms{
 		{Purpose: dataset.Statistics}, {Purpose: dataset.Register, Recipient: "Sở <Y tế>", Basis: "12/QĐ"},
 	} {

@@ -149,7 +149,7 @@ func TestWordsSoughtInVainReachTheDirectoryWithoutWhoSought(t *testing.T) {
 	}
 	told(&n.Misses)
 	p.full.Sought = nil
-	restarted := &finder.Misses{Premises: n.Premises, Editor: n.Misses.Editor}
+	restarted := &finder.Misses{Env: n.Env, Editor: n.Misses.Editor}
 	if got := told(restarted); len(p.full.Sought) != directory.MaxSought || !strings.Contains(got, "nuôi chó") {
 		t.Errorf("after a flood and a restart: %d phrases, %.80s", len(p.full.Sought), got)
 	}

@@ -31,7 +31,7 @@ func TestALeaderSumsTheOfficesBelow(t *testing.T) {
 	// Nobody looks upwards.
 	p.nodes[commune].officer(t, "xa").get("/en/desk/lead/below?cell=open&office=" + string(district)).stuck(404)
 	q := below.Question{From: "2026-11-01", To: "2026-12-31"}
-	asker := below.Service{Premises: p.nodes[commune].Premises, Asker: &p.nodes[commune].Asker}
+	asker := below.Service{Env: p.nodes[commune].Env, Asker: &p.nodes[commune].Asker}
 	if asker.Ask(t.Context(), []directory.OfficeCode{district}, q)[0].Fresh {
 		t.Error("the district answers a commune")
 	}

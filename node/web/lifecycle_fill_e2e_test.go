@@ -372,7 +372,7 @@ func (w *fullProvince) report() {
 	w.clerk.get("/vi/desk/registers/book").fill("/book", "to", "30/11/2026").sees()
 	w.clerk.get("/vi/desk/registers/hand-over").fill("/hand-over", "taker", "Phòng Kinh tế", "codes", firstCode).sees()
 	w.expect("register/", deskPage("/registers"), "01/STD-TTPVHCC")
-	register := archive.Register{Premises: w.node.Premises, Ledger: &w.node.Ledger}
+	register := archive.Register{Env: w.node.Env, Ledger: &w.node.Ledger}
 	_, err := register.Begin(w.t.Context(), archive.Order{Year: 2026, Recipient: "Lưu trữ xã"})
 	must(w.t, err)
 	w.expect("archive/hand-overs", deskPage("/archive"), "Lưu trữ xã")

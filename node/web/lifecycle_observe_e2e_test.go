@@ -66,7 +66,7 @@ func (w *fullProvince) observerAt(code directory.OfficeCode) *observer {
 }
 
 func (o *observer) readExport() {
-	from := dataset.Source{Premises: o.at.Premises, Ledger: &o.at.Ledger, Looks: &o.at.Looks}
+	from := dataset.Source{Env: o.at.Env, Ledger: &o.at.Ledger, Looks: &o.at.Looks}
 	request := dataset.Request{Terms: dataset.Terms{Purpose: dataset.Register, Recipient: "Sở Tư pháp", Basis: "12/QĐ"}}
 	rows := map[source][]string{}
 	for more := true; more; {

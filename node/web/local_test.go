@@ -97,7 +97,7 @@ func TestAWardReceivesAndReturnsAnAlcoholLicenceOffline(t *testing.T) {
 	file := b.get(at).part(`id="results"`, "</section>").first(`href="(/vi/desk/files/\w+/\w+)"`)
 	check(t, n.browser(t), b.get(file+"/proof").body, "", nil).says(alcoholName)
 
-	source := dataset.Source{Premises: n.Office.Premises, Ledger: &n.Office.Ledger, Looks: &n.Office.Looks}
+	source := dataset.Source{Env: n.Office.Env, Ledger: &n.Office.Ledger, Looks: &n.Office.Looks}
 	_, err := source.Next(t.Context(), dataset.Request{Purpose: dataset.Statistics})
 	must(t, err)
 }

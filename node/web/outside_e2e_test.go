@@ -130,7 +130,7 @@ func (d *badDay) connectIdentity() {
 	d.identity.next = h
 	s := oidc.National(issuer)
 	s.Client, s.Secret, s.Levels = identitymock.Client, d.secret("secret"), []string{identitymock.Level}
-	must(d.t, err, sso.National{Premises: n.Premises}.Set(d.t.Context(), s))
+	must(d.t, err, sso.National{Env: n.Env}.Set(d.t.Context(), s))
 	connectProofs(&n.Accounts.Servers)
 }
 

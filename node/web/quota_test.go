@@ -146,7 +146,7 @@ func TestAPersonsRoomComesBack(t *testing.T) {
 	n.officer(t, "xa").get("/vi/desk/submissions/" + code).fill("/accept")
 	hai.uploads(at, largePaper(4)).sees("thêm.pdf")
 	hai.withdraws(hai.handsIn(at))
-	*n.Quota = *quota.New(n.Premises) // a restart
+	*n.Quota = *quota.New(n.Env) // a restart
 	p.later(quota.EndedLife - time.Hour)
 	hai = n.asGuest(t)
 	at, _ = hai.drafts()

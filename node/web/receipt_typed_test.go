@@ -94,7 +94,7 @@ func TestInheritedEntriesAndTheirExportNameTheReceipt(t *testing.T) {
 	n := p.nodes[island]
 	n.officer(t, "dao").get(certifyPath + "/entries/2026-copies-1?office=" + string(commune)).sees("26TBB 00000007")
 
-	source := dataset.Source{Premises: n.Office.Premises, Ledger: &n.Office.Ledger, Looks: &n.Office.Looks}
+	source := dataset.Source{Env: n.Office.Env, Ledger: &n.Office.Ledger, Looks: &n.Office.Looks}
 	batch, err := source.Next(t.Context(), dataset.Request{Purpose: dataset.Statistics})
 	must(t, err)
 	for _, table := range batch.Tables {

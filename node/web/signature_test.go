@@ -275,7 +275,7 @@ func TestARevocationIsLearntByOCSP(t *testing.T) {
 	must(t, keys.AskRevocations(ctx))
 	b.get(round).finishes().says("bị thu hồi").omits("Đã ký 1")
 
-	restarted := &signing.Keys{Premises: keys.Premises}
+	restarted := &signing.Keys{Env: keys.Env}
 	trust := restarted.Roots().Trust
 	trust.Roots = keys.Roots().Roots
 	if j := trust.Judge(k.key.Chain[0], nil, k.node.Now()); j.Standing != pades.Revoked {

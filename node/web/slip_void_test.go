@@ -188,7 +188,7 @@ func (foundedEarlier) Genesis() directory.Genesis { return directory.Genesis{Lev
 func TestAnotherSlipWaitsUntilAnUpgradeIsFinished(t *testing.T) {
 	t.Parallel()
 	p, clerk := askedAtCounter(t, nil)
-	here := p.nodes[commune].Premises
+	here := p.nodes[commune].Env
 	here.Directory = foundedEarlier{here.Directory}
 	renewal := clerk.link("/new_slip").path
 

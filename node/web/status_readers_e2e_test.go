@@ -392,7 +392,7 @@ func (r *phaseReading) export() {
 // exportedDossiers are the values of the table ho_so, by code and column. A submission has its id for a code.
 func (r *phaseReading) exportedDossiers() map[string]map[string]string {
 	o := r.node.Office
-	source := dataset.Source{Premises: o.Premises, Ledger: &o.Ledger, Looks: &o.Looks}
+	source := dataset.Source{Env: o.Env, Ledger: &o.Ledger, Looks: &o.Looks}
 	request := dataset.Request{Terms: dataset.Terms{Purpose: dataset.Statistics}}
 
 	all := map[string]map[string]string{}

@@ -42,7 +42,7 @@ func isDamage(err error) bool {
 // Jobs read each backup through once a week, and its streams when they are fetched. What is damaged is set aside: a
 // machine that lives then gives it again, and a lost one is restored from what is whole. They also delete what was
 // dropped more than [Grace] ago.
-func (g *Guardian) Jobs() []job.Job {
+func (g *Server) Jobs() []job.Job {
 	return []job.Job{
 		{Name: "guardian/check", Do: g.checkDue, Delay: lookEvery, Every: lookEvery},
 		{Name: "guardian/expire", Do: g.expireFolders, Delay: time.Minute, Every: lookEvery},
@@ -50,7 +50,7 @@ func (g *Guardian) Jobs() []job.Job {
 	}
 }
 
-func (g *Guardian) checkFetched(ctx context.Context) (failed error) {
+func (g *Server) checkFetched(ctx context.Context) (failed error) {
 	for ctx.Err() == nil && len(g.fetched) > 0 {
 		office := <-g.fetched
 		f, err := g.shelf(ctx, office)
@@ -62,7 +62,7 @@ func (g *Guardian) checkFetched(ctx context.Context) (failed error) {
 	return failed
 }
 
-func (g *Guardian) checkSoon(office replication.Name) {
+func (g *Server) checkSoon(office replication.Name) {
 	select {
 	case g.fetched <- office:
 		g.wake.Send()
@@ -70,7 +70,7 @@ func (g *Guardian) checkSoon(office replication.Name) {
 	}
 }
 
-func (g *Guardian) checkDue(ctx context.Context) error {
+func (g *Server) checkDue(ctx context.Context) error {
 	offices, failed := os.ReadDir(g.cfg.Dir)
 	for _, e := range offices {
 		stamp := filepath.Join(g.cfg.Dir, e.Name(), checkedFile)
@@ -102,7 +102,7 @@ func sleep(ctx context.Context, d time.Duration) error {
 
 // checker reads one office's folder through.
 type checker struct {
-	g      *Guardian
+	g      *Server
 	folder string
 	f      shelf
 }

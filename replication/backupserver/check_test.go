@@ -42,7 +42,7 @@ func TestAnUnknownSignerIsNoDamage(t *testing.T) {
 	otherBody.Body = []byte("stArt")
 	otherSigner.Signer[0]++
 
-	check := checker{g: &Guardian{cfg: Config{Resolver: oneOffice{keys: keys}}}}
+	check := checker{g: &Server{cfg: Config{Resolver: oneOffice{keys: keys}}}}
 	for name, c := range map[string]struct {
 		record  signed.Record
 		damaged bool

@@ -19,7 +19,7 @@ type Session struct {
 }
 
 // Dial begins a conversation with a machine. The context ends it.
-func Dial(ctx context.Context, l *transport.Link, name replication.Name) (*Session, error) {
+func Dial(ctx context.Context, l *transport.Transport, name replication.Name) (*Session, error) {
 	return Route{Link: l}.Dial(ctx, name)
 }
 

@@ -18,7 +18,7 @@
 //     stays. So a machine drops nothing that it has not seen, and nothing unless that backup is here.
 //   - No machine can destroy its backup. What an order or a further stream drops is kept for [Grace] by the guardian's
 //     clock, and can be restored: see [Session.WithDropped]. It counts against the quota, and never gives way.
-//   - It reads what it keeps through, to find damage: see [Guardian.Run].
+//   - It reads what it keeps through, to find damage: see [Server.Run].
 //   - An office uses at most [Config.Quota]. All offices together leave Reserve bytes of the disk free.
 //
 // # S3 stores

@@ -13,9 +13,9 @@ import (
 	"motcua/replication"
 )
 
-// Expire deletes what some offices have dropped more than [Grace] ago. Call it for a store; [Guardian.Jobs] do the
+// Expire deletes what some offices have dropped more than [Grace] ago. Call it for a store; [Server.Jobs] do the
 // same for a machine's own disk.
-func (g *Guardian) Expire(ctx context.Context, offices []replication.Name) error {
+func (g *Server) Expire(ctx context.Context, offices []replication.Name) error {
 	var failed error
 	for _, office := range offices {
 		failed = errors.Join(failed, g.expire(ctx, folderName(office)))
@@ -23,7 +23,7 @@ func (g *Guardian) Expire(ctx context.Context, offices []replication.Name) error
 	return failed
 }
 
-func (g *Guardian) expireFolders(ctx context.Context) error {
+func (g *Server) expireFolders(ctx context.Context) error {
 	folders, failed := os.ReadDir(g.cfg.Dir)
 	for _, e := range folders {
 		if len(e.Name()) == len(folderName("")) {
@@ -33,11 +33,11 @@ func (g *Guardian) expireFolders(ctx context.Context) error {
 	return failed
 }
 
-func (g *Guardian) expired(at int64) bool {
+func (g *Server) expired(at int64) bool {
 	return at != 0 && g.cfg.Now().Sub(time.Unix(at, 0)) >= Grace
 }
 
-func (g *Guardian) expire(ctx context.Context, folder string) error {
+func (g *Server) expire(ctx context.Context, folder string) error {
 	f, err := g.unloadedShelf(ctx, folder)
 	if err != nil {
 		return err

@@ -55,7 +55,7 @@ func (h Holding) Room() int64 {
 }
 
 // Send gives an order to a machine.
-func (o Order) Send(ctx context.Context, l *transport.Link, to replication.Name) (Holding, error) {
+func (o Order) Send(ctx context.Context, l *transport.Transport, to replication.Name) (Holding, error) {
 	return Route{Link: l}.Send(ctx, to, o)
 }
 
@@ -80,7 +80,7 @@ func (r Route) Send(ctx context.Context, to replication.Name, o Order) (h Holdin
 	return h, nil
 }
 
-func (g *Guardian) serveOrder(ctx context.Context, from transport.Caller, s *transport.Stream) {
+func (g *Server) serveOrder(ctx context.Context, from transport.Caller, s *transport.Stream) {
 	defer context.AfterFunc(ctx, s.Cancel)()
 	s.SetStall(commitTime)
 	var o Order
@@ -104,7 +104,7 @@ func (g *Guardian) serveOrder(ctx context.Context, from transport.Caller, s *tra
 // Obey carries out an order. An office gives orders about its own backup, also to a guardian that has stopped serving
 // it. A successor may ask about the backup of a closed office. It may have that deleted once the closed office's key
 // is revoked.
-func (g *Guardian) Obey(ctx context.Context, from replication.Name, o Order) (Holding, error) {
+func (g *Server) Obey(ctx context.Context, from replication.Name, o Order) (Holding, error) {
 	if err := g.mayOrder(from, o); err != nil {
 		return Holding{}, err
 	}
@@ -146,7 +146,7 @@ func (g *Guardian) Obey(ctx context.Context, from replication.Name, o Order) (Ho
 }
 
 // KeepsVersions tells whether the guardian is a bucket that may still hold what was deleted in it.
-func (g *Guardian) KeepsVersions(ctx context.Context) (bool, error) {
+func (g *Server) KeepsVersions(ctx context.Context) (bool, error) {
 	if g.bucket == nil {
 		return false, nil
 	}
@@ -160,7 +160,7 @@ func (g *Guardian) KeepsVersions(ctx context.Context) (bool, error) {
 	return versioned.KeepsVersions(ctx)
 }
 
-func (g *Guardian) withRoom(h Holding) Holding {
+func (g *Server) withRoom(h Holding) Holding {
 	quota, reserve := g.cfg.Limits()
 	h.Quota = quota
 	dir := g.cfg.Dir
@@ -179,7 +179,7 @@ func (g *Guardian) withRoom(h Holding) Holding {
 	return h
 }
 
-func (g *Guardian) mayOrder(from replication.Name, o Order) error {
+func (g *Server) mayOrder(from replication.Name, o Order) error {
 	switch {
 	case len(o.Files) > MaxNames:
 		return deny(TooNew, nil)

@@ -22,7 +22,7 @@ import (
 // Config is what a guardian works with. Dir, Link, Resolver and Serves are required.
 type Config struct {
 	Dir      string
-	Link     *transport.Link
+	Link     *transport.Transport
 	Resolver replication.Resolver
 	// Serves tells whether this is the guardian of an office.
 	Serves func(replication.Name) bool
@@ -46,8 +46,8 @@ type Config struct {
 	Self replication.Name
 }
 
-// Guardian keeps backups. It is safe for concurrent use.
-type Guardian struct {
+// Server keeps backups. It is safe for concurrent use.
+type Server struct {
 	cfg     Config
 	log     *slog.Logger
 	fetched chan replication.Name  // whose streams are to be checked
@@ -75,18 +75,18 @@ func (cfg Config) withDefaults() Config {
 	return cfg
 }
 
-func newGuardian(cfg Config, wake *job.Signal) (*Guardian, error) {
+func newGuardian(cfg Config, wake *job.Signal) (*Server, error) {
 	if err := os.MkdirAll(cfg.Dir, 0o700); err != nil {
 		return nil, fmt.Errorf("open guardian: %w", err)
 	}
-	return &Guardian{
+	return &Server{
 		cfg: cfg, log: cfg.Log, fetched: make(chan replication.Name, maxFetched), wake: wake,
 		folders: map[string]func() (*folder, error){}, visits: map[string]*visit{},
 	}, nil
 }
 
 // Open opens the guardian's folder, making it if there is none, and serves the link.
-func Open(cfg Config) (*Guardian, error) {
+func Open(cfg Config) (*Server, error) {
 	g, err := newGuardian(cfg.withDefaults(), new(job.Signal))
 	if err != nil {
 		return nil, err
@@ -97,12 +97,12 @@ func Open(cfg Config) (*Guardian, error) {
 }
 
 // shelf opens the backup of an office. That of a store serves as long as ctx lasts.
-func (g *Guardian) shelf(ctx context.Context, office replication.Name) (shelf, error) {
+func (g *Server) shelf(ctx context.Context, office replication.Name) (shelf, error) {
 	return g.shelfIn(ctx, folderName(office), nil)
 }
 
 // shelfIn opens the backup in a folder. Seen is a store's lease if the caller has read it, else nil.
-func (g *Guardian) shelfIn(ctx context.Context, folder string, seen *sighting) (shelf, error) {
+func (g *Server) shelfIn(ctx context.Context, folder string, seen *sighting) (shelf, error) {
 	f, err := g.unloadedShelf(ctx, folder)
 	if err != nil || f.store == nil {
 		return f, err
@@ -114,7 +114,7 @@ func (g *Guardian) shelfIn(ctx context.Context, folder string, seen *sighting) (
 }
 
 // unloadedShelf makes no request. So that of a store knows no heads yet.
-func (g *Guardian) unloadedShelf(ctx context.Context, folder string) (shelf, error) {
+func (g *Server) unloadedShelf(ctx context.Context, folder string) (shelf, error) {
 	f, err := g.folder(folder)
 	if err != nil {
 		return shelf{}, err
@@ -134,7 +134,7 @@ func (g *Guardian) unloadedShelf(ctx context.Context, folder string) (shelf, err
 }
 
 // serves tells whether an office may read and write. One that has a backup here may, until it has moved it away.
-func (g *Guardian) serves(office replication.Name) bool {
+func (g *Server) serves(office replication.Name) bool {
 	if g.cfg.Serves(office) {
 		return true
 	}
@@ -146,7 +146,7 @@ func (g *Guardian) serves(office replication.Name) bool {
 }
 
 // hasFolder tells whether there may be something of an office.
-func (g *Guardian) hasFolder(office replication.Name) bool {
+func (g *Server) hasFolder(office replication.Name) bool {
 	if g.bucket != nil {
 		return true
 	}
@@ -155,7 +155,7 @@ func (g *Guardian) hasFolder(office replication.Name) bool {
 }
 
 // folder opens the folder of an office by its folderName, once. That visits each file, and holds up no other office.
-func (g *Guardian) folder(name string) (*folder, error) {
+func (g *Server) folder(name string) (*folder, error) {
 	g.mu.Lock()
 	open := g.folders[name]
 	if open == nil {
@@ -186,12 +186,12 @@ type Kept struct {
 }
 
 // Kept tells what is kept of some offices; of those with nothing it says nothing.
-func (g *Guardian) Kept(offices []replication.Name) ([]Kept, error) {
+func (g *Server) Kept(offices []replication.Name) ([]Kept, error) {
 	return g.KeptContext(context.Background(), offices)
 }
 
-// KeptContext is [Guardian.Kept] for a store, which may be slow to answer.
-func (g *Guardian) KeptContext(ctx context.Context, offices []replication.Name) ([]Kept, error) {
+// KeptContext is [Server.Kept] for a store, which may be slow to answer.
+func (g *Server) KeptContext(ctx context.Context, offices []replication.Name) ([]Kept, error) {
 	out := make([]Kept, len(offices))
 	err := inParallel(len(offices), func(i int) error {
 		if !g.hasFolder(offices[i]) {

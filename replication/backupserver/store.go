@@ -37,7 +37,7 @@ var ErrElsewhere = errors.New("its folder is on another server")
 
 // Route is how a machine reaches guardians.
 type Route struct {
-	Link *transport.Link
+	Link *transport.Transport
 	// Via returns the servers through which a store is reached, none if it is unknown. It may be nil.
 	Via func(store replication.Name) []replication.Name
 }
@@ -112,7 +112,7 @@ type Stores struct {
 	wake   job.Signal
 
 	mu        sync.Mutex
-	guardians map[replication.Name]*Guardian
+	guardians map[replication.Name]*Server
 }
 
 // partLife is how long a file may lie on its way to a store.
@@ -120,14 +120,14 @@ const partLife = 24 * time.Hour
 
 // OpenStores serves the link. [Config.Dir] takes files on their way. Bucket returns the client of a store.
 func OpenStores(cfg Config, bucket func(store replication.Name) (Bucket, error)) *Stores {
-	s := &Stores{cfg: cfg.withDefaults(), bucket: bucket, guardians: map[replication.Name]*Guardian{}}
+	s := &Stores{cfg: cfg.withDefaults(), bucket: bucket, guardians: map[replication.Name]*Server{}}
 	s.cfg.Self = cmp.Or(cfg.Self, replication.Name(rand.Text()))
 	cfg.Link.Handle(StoreProtocol, transport.Known, s.serve)
 	return s
 }
 
 // Guardian returns the guardian of a store.
-func (s *Stores) Guardian(name replication.Name) (*Guardian, error) {
+func (s *Stores) Guardian(name replication.Name) (*Server, error) {
 	if _, err := s.bucket(name); err != nil {
 		return nil, err
 	}
@@ -180,7 +180,7 @@ func (s *Stores) serve(ctx context.Context, from transport.Caller, st *transport
 }
 
 // reachBucket tries the store by reading an office's lease.
-func (g *Guardian) reachBucket(ctx context.Context, office replication.Name) (sighting, error) {
+func (g *Server) reachBucket(ctx context.Context, office replication.Name) (sighting, error) {
 	b, err := g.bucket()
 	if err != nil {
 		return sighting{}, err

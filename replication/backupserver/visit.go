@@ -23,7 +23,7 @@ const passingReserve = 1 << 30
 
 // visit is one machine's conversation with its guardian.
 type visit struct {
-	g      *Guardian
+	g      *Server
 	office replication.Name
 	f      shelf // zero: it is not served, but may ask for the key
 	s      *transport.Stream
@@ -38,7 +38,7 @@ type visit struct {
 
 // enter lets one machine of an office in at a time: the newest, as an earlier visit may be over without our having
 // heard of it.
-func (g *Guardian) enter(ctx context.Context, v *visit) bool {
+func (g *Server) enter(ctx context.Context, v *visit) bool {
 	for {
 		g.mu.Lock()
 		old := g.visits[v.folder]
@@ -59,7 +59,7 @@ func (g *Guardian) enter(ctx context.Context, v *visit) bool {
 	}
 }
 
-func (g *Guardian) leave(v *visit) {
+func (g *Server) leave(v *visit) {
 	g.mu.Lock()
 	delete(g.visits, v.folder)
 	g.mu.Unlock()
@@ -67,7 +67,7 @@ func (g *Guardian) leave(v *visit) {
 }
 
 // alone does the guardian's own work on a folder, as a visit that no machine ends.
-func (g *Guardian) alone(ctx context.Context, folder string, do func(*visit) error) (err error) {
+func (g *Server) alone(ctx context.Context, folder string, do func(*visit) error) (err error) {
 	v := &visit{g: g, folder: folder, ended: make(chan struct{})}
 	if !g.enter(ctx, v) {
 		return ctx.Err()
@@ -107,11 +107,11 @@ func (v *visit) open(ctx context.Context, q Request) (err error) {
 	return nil
 }
 
-func (g *Guardian) serve(ctx context.Context, from transport.Caller, s *transport.Stream) {
+func (g *Server) serve(ctx context.Context, from transport.Caller, s *transport.Stream) {
 	g.converse(ctx, from, s, nil)
 }
 
-func (g *Guardian) converse(ctx context.Context, from transport.Caller, s *transport.Stream, seen *sighting) {
+func (g *Server) converse(ctx context.Context, from transport.Caller, s *transport.Stream, seen *sighting) {
 	defer context.AfterFunc(ctx, s.Cancel)()
 	s.SetStall(commitTime)
 	v := &visit{

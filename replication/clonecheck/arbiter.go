@@ -32,7 +32,7 @@ type rival struct {
 }
 
 // Serve makes a link an arbiter for the peers that it knows.
-func Serve(l *transport.Link, log *slog.Logger) {
+func Serve(l *transport.Transport, log *slog.Logger) {
 	a := &arbiter{log: log, seats: map[string]*sitter{}}
 	l.Handle(Protocol, transport.Known, a.serve)
 }

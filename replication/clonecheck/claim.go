@@ -21,7 +21,7 @@ const (
 
 // Claim is a machine's side.
 type Claim struct {
-	link      *transport.Link
+	link      *transport.Transport
 	started   time.Time // by the machine's clock
 	made      time.Time // for its monotonic reading
 	rank      int64
@@ -47,7 +47,7 @@ func newRequest() *request {
 }
 
 // NewClaim prepares the claim of a machine that started at a time. Arbiters is asked often and must not block.
-func NewClaim(l *transport.Link, started time.Time, arbiters func() []replication.Name) *Claim {
+func NewClaim(l *transport.Transport, started time.Time, arbiters func() []replication.Name) *Claim {
 	c := &Claim{
 		link: l, started: started, made: time.Now(), arbiters: arbiters,
 		answered: make(chan struct{}), hurried: make(chan struct{}),

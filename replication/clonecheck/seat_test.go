@@ -48,7 +48,7 @@ func (w *world) enrol(name replication.Name, addr string) *machinekey.Private {
 	return id
 }
 
-func (w *world) link(name replication.Name, id *machinekey.Private, addr string) *transport.Link {
+func (w *world) link(name replication.Name, id *machinekey.Private, addr string) *transport.Transport {
 	l, err := transport.New(transport.Config{Name: name, Identity: id, Resolver: w.book, Conn: w.net.Listen(addr)})
 	if err != nil {
 		w.t.Fatal(err)

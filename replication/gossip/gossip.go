@@ -84,7 +84,7 @@ type Member struct {
 // Config is what gossip works with. All fields but OnPeer, Advertise and Log are required.
 type Config struct {
 	Name replication.Name
-	Link *transport.Link
+	Link *transport.Transport
 	// Key is the province's gossip key, KeySize bytes.
 	Key []byte
 	// Advertise is where others reach us, host:port; "" is the address of the link's socket.

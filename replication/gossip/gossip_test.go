@@ -23,7 +23,7 @@ type hamlet struct {
 	ids   []*machinekey.Private
 	seeds []Seed
 	seen  chan replication.Name
-	links []*transport.Link
+	links []*transport.Transport
 	up    []*Gossip
 }
 

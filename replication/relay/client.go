@@ -18,12 +18,12 @@ import (
 
 // ClientConfig is what a client works with. All fields but Log are required.
 type ClientConfig struct {
-	Link *transport.Link
+	Link *transport.Transport
 	// Relays returns those who may keep parcels for a recipient, the likeliest first.
 	Relays func(to replication.Name) []replication.Name
 	// Own returns those at whom parcels for us may be kept.
 	Own func() []replication.Name
-	// Settle takes in receipts, as transfer.Courier.Settle.
+	// Settle takes in receipts, as transfer.Service.Settle.
 	Settle func(context.Context, ...signed.Record) (int, error)
 	Log    *slog.Logger
 }

@@ -41,7 +41,7 @@ type Config struct {
 	Identity *machinekey.Private
 	// Ring is that of transfer.Config.
 	Ring     *machinekey.Ring
-	Link     *transport.Link
+	Link     *transport.Transport
 	Resolver replication.Resolver
 	// Serves tells whether parcels from one to another are kept here; nil: all are.
 	Serves func(from, to replication.Name) bool
@@ -58,7 +58,7 @@ type Relay struct {
 	log     *slog.Logger
 	shelf   *shelf
 	spool   *spool.Spool
-	courier *transfer.Courier
+	courier *transfer.Service
 	wake    job.Signal
 	places  places
 

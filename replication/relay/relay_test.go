@@ -67,9 +67,9 @@ type machine struct {
 	outbox *replicationtest.Outbox
 	inbox  *replicationtest.Inbox
 
-	link    *transport.Link
+	link    *transport.Transport
 	spool   *spool.Spool
-	courier *transfer.Courier
+	courier *transfer.Service
 	relay   *relay.Relay
 	stop    func()
 }

@@ -17,7 +17,7 @@ import (
 // machine is one office on a real socket and disk.
 func machine(
 	b *testing.B, name replication.Name, book *replicationtest.Book,
-) (*transfer.Courier, *spool.Spool, *replicationtest.Outbox, *machinekey.Private) {
+) (*transfer.Service, *spool.Spool, *replicationtest.Outbox, *machinekey.Private) {
 	id, err := machinekey.Generate()
 	if err != nil {
 		b.Fatal(err)

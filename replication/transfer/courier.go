@@ -41,7 +41,7 @@ type Config struct {
 	// Ring holds Identity and is where another takes its place; by default there is none. What is sealed to a former
 	// one opens.
 	Ring   *machinekey.Ring
-	Link   *transport.Link
+	Link   *transport.Transport
 	Spool  *spool.Spool
 	Outbox replication.Outbox
 	// Inbox is where parcels take effect. A courier without one only sends.
@@ -52,8 +52,8 @@ type Config struct {
 	Log   *slog.Logger
 }
 
-// Courier carries the parcels of one name. It is safe for concurrent use.
-type Courier struct {
+// Service carries the parcels of one name. It is safe for concurrent use.
+type Service struct {
 	cfg   Config
 	log   *slog.Logger
 	room  slots
@@ -70,14 +70,14 @@ type Courier struct {
 }
 
 // New makes a courier and has the link bring it what others send. Nothing is sent before Start or Run.
-func New(cfg Config) *Courier {
+func New(cfg Config) *Service {
 	if cfg.Log == nil {
 		cfg.Log = slog.New(slog.DiscardHandler)
 	}
 	if cfg.Ring == nil {
 		cfg.Ring = machinekey.NewRing(cfg.Identity)
 	}
-	c := &Courier{
+	c := &Service{
 		cfg: cfg, log: cfg.Log,
 		workers: map[replication.Name]*worker{},
 		traffic: &traffic{small: map[replication.Name]*crowd{}},
@@ -95,7 +95,7 @@ func New(cfg Config) *Courier {
 }
 
 // Run sends what is in the outbox until the context ends. It is Start for a program that has no [job.Runner].
-func (c *Courier) Run(ctx context.Context) error {
+func (c *Service) Run(ctx context.Context) error {
 	jobs, err := c.Start(ctx)
 	job.Run(ctx, c.log, jobs...)
 	return err
@@ -103,7 +103,7 @@ func (c *Courier) Run(ctx context.Context) error {
 
 // Start begins to send what is in the outbox. Call it once, and run the jobs that it returns with the same context:
 // when they have stopped, nothing is under way. The error is the outbox's, if it cannot be read.
-func (c *Courier) Start(ctx context.Context) ([]job.Job, error) {
+func (c *Service) Start(ctx context.Context) ([]job.Job, error) {
 	peers, err := c.cfg.Outbox.Peers(ctx)
 	if err != nil {
 		return nil, fmt.Errorf("courier: read outbox: %w", err)
@@ -120,7 +120,7 @@ func (c *Courier) Start(ctx context.Context) ([]job.Job, error) {
 }
 
 // look starts sending to the peers that nobody has woken.
-func (c *Courier) look(ctx context.Context) error {
+func (c *Service) look(ctx context.Context) error {
 	c.prune()
 	peers, err := c.cfg.Outbox.Peers(ctx)
 	if err != nil {
@@ -132,7 +132,7 @@ func (c *Courier) look(ctx context.Context) error {
 	return nil
 }
 
-func (c *Courier) stop() {
+func (c *Service) stop() {
 	c.mu.Lock()
 	c.running = nil
 	c.mu.Unlock()
@@ -140,7 +140,7 @@ func (c *Courier) stop() {
 }
 
 // prune removes parcels that began to come in and that nobody sends any more.
-func (c *Courier) prune() {
+func (c *Service) prune() {
 	n, err := c.cfg.Spool.Prune(time.Now().Add(-stalePartials))
 	switch {
 	case err != nil:
@@ -150,14 +150,14 @@ func (c *Courier) prune() {
 	}
 }
 
-func (c *Courier) wakeAll(names []replication.Name) {
+func (c *Service) wakeAll(names []replication.Name) {
 	for _, n := range names {
 		c.Wake(n)
 	}
 }
 
 // WakeAll tries every peer with unsettled parcels now: the line is back, or a new edition has come.
-func (c *Courier) WakeAll(ctx context.Context) error {
+func (c *Service) WakeAll(ctx context.Context) error {
 	peers, err := c.cfg.Outbox.Peers(ctx)
 	if err != nil {
 		return fmt.Errorf("courier: read outbox: %w", err)
@@ -167,7 +167,7 @@ func (c *Courier) WakeAll(ctx context.Context) error {
 }
 
 // SetLimits puts other limits in force, also for what is under way. The error is that of Limits.Validate.
-func (c *Courier) SetLimits(l Limits) error {
+func (c *Service) SetLimits(l Limits) error {
 	if err := l.Validate(); err != nil {
 		return err
 	}
@@ -177,7 +177,7 @@ func (c *Courier) SetLimits(l Limits) error {
 }
 
 // Limits are those in force.
-func (c *Courier) Limits() Limits {
+func (c *Service) Limits() Limits {
 	c.traffic.mu.Lock()
 	defer c.traffic.mu.Unlock()
 	return c.traffic.limits
@@ -185,7 +185,7 @@ func (c *Courier) Limits() Limits {
 
 // Wake has the courier look at once for parcels to a name: one was put in the outbox, or the peer was seen. It does
 // not block, and does nothing before Run.
-func (c *Courier) Wake(to replication.Name) {
+func (c *Service) Wake(to replication.Name) {
 	if w := c.worker(to); w != nil {
 		select {
 		case w.wake <- struct{}{}:
@@ -194,7 +194,7 @@ func (c *Courier) Wake(to replication.Name) {
 	}
 }
 
-func (c *Courier) worker(to replication.Name) *worker {
+func (c *Service) worker(to replication.Name) *worker {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	if c.running == nil || c.running.Err() != nil {
@@ -211,7 +211,7 @@ func (c *Courier) worker(to replication.Name) *worker {
 }
 
 // retire ends a worker with nothing to do, unless it was woken meanwhile.
-func (c *Courier) retire(w *worker) bool {
+func (c *Service) retire(w *worker) bool {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	if len(w.wake) > 0 {

@@ -19,7 +19,7 @@ import (
 // for a parcel to ourselves. An error
 // that is or wraps a *replication.NotNow settles nothing and leaves no effect, though chunks that came are kept
 // for the next time; so does an error of chunk or of the context.
-func (c *Courier) Deliver(
+func (c *Service) Deliver(
 	ctx context.Context, p replication.Parcel, chunk func(i int) ([]byte, error),
 ) (signed.Record, error) {
 	return c.deliver(ctx, p, func(t *spool.Partial) error {
@@ -61,7 +61,7 @@ func put(t *spool.Partial, i int, b []byte) error {
 }
 
 // deliver is every parcel's way in. fill brings the chunks that a partial lacks.
-func (c *Courier) deliver(
+func (c *Service) deliver(
 	ctx context.Context, p replication.Parcel, fill func(*spool.Partial) error,
 ) (signed.Record, error) {
 	id := p.ID()
@@ -90,7 +90,7 @@ func (c *Courier) deliver(
 	return c.take(ctx, p, key)
 }
 
-func (c *Courier) stage(p replication.Parcel, fill func(*spool.Partial) error) error {
+func (c *Service) stage(p replication.Parcel, fill func(*spool.Partial) error) error {
 	t, err := c.cfg.Spool.Receive(p)
 	if err != nil {
 		return failed(err)
@@ -103,7 +103,7 @@ func (c *Courier) stage(p replication.Parcel, fill func(*spool.Partial) error) e
 }
 
 // claim waits until nobody else delivers the same parcel.
-func (c *Courier) claim(ctx context.Context, id digest.Digest) (release func(), err error) {
+func (c *Service) claim(ctx context.Context, id digest.Digest) (release func(), err error) {
 	for {
 		c.mu.Lock()
 		other := c.busy[id]
@@ -128,7 +128,7 @@ func (c *Courier) claim(ctx context.Context, id digest.Digest) (release func(), 
 }
 
 // renew signs a receipt given under a former key of ours anew: its words stay, and its sender need not know that key.
-func (c *Courier) renew(r signed.Record) (signed.Record, error) {
+func (c *Service) renew(r signed.Record) (signed.Record, error) {
 	key := c.cfg.Ring.Now().Sign
 	if r.Signer == key.Public().ID() {
 		return r, nil
@@ -140,7 +140,7 @@ func (c *Courier) renew(r signed.Record) (signed.Record, error) {
 // judge checks from the manifest who sent the parcel and whether it can be opened here, and returns its data key.
 // Nothing of it is a refusal, which would be final: a newer edition may know the sender, and the id does not cover the
 // signature, so that the genuine parcel may yet come under the same id.
-func (c *Courier) judge(p replication.Parcel) (key encrypt.Key, err error) {
+func (c *Service) judge(p replication.Parcel) (key encrypt.Key, err error) {
 	sender, err := replication.SignerOf(c.cfg.Resolver, p.Manifest.From, p.Record.Signer)
 	if err == nil {
 		err = p.Verify(sender)
@@ -158,7 +158,7 @@ func (c *Courier) judge(p replication.Parcel) (key encrypt.Key, err error) {
 
 // open opens the data key with that of our keys which the parcel is sealed to: a sender that did not know yet may have
 // used a former one.
-func (c *Courier) open(p replication.Parcel) (key encrypt.Key, err error) {
+func (c *Service) open(p replication.Parcel) (key encrypt.Key, err error) {
 	var bad error
 	for _, id := range c.cfg.Ring.All() {
 		if key, err = spool.OpenKey(p, id.Seal); err == nil {
@@ -174,7 +174,7 @@ func notNow(o replication.Obstacle, err error) error {
 }
 
 // take opens a parcel whose chunks are all here and has the inbox commit it.
-func (c *Courier) take(ctx context.Context, p replication.Parcel, key encrypt.Key) (signed.Record, error) {
+func (c *Service) take(ctx context.Context, p replication.Parcel, key encrypt.Key) (signed.Record, error) {
 	content, err := c.cfg.Spool.Unpack(p, key)
 	var r signed.Record
 	if err == nil {
@@ -198,7 +198,7 @@ func (c *Courier) take(ctx context.Context, p replication.Parcel, key encrypt.Ke
 	return r, nil
 }
 
-func (c *Courier) refuse(
+func (c *Service) refuse(
 	ctx context.Context, p replication.Parcel, why replication.Refusal, note string,
 ) (signed.Record, error) {
 	r, err := c.cfg.Inbox.Refuse(ctx, p, why, note)
@@ -222,14 +222,14 @@ func failed(err error) error {
 }
 
 // abandon lets go of a parcel that could not be taken. What is on disk stays for the next attempt.
-func (c *Courier) abandon(p replication.Parcel) {
+func (c *Service) abandon(p replication.Parcel) {
 	if err := c.cfg.Spool.Release(p.ID()); err != nil {
 		c.log.Error("chunks of a parcel could not be kept", "parcel", p.ID().Short(), "err", err)
 	}
 }
 
 // drop removes the chunks of a parcel that was taken; a parcel to ourselves is dropped when it is settled.
-func (c *Courier) drop(p replication.Parcel) {
+func (c *Service) drop(p replication.Parcel) {
 	if p.Manifest.From == c.cfg.Self {
 		return
 	}
@@ -239,7 +239,7 @@ func (c *Courier) drop(p replication.Parcel) {
 }
 
 // answer serves the receiving end of a transfer.
-func (c *Courier) answer(ctx context.Context, from transport.Caller, s *transport.Stream) {
+func (c *Service) answer(ctx context.Context, from transport.Caller, s *transport.Stream) {
 	var o replication.Offer
 	s.SetStall(stallTime)
 	if err := s.Receive(&o, replication.MaxOffer); err != nil {
@@ -263,7 +263,7 @@ func (c *Courier) answer(ctx context.Context, from transport.Caller, s *transpor
 	s.Send(reply)
 }
 
-func (c *Courier) takeOffer(
+func (c *Service) takeOffer(
 	ctx context.Context, from replication.Name, s *transport.Stream, o replication.Offer,
 ) (signed.Record, error) {
 	p, err := replication.Read(o.Record)
@@ -286,7 +286,7 @@ func (c *Courier) takeOffer(
 }
 
 // collect tells the sender what is here already and receives the rest.
-func (c *Courier) collect(s *transport.Stream, t *spool.Partial, chunks int) error {
+func (c *Service) collect(s *transport.Stream, t *spool.Partial, chunks int) error {
 	have := t.Have()
 	if have.Count() < chunks {
 		if err := s.Send(replication.Reply{Want: &replication.Want{Have: have}}); err != nil {

@@ -9,7 +9,7 @@
 // apply to all parcels.
 //
 // A worker never gives up. After each failure it waits longer, up to two minutes. The wait ends early on
-// [Courier.Wake], or when the peer connects or is seen. A parcel that the recipient cannot take yet does not hold up
+// [Service.Wake], or when the peer connects or is seen. A parcel that the recipient cannot take yet does not hold up
 // the others. If several parcels are too new for the recipient, only one is retried in this way. The rest follow when
 // that one is accepted, and are tried once an hour until then.
 //
@@ -18,7 +18,7 @@
 //
 // # Receiving
 //
-// Every parcel comes in through [Courier.Deliver]. The steps are:
+// Every parcel comes in through [Service.Deliver]. The steps are:
 //
 //   - If the parcel was taken before, return the same receipt.
 //   - Check that a trusted key of the sender signed it, and that it is sealed to our key.

@@ -44,7 +44,7 @@ func (b *board) plan(to replication.Name, until time.Time, held map[digest.Diges
 }
 
 // Progress tells how a parcel that waits for a peer is coming along.
-func (c *Courier) Progress(to replication.Name, q replication.Queued) replication.Progress {
+func (c *Service) Progress(to replication.Name, q replication.Queued) replication.Progress {
 	now := time.Now()
 	opens := c.traffic.opens(now)
 	c.board.mu.Lock()

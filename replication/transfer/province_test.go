@@ -54,8 +54,8 @@ type office struct {
 	wrap func() (replication.Outbox, replication.Inbox)
 
 	spool   *spool.Spool
-	link    *transport.Link
-	courier *transfer.Courier
+	link    *transport.Transport
+	courier *transfer.Service
 	stop    func()
 }
 

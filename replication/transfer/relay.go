@@ -113,7 +113,7 @@ func (a *aside) count() int {
 
 // giveAside returns the job that gives the parcels of recipients out of reach to a relay: the little ones, or the
 // large ones.
-func (c *Courier) giveAside(name string, large bool) job.Job {
+func (c *Service) giveAside(name string, large bool) job.Job {
 	give := func(ctx context.Context) (failed error) {
 		for _, to := range c.aside.away(time.Now()) {
 			failed = cmp.Or(failed, c.giveFor(ctx, to, large))
@@ -124,7 +124,7 @@ func (c *Courier) giveAside(name string, large bool) job.Job {
 }
 
 // giveFor gives the parcels of one recipient, the smallest first, for as long as it is out of reach.
-func (c *Courier) giveFor(ctx context.Context, to replication.Name, large bool) error {
+func (c *Service) giveFor(ctx context.Context, to replication.Name, large bool) error {
 	ps, err := c.waiting(ctx, to, giveFetch+c.aside.count())
 	if err != nil {
 		return fmt.Errorf("read outbox for %s: %w", to, err)
@@ -149,7 +149,7 @@ func (c *Courier) giveFor(ctx context.Context, to replication.Name, large bool) 
 }
 
 // waiting returns at most n parcels that wait for a recipient.
-func (c *Courier) waiting(ctx context.Context, to replication.Name, n int) (ps []replication.Parcel, err error) {
+func (c *Service) waiting(ctx context.Context, to replication.Name, n int) (ps []replication.Parcel, err error) {
 	queue, err := c.cfg.Outbox.Queue(ctx, to, n)
 	for _, q := range queue {
 		p, bad := c.cfg.Outbox.Parcel(ctx, q.ID)
@@ -163,7 +163,7 @@ func (c *Courier) waiting(ctx context.Context, to replication.Name, n int) (ps [
 	return ps, err
 }
 
-func (c *Courier) giveOne(ctx context.Context, p replication.Parcel) error {
+func (c *Service) giveOne(ctx context.Context, p replication.Parcel) error {
 	id := p.ID()
 	g := c.aside.gift(id)
 	r, err := c.cfg.Relay.Carry(ctx, p, g.turn, func(i int) ([]byte, error) { return c.cfg.Spool.Chunk(id, i) })

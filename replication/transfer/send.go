@@ -12,7 +12,7 @@ import (
 
 // send brings one transfer to its recipient, and stores the receipt. It offers the transfer first, and then sends only
 // the chunks that the recipient lacks. So a transfer that was cut off goes on where it stopped.
-func (c *Courier) send(ctx context.Context, parcel replication.Parcel) error {
+func (c *Service) send(ctx context.Context, parcel replication.Parcel) error {
 	if parcel.Manifest.To == c.cfg.Self {
 		return c.sendSelf(ctx, parcel)
 	}
@@ -51,7 +51,7 @@ func (c *Courier) send(ctx context.Context, parcel replication.Parcel) error {
 }
 
 // sendSelf delivers a transfer of an office to itself, by the same steps and without a network.
-func (c *Courier) sendSelf(ctx context.Context, parcel replication.Parcel) error {
+func (c *Service) sendSelf(ctx context.Context, parcel replication.Parcel) error {
 	receipt, err := c.Deliver(ctx, parcel, nil)
 	if err != nil {
 		return err
@@ -60,7 +60,7 @@ func (c *Courier) sendSelf(ctx context.Context, parcel replication.Parcel) error
 }
 
 // offer sends the manifest of a transfer, and returns what the recipient answers.
-func (c *Courier) offer(stream *transport.Stream, parcel replication.Parcel) (replication.Reply, error) {
+func (c *Service) offer(stream *transport.Stream, parcel replication.Parcel) (replication.Reply, error) {
 	offer, err := c.eager(parcel)
 	if err != nil {
 		return replication.Reply{}, err
@@ -74,7 +74,7 @@ func (c *Courier) offer(stream *transport.Stream, parcel replication.Parcel) (re
 }
 
 // eager makes the offer of a transfer. A small one has its chunks inside, which saves a round trip.
-func (c *Courier) eager(parcel replication.Parcel) (replication.Offer, error) {
+func (c *Service) eager(parcel replication.Parcel) (replication.Offer, error) {
 	offer := replication.Offer{Record: parcel.Record}
 	if !parcel.Manifest.Small() {
 		return offer, nil
@@ -102,7 +102,7 @@ func held(parcel replication.Parcel, have replication.Bitmap) (n int64) {
 }
 
 // supply sends the chunks that the recipient lacks.
-func (c *Courier) supply(
+func (c *Service) supply(
 	ctx context.Context, stream *transport.Stream, parcel replication.Parcel, have replication.Bitmap,
 ) (replication.Reply, error) {
 	stream.SetStall(stallTime)
@@ -131,7 +131,7 @@ func (c *Courier) supply(
 }
 
 // lastWord explains a broken stream. A recipient that has stopped reading may have said why in its reply.
-func (c *Courier) lastWord(stream *transport.Stream, parcel replication.Parcel, broken error) error {
+func (c *Service) lastWord(stream *transport.Stream, parcel replication.Parcel, broken error) error {
 	if errors.Is(broken, os.ErrDeadlineExceeded) || errors.Is(broken, errClosed) {
 		return broken // the recipient is silent, or this courier has closed
 	}
@@ -147,7 +147,7 @@ func (c *Courier) lastWord(stream *transport.Stream, parcel replication.Parcel, 
 }
 
 // reply waits for the next answer of the recipient, which may have to commit first.
-func (c *Courier) reply(stream *transport.Stream, parcel replication.Parcel) (replication.Reply, error) {
+func (c *Service) reply(stream *transport.Stream, parcel replication.Parcel) (replication.Reply, error) {
 	stream.SetStall(commitTime)
 
 	var reply replication.Reply

@@ -13,7 +13,7 @@ import (
 // settle checks the receipt of a parcel and takes the parcel off the outbox. A receipt signed by a former key of the
 // recipient holds only where the recipient itself hands it over: on a stick, whoever found the key could have written
 // it.
-func (c *Courier) settle(ctx context.Context, p replication.Parcel, r signed.Record, handed bool) error {
+func (c *Service) settle(ctx context.Context, p replication.Parcel, r signed.Record, handed bool) error {
 	recipient, err := replication.SignerOf(c.cfg.Resolver, p.Manifest.To, r.Signer)
 	switch {
 	case err != nil:
@@ -41,7 +41,7 @@ func (c *Courier) settle(ctx context.Context, p replication.Parcel, r signed.Rec
 // Settle takes in receipts that came another way than the parcel's own stream, as in a bundle. It returns how many
 // parcels they settled; receipts for parcels that are settled or not ours are passed over. The error names the first
 // receipt that does not hold; the others are still taken in.
-func (c *Courier) Settle(ctx context.Context, receipts ...signed.Record) (settled int, err error) {
+func (c *Service) Settle(ctx context.Context, receipts ...signed.Record) (settled int, err error) {
 	for _, r := range receipts {
 		done, bad := c.settleOne(ctx, r)
 		err = cmp.Or(err, bad)
@@ -52,7 +52,7 @@ func (c *Courier) Settle(ctx context.Context, receipts ...signed.Record) (settle
 	return settled, err
 }
 
-func (c *Courier) settleOne(ctx context.Context, r signed.Record) (settled bool, err error) {
+func (c *Service) settleOne(ctx context.Context, r signed.Record) (settled bool, err error) {
 	v, err := replication.ReadReceipt(r)
 	if err != nil || v.To != c.cfg.Self {
 		return false, err

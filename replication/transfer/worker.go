@@ -15,7 +15,7 @@ import (
 
 // worker sends the parcels of one recipient. All its fields but wake belong to its own goroutine.
 type worker struct {
-	c       *Courier
+	c       *Service
 	to      replication.Name
 	wake    chan struct{}
 	results chan result
@@ -30,7 +30,7 @@ type worker struct {
 	woken   time.Time               // when we were last woken
 }
 
-func newWorker(c *Courier, to replication.Name) *worker {
+func newWorker(c *Service, to replication.Name) *worker {
 	return &worker{
 		c: c, to: to, wake: make(chan struct{}, 1), results: make(chan result), width: atOnce,
 		flying: map[digest.Digest]bool{}, held: map[digest.Digest]*hold{},

@@ -13,7 +13,7 @@ import (
 )
 
 // realLink opens a link on a socket of this machine that everybody in the book knows.
-func realLink(t testing.TB, book *replicationtest.Book, name replication.Name) *transport.Link {
+func realLink(t testing.TB, book *replicationtest.Book, name replication.Name) *transport.Transport {
 	id, err := machinekey.Generate()
 	if err != nil {
 		t.Fatal(err)

@@ -10,7 +10,7 @@ import (
 )
 
 // Ceilings bound the bytes per second that a link sends as bulk: by lanes, every packet counted, those that are sent
-// again too, and by plain streams that [Link.BeginBulk] opened, without what QUIC or TCP adds. 0: no bound.
+// again too, and by plain streams that [Transport.BeginBulk] opened, without what QUIC or TCP adds. 0: no bound.
 type Ceilings struct {
 	All int64                      // to all peers together
 	To  map[replication.Name]int64 // to single peers
@@ -24,7 +24,7 @@ const (
 )
 
 // SetCeilings puts other bounds in force, also for what is under way.
-func (l *Link) SetCeilings(c Ceilings) {
+func (l *Transport) SetCeilings(c Ceilings) {
 	l.lanes.roof.mu.Lock()
 	defer l.lanes.roof.mu.Unlock()
 	l.lanes.roof.all = ceiling(c.All)

@@ -47,14 +47,14 @@ type dialling struct {
 // Dial opens a stream of a protocol to a name and waits for the peer's consent. An open connection is used if there is
 // one; if it turns out dead, a fresh one is tried, once. The error is or wraps [Refused], [ErrUnreachable],
 // [ErrImpostor], [ErrRevoked], replication.ErrUnknown or the context's.
-func (l *Link) Dial(ctx context.Context, to replication.Name, proto string) (*Stream, error) {
+func (l *Transport) Dial(ctx context.Context, to replication.Name, proto string) (*Stream, error) {
 	return l.dialer.dial(ctx, to, proto, asked)
 }
 
 // Begin is Dial without the wait for the peer's consent, which saves a round trip: a refusal or a broken connection
 // shows at the first Receive. It does wait if nothing was heard from the peer for some seconds, so that a dead
 // connection is noticed and replaced.
-func (l *Link) Begin(ctx context.Context, to replication.Name, proto string) (*Stream, error) {
+func (l *Transport) Begin(ctx context.Context, to replication.Name, proto string) (*Stream, error) {
 	return l.dialer.dial(ctx, to, proto, quick)
 }
 
@@ -70,7 +70,7 @@ func (d *dialer) dial(ctx context.Context, to replication.Name, proto string, w 
 }
 
 // DialPinned is Dial by address and key (machinekey.TLSID), for before any edition is known.
-func (l *Link) DialPinned(ctx context.Context, addr string, tlsID digest.Digest, proto string) (*Stream, error) {
+func (l *Transport) DialPinned(ctx context.Context, addr string, tlsID digest.Digest, proto string) (*Stream, error) {
 	s, err := l.dialer.stream(ctx, target{id: tlsID, addrs: []string{addr}}, proto, asked)
 	if err != nil {
 		return nil, fmt.Errorf("dial %s for %s: %w", addr, proto, err)

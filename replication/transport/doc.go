@@ -2,7 +2,7 @@
 // Streams use QUIC (RFC 9000) with mutual TLS 1.3. Gossip uses bare datagrams on the same socket. Only this package
 // imports quic-go and yamux.
 //
-// A [Link] has four parts. The dialer makes connections, the acceptor admits them and serves their streams, the pool
+// A [Transport] has four parts. The dialer makes connections, the acceptor admits them and serves their streams, the pool
 // holds them, and the laneTable holds their lanes.
 //
 // # Who is at the other end
@@ -10,7 +10,7 @@
 // Both sides present a certificate; only its key counts. The side that dials goes on only if the
 // [replication.Resolver] binds that key to the name it dialled. The other side looks the key up. A known peer may use
 // every protocol. A stranger may use only those open to [Anyone], such as enrolment. A peer with a revoked key is
-// told so and disconnected. The key is checked again for every stream. [Link.Recheck] checks all open connections
+// told so and disconnected. The key is checked again for every stream. [Transport.Recheck] checks all open connections
 // after the resolver has changed.
 //
 // # Streams
@@ -28,9 +28,9 @@
 //
 // # Where a peer cannot be dialled
 //
-// Both sides can open streams on a connection, and [Link.Stay] keeps some connections open. A machine behind NAT is
+// Both sides can open streams on a connection, and [Transport.Stay] keeps some connections open. A machine behind NAT is
 // reached through those. If two machines cannot reach each other, a third that is connected to both can join them
-// ([Link.Splice]). It only passes on the bytes of their TLS connection.
+// ([Transport.Splice]). It only passes on the bytes of their TLS connection.
 //
 // # Strangers
 //
@@ -40,7 +40,7 @@
 //
 // # Lanes
 //
-// QUIC takes every loss for congestion. So on a long or lossy line, the streams of [Link.BeginBulk] use a lane:
+// QUIC takes every loss for congestion. So on a long or lossy line, the streams of [Transport.BeginBulk] use a lane:
 // packets of package datagram on the same socket, sealed with keys from the same handshake. Both ends say in the
 // handshake that they know lanes. A lane follows its peer to a new address once the peer has answered from there. If
 // the connection times out, the lane lives on while it has streams. The memory of lanes is limited per peer and in

@@ -54,7 +54,7 @@ type lane struct {
 	in    *datagram.Keys
 
 	mu       sync.Mutex
-	line     *datagram.Line // nil until the first stream
+	line     *datagram.Endpoint // nil until the first stream
 	peer     replication.Name
 	allowed  int      // bytes, before the ceilings are asked again
 	addr     net.Addr // at which the peer has answered

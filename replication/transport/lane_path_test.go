@@ -28,7 +28,7 @@ func TestGoldenPath(t *testing.T) {
 }
 
 // bulky asserts that bulk which goes to B comes back.
-func bulky(t *testing.T, l *Link, size int) {
+func bulky(t *testing.T, l *Transport, size int) {
 	t.Helper()
 	s, err := l.BeginBulk(t.Context(), "B", "copy/1")
 	if err != nil {
@@ -120,7 +120,7 @@ func TestALaneOfAnOlderPeerFollowsItsConnection(t *testing.T) {
 		a := w.open("A", addrA, true)
 		b := w.openBoth(w.net.Listen(addrB), nil, "B", addrB, true) // by TCP it would go sooner
 		bulky(t, a, 8)
-		for _, l := range []*Link{a, b} {
+		for _, l := range []*Transport{a, b} {
 			for _, c := range l.lanes.laneConns() {
 				c.s.(*lane).paths.known = false
 			}

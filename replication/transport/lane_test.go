@@ -26,9 +26,9 @@ func digestOf(_ context.Context, _ transport.Caller, s *transport.Stream) {
 }
 
 // ship sends bytes as bulk to b and tells whether it has read just them.
-func ship(ctx context.Context, l *transport.Link, b []byte) error { return shipTo(ctx, l, "b", b) }
+func ship(ctx context.Context, l *transport.Transport, b []byte) error { return shipTo(ctx, l, "b", b) }
 
-func shipTo(ctx context.Context, l *transport.Link, peer replication.Name, b []byte) error {
+func shipTo(ctx context.Context, l *transport.Transport, peer replication.Name, b []byte) error {
 	s, err := l.BeginBulk(ctx, peer, "digest/1")
 	if err != nil {
 		return err
@@ -56,7 +56,7 @@ func noise(n int) []byte {
 }
 
 // lanePair makes two links that know each other, in some weather.
-func lanePair(t *testing.T, weather replicationtest.Weather) (w *world, a, b *transport.Link) {
+func lanePair(t *testing.T, weather replicationtest.Weather) (w *world, a, b *transport.Transport) {
 	w = newWorld(t)
 	a, b = w.join("a", "10.0.0.1:1"), w.join("b", "10.0.0.2:1")
 	b.Handle("digest/1", transport.Known, digestOf)

@@ -10,10 +10,10 @@ import (
 	"motcua/replication/transport/datagram"
 )
 
-// BeginBulk is [Link.Begin] for what may be large. Where the line to the peer is long, or loses packets and is not of
+// BeginBulk is [Transport.Begin] for what may be large. Where the line to the peer is long, or loses packets and is not of
 // the same house, and the peer knows how, the stream goes in packets of its own beside QUIC (package datagram); where
 // plain streams fill the line, it is one. Both keep to the [Ceilings].
-func (l *Link) BeginBulk(ctx context.Context, to replication.Name, proto string) (*Stream, error) {
+func (l *Transport) BeginBulk(ctx context.Context, to replication.Name, proto string) (*Stream, error) {
 	s, err := l.dialer.dial(ctx, to, proto, bulk)
 	if err == nil && s.c.base == nil {
 		s.ceiling = func(bytes int) error { return l.lanes.roof.pace(s, to, bytes) }
@@ -66,7 +66,7 @@ type Lane struct {
 }
 
 // Lanes lists the lanes that have been used, in order of the peers' names.
-func (l *Link) Lanes() []Lane {
+func (l *Transport) Lanes() []Lane {
 	var out []Lane
 	for _, c := range l.lanes.laneConns() {
 		n := c.s.(*lane)

@@ -83,8 +83,8 @@ const (
 	maxProtocol     = 64   // bytes of a protocol's name
 )
 
-// Link is one socket's worth of peers. Make it with New; it is safe for concurrent use.
-type Link struct {
+// Transport is one socket's worth of peers. Make it with New; it is safe for concurrent use.
+type Transport struct {
 	*endpoint
 	pool     *pool
 	lanes    *laneTable
@@ -127,11 +127,11 @@ func (e *endpoint) trusts(p replication.Peer) bool {
 }
 
 // newLink connects the parts. It starts nothing.
-func newLink(cfg Config) *Link {
+func newLink(cfg Config) *Transport {
 	e := &endpoint{
 		cfg: cfg, log: cfg.Log, gate: &gate{PacketConn: cfg.Conn}, certs: &certificates{ring: cfg.Ring, now: time.Now},
 	}
-	l := &Link{endpoint: e, packets: make(chan Packet, packetQueue)}
+	l := &Transport{endpoint: e, packets: make(chan Packet, packetQueue)}
 	e.ctx, l.stop = context.WithCancel(context.Background())
 	l.pool = &pool{endpoint: e, conns: map[digest.Digest][]*conn{}}
 	l.lanes = &laneTable{endpoint: e, pool: l.pool, byTag: map[datagram.Tag]*lane{}, windows: map[digest.Digest]int{}}
@@ -149,7 +149,7 @@ func newLink(cfg Config) *Link {
 }
 
 // New listens on the socket at once.
-func New(cfg Config) (*Link, error) {
+func New(cfg Config) (*Transport, error) {
 	if cfg.Log == nil {
 		cfg.Log = slog.New(slog.DiscardHandler)
 	}
@@ -204,7 +204,7 @@ func quicConfig() *quic.Config {
 
 // Handle serves a protocol, named with its version as in "parcel/1". Call it before peers are expected to ask for it;
 // handling a name again replaces its handler, and none takes the protocol away.
-func (l *Link) Handle(proto string, a Access, h Handler) {
+func (l *Transport) Handle(proto string, a Access, h Handler) {
 	if proto == "" || len(proto) > maxProtocol {
 		panic("link: protocol name " + proto)
 	}
@@ -218,7 +218,7 @@ func (l *Link) Handle(proto string, a Access, h Handler) {
 }
 
 // OnContact has f called with the name of every known peer that connects to us. It must not block.
-func (l *Link) OnContact(f func(replication.Name)) {
+func (l *Transport) OnContact(f func(replication.Name)) {
 	l.acceptor.mu.Lock()
 	defer l.acceptor.mu.Unlock()
 	l.acceptor.contacts = append(l.acceptor.contacts, f)
@@ -226,7 +226,7 @@ func (l *Link) OnContact(f func(replication.Name)) {
 
 // Hint notes an address at which a name was seen, to be tried beside the resolver's. A wrong hint costs time, not
 // trust.
-func (l *Link) Hint(name replication.Name, addr string) {
+func (l *Transport) Hint(name replication.Name, addr string) {
 	l.dialer.mu.Lock()
 	defer l.dialer.mu.Unlock()
 	if _, ok := l.dialer.hints[name]; ok || len(l.dialer.hints) < maxIncoming {
@@ -235,20 +235,20 @@ func (l *Link) Hint(name replication.Name, addr string) {
 }
 
 // Addr is the local address of the socket.
-func (l *Link) Addr() net.Addr { return l.cfg.Conn.LocalAddr() }
+func (l *Transport) Addr() net.Addr { return l.cfg.Conn.LocalAddr() }
 
 // SetLine pulls the cable (false) or plugs it in again (true): while it is out, every packet in and out is dropped.
 // It is a drill, for demonstrations and tests.
-func (l *Link) SetLine(up bool) {
+func (l *Transport) SetLine(up bool) {
 	l.gate.down.Store(!up)
 	l.log.Info("line switched", "up", up)
 }
 
 // Line tells whether the line is up, as far as SetLine goes.
-func (l *Link) Line() bool { return !l.gate.down.Load() }
+func (l *Transport) Line() bool { return !l.gate.down.Load() }
 
 // Sent counts the bytes that went to other machines, without the headers of IP, UDP and TCP.
-func (l *Link) Sent() int64 { return l.gate.sent.Load() }
+func (l *Transport) Sent() int64 { return l.gate.sent.Load() }
 
 // background runs something that Close waits for. It tells whether the link is still open: otherwise nothing is run.
 func (e *endpoint) background(f func()) bool {
@@ -262,7 +262,7 @@ func (e *endpoint) background(f func()) bool {
 
 // Recheck closes the connections of keys that the resolver no longer knows or says are revoked. Call it when an
 // edition has come.
-func (l *Link) Recheck() {
+func (l *Transport) Recheck() {
 	for _, c := range append(l.pool.all(), l.lanes.laneConns()...) {
 		p, err := l.cfg.Resolver.Identify(c.id)
 		switch {
@@ -275,10 +275,10 @@ func (l *Link) Recheck() {
 }
 
 // Connected lists the known peers with an open connection, in order.
-func (l *Link) Connected() []replication.Name { return l.namesOf(l.pool.appendKeys(nil)) }
+func (l *Transport) Connected() []replication.Name { return l.namesOf(l.pool.appendKeys(nil)) }
 
 // ConnectedToAny tells whether a connection is open to a peer that is wanted. It is cheap enough for every page.
-func (l *Link) ConnectedToAny(wanted func(replication.Name) bool) bool {
+func (l *Transport) ConnectedToAny(wanted func(replication.Name) bool) bool {
 	var usual [32]digest.Digest
 	for _, id := range l.pool.appendKeys(usual[:0]) {
 		if p, err := l.cfg.Resolver.Identify(id); err == nil && wanted(p.Name) {
@@ -289,14 +289,14 @@ func (l *Link) ConnectedToAny(wanted func(replication.Name) bool) bool {
 }
 
 // TurnedAway returns the peers that said, when they were last dialled, that this machine's key is revoked.
-func (l *Link) TurnedAway() []replication.Name {
+func (l *Transport) TurnedAway() []replication.Name {
 	l.dialer.mu.Lock()
 	ids := slices.Collect(maps.Keys(l.dialer.shunned))
 	l.dialer.mu.Unlock()
 	return l.namesOf(ids)
 }
 
-func (l *Link) namesOf(ids []digest.Digest) []replication.Name {
+func (l *Transport) namesOf(ids []digest.Digest) []replication.Name {
 	var names []replication.Name
 	for _, id := range ids {
 		if p, err := l.cfg.Resolver.Identify(id); err == nil {
@@ -308,7 +308,7 @@ func (l *Link) namesOf(ids []digest.Digest) []replication.Name {
 }
 
 // Close tells every peer goodbye, closes the socket and waits for the handlers to return.
-func (l *Link) Close() error {
+func (l *Transport) Close() error {
 	l.closing.Lock()
 	if l.closed {
 		l.closing.Unlock()

@@ -44,7 +44,7 @@ func (w *world) identity(name replication.Name) *machinekey.Private {
 }
 
 // start opens a link at an address without telling the others.
-func (w *world) start(name replication.Name, addr string) *transport.Link {
+func (w *world) start(name replication.Name, addr string) *transport.Transport {
 	l, err := transport.New(transport.Config{Name: name, Identity: w.identity(name), Resolver: w.book, Conn: w.net.Listen(addr)})
 	if err != nil {
 		w.t.Fatal(err)
@@ -54,7 +54,7 @@ func (w *world) start(name replication.Name, addr string) *transport.Link {
 }
 
 // join opens a link that everybody knows.
-func (w *world) join(name replication.Name, addr string) *transport.Link {
+func (w *world) join(name replication.Name, addr string) *transport.Transport {
 	w.book.Add(name, addr, w.identity(name).Public())
 	return w.start(name, addr)
 }
@@ -71,7 +71,7 @@ func echo(_ context.Context, from transport.Caller, s *transport.Stream) {
 	}
 }
 
-func ask(ctx context.Context, l *transport.Link, to replication.Name, text string) (string, error) {
+func ask(ctx context.Context, l *transport.Transport, to replication.Name, text string) (string, error) {
 	s, err := l.Dial(ctx, to, "echo/1")
 	if err != nil {
 		return "", err
@@ -110,7 +110,7 @@ func TestMessagesArriveInFoulWeather(t *testing.T) {
 		for i := range 20 {
 			// Both ends dial at once, so that their connections cross.
 			for _, d := range []struct {
-				l        *transport.Link
+				l        *transport.Transport
 				from, to replication.Name
 			}{{a, "A", "B"}, {b, "B", "A"}} {
 				all.Go(func() {
@@ -416,7 +416,7 @@ func TestStreamIsAConnOnRealSockets(t *testing.T) {
 	book := replicationtest.NewBook()
 	a, b := realLink(t, book, "A"), realLink(t, book, "B")
 	b.Handle("copy/1", transport.Known, func(_ context.Context, _ transport.Caller, s *transport.Stream) { io.Copy(s, s) })
-	for _, from := range []*transport.Link{a, b} { // B also reaches itself
+	for _, from := range []*transport.Transport{a, b} { // B also reaches itself
 		s, err := from.Dial(t.Context(), "B", "copy/1")
 		if err != nil {
 			t.Fatal(err)
@@ -436,7 +436,7 @@ func TestLineIsCutOnRealSockets(t *testing.T) {
 	book := replicationtest.NewBook()
 	a, b := realLink(t, book, "A"), realLink(t, book, "B")
 	b.Handle("echo/1", transport.Known, echo)
-	for _, l := range []*transport.Link{a, b} {
+	for _, l := range []*transport.Transport{a, b} {
 		if _, err := ask(t.Context(), a, "B", "up"); err != nil {
 			t.Fatal(err)
 		}

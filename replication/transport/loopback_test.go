@@ -11,7 +11,7 @@ import (
 func TestPeersOfOneMachineMeetWithoutItsAddress(t *testing.T) {
 	const lost = "127.0.0.77" // nobody listens there
 	w := newWorld(t)
-	open := func(name replication.Name) *transport.Link {
+	open := func(name replication.Name) *transport.Transport {
 		conn, err := net.ListenPacket("udp", "127.0.0.1:0")
 		if err != nil {
 			t.Fatal(err)

@@ -122,7 +122,7 @@ func (n *nat) rebind(t *testing.T) {
 
 func TestNATRebindingOnRealSockets(t *testing.T) {
 	book := replicationtest.NewBook()
-	links := map[replication.Name]*Link{}
+	links := map[replication.Name]*Transport{}
 	var way *nat
 	for _, name := range []replication.Name{"A", "B"} {
 		id, err := machinekey.Generate()

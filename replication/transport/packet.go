@@ -21,7 +21,7 @@ type Packet struct {
 }
 
 // SendPacket sends a bare packet to host:port, without any promise that it arrives.
-func (l *Link) SendPacket(addr string, b []byte) error {
+func (l *Transport) SendPacket(addr string, b []byte) error {
 	if len(b) > MaxPacket {
 		return fmt.Errorf("send packet of %d bytes, at most %d: %w", len(b), MaxPacket, ErrTooLarge)
 	}
@@ -37,9 +37,9 @@ func (l *Link) SendPacket(addr string, b []byte) error {
 
 // Packets are the bare packets that come in. The channel is closed with the link; packets that nobody reads are
 // dropped.
-func (l *Link) Packets() <-chan Packet { return l.packets }
+func (l *Transport) Packets() <-chan Packet { return l.packets }
 
-func (l *Link) readPackets() {
+func (l *Transport) readPackets() {
 	buf := make([]byte, 2048)
 	for {
 		n, from, err := l.quic.ReadNonQUICPacket(l.ctx, buf)
@@ -60,7 +60,7 @@ func (l *Link) readPackets() {
 	}
 }
 
-func (l *Link) queuePacket(p Packet) {
+func (l *Transport) queuePacket(p Packet) {
 	select {
 	case l.packets <- p:
 	default:

@@ -31,7 +31,7 @@ type packetsOut struct {
 
 // SendPacketTo sends a bare packet to a name, without any promise that it arrives: inside the connection to it where
 // that runs over TCP, and otherwise by UDP to host:port.
-func (l *Link) SendPacketTo(to replication.Name, addr string, b []byte) error {
+func (l *Transport) SendPacketTo(to replication.Name, addr string, b []byte) error {
 	t, err := l.dialer.target(to)
 	if err != nil || len(b) > MaxPacket { // SendPacket refuses what is too large
 		return l.SendPacket(addr, b)
@@ -48,7 +48,7 @@ func (l *Link) SendPacketTo(to replication.Name, addr string, b []byte) error {
 }
 
 // enqueue has a packet carried inside a connection, or drops it.
-func (l *Link) enqueue(c *conn, b []byte) {
+func (l *Transport) enqueue(c *conn, b []byte) {
 	c.packets.mu.Lock()
 	defer c.packets.mu.Unlock()
 	if c.packets.queue == nil {
@@ -65,7 +65,7 @@ func (l *Link) enqueue(c *conn, b []byte) {
 }
 
 // carry takes packets over a stream of their own until none has come for a while.
-func (l *Link) carry(c *conn, queue <-chan []byte) {
+func (l *Transport) carry(c *conn, queue <-chan []byte) {
 	defer func() {
 		c.packets.mu.Lock()
 		c.packets.queue = nil
@@ -92,7 +92,7 @@ func (l *Link) carry(c *conn, queue <-chan []byte) {
 }
 
 // takePackets serves the other end.
-func (l *Link) takePackets(_ context.Context, _ Caller, s *Stream) {
+func (l *Transport) takePackets(_ context.Context, _ Caller, s *Stream) {
 	for {
 		var f packetFrame
 		if s.Receive(&f, MaxPacket+16) != nil {

@@ -48,7 +48,7 @@ func TestUnendedHandshakesByTCP(t *testing.T) {
 	})
 }
 
-func porchEmpties(t *testing.T, l *Link) {
+func porchEmpties(t *testing.T, l *Transport) {
 	t.Helper()
 	synctest.Wait()
 	l.acceptor.porch.mu.Lock()

@@ -34,7 +34,7 @@ const maxSpliceTo = 256
 
 // Splice joins peers that do not reach each other, if both are connected to this machine. Inside, the two authenticate
 // each other and encrypt as they do over TCP, so that this machine neither reads what passes nor can change it.
-func (l *Link) Splice() {
+func (l *Transport) Splice() {
 	var mu sync.Mutex
 	asked, all := map[replication.Name]int{}, 0
 	var joined crowd
@@ -59,7 +59,7 @@ func (l *Link) Splice() {
 }
 
 // splice joins a stream to one that it opens to the peer asked for. Where it cannot, the stream just ends.
-func (l *Link) splice(ctx context.Context, from replication.Name, s *Stream, joined *crowd) {
+func (l *Transport) splice(ctx context.Context, from replication.Name, s *Stream, joined *crowd) {
 	s.SetStall(openingTimeout)
 	var to spliceTo
 	if s.Receive(&to, maxSpliceTo) != nil {

@@ -13,7 +13,7 @@ import (
 )
 
 // stays has links keep connections to D, and waits until they have.
-func stays(ls ...*Link) {
+func stays(ls ...*Transport) {
 	for _, l := range ls {
 		l.Stay(func() []replication.Name { return []replication.Name{"D"} })
 	}

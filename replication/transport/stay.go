@@ -20,7 +20,7 @@ const (
 
 // Stay keeps connections to these names open from now on, and dials again where one has ended. names is asked again
 // and again, and must not block. Others reach a machine behind NAT through the connections that it keeps.
-func (l *Link) Stay(names func() []replication.Name) {
+func (l *Transport) Stay(names func() []replication.Name) {
 	l.work.Go(func() {
 		wait := stayFirst
 		for {

@@ -31,17 +31,17 @@ func newTown(t *testing.T) *town {
 }
 
 // open opens a link at an address; known: everybody knows it.
-func (w *town) open(name replication.Name, addr string, known bool) *Link {
+func (w *town) open(name replication.Name, addr string, known bool) *Transport {
 	return w.openOn(w.net.Listen(addr), name, addr, known)
 }
 
 // openOn opens a link on a socket.
-func (w *town) openOn(conn net.PacketConn, name replication.Name, addr string, known bool) *Link {
+func (w *town) openOn(conn net.PacketConn, name replication.Name, addr string, known bool) *Transport {
 	return w.openBoth(conn, w.net.ListenTCP(addr), name, addr, known)
 }
 
 // openBoth opens a link on a socket and a TCP port.
-func (w *town) openBoth(conn net.PacketConn, tcp net.Listener, name replication.Name, addr string, known bool) *Link {
+func (w *town) openBoth(conn net.PacketConn, tcp net.Listener, name replication.Name, addr string, known bool) *Transport {
 	if w.ids[name] == nil {
 		id, err := machinekey.Generate()
 		if err != nil {
@@ -71,7 +71,7 @@ const (
 )
 
 // copied sends bytes to a name and gets them back. It tells whether they went over UDP.
-func copied(t *testing.T, l *Link, to replication.Name, b []byte) (udp bool, err error) {
+func copied(t *testing.T, l *Transport, to replication.Name, b []byte) (udp bool, err error) {
 	s, err := l.Dial(t.Context(), to, "copy/1")
 	if err != nil {
 		return false, err
@@ -87,7 +87,7 @@ func copied(t *testing.T, l *Link, to replication.Name, b []byte) (udp bool, err
 }
 
 // over asserts that bytes go to a name within a time, over UDP or not.
-func over(t *testing.T, l *Link, to replication.Name, udp bool, within time.Duration) {
+func over(t *testing.T, l *Transport, to replication.Name, udp bool, within time.Duration) {
 	t.Helper()
 	begin := time.Now()
 	got, err := copied(t, l, to, []byte("hello"))
@@ -326,7 +326,7 @@ func listenOnBoth(t *testing.T) (net.PacketConn, net.Listener) {
 
 func TestTCPOnRealSockets(t *testing.T) {
 	book := replicationtest.NewBook()
-	open := func(name replication.Name) *Link {
+	open := func(name replication.Name) *Transport {
 		id, err := machinekey.Generate()
 		if err != nil {
 			t.Fatal(err)
@@ -374,7 +374,7 @@ func TestPacketsGoInsideAConnectionByTCP(t *testing.T) {
 		a.SendPacketTo("B", addrB, []byte("lost"))
 		over(t, b, "A", false, time.Second)
 		for _, l := range []struct {
-			from, to *Link
+			from, to *Transport
 			name     replication.Name
 			addr     string
 		}{{a, b, "B", addrB}, {b, a, "A", addrA}} {

@@ -170,7 +170,7 @@ func (d *dialer) remember(id digest.Digest, tcp bool) {
 }
 
 // ByTCP tells whether a name is or was last reached by TCP.
-func (l *Link) ByTCP(name replication.Name) bool {
+func (l *Transport) ByTCP(name replication.Name) bool {
 	t, err := l.dialer.target(name)
 	if err != nil {
 		return false

@@ -21,7 +21,7 @@ func TestCertificatesAreRenewedByThemselves(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		net, book := replicationtest.NewNetwork(), replicationtest.NewBook()
 		var ahead atomic.Int64
-		open := func(name replication.Name, addr string) *Link {
+		open := func(name replication.Name, addr string) *Transport {
 			id, err := machinekey.Generate()
 			if err != nil {
 				t.Fatal(err)
@@ -66,7 +66,7 @@ func TestAPeerThatKnowsOnlyTheOldKeysIsMet(t *testing.T) {
 		net := replicationtest.NewNetwork()
 		behind, ahead := replicationtest.NewBook(), replicationtest.NewBook()
 		ids := map[replication.Name]*machinekey.Private{}
-		open := func(name replication.Name, addr string, knows *replicationtest.Book) *Link {
+		open := func(name replication.Name, addr string, knows *replicationtest.Book) *Transport {
 			id, err := machinekey.Generate()
 			if err != nil {
 				t.Fatal(err)
@@ -91,7 +91,7 @@ func TestAPeerThatKnowsOnlyTheOldKeysIsMet(t *testing.T) {
 		}
 		ahead.Rotate("A", ids["A"].Public(), next.Public())
 		a.cfg.Ring.Replace(next)
-		for l, want := range map[*Link]*machinekey.Private{b: ids["A"], c: next} {
+		for l, want := range map[*Transport]*machinekey.Private{b: ids["A"], c: next} {
 			s, cert := dial(t, l)
 			echo(t, s, "hello")
 			if point, err := machinekey.PeerPoint([][]byte{cert.Raw}); err != nil || !bytes.Equal(point, want.Public().TLS) {
@@ -107,7 +107,7 @@ func TestAPeerThatKnowsOnlyTheOldKeysIsMet(t *testing.T) {
 }
 
 // dial opens a stream to A, and returns the certificate that A has presented.
-func dial(t *testing.T, l *Link) (*Stream, *x509.Certificate) {
+func dial(t *testing.T, l *Transport) (*Stream, *x509.Certificate) {
 	t.Helper()
 	s, err := l.Dial(t.Context(), "A", "echo/1")
 	if err != nil {

@@ -41,7 +41,7 @@ func (n inProcess) Settle(_ context.Context, t dataset.Terms) (dataset.Terms, er
 
 func newJob(n *officetest.Node, to string, t dataset.Terms) *Job {
 	return &Job{
-		Node:   inProcess{dataset.Source{Premises: n.Premises, Ledger: &n.Ledger, Looks: &n.Looks}},
+		Node:   inProcess{dataset.Source{Env: n.Env, Ledger: &n.Ledger, Looks: &n.Looks}},
 		Target: officetest.MustOf(ParseTarget(to)), Terms: t, Once: true, Done: func(Report) {},
 	}
 }

@@ -119,7 +119,7 @@ func (f Folder) servers() (admin.Servers, error) {
 	return admin.ParseServers(string(b))
 }
 
-func (f Folder) link() (*transport.Link, error) {
+func (f Folder) link() (*transport.Transport, error) {
 	id, err := keyfile.Load(f.keyFile())
 	if err != nil {
 		return nil, err

@@ -16,7 +16,7 @@ func cards2025(fields []fieldFile) (all summary.Body) {
 		for _, e := range f.Procedures {
 			if e.Card != nil {
 				e.Card.ModelWritten = true
-				all.Cards = append(all.Cards, summary.Entry{Procedure: e.Code, Card: *e.Card})
+				all.Cards = append(all.Cards, summary.Entry{Procedure: e.Code, Summary: *e.Card})
 			}
 		}
 		for _, l := range f.Listed {
@@ -39,15 +39,15 @@ func BuiltinCards() map[string][]summary.Builtin { return builtinCards() }
 // 2025 follow, without what was said of that year's record alone.
 var builtinCards = sync.OnceValue(func() map[string][]summary.Builtin {
 	out := map[string][]summary.Builtin{}
-	add := func(code, name string, c summary.Card) {
+	add := func(code, name string, c summary.Summary) {
 		c.ResultCodes, c.Source, c.Doubts, c.ModelWritten = nil, "", directory.Text{}, true
-		out[code] = append(out[code], summary.Builtin{Card: c, For: name})
+		out[code] = append(out[code], summary.Builtin{Summary: c, For: name})
 	}
 	for _, e := range read[[]struct {
 		summary.Entry
 		For string `json:"for"`
 	}]("cards.json") {
-		add(e.Procedure, e.For, e.Card)
+		add(e.Procedure, e.For, e.Summary)
 	}
 	for _, file := range fieldFileNames() {
 		for _, e := range readCards(file) {
@@ -64,9 +64,9 @@ var builtinCards = sync.OnceValue(func() map[string][]summary.Builtin {
 
 // cardEntry is the part of an [entry] that its card needs.
 type cardEntry struct {
-	Code string         `json:"code"`
-	Name directory.Text `json:"name"`
-	Card *summary.Card  `json:"card"`
+	Code string           `json:"code"`
+	Name directory.Text   `json:"name"`
+	Card *summary.Summary `json:"card"`
 }
 
 // readCards decodes only the cards of a field file. Running nodes read them, and the rest is many times as large.

@@ -36,11 +36,11 @@ func TestEveryEntryHasACardOfItsOwn(t *testing.T) {
 		book, procedures := Cards(s.Annexes(), today), s.Procedures()
 		var all []summary.Entry
 		for _, p := range procedures {
-			all = append(all, summary.Entry{Procedure: p.Code, Card: book.Of(p)})
+			all = append(all, summary.Entry{Procedure: p.Code, Summary: book.Of(p)})
 		}
 		for _, l := range book.Listed(procedures) {
 			if !l.FromList {
-				all = append(all, summary.Entry{Procedure: l.Code, Card: l.Card})
+				all = append(all, summary.Entry{Procedure: l.Code, Summary: l.Card})
 			}
 		}
 		wantWhole(t, all)

@@ -32,8 +32,8 @@ type entry struct {
 	// Elsewhere is the system that handles the procedure, for the annex "national".
 	Elsewhere *system `json:"elsewhere"`
 	// Check is what an editor must still check, for the annex "marks".
-	Check []string      `json:"check"`
-	Card  *summary.Card `json:"card"`
+	Check []string         `json:"check"`
+	Card  *summary.Summary `json:"card"`
 }
 
 const nationalAnnex = directory.NationalAnnex

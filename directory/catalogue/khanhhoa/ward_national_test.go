@@ -23,7 +23,7 @@ func TestAWardFindsNineInTenOfItsProcedures(t *testing.T) {
 		t.Fatal(err)
 	}
 	book, procedures, found := Cards(TwoTiers.Annexes(), today), TwoTiers.Procedures(), map[string]string{}
-	note := func(as, name string, c summary.Card) {
+	note := func(as, name string, c summary.Summary) {
 		for _, name := range append([]string{name}, c.AlsoNamed...) {
 			found[summary.NameKey(name)] = as
 		}

@@ -18,7 +18,7 @@ func TestCardsAndListedEntriesAreFound(t *testing.T) {
 			{Code: "1.000002", Name: vi("Hủy biện pháp bảo đảm"), Field: "b"},
 		},
 		Listed: []summary.Listed{
-			{Code: "L.000003", Name: vi("Cấp hộ chiếu"), Field: "b", Card: summary.Card{Short: vi("Passport")}},
+			{Code: "L.000003", Name: vi("Cấp hộ chiếu"), Field: "b", Card: summary.Summary{Short: vi("Passport")}},
 		},
 		Cards: summary.Read(cards.Annexes(), "2026-11-25", nil),
 	})

@@ -157,7 +157,7 @@ func (ix *Index) listedAt(doc int) *summary.Listed {
 }
 
 // addNames adds the legal name of a document, its short name and its other names, each once.
-func (b builder) addNames(doc int, p directory.Procedure, c summary.Card) {
+func (b builder) addNames(doc int, p directory.Procedure, c summary.Summary) {
 	titles := ""
 	for _, name := range append([]string{p.Name.VI, p.Name.EN, c.Short.VI, c.Short.EN}, c.AlsoNamed...) {
 		words := b.texts.split(name)

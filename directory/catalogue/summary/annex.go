@@ -31,7 +31,7 @@ func AnnexOf(code string) string {
 // Entry is a card with the code of its procedure.
 type Entry struct {
 	Procedure string `json:"procedure"`
-	Card
+	Summary
 }
 
 // Body is what an annex holds.
@@ -41,18 +41,18 @@ type Body struct {
 }
 
 // Card returns the card of a listed entry or of a procedure; false if the body has none.
-func (b Body) Card(code string, listed bool) (Card, bool) {
+func (b Body) Card(code string, listed bool) (Summary, bool) {
 	if i := slices.IndexFunc(b.Listed, func(l Listed) bool { return l.Code == code }); listed && i >= 0 {
 		return b.Listed[i].Card, true
 	}
 	if i := slices.IndexFunc(b.Cards, func(e Entry) bool { return e.Procedure == code }); !listed && i >= 0 {
-		return b.Cards[i].Card, true
+		return b.Cards[i].Summary, true
 	}
-	return Card{}, false
+	return Summary{}, false
 }
 
 // With returns the body with the card of a listed entry replaced, or that of a procedure added or replaced.
-func (b Body) With(code string, listed bool, c Card) Body {
+func (b Body) With(code string, listed bool, c Summary) Body {
 	b.Cards, b.Listed = slices.Clone(b.Cards), slices.Clone(b.Listed)
 	if listed {
 		if i := slices.IndexFunc(b.Listed, func(l Listed) bool { return l.Code == code }); i >= 0 {
@@ -61,7 +61,7 @@ func (b Body) With(code string, listed bool, c Card) Body {
 		return b
 	}
 	if i := slices.IndexFunc(b.Cards, func(e Entry) bool { return e.Procedure == code }); i >= 0 {
-		b.Cards[i].Card = c
+		b.Cards[i].Summary = c
 	} else {
 		b.Cards = append(b.Cards, Entry{code, c})
 	}

@@ -11,13 +11,13 @@ import (
 // Builtin is a card that the program carries. It holds where its annex is not published, and only for a procedure
 // that has the legal name for which it was written.
 type Builtin struct {
-	Card
+	Summary
 	For string
 }
 
 // Book is the cards and listed entries of a catalogue. The zero Book has none. It does not change.
 type Book struct {
-	cards    map[string]Card
+	cards    map[string]Summary
 	listed   []Listed
 	ofListed map[string]int  // places in listed, by code, and by legal name for an entry without a national code
 	read     map[string]bool // the annexes that are published and readable
@@ -28,7 +28,7 @@ type Book struct {
 // Read makes the book of the annexes that hold on a date. It leaves out what is not valid, and takes an annex that
 // cannot be read as not published. It calls builtin, which may be nil, whenever a built-in card is needed.
 func Read(annexes []directory.Annex, on directory.Date, builtin func() map[string][]Builtin) Book {
-	b := Book{cards: map[string]Card{}, read: map[string]bool{}, builtin: builtin}
+	b := Book{cards: map[string]Summary{}, read: map[string]bool{}, builtin: builtin}
 	for _, name := range AnnexNames() {
 		var body Body
 		if a, _ := directory.AnnexOn(annexes, name, on); json.Unmarshal(a.Body, &body) != nil {
@@ -38,7 +38,7 @@ func Read(annexes []directory.Annex, on directory.Date, builtin func() map[strin
 		body = body.Part(name)
 		for _, e := range body.Cards {
 			if e.Validate() == nil {
-				b.cards[e.Procedure] = e.Card
+				b.cards[e.Procedure] = e.Summary
 			}
 		}
 		invalid := func(l Listed) bool { return l.Validate() != nil }
@@ -72,7 +72,7 @@ func (b Book) provinceList() List {
 
 // Of returns the card of a procedure, the zero Card if it has none. A procedure that was a listed entry keeps that
 // entry's card until it gets its own.
-func (b Book) Of(p directory.Procedure) Card {
+func (b Book) Of(p directory.Procedure) Summary {
 	own := b.ownCard(&p)
 	_, isPublished := b.cards[p.Code]
 	if entry, wasListed := b.listedAs(&p); wasListed && !isPublished && own.Short.VI == "" {
@@ -93,16 +93,16 @@ func (b Book) listedAs(p *directory.Procedure) (*Listed, bool) {
 	return &b.listed[i], true
 }
 
-func (b Book) ownCard(p *directory.Procedure) Card {
+func (b Book) ownCard(p *directory.Procedure) Summary {
 	if b.builtin == nil || b.Published(p.Code) {
 		return b.cards[p.Code]
 	}
 	for _, c := range b.builtin()[p.Code] {
 		if c.For == p.Name.VI || NameKey(c.For) == NameKey(p.Name.VI) {
-			return c.Card
+			return c.Summary
 		}
 	}
-	return Card{}
+	return Summary{}
 }
 
 // Published tells whether the card of a code is the province's, and not a built-in one.

@@ -1,6 +1,6 @@
 // Package summary holds the summaries of procedures: what lists, headings and the search say of each. It is pure.
 //
-// A [Card] gives a procedure an everyday name and one sentence, and says how much of it is done online. A procedure
+// A [Summary] gives a procedure an everyday name and one sentence, and says how much of it is done online. A procedure
 // works without one. A [Listed] entry has no terms: the office that receives it enters them.
 //
 // Both travel in ten annexes, "cards_0" to "cards_9", because one annex is too small for a whole catalogue. The last
@@ -24,8 +24,8 @@ import (
 	"motcua/directory/normalize"
 )
 
-// Card is the summary of a procedure. The zero Card stands for none.
-type Card struct {
+// Summary is the summary of a procedure. The zero Card stands for none.
+type Summary struct {
 	Short   directory.Text `json:"short,omitzero"`   // the everyday name
 	Purpose directory.Text `json:"purpose,omitzero"` // one sentence: what it is for, and for whom
 	// Online and Why are both empty where nobody has said.
@@ -92,19 +92,19 @@ func (w Why) Online() Online {
 }
 
 // Name is the short name, or else the legal one. A short name without English does not hide an English legal name.
-func (c Card) Name(legal directory.Text) directory.Text {
+func (c Summary) Name(legal directory.Text) directory.Text {
 	return directory.Text{VI: cmp.Or(c.Short.VI, legal.VI), EN: cmp.Or(c.Short.EN, legal.EN)}
 }
 
 // ByRank orders cards with the most used first, and those without a rank last.
-func ByRank(a, b Card) int {
+func ByRank(a, b Summary) int {
 	return cmp.Compare(cmp.Or(a.Rank, math.MaxInt), cmp.Or(b.Rank, math.MaxInt))
 }
 
 var resultCode = regexp.MustCompile(`^KQ[.-][0-9A-Z]{1,8}(\.[0-9A-Z]{1,8}){0,2}$`)
 
 // Validate checks the card by itself. Every member may be left out.
-func (c Card) Validate() error {
+func (c Summary) Validate() error {
 	if err := cmp.Or(validLine("short", c.Short, MaxShort), validLine("purpose", c.Purpose, MaxPurpose)); err != nil {
 		return err
 	}

@@ -16,7 +16,7 @@ func procedure(code, name string) directory.Procedure {
 }
 
 func TestAFaultyCardNamesItsMember(t *testing.T) {
-	for want, c := range map[string]summary.Card{
+	for want, c := range map[string]summary.Summary{
 		"short: 61 characters":   {Short: vi(strings.Repeat("ế", 61))},
 		"short: the Vietnamese":  {Short: directory.Text{EN: "Birth"}},
 		"purpose: want one line": {Purpose: vi("Một.\nHai.")},
@@ -31,7 +31,7 @@ func TestAFaultyCardNamesItsMember(t *testing.T) {
 			t.Errorf("%+v: %v, want %s", c, err, want)
 		}
 	}
-	full := summary.Card{Short: vi(strings.Repeat("ế", 60)), ResultCodes: []string{"KQ.G15.000031", "KQ-G03.000157"}}
+	full := summary.Summary{Short: vi(strings.Repeat("ế", 60)), ResultCodes: []string{"KQ.G15.000031", "KQ-G03.000157"}}
 	if err := full.Validate(); err != nil {
 		t.Error(err)
 	}

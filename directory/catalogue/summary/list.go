@@ -219,7 +219,7 @@ func (b Book) withRows(entries []Listed, procedures []directory.Procedure) []Lis
 		default:
 			out = append(out, Listed{
 				Code: r.Code, Name: directory.Text{VI: r.Name}, Field: r.Field, Level: r.Levels[0], Levels: r.Levels,
-				Agency: r.Agency, FromList: true, Card: Card{ModelWritten: r.transcribed},
+				Agency: r.Agency, FromList: true, Card: Summary{ModelWritten: r.transcribed},
 			})
 		}
 	}

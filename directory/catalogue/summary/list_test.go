@@ -86,7 +86,7 @@ func TestAProvinceCorrectsAndLeavesOutEmbeddedRows(t *testing.T) {
 func TestAnAdoptedEntryKeepsItsCardAndItsAddress(t *testing.T) {
 	entry := summary.Listed{
 		Code: "L.000002", Name: directory.Text{VI: "Cấp Giấy phép bán lẻ rượu"}, Field: "a", Level: "commune",
-		Card: summary.Card{Short: directory.Text{VI: "Giấy phép bán rượu", EN: "Liquor licence"}},
+		Card: summary.Summary{Short: directory.Text{VI: "Giấy phép bán rượu", EN: "Liquor licence"}},
 	}
 	book := summary.Read(summary.Body{Listed: []summary.Listed{entry}}.Annexes(), "2026-11-25", nil)
 	adopted := directory.Procedure{Code: "2.000620", Name: entry.Name}

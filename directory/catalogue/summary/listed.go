@@ -20,7 +20,7 @@ type Listed struct {
 	Name  directory.Text    `json:"name"`
 	Field string            `json:"field"`
 	Level directory.LevelID `json:"level"`
-	Card  Card              `json:"card"`
+	Card  Summary           `json:"card"`
 	// Agency is empty where only the name is known, and so are the members after it.
 	Agency Agency           `json:"agency,omitempty"`
 	Where  directory.Text   `json:"where,omitzero"`

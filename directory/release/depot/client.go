@@ -16,7 +16,7 @@ import (
 
 // Client is a node's way to the depots.
 type Client struct {
-	Link    *transport.Link
+	Link    *transport.Transport
 	Servers func() []replication.Name
 }
 
@@ -83,7 +83,7 @@ func (c Client) anyServer(try func(replication.Name) error) error {
 
 // ask sends q to a machine, and hands read its reply and the bytes that follow.
 func ask[R any](
-	ctx context.Context, l *transport.Link, to replication.Name, proto string, q any, read func(R, io.Reader) error,
+	ctx context.Context, l *transport.Transport, to replication.Name, proto string, q any, read func(R, io.Reader) error,
 ) error {
 	s, err := l.Dial(ctx, to, proto)
 	if err != nil {

@@ -55,7 +55,7 @@ const (
 type Config struct {
 	Dir       string
 	Recovery  []byte // of the genesis
-	Link      *transport.Link
+	Link      *transport.Transport
 	Sightings func(context.Context) map[directory.OfficeCode]health.Sighting
 }
 

@@ -31,7 +31,7 @@ func must[T any](v T, err error) T {
 func TestAProgramComesWholeFromWhicheverServerHasIt(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		network, book := replicationtest.NewNetwork(), replicationtest.NewBook()
-		join := func(name replication.Name, addr string) *transport.Link {
+		join := func(name replication.Name, addr string) *transport.Transport {
 			id := must(machinekey.Generate())
 			book.Add(name, addr, id.Public())
 			l := must(transport.New(transport.Config{Name: name, Identity: id, Resolver: book, Conn: network.Listen(addr)}))

@@ -19,7 +19,7 @@ const fileProtocol = health.FilesProtocol
 var ErrNoFile = errors.New("it does not have the file")
 
 // ServeFiles sends nodes the files of the catalogue, a few at a time. Read returns nil for an unknown file.
-func ServeFiles(l *transport.Link, read func(digest.Digest) []byte) {
+func ServeFiles(l *transport.Transport, read func(digest.Digest) []byte) {
 	sending := make(chan struct{}, atOnce)
 	l.Handle(fileProtocol, transport.Known, func(ctx context.Context, _ transport.Caller, s *transport.Stream) {
 		var id digest.Digest

@@ -20,7 +20,7 @@ import (
 // Config says what a Follower keeps up to date. All fields are required.
 type Config struct {
 	Replica *replica.Replica
-	Link    *transport.Link
+	Link    *transport.Transport
 	Client  *client.Client
 	// Dir is the node's data folder. Editions that contradict each other are kept in its subfolder "forks".
 	Dir string

@@ -116,7 +116,7 @@ func (f *Follower) fetchLacking(ctx context.Context, ids []digest.Digest) error 
 
 // FetchAllRetired fetches every retired row from the directory, for a node that is being restored: it may have no
 // connection when it first serves its dossiers. It stops at the first failure, and after some minutes.
-func FetchAllRetired(ctx context.Context, r *replica.Replica, l *transport.Link) error {
+func FetchAllRetired(ctx context.Context, r *replica.Replica, l *transport.Transport) error {
 	ctx, cancel := context.WithTimeout(ctx, fetchAllFor)
 	defer cancel()
 
@@ -137,7 +137,7 @@ func FetchAllRetired(ctx context.Context, r *replica.Replica, l *transport.Link)
 }
 
 // connectedFirst spares each request the wait for a server that is down.
-func connectedFirst(names []replication.Name, l *transport.Link) []replication.Name {
+func connectedFirst(names []replication.Name, l *transport.Transport) []replication.Name {
 	isAway := func(name replication.Name) bool { return !slices.Contains(l.Connected(), name) }
 	return append(slices.DeleteFunc(slices.Clone(names), isAway), names...)
 }

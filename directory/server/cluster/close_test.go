@@ -66,7 +66,7 @@ func newPair(t *testing.T, before ...func(*pair)) *pair {
 	return p
 }
 
-func (p *pair) link(n byte) *transport.Link {
+func (p *pair) link(n byte) *transport.Transport {
 	p.t.Helper()
 	m := directorytest.Member(n)
 	l, err := transport.New(transport.Config{

@@ -25,7 +25,7 @@ type Config struct {
 	Dir     string
 	Self    string // name among the members of the genesis
 	Genesis directory.Genesis
-	Link    *transport.Link
+	Link    *transport.Transport
 	// Log defaults to nothing, Now to time.Now. Now stamps the changes this server decides as a leader.
 	Log *slog.Logger
 	Now func() time.Time

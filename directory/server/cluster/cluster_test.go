@@ -43,7 +43,7 @@ type province struct {
 
 type server struct {
 	*cluster.Cluster
-	link *transport.Link
+	link *transport.Transport
 }
 
 func newProvince(t *testing.T, n int) *province {

@@ -58,13 +58,13 @@ type session struct {
 
 // sessions is the streams to other servers, one each at most.
 type sessions struct {
-	link *transport.Link
+	link *transport.Transport
 
 	mu  sync.Mutex
 	all map[string]*session
 }
 
-func newSessions(l *transport.Link) *sessions {
+func newSessions(l *transport.Transport) *sessions {
 	return &sessions{link: l, all: map[string]*session{}}
 }
 

@@ -36,7 +36,7 @@ const (
 // Monitor is safe for concurrent use once its fields are set.
 type Monitor struct {
 	File   string
-	Link   *transport.Link
+	Link   *transport.Transport
 	Gossip *gossip.Gossip
 	Now    func() time.Time
 	Log    *slog.Logger

@@ -24,7 +24,7 @@ import (
 
 // Keys are the keys of one office.
 type Keys struct {
-	*env.Premises
+	*env.Env
 	Rights interface {
 		Barred(directory.Account) bool
 		IsAdmin(directory.Account) bool

@@ -49,7 +49,7 @@ type Entry struct {
 const entries = store.Book[[]Entry]("signinlog/entries") // by account, the newest first
 
 // Log is the sign-in log of one node.
-type Log struct{ Office *env.Premises }
+type Log struct{ Office *env.Env }
 
 // Succeeded records a sign-in.
 func (l Log) Succeeded(ctx context.Context, way Way, from account.Origin, ids ...directory.AccountID) {

@@ -21,7 +21,7 @@ const Callback = "/vi/sign-in/national/back"
 const services = store.Book[oidc.Service]("sso/services")
 
 // National keeps which service is the national identity.
-type National struct{ *env.Premises }
+type National struct{ *env.Env }
 
 // Service returns it, false if none is set up.
 func (n National) Service() (s oidc.Service, ok bool) {

@@ -65,7 +65,7 @@ func ValidAddresses(all []string) bool {
 
 // Tools is the list of an office's tools, which its admin keeps.
 type Tools struct {
-	*env.Premises
+	*env.Env
 	Rights interface {
 		RequireAdmin(string, directory.Account) error
 	}

@@ -67,7 +67,7 @@ func Of(t *store.Tx, root dossier.State) (string, error) {
 
 // Register keeps the ids of an office.
 type Register struct {
-	*env.Premises
+	*env.Env
 	Asker *peer.Asker
 	Post  interface {
 		Send(ctx context.Context, c *ledger.Change, to, topic string, body any, files ...dossier.Attachment) error

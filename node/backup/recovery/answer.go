@@ -43,6 +43,6 @@ func (a *Auditor) LastCode(t *store.Tx) (uint32, error) {
 	if n == 0 || err != nil {
 		return 0, err
 	}
-	after, _, err := (&count{}).standing(t, a.Premises, a.Today())
+	after, _, err := (&count{}).standing(t, a.Env, a.Today())
 	return after + n, err
 }

@@ -24,9 +24,9 @@ import (
 
 // Auditor compares this node with what the directory remembers of it. Only the goroutine that reports calls Check.
 type Auditor struct {
-	*env.Premises
+	*env.Env
 	Ledger   *ledger.Ledger
-	Regainer *Regainer
+	Regainer *Recoverer
 	Registry Registry // nil in a simulation
 	Deposits *tombstone.Keeper
 	// KeepMoney books the money of a backup's version of a dossier that stays out. It may be nil.

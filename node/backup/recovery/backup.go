@@ -22,7 +22,7 @@ import (
 // taking is one pass over a later backup. Documents come first, then the tables, then the chains. So a dossier is
 // whole when it shows. Each step can be repeated.
 type taking struct {
-	*Regainer
+	*Recoverer
 	store.Branch
 
 	roots, children []digest.Digest
@@ -37,9 +37,9 @@ type taking struct {
 
 // TakeBackup brings in what a later backup has, beside the work that this node has done meanwhile. Where both have
 // changed one record, this node's stays, and a [damage.Conflict] names it. Whole tells that there was none.
-func (rg *Regainer) TakeBackup(ctx context.Context, from backup.Later) (whole bool, err error) {
+func (rg *Recoverer) TakeBackup(ctx context.Context, from backup.Later) (whole bool, err error) {
 	defer rg.round.endBackup()
-	tk := &taking{Regainer: rg, Until: from.Until}
+	tk := &taking{Recoverer: rg, Until: from.Until}
 	run := func(base *store.Tx) error {
 		tk.Base = base
 		return tk.run(ctx, from)
@@ -61,7 +61,7 @@ func (rg *Regainer) TakeBackup(ctx context.Context, from backup.Later) (whole bo
 }
 
 // BackupWaits tells doctor and status why the later work of the backup is not back.
-func (rg *Regainer) BackupWaits(ctx context.Context, until time.Time, why error) error {
+func (rg *Recoverer) BackupWaits(ctx context.Context, until time.Time, why error) error {
 	detail := fmt.Sprintf("the backup's work up to %s is not back: %v",
 		until.In(directory.Zone).Format("02/01/2006 15:04"), why)
 	return rg.Store.UpdateEvenIfFull(ctx, func(t *store.Tx) error { return explainOldCopy(t, rg.Now(), detail) })

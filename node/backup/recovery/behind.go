@@ -27,7 +27,7 @@ const (
 )
 
 // letActsGoOn ends the waiting for the first round when it has lasted long enough.
-func (rg *Regainer) letActsGoOn(ctx context.Context) {
+func (rg *Recoverer) letActsGoOn(ctx context.Context) {
 	defer rg.round.open()
 	ctx, cancel := context.WithTimeout(ctx, regainLonger)
 	defer cancel()
@@ -42,7 +42,7 @@ func (rg *Regainer) letActsGoOn(ctx context.Context) {
 	}
 }
 
-func (rg *Regainer) awaitFirst(ctx context.Context) {
+func (rg *Recoverer) awaitFirst(ctx context.Context) {
 	if rg.round.first == nil {
 		return
 	}
@@ -55,7 +55,7 @@ func (rg *Regainer) awaitFirst(ctx context.Context) {
 // AwaitChain holds what is to be appended to a chain until those in reach were asked, and takes the chain back if one
 // of them has told that it keeps more. Then the head has moved, and the act is decided anew. It returns soon in any
 // case.
-func (rg *Regainer) AwaitChain(ctx context.Context, chain digest.Digest) {
+func (rg *Recoverer) AwaitChain(ctx context.Context, chain digest.Digest) {
 	rg.awaitFirst(ctx)
 	rg.awaitBackup(ctx)
 	wait, cancel := context.WithTimeout(ctx, takeAskTime)
@@ -70,15 +70,15 @@ func (rg *Regainer) AwaitChain(ctx context.Context, chain digest.Digest) {
 	}
 }
 
-// ExpectBackup has actions wait for [Regainer.TakeBackup], for five seconds from now at most.
-func (rg *Regainer) ExpectBackup() {
+// ExpectBackup has actions wait for [Recoverer.TakeBackup], for five seconds from now at most.
+func (rg *Recoverer) ExpectBackup() {
 	rg.round.mu.Lock()
 	defer rg.round.mu.Unlock()
 	rg.round.lostAt = time.Now() // an officer may have told of the loss long before
 	rg.round.backup, rg.round.taken = context.WithTimeout(context.Background(), takeAskTime)
 }
 
-func (rg *Regainer) awaitBackup(ctx context.Context) {
+func (rg *Recoverer) awaitBackup(ctx context.Context) {
 	_ = rg.Store.AskFence(ctx) // a resumed machine asks its target first; the commit reports a refusal
 	rg.round.mu.Lock()
 	backup := rg.round.backup
@@ -104,7 +104,7 @@ var errBackupFirst = errors.New("this office first fetches its later work from t
 
 // AdmitTransfer fails while a transfer may be one that the backup has taken already: taken again, it would fork the
 // chain. Its sender tries again.
-func (rg *Regainer) AdmitTransfer(ctx context.Context) error {
+func (rg *Recoverer) AdmitTransfer(ctx context.Context) error {
 	if !rg.round.lostWithin(transferWait) {
 		return nil
 	}
@@ -113,14 +113,14 @@ func (rg *Regainer) AdmitTransfer(ctx context.Context) error {
 
 // AwaitReceipt lets the backup target answer before the office acts on a receipt from before its start. An old disk
 // may have acted on it already, and nobody else knows that.
-func (rg *Regainer) AwaitReceipt(ctx context.Context, signed time.Time) {
+func (rg *Recoverer) AwaitReceipt(ctx context.Context, signed time.Time) {
 	if signed.Before(rg.started) {
 		_ = rg.awaitEndOfDoubt(ctx, rg.round.receiptsWaitUntil()) // an office without its target works on
 	}
 }
 
 // awaitEndOfDoubt fails with errBackupFirst unless the backup target has answered by a time.
-func (rg *Regainer) awaitEndOfDoubt(ctx context.Context, until time.Time) error {
+func (rg *Recoverer) awaitEndOfDoubt(ctx context.Context, until time.Time) error {
 	for {
 		if doubts, err := rg.Auditor.doubts(); err != nil || !doubts {
 			return err
@@ -143,7 +143,7 @@ func (r *round) receiptsWaitUntil() time.Time {
 }
 
 // CatchUp takes a chain back if another office has told that it keeps more of it.
-func (rg *Regainer) CatchUp(ctx context.Context, chain digest.Digest) error {
+func (rg *Recoverer) CatchUp(ctx context.Context, chain digest.Digest) error {
 	k, behind := rg.round.keptElsewhere(chain)
 	if !behind {
 		return nil
@@ -154,7 +154,7 @@ func (rg *Regainer) CatchUp(ctx context.Context, chain digest.Digest) error {
 }
 
 // AwaitOffice waits for what an office keeps before its parcel is taken: what it brings may hang on what was lost.
-func (rg *Regainer) AwaitOffice(ctx context.Context, from replication.Name) {
+func (rg *Recoverer) AwaitOffice(ctx context.Context, from replication.Name) {
 	rg.awaitFirst(ctx)
 	heard := rg.round.call(from, time.Now())
 	if heard == nil {
@@ -169,7 +169,7 @@ func (rg *Regainer) AwaitOffice(ctx context.Context, from replication.Name) {
 
 // PutBack is told that the data folder is an old copy, which has everything up to a time, zero if that is not known.
 // All offices are then asked what they keep of this one since.
-func (rg *Regainer) PutBack(ctx context.Context, until time.Time) error {
+func (rg *Recoverer) PutBack(ctx context.Context, until time.Time) error {
 	reopen := func(t *store.Tx) error { return reopenOldCopy(t, rg.Now(), until) }
 	if err := rg.Store.UpdateEvenIfFull(ctx, reopen); err != nil {
 		return err
@@ -193,7 +193,7 @@ func (rg *Regainer) PutBack(ctx context.Context, until time.Time) error {
 
 // noteLoss notes that something was lost, so that what others answer to it waits rather than being refused, that the
 // numbers of today are not to be relied on, and that everybody is to be asked, unless they are.
-func (rg *Regainer) noteLoss(t *store.Tx, since int64) error {
+func (rg *Recoverer) noteLoss(t *store.Tx, since int64) error {
 	if isKnownOld(t) {
 		return askEverybody(t, since)
 	}
@@ -210,4 +210,4 @@ func (rg *Regainer) noteLoss(t *store.Tx, since int64) error {
 }
 
 // IsComplete tells whether all that others keep of this office is known to be here.
-func (rg *Regainer) IsComplete() bool { return rg.round.isComplete() }
+func (rg *Recoverer) IsComplete() bool { return rg.round.isComplete() }

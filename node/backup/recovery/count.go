@@ -43,7 +43,7 @@ func (n number) store(t *store.Tx) error {
 func reservedName(name digest.Digest) string { return reservedPrefix + name.String() }
 
 // take returns today's number for a name: the same however often it is asked, unless that one is refused.
-func (c *count) take(here *env.Premises, name digest.Digest, refused string) (n number, err error) {
+func (c *count) take(here *env.Env, name digest.Digest, refused string) (n number, err error) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	if day := here.Today(); c.day != day {
@@ -81,7 +81,7 @@ func (c *count) reserved(t *store.Tx, office directory.OfficeCode, name digest.D
 }
 
 // standing returns after which running number the codes of a day begin, and how many of them are not free any more.
-func (c *count) standing(t *store.Tx, here *env.Premises, day directory.Date) (after, used uint32, err error) {
+func (c *count) standing(t *store.Tx, here *env.Env, day directory.Date) (after, used uint32, err error) {
 	from, _, errFrom := t.Get(numbersFrom(day))
 	used, errUsed := t.LastNumber(string(here.Code), string(day))
 	l, errLease := readLease(t)
@@ -103,7 +103,7 @@ func (c *count) standing(t *store.Tx, here *env.Premises, day directory.Date) (a
 }
 
 // reached returns the highest running number of a day that is not free any more.
-func (c *count) reached(here *env.Premises, day directory.Date) (n uint32, err error) {
+func (c *count) reached(here *env.Env, day directory.Date) (n uint32, err error) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	err = here.Store.View(func(t *store.Tx) error {
@@ -121,7 +121,7 @@ func (c *count) run() uint64 {
 }
 
 // next is the next free number. A code that the count has forgotten in a loss may be there again already.
-func (c *count) next(t *store.Tx, here *env.Premises) (number, error) {
+func (c *count) next(t *store.Tx, here *env.Env) (number, error) {
 	after, used, err := c.standing(t, here, c.day)
 	if err != nil {
 		return number{}, err

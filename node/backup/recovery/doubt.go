@@ -34,7 +34,7 @@ func (a *Auditor) doubt(ctx context.Context, waitsAnew bool) error {
 	year := day.Time().Year()
 	return a.Store.UpdateEvenIfFull(ctx, func(t *store.Tx) error {
 		since, errSince := lastAlive(t, now)
-		_, used, errUsed := (&count{}).standing(t, a.Premises, day)
+		_, used, errUsed := (&count{}).standing(t, a.Env, day)
 		d, err := store.DoubtOf(t)
 		if err = errors.Join(ledger.UnlessDamaged(errSince), errUsed, err); err != nil {
 			return err

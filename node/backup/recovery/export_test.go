@@ -22,21 +22,21 @@ const (
 
 var NumbersFrom = numbersFrom
 
-func (rg *Regainer) ExpectAnswers() { rg.round = newRound(true) }
+func (rg *Recoverer) ExpectAnswers() { rg.round = newRound(true) }
 
-func (rg *Regainer) HasTold(name replication.Name) bool { return rg.round.hasTold(name) }
+func (rg *Recoverer) HasTold(name replication.Name) bool { return rg.round.hasTold(name) }
 
-func (rg *Regainer) Remaining() map[replication.Name]int64 { return rg.round.remaining() }
+func (rg *Recoverer) Remaining() map[replication.Name]int64 { return rg.round.remaining() }
 
-func (rg *Regainer) SetRemaining(left map[replication.Name]int64) { rg.round.left = left }
+func (rg *Recoverer) SetRemaining(left map[replication.Name]int64) { rg.round.left = left }
 
-func (rg *Regainer) HoldActs() { rg.round.first = make(chan struct{}) }
+func (rg *Recoverer) HoldActs() { rg.round.first = make(chan struct{}) }
 
-func (rg *Regainer) ReleaseActs() { rg.round.open() }
+func (rg *Recoverer) ReleaseActs() { rg.round.open() }
 
 // Reserve stores a code for a submission, as before the directory is told of it.
 func (a *Auditor) Reserve(ctx context.Context, id digest.Digest) error {
-	n, err := a.count.take(a.Premises, id, "")
+	n, err := a.count.take(a.Env, id, "")
 	if err != nil {
 		return err
 	}
@@ -47,16 +47,16 @@ func (m *Mender) LackNoted() { m.lackNoted() }
 
 func (m *Mender) MendAsked(ctx context.Context) { m.mendAsked(ctx) }
 
-func (rg *Regainer) BeginRegain(ctx context.Context) error { return rg.beginRegain(ctx) }
+func (rg *Recoverer) BeginRegain(ctx context.Context) error { return rg.beginRegain(ctx) }
 
-func (rg *Regainer) RegainChain(rs []signed.Record) (ledger.Change, error) {
+func (rg *Recoverer) RegainChain(rs []signed.Record) (ledger.Change, error) {
 	return rg.regainChain(rs, false)
 }
 
-func (rg *Regainer) RegainFrom(ctx context.Context, from replication.Name) error {
+func (rg *Recoverer) RegainFrom(ctx context.Context, from replication.Name) error {
 	return rg.regainFrom(ctx, from)
 }
 
-func (rg *Regainer) RegainSubmission(a peer.Answer) (ledger.Change, error) {
+func (rg *Recoverer) RegainSubmission(a peer.Answer) (ledger.Change, error) {
 	return rg.regainSubmission(a)
 }

@@ -34,7 +34,7 @@ func (g gaps) count() int { return len(g.chains) + len(g.files) + len(g.parcels)
 
 // gapsIn reads on in a list until it has found a good many gaps: all are known before the first is filled, unless
 // there are very many.
-func (rg *Regainer) gapsIn(ctx context.Context, l *heldList) (g gaps, err error) {
+func (rg *Recoverer) gapsIn(ctx context.Context, l *heldList) (g gaps, err error) {
 	for !l.ended && g.count() < maxGaps {
 		a, err := rg.inquire(ctx, l.from, peer.Question{Kind: peer.AskHeld, Since: l.since, After: l.after})
 		if c := directory.CodeOf(err); c == directory.NotFound || c == directory.Newer {
@@ -57,7 +57,7 @@ func (rg *Regainer) gapsIn(ctx context.Context, l *heldList) (g gaps, err error)
 }
 
 // compare adds what of a page is not here.
-func (rg *Regainer) compare(ctx context.Context, h peer.Holding, g *gaps) error {
+func (rg *Recoverer) compare(ctx context.Context, h peer.Holding, g *gaps) error {
 	return rg.Store.View(func(t *store.Tx) error {
 		for _, k := range h.Chains {
 			known, err := knownHere(t, k)
@@ -88,7 +88,7 @@ func (rg *Regainer) compare(ctx context.Context, h peer.Holding, g *gaps) error 
 
 // fill takes back what another office keeps: chains first, as people may be waiting to act on them, and files last, as
 // they are large. What a failure or a crash leaves out is found again when the office is asked again.
-func (rg *Regainer) fill(ctx context.Context, from replication.Name, g gaps) error {
+func (rg *Recoverer) fill(ctx context.Context, from replication.Name, g gaps) error {
 	rg.round.isBehind(from, g.chains)
 	for _, k := range g.chains {
 		if err := rg.regainOne(ctx, from, k); err != nil {

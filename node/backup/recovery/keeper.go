@@ -22,7 +22,7 @@ import (
 
 // Keeper answers an office that asks what this one keeps of it.
 type Keeper struct {
-	*env.Premises
+	*env.Env
 	Post interface {
 		SendAnew(ctx context.Context, to string, parcels []digest.Digest) error
 	}

@@ -150,7 +150,7 @@ func (a *Auditor) keepLease(ctx context.Context) error {
 		return a.Reach.Insist(ctx, env.CallTime, a.learnLease)
 	}
 	l, day := &a.leasing, a.Today()
-	reached, err := a.count.reached(a.Premises, day)
+	reached, err := a.count.reached(a.Env, day)
 	if err != nil || l.held.Day == day && reached < (l.from+l.held.Last)/2 {
 		return err
 	}
@@ -161,7 +161,7 @@ func (a *Auditor) renewLease(ctx context.Context, day directory.Date) error {
 	if err := a.learnLease(ctx); err != nil {
 		return err
 	}
-	reached, err := a.count.reached(a.Premises, day)
+	reached, err := a.count.reached(a.Env, day)
 	if err != nil {
 		return err
 	}

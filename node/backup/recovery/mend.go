@@ -25,9 +25,9 @@ import (
 
 // Mender brings sealed files back.
 type Mender struct {
-	*env.Premises
+	*env.Env
 	Ledger   *ledger.Ledger
-	Regainer *Regainer
+	Regainer *Recoverer
 	Backup   func(ctx context.Context, blob digest.Digest, size int64, w io.Writer) error // may be nil
 
 	wake job.Signal

@@ -58,7 +58,7 @@ func (a *Auditor) Module() module.Module {
 }
 
 // Module declares the recovery from other offices.
-func (rg *Regainer) Module() module.Module {
+func (rg *Recoverer) Module() module.Module {
 	return module.Module{Name: "regain/regainer", Jobs: rg.Jobs, Tables: []lifecycle.Table{
 		lifecycle.Cache(store.SettingPlace(regainName), lifecycle.Book(regained)),
 	}}

@@ -42,7 +42,7 @@ func (a *Auditor) CodeFor(
 	if earlier, err := a.earlierCode(submission, directory.Track{}); err != nil || earlier != "" {
 		return earlier, err
 	}
-	n, err := a.count.take(a.Premises, name, "")
+	n, err := a.count.take(a.Env, name, "")
 	if err != nil {
 		return "", err
 	}
@@ -59,7 +59,7 @@ func (a *Auditor) askForCode(
 		a.Log.Debug("the lease of codes is not compared", "err", err)
 	}
 	for taken := ""; ; {
-		n, err := a.count.take(a.Premises, name, taken)
+		n, err := a.count.take(a.Env, name, taken)
 		if err != nil {
 			return "", err
 		}

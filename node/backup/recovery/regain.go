@@ -22,9 +22,9 @@ import (
 	"motcua/replication/job"
 )
 
-// Regainer asks other offices for what this one has lost, and holds acts back until it is here.
-type Regainer struct {
-	*env.Premises
+// Recoverer asks other offices for what this one has lost, and holds acts back until it is here.
+type Recoverer struct {
+	*env.Env
 	Auditor  *Auditor
 	Ledger   *ledger.Ledger
 	Watches  *ledger.Watches
@@ -47,13 +47,13 @@ type committer = interface {
 	CommitNow(context.Context, ledger.Change) (string, error)
 }
 
-// NewRegainer makes the regainer of an office. Without offices it asks nobody, and holds no act back.
-func NewRegainer(
-	here *env.Premises, a *Auditor, l *ledger.Ledger, w *ledger.Watches, peers peer.Peers,
+// NewRecoverer makes the regainer of an office. Without offices it asks nobody, and holds no act back.
+func NewRecoverer(
+	here *env.Env, a *Auditor, l *ledger.Ledger, w *ledger.Watches, peers peer.Peers,
 	offices func() []replication.Name, in arrivals, post committer,
-) Regainer {
-	return Regainer{
-		Premises: here, Auditor: a, Ledger: l, Watches: w, Peers: peers, Offices: offices, Arrivals: in, Post: post,
+) Recoverer {
+	return Recoverer{
+		Env: here, Auditor: a, Ledger: l, Watches: w, Peers: peers, Offices: offices, Arrivals: in, Post: post,
 		round: newRound(offices != nil), started: here.Now(),
 	}
 }
@@ -97,7 +97,7 @@ type notAsked struct {
 
 // beginRegain finds whom to ask, and notes it: what is done from now on must not hide that something was lost before.
 // Called again, it adds everybody, if that was asked for meanwhile.
-func (rg *Regainer) beginRegain(ctx context.Context) error {
+func (rg *Recoverer) beginRegain(ctx context.Context) error {
 	return rg.Store.UpdateEvenIfFull(ctx, func(t *store.Tx) error {
 		left, err := notAskedYet(t)
 		if err != nil {
@@ -128,7 +128,7 @@ func (rg *Regainer) beginRegain(ctx context.Context) error {
 
 // dealings are the offices that this one deals with, as far as it knows, and since when its own memory may have a
 // hole.
-func (rg *Regainer) dealings(t *store.Tx) (since int64, near []replication.Name, err error) {
+func (rg *Recoverer) dealings(t *store.Tx) (since int64, near []replication.Name, err error) {
 	if near, err = t.Parcels().ReceiptPeers(); err != nil {
 		return 0, nil, err
 	}
@@ -187,7 +187,7 @@ func askEverybody(t *store.Tx, since int64) error {
 
 // Jobs ask every office on the list until it has told everything, and everybody once it shows that this office has
 // lost something.
-func (rg *Regainer) Jobs() []job.Job {
+func (rg *Recoverer) Jobs() []job.Job {
 	if rg.round.first == nil {
 		return nil
 	}
@@ -214,7 +214,7 @@ func (rg *Regainer) Jobs() []job.Job {
 	return []job.Job{{Name: "repair/dossiers", Start: start, Do: ask, Wake: more, Stop: asking.Wait}}
 }
 
-func (rg *Regainer) regainUntilTold(ctx context.Context, from replication.Name, a *asker, turns chan struct{}) {
+func (rg *Recoverer) regainUntilTold(ctx context.Context, from replication.Name, a *asker, turns chan struct{}) {
 	turn := func() error {
 		turns <- struct{}{}
 		defer func() { <-turns }()
@@ -240,7 +240,7 @@ func (rg *Regainer) regainUntilTold(ctx context.Context, from replication.Name, 
 
 // regainInTurn asks one office for a while: one that is slow, or never ends, must not keep the others from being
 // asked. What it has told by then is not asked for again.
-func (rg *Regainer) regainInTurn(ctx context.Context, from replication.Name) error {
+func (rg *Recoverer) regainInTurn(ctx context.Context, from replication.Name) error {
 	ctx, cancel := context.WithTimeout(ctx, regainTurn)
 	defer cancel()
 	err := rg.regainFrom(ctx, from)
@@ -251,7 +251,7 @@ func (rg *Regainer) regainInTurn(ctx context.Context, from replication.Name) err
 }
 
 // regainFrom asks one office, and strikes it off when it has told everything.
-func (rg *Regainer) regainFrom(ctx context.Context, from replication.Name) error {
+func (rg *Recoverer) regainFrom(ctx context.Context, from replication.Name) error {
 	since, left := rg.round.remaining()[from]
 	if !left {
 		return nil

@@ -17,10 +17,10 @@ import (
 )
 
 // Repairs is what package scrub needs of an office when the disk has damaged its records.
-type Repairs struct{ regainer *Regainer }
+type Repairs struct{ regainer *Recoverer }
 
 // RepairsOf returns the repairs of an office.
-func RepairsOf(rg *Regainer) Repairs { return Repairs{rg} }
+func RepairsOf(rg *Recoverer) Repairs { return Repairs{rg} }
 
 // Key returns a signing key that an office has or had, false if the edition does not know it.
 func (r Repairs) Key(id digest.Digest) (*signed.PublicKey, bool) {

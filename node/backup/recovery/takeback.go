@@ -22,7 +22,7 @@ import (
 // How a chain, a submission, a parcel or a file that was lost comes back from an office that keeps it: see regain.go.
 
 // inquire asks one question, for longer than a person would wait.
-func (rg *Regainer) inquire(ctx context.Context, from replication.Name, q peer.Question) (peer.Answer, error) {
+func (rg *Recoverer) inquire(ctx context.Context, from replication.Name, q peer.Question) (peer.Answer, error) {
 	ctx, cancel := context.WithTimeout(ctx, regainAskTime)
 	defer cancel()
 	q.Version = 1
@@ -37,7 +37,7 @@ func (rg *Regainer) inquire(ctx context.Context, from replication.Name, q peer.Q
 }
 
 // regainParcels has sent anew what this office had taken and has lost.
-func (rg *Regainer) regainParcels(ctx context.Context, from replication.Name, lost []digest.Digest) error {
+func (rg *Recoverer) regainParcels(ctx context.Context, from replication.Name, lost []digest.Digest) error {
 	if len(lost) == 0 {
 		return nil
 	}
@@ -56,7 +56,7 @@ func (rg *Regainer) regainParcels(ctx context.Context, from replication.Name, lo
 }
 
 // regainOne takes back a chain or a submission, if this office has lost it or a part of it.
-func (rg *Regainer) regainOne(ctx context.Context, from replication.Name, k peer.Kept) error {
+func (rg *Recoverer) regainOne(ctx context.Context, from replication.Name, k peer.Kept) error {
 	known, have := false, store.Head{}
 	err := rg.Store.View(func(t *store.Tx) (err error) {
 		if known, err = knownHere(t, k); err == nil {
@@ -77,7 +77,7 @@ func (rg *Regainer) regainOne(ctx context.Context, from replication.Name, k peer
 	return err
 }
 
-func (rg *Regainer) fetchOne(ctx context.Context, from replication.Name, k peer.Kept, have store.Head) error {
+func (rg *Recoverer) fetchOne(ctx context.Context, from replication.Name, k peer.Kept, have store.Head) error {
 	a, err := rg.inquireChain(ctx, from, k)
 	if err != nil {
 		return err
@@ -107,7 +107,7 @@ func (rg *Regainer) fetchOne(ctx context.Context, from replication.Name, k peer.
 }
 
 // wroteAfter tells whether this office wrote in a chain from a place on, or another chain up to there.
-func (rg *Regainer) wroteAfter(rs []signed.Record, place uint64) bool {
+func (rg *Recoverer) wroteAfter(rs []signed.Record, place uint64) bool {
 	if place >= uint64(len(rs)) {
 		return true
 	}
@@ -141,7 +141,7 @@ func knownHere(t *store.Tx, k peer.Kept) (bool, error) {
 }
 
 // inquireChain asks for a chain from its first event on.
-func (rg *Regainer) inquireChain(ctx context.Context, from replication.Name, k peer.Kept) (peer.Answer, error) {
+func (rg *Recoverer) inquireChain(ctx context.Context, from replication.Name, k peer.Kept) (peer.Answer, error) {
 	var whole peer.Answer
 	for {
 		a, err := rg.inquire(ctx, from, peer.Question{
@@ -158,7 +158,7 @@ func (rg *Regainer) inquireChain(ctx context.Context, from replication.Name, k p
 }
 
 // regainSubmission is what was handed in here, for this office or another.
-func (rg *Regainer) regainSubmission(a peer.Answer) (ledger.Change, error) {
+func (rg *Recoverer) regainSubmission(a peer.Answer) (ledger.Change, error) {
 	if a.Submission == nil {
 		return ledger.Change{}, message.Refuse("the submission is not there", nil)
 	}
@@ -176,7 +176,7 @@ func (rg *Regainer) regainSubmission(a peer.Answer) (ledger.Change, error) {
 
 // regainChain is a chain that this office wrote, as far as another keeps it. Only the office's own backup may bring
 // copies of other chains.
-func (rg *Regainer) regainChain(rs []signed.Record, fromBackup bool) (ledger.Change, error) {
+func (rg *Recoverer) regainChain(rs []signed.Record, fromBackup bool) (ledger.Change, error) {
 	chain, s, err := rg.Ledger.VerifyChain(rs)
 	if err != nil {
 		return ledger.Change{}, err
@@ -206,7 +206,7 @@ func (rg *Regainer) regainChain(rs []signed.Record, fromBackup bool) (ledger.Cha
 }
 
 // lacking are the papers and results of a chain or a submission that are not here.
-func (rg *Regainer) lacking(
+func (rg *Recoverer) lacking(
 	ctx context.Context, t *store.Tx, chain digest.Digest,
 ) (out []dossier.Attachment, err error) {
 	rs, err := t.Chain(chain)
@@ -239,7 +239,7 @@ func (rg *Regainer) lacking(
 
 // regainFiles fetches the files of a chain that are not here. One that the other office has not either may come from
 // another.
-func (rg *Regainer) regainFiles(ctx context.Context, from replication.Name, chain digest.Digest) error {
+func (rg *Recoverer) regainFiles(ctx context.Context, from replication.Name, chain digest.Digest) error {
 	files, err := lifecycle.View(rg.Store, func(t *store.Tx) ([]dossier.Attachment, error) {
 		return rg.lacking(ctx, t, chain)
 	})
@@ -257,7 +257,7 @@ func (rg *Regainer) regainFiles(ctx context.Context, from replication.Name, chai
 	return err
 }
 
-func (rg *Regainer) regainFile(
+func (rg *Recoverer) regainFile(
 	ctx context.Context, from replication.Name, chain digest.Digest, f dossier.Attachment,
 ) error {
 	if err := rg.fetchSealed(ctx, from, chain, f.Blob, f.Sealed); err != nil {
@@ -267,7 +267,7 @@ func (rg *Regainer) regainFile(
 }
 
 // fetchSealed fetches a file from another office that keeps the chain.
-func (rg *Regainer) fetchSealed(
+func (rg *Recoverer) fetchSealed(
 	ctx context.Context, from replication.Name, chain, name digest.Digest, size int64,
 ) error {
 	ctx, cancel := context.WithTimeout(ctx, regainFileTime)

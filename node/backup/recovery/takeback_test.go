@@ -93,8 +93,8 @@ func FuzzTakeBack(f *testing.F) {
 			return
 		}
 		public := (&officetest.Province{Version: 1, Book: replicationtest.NewBook()}).Tables()
-		at := &env.Premises{Code: xa, Directory: public, Catalogue: public, Now: time.Now}
-		rg := &recovery.Regainer{Premises: at, Ledger: &ledger.Ledger{Premises: at}}
+		at := &env.Env{Code: xa, Directory: public, Catalogue: public, Now: time.Now}
+		rg := &recovery.Recoverer{Env: at, Ledger: &ledger.Ledger{Env: at}}
 		if _, err := rg.RegainChain(a.Chain); err == nil {
 			t.Fatal("a chain without keys was taken back")
 		}

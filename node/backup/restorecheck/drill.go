@@ -21,8 +21,8 @@ import (
 	"motcua/replication/job"
 )
 
-// Driller holds the drills of a node. All fields but Options are required.
-type Driller struct {
+// Checker holds the drills of a node. All fields but Options are required.
+type Checker struct {
 	Dir      string // the scratch folder: it is emptied before and after each drill, but for "backup"
 	Self     replication.Name
 	Resolver replication.Resolver
@@ -47,11 +47,11 @@ type Order struct {
 const sample = 256 << 20
 
 // Jobs hold each drill when it is due. Chance spreads the offices of one guardian over the night.
-func (d *Driller) Jobs() []job.Job {
+func (d *Checker) Jobs() []job.Job {
 	return []job.Job{{Name: "backup/drill", Do: d.holdIfDue, Delay: time.Hour, Every: 4 * time.Hour, Jitter: 0.5}}
 }
 
-func (d *Driller) holdIfDue(ctx context.Context) error {
+func (d *Checker) holdIfDue(ctx context.Context) error {
 	d.busy.Lock()
 	defer d.busy.Unlock()
 	record, _ := RecordOf(d.Store) // a damaged one is begun again
@@ -68,7 +68,7 @@ func (d *Driller) holdIfDue(ctx context.Context) error {
 }
 
 // Hold holds a drill at once. A broken backup is told by the report; an error means that nothing was proved.
-func (d *Driller) Hold(ctx context.Context, o Order) (Report, error) {
+func (d *Checker) Hold(ctx context.Context, o Order) (Report, error) {
 	if !d.busy.TryLock() {
 		return Report{}, errors.New("a drill is under way; motcua node status shows its result when it has ended")
 	}
@@ -76,7 +76,7 @@ func (d *Driller) Hold(ctx context.Context, o Order) (Report, error) {
 	return d.hold(ctx, o)
 }
 
-func (d *Driller) hold(ctx context.Context, o Order) (Report, error) {
+func (d *Checker) hold(ctx context.Context, o Order) (Report, error) {
 	r := Report{At: d.Now()}
 	err := d.restore(ctx, o, &r)
 	if errors.Is(err, backup.ErrBroken) {
@@ -104,7 +104,7 @@ func (d *Driller) hold(ctx context.Context, o Order) (Report, error) {
 	return r, d.save(ctx, record)
 }
 
-func (d *Driller) save(ctx context.Context, r Record) error {
+func (d *Checker) save(ctx context.Context, r Record) error {
 	b, err := json.Marshal(r)
 	if err != nil {
 		return err
@@ -113,7 +113,7 @@ func (d *Driller) save(ctx context.Context, r Record) error {
 }
 
 // clear empties the scratch folder, but for the streamer's part.
-func (d *Driller) clear() (err error) {
+func (d *Checker) clear() (err error) {
 	entries, _ := os.ReadDir(d.Dir) // it may not be there
 	for _, e := range entries {
 		if e.Name() != "backup" {
@@ -123,7 +123,7 @@ func (d *Driller) clear() (err error) {
 	return err
 }
 
-func (d *Driller) restore(ctx context.Context, o Order, r *Report) error {
+func (d *Checker) restore(ctx context.Context, o Order, r *Report) error {
 	if err := errors.Join(d.clear(), os.MkdirAll(d.Dir, 0o700)); err != nil {
 		return fmt.Errorf("make scratch folder: %w", err)
 	}
@@ -147,7 +147,7 @@ func (d *Driller) restore(ctx context.Context, o Order, r *Report) error {
 }
 
 // checkPapers looks for every paper at the guardian, and fetches some by chance, or all.
-func (d *Driller) checkPapers(ctx context.Context, wanted map[digest.Digest]bool, all bool, r *Report) error {
+func (d *Checker) checkPapers(ctx context.Context, wanted map[digest.Digest]bool, all bool, r *Report) error {
 	streamed := d.Backup.Status().Files
 	kept, err := d.Backup.Papers(ctx)
 	if err != nil {

@@ -18,8 +18,8 @@ import (
 	"motcua/directory/lazy"
 )
 
-// Booking is one appointment. Times are Unix milliseconds.
-type Booking struct {
+// Appointment is one appointment. Times are Unix milliseconds.
+type Appointment struct {
 	Code    string `cbor:"1,keyasint"`
 	At      int64  `cbor:"2,keyasint"`
 	Minutes int    `cbor:"3,keyasint"`
@@ -47,18 +47,18 @@ type Cancellation struct {
 }
 
 // Time is when the appointment begins.
-func (b *Booking) Time() time.Time { return time.UnixMilli(b.At) }
+func (b *Appointment) Time() time.Time { return time.UnixMilli(b.At) }
 
 // Day is the date of the appointment.
-func (b *Booking) Day() directory.Date { return directory.DateOf(b.Time()) }
+func (b *Appointment) Day() directory.Date { return directory.DateOf(b.Time()) }
 
 // IsOpen tells whether the office still expects the person. That lasts until the end of the appointment's day.
-func (b *Booking) IsOpen(today directory.Date) bool {
+func (b *Appointment) IsOpen(today directory.Date) bool {
 	return !b.Cancelled && b.Ticket == "" && b.Day() >= today
 }
 
 // NeedsCall tells whether the person would come in vain, unless the office telephones.
-func (b *Booking) NeedsCall(today directory.Date) bool {
+func (b *Appointment) NeedsCall(today directory.Date) bool {
 	untold := b.AtDesk.By != "" && !b.AtDesk.Told
 	return b.Clashes || untold && b.Day() >= today
 }

@@ -32,7 +32,7 @@ func (s *Service) InUse() (used bool) {
 }
 
 // List returns all bookings to staff, in the order of their times.
-func (s *Service) List(actor directory.Account) ([]Booking, error) {
+func (s *Service) List(actor directory.Account) ([]Appointment, error) {
 	if err := s.RequireStaff("list appointments", actor); err != nil {
 		return nil, err
 	}
@@ -71,17 +71,17 @@ func (s *Service) Calls() (n int, _ error) {
 }
 
 // BookAtDesk is [Service.Book] for a clerk, at this office.
-func (s *Service) BookAtDesk(ctx context.Context, actor directory.Account, w Wish) (Booking, error) {
+func (s *Service) BookAtDesk(ctx context.Context, actor directory.Account, w Wish) (Appointment, error) {
 	if err := s.RequireStaff("book", actor); err != nil {
-		return Booking{}, err
+		return Appointment{}, err
 	}
 	return s.book(ctx, "", w)
 }
 
 // ChangeAtDesk is [Service.Change] for a clerk, at this office.
-func (s *Service) ChangeAtDesk(ctx context.Context, actor directory.Account, c Change) (Booking, error) {
+func (s *Service) ChangeAtDesk(ctx context.Context, actor directory.Account, c Change) (Appointment, error) {
 	if err := s.RequireStaff("change an appointment", actor); err != nil {
-		return Booking{}, err
+		return Appointment{}, err
 	}
 
 	if c.Cancel {
@@ -92,9 +92,9 @@ func (s *Service) ChangeAtDesk(ctx context.Context, actor directory.Account, c C
 
 // Arrive gives a booking of today its ticket, as a clerk. A repeat gets the same ticket. The error may be
 // queue.ErrFull.
-func (s *Service) Arrive(ctx context.Context, actor directory.Account, code string) (Booking, error) {
+func (s *Service) Arrive(ctx context.Context, actor directory.Account, code string) (Appointment, error) {
 	if err := s.RequireStaff("note an arrival", actor); err != nil {
-		return Booking{}, err
+		return Appointment{}, err
 	}
 	return s.arrive(ctx, code)
 }
@@ -108,30 +108,30 @@ func (s *Service) ArriveAtKiosk(ctx context.Context, phone string) (ticket strin
 		return "", err
 	}
 
-	own := slices.DeleteFunc(d.on(s.Today(), ""), func(b Booking) bool { return b.Phone != phone || b.Cancelled })
+	own := slices.DeleteFunc(d.on(s.Today(), ""), func(b Appointment) bool { return b.Phone != phone || b.Cancelled })
 	if len(own) == 0 {
 		return "", ErrNotToday
 	}
 
-	wait := func(b Booking) time.Duration {
+	wait := func(b Appointment) time.Duration {
 		if b.Ticket != "" {
 			return 24*time.Hour + d.now.Sub(b.Time()).Abs()
 		}
 		return d.now.Sub(b.Time()).Abs()
 	}
-	nearest := slices.MinFunc(own, func(a, b Booking) int { return cmp.Compare(wait(a), wait(b)) })
+	nearest := slices.MinFunc(own, func(a, b Appointment) int { return cmp.Compare(wait(a), wait(b)) })
 
 	b, err := s.arrive(ctx, nearest.Code)
 	return b.Ticket, err
 }
 
-func (s *Service) arrive(ctx context.Context, code string) (Booking, error) {
+func (s *Service) arrive(ctx context.Context, code string) (Appointment, error) {
 	h, err := s.Lobby.Hall()
 	if err != nil {
-		return Booking{}, fmt.Errorf("note an arrival: %w", err)
+		return Appointment{}, fmt.Errorf("note an arrival: %w", err)
 	}
 
-	return s.update(ctx, code, func(t *store.Tx, d *diary, b *Booking) error {
+	return s.update(ctx, code, func(t *store.Tx, d *diary, b *Appointment) error {
 		switch {
 		case b.Code == "":
 			return ErrUnknown
@@ -159,7 +159,7 @@ func (s *Service) arrive(ctx context.Context, code string) (Booking, error) {
 }
 
 // ticketFor takes the next number of the booking's line, or of the first open one if that has been closed.
-func ticketFor(b *Booking, queue queue.Queue, open []uint8, now time.Time) (queue.Ticket, error) {
+func ticketFor(b *Appointment, queue queue.Queue, open []uint8, now time.Time) (queue.Ticket, error) {
 	line := b.Line
 	if !slices.Contains(open, line) {
 		line = open[0]

@@ -43,7 +43,7 @@ type diary struct {
 	now      time.Time
 	sessions []directory.Session
 	working  func(directory.Date) bool
-	all      []Booking
+	all      []Appointment
 }
 
 func (d *diary) isOpenOn(day directory.Date) bool {
@@ -66,7 +66,7 @@ func (d *diary) grid(day directory.Date) (times []int64) {
 }
 
 // on returns the bookings of a day, cancelled ones too, without the one that has a code.
-func (d *diary) on(day directory.Date, but string) (out []Booking) {
+func (d *diary) on(day directory.Date, but string) (out []Appointment) {
 	from, to := day.Time().UnixMilli(), day.AddDays(1).Time().UnixMilli()
 	for _, b := range d.all {
 		if from <= b.At && b.At < to && b.Code != but {
@@ -97,7 +97,7 @@ func (d *diary) free(day directory.Date, moving string) []int64 {
 }
 
 // admit returns the Refusal of a new or moved booking, or nil. Clerks are bound only by the free places.
-func (d *diary) admit(b *Booking, byClerk bool) error {
+func (d *diary) admit(b *Appointment, byClerk bool) error {
 	switch {
 	case !d.On:
 		return ErrOff
@@ -110,7 +110,7 @@ func (d *diary) admit(b *Booking, byClerk bool) error {
 }
 
 // hasEnough tells whether the person of a new booking may have no more.
-func (d *diary) hasEnough(b *Booking) bool {
+func (d *diary) hasEnough(b *Appointment) bool {
 	open := 0
 	for _, other := range d.all {
 		samePerson := other.Phone == b.Phone || b.Account != "" && other.Account == b.Account
@@ -123,7 +123,7 @@ func (d *diary) hasEnough(b *Booking) bool {
 
 // exceedsShare keeps another office's portal to half the places of a day. Its cancelled bookings are bounded too, so
 // that it cannot fill the table.
-func (d *diary) exceedsShare(b *Booking) bool {
+func (d *diary) exceedsShare(b *Appointment) bool {
 	if b.Portal == "" || b.Portal == d.office {
 		return false
 	}
@@ -144,7 +144,7 @@ func (d *diary) exceedsShare(b *Booking) bool {
 }
 
 // clashes tells whether an open booking is outside working time, as after a holiday was published or a day closed.
-func (d *diary) clashes(b *Booking) bool {
+func (d *diary) clashes(b *Appointment) bool {
 	if !b.IsOpen(directory.DateOf(d.now)) {
 		return false
 	}

@@ -17,7 +17,7 @@ func at(day directory.Date, clock string) int64 {
 }
 
 // shortDays works from 08:00 to 09:40 and from 14:00 to 14:30. It is 08:30 today.
-func shortDays(all ...Booking) *diary {
+func shortDays(all ...Appointment) *diary {
 	return &diary{
 		On: true, Minutes: 30, Places: 1, Days: 3, office: "here", now: time.UnixMilli(at(today, "08:30")),
 		sessions: []directory.Session{{From: 480, To: 580}, {From: 840, To: 870}},
@@ -26,7 +26,7 @@ func shortDays(all ...Booking) *diary {
 }
 
 func TestWhichTimesAreFree(t *testing.T) {
-	eight := Booking{Code: "a", At: at(tomorrow, "08:00"), Minutes: 30}
+	eight := Appointment{Code: "a", At: at(tomorrow, "08:00"), Minutes: 30}
 	for _, c := range []struct {
 		name  string
 		diary *diary
@@ -39,9 +39,9 @@ func TestWhichTimesAreFree(t *testing.T) {
 		{"the last day", shortDays(), today.AddDays(3), "08:00 08:30 09:00 14:00"},
 		{"too far ahead", shortDays(), today.AddDays(4), ""},
 		{"booked", shortDays(eight), tomorrow, "08:30 09:00 14:00"},
-		{"cancelled", shortDays(Booking{Code: "a", At: eight.At, Minutes: 30, Cancelled: true}), tomorrow,
+		{"cancelled", shortDays(Appointment{Code: "a", At: eight.At, Minutes: 30, Cancelled: true}), tomorrow,
 			"08:00 08:30 09:00 14:00"},
-		{"under another plan", shortDays(Booking{Code: "a", At: at(tomorrow, "08:20"), Minutes: 20}), tomorrow,
+		{"under another plan", shortDays(Appointment{Code: "a", At: at(tomorrow, "08:20"), Minutes: 20}), tomorrow,
 			"09:00 14:00"},
 	} {
 		var got []string
@@ -55,8 +55,8 @@ func TestWhichTimesAreFree(t *testing.T) {
 }
 
 func TestAnotherPortalGetsHalfOfADay(t *testing.T) {
-	held := func(code, clock string) Booking {
-		return Booking{Code: code, At: at(tomorrow, clock), Minutes: 30, Portal: "there"}
+	held := func(code, clock string) Appointment {
+		return Appointment{Code: code, At: at(tomorrow, clock), Minutes: 30, Portal: "there"}
 	}
 	cancelled := held("x", "08:00")
 	cancelled.Cancelled = true
@@ -67,7 +67,7 @@ func TestAnotherPortalGetsHalfOfADay(t *testing.T) {
 	for _, c := range []struct {
 		name    string
 		diary   *diary
-		wish    Booking
+		wish    Appointment
 		byClerk bool
 		want    error
 	}{
@@ -75,8 +75,8 @@ func TestAnotherPortalGetsHalfOfADay(t *testing.T) {
 		{"a move within the day", half, held("b", "09:00"), false, nil},
 		{"a clerk's move", half, held("c", "09:00"), true, nil},
 		{"the own portal", half, fromHere, false, nil},
-		{"after some were cancelled", shortDays(slices.Repeat([]Booking{cancelled}, 7)...), held("c", "09:00"), false, nil},
-		{"after too many", shortDays(slices.Repeat([]Booking{cancelled}, 8)...), held("c", "09:00"), false, ErrShare},
+		{"after some were cancelled", shortDays(slices.Repeat([]Appointment{cancelled}, 7)...), held("c", "09:00"), false, nil},
+		{"after too many", shortDays(slices.Repeat([]Appointment{cancelled}, 8)...), held("c", "09:00"), false, ErrShare},
 	} {
 		if got := c.diary.admit(&c.wish, c.byClerk); got != c.want {
 			t.Errorf("%s: %v, want %v", c.name, got, c.want)
@@ -85,7 +85,7 @@ func TestAnotherPortalGetsHalfOfADay(t *testing.T) {
 }
 
 func TestOnlyAnOpenBookingOutsideWorkingTimeClashes(t *testing.T) {
-	for b, want := range map[Booking]bool{
+	for b, want := range map[Appointment]bool{
 		{At: at(tomorrow, "08:10")}:                 false,
 		{At: at(tomorrow, "10:00")}:                 true,
 		{At: at(holiday, "08:00")}:                  true,

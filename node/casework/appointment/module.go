@@ -79,7 +79,7 @@ func cancellationsTable() lifecycle.Table {
 }
 
 // recordsOf names a booking by its time: its code would open it to whoever reads a report.
-func recordsOf(_ *store.Tx, b Booking) ([]lifecycle.Record, error) {
+func recordsOf(_ *store.Tx, b Appointment) ([]lifecycle.Record, error) {
 	return []lifecycle.Record{{
 		At:      b.Made,
 		Code:    b.Time().In(directory.Zone).Format("02/01/2006 15:04"),
@@ -96,7 +96,7 @@ func (s *Service) Expire(ctx context.Context) error {
 
 	oldest := s.Today().AddDays(-keptDays)
 	isDue := func(_ *store.Tx, row store.Stored) (bool, error) {
-		b, err := store.Decode[Booking](row)
+		b, err := store.Decode[Appointment](row)
 		return err == nil && b.Day() < oldest, nil // a damaged row waits for its repair
 	}
 	if err := lifecycle.DeleteWhere(ctx, s.Store, lifecycle.Book(bookings), isDue, lifecycle.NoteExpiry); err != nil {

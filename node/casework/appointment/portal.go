@@ -26,25 +26,25 @@ type Offer struct {
 
 // answer has a booking or a refusal.
 type answer struct {
-	Booking Booking `cbor:"1,keyasint,omitzero"`
-	Refusal Refusal `cbor:"2,keyasint,omitempty"`
+	Booking Appointment `cbor:"1,keyasint,omitzero"`
+	Refusal Refusal     `cbor:"2,keyasint,omitempty"`
 }
 
-func answerOf(b Booking, err error) (answer, error) {
+func answerOf(b Appointment, err error) (answer, error) {
 	if refusal, ok := errors.AsType[Refusal](err); ok {
 		return answer{Refusal: refusal}, nil
 	}
 	return answer{Booking: forPortal(b)}, err
 }
 
-func forPortal(b Booking) Booking {
+func forPortal(b Appointment) Appointment {
 	b.Phone, b.Account, b.Portal = "", "", ""
 	return b
 }
 
-func (a answer) unpack(err error) (Booking, error) {
+func (a answer) unpack(err error) (Appointment, error) {
 	if a.Refusal != "" {
-		return Booking{}, a.Refusal
+		return Appointment{}, a.Refusal
 	}
 	return a.Booking, err
 }
@@ -98,7 +98,7 @@ func (s *Service) serveTimes(_ context.Context, _, moving string) (Offer, error)
 }
 
 // Book asks the office that the code names for a time. After an error of the connection, send the same wish again.
-func (s *Service) Book(ctx context.Context, w Wish) (Booking, error) {
+func (s *Service) Book(ctx context.Context, w Wish) (Appointment, error) {
 	_, office, _ := ParseCode(w.Code)
 	a, err := ask(ctx, s, office, bookTopic, w, s.serveBook)
 	return a.unpack(err)
@@ -112,11 +112,11 @@ func (s *Service) serveBook(ctx context.Context, from string, w Wish) (answer, e
 }
 
 // Change reads, moves or cancels a booking for whoever has its code.
-func (s *Service) Change(ctx context.Context, c Change) (Booking, error) {
+func (s *Service) Change(ctx context.Context, c Change) (Appointment, error) {
 	_, office, _ := ParseCode(c.Code)
 	a, err := ask(ctx, s, office, changeTopic, c, s.serveChange)
 	if errors.Is(err, ErrOff) {
-		return Booking{}, ErrUnknown
+		return Appointment{}, ErrUnknown
 	}
 	return a.unpack(err)
 }
@@ -126,11 +126,11 @@ func (s *Service) serveChange(ctx context.Context, _ string, c Change) (answer, 
 }
 
 // Mine returns the bookings that an account has made at an office, and still counts on.
-func (s *Service) Mine(ctx context.Context, office string, id directory.AccountID) ([]Booking, error) {
+func (s *Service) Mine(ctx context.Context, office string, id directory.AccountID) ([]Appointment, error) {
 	return ask(ctx, s, office, mineTopic, id, s.serveMine)
 }
 
-func (s *Service) serveMine(_ context.Context, _ string, id directory.AccountID) (out []Booking, _ error) {
+func (s *Service) serveMine(_ context.Context, _ string, id directory.AccountID) (out []Appointment, _ error) {
 	d, err := s.read()
 	if err != nil || id == "" {
 		return nil, err

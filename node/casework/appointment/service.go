@@ -21,9 +21,9 @@ import (
 )
 
 const (
-	bookings store.Book[Booking] = "booking/bookings" // by code
-	plans    store.Book[Plan]    = "booking/plan"     // one row
-	planRow                      = "plan"
+	bookings store.Book[Appointment] = "booking/bookings" // by code
+	plans    store.Book[Plan]        = "booking/plan"     // one row
+	planRow                          = "plan"
 
 	// These stand beside plan and bookings, because release 0.6 reads those and refuses unknown keys.
 	closedDays    store.Book[[]directory.Date] = "booking/closed"        // one row
@@ -36,8 +36,8 @@ const (
 
 // Service stores the appointments of one office, and asks other offices about theirs.
 type Service struct {
-	*env.Premises
-	Lobby *queue.Lobby
+	*env.Env
+	Lobby *queue.Service
 	Asker *peer.Asker
 
 	noCallUnder atom.Pointer[string] // see Calls
@@ -129,14 +129,14 @@ func (d *diary) load(t *store.Tx) (err error) {
 		return fmt.Errorf("read appointments: %w", err)
 	}
 
-	sorting.SortFunc(d.all, func(a, b Booking) int {
+	sorting.SortFunc(d.all, func(a, b Appointment) int {
 		return cmp.Or(cmp.Compare(a.At, b.At), cmp.Compare(a.Made, b.Made))
 	})
 	return nil
 }
 
 // complete sets what a booking's row does not hold.
-func (d *diary) complete(t *store.Tx, b *Booking) (err error) {
+func (d *diary) complete(t *store.Tx, b *Appointment) (err error) {
 	b.Clashes = d.clashes(b)
 	if b.Cancelled {
 		b.AtDesk, _, err = cancellations.Get(t, b.Code)
@@ -163,8 +163,8 @@ func (s *Service) read() (*diary, error) {
 // update decides on the booking with a code and stores it, in one transaction. Decide gets a zero booking for a new
 // code. Nothing is stored unless it changes the booking.
 func (s *Service) update(
-	ctx context.Context, code string, decide func(*store.Tx, *diary, *Booking) error,
-) (b Booking, err error) {
+	ctx context.Context, code string, decide func(*store.Tx, *diary, *Appointment) error,
+) (b Appointment, err error) {
 	d, err := s.emptyDiary()
 	if err != nil {
 		return b, err
@@ -193,24 +193,24 @@ func (s *Service) update(
 }
 
 // book gives a time. The portal is "" for a clerk.
-func (s *Service) book(ctx context.Context, portal string, w Wish) (Booking, error) {
+func (s *Service) book(ctx context.Context, portal string, w Wish) (Appointment, error) {
 	if code, office, _ := ParseCode(w.Code); code != w.Code || office != string(s.Code) {
-		return Booking{}, directory.Errorf("book", directory.Denied, "the code is not one of this office")
+		return Appointment{}, directory.Errorf("book", directory.Denied, "the code is not one of this office")
 	}
 	if !w.isWellFormed() {
-		return Booking{}, directory.Errorf("book", directory.Invalid, "malformed name, telephone number or account")
+		return Appointment{}, directory.Errorf("book", directory.Invalid, "malformed name, telephone number or account")
 	}
 
 	h, err := s.Lobby.Hall()
 	if err != nil {
-		return Booking{}, fmt.Errorf("book: %w", err)
+		return Appointment{}, fmt.Errorf("book: %w", err)
 	}
 
-	return s.update(ctx, w.Code, func(_ *store.Tx, d *diary, b *Booking) error {
+	return s.update(ctx, w.Code, func(_ *store.Tx, d *diary, b *Appointment) error {
 		if b.Code != "" { // a repeat
 			return nil
 		}
-		*b = Booking{
+		*b = Appointment{
 			Code: w.Code, At: w.At, Minutes: d.Minutes, Line: w.Line, Name: w.Name, Phone: w.Phone, Account: w.Account,
 			Portal: portal, Made: d.now.UnixMilli(),
 		}
@@ -233,13 +233,13 @@ func (s *Service) book(ctx context.Context, portal string, w Wish) (Booking, err
 }
 
 // change moves or cancels a booking. After a refusal it keeps its time. The clerk is nil at a portal.
-func (s *Service) change(ctx context.Context, c Change, clerk *directory.Account) (Booking, error) {
+func (s *Service) change(ctx context.Context, c Change, clerk *directory.Account) (Appointment, error) {
 	found, err := s.find(c.Code)
 	if err != nil || c.To == 0 && !c.Cancel {
 		return found, err
 	}
 
-	return s.update(ctx, c.Code, func(t *store.Tx, d *diary, b *Booking) error {
+	return s.update(ctx, c.Code, func(t *store.Tx, d *diary, b *Appointment) error {
 		switch {
 		case c.Cancel && b.Cancelled && c.Told && found.AtDesk.By != "":
 			return cancellations.Put(t, b.Code, Cancellation{By: found.AtDesk.By, Told: true})
@@ -261,7 +261,7 @@ func (s *Service) change(ctx context.Context, c Change, clerk *directory.Account
 	})
 }
 
-func (s *Service) find(code string) (b Booking, err error) {
+func (s *Service) find(code string) (b Appointment, err error) {
 	d, err := s.emptyDiary()
 	if err != nil {
 		return b, err

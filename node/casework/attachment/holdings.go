@@ -23,7 +23,7 @@ import (
 
 // Holdings finds what the office already has of a person, so that nobody is asked for it again.
 type Holdings struct {
-	*env.Premises
+	*env.Env
 	Ledger *ledger.Ledger
 	Looks  *ledger.Looks
 	Kinds  *Kinds

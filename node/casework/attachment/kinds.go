@@ -10,7 +10,7 @@ import (
 
 // Kinds reads the annex of papers once for each edition of it.
 type Kinds struct {
-	*env.Premises
+	*env.Env
 
 	mu   sync.Mutex
 	body []byte

@@ -19,7 +19,7 @@ import (
 
 // Trays keeps a [Tray] for each officer and dossier.
 type Trays struct {
-	*env.Premises
+	*env.Env
 	Ledger    *ledger.Ledger
 	Holdings  *Holdings
 	Folder    *Folder

@@ -29,7 +29,7 @@ import (
 
 // Service sends and takes entries.
 type Service struct {
-	*env.Premises
+	*env.Env
 	Ledger *ledger.Ledger
 	Asker  *peer.Asker
 	Post   interface {

@@ -28,9 +28,9 @@ type Service struct {
 	*peer.Asker
 	Ledger *ledger.Ledger
 	Looks  *ledger.Looks
-	Till   *payment.Till
+	Till   *payment.Service
 	Portal interface {
-		OwnSheet(store.Row) (overview.Sheet, error)
+		OwnSheet(store.Row) (overview.Overview, error)
 		OpenOwn(context.Context, digest.Digest, []dossier.Attachment, digest.Digest) (peer.File, io.ReadCloser, error)
 	}
 	Press interface {

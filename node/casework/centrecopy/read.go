@@ -45,7 +45,7 @@ func (s *Service) find(c env.Citizen, office, code string) (e entry, ok bool) {
 	if err != nil {
 		s.Log.Warn("a copy cannot be read", "office", office, "err", err)
 	}
-	if ok && c.Local && !vouched.Follows(s.Premises, string(s.Code), e.Snapshot.Sheet.Chain) {
+	if ok && c.Local && !vouched.Follows(s.Env, string(s.Code), e.Snapshot.Sheet.Chain) {
 		return entry{}, false
 	}
 	return e, ok && s.Centre() == s.Code && !s.hasExpired(e.Snapshot.Sheet.Status, e.Snapshot.Changed)
@@ -107,7 +107,7 @@ func accessName(office string, l overview.Look) string {
 }
 
 // RecordAccess notes for the office's access log that a citizen is shown a copy.
-func (s *Service) RecordAccess(ctx context.Context, c env.Citizen, of overview.Sheet) error {
+func (s *Service) RecordAccess(ctx context.Context, c env.Citizen, of overview.Overview) error {
 	who := c.Person()
 	l := overview.Look{
 		Chain: of.Chain, At: s.Now().UnixMilli(), Account: string(who.ID), Name: who.Name, Role: string(who.Kind),

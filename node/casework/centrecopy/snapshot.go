@@ -29,9 +29,9 @@ const (
 
 // Snapshot is what an applicant was told and given. Keys are append only.
 type Snapshot struct {
-	Sheet   overview.Sheet `cbor:"1,keyasint"`
-	Changed int64          `cbor:"2,keyasint"` // Unix milliseconds
-	Files   []file         `cbor:"3,keyasint,omitempty"`
+	Sheet   overview.Overview `cbor:"1,keyasint"`
+	Changed int64             `cbor:"2,keyasint"` // Unix milliseconds
+	Files   []file            `cbor:"3,keyasint,omitempty"`
 	// Excerpt has the answers that the applicant is asked to correct: see [form.Form.Excerpt].
 	Excerpt      []byte `cbor:"4,keyasint,omitempty"`
 	NationalCode string `cbor:"5,keyasint,omitempty"` // of a filing at the National Portal
@@ -130,18 +130,18 @@ func (s *Service) snapshotOf(chain digest.Digest) (*Snapshot, error) {
 // secretsOf includes the secret of a slip that is not printed yet: printing does not renew the copy.
 func (s *Service) secretsOf(chain digest.Digest) ([]string, error) {
 	_, state, err := s.Ledger.ChainHere(chain) // a submission has no chain, and no slip
-	if err == nil && slip.HasSecret(s.Premises, s.Notifier, &state) {
-		if _, err := slip.Issue(context.Background(), s.Premises, chain, state.SlipFrom); err != nil {
+	if err == nil && slip.HasSecret(s.Env, s.Notifier, &state) {
+		if _, err := slip.Issue(context.Background(), s.Env, chain, state.SlipFrom); err != nil {
 			return nil, err
 		}
 	}
-	return slip.Secrets(s.Premises, chain, state.SlipFrom)
+	return slip.Secrets(s.Env, chain, state.SlipFrom)
 }
 
 // toldPart names each field that is copied, so that one which is added to sheets stays at the office.
-func toldPart(s overview.Sheet) overview.Sheet {
+func toldPart(s overview.Overview) overview.Overview {
 	s.DropMessages()
-	out := overview.Sheet{
+	out := overview.Overview{
 		Version: s.Version, Chain: s.Chain, Code: s.Code, Alias: s.Alias, Status: s.Status,
 		ProcCode: s.ProcCode, ProcVersion: s.ProcVersion, Local: s.Local, Case: s.Case,
 		Office: s.Office, Holder: s.Holder, Portal: s.Portal, ChangedFrom: s.ChangedFrom, ChangedTo: s.ChangedTo,
@@ -163,7 +163,7 @@ func toldPart(s overview.Sheet) overview.Sheet {
 	return out
 }
 
-func (s *Service) excerptOf(whole overview.Sheet) []byte {
+func (s *Service) excerptOf(whole overview.Overview) []byte {
 	p, _ := s.Catalogue.Procedure(whole.ProcCode, whole.ProcVersion)
 	if !slices.ContainsFunc(whole.Ask.Wants, func(w dossier.Want) bool { return w.Field != "" }) {
 		return nil

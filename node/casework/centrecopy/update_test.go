@@ -15,7 +15,7 @@ func TestWhenAllCopiesAreCompared(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer empty.Close()
-	s := Service{Asker: &peer.Asker{Premises: &env.Premises{}}}
+	s := Service{Asker: &peer.Asker{Env: &env.Env{}}}
 	s.Store = empty
 
 	epoch := digest.Of([]byte("Monday"))

@@ -13,7 +13,7 @@ import (
 )
 
 // Answer records what an outside body has answered: see [dossier.Answer].
-func (l *Liaison) Answer(ctx context.Context, on On, in dossier.Answered, scan *blob.Upload) error {
+func (l *Service) Answer(ctx context.Context, on On, in dossier.Answered, scan *blob.Upload) error {
 	return l.RecordAnswer(ctx, on, CheckedAnswer{Answered: in, Scan: scan})
 }
 
@@ -24,14 +24,14 @@ type CheckedAnswer struct {
 	Warnings warning.List
 }
 
-// RecordAnswer is [Liaison.Answer], and also records the warnings.
-func (l *Liaison) RecordAnswer(ctx context.Context, on On, in CheckedAnswer) error {
+// RecordAnswer is [Service.Answer], and also records the warnings.
+func (l *Service) RecordAnswer(ctx context.Context, on On, in CheckedAnswer) error {
 	return l.Acts.Do(ctx, on.Actor, action.Answered, on.Chain, on.Token, func(b *ledger.Batch, a dossier.Act) error {
 		return l.addAnswer(ctx, b, a, in)
 	})
 }
 
-func (l *Liaison) addAnswer(ctx context.Context, b *ledger.Batch, a dossier.Act, in CheckedAnswer) error {
+func (l *Service) addAnswer(ctx context.Context, b *ledger.Batch, a dossier.Act, in CheckedAnswer) error {
 	recordWarnings, err := warnings.FollowList(ctx, l.Ledger, b.State.Chain, warnings.Answer, in.Warnings)
 	if err != nil {
 		return err
@@ -46,7 +46,7 @@ func (l *Liaison) addAnswer(ctx context.Context, b *ledger.Batch, a dossier.Act,
 }
 
 // CorrectAnswer records an answer in the place of one that was recorded wrongly. The due date stays.
-func (l *Liaison) CorrectAnswer(ctx context.Context, on On, in CheckedAnswer, reason string) error {
+func (l *Service) CorrectAnswer(ctx context.Context, on On, in CheckedAnswer, reason string) error {
 	return l.Acts.Do(ctx, on.Actor, action.Reopened, on.Chain, on.Token, func(b *ledger.Batch, a dossier.Act) error {
 		tree, err := l.Ledger.ReadTree("correct answer", b.Root.Chain)
 		if err != nil {

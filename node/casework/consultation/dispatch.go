@@ -19,7 +19,7 @@ import (
 const recentDossiers = 40
 
 // ProposeDispatch is to whom a dossier would be handed over on paper, and until when. It is zero if it cannot be.
-func (l *Liaison) ProposeDispatch(chain digest.Digest) (Addressee, error) {
+func (l *Service) ProposeDispatch(chain digest.Digest) (Addressee, error) {
 	h, err := l.Ledger.Load("propose a dispatch", chain)
 	if err != nil {
 		return Addressee{}, err
@@ -40,7 +40,7 @@ func (l *Liaison) ProposeDispatch(chain digest.Digest) (Addressee, error) {
 }
 
 // lastAddressee is who last took this dossier for an office, or else another of its field of work; "" for nobody.
-func (l *Liaison) lastAddressee(h ledger.Held, office string) (string, error) {
+func (l *Service) lastAddressee(h ledger.Held, office string) (string, error) {
 	if own := lastDispatch(h, office); own.Body != "" {
 		return own.Body, nil
 	}
@@ -82,7 +82,7 @@ func lastDispatch(h ledger.Held, office string) dossier.Referral {
 }
 
 // Dispatch hands a dossier over on paper: see [dossier.Dispatch]. The same commit finishes the desk's check.
-func (l *Liaison) Dispatch(ctx context.Context, on On, to Addressee, documents string) error {
+func (l *Service) Dispatch(ctx context.Context, on On, to Addressee, documents string) error {
 	return l.Acts.Do(ctx, on.Actor, action.Referred, on.Chain, on.Token, func(b *ledger.Batch, a dossier.Act) error {
 		days, err := l.Days()
 		if err != nil {
@@ -104,7 +104,7 @@ func (l *Liaison) Dispatch(ctx context.Context, on On, to Addressee, documents s
 	})
 }
 
-func (l *Liaison) finishDeskCheck(ctx context.Context, b *ledger.Batch, a dossier.Act) error {
+func (l *Service) finishDeskCheck(ctx context.Context, b *ledger.Batch, a dossier.Act) error {
 	next, _ := b.Plan.Next(b.State)
 	if first, _, ok := b.Plan.DispatchSteps(b.State); !ok || first == next {
 		return nil
@@ -118,8 +118,8 @@ func (l *Liaison) finishDeskCheck(ctx context.Context, b *ledger.Batch, a dossie
 }
 
 // RecordTaxNotice records the tax notice for a dispatched dossier, in the place of any that is not settled. The clock
-// stands until [Liaison.Settle]. The Referral and the Verdict of in are not read.
-func (l *Liaison) RecordTaxNotice(ctx context.Context, on On, in CheckedAnswer) error {
+// stands until [Service.Settle]. The Referral and the Verdict of in are not read.
+func (l *Service) RecordTaxNotice(ctx context.Context, on On, in CheckedAnswer) error {
 	return l.Acts.Do(ctx, on.Actor, action.Answered, on.Chain, on.Token, func(b *ledger.Batch, a dossier.Act) error {
 		if dossier.Stands(b.State) == 0 {
 			e, err := dossier.RelayDuty(b.State, b.Plan, a, i18n.VI.T("liaison.tax_office"))

@@ -15,9 +15,9 @@ import (
 	"motcua/node/store/peer"
 )
 
-// Liaison does the acts that involve other offices and outside bodies.
-type Liaison struct {
-	*env.Premises
+// Service does the acts that involve other offices and outside bodies.
+type Service struct {
+	*env.Env
 	Ledger *ledger.Ledger
 	Asker  *peer.Asker
 	Acts   interface {
@@ -44,14 +44,14 @@ type On struct {
 type decision func(ledger.Held, dossier.Act, []dossier.Attachment) (dossier.Event, error)
 
 // do does an act of one event.
-func (l *Liaison) do(ctx context.Context, on On, k action.Kind, file *blob.Upload, decide decision) error {
+func (l *Service) do(ctx context.Context, on On, k action.Kind, file *blob.Upload, decide decision) error {
 	return l.Acts.Do(ctx, on.Actor, k, on.Chain, on.Token, func(b *ledger.Batch, a dossier.Act) error {
 		return l.add(ctx, b, a, file, decide)
 	})
 }
 
 // add asks the rules before it reads the file, which is nil for none: a form that is refused keeps it.
-func (l *Liaison) add(ctx context.Context, b *ledger.Batch, a dossier.Act, file *blob.Upload, decide decision) error {
+func (l *Service) add(ctx context.Context, b *ledger.Batch, a dossier.Act, file *blob.Upload, decide decision) error {
 	e, err := decide(b.Held, a, nil)
 	rule, _ := errors.AsType[*dossier.Rule](err)
 	wantsFile := rule != nil && (rule.Code == dossier.RuleSource || rule.Code == dossier.RuleResult)
@@ -68,7 +68,7 @@ func (l *Liaison) add(ctx context.Context, b *ledger.Batch, a dossier.Act, file 
 }
 
 // Consult asks several offices for their opinions: all of them, or none.
-func (l *Liaison) Consult(ctx context.Context, on On, question string, offices ...Addressee) error {
+func (l *Service) Consult(ctx context.Context, on On, question string, offices ...Addressee) error {
 	if len(offices) == 0 {
 		offices = []Addressee{{}} // which the rules refuse in their words
 	}
@@ -82,7 +82,7 @@ func (l *Liaison) Consult(ctx context.Context, on On, question string, offices .
 	})
 }
 
-func (l *Liaison) consult(ctx context.Context, b *ledger.Batch, a dossier.Act, to Addressee, text string) error {
+func (l *Service) consult(ctx context.Context, b *ledger.Batch, a dossier.Act, to Addressee, text string) error {
 	if to.Name != "" && !l.Routes.IsOpen(directory.OfficeCode(to.Name)) {
 		return &dossier.Rule{Code: dossier.RuleWhom, Message: directory.Text{
 			VI: fmt.Sprintf("Không có cơ quan nào đang hoạt động với mã %.40q.", to.Name),
@@ -101,7 +101,7 @@ func (l *Liaison) consult(ctx context.Context, b *ledger.Batch, a dossier.Act, t
 }
 
 // Opine answers a consultation.
-func (l *Liaison) Opine(ctx context.Context, on On, o dossier.Opinion, file *blob.Upload) error {
+func (l *Service) Opine(ctx context.Context, on On, o dossier.Opinion, file *blob.Upload) error {
 	decide := func(h ledger.Held, a dossier.Act, files []dossier.Attachment) (dossier.Event, error) {
 		return dossier.Opine(h.State, h.Plan, a, dossier.Opined{Opinion: visible(o), Files: files})
 	}
@@ -114,8 +114,8 @@ func visible(o dossier.Opinion) dossier.Opinion {
 }
 
 // Refer records a letter to an outside body. K is action.Referred or action.DutyAsked. What is left empty is as in
-// [Liaison.Propose].
-func (l *Liaison) Refer(ctx context.Context, on On, k action.Kind, to Addressee, question string) error {
+// [Service.Propose].
+func (l *Service) Refer(ctx context.Context, on On, k action.Kind, to Addressee, question string) error {
 	return l.do(ctx, on, k, nil, func(h ledger.Held, a dossier.Act, _ []dossier.Attachment) (dossier.Event, error) {
 		q, err := l.question(k, h, to, question)
 		if err != nil {
@@ -126,7 +126,7 @@ func (l *Liaison) Refer(ctx context.Context, on On, k action.Kind, to Addressee,
 }
 
 // Settle ends a financial duty, and moves the due date by as long as the clock stood.
-func (l *Liaison) Settle(ctx context.Context, on On, how dossier.Settlement, proof string, scan *blob.Upload) error {
+func (l *Service) Settle(ctx context.Context, on On, how dossier.Settlement, proof string, scan *blob.Upload) error {
 	decide := func(h ledger.Held, a dossier.Act, files []dossier.Attachment) (dossier.Event, error) {
 		resume, err := l.Ledger.Resume(h.Plan.Procedure)
 		if err != nil {
@@ -139,7 +139,7 @@ func (l *Liaison) Settle(ctx context.Context, on On, how dossier.Settlement, pro
 }
 
 // ReturnPart hands one result to the applicant before the rest.
-func (l *Liaison) ReturnPart(ctx context.Context, on On, in dossier.PartReturned) error {
+func (l *Service) ReturnPart(ctx context.Context, on On, in dossier.PartReturned) error {
 	in.Note = env.Visible(in.Note)
 	decide := func(h ledger.Held, a dossier.Act, _ []dossier.Attachment) (dossier.Event, error) {
 		e, err := dossier.ReturnPart(h.State, h.Plan, a, in)

@@ -6,7 +6,7 @@ import (
 )
 
 // Module declares the watch on consultations and requests that get no answer.
-func (l *Liaison) Module() module.Module {
+func (l *Service) Module() module.Module {
 	return module.Module{
 		Name:      "liaison",
 		Jobs:      l.Jobs,

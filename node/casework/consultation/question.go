@@ -33,7 +33,7 @@ type Proposal struct {
 }
 
 // Propose fills the form of action.Consulted, action.Referred or action.DutyAsked. It shows nothing of the applicant.
-func (l *Liaison) Propose(k action.Kind, chain digest.Digest) (Proposal, error) {
+func (l *Service) Propose(k action.Kind, chain digest.Digest) (Proposal, error) {
 	h, err := l.Ledger.Load("propose a question", chain)
 	if err != nil {
 		return Proposal{}, err
@@ -41,7 +41,7 @@ func (l *Liaison) Propose(k action.Kind, chain digest.Digest) (Proposal, error) 
 	return l.propose(k, h)
 }
 
-func (l *Liaison) propose(k action.Kind, h ledger.Held) (p Proposal, err error) {
+func (l *Service) propose(k action.Kind, h ledger.Held) (p Proposal, err error) {
 	var limit directory.Limit
 	switch i, _ := h.Plan.Next(h.State); {
 	case h.Plan.OutsideAct(h.State) == k && h.Plan.How(i).Outside == "":
@@ -66,7 +66,7 @@ func (l *Liaison) propose(k action.Kind, h ledger.Held) (p Proposal, err error) 
 
 // proposeLetter asks an office without a node for the steps from i to last. It gets their budget, or else the time
 // that is left.
-func (l *Liaison) proposeLetter(h ledger.Held, i, last int) (p Proposal, err error) {
+func (l *Service) proposeLetter(h ledger.Held, i, last int) (p Proposal, err error) {
 	var steps []string
 	for _, step := range h.Plan.Procedure.Route[i : last+1] {
 		steps = append(steps, step.Name.VI)
@@ -83,7 +83,7 @@ func (l *Liaison) proposeLetter(h ledger.Held, i, last int) (p Proposal, err err
 }
 
 // question completes what an officer asks with what is proposed. The answer is due when its day ends.
-func (l *Liaison) question(k action.Kind, h ledger.Held, to Addressee, words string) (q dossier.Question, err error) {
+func (l *Service) question(k action.Kind, h ledger.Held, to Addressee, words string) (q dossier.Question, err error) {
 	p, err := l.propose(k, h)
 	days, errDays := l.Days()
 	if err = cmp.Or(err, errDays); err != nil {
@@ -100,7 +100,7 @@ func (l *Liaison) question(k action.Kind, h ledger.Held, to Addressee, words str
 }
 
 // RefusesDay is the rule by which a day cannot be the last for an answer, nil if it can.
-func (l *Liaison) RefusesDay(d directory.Date) *dossier.Rule {
+func (l *Service) RefusesDay(d directory.Date) *dossier.Rule {
 	days, err := l.Days()
 	if err == nil && d.Validate() == nil && days.End(d).After(l.Now()) && d <= l.Today().AddDays(maxDays) &&
 		days.Working(d) {

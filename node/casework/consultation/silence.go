@@ -22,14 +22,14 @@ import (
 const lookEvery = 10 * time.Minute
 
 // Lapse stops waiting for a consulted office or an outside body: see [dossier.Lapse].
-func (l *Liaison) Lapse(ctx context.Context, on On, of digest.Digest, reason string) error {
+func (l *Service) Lapse(ctx context.Context, on On, of digest.Digest, reason string) error {
 	decide := func(h ledger.Held, a dossier.Act, _ []dossier.Attachment) (dossier.Event, error) {
 		return l.lapse(h, a, of, env.Visible(reason))
 	}
 	return l.do(ctx, on, action.Lapsed, nil, decide)
 }
 
-func (l *Liaison) lapse(h ledger.Held, a dossier.Act, of digest.Digest, reason string) (dossier.Event, error) {
+func (l *Service) lapse(h ledger.Held, a dossier.Act, of digest.Digest, reason string) (dossier.Event, error) {
 	var received int64
 	err := l.Store.View(func(t *store.Tx) error {
 		out, sent, err := ledger.LastSent(t, message.KindRequest, of)
@@ -45,7 +45,7 @@ func (l *Liaison) lapse(h ledger.Held, a dossier.Act, of digest.Digest, reason s
 }
 
 // Jobs record silences as consent, and take back stranded requests.
-func (l *Liaison) Jobs() []job.Job {
+func (l *Service) Jobs() []job.Job {
 	return []job.Job{
 		{Name: "consultation/silences", Do: l.RecordSilences, Delay: lookEvery, Every: lookEvery},
 		{Name: "consultation/stranded", Do: l.TakeBackStranded, Delay: lookEvery, Every: time.Hour},
@@ -54,7 +54,7 @@ func (l *Liaison) Jobs() []job.Job {
 
 // RecordSilences records as consent each silence of an office that the law counts so by now. That of an outside body
 // is left to an officer: its letter may lie in the building, not typed in yet.
-func (l *Liaison) RecordSilences(ctx context.Context) error {
+func (l *Service) RecordSilences(ctx context.Context) error {
 	rows, failed := l.Store.LiveRows(string(ledger.BucketWork), string(ledger.BucketWait))
 	for _, r := range rows {
 		p, _ := l.Catalogue.Procedure(r.Procedure, r.ProcVersion)
@@ -68,7 +68,7 @@ func (l *Liaison) RecordSilences(ctx context.Context) error {
 	return failed
 }
 
-func (l *Liaison) recordSilences(ctx context.Context, chain digest.Digest) error {
+func (l *Service) recordSilences(ctx context.Context, chain digest.Digest) error {
 	h, err := l.Ledger.Load("record silence", chain)
 	if err != nil {
 		return err
@@ -97,7 +97,7 @@ const SilentTopic = "liaison/silent"
 
 // isSilent asks the consulted office's node, so that a cut line is never taken for silence. Where that node cannot
 // be reached, an officer decides.
-func (l *Liaison) isSilent(ctx context.Context, c dossier.Child) bool {
+func (l *Service) isSilent(ctx context.Context, c dossier.Child) bool {
 	to := string(l.Routes.StandsFor(directory.OfficeCode(c.To)))
 	silent, err := peer.Call[bool](ctx, l.Asker, to, SilentTopic, c.ID)
 	return err == nil && silent
@@ -105,7 +105,7 @@ func (l *Liaison) isSilent(ctx context.Context, c dossier.Child) bool {
 
 // Silent answers SilentTopic: this office has the question, and has given no opinion. Only the offices of a dossier
 // know the id of a chain.
-func (l *Liaison) Silent(_ context.Context, _ string, child digest.Digest) (silent bool, err error) {
+func (l *Service) Silent(_ context.Context, _ string, child digest.Digest) (silent bool, err error) {
 	err = l.Store.View(func(t *store.Tx) error {
 		r, err := t.Rows().Get(child)
 		silent = err == nil && r.Kind == store.RowChild && !dossier.Status(r.Status).Ended()

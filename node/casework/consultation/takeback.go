@@ -19,7 +19,7 @@ import (
 const takenBackReason = "Hồ sơ không chuyển được đến cơ quan này và cần được chuyển lại."
 
 // TakeBackStranded brings each dossier back to work whose request can get no answer: see [ledger.Ledger.IsStranded].
-func (l *Liaison) TakeBackStranded(ctx context.Context) error {
+func (l *Service) TakeBackStranded(ctx context.Context) error {
 	rows, failed := l.Store.LiveRows(string(ledger.BucketWait))
 	for _, r := range rows {
 		stranded, err := l.strandedOf(r.Chain)
@@ -36,7 +36,7 @@ func (l *Liaison) TakeBackStranded(ctx context.Context) error {
 	return failed
 }
 
-func (l *Liaison) strandedOf(chain digest.Digest) (all []dossier.Child, err error) {
+func (l *Service) strandedOf(chain digest.Digest) (all []dossier.Child, err error) {
 	err = l.Store.View(func(t *store.Tx) error {
 		_, s, err := ledger.ReadChain(t, chain)
 		if err != nil || !s.Holds(string(l.Code)) {
@@ -58,7 +58,7 @@ func (l *Liaison) strandedOf(chain digest.Digest) (all []dossier.Child, err erro
 
 // isNowhere asks every office that could have a part, for it may have arrived and only its receipt was lost.
 // An office that does not answer may have it.
-func (l *Liaison) isNowhere(ctx context.Context, c dossier.Child) bool {
+func (l *Service) isNowhere(ctx context.Context, c dossier.Child) bool {
 	return !slices.ContainsFunc(l.Routes.Holders(c.To, ""), func(office directory.OfficeCode) bool {
 		var has bool
 		var err error
@@ -75,7 +75,7 @@ func (l *Liaison) isNowhere(ctx context.Context, c dossier.Child) bool {
 const hasPartTopic = "liaison/has-part"
 
 // hasPart answers hasPartTopic. Only the offices of a dossier know the id of a chain.
-func (l *Liaison) hasPart(_ context.Context, _ string, child digest.Digest) (has bool, err error) {
+func (l *Service) hasPart(_ context.Context, _ string, child digest.Digest) (has bool, err error) {
 	err = l.Store.View(func(t *store.Tx) error {
 		_, err := t.Rows().Get(child)
 		has = err == nil
@@ -84,7 +84,7 @@ func (l *Liaison) hasPart(_ context.Context, _ string, child digest.Digest) (has
 	return has, err
 }
 
-func (l *Liaison) takeBack(ctx context.Context, chain, child digest.Digest) error {
+func (l *Service) takeBack(ctx context.Context, chain, child digest.Digest) error {
 	h, err := l.Ledger.Load("take back", chain)
 	if err != nil {
 		return err
@@ -107,7 +107,7 @@ func (l *Liaison) takeBack(ctx context.Context, chain, child digest.Digest) erro
 }
 
 // startClock gives the dates of a dossier that was on its way, and zero for any other.
-func (l *Liaison) startClock(h ledger.Held, now time.Time) (dossier.Arrived, error) {
+func (l *Service) startClock(h ledger.Held, now time.Time) (dossier.Arrived, error) {
 	days, err := l.Days()
 	if err != nil || !h.State.OnItsWay() {
 		return dossier.Arrived{}, err

@@ -31,7 +31,7 @@ import (
 
 // Corrections is the room. It is safe for concurrent use.
 type Corrections struct {
-	*env.Premises
+	*env.Env
 	Ledger *ledger.Ledger
 	Acts   interface {
 		Do(ctx context.Context, actor directory.Account, k action.Kind, chain digest.Digest, token string,

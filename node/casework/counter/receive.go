@@ -22,7 +22,7 @@ import (
 
 // Reception makes dossiers of visits.
 type Reception struct {
-	*env.Premises
+	*env.Env
 	Ledger *ledger.Ledger
 	Books  Books
 	Acts   interface {

@@ -22,7 +22,7 @@ import (
 
 // Links puts the dossiers that counters received into the accounts of their persons.
 type Links struct {
-	*env.Premises
+	*env.Env
 	Ledger   *ledger.Ledger
 	Peers    peer.Peers
 	Offices  func() []replication.Name // those with a node; nil: nobody is told
@@ -71,7 +71,7 @@ func (lk *Links) Confirm(ctx context.Context, actor directory.Account, identity,
 	if !slices.Contains(lk.Roles(actor), directory.DeskOfficer) {
 		return Confirmed{}, directory.Errorf("confirm account", directory.Denied, "only a desk officer may")
 	}
-	a, err := lk.named(vouched.Naming(ctx, lk.Premises, "", identity), account)
+	a, err := lk.named(vouched.Naming(ctx, lk.Env, "", identity), account)
 	if err != nil {
 		return Confirmed{}, err
 	}

@@ -19,7 +19,7 @@ import (
 
 // Register finds persons and organisations in the office's dossiers.
 type Register struct {
-	*env.Premises
+	*env.Env
 	Ledger *ledger.Ledger
 	Looks  *ledger.Looks
 	Lists  interface {

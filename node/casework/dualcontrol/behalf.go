@@ -24,7 +24,7 @@ import (
 
 // Service is the dual control of one office. It is safe for concurrent use.
 type Service struct {
-	*env.Premises
+	*env.Env
 	Accounts *account.Accounts
 	Proofs   *account.Proofs
 	Rights   *account.Rights

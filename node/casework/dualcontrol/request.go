@@ -69,7 +69,7 @@ func (s *Service) Ask(ctx context.Context, officer directory.Account, a Action) 
 func (s *Service) newRequest(ctx context.Context, officer directory.Account, a Action) Request {
 	r := Request{Action: a, Officer: officer, At: s.Now(), nonce: rand.Text()}
 	if a.Identity != "" {
-		ctx = vouched.Naming(ctx, s.Premises, a.Name, a.Identity)
+		ctx = vouched.Naming(ctx, s.Env, a.Name, a.Identity)
 		r.holder, _ = s.Proofs.Holder(ctx, a.Identity) // offline it may be unknown: then a second officer confirms
 	}
 	if r.Account.ID == "" {

@@ -26,7 +26,7 @@ import (
 
 // Carrier writes drafts for their applicants to carry, and begins drafts with what people bring.
 type Carrier struct {
-	*env.Premises
+	*env.Env
 	Drafts Drafts
 	Guests *Guests
 	Mover  *Mover
@@ -268,5 +268,5 @@ func (cr *Carrier) paperAgain(
 		return dossier.Attachment{}, err
 	}
 	defer r.Close()
-	return seal(ctx, cr.Premises, r, dossier.Attachment{Name: f.Name, Requirement: f.Requirement})
+	return seal(ctx, cr.Env, r, dossier.Attachment{Name: f.Name, Requirement: f.Requirement})
 }

@@ -76,7 +76,7 @@ func CodeModule(g *Guests, codes *account.Codes) module.Module {
 		}
 		return a, err
 	}
-	return module.Module{Name: "filing-codes", Questions: peer.Topics{topicCode: forOffices(g.Premises, serve)}}
+	return module.Module{Name: "filing-codes", Questions: peer.Topics{topicCode: forOffices(g.Env, serve)}}
 }
 
 func (g *Guests) answerAboutCode(

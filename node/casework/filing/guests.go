@@ -21,7 +21,7 @@ import (
 
 // Guests are people who file without an account.
 type Guests struct {
-	*env.Premises
+	*env.Env
 	Asker    *peer.Asker
 	Ledger   *ledger.Ledger
 	Pointers *Pointers

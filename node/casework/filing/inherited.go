@@ -55,7 +55,7 @@ func (p *Pointers) packDrafts(t *store.Tx, row store.Row) (out []handedDraft, fi
 
 // takeDraft stores a draft, unless its owner has changed, submitted or deleted it here.
 func (p *Pointers) takeDraft(t *store.Tx, _ digest.Digest, in handedDraft) error {
-	if !custody.Of(p.Premises, directory.OfficeCode(in.From)).Has(p.Code) {
+	if !custody.Of(p.Env, directory.OfficeCode(in.From)).Has(p.Code) {
 		return nil
 	}
 	var d ledger.Draft

@@ -13,7 +13,7 @@ func Module(p *Pointers, m *Mover, g *Guests) module.Module {
 	return module.Module{
 		Name:      "filing",
 		Jobs:      p.Jobs,
-		Questions: Topics(p.Premises, p, m, g),
+		Questions: Topics(p.Env, p, m, g),
 		Tables: []lifecycle.Table{
 			lifecycle.Cache(lifecycle.Book(pointers)),
 			slip.Table(),

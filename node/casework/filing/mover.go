@@ -18,7 +18,7 @@ import (
 
 // Mover lists the drafts that other offices hold, and brings one here.
 type Mover struct {
-	*env.Premises
+	*env.Env
 	Asker    *peer.Asker
 	Pointers *Pointers
 	Drafts   Drafts
@@ -171,7 +171,7 @@ func (m *Mover) copyOf(ctx context.Context, at ledger.DraftPlace) (ledger.Draft,
 		if err != nil {
 			return d, err
 		}
-		d.Papers[i], err = seal(ctx, m.Premises, r, f)
+		d.Papers[i], err = seal(ctx, m.Env, r, f)
 		if r.Close(); lacksRoom(err) {
 			return d, err
 		}
@@ -186,7 +186,7 @@ func (m *Mover) copyOf(ctx context.Context, at ledger.DraftPlace) (ledger.Draft,
 }
 
 // seal stores a paper that an office has taken or made, under the name and for the requirement of another.
-func seal(ctx context.Context, here *env.Premises, r io.Reader,
+func seal(ctx context.Context, here *env.Env, r io.Reader,
 	like dossier.Attachment) (dossier.Attachment, error) {
 	f, err := here.Blobs.PutCopy(ctx, r, ledger.MaxPaper)
 	f.Name, f.Requirement = env.FileName(like.Name, f.MediaType), like.Requirement

@@ -184,7 +184,7 @@ func (g *Guests) find(ctx context.Context, from string, p Proof) (Opened, error)
 // isSecretOf asks the offices that give secrets for a dossier: its own, and the one where it was filed.
 func (g *Guests) isSecretOf(ctx context.Context, row store.Row, typed string) bool {
 	q := secretQuestion{Proof{Code: row.Alias, Secret: typed}, g.slipFrom(row)}
-	if own, _ := slip.Secrets(g.Premises, row.Chain, q.SlipFrom); slip.Fits(own, typed) {
+	if own, _ := slip.Secrets(g.Env, row.Chain, q.SlipFrom); slip.Fits(own, typed) {
 		return true
 	}
 
@@ -211,7 +211,7 @@ func (g *Guests) checkSecret(_ context.Context, _ string, q secretQuestion) (boo
 		return false, err
 	}
 
-	own, err := slip.Secrets(g.Premises, row.Chain, max(q.SlipFrom, g.slipFrom(row)))
+	own, err := slip.Secrets(g.Env, row.Chain, max(q.SlipFrom, g.slipFrom(row)))
 	if err != nil || !slip.Fits(own, q.Secret) {
 		return false, cmp.Or[error](err, errNoFit)
 	}
@@ -405,7 +405,7 @@ func (g *Guests) claim(ctx context.Context, from string, q claim) (bool, error) 
 		return err == nil, err
 	}
 	filer, _, err := g.filerOf(row.Alias)
-	a, unknown := g.Accounts.Account(vouched.Naming(ctx, g.Premises, filer.Name, filer.Identity), q.Account)
+	a, unknown := g.Accounts.Account(vouched.Naming(ctx, g.Env, filer.Name, filer.Identity), q.Account)
 	if err = cmp.Or(err, unknown); err != nil || a.Identity != filer.Identity {
 		return false, cmp.Or[error](err, errOthers)
 	}

@@ -25,7 +25,7 @@ import (
 // Pointers finds the offices that hold drafts. Each key has a few offices as its keepers, which every node computes
 // alike (rendezvous hashing). Holders repeat their pointers daily, so that a keeper may lose them.
 type Pointers struct {
-	*env.Premises
+	*env.Env
 	Asker   *peer.Asker
 	Offices func() []replication.Name // those with a node; nil: drafts are found here alone
 

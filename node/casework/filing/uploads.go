@@ -19,7 +19,7 @@ import (
 
 // Uploads takes the papers of drafts in pieces, and joins pictures.
 type Uploads struct {
-	*env.Premises
+	*env.Env
 	Drafts Drafts
 	Attach func(ctx context.Context, c env.Citizen, id, requirement string, u blob.Upload) error
 }
@@ -124,7 +124,7 @@ func (u *Uploads) Join(ctx context.Context, c env.Citizen, id, slot, name string
 		j := joiner{u.Blobs, t, &scan.Budget{Pixels: joinPixels, Meter: t}}
 		b, err := j.join(ctx, pictures)
 		if err == nil {
-			joined, err = seal(ctx, u.Premises, bytes.NewReader(b), dossier.Attachment{Name: name, Requirement: slot})
+			joined, err = seal(ctx, u.Env, bytes.NewReader(b), dossier.Attachment{Name: name, Requirement: slot})
 		}
 		return err
 	})

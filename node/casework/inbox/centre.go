@@ -26,7 +26,7 @@ type Service struct {
 	Ledger *ledger.Ledger
 	Looks  *ledger.Looks
 	Portal interface {
-		OwnSheet(store.Row) (overview.Sheet, error)
+		OwnSheet(store.Row) (overview.Overview, error)
 		OpenOwn(context.Context, digest.Digest, []dossier.Attachment, digest.Digest) (peer.File, io.ReadCloser, error)
 	}
 	Rights interface {
@@ -130,9 +130,9 @@ func (f fee) choice() payment.Choice {
 }
 
 type answer struct {
-	Line    line            `cbor:"1,keyasint"`
-	Sheet   *overview.Sheet `cbor:"2,keyasint,omitempty"` // only of a filing that waits
-	Refusal directory.Text  `cbor:"3,keyasint,omitzero"`
+	Line    line               `cbor:"1,keyasint"`
+	Sheet   *overview.Overview `cbor:"2,keyasint,omitempty"` // only of a filing that waits
+	Refusal directory.Text     `cbor:"3,keyasint,omitzero"`
 }
 
 func (s *Service) rowFor(department, id string) (row store.Row, err error) {

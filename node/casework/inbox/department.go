@@ -25,7 +25,7 @@ import (
 
 // Centre is the office that receives for this one, "" for none.
 func (s *Service) Centre() string {
-	if centre := For(s.Premises, string(s.Code)); centre != string(s.Code) {
+	if centre := For(s.Env, string(s.Code)); centre != string(s.Code) {
 		return centre
 	}
 	return ""
@@ -103,13 +103,13 @@ func requestOf(actor directory.Account, found store.Row) request {
 
 // Read returns what was filed, of a row of [Service.Find]. The centre records the access. The error's code is Conflict
 // once the filing is accepted or refused.
-func (s *Service) Read(ctx context.Context, actor directory.Account, found store.Row) (overview.Sheet, error) {
+func (s *Service) Read(ctx context.Context, actor directory.Account, found store.Row) (overview.Overview, error) {
 	a, err := s.ask(ctx, found.Root, topicRead, requestOf(actor, found))
 	if err != nil {
-		return overview.Sheet{}, err
+		return overview.Overview{}, err
 	}
 	if a.Sheet == nil {
-		return overview.Sheet{}, directory.Errorf("inbox", directory.Conflict, "the filing was accepted or refused")
+		return overview.Overview{}, directory.Errorf("inbox", directory.Conflict, "the filing was accepted or refused")
 	}
 	return *a.Sheet, nil
 }

@@ -67,7 +67,7 @@ func Lint(body []byte, tables catalogue.Tables) (out []catalogue.Finding) {
 	return out
 }
 
-func tableAt(here *env.Premises) table {
+func tableAt(here *env.Env) table {
 	if _, published := here.Catalogue.Annex(Annex, here.Today()); !published {
 		return table{}
 	}
@@ -75,7 +75,7 @@ func tableAt(here *env.Premises) table {
 }
 
 // For is the office that receives today what is filed online for an office: the centre, or that office itself.
-func For(here *env.Premises, office string) string {
+func For(here *env.Env, office string) string {
 	t, code := tableAt(here), directory.OfficeCode(office)
 	if t.Centre == "" {
 		return office
@@ -90,19 +90,19 @@ func For(here *env.Premises, office string) string {
 }
 
 // hasNoNode tells whether an office has never had a node, and so gets its dossiers on paper.
-func hasNoNode(here *env.Premises, office string) bool {
+func hasNoNode(here *env.Env, office string) bool {
 	_, err := here.Directory.Resolve(replication.Name(office))
 	return err != nil && office != string(here.Code)
 }
 
 // Reaches tells whether an online filing gets to an office: to its node, or on paper from the centre. What is done
 // while the person waits does not travel on paper.
-func Reaches(here *env.Premises, p directory.Procedure, office string) bool {
+func Reaches(here *env.Env, p directory.Procedure, office string) bool {
 	return !hasNoNode(here, office) || TakesAll(here) && For(here, office) != office && !dossier.AtOnce(p)
 }
 
 // TakesAll tells whether the province has turned on the filing of listed procedures, and for offices without a node.
-func TakesAll(here *env.Premises) bool { return tableAt(here).All }
+func TakesAll(here *env.Env) bool { return tableAt(here).All }
 
 // TakesAllIn is [TakesAll] for an editor's tables.
 func TakesAllIn(tables catalogue.Tables) bool {
@@ -113,7 +113,7 @@ func TakesAllIn(tables catalogue.Tables) bool {
 
 // Offered returns the version of a procedure under which it is filed online today, false for none. That of a listed
 // procedure is [localterms.Unentered].
-func Offered(here *env.Premises, code string) (directory.Procedure, bool) {
+func Offered(here *env.Env, code string) (directory.Procedure, bool) {
 	p, inForce := here.Catalogue.Current(code, here.Today())
 	if isPublished := p.Code == code; isPublished || !TakesAll(here) {
 		return p, inForce
@@ -124,7 +124,7 @@ func Offered(here *env.Premises, code string) (directory.Procedure, bool) {
 }
 
 // Address addresses an online filing to the centre, if that receives for its office.
-func Address(here *env.Premises, s *dossier.Submission) {
+func Address(here *env.Env, s *dossier.Submission) {
 	if centre := For(here, s.Office); centre != s.Office {
 		s.InCharge = s.Office
 		s.Office = centre

@@ -23,7 +23,7 @@ import (
 func (s *Service) ForDesk(a directory.Account, v query.Dossier) (Thread, error) {
 	t := Thread{Root: v.Office, chain: v.Root, recorded: v.Messages}
 	if !v.IsChild {
-		t.Until = writableUntil(endOf(v.Sheet))
+		t.Until = writableUntil(endOf(v.Overview))
 	}
 	answers := false
 	err := s.Store.View(func(tx *store.Tx) error {

@@ -121,7 +121,7 @@ func (s *Service) copyFor(
 
 // ForApplicant is the thread of a dossier that [query.Portal.MyDossier] has shown to a citizen.
 func (s *Service) ForApplicant(c env.Citizen, v query.Dossier) (Thread, error) {
-	t := Thread{Root: v.Office, Until: writableUntil(endOf(v.Sheet)), chain: v.Chain, code: v.Alias, recorded: v.Messages}
+	t := Thread{Root: v.Office, Until: writableUntil(endOf(v.Overview)), chain: v.Chain, code: v.Alias, recorded: v.Messages}
 	err := s.Store.View(func(tx *store.Tx) error {
 		kept, err := s.copyFor(tx, c, v.Alias, v.Chain, v.Office.Code)
 		if t.chain = cmp.Or(t.chain, kept.Chain); !v.Fresh && len(kept.Messages) > len(t.recorded) {
@@ -147,7 +147,7 @@ func (s *Service) ForApplicant(c env.Citizen, v query.Dossier) (Thread, error) {
 // say what was corrected, so there any correction counts.
 func ownSince(v *query.Dossier) (since overview.Millis) {
 	if v.Source != query.FromCentre {
-		return slip.ReplacedAt(&v.Sheet)
+		return slip.ReplacedAt(&v.Overview)
 	}
 
 	for _, e := range v.History {
@@ -203,7 +203,7 @@ func (s *Service) MarkRead(ctx context.Context, c env.Citizen, t Thread) error {
 // this portal nor written since.
 func (s *Service) Unread(c env.Citizen, of query.Track) (last overview.Message, unread bool, err error) {
 	code := cmp.Or(of.Alias, of.Code)
-	known := overview.Sheet{Alias: code, Office: of.Office}
+	known := overview.Overview{Alias: code, Office: of.Office}
 	if row, err := s.Portal.OwnRow("messages", c, code); err == nil {
 		known.Chain = row.Chain
 	}
@@ -219,7 +219,7 @@ func (s *Service) Unread(c env.Citizen, of query.Track) (last overview.Message, 
 }
 
 // UnreadIn is [Service.Unread] for a dossier that was read. It also serves a portal that gets no copy of the thread.
-func (s *Service) UnreadIn(c env.Citizen, of overview.Sheet) (last overview.Message, unread bool, err error) {
+func (s *Service) UnreadIn(c env.Citizen, of overview.Overview) (last overview.Message, unread bool, err error) {
 	err = s.Store.View(func(t *store.Tx) error {
 		kept, err := s.copyFor(t, c, of.Alias, of.Chain, of.Office.Code)
 		if len(of.Messages) > len(kept.Messages) {

@@ -30,7 +30,7 @@ import (
 
 // Service is the messages of one office. It is safe for concurrent use.
 type Service struct {
-	*env.Premises
+	*env.Env
 	Ledger *ledger.Ledger
 	Acts   interface {
 		Add(context.Context, *ledger.Batch, dossier.Event) error

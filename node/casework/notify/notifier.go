@@ -24,7 +24,7 @@ import (
 
 // Notifier decides what applicants are told, and sends it when the line allows.
 type Notifier struct {
-	*env.Premises
+	*env.Env
 	Ledger  *ledger.Ledger
 	Carrier Carrier // nil: nobody is told
 	Portal  string  // the office's own address
@@ -44,7 +44,7 @@ type Notifier struct {
 	// CheckUnanswered fails while the reply to a dossier may be on its way. It may be nil.
 	CheckUnanswered func(context.Context, dossier.State) error
 	// SheetOf returns a dossier as its applicant sees it. Without it, notices say neither outcome nor fee.
-	SheetOf func(store.Row) (overview.Sheet, error)
+	SheetOf func(store.Row) (overview.Overview, error)
 	// PaysOnline tells whether the national platform takes payments. It may be nil.
 	PaysOnline func() bool
 

@@ -280,12 +280,12 @@ func (nt *Notifier) message(n store.Notice, s dossier.State, now time.Time) mail
 	if !ok {
 		l = i18n.VI
 	}
-	f, _ := contact.Finder(nt.Premises)(nt.Code)
+	f, _ := contact.Finder(nt.Env)(nt.Code)
 	msg := mail.Notice{
 		Event: n.Event, At: now, News: mail.News(n.News), Lang: l, Code: cmp.Or(s.Code, s.Submission.Code),
 		Office:    nt.Ref(string(nt.Code), nt.Today()).Name.In(string(l)),
 		Desk:      i18n.Address(f.Address.In(string(l)), f.Phone),
-		Portal:    contact.PortalOf(nt.Premises, nt.Portal).Address(),
+		Portal:    contact.PortalOf(nt.Env, nt.Portal).Address(),
 		NoAccount: contactOf(s).Account == "",
 	}
 	switch d := nt.Routes.DeliveryOf(s); {

@@ -64,7 +64,7 @@ func (s *Service) record(t *store.Tx, e entry) (err error) {
 	}
 	return custody.Copies.Each(t, "", "", func(office string, _ custody.Copy) (bool, error) {
 		withdrawn, _, err := store.Withdrawn.Get(t, office)
-		keeper := custody.Of(s.Premises, directory.OfficeCode(office)).Keeper()
+		keeper := custody.Of(s.Env, directory.OfficeCode(office)).Keeper()
 		if err != nil || withdrawn || keeper != s.Code || office == string(s.Code) {
 			return true, err
 		}

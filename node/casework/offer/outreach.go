@@ -41,7 +41,7 @@ import (
 
 // Service is the proactive services of one office. It is safe for concurrent use.
 type Service struct {
-	*env.Premises
+	*env.Env
 	Rights    *account.Rights
 	Looks     *ledger.Looks
 	Asker     *peer.Asker

@@ -53,6 +53,6 @@ func (s *Service) awaits(t *store.Tx, office directory.OfficeCode) (bool, error)
 		return false, nil
 	}
 	c, _, err := custody.Copies.Get(t, string(office))
-	sinceClosing := slices.Compare(c.Joined.Term, custody.Of(s.Premises, office).Term[:1]) > 0
+	sinceClosing := slices.Compare(c.Joined.Term, custody.Of(s.Env, office).Term[:1]) > 0
 	return !sinceClosing || !c.Joined.Ended || c.Joined.Pages < c.Joined.Total, err
 }

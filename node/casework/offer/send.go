@@ -79,7 +79,7 @@ func (s *Service) Link(it Item) string {
 	if it.Number() == "" {
 		return ""
 	}
-	return contact.PortalOf(s.Premises, s.Portal).PageAt(s.Code, "/vi/offer/"+it.Offer.Code)
+	return contact.PortalOf(s.Env, s.Portal).PageAt(s.Code, "/vi/offer/"+it.Offer.Code)
 }
 
 // messageDays is for how long a message is tried. Then the case is due again, for a letter.

@@ -30,7 +30,7 @@ type Told struct {
 
 // Clocks carries out orders.
 type Clocks struct {
-	*env.Premises
+	*env.Env
 	Ledger *ledger.Ledger
 	Acts   interface {
 		Add(context.Context, *ledger.Batch, dossier.Event) error

@@ -93,7 +93,7 @@ func wrongField(name string) error { return form.Wrong(name, "outage.fault."+nam
 
 // Register is the outages that an office knows of.
 type Register struct {
-	*env.Premises
+	*env.Env
 	Rights interface {
 		Sees(directory.Account, directory.Procedure) bool
 	}

@@ -65,7 +65,7 @@ func withheld(d ledger.Tree, is dossier.Issue) bool {
 }
 
 // hideUnsigned takes what nobody has signed out of the applicant's sheet. No part is ready while an original travels.
-func hideUnsigned(s *overview.Sheet, d ledger.Tree) {
+func hideUnsigned(s *overview.Overview, d ledger.Tree) {
 	s.PutSummary(s.Summary().ForApplicant())
 	if dossier.PaperTravels(&d.Root) {
 		for i, p := range s.Parts {

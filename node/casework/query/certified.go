@@ -20,7 +20,7 @@ type books interface {
 }
 
 // putSigner makes the steps from the decision on say what the books say. So it reaches the portals of other offices.
-func (sh *Sheets) putSigner(out *overview.Sheet, d ledger.Tree) {
+func (sh *Sheets) putSigner(out *overview.Overview, d ledger.Tree) {
 	at := slices.IndexFunc(d.Plan.Procedure.Route, func(s directory.Step) bool { return s.Kind == directory.StepDecide })
 	if sh.Books == nil || !d.Root.Served || at < 0 {
 		return
@@ -52,7 +52,7 @@ func (sh *Sheets) putSigner(out *overview.Sheet, d ledger.Tree) {
 func (v Dossier) Certification() certentry.State {
 	served := slices.ContainsFunc(v.History, func(e overview.Event) bool { return e.Kind == action.Served })
 	at := slices.IndexFunc(v.Steps, func(s overview.Step) bool { return s.Step.Kind == directory.StepDecide })
-	if !served || at < 0 || v.Sheet.Summary().Phase != status.Returned {
+	if !served || at < 0 || v.Overview.Summary().Phase != status.Returned {
 		return ""
 	}
 	switch v.Steps[at].State {

@@ -28,7 +28,7 @@ import (
 
 // Desk shows staff one dossier with its papers and letters, and records each look.
 type Desk struct {
-	*env.Premises
+	*env.Env
 	Ledger   *ledger.Ledger
 	Looks    *ledger.Looks
 	Sendings *Sendings
@@ -285,7 +285,7 @@ func (dk *Desk) turnToChild(v *Dossier, d ledger.Tree, row store.Row, actor dire
 		pl := d.Plan.Asked(child)
 		work := account.WorkAt(pl, child)
 		v.Allowed = dk.named(actor, dossier.Allowed(child, pl, dk.Rights.ActOn(actor, work)), work)
-		if !ledger.MayReturnMemo(dk.Premises, pl, child) {
+		if !ledger.MayReturnMemo(dk.Env, pl, child) {
 			v.dropAction(action.MemoReturned)
 		}
 		dk.allowAmending(v, actor, child, pl)

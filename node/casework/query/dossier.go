@@ -21,7 +21,7 @@ import (
 // Dossier is all that may be seen of a dossier, by its applicant or by the desk: its sheet, and what this node adds.
 // Only the sheet is ever sent to another office.
 type Dossier struct {
-	overview.Sheet
+	overview.Overview
 	Forgotten
 	Freshness
 	Root      digest.Digest // of a child: its root chain; else Chain
@@ -121,5 +121,5 @@ type Look struct {
 
 // Summary says where the dossier stands; of a child, where that part does.
 func (v Dossier) Summary() status.Summary {
-	return v.Sheet.Summary().WithBooks(v.Certification(), string(v.Office.Code))
+	return v.Overview.Summary().WithBooks(v.Certification(), string(v.Office.Code))
 }

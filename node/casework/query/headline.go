@@ -11,7 +11,7 @@ import (
 // HeadlineFacts are what the applicant's headline follows from. Where only the last state is known, the dossier may
 // have been decided otherwise since, so they have no outcome.
 func (v Dossier) HeadlineFacts() headline.Facts {
-	f := headline.FactsOf(&v.Sheet)
+	f := headline.FactsOf(&v.Overview)
 	f.Summary = v.Summary().ForApplicant()
 	if v.LastStateOnly && v.Returned == 0 {
 		return headline.Facts{Summary: f.Summary, Owed: f.Owed}

@@ -18,7 +18,7 @@ import (
 
 // Lists shows the desk's lists and searches.
 type Lists struct {
-	*env.Premises
+	*env.Env
 	Ledger   *ledger.Ledger
 	Books    books // may be nil
 	Sendings *Sendings

@@ -25,7 +25,7 @@ import (
 
 // Portal shows applicants their dossiers, wherever these are.
 type Portal struct {
-	*env.Premises
+	*env.Env
 	Receipts interface {
 		File(ctx context.Context, chain, id digest.Digest) (name, mediaType string, b []byte, err error)
 	}
@@ -188,7 +188,7 @@ func (pt *Portal) ownDossier(ctx context.Context, c env.Citizen, row store.Row) 
 }
 
 // OwnSheet is the sheet of a dossier or waiting submission as far as this node holds it.
-func (pt *Portal) OwnSheet(row store.Row) (overview.Sheet, error) {
+func (pt *Portal) OwnSheet(row store.Row) (overview.Overview, error) {
 	d, err := pt.Ledger.ReadTree("dossier", row.Chain)
 	if err == nil {
 		s := pt.Sheets.sheetOf(d)
@@ -202,7 +202,7 @@ func (pt *Portal) OwnSheet(row store.Row) (overview.Sheet, error) {
 		return s, nil
 	}
 	if row.Kind == store.RowRoot || directory.CodeOf(err) != directory.NotFound {
-		return overview.Sheet{}, err
+		return overview.Overview{}, err
 	}
 	var sub signed.Record
 	var looks []overview.Look
@@ -213,7 +213,7 @@ func (pt *Portal) OwnSheet(row store.Row) (overview.Sheet, error) {
 		return err
 	})
 	if err != nil {
-		return overview.Sheet{}, env.AsNotFound("dossier", err)
+		return overview.Overview{}, env.AsNotFound("dossier", err)
 	}
 	s, err := dossier.ReadSubmission(sub)
 	out := overview.OfSubmission(row.Chain, s)
@@ -263,7 +263,7 @@ func (pt *Portal) putTrack(v *Dossier, tr directory.Track) {
 func (v *Dossier) keepLastState() {
 	phase := v.Summary().Phase
 	if !phase.Asked() { // the copy may end before the reply
-		summary := v.Sheet.Summary()
+		summary := v.Overview.Summary()
 		v.Ask = overview.Ask{}
 		v.PutSummary(summary)
 	}
@@ -277,7 +277,7 @@ func (v *Dossier) keepLastState() {
 func (t Track) AsDossier() Dossier {
 	v := Dossier{
 		Freshness: t.Freshness,
-		Sheet: overview.Sheet{
+		Overview: overview.Overview{
 			Code: acceptedCode(t), Alias: cmp.Or(t.Alias, t.Code),
 			Office: t.Office, Holder: t.Holder, Due: overview.SecondsOf(t.Due),
 		},

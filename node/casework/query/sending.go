@@ -18,7 +18,7 @@ import (
 
 // Sendings shows the parcels that wait or were refused.
 type Sendings struct {
-	*env.Premises
+	*env.Env
 	Progress func(replication.Name, replication.Queued) replication.Progress
 }
 

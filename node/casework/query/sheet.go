@@ -16,7 +16,7 @@ import (
 
 // Sheets turns the chains of a dossier into what may be seen of it.
 type Sheets struct {
-	*env.Premises
+	*env.Env
 	Ledger *ledger.Ledger
 	Books  books // may be nil
 	Till   interface {
@@ -25,7 +25,7 @@ type Sheets struct {
 }
 
 // putBill adds the fee of a dossier to its sheet; the account only where this office answers for it.
-func (sh *Sheets) putBill(out *overview.Sheet, d ledger.Tree) {
+func (sh *Sheets) putBill(out *overview.Overview, d ledger.Tree) {
 	b := sh.Ledger.BillOf(d.Root, d.Plan)
 	free := len(b.Items)+len(b.Payments) == 0 && terms.OfDossier(d.Plan, d.Root).Free()
 	if d.Root.Code == "" || free {
@@ -42,7 +42,7 @@ func (sh *Sheets) putBill(out *overview.Sheet, d ledger.Tree) {
 }
 
 // putRowBill adds to the sheet of a copy what is known of the fee.
-func (sh *Sheets) putRowBill(s *overview.Sheet, r store.Row) error {
+func (sh *Sheets) putRowBill(s *overview.Overview, r store.Row) error {
 	b, err := ledger.RowBill(r)
 	if err != nil {
 		return err
@@ -57,7 +57,7 @@ func (sh *Sheets) putRowBill(s *overview.Sheet, r store.Row) error {
 }
 
 // sheetOf writes the sheet of a tree.
-func (sh *Sheets) sheetOf(d ledger.Tree) overview.Sheet {
+func (sh *Sheets) sheetOf(d ledger.Tree) overview.Overview {
 	out := overview.Of(d.Root, d.Plan, d.Chain, d.Kids)
 	out.Holder, out.Results, out.LookLog = overview.RefTo(ledger.Holder(d.Root)), resultsOf(d), d.Looks
 	out.PutSummary(d.Summary().WithoutBooks())
@@ -78,8 +78,8 @@ func (sh *Sheets) sheetOf(d ledger.Tree) overview.Sheet {
 
 // View adds to a sheet what this node's catalogue, directory and calendar say of it. It takes over the lists of the
 // sheet and changes them in place.
-func (sh *Sheets) View(s overview.Sheet) Dossier {
-	v := Dossier{Sheet: s, Root: s.Chain, Moves: overview.Moves(s.History)}
+func (sh *Sheets) View(s overview.Overview) Dossier {
+	v := Dossier{Overview: s, Root: s.Chain, Moves: overview.Moves(s.History)}
 	v.Freshness = Freshness{AsOf: s.Written.Time(), Source: FromCopy}
 	v.Papers, v.Results = SafeNames(s.Papers), SafeNames(s.Results)
 	putSteps(v.Results)
@@ -118,7 +118,7 @@ func (sh *Sheets) View(s overview.Sheet) Dossier {
 	return v
 }
 
-func situationOf(s overview.Sheet) terms.Situation {
+func situationOf(s overview.Overview) terms.Situation {
 	filed := dossier.Submission{
 		At: int64(s.Submitted), Office: string(s.Office.Code), Intake: s.Intake, Filer: s.Filer, Earlier: s.Earlier,
 		Chosen: s.Chosen, Answers: s.Answers, InCharge: s.InCharge,

@@ -81,7 +81,7 @@ func (dk *Desk) SlipOf(d ledger.Tree) (Slip, error) {
 
 	accepted, at, today := d.Chain[i], env.Millis(then.At), dk.Sheets.View(dk.Sheets.sheetOf(d))
 	out := Slip{
-		Code: then.Code, Office: letter.HeadAt(directory.OfficeCode(then.Office), at, contact.Finder(dk.Premises)),
+		Code: then.Code, Office: letter.HeadAt(directory.OfficeCode(then.Office), at, contact.Finder(dk.Env)),
 		Procedure: dk.Routes.Terms(d.Plan.Procedure, terms.Recorded(then)).Procedure,
 		Applicant: then.Submission.Applicant,
 		Papers:    SafeNames(overview.Files(then.Papers())), Received: env.Millis(then.AcceptedAt()),

@@ -20,7 +20,7 @@ func (v *Dossier) markUnknown(known directory.OfficeCode) {
 	for i := range v.Steps {
 		switch s := &v.Steps[i]; {
 		case s.State == overview.StepDone, s.State == overview.StepSkipped, known != "" && s.Office.Code == known:
-		case s.Step.Kind == directory.StepReturn && v.Sheet.Summary().Phase == status.Returned:
+		case s.Step.Kind == directory.StepReturn && v.Overview.Summary().Phase == status.Returned:
 			s.State = overview.StepDone
 		default:
 			s.Unknown = true

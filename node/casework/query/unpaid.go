@@ -16,7 +16,7 @@ import (
 )
 
 // hideUnpaid takes the results that wait for a fee out of the sheet of a row's dossier.
-func (pt *Portal) hideUnpaid(s *overview.Sheet, d ledger.Tree, row store.Row) {
+func (pt *Portal) hideUnpaid(s *overview.Overview, d ledger.Tree, row store.Row) {
 	if len(s.Results) == 0 {
 		return
 	}
@@ -29,7 +29,7 @@ func (pt *Portal) hideUnpaid(s *overview.Sheet, d ledger.Tree, row store.Row) {
 }
 
 // hideToldUnpaid is hideUnpaid for a sheet that another office has sent. One of release 0.5 lists every result.
-func hideToldUnpaid(s *overview.Sheet) {
+func hideToldUnpaid(s *overview.Overview) {
 	fee := unpaid.OfSheet(s)
 	s.Results = slices.DeleteFunc(s.Results, func(f overview.File) bool {
 		_, step, _ := strings.Cut(f.Requirement, stepMark)
@@ -44,7 +44,7 @@ func (pt *Portal) unpaidFee(row store.Row) unpaid.Fee {
 	}
 
 	if told, _ := ledger.RowBill(row); told != nil && row.Root != string(pt.Code) {
-		return unpaid.OfSheet(&overview.Sheet{Bill: told})
+		return unpaid.OfSheet(&overview.Overview{Bill: told})
 	}
 	return unpaid.OfChain(pt.Ledger, row.Chain)
 }

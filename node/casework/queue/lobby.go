@@ -19,9 +19,9 @@ import (
 
 // The waiting hall. Its numbers say nothing of who has them, and none leaves this machine but with its backup.
 
-// Lobby keeps the waiting hall of an office.
-type Lobby struct {
-	*env.Premises
+// Service keeps the waiting hall of an office.
+type Service struct {
+	*env.Env
 	Rights interface {
 		RequireAdmin(op string, a directory.Account) error
 	}
@@ -66,14 +66,14 @@ func (h Hall) Numbers() (out []uint8) {
 }
 
 // Hall tells how the waiting hall is.
-func (l *Lobby) Hall() (h Hall, err error) {
+func (l *Service) Hall() (h Hall, err error) {
 	err = l.Store.View(func(t *store.Tx) (err error) { h, err = l.hall(t); return err })
 	return h, err
 }
 
 // InUse tells whether the office has named its lines, set up a kiosk, or given a number today. It is true if that
 // cannot be read.
-func (l *Lobby) InUse() (used bool) {
+func (l *Service) InUse() (used bool) {
 	err := l.Store.View(func(t *store.Tx) (err error) {
 		for _, name := range []string{hallLinesName, hallKeyName} {
 			if _, used, err = t.Get(name); used || err != nil {
@@ -88,7 +88,7 @@ func (l *Lobby) InUse() (used bool) {
 	return used || err != nil
 }
 
-func (l *Lobby) hall(t *store.Tx) (h Hall, err error) {
+func (l *Service) hall(t *store.Tx) (h Hall, err error) {
 	b, known, err := t.Get(hallLinesName)
 	if err == nil && known {
 		err = cbor.Unmarshal(b, &h.Lines)
@@ -101,7 +101,7 @@ func (l *Lobby) hall(t *store.Tx) (h Hall, err error) {
 
 // SetHallLines names the lines of the hall by letter, none for one line for everything, as an admin. A name left out
 // closes that line and moves no other: a number on paper stays with what its holder came for.
-func (l *Lobby) SetHallLines(ctx context.Context, actor directory.Account, names []string) error {
+func (l *Service) SetHallLines(ctx context.Context, actor directory.Account, names []string) error {
 	if err := l.Rights.RequireAdmin("set lines of the hall", actor); err != nil {
 		return err
 	}
@@ -124,7 +124,7 @@ func (l *Lobby) SetHallLines(ctx context.Context, actor directory.Account, names
 }
 
 // OpenKiosk returns the key that a device shows to give numbers, as somebody of the desk.
-func (l *Lobby) OpenKiosk(ctx context.Context, actor directory.Account) (key string, err error) {
+func (l *Service) OpenKiosk(ctx context.Context, actor directory.Account) (key string, err error) {
 	if err := l.RequireStaff("open kiosk", actor); err != nil {
 		return "", err
 	}
@@ -142,7 +142,7 @@ func (l *Lobby) OpenKiosk(ctx context.Context, actor directory.Account) (key str
 
 // CloseKiosks has no device give numbers until one is opened again, as an admin: one may have been carried out of the
 // house.
-func (l *Lobby) CloseKiosks(ctx context.Context, actor directory.Account) error {
+func (l *Service) CloseKiosks(ctx context.Context, actor directory.Account) error {
 	if err := l.Rights.RequireAdmin("close kiosks", actor); err != nil {
 		return err
 	}
@@ -153,7 +153,7 @@ func (l *Lobby) CloseKiosks(ctx context.Context, actor directory.Account) error 
 }
 
 // CheckKiosks closes the devices again if a restore has undone CloseKiosks.
-func (l *Lobby) CheckKiosks(ctx context.Context) error {
+func (l *Service) CheckKiosks(ctx context.Context) error {
 	return l.Revocations.Check(ctx, hallKeyName, func(t *store.Tx, _ time.Time) error { return renewKioskKey(t) })
 }
 
@@ -166,7 +166,7 @@ func newKioskKey() string {
 }
 
 // Kiosk tells whether a key is that of the devices that give numbers.
-func (l *Lobby) Kiosk(key string) (ok bool, err error) {
+func (l *Service) Kiosk(key string) (ok bool, err error) {
 	err = l.Store.View(func(t *store.Tx) error {
 		b, known, err := t.Get(hallKeyName)
 		ok = known && subtle.ConstantTimeCompare(b, []byte(key)) == 1
@@ -177,7 +177,7 @@ func (l *Lobby) Kiosk(key string) (ok bool, err error) {
 
 // TakeNumber gives the next number of a line; the same again for a token that had one. Its error wraps ErrFull
 // once there are none left.
-func (l *Lobby) TakeNumber(ctx context.Context, line uint8, priority bool, token string) (name string, err error) {
+func (l *Service) TakeNumber(ctx context.Context, line uint8, priority bool, token string) (name string, err error) {
 	err = l.Store.Update(ctx, func(t *store.Tx) error {
 		day := string(l.Today())
 		once := "hall/" + day + "/" + token // yesterday's number is somebody else's today
@@ -216,7 +216,7 @@ type HallAct struct {
 
 // ActInHall is an act of a counter. A token that has acted before does nothing. Its error wraps one of package queue
 // where there is nobody to call.
-func (l *Lobby) ActInHall(ctx context.Context, actor directory.Account, act HallAct, token string) error {
+func (l *Service) ActInHall(ctx context.Context, actor directory.Account, act HallAct, token string) error {
 	if err := l.RequireStaff("call", actor); err != nil {
 		return err
 	}

@@ -58,7 +58,7 @@ func (h *Holder) withCertified(p Past, chain digest.Digest) (Past, error) {
 
 // pickUp opens a copy for whoever has its slip. The person sees that in the dossier's access log.
 func (h *Holder) pickUp(ctx context.Context, from string, w Wish) (none dossier.Attachment, _ io.ReadCloser, _ error) {
-	if err := RequireOffice(h.Premises, from); err != nil && from != string(h.Code) {
+	if err := RequireOffice(h.Env, from); err != nil && from != string(h.Code) {
 		return none, nil, err
 	}
 	var a dossier.Attachment
@@ -93,12 +93,12 @@ func (h *Holder) mayLackStrikes() bool {
 // lacksBooksOf tells whether this office is to keep the books of the one that gave a code, and does not have them all.
 func (h *Holder) lacksBooksOf(code string) bool {
 	parsed, err := dossier.ParseCode(code)
-	if err != nil || custody.Of(h.Premises, parsed.Office).Keeper() != h.Code {
+	if err != nil || custody.Of(h.Env, parsed.Office).Keeper() != h.Code {
 		return false
 	}
 	whole := false
 	err = h.Store.View(func(t *store.Tx) error {
-		whole, err = custody.IsWhole(h.Premises, t, parsed.Office)
+		whole, err = custody.IsWhole(h.Env, t, parsed.Office)
 		return err
 	})
 	return err != nil || !whole
@@ -130,7 +130,7 @@ func (f *Finder) PickUp(ctx context.Context, dossierCode, code string) (peer.Fil
 		return peer.File{}, nil, errNotHeld
 	}
 	// The keeper has the copies of a closed office. Any successor may have signed one for a dossier that it was handed.
-	keeper := custody.Of(f.Premises, parsed.Office).Keeper()
+	keeper := custody.Of(f.Env, parsed.Office).Keeper()
 	others := slices.DeleteFunc(f.Routes.Holders(string(parsed.Office), dossierCode), func(o directory.OfficeCode) bool {
 		return o == keeper || f.Routes.IsGone(string(o))
 	})

@@ -23,7 +23,7 @@ import (
 
 // Finder finds earlier dossiers at all offices, and takes from them.
 type Finder struct {
-	*env.Premises
+	*env.Env
 	Asker    *peer.Asker
 	Holder   *Holder
 	Pointers *Pointers

@@ -29,7 +29,7 @@ import (
 
 // Holder answers for the dossiers of this office, to other offices and to its own pages alike.
 type Holder struct {
-	*env.Premises
+	*env.Env
 	Ledger *ledger.Ledger
 	Looks  *ledger.Looks
 	Asker  *peer.Asker
@@ -60,7 +60,7 @@ func (h *Holder) admit(ctx context.Context, from string, c Claim, g directory.Gr
 	if from == string(h.Code) {
 		return nil
 	}
-	if err := RequireOffice(h.Premises, from); err != nil {
+	if err := RequireOffice(h.Env, from); err != nil {
 		return err
 	}
 	for _, id := range append(slices.Clone(c.Accounts), directory.AccountID(ledger.SubjectTerm(c.Identity))) {

@@ -31,7 +31,7 @@ type Servers interface {
 
 // Pointers tell the directory of whom this office holds dossiers, and find the offices that hold a person's.
 type Pointers struct {
-	*env.Premises
+	*env.Env
 	Ledger  *ledger.Ledger
 	Asker   *peer.Asker
 	Servers Servers // nil in a simulation without pointers
@@ -98,14 +98,14 @@ func (p *Pointers) secretOf(office directory.OfficeCode) (s Secret, ok bool) {
 
 // ServeSecret gives this office's secret to another office.
 func (p *Pointers) ServeSecret(ctx context.Context, from string, _ struct{}) (Secret, error) {
-	if err := RequireOffice(p.Premises, from); err != nil {
+	if err := RequireOffice(p.Env, from); err != nil {
 		return Secret{}, err
 	}
 	return p.own(ctx)
 }
 
 // RequireOffice refuses the directory's servers, which the link knows as well, and revoked nodes.
-func RequireOffice(pr *env.Premises, from string) error {
+func RequireOffice(pr *env.Env, from string) error {
 	node, err := pr.Directory.Resolve(replication.Name(from))
 	if _, ok := pr.Directory.Office(directory.OfficeCode(from)); !ok || err != nil || !node.Revoked.IsZero() {
 		return directory.Errorf("reuse", directory.Denied, "this is for offices")

@@ -14,7 +14,7 @@ const hidden = "***"
 
 // ReplacedAt is when a correction last gave a counter's dossier to another person, 0 for never. What was filed online
 // stays with its filer.
-func ReplacedAt(s *overview.Sheet) overview.Millis {
+func ReplacedAt(s *overview.Overview) overview.Millis {
 	from := dossier.OwnFrom(s.Corrections)
 	i := slices.IndexFunc(s.Corrections, func(c dossier.Correction) bool { return c.Seq == from })
 	if i < 0 || s.Intake == nil {
@@ -36,7 +36,7 @@ func HideMessages(all []overview.Message, before overview.Millis) []overview.Mes
 }
 
 // HideFormerPerson takes out of the applicant's sheet what it said of somebody whom a correction has replaced.
-func HideFormerPerson(s *overview.Sheet) {
+func HideFormerPerson(s *overview.Overview) {
 	from := dossier.OwnFrom(s.Corrections)
 	if from == 0 {
 		return

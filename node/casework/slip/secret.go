@@ -53,7 +53,7 @@ func addSecret(t *store.Tx, chain digest.Digest, secret string) error {
 
 // Secrets returns those that this office has given for the slip that holds from an event on. They are random, and
 // are in no event or evidence.
-func Secrets(here *env.Premises, chain digest.Digest, from uint64) (found []string, err error) {
+func Secrets(here *env.Env, chain digest.Digest, from uint64) (found []string, err error) {
 	return lifecycle.View(here.Store, func(t *store.Tx) ([]string, error) {
 		return secretsIn(t, chain, from)
 	})
@@ -77,7 +77,7 @@ func tagOf(from uint64) string {
 }
 
 // Issue returns the secret that this office prints on that slip, and makes it if there is none.
-func Issue(ctx context.Context, here *env.Premises, chain digest.Digest, from uint64) (string, error) {
+func Issue(ctx context.Context, here *env.Env, chain digest.Digest, from uint64) (string, error) {
 	found, err := Secrets(here, chain, from)
 	if err == nil && len(found) == 0 {
 		err = here.Store.UpdateEvenIfFull(ctx, func(t *store.Tx) (err error) {
@@ -123,7 +123,7 @@ type Notifier interface{ SendsCodes(dossier.Applicant) bool }
 // HasSecret tells whether the slip that this office prints bears a secret: no account, one-time code or submission
 // code opens the dossier, or the slip replaces a void one. Only its office and the one where it was filed are asked
 // about a secret.
-func HasSecret(here *env.Premises, n Notifier, s *dossier.State) bool {
+func HasSecret(here *env.Env, n Notifier, s *dossier.State) bool {
 	filed := &s.Submission
 	atCounter := filed.Intake != nil && filed.Applicant.Account == ""
 	asGuest := filed.Applicant.Account.IsGuest() && (here.DeskVouchers() || s.SlipFrom > 0)

@@ -85,7 +85,7 @@ func Opens(l *ledger.Ledger, a directory.Account, r store.Row) bool {
 
 // Opener is the person who opens a dossier without an account, and gets the one-time code. Its Account is not set
 // for a slip.
-func Opener(s *overview.Sheet) dossier.Applicant {
+func Opener(s *overview.Overview) dossier.Applicant {
 	switch {
 	case s.Filer != nil:
 		return s.Filer.Person

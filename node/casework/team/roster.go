@@ -17,7 +17,7 @@ import (
 
 // Team is the staff of an office at work. It is safe for concurrent use.
 type Team struct {
-	*env.Premises
+	*env.Env
 	Ledger   *ledger.Ledger
 	Rights   *account.Rights
 	Staff    *account.Staff

@@ -28,7 +28,7 @@ type CallOff struct {
 }
 
 // Watch follows the chains whose stop, decision or end concerns other offices.
-func (en *Endings) Watch() ledger.Watch {
+func (en *Service) Watch() ledger.Watch {
 	return ledger.Watch{
 		Marks: stopMarks, Step: en.step,
 		After: []action.Kind{
@@ -40,7 +40,7 @@ func (en *Endings) Watch() ledger.Watch {
 }
 
 // step tells the offices that have a part, and settles the stop once none has.
-func (en *Endings) step(ctx context.Context, chain digest.Digest) (done bool, err error) {
+func (en *Service) step(ctx context.Context, chain digest.Digest) (done bool, err error) {
 	h, err := en.Ledger.Load("stop", chain)
 	if err != nil || !h.State.Holds(string(en.Code)) {
 		return true, err
@@ -86,7 +86,7 @@ func dropCallOffs(t *store.Tx, s dossier.State) error {
 const opinionUnneeded = "Cơ quan lấy ý kiến đã xử lý xong nên không cần trả lời nữa."
 
 // tell calls a part off, once.
-func (en *Endings) tell(ctx context.Context, h ledger.Held, part dossier.Child) error {
+func (en *Service) tell(ctx context.Context, h ledger.Held, part dossier.Child) error {
 	s := h.State
 	m := CallOff{Parent: s.Chain, Child: part.ID, Cause: s.Stopping.Cause, Reason: s.Stopping.Reason}
 	if s.Ended() {
@@ -107,7 +107,7 @@ func (en *Endings) tell(ctx context.Context, h ledger.Held, part dossier.Child) 
 	return err
 }
 
-func (en *Endings) send(ctx context.Context, to string, root dossier.State, m CallOff) (c ledger.Change, err error) {
+func (en *Service) send(ctx context.Context, to string, root dossier.State, m CallOff) (c ledger.Change, err error) {
 	to = en.Routes.AddresseeOfPart(to, root)
 	if here := string(en.Code); en.Routes.Addressee(to) == here {
 		return en.Take(ctx, here, m)
@@ -117,7 +117,7 @@ func (en *Endings) send(ctx context.Context, to string, root dossier.State, m Ca
 }
 
 // Take ends this office's part of a dossier. A part for which the stop comes too late stays as it is.
-func (en *Endings) Take(ctx context.Context, from string, m CallOff) (none ledger.Change, err error) {
+func (en *Service) Take(ctx context.Context, from string, m CallOff) (none ledger.Change, err error) {
 	if err := (dossier.Stopped{Cause: m.Cause, Reason: m.Reason}).Validate(); err != nil {
 		return none, message.Unreadable(err)
 	}
@@ -151,7 +151,7 @@ var errOvertook = errors.New("the part that is called off is still on its way he
 var errHandedOver = errors.New("the office that calls off has handed the dossier over")
 
 // part loads the chain that a message calls off, and begins it if nobody has.
-func (en *Endings) part(ctx context.Context, from string, m CallOff) (*ledger.Batch, error) {
+func (en *Service) part(ctx context.Context, from string, m CallOff) (*ledger.Batch, error) {
 	chain, parent, err := en.Ledger.ChainHere(m.Parent)
 	asked, known := ledger.ChildOf(parent, m.Child)
 	isHolder := en.Routes.MayHold(from, parent.Answers(), parent.Code) || en.Routes.MayHold(from, asked.To, parent.Code)

@@ -14,9 +14,9 @@ import (
 	"motcua/node/store/ledger"
 )
 
-// Endings are the acts that end dossiers early and reopen them. Actor, token and errors are as with office.Acts.
-type Endings struct {
-	*env.Premises
+// Service are the acts that end dossiers early and reopen them. Actor, token and errors are as with office.Acts.
+type Service struct {
+	*env.Env
 	Ledger  *ledger.Ledger
 	Perform ledger.Performer
 	Acts    interface {
@@ -29,7 +29,7 @@ type Endings struct {
 }
 
 // Discontinue ends a dossier on one of the [dossier.Grounds].
-func (en *Endings) Discontinue(
+func (en *Service) Discontinue(
 	ctx context.Context, actor directory.Account, chain digest.Digest, ground dossier.Cause, reason, token string,
 ) error {
 	return en.Perform(ctx, actor, action.Discontinued, chain, token,
@@ -39,7 +39,7 @@ func (en *Endings) Discontinue(
 }
 
 // Reopen has a dossier go on from a step, or for "" where it ended.
-func (en *Endings) Reopen(
+func (en *Service) Reopen(
 	ctx context.Context, actor directory.Account, chain digest.Digest, from, reason, token string,
 ) error {
 	return en.Perform(ctx, actor, action.Reopened, chain, token,
@@ -100,7 +100,7 @@ func noticesOf(s dossier.State) []dossier.Issue {
 }
 
 // recallNotices takes back this chain's notice of a rejection that is decided again.
-func (en *Endings) recallNotices(ctx context.Context, b *ledger.Batch, by dossier.Act, reason string) error {
+func (en *Service) recallNotices(ctx context.Context, b *ledger.Batch, by dossier.Act, reason string) error {
 	for _, is := range noticesOf(b.State) {
 		e, err := dossier.Amend(action.Recalled, b.State, b.Plan, by, is.Files[0].Blob, dossier.Decision{Reason: reason})
 		if err == nil {
@@ -114,7 +114,7 @@ func (en *Endings) recallNotices(ctx context.Context, b *ledger.Batch, by dossie
 }
 
 // dueAgain is the due date of a dossier that is reopened now, in Unix seconds.
-func (en *Endings) dueAgain(h ledger.Held, from string) (int64, error) {
+func (en *Service) dueAgain(h ledger.Held, from string) (int64, error) {
 	days, err := en.Days()
 	if err != nil {
 		return 0, err

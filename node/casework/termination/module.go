@@ -9,7 +9,7 @@ import (
 const stopMarks = "ending/stopping"
 
 // Module declares the calling off of work at other offices.
-func (en *Endings) Module() module.Module {
+func (en *Service) Module() module.Module {
 	return module.Module{
 		Name:     "ending",
 		Messages: map[string]ledger.Reader{Topic: ledger.Reading(en.Take)},

@@ -24,7 +24,7 @@ const (
 	BirthYear       warning.Kind = "birth_year"       // the given year, the identity number, and its year
 )
 
-type checks struct{ *env.Premises }
+type checks struct{ *env.Env }
 
 // whileOpen runs a check on the dossiers that may still grant something.
 func whileOpen(check func(warning.Subject) (warning.List, error)) warning.Check {

@@ -13,7 +13,7 @@ import (
 )
 
 // Module declares the records, and the checks that need nothing but dossiers.
-func Module(here *env.Premises) module.Module {
+func Module(here *env.Env) module.Module {
 	c := checks{here}
 	return module.Module{
 		Name: "warned",

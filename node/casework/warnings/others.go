@@ -148,7 +148,7 @@ func (c checks) wantsMemorandum(pl dossier.Plan, before []dossier.Signed, reques
 		return e.Event.Kind == action.StepDone && dossier.FactsOf(e.Event).Step == route[i-1].ID
 	}
 	return ledger.MemoDecision(pl, i) != "" && slices.ContainsFunc(before, appraised) &&
-		ledger.ExpectsMemo(c.Premises, request.Office, asked.To)
+		ledger.ExpectsMemo(c.Env, request.Office, asked.To)
 }
 
 // memorandums finds those of other offices that recommend a rejection, or that the dossier has outdated.

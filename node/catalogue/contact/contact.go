@@ -25,7 +25,7 @@ var printedPhone = lazy.Regexp(`^([+( .)-]*\d){4}.{0,50}$`)
 func IsPhone(s string) bool { return len(s) <= 100 && printedPhone().MatchString(s) }
 
 // Finder returns a function that finds offices in the directory, and the node's own with what its admin has entered.
-func Finder(here *env.Premises) func(directory.OfficeCode) (directory.Office, bool) {
+func Finder(here *env.Env) func(directory.OfficeCode) (directory.Office, bool) {
 	return func(code directory.OfficeCode) (directory.Office, bool) {
 		o, ok := here.Directory.Office(code)
 		if code == here.Code {

@@ -16,7 +16,7 @@ import (
 type Portal struct{ province, centre, own string }
 
 // PortalOf returns today's Portal for an office whose own address is given.
-func PortalOf(here *env.Premises, own string) Portal {
+func PortalOf(here *env.Env, own string) Portal {
 	table, _ := here.Catalogue.Annex(entrypoint.Annex, here.Today())
 	p := Portal{province: entrypoint.AddressIn(table), own: reachable(own)}
 	if p.province == "" && here.CentrePortal != nil {

@@ -80,7 +80,7 @@ func highestChange(t *store.Tx) (highest uint64, _ error) {
 
 // MayChange tells whether an officer may accept the dossiers of a procedure, and so change its entry.
 func (m *Memory) MayChange(a directory.Account, code, field string) bool {
-	rights := account.Rights{Premises: m.Premises}
+	rights := account.Rights{Env: m.Env}
 	by := rights.ActOn(a, account.Accepting(directory.Procedure{Code: code, Field: field}))
 	return !slices.ContainsFunc(dossier.Allowed(dossier.State{}, dossier.Plan{}, by), func(x dossier.Action) bool {
 		return x.Kind == action.Accepted && x.Why != nil

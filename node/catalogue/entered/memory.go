@@ -26,7 +26,7 @@ import (
 
 // Memory is that of one office. Whoever may accept the dossiers of a procedure may change its entry.
 type Memory struct {
-	*env.Premises
+	*env.Env
 	Asker *peer.Asker // only [Memory.Ask] and [Memory.Of] need it
 }
 
@@ -49,8 +49,8 @@ const (
 var ErrFull = errors.New("too many entered procedures")
 
 // Module declares the tables, and the answer to the editor.
-func Module(here *env.Premises) module.Module {
-	m := &Memory{Premises: here}
+func Module(here *env.Env) module.Module {
+	m := &Memory{Env: here}
 	title := directory.Text{VI: "Thủ tục do cơ quan tự ghi", EN: "Procedures that the office has entered"}
 	table := lifecycle.Setting(title, lifecycle.Book(latest))
 	table.Merger = lifecycle.Joined("local/latest", pack, take)

@@ -96,7 +96,7 @@ func (c *Catalogue) equal(d *Catalogue) bool {
 // readCards also puts procedures and listed entries in their order.
 func (c *Catalogue) readCards(on directory.Date) {
 	c.Cards = khanhhoa.Cards(c.annexes, on)
-	cards := make(map[string]summary.Card, len(c.Procedures))
+	cards := make(map[string]summary.Summary, len(c.Procedures))
 	for _, p := range c.Procedures {
 		cards[p.Code] = c.Cards.Of(p)
 	}

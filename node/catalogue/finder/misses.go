@@ -26,7 +26,7 @@ const (
 
 // Misses counts the words that were sought in vain.
 type Misses struct {
-	*env.Premises
+	*env.Env
 	Editor interface {
 		ReportSought(context.Context, []directory.Sought) error
 	}

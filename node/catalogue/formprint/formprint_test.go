@@ -103,7 +103,7 @@ func changed(t testing.TB, p directory.Procedure, change func(map[string]any)) d
 
 func TestADossiersFormIsForTheOfficeInChargeAndBearsItsLastDay(t *testing.T) {
 	day := func(d directory.Date) overview.Millis { return overview.Millis(d.Time().UnixMilli()) }
-	s := overview.Sheet{
+	s := overview.Overview{
 		Portal: overview.RefTo("COUNTER"), Intake: &dossier.Intake{InCharge: "CHARGE"}, Submitted: day("2026-12-01"),
 		History: []overview.Event{
 			{Kind: action.Supplemented, At: day("2026-12-03")}, {Kind: action.Accepted, At: day("2026-12-04")},

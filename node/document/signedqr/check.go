@@ -64,7 +64,7 @@ type Report struct {
 }
 
 // Check verifies a stamp. pocket.js of package verifier does the same on a phone, and a test holds the two equal.
-func (k Keys) Check(s Stamp) Report {
+func (k Keys) Check(s Code) Report {
 	r := Report{Verdict: UnknownKey, Edition: k.Edition, AsOf: unix(k.Cut), key: s.key}
 	for _, key := range k.All {
 		if key.Name != s.key {

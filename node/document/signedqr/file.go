@@ -69,10 +69,10 @@ func comment(file []byte, name string) (value []byte) {
 	return value
 }
 
-func inPDF(budget *scan.Budget, file []byte) (Stamp, error) {
+func inPDF(budget *scan.Budget, file []byte) (Code, error) {
 	f, _, err := pdf.View(file, budget.PDFMeter(file))
 	if err != nil || f.Encrypted() {
-		return Stamp{}, ErrNone
+		return Code{}, ErrNone
 	}
 	return Parse(f.Str(f.Dict(f.Trailer["Info"])["Subject"]).Text())
 }
@@ -88,7 +88,7 @@ const (
 )
 
 // CheckPDF is Check of the stamp in a PDF, and of the file around it.
-func (k Keys) CheckPDF(s Stamp, file []byte) Report {
+func (k Keys) CheckPDF(s Code, file []byte) Report {
 	r := k.Check(s)
 	if r.Claim == nil {
 		return r
@@ -109,7 +109,7 @@ func (k Keys) CheckPDF(s Stamp, file []byte) Report {
 }
 
 // fileState checks the seal of the stamp's office, or that of the printer whom it has permitted.
-func (k Keys) fileState(r Report, s Stamp, file []byte) FileState {
+func (k Keys) fileState(r Report, s Code, file []byte) FileState {
 	name, sealer := sealComment, r.Office
 	if permit := comment(file, permitComment); permit != nil {
 		printer, permitted := k.printerOf(r, s, permit)

@@ -82,7 +82,7 @@ const searchedPerDecoded = 2
 
 // inPicture tries a picture at several sizes, for shrinking evens out a copier's grain; and in overlapping parts, for
 // the text of a whole page misleads the reader.
-func inPicture(budget *scan.Budget, picture image.Image) (Stamp, error) {
+func inPicture(budget *scan.Budget, picture image.Image) (Code, error) {
 	whole, why := grey(picture), ErrUnreadable
 	for area(whole) > maxPixels {
 		whole = shrunk(whole, 2)
@@ -90,7 +90,7 @@ func inPicture(budget *scan.Budget, picture image.Image) (Stamp, error) {
 	for _, by := range []int{2, 3, 1, 5, 8} {
 		for _, part := range parts(shrunk(whole, by)) {
 			if budget.Spend(0, int64(part.GetWidth()*part.GetHeight())/searchedPerDecoded) != nil {
-				return Stamp{}, why
+				return Code{}, why
 			}
 			if code, ok := read(part); ok {
 				s, err := Parse(code)
@@ -100,7 +100,7 @@ func inPicture(budget *scan.Budget, picture image.Image) (Stamp, error) {
 			}
 		}
 	}
-	return Stamp{}, why
+	return Code{}, why
 }
 
 func grey(picture image.Image) *image.Gray {

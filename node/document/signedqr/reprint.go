@@ -28,7 +28,7 @@ func Permit(key *signed.Key, s layout.Sheet, printer directory.OfficeCode) ([]by
 	return append(sig, printer...), err
 }
 
-func permitted(s Stamp, printer directory.OfficeCode) []byte {
+func permitted(s Code, printer directory.OfficeCode) []byte {
 	return []byte(base.EncodeToString([]byte(printer)) + "*" + s.signed)
 }
 
@@ -42,7 +42,7 @@ func Reprint(key *signed.Key, s layout.Sheet, p layout.Paper, permit []byte) ([]
 }
 
 // printerOf returns the office that a permit names, false unless the stamp's office has given it for this stamp.
-func (k Keys) printerOf(r Report, s Stamp, permit []byte) (directory.OfficeCode, bool) {
+func (k Keys) printerOf(r Report, s Code, permit []byte) (directory.OfficeCode, bool) {
 	if len(permit) <= signed.ShortSize {
 		return "", false
 	}

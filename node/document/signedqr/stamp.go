@@ -36,8 +36,8 @@ type Claim struct {
 // The Ref of any other sheet names what may be recalled or corrected.
 const receiptKind = "receipt"
 
-// Stamp is a claim with its signature, which nobody has verified yet.
-type Stamp struct {
+// Code is a claim with its signature, which nobody has verified yet.
+type Code struct {
 	Claim
 	key, signed string
 	signature   []byte
@@ -137,26 +137,26 @@ func timeText(t time.Time) string {
 }
 
 // Parse reads a stamp as scanners give it: in either case, with spaces around it or a scanner's prefix before it.
-func Parse(text string) (Stamp, error) {
+func Parse(text string) (Code, error) {
 	if len(text) > MaxText {
-		return Stamp{}, ErrNone
+		return Code{}, ErrNone
 	}
 	_, rest, _ := strings.Cut(strings.ToUpper(strings.Join(strings.Fields(text), " ")), system)
 	p := strings.Split(system+rest, "*")
 	format, err := strconv.Atoi(strings.TrimPrefix(p[0], system))
 	switch {
 	case err != nil || len(p) == 1:
-		return Stamp{}, ErrNone
+		return Code{}, ErrNone
 	case format > 1:
-		return Stamp{}, ErrNewer
+		return Code{}, ErrNewer
 	case len(p) != partCount || p[0] != prefix:
-		return Stamp{}, ErrDamaged
+		return Code{}, ErrDamaged
 	}
 	return fromParts(p)
 }
 
-func fromParts(p []string) (Stamp, error) {
-	s := Stamp{key: p[13], signed: strings.Join(p[:14], "*"),
+func fromParts(p []string) (Code, error) {
+	s := Code{key: p[13], signed: strings.Join(p[:14], "*"),
 		Kind: strings.ToLower(p[1]), Title: p[2], Number: p[3], Code: p[4], Procedure: p[5], Identity: p[6],
 		Name: p[7], Ref: p[11], Digest: p[12]}
 	var errs [4]error
@@ -171,7 +171,7 @@ func fromParts(p []string) (Stamp, error) {
 	whole := len(s.signature) == signed.ShortSize && base.EncodeToString(s.signature) == p[14]
 	foreign := strings.ContainsFunc(s.signed, func(r rune) bool { return r < ' ' || r > 'Z' })
 	if errors.Join(errs[:]...) != nil || !whole || foreign {
-		return Stamp{}, ErrDamaged
+		return Code{}, ErrDamaged
 	}
 	return s, nil
 }

@@ -52,7 +52,7 @@ type Facts struct {
 }
 
 // FactsOf reads the facts from a sheet. Only a portal knows Replied.
-func FactsOf(s *overview.Sheet) Facts {
+func FactsOf(s *overview.Overview) Facts {
 	f := Facts{Summary: s.Summary().ForApplicant(), Outcome: s.Outcome}
 	if s.Bill != nil {
 		f.Owed = s.Bill.Owed()
@@ -70,7 +70,7 @@ func FactsOf(s *overview.Sheet) Facts {
 }
 
 // Rejects tells whether the last decision of a step is a rejection.
-func Rejects(s *overview.Sheet, step string) bool {
+func Rejects(s *overview.Overview, step string) bool {
 	for _, e := range slices.Backward(s.History) {
 		if e.StepID == step && e.Outcome != 0 {
 			return e.Outcome == dossier.Rejected

@@ -48,7 +48,7 @@ func Unanswered(all []Message) (places []int) {
 }
 
 // DropMessages takes the messages out of a sheet and its history.
-func (s *Sheet) DropMessages() {
+func (s *Overview) DropMessages() {
 	s.Messages = nil
 	s.History = slices.DeleteFunc(slices.Clone(s.History), func(e Event) bool { return e.Kind.OfMessages() })
 }

@@ -10,8 +10,8 @@ import (
 	"motcua/node/dossier/status"
 )
 
-// Sheet is a dossier as its applicant may see it, at the office that answers for it or at any other.
-type Sheet struct {
+// Overview is a dossier as its applicant may see it, at the office that answers for it or at any other.
+type Overview struct {
 	Version     uint8             `cbor:"1,keyasint"` // 1
 	Chain       digest.Digest     `cbor:"2,keyasint"`
 	Code        string            `cbor:"3,keyasint,omitempty"` // "" before acceptance
@@ -69,7 +69,7 @@ type Sheet struct {
 	Chosen map[string]string `cbor:"500,keyasint,omitempty"` // about the case, as it was filed
 	Case   *dossier.Case     `cbor:"501,keyasint,omitempty"` // of an accepted dossier
 
-	// Exact is as in a [status.Record]. Ask [Sheet.Summary].
+	// Exact is as in a [status.Record]. Ask [Overview.Summary].
 	Exact *status.Summary `cbor:"610,keyasint,omitempty"`
 
 	Local *localterms.Entry `cbor:"980,keyasint,omitempty"` // the procedure, where the office has entered it
@@ -80,20 +80,20 @@ type Sheet struct {
 }
 
 // ForAnother is [dossier.Submission.ForAnother].
-func (s *Sheet) ForAnother() string {
+func (s *Overview) ForAnother() string {
 	return dossier.Submission{Intake: s.Intake, InCharge: s.InCharge}.ForAnother()
 }
 
 // Summary says where the dossier stands, without what the books of certification say: those speak through the Steps.
-func (s *Sheet) Summary() status.Summary { return status.FromRecord(s.record()) }
+func (s *Overview) Summary() status.Summary { return status.FromRecord(s.record()) }
 
 // PutSummary makes the sheet tell a summary. It comes after Holder, Due, Ask and Reason are set.
-func (s *Sheet) PutSummary(summary status.Summary) {
+func (s *Overview) PutSummary(summary status.Summary) {
 	s.Status = summary.Code
 	s.Exact = s.record().Beyond(summary)
 }
 
-func (s *Sheet) record() status.Record {
+func (s *Overview) record() status.Record {
 	ending := dossier.State{Status: s.Status, Cause: s.Cause, Reason: s.Reason}
 	r := status.Record{
 		Code: s.Status, Office: string(s.Office.Code), Holder: string(s.Holder.Code),
@@ -109,7 +109,7 @@ func (s *Sheet) record() status.Record {
 }
 
 // Details are what an office can correct, as they are now.
-func (s Sheet) Details() dossier.Details {
+func (s Overview) Details() dossier.Details {
 	return dossier.DetailsOf(dossier.Submission{
 		Applicant: s.Applicant, Answers: s.Answers, Intake: s.Intake, Filer: s.Filer,
 	}, s.Corrections)
@@ -125,8 +125,8 @@ type Ask struct {
 }
 
 // OfSubmission is the sheet of a submission that is no dossier yet.
-func OfSubmission(id digest.Digest, s dossier.Submission) Sheet {
-	return Sheet{
+func OfSubmission(id digest.Digest, s dossier.Submission) Overview {
+	return Overview{
 		Version: 1, Chain: id, Alias: s.Code, Status: dossier.StatusSubmitted,
 		ProcCode: s.Procedure, ProcVersion: s.ProcVersion,
 		Office: RefTo(s.Office), Holder: RefTo(s.Office), Portal: RefTo(s.Portal),
@@ -138,7 +138,7 @@ func OfSubmission(id digest.Digest, s dossier.Submission) Sheet {
 
 // Of is the sheet of a root chain that replays to s, with the chains of the offices that it asked. The caller adds
 // what it has from its ledger: Holder, Results, LookLog, Bill and FeeAccount.
-func Of(s dossier.State, pl dossier.Plan, chain []dossier.Signed, kids map[digest.Digest][]dossier.Signed) Sheet {
+func Of(s dossier.State, pl dossier.Plan, chain []dossier.Signed, kids map[digest.Digest][]dossier.Signed) Overview {
 	out := OfSubmission(s.Chain, s.Submission)
 	out.Code, out.Office, out.Written = s.Code, RefTo(s.Office), Millis(s.Dated())
 	out.Accepted, out.Due, out.Decided = Millis(s.AcceptedAt()), Seconds(s.Due), Millis(s.DecidedAt)

@@ -21,9 +21,9 @@ func encoded(t *testing.T, v any) []byte {
 }
 
 func TestWhatANodeFillsInDoesNotTravel(t *testing.T) {
-	sheet := func(name directory.Text, marked bool) Sheet {
+	sheet := func(name directory.Text, marked bool) Overview {
 		at := Ref{Code: "H32.22327", Name: name}
-		return Sheet{
+		return Overview{
 			Office: at, Papers: []File{{Here: marked, Lost: marked}},
 			Steps:   []Step{{Office: at, Step: directory.Step{Name: name}}},
 			History: []Event{{Office: at, To: at, Step: name}},
@@ -33,7 +33,7 @@ func TestWhatANodeFillsInDoesNotTravel(t *testing.T) {
 	if bare := encoded(t, sheet(directory.Text{}, false)); !bytes.Equal(b, bare) {
 		t.Errorf("filled in: %x\nbare: %x", b, bare)
 	}
-	var got Sheet
+	var got Overview
 	if err := cbor.Unmarshal(b, &got); err != nil || got.History[0].To != RefTo("H32.22327") {
 		t.Errorf("%+v, %v", got, err)
 	}
@@ -41,7 +41,7 @@ func TestWhatANodeFillsInDoesNotTravel(t *testing.T) {
 
 // A field without a tag would travel under its name, and nodes of other versions would refuse every sheet.
 func TestEveryFieldSaysWhetherItTravels(t *testing.T) {
-	for _, v := range []any{Sheet{}, Ask{}, File{}, Step{}, Event{}, Look{}} {
+	for _, v := range []any{Overview{}, Ask{}, File{}, Step{}, Event{}, Look{}} {
 		for f := range reflect.TypeOf(v).Fields() {
 			if tag := f.Tag.Get("cbor"); tag != "-" && !strings.Contains(tag, ",keyasint") {
 				t.Errorf(`%T.%s needs a CBOR key, or "-"`, v, f.Name)

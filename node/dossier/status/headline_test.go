@@ -30,36 +30,36 @@ func TestTheHeadlineOfASheet(t *testing.T) {
 	}
 
 	for name, c := range map[string]struct {
-		sheet overview.Sheet
+		sheet overview.Overview
 		want  headline.Kind
 	}{
-		"at another office":   {overview.Sheet{Status: "waiting", Due: tomorrow}, headline.InProgress},
-		"owes":                {overview.Sheet{Status: "accepted", Due: tomorrow, Bill: owes}, headline.Pay},
-		"asked, and owes":     {overview.Sheet{Status: "supplement", Due: tomorrow, Bill: owes}, headline.Send},
-		"approved, unsigned":  {overview.Sheet{Status: "decided", Due: tomorrow, Outcome: approved}, headline.InProgress},
-		"rejected, unsigned":  {overview.Sheet{Status: "decided", Outcome: rejected, Bill: owes}, headline.InProgress},
-		"granted, and owes":   {overview.Sheet{Status: "done", Outcome: approved, Bill: owes}, headline.Pay},
-		"rejected, and owes":  {overview.Sheet{Status: "done", Outcome: rejected, Bill: owes}, headline.NotGranted},
-		"not known, and owes": {overview.Sheet{Status: "done", Bill: owes}, headline.Result},
-		"refused at intake":   {overview.Sheet{Status: "refused", Bill: owes}, headline.NotAccepted},
+		"at another office":   {overview.Overview{Status: "waiting", Due: tomorrow}, headline.InProgress},
+		"owes":                {overview.Overview{Status: "accepted", Due: tomorrow, Bill: owes}, headline.Pay},
+		"asked, and owes":     {overview.Overview{Status: "supplement", Due: tomorrow, Bill: owes}, headline.Send},
+		"approved, unsigned":  {overview.Overview{Status: "decided", Due: tomorrow, Outcome: approved}, headline.InProgress},
+		"rejected, unsigned":  {overview.Overview{Status: "decided", Outcome: rejected, Bill: owes}, headline.InProgress},
+		"granted, and owes":   {overview.Overview{Status: "done", Outcome: approved, Bill: owes}, headline.Pay},
+		"rejected, and owes":  {overview.Overview{Status: "done", Outcome: rejected, Bill: owes}, headline.NotGranted},
+		"not known, and owes": {overview.Overview{Status: "done", Bill: owes}, headline.Result},
+		"refused at intake":   {overview.Overview{Status: "refused", Bill: owes}, headline.NotAccepted},
 
 		"one part rejected": {
-			overview.Sheet{Status: "done", Outcome: approved, Parts: twoParts, History: rejects("card")},
+			overview.Overview{Status: "done", Outcome: approved, Parts: twoParts, History: rejects("card")},
 			headline.PartlyGranted,
 		},
 		"the only result is a notice": {
-			overview.Sheet{Status: "done", Outcome: rejected, Parts: twoParts, History: rejects("birth")},
+			overview.Overview{Status: "done", Outcome: rejected, Parts: twoParts, History: rejects("birth")},
 			headline.NotGranted,
 		},
 		"recalled after the return": {
-			overview.Sheet{Status: "returned", Returned: 1, Outcome: approved, Results: amended(false)}, headline.Recalled,
+			overview.Overview{Status: "returned", Returned: 1, Outcome: approved, Results: amended(false)}, headline.Recalled,
 		},
 		"corrected after the return": {
-			overview.Sheet{Status: "returned", Returned: 1, Outcome: approved, Results: amended(true)}, headline.Granted,
+			overview.Overview{Status: "returned", Returned: 1, Outcome: approved, Results: amended(true)}, headline.Granted,
 		},
-		"in the post": {overview.Sheet{Exact: posted(status.InThePost), Outcome: approved}, headline.Granted},
-		"came back":   {overview.Sheet{Exact: posted(status.CameBack), Outcome: approved}, headline.Undelivered},
-		"lost":        {overview.Sheet{Exact: posted("lost"), Outcome: approved}, headline.Undelivered},
+		"in the post": {overview.Overview{Exact: posted(status.InThePost), Outcome: approved}, headline.Granted},
+		"came back":   {overview.Overview{Exact: posted(status.CameBack), Outcome: approved}, headline.Undelivered},
+		"lost":        {overview.Overview{Exact: posted("lost"), Outcome: approved}, headline.Undelivered},
 	} {
 		got := headline.Of(headline.FactsOf(&c.sheet), now)
 		if got.Kind != c.want {

@@ -27,7 +27,7 @@ type Tables struct {
 // Definition is one version of a procedure, with all that the tables say of it.
 type Definition struct {
 	Procedure directory.Procedure
-	Card      summary.Card
+	Card      summary.Summary
 	Tariffs   tariff.Book
 	// Rules include the conditions that the guide has for documents.
 	Rules Rules

@@ -147,7 +147,7 @@ func TestAProcedureWithoutRulesRecordsNoCase(t *testing.T) {
 
 func TestWhoMustSignGetsNoPost(t *testing.T) {
 	for why, sent := range map[summary.Why]bool{summary.Sign: false, summary.Collect: false, summary.Originals: true, "": true} {
-		delivery := Of(Definition{Card: summary.Card{Why: why}}, Situation{}).Delivery
+		delivery := Of(Definition{Card: summary.Summary{Why: why}}, Situation{}).Delivery
 		for _, wish := range []dossier.Delivery{{Method: dossier.ByPost}, {Method: dossier.AtDesk, Desk: "H32.01"}} {
 			if got := delivery.Allows(wish); got != sent {
 				t.Errorf("%q allows %v = %v, want %v", why, wish, got, sent)

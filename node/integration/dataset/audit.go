@@ -22,7 +22,7 @@ import (
 // the access log has no entry.
 func (src Source) audit(_ context.Context, scope consistency.Scope, f *consistency.Findings) error {
 	b := src.builderFor(Terms{Purpose: Statistics})
-	return finding.ByDossier(src.Premises, scope, func(t *store.Tx, row store.Row) error {
+	return finding.ByDossier(src.Env, scope, func(t *store.Tx, row store.Row) error {
 		if !src.Ledger.AnswersFor(row) || row.Code == "" {
 			return nil
 		}

@@ -115,10 +115,10 @@ func (b *builder) addCertifications(t *store.Tx, id digest.Digest) error {
 	const maxKeepers = 100 // in one succession
 	entries, err := certification.EntriesOf(t, id)
 	for _, c := range entries {
-		if !b.terms.covers(certification.ProcedureOf(b.Premises, t, &b.wordings, c).Field) {
+		if !b.terms.covers(certification.ProcedureOf(b.Env, t, &b.wordings, c).Field) {
 			continue
 		}
-		keepers := custody.Of(b.Premises, cmp.Or(c.From, b.Code))
+		keepers := custody.Of(b.Env, cmp.Or(c.From, b.Code))
 		s := subject{purpose: b.terms.Purpose, source: string(b.Code)}
 		s.Root.Chain = c.Chain
 		s.Root.Code = c.Code

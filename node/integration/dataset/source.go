@@ -24,7 +24,7 @@ import (
 
 // Source makes the tables of one office. It keeps nothing: each database knows how far it has come.
 type Source struct {
-	*env.Premises
+	*env.Env
 	Ledger  *ledger.Ledger
 	Looks   *ledger.Looks
 	Version string // of the program: another one makes all rows again

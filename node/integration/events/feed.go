@@ -24,7 +24,7 @@ import (
 
 // Feed makes the events of one office.
 type Feed struct {
-	*env.Premises
+	*env.Env
 	Ledger   *ledger.Ledger
 	Looks    *ledger.Looks
 	Keys     *apikey.Keys
@@ -35,8 +35,8 @@ type Feed struct {
 }
 
 // New makes the feed of an office.
-func New(here *env.Premises, l *ledger.Ledger, looks *ledger.Looks, keys *apikey.Keys, p proof.Province) Feed {
-	return Feed{Premises: here, Ledger: l, Looks: looks, Keys: keys, Province: p, stopped: make(chan struct{})}
+func New(here *env.Env, l *ledger.Ledger, looks *ledger.Looks, keys *apikey.Keys, p proof.Province) Feed {
+	return Feed{Env: here, Ledger: l, Looks: looks, Keys: keys, Province: p, stopped: make(chan struct{})}
 }
 
 func (f *Feed) stop() { f.once.Do(func() { close(f.stopped) }) }

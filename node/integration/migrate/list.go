@@ -83,7 +83,7 @@ func (m *Mover) ReadList(list List, said *catalogue.Meanings) (Report, []bridge.
 
 // nameOmitted warns of each open dossier that the list lacks. Those that an earlier list lacked too come last.
 func (lr *listReader) nameOmitted(news []bridge.Mirror) error {
-	all, err := bridge.Lists{Premises: lr.mover.Premises}.Omitted(news)
+	all, err := bridge.Lists{Env: lr.mover.Env}.Omitted(news)
 	for _, earlier := range []bool{false, true} {
 		for _, m := range all {
 			if m.Omitted == earlier {
@@ -200,7 +200,7 @@ func (lr *listReader) isOnline(r row) bool {
 
 // compare returns the dossiers that the mirror lacks or has otherwise, and reports the rest.
 func (lr *listReader) compare(all []bridge.Mirror) (news []bridge.Mirror, _ error) {
-	err := bridge.Lists{Premises: lr.mover.Premises}.Compare(all, func(m bridge.Mirror, c bridge.Comparison) {
+	err := bridge.Lists{Env: lr.mover.Env}.Compare(all, func(m bridge.Mirror, c bridge.Comparison) {
 		at := spot{&lr.Report, lr.places[m.Code]}
 		if c.OpenHere != "" && m.Settled > 0 {
 			at.warn("status", "movein.open_here", c.OpenHere)

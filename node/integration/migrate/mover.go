@@ -18,7 +18,7 @@ import (
 
 // Mover moves dossiers into its office. It needs no line, and is safe for concurrent use.
 type Mover struct {
-	*env.Premises
+	*env.Env
 	Ledger     *ledger.Ledger
 	Offices    func(directory.Date) []directory.Office
 	Procedures func(directory.Date) []directory.Procedure

@@ -27,14 +27,14 @@ const (
 )
 
 // Jobs follow the province's settings.
-func (s *Setup) Jobs() []job.Job {
+func (s *Service) Jobs() []job.Job {
 	changed := func() <-chan struct{} { _, changed := s.Common(); return changed }
 	retry := job.Backoff{First: firstRetry, Max: lastRetry}
 	return []job.Job{{Name: "directory/settings", Do: s.follow, Wake: changed, Retry: retry}}
 }
 
 // follow puts the province's settings in force, even if a file that they refer to is missing.
-func (s *Setup) follow(ctx context.Context) error {
+func (s *Service) follow(ctx context.Context) error {
 	province, _ := s.Common()
 	problem := ""
 	err := s.fetch(ctx, province)
@@ -45,7 +45,7 @@ func (s *Setup) follow(ctx context.Context) error {
 }
 
 // fetch makes the files that settings refer to, and removes those of earlier settings.
-func (s *Setup) fetch(ctx context.Context, province settings.Settings) (err error) {
+func (s *Service) fetch(ctx context.Context, province settings.Settings) (err error) {
 	wanted := map[string]bool{}
 	for _, v := range []settings.Service{province.Mail.Service, province.SMS.Service} {
 		roots, secret := s.file(v.Roots), s.file(deposit(v))
@@ -77,7 +77,7 @@ func ensure(path string, content func() ([]byte, error)) error {
 }
 
 // file is where roots or a deposit are kept; "" for none.
-func (s *Setup) file(of string) string {
+func (s *Service) file(of string) string {
 	if of == "" {
 		return ""
 	}
@@ -91,7 +91,7 @@ func deposit(v settings.Service) string {
 	return v.Deposit()
 }
 
-func (s *Setup) provinceNotices() mail.Settings { return noticesOf(s.province, s.Office, s.file) }
+func (s *Service) provinceNotices() mail.Settings { return noticesOf(s.province, s.Office, s.file) }
 
 func noticesOf(s settings.Settings, office directory.OfficeCode, file func(of string) string) (out mail.Settings) {
 	if m := s.Mail; m.Server != "" {

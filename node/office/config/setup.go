@@ -30,8 +30,8 @@ func limitsFile(dir string) datadir.JSONFile {
 	}
 }
 
-// Setup holds the settings of a node. All fields are required; call Load first. It is safe for concurrent use.
-type Setup struct {
+// Service holds the settings of a node. All fields are required; call Load first. It is safe for concurrent use.
+type Service struct {
 	Dir    string // the data folder
 	Office directory.OfficeCode
 	// Common returns the province's settings, and a channel that is closed when they may have changed.
@@ -49,7 +49,7 @@ type Setup struct {
 }
 
 // Load puts in force what is kept. It asks nobody.
-func (s *Setup) Load() error {
+func (s *Service) Load() error {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.province, _ = s.Common()
@@ -67,7 +67,7 @@ func (s *Setup) Load() error {
 	return nil
 }
 
-func (s *Setup) apply() error {
+func (s *Service) apply() error {
 	s.UseNotices(s.own.over(s.provinceNotices()))
 	l := LimitsOf(s.province)
 	if s.limits != nil {
@@ -80,7 +80,7 @@ func (s *Setup) apply() error {
 }
 
 // adopt puts the province's settings in force if they have changed, or a secret has come that was missing.
-func (s *Setup) adopt(province settings.Settings, problem string) error {
+func (s *Service) adopt(province settings.Settings, problem string) error {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if reflect.DeepEqual(province, s.province) && problem == s.problem {
@@ -91,7 +91,7 @@ func (s *Setup) adopt(province settings.Settings, problem string) error {
 }
 
 // ChangeNotices keeps what an admin has said, and puts it in force.
-func (s *Setup) ChangeNotices(c Change) error {
+func (s *Service) ChangeNotices(c Change) error {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	own := s.own
@@ -120,7 +120,7 @@ func (s *Setup) ChangeNotices(c Change) error {
 func KeepNotices(dir string, own Own) error { return noticeFile(dir).Save(own) }
 
 // ChangeLimits keeps the office's own limits and puts them in force; nil returns to those of the province.
-func (s *Setup) ChangeLimits(l *transfer.Limits) error {
+func (s *Service) ChangeLimits(l *transfer.Limits) error {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if err := limitsFile(s.Dir).Save(l); err != nil {
@@ -138,7 +138,7 @@ type Status struct {
 }
 
 // Status tells whose settings hold.
-func (s *Setup) Status() (out Status) {
+func (s *Service) Status() (out Status) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	note := func(name string, own, province bool) {

@@ -17,7 +17,7 @@ import (
 
 // StoreFile checks an editor's file with [formfile.Describe], and stores it in the directory and on this node. Other
 // offices get it once a published form or annex names it.
-func (c *Centre) StoreFile(ctx context.Context, a directory.Account, name string, b []byte) (formfile.File, error) {
+func (c *Console) StoreFile(ctx context.Context, a directory.Account, name string, b []byte) (formfile.File, error) {
 	f, err := formfile.Describe(name, b)
 	if err != nil {
 		return f, err
@@ -37,7 +37,7 @@ func StoreFiles(ctx context.Context, t admin.Tool, files ...[]byte) error {
 }
 
 // ReadFile returns a stored file to any steward, also before it is published.
-func (c *Centre) ReadFile(ctx context.Context, a directory.Account, id digest.Digest) ([]byte, error) {
+func (c *Console) ReadFile(ctx context.Context, a directory.Account, id digest.Digest) ([]byte, error) {
 	folder := formfile.Of(c.Store).ScreenedBy(c.Blobs)
 	b, err := folder.Read(id)
 	if !errors.Is(err, formfile.ErrNotHere) {

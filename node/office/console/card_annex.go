@@ -43,7 +43,7 @@ func lintCards(name string, body []byte, t catalogue.Tables) []catalogue.Finding
 	newest := t.Newest()
 	for i, e := range b.Cards {
 		at := fmt.Sprintf("cards[%d]", i)
-		l.check(at, e.Procedure, e.Card, e.Validate())
+		l.check(at, e.Procedure, e.Summary, e.Validate())
 		if _, ok := newest[e.Procedure]; !ok {
 			l.add(catalogue.NotInCatalogue, at, e.Procedure, e.Procedure)
 		}
@@ -71,7 +71,7 @@ func (l *cardLint) checkPlace(at, code, field string, levels []directory.LevelID
 
 func codesByShortName(t catalogue.Tables) map[string][]string {
 	book, procedures, out := khanhhoa.Cards(t.Annexes, t.On), t.Current(t.On), map[string][]string{}
-	add := func(code string, c summary.Card) {
+	add := func(code string, c summary.Summary) {
 		if key := normalize.Key(c.Short.VI); key != "" {
 			out[key] = append(out[key], code)
 		}
@@ -89,7 +89,7 @@ func (l *cardLint) add(fault catalogue.Fault, at, code, arg string) {
 	l.found = append(l.found, catalogue.Finding{Code: fault, Procedure: code, Path: at, Args: []string{arg}})
 }
 
-func (l *cardLint) check(at, code string, c summary.Card, invalid error) {
+func (l *cardLint) check(at, code string, c summary.Summary, invalid error) {
 	switch want := l.annexOf(code); {
 	case invalid != nil:
 		l.add(catalogue.BadAnnex, at, code, invalid.Error())

@@ -17,9 +17,9 @@ import (
 	"motcua/node/store/lifecycle"
 )
 
-// Centre keeps the drafts of the stewards who sign in at this node.
-type Centre struct {
-	*env.Premises
+// Console keeps the drafts of the stewards who sign in at this node.
+type Console struct {
+	*env.Env
 	// As asks the directory in a steward's name.
 	As func(directory.Account) admin.Tool
 }
@@ -58,7 +58,7 @@ var (
 func nameOf(a directory.Account, id string) string { return string(a.ID) + "/" + id }
 
 // Drafts lists a person's drafts that are not with a second person. It forgets those that were published.
-func (c *Centre) Drafts(ctx context.Context, a directory.Account, all []directory.Proposal) (out []Head, err error) {
+func (c *Console) Drafts(ctx context.Context, a directory.Account, all []directory.Proposal) (out []Head, err error) {
 	mine, err := lifecycle.List(c.Store, heads, nameOf(a, ""), maxDrafts)
 	for _, h := range mine {
 		switch i := slices.IndexFunc(all, func(p directory.Proposal) bool { return p.ID == h.Proposal }); {
@@ -76,7 +76,7 @@ func draftID(once string, role directory.Role) string {
 }
 
 // Begin makes an empty draft and returns its id. The same token makes it once.
-func (c *Centre) Begin(ctx context.Context, a directory.Account, role directory.Role, once string) (string, error) {
+func (c *Console) Begin(ctx context.Context, a directory.Account, role directory.Role, once string) (string, error) {
 	d := &Draft{ID: draftID(once, role), Role: role}
 	switch role {
 	case directory.Editor:
@@ -98,7 +98,7 @@ func (c *Centre) Begin(ctx context.Context, a directory.Account, role directory.
 }
 
 // Open reads a draft. Only its author finds it.
-func (c *Centre) Open(a directory.Account, id string) (*Draft, error) {
+func (c *Console) Open(a directory.Account, id string) (*Draft, error) {
 	d := new(Draft)
 	return d, c.Store.View(func(t *store.Tx) error {
 		h, ok, err := heads.Get(t, nameOf(a, id))
@@ -114,7 +114,7 @@ func (c *Centre) Open(a directory.Account, id string) (*Draft, error) {
 }
 
 // Save stores a draft as its next revision, unless it was changed since it was read.
-func (c *Centre) Save(ctx context.Context, a directory.Account, d *Draft) error {
+func (c *Console) Save(ctx context.Context, a directory.Account, d *Draft) error {
 	var body bytes.Buffer
 	w, _ := flate.NewWriter(&body, flate.DefaultCompression) // the level is valid
 	if err := errors.Join(json.NewEncoder(w).Encode(d), w.Close()); err != nil {
@@ -141,7 +141,7 @@ func (c *Centre) Save(ctx context.Context, a directory.Account, d *Draft) error 
 }
 
 // Drop deletes a draft.
-func (c *Centre) Drop(ctx context.Context, a directory.Account, id string) error {
+func (c *Console) Drop(ctx context.Context, a directory.Account, id string) error {
 	return c.Store.Update(ctx, func(t *store.Tx) error {
 		return errors.Join(heads.Delete(t, nameOf(a, id)), bodies.Delete(t, nameOf(a, id)))
 	})
@@ -149,7 +149,7 @@ func (c *Centre) Drop(ctx context.Context, a directory.Account, id string) error
 
 // Propose hands the order of a draft to the directory. Its procedures go along as the author has seen them.
 // A crash before the draft is saved leaves its revision, so that proposing it again leads to the same proposal.
-func (c *Centre) Propose(ctx context.Context, a directory.Account, d *Draft, o admin.Order) error {
+func (c *Console) Propose(ctx context.Context, a directory.Account, d *Draft, o admin.Order) error {
 	if err := refuseRival(ctx, c.As(a), o, c.Today()); err != nil {
 		return err
 	}

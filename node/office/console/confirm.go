@@ -22,7 +22,7 @@ import (
 // field and level.
 type Record struct {
 	directory.Procedure
-	Card    summary.Card
+	Card    summary.Summary
 	Marks   []catalogue.Mark
 	Absence summary.Absence
 	Listed  bool
@@ -84,9 +84,9 @@ type Edits struct {
 
 // CardEdit changes the card of a code, confirms it, or both.
 type CardEdit struct {
-	Code   string        `json:"code"`
-	Listed bool          `json:"listed,omitempty"`
-	Card   *summary.Card `json:"card,omitempty"` // nil keeps the published one
+	Code   string           `json:"code"`
+	Listed bool             `json:"listed,omitempty"`
+	Card   *summary.Summary `json:"card,omitempty"` // nil keeps the published one
 	// Confirmed ends the marks of Version and of those before it, its absence from the list, the card's doubts, and
 	// the note on its author.
 	Confirmed bool   `json:"confirmed,omitempty"`
@@ -122,7 +122,7 @@ func (e *Edits) remove(item string) {
 }
 
 // Apply returns the published card as the edit leaves it.
-func (e CardEdit) Apply(published summary.Card) summary.Card {
+func (e CardEdit) Apply(published summary.Summary) summary.Summary {
 	c := *cmp.Or(e.Card, &published)
 	if e.Confirmed {
 		c.ModelWritten, c.Doubts = false, directory.Text{}
@@ -222,8 +222,8 @@ func (e Edits) withoutMarks(body []byte) ([]byte, error) {
 }
 
 // CheckingDraft returns the draft that gathers an editor's confirmations and rates. If there is none, or the last one
-// is with a second person, it returns an empty one that [Centre.Save] stores. The same token gives it the same id.
-func (c *Centre) CheckingDraft(ctx context.Context, a directory.Account, once string) (*Draft, error) {
+// is with a second person, it returns an empty one that [Console.Save] stores. The same token gives it the same id.
+func (c *Console) CheckingDraft(ctx context.Context, a directory.Account, once string) (*Draft, error) {
 	var proposals []directory.Proposal
 	if err := c.As(a).Get(ctx, "/proposals", &proposals); err != nil {
 		return nil, err

@@ -143,7 +143,7 @@ func (d *Draft) withCorrections(t catalogue.Tables, from directory.Date) *Draft 
 }
 
 // BeginCorrecting makes a draft of [Corrections], and returns its id. The same token makes it once.
-func (c *Centre) BeginCorrecting(
+func (c *Console) BeginCorrecting(
 	ctx context.Context, a directory.Account, o admin.Order, once string,
 ) (string, error) {
 	d := &Draft{Terms: o.Terms, Calendar: o.Calendar, Correcting: len(o.Annexes) > 0}

@@ -28,13 +28,13 @@ func lintList(name string, body []byte, t catalogue.Tables) []catalogue.Finding 
 	l := cardLint{annex: name, annexOf: summary.ListOf, seen: map[string]bool{}}
 	for i, r := range list.Rows {
 		at := fmt.Sprintf("rows[%d]", i)
-		l.check(at, r.Code, summary.Card{}, r.Validate())
+		l.check(at, r.Code, summary.Summary{}, r.Validate())
 		l.checkPlace(at, r.Code, r.Field, r.Levels, t)
 	}
 
 	clear(l.seen)
 	for _, code := range slices.Concat(list.Without, list.Unlisted, list.Removed) {
-		l.check(code, code, summary.Card{}, nil)
+		l.check(code, code, summary.Summary{}, nil)
 	}
 	return l.found
 }

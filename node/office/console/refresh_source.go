@@ -47,8 +47,8 @@ func ReadEnded(name string, b []byte) ([]string, error) {
 	return codes, nil
 }
 
-// KeepEnded stores a spreadsheet of ended procedures for [Centre.PortalRecords], in place of the last one.
-func (c *Centre) KeepEnded(ctx context.Context, name string, b []byte) error {
+// KeepEnded stores a spreadsheet of ended procedures for [Console.PortalRecords], in place of the last one.
+func (c *Console) KeepEnded(ctx context.Context, name string, b []byte) error {
 	codes, err := ReadEnded(name, b)
 	if err != nil {
 		return err
@@ -59,8 +59,8 @@ func (c *Centre) KeepEnded(ctx context.Context, name string, b []byte) error {
 	return c.keep(ctx, "ended", upload{Name: name, Ended: codes})
 }
 
-// KeepRecords stores a file of the National Portal's records for [Centre.PortalRecords], in place of the last one.
-func (c *Centre) KeepRecords(ctx context.Context, name string, b []byte) error {
+// KeepRecords stores a file of the National Portal's records for [Console.PortalRecords], in place of the last one.
+func (c *Console) KeepRecords(ctx context.Context, name string, b []byte) error {
 	values := splitValues(b)
 	isLong := func(value []byte) bool { return jsonValues(value) > maxValues }
 	if len(values) > maxUploaded || jsonValues(b) > 5*maxValues || slices.ContainsFunc(values, isLong) {
@@ -94,18 +94,18 @@ func splitValues(b []byte) [][]byte {
 	return [][]byte{b}
 }
 
-func (c *Centre) keep(ctx context.Context, kind string, u upload) error {
+func (c *Console) keep(ctx context.Context, kind string, u upload) error {
 	u.At = c.Now().UnixMilli()
 	return lifecycle.Put(ctx, c.Store, uploads, kind, u)
 }
 
-func (c *Centre) recentUploads() (all []upload, err error) {
+func (c *Console) recentUploads() (all []upload, err error) {
 	all, err = lifecycle.List(c.Store, uploads, "", 2)
 	return slices.DeleteFunc(all, func(u upload) bool { return c.Now().Sub(time.UnixMilli(u.At)) > uploadLife }), err
 }
 
-// PortalSources says when the sources of [Centre.PortalRecords] came, by the name of the file. The bridge's is "".
-func (c *Centre) PortalSources() (map[string]time.Time, error) {
+// PortalSources says when the sources of [Console.PortalRecords] came, by the name of the file. The bridge's is "".
+func (c *Console) PortalSources() (map[string]time.Time, error) {
 	files, err := c.recentUploads()
 	if err != nil {
 		return nil, fmt.Errorf("read uploaded records: %w", err)
@@ -126,7 +126,7 @@ func (c *Centre) PortalSources() (map[string]time.Time, error) {
 
 // PortalRecords reads what this node's bridge has fetched, and what editors have uploaded in the last 30 days.
 // A fetched record has the date of its fetch, because the service gives none and answers with what holds.
-func (c *Centre) PortalRecords(t catalogue.Tables) (records catalogue.Catalogue, ended []string, _ error) {
+func (c *Console) PortalRecords(t catalogue.Tables) (records catalogue.Catalogue, ended []string, _ error) {
 	files, err := c.recentUploads()
 	if err != nil {
 		return records, nil, fmt.Errorf("read uploaded records: %w", err)

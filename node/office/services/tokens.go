@@ -15,7 +15,7 @@ import (
 const forgetEvery = 30 * 24 * time.Hour
 
 // formTokens declares the job that forgets the use of expired forms.
-func formTokens(office *env.Premises) module.Module {
+func formTokens(office *env.Env) module.Module {
 	const name = "forms/sweep"
 	sweep := func(ctx context.Context) error {
 		if !office.Clock.MaySweep() {

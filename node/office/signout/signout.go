@@ -37,7 +37,7 @@ func Module(o *office.Office) module.Module {
 // Tell ends a voucher at the office of its sign-in, at the centre, and at the offices of the person's dossiers. A page
 // waits only a moment for that. An office that is unreachable is not told later.
 func Tell(ctx context.Context, o *office.Office, voucher string) {
-	v, err := o.Premises.Voucher(voucher)
+	v, err := o.Env.Voucher(voucher)
 	if err != nil || !o.Strict() {
 		return
 	}

@@ -92,7 +92,7 @@ func (r *Register) ask(ctx context.Context, office, code string) (Case, error) {
 	}
 	first := r.Routes.Addressee(office)
 	c, err := from(first)
-	keeper := string(custody.Of(r.Premises, directory.OfficeCode(office)).Keeper())
+	keeper := string(custody.Of(r.Env, directory.OfficeCode(office)).Keeper())
 	if err == nil || keeper == first {
 		return c, err
 	}

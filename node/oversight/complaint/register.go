@@ -24,9 +24,9 @@ import (
 // Register keeps the cases that an office holds or has sent. A token makes a repeat harmless; a refusal is
 // [motcua/node/dossier/form.Problems].
 type Register struct {
-	*env.Premises
+	*env.Env
 	Asker *peer.Asker
-	Press *printing.Press
+	Press *printing.Printer
 	Post  interface {
 		Commit(context.Context, ledger.Change) (string, error)
 		Send(ctx context.Context, c *ledger.Change, to, topic string, body any, files ...dossier.Attachment) error

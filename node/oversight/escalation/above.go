@@ -44,7 +44,7 @@ const (
 )
 
 // officeAbove is the nearest office above another that has a node, "" for none.
-func (w *Watch) officeAbove(code string) string {
+func (w *Service) officeAbove(code string) string {
 	o, _ := w.Directory.Office(directory.OfficeCode(code))
 	for range directory.MaxDepth {
 		parent, ok := w.Directory.Office(o.ParentOn(w.Today()))
@@ -61,7 +61,7 @@ func (w *Watch) officeAbove(code string) string {
 
 // nodeOf is an office if it has a node, or else the one of its own level that works in its place: the provincial
 // centre for the province. It passes over the office but.
-func (w *Watch) nodeOf(o directory.Office, but directory.OfficeCode) string {
+func (w *Service) nodeOf(o directory.Office, but directory.OfficeCode) string {
 	all := []replication.Name{replication.Name(o.Code)}
 	if w.Offices != nil {
 		all = append(all, sorting.Sorted(w.Offices())...)
@@ -79,7 +79,7 @@ func (w *Watch) nodeOf(o directory.Office, but directory.OfficeCode) string {
 }
 
 // tellAbove sends each office above its list, where that has changed and the one before has left.
-func (w *Watch) tellAbove(ctx context.Context, s survey) error {
+func (w *Service) tellAbove(ctx context.Context, s survey) error {
 	lists, before := map[string][]stall.Case{}, map[string]told{}
 	for _, x := range s.rows {
 		for _, c := range x.cases {
@@ -109,7 +109,7 @@ func (w *Watch) tellAbove(ctx context.Context, s survey) error {
 }
 
 // copyForCentres gives the list of an office also to the one that works in its place.
-func (w *Watch) copyForCentres(lists map[string][]stall.Case) {
+func (w *Service) copyForCentres(lists map[string][]stall.Case) {
 	for above, all := range maps.Clone(lists) {
 		o, _ := w.Directory.Office(directory.OfficeCode(above))
 		centre := w.nodeOf(o, o.Code)
@@ -121,7 +121,7 @@ func (w *Watch) copyForCentres(lists map[string][]stall.Case) {
 	}
 }
 
-func (w *Watch) tell(ctx context.Context, to string, all []stall.Case, last told) error {
+func (w *Service) tell(ctx context.Context, to string, all []stall.Case, last told) error {
 	var ids []byte
 	for _, c := range all {
 		ids = append(ids, c.Stall.ID()...)
@@ -149,7 +149,7 @@ func (w *Watch) tell(ctx context.Context, to string, all []stall.Case, last told
 }
 
 // Take is the [ledger.Reader] of Topic.
-func (w *Watch) Take(_ context.Context, from string, l List) (ledger.Change, error) {
+func (w *Service) Take(_ context.Context, from string, l List) (ledger.Change, error) {
 	if len(l.Cases) > maxTold || slices.ContainsFunc(l.Cases, func(c stall.Case) bool { return c.By != from }) {
 		return ledger.Change{}, message.Refuse("an office raises its own cases, and no more than a list holds", nil)
 	}
@@ -163,7 +163,7 @@ func (w *Watch) Take(_ context.Context, from string, l List) (ledger.Change, err
 }
 
 // FromBelow returns to a head what has been raised to this office, the oldest first.
-func (w *Watch) FromBelow(a directory.Account) (all []stall.Case, err error) {
+func (w *Service) FromBelow(a directory.Account) (all []stall.Case, err error) {
 	if !w.IsHead(a) {
 		return nil, nil
 	}

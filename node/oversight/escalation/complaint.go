@@ -10,7 +10,7 @@ import (
 
 // lateComplaints are feedback and complaints that are past their date. Each gets a row that is stored nowhere, with
 // its reference in the place of a code.
-func (w *Watch) lateComplaints() (out []*watched, err error) {
+func (w *Service) lateComplaints() (out []*watched, err error) {
 	late, err := w.Complaints.Overdue()
 	if err != nil || len(late) == 0 {
 		return nil, err
@@ -30,7 +30,7 @@ func (w *Watch) lateComplaints() (out []*watched, err error) {
 }
 
 // raisedComplaints are the cases of the last sweep whose complaints are still late.
-func (w *Watch) raisedComplaints() (out []Raised, err error) {
+func (w *Service) raisedComplaints() (out []Raised, err error) {
 	late, err := w.lateComplaints()
 	for _, x := range late {
 		if before := w.survey().rows[x.row.Chain]; before != nil && slices.Equal(before.stalls, x.stalls) {

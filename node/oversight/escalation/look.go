@@ -22,13 +22,13 @@ type stamp struct {
 	day                  directory.Date
 }
 
-func (w *Watch) stampOf(r *store.Row, today directory.Date) stamp {
+func (w *Service) stampOf(r *store.Row, today directory.Date) stamp {
 	return stamp{r.Updated, r.Due, r.Status, r.Step, r.Bucket, w.Directory.Number(), today}
 }
 
 // look returns a row with its waits, and with those of its earlier cases that still stand. It reads the chain only
 // where something has changed. Before may be nil.
-func (w *Watch) look(r *store.Row, before *watched, today directory.Date) (*watched, error) {
+func (w *Service) look(r *store.Row, before *watched, today directory.Date) (*watched, error) {
 	x := &watched{row: r, stamp: w.stampOf(r, today)}
 	if before != nil && before.stamp == x.stamp && !before.unsure {
 		x.stalls, x.cases = before.stalls, before.cases
@@ -47,13 +47,13 @@ func (w *Watch) look(r *store.Row, before *watched, today directory.Date) (*watc
 	return x, nil
 }
 
-func (w *Watch) ladder() (stall.Ladder, error) {
+func (w *Service) ladder() (stall.Ladder, error) {
 	days, err := w.Days()
-	hours := env.AnnexOn[stall.Hours](w.Premises, stall.Annex, w.Today(), stall.Builtin())
+	hours := env.AnnexOn[stall.Hours](w.Env, stall.Annex, w.Today(), stall.Builtin())
 	return stall.Ladder{Days: days, Hours: hours}, err
 }
 
-func (w *Watch) findWaits(x *watched) error {
+func (w *Service) findWaits(x *watched) error {
 	r := x.row
 	if b := ledger.Bucket(r.Bucket); b == ledger.BucketReturn && !r.Unsigned || b == ledger.BucketAsked {
 		return nil
@@ -83,7 +83,7 @@ func (w *Watch) findWaits(x *watched) error {
 }
 
 // delivered is false while the parcel of a request waits here, where it was refused, and where that is not known.
-func (w *Watch) delivered(child digest.Digest) (yes bool) {
+func (w *Service) delivered(child digest.Digest) (yes bool) {
 	err := w.Store.View(func(t *store.Tx) error {
 		out, sent, err := ledger.LastSent(t, message.KindRequest, child)
 		yes = err == nil && (!sent || ledger.Acknowledged(out))
@@ -113,7 +113,7 @@ func unanswered(r store.Row) bool {
 }
 
 // sentElsewhere returns the rows of submissions to other offices that have no answer.
-func (w *Watch) sentElsewhere(ctx context.Context) (out []*store.Row, err error) {
+func (w *Service) sentElsewhere(ctx context.Context) (out []*store.Row, err error) {
 	err = w.Store.View(func(t *store.Tx) error {
 		if err := w.portal.read(ctx, t, w.Now()); err != nil {
 			return err

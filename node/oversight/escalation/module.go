@@ -10,7 +10,7 @@ import (
 )
 
 // Module declares the watch on dossiers that stand still.
-func (w *Watch) Module() module.Module {
+func (w *Service) Module() module.Module {
 	return module.Module{
 		Name:      "watch",
 		Jobs:      w.Jobs,

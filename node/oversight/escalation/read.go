@@ -25,14 +25,14 @@ type Raised struct {
 }
 
 // heads tells whether a head is one in the field of a case.
-func (w *Watch) heads(a directory.Account, c stall.Case) bool {
+func (w *Service) heads(a directory.Account, c stall.Case) bool {
 	p, _ := w.Catalogue.Procedure(c.Procedure, c.Version)
 	return c.Stall.Kind == stall.Unheeded || w.Rights.Sees(a, p) && w.IsHead(a.In(p.Field))
 }
 
 // To returns what is raised to somebody, the oldest first: one's own work, and for a head all that has reached
 // that level. What was done since the last sweep is left out.
-func (w *Watch) To(a directory.Account) (out []Raised, err error) {
+func (w *Service) To(a directory.Account) (out []Raised, err error) {
 	s := w.survey()
 	if len(s.byCode) == 0 {
 		return nil, nil
@@ -70,7 +70,7 @@ func (w *Watch) To(a directory.Account) (out []Raised, err error) {
 }
 
 // standing are the cases of the last sweep that a row still has.
-func (w *Watch) standing(r *store.Row, before *watched, today directory.Date) []stall.Case {
+func (w *Service) standing(r *store.Row, before *watched, today directory.Date) []stall.Case {
 	if before == nil || len(before.cases) == 0 {
 		return nil
 	}
@@ -82,7 +82,7 @@ func (w *Watch) standing(r *store.Row, before *watched, today directory.Date) []
 }
 
 // Here returns the cases that this office has raised of the dossier with a code, or the complaint with a reference.
-func (w *Watch) Here(code string) (out []stall.Case) {
+func (w *Service) Here(code string) (out []stall.Case) {
 	for _, before := range w.survey().byCode[code] {
 		if before.cases[0].Stall.Kind == stall.Unheeded {
 			return before.cases
@@ -98,13 +98,13 @@ func (w *Watch) Here(code string) (out []stall.Case) {
 }
 
 // Serve is the [peer.Server] of Topic.
-func (w *Watch) Serve(_ context.Context, _, code string) ([]stall.Case, error) {
+func (w *Service) Serve(_ context.Context, _, code string) ([]stall.Case, error) {
 	return w.Here(code), nil
 }
 
 // Of returns the cases of a dossier: those raised here, and those of other offices that answer at once. The caller
 // has checked who asks.
-func (w *Watch) Of(ctx context.Context, code string, offices ...directory.OfficeCode) []stall.Case {
+func (w *Service) Of(ctx context.Context, code string, offices ...directory.OfficeCode) []stall.Case {
 	ctx, cancel := context.WithTimeout(ctx, env.HurriedTime)
 	defer cancel()
 	answers := make([][]stall.Case, len(offices))
@@ -120,6 +120,6 @@ func (w *Watch) Of(ctx context.Context, code string, offices ...directory.Office
 }
 
 // Ever returns all that was raised of a chain here, in order. The caller has checked who asks.
-func (w *Watch) Ever(chain digest.Digest) ([]stall.Case, error) {
+func (w *Service) Ever(chain digest.Digest) ([]stall.Case, error) {
 	return lifecycle.List(w.Store, cases, chain.String(), maxShown)
 }

@@ -31,9 +31,9 @@ const (
 // cases has all that were ever raised here, by the chain of their row and the ID of their stall.
 const cases store.Book[stall.Case] = "watch/cases"
 
-// Watch looks after the work of one office. It is safe for concurrent use.
-type Watch struct {
-	*env.Premises
+// Service looks after the work of one office. It is safe for concurrent use.
+type Service struct {
+	*env.Env
 	Ledger *ledger.Ledger
 	Asker  *peer.Asker
 	Post   interface {
@@ -73,19 +73,19 @@ type watched struct {
 	unsure bool
 }
 
-func (w *Watch) survey() survey {
+func (w *Service) survey() survey {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	return w.last
 }
 
 // Jobs sweep.
-func (w *Watch) Jobs() []job.Job {
+func (w *Service) Jobs() []job.Job {
 	return []job.Job{job.Every("oversight/escalation", sweepEvery, w.Sweep)}
 }
 
 // Sweep raises what is due, and tells the offices above. A dossier that cannot be read does not stop the others.
-func (w *Watch) Sweep(ctx context.Context) error {
+func (w *Service) Sweep(ctx context.Context) error {
 	w.sweeping.Lock()
 	defer w.sweeping.Unlock()
 	rows, err := w.Ledger.InProgress()
@@ -121,7 +121,7 @@ func (w *Watch) Sweep(ctx context.Context) error {
 
 // climb is the raising of one sweep.
 type climb struct {
-	watch   *Watch
+	watch   *Service
 	now     int64
 	above   map[string]string     // by office
 	changed map[string]stall.Case // by name in the book
@@ -163,7 +163,7 @@ func (c climb) caseOf(name string, s stall.Stall, known []stall.Case) (old stall
 	return old, ledger.UnlessDamaged(err)
 }
 
-func (w *Watch) keep(ctx context.Context, changed map[string]stall.Case) error {
+func (w *Service) keep(ctx context.Context, changed map[string]stall.Case) error {
 	for names := range slices.Chunk(slices.Collect(maps.Keys(changed)), perCommit) {
 		err := w.Store.Update(ctx, func(t *store.Tx) (err error) {
 			for _, name := range names {

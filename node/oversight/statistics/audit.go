@@ -24,7 +24,7 @@ func (ct *Counter) audits() []consistency.Check {
 
 // audit holds the index that all statistics are counted from against the signed chains.
 func (ct *Counter) audit(ctx context.Context, scope consistency.Scope, f *consistency.Findings) error {
-	err := finding.ByDossier(ct.Premises, scope, func(t *store.Tx, row store.Row) error {
+	err := finding.ByDossier(ct.Env, scope, func(t *store.Tx, row store.Row) error {
 		if ready, err := t.Rows().Rebuilt(); !ready {
 			return err
 		}

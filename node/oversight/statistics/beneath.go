@@ -57,7 +57,7 @@ func (ct *Counter) mirroredMonths() (out [directory.MaxMonths]indicator.Count, e
 	}
 
 	all := indicator.Period{From: months[len(months)-1].From, Until: months[0].Until}
-	err = bridge.Lists{Premises: ct.Premises}.EachReported(all, func(m bridge.Mirror, _ indicator.Cells) {
+	err = bridge.Lists{Env: ct.Env}.EachReported(all, func(m bridge.Mirror, _ indicator.Cells) {
 		for before, p := range months {
 			out[before].Add(m.Cells(p))
 		}

@@ -19,7 +19,7 @@ import (
 
 // Counter counts what an office has received and settled, for its head and for the directory.
 type Counter struct {
-	*env.Premises
+	*env.Env
 	Ledger  *ledger.Ledger
 	Numbers Numbers
 	Lists   interface {

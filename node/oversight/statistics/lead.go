@@ -19,7 +19,7 @@ import (
 
 // Definitions are the forms and the index for a period that ends on a day.
 func (ct *Counter) Definitions(on directory.Date) indicator.Definitions {
-	return env.AnnexOn[indicator.Definitions](ct.Premises, indicator.Annex, on, indicator.Builtin())
+	return env.AnnexOn[indicator.Definitions](ct.Env, indicator.Annex, on, indicator.Builtin())
 }
 
 // Quality is how well an office has served in a period.

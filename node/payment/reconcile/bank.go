@@ -56,7 +56,7 @@ func (c Contact) Words(l i18n.Lang) string {
 const cursors store.Book[string] = "credit/cursors" // by bank and account
 
 // Connect has a bank asked from now on, none for nil.
-func (cs *Credits) Connect(b Bank) {
+func (cs *Service) Connect(b Bank) {
 	atom.Store(&cs.bank, &b)
 	atom.Store(&cs.feed, nil)
 	atom.Store(&cs.contact, &Contact{Connected: b != nil})
@@ -64,14 +64,14 @@ func (cs *Credits) Connect(b Bank) {
 }
 
 // Contact tells how the last call to the bank went.
-func (cs *Credits) Contact() Contact {
+func (cs *Service) Contact() Contact {
 	if c := atom.Load(&cs.contact); c != nil {
 		return *c
 	}
 	return Contact{}
 }
 
-func (cs *Credits) askBank(ctx context.Context) {
+func (cs *Service) askBank(ctx context.Context) {
 	b, before := atom.Load(&cs.bank), atom.Load(&cs.contact)
 	if b == nil || *b == nil {
 		return
@@ -87,7 +87,7 @@ func (cs *Credits) askBank(ctx context.Context) {
 }
 
 // fetch asks about the office's account, and about those of the last month.
-func (cs *Credits) fetch(ctx context.Context, b Bank) error {
+func (cs *Service) fetch(ctx context.Context, b Bank) error {
 	accounts, err := cs.recentAccounts()
 	for i, a := range accounts {
 		if a.Number != "" {
@@ -99,7 +99,7 @@ func (cs *Credits) fetch(ctx context.Context, b Bank) error {
 	return err
 }
 
-func (cs *Credits) fetchAccount(ctx context.Context, b Bank, a payment.AccountSet) error {
+func (cs *Service) fetchAccount(ctx context.Context, b Bank, a payment.AccountSet) error {
 	after, err := lifecycle.Get(cs.Store, cursors, a.Bank+a.Number)
 	if err != nil {
 		return err

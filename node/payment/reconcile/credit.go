@@ -108,11 +108,11 @@ func (c Credit) update(t *store.Tx, change func(stored *Credit)) error {
 	return stored.put(t)
 }
 
-// Credits keeps an office's credits.
-type Credits struct {
-	*env.Premises
+// Service keeps an office's credits.
+type Service struct {
+	*env.Env
 	Ledger *ledger.Ledger
-	Till   *payment.Till
+	Till   *payment.Service
 	Payer  interface {
 		// Pay records a transfer, as an officer or, for the zero account, as the node. It calls note in that commit.
 		Pay(ctx context.Context, by directory.Account, h ledger.Held, amount uint64,
@@ -133,7 +133,7 @@ type Credits struct {
 }
 
 // Arrive is what a notice changes: nothing, if it has come before.
-func (cs *Credits) Arrive(_ context.Context, n Notice) (ledger.Change, error) {
+func (cs *Service) Arrive(_ context.Context, n Notice) (ledger.Change, error) {
 	return ledger.Change{Extra: func(t *store.Tx) error { cs.wake.Send(); return keep(t, n) }}, nil
 }
 
@@ -145,7 +145,7 @@ func keep(t *store.Tx, n Notice) error {
 }
 
 // Jobs ask the bank and book what is open.
-func (cs *Credits) Jobs() []job.Job {
+func (cs *Service) Jobs() []job.Job {
 	const commitTime = 200 * time.Millisecond // the wake-up comes from within a commit
 	return []job.Job{
 		{Name: "payment/transfers", Step: cs.step, Wake: cs.wake.Sent, Gather: commitTime},
@@ -153,7 +153,7 @@ func (cs *Credits) Jobs() []job.Job {
 	}
 }
 
-func (cs *Credits) rebuildJob() job.Job {
+func (cs *Service) rebuildJob() job.Job {
 	once := func(ctx context.Context) error {
 		return cmp.Or(errors.Join(cs.RebuildTakings(ctx), cs.reopenAll(ctx)), job.ErrDone)
 	}
@@ -161,8 +161,8 @@ func (cs *Credits) rebuildJob() job.Job {
 	return job.Job{Name: "payment/rebuild", Do: once, Retry: retry, Patient: true}
 }
 
-// RebuildTakings is [payment.Till.RebuildTakings], with the credits as its last source.
-func (cs *Credits) RebuildTakings(ctx context.Context) error {
+// RebuildTakings is [payment.Service.RebuildTakings], with the credits as its last source.
+func (cs *Service) RebuildTakings(ctx context.Context) error {
 	return cs.Till.RebuildTakings(ctx, payment.SourceOf(credits, func(t *store.Tx, c Credit) (err error) {
 		for _, u := range c.Uses {
 			err = errors.Join(err, cs.Till.RebuildTransfer(t, u.Chain, u.Receipt, u.Amount, c.Notice.At))
@@ -171,7 +171,7 @@ func (cs *Credits) RebuildTakings(ctx context.Context) error {
 	}))
 }
 
-func (cs *Credits) step(ctx context.Context) (time.Duration, error) {
+func (cs *Service) step(ctx context.Context) (time.Duration, error) {
 	cs.askBank(ctx)
 	err := cs.bookOpen(ctx)
 	if cs.Contact().Connected {
@@ -181,14 +181,14 @@ func (cs *Credits) step(ctx context.Context) (time.Duration, error) {
 }
 
 // Turn does once what the jobs do again and again. It does not wait for a feed's turn.
-func (cs *Credits) Turn(ctx context.Context) error {
+func (cs *Service) Turn(ctx context.Context) error {
 	cs.askBank(ctx)
 	cs.readFeed(ctx)
 	return cs.bookOpen(ctx)
 }
 
 // bookOpen tries a credit for a month: its fee may be charged after it came.
-func (cs *Credits) bookOpen(ctx context.Context) error {
+func (cs *Service) bookOpen(ctx context.Context) error {
 	if numbering.AwaitsAnswer(cs.Store, cs.Now()) { // its receipt would skip numbers
 		return nil
 	}
@@ -224,7 +224,7 @@ func get(in payment.Books, name string) (c Credit, err error) {
 }
 
 // change calls f with a credit, if it is open.
-func (cs *Credits) change(name string, f func(Credit) error) error {
+func (cs *Service) change(name string, f func(Credit) error) error {
 	cs.booking.Lock()
 	defer cs.booking.Unlock()
 	c, in, err := cs.find(name)
@@ -238,7 +238,7 @@ func (cs *Credits) change(name string, f func(Credit) error) error {
 }
 
 // match books a credit for the one dossier that it names, or notes why not.
-func (cs *Credits) match(ctx context.Context, c Credit) error {
+func (cs *Service) match(ctx context.Context, c Credit) error {
 	if c.Why == takenBack().Message { // its text has misled once
 		return nil
 	}
@@ -263,7 +263,7 @@ func (cs *Credits) match(ctx context.Context, c Credit) error {
 }
 
 // named lists the codes in a notice: of this office, and of those whose dossiers it has taken over.
-func (cs *Credits) named(n Notice) []string {
+func (cs *Service) named(n Notice) []string {
 	if n.Source == Platform {
 		if _, err := cs.Ledger.RowByCode("pay", n.Submission, cs.Ledger.AnswersFor); err == nil {
 			return []string{n.Submission}
@@ -273,13 +273,13 @@ func (cs *Credits) named(n Notice) []string {
 	return cs.codeFinder()(n.Text)
 }
 
-// codeFinder returns what [Credits.named] does for the text of a transfer.
-func (cs *Credits) codeFinder() func(text string) []string {
+// codeFinder returns what [Service.named] does for the text of a transfer.
+func (cs *Service) codeFinder() func(text string) []string {
 	find := cs.mentionFinder()
 	return func(text string) []string { return codesOf(find(text)) }
 }
 
-func (cs *Credits) mentionFinder() func(text string) []mention {
+func (cs *Service) mentionFinder() func(text string) []mention {
 	offices := []directory.OfficeCode{cs.Code}
 	var finders []func(string) []mention
 	for i := 0; i < len(offices); i++ {
@@ -302,7 +302,7 @@ func (cs *Credits) mentionFinder() func(text string) []mention {
 }
 
 // target loads a dossier that can take a credit. It also returns its payment that is this very money, if any.
-func (cs *Credits) target(by directory.Account, c Credit, code string) (ledger.Held, *dossier.Payment, error) {
+func (cs *Service) target(by directory.Account, c Credit, code string) (ledger.Held, *dossier.Payment, error) {
 	h, err := cs.load(code)
 	if err != nil {
 		return h, nil, err
@@ -329,7 +329,7 @@ func (cs *Credits) target(by directory.Account, c Credit, code string) (ledger.H
 }
 
 // book pays what a dossier owes, as far as the credit goes.
-func (cs *Credits) book(ctx context.Context, by directory.Account, c Credit, code string) error {
+func (cs *Service) book(ctx context.Context, by directory.Account, c Credit, code string) error {
 	h, seen, err := cs.target(by, c, code)
 	if err != nil {
 		return err
@@ -355,7 +355,7 @@ func (cs *Credits) book(ctx context.Context, by directory.Account, c Credit, cod
 	return err
 }
 
-func (cs *Credits) load(code string) (ledger.Held, error) {
+func (cs *Service) load(code string) (ledger.Held, error) {
 	row, err := cs.Ledger.RowByCode("pay", code, cs.Ledger.AnswersFor)
 	if c := directory.CodeOf(err); c == directory.NotFound || c == directory.Invalid || err == nil && row.Code == "" {
 		err = refusal("credit.no_dossier")

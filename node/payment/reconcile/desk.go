@@ -12,12 +12,12 @@ import (
 )
 
 // MaySee tells whether somebody takes money, or answers for it.
-func (cs *Credits) MaySee(a directory.Account) bool {
+func (cs *Service) MaySee(a directory.Account) bool {
 	roles := cs.Roles(a)
 	return slices.Contains(roles, directory.DeskOfficer) || slices.Contains(roles, directory.Signatory)
 }
 
-func (cs *Credits) require(a directory.Account) error {
+func (cs *Service) require(a directory.Account) error {
 	if cs.MaySee(a) {
 		return nil
 	}
@@ -25,12 +25,12 @@ func (cs *Credits) require(a directory.Account) error {
 }
 
 // Unbooked lists the open credits, the oldest first.
-func (cs *Credits) Unbooked(a directory.Account) ([]Credit, error) {
+func (cs *Service) Unbooked(a directory.Account) ([]Credit, error) {
 	return cs.UnbookedIn(cs.Till.Books(""), a)
 }
 
 // UnbookedIn is Unbooked for the books of any office.
-func (cs *Credits) UnbookedIn(books payment.Books, a directory.Account) ([]Credit, error) {
+func (cs *Service) UnbookedIn(books payment.Books, a directory.Account) ([]Credit, error) {
 	if err := cs.require(a); err != nil {
 		return nil, err
 	}
@@ -38,12 +38,12 @@ func (cs *Credits) UnbookedIn(books payment.Books, a directory.Account) ([]Credi
 }
 
 // OfDay lists all credits of a day.
-func (cs *Credits) OfDay(a directory.Account, day directory.Date) ([]Credit, error) {
+func (cs *Service) OfDay(a directory.Account, day directory.Date) ([]Credit, error) {
 	return cs.OfDayIn(cs.Till.Books(""), a, day)
 }
 
 // OfDayIn is OfDay for the books of any office.
-func (cs *Credits) OfDayIn(books payment.Books, a directory.Account, day directory.Date) ([]Credit, error) {
+func (cs *Service) OfDayIn(books payment.Books, a directory.Account, day directory.Date) ([]Credit, error) {
 	if err := cs.require(a); err != nil {
 		return nil, err
 	}
@@ -51,12 +51,12 @@ func (cs *Credits) OfDayIn(books payment.Books, a directory.Account, day directo
 }
 
 // Get returns a credit by the name of its notice.
-func (cs *Credits) Get(a directory.Account, name string) (Credit, error) {
+func (cs *Service) Get(a directory.Account, name string) (Credit, error) {
 	return cs.GetIn(cs.Till.Books(""), a, name)
 }
 
 // GetIn is Get for the books of any office.
-func (cs *Credits) GetIn(books payment.Books, a directory.Account, name string) (Credit, error) {
+func (cs *Service) GetIn(books payment.Books, a directory.Account, name string) (Credit, error) {
 	if err := cs.require(a); err != nil {
 		return Credit{}, err
 	}
@@ -64,7 +64,7 @@ func (cs *Credits) GetIn(books payment.Books, a directory.Account, name string) 
 }
 
 // Assign books a credit for a dossier, named by its code or reference. A refusal is a *dossier.Rule.
-func (cs *Credits) Assign(ctx context.Context, a directory.Account, name, code string) error {
+func (cs *Service) Assign(ctx context.Context, a directory.Account, name, code string) error {
 	if err := cs.require(a); err != nil {
 		return err
 	}
@@ -72,7 +72,7 @@ func (cs *Credits) Assign(ctx context.Context, a directory.Account, name, code s
 }
 
 // typedCode returns the code of a reference, and any other text unchanged.
-func (cs *Credits) typedCode(typed string) string {
+func (cs *Service) typedCode(typed string) string {
 	if codes := cs.named(Notice{Text: typed}); len(codes) == 1 {
 		return codes[0]
 	}
@@ -80,7 +80,7 @@ func (cs *Credits) typedCode(typed string) string {
 }
 
 // Settle takes the rest of a credit off the list: it was given back, or is no fee.
-func (cs *Credits) Settle(ctx context.Context, a directory.Account, name, reason string) error {
+func (cs *Service) Settle(ctx context.Context, a directory.Account, name, reason string) error {
 	if err := cs.require(a); err != nil {
 		return err
 	}

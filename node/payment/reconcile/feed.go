@@ -24,7 +24,7 @@ type Feed interface {
 }
 
 // Follow has a feed read in the place of any bank or feed before.
-func (cs *Credits) Follow(f Feed) {
+func (cs *Service) Follow(f Feed) {
 	atom.Store(&cs.bank, nil)
 	atom.Store(&cs.feed, &f)
 	atom.Store(&cs.contact, &Contact{Connected: true, Provider: f.Name()})
@@ -32,7 +32,7 @@ func (cs *Credits) Follow(f Feed) {
 }
 
 // followFeed is a job of its own, for booking must not make the feed miss its turn.
-func (cs *Credits) followFeed(ctx context.Context) (time.Duration, error) {
+func (cs *Service) followFeed(ctx context.Context) (time.Duration, error) {
 	f := atom.Load(&cs.feed)
 	if f == nil {
 		return time.Hour, nil
@@ -44,7 +44,7 @@ func (cs *Credits) followFeed(ctx context.Context) (time.Duration, error) {
 	return max((*f).Wait(), time.Second), nil
 }
 
-func (cs *Credits) readFeed(ctx context.Context) {
+func (cs *Service) readFeed(ctx context.Context) {
 	f, before := atom.Load(&cs.feed), atom.Load(&cs.contact)
 	accounts, err := cs.Accounts()
 	if f == nil || err == nil && len(accounts) == 0 {
@@ -60,7 +60,7 @@ func (cs *Credits) readFeed(ctx context.Context) {
 	atom.CompareAndSwap(&cs.contact, before, &c)
 }
 
-func (cs *Credits) fetchFeed(ctx context.Context, f Feed, accounts []string) error {
+func (cs *Service) fetchFeed(ctx context.Context, f Feed, accounts []string) error {
 	after, err := lifecycle.Get(cs.Store, cursors, f.Name())
 	if err != nil {
 		return err
@@ -74,7 +74,7 @@ func (cs *Credits) fetchFeed(ctx context.Context, f Feed, accounts []string) err
 }
 
 // Accounts returns the numbers of the office's account and of those that were replaced within the last month.
-func (cs *Credits) Accounts() (numbers []string, _ error) {
+func (cs *Service) Accounts() (numbers []string, _ error) {
 	all, err := cs.recentAccounts()
 	for _, a := range all {
 		if a.Number != "" && !slices.Contains(numbers, a.Number) {
@@ -85,7 +85,7 @@ func (cs *Credits) Accounts() (numbers []string, _ error) {
 }
 
 // recentAccounts has the last one first. Slips with the numbers of the others are still about.
-func (cs *Credits) recentAccounts() ([]payment.AccountSet, error) {
+func (cs *Service) recentAccounts() ([]payment.AccountSet, error) {
 	all, _, err := cs.Till.FeeAccounts()
 	old := slices.IndexFunc(all, func(a payment.AccountSet) bool {
 		return cs.Now().Sub(time.UnixMilli(a.At)) > 31*24*time.Hour

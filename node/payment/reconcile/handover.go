@@ -18,7 +18,7 @@ import (
 const PassedTopic = "credit/passed"
 
 // passOn passes on a credit whose dossier a successor has acknowledged. It is false for any other.
-func (cs *Credits) passOn(ctx context.Context, c Credit) (bool, error) {
+func (cs *Service) passOn(ctx context.Context, c Credit) (bool, error) {
 	codes := cs.named(c.Notice)
 	if !cs.HasClosed() || len(c.Uses) > 0 || len(codes) != 1 {
 		return false, nil
@@ -42,7 +42,7 @@ func (cs *Credits) passOn(ctx context.Context, c Credit) (bool, error) {
 }
 
 // TakePassed is the [ledger.Reader] of PassedTopic.
-func (cs *Credits) TakePassed(ctx context.Context, from string, n Notice) (ledger.Change, error) {
+func (cs *Service) TakePassed(ctx context.Context, from string, n Notice) (ledger.Change, error) {
 	if !cs.IsClosed(directory.OfficeCode(from)) || !cs.Routes.SpeaksFor(string(cs.Code), from) || n.ID == "" {
 		return ledger.Change{}, message.Refuse("only an office that this one took over passes on a transfer", nil)
 	}
@@ -61,7 +61,7 @@ func booksOf(t *store.Tx, name string) *store.Tx {
 }
 
 // find returns a credit of the own or inherited books, and those books.
-func (cs *Credits) find(name string) (c Credit, in payment.Books, err error) {
+func (cs *Service) find(name string) (c Credit, in payment.Books, err error) {
 	err = cs.Store.View(func(t *store.Tx) error {
 		in = cs.Till.Books(directory.OfficeCode(booksOf(t, name).InheritedFrom()))
 		return nil

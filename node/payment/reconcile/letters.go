@@ -10,7 +10,7 @@ import (
 )
 
 // lacksLetters tells whether a dossier's slip had check letters, and a transfer names the dossier without them.
-func (cs *Credits) lacksLetters(n Notice, s dossier.State) bool {
+func (cs *Service) lacksLetters(n Notice, s dossier.State) bool {
 	reference := dossier.Reference(s.Code)
 	olderSlip := s.Origin == string(cs.Code) && directory.DateOf(env.Millis(s.Begun)) < cs.Till.LettersSince()
 	if n.Source == Platform || olderSlip || vietqr.PaymentCode(reference) == reference {
@@ -21,7 +21,7 @@ func (cs *Credits) lacksLetters(n Notice, s dossier.State) bool {
 
 // Suggested returns the code of the dossier that an open credit probably means, "" for none. If the check letters are
 // wrong, it prefers a dossier that they fit and that differs in one digit.
-func (cs *Credits) Suggested(c Credit) string {
+func (cs *Service) Suggested(c Credit) string {
 	if len(c.Uses) > 0 || c.Why == takenBack().Message {
 		return ""
 	}

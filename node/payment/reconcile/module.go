@@ -12,7 +12,7 @@ import (
 )
 
 // Module declares the credits that banks report.
-func (cs *Credits) Module() module.Module {
+func (cs *Service) Module() module.Module {
 	return module.Module{
 		Name: "credit",
 		Jobs: func() []job.Job { return append(cs.Jobs(), cs.rebuildJob()) },

@@ -17,7 +17,7 @@ type refunder = interface {
 }
 
 // Refunded is how much of a credit's use went back to the payer, in đồng; 0 if the dossier cannot be read.
-func (cs *Credits) Refunded(c Credit, u Use) uint64 {
+func (cs *Service) Refunded(c Credit, u Use) uint64 {
 	x, err := cs.transferOf(c, u)
 	if err != nil || x.credit == "" {
 		return 0
@@ -26,7 +26,7 @@ func (cs *Credits) Refunded(c Credit, u Use) uint64 {
 }
 
 // transferOf returns the transfer behind a use, zero for none.
-func (cs *Credits) transferOf(c Credit, u Use) (found transfer, err error) {
+func (cs *Service) transferOf(c Credit, u Use) (found transfer, err error) {
 	err = cs.Store.View(func(t *store.Tx) error {
 		_, s, err := ledger.ReadChain(t, u.Chain)
 		if err != nil {
@@ -46,7 +46,7 @@ func (cs *Credits) transferOf(c Credit, u Use) (found transfer, err error) {
 
 // Move takes back what a credit has paid for the dossier with the code from, and books the credit for another. If
 // that dossier cannot take it, nothing changes. A refusal is a *dossier.Rule.
-func (cs *Credits) Move(ctx context.Context, a directory.Account, acts refunder, name, from, to string) error {
+func (cs *Service) Move(ctx context.Context, a directory.Account, acts refunder, name, from, to string) error {
 	if err := cs.require(a); err != nil {
 		return err
 	}

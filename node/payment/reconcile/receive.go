@@ -19,7 +19,7 @@ import (
 const repeats store.Book[string] = "credit/repeats"
 
 // receive stores the transfers that are new, and returns how many they are. By is who gave them, if a person did.
-func (cs *Credits) receive(ctx context.Context, via, by string, all []Transfer) (added int, _ error) {
+func (cs *Service) receive(ctx context.Context, via, by string, all []Transfer) (added int, _ error) {
 	cs.booking.Lock()
 	defer cs.booking.Unlock()
 	all, err := cs.unseen(via, all)
@@ -59,7 +59,7 @@ func keepTransfer(t *store.Tx, via, by string, in Transfer, earlier *Credit) err
 }
 
 // unseen drops the transfers whose ids are known. A statement has no ids.
-func (cs *Credits) unseen(via string, all []Transfer) (out []Transfer, err error) {
+func (cs *Service) unseen(via string, all []Transfer) (out []Transfer, err error) {
 	if via == ViaStatement {
 		return all, nil
 	}
@@ -82,7 +82,7 @@ func (cs *Credits) unseen(via string, all []Transfer) (out []Transfer, err error
 }
 
 // findEarlier returns for each transfer the credit that is the same money, or nil.
-func (cs *Credits) findEarlier(via string, all []Transfer) ([]*Credit, error) {
+func (cs *Service) findEarlier(via string, all []Transfer) ([]*Credit, error) {
 	days := postingDays
 	if via == ViaStatement {
 		days = holidayDays
@@ -114,7 +114,7 @@ func (cs *Credits) findEarlier(via string, all []Transfer) ([]*Credit, error) {
 }
 
 // around lists the credits of the transfers' days, and of the days on which they may have been posted.
-func (cs *Credits) around(all []Transfer, days int) (out []Credit, _ error) {
+func (cs *Service) around(all []Transfer, days int) (out []Credit, _ error) {
 	read := map[directory.Date]bool{}
 	for _, in := range all {
 		for shift := -days; shift <= days; shift++ {
@@ -146,8 +146,8 @@ type Forecast struct {
 	Codes []string // of the dossiers that its text names
 }
 
-// Preview tells for each line of a statement what [Credits.Import] would do. It changes nothing.
-func (cs *Credits) Preview(a directory.Account, lines []Transfer) ([]Forecast, error) {
+// Preview tells for each line of a statement what [Service.Import] would do. It changes nothing.
+func (cs *Service) Preview(a directory.Account, lines []Transfer) ([]Forecast, error) {
 	if err := cs.require(a); err != nil {
 		return nil, err
 	}
@@ -162,7 +162,7 @@ func (cs *Credits) Preview(a directory.Account, lines []Transfer) ([]Forecast, e
 // Import stores the lines of a statement that were not reported before, and returns how many they are. The lines
 // need no ID. They are booked like any other transfer. While a second officer must confirm them, nothing is stored,
 // and the error is a *dossier.Rule.
-func (cs *Credits) Import(ctx context.Context, a directory.Account, lines []Transfer) (added int, _ error) {
+func (cs *Service) Import(ctx context.Context, a directory.Account, lines []Transfer) (added int, _ error) {
 	if err := cs.require(a); err != nil {
 		return 0, err
 	}
@@ -175,7 +175,7 @@ func (cs *Credits) Import(ctx context.Context, a directory.Account, lines []Tran
 }
 
 // confirmStatement shows a second officer every line that was not reported before.
-func (cs *Credits) confirmStatement(ctx context.Context, a directory.Account, lines []Transfer) error {
+func (cs *Service) confirmStatement(ctx context.Context, a directory.Account, lines []Transfer) error {
 	earlier, err := cs.findEarlier(ViaStatement, lines)
 	if err != nil || !slices.Contains(earlier, nil) {
 		return err

@@ -16,7 +16,7 @@ const clocksDiffer = 2 * 60 * 1000
 
 // recorded finds the payment that is this very money: the desk has seen it first, or the note of it was lost.
 // Where the money may be booked already but nothing proves it, it refuses, unless a person has checked.
-func (cs *Credits) recorded(h ledger.Held, b dossier.Bill, c Credit, checked bool) (*dossier.Payment, error) {
+func (cs *Service) recorded(h ledger.Held, b dossier.Bill, c Credit, checked bool) (*dossier.Payment, error) {
 	var all []dossier.Payment
 	var loss int64
 	var twin *dossier.Payment

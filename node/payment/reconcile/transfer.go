@@ -85,7 +85,7 @@ func Unreported(t *store.Tx, b dossier.Bill) (map[digest.Digest]uint64, error) {
 }
 
 // ReportedPast tells whether the bank has reported on a later day, in the books that t reads.
-func (cs *Credits) ReportedPast(t *store.Tx, day directory.Date) (past bool, _ error) {
+func (cs *Service) ReportedPast(t *store.Tx, day directory.Date) (past bool, _ error) {
 	next := day.AddDays(1)
 	if t.InheritedFrom() == "" && cs.Contact().Answered.After(next.Time()) {
 		return true, nil

@@ -42,7 +42,7 @@ func Of(root dossier.State, plan dossier.Plan) Fee {
 }
 
 // OfSheet returns the fee of a dossier as its applicant is told.
-func OfSheet(s *overview.Sheet) Fee { return feeOf(s.Bill, s.Returned != 0) }
+func OfSheet(s *overview.Overview) Fee { return feeOf(s.Bill, s.Returned != 0) }
 
 // OfChain is [Of] for a stored chain. It is zero for one that cannot be read, such as a destroyed one.
 func OfChain(l *ledger.Ledger, root digest.Digest) Fee {
@@ -103,7 +103,7 @@ func Given(d ledger.Tree) []dossier.Issue {
 }
 
 // Explain tells an applicant that a result is ready and waits for the fee. It is "" where none does.
-func Explain(l i18n.Lang, s *overview.Sheet) string {
+func Explain(l i18n.Lang, s *overview.Overview) string {
 	approved := s.Summary().Phase.ToReturn() && s.Outcome != dossier.Rejected
 	fee := OfSheet(s)
 	partWaits := slices.ContainsFunc(s.Parts, func(p overview.Part) bool {

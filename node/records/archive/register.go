@@ -19,7 +19,7 @@ import (
 
 // Register is that of one office. It is safe for concurrent use, but only one hand-over is worked on at a time.
 type Register struct {
-	*env.Premises
+	*env.Env
 	Ledger *ledger.Ledger
 }
 

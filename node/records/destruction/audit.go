@@ -32,7 +32,7 @@ func (s *Service) audit(_ context.Context, scope consistency.Scope, f *consisten
 	if err != nil || len(holding) == 0 {
 		return err
 	}
-	return finding.ByDossier(s.Premises, scope, func(_ *store.Tx, row store.Row) error {
+	return finding.ByDossier(s.Env, scope, func(_ *store.Tx, row store.Row) error {
 		if row.Grave == nil || row.Kind == store.RowChild {
 			return nil
 		}

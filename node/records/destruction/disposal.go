@@ -37,7 +37,7 @@ import (
 // Service is the disposal of one office's records. It is safe for concurrent use. A wrong input is refused with
 // [motcua/node/dossier/form.Problems].
 type Service struct {
-	*env.Premises
+	*env.Env
 	Ledger *ledger.Ledger
 	Rights *account.Rights
 	Eraser *erasure.Eraser

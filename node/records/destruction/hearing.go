@@ -42,7 +42,7 @@ const (
 const holdsTopic = "records/holds"
 
 func (s *Service) serveHolds(_ context.Context, from string, _ bool) (h hearing, err error) {
-	if err := reuse.RequireOffice(s.Premises, from); err != nil {
+	if err := reuse.RequireOffice(s.Env, from); err != nil {
 		return h, err
 	}
 	if status, err := tombstone.StatusOf(s.Store); err != nil || !status.CaughtUp() { // a hold may be missing

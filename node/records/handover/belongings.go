@@ -90,7 +90,7 @@ func (g *Giver) sendKinds(
 
 // giveCommon sends a successor what belongs to the office as a whole, once for each closing.
 func (r round) giveCommon(ctx context.Context, to directory.OfficeCode) error {
-	c := ledger.Change{Token: closingToken(r.Premises, r.Code, "belongings-to", string(to)), Answer: "sent"}
+	c := ledger.Change{Token: closingToken(r.Env, r.Code, "belongings-to", string(to)), Answer: "sent"}
 	_, err := r.Ledger.OnlyOnce(c.Token, func() (string, error) {
 		if _, err := r.closingFor(ctx, to); err != nil {
 			return "", err
@@ -110,7 +110,7 @@ func (tk *Taker) TakeBelongings(_ context.Context, from string, b Belongings) (l
 			return ledger.Change{}, fmt.Errorf("belongings of the kind %.40q: %w", name, cbor.ErrNewer)
 		}
 	}
-	token := closingToken(tk.Premises, directory.OfficeCode(from), "belongings", from+"/"+b.Chain.String())
+	token := closingToken(tk.Env, directory.OfficeCode(from), "belongings", from+"/"+b.Chain.String())
 	for name := range addedKinds(tk.LifeCycles) {
 		if len(b.Parts) == 1 && b.Parts[name] != nil {
 			token += "/" + name

@@ -31,7 +31,7 @@ func (r round) giveRecords(ctx context.Context) error {
 	offices, fault := r.booksHere()
 	fault = errors.Join(fault, r.extract(ctx))
 	for _, office := range offices {
-		if s := custody.Of(r.Premises, office); s.Has(r.Code) && s.Keeper() != r.Code {
+		if s := custody.Of(r.Env, office); s.Has(r.Code) && s.Keeper() != r.Code {
 			fault = errors.Join(fault, r.giveBooks(ctx, office, s.Keeper()))
 		}
 	}
@@ -88,10 +88,10 @@ func (g *Giver) sendBooks(ctx context.Context, s *shipment, ready func() error) 
 func (g *Giver) nextPage(ctx context.Context, s *shipment) (*scan, error) {
 	next := &scan{shipment: s, mayLackRows: g.Store.Care().MayLackRows(), moved: !s.Header.Last}
 	err := g.Store.View(func(t *store.Tx) (err error) {
-		if next.books, err = openBooks(g.Premises, t, s.Header.Office); err != nil {
+		if next.books, err = openBooks(g.Env, t, s.Header.Office); err != nil {
 			return err
 		}
-		if s.Header.Whole, err = custody.IsWhole(g.Premises, t, s.Header.Office); err != nil {
+		if s.Header.Whole, err = custody.IsWhole(g.Env, t, s.Header.Office); err != nil {
 			return err
 		}
 		return next.fill(ctx)

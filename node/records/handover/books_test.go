@@ -40,7 +40,7 @@ func declare(n *ot.Node) {
 	books.Parts = []store.Place{lifecycle.Book(scans)}
 	books.Merger = lifecycle.ReadOnly.OnArrival(func(t *store.Tx, _ store.Place, name string) error {
 		office := t.InheritedFrom()
-		isKept := custody.Of(n.Premises, directory.OfficeCode(office)).Keeper() == n.Code
+		isKept := custody.Of(n.Env, directory.OfficeCode(office)).Keeper() == n.Code
 		if withdrawn, _, _ := store.Withdrawn.Get(t.Inherited(""), office); withdrawn && isKept {
 			n.Province.T.Errorf("row %q arrives in books that read as empty", name)
 		}
@@ -105,7 +105,7 @@ func wantWhole(n *ot.Node, want bool) {
 	t := n.Province.T
 	t.Helper()
 	var got bool
-	must(t, n.Store.View(func(tx *store.Tx) (err error) { got, err = custody.IsWhole(n.Premises, tx, xa); return err }))
+	must(t, n.Store.View(func(tx *store.Tx) (err error) { got, err = custody.IsWhole(n.Env, tx, xa); return err }))
 	if got != want {
 		t.Fatalf("whole at %s = %v, want %v", n.Code, got, want)
 	}

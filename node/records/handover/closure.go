@@ -48,7 +48,7 @@ func (g *Giver) Closure() (c Closure, closes bool, err error) {
 	for _, code := range g.heirs(f) {
 		c.To = append(c.To, g.Ref(string(code), day))
 	}
-	if keeper := custody.On(g.Premises, g.Code, day).Keeper(); keeper != g.Code {
+	if keeper := custody.On(g.Env, g.Code, day).Keeper(); keeper != g.Code {
 		c.Keeper = g.Ref(string(keeper), day)
 	}
 	err = g.Store.View(func(t *store.Tx) error {

@@ -33,7 +33,7 @@ func (g *Giver) endedHere(r store.Row) bool {
 }
 
 // endedToken keeps what has ended from being handed over twice.
-func endedToken(here *env.Premises, chain digest.Digest) string {
+func endedToken(here *env.Env, chain digest.Digest) string {
 	return closingToken(here, here.Code, "ended", chain.String())
 }
 
@@ -57,7 +57,7 @@ func (g *Giver) listSomeEnded(t *store.Tx) (done bool, err error) {
 	}
 	rows, next, err := t.Rows().Newest(store.Cursor(v.After), query.MaxPage)
 	for _, r := range rows {
-		_, sent, errSent := t.Once(endedToken(g.Premises, r.Chain))
+		_, sent, errSent := t.Once(endedToken(g.Env, r.Chain))
 		keeper, errKeeper := g.Ledger.KeeperOf(t, r) // it may be under way since an earlier closing
 		err = errors.Join(err, errSent, errKeeper)
 		if err == nil && !sent && g.endedHere(r) && keeper == string(g.Code) {
@@ -92,7 +92,7 @@ func (g *Giver) giveEnded(ctx context.Context, to string, row store.Row) error {
 	if err != nil {
 		return fmt.Errorf("hand over ended chain %s: %w", row.Chain.Short(), err)
 	}
-	c := ledger.Change{Token: endedToken(g.Premises, row.Chain), Sends: []ledger.Outgoing{out},
+	c := ledger.Change{Token: endedToken(g.Env, row.Chain), Sends: []ledger.Outgoing{out},
 		Extra: func(t *store.Tx) error {
 			err := g.Ledger.Relist(t, row.Chain, func(r *store.Row) {
 				r.Bucket = string(ledger.BucketNone)

@@ -31,7 +31,7 @@ import (
 
 // Giver hands over the dossiers of an office that has closed.
 type Giver struct {
-	*env.Premises
+	*env.Env
 	Ledger *ledger.Ledger
 	Looks  *ledger.Looks
 	Mender interface {

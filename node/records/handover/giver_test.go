@@ -339,7 +339,7 @@ func TestNobodyTakesOverWhatWasNotOffered(t *testing.T) {
 func TestTheSecretOfASlipGoesToTheSuccessor(t *testing.T) {
 	p := officetest.NewProvince(t)
 	_, _, h, _ := p.UnderWay()
-	secret, err := slip.Issue(t.Context(), p.Offices[xa].Premises, h.State.Chain, 0)
+	secret, err := slip.Issue(t.Context(), p.Offices[xa].Env, h.State.Chain, 0)
 	must(t, err)
 
 	p.CloseOffices(map[directory.OfficeCode]directory.OfficeCode{xa: moi})
@@ -348,7 +348,7 @@ func TestTheSecretOfASlipGoesToTheSuccessor(t *testing.T) {
 	}
 
 	for office, want := range map[directory.OfficeCode]bool{moi: true, huyen: false} { // both have the whole chain
-		held, err := slip.Secrets(p.Offices[office].Premises, h.State.Chain, 0)
+		held, err := slip.Secrets(p.Offices[office].Env, h.State.Chain, 0)
 		must(t, err)
 		if slip.Fits(held, secret) != want {
 			t.Errorf("the secret fits at %s: %v, want %v", office, !want, want)

@@ -151,7 +151,7 @@ func reopened(f directory.Office, on directory.Date) bool {
 }
 
 // closingToken makes something happen once for each closing of an office. The first closing has no number.
-func closingToken(here *env.Premises, office directory.OfficeCode, kind, name string) string {
+func closingToken(here *env.Env, office directory.OfficeCode, kind, name string) string {
 	earlier := custody.Of(here, office).Term[0]
 	if !here.IsClosed(office) {
 		earlier-- // what is still under way is of the closing that was undone

@@ -81,11 +81,11 @@ func (g *Giver) Remainder() (r Remainder, err error) {
 // shipmentsOf reads the shipments of a hand-over, and tells whether they lack rows.
 func (g *Giver) shipmentsOf(t *store.Tx, offices []directory.OfficeCode) (all []*shipment, unsent bool, err error) {
 	for _, office := range offices {
-		s, err := g.shipmentOf(t, header{Office: office}, custody.Of(g.Premises, office).Keeper())
+		s, err := g.shipmentOf(t, header{Office: office}, custody.Of(g.Env, office).Keeper())
 		if err != nil {
 			return nil, false, err
 		}
-		b, err := openBooks(g.Premises, t, office)
+		b, err := openBooks(g.Env, t, office)
 		if err != nil {
 			return nil, false, err
 		}

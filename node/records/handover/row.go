@@ -63,7 +63,7 @@ func sumOf(value []byte) digest.Digest {
 
 // books are those of one office as this node has them, in one transaction.
 type books struct {
-	*env.Premises
+	*env.Env
 	office  directory.OfficeCode
 	t       *store.Tx
 	rows    *store.Tx    // in which the books are that office's
@@ -71,9 +71,9 @@ type books struct {
 	changes uint64       // see [custody.Copy]
 }
 
-func openBooks(here *env.Premises, t *store.Tx, office directory.OfficeCode) (books, error) {
+func openBooks(here *env.Env, t *store.Tx, office directory.OfficeCode) (books, error) {
 	c, _, err := custody.Copies.Get(t, string(office))
-	b := books{Premises: here, office: office, t: t, rows: t, term: c.Term, changes: c.Changes}
+	b := books{Env: here, office: office, t: t, rows: t, term: c.Term, changes: c.Changes}
 	if office != here.Code {
 		b.rows = store.EvenIfWithdrawn(t, string(office))
 	}
@@ -89,7 +89,7 @@ var errPageArrived = fmt.Errorf("a page of the books has arrived meanwhile: %w",
 
 // reopen returns the same books in a later transaction, or errPageArrived.
 func (b books) reopen(t *store.Tx) (books, error) {
-	later, err := openBooks(b.Premises, t, b.office)
+	later, err := openBooks(b.Env, t, b.office)
 	if err == nil && later.changes != b.changes {
 		err = errPageArrived
 	}

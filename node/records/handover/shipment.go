@@ -71,7 +71,7 @@ func (s *shipment) restart(now time.Time) {
 
 // shipmentOf reads a shipment, and the receipts that have come for it.
 func (g *Giver) shipmentOf(t *store.Tx, h header, to directory.OfficeCode) (*shipment, error) {
-	h.Term = custody.Of(g.Premises, h.Office).Term
+	h.Term = custody.Of(g.Env, h.Office).Term
 	fresh := &shipment{Header: h, To: to}
 	s, _, err := shipments.Get(t, fresh.name())
 	if err != nil {
@@ -109,7 +109,7 @@ func (g *Giver) shipmentOf(t *store.Tx, h header, to directory.OfficeCode) (*shi
 // that is about to drop its tables keeps the copies, for a receiver that is restored.
 func (g *Giver) resume(ctx context.Context, h header, to directory.OfficeCode) (s *shipment, err error) {
 	err = g.Store.View(func(t *store.Tx) (err error) { s, err = g.shipmentOf(t, h, to); return err })
-	if err != nil || len(s.taken) == 0 || !custody.Of(g.Premises, h.Office).Has(g.Code) {
+	if err != nil || len(s.taken) == 0 || !custody.Of(g.Env, h.Office).Has(g.Code) {
 		return s, err
 	}
 	if err := g.save(ctx, s); err != nil {

@@ -58,7 +58,7 @@ func (tk *Taker) progress(ctx context.Context, from string, h header) (pages int
 // isWhole answers [custody.WholeTopic].
 func (tk *Taker) isWhole(_ context.Context, _ string, office directory.OfficeCode) (bool, error) {
 	return lifecycle.View(tk.Store, func(t *store.Tx) (bool, error) {
-		return custody.IsWhole(tk.Premises, t, office)
+		return custody.IsWhole(tk.Env, t, office)
 	})
 }
 
@@ -67,7 +67,7 @@ func (tk *Taker) admit(sender directory.OfficeCode, h header) error {
 	if h.Joined && h.Office == sender {
 		return tk.takesOverFrom(string(sender))
 	}
-	s := custody.Of(tk.Premises, h.Office)
+	s := custody.Of(tk.Env, h.Office)
 	var allowed bool
 	switch slices.Compare(h.Term, s.Term) {
 	case 0:
@@ -121,7 +121,7 @@ func (tk *Taker) noteArrival(
 	if withPage {
 		c.Changes++
 	}
-	_, err = followUndo(tk.Premises, t, h.Office)
+	_, err = followUndo(tk.Env, t, h.Office)
 	err = errors.Join(err, custody.Copies.Put(t, string(h.Office), c))
 	if err != nil || !a.IsComplete() {
 		return a, err
@@ -132,7 +132,7 @@ func (tk *Taker) noteArrival(
 // restoreDeposits applies what this office has forbidden in books that have arrived. After a loss of data, a strike
 // can come back from the directory before its entry comes back from the other office.
 func (tk *Taker) restoreDeposits(t *store.Tx, office directory.OfficeCode) error {
-	if whole, err := custody.IsWhole(tk.Premises, t, office); err != nil || !whole {
+	if whole, err := custody.IsWhole(tk.Env, t, office); err != nil || !whole {
 		return err
 	}
 	return store.DepositsOf(t).EachFact(func(f store.Fact) error {

@@ -24,7 +24,7 @@ func (tk *Taker) takeRows(sender directory.OfficeCode, p page) (func(*store.Tx) 
 	var seen books
 	var deleted map[digest.Digest]string
 	err = tk.Store.View(func(t *store.Tx) (err error) {
-		if seen, err = openBooks(tk.Premises, t, p.Header.Office); err == nil {
+		if seen, err = openBooks(tk.Env, t, p.Header.Office); err == nil {
 			deleted, err = seen.namesOfDeleted(p.Rows)
 		}
 		return err
@@ -35,7 +35,7 @@ func (tk *Taker) takeRows(sender directory.OfficeCode, p page) (func(*store.Tx) 
 			err = nil
 		}
 		if err == nil { // a table reads its books when a row arrives
-			_, err = followUndo(tk.Premises, t, p.Header.Office)
+			_, err = followUndo(tk.Env, t, p.Header.Office)
 		}
 
 		for i := 0; err == nil && i < len(p.Rows); i++ {
@@ -55,7 +55,7 @@ func (r row) isDeletion() bool { return len(r.Value) == 0 }
 // checkRows checks the rows of a page, and returns their tables by book.
 func (tk *Taker) checkRows(sender directory.OfficeCode, p page) (map[string]lifecycle.Table, error) {
 	tables := map[string]lifecycle.Table{}
-	term := custody.Of(tk.Premises, p.Header.Office).Term
+	term := custody.Of(tk.Env, p.Header.Office).Term
 	ofNoService := func(f fileHold) bool { _, ok := ledger.SealedSize(f.Owner); return !ok }
 	for _, r := range p.Rows {
 		if _, known := tables[r.Book]; !known {

@@ -23,7 +23,7 @@ import (
 
 // Taker takes over the dossiers of an office that has closed.
 type Taker struct {
-	*env.Premises
+	*env.Env
 	Ledger   *ledger.Ledger
 	Looks    *ledger.Looks
 	Watches  *ledger.Watches
@@ -259,7 +259,7 @@ func (tk *Taker) isOutdated(t *store.Tx, s dossier.State) (bool, error) {
 	if _, err := t.Rows().Get(s.Chain); err != nil {
 		return false, ledger.UnlessGone(err)
 	}
-	_, sent, errSent := t.Once(endedToken(tk.Premises, s.Chain))
+	_, sent, errSent := t.Once(endedToken(tk.Env, s.Chain))
 	_, here, errHere := ledger.ReadChain(t, s.Chain)
 	written := here.Answers() == string(tk.Code) && here.Length > s.Length
 	return written || sent && tk.HasClosed(), errors.Join(ledger.UnlessDamaged(errSent), ledger.UnlessGone(errHere))

@@ -26,13 +26,13 @@ func (g *Giver) returnBooks(ctx context.Context) error {
 func (g *Giver) returnBooksOf(ctx context.Context, office directory.OfficeCode) error {
 	var withdrawn bool
 	err := g.Store.Update(ctx, func(t *store.Tx) (err error) {
-		withdrawn, err = followUndo(g.Premises, t, office)
+		withdrawn, err = followUndo(g.Env, t, office)
 		return err
 	})
 	if err != nil || !withdrawn {
 		return err
 	}
-	s, err := g.resume(ctx, header{Office: office}, custody.Of(g.Premises, office).Keeper())
+	s, err := g.resume(ctx, header{Office: office}, custody.Of(g.Env, office).Keeper())
 	if err != nil {
 		return err
 	}
@@ -44,7 +44,7 @@ func (g *Giver) returnBooksOf(ctx context.Context, office directory.OfficeCode) 
 }
 
 // followUndo withdraws an office's books, or shows them again, as the directory says.
-func followUndo(here *env.Premises, t *store.Tx, office directory.OfficeCode) (withdrawn bool, err error) {
+func followUndo(here *env.Env, t *store.Tx, office directory.OfficeCode) (withdrawn bool, err error) {
 	if withdrawn, err = isUndone(here, t, office); err != nil {
 		return false, err
 	}
@@ -60,14 +60,14 @@ func followUndo(here *env.Premises, t *store.Tx, office directory.OfficeCode) (w
 // the status of a certification follows from its entries.
 func (tk *Taker) showKeptBooks(t *store.Tx) error {
 	return store.Withdrawn.Each(t, "", "", func(office string, _ bool) (bool, error) {
-		_, err := followUndo(tk.Premises, t, directory.OfficeCode(office))
+		_, err := followUndo(tk.Env, t, directory.OfficeCode(office))
 		return true, err
 	})
 }
 
 // isUndone tells whether this office has ceased to keep an office's books. An edition from before the closing, as on
 // an old disk, does not name the keeper either. But its term is earlier than that in which the books came.
-func isUndone(here *env.Premises, t *store.Tx, office directory.OfficeCode) (bool, error) {
+func isUndone(here *env.Env, t *store.Tx, office directory.OfficeCode) (bool, error) {
 	s := custody.Of(here, office)
 	c, _, err := custody.Copies.Get(t, string(office))
 	return !s.Has(here.Code) && slices.Compare(s.Term, c.Term) >= 0, err
@@ -76,7 +76,7 @@ func isUndone(here *env.Premises, t *store.Tx, office directory.OfficeCode) (boo
 // dropSome deletes a part of the copy. A row goes with its mark, so that a crash leaves nothing that looks deleted.
 func (b books) dropSome(t *store.Tx) (done bool, err error) {
 	b, err = b.reopen(t)
-	if err != nil || custody.Of(b.Premises, b.office).Has(b.Code) {
+	if err != nil || custody.Of(b.Env, b.office).Has(b.Code) {
 		return true, err
 	}
 	for _, book := range b.names() {

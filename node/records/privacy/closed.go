@@ -20,7 +20,7 @@ func (x *search) addPredecessors() error {
 	closed := x.service.predecessors()
 	return x.service.Store.View(func(t *store.Tx) (err error) {
 		for _, office := range closed {
-			if x.Predecessors[office], err = custody.IsWhole(x.service.Premises, t, office); err != nil {
+			if x.Predecessors[office], err = custody.IsWhole(x.service.Env, t, office); err != nil {
 				return err
 			}
 		}
@@ -33,7 +33,7 @@ func (s *Service) predecessors() []directory.OfficeCode {
 	all := s.officesFor(nil)
 	// The acts also name those whose nodes are revoked.
 	for i := 0; i < len(all); i++ {
-		if custody.Of(s.Premises, all[i]).Keeper() != s.Code {
+		if custody.Of(s.Env, all[i]).Keeper() != s.Code {
 			continue
 		}
 		office, _ := s.Directory.Office(all[i])
@@ -46,7 +46,7 @@ func (s *Service) predecessors() []directory.OfficeCode {
 		}
 	}
 	return slices.DeleteFunc(all, func(office directory.OfficeCode) bool {
-		if office == s.Code || custody.Of(s.Premises, office).Keeper() != s.Code {
+		if office == s.Code || custody.Of(s.Env, office).Keeper() != s.Code {
 			return true
 		}
 		_, err := s.Directory.Resolve(replication.Name(office))

@@ -41,7 +41,7 @@ import (
 
 // Service asks the offices about a person, and answers their questions. It is safe for concurrent use.
 type Service struct {
-	*env.Premises
+	*env.Env
 	Asker    *peer.Asker
 	Ledger   *ledger.Ledger
 	Looks    *ledger.Looks
@@ -193,7 +193,7 @@ func (s *Service) AtDesk(ctx context.Context, clerk directory.Account, card Card
 	if errand != Close {
 		s.Proofs.Declare(ctx, directory.ForData, card.Identity)
 	}
-	a, err := s.Proofs.Holder(vouched.Naming(ctx, s.Premises, card.Name, card.Identity), card.Identity)
+	a, err := s.Proofs.Holder(vouched.Naming(ctx, s.Env, card.Name, card.Identity), card.Identity)
 	if p.AccountUnknown = err != nil; err == nil && p.names(a.Identity, a.Name) {
 		p.Account, p.Accounts = a.WithoutVerifier(), query.AccountIDs(env.Citizen{Account: a})
 	}

@@ -49,8 +49,8 @@ func (s *Subject) About() vouched.Subject {
 
 // Content is a dossier as its person may see it.
 type Content struct {
-	Sheet  overview.Sheet `cbor:"1,keyasint"`
-	Rating *store.Rating  `cbor:"2,keyasint,omitempty"`
+	Sheet  overview.Overview `cbor:"1,keyasint"`
+	Rating *store.Rating     `cbor:"2,keyasint,omitempty"`
 }
 
 // Files are its papers, results and the files of its messages.
@@ -142,7 +142,7 @@ func (s *Service) content(ctx context.Context, from string, w wish) (out Content
 }
 
 // hideFiler leaves only the name of somebody who filed for the person, and drops the papers that prove their relation.
-func hideFiler(s *overview.Sheet) {
+func hideFiler(s *overview.Overview) {
 	if in := s.Intake; in != nil && in.Filer.Name+in.Helper.Name != "" {
 		shown := *in
 		shown.Filer, shown.Helper = dossier.Applicant{Name: in.Filer.Name}, dossier.Applicant{Name: in.Helper.Name}

@@ -16,7 +16,7 @@ import (
 
 // Auditor audits an office. Its state is in the store, so several may work at once.
 type Auditor struct {
-	*env.Premises
+	*env.Env
 	// Checks lists those of all services.
 	Checks func() []consistency.Check
 }

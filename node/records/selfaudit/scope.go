@@ -41,7 +41,7 @@ func (a Auditor) bookmark() (bookmark, error) {
 		}
 		for _, inherited := range books[1:] {
 			office := inherited.InheritedFrom()
-			if b.Inherited[office], err = custody.IsWhole(a.Premises, t, directory.OfficeCode(office)); err != nil {
+			if b.Inherited[office], err = custody.IsWhole(a.Env, t, directory.OfficeCode(office)); err != nil {
 				return err
 			}
 		}

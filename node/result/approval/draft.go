@@ -29,7 +29,7 @@ import (
 
 // Drafts is the specialist's side. It is safe for concurrent use.
 type Drafts struct {
-	*env.Premises
+	*env.Env
 	Ledger    *ledger.Ledger
 	Looks     *ledger.Looks
 	Rights    *account.Rights

@@ -38,7 +38,7 @@ func (ds *Drafts) findMemo(c *Case) error {
 	next, left := c.Plan.Next(c.State)
 	i := next
 	for ; left && c.Plan.Places[i] == here; i++ {
-		if ledger.MemoGoesWithReport(ds.Premises, c.Held, i) { // the check stays open, or the chain would return by itself
+		if ledger.MemoGoesWithReport(ds.Env, c.Held, i) { // the check stays open, or the chain would return by itself
 			c.memo = dossier.Memo{To: c.Plan.Places[i+1], Step: ledger.MemoDecision(c.Plan, i+1)}
 			c.Decision = route[i]
 			c.Checks = i - next

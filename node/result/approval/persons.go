@@ -26,7 +26,7 @@ func (ds *Drafts) personsJob() job.Job {
 }
 
 func (ds *Drafts) storedPersons() personfact.Office {
-	return personfact.Office{Premises: ds.Premises, Typed: ds.typedFor}
+	return personfact.Office{Env: ds.Env, Typed: ds.typedFor}
 }
 
 func (ds *Drafts) personIndex() subjects.Follower { return ds.persons.Index(ds.storedPersons()) }
@@ -78,7 +78,7 @@ func (ds *Drafts) personWarnings(ctx context.Context, c *Case) (warning.List, er
 	}
 	typed := func(_, _ *dossier.State) (map[string]string, error) { return c.byMeaning(c.Proposal.Typed), nil }
 	s := warning.Subject{Dossier: &c.State, Root: &c.Root}
-	return ds.checkPersons(ctx, personfact.Office{Premises: ds.Premises, Typed: typed}, s)
+	return ds.checkPersons(ctx, personfact.Office{Env: ds.Env, Typed: typed}, s)
 }
 
 func (ds *Drafts) checkPersons(ctx context.Context, o personfact.Office, s warning.Subject) (warning.List, error) {

@@ -18,7 +18,7 @@ import (
 
 // Replacements follows outdated results, and the replacements that wait to be collected.
 func (ds *Drafts) Replacements() replacement.Service {
-	return replacement.Service{Premises: ds.Premises, Ledger: ds.Ledger, Rights: ds.Rights, Acts: ds.Acts, Post: ds.Post}
+	return replacement.Service{Env: ds.Env, Ledger: ds.Ledger, Rights: ds.Rights, Acts: ds.Acts, Post: ds.Post}
 }
 
 // replaced is the result in whose place the document of a case is given.

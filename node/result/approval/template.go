@@ -22,7 +22,7 @@ const MaxFile = 20 << 20
 
 // Templates keeps the templates of an office, and the files of drafts. It is safe for concurrent use.
 type Templates struct {
-	*env.Premises
+	*env.Env
 	Rights *account.Rights
 	Files  interface {
 		OpenWhole(context.Context, dossier.Attachment) (io.ReadCloser, error)

@@ -35,7 +35,7 @@ func (b *Books) auditFees(_ context.Context, scope consistency.Scope, f *consist
 	if err != nil {
 		return err
 	}
-	return finding.ByDossier(b.Premises, scope, func(t *store.Tx, row store.Row) error {
+	return finding.ByDossier(b.Env, scope, func(t *store.Tx, row store.Row) error {
 		a, err := b.accountOf(t, row.Chain)
 		if err != nil || a.Code == "" {
 			return err
@@ -97,11 +97,11 @@ func (a Account) difference() consistency.Difference {
 
 // auditEntries holds the entries of each month against its tally, and against their electronic copies.
 func (b *Books) auditEntries(ctx context.Context, scope consistency.Scope, f *consistency.Findings) error {
-	period, err := finding.Days(b.Premises, scope, lifecycle.Book(tallies))
+	period, err := finding.Days(b.Env, scope, lifecycle.Book(tallies))
 	if err != nil {
 		return err
 	}
-	return finding.ByMonth(ctx, b.Premises, period, func(t *store.Tx, days directory.Period) (err error) {
+	return finding.ByMonth(ctx, b.Env, period, func(t *store.Tx, days directory.Period) (err error) {
 		for _, book := range certentry.Books() {
 			err = errors.Join(err, b.auditMonth(t, book, finding.MonthOf(days.From), f))
 		}
@@ -125,7 +125,7 @@ func (b *Books) auditMonth(t *store.Tx, book certentry.Book, month directory.Per
 	parts, err := count(t, book, month)
 	tally := parts.Sum()
 	tally.Uncounted = sum.Uncounted // older tallies lack it
-	if err != nil || tally == sum || finding.MayBeDestroyed(b.Premises, retention.Certification, month.From) {
+	if err != nil || tally == sum || finding.MayBeDestroyed(b.Env, retention.Certification, month.From) {
 		return err
 	}
 	s := certentry.Series{Year: month.From.Time().Year(), Book: book}

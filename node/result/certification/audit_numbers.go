@@ -21,11 +21,11 @@ import (
 
 // auditNumbers finds gaps, numbers that two dossiers bear, and dossiers that two offices have numbered.
 func (b *Books) auditNumbers(_ context.Context, scope consistency.Scope, f *consistency.Findings) error {
-	period, err := finding.Days(b.Premises, scope, lifecycle.Book(tallies))
+	period, err := finding.Days(b.Env, scope, lifecycle.Book(tallies))
 	if err != nil {
 		return err
 	}
-	err = finding.InBooks(b.Premises, func(t *store.Tx) error {
+	err = finding.InBooks(b.Env, func(t *store.Tx) error {
 		err := b.auditDoubled(t, f)
 		for year := period.From.Time().Year(); year <= period.To.Time().Year(); year++ {
 			for _, book := range certentry.Books() {
@@ -38,7 +38,7 @@ func (b *Books) auditNumbers(_ context.Context, scope consistency.Scope, f *cons
 		return err
 	}
 	wording := b.Wording(b.Today())
-	return finding.ByDossier(b.Premises, scope, func(t *store.Tx, row store.Row) error {
+	return finding.ByDossier(b.Env, scope, func(t *store.Tx, row store.Row) error {
 		kind, certifies := wording.KindOf(row.Procedure)
 		if !certifies || row.Grave != nil || row.Root != string(b.Code) {
 			return nil

@@ -44,7 +44,7 @@ import (
 
 // Books is safe for concurrent use.
 type Books struct {
-	*env.Premises
+	*env.Env
 	Config
 	turn     chan struct{} // held by whoever gives numbers or changes a series
 	wordings *formula.Cache
@@ -89,8 +89,8 @@ type Config struct {
 }
 
 // New makes the books of an office.
-func New(here *env.Premises, c Config) *Books {
-	return &Books{Premises: here, Config: c, turn: make(chan struct{}, 1), wordings: new(formula.Cache)}
+func New(here *env.Env, c Config) *Books {
+	return &Books{Env: here, Config: c, turn: make(chan struct{}, 1), wordings: new(formula.Cache)}
 }
 
 // The tables.

@@ -117,7 +117,7 @@ func (b *Books) inFormerBooks(t *store.Tx, chain digest.Digest, book certentry.B
 		if office == b.Code || !b.wasMerged(office) {
 			continue
 		}
-		whole, errWhole := custody.IsWhole(b.Premises, t, office)
+		whole, errWhole := custody.IsWhole(b.Env, t, office)
 		onPaper, err := approvedOnPaper(t.Inherited(writer), s, book)
 		switch err = errors.Join(errWhole, err); {
 		case err != nil || !whole && (s.Outcome == dossier.Approved || !b.Routes.IsGone(writer)):

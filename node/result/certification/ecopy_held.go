@@ -98,7 +98,7 @@ func (b *Books) Slip(clerk directory.Account, chain digest.Digest, page string) 
 		return s, cmp.Or(err, ErrDenied)
 	}
 
-	head := letter.HeadAt(b.Code, b.Now(), contact.Finder(b.Premises))
+	head := letter.HeadAt(b.Code, b.Now(), contact.Finder(b.Env))
 	s.Issuer = strings.ToUpper(head.Name)
 	s.Title, s.At, s.QR = strings.ToUpper(l.T("ecopy.slip_title")), b.Now().Unix(), page
 	guest := l.T("ecopy.slip_guest", page)

@@ -79,7 +79,7 @@ func (b *Books) CopiesOf(t *store.Tx, identity string) (out []store.Row, err err
 			who, errOwner := ownerOf(t, e)
 			err = errors.Join(err, errCopies, errOwner)
 			if who.Identity == identity {
-				p := ProcedureOf(b.Premises, t, b.wordings, e)
+				p := ProcedureOf(b.Env, t, b.wordings, e)
 				out = append(out, store.Row{
 					Chain: chain, Code: e.Code, Applicant: who.Name, Accepted: e.At,
 					Procedure: p.Code, ProcVersion: p.Version,
@@ -161,7 +161,7 @@ func (b *Books) whyMissing(t *store.Tx, chain digest.Digest) error {
 	entries, err := EntriesOf(t, chain)
 	for _, e := range entries {
 		_, kept, errCopy := ecopies.Get(t.Inherited(string(e.From)), ecopyKey(e))
-		whole, err := custody.IsWhole(b.Premises, t, cmp.Or(e.From, b.Code))
+		whole, err := custody.IsWhole(b.Env, t, cmp.Or(e.From, b.Code))
 		switch err = errors.Join(errCopy, err); {
 		case err != nil:
 			return err

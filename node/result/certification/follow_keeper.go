@@ -45,7 +45,7 @@ func (b *Books) TellKeepers(before, after dossier.State, pl dossier.Plan, send f
 	}
 	var told []directory.OfficeCode
 	for _, n := range handed.Numbers {
-		keeper := custody.Of(b.Premises, n.Office).Keeper()
+		keeper := custody.Of(b.Env, n.Office).Keeper()
 		if keeper == b.Code || slices.Contains(told, n.Office) {
 			continue
 		}

@@ -19,13 +19,13 @@ import (
 )
 
 // Inherited lists the closed offices whose books are kept here.
-func (b *Books) Inherited() ([]directory.OfficeCode, error) { return numbers.Inherited(b.Premises) }
+func (b *Books) Inherited() ([]directory.OfficeCode, error) { return numbers.Inherited(b.Env) }
 
 // Of returns the books of one of those, or this office's own for "". In inherited books entries are only read and
 // struck out, by this office's rights. It fails with [numbering.ErrNotInherited].
 func (b *Books) Of(office directory.OfficeCode) (_ *Books, err error) {
 	chosen := *b
-	chosen.from, err = numbers.Choose(b.Premises, office)
+	chosen.from, err = numbers.Choose(b.Env, office)
 	return &chosen, err
 }
 
@@ -53,12 +53,12 @@ func (b *Books) writer(t *store.Tx) directory.OfficeCode {
 }
 
 func (b *Books) isKeeper(office directory.OfficeCode) bool {
-	return custody.Of(b.Premises, office).Keeper() == b.Code
+	return custody.Of(b.Env, office).Keeper() == b.Code
 }
 
 // wasMerged tells whether an office has or had a successor.
 func (b *Books) wasMerged(office directory.OfficeCode) bool {
-	s := custody.Of(b.Premises, office)
+	s := custody.Of(b.Env, office)
 	return len(s.Offices) > 1 || s.Term[0] > 0
 }
 
@@ -66,7 +66,7 @@ var errArriving error = directory.Errorf("inherited books", directory.NoLeader, 
 
 // awaits tells whether rows of an office's books are still to come here.
 func (b *Books) awaits(t *store.Tx, office directory.OfficeCode) (bool, error) {
-	whole, err := custody.IsWhole(b.Premises, t, office)
+	whole, err := custody.IsWhole(b.Env, t, office)
 	return !whole && b.isKeeper(office) && !b.Routes.IsGone(string(office)), err
 }
 
@@ -169,7 +169,7 @@ func (b *Books) recountByName(t *store.Tx, name string) error {
 }
 
 // ProcedureOf is the procedure of an entry, also where its dossier is not here. It is zero where none is known.
-func ProcedureOf(here *env.Premises, t *store.Tx, wordings *formula.Cache, e certentry.Entry) directory.Procedure {
+func ProcedureOf(here *env.Env, t *store.Tx, wordings *formula.Cache, e certentry.Entry) directory.Procedure {
 	row, _ := t.Rows().Get(e.Chain) // that of a destroyed dossier comes with an error
 	if p, ok := here.Catalogue.Procedure(row.Procedure, row.ProcVersion); ok {
 		return p

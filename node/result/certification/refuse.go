@@ -80,7 +80,7 @@ func (b *Books) writeRefusal(t *store.Tx, r certentry.Ref, n outgoing.Number, si
 	if !c.Refusable(r) {
 		return refusal(RuleEntry, "certify.not_refusable")
 	}
-	p := ProcedureOf(b.Premises, t, b.wordings, e)
+	p := ProcedureOf(b.Env, t, b.wordings, e)
 	n.Procedure = p.Code
 	n.ProcVersion = p.Version
 	if err := n.Enter(t); err != nil {

@@ -42,7 +42,7 @@ func (b *Books) takeStrike(_ context.Context, from string, m keepersStrike) (non
 	if tooLong(m.Fact.Strike.Why, m.Fact.Strike.By) {
 		return none, message.Refuse("the words of a strike are too long", nil)
 	}
-	if m.Office != b.Code || !custody.Of(b.Premises, b.Code).Has(directory.OfficeCode(from)) {
+	if m.Office != b.Code || !custody.Of(b.Env, b.Code).Has(directory.OfficeCode(from)) {
 		return none, nil
 	}
 	return ledger.Change{Reports: true, Extra: func(t *store.Tx) error { return b.restoreStrike(t, "", m.Fact) }}, nil

@@ -41,7 +41,7 @@ type Post interface {
 // Returns chooses deliveries, and returns the results of this office's own dossiers. Actor, token and errors are as
 // with office.Acts.
 type Returns struct {
-	*env.Premises
+	*env.Env
 	Ledger  *ledger.Ledger
 	Looks   *ledger.Looks
 	Asker   *peer.Asker
@@ -65,7 +65,7 @@ type Returns struct {
 const RuleDelivery dossier.RuleCode = "delivery"
 
 // Check refuses a delivery that is malformed, or names a desk to which nothing can be sent.
-func Check(here *env.Premises, d dossier.Delivery) error {
+func Check(here *env.Env, d dossier.Delivery) error {
 	if d.Validate() != nil || d.Desk != "" && !here.Routes.Receives(d.Desk) {
 		return label.Refusal(RuleDelivery, "delivery.bad")
 	}
@@ -94,7 +94,7 @@ func (rs *Returns) Choose(
 }
 
 func (rs *Returns) choosing(b *ledger.Batch, by dossier.Act, in dossier.DeliveryChosen) (dossier.Event, error) {
-	if err := Check(rs.Premises, in.Delivery); err != nil {
+	if err := Check(rs.Env, in.Delivery); err != nil {
 		return dossier.Event{}, err
 	}
 	if err := rs.Routes.CheckDelivery(b.State, in.Delivery); err != nil {
@@ -182,7 +182,7 @@ func (rs *Returns) admitWish(ctx context.Context, from string, w Wish, h *ledger
 		return rs.Desks.CheckDeclared(ctx, from, directory.ForPapers, w.Number, nil)
 	case w.Owner == "":
 		return vouched.DemandOfficer(ctx)
-	case vouched.Follows(rs.Premises, from, h.State.Chain):
+	case vouched.Follows(rs.Env, from, h.State.Chain):
 		return nil
 	case w.Owner != slip.Owner(rs.Ledger, h.Row):
 		return directory.ErrVoucher

@@ -29,7 +29,7 @@ import (
 
 // Shelf holds the results that other offices have sent to be collected at this desk.
 type Shelf struct {
-	*env.Premises
+	*env.Env
 	Returns *Returns
 	Looks   *ledger.Looks
 	Post    Post

@@ -21,11 +21,11 @@ func (r *Register) audits() []consistency.Check {
 
 func (r *Register) audit(ctx context.Context, scope consistency.Scope, f *consistency.Findings) error {
 	_, counts, _ := book.Places()
-	period, err := finding.Days(r.Premises, scope, counts)
+	period, err := finding.Days(r.Env, scope, counts)
 	if err != nil {
 		return err
 	}
-	return finding.InBooks(r.Premises, func(t *store.Tx) error {
+	return finding.InBooks(r.Env, func(t *store.Tx) error {
 		for year := period.From.Time().Year(); year <= period.To.Time().Year(); year++ {
 			if err := ctx.Err(); err != nil {
 				return err

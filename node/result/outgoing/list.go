@@ -27,11 +27,11 @@ type Reader struct {
 }
 
 // Inherited lists the closed offices whose registers are kept here.
-func (r *Register) Inherited() ([]directory.OfficeCode, error) { return book.Inherited(r.Premises) }
+func (r *Register) Inherited() ([]directory.OfficeCode, error) { return book.Inherited(r.Env) }
 
 // Of returns the register of one of those, or this office's own for "". It fails with [numbering.ErrNotInherited].
 func (r *Register) Of(office directory.OfficeCode) (Reader, error) {
-	from, err := book.Choose(r.Premises, office)
+	from, err := book.Choose(r.Env, office)
 	return Reader{r, from}, err
 }
 

@@ -34,7 +34,7 @@ import (
 
 // Register is safe for concurrent use.
 type Register struct {
-	*env.Premises
+	*env.Env
 	rights  *account.Rights
 	staff   *account.Staff
 	auditor Auditor
@@ -45,8 +45,8 @@ type Register struct {
 type Auditor interface{ CompareIfUnsure(context.Context) error }
 
 // New makes the register of an office.
-func New(here *env.Premises, rights *account.Rights, staff *account.Staff, a Auditor) *Register {
-	return &Register{Premises: here, rights: rights, staff: staff, auditor: a, turn: make(chan struct{}, 1)}
+func New(here *env.Env, rights *account.Rights, staff *account.Staff, a Auditor) *Register {
+	return &Register{Env: here, rights: rights, staff: staff, auditor: a, turn: make(chan struct{}, 1)}
 }
 
 // Document is what the register says of a document. Keys are append only.

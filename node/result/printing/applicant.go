@@ -22,7 +22,7 @@ const maxFetched = 2 << 20
 
 // Mine is a sheet for its applicant, from the office that answers for the dossier. A portal that holds the letter's
 // event keeps what it was given. If the office is out of reach before that, the portal prints a copy.
-func (p *Press) Mine(ctx context.Context, c env.Citizen, code string, w letter.Which,
+func (p *Printer) Mine(ctx context.Context, c env.Citizen, code string, w letter.Which,
 	paper layout.Paper) (File, error) {
 	code, ok := dossier.NormalCode(code)
 	if !ok || !w.Kind.ForApplicant() {
@@ -53,7 +53,7 @@ func (p *Press) Mine(ctx context.Context, c env.Citizen, code string, w letter.W
 	return p.printMine(ctx, c, row, w, paper)
 }
 
-func (p *Press) printMine(ctx context.Context, c env.Citizen, row store.Row, w letter.Which,
+func (p *Printer) printMine(ctx context.Context, c env.Citizen, row store.Row, w letter.Which,
 	paper layout.Paper) (File, error) {
 	if err := p.Looks.RecordApplicant(ctx, row.Chain, c); err != nil {
 		return File{}, err
@@ -62,7 +62,7 @@ func (p *Press) printMine(ctx context.Context, c env.Citizen, row store.Row, w l
 }
 
 // printOwn refuses a letter that was written to somebody whom a correction has replaced.
-func (p *Press) printOwn(ctx context.Context, root digest.Digest, w letter.Which, paper layout.Paper) (File, error) {
+func (p *Printer) printOwn(ctx context.Context, root digest.Digest, w letter.Which, paper layout.Paper) (File, error) {
 	if d, err := p.draft(root, w); err == nil && d.toFormer {
 		return File{}, noSuchSheet()
 	}
@@ -70,7 +70,7 @@ func (p *Press) printOwn(ctx context.Context, root digest.Digest, w letter.Which
 }
 
 // fetch asks the office that answers for a dossier. The row is zero where this node has none.
-func (p *Press) fetch(ctx context.Context, c env.Citizen, code string, row store.Row,
+func (p *Printer) fetch(ctx context.Context, c env.Citizen, code string, row store.Row,
 	which peer.Printed) ([]byte, error) {
 	root, _, _, err := p.Portal.WhereIs(ctx, c, code, row, !row.Chain.IsZero())
 	if err != nil {
@@ -90,7 +90,7 @@ func (p *Press) fetch(ctx context.Context, c env.Citizen, code string, row store
 }
 
 // Serve answers a portal that asks for an applicant. The caller has checked for whom, and recorded the look.
-func (p *Press) Serve(ctx context.Context, root digest.Digest, q peer.Printed) (peer.File, io.ReadCloser, error) {
+func (p *Printer) Serve(ctx context.Context, root digest.Digest, q peer.Printed) (peer.File, io.ReadCloser, error) {
 	w := letter.Which{Kind: letter.Kind(q.Kind), N: q.N}
 	paper, ok := layout.ParsePaper(q.Paper)
 	if !ok || !w.Kind.ForApplicant() {
@@ -105,7 +105,7 @@ func (p *Press) Serve(ctx context.Context, root digest.Digest, q peer.Printed) (
 }
 
 // Words returns a letter as it is printed, and the name of its file. The caller checks who may see it.
-func (p *Press) Words(ctx context.Context, root digest.Digest, w letter.Which) (layout.Sheet, string, error) {
+func (p *Printer) Words(ctx context.Context, root digest.Digest, w letter.Which) (layout.Sheet, string, error) {
 	d, err := p.draft(root, w)
 	if err != nil {
 		return layout.Sheet{}, "", err

@@ -13,7 +13,7 @@ import (
 	"motcua/node/store/ledger"
 )
 
-func (p *Press) audits() []consistency.Check {
+func (p *Printer) audits() []consistency.Check {
 	return []consistency.Check{{Name: "letters", Title: i18n.Both("differs.in.letters"), Run: p.audit}}
 }
 
@@ -26,7 +26,7 @@ type letterNumber struct {
 
 // audit finds a number that two letters of the scope bear. Their series keep no entries, so a gap says nothing: a
 // number goes with its dossier.
-func (p *Press) audit(_ context.Context, scope consistency.Scope, f *consistency.Findings) error {
+func (p *Printer) audit(_ context.Context, scope consistency.Scope, f *consistency.Findings) error {
 	seen := map[letterNumber]uint64{}           // a bit for each of the 64 numbers from that of the key on
 	bearers := map[letterNumber]digest.Digest{} // of the numbers that were given twice
 	err := p.eachLetter(scope, func(_ *store.Tx, _ store.Row, n letterNumber) {
@@ -57,8 +57,8 @@ func (p *Press) audit(_ context.Context, scope consistency.Scope, f *consistency
 	})
 }
 
-func (p *Press) eachLetter(scope consistency.Scope, visit func(*store.Tx, store.Row, letterNumber)) error {
-	return finding.ByDossier(p.Premises, scope, func(t *store.Tx, row store.Row) error {
+func (p *Printer) eachLetter(scope consistency.Scope, visit func(*store.Tx, store.Row, letterNumber)) error {
+	return finding.ByDossier(p.Env, scope, func(t *store.Tx, row store.Row) error {
 		chain, _, err := ledger.ReadChain(t, row.Chain)
 		for _, e := range chain {
 			kind := letter.KindOf(e.Event)

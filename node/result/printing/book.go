@@ -38,7 +38,7 @@ var (
 
 // IssueBook issues the follow-up book of the dossiers that were accepted in a period, both days included. It lists one
 // field, or for "" all that the actor may see. It returns the ID of the register.
-func (p *Press) IssueBook(ctx context.Context, actor directory.Account, field string, in directory.Period,
+func (p *Printer) IssueBook(ctx context.Context, actor directory.Account, field string, in directory.Period,
 	token string) (string, error) {
 	if err := p.RequireStaff(op, actor); err != nil {
 		return "", err
@@ -77,7 +77,7 @@ func bounded(n, most int) error {
 }
 
 // changedSince returns at most n rows that fit and have changed since a time in Unix milliseconds, the latest first.
-func (p *Press) changedSince(since int64, n int, fits func(store.Row) bool) (out []store.Row, err error) {
+func (p *Printer) changedSince(since int64, n int, fits func(store.Row) bool) (out []store.Row, err error) {
 	err = p.Store.View(func(t *store.Tx) error {
 		for at := store.Cursor(""); ; {
 			rows, next, err := t.Rows().Newest(at, 200)
@@ -98,7 +98,7 @@ func (p *Press) changedSince(since int64, n int, fits func(store.Row) bool) (out
 }
 
 // entry is the row of a dossier in a register.
-func (p *Press) entry(s dossier.State) printtemplate.Values {
+func (p *Printer) entry(s dossier.State) printtemplate.Values {
 	d := p.about(s, letter.Book, s.Office, env.Millis(s.AcceptedAt()))
 	v, ended := d.values, brief(env.Millis(s.EndedAt))
 	v["received"], v["due"] = brief(d.at), brief(d.due)
@@ -150,7 +150,7 @@ type HandOver struct {
 }
 
 // IssueHandOver records a hand-over and returns the ID of its sheet. The control slips of its dossiers show it.
-func (p *Press) IssueHandOver(ctx context.Context, actor directory.Account, h HandOver, token string) (string, error) {
+func (p *Printer) IssueHandOver(ctx context.Context, actor directory.Account, h HandOver, token string) (string, error) {
 	if err := cmp.Or(p.RequireStaff(op, actor), bounded(len(h.Codes), MaxHandOver)); err != nil {
 		return "", err
 	}
@@ -175,7 +175,7 @@ func (p *Press) IssueHandOver(ctx context.Context, actor directory.Account, h Ha
 }
 
 // rowOf finds an accepted dossier that this office answers for or works on.
-func (p *Press) rowOf(actor directory.Account, typed string) (store.Row, error) {
+func (p *Printer) rowOf(actor directory.Account, typed string) (store.Row, error) {
 	code, ok := dossier.NormalCode(typed)
 	if !ok {
 		return store.Row{}, unknownCode(typed)
@@ -206,7 +206,7 @@ type Candidate struct {
 }
 
 // Candidates are the dossiers at work here that changed in the last week, the latest first, at most n.
-func (p *Press) Candidates(actor directory.Account, n int) (out []Candidate, err error) {
+func (p *Printer) Candidates(actor directory.Account, n int) (out []Candidate, err error) {
 	if err := p.RequireStaff(op, actor); err != nil {
 		return nil, err
 	}

@@ -15,7 +15,7 @@ import (
 
 // Checker checks the sheets of all offices of the province, by the edition at hand. It is safe for concurrent use.
 type Checker struct {
-	*env.Premises
+	*env.Env
 	Province proof.Province
 	Recalls  *result.Recalls
 

@@ -26,7 +26,7 @@ type move struct {
 }
 
 // control drafts the control slip as the dossier stands. Each further move makes another sheet.
-func (p *Press) control(t ledger.Tree) (draft, error) {
+func (p *Printer) control(t ledger.Tree) (draft, error) {
 	moves := p.moves(t)
 	carried, err := p.issued(carriedName(t.Root.Chain), MaxHandOver)
 	if err != nil {
@@ -59,7 +59,7 @@ func (p *Press) control(t ledger.Tree) (draft, error) {
 }
 
 // moves follow a dossier through all its offices. Whoever acts next has taken it.
-func (p *Press) moves(t ledger.Tree) (out []move) {
+func (p *Printer) moves(t ledger.Tree) (out []move) {
 	var walk func([]dossier.Signed, time.Time)
 	walk = func(chain []dossier.Signed, due time.Time) {
 		for i, e := range chain {
@@ -97,7 +97,7 @@ func relaysTax(e dossier.Event) bool {
 }
 
 // moveOf is the move of an event, and who wrote it. It is false where the dossier changes no hands.
-func (p *Press) moveOf(t ledger.Tree, e dossier.Event, f dossier.Facts) (m move, by string, ok bool) {
+func (p *Printer) moveOf(t ledger.Tree, e dossier.Event, f dossier.Facts) (m move, by string, ok bool) {
 	at, applicant := env.Millis(e.At), t.Root.Submission.Applicant.Name
 	by = strings.TrimPrefix(e.Actor.Name+", "+p.officeName(e.Office, at), ", ")
 	m = move{at: at, what: label.Act(i18n.VI, e.Kind), giver: by}

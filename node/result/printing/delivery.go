@@ -15,7 +15,7 @@ import (
 
 // ForReturn prints what another desk hands out beside the results: the cover, and the letter of a rejection that has
 // no notice.
-func (p *Press) ForReturn(ctx context.Context, t ledger.Tree) (out []File, err error) {
+func (p *Printer) ForReturn(ctx context.Context, t ledger.Tree) (out []File, err error) {
 	if !HasCover(t.Summary().Code) { // a part goes out early
 		return nil, nil
 	}
@@ -36,7 +36,7 @@ func (p *Press) ForReturn(ctx context.Context, t ledger.Tree) (out []File, err e
 }
 
 // deliveryWords say how a result is returned, "" for the root's own desk.
-func (p *Press) deliveryWords(s dossier.State, at time.Time) string {
+func (p *Printer) deliveryWords(s dossier.State, at time.Time) string {
 	switch d := p.Routes.DeliveryOf(s); {
 	case d.Desk != "":
 		return i18n.VI.T("delivery.at", p.officeName(d.Desk, at))

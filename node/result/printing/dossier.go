@@ -38,7 +38,7 @@ type draft struct {
 	rows    []printtemplate.Values
 
 	actor  dossier.Actor // of the event that a letter tells of
-	signer layout.Sign   // see [Press.signerOf]
+	signer layout.Sign   // see [Printer.signerOf]
 
 	due, until time.Time // the values of these names, for the stamp
 	amount     uint64
@@ -52,7 +52,7 @@ type draft struct {
 }
 
 // Sheet is a sheet about a dossier or submission, for the desk's screen.
-func (p *Press) Sheet(ctx context.Context, actor directory.Account, chain digest.Digest,
+func (p *Printer) Sheet(ctx context.Context, actor directory.Account, chain digest.Digest,
 	w letter.Which) (layout.Sheet, error) {
 	d, err := draftForDesk(ctx, p, actor, chain, w)
 	if err != nil {
@@ -62,7 +62,7 @@ func (p *Press) Sheet(ctx context.Context, actor directory.Account, chain digest
 }
 
 // Print is the same sheet as PDF.
-func (p *Press) Print(ctx context.Context, actor directory.Account, chain digest.Digest, w letter.Which,
+func (p *Printer) Print(ctx context.Context, actor directory.Account, chain digest.Digest, w letter.Which,
 	paper layout.Paper) (File, error) {
 	d, err := draftForDesk(ctx, p, actor, chain, w)
 	if err != nil {
@@ -71,7 +71,7 @@ func (p *Press) Print(ctx context.Context, actor directory.Account, chain digest
 	return printDraft(ctx, p, d, paper)
 }
 
-func (p *Press) print(ctx context.Context, root digest.Digest, w letter.Which, paper layout.Paper) (File, error) {
+func (p *Printer) print(ctx context.Context, root digest.Digest, w letter.Which, paper layout.Paper) (File, error) {
 	d, err := p.draft(root, w)
 	if err != nil {
 		return File{}, err
@@ -79,7 +79,7 @@ func (p *Press) print(ctx context.Context, root digest.Digest, w letter.Which, p
 	return printDraft(ctx, p, d, paper)
 }
 
-func printDraft(ctx context.Context, p *Press, d draft, paper layout.Paper) (File, error) {
+func printDraft(ctx context.Context, p *Printer, d draft, paper layout.Paper) (File, error) {
 	b, err := p.Keep(ctx, d.name, paper, p.wording(d))
 	return File{fileName(d.values["code"], d.kind), b}, err
 }
@@ -87,13 +87,13 @@ func printDraft(ctx context.Context, p *Press, d draft, paper layout.Paper) (Fil
 func fileName(code string, k letter.Kind) string { return code + "-" + string(k) + ".pdf" }
 
 // head returns the letterhead of the office in whose name a sheet speaks, and gives the draft its signer.
-func (p *Press) head(d *draft) (head letter.Head, err error) {
+func (p *Printer) head(d *draft) (head letter.Head, err error) {
 	d.signer, err = p.signerOf(*d)
-	return letter.HeadAt(directory.OfficeCode(d.office), d.at, contact.Finder(p.Premises)), err
+	return letter.HeadAt(directory.OfficeCode(d.office), d.at, contact.Finder(p.Env)), err
 }
 
 // wording returns what words a draft, for when no sheet of its name is kept.
-func (p *Press) wording(d draft) func() (layout.Sheet, error) {
+func (p *Printer) wording(d draft) func() (layout.Sheet, error) {
 	return func() (layout.Sheet, error) {
 		head, err := p.head(&d)
 		if err != nil {
@@ -104,12 +104,12 @@ func (p *Press) wording(d draft) func() (layout.Sheet, error) {
 }
 
 // fill fills the form and stamps it. Of the applicant, the stamp gets only values that the form shows.
-func (p *Press) fill(d draft, head letter.Head) (layout.Sheet, error) {
+func (p *Printer) fill(d draft, head letter.Head) (layout.Sheet, error) {
 	var node directory.Node
 	if p.Nodes != nil {
 		node, _ = p.Nodes.Node(head.Code)
 	}
-	d.values["portal"] = contact.PortalOf(p.Premises, node.Portal).Address()
+	d.values["portal"] = contact.PortalOf(p.Env, node.Portal).Address()
 
 	forms := p.formsFor(d)
 	f := forms.Fill(d.kind, head, d.at, d.values, d.rows)
@@ -117,7 +117,7 @@ func (p *Press) fill(d draft, head letter.Head) (layout.Sheet, error) {
 		p.entitle(&f.Signs[i], d, head)
 	}
 	if !d.secretOf.IsZero() {
-		secret, err := slip.Issue(context.Background(), p.Premises, d.secretOf, d.slipFrom)
+		secret, err := slip.Issue(context.Background(), p.Env, d.secretOf, d.slipFrom)
 		if err != nil {
 			return layout.Sheet{}, err
 		}
@@ -145,12 +145,12 @@ func (p *Press) fill(d draft, head letter.Head) (layout.Sheet, error) {
 	return s, err
 }
 
-func (p *Press) officeName(code string, at time.Time) string {
+func (p *Printer) officeName(code string, at time.Time) string {
 	return letter.HeadAt(directory.OfficeCode(code), at, p.Directory.Office).Name
 }
 
 // tree reads a dossier. A submission that nobody has touched has no events.
-func (p *Press) tree(root digest.Digest) (ledger.Tree, error) {
+func (p *Printer) tree(root digest.Digest) (ledger.Tree, error) {
 	d, err := p.Ledger.ReadTree(op, root)
 	if directory.CodeOf(err) != directory.NotFound {
 		return d, err
@@ -167,7 +167,7 @@ func (p *Press) tree(root digest.Digest) (ledger.Tree, error) {
 	return d, missing
 }
 
-func (p *Press) draft(root digest.Digest, w letter.Which) (draft, error) {
+func (p *Printer) draft(root digest.Digest, w letter.Which) (draft, error) {
 	t, err := p.tree(root)
 	if err != nil {
 		return draft{}, err
@@ -202,7 +202,7 @@ func (p *Press) draft(root digest.Digest, w letter.Which) (draft, error) {
 // HasCover tells whether a dossier of this status has a result to hand out.
 func HasCover(s dossier.Status) bool { return status.Phase(s).HasResult() }
 
-func (p *Press) cover(t ledger.Tree) draft {
+func (p *Printer) cover(t ledger.Tree) draft {
 	s := t.Root
 	d := p.about(s, letter.Cover, s.Office, env.Millis(cmp.Or(s.DecidedAt, s.DoneAt)))
 	d.values["outcome"], d.values["decided"] = i18n.Upper(label.Outcome(i18n.VI, s.Outcome)), printtemplate.Moment(d.at)

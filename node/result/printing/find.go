@@ -24,7 +24,7 @@ type Found struct {
 
 // FindMoneyLetters returns the confirmations of a payment or refund that have a number such as "01/XNH-TTPVHCC", and
 // that a member of staff may see. Numbers have no index, so it reads the payments of this year and the last.
-func (p *Press) FindMoneyLetters(ctx context.Context, actor directory.Account, typed string) (all []Found, _ error) {
+func (p *Printer) FindMoneyLetters(ctx context.Context, actor directory.Account, typed string) (all []Found, _ error) {
 	kind, n := p.moneyNumber(typed)
 	if n == 0 {
 		return nil, nil
@@ -66,7 +66,7 @@ func (p *Press) FindMoneyLetters(ctx context.Context, actor directory.Account, t
 }
 
 // moneyNumber reads the whole number of such a letter. It returns 0 for any other text.
-func (p *Press) moneyNumber(typed string) (letter.Kind, uint32) {
+func (p *Printer) moneyNumber(typed string) (letter.Kind, uint32) {
 	digits, _, hasSign := strings.Cut(strings.TrimSpace(typed), "/")
 	n, err := strconv.ParseUint(digits, 10, 32)
 	if err != nil || !hasSign {

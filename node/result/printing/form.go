@@ -14,7 +14,7 @@ import (
 
 // PrintForm prints a sheet that is about no dossier, as an office gave it at a moment. It is kept under its name.
 // After a loss of data the name may stand for a sheet of another moment, which is kept beside the first.
-func (p *Press) PrintForm(
+func (p *Printer) PrintForm(
 	ctx context.Context, name string, k letter.Kind, office string, at time.Time, v printtemplate.Values,
 ) (File, error) {
 	d := draft{name: string(k) + "/" + name, kind: k, office: office, at: at, values: v}
@@ -28,7 +28,7 @@ func (p *Press) PrintForm(
 	return printDraft(ctx, p, d, layout.A4)
 }
 
-// DropForms deletes the sheets of [Press.PrintForm] whose names begin with a prefix.
+// DropForms deletes the sheets of [Printer.PrintForm] whose names begin with a prefix.
 func DropForms(t *store.Tx, prefix string, kinds ...letter.Kind) (err error) {
 	for _, k := range kinds {
 		name := string(k) + "/" + prefix

@@ -27,7 +27,7 @@ import (
 )
 
 // about is a draft with what any sheet may say of a dossier in some state. Its name is still to be ended.
-func (p *Press) about(s dossier.State, k letter.Kind, office string, at time.Time) draft {
+func (p *Printer) about(s dossier.State, k letter.Kind, office string, at time.Time) draft {
 	sub, who, procedure := s.Submission, s.Submission.Applicant, p.procedure(s)
 	d := draft{
 		name: s.Chain.String() + "/" + string(k) + "/", kind: k, office: office, at: at,
@@ -90,12 +90,12 @@ func subject(s dossier.Submission, k letter.Kind) (said string) {
 
 func twoDigits(n uint32) string { return fmt.Sprintf("%02d", n) }
 
-func (p *Press) procedure(s dossier.State) directory.Procedure {
+func (p *Printer) procedure(s dossier.State) directory.Procedure {
 	procedure, _ := p.Catalogue.Procedure(s.Submission.Procedure, cmp.Or(s.ProcVersion, s.Submission.ProcVersion))
 	return terms.Adjust(procedure, s.Submission.Filer, s.Case)
 }
 
-func (p *Press) fieldName(id string) string {
+func (p *Printer) fieldName(id string) string {
 	for _, f := range p.Catalogue.Fields(p.Today()) {
 		if f.ID == id {
 			return f.Name.VI
@@ -121,7 +121,7 @@ func addIntake(v printtemplate.Values, in dossier.Intake) {
 }
 
 // letter drafts a letter from the dossier as its event left it.
-func (p *Press) letter(t ledger.Tree, l letter.Letter) (draft, error) {
+func (p *Printer) letter(t ledger.Tree, l letter.Letter) (draft, error) {
 	then, err := dossier.Replay(t.Chain[:l.Length])
 	if err != nil {
 		return draft{}, err
@@ -142,7 +142,7 @@ func (p *Press) letter(t ledger.Tree, l letter.Letter) (draft, error) {
 }
 
 // letterAsOf drafts a letter from a state of its dossier.
-func letterAsOf(p *Press, t ledger.Tree, l letter.Letter, then dossier.State) (d draft, err error) {
+func letterAsOf(p *Printer, t ledger.Tree, l letter.Letter, then dossier.State) (d draft, err error) {
 	d = p.about(then, l.Kind, l.Office, l.At)
 	d.name, d.until = d.name+l.Event.String(), l.Until
 	d.actor = actorOf(t, l)
@@ -160,7 +160,7 @@ func letterAsOf(p *Press, t ledger.Tree, l letter.Letter, then dossier.State) (d
 
 	d.toFormer = dossier.OwnFrom(then.Corrections) != dossier.OwnFrom(t.Root.Corrections)
 	isVoid := then.SlipFrom != t.Root.SlipFrom
-	if (l.Kind == letter.Receipt || l.Kind == letter.Ask) && !isVoid && slip.HasSecret(p.Premises, p.Notifier, &t.Root) {
+	if (l.Kind == letter.Receipt || l.Kind == letter.Ask) && !isVoid && slip.HasSecret(p.Env, p.Notifier, &t.Root) {
 		d.secretOf, d.slipFrom = t.Root.Chain, then.SlipFrom
 		if t.Root.Submission.Applicant.Account.IsGuest() { // a print from before the rule DeskVouchers has none
 			d.name += "/secret"
@@ -201,7 +201,7 @@ func actorOf(t ledger.Tree, l letter.Letter) dossier.Actor {
 
 // number is a letter's place in this office's series of the year. Another office's letter has none here. One that
 // this office wrote before it had a series, or regained after a loss, is numbered after its dossier.
-func (p *Press) number(l letter.Letter, serial string) (string, error) {
+func (p *Printer) number(l letter.Letter, serial string) (string, error) {
 	n, err := lifecycle.View(p.Store, func(t *store.Tx) (uint32, error) { return t.Prints().NumberOf(l.Event) })
 	switch {
 	case err != nil || l.Office != string(p.Code):
@@ -214,7 +214,7 @@ func (p *Press) number(l letter.Letter, serial string) (string, error) {
 
 // explanation is what the two times of a receipt do not say themselves. One that is given again has the due date of
 // that day, which is explained only if it follows from the time limit alone.
-func (p *Press) explanation(t ledger.Tree, due time.Time) (string, error) {
+func (p *Printer) explanation(t ledger.Tree, due time.Time) (string, error) {
 	if due.IsZero() {
 		return "", nil
 	}

@@ -21,7 +21,7 @@ import (
 )
 
 // draftOfChain drafts a sheet that is about the work of one chain of this office, which may be a child.
-func draftOfChain(p *Press, chain digest.Digest, w letter.Which) (draft, error) {
+func draftOfChain(p *Printer, chain digest.Digest, w letter.Which) (draft, error) {
 	h, err := p.Ledger.Load(op, chain)
 	switch {
 	case err != nil:
@@ -73,7 +73,7 @@ func dispatchRows(question string) (rows []printtemplate.Values) {
 }
 
 // draftPosting drafts the notice that hangs in public. Of the applicant it has the name alone, beside the plot.
-func draftPosting(p *Press, h ledger.Held) (draft, error) {
+func draftPosting(p *Printer, h ledger.Held) (draft, error) {
 	days, err := p.Days()
 	if err != nil {
 		return draft{}, err
@@ -89,7 +89,7 @@ func draftPosting(p *Press, h ledger.Held) (draft, error) {
 }
 
 // partDates gives each of several results its own day, for the receipt.
-func partDates(p *Press, s dossier.State, pl dossier.Plan) string {
+func partDates(p *Printer, s dossier.State, pl dossier.Plan) string {
 	days, err := p.Days()
 	if err != nil || s.Due == 0 {
 		return ""
@@ -103,7 +103,7 @@ func partDates(p *Press, s dossier.State, pl dossier.Plan) string {
 
 // draftForDesk drafts a sheet about a chain, or about its dossier, for a member of staff.
 func draftForDesk(
-	ctx context.Context, p *Press, actor directory.Account, chain digest.Digest, w letter.Which,
+	ctx context.Context, p *Printer, actor directory.Account, chain digest.Digest, w letter.Which,
 ) (draft, error) {
 	switch root, err := p.look(ctx, actor, chain); {
 	case err != nil:

@@ -19,7 +19,7 @@ const (
 )
 
 // Module declares the printed sheets of all services, and the registers.
-func (p *Press) Module() module.Module {
+func (p *Printer) Module() module.Module {
 	phone := directory.Text{
 		VI: "Thiết lập sảnh chờ, phiếu in, Cổng quốc gia",
 		EN: "Settings of hall, sheets and National Portal",
@@ -57,7 +57,7 @@ func sheetTable(prefix string, owner lifecycle.Owner) lifecycle.Table {
 	}
 }
 
-// registerTable outlives the dossiers that it lists: see [Press.StrikeOut].
+// registerTable outlives the dossiers that it lists: see [Printer.StrikeOut].
 func registerTable() lifecycle.Table {
 	return lifecycle.Table{
 		Place: store.PrintPlace(registerPrefix),

@@ -17,7 +17,7 @@ const commitSpan = 1000
 
 // addMoved words a refund that a change of procedure has made. The person signs only for what the right dossier did
 // not need. Other letters stay as they are.
-func (p *Press) addMoved(d *draft, l letter.Letter, t ledger.Tree) error {
+func (p *Printer) addMoved(d *draft, l letter.Letter, t ledger.Tree) error {
 	vi, code := i18n.VI, t.Root.ChangedTo
 	reason := vi.T("change.moved", code)
 	if code == "" || l.Reason != reason {
@@ -55,7 +55,7 @@ func (p *Press) addMoved(d *draft, l letter.Letter, t ledger.Tree) error {
 }
 
 // paidUntil sums the payments that were made for a dossier up to a time in Unix milliseconds, refunded or not.
-func (p *Press) paidUntil(code string, at int64) (sum uint64, _ error) {
+func (p *Printer) paidUntil(code string, at int64) (sum uint64, _ error) {
 	var s dossier.State
 	err := p.Store.View(func(t *store.Tx) error {
 		row, err := t.Rows().ByCode(code)

@@ -10,14 +10,14 @@ import (
 )
 
 // Phone is the number that the office's admin has given for its sheets. Without one they name the directory's.
-func (p *Press) Phone() (string, error) {
+func (p *Printer) Phone() (string, error) {
 	var b []byte
 	err := p.Store.View(func(t *store.Tx) (err error) { b, _, err = t.Get(contact.PhoneSetting); return err })
 	return string(b), ledger.UnlessDamaged(err)
 }
 
 // SetPhone sets the number on sheets that are not printed yet; "" for the directory's.
-func (p *Press) SetPhone(ctx context.Context, admin directory.Account, phone string) error {
+func (p *Printer) SetPhone(ctx context.Context, admin directory.Account, phone string) error {
 	if err := p.Rights.RequireAdmin(op, admin); err != nil {
 		return err
 	}

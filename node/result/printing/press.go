@@ -20,9 +20,9 @@ import (
 	"motcua/node/store/peer"
 )
 
-// Press makes and keeps the sheets of an office. It is safe for concurrent use.
-type Press struct {
-	*env.Premises
+// Printer makes and keeps the sheets of an office. It is safe for concurrent use.
+type Printer struct {
+	*env.Env
 	Ledger *ledger.Ledger
 	Looks  *ledger.Looks
 	Lists  *query.Lists // released, and not read
@@ -68,7 +68,7 @@ const op = "print"
 func noSuchSheet() error { return directory.Errorf(op, directory.NotFound, "there is no such sheet") }
 
 // Forms are the forms in force on a day.
-func (p *Press) Forms(day directory.Date) printtemplate.Set {
+func (p *Printer) Forms(day directory.Date) printtemplate.Set {
 	s, err := printtemplate.On(p.Catalogue, day)
 	if err != nil {
 		p.Log.Warn("a published form cannot be printed and the built-in one is used; upgrade this node", "err", err)
@@ -78,7 +78,7 @@ func (p *Press) Forms(day directory.Date) printtemplate.Set {
 
 // Keep returns the PDF of the sheet of a name. The first call words the sheet, with its stamp; every later one gives
 // the same bytes. The caller checks who may see it.
-func (p *Press) Keep(ctx context.Context, name string, paper layout.Paper,
+func (p *Printer) Keep(ctx context.Context, name string, paper layout.Paper,
 	word func() (layout.Sheet, error)) ([]byte, error) {
 	return p.once(ctx, pdfName(name, paper), func() ([]byte, error) {
 		s, err := p.worded(ctx, name, word)
@@ -93,7 +93,7 @@ func pdfName(name string, paper layout.Paper) string { return pdfPrefix + name +
 func wordsName(name string) string                   { return wordsPrefix + name }
 
 // worded is the sheet of a name as it was first worded.
-func (p *Press) worded(ctx context.Context, name string,
+func (p *Printer) worded(ctx context.Context, name string,
 	word func() (layout.Sheet, error)) (s layout.Sheet, err error) {
 	b, err := p.once(ctx, wordsName(name), func() ([]byte, error) {
 		s, err := word()
@@ -109,14 +109,14 @@ func (p *Press) worded(ctx context.Context, name string,
 }
 
 // kept is nil for what is not kept. What the disk has damaged is made again, from the same events.
-func (p *Press) kept(name string) (b []byte, err error) {
+func (p *Printer) kept(name string) (b []byte, err error) {
 	b, err = lifecycle.View(p.Store, func(t *store.Tx) ([]byte, error) { return t.Prints().Get(name) })
 	return b, ledger.UnlessDamaged(err)
 }
 
 // once returns the bytes that are kept under a name, and makes them if there are none. Of two who make them at once,
 // both get those of the first. A crash before the commit leaves nothing, and nobody has seen the sheet.
-func (p *Press) once(ctx context.Context, name string, create func() ([]byte, error)) ([]byte, error) {
+func (p *Printer) once(ctx context.Context, name string, create func() ([]byte, error)) ([]byte, error) {
 	b, err := p.kept(name)
 	if b != nil || err != nil {
 		return b, err
@@ -133,7 +133,7 @@ func (p *Press) once(ctx context.Context, name string, create func() ([]byte, er
 }
 
 // look checks that a member of staff may see a chain, records the look, and returns the chain of its dossier.
-func (p *Press) look(ctx context.Context, actor directory.Account, chain digest.Digest) (digest.Digest, error) {
+func (p *Printer) look(ctx context.Context, actor directory.Account, chain digest.Digest) (digest.Digest, error) {
 	if err := p.RequireStaff(op, actor); err != nil {
 		return chain, err
 	}

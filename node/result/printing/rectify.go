@@ -16,7 +16,7 @@ import (
 
 // correctedLetter drafts an earlier letter once more, as a correction left the dossier. It is kept under a name of its
 // own, so the earlier letter prints as it did.
-func correctedLetter(p *Press, t ledger.Tree, all []letter.Letter, l letter.Letter) (draft, error) {
+func correctedLetter(p *Printer, t ledger.Tree, all []letter.Letter, l letter.Letter) (draft, error) {
 	before := slices.IndexFunc(all, func(o letter.Letter) bool { return o.Event == l.Event })
 	first, ok := letter.Corrects(all[:before])
 	then, err := dossier.Replay(t.Chain[:l.Length])

@@ -43,7 +43,7 @@ func registerName(id string) string         { return registerPrefix + id }
 func carriedName(root digest.Digest) string { return carriedPrefix + root.String() + "/" }
 
 // issue numbers, words and keeps a register in one commit, once for a token. It returns the ID.
-func (p *Press) issue(ctx context.Context, d draft, r Register, lists []string, token string) (id string, err error) {
+func (p *Printer) issue(ctx context.Context, d draft, r Register, lists []string, token string) (id string, err error) {
 	head, err := p.head(&d)
 	if err != nil {
 		return "", err
@@ -90,14 +90,14 @@ func keepRegister(ps store.Prints, r Register, s layout.Sheet, lists []string) e
 }
 
 // Issued lists the last n registers of the office, newest first.
-func (p *Press) Issued(actor directory.Account, n int) ([]Register, error) {
+func (p *Printer) Issued(actor directory.Account, n int) ([]Register, error) {
 	if err := p.RequireStaff(op, actor); err != nil {
 		return nil, err
 	}
 	return p.issued(issuedName, n)
 }
 
-func (p *Press) issued(list string, n int) (out []Register, err error) {
+func (p *Printer) issued(list string, n int) (out []Register, err error) {
 	all, err := lifecycle.View(p.Store, func(t *store.Tx) ([][]byte, error) { return t.Prints().Under(list, n) })
 	out, err = make([]Register, len(all)), ledger.UnlessDamaged(err) // the store has reported the damage
 	for i, b := range all {
@@ -107,7 +107,7 @@ func (p *Press) issued(list string, n int) (out []Register, err error) {
 }
 
 // PrintRegister is the PDF of a register, for staff who may see all its dossiers.
-func (p *Press) PrintRegister(ctx context.Context, actor directory.Account, id string,
+func (p *Printer) PrintRegister(ctx context.Context, actor directory.Account, id string,
 	paper layout.Paper) (File, error) {
 	if err := p.RequireStaff(op, actor); err != nil {
 		return File{}, err
@@ -136,7 +136,7 @@ func (p *Press) PrintRegister(ctx context.Context, actor directory.Account, id s
 }
 
 // listing begins a register of these rows.
-func (p *Press) listing(k letter.Kind, actor directory.Account, rows []store.Row) (draft, Register, error) {
+func (p *Printer) listing(k letter.Kind, actor directory.Account, rows []store.Row) (draft, Register, error) {
 	d := draft{kind: k, office: string(p.Code), at: p.Now(), values: map[string]string{"officer": actor.Name}}
 	r := Register{At: d.at.UnixMilli(), By: actor.Name, Count: len(rows)}
 	err := p.Store.View(func(t *store.Tx) error {

@@ -20,13 +20,13 @@ func signsForOffice(s printtemplate.Sign) bool {
 }
 
 // formsFor are the forms that a draft takes.
-func (p *Press) formsFor(d draft) printtemplate.Set {
+func (p *Printer) formsFor(d draft) printtemplate.Set {
 	return p.Forms(directory.DateOf(cmp.Or(d.formsOf, d.at)))
 }
 
 // signerOf returns who signs a sheet for this office: the signatory who acted, or the only one that it has. Otherwise
 // it is the head's title without a name, because a deputy may sign instead. Role is "" where no title is known.
-func (p *Press) signerOf(d draft) (none layout.Sign, _ error) {
+func (p *Printer) signerOf(d draft) (none layout.Sign, _ error) {
 	ours := p.Titles != nil && d.office == string(p.Code)
 	if !ours || !slices.ContainsFunc(p.formsFor(d).Forms[d.kind].Signs, signsForOffice) {
 		return none, nil
@@ -54,7 +54,7 @@ func (p *Press) signerOf(d draft) (none layout.Sign, _ error) {
 }
 
 // entitle puts a title in the place of a form's caption: the signer's, or else that of the head of such an office.
-func (p *Press) entitle(s *layout.Sign, d draft, head letter.Head) {
+func (p *Printer) entitle(s *layout.Sign, d draft, head letter.Head) {
 	post := resulttemplate.On(p.Catalogue, directory.DateOf(d.at)).Post(head.Name)
 	switch {
 	case d.signer.Role != "":

@@ -18,7 +18,7 @@ const struck = "(đã tiêu hủy)"
 
 // StrikeOut leaves in the registers only the codes of some dossiers, which are given by their chains. The lines of the
 // other dossiers stay.
-func (p *Press) StrikeOut(ctx context.Context, codes map[digest.Digest]string) error {
+func (p *Printer) StrikeOut(ctx context.Context, codes map[digest.Digest]string) error {
 	var hit []Register
 	err := p.Store.View(func(t *store.Tx) error {
 		return t.Prints().Each(registerName(""), func(b []byte) error {

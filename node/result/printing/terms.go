@@ -11,7 +11,7 @@ import (
 )
 
 // addTerms adds to a receipt the typed form, the case and the place that gave its date and fee, and who must come.
-func (p *Press) addTerms(d *draft, s dossier.State) {
+func (p *Printer) addTerms(d *draft, s dossier.State) {
 	v := d.values
 	t := p.Routes.Terms(p.procedure(s), terms.Recorded(s))
 	d.rows = append(typedRows(t, s, d.rows), d.rows...)

@@ -32,7 +32,7 @@ import (
 
 // Prover makes and checks the evidence of dossiers, and has the directory witness the log.
 type Prover struct {
-	*env.Premises
+	*env.Env
 	Looks    *ledger.Looks
 	Province Province
 	Witness  Witness
@@ -234,7 +234,7 @@ func (pv *Prover) prove(root, result digest.Digest) (p *proof, err error) {
 	p.said = evidence.Statement{Office: pv.Code, At: pv.Now().UnixMilli()}
 	err = pv.Store.View(func(t *store.Tx) error {
 		if !result.IsZero() {
-			return p.slim(t, pv.Premises, root, result)
+			return p.slim(t, pv.Env, root, result)
 		}
 		chain, s, err := ledger.ReadChain(t, root)
 		if errors.Is(err, store.ErrNotFound) {
@@ -249,14 +249,14 @@ func (pv *Prover) prove(root, result digest.Digest) (p *proof, err error) {
 		if err := p.noteBooks(t, &s); err != nil {
 			return err
 		}
-		if err := p.chain(t, pv.Premises, chain); err != nil {
+		if err := p.chain(t, pv.Env, chain); err != nil {
 			return err
 		}
 		kids, err := ledger.Children(t, s)
 		dropOutdated(s, kids)
 		for _, c := range dossier.Requests(s, kids) {
 			if len(kids[c.ID]) > 0 {
-				err = errors.Join(err, p.chain(t, pv.Premises, kids[c.ID]))
+				err = errors.Join(err, p.chain(t, pv.Env, kids[c.ID]))
 			}
 		}
 		return err
@@ -305,7 +305,7 @@ func (p *proof) submission(t *store.Tx, id digest.Digest) error {
 }
 
 // chain enters a chain.
-func (p *proof) chain(t *store.Tx, here *env.Premises, chain []dossier.Signed) error {
+func (p *proof) chain(t *store.Tx, here *env.Env, chain []dossier.Signed) error {
 	var rs []signed.Record
 	for _, x := range chain {
 		if rs = append(rs, x.Record); x.Event.Office == string(here.Code) {

@@ -12,7 +12,7 @@ import (
 )
 
 // slim enters the event that gave the result with a file, and nothing else of the dossier.
-func (p *proof) slim(t *store.Tx, here *env.Premises, root, file digest.Digest) error {
+func (p *proof) slim(t *store.Tx, here *env.Env, root, file digest.Digest) error {
 	chain, s, err := ledger.ReadChain(t, root)
 	if err != nil {
 		return err

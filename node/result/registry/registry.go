@@ -32,7 +32,7 @@ import (
 
 // Registry records entries and lists what waits for one. It is safe for concurrent use.
 type Registry struct {
-	*env.Premises
+	*env.Env
 	Rights *account.Rights
 	Acts   interface {
 		Do(context.Context, directory.Account, action.Kind, digest.Digest, string,

@@ -154,7 +154,7 @@ const (
 type Follower struct {
 	cfg     Config
 	lock    *os.File
-	link    *transport.Link
+	link    *transport.Transport
 	key     digest.Digest // its own
 	blobs   *blob.Store
 	fetched atomic.Int64

@@ -92,7 +92,7 @@ type Node struct {
 	Office   directory.OfficeCode
 	Addr     string
 	Ring     *machinekey.Ring
-	Link     *transport.Link
+	Link     *transport.Transport
 	Store    *store.Store
 	Blobs    *blob.Store
 	Registry Registry

@@ -37,7 +37,7 @@ func (a Arrival) IsComplete() bool { return a.Ended && a.Pages >= a.Total }
 const WholeTopic = "handover/whole"
 
 // IsWhole tells whether all the books of an office are here. Until then a missing row proves nothing.
-func IsWhole(here *env.Premises, t *store.Tx, office directory.OfficeCode) (bool, error) {
+func IsWhole(here *env.Env, t *store.Tx, office directory.OfficeCode) (bool, error) {
 	s := Of(here, office)
 	place := slices.Index(s.Offices, here.Code)
 	if place <= 0 {

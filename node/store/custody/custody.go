@@ -23,12 +23,12 @@ type Succession struct {
 type Term []int
 
 // Of returns the succession of an office's books.
-func Of(here *env.Premises, office directory.OfficeCode) Succession {
+func Of(here *env.Env, office directory.OfficeCode) Succession {
 	return On(here, office, here.Today())
 }
 
 // On is [Of] for a day that is still to come.
-func On(here *env.Premises, office directory.OfficeCode, day directory.Date) (s Succession) {
+func On(here *env.Env, office directory.OfficeCode, day directory.Date) (s Succession) {
 	stands := func(code directory.OfficeCode) bool {
 		return !s.Has(code) && len(directory.Standing(code, day, here.Directory.Office)) > 0
 	}

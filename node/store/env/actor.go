@@ -19,7 +19,7 @@ type Citizen struct {
 }
 
 // Act is who does something now.
-func (pr *Premises) Act(a directory.Account) dossier.Act {
+func (pr *Env) Act(a directory.Account) dossier.Act {
 	return dossier.Act{
 		At: pr.Now().UnixMilli(), Account: a.ID, Name: a.Name, Roles: pr.Roles(a),
 		Office: string(pr.Code), Edition: pr.Directory.Number(),
@@ -27,10 +27,10 @@ func (pr *Premises) Act(a directory.Account) dossier.Act {
 }
 
 // System is the node acting by itself.
-func (pr *Premises) System() dossier.Act { return pr.Act(directory.Account{}) }
+func (pr *Env) System() dossier.Act { return pr.Act(directory.Account{}) }
 
 // Roles are those that an account has in this office today.
-func (pr *Premises) Roles(a directory.Account) (out []directory.Role) {
+func (pr *Env) Roles(a directory.Account) (out []directory.Role) {
 	today := pr.Today()
 	for _, r := range []directory.Role{
 		directory.DeskOfficer, directory.Specialist, directory.Signatory, directory.Admin,
@@ -43,7 +43,7 @@ func (pr *Premises) Roles(a directory.Account) (out []directory.Role) {
 }
 
 // RequireStaff refuses an account without a role in this office.
-func (pr *Premises) RequireStaff(op string, a directory.Account) error {
+func (pr *Env) RequireStaff(op string, a directory.Account) error {
 	if len(pr.Roles(a)) == 0 {
 		return directory.Errorf(op, directory.Denied, "the account has no role in office %s", pr.Code)
 	}
@@ -51,6 +51,6 @@ func (pr *Premises) RequireStaff(op string, a directory.Account) error {
 }
 
 // IsHead tells whether somebody leads the work of this office: its signatories do.
-func (pr *Premises) IsHead(a directory.Account) bool {
+func (pr *Env) IsHead(a directory.Account) bool {
 	return slices.Contains(pr.Roles(a), directory.Signatory)
 }

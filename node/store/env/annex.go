@@ -8,7 +8,7 @@ import (
 
 // AnnexOn reads the annex of a name that holds on a date. The built-in body holds where none is published, or where
 // this version cannot use the published one.
-func AnnexOn[T interface{ Validate() error }](pr *Premises, name string, on directory.Date, builtin []byte) T {
+func AnnexOn[T interface{ Validate() error }](pr *Env, name string, on directory.Date, builtin []byte) T {
 	var published, own T
 	if a, ok := pr.Catalogue.Annex(name, on); ok {
 		if json.Unmarshal(a.Body, &published) == nil && published.Validate() == nil {

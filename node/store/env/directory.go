@@ -41,7 +41,7 @@ type Catalogue interface {
 }
 
 // Ref names an office as it is named on a date.
-func (pr *Premises) Ref(code string, on directory.Date) overview.Ref {
+func (pr *Env) Ref(code string, on directory.Date) overview.Ref {
 	r := overview.Ref{Code: directory.OfficeCode(code), Name: directory.Text{VI: code}}
 	if f, ok := pr.Directory.Office(r.Code); ok {
 		r.Name = f.NameOn(on)
@@ -50,16 +50,16 @@ func (pr *Premises) Ref(code string, on directory.Date) overview.Ref {
 }
 
 // HasClosed tells whether the last day of this office is over.
-func (pr *Premises) HasClosed() bool { return pr.IsClosed(pr.Code) }
+func (pr *Env) HasClosed() bool { return pr.IsClosed(pr.Code) }
 
 // IsClosed tells whether the last day of an office is over; false for one that the directory does not know.
-func (pr *Premises) IsClosed(code directory.OfficeCode) bool {
+func (pr *Env) IsClosed(code directory.OfficeCode) bool {
 	f, ok := pr.Directory.Office(code)
 	return ok && f.Valid.To != "" && pr.Today() > f.Valid.To
 }
 
 // KeyOf returns the signing key that an office had. What was signed after the key was revoked is refused.
-func (pr *Premises) KeyOf(office string, at int64, signer digest.Digest) (*signed.PublicKey, error) {
+func (pr *Env) KeyOf(office string, at int64, signer digest.Digest) (*signed.PublicKey, error) {
 	if own := pr.Key().Public(); office == string(pr.Code) && signer == own.ID() {
 		return own, nil
 	}
@@ -80,7 +80,7 @@ func (pr *Premises) KeyOf(office string, at int64, signer digest.Digest) (*signe
 var errRevoked = errors.New("its key was revoked before it signed this")
 
 // Days returns the calendar in force.
-func (pr *Premises) Days() (*deadline.Calendar, error) {
+func (pr *Env) Days() (*deadline.Calendar, error) {
 	edition := pr.Directory.Number() // a restored directory can give a calendar's version twice
 	pub, ok := pr.Catalogue.Calendar()
 	if !ok {
@@ -102,7 +102,7 @@ func (pr *Premises) Days() (*deadline.Calendar, error) {
 }
 
 // Due computes a due date and its explanation.
-func (pr *Premises) Due(received time.Time, l directory.Limit) (time.Time, deadline.Explanation, error) {
+func (pr *Env) Due(received time.Time, l directory.Limit) (time.Time, deadline.Explanation, error) {
 	c, err := pr.Days()
 	if err != nil {
 		return time.Time{}, deadline.Explanation{}, err

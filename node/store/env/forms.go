@@ -9,7 +9,7 @@ import (
 )
 
 // FormOf is the form of a procedure as it is filled in today.
-func (pr *Premises) FormOf(p directory.Procedure) (*form.Form, error) {
+func (pr *Env) FormOf(p directory.Procedure) (*form.Form, error) {
 	f, err := form.CompileWith(p.Form, pr.Routes.SharedLists())
 	if err != nil {
 		return nil, err

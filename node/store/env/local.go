@@ -14,7 +14,7 @@ const maxListed = 128
 // withLocal is a catalogue that also finds the versions which offices have entered. None of them is ever current.
 type withLocal struct {
 	Catalogue
-	here *Premises
+	here *Env
 }
 
 // Procedure implements Catalogue. Of an entered version that this node does not hold, it returns the name and the

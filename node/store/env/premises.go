@@ -25,9 +25,9 @@ import (
 	"motcua/replication"
 )
 
-// Premises is what all rooms of an office share: its name, keys, stores and clock, and its copy of the
+// Env is what all rooms of an office share: its name, keys, stores and clock, and its copy of the
 // directory. It is safe for concurrent use.
-type Premises struct {
+type Env struct {
 	Code      directory.OfficeCode
 	Ring      *machinekey.Ring
 	Store     *store.Store
@@ -74,7 +74,7 @@ type Premises struct {
 	ownRates atom.Pointer[[]tariff.Rate]
 }
 
-// Config has the fields of a [Premises] that its maker chooses.
+// Config has the fields of a [Env] that its maker chooses.
 type Config struct {
 	Code      directory.OfficeCode
 	Ring      *machinekey.Ring
@@ -90,12 +90,12 @@ type Config struct {
 }
 
 // New makes the premises of an office.
-func New(c Config) *Premises {
-	pr := new(Premises)
-	*pr = Premises{
+func New(c Config) *Env {
+	pr := new(Env)
+	*pr = Env{
 		Code: c.Code, Ring: c.Ring, Store: c.Store, Blobs: c.Blobs, Directory: c.Directory,
 		Catalogue: withLocal{c.Catalogue, pr}, entered: procedures.NewIndex(c.Store),
-		Now: c.Now, Clock: c.Clock, Log: c.Log, Reach: &Reach{Premises: pr}, Routes: &Routes{Premises: pr},
+		Now: c.Now, Clock: c.Clock, Log: c.Log, Reach: &Reach{Env: pr}, Routes: &Routes{Env: pr},
 		LifeCycles: new(lifecycle.Registry), Warnings: &warning.Checks{Log: c.Log}, builtinCards: c.BuiltinCards,
 		vouchers: cache.NewLRU[string, verifiedVoucher](maxVouchers), listed: cache.NewLRU[string, *summary.Listed](maxListed),
 	}
@@ -108,13 +108,13 @@ func New(c Config) *Premises {
 }
 
 // Key is what the office signs with now.
-func (pr *Premises) Key() *signed.Key { return pr.Ring.Now().Sign }
+func (pr *Env) Key() *signed.Key { return pr.Ring.Now().Sign }
 
 // Self is the office's name on the network.
-func (pr *Premises) Self() replication.Name { return replication.Name(pr.Code) }
+func (pr *Env) Self() replication.Name { return replication.Name(pr.Code) }
 
 // Today is the date in the province by the office's clock.
-func (pr *Premises) Today() directory.Date { return directory.DateOf(pr.Now()) }
+func (pr *Env) Today() directory.Date { return directory.DateOf(pr.Now()) }
 
 // Wait returns after d, or sooner when ctx ends.
 func Wait(ctx context.Context, d time.Duration) {

@@ -16,7 +16,7 @@ import (
 // one question tries again; others go on without it until it has its answer. It holds no more than the offices of an
 // edition, for one that no edition knows is not waited for.
 type Reach struct {
-	*Premises
+	*Env
 
 	contact  atomic.Int64 // Unix milliseconds of the last word from outside
 	recovery atomic.Uint64

@@ -13,7 +13,7 @@ import (
 
 // Routes places the steps of procedures at offices, and knows who stands for an office that has closed.
 type Routes struct {
-	*Premises
+	*Env
 
 	rules, departments annexCache
 }

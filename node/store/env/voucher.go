@@ -10,31 +10,31 @@ import (
 )
 
 // Strict tells whether the province demands vouchers. The edition says so, also offline.
-func (pr *Premises) Strict() bool {
+func (pr *Env) Strict() bool {
 	_, on := pr.Catalogue.Annex(directory.StrictAnnex, pr.Today())
 	return on
 }
 
 // DeskVouchers tells whether that rule of the security policy binds. It waits until the province demands vouchers.
-func (pr *Premises) DeskVouchers() bool {
+func (pr *Env) DeskVouchers() bool {
 	return pr.Policy != nil && pr.Strict() && pr.Policy().Security().DeskVouchers
 }
 
 // IsOfficersVoucher tells whether a voucher lets this office's desk ask about strangers, under the rule DeskVouchers.
-func (pr *Premises) IsOfficersVoucher(text string) bool {
+func (pr *Env) IsOfficersVoucher(text string) bool {
 	v, err := pr.readVoucher(text)
 	return err == nil && v.Person == client.OfficerOf(pr.Code)
 }
 
 // ShowsOfficer tells whether a proof is made of the voucher of an office's staff. It asks nobody.
-func (pr *Premises) ShowsOfficer(proof, audience string, of directory.OfficeCode) bool {
+func (pr *Env) ShowsOfficer(proof, audience string, of directory.OfficeCode) bool {
 	v, err := directory.ReadShownVoucher(proof, audience, pr.trustedKeys, pr.Now())
 	return err == nil && v.Person == client.OfficerOf(of)
 }
 
 // Voucher checks that a voucher holds at every office: a directory server has signed it, it is not over, and the node
 // where the person signed in is not revoked. It asks nobody. The error is directory.ErrVoucher.
-func (pr *Premises) Voucher(text string) (directory.Voucher, error) {
+func (pr *Env) Voucher(text string) (directory.Voucher, error) {
 	v, err := pr.readVoucher(text)
 	if err != nil || v.Local || pr.trustedKeys(string(v.Office)) == nil {
 		return directory.Voucher{}, directory.ErrVoucher
@@ -52,7 +52,7 @@ type verifiedVoucher struct {
 }
 
 // readVoucher is [directory.ReadVoucher], but checks a signature only once. Each page of a citizen brings the voucher.
-func (pr *Premises) readVoucher(text string) (directory.Voucher, error) {
+func (pr *Env) readVoucher(text string) (directory.Voucher, error) {
 	known, ok := pr.vouchers.Get(text)
 	if v := known.voucher; ok && pr.Now().Unix() < v.Expires && pr.trustedKeys(v.Server) == known.keys {
 		return v, nil
@@ -71,7 +71,7 @@ func (pr *Premises) readVoucher(text string) (directory.Voucher, error) {
 
 // ShownVoucher checks a proof that another office has made of a voucher, as of a time. It asks nobody. The error is
 // directory.ErrVoucher.
-func (pr *Premises) ShownVoucher(proof, audience string, at time.Time) (directory.Voucher, error) {
+func (pr *Env) ShownVoucher(proof, audience string, at time.Time) (directory.Voucher, error) {
 	v, err := directory.ReadShownVoucher(proof, audience, pr.trustedKeys, at)
 	if err != nil || v.Local {
 		return directory.Voucher{}, directory.ErrVoucher
@@ -80,7 +80,7 @@ func (pr *Premises) ShownVoucher(proof, audience string, at time.Time) (director
 }
 
 // trustedKeys returns the keys of a server or node, nil if it is unknown or revoked.
-func (pr *Premises) trustedKeys(name string) *machinekey.Keys {
+func (pr *Env) trustedKeys(name string) *machinekey.Keys {
 	p, err := pr.Directory.Resolve(replication.Name(name))
 	if err != nil || !p.Revoked.IsZero() {
 		return nil

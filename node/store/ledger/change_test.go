@@ -24,7 +24,7 @@ func openStore(t *testing.T, dir string, o store.Options) *store.Store {
 
 // sendForm sends the same form each time. If it takes effect, its answer is code.
 func sendForm(ctx context.Context, s *store.Store, code string) (string, error) {
-	l := ledger.Ledger{Premises: &env.Premises{Store: s}}
+	l := ledger.Ledger{Env: &env.Env{Store: s}}
 	return l.OnlyOnce("form", func() (string, error) {
 		return code, s.Update(ctx, func(tx *store.Tx) error { return tx.SetOnce("form", code) })
 	})

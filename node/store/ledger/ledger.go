@@ -17,7 +17,7 @@ import (
 
 // Ledger reads the chains that an office holds, and derives their rows and tracks.
 type Ledger struct {
-	*env.Premises
+	*env.Env
 	// Books are those of certification. They may be nil.
 	Books interface {
 		ProgressOf(chain digest.Digest, procedure string) certentry.Progress

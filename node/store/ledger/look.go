@@ -19,7 +19,7 @@ import (
 
 // Looks records who has looked at a dossier.
 type Looks struct {
-	*env.Premises
+	*env.Env
 }
 
 // The purposes of looks. Append only.

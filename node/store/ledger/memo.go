@@ -80,7 +80,7 @@ func MemoDecision(pl dossier.Plan, i int) string {
 
 // ExpectsMemo tells whether an office asks another for a decision by memorandum: the highest office, or one of its own
 // level. Between other levels, as from a commune to a department, a plain forwarding is correct.
-func ExpectsMemo(here *env.Premises, from, to string) bool {
+func ExpectsMemo(here *env.Env, from, to string) bool {
 	sender, _ := here.Directory.Office(directory.OfficeCode(from))
 	decider, _ := here.Directory.Office(directory.OfficeCode(to))
 	return decider.Parent == "" || decider.Level == sender.Level
@@ -88,7 +88,7 @@ func ExpectsMemo(here *env.Premises, from, to string) bool {
 
 // MemoGoesWithReport tells whether step i is the last check of a child chain, and a memorandum is expected after it. The
 // office that has asked for the check passes that on with the dossier.
-func MemoGoesWithReport(here *env.Premises, h Held, i int) bool {
+func MemoGoesWithReport(here *env.Env, h Held, i int) bool {
 	route := h.Plan.Procedure.Route
 	isLast := h.State.IsChild && route[i].ID == h.State.Last && i+1 < len(route)
 	if !isLast || MemoDecision(h.Plan, i+1) == "" {
@@ -101,7 +101,7 @@ func MemoGoesWithReport(here *env.Premises, h Held, i int) bool {
 
 // MayReturnMemo tells whether a child chain was asked for a decision where a memorandum is expected, and has not decided.
 // It is false beside parallel steps, which the route may have passed since.
-func MayReturnMemo(here *env.Premises, pl dossier.Plan, child dossier.State) bool {
+func MayReturnMemo(here *env.Env, pl dossier.Plan, child dossier.State) bool {
 	first := status.StepIndex(pl.Procedure.Route, child.First)
 	if child.Outcome != 0 || MemoDecision(pl, first) == "" {
 		return false

@@ -16,7 +16,7 @@ type Recalled map[string]dossier.Amendment
 
 // RecalledIn reads the recalls of the results in a dossier's chains. Only offices that may hold them count,
 // and a former successor only if it has written in that chain.
-func RecalledIn(t *store.Tx, here *env.Premises, code string, chains ...[]dossier.Signed) (Recalled, error) {
+func RecalledIn(t *store.Tx, here *env.Env, code string, chains ...[]dossier.Signed) (Recalled, error) {
 	out := Recalled{}
 	events := slices.Concat(chains...)
 	for _, e := range events {
@@ -60,7 +60,7 @@ func (l *Ledger) readBelowRoot(t *store.Tx, d *Tree, brought ...[]dossier.Signed
 		return err
 	}
 	chains := append(slices.Collect(maps.Values(d.Kids)), d.Chain)
-	d.Recalled, err = RecalledIn(t, l.Premises, d.Root.Code, chains...)
+	d.Recalled, err = RecalledIn(t, l.Env, d.Root.Code, chains...)
 	return err
 }
 

@@ -37,13 +37,13 @@ type Mark struct {
 
 // Watches are those of an office.
 type Watches struct {
-	here *env.Premises
+	here *env.Env
 	all  []Watch
 	wake job.Signal
 }
 
 // NewWatches makes them. Slow ones need [Watches.Run].
-func NewWatches(here *env.Premises, all ...Watch) *Watches {
+func NewWatches(here *env.Env, all ...Watch) *Watches {
 	return &Watches{here: here, all: all}
 }
 

@@ -16,7 +16,7 @@ var ErrNotInherited error = directory.Errorf("inherited books", directory.NotFou
 	"this office keeps no such book of that office")
 
 // Inherited lists the closed offices whose book of this name is kept here.
-func (b Book[T]) Inherited(here *env.Premises) (offices []directory.OfficeCode, err error) {
+func (b Book[T]) Inherited(here *env.Env) (offices []directory.OfficeCode, err error) {
 	err = here.Store.View(func(t *store.Tx) error {
 		all, err := t.WithInherited()
 		for _, books := range all {
@@ -34,7 +34,7 @@ func (b Book[T]) Inherited(here *env.Premises) (offices []directory.OfficeCode, 
 }
 
 // Choose checks the office whose book somebody asks for. It returns "" for this one, and fails with [ErrNotInherited].
-func (b Book[T]) Choose(here *env.Premises, office directory.OfficeCode) (directory.OfficeCode, error) {
+func (b Book[T]) Choose(here *env.Env, office directory.OfficeCode) (directory.OfficeCode, error) {
 	if office == "" || office == here.Code {
 		return "", nil
 	}
@@ -46,7 +46,7 @@ func (b Book[T]) Choose(here *env.Premises, office directory.OfficeCode) (direct
 }
 
 // IsWhole tells whether all of the books of an office have arrived. Those of "" are this office's own.
-func IsWhole(here *env.Premises, office directory.OfficeCode) (whole bool, err error) {
+func IsWhole(here *env.Env, office directory.OfficeCode) (whole bool, err error) {
 	return lifecycle.View(here.Store, func(t *store.Tx) (bool, error) {
 		return custody.IsWhole(here, t, cmp.Or(office, here.Code))
 	})

@@ -15,7 +15,7 @@ import (
 
 // Asker asks other offices, and checks on whose behalf they ask this one.
 type Asker struct {
-	*env.Premises
+	*env.Env
 	Peers Peers
 
 	askers ratelimit.Limiter

@@ -30,7 +30,7 @@ func (s sparing) Ask(ctx context.Context, office replication.Name, q Question) (
 		return Answer{}, nil, env.NoAnswerFrom("office " + string(office))
 	}
 	if q.Behalf != nil && q.Proof == "" {
-		q.Proof = vouched.ProveQuestion(ctx, s.reach.Premises, string(office))
+		q.Proof = vouched.ProveQuestion(ctx, s.reach.Env, string(office))
 	}
 	return s.Peers.Ask(ctx, office, q)
 }

@@ -88,19 +88,19 @@ type Printed struct {
 
 // Answer is the answer to a question: an error, or what was asked.
 type Answer struct {
-	Version     uint8            `cbor:"1,keyasint"` // 1
-	Error       *directory.Error `cbor:"2,keyasint,omitempty"`
-	Track       *directory.Track `cbor:"3,keyasint,omitempty"` // without checks
-	Procedure   string           `cbor:"4,keyasint,omitempty"` // of the track
-	ProcVersion uint32           `cbor:"5,keyasint,omitempty"`
-	Sheet       *overview.Sheet  `cbor:"6,keyasint,omitempty"`
-	File        *File            `cbor:"7,keyasint,omitempty"`  // its bytes follow
-	Recalls     []byte           `cbor:"55,keyasint,omitempty"` // a list of store.Recall
-	Holding     *Holding         `cbor:"8,keyasint,omitempty"`
-	Chain       []signed.Record  `cbor:"9,keyasint,omitempty"`
-	Submission  *signed.Record   `cbor:"10,keyasint,omitempty"`
-	Confirmed   *Confirmed       `cbor:"35,keyasint,omitempty"`
-	Body        []byte           `cbor:"80,keyasint,omitempty"` // for AskTopic; a track's fee; a line's headline
+	Version     uint8              `cbor:"1,keyasint"` // 1
+	Error       *directory.Error   `cbor:"2,keyasint,omitempty"`
+	Track       *directory.Track   `cbor:"3,keyasint,omitempty"` // without checks
+	Procedure   string             `cbor:"4,keyasint,omitempty"` // of the track
+	ProcVersion uint32             `cbor:"5,keyasint,omitempty"`
+	Sheet       *overview.Overview `cbor:"6,keyasint,omitempty"`
+	File        *File              `cbor:"7,keyasint,omitempty"`  // its bytes follow
+	Recalls     []byte             `cbor:"55,keyasint,omitempty"` // a list of store.Recall
+	Holding     *Holding           `cbor:"8,keyasint,omitempty"`
+	Chain       []signed.Record    `cbor:"9,keyasint,omitempty"`
+	Submission  *signed.Record     `cbor:"10,keyasint,omitempty"`
+	Confirmed   *Confirmed         `cbor:"35,keyasint,omitempty"`
+	Body        []byte             `cbor:"80,keyasint,omitempty"` // for AskTopic; a track's fee; a line's headline
 	// Corrected is when the dossier of a track was last corrected, Unix milliseconds. See [WithCorrections].
 	Corrected int64 `cbor:"340,keyasint,omitempty"`
 	// Certification is what the books of certification say of the dossier of a track. See [WithCertification].

@@ -15,7 +15,7 @@ import (
 
 // Quota holds the charges of a node. It is safe for concurrent use.
 type Quota struct {
-	here *env.Premises
+	here *env.Env
 
 	mu          sync.Mutex
 	charges     map[string]*charge // by name; nil until they are read
@@ -29,7 +29,7 @@ type Quota struct {
 }
 
 // New makes the quota of an office.
-func New(here *env.Premises) *Quota {
+func New(here *env.Env) *Quota {
 	return &Quota{
 		here: here, sums: map[string]int64{}, deferred: map[digest.Digest]need{}, counting: make(chan struct{}, 1),
 	}

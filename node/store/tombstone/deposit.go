@@ -38,7 +38,7 @@ type Servers interface {
 
 // Keeper sends the deposits of an office, and brings them back. It is safe for concurrent use.
 type Keeper struct {
-	*env.Premises
+	*env.Env
 	Ledger  *ledger.Ledger
 	Servers Servers // nil in a simulation
 	// Worked has the next report count as work, so that a disk from before a deposit is found to be old.

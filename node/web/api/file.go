@@ -223,7 +223,7 @@ func (s *service) printForm(c *call, in printPath) (none, error) {
 			return peer.File{}, nil, err
 		}
 		root := cmp.Or(v.Asker.Code, v.Office.Code)
-		f := formprint.OfDossier(v.Sheet, v.Procedure, root, s.office.Now(), s.office.Directory.Office)
+		f := formprint.OfDossier(v.Overview, v.Procedure, root, s.office.Now(), s.office.Directory.Office)
 		return s.printed(f, in.Format)
 	})
 }

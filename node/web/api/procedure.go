@@ -85,7 +85,7 @@ type procedureDetail struct {
 }
 
 func (s *service) procedureLines(all ...directory.Procedure) []procedureLine {
-	cards, elsewhere := s.office.Routes.Cards(), bridge.TermsAt(s.office.Premises).Elsewhere
+	cards, elsewhere := s.office.Routes.Cards(), bridge.TermsAt(s.office.Env).Elsewhere
 	heirs := s.office.Routes.Heirs()
 	return each(all, func(p directory.Procedure) procedureLine {
 		c := cards.Of(p)

@@ -86,7 +86,7 @@ func (x *actCall) rectify(in rectifyInput) error {
 func (x *actCall) storeCorrection(e corrections.Edit, s dossier.State) error {
 	o := x.office
 	store := func() error { return o.Corrections.Correct(x.ctx, x.actor, x.chain, e, x.token) }
-	records := dualcontrol.Service{Premises: o.Premises, Proofs: &o.Proofs}
+	records := dualcontrol.Service{Env: o.Env, Proofs: &o.Proofs}
 	action := records.ActionOf(dualcontrol.Correction{
 		Procedure: x.procedure, Was: e.Was, Now: e.Now, Earlier: s.Corrections, Changed: s.Submission.Changed != nil,
 	})

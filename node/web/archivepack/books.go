@@ -41,7 +41,7 @@ type books struct {
 
 func (j *packing) writeBooks(ctx context.Context, by overview.Look) error {
 	var all []books
-	err := finding.InBooks(j.Office.Premises, func(t *store.Tx) error {
+	err := finding.InBooks(j.Office.Env, func(t *store.Tx) error {
 		all = append(all, books{j, t.InheritedFrom(), map[string]bool{}})
 		return nil
 	})

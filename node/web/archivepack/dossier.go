@@ -53,7 +53,7 @@ func (j *packing) read(ctx context.Context, it archive.Item) (d *packed, err err
 		return nil, errGone
 	}
 	var tree ledger.Tree
-	var s overview.Sheet
+	var s overview.Overview
 	if err == nil {
 		tree, err = j.treeOf(d.row)
 	}

@@ -76,7 +76,7 @@ type Request struct {
 
 // Register is that of the office.
 func (p Packer) Register() *archive.Register {
-	return &archive.Register{Premises: p.Office.Premises, Ledger: &p.Office.Ledger}
+	return &archive.Register{Env: p.Office.Env, Ledger: &p.Office.Ledger}
 }
 
 // Name is that of the folder of a hand-over. Its packages have a number behind it.

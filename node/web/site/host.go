@@ -67,7 +67,7 @@ func NewHost(o *office.Office, n Node) (*Host, error) {
 	lookup := &Lookup{
 		Edition: n.Edition, Offices: n.Offices, Procedures: n.Procedures, Cards: o.Routes.Cards, Days: o.Days,
 		Files: formfile.Of(o.Store).ScreenedBy(o.Blobs), store: o.Store,
-		Portal: func(own string) contact.Portal { return contact.PortalOf(o.Premises, own) },
+		Portal: func(own string) contact.Portal { return contact.PortalOf(o.Env, own) },
 	}
 	sessions := account.NewSessions(&o.Accounts)
 	auth := &Auth{

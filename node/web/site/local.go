@@ -17,7 +17,7 @@ func (auth *Auth) Holds(c *Request, s session.Session, voucher string) bool {
 		return true
 	}
 
-	v, err := auth.Accounts.Premises.Voucher(voucher)
+	v, err := auth.Accounts.Env.Voucher(voucher)
 	if err == nil && s.VouchedBy(v) && v.Opens(auth.sessions.Account(s)) {
 		c.onlyAt = ""
 		return true

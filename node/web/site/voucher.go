@@ -45,7 +45,7 @@ func (c *Request) NeedsPassword(a directory.Account) bool { return a.Verifier ==
 
 // lacksOwnVoucher tells whether a sign-in here would bring a voucher that the directory demands for changes.
 func (auth *Auth) lacksOwnVoucher(c *Request) bool {
-	v, _ := auth.Accounts.Premises.Voucher(c.Voucher()) // zero for a local one
+	v, _ := auth.Accounts.Env.Voucher(c.Voucher()) // zero for a local one
 	own := c.Voucher() != "" && c.Session.Office == c.Here && !v.ByPasskey
 	if own || !auth.Accounts.Strict() {
 		return false

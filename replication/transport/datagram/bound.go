@@ -7,10 +7,10 @@ const Least = 64 << 10
 // Bound bounds the bytes of all streams together that wait from now on, in each direction: written and not
 // acknowledged, or come and not read. 0: the windows alone do. [Least] bytes of each stream may wait nevertheless. A
 // packet that brings more counts as lost.
-func (l *Line) Bound(bytes int) { l.bound = bytes }
+func (l *Endpoint) Bound(bytes int) { l.bound = bytes }
 
 // vacant is how many bytes more may be written to a stream.
-func (l *Line) vacant(s *stream) int {
+func (l *Endpoint) vacant(s *stream) int {
 	if l.bound == 0 {
 		return Window
 	}
@@ -22,7 +22,7 @@ func (l *Line) vacant(s *stream) int {
 }
 
 // crowded tells whether a packet brings bytes for which there is no room.
-func (l *Line) crowded(packet []byte) (over bool) {
+func (l *Endpoint) crowded(packet []byte) (over bool) {
 	if l.bound == 0 {
 		return false
 	}
@@ -41,7 +41,7 @@ func (l *Line) crowded(packet []byte) (over bool) {
 }
 
 // growth is how many bytes beyond the least a frame would have us hold.
-func (l *Line) growth(f frame) int64 {
+func (l *Endpoint) growth(f frame) int64 {
 	if f.kind != frameData && f.kind != frameEnd {
 		return 0
 	}

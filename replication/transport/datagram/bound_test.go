@@ -8,7 +8,7 @@ import (
 )
 
 // held is what waits at one end: to be sent or acknowledged, and to be read.
-func held(l *Line) (out, in int) {
+func held(l *Endpoint) (out, in int) {
 	for _, s := range l.streams {
 		out, in = out+len(s.buf), in+len(s.win)
 	}
@@ -16,7 +16,7 @@ func held(l *Line) (out, in int) {
 }
 
 // pass hands all packets that one end has on to the other.
-func pass(now time.Time, from, to *Line) {
+func pass(now time.Time, from, to *Endpoint) {
 	for {
 		n, b, ok := from.Next(now)
 		if !ok {

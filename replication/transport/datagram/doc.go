@@ -3,7 +3,7 @@
 //
 // # What it promises
 //
-// A [Line] is one end of a connection. It is a state machine that turns times and events into packets. It has no
+// A [Endpoint] is one end of a connection. It is a state machine that turns times and events into packets. It has no
 // clock, socket or goroutine.
 //
 // The other end reads every byte of a stream once and in order, or the line ends with [ErrSilent]. Packets may be

@@ -68,8 +68,8 @@ type sent struct {
 	done     bool
 }
 
-// Line is one end of a line. It is not safe for concurrent use. Time never goes back.
-type Line struct {
+// Endpoint is one end of a line. It is not safe for concurrent use. Time never goes back.
+type Endpoint struct {
 	cfg      Config
 	bound    int // see Bound
 	throttle throttle
@@ -104,30 +104,30 @@ type Line struct {
 }
 
 // New begins a line.
-func New(c Config, now time.Time) *Line {
-	return &Line{
+func New(c Config, now time.Time) *Endpoint {
+	return &Endpoint{
 		cfg: c, throttle: newThrottle(c), room: smallPacket, reorder: reorder, heard: now, waiting: now, began: now,
 	}
 }
 
 // Err is why the line has ended, nil while it lives.
-func (l *Line) Err() error { return l.err }
+func (l *Endpoint) Err() error { return l.err }
 
 // Dark tells whether the peer has been silent while something of it was due.
-func (l *Line) Dark() bool { return l.probes > eagerProbes }
+func (l *Endpoint) Dark() bool { return l.probes > eagerProbes }
 
 // Hold has no bytes of streams sent before a time, though the line might carry them.
-func (l *Line) Hold(until time.Time) {
+func (l *Endpoint) Hold(until time.Time) {
 	if l.throttle.nextSend.Before(until) {
 		l.throttle.nextSend = until
 	}
 }
 
 // Heard is when something last came from the peer; the beginning, if nothing has.
-func (l *Line) Heard() time.Time { return l.heard }
+func (l *Endpoint) Heard() time.Time { return l.heard }
 
 // Moved is when bytes of a stream last arrived, at either end; the zero time: never, or the stream is over.
-func (l *Line) Moved(id uint64) time.Time {
+func (l *Endpoint) Moved(id uint64) time.Time {
 	if s := l.stream(id); s != nil {
 		return s.moved
 	}
@@ -135,7 +135,7 @@ func (l *Line) Moved(id uint64) time.Time {
 }
 
 // State tells how the line fares.
-func (l *Line) State() State {
+func (l *Endpoint) State() State {
 	s, t := l.state, &l.throttle
 	s.RTT, s.Queue, s.Window, s.Rate = t.smooth, t.queued(), int(t.window), int(t.fastest)
 	s.Company, s.Dark, s.Streams = t.mood == rivals || t.mood == draining, l.Dark(), len(l.streams)
@@ -143,7 +143,7 @@ func (l *Line) State() State {
 }
 
 // Open opens a stream. False: as many as may be are open.
-func (l *Line) Open() (id uint64, ok bool) {
+func (l *Endpoint) Open() (id uint64, ok bool) {
 	mine := 0
 	for _, s := range l.streams {
 		if l.ours(s.id) {
@@ -163,7 +163,7 @@ func (l *Line) Open() (id uint64, ok bool) {
 }
 
 // Accept returns a stream that the peer has opened, each once.
-func (l *Line) Accept() (id uint64, ok bool) {
+func (l *Endpoint) Accept() (id uint64, ok bool) {
 	if len(l.accepted) == 0 {
 		return 0, false
 	}
@@ -172,9 +172,9 @@ func (l *Line) Accept() (id uint64, ok bool) {
 	return id, true
 }
 
-func (l *Line) ours(id uint64) bool { return id%2 == 0 == l.cfg.Dialler }
+func (l *Endpoint) ours(id uint64) bool { return id%2 == 0 == l.cfg.Dialler }
 
-func (l *Line) stream(id uint64) *stream {
+func (l *Endpoint) stream(id uint64) *stream {
 	i := slices.IndexFunc(l.streams, func(s *stream) bool { return s.id == id })
 	if i < 0 {
 		return nil
@@ -184,7 +184,7 @@ func (l *Line) stream(id uint64) *stream {
 
 // Write takes bytes of a stream to send, as many as there is room for: none when the window is full, which reading at
 // the other end changes. The error is ErrStopped, ErrSilent, or that of a stream which is over.
-func (l *Line) Write(id uint64, p []byte) (n int, err error) {
+func (l *Endpoint) Write(id uint64, p []byte) (n int, err error) {
 	s := l.stream(id)
 	switch {
 	case l.err != nil:
@@ -200,7 +200,7 @@ func (l *Line) Write(id uint64, p []byte) (n int, err error) {
 }
 
 // Read takes bytes of a stream that have come. None and no error: not yet. At the end of the stream, end is set.
-func (l *Line) Read(id uint64, p []byte) (n int, end bool, err error) {
+func (l *Endpoint) Read(id uint64, p []byte) (n int, end bool, err error) {
 	s := l.stream(id)
 	switch {
 	case s == nil && l.err != nil:
@@ -220,14 +220,14 @@ func (l *Line) Read(id uint64, p []byte) (n int, end bool, err error) {
 }
 
 // End ends what we write to a stream: the peer reads to the end of it.
-func (l *Line) End(id uint64) {
+func (l *Endpoint) End(id uint64) {
 	if s := l.stream(id); s != nil {
 		s.ended = true
 	}
 }
 
 // Reset breaks off what we write to a stream.
-func (l *Line) Reset(id uint64) {
+func (l *Endpoint) Reset(id uint64) {
 	if s := l.stream(id); s != nil && s.outErr == nil && !(s.ended && s.acked.covers(0, s.written())) {
 		s.halt(ErrReset)
 		s.reset.give()
@@ -235,7 +235,7 @@ func (l *Line) Reset(id uint64) {
 }
 
 // Stop tells the peer that no more of a stream is wanted.
-func (l *Line) Stop(id uint64) {
+func (l *Endpoint) Stop(id uint64) {
 	s := l.stream(id)
 	if s == nil || s.inErr != nil {
 		return
@@ -248,12 +248,12 @@ func (l *Line) Stop(id uint64) {
 }
 
 // sweep forgets the streams that are over.
-func (l *Line) sweep() {
+func (l *Endpoint) sweep() {
 	l.streams = slices.DeleteFunc(l.streams, func(s *stream) bool { return s.finished() })
 }
 
 // close ends the line.
-func (l *Line) close(err error) {
+func (l *Endpoint) close(err error) {
 	if l.err == nil {
 		l.err = err
 	}

@@ -3,16 +3,16 @@ package datagram
 import "time"
 
 // timeout is after what time an answer is overdue.
-func (l *Line) timeout() time.Duration {
+func (l *Endpoint) timeout() time.Duration {
 	if l.throttle.smooth == 0 {
 		return probeEvery
 	}
 	return l.throttle.smooth + max(4*l.throttle.vary, 10*time.Millisecond) + maxUnacked
 }
 
-// Next returns the next packet to send now, to be sealed under its number; false: none before [Line.Wake]. Call it
+// Next returns the next packet to send now, to be sealed under its number; false: none before [Endpoint.Wake]. Call it
 // again until there is none.
-func (l *Line) Next(now time.Time) (number uint32, packet []byte, ok bool) {
+func (l *Endpoint) Next(now time.Time) (number uint32, packet []byte, ok bool) {
 	if l.err == nil && now.Sub(l.heard) > Patience && l.expecting() {
 		l.close(ErrSilent)
 	}
@@ -35,7 +35,7 @@ func (l *Line) Next(now time.Time) (number uint32, packet []byte, ok bool) {
 }
 
 // assemble makes the most urgent packet.
-func (l *Line) assemble(now time.Time, n uint64) []byte {
+func (l *Endpoint) assemble(now time.Time, n uint64) []byte {
 	var s sent
 	b := make([]byte, 0, l.room)
 	overdue := l.overdue(now)
@@ -76,7 +76,7 @@ func (l *Line) assemble(now time.Time, n uint64) []byte {
 }
 
 // note keeps the record of a packet.
-func (l *Line) note(now time.Time, n uint64, size int, bare bool, s sent) {
+func (l *Endpoint) note(now time.Time, n uint64, size int, bare bool, s sent) {
 	l.owed, l.hurry = 0, false
 	s.at, s.size, s.flying, s.done = now, size+Overhead, !bare, bare
 	if len(l.packets) == 0 && bare {
@@ -96,12 +96,12 @@ func (l *Line) note(now time.Time, n uint64, size int, bare bool, s sent) {
 	l.throttle.sent(now, n, s.size, l.flying)
 }
 
-func (l *Line) ackWanted(now time.Time) bool {
+func (l *Endpoint) ackWanted(now time.Time) bool {
 	return l.owed > 0 && (l.hurry || !now.Before(l.ackDue) || l.sendable() && !l.Dark() && l.throttle.may(now, l.flying))
 }
 
 // orders adds what is to be said about streams.
-func (l *Line) orders(b []byte, p *sent) []byte {
+func (l *Endpoint) orders(b []byte, p *sent) []byte {
 	for _, s := range l.streams {
 		if !l.fits(b) {
 			break
@@ -123,7 +123,7 @@ func (l *Line) orders(b []byte, p *sent) []byte {
 	return b
 }
 
-func (l *Line) ordersDue() bool {
+func (l *Endpoint) ordersDue() bool {
 	for _, s := range l.streams {
 		if s.reset.wanted() || s.stop.wanted() || s.credit {
 			return true
@@ -133,7 +133,7 @@ func (l *Line) ordersDue() bool {
 }
 
 // fill adds bytes of streams: first what was lost, then what is new, the streams taking turns.
-func (l *Line) fill(b []byte, p *sent) []byte {
+func (l *Endpoint) fill(b []byte, p *sent) []byte {
 	for _, s := range l.streams {
 		for len(s.lost) > 0 && l.fits(b) {
 			v := s.lost[0]
@@ -162,10 +162,10 @@ func (l *Line) fill(b []byte, p *sent) []byte {
 	return b
 }
 
-func (l *Line) fits(b []byte) bool { return len(b) < l.room-Overhead-64 }
+func (l *Endpoint) fits(b []byte) bool { return len(b) < l.room-Overhead-64 }
 
 // data adds bytes of one stream, as many of lo to hi-1 as there is room for, and takes them out of a set.
-func (l *Line) data(b []byte, p *sent, s *stream, lo, hi uint64, from *spans) []byte {
+func (l *Endpoint) data(b []byte, p *sent, s *stream, lo, hi uint64, from *spans) []byte {
 	room := uint64(l.room - Overhead - len(b) - dataRoom(s.id, lo))
 	data, end := s.cut(lo, hi)
 	if s.next == lo && uint64(len(data)) > s.limit-lo {
@@ -192,7 +192,7 @@ func (l *Line) data(b []byte, p *sent, s *stream, lo, hi uint64, from *spans) []
 }
 
 // sendable tells whether a stream has bytes to send.
-func (l *Line) sendable() bool {
+func (l *Endpoint) sendable() bool {
 	for _, s := range l.streams {
 		if len(s.lost) > 0 || len(s.twice) > 0 || s.fresh() {
 			return true
@@ -203,12 +203,12 @@ func (l *Line) sendable() bool {
 
 // tailDue: on a line that loses, the last packet of all goes out twice, for nothing behind it would show that it is
 // missing.
-func (l *Line) tailDue() bool {
+func (l *Endpoint) tailDue() bool {
 	return l.tail < 1 && l.state.Lost*200 > l.state.Packets && l.last() != nil
 }
 
 // last is the last packet under way with bytes of a stream.
-func (l *Line) last() *sent {
+func (l *Endpoint) last() *sent {
 	for i := len(l.packets) - 1; i >= 0; i-- {
 		if p := &l.packets[i]; len(p.segments) > 0 {
 			if p.flying {
@@ -220,13 +220,13 @@ func (l *Line) last() *sent {
 	return nil
 }
 
-func (l *Line) copyTail(b []byte, p *sent) []byte {
+func (l *Endpoint) copyTail(b []byte, p *sent) []byte {
 	l.tail++
 	return l.copy(b, p, l.last())
 }
 
 // copyOldest sends the oldest packet under way again, with no word that it is lost.
-func (l *Line) copyOldest(b []byte, p *sent) []byte {
+func (l *Endpoint) copyOldest(b []byte, p *sent) []byte {
 	for i := range l.packets {
 		if o := &l.packets[i]; o.flying && len(o.segments) > 0 {
 			return l.copy(b, p, o)
@@ -235,7 +235,7 @@ func (l *Line) copyOldest(b []byte, p *sent) []byte {
 	return b
 }
 
-func (l *Line) copy(b []byte, p *sent, of *sent) []byte {
+func (l *Endpoint) copy(b []byte, p *sent, of *sent) []byte {
 	for _, g := range of.segments {
 		if l.fits(b) && g.stream.outErr == nil && !g.stream.acked.covers(g.lo, g.hi) && g.lo >= g.stream.base {
 			b = l.data(b, p, g.stream, g.lo, g.hi, nil)
@@ -245,16 +245,16 @@ func (l *Line) copy(b []byte, p *sent, of *sent) []byte {
 }
 
 // largeDue tells whether to try whether large packets pass, once the line is known to work.
-func (l *Line) largeDue() bool {
+func (l *Endpoint) largeDue() bool {
 	return l.room < largePacket && l.tries < largeTries && l.largest > 0 && l.sendable() &&
 		l.largest >= uint64(l.tries)*largeGap
 }
 
 // expecting tells whether the peer owes us anything.
-func (l *Line) expecting() bool { return l.flying > 0 || len(l.streams) > 0 }
+func (l *Endpoint) expecting() bool { return l.flying > 0 || len(l.streams) > 0 }
 
 // silence is since when an answer is overdue, and when the next probe is.
-func (l *Line) nextProbe() (time.Time, bool) {
+func (l *Endpoint) nextProbe() (time.Time, bool) {
 	switch {
 	case l.probes > 0:
 		return l.probed.Add(probeEvery), l.expecting()
@@ -266,18 +266,18 @@ func (l *Line) nextProbe() (time.Time, bool) {
 	return time.Time{}, false
 }
 
-func (l *Line) overdue(now time.Time) bool {
+func (l *Endpoint) overdue(now time.Time) bool {
 	at, ok := l.nextProbe()
 	return ok && !now.Before(at)
 }
 
-func (l *Line) probe(now time.Time) {
+func (l *Endpoint) probe(now time.Time) {
 	l.probes++
 	l.probed = now
 }
 
-// Wake is when [Line.Next] is to be asked again if nothing happens before; the zero time: never.
-func (l *Line) Wake(now time.Time) time.Time {
+// Wake is when [Endpoint.Next] is to be asked again if nothing happens before; the zero time: never.
+func (l *Endpoint) Wake(now time.Time) time.Time {
 	var w time.Time
 	sooner := func(t time.Time) {
 		if w.IsZero() || t.Before(w) {
@@ -307,7 +307,7 @@ func (l *Line) Wake(now time.Time) time.Time {
 }
 
 // wakeLost: the first packet that others overtook is lost by then.
-func (l *Line) wakeLost(sooner func(time.Time)) {
+func (l *Endpoint) wakeLost(sooner func(time.Time)) {
 	for i := range l.packets {
 		if l.first+uint64(i) >= l.largest {
 			return

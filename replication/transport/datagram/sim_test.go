@@ -97,7 +97,7 @@ func (w *world) run(until func() bool, limit time.Duration) bool {
 // end is one end of a line in the world.
 type end struct {
 	w     *world
-	l     *Line
+	l     *Endpoint
 	out   *way
 	peer  *end
 	woken time.Time

@@ -7,7 +7,7 @@ import (
 
 // Take takes in a packet that opened under the peer's key. The error wraps ErrMalformed if the peer does not keep to
 // the protocol; the line has ended then.
-func (l *Line) Take(now time.Time, number uint32, packet []byte) error {
+func (l *Endpoint) Take(now time.Time, number uint32, packet []byte) error {
 	if l.err != nil {
 		return l.err
 	}
@@ -50,7 +50,7 @@ func (l *Line) Take(now time.Time, number uint32, packet []byte) error {
 }
 
 // owe notes that a packet is to be acknowledged: soon if it shows that something is missing, else every fourth.
-func (l *Line) owe(now time.Time, soon bool) {
+func (l *Endpoint) owe(now time.Time, soon bool) {
 	if l.owed == 0 {
 		l.waitAck(now)
 	}
@@ -60,10 +60,10 @@ func (l *Line) owe(now time.Time, soon bool) {
 	}
 }
 
-func (l *Line) waitAck(now time.Time) { l.ackDue = now.Add(maxUnacked) }
+func (l *Endpoint) waitAck(now time.Time) { l.ackDue = now.Add(maxUnacked) }
 
 // alive notes that the peer is there.
-func (l *Line) alive(now time.Time) {
+func (l *Endpoint) alive(now time.Time) {
 	l.heard, l.probes = now, 0
 	if now.After(l.waiting) {
 		l.waiting = now
@@ -72,7 +72,7 @@ func (l *Line) alive(now time.Time) {
 
 // dawn gives up what was under way when the line went dark and has not arrived, for want of a line. The packet that
 // ended the dark has told what has.
-func (l *Line) dawn(now time.Time) {
+func (l *Endpoint) dawn(now time.Time) {
 	l.throttle.nextSend = now
 	for i := range l.packets {
 		if p := &l.packets[i]; p.flying && now.Sub(p.at) > l.timeout() {
@@ -81,7 +81,7 @@ func (l *Line) dawn(now time.Time) {
 	}
 }
 
-func (l *Line) frame(now time.Time, f frame) error {
+func (l *Endpoint) frame(now time.Time, f frame) error {
 	switch f.kind {
 	case framePing, framePadding:
 		return nil
@@ -115,7 +115,7 @@ func (l *Line) frame(now time.Time, f frame) error {
 }
 
 // meet returns the stream of a number, opening it if it is the peer's and new; nil if it is over.
-func (l *Line) meet(id uint64) (*stream, error) {
+func (l *Endpoint) meet(id uint64) (*stream, error) {
 	if s := l.stream(id); s != nil {
 		return s, nil
 	}
@@ -145,7 +145,7 @@ func (l *Line) meet(id uint64) (*stream, error) {
 }
 
 // ack settles the packets that arrived and looks which did not.
-func (l *Line) ack(now time.Time, f frame) error {
+func (l *Endpoint) ack(now time.Time, f frame) error {
 	top := f.acked[0].hi
 	if top > l.first+uint64(len(l.packets)) {
 		return fmt.Errorf("packet %d acknowledged and never sent: %w", top-1, ErrMalformed)
@@ -181,7 +181,7 @@ func (l *Line) ack(now time.Time, f frame) error {
 	return nil
 }
 
-func (l *Line) arrive(now time.Time, p *sent) {
+func (l *Endpoint) arrive(now time.Time, p *sent) {
 	p.done = true
 	if p.flying {
 		p.flying = false
@@ -203,7 +203,7 @@ func (l *Line) arrive(now time.Time, p *sent) {
 }
 
 // findLost gives up packets that were overtaken by several others or long ago.
-func (l *Line) findLost(now time.Time) {
+func (l *Endpoint) findLost(now time.Time) {
 	late := l.lateness()
 	for i := range l.packets {
 		n := l.first + uint64(i)
@@ -222,13 +222,13 @@ func (l *Line) findLost(now time.Time) {
 	}
 }
 
-func (l *Line) resize(room int) {
+func (l *Endpoint) resize(room int) {
 	l.room = room
 	l.throttle.size = float64(room)
 }
 
 // shrink goes back to small packets where large ones have ceased to pass, as on another uplink.
-func (l *Line) shrink(lost *sent) {
+func (l *Endpoint) shrink(lost *sent) {
 	if lost.size <= smallPacket || l.room == smallPacket {
 		return
 	}
@@ -239,12 +239,12 @@ func (l *Line) shrink(lost *sent) {
 }
 
 // lateness is after what time a packet is lost that later ones overtook.
-func (l *Line) lateness() time.Duration {
+func (l *Endpoint) lateness() time.Duration {
 	t := &l.throttle
 	return t.smooth + max(t.smooth/8, 2*t.vary, 2*time.Millisecond)
 }
 
-func (l *Line) loseData(p *sent) {
+func (l *Endpoint) loseData(p *sent) {
 	p.flying = false
 	l.flying -= p.size
 	for _, g := range p.segments {
@@ -259,7 +259,7 @@ func (l *Line) loseData(p *sent) {
 }
 
 // prune forgets packets that have arrived, or that will not.
-func (l *Line) prune(now time.Time) {
+func (l *Endpoint) prune(now time.Time) {
 	i := 0
 	for i < len(l.packets) {
 		if p := &l.packets[i]; !p.done && (p.flying || now.Sub(p.at) < 2*l.timeout()) {

@@ -35,7 +35,7 @@ type toConfirm struct {
 	Name  directory.Text   `json:"name"`
 	Open  int              `json:"open_dossiers"`
 	Marks []catalogue.Mark `json:"marks,omitempty"`
-	Card  summary.Card     `json:"card"`
+	Card  summary.Summary  `json:"card"`
 }
 
 func catalogueStatusCommand() *cli.Command {

@@ -19,8 +19,8 @@ import (
 	"motcua/node/integration/events/cloudevent"
 )
 
-// Receiver takes the events of one key.
-type Receiver struct {
+// Consumer takes the events of one key.
+type Consumer struct {
 	Node     string // its address, such as http://127.0.0.1:8080
 	Key      string // the secret
 	Province directory.Fingerprint
@@ -46,7 +46,7 @@ const (
 var errRefused = errors.New("the node refuses")
 
 // take checks events and applies them.
-func (r *Receiver) take(ctx context.Context, raw ...json.RawMessage) (err error) {
+func (r *Consumer) take(ctx context.Context, raw ...json.RawMessage) (err error) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	events := make([]cloudevent.Event, len(raw))
@@ -66,7 +66,7 @@ func (r *Receiver) take(ctx context.Context, raw ...json.RawMessage) (err error)
 }
 
 // verify asks for the signers again when they are old, or the office has renewed its key.
-func (r *Receiver) verify(ctx context.Context, raw []byte) (cloudevent.Event, error) {
+func (r *Consumer) verify(ctx context.Context, raw []byte) (cloudevent.Event, error) {
 	e, err := r.verifier.Verify(raw)
 	if age := time.Since(r.fetched); age > signersAge || age > time.Second && errors.Is(err, cloudevent.ErrSigner) {
 		if err = r.fetchSigners(ctx); err == nil {
@@ -76,7 +76,7 @@ func (r *Receiver) verify(ctx context.Context, raw []byte) (cloudevent.Event, er
 	return e, err
 }
 
-func (r *Receiver) fetchSigners(ctx context.Context) error {
+func (r *Consumer) fetchSigners(ctx context.Context) error {
 	var s cloudevent.Signers
 	if err := r.call(ctx, http.MethodGet, "/signers", nil, &s); err != nil {
 		return err
@@ -89,7 +89,7 @@ func (r *Receiver) fetchSigners(ctx context.Context) error {
 }
 
 // Stream follows the node's stream until ctx ends, and connects again when it breaks.
-func (r *Receiver) Stream(ctx context.Context) error {
+func (r *Consumer) Stream(ctx context.Context) error {
 	return r.retry(ctx, func() error {
 		ctx, cancel := context.WithCancel(ctx)
 		defer cancel()
@@ -125,7 +125,7 @@ func arrived(in *bufio.Reader) (events []json.RawMessage, err error) {
 }
 
 // Listen makes l the key's webhook, and serves it until ctx ends.
-func (r *Receiver) Listen(ctx context.Context, l net.Listener) error {
+func (r *Consumer) Listen(ctx context.Context, l net.Listener) error {
 	defer l.Close()
 	hook, _ := json.Marshal(map[string]any{
 		"url": "http://" + l.Addr().String(), "after": r.Register.last.Cursor, "batch": 100,
@@ -162,7 +162,7 @@ func final(err error) bool {
 }
 
 // retry calls f until it succeeds, fails for good, or ctx ends.
-func (r *Receiver) retry(ctx context.Context, f func() error) error {
+func (r *Consumer) retry(ctx context.Context, f func() error) error {
 	for said := ""; ; time.Sleep(retryPause) {
 		switch err := f(); {
 		case ctx.Err() != nil:
@@ -177,7 +177,7 @@ func (r *Receiver) retry(ctx context.Context, f func() error) error {
 }
 
 // call is ask for an answer in JSON.
-func (r *Receiver) call(ctx context.Context, method, path string, in []byte, out any) error {
+func (r *Consumer) call(ctx context.Context, method, path string, in []byte, out any) error {
 	ctx, cancel := context.WithTimeout(ctx, silence)
 	defer cancel()
 	body, err := r.ask(ctx, method, path, in)
@@ -188,7 +188,7 @@ func (r *Receiver) call(ctx context.Context, method, path string, in []byte, out
 	return json.NewDecoder(io.LimitReader(body, maxBody)).Decode(out)
 }
 
-func (r *Receiver) ask(ctx context.Context, method, path string, body []byte) (io.ReadCloser, error) {
+func (r *Consumer) ask(ctx context.Context, method, path string, body []byte) (io.ReadCloser, error) {
 	req, err := http.NewRequestWithContext(ctx, method, r.Node+"/api/v1/events"+path, bytes.NewReader(body))
 	if err != nil {
 		return nil, err

@@ -28,7 +28,7 @@ type Finder interface {
 
 // Service reads, keeps and searches text layers. It is safe for concurrent use, but for [Service.Step].
 type Service struct {
-	*env.Premises
+	*env.Env
 	Ledger interface {
 		RequirePart(*store.Tx, store.Row) error
 	}

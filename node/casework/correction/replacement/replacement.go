@@ -25,7 +25,7 @@ import (
 
 // Service is safe for concurrent use. All of its state is in the store.
 type Service struct {
-	*env.Premises
+	*env.Env
 	Ledger *ledger.Ledger
 	Rights *account.Rights
 	Acts   interface {

@@ -14,7 +14,7 @@ import (
 
 // Office is where the facts are read.
 type Office struct {
-	*env.Premises
+	*env.Env
 	// Typed returns the fields that were typed for the result of a chain. It is called outside any transaction.
 	Typed func(own, root *dossier.State) (map[string]string, error)
 }

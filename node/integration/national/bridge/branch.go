@@ -28,7 +28,7 @@ type Branch struct {
 	*Line
 	Ledger   *ledger.Ledger
 	Looks    *ledger.Looks
-	Credits  *reconcile.Credits
+	Credits  *reconcile.Service
 	Outages  Outages
 	Arrivals interface {
 		Arrive(signed.Record, dossier.Submission) ledger.Change
@@ -196,6 +196,6 @@ func (br *Branch) read(t *store.Tx, chain digest.Digest) (r record, ours bool, e
 func (br *Branch) Checkout(ctx context.Context, code, office string, b dossier.Bill, back string) (string, error) {
 	return ask[string](ctx, br.Line, br.bridge(), topicCheckout, national.Order{
 		Reference: fmt.Sprintf("%s-%d-%d", code, len(b.Payments), b.Owed()),
-		Code:      code, Office: TermsAt(br.Premises).nationalCode(office), Amount: b.Owed(), Back: back,
+		Code:      code, Office: TermsAt(br.Env).nationalCode(office), Amount: b.Owed(), Back: back,
 	})
 }

@@ -41,7 +41,7 @@ const (
 
 // Line joins the bridge and the branches.
 type Line struct {
-	*env.Premises
+	*env.Env
 	Asker *peer.Asker
 	// Questions and Messages are all that this office answers and reads: the bridge visits its own office too.
 	Questions peer.Topics
@@ -52,7 +52,7 @@ type Line struct {
 	}
 }
 
-func (l *Line) bridge() string { return string(TermsAt(l.Premises).Bridge) }
+func (l *Line) bridge() string { return string(TermsAt(l.Env).Bridge) }
 
 // IsBridge tells whether the annex names this office.
 func (l *Line) IsBridge() bool { return l.bridge() == string(l.Code) }

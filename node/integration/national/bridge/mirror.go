@@ -302,7 +302,7 @@ func (ms *Mirrors) EachCounted(a directory.Account, p indicator.Period, fn func(
 // EachReported is [Lists.EachReported] for those that somebody sees.
 func (ms *Mirrors) EachReported(a directory.Account, p indicator.Period, fn func(Mirror, indicator.Cells)) error {
 	sees := ms.seenBy(a)
-	return Lists{ms.Premises}.EachReported(p, func(m Mirror, cells indicator.Cells) {
+	return Lists{ms.Env}.EachReported(p, func(m Mirror, cells indicator.Cells) {
 		if sees(m) {
 			fn(m, cells)
 		}

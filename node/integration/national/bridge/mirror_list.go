@@ -21,7 +21,7 @@ import (
 )
 
 // Lists feeds the mirror from exported lists, and counts it. It needs no bridge, and checks nobody's rights.
-type Lists struct{ *env.Premises }
+type Lists struct{ *env.Env }
 
 const (
 	listedYears     = 5 // how long a listed dossier is kept after its end, or else after its last list

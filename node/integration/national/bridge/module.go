@@ -16,7 +16,7 @@ import (
 func Module(b *Bridge, br *Branch, ms *Mirrors) module.Module {
 	return module.Module{
 		Name:      "bridge",
-		Jobs:      func() []job.Job { return slices.Concat(b.Jobs(), br.Jobs(), Lists{ms.Premises}.jobs()) },
+		Jobs:      func() []job.Job { return slices.Concat(b.Jobs(), br.Jobs(), Lists{ms.Env}.jobs()) },
 		Questions: Topics(b, br),
 		Messages:  Readers(b, br, ms),
 		Tables:    slices.Concat(exchangeTables(), strayTables(), branchTables(), settings()),

@@ -128,7 +128,7 @@ func (h *health) judge(ctx context.Context, n *Nation) error {
 // declared. Each head gives the order about clocks for the own office, so order and notice stay here.
 func (b *Bridge) outagesToTell() (out []outage.Outage, _ error) {
 	systems := []string{outage.National, outage.Population}
-	for _, e := range TermsAt(b.Premises).Elsewhere {
+	for _, e := range TermsAt(b.Env).Elsewhere {
 		systems = append(systems, e.System)
 	}
 	all, err := b.Outages.Latest()

@@ -64,7 +64,7 @@ func (p *placing) stray(why Cause, detail string) *Stray {
 }
 
 func (p *placing) read(ctx context.Context) error {
-	p.Office = TermsAt(p.Premises).ownCode(p.Office)
+	p.Office = TermsAt(p.Env).ownCode(p.Office)
 	if !codeForm().MatchString(p.Letter.Code) {
 		return p.stray(BadField, "MaHoSo")
 	}
@@ -124,7 +124,7 @@ func (p *placing) filing(ctx context.Context, f national.Filing) error {
 	if s.Code = alias; s.Validate() != nil {
 		return p.stray(BadField, s.Validate().Error())
 	}
-	inbox.Address(p.Premises, &s)
+	inbox.Address(p.Env, &s)
 	to := firstTaker(p, s)
 	w := Waiting{Code: p.Letter.Code, Office: to, Since: p.Now().UnixMilli(), State: national.Filed, Inbound: true}
 	closed := p.IsClosed(directory.OfficeCode(input.Code(p.Office))) // then what has ended may never be reported

@@ -100,7 +100,7 @@ func Lint(body []byte, t catalogue.Tables) (out []catalogue.Finding) {
 }
 
 // TermsAt returns the terms that hold today. An annex that cannot be read names no bridge.
-func TermsAt(pr *env.Premises) (t Terms) {
+func TermsAt(pr *env.Env) (t Terms) {
 	a, published := pr.Catalogue.Annex(Annex, pr.Today())
 	if !published {
 		a.Body = Builtin()

@@ -111,7 +111,7 @@ func (s *Service) checkEarlier(ctx context.Context, c *paygate.Client, next Atte
 }
 
 // AwaitsBooking tells whether this bridge has passed on a payment that a dossier's sheet does not show yet.
-func (s *Service) AwaitsBooking(of overview.Sheet) bool {
+func (s *Service) AwaitsBooking(of overview.Overview) bool {
 	paid, _ := s.list(referenceStart(of.Code), func(a Attempt) bool { // checkEarlier reports an unreadable table
 		return a.Chain == of.Chain && a.State == paygate.Paid && of.Bill != nil && a.Payments == len(of.Bill.Payments)
 	})

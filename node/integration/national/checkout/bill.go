@@ -55,14 +55,14 @@ func (s *Service) serveBill(ctx context.Context, from string, q billQuestion) (b
 		return bill{NoAccount: owed.Owed() > 0}, err
 	}
 	code, err := s.Disclose(ctx, h.State)
-	return s.billOf(overview.Sheet{
+	return s.billOf(overview.Overview{
 		Code: h.State.Code, Office: overview.RefTo(string(s.Code)), Applicant: h.State.Submission.Applicant,
 		ProcCode: h.Plan.Procedure.Code, ProcVersion: h.Plan.Procedure.Version, Bill: &owed, FeeAccount: &account.Account,
 	}, code), err
 }
 
 // billOf makes the order for what a sheet owes. The national code may be "".
-func (s *Service) billOf(of overview.Sheet, nationalCode string) bill {
+func (s *Service) billOf(of overview.Overview, nationalCode string) bill {
 	if of.Bill == nil || of.Bill.Owed() == 0 {
 		return bill{}
 	}

@@ -33,8 +33,8 @@ const day = 24 * time.Hour
 type Service struct {
 	*bridge.Line
 	Ledger  *ledger.Ledger
-	Till    *payment.Till
-	Credits *reconcile.Credits
+	Till    *payment.Service
+	Credits *reconcile.Service
 	Copies  *centrecopy.Service
 	Offices func() []directory.OfficeCode // that are open and have a node
 	Locate  func(code string) (office directory.OfficeCode, own string, _ error)
@@ -84,7 +84,7 @@ func (s *Service) Jobs() []job.Job {
 	}
 }
 
-func (s *Service) bridge() string { return string(bridge.TermsAt(s.Premises).Bridge) }
+func (s *Service) bridge() string { return string(bridge.TermsAt(s.Env).Bridge) }
 
 // requireBridge refuses any other office, though not for good: this node's edition may be old.
 func (s *Service) requireBridge(from string) error {

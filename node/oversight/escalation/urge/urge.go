@@ -87,12 +87,12 @@ var ErrDenied = &dossier.Rule{Code: dossier.RuleRole, Message: directory.Text{
 
 // Service sends, takes and lists the urges of an office.
 type Service struct {
-	*env.Premises
+	*env.Env
 	Ledger *ledger.Ledger
 	Asker  *peer.Asker
 	Rights *account.Rights
 	Team   *team.Team
-	Watch  *escalation.Watch
+	Watch  *escalation.Service
 	Post   interface {
 		Commit(context.Context, ledger.Change) (string, error)
 		Send(ctx context.Context, c *ledger.Change, to, topic string, body any, files ...dossier.Attachment) error

@@ -157,7 +157,7 @@ func (s *Service) countMirrored(q Question, numbers indicator.Numbers) (listed [
 	wanted, lists := indicator.ParseCell(q.List)
 	var n indicator.Count
 	period := indicator.Days(q.From, q.To, s.Now())
-	err = bridge.Lists{Premises: s.Premises}.EachReported(period, func(m bridge.Mirror, cells indicator.Cells) {
+	err = bridge.Lists{Env: s.Env}.EachReported(period, func(m bridge.Mirror, cells indicator.Cells) {
 		n.Add(cells)
 		if cells == 0 {
 			numbers[Unknown]++

@@ -17,7 +17,7 @@ import (
 
 // Service asks the offices below, and answers those above. Its caller checks who may see the answers.
 type Service struct {
-	*env.Premises
+	*env.Env
 	Figures *statistics.Counter
 	Asker   *peer.Asker
 

@@ -51,7 +51,7 @@ func Lint(body []byte, _ catalogue.Tables) []catalogue.Finding {
 }
 
 // On returns the goals of a period that ends on a day. Until the table is published, that of reports gives Shorter.
-func On(here *env.Premises, day directory.Date) indicator.Goals {
+func On(here *env.Env, day directory.Date) indicator.Goals {
 	t := env.AnnexOn[table](here, Annex, day, Builtin())
 	if _, published := here.Catalogue.Annex(Annex, day); !published {
 		t.Shorter = float64(env.AnnexOn[indicator.Definitions](here, indicator.Annex, day, indicator.Builtin()).Shorter)

@@ -80,7 +80,7 @@ func (rs *Reports) auditNumber(s Signed, f *consistency.Findings) error {
 	if err != nil || d.Number == s.Number {
 		return err
 	}
-	if !finding.MayBeDestroyed(rs.Register.Premises, retention.Outgoing, finding.Day(s.At)) {
+	if !finding.MayBeDestroyed(rs.Register.Env, retention.Outgoing, finding.Day(s.At)) {
 		f.Add(s.difference("differs.report_unregistered"))
 	}
 	return nil
@@ -101,7 +101,7 @@ func (rs *Reports) auditTotals(s Signed, stated Totals, f *consistency.Findings)
 		return err
 	}
 	return rs.Register.Store.View(func(t *store.Tx) error {
-		if explained, err := finding.MayLackDossiers(rs.Register.Premises, t, stated.Period.From); explained || err != nil {
+		if explained, err := finding.MayLackDossiers(rs.Register.Env, t, stated.Period.From); explained || err != nil {
 			return err
 		}
 		changed, err := attribution.ChangedUntil(t, stated.Period.To, stated.AsOf)

@@ -55,7 +55,7 @@ func (s *Service) auditMonth(m published.Month, f *consistency.Findings) error {
 	}
 	return s.Store.View(func(t *store.Tx) error {
 		unchanged := now.before == signedMonth{book.ID, now.digest()}
-		if explained, err := finding.MayLackDossiers(s.Premises, t, m.Term().From); err != nil || explained && !unchanged {
+		if explained, err := finding.MayLackDossiers(s.Env, t, m.Term().From); err != nil || explained && !unchanged {
 			return err
 		}
 		if missing := book.Figures.Settled + book.Figures.Open - len(now.chains); missing > 0 {

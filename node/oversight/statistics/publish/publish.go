@@ -40,7 +40,7 @@ const Months = directory.MaxMonths
 
 // Service publishes an office's figures, and gathers those of the others. It is safe for concurrent use.
 type Service struct {
-	*env.Premises
+	*env.Env
 	Ledger  *ledger.Ledger
 	Figures *statistics.Counter
 	Asker   *peer.Asker

@@ -134,7 +134,7 @@ func (e *Eraser) serveCodeClaim(ctx context.Context, from, code string) (bool, e
 }
 
 func (e *Eraser) serveClaims(_ context.Context, from string, chains []digest.Digest) (has []digest.Digest, err error) {
-	if err := reuse.RequireOffice(e.Premises, from); err != nil {
+	if err := reuse.RequireOffice(e.Env, from); err != nil {
 		return nil, err
 	}
 	err = e.Store.View(func(t *store.Tx) error {

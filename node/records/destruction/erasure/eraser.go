@@ -18,7 +18,7 @@ import (
 
 // Eraser destroys the dossiers of one office, and its copies of those that others have destroyed.
 type Eraser struct {
-	*env.Premises
+	*env.Env
 	Ledger  *ledger.Ledger
 	Servers Servers // nil in a simulation without a directory
 	Spool   interface{ Drop(digest.Digest) error }

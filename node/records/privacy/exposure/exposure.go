@@ -45,7 +45,7 @@ type access struct {
 
 // Service assesses breaches at one office.
 type Service struct {
-	*env.Premises
+	*env.Env
 	Ledger   *ledger.Ledger
 	Looks    *ledger.Looks
 	Keys     *apikey.Keys

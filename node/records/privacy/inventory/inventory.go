@@ -44,7 +44,7 @@ type Kind struct {
 }
 
 // Take makes the inventory of an office.
-func Take(ctx context.Context, here *env.Premises, l i18n.Lang) (Inventory, error) {
+func Take(ctx context.Context, here *env.Env, l i18n.Lang) (Inventory, error) {
 	schedule := retention.On(here.Catalogue, here.Today())
 	v := Inventory{
 		Office: here.Code, Name: here.Ref(string(here.Code), here.Today()).Name.In(string(l)),

@@ -101,7 +101,7 @@ const (
 
 // stageOf judges a candidate by the books that t reads. It names nothing in books that are not whole here.
 func (s *search) stageOf(t *store.Tx, m Matter) (stage, error) {
-	whole, err := custody.IsWhole(s.Premises, t, cmp.Or(directory.OfficeCode(m.Books), s.Code))
+	whole, err := custody.IsWhole(s.Env, t, cmp.Or(directory.OfficeCode(m.Books), s.Code))
 	if err != nil || !whole {
 		return settled, err
 	}

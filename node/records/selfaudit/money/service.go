@@ -25,10 +25,10 @@ const CheckName = "money"
 
 // Service finds and ends the open matters of an office. It has no state of its own.
 type Service struct {
-	*env.Premises
+	*env.Env
 	Ledger    *ledger.Ledger
 	Rights    *account.Rights
-	Credits   *reconcile.Credits
+	Credits   *reconcile.Service
 	SelfAudit func() selfaudit.Auditor
 }
 

@@ -187,7 +187,7 @@ func (s source) fetchAll(ctx context.Context, of span) (refused error) {
 			return err
 		}
 		got.Pointers = slices.DeleteFunc(got.Pointers, func(p pointer) bool {
-			err := p.verify(s.register.Premises)
+			err := p.verify(s.register.Env)
 			if err != nil {
 				refused = fmt.Errorf("a pointer from office %s is refused: %w", s.office, err)
 			}

@@ -80,7 +80,7 @@ func (a Act) wellFormed() bool {
 }
 
 // verify checks a pointer before it is kept. Whether a successor's end counts is for [Register.endedAct].
-func (p pointer) verify(pr *env.Premises) error {
+func (p pointer) verify(pr *env.Env) error {
 	if _, known := pr.Directory.Office(p.Office); !known || p.At <= 0 || p.At > dossier.MaxAt {
 		return errMalformed
 	}

@@ -24,7 +24,7 @@ import (
 
 // Register notes transactions and stop notices, and finds those of all offices. It is safe for concurrent use.
 type Register struct {
-	*env.Premises
+	*env.Env
 	Asker  *peer.Asker
 	Rights *account.Rights
 	// Offices lists those that are open and have a node.
@@ -112,7 +112,7 @@ func (r *Register) pointerTo(t *store.Tx, act Act, on []land.Plot) (pointer, err
 	if p.Tags = slices.Compact(p.Tags); len(p.Tags) > maxTags {
 		return p, form.Wrong("", "plots.fault.vague")
 	}
-	return p, p.verify(r.Premises)
+	return p, p.verify(r.Env)
 }
 
 // ownKey is the key of this office's tags. An office that has lost its data makes another, and both stay in use.

@@ -71,7 +71,7 @@ func topics(r *Register) peer.Topics {
 // serving answers offices alone, each within its share.
 func serving[Q, A any](s *server, answer func(context.Context, Q) (A, error)) peer.Server {
 	return peer.Serving(func(ctx context.Context, from string, q Q) (none A, _ error) {
-		if err := reuse.RequireOffice(s.Premises, from); err != nil {
+		if err := reuse.RequireOffice(s.Env, from); err != nil {
 			return none, err
 		}
 		if !s.asked.Allow(s.Now(), questions.Of(from)) {
@@ -131,7 +131,7 @@ func (s *server) page(_ context.Context, q pageQuestion) (out page, err error) {
 }
 
 func (s *server) take(ctx context.Context, p pointer) (struct{}, error) {
-	if err := p.verify(s.Premises); err != nil {
+	if err := p.verify(s.Env); err != nil {
 		return struct{}{}, directory.Errorf("plots", directory.Invalid, "%v", err)
 	}
 	return struct{}{}, s.Store.Update(ctx, func(t *store.Tx) error { return keep(t, p) })

@@ -20,7 +20,7 @@ const (
 )
 
 func (s Service) sender() (name, address string) {
-	own, _ := contact.Finder(s.Premises)(s.Code)
+	own, _ := contact.Finder(s.Env)(s.Code)
 	return s.Ref(string(s.Code), s.Today()).Name.VI, i18n.Address(own.Address.VI, own.Phone)
 }
 

@@ -21,7 +21,7 @@ import (
 
 // isKept tells whether this office keeps the books that a transaction reads, and has them whole. Other books are not
 // audited here: a closed office does not learn what their keeper changes.
-func isKept(here *env.Premises, t *store.Tx) (bool, error) {
+func isKept(here *env.Env, t *store.Tx) (bool, error) {
 	office := cmp.Or(directory.OfficeCode(t.InheritedFrom()), here.Code)
 	if custody.Of(here, office).Keeper() != here.Code {
 		return false, nil
@@ -30,7 +30,7 @@ func isKept(here *env.Premises, t *store.Tx) (bool, error) {
 }
 
 // InBooks calls check with the books of each office that are kept here, in one transaction.
-func InBooks(here *env.Premises, check func(*store.Tx) error) error {
+func InBooks(here *env.Env, check func(*store.Tx) error) error {
 	return here.Store.View(func(t *store.Tx) error {
 		all, err := t.WithInherited()
 		for _, books := range all {
@@ -46,7 +46,7 @@ func InBooks(here *env.Premises, check func(*store.Tx) error) error {
 
 // Days is the period of a scope. For a whole audit it reaches back to the first year of some books, whose names begin
 // with a year: their dossiers may be at another successor.
-func Days(here *env.Premises, scope consistency.Scope, books ...store.Place) (directory.Period, error) {
+func Days(here *env.Env, scope consistency.Scope, books ...store.Place) (directory.Period, error) {
 	p := scope.Period
 	if !scope.Whole {
 		return p, nil
@@ -68,7 +68,7 @@ func Days(here *env.Premises, scope consistency.Scope, books ...store.Place) (di
 
 // ByMonth is [InBooks] for the part of a period in each month. It goes on after an error, and returns the first.
 func ByMonth(
-	ctx context.Context, here *env.Premises, p directory.Period, check func(*store.Tx, directory.Period) error,
+	ctx context.Context, here *env.Env, p directory.Period, check func(*store.Tx, directory.Period) error,
 ) (first error) {
 	for day := p.From; day <= p.To && ctx.Err() == nil; {
 		days := directory.Period{From: day, To: min(MonthOf(day).To, p.To)}
@@ -87,7 +87,7 @@ func MonthOf(day directory.Date) directory.Period {
 
 // ByDossier calls check with the row of each chain in a scope, also of a destroyed one, in a transaction of its own.
 // It passes over a dossier that cannot be read: the check of the chains reports that.
-func ByDossier(here *env.Premises, scope consistency.Scope, check func(*store.Tx, store.Row) error) error {
+func ByDossier(here *env.Env, scope consistency.Scope, check func(*store.Tx, store.Row) error) error {
 	return scope.Chains(func(chain digest.Digest) error {
 		return ledger.UnlessGone(here.Store.View(func(t *store.Tx) error {
 			row, err := t.Rows().Get(chain)
@@ -101,7 +101,7 @@ func ByDossier(here *env.Premises, scope consistency.Scope, check func(*store.Tx
 
 // MayBeDestroyed tells whether any schedule has let the office destroy a book's records of a day. A list waits for 30
 // days, so a schedule that held for less has destroyed nothing.
-func MayBeDestroyed(here *env.Premises, book retention.Book, day directory.Date) bool {
+func MayBeDestroyed(here *env.Env, book retention.Book, day directory.Date) bool {
 	year := day.Time().Year()
 	for on := here.Today(); on > retention.LastDay(year); on = on.AddDays(-30) {
 		if retention.On(here.Catalogue, on).Year(book, year).Over(on) {
@@ -140,7 +140,7 @@ func ChangedSince(row store.Row, counted int64) bool {
 
 // MayLackDossiers tells whether dossiers can have left the office's statistics since a day: it has lost data, or has
 // closed and handed them over.
-func MayLackDossiers(here *env.Premises, t *store.Tx, since directory.Date) (bool, error) {
+func MayLackDossiers(here *env.Env, t *store.Tx, since directory.Date) (bool, error) {
 	office, _ := here.Directory.Office(here.Code)
 	reopened := slices.ContainsFunc(office.Acts, func(a directory.OfficeAct) bool {
 		return a.Kind == directory.ActReopen && Day(a.Made*1000) >= since

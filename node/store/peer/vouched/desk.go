@@ -21,7 +21,7 @@ func DemandOfficer(ctx context.Context) error {
 }
 
 // Knowing returns a context that also shows the directory k, if the rule DeskVouchers binds. What ctx shows stays.
-func Knowing(ctx context.Context, here *env.Premises, k client.Known) context.Context {
+func Knowing(ctx context.Context, here *env.Env, k client.Known) context.Context {
 	if !here.DeskVouchers() {
 		return ctx
 	}
@@ -37,6 +37,6 @@ func Knowing(ctx context.Context, here *env.Premises, k client.Known) context.Co
 }
 
 // Naming is [Knowing] for a person's name and identity number. Either may be "".
-func Naming(ctx context.Context, here *env.Premises, name, identity string) context.Context {
+func Naming(ctx context.Context, here *env.Env, name, identity string) context.Context {
 	return Knowing(ctx, here, client.Known{Name: name, Identity: identity})
 }

@@ -14,7 +14,7 @@ import (
 
 // Follows tells whether an office needs no voucher for a dossier that is stored here: the dossier was filed through
 // that office or its predecessor, or that office has held it.
-func Follows(here *env.Premises, office string, root digest.Digest) bool {
+func Follows(here *env.Env, office string, root digest.Digest) bool {
 	follows := false
 	err := here.Store.View(func(t *store.Tx) error {
 		s, err := ledger.HandedIn(t, root)
@@ -39,7 +39,7 @@ func (g *Guard) demands(d Deed, to string, root digest.Digest) bool {
 	if g == nil || !g.Strict() {
 		return false
 	}
-	return to != d.Portal && !d.Account.IsGuest() && !Follows(g.Premises, d.Portal, root)
+	return to != d.Portal && !d.Account.IsGuest() && !Follows(g.Env, d.Portal, root)
 }
 
 // ProveDeed returns the proof that goes with a deed to an office, "" if none is needed. It returns
@@ -48,7 +48,7 @@ func (g *Guard) ProveDeed(ctx context.Context, d Deed, to string) (string, error
 	if !g.demands(d, to, d.Chain) {
 		return "", nil
 	}
-	if proof := prove(ctx, g.Premises, d.audience()); proof != "" {
+	if proof := prove(ctx, g.Env, d.audience()); proof != "" {
 		return proof, nil
 	}
 	return "", directory.ErrVoucher
@@ -72,6 +72,6 @@ func (g *Guard) CheckDeed(ctx context.Context, d Deed, proof string, h ledger.He
 
 	p, _ := g.Catalogue.Procedure(h.State.Submission.Procedure, h.State.Submission.ProcVersion)
 	maySend := func(m directory.Mandate) bool { return m.Power >= directory.MaySend && m.Covers(p) }
-	ctx = Knowing(ctx, g.Premises, client.Known{Proof: proof, Audience: d.audience()})
+	ctx = Knowing(ctx, g.Env, client.Known{Proof: proof, Audience: d.audience()})
 	return g.check(ctx, v, Account(d.Account, maySend))
 }

@@ -47,7 +47,7 @@ func Power(p directory.Power) func(directory.Mandate) bool {
 
 // Guard makes the checks of one office. It is safe for concurrent use.
 type Guard struct {
-	*env.Premises
+	*env.Env
 	Account func(context.Context, directory.AccountID) (directory.Account, error)
 	Agents  func(context.Context, env.Citizen) []env.Citizen // as whom a citizen may act
 	Ended   func(directory.Voucher) bool                     // whether its session has

@@ -11,7 +11,7 @@ import (
 )
 
 // ProveQuestion returns the proof for a question to an office, "" if the context has no voucher that holds there.
-func ProveQuestion(ctx context.Context, here *env.Premises, to string) string {
+func ProveQuestion(ctx context.Context, here *env.Env, to string) string {
 	audience := askAudience(string(here.Code), to)
 	if text := client.VoucherIn(ctx); here.IsOfficersVoucher(text) {
 		return directory.ShowVoucher(text, audience)
@@ -21,7 +21,7 @@ func ProveQuestion(ctx context.Context, here *env.Premises, to string) string {
 
 func askAudience(from, to string) string { return "ask " + from + " " + to }
 
-func prove(ctx context.Context, here *env.Premises, audience string) string {
+func prove(ctx context.Context, here *env.Env, audience string) string {
 	text := client.VoucherIn(ctx)
 	if _, err := here.Voucher(text); err != nil || !here.Strict() {
 		return ""
@@ -81,7 +81,7 @@ func Demand(ctx context.Context, s Subject) error {
 	if err != nil || c.Ended(v) {
 		return directory.ErrVoucher
 	}
-	return c.check(Knowing(ctx, c.Premises, client.Known{Proof: c.proof, Audience: c.audience()}), v, s)
+	return c.check(Knowing(ctx, c.Env, client.Known{Proof: c.proof, Audience: c.audience()}), v, s)
 }
 
 // openedFor is how long an office has to fetch a draft that it has opened.

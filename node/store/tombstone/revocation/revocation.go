@@ -30,14 +30,14 @@ type Directory interface {
 
 // Register counts the revocations of one office. It is safe for concurrent use. A nil Register does nothing.
 type Register struct {
-	here      *env.Premises
+	here      *env.Env
 	directory Directory
 	asked     cache.Map[string, int64]     // by name: the ledger.LastLoss under which this process got an answer
 	failed    cache.Map[string, time.Time] // by name: when a question last got none
 }
 
 // New makes the register of an office. It is nil without a directory.
-func New(here *env.Premises, d Directory) *Register {
+func New(here *env.Env, d Directory) *Register {
 	if d == nil {
 		return nil
 	}

@@ -180,7 +180,7 @@ func TestAnotherVersionMakesAllRowsAgain(t *testing.T) {
 	n, r := p.Offices[officetest.Commune], dataset.Request{Purpose: dataset.Statistics}
 	r.Cursor = officetest.MustOf(next(n, r)).Cursor
 	for version, want := range map[string]int{"": 0, "later": 1} {
-		src := dataset.Source{Premises: n.Premises, Ledger: &n.Ledger, Looks: &n.Looks, Version: version}
+		src := dataset.Source{Env: n.Env, Ledger: &n.Ledger, Looks: &n.Looks, Version: version}
 		if got := officetest.MustOf(src.Next(t.Context(), r)).Dossiers; got != want {
 			t.Errorf("version %q exports %d dossiers, want %d", version, got, want)
 		}

@@ -18,7 +18,7 @@ import (
 )
 
 func next(n *officetest.Node, r dataset.Request) (dataset.Batch, error) {
-	return dataset.Source{Premises: n.Premises, Ledger: &n.Ledger, Looks: &n.Looks}.Next(n.Province.T.Context(), r)
+	return dataset.Source{Env: n.Env, Ledger: &n.Ledger, Looks: &n.Looks}.Next(n.Province.T.Context(), r)
 }
 
 func TestPersonalDataLeavesByPurposeAndTheApplicantSeesIt(t *testing.T) {

@@ -28,7 +28,7 @@ func TestAnEnteredDossierIsSettledOnlyByItsList(t *testing.T) {
 
 	link := func(at *ot.Node, code string) {
 		m := bridge.Mirror{Code: code, System: "Bộ Thử", Own: own, Worked: p.Now.UnixMilli()}
-		ot.Must(t, bridge.Lists{Premises: at.Premises}.Link(ctx, m))
+		ot.Must(t, bridge.Lists{Env: at.Env}.Link(ctx, m))
 	}
 	end := func(b *ledger.Batch, by dossier.Act) (dossier.Event, error) {
 		return dossier.ContinueElsewhere(b.State, b.Plan, by, dossier.Continuation{}, "Đã nhập")
@@ -42,7 +42,7 @@ func TestAnEnteredDossierIsSettledOnlyByItsList(t *testing.T) {
 				}
 			}
 		}
-		ot.Must(t, bridge.Lists{Premises: at.Premises}.EachCounted(indicator.Days(in.From, in.To, p.Now), add))
+		ot.Must(t, bridge.Lists{Env: at.Env}.EachCounted(indicator.Days(in.From, in.To, p.Now), add))
 		return all
 	}
 	reported := func(at *ot.Node) (count int) {
@@ -86,7 +86,7 @@ func TestAnEnteredDossierIsSettledOnlyByItsList(t *testing.T) {
 	link(heir, "B-002")
 	const file = "code,procedure,name,accepted,due,returned\nB-002,1.001776,Lê Hai,02/12/2026,18/12/2026,15/12/2026\n"
 	_, news, err := heir.Mover.ReadList(migrate.List{System: "Bộ Thử", File: []byte(file)}, nil)
-	lists := bridge.Lists{Premises: heir.Premises}
+	lists := bridge.Lists{Env: heir.Env}
 	ot.Must(t, err, lists.Take(ctx, news))
 	equal(t, "corrected and listed", mirrored(heir), "B-002 2026-11-25 late")
 

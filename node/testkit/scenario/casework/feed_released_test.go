@@ -23,7 +23,7 @@ func TestWhatTheFirstReleaseStoredIsFedAndExported(t *testing.T) {
 	must(t, os.RemoveAll(own), os.Rename(filepath.Join(dir, "data", office, "store"), own))
 	n.Open(office)
 
-	source := dataset.Source{Premises: n.Premises, Ledger: &n.Ledger, Looks: &n.Looks}
+	source := dataset.Source{Env: n.Env, Ledger: &n.Ledger, Looks: &n.Looks}
 	b, err := source.Next(t.Context(), dataset.Request{Purpose: dataset.Statistics})
 	must(t, err)
 	all, dossiers := readAs(n, apikey.PersonalAll), map[string][]cloudevent.Event{}

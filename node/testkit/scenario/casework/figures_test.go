@@ -139,8 +139,8 @@ func BenchmarkFigures(b *testing.B) {
 	at := env.New(env.Config{
 		Code: xa, Store: s, Directory: public, Catalogue: public, Now: func() time.Time { return now },
 	})
-	lists := &query.Lists{Premises: at, Ledger: &ledger.Ledger{Premises: at}}
-	counter := &statistics.Counter{Premises: at, Lists: lists, Rights: &account.Rights{Premises: at}}
+	lists := &query.Lists{Env: at, Ledger: &ledger.Ledger{Env: at}}
+	counter := &statistics.Counter{Env: at, Lists: lists, Rights: &account.Rights{Env: at}}
 	who := directory.Account{}
 	for _, r := range []directory.Role{directory.DeskOfficer, directory.Specialist, directory.Signatory} {
 		who.Grants = append(who.Grants, directory.Grant{Office: xa, Role: r})

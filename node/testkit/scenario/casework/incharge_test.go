@@ -144,7 +144,7 @@ func TestAConsultationThatNobodyCalledOffEndsWhenOverdue(t *testing.T) {
 	d := s.at(labour).checks().checks().consults(by(district, "2026-11-30"))
 	s.at(district).leavesIt(10 * 24 * time.Hour).lists(ledger.BucketArrived)
 
-	d.n.Post.Watches = ledger.NewWatches(d.n.Premises) // as before an upgrade
+	d.n.Post.Watches = ledger.NewWatches(d.n.Env) // as before an upgrade
 	d.stopsWaiting(district, "Đã rõ").sendsBack()
 	s.at(district).lists(ledger.BucketArrived).leavesIt(0)
 	s.CheckEmpty(district)

@@ -20,12 +20,12 @@ func TestAListCountsOnceThroughMigrationMergerAndExpiry(t *testing.T) {
 		"A-001,1.001776,Lê Xong,16/11/2026,30/11/2026,20/11/2026\nA-002,1.001776,Lê Chờ,16/11/2026,30/11/2026,\n")}
 	take := func(n *ot.Node) migrate.Report {
 		r, news, err := n.Mover.ReadList(list, nil)
-		ot.Must(t, err, bridge.Lists{Premises: n.Premises}.Take(ctx, news))
+		ot.Must(t, err, bridge.Lists{Env: n.Env}.Take(ctx, news))
 		return r
 	}
 	counted := func(n *ot.Node) (codes string) {
 		add := func(m bridge.Mirror, _ indicator.Cells) { codes += m.Code + ";" }
-		ot.Must(t, bridge.Lists{Premises: n.Premises}.EachCounted(indicator.Days("2026-11-01", "2026-11-30", p.Now), add))
+		ot.Must(t, bridge.Lists{Env: n.Env}.EachCounted(indicator.Days("2026-11-01", "2026-11-30", p.Now), add))
 		return codes
 	}
 	says(t, take(n).Findings, "open_here")
@@ -41,7 +41,7 @@ func TestAListCountsOnceThroughMigrationMergerAndExpiry(t *testing.T) {
 
 	for _, want := range []int{2, 0} {
 		p.Now = p.Now.AddDate(3, 0, 0)
-		ot.Must(t, bridge.Lists{Premises: heir.Premises}.Sweep(ctx))
+		ot.Must(t, bridge.Lists{Env: heir.Env}.Sweep(ctx))
 		equal(t, "found", len(ot.MustOf(heir.Mirrors.Search(p.Officer(ot.Successor), "le", 10))), want)
 	}
 	equal(t, "no rewrite is asked for", ot.MustOf(heir.Eraser.Standing()).Rewritten, true)

@@ -46,7 +46,7 @@ func TestDossiersGoOnWhereTheSystemBeforeLeftThem(t *testing.T) {
 	v := ot.MustOf(n.Desk.Dossier(ctx, officer, chain))
 	if !v.Accepted.Time().Equal(november(16, 8, 30)) || !v.Due.Time().Equal(november(30, 8, 30)) ||
 		v.Bill.Owed() != 5000 || !v.Papers[0].Here || v.Earlier.History[0].What != "Tiếp nhận" {
-		t.Errorf("moved in as %+v", v.Sheet)
+		t.Errorf("moved in as %+v", v.Overview)
 	}
 	for _, e := range v.History {
 		if e.Actor != "" || e.At.Time().Before(p.Now) {

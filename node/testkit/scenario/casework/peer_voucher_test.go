@@ -124,12 +124,12 @@ func TestQuestionsAboutACitizenNeedTheirVoucher(t *testing.T) {
 
 func TestAnAskedOfficeCannotReuseAProof(t *testing.T) {
 	p := newStrictProvince(t)
-	got := vouched.ProveQuestion(p.signIn(p.owner), p.Offices[bien].Premises, string(p.portal.Code))
+	got := vouched.ProveQuestion(p.signIn(p.owner), p.Offices[bien].Env, string(p.portal.Code))
 
 	p.wantDenied("passed on", p.askSheet(t.Context(), p.portal, got))
 	again := directory.ShowVoucher(got, "ask "+string(p.portal.Code)+" "+string(xa))
 	p.wantDenied("shown again", p.askSheet(t.Context(), p.portal, again))
-	_, err := p.holder.Premises.Voucher(got)
+	_, err := p.holder.Env.Voucher(got)
 	p.wantDenied("as a cookie", err)
 }
 
@@ -146,7 +146,7 @@ func TestAVoucherEndsWithItsSession(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			p := newStrictProvince(t)
 			ctx := p.signIn(p.owner)
-			proof := vouched.ProveQuestion(ctx, p.portal.Premises, string(xa))
+			proof := vouched.ProveQuestion(ctx, p.portal.Env, string(xa))
 
 			end(p, client.VoucherIn(ctx))
 			p.wantDenied("sheet", p.askSheet(t.Context(), p.portal, proof))

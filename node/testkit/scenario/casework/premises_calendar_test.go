@@ -27,7 +27,7 @@ func (e *calendarEdition) Calendar() (directory.Calendar, bool) {
 // A restored directory gives the version of a calendar that it has lost to another.
 func TestALaterEditionsCalendarHoldsUnderTheSameVersion(t *testing.T) {
 	e := &calendarEdition{}
-	here := &env.Premises{Directory: e, Catalogue: e}
+	here := &env.Env{Directory: e, Catalogue: e}
 	for _, hour := range []int{17, 16} {
 		e.number, e.ends = e.number+1, uint16(hour*60)
 		if got := ot.MustOf(here.Days()).End("2026-03-02").Hour(); got != hour {

@@ -18,7 +18,7 @@ func TestSilence(t *testing.T) {
 		no := directory.Errorf("ask", directory.NoLeader, "none")
 		gone, leave := context.WithCancel(t.Context())
 		leave()
-		r := env.Reach{Premises: &env.Premises{Now: time.Now}}
+		r := env.Reach{Env: &env.Env{Now: time.Now}}
 		for name, v := range map[string]struct {
 			ctx  context.Context
 			wait time.Duration

@@ -127,7 +127,7 @@ func TestWhoTookOverIsInCharge(t *testing.T) {
 			return reformDay.Time()
 		}})
 	p := directory.Procedure{Level: "department", Office: so}
-	if !(&office.Drafts{Premises: o}).InCharge(p, tinh) || (&office.Drafts{Premises: o}).InCharge(p, so) {
+	if !(&office.Drafts{Env: o}).InCharge(p, tinh) || (&office.Drafts{Env: o}).InCharge(p, so) {
 		t.Error("the procedure of a department that has closed is not its heir's")
 	}
 }

@@ -51,7 +51,7 @@ func TestOnlyAPartThatItsOfficeSignedIsKept(t *testing.T) {
 	o.Answers.Topics[topic] = upgraded
 	must(t, portal.Public.Ask(ctx, commune))
 	wantStated("as signed", &portal.Public, true)
-	wantStated("after a restart", &publish.Service{Premises: portal.Public.Premises}, true)
+	wantStated("after a restart", &publish.Service{Env: portal.Public.Env}, true)
 }
 
 // The dossiers are due on 9 December. The district has two days for each, and lets all of them lie.

@@ -10,7 +10,7 @@ import (
 )
 
 func TestYearOfBirthOfANumber(t *testing.T) {
-	l := ledger.Ledger{Premises: &env.Premises{}}
+	l := ledger.Ledger{Env: &env.Env{}}
 	for id, want := range map[string]int{"056190000001": 1990, "056085000001": 1985, "056201000001": 2001,
 		"056315000001": 2015, "4200123456": 0, "05619000000x": 0, "": 0} {
 		s := dossier.Submission{Applicant: dossier.Applicant{Identity: id}}

@@ -16,7 +16,7 @@ import (
 )
 
 func bookingsOf(n *officetest.Node) *appointment.Service {
-	return &appointment.Service{Premises: n.Premises, Lobby: &n.Lobby, Asker: &n.Asker}
+	return &appointment.Service{Env: n.Env, Lobby: &n.Lobby, Asker: &n.Asker}
 }
 
 // withBookings has the commune offer one place every half hour. It is 09:00 on a Wednesday.
@@ -36,8 +36,8 @@ func wishFor(person, hours int) appointment.Wish {
 	}
 }
 
-func refusedAs(t *testing.T, want error) func(appointment.Booking, error) {
-	return func(_ appointment.Booking, err error) {
+func refusedAs(t *testing.T, want error) func(appointment.Appointment, error) {
+	return func(_ appointment.Appointment, err error) {
 		t.Helper()
 		if !errors.Is(err, want) {
 			t.Errorf("got %v, want %v", err, want)

@@ -18,16 +18,16 @@ const marriageAgain, birthAgain = "1.004746", "1.004884" // their fees are left 
 
 // carded is the State of 2019 with three cards, a listed entry and two marks.
 func carded() catalogue.Tables {
-	written := func(short string, rank int) summary.Card {
-		return summary.Card{
+	written := func(short string, rank int) summary.Summary {
+		return summary.Summary{
 			Short: directory.Text{VI: short}, Rank: rank, Doubts: directory.Text{VI: "Lệ phí?"}, ModelWritten: true,
 		}
 	}
 	cards := summary.Body{
 		Cards: []summary.Entry{
-			{Procedure: birthRegistration, Card: written("Khai sinh", 2)},
-			{Procedure: civilExtract, Card: written("Bản sao", 1)},
-			{Procedure: "1.004873", Card: written("Độc thân", 0)},
+			{Procedure: birthRegistration, Summary: written("Khai sinh", 2)},
+			{Procedure: civilExtract, Summary: written("Bản sao", 1)},
+			{Procedure: "1.004873", Summary: written("Độc thân", 0)},
 		},
 		Listed: []summary.Listed{{
 			Code: "L.000003", Name: directory.Text{VI: "Mở nhóm trẻ"}, Field: "education", Level: "commune",
@@ -83,7 +83,7 @@ func TestAConfirmationEndsMarksAndDoubtsAndUndoesNoOtherEditorsWork(t *testing.T
 	var mine, theirs console.Draft
 	mine.Confirm(recordOf(tables, birthRegistration))
 	mine.Confirm(recordOf(tables, "L.000003"))
-	theirs.Edits.Put(console.CardEdit{Code: "1.004873", Card: &summary.Card{Short: directory.Text{VI: "Giấy độc thân"}}})
+	theirs.Edits.Put(console.CardEdit{Code: "1.004873", Card: &summary.Summary{Short: directory.Text{VI: "Giấy độc thân"}}})
 	theirs.Confirm(recordOf(tables, birthAgain))
 	tables = publishedTables(t, &mine, publishedTables(t, &theirs, tables)) // both change cards_3 and the marks
 	if got := unconfirmed(tables); !slices.Equal(got, []string{civilExtract}) {

@@ -37,7 +37,7 @@ func TestADraftWaitsForAProposalOfTheSameTable(t *testing.T) {
 		return admin.Order{Annexes: []directory.Annex{{Name: table, Body: []byte(body)}}}
 	}
 	own, other := order("law", `{"acts": [1]}`), order("law", `{"acts": [2]}`)
-	here := officetest.NewProvince(t).Offices[officetest.Commune].Premises
+	here := officetest.NewProvince(t).Offices[officetest.Commune].Env
 	for name, c := range map[string]struct {
 		first admin.Case
 		want  string
@@ -53,7 +53,7 @@ func TestADraftWaitsForAProposalOfTheSameTable(t *testing.T) {
 		c.first.State = cmp.Or(c.first.State, directory.ProposalWaits)
 		c.first.Role = directory.Editor
 		c.first.Author.Name = "Lan"
-		editors := console.Centre{Premises: here, As: func(directory.Account) admin.Tool { return oneProposal{c.first} }}
+		editors := console.Console{Env: here, As: func(directory.Account) admin.Tool { return oneProposal{c.first} }}
 		err := editors.Propose(t.Context(), directory.Account{}, new(console.Draft), own)
 		if err == nil || !strings.Contains(err.Error(), c.want) {
 			t.Errorf("%s: %v, want %q", name, err, c.want)
@@ -66,10 +66,10 @@ func TestEditsWaitTogetherUnlessTheyChangeOneLine(t *testing.T) {
 		tables := []directory.Annex{law.Parse(nil).With(law.Act{Number: number, Title: title}).Annex()}
 		return admin.Order{Annexes: tables, Edits: console.EditsOf(tables, catalogue.Tables{})}
 	}
-	here := officetest.NewProvince(t).Offices[officetest.Commune].Premises
+	here := officetest.NewProvince(t).Offices[officetest.Commune].Env
 	first := oneProposal{admin.Case{Order: edit("1/2030/NĐ-CP", "A")}}
 	first.State, first.Role = directory.ProposalWaits, directory.Editor
-	editors := console.Centre{Premises: here, As: func(directory.Account) admin.Tool { return first }}
+	editors := console.Console{Env: here, As: func(directory.Account) admin.Tool { return first }}
 	isProposed := func(number string) bool {
 		err := editors.Propose(t.Context(), directory.Account{}, new(console.Draft), edit(number, "B"))
 		return errors.Is(err, errProposed)

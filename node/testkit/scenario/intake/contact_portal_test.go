@@ -34,7 +34,7 @@ func TestTheProvincesAddressComesFirst(t *testing.T) {
 		{province, centre, own, province, province + "/vi/receipts?at=A"},
 		{"http://127.0.0.1:8070", "", "", "http://127.0.0.1:8070", "http://127.0.0.1:8070/vi/receipts?at=A"},
 	} {
-		here := &env.Premises{
+		here := &env.Env{
 			Catalogue: publishedPortal{address: c.province}, Now: time.Now,
 			CentrePortal: func() string { return c.centre },
 		}

@@ -238,7 +238,7 @@ func TestAnEnteredDossierCountsOnlyAsItsMirror(t *testing.T) {
 	must(t, there.Acts.SendBack(ctx, p.Officer(commune), s.Children[0].ID, wants, "", ""))
 	countsAt(p, commune)
 
-	lists := bridge.Lists{Premises: here.Premises}
+	lists := bridge.Lists{Env: here.Env}
 	must(t, lists.Link(ctx, bridge.Mirror{Code: "B-001", System: "Bộ Thử", Own: s.Code, Worked: p.Now.UnixMilli()}))
 	end := func(b *ledger.Batch, by dossier.Act) (dossier.Event, error) {
 		return dossier.ContinueElsewhere(b.State, b.Plan, by, dossier.Continuation{}, "Đã nhập")

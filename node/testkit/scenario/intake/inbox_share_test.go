@@ -11,13 +11,13 @@ import (
 
 func TestTheShareIsOfAllOwnProceduresAndCountsOnlyWhatIsTaken(t *testing.T) {
 	const refused = "1.000002"
-	whole := summary.Card{Short: directory.Text{VI: "Tên"}, Online: summary.Whole, Why: summary.NothingInPerson}
-	listed := func(code string, c summary.Card) summary.Listed {
+	whole := summary.Summary{Short: directory.Text{VI: "Tên"}, Online: summary.Whole, Why: summary.NothingInPerson}
+	listed := func(code string, c summary.Summary) summary.Listed {
 		return summary.Listed{Code: code, Name: directory.Text{VI: code}, Field: "trade", Level: "department", Card: c}
 	}
 	body := summary.Body{
-		Cards:  []summary.Entry{{Procedure: "1.000001", Card: whole}, {Procedure: refused, Card: whole}},
-		Listed: []summary.Listed{listed("1.000003", whole), listed("1.000004", summary.Card{})},
+		Cards:  []summary.Entry{{Procedure: "1.000001", Summary: whole}, {Procedure: refused, Summary: whole}},
+		Listed: []summary.Listed{listed("1.000003", whole), listed("1.000004", summary.Summary{})},
 	}
 	cards := summary.Read(body.Annexes(), "2027-01-05", nil)
 	full := []directory.Procedure{{Code: "1.000001"}, {Code: refused}}

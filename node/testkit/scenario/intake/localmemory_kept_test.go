@@ -51,7 +51,7 @@ func TestTheOfficeWritesWhileARetiredVersionIsFetched(t *testing.T) {
 		}
 	}}
 	kept := procedures.NewKept(editions, s, slog.Default(), func() uint64 { return 0 })
-	m := entered.Memory{Premises: &env.Premises{Store: s, Kept: kept, Now: time.Now}}
+	m := entered.Memory{Env: &env.Env{Store: s, Kept: kept, Now: time.Now}}
 	if err := m.KeptModule().Jobs()[0].Do(t.Context()); err != nil {
 		t.Fatal(err)
 	}

@@ -18,7 +18,7 @@ import (
 func TestTheCheckSaysHowTheLastSignInWent(t *testing.T) {
 	site := httptest.NewServer(http.NotFoundHandler())
 	defer site.Close()
-	national := sso.National{Premises: officetest.NewProvince(t).Offices[officetest.Commune].Premises}
+	national := sso.National{Env: officetest.NewProvince(t).Offices[officetest.Commune].Env}
 	if national.Connection("https://xa.example.vn").Try != nil {
 		t.Error("a service that is not set up is tried")
 	}

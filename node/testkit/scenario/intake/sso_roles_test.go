@@ -13,7 +13,7 @@ import (
 func TestAToolLearnsEachRoleWithItsLimits(t *testing.T) {
 	p := ot.NewProvince(t)
 	n := p.Offices[ot.Commune]
-	tools := &sso.Tools{Premises: n.Premises, Rights: &n.Rights}
+	tools := &sso.Tools{Env: n.Env, Rights: &n.Rights}
 	id, _, err := tools.Add(t.Context(), p.Admin(n.Code), sso.Tool{Name: "Sổ", Addresses: []string{"https://a.invalid/"}})
 	ot.Must(t, err)
 	a := p.Staff("cb", n.Code)

@@ -44,7 +44,7 @@ func newOffice(t *testing.T) *readingOffice {
 }
 
 func (o *readingOffice) start() {
-	o.Service = &textlayer.Service{Premises: o.node.Premises, Ledger: &o.node.Ledger, Rights: &o.node.Rights, Finder: o}
+	o.Service = &textlayer.Service{Env: o.node.Env, Ledger: &o.node.Ledger, Rights: &o.node.Rights, Finder: o}
 	o.node.Declare(o.Module())
 }
 

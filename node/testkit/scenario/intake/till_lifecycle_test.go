@@ -59,7 +59,7 @@ func takings(n *ot.Node, of directory.OfficeCode, day directory.Date) []payment.
 
 // exported returns the payments of the batch after a cursor, and moves that on.
 func exported(n *ot.Node, cursor *string) (rows []dataset.Row) {
-	source := dataset.Source{Premises: n.Premises, Ledger: &n.Ledger, Looks: &n.Looks}
+	source := dataset.Source{Env: n.Env, Ledger: &n.Ledger, Looks: &n.Looks}
 	r := dataset.Request{Purpose: dataset.Statistics, Cursor: *cursor}
 	b := ot.MustOf(source.Next(n.Province.T.Context(), r))
 	*cursor = b.Cursor
@@ -264,7 +264,7 @@ func TestTheKeeperCorrectsThePaymentOfAnEndedDossier(t *testing.T) {
 func TestTheInventoryCountsAPaidDossierAndGivesOneTerm(t *testing.T) {
 	d, _ := paidDesk(t)
 	kinds := map[string]inventory.Kind{}
-	for _, k := range ot.MustOf(inventory.Take(t.Context(), d.Premises, i18n.EN)).Kinds {
+	for _, k := range ot.MustOf(inventory.Take(t.Context(), d.Env, i18n.EN)).Kinds {
 		kinds[k.Title] = k
 		same(t, "terms of "+k.Title, len(k.Kept), 1)
 	}

@@ -127,7 +127,7 @@ func TestFiguresStayAndExportsAndFeedForget(t *testing.T) {
 	gone, n := p.MarkedDossier("Gonemark", "056199000001"), p.Offices[Commune]
 	p.MarkedDossier("Keptone", "056199000002")
 	month := statistics.Query{From: "2026-11-01", To: "2026-11-30"}
-	source := dataset.Source{Premises: n.Premises, Ledger: &n.Ledger, Looks: &n.Looks}
+	source := dataset.Source{Env: n.Env, Ledger: &n.Ledger, Looks: &n.Looks}
 	export := dataset.Request{Purpose: dataset.Statistics}
 	export.Cursor = MustOf(source.Next(t.Context(), export)).Cursor
 	asked := month

@@ -65,7 +65,7 @@ func checksOf(n *officetest.Node) (all []consistency.Check) {
 	for _, m := range []module.Module{
 		n.Certification.Module(), payment.Module(&n.Till), n.Results.Outgoing.Module(), n.Press.Module(),
 		n.Figures.Module(), n.Public.Module(), reports.Module(), n.Disposal.Module(), n.Eraser.Module(),
-		dataset.Source{Premises: n.Premises, Ledger: &n.Ledger}.Module(),
+		dataset.Source{Env: n.Env, Ledger: &n.Ledger}.Module(),
 	} {
 		all = append(all, m.Audits...)
 	}

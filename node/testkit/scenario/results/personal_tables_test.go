@@ -90,7 +90,7 @@ func exposed(n *Node, q breach.Query, name string) string {
 }
 
 func bookingRows(n *Node) int {
-	kinds := MustOf(inventory.Take(n.Province.T.Context(), n.Premises, i18n.EN)).Kinds
+	kinds := MustOf(inventory.Take(n.Province.T.Context(), n.Env, i18n.EN)).Kinds
 	return kinds[slices.IndexFunc(kinds, func(k inventory.Kind) bool { return k.Title == "Bookings" })].Rows
 }
 
@@ -109,7 +109,7 @@ func TestADeclaredTableIsSearchedReportedAndCleared(t *testing.T) {
 			bookings.Put(t.Inherited("H32.1"), string(c.ID)+"/1", both),
 			bookings.Put(t, string(c.ID)+"0/1", both[1:]))
 	})
-	undeclared := MustOf(inventory.Take(t.Context(), n.Premises, i18n.EN)).Undeclared
+	undeclared := MustOf(inventory.Take(t.Context(), n.Env, i18n.EN)).Undeclared
 	equal(t, "undeclared rows", undeclared["table trial/bookings"], 3)
 	equal(t, "her records before", kindsIn(heldAt(n, privacy.Own(c))), "")
 

@@ -45,7 +45,7 @@ func (p province) mount(code directory.OfficeCode) {
 	open := func() []directory.OfficeCode {
 		return slices.DeleteFunc(slices.Collect(maps.Keys(p.Offices)), n.IsClosed)
 	}
-	p.at[code] = &plots.Register{Premises: n.Premises, Asker: &n.Asker, Rights: &n.Rights, Offices: open}
+	p.at[code] = &plots.Register{Env: n.Env, Asker: &n.Asker, Rights: &n.Rights, Offices: open}
 }
 
 // restart stops an office's node, does something to its folder, and starts it.

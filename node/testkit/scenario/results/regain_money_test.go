@@ -93,7 +93,7 @@ func (d *twoDisks) paidOnTheLostDisk() (receipt dossier.Paid) {
 
 // follow brings a node's database up to date, and returns its rows by table and key.
 func (d *twoDisks) follow(n *officetest.Node) map[string]exportedRow {
-	source := dataset.Source{Premises: n.Premises, Ledger: &n.Ledger, Looks: &n.Looks}
+	source := dataset.Source{Env: n.Env, Ledger: &n.Ledger, Looks: &n.Looks}
 	for more := true; more; {
 		r := dataset.Request{Purpose: dataset.Statistics, Cursor: d.cursors[n]}
 		batch := of(source.Next(d.t.Context(), r))

@@ -30,7 +30,7 @@ func (c counts) Lookup(ctx context.Context, code string) (directory.Track, error
 
 // connectRevocations gives a node that has just opened its register.
 func connectRevocations(n *ot.Node) *revocation.Register {
-	n.Keys.Revocations = revocation.New(n.Premises, counts{n.Province.Calls(n.Code)})
+	n.Keys.Revocations = revocation.New(n.Env, counts{n.Province.Calls(n.Code)})
 	return n.Keys.Revocations
 }
 

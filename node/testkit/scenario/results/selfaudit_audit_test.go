@@ -43,7 +43,7 @@ func nothing(*consistency.Findings) error { return nil }
 
 func (p *probedOffice) auditor(others ...consistency.Check) selfaudit.Auditor {
 	checks := append(others, consistency.Check{Name: "probe", Run: p.run})
-	return selfaudit.Auditor{Premises: p.Premises, Checks: func() []consistency.Check { return checks }}
+	return selfaudit.Auditor{Env: p.Env, Checks: func() []consistency.Check { return checks }}
 }
 
 func (p *probedOffice) run(_ context.Context, s consistency.Scope, f *consistency.Findings) error {

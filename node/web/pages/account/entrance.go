@@ -31,7 +31,7 @@ type entrance struct {
 
 func newEntrance(h *site.Host, factors *factorPages, slots *Slots) *entrance {
 	o, e := h.Office, new(entrance)
-	tools := &sso.Tools{Premises: o.Premises, Rights: &o.Rights, Revocations: o.Revocations}
+	tools := &sso.Tools{Env: o.Env, Rights: &o.Rights, Revocations: o.Revocations}
 	codes := h.Services.Codes
 	*e = entrance{
 		behalf: BehalfPages{Service: h.Services.Behalf},
@@ -43,10 +43,10 @@ func newEntrance(h *site.Host, factors *factorPages, slots *Slots) *entrance {
 		door: frontPages{
 			edition: h.Edition, auth: h.Auth, here: o.Code, offices: h.Offices, sessions: h.Sessions,
 			signIns: &o.SignIns, today: o.Today, office: entrypoint.NewOffice(&e.door, o.Now), log: factors.log,
-			centre: o.Portal.Copies.Centre, premises: o.Premises,
+			centre: o.Portal.Copies.Centre, premises: o.Env,
 		},
 		national: nationalIdentityPages{
-			factors: factors, links: &o.Links, proofs: &o.Proofs, settings: sso.National{Premises: o.Premises},
+			factors: factors, links: &o.Links, proofs: &o.Proofs, settings: sso.National{Env: o.Env},
 			shown: session.NewShelf[visitor](o.Now, nationalLife), signIn: &e.signIn, techIDs: &o.TechIDs,
 		},
 		passkeys: passkeyPages{

@@ -51,7 +51,7 @@ func (h *CodePages) Once(
 
 // recoveringPortal returns the centre's portal, if the directory takes recoveries by a code only from there.
 func (h *CodePages) recoveringPortal() string {
-	here := h.signIn.Accounts.Premises
+	here := h.signIn.Accounts.Env
 	if _, isOther := h.centre(); !isOther || !here.DeskVouchers() {
 		return ""
 	}
@@ -91,7 +91,7 @@ func (h *CodePages) forgot(c *site.Request) error {
 	if len(name) > client.MaxLogin || !directory.ValidLogin(name) && directory.Alias(name) == "" {
 		return showWays(c, again, faultAt(c, "login", "forgot.no_name")...)
 	}
-	here := h.signIn.Accounts.Premises
+	here := h.signIn.Accounts.Env
 	if here.DeskVouchers() && (owner == "" || len(owner) > directory.MaxAccountName) {
 		return showWays(c, again, faultAt(c, "name", "fault.name")...)
 	}

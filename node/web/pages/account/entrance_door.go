@@ -32,7 +32,7 @@ type frontPages struct {
 	sessions *account.Sessions
 	signIns  *account.SignIns
 	today    func() directory.Date
-	premises *env.Premises
+	premises *env.Env
 	centre   func() directory.OfficeCode
 }
 

@@ -13,7 +13,7 @@ const listPath = "/desk/archive"
 // Mount mounts the pages of the archive.
 func Mount(h *site.Host) {
 	o := h.Office
-	p := &pages{register: &archive.Register{Premises: o.Premises, Ledger: &o.Ledger}, long: h.Services.Archive}
+	p := &pages{register: &archive.Register{Env: o.Env, Ledger: &o.Ledger}, long: h.Services.Archive}
 	keeper := func(serve func(*site.Request) error) site.DeskHandler {
 		return func(c *site.Request, a directory.Account) error {
 			if !o.Disposal.MayKeep(a) {

@@ -37,7 +37,7 @@ func (s Summary) Come() string {
 	return "guide.yes"
 }
 
-func summaryOf(c *site.Request, legal directory.Text, k summary.Card, unsure ui.Unsure) Summary {
+func summaryOf(c *site.Request, legal directory.Text, k summary.Summary, unsure ui.Unsure) Summary {
 	s := Summary{Purpose: c.In(k.Purpose), Online: k.Online, Why: k.Why, Unsure: unsure}
 	if c.In(k.Name(legal)) != c.In(legal) {
 		s.Legal = c.In(legal)
@@ -126,7 +126,7 @@ func (h *ProcedurePages) addEntered(c *site.Request, l *summary.Listed, out *Lis
 func (h *ProcedurePages) Entered(
 	c *site.Request, office directory.OfficeCode, code string,
 ) (p *directory.Procedure, source string) {
-	desk := inbox.For(h.drafts.Premises, string(office))
+	desk := inbox.For(h.drafts.Env, string(office))
 	if desk != string(c.Here) {
 		c.ValidWhile(func() bool { return false }) // another node's word
 	}

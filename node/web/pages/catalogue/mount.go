@@ -40,7 +40,7 @@ func Mount(h *site.Host) *Feature {
 		Catalogue: &Catalogue{finder: h.Finder, misses: &o.Misses},
 		drafts:    &o.Drafts, offices: h.Offices,
 		procedures: h.Procedures, slots: slots,
-		memory: &entered.Memory{Premises: o.Premises, Asker: &o.Asker},
+		memory: &entered.Memory{Env: o.Env, Asker: &o.Asker},
 		acts:   site.NewAnnex(h.Edition, law.Annex, indexActs), topics: site.NewAnnex(h.Edition, topic.Annex, newTaxonomy),
 	}
 	guides := &GuidePages{catalogue: p.Catalogue, auth: h.Auth, portalPages: p, procedures: h.Procedures}

@@ -50,7 +50,7 @@ func freeWithin(offer tariff.Proposal) (days int) {
 	return days
 }
 
-func taxWords(c *site.Request, k summary.Card) string {
+func taxWords(c *site.Request, k summary.Summary) string {
 	var names []string
 	for _, tax := range k.Taxes {
 		names = append(names, c.In(tax))

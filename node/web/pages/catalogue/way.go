@@ -74,7 +74,7 @@ func (h *ProcedurePages) wayOfListed(c *site.Request, l *summary.Listed) Way {
 
 	way := h.way(c, localterms.Named(l).Procedure())
 	withdrawn, _ := h.drafts.Catalogue.Current(l.Code, c.Date())
-	if withdrawn.Code == l.Code || !inbox.TakesAll(h.drafts.Premises) {
+	if withdrawn.Code == l.Code || !inbox.TakesAll(h.drafts.Env) {
 		way.NoOffice = true
 		if way.Obstacle != Elsewhere {
 			way.Obstacle = NotOnline
@@ -85,7 +85,7 @@ func (h *ProcedurePages) wayOfListed(c *site.Request, l *summary.Listed) Way {
 
 // Offered is the procedure of the address, as it is filed online today.
 func (h *ProcedurePages) Offered(c *site.Request) (directory.Procedure, error) {
-	p, ok := inbox.Offered(h.drafts.Premises, c.R.PathValue("code"))
+	p, ok := inbox.Offered(h.drafts.Env, c.R.PathValue("code"))
 	if ok && p.Version == localterms.Unentered { // a procedure may have taken its place under another code
 		_, ok = h.Catalogue.At(c.Date()).listed(p.Code)
 	}
@@ -99,7 +99,7 @@ func (h *ProcedurePages) Offered(c *site.Request) (directory.Procedure, error) {
 func (h *ProcedurePages) takes(c *site.Request, p directory.Procedure, office directory.OfficeCode) bool {
 	n, _ := h.offices.Node(office)
 	isRevoked := n.Revoked != 0 && office != c.Here
-	return !isRevoked && h.drafts.InCharge(p, office) && inbox.Reaches(h.drafts.Premises, p, string(office))
+	return !isRevoked && h.drafts.InCharge(p, office) && inbox.Reaches(h.drafts.Env, p, string(office))
 }
 
 // hasQuestions tells whether "Is this for me?" says more than the page of the procedure.

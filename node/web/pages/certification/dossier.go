@@ -42,7 +42,7 @@ func (p *pages) onDossier(c *site.Request, s desk.DossierSlot[desk.DeskDossier])
 		s.Page.Prints = append(s.Page.Prints, formulasPrint(c, v.Chain))
 	}
 	s.Page.Prints = append(s.Page.Prints, postingPrints(c, v, held)...)
-	if v.Outcome == dossier.Rejected || v.Sheet.Summary().Phase.WithoutResult() { // nothing more is entered for it
+	if v.Outcome == dossier.Rejected || v.Overview.Summary().Phase.WithoutResult() { // nothing more is entered for it
 		if len(certentry.Holding(held.Entries)) > 0 {
 			s.Page.News = append(s.Page.News, c.Lang.T("certify.void_dossier"))
 		}

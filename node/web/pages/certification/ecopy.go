@@ -129,7 +129,7 @@ func (p *pages) describeECopy(c *site.Request, a directory.Account, e certentry.
 		return err
 	}
 	missing := held.Ref != e.Ref
-	whole, err := numbering.IsWhole(p.books.Premises, e.From)
+	whole, err := numbering.IsWhole(p.books.Env, e.From)
 	state, scan := "ecopy.unscanned", "ecopy.scan"
 	switch {
 	case e.Void() != nil && e.SignedAt != 0:

@@ -72,7 +72,7 @@ func (p *pages) officeViews(c *site.Request, address string) (out []ui.View, _ e
 
 // arriving has a sentence while the books that are shown are not whole.
 func (p *pages) arriving(l i18n.Lang) ([]string, error) {
-	if whole, err := numbering.IsWhole(p.books.Premises, p.books.From()); err != nil || whole {
+	if whole, err := numbering.IsWhole(p.books.Env, p.books.From()); err != nil || whole {
 		return nil, err
 	}
 	return []string{l.T("certify.arriving")}, nil
@@ -95,7 +95,7 @@ func (p *pages) numbersOf(c *site.Request, held certification.Case) (out []ui.Gr
 		})
 	}
 	for _, n := range held.Elsewhere {
-		keeper := custody.Of(p.books.Premises, n.Office).Keeper()
+		keeper := custody.Of(p.books.Env, n.Office).Keeper()
 		out = append(out, ui.Group{Title: l.T("certify.entry", n.Number), Rows: ui.Rows(l,
 			"certify.book_of", p.officeName(c, n.Office, n.Day),
 			"certify.kept_by", p.officeName(c, keeper, c.Date()))})

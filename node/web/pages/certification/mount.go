@@ -35,7 +35,7 @@ const (
 type pages struct {
 	books     *certification.Books
 	desk      *query.Desk
-	till      *payment.Till
+	till      *payment.Service
 	receipts  *payment.Receipts
 	downloads *site.Downloads
 	land      *plots.Feature

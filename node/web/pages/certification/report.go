@@ -43,7 +43,7 @@ type statement struct {
 }
 
 func (p *pages) formOn(day directory.Date) indicator.Certification {
-	return env.AnnexOn[indicator.Certification](p.books.Premises, indicator.CertificationAnnex, day,
+	return env.AnnexOn[indicator.Certification](p.books.Env, indicator.CertificationAnnex, day,
 		indicator.BuiltinCertification())
 }
 

@@ -65,7 +65,7 @@ func editCard(e entryRequest) error {
 	return e.ask(f)
 }
 
-func typedCard(c summary.Card, v url.Values) summary.Card {
+func typedCard(c summary.Summary, v url.Values) summary.Summary {
 	line := func(name string) string { return strings.Join(strings.Fields(site.Multiline(v, name)), " ") }
 	c.Short = directory.Text{VI: line("short"), EN: line("short_en")}
 	c.Purpose = directory.Text{VI: line("purpose"), EN: line("purpose_en")}
@@ -78,7 +78,7 @@ func typedCard(c summary.Card, v url.Values) summary.Card {
 }
 
 // checkCard names each fault at its field.
-func checkCard(e entryRequest, c summary.Card, items []console.Record) error {
+func checkCard(e entryRequest, c summary.Summary, items []console.Record) error {
 	var faults form.Problems
 	pair := func(name string, t directory.Text, most int) {
 		if t.VI == "" && t.EN != "" {
@@ -92,7 +92,7 @@ func checkCard(e entryRequest, c summary.Card, items []console.Record) error {
 	}
 	pair("short", c.Short, summary.MaxShort)
 	pair("purpose", c.Purpose, summary.MaxPurpose)
-	if (summary.Card{ResultCodes: c.ResultCodes}).Validate() != nil {
+	if (summary.Summary{ResultCodes: c.ResultCodes}).Validate() != nil {
 		faults = append(faults, form.Wrong("result_codes", "editor.bad_code")...)
 	}
 	key := normalize.Key(c.Short.VI)

@@ -29,7 +29,7 @@ import (
 
 // consolePages are those of the province's own people. They offer what a role may do; the directory judges it.
 type consolePages struct {
-	centre     *console.Centre
+	centre     *console.Console
 	offices    site.OfficeTables
 	made       *site.Downloads
 	outreach   *offer.Service

@@ -17,7 +17,7 @@ func Mount(h *site.Host, inSearch *catalogue.Feature) {
 	p := &consolePages{
 		centre: &h.Office.Centre, offices: h.Offices, made: h.Downloads, outreach: &h.Office.Outreach,
 		statistics: h.Services.Below, finder: h.Finder, share: inSearch.Pages.Share,
-		memory:    &entered.Memory{Premises: h.Office.Premises, Asker: &h.Office.Asker},
+		memory:    &entered.Memory{Env: h.Office.Env, Asker: &h.Office.Asker},
 		importers: newImporters(), refreshed: new(refreshCache),
 		records: func() console.Inheritance { return console.InheritanceOf(h.Office.LifeCycles.All()) },
 	}

@@ -28,7 +28,7 @@ const consultRows = 5
 
 // liaisonActs are the acts of the work with other offices and with outside bodies.
 type liaisonActs struct {
-	liaison *consultation.Liaison
+	liaison *consultation.Service
 	fees    *payment.FeeActs
 	rights  *account.Rights
 	scans   scanChecks

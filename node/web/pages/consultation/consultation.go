@@ -79,7 +79,7 @@ func dutyNotice(l i18n.Lang, d dossier.Duty) ui.LiaisonNotice {
 
 func partStep(c *site.Request, v query.Dossier, p overview.Part) ui.Step {
 	out := ui.Step{Title: c.In(p.Part.Name), State: ui.StepDone}
-	rejected := headline.Rejects(&v.Sheet, p.Part.Step)
+	rejected := headline.Rejects(&v.Overview, p.Part.Step)
 	switch at := cmp.Or(overview.Millis(p.Part.ReturnedAt), v.Returned); {
 	case p.Part.Ready && !rejected && at != 0:
 		out.Label, out.At = c.Lang.T("liaison.part_returned"), at.Time()

@@ -47,7 +47,7 @@ type counterPages struct {
 	reception *counter.Reception
 	books     *certification.Books
 	register  *customer.Register
-	till      *payment.Till
+	till      *payment.Service
 
 	confirmed *site.Repeats // what a confirmation has done, until the next page has said it
 	lists     *query.Lists

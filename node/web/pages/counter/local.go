@@ -73,7 +73,7 @@ func (h *counterPages) levelsHere(c *site.Request) (levels []directory.LevelID) 
 		}
 
 		served := o.Code == c.Here || incharge.OwnCounter(c.Here, o.Code, c.Date(), h.offices.Office)
-		if served || inbox.For(h.memory.Premises, string(o.Code)) == string(c.Here) {
+		if served || inbox.For(h.memory.Env, string(o.Code)) == string(c.Here) {
 			levels = append(levels, o.Level)
 		}
 	}

@@ -37,7 +37,7 @@ func Mount(
 		services: inSearch.Pages, replyDay: o.Acts.ReplyDay, lists: &o.Lists,
 		offices: h.Offices, reception: &o.Reception, books: o.Certification,
 		register: &o.Persons, roles: o.Roles, till: &o.Till, behalf: accounts.Behalf,
-		memory: &entered.Memory{Premises: o.Premises},
+		memory: &entered.Memory{Env: o.Env},
 		province: counterWhom{
 			between: mandates.Pages.Desk.Between, finder: &o.Whom.Finder, matter: mandates.Pages.Matter,
 			pages: held.Pages,

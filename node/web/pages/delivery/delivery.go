@@ -34,7 +34,7 @@ type deliveryPages struct {
 	drafts  *office.Drafts
 	portal  *query.Portal
 	returns *delivery.Returns
-	endings *termination.Endings
+	endings *termination.Service
 	fees    *payment.FeeActs
 }
 

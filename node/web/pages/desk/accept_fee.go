@@ -62,7 +62,7 @@ func waitingTerms(c *site.Request, l *ledger.Ledger, code string) terms.Terms {
 	if err != nil {
 		return terms.Terms{}
 	}
-	filed, err := (&entered.Memory{Premises: c.Routes.Premises}).WithTerms(waiting.Submission)
+	filed, err := (&entered.Memory{Env: c.Routes.Env}).WithTerms(waiting.Submission)
 	if err != nil {
 		return terms.Terms{}
 	}

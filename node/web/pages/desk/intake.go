@@ -107,7 +107,7 @@ func addEnteredTerms(c *site.Request, v *query.Dossier, out *Acceptance) {
 	out.Terms, out.Version = present.EnteredRows(c, &p), p.Version
 	if !localterms.IsVersion(p.Version) { // the catalogue has it by now
 		out.Enter = ""
-	} else if due, why, err := c.Routes.Premises.Due(c.Now(), p.Limit); err == nil {
+	} else if due, why, err := c.Routes.Env.Due(c.Now(), p.Limit); err == nil {
 		out.Due = c.Due(due, present.ExplainDue(c.Lang, due, why), false)
 	}
 }
@@ -115,7 +115,7 @@ func addEnteredTerms(c *site.Request, v *query.Dossier, out *Acceptance) {
 // termsAt returns the procedure under which an office would accept a filing without terms today, false for none.
 // Only another office needs the asker.
 func termsAt(c *site.Request, asker *peer.Asker, office, code string) (directory.Procedure, bool) {
-	memory := entered.Memory{Premises: c.Routes.Premises, Asker: asker}
+	memory := entered.Memory{Env: c.Routes.Env, Asker: asker}
 	if p, inForce := memory.Catalogue.Current(code, c.Date()); inForce {
 		return p, true
 	}

@@ -42,8 +42,8 @@ type checklistPages struct {
 	inCharge func(directory.Procedure, directory.OfficeCode) bool
 	auditor  *recovery.Auditor
 	reporter *payment.Reporter
-	till     *payment.Till
-	press    *printing.Press
+	till     *payment.Service
+	press    *printing.Printer
 
 	asked sync.Map // by account: the start about which it was last asked
 }

@@ -154,7 +154,7 @@ func (h *portalPages) needs(c *site.Request, s portal.NeedsSlot) error {
 func (h *portalPages) unread(who env.Citizen, line query.Track, read []query.Dossier) (overview.Message, bool, error) {
 	for _, v := range read {
 		if len(v.Messages) > 0 && cmp.Or(v.Code, v.Alias) == line.Code {
-			return h.messages.UnreadIn(who, v.Sheet)
+			return h.messages.UnreadIn(who, v.Overview)
 		}
 	}
 	return h.messages.Unread(who, line)

@@ -29,7 +29,7 @@ type enteredPages struct {
 
 func mountEntered(h *site.Host, atDesk *desk.Feature) {
 	o := h.Office
-	p := enteredPages{bridge.Lists{Premises: o.Premises}, atDesk.Dossiers, o.Endings.Perform}
+	p := enteredPages{bridge.Lists{Env: o.Env}, atDesk.Dossiers, o.Endings.Perform}
 	h.Desk("GET POST "+enteredPath+"{chain}", p.form)
 	atDesk.Slots.Dossier.Add(p.onDesk)
 }

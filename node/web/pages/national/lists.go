@@ -49,7 +49,7 @@ func mountLists(h *site.Host) {
 		return site.Choices(l, "movein.status.", migrate.OfList.Answers(column)...)
 	}
 	p := &listPages{
-		lists: bridge.Lists{Premises: o.Premises}, mover: &o.Mover,
+		lists: bridge.Lists{Env: o.Env}, mover: &o.Mover,
 		importer: &site.Importer{Kind: string(migrate.OfList), Path: listsPath, MaxBytes: migrate.MaxList, Choices: choices},
 	}
 

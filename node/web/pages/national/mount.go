@@ -38,7 +38,7 @@ func Mount(h *site.Host, inSearch *catalogue.Feature, atPortal *portal.Feature, 
 		Group: site.MenuBooks, Rank: 60, Label: "ministry.title", Path: ministriesPath, Icon: "globe",
 		About: "about.ministry",
 		Used: func(directory.Account) bool {
-			systems, _ := bridge.Lists{Premises: o.Premises}.Systems() // without them the page is only folded away
+			systems, _ := bridge.Lists{Env: o.Env}.Systems() // without them the page is only folded away
 			return len(systems) > 0 || o.Branch.Joined()
 		},
 	})

@@ -124,7 +124,7 @@ func (h *differencePages) show(c *site.Request, a directory.Account) error {
 	l, at := c.Lang, c.Base()+"/desk/national"
 	out := ui.Board{Form: site.NewForm(), Heading: l.T("national.title"), Back: c.Base() + "/desk"}
 	d, err := h.branch.Differences(c.R.Context(), a, askedPage(c)-1)
-	d.Bridge = h.officeName(c, string(bridge.TermsAt(h.branch.Premises).Bridge))
+	d.Bridge = h.officeName(c, string(bridge.TermsAt(h.branch.Env).Bridge))
 	if out.Answer = d.Words(l); err != nil && h.branch.Joined() {
 		out.Answer = l.T("national.unreached", d.Bridge)
 	}

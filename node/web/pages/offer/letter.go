@@ -31,7 +31,7 @@ func (p deskPages) letters(c *site.Request, a directory.Account) error {
 		return site.ErrNotFound
 	}
 	sorting.SortStableFunc(all, func(a, b offer.Item) int { return strings.Compare(a.To.Address, b.To.Address) })
-	head := letter.HeadAt(p.offers.Code, p.offers.Now(), contact.Finder(p.offers.Premises))
+	head := letter.HeadAt(p.offers.Code, p.offers.Now(), contact.Finder(p.offers.Env))
 	var sheets []layout.Sheet
 	for _, it := range all {
 		sheets = append(sheets, letterOf(head, it, p.offers.Link(it)))

@@ -68,7 +68,7 @@ func (h *outagePages) showList(c *site.Request, a directory.Account, v url.Value
 	if h.outages.IsHead(a) {
 		out.Sections = append(out.Sections, ui.BoardSection{
 			Title: c.Lang.T("outage.declare"), Action: c.Base() + "/desk/outages", Button: c.Lang.T("outage.declare"),
-			Fields: ui.Beside(declarationFields(c, v, bridge.TermsAt(h.outages.Premises).Elsewhere), faults),
+			Fields: ui.Beside(declarationFields(c, v, bridge.TermsAt(h.outages.Env).Elsewhere), faults),
 		})
 	}
 	return c.Show(out)

@@ -65,7 +65,7 @@ func (h *officePages) addSum(c *site.Request, a directory.Account, in statistics
 	if n := sum[below.Unknown]; n > 0 {
 		first.Note += " · " + c.Lang.T("listed.unknown") + ": " + number(c.Lang, n)
 	}
-	rest := goalGauges(c.Lang, sum, below.PaceOf(sum), goals.On(h.figures.Premises, in.To), list)
+	rest := goalGauges(c.Lang, sum, below.PaceOf(sum), goals.On(h.figures.Env, in.To), list)
 	out.Sum = append([]ui.Gauge{first}, rest...)
 
 	out.ByOffice = c.Base() + "/desk/figures/offices"

@@ -39,7 +39,7 @@ func (h *leadPages) addGoals(
 		}
 		return figuresURL(c, "/list", in, "cell", number)
 	}
-	out.Gauges = append(out.Gauges, goalGauges(c.Lang, n, sum.Pace, goals.On(h.figures.Premises, in.To), list)...)
+	out.Gauges = append(out.Gauges, goalGauges(c.Lang, n, sum.Pace, goals.On(h.figures.Env, in.To), list)...)
 	if !h.figures.IsHead(a) { // the lists behind these two are not open to a head of division
 		out.Gauges = slices.DeleteFunc(out.Gauges, func(g ui.Gauge) bool {
 			return g.URL == list(below.Satisfied) || g.URL == list(below.ByLetter)

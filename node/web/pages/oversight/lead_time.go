@@ -84,7 +84,7 @@ func (h *leadPages) pace(c *site.Request, a directory.Account, in statistics.Que
 	}
 	out := partOfLead(c, "/pace", "lead.pace", in)
 	out.Chart, out.Gains = stagesChart(c, in, spent), gainWords(c.Lang, spent, q.Pace)
-	out.Sections = []ui.BoardSection{paceSection(c, in, q, int(goals.On(h.figures.Premises, in.To).Shorter))}
+	out.Sections = []ui.BoardSection{paceSection(c, in, q, int(goals.On(h.figures.Env, in.To).Shorter))}
 	return c.Show(out)
 }
 

@@ -31,7 +31,7 @@ type FiguresSlot struct {
 func Mount(h *site.Host, atPortal *portal.Feature, atDesk *desk.Feature, nation *national.Feature) *Feature {
 	o := h.Office
 	raised := &EscalationPages{
-		here: o.Premises, made: h.Downloads, watch: &o.Watch, lists: &o.Lists, urges: o.Urges,
+		here: o.Env, made: h.Downloads, watch: &o.Watch, lists: &o.Lists, urges: o.Urges,
 		dossiers: atDesk.Dossiers,
 	}
 	why := &whyPages{dossiers: atDesk.Dossiers, raised: raised, figures: &o.Figures}

@@ -25,9 +25,9 @@ import (
 
 // EscalationPages say what stands still. Officer, head, the office above and the applicant read the same words.
 type EscalationPages struct {
-	here  *env.Premises
+	here  *env.Env
 	made  *site.Downloads
-	watch *escalation.Watch
+	watch *escalation.Service
 	lists *query.Lists
 	urges urge.Service
 

@@ -39,7 +39,7 @@ func (x reportForm) gather(vi *site.Request) (out reported, err error) {
 	}
 	sum, err := counter.Summary(x.actor, x.in)
 	out.pace, out.rules = sum.Pace, counter.Definitions(x.in.To)
-	out.goals = goals.On(counter.Premises, x.in.To)
+	out.goals = goals.On(counter.Env, x.in.To)
 	var errs [3]error
 	out.rated, errs[0] = x.ratings.Opinions(x.actor, x.in.From, x.in.To)
 	out.said, errs[1] = x.complaints.Count(x.in.From, x.in.To)

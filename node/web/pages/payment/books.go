@@ -13,7 +13,7 @@ import (
 )
 
 // chosenBooks are those of the office that the address names, the own as a rule.
-func chosenBooks(c *site.Request, tl *payment.Till) payment.Books {
+func chosenBooks(c *site.Request, tl *payment.Service) payment.Books {
 	return tl.Books(directory.OfficeCode(c.Param("office")))
 }
 
@@ -46,7 +46,7 @@ func showInBooks(c *site.Request, page ui.TillPage, faults []ui.Problem) error {
 
 // ownBooksOnly refuses a form that is sent for inherited books. It would change the own record of that name.
 func ownBooksOnly(
-	tl *payment.Till, next site.DeskHandler,
+	tl *payment.Service, next site.DeskHandler,
 ) site.DeskHandler {
 	return func(c *site.Request, a directory.Account) error {
 		if !chosenBooks(c, tl).AreOwn() {
@@ -56,17 +56,17 @@ func ownBooksOnly(
 	}
 }
 
-func officeName(c *site.Request, tl *payment.Till, office directory.OfficeCode) string {
+func officeName(c *site.Request, tl *payment.Service, office directory.OfficeCode) string {
 	return c.In(tl.Ref(string(office), c.Date()).Name)
 }
 
 // keeperWords say who keeps the books of a former office.
-func keeperWords(c *site.Request, tl *payment.Till, b payment.Books) string {
+func keeperWords(c *site.Request, tl *payment.Service, b payment.Books) string {
 	return c.Lang.T("takings.kept_by", officeName(c, tl, b.Office()), officeName(c, tl, b.Keeper()))
 }
 
 // officeChoice returns the field that chooses the office, if any was taken over, and what to know of the chosen one.
-func officeChoice(c *site.Request, tl *payment.Till) (fields []ui.Field, notes []string, _ error) {
+func officeChoice(c *site.Request, tl *payment.Service) (fields []ui.Field, notes []string, _ error) {
 	chosen := chosenBooks(c, tl)
 	former, err := tl.Former()
 	if err != nil {
@@ -98,7 +98,7 @@ func officeChoice(c *site.Request, tl *payment.Till) (fields []ui.Field, notes [
 }
 
 // booksPage is dayPage with the choice of the office.
-func booksPage(c *site.Request, tl *payment.Till, title string, in url.Values) (ui.TillPage, directory.Date, error) {
+func booksPage(c *site.Request, tl *payment.Service, title string, in url.Values) (ui.TillPage, directory.Date, error) {
 	out, day := dayPage(c, title, in)
 	fields, notes, err := officeChoice(c, tl)
 	out.Query = append(out.Query, fields...)
@@ -107,7 +107,7 @@ func booksPage(c *site.Request, tl *payment.Till, title string, in url.Values) (
 }
 
 // dossierURL is "" for a dossier that is destroyed, or is at another successor.
-func dossierURL(c *site.Request, tl *payment.Till, chain digest.Digest) string {
+func dossierURL(c *site.Request, tl *payment.Service, chain digest.Digest) string {
 	if !tl.HasDossier(chain) {
 		return ""
 	}

@@ -60,7 +60,7 @@ var cashFields = map[dossier.RuleCode]string{
 func (h *cashPages) section(
 	c *site.Request, a directory.Account, day directory.Date, in url.Values, out *ui.TillPage,
 ) error {
-	books := chosenBooks(c, h.cash.Till)
+	books := chosenBooks(c, h.cash.Service)
 	closed, open, err := books.CashOf(a, day)
 	if err != nil {
 		return err
@@ -223,7 +223,7 @@ func (h *cashPages) closing(c *site.Request, a directory.Account) error {
 }
 
 func (h *cashPages) showClosing(c *site.Request, a directory.Account, in url.Values, faults []ui.Problem) error {
-	books := chosenBooks(c, h.cash.Till)
+	books := chosenBooks(c, h.cash.Service)
 	x, err := books.Closing(a, c.R.PathValue("name"))
 	if err != nil {
 		return err
@@ -239,7 +239,7 @@ func (h *cashPages) showClosing(c *site.Request, a directory.Account, in url.Val
 	}
 	switch {
 	case !books.AreOwn():
-		out.Text = keeperWords(c, h.cash.Till, books)
+		out.Text = keeperWords(c, h.cash.Service, books)
 	case x.Taken.At > 0:
 	case x.Cashier == a.ID:
 		out.Text = c.Lang.T("cash.closed_text")
@@ -273,7 +273,7 @@ func (h *cashPages) takeOver(c *site.Request, a directory.Account) error {
 }
 
 func (h *cashPages) sheet(c *site.Request, a directory.Account) error {
-	x, err := chosenBooks(c, h.cash.Till).Closing(a, c.R.PathValue("name"))
+	x, err := chosenBooks(c, h.cash.Service).Closing(a, c.R.PathValue("name"))
 	paper, ok := layout.ParsePaper(c.Param("paper"))
 	if err != nil || !ok {
 		return cmp.Or(err, error(site.ErrNotFound))

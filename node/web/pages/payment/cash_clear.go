@@ -33,11 +33,11 @@ func (h *cashPages) clearForm(c *site.Request, _ directory.Account) error {
 }
 
 func (h *cashPages) askClearance(c *site.Request, in url.Values, faults []ui.Problem) error {
-	_, notes, err := officeChoice(c, h.cash.Till)
+	_, notes, err := officeChoice(c, h.cash.Service)
 	if err != nil {
 		return err
 	}
-	if !chosenBooks(c, h.cash.Till).AreOwn() {
+	if !chosenBooks(c, h.cash.Service).AreOwn() {
 		notes = append(notes, c.Lang.T("cash.clear_inherited"))
 	}
 	return showInBooks(c, ui.TillPage{
@@ -55,7 +55,7 @@ func (h *cashPages) clear(c *site.Request, a directory.Account) error {
 	day, faults := site.TypedDay(c.Lang, in, "day")
 	faults = append(faults, ui.Overlong(c.Lang, clearFields(c, in)...)...)
 	if len(faults) == 0 {
-		err = chosenBooks(c, h.cash.Till).Clear(c.R.Context(), a, day, site.Typed(in, "reason"))
+		err = chosenBooks(c, h.cash.Service).Clear(c.R.Context(), a, day, site.Typed(in, "reason"))
 		faults = ruleFaults(c, err, map[dossier.RuleCode]string{dossier.RuleSettled: "day", dossier.RuleReason: "reason"})
 	}
 	if len(faults) > 0 {

@@ -23,7 +23,7 @@ import (
 
 // creditPages show the money that came by itself, and settle what has found no fee.
 type creditPages struct {
-	credits *reconcile.Credits
+	credits *reconcile.Service
 	money   money.Service
 	acts    *office.Acts
 }

@@ -33,12 +33,12 @@ type receiptPages struct {
 func receiptPath(r receipt.Receipt) string { return "/desk/receipts/" + r.Payment.String() }
 
 // lacksXML tells whether a receipt was inherited unsigned. Its keeper cannot sign for the office that issued it.
-func lacksXML(tl *payment.Till, r receipt.Receipt) bool {
+func lacksXML(tl *payment.Service, r receipt.Receipt) bool {
 	books, _ := tl.BooksOf(r) // the download reports the error
 	return r.SignedAt == 0 && !books.AreOwn()
 }
 
-func receiptPage(c *site.Request, tl *payment.Till, r receipt.Receipt, at string) ui.TillPage {
+func receiptPage(c *site.Request, tl *payment.Service, r receipt.Receipt, at string) ui.TillPage {
 	l := c.Lang
 	if r.AtProvider() {
 		return collectionPage(l, r, at)
@@ -78,7 +78,7 @@ func (h *receiptPages) lookUp(c *site.Request) error {
 	out := ui.TillPage{Heading: c.Lang.T("bl.lookup")}
 	switch r, err := h.receipts.LookUp(f.Value); {
 	case err == nil:
-		return c.Show(receiptPage(c, h.receipts.Till, r, c.Base()+"/receipts/"+r.Lookup))
+		return c.Show(receiptPage(c, h.receipts.Service, r, c.Base()+"/receipts/"+r.Lookup))
 	case directory.CodeOf(err) != directory.NotFound:
 		return err
 	case c.HasParam("code"):
@@ -88,7 +88,7 @@ func (h *receiptPages) lookUp(c *site.Request) error {
 			return err
 		}
 		for _, b := range slices.DeleteFunc(former, payment.Books.AreHere) {
-			out.Warnings = append(out.Warnings, keeperWords(c, h.receipts.Till, b))
+			out.Warnings = append(out.Warnings, keeperWords(c, h.receipts.Service, b))
 		}
 	}
 	out.Query = ui.Beside([]ui.Field{f}, out.Problems)
@@ -153,7 +153,7 @@ func (h *receiptPages) seeConfirmation(c *site.Request) error {
 		return c.Redirect(confirmation)
 	}
 	return c.Show(ui.TillPage{
-		Heading: c.Lang.T("bl.title"), Text: keeperWords(c, h.receipts.Till, books),
+		Heading: c.Lang.T("bl.title"), Text: keeperWords(c, h.receipts.Service, books),
 		Buttons: []ui.Link{c.Link(confirmation, "bl.confirmation")},
 	})
 }
@@ -163,9 +163,9 @@ func (h *receiptPages) show(c *site.Request, r receipt.Receipt) error {
 	if err != nil {
 		return err
 	}
-	out := deskReceiptPage(c, h.receipts.Till, r)
+	out := deskReceiptPage(c, h.receipts.Service, r)
 	if !books.AreOwn() {
-		out.Text = keeperWords(c, h.receipts.Till, books) + " " + c.Lang.T("bl.inherited")
+		out.Text = keeperWords(c, h.receipts.Service, books) + " " + c.Lang.T("bl.inherited")
 	} else if r.AtProvider() {
 		s, err := h.standing.Standing()
 		if err != nil {
@@ -180,7 +180,7 @@ func (h *receiptPages) show(c *site.Request, r receipt.Receipt) error {
 	return c.Show(out)
 }
 
-func deskReceiptPage(c *site.Request, tl *payment.Till, r receipt.Receipt) ui.TillPage {
+func deskReceiptPage(c *site.Request, tl *payment.Service, r receipt.Receipt) ui.TillPage {
 	at := c.Base() + receiptPath(r)
 	out := receiptPage(c, tl, r, at)
 	out.Back = c.DeskURL(r.Chain)
@@ -199,7 +199,7 @@ func correctionLinks(l i18n.Lang, at, dossier string) []ui.Link {
 }
 
 // paymentLinks lead to the receipt of a payment.
-func paymentLinks(c *site.Request, tl *payment.Till, code string, p dossier.Payment) []ui.Link {
+func paymentLinks(c *site.Request, tl *payment.Service, code string, p dossier.Payment) []ui.Link {
 	pdf := link(c.Lang, "bl.pdf", ReceiptURL(c, p))
 	more := link(c.Lang, "bl.title", strings.Replace(pdf.URL, "/pdf?", "?", 1))
 	if c.Site != ui.Desk {
@@ -297,7 +297,7 @@ func (h *receiptPages) replaceForm(c *site.Request, a directory.Account) error {
 
 // offer says how an officer's next receipt is made. It proposes no fee.
 func (h *receiptPages) offer(a directory.Account) payment.Offer {
-	return h.receipts.Till.Offer(a, directory.Procedure{}, tariff.Case{})
+	return h.receipts.Service.Offer(a, directory.Procedure{}, tariff.Case{})
 }
 
 func replaceFields(l i18n.Lang, o payment.Offer, in url.Values) []ui.Field {

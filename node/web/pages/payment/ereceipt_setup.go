@@ -23,7 +23,7 @@ import (
 type IssuerPages struct {
 	standing *payment.Reporter
 	rights   *account.Rights
-	till     *payment.Till
+	till     *payment.Service
 }
 
 // issuerFields are named as the errors of package receipt name them.

@@ -31,7 +31,7 @@ type taxPages struct {
 func (h *taxPages) section(
 	c *site.Request, a directory.Account, day directory.Date, takings []payment.Taking, out *ui.TillPage,
 ) error {
-	books := chosenBooks(c, h.receipts.Till)
+	books := chosenBooks(c, h.receipts.Service)
 	s, err := h.reporter.Standing()
 	all, whole, errAll := books.ReceiptsOf(a, day)
 	reports, errReports := books.Reports(a, day)
@@ -88,7 +88,7 @@ func (h *taxPages) warnOfInherited(c *site.Request, a directory.Account, out *ui
 			return err
 		}
 		if slices.ContainsFunc(all, func(r payment.Report) bool { return !r.IsSettled() }) {
-			out.Warnings = append(out.Warnings, c.Lang.T("bl.warn_inherited", officeName(c, h.reporter.Till, books.Office())))
+			out.Warnings = append(out.Warnings, c.Lang.T("bl.warn_inherited", officeName(c, h.reporter.Service, books.Office())))
 		}
 	}
 	return err
@@ -102,7 +102,7 @@ func reportForm(c *site.Request) *ui.TillForm {
 
 // chosen is the reporter of the books that the address names.
 func (h *taxPages) chosen(c *site.Request) *payment.Reporter {
-	return h.reporter.For(chosenBooks(c, h.reporter.Till))
+	return h.reporter.For(chosenBooks(c, h.reporter.Service))
 }
 
 // mostPending bounds the list of payments whose receipts need something.
@@ -279,7 +279,7 @@ func heldForm(l i18n.Lang, r payment.Report, in url.Values) *ui.TillForm {
 }
 
 func (h *taxPages) showSummary(c *site.Request, a directory.Account, in url.Values, faults []ui.Problem) error {
-	books := chosenBooks(c, h.reporter.Till)
+	books := chosenBooks(c, h.reporter.Service)
 	r, err := books.Report(a, c.R.PathValue("name"))
 	if err != nil {
 		return err
@@ -303,7 +303,7 @@ func (h *taxPages) showSummary(c *site.Request, a directory.Account, in url.Valu
 	out.Back = inBooks(c, out.Back)
 	out.Buttons = linksInBooks(c, out.Buttons)
 	if !books.AreOwn() {
-		out.Text = keeperWords(c, h.reporter.Till, books)
+		out.Text = keeperWords(c, h.reporter.Service, books)
 	}
 	if books.AreWritable() && r.IsHeld() {
 		out.Ask = heldForm(l, r, in)
@@ -343,7 +343,7 @@ func (h *taxPages) settle(c *site.Request, a directory.Account) error {
 }
 
 func (h *taxPages) file(c *site.Request, a directory.Account) error {
-	books := chosenBooks(c, h.reporter.Till)
+	books := chosenBooks(c, h.reporter.Service)
 	r, err := books.Report(a, c.R.PathValue("name"))
 	if err != nil {
 		return err

@@ -29,12 +29,12 @@ import (
 // feePages let the office's admin name the bank account for fees.
 type feePages struct {
 	staff *account.Staff
-	till  *payment.Till
+	till  *payment.Service
 }
 
 // BillOf shows the fee of a dossier; nil for one that costs nothing. Of the asked offices, only the one in charge
 // sees it.
-func BillOf(c *site.Request, tl *payment.Till, v query.Dossier) *ui.Bill {
+func BillOf(c *site.Request, tl *payment.Service, v query.Dossier) *ui.Bill {
 	if v.Bill == nil || v.IsChild && v.ForAnother() != string(c.Here) {
 		return nil
 	}
@@ -146,7 +146,7 @@ func GiroOf(l i18n.Lang, g *payment.Giro) *ui.Giro {
 }
 
 // deskBill is bill with what an officer may do about it.
-func deskBill(c *site.Request, tl *payment.Till, v query.Dossier) *ui.Bill {
+func deskBill(c *site.Request, tl *payment.Service, v query.Dossier) *ui.Bill {
 	out := BillOf(c, tl, v)
 	if out == nil {
 		return nil

@@ -27,7 +27,7 @@ import (
 type FeeActs struct {
 	acts *office.Acts
 	desk *query.Desk
-	till *payment.Till
+	till *payment.Service
 }
 
 // feeInput is what their fields have read.

@@ -72,8 +72,8 @@ func feeOfLine(c *site.Request, l tariff.Line) ui.Fee {
 
 // fillPortal shows applicants what they owe, with the way to pay beside it. Online tells whether the national
 // platform takes payments.
-func fillPortal(slots *portal.Slots, tl *payment.Till, platform *checkout.Service, online func() bool) {
-	hasPaid := func(v query.Dossier) bool { return v.Source == query.FromCentre && platform.AwaitsBooking(v.Sheet) }
+func fillPortal(slots *portal.Slots, tl *payment.Service, platform *checkout.Service, online func() bool) {
+	hasPaid := func(v query.Dossier) bool { return v.Source == query.FromCentre && platform.AwaitsBooking(v.Overview) }
 	payURL := func(c *site.Request, v query.Dossier) string {
 		if online() {
 			return portal.DossierURL(c, v) + "/pay"
@@ -88,7 +88,7 @@ func fillPortal(slots *portal.Slots, tl *payment.Till, platform *checkout.Servic
 	})
 	slots.Dossier.Add(func(c *site.Request, s portal.DossierSlot) error {
 		v, bill := s.Dossier, BillOf(c, tl, s.Dossier)
-		if why := unpaid.Explain(c.Lang, &v.Sheet); why != "" {
+		if why := unpaid.Explain(c.Lang, &v.Overview); why != "" {
 			if hasPaid(v) {
 				why = c.Lang.T("unpaid.booking")
 			}

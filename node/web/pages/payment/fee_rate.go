@@ -23,7 +23,7 @@ const RatesPath = "/desk/rates"
 
 // ratePages let an office enter, once, the amount of a fee that the catalogue does not know.
 type ratePages struct {
-	till       *payment.Till
+	till       *payment.Service
 	procedures site.ProcedureTables
 	finder     *finder.Finder
 	inCharge   func(directory.Procedure, directory.OfficeCode) bool

@@ -107,11 +107,11 @@ func mountCash(h *site.Host, takings *takingsPages) {
 	h.Desk("GET /desk/receipts", takings.takings)
 	h.Desk("GET /desk/takings", takings.takings)
 	h.Desk("GET /desk/takings/table", takings.takingsTable)
-	h.Desk("POST /desk/cash", ownBooksOnly(cash.cash.Till, takings.close))
+	h.Desk("POST /desk/cash", ownBooksOnly(cash.cash.Service, takings.close))
 	h.Desk("GET "+clearPath, cash.clearForm)
 	h.Desk("POST "+clearPath, cash.clear)
 	h.Desk("GET /desk/cash/{name}", cash.closing)
-	h.Desk("POST /desk/cash/{name}", ownBooksOnly(cash.cash.Till, cash.takeOver))
+	h.Desk("POST /desk/cash/{name}", ownBooksOnly(cash.cash.Service, cash.takeOver))
 	h.Desk("GET /desk/cash/{name}/pdf", cash.sheet)
 	h.Menu.Add(site.Entry{
 		Group: site.MenuBooks, Rank: 11, Label: "cash.page", Path: "/desk/cash", Icon: "money",

@@ -22,7 +22,7 @@ const statementPath = "/desk/statement"
 
 // statementPages take a bank's statement: an officer uploads it, looks at what was read, and confirms.
 type statementPages struct {
-	credits  *reconcile.Credits
+	credits  *reconcile.Service
 	uploads  site.Previews[upload]
 	importer *site.Importer
 }

@@ -26,7 +26,7 @@ import (
 // receipts.
 type takingsPages struct {
 	made    *site.Downloads
-	till    *payment.Till
+	till    *payment.Service
 	cash    *cashPages
 	tax     *taxPages
 	closing site.Slot[ClosingSlot]

@@ -151,7 +151,7 @@ func (h *myPages) fillCard(c *site.Request, v query.Dossier, out *Dossier) {
 		if summary.Phase == status.Ready && wish.Method == dossier.AtDesk {
 			out.Desk = c.Lookup.Contacts(c, overview.RefTo(cmp.Or(wish.Desk, string(v.Office.Code))))
 		}
-		if summary.Phase == status.Ready && unpaid.OfSheet(&v.Sheet).Unset { // its words say to fetch the result
+		if summary.Phase == status.Ready && unpaid.OfSheet(&v.Overview).Unset { // its words say to fetch the result
 			out.Standing.Means, out.Standing.Do = "", ""
 		}
 	case headline.NotGranted:
@@ -184,7 +184,7 @@ func (h *myPages) fillCard(c *site.Request, v query.Dossier, out *Dossier) {
 func downloadOf(c *site.Request, v query.Dossier, results []ui.Download) ui.Link {
 	for _, f := range results {
 		usable := f.Amended.IsZero() && !f.Lost && f.Requirement != dossier.PaperPrint
-		if usable && (f.Step == "" || !headline.Rejects(&v.Sheet, f.Step)) {
+		if usable && (f.Step == "" || !headline.Rejects(&v.Overview, f.Step)) {
 			return ui.Link{URL: f.URL, Label: c.Lang.T("dossier.download")}
 		}
 	}

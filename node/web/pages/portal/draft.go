@@ -83,7 +83,7 @@ func (dp *draftPages) draft(c *site.Request, who env.Citizen) error {
 
 	at := c.Base() + "/drafts/" + draft.ID
 	page := Tasks{Form: site.NewForm(), Draft: head, Tasks: draftTasks(c, draft, at)}
-	page.KeptUntil = keptUntil(c, dp.drafts.Premises, draft)
+	page.KeptUntil = keptUntil(c, dp.drafts.Env, draft)
 	if head.Asked() {
 		page.Tasks = replyTasks(c, draft, at)
 	}

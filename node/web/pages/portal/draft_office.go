@@ -27,7 +27,7 @@ func (h *StartPages) changeOffice(c *site.Request, who env.Citizen) error {
 	}
 
 	at := "/drafts/" + d.ID
-	p, inForce := inbox.Offered(h.drafts.Premises, d.Procedure.Code)
+	p, inForce := inbox.Offered(h.drafts.Env, d.Procedure.Code)
 	if !inForce || d.Code != "" {
 		return c.Redirect(at)
 	}

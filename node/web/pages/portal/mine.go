@@ -71,7 +71,7 @@ func (h *myPages) secretOf(c *site.Request, who env.Citizen, v *query.Receipt) (
 	if !who.ID.IsGuest() || v.Portal.Code != c.Here || !h.portal.DeskVouchers() {
 		return "", nil
 	}
-	return slip.Issue(c.R.Context(), h.portal.Premises, v.Chain, 0)
+	return slip.Issue(c.R.Context(), h.portal.Env, v.Chain, 0)
 }
 
 func (h *myPages) receipt(c *site.Request, who env.Citizen) error {

@@ -215,7 +215,7 @@ func (h *myPages) resultNeed(c *site.Request, who env.Citizen, v query.Dossier, 
 		return n
 	}
 
-	if n.Detail = unpaid.Explain(c.Lang, &v.Sheet); n.Detail != "" {
+	if n.Detail = unpaid.Explain(c.Lang, &v.Overview); n.Detail != "" {
 		return n
 	}
 
@@ -238,13 +238,13 @@ func (h *myPages) draftNeed(c *site.Request, who env.Citizen, d query.Draft) Nee
 	saved := i18n.Address(c.OfficeName(d.Office), c.Lang.T("mine.saved", c.Lang.Time(d.Updated)))
 	return Need{
 		Text: c.Lang.T("mine.drafts"), About: present.WithSubject(c.Short(d.Procedure), present.SubjectOf(who, d), who),
-		Detail: saved + ". " + keptUntil(c, h.drafts.Premises, d),
+		Detail: saved + ". " + keptUntil(c, h.drafts.Env, d),
 		Page:   c.Base() + "/drafts/" + d.ID, Button: c.Lang.T("need.go_on"), rank: rankDraft,
 	}
 }
 
 // keptUntil names the last whole day of a draft.
-func keptUntil(c *site.Request, here *env.Premises, d query.Draft) string {
+func keptUntil(c *site.Request, here *env.Env, d query.Draft) string {
 	days := retention.On(here.Catalogue, here.Today()).DraftDays()
 	return c.Lang.T("mine.kept_until", c.Lang.Date(d.Updated.AddDate(0, 0, days-1)))
 }

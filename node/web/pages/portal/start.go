@@ -151,7 +151,7 @@ func (h *StartPages) startDo(c *site.Request, who env.Citizen) error {
 	if err != nil {
 		return err
 	}
-	if o, ok := h.Offices.Office(code); ok && !inbox.Reaches(h.drafts.Premises, p, string(code)) {
+	if o, ok := h.Offices.Office(code); ok && !inbox.Reaches(h.drafts.Env, p, string(code)) {
 		page := ui.Absent(c.Lang, c.NameOf(o))
 		page.Do = c.Lang.T("problem.absent.start")
 		return &site.Refusal{Code: http.StatusConflict, Page: page}

@@ -86,7 +86,7 @@ func resultOf(c *site.Request, who env.Citizen, v query.Dossier) Result {
 	}
 
 	head := headline.Of(v.HeadlineFacts(), c.Now())
-	switch out.Note = unpaid.Explain(c.Lang, &v.Sheet); {
+	switch out.Note = unpaid.Explain(c.Lang, &v.Overview); {
 	case head.Kind == headline.NotGranted, head.Kind == headline.PartlyGranted:
 		out.Note = strings.TrimSpace(head.In(c.Lang) + ". " + out.Note)
 	case len(out.Files) > 0 || out.Note != "":

@@ -79,7 +79,7 @@ func HasRejection(v query.Dossier) bool {
 // bundlePages bind sheets that can also be printed one by one, with the same rights and the same record of looks.
 type bundlePages struct {
 	desk     *query.Desk
-	press    *printing.Press
+	press    *printing.Printer
 	receipts *payment.Receipts
 }
 

@@ -130,7 +130,7 @@ func sendDossierForm(c *site.Request, v query.Dossier) error {
 
 func filingOf(c *site.Request, v query.Dossier) formprint.Filing {
 	office := cmp.Or(v.Asker.Code, v.Office.Code)
-	return formprint.OfDossier(v.Sheet, v.Procedure, office, c.Now(), c.Lookup.Offices.Office)
+	return formprint.OfDossier(v.Overview, v.Procedure, office, c.Now(), c.Lookup.Offices.Office)
 }
 
 // OfferForm offers the print of a procedure's form, and says who signs it if several do. It is nil where this node

@@ -28,7 +28,7 @@ import (
 // letterPages give out the sheets about one dossier. These are in Vietnamese whatever the reader's language.
 type letterPages struct {
 	desk  *query.Desk
-	press *printing.Press
+	press *printing.Printer
 }
 
 // printLink offers a sheet on A4, and a slip or receipt also on a roll. N is 0 for the last of its kind.

@@ -22,7 +22,7 @@ import (
 // registerPages issue follow-up books and hand-over sheets, and list those that were issued.
 type registerPages struct {
 	rights *account.Rights
-	press  *printing.Press
+	press  *printing.Printer
 }
 
 const (

@@ -53,7 +53,7 @@ func (a *archive) addContent(n int, d privacy.Dossier, out *dossierData) {
 	out.Applicant, out.Answers = particularsOf(v.Applicant), answersOf(v.Answers)
 	out.Papers = files.add(v.Papers, noWarning)
 	out.Results = files.add(v.Results, func(f overview.File) string { return present.AmendedWords(a.Lang, f) })
-	if why := unpaid.Explain(a.Lang, &v.Sheet); why != "" {
+	if why := unpaid.Explain(a.Lang, &v.Overview); why != "" {
 		a.data.Missing = append(a.data.Missing, d.Code+": "+why)
 	}
 	if v.Summary().Phase.WithoutResult() || v.Outcome == dossier.Rejected {

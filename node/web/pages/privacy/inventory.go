@@ -12,7 +12,7 @@ func (p *pages) showInventory(c *site.Request, a directory.Account) error {
 	if !p.accounts.Rights.Leads(a) {
 		return directory.Errorf("inventory", directory.Denied, "only who leads the office may")
 	}
-	v, err := inventory.Take(c.R.Context(), p.service.Premises, c.Lang)
+	v, err := inventory.Take(c.R.Context(), p.service.Env, c.Lang)
 	if err != nil {
 		return err
 	}

@@ -30,8 +30,8 @@ type booker struct {
 	service *appointment.Service
 	path    string            // bookingsPath or deskBookingsPath
 	person  directory.Account // the citizen who is signed in, or zero
-	book    func(context.Context, appointment.Wish) (appointment.Booking, error)
-	change  func(context.Context, appointment.Change) (appointment.Booking, error)
+	book    func(context.Context, appointment.Wish) (appointment.Appointment, error)
+	change  func(context.Context, appointment.Change) (appointment.Appointment, error)
 }
 
 // errTooMany refuses an address that has asked or booked too often.
@@ -136,7 +136,7 @@ func (c *booker) newBooking(p Times, office, address string) error {
 	if v == nil {
 		v = url.Values{"id": {site.NewOnce()}, "name": {c.person.Name}, "phone": {c.person.Phone}}
 	} else {
-		var b appointment.Booking
+		var b appointment.Appointment
 		if b, faults, err = c.takeWish(office, v); err != nil {
 			return err
 		}
@@ -201,7 +201,7 @@ func phoneField(l i18n.Lang, typed string) ui.Field {
 
 // takeWish books what a form asks for. The code follows from the form's id and values. The id stays when the form is
 // shown again, so a wish whose answer was lost finds its booking.
-func (c *booker) takeWish(office string, v url.Values) (b appointment.Booking, faults []ui.Problem, err error) {
+func (c *booker) takeWish(office string, v url.Values) (b appointment.Appointment, faults []ui.Problem, err error) {
 	if len(v.Get("id")) != len(site.NewOnce()) {
 		return b, nil, site.ErrMalformed
 	}

@@ -28,10 +28,10 @@ type deskBookings struct {
 func (p *deskBookings) booker(r *site.Request, a directory.Account) *booker {
 	return &booker{
 		Request: r, service: p.service, path: deskBookingsPath,
-		book: func(ctx context.Context, w appointment.Wish) (appointment.Booking, error) {
+		book: func(ctx context.Context, w appointment.Wish) (appointment.Appointment, error) {
 			return p.service.BookAtDesk(ctx, a, w)
 		},
-		change: func(ctx context.Context, c appointment.Change) (appointment.Booking, error) {
+		change: func(ctx context.Context, c appointment.Change) (appointment.Appointment, error) {
 			return p.service.ChangeAtDesk(ctx, a, c)
 		},
 	}
@@ -76,7 +76,7 @@ func (p *deskBookings) list(r *site.Request, a directory.Account) error {
 	if p.rights.IsAdmin(a) {
 		out.Buttons = append(out.Buttons, r.Link(planPath, "booking.plan"))
 	}
-	if slices.ContainsFunc(all, func(b appointment.Booking) bool { return b.NeedsCall(r.Date()) }) {
+	if slices.ContainsFunc(all, func(b appointment.Appointment) bool { return b.NeedsCall(r.Date()) }) {
 		out.Warnings = []string{l.T("booking.call_them")}
 		out.Links = append(out.Links, ui.Link{URL: at + "?day=clashes", Label: l.T("booking.to_call")})
 	}
@@ -95,10 +95,10 @@ func (p *deskBookings) list(r *site.Request, a directory.Account) error {
 }
 
 // filterOf returns the title of the list that a request asks for, and the test of its rows.
-func filterOf(c *site.Request, sought string) (string, func(*appointment.Booking) bool) {
+func filterOf(c *site.Request, sought string) (string, func(*appointment.Appointment) bool) {
 	if sought != "" {
 		name, phone, code := normalize.Name(sought), directory.NormalPhone(sought), input.Code(sought)
-		return c.Lang.T("booking.found"), func(b *appointment.Booking) bool {
+		return c.Lang.T("booking.found"), func(b *appointment.Appointment) bool {
 			byName := name != "" && strings.Contains(normalize.Name(b.Name), name)
 			byPhone := phone != "" && strings.HasSuffix(b.Phone, phone)
 			return byName || byPhone || strings.HasSuffix(b.Code, code)
@@ -107,16 +107,16 @@ func filterOf(c *site.Request, sought string) (string, func(*appointment.Booking
 
 	day := directory.Date(c.Param("day"))
 	if day == "clashes" {
-		return c.Lang.T("booking.to_call"), func(b *appointment.Booking) bool { return b.NeedsCall(c.Date()) }
+		return c.Lang.T("booking.to_call"), func(b *appointment.Appointment) bool { return b.NeedsCall(c.Date()) }
 	}
 	if day.Time().IsZero() {
 		day = c.Date()
 	}
-	return i18n.Upper(c.Lang.Weekday(day.Time())), func(b *appointment.Booking) bool { return b.Day() == day }
+	return i18n.Upper(c.Lang.Weekday(day.Time())), func(b *appointment.Appointment) bool { return b.Day() == day }
 }
 
 // dayLinks lead to today, and to each later day that has bookings.
-func dayLinks(c *site.Request, all []appointment.Booking) []ui.Link {
+func dayLinks(c *site.Request, all []appointment.Appointment) []ui.Link {
 	at := c.Base() + deskBookingsPath
 	links := []ui.Link{{URL: at, Label: c.Lang.T("booking.today")}}
 	for _, b := range all {
@@ -129,7 +129,7 @@ func dayLinks(c *site.Request, all []appointment.Booking) []ui.Link {
 
 // show shows a booking. A post says that its person has arrived.
 func (p *deskBookings) show(r *site.Request, a directory.Account) error {
-	return found(func(c *booker, b *appointment.Booking) error {
+	return found(func(c *booker, b *appointment.Appointment) error {
 		v, err := site.PostedForm(r)
 		if err != nil {
 			return err

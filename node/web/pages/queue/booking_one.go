@@ -13,7 +13,7 @@ import (
 )
 
 // found finds the booking whose code is in the address.
-func found(next func(*booker, *appointment.Booking) error) func(*booker) error {
+func found(next func(*booker, *appointment.Appointment) error) func(*booker) error {
 	return func(c *booker) error {
 		code, office, ok := appointment.ParseCode(c.R.PathValue("code"))
 		if !ok {
@@ -40,12 +40,12 @@ func found(next func(*booker, *appointment.Booking) error) func(*booker) error {
 	}
 }
 
-func officeOf(b *appointment.Booking) string {
+func officeOf(b *appointment.Appointment) string {
 	_, office, _ := appointment.ParseCode(b.Code)
 	return office
 }
 
-func (c *booker) stateOf(b *appointment.Booking) ui.Tag {
+func (c *booker) stateOf(b *appointment.Appointment) ui.Tag {
 	switch {
 	case b.Cancelled:
 		return site.Tag(c.Lang, "booking.cancelled", i18n.Quiet)
@@ -60,7 +60,7 @@ func (c *booker) stateOf(b *appointment.Booking) ui.Tag {
 }
 
 // docket is what the person and the clerk both see of a booking.
-func (c *booker) docket(b *appointment.Booking) ui.Docket {
+func (c *booker) docket(b *appointment.Appointment) ui.Docket {
 	l, at := c.Lang, c.Base()+c.path+"/"+b.Code
 	out := ui.Docket{Heading: l.T("booking.one"), Code: b.Code, Tag: c.stateOf(b), Back: c.Base() + c.path}
 	out.Rows = present.FilledRows(l,
@@ -80,11 +80,11 @@ func (c *booker) docket(b *appointment.Booking) ui.Docket {
 }
 
 // seenTime tells the office which time the page has shown.
-func seenTime(b *appointment.Booking) []ui.Row {
+func seenTime(b *appointment.Appointment) []ui.Row {
 	return ui.Hidden("from", strconv.FormatInt(b.At, 10))
 }
 
-func (c *booker) move(b *appointment.Booking) error {
+func (c *booker) move(b *appointment.Appointment) error {
 	v, err := site.PostedForm(c.Request)
 	if err != nil {
 		return err
@@ -117,7 +117,7 @@ func (c *booker) move(b *appointment.Booking) error {
 	return c.showTimes(p, faults)
 }
 
-func (c *booker) cancel(b *appointment.Booking) error {
+func (c *booker) cancel(b *appointment.Appointment) error {
 	v, err := site.PostedForm(c.Request)
 	if err != nil {
 		return err

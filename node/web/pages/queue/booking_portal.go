@@ -36,7 +36,9 @@ func (p *portalBookings) serve(page func(*booker) error) site.Handler {
 				c.person.ID = ""
 			}
 		}
-		c.book = func(ctx context.Context, w appointment.Wish) (appointment.Booking, error) { return p.book(ctx, r, w) }
+		c.book = func(ctx context.Context, w appointment.Wish) (appointment.Appointment, error) {
+			return p.book(ctx, r, w)
+		}
 
 		if wait := p.limiter.Ask(r.Address()); wait > 0 {
 			return r.ShowAs(http.StatusTooManyRequests, ui.TooMany(r.Lang, wait))
@@ -45,7 +47,7 @@ func (p *portalBookings) serve(page func(*booker) error) site.Handler {
 	}
 }
 
-func (p *portalBookings) book(ctx context.Context, c *site.Request, w appointment.Wish) (appointment.Booking, error) {
+func (p *portalBookings) book(ctx context.Context, c *site.Request, w appointment.Wish) (appointment.Appointment, error) {
 	if b, err := p.service.Change(ctx, appointment.Change{Code: w.Code}); err == nil { // a repeat is not counted
 		b.Code = w.Code
 		return b, nil
@@ -53,7 +55,7 @@ func (p *portalBookings) book(ctx context.Context, c *site.Request, w appointmen
 
 	use := perAddress.Of(session.Place(c.Address()))
 	if !p.booked.Allow(c.Now(), use) {
-		return appointment.Booking{}, errTooMany
+		return appointment.Appointment{}, errTooMany
 	}
 	b, err := p.service.Book(ctx, w)
 	if err != nil {
@@ -111,7 +113,7 @@ func findAtPortal(c *booker) error {
 	}, site.FaultIf(v != nil, "code", l.T("booking.no.unknown")))
 }
 
-func showAtPortal(c *booker, b *appointment.Booking) error {
+func showAtPortal(c *booker, b *appointment.Appointment) error {
 	out := c.docket(b)
 	out.Back += "?office=" + url.QueryEscape(officeOf(b))
 	if b.IsOpen(c.Date()) && !b.Clashes {

@@ -24,7 +24,7 @@ import (
 // queuePages serve the waiting hall: its screen, its kiosks and the counters that call numbers.
 type queuePages struct {
 	bookings *appointment.Service
-	lobby    *queue.Lobby
+	lobby    *queue.Service
 	rights   site.Admins
 	signIns  *account.SignIns
 	staff    *account.Staff

@@ -36,7 +36,7 @@ func draftHeading(l i18n.Lang, k *approval.Case) string {
 // optionalMemo tells that nobody has begun a memorandum, and that a plain forwarding will do.
 func optionalMemo(ds *approval.Drafts, k *approval.Case) bool {
 	m := k.Proposal.Memo
-	return m.Step != "" && k.Proposal.Stage == approval.Missing && !ledger.ExpectsMemo(ds.Premises, k.State.Office, m.To)
+	return m.Step != "" && k.Proposal.Stage == approval.Missing && !ledger.ExpectsMemo(ds.Env, k.State.Office, m.To)
 }
 
 // memoFields turns the fields of a proposal into those of a memo.

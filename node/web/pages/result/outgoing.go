@@ -131,7 +131,7 @@ func (h *outgoingPages) offerInherited(c *site.Request, s shownSeries, out *ui.D
 		ui.Offer(&f, string(office), name, string(cmp.Or(s.from, c.Here)))
 	}
 	out.Query = append(out.Query, f)
-	whole, err := numbering.IsWhole(h.register.Premises, s.from)
+	whole, err := numbering.IsWhole(h.register.Env, s.from)
 	if !whole {
 		out.Warnings = append(out.Warnings, c.Lang.T("outgoing.arriving"))
 	}

@@ -70,11 +70,11 @@ func (h *figurePages) current(c *site.Request) (*provinceSummary, error) {
 		if len(out.months) > 0 || m == s.Last() || out.anyHas(m) {
 			sum, n := held.Total(m)
 			out.months, out.totals[m] = append(out.months, m), total{sum, n}
-			byMonth[m] = sync.OnceValue(func() indicator.Goals { return goals.On(s.Premises, m.Term().To) })
+			byMonth[m] = sync.OnceValue(func() indicator.Goals { return goals.On(s.Env, m.Term().To) })
 		}
 	}
 	out.goals = func(m published.Month) indicator.Goals { return byMonth[m]() }
-	out.plan = goals.On(s.Premises, today)
+	out.plan = goals.On(s.Env, today)
 	out.csv = sync.OnceValues(func() (download, error) { return csvOf(h.dataRows(out)) })
 	out.json = sync.OnceValues(func() (download, error) { return jsonOf(h.dataRows(out)) })
 	h.cached.provinceSummary = out
