@@ -40,16 +40,16 @@ var ownLoops = map[string]string{
 	"node/store/rewrite.go":                        "one pass of a job waits for a moment without readers",
 	"node/casework/reuse/pointer.go":               "it paces one pass of a job",
 
-	"cmd/internal/export":                     "a command works in the foreground, and prints how it goes",
-	"cmd/internal/commands/hostcmd/orders.go": "a command waits for its result",
-	"cmd/internal/pilot/wait.go":              "a command waits for its result",
-	"cmd/internal/demo":                       "the start of a demo waits for one answer",
-	"cmd/internal/demo/eventconsumer":         "it is an example for other programs",
-	"cmd/motcua/directory_members.go":         "a command waits for its result",
-	"cmd/internal/cli/terminal.go":            "a command redraws its screen",
-	"cmd/motcua/node_handover.go":             "a command waits for its result",
-	"cmd/motcua/node_update.go":               "a command waits for its result",
-	"node/server/backup.go":                   "the command that restores waits for the guardian",
+	"cmd/internal/export":                           "a command works in the foreground, and prints how it goes",
+	"cmd/internal/commands/hostcmd/orders.go":       "a command waits for its result",
+	"cmd/internal/pilot/wait.go":                    "a command waits for its result",
+	"cmd/internal/demo":                             "the start of a demo waits for one answer",
+	"cmd/internal/demo/eventconsumer":               "it is an example for other programs",
+	"cmd/internal/commands/directorycmd/members.go": "a command waits for its result",
+	"cmd/internal/cli/terminal.go":                  "a command redraws its screen",
+	"cmd/internal/commands/nodecmd/handover.go":     "a command waits for its result",
+	"cmd/internal/commands/nodecmd/update.go":       "a command waits for its result",
+	"node/server/backup.go":                         "the command that restores waits for the guardian",
 }
 
 var (

@@ -128,7 +128,7 @@ func TestOneFileOfSettings(t *testing.T) {
 			"directory/datadir",
 			"replication/storage/badgerfiles",               // it stands to the left of directory/datadir
 			"node/testkit/mock/nationmock",                  // the mock's whole database, which has no bound
-			"cmd/internal/commands/breachcmd/breach.go",     // another machine's report, which has no bound
+			"cmd/internal/commands/nodecmd/breach.go",       // another machine's report, which has no bound
 			"directory/server/breach.go",                    // a log with one line for each inquiry
 			"cmd/internal/commands/provincecmd/calendar.go", // an editor's draft, which the catalogue's reader checks
 		},

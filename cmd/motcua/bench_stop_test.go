@@ -14,12 +14,13 @@ import (
 	"time"
 
 	"motcua/cmd/internal/cli"
+	"motcua/cmd/internal/commands/democmd"
 )
 
 // Each benchmark begins a run of minutes, and gets a signal once it has started a server.
 func TestEveryBenchmarkStopsWhenTold(t *testing.T) {
 	signals := []os.Signal{syscall.SIGTERM, os.Interrupt}
-	for i, c := range benchCommands() {
+	for i, c := range democmd.BenchCommands() {
 		t.Run(c.Name, func(t *testing.T) {
 			dir := shortTemp(t)
 			said, code := stopBenchmark(t, c, dir, signals[i%len(signals)])

@@ -10,13 +10,14 @@ import (
 
 	"motcua/cmd/bench"
 	"motcua/cmd/internal/cli"
+	"motcua/cmd/internal/commands"
 )
 
 // TestTransfersAreMeasured: each line gives its figures over real sockets. How good they are says nothing here.
 func TestTransfersAreMeasured(t *testing.T) {
 	var out, said bytes.Buffer
 	args := []string{"bench", "transfer", "--short", "--json", "--line", "60ms", "--line", "shared"}
-	if code := run(t.Context(), cli.Stdio{In: strings.NewReader(""), Out: &out, Err: &said}, args); code != 0 {
+	if code := commands.Run(t.Context(), cli.Stdio{In: strings.NewReader(""), Out: &out, Err: &said}, args); code != 0 {
 		t.Fatalf("exit code %d: %s", code, said.String())
 	}
 	seen := map[string]bool{}
@@ -31,7 +32,7 @@ func TestTransfersAreMeasured(t *testing.T) {
 	if !seen["goodput"] || !seen["shared"] {
 		t.Errorf("figures:\n%s", out.String())
 	}
-	if code := run(t.Context(), cli.Stdio{In: strings.NewReader(""), Out: &out, Err: &said},
+	if code := commands.Run(t.Context(), cli.Stdio{In: strings.NewReader(""), Out: &out, Err: &said},
 		[]string{"bench", "transfer", "--line", "fast"}); code != 2 {
 		t.Errorf("a line that there is not: exit code %d", code)
 	}

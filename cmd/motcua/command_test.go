@@ -9,18 +9,19 @@ import (
 	"testing"
 
 	"motcua/cmd/internal/cli"
+	"motcua/cmd/internal/commands"
 )
 
 // typed runs one command line in process.
 func typed(t *testing.T, line ...string) (code int, out, errs string) {
 	t.Helper()
 	var o, e bytes.Buffer
-	code = run(context.Background(), cli.Stdio{In: strings.NewReader(""), Out: &o, Err: &e}, line)
+	code = commands.Run(context.Background(), cli.Stdio{In: strings.NewReader(""), Out: &o, Err: &e}, line)
 	return code, o.String(), e.String()
 }
 
 func TestEveryCommandExplainsItself(t *testing.T) {
-	for _, c := range commands() {
+	for _, c := range commands.All() {
 		code, out, errs := typed(t, append(strings.Fields(c.Name), "--help")...)
 		if code != 0 || errs != "" {
 			t.Errorf("%s --help: exit %d, %s", c.Name, code, errs)
@@ -130,7 +131,7 @@ func commandLine(line string) []string {
 
 func checkCommandLine(t *testing.T, path, line string, words []string) {
 	t.Helper()
-	c, rest := table().Find(words)
+	c, rest := commands.Table().Find(words)
 	if c == nil {
 		t.Errorf("%s: no such command: %s", path, line)
 		return
@@ -139,5 +140,20 @@ func checkCommandLine(t *testing.T, path, line string, words []string) {
 		if name, ok := strings.CutPrefix(w, "--"); ok && c.Flags.Lookup(name) == nil {
 			t.Errorf("%s: %s has no flag --%s: %s", path, c.Name, name, line)
 		}
+	}
+}
+
+func TestAHandOverOfDossiersNamesItsOffice(t *testing.T) {
+	if code, _, errs := typed(t, "node", "hand-over", "--data", t.TempDir(), "H32.22327-261125-0001"); code != 2 ||
+		!strings.Contains(errs, "--to") {
+		t.Errorf("dossiers for nobody: %d %s", code, errs)
+	}
+}
+
+func TestNodeStatusNamesAMissingFolder(t *testing.T) {
+	missing := filepath.Join(shortTemp(t), "missing")
+	code, _, errs := typed(t, "node", "status", "--data", missing)
+	if code != 1 || !strings.Contains(errs, missing+" does not exist") {
+		t.Errorf("exit %d, %q", code, errs)
 	}
 }

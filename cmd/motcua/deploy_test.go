@@ -4,6 +4,9 @@ import (
 	"errors"
 	"strings"
 	"testing"
+
+	"motcua/cmd/internal/commands"
+	"motcua/cmd/internal/commands/serving"
 )
 
 func noError(t *testing.T, errs ...error) {
@@ -14,8 +17,8 @@ func noError(t *testing.T, errs ...error) {
 }
 
 func TestFolderWritersAreCommandsWithAFolder(t *testing.T) {
-	for _, name := range folderWriters {
-		if c, _ := table().Find(strings.Fields(name)); c == nil || c.Flags.Lookup("data") == nil {
+	for _, name := range serving.FolderWriters {
+		if c, _ := commands.Table().Find(strings.Fields(name)); c == nil || c.Flags.Lookup("data") == nil {
 			t.Errorf("there is no command %s with --data", name)
 		}
 	}

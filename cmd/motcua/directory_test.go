@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"motcua/cmd/internal/commands/directorycmd"
 	"motcua/directory/server"
 )
 
@@ -30,7 +31,7 @@ func TestTheStatusSaysWhoIsMissing(t *testing.T) {
 			})
 		}
 		var out strings.Builder
-		printDirectoryStatus(&out, s)
+		directorycmd.PrintStatus(&out, s)
 		if got := out.String(); !strings.Contains(got, c.want) || strings.Count(got, "DOWN") != c.down {
 			t.Errorf("%v, led by %q:\n%s\nwant %q", c.up, c.leader, got, c.want)
 		}

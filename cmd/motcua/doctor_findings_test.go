@@ -11,12 +11,14 @@ import (
 	"testing"
 	"time"
 
+	"motcua/cmd/internal/commands/nodecmd"
 	"motcua/cmd/internal/doctor"
 	"motcua/directory"
 	"motcua/directory/health"
 	directorysrv "motcua/directory/server"
 	"motcua/node/backup"
 	"motcua/node/server"
+	"motcua/replication/job"
 )
 
 var checkedAt = time.Date(2026, 12, 18, 9, 0, 0, 0, directory.Zone)
@@ -259,4 +261,25 @@ func TestAServerBesideALaterDirectoryIsWrong(t *testing.T) {
 	findsOnly(t, "down", doctor.Directory(s, checkedAt), "guardian", health.Doubt)
 	s.Stores[0].Superseded = true
 	findsOnly(t, "superseded", doctor.Directory(s, checkedAt), "guardian", health.Wrong)
+}
+
+func TestAnOfflineNodeSaysSoOnce(t *testing.T) {
+	s := healthyNode()
+	s.Connected, s.Directory = nil, false // gossip has not noticed yet
+	s.Jobs = []job.Status{
+		{Name: "accounts/staff", Failures: 2, Error: "no server can be reached", Offline: true},
+		{Name: "store/tend", Failures: 1, Error: "the disk is full"},
+	}
+	var out strings.Builder
+	nodecmd.PrintStatus(&out, s)
+
+	got := strings.Join(strings.Fields(out.String()), " ")
+	for _, want := range []string{"ERROR: connection: offline", "connection offline", "job store/tend: FAILED"} {
+		if !strings.Contains(got, want) {
+			t.Errorf("the status lacks %q:\n%s", want, &out)
+		}
+	}
+	if strings.Contains(got, "accounts/staff") {
+		t.Errorf("the status names a job that only waits for the connection:\n%s", &out)
+	}
 }

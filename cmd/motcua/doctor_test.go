@@ -19,6 +19,7 @@ import (
 	"testing"
 
 	"motcua/cmd/internal/cli"
+	"motcua/cmd/internal/commands"
 	"motcua/node/server/https"
 	"motcua/node/testkit/mock/mailbox"
 )
@@ -76,7 +77,7 @@ func unknownInRemedy(all []*cli.Command, phrase string) (unknown []string) {
 }
 
 func TestRemediesNameCommandsAndFlagsThatExist(t *testing.T) {
-	all := commands()
+	all := commands.All()
 	if got := unknownInRemedy(all, "motcua node heal, or motcua node retry --kind"); len(got) != 2 {
 		t.Fatalf("unknown = %q, want a command and a flag", got)
 	}

@@ -6,6 +6,8 @@ import (
 	"regexp"
 	"strings"
 	"testing"
+
+	"motcua/cmd/internal/commands"
 )
 
 func TestHelpLeadsToTheTour(t *testing.T) {
@@ -32,7 +34,7 @@ func TestNodeHelpListsRareCommandsOnRequest(t *testing.T) {
 		if code != 0 {
 			t.Errorf("%s: exit %d, %s", line, code, errs)
 		}
-		for _, c := range commands() {
+		for _, c := range commands.All() {
 			if n := strings.Count(out, "  motcua "+c.Name+"  "); n != 1 && strings.HasPrefix(c.Name, "node ") {
 				t.Errorf("%s lists %s %d times: put it in one of cli.Sections", line, c.Name, n)
 			}
@@ -48,7 +50,7 @@ func TestACommandFailsInItsOwnLanguage(t *testing.T) {
 		"vi": regexp.MustCompile(`không|cần|hãy|hoặc`),
 		"en": regexp.MustCompile(` (the|no|not|give|name|want) `),
 	}
-	for _, c := range commands() {
+	for _, c := range commands.All() {
 		lang := c.Flags.Lookup("lang")
 		if lang == nil {
 			continue

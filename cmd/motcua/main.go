@@ -10,55 +10,21 @@ package main
 
 import (
 	"context"
-	"errors"
-	"fmt"
 	"os"
 
 	"motcua/cmd/internal/cli"
+	"motcua/cmd/internal/commands"
 	"motcua/cmd/internal/system"
-	"motcua/directory"
 )
 
 func main() {
 	grace := cli.CommandGrace
-	if lasts(os.Args[1:]) {
+	if commands.Lasts(os.Args[1:]) {
 		grace = cli.ServerGrace
 		slacken()
 	}
 	os.Exit(system.Run(func(ctx context.Context) int {
 		ctx = cli.EnforceStop(ctx, grace, os.Stderr, os.Exit)
-		return run(ctx, cli.Stdio{In: os.Stdin, Out: os.Stdout, Err: os.Stderr}, os.Args[1:])
+		return commands.Run(ctx, cli.Stdio{In: os.Stdin, Out: os.Stdout, Err: os.Stderr}, os.Args[1:])
 	}))
-}
-
-// lasts tells whether a command serves others, or measures servers, and so is not over in a moment.
-func lasts(args []string) bool {
-	return len(args) > 0 && (args[0] == "demo" || args[0] == "bench") || len(args) > 1 && args[1] == "serve"
-}
-
-// run executes one command line and returns its exit code.
-func run(ctx context.Context, std cli.Stdio, args []string) int {
-	out := &output{w: std.Out}
-	if !lasts(args) { // a service may have no standard output at all
-		std.Out = out
-	}
-	err := dispatch(ctx, std, args)
-	if err == nil || errors.Is(err, cli.ErrHelp) {
-		err = out.Err()
-	}
-	if err == nil {
-		return 0
-	}
-	fmt.Fprintf(std.Err, "motcua: %v\n", err)
-	var usage *cli.UsageError
-	var warning *cli.Warning
-	switch {
-	case errors.As(err, &usage):
-		return 2
-	case errors.As(err, &warning):
-		return 3
-	case errors.Is(err, directory.ErrFinal):
-		return system.ExitFinal
-	}
-	return 1
 }

@@ -15,6 +15,7 @@ import (
 	"testing"
 
 	"motcua/cmd/internal/cli"
+	"motcua/cmd/internal/commands"
 	"motcua/cmd/internal/demo/tour"
 	"motcua/crypto/digest"
 	"motcua/crypto/testenv"
@@ -66,7 +67,7 @@ func TestAYearGoesToTheArchive(t *testing.T) {
 
 	ctx, stop := context.WithCancel(t.Context())
 	progress := &stopper{words: "read back", stop: stop}
-	run(ctx, cli.Stdio{Out: progress, Err: progress}, order)
+	commands.Run(ctx, cli.Stdio{Out: progress, Err: progress}, order)
 	if h := years().HandOvers[0]; h.Packages != 2 || h.Signed != 0 {
 		t.Fatalf("after the stop: %+v\n%s", h, progress)
 	}

@@ -17,7 +17,9 @@ import (
 	"motcua/cmd/internal/adminsocket"
 	"motcua/cmd/internal/builtin"
 	"motcua/cmd/internal/cli"
+	"motcua/cmd/internal/commands/directorycmd"
 	"motcua/cmd/internal/commands/provincecmd"
+	"motcua/cmd/internal/commands/serving"
 	"motcua/cmd/internal/doctor/findings"
 	"motcua/cmd/internal/system"
 	"motcua/directory"
@@ -47,7 +49,7 @@ func startDirectoryWith(t *testing.T, tables server.Publication) (dir string, g 
 	must("directory", "init", "--data", dir, "--name", "dir-1", "--addr", "127.0.0.1:9")
 	must("directory", "found", "--out", genesis, "--province", "Khánh Hòa", "--prefix", "H32",
 		filepath.Join(dir, "dir-1.card"))
-	s, err := openDirectory(cli.Stdio{
+	s, err := directorycmd.Open(cli.Stdio{
 		In: strings.NewReader(""), Out: io.Discard, Err: io.Discard,
 	}, server.Config{Dir: dir},
 		"127.0.0.1:0", genesis, false)
@@ -56,10 +58,10 @@ func startDirectoryWith(t *testing.T, tables server.Publication) (dir string, g 
 	}
 	ctx, stop := context.WithCancel(t.Context())
 	done := make(chan error, 1)
-	d := withDoctor(s, findings.At(findings.Directory, dir), slog.New(slog.DiscardHandler))
-	d.watcher.ProvinceMail = s.Mail
+	d := serving.WithDoctor(s, findings.At(findings.Directory, dir), slog.New(slog.DiscardHandler))
+	d.Watcher.ProvinceMail = s.Mail
 	go func() {
-		done <- serve(ctx, cli.Stdio{
+		done <- serving.Serve(ctx, cli.Stdio{
 			In: strings.NewReader(""), Out: io.Discard, Err: io.Discard,
 		}, dir, d, false, "", system.ReleaseIdleMemory)
 	}()

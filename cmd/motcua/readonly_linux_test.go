@@ -7,6 +7,8 @@ import (
 	"testing"
 
 	"golang.org/x/sys/unix"
+
+	"motcua/cmd/internal/commands/nodecmd"
 )
 
 // seal replaces a file by a link to sealed memory with the same bytes.
@@ -48,7 +50,7 @@ func TestSealedFilesAreReadOnly(t *testing.T) {
 		t.Fatal(err)
 	}
 	seal(t, path)
-	if found, err := bundlesIn([]string{filepath.Dir(path)}); err != nil || len(found) != 1 {
+	if found, err := nodecmd.BundlesIn([]string{filepath.Dir(path)}); err != nil || len(found) != 1 {
 		t.Errorf("%v, %v", found, err)
 	}
 }

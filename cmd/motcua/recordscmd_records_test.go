@@ -31,7 +31,7 @@ func TestStatusAndVerifyFollowARefusedSubmissionToItsEnd(t *testing.T) {
 		var s destruction.Status
 		out = new(bytes.Buffer)
 		ot.Must(t, json.Unmarshal(ot.MustOf(json.Marshal(ot.MustOf(n.Disposal.Status(ctx)))), &s))
-		ot.Must(t, nodecmd.PrintStatus(out, s))
+		ot.Must(t, nodecmd.PrintRecordsStatus(out, s))
 		return out
 	}
 	says(status(), "Nothing has reached", "not_accepted 1 2028-12-31", "Nothing waits to be erased")

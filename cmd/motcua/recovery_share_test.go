@@ -10,6 +10,7 @@ import (
 	"testing"
 
 	"motcua/cmd/internal/cli"
+	"motcua/cmd/internal/commands/directorycmd"
 	"motcua/crypto/escrow"
 	"motcua/directory/server"
 )
@@ -87,7 +88,7 @@ func TestHoldersAreAsManyAsShares(t *testing.T) {
 func TestTypeShare(t *testing.T) {
 	dir := newCeremony(t)
 	lines := sheetLines(t, dir, "share-2.html")
-	share, err := readShare(cli.Stdio{}, nil, filepath.Join(dir, "share-2.txt"))
+	share, err := directorycmd.ReadShare(cli.Stdio{}, nil, filepath.Join(dir, "share-2.txt"))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -97,7 +98,7 @@ func TestTypeShare(t *testing.T) {
 		"by QR":   share.String() + "\n",
 	} {
 		var out bytes.Buffer
-		got, err := typeShare(&out, bufio.NewReader(strings.NewReader(text)))
+		got, err := directorycmd.TypeShare(&out, bufio.NewReader(strings.NewReader(text)))
 		if err != nil || got.String() != share.String() {
 			t.Errorf("%s: %v, %v", what, got, err)
 		}
@@ -106,7 +107,7 @@ func TestTypeShare(t *testing.T) {
 			t.Errorf("%s: it says %s", what, &out)
 		}
 	}
-	if _, err := typeShare(&bytes.Buffer{}, bufio.NewReader(strings.NewReader(lines[0]))); err == nil ||
+	if _, err := directorycmd.TypeShare(&bytes.Buffer{}, bufio.NewReader(strings.NewReader(lines[0]))); err == nil ||
 		!strings.Contains(err.Error(), "1 of 7 lines") {
 		t.Errorf("cut short: %v", err)
 	}
@@ -124,7 +125,7 @@ func TestSharesOfTwoKeys(t *testing.T) {
 // forged is a share that has the number of another and is not the same.
 func forged(t *testing.T, dir string) string {
 	t.Helper()
-	s, err := readShare(cli.Stdio{}, nil, filepath.Join(dir, "share-1.txt"))
+	s, err := directorycmd.ReadShare(cli.Stdio{}, nil, filepath.Join(dir, "share-1.txt"))
 	if err != nil {
 		t.Fatal(err)
 	}

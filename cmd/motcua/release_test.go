@@ -13,7 +13,7 @@ import (
 // signedRelease makes a key from a recovery key, and with it signs a release whose program has the size of a real one.
 func signedRelease(t *testing.T, recovery, number, version string) (dir string) {
 	dir, key := t.TempDir(), filepath.Join(t.TempDir(), "release.key")
-	noError(t, os.WriteFile(filepath.Join(dir, releaseVersionFile), []byte(version), 0o600),
+	noError(t, os.WriteFile(filepath.Join(dir, "VERSION"), []byte(version), 0o600),
 		os.WriteFile(filepath.Join(dir, update.Platform+".gz"), make([]byte, 24<<20), 0o600))
 	fine(t, "release", "key", "--recovery-key", recovery, "--number", number, "--out", key)
 	fine(t, "release", "sign", "--key", key, dir)

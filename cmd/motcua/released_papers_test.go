@@ -9,6 +9,7 @@ import (
 	"testing/synctest"
 	"time"
 
+	"motcua/cmd/internal/commands"
 	"motcua/crypto/testenv"
 )
 
@@ -83,7 +84,7 @@ func TestEveryReleasedOperationIsInTheAPI(t *testing.T) {
 }
 
 func TestEveryReleasedCommandHasItsFlags(t *testing.T) {
-	all := table()
+	all := commands.Table()
 	releases := []string{"f54de65", "c30a3fc5", "3e76347d", "b49c3aa2", "c76ddf16", "4044b924", "5bcd7534"}
 	for _, release := range releases {
 		list, err := os.ReadFile(testenv.Released(release + "-commands.txt"))

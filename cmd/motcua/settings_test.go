@@ -19,6 +19,8 @@ import (
 
 	"motcua/cmd/internal/adminsocket"
 	"motcua/cmd/internal/cli"
+	"motcua/cmd/internal/commands"
+	"motcua/cmd/internal/commands/directorycmd"
 	"motcua/cmd/internal/doctor"
 	"motcua/directory"
 	"motcua/directory/edition"
@@ -31,7 +33,7 @@ func awaitWords(t *testing.T, want string, line ...string) {
 	t.Helper()
 	for deadline := time.Now().Add(patience); ; <-time.After(200 * time.Millisecond) {
 		var out bytes.Buffer
-		if run(t.Context(), cli.Stdio{Out: &out, Err: &out}, line); strings.Contains(out.String(), want) {
+		if commands.Run(t.Context(), cli.Stdio{Out: &out, Err: &out}, line); strings.Contains(out.String(), want) {
 			return
 		}
 		if time.Now().After(deadline) {
@@ -243,11 +245,11 @@ func (p keptProvince) lineCut(t *testing.T) {
 func (p keptProvince) dailyBackups(t *testing.T) {
 	folder, today := filepath.Dir(p.file(t, "somebody's")), directory.Date("2027-01-20")
 	of := func(days int) string { return filepath.Join(folder, "daily-"+string(today.AddDays(days))+".backup") }
-	for i := range dailyBackups {
+	for i := range directorycmd.DailyBackups {
 		os.WriteFile(of(-1-i), nil, 0o600)
 	}
-	err := backUpDay(t.Context(), p.data, folder, today)
-	if left, _ := filepath.Glob(folder + "/*"); err != nil || len(left) != dailyBackups+1 || left[0] != of(-13) {
+	err := directorycmd.BackUpDay(t.Context(), p.data, folder, today)
+	if left, _ := filepath.Glob(folder + "/*"); err != nil || len(left) != directorycmd.DailyBackups+1 || left[0] != of(-13) {
 		t.Fatalf("%v: %v", left, err)
 	}
 	verify := []string{"directory", "restore", "--verify", "--recovery-key", p.dir + "/genesis.recovery", "--from"}
@@ -257,18 +259,18 @@ func (p keptProvince) dailyBackups(t *testing.T) {
 		t.Errorf("the backup is not compressed: %v, %v", info, err)
 	}
 
-	daily := &dailyBackup{data: p.data, folder: filepath.Join(t.TempDir(), "mount")}
+	daily := &directorycmd.DailyBackup{Data: p.data, Folder: filepath.Join(t.TempDir(), "mount")}
 	grade := func(after time.Duration) health.Grade {
-		return doctor.DirectoryBackup(daily.status(), time.Now().Add(after)).Grade
+		return doctor.DirectoryBackup(daily.Status(), time.Now().Add(after)).Grade
 	}
-	os.WriteFile(daily.folder, nil, 0o600)
-	if daily.job().Do(t.Context()) == nil || grade(0) != health.Doubt {
-		t.Errorf("without its folder: %+v", daily.status())
+	os.WriteFile(daily.Folder, nil, 0o600)
+	if daily.Job().Do(t.Context()) == nil || grade(0) != health.Doubt {
+		t.Errorf("without its folder: %+v", daily.Status())
 	}
-	os.Remove(daily.folder)
-	err = daily.job().Do(t.Context())
+	os.Remove(daily.Folder)
+	err = daily.Job().Do(t.Context())
 	if err != nil || grade(0) != health.Fine || grade(8*24*time.Hour) != health.Wrong {
-		t.Errorf("with its folder: %v, %+v", err, daily.status())
+		t.Errorf("with its folder: %v, %+v", err, daily.Status())
 	}
 	awaitWords(t, "writes no daily backup", "directory", "doctor", "--data", p.data)
 	awaitWords(t, "NoServerBackup", "province", "status", "--data", p.data, "--json")

@@ -12,6 +12,8 @@ import (
 	"testing"
 
 	"motcua/cmd/internal/cli"
+	"motcua/cmd/internal/commands"
+	"motcua/cmd/internal/commands/serving"
 	"motcua/directory/datadir"
 )
 
@@ -27,7 +29,7 @@ func TestSetupGoesOnAfterAKillAtEveryStep(t *testing.T) {
 		return p.settingUp("--backups", url+"/backups/pilot", "--keys", writeText(t, p.dir, "keys", keys),
 			"--signatory", "Phạm Minh")
 	}
-	if code, _, errs := typed(t, first("wrong\nkeys\n")...); code != 2 || exists(root) {
+	if code, _, errs := typed(t, first("wrong\nkeys\n")...); code != 2 || serving.Exists(root) {
 		t.Fatalf("with wrong keys: exit %d, %s; want 2, and no folder", code, errs)
 	}
 	keys := map[string]bool{}
@@ -79,7 +81,7 @@ func TestAPlaceholderIsRefusedAtATerminal(t *testing.T) {
 	line := []string{"settings", "set", "--data", shortTemp(t), "--author", "An", "--decision", "DECISION"}
 	for in, want := range map[io.Reader]int{terminal: 2, strings.NewReader(""): 1} { // a script gets to the server
 		var said strings.Builder
-		code := run(t.Context(), cli.Stdio{In: in, Out: io.Discard, Err: &said}, line)
+		code := commands.Run(t.Context(), cli.Stdio{In: in, Out: io.Discard, Err: &said}, line)
 		if code != want || !strings.Contains(said.String(), "placeholder") {
 			t.Errorf("%T: exit %d, want %d: %s", in, code, want, &said)
 		}

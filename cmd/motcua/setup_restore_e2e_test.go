@@ -18,6 +18,7 @@ import (
 	"testing"
 	"time"
 
+	"motcua/cmd/internal/commands/directorycmd"
 	node "motcua/node/server"
 	"motcua/replication/testrun"
 )
@@ -157,7 +158,7 @@ func TestALostPilotComesBackFromItsDisk(t *testing.T) {
 	awaitWords(t, "backups do not reach s3:main", "host", "doctor", "--data", p.hostData())
 	awaitWords(t, "s3:main is down", "directory", "doctor", "--data", data)
 	awaitWords(t, "the directory: s3:main is down", "host", "doctor", "--data", p.hostData())
-	daily := (&dailyBackup{data: data, folder: disk}).job()
+	daily := (&directorycmd.DailyBackup{Data: data, Folder: disk}).Job()
 	noError(t, daily.Start(t.Context()))
 	failure := daily.Do(t.Context())
 	if _, err := os.Stat(disk); err == nil || failure == nil {

@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"motcua/cmd/internal/cli"
-	"motcua/cmd/internal/commands/statuscmd"
+	"motcua/cmd/internal/commands/provincecmd"
 	"motcua/directory/health"
 )
 
@@ -25,7 +25,7 @@ func troubledProvince() health.Province {
 }
 
 func TestFilters(t *testing.T) {
-	for f, want := range map[statuscmd.Filter]string{
+	for f, want := range map[provincecmd.Filter]string{
 		{}: "H32.3 H32.2 H32.1 ", {Only: "wrong"}: "H32.3 ", {Only: "doubt"}: "H32.3 H32.2 ", {Only: "away"}: "H32.3 ",
 		{Only: "nobackup"}: "H32.2 ", {Offices: "h32.1,H32.2"}: "H32.2 H32.1 ", {Only: "away", Offices: "H32.1"}: "",
 	} {
@@ -38,8 +38,8 @@ func TestFilters(t *testing.T) {
 			t.Errorf("%+v: %q, %v\n%s", f, got, err, v.Text("vi"))
 		}
 	}
-	_, err := statuscmd.Filter{Offices: "H32.9"}.Apply(troubledProvince())
-	if err == nil || (statuscmd.Filter{Only: "bad"}).Validate() == nil {
+	_, err := provincecmd.Filter{Offices: "H32.9"}.Apply(troubledProvince())
+	if err == nil || (provincecmd.Filter{Only: "bad"}).Validate() == nil {
 		t.Error("a filter that can match nothing looks like a province without trouble")
 	}
 }
@@ -48,14 +48,14 @@ func TestWatchingOutlastsAServerThatRestarts(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		ctx, cancel := context.WithTimeout(t.Context(), 12*time.Second)
 		defer cancel()
-		v, down := statuscmd.View{Province: troubledProvince()}, errors.New("it is down")
-		fresh := func() (statuscmd.View, error) {
+		v, down := provincecmd.View{Province: troubledProvince()}, errors.New("it is down")
+		fresh := func() (provincecmd.View, error) {
 			err := down
 			down = nil
 			return v, err
 		}
 		var out strings.Builder
-		err := statuscmd.Follow(ctx, cli.Stdio{Out: &out}, 5*time.Second, v, fresh, "en", false)
+		err := provincecmd.Follow(ctx, cli.Stdio{Out: &out}, 5*time.Second, v, fresh, "en", false)
 		if err != nil || strings.Count(out.String(), "OFFICE") != 2 || strings.Count(out.String(), "it is down") != 1 {
 			t.Errorf("%v: %s", err, &out)
 		}

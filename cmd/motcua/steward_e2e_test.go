@@ -11,6 +11,7 @@ import (
 	"testing"
 	"time"
 
+	"motcua/cmd/internal/commands"
 	"motcua/directory"
 	"motcua/directory/admin"
 	"motcua/directory/catalogue"
@@ -36,7 +37,7 @@ func lastWord(s string) string { words := strings.Fields(s); return words[len(wo
 func (m terminal) proposes(line string) (id string) {
 	m.t.Helper()
 	want := "not in force yet"
-	if c, _ := table().Find(strings.Fields(line)); c.Lang() == "vi" {
+	if c, _ := commands.Table().Find(strings.Fields(line)); c.Lang() == "vi" {
 		want = "chưa có hiệu lực"
 	}
 	return lastWord(m.says(0, want, line))

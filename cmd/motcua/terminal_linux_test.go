@@ -16,6 +16,7 @@ import (
 	"golang.org/x/sys/unix"
 
 	"motcua/cmd/internal/cli"
+	"motcua/cmd/internal/commands"
 	"motcua/crypto/testenv"
 	"motcua/replication/testrun"
 )
@@ -104,7 +105,7 @@ func TestManShowsEveryCommand(t *testing.T) {
 		t.Fatal(errs)
 	}
 	pages := []string{"-man", "-Tutf8", "-ww", "-z", "motcua.1", "motcua-node.1"}
-	for _, c := range commands() {
+	for _, c := range commands.All() {
 		pages = append(pages, "motcua-"+strings.ReplaceAll(c.Name, " ", "-")+".1")
 	}
 	groff := exec.Command("groff", pages...)
@@ -130,7 +131,7 @@ func TestColourAndBarsAreForTerminals(t *testing.T) {
 	for noColour, want := range map[string]string{"": "\n\x1b[1;31msự cố\x1b[0m  ", "1": "\nsự cố  "} {
 		t.Setenv("NO_COLOR", noColour)
 		fmt.Fprintln(program)
-		if code := run(t.Context(), cli.Stdio{Out: program, Err: io.Discard}, line); code != 1 {
+		if code := commands.Run(t.Context(), cli.Stdio{Out: program, Err: io.Discard}, line); code != 1 {
 			t.Errorf("exit %d", code)
 		}
 		awaitText(t, person, want)

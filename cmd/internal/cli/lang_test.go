@@ -35,10 +35,10 @@ func TestTranslateWordsTheCausesToo(t *testing.T) {
 
 // bilingual are the sources of the commands that have --lang.
 var bilingual = []string{
-	"../commands/hostcmd/restore.go", "../commands/provincecmd/answers.go",
-	"resolve/*.go", "../commands/statuscmd/*.go", "../commands/provincecmd/catalogue*.go", "../commands/provincecmd/reform.go",
-	"../commands/provincecmd/proposal.go", "../../motcua/verify*.go", "../../motcua/movein*.go", "../../motcua/doctor.go",
-	"../../motcua/node_enrol.go", "../../motcua/placeholder.go", "../pilot/*.go",
+	"resolve/*.go", "../pilot/*.go", "../commands/placeholder.go", "../commands/hostcmd/restore.go",
+	"../commands/provincecmd/answers.go", "../commands/provincecmd/status*.go", "../commands/provincecmd/catalogue*.go",
+	"../commands/provincecmd/reform.go", "../commands/provincecmd/proposal.go", "../commands/verifycmd/*.go",
+	"../commands/nodecmd/movein*.go", "../commands/nodecmd/enrol.go", "../commands/doctorcmd/doctor.go",
 }
 
 // TestEveryMessageHasItsVietnamese reads the source, because no run meets every failure.

@@ -13,7 +13,7 @@ import "motcua/cmd/internal/cli"
 // Folder is the help of the flag --data.
 const Folder = "`folder` with the folders of the offices"
 
-// Commands are all but serve, status and doctor, which the program makes as it does those of its other servers.
+// Commands are all but serve, status and doctor, which package commands makes as it does those of its other servers.
 func Commands() []*cli.Command {
 	return []*cli.Command{
 		planCommand(), inviteCommand(), enrolCommand(), startCommand(), stopCommand(), renameCommand(),

@@ -1,3 +1,3 @@
-// Package nodecmd holds the commands of records management: the hand-over to the archive, and giving up backups
-// that hold destroyed records.
+// Package nodecmd has the commands of one office's machine: motcua node, bundle, move-in, breach, relay, guardian,
+// front and events. A file is named after its command, as audit.go is after "motcua node audit".
 package nodecmd

@@ -1,179 +1,155 @@
 package nodecmd
 
 import (
-	"bytes"
 	"context"
-	"encoding/json"
-	"errors"
 	"fmt"
 	"io"
-	"net/http"
-	"os"
-	"path"
-	"path/filepath"
+	"slices"
 	"strings"
+	"time"
 
 	"motcua/cmd/internal/adminsocket"
-	"motcua/cmd/internal/bagit"
-	"motcua/node/base/i18n"
-	"motcua/node/records/archive"
+	"motcua/cmd/internal/cli"
+	"motcua/cmd/internal/commands/provincecmd"
 	"motcua/node/server"
-	"motcua/node/web/archivepack"
-	"motcua/replication/storage/disk"
 )
 
-// HandOver stores the packages of a hand-over to the archive in a folder. All fields but AcceptDamage are required.
-type HandOver struct {
-	Node         *adminsocket.Client
-	Order        archive.Order
-	Folder       string // it must be there: a disk that is not mounted is not made up
-	Bytes        int64  // of one package, at most
-	AcceptDamage bool
-	Progress     io.Writer
+func nodeHandOverCommand() *cli.Command {
+	c := cli.New("node hand-over", "[CODE...]",
+		"hand over the dossiers of this office, once it has closed; without --to, show how that stands",
+		"motcua node hand-over --data /var/lib/motcua/node --to H32.22366\n"+
+			"motcua node hand-over --data /var/lib/motcua/node --to H32.22366 H32.22651-270520-0031 H32.22651-270611-0007")
+	node := NodeServer(c)
+	to := c.Flags.String("to", "", "`office` that takes over by the directory's edition")
+	asJSON := c.JSONFlag()
+	c.Run = func(ctx context.Context, std cli.Stdio, codes []string) error {
+		if *to == "" && len(codes) > 0 {
+			return cli.Usagef("node hand-over: say with --to which office takes these dossiers over")
+		}
+		tool, err := node(ctx)
+		if err != nil {
+			return err
+		}
+		var h server.HandOver
+		if *to == "" {
+			err = tool.Get(ctx, "/hand-over", &h)
+		} else {
+			h, err = handOver(ctx, std, tool, *to, codes)
+		}
+		if err != nil {
+			return err
+		}
+		return cli.Show(std, *asJSON, h, printHandOver)
+	}
+	return c
 }
 
-// partial is the folder of the package that is being written.
-const partial = "unfinished"
+// handOverEvery is how often the tool asks how far the node has come; handOverStill is after how long without a step
+// it stops asking.
+const (
+	handOverEvery = 200 * time.Millisecond
+	handOverStill = 20 * time.Second
+)
 
-// Run goes on with the hand-over until its record is signed and stored.
-func (h *HandOver) Run(ctx context.Context) (s server.ArchiveStanding, err error) {
-	if info, err := os.Stat(h.Folder); err != nil || !info.IsDir() {
-		return s, fmt.Errorf("%s is no folder: mount the disk, or make the folder first", h.Folder)
+// handOver hands over the dossiers with these codes, or orders the hand-over of all and watches until all that is
+// unfinished is in the outbox. The node goes on by itself, also when nobody watches.
+func handOver(
+	ctx context.Context, std cli.Stdio, tool *adminsocket.Client, to string, codes []string,
+) (h server.HandOver, err error) {
+	order := struct {
+		To    string
+		Codes []string
+	}{to, codes}
+	if err := tool.Post(ctx, "/hand-over", order, &h); err != nil || len(codes) > 0 {
+		return h, err
 	}
-	if err := h.Node.Post(ctx, "/archive", h.Order, &s); err != nil {
-		return s, err
-	}
-	if err := errors.Join(os.MkdirAll(h.path(s), 0o700), disk.SyncDir(h.Folder)); err != nil {
-		return s, err
-	}
-	if !s.Open() {
-		fmt.Fprintf(h.Progress, "No dossier of %d is left to hand over.\n", s.Year)
-	}
-	for more := s.Open(); more; {
-		if more, err = h.next(ctx, &s); err != nil {
-			return s, fmt.Errorf("%w\n%d of %d dossiers are in packages; the same command goes on from there",
-				err, s.Done, s.Total)
+	total, moved := h.Left, time.Now()
+	b := provincecmd.NewBar(std, "handed over", total)
+	defer b.End()
+	for left := h.Left; h.Left > 0 && time.Since(moved) < handOverStill; {
+		b.At(total - h.Left)
+		select {
+		case <-ctx.Done():
+			return h, ctx.Err()
+		case <-time.After(handOverEvery):
+		}
+		if err := tool.Get(ctx, "/hand-over", &h); err != nil {
+			return h, err
+		}
+		if h.Left < left {
+			left, moved = h.Left, time.Now()
 		}
 	}
-	if err := h.ask(ctx, "/archive/standing", s, &s); err != nil {
-		return s, err
-	}
-	if s.Open() && s.Damaged > 0 && !h.AcceptDamage {
-		return s, damageError(s)
-	}
-	if err := h.finish(ctx, s); err != nil {
-		return s, err
-	}
-	return s, h.ask(ctx, "/archive/standing", s, &s)
+	b.At(total)
+	return h, nil
 }
 
-func (h *HandOver) path(s server.ArchiveStanding, names ...string) string {
-	return filepath.Join(h.Folder, s.Name, filepath.Join(names...))
+func printHandOver(w io.Writer, h server.HandOver) {
+	when := "closes after"
+	if h.Past {
+		when = "closed after"
+	}
+	t := cli.Columns(w)
+	fmt.Fprintf(t, "%s\t%s, by %s\ntaken over by\t%s\nordered to\t%s\nunfinished here\t%d\n  not accepted yet\t%d\n"+
+		"not acknowledged\t%d\ntaken over\t%d\nended, not taken over\t%d\nended, taken over\t%d\n",
+		when, h.Closed, h.Decision, cli.Dash(strings.Join(h.Successors, " ")), cli.Dash(h.To), h.Left, h.Submissions,
+		h.UnderWay, h.Taken, h.Ended, h.EndedTaken)
+	fmt.Fprintf(t, "books kept by\t%s\n  transfers taken over\t%d\n", cli.Dash(h.Keeper), h.PagesTaken)
+	t.Flush()
+	printRemainder(w, h)
+	if h.Hindrance != "" {
+		fmt.Fprintf(w, "In the way: %s\n", h.Hindrance)
+	}
+	fmt.Fprintln(w, handOverWords(h))
 }
 
-func (h *HandOver) request(s server.ArchiveStanding) archivepack.Request {
-	return archivepack.Request{Number: s.Number(), Bytes: h.Bytes, AcceptDamage: h.AcceptDamage}
+func printRemainder(w io.Writer, h server.HandOver) {
+	if len(h.Stays) > 0 {
+		fmt.Fprintln(w, "These records stay on this machine:")
+	}
+	for _, s := range h.Stays {
+		fmt.Fprintf(w, "  %s: %s\n", s.Title.EN, s.Advice.EN)
+	}
+	for _, work := range slices.Concat(h.Unsettled, h.Reminders) {
+		fmt.Fprintln(w, "!", work.EN)
+	}
+	if h.DamagedRows+h.LostFiles > 0 {
+		fmt.Fprintf(w, "! The books went incomplete (damaged rows: %d, lost files: %d).\n", h.DamagedRows, h.LostFiles)
+	}
+	for _, office := range h.NeedUpgrade {
+		fmt.Fprintf(w, "! Books and other records wait until the node of %s is upgraded.\n", office)
+	}
 }
 
-func (h *HandOver) ask(ctx context.Context, route string, s server.ArchiveStanding, out any) error {
-	return h.Node.Post(ctx, route, h.request(s), out)
-}
-
-// next stores the next package, reads it back and confirms it. It returns false if there is none.
-func (h *HandOver) next(ctx context.Context, s *server.ArchiveStanding) (bool, error) {
-	dir := h.path(*s, fmt.Sprintf("%s-%03d", s.Name, s.Packages+1))
-	_, err := os.Stat(dir)
-	found := err == nil // a stop came before its confirmation
-	if !found {
-		if fetched, err := h.fetch(ctx, *s, dir); err != nil || !fetched {
-			return false, err
-		}
-	}
-	b, err := bagit.Open(dir)
-	if err == nil {
-		err = h.Node.Post(ctx, "/archive/confirm", server.ArchiveReceipt{Number: s.Number(), Digest: b.Digest}, s)
-	}
-	if err != nil {
-		if _, broken := errors.AsType[*bagit.NotWhole](err); broken || found {
-			err = fmt.Errorf("package %s is not confirmed: %w; if that stays so, remove this package's folder", dir, err)
-		}
-		return false, err
-	}
-	fmt.Fprintf(h.Progress, "%s is written and read back (%s). Dossiers: %d of %d.\n", filepath.Base(dir),
-		i18n.EN.Size(s.Confirmed[len(s.Confirmed)-1].Bytes), s.Done, s.Total)
-	return true, nil
-}
-
-// progressEvery is after how many dossiers of a package a line is printed.
-const progressEvery = 50
-
-// fetch stores the next package as a folder. It returns false if there is none.
-func (h *HandOver) fetch(ctx context.Context, s server.ArchiveStanding, dir string) (bool, error) {
-	scratch := h.path(s, partial)
-	if err := os.RemoveAll(scratch); err != nil {
-		return false, err
-	}
-	defer os.RemoveAll(scratch)
-	q, err := json.Marshal(h.request(s))
-	if err != nil {
-		return false, err
-	}
-	stream, _, err := h.Node.Stream(ctx, http.MethodPost, "/archive/package", "application/json", bytes.NewReader(q))
-	if err != nil {
-		return false, err
-	}
-	defer stream.Close()
-	dossiers := 0
-	name, err := bagit.Unpack(stream, scratch, func(name string) {
-		if path.Base(name) != metadataFile {
-			return
-		}
-		if dossiers++; dossiers%progressEvery == 0 {
-			fmt.Fprintf(h.Progress, "Writing dossier %d of %d.\n", s.Done+dossiers, s.Total)
-		}
-	})
+// handOverWords say what to do next.
+func handOverWords(h server.HandOver) string {
+	dossiersTaken := h.Past && h.Left+h.UnderWay+h.Ended == 0
 	switch {
-	case errors.Is(err, io.ErrUnexpectedEOF):
-		return false, errors.New("the node has broken a package off; its log says why")
-	case err != nil || name == "":
-		return false, err
-	case name != filepath.Base(dir):
-		return false, errors.New("another command works on this hand-over")
+	case dossiersTaken && h.BooksLeft && (h.Planned || h.To != ""):
+		return "The dossiers are taken over, but not all books: keep the node running."
+	case h.Done() && h.DamagedRows+h.LostFiles > 0:
+		return "The rest is taken over. Keep the backups, and tell the successor that the books are incomplete."
+	case h.Done() && len(h.Unsettled) > 0:
+		return "All is taken over. Settle what is marked with ! before the node is shut down."
+	case h.Planned && h.Done():
+		return "All is taken over. Leave the node on until the directory has revoked its key: motcua reform status"
+	case h.Planned && h.To == "":
+		return "After its last day the node hands over by the plan of the reform, as soon as each successor answers."
+	case h.Done():
+		return "All is taken over. Let the node run until its outbox is empty (motcua node status), " +
+			"then have its key revoked."
+	case h.Left > 0 && h.To != "":
+		return "Not all is handed over yet: the node goes on as the other office acknowledges, and tries again every minute."
+	case h.To != "" && h.UnderWay == 0:
+		return "All that was unfinished is taken over. What has ended follows bit by bit: " +
+			"keep the node running until none is left."
+	case h.To != "":
+		return "All is handed over; the node sends it until the other office has acknowledged it. " +
+			"It can go on a USB drive: motcua bundle write"
+	case h.Past && h.Left+h.Ended == 0 && !h.BooksLeft:
+		return "Nothing is left here to hand over."
+	case h.Past:
+		return "Hand over with: motcua node hand-over --to OFFICE, or on the desk's page “Bàn giao hồ sơ”"
 	}
-	// A crash before the rename leaves a folder that the next run removes.
-	if err := os.Rename(scratch, dir); err != nil {
-		return false, err
-	}
-	return true, disk.SyncDir(h.path(s))
-}
-
-// finish has the record signed, and stores it beside the packages.
-func (h *HandOver) finish(ctx context.Context, s server.ArchiveStanding) error {
-	var files map[string][]byte
-	err := h.ask(ctx, "/archive/finish", s, &files)
-	for name, b := range files {
-		err = errors.Join(err, disk.WriteFile(h.path(s, filepath.Base(name)), b))
-	}
-	return err
-}
-
-// elsewhere names the packages that are not in the folder.
-func (h *HandOver) elsewhere(s server.ArchiveStanding) (names []string) {
-	for _, p := range s.Confirmed {
-		if _, err := os.Stat(h.path(s, p.Name, bagit.TagManifest)); err != nil {
-			names = append(names, p.Name)
-		}
-	}
-	return names
-}
-
-func damageError(s server.ArchiveStanding) error {
-	var b strings.Builder
-	fmt.Fprintf(&b, "the record is not signed. Damage keeps %d of %d dossiers out of the packages:\n", s.Damaged, s.Total)
-	for _, it := range s.KeptOut {
-		fmt.Fprintf(&b, "  %s: %s\n", it.Code, it.Damage)
-	}
-	b.WriteString("motcua node status shows their repair. Repeat this command when they are whole, " +
-		"or add --accept-damage")
-	return errors.New(b.String())
+	return "Nothing can be handed over before the office has closed."
 }

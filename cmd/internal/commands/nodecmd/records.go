@@ -19,8 +19,8 @@ import (
 	"motcua/node/records/destruction/certificate"
 )
 
-// Commands are those that the help lists.
-func Commands() []*cli.Command {
+// RecordsCommands are those that the help lists.
+func RecordsCommands() []*cli.Command {
 	c := cli.New("records status", "",
 		"show what has reached the end of its retention, what is held, and what is destroyed",
 		"motcua records status --data /var/lib/motcua/node")
@@ -34,13 +34,13 @@ func Commands() []*cli.Command {
 		if *asJSON {
 			return cli.PrintJSON(std.Out, s)
 		}
-		return PrintStatus(std.Out, s)
+		return PrintRecordsStatus(std.Out, s)
 	}
 	return []*cli.Command{c}
 }
 
-// PrintStatus prints what is due for destruction, the lists for it, and what waits to be erased.
-func PrintStatus(out io.Writer, s destruction.Status) error {
+// PrintRecordsStatus prints what is due for destruction, the lists for it, and what waits to be erased.
+func PrintRecordsStatus(out io.Writer, s destruction.Status) error {
 	w := cli.Columns(out)
 	if len(s.Due) == 0 {
 		fmt.Fprintln(w, "Nothing has reached the end of its retention.")

@@ -1,3 +1,3 @@
-// Package provincecmd is the commands that edit the province's tables: catalogue, calendar, offices, reforms,
-// proposals and accounts. Command motcua lists them, and its tests run them.
+// Package provincecmd has the commands that edit or show the province's tables: catalogue, calendar, offices, reforms,
+// proposals, accounts, backup targets, and the status of all offices.
 package provincecmd

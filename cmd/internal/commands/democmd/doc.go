@@ -1,0 +1,2 @@
+// Package democmd has the commands that are built on the demo: motcua demo, bench and mock.
+package democmd
