@@ -101,7 +101,7 @@ func TestEverySwitchIsListed(t *testing.T) {
 	isProgram := func(f string) bool { return f == ".ci/tokens" }
 	files := slices.DeleteFunc(globTop(t, ".ci/*"), isProgram)
 	for _, s := range house(t) {
-		if s.test || strings.HasSuffix(s.dir, "test") || within(s.dir, "crypto/golden", "crypto/testdata", "node/testdata") {
+		if s.test || s.supportsTests() {
 			files = append(files, s.path)
 		}
 	}

@@ -29,27 +29,29 @@ var why = map[string]string{
 
 // pure are the packages that take time, ids and the actor as arguments.
 var pure = []string{
-	"crypto/digest", "crypto/internal/tally", "crypto/signed", "crypto/translog", "crypto/cbor", "directory",
-	"directory/breach",
-	"directory/catalogue/summary", "directory/catalogue", "directory/catalogue/spreadsheet", "directory/command", "directory/catalogue/course",
-	"directory/edition", "directory/normalize", "directory/backuppolicy", "directory/health", "directory/holiday",
-	"directory/input", "directory/lazy", "directory/catalogue/law", "directory/directorytest/populate", "directory/reform",
-	"directory/reform/workbook", "directory/release", "directory/catalogue/search", "directory/state", "directory/catalogue/tariff",
-	"directory/verdict", "node/dossier/action", "node/dossier/indicator/published", "node/dossier/deadline", "node/store/damage", "node/records/destruction/certificate", "node/document/docx",
-	"node/dossier", "node/payment/receipt", "node/dossier/evidence", "node/dossier/form", "node/catalogue/printtemplate", "node/dossier/wizard", "node/casework/queue",
-	"node/document/letterhead", "node/document/pdf", "node/document/qrcode",
-	"node/dossier/incharge",
-	"node/document/idcard", "node/document/layout", "node/base/i18n", "node/document/zipfile",
-	"node/catalogue/wordimport/resultdraft", "node/dossier/form/meaning", "node/dossier/terms/branch",
-	"node/catalogue/resulttemplate", "node/dossier/resultkind", "node/catalogue/branding",
-	"node/catalogue/wordimport", "node/document/wordform", "node/dossier/terms",
-	"node/base/codelist", "node/catalogue/formbuilder", "node/catalogue/formprint",
-	"node/catalogue/topic", "node/dossier/certentry", "node/result/certification/formula",
-	"node/dossier/land", "node/dossier/eligibility", "node/casework/offer/residents",
-	"node/document/ocr/extract", "node/store/mention", "node/store/retention",
-	"node/web/ui", "node/web/ui/formfield", "node/dossier/letter", "node/document/pades", "node/dossier/documentkind", "node/document/pdf",
-	"node/document/signedqr/verifier", "node/document/layout", "node/dossier/indicator", "node/document/scan", "node/dossier/overview", "node/oversight/escalation/stall", "node/document/signedqr", "node/base/i18n",
-	"node/document/vietqr", "node/base/lazy", "node/dossier/status", "node/dossier/label", "node/base/loosejson", "replication", "replication/transport/datagram",
+	"crypto/cbor", "crypto/digest", "crypto/internal/tally", "crypto/signed", "crypto/translog",
+	"replication", "replication/transport/datagram",
+	"directory", "directory/backuppolicy", "directory/breach", "directory/catalogue", "directory/catalogue/course",
+	"directory/catalogue/law", "directory/catalogue/search", "directory/catalogue/spreadsheet",
+	"directory/catalogue/summary", "directory/catalogue/tariff", "directory/command",
+	"directory/directorytest/populate", "directory/edition", "directory/health", "directory/holiday",
+	"directory/input", "directory/lazy", "directory/normalize", "directory/reform", "directory/reform/workbook",
+	"directory/release", "directory/state", "directory/verdict",
+	"node/base/codelist", "node/base/i18n", "node/base/loosejson", "node/casework/offer/residents",
+	"node/catalogue/branding", "node/catalogue/formbuilder", "node/catalogue/formprint",
+	"node/catalogue/printtemplate", "node/catalogue/resulttemplate", "node/catalogue/topic",
+	"node/catalogue/wordimport", "node/catalogue/wordimport/resultdraft", "node/document/docx",
+	"node/document/idcard", "node/document/layout", "node/document/letterhead", "node/document/ocr/extract",
+	"node/document/pades", "node/document/pdf", "node/document/pdfa", "node/document/qrcode", "node/document/scan",
+	"node/document/signedqr", "node/document/signedqr/verifier", "node/document/vietqr", "node/document/wordform",
+	"node/document/zipfile", "node/dossier", "node/dossier/action", "node/dossier/certentry", "node/dossier/deadline",
+	"node/dossier/documentkind", "node/dossier/eligibility", "node/dossier/evidence", "node/dossier/form",
+	"node/dossier/form/meaning", "node/dossier/incharge", "node/dossier/indicator",
+	"node/dossier/indicator/published", "node/dossier/label", "node/dossier/land", "node/dossier/letter",
+	"node/dossier/overview", "node/dossier/resultkind", "node/dossier/status", "node/dossier/terms",
+	"node/dossier/terms/branch", "node/dossier/wizard", "node/oversight/escalation/stall", "node/payment/receipt",
+	"node/records/destruction/certificate", "node/result/certification/formula", "node/store/damage",
+	"node/store/mention", "node/store/retention", "node/web/ui/formfield",
 }
 
 // impure are imports that bring a clock, a disk, a network, a process or randomness.
@@ -90,6 +92,12 @@ type source struct {
 	path string
 	file *ast.File
 	test bool
+}
+
+// supportsTests tells whether a file is of a package of fixtures, mocks or helpers for tests.
+func (s source) supportsTests() bool {
+	return strings.HasSuffix(s.dir, "test") ||
+		within(s.dir, "crypto/golden", "crypto/testenv", "replication/testrun", "node/testkit", "cmd/simulator")
 }
 
 func (s source) imports() []string {
@@ -167,11 +175,11 @@ func checkImport(s source, own int, imp string) error {
 	if s.dir == workshop {
 		return nil // it measures these libraries themselves, too
 	}
-	if s.test || strings.HasSuffix(s.dir, "test") {
+	if s.test || s.supportsTests() {
 		return nil
 	}
 	for dep, owners := range only {
-		if within(imp, dep) && !within(s.dir, owners...) {
+		if within(imp, dep) && !slices.Contains(owners, s.dir) {
 			return fmt.Errorf("imports %s: only %s may, so that it can be replaced in one place", imp, owners)
 		}
 	}
@@ -184,7 +192,8 @@ func within(path string, folders ...string) bool {
 }
 
 // demoFiles matches the demo, and the commands that are built on it: demo, bench and mock.
-var demoFiles = regexp.MustCompile(`^(cmd/(province|bench|internal/tour)/|deploy/bench/|cmd/motcua/(demo|bench|mock)[._])`)
+var demoFiles = regexp.MustCompile(
+	`^(cmd/(bench|simulator|internal/demo|internal/commands/democmd)/|deploy/bench/|.*/nodecmd/(demo_office|events)\.go)`)
 
 func TestProductionImportsNothingOfTheDemo(t *testing.T) {
 	for _, s := range house(t) {
@@ -192,7 +201,7 @@ func TestProductionImportsNothingOfTheDemo(t *testing.T) {
 			continue
 		}
 		for _, imp := range s.imports() {
-			if within(imp, "motcua/cmd/internal/demo", "motcua/cmd/bench", "motcua/cmd/internal/demo/tour") {
+			if within(imp, "motcua/cmd/internal/demo", "motcua/cmd/bench") {
 				t.Errorf("%s imports %s: a change to the demo must not reach a real province; "+
 					"move what both need to a package of its own", s.path, imp)
 			}

@@ -53,9 +53,7 @@ var ownLoops = map[string]string{
 }
 
 var (
-	testHelpers = regexp.MustCompile(`test$|/testdata/`)
-
-	waits = regexp.MustCompile(`^(time\.(After|Sleep|NewTimer|NewTicker|Tick)|premises\.Wait)$`)
+	waits = regexp.MustCompile(`^(time\.(After|Sleep|NewTimer|NewTicker|Tick)|env\.Wait)$`)
 	ticks = regexp.MustCompile(`^time\.(NewTicker|Tick)$`)
 )
 
@@ -83,7 +81,7 @@ func waitsInALoop(s source) (found bool) {
 func TestBackgroundWorkIsAJob(t *testing.T) {
 	used := map[string]bool{}
 	for _, s := range house(t) {
-		if s.test || testHelpers.MatchString(s.dir) || demoFiles.MatchString(s.path) || !waitsInALoop(s) {
+		if s.test || s.supportsTests() || demoFiles.MatchString(s.path) || !waitsInALoop(s) {
 			continue
 		}
 		used[s.path], used[s.dir] = true, true

@@ -18,9 +18,8 @@ var (
 	readsJSON     = regexp.MustCompile(`(?s)os\.ReadFile .*(json\.Unmarshal|json\.NewDecoder|input\.UnmarshalJSON) `)
 	writesJSON    = regexp.MustCompile(`(?s)json\.Marshal(Indent)? .*(os|disk)\.WriteFile `)
 	namesAField   = regexp.MustCompile(`^(Field|Control|Setting)$`)
-	putsRow       = regexp.MustCompile(`\.(Rows\(\)\.Put|PutRow|RootRow|Ledger\.Listing|ListRoot|NoteKeeper)$|` +
-		`^ledger\.(PutSubmission|FollowCorrections)$`)
-	problemList = regexp.MustCompile(`^\[\](\w+\.)?Problem$`)
+	putsRow       = regexp.MustCompile(`\.Rows\(\)\.Put$`)
+	problemList   = regexp.MustCompile(`^\[\](\w+\.)?Problem$`)
 )
 
 // otherClients finds HTTP clients that are made by hand, and uses of the default one.
@@ -151,5 +150,5 @@ func TestOneWriterOfRows(t *testing.T) {
 			"node/store/ledger/relist.go",
 			"node/testkit/officetest", // it plants rows without chains
 		},
-		`var err = t.Rows().Put(r)`, `var row = l.RootRow(s, pl)`)
+		`var err = t.Rows().Put(r)`)
 }

@@ -20,7 +20,7 @@ var knowStatus = map[string]string{
 }
 
 // statusParts are the calls that give one part of where a dossier stands.
-var statusParts = []string{"StatusIn", "StatusTold", "GoesOn", "RowGoesOn", "Withheld", "DueNow"}
+var statusParts = []string{"StatusIn", "GoesOn", "Withheld"}
 
 // TestOnlyOnePackageSaysWhereADossierStands keeps readers from combining a status code with its exceptions: each
 // would forget another one. They ask package status.

@@ -116,7 +116,7 @@ func (o operations) addFile(file *ast.File) {
 }
 
 var (
-	numberedOperations = []string{"client.Op", "peer.QuestionKind", "content.Kind"}
+	numberedOperations = []string{"client.Op", "peer.QuestionKind", "message.Kind"}
 	namedOperation     = regexp.MustCompile(`(?i)(?:topic|protocol)\w*="([\w-]+/[\w/-]+)"$`)
 )
 

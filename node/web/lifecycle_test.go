@@ -12,7 +12,7 @@ import (
 )
 
 // bookInSource finds the name of a store.Book or a numbering.Book where it is defined.
-var bookInSource = regexp.MustCompile(`(?:(store|serial)\.Book\[.*\](?:\(| +?= )|Marks: +)"([^"]+)"`)
+var bookInSource = regexp.MustCompile(`(?:(store|numbering)\.Book\[.*\](?:\(| +?= )|Marks: +)"([^"]+)"`)
 
 // booksInSource returns the files that define tables, by the tables' names.
 func booksInSource(t *testing.T) map[string]string {
@@ -23,7 +23,7 @@ func booksInSource(t *testing.T) map[string]string {
 		}
 		source, err := os.ReadFile(path)
 		for _, m := range bookInSource.FindAllStringSubmatch(string(source), -1) {
-			if m[1] == "serial" {
+			if m[1] == "numbering" {
 				m[2] += "/entries"
 			}
 			found[m[2]] = path

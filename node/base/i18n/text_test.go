@@ -126,7 +126,7 @@ func TestKeys(t *testing.T) {
 	made = append(made, "offers.view.", "offers.empty.", "offers.fact.", "offers.word.", "offers.way.", "offers.column.",
 		"offers.fault.", "offers.hint.", "offers.means.")
 	used := map[string]bool{}
-	err := filepath.WalkDir("..", func(path string, d fs.DirEntry, err error) error {
+	err := filepath.WalkDir("../..", func(path string, d fs.DirEntry, err error) error {
 		if err != nil || d.IsDir() {
 			return err
 		}

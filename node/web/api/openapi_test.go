@@ -48,7 +48,7 @@ func TestTheDocumentListsEveryCode(t *testing.T) {
 	document := newProgram(ot.NewProvince(t), ot.Commune).raw("GET", "/openapi.json", "")
 	for _, x := range []struct{ schema, folder, form string }{
 		{"ProblemCode", ".", `refuse\([\w.]+,\s+"(\w+)"`},
-		{"RuleCode", "..", `Rule(?:Code += |\{\s*Code: )"(\w+)"`},
+		{"RuleCode", "../..", `Rule(?:Code += |\{\s*Code: )"(\w+)"`},
 	} {
 		listed := strings.Fields(strings.Trim(document.at("components.schemas."+x.schema+".enum"), "[]"))
 		form := regexp.MustCompile(x.form)
