@@ -34,7 +34,7 @@ var ownLoops = map[string]string{
 	"node/backup/scrub/keeper.go":      "the start waits for lost rows",
 
 	"directory/replica/follow/peers.go":            "one pass of a job asks peers in turn",
-	"node/backup/recovery/regain.go":               "a job starts it for one office, and it ends with the answer",
+	"node/backup/recovery/recovery.go":             "a job starts it for one office, and it ends with the answer",
 	"node/backup/recovery/stock.go":                "it paces one pass of a job",
 	"node/records/destruction/erasure/exchange.go": "it paces one pass of a job",
 	"node/store/rewrite.go":                        "one pass of a job waits for a moment without readers",
