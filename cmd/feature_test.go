@@ -36,7 +36,7 @@ func TestAFeatureImportsOnlyThoseBeforeIt(t *testing.T) {
 				t.Errorf("%s is not mounted: call its Mount in node/web/web.go", s.path)
 				continue
 			}
-		case s.dir == "node/web", s.dir == "node/web/storybook":
+		case s.dir == "node/web", s.dir == "node/web/storybook", within(s.dir, "cmd"):
 			continue
 		}
 		for _, imp := range s.imports() {

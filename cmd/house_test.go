@@ -193,7 +193,7 @@ func within(path string, folders ...string) bool {
 
 // demoFiles matches the demo, and the commands that are built on it: demo, bench and mock.
 var demoFiles = regexp.MustCompile(
-	`^(cmd/(bench|simulator|internal/demo|internal/commands/democmd)/|deploy/bench/|.*/nodecmd/(demo_office|events)\.go)`)
+	`^(cmd/(bench|simulator|internal/demo|internal/commands/democmd)/|deploy/bench/|.*/nodecmd/demo_office\.go)`)
 
 func TestProductionImportsNothingOfTheDemo(t *testing.T) {
 	for _, s := range house(t) {

@@ -72,7 +72,7 @@ func freshSeeds(s source) (found []string) {
 
 func TestTestsNeedOnlyGoNeverSkipAndHaveFixedSeeds(t *testing.T) {
 	tests := slices.DeleteFunc(house(t), func(s source) bool {
-		return !s.test && !s.supportsTests()
+		return !s.test && (!s.supportsTests() || s.dir == "crypto/testenv") // that draws the seeds
 	})
 	for _, rule := range []struct {
 		find          func(source) []string

@@ -93,7 +93,8 @@ func TestOneOfEach(t *testing.T) {
 	}{
 		{otherErrorKeys, "", `log an error under the key "err"`, `func f() { s.log.Warn("no luck", "cause", err) }`},
 		{otherRenewals, "crypto/golden", "let crypto/golden write the file", `var u = flag.Bool("update", false, "")`},
-		{otherPacks, "replication/storage/packfile", "keep small files in replication/storage/packfile", `var at = disk.NextByte(f, 'F', 0, 9)`},
+		{otherPacks, "replication/storage/packfile", "keep small files in replication/storage/packfile",
+			`var at = disk.NextByte(f, 'F', 0, 9)`},
 		{otherDrivers, driver, "drive Chromium with " + driver, `import "github.com/chromedp/chromedp"`},
 		{otherDrivers, driver, "drive Chromium with " + driver, `var c = exec.Command("chromium")`},
 	} {

@@ -60,7 +60,7 @@ func ownStatusLogic(n ast.Node) string {
 		}
 	case *ast.CallExpr:
 		owner, name := selected(n.Fun)
-		if slices.Contains(statusParts, name) && owner != "deposit" {
+		if slices.Contains(statusParts, name) && owner != "tombstone" {
 			return "calls " + name
 		}
 		if name == "State" && len(n.Args) == 1 && slices.Contains([]string{"l", "lang", "Lang", "VI", "EN"}, owner) {

@@ -25,7 +25,7 @@ func costlyGenerics(s source) (found []string) {
 }
 
 func TestAnOfficeIsCheapToCompile(t *testing.T) {
-	holdOneWay(t, costlyGenerics, "use sorting or atom of node/internal/base",
+	holdOneWay(t, costlyGenerics, "use sorting or atom of node/base",
 		[]string{
 			"node/base/sorting", "node/testkit/browser",
 			"node/casework/query/order.go", "node/casework/query/today.go", // they sort an office's open dossiers for each list

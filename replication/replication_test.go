@@ -232,7 +232,8 @@ func FuzzReply(f *testing.F) {
 		b, _ := cbor.Marshal(reply)
 		f.Add(b)
 	}
-	recipient := replication.Peer{Name: "H32.2", Keys: &machinekey.Keys{Sign: replicationtest.Key(f, "recipient").Public()}}
+	recipient := replication.Peer{Name: "H32.2",
+		Keys: &machinekey.Keys{Sign: replicationtest.Key(f, "recipient").Public()}}
 	if _, err := replication.VerifyReceipt(p, r, recipient); err != nil {
 		f.Fatal(err)
 	}

@@ -101,7 +101,9 @@ func apply(ctx context.Context, id *machinekey.Private, t directory.Token) (clie
 	return client.Enrol(ctx, l, t, client.Applicant{Identity: id, Addr: addr, Portal: "http://" + addr})
 }
 
-func openLink(office directory.OfficeCode, id *machinekey.Private, r replication.Resolver) (*transport.Transport, error) {
+func openLink(
+	office directory.OfficeCode, id *machinekey.Private, r replication.Resolver,
+) (*transport.Transport, error) {
 	conn, err := net.ListenPacket("udp", "127.0.0.1:0")
 	if err != nil {
 		return nil, err

@@ -24,7 +24,8 @@ func newSite(base string) *site {
 
 // loadClient keeps a connection for each of so many callers.
 func loadClient(callers int) *http.Client {
-	return httpclient.Options{Redirects: true, Connections: httpclient.Connections{Direct: true, MaxIdle: callers}}.Client()
+	return httpclient.Options{Redirects: true,
+		Connections: httpclient.Connections{Direct: true, MaxIdle: callers}}.Client()
 }
 
 // browserHeader is what a phone's Chrome sends with a click, with a cookie of the portal and two of its domain.

@@ -67,7 +67,8 @@ func TestEachEventIsAppliedOnceWhateverTheLineDoes(t *testing.T) {
 		cloudevent.ErrForged: func(r *http.Request) { r.Header.Set("Authorization", "Bearer "+other) },
 	} {
 		ot.Must(t, os.Truncate(filepath.Join(dir, eventconsumer.FileName), int64(len(want)/2))) // as a power cut leaves it
-		got, err := streamUntil(t, &eventconsumer.Consumer{Node: faultyProxy(t, n, change), Key: key, Province: province}, dir, 9)
+		got, err := streamUntil(t, &eventconsumer.Consumer{Node: faultyProxy(t, n, change), Key: key, Province: province},
+			dir, 9)
 		if !errors.Is(err, noticed) || !bytes.Equal(got, want) {
 			t.Errorf("%v, want %v\n%s", err, noticed, got)
 		}

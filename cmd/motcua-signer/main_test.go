@@ -33,7 +33,8 @@ type machine struct {
 
 func newMachine(t *testing.T) *machine {
 	m := &machine{T: t, dir: testrun.SocketDir(t), ca: trustmock.NewAuthority(trustmock.ECDSA(), time.Now)}
-	m.keys = map[string]*trustmock.Key{"office": m.ca.Issue("UBND", trustmock.RSA()), "an": m.ca.Issue("An", trustmock.ECDSA())}
+	m.keys = map[string]*trustmock.Key{"office": m.ca.Issue("UBND", trustmock.RSA()),
+		"an": m.ca.Issue("An", trustmock.ECDSA())}
 	for _, holder := range []string{"office", "an"} {
 		m.Keys = append(m.Keys, keyConfig{Holder: holder, Certificate: holder + ".cer"})
 		m.write(holder+".cer", m.keys[holder].Chain[0].Raw)

@@ -83,7 +83,8 @@ func TestRemediesNameCommandsAndFlagsThatExist(t *testing.T) {
 	}
 
 	for _, pattern := range []string{
-		"../internal/doctor/*.go", "../internal/*/doctor*.go", "../internal/doctor/findings/record.go", "../../directory/health/rule.go",
+		"../internal/doctor/*.go", "../internal/*/doctor*.go", "../internal/doctor/findings/record.go",
+		"../../directory/health/rule.go",
 	} {
 		for _, phrase := range phrasesIn(t, pattern) {
 			if unknown := unknownInRemedy(all, phrase); len(unknown) > 0 {

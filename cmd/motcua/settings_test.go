@@ -249,7 +249,8 @@ func (p keptProvince) dailyBackups(t *testing.T) {
 		os.WriteFile(of(-1-i), nil, 0o600)
 	}
 	err := directorycmd.BackUpDay(t.Context(), p.data, folder, today)
-	if left, _ := filepath.Glob(folder + "/*"); err != nil || len(left) != directorycmd.DailyBackups+1 || left[0] != of(-13) {
+	if left, _ := filepath.Glob(folder + "/*"); err != nil || len(left) != directorycmd.DailyBackups+1 ||
+		left[0] != of(-13) {
 		t.Fatalf("%v: %v", left, err)
 	}
 	verify := []string{"directory", "restore", "--verify", "--recovery-key", p.dir + "/genesis.recovery", "--from"}
@@ -279,7 +280,8 @@ func (p keptProvince) dailyBackups(t *testing.T) {
 func (p keptProvince) history(t *testing.T) {
 	token, _, _ := strings.Cut(fine(t, "office", "token", "--data", p.data, "H32.22672"), "\n")
 	said := fine(t, "province", "history", "--data", p.data)
-	line := regexp.MustCompile(`by ` + regexp.QuoteMeta(adminsocket.OwnShell().User) + ` on dir-1.*: issue token H32.22672\n`)
+	user := regexp.QuoteMeta(adminsocket.OwnShell().User)
+	line := regexp.MustCompile(`by ` + user + ` on dir-1.*: issue token H32.22672\n`)
 	if len(line.FindAllString(said, -1)) != 1 || strings.Contains(said, token) {
 		t.Error(said)
 	}

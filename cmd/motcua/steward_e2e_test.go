@@ -106,7 +106,8 @@ func twoPublishACatalogue(root, hoa, nam, bao terminal) {
 			c.Entries = append(c.Entries, first)
 		}
 	})
-	publish, before := "catalogue publish --yes --whole --author Nobody --decision QĐ-7 "+file, publishedCatalogue(t, root.dir)
+	publish, before := "catalogue publish --yes --whole --author Nobody --decision QĐ-7 "+file, publishedCatalogue(t,
+		root.dir)
 	bao.says(1, "role editor", publish)
 	id, twin := hoa.proposes(publish), hoa.proposes(publish)
 	hoa.says(1, "a second person must", "proposal approve --yes "+id)

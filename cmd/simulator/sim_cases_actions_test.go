@@ -18,7 +18,8 @@ import (
 
 var actionAddress = regexp.MustCompile(`/desk/(?:dossiers|submissions)/[^/]+/(\w+)|/desk/(return)\?`)
 
-// actionAt names the action of an address, "" for none. An action that package action gains is played without more ado.
+// actionAt names the action of an address, "" for none. An action that package action gains is played without more
+// ado.
 func actionAt(address string) string {
 	found := actionAddress.FindStringSubmatch(address)
 	if found == nil {

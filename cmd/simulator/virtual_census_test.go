@@ -123,7 +123,8 @@ func (w *world) tracks(code, digits string) map[string]string {
 		if err == nil {
 			err = json.Unmarshal(b, &tr)
 		}
-		v := query.Track{Code: tr.Code, Alias: tr.Alias, Status: dossier.Status(tr.State), Holder: overview.Ref{Code: tr.Holder}}
+		v := query.Track{Code: tr.Code, Alias: tr.Alias, Status: dossier.Status(tr.State),
+			Holder: overview.Ref{Code: tr.Holder}}
 		if tr.Due > 0 {
 			v.Due = time.Unix(tr.Due, 0)
 		}

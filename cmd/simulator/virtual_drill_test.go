@@ -71,7 +71,8 @@ func TestADrillReportsAndAnEarlierTimeComesBack(t *testing.T) {
 		if r := hold(); !r.Compared || r.Absent+r.Behind > 0 {
 			t.Errorf("the newest backup lacks something: %+v", r)
 		}
-		if r := askAdmin[restorecheck.Report](w, string(dienAn), "/drill", restorecheck.Order{At: then}); r.Absent != 0 || r.Behind != 1 {
+		if r := askAdmin[restorecheck.Report](w, string(dienAn), "/drill", restorecheck.Order{At: then}); r.Absent != 0 ||
+			r.Behind != 1 {
 			t.Errorf("the earlier backup lacks %d dossiers and the actions of %d, want 0 and 1", r.Absent, r.Behind)
 		}
 

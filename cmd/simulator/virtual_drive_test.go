@@ -126,7 +126,8 @@ func TestADriveDisablesAnAccountForGood(t *testing.T) {
 		w.node(dienAn).Accounts.RefreshStaff(w.t.Context())
 		w.cut(string(dienAn))
 		older := w.driveFromDirectory(dienAn)
-		askAdmin[directory.Account](w, "dir-1", "/account/close", server.CloseRequest{Who: officer.Login, Reason: "thôi việc"})
+		askAdmin[directory.Account](w, "dir-1", "/account/close",
+			server.CloseRequest{Who: officer.Login, Reason: "thôi việc"})
 		time.Sleep(time.Minute)
 		newer := w.driveFromDirectory(dienAn)
 

@@ -168,7 +168,9 @@ func deeds(ctx context.Context, v query.Dossier) map[action.Kind]func(*office.Of
 			u := blob.Upload{Name: "quyết định.pdf", Body: bytes.NewReader(paper("quyết định"))}
 			return o.Acts.Decide(ctx, a, chain, dossier.Approved, "", &u, token)
 		},
-		action.Reported: func(o *office.Office, a directory.Account) error { return o.Acts.Report(ctx, a, chain, "", token) },
+		action.Reported: func(o *office.Office, a directory.Account) error {
+			return o.Acts.Report(ctx, a, chain, "", token)
+		},
 		action.Returned: func(o *office.Office, a directory.Account) error {
 			return o.Acts.Return(ctx, a, chain, dossier.AtDesk, token)
 		},

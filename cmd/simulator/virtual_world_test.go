@@ -249,7 +249,8 @@ func (w *world) hire(code directory.OfficeCode) {
 	for _, r := range []directory.Role{directory.DeskOfficer, directory.Specialist, directory.Signatory} {
 		a.Grants = append(a.Grants, directory.Grant{Office: code, Role: r})
 	}
-	w.staff[code] = askAdmin[directory.Account](w, "dir-2", "/account", server.AccountRequest{Account: a, Verifier: "none"})
+	w.staff[code] = askAdmin[directory.Account](w, "dir-2", "/account",
+		server.AccountRequest{Account: a, Verifier: "none"})
 }
 
 // enrol makes the data folder of an office's machine with a token.

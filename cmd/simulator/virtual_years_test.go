@@ -232,7 +232,8 @@ func (d *decade) handIn(i int) {
 func (d *decade) gone(m *marked) bool { return m.year+keptYears < d.year && !m.held }
 
 func (d *decade) figuresOf(year int) string {
-	q := statistics.Query{From: directory.Date(fmt.Sprint(year, "-01-01")), To: directory.Date(fmt.Sprint(year, "-12-31"))}
+	q := statistics.Query{From: directory.Date(fmt.Sprint(year, "-01-01")),
+		To: directory.Date(fmt.Sprint(year, "-12-31"))}
 	table, err := d.node(dienAn).Figures.Count(d.staff[dienAn], q)
 	d.fatal(err)
 	return fmt.Sprintf("%+v, median %v", table.Total, table.Median)

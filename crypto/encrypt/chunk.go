@@ -1,5 +1,5 @@
-// Package encrypt implements encryption to named recipients. A fresh data key encrypts the bytes in authenticated chunks.
-// The data key is sealed to each recipient with HPKE (RFC 9180) over X-Wing.
+// Package encrypt implements encryption to named recipients. A fresh data key encrypts the bytes in authenticated
+// chunks. The data key is sealed to each recipient with HPKE (RFC 9180) over X-Wing.
 //
 // # Chunks
 //

@@ -1,5 +1,5 @@
-// Package machinekey holds a machine's keys. A node or directory server has three. A hybrid key signs records. An X-Wing
-// key opens what is sealed to the machine. An ECDSA P-256 key serves TLS.
+// Package machinekey holds a machine's keys. A node or directory server has three. A hybrid key signs records. An
+// X-Wing key opens what is sealed to the machine. An ECDSA P-256 key serves TLS.
 //
 // The keys are separate because records must verify and open for decades, while the TLS key is used every second. The
 // TLS key also signs session tokens, under a prefix that no handshake has.

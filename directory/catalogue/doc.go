@@ -4,7 +4,8 @@
 // # What it reads
 //
 // [Read] detects the form of its input. That is this package's own JSON (a [Catalogue], or a bare list of
-// procedures), or records of the national portal (one JSON object a line, or a list). Package sheet reads workbooks.
+// procedures), or records of the national portal (one JSON object a line, or a list). Package spreadsheet reads
+// workbooks.
 //
 // Every record becomes an [Entry], so none is lost. A record that cannot be read is kept in [Entry.Raw], with a
 // [Finding] that says why. Reading never panics.

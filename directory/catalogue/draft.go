@@ -24,7 +24,8 @@ func defaultRoute() []directory.Step {
 	}
 }
 
-// defaultForm demands only the declaration: the documents say what is wanted. It is a schema of package node/dossier/form.
+// defaultForm demands only the declaration: the documents say what is wanted. It is a schema of package
+// node/dossier/form.
 var defaultForm = json.RawMessage(`{"$schema":"https://json-schema.org/draft/2020-12/schema","type":"object",` +
 	`"title":"Đơn đề nghị giải quyết thủ tục hành chính","additionalProperties":false,"properties":{` +
 	`"request":{"type":"string","x-label":{"vi":"Nội dung đề nghị giải quyết","en":"What you ask for"},"maxLength":2000,"x-widget":"textarea","x-order":1},` +

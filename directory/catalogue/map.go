@@ -134,7 +134,8 @@ func (m *Map) Extend(file []byte) error {
 // ExtendBy is [Map.Extend] for the rows of a sheet. It refuses one that is hidden or damaged.
 func (m *Map) ExtendBy(s Sheet) error {
 	for i, row := range s.Rows {
-		if len(row) < 3 || strings.HasPrefix(row[0], "#") || normalize.Fold(row[0]) == "loai" || normalize.Fold(row[0]) == "kind" {
+		if len(row) < 3 || strings.HasPrefix(row[0], "#") || normalize.Fold(row[0]) == "loai" ||
+			normalize.Fold(row[0]) == "kind" {
 			continue
 		}
 		for j := range row {

@@ -131,7 +131,8 @@ func (e *Entry) compareFees(s source, blank []directory.Fee, free bool) {
 		}
 	}
 
-	prose := normalize.Fold(descriptions + " " + s.text("steps") + " " + s.text("documents") + " " + s.text("legal_titles"))
+	prose := normalize.Fold(descriptions + " " + s.text("steps") + " " + s.text("documents") + " " +
+		s.text("legal_titles"))
 	isPaid := priced().MatchString(Clean(descriptions)) || feeIsPaid().MatchString(prose)
 	if e.Fees == nil && blank != nil && isPaid {
 		e.Fees = []directory.Fee{{Name: blank[0].Name, ByRule: true, Note: ruleNote}}

@@ -69,7 +69,8 @@ func play(t *testing.T, n int, f func(s *stage)) {
 		open := func(name, addr string, key byte) *transport.Transport {
 			id := directorytest.Identity(key)
 			book.Add(replication.Name(name), addr, id.Public())
-			l, err := transport.New(transport.Config{Name: replication.Name(name), Identity: id, Resolver: book, Conn: net.Listen(addr)})
+			l, err := transport.New(transport.Config{Name: replication.Name(name), Identity: id, Resolver: book,
+				Conn: net.Listen(addr)})
 			if err != nil {
 				t.Fatal(err)
 			}

@@ -171,8 +171,8 @@ func (c *Client) Prove(ctx context.Context, code, lastFour string) (out bool, er
 	return out, err
 }
 
-// Mine returns the tracks of an applicant's dossiers at all offices, newest first, at most directory.MaxMine. An office
-// may name anybody as applicant: what a track says is only certain once its root office has confirmed it.
+// Mine returns the tracks of an applicant's dossiers at all offices, newest first, at most directory.MaxMine. An
+// office may name anybody as applicant: what a track says is only certain once its root office has confirmed it.
 func (c *Client) Mine(ctx context.Context, id directory.AccountID) (out []directory.Track, err error) {
 	err = c.ask(ctx, "mine", OpMine, id, &out)
 	return out, err

@@ -113,7 +113,9 @@ func (e *Editions) await(ctx context.Context, s *transport.Stream, q EditionQues
 }
 
 // awaitChange sends heartbeats until the shelf changes. It is false if the wait has ended before.
-func awaitChange(ctx context.Context, s *transport.Stream, changed <-chan struct{}, end <-chan time.Time) (bool, error) {
+func awaitChange(
+	ctx context.Context, s *transport.Stream, changed <-chan struct{}, end <-chan time.Time,
+) (bool, error) {
 	for {
 		select {
 		case <-changed:
@@ -158,7 +160,8 @@ var ErrBusy = errors.New("it hands out too many editions just now")
 // has none. The other side waits for one as long as is said, at most MaxWait. Coming, unless nil, is called once it
 // begins to come.
 func AskEdition(
-	ctx context.Context, l *transport.Transport, from replication.Name, held edition.Held, wait time.Duration, coming func(),
+	ctx context.Context, l *transport.Transport, from replication.Name, held edition.Held, wait time.Duration,
+	coming func(),
 ) ([]byte, error) {
 	ctx, cancel := context.WithTimeout(ctx, transferTime)
 	defer cancel()

@@ -119,9 +119,10 @@ func TestAnEditionComesOverASlowLine(t *testing.T) {
 			time.Since(begin) > 4*time.Minute {
 			t.Errorf("from a server that stands still %d bytes after %v: %v", len(got), time.Since(begin), err)
 		}
-		server.Handle(EditionProtocol, transport.Known, func(ctx context.Context, from transport.Caller, s *transport.Stream) {
-			NewEditions(tray{nil, make(chan struct{})}, 1).Serve(ctx, from, s)
-		})
+		server.Handle(EditionProtocol, transport.Known,
+			func(ctx context.Context, from transport.Caller, s *transport.Stream) {
+				NewEditions(tray{nil, make(chan struct{})}, 1).Serve(ctx, from, s)
+			})
 		time.AfterFunc(4*time.Second, func() { net.Cut("10.0.0.2:7400") })
 		begin = time.Now()
 		if _, err := AskEdition(t.Context(), node, "dir-1", edition.Held{}, MaxWait*time.Millisecond,
@@ -138,9 +139,10 @@ func TestAllWhoWaitGetTheirWordAtOnce(t *testing.T) {
 		defer server.Close()
 		defer node.Close()
 		editions, heard := NewEditions(tray{nil, make(chan struct{})}, 1), make(chan time.Time)
-		server.Handle(EditionProtocol, transport.Known, func(ctx context.Context, from transport.Caller, s *transport.Stream) {
-			editions.Serve(ctx, from, s)
-		})
+		server.Handle(EditionProtocol, transport.Known,
+			func(ctx context.Context, from transport.Caller, s *transport.Stream) {
+				editions.Serve(ctx, from, s)
+			})
 		for range asksEach {
 			s, err := node.Dial(t.Context(), "dir-1", EditionProtocol)
 			if err != nil || s.Send(EditionQuestion{Wait: MaxWait}) != nil {
@@ -184,9 +186,10 @@ func TestSomeAreServedAtOnce(t *testing.T) {
 		defer node.Close()
 		net.SetWeather(replicationtest.Weather{Latency: 200 * time.Millisecond})
 		one := NewEditions(tray{bytes.Repeat([]byte("x"), 1<<20), make(chan struct{})}, 1)
-		server.Handle(EditionProtocol, transport.Known, func(ctx context.Context, from transport.Caller, s *transport.Stream) {
-			one.Serve(ctx, from, s)
-		})
+		server.Handle(EditionProtocol, transport.Known,
+			func(ctx context.Context, from transport.Caller, s *transport.Stream) {
+				one.Serve(ctx, from, s)
+			})
 		results := make(chan error, 2)
 		for range 2 {
 			go func() {

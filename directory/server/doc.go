@@ -51,7 +51,7 @@
 // # Parcels and backups
 //
 // Each server keeps sealed parcels for offices that are away (package relay). It also keeps the sealed backups of
-// offices whose parent office has no node, and passes on the province's key for backups (package guardian). It can
+// offices whose parent office has no node, and passes on the province's key for backups (package backupserver). It can
 // read neither parcels nor backups.
 //
 // # Members

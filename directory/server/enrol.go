@@ -103,7 +103,9 @@ func (s *enrolService) neverRecovered() error {
 }
 
 // hear takes an application in and judges it. Nothing changes.
-func (s *enrolService) hear(ctx context.Context, from transport.Caller, st *transport.Stream) (a client.Application, err error) {
+func (s *enrolService) hear(
+	ctx context.Context, from transport.Caller, st *transport.Stream,
+) (a client.Application, err error) {
 	var q client.EnrolRequest
 	st.SetDeadline(time.Now().Add(enrolTime))
 	if err := st.Receive(&q, client.MaxEnrol); err != nil {
@@ -117,7 +119,8 @@ func (s *enrolService) hear(ctx context.Context, from transport.Caller, st *tran
 
 // refuse tells the applicant why nothing came of it.
 func (s *enrolService) refuse(from transport.Caller, st *transport.Stream, err error) {
-	securitylog.Write(securitylog.WithOrigin(context.Background(), "", from.Addr), s.log, "enrol", securitylog.Refused, "")
+	securitylog.Write(securitylog.WithOrigin(context.Background(), "", from.Addr), s.log, "enrol", securitylog.Refused,
+		"")
 	s.log.Warn("enrolment refused", "addr", from.Addr, "err", err)
 	st.SetStall(enrolTime)
 	st.Send(client.EnrolResponse{Failure: failure(s.log, client.Request{}, from, err)})
@@ -176,7 +179,9 @@ func (s *enrolService) gift(
 }
 
 // checkApplication checks that the applicant holds the token, the TLS key of the connection and the signing key.
-func (s *enrolService) checkApplication(from transport.Caller, q client.EnrolRequest) (a client.Application, err error) {
+func (s *enrolService) checkApplication(
+	from transport.Caller, q client.EnrolRequest,
+) (a client.Application, err error) {
 	deny := func(format string, v ...any) error { return directory.Errorf("enrol", directory.Denied, format, v...) }
 	if err := cbor.Unmarshal(q.Application.Body, &a); err != nil {
 		return a, err

@@ -38,10 +38,11 @@ func (h stewardAdmin) routes(mux *http.ServeMux) {
 	mux.HandleFunc("GET /machines", query(h.machines))
 	mux.HandleFunc("POST /machines", answer(h.admit))
 	mux.HandleFunc("POST /machines/revoke", answer(h.revoke))
-	mux.HandleFunc("POST /offices/preview", answer(func(ctx context.Context, q admin.OfficeRequest) (admin.OfficeAnswer, error) {
-		q.DryRun = true
-		return h.publicAdmin.changeOffices(ctx, q)
-	}))
+	mux.HandleFunc("POST /offices/preview",
+		answer(func(ctx context.Context, q admin.OfficeRequest) (admin.OfficeAnswer, error) {
+			q.DryRun = true
+			return h.publicAdmin.changeOffices(ctx, q)
+		}))
 }
 
 // list and operations answer newest first.

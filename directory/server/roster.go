@@ -72,7 +72,9 @@ func (r *roster) update(servers []directory.Server, nodes []directory.Node) erro
 	return nil
 }
 
-func (r *roster) add(n *names, name replication.Name, id machinekey.Public, addr string, revoked, retired int64) error {
+func (r *roster) add(
+	n *names, name replication.Name, id machinekey.Public, addr string, revoked, retired int64,
+) error {
 	keys := r.keys[id.ID()]
 	if keys == nil {
 		var err error

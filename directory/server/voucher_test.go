@@ -108,7 +108,8 @@ func (v vouched) afterTheLastUpgrade() {
 		v.t.Fatalf("with both nodes upgraded: %+v", s)
 	}
 	own := server.Publication{Annexes: []directory.Annex{{Name: directory.StrictAnnex, Body: []byte("0")}}}
-	if _, status, _ := askAdmin[server.Published](v.w, "dir-1", http.MethodPost, "/publish", own); status == http.StatusOK {
+	if _, status, _ := askAdmin[server.Published](v.w, "dir-1", http.MethodPost, "/publish",
+		own); status == http.StatusOK {
 		v.t.Error("the switch can be published")
 	}
 }

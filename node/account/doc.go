@@ -12,4 +12,15 @@
 //
 // A passkey or security key whose signature counter has not grown is refused as a copy, unless it has reported that
 // it is synced. Changing a password keeps the passkeys; recovering a lost password removes them.
+//
+// # Packages
+//
+// Begin with the type [Accounts].
+//
+//   - session: sessions, passwords and second factors.
+//   - staff: an admin makes the accounts of colleagues.
+//   - apikey: API keys.
+//   - oidc, sso, techid: OpenID Connect; sign-in by the national identity and for other tools; national account ids.
+//   - signinlog: who has signed in, and who has failed to.
+//   - entrypoint: one address for all offices of a province.
 package account

@@ -93,7 +93,8 @@ func (w *world) machine(name replication.Name) *machine {
 
 func (m *machine) on() {
 	var err error
-	m.link, err = transport.New(transport.Config{Name: m.name, Identity: m.id, Resolver: m.w.book, Conn: m.w.net.Listen(m.addr)})
+	m.link, err = transport.New(transport.Config{Name: m.name, Identity: m.id, Resolver: m.w.book,
+		Conn: m.w.net.Listen(m.addr)})
 	m.w.fatal(err)
 	l := m.link
 	m.off = func() { l.Close() }

@@ -25,7 +25,8 @@ const chunkSize = 64 << 10
 
 // segmentKey makes the key of one segment.
 func segmentKey(stream encrypt.Key, salt [16]byte, number uint64) (k encrypt.Key, err error) {
-	b, err := hkdf.Key(sha256.New, stream[:], salt[:], fmt.Sprintf("motcua backup segment v1\n%d", number), encrypt.KeySize)
+	b, err := hkdf.Key(sha256.New, stream[:], salt[:], fmt.Sprintf("motcua backup segment v1\n%d", number),
+		encrypt.KeySize)
 	if err != nil {
 		return k, err
 	}

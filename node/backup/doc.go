@@ -56,4 +56,13 @@
 // A restore names the expected backup targets that do not answer: servers, stores, offices above and the chosen one.
 // Any other node has 15 seconds to answer, and its silence is not reported. A folder that is rolled back to before a
 // move uses the former target. The chosen one tells it that it is an old copy only when the move begins again.
+//
+// # Packages
+//
+// Begin with stream.go. The other side, which stores backups, is [motcua/replication/backupserver].
+//
+//   - recovery: fetches what an office has lost.
+//   - restorecheck: the monthly restore test.
+//   - scrub: finds and repairs damage on the disk.
+//   - settingscopy: puts the files of settings into the backup.
 package backup

@@ -375,7 +375,9 @@ func (p *purge) order(ctx context.Context, name replication.Name, o backupserver
 
 // ask sends an order. A machine that the province has taken out of service is not waited for: it holds nothing that
 // can be reached.
-func (p *purge) ask(ctx context.Context, name replication.Name, o backupserver.Order) (h backupserver.Holding, err error) {
+func (p *purge) ask(
+	ctx context.Context, name replication.Name, o backupserver.Order,
+) (h backupserver.Holding, err error) {
 	if name == p.s.cfg.Self && p.s.cfg.Local != nil {
 		return p.s.cfg.Local.Obey(ctx, name, o)
 	}

@@ -69,7 +69,9 @@ func (s *Streamer) noteLater(ctx context.Context, c *backupserver.Session, st st
 	}
 
 	l := laterStream{Guardian: st.Guardian, Head: head, Base: st.Head, Until: st.Until, Rewrites: st.Rewrites}
-	l.Earlier = slices.DeleteFunc(slices.Clone(heads), func(h backupserver.Head) bool { return h == head || !st.forgot(h) })
+	l.Earlier = slices.DeleteFunc(slices.Clone(heads), func(h backupserver.Head) bool {
+		return h == head || !st.forgot(h)
+	})
 	if l.Place, err = s.cfg.Store.Place(); err != nil {
 		return err
 	}
@@ -177,7 +179,9 @@ func (s *Streamer) take(ctx context.Context, l laterStream, by Taker) error {
 var errGone = errors.New("the backup target does not have it any more, or another machine has made it")
 
 // takeFrom returns the streams of which the store has everything afterwards.
-func (r *recall) takeFrom(ctx context.Context, from Source, l laterStream, by Taker) (_ []backupserver.Head, err error) {
+func (r *recall) takeFrom(
+	ctx context.Context, from Source, l laterStream, by Taker,
+) (_ []backupserver.Head, err error) {
 	later := Later{Fetch: func(wanted func(digest.Digest) bool) error { return r.documents(ctx, from, wanted) }}
 	if later.Store, err = r.stage(ctx, from, l.Head, "store", by.Options); err != nil {
 		return nil, err

@@ -277,7 +277,8 @@ func TestADamagedStreamInAStoreIsCutBackForAllServers(t *testing.T) {
 		w.through(second)
 		go job.Run(t.Context(), nil, second.stores.Jobs()...)
 		c := o.session()
-		c.Read(backupserver.Place{Stream: o.order(backupserver.Order{}).Heads[0].Stream}) // its failure has the stream checked
+		// Its failure has the stream checked.
+		c.Read(backupserver.Place{Stream: o.order(backupserver.Order{}).Heads[0].Stream})
 		c.Close()
 		time.Sleep(time.Minute)
 

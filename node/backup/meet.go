@@ -56,7 +56,9 @@ func (s *Streamer) meet(ctx context.Context, st *state) (*backupserver.Session, 
 }
 
 // recognise finds out whether the guardian has records that this folder does not remember.
-func (s *Streamer) recognise(ctx context.Context, c *backupserver.Session, st *state, heads []backupserver.Head) error {
+func (s *Streamer) recognise(
+	ctx context.Context, c *backupserver.Session, st *state, heads []backupserver.Head,
+) error {
 	if s.present != nil {
 		return s.present.recognised(heads)
 	}
@@ -132,7 +134,8 @@ func (s *Streamer) dial(ctx context.Context, st *state) (*backupserver.Session, 
 	var errs []error
 	for _, n := range names {
 		c, err := s.route().Dial(ctx, n)
-		if (errors.Is(err, transport.ErrRevoked) || errors.Is(err, replication.ErrUnknown)) && len(names) == 1 && s.patient() {
+		if (errors.Is(err, transport.ErrRevoked) || errors.Is(err, replication.ErrUnknown)) && len(names) == 1 &&
+			s.patient() {
 			s.losePatience() // it will not come back
 			return s.dial(ctx, st)
 		}

@@ -152,7 +152,9 @@ func (r *recall) hangUp() {
 	}
 }
 
-func (r *recall) search(ctx context.Context, h backupserver.Head, each func(io.Reader) error, enough func() bool) error {
+func (r *recall) search(
+	ctx context.Context, h backupserver.Head, each func(io.Reader) error, enough func() bool,
+) error {
 	if err := r.connect(ctx); err != nil {
 		return err
 	}
@@ -215,7 +217,9 @@ func (r *recall) segments(ctx context.Context, h backupserver.Head) (out []backu
 }
 
 // read fetches a segment and opens it on the way: nothing of it is written to the disk.
-func (r *recall) read(ctx context.Context, stream encrypt.Key, seg backupserver.Segment, each func(io.Reader) error) error {
+func (r *recall) read(
+	ctx context.Context, stream encrypt.Key, seg backupserver.Segment, each func(io.Reader) error,
+) error {
 	key, err := segmentKey(stream, seg.Salt, seg.Number)
 	if err != nil {
 		return err

@@ -87,7 +87,9 @@ func (r *Replayer) ask(ctx context.Context, s *Streamer, st state) error {
 }
 
 // laterHead returns the newest backup and its key, if this folder is to replay it. Otherwise the number is 0.
-func (s *Streamer) laterHead(c *backupserver.Session, st state, heads []backupserver.Head) (backupserver.Head, encrypt.Key, error) {
+func (s *Streamer) laterHead(
+	c *backupserver.Session, st state, heads []backupserver.Head,
+) (backupserver.Head, encrypt.Key, error) {
 	newest, err := Source{}.chooseAmong(c, heads)
 	restored := st.Start == nil && len(st.Lineage.Left) > 0 // or moved, or taken over
 	deliberate := restored || newest.Made <= s.cfg.RolledBack.Unix()

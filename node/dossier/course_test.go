@@ -29,13 +29,15 @@ func init() {
 	sampleBodies[action.DutySettled] = DutySettled{DutyPaid, "0012", files, "tax", 9, 1}
 	sampleBodies[action.Progressed] = Progressed{one, two, 3, progress, opinion, 9, 8, 1}
 	sampleBodies[action.PartReturned] = PartReturned{"birth", AtDesk, "Mẹ nhận"}
-	sampleBodies[action.Registered] = Registered{"birth", "Hộ tịch", "125", "01/2026", "2026-12-01", files[0], "Bản chính"}
+	sampleBodies[action.Registered] = Registered{"birth", "Hộ tịch", "125", "01/2026", "2026-12-01", files[0],
+		"Bản chính"}
 	document := files[0]
 	document.Requirement = MemoSigned
 	sampleBodies[action.MemoIssued] = Memo{"H32", "decide", opinion, []Attachment{document}, "Điều 1."}
 	sampleBodies[action.MemoReturned] = memoReturned{"Chưa rõ vốn"}
 	sampleBodies[action.PaperArrived] = paperArrived{"H32.01", "Nhận trực tiếp", "Lê Thị Lan"}
-	for _, kind := range []action.Kind{action.Mailed, action.Delivered, action.Undelivered, action.Lost, action.StillMailed} {
+	for _, kind := range []action.Kind{action.Mailed, action.Delivered, action.Undelivered, action.Lost,
+		action.StillMailed} {
 		sampleBodies[kind] = mailed{Item: "EB123456789VN"}
 	}
 	scan := files[0]

@@ -109,7 +109,8 @@ func TestASubmissionIsDecidedOnce(t *testing.T) {
 		"entered twice":                {taken, next(taken, moi, action.Submitted, Submitted{taken.sub})},
 		"a step before it is accepted": {taken, next(taken, moi, action.StepDone, StepDone{Step: "check"})},
 		"accepted by who handed it over": {
-			taken, next(taken, xa, action.Accepted, Accepted{Code: NewCode(xa, "2026-11-25", 2), Submission: taken.sub, Due: 1}),
+			taken, next(taken, xa, action.Accepted,
+				Accepted{Code: NewCode(xa, "2026-11-25", 2), Submission: taken.sub, Due: 1}),
 		},
 		"received as if it were a request":   {taken, next(taken, moi, action.Received, Received{})},
 		"accepted in the place of the start": {straight, next(straight, xa, action.Accepted, acceptance)},
@@ -184,9 +185,10 @@ func TestNoOtherChangeOfOffice(t *testing.T) {
 		"the former office goes on":                   {handed, after(handed, xa, action.StepDone, StepDone{Step: "check"})},
 		"the former office takes it back":             {handed, after(handed, xa, action.Taken, Taken{From: xa})},
 		"the former office hands it to somebody else": {handed, after(handed, xa, action.HandedOver, over)},
-		"the successor goes on without taking":        {handed, after(handed, moi, action.StepDone, StepDone{Step: "check"})},
-		"the former office goes on after the taking":  {taken, after(taken, xa, action.StepDone, StepDone{Step: "check"})},
-		"it is taken twice":                           {taken, after(taken, moi, action.Taken, Taken{From: xa})},
+		"the successor goes on without taking": {handed,
+			after(handed, moi, action.StepDone, StepDone{Step: "check"})},
+		"the former office goes on after the taking": {taken, after(taken, xa, action.StepDone, StepDone{Step: "check"})},
+		"it is taken twice":                          {taken, after(taken, moi, action.Taken, Taken{From: xa})},
 	} {
 		if _, err := Apply(c.s.root, c.e); !errors.Is(err, ErrChain) {
 			t.Errorf("%s: folded: %v", what, err)

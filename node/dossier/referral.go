@@ -105,8 +105,8 @@ func (p Plan) OutsideAct(s State) action.Kind {
 	return action.Referred
 }
 
-// Refer records a letter to an outside body. K is action.Referred, or action.DutyAsked, which stops the clock. The letter
-// is for the step at hand if that calls for it.
+// Refer records a letter to an outside body. K is action.Referred, or action.DutyAsked, which stops the clock. The
+// letter is for the step at hand if that calls for it.
 func Refer(k action.Kind, s State, pl Plan, a Act, q Question) (Event, error) {
 	if r := cmp.Or(permit(k, s, pl, a), q.refused(a)); r != nil {
 		return Event{}, r

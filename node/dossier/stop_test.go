@@ -5,7 +5,7 @@ import (
 	"motcua/node/dossier/action"
 )
 
-// The stories of these acts are in packages ending and delivery.
+// The stories of these acts are in packages termination and delivery.
 func init() {
 	sampleBodies[action.StopAsked] = Stopped{Cause: Withdrawn, Reason: "a", By: "b"}
 	sampleBodies[action.CalledOff] = Stopped{Cause: Moot, Reason: "a"}

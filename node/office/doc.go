@@ -40,4 +40,13 @@
 // offices that have copies. Nothing is appended to a chain that is known to be longer elsewhere. But an act waits only
 // some seconds for that news, and not at all offline. If the news comes too late, the act makes a fork. Both sides
 // keep and show the fork, and nobody repairs it.
+//
+// # Packages
+//
+// Begin with acts.go for a use case, and with wiring.go for how services get each other.
+//
+//   - services: lists the services that this package does not call.
+//   - console: the province's administration: drafts of changes to catalogue, offices and calendar.
+//   - config: the settings for mail, SMS and limits.
+//   - signout: tells other offices that a citizen has signed out.
 package office

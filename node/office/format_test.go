@@ -69,7 +69,8 @@ func formats(t testing.TB) (out []golden.Format) {
 		Applicant: dossier.Applicant{Name: "Ánh"}, Answers: []byte("{}"),
 		Submitted: 1, Accepted: 2, Due: 3, Decided: 4, Returned: 5, Outcome: 1, Reason: "r",
 		Papers: []overview.File{file}, Results: []overview.File{file},
-		Steps: []overview.Step{{Office: overview.Ref{Code: xa}, State: overview.StepDone, At: 1, By: "b", Note: "n", For: ""}},
+		Steps: []overview.Step{{Office: overview.Ref{Code: xa}, State: overview.StepDone, At: 1, By: "b", Note: "n",
+			For: ""}},
 		History: []overview.Event{{
 			At: 1, Office: overview.Ref{Code: xa}, Actor: "b", Role: "desk", Kind: 4, StepID: "check", Note: "n",
 			Outcome: 1, To: overview.Ref{Code: huyen}, Due: 2, Method: "desk", Child: true,

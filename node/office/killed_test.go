@@ -195,7 +195,8 @@ func beOffice(t *testing.T, dir string, c directory.OfficeCode) {
 	must(t, err)
 	conn, err := net.ListenPacket("udp", self.Addr)
 	must(t, err)
-	l, err := transport.New(transport.Config{Name: replication.Name(c), Identity: n.Identity, Resolver: p.Book, Conn: conn})
+	l, err := transport.New(transport.Config{Name: replication.Name(c), Identity: n.Identity, Resolver: p.Book,
+		Conn: conn})
 	must(t, err)
 	post := transfer.New(transfer.Config{
 		Self: replication.Name(c), Identity: n.Identity, Link: l, Spool: n.Spool, Outbox: n.Post.Outbox(),

@@ -43,7 +43,8 @@ func reportable(ctx context.Context, k Releases, h ledger.Held, kind action.Kind
 		if to := h.Root.Answers(); asks && to != h.State.Office && progress.IsOlder(ctx, asker, to) {
 			return notUpgraded("older.asker")
 		}
-	case action.Consulted, action.Referred, action.DutyAsked, action.Remarked, action.StepUndone, action.DecisionUndone, action.Interrupted,
+	case action.Consulted, action.Referred, action.DutyAsked, action.Remarked, action.StepUndone, action.DecisionUndone,
+		action.Interrupted,
 		action.Registered, action.MemoIssued, action.MemoReturned:
 		if h.State.IsChild && k.NeedsUpgrade(ctx, h.Root.Answers()) {
 			return notUpgraded("older.asker")

@@ -27,7 +27,8 @@ func (ac *Acts) paperAt(held *ledger.Held, event dossier.Event) (string, error) 
 		return "", nil
 	case event.Kind == action.Noted && !concluded:
 		return "", nil
-	case event.Kind == action.Noted && held.State.PaperAt == "": // an office that has reported earlier may have signed one
+	case event.Kind == action.Noted && held.State.PaperAt == "":
+		// An office that has reported earlier may have signed one.
 		stored, err := chainsBelow(ac.Post, held.State)
 		return signerOnPaper(slices.Concat(held.Brought, stored), &next), err
 	case event.Kind == action.AmendmentNoted && !concluded && held.State.PaperAt == "":

@@ -9,4 +9,13 @@
 //   - [Reporter] makes the day's summary for the tax office, and keeps it until that has answered.
 //   - [Cash] closes a cashier's day. Closing and taking over are signed by the node and entered in its log.
 //   - [Books] reads all that for this office or a former one. An [Extract] stands in for a destroyed dossier.
+//
+// # Packages
+//
+// Begin with the type [Service]. Online payment is in [motcua/node/integration/national/checkout].
+//
+//   - receipt: electronic receipts, their providers, and the tax office.
+//   - reconcile: matches incoming transfers with fees.
+//   - bankfeed, statement: a bank's notices, and its statements.
+//   - unpaid: withholds a result while its fee is owed.
 package payment

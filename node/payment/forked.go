@@ -121,7 +121,9 @@ func (b Books) withForked(t *store.Tx, x Extract) Extract {
 
 // forkedPayment returns the payment that only a backup had, if a tender names its receipt. Else it is zero.
 // An officer may record no other payment while the bill has room for that one: it would be collected twice.
-func (tl *Service) forkedPayment(s dossier.State, left uint64, in dossier.Paid, a dossier.Act) (dossier.Payment, error) {
+func (tl *Service) forkedPayment(
+	s dossier.State, left uint64, in dossier.Paid, a dossier.Act,
+) (dossier.Payment, error) {
 	var found, waiting dossier.Payment
 	var receipt string
 	err := tl.Store.View(func(t *store.Tx) error {

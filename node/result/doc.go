@@ -13,4 +13,15 @@
 //
 // A node asks the issuing office for recalls at each check, and all offices every six hours. A key file and the
 // offline checker miss a recall by that office's successor.
+//
+// # Packages
+//
+// Begin with approval.
+//
+//   - approval, handsign: from the specialist's draft to the signature, digital or by pen.
+//   - outgoing, registry: numbers of outgoing documents, and entries in ministries' registers.
+//   - printing: slips, letters and registers.
+//   - delivery: return at a desk, by post or electronically.
+//   - certification: certified copies, signatures and contracts; their books; stop notices on land.
+//   - proof: exports the evidence of a dossier.
 package result

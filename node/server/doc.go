@@ -39,4 +39,13 @@
 // # Limits
 //
 // It knows no rule of any dossier, and reads no flags.
+//
+// # Packages
+//
+// Begin with the type [Server].
+//
+//   - handler: joins pages and API.
+//   - https: certificates.
+//   - update: software updates, and their rollback.
+//   - standby: a second machine, failover and moves.
 package server

@@ -58,7 +58,9 @@ func pulseOfDrills(n *parts, p *health.Pulse) error {
 }
 
 // VerifyRestore opens a fetched backup into a scratch folder and examines it. FinishRestore can follow.
-func VerifyRestore(ctx context.Context, dir string, answer []byte, o store.Options) (r restorecheck.Report, err error) {
+func VerifyRestore(
+	ctx context.Context, dir string, answer []byte, o store.Options,
+) (r restorecheck.Report, err error) {
 	r.At = time.Now()
 	err = withOpening(dir, o, func(into backup.Opening, known *replica.Replica) (err error) {
 		scratch := filepath.Join(dir, drillFolder)

@@ -84,11 +84,12 @@ func entrances(n *Server, pages http.Handler) map[net.Listener]http.Handler {
 	switch h := n.cfg.HTTPS; {
 	case n.https != nil:
 		passage := https.NewPassage()
-		n.link.Handle(provision.PagesProtocol, transport.Known, func(ctx context.Context, from transport.Caller, s *transport.Stream) {
-			if slices.Contains(n.servers(), from.Peer.Name) {
-				passage.Take(ctx, s)
-			}
-		})
+		n.link.Handle(provision.PagesProtocol, transport.Known,
+			func(ctx context.Context, from transport.Caller, s *transport.Stream) {
+				if slices.Contains(n.servers(), from.Peer.Name) {
+					passage.Take(ctx, s)
+				}
+			})
 		all[n.https.Listener(passage)], all[h.Redirect] = pages, n.https.Redirect(n.enrolment.Portal)
 		if h.TLS != nil {
 			all[n.https.Listener(h.TLS)] = n.https.RedirectAliases(n.enrolment.Portal, pages)

@@ -24,7 +24,8 @@ type ReceiptChange struct {
 	Provider *einvoice.Settings `json:"provider,omitempty"`
 }
 
-// IssuerChange has the fields of an [motcua/node/payment/receipt.Issuer]. At first, name and address are those of the office.
+// IssuerChange has the fields of an [motcua/node/payment/receipt.Issuer]. At first, name and address are those of the
+// office.
 type IssuerChange struct {
 	Name    string  `json:"name,omitempty"`
 	TaxCode string  `json:"tax_code,omitempty"`
@@ -135,7 +136,8 @@ func (st *sendSettings) changeIssuer(ctx context.Context, in IssuerChange, provi
 	p.Name, p.Address = cmp.Or(input.Line(in.Name), p.Name), cmp.Or(input.Line(in.Address), p.Address)
 	p.TaxCode, is.Letters = cmp.Or(in.TaxCode, p.TaxCode), cmp.Or(strings.ToUpper(in.Letters), is.Letters)
 	is.First, is.Last = cmp.Or(in.First, is.First), cmp.Or(in.Last, is.Last)
-	err = st.office.Till.SetUpAs(ctx, "motcua node receipts", payment.Change{Issuer: is, Used: in.Used, Provider: provider})
+	err = st.office.Till.SetUpAs(ctx, "motcua node receipts",
+		payment.Change{Issuer: is, Used: in.Used, Provider: provider})
 	if wrong, ok := errors.AsType[form.Problems](err); ok {
 		return fmt.Errorf("receipts: --%s is missing or wrong; motcua node receipts --help says what it takes",
 			strings.ReplaceAll(wrong[0].Field, "_", "-"))

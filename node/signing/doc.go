@@ -33,4 +33,11 @@
 // SignApproved, SignFiles and the field uploadfile follow VietOpenCPS/opencps-v2, nguyentvtk/eSign.Files and other
 // projects on GitHub. The error codes are unknown, so the page shows the program's own message. That it signs by an
 // incremental update is inferred from 11 documents that the Government has published.
+//
+// # Packages
+//
+// Begin with the type [Keys]. Signatures inside a PDF are in [motcua/node/document/pades].
+//
+//   - signer: the signing program, and its hardware tokens.
+//   - remotesign: services that sign after a confirmation on a phone.
 package signing

@@ -12,8 +12,8 @@ import (
 	"golang.org/x/crypto/ocsp"
 )
 
-// Package ocsp takes the first enclosed certificate for the signer's, and knows no RSA-PSS. So it gets an answer
-// without certificates, and the signature is checked here.
+// The library x/crypto/ocsp takes the first enclosed certificate for the signer's, and knows no RSA-PSS. So it gets an
+// answer without certificates, and the signature is checked here.
 
 // envelope is OCSPResponse of RFC 6960, 4.2.1.
 type envelope struct {

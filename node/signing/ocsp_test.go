@@ -35,11 +35,14 @@ func TestOnlyTheIssuersPresentWordCounts(t *testing.T) {
 			"an old answer":     {proper, 25 * time.Hour, ErrOCSPAnswer},
 			"a future answer":   {proper, -time.Hour, ErrOCSPAnswer},
 			"another authority": {signmock.NewResponder(other), 0, ErrOCSPAnswer},
-			"a subscriber":      {signmock.NewResponder(ca, func(c *x509.Certificate) { c.ExtKeyUsage = nil }), 0, ErrOCSPAnswer},
-			"an ended one":      {signmock.NewResponder(ca, func(c *x509.Certificate) { c.NotAfter = since }), 0, ErrOCSPAnswer},
+			"a subscriber": {signmock.NewResponder(ca, func(c *x509.Certificate) { c.ExtKeyUsage = nil }), 0,
+				ErrOCSPAnswer},
+			"an ended one": {signmock.NewResponder(ca, func(c *x509.Certificate) { c.NotAfter = since }), 0,
+				ErrOCSPAnswer},
 		} {
 			c.responder.Revoke(key, since)
-			a, err := AskOCSP(t.Context(), signmock.Transport{Handler: c.responder}, key.Chain[0], ca.Root, time.Now().Add(c.later))
+			a, err := AskOCSP(t.Context(), signmock.Transport{Handler: c.responder}, key.Chain[0], ca.Root,
+				time.Now().Add(c.later))
 			if !errors.Is(err, c.want) || a.Revoked.Equal(since) != (c.want == nil) {
 				t.Errorf("%s: %v, %v", name, a, err)
 			}

@@ -51,4 +51,20 @@
 //	sound         a large store knows of no damage: its tables are checked after the next start
 //	damaged/      files as they were found, for technicians
 //	ballast       room for a start on a full disk
+//
+// # Packages
+//
+// Begin with ledger for dossiers, and with module to add a table.
+//
+//   - ledger: reads and changes dossiers, and keeps the access log.
+//   - blob, quota: encrypted files, and how much applicants may upload.
+//   - env: what all services of an office share.
+//   - module, lifecycle, retention: how a service declares itself; what becomes of its rows; how long they are kept.
+//   - peer, message: questions to other offices, and the content of transfers.
+//   - numbering: serial numbers.
+//   - procedures: the versions of procedures that the office keeps.
+//   - party, match, mention: whom a dossier is about; names as typed; ids within stored values.
+//   - consistency, countersign, longread: checks of the self-audit; the trail of changed fees; reads of all records.
+//   - custody: who keeps the books of a closed office.
+//   - damage, tombstone: what is lost, and the bans that survive a loss.
 package store

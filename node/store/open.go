@@ -184,7 +184,8 @@ func openLocked(dir string, o Options) (*Store, error) {
 	}
 	s := &Store{
 		dir: dir, options: o,
-		engine:   &engine{failure: badgerfiles.NewFailure(dir), files: badgerfiles.Tables{Dir: dir, Secret: secret, Log: o.Log}},
+		engine: &engine{failure: badgerfiles.NewFailure(dir),
+			files: badgerfiles.Tables{Dir: dir, Secret: secret, Log: o.Log}},
 		suspects: &suspects{all: map[Subject]bool{}, wake: make(chan struct{}, 1)},
 		jobs:     make(chan *job), closing: make(chan struct{}), stopped: make(chan struct{}),
 		attempts: make(map[digest.Digest]Attempt), feed: newFeedRun(), depositsDue: make(chan struct{}, 1),

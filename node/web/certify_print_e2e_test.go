@@ -114,7 +114,8 @@ func TestAYearIsPrintedForBinding(t *testing.T) {
 	p, b := certifying(t)
 	books := p.nodes[commune].Certification
 	for _, book := range []certentry.Book{certentry.Copies, certentry.Signatures} {
-		must(t, books.GoOn(t.Context(), p.Accounts["lan"], certification.GoOn{Series: books.Current(book), Last: 70, Volume: 2}))
+		must(t, books.GoOn(t.Context(), p.Accounts["lan"],
+			certification.GoOn{Series: books.Current(book), Last: 70, Volume: 2}))
 	}
 	b.enter(copiesAndSignature...).enter()
 	const at = certifyPath + "/books/2026-copies"

@@ -24,7 +24,8 @@ func TestATitleNamesTablesInWords(t *testing.T) {
 
 func TestAWarningNamesTablesInWords(t *testing.T) {
 	f := catalogue.Finding{Code: catalogue.FormInUse, Args: []string{"result_1_001776, marks", "Tên", "Name"}}
-	if got := consolepages.FindingWords(i18n.EN, f); !strings.Contains(got, "“Result template of 1.001776; Marks to check”") {
+	if got := consolepages.FindingWords(i18n.EN, f); !strings.Contains(got,
+		"“Result template of 1.001776; Marks to check”") {
 		t.Errorf("warning = %q", got)
 	}
 }

@@ -53,7 +53,8 @@ func newCopyWard(t *testing.T) *copyWard {
 	w.node.makeReceipts()
 	w.clerk, w.chair = w.node.officer(t, "xa"), w.node.officer(t, "vinh")
 	books := w.node.Certification
-	must(t, books.GoOn(t.Context(), p.Accounts["xa"], certification.GoOn{Series: books.Current(certentry.Copies), Last: 124}))
+	must(t, books.GoOn(t.Context(), p.Accounts["xa"],
+		certification.GoOn{Series: books.Current(certentry.Copies), Last: 124}))
 	return w
 }
 

@@ -129,7 +129,8 @@ func TestAFeeIsPaidThroughThePages(t *testing.T) {
 	land := p.Accounts["dat"]
 	land.Grants = []directory.Grant{{Office: commune, Role: directory.DeskOfficer, Fields: []string{"land"}}}
 	p.putAccount(land)
-	part, err := spreadsheet.ReadXLSX("x.xlsx", []byte(p.nodes[commune].officer(t, "dat").get("/vi/desk/takings/table").body))
+	part, err := spreadsheet.ReadXLSX("x.xlsx",
+		[]byte(p.nodes[commune].officer(t, "dat").get("/vi/desk/takings/table").body))
 	if err != nil || len(part.Sheets[0].Rows) != 2 ||
 		!strings.Contains(strings.Join(part.Sheets[0].Rows[1], ""), "Chỉ gồm hồ sơ") {
 		t.Errorf("the table of somebody who does not see all: %+v %v", part, err)

@@ -26,10 +26,11 @@ import (
 // movesIn moves a dossier into the commune. It was accepted 11 days ago, and since is when it came to its step.
 func (p *province) movesIn(code string, due, since time.Time) digest.Digest {
 	n := p.nodes[commune]
-	codes, err := n.Mover.Move(p.t.Context(), migrate.Order{System: "Một cửa cũ", By: "Thử", Dossiers: []*migrate.Dossier{{
-		Code: code, Procedure: funeral, Applicant: dossier.Applicant{Name: "Võ Văn Minh"}, Status: "processing",
-		Accepted: p.clock().AddDate(0, 0, -11), Due: due, Since: since,
-	}}})
+	codes, err := n.Mover.Move(p.t.Context(),
+		migrate.Order{System: "Một cửa cũ", By: "Thử", Dossiers: []*migrate.Dossier{{
+			Code: code, Procedure: funeral, Applicant: dossier.Applicant{Name: "Võ Văn Minh"}, Status: "processing",
+			Accepted: p.clock().AddDate(0, 0, -11), Due: due, Since: since,
+		}}})
 	must(p.t, err)
 	row, err := n.Ledger.RowByCode("test", codes[code], func(store.Row) bool { return true })
 	must(p.t, err)

@@ -367,7 +367,8 @@ func (w *fullProvince) useHall() {
 }
 
 func (w *fullProvince) report() {
-	w.clerk.get(quartersReport).fill(reportForm, "do", "sign", "role", "Chủ tịch", "pin", trustmock.PIN).sees("Báo cáo đã ký")
+	w.clerk.get(quartersReport).fill(reportForm, "do", "sign", "role", "Chủ tịch", "pin",
+		trustmock.PIN).sees("Báo cáo đã ký")
 	w.expect("reports/signed", deskPage(strings.TrimPrefix(reportForm, "/desk")), "/BC-UBND")
 	w.clerk.get("/vi/desk/registers/book").fill("/book", "to", "30/11/2026").sees()
 	w.clerk.get("/vi/desk/registers/hand-over").fill("/hand-over", "taker", "Phòng Kinh tế", "codes", firstCode).sees()

@@ -344,7 +344,8 @@ func (d *badDay) hasOneReport(result string) {
 	h := all[badDayCode]
 	d.equal("dossiers at the Portal", len(all), 1)
 	d.equal("the applicant", []any{h.Applicant, h.Identity, h.Verified, h.Numbers, h.Phone},
-		[]any{ownerName, identitymock.TechID(badDayNumber), 1, []national.Number{{Kind: "1", Value: badDayNumber}}, badDayPhone})
+		[]any{ownerName, identitymock.TechID(badDayNumber), 1, []national.Number{{Kind: "1", Value: badDayNumber}},
+			badDayPhone})
 	d.equal("the dossier", []any{h.Procedure, h.State, h.PaidOnline}, []any{confirmation, national.Done, 1})
 	d.equal("its days", []any{h.Accepted[:8], h.Due[:8], h.Settled[:8]}, "[20261125 20261130 20261125]")
 	fee := national.Fee{Name: badDayFee, Amount: "8000", Kind: "1", Code: "2"} // the code is the mock's catalogue's

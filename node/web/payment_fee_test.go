@@ -21,7 +21,8 @@ func TestCashiersOfOneNameCloseTheDayApart(t *testing.T) {
 		return payment.Taking{Means: dossier.Cash, Sum: sum, By: "Nguyễn Thị Lan", Cashier: account}
 	}
 	var got []string
-	for _, r := range paymentpages.SumRows(c.Lang, []payment.Taking{lan("1", 10_000), lan("2", 20_000), lan("1", 5000)})[3:] {
+	for _, r := range paymentpages.SumRows(c.Lang,
+		[]payment.Taking{lan("1", 10_000), lan("2", 20_000), lan("1", 5000)})[3:] {
 		got = append(got, r.Value)
 	}
 	if len(got) != 2 || got[0] != i18n.VI.Money(15_000) || got[1] != i18n.VI.Money(20_000) {

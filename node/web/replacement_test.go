@@ -221,7 +221,8 @@ func TestASuccessorReplacesFromWhatWasTypedAndHandsOver(t *testing.T) {
 func TestARecordsClerkIssuesADirectDecisionAndANoticeIsReplaced(t *testing.T) {
 	t.Parallel()
 	_, b, paths := newProvince(t).atDistrict(t, 2)
-	b.get(paths[1]+"/decide").fill("/decide", "outcome", "rejected", "reason", "Đã nhận hỗ trợ", "pin", trustmock.PIN).sees()
+	b.get(paths[1]+"/decide").fill("/decide", "outcome", "rejected", "reason", "Đã nhận hỗ trợ", "pin",
+		trustmock.PIN).sees()
 	b.get(bookPage+"/settings").fill("/settings", "sign", "UBND", "clerk-huyen", "true")
 	b.get(paths[0]+"/decide").previews("/decide", funeralFields[2:]...).
 		fill("/decide", "outcome", "approved", "pin", trustmock.PIN)

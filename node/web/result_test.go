@@ -20,7 +20,8 @@ func (p *province) signing(t *testing.T) *trustmock.Authority {
 	for _, n := range p.nodes {
 		n.Signing.TrustIn(roots)
 	}
-	own, seal := ca.Issue("Người ký", trustmock.ECDSA()).Slot("id-huyen"), ca.Issue("UBND", trustmock.ECDSA()).Slot(signer.Office)
+	own, seal := ca.Issue("Người ký", trustmock.ECDSA()).Slot("id-huyen"), ca.Issue("UBND",
+		trustmock.ECDSA()).Slot(signer.Office)
 	own.Title, own.Picture, seal.Picture = "TM. ỦY BAN NHÂN DÂN\nCHỦ TỊCH", trustmock.Hand(), sealPicture()
 	p.nodes[district].Signing.Connect(ca.Program(own, seal))
 	return ca

@@ -132,7 +132,8 @@ func TestAPINThatStandsBehindTheFileSigns(t *testing.T) {
 		t.Fatalf("behind the file = %v, want the PIN", f.afterFile)
 	}
 	file := officetest.MustOf(layout.PDF(layout.Sheet{Title: "01/QĐ-UBND Nguyễn Văn Hải"}, layout.A4))
-	b.attach(f, "qd.pdf", file, "outcome", "approved", "number", "01/QĐ-UBND", "pin", trustmock.PIN).sees("Chữ ký số hợp lệ")
+	b.attach(f, "qd.pdf", file, "outcome", "approved", "number", "01/QĐ-UBND", "pin",
+		trustmock.PIN).sees("Chữ ký số hợp lệ")
 }
 
 func TestAnotherMaritalStatusThanInTheFormWarns(t *testing.T) {

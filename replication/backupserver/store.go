@@ -44,7 +44,9 @@ type Route struct {
 
 type opener func(ctx context.Context, to replication.Name, protocol string) (*transport.Stream, error)
 
-func (r Route) open(ctx context.Context, to replication.Name, protocol string, open opener) (*transport.Stream, error) {
+func (r Route) open(
+	ctx context.Context, to replication.Name, protocol string, open opener,
+) (*transport.Stream, error) {
 	if !IsStore(to) {
 		return open(ctx, to, protocol)
 	}

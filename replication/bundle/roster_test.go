@@ -53,7 +53,8 @@ func TestARosterOpensOnlyAtItsOfficeAndUnderItsWritersKey(t *testing.T) {
 	if !errors.Is(err, signed.ErrSignature) {
 		t.Errorf("under another writer's key: %v, want %v", err, signed.ErrSignature)
 	}
-	if err := OpenRoster(b.roster, server.Sign.Public(), machinekey.NewRing(other), &got); !errors.Is(err, encrypt.ErrOpen) {
+	if err := OpenRoster(b.roster, server.Sign.Public(), machinekey.NewRing(other), &got); !errors.Is(err,
+		encrypt.ErrOpen) {
 		t.Errorf("at another office: %v, want %v", err, encrypt.ErrOpen)
 	}
 	rotated := machinekey.NewRing(other, office)

@@ -34,7 +34,8 @@ func (p *province) liar(name replication.Name, lie func(*machine, replication.Pa
 	p.t.Helper()
 	m := p.machine(name)
 	var err error
-	m.link, err = transport.New(transport.Config{Name: m.name, Identity: m.id, Resolver: p.book, Conn: p.net.Listen(m.addr)})
+	m.link, err = transport.New(transport.Config{Name: m.name, Identity: m.id, Resolver: p.book,
+		Conn: p.net.Listen(m.addr)})
 	if err != nil {
 		p.t.Fatal(err)
 	}

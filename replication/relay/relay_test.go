@@ -108,7 +108,8 @@ func (p *province) relay(name replication.Name, q relay.Quota) *machine {
 func (m *machine) start() {
 	m.p.t.Helper()
 	var err error
-	m.link, err = transport.New(transport.Config{Name: m.name, Identity: m.id, Resolver: m.p.book, Conn: m.p.net.Listen(m.addr)})
+	m.link, err = transport.New(transport.Config{Name: m.name, Identity: m.id, Resolver: m.p.book,
+		Conn: m.p.net.Listen(m.addr)})
 	if err != nil {
 		m.p.t.Fatal(err)
 	}

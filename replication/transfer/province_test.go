@@ -265,18 +265,19 @@ func in(t *testing.T, f func(t *testing.T, p *province)) {
 
 // liar is a peer that answers offers as a test says.
 func (p *province) liar(o *office, lie func(replication.Parcel) signed.Record) {
-	o.link.Handle(replication.TransferProtocol, transport.Known, func(_ context.Context, _ transport.Caller, s *transport.Stream) {
-		var offer replication.Offer
-		if s.Receive(&offer, replication.MaxOffer) != nil {
-			return
-		}
-		q, err := replication.Read(offer.Record)
-		if err != nil {
-			return
-		}
-		r := lie(q)
-		s.Send(replication.Reply{Receipt: &r})
-	})
+	o.link.Handle(replication.TransferProtocol, transport.Known,
+		func(_ context.Context, _ transport.Caller, s *transport.Stream) {
+			var offer replication.Offer
+			if s.Receive(&offer, replication.MaxOffer) != nil {
+				return
+			}
+			q, err := replication.Read(offer.Record)
+			if err != nil {
+				return
+			}
+			r := lie(q)
+			s.Send(replication.Reply{Receipt: &r})
+		})
 }
 
 // stick is the courier as a bundle's reader sees it.

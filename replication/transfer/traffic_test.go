@@ -17,21 +17,22 @@ import (
 func TestAQuarterMegabyteTakesOneRoundTrip(t *testing.T) {
 	in(t, func(t *testing.T, p *province) {
 		a, b := p.office("A"), p.office("B")
-		b.link.Handle(replication.TransferProtocol, transport.Known, func(ctx context.Context, _ transport.Caller, s *transport.Stream) {
-			var o replication.Offer
-			if err := s.Receive(&o, replication.MaxOffer); err != nil {
-				t.Error(err)
-			}
-			q, err := replication.Read(o.Record)
-			if err != nil || len(o.Sent()) != 2 || len(q.Manifest.Chunks) != 2 {
-				t.Errorf("%d chunks came along, %v", len(o.Sent()), err)
-			}
-			r, err := b.courier.Deliver(ctx, q, func(i int) ([]byte, error) { return o.Sent()[i], nil })
-			if err != nil {
-				t.Error(err)
-			}
-			s.Send(replication.Reply{Receipt: &r})
-		})
+		b.link.Handle(replication.TransferProtocol, transport.Known,
+			func(ctx context.Context, _ transport.Caller, s *transport.Stream) {
+				var o replication.Offer
+				if err := s.Receive(&o, replication.MaxOffer); err != nil {
+					t.Error(err)
+				}
+				q, err := replication.Read(o.Record)
+				if err != nil || len(o.Sent()) != 2 || len(q.Manifest.Chunks) != 2 {
+					t.Errorf("%d chunks came along, %v", len(o.Sent()), err)
+				}
+				r, err := b.courier.Deliver(ctx, q, func(i int) ([]byte, error) { return o.Sent()[i], nil })
+				if err != nil {
+					t.Error(err)
+				}
+				s.Send(replication.Reply{Receipt: &r})
+			})
 		a.delivered(a.send(b, "scans", noise(256<<10)), b, "scans", time.Minute)
 	})
 }

@@ -1,9 +1,9 @@
-// Package transport handles network connections: it carries streams and small packets between names over one UDP socket.
-// Streams use QUIC (RFC 9000) with mutual TLS 1.3. Gossip uses bare datagrams on the same socket. Only this package
-// imports quic-go and yamux.
+// Package transport handles network connections: it carries streams and small packets between names over one UDP
+// socket. Streams use QUIC (RFC 9000) with mutual TLS 1.3. Gossip uses bare datagrams on the same socket. Only this
+// package imports quic-go and yamux.
 //
-// A [Transport] has four parts. The dialer makes connections, the acceptor admits them and serves their streams, the pool
-// holds them, and the laneTable holds their lanes.
+// A [Transport] has four parts. The dialer makes connections, the acceptor admits them and serves their streams, the
+// pool holds them, and the laneTable holds their lanes.
 //
 // # Who is at the other end
 //
@@ -28,8 +28,8 @@
 //
 // # Where a peer cannot be dialled
 //
-// Both sides can open streams on a connection, and [Transport.Stay] keeps some connections open. A machine behind NAT is
-// reached through those. If two machines cannot reach each other, a third that is connected to both can join them
+// Both sides can open streams on a connection, and [Transport.Stay] keeps some connections open. A machine behind NAT
+// is reached through those. If two machines cannot reach each other, a third that is connected to both can join them
 // ([Transport.Splice]). It only passes on the bytes of their TLS connection.
 //
 // # Strangers

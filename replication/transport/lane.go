@@ -44,8 +44,8 @@ const (
 )
 
 // lane is a second way to the peer of a connection: streams in packets that are sealed with keys from its handshake,
-// and that are mended in a way that suits long and lossy lines (package datagram). It outlives a connection that has timed
-// out for as long as it has streams.
+// and that are mended in a way that suits long and lossy lines (package datagram). It outlives a connection that has
+// timed out for as long as it has streams.
 type lane struct {
 	table *laneTable
 	c     *conn // of the lane itself, for its streams

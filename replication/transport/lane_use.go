@@ -10,9 +10,9 @@ import (
 	"motcua/replication/transport/datagram"
 )
 
-// BeginBulk is [Transport.Begin] for what may be large. Where the line to the peer is long, or loses packets and is not of
-// the same house, and the peer knows how, the stream goes in packets of its own beside QUIC (package datagram); where
-// plain streams fill the line, it is one. Both keep to the [Ceilings].
+// BeginBulk is [Transport.Begin] for what may be large. Where the line to the peer is long, or loses packets and is
+// not of the same house, and the peer knows how, the stream goes in packets of its own beside QUIC (package datagram);
+// where plain streams fill the line, it is one. Both keep to the [Ceilings].
 func (l *Transport) BeginBulk(ctx context.Context, to replication.Name, proto string) (*Stream, error) {
 	s, err := l.dialer.dial(ctx, to, proto, bulk)
 	if err == nil && s.c.base == nil {

@@ -41,7 +41,9 @@ func (w *town) openOn(conn net.PacketConn, name replication.Name, addr string, k
 }
 
 // openBoth opens a link on a socket and a TCP port.
-func (w *town) openBoth(conn net.PacketConn, tcp net.Listener, name replication.Name, addr string, known bool) *Transport {
+func (w *town) openBoth(
+	conn net.PacketConn, tcp net.Listener, name replication.Name, addr string, known bool,
+) *Transport {
 	if w.ids[name] == nil {
 		id, err := machinekey.Generate()
 		if err != nil {

@@ -74,7 +74,8 @@ func TestAPeerThatKnowsOnlyTheOldKeysIsMet(t *testing.T) {
 			ids[name] = id
 			behind.Add(name, addr, id.Public())
 			ahead.Add(name, addr, id.Public())
-			l, err := New(Config{Name: name, Identity: id, Ring: machinekey.NewRing(id), Resolver: knows, Conn: net.Listen(addr)})
+			l, err := New(Config{Name: name, Identity: id, Ring: machinekey.NewRing(id), Resolver: knows,
+				Conn: net.Listen(addr)})
 			if err != nil {
 				t.Fatal(err)
 			}

@@ -45,7 +45,8 @@ func (w *world) identity(name replication.Name) *machinekey.Private {
 
 // start opens a link at an address without telling the others.
 func (w *world) start(name replication.Name, addr string) *transport.Transport {
-	l, err := transport.New(transport.Config{Name: name, Identity: w.identity(name), Resolver: w.book, Conn: w.net.Listen(addr)})
+	l, err := transport.New(transport.Config{Name: name, Identity: w.identity(name), Resolver: w.book,
+		Conn: w.net.Listen(addr)})
 	if err != nil {
 		w.t.Fatal(err)
 	}
@@ -183,7 +184,9 @@ func TestStrangersAreServedFewAtATime(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		w := newWorld(t)
 		b := w.join("B", addrB)
-		b.Handle("enrol/1", transport.Anyone, func(ctx context.Context, _ transport.Caller, s *transport.Stream) { <-ctx.Done() })
+		b.Handle("enrol/1", transport.Anyone, func(ctx context.Context, _ transport.Caller, s *transport.Stream) {
+			<-ctx.Done()
+		})
 		x := w.start("X", addrC)
 		for range 4 {
 			if _, err := x.Dial(t.Context(), "B", "enrol/1"); err != nil {
@@ -234,7 +237,9 @@ func TestRevokedKeysAreShownOut(t *testing.T) {
 			t.Fatal(err)
 		}
 		cut := make(chan error, 1)
-		b.Handle("long/1", transport.Known, func(ctx context.Context, _ transport.Caller, s *transport.Stream) { <-ctx.Done() })
+		b.Handle("long/1", transport.Known, func(ctx context.Context, _ transport.Caller, s *transport.Stream) {
+			<-ctx.Done()
+		})
 		long, err := a.Dial(t.Context(), "B", "long/1")
 		if err != nil {
 			t.Fatal(err)
@@ -415,7 +420,9 @@ func TestMessagesAreBounded(t *testing.T) {
 func TestStreamIsAConnOnRealSockets(t *testing.T) {
 	book := replicationtest.NewBook()
 	a, b := realLink(t, book, "A"), realLink(t, book, "B")
-	b.Handle("copy/1", transport.Known, func(_ context.Context, _ transport.Caller, s *transport.Stream) { io.Copy(s, s) })
+	b.Handle("copy/1", transport.Known, func(_ context.Context, _ transport.Caller, s *transport.Stream) {
+		io.Copy(s, s)
+	})
 	for _, from := range []*transport.Transport{a, b} { // B also reaches itself
 		s, err := from.Dial(t.Context(), "B", "copy/1")
 		if err != nil {
@@ -454,7 +461,9 @@ func TestCloseEndsHandlers(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		w := newWorld(t)
 		a, b := w.join("A", addrA), w.join("B", addrB)
-		b.Handle("long/1", transport.Known, func(ctx context.Context, _ transport.Caller, s *transport.Stream) { <-ctx.Done() })
+		b.Handle("long/1", transport.Known, func(ctx context.Context, _ transport.Caller, s *transport.Stream) {
+			<-ctx.Done()
+		})
 		s, err := a.Dial(t.Context(), "B", "long/1")
 		if err != nil {
 			t.Fatal(err)

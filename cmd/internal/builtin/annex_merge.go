@@ -81,9 +81,12 @@ func differingMembers(a, b map[string]any) []string {
 	})
 }
 
-// mergeDocuments returns theirs with our changes, and the names of the lines whose change it did not take: both have changed
-// them, or stays said so. It gives stays the name of a line that we have changed, and the line as either side has it.
-func mergeDocuments(base, ours, theirs annexDocument, stays func(name string, ours, theirs any) bool) (out annexDocument, left []string) {
+// mergeDocuments returns theirs with our changes, and the names of the lines whose change it did not take: both have
+// changed them, or stays said so. It gives stays the name of a line that we have changed, and the line as either side
+// has it.
+func mergeDocuments(
+	base, ours, theirs annexDocument, stays func(name string, ours, theirs any) bool,
+) (out annexDocument, left []string) {
 	out, members := annexDocument{}, annexDocument{}
 	maps.Copy(members, ours)
 	maps.Copy(members, theirs)
@@ -134,12 +137,13 @@ func mergeLine(base, ours, theirs any) (v any, ok bool) {
 	}
 	out := withoutWords(o)
 	for _, m := range wordLists {
-		words := mergeList(annexDocument(b).List(m), annexDocument(o).List(m), annexDocument(t).List(m), func(_ string, b, o, t any) any {
-			if reflect.DeepEqual(b, t) {
-				return o
-			}
-			return t
-		})
+		words := mergeList(annexDocument(b).List(m), annexDocument(o).List(m), annexDocument(t).List(m),
+			func(_ string, b, o, t any) any {
+				if reflect.DeepEqual(b, t) {
+					return o
+				}
+				return t
+			})
 		if len(words) > 0 || o[m] != nil {
 			out[m] = words
 		}

@@ -38,7 +38,8 @@ func TestMerge(t *testing.T) {
 		},
 	} {
 		stays := func(name string, _, _ any) bool { return strings.Contains(name, "stay") }
-		got, left := mergeDocuments(readDocument([]byte(c.base)), readDocument([]byte(c.ours)), readDocument([]byte(c.theirs)), stays)
+		got, left := mergeDocuments(readDocument([]byte(c.base)), readDocument([]byte(c.ours)),
+			readDocument([]byte(c.theirs)), stays)
 		if s := fmt.Sprint(string(got.JSON()), " ", left); s != c.want {
 			t.Errorf("%s:\n got %s\nwant %s", what, s, c.want)
 		}

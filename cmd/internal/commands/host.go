@@ -74,7 +74,9 @@ func hostServeCommand() *cli.Command {
 		defer stopHealth()
 
 		d := serving.WithDoctor(h, findings.At(findings.Host, cfg.Dir), cfg.Log)
-		return serving.Serve(ctx, std, cfg.Dir, d, *untilEOF, *secure, func(ctx context.Context) { watchdog.Ready(ctx, h.Probe) })
+		return serving.Serve(ctx, std, cfg.Dir, d, *untilEOF, *secure, func(ctx context.Context) {
+			watchdog.Ready(ctx, h.Probe)
+		})
 	}
 	return c
 }

@@ -50,7 +50,7 @@ func All() []*cli.Command {
 		directorycmd.RecoveryCommands(),
 		[]*cli.Command{nodecmd.BreachCommand()},
 		democmd.BenchCommands(),
-		[]*cli.Command{democmd.MockNationalCommand(), nodecmd.EventsReceiveCommand(), verifycmd.Command(), versionCommand()},
+		[]*cli.Command{democmd.MockNationalCommand(), democmd.EventsReceiveCommand(), verifycmd.Command(), versionCommand()},
 		[]*cli.Command{cli.CompletionCommand(), cli.ManualCommand(Table)},
 	)
 	return append([]*cli.Command{doctorcmd.AnyCommand(), pilot.RestoreCommand(dispatch, all)}, all...)

@@ -11,8 +11,8 @@ import (
 // This file repeats the requests with which a demo starts. On a busy machine the directory loses its leader, or
 // answers after a request's deadline. A person would try again, and so does the demo.
 
-// RetryAttempts is how often a request is made at most. The pauses between them add up to half a minute, which is longer
-// than a node avoids a directory that has not answered.
+// RetryAttempts is how often a request is made at most. The pauses between them add up to half a minute, which is
+// longer than a node avoids a directory that has not answered.
 const RetryAttempts = 10
 
 const (
@@ -20,8 +20,8 @@ const (
 	longestPause = 5 * time.Second
 )
 
-// Retry makes a request until it succeeds, the directory refuses it, or ctx ends. It returns the last error. The request
-// must be safe to repeat: one whose answer was late may have had its effect.
+// Retry makes a request until it succeeds, the directory refuses it, or ctx ends. It returns the last error. The
+// request must be safe to repeat: one whose answer was late may have had its effect.
 func Retry(ctx context.Context, request func() error) error {
 	pauses := job.Backoff{First: firstPause, Max: longestPause}
 	for attempt := 1; ; attempt++ {

@@ -63,7 +63,8 @@ func (d *Demo) openSigners(founded []directory.Account) error {
 	if err := ca.WriteRoots(d.RootsFolder()); err != nil {
 		return fmt.Errorf("roots of the demo: %w", err)
 	}
-	shared, seal, hand := trustmock.RSA(), trustmock.Seal(), trustmock.Hand() // a key for each would delay the start by seconds
+	// A key for each would delay the start by seconds.
+	shared, seal, hand := trustmock.RSA(), trustmock.Seal(), trustmock.Hand()
 	for _, o := range d.Plan.Offices {
 		p := ca.Program(ca.Issue(o.Name, shared).Slot(signer.Office))
 		p.Slots[0].Picture = seal

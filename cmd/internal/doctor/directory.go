@@ -125,7 +125,8 @@ func Edition(s server.Status) Finding {
 			"%s: no edition is issued, and nodes learn of no change, not of revocations either",
 			"%s: không ra được ấn bản mới, các cơ quan không biết thay đổi nào, kể cả việc thu hồi khóa", size), todo)
 	case s.EditionSize > s.EditionMost/8*7:
-		return Found("edition", health.Doubt, Say("%s: soon publications will be refused", "%s: sắp không công bố thêm được", size),
+		return Found("edition", health.Doubt,
+			Say("%s: soon publications will be refused", "%s: sắp không công bố thêm được", size),
 			todo)
 	}
 	return Found("edition", health.Fine, size)
@@ -146,7 +147,8 @@ func logs(nodes []server.NodeStatus, now time.Time) Finding {
 					"hỏi xem cơ quan có khôi phục từ bản sao lưu không; nếu không, có người đã sửa những gì cơ quan đã ký"))
 		}
 	}
-	return Found("offices' logs", health.Fine, Say("each was only added to for 30 days", "30 ngày qua đều chỉ được ghi thêm"))
+	return Found("offices' logs", health.Fine,
+		Say("each was only added to for 30 days", "30 ngày qua đều chỉ được ghi thêm"))
 }
 
 // longWait is how old a parcel is that the province ought to ask its office about.

@@ -9,7 +9,8 @@ import (
 // DirectoryBackup judges a server's daily backup. It is the only way back when all servers are lost.
 func DirectoryBackup(b health.Backup, now time.Time) Finding {
 	if b.Folder == "" {
-		return Found("backup", health.Doubt, Say("this server writes no daily backup", "máy chủ này không sao lưu hằng ngày"),
+		return Found("backup", health.Doubt,
+			Say("this server writes no daily backup", "máy chủ này không sao lưu hằng ngày"),
 			Say("start it with --backups FOLDER", "khởi động máy chủ với --backups THƯ_MỤC"))
 	}
 	words, grade := Say("none yet in %s", "chưa có bản nào trong %s", b.Folder), health.Doubt

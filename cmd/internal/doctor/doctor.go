@@ -37,7 +37,8 @@ func Worst(fs []Finding) health.Grade {
 // Silent is the finding for a server, "node" or "directory", that does not answer.
 func Silent(kind string, err error) Finding {
 	if errors.Is(err, fs.ErrPermission) {
-		return Found("running", health.Wrong, Say("this user may not ask it: %v", "người dùng này không có quyền hỏi: %v", err),
+		return Found("running", health.Wrong,
+			Say("this user may not ask it: %v", "người dùng này không có quyền hỏi: %v", err),
 			Say("ask as the user that it runs as: sudo -u motcua motcua doctor …",
 				"chạy lệnh bằng người dùng của dịch vụ: sudo -u motcua motcua doctor …"))
 	}

@@ -71,7 +71,8 @@ func keys(k server.KeyStatus) Finding {
 			Say("ask the province why, then restore the office: manual/province/backup-and-recovery.md",
 				"hỏi tỉnh lý do, rồi khôi phục cơ quan: manual/province/backup-and-recovery.md"))
 	case k.Refusal != "":
-		return Found("keys", health.Doubt, Say("the directory refuses the new ones: %s", "danh bạ từ chối khóa mới: %s", k.Refusal),
+		return Found("keys", health.Doubt,
+			Say("the directory refuses the new ones: %s", "danh bạ từ chối khóa mới: %s", k.Refusal),
 			verbatim("motcua key rotate --help"))
 	}
 	return Found("keys", health.Fine, verbatim(k.Key))

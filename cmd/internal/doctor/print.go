@@ -37,7 +37,8 @@ func Table(found []Finding, lang string) string {
 // Paint colours the grades that begin the lines of a table, if w is a terminal that wants colour.
 func Paint(w io.Writer, table string) string {
 	colours := map[string]cli.Colour{}
-	for g, colour := range map[health.Grade]cli.Colour{health.Fine: cli.Green, health.Doubt: cli.Yellow, health.Wrong: cli.Red} {
+	for g, colour := range map[health.Grade]cli.Colour{health.Fine: cli.Green, health.Doubt: cli.Yellow,
+		health.Wrong: cli.Red} {
 		colours[GradeIn(g, "en")], colours[GradeIn(g, "vi")] = colour, colour
 	}
 	return cli.Paint(w, table, colours)

@@ -95,7 +95,9 @@ func withoutRole(
 }
 
 // addAdmin makes one account that is the admin of all the offices.
-func addAdmin(ctx context.Context, tool *adminsocket.Client, of []directory.OfficeCode, login, name, password string) error {
+func addAdmin(
+	ctx context.Context, tool *adminsocket.Client, of []directory.OfficeCode, login, name, password string,
+) error {
 	a := directory.Account{Login: login, Name: name}
 	for _, code := range of {
 		a.Grants = append(a.Grants, directory.Grant{Office: code, Role: directory.Admin})

@@ -52,8 +52,8 @@ func Doze(ctx context.Context) {
 	}
 }
 
-// DozeSetting names the variable of the environment with which [Doze] is measured: "off" does nothing, and "memory" only
-// what [ReleaseIdleMemory] does.
+// DozeSetting names the variable of the environment with which [Doze] is measured: "off" does nothing, and "memory"
+// only what [ReleaseIdleMemory] does.
 const DozeSetting = "MOTCUA_REST"
 
 func stayAwake() (wake func()) { return func() {} }

@@ -1,5 +1,5 @@
-// Command pack builds the installation packages of motcua. Run it in a clone of the repository: go run ./cmd/tools/pack
-// --out FOLDER.
+// Command pack builds the installation packages of motcua. Run it in a clone of the repository: go run
+// ./cmd/tools/pack --out FOLDER.
 //
 // It needs Go, git and a shell, and a C compiler for the signing program. One commit and the same compilers give the
 // same bytes: no file carries the clock, the user or a path of the machine. See deploy/manual/province/packages.md.

@@ -22,7 +22,8 @@ func wantWhole(t *testing.T, all []summary.Entry) {
 		if e.Short.EN == "" || e.Purpose.EN == "" || !e.ModelWritten || strings.HasPrefix(e.Short.VI, "Thủ tục") {
 			t.Errorf("%s: want a short name and a sentence in both languages, marked as model-written", e.Procedure)
 		}
-		for _, key := range []string{"code " + e.Procedure, "vi " + normalize.Key(e.Short.VI), "en " + normalize.Key(e.Short.EN)} {
+		for _, key := range []string{"code " + e.Procedure, "vi " + normalize.Key(e.Short.VI),
+			"en " + normalize.Key(e.Short.EN)} {
 			if other := seen[key]; other != "" {
 				t.Errorf("%s and %s have the same %s", other, e.Procedure, key)
 			}

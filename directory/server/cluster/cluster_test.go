@@ -49,7 +49,8 @@ type server struct {
 func newProvince(t *testing.T, n int) *province {
 	p := &province{
 		t: t, net: replicationtest.NewNetwork(), book: replicationtest.NewBook(),
-		ids: map[string]*machinekey.Private{}, addrs: map[string]string{}, dirs: map[string]string{}, up: map[string]*server{},
+		ids: map[string]*machinekey.Private{}, addrs: map[string]string{}, dirs: map[string]string{},
+		up: map[string]*server{},
 	}
 	p.genesis = directory.Genesis{
 		Version: 1, Province: directory.Text{VI: "Khánh Hòa"}, Prefix: "H32",

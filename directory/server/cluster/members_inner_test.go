@@ -176,10 +176,11 @@ func TestNobodyLeadsBeforeTheGate(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		asked := make(chan struct{}, 1000)
 		p := newPair(t, func(p *pair) {
-			p.other.cfg.Link.Handle(membersProtocol, transport.Known, func(ctx context.Context, _ transport.Caller, _ *transport.Stream) {
-				asked <- struct{}{}
-				<-ctx.Done()
-			})
+			p.other.cfg.Link.Handle(membersProtocol, transport.Known,
+				func(ctx context.Context, _ transport.Caller, _ *transport.Stream) {
+					asked <- struct{}{}
+					<-ctx.Done()
+				})
 		})
 		p.follow(func(*raft.AppendEntriesRequest) bool { return true })
 		time.Sleep(30 * time.Second)

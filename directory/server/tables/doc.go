@@ -13,6 +13,6 @@
 //
 // # Damage
 //
-// [OpenDB] repairs single changed bytes, see package badgerfiles. Open tables stop at the first failed sync, and when an
-// audit finds that rows have changed. Until that audit, a damaged row may read as missing or as an older version.
+// [OpenDB] repairs single changed bytes, see package badgerfiles. Open tables stop at the first failed sync, and when
+// an audit finds that rows have changed. Until that audit, a damaged row may read as missing or as an older version.
 package tables

@@ -1,5 +1,5 @@
-// Package entrypoint is the province's entry point: one address for all offices. It leads a browser to an office whose node
-// answers, and carries a citizen's session from one office's address to the next.
+// Package entrypoint is the province's entry point: one address for all offices. It leads a browser to an office whose
+// node answers, and carries a citizen's session from one office's address to the next.
 //
 // A [Door] serves that address. It has no key and no data, and sees no page of anybody: any number of doors can stand
 // behind one name. While none answers, every office works at its own address. [Office] is a node's side.

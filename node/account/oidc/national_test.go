@@ -20,7 +20,8 @@ import (
 
 func (r *rig) national(secret string) oidc.Service {
 	s := oidc.National(r.issuer)
-	s.Client, s.Secret, s.Levels = identitymock.Client, filepath.Join(r.t.TempDir(), "secret"), []string{identitymock.Level}
+	s.Client, s.Secret, s.Levels = identitymock.Client, filepath.Join(r.t.TempDir(),
+		"secret"), []string{identitymock.Level}
 	if err := os.WriteFile(s.Secret, []byte(secret), 0o600); err != nil {
 		r.t.Fatal(err)
 	}

@@ -227,7 +227,9 @@ func namesRole(word string, role directory.Role) bool {
 }
 
 func isOneOf(typed string, names ...string) bool {
-	return slices.ContainsFunc(names, func(n string) bool { return n != "" && normalize.Fold(n) == normalize.Fold(typed) })
+	return slices.ContainsFunc(names, func(n string) bool {
+		return n != "" && normalize.Fold(n) == normalize.Fold(typed)
+	})
 }
 
 func (r *rowReader) grants(allowed []directory.Role) (out []directory.Grant) {

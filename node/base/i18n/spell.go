@@ -14,8 +14,8 @@ var digitWords = [...]string{"không", "một", "hai", "ba", "bốn", "năm", "s
 // SpellAmount is "Một trăm linh năm nghìn đồng".
 func SpellAmount(dong uint64) string { return capital(number(dong)) + " đồng" }
 
-// SpellDate writes yyyy-mm-dd, yyyy-mm or yyyy: "Ngày mười lăm, tháng tư, năm hai nghìn không trăm hai mươi sáu". It is
-// empty for any other text.
+// SpellDate writes yyyy-mm-dd, yyyy-mm or yyyy: "Ngày mười lăm, tháng tư, năm hai nghìn không trăm hai mươi sáu". It
+// is empty for any other text.
 func SpellDate(date string) string {
 	parts, out := strings.Split(date, "-"), ""
 	for i, unit := range []string{"năm ", "tháng ", "ngày "}[:min(3, len(parts))] {

@@ -1,5 +1,5 @@
-// Package workpool is a node's worker pool for work on files that takes much memory or processor time: decoding pictures,
-// parsing PDFs, documents and workbooks, and checking signatures.
+// Package workpool is a node's worker pool for work on files that takes much memory or processor time: decoding
+// pictures, parsing PDFs, documents and workbooks, and checking signatures.
 //
 // The pool has three places, and each runs one job at a time:
 //

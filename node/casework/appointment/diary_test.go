@@ -75,7 +75,8 @@ func TestAnotherPortalGetsHalfOfADay(t *testing.T) {
 		{"a move within the day", half, held("b", "09:00"), false, nil},
 		{"a clerk's move", half, held("c", "09:00"), true, nil},
 		{"the own portal", half, fromHere, false, nil},
-		{"after some were cancelled", shortDays(slices.Repeat([]Appointment{cancelled}, 7)...), held("c", "09:00"), false, nil},
+		{"after some were cancelled", shortDays(slices.Repeat([]Appointment{cancelled}, 7)...), held("c", "09:00"), false,
+			nil},
 		{"after too many", shortDays(slices.Repeat([]Appointment{cancelled}, 8)...), held("c", "09:00"), false, ErrShare},
 	} {
 		if got := c.diary.admit(&c.wish, c.byClerk); got != c.want {

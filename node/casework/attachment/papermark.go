@@ -16,11 +16,14 @@ import (
 
 // This file decides which results are to be signed by hand. Package handsign keeps the pile of them.
 
-// MarkForHandSigning puts the result of an event into the pile, unless its files bear digital signatures. Every event of an office
-// passes here before it is signed. The mark is in the event, so all releases and offices read the same from it.
+// MarkForHandSigning puts the result of an event into the pile, unless its files bear digital signatures. Every event
+// of an office passes here before it is signed. The mark is in the event, so all releases and offices read the same
+// from it.
 //
 // What has come by letter was signed by another body, and so is what takes its place. It is not marked.
-func MarkForHandSigning(ctx context.Context, blobs *blob.Store, s *dossier.State, e dossier.Event) (dossier.Event, error) {
+func MarkForHandSigning(
+	ctx context.Context, blobs *blob.Store, s *dossier.State, e dossier.Event,
+) (dossier.Event, error) {
 	var body any
 	var files []dossier.Attachment
 	var err error

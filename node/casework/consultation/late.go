@@ -20,8 +20,8 @@ func (x Late) Words(l i18n.Lang) string {
 	return l.T("liaison.past_due", l.Day(x.Answer), l.Time(x.Due))
 }
 
-// Late tells whether action.Consulted or action.Referred would wait beyond the due date. A letter about a financial duty
-// never does: the clock stands until that is settled.
+// Late tells whether action.Consulted or action.Referred would wait beyond the due date. A letter about a financial
+// duty never does: the clock stands until that is settled.
 func (l *Service) Late(k action.Kind, chain digest.Digest, all ...Addressee) (x Late, late bool, err error) {
 	h, err := l.Ledger.Load("ask a question", chain)
 	if err != nil || k == action.DutyAsked || h.State.Due == 0 {

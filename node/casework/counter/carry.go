@@ -28,8 +28,8 @@ func CarriedChannel(wrong dossier.Submission) dossier.Channel {
 	return cmp.Or(wrong.Channel(), dossier.Assisted)
 }
 
-// CarriedRequirement finds a document of the wrong procedure in the right one, by its name: one id can mean two documents.
-// The id is "" where the right procedure does not list it.
+// CarriedRequirement finds a document of the wrong procedure in the right one, by its name: one id can mean two
+// documents. The id is "" where the right procedure does not list it.
 func CarriedRequirement(wrong ledger.Held, id string, right directory.Procedure) (rightID, name string) {
 	name = attachment.Requirement(wrong.Plan.Procedure, id).Name.VI
 	for _, r := range right.Requirements {

@@ -129,7 +129,8 @@ func (r *Reception) endWrong(ctx context.Context, actor directory.Account, wrong
 	drawer := r.Till.Drawer()
 	defer drawer.Close()
 
-	cleared := payment.Correction{Reason: i18n.VI.T("change.moved", code), Refunds: payment.RefundsDownTo(wrong.State.Bill, 0)}
+	cleared := payment.Correction{Reason: i18n.VI.T("change.moved", code),
+		Refunds: payment.RefundsDownTo(wrong.State.Bill, 0)}
 	if err := r.Books.CorrectFees(ctx, actor, wrong, drawer, cleared); err != nil {
 		return err
 	}

@@ -18,8 +18,11 @@ import (
 // MaxNamed bounds the colleagues that a page names as second officers.
 const MaxNamed = 6
 
-// CheckStep is the office's [countersign.Check]. If nobody could confirm a step, it is allowed, and recorded as done alone.
-func (s *Service) CheckStep(ctx context.Context, officer directory.Account, step countersign.Step) (countersign.Write, error) {
+// CheckStep is the office's [countersign.Check]. If nobody could confirm a step, it is allowed, and recorded as done
+// alone.
+func (s *Service) CheckStep(
+	ctx context.Context, officer directory.Account, step countersign.Step,
+) (countersign.Write, error) {
 	if !s.Accounts.SecurityPolicy().Security().TwoPersons {
 		return countersign.Unrecorded, nil
 	}

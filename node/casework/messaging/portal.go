@@ -121,7 +121,8 @@ func (s *Service) copyFor(
 
 // ForApplicant is the thread of a dossier that [query.Portal.MyDossier] has shown to a citizen.
 func (s *Service) ForApplicant(c env.Citizen, v query.Dossier) (Thread, error) {
-	t := Thread{Root: v.Office, Until: writableUntil(endOf(v.Overview)), chain: v.Chain, code: v.Alias, recorded: v.Messages}
+	t := Thread{Root: v.Office, Until: writableUntil(endOf(v.Overview)), chain: v.Chain, code: v.Alias,
+		recorded: v.Messages}
 	err := s.Store.View(func(tx *store.Tx) error {
 		kept, err := s.copyFor(tx, c, v.Alias, v.Chain, v.Office.Code)
 		if t.chain = cmp.Or(t.chain, kept.Chain); !v.Fresh && len(kept.Messages) > len(t.recorded) {

@@ -190,7 +190,8 @@ func writableUntil(ended overview.Millis) time.Time {
 
 // endOf is when a dossier ended; 0 if it has not, or its history does not say.
 func endOf(s overview.Overview) (at overview.Millis) {
-	ends := []action.Kind{action.Refused, action.Returned, action.Served, action.Stopped, action.Discontinued, action.ProcedureChanged}
+	ends := []action.Kind{action.Refused, action.Returned, action.Served, action.Stopped, action.Discontinued,
+		action.ProcedureChanged}
 	for _, e := range s.History {
 		if s.Status.Ended() && !e.Child && slices.Contains(ends, e.Kind) {
 			at = e.At

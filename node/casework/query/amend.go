@@ -33,7 +33,8 @@ func (dk *Desk) allowEnding(v *Dossier, a directory.Account, s dossier.State, pl
 	v.Repeatable = pl.Repeatable(s)
 	for _, x := range dossier.Allowed(s, pl, dk.actFor(a, action.Reopened, s, pl)) {
 		i := slices.IndexFunc(v.Allowed, func(y dossier.Action) bool { return y.Kind == x.Kind })
-		if i >= 0 && x.Why == nil && (x.Kind == action.Reopened || x.Kind == action.Discontinued || x.Kind == action.Registered) {
+		if i >= 0 && x.Why == nil && (x.Kind == action.Reopened || x.Kind == action.Discontinued ||
+			x.Kind == action.Registered) {
 			v.Allowed[i].Why = dk.FeeClosed(x.Kind, s)
 		}
 	}

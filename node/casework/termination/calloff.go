@@ -33,7 +33,8 @@ func (en *Service) Watch() ledger.Watch {
 		Marks: stopMarks, Step: en.step,
 		After: []action.Kind{
 			action.StopAsked, action.Noted, action.Lapsed, action.Stopped, action.Discontinued, action.CalledOff,
-			action.Decided, action.Answered, action.Reported, action.SentBack, action.MemoReturned, action.Opined, action.Returned, action.Served,
+			action.Decided, action.Answered, action.Reported, action.SentBack, action.MemoReturned, action.Opined,
+			action.Returned, action.Served,
 		},
 		Needs: func(s dossier.State) bool { return s.Stopping.Waits() || len(dossier.ToCallOff(s)) > 0 },
 	}

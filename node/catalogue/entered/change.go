@@ -170,7 +170,8 @@ func (m *Memory) replace(t *store.Tx, by directory.Account, code string, seen Se
 // report leaves a change of a fee for a second officer to countersign.
 func (m *Memory) report(t *store.Tx, c Change, e *localterms.Entry, what func(i18n.Lang) string) error {
 	at := m.Now().UnixMilli()
-	return countersign.Countersignatures.Put(t, fmt.Sprint(countersign.EnteredFee, at, "/", c.Number), countersign.Countersignature{
-		Code: e.Name.VI, What: i18n.BothFrom(what), Account: c.By.Account, By: c.By.Name, At: at,
-	})
+	return countersign.Countersignatures.Put(t, fmt.Sprint(countersign.EnteredFee, at, "/", c.Number),
+		countersign.Countersignature{
+			Code: e.Name.VI, What: i18n.BothFrom(what), Account: c.By.Account, By: c.By.Name, At: at,
+		})
 }

@@ -70,7 +70,8 @@ func (f *Finder) At(on directory.Date) *Catalogue {
 }
 
 func annexNames() []string {
-	return slices.Concat(summary.AnnexNames(), summary.ListNames(), []string{search.Annex, wizard.Annex, catalogue.MarksAnnex})
+	return slices.Concat(summary.AnnexNames(), summary.ListNames(),
+		[]string{search.Annex, wizard.Annex, catalogue.MarksAnnex})
 }
 
 func (f *Finder) read(on directory.Date) *Catalogue {

@@ -1,8 +1,9 @@
 // Package formbuilder is the form builder: it changes the form of a procedure for an editor who writes no JSON. It is
 // pure.
 //
-// A [Form] is an outline of parts: questions, groups and tables. The id of a part is that of package node/dossier/form without
-// the number of a row: members.name. The form itself and each part have [Setting]s, which a page asks as plain fields.
+// A [Form] is an outline of parts: questions, groups and tables. The id of a part is that of package node/dossier/form
+// without the number of a row: members.name. The form itself and each part have [Setting]s, which a page asks as plain
+// fields.
 //
 // # What it promises
 //

@@ -391,7 +391,8 @@ func TestADiffSaysEachChangeInWords(t *testing.T) {
 	e := household(t)
 	other := strings.Replace(string(e.schema), `"maxLength":200,"type":"string","x-label":{"en":"Account"`,
 		`"maxLength":200,"pattern":"^[0-9]+$","type":"string","x-label":{"en":"Account"`, 1)
-	if got := formbuilder.Diff(e.schema, []byte(other)); len(got) != 1 || got[0].EN != "“Account”: Pattern: – → ^[0-9]+$" {
+	if got := formbuilder.Diff(e.schema, []byte(other)); len(got) != 1 ||
+		got[0].EN != "“Account”: Pattern: – → ^[0-9]+$" {
 		t.Errorf("%q", got)
 	}
 }

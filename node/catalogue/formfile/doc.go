@@ -5,7 +5,7 @@
 // member "file" in a form or an annex. A node fetches the named files that it lacks, from a server or from a bundle,
 // and keeps them in a [Folder]. They are public, so they are neither encrypted nor in the office's backup.
 //
-//   - A service reads one with formfile.Of(premises.Store).ScreenedBy(premises.Blobs).Read(id),
+//   - A service reads one with formfile.Of(here.Store).ScreenedBy(here.Blobs).Read(id),
 //     and expects [ErrNotHere].
 //   - The console uses StoreFile, ReadFile and Draft.Attach of package console.
 //   - A test uses Province.PublishFile of package officetest, or [Folder.Put].

@@ -49,7 +49,9 @@ var changing = map[string]bool{"supplemented": true, "revised": true, "rectified
 
 // OfDossier is the form of a dossier as it stands. It bears the day on which it was handed in or last changed. Root is
 // the office that answers for the dossier.
-func OfDossier(s overview.Overview, p directory.Procedure, root directory.OfficeCode, now time.Time, find Offices) Filing {
+func OfDossier(
+	s overview.Overview, p directory.Procedure, root directory.OfficeCode, now time.Time, find Offices,
+) Filing {
 	f := Filing{
 		Procedure: p, Answers: s.Answers, Applicant: s.Applicant, Code: cmp.Or(s.Code, s.Alias),
 		Printed: directory.DateOf(now),

@@ -1,4 +1,5 @@
-// Package printtemplate holds the print templates of the desk: titles, fields, numbering and standard reasons. It is pure.
+// Package printtemplate holds the print templates of the desk: titles, fields, numbering and standard reasons. It is
+// pure.
 //
 // The wording is dated data. The catalogue's editor publishes it as the annex "forms", in the format of
 // deploy/manual/catalogue/printed-documents.md. Where none is published, forms.json applies. For days before the

@@ -142,7 +142,8 @@ func TestADocumentKeepsItsIDAndEnglish(t *testing.T) {
 
 func TestWhatARecordMeans(t *testing.T) {
 	const listed = "1.099002"
-	list := summary.List{Rows: []summary.Row{{Code: listed, Name: "A", Field: "a", Levels: []directory.LevelID{"commune"}}}}
+	list := summary.List{Rows: []summary.Row{{Code: listed, Name: "A", Field: "a",
+		Levels: []directory.LevelID{"commune"}}}}
 	named := func(code string) edit { return func(e *catalogue.Entry) { e.Code = code } }
 	tables := catalogue.Tables{On: today, Procedures: []procedure{sample(nil).Procedure}, Annexes: list.Annexes()}
 

@@ -1,4 +1,5 @@
-// Package resulttemplate holds the templates of the office's own results: decisions, permits and confirmations. It is pure.
+// Package resulttemplate holds the templates of the office's own results: decisions, permits and confirmations. It is
+// pure.
 //
 // The wording is dated data. The catalogue's editor publishes it as the annex "documents", in the format of
 // deploy/manual/catalogue/printed-documents.md. A procedure that the annex does not name has that of documents.json.

@@ -44,7 +44,9 @@ func askedQuestions(d wordimport.Draft) (asked []wordimport.Question) {
 }
 
 // matchLabels gives each label, by its index, at most one question of its paragraphs. The best matches go first.
-func matchLabels(labels []modelLabel, asked []wordimport.Question) (map[int]wordimport.Question, []wordimport.Question) {
+func matchLabels(
+	labels []modelLabel, asked []wordimport.Question,
+) (map[int]wordimport.Question, []wordimport.Question) {
 	matches := map[int]wordimport.Question{}
 	rest := slices.Clone(asked)
 	match := func(optional bool, agrees func(modelLabel, wordimport.Question) bool) {

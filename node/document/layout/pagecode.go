@@ -31,7 +31,8 @@ func OpenPage(file []byte, n int) (*pdf.File, pdf.Page, error) {
 	return f, pages[n], nil
 }
 
-// DrawCode draws the code of a text into a square of a page, and a caption to its right, in a further revision of a file.
+// DrawCode draws the code of a text into a square of a page, and a caption to its right, in a further revision of a
+// file.
 func DrawCode(file []byte, pageNumber int, square pdf.Rect, text, mark string) ([]byte, error) {
 	code, err := qrcode.Encode(text)
 	if err != nil {

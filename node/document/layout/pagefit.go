@@ -8,8 +8,8 @@ import (
 // This file prepares a signed document for paper. One that is a little too long for a page is set tighter. In any
 // other, the signature shares its page with the end of the text.
 
-// FitSigned fits a document whose signature stands below a title, which may have several lines. Without that title, its
-// last part is taken for the signature.
+// FitSigned fits a document whose signature stands below a title, which may have several lines. Without that title,
+// its last part is taken for the signature.
 func FitSigned(d Document, title string) Document {
 	title, _, _ = strings.Cut(title, "\n")
 	for _, s := range slices.Backward(d.Sections) {

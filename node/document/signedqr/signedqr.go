@@ -32,8 +32,8 @@ type Claim struct {
 	Digest    string    `json:"digest"`           // see DigestOf
 }
 
-// receiptKind is that of a dossier's receipt. Its Ref is the dossier's key in the published figures (package published).
-// The Ref of any other sheet names what may be recalled or corrected.
+// receiptKind is that of a dossier's receipt. Its Ref is the dossier's key in the published figures (package
+// published). The Ref of any other sheet names what may be recalled or corrected.
 const receiptKind = "receipt"
 
 // Code is a claim with its signature, which nobody has verified yet.

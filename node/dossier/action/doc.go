@@ -17,13 +17,13 @@
 //  1. The entry: in table.go, give the event an unused [Kind] and add the [Entry].
 //  2. The rule: in package dossier, write the body with Validate, facts and its fold, and add it to bodies.
 //     If the form asks for one text and no more, give the body a fromText method.
-//  3. The words: in words.txt of its feature, add those that [Entry.Words] lists.
+//  3. The words: in node/base/i18n/words, add those that [Entry.Words] lists.
 //
 // Such an act works from its page and shows in history and evidence. An act that asks for more also needs a method of
 // office.Acts, and a handler that calls it: its feature gives that to the desk's Acts.Handle. A further [Need] gets
 // its check in package dossier, a further [Field] its controls through Acts.Field. This names what is missing:
 //
-//	go test ./node/dossier/action ./node/dossier ./node/web/api ./node/testkit/scenario/casework ./node/web -run EveryAct
+//	go test ./node/dossier/... ./node/web/api ./node/testkit/scenario/casework ./node/web -run EveryAct
 //
 // Every kind also needs a sample in sampleBodies of package dossier, for its golden bytes. An act with a name needs an
 // operation in package api. .github/CHECKLISTS.md has the whole checklist. A node that does not know a kind waits

@@ -45,7 +45,8 @@ func lacks(e action.Entry) (out []string) {
 		"a Form":                             e.HasPage() && len(e.Form.Fields) == 0 && !e.Form.Lead,
 		"Form.Text":                          len(e.Form.Fields) > 0 && e.Form.Text == "",
 		"a Notice that package notice knows": e.Notice != "" && mail.ParseNews(e.Notice) == mail.None,
-		"a Place before the acceptance":      e.On&action.Submission != 0 && e.Place > action.UntilEnd && e.Place != action.AnyTime,
+		"a Place before the acceptance": e.On&action.Submission != 0 && e.Place > action.UntilEnd &&
+			e.Place != action.AnyTime,
 	} {
 		if missing {
 			out = append(out, what)

@@ -117,7 +117,8 @@ func (c *Case) name(about []*Fact, nth int, on directory.Date) bool {
 			c.Keys = append(c.Keys, r.Matter+"/number/"+f.Person.Identity)
 		}
 		if r.Age == 0 { // the number may be learnt later, or be forgotten with the list
-			c.Keys = append(c.Keys, fmt.Sprint(r.Matter, "/event/", normalize.Name(f.Person.Name), "/", f.Person.year(), "/", f.Day))
+			c.Keys = append(c.Keys, fmt.Sprint(r.Matter, "/event/", normalize.Name(f.Person.Name), "/", f.Person.year(), "/",
+				f.Day))
 		}
 	}
 	return true

@@ -12,8 +12,8 @@ import (
 // An answer follows only by the ticked box of a [Shortcut], or because the form says that two persons are one. Answers
 // that merely are equal have no link.
 
-// SameAsTicks returns the ids of the shortcuts that a post has ticked, and that hold with the answers saved from it. A tick
-// that leaves one of its questions wrong does not hold, for it would hide that question.
+// SameAsTicks returns the ids of the shortcuts that a post has ticked, and that hold with the answers saved from it. A
+// tick that leaves one of its questions wrong does not hold, for it would hide that question.
 func SameAsTicks(f *Form, posted url.Values, answers []byte) (ids []string) {
 	for _, s := range f.Shortcuts() {
 		if !slices.Contains([]string{"true", "on", "1"}, posted.Get(s.ID)) {

@@ -58,7 +58,9 @@ func FactsOf(s *overview.Overview) Facts {
 		f.Owed = s.Bill.Owed()
 	}
 
-	granted := slices.ContainsFunc(s.Parts, func(p overview.Part) bool { return p.Part.Ready && !Rejects(s, p.Part.Step) })
+	granted := slices.ContainsFunc(s.Parts, func(p overview.Part) bool {
+		return p.Part.Ready && !Rejects(s, p.Part.Step)
+	})
 	rejected := slices.ContainsFunc(s.Parts, func(p overview.Part) bool { return Rejects(s, p.Part.Step) })
 	f.Mixed = granted && (rejected || s.Outcome == dossier.Rejected)
 

@@ -1,5 +1,5 @@
-// Package indicator defines the statistical indicators of an office: which dossier counts as received, settled, late or
-// in progress, and where. It is pure: chains, the calendar and the period are arguments.
+// Package indicator defines the statistical indicators of an office: which dossier counts as received, settled, late
+// or in progress, and where. It is pure: chains, the calendar and the period are arguments.
 //
 // # What is counted
 //

@@ -115,7 +115,8 @@ func ValidateAll(all []Plot) error {
 // String names the plot in Vietnamese, as a formula prints it inside a sentence.
 func (p Plot) String() string {
 	p = p.Clean()
-	if strings.Contains(normalize.Line(p.Address)+",", ", "+normalize.Line(p.Commune)+",") { // the address names it already
+	if strings.Contains(normalize.Line(p.Address)+",", ", "+normalize.Line(p.Commune)+",") {
+		// The address names it already.
 		p.Commune = ""
 	}
 	ground := join(", ", worded("thửa đất số ", p.Parcel, ""), worded("tờ bản đồ số ", p.Sheet, ""),

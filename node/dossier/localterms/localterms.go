@@ -1,5 +1,5 @@
-// Package localterms is a procedure as an office has entered it from the publishing decision, because the catalogue only
-// lists it or lacks it. It is pure.
+// Package localterms is a procedure as an office has entered it from the publishing decision, because the catalogue
+// only lists it or lacks it. It is pure.
 //
 // The [Entry] is signed with each submission, and its version is made of its content. So code and version name one
 // procedure at every office and for ever, as they do for the catalogue's. Package procedures finds it by these two,

@@ -41,7 +41,8 @@ func Moves(events []Event) (out []Move) {
 		case e.Since != 0 && e.Due > due && e.Kind != action.Supplemented:
 			m := Move{At: e.At.Time(), Since: e.Since.Time(), Was: due.Time(), Due: e.Due.Time(), Duty: true}
 			out, due = append(out, m), e.Due
-		case (e.Kind == action.Supplemented || e.Kind == action.Extended || e.Kind == action.Reopened) && e.Due > due && due > 0:
+		case (e.Kind == action.Supplemented || e.Kind == action.Extended || e.Kind == action.Reopened) && e.Due > due &&
+			due > 0:
 			m := Move{At: e.At.Time(), Was: due.Time(), Due: e.Due.Time()}
 			if e.Kind != action.Supplemented {
 				m.Reason, m.Reopened = e.Note, e.Kind == action.Reopened

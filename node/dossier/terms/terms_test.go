@@ -146,7 +146,8 @@ func TestAProcedureWithoutRulesRecordsNoCase(t *testing.T) {
 }
 
 func TestWhoMustSignGetsNoPost(t *testing.T) {
-	for why, sent := range map[summary.Why]bool{summary.Sign: false, summary.Collect: false, summary.Originals: true, "": true} {
+	for why, sent := range map[summary.Why]bool{summary.Sign: false, summary.Collect: false, summary.Originals: true,
+		"": true} {
 		delivery := Of(Definition{Card: summary.Summary{Why: why}}, Situation{}).Delivery
 		for _, wish := range []dossier.Delivery{{Method: dossier.ByPost}, {Method: dossier.AtDesk, Desk: "H32.01"}} {
 			if got := delivery.Allows(wish); got != sent {

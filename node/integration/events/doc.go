@@ -1,5 +1,6 @@
 // Package events is the event feed: it tells programs what happens to the dossiers of an office, as signed events
-// ([motcua/node/integration/events/cloudevent]). A program reads them in pages, follows them as a stream, or has them sent to a webhook.
+// ([motcua/node/integration/events/cloudevent]). A program reads them in pages, follows them as a stream, or has them
+// sent to a webhook.
 //
 // # What it promises
 //

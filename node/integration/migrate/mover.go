@@ -81,7 +81,9 @@ func (m *Mover) plan(ctx context.Context, o Order) (r Report, all []*arrival, _ 
 	if err != nil {
 		return r, nil, err
 	}
-	offices := sync.OnceValue(func() *officematch.Chart { return officematch.NewChart(officematch.Province(m.Province())) })
+	offices := sync.OnceValue(func() *officematch.Chart {
+		return officematch.NewChart(officematch.Province(m.Province()))
+	})
 	named := m.titles()
 	for _, d := range o.Dossiers {
 		a := &arrival{Dossier: d, spot: spot{&r, d.Place}, room: m, days: days, titles: named}

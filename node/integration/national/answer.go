@@ -88,7 +88,8 @@ func (a answer) hasResult() bool { return len(a.Result) > 0 && string(a.Result) 
 // done tells whether a change was made. The message, if there is one, must say so.
 func (a answer) done() bool {
 	denied := a.exists() || a.says("khong thanh cong", "chua thanh cong", "that bai", "unsuccess", "not success")
-	return a.zero() && !denied && (a.Message == "" || a.says("thanh cong", "success") || normalize.Fold(a.Message) == "ok")
+	return a.zero() && !denied && (a.Message == "" || a.says("thanh cong", "success") ||
+		normalize.Fold(a.Message) == "ok")
 }
 
 func (a answer) refusal(service string) error {

@@ -197,7 +197,8 @@ func (s Settings) validateRoad() error {
 
 func list(s string) []string { return strings.Fields(strings.ReplaceAll(s, ",", " ")) }
 
-// checkURL is [httpclient.CheckURL], but admits plain HTTP where it is set. A host's name is checked at each connection.
+// checkURL is [httpclient.CheckURL], but admits plain HTTP where it is set. A host's name is checked at each
+// connection.
 func (s Settings) checkURL(address string) error {
 	u, err := url.Parse(address)
 	if err != nil || u.Scheme != "http" || u.Host == "" || u.User != nil {

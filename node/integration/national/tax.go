@@ -111,8 +111,9 @@ func (in taxPayment) push() (Push, error) {
 	m := in.Payment
 	amount, ok := amountOf(m.Amount)
 	t := LandTax{
-		Dossier: input.Short(input.Code(in.Code)), Number: input.Short(m.Notice), TaxCode: input.Short(in.TaxCode), Amount: amount,
-		What: input.Short(m.Words), At: TimeOf(m.At.Millis()), Paid: m.State == "1", Payer: input.Short(in.Payer),
+		Dossier: input.Short(input.Code(in.Code)), Number: input.Short(m.Notice), TaxCode: input.Short(in.TaxCode),
+		Amount: amount,
+		What:   input.Short(m.Words), At: TimeOf(m.At.Millis()), Paid: m.State == "1", Payer: input.Short(in.Payer),
 		Voucher: input.Cut(in.Voucher, maxAddress),
 	}
 	err := require("MaHoSo", t.Dossier, "MaThongBaoThue", t.Number, "ThoiGianThanhToan", string(t.At),

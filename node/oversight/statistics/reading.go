@@ -64,7 +64,8 @@ func (ct *Counter) readingFor(actor directory.Account, in Query) (*reading, erro
 
 func (ct *Counter) reading(in Query) *reading {
 	now := ct.Now()
-	return &reading{counter: ct, in: in, period: indicator.Days(in.From, in.To, now), now: now, works: map[version]*work{}}
+	return &reading{counter: ct, in: in, period: indicator.Days(in.From, in.To, now), now: now,
+		works: map[version]*work{}}
 }
 
 // An itemFunc is given an item, the cells that it counts in, its procedure and its chain.

@@ -142,7 +142,8 @@ func (ct *Counter) Counted(
 		if row.Grave != nil {
 			err = nil
 		}
-		l := CountedLine{Line: ct.Lists.Line(row), Item: i, Late: s.Has(indicator.LateHere) || s.Has(indicator.LateElsewhere)}
+		l := CountedLine{Line: ct.Lists.Line(row), Item: i, Late: s.Has(indicator.LateHere) ||
+			s.Has(indicator.LateElsewhere)}
 		if err == nil && l.Late {
 			var x Course
 			x, err = ct.course(r.tx, chain)

@@ -24,7 +24,9 @@ func (ct *Counter) Each(
 }
 
 // EachReported is [Counter.Each] as of now, without the dossiers that reports count in the row of another system.
-func (ct *Counter) EachReported(from, to directory.Date, fn func(digest.Digest, indicator.Item, indicator.Cells)) error {
+func (ct *Counter) EachReported(
+	from, to directory.Date, fn func(digest.Digest, indicator.Item, indicator.Cells),
+) error {
 	r := ct.wholeReading(from, to, ct.Now())
 	return r.each(func(i indicator.Item, s indicator.Cells, _ *work, chain digest.Digest) error {
 		fn(chain, i, s)

@@ -98,7 +98,9 @@ func (f *Feed) Name() string { return f.provider.name }
 
 // Read implements [reconcile.Feed], with one request. A transaction that cannot be read holds up no other. It is an
 // error of every Read until a sweep has read it, for up to a month.
-func (f *Feed) Read(ctx context.Context, accounts []string, after string) (_ []reconcile.Transfer, next string, _ error) {
+func (f *Feed) Read(
+	ctx context.Context, accounts []string, after string,
+) (_ []reconcile.Transfer, next string, _ error) {
 	now := f.config.Now()
 	c := readCursor(after, now)
 	number := c.page()

@@ -30,8 +30,8 @@ func (f *Feed) turnFrom(t time.Time) time.Time {
 	return t.Add((length - past) % length)
 }
 
-// Wait implements [reconcile.Feed]. A turn that was missed by more than a few seconds is given up: after a power cut all
-// offices would be late together.
+// Wait implements [reconcile.Feed]. A turn that was missed by more than a few seconds is given up: after a power cut
+// all offices would be late together.
 func (f *Feed) Wait() time.Duration {
 	f.mu.Lock()
 	defer f.mu.Unlock()

@@ -18,7 +18,8 @@ const checkLetter = `[` + vietqr.CheckLetters + `]`
 
 // damagedCheck matches the mark with check letters of which one is lost, or is no check letter. Letters without the
 // mark are no check: banks and payers glue their own to a reference.
-const damagedCheck = gap + vietqr.CheckMark + `(?:` + checkLetter + `|\w` + checkLetter + `\b)|` + vietqr.CheckMark + `\b`
+const damagedCheck = gap + vietqr.CheckMark + `(?:` + checkLetter + `|\w` + checkLetter + `\b)|` + vietqr.CheckMark +
+	`\b`
 
 // checkForm matches check letters. Before them may stand the last digit, if a digit too many was typed.
 const checkForm = `(?:(` + gap + `\d)?(` + gap + vietqr.CheckMark + `(?:` + gap + checkLetter + `){2})|(` +
@@ -33,7 +34,8 @@ type mention struct{ code, check string }
 
 // isChecked tells whether it has the right check letters.
 func (m mention) isChecked() bool {
-	return strings.HasSuffix(m.check, strings.TrimPrefix(vietqr.CheckLettersOf(dossier.Reference(m.code)), vietqr.CheckMark))
+	return strings.HasSuffix(m.check,
+		strings.TrimPrefix(vietqr.CheckLettersOf(dossier.Reference(m.code)), vietqr.CheckMark))
 }
 
 // corrections lists the codes that the check letters fit, and that differ in at most one digit of day or number.

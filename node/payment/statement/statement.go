@@ -84,8 +84,8 @@ func (n *Note) Words(l i18n.Lang) string { return l.T(n.Key, n.Args...) }
 
 func (n *Note) Error() string { return fmt.Sprint(n.Key, n.Args) }
 
-// Read reads a file in any format of package spreadsheet. No transaction may be later than now. The error is a *[Note] or
-// wraps a *[spreadsheet.Refusal].
+// Read reads a file in any format of package spreadsheet. No transaction may be later than now. The error is a *[Note]
+// or wraps a *[spreadsheet.Refusal].
 func Read(file []byte, now time.Time, m *catalogue.Meanings) (Statement, error) {
 	book, err := spreadsheet.Read("statement", file, spreadsheet.Upload())
 	if err != nil {

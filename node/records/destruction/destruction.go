@@ -1,5 +1,5 @@
-// Package destruction is records disposal: an office lists what has reached the end of its retention, two people approve
-// the list, and a job destroys it after a wait.
+// Package destruction is records disposal: an office lists what has reached the end of its retention, two people
+// approve the list, and a job destroys it after a wait.
 //
 // # What it promises
 //

@@ -19,7 +19,9 @@ import (
 
 func offersRecall(n *officetest.Node, chain digest.Digest) bool {
 	v := officetest.MustOf(n.Desk.Dossier(n.Province.T.Context(), n.Province.Officer(n.Code), chain))
-	return slices.ContainsFunc(v.Allowed, func(a dossier.Action) bool { return a.Kind == action.Recalled && a.Why == nil })
+	return slices.ContainsFunc(v.Allowed, func(a dossier.Action) bool {
+		return a.Kind == action.Recalled && a.Why == nil
+	})
 }
 
 func TestASuccessorAmendsTheResultOfAFinishedDossier(t *testing.T) {
@@ -101,7 +103,8 @@ func TestOnlyItsKeeperAmendsAFinishedChain(t *testing.T) {
 		part.State.Keeper = string(at)
 		by := n.System()
 		by.Roles = []directory.Role{directory.Signatory}
-		e := officetest.MustOf(dossier.Amend(action.Recalled, part.State, part.Plan, by, file, dossier.Decision{Reason: "x"}))
+		e := officetest.MustOf(dossier.Amend(action.Recalled, part.State, part.Plan, by, file,
+			dossier.Decision{Reason: "x"}))
 		signed, _, err := n.Ledger.Sign(part.State, e)
 		must(t, err)
 		if _, err := dossier.VerifiedAmong(append(part.Chain, signed), n.KeyOf, n.Directory.Office); !errors.Is(err, want) {

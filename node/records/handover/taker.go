@@ -147,7 +147,9 @@ func (tk *Taker) hasTaken(in handedOver) (done bool, err error) {
 }
 
 // takeOver goes on with a chain: the copies, the event that takes it, and what follows are one commit.
-func (tk *Taker) takeOver(ctx context.Context, from string, in handedOver, looks []overview.Look) (ledger.Change, error) {
+func (tk *Taker) takeOver(
+	ctx context.Context, from string, in handedOver, looks []overview.Look,
+) (ledger.Change, error) {
 	e, err := dossier.Take(in.state, tk.System())
 	if err != nil {
 		return ledger.Change{}, message.Refuse("the chain is not for this office", err)

@@ -63,7 +63,9 @@ func (a Auditor) audit(ctx context.Context, last lastAudit) (Report, error) {
 }
 
 // run turns a panic into an error: a check meets the very records that no other code expects.
-func (a Auditor) run(ctx context.Context, c consistency.Check, s consistency.Scope, f *consistency.Findings) (err error) {
+func (a Auditor) run(
+	ctx context.Context, c consistency.Check, s consistency.Scope, f *consistency.Findings,
+) (err error) {
 	defer func() {
 		if cause := recover(); cause != nil {
 			err = fmt.Errorf("panic: %v", cause)

@@ -104,8 +104,9 @@ type filler struct {
 func (ds *Drafts) newFiller(c *Case, in Content) *filler {
 	ts, p := ds.Templates, c.Plan.Procedure
 	f := &filler{
-		slots: map[string]slot{}, needed: map[*resulttemplate.Entry]bool{}, typed: in.Typed.Values(), today: ds.Today(), budget: 5000,
-		whole: in.Source == FromTemplate, rows: map[string]int{},
+		slots: map[string]slot{}, needed: map[*resulttemplate.Entry]bool{}, typed: in.Typed.Values(), today: ds.Today(),
+		budget: 5000,
+		whole:  in.Source == FromTemplate, rows: map[string]int{},
 	}
 	facts := ds.facts(c)
 	for _, e := range c.document.Entries(facts, f.typed) {

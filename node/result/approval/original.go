@@ -12,7 +12,9 @@ import (
 )
 
 // original is the ministry's file of a template, with fields in its blanks. No other wording stands in for it.
-func (ts *Templates) original(ctx context.Context, t *resulttemplate.Template, entries []resulttemplate.Entry) (word []byte, err error) {
+func (ts *Templates) original(
+	ctx context.Context, t *resulttemplate.Template, entries []resulttemplate.Entry,
+) (word []byte, err error) {
 	err = ts.Blobs.Heavy.DoLarge(ctx, func(*workpool.Turn) error {
 		file, err := formfile.Of(ts.Store).ScreenedBy(ts.Blobs).Read(t.Original.File)
 		if err == nil {

@@ -189,7 +189,9 @@ func (b *Books) auditSigners(_ context.Context, _ consistency.Scope, f *consiste
 	})
 }
 
-func seriesDifference(t *store.Tx, key string, s certentry.Series, day directory.Date, of string) consistency.Difference {
+func seriesDifference(
+	t *store.Tx, key string, s certentry.Series, day directory.Date, of string,
+) consistency.Difference {
 	d := finding.Of(key, SeriesName(i18n.VI, s), of)
 	d.Day = day
 	d.Page = finding.Page(t, "/desk/certify/books/"+s.String())

@@ -106,7 +106,9 @@ func (b *Books) cite(e certentry.Entry) Citation {
 
 // inFormerBooks judges a dossier that has no entry here, and of which no former office has said anything. A missing
 // entry proves something only in whole books. Where those will never come, work that is not approved goes on.
-func (b *Books) inFormerBooks(t *store.Tx, chain digest.Digest, book certentry.Book) (_ Bar, unnumbered bool, _ error) {
+func (b *Books) inFormerBooks(
+	t *store.Tx, chain digest.Digest, book certentry.Book,
+) (_ Bar, unnumbered bool, _ error) {
 	_, s, err := ledger.ReadChain(t, chain)
 	if err != nil || s.Code == "" {
 		return "", false, ledger.UnlessGone(err)

@@ -18,7 +18,7 @@ import (
 )
 
 // A copy belongs to the person of its dossier. It is detached once this office does not answer for that dossier: it
-// was destroyed, or is with another office after a merger. Packages reuse and papers find such a copy in the book.
+// was destroyed, or is with another office after a merger. Packages reuse and attachment find such a copy in the book.
 
 // A correction leaves the entry as it is. So a corrected person is noted when the dossier is destroyed.
 const (

@@ -106,15 +106,16 @@ func seriesInKey(name string) certentry.Series {
 // retally counts a month again, among the numbers that a tally spans.
 func retally(t, backup *store.Tx, month string, span certentry.Tally) error {
 	var sum certentry.Tally
-	err := numbers.Each(t, seriesOf(seriesInKey(month)), span.First, func(e numbering.Entry[certentry.Entry]) (bool, error) {
-		if monthKey(e.Of) != month {
-			return e.Number < span.Last, nil
-		}
+	err := numbers.Each(t, seriesOf(seriesInKey(month)), span.First,
+		func(e numbering.Entry[certentry.Entry]) (bool, error) {
+			if monthKey(e.Of) != month {
+				return e.Number < span.Last, nil
+			}
 
-		counted, err := asTallied(t, backup, e.Of)
-		sum = sum.Plus(certentry.TallyOf(counted))
-		return e.Number < span.Last, err
-	})
+			counted, err := asTallied(t, backup, e.Of)
+			sum = sum.Plus(certentry.TallyOf(counted))
+			return e.Number < span.Last, err
+		})
 	return errors.Join(err, tallies.Put(t, month, sum))
 }
 

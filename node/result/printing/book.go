@@ -150,7 +150,9 @@ type HandOver struct {
 }
 
 // IssueHandOver records a hand-over and returns the ID of its sheet. The control slips of its dossiers show it.
-func (p *Printer) IssueHandOver(ctx context.Context, actor directory.Account, h HandOver, token string) (string, error) {
+func (p *Printer) IssueHandOver(
+	ctx context.Context, actor directory.Account, h HandOver, token string,
+) (string, error) {
 	if err := cmp.Or(p.RequireStaff(op, actor), bounded(len(h.Codes), MaxHandOver)); err != nil {
 		return "", err
 	}

@@ -1,6 +1,6 @@
-// Package printing handles printing: it fills a template ([motcua/node/catalogue/printtemplate]) from a dossier's events, adds the QR
-// code ([motcua/node/document/signedqr]), makes the PDF ([motcua/node/document/layout]) and stores it. It also checks sheets that people
-// bring.
+// Package printing handles printing: it fills a template ([motcua/node/catalogue/printtemplate]) from a dossier's
+// events, adds the QR code ([motcua/node/document/signedqr]), makes the PDF ([motcua/node/document/layout]) and stores
+// it. It also checks sheets that people bring.
 //
 // # What it promises
 //

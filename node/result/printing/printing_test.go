@@ -231,7 +231,8 @@ func TestARejectionIsPrintedWhereTheDossierWasReceived(t *testing.T) {
 	d.p.Carry()
 	d.sheet("reject", h.State.Chain, letter.Reject, why, "Nha Trang thông báo", "khiếu nại")
 	there := &d.p.Offices[district].Press
-	officetest.MustOf(there.IssueHandOver(ctx, by, printing.HandOver{Codes: []string{h.State.Code}, Taker: "Bưu cục"}, ""))
+	officetest.MustOf(there.IssueHandOver(ctx, by, printing.HandOver{Codes: []string{h.State.Code}, Taker: "Bưu cục"},
+		""))
 	f := officetest.MustOf(there.Print(ctx, by, asked.ID, letter.Which{Kind: letter.Control}, layout.A4))
 	printtest.Says(t, f.Bytes, "Duyệt", "Bưu cục")
 }

@@ -43,7 +43,9 @@ func registerName(id string) string         { return registerPrefix + id }
 func carriedName(root digest.Digest) string { return carriedPrefix + root.String() + "/" }
 
 // issue numbers, words and keeps a register in one commit, once for a token. It returns the ID.
-func (p *Printer) issue(ctx context.Context, d draft, r Register, lists []string, token string) (id string, err error) {
+func (p *Printer) issue(
+	ctx context.Context, d draft, r Register, lists []string, token string,
+) (id string, err error) {
 	head, err := p.head(&d)
 	if err != nil {
 		return "", err

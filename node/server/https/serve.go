@@ -82,7 +82,8 @@ type Passage struct {
 // NewPassage makes one.
 func NewPassage() *Passage { return &Passage{conns: make(chan net.Conn), closed: make(chan struct{})} }
 
-// Take serves a stream of provision.PagesProtocol. It believes the browser's address, so the caller checks who sends it.
+// Take serves a stream of provision.PagesProtocol. It believes the browser's address, so the caller checks who sends
+// it.
 func (p *Passage) Take(ctx context.Context, s *transport.Stream) {
 	var from string
 	s.SetDeadline(time.Now().Add(10 * time.Second))

@@ -219,7 +219,8 @@ func (f *Follower) open() (err error) {
 	if err != nil {
 		return err
 	}
-	if f.link, err = transport.New(transport.Config{Name: "standby", Identity: id, Resolver: Nobody{}, Conn: conn}); err != nil {
+	if f.link, err = transport.New(transport.Config{Name: "standby", Identity: id, Resolver: Nobody{},
+		Conn: conn}); err != nil {
 		conn.Close()
 	}
 	return err

@@ -73,7 +73,8 @@ func (s *Store) setAside(ctx context.Context, blob digest.Digest) error {
 }
 
 // Open returns the plain bytes of a file that is whole; ErrNotFound if there is none, ErrDamaged if it was damaged,
-// encrypt.ErrKey for a malformed key. Reads fail with encrypt.ErrOpen where the file does not open under the key. Close it.
+// encrypt.ErrKey for a malformed key. Reads fail with encrypt.ErrOpen where the file does not open under the key.
+// Close it.
 func (s *Store) Open(ctx context.Context, blob digest.Digest, key []byte) (io.ReadSeekCloser, error) {
 	if len(key) != encrypt.KeySize {
 		return nil, fmt.Errorf("open attachment %s: %w", blob.Short(), encrypt.ErrKey)

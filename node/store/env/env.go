@@ -97,7 +97,8 @@ func New(c Config) *Env {
 		Catalogue: withLocal{c.Catalogue, pr}, entered: procedures.NewIndex(c.Store),
 		Now: c.Now, Clock: c.Clock, Log: c.Log, Reach: &Reach{Env: pr}, Routes: &Routes{Env: pr},
 		LifeCycles: new(lifecycle.Registry), Warnings: &warning.Checks{Log: c.Log}, builtinCards: c.BuiltinCards,
-		vouchers: cache.NewLRU[string, verifiedVoucher](maxVouchers), listed: cache.NewLRU[string, *summary.Listed](maxListed),
+		vouchers: cache.NewLRU[string, verifiedVoucher](maxVouchers),
+		listed:   cache.NewLRU[string, *summary.Listed](maxListed),
 	}
 
 	if editions, ok := c.Catalogue.(procedures.Editions); ok {

@@ -44,8 +44,8 @@ func MemoChains(s *store.Store, root dossier.State) (all [][]dossier.Signed, _ e
 	return all, nil
 }
 
-// MemosInForce lists the memos in some chains, the oldest first. A memorandum replaces earlier ones of its office for the
-// same decision.
+// MemosInForce lists the memos in some chains, the oldest first. A memorandum replaces earlier ones of its office for
+// the same decision.
 func MemosInForce(chains [][]dossier.Signed) (out []Memo) {
 	events := slices.Concat(chains...)
 	sorting.SortStableFunc(events, func(a, b dossier.Signed) int { return cmp.Compare(a.Event.At, b.Event.At) })
@@ -86,8 +86,8 @@ func ExpectsMemo(here *env.Env, from, to string) bool {
 	return decider.Parent == "" || decider.Level == sender.Level
 }
 
-// MemoGoesWithReport tells whether step i is the last check of a child chain, and a memorandum is expected after it. The
-// office that has asked for the check passes that on with the dossier.
+// MemoGoesWithReport tells whether step i is the last check of a child chain, and a memorandum is expected after it.
+// The office that has asked for the check passes that on with the dossier.
 func MemoGoesWithReport(here *env.Env, h Held, i int) bool {
 	route := h.Plan.Procedure.Route
 	isLast := h.State.IsChild && route[i].ID == h.State.Last && i+1 < len(route)
@@ -99,8 +99,8 @@ func MemoGoesWithReport(here *env.Env, h Held, i int) bool {
 	return to != h.State.Office && to != h.Root.Answers() && ExpectsMemo(here, h.State.Office, to)
 }
 
-// MayReturnMemo tells whether a child chain was asked for a decision where a memorandum is expected, and has not decided.
-// It is false beside parallel steps, which the route may have passed since.
+// MayReturnMemo tells whether a child chain was asked for a decision where a memorandum is expected, and has not
+// decided. It is false beside parallel steps, which the route may have passed since.
 func MayReturnMemo(here *env.Env, pl dossier.Plan, child dossier.State) bool {
 	first := status.StepIndex(pl.Procedure.Route, child.First)
 	if child.Outcome != 0 || MemoDecision(pl, first) == "" {

@@ -28,7 +28,8 @@ type stored struct {
 	At    int64 `cbor:"2,keyasint"`
 }
 
-// SetRestorePoint stores a point. One without Until changes nothing: it comes from a restore that is repeated after a crash.
+// SetRestorePoint stores a point. One without Until changes nothing: it comes from a restore that is repeated after a
+// crash.
 func SetRestorePoint(t *store.Tx, p RestorePoint) error {
 	if p.Until.IsZero() {
 		return nil

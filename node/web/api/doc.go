@@ -1,5 +1,6 @@
 // Package api is the REST API: JSON over HTTP below /api/v1. It holds no business rule. An API key
-// ([motcua/node/account/apikey]) stands for an account, and each operation calls the same use cases as the desk's pages.
+// ([motcua/node/account/apikey]) stands for an account, and each operation calls the same use cases as the desk's
+// pages.
 //
 // # Adding an operation
 //

@@ -1,5 +1,5 @@
-// Package archivepack writes submission packages for an archive: BagIt bags (RFC 8493) of closed dossiers. They open without
-// this program.
+// Package archivepack writes submission packages for an archive: BagIt bags (RFC 8493) of closed dossiers. They open
+// without this program.
 //
 // A node may write nowhere but in its own folder. So a package leaves as a tar stream, and the command stores it.
 // [Packer.WriteAll] writes all dossiers in the same way, and the books, for an office that leaves.

@@ -98,12 +98,14 @@ func admissionByState(c *site.Request, v query.Dossier) []ui.Step {
 	case v.Code != "":
 		return []ui.Step{{Title: label.Act(c.Lang, action.Accepted), State: ui.StepDone}}
 	case v.Summary().Phase == status.Refused:
-		return []ui.Step{{Title: label.Act(c.Lang, action.Refused), State: ui.StepBad, Label: StatusTag(c, v.Summary()).Label}}
+		return []ui.Step{{Title: label.Act(c.Lang, action.Refused), State: ui.StepBad,
+			Label: StatusTag(c, v.Summary()).Label}}
 	case v.Status.Ended():
 		return nil
 	}
 	return []ui.Step{
-		{Title: label.Act(c.Lang, action.Accepted), Where: c.OfficeName(v.Office), State: ui.StepNow, Label: c.Lang.T("step.todo")},
+		{Title: label.Act(c.Lang, action.Accepted), Where: c.OfficeName(v.Office), State: ui.StepNow,
+			Label: c.Lang.T("step.todo")},
 	}
 }
 

@@ -208,7 +208,9 @@ func DeskOptions(c *Request, but directory.OfficeCode, chosen string) (out []ui.
 			out = append(out, ui.Option{Value: code, Label: name + " (" + code + ")", Chosen: code == chosen})
 		}
 	}
-	sorting.SortFunc(out, func(a, b ui.Option) int { return cmp.Compare(normalize.Plain(a.Label), normalize.Plain(b.Label)) })
+	sorting.SortFunc(out, func(a, b ui.Option) int {
+		return cmp.Compare(normalize.Plain(a.Label), normalize.Plain(b.Label))
+	})
 	return out
 }
 

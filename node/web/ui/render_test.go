@@ -67,7 +67,7 @@ func TestStylesAreSqueezed(t *testing.T) {
 func TestNoTwoFilesHaveOneName(t *testing.T) {
 	all := filesNamed("*.*")
 	for i, f := range all[1:] {
-		if f.name == all[i].name && f.name != "words.txt" {
+		if f.name == all[i].name {
 			t.Errorf("two folders have a file %s: rename one", f.name)
 		}
 	}

@@ -1,5 +1,5 @@
-// Package badgerfiles checks and repairs database files: those of an encrypted Badger database, which is a node's store or
-// the directory's tables.
+// Package badgerfiles checks and repairs database files: those of an encrypted Badger database, which is a node's
+// store or the directory's tables.
 //
 // Each function takes a folder; the database is in its subfolder db. [Mend] runs before the database opens. A
 // [Checker] runs from time to time while it is open. A [Failure] stops the database at the first failed write. A

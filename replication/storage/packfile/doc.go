@@ -1,5 +1,5 @@
-// Package packfile implements pack files: it keeps many small files in a few large ones. A separate file for each would
-// cost several waits for the disk. Here, the files that come at the same time are written and synced together.
+// Package packfile implements pack files: it keeps many small files in a few large ones. A separate file for each
+// would cost several waits for the disk. Here, the files that come at the same time are written and synced together.
 // Attachments (node/store/blob) and parcels (replication/spool) are stored in this way, each in its own [Format].
 //
 // # What it promises

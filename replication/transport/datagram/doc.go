@@ -1,5 +1,5 @@
-// Package datagram is a transport protocol for long lines that lose packets: it moves streams of bytes. TCP and QUIC are
-// slow on such a line, because they take every loss for congestion.
+// Package datagram is a transport protocol for long lines that lose packets: it moves streams of bytes. TCP and QUIC
+// are slow on such a line, because they take every loss for congestion.
 //
 // # What it promises
 //

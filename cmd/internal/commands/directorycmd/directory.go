@@ -167,7 +167,8 @@ func directoryServeCommand() *cli.Command {
 		"`host:port` for other machines: UDP, and TCP where that does not pass")
 	genesis := c.Flags.String("genesis", "",
 		"genesis `file`, or the welcome of a server that joins; needed the first time only")
-	addr := serving.EnvFlag(c, "addr", "MOTCUA_ADDR", "`host:port` at which other machines reach it, where that has changed")
+	addr := serving.EnvFlag(c, "addr", "MOTCUA_ADDR",
+		"`host:port` at which other machines reach it, where that has changed")
 	rate := c.Flags.Int("office-rate", 50, "how many requests a second an office may make of this server, a `number`")
 	key := c.Flags.String("key-file", "", dataKeyHelp)
 	metricsAt := c.Flags.String("metrics", "", "`host:port` at which Prometheus reads /metrics of all offices")
@@ -205,7 +206,8 @@ func directoryServeCommand() *cli.Command {
 				return err
 			}
 			metrics.Of.Store(s)
-			d := serving.WithDoctor(watchedDirectory{s, watchdog}, findings.At(findings.Directory, *dir), serving.NewLog(std, *debug))
+			d := serving.WithDoctor(watchedDirectory{s, watchdog}, findings.At(findings.Directory, *dir),
+				serving.NewLog(std, *debug))
 			d.Watcher.ProvinceMail = s.Mail
 			err = serving.Serve(ctx, std, *dir, d, *untilEOF, *listen, system.ReleaseIdleMemory)
 			if !errors.Is(err, server.ErrRotated) {

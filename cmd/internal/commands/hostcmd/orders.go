@@ -107,7 +107,9 @@ func (v invitation) carryOut(ctx context.Context, std cli.Stdio, tool *adminsock
 }
 
 // enrol returns the offices that are enrolled, and why the others are not: each cause once.
-func (v invitation) enrol(ctx context.Context, tool *adminsocket.Client) (done []directory.OfficeCode, refused []string) {
+func (v invitation) enrol(
+	ctx context.Context, tool *adminsocket.Client,
+) (done []directory.OfficeCode, refused []string) {
 	errs := inTurns(len(v.Offices), enrolAtOnce, func(i int) error {
 		return tool.Post(ctx, "/enrol", v.enrolment(i), nil)
 	})

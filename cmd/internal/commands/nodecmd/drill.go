@@ -53,7 +53,8 @@ func printDrill(std cli.Stdio, r restorecheck.Report, asJSON bool) (err error) {
 		err = cli.PrintJSON(std.Out, r)
 	case !r.Until.IsZero():
 		t := cli.Columns(std.Out)
-		fmt.Fprintf(t, "backup up to\t%s, %s ago\nlacks\t%s\n", cli.ShortTime(r.Until), serving.InOneUnit(r.At.Sub(r.Until)), lacks(r))
+		fmt.Fprintf(t, "backup up to\t%s, %s ago\nlacks\t%s\n", cli.ShortTime(r.Until),
+			serving.InOneUnit(r.At.Sub(r.Until)), lacks(r))
 		fmt.Fprintf(t, "rows read\t%d\nsignatures verified\t%d\ndossiers replayed\t%d\n", r.Rows, r.Signed, r.Dossiers)
 		fmt.Fprintf(t, "documents\t%d: %d read, %d missing, %d not streamed yet\ntook\t%s\n",
 			r.Papers, r.Fetched, r.Missing, r.Pending, time.Duration(r.Seconds)*time.Second)

@@ -34,7 +34,8 @@ type httpsFlags struct{ at, redirect, acme, certificate, hosted *string }
 
 func addHTTPSFlags(c *cli.Command) httpsFlags {
 	return httpsFlags{
-		serving.EnvFlag(c, "https", "MOTCUA_HTTPS", "TCP `host:port` for HTTPS, with certificates that the node gets itself"),
+		serving.EnvFlag(c, "https", "MOTCUA_HTTPS",
+			"TCP `host:port` for HTTPS, with certificates that the node gets itself"),
 		serving.EnvFlag(c, "redirect", "MOTCUA_REDIRECT", "with --https: `host:port` where plain HTTP leads to the portal"),
 		serving.EnvFlag(c, "acme", "MOTCUA_ACME", "`URL` of an ACME authority in place of the province's choice, or none"),
 		serving.EnvFlag(c, "certificate", "MOTCUA_CERTIFICATE", "PEM `file` with the office's own certificate and its key"),

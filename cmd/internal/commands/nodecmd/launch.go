@@ -87,7 +87,8 @@ func unlessReplacing(std cli.Stdio, self string) string {
 	if _, err := os.Stat(replaced); err != nil {
 		return self
 	}
-	serving.NewLog(std, false).Warn("an installation has broken off, so the earlier version serves; install the package again")
+	serving.NewLog(std, false).Warn(
+		"an installation has broken off, so the earlier version serves; install the package again")
 	return replaced
 }
 

@@ -150,7 +150,8 @@ func GuardianCommands() []*cli.Command {
 }
 
 func guardianListCommand() *cli.Command {
-	return serving.ShowCommand("guardian list", "/guardian", "list the backups here and in the stores, and how recent each is",
+	return serving.ShowCommand("guardian list", "/guardian",
+		"list the backups here and in the stores, and how recent each is",
 		"motcua guardian list --data /var/lib/motcua/directory", printGuarding)
 }
 

@@ -90,7 +90,9 @@ func (e *Editor) attachFolder(ctx context.Context, std cli.Stdio, p Publishing, 
 	return cli.PrintJSON(std.Out, report)
 }
 
-func (e *Editor) storeFolder(ctx context.Context, std cli.Stdio, yes bool, f console.FormFolder, r attachReport) error {
+func (e *Editor) storeFolder(
+	ctx context.Context, std cli.Stdio, yes bool, f console.FormFolder, r attachReport,
+) error {
 	question := fmt.Sprintf(e.say("Gắn %d tệp mẫu?", "Attach %d files?"), r.Changes)
 	if err := e.Confirm(std, yes, question); err != nil {
 		return err

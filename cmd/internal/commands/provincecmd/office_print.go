@@ -207,7 +207,8 @@ func LevelNamed(all []directory.Level, said string) (id string, err error) {
 	}
 	var names []string
 	for _, l := range all {
-		if name := normalize.Fold(l.Name.VI); said == string(l.ID) || normalize.Fold(said) == name || "cap "+normalize.Fold(said) == name {
+		if name := normalize.Fold(l.Name.VI); said == string(l.ID) || normalize.Fold(said) == name ||
+			"cap "+normalize.Fold(said) == name {
 			return string(l.ID), nil
 		}
 		names = append(names, string(l.ID))

@@ -52,7 +52,8 @@ func Propose(ctx context.Context, std cli.Stdio, tool *adminsocket.Client, o adm
 // PublishAnnexes publishes configuration tables on a server, and then prints the line done. From an engineer's
 // machine it proposes them.
 func PublishAnnexes(
-	ctx context.Context, std cli.Stdio, tool *adminsocket.Client, terms directory.Terms, all []directory.Annex, done string,
+	ctx context.Context, std cli.Stdio, tool *adminsocket.Client, terms directory.Terms, all []directory.Annex,
+	done string,
 ) error {
 	if tool.Remote {
 		return Propose(ctx, std, tool, admin.Order{Terms: terms, Annexes: all}, false)
@@ -90,7 +91,9 @@ func changeAccount(
 }
 
 // propose is carryOut on an engineer's machine.
-func (f ChangeFlags) propose(ctx context.Context, std cli.Stdio, tool *adminsocket.Client, c changes.ChangeOffices) error {
+func (f ChangeFlags) propose(
+	ctx context.Context, std cli.Stdio, tool *adminsocket.Client, c changes.ChangeOffices,
+) error {
 	order := admin.Order{Terms: directory.Terms{Decision: c.Decision, From: c.On}, Offices: &c}
 	r, err := console.Examine(ctx, tool, order, time.Now())
 	if err != nil {

@@ -1,6 +1,6 @@
-// Package process manages child processes: it runs servers as processes of this same program, so that they can be killed
-// as by a power cut. No server outlives its parent. Its standard input is a pipe that closes when the parent ends, and
-// the server then stops by itself.
+// Package process manages child processes: it runs servers as processes of this same program, so that they can be
+// killed as by a power cut. No server outlives its parent. Its standard input is a pipe that closes when the parent
+// ends, and the server then stops by itself.
 package process
 
 import (

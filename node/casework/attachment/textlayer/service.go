@@ -96,7 +96,9 @@ func (s *Service) Step(ctx context.Context) (next time.Duration, err error) {
 		s.engine = engine
 	}
 	// As a visitor, the job has a place in the pool only when no officer waits for it.
-	ctx = workpool.WithSender(ctx, func() workpool.Sender { return workpool.Sender{Visitor: true, Address: "text layer"} })
+	ctx = workpool.WithSender(ctx, func() workpool.Sender {
+		return workpool.Sender{Visitor: true, Address: "text layer"}
+	})
 	more, err := s.readInTray(ctx)
 	if err == nil && !more {
 		s.Blobs.Heavy.GiveWay(ctx, deskCalm, deskPause)

@@ -72,7 +72,8 @@ func (p person) mayBe(q person) bool {
 func sameName(a, b string) bool {
 	unmarked := normalize.Plain(a) == a || normalize.Plain(b) == b
 	spelling := strings.NewReplacer("y", "i")
-	return normalize.Name(a) == normalize.Name(b) && (unmarked || spelling.Replace(normalize.Key(a)) == spelling.Replace(normalize.Key(b)))
+	return normalize.Name(a) == normalize.Name(b) &&
+		(unmarked || spelling.Replace(normalize.Key(a)) == spelling.Replace(normalize.Key(b)))
 }
 
 // String is how a warning calls the person.

@@ -81,7 +81,8 @@ func (r reopener) blanksOf(q wordimport.Question) (all []resulttemplate.Blank) {
 	return all
 }
 
-var questionKinds = map[resulttemplate.Kind]wordimport.Kind{resulttemplate.Lines: wordimport.Lines, resulttemplate.Date: wordimport.Date}
+var questionKinds = map[resulttemplate.Kind]wordimport.Kind{resulttemplate.Lines: wordimport.Lines,
+	resulttemplate.Date: wordimport.Date}
 
 // restore gives a question the settings of its blanks, and returns its source.
 func (r reopener) restore(q *wordimport.Question) (source string) {

@@ -119,7 +119,8 @@ func (s sheet) kindAt(i, column int) (f Fact) {
 
 // standsAlone tells whether a title begins a paper even without the motto. "QUYẾT ĐỊNH:" also stands inside one.
 func standsAlone(kind string) bool {
-	return beginsAny(normalize.Fold(kind), "giay", "phieu", "trich luc", "don", "to khai", "hoa don", "bien lai", "can cuoc")
+	return beginsAny(normalize.Fold(kind), "giay", "phieu", "trich luc", "don", "to khai", "hoa don", "bien lai",
+		"can cuoc")
 }
 
 // kinds are those of Decree 30/2020/NĐ-CP, article 7, and the papers that people hand in most.

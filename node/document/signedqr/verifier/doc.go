@@ -1,5 +1,5 @@
-// Package verifier is the offline verifier: a page that a phone keeps, to check printed sheets without a network. It is
-// pure.
+// Package verifier is the offline verifier: a page that a phone keeps, to check printed sheets without a network. It
+// is pure.
 //
 // The page is one file: the offices' keys, the recalls known when it was made, a QR reader and the check of package
 // stamp. Its policy forbids every request, so nothing of a sheet leaves the phone. It works from a saved file. Where a

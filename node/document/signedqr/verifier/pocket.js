@@ -1,4 +1,4 @@
-// Checks the QR code of a sheet as package stamp does; stamp/doc.go describes the format. Times are Unix seconds.
+// Checks the QR code of a sheet as package signedqr does; its doc.go describes the format. Times are Unix seconds.
 (() => {
   "use strict";
   const { jsQR, p256, sha256, sha512 } = libraries;

@@ -9,8 +9,8 @@ import (
 // MinGroup is the size of the smallest group of dossiers or ratings of which it is published how it divides.
 const MinGroup = 5
 
-// Figures are the published numbers of a month. Package indicator says what is counted. The parts of a group that is too
-// small are zero: see [Figures.Columns].
+// Figures are the published numbers of a month. Package indicator says what is counted. The parts of a group that is
+// too small are zero: see [Figures.Columns].
 type Figures struct {
 	// Withheld tells that the whole month has too few dossiers. All numbers are zero then.
 	Withheld bool `cbor:"1,keyasint,omitempty"`

@@ -114,7 +114,8 @@ func (m Mirror) Item() indicator.Item {
 		m.OnPaper = m.Intake.OnPaper
 	}
 
-	i := indicator.Item{Begun: m.Accepted, Settled: cmp.Or(m.Settled, indicator.Never), Due: m.Due, Procedure: m.Procedure}
+	i := indicator.Item{Begun: m.Accepted, Settled: cmp.Or(m.Settled, indicator.Never), Due: m.Due,
+		Procedure: m.Procedure}
 	if (m.State == national.Supplement || m.State == national.Paying) && cmp.Or(m.Worked, m.Changed) <= m.Due {
 		i.Due = indicator.Never
 	}

@@ -101,7 +101,10 @@ var points = []point{
 		in := dossier.Acceptance{Code: dossier.NewCode(commune, "2026-12-01", 1), Due: l.minutes[l.due] / 1000, Calendar: 1}
 		l.add(dossier.Accept(l.root, l.submission, l.plan, l.by(commune), in))
 	}},
-	{commune, Unfinished, 240, func(l *life) { l.add(dossier.Record(action.StepDone, l.root, l.plan, l.by(commune), "")) }},
+	{commune, Unfinished, 240, func(l *life) {
+		l.add(dossier.Record(action.StepDone, l.root, l.plan, l.by(commune),
+			""))
+	}},
 	{commune, Unsent, 240, func(l *life) {
 		l.partDue = l.now + 3*480
 		l.add(dossier.Forward(l.root, l.plan, l.by(commune), "", l.minutes[l.partDue]/1000))

@@ -71,7 +71,8 @@ func (rs *Reports) Draft(r resulttemplate.Report) (resulttemplate.Report, error)
 // Word is a report as a Word document.
 func Word(r resulttemplate.Report) ([]byte, error) { return docx.Pack(r.XML()) }
 
-// PDF is a report as Word would print it. It fails with a [motcua/node/document/layout.MissingLetter] for such a character.
+// PDF is a report as Word would print it. It fails with a [motcua/node/document/layout.MissingLetter] for such a
+// character.
 func PDF(r resulttemplate.Report) ([]byte, error) {
 	b, err := Word(r)
 	if err != nil {

@@ -31,7 +31,8 @@ func (s *Service) ClaimOf(ctx context.Context, code, lastFour string) (published
 	}
 	accepted, err := dossier.ParseCode(track.Code)
 	if err != nil {
-		return published.Claim{}, directory.Errorf("count", directory.Conflict, "only a dossier that was accepted is counted")
+		return published.Claim{}, directory.Errorf("count", directory.Conflict,
+			"only a dossier that was accepted is counted")
 	}
 	q := keyQuestion{track.Code, lastFour}
 	var ref string

@@ -26,7 +26,8 @@ func (s *Service) partOf(t tally) (Part, error) {
 		return Part{}, err
 	}
 	n := s.countRequests(t, days)
-	p := Part{OnTime: n[indicator.Timely], Late: n[indicator.Late], InTime: n[indicator.InTime], Overdue: n[indicator.Overdue]}
+	p := Part{OnTime: n[indicator.Timely], Late: n[indicator.Late], InTime: n[indicator.InTime],
+		Overdue: n[indicator.Overdue]}
 	if p.Requests() > 0 && p.Requests() < published.MinGroup {
 		p = Part{Withheld: true}
 	}

@@ -222,7 +222,9 @@ func asFirstReceived(row store.Row) store.Row {
 
 // dossier reads a chain only where it has a case, was changed, was not settled by its decision, or has another due
 // date than its procedure gives.
-func (s *Service) dossier(t *store.Tx, id digest.Digest, i indicator.Item, p indicator.Period) (published.Dossier, error) {
+func (s *Service) dossier(
+	t *store.Tx, id digest.Digest, i indicator.Item, p indicator.Period,
+) (published.Dossier, error) {
 	row, err := attribution.Row(t, id)
 	if err != nil {
 		return published.Dossier{}, err

@@ -60,7 +60,8 @@ func TestAKeyHasOneReceiptAndTextStaysText(t *testing.T) {
 func TestOnlyWhatHadNoEffectIsARefusal(t *testing.T) {
 	for _, provider := range providers {
 		for fault, want := range map[einvoicemock.Fault]receipt.Trouble{
-			einvoicemock.Down: "", einvoicemock.Maintenance: "", einvoicemock.LostOrder: "", einvoicemock.LostAnswer: "", einvoicemock.Limited: receipt.Busy,
+			einvoicemock.Down: "", einvoicemock.Maintenance: "", einvoicemock.LostOrder: "", einvoicemock.LostAnswer: "",
+			einvoicemock.Limited:   receipt.Busy,
 			einvoicemock.NotIssued: receipt.Busy, einvoicemock.Refusing: receipt.BadData,
 		} {
 			p := new(einvoicemock.Provider)

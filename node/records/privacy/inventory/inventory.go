@@ -72,7 +72,9 @@ func Take(ctx context.Context, here *env.Env, l i18n.Lang) (Inventory, error) {
 		}
 		return err
 	})
-	sorting.SortFunc(v.Kinds, func(a, b Kind) int { return cmp.Compare(normalize.Fold(a.Title), normalize.Fold(b.Title)) })
+	sorting.SortFunc(v.Kinds, func(a, b Kind) int {
+		return cmp.Compare(normalize.Fold(a.Title), normalize.Fold(b.Title))
+	})
 	return v, err
 }
 

@@ -152,7 +152,8 @@ func (s *search) addSteps() error {
 	return s.Store.View(func(t *store.Tx) error {
 		books, err := t.WithInherited()
 		for _, t := range books {
-			err = errors.Join(err, s.addStored(t, countersign.Alone, DoneAlone), s.addStored(t, countersign.EnteredFee, FeeChanged),
+			err = errors.Join(err, s.addStored(t, countersign.Alone, DoneAlone),
+				s.addStored(t, countersign.EnteredFee, FeeChanged),
 				s.addStored(t, endedPrefix, TermsEnded))
 		}
 		return err
@@ -160,21 +161,22 @@ func (s *search) addSteps() error {
 }
 
 func (s *search) addStored(t *store.Tx, prefix string, kind Kind) error {
-	return countersign.Countersignatures.Each(t, prefix, "", func(name string, x countersign.Countersignature) (bool, error) {
-		m := Matter{
-			Kind: kind, Day: finding.Day(x.At), Code: x.Code, Books: t.InheritedFrom(),
-			Officer: dossier.Actor{Account: x.Account, Name: x.By}, event: digest.Of([]byte(name)), step: x.What,
-		}
-		if kind == TermsEnded {
-			m.Chain, _ = digest.Parse(name[len(prefix):]) // compareTerms has written it
-		}
+	return countersign.Countersignatures.Each(t, prefix, "",
+		func(name string, x countersign.Countersignature) (bool, error) {
+			m := Matter{
+				Kind: kind, Day: finding.Day(x.At), Code: x.Code, Books: t.InheritedFrom(),
+				Officer: dossier.Actor{Account: x.Account, Name: x.By}, event: digest.Of([]byte(name)), step: x.What,
+			}
+			if kind == TermsEnded {
+				m.Chain, _ = digest.Parse(name[len(prefix):]) // compareTerms has written it
+			}
 
-		stage, err := s.stageOf(t, m)
-		if stage == due {
-			s.add(m)
-		}
-		return true, err
-	})
+			stage, err := s.stageOf(t, m)
+			if stage == due {
+				s.add(m)
+			}
+			return true, err
+		})
 }
 
 func (s *search) add(m Matter) {

@@ -199,7 +199,8 @@ func (s Set) list(all []certentry.Person, between string, withWay bool) string {
 }
 
 func (s Set) person(p certentry.Person, withWay bool) string {
-	v := printtemplate.Values{"name": cmp.Or(p.Name, printtemplate.Dots), "identity": cmp.Or(p.Identity, printtemplate.Dots)}
+	v := printtemplate.Values{"name": cmp.Or(p.Name, printtemplate.Dots),
+		"identity": cmp.Or(p.Identity, printtemplate.Dots)}
 	if withWay {
 		v["way"] = s.Ways[cmp.Or(p.Way, certentry.Signed)]
 	}
@@ -210,7 +211,8 @@ func (s Set) person(p certentry.Person, withWay bool) string {
 	if p.For.Name == "" {
 		return named
 	}
-	return printtemplate.Say(represented, printtemplate.Values{"party": p.For.String(), "capacity": p.For.Capacity}) + " " + named
+	return printtemplate.Say(represented, printtemplate.Values{"party": p.For.String(), "capacity": p.For.Capacity}) +
+		" " + named
 }
 
 // represented stands before a representative. It was not compared with the decree's forms.

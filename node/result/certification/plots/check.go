@@ -61,7 +61,9 @@ type Behind struct {
 // leaves out the mentions with the given IDs, so that a transaction is not warned of itself.
 //
 // The error is [motcua/node/dossier/form.Problems] for a wrong plot, and has the code Exhausted after too many looks.
-func (r *Register) Check(ctx context.Context, a directory.Account, on []land.Plot, except ...string) (Findings, error) {
+func (r *Register) Check(
+	ctx context.Context, a directory.Account, on []land.Plot, except ...string,
+) (Findings, error) {
 	out := Findings{AsOf: r.Now()}
 	if err := cmp.Or(r.RequireLooker(a), land.ValidateAll(on)); err != nil || len(on) == 0 {
 		return out, err

@@ -1,5 +1,5 @@
-// Package identitymock mocks the national identity service. It accepts any identity without proof, so it redirects only to
-// addresses of this machine.
+// Package identitymock mocks the national identity service. It accepts any identity without proof, so it redirects
+// only to addresses of this machine.
 //
 // Below /oauth2 it is the National Portal's service as provincial systems know it: no discovery, the scope openid
 // alone, the secret in the form, and the national claims in the user info only. That needs [oidc.National]. At the

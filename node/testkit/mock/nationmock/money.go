@@ -60,7 +60,8 @@ func (n *Nation) Transfer(account string, amount int64, text string) {
 	n.mu.Lock()
 	defer n.mu.Unlock()
 	id := fmt.Sprint("FT", n.number())
-	l := reconcile.Line{ID: id, Amount: amount, At: n.config.Now(), Text: "IBFT." + id + "." + text + ".CT toi " + account}
+	l := reconcile.Line{ID: id, Amount: amount, At: n.config.Now(),
+		Text: "IBFT." + id + "." + text + ".CT toi " + account}
 	if n.data.Accounts[account] = append(n.data.Accounts[account], l); n.strikes(Doubled, 1) {
 		n.data.Accounts[account] = append(n.data.Accounts[account], l)
 	}

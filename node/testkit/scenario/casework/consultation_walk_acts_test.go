@@ -21,7 +21,8 @@ import (
 // The acts of a walk: those that bring a dossier to its end, and the others.
 var (
 	onward = []action.Kind{
-		action.Received, action.Supplemented, action.DutySettled, action.StepDone, action.Decided, action.Requested, action.Reported,
+		action.Received, action.Supplemented, action.DutySettled, action.StepDone, action.Decided, action.Requested,
+		action.Reported,
 		action.Opined, action.Returned, action.Answered, action.DutyAsked, action.Referred,
 	}
 	aside = []action.Kind{
@@ -32,7 +33,8 @@ var (
 )
 
 func TestTheWalkKnowsEveryAct(t *testing.T) {
-	ofOtherProcedures := []action.Kind{action.Served, action.Remarked, action.Registered, action.CaseCorrected, action.MemoReturned}
+	ofOtherProcedures := []action.Kind{action.Served, action.Remarked, action.Registered, action.CaseCorrected,
+		action.MemoReturned}
 	known := slices.Concat(onward, aside, ofOtherProcedures)
 	for e := range action.All() {
 		if (e.Group == action.Route || e.Group == action.Aside) && !slices.Contains(known, e.Kind) {

@@ -260,7 +260,8 @@ func TestOnlyThoseOfTheDossierWrite(t *testing.T) {
 	}
 
 	// The portal's node is on no route, and the account is not the applicant's.
-	for _, m := range []dossier.Message{{Kind: action.MessageSent, Seen: 9}, {Kind: action.MessageReceived, Account: "khac"}} {
+	for _, m := range []dossier.Message{{Kind: action.MessageSent, Seen: 9},
+		{Kind: action.MessageReceived, Account: "khac"}} {
 		m.Version, m.Code, m.Chain, m.Office = 1, k.state().Submission.Code, k.rows[root], string(portal)
 		m.At, m.Name, m.Text = k.Now.UnixMilli(), "Ai đó", "Giả"
 		var c ledger.Change

@@ -174,7 +174,8 @@ func TestAHeadOrdersOnlyForTheirFields(t *testing.T) {
 	powerCut := outage.Outage{System: "Điện", From: p.Now.UnixMilli() - 9000}
 	id := ot.MustOf(n.Outages.Declare(ctx, head, powerCut, outageNotice()))
 	for _, fields := range [][]string{nil, {"social"}} {
-		if err := n.Outages.Order(ctx, head, id, outage.Order{Number: "1", Fields: fields}, nil); wrongField(err) != "field" {
+		if err := n.Outages.Order(ctx, head, id, outage.Order{Number: "1", Fields: fields},
+			nil); wrongField(err) != "field" {
 			t.Errorf("for %v: %v", fields, err)
 		}
 	}

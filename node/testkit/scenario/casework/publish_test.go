@@ -137,7 +137,8 @@ func atTheDesk(t *testing.T, o *officetest.Node, m published.Month) map[string]i
 	n, pace := of(o.Figures.Count(who, in)).Total, of(o.Figures.Quality(t.Context(), who, in)).Pace
 	out := map[string]int{
 		"carried": n[indicator.Carried], "received": n[indicator.Begun], "online": n[indicator.Online],
-		"counter": n[indicator.Counter], "settled": n[indicator.Settled], "on_time": n[indicator.Timely], "late": n[indicator.Late],
+		"counter": n[indicator.Counter], "settled": n[indicator.Settled], "on_time": n[indicator.Timely],
+		"late": n[indicator.Late],
 		"open": n[indicator.Open], "in_time": n[indicator.InTime], "overdue": n[indicator.Overdue],
 		"decided": pace.N, "took_minutes": int(pace.Took), "legal_minutes": int(pace.Legal),
 	}
@@ -175,7 +176,8 @@ func TestMiscountingIsCaught(t *testing.T) {
 	}{
 		{"nothing", func(*published.Draft) {}, "", published.Right, published.Right, published.Right},
 		{"left out", officetest.LeavingOut(code), published.LeftOut, published.Wrong, published.Wrong, published.Wrong},
-		{"due later", entry(func(e *published.Entry) { e.Due += week }), published.DueLater, published.Wrong, published.Wrong, published.Wrong},
+		{"due later", entry(func(e *published.Entry) { e.Due += week }), published.DueLater, published.Wrong,
+			published.Wrong, published.Wrong},
 		{
 			"a pause made up", entry(func(e *published.Entry) { e.Due, e.Moves = e.Due+week, published.Waited }),
 			published.DueLater, published.Doubtful, published.Doubtful, published.Wrong,
@@ -226,12 +228,14 @@ func TestADossierThatStaysOpenIsFollowed(t *testing.T) {
 	}
 	p.Now = day(time.January, 15)
 	must(t, o.Public.Sign(t.Context()))
-	if r := of(o.Public.Check(receipt)); r.Verdict != published.Right || len(r.Lines) != 2 || r.State != published.Overdue {
+	if r := of(o.Public.Check(receipt)); r.Verdict != published.Right || len(r.Lines) != 2 ||
+		r.State != published.Overdue {
 		t.Errorf("open for two months: %+v", r)
 	}
 	p.Now = p.Now.Add(time.Hour)
 	officetest.Miscount(t, o.Office, january, officetest.LeavingOut(receipt.Code.String()))
-	if r := of(o.Public.Check(receipt)); r.Verdict != published.Wrong || r.Lines[1].Findings[0].Flaw != published.LeftOut {
+	if r := of(o.Public.Check(receipt)); r.Verdict != published.Wrong ||
+		r.Lines[1].Findings[0].Flaw != published.LeftOut {
 		t.Errorf("dropped in the second month: %+v", r)
 	}
 }

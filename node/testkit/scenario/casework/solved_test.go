@@ -250,7 +250,8 @@ func TestAMonthWithACertificationVerifies(t *testing.T) {
 	p.Now = day(time.December, 15)
 	must(t, n.Public.Sign(t.Context()))
 
-	for chain, want := range map[digest.Digest]published.Pile{unsigned.Chain: published.Overdue, late.Chain: published.Late} {
+	for chain, want := range map[digest.Digest]published.Pile{unsigned.Chain: published.Overdue,
+		late.Chain: published.Late} {
 		result := of(n.Public.Check(byEvidence(n, chain)))
 		equal(t, "verdict", result.Verdict, published.Right)
 		equal(t, "pile", result.State, want)

@@ -70,7 +70,8 @@ func TestAMoveKeepsTheOldTimeUntilTheNewOneIsGiven(t *testing.T) {
 	ctx, ten, eleven, later := t.Context(), wishFor(1, 1), wishFor(2, 2), wishFor(3, 5)
 	officetest.MustOf(portal.Book(ctx, ten))
 	officetest.MustOf(portal.Book(ctx, eleven))
-	refusedAs(t, appointment.ErrTaken)(portal.Change(ctx, appointment.Change{Code: ten.Code, From: ten.At, To: eleven.At}))
+	refusedAs(t, appointment.ErrTaken)(portal.Change(ctx,
+		appointment.Change{Code: ten.Code, From: ten.At, To: eleven.At}))
 	refusedAs(t, appointment.ErrTaken)(portal.Book(ctx, wishFor(4, 1)))
 
 	move := appointment.Change{Code: ten.Code, From: ten.At, To: later.At}

@@ -147,7 +147,8 @@ func TestTheViewerDoesNotDecodeAScanAgain(t *testing.T) {
 	must(t, c.Save(t.Context(), c.officer, p, "token"))
 	f, _ := c.last(xa, c.chain)
 	must(t, c.node.Blobs.Remove(t.Context(), f.Blob))
-	seen := of(c.node.Viewer.Look(t.Context(), c.officer, c.chain, f.Blob, attachment.Drawing{Side: attachment.Thumbnail}))
+	seen := of(c.node.Viewer.Look(t.Context(), c.officer, c.chain, f.Blob,
+		attachment.Drawing{Side: attachment.Thumbnail}))
 	if want == nil || !bytes.Equal(seen.JPEG, want) || seen.Pages != 1 {
 		t.Errorf("a thumbnail of %d bytes, want %d; %d pages", len(seen.JPEG), len(want), seen.Pages)
 	}
@@ -165,7 +166,8 @@ func TestTheViewerReadsAhead(t *testing.T) {
 	for page := range pages {
 		how := attachment.Drawing{Page: page, Side: attachment.Screen}
 		seen := of(c.node.Viewer.Look(t.Context(), c.officer, c.chain, f.Blob, how))
-		if want := of(of(scan.Open(file)).Show(page, 0, attachment.Screen)); !bytes.Equal(seen.JPEG, want) || seen.Pages != 3 {
+		if want := of(of(scan.Open(file)).Show(page, 0, attachment.Screen)); !bytes.Equal(seen.JPEG, want) ||
+			seen.Pages != 3 {
 			t.Errorf("page %d of %d has %d bytes, want %d", page, seen.Pages, len(seen.JPEG), len(want))
 		}
 		if page == 0 {
@@ -182,7 +184,8 @@ func TestThumbnailsAreDrawnInPairs(t *testing.T) {
 	f, file := c.last(xa, c.chain)
 	viewer := attachment.Viewer{Desk: c.node.Viewer.Desk, Mender: c.node.Viewer.Mender}
 	for i, page := range []int{1, 2, 0, 3} {
-		seen := of(viewer.Look(t.Context(), c.officer, c.chain, f.Blob, attachment.Drawing{Page: page, Side: attachment.Thumbnail}))
+		seen := of(viewer.Look(t.Context(), c.officer, c.chain, f.Blob,
+			attachment.Drawing{Page: page, Side: attachment.Thumbnail}))
 		if want := of(of(scan.Open(file)).Draw(page, 0, attachment.Thumbnail)); !bytes.Equal(seen.JPEG, want) {
 			t.Errorf("page %d has %d bytes, want %d", page, len(seen.JPEG), len(want))
 		}

@@ -83,7 +83,8 @@ func TestAConfirmationEndsMarksAndDoubtsAndUndoesNoOtherEditorsWork(t *testing.T
 	var mine, theirs console.Draft
 	mine.Confirm(recordOf(tables, birthRegistration))
 	mine.Confirm(recordOf(tables, "L.000003"))
-	theirs.Edits.Put(console.CardEdit{Code: "1.004873", Card: &summary.Summary{Short: directory.Text{VI: "Giấy độc thân"}}})
+	theirs.Edits.Put(console.CardEdit{Code: "1.004873",
+		Card: &summary.Summary{Short: directory.Text{VI: "Giấy độc thân"}}})
 	theirs.Confirm(recordOf(tables, birthAgain))
 	tables = publishedTables(t, &mine, publishedTables(t, &theirs, tables)) // both change cards_3 and the marks
 	if got := unconfirmed(tables); !slices.Equal(got, []string{civilExtract}) {
@@ -175,7 +176,8 @@ func TestWhatTheListLacksIsToBeConfirmed(t *testing.T) {
 	tables := carded()
 	row := summary.Row{Code: "1.099991", Name: "Mở nhóm trẻ", Field: "education", Levels: []directory.LevelID{"commune"}}
 	row.KnownAs = "L.000003"
-	tables.Annexes = append(tables.Annexes, summary.List{Rows: []summary.Row{row}, Removed: []string{removed}}.Annexes()...)
+	tables.Annexes = append(tables.Annexes,
+		summary.List{Rows: []summary.Row{row}, Removed: []string{removed}}.Annexes()...)
 	if got := unconfirmed(tables); !slices.Contains(got, removed) {
 		t.Fatalf("to confirm: %v, want %s among them", got, removed)
 	}
@@ -183,7 +185,8 @@ func TestWhatTheListLacksIsToBeConfirmed(t *testing.T) {
 	var d console.Draft
 	d.Confirm(recordOf(tables, removed))
 	d.Confirm(recordOf(tables, row.KnownAs))
-	if got := unconfirmed(publishedTables(t, &d, tables)); slices.Contains(got, removed) || slices.Contains(got, row.KnownAs) {
+	if got := unconfirmed(publishedTables(t, &d, tables)); slices.Contains(got, removed) ||
+		slices.Contains(got, row.KnownAs) {
 		t.Errorf("still to confirm: %v", got)
 	}
 }

@@ -61,7 +61,8 @@ func TestTheOfficeInChargeCountsItsDossier(t *testing.T) {
 	p.Now = p.Now.AddDate(0, 0, 7)
 	must(t, here.Acts.Extend(ctx, p.Officer(island), s.Chain, here.Acts.NextDay(5), "Mất mạng", ""))
 	n := countsAt(p, commune)
-	for _, cell := range []indicator.Cell{indicator.Counter, indicator.Overdue, indicator.LateHere, indicator.Apologised} {
+	for _, cell := range []indicator.Cell{indicator.Counter, indicator.Overdue, indicator.LateHere,
+		indicator.Apologised} {
 		if n[cell] != 1 {
 			t.Errorf("%s = %d, want 1", cell, n[cell])
 		}
@@ -301,7 +302,8 @@ func TestAReceiptFindsItsDossierInTheMonthOfTheOfficeInCharge(t *testing.T) {
 		t.Errorf("with the counter's month alone = %+v, want doubtful", got)
 	}
 	must(t, here.Public.Ask(ctx, commune))
-	if got := officetest.MustOf(here.Public.Check(claim)); got.Verdict != published.Right || got.Lines[0].Office != commune {
+	if got := officetest.MustOf(here.Public.Check(claim)); got.Verdict != published.Right ||
+		got.Lines[0].Office != commune {
 		t.Errorf("with both months = %+v, want counted at %s", got, commune)
 	}
 }

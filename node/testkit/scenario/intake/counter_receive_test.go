@@ -161,11 +161,13 @@ func TestCopiesForSeveralPeopleAreAllDoneOrNone(t *testing.T) {
 	}
 	p.Now = p.Now.Add(1e9)
 	got := n.CheckFigures(statistics.Query{From: n.Today(), To: n.Today()})
-	if got[indicator.Counter] != 3 || got[indicator.Online] != 0 || got[indicator.Timely] != 3 || got[indicator.Results] != 0 {
+	if got[indicator.Counter] != 3 || got[indicator.Online] != 0 || got[indicator.Timely] != 3 ||
+		got[indicator.Results] != 0 {
 		t.Errorf("figures: %v", got)
 	}
 	told := indicator.Told(indicator.TermOf(n.Today(), indicator.Month, 0), got)
-	if above := indicator.Sum([]directory.MonthFigures{told}); above[indicator.Counter] != 3 || above[indicator.Online] != 0 {
+	if above := indicator.Sum([]directory.MonthFigures{told}); above[indicator.Counter] != 3 ||
+		above[indicator.Online] != 0 {
 		t.Errorf("the office above reads %v", above)
 	}
 }

@@ -107,7 +107,8 @@ func TestAnAskedOfficeWritesNothingThatAnOlderRootCannotRead(t *testing.T) {
 	n.Asker.Peers = &olderCommune{Peers: p.Peers(n.Code)}
 	must(t, n.Acts.Receive(t.Context(), on.Actor, on.Chain, ""))
 	refer := func() error {
-		return n.Liaison.Refer(t.Context(), on, action.Referred, consultation.Addressee{Name: "Công an xã"}, "Có cư trú không?")
+		return n.Liaison.Refer(t.Context(), on, action.Referred, consultation.Addressee{Name: "Công an xã"},
+			"Có cư trú không?")
 	}
 	refusedWith(t, refer(), "older.asker")
 	n.Asker.Peers = p.Peers(n.Code)

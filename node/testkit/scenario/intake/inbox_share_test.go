@@ -24,7 +24,8 @@ func TestTheShareIsOfAllOwnProceduresAndCountsOnlyWhatIsTaken(t *testing.T) {
 	entries := append(cards.Listed(full), summary.Listed{Code: "1.000005", Agency: "police"})
 
 	got := inbox.Share(cards, full, entries, func(code string) bool { return code != refused })
-	if want := (summary.Share{Procedures: 4, Whole: 2, Unknown: 1, Why: map[summary.Why]int{}}); !reflect.DeepEqual(got, want) {
+	if want := (summary.Share{Procedures: 4, Whole: 2, Unknown: 1, Why: map[summary.Why]int{}}); !reflect.DeepEqual(got,
+		want) {
 		t.Errorf("share = %+v, want %+v", got, want)
 	}
 }

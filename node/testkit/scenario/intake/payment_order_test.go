@@ -100,7 +100,8 @@ func (d *providerDesk) replace(paymentID string, amount uint64) string {
 
 func (d *providerDesk) typeNumber(paymentID string, part int, series, number string) error {
 	key := d.receipt(paymentID).Parts[part].Key
-	return d.Receipts.TypeNumber(d.t.Context(), d.officer, paymentID, key, payment.TypedNumber{Series: series, Number: number})
+	return d.Receipts.TypeNumber(d.t.Context(), d.officer, paymentID, key,
+		payment.TypedNumber{Series: series, Number: number})
 }
 
 func (d *providerDesk) refused(err error, words string) {
@@ -157,7 +158,8 @@ func TestNoFaultMakesTheProviderIssueTwice(t *testing.T) {
 	withEachProvider(t, func(t *testing.T, d *providerDesk) {
 		var want []uint64
 		for _, fault := range []einvoicemock.Fault{
-			einvoicemock.Down, einvoicemock.Maintenance, einvoicemock.Limited, einvoicemock.NotIssued, einvoicemock.Expired, einvoicemock.LostOrder, einvoicemock.LostAnswer,
+			einvoicemock.Down, einvoicemock.Maintenance, einvoicemock.Limited, einvoicemock.NotIssued, einvoicemock.Expired,
+			einvoicemock.LostOrder, einvoicemock.LostAnswer,
 			einvoicemock.NoNumber,
 		} {
 			want = append(want, 1000*uint64(fault))

@@ -213,7 +213,8 @@ func TestAMistypedCodePaysNoOtherFee(t *testing.T) {
 	d.SetUpReceipts()
 	mine, other := d.receive(), d.receive()
 	code := ot.MustOf(d.Desk.Dossier(t.Context(), d.officer, mine.Chain)).Giro.Purpose
-	d.bank.Transfer(bankAccount, 3000, strings.Replace(code, dossier.Reference(mine.Code), dossier.Reference(other.Code), 1))
+	d.bank.Transfer(bankAccount, 3000,
+		strings.Replace(code, dossier.Reference(mine.Code), dossier.Reference(other.Code), 1))
 	name := d.stands(other, 0, "Không thấy mã hồ sơ")
 	d.suggests(name, mine)
 	ot.Must(t, d.Credits.Assign(t.Context(), d.officer, name, code))

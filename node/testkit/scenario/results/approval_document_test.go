@@ -55,8 +55,9 @@ func believable(e resulttemplate.Entry) string {
 		return e.Options[0].ID
 	}
 	if v, ok := map[resulttemplate.Kind]string{
-		resulttemplate.Date: "01/12/2026", resulttemplate.Past: "02/11/2026", resulttemplate.Month: "12/2026", resulttemplate.Number: "85,5",
-		resulttemplate.Money: "1620000", resulttemplate.Rows: "2",
+		resulttemplate.Date: "01/12/2026", resulttemplate.Past: "02/11/2026", resulttemplate.Month: "12/2026",
+		resulttemplate.Number: "85,5",
+		resulttemplate.Money:  "1620000", resulttemplate.Rows: "2",
 	}[e.Kind]; ok {
 		return v
 	}

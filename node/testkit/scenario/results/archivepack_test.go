@@ -181,7 +181,8 @@ func TestTheIndexIsNoFormula(t *testing.T) {
 
 	var m archivepack.Metadata
 	m.Applicant.Name = "=1+1"
-	if got := string(archivepack.IndexCSV([]archivepack.Entry{archivepack.EntryOf("", m)})); !strings.Contains(got, ",'=1+1,") {
+	if got := string(archivepack.IndexCSV([]archivepack.Entry{archivepack.EntryOf("", m)})); !strings.Contains(got,
+		",'=1+1,") {
 		t.Errorf("a name becomes a formula: %s", got)
 	}
 }

@@ -191,7 +191,8 @@ func TestANumberOfThePaperBookIsGivenOnce(t *testing.T) {
 func TestAStruckEntryKeepsItsNumberAndPassesItsFeeOn(t *testing.T) {
 	w, ctx := newWard(t).open(certentry.Copies, 0), t.Context()
 	wrong := w.certify(w.copyOf("Học ba"))[0]
-	w.refuses(w.books().EnterFor(ctx, w.clerk, wrong.Chain, []certentry.Entry{w.copyOf("x")}, ""), certification.RuleEntry,
+	w.refuses(w.books().EnterFor(ctx, w.clerk, wrong.Chain, []certentry.Entry{w.copyOf("x")}, ""),
+		certification.RuleEntry,
 		"already")
 	w.refuses(w.books().Strike(ctx, w.clerk, wrong.Ref, " \u200b"), certification.RuleEntry, "reason")
 	if err := w.books().Strike(ctx, w.staff("hoa", directory.DeskOfficer), wrong.Ref, "sai"); !errors.Is(err,
@@ -202,7 +203,8 @@ func TestAStruckEntryKeepsItsNumberAndPassesItsFeeOn(t *testing.T) {
 	for range 2 {
 		must(t, w.books().EnterFor(ctx, w.clerk, wrong.Chain, []certentry.Entry{w.copyOf("Học bạ")}, "once"))
 	}
-	w.refuses(w.books().EnterFor(ctx, w.clerk, wrong.Chain, []certentry.Entry{w.copyOf("x")}, ""), certification.RuleEntry,
+	w.refuses(w.books().EnterFor(ctx, w.clerk, wrong.Chain, []certentry.Entry{w.copyOf("x")}, ""),
+		certification.RuleEntry,
 		"already")
 	w.reads(2026, 11, "1x 2")
 	all := officetest.MustOf(w.books().CaseOf(wrong.Chain)).Entries
@@ -283,8 +285,10 @@ func TestACounterFindsOutADiskThatWasPutBack(t *testing.T) {
 	must(t, w.books().Witness(ctx, w.clerk, seen))
 	_, err := w.try(w.visit(w.copyOf("Học bạ")))
 	w.refuses(err, certification.RuleNumber, "restored")
-	w.refuses(w.books().GoOn(ctx, w.clerk, certification.GoOn{Series: series, Last: 3}), certification.RuleNumber, "seen number 4")
-	must(t, w.books().GoOn(ctx, w.clerk, certification.GoOn{Series: series, Last: 4}), w.books().Witness(ctx, w.clerk, seen))
+	w.refuses(w.books().GoOn(ctx, w.clerk, certification.GoOn{Series: series, Last: 3}), certification.RuleNumber,
+		"seen number 4")
+	must(t, w.books().GoOn(ctx, w.clerk, certification.GoOn{Series: series, Last: 4}),
+		w.books().Witness(ctx, w.clerk, seen))
 	w.certify(w.copyOf("Học bạ"))
 	w.reads(2026, 11, "1 2-4:lost 5")
 }
@@ -332,7 +336,8 @@ func TestTheBooksAreSearched(t *testing.T) {
 		}
 	}
 	builder := officetest.OnlyIn(w.staff("tam", directory.Specialist), directory.Specialist, "construction")
-	if _, _, err := w.books().Search(builder, certification.Query{Words: "1", Year: 2026}); !errors.Is(err, certification.ErrDenied) {
+	if _, _, err := w.books().Search(builder, certification.Query{Words: "1", Year: 2026}); !errors.Is(err,
+		certification.ErrDenied) {
 		t.Errorf("somebody of another field searches: %v", err)
 	}
 }

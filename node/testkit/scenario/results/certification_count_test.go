@@ -44,7 +44,8 @@ func TestACountSaysWhenItsBookWasOnPaperOrLost(t *testing.T) {
 	series := w.certify(w.copyOf("Học bạ"))[0].Ref.Series
 	seen := w.putBack(2)
 	w.goTo("2026-12-03")
-	must(t, w.books().Witness(ctx, w.clerk, seen), w.books().GoOn(ctx, w.clerk, certification.GoOn{Series: series, Last: 7433}),
+	must(t, w.books().Witness(ctx, w.clerk, seen),
+		w.books().GoOn(ctx, w.clerk, certification.GoOn{Series: series, Last: 7433}),
 		w.books().GoOn(ctx, w.clerk, certification.GoOn{Series: w.books().Current(certentry.Signatures)}))
 	w.goTo("2026-12-10")
 	for _, c := range []struct {
@@ -104,7 +105,8 @@ func TestADiskThatWasPutBackGivesNoCodeOrReceiptAgain(t *testing.T) {
 	w, ctx := newWard(t).open(certentry.Copies, 0), t.Context()
 	series := w.certify(w.copyOf("Học bạ"))[0].Ref.Series
 	seen := w.putBack(1)
-	must(t, w.books().Witness(ctx, w.clerk, seen), w.books().GoOn(ctx, w.clerk, certification.GoOn{Series: series, Last: 2}))
+	must(t, w.books().Witness(ctx, w.clerk, seen),
+		w.books().GoOn(ctx, w.clerk, certification.GoOn{Series: series, Last: 2}))
 	if e := w.certify(w.copyOf("Học bạ"))[0]; strings.HasSuffix(e.Code, "-0002") || strings.HasSuffix(e.Receipt, "002") {
 		t.Errorf("the lost visit had %s and %s", e.Code, e.Receipt)
 	}

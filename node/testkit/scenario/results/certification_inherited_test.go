@@ -99,7 +99,8 @@ func TestADossierThatComesBeforeItsBooksWaits(t *testing.T) {
 		return errors.Join(err, custody.Copies.Delete(tx, string(commune)))
 	}))
 	next.refuses(next.enters(numbered), certification.RuleEntry, "may have numbered")
-	next.refuses(next.books().Serve(t.Context(), next.clerk, numbered, "", ""), certification.RuleEntry, "may have numbered")
+	next.refuses(next.books().Serve(t.Context(), next.clerk, numbered, "", ""), certification.RuleEntry,
+		"may have numbered")
 
 	must(t, next.Store.Update(t.Context(), func(tx *store.Tx) error {
 		return custody.Copies.Put(tx, string(commune), arrived)

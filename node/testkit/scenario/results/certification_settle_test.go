@@ -312,7 +312,8 @@ func TestARefundReachesABookThatAnotherOfficeKeeps(t *testing.T) {
 	equal(t, "receipt", keeper.holding(e.Chain)[0].Receipt, next.account(e.Chain).Bill.Payments[2].Receipt())
 
 	read := keeper.books().Module().Messages[certification.BillTopic]
-	old := officetest.MustOf(cbor.Marshal(certification.BillChange{Office: commune, Chain: e.Chain, Length: 1, Total: 3500}))
+	old := officetest.MustOf(cbor.Marshal(certification.BillChange{Office: commune, Chain: e.Chain, Length: 1,
+		Total: 3500}))
 	_, err := read(t.Context(), string(officetest.Island), old)
 	equal(t, "a stranger is refused", err != nil, true)
 	must(t, keeper.Store.Update(t.Context(), officetest.MustOf(read(t.Context(), string(next.Code), old)).Extra))

@@ -30,7 +30,8 @@ func TestWhoSignsIsAPersonWhoMay(t *testing.T) {
 	w.clerk = w.staff("lan", directory.DeskOfficer, directory.Signatory)
 	w.refuses(w.signedBy(w.clerk, paper), certification.RuleSigner, "who may sign") // for another may
 	hoa := w.staff("hoa", directory.Specialist)
-	authorised := certification.Signer{Account: hoa.ID, Title: "Công chức tư pháp", Books: []certentry.Book{certentry.Copies}}
+	authorised := certification.Signer{Account: hoa.ID, Title: "Công chức tư pháp",
+		Books: []certentry.Book{certentry.Copies}}
 	w.refuses(w.books().SetSigner(ctx, w.chair, authorised), certification.RuleSigner, "decision")
 	authorised.Basis = "12/QĐ-UBND"
 	if err := w.books().SetSigner(ctx, hoa, authorised); !errors.Is(err, certification.ErrDenied) {

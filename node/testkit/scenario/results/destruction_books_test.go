@@ -60,7 +60,8 @@ func TestLogsEndByTheirYearButNotThoseOfAHeldDossier(t *testing.T) {
 	}
 	write(free, 1200, "Oldlooker") // more than one commit reads
 	write(held, 1, "Heldlooker")
-	s.must(s.n.Disposal.Hold(t.Context(), s.head, destruction.Order{Reference: "58/TTr", Codes: []string{held.Code}}, "a"))
+	s.must(s.n.Disposal.Hold(t.Context(), s.head, destruction.Order{Reference: "58/TTr", Codes: []string{held.Code}},
+		"a"))
 	s.on("2027-01-01")
 	s.must(s.n.Store.Update(t.Context(), func(tx *store.Tx) error {
 		return tx.PutLook(overview.Look{Chain: free.Chain, At: s.Now.UnixMilli(), Account: "a", Name: "Later"})

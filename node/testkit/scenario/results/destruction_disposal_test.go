@@ -254,7 +254,8 @@ func TestWhatComesAfterTheApprovalStillHoldsADossier(t *testing.T) {
 	ctx, d, all := t.Context(), s.n.Disposal, s.closed(8)
 	s.on("2029-01-02")
 	number := s.approve(s.propose(dossiers))
-	s.must(d.Hold(ctx, s.admin, destruction.Order{Reference: "58/TTr", Codes: []string{strings.ToLower(all[0].Code)}}, "a"))
+	s.must(d.Hold(ctx, s.admin, destruction.Order{Reference: "58/TTr", Codes: []string{strings.ToLower(all[0].Code)}},
+		"a"))
 	s.complain(Commune, Commune, all[1].Code)
 	s.complain(Island, District, all[2].Alias) // this office never sees it
 	s.credit(reconcile.Notice{ID: "1", Text: "ck " + strings.ToLower(dossier.Reference(all[3].Code))})
@@ -269,7 +270,8 @@ func TestWhatComesAfterTheApprovalStillHoldsADossier(t *testing.T) {
 
 	l := s.after(destruction.Wait, number)
 	want := []destruction.Reason{
-		destruction.Ordered, destruction.Disputed, destruction.Disputed, destruction.Unpaid, destruction.TakenOut, destruction.NotDue, "", "",
+		destruction.Ordered, destruction.Disputed, destruction.Disputed, destruction.Unpaid, destruction.TakenOut,
+		destruction.NotDue, "", "",
 	}
 	for i, line := range MustOf(d.Lines(s.head, l, 0)) {
 		if line.Code != all[i].Code || line.Kept != want[i] || line.Destroyed != (want[i] == "") ||
@@ -323,7 +325,8 @@ func TestALongerPeriodSavesWhatIsApproved(t *testing.T) {
 	s.on("2029-01-02")
 	number := s.approve(s.propose(dossiers, "book-looks-2026"))
 	s.keepFor(5)
-	if l := s.after(destruction.Wait, number); s.buried(m) || l.Status().Entries != 0 || l.State() != destruction.Destroyed {
+	if l := s.after(destruction.Wait, number); s.buried(m) || l.Status().Entries != 0 ||
+		l.State() != destruction.Destroyed {
 		t.Errorf("%+v", l)
 	}
 }

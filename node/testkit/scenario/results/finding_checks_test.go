@@ -99,7 +99,8 @@ func TestALossExplainsItsGaps(t *testing.T) {
 		t.Fatal("the loss has left no gap")
 	}
 	of(o.Results.Outgoing.NumberOther(t.Context(), o.head, outgoing.Other{Kind: outgoing.Notice}, "later"))
-	of(o.Cash.Close(t.Context(), o.head, payment.Handing{Day: o.Today(), Count: payment.Count{Amount: 4000}, To: "An"}, "b"))
+	of(o.Cash.Close(t.Context(), o.head, payment.Handing{Day: o.Today(), Count: payment.Count{Amount: 4000}, To: "An"},
+		"b"))
 	o.finds("after a loss", "")
 }
 
@@ -265,7 +266,8 @@ var destructionFaults = []fault{
 		o.hold(2026)
 		o.destroy(o.marked.Chain)
 		part := destruction.Part{Book: retention.Receipts, Year: 2026, Destroyed: 1}
-		put(o, "records/lists", "2", destruction.List{Number: "2", Begun: o.Now().UnixMilli(), Parts: []destruction.Part{part}})
+		put(o, "records/lists", "2", destruction.List{Number: "2", Begun: o.Now().UnixMilli(),
+			Parts: []destruction.Part{part}})
 	}},
 	{"destroyed/file_kept destroyed/record_kept destroyed/record_kept", func(o *auditedOffice) {
 		chain := o.marked.Chain

@@ -116,7 +116,8 @@ func TestEachUseOfAKeyIsRecorded(t *testing.T) {
 	if err := s.decide(specialist, trustmock.PIN); !ot.Forbidden(err, dossier.RuleRole) {
 		t.Errorf("a specialist: %v", err)
 	}
-	if err := s.decide(s.Staff("pho", ot.District, directory.Signatory), trustmock.PIN); !errors.Is(err, signer.ErrNoKey) {
+	if err := s.decide(s.Staff("pho", ot.District, directory.Signatory), trustmock.PIN); !errors.Is(err,
+		signer.ErrNoKey) {
 		t.Errorf("a colleague who knows the PIN: %v", err)
 	}
 	if err := s.decide(s.leader, "0"); !errors.Is(err, signer.ErrPIN) {

@@ -104,7 +104,9 @@ func (v interview) count(name string) uint64 {
 func fitPath(p directory.Procedure) string { return "/procedures/" + p.Code + "/fit" }
 
 // fitInterview reads the procedure of the address and its questions.
-func (h *GuidePages) fitInterview(c *site.Request) (p directory.Procedure, check wizard.Check, v interview, err error) {
+func (h *GuidePages) fitInterview(
+	c *site.Request,
+) (p directory.Procedure, check wizard.Check, v interview, err error) {
 	if p, err = h.portalPages.Current(c); err != nil {
 		return p, check, v, err
 	}

@@ -1,5 +1,5 @@
-// Package catalogue is the pages of the catalogue as the public reads it: the home page, the search, topics, procedures,
-// and life events.
+// Package catalogue is the pages of the catalogue as the public reads it: the home page, the search, topics,
+// procedures, and life events.
 package catalogue
 
 import (

@@ -179,7 +179,9 @@ func (p *pages) bookViews(c *site.Request, here certentry.Series) (out []ui.View
 	return out
 }
 
-func (p *pages) monthViews(c *site.Request, s certentry.Series, months certification.Months, here int) (out []ui.View) {
+func (p *pages) monthViews(
+	c *site.Request, s certentry.Series, months certification.Months, here int,
+) (out []ui.View) {
 	for i, t := range months {
 		if t.Last > 0 {
 			out = append(out, ui.View{

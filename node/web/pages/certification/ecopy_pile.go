@@ -46,7 +46,8 @@ func withScan(
 	line.Copy = &result.PiledCopy{ID: c.Scan.Blob.String(), Count: c.Pages}
 	for i := range min(c.Pages, shownPages) {
 		line.Copy.Pages = append(line.Copy.Pages, ui.Link{
-			URL: fmt.Sprintf("%s/page?page=%d", line.URL, i+1), Label: l.T("ecopy.page_of", i+1, certentry.Digits(e.Ref.Number)),
+			URL:   fmt.Sprintf("%s/page?page=%d", line.URL, i+1),
+			Label: l.T("ecopy.page_of", i+1, certentry.Digits(e.Ref.Number)),
 		})
 	}
 	return line

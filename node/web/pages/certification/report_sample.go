@@ -15,7 +15,8 @@ import (
 
 func sampleReport(s *sampler.Sampler) {
 	year := s.Now.Year()
-	filled := statement{period: indicator.YearTerm{First: 1, Last: 10}.In(year), counts: map[certentry.Book]certification.Parts{}}
+	filled := statement{period: indicator.YearTerm{First: 1, Last: 10}.In(year),
+		counts: map[certentry.Book]certification.Parts{}}
 	json.Unmarshal(indicator.BuiltinCertification(), &filled.Certification) // its package's tests have read it
 	for i, book := range certentry.Books() {
 		for month := time.March; month <= time.October; month++ {
@@ -26,7 +27,8 @@ func sampleReport(s *sampler.Sampler) {
 			})
 		}
 	}
-	onPaper := certification.Gap{Period: indicator.YearTerm{First: 1, Last: 2}.In(year), Run: numbering.Run{Cause: numbering.Paper}}
+	onPaper := certification.Gap{Period: indicator.YearTerm{First: 1, Last: 2}.In(year),
+		Run: numbering.Run{Cause: numbering.Paper}}
 	filled.notes = gapWords(s.Lang, map[certentry.Book][]certification.Gap{certentry.Copies: {onPaper}})
 	office := s.Say("UBND xã Diên Khánh", "Diên Khánh Commune")
 	s.AddDesk("certify-report", filled.page(&site.Request{Lang: s.Lang}, office, directory.DateOf(s.Now)))

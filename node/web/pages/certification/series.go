@@ -62,7 +62,9 @@ func goOnFields(l i18n.Lang, s certification.Standing, prefix string, in url.Val
 	return []ui.Field{last, volume}
 }
 
-func readGoOn(l i18n.Lang, s certification.Standing, prefix string, in url.Values) (out certification.GoOn, faults []ui.Problem) {
+func readGoOn(
+	l i18n.Lang, s certification.Standing, prefix string, in url.Values,
+) (out certification.GoOn, faults []ui.Problem) {
 	read := func(name string, least int64) uint32 {
 		n, ok := input.Whole(in.Get(prefix + name))
 		faults = append(faults, site.FaultIf(!ok || n < least || n > numbering.MaxNumber, prefix+name,

@@ -42,7 +42,9 @@ func differenceSeen(b certification.Balance) ui.Row {
 }
 
 // settleFields ask how a difference is taken, and for the receipt where the node makes none.
-func (p *pages) settleFields(l i18n.Lang, a directory.Account, b certification.Balance, in url.Values) (out []ui.Field) {
+func (p *pages) settleFields(
+	l i18n.Lang, a directory.Account, b certification.Balance, in url.Values,
+) (out []ui.Field) {
 	if b.Difference() > 0 {
 		usual := "1"
 		if b.Bill.Left() > 0 { // the person has not paid so far, and may not be there
@@ -108,7 +110,9 @@ func (p *pages) balanceWithout(a directory.Account, e certentry.Entry) (certific
 }
 
 // offerRefund adds the refund to the form that strikes an entry out.
-func (p *pages) offerRefund(l i18n.Lang, a directory.Account, b certification.Balance, in url.Values, out ui.Ask) ui.Ask {
+func (p *pages) offerRefund(
+	l i18n.Lang, a directory.Account, b certification.Balance, in url.Values, out ui.Ask,
+) ui.Ask {
 	if b.Difference() >= 0 {
 		return out
 	}

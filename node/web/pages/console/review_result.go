@@ -80,7 +80,8 @@ func printProposedResult(s stewardRequest) error {
 		return err
 	}
 	for _, a := range c.Order.Annexes {
-		if t, ok := resulttemplate.ReadTemplate(a.Body); ok && a.Name == resulttemplate.TemplateAnnex(s.R.PathValue("procedure")) {
+		if t, ok := resulttemplate.ReadTemplate(a.Body); ok &&
+			a.Name == resulttemplate.TemplateAnnex(s.R.PathValue("procedure")) {
 			return sendResultTrial(s, t, "/proposals/"+c.ID)
 		}
 	}

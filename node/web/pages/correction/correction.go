@@ -118,7 +118,8 @@ func (h *correctionPages) sentCorrection(c *site.Request, v query.Dossier) ([]st
 		words = c.Lang.T("rectify.waits", at, c.OfficeName(v.Office))
 	}
 	var values []string
-	for _, row := range present.ChangeRows(c, correction.Changes(c.Lang, v.Procedure, r.Correction.Was, r.Correction.Now)) {
+	for _, row := range present.ChangeRows(c,
+		correction.Changes(c.Lang, v.Procedure, r.Correction.Was, r.Correction.Now)) {
 		values = append(values, row.Label+": "+row.Value)
 	}
 	return []string{words + " " + strings.Join(values, "; ") + "."}, nil

@@ -28,8 +28,9 @@ func sampleEnter(s *sampler.Sampler) {
 	f := &entryForm{Form: &Form{Lang: s.Lang}, listed: &summary.Listed{}}
 	f.Values = entryValues(localterms.Entry{
 		Decision: "1234/QĐ-UBND", Result: "Giấy phép bán lẻ rượu", Fee: 200_000,
-		Limit:     directory.Limit{Amount: 10, Unit: directory.WorkingDay},
-		Documents: []localterms.Document{{Name: "Đơn đề nghị", Originals: 1}, {Name: "Hợp đồng thuê", Copies: 1, Optional: true}},
+		Limit: directory.Limit{Amount: 10, Unit: directory.WorkingDay},
+		Documents: []localterms.Document{{Name: "Đơn đề nghị", Originals: 1},
+			{Name: "Hợp đồng thuê", Copies: 1, Optional: true}},
 	})
 	s.AddDesk("counter-enter", Enter{
 		Once: "sample", Name: "Cấp Giấy phép bán lẻ rượu", Action: "/x", Saved: true,

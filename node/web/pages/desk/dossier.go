@@ -200,7 +200,8 @@ func tabAfter(done string) string {
 	case e.Group == action.Fee:
 		return FeeTab
 	case done == "dispatch", done == "came_back",
-		slices.Contains([]action.Kind{action.Consulted, action.Referred, action.DutyAsked, action.Answered, action.Lapsed}, e.Kind):
+		slices.Contains([]action.Kind{action.Consulted, action.Referred, action.DutyAsked, action.Answered, action.Lapsed},
+			e.Kind):
 		return LiaisonTab
 	case slices.Contains([]action.Kind{action.Decided, action.Corrected, action.Recalled, action.Registered}, e.Kind):
 		return ResultsTab
@@ -350,7 +351,9 @@ func PapersOf(c *site.Request, v query.Dossier) (out []ui.Slot) {
 		}
 	}
 
-	memos := slices.DeleteFunc(slices.Clone(v.Papers), func(f overview.File) bool { return !dossier.OfMemo(f.Requirement) })
+	memos := slices.DeleteFunc(slices.Clone(v.Papers), func(f overview.File) bool {
+		return !dossier.OfMemo(f.Requirement)
+	})
 	if len(memos) > 0 {
 		files := present.FileRows(c, memos, FileURL(c, v.Chain))
 		out = append(out, ui.Slot{ID: "memos", Name: c.Lang.T("memo.files"), Optional: true, Files: files})

@@ -72,7 +72,8 @@ func (v partView) page(l i18n.Lang) ui.Board {
 	}
 	for _, line := range v.lines {
 		code, takeOut := ui.Cell{Text: line.Code, Code: true}, ui.Cell{}
-		if !line.Destroyed && line.Hold != destruction.Gone && line.Kept != destruction.Gone && v.State() != destruction.CalledOff {
+		if !line.Destroyed && line.Hold != destruction.Gone && line.Kept != destruction.Gone &&
+			v.State() != destruction.CalledOff {
 			code.URL = address(l, "/desk/dossiers/"+line.Chain.String())
 		}
 		if !line.Destroyed && line.Kept == "" {

@@ -82,7 +82,8 @@ func sampleList(s *sampler.Sampler, approvals, daysAgo int) destruction.List {
 
 func listSamples(s *sampler.Sampler) {
 	l := s.Lang
-	proposed := Review{List: sampleList(s, 1, 1), Unarchived: 37, held: map[destruction.Reason]int{destruction.Disputed: 1}}
+	proposed := Review{List: sampleList(s, 1, 1), Unarchived: 37,
+		held: map[destruction.Reason]int{destruction.Disputed: 1}}
 	approved := Review{List: sampleList(s, 2, 12), bar: "records.fault.closed", clockOff: true}
 	off := Review{List: sampleList(s, 2, 90), bar: approved.bar}
 	off.CalledOff, off.Why = sampleStamp(s, "Lê Văn Hùng", 80), "Chờ kết luận của Thanh tra tỉnh"

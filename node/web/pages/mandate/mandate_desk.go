@@ -96,7 +96,8 @@ func (h *mandatePages) deskGive(c *site.Request, v mandateVisit) error {
 		return c.AskForm(form, faults)
 	}
 	m.Giver = v.Party
-	action := dualcontrol.Action{Kind: dualcontrol.GiveMandate, Name: v.Name, Identity: v.Identity, Detail: h.termsOf(c, m)}
+	action := dualcontrol.Action{Kind: dualcontrol.GiveMandate, Name: v.Name, Identity: v.Identity,
+		Detail: h.termsOf(c, m)}
 	err = h.behalf.Do(c, v.officer, action, func() error {
 		return h.Desk.Give(c.R.Context(), v.officer, m, c.Once(posted))
 	})

@@ -97,7 +97,9 @@ func needsReopening(d query.Dossier, system, code string) bool {
 }
 
 // record links the two codes, and then ends the dossier. A crash in between leaves it open, and counted once.
-func (p enteredPages) record(c *site.Request, a directory.Account, d query.Dossier, system string, v url.Values) error {
+func (p enteredPages) record(
+	c *site.Request, a directory.Account, d query.Dossier, system string, v url.Values,
+) error {
 	code := input.Code(v.Get("code"))
 	err := p.lists.Link(c.R.Context(), bridge.Mirror{
 		Code: code, System: system, Own: d.Code, Procedure: d.Procedure.Code, Worked: c.Now().UnixMilli(),

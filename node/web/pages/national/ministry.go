@@ -50,16 +50,17 @@ func (h *MinistryPages) Sources(c *site.Request, a directory.Account, in statist
 	unknown := map[string]int{}
 	latest := map[string]int64{}
 	linked := map[string]int64{} // dates a row that no list has told of
-	err := h.mirrors.EachReported(a, indicator.Days(in.From, in.To, c.Now()), func(m bridge.Mirror, cells indicator.Cells) {
-		n := counts[m.System]
-		n.Add(cells)
-		counts[m.System] = n
-		if cells == 0 {
-			unknown[m.System]++
-		}
-		latest[m.System] = max(latest[m.System], m.Changed)
-		linked[m.System] = max(linked[m.System], m.Worked)
-	})
+	err := h.mirrors.EachReported(a, indicator.Days(in.From, in.To, c.Now()),
+		func(m bridge.Mirror, cells indicator.Cells) {
+			n := counts[m.System]
+			n.Add(cells)
+			counts[m.System] = n
+			if cells == 0 {
+				unknown[m.System]++
+			}
+			latest[m.System] = max(latest[m.System], m.Changed)
+			linked[m.System] = max(linked[m.System], m.Worked)
+		})
 	for _, system := range sorting.Keys(counts) {
 		q := url.Values{"from": {c.Lang.Day(in.From)}, "to": {c.Lang.Day(in.To)}, "system": {system}}
 		at := c.Base() + ministriesPath + "?" + q.Encode() + "&cell="
@@ -101,12 +102,13 @@ func (h *MinistryPages) list(c *site.Request, a directory.Account) error {
 			over = c.Lang.T("listed.unknown")
 		}
 		over += ", " + c.Lang.Day(in.From) + " – " + c.Lang.Day(in.To)
-		err = h.mirrors.EachReported(a, indicator.Days(in.From, in.To, c.Now()), func(m bridge.Mirror, cells indicator.Cells) {
-			wanted := counted && cells.Has(cell) || unknown && cells == 0
-			if wanted && (system == "" || m.System == system) {
-				all = append(all, m)
-			}
-		})
+		err = h.mirrors.EachReported(a, indicator.Days(in.From, in.To, c.Now()),
+			func(m bridge.Mirror, cells indicator.Cells) {
+				wanted := counted && cells.Has(cell) || unknown && cells == 0
+				if wanted && (system == "" || m.System == system) {
+					all = append(all, m)
+				}
+			})
 	} else {
 		all, err = h.mirrors.List(a, func(bridge.Mirror) bool { return true })
 	}

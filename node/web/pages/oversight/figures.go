@@ -97,7 +97,8 @@ func (fp *figurePages) addInherited(c *site.Request, a directory.Account, in sta
 	all, err := fp.figures.Inherited(a, in)
 	for _, office := range all {
 		fact := ui.Fact{Label: c.OfficeName(office.Ref), Text: c.Lang.T("figures.inherited")}
-		for _, x := range []indicator.Cell{indicator.Received, indicator.Online, indicator.Settled, indicator.Timely, indicator.Late} {
+		for _, x := range []indicator.Cell{indicator.Received, indicator.Online, indicator.Settled, indicator.Timely,
+			indicator.Late} {
 			fact.Numbers = append(fact.Numbers, ui.Figure{N: office.Count[x], Label: c.Lang.T("cell." + x.String())})
 		}
 		out.Facts = append(out.Facts, fact)
@@ -152,7 +153,8 @@ func (fp *figurePages) fill(
 			return f, err
 		}
 		if r.Total[indicator.Received] > 0 {
-			numbers := figureCells(c, q, r.Total, indicator.Received, indicator.Settled, indicator.Late, indicator.Open, indicator.Overdue)
+			numbers := figureCells(c, q, r.Total, indicator.Received, indicator.Settled, indicator.Late, indicator.Open,
+				indicator.Overdue)
 			out.Facts = append(out.Facts, ui.Fact{Label: c.Lang.T(labels[i]), Numbers: numbers})
 		}
 	}

@@ -73,7 +73,8 @@ func goalGauges(
 	_, due := below.CountOf(n).Timeliness().Share()
 	return []ui.Gauge{
 		share("lead.timely", "lead.timely_of", indicator.Timely.String(), due, want.OnTime),
-		share("cell.wholly-online", "lead.online_of", indicator.WhollyOnline.String(), n[indicator.Begun.String()], want.Online),
+		share("cell.wholly-online", "lead.online_of", indicator.WhollyOnline.String(), n[indicator.Begun.String()],
+			want.Online),
 		against(l, shorter, want.Shorter, pace.N > 0),
 		electronic,
 		share("lead.satisfied", "lead.satisfied_of", below.Satisfied, n[below.Rated], want.Satisfied),

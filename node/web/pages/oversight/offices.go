@@ -52,7 +52,8 @@ func officeColumns() []officeColumn {
 		return part * 1_000_000 / max(1, whole)
 	}}
 	return []officeColumn{
-		cell("received", "figures.received", indicator.Received), cell("settled", "figures.settled", indicator.Settled), timely,
+		cell("received", "figures.received", indicator.Received), cell("settled", "figures.settled", indicator.Settled),
+		timely,
 		cell("open", "offices.open", indicator.Open), cell("overdue", "offices.overdue", indicator.Overdue),
 	}
 }

@@ -115,7 +115,8 @@ func (x reportForm) ownLines(l i18n.Lang) (out []resulttemplate.Line) {
 		if words == "" && x.signs() {
 			continue
 		}
-		out = append(out, resulttemplate.Line{Text: numerals[0] + strings.ToUpper(l.T(section[1])), Style: resulttemplate.Heading})
+		out = append(out, resulttemplate.Line{Text: numerals[0] + strings.ToUpper(l.T(section[1])),
+			Style: resulttemplate.Heading})
 		numerals = numerals[1:]
 		for line := range strings.Lines(cmp.Or(words, strings.Repeat(strings.Repeat(".", 120)+"\n", 2))) {
 			if line = strings.TrimSpace(line); line != "" {
@@ -153,10 +154,12 @@ func (f reported) lines(l i18n.Lang) (out []resulttemplate.Line) {
 	n := withSources(f.table.Total, f.page.sources)
 	say := func(key string, cells ...indicator.Cell) string { return sentence(l, key, n, cells...) }
 	timely, due := n.Timeliness().Share()
-	received := say("periodic.received", indicator.Received, indicator.Carried, indicator.Begun, indicator.Online, indicator.Counter)
+	received := say("periodic.received", indicator.Received, indicator.Carried, indicator.Begun, indicator.Online,
+		indicator.Counter)
 	add(l.T("figures.received"), cmp.Or(received, l.T("figures.none")),
 		shareWords(l, "periodic.online", n[indicator.Online], n[indicator.Begun], f.goals.Online))
-	add(l.T("figures.settled"), say("periodic.settled", indicator.Settled, indicator.Before, indicator.OnTime, indicator.Late),
+	add(l.T("figures.settled"), say("periodic.settled", indicator.Settled, indicator.Before, indicator.OnTime,
+		indicator.Late),
 		say("periodic.ended", indicator.Ended),
 		shareWords(l, "periodic.timely", timely, due, f.goals.OnTime))
 	add(l.T("figures.open"), say("periodic.open", indicator.Open, indicator.InTime, indicator.Overdue))

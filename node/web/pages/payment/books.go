@@ -98,7 +98,9 @@ func officeChoice(c *site.Request, tl *payment.Service) (fields []ui.Field, note
 }
 
 // booksPage is dayPage with the choice of the office.
-func booksPage(c *site.Request, tl *payment.Service, title string, in url.Values) (ui.TillPage, directory.Date, error) {
+func booksPage(
+	c *site.Request, tl *payment.Service, title string, in url.Values,
+) (ui.TillPage, directory.Date, error) {
 	out, day := dayPage(c, title, in)
 	fields, notes, err := officeChoice(c, tl)
 	out.Query = append(out.Query, fields...)

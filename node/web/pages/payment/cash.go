@@ -46,7 +46,8 @@ func dayPage(c *site.Request, title string, in url.Values) (ui.TillPage, directo
 
 // ruleFaults puts a refusal beside its field. It is nil for any other error, and for a rule without a field.
 func ruleFaults(c *site.Request, err error, fields map[dossier.RuleCode]string) []ui.Problem {
-	if r, ok := errors.AsType[*dossier.Rule](err); ok && (fields[r.Code] != "" || r.Code == countersign.RuleSecondOfficer) {
+	if r, ok := errors.AsType[*dossier.Rule](err); ok &&
+		(fields[r.Code] != "" || r.Code == countersign.RuleSecondOfficer) {
 		return []ui.Problem{{Field: fields[r.Code], Text: c.In(r.Message)}}
 	}
 	return nil

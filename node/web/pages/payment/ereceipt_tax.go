@@ -88,7 +88,8 @@ func (h *taxPages) warnOfInherited(c *site.Request, a directory.Account, out *ui
 			return err
 		}
 		if slices.ContainsFunc(all, func(r payment.Report) bool { return !r.IsSettled() }) {
-			out.Warnings = append(out.Warnings, c.Lang.T("bl.warn_inherited", officeName(c, h.reporter.Service, books.Office())))
+			out.Warnings = append(out.Warnings,
+				c.Lang.T("bl.warn_inherited", officeName(c, h.reporter.Service, books.Office())))
 		}
 	}
 	return err

@@ -24,8 +24,8 @@ import (
 // CashIfTyped is the way of payment for a fee that an officer must give: cash if an amount is typed, else later.
 const CashIfTyped = "typed"
 
-// CounterFeeFields ask for a payment.Choice. Left as they are, they take a typed amount in cash, and so the proposed fee
-// where its receipt is known. There are none for a free procedure.
+// CounterFeeFields ask for a payment.Choice. Left as they are, they take a typed amount in cash, and so the proposed
+// fee where its receipt is known. There are none for a free procedure.
 func CounterFeeFields(c *site.Request, o payment.Offer, in url.Values, prefix string) (out []ui.Field) {
 	if len(o.Lines) == 0 {
 		return nil

@@ -31,7 +31,8 @@ func statementImporter() *site.Importer {
 	choices := func(l i18n.Lang, column string) []ui.Option {
 		return site.Choices(l, "import.is.", statement.Answers(column)...)
 	}
-	return &site.Importer{Kind: "statement", Path: statementPath, MaxBytes: int64(spreadsheet.Upload().File), Choices: choices}
+	return &site.Importer{Kind: "statement", Path: statementPath, MaxBytes: int64(spreadsheet.Upload().File),
+		Choices: choices}
 }
 
 // upload is a statement that waits for its confirmation.

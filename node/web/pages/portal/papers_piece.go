@@ -59,7 +59,8 @@ func (h *paperPages) piece(c *site.Request, who env.Citizen) error {
 
 // join makes one PDF of the pictures of each paper. Where some stay as they are, it returns the notice that says why.
 func (h *paperPages) join(c *site.Request, who env.Citizen) (notice string) {
-	ctx, cancel := context.WithTimeoutCause(c.R.Context(), workpool.VisitorTime, workpool.ErrBusy) // for all papers together
+	// For all papers together.
+	ctx, cancel := context.WithTimeoutCause(c.R.Context(), workpool.VisitorTime, workpool.ErrBusy)
 	defer cancel()
 	d, _, err := h.OpenDraft(c, who)
 	for _, s := range draftSlots(c, d) {

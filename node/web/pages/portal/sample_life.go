@@ -29,7 +29,8 @@ func sampleGuides(s *sampler.Sampler) {
 		Options: []ui.Option{{Value: "yes", Label: l.T("guide.yes")}, {Value: "no", Label: l.T("guide.no")}},
 	}}
 	faults := ui.FaultAt(l, "a-estate", "guide.choose", ask[0].Label)
-	s.Add("life-questions", "", catalogue.GuideQuestions{Name: name, Back: "/x", Action: "/x", Fields: ask, Possible: all})
+	s.Add("life-questions", "", catalogue.GuideQuestions{Name: name, Back: "/x", Action: "/x", Fields: ask,
+		Possible: all})
 	s.Add("fit-wrong", "", catalogue.GuideQuestions{
 		Problems: faults, Name: all[0].Name, Procedure: true, Back: "/x", Action: "/x",
 		Fields: ui.Beside(ask, faults),
@@ -49,7 +50,8 @@ func sampleGuides(s *sampler.Sampler) {
 	steps := []catalogue.LifeStep{step, {Procedure: all[1], Fees: fees, Fit: "/x", AtDesk: true}, {Matter: court}}
 	s.Add("life-plan", "", catalogue.LifePlan{Name: name, Answered: said, Steps: steps, Start: "/x"})
 	step.Draft = "0123"
-	s.Add("life-begun", "", catalogue.LifePlan{Name: name, Answered: said, Steps: []catalogue.LifeStep{step}, Begun: true})
+	s.Add("life-begun", "", catalogue.LifePlan{Name: name, Answered: said, Steps: []catalogue.LifeStep{step},
+		Begun: true})
 	joint := LifeForm{Once: "0123", Name: name, Back: "/x", Action: "/x", Fields: ask}
 	s.Add("life-form", "", joint)
 	joint.Problems, joint.Fields = faults, ui.Beside(ask, faults)

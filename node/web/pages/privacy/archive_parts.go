@@ -70,7 +70,8 @@ func (a *archive) addContent(n int, d privacy.Dossier, out *dossierData) {
 			continue
 		}
 		out.Messages = append(out.Messages, actData{
-			At: privacy.Moment(m.At), What: label.Act(a.Lang, m.Kind), By: m.Name, Office: a.office(m.Office.Code), Text: m.Text,
+			At: privacy.Moment(m.At), What: label.Act(a.Lang, m.Kind), By: m.Name, Office: a.office(m.Office.Code),
+			Text:  m.Text,
 			Files: files.add(m.Files, noWarning),
 		})
 	}

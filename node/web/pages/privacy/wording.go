@@ -231,7 +231,8 @@ func (w wording) account(v privacy.Survey) ui.Way {
 
 func (w wording) dossierSummary(d privacy.Dossier) string {
 	summary := d.Summary().At(w.now)
-	return sentences(w.procedure(d.Procedure, d.ProcVersion), label.Summary(w.Lang, summary).Label, label.Continuation(w.Lang, summary))
+	return sentences(w.procedure(d.Procedure, d.ProcVersion), label.Summary(w.Lang, summary).Label,
+		label.Continuation(w.Lang, summary))
 }
 
 func (w wording) dossierNote(d privacy.Dossier) string {

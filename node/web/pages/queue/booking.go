@@ -40,7 +40,8 @@ var errTooMany = errors.New("too many requests for appointments")
 // refusal puts an error into words and sets the page's status. It returns the error if people can do nothing about it.
 func (c *booker) refusal(err error, office string) (string, error) {
 	keys := map[appointment.Refusal]string{
-		appointment.ErrOff: "booking.no.off", appointment.ErrTaken: "booking.no.taken", appointment.ErrLine: "booking.no.line",
+		appointment.ErrOff: "booking.no.off", appointment.ErrTaken: "booking.no.taken",
+		appointment.ErrLine:   "booking.no.line",
 		appointment.ErrPerson: "booking.no.person", appointment.ErrShare: "booking.no.share",
 		appointment.ErrUnknown: "booking.no.unknown", appointment.ErrChanged: "booking.no.changed",
 		appointment.ErrNotToday: "booking.no.not_today",

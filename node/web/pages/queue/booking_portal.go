@@ -47,7 +47,9 @@ func (p *portalBookings) serve(page func(*booker) error) site.Handler {
 	}
 }
 
-func (p *portalBookings) book(ctx context.Context, c *site.Request, w appointment.Wish) (appointment.Appointment, error) {
+func (p *portalBookings) book(
+	ctx context.Context, c *site.Request, w appointment.Wish,
+) (appointment.Appointment, error) {
 	if b, err := p.service.Change(ctx, appointment.Change{Code: w.Code}); err == nil { // a repeat is not counted
 		b.Code = w.Code
 		return b, nil

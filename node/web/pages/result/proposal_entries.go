@@ -38,7 +38,8 @@ func typedEntries(before approval.Typed, v url.Values) approval.Typed {
 
 // addEntries puts the fields of a draft before the field with a name. Those that the dossier answers become Known.
 func addEntries(
-	c *site.Request, k *approval.Case, form *ProposalForm, in approval.Content, entries []resulttemplate.Entry, before string,
+	c *site.Request, k *approval.Case, form *ProposalForm, in approval.Content, entries []resulttemplate.Entry,
+	before string,
 ) {
 	var fields []ui.Field
 	hasDocument, focused := false, c.R.Method != http.MethodGet || form.Fields[0].Focus

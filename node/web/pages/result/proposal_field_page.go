@@ -33,7 +33,8 @@ func draftField(l i18n.Lang, e resulttemplate.Entry) ui.Field {
 	case resulttemplate.Rows:
 		f.Width = "m"
 		hints = append(hints, l.T("draft_field.how.rows"))
-	case resulttemplate.Date, resulttemplate.Past, resulttemplate.Month, resulttemplate.Number, resulttemplate.Whole, resulttemplate.Money:
+	case resulttemplate.Date, resulttemplate.Past, resulttemplate.Month, resulttemplate.Number,
+		resulttemplate.Whole, resulttemplate.Money:
 		if f.Width = "m"; e.Fault != "" {
 			hints = append(hints, l.T("draft_field.how."+string(e.Kind)))
 		}

@@ -92,7 +92,9 @@ func (x *proposalRequest) entryFile() error {
 // withEntryFirst lets the entry in the register lead the buttons of a dossier, until something is proposed. It is
 // false for any other dossier.
 func withEntryFirst(c *site.Request, k *approval.Case, v query.Dossier, acts []ui.Act) ([]ui.Act, bool) {
-	i := slices.IndexFunc(acts, func(a ui.Act) bool { return strings.HasSuffix(a.URL, desk.ActPath(v, action.Registered)) })
+	i := slices.IndexFunc(acts, func(a ui.Act) bool {
+		return strings.HasSuffix(a.URL, desk.ActPath(v, action.Registered))
+	})
 	p := k.Proposal
 	untouched := p.Stage == approval.Missing || p.Stage != approval.Proposed && p.Source == approval.FromRegister
 	if i < 0 || k.Origin.Kind != resultkind.Register || !untouched {

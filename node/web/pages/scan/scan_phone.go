@@ -46,7 +46,9 @@ func (h *scanPages) phoneCode(c *site.Request, l *attachment.Link) *PhoneCode {
 }
 
 // mayStillScan is what a phone's link lives by: the session in which it was opened, and its officer's right to scan.
-func mayStillScan(gt *site.Auth, s session.Session, open func(directory.Account) (*attachment.Tray, error)) func() bool {
+func mayStillScan(
+	gt *site.Auth, s session.Session, open func(directory.Account) (*attachment.Tray, error),
+) func() bool {
 	return func() bool {
 		a, ok := gt.Current(context.Background(), s)
 		if !ok {

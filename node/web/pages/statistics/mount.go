@@ -1,6 +1,6 @@
-// Package statistics is the pages of transparency: the published figures of the province and its offices, the results that
-// are ready, open data, and the check of how one's own dossier was counted. Nobody signs in, and no page waits for
-// another office. Package publish has the data.
+// Package statistics is the pages of transparency: the published figures of the province and its offices, the results
+// that are ready, open data, and the check of how one's own dossier was counted. Nobody signs in, and no page waits
+// for another office. Package publish has the data.
 package statistics
 
 import (

@@ -24,7 +24,8 @@ func someFigures(n int) published.Figures {
 	return published.Figures{
 		Carried: 12, Received: 9 * n, Online: 4 * n, Counter: 5 * n, Settled: 9 * n, OnTime: 9*n - n%7, Late: n % 7,
 		Open: 12, InTime: 11, Overdue: 1, Unused: n % 2,
-		Stated: published.Stated{Decided: 8 * n, TookMinutes: 700 * n, LegalMinutes: 960 * n, Rated: 2 * n, Satisfied: 2*n - 1},
+		Stated: published.Stated{Decided: 8 * n, TookMinutes: 700 * n, LegalMinutes: 960 * n, Rated: 2 * n,
+			Satisfied: 2*n - 1},
 	}
 }
 
@@ -72,7 +73,8 @@ func sampleFigures(s *sampler.Sampler) {
 		s.Add(name, "", Ranking{published.Month(202611).Name(l), "/x", placesOf(places[from:][:50]), pages})
 	}
 	s.Add("public-province", "", province)
-	none := Series{Lang: l, Months: []published.Month{202611}, Of: func(published.Month) (f published.Figures, ok bool) { return }}
+	none := Series{Lang: l, Months: []published.Month{202611},
+		Of: func(published.Month) (f published.Figures, ok bool) { return }}
 	s.Add("public-province-empty", "", Province{Month: none.month(202611, indicator.Goals{}), Covers: covers(l, nil, 0)})
 
 	version := func(f published.Figures, daysAgo int) published.Version {

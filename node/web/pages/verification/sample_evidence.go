@@ -55,7 +55,8 @@ func sampleReport(s *sampler.Sampler) evidence.Report {
 	at := func(quarter int) time.Time { // four a day, from Friday on
 		return s.Now.AddDate(0, 0, quarter/4-3).Add(time.Duration(quarter%4*90-45) * time.Minute)
 	}
-	event := func(chain int, k action.Kind, quarter int, o evidence.Office, by string, role directory.Role) evidence.Event {
+	event := func(chain int, k action.Kind, quarter int, o evidence.Office, by string,
+		role directory.Role) evidence.Event {
 		return evidence.Event{
 			Chain: chain, Kind: k, At: at(quarter), Office: o, By: by, Role: string(role), Good: true,
 			Seen: at(quarter).Add(40 * time.Minute),

@@ -38,7 +38,8 @@ type signIns struct {
 }
 
 func newSignIns(t *tour.Tour) *signIns {
-	options := httpclient.Options{Timeout: time.Minute, MaxAnswer: 1 << 20, Connections: httpclient.Connections{Direct: true}}
+	options := httpclient.Options{Timeout: time.Minute, MaxAnswer: 1 << 20,
+		Connections: httpclient.Connections{Direct: true}}
 	return &signIns{tour: t, client: options.Client(), used: map[string]time.Time{}}
 }
 

@@ -1,4 +1,4 @@
-package nodecmd
+package democmd
 
 import (
 	"cmp"
