@@ -19,13 +19,13 @@ import (
 
 	"motcua/crypto/testenv"
 	"motcua/node/office"
-	"motcua/node/web/site"
+	"motcua/node/web/middleware"
 )
 
 // TestTheManualsProxyPassesScans runs nginx with the file of the manual.
 func TestTheManualsProxyPassesScans(t *testing.T) {
 	testenv.Need(t, "nginx")
-	node := httptest.NewServer(site.BehindProxy(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+	node := httptest.NewServer(middleware.BehindProxy(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		n, _ := io.Copy(io.Discard, r.Body)
 		fmt.Fprintln(w, n, r.Host, r.RemoteAddr, r.TLS != nil)
 	}), slog.Default()))

@@ -27,7 +27,7 @@ import (
 	"motcua/node/server/https"
 	"motcua/node/server/update"
 	"motcua/node/store"
-	"motcua/node/web/site"
+	"motcua/node/web/middleware"
 	"motcua/replication"
 	"motcua/replication/gossip"
 	"motcua/replication/job"
@@ -257,7 +257,7 @@ func (n *Server) servePages(ctx context.Context) error {
 func serveHTTP(ctx context.Context, l net.Listener, h http.Handler, log *slog.Logger) error {
 	srv := &http.Server{
 		Handler: h, ReadHeaderTimeout: headTime, ReadTimeout: bodyTime, WriteTimeout: bodyTime, IdleTimeout: idleTime,
-		MaxHeaderBytes: maxHeader, ErrorLog: slog.NewLogLogger(site.HideAddresses(log).Handler(), slog.LevelDebug),
+		MaxHeaderBytes: maxHeader, ErrorLog: slog.NewLogLogger(middleware.HideAddresses(log).Handler(), slog.LevelDebug),
 	}
 	done := make(chan struct{})
 	context.AfterFunc(ctx, func() {

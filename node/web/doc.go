@@ -8,7 +8,8 @@
 // Begin with web.go, which lists the features.
 //
 //   - pages: a folder for each feature, with its handlers, templates, styles and scripts.
-//   - site, unsent: requests, sessions and errors; forms that outlast a session.
+//   - site, middleware, unsent: requests, sessions and errors; reverse proxies and priority; forms that outlast a
+//     session.
 //   - ui, present: layouts and widgets; the wording that portal and desk share.
 //   - storybook, sampler: a sample of every page, and their fixtures.
 //   - api: the REST API.

@@ -8,7 +8,7 @@ import (
 	"strings"
 	"testing"
 
-	"motcua/node/web/site"
+	"motcua/node/web/middleware"
 )
 
 // proxy is a reverse proxy's way to a node: it adds where each request comes from, and notes the cookies that are set.
@@ -36,7 +36,7 @@ func TestBehindAProxy(t *testing.T) {
 	n.registered(t, "hai")
 	h, err := p.pagesOf(n)
 	must(t, err)
-	srv := httptest.NewServer(site.BehindProxy(h, slog.Default()))
+	srv := httptest.NewServer(middleware.BehindProxy(h, slog.Default()))
 	defer srv.Close()
 	signIn := func(from, guess string) (*browser, *proxy) {
 		way := &proxy{from: from}
@@ -63,7 +63,7 @@ func TestQuestionsComeAtAPace(t *testing.T) {
 	p := newProvince(t)
 	h, err := p.pagesOf(p.nodes[commune])
 	must(t, err)
-	srv := httptest.NewServer(site.BehindProxy(h, slog.Default()))
+	srv := httptest.NewServer(middleware.BehindProxy(h, slog.Default()))
 	defer srv.Close()
 	ask := func(from string, i int) *browser {
 		b := &browser{t: t, base: srv.URL, client: &http.Client{Transport: &proxy{from: from}}}

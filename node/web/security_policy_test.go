@@ -13,7 +13,7 @@ import (
 	"motcua/directory"
 	"motcua/node/store"
 	"motcua/node/testkit/officetest"
-	"motcua/node/web/site"
+	"motcua/node/web/middleware"
 )
 
 // officeWithRules has an admin, quan.tri, and a clerk, hoa.
@@ -242,7 +242,7 @@ func TestTheDeskOpensFromItsNetworks(t *testing.T) {
 	p, n := officeWithRules(t, directory.SecurityRules{Networks: []directory.DeskNetwork{
 		{Prefix: "192.0.2.0/24"}, {Office: commune, Prefix: "10.1.0.0/16"}, {Office: district, Prefix: "10.2.0.0/16"},
 	}})
-	proxied := httptest.NewServer(site.BehindProxy(n.pages(), slog.New(slog.DiscardHandler)))
+	proxied := httptest.NewServer(middleware.BehindProxy(n.pages(), slog.New(slog.DiscardHandler)))
 	defer proxied.Close()
 
 	opens := func(b *browser, path, from string, want bool) {

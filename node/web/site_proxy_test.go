@@ -8,6 +8,7 @@ import (
 	"strings"
 	"testing"
 
+	"motcua/node/web/middleware"
 	"motcua/node/web/site"
 )
 
@@ -36,7 +37,7 @@ func TestWhatAProxyIsBelieved(t *testing.T) {
 			r.Header.Set("X-Forwarded-Proto", c.proto)
 		}
 		var log strings.Builder
-		site.BehindProxy(http.HandlerFunc(func(_ http.ResponseWriter, r *http.Request) {
+		middleware.BehindProxy(http.HandlerFunc(func(_ http.ResponseWriter, r *http.Request) {
 			if got := (&site.Request{R: r}).Address(); got != c.address || (r.TLS != nil) != c.secure {
 				t.Errorf("%s: address %s, encrypted %v", c.what, got, r.TLS != nil)
 			}
@@ -66,7 +67,7 @@ func TestOnlyNamedProxiesAreBelieved(t *testing.T) {
 
 		var got string
 		note := http.HandlerFunc(func(_ http.ResponseWriter, r *http.Request) { got = (&site.Request{R: r}).Address() })
-		site.TrustProxies(note, proxies, slog.New(slog.DiscardHandler)).ServeHTTP(httptest.NewRecorder(), r)
+		middleware.TrustProxies(note, proxies, slog.New(slog.DiscardHandler)).ServeHTTP(httptest.NewRecorder(), r)
 		if got != c.want {
 			t.Errorf("%s: address = %s, want %s", c.what, got, c.want)
 		}

@@ -18,7 +18,7 @@ import (
 	"motcua/node/dossier/letter"
 	"motcua/node/store/env"
 	"motcua/node/testkit/mock/mailbox"
-	"motcua/node/web/site"
+	"motcua/node/web/middleware"
 )
 
 // isShutOut checks that a browser has lost the first dossier: its page and its line in the list.
@@ -235,7 +235,7 @@ func TestAnotherSlipEndsTheCodeOfAGuest(t *testing.T) {
 func atAddresses(t *testing.T, p *province, office directory.OfficeCode) func(int) *browser {
 	h, err := p.pagesOf(p.nodes[office])
 	must(t, err)
-	srv := httptest.NewServer(site.BehindProxy(h, slog.Default()))
+	srv := httptest.NewServer(middleware.BehindProxy(h, slog.Default()))
 	t.Cleanup(srv.Close)
 
 	return func(i int) *browser {

@@ -11,6 +11,7 @@ import (
 	"motcua/node/server"
 	"motcua/node/web"
 	"motcua/node/web/api"
+	"motcua/node/web/middleware"
 	"motcua/node/web/site"
 )
 
@@ -35,7 +36,7 @@ func pages(proxies []netip.Prefix, reads bool) func(*office.Office, *server.Serv
 		h, err := web.New(o, node)
 		h = api.New(o, searchOf(found), h)
 		if err == nil && len(proxies) > 0 {
-			h = site.TrustProxies(h, proxies, o.Log)
+			h = middleware.TrustProxies(h, proxies, o.Log)
 		}
 		return h, err
 	}

@@ -20,6 +20,7 @@ import (
 	"motcua/node/office"
 	"motcua/node/office/services"
 	"motcua/node/store/env"
+	"motcua/node/web/middleware"
 	"motcua/node/web/ui"
 )
 
@@ -86,7 +87,7 @@ func NewHost(o *office.Office, n Node) (*Host, error) {
 		Node: n, Office: o, Services: declared, Auth: auth, Lookup: lookup, Limiter: declared.Limiter,
 		Sessions: sessions, Repeats: NewRepeats(), Downloads: &Downloads{looks: &o.Looks}, Menu: frames.menu,
 		FrameSlot: &frames.slot, AgentSlot: &auth.agents, DetourSlot: &auth.detours,
-		log: HideAddresses(o.Log), framer: frames, kept: kept,
+		log: middleware.HideAddresses(o.Log), framer: frames, kept: kept,
 		pages: pages, programs: http.NewServeMux(),
 		posts: &posts{store: o.Store, secret: kept.Stamps.Secret, latest: NewRepeats()},
 		shown: &shownPages{auth: auth},
@@ -167,7 +168,7 @@ func (h *Host) Handler() http.Handler {
 			pages.ServeHTTP(w, r)
 		}
 	})
-	return NewDeskPriority(all, h.IsStaff, runtime.GOMAXPROCS(0))
+	return middleware.NewDeskPriority(all, h.IsStaff, runtime.GOMAXPROCS(0))
 }
 
 // IsStaff reports whether a request bears a session of this office's desk that has not ended. Its path does not count.

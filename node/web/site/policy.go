@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"motcua/directory"
+	"motcua/node/web/middleware"
 	"motcua/node/web/ui"
 )
 
@@ -15,7 +16,7 @@ func (auth *Auth) online() bool { return auth.Line.Line() && auth.Line.Directory
 // checkNetwork refuses a request for the desk from a network that the security policy does not list. This machine
 // always passes, and any private address does with orPrivate.
 func (auth *Auth) checkNetwork(c *Request, orPrivate bool) error {
-	from, _ := ParseAddress(c.Address()) // one that cannot be read is in no network
+	from, _ := middleware.ParseAddress(c.Address()) // one that cannot be read is in no network
 	private := from.IsPrivate() || from.IsLinkLocalUnicast()
 	if from.IsLoopback() || private && orPrivate {
 		return nil

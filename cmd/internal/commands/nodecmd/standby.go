@@ -10,7 +10,7 @@ import (
 	"motcua/cmd/internal/system"
 	"motcua/cmd/internal/version"
 	"motcua/node/server"
-	"motcua/node/web/site"
+	"motcua/node/web/middleware"
 )
 
 // standBy runs a folder as a standby, until it has taken its office over or is stopped.
@@ -19,7 +19,7 @@ func standBy(
 	watchdog *system.Watchdog,
 ) error {
 	cfg := server.StandbyConfig{Dir: dir, Listen: Listen, Version: version.Line(), Log: serving.NewLog(std, false)}
-	cfg.Wrap = func(h http.Handler) http.Handler { return site.TrustProxies(h, proxies, cfg.Log) }
+	cfg.Wrap = func(h http.Handler) http.Handler { return middleware.TrustProxies(h, proxies, cfg.Log) }
 	https, closePorts, err := secure.open(cfg.Log)
 	if err != nil {
 		return err

@@ -10,9 +10,9 @@ import (
 	"motcua/node/dossier"
 	"motcua/node/dossier/documentkind"
 	"motcua/node/dossier/form"
+	"motcua/node/dossier/form/prefill"
 	"motcua/node/store/env"
 	ot "motcua/node/testkit/officetest"
-	"motcua/node/web/ui/formfield"
 )
 
 const maritalStatus = "1.004873"
@@ -43,7 +43,7 @@ func (p province) shown(c env.Citizen, procedure string) map[string]string {
 	n, ctx, claim := p.Offices[island], p.T.Context(), reuse.ClaimOf(c)
 	d, _ := p.begin(n, c, procedure)
 	f := ot.MustOf(n.FormOf(d.Procedure))
-	values := formfield.Known(f, formfield.Person{Applicant: env.Details(c.Account)}, nil)
+	values := prefill.Known(f, prefill.Person{Applicant: env.Details(c.Account)}, nil)
 	reuse.Overlay(f, values, n.Whom.Finder.Take(ctx, claim, n.Whom.Recall(c, d, n.Whom.Finder.Find(ctx, claim))).Values)
 	return values
 }

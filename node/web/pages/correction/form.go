@@ -15,6 +15,7 @@ import (
 	"motcua/node/casework/query"
 	"motcua/node/dossier"
 	"motcua/node/dossier/form"
+	"motcua/node/dossier/form/prefill"
 	"motcua/node/web/pages/counter"
 	"motcua/node/web/pages/payment"
 	"motcua/node/web/present"
@@ -41,7 +42,7 @@ func newDetailsForm(c *site.Request, v query.Dossier, typed url.Values) *details
 func (f *detailsForm) ask() {
 	f.Begin(f.Lang.T("counter.subject"))
 	f.askPerson("", &f.now.Applicant)
-	if questions, err := form.Compile(f.procedure.Form); err == nil && formfield.AsksKnown(questions) {
+	if questions, err := form.Compile(f.procedure.Form); err == nil && prefill.AsksKnown(questions) {
 		f.Tell(i18n.Quiet, "rectify.follows")
 	}
 	if f.shown.Intake != nil || f.shown.Filer != nil {
@@ -240,7 +241,7 @@ func (f *detailsForm) askForm() {
 	if !posted.Has(form.SeenField) {
 		fillGaps(posted, form.AsPosted(questions.Values(filing.Answers)))
 	}
-	for _, scan := range formfield.TakeCards(questions, posted) {
+	for _, scan := range prefill.TakeCards(questions, posted) {
 		_, fault := site.TypedCard(scan.Typed)
 		f.Fault(fault != "", payment.FormPrefix+scan.Field, cmp.Or(fault, "counter.scan_parts"))
 		f.Grew = true
@@ -271,9 +272,9 @@ func (f *detailsForm) followPeople(w formfield.Widget, blank bool) bool {
 		maps.Copy(w.Values, before)
 	}
 	if old, now := was.Applicant, f.now.Applicant; old.Identity != now.Identity && !form.SameName(old.Name, now.Name) {
-		formfield.ForgetCard(w.Form, w.Values, w.Form.Values(was.Answers), old.Name)
+		prefill.ForgetCard(w.Form, w.Values, w.Form.Values(was.Answers), old.Name)
 	}
-	formfield.Move(w.Form, w.Values, before, known)
+	prefill.Move(w.Form, w.Values, before, known)
 	var repeats []string
 	for _, who := range []dossier.Applicant{was.Applicant, was.Filer} {
 		repeats = append(repeats, who.Name, who.Identity, who.Phone, who.Email)
@@ -286,13 +287,13 @@ func (f *detailsForm) followPeople(w formfield.Widget, blank bool) bool {
 			delete(w.Values, id)
 		}
 	}
-	return !blank || formfield.Typed(w.Values, known)
+	return !blank || prefill.Typed(w.Values, known)
 }
 
 func knownOf(f *form.Form, d dossier.Details) map[string]string {
-	var filer *formfield.Person
+	var filer *prefill.Person
 	if d.Filer.Name != "" {
-		filer = &formfield.Person{Applicant: d.Filer}
+		filer = &prefill.Person{Applicant: d.Filer}
 	}
-	return formfield.Known(f, formfield.Person{Applicant: d.Applicant}, filer)
+	return prefill.Known(f, prefill.Person{Applicant: d.Applicant}, filer)
 }

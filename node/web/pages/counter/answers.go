@@ -12,6 +12,7 @@ import (
 	"motcua/node/dossier"
 	"motcua/node/dossier/form"
 	"motcua/node/dossier/form/meaning"
+	"motcua/node/dossier/form/prefill"
 	"motcua/node/dossier/terms"
 	"motcua/node/web/pages/payment"
 	"motcua/node/web/site"
@@ -77,9 +78,9 @@ func readAnswers(f *visitForm, d terms.Definition) *typedForm {
 	maps.DeleteFunc(folded, func(id, value string) bool {
 		return t.identifies(id) || isCount(id) || value == t.onCards[id]
 	})
-	t.used = whole || f.Values.Get(KeepControl) != "" || formfield.Typed(folded, t.filled)
+	t.used = whole || f.Values.Get(KeepControl) != "" || prefill.Typed(folded, t.filled)
 
-	refilled := !maps.Equal(sent, t.Values) && (t.used || formfield.Typed(t.Values, t.filled))
+	refilled := !maps.Equal(sent, t.Values) && (t.used || prefill.Typed(t.Values, t.filled))
 	f.Grew = f.Grew || refilled || formfield.AddsRow(f.Values)
 
 	readVisitAnswers(f, questions, keptValues(f, t), whole)
@@ -92,8 +93,8 @@ func readAnswers(f *visitForm, d terms.Definition) *typedForm {
 func keptValues(f *visitForm, t *typedForm) map[string]string {
 	kept := maps.Clone(t.Values)
 	if !t.used {
-		proved := formfield.OfCards(t.Form, f.subject.details(), f.filerDetails())
-		worked := formfield.Typed(t.Values, t.filled)
+		proved := prefill.OfCards(t.Form, f.subject.details(), f.filerDetails())
+		worked := prefill.Typed(t.Values, t.filled)
 		maps.DeleteFunc(kept, func(id, value string) bool {
 			seen := worked && t.identifies(id) || isCount(id)
 			return !seen && value != proved[id] && value != t.onCards[id]
@@ -101,7 +102,7 @@ func keptValues(f *visitForm, t *typedForm) map[string]string {
 	}
 
 	if t.Partial {
-		formfield.NameNumbers(t.Form, kept)
+		prefill.NameNumbers(t.Form, kept)
 	}
 	return kept
 }
@@ -192,18 +193,18 @@ func resolvedName(w formfield.Widget, posted url.Values) (id string, ok bool) {
 
 // fillKnown fills in what the counter knows of the people, and returns that. A draft is left as its writer brought it.
 func fillKnown(f *visitForm, w formfield.Widget) map[string]string {
-	if f.draft.id != "" || !formfield.AsksKnown(w.Form) {
+	if f.draft.id != "" || !prefill.AsksKnown(w.Form) {
 		return nil
 	}
 
 	before, _ := url.ParseQuery(f.Values.Get(filledControl)) // what cannot be read counts as typed
-	known := formfield.Refill(w.Form, w.Values, site.TypedAll(before), f.subject.details(), f.filerDetails())
+	known := prefill.Refill(w.Form, w.Values, site.TypedAll(before), f.subject.details(), f.filerDetails())
 	f.Hide(filledControl, form.AsPosted(known).Encode())
 	return known
 }
 
 // filerDetails is nil where people hand in for themselves.
-func (f *visitForm) filerDetails() *formfield.Person {
+func (f *visitForm) filerDetails() *prefill.Person {
 	if f.whom == "self" {
 		return nil
 	}
@@ -211,8 +212,8 @@ func (f *visitForm) filerDetails() *formfield.Person {
 }
 
 // details are what was typed of a person, then what the card says, then what a counter has checked before.
-func (who Attendee) details() formfield.Person {
-	p := formfield.Person{Applicant: who.Applicant, Card: who.card}
+func (who Attendee) details() prefill.Person {
+	p := prefill.Person{Applicant: who.Applicant, Card: who.card}
 	p.Address = cmp.Or(p.Address, who.cardAddress)
 	if who.filer && customer.SameName(who.Name, who.checked.Name) { // the page has no place for these
 		p.Address, p.Email = cmp.Or(p.Address, who.checked.Address), who.checked.Email

@@ -11,10 +11,10 @@ import (
 	"motcua/node/document/idcard"
 	"motcua/node/dossier"
 	"motcua/node/dossier/form"
+	"motcua/node/dossier/form/prefill"
 	"motcua/node/dossier/terms"
 	"motcua/node/web/pages/payment"
 	"motcua/node/web/site"
-	"motcua/node/web/ui/formfield"
 )
 
 // cardControl begins the name of a hidden field that carries what the card of a person of the form has said. The id of
@@ -22,8 +22,8 @@ import (
 const cardControl = payment.FormPrefix + "_card-"
 
 // takeCards reads the cards that were scanned into the procedure's form, and returns those that can be read.
-func takeCards(f *visitForm, questions *form.Form, posted url.Values) (read []formfield.Scan) {
-	for _, scan := range formfield.TakeCards(questions, posted) {
+func takeCards(f *visitForm, questions *form.Form, posted url.Values) (read []prefill.Scan) {
+	for _, scan := range prefill.TakeCards(questions, posted) {
 		f.Grew = true
 		if _, fault := site.TypedCard(scan.Typed); fault != "" {
 			f.Fault(true, payment.FormPrefix+scan.Field, fault)
@@ -40,7 +40,7 @@ func takeCards(f *visitForm, questions *form.Form, posted url.Values) (read []fo
 		read = append(read, scan)
 	}
 
-	if spouse, ok := formfield.SpouseOf(questions, questions.Posted(posted), f.subject.former, f.subject.details()); ok {
+	if spouse, ok := prefill.SpouseOf(questions, questions.Posted(posted), f.subject.former, f.subject.details()); ok {
 		f.Tell(i18n.Info, "counter.spouse_stays", f.subject.former.Name)
 		read = append(read, spouse)
 	}
@@ -48,7 +48,7 @@ func takeCards(f *visitForm, questions *form.Form, posted url.Values) (read []fo
 }
 
 // keepCards puts what cards have just said into the answers, and carries it from post to post while each number stays.
-func keepCards(f *visitForm, t *typedForm, scans []formfield.Scan) {
+func keepCards(f *visitForm, t *typedForm, scans []prefill.Scan) {
 	cards := map[string]map[string]string{}
 	for name := range f.Values {
 		if number, ok := strings.CutPrefix(name, cardControl); ok {

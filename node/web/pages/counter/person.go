@@ -12,11 +12,11 @@ import (
 	"motcua/node/casework/customer"
 	"motcua/node/document/idcard"
 	"motcua/node/dossier"
+	"motcua/node/dossier/form/prefill"
 	"motcua/node/result/delivery/mailroom"
 	"motcua/node/web/present"
 	"motcua/node/web/site"
 	"motcua/node/web/ui"
-	"motcua/node/web/ui/formfield"
 )
 
 // Attendee is a person on a form of the counter.
@@ -27,7 +27,7 @@ type Attendee struct {
 	fresh   bool              // looked up by this post
 	scanned bool
 
-	former formfield.Person // whom this post has replaced
+	former prefill.Person // whom this post has replaced
 
 	filer       bool // hands in for another
 	card        idcard.Details
@@ -87,7 +87,7 @@ func (g *Form) Person(prefix, numberLabel, nameLabel string) (who Attendee) {
 // takeScan moves a card that was scanned into the name, or behind what was typed, to the field of the number.
 func (g *Form) takeScan(prefix string) {
 	for _, field := range []string{prefix + "identity", prefix + "name"} {
-		if before, scan := formfield.SplitScan(g.Values.Get(field)); idcard.IsScan(scan) {
+		if before, scan := prefill.SplitScan(g.Values.Get(field)); idcard.IsScan(scan) {
 			g.Values.Set(field, before)
 			g.Values.Set(prefix+"identity", scan)
 		}
@@ -95,7 +95,7 @@ func (g *Form) takeScan(prefix string) {
 }
 
 // formerPerson returns the person of the page before, and says that another has taken the place.
-func (g *Form) formerPerson(prefix string) formfield.Person {
+func (g *Form) formerPerson(prefix string) prefill.Person {
 	var who Attendee
 	who.Identity, who.Name = g.Values.Get("was-"+prefix+"identity"), site.Typed(g.Values, prefix+"name")
 	g.Tell(i18n.Wait, "counter.replaced", cmp.Or(who.Name, who.Identity))

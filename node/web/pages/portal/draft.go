@@ -11,13 +11,13 @@ import (
 	"motcua/node/casework/filing"
 	"motcua/node/casework/query"
 	"motcua/node/dossier/form"
+	"motcua/node/dossier/form/prefill"
 	"motcua/node/office"
 	"motcua/node/store/env"
 	"motcua/node/web/pages/catalogue"
 	"motcua/node/web/present"
 	"motcua/node/web/site"
 	"motcua/node/web/ui"
-	"motcua/node/web/ui/formfield"
 )
 
 // draftPages let a citizen fill in a draft, check it and submit it.
@@ -161,7 +161,7 @@ func moveDeclaration(c *site.Request, draft query.Draft, page *Check) {
 	if err != nil { // the draft's view has compiled the form
 		return
 	}
-	page.Declares = c.In(formfield.Declaration(compiled).Label)
+	page.Declares = c.In(prefill.Declaration(compiled).Label)
 
 	for i, group := range page.Groups {
 		page.Groups[i].Rows = slices.DeleteFunc(group.Rows, func(r ui.Row) bool { return r.Label == page.Declares })

@@ -7,6 +7,7 @@ import (
 
 	"motcua/node/casework/query"
 	"motcua/node/dossier/form"
+	"motcua/node/dossier/form/prefill"
 	"motcua/node/store/env"
 	"motcua/node/web/present"
 	"motcua/node/web/site"
@@ -52,7 +53,7 @@ func showQuestions(
 	widget.Ticks = draft.Ticks
 
 	var hidden []ui.Row
-	if id := formfield.Declaration(widget.Form).ID; id != "" && !head.Asked() {
+	if id := prefill.Declaration(widget.Form).ID; id != "" && !head.Asked() {
 		widget.Asks = func(other string) bool { return other != id }
 		hidden = ui.Hidden(id, "true")
 	}
@@ -81,7 +82,7 @@ func (dp *draftPages) questionsDo(c *site.Request, who env.Citizen) error {
 	}
 
 	if !head.Asked() {
-		formfield.Declare(compiled, posted)
+		prefill.Declare(compiled, posted)
 	}
 
 	noteSaved := c.SeeOwnSaves(posted, compiled.Seen(before.Answers))

@@ -10,11 +10,11 @@ import (
 	"motcua/node/casework/warnings"
 	"motcua/node/dossier"
 	"motcua/node/dossier/form"
+	"motcua/node/dossier/form/prefill"
 	"motcua/node/dossier/warning"
 	"motcua/node/store/env"
 	"motcua/node/web/site"
 	"motcua/node/web/ui"
-	"motcua/node/web/ui/formfield"
 )
 
 // The ages at which the bands of the social pension's form begin.
@@ -56,7 +56,7 @@ func followingAnswers(
 	maps.Copy(out, impliedAnswers(c, d, f, values))
 	if !d.For.Open() {
 		subject, filer := d.For.People(who)
-		maps.Copy(out, formfield.Relation(f, values, formfield.Person{Applicant: subject}, filer))
+		maps.Copy(out, prefill.Relation(f, values, prefill.Person{Applicant: subject}, filer))
 	}
 	return out
 }
@@ -71,11 +71,11 @@ func toldAnswers(
 	}
 
 	subject, filer := d.For.People(who)
-	var other *formfield.Person
+	var other *prefill.Person
 	if filer != nil {
-		other = &formfield.Person{Applicant: filer.Person}
+		other = &prefill.Person{Applicant: filer.Person}
 	}
-	maps.Copy(out, formfield.OwnKnown(f, values, formfield.Person{Applicant: subject}, other))
+	maps.Copy(out, prefill.OwnKnown(f, values, prefill.Person{Applicant: subject}, other))
 	return out
 }
 

@@ -7,6 +7,7 @@ import (
 
 	"motcua/directory"
 	"motcua/node/dossier/form"
+	"motcua/node/dossier/form/prefill"
 	"motcua/node/dossier/wizard"
 	"motcua/node/office"
 	"motcua/node/store/env"
@@ -62,13 +63,13 @@ func stepFields(c *site.Request, who env.Citizen, part wizard.Part, posted url.V
 		Lang: c.Lang, Form: part.Form(), Prefix: part.Name(""), Values: part.Values(posted), Posted: posted,
 		Elsewhere: part.Shares,
 	}
-	filled := posted == nil && formfield.FillPart(part, w.Values, env.Details(who.Person()))
+	filled := posted == nil && prefill.FillPart(part, w.Values, env.Details(who.Person()))
 	var declarations []ui.Field
 	asked := map[string]bool{}
 	for _, q := range part.Asks {
 		q.ID = strings.TrimPrefix(q.ID, w.Prefix)
 		switch {
-		case q.ID == formfield.Declaration(part.Form()).ID:
+		case q.ID == prefill.Declaration(part.Form()).ID:
 		case q.Kind == form.Boolean && q.Required && len(q.Shown) == 0 && q.Within.VI == "":
 			declarations = append(declarations, w.Question(q))
 		default:
@@ -77,7 +78,7 @@ func stepFields(c *site.Request, who env.Citizen, part wizard.Part, posted url.V
 	}
 	w.Asks = func(id string) bool { return asked[id] }
 	questions := site.FormField(c, w)
-	questions.Hint = formfield.FixedHint(c.Lang, part)
+	questions.Hint = prefill.FixedHint(c.Lang, part)
 	if filled {
 		questions.Hint = strings.TrimSpace(c.Lang.T("form.filled") + " " + questions.Hint)
 	}
@@ -177,7 +178,7 @@ func (h *lifePages) typedDrafts(
 	c *site.Request, parts []wizard.Part, posted url.Values,
 ) (drafts []office.NewDraft, faults []ui.Problem) {
 	for _, part := range parts {
-		if id := formfield.Declaration(part.Form()).ID; id != "" {
+		if id := prefill.Declaration(part.Form()).ID; id != "" {
 			posted.Set(part.Name(id), "true")
 		}
 

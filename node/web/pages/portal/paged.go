@@ -11,6 +11,7 @@ import (
 
 	"motcua/node/casework/query"
 	"motcua/node/dossier/form"
+	"motcua/node/dossier/form/prefill"
 	"motcua/node/web/present"
 	"motcua/node/web/site"
 	"motcua/node/web/ui"
@@ -115,7 +116,7 @@ func (p pagedForm) ask(c *site.Request, page int) error {
 	out := p.render(c, page, w, slices.DeleteFunc(p.Problems()[page], func(problem form.Problem) bool {
 		return p.Saved[problem.Field] == "" && !c.HasParam(showProblems)
 	}))
-	if formfield.Typed(w.Values, settled.Saved) {
+	if prefill.Typed(w.Values, settled.Saved) {
 		out.Field.Hint = strings.TrimSpace(c.Lang.T("form.filled") + " " + blank.Origin)
 	}
 	return c.Show(out)

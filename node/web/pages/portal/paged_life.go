@@ -9,6 +9,7 @@ import (
 	"motcua/directory"
 	"motcua/node/casework/query"
 	"motcua/node/dossier/form"
+	"motcua/node/dossier/form/prefill"
 	"motcua/node/dossier/wizard"
 	"motcua/node/store/env"
 	"motcua/node/store/ledger"
@@ -50,7 +51,7 @@ func (h *lifePages) askOffices(
 	}
 	for _, part := range parts {
 		out.Fields = append(out.Fields, ui.Beside(h.officeFields(c, part, len(parts) > 1, posted), faults)...)
-		if hint := formfield.FixedHint(c.Lang, part); hint != "" {
+		if hint := prefill.FixedHint(c.Lang, part); hint != "" {
 			out.Fields = append(out.Fields, ui.Field{Kind: ui.InfoField, Name: part.Name("_fixed"), Label: hint})
 		}
 	}
@@ -177,12 +178,12 @@ func (h *lifePages) formPage(c *site.Request, who env.Citizen) error {
 	}
 	p, me := j.pages(c, i), env.Details(who.Person())
 	p.Told = func(values map[string]string) map[string]string {
-		told := formfield.KnownOfPart(j.role(i), values, me)
+		told := prefill.KnownOfPart(j.role(i), values, me)
 		maps.Copy(told, impliedAnswers(c, p.draft, p.Form, values))
 		return told
 	}
 	p.prefill = func(d query.Draft, b *BlankForm) error {
-		b.Filled = !d.FormDone && formfield.FillPart(j.role(i), b.Widget.Values, me)
+		b.Filled = !d.FormDone && prefill.FillPart(j.role(i), b.Widget.Values, me)
 		propose(b.Widget.Values, impliedAnswers(c, d, p.Form, b.Widget.Values))
 		return nil
 	}

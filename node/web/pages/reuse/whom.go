@@ -15,6 +15,7 @@ import (
 	"motcua/node/dossier"
 	"motcua/node/dossier/documentkind"
 	"motcua/node/dossier/form"
+	"motcua/node/dossier/form/prefill"
 	"motcua/node/office"
 	"motcua/node/store/env"
 	"motcua/node/store/ledger"
@@ -22,7 +23,6 @@ import (
 	"motcua/node/web/present"
 	"motcua/node/web/site"
 	"motcua/node/web/ui"
-	"motcua/node/web/ui/formfield"
 )
 
 // WhomPages ask for whom a draft is, and offer what the offices already hold of that person.
@@ -286,15 +286,15 @@ func typedSubject(
 // fillIn puts what is known of the people into the empty fields of a form that is not done yet. It tells whether the
 // form has such fields, and any was filled.
 func (h *WhomPages) fillIn(who env.Citizen, d query.Draft, f *form.Form, values map[string]string) (filled bool) {
-	if d.FormDone || d.Code != "" || d.For.Open() && formfield.AsksKnown(f) {
+	if d.FormDone || d.Code != "" || d.For.Open() && prefill.AsksKnown(f) {
 		return false
 	}
 	subject, filer := d.For.People(who)
-	var other *formfield.Person
+	var other *prefill.Person
 	if filer != nil {
-		other = &formfield.Person{Applicant: filer.Person}
+		other = &prefill.Person{Applicant: filer.Person}
 	}
-	filled = formfield.FillOwn(f, values, formfield.Person{Applicant: subject}, other)
+	filled = prefill.FillOwn(f, values, prefill.Person{Applicant: subject}, other)
 	for _, q := range f.Fields() {
 		id := q.ID
 		if values[id] != "" || q.Known != "" || filer == nil && strings.Contains(id, ".") {

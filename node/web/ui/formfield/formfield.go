@@ -1,13 +1,12 @@
-// Package formfield is the form widget: it turns the form of a procedure into one field of a page, and fills in what a
-// card or an account knows. Every page that asks such a form uses it: portal, counter, supplement, life event and the
-// editor's preview. It is pure.
+// Package formfield is the form widget: it turns the form of a procedure into one field of a page. Every page that
+// asks such a form uses it: portal, counter, supplement, life event and the editor's preview. It is pure.
 //
 // The controls are named by the ids of their questions, after a prefix, so [form.Form.Decode] reads what is posted.
 // None is marked as required in HTML, and so a hidden control never keeps a browser from sending the form.
 //
 // [Split] divides a form into pages of one topic, and a [Pager] leads through those that apply.
 //
-// What somebody has typed is never overwritten. A page hides parts for at most 36 conditions of a form, and four of
+// A page hides parts for at most 36 conditions of a form, and four of
 // each row. Further parts are always shown, below a line that says when to fill them in.
 package formfield
 

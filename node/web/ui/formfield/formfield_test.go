@@ -13,6 +13,7 @@ import (
 	"motcua/node/base/i18n"
 	"motcua/node/document/idcard"
 	"motcua/node/dossier/form"
+	"motcua/node/dossier/form/prefill"
 	"motcua/node/testkit/formtest"
 	"motcua/node/web/ui"
 	"motcua/node/web/ui/formfield"
@@ -141,16 +142,16 @@ func TestAHiddenCopyIsNotShownAsTheOtherPersons(t *testing.T) {
 }
 
 func TestKnownGoesToTheRightPerson(t *testing.T) {
-	hoa := formfield.Person{
+	hoa := prefill.Person{
 		Name: "Lê Thị Hoa", Identity: "056190000456", Phone: "0905123456",
 		Card: idcard.Details{Born: "1990-05-07", Issued: "2024-07-01"},
 	}
-	ba := formfield.Person{Name: "Trần Ba", Identity: "056085000777"}
-	hans := formfield.Person{Name: "Hans Roth", Identity: "DEU-C01X00T47"}
+	ba := prefill.Person{Name: "Trần Ba", Identity: "056085000777"}
+	hans := prefill.Person{Name: "Hans Roth", Identity: "DEU-C01X00T47"}
 	for _, c := range []struct {
 		code    string
-		subject formfield.Person
-		filer   *formfield.Person
+		subject prefill.Person
+		filer   *prefill.Person
 		want    map[string]string
 	}{
 		{birth, hoa, nil, map[string]string{"requester.paper.kind": "card", "child.name": "", "mother.name": ""}},
@@ -161,7 +162,7 @@ func TestKnownGoesToTheRightPerson(t *testing.T) {
 		{disability, ba, &hoa, map[string]string{"person.name": ba.Name, "representative.phone": hoa.Phone}},
 		{disability, hans, nil, map[string]string{"person.name": hans.Name, "person.identity": ""}},
 	} {
-		got := formfield.Known(formOf(t, c.code), c.subject, c.filer)
+		got := prefill.Known(formOf(t, c.code), c.subject, c.filer)
 		for id, want := range c.want {
 			if got[id] != want {
 				t.Errorf("%s for %s: %s is %q, want %q", c.code, c.subject.Name, id, got[id], want)
@@ -177,7 +178,7 @@ func TestFillLeavesWhatWasTypedOrErased(t *testing.T) {
 		"person.name": "B", "person.phone": "2", "person.born": "1950", "person.residence.commune": "Xã Diên Khánh",
 	}
 	want := map[string]string{"person.name": "B", "person.born": "1950", "person.residence.street": "Thôn 2"}
-	if !formfield.Fill(formOf(t, allowance), values, before, known) || !maps.Equal(values, want) {
+	if !prefill.Fill(formOf(t, allowance), values, before, known) || !maps.Equal(values, want) {
 		t.Errorf("got %v, want %v", values, want)
 	}
 }
@@ -200,10 +201,10 @@ func TestTiesOfASupplement(t *testing.T) {
 }
 
 func TestTheSellerIsNotFilledInAsTheBuyer(t *testing.T) {
-	ba := formfield.Person{Name: "Trần Ba", Identity: "056085000777"}
+	ba := prefill.Person{Name: "Trần Ba", Identity: "056085000777"}
 	for giver, want := range map[string]string{"Lê Thị Hoa": ba.Identity, ba.Name: ""} {
 		values := map[string]string{"giver": giver}
-		formfield.FillOwn(formOf(t, "1.013831"), values, ba, nil)
+		prefill.FillOwn(formOf(t, "1.013831"), values, ba, nil)
 		if got := values["user.paper.number"]; got != want {
 			t.Errorf("bought from %s: the buyer's number is %q, want %q", giver, got, want)
 		}

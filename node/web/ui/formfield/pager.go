@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"motcua/node/dossier/form"
+	"motcua/node/dossier/form/prefill"
 )
 
 // Pager says which pages of a form apply with the saved answers, and what each asks. A page is named by its index.
@@ -26,7 +27,7 @@ func NewPager(f *form.Form, answers []byte) Pager {
 }
 
 // Asked returns the ids of a page's questions, without those that an answer of another page rules out. No page
-// asks the [Declaration].
+// asks the [prefill.Declaration].
 func (p Pager) Asked(page int) []string { return p.askedBut(page, nil) }
 
 func (p Pager) askedBut(page int, settled []string) (ids []string) {
@@ -43,14 +44,14 @@ func (p Pager) askedBut(page int, settled []string) (ids []string) {
 }
 
 func (p Pager) isGiven(id string) bool {
-	return p.Given[id] || id == declarationID && Declaration(p.Form).ID != ""
+	return p.Given[id] || id == prefill.DeclarationID && prefill.Declaration(p.Form).ID != ""
 }
 
 // isLeftOut tells whether a page continues an optional group that was not begun.
 func (p Pager) isLeftOut(page int) bool {
 	group := p.Pages[page].Optional
 	return group != "" && slices.ContainsFunc(p.Pages[:page], func(earlier Page) bool {
-		return earlier.Optional == group && p.decidesGroup(earlier) && len(within(p.Saved, group)) == 0
+		return earlier.Optional == group && p.decidesGroup(earlier) && len(prefill.Within(p.Saved, group)) == 0
 	})
 }
 
@@ -164,14 +165,14 @@ func (p Pager) Reached(page int) bool {
 }
 
 func hasAny(values map[string]string, ids []string) bool {
-	return slices.ContainsFunc(ids, func(id string) bool { return len(within(values, id)) > 0 })
+	return slices.ContainsFunc(ids, func(id string) bool { return len(prefill.Within(values, id)) > 0 })
 }
 
 // Without returns the saved answers as a post, without those to some questions. It has no copies either: when "same
-// as" ends, one person's details must not stay in the place of another's. It has the [Declaration].
+// as" ends, one person's details must not stay in the place of another's. It has the [prefill.Declaration].
 func (p Pager) Without(ids []string) url.Values {
 	out := form.AsPosted(p.Saved)
-	Declare(p.Form, out)
+	prefill.Declare(p.Form, out)
 	for _, id := range p.Ticks {
 		out.Set(id, "true")
 	}
@@ -196,7 +197,7 @@ func (p Pager) Whole(page int, posted url.Values) url.Values {
 	}
 	if at := p.Pages[page]; p.decidesGroup(at) && hasAny(p.Saved, asked) {
 		values := p.Form.Posted(out)
-		if !slices.ContainsFunc(at.Questions, func(q form.Field) bool { return len(within(values, q.ID)) > 0 }) {
+		if !slices.ContainsFunc(at.Questions, func(q form.Field) bool { return len(prefill.Within(values, q.ID)) > 0 }) {
 			maps.DeleteFunc(out, func(name string, _ []string) bool { return form.Field{ID: name}.Under(at.Optional) })
 		}
 	}

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"motcua/node/dossier/form"
+	"motcua/node/dossier/form/prefill"
 	"motcua/node/web/ui"
 )
 
@@ -14,7 +15,7 @@ func (b *builder) numberShortcuts(n numbered) numbered {
 		return n
 	}
 	for _, s := range b.Form.Shortcuts() {
-		offered := slices.Contains(b.Ticks, s.ID) || len(within(b.Values, s.Fills[0])) == 0
+		offered := slices.Contains(b.Ticks, s.ID) || len(prefill.Within(b.Values, s.Fills[0])) == 0
 		if offered && len(n.all) < ui.FormConditions {
 			n.all = append(n.all, form.Condition{Field: s.ID})
 		}

@@ -1,4 +1,4 @@
-package results_test
+package web_test
 
 import (
 	"archive/tar"

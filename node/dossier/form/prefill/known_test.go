@@ -1,10 +1,10 @@
-package formfield_test
+package prefill_test
 
 import (
 	"testing"
 
 	"motcua/node/dossier/form"
-	"motcua/node/web/ui/formfield"
+	"motcua/node/dossier/form/prefill"
 )
 
 func TestADateOfThePaperIsTheDayOnWhichTheCardWasIssued(t *testing.T) {
@@ -14,9 +14,9 @@ func TestADateOfThePaperIsTheDayOnWhichTheCardWasIssued(t *testing.T) {
 		t.Fatal(err)
 	}
 	for _, issued := range []string{"", "2024-08-14"} {
-		var p formfield.Person
+		var p prefill.Person
 		p.Identity, p.Card.Issued = "056190000001", issued
-		if got := formfield.Known(f, p, nil)["day"]; got != issued {
+		if got := prefill.Known(f, p, nil)["day"]; got != issued {
 			t.Errorf("day = %q, want %q", got, issued)
 		}
 	}

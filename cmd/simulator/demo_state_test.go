@@ -1,4 +1,4 @@
-package demo_test
+package simulator_test
 
 import (
 	"slices"

@@ -1,4 +1,4 @@
-package results_test
+package web_test
 
 import (
 	"regexp"
@@ -10,7 +10,7 @@ import (
 // FuzzFileName: whatever a file was called, its name in a package needs no escape in a manifest, an address or any
 // file system.
 func FuzzFileName(f *testing.F) {
-	for _, name := range []string{"Giấy khai sinh (bản 2).PDF", "../..", "a%0Ab\n.jpg", "出生.png", ".", "x.y/z", ""} {
+	for _, name := range []string{"Giấy khai sinh (bản 2).PDF", "../testkit", "a%0Ab\n.jpg", "出生.png", ".", "x.y/z", ""} {
 		f.Add(name)
 	}
 	plain := regexp.MustCompile(`^[a-zA-Z0-9]([a-zA-Z0-9.-]{0,70}[a-zA-Z0-9])?$`)

@@ -1,4 +1,4 @@
-package formfield
+package prefill
 
 import (
 	"cmp"
@@ -31,7 +31,7 @@ func (p Person) nationality() string {
 // Known returns the answers that are known of the person concerned and of who files for them, as [form.Form.Values]
 // has answers. Filer is nil where people file for themselves. An answer that the form would refuse is left out.
 func Known(f *form.Form, subject Person, filer *Person) map[string]string {
-	all, people := knownParts(f.Parts()), map[string]Person{"subject": subject}
+	all, people := KnownParts(f.Parts()), map[string]Person{"subject": subject}
 	hasRequester := len(all) > 0 && strings.HasPrefix(all[0].Known, "filer.") // a later filer acts for somebody else
 	if filer != nil {
 		people["filer"] = *filer
@@ -68,13 +68,13 @@ func roleBySex(p Person) string {
 	return map[string]string{idcard.Female: "woman", idcard.Male: "man"}[p.sex()]
 }
 
-// knownParts are the questions, places and papers that a card or account may know.
-func knownParts(parts []form.Field) (out []form.Field) {
+// KnownParts are the questions, places and papers that a card or account may know.
+func KnownParts(parts []form.Field) (out []form.Field) {
 	for _, q := range parts {
 		if q.Known = cmp.Or(q.Known, knownNationality(q, parts)); q.Known != "" {
 			out = append(out, q)
 		} else if q.Kind == form.Group {
-			out = append(out, knownParts(q.Parts)...)
+			out = append(out, KnownParts(q.Parts)...)
 		}
 	}
 	return out
@@ -96,7 +96,7 @@ func knownNationality(q form.Field, beside []form.Field) string {
 }
 
 // AsksKnown tells whether a form says which of its questions a card or account may know.
-func AsksKnown(f *form.Form) bool { return len(knownParts(f.Parts())) > 0 }
+func AsksKnown(f *form.Form) bool { return len(KnownParts(f.Parts())) > 0 }
 
 // answers are the values of a question or group, by what follows its id.
 func (p Person) answers(fact string, q form.Field) map[string]string {
@@ -158,9 +158,9 @@ func (p Person) paper() map[string]string {
 // put in earlier, nil for none. An answer that somebody has typed, changed or erased stays, and with it the rest of
 // its place or paper.
 func Fill(f *form.Form, values, before, known map[string]string) (changed bool) {
-	for _, q := range knownParts(f.Parts()) {
-		has, now := within(values, q.ID), within(known, q.ID)
-		if !maps.Equal(has, within(before, q.ID)) || maps.Equal(has, now) {
+	for _, q := range KnownParts(f.Parts()) {
+		has, now := Within(values, q.ID), Within(known, q.ID)
+		if !maps.Equal(has, Within(before, q.ID)) || maps.Equal(has, now) {
 			continue
 		}
 		for id := range has {
@@ -175,20 +175,20 @@ func Fill(f *form.Form, values, before, known map[string]string) (changed bool) 
 // Move puts a corrected address wherever the values still have the whole address of before. It is never in part, so
 // that no old street lies in a new commune.
 func Move(f *form.Form, values, before, known map[string]string) {
-	for _, q := range knownParts(f.Parts()) {
-		has, now := within(values, q.ID), within(known, q.ID)
+	for _, q := range KnownParts(f.Parts()) {
+		has, now := Within(values, q.ID), Within(known, q.ID)
 		if !strings.HasSuffix(q.Known, ".address") || len(has) == 0 || len(now) == 0 {
 			continue
 		}
-		if maps.Equal(has, within(before, q.ID)) {
+		if maps.Equal(has, Within(before, q.ID)) {
 			maps.DeleteFunc(values, func(id, _ string) bool { return has[id] != "" })
 			maps.Copy(values, now)
 		}
 	}
 }
 
-// within are the values of one question or group.
-func within(values map[string]string, outer string) map[string]string {
+// Within returns the values of one question or group.
+func Within(values map[string]string, outer string) map[string]string {
 	out := maps.Clone(values)
 	maps.DeleteFunc(out, func(id, value string) bool { return value == "" || !(form.Field{ID: id}).Under(outer) })
 	return out

@@ -1,4 +1,4 @@
-package formfield
+package prefill
 
 import (
 	"maps"

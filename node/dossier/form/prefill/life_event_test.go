@@ -1,4 +1,4 @@
-package formfield_test
+package prefill_test
 
 import (
 	"fmt"
@@ -15,6 +15,7 @@ import (
 	"motcua/node/base/i18n"
 	"motcua/node/dossier"
 	"motcua/node/dossier/form"
+	"motcua/node/dossier/form/prefill"
 	"motcua/node/dossier/wizard"
 	"motcua/node/testkit/formtest"
 	"motcua/node/web/ui/formfield"
@@ -70,7 +71,7 @@ func untouched(parts []wizard.Part) url.Values {
 	posted := url.Values{}
 	for _, part := range parts {
 		values := part.Values(nil)
-		formfield.FillPart(part, values, hung)
+		prefill.FillPart(part, values, hung)
 		for id, value := range values {
 			posted.Set(part.Name(id), value)
 		}
@@ -110,7 +111,7 @@ func TestEveryLifeEventFillsOnlyTheRoleOfTheAccount(t *testing.T) {
 				answers, _ := part.Answers(posted)
 				values := part.Form().Values(answers)
 				if !part.Unnamed(answers) { // the draft is opened
-					formfield.FillOwn(part.Form(), values, formfield.Person{Applicant: hung}, nil)
+					prefill.FillOwn(part.Form(), values, prefill.Person{Applicant: hung}, nil)
 				}
 				for _, role := range rolesOfHung(values) {
 					roles[part.Procedure.Code+"/"+role] = true
@@ -137,7 +138,7 @@ func TestAProvincesOwnRequestForCopiesIsNotAboutTheFiler(t *testing.T) {
 }
 
 func TestEveryFormFillsOnlyTheRoleOfTheAccount(t *testing.T) {
-	me := formfield.Person{Applicant: hung}
+	me := prefill.Person{Applicant: hung}
 	roles, seen := map[string]bool{}, map[string]bool{}
 	for code, p := range stateProcedures() {
 		if seen[string(p.Form)] {
@@ -149,7 +150,7 @@ func TestEveryFormFillsOnlyTheRoleOfTheAccount(t *testing.T) {
 			t.Fatal(err)
 		}
 		filled := func(values map[string]string) []string {
-			formfield.FillOwn(f, values, me, nil)
+			prefill.FillOwn(f, values, me, nil)
 			return rolesOfHung(values)
 		}
 		own := filled(map[string]string{})
@@ -164,7 +165,7 @@ func TestEveryFormFillsOnlyTheRoleOfTheAccount(t *testing.T) {
 		}
 		if slices.Contains(own, "requester") {
 			asRelative := filled(map[string]string{"requester.relation": "other"})
-			asFiler := rolesOfHung(formfield.Known(f, formfield.Person{}, &me))
+			asFiler := rolesOfHung(prefill.Known(f, prefill.Person{}, &me))
 			if got := fmt.Sprint(asRelative, asFiler); got != "[requester] [requester]" {
 				t.Errorf("%s: filing for another, he is %s", code, got)
 			}
@@ -221,7 +222,7 @@ func TestABirthTakesFifteenAnswersAndOneDossier(t *testing.T) {
 			t.Errorf("%s = %q, want %q", id, got[id], want)
 		}
 	}
-	if hint := formfield.FixedHint(i18n.EN, part); !strings.Contains(hint, "Nationality (Mother): Viet") {
+	if hint := prefill.FixedHint(i18n.EN, part); !strings.Contains(hint, "Nationality (Mother): Viet") {
 		t.Errorf("what is not asked is not shown: %q", hint)
 	}
 }

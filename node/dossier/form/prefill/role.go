@@ -1,4 +1,4 @@
-package formfield
+package prefill
 
 import (
 	"maps"
@@ -45,7 +45,7 @@ func forgetKind(values, before map[string]string, id string) {
 func OwnKnown(f *form.Form, values map[string]string, subject Person, filer *Person) map[string]string {
 	known := Known(f, subject, filer)
 	forAnother := filer == nil && filesForAnother(f, values)
-	for _, q := range knownParts(f.Parts()) {
+	for _, q := range KnownParts(f.Parts()) {
 		role, isName := strings.CutSuffix(q.Known, ".name")
 		prefix, inGroup := strings.CutSuffix(q.ID, string(meaning.Name))
 		if !isName || !inGroup || prefix == "" {

@@ -1,10 +1,10 @@
-package formfield_test
+package prefill_test
 
 import (
 	"testing"
 
 	"motcua/node/document/idcard"
-	"motcua/node/web/ui/formfield"
+	"motcua/node/dossier/form/prefill"
 )
 
 func FuzzSplitScan(f *testing.F) {
@@ -13,7 +13,7 @@ func FuzzSplitScan(f *testing.F) {
 		f.Add(before + card)
 	}
 	f.Fuzz(func(t *testing.T, typed string) {
-		before, scan := formfield.SplitScan(typed)
+		before, scan := prefill.SplitScan(typed)
 		if before+scan != typed {
 			t.Errorf("%q and %q are not what was typed", before, scan)
 		}

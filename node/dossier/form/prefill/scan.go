@@ -1,4 +1,4 @@
-package formfield
+package prefill
 
 import (
 	"net/url"
@@ -81,7 +81,7 @@ func SpouseOf(f *form.Form, values map[string]string, former, now Person) (Scan,
 		return Scan{}, false
 	}
 
-	for _, q := range knownParts(f.Parts()) {
+	for _, q := range KnownParts(f.Parts()) {
 		if q.Known != role+".name" || !form.SameName(values[q.ID], former.Name) {
 			continue
 		}
