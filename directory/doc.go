@@ -21,6 +21,17 @@
 //	follow    each node fetches that edition
 //	replica   the node verifies it, keeps it, and answers from it
 //
+// # Other packages
+//
+//   - catalogue: reads and checks the tables of procedures; below it are legal acts, tariffs, search and the built-in
+//     data.
+//   - server: also backup, restore and recovery; cluster, raftlog and tables are below it.
+//   - admin, provision, release: the admin API, ready-made offices, and signed releases.
+//   - reform: mergers and splits of offices.
+//   - settings, backuppolicy, holiday: what a province sets for all offices.
+//   - health, breach, securitylog: reports on the province, and security events.
+//   - input, normalize, lazy, datadir: cleaning typed text, keys for search, lazy patterns, files of settings.
+//
 // # Formats
 //
 // Every struct with integer cbor keys is part of a signed or stored format. Never reuse or reorder a key. A new field

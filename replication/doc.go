@@ -22,4 +22,15 @@
 //
 // Parcels arrive in any order; a content that depends on another must say so itself. A parcel may take weeks. Whoever
 // carries it sees its sender, recipient, size and date.
+//
+// # Packages
+//
+//   - transfer, spool: sends and receives parcels, and keeps their chunks on disk.
+//   - transport, rpc, gossip: QUIC and TCP, calls on one stream, and who is reachable.
+//   - relay, bundle: parcels through a third machine, and on a USB drive.
+//   - backupserver: stores the encrypted backups of others.
+//   - clonecheck: finds two machines that run with one key.
+//   - storage: durable files, key files, pack files, and the repair of Badger's files.
+//   - job, ratelimit: background work, and rate limits.
+//   - replicationtest, testrun: a bad network, and the process of a test.
 package replication

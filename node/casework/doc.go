@@ -15,7 +15,8 @@
 //   - query, subjects: lists, search and tracking; the index of persons.
 //   - team: who has a dossier, and who stands in.
 //   - consultation, progress: opinions of other offices, and reports that go by themselves.
-//   - correction, termination: correcting a dossier, and stopping one.
+//   - correction, termination: correcting a dossier's details, and stopping one. Undoing an action is a rule of
+//     [motcua/node/dossier].
 //   - messaging, notify: messages between applicant and officers; what is sent by e-mail and SMS.
 //   - warnings: the warnings of a dossier, and who was shown them.
 //   - dualcontrol: a second officer for what is done in another's name.

@@ -7,7 +7,7 @@ while read -r name streams how; do
     password=$([ $kind = user ] && echo secret || true)
     # shellcheck disable=SC2086
     qpdf --allow-weak-crypto --object-streams="$streams" $layout --encrypt "$password" boss $how -- \
-      ../../../scan/testdata/fax.pdf "$kind-$name.pdf"
+      ../../../document/scan/testdata/fax.pdf "$kind-$name.pdf"
   done
 done <<EOF
 rc4-40 disable 40 --modify=n
