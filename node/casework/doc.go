@@ -8,7 +8,7 @@
 //   - counter, customer: walk-in intake, and the register of persons.
 //   - queue, appointment: the waiting hall, and booked times.
 //   - filing, mandate, reuse: guests and portable drafts; acting for somebody; documents that the province already
-//     has.
+//     has. Ordinary drafts are in package office.
 //   - inbox, centrecopy: the provincial centre's inbox, and its copies for applicants.
 //   - slip: opening a dossier with its slip.
 //   - attachment: scanning, viewing, the virus scanner and the text layer.

@@ -109,7 +109,7 @@ func TestAnOfficesTemplateAndAnUploadHaveNoEmptyField(t *testing.T) {
 	must(t, c.propose(chain, untyped, upload, func(e *approval.Edit) { e.Propose = false }))
 	_, preview := c.read(chain)
 	asPDF := func(e *approval.Edit) { e.File = &blob.Upload{Body: bytes.NewReader(preview)} }
-	refused(t, c.propose(chain, asPDF), "in_file")
+	refused(t, c.propose(chain, asPDF), "draft_field.in_file")
 	must(t, c.propose(chain, typing("amount", "500000")))
 	_, seen = c.read(chain)
 	printtest.Says(t, seen, "Trần Thị Sáu: 500.000 đồng")

@@ -64,7 +64,7 @@ func TestAnEvening(t *testing.T) {
 func TestTemplatesAndUploads(t *testing.T) {
 	c, ctx := newCommune(t), t.Context()
 	ts, p, first := c.Proposals.Drafts.Templates, c.Province.Procedures[0], c.proposed()
-	refused(t, ts.Put(ctx, c.specialist, p, wordFile(t, "{{họ têm}}")), "unknown_field")
+	refused(t, ts.Put(ctx, c.specialist, p, wordFile(t, "{{họ têm}}")), "proposal.unknown_field")
 	refused(t, ts.Put(ctx, c.specialist, directory.Procedure{}, nil), "rule role")
 	must(t, ts.Put(ctx, c.specialist, p, wordFile(t, "{{số}} {{HỌ TÊN}}: {{to khai.reason}}; {{nội dung}}")))
 	_, before := c.read(first.Chain)

@@ -3,11 +3,13 @@ package results_test
 import (
 	"bytes"
 	"fmt"
+	"slices"
 	"strings"
 	"testing"
 
 	"motcua/crypto/digest"
 	"motcua/directory"
+	"motcua/node/base/i18n"
 	"motcua/node/document/docx"
 	"motcua/node/dossier"
 	"motcua/node/result/approval"
@@ -113,8 +115,12 @@ func wordFile(t *testing.T, text string) *blob.Upload {
 	return &blob.Upload{Name: "a.docx", Body: bytes.NewReader(b)}
 }
 
+// refused wants an error with some words. A key of the translations stands for its longest run of words.
 func refused(t *testing.T, err error, want string) {
 	t.Helper()
+	if words, unknown := i18n.EN.Message(want); unknown == nil {
+		want = slices.MaxFunc(strings.Split(words, "%s"), func(a, b string) int { return len(a) - len(b) })
+	}
 	if err == nil || !strings.Contains(err.Error(), want) {
 		t.Errorf("%v, want %s", err, want)
 	}

@@ -128,7 +128,7 @@ func TestARecordsClerkIssuesWhatWasSigned(t *testing.T) {
 	choice, seen := c.read(c.offered().Chain)
 	good, back, changed := c.passes(clerk, choice), c.passes(clerk, c.offered()), c.passes(clerk, c.offered())
 	notice := c.passes(clerk, c.offered(rejected))
-	refused(t, c.propose(good.Chain), "no_change")
+	refused(t, c.propose(good.Chain), "clerk.no_change")
 	_, err := c.Proposals.Issue(ctx, c.head, []approval.Choice{good})
 	refused(t, err, "records clerk")
 	must(t, c.Proposals.Return(ctx, clerk, back, "Sai thể thức", ""),

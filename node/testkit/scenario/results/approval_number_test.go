@@ -83,8 +83,9 @@ func TestATypedNumberIsEnteredAndADoubleRefused(t *testing.T) {
 	_, seen := c.read(c.offered().Chain)
 	refused(t, c.propose(chain, numbered(""), func(e *approval.Edit) {
 		e.File = &blob.Upload{Body: bytes.NewReader(seen)}
-	}), "need_number")
-	refused(t, c.propose(chain, numbered(""), func(e *approval.Edit) { e.File = wordFile(t, "Số: 7") }), "need_number")
+	}), "proposal.need_number")
+	refused(t, c.propose(chain, numbered(""), func(e *approval.Edit) { e.File = wordFile(t, "Số: 7") }),
+		"proposal.need_number")
 
 	direct := func(number string) office.Given {
 		return office.Given{Draft: &result.Draft{Number: number, Title: "Quyết định", Text: "Cấp."}, PIN: trustmock.PIN}

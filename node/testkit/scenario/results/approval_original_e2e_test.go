@@ -113,7 +113,7 @@ func TestAnOriginalIsSignedOnlyWhenFilled(t *testing.T) {
 	} {
 		refused(t, c.propose(chain, c.filledPermit(label, "…")), "unfilled fields: "+id)
 	}
-	refused(t, c.propose(chain, c.filledPermit(), func(e *approval.Edit) { e.Text = "Thêm" }), "no_place")
+	refused(t, c.propose(chain, c.filledPermit(), func(e *approval.Edit) { e.Text = "Thêm" }), "draft_field.no_place")
 	must(t, c.propose(chain, c.filledPermit()))
 	choice, _ := c.read(chain)
 	c.signs(1, choice)
