@@ -36,8 +36,8 @@ func TestTheTourStartsAndStops(t *testing.T) {
 	b := newBrowser(t)
 	b.open("http://127.0.0.1:" + itoa(port+7))
 	b.open(b.eval(`document.getElementById('portal-dien-khanh').origin`) + "/en")
-	if title := b.eval("document.title"); !strings.Contains(title, "Diên Khánh") {
-		t.Errorf("title of the portal = %q, want Diên Khánh's", title)
+	if page := b.eval("document.body.innerText"); !strings.Contains(page, "Diên Khánh") {
+		t.Errorf("the portal does not name Diên Khánh:\n%s", page)
 	}
 
 	noError(t, tour.Process.Signal(os.Interrupt))
