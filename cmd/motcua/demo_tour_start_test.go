@@ -36,9 +36,7 @@ func TestTheTourStartsAndStops(t *testing.T) {
 	b := newBrowser(t)
 	b.open("http://127.0.0.1:" + itoa(port+7))
 	b.open(b.eval(`document.getElementById('portal-dien-khanh').origin`) + "/en")
-	if page := b.eval("document.body.innerText"); !strings.Contains(page, "Diên Khánh") {
-		t.Errorf("the portal does not name Diên Khánh:\n%s", page)
-	}
+	b.sees("Diên Khánh")
 
 	noError(t, tour.Process.Signal(os.Interrupt))
 	last, _ := io.ReadAll(rest)

@@ -52,7 +52,7 @@ func sh(t *testing.T, dir, script string, args ...string) string {
 func clone(t *testing.T) string {
 	testenv.Need(t, "git")
 	dir := t.TempDir()
-	sh(t, "", `git clone -q ../.. "$1"`, dir)
+	sh(t, "", `git clone -q ../../.. "$1"`, dir)
 	return dir
 }
 

@@ -72,13 +72,13 @@ func TestTemplatesAndUploads(t *testing.T) {
 
 	chain := c.accepted()
 	for want, change := range map[string]func(*approval.Edit){
-		"number_taken": func(e *approval.Edit) { e.Number = "01 / qd-ubnd" },
-		"need_reason":  func(e *approval.Edit) { e.Outcome = dossier.Rejected },
-		"need_file":    func(e *approval.Edit) { e.Source = approval.NoDraft },
-		"other_saved":  func(e *approval.Edit) { e.Version++ },
-		"field_left":   func(e *approval.Edit) { e.File = wordFile(t, "{{số}") },
-		"malformed":    func(e *approval.Edit) { e.File = &blob.Upload{Body: strings.NewReader("PK")} },
-		"bad_draft":    func(e *approval.Edit) { e.File = &blob.Upload{Body: strings.NewReader("%PDF-1.4")} },
+		"proposal.number_taken": func(e *approval.Edit) { e.Number = "01 / qd-ubnd" },
+		"proposal.need_reason":  func(e *approval.Edit) { e.Outcome = dossier.Rejected },
+		"proposal.need_file":    func(e *approval.Edit) { e.Source = approval.NoDraft },
+		"proposal.other_saved":  func(e *approval.Edit) { e.Version++ },
+		"proposal.field_left":   func(e *approval.Edit) { e.File = wordFile(t, "{{số}") },
+		"docx.malformed":        func(e *approval.Edit) { e.File = &blob.Upload{Body: strings.NewReader("PK")} },
+		"result.bad_draft":      func(e *approval.Edit) { e.File = &blob.Upload{Body: strings.NewReader("%PDF-1.4")} },
 	} {
 		refused(t, c.propose(chain, change), want)
 	}

@@ -218,7 +218,7 @@ func TestAnUploadServesOneOutcome(t *testing.T) {
 	must(t, c.propose(chain, rejected, upload("bị từ chối")), c.propose(chain, rejected))
 	shows(chain, "bị từ chối")
 	refused(t, c.propose(chain, func(e *approval.Edit) { e.Outcome, e.Source = dossier.Approved, approval.FromFile }),
-		"need_file")
+		"proposal.need_file")
 	must(t, c.propose(chain, func(e *approval.Edit) { e.Reason = "Lý do khác" }))
 	shows(chain, "Lý do khác")
 }
