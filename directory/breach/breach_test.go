@@ -59,6 +59,9 @@ func province() rows {
 		{Code: "H32.1-261201-0001", Root: "H32.1", Holder: "H32.1"},
 		{Code: "H32.2-261102-0001", Root: "H32.2", Holder: "H32.1", Applicant: hai.ID},
 		{Code: "H32.2-261102-0002", Root: "H32.2", Holder: "H32.2", Applicant: hai.ID},
+		// These describe no dossier.
+		directory.Reservation("H32.1", "H32.1-261105-0001", "DDDD-EEEE-FFFF"), directory.Bookmark("H32.1", 1),
+		directory.Revocations("H32.1", "password anh", 1, 1), directory.Lease("H32.1", 1, "2026-11-05", 10),
 	} {
 		r["track/"+tr.Code] = tr
 	}

@@ -92,7 +92,7 @@ func (x *tables) machine() error {
 func (x *tables) addTracks(why map[directory.OfficeCode]string) error {
 	return state.EachTrack(x.r, func(tr directory.Track) error {
 		switch {
-		case tr.IsReservation() || tr.Code == directory.BookmarkCode(tr.Root) || tr.Code == directory.LeaseCode(tr.Holder):
+		case !describesDossier(tr):
 		case why[tr.Root] != "":
 			return x.addTrack(tr, why[tr.Root])
 		case why[tr.Holder] != "":
@@ -100,6 +100,14 @@ func (x *tables) addTracks(why map[directory.OfficeCode]string) error {
 		}
 		return nil
 	})
+}
+
+// describesDossier is false for the four kinds of track that an office leaves for the day of a restore.
+func describesDossier(tr directory.Track) bool {
+	if revocations, _ := tr.Revocations(); revocations > 0 || tr.IsReservation() {
+		return false
+	}
+	return tr.Code != directory.BookmarkCode(tr.Root) && tr.Code != directory.LeaseCode(tr.Holder)
 }
 
 // dayOfCode finds the day of acceptance in a dossier code.
