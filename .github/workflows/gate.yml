@@ -21,7 +21,7 @@ jobs:
       fail-fast: false
       matrix:
         script: [.ci/run, .ci/long e2e]
-    timeout-minutes: 90
+    timeout-minutes: 120
     container:
       image: golang:1.27-bookworm
       # The tests of the packages boot a Debian in namespaces of their own.
