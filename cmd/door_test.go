@@ -74,7 +74,7 @@ func TestTheDoorsNameWhatExists(t *testing.T) {
 		}
 		for _, m := range testCommand.FindAllStringSubmatch(text, -1) {
 			tag, packages, run := m[1], m[2], regexp.MustCompile(m[3])
-			for _, p := range strings.Fields(packages) {
+			for p := range strings.FieldsSeq(packages) {
 				if !selects(declared, path.Clean(p), tag, run) {
 					t.Errorf("%s: %s runs nothing in %s", door, m[0], p)
 				}

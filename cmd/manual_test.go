@@ -18,13 +18,13 @@ const (
 	manualIndex       = manualFolder + "README.md"
 	measuringPage     = manualFolder + "reference/measuring.md"
 	compatibilityPage = manualFolder + "reference/compatibility.md"
-	olderUpgradesPage = manualFolder + "reference/older-upgrades.md"
+	changelogPage     = manualFolder + "changelog.md"
 )
 
 // manualPages lists the pages of the manual, without its index.
 func manualPages(t *testing.T) []string {
 	t.Helper()
-	return globTop(t, manualFolder+"*/*.md")
+	return append(globTop(t, manualFolder+"*/*.md"), changelogPage)
 }
 
 func TestLinksLeadSomewhere(t *testing.T) {
@@ -105,7 +105,7 @@ func TestOnlyThePagesOnUpgradesNameOlderReleases(t *testing.T) {
 	const older = `(?i)\b(f54de65|c30a3fc|3e76347|b49c3aa|c76ddf1|4044b92|5bcd753|` +
 		`(?:release|version|of)\s+0\.[1-7]\b(?:[^.]|\.\D)|(?:first|earlier|older|previous)\s+release|release\s+before)`
 	for _, page := range append(manualPages(t), manualIndex, "README.md") {
-		if page == compatibilityPage || page == olderUpgradesPage {
+		if page == compatibilityPage || page == changelogPage {
 			continue
 		}
 		for _, name := range captures(older, readTop(t, page)) {

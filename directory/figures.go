@@ -1,9 +1,6 @@
 package directory
 
-import (
-	"fmt"
-	"slices"
-)
+import "fmt"
 
 // MonthFigures are what an office has received and settled in a reporting month, and what was in progress at its end,
 // or when they were told: numbers alone. Those of several months add up, but for Carried, which is that of the first,
@@ -18,15 +15,6 @@ type MonthFigures struct {
 	InTime  uint32 `cbor:"7,keyasint,omitempty"` // in progress
 	Overdue uint32 `cbor:"8,keyasint,omitempty"`
 	OnPaper uint32 `cbor:"9,keyasint,omitempty"` // of Begun: at the counter or by post
-}
-
-// WithoutChannels returns months as release 0.1 reads them.
-func WithoutChannels(months []MonthFigures) []MonthFigures {
-	out := slices.Clone(months)
-	for i := range out {
-		out[i].OnPaper = 0
-	}
-	return out
 }
 
 // OfficeFigures is what an office last said of its months.

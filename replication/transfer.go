@@ -10,14 +10,7 @@ import (
 
 // TransferProtocol is how a parcel crosses a stream: the sender offers, the receiver wants chunks, gets them, and
 // gives the receipt. Who speaks it opens data keys that were sealed together (suite 2 of package encrypt).
-//
-// SecondProtocol and FormerProtocol are answered in the same way, and never asked for. A node of 0.1 falls back to
-// them until its next start if it is once told that the protocol is unknown, as by a peer that is still starting.
-const (
-	TransferProtocol = "parcel/3"
-	SecondProtocol   = "parcel/2"
-	FormerProtocol   = "parcel/1"
-)
+const TransferProtocol = "parcel/3"
 
 // Bounds of the messages of a transfer, in bytes.
 const (
@@ -30,7 +23,7 @@ const (
 )
 
 // Offer opens a transfer. Chunks are all those of a small parcel, in order, sent along to save a round trip; Eager is
-// the only one of a smaller, in FormerProtocol.
+// the only one of a smaller, for a relay.
 type Offer struct {
 	Record signed.Record `cbor:"1,keyasint"`
 	Eager  []byte        `cbor:"2,keyasint,omitempty"`

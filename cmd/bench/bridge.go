@@ -99,7 +99,7 @@ func (r *bridgeRun) open(ctx context.Context) (err error) {
 			return err
 		}
 	}
-	settings := national.Settings{URL: r.nation.URL, Secret: r.nation.SecretFile, Unit: "H32"}
+	settings := national.Settings{URL: r.nation.URL, Secret: r.nation.SecretFile, Unit: "H32", Mailbox: "on"}
 	r.bridge().Connect(national.NewClient(settings), 2*time.Minute)
 	joined := func() bool {
 		return r.everyOffice(func(o *office.Office) bool { return o.Branch.Joined() }) && r.agreed()

@@ -12,6 +12,7 @@ import (
 	"strings"
 
 	"motcua/directory/datadir"
+	"motcua/directory/input"
 	"motcua/node/document/pades"
 	"motcua/node/signing/signer"
 	"motcua/node/signing/signer/pkcs11"
@@ -154,7 +155,7 @@ func (dir configDir) secret(member, name string) (string, error) {
 		return "", fmt.Errorf("others can read a secret: chmod 600 %s", path)
 	}
 	b, err := os.ReadFile(path)
-	secret := strings.Trim(string(b), "\ufeff\r\n")
+	secret := strings.Trim(string(input.Decode(b)), "\r\n")
 	if err == nil && secret == "" {
 		err = fmt.Errorf("%s is empty", path)
 	}

@@ -104,7 +104,7 @@ func TestDeployedCommandsExist(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			for _, line := range strings.Split(string(text), "\n") {
+			for line := range strings.SplitSeq(string(text), "\n") {
 				if words := commandLine(line); words != nil {
 					found++
 					checkCommandLine(t, path, line, words)

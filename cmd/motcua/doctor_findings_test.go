@@ -169,6 +169,12 @@ func TestWhatIsWrongWithTheDirectoryIsNamed(t *testing.T) {
 		"two servers":        {directoryOf("dir-1", true, true), "servers", health.Doubt},
 		"damaged tables":     {harmed(func(s *directorysrv.Status) { s.Failure = "damaged" }), "tables", health.Wrong},
 		"half an upgrade":    {harmed(func(s *directorysrv.Status) { s.Servers[1].Version = "2" }), "program", health.Doubt},
+		"a voter stays behind": {
+			harmed(func(s *directorysrv.Status) { s.Servers[1].StaysBehind = true }), "servers", health.Doubt,
+		},
+		"a server is too old": {
+			harmed(func(s *directorysrv.Status) { s.Servers[1].Version = "motcua v0.6.0" }), "program", health.Wrong,
+		},
 		"a full edition": {
 			harmed(func(s *directorysrv.Status) { s.EditionSize = s.EditionMost - 1 }), "edition", health.Doubt,
 		},

@@ -3,6 +3,7 @@
 package main
 
 import (
+	"errors"
 	"fmt"
 	"net/http"
 	"net/http/httptest"
@@ -35,8 +36,7 @@ func TestTheWaysInInABrowser(t *testing.T) {
 	byTheNationAndTheDoor(j, b.person(), door)
 }
 
-// awaitSharedSessions waits until every office knows the door, and that vouchers are demanded. A session from before
-// that works only at its own office.
+// awaitSharedSessions waits until every office knows the door.
 func (j *journey) awaitSharedSessions(tool *adminsocket.Client) {
 	ctx := j.t.Context()
 	eventually(j.t, func() error {
@@ -44,8 +44,8 @@ func (j *journey) awaitSharedSessions(tool *adminsocket.Client) {
 		if err := tool.Get(ctx, "/status", &status); err != nil {
 			return err
 		}
-		if !status.Vouchers.Demanded || status.Pending {
-			return fmt.Errorf("the edition is not final; vouchers wait for %v", status.Vouchers.WaitsFor)
+		if status.Pending {
+			return errors.New("the edition is not final")
 		}
 
 		for _, o := range j.demo.Status(ctx).Offices {

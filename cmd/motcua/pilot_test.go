@@ -15,7 +15,6 @@ import (
 	"regexp"
 	"strings"
 	"testing"
-	"time"
 
 	"motcua/replication/testrun"
 )
@@ -39,10 +38,9 @@ var pilotPorts = portRange{first: 11000, length: 420, runs: 18}
 // It has no mock, no signing token and no entered fee. Every test of setup starts from it.
 type plainPilot struct {
 	t       *testing.T
-	offices []string      // codes or names
-	base    int           // the first port
-	release string        // the program of an earlier release, while that is installed
-	ahead   time.Duration // of that program's clock
+	offices []string // codes or names
+	base    int      // the first port
+	release string   // the program of an earlier release, while that is installed
 
 	dir                string // holds the three folders below, and is the servers' working directory
 	root, kit, backups string
@@ -178,7 +176,7 @@ func (p *plainPilot) httpClient() *http.Client {
 	root, err := os.ReadFile(p.authority())
 	noError(p.t, err)
 
-	trust := &tls.Config{RootCAs: x509.NewCertPool(), Time: func() time.Time { return time.Now().Add(p.ahead) }}
+	trust := &tls.Config{RootCAs: x509.NewCertPool()}
 	trust.RootCAs.AppendCertsFromPEM(root)
 	return &http.Client{Transport: &http.Transport{TLSClientConfig: trust, DisableKeepAlives: true}}
 }

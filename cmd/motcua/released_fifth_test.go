@@ -37,7 +37,7 @@ func TestWhatTheFifthReleaseStoredOpens(t *testing.T) {
 		firstMatch(t, setting, policy)
 	}
 
-	auditUpgraded(t, p.nodeData(fifthWard))
+	fine(t, "node", "audit", "--data", p.nodeData(fifthWard))
 	p.hasTheFifthReleasesAcceptedRisk()
 	p.hasTheFifthReleasesExpiringRecords()
 }

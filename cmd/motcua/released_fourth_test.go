@@ -21,7 +21,7 @@ func TestWhatTheFourthReleaseStoredOpens(t *testing.T) {
 		"88bfa6fc9777234ae0860599d0504c10225b9f97a6d9120dd11c88331a01cfba")
 
 	// Its cash may be unclosed, which is no difference. Diên Khánh has no specialist, which its audit reports.
-	auditUpgraded(t, p.nodeData(nhaTrang))
+	fine(t, "node", "audit", "--data", p.nodeData(nhaTrang))
 }
 
 // hasTheFourthReleasesRecords checks a certification that was struck out, entered again, refunded and corrected;

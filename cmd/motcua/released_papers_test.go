@@ -70,37 +70,32 @@ func TestEveryReleasedOperationIsInTheAPI(t *testing.T) {
 	}
 	noError(t, json.Unmarshal(document, &api))
 
-	for _, release := range []string{"3e76347d", "b49c3aa2", "c76ddf16", "4044b924", "5bcd7534"} {
-		list, err := os.ReadFile(testenv.Released(release + "-operations.txt"))
-		noError(t, err)
-		for line := range strings.Lines(string(list)) {
-			fields := strings.Fields(line)
-			path, method, want := fields[0], fields[1], fields[2]
-			if got := api.Paths[path][method].OperationID; got != want {
-				t.Errorf("%s: %s %s is the operation %q, want %q", release, method, path, got, want)
-			}
+	list, err := os.ReadFile(testenv.Released("5bcd7534-operations.txt"))
+	noError(t, err)
+	for line := range strings.Lines(string(list)) {
+		fields := strings.Fields(line)
+		path, method, want := fields[0], fields[1], fields[2]
+		if got := api.Paths[path][method].OperationID; got != want {
+			t.Errorf("%s %s is the operation %q, want %q", method, path, got, want)
 		}
 	}
 }
 
 func TestEveryReleasedCommandHasItsFlags(t *testing.T) {
 	all := commands.Table()
-	releases := []string{"f54de65", "c30a3fc5", "3e76347d", "b49c3aa2", "c76ddf16", "4044b924", "5bcd7534"}
-	for _, release := range releases {
-		list, err := os.ReadFile(testenv.Released(release + "-commands.txt"))
-		noError(t, err)
-		for line := range strings.Lines(string(list)) {
-			name, flags, _ := strings.Cut(strings.TrimSpace(line), " --")
-			c, _ := all.Find(strings.Fields(name))
-			if c == nil || c.Name != name {
-				t.Errorf("%s has the command %q, which is gone", release, name)
-				continue
-			}
-			for _, word := range strings.Fields(flags) {
-				want, takesValue := strings.CutSuffix(strings.TrimPrefix(word, "--"), "=")
-				if f := c.Flags.Lookup(want); f == nil || isSwitch(f) == takesValue {
-					t.Errorf("%s has %s --%s, which is gone or of another kind", release, name, want)
-				}
+	list, err := os.ReadFile(testenv.Released("5bcd7534-commands.txt"))
+	noError(t, err)
+	for line := range strings.Lines(string(list)) {
+		name, flags, _ := strings.Cut(strings.TrimSpace(line), " --")
+		c, _ := all.Find(strings.Fields(name))
+		if c == nil || c.Name != name {
+			t.Errorf("the command %q is gone", name)
+			continue
+		}
+		for word := range strings.FieldsSeq(flags) {
+			want, takesValue := strings.CutSuffix(strings.TrimPrefix(word, "--"), "=")
+			if f := c.Flags.Lookup(want); f == nil || isSwitch(f) == takesValue {
+				t.Errorf("%s --%s is gone, or of another kind", name, want)
 			}
 		}
 	}

@@ -8,7 +8,6 @@ import (
 	"net/http"
 	"os"
 	"path/filepath"
-	"regexp"
 	"testing"
 
 	"motcua/crypto/testenv"
@@ -29,7 +28,7 @@ func restoreReleasedPilot(t *testing.T, commit, ward string, hasRecords func(a a
 		background(t, "node", "serve", "--data", data, "--listen", addr, "--http", addr)
 
 		hasRecords(newAPIReader(t, data, http.DefaultClient, "http://"+addr), p.dir)
-		auditUpgraded(t, data)
+		fine(t, "node", "audit", "--data", data)
 	})
 
 	p.servePatiently(p.restoring()...)
@@ -69,19 +68,4 @@ func (a apiReader) servesCopy(path, original string) {
 	want, err := os.ReadFile(original)
 	noError(a.t, err)
 	a.servesFile(path, fmt.Sprintf("%x", sha256.Sum256(want)))
-}
-
-// auditUpgraded waits until a node has listed its dossiers as this version does. The self-audit then wants the same
-// bytes from every row, track and index that it makes again.
-func auditUpgraded(t *testing.T, data string) {
-	t.Helper()
-	listed := regexp.MustCompile(`store/lists +\d+ \w+ ago +done`)
-	eventually(t, func() error {
-		if jobs := fine(t, "node", "status", "--data", data, "--jobs"); !listed.MatchString(jobs) {
-			return fmt.Errorf("the dossiers are not listed yet:\n%s", jobs)
-		}
-		return nil
-	})
-
-	fine(t, "node", "audit", "--data", data)
 }

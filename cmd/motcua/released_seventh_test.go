@@ -38,7 +38,7 @@ func TestWhatTheSeventhReleaseStoredOpens(t *testing.T) {
 
 	p.hasTheSeventhReleasesPages()
 	for _, office := range []string{seventhCentre, seventhWard, seventhCommune, seventhDepartment} {
-		auditUpgraded(t, p.nodeData(office))
+		fine(t, "node", "audit", "--data", p.nodeData(office))
 	}
 }
 

@@ -38,7 +38,7 @@ func TestWhatTheSixthReleaseStoredOpens(t *testing.T) {
 
 	p.hasTheSixthReleasesPages()
 	for _, office := range []string{sixthCentre, sixthWard, sixthDepartment} {
-		auditUpgraded(t, p.nodeData(office))
+		fine(t, "node", "audit", "--data", p.nodeData(office))
 	}
 }
 

@@ -41,6 +41,6 @@ func TestCommandsSayWhatTheyLeaveOutOfATable(t *testing.T) {
 	says(contacts, 0, "office contact --file FILE", `"Cũ" is hidden`, "are left out: 3;", "changed: 1.")
 	says(contacts, 0, "office contact --file FILE", "changed: 0.")
 	says([]byte("Mã;Điện thoại;Tên;Địa chỉ\nH32.02;;Sở;1 Trần Phú"), 0, "office contact --file FILE", "not read: Tên")
-	says([]byte("H32.02;;1 Trần Ph\xfa"), 1, "office contact --file FILE", "cell C1", "wrong encoding")
+	says([]byte("H32.02;;1 Trần Ph\xfa"), 1, "office contact --file FILE", "line 1", "save the file as CSV UTF-8")
 	says(nil, 2, "office contact --address Ph\xfa H32.02", "--address has a byte that is not UTF-8")
 }

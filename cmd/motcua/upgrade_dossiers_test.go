@@ -15,7 +15,7 @@ import (
 	"motcua/node/dossier/action"
 )
 
-// A crossing is a dossier that is filed at one commune's portal for the other.
+// A crossing is a dossier that is filed at one office's portal for another.
 type crossing struct {
 	portal, office *upgradeOffice
 	alias, code    string
@@ -28,10 +28,10 @@ type deskStep struct {
 	action action.Kind
 }
 
-// crossDossiers ends the dossiers that are under way, and files three in each direction.
+// crossDossiers ends the dossiers that are under way, and files three for each commune.
 func (u *upgrade) crossDossiers() {
 	u.returnAll()
-	u.fileThree(u.early, u.late)
+	u.fileThree(u.centre, u.late)
 	u.fileThree(u.late, u.early)
 }
 
@@ -47,7 +47,7 @@ func (u *upgrade) fileThree(portal, o *upgradeOffice) {
 	u.work(u.file(portal, o, birth, local), 1)
 	u.work(u.file(portal, o, funeralGrant, local), len(local)) // the catalogue's update changes its form
 	land := u.file(portal, o, landCertificate, interlinked)
-	land.payByBank(directory.DateOf(time.Now().Add(u.ahead)))
+	land.payByBank(directory.DateOf(time.Now()))
 	u.work(land, 3)
 }
 
@@ -62,17 +62,6 @@ func (d *crossing) payByBank(on directory.Date) {
 	statement := fmt.Sprintf(layout, feeAccount, on, d.alias, reference)
 	staff.send(staff.get("/desk/statement").form("/statement"), "sao-ke.csv", statement)
 	staff.fill("/statement/", "checked", "true")
-	if !strings.Contains(reference, "Z") { // an older portal shows no check letters, so an upgraded office lists it
-		for link := range staff.page.All("a") {
-			if link.Text() != d.alias {
-				continue
-			}
-			page := strings.TrimPrefix(link.Get("href"), "/vi")
-			if strings.Contains(staff.get(page).page.Text(), "Hồ sơ gợi ý") {
-				staff.fill(page, "code", d.code)
-			}
-		}
-	}
 	citizen.awaitWords("/dossiers/"+d.code, "chuyển khoản, biên lai")
 }
 
@@ -82,7 +71,7 @@ func (u *upgrade) file(portal, o *upgradeOffice, procedure string, route []deskS
 	b.get("/procedures/"+procedure+"/start").fill("/start", "office", o.Name)
 	draft := regexp.MustCompile(`/drafts/\w+`).FindString(b.path)
 	b.get(draft + "/form").fill("/form")
-	var chosenCase []string // 0.3 asks for none
+	var chosenCase []string
 	for control, options := range b.get(draft + "/papers").form("/papers").Choices {
 		if strings.HasPrefix(control, "a-") {
 			chosenCase = append(chosenCase, control, options[0])

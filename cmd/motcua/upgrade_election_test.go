@@ -12,8 +12,8 @@ import (
 )
 
 // Each release has the majority once. In both mixes, a leader of each release is killed.
-func TestServersOfTheSixthReleaseAndOfThisOneElectTogether(t *testing.T) {
-	u := foundDirectoryOf(t, sixthRelease)
+func TestServersOfTheReleaseBeforeAndOfThisOneElectTogether(t *testing.T) {
+	u := foundEarlierDirectory(t)
 	u.runOld("catalogue", "publish", "--data", u.directory, "--state", "2025")
 	upgraded, old := u.servers[0], u.servers[2]
 

@@ -8,16 +8,14 @@ import (
 	"testing"
 
 	"motcua/cmd/internal/demo/process"
+	"motcua/crypto/testenv"
+	raftcommand "motcua/directory/command"
 )
 
 // The pilot's machine gets the package, and the ward's an offer. Dossiers are open during each step. Last, the pilot's
 // machine is lost, and comes back from the kit that the earlier release wrote.
-func TestAPilotOfTheFifthReleaseIsUpgraded(t *testing.T) { upgradePilotOf(t, fifthRelease) }
-
-func TestAPilotOfTheSixthReleaseIsUpgraded(t *testing.T) { upgradePilotOf(t, sixthRelease) }
-
-func upgradePilotOf(t *testing.T, from earlierRelease) {
-	u := setUpPilotOf(t, from)
+func TestAPilotIsUpgraded(t *testing.T) {
+	u := setUpEarlierPilot(t)
 	u.crossDossiers()
 
 	u.upgradePilot()
@@ -27,7 +25,6 @@ func upgradePilotOf(t *testing.T, from earlierRelease) {
 	u.upgradeOffice(u.late)
 	u.crossDossiers()
 
-	u.must("directory", "finish-upgrade", "--data", u.directory)
 	u.publishCatalogue()
 	u.restorePilot()
 	u.returnAll()
@@ -37,19 +34,17 @@ func upgradePilotOf(t *testing.T, from earlierRelease) {
 // A pilotUpgrade has the centre, the department and one ward on the pilot's machine. The late ward is on site.
 type pilotUpgrade struct {
 	*upgrade
-	pilot  *plainPilot
-	ward   *onSiteOffice
-	centre *upgradeOffice
+	pilot *plainPilot
+	ward  *onSiteOffice
 }
 
-func setUpPilotOf(t *testing.T, from earlierRelease) *pilotUpgrade {
+func setUpEarlierPilot(t *testing.T) *pilotUpgrade {
 	p := newPilot(t, provincialCentre, agriculture, nhaTrang)
-	p.release = from.program(t)
+	p.release = testenv.ReleaseBefore(t)
 	p.servePatiently(p.settingUp()...)
 
 	u := &pilotUpgrade{pilot: p, ward: p.addOnSite(dienKhanh), upgrade: &upgrade{
 		provinceIT: newProvinceIT(t),
-		from:       from,
 		old:        p.release,
 		directory:  p.directoryData(),
 		releaseKey: filepath.Join(p.kit, "release.key"),
@@ -86,23 +81,13 @@ func (u *pilotUpgrade) hosted() []*upgradeOffice {
 	return []*upgradeOffice{u.centre, u.department, u.early}
 }
 
-func (u *pilotUpgrade) all() []*upgradeOffice { return append(u.hosted(), u.late) }
-
-// crossDossiers ends the dossiers that are under way. Then it files for the on-site ward at the centre, and for the
-// hosted ward on site.
-func (u *pilotUpgrade) crossDossiers() {
-	u.returnAll()
-	u.fileThree(u.centre, u.late)
-	u.fileThree(u.late, u.early)
-}
-
 func (u *pilotUpgrade) upgradePilot() {
 	p := u.pilot
 	p.stop(os.Interrupt)
 	p.release = ""
 	p.servePatiently(p.restarting()...)
 	u.awaitPortals()
-	awaitWords(u.t, `"level": `+itoa(sixthRelease.level), "directory", "status", "--json", "--data", u.directory)
+	awaitWords(u.t, `"level": `+itoa(raftcommand.Level), "directory", "status", "--json", "--data", u.directory)
 
 	const findings = 3 // a test's disk is not encrypted
 	if code, out := ran(u.t, "doctor", "--lang", "en", "--data", p.root); code != 0 && code != findings {
@@ -121,10 +106,6 @@ func (u *pilotUpgrade) restorePilot() {
 
 	p.stop(os.Interrupt)
 	noError(u.t, os.RemoveAll(p.root))
-	u.restoreFromKit()
-}
-
-func (u *pilotUpgrade) restoreFromKit() {
 	u.pilot.servePatiently(u.pilot.restoring()...)
 	u.awaitPortals()
 
@@ -135,7 +116,7 @@ func (u *pilotUpgrade) restoreFromKit() {
 }
 
 func (u *pilotUpgrade) signAllInAgain() {
-	for _, o := range u.all() {
+	for _, o := range u.offices() {
 		u.await(o.Name+" reaches the directory", func() bool { return u.status(o).Directory })
 		u.signInAgain(o)
 	}
@@ -154,14 +135,9 @@ func (u *pilotUpgrade) awaitPortals() {
 }
 
 func (u *pilotUpgrade) checkRecords() {
-	for _, o := range u.all() {
-		u.await(o.Name+" has sent everything", func() bool { return u.status(o).Waiting == 0 })
-	}
-	for _, o := range u.all() {
-		u.audit(o)
-	}
+	u.auditWhenSent(u.offices())
 
 	u.ward.stop(os.Interrupt)
 	u.pilot.stop(os.Interrupt)
-	u.takeCensus(filepath.Join(u.pilot.kit, "genesis"), u.all())
+	u.takeCensus(filepath.Join(u.pilot.kit, "genesis"), u.offices())
 }

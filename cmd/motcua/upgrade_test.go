@@ -4,7 +4,6 @@ package main
 
 import (
 	"encoding/json"
-	"os"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -23,125 +22,47 @@ import (
 	"motcua/replication/testrun"
 )
 
-// An earlierRelease is one from which a province is upgraded.
-type earlierRelease struct {
-	commit   string
-	level    int    // the upgrade level of its directory
-	variable string // names its built program
-}
-
-var (
-	thirdRelease  = earlierRelease{commit: "3e76347d", level: 7, variable: "MOTCUA_THIRD_RELEASE"}
-	fourthRelease = earlierRelease{commit: "b49c3aa2", level: 8, variable: "MOTCUA_FOURTH_RELEASE"}
-	fifthRelease  = earlierRelease{commit: "c76ddf16", level: 9, variable: "MOTCUA_FIFTH_RELEASE"}
-	sixthRelease  = earlierRelease{commit: "4044b924", level: 10, variable: "MOTCUA_SIXTH_RELEASE"}
-)
-
-// The upgrades follow the manual's order, but publish the catalogue before the last office is upgraded.
-// Dossiers cross after each step, and some are under way during the next.
-func TestAProvinceOfTheThirdReleaseIsUpgraded(t *testing.T) {
-	const added = "/procedures/1.012789/start"
-	u := foundProvinceOf(t, thirdRelease)
-	u.upgradeAllButOneOffice()
-
-	if u.late.citizen.finds(added) {
-		t.Fatalf("the catalogue of 0.3 has %s", added)
-	}
-	u.publishCatalogue()
-	for _, o := range u.offices() {
-		o.citizen.awaitWords(added, "đất")
-	}
-	u.crossDossiers()
-	u.early.staff.awaitWords("/desk/outbox", waitsForUpgrade) // the cases that applicants chose
-
-	u.finish()
-}
-
-func TestAProvinceOfTheFourthReleaseIsUpgraded(t *testing.T) {
-	u := foundProvinceOf(t, fourthRelease)
-	u.upgradeAllButOneOffice()
-
-	if out := u.publishCatalogue(); !strings.Contains(out, casesWait) {
-		t.Errorf("the cases do not wait for the last office:\n%s", out)
-	}
-	u.awaitEdition()
-	u.crossDossiers()
-
-	u.finish()
-}
-
-func TestAProvinceOfTheFifthReleaseIsUpgraded(t *testing.T) { upgradeProvinceOf(t, fifthRelease) }
-
-func TestAProvinceOfTheSixthReleaseIsUpgraded(t *testing.T) { upgradeProvinceOf(t, sixthRelease) }
-
-func upgradeProvinceOf(t *testing.T, from earlierRelease) {
-	u := foundProvinceOf(t, from)
-	u.upgradeAllButOneOffice()
-
-	u.publishCatalogue()
-	u.awaitEdition()
-	u.crossDossiers()
-
-	u.finish()
-}
-
-func (u *upgrade) upgradeAllButOneOffice() {
+// The upgrade follows the manual's order. Dossiers cross after each step, and some are under way during the next.
+func TestAProvinceIsUpgradedOneMachineAtATime(t *testing.T) {
+	u := foundEarlierProvince(t)
 	u.crossDossiers()
 	for _, s := range u.servers {
-		u.awaitLevel(u.from.level)
+		u.awaitLevel(raftcommand.OldestLevel)
 		u.upgradeServer(s)
 		u.crossDossiers()
 	}
-	u.awaitLevel(sixthRelease.level) // the next waits for a week
+	u.awaitLevel(raftcommand.Level)
 
 	u.signRelease()
-	u.upgradeOffice(u.department)
-	u.crossDossiers()
-	u.upgradeOffice(u.early)
-	u.crossDossiers()
-}
+	for _, o := range u.offices() {
+		u.upgradeOffice(o)
+		u.crossDossiers()
+	}
 
-// finish raises the level, upgrades the last office, ends all dossiers and checks the records.
-func (u *upgrade) finish() {
-	u.must("directory", "finish-upgrade", "--data", u.directory)
-	u.awaitLevel(int(raftcommand.Level))
-	u.crossDossiers()
-
-	u.upgradeOffice(u.late)
-	u.crossDossiers()
-	u.await("the cases are published", func() bool { return !strings.Contains(u.publishCatalogue(), casesWait) })
+	u.publishCatalogue()
 	u.awaitEdition()
 	u.returnAll()
-	for _, o := range u.offices() {
-		u.await(o.Name+" has sent everything", func() bool { return u.status(o).Waiting == 0 })
-	}
-	for _, o := range u.offices() {
-		u.audit(o)
-	}
+	u.auditWhenSent(u.offices())
 	u.takeCensus(u.data("genesis"), u.offices())
 }
 
 const (
-	casesWait       = "table cases waits"
-	chosenPassword  = "mot cau de nho 2026"
-	offeredVersion  = "v90.0.0"
-	waitsForUpgrade = "Nơi nhận phải nâng cấp phần mềm"
+	chosenPassword = "mot cau de nho 2026"
+	offeredVersion = "v90.0.0"
 )
 
 // An upgrade is a province of real processes, and what its people were told.
 type upgrade struct {
 	*provinceIT
-	from    earlierRelease
-	old     string // its program
+	old     string // the program of the release before
 	servers []*process.Process
 
 	directory  string // the data folder of one server
 	releaseKey string
 
-	department, early, late *upgradeOffice // the land department and two communes
+	centre, department, early, late *upgradeOffice // the last two are communes
 
-	ahead   time.Duration // of the machines' clocks
-	visited int           // offices where people have signed in
+	visited int // offices where people have signed in
 	open    []*crossing
 	said    invariants.Promises
 }
@@ -155,18 +76,8 @@ type upgradeOffice struct {
 func (o *upgradeOffice) code() directory.OfficeCode { return directory.OfficeCode(o.Name) }
 
 // offices are in the order of their upgrade.
-func (u *upgrade) offices() []*upgradeOffice { return []*upgradeOffice{u.department, u.early, u.late} }
-
-// program returns the release's program. It needs the repository's history, unless a switch names it.
-func (r earlierRelease) program(t *testing.T) string {
-	if built := os.Getenv(r.variable); built != "" {
-		return built
-	}
-	testenv.Need(t, "git")
-	dir := t.TempDir()
-	const build = `git clone -q ../.. "$0"; cd "$0"; git checkout -q "$1"; sh deploy/build motcua`
-	outputOf(t, "sh", "-ec", build, dir, r.commit)
-	return filepath.Join(dir, "motcua")
+func (u *upgrade) offices() []*upgradeOffice {
+	return []*upgradeOffice{u.centre, u.department, u.early, u.late}
 }
 
 // runOld runs a command of the earlier release.
@@ -184,9 +95,9 @@ func (u *upgrade) await(what string, holds func() bool) {
 	}
 }
 
-// foundDirectoryOf starts three servers of an earlier release.
-func foundDirectoryOf(t *testing.T, from earlierRelease) *upgrade {
-	u := &upgrade{from: from, old: from.program(t), provinceIT: newProvinceIT(t)}
+// foundEarlierDirectory starts three servers of the release before.
+func foundEarlierDirectory(t *testing.T) *upgrade {
+	u := &upgrade{old: testenv.ReleaseBefore(t), provinceIT: newProvinceIT(t)}
 	u.directory, u.releaseKey = u.data("dir-1"), u.data("release.key")
 	found := []string{"directory", "found", "--out", u.data("genesis"), "--province", "Khánh Hòa", "--prefix", "H32"}
 	for _, name := range []string{"dir-1", "dir-2", "dir-3"} {
@@ -198,16 +109,17 @@ func foundDirectoryOf(t *testing.T, from earlierRelease) *upgrade {
 	for _, s := range u.servers {
 		noError(t, s.Launch())
 	}
-	u.awaitLevel(u.from.level)
+	u.awaitLevel(raftcommand.OldestLevel)
 	return u
 }
 
-func foundProvinceOf(t *testing.T, from earlierRelease) *upgrade {
-	u := foundDirectoryOf(t, from)
+func foundEarlierProvince(t *testing.T) *upgrade {
+	u := foundEarlierDirectory(t)
 	u.runOld("catalogue", "publish", "--data", u.data("dir-1"), "--state", "2025")
 	u.runOld("recovery", "init", "--recovery-key", u.data("genesis.recovery"), "--out", u.data("shares"))
 	u.runOld("recovery", "publish", "--data", u.data("dir-1"), u.data("shares/"+ceremony.KeyFile))
 	u.runOld("release", "key", "--recovery-key", u.data("genesis.recovery"), "--out", u.releaseKey)
+	u.centre = u.openOffice(provincialCentre, u.addr("node-7"))
 	u.department = u.openOffice("H32.10", u.addr("node-4"))
 	u.early = u.openOffice("H32.22651", u.addr("node-5"))
 	u.late = u.openOffice("H32.22366", u.addr("node-6"))
@@ -307,6 +219,15 @@ func (u *upgrade) upgradeOffice(o *upgradeOffice) {
 		u.t.Fatalf("%s is not updated: %s", o.Name, out)
 	}
 	u.audit(o) // of what the earlier release has written
+}
+
+func (u *upgrade) auditWhenSent(offices []*upgradeOffice) {
+	for _, o := range offices {
+		u.await(o.Name+" has sent everything", func() bool { return u.status(o).Waiting == 0 })
+	}
+	for _, o := range offices {
+		u.audit(o)
+	}
 }
 
 func (u *upgrade) audit(o *upgradeOffice) {

@@ -115,8 +115,8 @@ func (t *turn) expect(d *toldDossier, v chainView) (e expectation) {
 
 // replay runs the model's clock from a start. Slack is added to the time at which a reply was sent.
 func (t *turn) replay(d *toldDossier, v chainView, start time.Time, slack time.Duration) model.Dossier {
-	m := model.Dossier{Online: d.alias != "", Accepted: v.timeOf("accepted"), Settled: v.settledAt()}
-	m.Clock = t.published().Start(t.filingOf(d), start)
+	m := model.Dossier{Online: d.alias != "", Accepted: v.timeOf("accepted"), Settled: v.settledAt(),
+		Clock: t.published().Start(t.filingOf(d), start)}
 	if d.replaces != nil {
 		wrong := t.expect(d.replaces, d.replaces.seen).latest
 		m.Online = wrong.Online

@@ -8,8 +8,6 @@ import (
 	"log/slog"
 	"math"
 	"os"
-	"slices"
-	"strings"
 	"sync"
 	"testing"
 
@@ -94,13 +92,6 @@ func (r *repairLog) Write(line []byte) (int, error) {
 		r.lines = append(r.lines, string(line))
 	}
 	return len(line), nil
-}
-
-// forget drops the repairs of one machine.
-func (r *repairLog) forget(machine string) {
-	r.mu.Lock()
-	defer r.mu.Unlock()
-	r.lines = slices.DeleteFunc(r.lines, func(line string) bool { return strings.Contains(line, "machine="+machine+" ") })
 }
 
 // alsoTo has a machine's log written to w too.

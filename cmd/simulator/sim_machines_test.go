@@ -46,7 +46,6 @@ func machinesTheme() theme {
 			{name: "restore-directory", weight: 1, do: (*turn).restoreEarlierDirectory},
 			{name: "restore-earlier", weight: 1, do: (*turn).restoreEarlier},
 			{name: "loss-offline", weight: 3, do: (*turn).loseOffline},
-			{name: "upgrade-back", weight: 2, do: (*turn).takeUpgradeBack},
 			{name: "rotate-keys", weight: 1, do: (*turn).rotateKeys},
 			{name: "move", weight: 2, do: (*turn).moveOffice},
 			{name: "standby", weight: 1, do: func(t *turn) { t.runStandby(t.someMachine()) }},

@@ -72,8 +72,7 @@ func (th *theft) tryDirectoryReads() {
 	th.ops(v.code, "OpLookup")
 	th.ops(client.Proof{Code: v.code, Check: directory.TrackCheck(v.code, v.lastFour())}, "OpProve")
 	th.ops([]directory.Probe{{Office: victimsOffice}}, "OpFollow")
-	th.ops(victimsOffice, "OpStaff", "OpRoster", "OpRosterWithRules", "OpRosterWithSafeguards",
-		"OpRosterWithShell")
+	th.ops(victimsOffice, "OpRoster")
 	th.ops(fields{}, "OpAppointments", "OpOwnTracks")
 	th.ops(directory.DepositQuery{}, "OpDeposits")
 	th.ops(client.ErasedAfter{}, "OpErased")
@@ -81,16 +80,9 @@ func (th *theft) tryDirectoryReads() {
 	th.ops(0, "OpDestructions")
 
 	cached := client.SignIn{Login: v.Login, Verifier: v.Verifier}
-	th.ops(cached, "OpSignIn")
-	th.ops(client.Entry{SignIn: cached}, "OpEnter", "opEnterWhole")
+	th.ops(client.Entry{SignIn: cached}, "OpEnter")
 	th.ops(byVerifier(v.Account), "OpHistory")
 	th.ops(client.Claim{Account: v.ID, Issued: time.Now().Unix(), Password: v.Verifier, Verifier: v.Verifier}, "OpVouch")
-
-	answer, err := th.call(client.Op(th.declared["OpAccount"]), "", v.Login)
-	if directory.CodeOf(err) == directory.Newer {
-		err = errors.New("it is retired")
-	}
-	th.note("OpAccount", answer, err)
 }
 
 func (th *theft) falseTrack() directory.Track {
@@ -204,10 +196,10 @@ func (th *theft) tryAccountChanges() {
 	twin := directory.Account{
 		ID: "twin", Login: "sinh.doi", Kind: v.Kind, Name: v.Name, Identity: v.Identity, Verifier: th.puppet.Verifier,
 	}
-	th.ops(twin, "OpRegister", "OpJoin", "opJoinWhole")
+	th.ops(twin, "OpJoin")
 
 	confirm := &command.ChangeAccess{ID: v.ID, By: byVerifier(v.Account), Confirm: v.Phone}
-	th.ops(client.AccountChange{Kind: confirm.Kind(), Body: th.encode(confirm)}, "OpChangeAccount", "opChangeWhole")
+	th.ops(client.AccountChange{Kind: confirm.Kind(), Body: th.encode(confirm)}, "OpChangeAccount")
 	th.change(confirm)
 	th.change(&command.EditAccount{ID: v.ID, Profile: command.Profile{Address: new("Thôn khác")}})
 
@@ -226,11 +218,9 @@ func (th *theft) tryTakeover() {
 	th.renewVisitor()
 	th.change(&command.SetPassword{ID: v.ID, Verifier: v.Verifier})
 
-	for _, op := range []string{"OpReset", "opResetWhole"} {
-		code := rand.Text()[:16]
-		th.change(&command.IssueReset{ID: v.ID, Hash: directory.ResetHash(code), Expires: time.Now().Add(time.Hour).Unix()})
-		th.ops(client.Reset{Login: v.Login, Code: code, Verifier: v.Verifier}, op)
-	}
+	code := rand.Text()[:16]
+	th.change(&command.IssueReset{ID: v.ID, Hash: directory.ResetHash(code), Expires: time.Now().Add(time.Hour).Unix()})
+	th.ops(client.Reset{Login: v.Login, Code: code, Verifier: v.Verifier}, "OpReset")
 	th.ops(command.Recover{ID: v.ID, Way: directory.ByPhone, Shown: v.Phone, Verifier: v.Verifier}, "OpRecover")
 	th.as("by national identity", func() {
 		th.ops(command.Recover{ID: v.ID, Way: directory.ByNational, Shown: v.Identity, Verifier: v.Verifier}, "OpRecover")
@@ -258,10 +248,11 @@ func (th *theft) renewVisitor() {
 // prepareAccounts does what the victims did before the theft: each confirms the telephone, and gives a mandate.
 func (th *theft) prepareAccounts() {
 	for _, v := range th.victims {
-		_, err := th.changeAs(v.Account, "", &command.ChangeAccess{ID: v.ID, Confirm: v.Phone})
+		voucher := th.signIn(v.Account)
+		_, err := th.changeAs(v.Account, voucher, &command.ChangeAccess{ID: v.ID, Confirm: v.Phone})
 		th.fatal(err)
 
-		_, err = th.call(client.OpGiveMandate, "", directory.Mandate{
+		_, err = th.call(client.OpGiveMandate, voucher, directory.Mandate{
 			Code: v.mandate, Giver: directory.Party{Account: v.ID, Name: v.Name, Identity: v.Identity},
 			Agent: directory.Party{Name: agentsName, Identity: agentsNumber},
 			Power: directory.MaySend, Given: directory.Deed{Account: v.ID, Name: v.Name},

@@ -94,7 +94,7 @@ func (th *theft) tryProtocols() {
 		th.speak("guardian-forget/1", backupserver.Order{Office: replication.Name(victimsOffice), Tidy: true}, 1)
 	})
 
-	for _, protocol := range []string{"cases/1", "forms/2", "gossip/1", "joint/1", "packet/1", "splice/1"} {
+	for _, protocol := range []string{"gossip/1", "joint/1", "packet/1", "splice/1"} {
 		th.openStream(protocol)
 	}
 	th.tryServersProtocols()

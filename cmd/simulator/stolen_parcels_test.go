@@ -104,9 +104,7 @@ func (th *theft) tryParcels() {
 
 	own := th.message("watch/cases", fields{1: time.Now().UnixMilli()})
 	th.send("KindMessage", own)
-	for _, protocol := range []string{"parcel/1", "parcel/2", "parcel/3"} {
-		th.note(protocol, nil, th.transfer(victimsOffice, protocol, message.KindMessage, own))
-	}
+	th.note("parcel/3", nil, th.transfer(victimsOffice, "parcel/3", message.KindMessage, own))
 }
 
 // tryMessages sends what offices tell each other about a dossier.

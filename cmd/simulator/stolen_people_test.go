@@ -19,7 +19,7 @@ func (th *theft) tryListingPeople() {
 	v := th.victim
 	try := func(known *client.Known) {
 		th.known = known
-		th.ops(v.ID, "OpSelf", "OpPerson", "opPersonWhole")
+		th.ops(v.ID, "OpPerson")
 		th.ops(v.Identity, "OpFind", "OpMandates")
 		th.ops(v.Phone, "OpFind")
 		th.as(th.qualified("for contacts"), func() {

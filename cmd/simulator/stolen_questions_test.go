@@ -153,7 +153,7 @@ func (th *theft) tryOfficesTopics() {
 	each(v.chain, "copy/reply", "filing/point", "filing/where", "liaison/has-part", "liaison/silent",
 		"national/taxes-of")
 	each(fields{1: v.chain}, "copy/snapshot", "national/file")
-	each(fields{2: 100}, "national/visit", "national/visit2")
+	each(fields{2: 100}, "national/visit2")
 	each(v.code, "urge/officers", "watch/cases")
 
 	th.topic("booking/change", fields{1: v.appointment})

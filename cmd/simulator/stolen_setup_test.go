@@ -81,7 +81,8 @@ func (th *theft) setUpServices(mailServer string) {
 	secretFile := filepath.Join(th.t.TempDir(), "secret")
 	th.fatal(os.WriteFile(secretFile, []byte(secret), 0o600))
 	nation := national.NewClient(national.Settings{
-		URL: "http://127.0.0.1" + nationmock.AdapterPath, Secret: secretFile, Unit: "H32",
+		Mailbox: "on",
+		URL:     "http://127.0.0.1" + nationmock.AdapterPath, Secret: secretFile, Unit: "H32",
 	})
 	mock := nationmock.New(nationmock.Config{Secret: secret, Procedures: tables().Procedures, Now: time.Now})
 	nation.HTTP = &http.Client{Transport: inProcess{mock}}

@@ -34,8 +34,7 @@ func (g gain) String() string { return gainWords[g] }
 
 // The columns of the manual's table.
 const (
-	whileUpgrading = iota
-	withoutRule
+	withoutRule = iota
 	whenStolen
 	withOfficer
 	withVisitor

@@ -36,7 +36,6 @@ import (
 const (
 	stolenWard    = suoiHiep
 	victimsOffice = dienAn
-	lateOffice    = locTho // is enrolled and never seen, so the province counts as upgrading
 	thiefsAddr    = "10.0.9.1:7400"
 )
 
@@ -48,15 +47,6 @@ func TestAStolenNodeGetsWhatTheManualSays(t *testing.T) {
 	inWorld(t, firstDay, func(w *world) {
 		th := newTheft(w, declared, mailServer)
 		defer func() { th.link.Close() }()
-		th.tryAll(whileUpgrading, "")
-
-		th.revoke(lateOffice)
-		w.fatal(eventually(time.Minute, "vouchers are demanded", func() error {
-			if !w.node(victimsOffice).Strict() || !w.node(centre).Strict() {
-				return errors.New("an office does not")
-			}
-			return nil
-		}))
 		th.tryAll(withoutRule, "", th.signIn(th.puppet))
 
 		th.demandDeskVouchers()
@@ -146,10 +136,11 @@ func newTheft(w *world, declared operations, mailServer string) *theft {
 	th.puppet = th.addAccount(stolenWard, directory.Account{
 		ID: "puppet", Login: "ke.trom", Kind: directory.Citizen, Name: "Lê Văn Trộm", Identity: "056090000999",
 	}, verifier)
-	for i := range gainColumns + 2 {
+	for i := range gainColumns + 3 {
 		th.addVictim(i, verifier)
 	}
-	time.Sleep(time.Minute) // the centre makes its copies
+	th.victims = th.victims[1:] // the dossiers of the others warn of this one's
+	time.Sleep(time.Minute)     // the centre makes its copies
 
 	th.steal(stolenWard, thiefsAddr)
 	th.prepareAccounts()
@@ -201,14 +192,12 @@ func (th *theft) foundOffices() {
 	th.hire(victimsOffice)
 	th.hire(dienKhanh)
 
-	for i, code := range []directory.OfficeCode{lateOffice, centre, victimsOffice, stolenWard, dienKhanh} {
+	for i, code := range []directory.OfficeCode{centre, victimsOffice, stolenWard, dienKhanh} {
 		m := &machine{name: string(code), addr: fmt.Sprintf("10.0.1.%d:7400", i+1), dir: filepath.Join(th.t.TempDir(), "n")}
 		th.machines[m.name] = m
 		th.enrol(code)
-		if code != lateOffice {
-			th.start(m)
-			<-m.node.Ready()
-		}
+		th.start(m)
+		<-m.node.Ready()
 	}
 	time.Sleep(10 * time.Second) // the editions spread
 }

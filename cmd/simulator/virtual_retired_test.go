@@ -4,11 +4,9 @@ package simulator_test
 
 import (
 	"bytes"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"io"
-	"net/http"
 	"reflect"
 	"slices"
 	"strings"
@@ -285,36 +283,6 @@ func TestARestoredNodeNeedsNoConnectionForItsVersions(t *testing.T) {
 		w.startOffline(w.machines[string(suoiHiep)])
 		if _, err := w.node(suoiHiep).Ledger.Load("open", d.chain); err != nil {
 			t.Error(err)
-		}
-	})
-}
-
-func TestNothingRetiresUntilEveryNodeIsKnownToFetch(t *testing.T) {
-	inTwoOffices(t, func(w *world) {
-		unseen := w.addMachine(dienAn, len(w.offices))
-		w.enrol(dienAn)
-		p := w.current(dienKhanh, funeral)
-		p.Version++
-		askAdmin[server.Published](w, "dir-1", "/publish", server.Publication{Procedures: []directory.Procedure{p}})
-		time.Sleep(7 * time.Minute)
-
-		var status server.Status
-		b, err := w.ask("dir-1", http.MethodGet, "/status", nil)
-		w.fatal(errors.Join(err, json.Unmarshal(b, &status)))
-		if want := []directory.OfficeCode{dienAn}; !slices.Equal(status.RetiringWaitsFor, want) {
-			t.Errorf("it waits for %v, want %v", status.RetiringWaitsFor, want)
-		}
-		replica := w.machines[string(dienKhanh)].node.Replica()
-		if replica.HasRetired() {
-			t.Fatal("a version has retired")
-		}
-
-		w.start(unseen)
-		time.Sleep(20 * time.Second)
-		w.off(unseen)
-		time.Sleep(3 * time.Minute)
-		if !replica.HasRetired() {
-			t.Error("nothing has retired three minutes after the last node was briefly seen")
 		}
 	})
 }

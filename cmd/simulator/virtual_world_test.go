@@ -421,16 +421,13 @@ func eventually(within time.Duration, what string, holds func() error) error {
 	return fmt.Errorf("%s: not within %v: %w", what, within, err)
 }
 
-// everybodyKnowsEverybody waits until every node has an edition with all nodes in it, which demands vouchers.
+// everybodyKnowsEverybody waits until every node has an edition with all nodes in it.
 func (w *world) everybodyKnowsEverybody() {
 	w.t.Helper()
 	w.fatal(eventually(time.Minute, "editions spread", func() error {
 		for _, code := range w.offices {
 			if n := len(w.machines[string(code)].node.Replica().Nodes()); n != len(w.offices) {
 				return fmt.Errorf("%s knows %d nodes of %d", code, n, len(w.offices))
-			}
-			if !w.node(code).Strict() {
-				return fmt.Errorf("%s demands no vouchers", code)
 			}
 		}
 		return nil

@@ -16,6 +16,15 @@ import (
 // Released returns the path of a file that a release wrote. Each name begins with the release's commit.
 func Released(name string) string { return filepath.Join(Top(), "cmd/testdata/released", name) }
 
+// ReleaseBefore returns the path of the program of the release before this one.
+func ReleaseBefore(t testing.TB) string {
+	t.Helper()
+	if program := os.Getenv("MOTCUA_RELEASED"); program != "" {
+		return program
+	}
+	return Installed(t, "motcua-5bcd7534")
+}
+
 // Unpack unpacks a released archive into dir: the named folders, or all of it.
 func Unpack(t testing.TB, archive, dir string, folders ...string) {
 	t.Helper()

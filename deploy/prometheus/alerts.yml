@@ -52,6 +52,13 @@ groups:
         annotations:
           summary: "{{ $labels.name }}: its node is unreachable"
           description: "call the office: check power, machine and connection"
+      - alert: MotcuaTooOld
+        expr: min by (office, name) (motcua_office_too_old) > 0
+        for: 5m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.name }}: its program is too old for the directory"
+          description: "install the province's package there"
       - alert: MotcuaDataDamaged
         expr: min by (office, name) (motcua_office_damages) > 0
         for: 15m
@@ -177,7 +184,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }}: editions are nearly full"
-          description: "upgrade every server and node, so that old versions retire"
+          description: "shorten the longest forms and texts"
       - alert: MotcuaCalendarEnds
         expr: motcua_directory_calendar_left_seconds < 5184000
         for: 15m

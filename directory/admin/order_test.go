@@ -8,7 +8,7 @@ import (
 	"motcua/directory/command"
 )
 
-func TestALargeDraftGoesWithItsProposalAndNeedsItsLevel(t *testing.T) {
+func TestALargeDraftGoesWithItsProposal(t *testing.T) {
 	o := Order{
 		Terms:   directory.Terms{Author: "Hà", Decision: "1/QĐ"},
 		Annexes: []directory.Annex{{Name: "cases", Body: []byte("{}")}},
@@ -28,9 +28,6 @@ func TestALargeDraftGoesWithItsProposalAndNeedsItsLevel(t *testing.T) {
 		parts = append(parts, part)
 
 		propose := &command.Propose{Proposal: directory.Proposal{ID: "1", Parts: 1, Terms: o.Terms}, Change: part}
-		if got := command.LevelOf(propose); got != 11 {
-			t.Errorf("part %d needs level %d, want 11: release 0.6 cannot read it", i, got)
-		}
 		if _, err := command.Encode(command.RequestID{1}, 1, propose); err != nil {
 			t.Errorf("part %d: %v", i, err)
 		}

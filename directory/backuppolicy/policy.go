@@ -17,6 +17,7 @@ import (
 
 	"motcua/directory"
 	"motcua/directory/catalogue"
+	"motcua/directory/input"
 	"motcua/directory/settings"
 	"motcua/replication"
 )
@@ -110,7 +111,7 @@ type Keys struct{ ID, Secret string }
 
 // ReadKeys reads two lines: the access key's id, and its secret.
 func ReadKeys(b []byte) (Keys, error) {
-	words := strings.Fields(strings.TrimPrefix(string(b), "\ufeff"))
+	words := strings.Fields(string(input.Decode(b)))
 	if len(words) != 2 {
 		return Keys{}, errors.New("want two lines: the access key's id, then its secret")
 	}

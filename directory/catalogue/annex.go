@@ -3,6 +3,8 @@ package catalogue
 import (
 	"bytes"
 	"encoding/json"
+	"encoding/json/jsontext"
+	jsonv2 "encoding/json/v2"
 	"errors"
 	"fmt"
 	"maps"
@@ -11,26 +13,18 @@ import (
 	"golang.org/x/text/unicode/norm"
 
 	"motcua/directory"
+	"motcua/directory/input"
 	"motcua/directory/lazy"
 )
 
 var annexStart = lazy.Regexp(`^\s*\{\s*"(annex|from|body)"\s*:`)
 
 // IsAnnex tells by its first bytes whether a file is meant as an annex.
-func IsAnnex(file []byte) bool { return annexStart().Match(plainJSON(file[:min(len(file), 4<<10)])) }
+func IsAnnex(file []byte) bool { return annexStart().Match(input.Decode(file[:min(len(file), 4<<10)])) }
 
 // ReadAnnex reads the file of an annex: {"annex": NAME, "body": …}. The body comes compact and in NFC.
 func ReadAnnex(file []byte) (a directory.Annex, err error) {
-	file = plainJSON(file)
-	if err := checkLetters(file); err != nil {
-		return a, fmt.Errorf("the file is not in UTF-8: %w", err)
-	}
-	file = norm.NFC.Bytes(file)
-	var syntax *json.SyntaxError
-	if errors.As(json.Unmarshal(file, new(json.RawMessage)), &syntax) {
-		return a, fmt.Errorf("line %d: %w", 1+bytes.Count(file[:syntax.Offset], []byte("\n")), syntax)
-	}
-	if err := DecodeStrictly(file, &a); err != nil {
+	if err := DecodeEdited(norm.NFC.Bytes(input.Decode(file)), &a); err != nil {
 		return a, err
 	}
 	var body bytes.Buffer
@@ -42,9 +36,12 @@ func ReadAnnex(file []byte) (a directory.Annex, err error) {
 
 // DecodeStrictly reads JSON and refuses members that v has no place for: in an editor's file they are slips.
 func DecodeStrictly(b []byte, v any) error {
-	d := json.NewDecoder(bytes.NewReader(b))
-	d.DisallowUnknownFields()
-	return d.Decode(v)
+	return input.JSON(b, v, jsonv2.RejectUnknownMembers(true))
+}
+
+// DecodePublished is [DecodeStrictly] for a table in force. Releases up to 0.7 have published repeated members.
+func DecodePublished(b []byte, v any) error {
+	return input.JSON(b, v, jsonv2.RejectUnknownMembers(true), jsontext.AllowDuplicateNames(true))
 }
 
 // AnnexChange is one difference between two bodies. Old and New are JSON; one is empty for what is added or removed.

@@ -6,9 +6,9 @@ import (
 	"slices"
 	"strconv"
 	"strings"
-	"time"
 
 	"motcua/directory"
+	"motcua/directory/input"
 	"motcua/directory/lazy"
 	"motcua/directory/normalize"
 )
@@ -117,7 +117,7 @@ var (
 
 // items are the lines of a cell.
 func items(s string) (out []string) {
-	for _, l := range strings.Split(s, "\n") {
+	for l := range strings.SplitSeq(s, "\n") {
 		if l = strings.TrimSpace(l); l != "" {
 			out = append(out, strings.ReplaceAll(l, "⏎", "\n"))
 		}
@@ -145,9 +145,9 @@ func (e *Entry) date(path, s string) directory.Date {
 	case ymd().MatchString(s):
 		m := ymd().FindStringSubmatch(s)
 		d = dateOf(m[1], m[2], m[3])
-	case serial().MatchString(s): // days since 30/12/1899, as spreadsheets count
+	case serial().MatchString(s):
 		n, _ := strconv.ParseFloat(s, 64)
-		d = directory.DateOf(time.Date(1899, 12, 30, 0, 0, 0, 0, directory.Zone).AddDate(0, 0, int(n)))
+		d = directory.DateOf(input.SpreadsheetTime(n, directory.Zone))
 	}
 	return d
 }

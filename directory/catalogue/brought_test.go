@@ -105,7 +105,7 @@ func TestOneCommaTooMany(t *testing.T) {
 	for what, c := range map[string]struct{ text, want string }{
 		"the own form": {own, "line 4, column 23: there is a comma too many"},
 		"a list":       {"[\n{\"code\": \"1.000001\"},\n]", "line 2, column 21: there is a comma too many"},
-		"half a file":  {own[:60], "line 4, column 8: unexpected end"},
+		"half a file":  {own[:60], "line 4, column 9: unexpected EOF"},
 	} {
 		if _, err := catalogue.Read("x.json", []byte(c.text), catalogue.NewMap(tables()), nil); err == nil ||
 			!strings.Contains(err.Error(), c.want) {

@@ -123,7 +123,6 @@ const (
 	BasisEnds        Fault = "basis-ends"
 	BasisPartlyEnded Fault = "basis-partly-ended"
 	FormEarly        Fault = "form-early"
-	FormUnread       Fault = "form-needs-upgrade"
 	FormInUse        Fault = "form-in-use"
 	NotRefreshed     Fault = "not-refreshed"
 	FormLoses        Fault = "form-loses"
@@ -359,11 +358,6 @@ var faults = map[Fault]faultWords{
 	FormEarly: {Warning,
 		"phiên bản này áp dụng từ %s, nhưng mẫu tờ khai chỉ có hiệu lực từ %s; hãy sửa một trong hai ngày",
 		"this version holds from %s, but the first day of its form is %s; fix one of the two days"},
-	FormUnread: {Warning,
-		"%s cơ quan có máy chưa nâng cấp hoặc chưa liên lạc được (%s); máy chưa nâng cấp không đọc được tờ khai này " +
-			"và không nhận được hồ sơ của thủ tục; hãy nâng cấp trước ngày áp dụng",
-		"offices whose node is not upgraded or was not heard from: %s (%s); until its upgrade a node cannot read " +
-			"this form, and takes no dossier of the procedure; upgrade them before it holds"},
 	FormInUse: {Warning, "phụ lục %[1]s còn dùng câu hỏi “%[2]s” mà tờ khai đã bỏ hoặc đổi kiểu; hãy sửa cả phụ lục",
 		"the configuration table %[1]s still uses “%[3]s”, which the form has removed or changed; fix that table too"},
 	NotRefreshed: {Warning, "%[1]s", "%[2]s"},

@@ -6,11 +6,12 @@ import (
 	"encoding/csv"
 	"io"
 
+	"motcua/directory/input"
 	"motcua/directory/lazy"
 )
 
-// NewCSV reads CSV as spreadsheets write it: with a byte-order mark, in one of their encodings, with the separator of
-// the country, and with the line ends of any machine.
+// NewCSV reads CSV as spreadsheets write it: with the separator of the country, and with
+// the line ends of any machine.
 func NewCSV(b []byte) *csv.Reader {
 	text, comma := PlainCSV(b)
 	return CSVReader(bytes.NewReader(text), comma)
@@ -18,8 +19,7 @@ func NewCSV(b []byte) *csv.Reader {
 
 // PlainCSV is the first half of [NewCSV]: the text in UTF-8 with line feeds, and its separator.
 func PlainCSV(b []byte) (text []byte, comma rune) {
-	text, _ = InUTF8(b, "")
-	text = lineEnds(text)
+	text = lineEnds(input.Decode(b))
 	return text, separator(text)
 }
 

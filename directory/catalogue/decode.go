@@ -3,6 +3,7 @@ package catalogue
 import (
 	"strings"
 	"unicode"
+	"unicode/utf8"
 
 	"motcua/directory/lazy"
 )
@@ -12,7 +13,7 @@ func (r *bookReader) decode(s *Sheet) {
 	likely := oldFontOf(s)
 	for i, cells := range s.Rows {
 		for j, v := range cells {
-			if _, utf := mend(v); utf { // UTF-8 that was read as Latin-1, which is mended later
+			if isMisread(v) { // no old font, though it looks like one
 				continue
 			}
 			out, font := asMeant(v, likely)
@@ -88,7 +89,8 @@ func (s *Sheet) OldFont() string {
 	return ""
 }
 
-// Decode brings the texts of any sheet to Unicode: those of old fonts, and UTF-8 that was read as Latin-1.
+// Decode brings the texts of any sheet from old fonts to Unicode. UTF-8 that was once read as Latin-1 gets the sign of
+// a damaged character, for its reader to tell.
 // In a sheet of Unicode, only a text that proves its old font is converted: "König" is a name there.
 func (s *Sheet) Decode() {
 	hasOld := s.OldFont() != ""
@@ -98,8 +100,8 @@ func (s *Sheet) Decode() {
 
 	for _, cells := range s.Rows {
 		for j, v := range cells {
-			if better, ok := mend(v); ok {
-				cells[j] = better
+			if isMisread(v) {
+				cells[j] = v + string(utf8.RuneError)
 			} else if hasOld {
 				cells[j], _ = provenFont(v)
 			}

@@ -145,10 +145,6 @@ func (e *Entry) tidy(markup bool) {
 		if marked {
 			e.find(Markup, t.path)
 		}
-		if better, ok := mend(s); ok {
-			e.find(EncodingMended, t.path, excerpt(better))
-			s = better
-		}
 		*t.text = Clean(s)
 	}
 }

@@ -106,7 +106,7 @@ func TestFeesAreReadAndNeverBecomeFree(t *testing.T) {
 	}
 }
 
-func TestBrokenLettersAreToldAndMended(t *testing.T) {
+func TestBrokenLettersAreTold(t *testing.T) {
 	for _, s := range []string{"Thá»§ tá»¥c Ä‘Äƒng kÃ½", "V¨n b¶n cña ®¹i lý h¶i quan", "thủ t\uFFFDc", "Ä‘á»‹nh"} {
 		if !catalogue.Mojibake(s) {
 			t.Errorf("%q passes", s)
@@ -124,8 +124,8 @@ func TestBrokenLettersAreToldAndMended(t *testing.T) {
 		}
 	}
 	c, _ := read(t, []byte(`{"code": "1.000001", "name": "Ä\u0090Äƒng kÃ½ káº¿t hÃ´n", "documents": ["Tá»\u009d khai"]}`))
-	if e := c.Entries[0]; e.Name.VI != "Đăng ký kết hôn" || e.Requirements[0].Name.VI != "Tờ khai" {
-		t.Errorf("mended to %q and %q", e.Name.VI, e.Requirements[0].Name.VI)
+	if judged := fmt.Sprint(catalogue.Judge(c, tables(), nil, nil)); !strings.Contains(judged, "{mojibake ") {
+		t.Errorf("no finding names the encoding: %s", judged)
 	}
 }
 

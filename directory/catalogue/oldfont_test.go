@@ -51,14 +51,14 @@ func TestOnlyAProvenFontIsConverted(t *testing.T) {
 
 // TestSyllables are known by their spelling.
 func TestSyllables(t *testing.T) {
-	for _, w := range strings.Fields(
+	for w := range strings.FieldsSeq(
 		"thủ tục đăng ký khai sinh nghĩa việt quyền quốc giấy chứng nhận gì giặt khoảng thuở nguyễn khuỷu Hòa hoà " +
 			"ước yếu ỷ quỳnh") {
 		if !syllable(w) || !syllable(norm.NFD.String(w)) {
 			t.Errorf("%q is a syllable", w)
 		}
 	}
-	for _, w := range strings.Fields("tôc thñ Céng héi công1 strasse zürich phep ÷ng") {
+	for w := range strings.FieldsSeq("tôc thñ Céng héi công1 strasse zürich phep ÷ng") {
 		if w != "Céng" && w != "công1" && syllable(w) {
 			t.Errorf("%q is none", w)
 		}

@@ -132,11 +132,11 @@ func (e *Entry) guessDepartment(s source, m *Map, office directory.OfficeCode, o
 func (m *Map) byInitials(decision string) (office directory.OfficeCode) {
 	_, ministry, _ := strings.Cut(normalize.Fold(decision), " qd b")
 	for _, n := range m.short {
-		initials := ""
-		for _, word := range strings.Fields(strings.ReplaceAll(n.words, " va ", " ")) {
-			initials += word[:1]
+		var initials strings.Builder
+		for word := range strings.FieldsSeq(strings.ReplaceAll(n.words, " va ", " ")) {
+			initials.WriteString(word[:1])
 		}
-		if initials == "s"+ministry {
+		if initials.String() == "s"+ministry {
 			office = n.code
 		}
 	}

@@ -32,7 +32,7 @@ func Read(name string, b []byte, m *Map, progress func(done int)) (Catalogue, er
 	if len(b) > MaxFile {
 		return Catalogue{}, fmt.Errorf("read %s: %d bytes, at most %d; divide the file", name, len(b), MaxFile)
 	}
-	b = bytes.TrimSpace(plainJSON(b))
+	b = bytes.TrimSpace(input.Decode(b))
 	if !bytes.Contains(b, []byte("\n")) {
 		b = bytes.ReplaceAll(b, []byte("\r"), []byte("\n"))
 	}
@@ -71,28 +71,12 @@ func (r *reader) values(b []byte) (Catalogue, error) {
 			break
 		}
 		if err != nil {
-			rest := append(bytes.Repeat([]byte("\n"), bytes.Count(b[:from], []byte("\n"))), b[from:]...)
-			return Catalogue{}, fmt.Errorf("read %s: %w", r.file, placed(rest, cmp.Or(json.Unmarshal(rest, &raw), err)))
+			line := 1 + bytes.Count(b[:from], []byte("\n"))
+			return Catalogue{}, fmt.Errorf("read %s: %w", r.file, cmp.Or(input.CheckJSON(b[from:], line), err))
 		}
 		all = append(all, raw)
 	}
 	return r.records(b, all)
-}
-
-// placed gives a fault of JSON its line and column.
-func placed(b []byte, err error) error {
-	var at *json.SyntaxError
-	if !errors.As(err, &at) {
-		return err
-	}
-	before := b[:min(max(at.Offset-1, 0), int64(len(b)))]
-	if bytes.IndexAny(bytes.TrimSpace(b[len(before):]), "}]") == 0 {
-		if cut := bytes.TrimRight(before, " \t\r\n"); bytes.HasSuffix(cut, []byte(",")) {
-			before, err = cut[:len(cut)-1], errors.New("there is a comma too many, before the end of a list or object")
-		}
-	}
-	line := 1 + bytes.Count(before, []byte("\n"))
-	return fmt.Errorf("line %d, column %d: %w; fix it there", line, len(before)-bytes.LastIndexByte(before, '\n'), err)
 }
 
 type reader struct {
@@ -173,7 +157,7 @@ func withRows(b []byte, row int, all []json.RawMessage) iter.Seq2[[]byte, int] {
 func (r *reader) list(b []byte) (Catalogue, error) {
 	var all []json.RawMessage
 	if err := json.Unmarshal(b, &all); err != nil {
-		return Catalogue{}, fmt.Errorf("read %s: it is no list in JSON: %w", r.file, placed(b, err))
+		return Catalogue{}, fmt.Errorf("read %s: it is no list in JSON: %w", r.file, cmp.Or(input.CheckJSON(b, 1), err))
 	}
 	return r.records(b, all)
 }
@@ -346,39 +330,19 @@ func (r *reader) ownEntry(raw []byte, row int) Entry {
 	return e
 }
 
-// plainJSON is a file of JSON in UTF-8, without the byte order mark that editors put before it.
-func plainJSON(b []byte) []byte {
-	b, _ = InUTF8(b, "utf-8") // PowerShell writes what a command prints in UTF-16
-	return b
-}
-
 // IsJSON tells whether a file begins like an object or a list in JSON.
 func IsJSON(b []byte) bool {
-	head := bytes.TrimSpace(plainJSON(b[:min(len(b), 4<<10)]))
+	head := bytes.TrimSpace(input.Decode(b[:min(len(b), 4<<10)]))
 	return len(head) > 0 && (head[0] == '{' || head[0] == '[')
-}
-
-// checkLetters names the first damaged letter of a file in JSON that a person has edited.
-func checkLetters(b []byte) error {
-	if err := input.CheckJSON(b, 1); err != nil {
-		return err
-	}
-	if before, _, found := bytes.Cut(b, []byte("\uFFFD")); found {
-		return fmt.Errorf("line %d: the sign \uFFFD stands for a letter that a wrong encoding has lost; type it again",
-			1+bytes.Count(before, []byte("\n")))
-	}
-	return nil
 }
 
 // DecodeEdited decodes a file of JSON that a person has edited. A fault of syntax is told with its line, and a member
 // that v does not have is a fault.
 func DecodeEdited(b []byte, v any) error {
-	b = plainJSON(b)
-	if err := checkLetters(b); err != nil {
-		return err
-	}
-	if err := json.Unmarshal(b, new(json.RawMessage)); err != nil {
-		return placed(b, err)
+	b = input.Decode(b)
+	if before, _, found := bytes.Cut(b, []byte("\uFFFD")); found {
+		return fmt.Errorf("line %d: the sign \uFFFD stands for a letter that a wrong encoding has lost; type it again",
+			1+bytes.Count(before, []byte("\n")))
 	}
 	return DecodeStrictly(b, v)
 }

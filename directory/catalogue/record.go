@@ -26,8 +26,8 @@ func (r *reader) record(raw []byte, row int) Entry {
 	if err != nil || !ok {
 		return r.broken(raw, row, fmt.Errorf("want a JSON object: %v", err))
 	}
-	e := Entry{Place: Place{File: r.file, Row: row}}
-	e.Details = Details{Cases: []Case{}, Wording: map[string]string{}, Files: map[string][]string{}}
+	e := Entry{Place: Place{File: r.file, Row: row},
+		Details: Details{Cases: []Case{}, Wording: map[string]string{}, Files: map[string][]string{}}}
 	s := source{PortalRecord(fields)}
 	if err := checkRows(s); err != nil {
 		return r.broken(raw, row, err)
@@ -261,10 +261,12 @@ func (e *Entry) readName(s string) {
 
 // mendField brings the name of a field to Unicode before it becomes an id. No later step looks at it.
 func (e *Entry) mendField(name string) string {
-	better, mended := mend(name)
-	if !mended {
-		better, _ = asMeant(name, "")
+	if isMisread(name) {
+		e.find(BadEncoding, "field", excerpt(name))
+		return name
 	}
+
+	better, _ := asMeant(name, "")
 	if better != name {
 		e.find(EncodingMended, "field", excerpt(better))
 	}

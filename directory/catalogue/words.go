@@ -105,7 +105,7 @@ func (d Difference) part(t directory.Text, lang string) string {
 	s := t.In(lang)
 	if d.What == DiffSubjects {
 		var names []string
-		for _, id := range strings.Split(s, "; ") {
+		for id := range strings.SplitSeq(s, "; ") {
 			names = append(names, SubjectWords(id, lang))
 		}
 		return strings.Join(names, ", ")

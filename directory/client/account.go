@@ -9,30 +9,22 @@ import (
 	"motcua/directory/command"
 )
 
-// The operations of accounts. They took the place of OpRegister, OpStaff, OpSelf and OpSignIn, whose answers an older
-// node could not read any more; those are still answered as far as such a node understands them.
+// The operations of accounts.
 const (
-	OpEnter         Op = 20 // Entry → directory.Account
-	OpRoster        Op = 21 // directory.OfficeCode, the caller's → Roster
-	OpChangeAccount Op = 22 // AccountChange → []directory.Account that have changed, the one that was meant first
-	OpHistory       Op = 23 // command.By → []directory.Change of the asker's own account
-	OpReset         Op = 24 // Reset → directory.Account
-	OpPerson        Op = 25 // directory.AccountID → directory.Account without its verifier
-	OpJoin          Op = 26 // directory.Account → the same as it now stands
-	OpVersion       Op = 27 // directory.AccountID → its version
-	OpErased        Op = 28 // ErasedAfter → []directory.Account, all tombstones
-	OpRestrictAgain Op = 29 // []command.Restriction → []directory.AccountID that wait
+	OpHistory       Op = 23  // command.By → []directory.Change of the asker's own account
+	OpVersion       Op = 27  // directory.AccountID → its version
+	OpErased        Op = 28  // ErasedAfter → []directory.Account, all tombstones
+	OpRestrictAgain Op = 29  // []command.Restriction → []directory.AccountID that wait
+	OpRoster        Op = 128 // directory.OfficeCode, the caller's → Roster
+	OpEnter         Op = 160 // Entry → directory.Account
+	OpChangeAccount Op = 161 // AccountChange → []directory.Account that have changed, the one that was meant first
+	OpReset         Op = 162 // Reset → directory.Account
+	OpPerson        Op = 163 // directory.AccountID → directory.Account without its verifier
+	OpJoin          Op = 164 // directory.Account → the same as it now stands
+	OpAllParams     Op = 165 // typed name → []string, the parameters of each verifier that it may mean
+	OpFind          Op = 166 // typed name → []directory.Account of citizens and businesses, without verifiers
+	OpRecover       Op = 167 // command.Recover → directory.Account
 )
-
-// OpRosterWithRules is OpRoster with the policy's rules, which an older node could not read. A server that lacks it
-// answers Newer: no rule is set before all servers are upgraded.
-const OpRosterWithRules Op = 126
-
-// OpRosterWithSafeguards is OpRosterWithRules with the rules of upgrade level 10, in the same way.
-const OpRosterWithSafeguards Op = 127
-
-// OpRosterWithShell is OpRosterWithSafeguards with [Roster.Shell].
-const OpRosterWithShell Op = 128
 
 // Device is where somebody signs in, as an office tells devices apart. Tries are counted by it, so that strangers who
 // guess at a login elsewhere do not keep its owner out.
@@ -106,7 +98,7 @@ func (c *Client) Enter(
 		}
 	}
 	var out directory.Account
-	err = askWhole(ctx, c, "sign in", opEnterWhole, Entry{SignIn{login, shown[0]}, from, shown[1:]}, &out)
+	err = c.ask(ctx, "sign in", OpEnter, Entry{SignIn{login, shown[0]}, from, shown[1:]}, &out)
 	return out, err
 }
 
@@ -114,13 +106,7 @@ func (c *Client) Enter(
 // other office is Denied.
 func (c *Client) Roster(ctx context.Context, office directory.OfficeCode) (Roster, error) {
 	var out Roster
-	var err error
-	for _, op := range []Op{OpRosterWithShell, OpRosterWithSafeguards, OpRosterWithRules, OpRoster} {
-		err = c.ask(ctx, "roster", op, office, &out)
-		if directory.CodeOf(err) != directory.Newer {
-			break
-		}
-	}
+	err := c.ask(ctx, "roster", OpRoster, office, &out)
 	return out, err
 }
 
@@ -138,7 +124,7 @@ func (c *Client) Change(ctx context.Context, by By, cmd command.Asked) ([]direct
 		return nil, err
 	}
 	var out []directory.Account
-	err = askWhole(ctx, c, cmd.Kind().String(), opChangeWhole, AccountChange{cmd.Kind(), body}, &out)
+	err = c.ask(ctx, cmd.Kind().String(), OpChangeAccount, AccountChange{cmd.Kind(), body}, &out)
 	return out, err
 }
 
@@ -228,7 +214,7 @@ func (c *Client) IssueReset(
 func (c *Client) Reset(
 	ctx context.Context, login string, from Device, code, verifier string,
 ) (out directory.Account, err error) {
-	err = askWhole(ctx, c, "reset password", opResetWhole,
+	err = c.ask(ctx, "reset password", OpReset,
 		Reset{directory.NormalLogin(login), code, verifier, from}, &out)
 	return out, err
 }

@@ -96,10 +96,7 @@ func (r *race) run(ctx context.Context) (attempt, bool) {
 		if a.raw != nil {
 			a.response, a.err = a.raw.response()
 		}
-		needsAllUpgraded := r.q.Op.WithProofs() || r.q.Op.ofDeposits() || r.q.Op == OpVouch || r.q.Op == OpRosterWithRules ||
-			r.q.Op == OpRestrictAgain || r.q.Op == OpAppointments || r.q.Op == OpRosterWithSafeguards ||
-			r.q.Op == OpRosterWithShell
-		if a.conclusive() || needsAllUpgraded && directory.CodeOf(a.err) == directory.Newer {
+		if a.conclusive() {
 			return a, true
 		}
 		r.running--

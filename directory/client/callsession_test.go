@@ -365,22 +365,6 @@ func TestNobodyAnswers(t *testing.T) {
 	})
 }
 
-func TestOlderServersAreNotTakenForUnreachable(t *testing.T) {
-	play(t, 3, func(s *stage) {
-		unknown := marshal(t, Response{Failure: directory.Errorf("answer", directory.Newer, "not known")})
-		for _, a := range s.withSessions().servers {
-			a.does(func(_ *actor, s *script, c Call, _ Request) {
-				s.say(Answers{Answers: []Answer{{Number: c.Number, Response: unknown}}})
-			})
-		}
-		for _, op := range []Op{OpDeposits, OpChangeDeposits, OpRestrictAgain, OpRosterWithRules, OpAppointments} {
-			if err := s.client.ask(s.t.Context(), "test", op, "", nil); directory.CodeOf(err) != directory.Newer {
-				t.Errorf("operation %d: %v, want to hear of the upgrade", op, err)
-			}
-		}
-	})
-}
-
 // TestReportsToASlowDirectoryGoToOneServer: only the first is put to the others too. A server that dies is still left.
 func TestReportsToASlowDirectoryGoToOneServer(t *testing.T) {
 	play(t, 3, func(s *stage) {

@@ -16,11 +16,9 @@
 package client
 
 import (
-	"cmp"
 	"context"
 	"crypto/rand"
 	"log/slog"
-	"slices"
 	"sync"
 	"sync/atomic"
 
@@ -97,7 +95,7 @@ func (c *Client) ask(ctx context.Context, name string, op Op, body, out any) err
 // Register makes a citizen's or business's account and returns it as it now stands. A login that is taken is a
 // Conflict, an identity number that has an account already is Known; the same account again is neither.
 func (c *Client) Register(ctx context.Context, a directory.Account) (out directory.Account, err error) {
-	err = askWhole(ctx, c, "register account", opJoinWhole, a, &out)
+	err = c.ask(ctx, "register account", OpJoin, a, &out)
 	return out, err
 }
 
@@ -114,7 +112,7 @@ func (c *Client) SignIn(
 // AccountByID returns an account without its verifier; NotFound if there is none, or if it is of staff with no role in
 // the caller's office. One that has become part of another is disabled and names the other as Merged.
 func (c *Client) AccountByID(ctx context.Context, id directory.AccountID) (out directory.Account, err error) {
-	err = askWhole(ctx, c, "account", opPersonWhole, id, &out)
+	err = c.ask(ctx, "account", OpPerson, id, &out)
 	return out, err
 }
 
@@ -136,12 +134,7 @@ func (c *Client) ReportSought(ctx context.Context, all []directory.Sought) error
 
 // ReportFigures tells what this office has received and settled in the last months, in place of what was told before.
 func (c *Client) ReportFigures(ctx context.Context, months []directory.MonthFigures) error {
-	err := c.ask(ctx, "report figures", OpReportFigures, months, nil)
-	if plain := directory.WithoutChannels(months); err != nil && !slices.Equal(plain, months) {
-		// Servers that are not upgraded take the totals. The error stays, so that the whole is told again later.
-		err = cmp.Or(c.ask(ctx, "report figures", OpReportFigures, plain, nil), err)
-	}
-	return err
+	return c.ask(ctx, "report figures", OpReportFigures, months, nil)
 }
 
 // Figures returns what the offices beneath this one last told of some months, and what it told itself: see
@@ -150,10 +143,6 @@ func (c *Client) Figures(ctx context.Context, m Months) ([]directory.OfficeFigur
 	var out []directory.OfficeFigures
 	m.ByChannel = true
 	err := c.ask(ctx, "figures", OpFigures, m, &out)
-	if directory.CodeOf(err) == directory.NoLeader { // which servers that are not upgraded look like
-		m.ByChannel = false
-		err = c.ask(ctx, "figures", OpFigures, m, &out)
-	}
 	return out, err
 }
 

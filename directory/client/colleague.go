@@ -12,7 +12,7 @@ func (c *Client) AddColleague(ctx context.Context, by By, a directory.Account) (
 	return c.Change(ctx, by, &command.AddColleague{Account: a})
 }
 
-// OpAppointments is answered Newer until all servers understand [command.Appoint].
+// OpAppointments lists the proposals of signatories.
 const OpAppointments Op = 101 // nothing → []command.Appointment of the caller's office
 
 // Appointments returns this office's proposals of signatories.

@@ -89,19 +89,7 @@ type joining struct {
 // run has the server give what the machine needs, judges and keeps it, and then has the server make the machine the
 // office's.
 func (j joining) run(ctx context.Context, q EnrolRequest) (Welcome, error) {
-	s, err := j.dial(ctx, EnrolProtocolV3)
-	if lacksProtocol(err) {
-		s, err = j.dial(ctx, EnrolProtocol)
-	}
-	if lacksProtocol(err) {
-		// A server of an earlier version enrols first and gives then.
-		if s, err = j.dial(ctx, OldEnrolProtocol); err != nil {
-			return Welcome{}, err
-		}
-		defer s.Close()
-		g, err := j.ask(ctx, s, q, given{})
-		return g.Welcome, err
-	}
+	s, err := j.dial(ctx, EnrolProtocol)
 	if err != nil {
 		return Welcome{}, err
 	}
@@ -115,11 +103,6 @@ func (j joining) run(ctx context.Context, q EnrolRequest) (Welcome, error) {
 	}
 	last, err := j.ask(ctx, s, first.held, first)
 	return last.Welcome, err
-}
-
-func lacksProtocol(err error) bool {
-	r, ok := errors.AsType[*transport.Refused](err)
-	return ok && (r.Why == transport.NotAllowed || r.Why == transport.UnknownProtocol)
 }
 
 func (j joining) dial(ctx context.Context, proto string) (*transport.Stream, error) {

@@ -19,7 +19,7 @@ type Known struct {
 
 type knownKey struct{}
 
-// WithKnown returns a context whose requests show what the office knows. Servers below upgrade level 10 refuse them.
+// WithKnown returns a context whose requests show what the office knows.
 func WithKnown(ctx context.Context, k Known) context.Context {
 	return context.WithValue(ctx, knownKey{}, &k)
 }

@@ -16,8 +16,7 @@ const LostEditionProtocol = "lost-edition/1"
 // LostEditionTime bounds that exchange.
 const LostEditionTime = 5 * time.Minute
 
-// ShowLostEdition has a recovered directory revoke the keys that a whole edition from before shows as revoked. It
-// needs upgrade level 8.
+// ShowLostEdition has a recovered directory revoke the keys that a whole edition from before shows as revoked.
 func (c *Client) ShowLostEdition(ctx context.Context, whole []byte) error {
 	packed, err := edition.Pack(whole)
 	if err != nil {

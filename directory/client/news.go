@@ -2,12 +2,10 @@ package client
 
 import (
 	"context"
-	"errors"
 	"time"
 
 	"motcua/directory"
 	"motcua/replication"
-	"motcua/replication/transport"
 )
 
 // NewsProtocol pushes the ids of accounts that change. The node sends the place in the log up to which it has heard,
@@ -32,12 +30,6 @@ type AccountNews struct {
 
 // UntilHeartbeat is the time to a server's next heartbeat.
 func UntilHeartbeat() time.Duration { return untilWord(time.Now()) }
-
-// SendsNoNews tells the error of a server that is not upgraded.
-func SendsNoNews(err error) bool {
-	r, ok := errors.AsType[*transport.Refused](err)
-	return ok && r.Why == transport.UnknownProtocol
-}
 
 // FollowAccounts hears from one server which accounts change after a place in the log. It calls heard with each word,
 // and with the time that the word took there and back. What the client reads afterwards includes those changes. It

@@ -15,7 +15,7 @@ type serverOrder struct {
 }
 
 // anybodys are the questions that any server answers from its own tables.
-var anybodys = []Op{OpStaff, OpLookup, OpMine, OpProve, OpSelf, OpParams, OpSignIn, OpSee, OpOwnTracks}
+var anybodys = []Op{OpLookup, OpMine, OpProve, OpParams, OpSee, OpOwnTracks}
 
 // order returns the servers' names, the last good one first.
 func (o *serverOrder) order() []string {

@@ -13,7 +13,7 @@ type OwnTracks struct {
 }
 
 // OwnTracks returns a page of what this office has reported since a time, with applicants and checks: see
-// state.OwnTracks. It is for a node that has lost data. Servers before upgrade level 6 do not answer it: NoLeader.
+// state.OwnTracks. It is for a node that has lost data.
 func (c *Client) OwnTracks(ctx context.Context, q OwnTracks) (out directory.TrackPage, err error) {
 	err = c.ask(ctx, "own tracks", OpOwnTracks, q, &out)
 	return out, err

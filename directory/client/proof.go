@@ -7,51 +7,11 @@ import (
 	"motcua/directory/command"
 )
 
-// The operations of proofs. The first five are older operations whose accounts come with proofs and passkeys, which an
-// older node could not read. A server that lacks them answers Newer, and then no other is asked: no account has a
-// proof before all servers are upgraded.
-const (
-	opEnterWhole  Op = 160
-	opChangeWhole Op = 161
-	opResetWhole  Op = 162
-	opPersonWhole Op = 163
-	opJoinWhole   Op = 164
-
-	OpAllParams Op = 165 // typed name → []string, the parameters of each verifier that it may mean
-	OpFind      Op = 166 // typed name → []directory.Account of citizens and businesses, without verifiers
-	OpRecover   Op = 167 // command.Recover → directory.Account
-)
-
-var olderOps = map[Op]Op{
-	opEnterWhole: OpEnter, opChangeWhole: OpChangeAccount, opResetWhole: OpReset, opPersonWhole: OpPerson,
-	opJoinWhole: OpJoin,
-}
-
-// Older returns the operation that does the same without proofs, or op itself.
-func (op Op) Older() Op {
-	if older, ok := olderOps[op]; ok {
-		return older
-	}
-	return op
-}
-
-// WithProofs tells whether the asker reads proofs and passkeys.
-func (op Op) WithProofs() bool { return op >= opEnterWhole && op <= OpRecover }
-
-// askWhole asks for accounts with their proofs, or as before where the servers know none.
-func askWhole(ctx context.Context, c *Client, name string, op Op, body, out any) error {
-	err := c.ask(ctx, name, op, body, out)
-	if directory.CodeOf(err) == directory.Newer {
-		err = c.ask(ctx, name, op.Older(), body, out)
-	}
-	return err
-}
-
 // allParams returns the parameters of the verifiers that a name may mean, at least one.
 func allParams(ctx context.Context, c *Client, name string) (all []string, err error) {
 	if directory.Alias(name) != "" {
 		err = c.ask(ctx, "sign in", OpAllParams, name, &all)
-		if len(all) > 0 || err != nil && directory.CodeOf(err) != directory.Newer {
+		if len(all) > 0 || err != nil {
 			return all[:min(len(all), directory.MaxNamed)], err
 		}
 	}

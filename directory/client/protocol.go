@@ -1,6 +1,8 @@
 package client
 
 import (
+	"slices"
+
 	"motcua/crypto/digest"
 	"motcua/crypto/machinekey"
 	"motcua/crypto/signed"
@@ -15,30 +17,25 @@ const (
 	Protocol = "directory/1" // for enrolled nodes
 	// EnrolProtocol is for whoever holds a token: EnrolRequest → EnrolResponse, with which the machine can work; the
 	// edition.Held that it has kept → EnrolResponse, with an edition that knows it.
-	EnrolProtocol = "enrol/2"
-	// EnrolProtocolV3 is the same exchange. A machine that speaks it runs release 0.7 or later.
-	EnrolProtocolV3 = "enrol/3"
-	// OldEnrolProtocol is that of earlier versions, which have only the second answer.
-	OldEnrolProtocol = "enrol/1"
+	EnrolProtocol = "enrol/3"
 )
 
 // Op is what a node asks for. Append only.
 type Op uint8
 
+// Retired tells whether only programs before release 0.7 ask for an operation. Its number is never used again.
+func (op Op) Retired() bool {
+	return slices.Contains([]Op{1, 2, 3, 4, 10, 12, 20, 21, 22, 24, 25, 26, 126, 127}, op)
+}
+
 // The operations.
 const (
-	_          Op = 1  // retired; editions come by EditionProtocol
-	OpRegister Op = 2  // directory.Account → the same as it now stands
-	OpAccount  Op = 3  // was: login → directory.Account; not answered any more
-	OpStaff    Op = 4  // nothing → []directory.Account of the caller's office
 	OpReport   Op = 5  // []directory.Track → state.Reported
 	OpLookup   Op = 6  // code → directory.Track
 	OpMine     Op = 7  // directory.AccountID → []directory.Track
 	OpAnnounce Op = 8  // Place → nothing
 	OpProve    Op = 9  // Proof → bool
-	OpSelf     Op = 10 // directory.AccountID → directory.Account without its verifier
 	OpParams   Op = 11 // login → parameters of its verifier, a string
-	OpSignIn   Op = 12 // SignIn → directory.Account
 
 	// Keys: 16 to 19.
 	OpRotate Op = 16 // directory.SignedRotation → state.Enrolled
@@ -105,7 +102,7 @@ const (
 type Months struct {
 	From uint32 `cbor:"1,keyasint"`
 	To   uint32 `cbor:"2,keyasint"`
-	// ByChannel is set by a client that reads MonthFigures.OnPaper.
+	// ByChannel is always set: without it, a server of release 0.7 leaves MonthFigures.OnPaper out.
 	ByChannel bool `cbor:"3,keyasint,omitempty"`
 }
 

@@ -58,8 +58,7 @@ type Token struct {
 	Secret string `cbor:"4,keyasint"`
 }
 
-// Vouch returns the voucher for a session. The error is Denied if the claim proves nothing, and Newer until all
-// servers are upgraded.
+// Vouch returns the voucher for a session. The error is Denied if the claim proves nothing.
 func (c *Client) Vouch(ctx context.Context, claim Claim) (voucher string, err error) {
 	err = c.ask(ctx, "vouch", OpVouch, claim, &voucher)
 	return voucher, err

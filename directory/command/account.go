@@ -126,17 +126,6 @@ type AccountRules struct {
 	Index  uint32                  `cbor:"2,keyasint,omitempty"`
 }
 
-// Level is the upgrade level that the command needs.
-func (c *AccountRules) Level() uint32 {
-	if c.Policy == nil || c.Policy.Rules == nil {
-		return 2
-	}
-	if r := c.Policy.Rules; r.TwoPersons || r.OfflineDays != 0 || r.DeskVouchers {
-		return levelSafeguards
-	}
-	return levelSecurity
-}
-
 // MaxIndex bounds the accounts entered at once.
 const MaxIndex = 500
 

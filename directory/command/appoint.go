@@ -9,9 +9,6 @@ import (
 // KindAppoint is the kind of Appoint.
 const KindAppoint Kind = 101
 
-// LevelAppoint is from which level on offices appoint their signatories.
-const LevelAppoint = 9
-
 // The lines of an account's history about a role that is not given yet.
 const (
 	ActProposed directory.Act = "role_proposed"
@@ -32,9 +29,6 @@ type Appoint struct {
 
 // Kind returns KindAppoint.
 func (*Appoint) Kind() Kind { return KindAppoint }
-
-// Level is the upgrade level that the command needs.
-func (*Appoint) Level() uint32 { return LevelAppoint }
 
 // Validate checks the account's id, the grant and the reason.
 func (c *Appoint) Validate() error {

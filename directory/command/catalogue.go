@@ -1,10 +1,8 @@
 package command
 
 import (
-	"encoding/json"
 	"errors"
 	"fmt"
-	"slices"
 
 	"motcua/directory"
 )
@@ -59,53 +57,6 @@ type ReportFigures struct {
 	Months []directory.MonthFigures `cbor:"2,keyasint"`
 }
 
-// Level is 5, and 6 where dossiers on paper are counted apart.
-func (c *ReportFigures) Level() uint32 {
-	if slices.ContainsFunc(c.Months, func(m directory.MonthFigures) bool { return m.OnPaper > 0 }) {
-		return 6
-	}
-	return 5
-}
-
-// Level is that of what it brings: the record of a publication, and offices, levels and calendars with a past, came
-// with 2, hours of acknowledgement with 4, annexes with LevelAnnex, minutes of steps with levelMinutes.
-func (c *Publish) Level() uint32 {
-	if len(c.Draft) > 0 {
-		return LevelDrafts
-	}
-	if slices.ContainsFunc(c.Annexes, takesAllOnline) {
-		return levelAllOnline
-	}
-	if len(c.Edits) > 0 {
-		return LevelEdits
-	}
-	if c.hasStep(func(s directory.Step) bool { return s.Minutes > 0 }) {
-		return levelMinutes
-	}
-	if len(c.Annexes) > 0 {
-		return LevelAnnex
-	}
-	if c.hasStep(func(s directory.Step) bool { return s.Acknowledge > 0 }) {
-		return 4
-	}
-	past := slices.ContainsFunc(c.Offices, func(o directory.Office) bool {
-		return len(o.Parents)+len(o.Successors)+len(o.Acts) > 0
-	}) ||
-		slices.ContainsFunc(c.Levels, func(l directory.Level) bool { return len(l.Acts) > 0 }) ||
-		c.Calendar != nil && c.Calendar.Decision != ""
-	if past || c.Publication != nil {
-		return 2
-	}
-	return 1
-}
-
-// hasStep tells whether the route of any procedure has such a step.
-func (c *Publish) hasStep(such func(directory.Step) bool) bool {
-	return slices.ContainsFunc(c.Procedures, func(p directory.Procedure) bool {
-		return slices.ContainsFunc(p.Route, such)
-	})
-}
-
 // Kind returns KindWithdraw.
 func (*Withdraw) Kind() Kind { return KindWithdraw }
 
@@ -143,13 +94,4 @@ func (c *ReportFigures) Validate() error {
 		return err
 	}
 	return c.Office.Validate()
-}
-
-// levelAllOnline is from which level on listed procedures are filed online. Release 0.6 cannot open their dossiers.
-const levelAllOnline = 11
-
-// takesAllOnline tells whether an annex turns that on.
-func takesAllOnline(a directory.Annex) bool {
-	var inbox struct{ All bool }
-	return a.Name == "inbox" && json.Unmarshal(a.Body, &inbox) == nil && inbox.All
 }

@@ -55,28 +55,6 @@ func TestTheFormatsOfTheCatalogueStay(t *testing.T) {
 		if _, back, err := command.Decode(b); err != nil || back.Kind() != c.Kind() {
 			t.Errorf("%s is not read back: %v", name, err)
 		}
-		want := map[string]uint32{"report-figures": 5, "annex": 6, "report-sought": 6, "deposit": 6}[name]
-		if l := command.LevelOf(c); l != max(want, 2) {
-			t.Errorf("%s needs level %d: a server that does not know it would stop", name, l)
-		}
-	}
-	for name, c := range map[string]*command.Publish{
-		"a parent with a date": {Offices: []directory.Office{{Parents: []directory.Under{{}}}}},
-		"a successor":          {Offices: []directory.Office{{Successors: []directory.OfficeCode{"H32.1"}}}},
-		"an office's acts":     {Offices: []directory.Office{{Acts: []directory.OfficeAct{{}}}}},
-		"a level's acts":       {Levels: []directory.Level{{Acts: []directory.OfficeAct{{}}}}},
-		"a decided calendar":   {Calendar: &directory.Calendar{Decision: "QĐ 1"}},
-	} {
-		if command.LevelOf(c) != 2 {
-			t.Errorf("%s needs level %d: a server of the first version would stop at it", name, command.LevelOf(c))
-		}
-	}
-	hours := directory.Procedure{Route: []directory.Step{{Level: "district", Acknowledge: 4}}}
-	if l := command.LevelOf(&command.Publish{Procedures: []directory.Procedure{{}, hours}}); l != 4 {
-		t.Errorf("hours of acknowledgement need level %d: a server that does not know them would stop", l)
-	}
-	if l := command.LevelOf(&command.Publish{}); l != 1 {
-		t.Errorf("a publication without a record needs level %d", l)
 	}
 }
 
@@ -145,22 +123,6 @@ func TestWhatAnEditorSaysIsBounded(t *testing.T) {
 	for what, c := range bad {
 		if _, err := command.Body(c); directory.CodeOf(err) != directory.Invalid {
 			t.Errorf("%s: %v, want invalid", what, err)
-		}
-	}
-}
-
-func TestMinutesOfAStepWaitForAllServers(t *testing.T) {
-	publish := &command.Publish{Procedures: []directory.Procedure{{Route: []directory.Step{{Minutes: 30}}}}}
-	if got := command.LevelOf(publish); got != 9 {
-		t.Errorf("level = %d, want 9", got)
-	}
-}
-
-func TestTakingAllOnlineWaitsForTheUpgrade(t *testing.T) {
-	for body, want := range map[string]uint32{`{"all": true}`: 11, `{"all": false}`: 6, `{"centre": "H32.01"}`: 6} {
-		publish := &command.Publish{Annexes: []directory.Annex{{Name: "inbox", Body: []byte(body)}}}
-		if got := command.LevelOf(publish); got != want {
-			t.Errorf("level of %s = %d, want %d", body, got, want)
 		}
 	}
 }

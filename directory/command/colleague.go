@@ -18,9 +18,6 @@ type AddColleague struct {
 // Kind returns KindAddColleague.
 func (*AddColleague) Kind() Kind { return KindAddColleague }
 
-// Level is the upgrade level that the command needs.
-func (*AddColleague) Level() uint32 { return 6 }
-
 // Validate checks the account by itself.
 func (c *AddColleague) Validate() error {
 	if c.Account.Kind != directory.Staff || len(c.Account.Grants) == 0 {

@@ -7,9 +7,6 @@ import (
 	"motcua/directory/lazy"
 )
 
-// LevelContact is from which level on the telephone number and address of an office can be changed.
-const LevelContact = 6
-
 // dialled is one number as people write it: with its area code, or a hotline such as 1022 or 1900 1234.
 var dialled = lazy.Regexp(`^\(?((0|\+84)([ .()-]{0,2}[0-9]){9,10}|1([ .-]?[0-9]){3,9})$`)
 

@@ -14,8 +14,6 @@ const (
 	KindUndo       Kind = 166
 )
 
-const levelDeclare = 9
-
 // Declare counts a request about a person against an office's quota. The same request counts once a day.
 type Declare struct {
 	Office directory.OfficeCode `cbor:"1,keyasint"` // the server puts that of the connection
@@ -44,15 +42,6 @@ func (*NoticeSent) Kind() Kind { return KindNoticeSent }
 
 // Kind returns KindUndo.
 func (*Undo) Kind() Kind { return KindUndo }
-
-// Level is the upgrade level that the command needs.
-func (*Declare) Level() uint32 { return levelDeclare }
-
-// Level is the upgrade level that the command needs.
-func (*NoticeSent) Level() uint32 { return levelDeclare }
-
-// Level is the upgrade level that the command needs.
-func (*Undo) Level() uint32 { return levelDeclare }
 
 // Validate checks that the person is named as the ground demands.
 func (c *Declare) Validate() error {

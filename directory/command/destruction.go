@@ -14,9 +14,6 @@ const (
 	KindUnpoint         Kind = 241
 )
 
-// LevelDestruction is from which level on dossiers are forgotten.
-const LevelDestruction = 7
-
 // FileDestruction files a certificate of destruction for all nodes to read, and removes the tracks of its dossiers.
 type FileDestruction struct {
 	From        directory.OfficeCode `cbor:"1,keyasint"`
@@ -34,12 +31,6 @@ func (*FileDestruction) Kind() Kind { return KindFileDestruction }
 
 // Kind returns KindUnpoint.
 func (*Unpoint) Kind() Kind { return KindUnpoint }
-
-// Level is the upgrade level that the command needs.
-func (*FileDestruction) Level() uint32 { return LevelDestruction }
-
-// Level is the upgrade level that the command needs.
-func (*Unpoint) Level() uint32 { return LevelDestruction }
 
 // Validate checks the form of the certificate, and that it is the sender's. Nodes check its signature.
 func (c *FileDestruction) Validate() error {

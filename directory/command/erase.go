@@ -9,9 +9,6 @@ import (
 // KindEraseAccount is the kind of EraseAccount.
 const KindEraseAccount Kind = 51
 
-// LevelErase is from which level on accounts are erased.
-const LevelErase = 7
-
 // EraseAccount closes the account of a citizen or business for good, and deletes its particulars, logins and history.
 // Its owner asks for it, or a desk officer who has seen the owner's card.
 type EraseAccount struct {
@@ -21,9 +18,6 @@ type EraseAccount struct {
 
 // Kind returns KindEraseAccount.
 func (*EraseAccount) Kind() Kind { return KindEraseAccount }
-
-// Level is the upgrade level that the command needs.
-func (*EraseAccount) Level() uint32 { return LevelErase }
 
 // Validate checks how the account and the asker are named.
 func (c *EraseAccount) Validate() error {

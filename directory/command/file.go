@@ -9,9 +9,6 @@ import (
 // KindStoreFile is the kind of [StoreFile].
 const KindStoreFile Kind = 234
 
-// LevelFiles is from which level on the catalogue has files.
-const LevelFiles = 8
-
 // The bounds of the catalogue's files, in bytes.
 const (
 	MaxFile   = 4 << 20
@@ -30,9 +27,6 @@ type StoreFile struct {
 
 // Kind returns KindStoreFile.
 func (*StoreFile) Kind() Kind { return KindStoreFile }
-
-// Level returns LevelFiles.
-func (*StoreFile) Level() uint32 { return LevelFiles }
 
 // Last tells whether the piece ends its file.
 func (c *StoreFile) Last() bool { return c.rest() <= FilePiece }

@@ -75,9 +75,6 @@ type RevokeAgain struct {
 // Kind returns KindRevokeAgain.
 func (*RevokeAgain) Kind() Kind { return KindRevokeAgain }
 
-// Level is the upgrade level that the command needs.
-func (*RevokeAgain) Level() uint32 { return LevelRestrict }
-
 // Validate checks the time, the reason and the office.
 func (c *RevokeAgain) Validate() error {
 	if c.At <= 0 {

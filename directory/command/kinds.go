@@ -34,13 +34,12 @@ type Publish struct {
 	Calendar   *directory.Calendar   `cbor:"4,keyasint,omitempty"`
 	Procedures []directory.Procedure `cbor:"5,keyasint,omitempty"`
 	// Publication has it recorded; nil: it is not.
-	Publication *Part `cbor:"6,keyasint,omitempty"`
-	// Annexes need LevelAnnex.
-	Annexes []directory.Annex `cbor:"7,keyasint,omitempty"`
-	// Edits limit some of the annexes to their edited lines. They need LevelEdits.
+	Publication *Part             `cbor:"6,keyasint,omitempty"`
+	Annexes     []directory.Annex `cbor:"7,keyasint,omitempty"`
+	// Edits limit some of the annexes to their edited lines.
 	Edits []directory.AnnexEdit `cbor:"575,keyasint,omitempty"`
 	// Draft is a piece of what the author of a proposal has seen and decided. It waits with the proposal for the second
-	// person, and is never published. It needs LevelDrafts.
+	// person, and is never published.
 	Draft []byte `cbor:"576,keyasint,omitempty"`
 }
 
@@ -325,14 +324,6 @@ func (c *IssueToken) Validate() error {
 		return errors.New("token: no hash or no expiry")
 	}
 	return c.Office.Validate()
-}
-
-// Level is 6 for a token that may replace a machine that runs.
-func (c *IssueToken) Level() uint32 {
-	if c.Replace {
-		return 6
-	}
-	return 1
 }
 
 // Validate checks keys and addresses.

@@ -41,15 +41,6 @@ func (*ChangeMandate) Kind() Kind { return KindChangeMandate }
 // Kind returns KindPoint.
 func (*Point) Kind() Kind { return KindPoint }
 
-// Level is the upgrade level that the command needs.
-func (*GiveMandate) Level() uint32 { return 6 }
-
-// Level is the upgrade level that the command needs.
-func (*ChangeMandate) Level() uint32 { return 6 }
-
-// Level is the upgrade level that the command needs.
-func (*Point) Level() uint32 { return 6 }
-
 // Validate checks the mandate by itself.
 func (c *GiveMandate) Validate() error {
 	if c.Mandate.Ended != (directory.Deed{}) {

@@ -9,9 +9,6 @@ import (
 // KindChangeDeposits is the kind of [ChangeDeposits].
 const KindChangeDeposits Kind = 233
 
-// LevelOfficeDeposits is from which level on offices leave deposits.
-const LevelOfficeDeposits = 8
-
 // ChangeDeposits changes the deposits of an office: see [directory.Deposit].
 type ChangeDeposits struct {
 	Office directory.OfficeCode    `cbor:"1,keyasint"`
@@ -20,9 +17,6 @@ type ChangeDeposits struct {
 
 // Kind returns KindChangeDeposits.
 func (*ChangeDeposits) Kind() Kind { return KindChangeDeposits }
-
-// Level returns LevelOfficeDeposits.
-func (*ChangeDeposits) Level() uint32 { return LevelOfficeDeposits }
 
 // Validate checks office, number and sizes.
 func (c *ChangeDeposits) Validate() error {

@@ -15,9 +15,6 @@ const (
 	KindIndexContacts Kind = 163
 )
 
-// LevelProofs is from which level on accounts have proofs and passkeys, and are found by telephone and e-mail.
-const LevelProofs = 6
-
 // ProveIdentity gives an account a proved number and name. Every other account loses that number. A desk officer asks
 // for it who has seen the card, or the owner whom the national identity has signed in at the office.
 type ProveIdentity struct {
@@ -54,7 +51,7 @@ type Recover struct {
 	Verifier string `cbor:"5,keyasint"`
 }
 
-// IndexContacts enters the next [MaxIndex] accounts of before [LevelProofs] by telephone number and e-mail address.
+// IndexContacts enters the next [MaxIndex] accounts of release 0.1 by telephone number and e-mail address.
 type IndexContacts struct{}
 
 // Kind returns KindProveIdentity.
@@ -68,9 +65,6 @@ func (*Recover) Kind() Kind { return KindRecover }
 
 // Kind returns KindIndexContacts.
 func (*IndexContacts) Kind() Kind { return KindIndexContacts }
-
-// OfProofs tells the kinds that need LevelProofs.
-func (k Kind) OfProofs() bool { return k/10 == KindProveIdentity/10 }
 
 // Asker returns who asks.
 func (c *ProveIdentity) Asker() *By { return &c.By }

@@ -15,9 +15,6 @@ const (
 	KindFollowReform Kind = 214
 )
 
-// LevelReform is from which level on a reform is one plan.
-const LevelReform = 6
-
 // maxPlans bounds the days of one workbook.
 const maxPlans = 12
 
@@ -40,12 +37,6 @@ func (*Reform) Kind() Kind { return KindReform }
 
 // Kind returns KindFollowReform.
 func (*FollowReform) Kind() Kind { return KindFollowReform }
-
-// Level is LevelReform.
-func (*Reform) Level() uint32 { return LevelReform }
-
-// Level is LevelReform.
-func (*FollowReform) Level() uint32 { return LevelReform }
 
 // Validate has nothing to check.
 func (*FollowReform) Validate() error { return nil }

@@ -3,16 +3,12 @@ package command
 import (
 	"errors"
 	"fmt"
-	"slices"
 
 	"motcua/directory"
 )
 
 // KindRestrictAgain is the kind of RestrictAgain.
 const KindRestrictAgain Kind = 52
-
-// LevelRestrict is from which level on offices file again what a recovery has lost.
-const LevelRestrict = 8
 
 // MaxRestrictions bounds the accounts of one [RestrictAgain].
 const MaxRestrictions = 100
@@ -60,14 +56,6 @@ func RestrictionOf(a directory.Account) Restriction {
 
 // Kind returns KindRestrictAgain.
 func (*RestrictAgain) Kind() Kind { return KindRestrictAgain }
-
-// Level is the upgrade level that the command needs.
-func (c *RestrictAgain) Level() uint32 {
-	if slices.ContainsFunc(c.Accounts, func(r Restriction) bool { return r.Params != "" }) {
-		return levelSecurity
-	}
-	return LevelRestrict
-}
 
 // Validate checks the sender, the ids and the sizes.
 func (c *RestrictAgain) Validate() error {

@@ -8,10 +8,6 @@ import (
 	"motcua/directory"
 )
 
-// LevelRevise is from which level on all that was decided on offices and levels can be cancelled, postponed and
-// corrected. Below it only an office's last name, last parent and closing can be cancelled.
-const LevelRevise = 6
-
 // kinds returns the kinds of the decision's changes, each once.
 func (c *ChangeOffices) kinds() (out []directory.ActKind) {
 	if c.All != "" {
@@ -37,18 +33,6 @@ func (c *ChangeOffices) Revision() directory.ActKind {
 	return ""
 }
 
-// Level is LevelRevise for every revision but the cancelling of named offices.
-func (c *ChangeOffices) Level() uint32 {
-	if slices.ContainsFunc(c.Offices, OfficeChange.setsContact) {
-		return LevelContact
-	}
-	ofLevel := slices.ContainsFunc(c.Levels, func(l LevelChange) bool { return l.Kind.Revises() })
-	if k := c.Revision(); c.All != "" || ofLevel || k != "" && k != directory.ActCancel {
-		return LevelRevise
-	}
-	return 2
-}
-
 func (c *ChangeOffices) validateRevision() error {
 	kinds := c.kinds()
 	postpones := slices.Contains(kinds, directory.ActPostpone)
@@ -63,4 +47,12 @@ func (c *ChangeOffices) validateRevision() error {
 		return fmt.Errorf("offices: day to which it is postponed: %w", c.To.Validate())
 	}
 	return nil
+}
+
+// NeedsRevising tells whether a change is more than the cancelling of named offices, which was all below LevelRevise.
+func (c *ChangeOffices) NeedsRevising() bool {
+	ofLevel := slices.ContainsFunc(c.Levels, func(l LevelChange) bool { return l.Kind.Revises() })
+	kind := c.Revision()
+	return slices.ContainsFunc(c.Offices, OfficeChange.setsContact) || c.All != "" || ofLevel ||
+		kind != "" && kind != directory.ActCancel
 }

@@ -14,9 +14,6 @@ type EndSessions struct {
 // Kind returns KindEndSessions.
 func (*EndSessions) Kind() Kind { return KindEndSessions }
 
-// Level is the upgrade level that the command needs.
-func (*EndSessions) Level() uint32 { return 6 }
-
 // Validate checks how the account and the asker are named.
 func (c *EndSessions) Validate() error { return target(c.ID, c.By) }
 

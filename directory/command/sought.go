@@ -14,9 +14,6 @@ type ReportSought struct {
 // Kind returns KindReportSought.
 func (*ReportSought) Kind() Kind { return KindReportSought }
 
-// Level is that of annexes, with which it came.
-func (*ReportSought) Level() uint32 { return LevelAnnex }
-
 // Validate checks office and words.
 func (c *ReportSought) Validate() error {
 	if err := directory.ValidSought(c.Sought); err != nil {

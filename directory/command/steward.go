@@ -3,7 +3,6 @@ package command
 import (
 	"errors"
 	"fmt"
-	"slices"
 
 	"motcua/crypto/digest"
 	"motcua/directory"
@@ -18,12 +17,6 @@ const (
 	KindAdmitMachine  Kind = 194
 	KindRevokeMachine Kind = 195
 )
-
-// LevelStewards is from which level on accounts have roles of the province.
-const LevelStewards = 6
-
-// LevelTwoOperators is from which level on operators propose, and a token tells whether one has issued it alone.
-const LevelTwoOperators = 10
 
 // Credential is how a steward has come: signed in at an office, or from a machine. It is zero on a server itself.
 type Credential struct {
@@ -161,19 +154,6 @@ func (c *RevokeMachine) Validate() error {
 		return errors.New("machine: no key")
 	}
 	return nil
-}
-
-// ofStewards tells whether a command needs LevelStewards.
-func ofStewards(c Command) bool {
-	switch c := c.(type) {
-	case *PutAccount:
-		return c.Account.IsSteward()
-	case *MakeAccount:
-		return c.Account.IsSteward()
-	case *ChangeGrants:
-		return slices.ContainsFunc(slices.Concat(c.Add, c.Remove), directory.Grant.OfProvince)
-	}
-	return c.Kind()/10 == KindPropose/10 && c.Kind() != KindRecordTyped
 }
 
 // Kind returns KindPropose.

@@ -10,7 +10,7 @@ import (
 	"motcua/directory/command"
 )
 
-func TestStewardCommandsKeepTheirFormAndWaitForTheUpgrade(t *testing.T) {
+func TestStewardCommandsKeepTheirForm(t *testing.T) {
 	key := digest.Digest{7}
 	who := command.Credential{Machine: key}
 	inner, err := command.Wrap(&command.Revoke{Office: "H32.01", Key: key, Reason: "lost"})
@@ -30,8 +30,8 @@ func TestStewardCommandsKeepTheirFormAndWaitForTheUpgrade(t *testing.T) {
 		&command.ChangeGrants{ID: "a1", Add: []directory.Grant{{Office: "H32.01", Role: directory.Editor}}},
 	} {
 		b, err := command.Encode(command.RequestID{1}, 1_795_000_000_000, c)
-		if err != nil || command.LevelOf(c) != command.LevelStewards {
-			t.Fatalf("%s: level %d, %v", c.Kind(), command.LevelOf(c), err)
+		if err != nil {
+			t.Fatalf("%s: %v", c.Kind(), err)
 		}
 		golden.Check(t, fmt.Sprintf("steward-%d", c.Kind()), b)
 	}

@@ -10,9 +10,6 @@ import (
 // KindRecordTyped is the kind of [RecordTyped].
 const KindRecordTyped Kind = 196
 
-// LevelTyped is from which level on the journal has what is typed on servers.
-const LevelTyped = 7
-
 // The bounds of a [RecordTyped].
 const (
 	MaxTyped     = 100
@@ -27,9 +24,6 @@ type RecordTyped struct {
 
 // Kind returns KindRecordTyped.
 func (*RecordTyped) Kind() Kind { return KindRecordTyped }
-
-// Level returns LevelTyped.
-func (*RecordTyped) Level() uint32 { return LevelTyped }
 
 // Validate checks that each line names a time, a server and a command, and no steward.
 func (c *RecordTyped) Validate() error {

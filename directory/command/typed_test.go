@@ -8,14 +8,14 @@ import (
 	"motcua/directory/command"
 )
 
-func TestTypedCommandsKeepTheirFormAndWaitForTheUpgrade(t *testing.T) {
+func TestTypedCommandsKeepTheirForm(t *testing.T) {
 	c := &command.RecordTyped{Lines: []directory.Operation{{
 		By: directory.Signoff{Name: "root", At: 1, Machine: "dir-1"}, Kind: uint16(command.KindRecordTyped),
 		About: "H32.01", Command: "issue token", Login: "hoa", Unsure: true,
 	}}}
 	b, err := command.Body(c)
-	if err != nil || command.LevelOf(c) != 7 {
-		t.Fatalf("level %d, %v", command.LevelOf(c), err)
+	if err != nil {
+		t.Fatal(err)
 	}
 	golden.Check(t, "record-typed", b)
 	if c.Lines[0].By.Account = "a"; c.Validate() == nil {

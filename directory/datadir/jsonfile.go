@@ -1,9 +1,8 @@
 package datadir
 
 import (
-	"bytes"
-	"cmp"
 	"encoding/json"
+	jsonv2 "encoding/json/v2"
 	"errors"
 	"fmt"
 	"io"
@@ -65,20 +64,8 @@ func readBounded(path string) ([]byte, error) {
 	return b, err
 }
 
-func (f JSONFile) decode(b []byte, v any) (err error) {
-	b = bytes.TrimPrefix(b, []byte("\ufeff")) // Notepad writes a byte order mark
-	if f.Strict {
-		d := json.NewDecoder(bytes.NewReader(b))
-		d.DisallowUnknownFields()
-		err = cmp.Or(input.CheckJSON(b, 1), d.Decode(v))
-	} else {
-		err = input.UnmarshalJSON(b, v)
-	}
-	if syntax, ok := errors.AsType[*json.SyntaxError](err); ok {
-		before := b[:max(0, syntax.Offset-1)]
-		return fmt.Errorf("line %d: %w", 1+bytes.Count(before, []byte("\n")), err)
-	}
-	return err
+func (f JSONFile) decode(b []byte, v any) error {
+	return input.JSON(input.Decode(b), v, jsonv2.RejectUnknownMembers(f.Strict))
 }
 
 // Save replaces the file with v, durably, and whole or not at all. Only the owner may read it.

@@ -27,9 +27,9 @@ func TestLoad(t *testing.T) {
 		{"a mistyped key", `{"nmae": "Hòa"}`, true, `unknown field "nmae"`},
 		{"another encoding", "{\n\"name\": \"H\xf2a\"}", false, "line 2, column 11"},
 		{"another encoding, strict", "{\n\"name\": \"H\xf2a\"}", true, "save the file as UTF-8"},
-		{"a missing colon", "{\n\n\"name\" \"Hòa\"\n}", false, "line 3: invalid character"},
-		{"a missing colon, strict", "{\n\n\"name\" \"Hòa\"\n}", true, "line 3: invalid character"},
-		{"empty", "", false, "unexpected end"},
+		{"a missing colon", "{\n\n\"name\" \"Hòa\"\n}", false, "line 3, column 8: invalid character"},
+		{"a missing colon, strict", "{\n\n\"name\" \"Hòa\"\n}", true, "line 3, column 8: invalid character"},
+		{"empty", "", false, "unexpected EOF"},
 		{"too large", `{"name": "Hòa"}` + strings.Repeat(" ", maxJSON), false, "larger than 16 MiB"},
 	} {
 		f := JSONFile{Path: filepath.Join(t.TempDir(), "s.json"), Remedy: "write it again", Strict: c.strict}

@@ -9,17 +9,11 @@ import (
 )
 
 // Protocol is that by which a server of the directory asks a node: the node sends a Pulse, a Guarded, and whether
-// its backup fails. Older nodes send only the first one or two, and older servers read only those.
+// its backup fails.
 const Protocol = "health/1"
 
-// FormsProtocol carries nothing. A node takes its streams if it reads forms with groups, tables and a first day.
-const FormsProtocol = "forms/2"
-
-// FilesProtocol asks for a file of the catalogue, or a retired version, by its digest. Nodes of release 0.5 refuse it.
+// FilesProtocol asks for a file of the catalogue, or a retired version, by its digest.
 const FilesProtocol = "catalogue-file/1"
-
-// CasesProtocol carries nothing. A node takes its streams if it reads those forms, and dossiers with a case.
-const CasesProtocol = "cases/1"
 
 // MaxPulse bounds a Pulse, in bytes.
 const MaxPulse = 2 << 10
@@ -84,17 +78,11 @@ type Sighting struct {
 	Seen    time.Time `json:"last_seen,omitzero"` // zero: not by this server
 	Version string    `json:"version"`
 	Edition uint64    `json:"edition"`
-	// Pulse is nil for a node that has never told one, as those of release 0.1 do not.
+	// Pulse is nil for a node that has never told one.
 	Pulse *Pulse    `json:"pulse"`
 	Told  time.Time `json:"told,omitzero"`
 	// Ahead is how far its clock was at least ahead of this server's; negative where it was behind.
 	Ahead float64 `json:"clock_ahead_seconds"`
-	// NestedForms is true once it has taken a stream of [FormsProtocol]. Nodes of release 0.2 refuse it.
-	NestedForms bool `json:"nested_forms"`
-	// Cases is true once it has taken a stream of [CasesProtocol]. Nodes of release 0.4 refuse it.
-	Cases bool `json:"cases,omitempty"`
-	// Retires is true once it has taken a stream of [FilesProtocol]: it then fetches versions that have retired.
-	Retires bool `json:"retires,omitempty"`
 	// Backup is nil for a node that has never told it.
 	Backup *Guarded `json:"backup,omitempty"`
 	// BackupFails tells that its last attempt at its backup target has failed.

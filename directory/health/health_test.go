@@ -56,6 +56,7 @@ func broken(trouble string) Province {
 		"UpdateFailed":       func() { x.UpdateFails = true },
 		"KeyOld":             func() { o.KeySince = now.AddDate(-4, 0, 0) },
 		"OtherVersion":       func() { o.Version, o.Pulse, o.Told = "1", nil, time.Time{} },
+		"TooOld":             func() { o.Version = "motcua v0.6.0" },
 		"DataDamaged":        func() { x.Damaged = 1 },
 		"DiskFull":           func() { x.DiskFree = new(uint64) },
 		"DiskLow":            func() { x.DiskFree = new(uint64(1 << 30)) },

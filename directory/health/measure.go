@@ -115,6 +115,8 @@ var Measures = []Measure{
 		func(_ Province, o *Office) float64 { return onlyIf(o.Up, one(o.FailingTarget() != "")) }},
 	{"office_unusual_requests", "Kinds of requests on its word that are over half their quota, or were undone.",
 		func(_ Province, o *Office) float64 { return float64(len(o.Unusual)) }},
+	{"office_too_old", "1 where it runs a release that the directory no longer serves.",
+		func(_ Province, o *Office) float64 { return onlyIf(o.Version != "", one(IsTooOld(o.Version))) }},
 }
 
 type number interface {

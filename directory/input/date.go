@@ -1,6 +1,7 @@
 package input
 
 import (
+	"math"
 	"regexp"
 	"strings"
 	"time"
@@ -64,4 +65,9 @@ func PartialDate(s string) (date string, ok bool) {
 		}
 	}
 	return Year(s)
+}
+
+// SpreadsheetTime is the moment that a spreadsheet means by a number of days: it counts from 30/12/1899.
+func SpreadsheetTime(days float64, in *time.Location) time.Time {
+	return time.Date(1899, 12, 30, 0, 0, int(math.Round(days*24*60*60)), 0, in)
 }

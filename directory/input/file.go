@@ -2,59 +2,68 @@ package input
 
 import (
 	"bytes"
-	"encoding/json"
+	jsonv1 "encoding/json"
+	"encoding/json/jsontext"
+	"encoding/json/v2"
+	"errors"
 	"fmt"
-	"strings"
 	"unicode/utf8"
+
+	"golang.org/x/text/encoding/unicode"
+	"golang.org/x/text/transform"
 )
 
-// CheckJSON names the first place of a text in JSON that package json would turn into U+FFFD without a word: a byte
-// that is no UTF-8, or the escape of half a character. The text begins in the given line of its file.
-func CheckJSON(b []byte, line int) error {
-	at := func(i int) string {
-		start := bytes.LastIndexByte(b[:i], '\n') + 1
-		return fmt.Sprintf("line %d, column %d", line+bytes.Count(b[:i], []byte("\n")), 1+utf8.RuneCount(b[start:i]))
-	}
-	for i := 0; i < len(b); {
-		r, size := utf8.DecodeRune(b[i:])
-		if r == utf8.RuneError && size == 1 {
-			return fmt.Errorf("%s: the byte 0x%02X is not UTF-8; type the letter again, and save the file as UTF-8",
-				at(i), b[i])
-		}
-		if r == '\\' {
-			n, half := escapeAt(b[i:])
-			if half {
-				return fmt.Errorf("%s: %s is half a character; type the letter again", at(i), b[i:i+n])
-			}
-			size = n
-		}
-		i += size
-	}
-	return nil
+// ByteOrderMark begins a file that a spreadsheet is to read as UTF-8.
+const ByteOrderMark = "\ufeff"
+
+// Decode turns the bytes of a file into UTF-8 as its byte order mark says, and drops the mark. A file without one
+// stays as it is, valid or not.
+func Decode(b []byte) []byte {
+	text, _, _ := transform.Bytes(unicode.BOMOverride(transform.Nop), b) // these decoders replace, and never fail
+	return text
 }
 
-// UnmarshalJSON is json.Unmarshal for a file that a person may have edited. It leaves v alone if [CheckJSON] fails.
-func UnmarshalJSON(b []byte, v any) error {
-	if err := CheckJSON(b, 1); err != nil {
+// JSON decodes a text that comes from outside. It refuses what [CheckJSON] does.
+func JSON(b []byte, v any, more ...json.Options) error {
+	if err := CheckJSON(b, 1, more...); err != nil {
 		return err
 	}
-	return json.Unmarshal(b, v)
+	once := jsontext.AllowDuplicateNames(false) // names match in any letter case
+	return json.Unmarshal(b, v, jsonv1.DefaultOptionsV1(), once, json.JoinOptions(more...))
 }
 
-// escapeAt measures the escape with which a text begins, as far as that matters here.
-func escapeAt(b []byte) (size int, half bool) {
-	const length = len(`\ud800`)
-	surrogate := func(b []byte, thirdDigits string) bool {
-		return len(b) >= length && b[0] == '\\' && b[1] == 'u' && b[2]|' ' == 'd' &&
-			strings.IndexByte(thirdDigits, b[3]|' ') >= 0
+// CheckJSON names the first fault of a text that begins in a line of its file: of syntax, a member that is given
+// twice, a byte that is no UTF-8, or the escape of half a character.
+func CheckJSON(b []byte, line int, more ...json.Options) error {
+	err := json.Unmarshal(b, new(jsontext.Value), more...)
+	fault, ok := errors.AsType[*jsontext.SyntacticError](err)
+	if !ok {
+		return err
 	}
-	switch {
-	case surrogate(b, "89ab") && surrogate(b[length:], "cdef"):
-		return 2 * length, false
-	case surrogate(b, "89abcdef"):
-		return length, true
-	case bytes.HasPrefix(b, []byte(`\\`)):
-		return 2, false
+
+	at, why := int(fault.ByteOffset), fault.Err
+	switch r, size := utf8.DecodeRune(b[at:]); {
+	case errors.Is(why, jsontext.ErrDuplicateName):
+		why = fmt.Errorf("the member %.80q is given twice", fault.JSONPointer.LastToken())
+	case r == utf8.RuneError && size == 1:
+		why = fmt.Errorf("the byte 0x%02X is not UTF-8; type the letter again, and save the file as UTF-8", b[at])
+	case (r == ']' || r == '}') && bytes.HasSuffix(bytes.TrimSpace(b[:at]), []byte(",")):
+		at = bytes.LastIndexByte(b[:at], ',')
+		why = errors.New("there is a comma too many, before the end of a list or object")
 	}
-	return 1, false
+
+	before := b[:at]
+	column := 1 + utf8.RuneCount(before[bytes.LastIndexByte(before, '\n')+1:])
+	return &JSONFault{line + bytes.Count(before, []byte("\n")), column, string(fault.JSONPointer), why}
+}
+
+// A JSONFault is the first fault of a text, with its place.
+type JSONFault struct {
+	Line, Column int
+	Pointer      string // of RFC 6901
+	Why          error
+}
+
+func (f *JSONFault) Error() string {
+	return fmt.Sprintf("line %d, column %d: %v", f.Line, f.Column, f.Why)
 }

@@ -100,15 +100,28 @@ func TestPartialDate(t *testing.T) {
 	}
 }
 
-func TestWhatJSONWouldReplaceIsNamed(t *testing.T) {
+func TestAFaultOfJSONIsNamedWithItsPlace(t *testing.T) {
 	for text, want := range map[string]string{
 		`{"a": "Đào \ud83d\uDE00 \\ud800 \u00e9"}`: "<nil>",
 		"{\n\"Đào\": \"L\xea\"}":                   "line 2, column 10: the byte 0xEA",
-		`"\uD83Dx"`:                                `\uD83D is half a character`,
-		`"\\\ude00"`:                               `\ude00 is half a character`,
+		`{"a": "\uD83Dx"}`:                         "surrogate",
+		"{\"fee\": 1,\n \"fee\": 2}":               `line 2, column 2: the member "fee" is given twice`,
+		`{"fee": 1, "Fee": 2}`:                     "duplicate",
+		`{"fee": 1,}`:                              "a comma too many",
 	} {
-		if err := UnmarshalJSON([]byte(text), new(any)); !strings.Contains(fmt.Sprint(err), want) {
+		var got struct{ Fee int }
+		if err := JSON([]byte(text), &got); !strings.Contains(fmt.Sprint(err), want) {
 			t.Errorf("%q: %v, want %q", text, err, want)
+		}
+	}
+}
+
+func TestOnlyAByteOrderMarkChangesTheBytes(t *testing.T) {
+	for file, want := range map[string]string{
+		"\xef\xbb\xbfLê": "Lê", "\xff\xfeL\x00\xea\x00": "Lê", "\xfe\xff\x00L\x00\xea": "Lê", "L\xea": "L\xea",
+	} {
+		if got := string(Decode([]byte(file))); got != want {
+			t.Errorf("%q becomes %q, want %q", file, got, want)
 		}
 	}
 }

@@ -17,7 +17,7 @@ type Stage string
 // The stages.
 const (
 	Unenrolled Stage = "no_node"
-	Behind     Stage = "behind"  // before the day: its node lacks the newest edition, or is of release 0.1
+	Behind     Stage = "behind"  // before the day: its node lacks the newest edition, or has not said
 	Ready      Stage = "ready"   // before the day
 	Unheard    Stage = "unheard" // its node has told nothing since the day
 	Handing    Stage = "handing"

@@ -148,8 +148,8 @@ func nextSteps(have []edition.Step, step edition.Step) []edition.Step {
 
 	all := append(slices.Clip(have), step)
 	size := 0
-	for i := len(all) - 1; i >= 0; i-- {
-		b, fits, err := all[i].Encode()
+	for i, a := range slices.Backward(all) {
+		b, fits, err := a.Encode()
 		size += len(b)
 		if err != nil || !fits || size > maxStepsBytes || len(all)-i > maxSteps {
 			return all[i+1:]

@@ -3,7 +3,6 @@ package server
 import (
 	"cmp"
 	"log/slog"
-	"slices"
 
 	"motcua/directory"
 	"motcua/directory/client"
@@ -23,8 +22,8 @@ type accountService struct {
 // the password, or names an id or a number, slowly and without getting the verifier. What was asked for is logged.
 func (s *accountService) readAccount(t state.Reader, c caller) (any, error) {
 	pace := signing
-	switch c.q.Op.Older() {
-	case client.OpSelf, client.OpPerson, client.OpHistory:
+	switch c.q.Op {
+	case client.OpPerson, client.OpHistory:
 		pace = reading
 	case client.OpFind:
 		pace = finding
@@ -34,7 +33,7 @@ func (s *accountService) readAccount(t state.Reader, c caller) (any, error) {
 		return nil, directory.Errorf("account", directory.Exhausted,
 			"%s asks for accounts too often: wait a moment", c.office)
 	}
-	switch c.q.Op.Older() {
+	switch c.q.Op {
 	case client.OpAllParams:
 		return withBody(c, func(name string) (any, error) { return allParams(t, name) })
 	case client.OpFind:
@@ -44,35 +43,14 @@ func (s *accountService) readAccount(t state.Reader, c caller) (any, error) {
 		})
 	case client.OpParams:
 		return withBody(c, func(login string) (any, error) { return params(t, login) })
-	case client.OpSignIn:
-		return withBody(c, func(q client.SignIn) (any, error) {
-			a, err := s.signIn(t, c, client.Entry{SignIn: q})
-			return older(a), err
-		})
 	case client.OpEnter:
 		return withBody(c, func(q client.Entry) (any, error) { return s.signIn(t, c, q) })
 	case client.OpHistory:
 		return withBody(c, func(by command.By) (any, error) { return s.history(t, c, by) })
 	default:
 		return find(c, "account", "there is no such account", func(id directory.AccountID) (directory.Account, bool, error) {
-			a, ok, err := s.person(t, c, id)
-			if c.q.Op == client.OpSelf {
-				a = older(a)
-			}
-			return a, ok, err
+			return s.person(t, c, id)
 		})
-	}
-}
-
-// older is an account as a node can read it that knows neither factors nor limited grants: without them, so that it
-// lets nobody do more than they may.
-func older(a directory.Account) directory.Account {
-	limited := func(g directory.Grant) bool { return len(g.Fields)+len(g.Steps) > 0 }
-	return directory.Account{
-		ID: a.ID, Login: a.Login, Kind: a.Kind, Name: a.Name, Identity: a.Identity, Phone: a.Phone, Email: a.Email,
-		Address:  a.Address,
-		Verifier: a.Verifier, Grants: slices.DeleteFunc(slices.Clone(a.Grants), limited), Disabled: a.Disabled,
-		Version: a.Version,
 	}
 }
 
@@ -133,7 +111,7 @@ func (s *accountService) signIn(t state.Reader, c caller, e client.Entry) (direc
 		err := directory.Errorf("sign in", directory.Conflict, "several accounts fit: sign in by identity number")
 		return directory.Account{}, err
 	}
-	a := c.readable(right[0])
+	a := right[0]
 	if !mayHave(c.office, a) {
 		s.logEvent(c, "sign_in", securitylog.Refused, a.ID)
 		err := directory.Errorf(client.NoRoleOp, directory.Denied, "the account has no role in office %s", c.office)
@@ -156,19 +134,19 @@ func (s *accountService) person(t state.Reader, c caller, id directory.AccountID
 		case err != nil:
 			return directory.Account{}, false, err
 		case w.reads(&a):
-		case c.q.Known == nil: // an older node would store an account without a name as the whole
+		case c.q.Known == nil: // the node would store an account without a name as the whole
 			return directory.Account{}, false, directory.ErrVoucher
 		default:
-			return c.readable(nameless(a)), true, s.countGuess(t, c, byAccount, id)
+			return nameless(a), true, s.countGuess(c, byAccount, id)
 		}
 	}
 
 	s.logEvent(c, "read_account", securitylog.OK, "", "target", a.ID)
 	a, err = s.masked(t, c, a, "")
 	if err == nil && a.Masked != nil {
-		err = s.countStranger(t, c, byAccount, string(id))
+		err = s.countStranger(c, byAccount, string(id))
 	}
-	return c.readable(a), true, err
+	return a, true, err
 }
 
 // mayHave: who works for other offices is nothing to this one.

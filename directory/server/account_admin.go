@@ -130,17 +130,9 @@ func (s *accountAdmin) decree(ctx context.Context, c command.Command) (out accou
 	return accountAnswer{Account: list[0]}, nil
 }
 
-func (s *accountAdmin) putAccount(ctx context.Context, q AccountRequest) (out accountAnswer, _ error) {
+func (s *accountAdmin) putAccount(ctx context.Context, q AccountRequest) (accountAnswer, error) {
 	a := normal(q.Account)
 	a.Verifier = q.Verifier
-	if s.store.cluster.Level() < accountLevel() {
-		r, err := s.store.change(ctx, &command.PutAccount{Account: older(a)})
-		if err != nil {
-			return out, err
-		}
-		out.Account, err = decodeValue[directory.Account](r)
-		return out, err
-	}
 	return s.decree(ctx, &command.MakeAccount{Account: a, Replace: true})
 }
 

@@ -31,7 +31,7 @@ func newAppointing(t *testing.T) appointing {
 
 func (o appointing) try(by client.By, act directory.Act, whom client.By) error {
 	step := &command.Appoint{ID: whom.Account, Act: act, Grant: grantOf(commune, directory.Signatory), Reason: "12/QĐ"}
-	_, err := o.Change(o.t.Context(), by, step)
+	_, err := o.Change(o.as(by), by, step)
 	return err
 }
 
@@ -56,7 +56,7 @@ func (o appointing) adminResetsHead() {
 	time.Sleep(2 * time.Second)
 	code := directory.OneTimeCode([10]byte{1})
 	until := time.Now().Add(time.Hour).Unix()
-	fine[[]directory.Account](o.t)(o.IssueReset(o.t.Context(), o.admin, o.head.Account, "", code, until))
+	fine[[]directory.Account](o.t)(o.IssueReset(o.as(o.admin), o.admin, o.head.Account, "", code, until))
 	o.headUses(code)
 }
 
@@ -92,7 +92,7 @@ func TestTwoPeopleAppointASignatory(t *testing.T) {
 
 		o.does(o.head, directory.ActGranted, o.clerk)
 		o.clerkSigns(true)
-		history := fine[[]directory.Change](t)(o.History(t.Context(), o.clerk))
+		history := fine[[]directory.Change](t)(o.History(o.as(o.clerk), o.clerk))
 		if history[0].By.Account != o.head.Account || history[1].By.Account != o.admin.Account {
 			t.Errorf("the history does not name both: %+v", history)
 		}
@@ -111,7 +111,7 @@ func TestAnAppointmentIsOfTheProposedGrantAlone(t *testing.T) {
 		o := newAppointing(t)
 		propose := func(g directory.Grant) error {
 			step := &command.Appoint{ID: o.clerk.Account, Act: command.ActProposed, Grant: g, Reason: "12/QĐ"}
-			_, err := o.Change(t.Context(), o.admin, step)
+			_, err := o.Change(o.as(o.admin), o.admin, step)
 			return err
 		}
 		denied(t, "an admin", directory.Denied, propose(grantOf(commune, directory.Admin)))
@@ -129,15 +129,14 @@ func TestAnAppointmentIsOfTheProposedGrantAlone(t *testing.T) {
 func TestAnAdminCannotAppointAlone(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		o := newAppointing(t)
-		ctx := t.Context()
 		changed := fine[[]directory.Account](t)
 
 		made := client.By{Account: "made", Verifier: verifierOf(goodSum)}
-		changed(o.AddColleague(ctx, o.admin, directory.Account{
+		changed(o.AddColleague(o.as(o.admin), o.admin, directory.Account{
 			ID: made.Account, Login: "made", Kind: directory.Staff, Name: "Hoa", Verifier: made.Verifier,
 			Grants: []directory.Grant{grantOf(commune, directory.Specialist)},
 		}))
-		changed(o.ChangePassword(ctx, made, made.Verifier))
+		changed(o.ChangePassword(o.as(made), made, made.Verifier))
 		o.does(o.admin, command.ActProposed, made)
 		o.does(o.head, directory.ActGranted, made)
 
@@ -145,11 +144,11 @@ func TestAnAdminCannotAppointAlone(t *testing.T) {
 		denied(t, "by an account that he made", directory.Denied, o.try(made, directory.ActGranted, o.clerk))
 
 		o.adminResetsHead()
-		changed(o.ChangePassword(ctx, o.head, o.head.Verifier))
+		changed(o.ChangePassword(o.as(o.head), o.head, o.head.Verifier))
 		denied(t, "by an account that he reset", directory.Denied, o.try(o.head, directory.ActGranted, o.clerk))
 
 		factor := directory.Factor{ID: "f", Kind: directory.TOTP, Label: "phone", Secret: bytes.Repeat([]byte{7}, 20)}
-		changed(o.AddFactor(ctx, o.head, factor, nil))
+		changed(o.AddFactor(o.as(o.head), o.head, factor, nil))
 		o.adminResetsHead()
 		denied(t, "with a factor that he added", directory.Denied, o.try(o.head, directory.ActGranted, o.clerk))
 
@@ -158,18 +157,5 @@ func TestAnAdminCannotAppointAlone(t *testing.T) {
 		o.headUses(must[server.ResetAnswer](o.w, "dir-1", http.MethodPost, "/account/reset", request).Code)
 		o.adminResetsHead()
 		o.does(o.head, directory.ActGranted, o.clerk)
-	})
-}
-
-func TestAppointmentsWaitForTheUpgrade(t *testing.T) {
-	synctest.Test(t, func(t *testing.T) {
-		w := newWorld(t, addrOf)
-		w.level = command.LevelAppoint - 1
-		w.genesis.Level = w.level
-		w.startAll()
-		must[server.Published](w, "dir-1", http.MethodPost, "/publish", publication())
-
-		_, err := w.join(commune, 1).Appointments(t.Context())
-		denied(t, "below the level", directory.Newer, err)
 	})
 }

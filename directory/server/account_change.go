@@ -21,13 +21,13 @@ func (s *accountService) answerAccount(ctx context.Context, c caller) (client.Re
 	if c.q.Op == client.OpUndo {
 		return s.undo(ctx, c)
 	}
-	if c.q.Op.Older() == client.OpReset {
+	if c.q.Op == client.OpReset {
 		return s.resetPassword(ctx, c)
 	}
 	if err := s.mayChange(c); err != nil {
 		return client.Response{}, err
 	}
-	switch c.q.Op.Older() {
+	switch c.q.Op {
 	case client.OpDeclare:
 		return s.declare(ctx, c)
 	case client.OpRecover:
@@ -54,49 +54,20 @@ func normal(a directory.Account) directory.Account {
 	return a
 }
 
-// join makes a citizen's or business's account. An older office is told of a known identity number as of a taken
-// login, which is what it can tell people.
+// join makes a citizen's or business's account.
 func (s *accountService) join(ctx context.Context, c caller) (client.Response, error) {
 	var a directory.Account
 	if err := c.decode(&a); err != nil {
 		return client.Response{}, err
 	}
 	a = normal(a)
-	if c.q.Op == client.OpRegister && !directory.ValidEmail(a.Email) {
-		a.Email = "" // which was not looked at when it was typed, maybe with the line cut
-	}
 	a.Version = 0
-	if err := refuseAbroad(&command.MakeAccount{Account: a}, s.store.cluster.Level()); err != nil {
-		return client.Response{}, err
-	}
-	if s.store.cluster.Level() < accountLevel() {
-		return s.joinAsBefore(ctx, c, a)
-	}
 	cmd := &command.MakeAccount{Account: a, By: directory.Actor{Office: c.office}}
 	list, index, err := s.proposeAccount(ctx, c, cmd)
 	if err != nil {
-		if e, ok := errors.AsType[*directory.Error](err); ok && c.q.Op == client.OpRegister && e.Code == directory.Known {
-			err = directory.Errorf(e.Op, directory.Conflict, "%s", e.Message)
-		}
 		return client.Response{}, err
 	}
-	made := list[0]
-	if c.q.Op == client.OpRegister {
-		made = older(made)
-	}
-	return respond(made, index)
-}
-
-// accountLevel is the upgrade level from which on the commands of accounts are proposed.
-func accountLevel() uint32 { return command.LevelOf(&command.MakeAccount{}) }
-
-// joinAsBefore makes an account while some servers are not upgraded yet: people go on registering meanwhile.
-func (s *accountService) joinAsBefore(ctx context.Context, c caller, a directory.Account) (client.Response, error) {
-	if a.Email != "" && !directory.ValidEmail(a.Email) {
-		return client.Response{},
-			directory.Errorf("make account", directory.Invalid, "account: e-mail address has the wrong form")
-	}
-	return responseOf(s.store.submit(ctx, c.q.ID, &command.RegisterAccount{Account: a, From: c.office}))
+	return respond(list[0], index)
 }
 
 // changeAccount makes one of the changes that somebody who signed in at an office may ask for.
@@ -110,9 +81,6 @@ func (s *accountService) changeAccount(ctx context.Context, c caller) (client.Re
 		return client.Response{}, directory.Errorf("change account", directory.Denied,
 			"this is for somebody who signed in, or for province IT")
 	}
-	if err := refuseAbroad(cmd, s.store.cluster.Level()); err != nil {
-		return client.Response{}, err
-	}
 	asked.Asker().Actor.Office = c.office
 	list, index, err := s.proposeAccount(ctx, c, asked)
 	if err != nil {
@@ -125,7 +93,7 @@ func (s *accountService) changeAccount(ctx context.Context, c caller) (client.Re
 			if err != nil {
 				return client.Response{}, err
 			}
-			list[i] = c.readable(a)
+			list[i] = a
 		}
 	}
 	return respond(list, index)
@@ -190,71 +158,32 @@ func (s *accountService) holderOf(ctx context.Context, q client.Reset) (id direc
 func (s *accountService) proposeAccount(
 	ctx context.Context, c caller, cmd command.Command,
 ) ([]directory.Account, uint64, error) {
-	if err := refuseProofs(cmd, s.store.cluster.Level()); err != nil {
-		return nil, 0, err
-	}
 	list, index, err := s.store.amend(ctx, c.q.ID, cmd)
 	if err != nil {
 		s.log.Info("account not changed", "office", c.office, "op", cmd.Kind().String(), "code", directory.CodeOf(err))
 		return nil, 0, err
 	}
-	for i, a := range list {
-		list[i] = c.readable(a)
+	for _, a := range list {
 		s.log.Info("account changed", "office", c.office, "op", cmd.Kind().String(), "account", a)
 	}
 	return list, index, nil
 }
 
-// roll answers who works in an office, as the caller's version can read it.
+// roll answers who works in an office, and under which rules.
 func roll(t state.Reader, c caller, office directory.OfficeCode, now time.Time) (any, error) {
 	if office != c.office {
 		return nil, directory.Errorf("staff", directory.Denied, "%s may read the staff of its own office alone", c.office)
 	}
-	all, err := staffOf(t, office)
-	if err != nil || c.q.Op != client.OpStaff {
-		p, errPolicy := state.FactorPolicy(t)
-		if err == nil {
-			err = errPolicy
-		}
-		p.Rules = readableRules(p.Rules, c.q.Op, office)
-		roster := client.Roster{Accounts: all, Policy: p}
-		if err == nil && c.q.Op == client.OpRosterWithShell {
-			roster.Shell, err = typedAbout(t, office, now)
-		}
-		return roster, err
-	}
-	for i, a := range all {
-		all[i] = older(a)
-	}
-	return all, nil
-}
 
-// readableRules returns an office's rules, without those that a node which asks by op could not decode.
-func readableRules(all *directory.SecurityRules, op client.Op, office directory.OfficeCode) *directory.SecurityRules {
-	if all == nil || op == client.OpRoster {
-		return nil
+	all, errStaff := staffOf(t, office)
+	shell, errShell := typedAbout(t, office, now)
+	policy, errPolicy := state.FactorPolicy(t)
+	if policy.Rules != nil {
+		own := *policy.Rules
+		own.Networks = own.NetworksOf(office)
+		policy.Rules = &own
 	}
-
-	rules := *all
-	rules.Networks = all.NetworksOf(office)
-	if op == client.OpRosterWithRules {
-		rules.TwoPersons = false
-		rules.OfflineDays = 0
-		rules.DeskVouchers = false
-	}
-	return &rules
-}
-
-// appointments answers as an older server does, until all servers are upgraded.
-func appointments(t state.Reader, office directory.OfficeCode, on directory.Date) ([]command.Appointment, error) {
-	level, err := state.Level(t)
-	if err != nil {
-		return nil, err
-	}
-	if level < command.LevelAppoint {
-		return nil, directory.Errorf("appointments", directory.Newer, "not before every server is upgraded")
-	}
-	return state.Appointments(t, office, on)
+	return client.Roster{Accounts: all, Policy: policy, Shell: shell}, errors.Join(errStaff, errShell, errPolicy)
 }
 
 // newID returns a random id, for what the server makes for province IT.

@@ -2,6 +2,7 @@ package server_test
 
 import (
 	"bytes"
+	"context"
 	"fmt"
 	"log/slog"
 	"net/http"
@@ -13,7 +14,6 @@ import (
 	"testing/synctest"
 	"time"
 
-	"motcua/crypto/cbor"
 	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/directory/client"
@@ -29,6 +29,18 @@ func (n *node) by(login, sum string) client.By {
 		n.w.t.Fatal(err)
 	}
 	return client.By{Account: a.ID, Verifier: a.Verifier}
+}
+
+// as is the context of a person's requests at a node. Its voucher is signed here, because these verifiers have no
+// password.
+func (n *node) as(by client.By) context.Context {
+	t := n.w.t
+	a, _ := n.AccountByID(t.Context(), by.Account) // whom the office may not know, the directory refuses
+	v := directory.Voucher{
+		Account: by.Account, Office: n.office, Issued: n.w.now().Unix(), Since: a.Since, Server: "dir-1",
+		Expires: n.w.now().Add(time.Hour).Unix(), Local: a.Kind == directory.Staff, Person: directory.PersonOf(a),
+	}
+	return client.WithVoucher(t.Context(), fine[string](t)(v.Sign(n.w.ids["dir-1"])))
 }
 
 func verifierOf(sum string) string { return "$argon2id$v=19$m=19456,t=2,p=1$c2FsdA$" + sum }
@@ -51,31 +63,31 @@ func fine[T any](t *testing.T) func(T, error) T {
 func TestAPersonChangesTheOwnAccount(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		_, a, b := twoOffices(t)
-		ctx, changed := t.Context(), fine[[]directory.Account](t)
+		changed := fine[[]directory.Account](t)
 		by := a.by("nguyenvana", goodSum)
 		stale := b.by("nguyenvana", goodSum)
 		phone := "0905000002"
-		if got := changed(a.EditAccount(ctx, by, command.Profile{Phone: &phone})); got[0].Phone != phone ||
+		if got := changed(a.EditAccount(a.as(by), by, command.Profile{Phone: &phone})); got[0].Phone != phone ||
 			got[0].Verifier == "" {
 			t.Errorf("edited: %v", got)
 		}
-		if got := changed(a.ChangePassword(ctx, by, verifierOf("bmV3"))); got[0].Verifier != verifierOf("bmV3") ||
+		if got := changed(a.ChangePassword(a.as(by), by, verifierOf("bmV3"))); got[0].Verifier != verifierOf("bmV3") ||
 			got[0].Since == 0 {
 			t.Errorf("changed: %v", got)
 		}
-		_, err := b.ChangePassword(ctx, stale, verifierOf("bmV3ZXI"))
+		_, err := b.ChangePassword(b.as(stale), stale, verifierOf("bmV3ZXI"))
 		denied(t, "an office that was shown the old password", directory.Denied, err)
 		_, err = b.signIn("nguyenvana", goodSum)
 		denied(t, "the old password", directory.Denied, err)
 		by = b.by("nguyenvana", "bmV3")
-		lines := fine[[]directory.Change](t)(b.History(ctx, by))
+		lines := fine[[]directory.Change](t)(b.History(b.as(by), by))
 		if len(lines) != 3 || lines[0].Act != directory.ActPassword || lines[0].By.Office != commune ||
 			lines[2].Act != directory.ActMade {
 			t.Errorf("history: %+v", lines)
 		}
-		_, err = b.History(ctx, stale)
+		_, err = b.History(b.as(stale), stale)
 		denied(t, "a history for the old password", directory.Denied, err)
-		_, err = b.Disable(ctx, by, by.Account, "x")
+		_, err = b.Disable(b.as(by), by, by.Account, "x")
 		denied(t, "a citizen who disables", directory.Denied, err)
 	})
 }
@@ -89,14 +101,14 @@ func TestStaffAndTheirOffice(t *testing.T) {
 		nam, chief := a.by("nam", goodSum), a.by("chief", goodSum)
 		totp := directory.Factor{ID: "f", Kind: directory.TOTP, Label: "điện thoại", Secret: bytes.Repeat([]byte{7}, 20)}
 		codes := []digest.Digest{directory.RecoveryHash(nam.Account, "A")}
-		changed(a.AddFactor(ctx, nam, totp, codes))
-		changed(a.UseRecovery(ctx, nam, codes[0]))
-		changed(a.NewRecovery(ctx, nam, codes))
+		changed(a.AddFactor(a.as(nam), nam, totp, codes))
+		changed(a.UseRecovery(a.as(nam), nam, codes[0]))
+		changed(a.NewRecovery(a.as(nam), nam, codes))
 		d := directory.Delegation{
 			ID: "d", From: nam.Account, To: "c-officer", Grant: grantOf(commune, directory.Signatory), Decision: "QĐ 12",
 		}
 		d.Grant.Valid = directory.Period{From: "1999-12-01", To: "2000-01-31"}
-		if got := changed(a.Delegate(ctx, nam, d)); len(got) != 2 || len(got[1].Acting) != 1 || got[1].Verifier == "" {
+		if got := changed(a.Delegate(a.as(nam), nam, d)); len(got) != 2 || len(got[1].Acting) != 1 || got[1].Verifier == "" {
 			t.Errorf("delegated: %v", got)
 		}
 		roster := fine[client.Roster](t)(a.Roster(ctx, commune))
@@ -115,18 +127,18 @@ func TestStaffAndTheirOffice(t *testing.T) {
 		if self.Factors[0].Secret != nil || self.Verifier != "" {
 			t.Error("secrets are read by an id")
 		}
-		changed(a.EndDelegation(ctx, chief, nam.Account, "d", "về"))
-		changed(a.RemoveFactor(ctx, nam, "f"))
-		changed(a.ChangeGrants(ctx, chief, "c-officer",
+		changed(a.EndDelegation(a.as(chief), chief, nam.Account, "d", "về"))
+		changed(a.RemoveFactor(a.as(nam), nam, "f"))
+		changed(a.ChangeGrants(a.as(chief), chief, "c-officer",
 			[]directory.Grant{grantOf(commune, directory.Specialist)}, nil, "QĐ 1"))
-		_, err = a.ChangeGrants(ctx, chief, chief.Account,
+		_, err = a.ChangeGrants(a.as(chief), chief, chief.Account,
 			[]directory.Grant{grantOf(commune, directory.DeskOfficer)}, nil, "")
 		denied(t, "an admin who grants itself", directory.Denied, err)
-		changed(a.Disable(ctx, chief, "c-officer", "nghỉ"))
-		_, err = a.EditAccount(ctx, client.By{Account: "c-officer", Verifier: verifierOf(goodSum)},
-			command.Profile{Phone: new(string)})
+		officer := a.by("officer", goodSum)
+		changed(a.Disable(a.as(chief), chief, "c-officer", "nghỉ"))
+		_, err = a.EditAccount(a.as(officer), officer, command.Profile{Phone: new(string)})
 		denied(t, "somebody disabled", directory.Denied, err)
-		changed(a.Enable(ctx, chief, "c-officer", "về"))
+		changed(a.Enable(a.as(chief), chief, "c-officer", "về"))
 	})
 }
 
@@ -137,7 +149,7 @@ func TestAResetCodeIsGoodOnce(t *testing.T) {
 		w.staff("chief", grantOf(commune, directory.Admin))
 		chief := a.by("chief", goodSum)
 		const code = "ABCD-EFGH-JKMN-PQRS"
-		got := fine[[]directory.Account](t)(a.IssueReset(ctx, chief, "", "NguyenVanA", code,
+		got := fine[[]directory.Account](t)(a.IssueReset(a.as(chief), chief, "", "NguyenVanA", code,
 			time.Now().Add(time.Hour).Unix()))
 		if got[0].Verifier != "" || got[0].Name == "" {
 			t.Errorf("the admin at the desk is given %v", got)
@@ -165,88 +177,12 @@ func TestAResetCodeIsGoodOnce(t *testing.T) {
 			_, err = b.Reset(ctx, "nguyenvana", stranger, "X", verifierOf("bmV4"))
 		}
 		denied(t, "sixty codes", directory.Exhausted, err)
-		fine[[]directory.Account](t)(a.IssueReset(ctx, chief, "", "NguyenVanA", code, time.Now().Add(time.Hour).Unix()))
+		fine[[]directory.Account](t)(a.IssueReset(a.as(chief), chief, "", "NguyenVanA", code,
+	time.Now().Add(time.Hour).Unix()))
 		if _, err := b.Reset(ctx, "nguyenvana", owner, code, verifierOf("b3du")); err != nil {
 			t.Errorf("strangers keep the owner out: %v", err)
 		}
 		b.by("nguyenvana", "b3du")
-	})
-}
-
-// olderAccount is an account as a node of before reads it: any other key is of a newer version.
-type olderAccount struct {
-	ID       string `cbor:"1,keyasint"`
-	Login    string `cbor:"2,keyasint"`
-	Kind     string `cbor:"3,keyasint"`
-	Name     string `cbor:"4,keyasint"`
-	Identity string `cbor:"5,keyasint,omitempty"`
-	Phone    string `cbor:"6,keyasint,omitempty"`
-	Email    string `cbor:"7,keyasint,omitempty"`
-	Address  string `cbor:"8,keyasint,omitempty"`
-	Verifier string `cbor:"9,keyasint"`
-	Grants   []struct {
-		Office string           `cbor:"1,keyasint"`
-		Role   string           `cbor:"2,keyasint"`
-		Valid  directory.Period `cbor:"3,keyasint"`
-	} `cbor:"10,keyasint,omitempty"`
-	Disabled bool   `cbor:"11,keyasint,omitempty"`
-	Version  uint64 `cbor:"12,keyasint"`
-}
-
-func TestAnOlderNodeReadsWhatItCan(t *testing.T) {
-	synctest.Test(t, func(t *testing.T) {
-		w, a, _ := twoOffices(t)
-		limited := grantOf(commune, directory.Signatory)
-		limited.Fields = []string{"land"}
-		w.staff("nam", limited, grantOf(commune, directory.DeskOfficer))
-		nam := a.by("nam", goodSum)
-		_, err := a.AddFactor(t.Context(), nam,
-			directory.Factor{ID: "f", Kind: directory.TOTP, Secret: make([]byte, 20)}, nil)
-		if err != nil {
-			t.Fatal(err)
-		}
-		asked := 0
-		ask := func(op client.Op, body, out any) *directory.Error {
-			b, err := cbor.Marshal(body)
-			if err != nil {
-				t.Fatal(err)
-			}
-			asked++
-			r := a.askByHand(client.Request{Op: op, ID: command.RequestID{byte(asked), 77}, Body: b})
-			if r.Failure == nil {
-				if err := cbor.Unmarshal(r.Body, out); err != nil {
-					t.Errorf("an older node cannot read the answer to %d: %v", op, err)
-				}
-			}
-			return r.Failure
-		}
-		var all []olderAccount
-		var one olderAccount
-		if f := ask(client.OpStaff, commune, &all); f != nil || len(all) != 2 {
-			t.Errorf("staff: %v %v", all, f)
-		}
-		for _, x := range all {
-			if x.ID == "c-nam" && (len(x.Grants) != 1 || x.Grants[0].Role != "desk") {
-				t.Errorf("a node that knows no limits lets %v do all: %+v", x.Login, x.Grants)
-			}
-		}
-		if f := ask(client.OpSelf, "c-nam", &one); f != nil || one.Verifier != "" {
-			t.Errorf("by id: %v", f)
-		}
-		if f := ask(client.OpSignIn, client.SignIn{Login: "nam", Verifier: nam.Verifier}, &one); f != nil ||
-			one.Verifier == "" {
-			t.Errorf("sign-in: %v", f)
-		}
-		c := citizen("binh")
-		c.Identity = "056090000001" // nguyenvana's
-		if f := ask(client.OpRegister, c, &one); f == nil || f.Code != directory.Conflict {
-			t.Errorf("a known number: %v, want a conflict, which it knows", f)
-		}
-		one = olderAccount{}
-		c.Identity, c.Email, c.Phone = "", "not an address", "0905.000.111"
-		if f := ask(client.OpRegister, c, &one); f != nil || one.Phone != "0905000111" || one.Email != "" {
-			t.Errorf("a registration: %+v %v", one, f)
-		}
 	})
 }
 
@@ -346,23 +282,24 @@ func everyOperation(t *testing.T, w *world, a *node) {
 	login, phone := "plantedlogin2", planted[4]
 	bad := "x kin@planted.vn"
 	calls := []func() (any, error){
-		func() (any, error) { return a.EditAccount(ctx, p, command.Profile{Login: &login, Phone: &phone}) },
-		func() (any, error) { return a.EditAccount(ctx, p, command.Profile{Email: &bad}) },
-		func() (any, error) { return a.EditAccount(ctx, nam, command.Profile{Login: &login}) },
-		func() (any, error) { return a.ChangePassword(ctx, p, verifierOf("cGxhbnRlZA")) },
+		func() (any, error) { return a.EditAccount(a.as(p), p, command.Profile{Login: &login, Phone: &phone}) },
+		func() (any, error) { return a.EditAccount(a.as(p), p, command.Profile{Email: &bad}) },
+		func() (any, error) { return a.EditAccount(a.as(nam), nam, command.Profile{Login: &login}) },
+		func() (any, error) { return a.ChangePassword(a.as(p), p, verifierOf("cGxhbnRlZA")) },
 		func() (any, error) {
 			return a.ChangePassword(ctx, client.By{Account: "c-p", Verifier: "plantedlogin"}, verifierOf("x"))
 		},
 		func() (any, error) {
-			return a.AddFactor(ctx, nam, directory.Factor{ID: "f", Kind: directory.TOTP, Label: "khoá kín",
+			return a.AddFactor(a.as(nam), nam, directory.Factor{ID: "f", Kind: directory.TOTP, Label: "khoá kín",
 				Secret: []byte("JKMNPQRSTVWXYZ23")}, nil)
 		},
-		func() (any, error) { return a.RemoveFactor(ctx, nam, "f") },
-		func() (any, error) { return a.Disable(ctx, chief, nam.Account, "lý do kín") },
-		func() (any, error) { return a.Enable(ctx, chief, nam.Account, "lý do kín") },
-		func() (any, error) { return a.Disable(ctx, chief, p.Account, "lý do kín") },
+		func() (any, error) { return a.RemoveFactor(a.as(nam), nam, "f") },
+		func() (any, error) { return a.Disable(a.as(chief), chief, nam.Account, "lý do kín") },
+		func() (any, error) { return a.Enable(a.as(chief), chief, nam.Account, "lý do kín") },
+		func() (any, error) { return a.Disable(a.as(chief), chief, p.Account, "lý do kín") },
 		func() (any, error) {
-			return a.IssueReset(ctx, chief, "", "plantedlogin2", "JKMN-PQRS-TVWX-YZ23", time.Now().Add(time.Hour).Unix())
+			return a.IssueReset(a.as(chief), chief, "", "plantedlogin2", "JKMN-PQRS-TVWX-YZ23",
+	time.Now().Add(time.Hour).Unix())
 		},
 		func() (any, error) {
 			return a.Reset(ctx, "plantedlogin2", client.Device{}, "JKMN-PQRS-TVWX-YZ99", verifierOf("cGxhbnRlZA"))
@@ -371,7 +308,7 @@ func everyOperation(t *testing.T, w *world, a *node) {
 			return a.Reset(ctx, "plantedlogin2", client.Device{}, "JKMN-PQRS-TVWX-YZ23", verifierOf("cGxhbnRlZA"))
 		},
 		func() (any, error) { return a.AccountByID(ctx, p.Account) },
-		func() (any, error) { return a.History(ctx, p) },
+		func() (any, error) { return a.History(a.as(p), p) },
 		func() (any, error) { return a.Staff(ctx, commune) },
 	}
 	for _, call := range calls {
@@ -454,46 +391,6 @@ func TestProvinceITKeepsAccounts(t *testing.T) {
 		if _, status, _ := askAdmin[any](w, "dir-2", http.MethodGet, "/account?who=nobody",
 			nil); status != http.StatusNotFound {
 			t.Errorf("nobody: %d", status)
-		}
-	})
-}
-
-// TestPeopleRegisterWhileServersAreUpgraded: with a server that has not said what it understands nothing new is
-// proposed, and people go on registering; once all are upgraded, accounts of before are held against.
-func TestPeopleRegisterWhileServersAreUpgraded(t *testing.T) {
-	synctest.Test(t, func(t *testing.T) {
-		w := newWorld(t, addrOf)
-		w.genesis.Level = 0
-		w.virtual = true
-		for _, name := range names[:2] {
-			w.start(name, w.net.Listen(addrOf(name)))
-		}
-		w.ready("dir-1")
-		must[server.Published](w, "dir-1", http.MethodPost, "/publish", publication())
-		a := w.join(commune, 1)
-		person := func(login string) directory.Account {
-			c := citizen(login)
-			c.Identity = "056090000001"
-			return c
-		}
-		for _, login := range []string{"first", "second"} {
-			if got, err := a.Register(t.Context(), person(login)); err != nil || got.Version != 1 {
-				t.Fatalf("%s: %v %v", login, got, err)
-			}
-		}
-		w.staff("officer", grantOf(commune, directory.DeskOfficer))
-		_, err := a.ChangePassword(t.Context(), a.by("first", goodSum), verifierOf("bmV3"))
-		denied(t, "what is new, before all are upgraded", directory.Conflict, err)
-		w.start("dir-3", w.net.Listen(addrOf("dir-3")))
-		w.ready("dir-3")
-		time.Sleep(time.Minute)
-		_, err = a.Register(t.Context(), person("third"))
-		denied(t, "a third account of one number", directory.Known, err)
-		if got := must[server.AccountList](w, "dir-1", http.MethodGet, "/accounts?twins=1", nil); len(got.Twins) != 1 {
-			t.Errorf("accounts to be merged: %v", got.Twins)
-		}
-		if _, err := a.ChangePassword(t.Context(), a.by("first", goodSum), verifierOf("bmV3")); err != nil {
-			t.Error(err)
 		}
 	})
 }

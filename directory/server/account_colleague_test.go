@@ -20,7 +20,7 @@ func TestAnAdminMakesColleaguesWithinWhatTheProvinceAllows(t *testing.T) {
 		time.Sleep(time.Second) // until every server knows
 		chief, desk := a.by("chief", goodSum), grantOf(commune, directory.DeskOfficer)
 		add := func(at *node, by client.By, id, login string, g directory.Grant) error {
-			made, err := at.AddColleague(t.Context(), by, directory.Account{
+			made, err := at.AddColleague(at.as(by), by, directory.Account{
 				ID: directory.AccountID(id), Login: login, Kind: directory.Staff, Name: "Hoa",
 				Verifier: verifierOf(goodSum), Grants: []directory.Grant{g},
 			})

@@ -11,9 +11,8 @@ func (s *accountService) masked(
 	t state.Reader, c caller, a directory.Account, typed string,
 ) (directory.Account, error) {
 	a = a.WithoutVerifier()
-	strict, err := state.Strict(t)
-	if err != nil || !strict || a.Kind == directory.Staff || a.Erased() {
-		return a, err
+	if a.Kind == directory.Staff || a.Erased() {
+		return a, nil
 	}
 	if v, ok := c.voucher(t, s.limits.now()); ok && v.Account == a.ID {
 		return a, nil

@@ -12,22 +12,6 @@ import (
 	"motcua/directory/state"
 )
 
-// readable is an account as the caller's version reads it.
-func (c caller) readable(a directory.Account) directory.Account {
-	if c.q.Op.WithProofs() {
-		return a
-	}
-	return a.WithoutProofs()
-}
-
-// refuseProofs refuses proofs below their upgrade level, in a way that has the office try again later.
-func refuseProofs(c command.Command, level uint32) error {
-	if level >= command.LevelProofs || !c.Kind().OfProofs() {
-		return nil
-	}
-	return directory.Errorf("account", directory.NoLeader, "proofs and passkeys: not before every server is upgraded")
-}
-
 // allParams names the parameters of each verifier that a name may mean, made-up ones if it means none.
 func allParams(t state.Reader, name string) (out []string, _ error) {
 	secret, err := state.Secret(t)
@@ -93,7 +77,7 @@ func (s *accountService) findAccounts(
 			continue
 		}
 		if isOwner := c.tokenFits && a.Identity == directory.Alias(name); !isOwner && !w.finds(&a) {
-			if err := s.countGuess(t, c, bySearch, a.ID); err != nil {
+			if err := s.countGuess(c, bySearch, a.ID); err != nil {
 				return nil, err
 			}
 			continue
@@ -102,7 +86,7 @@ func (s *accountService) findAccounts(
 		s.logEvent(c, "read_account", securitylog.OK, "", "target", a.ID)
 		a, err := s.masked(t, c, a, name)
 		if err == nil {
-			err = s.countStranger(t, c, bySearch, string(a.ID))
+			err = s.countStranger(c, bySearch, string(a.ID))
 		}
 		if err != nil {
 			return nil, err

@@ -20,7 +20,8 @@ func TestOneOperatorDoesNotReplaceBothPasswordAndFactor(t *testing.T) {
 			"nam": directory.Signatory, "bao": directory.Operator, "hoa": directory.Operator,
 		} {
 			w.staff(login, grantOf(commune, role))
-			fine[[]directory.Account](t)(a.AddFactor(t.Context(), a.by(login, goodSum), totp, nil))
+			by := a.by(login, goodSum)
+			fine[[]directory.Account](t)(a.AddFactor(a.as(by), by, totp, nil))
 		}
 		post := func(operator, path string, want int) {
 			t.Helper()

@@ -26,9 +26,9 @@ func TestOtherOfficesLearnOfASignOut(t *testing.T) {
 		_, a, b := twoOffices(t)
 		ctx, by := t.Context(), a.by("nguyenvana", goodSum)
 		before := fine[uint64](t)(b.AccountVersion(ctx, by.Account))
-		_, err := a.EndSessions(ctx, client.By{Account: by.Account, Verifier: verifierOf("YmFk")})
+		_, err := a.EndSessions(a.as(by), client.By{Account: by.Account, Verifier: verifierOf("YmFk")})
 		denied(t, "without the password", directory.Denied, err)
-		fine[[]directory.Account](t)(a.EndSessions(ctx, by))
+		fine[[]directory.Account](t)(a.EndSessions(a.as(by), by))
 		time.Sleep(time.Second) // until every server knows
 		after := fine[uint64](t)(b.AccountVersion(ctx, by.Account))
 		if got := fine[directory.Account](t)(b.AccountByID(ctx, by.Account)); after != before+1 || got.Since == 0 {

@@ -163,13 +163,8 @@ func TestALaterNodeIsToldToWaitForTheUpgrade(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		login, err := cbor.Marshal("nguyenvana")
-		if err != nil {
-			t.Fatal(err)
-		}
 		for what, q := range map[string]client.Request{
 			"an operation of a later version":      {Op: 99},
-			"the one that handed accounts out":     {Op: client.OpAccount, Body: login},
 			"a request with a later version's key": {Op: client.OpAnnounce, Body: later},
 		} {
 			if r := a.askByHand(q); r.Failure == nil || r.Failure.Code != directory.Newer {

@@ -54,10 +54,6 @@ type Status struct {
 	Stores []StoreStatus `json:"stores,omitempty"`
 	// FailingTargets are the backup targets that failed an office, by the offices' last reports.
 	FailingTargets []string `json:"failingTargets,omitempty"`
-	// Vouchers tells whether a sign-in needs the directory's voucher at other offices.
-	Vouchers VoucherStatus `json:"vouchers"`
-	// RetiringWaitsFor are the offices for whose nodes' upgrade old versions stay in the editions.
-	RetiringWaitsFor []directory.OfficeCode `json:"retiringWaitsFor,omitempty"`
 	// Jobs are this server's background jobs, by name.
 	Jobs []job.Status `json:"jobs"`
 }
@@ -145,12 +141,6 @@ func (s *Server) Admin() http.Handler {
 	mux.HandleFunc("POST /secret", answer(s.gateway.Deposit))
 	mux.HandleFunc("POST /authority", answer(s.gateway.NewAuthority))
 	s.reformAdmin().routes(mux)
-	mux.HandleFunc("GET /forms/readers", query(func(ctx context.Context) ([]directory.OfficeCode, error) {
-		return officesThat(s.monitor.Sightings(ctx), func(n health.Sighting) bool { return n.NestedForms }), nil
-	}))
-	mux.HandleFunc("GET /cases/readers", query(func(ctx context.Context) ([]directory.OfficeCode, error) {
-		return officesThat(s.monitor.Sightings(ctx), func(n health.Sighting) bool { return n.Cases }), nil
-	}))
 	stewardAdmin{s.store, s.member, s.publicAdmin, s.typist, s.cfg.Now}.routes(mux)
 	return s.typist.watch(mux)
 }
@@ -261,12 +251,6 @@ func (s *Server) Status() (Status, error) {
 		}
 		out.Calendar = c.Reach(directory.DateOf(s.cfg.Now()))
 		if out.NoContact, err = state.WithoutContact(r, directory.DateOf(s.cfg.Now())); err != nil {
-			return err
-		}
-		if out.Vouchers, _, err = s.voucherStatus(r); err != nil {
-			return err
-		}
-		if out.RetiringWaitsFor, err = s.duties.retirer.waitsFor(r); err != nil {
 			return err
 		}
 		nodes, err := state.Nodes(r)

@@ -8,7 +8,6 @@ import (
 	"motcua/directory"
 	"motcua/directory/admin"
 	"motcua/directory/command"
-	"motcua/directory/health"
 	"motcua/directory/server/cluster"
 	"motcua/directory/state"
 )
@@ -30,8 +29,7 @@ type publicAdmin struct {
 	store *store
 	now   func() time.Time
 
-	sightings func(context.Context) map[directory.OfficeCode]health.Sighting
-	watch     *storeWatch
+	watch *storeWatch
 }
 
 func (s *publicAdmin) routes(mux *http.ServeMux) {
@@ -58,9 +56,6 @@ func (s *publicAdmin) publish(ctx context.Context, p Publication) (out Published
 	parts, err := all.Split()
 	if err != nil {
 		return out, directory.Errorf("publish", directory.Invalid, "%v", err)
-	}
-	if err := s.checkReaders(ctx, &all); err != nil {
-		return out, err
 	}
 	s.watch.passOnce(ctx)
 

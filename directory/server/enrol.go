@@ -46,7 +46,7 @@ func (s *enrolService) enrol(ctx context.Context, from transport.Caller, st *tra
 		return
 	}
 	st.SetStall(keepTime)
-	if err := s.give(ctx, from, st, 0, &edition.Held{}); err != nil {
+	if err := s.give(ctx, from, st, 0, edition.Held{}); err != nil {
 		return
 	}
 	var held edition.Held
@@ -54,52 +54,16 @@ func (s *enrolService) enrol(ctx context.Context, from transport.Caller, st *tra
 		s.log.Warn("enrolment broken off: nothing has changed", "office", a.Office, "addr", from.Addr, "err", err)
 		return
 	}
-	s.admit(ctx, from, st, a, &held)
+	s.admit(ctx, from, st, a, held)
 }
 
-// levelRefusesOld is from which upgrade level on a machine may be too old to enrol. Before it, release 0.6 must pass.
-const levelRefusesOld = 11
+// retiredEnrolProtocols are those of the releases before 0.7.
+var retiredEnrolProtocols = []string{"enrol/1", "enrol/2"}
 
-// unlessTooOld refuses machines before release 0.7 once versions of procedures have retired. Those before 0.6 would
-// lack the versions of their dossiers, and nothing in an application tells them from 0.6.
-func (s *enrolService) unlessTooOld(serve transport.Handler) transport.Handler {
-	return func(ctx context.Context, from transport.Caller, st *transport.Stream) {
-		retired, err := readLocal(s.store, state.HasRetired)
-		if err == nil && (!retired || s.store.cluster.Level() < levelRefusesOld) {
-			serve(ctx, from, st)
-			return
-		}
-
-		_, unheard := s.hear(ctx, from, st)
-		s.refuse(from, st, cmp.Or(err, unheard, error(errTooOld)))
-	}
-}
-
-var errTooOld = directory.Errorf("enrol", directory.Newer,
-	"the program on this machine is too old for the province: install release 0.7 or later, and use the token again")
-
-// enrolAtOnce serves machines of an earlier version, which say nothing before they are the office's. They do not know
-// the recovery key, and could not use what they get.
-func (s *enrolService) enrolAtOnce(ctx context.Context, from transport.Caller, st *transport.Stream) {
-	a, err := s.hear(ctx, from, st)
-	if err == nil {
-		err = s.neverRecovered()
-	}
-	if err != nil {
-		s.refuse(from, st, err)
-		return
-	}
-	st.SetStall(enrolTime)
-	s.admit(ctx, from, st, a, nil)
-}
-
-func (s *enrolService) neverRecovered() error {
-	at, err := readLocal(s.store, state.StandingOf)
-	if err == nil && !at.Recovered.IsZero() {
-		err = directory.Errorf("enrol", directory.Newer,
-			"the program on this machine is too old for a recovered directory: upgrade it, and use the token again")
-	}
-	return err
+// turnAway tells the holder of a token that the program is too old. The token stays good.
+func (s *enrolService) turnAway(ctx context.Context, from transport.Caller, st *transport.Stream) {
+	_, err := s.hear(ctx, from, st)
+	s.refuse(from, st, cmp.Or(err, error(errTooOld)))
 }
 
 // hear takes an application in and judges it. Nothing changes.
@@ -128,7 +92,7 @@ func (s *enrolService) refuse(from transport.Caller, st *transport.Stream, err e
 
 // admit makes the applicant the office's machine, and answers with an edition that knows it.
 func (s *enrolService) admit(
-	ctx context.Context, from transport.Caller, st *transport.Stream, a client.Application, held *edition.Held,
+	ctx context.Context, from transport.Caller, st *transport.Stream, a client.Application, held edition.Held,
 ) {
 	done, err := s.store.change(securitylog.WithOrigin(ctx, a.Office, from.Addr), enrolment(a))
 	if err != nil {
@@ -143,10 +107,9 @@ func enrolment(a client.Application) *command.Enrol {
 	return &command.Enrol{Hash: a.Token, Identity: a.Identity, Addr: a.Addr, Portal: a.Portal}
 }
 
-// give sends the genesis, and an edition of the tables as they were at the index, or later. A machine of an earlier
-// version has nil for held: it reads only a whole edition that is not packed.
+// give sends the genesis, and an edition of the tables as they were at the index, or later.
 func (s *enrolService) give(
-	ctx context.Context, from transport.Caller, st *transport.Stream, index uint64, held *edition.Held,
+	ctx context.Context, from transport.Caller, st *transport.Stream, index uint64, held edition.Held,
 ) error {
 	r, err := s.gift(ctx, index, held)
 	if err != nil {
@@ -160,16 +123,14 @@ func (s *enrolService) give(
 }
 
 func (s *enrolService) gift(
-	ctx context.Context, index uint64, held *edition.Held,
+	ctx context.Context, index uint64, held edition.Held,
 ) (r client.EnrolResponse, err error) {
 	ctx, cancel := context.WithTimeout(ctx, enrolTime)
 	defer cancel()
 	if err = s.awaitEdition(ctx, index); err != nil {
 		return r, err
 	}
-	if held == nil {
-		r.Edition, _, err = s.store.newestBytes()
-	} else if r.Edition, err = s.shelf.Update(*held); err == nil && len(r.Edition) == 0 { // it holds the newest
+	if r.Edition, err = s.shelf.Update(held); err == nil && len(r.Edition) == 0 { // it holds the newest
 		r.Edition, err = s.shelf.Update(edition.Held{})
 	}
 	if err == nil {

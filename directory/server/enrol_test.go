@@ -10,7 +10,6 @@ import (
 
 	"motcua/directory"
 	"motcua/directory/client"
-	"motcua/directory/edition"
 	"motcua/directory/replica"
 	"motcua/directory/server"
 )
@@ -83,36 +82,6 @@ func TestAMachineThatRunsIsReplacedOnPurpose(t *testing.T) {
 		if a := must[server.TokenAnswer](w, "dir-1", http.MethodPost, "/token",
 			server.TokenRequest{Office: commune}); a.Replaces == nil || a.Replaces.Connected {
 			t.Errorf("a token for an office whose machine is dead says that it replaces %+v", a.Replaces)
-		}
-	})
-}
-
-// TestAnEarlierProgramIsNotEnrolledInVain: it could not follow a directory that was recovered, so nothing changes.
-func TestAnEarlierProgramIsNotEnrolledInVain(t *testing.T) {
-	synctest.Test(t, func(t *testing.T) {
-		w := found(t, 1)
-		must[server.Published](w, "dir-1", http.MethodPost, "/publish", publication())
-		id := newIdentity(t)
-		if r := w.applyByHand(w.token(commune, 1), id, id.Public(), id, [16]byte{}); r.Failure == nil ||
-			r.Failure.Code != directory.Denied {
-			t.Errorf("without the secret: %+v", r.Failure)
-		}
-		old := w.token(other, 1)
-		if r := w.applyByHand(old, id, id.Public(), id, old.Secret); r.Failure != nil || len(r.Edition) == 0 {
-			t.Errorf("at a directory that was never recovered: %v", r.Failure)
-		} else if _, err := edition.Read(r.Edition); err != nil {
-			t.Errorf("an earlier program cannot read its edition: %v", err)
-		}
-		b := w.backup("dir-1")
-		w.stopAll()
-		w.restoreAs("dir-7", b)
-		tok, id := w.tokenAt("dir-7", server.TokenRequest{Office: commune}), newIdentity(t)
-		if r := w.applyByHand(tok, id, id.Public(), id, tok.Secret); r.Failure == nil || r.Failure.Code != directory.Newer {
-			t.Errorf("at one that was: %+v", r.Failure)
-		}
-		if nodes := must[server.Status](w, "dir-7", http.MethodGet, "/status", nil).Nodes; len(nodes) != 1 ||
-			nodes[0].Office != other {
-			t.Errorf("nodes: %+v", nodes)
 		}
 	})
 }

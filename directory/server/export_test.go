@@ -12,7 +12,7 @@ func (s *Server) Shelf() client.Shelf { return &shelf{store: s.store, news: s.sh
 
 // AskedBy makes a request of the admin handler a steward's.
 func AskedBy(ctx context.Context, by command.By) context.Context {
-	a := asker{credential: command.Credential{By: by}}
-	a.Account = by.Actor.Account
+	a := asker{credential: command.Credential{By: by},
+		Account: by.Actor.Account}
 	return context.WithValue(ctx, askerKey{}, a)
 }

@@ -51,7 +51,7 @@ func newGuesses(now func() time.Time) *guesses {
 	return &guesses{now: now, counts: ratelimit.Limiter{Strict: true}, homes: map[uint64]home{}, seed: maphash.MakeSeed()}
 }
 
-// tallies are those of a try. A try from a device without a name, as an older office says, is a stranger's.
+// tallies are those of a try. A try from a device without a name is a stranger's.
 func (g *guesses) tallies(o directory.OfficeCode, login string, from client.Device, now time.Time) []ratelimit.Use {
 	at := string(o) + "\n" + login
 	var out []ratelimit.Use

@@ -136,19 +136,6 @@ func (s *Server) Health(ctx context.Context) (health.Province, error) {
 	return p.Judged(), err
 }
 
-// officesThat are the offices of whose nodes something is known.
-func officesThat(
-	seen map[directory.OfficeCode]health.Sighting, are func(health.Sighting) bool,
-) (out []directory.OfficeCode) {
-	for code, s := range seen {
-		if are(s) {
-			out = append(out, code)
-		}
-	}
-	slices.Sort(out)
-	return out
-}
-
 func holdsDossiers(p *health.Pulse) bool {
 	return p != nil && (p.Open > 0 || p.Unhanded != nil && *p.Unhanded > 0)
 }

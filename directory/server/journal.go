@@ -84,12 +84,8 @@ func (s *nodeService) respondTo(ctx context.Context, addr string, c caller) (cli
 
 // isProbe tells a question for the staff of no office. By its refusal a node learns cheaply that a server answers.
 func (c caller) isProbe() bool {
-	switch c.q.Op {
-	case client.OpRoster, client.OpRosterWithRules, client.OpRosterWithSafeguards, client.OpRosterWithShell:
-		var office directory.OfficeCode
-		return c.decode(&office) == nil && office == ""
-	}
-	return false
+	var office directory.OfficeCode
+	return c.q.Op == client.OpRoster && c.decode(&office) == nil && office == ""
 }
 
 // logEvent writes a node's question about an account to the journal.

@@ -17,7 +17,7 @@ func (s *accountService) readPersons(t state.Reader, c caller) (any, error) {
 
 			all, err := state.Mandates(t, identity)
 			if err == nil && len(all) > 0 {
-				err = s.countStranger(t, c, byMandate, identity)
+				err = s.countStranger(c, byMandate, identity)
 			}
 			return w.mandates(all, identity, directory.DateOf(s.limits.now())), err
 		})
@@ -28,10 +28,6 @@ func (s *accountService) readPersons(t state.Reader, c caller) (any, error) {
 // checkGiver lets a mandate open an account only if its owner or manager is signed in. A desk's mandate opens no
 // account, and has a quota.
 func (s *nodeService) checkGiver(t state.Reader, c caller, m directory.Mandate) error {
-	strict, err := state.Strict(t)
-	if err != nil || !strict {
-		return err
-	}
 	if m.HasStandIn() {
 		return c.requireOfficer(t, s.limits.now())
 	}

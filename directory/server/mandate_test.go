@@ -2,7 +2,6 @@ package server_test
 
 import (
 	"errors"
-	"net/http"
 	"slices"
 	"testing"
 	"testing/synctest"
@@ -10,20 +9,19 @@ import (
 	"motcua/directory"
 	"motcua/directory/client"
 	"motcua/directory/command"
-	"motcua/directory/server"
 )
 
 func TestMandatesAndPointersHoldAtEveryOffice(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		w, ctx := newWorld(t, addrOf), t.Context()
-		w.startAll()
-		must[server.Published](w, "dir-1", http.MethodPost, "/publish", publication())
-		a, b := client.Persons{Client: w.join(commune, 1).Client}, client.Persons{Client: w.join(other, 2).Client}
+		_, first, second := twoOffices(t)
+		giver := first.by("nguyenvana", goodSum)
+		ctx := first.as(giver)
+		a, b := client.Persons{Client: first.Client}, client.Persons{Client: second.Client}
 		m := directory.Mandate{
-			Code: "UQ-AAAA-BBBB-CCCC", Giver: directory.Party{Account: "a1", Name: "Sáu", Identity: "056150000777"},
+			Code: "UQ-AAAA-BBBB-CCCC", Giver: directory.Party{Account: giver.Account, Name: "Sáu", Identity: "056090000001"},
 			Agent: directory.Party{Name: "Hải", Identity: "056185000123"}, Power: directory.MaySend,
 			Valid: directory.Period{From: "2026-01-01", To: "2027-01-01"},
-			Given: directory.Deed{Account: "a1", Office: other},
+			Given: directory.Deed{Account: giver.Account, Office: other},
 		}
 		err := errors.Join(a.GiveMandate(ctx, m),
 			b.ChangeMandate(ctx, command.ChangeMandate{Code: m.Code, By: m.Given, End: true}), a.GiveMandate(ctx, m),

@@ -7,13 +7,13 @@ import (
 	"fmt"
 	"net/http"
 	"slices"
-	"strings"
 	"sync/atomic"
 	"testing"
 	"testing/synctest"
 	"time"
 
 	"motcua/directory"
+	"motcua/directory/command"
 	"motcua/directory/replica"
 	"motcua/directory/server"
 )
@@ -63,38 +63,25 @@ func TestAProvinceGrowsReplacesAndShrinks(t *testing.T) {
 }
 
 // TestRollingUpgrade: servers are upgraded one after the other while changes are made. What was confirmed is there at
-// the end, and what an earlier version would not understand waits until all are upgraded.
+// the end.
 func TestRollingUpgrade(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		w := unfounded(t, 3)
-		w.genesis.Level, w.level = 0, 1
-		w.startFounders()
+		w := foundAt(t, 3, command.OldestLevel)
 		w.write("dir-1", 0)
 		a := w.enrolled(t)
 		writer := startWriter(a)
-		w.level = 0
-		card, err := server.WriteCard(w.card("dir-4"))
-		if err != nil {
-			t.Fatal(err)
-		}
 		for _, name := range names {
-			s := must[server.Status](w, name, http.MethodGet, "/status", nil)
-			_, status, said := askAdmin[server.JoinAnswer](w, "dir-1", http.MethodPost, "/join", server.JoinRequest{Card: card})
-			if status == http.StatusOK || !strings.Contains(said, "not before every server is upgraded") || s.Level != 1 {
-				t.Errorf("before %s is upgraded, at level %d: %d %s", name, s.Level, status, said)
-			}
 			before := writer.made.Load()
 			w.restart(name)
 			writer.reaches(before + 5)
 		}
-		w.wantWayBack("dir-2", sixthLevel, week)
+		w.wantLevel("dir-2", command.Level)
 		w.grow("dir-1", "dir-5")
 		writer.check(t)
 		w.stop("dir-3")
-		w.level = 1
-		_, err = server.New(server.Config{
+		_, err := server.New(server.Config{
 			Dir: w.dirs["dir-3"], Conn: w.net.Listen(addrOf("dir-3")), Genesis: w.genesis, Identity: w.ids["dir-3"],
-			Level: 1, Free: w.free("dir-3"),
+			Level: command.OldestLevel, Free: w.free("dir-3"),
 		})
 		if directory.CodeOf(err) != directory.Newer {
 			t.Errorf("an earlier version is started again: %v", err)

@@ -101,18 +101,7 @@ func (q Recovery) drawUp(m directory.Member, to *edition.SignedSuccession) clust
 // Recover makes the stopped server of a data folder the only member of its directory, when the majority is lost for
 // good. What only the lost servers had is lost; they can never come back.
 func Recover(q Recovery) error {
-	s := &membership{dir: q.Dir, identity: q.Identity}
-	b, err := os.ReadFile(filepath.Join(q.Dir, GenesisFile))
-	if err != nil {
-		return fmt.Errorf("recover: %w: name the data folder of a server that survived", err)
-	}
-	if s.genesis, err = directory.ReadGenesis(b); err != nil {
-		return err
-	}
-	if err := CheckRecoveryKey(s.genesis, q.Key); err != nil {
-		return fmt.Errorf("recover: %w", err)
-	}
-	m, err := s.whoAmI()
+	s, m, err := q.identify()
 	if err != nil {
 		return fmt.Errorf("recover: %w", err)
 	}
@@ -122,6 +111,24 @@ func Recover(q Recovery) error {
 		return err
 	}
 	return s.keepChain(m, signed)
+}
+
+// identify finds which member a stopped server is, and checks the recovery key against its province.
+func (q Recovery) identify() (_ *membership, self directory.Member, _ error) {
+	s := &membership{dir: q.Dir, identity: q.Identity}
+	b, err := os.ReadFile(filepath.Join(q.Dir, GenesisFile))
+	if err != nil {
+		return nil, self, fmt.Errorf("%w: name the data folder of a server that survived", err)
+	}
+	if s.genesis, err = directory.ReadGenesis(b); err != nil {
+		return nil, self, err
+	}
+	if err := CheckRecoveryKey(s.genesis, q.Key); err != nil {
+		return nil, self, err
+	}
+
+	self, err = s.whoAmI()
+	return s, self, err
 }
 
 // Restore makes the folder of a new server, the only member of its directory, from a backup that was checked.

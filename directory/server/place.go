@@ -27,9 +27,9 @@ func (s *membership) move() error {
 	return nil
 }
 
-// tellPlace has the tables say where this server is, once all servers are upgraded.
+// tellPlace has the tables say where this server is.
 func (s *membership) tellPlace(ctx context.Context) error {
-	if s.addr == "" || s.placed || s.store.cluster.Level() < command.LevelRelocate {
+	if s.addr == "" || s.placed {
 		return nil
 	}
 	all, err := readLocal(s.store, s.servers)

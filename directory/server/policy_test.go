@@ -6,7 +6,6 @@ import (
 	"testing/synctest"
 	"time"
 
-	"motcua/crypto/cbor"
 	"motcua/directory"
 	"motcua/directory/client"
 )
@@ -30,22 +29,8 @@ func TestARosterHasTheRulesOfItsOffice(t *testing.T) {
 		if len(got.Networks) != 2 {
 			t.Errorf("networks = %v, want none of another office", got.Networks)
 		}
-
-		var older client.Roster
-		answer := a.askByHand(client.Request{Op: client.OpRoster, Body: fine[[]byte](t)(cbor.Marshal(commune))})
-		if err := cbor.Unmarshal(answer.Body, &older); err != nil || older.Policy.Rules != nil {
-			t.Errorf("an older node gets rules %v, %v", older.Policy.Rules, err)
-		}
-
-		answer = a.askByHand(client.Request{Op: client.OpRosterWithRules, Body: fine[[]byte](t)(cbor.Marshal(commune))})
-		if err := cbor.Unmarshal(answer.Body, &older); err != nil {
-			t.Fatal(err)
-		}
-		if r := older.Policy.Security(); r.TwoPersons || r.OfflineDays != 0 || r.DeskVouchers || r.DormantDays == 0 {
-			t.Errorf("a node of upgrade level 9 gets the rules %+v", r)
-		}
 		if !got.TwoPersons {
-			t.Errorf("a node of this release gets the rules %+v", got)
+			t.Errorf("rules = %+v", got)
 		}
 	})
 }

@@ -95,12 +95,6 @@ func (h stewardAdmin) head(ctx context.Context, id string) (directory.Proposal, 
 func (h stewardAdmin) propose(ctx context.Context, o admin.Order) (p directory.Proposal, _ error) {
 	a, today := askerOf(ctx), directory.DateOf(h.now())
 	o.Terms.Author = a.Name
-	if h.store.cluster.Level() < command.LevelEdits {
-		o.Edits = nil
-	}
-	if h.store.cluster.Level() < command.LevelDrafts {
-		o.Draft = nil
-	}
 	b, err := json.Marshal(o)
 	if err != nil {
 		return p, err
@@ -135,9 +129,6 @@ func (h stewardAdmin) propose(ctx context.Context, o admin.Order) (p directory.P
 
 // check spares the second person an order that the tables would refuse.
 func (h stewardAdmin) check(ctx context.Context, o admin.Order, first command.Command) error {
-	if err := h.publicAdmin.checkReaders(ctx, o.Rows()); err != nil {
-		return err
-	}
 	return h.store.consult(ctx, cluster.Linearizable, func(r state.Reader) error {
 		if err := checkFiles(r, o.Rows()); err != nil {
 			return err

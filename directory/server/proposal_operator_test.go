@@ -23,7 +23,7 @@ func TestAnOperatorsRequestBecomesAProposal(t *testing.T) {
 		for _, login := range []string{"bao", "hoa"} {
 			w.staff(login, grantOf(commune, directory.Operator))
 			by := a.by(login, goodSum)
-			fine[[]directory.Account](t)(a.AddFactor(t.Context(), by, totp, nil))
+			fine[[]directory.Account](t)(a.AddFactor(a.as(by), by, totp, nil))
 			operators[login] = command.By{Actor: directory.Actor{Office: commune, Account: by.Account}, Proof: by.Verifier}
 		}
 		post := func(operator, path string, q any) (out struct{ Proposal string }) {

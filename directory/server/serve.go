@@ -19,6 +19,10 @@ import (
 // requestTime bounds one request.
 const requestTime = 10 * time.Second
 
+// errTooOld tells a machine that runs a release before the last. No other server would answer otherwise.
+var errTooOld = directory.Errorf("answer", directory.Invalid,
+	"the program on this machine is too old for the province: install the province's release")
+
 // caller is an enrolled node with a question.
 type caller struct {
 	office directory.OfficeCode
@@ -98,9 +102,13 @@ func (s *nodeService) respond(ctx context.Context, c caller) (client.Response, e
 	if err := s.allow(c); err != nil {
 		return client.Response{}, err
 	}
+	if c.q.Op.Retired() {
+		return client.Response{}, errTooOld
+	}
+
 	ctx, cancel := context.WithTimeout(ctx, requestTime)
 	defer cancel()
-	switch c.q.Op.Older() {
+	switch c.q.Op {
 	case client.OpGiveMandate, client.OpRestrictAgain:
 		if err := s.accounts.mayChange(c); err != nil {
 			return client.Response{}, err
@@ -112,7 +120,7 @@ func (s *nodeService) respond(ctx context.Context, c caller) (client.Response, e
 		c.tokenFits = s.searchesByToken(ctx, c)
 	case client.OpSee:
 		return s.see(c)
-	case client.OpRegister, client.OpJoin, client.OpChangeAccount, client.OpReset, client.OpRecover,
+	case client.OpJoin, client.OpChangeAccount, client.OpReset, client.OpRecover,
 		client.OpDeclare, client.OpUndo:
 		if err := s.admitChange(ctx, c); err != nil {
 			return client.Response{}, err
@@ -247,9 +255,8 @@ func (s *nodeService) answerRead(ctx context.Context, c caller) (r client.Respon
 }
 
 func (s *nodeService) read(t state.Reader, c caller) (any, error) {
-	switch c.q.Op.Older() {
-	case client.OpParams, client.OpSignIn, client.OpSelf, client.OpEnter, client.OpPerson, client.OpHistory,
-		client.OpAllParams, client.OpFind:
+	switch c.q.Op {
+	case client.OpParams, client.OpEnter, client.OpPerson, client.OpHistory, client.OpAllParams, client.OpFind:
 		return s.accounts.readAccount(t, c)
 	case client.OpVersion:
 		return find(c, "account version", "no such account", func(id directory.AccountID) (uint64, bool, error) {
@@ -292,19 +299,12 @@ func (s *nodeService) read(t state.Reader, c caller) (any, error) {
 			return state.OwnTracks(t, c.office, q.Since, q.After)
 		})
 	case client.OpAppointments:
-		return appointments(t, c.office, directory.DateOf(s.now()))
-	case client.OpStaff, client.OpRoster, client.OpRosterWithRules, client.OpRosterWithSafeguards,
-		client.OpRosterWithShell:
+		return state.Appointments(t, c.office, directory.DateOf(s.now()))
+	case client.OpRoster:
 		return withBody(c, func(office directory.OfficeCode) (any, error) { return roll(t, c, office, s.now()) })
 	case client.OpFigures:
 		return withBody(c, func(m client.Months) (any, error) {
-			all, err := state.FiguresBeneath(t, c.office, m.From, m.To)
-			for i := range all {
-				if !m.ByChannel {
-					all[i].Months = directory.WithoutChannels(all[i].Months)
-				}
-			}
-			return all, err
+			return state.FiguresBeneath(t, c.office, m.From, m.To)
 		})
 	case client.OpProve:
 		return find(c, "prove", "no dossier has this code, or it was not reported yet",

@@ -214,9 +214,7 @@ func (s *Server) serve() (err error) {
 	s.monitor = &monitor.Monitor{
 		File: filepath.Join(s.cfg.Dir, sightingsFile), Link: s.link, Gossip: s.gossip, Now: s.cfg.Now, Log: s.log,
 	}
-	s.publicAdmin.sightings = s.monitor.Sightings
 	s.publicAdmin.watch = s.custody.watch
-	s.duties.retirer.monitor = s.monitor
 	s.depot = depot.New(depot.Config{
 		Dir: filepath.Join(s.cfg.Dir, depotFolder), Recovery: s.cfg.Genesis.Recovery, Link: s.link,
 		Sightings: s.monitor.Sightings,
@@ -224,9 +222,10 @@ func (s *Server) serve() (err error) {
 	depot.ServeFiles(s.link, catalogueFiles{s.store}.local)
 	s.keyAdmin = &keyAdmin{store: s.store, member: s.member, link: s.link, gossip: s.gossip, now: s.cfg.Now}
 	enrolments := &enrolService{store: s.store, member: s.member, keyAdmin: s.keyAdmin, shelf: s.shelf, log: s.log}
-	s.link.Handle(client.EnrolProtocolV3, transport.Anyone, enrolments.enrol)
-	s.link.Handle(client.EnrolProtocol, transport.Anyone, enrolments.unlessTooOld(enrolments.enrol))
-	s.link.Handle(client.OldEnrolProtocol, transport.Anyone, enrolments.unlessTooOld(enrolments.enrolAtOnce))
+	s.link.Handle(client.EnrolProtocol, transport.Anyone, enrolments.enrol)
+	for _, protocol := range retiredEnrolProtocols {
+		s.link.Handle(protocol, transport.Anyone, enrolments.turnAway)
+	}
 	s.link.Handle(joinProtocol, transport.Anyone, s.joins.serve)
 	door := stewardDoor{s.store, s.member, s.limits, s.log, s.cfg.Now, s.Admin()}
 	s.link.Handle(admin.Protocol, transport.Anyone, door.serve)
@@ -281,7 +280,7 @@ func (s *Server) close() error {
 	return errors.Join(append(errs, <-left)...)
 }
 
-// Ready is closed when the province is founded and this server knows a leader.
+// Ready is closed when the province is founded, its tables are migrated, and this server knows a leader.
 func (s *Server) Ready() <-chan struct{} { return s.duties.ready }
 
 // Probe returns nil once this server has shown that it works, with or without a majority. It waits while it hangs.
@@ -299,7 +298,7 @@ func (s *Server) Run(ctx context.Context) error {
 	var work sync.WaitGroup
 	full := make(chan error, 1)
 	own := []job.Job{s.rosterJob(), s.duties.job(), s.reformAdmin().job(), s.roomJob(full), s.typist.job()}
-	own = append(own, s.voucherJob(), s.duties.retirer.job())
+	own = append(own, s.wayBackJob(), s.duties.retirer.job())
 	work.Go(func() { s.jobs.Run(ctx, slices.Concat(own, s.custody.start(ctx), s.monitor.Jobs(), s.cfg.Jobs)...) })
 	if s.cfg.Browsers != nil {
 		work.Go(func() { s.gateway.Pass(ctx, s.cfg.Browsers) })

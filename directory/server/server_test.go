@@ -15,6 +15,7 @@ import (
 	"motcua/crypto/digest"
 	"motcua/crypto/machinekey"
 	"motcua/directory"
+	"motcua/directory/client"
 	"motcua/directory/edition"
 	"motcua/directory/server"
 	"motcua/replication/replicationtest"
@@ -147,7 +148,8 @@ func tracks(t *testing.T, a, b *node) {
 			t.Errorf("lookup %s: %+v, %v", code, got, err)
 		}
 	}
-	if mine, err := b.Mine(ctx, "c-nguyenvana"); err != nil || len(mine) != 1 || mine[0].Code != dossier.Code {
+	if mine, err := b.Mine(b.as(client.By{Account: "c-nguyenvana"}), "c-nguyenvana"); err != nil || len(mine) != 1 ||
+	mine[0].Code != dossier.Code {
 		t.Errorf("mine: %+v, %v", mine, err)
 	}
 	if ok, err := b.Prove(ctx, submission.Code, "1234"); err != nil || !ok {
@@ -231,12 +233,12 @@ func TestAnApplicantShowsThatTheKeysAreItsOwn(t *testing.T) {
 			"the signing key of another":   {mixed, mine, token.Secret},
 			"a token it knows the hash of": {mine.Public(), mine, [16]byte{}},
 		} {
-			if r := w.applyByHand(token, mine, a.claims, a.signs, a.secret); r.Failure == nil ||
+			if r := w.applyByHand(client.EnrolProtocol, token, mine, a.claims, a.signs, a.secret); r.Failure == nil ||
 				r.Failure.Code != directory.Denied {
 				t.Errorf("it claims %s: %v, want denied", what, r.Failure)
 			}
 		}
-		if r := w.applyByHand(token, mine, mine.Public(), mine, token.Secret); r.Failure != nil {
+		if r := w.applyByHand(client.EnrolProtocol, token, mine, mine.Public(), mine, token.Secret); r.Failure != nil {
 			t.Errorf("it tells the truth: %v", r.Failure)
 		}
 	})

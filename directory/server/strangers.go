@@ -5,7 +5,6 @@ import (
 
 	"motcua/crypto/digest"
 	"motcua/directory"
-	"motcua/directory/state"
 	"motcua/replication/ratelimit"
 )
 
@@ -46,22 +45,19 @@ func (l *limits) unusualReads(office directory.OfficeCode) (ways []string) {
 	return ways
 }
 
-// countStranger is admitStranger with its alarm, once the province demands vouchers.
-func (s *accountService) countStranger(t state.Reader, c caller, way, person string) error {
-	if strict, err := state.Strict(t); err != nil || !strict {
-		return err
-	}
+// countStranger is admitStranger with its alarm.
+func (s *accountService) countStranger(c caller, way, person string) error {
 	err := s.limits.admitStranger(c.office, way, person)
 	s.raiseAlarm(c.office, s.limits.unusualReads(c.office))
 	return err
 }
 
 // countGuess counts a name or number that is not an account's, as if it had read another person.
-func (s *accountService) countGuess(t state.Reader, c caller, way string, id directory.AccountID) error {
+func (s *accountService) countGuess(c caller, way string, id directory.AccountID) error {
 	k := c.q.Known
 	if k == nil || k.Name+k.Identity == "" {
 		return nil
 	}
 	guess := digest.Of([]byte(string(id) + "\n" + k.Name + "\n" + k.Identity))
-	return s.countStranger(t, c, way, guess.String())
+	return s.countStranger(c, way, guess.String())
 }

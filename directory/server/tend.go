@@ -49,11 +49,10 @@ type duty struct {
 	cut      state.Head
 	complete state.Head
 	public   uint64
-	changed  bool // since cut
-	signed   bool // this server has signed cut
-	indexed  bool // every account is entered by its identity number
-	contacts bool // and by telephone number and e-mail address
-	retired  bool // cut will get no more signatures: the members who would give them have been succeeded
+	changed  bool            // since cut
+	signed   bool            // this server has signed cut
+	step     command.Command // of the migration; nil after the last
+	retired  bool            // cut will get no more signatures: the members who would give them have been succeeded
 	reforms  state.Duties
 	held     bool // a publication is under way: no edition is cut between its parts
 }
@@ -62,7 +61,7 @@ type duty struct {
 func (d duty) isDone() bool {
 	begun := d.founded && d.secret
 	published := !d.changed && d.signed
-	return begun && published && d.indexed && d.contacts
+	return begun && published && d.step == nil
 }
 
 func (s *duties) duty() (d duty, err error) {
@@ -93,10 +92,7 @@ func (s *duties) duty() (d duty, err error) {
 		if d.reforms, err = state.ReformDuties(r); err != nil {
 			return err
 		}
-		if d.contacts, err = state.ContactsIndexed(r); err != nil {
-			return err
-		}
-		if d.indexed, err = state.Indexed(r); err != nil {
+		if d.step, err = nextMigrationStep(r); err != nil {
 			return err
 		}
 		if d.signed, err = state.Signed(r, d.cut.Number, s.member.self.Name); err != nil ||
@@ -156,7 +152,9 @@ func (s *duties) tendOnce(ctx context.Context, c *calm) (time.Duration, error) {
 	}
 	leader, self := s.store.cluster.Leader()
 	if d.founded && leader != "" {
-		s.readyOnce.Do(func() { close(s.ready) })
+		if d.step == nil {
+			s.readyOnce.Do(func() { close(s.ready) })
+		}
 		if err := errors.Join(s.member.tellPlace(ctx), s.member.tendMembers(ctx)); err != nil {
 			return tendEvery, err
 		}
@@ -166,16 +164,14 @@ func (s *duties) tendOnce(ctx context.Context, c *calm) (time.Duration, error) {
 		if self {
 			err = s.found(ctx)
 		}
+	case d.step != nil && self:
+		err = s.store.propose(ctx, d.step)
 	case d.cut.Number > 0 && !d.signed && leader != "":
 		err = s.cosign(ctx, d.cut)
 	case d.changed && self && !d.held && time.Since(s.full) >= fullPause:
 		return s.cut(ctx, c, d)
 	case self && d.reforms.Due(directory.DateOf(s.now())):
 		err = s.store.propose(ctx, &command.FollowReform{})
-	case !d.indexed && self && s.store.cluster.Level() >= accountLevel():
-		err = s.store.propose(ctx, &command.AccountRules{Index: command.MaxIndex})
-	case !d.contacts && self && s.store.cluster.Level() >= command.LevelProofs:
-		err = s.store.propose(ctx, &command.IndexContacts{})
 	}
 	if !d.changed {
 		*c = calm{}

@@ -57,7 +57,7 @@ func (s *keyAdmin) issueToken(ctx context.Context, q TokenRequest) (out TokenAns
 	t.Servers = s.member.addresses()
 	out.Expires = s.now().Add(time.Duration(q.Hours) * time.Hour).Truncate(time.Second)
 	c := &command.IssueToken{
-		Hash: t.Hash(), Office: q.Office, Expires: out.Expires.Unix(), Replace: q.Replace && s.marksTokens(),
+		Hash: t.Hash(), Office: q.Office, Expires: out.Expires.Unix(), Replace: q.Replace,
 	}
 	out.Proposal, err = s.store.proposeIfNeeded(ctx, s.now(), c)
 	if err == nil && out.Proposal == "" {
@@ -65,11 +65,6 @@ func (s *keyAdmin) issueToken(ctx context.Context, q TokenRequest) (out TokenAns
 	}
 	out.Token = t.String()
 	return out, err
-}
-
-// marksTokens tells whether every server knows which tokens may replace a machine that runs.
-func (s *keyAdmin) marksTokens() bool {
-	return s.store.cluster.Level() >= command.LevelOf(&command.IssueToken{Replace: true})
 }
 
 // machineOf returns the machine that an office has, nil if it has none whose key is trusted.
@@ -111,7 +106,7 @@ func (s *keyAdmin) mayEnrol(ctx context.Context, a client.Application) error {
 		}
 		return err
 	})
-	if err != nil || t.Replace || t.Node == a.Identity.ID() || !s.marksTokens() {
+	if err != nil || t.Replace || t.Node == a.Identity.ID() {
 		return err
 	}
 	n, err := s.machineOf(ctx, a.Office)

@@ -36,7 +36,7 @@ func RecordTyped(dir string, who admin.Shell, words string, at time.Time) error 
 }
 
 // typist brings what is typed on this server into the journal. A line is on this server's disk before its command
-// runs. It waits there for a majority and for the upgrade level, so no command needs either for its line's sake.
+// runs. It waits there for a majority, so no command needs one for its line's sake.
 type typist struct {
 	store  *store
 	log    *slog.Logger
@@ -165,9 +165,6 @@ func (t *typist) job() job.Job {
 
 func (t *typist) send(ctx context.Context) (next time.Duration, _ error) {
 	for some := range slices.Chunk(t.waiting(), command.MaxTyped) {
-		if t.store.cluster.Level() < command.LevelTyped {
-			return 10 * time.Second, nil
-		}
 		r, err := t.store.change(ctx, &command.RecordTyped{Lines: some})
 		if err == nil {
 			err = t.store.await(ctx, r.Index)

@@ -7,7 +7,7 @@ import (
 	"motcua/directory/command"
 )
 
-// finishUpgrade raises the upgrade level to this program's at once, and returns it.
+// finishUpgrade returns the upgrade level once it is this program's, or names the server that holds it back.
 func (s *Server) finishUpgrade(ctx context.Context) (uint32, error) {
 	for _, m := range s.store.cluster.Servers() {
 		if m.Level < command.Level && m.State != directory.Left.String() {

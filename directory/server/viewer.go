@@ -19,12 +19,8 @@ const (
 	proofGrace = 60 * 24 * time.Hour
 )
 
-// deskVouchers tells whether the rule DeskVouchers binds. It waits until the province demands vouchers.
+// deskVouchers tells whether the rule DeskVouchers binds.
 func deskVouchers(t state.Reader) (bool, error) {
-	strict, err := state.Strict(t)
-	if err != nil || !strict {
-		return false, err
-	}
 	policy, err := state.FactorPolicy(t)
 	return policy.Security().DeskVouchers, err
 }

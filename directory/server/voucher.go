@@ -7,7 +7,6 @@ import (
 
 	"motcua/directory"
 	"motcua/directory/client"
-	"motcua/directory/command"
 	"motcua/directory/securitylog"
 	"motcua/directory/server/cluster"
 	"motcua/directory/state"
@@ -21,9 +20,6 @@ var errUnproven = directory.Errorf("vouch", directory.Denied, "what was shown do
 
 // vouch checks what a person has shown at an office, and signs that.
 func (s *nodeService) vouch(ctx context.Context, c caller) (client.Response, error) {
-	if s.store.cluster.Level() < command.LevelVouchers {
-		return client.Response{}, directory.Errorf("vouch", directory.Newer, "not before every server is upgraded")
-	}
 	if !s.limits.take(vouching, string(c.office)) {
 		return client.Response{}, directory.Errorf("vouch", directory.Exhausted, "too many sign-ins: wait a moment")
 	}

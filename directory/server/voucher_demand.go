@@ -43,13 +43,9 @@ func keysOfMember(t state.Reader, name string) *machinekey.Keys {
 	return keys
 }
 
-// requireSignIn demands, once the province does, that an account has signed in at the calling office. A voucher that
+// requireSignIn demands that an account has signed in at the calling office. A voucher that
 // a visitor has brought from another office is not enough, nor is a passkey's.
 func (c caller) requireSignIn(t state.Reader, id directory.AccountID, now time.Time) error {
-	if strict, err := state.Strict(t); err != nil || !strict {
-		return err
-	}
-
 	v, ok := c.voucher(t, now)
 	if !ok || !c.mayChangeBy(v, id) {
 		return directory.ErrVoucher
@@ -68,22 +64,17 @@ func (s *nodeService) admitChange(ctx context.Context, c caller) error {
 		return err
 	}
 
-	var strict bool
-	err = s.store.read(ctx, cluster.AtLeast(c.q.AtLeast), func(t state.Reader) (err error) {
-		strict, err = state.Strict(t)
-		if r, ok := cmd.(*command.Recover); ok && err == nil && !isByToken(r) {
+	err = s.store.read(ctx, cluster.AtLeast(c.q.AtLeast), func(t state.Reader) error {
+		if r, ok := cmd.(*command.Recover); ok && !isByToken(r) {
 			return c.requireCentre(t, s.now())
 		}
 		asked, ok := cmd.(command.Asked)
-		if err != nil || !ok {
-			return err
-		}
-		if c.needsNoSignIn(t, asked, s.now()) || c.repeats(t, asked, s.now()) {
+		if !ok || c.needsNoSignIn(t, asked, s.now()) || c.repeats(t, asked, s.now()) {
 			return nil
 		}
 		return c.requireSignIn(t, asked.Asker().Actor.Account, s.now())
 	})
-	if err != nil || !strict {
+	if err != nil {
 		return err
 	}
 
@@ -111,7 +102,7 @@ func isByToken(r *command.Recover) bool {
 
 // accountCommand returns the change or recovery that a request asks for, nil for any other request.
 func (c caller) accountCommand() (command.Command, error) {
-	switch c.q.Op.Older() {
+	switch c.q.Op {
 	case client.OpRecover:
 		cmd := new(command.Recover)
 		return cmd, c.decode(cmd)
@@ -159,8 +150,8 @@ func (c caller) repeats(t state.Reader, cmd command.Asked, now time.Time) bool {
 // mayList demands a voucher for the list of somebody's dossiers: their own, an agent's, or that of the calling
 // office's staff. A guest's id is a secret in itself.
 func (s *nodeService) mayList(t state.Reader, c caller, id directory.AccountID) error {
-	if strict, err := state.Strict(t); err != nil || !strict || id.IsGuest() {
-		return err
+	if id.IsGuest() {
+		return nil
 	}
 	v, ok := c.voucher(t, s.now())
 	if !ok {

@@ -19,8 +19,6 @@ import (
 	"motcua/directory/command"
 	"motcua/directory/health"
 	"motcua/directory/server"
-	"motcua/replication"
-	"motcua/replication/transport"
 )
 
 const lanPassword, lanNumber = "bien xanh cat trang", "056190000777"
@@ -33,16 +31,6 @@ func plainTokens(_ context.Context, _ []byte, t client.Token, _ func() time.Time
 func cheapVerifier(passes uint32) string {
 	sum := argon2.IDKey([]byte(lanPassword), []byte("salt"), passes, 8, 1, 32)
 	return fmt.Sprintf("$argon2id$v=19$m=8,t=%d,p=1$c2FsdA$%s", passes, base64.RawStdEncoding.EncodeToString(sum))
-}
-
-// readVouchers upgrades a node, and returns what the servers make of it.
-func (n *node) readVouchers() server.VoucherStatus {
-	n.link.Handle(health.CasesProtocol, transport.Known, func(context.Context, transport.Caller, *transport.Stream) {})
-	for name := range n.w.up {
-		fine[*transport.Stream](n.w.t)(n.link.Dial(n.w.t.Context(), replication.Name(name), client.Protocol)).Close()
-	}
-	time.Sleep(15 * time.Second)
-	return must[server.Status](n.w, "dir-1", http.MethodGet, "/status", nil).Vouchers
 }
 
 // vouched is Lan, who has registered and signed in at the first of two offices.
@@ -64,7 +52,6 @@ func TestTheDirectoryVouches(t *testing.T) {
 		signedIn := client.WithVoucher(t.Context(), fine[string](t)(a.Vouch(t.Context(), claim)))
 
 		v := vouched{t, w, a, b, client.By{Account: lan.ID, Verifier: lan.Verifier}, signedIn}
-		v.afterTheLastUpgrade()
 		v.notForAVerifier()
 		v.forAPasskey()
 		v.forANationalToken()
@@ -76,10 +63,7 @@ func TestTheDirectoryVouches(t *testing.T) {
 
 func TestHealthNamesAnOfficeWithUnusualRequests(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		w, a, b := twoOffices(t)
-		a.readVouchers()
-		b.readVouchers()
-
+		w, a, _ := twoOffices(t)
 		desk := client.Persons{Client: a.Client}
 		for i := range directory.ForData.Quota()/2 + 1 {
 			fine[[]directory.Account](t)(desk.Declare(t.Context(), directory.ForData, fmt.Sprintf("056091%06d", i)))
@@ -96,22 +80,6 @@ func TestHealthNamesAnOfficeWithUnusualRequests(t *testing.T) {
 			t.Errorf("offices with the alarm = %v, want %s", named, a.office)
 		}
 	})
-}
-
-func (v vouched) afterTheLastUpgrade() {
-	if s := v.a.readVouchers(); s.Demanded || !slices.Equal(s.WaitsFor, []directory.OfficeCode{v.b.office}) {
-		v.t.Errorf("with one node upgraded: %+v", s)
-	}
-	fine[[]directory.Change](v.t)(v.b.History(v.t.Context(), v.by))
-
-	if s := v.b.readVouchers(); !s.Demanded {
-		v.t.Fatalf("with both nodes upgraded: %+v", s)
-	}
-	own := server.Publication{Annexes: []directory.Annex{{Name: directory.StrictAnnex, Body: []byte("0")}}}
-	if _, status, _ := askAdmin[server.Published](v.w, "dir-1", http.MethodPost, "/publish",
-		own); status == http.StatusOK {
-		v.t.Error("the switch can be published")
-	}
 }
 
 func (v vouched) notForAVerifier() {
@@ -273,4 +241,16 @@ func (v vouched) untilThePasswordChanges() {
 	fine[[]directory.Account](v.t)(v.a.ChangePassword(v.signedIn, v.by, cheapVerifier(2)))
 	_, err := v.a.Mine(v.signedIn, v.by.Account)
 	denied(v.t, "a voucher from before", directory.Denied, err)
+}
+
+// Release 0.7 reads the annex, and would stop demanding vouchers.
+func TestVouchersCannotBeTurnedOff(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		w := found(t, 1)
+		own := server.Publication{Annexes: []directory.Annex{{Name: directory.StrictAnnex, Body: []byte("0")}}}
+		_, status, _ := askAdmin[server.Published](w, "dir-1", http.MethodPost, "/publish", own)
+		if status == http.StatusOK {
+			t.Error("the switch can be published")
+		}
+	})
 }

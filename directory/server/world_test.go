@@ -277,7 +277,8 @@ func (w *world) applyAs(t directory.Token, a client.Applicant) (client.Welcome, 
 
 // applyByHand connects as one identity and claims another.
 func (w *world) applyByHand(
-	tok directory.Token, as *machinekey.Private, claims machinekey.Public, signs *machinekey.Private, secret [16]byte,
+	protocol string, tok directory.Token,
+	as *machinekey.Private, claims machinekey.Public, signs *machinekey.Private, secret [16]byte,
 ) (r client.EnrolResponse) {
 	w.t.Helper()
 	const addr = "10.0.1.66:7400"
@@ -297,7 +298,7 @@ func (w *world) applyByHand(
 		w.t.Fatal(err)
 	}
 	rec.Signer = digest.Of(claims.Sign)
-	s, err := l.DialPinned(w.t.Context(), tok.Servers[0].Addr, tok.Servers[0].TLSID, client.OldEnrolProtocol)
+	s, err := l.DialPinned(w.t.Context(), tok.Servers[0].Addr, tok.Servers[0].TLSID, protocol)
 	if err != nil {
 		w.t.Fatal(err)
 	}

@@ -20,11 +20,8 @@ func TestPassportsAndForeignNumbersWaitForTheirLevel(t *testing.T) {
 			t.Errorf("an edit that release 0.1 refused is replayed: %v", err)
 		}
 	}
-	s.fine(&command.SetLevel{Level: command.LevelAbroad})
+	s.fine(&command.SetLevel{Level: command.Level})
 	for _, c := range edits {
 		s.fine(c)
-		if command.LevelOf(c) != command.LevelAbroad {
-			t.Errorf("it may be proposed at level %d", command.LevelOf(c))
-		}
 	}
 }

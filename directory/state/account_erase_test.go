@@ -13,7 +13,7 @@ import (
 
 func erasing(t *testing.T) *tables {
 	s := enrolled(t).upgradeToProofs()
-	s.fine(&command.SetLevel{Level: command.LevelErase})
+	s.fine(&command.SetLevel{Level: command.Level})
 	s.fine(&command.AccountRules{Index: 10})
 	return s
 }

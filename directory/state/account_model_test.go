@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"fmt"
 	"maps"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -201,12 +202,7 @@ func mergedRules(rt *rapid.T, s *tables, a directory.Account) {
 // delegationRules: both sides say the same, nothing exceeds the delegator's own, and disabled means nothing.
 func delegationRules(rt *rapid.T, accounts map[directory.AccountID]directory.Account, a directory.Account) {
 	covered := func(d directory.Delegation, by directory.Account) bool {
-		for _, g := range by.Grants {
-			if d.Grant.Within(g) {
-				return true
-			}
-		}
-		return false
+		return slices.ContainsFunc(by.Grants, d.Grant.Within)
 	}
 	has := func(all []directory.Delegation, d directory.Delegation) bool {
 		for _, o := range all {

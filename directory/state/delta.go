@@ -2,6 +2,7 @@ package state
 
 import (
 	"fmt"
+	"slices"
 
 	"motcua/crypto/digest"
 	"motcua/directory/edition"
@@ -59,8 +60,8 @@ func StepFrom(r Reader, held edition.Held, to Head) (s edition.Step, known bool,
 		}
 		heads = append(heads, h)
 	}
-	for i := len(heads) - 1; i >= 0; i-- {
-		next, ok, err := stepOf(r, heads[i])
+	for i, head := range slices.Backward(heads) {
+		next, ok, err := stepOf(r, head)
 		if err != nil || !ok {
 			return s, false, err
 		}

@@ -107,10 +107,9 @@ func (t editionTable) build(g directory.Genesis, number uint64, prev digest.Dige
 	if err != nil {
 		return nil, err
 	}
-	e := &rawEdition{Edition: edition.Edition{
+	e := &rawEdition{
 		Version: edition.Version, Number: number, Index: t.index, Cut: t.at, Prev: prev,
-		Genesis: g.Digest(), Province: g.Province, Prefix: g.Prefix, Members: at.Members, Epoch: at.Epoch,
-	}}
+		Genesis: g.Digest(), Province: g.Province, Prefix: g.Prefix, Members: at.Members, Epoch: at.Epoch}
 	var errs [9]error
 	e.Levels, errs[0] = list[directory.Level](t, "level/")
 	e.Offices, errs[1] = list[directory.Office](t, "office/")

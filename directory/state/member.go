@@ -194,7 +194,7 @@ func (t memberTable) setLevel(c *command.SetLevel) error {
 		return nil
 	}
 
-	if c.Level >= command.LevelNoWayBack {
+	if c.Level >= command.LevelTold {
 		told := directory.Annex{Name: directory.LevelAnnex, Body: fmt.Append(nil, c.Level)}
 		_, err = t.public().writePublic([]row{annexRow(told)}, nil)
 	}

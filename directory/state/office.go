@@ -89,7 +89,7 @@ func (c Chart) rows() (out []row) {
 // that says why it may not be.
 func (c Chart) after(cmd *command.ChangeOffices, g directory.Genesis, at int64, level uint32) (Chart, error) {
 	e := &editor{on: cmd.On, decision: cmd.Decision, made: at / 1000, today: today(at), genesis: g, chart: c.clone()}
-	e.revising = cmd.Revision() != "" && max(level, cmd.Level()) >= command.LevelRevise
+	e.revising = cmd.Revision() != "" && (level >= command.LevelRevise || cmd.NeedsRevising())
 	if e.revising {
 		if err := (revision{e, cmd.Revision(), cmd.To}).carryOut(cmd); err != nil {
 			return c, err

@@ -158,17 +158,7 @@ func TestWhoTookOverByMistakeReportsWhatItWasGiven(t *testing.T) {
 	}
 }
 
-func TestRevisionsWaitForEveryServer(t *testing.T) {
-	level := decision(soon)
-	level.Levels = []command.LevelChange{{Kind: directory.ActCancel, Level: directory.Level{ID: "district"}}}
-	for c, want := range map[*command.ChangeOffices]uint32{
-		reformOn(soon): 2, revised(directory.ActCancel, "", commune): 2, revised(directory.ActCancel, ""): 6, level: 6,
-		revised(directory.ActPostpone, nextYear, commune): 6, revised(directory.ActCorrect, "", commune): 6,
-	} {
-		if got := command.LevelOf(c); got != want {
-			t.Errorf("%+v needs level %d, want %d", c, got, want)
-		}
-	}
+func TestAPostponementKeepsItsForm(t *testing.T) {
 	b, err := command.Body(revised(directory.ActPostpone, nextYear))
 	if err != nil {
 		t.Fatal(err)

@@ -32,8 +32,8 @@ func PreviewReform(r Reader, c *command.Reform, at int64, dossiers []OpenTracks)
 		}
 	}
 	last, err := first.after(c, func(on directory.Date, before, after reformed) error {
-		v := previewer{before: before, after: after, day: max(min(on, cmp.Or(c.To, on)), today(at))}
-		v.Preview = reform.Preview{Act: c.Act, On: on, To: c.To, Names: map[string]directory.Text{}}
+		v := previewer{before: before, after: after, day: max(min(on, cmp.Or(c.To, on)), today(at)),
+			Preview: reform.Preview{Act: c.Act, On: on, To: c.To, Names: map[string]directory.Text{}}}
 		v.Replaces = c.Act == reform.Publish && before.records[on].Stands()
 		err := errors.Join(v.offices(c.Decision, dossiers), v.procedures())
 		out = append(out, v.Preview)

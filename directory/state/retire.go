@@ -29,11 +29,6 @@ type retirement struct {
 
 func retiredBytesKey(id digest.Digest) string { return BulkPrefix + "retired/" + id.String() }
 
-// HasRetired tells whether any version has left the editions.
-func HasRetired(r Reader) (bool, error) {
-	return has(r, retiredDayKey)
-}
-
 // retire takes rows out of the editions. The tables keep them for ever.
 func (t publicTable) retire() error {
 	due, err := dueRows(t, t.today())

@@ -62,7 +62,7 @@ func TestOneOperatorGetsHoldOfNoSignatory(t *testing.T) {
 	brief := signs
 	brief.Valid = directory.Period{From: "2099-01-01", To: "2099-01-02"}
 
-	for _, name := range strings.Fields("grant admin prolong make password reset identity enable delegate") {
+	for name := range strings.FieldsSeq("grant admin prolong make password reset identity enable delegate") {
 		t.Run(name, func(t *testing.T) {
 			s := twoOperators(t)
 			clerk := s.hire("lan", role(commune, directory.DeskOfficer))

@@ -12,8 +12,8 @@ import (
 	"motcua/directory/state"
 )
 
-// The last kind and the highest upgrade level that release 0.1 knows.
-const releasedKind, releasedLevel = command.KindVoidToken, 5
+// releasedKind is the last kind that the release before knows. A new kind gets a higher number.
+const releasedKind = command.KindUnpoint
 
 // Either fault would stop servers when the command is first used.
 func TestEveryCommandHasATransitionAndALevel(t *testing.T) {
@@ -31,7 +31,7 @@ func TestEveryCommandHasATransitionAndALevel(t *testing.T) {
 		if err != nil {
 			t.Fatalf("%s: %v", k, err)
 		}
-		if k > releasedKind && command.LevelOf(c) <= releasedLevel {
+		if k > releasedKind && command.LevelOf(c) <= command.OldestLevel {
 			t.Errorf("%s would be proposed to servers that do not know it: give it a Level method", k)
 		}
 		_, err = state.Apply(maps.Clone(s.memory), s.index+1, entry)

@@ -244,7 +244,7 @@ func (ac *Accounts) keepRead(ctx context.Context, a directory.Account) error {
 		next := a
 		held, _, err := t.Accounts().ByID(a.ID)
 		samePassword := err == nil && held.Since == a.Since && epochOf(held) == epochOf(a)
-		if samePassword && ac.Strict() && !a.Erased() { // such a directory raises Since with every password
+		if samePassword && !a.Erased() { // the directory raises Since with every password
 			next.Verifier = held.Verifier
 		}
 		return keep(t, next)

@@ -25,14 +25,8 @@ func (s *Staff) Appointments() []command.Appointment {
 }
 
 // Appoint proposes, confirms, declines or ends the role of a signatory. The directory judges who may.
-// The error is Newer until all its servers are upgraded.
 func (s *Staff) Appoint(ctx context.Context, actor directory.Account, step command.Appoint) error {
 	ac := s.Accounts
-
-	// The change itself would report a missing upgrade as a conflict.
-	if err := ac.fetchAppointments(ctx, 0); err != nil {
-		return err
-	}
 
 	step.Reason = env.Visible(step.Reason)
 	err := ac.change(ctx, actor, func(ctx context.Context, by client.By) ([]directory.Account, error) {
@@ -54,10 +48,7 @@ func (ac *Accounts) refreshAppointments(ctx context.Context, staff []directory.A
 		return nil
 	}
 
-	if err := ac.fetchAppointments(ctx, versions); directory.CodeOf(err) != directory.Newer {
-		return err
-	}
-	return nil
+	return ac.fetchAppointments(ctx, versions)
 }
 
 func (ac *Accounts) fetchAppointments(ctx context.Context, versions uint64) error {

@@ -33,7 +33,7 @@ var errUndeclared = directory.Errorf("ask", directory.Exhausted, "the request is
 // Declare has the directory count a request of this office. After a failure, other offices refuse that request.
 func (pf *Proofs) Declare(ctx context.Context, g directory.Ground, person string) {
 	ac := pf.Accounts
-	if ac.Servers.Declarations == nil || !g.ReadsContacts() && !ac.Strict() {
+	if ac.Servers.Declarations == nil {
 		return
 	}
 
@@ -55,7 +55,7 @@ func (pf *Proofs) CheckDeclared(
 	ctx context.Context, from string, g directory.Ground, identity string, accounts []directory.AccountID,
 ) error {
 	ac := pf.Accounts
-	if from == string(ac.Code) || !ac.Strict() {
+	if from == string(ac.Code) {
 		return nil
 	}
 	if err := vouched.DemandOfficer(ctx); err != nil {
@@ -116,7 +116,7 @@ func withKnownContacts(a, held directory.Account) directory.Account {
 
 // unchanged returns a copy that has the directory's version. Reading it again would count as reading a stranger.
 func (ac *Accounts) unchanged(ctx context.Context, id directory.AccountID) (directory.Account, bool) {
-	if ac.Servers.Declarations == nil || !ac.Strict() || client.VoucherIn(ctx) != "" {
+	if ac.Servers.Declarations == nil || client.VoucherIn(ctx) != "" {
 		return directory.Account{}, false
 	}
 	held, err := ac.Rights.accountHere(id)

@@ -95,9 +95,6 @@ func (ac *Accounts) forgetAfter(ctx context.Context, at client.ErasedAfter) (cli
 			page, err = ac.Servers.Erasures.Erased(ctx, at)
 			return err
 		})
-		if directory.CodeOf(err) == directory.Newer { // such servers have erased nothing
-			return at, nil
-		}
 		for _, a := range page {
 			if !a.Erased() {
 				return at, errors.New("the directory lists an account as erased that is not")

@@ -132,9 +132,6 @@ func (ac *Accounts) NewsJobs(anyOffice func(context.Context) bool) []job.Job {
 		if !anyWord {
 			ac.current.end()
 		}
-		if client.SendsNoNews(err) {
-			return env.Silence, nil // no failure: the server is not upgraded
-		}
 		return time.Second, err
 	}
 	return []job.Job{{Name: "accounts/news", Step: follow, Quiet: true}}

@@ -54,16 +54,12 @@ var ErrOtherPerson = directory.Errorf("prove identity", directory.Denied, "the a
 
 var errNoProofs = directory.Errorf("prove identity", directory.NoLeader, "the directory keeps no proofs yet")
 
-// ask puts a question that older servers do not know.
+// ask puts a question about proofs to the directory.
 func (pf *Proofs) ask(ctx context.Context, question func(context.Context, ProofKeeper) error) error {
 	if pf.Accounts.Servers.Proofs == nil {
 		return errNoProofs
 	}
-	err := question(ctx, pf.Accounts.Servers.Proofs)
-	if directory.CodeOf(err) == directory.Newer {
-		return errNoProofs
-	}
-	return err
+	return question(ctx, pf.Accounts.Servers.Proofs)
 }
 
 func (pf *Proofs) change(ctx context.Context, actor directory.Account, cmd command.Asked) error {

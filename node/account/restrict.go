@@ -104,9 +104,7 @@ func (ac *Accounts) restrictAgain(ctx context.Context) error {
 		}
 	}
 	waiting, err := ac.fileRestrictions(ctx, servers)
-	switch code := directory.CodeOf(err); {
-	case code == directory.Newer, code == directory.Conflict:
-		err = fmt.Errorf("access that the recovery has brought back ends when the directory is upgraded: %w", err)
+	switch {
 	case err != nil:
 		return err
 	case waiting > 0:

@@ -137,7 +137,7 @@ func refusal(err error) RuleCode {
 // run tells a story.
 func (s *scenario) run(lines string) *scenario {
 	s.t.Helper()
-	for _, l := range strings.Split(strings.TrimSpace(lines), "\n") {
+	for l := range strings.SplitSeq(strings.TrimSpace(lines), "\n") {
 		f := strings.Fields(l)
 		if len(f) < 2 {
 			continue
@@ -468,7 +468,7 @@ func TestRolesAndVersion(t *testing.T) {
 // TestAllowedAgreesWithTheActs: at every moment of a life, the list of what is allowed says what the acts would.
 func TestAllowedAgreesWithTheActs(t *testing.T) {
 	s := story(t)
-	for _, line := range strings.Split(strings.TrimSpace(wholeLife), "\n") {
+	for line := range strings.SplitSeq(strings.TrimSpace(wholeLife), "\n") {
 		a := Act{At: s.at, Roles: everyone, Office: xa}
 		for _, action := range Allowed(s.root, s.plan, a) {
 			if why := permit(action.Kind, s.root, s.plan, a); (why == nil) != (action.Why == nil) {

@@ -203,7 +203,7 @@ func (l *mailLine) refused(err error, address bool) error {
 	}
 	detail := enhanced.FindString(e.Msg)
 	r := &Refusal{
-		Code: strings.TrimSpace(fmt.Sprint(e.Code, " ", detail)), Final: address && unknown(e.Code, detail), words: e.Msg,
+		Code: strings.TrimSpace(fmt.Sprint(e.Code, " ", detail)), Final: address && unknown(detail), words: e.Msg,
 	}
 	if e.Code == 421 {
 		return fmt.Errorf("mail server: it hangs up with %s", r.Code)
@@ -214,11 +214,8 @@ func (l *mailLine) refused(err error, address bool) error {
 
 // unknown tells whether an answer to an address says that it is no good, which is final. Many servers say only there,
 // too, what they hold against the sender or this machine (5.1.7, 5.1.8, 5.5, 5.7): that is mended by the people of the
-// office.
-func unknown(code int, detail string) bool {
-	if detail == "" {
-		return code >= 550 && code <= 553
-	}
+// office. So is an answer without a detail, for Exim refuses to relay with a bare 550.
+func unknown(detail string) bool {
 	return detail != "5.1.7" && detail != "5.1.8" &&
 		(strings.HasPrefix(detail, "5.1.") || strings.HasPrefix(detail, "5.2."))
 }

@@ -220,7 +220,7 @@ func TestARefusalIsOfOneMessage(t *testing.T) {
 	refused("abroad@vidu.com", "550 5.7.1", false)
 	refused("from@vidu.vn", "553 5.1.8", false)
 	refused("name@vidu.vn", "504 5.5.2", false)
-	refused("old@vidu.vn", "550", true)
+	refused("old@vidu.vn", "550", false) // so Exim refuses to relay
 	refused("full@vidu.vn", "552 5.2.2", true)
 	text = &textproto.Error{Code: 554, Msg: "5.6.0 we take it for spam"}
 	refused("an@vidu.vn", "554 5.6.0", false)

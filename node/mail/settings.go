@@ -15,6 +15,7 @@ import (
 	"slices"
 	"strings"
 
+	"motcua/directory/input"
 	"motcua/node/base/sorting"
 	"motcua/node/mail/sms"
 )
@@ -177,7 +178,7 @@ func ReadSecret(name string) (string, error) {
 	}
 	defer f.Close()
 	b, err := io.ReadAll(io.LimitReader(f, maxSecret))
-	line, _, _ := strings.Cut(string(b), "\n")
+	line, _, _ := strings.Cut(string(input.Decode(b)), "\n")
 	if line = strings.TrimRight(line, "\r"); err == nil && line == "" {
 		err = errors.New("it is empty")
 	}

@@ -29,7 +29,6 @@ type Acts struct {
 	Arrivals *Arrivals
 	Ledger   *ledger.Ledger
 	Post     *Post
-	Asker    Releases
 	Auditor  interface {
 		CodeFor(ctx context.Context, c *ledger.Change, name digest.Digest, submission string) (string, error)
 	}

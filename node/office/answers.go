@@ -195,7 +195,7 @@ func (an *Answers) serveApplicant(
 			"office %s has asked for %d people within an hour; try again later", from, peer.MaxAskedFor)
 	}
 	if q.Kind == peer.AskLine {
-		a := an.Portal.LineAnswer(row).For(q)
+		a := an.Portal.LineAnswer(row)
 		if an.demandVoucher(ctx, from, peer.AskSheet, b.Account, row) == nil { // the outcome is not for any agent
 			a.Body = an.packHeadline(row)
 		}
@@ -210,13 +210,6 @@ func (an *Answers) serveApplicant(
 	if q.Kind == peer.AskSheet {
 		s, err := an.Portal.OwnSheet(row)
 		s.Written = overview.Millis(an.Now().UnixMilli())
-		if q.After != peer.WithCorrections {
-			s.Corrections = nil
-			s.DropMessages()
-		}
-		if q.Chain != peer.WithSummary() {
-			s.Exact = nil
-		}
 		return peer.Answer{Sheet: &s}, nil, err
 	}
 	info, r, err := an.fileFor(ctx, row, q)
@@ -231,7 +224,7 @@ func (an *Answers) serveApplicant(
 func (an *Answers) demandVoucher(
 	ctx context.Context, from replication.Name, kind peer.QuestionKind, id directory.AccountID, row store.Row,
 ) error {
-	if !an.Strict() || vouched.Follows(an.Env, string(from), row.Chain) {
+	if vouched.Follows(an.Env, string(from), row.Chain) {
 		return nil
 	}
 

@@ -29,7 +29,7 @@ func TestNothingIsDatedWhileTheClockIsInDoubt(t *testing.T) {
 	acts := map[string]func() error{
 		"accept":   func() (err error) { given, err = n.Acts.Accept(ctx, officer, waiting, "x"); return err },
 		"hand in":  func() error { _, err := n.Drafts.Submit(ctx, c, draft, "vi"); return err },
-		"withdraw": func() error { return n.Drafts.Withdraw(ctx, c, code, "không cần nữa", "w") },
+		"withdraw": func() error { return n.Drafts.Withdraw(p.As(c), c, code, "không cần nữa", "w") },
 		"receipt":  func() error { _, err := p.Take(bien, xa, parcel); return err },
 		"report":   func() error { return n.Reporter.Work(ctx) },
 	}

@@ -47,8 +47,6 @@ func (dr *Drafts) StartCorrection(ctx context.Context, c env.Citizen, code strin
 func (dr *Drafts) correctable(ctx context.Context, c env.Citizen, code string) (query.Dossier, error) {
 	v, err := dr.Portal.MyDossier(ctx, c, code)
 	switch {
-	case err == nil && v.Correctable() && dr.Asker.NeedsUpgrade(ctx, string(v.Office.Code)):
-		return v, notUpgraded("older.correction")
 	case err != nil || v.Correctable():
 		return v, err
 	case v.Chain.IsZero(), v.LacksForm():

@@ -46,6 +46,7 @@
 // Begin with acts.go for a use case, and with wiring.go for how services get each other.
 //
 //   - services: lists the services that this package does not call.
+//   - migration: turns the data of earlier releases into today's, before any service starts.
 //   - console: the province's administration: drafts of changes to catalogue, offices and calendar.
 //   - config: the settings for mail, SMS and limits.
 //   - signout: tells other offices that a citizen has signed out.

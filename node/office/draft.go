@@ -46,7 +46,6 @@ type Drafts struct {
 		Account(context.Context, directory.AccountID) (directory.Account, error)
 	}
 	Asker interface {
-		Releases
 		Admit(replication.Name, directory.AccountID) bool
 	}
 	Desk interface {

@@ -7,7 +7,6 @@ import (
 	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/node/casework/inbox"
-	"motcua/node/casework/warnings/stated"
 	"motcua/node/dossier"
 	"motcua/node/dossier/terms"
 	"motcua/node/store"
@@ -43,21 +42,4 @@ func (dr *Drafts) markOf(d ledger.Draft, t terms.Terms) string {
 	current, _ := inbox.Offered(dr.Env, d.Procedure)
 	checked := fmt.Appendln(nil, d.Mark(), current.Version, t.Chosen(), t.Procedure.Limit, t.Fees.Total())
 	return digest.Of(checked).Short()
-}
-
-// signsCase tells whether submissions carry their case. A node of release 0.4 cannot read those, and a province
-// publishes its cases when it has no such node left.
-func (dr *Drafts) signsCase() bool {
-	_, published := dr.Catalogue.Annex(terms.Annex, dr.Today())
-	return published
-}
-
-// sendCase adds to the change that files a submission the case that the submission does not carry.
-func (dr *Drafts) sendCase(
-	ctx context.Context, ch *ledger.Change, chain digest.Digest, s dossier.Submission, t terms.Terms,
-) error {
-	if s.Chosen != nil || t.Chosen() == nil {
-		return nil
-	}
-	return dr.Post.Send(ctx, ch, s.Office, stated.Topic, stated.From(chain, *t.Case))
 }

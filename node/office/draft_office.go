@@ -23,13 +23,9 @@ func (dr *Drafts) SetOffice(ctx context.Context, c env.Citizen, id string, offic
 		return err
 	}
 
-	readsOrigins := len(d.Reused) > 0 && dr.whom.Pointers.TakesPart(ctx, office) // see [Whom.Use]
 	return dr.Edit(ctx, c, id, func(d *ledger.Draft) error {
 		d.Office = string(office)
 		d.Delivery = d.Delivery.At(inbox.For(dr.Env, d.Office))
-		if !readsOrigins {
-			d.Reused = nil
-		}
 		return nil
 	})
 }

@@ -25,6 +25,7 @@ import (
 	"motcua/crypto/testenv"
 	"motcua/directory"
 	"motcua/directory/client"
+	"motcua/directory/directorytest"
 	"motcua/node/casework/query"
 	"motcua/node/dossier"
 	"motcua/node/dossier/action"
@@ -178,6 +179,10 @@ func (b mortalOutbox) Settle(ctx context.Context, p replication.Parcel, r signed
 // deaf is a directory that takes every report and answers nothing.
 type deaf struct{ servers }
 
+func (deaf) AccountByID(context.Context, directory.AccountID) (directory.Account, error) {
+	return directory.Account{}, env.NoAnswerFrom("the directory")
+}
+
 func (deaf) ReportAll(
 	_ context.Context, pending func(string, int) ([]directory.Track, error), sent func([]directory.Track) error,
 ) error {
@@ -241,6 +246,7 @@ func newOrdeal(t *testing.T, seed uint64, ids map[directory.OfficeCode]*machinek
 		ends: map[directory.OfficeCode]*sufferer{},
 		log:  []string{fmt.Sprint("schedule ", seed)},
 	}
+	w.Book.Add("dir-1", "", directorytest.Member(1).Identity) // it signs vouchers
 	w.net.Watch(func(b []byte) {
 		if bytes.Contains(b, secret) {
 			t.Error("a paper is readable on the wire")
@@ -294,6 +300,7 @@ func (v *sufferer) begin(c directory.OfficeCode) {
 		},
 		Offices: func() []replication.Name { return []replication.Name{replication.Name(xa), replication.Name(huyen)} },
 	})
+	v.Begin()
 	l, err := transport.New(transport.Config{
 		Name: replication.Name(c), Identity: v.Identity, Resolver: v.w.Book, Conn: v.w.net.Listen(v.addr),
 	})
@@ -547,8 +554,10 @@ func (w *ordeal) answers(l query.Line) {
 			at = huyen
 		}
 	}
+	w.Locked(func() { w.Now = time.Now() })
+	signedIn := w.As(officetest.Applicant)
 	w.try(at, func(o *office.Office) (digest.Digest, error) {
-		return digest.Digest{}, reply(context.Background(), o, officetest.Applicant, l.Code)
+		return digest.Digest{}, reply(signedIn, o, officetest.Applicant, l.Code)
 	})
 }
 

@@ -66,7 +66,7 @@ func TestAFeeIsPaidAtTheDesk(t *testing.T) {
 	}
 	p.Carry()
 	p.Cut[xa] = true
-	v, err := p.Offices[bien].Portal.MyDossier(ctx, c, code)
+	v, err := p.Offices[bien].Portal.MyDossier(p.As(c), c, code)
 	if err != nil || v.Bill == nil || v.Bill.Received() != 10_000 || v.Bill.Left() != 6000 ||
 		v.Bill.Payments[0].Receipt() != "AA/26P 0000001" {
 		t.Fatalf("seen at its portal with the office cut off: %+v %v", v.Bill, err)
@@ -75,7 +75,7 @@ func TestAFeeIsPaidAtTheDesk(t *testing.T) {
 	must(t, root.Acts.Pay(ctx, officer, chain, receipt("0000002", 16_000), "e"))
 	p.Cut[xa] = false
 	p.Carry()
-	if v, err = p.Offices[bien].Portal.MyDossier(ctx, c, code); err != nil || !v.Bill.Settled() ||
+	if v, err = p.Offices[bien].Portal.MyDossier(p.As(c), c, code); err != nil || !v.Bill.Settled() ||
 		v.Bill.Payments[0].Back == 0 || !v.Fresh {
 		t.Errorf("settled: %+v %v", v.Bill, err)
 	}
@@ -210,7 +210,7 @@ func TestAFeeIsTransferred(t *testing.T) {
 	}
 	must(t, root.Till.SetFeeAccount(ctx, admin, to))
 	p.Carry()
-	v, err := p.Offices[bien].Portal.MyDossier(ctx, c, code)
+	v, err := p.Offices[bien].Portal.MyDossier(p.As(c), c, code)
 	if err != nil || v.Giro == nil || v.Giro.Amount != 24_000 || v.Giro.Number != "0123456789" ||
 		v.Giro.Purpose != "HS223272611250001ZCM" || !strings.Contains(v.Giro.Code, v.Giro.Purpose) {
 		t.Fatalf("at another portal: %+v %v", v.Giro, err)
@@ -349,7 +349,7 @@ func TestAPortalLearnsOfNothingButTheFee(t *testing.T) {
 		t.Errorf("the portal holds %d events: %v", len(held.Chain), err)
 	}
 	p.Cut[xa] = true
-	if v, err := p.Offices[bien].Portal.MyDossier(ctx, c, code); err != nil || v.Bill.Left() != 16_000 ||
+	if v, err := p.Offices[bien].Portal.MyDossier(p.As(c), c, code); err != nil || v.Bill.Left() != 16_000 ||
 		v.Bill.Payments[0].Receipt() != "AA/26P 1" {
 		t.Errorf("and shows %+v: %v", v.Bill, err)
 	}
@@ -364,7 +364,7 @@ func TestNobodyIsAskedForWhatCannotBePaid(t *testing.T) {
 		root.Till.SetFeeAccount(ctx, p.Admin(xa), vietqr.Account{Bank: "970436", Number: "1111111", Holder: "UBND"}))
 	owing := func(code string, want uint64) query.Dossier {
 		t.Helper()
-		v, err := p.Offices[bien].Portal.MyDossier(ctx, c, code)
+		v, err := p.Offices[bien].Portal.MyDossier(p.As(c), c, code)
 		if err != nil || v.Bill.Owed() != want || v.Bill.Left() != 24_000 || (v.Giro != nil) != (want > 0) {
 			t.Errorf("asked for %d by %+v, want %d: %v", v.Bill.Owed(), v.Giro, want, err)
 		}
@@ -399,7 +399,7 @@ func TestNobodyIsAskedForWhatCannotBePaid(t *testing.T) {
 		t.Errorf("after the hand-over, asks %s about it", v.FeeHelp.Code)
 	}
 	p.Cut[xa], p.Cut[moi] = true, true
-	if v, err := p.Offices[bien].Portal.MyDossier(ctx, c, code); err != nil || v.Fresh || v.Bill.Owed() != 0 {
+	if v, err := p.Offices[bien].Portal.MyDossier(p.As(c), c, code); err != nil || v.Fresh || v.Bill.Owed() != 0 {
 		t.Errorf("as far as its portal knows: %+v %v", v.Bill, err)
 	}
 }
@@ -458,7 +458,7 @@ func TestAFormerOfficeShowsWhatItKnowsOfAFee(t *testing.T) {
 	for p.Carry() > 0 {
 	}
 	p.Cut[moi] = true
-	if v, err := root.Portal.MyDossier(ctx, c, code); err != nil || v.Fresh || v.Bill == nil ||
+	if v, err := root.Portal.MyDossier(p.As(c), c, code); err != nil || v.Fresh || v.Bill == nil ||
 		v.Bill.Owed() != 24_000 {
 		t.Errorf("%+v %v", v.Bill, err)
 	}

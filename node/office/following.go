@@ -15,12 +15,6 @@ import (
 
 // following signs an event and returns all that follows from it: rows, tracks, notices and parcels.
 func (ac *Acts) following(ctx context.Context, held ledger.Held, event dossier.Event) (ledger.Change, error) {
-	if err := reportable(ctx, ac.Asker, held, event.Kind); err != nil {
-		return ledger.Change{}, err
-	}
-	if err := survivesGoingBack(ac.Env, event.Kind); err != nil {
-		return ledger.Change{}, err
-	}
 
 	event, err := attachment.MarkForHandSigning(ctx, ac.Blobs, &held.State, event)
 	if err != nil {

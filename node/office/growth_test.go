@@ -185,7 +185,7 @@ func TestLooksTravel(t *testing.T) {
 		p.Offices[huyen].Acts.Decide(ctx, leader, asked.ID, dossier.Rejected, "Chưa đủ tuổi", nil, "d"),
 		p.Offices[huyen].Acts.Report(ctx, leader, asked.ID, "", "e"))
 	p.Carry()
-	v, err := p.Offices[bien].Portal.MyDossier(ctx, c, h.State.Code)
+	v, err := p.Offices[bien].Portal.MyDossier(p.As(c), c, h.State.Code)
 	must(t, err)
 	for _, want := range []string{"H32.568 " + leader.Name, "H32.22327 " + printer.Name} {
 		if !slices.ContainsFunc(v.Looks, func(l query.Look) bool {
@@ -288,7 +288,7 @@ func TestUnknownProcedureCanBeRefused(t *testing.T) {
 		t.Errorf("still on the desk: %+v %v", page, err)
 	}
 	c := env.Citizen{ID: sub.Applicant.Account, SignedInAt: xa}
-	got, err := p.Offices[xa].Portal.MyDossier(ctx, c, sub.Code)
+	got, err := p.Offices[xa].Portal.MyDossier(p.As(c), c, sub.Code)
 	if err != nil || got.Status != dossier.StatusRefused || got.Reason == "" {
 		t.Errorf("%+v %v", got, err)
 	}
@@ -339,7 +339,7 @@ func TestSquattedCode(t *testing.T) {
 		t.Errorf("a code that means neither: %v", err)
 	}
 	for _, at := range []directory.OfficeCode{xa, bien} {
-		if v, err := p.Offices[at].Portal.MyDossier(ctx, c, alias); err != nil || v.Status != dossier.StatusAccepted {
+		if v, err := p.Offices[at].Portal.MyDossier(p.As(c), c, alias); err != nil || v.Status != dossier.StatusAccepted {
 			t.Errorf("at %s: %+v %v", at, v.Status, err)
 		}
 		if v, err := p.Offices[at].Portal.Track(ctx, alias, "4567"); err != nil || v.Status != dossier.StatusAccepted {

@@ -90,7 +90,7 @@ func TestRefusedSubmission(t *testing.T) {
 	if err != nil || r.Status != dossier.StatusRefused || r.Reason != "Không thuộc thẩm quyền" {
 		t.Errorf("receipt: %+v %v", r, err)
 	}
-	v, err := p.Offices[huyen].Portal.MyDossier(ctx, c, alias)
+	v, err := p.Offices[huyen].Portal.MyDossier(p.As(c), c, alias)
 	if err != nil || v.Status != dossier.StatusRefused || v.Reason == "" {
 		t.Errorf("at a third office: %+v %v", v, err)
 	}

@@ -39,11 +39,11 @@ func TestJourney(t *testing.T) {
 func seenByCitizen(p *officetest.Province, c env.Citizen, code, alias string) {
 	ctx, t := p.T.Context(), p.T
 	for at, n := range p.Offices {
-		v, err := n.Portal.MyDossier(ctx, c, code)
+		v, err := n.Portal.MyDossier(p.As(c), c, code)
 		if err != nil || !v.Fresh || v.Status != dossier.StatusReturned || len(v.Results) != 1 || len(v.History) < 7 {
 			t.Fatalf("at %s: %+v %v", at, v, err)
 		}
-		info, body, err := n.Portal.File(ctx, c, code, v.Results[0].Blob)
+		info, body, err := n.Portal.File(p.As(c), c, code, v.Results[0].Blob)
 		if err != nil {
 			t.Fatalf("at %s: %v", at, err)
 		}
@@ -67,7 +67,7 @@ func seenByCitizen(p *officetest.Province, c env.Citizen, code, alias string) {
 				t.Errorf("at %s, track %s with wrong digits: %v", at, typed, err)
 			}
 		}
-		list, complete, err := n.Portal.MyDossiers(ctx, c)
+		list, complete, err := n.Portal.MyDossiers(p.As(c), c)
 		if err != nil || !complete || len(list) != 1 || list[0].Status != dossier.StatusReturned || !list[0].Fresh ||
 			list[0].Procedure.VI == "" {
 			t.Errorf("at %s, my dossiers: %+v %v", at, list, err)
@@ -81,7 +81,7 @@ func seenByCitizen(p *officetest.Province, c env.Citizen, code, alias string) {
 			t.Errorf("at %s, a stranger reads it: %v", at, err)
 		}
 	}
-	v, err := p.Offices[xa].Portal.MyDossier(ctx, c, code)
+	v, err := p.Offices[xa].Portal.MyDossier(p.As(c), c, code)
 	if err != nil || len(v.Looks) < 2 {
 		t.Errorf("looks: %+v %v", v.Looks, err)
 	}
@@ -121,7 +121,7 @@ func TestPowerCuts(t *testing.T) {
 	restart()
 	must(t, p.Offices[xa].Acts.Return(ctx, officer, chain, dossier.AtDesk, "g"))
 	p.Report()
-	v, err := p.Offices[bien].Portal.MyDossier(ctx, c, code)
+	v, err := p.Offices[bien].Portal.MyDossier(p.As(c), c, code)
 	if err != nil || v.Outcome != dossier.Rejected || v.Status != dossier.StatusReturned {
 		t.Errorf("%+v %v", v, err)
 	}

@@ -16,7 +16,7 @@ func TestAPortalTakesTheDirectorysStateWhereThatIsNewerThanItsCopy(t *testing.T)
 	must(t, n.Acts.Forward(ctx, p.Officer(xa), n.ChainOf(code), "", "b"))
 	p.Report()
 	p.Cut[xa] = true
-	v, err := p.Offices[bien].Portal.MyDossier(ctx, c, code)
+	v, err := p.Offices[bien].Portal.MyDossier(p.As(c), c, code)
 	if err != nil || v.Status != dossier.StatusWaiting || v.Fresh {
 		t.Errorf("%s, fresh %t: %v", v.Status, v.Fresh, err)
 	}

@@ -71,7 +71,7 @@ func (o *Office) coreModules() []module.Module {
 			lifecycle.Cache(store.SettingPlace(retoldName)), lifecycle.Cache(lifecycle.Book(lifecycle.LastPasses)),
 		}},
 		{Name: "office/kept", Messages: map[string]ledger.Reader{keptTopic: ledger.Reading(o.Arrivals.takeKept)}},
-		{Name: "ledger", Jobs: o.Ledger.Jobs, Tables: ledger.Tables()},
+		{Name: "ledger", Tables: ledger.Tables()},
 		{Name: "ledger/watches", Jobs: o.Post.Watches.Jobs},
 		dossieraudit.Checks{Ledger: &o.Ledger, Team: &o.Team, Giver: &o.Giver}.Module(),
 		o.Accounts.Module(),

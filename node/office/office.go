@@ -173,8 +173,7 @@ type Office struct {
 	Reports Reports
 }
 
-// New makes an office, and removes from the spool the parcels that no act came to send. Nothing runs before
-// Background.
+// New makes an office. It reads no dossier, so the data can be migrated before [Office.Begin].
 func New(c Config) *Office {
 	if c.Now == nil {
 		c.Now = time.Now
@@ -195,12 +194,15 @@ func New(c Config) *Office {
 	o.Store.SetHousekeeping(o.LifeCycles.IsRebuilt)
 	store.SetIndexer(o.Store, o.LifeCycles.Write)
 	o.Mender.WatchFiles()
+	return o
+}
+
+// Begin readies the office for work, and removes from the spool the parcels that no act came to send.
+func (o *Office) Begin() {
 	o.Post.sweepSpool()
 	o.Auditor.NotePlace()
 	o.openRegister()
 	o.Till.LoadRates()
-	o.Ledger.RenewAtOnce()
-	return o
 }
 
 // Config is what an office works with. All fields but Ring, Province, Witness, Offices, Carrier, Portal, Backup, Now,

@@ -273,7 +273,7 @@ func TestPortalHearsOfADecisionElsewhere(t *testing.T) {
 	p.Carry()
 	p.Carry()
 	p.Cut[xa], p.Cut[bien] = true, true
-	if v, err := p.Offices[bien].Portal.MyDossier(ctx, c, code); err != nil ||
+	if v, err := p.Offices[bien].Portal.MyDossier(p.As(c), c, code); err != nil ||
 		v.Status != dossier.StatusDone || v.Fresh {
 		t.Errorf("at the portal: %s, fresh %v, %v", v.Status, v.Fresh, err)
 	}

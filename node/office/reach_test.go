@@ -82,7 +82,7 @@ func TestOnePageWaits(t *testing.T) {
 		n.Asker.Peers = mutePeers{m, n.Asker.Peers}
 		pages := map[string]func() error{
 			"dossiers": func() error { _, _, err := n.Portal.MyDossiers(ctx, c); return err },
-			"dossier":  func() error { _, err := n.Portal.MyDossier(ctx, c, code); return err },
+			"dossier":  func() error { _, err := n.Portal.MyDossier(p.As(c), c, code); return err },
 			"track":    func() error { _, err := n.Portal.Track(ctx, code, "4567"); return err },
 			"unknown":  func() error { _, err := n.Portal.Track(ctx, "H32.22327-261125-0099", "4567"); return err },
 			"sign in":  func() error { _, err := n.Accounts.Authenticate(ctx, "anh", "sóng vỗ bờ 1", false); return err },
@@ -119,7 +119,7 @@ func TestOnePageWaits(t *testing.T) {
 			for next := range pages {
 				takes(next, atOnce)
 			}
-			if v, err := n.Portal.MyDossier(ctx, c, code); err != nil || !v.Fresh ||
+			if v, err := n.Portal.MyDossier(p.As(c), c, code); err != nil || !v.Fresh ||
 				v.Status != dossier.StatusAccepted {
 				t.Errorf("with the line back: %+v %v", v.Freshness, err)
 			}

@@ -24,7 +24,6 @@ import (
 	"motcua/node/testkit/mock/trustmock"
 	ot "motcua/node/testkit/officetest"
 	"motcua/node/testkit/scantest"
-	"motcua/replication/job"
 )
 
 // busyDay is a dossier of the commune that has left something in every room.
@@ -35,7 +34,7 @@ type busyDay struct {
 }
 
 func newBusyDay(t *testing.T) busyDay {
-	p, ctx := ot.ProvinceOf(t, true), t.Context()
+	p, ctx := ot.NewProvince(t), t.Context()
 	p.Fees = []directory.Fee{{Name: directory.Text{VI: "Lệ phí"}, Amount: 8000}}
 	c, _, h, asked := p.UnderWay()
 	d := busyDay{Province: p, root: h.State.Chain, part: asked.ID}
@@ -116,13 +115,12 @@ func (d busyDay) sweep(n *ot.Node) {
 	}
 }
 
-func TestAllThatIsKeptOutlastsRestoreRebuildAndSweep(t *testing.T) {
+func TestAllThatIsKeptOutlastsRestoreAndSweep(t *testing.T) {
 	d := newBusyDay(t)
 	before := d.kept()
-	d.FirstRelease, d.Now = false, d.Now.Add(time.Minute)
+	d.Now = d.Now.Add(time.Minute)
 	for _, n := range []*ot.Node{d.Offices[ot.Commune], d.Offices[ot.District]} {
 		n.BackUp()()
-		job.Run(t.Context(), n.Log, n.Ledger.Jobs()...)
 		d.sweep(n)
 	}
 	// A sheet that was lost would be made again, with this number on it.

@@ -110,9 +110,6 @@ func (dr *Drafts) filing(
 	if err != nil {
 		return ledger.Change{}, err
 	}
-	if err := readableThere(ctx, dr.Asker, submission); err != nil {
-		return ledger.Change{}, err
-	}
 
 	chain := signed.ID()
 	change := dr.Arrivals.Arrive(signed, submission)
@@ -133,9 +130,6 @@ func (dr *Drafts) filing(
 
 	if err := dr.techIDs.Attach(ctx, &change, citizen, chain, submission); err != nil {
 		return change, fmt.Errorf("attach the national account id to submission %s: %w", chain.Short(), err)
-	}
-	if err := dr.sendCase(ctx, &change, chain, submission, demands); err != nil {
-		return change, fmt.Errorf("send the case of submission %s: %w", chain.Short(), err)
 	}
 	quota.Record(ctx, chain, chain)
 	return change, nil
@@ -193,9 +187,7 @@ func (dr *Drafts) signSubmission(
 	inbox.Address(dr.Env, &submission)
 	submission.Applicant, submission.Filer = draft.For.People(citizen)
 	submission.Applicant.Address, _ = dr.Routes.SharedLists().Address(submission.Applicant.Address)
-	if dr.signsCase() {
-		submission.Chosen = demands.Chosen()
-	}
+	submission.Chosen = demands.Chosen()
 
 	signed, err := dossier.SignSubmission(dr.Key(), submission)
 	return signed, submission, err

@@ -225,7 +225,7 @@ func (ac *Acts) complete(
 			sent = min(max(r.At, h.State.Pause.At), a.At)
 		}
 		in.Due, in.Calendar = dueFrom(sent), days.Version()
-		if in.Due != dueFrom(a.At) && ac.Post.Drafts.signsCase() { // then every node reads the key
+		if in.Due != dueFrom(a.At) {
 			in.Sent = sent
 		}
 	}

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"cmp"
 	"errors"
+	"fmt"
 	"net/url"
 	"slices"
 	"testing"
@@ -11,6 +12,7 @@ import (
 
 	"motcua/crypto/digest"
 	"motcua/directory"
+	"motcua/directory/client"
 	"motcua/node/casework/query"
 	"motcua/node/dossier"
 	"motcua/node/dossier/form"
@@ -46,7 +48,7 @@ func TestAnApplicantCompletesASubmission(t *testing.T) {
 	p.Carry()
 	p.Report()
 	p.Cut[xa] = true
-	v, err := p.Offices[bien].Portal.MyDossier(ctx, c, alias)
+	v, err := p.Offices[bien].Portal.MyDossier(p.As(c), c, alias)
 	if err != nil || v.Status != dossier.StatusSupplement || len(v.Ask.Wants) != 2 ||
 		v.Ask.Wants[1] != officetest.NoReason || v.Ask.Note == "" {
 		t.Fatalf("seen at its portal: %+v %v", v, err)
@@ -70,7 +72,7 @@ func TestAnApplicantCompletesASubmission(t *testing.T) {
 	must(t, err)
 	p.Carry()
 	p.Report()
-	if v, err = p.Offices[bien].Portal.MyDossier(ctx, c, code); err != nil || v.Status != dossier.StatusAccepted ||
+	if v, err = p.Offices[bien].Portal.MyDossier(p.As(c), c, code); err != nil || v.Status != dossier.StatusAccepted ||
 		len(v.Papers) != 2 || !bytes.Contains(v.Answers, []byte("hộ nghèo")) {
 		t.Errorf("accepted, at the portal: %+v %v", v, err)
 	}
@@ -123,7 +125,7 @@ func TestTheClockStandsWhileTheApplicantIsAsked(t *testing.T) {
 	p.Carry()
 	must(t, root.Acts.Return(ctx, officer, chain, dossier.AtDesk, "l"))
 	p.Report()
-	if v, err = p.Offices[bien].Portal.MyDossier(ctx, c, code); err != nil || v.Status != dossier.StatusReturned ||
+	if v, err = p.Offices[bien].Portal.MyDossier(p.As(c), c, code); err != nil || v.Status != dossier.StatusReturned ||
 		len(v.Moves) != 2 || v.Moves[1].Reason == "" || len(v.Results) != 1 {
 		t.Errorf("in the end: %+v %v", v, err)
 	}
@@ -173,8 +175,8 @@ func TestADossierIsWithdrawn(t *testing.T) {
 	ctx, root, officer, c := t.Context(), p.Offices[xa], p.Officer(xa), p.Citizen("anh")
 	one, two, three := p.Submit(bien, c), p.Submit(bien, c), p.Submit(bien, c)
 	p.Carry()
-	must(t, p.Offices[bien].Drafts.Withdraw(ctx, c, one, "Nộp nhầm", "w"),
-		p.Offices[bien].Drafts.Withdraw(ctx, c, one, "Nộp nhầm", "w"))
+	must(t, p.Offices[bien].Drafts.Withdraw(p.As(c), c, one, "Nộp nhầm", "w"),
+		p.Offices[bien].Drafts.Withdraw(p.As(c), c, one, "Nộp nhầm", "w"))
 	code, err := root.Acts.Accept(ctx, officer, two, "a")
 	must(t, err)
 	must(t, root.Acts.Stop(ctx, officer, root.ChainOf(code), dossier.Withdrawn, "", "b"))
@@ -192,14 +194,14 @@ func TestADossierIsWithdrawn(t *testing.T) {
 	for alias, cause := range map[string]dossier.Cause{one: dossier.Withdrawn, two: dossier.Withdrawn,
 		three: dossier.Unanswered} {
 		for at, n := range p.Offices {
-			v, err := n.Portal.MyDossier(ctx, c, alias)
+			v, err := n.Portal.MyDossier(p.As(c), c, alias)
 			if err != nil || v.Status != dossier.StatusStopped || v.Cause != cause {
 				t.Errorf("%s, at %s: %+v %v", alias, at, v, err)
 			}
 		}
 		p.SameEverywhere(root.ChainOf(alias))
 	}
-	if err := p.Offices[xa].Drafts.Withdraw(ctx, c, two, "", "x"); err == nil {
+	if err := p.Offices[xa].Drafts.Withdraw(p.As(c), c, two, "", "x"); err == nil {
 		t.Error("withdrawn twice")
 	}
 	for _, b := range ledger.Buckets() {
@@ -215,9 +217,10 @@ func TestAReplyIsOfTheApplicant(t *testing.T) {
 	ctx, root, officer, c := t.Context(), p.Offices[xa], p.Officer(xa), p.Citizen("anh")
 	chain := root.ChainOf(p.Submit(xa, c))
 	must(t, root.Acts.Ask(ctx, officer, chain, officetest.Demand(officetest.NoForm), "a"))
-	ask := officetest.MustOf(root.Portal.MyDossier(ctx, c, root.Only(ledger.BucketAsked).Code)).Ask.ID
+	ask := officetest.MustOf(root.Portal.MyDossier(p.As(c), c, root.Only(ledger.BucketAsked).Code)).Ask.ID
 	good := dossier.Reply{
 		Version: 1, Chain: chain, Ask: ask, Portal: string(bien), At: p.Now.UnixMilli(), Account: c.ID, Note: "đây",
+		Proof: directory.ShowVoucher(client.VoucherIn(p.As(c)), fmt.Sprint("send ", bien, " ", chain)),
 	}
 	for what, r := range map[string]dossier.Reply{
 		"of a stranger":        altered(good, func(r *dossier.Reply) { r.Account = "stranger" }),
@@ -317,7 +320,7 @@ func TestARefusalEndsTheQuestion(t *testing.T) {
 	p.Carry()
 	p.Report()
 	for at, n := range p.Offices {
-		if v, err := n.Portal.MyDossier(ctx, c, alias); err != nil || v.Status != dossier.StatusRefused ||
+		if v, err := n.Portal.MyDossier(p.As(c), c, alias); err != nil || v.Status != dossier.StatusRefused ||
 			!v.Ask.ID.IsZero() {
 			t.Errorf("at %s: %+v %v", at, v, err)
 		}
@@ -331,10 +334,10 @@ func TestARefusalEndsTheQuestion(t *testing.T) {
 // TestAWithdrawalThatOvertakes: a small parcel never waits for a large one.
 func TestAWithdrawalThatOvertakes(t *testing.T) {
 	p := officetest.NewProvince(t)
-	ctx, portal, c := t.Context(), p.Offices[bien], p.Citizen("anh")
+	portal, c := p.Offices[bien], p.Citizen("anh")
 	alias := p.Submit(bien, c)
-	must(t, portal.Drafts.Withdraw(ctx, c, alias, "Nộp nhầm", "w"))
-	if err := portal.Drafts.Withdraw(ctx, c, alias, "Nộp nhầm", "w2"); directory.CodeOf(err) != directory.Conflict {
+	must(t, portal.Drafts.Withdraw(p.As(c), c, alias, "Nộp nhầm", "w"))
+	if err := portal.Drafts.Withdraw(p.As(c), c, alias, "Nộp nhầm", "w2"); directory.CodeOf(err) != directory.Conflict {
 		t.Errorf("withdrawn twice: %v", err)
 	}
 	ps := replicationtest.Waiting(t, portal.Post.Outbox(), replication.Name(xa), 9)
@@ -350,7 +353,7 @@ func TestAWithdrawalThatOvertakes(t *testing.T) {
 	p.Patient = true
 	for p.Carry(); p.Carry() > 0; {
 	}
-	v, err := portal.Portal.MyDossier(ctx, c, alias)
+	v, err := portal.Portal.MyDossier(p.As(c), c, alias)
 	if err != nil || v.Status != dossier.StatusStopped || v.Cause != dossier.Withdrawn {
 		t.Errorf("in the end: %+v %v", v, err)
 	}

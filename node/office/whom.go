@@ -138,9 +138,6 @@ func (w *Whom) Use(ctx context.Context, c env.Citizen, v query.Draft, picked reu
 	if taken.NoRoom != nil {
 		return nil, taken.NoRoom
 	}
-	if len(taken.Reused) > 0 && !w.Pointers.TakesPart(ctx, v.Office.Code) {
-		taken.Reused = nil
-	}
 	earlier := w.drafts.handedInBefore(ctx, c, taken.Papers...)
 	return taken.Failed, w.drafts.Edit(ctx, c, v.ID, func(d *ledger.Draft) error {
 		for _, a := range taken.Papers {

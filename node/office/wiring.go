@@ -156,7 +156,7 @@ func assemble(c Config) *Office {
 		// Acts, and the parcels and questions between offices.
 		Acts: Acts{
 			Env: here, Arrivals: &o.Arrivals, Ledger: &o.Ledger, Post: &o.Post, Auditor: &o.Auditor,
-			Desk: &o.Desk, Notifier: &o.Notifier, Rights: &o.Rights, Till: &o.Till, Asker: &o.Asker, Books: books,
+			Desk: &o.Desk, Notifier: &o.Notifier, Rights: &o.Rights, Till: &o.Till, Books: books,
 			entries: books, copies: copies, contacts: &o.Notifier, team: &o.Team,
 		},
 		Post: Post{

@@ -56,8 +56,8 @@ func (d *Drawer) movedTenders(from dossier.Bill, total uint64, ch Choice) (all [
 	}
 
 	for _, p := range from.Payments {
-		in := movedTender{from: p}
-		in.Paid = dossier.Paid{Amount: p.Amount - refunded[p.ID], Means: p.Means}
+		in := movedTender{from: p,
+			Paid: dossier.Paid{Amount: p.Amount - refunded[p.ID], Means: p.Means}}
 		if p.Back == 0 && in.Amount > 0 {
 			all = append(all, in)
 		}
@@ -70,7 +70,7 @@ func (d *Drawer) movedTenders(from dossier.Bill, total uint64, ch Choice) (all [
 	case ch.Means == dossier.Cash && all[last].Means == dossier.Cash:
 		all[last].Amount += rest
 	default:
-		all = append(all, movedTender{Tender: Tender{Paid: dossier.Paid{Amount: rest, Means: ch.Means}}})
+		all = append(all, movedTender{Amount: rest, Means: ch.Means})
 	}
 
 	d.nameReceipts(all, ch)

@@ -98,9 +98,8 @@ func trueCopyMark(file []byte, office string, at time.Time) (drawing []byte, r p
 	for _, line := range []string{i18n.VI.T("scan.true_copy"), layout.Printable(office), at.Format(time.RFC3339)} {
 		line = strings.Join(strings.Fields(line), " ")
 		width = min(widest, max(width, look.Width(line)+1))
-		parts = append(parts, layout.Part{Paragraph: layout.Paragraph{
-			Spans: []layout.Span{{Text: line, Look: look}}, Size: size, Align: layout.Right,
-		}})
+		parts = append(parts, layout.Part{
+			Spans: []layout.Span{{Text: line, Look: look}}, Size: size, Align: layout.Right})
 	}
 	height := layout.Height(width, parts) + 2
 	page := layout.Document{Width: width + 2, Height: height, Left: 1, Right: 1, Parts: parts}

@@ -1,10 +1,10 @@
 package result
 
 import (
-	"bytes"
 	"slices"
 	"strings"
 
+	"motcua/directory/filetype"
 	"motcua/directory/lazy"
 	"motcua/node/document/docx"
 	"motcua/node/document/layout"
@@ -53,7 +53,7 @@ func UnfilledIn(words string) string {
 // files, and those that it cannot read.
 func CheckFilled(file []byte) error {
 	var words string
-	if !bytes.HasPrefix(file, []byte("PK")) {
+	if !filetype.IsZIP(file) {
 		words, _ = Words(file)
 	} else if f, err := docx.Open(file); err == nil {
 		if names, _ := f.Fill(nil); names != nil {

@@ -21,8 +21,7 @@ import (
 	"motcua/node/store/blob"
 )
 
-// drillFolder is scratch, also of the backup. Release 0.6 empties it within hours of its start, so after going back
-// no segment stays that would outlive a destruction.
+// drillFolder is scratch, also of the backup.
 const drillFolder = "drill"
 
 func (n *folder) newDriller(o *office.Office, backup *backup.Streamer) *restorecheck.Checker {

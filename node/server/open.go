@@ -21,6 +21,7 @@ import (
 	"motcua/node/casework/attachment/malware"
 	"motcua/node/mail"
 	"motcua/node/office"
+	"motcua/node/office/migration"
 	"motcua/node/office/services"
 	"motcua/node/store/env"
 	"motcua/node/store/peer"
@@ -111,6 +112,10 @@ func connect(f *folder, l *transport.Transport, keys *rotation, opened *closers)
 		Progress: func(to replication.Name, q replication.Queued) replication.Progress { return carrier.Progress(to, q) },
 	})
 	services.Declare(o, nil)
+	if err := migration.Run(context.Background(), o, f.cfg.Dir); err != nil {
+		return nil, err
+	}
+	o.Begin()
 	scanner := malware.Attach(&o.Ledger, f.cfg.Clamd)
 	o.Reach.SetRecovery(f.replica.Recovered())
 	if copies, err = f.openBackups(l, o); err != nil {
@@ -183,8 +188,6 @@ func (n *parts) servePeers() (*gossip.Gossip, error) {
 	n.link.Splice()
 	client.ServeTime(n.link, func() time.Time { return sureTime(n.clock.Status()) })
 	n.link.Handle(health.Protocol, transport.Known, n.servePulse)
-	n.link.Handle(health.FormsProtocol, transport.Known, func(context.Context, transport.Caller, *transport.Stream) {})
-	n.link.Handle(health.CasesProtocol, transport.Known, func(context.Context, transport.Caller, *transport.Stream) {})
 	n.link.Handle(peer.Protocol, transport.Known, n.answer)
 	return gossip.New(gossip.Config{
 		Name: n.self(), Link: n.link, Key: n.genesis.GossipKey, Advertise: n.enrolment.Addr, Seeds: n.seeds,

@@ -9,6 +9,7 @@ import (
 	"motcua/node/backup/recovery"
 	"motcua/node/backup/settingscopy"
 	"motcua/node/office"
+	"motcua/node/office/migration"
 	"motcua/node/server/update"
 	"motcua/node/store"
 	"motcua/node/store/damage"
@@ -103,22 +104,30 @@ func (n *folder) extendDoubt(o *office.Office) {
 
 // takeBackupJob brings a later backup into the running node, and reads again what that keeps in memory.
 func (n *Server) takeBackupJob() job.Job {
-	take := func(ctx context.Context, from backup.Later) (bool, error) {
-		whole, err := n.office.Regainer.TakeBackup(ctx, from)
-		n.office.Till.LoadRates()
-		if err != nil {
-			return false, err
-		}
-
+	take := func(ctx context.Context, from backup.Later) (whole bool, err error) {
 		defer n.jobs.Hurry()
-		allSettings, err := n.takeSettings(ctx, cmp.Or(from.Base, n.store), from.Store)
-		return whole && allSettings, err
+		err = migration.Late(ctx, n.office, n.cfg.Dir, from.Store, func() (err error) {
+			whole, err = n.takeBackup(ctx, from)
+			return err
+		})
+		return whole, err
 	}
 
 	return n.backup.TakeJob(backup.Taker{
 		Resolver: n.replica, Options: store.Options{Log: n.log, NoMerging: n.cfg.Store.NoMerging}, Take: take,
 		Failed: n.office.Regainer.BackupWaits,
 	})
+}
+
+func (n *Server) takeBackup(ctx context.Context, from backup.Later) (bool, error) {
+	whole, err := n.office.Regainer.TakeBackup(ctx, from)
+	n.office.Till.LoadRates()
+	if err != nil {
+		return false, err
+	}
+
+	allSettings, err := n.takeSettings(ctx, cmp.Or(from.Base, n.store), from.Store)
+	return whole && allSettings, err
 }
 
 // takeSettings takes the files of settings that only the backup has changed, and reports the others.

@@ -106,8 +106,8 @@ func TestAResumedNodeKeepsItsOfflineWorkAndTells(t *testing.T) {
 	withOldImage(t, func(t *testing.T, m *machine, image string) {
 		m.rollBack(image) // an earlier loss, which is settled
 		m.serveWithClock()
-		decision := scrub.Decision{Kind: damage.OldCopy, Seen: time.Now()}
-		decision.Reason = "compared"
+		decision := scrub.Decision{Kind: damage.OldCopy, Seen: time.Now(),
+			Reason: "compared"}
 		_, err := scrub.Settle(t.Context(), m.node.store, decision)
 		m.w.must(err)
 		m.stop()

@@ -2,7 +2,6 @@ package server
 
 import (
 	"encoding/json"
-	"errors"
 	"maps"
 	"os"
 	"path/filepath"
@@ -13,13 +12,10 @@ import (
 	"time"
 
 	"motcua/crypto/cbor"
-	"motcua/crypto/digest"
 	"motcua/crypto/escrow"
 	"motcua/directory"
 	dirserver "motcua/directory/server"
 	"motcua/node/server/standby"
-	"motcua/node/store"
-	"motcua/node/store/ledger"
 )
 
 // stores waits until any lease has ended, and checks whether the node stores an action.
@@ -110,27 +106,6 @@ func TestABarSurvivesAKillAfterEveryWrite(t *testing.T) {
 			office.stores(crash.after, false)
 			w.network.Meet(office.addr(), twoDirectory)
 			office.awaitBar()
-		}
-	})
-}
-
-func TestAStandbyThatReadsNoBarIsNotBarred(t *testing.T) {
-	withOffice(t, func(t *testing.T, w *twoMachines, office *machine) {
-		w.standbyOf(office).kill()
-		office.restartWith(map[string]any{"readsBar": false})
-		time.Sleep(time.Minute)
-		office.stores("online", true)
-		before, _ := office.numbers()
-		office.cut(true)
-		office.stores("offline", false)
-		_, err := office.node.office.Auditor.CodeFor(t.Context(), new(ledger.Change), digest.Of(nil), "")
-		if !errors.Is(err, store.ErrFenced) {
-			t.Errorf("a code during the pause: %v", err)
-		}
-		office.cut(false)
-		office.stores("online again", true)
-		if after, _ := office.numbers(); !strings.HasSuffix(before, "-0001") || !strings.HasSuffix(after, "-0002") {
-			t.Errorf("%s follows %s", after, before)
 		}
 	})
 }

@@ -1,11 +1,14 @@
 package server
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
 	"net"
 	"net/http"
+	"path/filepath"
+	"time"
 
 	"motcua/directory/health"
 	"motcua/directory/release/depot"
@@ -98,10 +101,30 @@ func Trial(ctx context.Context, cfg Config) (r update.Report, err error) {
 	if r.Census, err = n.store.Census(); err != nil {
 		return r, err
 	}
+	if r.Latest, err = latestChanges(n.store); err != nil {
+		return r, fmt.Errorf("list the latest dossiers: %w", err)
+	}
 	if _, err := n.office.Ledger.InProgress(); err != nil {
 		return r, fmt.Errorf("read the work in progress: %w", err)
 	}
 	return r, errors.Join(tryPage(ctx, pages, "/vi/"), tryPage(ctx, pages, "/vi/sign-in"))
+}
+
+func latestChanges(s *store.Store) (all []update.Change, _ error) {
+	err := s.View(func(t *store.Tx) error {
+		rows, _, err := t.Rows().Newest("", update.MaxLatest)
+		for _, r := range rows {
+			code := cmp.Or(r.Code, r.Alias, r.Chain.Short())
+			all = append(all, update.Change{Code: code, At: time.UnixMilli(r.Updated)})
+		}
+		return err
+	})
+	return all, err
+}
+
+// Migrates tells whether this program would migrate the data of an office, so that their release opens them no more.
+func Migrates(dir string) bool {
+	return Enrolled(dir) == nil && store.IsOfEarlierRelease(filepath.Join(dir, storeFolder))
 }
 
 func tryPage(ctx context.Context, pages http.Handler, path string) error {

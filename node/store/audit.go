@@ -11,11 +11,7 @@ import (
 
 // Chains returns the ids of the next n rows above an id, sorted. Destroyed chains are among them.
 func (rs Rows) Chains(after digest.Digest, n int) (out []digest.Digest, err error) {
-	now, err := rs.standing()
-	if err != nil {
-		return nil, err
-	}
-	keys, err := rs.some(now.Number.table(tRow), append(now.Number.row(after), 0), n)
+	keys, err := rs.some(derived(tRow), append(rowKey(after), 0), n)
 	for _, k := range keys {
 		out = append(out, tail(k))
 	}
@@ -24,11 +20,7 @@ func (rs Rows) Chains(after digest.Digest, n int) (out []digest.Digest, err erro
 
 // IsIndexed tells whether a stored row has its entries in all lists, in the search and in the statistics.
 func (rs Rows) IsIndexed(r Row) (bool, error) {
-	now, err := rs.standing()
-	if err != nil {
-		return false, err
-	}
-	for k := range now.Number.entries(r) {
+	for k := range entriesOf(r) {
 		if _, stored, err := rs.tx.get(key(k)); !stored {
 			return false, err
 		}
@@ -61,25 +53,20 @@ func (rs Rows) Recount(list string) error {
 
 // miscounts returns what must be added to each wrong count of a list, by the count's key.
 func (rs Rows) miscounts(list string) (map[string]int, error) {
-	now, err := rs.standing()
-	if err != nil || now.Number == firstRows { // they have no counts
-		return nil, err
-	}
-	g := now.Number
 	lacking := map[string]int{}
-	entries := g.table(tRowPlace).text(list)
-	err = rs.tx.scan(entries, nil, func(k key) (bool, error) {
-		r, stored, err := load[Row](rs.tx, g.row(tail(k)))
-		if stored && g.has(r, k) {
+	entries := derived(tRowPlace).text(list)
+	err := rs.tx.scan(entries, nil, func(k key) (bool, error) {
+		r, stored, err := load[Row](rs.tx, rowKey(tail(k)))
+		if stored && hasEntry(r, k) {
 			work := k[len(entries) : len(k)-placeTail]
-			lacking[string(g.table(tRowCount).text(list))+string(work)]++
+			lacking[string(derived(tRowCount).text(list))+string(work)]++
 		}
 		return true, err
 	})
 	if err != nil {
 		return nil, err
 	}
-	err = rs.tx.scan(g.table(tRowCount).text(list), nil, func(k key) (bool, error) {
+	err = rs.tx.scan(derived(tRowCount).text(list), nil, func(k key) (bool, error) {
 		n, err := rs.number(k)
 		lacking[string(k)] -= n
 		return true, err

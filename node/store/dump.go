@@ -9,6 +9,8 @@ import (
 	"io"
 	"os"
 	"path/filepath"
+	"slices"
+	"strings"
 
 	"github.com/dgraph-io/badger/v4"
 
@@ -16,10 +18,10 @@ import (
 	"motcua/replication/storage/badgerfiles"
 )
 
-// dumpHead begins every dump: what the rows are of.
+// dumpHead begins every dump: its format, and the version of the store that the rows are of.
 const (
-	dumpHead      = "motcua rows 1\n" + version
-	firstDumpHead = "motcua rows 1\n" + firstVersion
+	dumpFormat = "motcua rows 1\n"
+	dumpHead   = dumpFormat + version
 )
 
 // The marks of a row in a dump.
@@ -194,7 +196,8 @@ func ReadDump(dump io.Reader, each func(Entry) error) error {
 	if _, err := io.ReadFull(r, head); err != nil {
 		return fmt.Errorf("%w: %w", ErrDump, err)
 	}
-	if string(head) != dumpHead && string(head) != firstDumpHead {
+	of, isDump := strings.CutPrefix(string(head), dumpFormat)
+	if !isDump || of != version && !slices.Contains(earlierVersions, of) {
 		return fmt.Errorf("%w: it begins with %q, this program reads %q: "+
 			"install the version that wrote it or a later one", ErrDump, head, dumpHead)
 	}

@@ -110,10 +110,12 @@ func TestGoldenDump(t *testing.T) {
 	if _, rows, err := s.Dump(t.Context(), &b, 0); err != nil || rows != 2 {
 		t.Fatal(rows, err)
 	}
-	golden.Check(t, "dump-2", b.Bytes())
-	first := golden.Read(t, "dump")
-	if err := Fill(t.Context(), filepath.Join(t.TempDir(), "first"), Options{NoMerging: true}, once(first)); err != nil {
-		t.Errorf("a dump of release 0.1: %v", err)
+	golden.Check(t, "dump-3", b.Bytes())
+	for _, earlier := range []string{"dump", "dump-2"} {
+		dump := once(golden.Read(t, earlier))
+		if err := Fill(t.Context(), filepath.Join(t.TempDir(), "s"), Options{NoMerging: true}, dump); err != nil {
+			t.Errorf("%s, of an earlier release: %v", earlier, err)
+		}
 	}
 	for n := range b.Len() {
 		err := Fill(t.Context(), filepath.Join(t.TempDir(), "s"), Options{NoMerging: true}, func() (io.Reader, error) {

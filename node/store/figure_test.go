@@ -14,14 +14,13 @@ import (
 // TestRowsAreListedByTheirFigure, as it is now and once, and the index holds still.
 func TestRowsAreListedByTheirFigure(t *testing.T) {
 	s := open(t, t.TempDir())
-	update(t, s, func(tx *Tx) error { return tx.Rows().putStanding(standing{Number: firstRows}) })
 	row := func(chain, figure string) Row { return Row{Chain: name(chain), Kind: RowRoot, Figure: []byte(figure)} }
 	update(t, s, func(tx *Tx) error {
 		err := errors.Join(tx.Rows().Put(row("a", "1x")), tx.Rows().Put(row("b", "1b")), tx.Rows().Put(row("c", "2a")),
 			tx.Rows().Put(row("d", "")))
 		var dump bytes.Buffer
 		for _, k := range tx.pending(nil, nil) {
-			if table(k[0]) == tRowFigure || table(k[0]) == tRow {
+			if bytes.HasPrefix(key(k), derived(tRowFigure)) || bytes.HasPrefix(key(k), derived(tRow)) {
 				fmt.Fprintf(&dump, "%x = %x\n", k, tx.own.writes[k])
 			}
 		}

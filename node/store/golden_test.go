@@ -32,7 +32,6 @@ func TestGoldenTables(t *testing.T) {
 	waits.ID, waits.Login = "2", "binh"
 	fork := chainOf(t, chain, 1, "fork")
 	var dump bytes.Buffer
-	update(t, s, func(tx *Tx) error { return tx.Rows().putStanding(standing{Number: firstRows}) })
 	update(t, s, func(tx *Tx) error {
 		_, errNumber := tx.NextNumber("H32.22327", "261124")
 		_, errSettle := tx.Parcels().Settle(rec, rcpt) // nothing yet to settle

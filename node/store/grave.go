@@ -99,7 +99,7 @@ func (t *Tx) belongsTo(root, child digest.Digest) bool {
 }
 
 func (t *Tx) buryRow(r Row, g Grave) error {
-	return t.Rows().write(Row{
+	return t.Rows().enter(Row{
 		Chain: r.Chain, Kind: r.Kind, Code: r.Code, Alias: r.Alias, Parent: r.Parent, Root: r.Root, Holder: r.Holder,
 		Procedure: r.Procedure, ProcVersion: r.ProcVersion, Status: r.Status, Due: r.Due, Accepted: r.Accepted,
 		Updated: r.Updated, Decided: r.Decided, Returned: r.Returned, Figure: r.Figure, Copy: r.Copy, Grave: &g,

@@ -28,7 +28,7 @@ func (rs Rows) Handle(chain digest.Digest, change func(*Handling)) error {
 	if change(&r.Handling); r.Handling == before {
 		return nil
 	}
-	return rs.write(r)
+	return rs.enter(r)
 }
 
 // OpinionStep stands in [Handling] for the written opinion of a consulted office, whose chain has no step.

@@ -63,8 +63,8 @@ const (
 	tDamage      table = 0x3b // kind, one byte ‖ key → damageRow
 	tDraftPart   table = 0x3c // draft id ‖ number → bytes: a part of a long draft
 	tFiller      table = 0x3d // gives a value to a commit that has none: see badgerfiles.Mark
-	tStanding    table = 0x40 // → standing of the derived rows
-	tAgain       table = 0x41 // chain: its row has changed since rows of the next generation were made of it
+	tStanding    table = 0x40 // → standing
+	tAgain       table = 0x41 // chain: its row of release 0.1 is moved, and not yet renewed
 	// generation ‖ table ‖ …: derived rows after those of release 0.1. Their tables are tRow, tRowTerm (term ‖
 	// late updated ‖ chain ‖ about), tRowFigure and the two that follow.
 	tDerived  table = 0x42
@@ -72,6 +72,7 @@ const (
 	tRowCount table = 0x44 // list ‖ kind of work → how many; "~word" ‖ word → in how many names
 
 	tErasures table = 0x45 // → erasures
+	tMigrated table = 0x46 // → how many steps of the migration are done
 
 	tBook table = 0x50 // book ‖ name → a value: see Book
 )

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 	"testing"
@@ -106,9 +107,7 @@ func TestScansSeeEveryLayer(t *testing.T) {
 	ident := rapid.StringMatching(`[ab]{1,3}`)
 	testenv.Property(t, func(t *rapid.T) {
 		trial := map[string]string{}
-		for k, v := range model {
-			trial[k] = v
-		}
+		maps.Copy(trial, model)
 		fails := rapid.Bool().Draw(t, "fails")
 		err := s.Update(context.Background(), func(tx *Tx) error {
 			for range rapid.IntRange(0, 6).Draw(t, "writes") {

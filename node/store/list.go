@@ -56,8 +56,7 @@ type place struct {
 	chain      digest.Digest
 }
 
-// placeTail is the length of what follows list and work in a key: order and chain. Rows of release 0.1 have the
-// same.
+// placeTail is the length of what follows list and work in a key: order and chain.
 const placeTail = 8 + digest.Size
 
 // Urgency orders the rows of a bucket: by due date, and behind those the rows that have none.
@@ -68,8 +67,8 @@ func (r Row) Urgency() int64 {
 	return r.Due
 }
 
-func (p place) key(g generation) key {
-	return g.table(tRowPlace).text(p.list).text(p.work).number(p.order).id(p.chain)
+func (p place) key() key {
+	return derived(tRowPlace).text(p.list).text(p.work).number(p.order).id(p.chain)
 }
 
 // places are those of a row.
@@ -111,10 +110,6 @@ func workRow(work string) Row {
 
 // count adds n for each place and word of a row to the numbers that change.
 func (l listed) count(counts map[string]int, n int) {
-	g := l.g
-	if g == firstRows {
-		return
-	}
 	add := func(k key) {
 		if counts[string(k)] += n; counts[string(k)] == 0 {
 			delete(counts, string(k))
@@ -122,11 +117,11 @@ func (l listed) count(counts map[string]int, n int) {
 	}
 	for _, p := range l.places {
 		if p.list != byReceipt {
-			add(g.table(tRowCount).text(p.list).text(p.work))
+			add(derived(tRowCount).text(p.list).text(p.work))
 		}
 	}
 	for _, w := range l.name {
-		add(g.wordCount(w))
+		add(wordCount(w))
 	}
 }
 
@@ -154,9 +149,9 @@ func (rs Rows) number(k key) (int, error) {
 }
 
 // kinds calls fn with each kind of work that l lists.
-func (rs Rows) kinds(g generation, l List, fn func(list, work string) error) error {
+func (rs Rows) kinds(l List, fn func(list, work string) error) error {
 	for _, name := range l.Names {
-		prefix := g.table(tRowCount).text(name)
+		prefix := derived(tRowCount).text(name)
 		err := rs.tx.scan(prefix, nil, func(k key) (bool, error) {
 			if work := string(k[len(prefix) : len(k)-1]); l.Sees == nil || l.Sees(workRow(work)) {
 				return true, fn(name, work)
@@ -170,13 +165,9 @@ func (rs Rows) kinds(g generation, l List, fn func(list, work string) error) err
 	return nil
 }
 
-// Procedures returns a row for each version of a procedure in ListOwn. Rows of release 0.1 give none.
+// Procedures returns a row for each version of a procedure in ListOwn.
 func (rs Rows) Procedures() (out []Row, err error) {
-	now, err := rs.standing()
-	if err != nil || now.Number == firstRows {
-		return nil, err
-	}
-	err = rs.kinds(now.Number, List{Names: []string{ListOwn}}, func(_, work string) error {
+	err = rs.kinds(List{Names: []string{ListOwn}}, func(_, work string) error {
 		out = append(out, workRow(work))
 		return nil
 	})
@@ -185,16 +176,8 @@ func (rs Rows) Procedures() (out []Row, err error) {
 
 // Count is how many rows a list has.
 func (rs Rows) Count(l List) (total int, err error) {
-	now, err := rs.standing()
-	if err != nil {
-		return 0, err
-	}
-	if now.Number == firstRows {
-		err = rs.each(l, func(Row) { total++ })
-		return total, err
-	}
-	err = rs.kinds(now.Number, l, func(list, work string) error {
-		n, err := rs.number(now.Number.table(tRowCount).text(list).text(work))
+	err = rs.kinds(l, func(list, work string) error {
+		n, err := rs.number(derived(tRowCount).text(list).text(work))
 		total += n
 		return err
 	})
@@ -207,17 +190,10 @@ var ErrTooMany = errors.New("more rows than were asked for")
 // ReceivedIn returns the rows of ListOwn that were received from one time until before another, Unix milliseconds, in
 // no order. Sees is that of a List. It fails with ErrTooMany where there are more than most.
 func (rs Rows) ReceivedIn(sees func(Row) bool, from, end int64, most int) (out []Row, err error) {
-	now, err := rs.standing()
-	if err != nil {
-		return nil, err
-	}
-	g, l := now.Number, List{Names: []string{ListOwn}, Sees: sees}
-	if g == firstRows {
-		return rs.firstReceivedIn(l, from, end, most)
-	}
+	l := List{Names: []string{ListOwn}, Sees: sees}
 	var keys []key
-	err = rs.kinds(g, l, func(_, work string) error {
-		way := slices.Clip(g.table(tRowPlace).text(byReceipt).text(work))
+	err = rs.kinds(l, func(_, work string) error {
+		way := slices.Clip(derived(tRowPlace).text(byReceipt).text(work))
 		last := way.time(end)
 		return rs.tx.scan(way, way.time(from), func(k key) (bool, error) {
 			if bytes.Compare(k, last) >= 0 {
@@ -231,43 +207,27 @@ func (rs Rows) ReceivedIn(sees func(Row) bool, from, end int64, most int) (out [
 	})
 	for i := 0; err == nil && i < len(keys); i++ {
 		var r Row
-		if r, _, err = load[Row](rs.tx, g.row(tail(keys[i]))); g.has(r, keys[i]) {
+		if r, _, err = load[Row](rs.tx, rowKey(tail(keys[i]))); hasEntry(r, keys[i]) {
 			out = append(out, r)
 		}
-	}
-	return out, err
-}
-
-func (rs Rows) firstReceivedIn(l List, from, end int64, most int) (out []Row, err error) {
-	err = rs.each(l, func(r Row) {
-		if r.Received() >= from && r.Received() < end && len(out) <= most {
-			out = append(out, r)
-		}
-	})
-	if len(out) > most {
-		return nil, ErrTooMany
 	}
 	return out, err
 }
 
 // List returns at most n rows of a list, from a cursor on.
 func (rs Rows) List(l List, from Cursor, n int) (out []Row, next Cursor, err error) {
-	now, err := rs.standing()
-	if err != nil {
-		return nil, "", err
-	}
 	start, err := from.tail()
 	if err != nil {
 		return nil, "", err
 	}
-	ways, err := rs.ways(now.Number, l)
+	ways, err := rs.ways(l)
 	if err != nil {
 		return nil, "", err
 	}
 	own := slices.Contains(l.Names, ListOwn)
 	err = rs.merge(ways, start, n+1, func(k, tail key) (bool, error) {
-		r, ok, err := load[Row](rs.tx, now.Number.row(digest.Digest(tail[8:placeTail])))
-		if !ok || !now.Number.has(r, k) || own && !r.Own() || l.Sees != nil && !l.Sees(r) {
+		r, ok, err := load[Row](rs.tx, rowKey(digest.Digest(tail[8:placeTail])))
+		if !ok || !hasEntry(r, k) || own && !r.Own() || l.Sees != nil && !l.Sees(r) {
 			return true, err
 		}
 		if len(out) == n {
@@ -281,47 +241,12 @@ func (rs Rows) List(l List, from Cursor, n int) (out []Row, next Cursor, err err
 }
 
 // ways are the beginnings of the keys under which the rows of a list stand in order.
-func (rs Rows) ways(g generation, l List) (out []key, err error) {
-	if g == firstRows {
-		for _, name := range l.Names {
-			out = append(out, firstList(name))
-		}
-		return out, nil
-	}
-	err = rs.kinds(g, l, func(list, work string) error {
-		out = append(out, g.table(tRowPlace).text(list).text(work))
+func (rs Rows) ways(l List) (out []key, err error) {
+	err = rs.kinds(l, func(list, work string) error {
+		out = append(out, derived(tRowPlace).text(list).text(work))
 		return nil
 	})
 	return out, err
-}
-
-// firstList is where the rows of release 0.1 stand in a list.
-func firstList(name string) key {
-	switch {
-	case name == ListAll, name == ListOwn:
-		return tRowNewest.key()
-	case name == ListTaken:
-		return tRowTerm.named(MarkTaken)
-	case strings.HasPrefix(name, ofAccount):
-		return tRowAccount.named(strings.TrimPrefix(name, ofAccount))
-	}
-	return tRowBucket.named(name)
-}
-
-// each reads a list to its end.
-func (rs Rows) each(l List, fn func(Row)) error {
-	for from := Cursor(""); ; {
-		rows, next, err := rs.List(l, from, 500)
-		if err != nil {
-			return err
-		}
-		for _, r := range rows {
-			fn(r)
-		}
-		if from = next; from == "" {
-			return nil
-		}
-	}
 }
 
 // merge calls fn with the keys under several beginnings, and with what follows there, in the order of that, until it

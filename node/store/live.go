@@ -27,15 +27,15 @@ const maxChanged = 20_000
 
 // note remembers the rows that a commit has written.
 func (lv *liveRows) note(l *layer) {
-	first, newest := string(firstRows.table(tRow)), string(newestRows.table(tRow))
+	rows := string(derived(tRow))
 	lv.mu.Lock()
 	defer lv.mu.Unlock()
 	for k := range l.writes {
 		switch {
-		case lv.changed == nil, len(lv.changed) >= maxChanged, table(k[0]) == tStanding:
+		case lv.changed == nil, len(lv.changed) >= maxChanged:
 			lv.changed = nil
 			return
-		case strings.HasPrefix(k, first), strings.HasPrefix(k, newest):
+		case strings.HasPrefix(k, rows):
 			lv.changed[tail([]byte(k))] = true
 		}
 	}

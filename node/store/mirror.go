@@ -38,13 +38,15 @@ func (s *Store) await(ctx context.Context, j *job) error {
 	if fence == nil || j.alone != nil {
 		return s.submit(ctx, j)
 	}
-	if err := fence(ctx, j.evenIfFull); err != nil {
+
+	minor := j.evenIfFull || ctx.Value(migratingKey{}) != nil
+	if err := fence(ctx, minor); err != nil {
 		return err
 	}
 	if err := s.submit(ctx, j); err != nil {
 		return err
 	}
-	if err := fence(context.WithoutCancel(ctx), j.evenIfFull); err != nil {
+	if err := fence(context.WithoutCancel(ctx), minor); err != nil {
 		return fmt.Errorf("%w: %w", ErrUnsure, err)
 	}
 	return nil

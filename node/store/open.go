@@ -10,7 +10,6 @@ import (
 	"os"
 	"path/filepath"
 	"strconv"
-	"strings"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -41,8 +40,6 @@ type Options struct {
 	// commit that is [ErrUnsure]. Minor updates are those of [Store.UpdateEvenIfFull]. It may be nil.
 	Fence func(ctx context.Context, minor bool) error
 
-	// FirstRows keeps a new folder's lists as release 0.1 had them. It is for tests.
-	FirstRows bool
 	// RowsRead returns the counter to which a view or update adds the rows that it reads. It is called on the
 	// goroutine that asks for one. It is for tests, and may be nil.
 	RowsRead func() *atomic.Int64
@@ -69,13 +66,6 @@ var (
 	// ErrUnsure means that the disk failed during a commit: it may or may not have been stored. Repeat with the
 	// same token and expected head; both make a second effect impossible.
 	ErrUnsure = errors.New("commit failed part-way, outcome unknown")
-)
-
-// version is what VERSION says of the folder's format. A program reads those before, too, and writes its own into the
-// folder when it opens it: an older one would find the lists empty.
-const (
-	version      = "motcua store 2\n" // with derived rows of numbered generations
-	firstVersion = "motcua store 1\n"
 )
 
 // Store is an open database. It is safe for concurrent use. Only one process may have a folder open.
@@ -155,10 +145,7 @@ func Open(dir string, o Options) (*Store, error) {
 	}
 	s.loadAttempts()
 	go s.commit()
-	if o.FirstRows {
-		err = s.Update(context.Background(), func(t *Tx) error { return t.Rows().putStanding(standing{Number: firstRows}) })
-	}
-	return s, err
+	return s, nil
 }
 
 func openLocked(dir string, o Options) (*Store, error) {
@@ -175,7 +162,7 @@ func openLocked(dir string, o Options) (*Store, error) {
 	}
 	// A crash here leaves a folder with a key and no VERSION: the next Open takes the key and goes on.
 	if fresh {
-		if err := disk.WriteFile(filepath.Join(dir, "VERSION"), []byte(version)); err != nil {
+		if err := markVersion(dir); err != nil {
 			return nil, err
 		}
 	}
@@ -309,29 +296,6 @@ func (s *Store) Close() error {
 
 // Dir returns the folder of the store.
 func (s *Store) Dir() string { return s.dir }
-
-// checkVersion tells whether the folder is new, and refuses one it cannot read.
-func checkVersion(dir string) (fresh bool, err error) {
-	b, err := os.ReadFile(filepath.Join(dir, "VERSION"))
-	if errors.Is(err, os.ErrNotExist) {
-		if _, err := os.Stat(filepath.Join(dir, "db")); err == nil {
-			return false, fmt.Errorf("%s holds a database but no VERSION: restore the folder whole from the backup", dir)
-		}
-		return true, nil
-	}
-	if err != nil {
-		return false, err
-	}
-	if string(b) == firstVersion || disk.Garbled(b, version) {
-		return false, disk.WriteFile(filepath.Join(dir, "VERSION"), []byte(version))
-	}
-	if string(b) != version {
-		return false, fmt.Errorf("%s is of format %q, this program reads %q: %w: "+
-			"install the version that wrote it or a later one",
-			dir, strings.TrimSpace(string(b[:min(len(b), 64)])), strings.TrimSpace(version), ErrNewer)
-	}
-	return false, nil
-}
 
 // Place names the folder for as long as it stays where it is: a copy of it has another, so that one that was put back
 // from a backup is told apart.

@@ -46,7 +46,7 @@ var coreParts = map[string][]table{
 	"ratings":          {tRating, tRatingAt},
 	"feed":             {tFeed, tFeedState, tFeedRun},
 	"webhooks":         {tWebhook},
-	"upkeep":           {tStanding, tAgain, tSeen, tDamage, tFiller, tErasures},
+	"upkeep":           {tMigrated, tStanding, tAgain, tSeen, tDamage, tFiller, tErasures},
 }
 
 // CorePlaces lists the parts of the store's own tables. [Store.Erase] takes a destroyed dossier out of them.
@@ -179,11 +179,7 @@ func (p Place) Count(t *Tx) (n int, err error) {
 	}
 	main := prefixes[0]
 	if p == CorePlace("dossiers") {
-		now, err := t.Rows().standing()
-		if err != nil {
-			return 0, err
-		}
-		main = now.Number.table(tRow)
+		main = derived(tRow)
 	}
 	err = t.scan(main, nil, func(key) (bool, error) {
 		n++

@@ -156,7 +156,7 @@ func reenter(t *Tx, chain digest.Digest) error {
 	if err != nil {
 		return err
 	}
-	for k := range t.rows.Number.entries(r) {
+	for k := range entriesOf(r) {
 		if _, stored, _ := t.get(key(k)); !stored {
 			err = errors.Join(err, t.set(key(k), mark))
 		}

@@ -101,26 +101,7 @@ func (rs Rows) Put(r Row) error {
 		return rs.tx.fail(err)
 	}
 	r.Handling = old.Handling
-	return rs.write(r)
-}
-
-// write stores a row among those that answer, and has a rebuild that is under way make it again.
-func (rs Rows) write(r Row) error {
-	now, err := rs.standing()
-	if err != nil {
-		return rs.tx.fail(err)
-	}
-	if _, kept, err := rs.tx.get(tStanding.key()); err != nil || !kept {
-		if err = errors.Join(err, rs.putStanding(now)); err != nil {
-			return rs.tx.fail(err)
-		}
-	}
-	if now.Building != 0 && compareIDs(r.Chain, now.After) <= 0 {
-		if err := rs.tx.set(tAgain.of(r.Chain), mark); err != nil {
-			return err
-		}
-	}
-	return rs.enter(now.Number, r)
+	return rs.enter(r)
 }
 
 // claim binds the codes of a row to its chain.
@@ -150,11 +131,7 @@ func (rs Rows) claim(r Row) error {
 // Get returns the row of a chain, ErrNotFound if there is none. For a destroyed chain that error is also ErrDestroyed,
 // and the row is what stays of it.
 func (rs Rows) Get(chain digest.Digest) (Row, error) {
-	now, err := rs.standing()
-	if err != nil {
-		return Row{}, err
-	}
-	r, ok, err := load[Row](rs.tx, now.Number.row(chain))
+	r, ok, err := load[Row](rs.tx, rowKey(chain))
 	if err == nil && !ok {
 		err = fmt.Errorf("row of chain %s: %w", chain.Short(), ErrNotFound)
 	}
@@ -240,11 +217,7 @@ func (rs Rows) lookup(k key) (digest.Digest, bool, error) {
 // the chain of its row, until it returns false. It reads the index alone, and what fn is given is good until it
 // returns.
 func (rs Rows) Figures(prefix, from []byte, fn func(figure []byte, chain digest.Digest) (more bool)) error {
-	now, err := rs.standing()
-	if err != nil {
-		return err
-	}
-	table := now.Number.table(tRowFigure)
+	table := derived(tRowFigure)
 	return rs.tx.scan(slices.Concat(table, prefix), slices.Concat(table, from), func(k key) (bool, error) {
 		return fn(k[len(table):len(k)-digest.Size], tail(k)), nil
 	})

@@ -127,7 +127,7 @@ func TestFoldersThatAreRefused(t *testing.T) {
 		spoil      func(dir string) error
 	}{
 		{"a newer version", "install", ErrNewer, func(d string) error {
-			return os.WriteFile(filepath.Join(d, "VERSION"), []byte("motcua store 3\n"), 0o600)
+			return os.WriteFile(filepath.Join(d, "VERSION"), []byte("motcua store 4\n"), 0o600)
 		}},
 		{"no version", "backup", nil, func(d string) error { return os.Remove(filepath.Join(d, "VERSION")) }},
 		{"no key", "store.key", os.ErrNotExist, func(d string) error { return os.Remove(filepath.Join(d, "store.key")) }},
@@ -202,7 +202,7 @@ func TestFullDiskStopsBeforeItHurts(t *testing.T) {
 
 func TestValueOfNewerFormatStops(t *testing.T) {
 	s := open(t, t.TempDir())
-	update(t, s, func(tx *Tx) error { return tx.set(newestRows.row(name("a")), []byte{2, 0xa0}) })
+	update(t, s, func(tx *Tx) error { return tx.set(rowKey(name("a")), []byte{2, 0xa0}) })
 	view(t, s, func(tx *Tx) error {
 		if _, err := tx.Rows().Get(name("a")); !errors.Is(err, ErrNewer) {
 			t.Errorf("want ErrNewer, have %v", err)

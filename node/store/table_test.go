@@ -161,14 +161,7 @@ func btoi(b bool) int {
 
 // TestListsAgreeWithRows puts rows again and again, and compares every list with a plain model of it.
 func TestListsAgreeWithRows(t *testing.T) {
-	for _, g := range []generation{firstRows, newestRows} {
-		t.Run(fmt.Sprint("generation ", g), func(t *testing.T) { testLists(t, g) })
-	}
-}
-
-func testLists(t *testing.T, g generation) {
 	s := open(t, t.TempDir())
-	update(t, s, func(tx *Tx) error { return tx.Rows().putStanding(standing{Number: g}) })
 	model := map[digest.Digest]Row{}
 	testenv.Property(t, func(t *rapid.T) {
 		chain := name(rapid.SampledFrom([]string{"a", "b", "c", "d", "e", "f", "g"}).Draw(t, "chain"))
@@ -288,7 +281,7 @@ func TestDeletedEntriesThatComeBack(t *testing.T) {
 			tx.Drafts().Put(Draft{ID: "d", Account: "me", Updated: 2}))
 	})
 	update(t, s, func(tx *Tx) error {
-		for k := range newestRows.entries(old) {
+		for k := range entriesOf(old) {
 			if err := tx.set(key(k), mark); err != nil {
 				return err
 			}

@@ -24,7 +24,6 @@ type Tx struct {
 	read   map[string][]byte // what the updates of one commit have read from txn, nil for none; nil in a view
 	// the first write that failed, so that an update whose function drops an error is not stored
 	failed   error
-	rows     standing
 	suspects *suspects // told of damage that is met; it may be nil
 	replays  *replays  // it may be nil
 	indexer  *indexer  // it may be nil

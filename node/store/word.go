@@ -19,14 +19,10 @@ const (
 	codeSign = "="
 )
 
-// wordsOf are the words of a name as rows of a generation are found by them.
-func (g generation) wordsOf(s string) (out []string) {
-	words := normalize.AlikeWords
-	if g == firstRows {
-		words = normalize.Words
-	}
+// wordsOf are the words of a name as rows are found by them.
+func wordsOf(s string) (out []string) {
 	room := maxNamed
-	for _, w := range words(s) {
+	for _, w := range normalize.AlikeWords(s) {
 		if room -= len(w) + 1; len(w) <= maxWord && room > 0 {
 			out = append(out, w)
 		}
@@ -35,31 +31,31 @@ func (g generation) wordsOf(s string) (out []string) {
 }
 
 // nameOf are the words of a name that find a row. The copy of another office's dossier has none.
-func (g generation) nameOf(r Row) []string {
+func nameOf(r Row) []string {
 	if !r.Own() {
 		return nil
 	}
-	out := g.wordsOf(r.Applicant)
+	out := wordsOf(r.Applicant)
 	if r.Respelt {
 		own := func(w string) bool { return slices.Contains(out, w) }
-		out = append(out, slices.DeleteFunc(g.wordsOf(normalize.Respell(r.Applicant)), own)...)
+		out = append(out, slices.DeleteFunc(wordsOf(normalize.Respell(r.Applicant)), own)...)
 	}
 	return out
 }
 
-func (g generation) wordCount(w string) key { return g.table(tRowCount).text("~word").text(w) }
+func wordCount(w string) key { return derived(tRowCount).text("~word").text(w) }
 
 // wordKeys find a row by the words of its applicant's name and by its codes. Behind the chain stand its procedure and
 // the whole name, so that a search for several words reads no row that it does not show.
 func (l listed) wordKeys() (out []key) {
-	g, r := l.g, l.Row
+	r := l.Row
 	about := aboutRow(r, l.name)
 	for _, w := range l.name {
-		out = append(out, append(g.table(tRowTerm).text(w).late(r.Updated).id(r.Chain), about...))
+		out = append(out, append(derived(tRowTerm).text(w).late(r.Updated).id(r.Chain), about...))
 	}
 	for _, c := range r.Terms {
 		if c != "" && len(c) <= maxWord && !slices.Contains(l.plain, c) {
-			out = append(out, g.table(tRowTerm).text(codeSign+c).late(r.Updated).id(r.Chain))
+			out = append(out, derived(tRowTerm).text(codeSign+c).late(r.Updated).id(r.Chain))
 		}
 	}
 	return out
@@ -67,19 +63,12 @@ func (l listed) wordKeys() (out []key) {
 
 // ByTerm returns at most n rows that have a term, the last changed first: a code, or what else PutRow was given.
 func (rs Rows) ByTerm(term string, n int) (out []Row, err error) {
-	now, err := rs.standing()
-	if err != nil {
-		return nil, err
-	}
-	prefix := now.Number.table(tRowTerm).text(codeSign + term)
-	if now.Number == firstRows {
-		prefix = tRowTerm.named(term)
-	}
+	prefix := derived(tRowTerm).text(codeSign + term)
 	err = rs.tx.scan(prefix, nil, func(k key) (bool, error) {
 		if len(out) == n {
 			return false, nil
 		}
-		r, ok, err := load[Row](rs.tx, now.Number.row(tail(k)))
+		r, ok, err := load[Row](rs.tx, rowKey(tail(k)))
 		if ok && slices.Contains(r.Terms, term) {
 			out = append(out, r)
 		}
@@ -103,26 +92,25 @@ type Search struct {
 type searching struct {
 	Search
 	t      *Tx
-	g      generation
 	words  []string // all but the last, which is in its two spellings in last
 	last   []string
 	sees   map[string]bool
 	byLast bool // the part at hand goes by the last word
 }
 
-func (rs Rows) searching(s Search) (*searching, error) {
-	now, err := rs.standing()
-	words := now.Number.wordsOf(s.Name)
-	if err != nil || len(words) == 0 {
-		return nil, err
+// searching returns nil for a search without words.
+func (rs Rows) searching(s Search) *searching {
+	words := wordsOf(s.Name)
+	if len(words) == 0 {
+		return nil
 	}
 	out := &searching{
-		Search: s, t: rs.tx, g: now.Number, words: words[:len(words)-1], last: words[len(words)-1:], sees: map[string]bool{},
+		Search: s, t: rs.tx, words: words[:len(words)-1], last: words[len(words)-1:], sees: map[string]bool{},
 	}
 	if typed := normalize.Words(s.Name); typed[len(typed)-1] != out.last[0] {
 		out.last = append(out.last, typed[len(typed)-1]) // "quy" may become "quyền"
 	}
-	return out, nil
+	return out
 }
 
 // The parts of what a search finds.
@@ -134,9 +122,9 @@ const (
 // Found returns at most n rows that a search finds, from a cursor on: first those whose name has the last word itself,
 // in each part the last changed first.
 func (rs Rows) Found(s Search, from Cursor, n int) (out []Row, next Cursor, err error) {
-	in, err := rs.searching(s)
-	if err != nil || in == nil {
-		return nil, "", err
+	in := rs.searching(s)
+	if in == nil {
+		return nil, "", nil
 	}
 	part, rest := called, from
 	if from != "" {
@@ -155,8 +143,8 @@ func (rs Rows) Found(s Search, from Cursor, n int) (out []Row, next Cursor, err 
 				next = Cursor(part) + cursorAt(tail)
 				return false, nil
 			}
-			r, ok, err := load[Row](rs.tx, in.g.row(digest.Digest(tail[8:placeTail])))
-			if ok && in.g.entries(r)[string(k)] {
+			r, ok, err := load[Row](rs.tx, rowKey(digest.Digest(tail[8:placeTail])))
+			if ok && entriesOf(r)[string(k)] {
 				out = append(out, r)
 			}
 			return true, err
@@ -170,20 +158,19 @@ const maxCounted = 4000
 
 // CountFound is how many rows a search finds. Where it stopped counting, whole is false and there may be more.
 func (rs Rows) CountFound(s Search) (n int, whole bool, err error) {
-	in, err := rs.searching(s)
-	if err != nil || in == nil {
-		return 0, true, err
+	in := rs.searching(s)
+	if in == nil {
+		return 0, true, nil
 	}
 	left := maxCounted
 	for _, part := range []string{called, beginsS} {
 		ways, err := in.ways(part)
 		for i := 0; i < len(ways) && err == nil && left > 0; i++ {
 			err = rs.tx.scan(ways[i], nil, func(k key) (bool, error) {
-				fits, err := in.fits(part, ways[i], k[len(ways[i]):])
-				if left--; fits {
+				if left--; in.fits(part, ways[i], k[len(ways[i]):]) {
 					n++
 				}
-				return left > 0, err
+				return left > 0, nil
 			})
 		}
 		if err != nil || left == 0 {
@@ -200,8 +187,8 @@ func (s *searching) each(part string, start key, n int, fn func(k, tail key) (bo
 		return err
 	}
 	return s.t.Rows().merge(ways, start, n, func(k, tail key) (bool, error) {
-		if fits, err := s.fits(part, k[:len(k)-len(tail)], tail); err != nil || !fits {
-			return err == nil, err
+		if !s.fits(part, k[:len(k)-len(tail)], tail) {
+			return true, nil
 		}
 		return fn(k, tail)
 	})
@@ -210,27 +197,27 @@ func (s *searching) each(part string, start key, n int, fn func(k, tail key) (bo
 // ways are the words whose rows a part looks through: those of the last word, or an earlier one that fewer names have.
 func (s *searching) ways(part string) ([]key, error) {
 	ways, err := s.lastWays(part)
-	if s.byLast = true; err != nil || s.g == firstRows || len(s.words) == 0 {
+	if s.byLast = true; err != nil || len(s.words) == 0 {
 		return ways, err
 	}
 	least := 0
 	for _, way := range ways {
-		n, errCount := s.t.Rows().number(s.g.wordCount(string(s.wordOf(way))))
+		n, errCount := s.t.Rows().number(wordCount(string(s.wordOf(way))))
 		least, err = least+n, errors.Join(err, errCount)
 	}
 	for _, w := range s.words {
-		n, errCount := s.t.Rows().number(s.g.wordCount(w))
+		n, errCount := s.t.Rows().number(wordCount(w))
 		if err = errors.Join(err, errCount); n < least {
-			least, ways, s.byLast = n, []key{s.g.table(tRowTerm).text(w)}, false
+			least, ways, s.byLast = n, []key{derived(tRowTerm).text(w)}, false
 		}
 	}
 	return ways, err
 }
 
-func (s *searching) wordOf(way key) []byte { return way[len(s.g.table(tRowTerm)) : len(way)-1] }
+func (s *searching) wordOf(way key) []byte { return way[len(derived(tRowTerm)) : len(way)-1] }
 
 func (s *searching) lastWays(part string) (out []key, err error) {
-	table := s.g.table(tRowTerm)
+	table := derived(tRowTerm)
 	if part == called {
 		return []key{slices.Clone(table).text(s.last[0])}, nil
 	}
@@ -247,11 +234,10 @@ func (s *searching) lastWays(part string) (out []key, err error) {
 
 // longer are the other words that begin with what was typed.
 func (s *searching) longer(begin string) (out []key, err error) {
-	table := s.g.table(tRowTerm)
+	table := derived(tRowTerm)
 	err = s.t.skipScan(slices.Concat(table, key(clean(begin))), func(k key) key {
 		word := k[:len(table)+bytes.IndexByte(k[len(table):], 0)+1]
-		// A hyphen is in codes of release 0.1.
-		if w := string(s.wordOf(word)); w != s.last[0] && !strings.Contains(w, "-") {
+		if w := string(s.wordOf(word)); w != s.last[0] {
 			out = append(out, word)
 		}
 		return end(word)
@@ -261,27 +247,27 @@ func (s *searching) longer(begin string) (out []key, err error) {
 
 // fits tells whether an entry under a word is of a row that is looked for, and the one of its entries in this part
 // that counts.
-func (s *searching) fits(part string, way, tail key) (bool, error) {
-	about, err := s.about(tail)
+func (s *searching) fits(part string, way, tail key) bool {
+	about := tail[placeTail:]
 	if len(about) == 0 {
-		return false, err
+		return false
 	}
 	about = about[:len(about)-1]
 	end := bytes.LastIndexByte(about, 0)
 	name := about[end+1:]
 	for _, w := range s.words {
 		if !hasWord(name, w) {
-			return false, nil
+			return false
 		}
 	}
 	if end < 0 || hasWord(name, s.last[0]) != (part == called) || !s.seesWork(about[:end]) {
-		return false, nil
+		return false
 	}
 	if part == called {
-		return true, nil
+		return true
 	}
 	least := s.leastBegun(name)
-	return least != nil && (!s.byLast || bytes.Equal(least, s.wordOf(way))), nil
+	return least != nil && (!s.byLast || bytes.Equal(least, s.wordOf(way)))
 }
 
 func hasWord(name []byte, word string) bool {
@@ -313,18 +299,6 @@ func (s *searching) seesWork(work []byte) bool {
 		s.sees[string(work)] = sees
 	}
 	return sees
-}
-
-// about is what an entry says of its row. Rows of release 0.1 say it themselves.
-func (s *searching) about(tail key) (key, error) {
-	if s.g != firstRows {
-		return tail[placeTail:], nil
-	}
-	r, _, err := load[Row](s.t, s.g.row(digest.Digest(tail[8:placeTail])))
-	if err != nil {
-		return nil, err
-	}
-	return aboutRow(r, s.g.nameOf(r)), nil
 }
 
 // aboutRow is the kind of work of a row and the words of its name.

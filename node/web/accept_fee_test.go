@@ -120,12 +120,6 @@ func TestTheMailOfARejectionSaysWhatNextAndNeitherFeeNorReason(t *testing.T) {
 	}
 }
 
-func TestAPostThatPassesTheFeeOverLeadsToItsPage(t *testing.T) {
-	t.Parallel()
-	xa, _ := copiesWaiting(t)
-	xa.post(xa.path+"/accept").fill("/charge", "fee-0", "24.000").sees("Còn phải nộp: 24.000")
-}
-
 // inboxWithFee is [inboxProvince] where an investment has a fee.
 func inboxWithFee(t *testing.T, fee directory.Fee) (p *province, applicant, clerk, department *browser) {
 	p, applicant, clerk, department = inboxProvince(t, centreReceives)

@@ -30,7 +30,7 @@ func TestEveryProcedureOfACommuneEndsWithoutAnotherNode(t *testing.T) {
 		all++
 		t.Run(v.Code, func(t *testing.T) {
 			b := p.nodes[firstWard].officer(t, "xa")
-			at := b.takesIn(all, v.Code, "confirm", "store", "pay-means", "0", "form-pages", "1", "form-copies", "1")
+			at := b.takesIn(all, v.Code, "pay-means", "0", "form-pages", "1", "form-copies", "1")
 			if len(p.finishAlone(b, at).WithoutNode) > 0 {
 				byLetter++
 			}

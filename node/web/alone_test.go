@@ -40,7 +40,7 @@ func TestStepsOfAnOfficeWithoutANodeGoByLetter(t *testing.T) {
 	t.Parallel()
 	p, b := wardAlone(t)
 	atTheLetter := func(person int) string {
-		at := b.takesIn(person, "1.010775", "confirm", "store") // the department examines, then decides
+		at := b.takesIn(person, "1.010775") // the department examines, then decides
 		b.mainAction(at).fill("/step").sees("Chuyển bằng giấy đến Sở Nội vụ")
 		return at
 	}
@@ -91,15 +91,15 @@ func TestOtherDocumentsShareTheRegister(t *testing.T) {
 func TestAPermitsSupplementHasTheDaysOfItsDecree(t *testing.T) {
 	t.Parallel()
 	_, b := wardAlone(t)
-	b.get(b.takesIn(1, "1.013225", "confirm", "store", "pay-means", "0")+"/ask").holds("until", "27/11/2026")
-	b.get(b.takesIn(2, "1.010775", "confirm", "store")+"/ask").holds("until", "04/12/2026")
+	b.get(b.takesIn(1, "1.013225", "pay-means", "0")+"/ask").holds("until", "27/11/2026")
+	b.get(b.takesIn(2, "1.010775")+"/ask").holds("until", "04/12/2026")
 }
 
 func TestAPensionOutsideItsRuleWarns(t *testing.T) {
 	t.Parallel()
 	_, b := wardAlone(t)
 	propose := func(person int, born string, typed ...string) *browser {
-		at := b.takesIn(person, "1.014027", "confirm", "store")
+		at := b.takesIn(person, "1.014027")
 		b.get(at+"/draft").proposes("", nil, append(typed,
 			"field-request", "grant", "field-born", born, "field-sex", "male", "field-residence", "xã Diên Khánh",
 			"field-group", "Từ đủ 75 tuổi", "field-month", "11/2026", "field-collector", "self",

@@ -16,7 +16,7 @@ const letterCode = "H32.22651-261125-0001"
 // sendsByLetter receives a dossier that the department of home affairs decides, and writes to it.
 func (b *browser) sendsByLetter() string {
 	b.t.Helper()
-	at := b.takesIn(1, "1.010775", "confirm", "store")
+	at := b.takesIn(1, "1.010775")
 	b.mainAction(at).fill("/step").link("/refer").fill("/refer")
 	return at
 }
@@ -99,7 +99,7 @@ func TestAWrongVerdictIsCorrectedWithoutASecondLetter(t *testing.T) {
 func TestACorrectedObjectionDoesNotWarn(t *testing.T) {
 	t.Parallel()
 	_, b := wardAlone(t)
-	at := b.takesIn(1, "1.010775", "confirm", "store")
+	at := b.takesIn(1, "1.010775")
 	b.get(at+"/refer").fill("/refer", "body", "Công an xã", "note", "Xác minh", "until", "26/11/2026")
 	b.link("/answer").sees("tệp văn bản (không bắt buộc)").answersWithFile("2")
 	if b.mainAction(at).form("/step").values.Get("warnings-shown") == "" {

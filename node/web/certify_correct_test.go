@@ -11,7 +11,6 @@ import (
 	"motcua/node/casework/team"
 	"motcua/node/dossier/certentry"
 	"motcua/node/dossier/letter"
-	"motcua/node/store/peer"
 	"motcua/node/testkit/officetest"
 )
 
@@ -126,10 +125,6 @@ func TestACertifiedDossierShowsItsSignerAndState(t *testing.T) {
 	}
 	readsOffline("Đã có quyết định")
 
-	released := peer.Question{Kind: peer.AskTrack, Code: s.Code, LastFour: haiNumber[8:], After: peer.WithCorrections}
-	if a := officetest.MustOf(n.Portal.ServeTrack("older", released)); a.Certification != "" {
-		t.Errorf("a node of release 0.3 is told %q, which it cannot read", a.Certification)
-	}
 	b.get(firstSale + "/refusal").isRefused(http.StatusNotFound)
 	vinh.get(firstSale+"/strike").enter("why", "Đất đang tranh chấp")
 	reads("Không được chứng thực")

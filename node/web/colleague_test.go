@@ -78,18 +78,3 @@ func TestAColleagueGetsSeveralOfTheOfficesFields(t *testing.T) {
 		t.Errorf("fields of the role = %q, want %q", got, ids[:2])
 	}
 }
-
-func TestAnAppointmentSaysThatTheDirectoryNeedsAnUpgrade(t *testing.T) {
-	t.Parallel()
-	p := newProvince(t) // its directory has no appointments
-	p.admin("quan.tri", commune)
-	p.staff("lan", commune)
-	p.nodes[commune].Accounts.RefreshStaff(t.Context())
-
-	b := p.nodes[commune].officer(t, "quan.tri").get("/vi/desk/staff/id-lan/grant")
-	b.fill("/grant", "role", "signatory", "reason", "QĐ 5").says("chưa được nâng cấp")
-
-	b.get("/vi/desk/staff/id-lan/ungrant?n=2").sees("Người ký duyệt", "Muốn giao lại")
-	b.fill("/ungrant", "reason", "nghỉ hưu").says("chưa được nâng cấp")
-	b.fill("/ungrant", "role", "", "reason", "nghỉ hưu").says("việc này đã được xử lý") // another role's form
-}

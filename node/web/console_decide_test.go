@@ -88,7 +88,7 @@ func twoEditors(t *testing.T) editors {
 // nests is a procedure that has no mark.
 func nests(code string) catalogue.Entry {
 	p := procedures2025()[0]
-	return catalogue.Entry{Procedure: directory.Procedure{
+	return catalogue.Entry{
 		Code: code, Version: 1, Name: directory.Text{VI: "Đăng ký nhà yến " + code}, Field: p.Field, Level: "commune",
 		Limit: directory.Limit{Amount: 5, Unit: directory.WorkingDay}, Subjects: []string{"citizen"},
 		Result: directory.Text{VI: "Giấy đăng ký"}, LegalBasis: []string{"Luật 32/2018/QH14"}, Decision: "1/QĐ",
@@ -97,8 +97,7 @@ func nests(code string) catalogue.Entry {
 			{ID: "return", Name: directory.Text{VI: "Trả"}, Kind: directory.StepReturn},
 		},
 		Form:         p.Form,
-		Requirements: []directory.Requirement{{ID: "plan", Name: directory.Text{VI: "Sơ đồ nhà yến"}, Originals: 1}},
-	}}
+		Requirements: []directory.Requirement{{ID: "plan", Name: directory.Text{VI: "Sơ đồ nhà yến"}, Originals: 1}}}
 }
 
 // withProxy adds a document of which the record leaves open who must bring it.
@@ -115,7 +114,7 @@ func withProxy(e catalogue.Entry) catalogue.Entry {
 
 // drafts stores a draft of the author, and returns its address.
 func (e editors) drafts(entries ...catalogue.Entry) string {
-	d := &console.Draft{Head: console.Head{ID: "d", Role: directory.Editor}}
+	d := &console.Draft{ID: "d", Role: directory.Editor}
 	d.Terms = directory.Terms{Decision: "2/QĐ", From: directory.DateOf(e.p.clock())}
 	d.Catalogue.Entries = entries
 	must(e.p.t, e.p.nodes[firstWard].Centre.Save(e.p.t.Context(), e.p.Accounts["bientap"], d))

@@ -110,8 +110,7 @@ func TestTheReviewNamesWhatAWordFormLoses(t *testing.T) {
 	e := beginWordCheck(t, "1.001653", "Họ và tên")
 	e.tables.Annexes = []directory.Annex{{Name: terms.Annex, Body: []byte(cases)}}
 	e.confirm(t)
-	found := console.FormFindings(t.Context(), nil, catalogue.Catalogue{Entries: []catalogue.Entry{e.entry}},
-		e.tables, nil)
+	found := console.FormFindings(catalogue.Catalogue{Entries: []catalogue.Entry{e.entry}}, e.tables)
 
 	for loss, label := range map[string]string{
 		"meanings": "Số định danh", "case": "Đề nghị", "conditions": "Lý do", "English": "Giới tính",

@@ -67,9 +67,9 @@ func TestOnlyTheMainButtonConfirmsTheDocuments(t *testing.T) {
 	p, b := atCounter(t)
 	b.enter("identity", haiCard, "q", funeral)
 	for range 3 {
-		b.enter("pressed", "enter").sees("Chưa xác nhận giấy tờ", "Đủ giấy tờ, tiếp nhận").omits(firstCode)
+		b.enter().sees("Chưa xác nhận giấy tờ", "Đủ giấy tờ, tiếp nhận").omits(firstCode)
 	}
-	b.enter("has-pension_stopped", "true", "pressed", "enter").sees("Chưa xác nhận giấy tờ").omits("Còn thiếu")
+	b.enter("has-pension_stopped", "true").sees("Chưa xác nhận giấy tờ").omits("Còn thiếu")
 	b.enter("confirm", "store").sees(firstCode)
 
 	got := recordedDocuments(p.nodes[commune].roots()[0])
@@ -88,15 +88,13 @@ func recordedDocuments(s dossier.State) (ids []string) {
 func TestADocumentThatIsNotThereIsNotRecorded(t *testing.T) {
 	t.Parallel()
 	p, b := atCounter(t)
-	for i, control := range []string{"lacks-has-death_record", "no-papers"} { // release 0.6 posts the second
-		b.get(counterPath).enter("identity", cardOf(i), "q", funeral)
-		b.enter(control, "true", "look", "stay").sees("Thiếu giấy tờ, vẫn tiếp nhận")
-		b.enter("confirm", "store").sees("Đã tiếp nhận").link("/desk/dossiers/").sees("Còn thiếu")
+	b.get(counterPath).enter("identity", haiCard, "q", funeral)
+	b.enter("lacks-has-death_record", "true", "look", "stay").sees("Thiếu giấy tờ, vẫn tiếp nhận")
+	b.enter("confirm", "store").sees("Đã tiếp nhận").link("/desk/dossiers/").sees("Còn thiếu")
 
-		got := recordedDocuments(p.nodes[commune].roots()[i])
-		if slices.Contains(got, "death_record") || control == "no-papers" && got != nil {
-			t.Errorf("documents after %s = %v", control, got)
-		}
+	got := recordedDocuments(p.nodes[commune].roots()[0])
+	if slices.Contains(got, "death_record") {
+		t.Errorf("documents = %v", got)
 	}
 }
 

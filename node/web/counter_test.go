@@ -49,10 +49,10 @@ func (b *browser) enter(typed ...string) *browser {
 	return b.send(*b.last(), "", nil, typed...)
 }
 
-// confirms confirms the list of papers and stores nothing, as a form of release 0.6 does.
+// confirms confirms the list of papers and has the form shown again.
 func (b *browser) confirms(typed ...string) *browser {
 	b.t.Helper()
-	return b.says("Đủ giấy tờ, tiếp nhận").enter(append(typed, "confirm", "papers")...)
+	return b.says("Đủ giấy tờ, tiếp nhận").enter(append(typed, "confirm", "store", "look", "1")...)
 }
 
 // holds fails unless the fields of the last form have these values.
@@ -138,19 +138,19 @@ func TestCounterNamesWhatIsWrong(t *testing.T) {
 	t.Parallel()
 	p, b := atCounter(t)
 	for words, typed := range map[string][]string{
-		"12 chữ số":         {"identity", "05618500012"},
-		"bị thiếu":          {"identity", haiCard[:40]},
-		"mất chữ có dấu":    {"identity", haiNumber + "||Nguy?n|01011985|Nam|Th?n|15042021"},
-		"quét nhầm":         {"address", haiCard},
-		"Không có thủ tục":  {"q", "9.999999"},
-		"từ 0 đến 99":       {"has-death_record-plain", "256"},
-		"chưa đánh dấu":     {"has-pension_stopped-plain", "3"},
-		"Còn thiếu":         {"has-death_record", ""},
-		"địa chỉ để gửi":    {"return", "post"},
-		"Nhập tên chủ":      {"name", "\u200b"},
-		"tên người nộp":     {"for", "another"},
-		"Nội dung tờ khai":  {"channel", "assisted"},
-		"Có nội dung cần s": {"name", strings.Repeat("ệ", 300)},
+		"12 chữ số":          {"identity", "05618500012"},
+		"bị thiếu":           {"identity", haiCard[:40]},
+		"mất chữ có dấu":     {"identity", haiNumber + "||Nguy?n|01011985|Nam|Th?n|15042021"},
+		"quét nhầm":          {"address", haiCard},
+		"Không có thủ tục":   {"q", "9.999999"},
+		"từ 0 đến 99":        {"has-death_record-plain", "256"},
+		"chưa đánh dấu":      {"has-pension_stopped-plain", "3"},
+		"Chưa xác nhận giấy": {"has-death_record", ""},
+		"địa chỉ để gửi":     {"return", "post"},
+		"Nhập tên chủ":       {"name", "\u200b"},
+		"tên người nộp":      {"for", "another"},
+		"Nội dung tờ khai":   {"channel", "assisted"},
+		"Có nội dung cần s":  {"name", strings.Repeat("ệ", 300)},
 	} {
 		b.get(counterPath).enter("name", "Lê Ba", "q", funeral).confirms().enter(typed...).says(words)
 	}
@@ -204,7 +204,7 @@ func TestCounterDoesNotAskForAPaperAgain(t *testing.T) {
 	b.attach(b.form("/scan"), "a.jpg", scantest.Written("Giay chung tu"))
 	b.fill("/scan", "do", "save", "paper", "death_record")
 	b.get(counterPath).enter("identity", haiCard, "q", "2.002307").sees("Dùng bản cơ quan đã có")
-	b.confirms().enter("identity", sauCard).sees("Còn thiếu")
+	b.confirms().enter("identity", sauCard).omits("Dùng bản cơ quan đã có")
 	b.enter("identity", haiCard).confirms().holds("has-death_record", "").enter().sees("-0002")
 	s := p.nodes[commune].roots()[1].Submission
 	held := dossier.Handed{Requirement: "death_record", Held: true}
@@ -274,7 +274,7 @@ func TestCounterTakesTheCatalogue(t *testing.T) {
 			continue
 		}
 		b.get(counterPath).enter("name", "Lê Ba", "q", v.Code).
-			enter("confirm", "papers", "form-pages", "1", "form-copies", "1")
+			enter("confirm", "store", "look", "1", "form-pages", "1", "form-copies", "1")
 		if b.enter(); p.nodes[p.nodes[commune].Reception.OfficeFor(v)] == nil {
 			b.sees("Bàn giao hồ sơ giấy")
 		}
@@ -307,9 +307,16 @@ func TestCounterDossiersReachAnAccountOnlyByADesk(t *testing.T) {
 		says("Không thấy tài khoản")
 	desk.enter("identity", haiCard, "seen", "").enter().says("Đối chiếu thẻ").enter("seen", "true")
 	desk.secondedAt(p.nodes[district]).sees("Đã xác nhận")
+	proved := p.Accounts["hai"] // as the desk reports it to the directory
+	proved.Proofs.Identity, proved.Version = directory.ByDesk, proved.Version+1
+	p.Locked(func() { p.Accounts["hai"] = proved })
 	for _, up := range []bool{false, true, true} {
 		p.setLine(commune, up)
 		p.nodes[district].Links.Tell(t.Context(), replication.Name(commune), replication.Name(island))
+	}
+	for _, n := range p.nodes { // their copies of the account learn of its proof
+		officetest.MustOf(n.Accounts.Authenticate(t.Context(), "hai", password, false))
+		n.Links.Inquire(t.Context())
 	}
 	p.carry()
 	if hai.get("/vi/dossiers").sees(firstCode, "giám hộ"); strings.Contains(hai.text(), "-0002") {
@@ -344,7 +351,8 @@ func TestCounterLeadsToHelpWithWhatIsOnlineOnly(t *testing.T) {
 func TestCounterForAnotherOfficeOnThePagesOfBoth(t *testing.T) {
 	t.Parallel()
 	p, b := atCounter(t)
-	b.enter("identity", haiCard, "q", "1.014027").enter("office", string(island)).enter().sees("số hóa giấy tờ ngay")
+	b.enter("identity", haiCard, "q", "1.014027").enter("office", string(island)).confirms().enter().
+		sees("số hóa giấy tờ ngay")
 	s := p.nodes[commune].roots()[0]
 	lacks := func(b *browser, chain fmt.Stringer, words ...string) {
 		t.Helper()

@@ -37,7 +37,7 @@ func clerkAlone(t *testing.T) (*province, *browser) {
 
 func (b *browser) takesPapers(person int, procedure string, typed ...string) string {
 	b.t.Helper()
-	return b.takesIn(person, procedure, append(typed, "confirm", "store", "pay-means", "0")...)
+	return b.takesIn(person, procedure, append(typed, "pay-means", "0")...)
 }
 
 func (b *browser) comesBack(at, verdict string, typed ...string) *browser {

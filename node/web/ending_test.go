@@ -164,7 +164,7 @@ func TestEndingTheCounterNotesAnotherDesk(t *testing.T) {
 	t.Parallel()
 	p, b := atCounter(t)
 	b.enter("name", "Lê Ba", "q", funeral).enter("return_at", string(island), "return", "post")
-	b.says("cách nhận không khớp").enter("return", "desk")
+	b.says("cách nhận không khớp").enter("return", "desk").stores()
 	if all := p.nodes[commune].roots(); len(all) != 1 || dossier.DeliveryOf(all[0]).Desk != string(island) {
 		t.Errorf("received %+v: %s", all, b.text())
 	}

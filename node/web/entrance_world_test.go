@@ -216,12 +216,16 @@ func (w *entranceWorld) openNation() {
 	}
 	w.order(w.directory, "/publish", dirserver.Publication{Annexes: []directory.Annex{oidc.Annex(services...)}})
 
+	hasServices := func(n *realNode) bool {
+		_, ok := n.Replica().Annex(oidc.Annex().Name, n.Office().Today())
+		return ok
+	}
 	for _, n := range []*realNode{w.a, w.b} {
-		for next := n.Replica().Watch(); !n.Office().Strict(); next = n.Replica().Watch() {
+		for next := n.Replica().Watch(); !hasServices(n); next = n.Replica().Watch() {
 			select {
 			case <-next:
 			case <-time.After(time.Minute):
-				w.t.Fatal("the province does not demand vouchers")
+				w.t.Fatal("the edition does not arrive")
 			}
 		}
 	}

@@ -3,7 +3,9 @@ package web
 import (
 	"bytes"
 	"fmt"
+	"net/http"
 	"path"
+	"regexp"
 	"strings"
 	"testing"
 	"time"
@@ -13,6 +15,7 @@ import (
 	"motcua/node/casework/outage"
 	"motcua/node/document/layout"
 	"motcua/node/dossier"
+	"motcua/node/result/approval"
 	"motcua/node/store/blob"
 	"motcua/node/testkit/officetest"
 	"motcua/node/web/pages/result"
@@ -28,11 +31,21 @@ func (b *browser) takesIn(person int, procedure string, typed ...string) string 
 	b.t.Helper()
 	b.get(counterPath).enter("identity", strings.Replace(haiCard, haiNumber, numberOf(person), 1)).enter("q", procedure)
 	for range 3 {
-		if b.enter(typed...); strings.Contains(b.path, "done=") {
+		if b.enter(append([]string{"confirm", "store"}, typed...)...); strings.Contains(b.path, "done=") {
 			break
 		}
 	}
 	return b.sees("Đã tiếp nhận").first(`(/vi/desk/dossiers/\w+)`)
+}
+
+// takesInWithoutPapers is takesIn for a person who has brought no document.
+func (b *browser) takesInWithoutPapers(person int, procedure string, typed ...string) string {
+	b.t.Helper()
+	b.get(counterPath).enter("identity", strings.Replace(haiCard, haiNumber, numberOf(person), 1)).enter("q", procedure)
+	for _, tick := range regexp.MustCompile(`name="(lacks-[^"]+)"`).FindAllStringSubmatch(b.body, -1) {
+		typed = append(typed, tick[1], "true")
+	}
+	return b.takesIn(person, procedure, typed...)
 }
 
 // issues records what a register has issued today.
@@ -92,7 +105,7 @@ func TestABirthIsEnteredInItsRegisterAndNeverDrafted(t *testing.T) {
 	approves("mau.docx", template, "title", "Giấy khai sinh", "number", "1").says("không soạn từ mẫu")
 	decide := b.get(at + "/step").fill("/step").get(at + "/decide").form("/decide")
 	b.send(decide, "", nil, "outcome", "approved", "title", "Quyết định", "number", "1", "content", "Họ và tên: A",
-		"role", "Chủ tịch", "pin", "123456").says("không soạn tại đây")
+		"role", "Chủ tịch", "pin", "123456").isRefused(http.StatusUnprocessableEntity)
 
 	issued := append(pdf[:len(pdf):len(pdf)], "\n% as the register has signed it\n"...)
 	b.records(at, pdf, "", "25/11/2026").says("Nhập số mà hệ thống")
@@ -117,7 +130,12 @@ func TestAnEntryThatAReleaseHasProposedIsStillSigned(t *testing.T) {
 	p, b := atCounter(t)
 	at := b.takesIn(1, birthAlone)
 	chain := p.nodes[commune].entersAlone(t, at, "152")
-	must(t, p.nodes[commune].Proposals.Drafts.ProposeEntry(t.Context(), p.Accounts["xa"], chain, ""))
+	drafts := p.nodes[commune].Proposals.Drafts
+	c := officetest.MustOf(drafts.Case(p.Accounts["xa"], chain))
+	must(t, drafts.Save(t.Context(), p.Accounts["xa"], chain, approval.Edit{
+		Outcome: dossier.Approved, Source: approval.FromRegister, Note: c.Origin.Entry.Reference(), Checks: c.Checks,
+		Propose: true,
+	}))
 
 	if seen := b.get(at + "/review").sees("Số 152").link("/draft/entry").body; seen != string(pdf) {
 		t.Errorf("the signatory is shown %.40q", seen)
@@ -126,16 +144,6 @@ func TestAnEntryThatAReleaseHasProposedIsStillSigned(t *testing.T) {
 }
 
 const byMinistry = "Cấp trên hệ thống của bộ"
-
-func TestAReleasedScriptsEntryReachesTheSignatory(t *testing.T) {
-	t.Parallel()
-	_, b := atCounter(t)
-	at := b.takesIn(1, birthAlone)
-
-	form := b.get(at + "/register").form("/register")
-	b.attach(form, "khai sinh.pdf", pdf, "number", "125", "day", "25/11/2026").omits("Chờ trả kết quả")
-	b.get(at + "/review").fill(result.SigningPath).sees("Đã chấp thuận 1")
-}
 
 func TestWhoeverRecordsAnEntryIsNotShownAsApprovingIt(t *testing.T) {
 	t.Parallel()

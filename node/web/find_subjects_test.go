@@ -12,7 +12,7 @@ func TestSearchFindsWhomADossierIsAbout(t *testing.T) {
 	p, b := wardAlone(t)
 	n := p.nodes[firstWard]
 	const code = "H32.22651-261125-0001"
-	at := b.takesIn(1, "1.000656", "confirm", "store", "pay-means", "0", "form-deceased.name", "Huỳnh Văn Thọ",
+	at := b.takesIn(1, "1.000656", "pay-means", "0", "form-deceased.name", "Huỳnh Văn Thọ",
 		"form-deceased.paper.kind", "card", "form-deceased.paper.number", "056045007777")
 	n.entersAlone(t, at, "061")
 	b.get(at + "/step").fill("/step")
@@ -64,7 +64,7 @@ func TestSearchFindsAReceiptWithItsSeries(t *testing.T) {
 	t.Parallel()
 	_, b := wardAlone(t)
 	const code = "H32.22651-261125-0001"
-	at := b.takesIn(1, "1.013225", "confirm", "store", "pay-means", "0")
+	at := b.takesIn(1, "1.013225", "pay-means", "0")
 	b.seeksInBox("AA/26 2").omits(code)
 	b.get(at+"/charge").fill("/charge", "fee-0", "75.000", "reason", "Theo biểu phí")
 	b.get(at+"/pay").fill("/pay", "means", "1", "series", "AA/26", "number", "0002").sees("AA/26 0002")

@@ -68,7 +68,6 @@ func TestUnlockingBringsAMissingVoucher(t *testing.T) {
 	t.Parallel()
 	n := idleOffice(t)
 	xa := n.officer(t, "xa")
-	n.p.DemandVouchers()
 
 	n.p.later(15 * time.Minute)
 	xa.get("/vi/desk").sees(lockedWords)

@@ -98,7 +98,7 @@ func TestACorrectedPlotMovesTheCount(t *testing.T) {
 		var got []directory.OfficeCode
 		for code, n := range p.nodes {
 			note := func(digest.Digest, indicator.Item, indicator.Cells) { got = append(got, code) }
-			officetest.MustOf(n.Figures.Each(n.Today(), n.Today(), n.Now(), note))
+			must(t, n.Figures.Each(n.Today(), n.Today(), n.Now(), note))
 		}
 		if !slices.Equal(got, []directory.OfficeCode{want}) {
 			t.Fatalf("counted at %v, want %s", got, want)

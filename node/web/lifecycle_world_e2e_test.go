@@ -177,7 +177,7 @@ func (w *fullProvince) connectNation() {
 	w.t.Cleanup(server.Close)
 	secret := filepath.Join(w.t.TempDir(), "secret")
 	must(w.t, os.WriteFile(secret, []byte("s3cret"), 0o600))
-	portal := national.NewClient(national.Settings{URL: server.URL, Secret: secret, Unit: "H32"})
+	portal := national.NewClient(national.Settings{URL: server.URL, Secret: secret, Unit: "H32", Mailbox: "on"})
 	w.nodes[district].Bridge.Connect(portal, time.Second)
 	w.nodes[island].Credits.Connect(reconcile.Gateway{URL: server.URL + nationmock.BankPath, Secret: secret})
 	w.platform = w.joinPlatform()

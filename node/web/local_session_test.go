@@ -16,7 +16,6 @@ func TestASessionHoldsElsewhereOnlyWithItsVoucher(t *testing.T) {
 	here, other := p.nodes[commune], p.nodes[island]
 	here.registered(t, "hai")
 	hai := p.Accounts["hai"]
-	p.DemandVouchers()
 
 	local := here.forged(t, here, hai, site.CitizenCookie)
 	local.get("/en/dossiers").sees("This portal holds no dossier of yours")
@@ -45,28 +44,6 @@ func TestASessionHoldsElsewhereOnlyWithItsVoucher(t *testing.T) {
 	}
 	if strings.Contains(visitor.text(), "has not confirmed") {
 		t.Error("a confirmed session is warned")
-	}
-}
-
-func TestAWithdrawalThatTheSwitchOvertakesIsAskedForAgain(t *testing.T) {
-	t.Parallel()
-	p := newProvince(t)
-	holder, portal := p.nodes[commune], p.nodes[island]
-	at := "/en/dossiers/" + file(t, holder.registered(t, "hai"), "")
-	p.carry()
-	hai := portal.forged(t, portal, p.Accounts["hai"], site.CitizenCookie)
-	address := officetest.MustOf(url.Parse(portal.url))
-	s := officetest.MustOf(portal.Session(hai.client.Jar.Cookies(address)[0].Value))
-
-	hai.get(at).link("/withdraw").fill("/withdraw")
-	p.DemandVouchers()
-	p.carry()
-
-	hai.client.Jar.SetCookies(address, []*http.Cookie{{Name: "motcua-voucher-citizen", Value: p.Voucher(s), Path: "/"}})
-	hai.get(at).sees("Send it again").link("/withdraw").fill("/withdraw")
-	p.carry()
-	if strings.Contains(hai.get(at).sees().omits("Send it again").body, at+"/withdraw") {
-		t.Errorf("the submission is still open: %s", hai.text())
 	}
 }
 

@@ -53,7 +53,4 @@ func TestARefusalReachesItsApplicantSigned(t *testing.T) {
 	b.attach(b.form("/decide"), "", nil, "pin", trustmock.PIN).sees("02-TB-UBND", "Chữ ký số hợp lệ")
 
 	b.attach(b.get(paths[2]+"/decide").form("/decide"), "", nil, reject...).says("Nhập mã PIN ký số")
-	bare := b.get(paths[2] + "/decide").form("/decide").asReleased()
-	bare.values.Del("number")
-	b.attach(bare, "", nil, reject...).sees("chưa có chữ ký", "03-TB-UBND")
 }

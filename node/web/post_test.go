@@ -2,7 +2,6 @@ package web
 
 import (
 	"net/http"
-	"net/url"
 	"testing"
 
 	"motcua/directory"
@@ -130,17 +129,6 @@ func TestTwoColumnsOfOneMeaningAreAskedAbout(t *testing.T) {
 	question := x.clerk.first(`name="(twice-[^"]+)"`)
 	x.clerk.fill("?answers", question, "C").recordsFile().sees("có tin mới: 1")
 	x.firstPage().sees("Bưu chính không phát được")
-}
-
-func TestAScriptRecordsACarriersFileWithoutAPreview(t *testing.T) {
-	t.Parallel()
-	x := inThePost(t)
-	released := x.clerk.get(thePost).form("/file")
-	released.values = url.Values{"once": released.values["once"]}
-
-	file := "Mã hồ sơ,Số hiệu,Trạng thái\n" + firstCode + ",EB123456789VN,Phát thành công\n"
-	x.clerk.attach(released, "1.csv", []byte(file)).sees("có tin mới: 1")
-	x.firstPage().sees("Bưu chính đã phát", "EB123456789VN")
 }
 
 func TestAResultThatIsRecalledInThePostIsMarked(t *testing.T) {

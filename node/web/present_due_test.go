@@ -16,8 +16,8 @@ func TestAnAskedOfficesDateIsNotExplainedByTheDossiers(t *testing.T) {
 	later := first.AddDate(0, 0, 7)
 	c := &site.Request{Lang: i18n.EN, Now: func() time.Time { return first }}
 
-	v := query.Dossier{IsChild: true, Moves: []overview.Move{{At: first, Was: first, Due: later, Reason: "storm"}}}
-	v.Arrived = 1
+	v := query.Dossier{IsChild: true, Moves: []overview.Move{{At: first, Was: first, Due: later, Reason: "storm"}},
+		Arrived: 1}
 	v.Explanation.Due = first
 
 	v.Due = overview.SecondsOf(first.AddDate(0, 0, -3))
@@ -35,8 +35,8 @@ func TestARequestStaysDueWhileTheApplicantIsAsked(t *testing.T) {
 	now := time.Unix(1_800_000_000, 0)
 	c := &site.Request{Lang: i18n.EN, Now: func() time.Time { return now }}
 
-	v := query.Dossier{IsChild: true}
-	v.Accepted = 1
+	v := query.Dossier{IsChild: true,
+		Accepted: 1}
 	v.Ask.ID[0] = 1
 	v.Due = overview.SecondsOf(now.AddDate(0, 0, 3))
 

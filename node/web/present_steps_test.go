@@ -27,8 +27,8 @@ func TestAStepElsewhereIsNotInProgressBeforeItIsSent(t *testing.T) {
 		{"sent back", land, land, ward, dossier.StatusProcessing, "To come"},
 		{"sent", land, land, land, dossier.StatusWaiting, "In progress"},
 	} {
-		v := query.Dossier{Office: ward, Holder: c.holder, Status: c.status}
-		v.History = []overview.Event{{Kind: action.Requested, To: c.asked}}
+		v := query.Dossier{Office: ward, Holder: c.holder, Status: c.status,
+			History: []overview.Event{{Kind: action.Requested, To: c.asked}}}
 
 		got := present.StepOf(&site.Request{Lang: i18n.EN}, v, overview.Step{Office: c.at, State: overview.StepCurrent})
 		if got.Label != c.want {
@@ -38,8 +38,8 @@ func TestAStepElsewhereIsNotInProgressBeforeItIsSent(t *testing.T) {
 }
 
 func TestADossierSentOnPaperIsAtTheOutsideBody(t *testing.T) {
-	v := query.Dossier{Status: dossier.StatusWaiting}
-	v.Steps = []overview.Step{{State: overview.StepDone, Body: "Công an"}, {State: overview.StepSent, Body: "Sở Nội vụ"}}
+	v := query.Dossier{Status: dossier.StatusWaiting,
+		Steps: []overview.Step{{State: overview.StepDone, Body: "Công an"}, {State: overview.StepSent, Body: "Sở Nội vụ"}}}
 
 	if got := present.HolderName(&site.Request{Lang: i18n.VI}, v.Summary(), v.Holder); got != "Sở Nội vụ" {
 		t.Errorf("holder = %q, want Sở Nội vụ", got)

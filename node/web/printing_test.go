@@ -89,7 +89,7 @@ func TestSheetsNameThePlotAndFollowItsCorrection(t *testing.T) {
 func TestALetterNamesAChildWithItsDayOfBirth(t *testing.T) {
 	t.Parallel()
 	_, _, b := onlyOffice(t, firstWard)
-	at := b.takesIn(1, "2.000986", "confirm", "store",
+	at := b.takesIn(1, "2.000986",
 		"form-child.name", "Phan Gia Huy", "form-child.born", "02/11/2026")
 	b.get(at+"/refer").fill("/refer", "body", "Công an cấp xã", "note", "Đăng ký thường trú cho trẻ em")
 	b.get("/vi/desk/sheets/" + path.Base(at) + "/refer?n=1").printed("Phan Gia Huy, sinh ngày 02/11/2026")

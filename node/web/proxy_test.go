@@ -5,6 +5,7 @@ import (
 	"log/slog"
 	"net/http"
 	"net/http/httptest"
+	"slices"
 	"strings"
 	"testing"
 
@@ -49,9 +50,9 @@ func TestBehindAProxy(t *testing.T) {
 	}
 	slow, _ := signIn("203.0.113.7", password)
 	slow.says("Quá nhiều lần thử")
-	_, way := signIn("203.0.113.8", password)
-	if len(way.cookies) != 2 || !strings.HasPrefix(way.cookies[1].Value, "failures.") || way.cookies[0].Value == "" ||
-		!way.cookies[0].Secure {
+	_, way := signIn("203.0.113.8", password) // it gets a session, its voucher, and the mark of its browser
+	isPlain := func(c *http.Cookie) bool { return !c.Secure || c.Value == "" }
+	if len(way.cookies) != 3 || slices.ContainsFunc(way.cookies, isPlain) {
 		t.Errorf("from another address: %v", way.cookies)
 	}
 }

@@ -144,7 +144,7 @@ func TestTheDeskTakesASupplementOfRows(t *testing.T) {
 func (b *browser) stores() *browser {
 	b.t.Helper()
 	for i := 0; i < 3 && !strings.Contains(b.path, "done="); i++ {
-		b.enter("waived", "true")
+		b.enter("waived", "true", "confirm", "store")
 	}
 	return b.sees("Đã tiếp nhận")
 }

@@ -16,8 +16,9 @@ import (
 func TestNoPaperIsRecordedThatNobodyConfirmed(t *testing.T) {
 	t.Parallel()
 	p, b := atCounter(t)
-	b.enter("identity", haiCard, "q", funeral, "confirm", "papers").holds("has-death_record", "") // not yet on the screen
-	b.enter().sees("Chưa xác nhận giấy tờ").enter().sees(firstCode)
+	b.enter("identity", haiCard, "q", funeral, "confirm", "store").holds("has-death_record", "") // not yet shown
+	b.enter().sees("Chưa xác nhận giấy tờ").enter().omits(firstCode)
+	b.enter("lacks-has-death_record", "true", "lacks-has-request", "true").stores()
 	if in := p.nodes[commune].roots()[0].Submission.Intake; len(in.Papers) != 0 {
 		t.Errorf("recorded %+v", in.Papers)
 	}
@@ -55,7 +56,8 @@ func TestAPaperBroughtLaterIsNotMissing(t *testing.T) {
 func TestADossierOnPaperIsCorrectedAndCompleted(t *testing.T) {
 	t.Parallel()
 	p, b := atCounter(t)
-	b.enter("identity", haiNumber, "name", "Nguyễn Văn Hãi", "q", funeral).enter().enter()
+	b.enter("identity", haiNumber, "name", "Nguyễn Văn Hãi", "q", funeral).enter("lacks-has-death_record",
+		"true").stores()
 	at := b.link("/desk/dossiers/").path
 	slip := b.get("/vi/desk/slips/" + firstCode + "/pdf").body
 	b.get(at).link("/rectify").enter("reason", "Không đổi gì").says("Không có gì khác")

@@ -16,12 +16,11 @@ import (
 	"motcua/node/testkit/printtest"
 )
 
-// asReleased is the form of a decision or correction as a script of release 0.3 sends it: its text is the result.
-func (f formSeen) asReleased() formSeen {
-	f.values.Del("seen")
-	f.values.Del("title")
-	f.values.Set("role", "CHỦ TỊCH")
-	return f
+// approvesFuneral fills the template of the grant in, reads it, and goes on with what else is typed.
+func (b *browser) approvesFuneral(at string, typed ...string) *browser {
+	b.t.Helper()
+	b.get(at+"/decide").previews("/decide", append([]string{"outcome", "approved"}, funeralFields...)...)
+	return b.fill("/decide", typed...)
 }
 
 // previews types into the form of a decision or correction, and reads the document.

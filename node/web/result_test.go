@@ -43,17 +43,16 @@ func TestAResultIsSignedCheckedCorrectedAndRecalled(t *testing.T) {
 	p.carry()
 	atDistrict := huyen.get("/vi/desk").link("/desk/dossiers/").link("/receive").fill("/receive").path
 
-	typed := []string{"outcome", "approved", "title", "Quyết định", "number", "125/QĐ-UBND", "content", "Điều 1. Cấp."}
+	typed := append([]string{"outcome", "approved", "number", "125/QĐ-UBND"}, funeralFields...)
 	with := func(more ...string) []string { return slices.Concat(typed, more) }
-	form := huyen.link("/decide").sees("Xem trước").form("/decide").asReleased()
+	form := huyen.link("/decide").previews("/decide", typed...).form("/decide")
 	preview := form
 	preview.action += "?preview"
 	if b := huyen.attach(preview, "", nil, typed...).body; !strings.HasPrefix(b, "%PDF") || pades.LooksSigned([]byte(b)) {
 		t.Fatalf("the preview: %.200s", b)
 	}
-	huyen.attach(form, "", nil, typed...).says("cần nhập: Mã PIN")
-	huyen.attach(form, "a.pdf", pdf, with("pin", trustmock.PIN)...).says("chỉ một trong hai")
-	huyen.attach(form, "a.docx", []byte("PK"), with("pin", trustmock.PIN, "content", "")...).says("Không ký được tệp này")
+	huyen.attach(form, "", nil, typed...).says("Nhập mã PIN")
+	huyen.attach(form, "a.docx", []byte("PK"), with("pin", trustmock.PIN)...).says("Không ký được tệp này")
 	if uses, _ := p.nodes[district].Signing.Uses(math.MaxInt64, 9); len(uses) > 0 {
 		t.Errorf("keys were used for nothing: %v", uses)
 	}
@@ -163,8 +162,7 @@ func TestASuccessorCorrectsAndRecallsThroughThePages(t *testing.T) {
 	settle()
 	huyen := p.nodes[district].officer(t, "huyen")
 	part := huyen.get("/vi/desk").link("/desk/dossiers/").link("/receive").fill("/receive").path
-	huyen.attach(huyen.link("/decide").form("/decide").asReleased(), "", nil,
-		"outcome", "approved", "title", "Quyết định", "number", "125/QĐ-UBND", "content", "Cấp.", "pin", trustmock.PIN)
+	huyen.approvesFuneral(part, "pin", trustmock.PIN).sees("Chữ ký số hợp lệ")
 	huyen.link("/report").fill("/report")
 	settle()
 	first := hai.get(mine).link("/proof").body

@@ -119,7 +119,7 @@ func TestTheBrideCollectsWhatTheGroomHasFiled(t *testing.T) {
 	t.Parallel()
 	_, b := wardAlone(t)
 	marries := func(groom, bride int, entry string) string {
-		at := b.takesIn(groom, "1.000894", "confirm", "store", "form-wife.name", "Lê Thị Sen",
+		at := b.takesIn(groom, "1.000894", "form-wife.name", "Lê Thị Sen",
 			"form-wife.paper.kind", "card", "form-wife.paper.number", numberOf(bride))
 		b.decides(at, entry, pdf)
 		return at

@@ -121,14 +121,14 @@ func TestADecisionAtItsOwnFormIsSignedWhereTheKeyIs(t *testing.T) {
 				file  []byte
 				typed []string
 			}{
-				{nil, []string{"outcome", "approved", "title", "Quyết định", "content", "Điều 1. Cấp.\nĐiều 2. Thi hành."}},
+				{nil, append([]string{"outcome", "approved"}, funeralFields...)},
 				{registersPDF(t), []string{"outcome", "approved", "title", "Quyết định", "number", "9/QĐ-UBND"}},
 				{nil, []string{"outcome", "rejected", "reason", "Chưa đủ điều kiện"}},
 			} {
 				name := map[bool]string{true: "du thao.pdf"}[c.file != nil]
 				form := b.get(paths[i] + "/decide").form("/decide")
 				if i == 0 {
-					form = form.asReleased()
+					form = b.previews("/decide", c.typed...).form("/decide")
 				}
 				b.attach(form, name, c.file, c.typed...)
 				if c.file != nil {

@@ -309,13 +309,10 @@ func TestANumberThatWasTakenMeanwhileIsNotIssuedTwice(t *testing.T) {
 	p := newProvince(t)
 	_, b, paths := p.atDistrict(t, 2)
 	k := p.nodes[district].newOwnKey(t, p.signing(t), "huyen").at(signing.OnPC)
-	decide := func(at, name string, file []byte, typed ...string) *browser {
-		form := b.get(at + "/decide").form("/decide").asReleased()
-		return b.attach(form, name, file, append(typed, "outcome", "approved")...)
-	}
-	round := k.signsOnPC(decide(paths[0], "", nil, "title", "Quyết định", "content", "Cấp.")).sees("01/QĐ-UBND").path
-	decide(paths[1], "ky tay.pdf", pdf, "printed", "01/QĐ-UBND").sees()
-	b.get(round).finishes().says("đã thay đổi (nội dung, số, ngày)", "Cấp.")
+	round := k.signsOnPC(b.approvesFuneral(paths[0])).path
+	form := b.get(paths[1] + "/decide").form("/decide")
+	b.attach(form, "ky tay.pdf", pdf, "outcome", "approved", "printed", "01/QĐ-UBND").sees()
+	b.get(round).finishes().sees("02-QĐ-UBND")
 }
 
 func TestAReportAndCopiesAreSignedWhereTheKeyIs(t *testing.T) {

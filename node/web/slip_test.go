@@ -236,7 +236,6 @@ func TestTheDossiersOfficeSendsAndChecksTheOneTimeCode(t *testing.T) {
 }
 
 func (p *province) demandsDeskVouchers(t *testing.T) {
-	p.DemandVouchers()
 	p.full.Policy.Rules = &directory.SecurityRules{DeskVouchers: true}
 	for _, n := range p.nodes {
 		n.Accounts.RefreshStaff(t.Context())

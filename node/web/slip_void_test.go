@@ -16,7 +16,6 @@ import (
 	"motcua/node/base/i18n"
 	"motcua/node/dossier"
 	"motcua/node/dossier/letter"
-	"motcua/node/store/env"
 	"motcua/node/testkit/mock/mailbox"
 	"motcua/node/web/middleware"
 )
@@ -178,24 +177,6 @@ func TestTheWrongPersonsMessagesAndAddressEndWithTheCorrection(t *testing.T) {
 	readsNothing(district)
 
 	own.attach(own.form("/messages"), "", nil, "text", "Câu hỏi của tôi").sees("Câu hỏi của tôi").omits(question)
-}
-
-// foundedEarlier is the directory of a province that release 0.6 has founded.
-type foundedEarlier struct{ env.Directory }
-
-func (foundedEarlier) Genesis() directory.Genesis { return directory.Genesis{Level: 10} }
-
-func TestAnotherSlipWaitsUntilAnUpgradeIsFinished(t *testing.T) {
-	t.Parallel()
-	p, clerk := askedAtCounter(t, nil)
-	here := p.nodes[commune].Env
-	here.Directory = foundedEarlier{here.Directory}
-	renewal := clerk.link("/new_slip").path
-
-	clerk.fill("/new_slip", "reason", "Mất giấy").says("hoàn tất nâng cấp")
-
-	p.Annexes = append(p.Annexes, directory.Annex{Name: directory.LevelAnnex})
-	clerk.get(renewal).fill("/new_slip", "reason", "Mất giấy").sees("Giấy hẹn cũ đã hủy")
 }
 
 func TestACorrectedNameKeepsTheSlip(t *testing.T) {

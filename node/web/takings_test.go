@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"motcua/crypto/digest"
+	"motcua/directory"
 	"motcua/node/payment/receipt"
 	"motcua/node/records/destruction/erasure"
 	"motcua/node/signing/signer"
@@ -74,6 +75,9 @@ func TestMoneyThatWasRebuiltSaysSo(t *testing.T) {
 	n.Eraser.Takings = withoutExtracts{}
 	n.destroyDossierOf(r)
 	b.get(takingsOfFirstDay).omits(r.Name())
+	must(t, n.Store.Update(t.Context(), func(tx *store.Tx) error { // as release 0.3 has left it
+		return store.Book[directory.Date]("till/progress").Delete(tx, "rebuilt")
+	}))
 	must(t, n.Credits.RebuildTakings(t.Context()))
 	b.get(takingsOfFirstDay).sees(r.Name(), "Lê Hai", "có thể thiếu")
 	b.get("/vi/desk/cash").fill("/cash", "counted", "10.000", "to", "Thủ quỹ").sees("Mười nghìn")

@@ -23,7 +23,8 @@ const (
 func (b *browser) takesSausPension() string {
 	b.t.Helper()
 	b.get(counterPath).enter("identity", sauCard).enter("q", "1.014027")
-	b.enter("confirm", "papers", "form-request_kind", "grant", "form-collected_by", "self", "form-payout.way", "cash")
+	b.enter("confirm", "store", "look", "1", "form-request_kind", "grant", "form-collected_by", "self",
+		"form-payout.way", "cash")
 	return b.stores().first(`(/vi/desk/dossiers/\w+)`)
 }
 
@@ -104,8 +105,9 @@ func TestAYearOfBirthThatContradictsTheNumberWarns(t *testing.T) {
 func TestOnlyADocumentThatIsNotWaivedWarns(t *testing.T) {
 	t.Parallel()
 	_, b := wardAlone(t)
-	b.get(b.takesIn(1, "1.013225", "pay-means", "0") + "/draft").sees("Thiếu giấy tờ bắt buộc")
-	b.get(b.takesIn(2, "1.013225", "pay-means", "0", "waived", "true")).sees("Cảnh báo khi tiếp nhận").lacks(anyWarning)
+	b.get(b.takesInWithoutPapers(1, "1.013225", "pay-means", "0") + "/draft").sees("Thiếu giấy tờ bắt buộc")
+	waived := b.takesInWithoutPapers(2, "1.013225", "pay-means", "0", "waived", "true")
+	b.get(waived).sees("Cảnh báo khi tiếp nhận").lacks(anyWarning)
 }
 
 func TestOneNumberUnderTwoNamesWarnsInTheBooks(t *testing.T) {

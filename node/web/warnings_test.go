@@ -22,7 +22,7 @@ func (b *browser) takesWhole(person int, procedure string, typed ...string) stri
 		"form-child.name", "Nguyễn Bảo An", "form-deceased.name", "Nguyễn Văn Tám", "form-ward_name", "Nguyễn Bảo An",
 		"form-wife.name", "Lê Thị Hoa", "form-person.born", "",
 	}, typed...)
-	return b.takesIn(person, procedure, append(typed, "confirm", "store", "pay-means", "0")...)
+	return b.takesIn(person, procedure, append(typed, "pay-means", "0")...)
 }
 
 // registers takes a dossier whose result a register issues, and records that result.
@@ -161,10 +161,11 @@ func TestAnOrdinaryDossierHasNoWarning(t *testing.T) {
 	_, b := wardAlone(t)
 	const mostUsed = "1.001193 1.000656 1.000894 1.004873 1.004859 1.014027 1.014028 1.001776 1.001699 " +
 		"1.001612 1.013225"
-	for _, procedure := range strings.Fields(mostUsed) {
+	for procedure := range strings.FieldsSeq(mostUsed) {
 		b.get(b.takesWhole(1, procedure)).omits("Cảnh báo khi").lacks(anyWarning)
 	}
-	b.get(b.takesIn(2, "1.013225", "pay-means", "0")).sees("Thiếu giấy tờ bắt buộc", "Cảnh báo khi tiếp nhận")
+	bare := b.takesInWithoutPapers(2, "1.013225", "pay-means", "0")
+	b.get(bare).sees("Thiếu giấy tờ bắt buộc", "Cảnh báo khi tiếp nhận")
 }
 
 func TestAnotherDeskIsToldTheWarnings(t *testing.T) {

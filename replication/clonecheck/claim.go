@@ -2,7 +2,6 @@ package clonecheck
 
 import (
 	"context"
-	"errors"
 	"slices"
 	"sync"
 	"sync/atomic"
@@ -171,9 +170,6 @@ func (c *Claim) sitAt(
 	}
 	s, err := c.link.Dial(ctx, arbiter, Protocol)
 	if err != nil {
-		if r, ok := errors.AsType[*transport.Refused](err); ok && r.Why == transport.UnknownProtocol {
-			answered()
-		}
 		return false
 	}
 	defer s.Close()

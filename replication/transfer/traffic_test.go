@@ -3,7 +3,6 @@ package transfer_test
 import (
 	"bytes"
 	"context"
-	"errors"
 	"testing"
 	"time"
 
@@ -47,31 +46,6 @@ func TestKeysToAPeerThatHasAnsweredAreSealedTogether(t *testing.T) {
 		a.delivered(third, b, "large", time.Minute)
 		if !bytes.Equal(second.Manifest.Key[:1000], third.Manifest.Key[:1000]) {
 			t.Error("the keys are sealed one by one")
-		}
-	})
-}
-
-func TestReceiptsTellTheLogUnderEveryNameOfTheProtocol(t *testing.T) {
-	in(t, func(t *testing.T, p *province) {
-		a, b := p.office("A"), p.office("B")
-		q := a.send(b, "bound")
-		if v := a.settled(q, time.Minute); v.Log == nil {
-			t.Error("the receipt is bound to no log")
-		}
-		s, err := a.link.Begin(t.Context(), "B", replication.FormerProtocol)
-		if err != nil {
-			t.Fatal(err)
-		}
-		defer s.Close()
-		var reply replication.Reply
-		if err := errors.Join(s.Send(replication.Offer{Record: q.Record}),
-			s.Receive(&reply, replication.MaxReply)); err != nil || reply.Receipt == nil {
-			t.Fatalf("%+v, %v", reply, err)
-		}
-		recipient, _ := p.book.Resolve("B")
-		if v, err := replication.VerifyReceipt(q, *reply.Receipt, recipient); err != nil || v.Log == nil ||
-			v.Outcome != replication.Delivered {
-			t.Errorf("%+v, %v", v, err)
 		}
 	})
 }

@@ -87,8 +87,6 @@ func New(cfg Config) *Service {
 	}
 	if cfg.Inbox != nil {
 		cfg.Link.Handle(replication.TransferProtocol, transport.Known, c.answer)
-		cfg.Link.Handle(replication.SecondProtocol, transport.Known, c.answer)
-		cfg.Link.Handle(replication.FormerProtocol, transport.Known, c.answer)
 	}
 	cfg.Link.OnContact(c.Wake)
 	return c

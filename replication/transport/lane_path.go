@@ -25,7 +25,6 @@ const pathEvery = 100 * time.Millisecond
 // must not thereby have us flood that place. It is as in RFC 9000, section 9.3, but that nothing at all but the
 // question goes to a place before the answer has come.
 type paths struct {
-	known  bool     // the peer answers
 	at     net.Addr // where the newest packet came from; nil: from the lane's address
 	token  [pathToken]byte
 	asked  time.Time
@@ -39,10 +38,6 @@ func (n *lane) follow(from net.Addr) {
 	switch now := time.Now(); {
 	case sameAddr(from, n.addr):
 		p.at = nil
-	case !p.known: // an older version: QUIC beside the lane finds out
-		if sameAddr(from, n.base.s.RemoteAddr()) {
-			n.addr = from
-		}
 	case now.Sub(p.asked) >= pathEvery:
 		if p.at == nil || !sameAddr(from, p.at) {
 			p.at = from
@@ -56,7 +51,7 @@ func (n *lane) follow(from net.Addr) {
 // takePath takes in a packet about paths. One that was seen before is passed over: it may be anybody's.
 func (n *lane) takePath(from net.Addr, number uint32, b []byte) {
 	p := &n.paths
-	if !p.known || number <= p.newest || len(b) != 1+pathToken {
+	if number <= p.newest || len(b) != 1+pathToken {
 		return
 	}
 	p.newest = number

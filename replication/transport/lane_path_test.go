@@ -111,28 +111,6 @@ func TestNobodyIsFloodedInAPeersName(t *testing.T) {
 	})
 }
 
-// TestALaneOfAnOlderPeerFollowsItsConnection: where the peer does not answer such questions, QUIC finds out where it
-// is.
-func TestALaneOfAnOlderPeerFollowsItsConnection(t *testing.T) {
-	synctest.Test(t, func(t *testing.T) {
-		w := newTown(t)
-		w.net.SetWeather(replicationtest.Weather{Latency: 50 * time.Millisecond})
-		a := w.open("A", addrA, true)
-		b := w.openBoth(w.net.Listen(addrB), nil, "B", addrB, true) // by TCP it would go sooner
-		bulky(t, a, 8)
-		for _, l := range []*Transport{a, b} {
-			for _, c := range l.lanes.laneConns() {
-				c.s.(*lane).paths.known = false
-			}
-		}
-		time.AfterFunc(2*time.Second, func() { w.net.Move(addrA, "10.0.0.9:1024") })
-		bulky(t, a, 24<<20)
-		if c := b.lanes.laneConns(); len(c) != 1 || c[0].s.RemoteAddr().String() != "10.0.0.9:1024" {
-			t.Errorf("%d lanes, or not where the peer is", len(c))
-		}
-	})
-}
-
 // TestPathsAreAskedSparingly: as often as once in a while, however much comes, and each question is answered once.
 func TestPathsAreAskedSparingly(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {

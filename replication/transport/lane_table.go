@@ -31,7 +31,7 @@ type laneTable struct {
 func (lt *laneTable) lay(c *conn) {
 	q := c.udp()
 	state := c.s.TLS()
-	if q == nil || state.NegotiatedProtocol != alpnLanes && state.NegotiatedProtocol != alpnPaths {
+	if q == nil {
 		return
 	}
 	secret, err := state.ExportKeyingMaterial(laneLabel, nil, 2*datagram.Secret)
@@ -40,7 +40,6 @@ func (lt *laneTable) lay(c *conn) {
 		return
 	}
 	n := &lane{table: lt, base: c, addr: q.RemoteAddr(), changed: make(chan struct{})}
-	n.paths.known = state.NegotiatedProtocol == alpnPaths
 	if n.out, n.in, err = laneKeys(secret, c.dialled); err != nil {
 		lt.log.Error("no lane", "err", err)
 		return

@@ -14,16 +14,8 @@ import (
 	"motcua/crypto/machinekey"
 )
 
-// The versions of this package's use of QUIC. With alpnLanes both ends know lanes beside the streams, with alpnPaths
-// they also ask each other whether they are at a new address.
-const (
-	alpn      = "motcua/1"
-	alpnLanes = "motcua/2"
-	alpnPaths = "motcua/3"
-)
-
-// protocols lists them, the one we like best first.
-func protocols() []string { return []string{alpnPaths, alpnLanes, alpn} }
+// alpn names the version of this package's use of QUIC.
+const alpn = "motcua/3"
 
 // certificateUse is how long a certificate is presented before a new one is made: two thirds of the 90 days that it is
 // valid.
@@ -103,7 +95,7 @@ func tlsIDOf(s tls.ConnectionState) (point []byte, id digest.Digest, err error) 
 func listenTLS(c *certificates) *tls.Config {
 	return &tls.Config{
 		MinVersion:             tls.VersionTLS13,
-		NextProtos:             protocols(),
+		NextProtos:             []string{alpn},
 		ClientAuth:             tls.RequireAnyClientCert,
 		SessionTicketsDisabled: true,
 		GetCertificate:         func(h *tls.ClientHelloInfo) (*tls.Certificate, error) { return c.wanted(h.ServerName) },
@@ -118,7 +110,7 @@ func listenTLS(c *certificates) *tls.Config {
 func dialTLS(c *certificates, want digest.Digest) *tls.Config {
 	return &tls.Config{
 		MinVersion:           tls.VersionTLS13,
-		NextProtos:           protocols(),
+		NextProtos:           []string{alpn},
 		ServerName:           serverName(want),
 		InsecureSkipVerify:   true, // replaced by VerifyConnection
 		GetClientCertificate: func(*tls.CertificateRequestInfo) (*tls.Certificate, error) { return c.get() },

@@ -83,8 +83,8 @@ func maritalAnswers(prefix string) (typed []string) {
 func (x *round) receive(ctx context.Context) {
 	b := x.clerk
 	b.do(ctx, counterPath, "identity", x.card, "q", maritalStatus)
-	b.send(ctx, counterPath, append(maritalAnswers("form-"), "confirm", "papers")...)
-	b.send(ctx, counterPath)
+	b.send(ctx, counterPath, append(maritalAnswers("form-"), "look", "1")...)
+	b.send(ctx, counterPath, "confirm", "store")
 	b.sees("Đã tiếp nhận")
 	x.dossier = path.Dir(b.link("a", "href", "/scan"))
 }

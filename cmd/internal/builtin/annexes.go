@@ -148,13 +148,8 @@ func isAboutIDs(name string) bool {
 
 // isOfKept tells whether a line is that of a procedure that is kept, or a life event with a form that waits.
 func (u *updater) isOfKept(line any) bool {
-	key, text := lineKey(line), ""
-	if len(u.waiting) > 0 {
-		text = textOf(line)
-	}
-	return slices.ContainsFunc(u.Kept, func(k Kept) bool {
-		return k.Published.Code == key || k.Why == Waiting && mentions(text, k.Published.Code)
-	})
+	key := lineKey(line)
+	return slices.ContainsFunc(u.Kept, func(k Kept) bool { return k.Published.Code == key })
 }
 
 // baseOf finds the body that the province's annex began as.

@@ -44,7 +44,7 @@ func TablesOf(s khanhhoa.State) server.Publication {
 // over the other, for offices would change their names without a decree. For the State of 2025 see [UpdateOf].
 func ToPublish(s khanhhoa.State, have catalogue.Tables, from directory.Date) (server.Publication, error) {
 	if s == khanhhoa.TwoTiers {
-		u, err := UpdateOf(have, from, nil)
+		u, err := UpdateOf(have, from)
 		return u.Publication, err
 	}
 	out := Tables()

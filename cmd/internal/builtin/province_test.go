@@ -30,7 +30,7 @@ func officesOfDakLak(t *testing.T) []directory.Office {
 // foundedWith publishes the State for some offices, and lints its routes and tables.
 func foundedWith(t *testing.T, offices []directory.Office) *province {
 	p := &province{t: t, On: someDay, Offices: offices}
-	u, err := UpdateOf(p.Tables, someDay, nil)
+	u, err := UpdateOf(p.Tables, someDay)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -104,7 +104,7 @@ func TestAnotherProvinceHasNothingOfKhanhHoaAndTakesCorrections(t *testing.T) {
 		Names: []directory.Named{{Text: directory.Text{VI: "Ban Quản lý Khu kinh tế"}}},
 	})
 
-	u, err := UpdateOf(p.Tables, someDay, nil)
+	u, err := UpdateOf(p.Tables, someDay)
 	if err != nil || len(u.Procedures) != 1 {
 		t.Fatalf("procedures = %d, %v, want 1", len(u.Procedures), err)
 	}
@@ -118,7 +118,7 @@ func TestAnotherProvinceHasNothingOfKhanhHoaAndTakesCorrections(t *testing.T) {
 
 func TestAProvinceWithoutADepartmentGetsNoProcedures(t *testing.T) {
 	offices := slices.DeleteFunc(officesOfDakLak(t), func(o directory.Office) bool { return o.Code == "H15.08" })
-	_, err := UpdateOf(catalogue.Tables{Offices: offices}, someDay, nil)
+	_, err := UpdateOf(catalogue.Tables{Offices: offices}, someDay)
 	if err == nil || !strings.Contains(err.Error(), "Sở Y tế") {
 		t.Errorf("error = %v, want the Department of Health named", err)
 	}

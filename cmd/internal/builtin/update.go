@@ -41,7 +41,6 @@ type Reason string
 const (
 	Changed   Reason = "changed"   // by the province, or its own from the start
 	Withdrawn Reason = "withdrawn" // by the province
-	Waiting   Reason = "waiting"   // for nodes that cannot read its form
 	InTariff  Reason = "tariff"    // the province's tariffs fit only its present fees
 	InGuide   Reason = "guide"     // the province's own guide or course names a paper or step that would go
 	Dropped   Reason = "dropped"   // from the State; only the province can withdraw it
@@ -49,16 +48,15 @@ const (
 
 // UpdateOf fits the State of 2025 to a province's offices, and compares it with what the province has.
 // What the province lacks is added. What is still as an earlier program carried it comes as the next version,
-// from a day on, unless its code is among those that wait.
-// A configuration table whose name is among them is left out. After the update is published, the next one is empty.
-func UpdateOf(have catalogue.Tables, from directory.Date, waiting []string) (Update, error) {
+// from a day on. After the update is published, the next one is empty.
+func UpdateOf(have catalogue.Tables, from directory.Date) (Update, error) {
 	district := func(o directory.Office) bool { return o.Level == "district" && o.Valid.Contains(from) }
 	if slices.ContainsFunc(have.Offices, district) {
 		return Update{}, errors.New("publish: this province has districts; carry out their reform first " +
 			"(motcua reform --help), then publish --state 2025")
 	}
 
-	u := newUpdater(have, from, waiting)
+	u := newUpdater(have, from)
 	if lacking := u.province.Lacking(); len(lacking) > 0 {
 		return Update{}, fmt.Errorf("publish: the procedures need offices that this province lacks; open %s",
 			strings.Join(lacking, "; "))
@@ -80,9 +78,6 @@ func (u *updater) fit(state server.Publication) server.Publication {
 func (u *updater) to(state server.Publication) Update {
 	have := u.have
 	state.Annexes = without(state.Annexes, []directory.Annex{{Name: takenAnnex}}, annexName)
-	state.Annexes = slices.DeleteFunc(state.Annexes, func(a directory.Annex) bool {
-		return slices.Contains(u.waiting, a.Name)
-	})
 
 	u.pending = slices.ContainsFunc(state.Annexes, func(a directory.Annex) bool { return !u.taken.has(a) })
 	u.Levels = without(state.Levels, have.Levels, func(l directory.Level) string { return string(l.ID) })
@@ -122,7 +117,6 @@ type updater struct {
 	province khanhhoa.Province
 	earlier  []server.Publication // fitted to the province
 	from     directory.Date
-	waiting  []string
 	versions map[string][]directory.Procedure // that are published, by code, the oldest first
 	carried  map[string][]directory.Procedure // by earlier programs, by code
 	taken    taken
@@ -132,9 +126,9 @@ type updater struct {
 	tariffs  []tariffBook
 }
 
-func newUpdater(have catalogue.Tables, from directory.Date, waiting []string) *updater {
+func newUpdater(have catalogue.Tables, from directory.Date) *updater {
 	u := &updater{
-		have: have, from: from, waiting: waiting, taken: takenOf(have), ownLines: map[string]string{},
+		have: have, from: from, taken: takenOf(have), ownLines: map[string]string{},
 		bases:    map[string]int{},
 		versions: map[string][]directory.Procedure{}, carried: map[string][]directory.Procedure{},
 	}
@@ -212,8 +206,6 @@ func (u *updater) whyKept(newest, next directory.Procedure) Reason {
 		return Withdrawn
 	case !u.untouched(newest) || newest.Valid.From > u.from:
 		return Changed
-	case slices.Contains(u.waiting, next.Code):
-		return Waiting
 	case slices.ContainsFunc(u.tariffs, unfit):
 		return InTariff
 	case slices.ContainsFunc(lostIDs(newest, next), func(id string) bool { return mentions(u.ownLines[next.Code], id) }):

@@ -63,11 +63,11 @@ func (p *province) publish(all server.Publication) {
 }
 
 // update takes a State, and sees that a repeat changes nothing and keeps the same.
-func (p *province) update(state server.Publication, waiting ...string) Update {
+func (p *province) update(state server.Publication) Update {
 	p.t.Helper()
-	u := newUpdater(p.Tables, someDay, waiting).to(state)
+	u := newUpdater(p.Tables, someDay).to(state)
 	p.publish(u.Publication)
-	again := newUpdater(p.Tables, someDay, waiting).to(state)
+	again := newUpdater(p.Tables, someDay).to(state)
 	if n := len(again.Procedures) + len(again.Annexes) + len(again.Fields) + len(again.Offices); n > 0 {
 		p.t.Errorf("a repeat publishes %d rows, of them %d annexes", n, len(again.Annexes))
 	}
@@ -221,7 +221,7 @@ func TestAllVersionsFitTheDirectory(t *testing.T) {
 			}
 		}
 	}
-	u := newUpdater(p.Tables, someDay, nil).to(carriedNow())
+	u := newUpdater(p.Tables, someDay).to(carriedNow())
 	all := command.Publish{Fields: u.Fields, Offices: u.Offices, Procedures: u.Procedures, Annexes: u.Annexes}
 	parts, err := all.Split()
 	if err != nil || all.Validate() != nil {
@@ -298,31 +298,9 @@ func TestAConfirmedPartStaysConfirmedUntilItChanges(t *testing.T) {
 	}
 }
 
-func TestAFormThatANodeCannotReadWaitsWithItsGuides(t *testing.T) {
-	p := releasedProvince(t, 0)
-	event := p.line("guides", "events[birth]")
-	u := p.update(carriedNow(), birth)
-	if kept(u) != birth+" waiting" || p.Newest()[birth].Version != 1 || p.line("guides", "events[birth]") != event {
-		t.Errorf("kept are %s %v", kept(u), u.KeptLines)
-	}
-	p.update(carriedNow())
-	p.hasTheState()
-}
-
-func TestCasesThatWaitComeWithTheNextPublication(t *testing.T) {
-	p := releasedProvince(t, 3)
-	p.update(carriedNow(), casesAnnex)
-	if _, published := directory.AnnexOn(p.Annexes, casesAnnex, someDay); published {
-		t.Error("the cases are published although they wait")
-	}
-
-	p.withdrawDropped(p.update(carriedNow()))
-	p.hasTheState()
-}
-
 func TestAPublicationThatWasCutOffIsTakenUp(t *testing.T) {
 	p := releasedProvince(t, 0)
-	u := newUpdater(p.Tables, someDay, nil).to(carriedNow())
+	u := newUpdater(p.Tables, someDay).to(carriedNow())
 	u.Annexes = u.Annexes[:1]
 	p.publish(u.Publication)
 	p.update(carriedNow())
@@ -399,7 +377,7 @@ func TestAnEndedProcedureIsNamedWithItsCauseAlsoWhereTheProvinceChangedIt(t *tes
 	p := releasedProvince(t, 0)
 	p.change("1.013234", func(v *directory.Procedure) { v.Limit.Amount++ })
 	notes := map[string]string{}
-	for _, k := range newUpdater(p.Tables, someDay, nil).to(carriedNow()).Kept {
+	for _, k := range newUpdater(p.Tables, someDay).to(carriedNow()).Kept {
 		if k.Why == Dropped {
 			notes[k.Published.Code] = k.Note.EN
 		}
@@ -420,7 +398,7 @@ func TestAProcedureThatTheProvinceImportedBeforeTheReformStays(t *testing.T) {
 	own := p.Newest()[birth]
 	own.Code, own.Valid.From = promotion, "2024-03-01"
 	p.publish(server.Publication{Procedures: []directory.Procedure{own}})
-	if got := kept(newUpdater(p.Tables, someDay, nil).to(carriedNow())); got != promotion+" changed" {
+	if got := kept(newUpdater(p.Tables, someDay).to(carriedNow())); got != promotion+" changed" {
 		t.Errorf("kept %q", got)
 	}
 }

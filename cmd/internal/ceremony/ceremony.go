@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"strings"
 
 	"motcua/crypto/cbor"
 	"motcua/crypto/escrow"
@@ -59,14 +60,14 @@ func Write(dir string, w Words, r signed.Record, shares []escrow.Share) error {
 
 // text is the share as a file, to be carried on a stick.
 func text(w Words, s escrow.Share) []byte {
-	head := ""
+	var head strings.Builder
 	for _, line := range []string{w.Remark, w.holder(s)} {
 		if line != "" {
-			head += "# " + line + "\n"
+			head.WriteString("# " + line + "\n")
 		}
 	}
 	return fmt.Appendf(nil,
 		"%s# motcua: phần %d trong %d phần của khóa phục hồi sao lưu %x; cần %d phần để mở.\n"+
 			"# Share %d of %d of the recovery key for backups %x; %d open it together.\n%s\n",
-		head, s.X, s.Shares, s.Key, s.Threshold, s.X, s.Shares, s.Key, s.Threshold, s)
+		head.String(), s.X, s.Shares, s.Key, s.Threshold, s.X, s.Shares, s.Key, s.Threshold, s)
 }

@@ -78,19 +78,20 @@ func (t Table) printReference(w io.Writer) {
 // manPages returns the pages by their names: motcua, motcua-node, motcua-node-status.
 func (t Table) manPages() map[string]string {
 	pages := map[string]string{}
-	index := manHead("motcua", t.About) + ".SH SYNOPSIS\n.B motcua\nCOMMAND [flags]\n"
+	var index strings.Builder
+	index.WriteString(manHead("motcua", t.About) + ".SH SYNOPSIS\n.B motcua\nCOMMAND [flags]\n")
 	for _, g := range t.grouped() {
-		index += ".SH " + roff(strings.ToUpper(g.Title)) + "\n"
+		index.WriteString(".SH " + roff(strings.ToUpper(g.Title)) + "\n")
 		for _, topic := range g.Topics {
-			index += manEntry(manName(topic.Word)+"(1)", topic.Short)
+			index.WriteString(manEntry(manName(topic.Word)+"(1)", topic.Short))
 			pages[manName(topic.Word)] = manHead(topic.Word, topic.Short) + manList(t.of(topic)) + manFoot
 		}
 	}
-	index += ".SH ENVIRONMENT\n"
+	index.WriteString(".SH ENVIRONMENT\n")
 	for _, s := range settings {
-		index += manEntry(s.Word, s.Short)
+		index.WriteString(manEntry(s.Word, s.Short))
 	}
-	pages["motcua"] = index + manEntry("NO_COLOR", "any value: print no colour") +
+	pages["motcua"] = index.String() + manEntry("NO_COLOR", "any value: print no colour") +
 		".SH FILES\n" + manEntry(SettingsFile, "lines NAME=VALUE for the variables MOTCUA_ above, where they are not set") +
 		".SH EXIT STATUS\n" + manEntry("0", "success") + manEntry("1", "a failure") + manEntry("2", "a wrong command line") +
 		manEntry("3", "verify and doctor: warnings, but no errors; audit: differences") +

@@ -7,6 +7,8 @@ import (
 	"log/slog"
 	"os"
 	"strings"
+
+	"motcua/directory/input"
 )
 
 // SettingsFile has lines NAME=VALUE for a whole machine. They hold under sudo and systemd too, which pass on no
@@ -26,12 +28,12 @@ func Setting(name string) string {
 		return value
 	}
 	file, _ := os.ReadFile(SettingsFile) // few machines have one
-	return settingIn(string(file), name)
+	return settingIn(string(input.Decode(file)), name)
 }
 
 // settingIn reads a file as systemd reads an EnvironmentFile: the last line of a name counts.
 func settingIn(file, name string) (value string) {
-	for line := range strings.Lines(strings.TrimPrefix(file, "\uFEFF")) {
+	for line := range strings.Lines(file) {
 		if key, rest, ok := strings.Cut(line, "="); ok && strings.TrimSpace(key) == name {
 			value = strings.Trim(strings.TrimSpace(rest), `"'`)
 		}

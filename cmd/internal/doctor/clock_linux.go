@@ -17,8 +17,7 @@ func adrift() bool {
 	return err == nil && t.Status&unix.STA_UNSYNC != 0
 }
 
-// isConfinedService tells whether systemd filters this process's system calls. No unit allows adjtimex, and that of
-// release 0.1, which an office may have copied, kills the server for it.
+// isConfinedService tells whether systemd filters this process's system calls. No unit allows adjtimex.
 func isConfinedService() bool {
 	mode, err := unix.PrctlRetInt(unix.PR_GET_SECCOMP, 0, 0, 0, 0)
 	return os.Getenv("INVOCATION_ID") != "" && err == nil && mode == unix.SECCOMP_MODE_FILTER

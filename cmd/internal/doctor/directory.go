@@ -13,7 +13,7 @@ func Directory(s server.Status, now time.Time) []Finding {
 	return slices.Concat([]Finding{
 		running(s.Version, s.Started, now), tables(s), address(s), Servers(s), upgrades(s), Edition(s),
 		calendar(s.Calendar), DirectoryBackup(s.Backup, now), logs(s.Nodes, now), offices(s.Nodes),
-	}, WayBack(s), hosts(s), unheard(s), unusual(s), backupTargets(s), listedContacts(s.NoContact))
+	}, hosts(s), unheard(s), unusual(s), backupTargets(s), listedContacts(s.NoContact))
 }
 
 func tables(s server.Status) Finding {
@@ -60,6 +60,7 @@ func address(s server.Status) Finding {
 func Servers(s server.Status) Finding {
 	all, up := s.Votes()
 	answer := Say("%d of %d answer", "%d/%d máy trả lời", up, all)
+	behind := slices.IndexFunc(s.Servers, func(m server.ServerStatus) bool { return m.StaysBehind })
 	switch needed := all/2 + 1; {
 	case up < needed:
 		return Found("servers", health.Wrong,
@@ -70,6 +71,12 @@ func Servers(s server.Status) Finding {
 	case s.Leader == "":
 		return Found("servers", health.Doubt, Say("%s, and none leads just now", "%s, hiện chưa máy nào dẫn đầu", answer),
 			Say("ask again in some seconds", "thử lại sau vài giây"))
+	case behind >= 0:
+		return Found("servers", health.Doubt,
+			Say("%s, but %s stays %d entries behind: it cannot stand in for another",
+				"%s, nhưng %s vẫn chậm %d mục: chưa thay được máy khác",
+				answer, s.Servers[behind].Name, s.Servers[behind].Lag),
+			Say("check its disk, and that its line has 1 Mbit/s", "kiểm tra ổ đĩa và đường truyền của máy đó: cần 1 Mbit/s"))
 	case up == needed && up < all:
 		return Found("servers", health.Doubt,
 			Say("%s: when one more fails nothing can be changed", "%s: hỏng thêm một máy là không thay đổi được gì", answer),
@@ -85,6 +92,13 @@ func Servers(s server.Status) Finding {
 
 func upgrades(s server.Status) Finding {
 	for _, m := range s.Servers {
+		if health.IsTooOld(m.Version) {
+			return Found("program", health.Wrong,
+				Say("%s runs %s, which is too old beside this server", "%s chạy %s, quá cũ so với máy chủ này", m.Name, m.Version),
+				Say("install this server's package there", "cài gói phần mềm của máy chủ này lên máy đó"))
+		}
+	}
+	for _, m := range s.Servers {
 		if m.Version != "" && m.Version != s.Version {
 			return Found("program", health.Doubt,
 				Say("%s runs %s and this server %s", "%s chạy %s, còn máy chủ này chạy %s", m.Name, m.Version, s.Version),
@@ -95,29 +109,12 @@ func upgrades(s server.Status) Finding {
 	return Found("program", health.Fine, Say("the same everywhere", "mọi máy như nhau"))
 }
 
-// WayBack tells until when an upgrade can be taken back; nothing once it cannot.
-func WayBack(s server.Status) []Finding {
-	if s.WayBackUntil.IsZero() {
-		return nil
-	}
-	return []Finding{Found("way back", health.Fine, Say(
-		"to the release of upgrade level %d until %s, or until motcua directory finish-upgrade",
-		"quay lại được bản có mức nâng cấp %d đến %s, hoặc đến khi chạy motcua directory finish-upgrade",
-		s.Level, moment(s.WayBackUntil)))}
-}
-
 // Edition judges how full editions are: every public table has to fit in one.
 func Edition(s server.Status) Finding {
 	size := Say("number %d, %.1f of %d MiB", "số %d, dùng %.1f trong %d MiB",
 		s.Edition, float64(s.EditionSize)/(1<<20), s.EditionMost>>20)
 	todo := Say("shorten the longest forms and texts, and publish them as corrections",
 		"rút gọn các tờ khai và nội dung dài nhất, rồi công bố bản sửa")
-	if len(s.RetiringWaitsFor) > 0 {
-		todo = Say("old versions leave the editions once all servers and nodes are upgraded: "+
-			"upgrade and connect, or revoke, %v",
-			"các phiên bản cũ rời khỏi ấn bản khi mọi máy đã nâng cấp: hãy nâng cấp và kết nối, hoặc thu hồi, %v",
-			s.RetiringWaitsFor)
-	}
 
 	switch {
 	case s.Pending && s.EditionSize > s.EditionMost:

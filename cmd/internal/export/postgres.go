@@ -45,6 +45,7 @@ func postgresTarget(address string) (Target, error) {
 		if err != nil {
 			return nil, err
 		}
+		c.Dialer(patientDialer{statementTime})
 		return &database{engine: postgres{sql.OpenDB(c)}, dialect: postgresDialect, terms: t}, nil
 	}}, nil
 }

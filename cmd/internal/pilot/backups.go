@@ -16,6 +16,7 @@ import (
 	"motcua/cmd/internal/commands/provincecmd"
 	"motcua/directory"
 	"motcua/directory/backuppolicy"
+	"motcua/directory/input"
 	"motcua/directory/server/s3"
 	"motcua/directory/settings"
 	node "motcua/node/server"
@@ -48,9 +49,9 @@ func (p Plan) backupFolder() string {
 func (m *machine) dailyFolder() string { return cmp.Or(m.Backups, m.folder("backups")) }
 
 func (p Plan) store() backuppolicy.Store {
-	s := backuppolicy.Store{Name: storeName}
-	s.Server = p.Backups
-	s.Secret = settings.ReferencePrefix
+	s := backuppolicy.Store{Name: storeName,
+		Server: p.Backups,
+		Secret: settings.ReferencePrefix}
 	return s
 }
 
@@ -139,7 +140,7 @@ func (p Plan) openBucket() (*s3.Bucket, error) {
 		if err != nil {
 			return nil, err
 		}
-		store.Roots = strings.TrimPrefix(string(roots), "\ufeff")
+		store.Roots = string(input.Decode(roots))
 	}
 	return s3.Open(store, keys)
 }

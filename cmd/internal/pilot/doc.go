@@ -35,6 +35,7 @@ type Runner func(ctx context.Context, std cli.Stdio, args []string) error
 // Commands are those that set a pilot up and let it grow.
 func Commands(run Runner) []*cli.Command {
 	return []*cli.Command{
-		setupCommand(run), serveCommand(run), joinCommand(run), serverTokenCommand(), hostTokenCommand(), waitCommand(),
+		setupCommand(run), serveCommand(run), backCommand(run), joinCommand(run),
+		serverTokenCommand(), hostTokenCommand(), waitCommand(),
 	}
 }

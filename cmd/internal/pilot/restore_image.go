@@ -26,12 +26,8 @@ func (r *restore) setOldImageAside(ctx context.Context, allLost bool) error {
 		return err
 	}
 	defer m.close(ctx)
-	if m.systemd {
-		for _, name := range []string{hostService, directoryService} { // offices send their last work through it
-			if err := systemctl(ctx, "stop", unitOf(name)); err != nil {
-				return err
-			}
-		}
+	if err := m.stopServices(ctx); err != nil {
+		return err
 	}
 	if err := r.from.checkLost(ctx, allLost); err != nil {
 		return err

@@ -91,3 +91,25 @@ func (m *machine) adjustUnit(ctx context.Context, server, lines string) error {
 	// After a crash before this, the service is restarted once more.
 	return inForce.Save(text)
 }
+
+// stopServices stops the offices first: they send their last work through the directory.
+func (m *machine) stopServices(ctx context.Context) error {
+	return m.orderServices(ctx, "stop", hostService, directoryService)
+}
+
+func (m *machine) startServices(ctx context.Context) error {
+	return m.orderServices(ctx, "start", directoryService, hostService)
+}
+
+// orderServices does nothing where systemd does not run the servers.
+func (m *machine) orderServices(ctx context.Context, verb string, servers ...string) error {
+	if !m.systemd {
+		return nil
+	}
+	for _, name := range servers {
+		if err := systemctl(ctx, verb, unitOf(name)); err != nil {
+			return err
+		}
+	}
+	return nil
+}

@@ -52,7 +52,7 @@ func Watch(ctx context.Context, log *slog.Logger) *Watchdog {
 	ctx, cancel := context.WithCancel(ctx)
 	var work sync.WaitGroup
 	work.Go(func() {
-		job.Run(ctx, log, job.Job{Name: "service/watchdog", Start: w.arm, Do: w.beat, Every: pause, Wake: w.changed.Sent})
+		job.Run(ctx, log, job.Job{Name: "service/watchdog", Do: w.beat, Every: pause, Wake: w.changed.Sent})
 	})
 	w.stop = func() { cancel(); work.Wait() }
 	return w
@@ -72,21 +72,6 @@ func (w *Watchdog) Ready(ctx context.Context, probe func(context.Context) error)
 
 // Close ends the messages. It may be called again.
 func (w *Watchdog) Close() { w.stop() }
-
-// Waive is for the moment before this process becomes a program that does not speak to systemd. It reports that
-// program as ready, and switches the watchdog off. The next Watch switches it on again.
-func (w *Watchdog) Waive() error {
-	w.Close()
-	return w.send("READY=1\nWATCHDOG_USEC=0\nSTATUS=an earlier version serves, without a watchdog")
-}
-
-// arm undoes a Waive.
-func (w *Watchdog) arm(context.Context) error {
-	if w.timeout == 0 {
-		return nil
-	}
-	return w.send("WATCHDOG_USEC=" + strconv.FormatInt(w.timeout.Microseconds(), 10))
-}
 
 func (w *Watchdog) beat(ctx context.Context) error {
 	w.mu.Lock()

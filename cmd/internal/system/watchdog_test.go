@@ -61,7 +61,7 @@ func (m manager) until(word string) (before string) {
 func TestAStartGetsMoreTimeAndAServerMustPassItsProbe(t *testing.T) {
 	m := newManager(t)
 	w := m.watch()
-	if said := m.until("EXTEND") + m.until("EXTEND"); said != "WATCHDOG_USEC=40000\n" {
+	if said := m.until("EXTEND") + m.until("EXTEND"); said != "" {
 		t.Fatalf("during the start: %q", said)
 	}
 	ctx, stop := context.WithCancel(t.Context())
@@ -82,26 +82,15 @@ func TestAStartGetsMoreTimeAndAServerMustPassItsProbe(t *testing.T) {
 	m.until("EXTEND")
 }
 
-func TestAProgramThatCannotNotifyIsNotKilled(t *testing.T) {
-	m := newManager(t)
-	t.Setenv("WATCHDOG_USEC", "300000000")
-	if err := m.watch().Waive(); err != nil {
-		t.Fatal(err)
-	}
-	m.until("READY=1\nWATCHDOG_USEC=0\n")
-	m.watch()
-	m.until("WATCHDOG_USEC=300000000")
-}
-
 func TestAChildSaysNothing(t *testing.T) {
 	m := newManager(t)
 	t.Setenv("WATCHDOG_PID", strconv.Itoa(os.Getppid()))
-	if err := m.watch().Waive(); err != nil {
+	if err := m.watch().send("of the child"); err != nil {
 		t.Fatal(err)
 	}
 	t.Setenv("WATCHDOG_PID", "")
 	m.watch()
-	if said := m.until("WATCHDOG_USEC=40000"); said != "" {
+	if said := m.until("STATUS=starting"); said != "" {
 		t.Errorf("the child said %q", said)
 	}
 	if got := os.Getenv("WATCHDOG_PID"); got != strconv.Itoa(os.Getpid()) {

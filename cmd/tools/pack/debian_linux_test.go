@@ -3,7 +3,6 @@
 package main
 
 import (
-	"os"
 	"regexp"
 	"strings"
 	"testing"
@@ -142,18 +141,19 @@ func (p province) survivesBadReleases() {
 
 const clerksBrowser = "curl -fsSL -c /tmp/cookies -b /tmp/cookies http://127.0.0.1:8080"
 
-// releasedOffice boots an office that runs release 0.1 on the data that it wrote. A clerk is signed in. The stick
-// has the package, and that program as "old".
+// releasedOffice boots an office that runs release 0.7 on the data of 0.1. A clerk is signed in. The stick has
+// the package, and that program as "old".
 func releasedOffice(t *testing.T) machine {
 	testenv.Need(t, "zstd")
 	stick := newStick(t)
 	accounts := read(t, testenv.Released("f54de65-accounts.txt"))
 	sh(t, "", `cp "$1" "$3/old"; zstd -dc "$2" >"$3/data.tar"; chmod a+r "$3"/*`,
-		firstRelease(t), testenv.Released("f54de65-demo.tar.zst"), stick)
-	sh(t, "", `git show f54de65:deploy/systemd/motcua-node.service >"$1/old.service"`, stick)
+		testenv.ReleaseBefore(t), testenv.Released("f54de65-demo.tar.zst"), stick)
+	sh(t, "", `git show 5bcd7534d:deploy/systemd/motcua-node.service >"$1/old.service"`, stick)
 	m := boot(t, stick)
 	m.run(`useradd -r motcua; install old /usr/bin/motcua; cp old.service /etc/systemd/system/motcua-node.service
 		tar -xf data.tar --no-same-owner -C /tmp; mkdir /var/lib/motcua; mv /tmp/data/H32.22693 /var/lib/motcua/node
+		printf 'MOTCUA_HTTPS=\nMOTCUA_REDIRECT=\n' >/etc/default/motcua-node
 		chown -R motcua: /var/lib/motcua; systemctl enable --now motcua-node`)
 	m.await(clerksBrowser + "/vi/")
 	password := regexp.MustCompile(`(?m)^mc.dien-an +(\S+)`).FindStringSubmatch(accounts)[1]
@@ -170,7 +170,7 @@ func (m machine) serves(program string) {
 	m.run(clerksBrowser+"/vi/desk | grep -o 'H32.22693-[0-9-]*' | sort -u", "261219-0001", "261219-0005")
 }
 
-func TestTheFirstReleaseIsUpgradedAndTakenBack(t *testing.T) {
+func TestTheReleaseBeforeIsUpgradedAndTakenBack(t *testing.T) {
 	t.Parallel()
 	m := releasedOffice(t)
 	m.run("apt install -y ./motcua.deb", "hides the installed unit")
@@ -217,12 +217,4 @@ func TestAPackageThatFollowsAPurgeHasAWayBack(t *testing.T) {
 	m.serves("/usr/bin/motcua")
 	m.run("motcua node update back"+atNode, "serves again")
 	m.serves("/tmp/motcua/motcua")
-}
-
-// firstRelease returns the path of the program of release 0.1.
-func firstRelease(t *testing.T) string {
-	if program := os.Getenv("MOTCUA_RELEASED"); program != "" {
-		return program
-	}
-	return testenv.Installed(t, "motcua-f54de65")
 }

@@ -25,12 +25,13 @@ func (p program) image(a *archiver, from files) []byte {
 		return object{"mediaType": "application/vnd.oci.image." + kind, "digest": blobName(b), "size": len(b)}
 	}
 	root := a.tar(files{
-		"usr/bin/motcua":                    p.file,
-		"usr/share/doc/motcua/copyright":    from["LICENSE"],
-		"etc/passwd":                        text(fmt.Sprintf("motcua:x:%d:%[1]d::/var/lib/motcua:\n", imageUser)),
-		"etc/ssl/certs/ca-certificates.crt": plain(publicRoots()),
-		"tmp/":                              {mode: 0o1777},
-		"var/lib/motcua/":                   {mode: 0o700, owner: imageUser},
+		"usr/bin/motcua":                       p.file,
+		"usr/share/doc/motcua/copyright":       from["LICENSE"],
+		"usr/share/doc/motcua/" + licencesFile: from[licencesFile],
+		"etc/passwd":                           text(fmt.Sprintf("motcua:x:%d:%[1]d::/var/lib/motcua:\n", imageUser)),
+		"etc/ssl/certs/ca-certificates.crt":    plain(publicRoots()),
+		"tmp/":                                 {mode: 0o1777},
+		"var/lib/motcua/":                      {mode: 0o700, owner: imageUser},
 	})
 	layer, config := a.gzip(root), a.json(p.imageConfig(blobName(root)))
 	manifest := add("manifest.v1+json", a.json(object{

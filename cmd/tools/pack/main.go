@@ -11,6 +11,7 @@ import (
 	"os"
 	"path/filepath"
 	"runtime"
+	"strings"
 
 	"motcua/crypto/digest"
 )
@@ -82,7 +83,7 @@ func pack(o options) (string, error) {
 			return "", err
 		}
 	}
-	sums := ""
+	var sums strings.Builder
 	for _, name := range all.names() {
 		path := filepath.Join(o.out, name)
 		if err := os.MkdirAll(filepath.Dir(path), 0o755); err != nil {
@@ -91,7 +92,7 @@ func pack(o options) (string, error) {
 		if err := os.WriteFile(path, all[name].body, 0o644); err != nil {
 			return "", err
 		}
-		sums += fmt.Sprintf("%s  %s\n", digest.Of(all[name].body), name)
+		sums.WriteString(fmt.Sprintf("%s  %s\n", digest.Of(all[name].body), name))
 	}
-	return sums, os.WriteFile(filepath.Join(o.out, "SHA256SUMS"), []byte(sums), 0o644)
+	return sums.String(), os.WriteFile(filepath.Join(o.out, "SHA256SUMS"), []byte(sums.String()), 0o644)
 }

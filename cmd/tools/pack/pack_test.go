@@ -83,9 +83,13 @@ func TestOtherToolsFindTheProgramInEachPackage(t *testing.T) {
 		"$2" completion zsh | cmp - deb/usr/share/zsh/vendor-completions/_motcua
 		"$2" completion fish | cmp - deb/usr/share/fish/vendor_completions.d/motcua.fish
 		"$2" manual --man man1; gunzip deb/usr/share/man/man1/*; diff -r man1 deb/usr/share/man/man1
+		grep -q 'hashicorp/raft v' deb/usr/share/doc/motcua/THIRD-PARTY-LICENSES
+		grep -q 'Mozilla Public License' deb/usr/share/doc/motcua/THIRD-PARTY-LICENSES
 		tar -xf "$1/motcua.tar.gz"; cmp motcua/motcua "$2"; test -x motcua/install; test -x motcua/debian/postinst
 		skopeo --insecure-policy copy -q "oci-archive:$1/motcua.oci.tar" dir:image
 		tar -xf "image/$(jq -r '.layers[0].digest[7:]' image/manifest.json)"; cmp usr/bin/motcua "$2"
+		cmp deb/usr/share/doc/motcua/THIRD-PARTY-LICENSES motcua/THIRD-PARTY-LICENSES
+		cmp deb/usr/share/doc/motcua/THIRD-PARTY-LICENSES usr/share/doc/motcua/THIRD-PARTY-LICENSES
 		grep -q CERTIFICATE etc/ssl/certs/ca-certificates.crt
 		skopeo inspect --config "docker-archive:$1/motcua.oci.tar" | jq -e '.config.User == "8600:8600"'`,
 		filepath.Join(packed(t), here), testrun.Motcua(t))
@@ -139,7 +143,7 @@ func TestPackagesCarryNothingOfTheMachine(t *testing.T) {
 		t.Error("packages were written over")
 	}
 	o.source, o.out = t.TempDir(), t.TempDir()
-	sh(t, "../../..", `umask 077; cp -r deploy LICENSE "$1"`, o.source)
+	sh(t, "../../..", `umask 077; cp -r --parents deploy LICENSE node/document/layout/font/LICENSE "$1"`, o.source)
 	if second, err := pack(o); err != nil || second != first {
 		t.Errorf("first\n%sthen (%v)\n%s", first, err, second)
 	}

@@ -5,6 +5,7 @@ import (
 	"crypto/md5"
 	"fmt"
 	"io/fs"
+	"maps"
 	"os"
 	"path/filepath"
 	"strconv"
@@ -14,6 +15,7 @@ import (
 // manual are the files of deploy/ that people read or copy.
 var manual = []string{
 	"manual/*", "manual/*/*", "manual/*/*/*", "openapi.json", "container/*", "nginx/*", "prometheus/*", "sample/*",
+	licencesFile,
 }
 
 // readSource reads deploy/ and the licence. A mode comes from the content, so that the umask does not matter.
@@ -22,7 +24,13 @@ func readSource(repository string) (files, error) {
 	if err != nil {
 		return nil, fmt.Errorf("%w; run this in the repository, or name it with --source", err)
 	}
-	all, deploy := files{"LICENSE": plain(licence)}, os.DirFS(filepath.Join(repository, "deploy"))
+	ofFont, err := os.ReadFile(filepath.Join(repository, fontLicence))
+	if err != nil {
+		return nil, err
+	}
+
+	all := files{"LICENSE": plain(licence), fontLicence: plain(ofFont)}
+	deploy := os.DirFS(filepath.Join(repository, "deploy"))
 	return all, fs.WalkDir(deploy, ".", func(name string, e fs.DirEntry, err error) error {
 		if err != nil || e.IsDir() {
 			return err
@@ -35,7 +43,12 @@ func readSource(repository string) (files, error) {
 	})
 }
 
-func (p program) addPackages(all, from files) error {
+func (p program) addPackages(all, source files) (err error) {
+	from := maps.Clone(source)
+	if from[licencesFile], err = p.licences(source); err != nil {
+		return err
+	}
+
 	a, platform := &archiver{time: p.time}, p.platform()
 	if p.name == signingProgram {
 		all[platform+"/motcua-signer.deb"] = plain(p.signerDebian(a, from))

@@ -14,8 +14,9 @@ func (p program) signerDebian(a *archiver, from files) []byte {
 	libc, err := neededLibc(p.body)
 	a.note(err)
 	return p.deb(a, from.in("debian/signer"), files{
-		"./usr/bin/motcua-signer":                 p.file,
-		"./usr/share/doc/motcua-signer/copyright": from["LICENSE"],
+		"./usr/bin/motcua-signer":                       p.file,
+		"./usr/share/doc/motcua-signer/copyright":       from["LICENSE"],
+		"./usr/share/doc/motcua-signer/" + licencesFile: from[licencesFile],
 	}, "$LIBC", libc)
 }
 

@@ -88,8 +88,8 @@ func references(plain string) (out []reference) {
 		if group(2) == "" && group(3) == "" {
 			continue
 		}
-		r := reference{start: m[0], digits: m[0], end: m[1]}
-		r.number = number{serial: strings.TrimLeft(group(1), "0"), year: group(2), sign: cleanSign(group(3))}
+		r := reference{start: m[0], digits: m[0], end: m[1],
+			number: number{serial: strings.TrimLeft(group(1), "0"), year: group(2), sign: cleanSign(group(3))}}
 		if torn := tornSerial().FindStringSubmatch(plain[max(m[0]-8, 0):m[0]]); torn != nil {
 			r.start = m[0] - len(torn[1]) - 1
 			r.digits, r.serial = r.start, strings.TrimLeft(torn[1]+group(1), "0")

@@ -108,11 +108,11 @@ type builder struct {
 
 // New makes an index. It keeps the procedures and listed entries, which must not change afterwards.
 func New(s Source) *Index {
-	b := builder{texts: splitter{}, aliases: s.Cards.Aliases(s.Procedures), latest: map[uint32]int{}}
-	b.Index = &Index{
-		procedures: withListed(s.Procedures, s.Listed), listed: s.Listed, events: s.Events, spelling: newSpeller(),
-		byCode: map[string]int{}, literal: literalIndex{docs: map[string][]int32{}},
-	}
+	b := builder{texts: splitter{}, aliases: s.Cards.Aliases(s.Procedures), latest: map[uint32]int{},
+		Index: &Index{
+			procedures: withListed(s.Procedures, s.Listed), listed: s.Listed, events: s.Events, spelling: newSpeller(),
+			byCode: map[string]int{}, literal: literalIndex{docs: map[string][]int32{}},
+		}}
 	b.lexicon = newLexicon(s.Words, b.texts, b.spelling)
 	b.topics = newTopicFinder(b.texts, b.spelling)
 	b.names = newNameWords(b.texts)

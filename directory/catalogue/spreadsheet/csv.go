@@ -3,7 +3,6 @@ package spreadsheet
 import (
 	"bytes"
 	"io"
-	"strings"
 
 	"motcua/directory/catalogue"
 )
@@ -35,7 +34,7 @@ func readCSV(b []byte, t *tally) ([]catalogue.Sheet, error) {
 
 func (g *grid) putRow(row int, cells []string) error {
 	for j, cell := range cells {
-		if err := g.put(catalogue.Cell{Row: row, Column: j}, strings.ToValidUTF8(cell, "\uFFFD")); err != nil {
+		if err := g.put(catalogue.Cell{Row: row, Column: j}, cell); err != nil {
 			return err
 		}
 	}

@@ -1,12 +1,14 @@
 package spreadsheet
 
 import (
+	"math"
 	"strconv"
 	"strings"
 	"time"
 
 	"motcua/directory"
 	"motcua/directory/catalogue"
+	"motcua/directory/input"
 	"motcua/directory/lazy"
 )
 
@@ -17,16 +19,13 @@ var serial = lazy.Regexp(`^([1-9]\d{4}|[3-9]\d{3}|2[2-9]\d\d)(\.\d+)?$`)
 // from1904 is how many days later a workbook begins to count that was made by an old Excel for Mac.
 const from1904 = 1462
 
-// dayZero is the day from which a workbook counts.
-func dayZero() time.Time { return time.Date(1899, 12, 30, 0, 0, 0, 0, time.UTC) }
-
 // dateOf reads a number as a day. Form is what [dateForm] says of its cell.
 func dateOf(number, form string, epoch int) (catalogue.DateCell, bool) {
 	if form == "" || !serial().MatchString(number) {
 		return catalogue.DateCell{}, false
 	}
 	days, _ := strconv.ParseFloat(number, 64)
-	day := dayZero().AddDate(0, 0, int(days)+epoch)
+	day := input.SpreadsheetTime(math.Floor(days)+float64(epoch), time.UTC)
 	return catalogue.DateCell{Date: directory.Date(day.Format(time.DateOnly)), Typed: day.Format(form)}, true
 }
 

@@ -7,6 +7,8 @@ import (
 	"strings"
 
 	"github.com/xuri/excelize/v2"
+
+	"motcua/directory/input"
 )
 
 // Form is a table as an authority prescribes it, to be printed on A4 across.
@@ -49,7 +51,7 @@ func depth(hs []Heading) (n int) {
 // CSV is the table of a form with one heading a column: commas, in UTF-8 with the mark by which spreadsheets know it.
 // What would be a formula begins with an apostrophe.
 func (f Form) CSV() ([]byte, error) {
-	out := bytes.NewBufferString("\ufeff")
+	out := bytes.NewBufferString(input.ByteOrderMark)
 	w := csv.NewWriter(out)
 	w.UseCRLF = true
 	head := []any{}

@@ -3,17 +3,20 @@ package spreadsheet
 import (
 	"bytes"
 	"fmt"
+	"unicode/utf8"
+
+	"golang.org/x/net/html/charset"
+	"golang.org/x/text/unicode/norm"
 
 	"motcua/directory/catalogue"
+	"motcua/directory/filetype"
+	"motcua/directory/input"
 	"motcua/directory/lazy"
 )
 
-// oldWorkbook is how files begin that are workbooks of before 2007 (.xls), and those with a password.
-const oldWorkbook = "\xd0\xcf\x11\xe0"
-
 // Workbook tells whether a file begins like a workbook, be it one that [ReadXLSX] refuses.
 func Workbook(b []byte) bool {
-	return bytes.HasPrefix(b, []byte("PK\x03\x04")) || bytes.HasPrefix(b, []byte(oldWorkbook))
+	return filetype.IsZIP(b) || filetype.IsOldOffice(b)
 }
 
 // Read reads the cells of a file in any format that the package knows. Its error wraps a [*Refusal].
@@ -64,26 +67,47 @@ var lateMarkup = lazy.Regexp(`(?i)^[^\n]*<table[\s>]|^[^"]*\n\s*<(table|html|met
 
 // readText finds out what a text is.
 func readText(b []byte, t *tally) ([]catalogue.Sheet, error) {
-	head, _ := catalogue.InUTF8(b[:min(len(b), headSize)], "utf-8")
+	text := input.Decode(b)
+	head := text[:min(len(text), headSize)]
 	switch {
 	case archiveStart().Match(head) && multipart().Match(head):
 		return nil, webArchive.with()
-	case bytes.HasPrefix(head, []byte("%PDF-")) || bytes.Count(head, []byte{0}) > len(head)/100+1:
+	case filetype.IsPDF(head) || bytes.Count(head, []byte{0}) > len(head)/100+1:
 		return nil, noTable.with()
-	case !markupStart().Match(head) && !lateMarkup().Match(head):
-		return readCSV(b, t)
 	}
-	charset := ""
-	if m := charsetName().FindSubmatch(head); m != nil {
-		charset = string(m[1])
+
+	isMarkup := markupStart().Match(head) || lateMarkup().Match(head)
+	if named := charsetName().FindSubmatch(head); isMarkup && named != nil && !utf8.Valid(text) {
+		text = inCharset(text, string(named[1]))
 	}
-	text, known := catalogue.InUTF8(b, charset)
-	if !known {
-		return nil, otherEncoding.with(charset)
+	if !utf8.Valid(text) {
+		return nil, notUTF8.with(firstInvalidLine(text))
 	}
-	text = bytes.ToValidUTF8(text, []byte("\uFFFD")) // importers name the cell that has it
+
+	if !isMarkup {
+		return readCSV(text, t)
+	}
 	if workbookRoot().Match(head) {
 		return readXML2003(text, t)
 	}
 	return readHTML(text, t)
+}
+
+// inCharset decodes a page that names its encoding. It stays as it is if that is unknown, or is UTF-8.
+func inCharset(page []byte, label string) []byte {
+	encoding, name := charset.Lookup(label)
+	if encoding == nil || name == "utf-8" {
+		return page
+	}
+	text, _ := encoding.NewDecoder().Bytes(page) // these decoders replace what they cannot read
+	return norm.NFC.Bytes(text)
+}
+
+func firstInvalidLine(text []byte) (number int) {
+	for line := range bytes.Lines(text) {
+		if number++; !utf8.Valid(line) {
+			break
+		}
+	}
+	return number
 }

@@ -99,11 +99,9 @@ func examples(t testing.TB) []example {
 		{"UTF-8 that is called Latin-1", `<meta charset="iso-8859-1">` + names, read},
 		{"Windows-1258", encoded(t, charmap.Windows1258, vietnamese1258(
 			`<META http-equiv=Content-Type content="text/html; charset=windows-1258">`+names)), read},
-		{"Windows-1258 unsaid", encoded(t, charmap.Windows1258, vietnamese1258(names)), read},
 		{"Windows-1252 with entities", "<meta charset=windows-1252><table><tr><td>Ngh\xe3a &amp; &#272;&agrave;o<td>\xd5" +
 			cd + "</table>", "Nghãa & Đào;Õ|c;d"},
 		{"a page in UTF-16", encoded(t, marked, names), read},
-		{"a bad byte in a page", "<meta charset=utf-8><table><tr><td>L\xea<td>b" + cd + "</table>", "L\uFFFD;b|c;d"},
 		{"white space", "\ufeff\n<TABLE><tr><td> a\n  <b>b</b>c<br>d<p>e</p><script>no()</script><td><!-- no -->f" +
 			cd + "</TABLE>", "a bc\nd\ne;f|c;d"},
 		{"spans", `<table><tr><td rowspan=2>a<td colspan="2">b<td>c<tr><td>d<td>e<td>f</table>`,
@@ -131,9 +129,6 @@ func examples(t testing.TB) []example {
 			"<Row><Cell><Data>Đào</Data></Cell></Row>"), "?>", ` encoding="windows-1258"?>`, 1)), "Đào"},
 
 		{"tabs in UTF-16", encoded(t, marked, tabbed), "Danh sách, năm 2026|" + read},
-		{"UTF-16 without its mark", encoded(t, unicode.UTF16(unicode.LittleEndian, unicode.IgnoreBOM), tabbed),
-			"Danh sách, năm 2026|" + read},
-		{"a bad byte after the mark of UTF-8", "\ufeffa,L\xea", "a;L\uFFFD"},
 		{"empty cells to the far right", "a" + strings.Repeat(strings.Repeat(",", 16383)+"\n", 3),
 			"a" + strings.Repeat(";", 63)},
 	}
@@ -191,7 +186,12 @@ func TestARefusalNamesItsCause(t *testing.T) {
 		{"a page to sign in", "<html><body><p>Hết phiên làm việc</p></body></html>", "no table"},
 		{"a PDF", "%PDF-1.7\n", "no table"},
 		{"ODS", string(sheettest.Archive(map[string]string{"content.xml": "<a/>"})), ".ods"},
-		{"another encoding", "<meta charset=gb2312><table><td>\xd6\xd0", "encoding gb2312"},
+		{"an unknown encoding", "<meta charset=tcvn><table><td>\xd6\xd0", "line 1 is not in UTF-8"},
+		{"a page that names none", "<table>\n<td>L\xea</table>", "line 2 is not in UTF-8"},
+		{"a bad byte in a page", "<meta charset=utf-8><table><td>L\xea</table>", "not in UTF-8"},
+		{"a bad byte after the mark of UTF-8", "\ufeffa,L\xea", "not in UTF-8"},
+		{"Windows-1258 with a dash", "a;b\r\n12/Q\xd0\x96UBND;L\xea", "line 2 is not in UTF-8; save the file as CSV UTF-8"},
+		{"UTF-16 without its mark", "a\x00;\x00b\x00\n\x00", "CSV UTF-8"},
 	} {
 		budget := spreadsheet.Budget{File: 2 << 20, Unpacked: 4 << 20, Rows: 100, Cells: 10_000, Text: 1 << 20}
 		_, err := spreadsheet.Read("x.xls", []byte(c.file), budget)

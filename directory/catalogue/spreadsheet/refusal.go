@@ -73,10 +73,11 @@ var (
 		"it is a web page of frames (a frameset), whose tables are in a folder beside it; " + saveEN,
 	}
 	noTable = reason{
-		"tệp không chứa bảng dữ liệu nào; hãy xuất lại danh sách thành .xlsx hoặc CSV",
-		"the file holds no table with rows; export the list again, as .xlsx or CSV",
+		"tệp không chứa bảng dữ liệu nào đọc được; hãy xuất lại danh sách thành .xlsx hoặc CSV UTF-8",
+		"the file holds no table that can be read; export the list again, as .xlsx or CSV UTF-8",
 	}
-	otherEncoding = reason{
-		"tệp dùng bảng mã %.40s, không đọc được; " + saveVI, "its encoding %.40s cannot be read; " + saveEN,
+	notUTF8 = reason{
+		"dòng %d không phải chữ UTF-8; hãy lưu tệp theo kiểu CSV UTF-8, hoặc dùng tệp .xlsx",
+		"line %d is not in UTF-8; save the file as CSV UTF-8, or give the workbook (.xlsx)",
 	}
 )

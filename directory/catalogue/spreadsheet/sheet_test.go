@@ -224,16 +224,12 @@ func TestATableInCSV(t *testing.T) {
 		"", "3;Xóa đăng ký;1,002011;5;;Đơn;Quyết định;Sở Nông lâm;Luật;;Luật sư",
 	}
 	text := strings.Join(lines, "\r\n")
-	ansi, err := charmap.Windows1258.NewEncoder().String(vietnamese1258(strings.TrimPrefix(text, "\ufeff")))
-	if err != nil {
-		t.Fatal(err)
-	}
 	wide, err := unicode.UTF16(unicode.LittleEndian,
 		unicode.UseBOM).NewEncoder().String(strings.TrimPrefix(text, "\ufeff"))
 	if err != nil {
 		t.Fatal(err)
 	}
-	for encoding, text := range map[string]string{"UTF-8": text, "Windows-1258": ansi, "UTF-16": wide} {
+	for encoding, text := range map[string]string{"UTF-8": text, "UTF-16": wide} {
 		t.Run(encoding, func(t *testing.T) {
 			b, err := spreadsheet.ReadCSV("x.csv", []byte(text))
 			if err != nil {

@@ -13,6 +13,7 @@ import (
 	"golang.org/x/net/html/charset"
 
 	"motcua/directory/catalogue"
+	"motcua/directory/filetype"
 	"motcua/directory/lazy"
 )
 
@@ -56,7 +57,7 @@ func readXLSX(b []byte, t *tally) (out []catalogue.Sheet, _ error) {
 
 // openXLSX reads the list of sheets.
 func openXLSX(b []byte, t *tally) (*xlsx, error) {
-	if bytes.HasPrefix(b, []byte(oldWorkbook)) {
+	if filetype.IsOldOffice(b) {
 		return nil, oldFormat.with()
 	}
 	if bytes.Count(b, []byte("PK\x01\x02")) > maxParts { // each entry of the archive's directory begins so

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"motcua/directory/catalogue"
+	"motcua/directory/input"
 )
 
 // xml2003 reads the XML of Excel 2003 (SpreadsheetML). Rows, columns and cells follow one another unless they have an
@@ -117,7 +118,7 @@ func (x *xml2003) putData(text string) error {
 		return x.grid.putNumber(x.at, strings.TrimSpace(text), x.form)
 	case "DateTime":
 		t, err := time.Parse("2006-01-02T15:04:05", strings.TrimSpace(text))
-		days := strconv.FormatFloat(float64(t.Unix()-dayZero().Unix())/(24*60*60), 'f', -1, 64)
+		days := strconv.FormatFloat(float64(t.Unix()-input.SpreadsheetTime(0, time.UTC).Unix())/(24*60*60), 'f', -1, 64)
 		if err == nil && serial().MatchString(days) {
 			return x.grid.putNumber(x.at, days, cmp.Or(x.form, wholeDate))
 		}

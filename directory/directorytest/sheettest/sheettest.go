@@ -114,24 +114,26 @@ func Archive(parts map[string]string) []byte {
 
 // XML writes the XML of Excel 2003.
 func XML(sheets ...catalogue.Sheet) []byte {
-	out := `<?xml version="1.0"?><?mso-application progid="Excel.Sheet"?>` + "\n" +
-		`<Workbook xmlns="urn:schemas-microsoft-com:office:spreadsheet">`
+	var out strings.Builder
+	out.WriteString(`<?xml version="1.0"?><?mso-application progid="Excel.Sheet"?>` + "\n" +
+		`<Workbook xmlns="urn:schemas-microsoft-com:office:spreadsheet">`)
 	for _, s := range sheets {
-		out += fmt.Sprintf(`<Worksheet ss:Name=%q><Table>%s</Table><WorksheetOptions>%s</WorksheetOptions></Worksheet>`,
+		out.WriteString(fmt.Sprintf(`<Worksheet ss:Name=%q><Table>%s</Table><WorksheetOptions>%s</WorksheetOptions></Worksheet>`,
 			s.Name, table(s, ` ss:Hidden="1"`, "<Column%s/>", "", "<Row%s>",
 				`<Cell><Data ss:Type="String">%s</Data></Cell>`, "</Row>"),
-			when(s.Hidden.Sheet, "<Visible>SheetHidden</Visible>"))
+			when(s.Hidden.Sheet, "<Visible>SheetHidden</Visible>")))
 	}
-	return []byte(out + "</Workbook>")
+	return []byte(out.String() + "</Workbook>")
 }
 
 // HTML writes a web page. Its tables have no names.
 func HTML(sheets ...catalogue.Sheet) []byte {
 	const hides = ` style="display:none"`
-	out := `<html><head><meta charset="utf-8"></head><body>`
+	var out strings.Builder
+	out.WriteString(`<html><head><meta charset="utf-8"></head><body>`)
 	for _, s := range sheets {
-		out += "<table" + when(s.Hidden.Sheet, hides) + ">" +
-			table(s, hides, "<col%s>", "", "<tr%s>", "<td>%s</td>", "</tr>\n") + "</table>"
+		out.WriteString("<table" + when(s.Hidden.Sheet, hides) + ">" +
+			table(s, hides, "<col%s>", "", "<tr%s>", "<td>%s</td>", "</tr>\n") + "</table>")
 	}
-	return []byte(out + "</body></html>")
+	return []byte(out.String() + "</body></html>")
 }

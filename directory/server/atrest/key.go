@@ -14,6 +14,7 @@ import (
 	"golang.org/x/crypto/chacha20poly1305"
 
 	"motcua/crypto/encrypt"
+	"motcua/directory/input"
 	"motcua/replication/storage/disk"
 )
 
@@ -37,7 +38,7 @@ func ReadKey(path string) (Key, error) {
 	if err != nil {
 		return Key{}, err
 	}
-	digits := bytes.Join(bytes.Fields(bytes.TrimPrefix(text, []byte("\ufeff"))), nil)
+	digits := bytes.Join(bytes.Fields(input.Decode(text)), nil)
 	b, err := hex.AppendDecode(nil, digits)
 	if err != nil || len(b) != encrypt.KeySize {
 		return Key{}, fmt.Errorf("%s holds no key: want 64 digits 0-9 a-f, as openssl rand -hex 32 prints them", path)

@@ -51,8 +51,7 @@ func newPair(t *testing.T, before ...func(*pair)) *pair {
 			&raft.NetworkTransportConfig{Stream: p.other.layer, Logger: raftlog.NewLogger(p.other.log)}),
 	}
 	p.other.cfg.Link.Handle(raftProtocol, transport.Known, p.other.layer.serve)
-	// as before members/1
-	p.other.cfg.Link.Handle(askProtocol, transport.Known, func(context.Context, transport.Caller, *transport.Stream) {})
+	p.other.cfg.Link.Handle(membersProtocol, transport.Known, echoTell)
 	t.Cleanup(func() { p.other.trans.Close() })
 	for _, f := range before {
 		f(p)
@@ -64,6 +63,14 @@ func newPair(t *testing.T, before ...func(*pair)) *pair {
 		t.Fatal(err)
 	}
 	return p
+}
+
+// echoTell answers that the other server is as the asker is.
+func echoTell(_ context.Context, _ transport.Caller, s *transport.Stream) {
+	var asker tell
+	if s.Receive(&asker, maxTell) == nil {
+		s.Send(told{Self: asker})
+	}
 }
 
 func (p *pair) link(n byte) *transport.Transport {

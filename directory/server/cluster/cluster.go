@@ -6,7 +6,6 @@ import (
 	"errors"
 	"fmt"
 	"log/slog"
-	"path/filepath"
 	"sync"
 	"time"
 
@@ -134,7 +133,6 @@ func (c *Cluster) open() (err error) {
 	if c.places, err = openPlaces(logs, c.folder.key); err != nil {
 		return err
 	}
-	c.reconciler.wayBack.load(filepath.Join(c.places.dir, wayBackFile))
 	if c.contacts.witness, err = openWitness(c.cfg.Dir); err != nil {
 		return err
 	}
@@ -146,6 +144,9 @@ func (c *Cluster) open() (err error) {
 	if l := c.roster.level(); l > c.cfg.Level {
 		return directory.Errorf("open tables", directory.Newer,
 			"the directory is at upgrade level %d, this version understands %d: upgrade this server", l, c.cfg.Level)
+	}
+	if err := c.keepWayBack(); err != nil {
+		return err
 	}
 	if err := c.openLog(logs, c.cfg.files, hlog); err != nil {
 		return err
@@ -256,7 +257,7 @@ func (c *Cluster) closeAll() (err error) {
 		stopped := c.raft.Shutdown()
 		err = c.trans.Close() // first: Raft may be in the middle of reading a snapshot from a peer that is away
 		c.work.Wait()
-		err = errors.Join(err, stopped.Error(), c.contacts.witness.save(), c.reconciler.wayBack.save())
+		err = errors.Join(err, stopped.Error(), c.contacts.witness.save())
 	} else if c.trans.NetworkTransport != nil {
 		err = c.trans.Close()
 	}
@@ -297,8 +298,6 @@ type Status struct {
 	SyncFirst bool   `json:"sync_first,omitempty"` // as in Config
 	// KeyApart tells that the data folder does not hold the key of its tables and log.
 	KeyApart bool `json:"key_apart,omitempty"`
-	// WayBackUntil is when the upgrade level rises, if the servers run until then. It is zero unless the level waits.
-	WayBackUntil time.Time `json:"way_back_until,omitzero"`
 }
 
 // Status returns the state of this server.
@@ -312,9 +311,6 @@ func (c *Cluster) Status() Status {
 	}
 	if err != nil {
 		s.Failure = err.Error()
-	}
-	if level := c.Level(); level >= lastPromptLevel && level < c.cfg.Level {
-		s.WayBackUntil = c.cfg.Now().Add(c.reconciler.wayBack.left())
 	}
 	return s
 }

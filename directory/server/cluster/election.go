@@ -15,7 +15,7 @@ const (
 	// random intervals of one to two timeouts, so it gives a silent one up after one to three.
 	electionTimeout = 1500 * time.Millisecond
 	// commitTimeout is how long an idle leader waits, up to twice, before it tells the followers what is committed.
-	// These requests are most of an idle server's packets. Release 0.5 and earlier need one every 250 ms.
+	// These requests are most of an idle server's packets.
 	commitTimeout = 100 * time.Millisecond
 	// startTimeout replaces electionTimeout while a starting server may not take part.
 	startTimeout = time.Hour

@@ -38,7 +38,9 @@ func (ld *leadership) lead(ctx context.Context, a ask) (reply, error) {
 	if err != nil {
 		return reply{}, err
 	}
-	if err := ld.mayEnter(a); err != nil {
+	if err := ld.mayEnter(a); errors.Is(err, errNotLeader) {
+		return reply{}, err
+	} else if err != nil {
 		f, ok := errors.AsType[*directory.Error](err)
 		if !ok {
 			f = directory.Errorf("propose", directory.Invalid, "%v", err)

@@ -24,6 +24,9 @@ const (
 // matter: see history.
 const maxLag = 64
 
+// behindFor is how long a server may take to catch up before the status names it.
+const behindFor = 30 * time.Second
+
 // tend looks after the members: tells the others how this server is, and as leader brings Raft's list to where the
 // tables are, one step at a time.
 func (c *Cluster) tend() {
@@ -40,9 +43,6 @@ func (c *Cluster) tend() {
 			if err := c.contacts.witness.save(); err != nil {
 				c.log.Warn("the file witness could not be written", "err", err)
 			}
-		}
-		if err := c.reconciler.wayBack.count(c.Level(), c.reconciler.commonLevel(c.roster.servers())); err != nil {
-			c.log.Warn("the time since the upgrade could not be stored", "err", err)
 		}
 		if _, self := c.Leader(); self {
 			if err := c.reconciler.reconcile(); err != nil && c.ctx.Err() == nil {
@@ -152,16 +152,18 @@ func (c *Cluster) MayLeave(name string) error {
 
 // ServerStatus is a server of the directory, as this one sees it.
 type ServerStatus struct {
-	Name    string     `json:"name"`
-	Addr    string     `json:"addr"`
-	State   string     `json:"state"` // joining, voting, leaving, left
-	Role    string     `json:"role"`  // leader, voter, non-voter, none
-	Alive   bool       `json:"alive"`
-	Index   uint64     `json:"index"` // committed there, as last heard
-	Lag     uint64     `json:"lag"`   // entries behind this server
-	Heard   *time.Time `json:"heard,omitempty"`
-	Version string     `json:"version,omitempty"` // of the program
-	Level   uint32     `json:"level"`             // upgrade level that it understands
+	Name  string `json:"name"`
+	Addr  string `json:"addr"`
+	State string `json:"state"` // joining, voting, leaving, left
+	Role  string `json:"role"`  // leader, voter, non-voter, none
+	Alive bool   `json:"alive"`
+	Index uint64 `json:"index"` // committed there, as last heard
+	Lag   uint64 `json:"lag"`   // entries behind this server
+	// StaysBehind tells that it answers, and has not caught up for half a minute.
+	StaysBehind bool       `json:"stays_behind,omitempty"`
+	Heard       *time.Time `json:"heard,omitempty"`
+	Version     string     `json:"version,omitempty"` // of the program
+	Level       uint32     `json:"level"`             // upgrade level that it understands
 }
 
 // Servers returns how the directory's servers are, as this one sees them.
@@ -184,6 +186,7 @@ func (c *Cluster) Servers() (out []ServerStatus) {
 			v.Index, v.Version, v.Level = commit, c.cfg.Version, c.cfg.Level
 		} else if seen := c.contacts.witness.seen(name); !seen.At.IsZero() {
 			v.Index, v.Version, v.Level, v.Heard = seen.Index, seen.Version, seen.Level, &seen.At
+			v.StaysBehind = v.Alive && !seen.BehindSince.IsZero() && seen.At.Sub(seen.BehindSince) >= behindFor
 		}
 		v.Lag = max(commit, v.Index) - v.Index
 		out = append(out, v)

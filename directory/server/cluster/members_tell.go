@@ -14,7 +14,6 @@ import (
 	"motcua/directory"
 	"motcua/directory/edition"
 	"motcua/directory/state"
-	"motcua/replication"
 	"motcua/replication/transport"
 )
 
@@ -137,33 +136,8 @@ func (b *busy) done(name string) {
 	delete(b.names, name)
 }
 
-// exchange tells one server and hears it. A server of an older version does not speak the protocol: the error is then
-// errOlder.
+// exchange tells one server and hears it.
 func (c *contacts) exchange(ctx context.Context, name string, mine tell) (told, error) {
-	answer, err := c.exchangeOnce(ctx, name, mine)
-	if !unspoken(err) {
-		return answer, err
-	}
-	// A server that has only just been started speaks nothing yet. This protocol comes before that of questions: one that
-	// speaks those by now, and still not this, never will.
-	s, err := c.cfg.Link.Dial(ctx, replication.Name(name), askProtocol)
-	if err != nil {
-		return answer, err
-	}
-	s.Cancel()
-	if answer, err = c.exchangeOnce(ctx, name, mine); unspoken(err) {
-		c.peers.meet(name, nil)
-		return answer, errOlder
-	}
-	return answer, err
-}
-
-func unspoken(err error) bool {
-	refused, ok := errors.AsType[*transport.Refused](err)
-	return ok && refused.Why == transport.UnknownProtocol
-}
-
-func (c *contacts) exchangeOnce(ctx context.Context, name string, mine tell) (told, error) {
 	var answer told
 	if err := c.call(ctx, name, membersProtocol, mine, &answer, maxTold); err != nil {
 		return answer, err
@@ -193,9 +167,6 @@ func (c *contacts) binds(t told) bool {
 	mine := c.roster.founding()
 	return mine.IsZero() || mine == t.Self.Founding || t.Recovery != nil && c.roster.recovers(*t.Recovery)
 }
-
-// errOlder: the peer runs a version that has no memory of others.
-var errOlder = errors.New("the server runs an older version")
 
 // greet judges whether a server is of this directory, and says loudly where it is not.
 func (c *contacts) greet(name string, t tell) error {

@@ -100,9 +100,7 @@ func openPlaces(logs string, key atrest.Key) (*places, error) {
 	}
 	parts, err := filepath.Glob(filepath.Join(s.dir, "*"+partSuffix))
 	for _, p := range parts {
-		if filepath.Base(p) != wayBackFile {
-			err = errors.Join(err, os.Remove(p)) // a crash left it
-		}
+		err = errors.Join(err, os.Remove(p)) // a crash left it
 	}
 	b, readErr := os.ReadFile(filepath.Join(s.dir, placeFile))
 	if err = errors.Join(err, readErr); errors.Is(readErr, os.ErrNotExist) {

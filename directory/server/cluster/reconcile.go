@@ -17,7 +17,6 @@ type reconciler struct {
 	contacts   *contacts
 	leadership *leadership
 
-	wayBack   wayBack
 	settledAt uint64 // the index at which the tables last called for no succession
 }
 
@@ -99,6 +98,10 @@ func (rc *reconciler) canLose(name string, in map[string]raft.ServerSuffrage) bo
 
 // nextCommand has the next change of the tables decided.
 func (rc *reconciler) nextCommand(rows []directory.Server, in map[string]raft.ServerSuffrage) error {
+	if level := rc.commonLevel(rows); level > rc.roster.level() {
+		return rc.decide(&command.SetLevel{Level: level})
+	}
+
 	var ready []string
 	for _, s := range rows {
 		switch name := s.Member.Name; {
@@ -109,14 +112,6 @@ func (rc *reconciler) nextCommand(rows []directory.Server, in map[string]raft.Se
 				return rc.decide(&command.Forget{Name: name})
 			}
 		}
-	}
-
-	level := rc.commonLevel(rows)
-	if rc.wayBack.left() > 0 {
-		level = min(level, lastPromptLevel)
-	}
-	if level > rc.roster.level() {
-		return rc.decide(&command.SetLevel{Level: level})
 	}
 
 	var due, waits bool
@@ -161,7 +156,8 @@ func (rc *reconciler) decide(cmd command.Command) error {
 	return err
 }
 
-// commonLevel is the highest upgrade level that every server has said it understands, 0 while one has not said.
+// commonLevel is the highest upgrade level that every server has said it understands. None is taken for
+// older than the release before: such a server stops at that level, and says why.
 func (rc *reconciler) commonLevel(rows []directory.Server) uint32 {
 	common := rc.cfg.Level
 	for _, s := range rows {
@@ -169,5 +165,5 @@ func (rc *reconciler) commonLevel(rows []directory.Server) uint32 {
 			common = min(common, rc.contacts.witness.seen(s.Member.Name).Level)
 		}
 	}
-	return common
+	return max(common, command.OldestLevel)
 }

@@ -117,23 +117,6 @@ func (ro *roster) level() (l uint32) {
 	return l
 }
 
-// mayPropose refuses what some server would not understand: it would have to stop.
-func (ro *roster) mayPropose(cmd command.Command) error {
-	need := command.LevelOf(cmd)
-	if need <= ro.levelSeen.Load() {
-		return nil
-	}
-	have := ro.level()
-	ro.levelSeen.Store(have) // it does not go down
-	if need > have {
-		return directory.Errorf(cmd.Kind().String(), directory.Conflict,
-			"not before every server is upgraded: it needs upgrade level %d, the directory is at %d; "+
-				"see motcua directory status, and after the last upgrade run motcua directory finish-upgrade",
-			need, have)
-	}
-	return nil
-}
-
 // recovers tells whether a succession is a recovery that follows what this server's tables stand at.
 func (ro *roster) recovers(signed edition.SignedSuccession) bool {
 	s, err := edition.ReadSuccession(signed.Body)
@@ -165,4 +148,23 @@ func (ro *roster) departed(key digest.Digest) (d directory.Departed, ok bool) {
 		return err
 	})
 	return d, ok
+}
+
+// mayPropose refuses what some server would not understand: it would have to stop.
+func (ro *roster) mayPropose(cmd command.Command) error {
+	need := command.LevelOf(cmd)
+	if need <= ro.levelSeen.Load() || cmd.Kind() == command.KindSetLevel || cmd.Kind() == command.KindFound {
+		return nil
+	}
+
+	have := ro.level()
+	ro.levelSeen.Store(have) // it does not go down
+	switch {
+	case have < command.OldestLevel: // the leader raises it in a moment, and the asker comes again
+		return errNotLeader
+	case have < need:
+		return directory.Errorf(cmd.Kind().String(), directory.Conflict,
+			"not before every server is upgraded: see motcua directory status")
+	}
+	return nil
 }

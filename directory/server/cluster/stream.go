@@ -126,5 +126,29 @@ func (l *layer) Dial(to raft.ServerAddress, _ time.Duration) (net.Conn, error) {
 		s.Cancel()
 		return nil, err
 	}
-	return s, nil
+	return &pacedStream{Conn: s}, nil
+}
+
+// slowestLine is the speed at which a request still arrives, in bytes a second: a share of 1 Mbit/s.
+const slowestLine = 32 << 10
+
+// pacedStream gives a request the time that its bytes need. Raft sets one deadline for a request of any size, so on a
+// slow line it would cut a large one and send it again for ever. Raft uses a stream from one goroutine at a time.
+type pacedStream struct {
+	net.Conn
+	deadline time.Time
+}
+
+func (s *pacedStream) SetDeadline(t time.Time) error {
+	s.deadline = t
+	return s.Conn.SetDeadline(t)
+}
+
+func (s *pacedStream) Write(b []byte) (int, error) {
+	if !s.deadline.IsZero() {
+		if err := s.SetDeadline(s.deadline.Add(time.Duration(len(b)) * time.Second / slowestLine)); err != nil {
+			return 0, err
+		}
+	}
+	return s.Conn.Write(b)
 }

@@ -120,7 +120,7 @@ func anonymous(b *testing.B) float64 {
 	if err != nil {
 		return 0
 	}
-	for _, line := range strings.Split(string(text), "\n") {
+	for line := range strings.SplitSeq(string(text), "\n") {
 		if kb, ok := strings.CutPrefix(line, "RssAnon:"); ok {
 			n, _ := strconv.ParseFloat(strings.Fields(kb)[0], 64)
 			return n / 1024

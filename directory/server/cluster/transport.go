@@ -8,9 +8,9 @@ import (
 	"github.com/hashicorp/raft"
 )
 
-// maxAppendBytes bounds the entries of one request to a follower, so that it fits its time on a slow line. One entry
-// is always sent.
-const maxAppendBytes = 4 << 20
+// maxAppendBytes bounds the entries of one request to a follower, so that a slow line brings it on step by step. One
+// entry is always sent.
+const maxAppendBytes = 256 << 10
 
 // raftTransport is Raft's own, with a bound in bytes where Raft only counts entries. A server that is not fit to lead
 // sends nothing that a leader or a candidate sends, so that another comes to lead: Raft itself waits for its disk for

@@ -1,78 +1,66 @@
 package cluster
 
 import (
-	"sync"
-	"time"
+	"errors"
+	"fmt"
+	"io"
+	"os"
 
-	"motcua/directory/datadir"
+	"motcua/directory/state"
+	"motcua/replication/storage/disk"
 )
 
-const (
-	// wayBackTime is how long the upgrade level stays after the last server's upgrade.
-	wayBackTime = 7 * 24 * time.Hour
-	// lastPromptLevel is that of release 0.6. Up to it, the level rises at once, as those releases have promised.
-	lastPromptLevel = 10
+// WayBackFile is the backup of a lone server's tables from before its last upgrade, in its folder. Nobody holds the
+// level of such a server back, so its earlier program never opens the tables again.
+const WayBackFile = "before-upgrade.backup"
 
-	// wayBackFile lies among the snapshots. Releases up to 0.6 delete a file of this suffix when they start, so the week
-	// begins again after one of them has run.
-	wayBackFile      = "way-back" + partSuffix
-	saveWayBackEvery = 10 * time.Minute
-)
-
-// wayBack counts how long this server has run while all servers understood a level that is not in force yet. It counts
-// by the monotonic clock, so no wrong date shortens the week. Each server counts, and the leader's count decides.
-type wayBack struct {
-	file datadir.JSONFile
-
-	mu      sync.Mutex
-	run     time.Duration
-	saved   time.Duration // what the file has of run
-	counted time.Time     // when count was last called
-}
-
-// load reads the count. Without a readable file the week begins again.
-func (w *wayBack) load(path string) {
-	w.file.Path = path
-	w.counted = time.Now()
-	if w.file.Load(&w.saved) == nil {
-		w.run = w.saved
-	}
-}
-
-// count adds the time since its last call. Common is the level that all servers understand: 0 while one has not said.
-func (w *wayBack) count(inForce, common uint32) error {
-	w.mu.Lock()
-	passed := time.Since(w.counted)
-	w.counted = w.counted.Add(passed)
-	if common > inForce {
-		w.run += passed
-	} else if common != 0 { // the level has risen, or a server runs the earlier release
-		w.run = 0
-	}
-	due := w.run < w.saved || w.run-w.saved >= saveWayBackEvery
-	w.mu.Unlock()
-
-	if !due {
-		return nil
-	}
-	return w.save()
-}
-
-// save stores the count, if it has changed. A crash loses some minutes of it.
-func (w *wayBack) save() error {
-	w.mu.Lock()
-	defer w.mu.Unlock()
-	if w.run == w.saved {
+// keepWayBack writes that file, before the server takes part.
+func (c *Cluster) keepWayBack() error {
+	isLone := len(c.roster.servers()) == 1 && !c.roster.founding().IsZero()
+	if !isLone || c.Level() >= c.cfg.Level || len(c.cfg.Genesis.Recovery) == 0 {
 		return nil
 	}
 
-	w.saved = w.run
-	return w.file.Save(w.run)
+	c.log.Info("the tables are backed up before their upgrade", "file", c.folder.path(WayBackFile))
+	err := disk.WriteFrom(c.folder.path(WayBackFile), func(w io.Writer) error {
+		return c.Backup(nil, func(int64) {}, w)
+	})
+	if err != nil {
+		return fmt.Errorf("back up the tables before their upgrade: %w", err)
+	}
+	return nil
 }
 
-// left is what remains of the week.
-func (w *wayBack) left() time.Duration {
-	w.mu.Lock()
-	defer w.mu.Unlock()
-	return max(0, wayBackTime-w.run)
+// SetAside moves the log, the tables and the memory of a stopped server into a folder.
+func (f Folder) SetAside(aside string) error {
+	lock, err := disk.Lock(f.Dir)
+	if err != nil {
+		return err
+	}
+	defer lock.Close()
+
+	to := Folder{Dir: aside}
+	if err := os.MkdirAll(aside, 0o700); err != nil {
+		return err
+	}
+	for _, name := range []string{logFolder, tablesFolder, witnessFile} {
+		if err := os.Rename(f.path(name), to.path(name)); err != nil && exists(f.path(name)) {
+			return err
+		}
+	}
+	return errors.Join(disk.SyncDir(aside), disk.SyncDir(f.Dir))
+}
+
+// Level is the upgrade level of a stopped server's tables.
+func (f Folder) Level() (level uint32, _ error) {
+	o, err := openOffline(f)
+	if err != nil {
+		return 0, err
+	}
+
+	err = o.m.view(func(r state.Reader, _ uint64) (err error) {
+		level, err = state.Level(r)
+		return err
+	})
+	return level, errors.Join(err, o.closeFiles())
 }

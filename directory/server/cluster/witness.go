@@ -1,6 +1,7 @@
 package cluster
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"os"
@@ -41,6 +42,8 @@ type sighting struct {
 	Index   uint64 // committed there
 	Level   uint32
 	Version string
+	// BehindSince is from when on it has lacked what this server had a moment before; zero if it has that.
+	BehindSince time.Time
 }
 
 // commitAt is where this server stood at a moment.
@@ -100,8 +103,13 @@ func (w *witness) known() digest.Digest {
 
 // remember keeps the most that the holder of a key has told. It becomes durable within a second: see save.
 func (w *witness) remember(m memory, s sighting) {
+	isBehind := s.Index < w.committed(s.At.Add(-caughtUpAgo))
+
 	w.mu.Lock()
 	defer w.mu.Unlock()
+	if isBehind {
+		s.BehindSince = cmp.Or(w.sighted[m.Name].BehindSince, s.At)
+	}
 	w.sighted[m.Name] = s
 	old, known := w.all[m.Key]
 	if !known && len(w.all) >= maxRemembered {

@@ -88,8 +88,6 @@ func (c *contacts) askRound(mine stands, answered map[string]bool) (bool, error)
 	for range asked {
 		r := <-replies
 		switch known := c.peers.known(r.name); {
-		case errors.Is(r.err, errOlder):
-			answered[r.name] = true
 		case r.err != nil && known != nil:
 			strange++
 		case r.err == nil:

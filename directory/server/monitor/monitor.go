@@ -29,7 +29,6 @@ const (
 	lookEvery = 30 * time.Second // who is there; it costs no traffic
 	askEvery  = 5 * time.Minute  // while nobody wants to know
 	freshFor  = 10 * time.Second // however many want to know
-	greetRest = 5 * time.Second
 	askTime   = 4 * time.Second
 )
 
@@ -50,65 +49,12 @@ type Monitor struct {
 
 	failing atomic.Pointer[[]string]
 	seen    sync.Map // of office codes
-	cases   sync.Map // of office codes to their Sighting.Cases
-	retires sync.Map // of office codes to their Sighting.Retires
 }
 
 // HasSeen tells whether this server has ever seen an office's node. It asks nobody, and does not wait.
 func (m *Monitor) HasSeen(office directory.OfficeCode) bool {
 	_, ok := m.seen.Load(office)
 	return ok
-}
-
-// IsUpgraded tells whether an office's node was last seen to know [health.CasesProtocol]. It does not wait.
-func (m *Monitor) IsUpgraded(office directory.OfficeCode) bool {
-	takes, _ := m.cases.Load(office)
-	return takes == true
-}
-
-// AllUpgraded tells whether the nodes of all these offices are upgraded. It asks those that are connected and have
-// not been in a round yet, so that a province which was just founded need not wait for one.
-func (m *Monitor) AllUpgraded(ctx context.Context, offices []directory.OfficeCode) bool {
-	defer m.takeTurn()()
-	m.look()
-
-	ctx, cancel := context.WithTimeout(ctx, askTime)
-	defer cancel()
-	all := true
-	for _, code := range offices {
-		s := m.nodes[code]
-		if unasked := s.Up && s.Pulse == nil; unasked && !s.Cases {
-			s.Cases = m.takes(ctx, code, health.CasesProtocol)
-			m.nodes[code] = s
-		}
-		m.cases.Store(code, s.Cases)
-		all = all && s.Cases
-	}
-	return all
-}
-
-// Retires tells whether an office's node was last seen to know [health.FilesProtocol]. It does not wait.
-func (m *Monitor) Retires(office directory.OfficeCode) bool {
-	takes, _ := m.retires.Load(office)
-	return takes == true
-}
-
-// greet asks the nodes that have not been in a round yet whether they fetch retired versions. So a node that runs for
-// a moment after its enrolment, and is then switched off, keeps nothing from retiring.
-func (m *Monitor) greet(ctx context.Context) error {
-	defer m.takeTurn()()
-	m.look()
-
-	ctx, cancel := context.WithTimeout(ctx, askTime)
-	defer cancel()
-	for code, s := range m.nodes {
-		if unasked := s.Up && s.Pulse == nil; unasked && !s.Retires {
-			s.Retires = m.takes(ctx, code, health.FilesProtocol)
-			m.nodes[code] = s
-			m.retires.Store(code, s.Retires)
-		}
-	}
-	return nil
 }
 
 // FailingTargets names the backup targets that failed a node, by the last reports. It asks nobody, and does not wait.
@@ -123,8 +69,6 @@ func (m *Monitor) FailingTargets() []string {
 func (m *Monitor) publish() {
 	var names []string
 	for office, s := range m.nodes {
-		m.cases.Store(office, s.Cases)
-		m.retires.Store(office, s.Retires)
 		if !s.Seen.IsZero() {
 			m.seen.Store(office, true)
 		}
@@ -148,14 +92,7 @@ func (m *Monitor) Jobs() []job.Job {
 			m.Log.Warn("when nodes were last seen is not kept", "err", err)
 		}
 	}
-	contact := new(job.Signal)
-	m.Link.OnContact(func(name replication.Name) {
-		if office := directory.OfficeCode(name); office.Validate() == nil && !m.Retires(office) {
-			contact.Send()
-		}
-	})
 	return []job.Job{
-		{Name: "monitor/greet", Do: m.greet, Wake: contact.Sent, Gather: time.Second, Rest: greetRest},
 		{Name: "monitor/look", Do: look, Delay: lookEvery, Every: lookEvery, Stop: keepLast},
 		{Name: "monitor/save", Do: keep, Delay: askEvery, Every: askEvery},
 	}
@@ -249,7 +186,6 @@ func (m *Monitor) ask(ctx context.Context, code directory.OfficeCode, s *health.
 	if err := st.Receive(&p, health.MaxPulse); err != nil {
 		return err
 	}
-	restarted := s.Pulse == nil || p.Running < int64(before.Sub(s.Told).Seconds())+1 || p.Running < s.Pulse.Running
 	s.Pulse, s.Told, s.Version, s.Edition = &p, m.Now(), input.Line(p.Version), p.Edition
 	// Its clock was read somewhere between the question and the answer, so a slow line makes no clock wrong.
 	s.Ahead = float64(p.Clock-min(max(p.Clock, before.UnixMilli()), s.Told.UnixMilli())) / 1000
@@ -261,27 +197,7 @@ func (m *Monitor) ask(ctx context.Context, code directory.OfficeCode, s *health.
 	if st.Receive(&s.BackupFails, health.MaxPulse) != nil {
 		s.BackupFails = false
 	}
-	if restarted || !s.Cases {
-		s.Cases = m.takes(ctx, code, health.CasesProtocol)
-	}
-	if restarted || !s.Retires {
-		s.Retires = s.Cases && m.takes(ctx, code, health.FilesProtocol)
-	}
-	if restarted || !s.NestedForms {
-		s.NestedForms = s.Cases || m.takes(ctx, code, health.FormsProtocol)
-	}
 	return nil
-}
-
-// takes finds out whether a node knows a protocol. The pulse cannot say it: earlier servers refuse a further key.
-func (m *Monitor) takes(ctx context.Context, code directory.OfficeCode, protocol string) bool {
-	st, err := m.Link.Dial(ctx, replication.Name(code), protocol)
-	if err != nil {
-		return false
-	}
-
-	st.Close()
-	return true
 }
 
 func (m *Monitor) file() datadir.JSONFile { return datadir.JSONFile{Path: m.File} }

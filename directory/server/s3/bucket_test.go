@@ -14,8 +14,8 @@ func TestAProxys404IsNoMissingObject(t *testing.T) {
 	for isStore, handler := range map[bool]http.Handler{true: new(silentStore), false: http.NotFoundHandler()} {
 		server := httptest.NewServer(handler)
 		defer server.Close()
-		at := backuppolicy.Store{Region: "vn"}
-		at.Server = server.URL + "/backups"
+		at := backuppolicy.Store{Region: "vn",
+			Server: server.URL + "/backups"}
 		b, err := Open(at, backuppolicy.Keys{ID: "a", Secret: "b"})
 		if err != nil {
 			t.Fatal(err)

@@ -55,8 +55,8 @@ func TestVersionsAreNoticedWithoutAsking(t *testing.T) {
 	server := httptest.NewServer(store)
 	defer server.Close()
 	open := func() *Bucket {
-		at := backuppolicy.Store{Region: "vn"}
-		at.Server = server.URL + "/backups"
+		at := backuppolicy.Store{Region: "vn",
+			Server: server.URL + "/backups"}
 		b, err := Open(at, backuppolicy.Keys{ID: "a", Secret: "b"})
 		must(err)
 		return b

@@ -3,6 +3,7 @@ package tables
 import (
 	"bytes"
 	"fmt"
+	"maps"
 	"testing"
 
 	"pgregory.net/rapid"
@@ -29,9 +30,7 @@ func TestTheCacheSaysNothingFalse(t *testing.T) {
 			},
 			"write": func(t *rapid.T) {
 				m, next := newMemtable(), map[string][]byte{}
-				for k, v := range truth[len(truth)-1] {
-					next[k] = v
-				}
+				maps.Copy(next, truth[len(truth)-1])
 				for k := range rapid.MapOfN(key, rapid.Just(true), 1, 3).Draw(t, "keys") {
 					next[k] = rapid.SampledFrom([][]byte{nil, {}, []byte("aa"), []byte("bb"),
 						make([]byte, maxCacheRow)}).Draw(t, "value")

@@ -162,11 +162,12 @@ func loginFor(name string, office directory.OfficeCode) string {
 	if len(words) == 0 {
 		return ""
 	}
-	login := words[len(words)-1]
+	var login strings.Builder
+	login.WriteString(words[len(words)-1])
 	for _, w := range words[:len(words)-1] {
-		login += string([]rune(w)[0])
+		login.WriteString(string([]rune(w)[0]))
 	}
-	return strings.ToLower(login + "." + string(office)[strings.IndexByte(string(office), '.')+1:])
+	return strings.ToLower(login.String() + "." + string(office)[strings.IndexByte(string(office), '.')+1:])
 }
 
 // samePerson tells whether two have one name, and neither phone nor e-mail tells them apart.

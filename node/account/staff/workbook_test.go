@@ -110,7 +110,7 @@ func TestWhoIsHiddenGetsNoAccount(t *testing.T) {
 
 func TestARepeatedOrDamagedRowIsNamed(t *testing.T) {
 	for rows, want := range map[string]string{
-		"Lê An,desk\nlê  an,desk": "colleague.same_person", "Lê An,desk\nL\xea Bình,desk": "colleague.damaged",
+		"Lê An,desk\nlê  an,desk": "colleague.same_person", "Lê An,desk\nL\uFFFD Bình,desk": "colleague.damaged",
 	} {
 		list, err := ReadList([]byte("Họ tên,Vai trò\n" + rows))
 		_, faults := PlanForProvince("H32.1", nil, nil, list.Rows)

@@ -7,7 +7,6 @@ import (
 	"time"
 
 	"motcua/crypto/digest"
-	"motcua/directory"
 	"motcua/node/store"
 	"motcua/node/store/ledger"
 	"motcua/node/store/peer"
@@ -37,10 +36,6 @@ func (g gaps) count() int { return len(g.chains) + len(g.files) + len(g.parcels)
 func (rg *Recoverer) gapsIn(ctx context.Context, l *heldList) (g gaps, err error) {
 	for !l.ended && g.count() < maxGaps {
 		a, err := rg.inquire(ctx, l.from, peer.Question{Kind: peer.AskHeld, Since: l.since, After: l.after})
-		if c := directory.CodeOf(err); c == directory.NotFound || c == directory.Newer {
-			l.ended = true // an older version, which knows no such question
-			break
-		}
 		if err != nil {
 			return g, err
 		}

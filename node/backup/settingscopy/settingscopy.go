@@ -21,6 +21,7 @@ import (
 
 	"motcua/crypto/cbor"
 	"motcua/crypto/digest"
+	"motcua/directory/input"
 	"motcua/node/base/sorting"
 	"motcua/node/store"
 )
@@ -177,7 +178,7 @@ func (c *copier) follow(name string) string {
 
 // eachReference decodes settings, and replaces each name of a file in them by what f returns.
 func eachReference(b []byte, f func(name string) string) (v any, err error) {
-	d := json.NewDecoder(bytes.NewReader(bytes.TrimPrefix(b, []byte("\ufeff"))))
+	d := json.NewDecoder(bytes.NewReader(input.Decode(b)))
 	d.UseNumber()
 	err = d.Decode(&v)
 	var walk func(any)

@@ -6,8 +6,11 @@ import (
 	"bytes"
 	"cmp"
 	"encoding/json"
+	"encoding/json/jsontext"
 	"strconv"
 	"strings"
+
+	"motcua/directory/input"
 )
 
 // Names maps the name of a field to the name that the other system has given it since.
@@ -28,7 +31,12 @@ func (n Names) Read(b []byte, v any) error {
 	for ours, theirs := range n {
 		back[theirs] = ours
 	}
-	b, err := rewrite(bytes.TrimPrefix(b, []byte("\ufeff")), back)
+	b = input.Decode(b)
+	if err := input.CheckJSON(b, 1, jsontext.AllowInvalidUTF8(true)); err != nil {
+		return err
+	}
+
+	b, err := rewrite(b, back)
 	if err != nil {
 		return err
 	}

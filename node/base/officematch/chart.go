@@ -138,15 +138,15 @@ func (c *Chart) addNames(names map[string][]directory.OfficeCode, code directory
 	}
 
 	for _, s := range all {
-		key := ""
+		var key strings.Builder
 		for word := range strings.FieldsSeq(s) {
-			key += word
-			if names[key] == nil {
-				names[key] = nil
+			key.WriteString(word)
+			if names[key.String()] == nil {
+				names[key.String()] = nil
 			}
 		}
-		if key != "" && !slices.Contains(names[key], code) {
-			names[key] = append(names[key], code)
+		if key.String() != "" && !slices.Contains(names[key.String()], code) {
+			names[key.String()] = append(names[key.String()], code)
 		}
 	}
 }

@@ -63,7 +63,7 @@ func ask[Q, A any](
 
 	a, err = peer.Call[A](ctx, s.Asker, office, topic, q)
 	switch directory.CodeOf(err) {
-	case directory.Newer, directory.NotFound:
+	case directory.NotFound:
 		return a, ErrOff
 	case directory.Internal, directory.Exhausted:
 		return a, directory.Errorf("ask about appointments", directory.NoLeader, "office %s: %v", office, err)

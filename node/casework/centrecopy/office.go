@@ -47,7 +47,7 @@ func (s *Service) callJob() job.Job {
 			return nil
 		}
 
-		if err := s.Update(ctx); err != nil && directory.CodeOf(err) != directory.Newer {
+		if err := s.Update(ctx); err != nil {
 			s.Log.Debug("the centre's copies wait", "err", err) // being offline is no failure
 			return nil
 		}
@@ -71,7 +71,7 @@ func (s *Service) Update(ctx context.Context) (err error) {
 }
 
 // epochOfAll is how many of an epoch's first bytes concern every snapshot. The rest concern those that
-// [entry.mayChange]. Releases up to 0.6 know only whole epochs, so beside them all copies are compared.
+// [entry.mayChange].
 const epochOfAll = 16
 
 // epoch changes when snapshots may have changed without an event. What cannot be read counts as zero.

@@ -66,9 +66,6 @@ func (cs *Corrections) Open(child digest.Digest) (r Request, err error) {
 func (cs *Corrections) request(ctx context.Context, b *ledger.Batch, by dossier.Act, in dossier.Rectified) error {
 	r := Request{Root: b.Root.Chain, Child: b.State.Chain, At: by.At}
 	to := cs.Routes.AddresseeOf(b.Root, b.Root)
-	if cs.Asker.NeedsUpgrade(ctx, to) {
-		return label.Refusal("upgrade", "older.asker")
-	}
 	var err error
 	if r.Correction, err = cs.judge(b.Root, in); err != nil {
 		return err

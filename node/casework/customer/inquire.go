@@ -179,7 +179,7 @@ func (lk *Links) inquire(ctx context.Context, in inquiry) error {
 		lk.Log.Warn("a confirmed account is not the person's", "peer", in.Office)
 		return nil
 	}
-	if lk.Strict() && !a.Proved() {
+	if !a.Proved() {
 		return errWaits
 	}
 	c := confirmation{

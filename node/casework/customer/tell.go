@@ -49,14 +49,14 @@ func (lk *Links) Jobs() []job.Job {
 }
 
 // slowing returns a job that runs when it is woken, and then after ever longer waits: each round costs a handshake
-// with every office that is off or not upgraded.
+// with every office that is off.
 func slowing(name string, wake *job.Signal, do func(context.Context) error) job.Job {
 	return job.Job{
 		Name: name, Do: do, Delay: firstWait, Every: firstWait, Slowest: longestWait, Wake: wake.Sent, Quiet: true,
 	}
 }
 
-// Tell brings offices the hints that they lack. One that is out of reach, or not upgraded, gets them later.
+// Tell brings offices the hints that they lack. One that is out of reach gets them later.
 func (lk *Links) Tell(ctx context.Context, offices ...replication.Name) {
 	if err := lk.tellAll(ctx, offices); err != nil {
 		lk.Log.Debug("confirmed accounts not told yet", "err", err)

@@ -18,7 +18,7 @@ const relayTime = 5 * time.Minute
 // comes to the next office.
 func (s *Service) relay(ctx context.Context) error {
 	servers := s.Proofs.Accounts.Servers.Declarations
-	if servers == nil || s.Notifier.Carrier == nil || !s.Strict() {
+	if servers == nil || s.Notifier.Carrier == nil {
 		return nil
 	}
 	ctx, cancel := context.WithTimeout(ctx, relayTime)

@@ -148,7 +148,7 @@ func reviewOfShell(o directory.Operation, staff []directory.Account) Review {
 	}
 
 	var names []string
-	for _, word := range strings.Fields(o.About) {
+	for word := range strings.FieldsSeq(o.About) {
 		for _, a := range staff {
 			if a.Login == word || string(a.ID) == word {
 				names = append(names, nameAndLogin(a))

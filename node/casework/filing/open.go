@@ -90,7 +90,7 @@ func (g *Guests) Open(ctx context.Context, p Proof, hint string) (Opened, error)
 
 			found, err := ask(ctx, g.Asker, office, topicOpen, p, g.open)
 			switch found.Office = office; directory.CodeOf(err) {
-			case directory.NotFound, directory.Newer: // an earlier release opens nothing by a secret
+			case directory.NotFound:
 			case directory.NoLeader:
 				unreached = err
 			case "":

@@ -278,9 +278,6 @@ func (r *Register) write(ctx context.Context, m directory.Mandate, change func(c
 	case directory.CodeOf(err) == directory.Denied:
 		return refusal(RuleOther, "Hãy đăng nhập lại. Tài khoản vừa lấy lại mật khẩu phải hết thời gian chờ.",
 			"Sign in again. An account that was just recovered must finish its wait.")
-	case directory.CodeOf(err) == directory.Conflict:
-		return refusal(RuleOther, "Máy chủ của tỉnh chưa được nâng cấp để lưu ủy quyền. Hãy dùng văn bản ủy quyền.",
-			"The province's servers are not upgraded to keep mandates yet. Use a written authorisation.")
 	case env.OutOfReach(err):
 		return errNoLine
 	default:

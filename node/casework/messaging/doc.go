@@ -14,9 +14,6 @@
 // A message moves neither status nor clock, and its files are no papers of the dossier. Officers' notes are no events,
 // and never pass through this package.
 //
-// Older nodes cannot read a chain with a message. So the first message of a dossier is declined while an office that
-// is to get the chain answers as an older node.
-//
 // A portal keeps its copy of a thread for 90 days after the last message. It fetches the files from the dossier's
 // office, so it cannot show them offline.
 package messaging

@@ -3,17 +3,12 @@ package messaging
 import (
 	"cmp"
 	"context"
-	"errors"
-	"slices"
-	"sync"
 
 	"motcua/crypto/digest"
 	"motcua/crypto/signed"
 	"motcua/directory"
 	"motcua/directory/input"
 	"motcua/node/account"
-	"motcua/node/base/cache"
-	"motcua/node/base/sorting"
 	"motcua/node/casework/query"
 	"motcua/node/dossier"
 	"motcua/node/dossier/action"
@@ -46,8 +41,6 @@ type Service struct {
 	Quota    *quota.Quota
 	Desk     *query.Desk
 	Portal   *query.Portal
-
-	upgraded cache.Map[string, bool] // the codes of the offices that have said that they read messages
 }
 
 // Draft is what somebody wants to send.
@@ -119,9 +112,6 @@ func (s *Service) write(ctx context.Context, t Thread, m dossier.Message, d Draf
 	m.Version, m.Code, m.Chain, m.Office = 1, t.code, t.chain, string(s.Code)
 	m.Text, m.At, m.After = input.Text(d.Text), s.Now().UnixMilli(), t.lastFrom(s.Code, s.Now())
 	if why := cmp.Or(t.Closed, t.against(m)); why != nil {
-		return why
-	}
-	if why := s.unreadableAt(ctx, string(t.Root.Code)); why != nil {
 		return why
 	}
 	if m.Kind == action.MessageReceived {
@@ -223,11 +213,6 @@ func (s *Service) record(
 	if why := s.declines(h.State, m); why != nil {
 		return ledger.Change{}, why
 	}
-	if len(h.State.Messages) == 0 {
-		if why := s.unreadableAt(ctx, s.readersOf(h)...); why != nil {
-			return ledger.Change{}, why
-		}
-	}
 	e, err := dossier.RecordMessage(h.State, by, signed)
 	if err != nil {
 		return ledger.Change{}, err
@@ -255,63 +240,5 @@ func (s *Service) declines(root dossier.State, m dossier.Message) *dossier.Rule 
 	return t.against(m)
 }
 
-// readersOf are the offices that have a dossier's root chain, or are to get it.
-func (s *Service) readersOf(h ledger.Held) []string {
-	pl := h.Plan
-	if h.State.Status == dossier.StatusSubmitted {
-		pl, _ = s.Routes.PlanNow(h.State.Submission) // one without a plan goes nowhere
-	}
-	offices := append(slices.Clone(pl.Places), h.State.Submission.Portal)
-	for _, c := range h.State.Children {
-		offices = append(offices, c.To)
-	}
-	sorting.Sort(offices)
-	return slices.Compact(offices)
-}
-
-// Ready answers ReadyTopic.
+// Ready answers ReadyTopic, without which a node of release 0.7 sends no message.
 func (s *Service) Ready(context.Context, string, bool) (bool, error) { return true, nil }
-
-func (s *Service) isOlder(ctx context.Context, office string) (bool, error) {
-	_, err := peer.Call[bool](ctx, s.Asker, office, ReadyTopic, true)
-	if err == nil {
-		cache.Store(&s.upgraded, office, true)
-	}
-	said, ok := errors.AsType[*directory.Error](err)
-	if ok && said.Op == "ask" && (said.Code == directory.Newer || said.Code == directory.NotFound) {
-		return true, nil
-	}
-	return false, err
-}
-
-// unreadableAt refuses a message if one of some offices answers as an older node. One that does not answer passes: a
-// cut line keeps nobody from writing.
-func (s *Service) unreadableAt(ctx context.Context, offices ...string) *dossier.Rule {
-	ctx, older := env.WithPatience(ctx, env.PortalGlance), make([]bool, len(offices))
-	var asking sync.WaitGroup
-	for i, office := range offices {
-		if _, known := cache.Load(&s.upgraded, office); known || office == "" || office == string(s.Code) {
-			continue
-		}
-		ask := func(ctx context.Context) (bool, error) { return s.isOlder(ctx, office) }
-		asking.Go(func() { older[i], _, _ = env.Glance(ctx, s.Reach, "messages "+office, ask) })
-	}
-	asking.Wait()
-	i := slices.Index(older, true)
-	if i < 0 {
-		return nil
-	}
-	name := s.Ref(offices[i], s.Today()).Name
-	return &dossier.Rule{Code: RuleUpgrade, Message: directory.Text{
-		VI: label.Refusal(RuleUpgrade, "messages.older", name.In("vi")).Message.VI,
-		EN: label.Refusal(RuleUpgrade, "messages.older", name.In("en")).Message.EN,
-	}}
-}
-
-// Stuck is why the messages of a thread that wait cannot arrive although the line is up; nil if nothing is known.
-func (s *Service) Stuck(ctx context.Context, t Thread) *dossier.Rule {
-	if !slices.ContainsFunc(t.sent, func(o outgoing) bool { return o.State == Waiting }) {
-		return nil
-	}
-	return s.unreadableAt(ctx, string(t.Root.Code))
-}

@@ -27,12 +27,11 @@ const (
 
 // The rules of messages.
 const (
-	RuleText    dossier.RuleCode = "message_text"
-	RuleFiles   dossier.RuleCode = "message_files"
-	RuleMany    dossier.RuleCode = "message_count"
-	RuleRate    dossier.RuleCode = "message_rate"
-	RuleClosed  dossier.RuleCode = "message_closed"
-	RuleUpgrade dossier.RuleCode = "upgrade"
+	RuleText   dossier.RuleCode = "message_text"
+	RuleFiles  dossier.RuleCode = "message_files"
+	RuleMany   dossier.RuleCode = "message_count"
+	RuleRate   dossier.RuleCode = "message_rate"
+	RuleClosed dossier.RuleCode = "message_closed"
 )
 
 // State is how far a message has come.

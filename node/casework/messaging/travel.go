@@ -32,7 +32,7 @@ const (
 	MessageTopic = "messaging/message" // a signed message, to the office that answers for the dossier
 	ReceiptTopic = "messaging/receipt" // Receipt, back to the office that signed it
 	ThreadTopic  = "messaging/thread"  // Copy, to the applicant's portals
-	ReadyTopic   = "messaging/ready"   // a question that older nodes do not know
+	ReadyTopic   = "messaging/ready"   // a question
 )
 
 // patience is how long a message waits at the root for its dossier, or for the message before it.

@@ -12,7 +12,6 @@ import (
 	"motcua/node/dossier/overview"
 	"motcua/node/dossier/status"
 	"motcua/node/store"
-	"motcua/node/store/env"
 	"motcua/node/store/ledger"
 	"motcua/node/store/lifecycle"
 	"motcua/node/store/peer"
@@ -54,7 +53,7 @@ func (sv *Service) tellSteps(ctx context.Context) error {
 		passedOver[to] = err != nil
 		if taken {
 			told[r.Chain] = r.Step
-		} else if directory.CodeOf(err) != directory.Newer {
+		} else {
 			failed = cmp.Or(failed, err, errUnknownPart)
 		}
 	}
@@ -136,15 +135,4 @@ func MarkSteps(in *store.Store, d ledger.Tree, route []overview.Step) error {
 		}
 	}
 	return nil
-}
-
-// IsOlder tells whether a node answers that it does not know this package. Such a node also cannot read the apologies
-// and scans of a child chain. It is false for one that does not answer.
-func IsOlder(ctx context.Context, k *peer.Asker, office string) bool {
-	ask := func(ctx context.Context) (bool, error) {
-		_, err := peer.Call[bool](ctx, k, office, stepTopic, position{})
-		return directory.CodeOf(err) == directory.Newer, nil
-	}
-	older, _, _ := env.Glance(env.WithPatience(ctx, env.PortalGlance), k.Reach, stepTopic+office, ask)
-	return older
 }

@@ -118,7 +118,7 @@ func (pt *Portal) tracksOf(ctx context.Context, c env.Citizen) ([]directory.Trac
 func (pt *Portal) isVoid(ctx context.Context, c env.Citizen, tr directory.Track) bool {
 	_, err := pt.OwnRow("dossiers", c, tr.Code)
 	if tr.Root != pt.Code && err != nil {
-		_, _, err = pt.glance(ctx, c, string(tr.Root), askingAll(peer.Question{Kind: peer.AskLine, Code: tr.Code}))
+		_, _, err = pt.glance(ctx, c, string(tr.Root), peer.Question{Kind: peer.AskLine, Code: tr.Code}.AskingAll())
 	}
 	return isDenial(err)
 }
@@ -170,7 +170,7 @@ func (pt *Portal) refreshMine(ctx context.Context, c env.Citizen, out []Track, a
 }
 
 func (pt *Portal) refreshLine(ctx context.Context, c env.Citizen, m *Track) {
-	q := askingAll(peer.Question{Kind: peer.AskLine, Code: m.Code})
+	q := peer.Question{Kind: peer.AskLine, Code: m.Code}.AskingAll()
 	a, _, err := pt.glance(ctx, c, string(m.Office.Code), q)
 	m.Unanswered = err != nil && env.OutOfReach(err) && !errors.Is(err, env.ErrLate)
 	if c.ID.IsGuest() && acceptedCode(*m) != "" && isDenial(err) { // a copy does not know that its slip is void

@@ -91,7 +91,7 @@ func (pt *Portal) MyDossier(ctx context.Context, c env.Citizen, code string) (Do
 		return tr
 	})
 	defer time.AfterFunc(env.HurriedTime, func() { lastTrack() }).Stop()
-	q := peer.Question{Kind: peer.AskSheet, Code: normal, After: peer.WithCorrections, Chain: peer.WithSummary()}
+	q := peer.Question{Kind: peer.AskSheet, Code: normal}.AskingAll()
 	a, fresh, err := pt.glance(asked, c, root, q)
 	if destroyed, ok := ledger.AsDestroyed(err); ok {
 		return Dossier{}, &ledger.DossierDestroyed{Code: normal, On: destroyed.On}
@@ -107,7 +107,6 @@ func (pt *Portal) MyDossier(ctx context.Context, c env.Citizen, code string) (Do
 	}
 	if err == nil && a.Sheet != nil {
 		s := *a.Sheet
-		hideToldUnpaid(&s)
 		if rowErr == nil { // what this portal has shown of its own copy is known here alone
 			if s.LookLog, err = pt.Looks.WithOwn(s.LookLog, row.Chain); err != nil {
 				return Dossier{}, err
@@ -277,10 +276,8 @@ func (v *Dossier) keepLastState() {
 func (t Track) AsDossier() Dossier {
 	v := Dossier{
 		Freshness: t.Freshness,
-		Overview: overview.Overview{
-			Code: acceptedCode(t), Alias: cmp.Or(t.Alias, t.Code),
-			Office: t.Office, Holder: t.Holder, Due: overview.SecondsOf(t.Due),
-		},
+		Code:      acceptedCode(t), Alias: cmp.Or(t.Alias, t.Code),
+		Office: t.Office, Holder: t.Holder, Due: overview.SecondsOf(t.Due),
 	}
 	v.PutSummary(t.Summary())
 	v.markUnknown("")

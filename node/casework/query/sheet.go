@@ -79,8 +79,8 @@ func (sh *Sheets) sheetOf(d ledger.Tree) overview.Overview {
 // View adds to a sheet what this node's catalogue, directory and calendar say of it. It takes over the lists of the
 // sheet and changes them in place.
 func (sh *Sheets) View(s overview.Overview) Dossier {
-	v := Dossier{Overview: s, Root: s.Chain, Moves: overview.Moves(s.History)}
-	v.Freshness = Freshness{AsOf: s.Written.Time(), Source: FromCopy}
+	v := Dossier{Overview: s, Root: s.Chain, Moves: overview.Moves(s.History),
+		Freshness: Freshness{AsOf: s.Written.Time(), Source: FromCopy}}
 	v.Papers, v.Results = SafeNames(s.Papers), SafeNames(s.Results)
 	putSteps(v.Results)
 	v.Procedure, _ = sh.Catalogue.Procedure(s.ProcCode, s.ProcVersion)

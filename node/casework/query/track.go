@@ -138,7 +138,7 @@ func (pt *Portal) askTrack(ctx context.Context, office, code, lastFour string) (
 	if office == "" || office == string(pt.Code) {
 		return Track{}, directory.Errorf("track", directory.NotFound, "no other office to ask")
 	}
-	q := askingAll(peer.Question{Kind: peer.AskTrack, Code: code, LastFour: lastFour, After: peer.WithCorrections})
+	q := peer.Question{Kind: peer.AskTrack, Code: code, LastFour: lastFour}.AskingAll()
 	a, err := pt.Asker.Ask(ctx, office, q)
 	if err != nil {
 		return Track{}, err
@@ -245,10 +245,8 @@ func (pt *Portal) ServeTrack(from replication.Name, q peer.Question) (peer.Answe
 		return peer.Answer{}, err
 	}
 	pt.guesses.Undo(pt.Now(), Guessing.Of(tries))
-	a := pt.LineAnswer(row).For(q)
-	if q.After == peer.WithCorrections {
-		a.Corrected = pt.correctedAt(row)
-		a.Body = packFee(pt.unpaidFee(row))
-	}
+	a := pt.LineAnswer(row)
+	a.Corrected = pt.correctedAt(row)
+	a.Body = packFee(pt.unpaidFee(row))
 	return a, nil
 }

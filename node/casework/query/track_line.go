@@ -106,14 +106,6 @@ func (pt *Portal) lineTrack(r store.Row) Track {
 	return t
 }
 
-// askingAll makes a question for a track or line ask for all that this version reads.
-func askingAll(q peer.Question) peer.Question {
-	q.Seq = peer.WithCertification
-	q.Since = peer.WithGoesOn
-	q.Chain = peer.WithSummary()
-	return q
-}
-
 // LineAnswer says where a dossier that this office answers for is.
 func (pt *Portal) LineAnswer(row store.Row) peer.Answer {
 	summary := ledger.RowSummary(&row).ForApplicant()

@@ -28,7 +28,7 @@ func (pt *Portal) hideUnpaid(s *overview.Overview, d ledger.Tree, row store.Row)
 	})
 }
 
-// hideToldUnpaid is hideUnpaid for a sheet that another office has sent. One of release 0.5 lists every result.
+// hideToldUnpaid is hideUnpaid for the centre's copy. One that release 0.5 has given lists every result.
 func hideToldUnpaid(s *overview.Overview) {
 	fee := unpaid.OfSheet(s)
 	s.Results = slices.DeleteFunc(s.Results, func(f overview.File) bool {
@@ -73,7 +73,7 @@ func (pt *Portal) refuseUnpaid(root, blob digest.Digest) error {
 	return nil
 }
 
-// refuseUnpaidCopy is refuseUnpaid for the centre's copy. An office of release 0.5 gives the centre every result.
+// refuseUnpaidCopy is refuseUnpaid for the centre's copy.
 func (pt *Portal) refuseUnpaidCopy(c env.Citizen, office, code string, id digest.Digest) error {
 	copied, _ := pt.Copies.Find(c, office, code)
 	isWanted := func(f overview.File) bool { return f.Blob == id }
@@ -91,7 +91,7 @@ func (pt *Portal) refuseUnpaidCopy(c env.Citizen, office, code string, id digest
 // putFee tells in a track what its result waits for.
 func (t *Track) putFee(fee unpaid.Fee) { t.Owed, t.FeeUnset = fee.Owed, fee.Unset }
 
-// packFee returns the Body of the answer about a track, nil for no fee. Nodes of release 0.5 pass over it.
+// packFee returns the Body of the answer about a track, nil for no fee.
 func packFee(fee unpaid.Fee) []byte {
 	if !fee.Holds() {
 		return nil

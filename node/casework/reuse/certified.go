@@ -142,7 +142,7 @@ func (f *Finder) PickUp(ctx context.Context, dossierCode, code string) (peer.Fil
 			return info, r, err
 		case IsLost(err):
 			why = &ledger.FileLost{Op: "certified copy"}
-		case cause == directory.NotFound || cause == directory.Newer: // the latter is a node that signs no copies
+		case cause == directory.NotFound:
 		case office == f.Code:
 			why = err
 		case office == keeper || !f.IsClosed(office):

@@ -253,13 +253,6 @@ func (p *Pointers) learn(ctx context.Context, office directory.OfficeCode) bool 
 	return err == nil
 }
 
-// TakesPart tells whether an office is known to run this package. A node of release 0.1 does not, and would
-// leave a submission waiting that says where its papers come from.
-func (p *Pointers) TakesPart(ctx context.Context, office directory.OfficeCode) bool {
-	_, known := p.secretOf(office)
-	return known || office == p.Code || p.learn(ctx, office)
-}
-
 // EachOffice calls f for the offices, some at a time.
 func EachOffice(offices []directory.OfficeCode, f func(int, directory.OfficeCode)) {
 	var group sync.WaitGroup

@@ -3,11 +3,9 @@ package entered
 import (
 	"context"
 	"errors"
-	"time"
 
 	"motcua/directory"
 	"motcua/node/store"
-	"motcua/node/store/lifecycle"
 	"motcua/node/store/module"
 	"motcua/node/store/peer"
 	"motcua/node/store/procedures"
@@ -22,23 +20,9 @@ func (m *Memory) KeptModule() module.Module {
 		if m.Kept == nil {
 			return nil
 		}
-		return []job.Job{
-			{Name: "versions/keep", Do: m.bindAll, Every: 24 * time.Hour},
-			{Name: "versions/fetch", Do: m.fetchWished, Wake: m.Kept.Wished.Sent},
-		}
+		return []job.Job{{Name: "versions/fetch", Do: m.fetchWished, Wake: m.Kept.Wished.Sent}}
 	}
 	return module.Module{Name: "versions", Jobs: jobs, Questions: peer.Topics{versionTopic: peer.Serving(m.version)}}
-}
-
-// bindAll keeps the versions of the dossiers that an earlier release has stored. It reads no dossier.
-func (m *Memory) bindAll(ctx context.Context) error {
-	used, err := lifecycle.View(m.Store, func(t *store.Tx) ([]store.Row, error) { return t.Rows().Procedures() })
-
-	for _, row := range used {
-		terms := m.Kept.TermsOf(row.Procedure, row.ProcVersion, m.Today())
-		err = errors.Join(err, m.Store.Update(ctx, terms.Keep))
-	}
-	return err
 }
 
 // version tells any office a version: it is published, and names nobody. It is zero if this node lacks it too.

@@ -237,7 +237,7 @@ func nameFrom(label string, taken []string) string {
 	return name
 }
 
-// The keywords that nodes of release 0.2 know.
+// The keywords of a flat form.
 var (
 	flatFormKeys = []string{"$schema", "type", "title", "description", "properties", "required", "additionalProperties"}
 	flatKeys     = []string{
@@ -247,7 +247,7 @@ var (
 	}
 )
 
-// Flat tells whether nodes of release 0.2 can read a form.
+// Flat tells whether a form is a plain list of questions: without groups, tables, marks and a first day.
 func Flat(schema json.RawMessage) bool {
 	root, _ := decode(schema)
 	within := func(o object, keys []string) bool {

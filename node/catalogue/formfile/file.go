@@ -11,6 +11,7 @@ import (
 
 	"motcua/crypto/digest"
 	"motcua/directory/command"
+	"motcua/directory/filetype"
 	"motcua/directory/input"
 	"motcua/node/store/blob"
 )
@@ -73,7 +74,7 @@ func extensionOf(file []byte) (string, error) {
 	if bytes.HasPrefix(file, []byte(`{\rtf`)) { // many published DOC files are this, and Word opens them
 		return ".doc", nil
 	}
-	if bytes.HasPrefix(file, []byte("\xd0\xcf\x11\xe0")) {
+	if filetype.IsOldOffice(file) {
 		return ".doc", judgeOldWord(file)
 	}
 	mediaType, _ := blob.Sniff(file)

@@ -66,12 +66,11 @@ func (p paper) title() string { return cmp.Or(p.form.Title(), i18n.VI.T("formpri
 func (p paper) page(width, height float64) layout.Document {
 	about := layout.Printable(i18n.Address(i18n.VI.T("formprint.procedure_code", p.Procedure.Code), p.about()))
 	small := layout.Look{Size: 8.5, Italic: true}
-	foot := []layout.Part{{Paragraph: layout.Paragraph{
+	foot := []layout.Part{{
 		Tabs: []layout.Tab{{At: width - bound - edge, Align: layout.Right}},
 		Spans: []layout.Span{
 			{Text: about + "\t" + i18n.VI.T("formprint.page", layout.PageNumber, layout.PageCount), Look: small},
-		},
-	}}}
+		}}}
 	return layout.Document{
 		Width: width, Height: height, Left: bound, Right: edge, Top: edge, Bottom: edge + mm,
 		Footer: layout.Margin{First: foot, Later: foot, Distance: 9 * mm},
@@ -87,10 +86,9 @@ func (p paper) about() string {
 
 // centred is a line of the heading or of a signature.
 func centred(words string, look layout.Look, before float64) layout.Part {
-	return layout.Part{Paragraph: layout.Paragraph{
+	return layout.Part{
 		Size: look.Size, Align: layout.Centre, Before: before, KeepNext: true,
-		Spans: []layout.Span{{Text: layout.Printable(words), Look: look}},
-	}}
+		Spans: []layout.Span{{Text: layout.Printable(words), Look: look}}}
 }
 
 func right(p layout.Part) layout.Part { p.Align = layout.Right; return p }

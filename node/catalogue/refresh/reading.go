@@ -134,15 +134,15 @@ var sources string
 
 // versionDigest tells an embedded procedure in any province. So it leaves out the office and the conditions.
 func versionDigest(v *procedure) string {
-	var all string
+	var all strings.Builder
 	for _, p := range parts {
 		for _, it := range p.items(v) {
 			if p.path != "office" && p.path != "conditions" {
-				all += it.fingerprint
+				all.WriteString(it.fingerprint)
 			}
 		}
 	}
-	return digestOf(all)
+	return digestOf(all.String())
 }
 
 // lastReading returns the published reading of a procedure, or that of an embedded version if it is of a later record.

@@ -23,12 +23,11 @@ func document(id, name string) directory.Requirement {
 type edit func(e *catalogue.Entry)
 
 func sample(change edit) catalogue.Entry {
-	e := catalogue.Entry{Procedure: procedure{
+	e := catalogue.Entry{
 		Code: code, Version: 1, Name: vi("Đăng ký nhà yến"), Level: "commune", Decision: "68/QĐ-BNNMT",
 		Limit: directory.Limit{Amount: 5, Unit: directory.Day}, Fees: []directory.Fee{{Name: vi("Phí"), Amount: 5000}},
 		Requirements: []directory.Requirement{document("a", "Đơn theo mẫu 01"), document("b", "Sơ yếu lý lịch")},
-		LegalBasis:   []string{"Luật Chăn nuôi 32/2018/QH14", "Nghị định 03/2020/NĐ-CP"},
-	}}
+		LegalBasis:   []string{"Luật Chăn nuôi 32/2018/QH14", "Nghị định 03/2020/NĐ-CP"}}
 	if change != nil {
 		change(&e)
 	}

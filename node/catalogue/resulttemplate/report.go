@@ -58,9 +58,9 @@ var aboveLine = lazy.Regexp(`<w:p>.*\n.*\{\{CƠ QUAN CHỦ QUẢN\}\}.*\n`)
 // XML is the report as a Word document: its main part and its styles.
 func (r Report) XML() (main, itsStyles string) {
 	subject := paragraph(middle, run(strong, r.Subject)) + paragraph(middle, run(slanted, r.Period))
-	var recipients string
+	var recipients strings.Builder
 	for _, name := range r.Recipients {
-		recipients += paragraph("", run(small, "- "+name+";"))
+		recipients.WriteString(paragraph("", run(small, "- "+name+";")))
 	}
 	words := strings.NewReplacer("\n", "</w:t><w:br/><w:t>")
 	text := func(s string) string { return words.Replace(html.EscapeString(s)) }
@@ -74,7 +74,7 @@ func (r Report) XML() (main, itsStyles string) {
 		"{{TÊN VĂN BẢN}}", text(strings.ToUpper(r.Title)), ", hồ sơ {{mã hồ sơ}}", "",
 		"{{CHỨC VỤ}}", text(strings.ToUpper(r.Role)), "{{người ký}}", text(r.Signatory),
 		"<w:t>", `<w:t xml:space="preserve">`,
-		"<!--subject-->", subject, "<!--body-->", r.body(), "<!--recipients-->", recipients,
+		"<!--subject-->", subject, "<!--body-->", r.body(), "<!--recipients-->", recipients.String(),
 	).Replace(head)
 	if len(r.Appendices) == 0 {
 		return head + "<w:p/>" + page, styles

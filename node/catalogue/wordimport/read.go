@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"motcua/crypto/digest"
+	"motcua/directory/filetype"
 	"motcua/node/document/docx"
 	"motcua/node/dossier/form"
 )
@@ -33,7 +34,7 @@ type paper struct {
 // Read makes the draft of the first form in a file.
 // Its errors are a [docx.Fault], [ErrOldWord], [ErrNoBlanks] and [ErrTooMany].
 func Read(file []byte, purpose Purpose) (Draft, error) {
-	if bytes.HasPrefix(file, []byte("\xd0\xcf\x11\xe0")) || bytes.HasPrefix(file, []byte(`{\rtf`)) {
+	if filetype.IsOldOffice(file) || bytes.HasPrefix(file, []byte(`{\rtf`)) {
 		return Draft{}, ErrOldWord
 	}
 	f, err := docx.Open(file)

@@ -1,12 +1,13 @@
 package pades
 
 import (
-	"bytes"
 	"crypto/x509"
 	"encoding/pem"
 	"errors"
 	"slices"
 	"time"
+
+	"motcua/directory/input"
 )
 
 // Trust is what a reader has from elsewhere. The zero Trust trusts nobody.
@@ -63,7 +64,7 @@ func unbundled(blocks [][]byte) (out [][]byte) {
 
 // Blocks returns the contents of a PEM file, or else the file itself.
 func Blocks(file []byte) (out [][]byte) {
-	for b, rest := pem.Decode(bytes.TrimPrefix(file, []byte("\ufeff"))); b != nil; b, rest = pem.Decode(rest) {
+	for b, rest := pem.Decode(input.Decode(file)); b != nil; b, rest = pem.Decode(rest) {
 		out = append(out, b.Bytes)
 	}
 	if out == nil {

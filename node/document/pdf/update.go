@@ -10,6 +10,7 @@ import (
 	"time"
 	"unicode/utf16"
 
+	"motcua/directory/input"
 	"motcua/node/base/sorting"
 )
 
@@ -228,14 +229,4 @@ func Text(s string) String {
 }
 
 // Text reads a string that people read: UTF-16 after its mark, otherwise as much of it as is UTF-8.
-func (s String) Text() string {
-	rest, wide := strings.CutPrefix(string(s), "\xfe\xff")
-	if !wide {
-		return strings.ToValidUTF8(strings.TrimPrefix(rest, "\ufeff"), "\ufffd")
-	}
-	var units []uint16
-	for ; len(rest) >= 2; rest = rest[2:] {
-		units = append(units, uint16(rest[0])<<8|uint16(rest[1]))
-	}
-	return string(utf16.Decode(units))
-}
+func (s String) Text() string { return strings.ToValidUTF8(string(input.Decode([]byte(s))), "\ufffd") }

@@ -7,6 +7,7 @@ import (
 	"image"
 	"image/jpeg"
 
+	"motcua/directory/filetype"
 	"motcua/node/document/pdf"
 )
 
@@ -57,17 +58,17 @@ type picture struct {
 }
 
 func isPicture(b []byte) bool {
-	return bytes.HasPrefix(b, []byte(jpegMark)) || bytes.HasPrefix(b, []byte(pngMark)) || isTIFF(b)
+	return filetype.IsJPEG(b) || filetype.IsPNG(b) || isTIFF(b)
 }
 
 // Open counts the pages of a file, and decodes none. The document keeps the file, and spends from the budget.
 func (b *Budget) Open(file []byte) (_ *Document, err error) {
 	d, p := &Document{bytes: file, budget: b}, picture{}
 	switch {
-	case bytes.HasPrefix(file, []byte(jpegMark)):
+	case filetype.IsJPEG(file):
 		p, err = readJPEG(file)
 		d.pictures = []picture{p}
-	case bytes.HasPrefix(file, []byte(pngMark)):
+	case filetype.IsPNG(file):
 		p, err = readPNG(file)
 		d.pictures = []picture{p}
 	case isTIFF(file):

@@ -1,10 +1,10 @@
 package scan
 
 import (
-	"bytes"
 	"image"
 	"iter"
 
+	"motcua/directory/filetype"
 	"motcua/node/base/sorting"
 	"motcua/node/document/pdf"
 )
@@ -46,7 +46,7 @@ func (d *Document) objectsOf(owner pdf.Dict) (out []pdf.Object) {
 
 func (d *Document) part(s pdf.Stream) (image.Image, error) {
 	p, err := pdfImage(d.pdf, s)
-	if err != nil && bytes.HasPrefix(s.Raw, []byte(jpegMark)) { // whatever its colours and its mask
+	if err != nil && filetype.IsJPEG(s.Raw) { // whatever its colours and its mask
 		p, err = readJPEG(s.Raw)
 	}
 	if err != nil {

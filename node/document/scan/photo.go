@@ -13,8 +13,6 @@ import (
 	"motcua/node/document/scan/internal/halfjpeg"
 )
 
-const jpegMark = "\xff\xd8\xff"
-
 // Markers of JPEG (ITU-T T.81, table B.1).
 const (
 	baselineFrame    = 0xc0

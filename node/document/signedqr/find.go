@@ -1,7 +1,6 @@
 package signedqr
 
 import (
-	"bytes"
 	"errors"
 	"image"
 	"image/draw"
@@ -14,6 +13,7 @@ import (
 	"github.com/makiuchi-d/gozxing/qrcode/decoder"
 	"github.com/makiuchi-d/gozxing/qrcode/detector"
 
+	"motcua/directory/filetype"
 	"motcua/node/base/i18n"
 	"motcua/node/base/sorting"
 	"motcua/node/document/pdf"
@@ -37,7 +37,7 @@ var (
 
 // IsPicture tells whether bytes begin as a JPEG or PNG file does.
 func IsPicture(b []byte) bool {
-	return bytes.HasPrefix(b, []byte("\xff\xd8\xff")) || bytes.HasPrefix(b, []byte("\x89PNG"))
+	return filetype.IsJPEG(b) || filetype.IsPNG(b)
 }
 
 // Examine checks what somebody has of a sheet: the text of its code, its PDF, a picture of it, or a scanner's PDF.

@@ -47,7 +47,7 @@ func TestAStampIsReadAsScannersGiveIt(t *testing.T) {
 	}
 	for typed, want := range map[string]error{
 		"": ErrNone, "H32.1-261125-0001": ErrNone, s.QR[:200]: ErrDamaged, "MOTCUA2*X": ErrNewer,
-		strings.Replace(s.QR, "DANG", "ĐANG", 1): ErrDamaged, "\x89PNG": ErrUnreadable,
+		strings.Replace(s.QR, "DANG", "ĐANG", 1): ErrDamaged, "\x89PNG\r\n\x1a\n": ErrUnreadable,
 	} {
 		if _, err := KeysOf(e).Examine([]byte(typed)); !errors.Is(err, want) || Why(i18n.VI, err) == "" {
 			t.Errorf("%q: %v, want %v", typed, err, want)

@@ -135,7 +135,7 @@ func Read(body []byte) (b Body, ok bool) {
 	if len(body) == 0 {
 		body = Builtin()
 	}
-	if catalogue.DecodeStrictly(body, &b) != nil || len(b.errors()) > 0 {
+	if catalogue.DecodePublished(body, &b) != nil || len(b.errors()) > 0 {
 		return Body{}, false
 	}
 	return b, true

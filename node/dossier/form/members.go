@@ -3,14 +3,15 @@ package form
 import (
 	"bytes"
 	"encoding/json"
+	"encoding/json/jsontext"
 	"errors"
 	"fmt"
-	"io"
 	"iter"
 	"maps"
 	"slices"
 	"strings"
 
+	"motcua/directory/input"
 	"motcua/directory/lazy"
 )
 
@@ -170,67 +171,49 @@ func parse(answers []byte) (map[string]any, error) {
 	if err := d.Decode(&value); err != nil {
 		return nil, fmt.Errorf("%w: %w", ErrAnswers, err)
 	}
-	object, isObject := value.(map[string]any)
-	n, err := countMembers(value, maxDepth+3) // the form, the list of a table, and an entry
-	switch _, end := d.Token(); {
-	case err != nil:
+	if err := input.CheckJSON(answers, 1, jsontext.AllowInvalidUTF8(true)); err != nil { // signed ones may have that
 		return nil, fmt.Errorf("%w: %w", ErrAnswers, err)
-	case !isObject:
+	}
+	if err := checkValue(value, maxDepth+3); err != nil { // the form, the list of a table, and an entry
+		return nil, fmt.Errorf("%w: %w", ErrAnswers, err)
+	}
+
+	object, isObject := value.(map[string]any)
+	if !isObject {
 		return nil, fmt.Errorf("%w: not a JSON object", ErrAnswers)
-	case end != io.EOF:
-		return nil, fmt.Errorf("%w: something follows the object", ErrAnswers)
-	case n != colons(answers): // the decoder keeps only the last one
-		return nil, fmt.Errorf("%w: a member is repeated", ErrAnswers)
 	}
 	return object, nil
 }
 
-// countMembers checks a value, and counts the members of all objects in it.
-func countMembers(value any, depth int) (n int, _ error) {
+// checkValue refuses what no form has.
+func checkValue(value any, depth int) error {
 	var inner iter.Seq[any]
 	switch v := value.(type) {
 	case nil:
-		return 0, errors.New("a member is null")
+		return errors.New("a member is null")
 	case json.Number:
 		if !canonical().MatchString(v.String()) {
-			return 0, errors.New("a number is not in canonical form, or has over 15 digits or two decimals")
+			return errors.New("a number is not in canonical form, or has over 15 digits or two decimals")
 		}
-		return 0, nil
+		return nil
 	case map[string]any:
-		if inner, n = maps.Values(v), len(v); n > MaxFields {
-			return 0, fmt.Errorf("an object has over %d members", MaxFields)
+		if inner = maps.Values(v); len(v) > MaxFields {
+			return fmt.Errorf("an object has over %d members", MaxFields)
 		}
 	case []any:
 		if inner = slices.Values(v); len(v) > MaxOptions+1 {
-			return 0, fmt.Errorf("a list has over %d items", MaxOptions+1)
+			return fmt.Errorf("a list has over %d items", MaxOptions+1)
 		}
 	default:
-		return 0, nil
+		return nil
 	}
 	if depth == 0 {
-		return 0, errors.New("they are nested too deeply")
+		return errors.New("they are nested too deeply")
 	}
 	for item := range inner {
-		more, err := countMembers(item, depth-1)
-		if n += more; err != nil {
-			return 0, err
+		if err := checkValue(item, depth-1); err != nil {
+			return err
 		}
 	}
-	return n, nil
-}
-
-// colons counts those outside the strings of valid JSON. Each member has one.
-func colons(b []byte) (n int) {
-	inString := false
-	for i := 0; i < len(b); i++ {
-		switch {
-		case b[i] == '\\':
-			i++
-		case b[i] == '"':
-			inString = !inString
-		case b[i] == ':' && !inString:
-			n++
-		}
-	}
-	return n
+	return nil
 }

@@ -205,9 +205,9 @@ func (l *life) reply() bool {
 
 // asOf is the dossier as it was when nothing after a moment had happened; false before its acceptance.
 func (l *life) asOf(ms int64) (Item, bool) {
-	for i := len(l.states) - 1; i >= 0; i-- {
-		if l.states[i].At <= ms {
-			return OfDossier(l.states[i], l.plan, l.days), true
+	for _, v := range slices.Backward(l.states) {
+		if v.At <= ms {
+			return OfDossier(v, l.plan, l.days), true
 		}
 	}
 	return Item{}, false
@@ -396,7 +396,7 @@ func TestWhatIsLate(t *testing.T) {
 		"extend 3 8, ask 3 9, reply 21 8":                            "open overdue late-here apologised",
 	} {
 		l := accepted(t, at("2026-12-01", 8), directory.Limit{Amount: 3, Unit: directory.WorkingDay}, 1)
-		for _, line := range strings.Split(story, ", ") {
+		for line := range strings.SplitSeq(story, ", ") {
 			var act string
 			var day, hour int
 			if _, err := fmt.Sscanf(line, "%s %d %d", &act, &day, &hour); err != nil {

@@ -19,8 +19,8 @@ func landRegistration(inCharge directory.OfficeCode) Definition {
 		{Code: landOffice, Level: "department", Parent: "H32"},
 		{Code: landBranch, Level: "branch", Parent: landOffice},
 		{Code: "H32.22736", Level: "commune", Parent: "H32", Unit: "22736"},
-	})}
-	branches.Branches = []branch.Branch{{Office: landBranch, Communes: []directory.OfficeCode{"H32.22736"}}}
+	}),
+		Branches: []branch.Branch{{Office: landBranch, Communes: []directory.OfficeCode{"H32.22736"}}}}
 
 	return Tables{Branches: branches}.Define(directory.Procedure{
 		Level:  "department",

@@ -14,10 +14,9 @@ const importDay directory.Date = "2026-11-24"
 
 func importedEntry() catalogue.Entry {
 	days := func(n uint16) directory.Limit { return directory.Limit{Amount: n, Unit: directory.WorkingDay} }
-	e := catalogue.Entry{Procedure: directory.Procedure{
+	e := catalogue.Entry{
 		Code: "1.000001", Version: 1, Limit: days(8),
-		Requirements: []directory.Requirement{{ID: "contract", Optional: true}, {ID: "deed", Optional: true}},
-	}}
+		Requirements: []directory.Requirement{{ID: "contract", Optional: true}, {ID: "deed", Optional: true}}}
 	e.Longer = 10
 	e.Cases = []catalogue.Case{
 		{Name: "Cấp đổi", Limit: days(5)}, {Name: "Cấp lại", Limit: days(8)},

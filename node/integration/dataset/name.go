@@ -59,16 +59,16 @@ var remark = lazy.Regexp(`\s*\([^)]*\)`)
 func pathName(labels []string) string {
 	last := len(labels) - 1
 	for cut := 0; ; cut++ {
-		prefix := ""
+		var prefix strings.Builder
 		for i, label := range labels[:last] {
 			limit := maxInnerGroup
 			if i == 0 {
 				limit = maxOuterGroup
 			}
-			prefix += identifier(remark().ReplaceAllString(label, ""), limit-cut) + "_"
+			prefix.WriteString(identifier(remark().ReplaceAllString(label, ""), limit-cut) + "_")
 		}
-		if own := identifier(labels[last], maxColumn); len(prefix)+min(len(own), minQuestion) <= maxPath {
-			return identifier(prefix+own, maxPath)
+		if own := identifier(labels[last], maxColumn); len(prefix.String())+min(len(own), minQuestion) <= maxPath {
+			return identifier(prefix.String()+own, maxPath)
 		}
 	}
 }

@@ -14,8 +14,8 @@ func (b *builder) addExtracted(t *store.Tx, id digest.Digest) error {
 		if p, _ := b.Catalogue.Procedure(x.Procedure, x.Version); !b.terms.covers(p.Field) {
 			continue
 		}
-		s := subject{purpose: b.terms.Purpose, source: string(b.Code)}
-		s.Root = dossier.State{Chain: id, Code: x.Code, Office: x.Root, Length: x.Length}
+		s := subject{purpose: b.terms.Purpose, source: string(b.Code),
+			Root: dossier.State{Chain: id, Code: x.Code, Office: x.Root, Length: x.Length}}
 		s.readReceipts(t, x.Payments)
 		for _, p := range x.Payments {
 			b.merge(s.paymentRow(p))

@@ -10,7 +10,6 @@ import (
 	"net/http"
 	"net/netip"
 	"net/url"
-	"strconv"
 	"strings"
 	"time"
 
@@ -97,8 +96,8 @@ func (d *delivery) post(ctx context.Context, events []cloudevent.Event) error {
 	if resp.StatusCode/100 == 2 {
 		return nil
 	}
-	seconds, _ := strconv.Atoi(resp.Header.Get("Retry-After"))
-	return &refusal{resp.StatusCode, time.Duration(min(max(0, seconds), maxRetryAfter)) * time.Second}
+	pause := httpclient.RetryAfter(resp.Header.Get("Retry-After"), time.Now())
+	return &refusal{resp.StatusCode, min(pause, maxRetryAfter*time.Second)}
 }
 
 // withoutURL drops the address from an error: it may hold a password or a token.

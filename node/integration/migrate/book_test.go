@@ -50,7 +50,7 @@ func TestUncleanCellsAreReadAlikeOrNamed(t *testing.T) {
 		{"Ngày hẹn trả", "", "no_column"}, {"Ghi chú", "SĐT", "two_columns"}, {"Thử Một", "Thử, Một", "stray_cell"},
 		{"Chờ bổ sung", "Đã trả kết quả", "ended"}, {"30/11/2026", "30/11/2062", "long"},
 		{"Chờ trả kết quả", "Đã xử lý xong (đã trả kết quả)", "no_status"}, {"16/11/2026", "16/11/2006", "long"},
-		{"Thử Một", "Th\xfd Một", "damaged"},
+		{"Thử Một", "Th\uFFFD Một", "damaged"},
 	} {
 		got, b := read(t, strings.Replace(sample(t), c[0], c[1], 1))
 		first := append(b.Findings, migrate.Finding{})[0]

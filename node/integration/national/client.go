@@ -37,7 +37,6 @@ type Client struct {
 	HTTP *http.Client
 
 	settings Settings
-	mailbox  bool
 	mu       sync.Mutex // held during a sign-in
 	session  string
 	signedIn time.Time // when the last sign-in ended
@@ -53,7 +52,7 @@ func NewClient(s Settings) *Client {
 		o = httpclient.Options{Timeout: callTime, Transport: byScheme{plain: o.Client().Transport, secure: secure}}
 	}
 	return &Client{
-		settings: s.withDefaults(), mailbox: s.HasMailbox(), HTTP: o.Client(),
+		settings: s.withDefaults(), HTTP: o.Client(),
 		Names: func() loosejson.Names { return nil }, Up: func() bool { return true },
 	}
 }
@@ -68,14 +67,8 @@ func (t byScheme) RoundTrip(r *http.Request) (*http.Response, error) {
 	return t.secure.RoundTrip(r)
 }
 
-// Settings are those of the client, with their defaults, and with Mailbox on or off.
-func (c *Client) Settings() Settings {
-	s := c.settings
-	if s.Mailbox = "off"; c.mailbox {
-		s.Mailbox = "on"
-	}
-	return s
-}
+// Settings are those of the client, with their defaults.
+func (c *Client) Settings() Settings { return c.settings }
 
 type object = map[string]any
 

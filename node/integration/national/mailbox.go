@@ -28,7 +28,7 @@ func (c *Client) File(ctx context.Context, id string) (b []byte, err error) {
 
 // Checkout returns the address of the page on which an order is paid. The payment comes as a letter.
 func (c *Client) Checkout(ctx context.Context, o Order) (address string, err error) {
-	if !c.mailbox {
+	if !c.settings.HasMailbox() {
 		return "", &Refusal{"KhoiTaoThanhToan", "the mailbox is off, so no payment would come"}
 	}
 	err = c.ask(ctx, c.settings.Integration, "KhoiTaoThanhToan", object{"data": o}, &address)

@@ -25,7 +25,7 @@ func (c *Client) Probe(ctx context.Context) (out []probe.Finding) {
 		out = append(out, c.probeLookup(ctx))
 	}
 	out = append(out, c.probeCatalogue(ctx)...)
-	if c.mailbox {
+	if c.settings.HasMailbox() {
 		_, err := c.Letters(ctx, 1<<62, 1)
 		out = append(out, finding("the mailbox (LayBanTin)", answer{}, err,
 			"No real adapter was seen to have it. Connect with --mailbox off, and take pushes."))

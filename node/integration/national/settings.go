@@ -42,9 +42,12 @@ type Settings struct {
 	PushFrom   string `json:"push_from,omitempty"`
 	// FileHosts lists, with commas, the hosts beside that of URL from which a file that a push names is fetched.
 	FileHosts string `json:"file_hosts,omitempty"`
-	// Mailbox is "on", "off" or "". See [Settings.HasMailbox].
+	// Mailbox is "on", or else "off" or "".
 	Mailbox string `json:"mailbox,omitempty"`
 }
+
+// SettingsFile is the name of the settings in the bridge's data folder.
+const SettingsFile = "national.json"
 
 // The default paths below the adapter's address.
 const (
@@ -125,15 +128,8 @@ func (s Settings) ByFront() bool { return s.Front != Front{} }
 // TakesPushes tells whether the Portal may push.
 func (s Settings) TakesPushes() bool { return s.PushSecret != "" || s.PushFrom != "" }
 
-// HasMailbox tells whether the adapter is asked for letters. No real adapter was seen to have them. Unless Mailbox
-// says, they are asked for only under settings that release 0.2 could have written.
-func (s Settings) HasMailbox() bool {
-	released := Settings{
-		URL: s.URL, Secret: s.Secret, User: s.User, Unit: s.Unit, Destination: s.Destination, Auth: s.Auth,
-		Integration: s.Integration, Share: s.Share,
-	}
-	return s.Mailbox == "on" || s == released
-}
+// HasMailbox tells whether the adapter is asked for letters. No real adapter was seen to have them.
+func (s Settings) HasMailbox() bool { return s.Mailbox == "on" }
 
 // AddressLife is for how long the address of a file holds.
 func (s Settings) AddressLife() time.Duration {

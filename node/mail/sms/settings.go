@@ -194,6 +194,6 @@ func (s Settings) CheckSecret(secret string) error {
 }
 
 func twoParts(secret string) (first, second string) {
-	first, second, _ = strings.Cut(strings.TrimPrefix(secret, "\ufeff"), ":")
+	first, second, _ = strings.Cut(secret, ":")
 	return strings.TrimSpace(first), strings.TrimSpace(second)
 }

@@ -29,6 +29,7 @@ import (
 	"strconv"
 	"strings"
 
+	"motcua/directory/input"
 	"motcua/node/base/probe"
 )
 
@@ -183,7 +184,7 @@ func (c Client) callJSON(ctx context.Context, address string, h http.Header, in,
 		h.Set("Content-Type", "application/json")
 	}
 	b, err := c.do(ctx, method, address, h, body)
-	if err == nil && json.Unmarshal(bytes.TrimPrefix(b, []byte("\ufeff")), out) != nil {
+	if err == nil && json.Unmarshal(input.Decode(b), out) != nil {
 		return errFormat
 	}
 	return err

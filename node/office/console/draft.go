@@ -201,8 +201,7 @@ type Prepared struct {
 
 // Doubtful tells whether there is something that a person must say they have looked at.
 func (r Review) Doubtful() bool {
-	unread := func(f catalogue.Finding) bool { return f.Code == catalogue.FormUnread }
-	return r.Plan.Undoing() > 0 || r.Plan.MarksAmong(r.Findings) > 0 || slices.ContainsFunc(r.Findings, unread) ||
+	return r.Plan.Undoing() > 0 || r.Plan.MarksAmong(r.Findings) > 0 ||
 		r.Offices != nil && r.Offices.Preview.Blocked() || slices.ContainsFunc(r.Reform, reform.Preview.Doubtful)
 }
 

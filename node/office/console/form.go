@@ -2,11 +2,9 @@ package console
 
 import (
 	"cmp"
-	"context"
 	"encoding/json"
 	"regexp"
 	"slices"
-	"strconv"
 	"strings"
 	"sync"
 
@@ -28,24 +26,18 @@ func CheckForm(schema []byte) error { return formprint.Lint(schema) }
 // WordForms makes a plan say in words what changes inside its forms.
 func WordForms(p *catalogue.Plan, t catalogue.Tables) { p.WordForms(t, formbuilder.Diff) }
 
-// FormFindings are the warnings about the forms of entries: their marks of doubt, a version that holds before its
-// form's first day, and a form that some of the nodes cannot read. They also name what a form loses of the one before
-// it. Without nodes the tool is not asked.
-func FormFindings(
-	ctx context.Context, tool admin.Tool, c catalogue.Catalogue, t catalogue.Tables, nodes []directory.OfficeCode,
-) []catalogue.Finding {
+// FormFindings are the warnings about the forms of entries: their marks of doubt, and a version that holds before its
+// form's first day. They also name what a form loses of the one before it.
+func FormFindings(c catalogue.Catalogue, t catalogue.Tables) []catalogue.Finding {
 	var o admin.Order
 	for _, e := range c.Entries {
 		o.Procedures = append(o.Procedures, e.Procedure)
 	}
-	return append(formWarnings(ctx, tool, c, t, nodes), lostWithForms(o, t)...)
+	return append(formWarnings(c, t), lostWithForms(o, t)...)
 }
 
 // formWarnings are the findings that need no earlier form.
-func formWarnings(
-	ctx context.Context, tool admin.Tool, c catalogue.Catalogue, t catalogue.Tables, nodes []directory.OfficeCode,
-) (out []catalogue.Finding) {
-	waiting := sync.OnceValue(func() []string { return notUpgraded(ctx, tool, nodes) })
+func formWarnings(c catalogue.Catalogue, t catalogue.Tables) (out []catalogue.Finding) {
 	for _, e := range c.Entries {
 		warn := func(code catalogue.Fault, path string, args ...string) {
 			out = append(out, catalogue.Finding{Code: code, Procedure: e.Code, Place: e.Place, Path: path, Args: args})
@@ -60,37 +52,12 @@ func formWarnings(
 		if day, first := max(e.Valid.From, t.On), vi.Compiled().About().From; day < first {
 			warn(catalogue.FormEarly, "form", catalogue.DateWords(day), catalogue.DateWords(first))
 		}
-		if all := waiting(); len(all) > 0 {
-			warn(catalogue.FormUnread, "form", strconv.Itoa(len(all)), someOf(all))
-		}
 		en := vi.In(i18n.EN).Doubts()
 		for i, d := range vi.Doubts() {
 			warn(catalogue.FormUnsure, strings.TrimSuffix("form."+d.ID, "."), d.Label, en[i].Label, d.Note)
 		}
 	}
 	return out
-}
-
-// notUpgraded are the offices whose nodes are not known to read nested forms.
-func notUpgraded(ctx context.Context, tool admin.Tool, nodes []directory.OfficeCode) (out []string) {
-	var readers []directory.OfficeCode
-	if len(nodes) > 0 && tool.Get(ctx, "/forms/readers", &readers) != nil {
-		readers = nil // a server that is not upgraded knows of none
-	}
-	for _, office := range nodes {
-		if !slices.Contains(readers, office) {
-			out = append(out, string(office))
-		}
-	}
-	return out
-}
-
-func someOf(all []string) string {
-	const most = 5
-	if len(all) > most {
-		return strings.Join(all[:most], ", ") + ", …"
-	}
-	return strings.Join(all, ", ")
 }
 
 // usedByAnnexes warns of each question that an order takes out of a form while an annex still names it.

@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+	"strings"
 
 	"motcua/directory"
 	"motcua/directory/admin"
@@ -56,7 +57,7 @@ func RefreshOf(
 		c := &r.Changes[i]
 		c.Department = departments[c.Code]
 		if !c.IsShown() { // most records: their texts need not stay in memory
-			c.Entry = catalogue.Entry{Procedure: directory.Procedure{Code: c.Code}}
+			c.Entry = catalogue.Entry{Code: c.Code}
 		}
 	}
 
@@ -146,11 +147,12 @@ func noteTable(name string, changes []*refresh.Change, lint func([]*refresh.Chan
 			c.Kind = refresh.Held
 		}
 		c.Notes = append(c.Notes, refresh.Note(c.Code, func(l i18n.Lang) string {
-			words := l.T("refresh.table", l.T("centre.annex."+name))
+			var words strings.Builder
+			words.WriteString(l.T("refresh.table", l.T("centre.annex."+name)))
 			for _, f := range misfits {
-				words += "; " + f.Words(string(l))
+				words.WriteString("; " + f.Words(string(l)))
 			}
-			return words
+			return words.String()
 		}))
 	}
 }
@@ -206,7 +208,7 @@ func (r Refresh) Draft(once string, terms directory.Terms, most int) *Draft {
 		return nil
 	}
 
-	d := &Draft{Head: Head{ID: draftID(once, directory.Editor), Role: directory.Editor}, Terms: terms}
+	d := &Draft{ID: draftID(once, directory.Editor), Role: directory.Editor, Terms: terms}
 	d.Catalogue.Fields = r.fields
 	d.Refreshing = refresh.NewTaken()
 	for i := range r.Changes {

@@ -13,6 +13,7 @@ import (
 
 	"motcua/directory/catalogue"
 	"motcua/directory/catalogue/spreadsheet"
+	"motcua/directory/input"
 	"motcua/node/catalogue/refresh"
 	"motcua/node/integration/national/bridge"
 	"motcua/node/store"
@@ -86,7 +87,7 @@ func (c *Console) KeepRecords(ctx context.Context, name string, b []byte) error 
 // splitValues returns what is decoded at once: the lines of a file that has a record on each, or else the file.
 // A broken line among records makes only itself unreadable.
 func splitValues(b []byte) [][]byte {
-	text := bytes.TrimSpace(bytes.TrimPrefix(b, []byte("\uFEFF")))
+	text := bytes.TrimSpace(input.Decode(b))
 	lines := bytes.SplitN(text, []byte("\n"), maxUploaded+1)
 	if bytes.HasPrefix(text, []byte("{")) && json.Valid(lines[0]) {
 		return lines

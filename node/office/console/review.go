@@ -167,7 +167,7 @@ func (r *Review) catalogue(ctx context.Context, tool admin.Tool, o admin.Order, 
 	r.Plan, r.Stale = catalogue.PlanOfVersions(o.Procedures, o.Withdrawals, r.Tables, nodes)
 	r.Plan.Fields = o.Fields
 	WordForms(&r.Plan, r.Tables)
-	r.Findings = append(r.Findings, formWarnings(ctx, tool, c, t, nodes)...)
+	r.Findings = append(r.Findings, formWarnings(c, t)...)
 	r.Findings = append(r.Findings, KeptFileFindings(c, o.Annexes, t)...)
 	r.Findings, r.Law = append(r.Findings, law.LintBases(c, after)...), reviewLaw(o, t, nodes)
 	var files []AnnexFile

@@ -38,7 +38,7 @@ func Module(o *office.Office) module.Module {
 // waits only a moment for that. An office that is unreachable is not told later.
 func Tell(ctx context.Context, o *office.Office, voucher string) {
 	v, err := o.Env.Voucher(voucher)
-	if err != nil || !o.Strict() {
+	if err != nil {
 		return
 	}
 

@@ -156,9 +156,6 @@ func (r *Register) append(ctx context.Context, c Case, e Entry) (ch ledger.Chang
 	if e.To != "" && !r.Routes.Receives(e.To) {
 		return ch, form.Wrong("office", "fault.office")
 	}
-	if e.Act == File && r.Asker.NeedsUpgrade(ctx, e.To) { // its time would run, and nobody there would know
-		return ch, form.Wrong("office", "older.complaint")
-	}
 	if e, err = r.timed(c, e); err != nil {
 		return ch, err
 	}

@@ -25,9 +25,6 @@ func (ct *Counter) audits() []consistency.Check {
 // audit holds the index that all statistics are counted from against the signed chains.
 func (ct *Counter) audit(ctx context.Context, scope consistency.Scope, f *consistency.Findings) error {
 	err := finding.ByDossier(ct.Env, scope, func(t *store.Tx, row store.Row) error {
-		if ready, err := t.Rows().Rebuilt(); !ready {
-			return err
-		}
 		f.Compared++
 		indexed, errIndex := isIndexed(t, row)
 		told, errEntry := attribution.Agrees(t, ct.Code, row)

@@ -23,15 +23,15 @@ func (ct *Counter) tellMonths(ctx context.Context) error {
 	if !ct.HasClosed() && toldWithin(ct, &ct.months, monthsEvery) {
 		return nil
 	}
-	months, ready, err := ct.countMonths()
-	if err != nil || !ready {
+	months, err := ct.countMonths()
+	if err != nil {
 		return err
 	}
 	return tellChanges(ctx, ct, &ct.months, months, ct.Numbers.ReportFigures)
 }
 
 // countMonths counts the last months, from the first on in which there was anything.
-func (ct *Counter) countMonths() (out []directory.MonthFigures, ready bool, err error) {
+func (ct *Counter) countMonths() (out []directory.MonthFigures, err error) {
 	mirrored, err := ct.mirroredMonths()
 	for before := directory.MaxMonths - 1; before >= 0; before-- {
 		t := indicator.TermOf(ct.Today(), indicator.Month, before)
@@ -40,12 +40,11 @@ func (ct *Counter) countMonths() (out []directory.MonthFigures, ready bool, err 
 		n := mirrored[before]
 		err = errors.Join(err,
 			r.each(func(_ indicator.Item, s indicator.Cells, _ *work, _ digest.Digest) error { n.Add(s); return nil }))
-		ready = r.ready
 		if before == 0 || len(out) > 0 || n[indicator.Received] > 0 {
 			out = append(out, indicator.Told(t, n))
 		}
 	}
-	return out, ready, err
+	return out, err
 }
 
 // mirroredMonths counts the dossiers of other systems, this month first.

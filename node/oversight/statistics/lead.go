@@ -28,7 +28,6 @@ type Quality struct {
 	Paces   []Pace            // by procedure, the slowest against its legal time first
 	Pace    Pace              // of all
 	Whole   bool              // as in Table
-	Ready   bool
 }
 
 // Pace is the working time that some dossiers took until their result, and that the law gave them.
@@ -66,7 +65,7 @@ func (ct *Counter) Quality(ctx context.Context, actor directory.Account, in Quer
 	if err := r.each(g.add); err != nil {
 		return out, err
 	}
-	out = Quality{Numbers: g.numbers(), Pace: g.all, Whole: !r.hidden, Ready: r.ready}
+	out = Quality{Numbers: g.numbers(), Pace: g.all, Whole: !r.hidden}
 	for _, p := range g.paces {
 		out.Paces = append(out.Paces, *p)
 	}

@@ -12,7 +12,6 @@ import (
 	"motcua/node/dossier/indicator"
 	"motcua/node/integration/national/bridge"
 	"motcua/node/store"
-	"motcua/node/store/ledger"
 )
 
 // reading is one way through the figures of a period.
@@ -26,7 +25,6 @@ type reading struct {
 	days    *deadline.Calendar
 	works   map[version]*work
 	hidden  bool
-	ready   bool
 	tx      *store.Tx
 
 	byChains bool            // a dossier that goes on in another system counts as stopped here
@@ -75,7 +73,6 @@ type itemFunc func(indicator.Item, indicator.Cells, *work, digest.Digest) error
 func (r *reading) each(fn itemFunc) error {
 	return r.counter.Store.View(func(t *store.Tx) (err error) {
 		r.tx = t
-		r.ready, err = ledger.FiguresReady(t)
 		kind, from := r.period.First(r.in.Requests)
 		for err == nil && from != nil {
 			var fault error

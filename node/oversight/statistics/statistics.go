@@ -68,8 +68,6 @@ type Table struct {
 	Median time.Duration // working time from the acceptance to the result, of those that have one
 	AsOf   time.Time
 	Whole  bool // false: there are fields of work that the officer may not look at
-	// Ready is false while dossiers of before there were figures are not all counted.
-	Ready bool
 	// Entered counts, as stopped here, the dossiers that go on in another system. Lines and Total leave them to its row.
 	Entered indicator.Count
 }
@@ -108,7 +106,7 @@ func (ct *Counter) Count(actor directory.Account, in Query) (out Table, err erro
 		sorting.Sort(times)
 		out.Median = times[len(times)/2]
 	}
-	out.AsOf, out.Whole, out.Ready = r.now, !r.hidden, r.ready
+	out.AsOf, out.Whole = r.now, !r.hidden
 	out.Entered = r.entered
 	normalize.Sort(out.Lines, func(l Line) string { return l.Name.VI })
 	return out, err

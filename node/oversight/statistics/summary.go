@@ -25,7 +25,7 @@ func (ct *Counter) Summary(actor directory.Account, in Query) (Summary, error) {
 	}
 	g := gather(r)
 	err = r.each(g.add)
-	table := Table{Total: g.count, AsOf: r.now, Whole: !r.hidden, Ready: r.ready}
+	table := Table{Total: g.count, AsOf: r.now, Whole: !r.hidden}
 	return Summary{table, g.all, g.interlinked, g.byLetter}, err
 }
 

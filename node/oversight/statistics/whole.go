@@ -10,17 +10,16 @@ import (
 
 // These count for the figures that an office publishes: all its dossiers, whoever asks.
 
-// Each calls fn with every dossier that counts in some days, as they stand at a moment. Ready is as in [Table].
+// Each calls fn with every dossier that counts in some days, as they stand at a moment.
 func (ct *Counter) Each(
 	from, to directory.Date, at time.Time, fn func(digest.Digest, indicator.Item, indicator.Cells),
-) (ready bool, err error) {
+) error {
 	r := ct.wholeReading(from, to, at)
 	r.byChains = true
-	err = r.each(func(i indicator.Item, s indicator.Cells, _ *work, chain digest.Digest) error {
+	return r.each(func(i indicator.Item, s indicator.Cells, _ *work, chain digest.Digest) error {
 		fn(chain, i, s)
 		return nil
 	})
-	return r.ready, err
 }
 
 // EachReported is [Counter.Each] as of now, without the dossiers that reports count in the row of another system.

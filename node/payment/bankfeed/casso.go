@@ -2,12 +2,13 @@ package bankfeed
 
 import (
 	"cmp"
-	"encoding/json"
+	"encoding/json/jsontext"
 	"net/url"
 	"strconv"
 	"time"
 
 	"motcua/directory"
+	"motcua/directory/input"
 )
 
 // casso is version 2 of Casso's API, as its public clients use it. They speak of a limit for each minute, and give
@@ -41,7 +42,7 @@ func parseCasso(b []byte) (p page, err error) {
 			} `json:"records"`
 		} `json:"data"`
 	}
-	err = json.Unmarshal(b, &answer)
+	err = input.JSON(b, &answer, jsontext.AllowInvalidUTF8(true))
 	switch data := answer.Data; {
 	case answer.Error != nil && *answer.Error != 0: // it may come under status 200
 		return page{}, cmp.Or(statusError(*answer.Error), errFormat)

@@ -62,10 +62,8 @@ func (p *page) add(l line) {
 	}
 	t := reconcile.Transfer{
 		Reference: input.Cut(string(l.reference), 100),
-		Notice: reconcile.Notice{
-			Source: vietqr.Number(string(l.account)), ID: string(l.id), Amount: amount, At: at.UnixMilli(),
-			Text: input.Cut(string(l.text), 500),
-		},
+		Source:    vietqr.Number(string(l.account)), ID: string(l.id), Amount: amount, At: at.UnixMilli(),
+		Text: input.Cut(string(l.text), 500),
 	}
 	p.transfers = append(p.transfers, transfer{t, vietqr.Number(string(l.virtual))})
 }

@@ -3,8 +3,9 @@ package bankfeed
 import (
 	"cmp"
 	"net/http"
-	"strconv"
 	"time"
+
+	"motcua/node/base/httpclient"
 )
 
 const (
@@ -55,12 +56,5 @@ func (f *Feed) rest(pause time.Duration, busy bool) {
 
 // retryAfter is the pause that an answer asks for, 0 for none. The second header is Casso's.
 func retryAfter(h http.Header, now time.Time) time.Duration {
-	value := cmp.Or(h.Get("Retry-After"), h.Get("X-Rate-Limit-Retry-After-Seconds"))
-	if seconds, err := strconv.ParseUint(value, 10, 31); err == nil {
-		return time.Duration(seconds) * time.Second
-	}
-	if at, err := http.ParseTime(value); err == nil {
-		return at.Sub(now)
-	}
-	return 0
+	return httpclient.RetryAfter(cmp.Or(h.Get("Retry-After"), h.Get("X-Rate-Limit-Retry-After-Seconds")), now)
 }

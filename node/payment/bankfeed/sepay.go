@@ -1,12 +1,13 @@
 package bankfeed
 
 import (
-	"encoding/json"
+	"encoding/json/jsontext"
 	"net/url"
 	"strconv"
 	"time"
 
 	"motcua/directory"
+	"motcua/directory/input"
 )
 
 // sepay is version 2 of SePay's API, by developer.sepay.vn.
@@ -41,7 +42,8 @@ func parseSePay(b []byte) (p page, _ error) {
 			} `json:"pagination"`
 		} `json:"meta"`
 	}
-	if json.Unmarshal(b, &answer) != nil || answer.Data == nil || answer.Meta.Pagination.More == nil {
+	if input.JSON(b, &answer, jsontext.AllowInvalidUTF8(true)) != nil || answer.Data == nil ||
+		answer.Meta.Pagination.More == nil {
 		return page{}, errFormat
 	}
 	p.more = *answer.Meta.Pagination.More && len(answer.Data) > 0

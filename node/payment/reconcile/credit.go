@@ -1,7 +1,6 @@
 package reconcile
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -151,14 +150,6 @@ func (cs *Service) Jobs() []job.Job {
 		{Name: "payment/transfers", Step: cs.step, Wake: cs.wake.Sent, Gather: commitTime},
 		{Name: "payment/feed", Step: cs.followFeed, Wake: cs.followed.Sent},
 	}
-}
-
-func (cs *Service) rebuildJob() job.Job {
-	once := func(ctx context.Context) error {
-		return cmp.Or(errors.Join(cs.RebuildTakings(ctx), cs.reopenAll(ctx)), job.ErrDone)
-	}
-	retry := job.Backoff{First: time.Minute, Max: time.Hour}
-	return job.Job{Name: "payment/rebuild", Do: once, Retry: retry, Patient: true}
 }
 
 // RebuildTakings is [payment.Service.RebuildTakings], with the credits as its last source.

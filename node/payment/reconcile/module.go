@@ -8,14 +8,13 @@ import (
 	"motcua/node/store/lifecycle"
 	"motcua/node/store/module"
 	"motcua/node/store/retention"
-	"motcua/replication/job"
 )
 
 // Module declares the credits that banks report.
 func (cs *Service) Module() module.Module {
 	return module.Module{
 		Name: "credit",
-		Jobs: func() []job.Job { return append(cs.Jobs(), cs.rebuildJob()) },
+		Jobs: cs.Jobs,
 		Messages: map[string]ledger.Reader{
 			PassedTopic: ledger.Reading(cs.TakePassed),
 		},

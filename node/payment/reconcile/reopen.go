@@ -74,8 +74,8 @@ func shrinkUse(t *store.Tx, x transfer, chain digest.Digest, to uint64) error {
 
 func takenBack() *dossier.Rule { return refusal("credit.taken_back") }
 
-// reopenAll follows the refunds that were stored without [Reopen], as earlier releases do.
-func (cs *Service) reopenAll(ctx context.Context) error {
+// ReopenAll follows the refunds that were stored without [Reopen], as earlier releases did.
+func (cs *Service) ReopenAll(ctx context.Context) error {
 	var chains []digest.Digest
 	err := cs.Store.View(func(t *store.Tx) error {
 		return credits.Each(t, "", "", func(_ string, c Credit) (bool, error) {

@@ -65,8 +65,7 @@ func moment(cell string, epoch int) (at time.Time, rest string, ok bool) {
 	s := plain(cell)
 	if serialForm().MatchString(s) {
 		days, _ := strconv.ParseFloat(s, 64)
-		zero := time.Date(1899, 12, 30+epoch, 0, 0, 0, 0, directory.Zone)
-		return zero.Add(time.Duration(math.Round(days*86400)) * time.Second), "", true
+		return input.SpreadsheetTime(days+float64(epoch), directory.Zone), "", true
 	}
 	since, s, ok := catalogue.CutClock(s)
 	day, dated := dayOf(s)

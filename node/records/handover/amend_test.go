@@ -60,7 +60,7 @@ func TestASuccessorAmendsTheResultOfAFinishedDossier(t *testing.T) {
 				if s := officetest.MustOf(n.Recalls.Ask(ctx, huyen, first.Ref)); !s.Amended.Corrected {
 					t.Errorf("a check at %s says %+v", at, s)
 				}
-				results := officetest.MustOf(n.Portal.MyDossier(ctx, citizen, code)).Results
+				results := officetest.MustOf(n.Portal.MyDossier(p.As(citizen), citizen, code)).Results
 				if len(results) != 2 || results[1].Amended.IsZero() {
 					t.Errorf("the citizen sees at %s: %+v", at, results)
 				}

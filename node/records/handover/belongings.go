@@ -5,6 +5,7 @@ import (
 	"context"
 	"fmt"
 	"maps"
+	"strings"
 
 	"motcua/crypto/cbor"
 	"motcua/crypto/digest"
@@ -110,21 +111,22 @@ func (tk *Taker) TakeBelongings(_ context.Context, from string, b Belongings) (l
 			return ledger.Change{}, fmt.Errorf("belongings of the kind %.40q: %w", name, cbor.ErrNewer)
 		}
 	}
-	token := closingToken(tk.Env, directory.OfficeCode(from), "belongings", from+"/"+b.Chain.String())
+	var token strings.Builder
+	token.WriteString(closingToken(tk.Env, directory.OfficeCode(from), "belongings", from+"/"+b.Chain.String()))
 	for name := range addedKinds(tk.LifeCycles) {
 		if len(b.Parts) == 1 && b.Parts[name] != nil {
-			token += "/" + name
+			token.WriteString("/" + name)
 		}
 	}
 	return ledger.Change{Chain: b.Chain, Files: b.Files, Extra: func(t *store.Tx) error {
-		if _, came, err := t.Once(token); err != nil || came {
+		if _, came, err := t.Once(token.String()); err != nil || came {
 			return err
 		}
 		row, err := t.Rows().Get(b.Chain)
 		if b.Chain.IsZero() || err == nil && row.Own() {
-			return cmp.Or(t.SetOnce(token, ""), tk.unpack(t, b))
+			return cmp.Or(t.SetOnce(token.String(), ""), tk.unpack(t, b))
 		}
-		return cmp.Or(ledger.UnlessNotFound(err), t.SetOnce(token, ""), keepEarly(t, b))
+		return cmp.Or(ledger.UnlessNotFound(err), t.SetOnce(token.String(), ""), keepEarly(t, b))
 	}}, tk.takesOverFrom(from)
 }
 

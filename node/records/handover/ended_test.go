@@ -39,7 +39,7 @@ func TestAnEndedDossierIsFoundAtTheSuccessor(t *testing.T) {
 	if v := old.Closure(); v.Left != 0 || v.Ended != 2 || v.EndedTaken != 0 {
 		t.Errorf("under way: %+v", v)
 	}
-	if v, err := old.Portal.MyDossier(ctx, c, code); err != nil || v.Office.Code != xa || !v.Fresh {
+	if v, err := old.Portal.MyDossier(p.As(c), c, code); err != nil || v.Office.Code != xa || !v.Fresh {
 		t.Errorf("under way, its office is %s: %v", v.Office.Code, err)
 	}
 	old.ReceiptsToLose = 1
@@ -78,7 +78,7 @@ func TestAnEndedDossierIsFoundAtTheSuccessor(t *testing.T) {
 			p.CheckKeptResult(n, c, code)
 		}
 	}
-	if v, err := n.Portal.MyDossier(ctx, c, refused); err != nil || v.Status != dossier.StatusRefused ||
+	if v, err := n.Portal.MyDossier(p.As(c), c, refused); err != nil || v.Status != dossier.StatusRefused ||
 		v.Reason == "" || v.Office.Code != moi {
 		t.Errorf("what was refused: %s of %s, %v", v.Status, v.Office.Code, err)
 	}

@@ -56,7 +56,7 @@ func TestWhatAClosedOfficeHadReachesItsResult(t *testing.T) {
 		t.Errorf("handed over and not arrived, it is written by %v", who)
 	}
 	for at, n := range p.Offices {
-		if v, err := n.Portal.MyDossier(ctx, c, code); at != moi && (err != nil || v.Office.Code != xa || !v.Fresh) {
+		if v, err := n.Portal.MyDossier(p.As(c), c, code); at != moi && (err != nil || v.Office.Code != xa || !v.Fresh) {
 			t.Errorf("under way, seen at %s: %s, fresh %v, %v", at, v.Office.Code, v.Fresh, err)
 		}
 	}
@@ -97,7 +97,7 @@ func TestWhatAClosedOfficeHadReachesItsResult(t *testing.T) {
 func endedAt(p *officetest.Province, c env.Citizen, code string, was dossier.State) {
 	t, ctx := p.T, p.T.Context()
 	for at, n := range p.Offices {
-		v, err := n.Portal.MyDossier(ctx, c, code)
+		v, err := n.Portal.MyDossier(p.As(c), c, code)
 		if err != nil || !v.Fresh || v.Status != dossier.StatusReturned || v.Office.Code != moi ||
 			len(v.Results) != 1 || v.Due.Time().Unix() != was.Due {
 			t.Errorf("seen at %s: %+v %v", at, v, err)

@@ -77,7 +77,7 @@ func seenEverywhere(
 ) {
 	p.T.Helper()
 	for seen, n := range p.Offices {
-		v, err := n.Portal.MyDossier(p.T.Context(), c, alias)
+		v, err := n.Portal.MyDossier(p.As(c), c, alias)
 		if err != nil || !v.Fresh || v.Status != want || v.Office.Code != at || v.Holder.Code != at ||
 			v.Alias != alias || v.Accepted.IsZero() != (want == dossier.StatusSubmitted) {
 			p.T.Errorf("%s, seen at %s: %s of %s, fresh %v, accepted %s, %v", alias, seen, v.Status, v.Office.Code,
@@ -145,7 +145,7 @@ func TestASubmissionIsHandedOnAndRefused(t *testing.T) {
 	}
 	p.Report()
 	for at, n := range p.Offices {
-		if v, err := n.Portal.MyDossier(ctx, c, alias); err != nil || v.Status != dossier.StatusRefused ||
+		if v, err := n.Portal.MyDossier(p.As(c), c, alias); err != nil || v.Status != dossier.StatusRefused ||
 			v.Reason == "" || !v.Accepted.IsZero() {
 			t.Errorf("seen at %s: %s %q %v", at, v.Status, v.Reason, err)
 		}

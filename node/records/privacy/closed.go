@@ -13,9 +13,6 @@ import (
 
 // addPredecessors tells whose books this office keeps, and whether they have all arrived.
 func (x *search) addPredecessors() error {
-	if !x.who.AllTables {
-		return nil
-	}
 	x.Predecessors = map[directory.OfficeCode]bool{}
 	closed := x.service.predecessors()
 	return x.service.Store.View(func(t *store.Tx) (err error) {

@@ -55,9 +55,7 @@ func (x *search) addEntry(e certentry.Entry, from string) {
 		Book: e.Ref.Book, Year: e.Ref.Year, Number: e.Ref.Number, At: Moment(e.At), Paper: e.Paper,
 		Struck: e.Void() != nil, Keep: KeepOf(term.Class, term.Ended),
 	}
-	if x.who.AllTables {
-		out.From = directory.OfficeCode(from)
-	}
+	out.From = directory.OfficeCode(from)
 	x.Entries = append(x.Entries, out)
 }
 

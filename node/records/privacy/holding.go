@@ -167,10 +167,8 @@ func (s *Service) holding(ctx context.Context, from string, who Subject) (Holdin
 	if err != nil {
 		return Holding{}, err
 	}
-	x.AccountOnly = who.WithScope && who.Identity == ""
-	if who.WithGoesOn {
-		x.addCertificationStates()
-	}
+	x.AccountOnly = who.Identity == ""
+	x.addCertificationStates()
 	if err := errors.Join(x.addSizes(), x.addTables(ctx), x.addPredecessors()); err != nil {
 		return Holding{}, err
 	}
@@ -252,12 +250,8 @@ func (x *search) addDossiers(t *store.Tx) error {
 			Status: summary.Code, Root: r.Root, Tie: tie, Submitted: Moment(in.At),
 			Keep: KeepOf(term.Class, term.Ended), Alias: r.Alias,
 		}
-		if x.who.WithGoesOn {
-			line.GoesOn = summary.Next.Note
-		}
-		if x.who.WithSummary {
-			line.Exact = &summary
-		}
+		line.GoesOn = summary.Next.Note
+		line.Exact = &summary
 		x.Dossiers = append(x.Dossiers, line)
 	}
 	return err

@@ -67,14 +67,11 @@ type Subject struct {
 	// Clerk has seen the person's card at a desk.
 	Clerk     directory.AccountID `cbor:"5,keyasint,omitempty"`
 	ClerkName string              `cbor:"6,keyasint,omitempty"`
-	// AllTables says that the asking office reads the keys of [Holding] from 11 on. Release 0.3 refuses it.
-	AllTables bool `cbor:"7,keyasint,omitempty"`
-	// WithGoesOn says that it also reads [Line.GoesOn] and [Line.Certification]. Release 0.4 refuses it.
-	WithGoesOn bool `cbor:"614,keyasint,omitempty"`
-	// WithSummary says that it also reads [Line.Exact]. Release 0.5 refuses it.
+	// These are always set, and never read. Without them, a node of release 0.7 answers less.
+	AllTables   bool `cbor:"7,keyasint,omitempty"`
+	WithGoesOn  bool `cbor:"614,keyasint,omitempty"`
 	WithSummary bool `cbor:"616,keyasint,omitempty"`
-	// WithScope says that it also reads [Holding.AccountOnly]. Release 0.6 refuses it.
-	WithScope bool `cbor:"617,keyasint,omitempty"`
+	WithScope   bool `cbor:"617,keyasint,omitempty"`
 }
 
 // AtDesk tells whether a clerk asks.

@@ -32,8 +32,6 @@ type Survey struct {
 	Mandates []directory.Mandate
 	// NoDirectory says that the directory did not answer. Account and mandates may then be old or missing.
 	NoDirectory bool
-	// InPart are the offices whose version searches only some of their tables.
-	InPart []directory.OfficeCode
 	// ByNumber says that all who answered have sought by the identity number. A proof does not count everywhere at
 	// once: see [directory.Account.SeenAt].
 	ByNumber bool
@@ -42,7 +40,7 @@ type Survey struct {
 // Complete tells whether everybody has answered in full.
 func (v Survey) Complete() bool {
 	cut := slices.ContainsFunc(v.Holdings, func(h Holding) bool { return h.Cut })
-	return len(v.Gaps)+len(v.Unfound)+len(v.InPart) == 0 && !v.NoDirectory && !cut
+	return len(v.Gaps)+len(v.Unfound) == 0 && !v.NoDirectory && !cut
 }
 
 // Gap is an office that has not answered.
@@ -110,13 +108,12 @@ func (s *Service) Survey(ctx context.Context, p Person) (Survey, error) {
 	tracks := s.askDirectory(ctx, &v)
 	offices := s.officesFor(tracks)
 	holdings, errs := make([]Holding, len(offices)), make([]error, len(offices))
-	inPart := make([]bool, len(offices))
 	turns := make(chan struct{}, atOnce)
 	var asking sync.WaitGroup
 	for i, office := range offices {
 		turns <- struct{}{}
 		asking.Go(func() {
-			holdings[i], inPart[i], errs[i] = s.askHolding(ctx, office, p.Subject)
+			holdings[i], errs[i] = s.askHolding(ctx, office, p.Subject)
 			<-turns
 		})
 	}
@@ -126,9 +123,6 @@ func (s *Service) Survey(ctx context.Context, p Person) (Survey, error) {
 	arrived := booksArrived(holdings)
 	for i, office := range offices {
 		holdings[i].Office = office
-		if inPart[i] {
-			v.InPart = append(v.InPart, office)
-		}
 		switch gap := gapAt(office, errs[i], tracks); {
 		case errs[i] != nil && office == s.Code:
 			return v, errs[i]
@@ -150,21 +144,9 @@ func (s *Service) Survey(ctx context.Context, p Person) (Survey, error) {
 	return v, nil
 }
 
-// askHolding asks for all tables. An office that does not know that question is asked for those that it can search.
-func (s *Service) askHolding(
-	ctx context.Context, office directory.OfficeCode, who Subject,
-) (h Holding, inPart bool, err error) {
+func (s *Service) askHolding(ctx context.Context, office directory.OfficeCode, who Subject) (Holding, error) {
 	who.WithScope, who.WithSummary, who.WithGoesOn, who.AllTables = true, true, true, true
-	h, err = ask(ctx, s, office, HeldTopic, who, s.holding)
-
-	for _, newest := range []*bool{&who.WithScope, &who.WithSummary, &who.WithGoesOn, &who.AllTables} {
-		if directory.CodeOf(err) != directory.Newer {
-			break
-		}
-		*newest = false
-		h, err = ask(ctx, s, office, HeldTopic, who, s.holding)
-	}
-	return h, err == nil && !who.AllTables, err
+	return ask(ctx, s, office, HeldTopic, who, s.holding)
 }
 
 // Unaccounted are the tracks that neither a dossier nor a gap stands for. Their office may have lost data.

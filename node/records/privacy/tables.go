@@ -39,7 +39,7 @@ func (x *search) addTables(ctx context.Context) error {
 			if err != nil {
 				return err
 			}
-			if !added && x.who.AllTables {
+			if !added {
 				x.addRecord(table, r)
 			}
 		}
@@ -61,9 +61,7 @@ func (x *search) find(ctx context.Context, in lifecycle.Search) (own []lifecycle
 	for _, r := range found[:min(len(found), MaxListed)] {
 		switch {
 		case r.Namesake:
-			if x.who.AllTables {
-				x.Namesakes++
-			}
+			x.Namesakes++
 		case slices.ContainsFunc(r.Persons, x.who.is):
 			own = append(own, r)
 		case slices.ContainsFunc(r.Persons, hasNumber):

@@ -39,10 +39,10 @@ func (a Auditor) audit(ctx context.Context, last lastAudit) (Report, error) {
 		return Report{}, fmt.Errorf("audit: %w", err)
 	}
 	scopes := a.scopes(ctx, last, now)
-	report := Report{Office: a.Code, Summary: Summary{At: a.Now().Unix()}, Whole: true}
+	report := Report{Office: a.Code, At: a.Now().Unix(), Whole: true}
 	for _, check := range a.Checks() {
-		result := Result{Name: check.Name, Title: check.Title}
-		result.Differences = []consistency.Difference{}
+		result := Result{Name: check.Name, Title: check.Title,
+			Differences: []consistency.Difference{}}
 		scope, err := scopes.of(ctx, check.Name)
 		if err == nil {
 			err = a.run(ctx, check, scope, &result.Findings)

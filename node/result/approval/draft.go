@@ -13,7 +13,6 @@ import (
 	"motcua/node/casework/team"
 	"motcua/node/casework/warnings"
 	"motcua/node/casework/warnings/personfact"
-	"motcua/node/catalogue/resulttemplate"
 	"motcua/node/document/layout"
 	"motcua/node/dossier"
 	"motcua/node/dossier/action"
@@ -205,9 +204,6 @@ func (ds *Drafts) unfilled(
 		name = "du-thao-" + c.Root.Code + ".docx"
 		facts, typed := ds.facts(c), p.Typed.Values()
 		d := c.document.Addressing(facts, typed)
-		if c.WholeText(p.Content) {
-			d = resulttemplate.Document{}
-		}
 		b, err = ds.Templates.choose(ctx, c.State.Procedure, d, d.Entries(facts, typed), p.Content)
 	}
 	return name, b, err

@@ -71,12 +71,6 @@ func (ds *Drafts) Entries(ctx context.Context, c *Case, in Content) ([]resulttem
 	return f.entries(), err
 }
 
-// WholeText tells whether the specialist's text takes the place of the procedure's document. That is so for a text
-// that came without any field, as the form of release 0.1 sends it.
-func (c *Case) WholeText(in Content) bool {
-	return c.document.Exists() && in.Text != "" && in.Typed == ""
-}
-
 // slot is what a name in a template stands for: an entry or a part of it, or else wording that may name others.
 type slot struct {
 	entry   *resulttemplate.Entry
@@ -123,11 +117,11 @@ func (ds *Drafts) newFiller(c *Case, in Content) *filler {
 	}
 	for _, field := range ts.dossierFields(c.Root, p, c.document, in) {
 		switch {
-		case field.Name == textField && c.document.Lines != nil && !c.WholeText(in):
+		case field.Name == textField && c.document.Lines != nil:
 			f.slots[docx.Key(textField)] = slot{wording: c.document.Addressing(facts, f.typed).Body()}
 		case field.Name == moreTextField, field.Name == textField && in.Text != "":
 			f.slots[docx.Key(field.Name)] = slot{wording: asText(in.Text), hasText: true}
-		case field.Name == basisField && field.Value == "" && !in.needsBasis():
+		case field.Name == basisField && field.Value == "" && !resulttemplate.IsDecision(in.Title):
 			f.offer(field).entry.Fault = ""
 		case field.Name == subjectField, field.Name == basisField:
 			f.offer(field)
@@ -139,10 +133,6 @@ func (ds *Drafts) newFiller(c *Case, in Content) *filler {
 	}
 	return f
 }
-
-// needsBasis tells whether a document is refused without a legal basis. A decision is, unless it comes from the form
-// of release 0.1, which has no field for one.
-func (in Content) needsBasis() bool { return resulttemplate.IsDecision(in.Title) && in.Typed != "" }
 
 func (ds *Drafts) facts(c *Case) resulttemplate.Facts {
 	who := c.Root.Submission.Applicant

@@ -9,6 +9,7 @@ import (
 	"io"
 	"strings"
 
+	"motcua/directory/filetype"
 	"motcua/directory/normalize"
 	"motcua/node/base/workpool"
 	"motcua/node/document/docx"
@@ -30,7 +31,7 @@ func readUpload(u blob.Upload) ([]byte, error) {
 	return b, err
 }
 
-func isPDF(b []byte) bool { return !bytes.HasPrefix(b, []byte("PK")) && pdf.Is(b) }
+func isPDF(b []byte) bool { return !filetype.IsZIP(b) && pdf.Is(b) }
 
 // seal stores a PDF or DOCX. Unless a commit holds it, a sweep removes it.
 func (ts *Templates) seal(ctx context.Context, name string, b []byte) (dossier.Attachment, error) {

@@ -5,7 +5,6 @@ import (
 	"context"
 	"slices"
 
-	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/node/document/docx"
 	"motcua/node/dossier"
@@ -121,19 +120,6 @@ func (ds *Drafts) checkOrigin(ctx context.Context, c *Case, e *Edit) error {
 // MayDraft tells whether somebody is a specialist or signatory of a procedure.
 func (ds *Drafts) MayDraft(actor directory.Account, p directory.Procedure) bool {
 	return hasRole(ds.Rights, actor, p, p.Route, directory.Specialist, directory.Signatory)
-}
-
-// ProposeEntry proposes to approve a dossier with the file that was recorded from its register. It serves
-// released programs: the pages give that result without a second approval.
-func (ds *Drafts) ProposeEntry(ctx context.Context, actor directory.Account, chain digest.Digest, token string) error {
-	c, err := ds.Case(actor, chain)
-	if err != nil {
-		return err
-	}
-	return ds.Save(ctx, actor, chain, Edit{
-		Outcome: dossier.Approved, Source: FromRegister, Note: c.Origin.Entry.Reference(),
-		Version: c.Proposal.Version, Checks: c.Checks, Propose: true, Token: token,
-	})
 }
 
 // EntryFile returns the file that was recorded from the register, and records the look.

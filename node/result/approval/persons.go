@@ -31,7 +31,7 @@ func (ds *Drafts) storedPersons() personfact.Office {
 
 func (ds *Drafts) personIndex() subjects.Follower { return ds.persons.Index(ds.storedPersons()) }
 
-// indexOpenDrafts makes up for a crash after a draft was saved, and for the drafts that release 0.6 has saved.
+// indexOpenDrafts makes up for a crash after a draft was saved.
 func (ds *Drafts) indexOpenDrafts(ctx context.Context) error {
 	const rowsAtOnce = 200
 	var open store.List

@@ -72,21 +72,10 @@ func Check(here *env.Env, d dossier.Delivery) error {
 	return nil
 }
 
-// CheckDesk refuses a desk whose node could not read the result that is sent to it.
-func CheckDesk(ctx context.Context, k Releases, d dossier.Delivery) error {
-	if k.NeedsUpgrade(ctx, d.Desk) {
-		return label.Refusal(RuleDelivery, "older.desk")
-	}
-	return nil
-}
-
 // Choose records at the root's desk how the applicant wants the result.
 func (rs *Returns) Choose(
 	ctx context.Context, actor directory.Account, chain digest.Digest, d dossier.Delivery, token string,
 ) error {
-	if err := CheckDesk(ctx, rs.Asker, d); err != nil {
-		return err
-	}
 	return rs.Perform(ctx, actor, action.DeliveryChosen, chain, token,
 		func(b *ledger.Batch, by dossier.Act) (dossier.Event, error) {
 			return rs.choosing(b, by, dossier.DeliveryChosen{Delivery: d})
@@ -145,9 +134,6 @@ func (rs *Returns) ChooseMine(ctx context.Context, c env.Citizen, code string, d
 }
 
 func (rs *Returns) wish(ctx context.Context, root directory.OfficeCode, w Wish) (g Granted, err error) {
-	if err := CheckDesk(ctx, rs.Asker, w.Delivery.At(string(root))); err != nil {
-		return g, err
-	}
 	if root != rs.Code && rs.counts(w) {
 		rs.Desks.Declare(ctx, directory.ForPapers, w.Number)
 	}
@@ -155,10 +141,7 @@ func (rs *Returns) wish(ctx context.Context, root directory.OfficeCode, w Wish) 
 	if root == rs.Code {
 		g, err = rs.Grant(ctx, string(root), w)
 	} else if g, err = peer.Call[Granted](ctx, rs.Asker, string(root), WishTopic, w); err != nil {
-		switch c := directory.CodeOf(err); {
-		case c == directory.NotFound && rs.Asker.NeedsUpgrade(ctx, string(root)):
-			err = label.Refusal(RuleDelivery, "older.delivery")
-		case c != directory.Denied && c != directory.Exhausted:
+		if c := directory.CodeOf(err); c != directory.Denied && c != directory.Exhausted {
 			err = label.Refusal(RuleDelivery, "delivery.cut")
 		}
 	}
@@ -293,9 +276,4 @@ func (rs *Returns) addCollector(ctx context.Context, b *ledger.Batch, by dossier
 		return err
 	}
 	return rs.Acts.Add(ctx, b, e)
-}
-
-// Releases tells the nodes of release 0.1 from later ones.
-type Releases interface {
-	NeedsUpgrade(ctx context.Context, office string) bool
 }

@@ -58,8 +58,7 @@ func (rs *Returns) tell(ctx context.Context, chain digest.Digest) (done bool, er
 	for _, office := range deciders(tree.Requests()) {
 		if office = rs.Routes.Addressee(office); office != string(rs.Code) {
 			_, err := peer.Call[bool](ctx, rs.Asker, office, ReturnedTopic, m)
-			c := directory.CodeOf(err)
-			done = done && (err == nil || c == directory.NotFound || c == directory.Newer)
+			done = done && (err == nil || directory.CodeOf(err) == directory.NotFound)
 		}
 	}
 	return done || rs.Now().Sub(time.UnixMilli(s.At)) > tellFor, nil

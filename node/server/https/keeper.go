@@ -71,12 +71,13 @@ func Open(cfg Config) (*Keeper, error) {
 	return k, k.signSelf()
 }
 
-// The times of trying. Let's Encrypt allows five failed proofs an hour.
-const (
-	lookEvery     = 15 * time.Minute
-	firstRetry    = 5 * time.Second
-	firstACMETry  = 3 * time.Minute
-	retryAtLatest = time.Hour
+// lookEvery is how often a certificate's age is looked at.
+const lookEvery = 15 * time.Minute
+
+// The waits after a failure. Let's Encrypt allows five failed proofs an hour, and pauses a name after 1,152 in a row.
+var (
+	ownRetry  = job.Backoff{First: 5 * time.Second, Max: time.Hour}
+	acmeRetry = job.Backoff{First: 3 * time.Minute, Max: 24 * time.Hour}
 )
 
 type retry struct {
@@ -103,23 +104,23 @@ func (k *Keeper) tend(ctx context.Context, s settings.Settings) (time.Duration, 
 		clear(k.retries)
 	}
 	next, problems := lookEvery, []string(nil)
-	try := func(what string, first time.Duration, do func() error) {
+	try := func(what string, backoff job.Backoff, do func() error) {
 		r := k.retries[what]
 		if k.cfg.Now().Sub(r.at).Abs() >= r.wait {
 			if r.err = do(); r.err == nil || ctx.Err() != nil {
 				delete(k.retries, what)
 				return
 			}
-			r.at, r.wait = k.cfg.Now(), job.Backoff{First: first, Max: retryAtLatest}.Next(r.wait)
+			r.at, r.wait = k.cfg.Now(), backoff.Next(r.wait)
 			k.retries[what] = r
 			k.cfg.Log.Warn("HTTPS is not in order", "op", what, "err", r.err)
 		}
 		next, problems = min(next, r.wait), append(problems, what+": "+r.err.Error())
 	}
-	try("--certificate", firstRetry, k.readFile)
-	try("claim the name", firstRetry, func() error { return k.claim(ctx) })
-	try("the province's authority", firstRetry, func() error { return k.renewProvince(ctx, s.Authority) })
-	try("ACME", firstACMETry, func() error { return k.renewACME(ctx, s.ACME) })
+	try("--certificate", ownRetry, k.readFile)
+	try("claim the name", ownRetry, func() error { return k.claim(ctx) })
+	try("the province's authority", ownRetry, func() error { return k.renewProvince(ctx, s.Authority) })
+	try("ACME", acmeRetry, func() error { return k.renewACME(ctx, s.ACME) })
 	k.mu.Lock()
 	defer k.mu.Unlock()
 	k.problems = problems

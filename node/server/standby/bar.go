@@ -19,7 +19,7 @@ func (p *Primary) isDown() bool {
 // wantsBar tells whether the standby is down, or has been and has not caught up. The lock is held.
 func (p *Primary) wantsBar() bool {
 	caughtUp := inContact(p.heard) && p.lag.Whole && p.lag.Behind < 2*quickRound
-	return p.state.ReadsBar && (p.isDown() || isBar(p.state.Bar) && !caughtUp)
+	return p.isDown() || isBar(p.state.Bar) && !caughtUp
 }
 
 // takeTurn lets one goroutine at a time change the bar. Call done afterwards.
@@ -76,7 +76,7 @@ func (p *Primary) confirmBar(ctx context.Context, bar count, recovery uint64) er
 		case kept != s.Bar:
 			return errors.New("the directory has not kept the bar of the standby")
 		}
-		s.Barred = s.ReadsBar
+		s.Barred = true
 		s.Recovery = recovery
 		return nil
 	})

@@ -37,8 +37,6 @@
 // A recovered directory may have forgotten a bar. So a follower counts as barred if the directory was recovered after
 // its copy was made. A primary that learns of a recovery needs a lease until it has reported its bar again.
 //
-// A follower of release 0.3 reads no bar. Its hello shows that, and its primary always needs a lease.
-//
 // # The follower's folder
 //
 //	standby/state.json   how far it has come; with it the folder is a standby's
@@ -52,7 +50,7 @@
 //
 // Replication is asynchronous: a forced takeover loses what was not fetched. Leases assume that no machine's clock
 // stands still while its program runs on, as when a virtual machine is suspended. Bars assume that neither a
-// primary nor the directory is rolled back to a disk image, and no barred follower to release 0.3.
+// primary nor the directory is rolled back to a disk image.
 //
 // The backups that the office keeps for others are listed once more during the pause of a hand-over, so years of them
 // make it longer. A recovery code that is used on the standby's page stays valid at the office, and works on that page

@@ -33,9 +33,8 @@ type primaryState struct {
 	Addr string        `json:"addr,omitempty"`
 	// Leased is set before a standby gets its first row: from then on it may take over by force.
 	Leased bool `json:"leased,omitempty"`
-	// ReadsBar is set for a standby that asks for its bar before a takeover. Bar is the count that the directory is to
+	// Bar is the count that the directory is to
 	// have. Barred is set once it has confirmed an odd one, and Recovery is its last recovery before that.
-	ReadsBar bool   `json:"readsBar,omitempty"`
 	Bar      int64  `json:"bar,omitempty"`
 	Barred   bool   `json:"barred,omitempty"`
 	Recovery uint64 `json:"recovery,omitempty"`

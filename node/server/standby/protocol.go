@@ -38,7 +38,7 @@ const (
 type hello struct {
 	Purpose purpose `cbor:"1,keyasint"`
 	Secret  []byte  `cbor:"2,keyasint,omitempty"` // of the invitation
-	// Addr is where the follower will serve. One that reads bars repeats it with toFollow, where release 0.3 ignores it.
+	// Addr is where the follower will serve. It is repeated with toFollow, or a primary of release 0.7 never bars.
 	Addr string `cbor:"3,keyasint,omitempty"`
 }
 

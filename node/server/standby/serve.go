@@ -66,8 +66,6 @@ func (s *primaryState) admit(key digest.Digest, h hello) error {
 		s.Key, s.Addr, s.Secret, s.Expires = key, input.Line(h.Addr), digest.Digest{}, time.Time{}
 	case h.Purpose == toFollow:
 		s.Leased = !s.Move
-		s.ReadsBar = h.Addr != ""
-		s.Barred = s.Barred && s.ReadsBar
 	case h.Purpose == toConfirm:
 		s.Told = !s.Left.IsZero()
 	}

@@ -8,6 +8,7 @@
 // # What it promises
 //
 //   - A program gets the data only after it has passed a trial on a copy, without a network, and after a snapshot.
+//     That also holds for one that was put in the place of the earlier program by hand, if it migrates the data.
 //   - A program that then keeps ending, or cannot reach the directory, is rolled back.
 //   - A rollback loses nothing that was acknowledged. If the earlier program passes the trial on the present data,
 //     they stay as they are. Otherwise the snapshot is restored, if nothing was acknowledged since. Otherwise the node

@@ -5,16 +5,12 @@ import (
 	"errors"
 	"fmt"
 	"log/slog"
-	"maps"
 	"os"
-	"slices"
-	"strings"
 	"time"
 
 	"golang.org/x/mod/semver"
 
 	"motcua/directory/release"
-	"motcua/node/base/sorting"
 	"motcua/replication/storage/disk"
 )
 
@@ -26,6 +22,8 @@ type Launcher struct {
 	Folder Folder
 	// Installed and Version are the path and the version of the installed program.
 	Installed, Version string
+	// Migrates tells that the installed program would migrate the data.
+	Migrates bool
 	// Trial has the program at a path open a copy of the data.
 	Trial func(ctx context.Context, program, dir string) (Report, error)
 	Now   func() time.Time
@@ -41,8 +39,11 @@ func (l Launcher) Launch(ctx context.Context) (string, error) {
 	}
 	defer lock.Close()
 	s, err := l.Folder.State()
-	if err != nil || s.Running == nil {
-		return l.Installed, err
+	if err != nil {
+		return "", err
+	}
+	if s.Running == nil {
+		return l.Installed, l.guard(ctx, s)
 	}
 	installed, err := digestOf(l.Installed)
 	if err != nil {
@@ -57,7 +58,7 @@ func (l Launcher) Launch(ctx context.Context) (string, error) {
 	case err != nil || ctx.Err() != nil:
 		return "", errors.Join(err, ctx.Err())
 	case s.Back != nil && s.Back.Aside != "":
-		return "", errors.New("the snapshot is restored only in part; fix the cause above, and start again")
+		return "", errHalfBack
 	case s.Running.Digest == installed:
 		return l.Installed, nil
 	case damaged && !l.Folder.whole(*s.Running):
@@ -118,95 +119,61 @@ func (l Launcher) change(ctx context.Context, s State) (err error) {
 
 // forward touches nothing of the data.
 func (l Launcher) forward(ctx context.Context, s State) State {
-	next, name := s.Next, fmt.Sprint("snapshot-", l.Now().Unix(), "-", s.Next.Digest.Short())
+	next := s.Next
 	if next.Offer == "" { // it was installed, so no running node has counted the records that it must find
-		present, _ := l.try(ctx, s, *s.Running) // release 0.1 cannot count
+		present, _ := l.try(ctx, s, *s.Running) // one that fails counts none
 		s.Signed = max(s.Signed, present.Signed)
 	}
+	var snapshot *Snapshot
 	report, err := l.try(ctx, s, *next)
 	if err == nil {
-		err = l.Folder.copyTo(l.Folder.path(name))
+		snapshot, err = l.takeSnapshot(*next, report)
 	}
 	if s.Next, s.Starts = nil, 0; err != nil {
 		s.Failure = &Failure{Program: *next, Why: "it was not taken: " + err.Error()}
 		return s
 	}
 	s.Before, s.Running, s.Since, s.Failure = s.Running, next, l.Now(), nil
-	s.Snapshot, s.Signed, s.Probation, s.Starts = &Snapshot{name, report}, report.Signed, true, 1
+	s.Snapshot, s.Signed, s.Probation, s.Starts = snapshot, report.Signed, true, 1
 	return s
 }
 
-func (l Launcher) back(ctx context.Context, s State) (State, error) {
-	s.Failure = &Failure{Program: *s.Running, Why: s.Back.Why}
-	if s.Back.Aside == "" {
-		needed, err := l.needsSnapshot(ctx, s)
-		if err = errors.Join(err, ctx.Err()); err != nil {
-			s.Failure.Stays, s.Back, s.Probation, s.Starts = err.Error(), nil, false, 0
-			return s, nil
-		}
-		if needed {
-			s.Back.Aside = "aside-" + l.Now().UTC().Format("20060102-150405.000")
-			// From here on no program serves until the whole snapshot is in place.
-			if err := l.Folder.save(s); err != nil {
-				return s, err
-			}
-		}
+// guard is for a program that has replaced another without a package or an offer. It too migrates the data only after
+// a trial and a snapshot. No earlier program is kept that could serve in its place, so a failure is an error.
+func (l Launcher) guard(ctx context.Context, s State) error {
+	if s.Back != nil && s.Back.Aside != "" {
+		return errHalfBack
 	}
-	if aside := s.Back.Aside; aside != "" {
-		if err := l.Folder.putBack(l.Folder.path(s.Snapshot.Name), l.Folder.path(aside)); err != nil {
-			return s, err
-		}
-		if !s.Back.SetAside {
-			_ = disk.WriteFile(l.Folder.path(aside+"/"+noWorkFile), nil) // without the mark, a person removes the folder
-		}
-		s.Failure.Why += "; its data are in " + l.Folder.path(aside)
+	if !l.Migrates {
+		return nil
 	}
-	return State{Installed: s.Installed, Running: s.Before, Since: l.Now(), Key: s.Key, Failure: s.Failure}, nil
-}
 
-// needsSnapshot finds the way back, or says why there is none.
-func (l Launcher) needsSnapshot(ctx context.Context, s State) (bool, error) {
-	if s.Before == nil || !l.Folder.whole(*s.Before) {
-		return false, ErrNoWayBack
+	l.Log.Info("the data are of an earlier release: they get a trial and a snapshot first")
+	installed, err := digestOf(l.Installed)
+	if err != nil {
+		return err
 	}
-	if err := l.Folder.roomForCopy(); err != nil { // the trials would fail, and say nothing about the programs
-		return false, fmt.Errorf("the way back cannot be tried: %w", err)
-	}
-	present, unknown := l.try(ctx, s, *s.Running)
-	s.Signed = max(s.Signed, present.Signed)
-	_, err := l.try(ctx, s, *s.Before)
+	report, err := l.tryAt(ctx, l.Installed)
 	if err == nil {
-		return false, nil
+		s.Snapshot, err = l.takeSnapshot(Program{Digest: installed}, report)
 	}
-	l.Log.Info("the earlier version cannot take over the data as they are", "err", err)
-	cannot := s.Before.Version + " cannot read the present data, and "
-	switch {
-	case s.Snapshot == nil || !exists(l.Folder.path(s.Snapshot.Name+"/store")):
-		return false, errors.New(cannot + "the snapshot is gone: it is kept for 30 days, or until personal data are deleted")
-	case s.Back.SetAside:
-		return true, nil
-	case unknown != nil:
-		return false, fmt.Errorf("%sthe snapshot may lack acknowledged work: %w", cannot, unknown)
+	if err != nil {
+		return fmt.Errorf("%s has not taken the data: %w; they are unchanged, and the earlier release still opens them",
+			l.Version, err)
 	}
-	if parts := present.changedSince(s.Snapshot.Report); parts != nil {
-		return false, fmt.Errorf("%sthe snapshot lacks acknowledged work (%.200s)", cannot, strings.Join(parts, ", "))
+
+	s.Since, s.Probation, s.Failure = l.Now(), true, nil
+	if err := l.Folder.save(s); err != nil {
+		return err
 	}
-	return true, nil
+	l.Folder.tidy(s)
+	return nil
 }
 
-func exists(path string) bool {
-	_, err := os.Stat(path)
-	return err == nil
-}
-
-func (r Report) changedSince(then Report) (parts []string) {
-	for _, name := range slices.AppendSeq(slices.Collect(maps.Keys(r.Census)), maps.Keys(then.Census)) {
-		if r.Census[name] != then.Census[name] {
-			parts = append(parts, name)
-		}
-	}
-	sorting.Sort(parts)
-	return slices.Compact(parts)
+func (l Launcher) takeSnapshot(of Program, report Report) (*Snapshot, error) {
+	name := fmt.Sprintf(snapshotName+"%s", l.Now().Unix(), of.Digest.Short())
+	report.Latest = nil
+	return &Snapshot{name, report}, l.Folder.copyTo(l.Folder.path(name))
 }
 
 // try has a program open a copy of the data.
@@ -217,14 +184,18 @@ func (l Launcher) try(ctx context.Context, s State, p Program) (Report, error) {
 	case !l.Folder.whole(p):
 		return Report{}, errors.New("its file is damaged")
 	}
-	dir := l.Folder.path("trial")
-	defer os.RemoveAll(dir)
-	if err := l.Folder.copyTo(dir); err != nil {
-		return Report{}, err
-	}
-	r, err := l.Trial(ctx, l.Folder.Path(p), dir)
+	r, err := l.tryAt(ctx, l.Folder.Path(p))
 	if err == nil && r.Signed < s.Signed {
 		err = fmt.Errorf("it finds %d of the office's %d signed records", r.Signed, s.Signed)
 	}
 	return r, err
+}
+
+func (l Launcher) tryAt(ctx context.Context, program string) (Report, error) {
+	dir := l.Folder.path("trial")
+	defer os.RemoveAll(dir)
+	if err := errors.Join(l.Folder.make(), l.Folder.copyTo(dir)); err != nil {
+		return Report{}, err
+	}
+	return l.Trial(ctx, program, dir)
 }

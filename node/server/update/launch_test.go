@@ -61,7 +61,8 @@ func open(_ context.Context, program, dir string) (Report, error) {
 		return Report{}, errors.New("migration failed")
 	}
 	acts := get(dir + "/store/acts")
-	return Report{uint64(len(acts)), map[string]digest.Digest{"acts": digest.Of([]byte(acts))}}, nil
+	census := map[string]digest.Digest{"acts": digest.Of([]byte(acts))}
+	return Report{Signed: uint64(len(acts)), Census: census}, nil
 }
 
 func (m *machine) file(name string) string { return filepath.Join(string(m.Folder), name) }
@@ -173,4 +174,29 @@ func TestACrashAtAnySyncIsFinishedByTheNextStart(t *testing.T) {
 			t.Fatalf("only %d syncs were seen", at)
 		}
 	}
+}
+
+func TestAProgramThatWasReplacedByHandGetsATrialAndASnapshot(t *testing.T) {
+	m := newMachine(t)
+	m.Migrates = true
+	put(m.Installed, "v2 2 fails")
+	if _, err := m.Launch(m.Context()); err == nil || get(m.file("store/format")) != "1" {
+		t.Fatalf("after a failed trial: %v, format %s", err, get(m.file("store/format")))
+	}
+
+	put(m.Installed, "v2 2")
+	m.starts("v2 a")
+	put(m.file("store/acts"), "ab")
+	work := must(m.LaterWork(m.Context()))
+	if work.IsEmpty() {
+		t.Error("no later work is named")
+	}
+
+	aside := must(m.GoBack(work))
+	if got := get(filepath.Join(aside, "store/acts")); got != "ab" {
+		t.Errorf("set aside = %q, want ab", got)
+	}
+	m.Migrates = false
+	put(m.Installed, "v1 1")
+	m.starts("v1 a")
 }

@@ -81,6 +81,17 @@ type Report struct {
 	Signed uint64 `json:"signed"`
 	// Census is store.Store.Census. Only those of one program can be compared.
 	Census map[string]digest.Digest `json:"census"`
+	// Latest are the dossiers that were changed last, the latest first. A state keeps none.
+	Latest []Change `json:"latest,omitempty"`
+}
+
+// MaxLatest bounds [Report.Latest].
+const MaxLatest = 20
+
+// Change is the last change of a dossier.
+type Change struct {
+	Code string    `json:"code"`
+	At   time.Time `json:"at"`
 }
 
 // ErrNoWayBack is returned where no earlier program is kept.

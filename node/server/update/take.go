@@ -249,7 +249,7 @@ func (t *Taker) OnProbation() bool {
 
 // prove ends the probation. The directory answered just before a release was taken, so silence counts against that.
 func (t *Taker) prove(s State, w *watch) error {
-	w.reached = w.reached || s.Running.Offer == "" || t.cfg.InReach()
+	w.reached = w.reached || s.Running == nil || s.Running.Offer == "" || t.cfg.InReach()
 	switch served := time.Since(w.started); {
 	case w.reached && served >= probation:
 		return t.edit(func(s *State) error {

@@ -3,6 +3,9 @@ package blob
 import (
 	"bytes"
 	"regexp"
+
+	"motcua/directory/filetype"
+	"motcua/directory/input"
 )
 
 // sniffSize is how many bytes Sniff looks at. Readers open a PDF whose header begins in its first 1,024 bytes.
@@ -24,14 +27,13 @@ const (
 // never among the kinds. A workbook may begin like a DOCX file: PutPaper tells them apart.
 func Sniff(first []byte) (mediaType string, ok bool) {
 	first = first[:min(len(first), sniffSize)]
-	for _, k := range []struct{ magic, mediaType string }{
-		{"%PDF-", PDF},
-		{"\xff\xd8\xff", JPEG},
-		{"\x89PNG\r\n\x1a\n", PNG},
-	} {
-		if bytes.HasPrefix(first, []byte(k.magic)) {
-			return k.mediaType, true
-		}
+	switch {
+	case filetype.IsPDF(first):
+		return PDF, true
+	case filetype.IsJPEG(first):
+		return JPEG, true
+	case filetype.IsPNG(first):
+		return PNG, true
 	}
 	if pdfHeader.Match(first) && WhyRefused(first) == nil {
 		return PDF, true
@@ -67,7 +69,7 @@ func WhyRefused(first []byte) error {
 			}
 		}
 	}
-	if bytes.HasPrefix(bytes.TrimLeft(first, "\ufeff \t\r\n"), []byte("<")) {
+	if bytes.HasPrefix(bytes.TrimSpace(input.Decode(first)), []byte("<")) {
 		return ErrKind
 	}
 	return nil
@@ -77,7 +79,7 @@ func WhyRefused(first []byte) error {
 // files begin with their content types or relations.
 func sniffZip(b []byte) (string, bool) {
 	const header = 30 // bytes of a local file header before the entry's name
-	if !bytes.HasPrefix(b, []byte("PK\x03\x04")) || len(b) < header {
+	if !filetype.IsZIP(b) || len(b) < header {
 		return "", false
 	}
 	name := b[header:]

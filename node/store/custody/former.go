@@ -5,7 +5,6 @@ import (
 	"fmt"
 
 	"motcua/crypto/digest"
-	"motcua/directory"
 	"motcua/node/dossier"
 	"motcua/node/store/peer"
 )
@@ -46,7 +45,7 @@ func ConfirmDossier(ctx context.Context, k *peer.Asker, sender, code string, cha
 	}
 
 	kept, err := peer.Call[bool](ctx, k, office, CodeClaimTopic, code)
-	if err != nil && directory.CodeOf(err) != directory.Newer {
+	if err != nil {
 		return fmt.Errorf("ask office %s whether it has handed dossier %s over: %w", office, code, err)
 	}
 	if kept {

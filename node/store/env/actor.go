@@ -14,7 +14,7 @@ type Citizen struct {
 	SignedInAt directory.OfficeCode
 	// Agent is set where somebody else acts in this account, for one draft or dossier: see package mandate.
 	Agent *Agent
-	// Local says that the province demands a voucher, and the session has none.
+	// Local says that the session has no voucher.
 	Local bool
 }
 

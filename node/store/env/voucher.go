@@ -9,15 +9,9 @@ import (
 	"motcua/replication"
 )
 
-// Strict tells whether the province demands vouchers. The edition says so, also offline.
-func (pr *Env) Strict() bool {
-	_, on := pr.Catalogue.Annex(directory.StrictAnnex, pr.Today())
-	return on
-}
-
-// DeskVouchers tells whether that rule of the security policy binds. It waits until the province demands vouchers.
+// DeskVouchers tells whether that rule of the security policy binds.
 func (pr *Env) DeskVouchers() bool {
-	return pr.Policy != nil && pr.Strict() && pr.Policy().Security().DeskVouchers
+	return pr.Policy != nil && pr.Policy().Security().DeskVouchers
 }
 
 // IsOfficersVoucher tells whether a voucher lets this office's desk ask about strangers, under the rule DeskVouchers.

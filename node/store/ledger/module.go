@@ -200,12 +200,12 @@ func caches() []lifecycle.Table {
 		lifecycle.DossierCache(store.SettingPlace(sentPrefix), lifecycle.Dossier(lifecycle.BySegment(1))),
 		lifecycle.DossierCache(lifecycle.Book(DraftCodes), lifecycle.Dossier(lifecycle.ByName)),
 		lifecycle.DossierCache(lifecycle.Book(unanswered), lifecycle.AnyDossier(lifecycle.ByName)),
-		lifecycle.Cache(store.CorePlace("upkeep"), store.SettingPlace(figuresName), store.SettingPlace(listedName)),
+		lifecycle.Cache(store.CorePlace("upkeep"), store.SettingPlace("figures"), store.SettingPlace(listedName)),
 		lifecycle.Cache(
 			store.SettingPlace(RestoredName), store.SettingPlace(copiedName), store.SettingPlace(RestorePointSetting),
 		),
 		gapTable(),
-		lifecycle.Cache(store.BookPlace("update/served")), // package server writes it before the office opens
+		lifecycle.Cache(store.BookPlace("update/served")), // of releases 0.4 to 0.7
 	}
 }
 

@@ -7,13 +7,8 @@ import (
 )
 
 // Mislisted tells whether a stored row or its track differs in any byte from what [Ledger.Relist] makes of the chain.
-// It passes over a chain that another office keeps, for its copy may grow unlisted, and over all during an upgrade.
+// It passes over a chain that another office keeps, for its copy may grow unlisted.
 func (l *Ledger) Mislisted(t *store.Tx, stored store.Row) (bool, error) {
-	mark, _, err := t.Get(listedName)
-	if err != nil || len(mark) > 0 && string(mark) != listedBy {
-		return false, err
-	}
-
 	if l.HasClosed() && hasEnded(&stored) { // it is about to leave, and the closing has ended its bill without an event
 		return false, nil
 	}

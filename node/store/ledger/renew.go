@@ -1,171 +1,76 @@
 package ledger
 
 import (
-	"cmp"
 	"context"
 	"errors"
-	"fmt"
-	"slices"
 	"strings"
-	"time"
 
-	"motcua/crypto/cbor"
-	"motcua/directory"
-	"motcua/node/dossier"
 	"motcua/node/store"
-	"motcua/replication/job"
 )
 
-// Rows are derived from dossiers. When a version makes them otherwise than the one before, package store has them made
-// anew here, in the background.
+// Rows are derived from dossiers. When a release makes them otherwise than the one before, the migration has them made
+// anew here. A dossier that cannot be listed keeps its row, and stops nothing: the self-audit comes to it later.
+
+const recountedAtOnce = 50 // dossiers in one commit
+
+// RenewFirstRows adds to the rows of release 0.1 what they lack from their dossiers.
+func (l *Ledger) RenewFirstRows(ctx context.Context, progress func(rows int)) error {
+	return l.Store.RenewMovedRows(ctx, progress, func(t *store.Tx, r store.Row) (store.Row, error) {
+		if chain, _, err := ReadChain(t, r.Chain); UnlessNotFound(err) == nil && r.Kind != store.RowChild {
+			r.Copy = r.Root != string(l.Code) && !Wrote(chain, string(l.Code))
+		}
+
+		next, err := l.listingOf(t, r, recounting)
+		if err != nil {
+			l.passOver(r, err)
+			return r, nil
+		}
+		next.Handling = r.Handling
+		return next.Row, nil
+	})
+}
 
 const (
-	renewAgain = time.Hour
-	renewFirst = 20 // steps at the start: a small office has no more
-
-	recountedAtOnce = 50 // dossiers in one commit, so that no action waits long behind it
+	// listedName is the setting that has listedBy once all chains are listed, and until then the cursor behind that.
+	listedName = "rows/about"
+	listedBy   = "0.7" // change it, and add a step to the migration, when rows are made otherwise
 )
 
-// Jobs make all rows as this version does, once. Until then the rows of before answer. What fails is tried again after
-// a while: an edition may bring what is missing.
-func (l *Ledger) Jobs() []job.Job {
-	renew := func(ctx context.Context) error {
-		if err := l.Store.Rebuild(ctx, l.renewed); err != nil {
-			return err
-		}
-		return cmp.Or(l.relistAll(ctx), job.ErrDone)
-	}
-	return []job.Job{{Name: "store/lists", Do: renew, Retry: job.Backoff{First: renewAgain}}}
-}
-
-// RenewAtOnce makes the rows of a small office, and counts what is unsigned, before anybody reads or signs.
-func (l *Ledger) RenewAtOnce() {
-	if err := l.recountUnsigned(context.Background()); err != nil {
-		l.Log.Warn("unsigned results may count as settled for a while", "err", err)
-	}
-
-	for range renewFirst {
-		if done, err := l.Store.RebuildSome(context.Background(), l.renewed); done || err != nil {
-			if err != nil {
-				l.Log.Warn("lists not renewed yet; those of before answer", "err", err)
-			}
-			return
-		}
-	}
-}
-
-// renewed is a row with what it lacks from its dossier. Whoever changes how figures are counted raises the store's
-// number of rows.
-func (l *Ledger) renewed(t *store.Tx, r store.Row) (store.Row, error) {
-	if _, err := l.Days(); err != nil { // without a calendar nothing can be counted yet
-		return r, err
-	}
-	if chain, _, err := ReadChain(t, r.Chain); UnlessNotFound(err) == nil && r.Kind != store.RowChild {
-		r.Copy = r.Root != string(l.Code) && !Wrote(chain, string(l.Code))
-	}
-
-	next, err := l.listingOf(t, r, recounting)
-	if err != nil {
-		return r, UnlessDamaged(err) // a damaged chain keeps the row that it has
-	}
-	next.Handling = r.Handling
-	return next.Row, nil
-}
-
-// recountUnsigned lists again what waits for a signature: an earlier release may have left it as settled.
-func (l *Ledger) recountUnsigned(ctx context.Context) error {
-	unsigned, err := UnsignedRows(l)
-	if err != nil || l.Books == nil {
-		return err
-	}
-
-	err = l.Store.View(func(t *store.Tx) error {
-		waiting, err := l.Books.Unsigned(t)
-		for _, chain := range waiting {
-			unsigned = append(unsigned, store.Row{Chain: chain})
-		}
+// RelistAll lists every chain once, the newest first. It writes only the rows that differ. After a crash it goes on
+// behind the stored cursor.
+func (l *Ledger) RelistAll(ctx context.Context, progress func(rows int)) error {
+	var mark []byte
+	err := l.Store.View(func(t *store.Tx) (err error) {
+		mark, _, err = t.Get(listedName)
 		return err
 	})
-	if err != nil {
-		return fmt.Errorf("list what is unsigned: %w", err)
-	}
-	return l.recountAll(ctx, unsigned)
-}
-
-const (
-	// listedName is the setting that has listedBy once this version has listed all chains, and until then the cursor
-	// behind that. Release 0.6 writes a day there, so all are listed again after a rollback.
-	listedName = "rows/about"
-	listedBy   = "0.7" // change it when rows are made otherwise
-)
-
-// relistAll lists every chain once after an upgrade, the newest first. It writes only the rows that differ.
-func (l *Ledger) relistAll(ctx context.Context) (err error) {
-	for done := false; err == nil && !done; {
-		err = l.Store.Update(ctx, func(t *store.Tx) (err error) { done, err = l.relistSome(t); return err })
-	}
-	return err
-}
-
-// relistSome goes on behind the stored cursor, so a crash repeats nothing.
-func (l *Ledger) relistSome(t *store.Tx) (done bool, _ error) {
-	mark, _, err := t.Get(listedName)
-	from, begun := strings.CutPrefix(string(mark), listedBy)
-	if err != nil || begun && from == "" {
-		return true, err
+	cursor, begun := strings.CutPrefix(string(mark), listedBy)
+	if err != nil || begun && cursor == "" {
+		return err
 	}
 	if !begun {
-		from = ""
+		cursor = ""
 	}
 
-	rows, next, err := t.Rows().Newest(store.Cursor(from), recountedAtOnce)
-	return next == "", errors.Join(err, l.recountRows(t, rows), t.Set(listedName, []byte(listedBy+next)))
-}
-
-// recountRows passes over a chain that cannot be read.
-func (l *Ledger) recountRows(t *store.Tx, rows []store.Row) error {
-	_, errCalendar := l.Days()
-	for _, r := range rows {
-		err := cmp.Or(errCalendar, l.Clock.Ready())
-		if err == nil {
-			err = l.Recount(t, r.Chain)
-		}
-		if err != nil && !errors.Is(err, dossier.ErrChain) {
+	for from := store.Cursor(cursor); ; {
+		var rows []store.Row
+		var next store.Cursor
+		err := l.Store.Update(ctx, func(t *store.Tx) (err error) {
+			rows, next, err = t.Rows().Newest(from, recountedAtOnce)
+			for _, r := range rows {
+				if err := l.Recount(t, r.Chain); err != nil {
+					l.passOver(r, err)
+				}
+			}
+			return errors.Join(err, t.Set(listedName, []byte(listedBy+next)))
+		})
+		if progress(len(rows)); err != nil || next == "" {
 			return err
 		}
+		from = next
 	}
-	return nil
 }
 
-func (l *Ledger) recountAll(ctx context.Context, rows []store.Row) error {
-	for some := range slices.Chunk(rows, recountedAtOnce) {
-		if err := l.Store.Update(ctx, func(t *store.Tx) error { return l.recountRows(t, some) }); err != nil {
-			return err
-		}
-	}
-	return nil
-}
-
-// figuresName is the setting that has the figuresState.
-const figuresName = "figures"
-
-// figuresState is how far figures are made. Every release since 0.1 reads it, and refuses another key.
-type figuresState struct {
-	// After is a cursor of release 0.1, or a day of release 0.6.
-	After directory.Date `cbor:"1,keyasint,omitempty"`
-	Done  bool           `cbor:"2,keyasint,omitempty"` // all rows of release 0.1 have figures
-}
-
-// FiguresReady tells whether all dossiers are counted.
-func FiguresReady(t *store.Tx) (bool, error) {
-	if rebuilt, err := t.Rows().Rebuilt(); rebuilt || err != nil {
-		return rebuilt, err
-	}
-
-	var f figuresState
-	stored, found, err := t.Get(figuresName)
-	if found {
-		err = cbor.UnmarshalKept(stored, &f)
-	}
-	return f.Done, err
+func (l *Ledger) passOver(r store.Row, why error) {
+	l.Log.Warn("a dossier keeps its row of the earlier release", "chain", r.Chain.Short(), "err", why)
 }

@@ -3,6 +3,7 @@ package ledger
 import (
 	"context"
 	"errors"
+	"slices"
 
 	"motcua/node/dossier"
 	"motcua/node/dossier/certentry"
@@ -55,11 +56,29 @@ func (l *Ledger) progressIn(t *store.Tx, s *dossier.State) (certentry.Progress, 
 
 // RecountReady is for when recalls have come back after a loss of data: what they concern is not ready to return.
 func (l *Ledger) RecountReady(ctx context.Context) error {
-	rows, err := l.Store.LiveRows(string(BucketReturn))
-
-	var ready []store.Row
-	for _, r := range rows {
-		ready = append(ready, *r)
+	rows, errRows := l.Store.LiveRows(string(BucketReturn))
+	if errRows != nil || len(rows) == 0 {
+		return UnlessDamaged(errRows)
 	}
-	return UnlessDamaged(errors.Join(err, l.recountAll(ctx, ready)))
+	if _, err := l.Days(); err != nil {
+		return err
+	}
+	if err := l.Clock.Ready(); err != nil {
+		return err
+	}
+
+	for some := range slices.Chunk(rows, recountedAtOnce) {
+		err := l.Store.Update(ctx, func(t *store.Tx) error {
+			for _, r := range some {
+				if err := l.Recount(t, r.Chain); err != nil && !errors.Is(err, dossier.ErrChain) {
+					return err
+				}
+			}
+			return nil
+		})
+		if err != nil {
+			return UnlessDamaged(err)
+		}
+	}
+	return nil
 }

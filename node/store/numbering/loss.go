@@ -53,22 +53,6 @@ func (b Book[T]) putLosses(t *store.Tx, l losses) error {
 	return errors.Join(err, b.lossTable().Put(t, "", l))
 }
 
-// NoteInterruption notes that numbers may have been given outside the book since it was last written. Its series go on
-// as after a loss. A book that was never written stays so.
-func (b Book[T]) NoteInterruption(t *store.Tx, now time.Time) error {
-	if begun, err := b.Begun(t); err != nil || !begun {
-		return err
-	}
-	l, err := b.losses(t)
-	if err != nil {
-		return err
-	}
-	if l, err = l.after(t, now.UnixMilli()); err != nil {
-		return err
-	}
-	return b.putLosses(t, l)
-}
-
 // Begun tells whether [Book.Begin] was called on these data.
 func (b Book[T]) Begun(t *store.Tx) (bool, error) {
 	_, begun, err := b.lossTable().Get(t, "")

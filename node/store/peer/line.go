@@ -48,7 +48,7 @@ func (k *Asker) Sound(ctx context.Context, offices []replication.Name) bool {
 	answered := make(chan bool, len(offices))
 	for _, name := range offices {
 		go func() {
-			_, _, err := k.Peers.Ask(ctx, name, Question{Version: 1, Kind: AskTopic, Code: noDossier})
+			_, _, err := k.Peers.Ask(ctx, name, Question{Version: 1, Kind: AskTopic})
 			answered <- err == nil
 		}()
 	}

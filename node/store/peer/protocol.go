@@ -75,7 +75,7 @@ type Question struct {
 
 	Opinion *Opinion `cbor:"13,keyasint,omitempty"`
 
-	// Proof shows the voucher of the citizen for whom the question is asked, once the province demands vouchers.
+	// Proof shows the voucher of the citizen for whom the question is asked.
 	Proof string `cbor:"460,keyasint,omitempty"`
 }
 
@@ -101,47 +101,23 @@ type Answer struct {
 	Submission  *signed.Record     `cbor:"10,keyasint,omitempty"`
 	Confirmed   *Confirmed         `cbor:"35,keyasint,omitempty"`
 	Body        []byte             `cbor:"80,keyasint,omitempty"` // for AskTopic; a track's fee; a line's headline
-	// Corrected is when the dossier of a track was last corrected, Unix milliseconds. See [WithCorrections].
+	// Corrected is when the dossier of a track was last corrected, Unix milliseconds.
 	Corrected int64 `cbor:"340,keyasint,omitempty"`
-	// Certification is what the books of certification say of the dossier of a track. See [WithCertification].
+	// Certification is what the books of certification say of the dossier of a track.
 	Certification string `cbor:"341,keyasint,omitempty"`
 	// ChangedTo is the code of the dossier that has taken the place of a track's, under the right procedure.
 	ChangedTo string `cbor:"360,keyasint,omitempty"`
-	// GoesOn says in which other system the dossier of a track goes on. See [WithGoesOn].
+	// GoesOn says in which other system the dossier of a track goes on.
 	GoesOn string `cbor:"605,keyasint,omitempty"`
-	// Exact is as in a [status.Record], of the dossier of a track. See [WithSummary].
+	// Exact is as in a [status.Record], of the dossier of a track.
 	Exact *status.Summary `cbor:"610,keyasint,omitempty"`
 }
 
-// WithCertification, as the Seq of a question for a track or line, asks for the answer's Certification too. Release
-// 0.3 ignores it, and cannot read such an answer.
-const WithCertification = 1
-
-// WithGoesOn, as the Since of a question for a track or line, asks for the answer's GoesOn too. Release 0.4 ignores
-// it, and cannot read such an answer.
-const WithGoesOn = 1
-
-// WithSummary, as the Chain of a question for a track, line or sheet, asks for the Exact of the answer or its sheet
-// too. Release 0.5 ignores it, and cannot read such an answer.
-func WithSummary() digest.Digest { return digest.Digest{1} }
-
-// For leaves out Certification, GoesOn and Exact, unless the question asks for them.
-func (a Answer) For(q Question) Answer {
-	if q.Seq != WithCertification {
-		a.Certification = ""
-	}
-	if q.Since != WithGoesOn {
-		a.GoesOn = ""
-	}
-	if q.Chain != WithSummary() {
-		a.Exact = nil
-	}
-	return a
+// AskingAll marks a question for a track, line or sheet. Without the marks, a node of release 0.7 answers less.
+func (q Question) AskingAll() Question {
+	q.Seq, q.Since, q.Chain, q.After = 1, 1, digest.Digest{1}, "corrections"
+	return q
 }
-
-// WithCorrections, as the After of a question for a sheet or track, asks for the dossier's corrections and
-// messages too.
-const WithCorrections = "corrections"
 
 // Confirmed is an account whose owner a desk has seen with the identity card.
 type Confirmed struct {

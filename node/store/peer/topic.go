@@ -36,12 +36,8 @@ func Serving[Q, A any](answer func(ctx context.Context, from string, q Q) (A, er
 	}
 }
 
-// noDossier is a well-formed code. Release 0.1 looks for a dossier before it looks at the kind of a question,
-// and without a code it would call the question Invalid.
-const noDossier = "0000-0000-0000"
-
 // Call asks another office a question of a topic, for a short time. A node that does not know the topic answers with
-// the code Newer, or NotFound if it is of release 0.1.
+// the code Newer.
 func Call[A any](ctx context.Context, k *Asker, office, topic string, question any) (A, error) {
 	ctx = discreet(ctx, question)
 	return call[A](office, topic, question, func(q Question) (Answer, error) { return k.Ask(ctx, office, q) })
@@ -67,23 +63,6 @@ func CallPatiently[A any](ctx context.Context, k *Asker, office, topic string, q
 	})
 }
 
-// NeedsUpgrade tells whether an office answers as a node of release 0.1, where a parcel with anything later
-// would wait unread. It is false for one that does not answer: a cut line keeps nobody from sending.
-func (k *Asker) NeedsUpgrade(ctx context.Context, office string) bool {
-	if office == "" || office == string(k.Code) {
-		return false
-	}
-	ask := func(ctx context.Context) (bool, error) {
-		a, err := k.Ask(ctx, office, Question{Kind: AskTopic, Code: noDossier}) // no topic: every node says no
-		if a.Error == nil {
-			return false, err
-		}
-		return a.Error.Code == directory.NotFound, nil
-	}
-	older, _, _ := env.Glance(env.WithPatience(ctx, env.PortalGlance), k.Reach, "release "+office, ask)
-	return older
-}
-
 // discreet keeps the voucher out of a question that names no account.
 func discreet(ctx context.Context, question any) context.Context {
 	if vouched.NamesAccount(question) {
@@ -97,7 +76,7 @@ func call[A any](office, topic string, question any, ask func(Question) (Answer,
 	if err != nil {
 		return out, fmt.Errorf("ask %s about %s: %w", office, topic, err)
 	}
-	a, err := ask(Question{Kind: AskTopic, Code: noDossier, After: topic, Behalf: &SignedBehalf{Body: raw}})
+	a, err := ask(Question{Kind: AskTopic, After: topic, Behalf: &SignedBehalf{Body: raw}})
 	if err != nil {
 		return out, err
 	}

@@ -138,7 +138,7 @@ func Read(body []byte) Schedule {
 var builtinSchedule = sync.OnceValue(func() Schedule { return read(Builtin()) })
 
 func read(body []byte) (s Schedule) {
-	if catalogue.DecodeStrictly(body, &s) != nil || len(s.errors()) > 0 {
+	if catalogue.DecodePublished(body, &s) != nil || len(s.errors()) > 0 {
 		return Schedule{}
 	}
 	return s

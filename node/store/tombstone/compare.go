@@ -75,11 +75,7 @@ func (k *Keeper) reconcile(ctx context.Context, key key, unlisted map[directory.
 func (k *Keeper) list(ctx context.Context, q directory.DepositQuery) (directory.DepositPage, error) {
 	ctx, cancel := context.WithTimeout(ctx, env.CallTime)
 	defer cancel()
-	page, err := k.Servers.List(ctx, q)
-	if directory.CodeOf(err) == directory.Newer { // until all servers are upgraded, the directory has no deposits
-		return directory.DepositPage{}, nil
-	}
-	return page, err
+	return k.Servers.List(ctx, q)
 }
 
 func (k *Keeper) resend(ctx context.Context, ids map[directory.Tag]bool) error {

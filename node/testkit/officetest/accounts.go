@@ -213,6 +213,4 @@ func (c fullCalls) Erased(context.Context, client.ErasedAfter) ([]directory.Acco
 }
 
 // Appointments answers as a directory that keeps none.
-func (Calls) Appointments(context.Context) ([]command.Appointment, error) {
-	return nil, directory.Errorf("appointments", directory.Newer, "this directory has none")
-}
+func (Calls) Appointments(context.Context) ([]command.Appointment, error) { return nil, nil }

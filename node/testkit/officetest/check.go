@@ -113,13 +113,13 @@ func (p *Province) SameEverywhere(chain digest.Digest) {
 // CheckKeptResult checks what a citizen gets at an office of a dossier that has ended and that the successor keeps.
 func (p *Province) CheckKeptResult(n *Node, c env.Citizen, code string) {
 	p.T.Helper()
-	v, err := n.Portal.MyDossier(p.T.Context(), c, code)
+	v, err := n.Portal.MyDossier(p.As(c), c, code)
 	if err != nil || !v.Fresh || v.Status != dossier.StatusReturned || v.Office.Code != Successor ||
 		len(v.Results) != 1 {
 		p.T.Fatalf("seen at %s: %s of %s, fresh %v, %d results, %v",
 			n.Code, v.Status, v.Office.Code, v.Fresh, len(v.Results), err)
 	}
-	if _, r, err := n.Portal.File(p.T.Context(), c, code, v.Results[0].Blob); err != nil ||
+	if _, r, err := n.Portal.File(p.As(c), c, code, v.Results[0].Blob); err != nil ||
 		!bytes.Equal(ReadAll(p.T, r), PDF) {
 		p.T.Errorf("the result at %s: %v", n.Code, err)
 	}

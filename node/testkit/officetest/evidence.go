@@ -29,7 +29,6 @@ type charted struct {
 // Chart gives every office what evidence takes.
 func (p *Province) Chart() directory.Fingerprint {
 	g := directorytest.Genesis(3)
-	p.Book.Add("dir-1", "", g.Members[0].Identity)
 	for _, n := range p.Offices {
 		n.Checker.Province = charted{p, n}
 		n.Prover.Province, n.Prover.Witness = charted{p, n}, charted{p, n}

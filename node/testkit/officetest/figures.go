@@ -1,7 +1,6 @@
 package officetest
 
 import (
-	"errors"
 	"slices"
 	"testing"
 
@@ -11,7 +10,6 @@ import (
 	"motcua/node/dossier/indicator/published"
 	"motcua/node/office"
 	"motcua/node/oversight/statistics"
-	"motcua/node/store"
 )
 
 // CheckFigures checks that every number of an office is the length of its list, page by page, and returns the sums.
@@ -19,8 +17,8 @@ func (n *Node) CheckFigures(in statistics.Query) indicator.Count {
 	t, who := n.Province.T, n.Province.Officer(n.Code)
 	t.Helper()
 	f, err := n.Figures.Count(who, in)
-	if err != nil || !f.Ready || !f.Whole {
-		t.Fatalf("%s: ready %v, whole %v: %v", n.Code, f.Ready, f.Whole, err)
+	if err != nil || !f.Whole {
+		t.Fatalf("%s: whole %v: %v", n.Code, f.Whole, err)
 	}
 	for c := range f.Total {
 		sum := 0
@@ -73,27 +71,4 @@ func Changing(code string, change func(*published.Entry)) func(*published.Draft)
 	return func(d *published.Draft) {
 		change(&d.Dossiers[slices.IndexFunc(d.Dossiers, func(x published.Dossier) bool { return x.Code == code })].Entry)
 	}
-}
-
-// WithoutFigures takes the figures from the rows of an office.
-func (n *Node) WithoutFigures() {
-	n.Province.T.Helper()
-	Must(n.Province.T, n.Store.Update(n.Province.T.Context(), func(t *store.Tx) error {
-		rows, _, err := t.Rows().Newest("", 1000)
-		for _, r := range rows {
-			r.Figure = nil
-			err = errors.Join(err, t.Rows().Put(r))
-		}
-		return err
-	}))
-	Must(n.Province.T, n.Province.figured(n.Store, false))
-}
-
-// figured says in a folder of release 0.1 whether all its rows have figures.
-func (p *Province) figured(s *store.Store, done bool) error {
-	said := []byte{0xa0}
-	if done {
-		said = []byte{0xa1, 2, 0xf5}
-	}
-	return s.Update(p.T.Context(), func(t *store.Tx) error { return t.Set("figures", said) })
 }

@@ -1,6 +1,7 @@
 package officetest
 
 import (
+	"context"
 	"errors"
 	"path/filepath"
 
@@ -10,6 +11,7 @@ import (
 	"motcua/node/account"
 	"motcua/node/casework/query"
 	"motcua/node/office"
+	"motcua/node/office/migration"
 	"motcua/node/office/services"
 	"motcua/node/records/handover"
 	"motcua/node/store"
@@ -30,15 +32,12 @@ type Node struct {
 
 // Open opens the folders of an office, anew after a power cut.
 func (n *Node) Open(c directory.OfficeCode) {
-	options := store.Options{FirstRows: n.Province.FirstRelease}
+	var options store.Options
 	if n.Province.full != nil {
 		options.Free = func(string) (uint64, error) { return n.Province.freeBytes(c), nil }
 	}
 	st, err := store.Open(filepath.Join(n.Dir, "store"), options)
 	Must(n.Province.T, err)
-	if n.Province.FirstRelease {
-		Must(n.Province.T, n.Province.figured(st, true))
-	}
 	bl, err := blob.Open(filepath.Join(n.Dir, "blob"))
 	Must(n.Province.T, err)
 	n.Spool, err = spool.Open(filepath.Join(n.Dir, "spool"))
@@ -63,6 +62,8 @@ func (n *Node) Open(c directory.OfficeCode) {
 	}
 	n.Office = office.New(cfg)
 	services.Declare(n.Office, nil)
+	Must(n.Province.T, migration.Run(context.Background(), n.Office, n.Dir))
+	n.Begin()
 }
 
 // Close closes the folders of an office.

@@ -74,10 +74,9 @@ func (p *Province) Citizen(login string) env.Citizen {
 }
 
 // Applicant is who hands in.
-var Applicant = env.Citizen{Account: directory.Account{
+var Applicant = env.Citizen{
 	ID: "anh", Kind: directory.Citizen, Login: "anh", Name: "Nguyễn Thị Ánh", Identity: "056199000001",
-	Phone: "0901234567",
-}, SignedInAt: Commune}
+	Phone: "0901234567", SignedInAt: Commune}
 
 // PlainPasswords keeps passwords readable, which spares the time of hashing.
 type PlainPasswords struct{}

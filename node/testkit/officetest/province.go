@@ -31,12 +31,11 @@ const (
 // each other concurrently. Meanwhile, a test changes the clock, the lines and the accounts only in [Province.Locked],
 // and leaves the public tables alone.
 type Province struct {
-	T            *testing.T
-	FirstRelease bool // lists are as release 0.1 had them
-	Book         *replicationtest.Book
-	Offices      map[directory.OfficeCode]*Node
-	Now          time.Time
-	Version      uint32 // newest version of the procedure
+	T       *testing.T
+	Book    *replicationtest.Book
+	Offices map[directory.OfficeCode]*Node
+	Now     time.Time
+	Version uint32 // newest version of the procedure
 
 	Acknowledge  uint16 // hours, of the district's step
 	DecidesTwice bool   // the route has a second step at the district
@@ -70,17 +69,11 @@ type Province struct {
 
 	full *FullSetup // nil unless the province comes from NewFullProvince
 	mu   sync.Mutex
-
-	server *machinekey.Private // nil until DemandVouchers
 }
 
 // NewProvince opens Commune, District and Island on 25 November 2026. They are closed when the test ends.
-func NewProvince(t *testing.T) *Province { return ProvinceOf(t, false) }
-
-// ProvinceOf is NewProvince; with first, the stores keep their lists as release 0.1 did.
-func ProvinceOf(t *testing.T, first bool) *Province {
+func NewProvince(t *testing.T) *Province {
 	p := emptyProvince(t)
-	p.FirstRelease = first
 	for _, c := range []directory.OfficeCode{Commune, District, Island} {
 		p.Enrol(c)
 	}
@@ -88,8 +81,10 @@ func ProvinceOf(t *testing.T, first bool) *Province {
 }
 
 func emptyProvince(t *testing.T) *Province {
+	book := replicationtest.NewBook()
+	book.Add(serverName, "", serverKey().Public())
 	return &Province{
-		T: t, Book: replicationtest.NewBook(),
+		T: t, Book: book,
 		Offices: map[directory.OfficeCode]*Node{}, Version: 1,
 		Now:      time.Date(2026, 11, 25, 9, 0, 0, 0, directory.Zone),
 		Accounts: map[string]directory.Account{}, Tracks: map[string]directory.Track{},

@@ -24,7 +24,7 @@ var PDF = []byte("%PDF-1.7\n% /ByteRange\n1 0 obj\n<<>>\nendobj\ntrailer\n<<>>\n
 // Submit hands in at an office for Commune and returns the submission code.
 func (p *Province) Submit(at directory.OfficeCode, c env.Citizen) string {
 	p.T.Helper()
-	ctx, o := p.T.Context(), p.Offices[at]
+	ctx, o := p.As(c), p.Offices[at]
 	id, err := o.Drafts.Start(ctx, c, "1.001776", Commune)
 	Must(p.T, err)
 	problems, err := o.Drafts.SaveAnswers(ctx, c, id, url.Values{"reason": {"Người cao tuổi"}})
@@ -149,7 +149,7 @@ func (p *Province) ForwardedWhileCutOff(c env.Citizen, code string, chain digest
 	if desk.Holder.Code != District || desk.Steps[1].State != overview.StepSent {
 		t.Errorf("holder %s, steps %+v", desk.Holder.Code, desk.Steps)
 	}
-	mine, err := p.Offices[District].Portal.MyDossier(ctx, c, code)
+	mine, err := p.Offices[District].Portal.MyDossier(p.As(c), c, code)
 	if err != nil || mine.Fresh || mine.Source != query.FromDirectory || mine.Code != code {
 		t.Errorf("with the root cut off, seen from the district: %+v %v", mine, err)
 	}
@@ -228,7 +228,7 @@ func Demand(wants ...dossier.Want) office.Demand {
 // Replies answers everything that an applicant is asked for, at a portal.
 func (p *Province) Replies(at directory.OfficeCode, c env.Citizen, code string) {
 	p.T.Helper()
-	ctx, o := p.T.Context(), p.Offices[at]
+	ctx, o := p.As(c), p.Offices[at]
 	id, err := o.Drafts.StartReply(ctx, c, code)
 	Must(p.T, err)
 	if again, err := o.Drafts.StartReply(ctx, c, code); err != nil || again != id {

@@ -28,9 +28,6 @@ func (d Tables) Fields(directory.Date) []directory.Field {
 
 // Annex implements env.Catalogue.
 func (d Tables) Annex(name string, on directory.Date) (directory.Annex, bool) {
-	if name == directory.StrictAnnex && d.p.server != nil {
-		return directory.Annex{Name: name}, true
-	}
 	return directory.AnnexOn(d.p.Annexes, name, on)
 }
 

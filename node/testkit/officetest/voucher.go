@@ -6,39 +6,43 @@ import (
 	"motcua/crypto/machinekey"
 	"motcua/directory"
 	"motcua/directory/client"
+	"motcua/directory/directorytest"
 	"motcua/node/account/session"
+	"motcua/node/store/env"
 )
 
 // serverName is the name of the directory server that signs vouchers.
 const serverName = "dir-1"
 
-// DemandVouchers has the directory vouch for sign-ins, and the offices demand that.
-func (p *Province) DemandVouchers() {
-	id, err := machinekey.Generate()
-	Must(p.T, err)
-
-	p.Book.Add(serverName, "", id.Public())
-	p.Locked(func() { p.server = id })
-}
+// serverKey is that with which it vouches for sign-ins.
+func serverKey() *machinekey.Private { return directorytest.Identity(10) }
 
 // Vouch implements account.Vouchers. It believes every claim: the directory's own tests cover the checks.
 func (c fullCalls) Vouch(ctx context.Context, claim client.Claim) (string, error) {
 	if _, err := c.AccountByID(ctx, claim.Account); err != nil {
 		return "", err
 	}
-	if c.Province.server == nil {
-		return "", directory.Errorf("vouch", directory.Newer, "not before every server is upgraded")
-	}
 	s := session.Session{Account: claim.Account, Office: c.From, Nonce: claim.Nonce, Issued: claim.Issued}
 	return c.Province.Voucher(s), nil
 }
 
-// Voucher returns the directory's voucher for a session. Call DemandVouchers first.
-func (p *Province) Voucher(s session.Session) string {
+// As returns the context of a citizen's requests, with the voucher of a sign-in.
+func (p *Province) As(c env.Citizen) context.Context {
+	s := session.Session{Account: c.ID, Office: c.SignedInAt, Issued: p.Now.Unix()}
+	return client.WithVoucher(p.T.Context(), p.voucherFor(s, c.Account))
+}
+
+// Voucher returns the directory's voucher for a session.
+func (p *Province) Voucher(s session.Session) string { return p.voucherFor(s, directory.Account{}) }
+
+// voucherFor takes a for the session's account, unless the directory has that.
+func (p *Province) voucherFor(s session.Session, a directory.Account) string {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 
-	a, _ := p.accountByID(s.Account)
+	if known, ok := p.accountByID(s.Account); ok {
+		a = known
+	}
 	v := directory.Voucher{
 		Account: s.Account, Office: s.Office, Nonce: s.Nonce, Issued: s.Issued, Since: a.Since,
 		Expires: p.Now.Add(directory.VoucherLife).Unix(), Server: serverName, Local: a.Kind == directory.Staff,
@@ -47,7 +51,7 @@ func (p *Province) Voucher(s session.Session) string {
 	if p.full != nil && p.full.Policy.Security().DeskVouchers && a.Kind == directory.Staff {
 		v.Person = client.OfficerOf(s.Office)
 	}
-	text, err := v.Sign(p.server)
+	text, err := v.Sign(serverKey())
 	Must(p.T, err)
 	return text
 }

@@ -16,6 +16,7 @@ import (
 	"motcua/node/dossier"
 	"motcua/node/dossier/action"
 	"motcua/node/office"
+	"motcua/node/result/approval"
 	"motcua/node/store"
 	"motcua/node/store/ledger"
 )
@@ -205,8 +206,15 @@ func (x *actCall) decide(in decisionInput) error {
 	}
 	return x.atStep(in.Step, func(a directory.Account) error {
 		outcome := numberOf(outcomes, in.Outcome)
-		given := office.Given{File: result, Number: input.Line(in.Number)}
-		return x.office.Results.Decide(x.ctx, a, x.chain, outcome, input.Text(in.Reason), given, x.token)
+		reason, number := input.Text(in.Reason), input.Line(in.Number)
+		if outcome == dossier.Rejected && result == nil {
+			_, err := x.office.Proposals.Reject(x.ctx, a, x.chain, approval.Rejection{Reason: reason, Number: number}, x.token)
+			if !errors.Is(err, approval.ErrNoDecision) { // else another body has rejected it
+				return err
+			}
+		}
+		return x.office.Results.Decide(x.ctx, a, x.chain, outcome, reason, office.Given{File: result, Number: number},
+			x.token)
 	})
 }
 

@@ -31,7 +31,7 @@ func atTheDistrict(commune, district *program) (root, child string) {
 	return root, child
 }
 
-func approval(g *program) string {
+func approving(g *program) string {
 	return `{"step": "approve", "outcome": "approved", "result": {` + g.file("%PDF-1.4 quyết định") + `}}`
 }
 
@@ -39,7 +39,7 @@ func TestAProgramConfirmsASignatureByHand(t *testing.T) {
 	p := ot.NewProvince(t)
 	commune, district := newProgram(p, ot.Commune), newProgram(p, ot.District).mandated()
 	_, child := atTheDistrict(commune, district)
-	district.post(child+"/decide", approval(district)).is(200, "unsigned", "true")
+	district.post(child+"/decide", approving(district)).is(200, "unsigned", "true")
 
 	sheet := `{"reference": "` + district.get(child).is(200, "results.0.paper", "print").at("results.0.reference") + `"}`
 	district.post(child+"/signed", sheet).is(200, "unsigned", "")
@@ -50,7 +50,10 @@ func TestAnAskedOfficeTellsItsOwnDecisionAndWhatItCannotKnow(t *testing.T) {
 	p := ot.NewProvince(t)
 	commune, district := newProgram(p, ot.Commune), newProgram(p, ot.District).mandated()
 	root, child := atTheDistrict(commune, district)
-	district.post(child+"/decide", `{"step": "approve", "outcome": "rejected", "reason": "Không đủ tuổi"}`).is(200)
+	district.post(child+"/decide", `{"step": "approve", "outcome": "rejected", "reason": "Không đủ tuổi"}`).
+		is(200, "unsigned", "true")
+	sheet := district.get(child).is(200, "results.0.paper", "print").at("results.0.reference") // its notice
+	district.post(child+"/signed", `{"reference": "`+sheet+`"}`).is(200)
 	district.post(child+"/report", `{}`).is(200)
 	for _, id := range []string{child, "/dossiers/" + district.get(child).at("root")} {
 		district.get(id).is(200, "outcome", "rejected", "reason", "Không đủ tuổi", "steps.2.unknown", "true")
@@ -82,7 +85,7 @@ func TestProgramsTakeADossierThroughTwoOfficesAndItIsProved(t *testing.T) {
 		t.Errorf("the paper is %q", got)
 	}
 	district.post(child+"/decide", `{"step": "approve", "outcome": "approved"}`).is(409, "rule", "result")
-	district.post(child+"/decide", approval(district)).is(200)
+	district.post(child+"/decide", approving(district)).is(200)
 	district.post(child+"/report", `{}`).is(200, "status", "reported")
 	p.Carry()
 	commune.post(root+"/return", `{"method": "desk"}`).is(200, "status", "returned")
@@ -109,7 +112,7 @@ func TestAProgramDecidesOnlyWhileItsSignatoryMay(t *testing.T) {
 	p := ot.NewProvince(t)
 	district, ctx := newProgram(p, ot.District), t.Context()
 	_, child := atTheDistrict(newProgram(p, ot.Commune), district)
-	keys, body := &district.node.Keys, approval(district)
+	keys, body := &district.node.Keys, approving(district)
 	refused := func() { t.Helper(); district.post(child+"/decide", body).is(403, "rule", "role") }
 	refused()
 
@@ -281,7 +284,7 @@ func TestACorrectedOrRecalledResultIsMarkedAtBothOffices(t *testing.T) {
 	p := ot.NewProvince(t)
 	commune, district := newProgram(p, ot.Commune), newProgram(p, ot.District).mandated()
 	root, child := atTheDistrict(commune, district)
-	district.post(child+"/decide", approval(district)).is(200)
+	district.post(child+"/decide", approving(district)).is(200)
 	district.post(child+"/report", `{}`).is(200)
 	p.Carry()
 	first := `{"reason": "sai tên", "file": "` + commune.get(root).is(200, "results.0.amended", "").at("results.0.id")

@@ -60,7 +60,7 @@ func TestADossierHasTheReferenceThatItsEventNames(t *testing.T) {
 	p := ot.NewProvince(t)
 	commune, district := newProgram(p, ot.Commune), newProgram(p, ot.District).mandated()
 	root, child := atTheDistrict(commune, district)
-	district.post(child+"/decide", approval(district)).is(200)
+	district.post(child+"/decide", approving(district)).is(200)
 	district.post(child+"/report", `{}`).is(200)
 	p.Carry()
 	for g, at := range map[*program]string{commune: root, district: child} {

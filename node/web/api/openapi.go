@@ -85,7 +85,7 @@ func contentOf(mediaType string, s *schema.Schema, example any) object {
 func binaryContent(mediaTypes string) object {
 	out := object{}
 	for mediaType := range strings.FieldsSeq(mediaTypes) {
-		maps.Copy(out, contentOf(mediaType, &schema.Schema{Type: "string", Format: "binary"}, nil))
+		maps.Copy(out, contentOf(mediaType, &schema.Schema{Type: "string", Format: "binary", MediaType: mediaType}, nil))
 	}
 	return out
 }

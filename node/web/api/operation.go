@@ -1,7 +1,6 @@
 package api
 
 import (
-	"bytes"
 	"cmp"
 	"encoding/json"
 	"io"
@@ -14,6 +13,7 @@ import (
 	"strings"
 	"unicode/utf8"
 
+	"motcua/directory/input"
 	"motcua/node/web/api/schema"
 )
 
@@ -210,5 +210,5 @@ func readJSON(c *call) ([]byte, error) {
 	case len(body) == 0:
 		return []byte("{}"), nil
 	}
-	return bytes.TrimPrefix(body, []byte("\uFEFF")), nil
+	return input.Decode(body), nil
 }

@@ -10,7 +10,7 @@ import (
 func TestAProgramsNumberIsEnteredOnce(t *testing.T) {
 	p := ot.NewProvince(t)
 	commune, district := newProgram(p, ot.Commune), newProgram(p, ot.District).mandated()
-	numbered := func() string { return strings.Replace(approval(district), "{", `{"number": "3/QĐ-UBND", `, 1) }
+	numbered := func() string { return strings.Replace(approving(district), "{", `{"number": "3/QĐ-UBND", `, 1) }
 	_, first := atTheDistrict(commune, district)
 	district.post(first+"/decide", numbered()).is(200)
 	_, second := atTheDistrict(commune, district)

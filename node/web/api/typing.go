@@ -36,14 +36,15 @@ func (t *typing) fail(id, format string, args ...any) {
 
 // pointerTo is the JSON pointer of an answer. Ids count rows from 1, and pointers from 0.
 func pointerTo(id string) string {
-	pointer := "/answers"
+	var pointer strings.Builder
+	pointer.WriteString("/answers")
 	for _, name := range strings.FieldsFunc(id, func(r rune) bool { return r == '.' }) {
 		if n, err := strconv.Atoi(name); err == nil {
 			name = strconv.Itoa(n - 1)
 		}
-		pointer += "/" + name
+		pointer.WriteString("/" + name)
 	}
-	return pointer
+	return pointer.String()
 }
 
 var pointerEscapes = strings.NewReplacer("~", "~0", "/", "~1")

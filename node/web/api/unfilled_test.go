@@ -17,5 +17,5 @@ func TestAProgramGivesNoResultWithAnUnfilledField(t *testing.T) {
 	if why := district.post(child+"/decide", body).is(409).at("detail"); !strings.Contains(why, "{{họ tên}}") {
 		t.Errorf("the field is not named: %s", why)
 	}
-	district.post(child+"/decide", approval(district)).is(200)
+	district.post(child+"/decide", approving(district)).is(200)
 }

@@ -13,6 +13,7 @@ import (
 	"motcua/crypto/digest"
 	"motcua/crypto/signed"
 	"motcua/directory"
+	"motcua/directory/input"
 	"motcua/node/base/i18n"
 	"motcua/node/dossier/overview"
 	"motcua/node/integration/national/bridge"
@@ -114,7 +115,7 @@ func (b books) line(table string, pairs ...any) error {
 
 	var heading []byte
 	if !b.begun[table] {
-		heading = append([]byte(byteOrderMark), csvOf(columns)...)
+		heading = append([]byte(input.ByteOrderMark), csvOf(columns)...)
 		b.begun[table] = true
 	}
 	return b.add(b.path(table+".csv"), append(heading, csvOf(cells)...))

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"motcua/directory"
+	"motcua/directory/input"
 	"motcua/node/base/i18n"
 	"motcua/node/dossier/evidence"
 	"motcua/node/records/archive"
@@ -64,10 +65,8 @@ func IndexCSV(all []Entry) []byte {
 	for _, e := range all {
 		rows = append(rows, e.cells())
 	}
-	return append([]byte(byteOrderMark), csvOf(rows...)...)
+	return append([]byte(input.ByteOrderMark), csvOf(rows...)...)
 }
-
-const byteOrderMark = "\ufeff"
 
 func csvOf(rows ...[]string) []byte {
 	var b bytes.Buffer

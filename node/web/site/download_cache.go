@@ -82,8 +82,7 @@ func (d *Downloads) Forget(id digest.Digest) {
 
 // SendEvidence sends a file of evidence. It takes the results of the function that fetched it, error included.
 func (d *Downloads) SendEvidence(c *Request, info peer.File, body io.ReadCloser, err error) error {
-	// an older node does not know the question
-	if k := directory.CodeOf(err); k == directory.NoLeader || k == directory.Newer {
+	if directory.CodeOf(err) == directory.NoLeader {
 		return Unreached(c)
 	}
 	if err != nil {

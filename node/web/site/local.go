@@ -13,10 +13,6 @@ import (
 // Holds tells whether a citizen's session, with the text of its voucher, is valid at this portal. Without the
 // directory's voucher it is valid only at the office that signed it.
 func (auth *Auth) Holds(c *Request, s session.Session, voucher string) bool {
-	if !auth.Accounts.Strict() {
-		return true
-	}
-
 	v, err := auth.Accounts.Env.Voucher(voucher)
 	if err == nil && s.VouchedBy(v) && v.Opens(auth.sessions.Account(s)) {
 		c.onlyAt = ""

@@ -47,7 +47,7 @@ func (c *Request) NeedsPassword(a directory.Account) bool { return a.Verifier ==
 func (auth *Auth) lacksOwnVoucher(c *Request) bool {
 	v, _ := auth.Accounts.Env.Voucher(c.Voucher()) // zero for a local one
 	own := c.Voucher() != "" && c.Session.Office == c.Here && !v.ByPasskey
-	if own || !auth.Accounts.Strict() {
+	if own {
 		return false
 	}
 	return auth.online() && !auth.Accounts.Conflicted(c.R.Context(), c.Session.Account)

@@ -151,7 +151,7 @@ func (in *inspection) start(tok html.Token, closed bool) {
 			in.fault("handler %s on %s", a.Key, tok.Data)
 		}
 		if a.Key == "aria-describedby" || a.Key == "aria-labelledby" {
-			for _, id := range strings.Fields(a.Val) {
+			for id := range strings.FieldsSeq(a.Val) {
 				in.refs[id] = a.Key
 			}
 		}

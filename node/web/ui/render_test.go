@@ -84,8 +84,8 @@ func TestTheErrorSummaryTakesTheFocus(t *testing.T) {
 		{"desk", Desk, false, true},
 		{"desk, with a field for the scanner", Desk, true, false},
 	} {
-		page := Ask{Fields: []Field{{Name: "code", Label: "Code", Focus: c.fieldAsks}}}
-		page.Problems = []Problem{{Field: "code", Text: "Enter a code"}}
+		page := Ask{Fields: []Field{{Name: "code", Label: "Code", Focus: c.fieldAsks}},
+			Problems: []Problem{{Field: "code", Text: "Enter a code"}}}
 		var b bytes.Buffer
 		if err := Templates().Render(&b, Frame{Lang: i18n.EN, Site: c.site}, page); err != nil {
 			t.Fatal(err)

@@ -7,6 +7,7 @@ package disk
 import (
 	"errors"
 	"fmt"
+	"io"
 	"os"
 	"path/filepath"
 	"runtime"
@@ -62,13 +63,20 @@ func Full(err error) error {
 
 // WriteFile makes a file of mode 0600, or replaces it, durably and whole or not at all.
 func WriteFile(path string, b []byte) error {
+	return WriteFrom(path, func(w io.Writer) error {
+		_, err := w.Write(b)
+		return err
+	})
+}
+
+// WriteFrom is [WriteFile] for what a function writes.
+func WriteFrom(path string, write func(io.Writer) error) error {
 	f, err := os.CreateTemp(filepath.Dir(path), ".new-*") // mode 0600
 	if err != nil {
 		return Full(err)
 	}
 	defer os.Remove(f.Name())
-	_, err = f.Write(b)
-	if err := errors.Join(err, Sync(f), f.Close()); err != nil {
+	if err := errors.Join(write(f), Sync(f), f.Close()); err != nil {
 		return Full(err)
 	}
 	if err := replace(f.Name(), path); err != nil {

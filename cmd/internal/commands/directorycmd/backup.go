@@ -175,12 +175,12 @@ Nodes file again what they know of the lost period: revoked node keys, closed ac
 and mandates, and their own staff's disabled accounts, lost roles and ended delegations.
 Connect them all within 30 days.
 These work again until you end them yourself:
-  - node keys whose revocation no upgraded node had received
+  - node keys whose revocation no node had received
   - enrolment tokens that were used or voided, and revoked machines of province staff
   - earlier passwords, where no node knows the later one
   - used reset and recovery codes, removed passkeys and second factors
   - accounts of citizens and businesses that were disabled or merged
-  - the staff's access at an office whose node is lost or not upgraded
+  - the staff's access at an office whose node is lost
 See "After either recovery" in manual/province/backup-and-recovery.md.
 `
 

@@ -282,17 +282,6 @@ func PrintStatus(w io.Writer, s server.Status) {
 		s.Province, s.Prefix, s.Fingerprint, cmp.Or(s.Leader, "none just now"), doctorcmd.Warning(doctor.Servers(s)),
 		doctorcmd.Warning(doctor.Edition(s)), cli.UpOrDown(true, s.Line), cli.ShortTime(s.Started))
 	fmt.Fprintf(t, "calendar\t%s\nupgrade level\t%d\n", provincecmd.ReachWords(s.Calendar), s.Level)
-	for _, f := range doctor.WayBack(s) {
-		fmt.Fprintf(t, "way back\t%s\n", doctorcmd.Warning(f))
-	}
-	if s.Vouchers.Demanded {
-		fmt.Fprintln(t, "vouchers\tdemanded")
-	} else if len(s.Vouchers.WaitsFor) > 0 {
-		fmt.Fprintf(t, "vouchers\tnot demanded yet: upgrade and connect, or revoke, %v\n", s.Vouchers.WaitsFor)
-	}
-	if len(s.RetiringWaitsFor) > 0 {
-		fmt.Fprintf(t, "old versions\tstay in editions: upgrade and connect, or revoke, %v\n", s.RetiringWaitsFor)
-	}
 	fmt.Fprintf(t, "backup\t%s\n", doctorcmd.Warning(doctor.DirectoryBackup(s.Backup, time.Now())))
 	fmt.Fprintf(t, "jobs\t%s\n", serving.JobsWords(s.Jobs))
 	t.Flush()

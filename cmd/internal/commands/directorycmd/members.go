@@ -129,7 +129,8 @@ func directoryTransferCommand() *cli.Command {
 }
 
 func directoryFinishUpgradeCommand() *cli.Command {
-	c := cli.New("directory finish-upgrade", "", "raise the upgrade level before its week is over; there is no way back",
+	c := cli.New("directory finish-upgrade", "",
+		"check that the upgrade level has risen, or name the server that holds it back",
 		"motcua directory finish-upgrade --data /var/lib/motcua/directory")
 	reach := provincecmd.DirectoryFlag(c)
 	c.Run = func(ctx context.Context, std cli.Stdio, _ []string) error {

@@ -26,6 +26,7 @@ import (
 	"motcua/directory/catalogue"
 	"motcua/directory/command"
 	"motcua/directory/datadir"
+	"motcua/directory/input"
 	"motcua/directory/server"
 	"motcua/directory/settings"
 	"motcua/node/account/session"
@@ -235,9 +236,6 @@ func (v *inviter) lackingAdmins(ctx context.Context) (lacking []Row, _ error) {
 	return lacking, nil
 }
 
-// byteOrderMark makes a spreadsheet read a file as UTF-8.
-const byteOrderMark = "\ufeff"
-
 func readAdmins(path string) ([][]string, error) {
 	b, err := os.ReadFile(path)
 	if errors.Is(err, fs.ErrNotExist) {
@@ -246,7 +244,7 @@ func readAdmins(path string) ([][]string, error) {
 	if err != nil {
 		return nil, err
 	}
-	r := csv.NewReader(bytes.NewReader(bytes.TrimPrefix(b, []byte(byteOrderMark))))
+	r := csv.NewReader(bytes.NewReader(input.Decode(b)))
 	r.FieldsPerRecord = len(adminHeadings)
 	all, err := r.ReadAll()
 	if err != nil {
@@ -256,7 +254,7 @@ func readAdmins(path string) ([][]string, error) {
 }
 
 func writeAdmins(path string, all [][]string) error {
-	b := bytes.NewBufferString(byteOrderMark)
+	b := bytes.NewBufferString(input.ByteOrderMark)
 	if err := csv.NewWriter(b).WriteAll(all); err != nil {
 		return err
 	}

@@ -1,7 +1,6 @@
 package nodecmd
 
 import (
-	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
@@ -12,12 +11,11 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
-	"time"
 
 	"motcua/cmd/internal/cli"
 	"motcua/cmd/internal/commands/serving"
+	"motcua/cmd/internal/launcher"
 	"motcua/cmd/internal/system"
-	"motcua/cmd/internal/version"
 	"motcua/node/server"
 	"motcua/node/server/handler"
 	"motcua/node/server/update"
@@ -26,9 +24,6 @@ import (
 // launchedBy is in the environment of a program that the installed one has chosen. It holds the command line of the
 // installed one, as JSON.
 const launchedBy = "MOTCUA_LAUNCHED_BY"
-
-// trialTime bounds a trial, with the migration of the data that it may need.
-const trialTime = 30 * time.Minute
 
 // launch has the right program serve a data folder. If that is this one, it calls serve with its path.
 func launch(
@@ -52,7 +47,7 @@ func launch(
 		if chosen != self {
 			line, _ := json.Marshal(installed)
 			os.Setenv(launchedBy, string(line))
-			return become(ctx, std, watchdog, chosen, installed[1:])
+			return become(ctx, std, chosen, installed[1:])
 		}
 	}
 	if err := serve(self, watchdog); !errors.Is(err, update.ErrRestart) {
@@ -66,18 +61,21 @@ func launch(
 }
 
 func chooseProgram(ctx context.Context, std cli.Stdio, dir, self string) (string, error) {
-	folder := update.Folder(dir)
-	if s, err := folder.State(); err != nil || s.Running == nil {
-		return unlessReplacing(std, self), err
+	l := launcher.Of(dir, self, serving.NewLog(std, false))
+	s, err := l.Folder.State()
+	if err != nil {
+		return "", err
 	}
-	if claim, err := system.OwnerOf(dir); os.Geteuid() == 0 && (err != nil || claim.UID != 0) {
+
+	if s.Running == nil {
+		if program := unlessReplacing(std, self); program != self || !l.Migrates && s.Back == nil {
+			return program, nil
+		}
+	} else if claim, err := system.OwnerOf(dir); os.Geteuid() == 0 && (err != nil || claim.UID != 0) {
 		return "", errors.New("its program is in a folder of another user, so root does not run it; " +
 			"use systemctl start motcua-node, or run this as that user")
 	}
-	return update.Launcher{
-		Folder: folder, Installed: self, Version: version.Running().Version(), Trial: runTrial, Now: time.Now,
-		Log: serving.NewLog(std, false),
-	}.Launch(ctx)
+	return l.Launch(ctx)
 }
 
 // unlessReplacing returns the program before this one while its installation has not ended: until then the data have
@@ -92,19 +90,11 @@ func unlessReplacing(std cli.Stdio, self string) string {
 	return replaced
 }
 
-// notifies stands in the help of node serve of every version that speaks to systemd.
-const notifies = "systemd"
-
 // become has another program serve. It may be an earlier one, while the unit stays that of the later package.
-func become(ctx context.Context, std cli.Stdio, watchdog *system.Watchdog, program string, args []string) error {
+func become(ctx context.Context, std cli.Stdio, program string, args []string) error {
 	help, err := exec.CommandContext(ctx, program, "node", "serve", "--help").Output()
 	if err == nil {
 		args = knownFlags(std, string(help), args)
-	}
-	if !strings.Contains(string(help), notifies) {
-		if err := watchdog.Waive(); err != nil {
-			serving.NewLog(std, false).Warn("systemd was not told that an earlier version serves", "err", err)
-		}
 	}
 	return system.Become(ctx, program, args)
 }
@@ -119,23 +109,6 @@ func knownFlags(std cli.Stdio, help string, args []string) []string {
 		}
 		return unknown
 	})
-}
-
-func runTrial(ctx context.Context, program, dir string) (r update.Report, err error) {
-	ctx, cancel := context.WithTimeout(ctx, trialTime)
-	defer cancel()
-	out, err := exec.CommandContext(ctx, program, "node", "update", "trial", "--data", dir).Output()
-	if ended, ok := errors.AsType[*exec.ExitError](err); ok {
-		said, _, _ := strings.Cut(string(ended.Stderr), "\n")
-		err = fmt.Errorf("%w: %.300s", cmp.Or(ctx.Err(), err), strings.TrimPrefix(said, "motcua: "))
-	}
-	if err == nil {
-		err = json.Unmarshal(out, &r)
-	}
-	if err != nil {
-		return r, fmt.Errorf("its trial failed: %w", err)
-	}
-	return r, nil
 }
 
 func nodeUpdateTrialCommand() *cli.Command {

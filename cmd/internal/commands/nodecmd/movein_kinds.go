@@ -68,7 +68,7 @@ func (m *move) makeAccounts(ctx context.Context, std cli.Stdio, all []directory.
 		return cli.Errorf("%s: %w; name a new file with --passwords", m.C.Name, err)
 	}
 	defer f.Close()
-	rows := [][]string{strings.Split("\uFEFF"+m.words("movein.tool.password_heads"), ",")}
+	rows := [][]string{strings.Split(input.ByteOrderMark+m.words("movein.tool.password_heads"), ",")}
 	for _, a := range all {
 		name := strings.TrimLeft(a.Name, "=+-@ ") // a spreadsheet would run it as a formula
 		rows = append(rows, []string{session.FirstPassword(), a.Login, name, string(a.Grants[0].Office)})

@@ -31,8 +31,9 @@ func Commands() []*cli.Command {
 	}
 }
 
+// An installed earlier program reads the help of this command: its flags, and the word "systemd".
 func nodeServeCommand() *cli.Command {
-	c := cli.New("node serve", "", "run the node of this office, by hand or under "+notifies,
+	c := cli.New("node serve", "", "run the node of this office, by hand or under systemd",
 		"motcua node serve --data /var/lib/motcua/node --listen :8600 --http 127.0.0.1:8080")
 	dir := c.DataFlag("`folder` with the node's data")
 	listen := c.Flags.String("listen", "127.0.0.1:8600",

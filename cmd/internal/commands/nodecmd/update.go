@@ -1,11 +1,13 @@
 package nodecmd
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
 	"io"
 	"net/url"
+	"os"
 	"os/exec"
 	"time"
 
@@ -14,6 +16,7 @@ import (
 	"motcua/cmd/internal/commands/doctorcmd"
 	"motcua/cmd/internal/commands/serving"
 	"motcua/cmd/internal/doctor"
+	"motcua/cmd/internal/launcher"
 	"motcua/node/server"
 	"motcua/node/server/update"
 	"motcua/replication/storage/disk"
@@ -61,9 +64,7 @@ func nodeUpdateBackCommand() *cli.Command {
 	c.Run = func(ctx context.Context, std cli.Stdio, _ []string) error {
 		folder, order := update.Folder(*dir), update.Back{Why: "a person has asked to roll back", SetAside: *setAside}
 		if s, err := folder.State(); err != nil || s.Before == nil {
-			return fmt.Errorf("%s: %w; on a pilot, motcua directory status says until when the previous release can be "+
-				`installed again: see "Going back" in manual/reference/compatibility.md`,
-				c.Name, errors.Join(err, update.ErrNoWayBack))
+			return backToSnapshot(ctx, std, *dir, *setAside)
 		}
 		switch err := folder.Edit(func(s *update.State) error { return s.OrderBack(order) }); {
 		case err == nil:
@@ -77,13 +78,44 @@ func nodeUpdateBackCommand() *cli.Command {
 			return fmt.Errorf("%s: %w", c.Name, err)
 		}
 		if s.Failure != nil && s.Failure.Stays != "" {
-			return fmt.Errorf("%s stays: %s; ask the province for a fixed version, or see --set-aside in the manual",
+			return fmt.Errorf("%s stays: %s; ask the province for a fixed version, or set that work aside with --set-aside",
 				s.Running.Version, s.Failure.Stays)
 		}
 		fmt.Fprintf(std.Out, "%s serves again.\n", s.Running.Version)
 		return nil
 	}
 	return c
+}
+
+// backToSnapshot is the way back of a node whose program was replaced by hand. The person brings the earlier one.
+func backToSnapshot(ctx context.Context, std cli.Stdio, dir string, setAside bool) error {
+	self, err := os.Executable()
+	if err != nil {
+		return err
+	}
+	if s, err := update.Folder(dir).State(); err != nil || s.Snapshot == nil {
+		return fmt.Errorf("node update back: %w", cmp.Or(err, update.ErrNoWayBack))
+	}
+
+	l := launcher.Of(dir, self, serving.NewLog(std, false))
+	work, err := l.LaterWork(ctx)
+	if errors.Is(err, disk.ErrInUse) {
+		return errors.New("node update back: stop the node first; for a whole pilot, see motcua setup back --help")
+	}
+	if err != nil {
+		return fmt.Errorf("node update back: %w", err)
+	}
+	fmt.Fprintf(std.Out, "Work since the snapshot: %s.\n", work)
+	if !work.IsEmpty() && !setAside {
+		return errors.New("node update back: nothing is changed; to set this work aside, repeat it with --set-aside")
+	}
+
+	aside, err := l.GoBack(work)
+	if err != nil {
+		return fmt.Errorf("node update back: %w", err)
+	}
+	fmt.Fprintf(std.Out, "The snapshot is back, and the later data are in %s. Start the earlier release.\n", aside)
+	return nil
 }
 
 // orderChange has the running node change its program, and returns the state once a node answers again.
@@ -102,7 +134,7 @@ func orderChange(ctx context.Context, dir, path string, order any) (s update.Sta
 			return s, failed
 		}
 	}
-	late := awaitNode(ctx, tool, 2*trialTime, func() bool { return !pending() })
+	late := awaitNode(ctx, tool, 2*launcher.TrialTime, func() bool { return !pending() })
 	return s, errors.Join(err, late)
 }
 

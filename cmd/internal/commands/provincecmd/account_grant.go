@@ -40,7 +40,7 @@ func grantsOf(name string, w grantWords) (out []directory.Grant, err error) {
 
 // words splits at commas.
 func words(s string) (out []string) {
-	for _, w := range strings.Split(s, ",") {
+	for w := range strings.SplitSeq(s, ",") {
 		if w = strings.TrimSpace(w); w != "" {
 			out = append(out, w)
 		}
@@ -76,16 +76,17 @@ func when(unix int64) string { return time.Unix(unix, 0).In(directory.Zone).Form
 
 // grantText says a grant in a line.
 func grantText(g directory.Grant) string {
-	s := fmt.Sprintf("%s at %s", g.Role, g.Office)
+	var s strings.Builder
+	s.WriteString(fmt.Sprintf("%s at %s", g.Role, g.Office))
 	for _, part := range []struct{ word, value string }{
 		{"for", strings.Join(g.Fields, ", ")}, {"steps", strings.Join(g.Steps, ", ")}, {"from", string(g.Valid.From)},
 		{"to", string(g.Valid.To)},
 	} {
 		if part.value != "" {
-			s += " " + part.word + " " + part.value
+			s.WriteString(" " + part.word + " " + part.value)
 		}
 	}
-	return s
+	return s.String()
 }
 
 func grantsText(all []directory.Grant) (out []string) {

@@ -12,6 +12,7 @@ import (
 	"motcua/cmd/internal/cli"
 	"motcua/directory/catalogue"
 	"motcua/directory/catalogue/law"
+	"motcua/directory/filetype"
 	"motcua/directory/input"
 	"motcua/node/office/console"
 )
@@ -96,7 +97,7 @@ func readActText(path string) (law.Reading, error) {
 	if err != nil {
 		return law.Reading{}, cli.Errorf("read act: %w", err)
 	}
-	if len(b) <= law.MaxText && (!utf8.Valid(b) || bytes.ContainsRune(b, 0) || bytes.HasPrefix(b, []byte("%PDF"))) {
+	if len(b) <= law.MaxText && (!utf8.Valid(b) || bytes.ContainsRune(b, 0) || filetype.IsPDF(b)) {
 		return law.Reading{}, cli.Errorf("%s is not plain text in UTF-8: copy the act's text into such a file", path)
 	}
 	r, err := law.Read(string(b))

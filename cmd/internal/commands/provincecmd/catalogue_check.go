@@ -38,7 +38,7 @@ func catalogueLintCommand() *cli.Command {
 		bar := NewBar(std, e.say("kiểm tra", "checking"), len(cat.Entries))
 		found := catalogue.Lint(cat, t, console.CheckForm, bar.At)
 		bar.End()
-		found = append(found, console.FormFindings(ctx, e.Tool, cat, t, e.Nodes)...)
+		found = append(found, console.FormFindings(cat, t)...)
 		found = append(found, law.LintBases(cat, t)...)
 		return e.printLint(std, t, len(cat.Entries), append(found, search.LintSynonyms(cat, t)...))
 	}

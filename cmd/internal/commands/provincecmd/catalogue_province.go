@@ -1,7 +1,6 @@
 package provincecmd
 
 import (
-	"context"
 	"encoding/json"
 	"fmt"
 	"maps"
@@ -158,10 +157,10 @@ func WithNationalCodes(
 // provinceUpdate is [Editor.embeddedUpdate] with any --province. An empty directory gets the listed offices. One that
 // has its offices keeps their codes, and its bridge learns the listed ones.
 func (e *Editor) provinceUpdate(
-	ctx context.Context, std cli.Stdio, have catalogue.Tables, from directory.Date, anyway bool,
+	std cli.Stdio, have catalogue.Tables, from directory.Date,
 ) (u builtin.Update, err error) {
 	if e.province == "" {
-		return e.embeddedUpdate(ctx, std, have, from, anyway)
+		return e.embeddedUpdate(std, have, from)
 	}
 
 	listed, err := ProvinceOffices(std, e.province, e.answers)
@@ -171,7 +170,7 @@ func (e *Editor) provinceUpdate(
 
 	if len(have.Procedures) == 0 && isFounding(have.Offices, listed) {
 		have.Offices = listed
-		u, err = e.embeddedUpdate(ctx, std, have, from, anyway)
+		u, err = e.embeddedUpdate(std, have, from)
 		u.Offices = listed
 		return u, err
 	}
@@ -180,7 +179,7 @@ func (e *Editor) provinceUpdate(
 	}
 
 	codes := NationalCodes(have, listed)
-	if u, err = e.embeddedUpdate(ctx, std, have, from, anyway); err != nil || len(codes) == 0 {
+	if u, err = e.embeddedUpdate(std, have, from); err != nil || len(codes) == 0 {
 		return u, err
 	}
 	std.Lang.Sayf(std.Err, "The offices keep their codes. The bridge gets the national codes of %d.", len(codes))

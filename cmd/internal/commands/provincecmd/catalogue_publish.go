@@ -100,8 +100,7 @@ func cataloguePublishCommand() *cli.Command {
 		"take this program's corrections of calendar, legal acts and national fees; your own entries stay")
 	whole := c.Flags.Bool("whole", false, "the files are the whole catalogue: withdraw what they do not name")
 	anyway := c.Flags.Bool("anyway", false,
-		"with --yes: publish also what was edited from an older version than the one in force; without files: "+
-			"publish also forms that some node cannot read")
+		"with --yes: publish also what was edited from an older version than the one in force")
 	c.Flags.StringVar(&e.province, "province", "", "with --state 2025: "+ProvinceHelp)
 	c.NeedData()
 	c.Run = func(ctx context.Context, std cli.Stdio, args []string) error {
@@ -115,7 +114,7 @@ func cataloguePublishCommand() *cli.Command {
 			return e.publishCorrections(ctx, std, p)
 		}
 		if len(args) == 0 {
-			return e.publishEmbedded(ctx, std, p, *anyway)
+			return e.publishEmbedded(ctx, std, p)
 		}
 		if *e.state != "" {
 			return cli.Usagef("%s: give either --state or files", c.Name)
@@ -147,7 +146,7 @@ func cataloguePublishCommand() *cli.Command {
 }
 
 // publishEmbedded publishes the tables that the program carries.
-func (e *Editor) publishEmbedded(ctx context.Context, std cli.Stdio, p Publishing, anyway bool) error {
+func (e *Editor) publishEmbedded(ctx context.Context, std cli.Stdio, p Publishing) error {
 	published, err := e.Tables(ctx)
 	if err != nil {
 		return err
@@ -158,7 +157,7 @@ func (e *Editor) publishEmbedded(ctx context.Context, std cli.Stdio, p Publishin
 			return err
 		}
 	}
-	update, err := e.provinceUpdate(ctx, std, published, terms.From, anyway)
+	update, err := e.provinceUpdate(std, published, terms.From)
 	if err != nil {
 		return err
 	}
@@ -233,14 +232,12 @@ func (e *Editor) plan(
 // reviewForms words what a plan changes inside forms, and warns of what would go wrong with them.
 func (e *Editor) reviewForms(ctx context.Context, std cli.Stdio, plan *catalogue.Plan, t catalogue.Tables) {
 	console.WordForms(plan, t)
-	e.warnOfForms(ctx, std, plan.Procedures(), t)
+	e.warnOfForms(std, plan.Procedures(), t)
 }
 
 // warnOfForms tells each warning once, with its procedures. It leaves the standard output to what scripts read, and
-// the marks of doubt to the lint. It returns the procedures whose forms some node may not be able to read.
-func (e *Editor) warnOfForms(
-	ctx context.Context, std cli.Stdio, next []directory.Procedure, t catalogue.Tables,
-) (unread []string) {
+// the marks of doubt to the lint.
+func (e *Editor) warnOfForms(std cli.Stdio, next []directory.Procedure, t catalogue.Tables) {
 	var c catalogue.Catalogue
 	for _, p := range next {
 		c.Entries = append(c.Entries, catalogue.Entry{Procedure: p})
@@ -253,10 +250,7 @@ func (e *Editor) warnOfForms(
 	}
 	codes := map[string][]string{}
 	kept := console.KeptFileFindings(c, nil, t)
-	for _, f := range slices.Concat(console.FormFindings(ctx, e.Tool, c, t, e.Nodes), bases, kept) {
-		if f.Code == catalogue.FormUnread {
-			unread = append(unread, f.Procedure)
-		}
+	for _, f := range slices.Concat(console.FormFindings(c, t), bases, kept) {
 		words := f.Words(*e.Lang)
 		if f.Code != catalogue.FormUnsure && !slices.Contains(codes[words], f.Procedure) {
 			codes[words] = append(codes[words], f.Procedure)
@@ -265,7 +259,6 @@ func (e *Editor) warnOfForms(
 	for _, words := range slices.Sorted(maps.Keys(codes)) {
 		fmt.Fprintf(std.Err, "%s %s: %s\n", e.SeverityWords(catalogue.Warning), strings.Join(codes[words], ", "), words)
 	}
-	return unread
 }
 
 // fits refuses a catalogue that fits no edition, even when its old versions have retired. The server counts exactly.

@@ -15,58 +15,21 @@ import (
 	"motcua/node/office/console"
 )
 
-// embeddedUpdate is what the chosen State brings. Unless anyway, a procedure waits while some node cannot read its
-// next form, and the cases wait while some node cannot read a dossier with one.
+// embeddedUpdate is what the chosen State brings.
 func (e *Editor) embeddedUpdate(
-	ctx context.Context, std cli.Stdio, have catalogue.Tables, from directory.Date, anyway bool,
+	std cli.Stdio, have catalogue.Tables, from directory.Date,
 ) (u builtin.Update, err error) {
-	if *e.state != khanhhoa.TwoTiers {
-		if u.Publication, err = builtin.ToPublish(*e.state, have, from); err == nil {
-			e.warnOfForms(ctx, std, u.Procedures, have)
-		}
-		return u, err
+	if *e.state == khanhhoa.TwoTiers {
+		u, err = builtin.UpdateOf(have, from)
+	} else {
+		u.Publication, err = builtin.ToPublish(*e.state, have, from)
 	}
-	if u, err = builtin.UpdateOf(have, from, nil); err != nil {
+	if err != nil {
 		return u, err
 	}
 
-	unread := e.warnOfForms(ctx, std, u.Procedures, have)
-	if anyway {
-		return u, nil
-	}
-
-	if offices := e.casesWaitFor(ctx, have); len(offices) > 0 {
-		unread = append(unread, casesTable)
-		fmt.Fprintf(std.Err, "%s %s: %s\n", e.SeverityWords(catalogue.Warning), strings.Join(offices, ", "), e.say(
-			"phụ lục cases phải chờ các máy này; hãy công bố lại khi đã nâng cấp, hoặc thêm --anyway",
-			"the configuration table cases waits for these nodes; publish again after their upgrade, or give --anyway"))
-	}
-	if len(unread) > 0 {
-		return builtin.UpdateOf(have, from, unread)
-	}
+	e.warnOfForms(std, u.Procedures, have)
 	return u, nil
-}
-
-const casesTable = "cases"
-
-// casesWaitFor lists the offices whose nodes are not known to read a dossier with a case. It lists none for a province
-// that has its cases already, or no catalogue yet.
-func (e *Editor) casesWaitFor(ctx context.Context, have catalogue.Tables) (offices []string) {
-	published := slices.ContainsFunc(have.Annexes, func(a directory.Annex) bool { return a.Name == casesTable })
-	if published || len(have.Procedures) == 0 || len(e.Nodes) == 0 {
-		return nil
-	}
-
-	var readers []directory.OfficeCode
-	if e.Tool.Get(ctx, "/cases/readers", &readers) != nil {
-		readers = nil // a server that is not upgraded knows of none
-	}
-	for _, office := range e.Nodes {
-		if !slices.Contains(readers, office) {
-			offices = append(offices, string(office))
-		}
-	}
-	return offices
 }
 
 // keptReasons are the reasons in the order in which they are told, with what to do.
@@ -83,8 +46,6 @@ var keptReasons = []struct {
 	{builtin.InGuide,
 		"phụ lục guides, courses hoặc cases của tỉnh còn dùng giấy tờ hoặc bước sẽ bị bỏ; hãy sửa rồi công bố lại",
 		"the province's guides, courses or cases name a document or step that would go; fix it and publish again"},
-	{builtin.Waiting, "phải chờ vì có máy chưa đọc được tờ khai; hãy công bố lại khi đã nâng cấp, hoặc thêm --anyway",
-		"it waits, for some node cannot read its next form; publish again after the upgrade, or give --anyway"},
 	{builtin.Dropped,
 		"không còn trong bộ dữ liệu có sẵn, nhưng người dân vẫn nộp được đến khi bãi bỏ bằng motcua catalogue withdraw",
 		"the State no longer has it, but people can file it until you run motcua catalogue withdraw"},
@@ -170,7 +131,7 @@ func (e *Editor) diffEmbedded(ctx context.Context, std cli.Stdio, from string) e
 	if err != nil {
 		return cli.Usagef("catalogue diff: --from: %v", err)
 	}
-	u, err := e.provinceUpdate(ctx, std, t, max(day, t.On), false)
+	u, err := e.provinceUpdate(std, t, max(day, t.On))
 	if err != nil {
 		return err
 	}

@@ -11,6 +11,7 @@ import (
 	"motcua/cmd/internal/cli"
 	"motcua/directory"
 	"motcua/directory/backuppolicy"
+	"motcua/directory/input"
 	"motcua/directory/provision"
 	"motcua/directory/server"
 	"motcua/directory/server/s3"
@@ -73,7 +74,7 @@ func (f storeFlags) setStore(ctx context.Context, p *province, name replication.
 		if err != nil {
 			return err
 		}
-		s.Roots = strings.TrimPrefix(string(b), "\ufeff")
+		s.Roots = string(input.Decode(b))
 	}
 	p.dropStore(name)
 	p.policy.Stores = append(p.policy.Stores, s)

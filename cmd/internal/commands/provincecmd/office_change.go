@@ -4,13 +4,12 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"strings"
-	"time"
 
 	"motcua/cmd/internal/cli"
 	"motcua/directory"
 	"motcua/directory/admin"
 	changes "motcua/directory/command"
+	"motcua/directory/input"
 	"motcua/node/office/console"
 )
 
@@ -56,10 +55,8 @@ func changeCommand(name, args, short, example string, setup func(c *cli.Command)
 
 // dateOf reads a date as people write it.
 func dateOf(s string) (directory.Date, error) {
-	for _, form := range []string{time.DateOnly, "02/01/2006", "2/1/2006"} {
-		if t, err := time.ParseInLocation(form, strings.TrimSpace(s), directory.Zone); err == nil {
-			return directory.DateOf(t), nil
-		}
+	if day, ok := input.Date(s); ok {
+		return directory.Date(day), nil
 	}
 	return "", cli.Errorf("date %q: want 2025-07-01 or 01/07/2025", s)
 }

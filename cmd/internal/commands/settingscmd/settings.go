@@ -18,6 +18,7 @@ import (
 	"motcua/cmd/internal/commands/provincecmd"
 	"motcua/crypto/ca"
 	"motcua/directory"
+	"motcua/directory/input"
 	"motcua/directory/provision"
 	"motcua/directory/settings"
 	"motcua/node/mail"
@@ -185,7 +186,7 @@ func readRoots(roots *string, file string) error {
 		return nil
 	}
 	b, err := provincecmd.FileStart(file, directory.MaxAnnex)
-	*roots = strings.TrimPrefix(string(b), "\ufeff")
+	*roots = string(input.Decode(b))
 	return err
 }
 
@@ -216,7 +217,7 @@ func (f settingsFlags) deposit(ctx context.Context, tool *adminsocket.Client, s 
 		if err = cmp.Or(err, mail.Gateway{URL: service.Server}.CheckSecret(value)); err != nil {
 			return err
 		}
-		q := provision.Secret{Server: service.Server, Value: []byte(strings.TrimPrefix(value, "\ufeff"))}
+		q := provision.Secret{Server: service.Server, Value: []byte(value)}
 		if err := tool.Post(ctx, "/secret", q, &service.Secret); err != nil {
 			return err
 		}

@@ -10,6 +10,7 @@ import (
 
 	"motcua/cmd/internal/cli"
 	"motcua/cmd/internal/commands/provincecmd"
+	"motcua/directory/filetype"
 	"motcua/node/base/i18n"
 	"motcua/node/document/signedqr"
 	"motcua/node/dossier/evidence"
@@ -25,7 +26,7 @@ func isSheet(arg string) bool {
 		return false
 	}
 	b, _ := readBounded(arg, signedqr.MaxFile)
-	unsigned := bytes.HasPrefix(b, []byte("%PDF-")) && !bytes.Contains(b, []byte("/ByteRange"))
+	unsigned := filetype.IsPDF(b) && !bytes.Contains(b, []byte("/ByteRange"))
 	return unsigned || signedqr.IsPicture(b) || isStampText(string(b))
 }
 

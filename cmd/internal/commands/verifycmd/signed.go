@@ -9,6 +9,7 @@ import (
 	"motcua/cmd/internal/cli"
 	"motcua/cmd/internal/commands/provincecmd"
 	"motcua/directory"
+	"motcua/directory/filetype"
 	"motcua/node/base/i18n"
 	"motcua/node/document/pades"
 	"motcua/node/document/pdf"
@@ -26,7 +27,7 @@ func signedPDF(path string) []byte {
 	if !provincecmd.IsRegular(path) {
 		return nil
 	}
-	if b, err := readBounded(path, 1024); err != nil || !pdf.Is(b) || isPacked(b) {
+	if b, err := readBounded(path, 1024); err != nil || !pdf.Is(b) || filetype.IsZIP(b) {
 		return nil
 	}
 	if b, err := readBounded(path, maxSignedPDF); err == nil && pades.LooksSigned(b) {

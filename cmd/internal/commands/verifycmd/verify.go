@@ -16,6 +16,7 @@ import (
 	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/directory/edition"
+	"motcua/directory/filetype"
 	"motcua/node/base/i18n"
 	"motcua/node/document/signedqr"
 	"motcua/node/dossier/evidence"
@@ -147,7 +148,7 @@ func (v *verification) check(path string, known evidence.Known) error {
 	if err != nil {
 		return err
 	}
-	packed := isPacked(b)
+	packed := filetype.IsZIP(b)
 	if packed {
 		if b, err = v.unpack(path); err != nil {
 			return cli.Errorf("verify: %w", err)

@@ -2,7 +2,6 @@ package verifycmd
 
 import (
 	"archive/zip"
-	"bytes"
 	"errors"
 	"io"
 	"path"
@@ -16,9 +15,6 @@ import (
 
 // maxPacked bounds the files of a whole dossier.
 const maxPacked = 5000
-
-// isPacked tells whether a file is a whole dossier as the pages give it (ZIP): the evidence with papers and results.
-func isPacked(b []byte) bool { return bytes.HasPrefix(b, []byte("PK\x03\x04")) }
 
 // unpack returns the evidence in a whole dossier, and notes the other files in it, to be compared.
 func (v *verification) unpack(file string) (b []byte, err error) {

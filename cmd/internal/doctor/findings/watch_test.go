@@ -173,8 +173,8 @@ func TestAnAcceptedRiskReturnsIfItWorsens(t *testing.T) {
 func TestTheDoctorSaysASharedFindingOnce(t *testing.T) {
 	var s host.Status
 	for _, code := range []directory.OfficeCode{"H32.02", "H32.04"} {
-		o := host.Office{State: host.Stopped}
-		o.Office = code
+		o := host.Office{State: host.Stopped,
+			Office: code}
 		s.Offices = append(s.Offices, o)
 	}
 	got := Server{Host, t.TempDir()}.Report(judgeHost(s))
@@ -276,7 +276,7 @@ func TestAPlainDiskIsARiskToAccept(t *testing.T) {
 	s.lasts(3, risk)
 	s.mailed("[doubt] encryption")
 
-	must(t, s.accept(t.Context(), []Acceptance{{Key: Key{ID: Encryption}, Words: risk.Words}}))
+	must(t, s.accept(t.Context(), []Acceptance{{ID: Encryption, Words: risk.Words}}))
 	if got := s.lasts(1, risk)[0].Grade; got != health.Fine {
 		t.Errorf("the accepted risk is %s, want ok", got)
 	}

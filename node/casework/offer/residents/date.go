@@ -56,7 +56,7 @@ func (t *table) readDate(text, year string) string {
 	}
 	// A date that has lost its format is a count of days.
 	if days, _ := strconv.Atoi(text); dayCount().MatchString(text) {
-		date := time.Date(1899, 12, 30+days+t.Epoch, 0, 0, 0, 0, time.UTC).Format(time.DateOnly)
+		date := input.SpreadsheetTime(float64(days+t.Epoch), time.UTC).Format(time.DateOnly)
 		if date[:4] == year || year == "" && len(text) == 5 {
 			return date
 		}

@@ -1,13 +1,10 @@
-// Package stated brings the case that an applicant has stated online to the office in charge, as release 0.4 does.
-//
-// Until a province publishes its cases, they choose only documents, and travel as messages of their own. A dossier
-// never waits for one.
+// Package stated keeps the cases that applicants have stated online outside their signed submissions. Releases up to
+// 0.7 sent such a case as a message of its own, which may still be under way.
 package stated
 
 import (
 	"motcua/crypto/digest"
 	"motcua/directory"
-	"motcua/node/dossier"
 	"motcua/node/store"
 	"motcua/node/store/lifecycle"
 )
@@ -29,15 +26,6 @@ type Case struct {
 type Answer struct {
 	Question directory.Text `cbor:"1,keyasint"`
 	Chosen   directory.Text `cbor:"2,keyasint"`
-}
-
-// From makes the message about a root chain.
-func From(root digest.Digest, selected dossier.Case) Case {
-	k := Case{Chain: root, Needs: selected.Needs}
-	for _, a := range selected.Answers {
-		k.Answers = append(k.Answers, Answer{a.Question, a.Chosen})
-	}
-	return k
 }
 
 // Of returns the case of a dossier that was handed in at a portal. It is zero if that portal has sent none.

@@ -18,8 +18,8 @@ import (
 // FromDraft makes the template of all questions that are not left out. Chosen has the ids of their sources, by their
 // own. A question that it lacks is [Typed], unless its id is one of the office's values.
 func FromDraft(d wordimport.Draft, chosen map[string]string) resulttemplate.Template {
-	m := maker{tables: map[string]int{}}
-	m.Title = clip(d.Title, resulttemplate.MaxTitle)
+	m := maker{tables: map[string]int{},
+		Title: clip(d.Title, resulttemplate.MaxTitle)}
 	m.Original.File = d.File
 	for _, q := range d.Questions {
 		source, ok := chosen[q.ID]

@@ -107,18 +107,6 @@ func (br *Branch) serveVisit(ctx context.Context, from string, v visit) (n news,
 	return n, br.Looks.RecordCopies(ctx, br.nationsLook("national"), changed)
 }
 
-// serveReleasedVisit answers a bridge of release 0.2, which refuses the keys that records have gained since.
-func (br *Branch) serveReleasedVisit(ctx context.Context, from string, v visit) (news, error) {
-	n, err := br.serveVisit(ctx, from, v)
-	for i, r := range n.Records {
-		n.Records[i].TechID = ""
-		for j := range r.Dossier.Papers {
-			r.Dossier.Papers[j].URL = ""
-		}
-	}
-	return n, err
-}
-
 // nationsLook also names the bridge's office, which can read all that passes it.
 func (br *Branch) nationsLook(purpose string) overview.Look {
 	name := i18n.VI.T("national.portal", br.Ref(br.bridge(), br.Today()).Name.VI)

@@ -2,7 +2,6 @@ package bridge
 
 import (
 	"testing"
-	"time"
 
 	"motcua/directory"
 	"motcua/node/integration/national"
@@ -36,16 +35,5 @@ func TestAResultGetsANationalCodeOnlyWhereOneIsCertain(t *testing.T) {
 		if addCodes(&d, national.Procedure{Results: c.nations}, ours, c.card); d.Results[0].Code != c.want {
 			t.Errorf("%s: got %q, want %q", name, d.Results[0].Code, c.want)
 		}
-	}
-}
-
-func TestTheReleasesAddressOfAResultEndsToo(t *testing.T) {
-	made := time.Date(2026, 11, 25, 0, 0, 0, 0, time.UTC)
-	k, r := ticketKey{"secret", made.UnixMilli()}, record{Dossier: national.Dossier{
-		Results: []national.Result{{URL: "result"}}, Papers: []national.Paper{{URL: "paper"}},
-	}}
-	got := [3]string{k.opens(r, "result", made), k.opens(r, "result", made.Add(releasedLife)), k.opens(r, "paper", made)}
-	if got != [3]string{"result"} {
-		t.Errorf("at once, after its end, and a paper's bare token: %q", got)
 	}
 }

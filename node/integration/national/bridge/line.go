@@ -16,8 +16,7 @@ import (
 
 // The topics of questions.
 const (
-	topicVisit       = "national/visit"
-	topicFullVisit   = "national/visit2"
+	topicVisit       = "national/visit2"
 	topicTaxesOf     = "national/taxes-of"
 	topicFile        = "national/file"
 	topicRing        = "national/ring"

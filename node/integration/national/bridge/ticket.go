@@ -22,9 +22,6 @@ type ticketKey struct {
 
 const ticketKeys store.Book[ticketKey] = "bridge/key"
 
-// releasedLife is for how long after the key was made the addresses of release 0.2 hold. They name no end.
-const releasedLife = 30 * day
-
 // ticketKey returns the key, and makes it at its first use.
 func (b *Bridge) ticketKey(ctx context.Context) (ticketKey, error) {
 	k, err := lifecycle.Get(b.Store, ticketKeys, "")
@@ -56,7 +53,7 @@ func (k ticketKey) opens(r record, ticket string, now time.Time) string {
 		return now.Unix() < ends && sameToken(k.ticket(r.Dossier.Code, token, ends), ticket)
 	}
 	for _, x := range r.Dossier.Results {
-		if holds(x.URL) || sameToken(x.URL, ticket) && now.Sub(time.UnixMilli(k.Made)) < releasedLife {
+		if holds(x.URL) {
 			return x.URL
 		}
 	}

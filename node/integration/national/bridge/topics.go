@@ -33,8 +33,7 @@ func addBridgeTopics(topics peer.Topics, b *Bridge) {
 }
 
 func addBranchTopics(topics peer.Topics, br *Branch) {
-	topics[topicVisit] = peer.Serving(br.serveReleasedVisit)
-	topics[topicFullVisit] = peer.Serving(br.serveVisit)
+	topics[topicVisit] = peer.Serving(br.serveVisit)
 	topics[topicTaxesOf] = peer.Serving(br.serveTaxes)
 	topics[topicFile] = peer.Serving(br.serveFile)
 }

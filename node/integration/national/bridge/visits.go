@@ -122,20 +122,8 @@ func (v *visits) claimDue() map[string]bool {
 
 // visit reads an office's feed to its end. It begins with small pages, which also pass a slow line in time.
 // An office that has lost entries is read again from the beginning, to find what it lacks.
-//
-// An office of release 0.2 gives its records without papers' tokens and TechID. It has a cursor of its own, so all its
-// dossiers are read again after its upgrade.
-func (v *visits) visit(ctx context.Context, office string, again bool, outages []outage.Outage) error {
-	err := v.read(ctx, topicFullVisit, office, office+"/2", again, outages)
-	if directory.CodeOf(err) == directory.Newer {
-		return v.read(ctx, topicVisit, office, office, again, outages)
-	}
-	return err
-}
-
-func (v *visits) read(
-	ctx context.Context, topic, office, cursor string, again bool, outages []outage.Outage,
-) (err error) {
+func (v *visits) visit(ctx context.Context, office string, again bool, outages []outage.Outage) (err error) {
+	cursor := office + "/2" // the plain name is that of release 0.2, whose records had no tokens
 	q, reported := visit{Most: 8, First: true, Outages: outages}, map[digest.Digest]bool{}
 	if again {
 		err = lifecycle.Put(ctx, v.Store, cursors, cursor, store.Position{})
@@ -143,7 +131,7 @@ func (v *visits) read(
 		q.After, err = lifecycle.Get(v.Store, cursors, cursor)
 	}
 	for n := (news{More: true}); err == nil && n.More; q = (visit{After: n.Last, Most: min(2*q.Most, maxVisit)}) {
-		if n, err = ask[news](ctx, v.Line, office, topic, q); n.Lost {
+		if n, err = ask[news](ctx, v.Line, office, topicVisit, q); n.Lost {
 			v.change(office, func(o *visited) { o.again = true })
 			return errors.New("the office was restored; all its dossiers are read again")
 		}

@@ -65,7 +65,7 @@ func (s *Service) Announce(ctx context.Context) (time.Duration, error) {
 		asking, cancel := context.WithTimeout(ctx, env.AskTime)
 		_, err := ask[bool](asking, s, string(office), topicOffer, on)
 		cancel()
-		if err == nil || directory.CodeOf(err) == directory.Newer { // an older node is asked hourly too
+		if err == nil {
 			s.told[office] = telling{on, s.Now()}
 		}
 	}

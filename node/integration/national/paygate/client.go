@@ -13,6 +13,7 @@ import (
 	"strconv"
 	"time"
 
+	"motcua/directory/filetype"
 	"motcua/node/base/httpclient"
 	"motcua/node/mail"
 )
@@ -75,7 +76,7 @@ func (c *Client) Bill(ctx context.Context, reference string, begun time.Time) ([
 		return nil, errors.New("no address for GET_BILL is set")
 	}
 	b, err := c.post(ctx, c.BillURL, c.header("GET_BILL", reference, begun), querySigned)
-	if err != nil || bytes.HasPrefix(b, []byte("%PDF-")) {
+	if err != nil || filetype.IsPDF(b) {
 		return b, err
 	}
 	_, err = parseAnswer(b)

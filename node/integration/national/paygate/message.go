@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"motcua/directory"
+	"motcua/directory/input"
 	"motcua/directory/lazy"
 )
 
@@ -63,9 +64,10 @@ func (m message) checksum(names []string, key string) string {
 var ErrFormat = errors.New("the message is not in the payment platform's format")
 
 func parse(b []byte) (m message, _ error) {
-	d := json.NewDecoder(bytes.NewReader(bytes.TrimPrefix(b, []byte("\ufeff"))))
+	b = input.Decode(b)
+	d := json.NewDecoder(bytes.NewReader(b))
 	d.UseNumber()
-	if d.Decode(&m) != nil || m == nil {
+	if input.CheckJSON(b, 1) != nil || d.Decode(&m) != nil || m == nil {
 		return nil, ErrFormat
 	}
 	return m, nil

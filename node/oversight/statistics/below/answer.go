@@ -31,7 +31,7 @@ const (
 
 	paced, took, legal = "paced", "took", "legal" // as in statistics.Pace
 
-	// strict is 1 in an answer that knows of visits and of signatures by hand. Release 0.5 does not.
+	// strict is 1 in every answer. Without it, a node of release 0.7 drops some numbers.
 	strict = "strict"
 )
 
@@ -109,7 +109,7 @@ func (s *Service) answer(_ context.Context, from string, q Question) (out Answer
 
 func (s *Service) countByProcedure(q Question) (Answer, error) {
 	numbers := indicator.Numbers{}
-	_, err := s.Figures.Each(q.From, q.To, s.Now(), func(_ digest.Digest, i indicator.Item, cells indicator.Cells) {
+	err := s.Figures.Each(q.From, q.To, s.Now(), func(_ digest.Digest, i indicator.Item, cells indicator.Cells) {
 		if cells.Has(indicator.Begun) {
 			numbers[i.Procedure]++
 		}

@@ -56,30 +56,12 @@ func (s *Service) askOne(ctx context.Context, code directory.OfficeCode, q Quest
 
 	o, fresh, err := env.Glance(ctx, s.Reach, key, func(ctx context.Context) (Office, error) {
 		a, err := peer.Call[Answer](ctx, s.Asker, string(code), topic, q)
-		return s.latest(key, Office{withoutFlattery(a, q), code, s.Now(), err == nil}), err
+		return s.latest(key, Office{a, code, s.Now(), err == nil}), err
 	})
 	if err != nil || !fresh {
 		return s.latest(key, Office{Code: code})
 	}
 	return o
-}
-
-// withoutFlattery drops what release 0.5 counts towards the targets, for it ignores visits and signatures by hand.
-func withoutFlattery(a Answer, q Question) Answer {
-	if a.Numbers[strict] == 0 {
-		delete(a.Numbers, indicator.WhollyOnline.String())
-		delete(a.Numbers, Interlinked)
-		delete(a.Numbers, ByLetter)
-	}
-
-	mayVisit := func(d Dossier) bool {
-		item, _ := indicator.Unpack(d.Figure) // what cannot be read has no marks
-		return item.Marks&indicator.NoVisit == 0
-	}
-	if q.List == indicator.WhollyOnline.String() && slices.ContainsFunc(a.Dossiers, mayVisit) {
-		return Answer{}
-	}
-	return a
 }
 
 // latest remembers a fresh answer, and replaces any other by the one that it remembers.

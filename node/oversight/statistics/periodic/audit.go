@@ -34,7 +34,7 @@ const totals = store.Book[Totals]("reports/totals")
 // TotalsOf reads them from a table. They are zero unless it counts all the office's dossiers. Those that go on in
 // another system count as their chains say, so that no later list disturbs the audit.
 func TotalsOf(in statistics.Query, table statistics.Table) Totals {
-	if !table.Whole || !table.Ready {
+	if !table.Whole {
 		return Totals{}
 	}
 	return Totals{
@@ -90,14 +90,14 @@ func (rs *Reports) auditNumber(s Signed, f *consistency.Findings) error {
 func (rs *Reports) auditTotals(s Signed, stated Totals, f *consistency.Findings) error {
 	var now indicator.Count
 	count := func(_ digest.Digest, _ indicator.Item, cells indicator.Cells) { now.Add(cells) }
-	ready, err := rs.Figures.Each(stated.Period.From, stated.Period.To, time.UnixMilli(stated.AsOf), count)
+	err := rs.Figures.Each(stated.Period.From, stated.Period.To, time.UnixMilli(stated.AsOf), count)
 	off := []int{
 		now[indicator.Received] - stated.Received,
 		now[indicator.Settled] - stated.Settled,
 		now[indicator.Late] - stated.Late,
 	}
 	unexplained := max(slices.Max(off), -slices.Min(off))
-	if err != nil || !ready || unexplained == 0 {
+	if err != nil || unexplained == 0 {
 		return err
 	}
 	return rs.Register.Store.View(func(t *store.Tx) error {

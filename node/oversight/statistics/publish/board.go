@@ -128,7 +128,7 @@ func (s *Service) apologies() (out []Apology, err error) {
 			settled[chain] = i.Settled != indicator.Never
 		}
 	}
-	if _, err := s.Figures.Each(s.Today().AddDays(-ApologyDays), s.Today(), s.Now(), note); err != nil {
+	if err := s.Figures.Each(s.Today().AddDays(-ApologyDays), s.Today(), s.Now(), note); err != nil {
 		return nil, err
 	}
 	err = s.Store.View(func(t *store.Tx) error {

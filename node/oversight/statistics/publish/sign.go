@@ -93,14 +93,11 @@ type tally struct {
 // tally reads only the index of figures and the ratings.
 func (s *Service) tally(m published.Month, at time.Time) (tally, error) {
 	out, term, period := tally{month: m, at: at}, m.Term(), m.Period(at)
-	ready, err := s.Figures.Each(term.From, term.To, at, func(chain digest.Digest, i indicator.Item, _ indicator.Cells) {
+	err := s.Figures.Each(term.From, term.To, at, func(chain digest.Digest, i indicator.Item, _ indicator.Cells) {
 		out.chains, out.items = append(out.chains, chain), append(out.items, i)
 	})
 	if err != nil {
 		return out, err
-	}
-	if !ready {
-		return out, errNotCounted
 	}
 	out.requests = map[digest.Digest]indicator.Item{}
 	note := func(chain digest.Digest, i indicator.Item) { out.requests[chain] = i }

@@ -117,9 +117,7 @@ func (e *Eraser) listen(ctx context.Context, at place) error {
 	for {
 		call, cancel := context.WithTimeout(ctx, pageTime)
 		page, err := e.Servers.After(call, at.Read)
-		if cancel(); directory.CodeOf(err) == directory.Newer {
-			return nil // servers of a release have no certificates
-		}
+		cancel()
 		if err != nil || len(page.Certificates) == 0 {
 			return err
 		}

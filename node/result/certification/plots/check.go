@@ -54,7 +54,6 @@ type Finding struct {
 type Behind struct {
 	Office directory.OfficeCode
 	AsOf   time.Time // zero if nothing is known of it
-	Older  bool      // its node is of a release that does not know the exchange
 }
 
 // Check looks plots up at all offices, and records the look. It waits for [Patience] at most, and needs no line. It
@@ -226,7 +225,7 @@ func (r *Register) addStanding(t *store.Tx, recent recentHearings, f *Findings) 
 				f.AsOf = asOf
 			}
 		default:
-			f.Behind = append(f.Behind, Behind{office, asOf, heard.Older})
+			f.Behind = append(f.Behind, Behind{office, asOf})
 		}
 	}
 	sorting.SortStableFunc(f.Behind, func(a, b Behind) int { return a.AsOf.Compare(b.AsOf) })

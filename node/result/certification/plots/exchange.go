@@ -139,9 +139,6 @@ func ask[A any](ctx context.Context, s source, topic string, question any) (A, e
 func (s source) catchUp(ctx context.Context) error {
 	began := s.register.Now().UnixMilli()
 	totals, err := ask[[]total](ctx, s, totalsTopic, !s.hurried)
-	if code := directory.CodeOf(err); err != nil && (code == directory.Newer || code == directory.NotFound) {
-		return s.register.noteOlder(ctx, s.office)
-	}
 	whole := map[directory.OfficeCode]int64{}
 	for _, has := range totals {
 		if _, known := s.register.Directory.Office(has.Office); !known {

@@ -8,7 +8,6 @@ import (
 	"motcua/directory"
 	"motcua/node/store"
 	"motcua/node/store/ledger"
-	"motcua/node/store/lifecycle"
 )
 
 // storedWithin is how far a stored hearing may be behind the true one. Offices compare every few minutes, and a commit
@@ -18,7 +17,7 @@ const storedWithin = time.Hour
 // hearing says how well an office's set is known here.
 type hearing struct {
 	AsOf  int64 `cbor:"1,keyasint,omitempty"` // Unix milliseconds: all that it had then is here
-	Older bool  `cbor:"2,keyasint,omitempty"` // its node does not know the exchange
+	Older bool  `cbor:"2,keyasint,omitempty"` // only in stored rows, and never read
 }
 
 // storedHearing takes a damaged row for none: the next hearing replaces it.
@@ -67,7 +66,7 @@ func (r *Register) noteWhole(ctx context.Context, asOf map[directory.OfficeCode]
 			if err != nil {
 				return err
 			}
-			outdated := was.Older || was.AsOf > now || at-was.AsOf >= storedWithin.Milliseconds()
+			outdated := was.AsOf > now || at-was.AsOf >= storedWithin.Milliseconds()
 			due = due || outdated && replaces(at, was.AsOf, now)
 		}
 		return nil
@@ -101,16 +100,4 @@ func (r *Register) storeHearings(ctx context.Context) error {
 		}
 		return nil
 	})
-}
-
-// noteOlder notes that an office's node does not know the exchange.
-func (r *Register) noteOlder(ctx context.Context, office directory.OfficeCode) error {
-	var heard hearing
-	recent := r.recent()
-	err := r.Store.View(func(t *store.Tx) (err error) { heard, err = recent.of(t, office); return err })
-	if err != nil || heard.Older {
-		return err
-	}
-	heard.Older = true
-	return lifecycle.Put(ctx, r.Store, hearings, string(office), heard)
 }

@@ -36,7 +36,7 @@ type Deed struct {
 func (d Deed) audience() string { return "send " + d.Portal + " " + d.Chain.String() }
 
 func (g *Guard) demands(d Deed, to string, root digest.Digest) bool {
-	if g == nil || !g.Strict() {
+	if g == nil {
 		return false
 	}
 	return to != d.Portal && !d.Account.IsGuest() && !Follows(g.Env, d.Portal, root)

@@ -1,7 +1,7 @@
 // Package vouched checks that another office speaks for a citizen, or for its desk, with the directory's voucher.
 //
 // The voucher stays at the portal. What travels is a proof made with it, which is good for one pair of offices, or for
-// one portal and one dossier. Until the province demands vouchers, every check passes.
+// one portal and one dossier.
 //
 // A citizen's own records need no call to the directory. A mandate, and an identity number that was verified after
 // the sign-in, are read from the directory or from this office's copy.

@@ -23,7 +23,7 @@ func askAudience(from, to string) string { return "ask " + from + " " + to }
 
 func prove(ctx context.Context, here *env.Env, audience string) string {
 	text := client.VoucherIn(ctx)
-	if _, err := here.Voucher(text); err != nil || !here.Strict() {
+	if _, err := here.Voucher(text); err != nil {
 		return ""
 	}
 	return directory.ShowVoucher(text, audience)
@@ -39,7 +39,7 @@ type callerKey struct{}
 
 // Answering returns the context in which another office's question is answered. Only there does [Demand] check.
 func (g *Guard) Answering(ctx context.Context, from, proof string) context.Context {
-	if g == nil || !g.Strict() {
+	if g == nil {
 		return ctx
 	}
 	return context.WithValue(client.WithVoucher(ctx, ""), callerKey{}, caller{g, from, proof})

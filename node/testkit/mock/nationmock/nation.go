@@ -55,7 +55,7 @@ func Faults() []Fault { return append(BadDay(), Renamed, Brief) }
 
 // ParseFaults reads names that commas part, "bad-day" and "none" among them.
 func ParseFaults(s string) (out []Fault, _ error) {
-	for _, name := range strings.Fields(strings.ReplaceAll(s, ",", " ")) {
+	for name := range strings.FieldsSeq(strings.ReplaceAll(s, ",", " ")) {
 		switch {
 		case name == "bad-day":
 			out = append(out, BadDay()...)

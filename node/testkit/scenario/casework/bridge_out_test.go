@@ -118,7 +118,7 @@ func (l *lateOnce) RoundTrip(r *http.Request) (*http.Response, error) {
 
 func TestACallThatTakesEffectLateIsUndone(t *testing.T) {
 	w := newWorld(t)
-	late, c := &lateOnce{world: w}, national.NewClient(national.Settings{Secret: w.secret, Unit: "H32"})
+	late, c := &lateOnce{world: w}, national.NewClient(national.Settings{Secret: w.secret, Unit: "H32", Mailbox: "on"})
 	c.HTTP.Transport = late
 	w.bridge.Connect(c, time.Hour)
 	s := w.receive(ot.Commune)
@@ -193,7 +193,7 @@ func TestAWrongSecretIsNoOutageAndADeclaredOneReachesAll(t *testing.T) {
 
 func TestOnlyTheBridgeIsAnswered(t *testing.T) {
 	w := newWorld(t)
-	for _, topic := range []string{"national/visit", "national/visit2", "national/file"} {
+	for _, topic := range []string{"national/visit2", "national/file"} {
 		_, err := peer.Call[struct{}](t.Context(), &w.Offices[ot.Island].Asker, string(ot.Commune), topic, struct{}{})
 		equal(t, topic, directory.CodeOf(err), directory.Denied)
 	}
@@ -252,7 +252,7 @@ func (n noCatalogue) RoundTrip(r *http.Request) (*http.Response, error) {
 
 func TestACatalogueThatIsRefusedIsNoAgreement(t *testing.T) {
 	w := newWorld(t)
-	c := national.NewClient(national.Settings{Secret: w.secret, Unit: "H32"})
+	c := national.NewClient(national.Settings{Secret: w.secret, Unit: "H32", Mailbox: "on"})
 	c.HTTP.Transport = noCatalogue{w}
 	w.bridge.Connect(c, time.Hour)
 	ot.Must(t, w.bridge.Mend(t.Context(), ""))

@@ -243,8 +243,8 @@ func TestLandTaxIsToldOnlyToWhomItConcerns(t *testing.T) {
 	_, err := peer.Call[[]bridge.TaxNews](ctx, &third.Asker, string(ot.Commune), "national/taxes-of", chain)
 	equal(t, "before the applicant has looked", directory.CodeOf(err), directory.Denied)
 	w.Report()
-	_, err = third.Portal.MyDossier(ctx, who, code)
-	news, errNews := third.Branch.TaxesAt(ctx, string(ot.Commune), chain)
+	_, err = third.Portal.MyDossier(w.As(who), who, code)
+	news, errNews := third.Branch.TaxesAt(w.As(who), string(ot.Commune), chain)
 	ot.Must(t, err, errNews)
 	equal(t, "for the applicant", sums(news), "5 false")
 

@@ -2,7 +2,6 @@ package casework_test
 
 import (
 	"bytes"
-	"context"
 	"fmt"
 	"io"
 	"path"
@@ -18,7 +17,6 @@ import (
 	"motcua/node/store"
 	"motcua/node/store/blob"
 	"motcua/node/store/env"
-	"motcua/node/store/peer"
 	"motcua/node/testkit/mock/nationmock"
 	ot "motcua/node/testkit/officetest"
 )
@@ -118,35 +116,6 @@ type releasedNews struct {
 	Records []map[int]cbor.Raw `cbor:"1,keyasint,omitzero"`
 	Last    store.Position     `cbor:"2,keyasint,omitzero"`
 	More    bool               `cbor:"3,keyasint,omitzero"`
-}
-
-func TestABridgeOfTheReleaseGetsNoKeyThatItLacks(t *testing.T) {
-	w := newWorld(t)
-	who := w.Citizen("hai")
-	who.Proofs.Identity = directory.ByNational
-	ot.Must(t, w.Offices[ot.Island].TechIDs.Keep(t.Context(), who.Account, "tech-1"))
-	w.filedOnline(who)
-	for topic, want := range map[string]bool{"national/visit": false, "national/visit2": true} {
-		n, err := peer.Call[releasedNews](t.Context(), &w.Offices[ot.District].Asker, string(ot.Commune), topic,
-			map[int]int{2: 8})
-		var d national.Dossier
-		ot.Must(t, err, cbor.Unmarshal(n.Records[0][5], &d))
-		equal(t, topic+" has TechID", n.Records[0][9] != nil, want)
-		equal(t, topic+" has a paper's token", d.Papers[0].URL != "", want)
-	}
-}
-
-func TestAnOfficeOfTheReleaseIsReadAgainAfterItsUpgrade(t *testing.T) {
-	w := newWorld(t)
-	topics := w.commune.Branch.Questions
-	full := topics["national/visit2"]
-	topics["national/visit2"] = func(context.Context, string, cbor.Raw) (cbor.Raw, error) {
-		return nil, directory.Errorf("ask", directory.Newer, "not known to this node")
-	}
-	code := w.filedOnline(w.Citizen("hai"))
-	equal(t, "papers without an address", len(w.shows(code, national.Accepted).Papers), 0)
-	topics["national/visit2"] = full
-	equal(t, "papers", len(w.shows(code, national.Accepted).Papers), 1)
 }
 
 func TestAFrontThatHasLostADossierGetsItsStepsAgain(t *testing.T) {

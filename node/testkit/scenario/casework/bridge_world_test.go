@@ -48,7 +48,10 @@ func worldOf(p *ot.Province, change func(*national.Settings)) *world {
 	t := p.T
 	w := &world{Province: p, secret: filepath.Join(t.TempDir(), "secret")}
 	w.settings = national.Settings{URL: "http://127.0.0.1", Secret: w.secret, Unit: "H32"}
-	change(&w.settings)
+	before := w.settings
+	if change(&w.settings); w.settings == before {
+		w.settings.Mailbox = "on"
+	}
 	w.commune, w.officer, w.leader = w.Offices[ot.Commune], w.Officer(ot.Commune), w.Officer(ot.District)
 	w.nation = nationmock.New(nationmock.Config{
 		Secret: secret, Procedures: w.procedures(""), Now: func() time.Time { return w.Now },

@@ -16,9 +16,7 @@ import (
 	"motcua/node/dossier"
 	"motcua/node/dossier/letter"
 	"motcua/node/store/ledger"
-	"motcua/node/store/peer"
 	ot "motcua/node/testkit/officetest"
-	"motcua/replication"
 )
 
 const rightName = "Lê Thị Đúng"
@@ -84,10 +82,6 @@ func TestEveryOfficeFollowsACorrection(t *testing.T) {
 	tr := ot.MustOf(p.Offices[ot.District].Portal.Track(ctx, code, c.Phone[len(c.Phone)-4:]))
 	if !v.Fresh || len(v.Corrections) != 1 || tr.Corrected.IsZero() {
 		t.Errorf("the applicant sees %+v, and tracks %+v", v.Corrections, tr)
-	}
-	released := peer.Question{Version: 1, Kind: peer.AskTrack, Code: code, LastFour: c.Phone[len(c.Phone)-4:]}
-	if a, _ := root.Answers.Serve(ctx, replication.Name(ot.Island), released); a.Track == nil || a.Corrected != 0 {
-		t.Errorf("a node that does not ask for corrections gets %+v", a)
 	}
 }
 

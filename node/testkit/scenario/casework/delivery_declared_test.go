@@ -38,7 +38,6 @@ func (d *districtRequests) Declared(_ context.Context, q client.Declared) (bool,
 
 func TestADeskFetchesByIdentityNumberWithinItsQuota(t *testing.T) {
 	s, requests := begin(t), &districtRequests{}
-	s.DemandVouchers()
 	s.Offices[district].Accounts.Servers.Declarations = requests
 	s.Offices[commune].Accounts.Servers.Declarations = requests
 	fetch := func(number string) error {
@@ -62,7 +61,6 @@ func TestADeskFetchesByIdentityNumberWithinItsQuota(t *testing.T) {
 
 func TestWithoutTheDirectoryADeskIsAnsweredForTwentyPeople(t *testing.T) {
 	p := officetest.NewProvince(t)
-	p.DemandVouchers()
 	n := p.Offices[commune]
 	n.Accounts.Servers.Declarations = &districtRequests{offline: true}
 	ask := func(from directory.OfficeCode, person int, accounts ...directory.AccountID) error {

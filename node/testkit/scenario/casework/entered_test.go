@@ -15,7 +15,6 @@ import (
 	"motcua/node/oversight/statistics"
 	"motcua/node/oversight/statistics/periodic"
 	"motcua/node/store/ledger"
-	"motcua/node/store/peer"
 	ot "motcua/node/testkit/officetest"
 )
 
@@ -56,12 +55,10 @@ func TestAnEnteredDossierIsSettledOnlyByItsList(t *testing.T) {
 	equal(t, "entered", mirrored(n), "B-001 2026-11-25 in-time")
 	equal(t, "own, once entered", reported(n), 0)
 
-	asked := peer.Question{Kind: peer.AskTrack, Code: own, LastFour: "4567", Seq: peer.WithCertification}
-	equal(t, "told to an older node", ot.MustOf(n.Portal.ServeTrack("older", asked)).GoesOn, "")
 	equal(t, "told to another office", ot.MustOf(p.Offices[ot.Island].Portal.Track(ctx, own, "4567")).GoesOn, "Đã nhập")
 
 	var published indicator.Count
-	ot.MustOf(n.Figures.Each(in.From, in.To, p.Now, func(_ digest.Digest, _ indicator.Item, cells indicator.Cells) {
+	ot.Must(t, n.Figures.Each(in.From, in.To, p.Now, func(_ digest.Digest, _ indicator.Item, cells indicator.Cells) {
 		published.Add(cells)
 	}))
 	equal(t, "published as stopped", published[indicator.Ended], 1)

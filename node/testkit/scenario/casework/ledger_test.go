@@ -3,8 +3,6 @@ package casework_test
 import (
 	"bytes"
 	"cmp"
-	"errors"
-	"path/filepath"
 	"slices"
 	"testing"
 	"time"
@@ -18,7 +16,6 @@ import (
 	"motcua/node/store"
 	"motcua/node/store/ledger"
 	"motcua/node/testkit/officetest"
-	"motcua/replication/job"
 )
 
 // undelivered is a dossier whose result nobody has fetched yet.
@@ -31,49 +28,30 @@ func undelivered(p *officetest.Province) {
 	p.Now = p.Now.Add(time.Hour)
 }
 
-// lacking are tables without a calendar, or without the district.
+// lacking are tables without the district.
 type lacking struct {
 	officetest.Tables
-	calendar, district bool
-}
-
-func (l lacking) Calendar() (directory.Calendar, bool) {
-	c, ok := l.Tables.Calendar()
-	return c, ok && !l.calendar
 }
 
 func (l lacking) Office(c directory.OfficeCode) (directory.Office, bool) {
 	o, ok := l.Tables.Office(c)
-	return o, ok && !(l.district && c == huyen)
+	return o, ok && c != huyen
 }
 
-// TestOldDossiersAreCountedWithWhatIsThere: not before there is a calendar, and by their steps where an office of the
-// route is gone.
+// TestOldDossiersAreCountedWithWhatIsThere: by their steps, where an office of the route is gone.
 func TestOldDossiersAreCountedWithWhatIsThere(t *testing.T) {
-	p := officetest.ProvinceOf(t, true)
+	p := officetest.NewProvince(t)
 	undelivered(p)
 	o := p.Offices[xa]
 	in, all := statistics.Query{From: "2026-11-25", To: "2026-12-25"}, o.Directory.(officetest.Tables)
-	use := func(l lacking) { o.Directory, o.Catalogue = l, l }
 	want := o.CheckFigures(in)
 	if want[indicator.Settled] != 1 {
 		t.Fatalf("nothing is settled: %v", want)
 	}
-	o.WithoutFigures()
-	must(t, o.Store.Close())
-	st, err := store.Open(filepath.Join(o.Dir, "store"), store.Options{})
-	must(t, err)
-	o.Store = st
-	use(lacking{Tables: all, calendar: true})
-	renew := o.Ledger.Jobs()[0].Do
-	if err := renew(t.Context()); err == nil || errors.Is(err, job.ErrDone) {
-		t.Error("counted without a calendar")
-	}
-	use(lacking{Tables: all, district: true})
-	if err := renew(t.Context()); !errors.Is(err, job.ErrDone) {
-		t.Fatal(err)
-	}
-	use(lacking{Tables: all})
+	forgetFigures(o)
+	o.Directory, o.Catalogue = lacking{all}, lacking{all}
+	relist(o)
+	o.Directory, o.Catalogue = all, all
 	if have := o.CheckFigures(in); have != want {
 		t.Errorf("%v, want %v", have, want)
 	}
@@ -110,5 +88,22 @@ func TestAPortalKeepsTheLastReplies(t *testing.T) {
 				return err
 			}))
 		}
+	}
+}
+
+// relist does the last step of the migration again.
+func relist(n *officetest.Node) {
+	t := n.Province.T
+	t.Helper()
+	must(t, n.Store.Update(t.Context(), func(tx *store.Tx) error { return tx.Set("rows/about", []byte("2026-11-25")) }))
+	must(t, n.Ledger.RelistAll(t.Context(), func(int) {}))
+}
+
+// forgetFigures takes the figures from the rows of an office, as release 0.1 had none.
+func forgetFigures(n *officetest.Node) {
+	t := n.Province.T
+	for _, r := range n.Rows() {
+		r.Figure = nil
+		must(t, n.Store.Update(t.Context(), func(tx *store.Tx) error { return tx.Rows().Put(r) }))
 	}
 }

@@ -78,9 +78,9 @@ func contentOf(name string) []byte { return append(slices.Clone(ot.PDF), name...
 func (k *talk) ask(at directory.OfficeCode, text string, names ...string) error {
 	k.pass(time.Minute)
 	d := messaging.Draft{Text: text, Files: files(names...), Token: fmt.Sprint(k.Now.Unix())}
-	err := k.Offices[at].Messages.Ask(k.T.Context(), k.citizen, k.code, d)
+	err := k.Offices[at].Messages.Ask(k.As(k.citizen), k.citizen, k.code, d)
 	if err == nil { // every form is sent twice
-		err = k.Offices[at].Messages.Ask(k.T.Context(), k.citizen, k.code, d)
+		err = k.Offices[at].Messages.Ask(k.As(k.citizen), k.citizen, k.code, d)
 	}
 	return err
 }
@@ -108,7 +108,7 @@ func (k *talk) atDesk(at directory.OfficeCode) messaging.Thread {
 
 func (k *talk) atPortal(at directory.OfficeCode) messaging.Thread {
 	k.T.Helper()
-	v, err := k.Offices[at].Portal.MyDossier(k.T.Context(), k.citizen, k.code)
+	v, err := k.Offices[at].Portal.MyDossier(k.As(k.citizen), k.citizen, k.code)
 	ot.Must(k.T, err)
 	return ot.MustOf(k.Offices[at].Messages.ForApplicant(k.citizen, v))
 }

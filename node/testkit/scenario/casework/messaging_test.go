@@ -18,10 +18,8 @@ import (
 	"motcua/node/store/blob"
 	"motcua/node/store/env"
 	"motcua/node/store/ledger"
-	"motcua/node/store/peer"
 	"motcua/node/store/quota"
 	ot "motcua/node/testkit/officetest"
-	"motcua/replication"
 )
 
 func TestAQuestionAndItsAnswerCrossThreeOffices(t *testing.T) {
@@ -271,43 +269,6 @@ func TestOnlyThoseOfTheDossierWrite(t *testing.T) {
 	}
 	k.settle()
 	k.reads(k.atDesk(root), "Hỏi:unanswered, Hỏi thay:unanswered")
-}
-
-func TestAnOlderNodeGetsNoChainThatItCannotRead(t *testing.T) {
-	k := talkUnderWay(t)
-	upgraded := k.Offices[decider].Answers.Topics[messaging.ReadyTopic]
-	delete(k.Offices[decider].Answers.Topics, messaging.ReadyTopic)
-	k.refused(k.ask(root, "Một"), messaging.RuleUpgrade)
-	k.refused(k.answer(root, "Một"), messaging.RuleUpgrade)
-	ot.Must(t, k.ask(portal, "Hai"))
-	k.settle()
-	name := k.Offices[root].Ref(string(decider), "2026-11-25").Name.VI
-	if e := k.atPortal(portal).Entries()[0]; e.State != messaging.Declined || !strings.Contains(e.Why.VI, name) {
-		t.Errorf("at the portal: %+v", e)
-	}
-	k.Offices[decider].Answers.Topics[messaging.ReadyTopic] = upgraded
-	ot.Must(t, k.ask(portal, "Ba"))
-	k.settle()
-	k.waits(decider, 1)
-
-	// An older portal asks for the sheet without saying that it knows more.
-	q := peer.Question{Kind: peer.AskSheet, Code: k.code}
-	a, err := k.Offices[portal].Asker.AskFor(t.Context(), k.citizen, string(root), q)
-	if err != nil || a.Sheet.Messages != nil ||
-		slices.ContainsFunc(a.Sheet.History, func(e overview.Event) bool { return e.Kind.OfMessages() }) {
-		t.Errorf("its sheet: %+v %v", a.Sheet, err)
-	}
-}
-
-func TestAMessageThatWaitsForAnUpgradeSaysSo(t *testing.T) {
-	k := talkUnderWay(t)
-	delete(k.Offices[root].Answers.Topics, messaging.ReadyTopic)
-	k.refused(k.ask(portal, "Một"), messaging.RuleUpgrade)
-	k.Cut[root] = true
-	ot.Must(t, k.ask(portal, "Hai"))
-	k.Cut[root] = false
-	k.Offices[portal].Reach.HeardFrom(replication.Name(root))
-	k.refused(k.Offices[portal].Messages.Stuck(t.Context(), k.atPortal(portal)), messaging.RuleUpgrade)
 }
 
 func TestMessagesGoWithAHandOver(t *testing.T) {

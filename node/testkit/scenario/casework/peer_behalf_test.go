@@ -13,6 +13,7 @@ import (
 	"motcua/node/store/env"
 	"motcua/node/store/ledger"
 	"motcua/node/store/peer"
+	"motcua/node/store/peer/vouched"
 	"motcua/node/testkit/officetest"
 	"motcua/replication"
 )
@@ -114,7 +115,7 @@ func TestEveryLookOfAnApplicantIsSeen(t *testing.T) {
 	forged := env.Citizen{Account: c.Account, SignedInAt: huyen}
 	see := func(at directory.OfficeCode, c env.Citizen) {
 		t.Helper()
-		_, err := p.Offices[at].Portal.MyDossier(ctx, c, code)
+		_, err := p.Offices[at].Portal.MyDossier(p.As(c), c, code)
 		must(t, err)
 	}
 	p.Report()
@@ -188,6 +189,7 @@ func TestOneOfficeCannotAskForEverybody(t *testing.T) {
 	ask := func(from directory.OfficeCode) directory.Code {
 		a, _ := n.Answers.Serve(t.Context(), replication.Name(from), peer.Question{
 			Version: 1, Kind: peer.AskSheet, Code: code, Behalf: statedBy(p, from, c, code, nil),
+			Proof: vouched.ProveQuestion(p.As(c), p.Offices[from].Env, string(n.Code)),
 		})
 		if a.Error == nil {
 			return ""

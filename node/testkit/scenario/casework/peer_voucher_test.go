@@ -49,7 +49,6 @@ func newStrictProvince(t *testing.T) *strictProvince {
 	p.code = officetest.MustOf(p.holder.Acts.Accept(t.Context(), p.Officer(xa), alias, "a"))
 	p.Carry()
 	p.Report()
-	p.DemandVouchers()
 	return p
 }
 

@@ -61,32 +61,26 @@ func TestListsAreFilteredAndSortedAcrossPages(t *testing.T) {
 
 // It is handed in at the island's portal, accepted by the commune, and asked of the district.
 func TestADossierIsListedOnceAndNotAtItsPortal(t *testing.T) {
-	for _, upgraded := range []bool{false, true} {
-		p, ctx := officetest.ProvinceOf(t, upgraded), t.Context()
-		alias := p.Submit(officetest.Island, p.Citizen("anh"))
-		p.Carry()
-		code, root, officer := p.Accepted(alias), p.Offices[xa], p.Officer(xa)
-		chain := root.ChainOf(code)
-		must(t, root.Acts.FinishStep(ctx, officer, chain, "", "a"), root.Acts.Forward(ctx, officer, chain, "", "b"))
-		p.Carry()
-		name := root.Only(ledger.BucketWait).Procedure.VI
-		for at, want := range map[directory.OfficeCode]int{xa: 1, huyen: 1, officetest.Island: 0} {
-			n := p.Offices[at]
-			if p.FirstRelease = false; upgraded {
-				n.Close()
-				n.Open(at)
+	p, ctx := officetest.NewProvince(t), t.Context()
+	alias := p.Submit(officetest.Island, p.Citizen("anh"))
+	p.Carry()
+	code, root, officer := p.Accepted(alias), p.Offices[xa], p.Officer(xa)
+	chain := root.ChainOf(code)
+	must(t, root.Acts.FinishStep(ctx, officer, chain, "", "a"), root.Acts.Forward(ctx, officer, chain, "", "b"))
+	p.Carry()
+	name := root.Only(ledger.BucketWait).Procedure.VI
+	for at, want := range map[directory.OfficeCode]int{xa: 1, huyen: 1, officetest.Island: 0} {
+		n := p.Offices[at]
+		for _, typed := range []string{"", code, alias, "nguyen anh", "+84 90 123 4567", "056 199 000 001", name} {
+			page, err := n.Lists.List(ctx, p.Officer(at), query.Filter{Search: typed})
+			if err != nil || len(page.Lines) != want || page.Total != want {
+				t.Errorf("at %s, %q finds %d of %d: %v", at, typed, len(page.Lines), page.Total, err)
 			}
-			for _, typed := range []string{"", code, alias, "nguyen anh", "+84 90 123 4567", "056 199 000 001", name} {
-				page, err := n.Lists.List(ctx, p.Officer(at), query.Filter{Search: typed})
-				if err != nil || len(page.Lines) != want || page.Total != want {
-					t.Errorf("at %s, %q finds %d of %d: %v", at, typed, len(page.Lines), page.Total, err)
-				}
-			}
-			_, errPage := n.Desk.Dossier(ctx, p.Officer(at), chain)
-			if errFile := n.Desk.SeesChain("file", p.Officer(at), chain); (errPage == nil) != (want == 1) ||
-				(errFile == nil) != (want == 1) {
-				t.Errorf("opened at %s: %v; its files: %v", at, errPage, errFile)
-			}
+		}
+		_, errPage := n.Desk.Dossier(ctx, p.Officer(at), chain)
+		if errFile := n.Desk.SeesChain("file", p.Officer(at), chain); (errPage == nil) != (want == 1) ||
+			(errFile == nil) != (want == 1) {
+			t.Errorf("opened at %s: %v; its files: %v", at, errPage, errFile)
 		}
 	}
 }

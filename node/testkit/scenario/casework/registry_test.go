@@ -43,8 +43,7 @@ func TestTheDecidingOfficeEntersAndTheApplicantGetsItsFile(t *testing.T) {
 		t.Errorf("the desk enters: %v", err)
 	}
 	for range 2 {
-		ot.Must(t, district.Registry.Record(ctx, head, asked.ID, entry, file(), "once"),
-			district.Proposals.Drafts.ProposeEntry(ctx, head, asked.ID, "once"))
+		ot.Must(t, district.Registry.Record(ctx, head, asked.ID, entry, file(), "once"))
 	}
 	waiting(district, 0)
 	ot.Must(t, district.Acts.Decide(ctx, head, asked.ID, dossier.Approved, "", file(), ""),

@@ -1,7 +1,6 @@
 package casework_test
 
 import (
-	"errors"
 	"fmt"
 	"slices"
 	"strings"
@@ -16,7 +15,6 @@ import (
 	"motcua/node/store"
 	"motcua/node/store/party"
 	ot "motcua/node/testkit/officetest"
-	"motcua/replication/job"
 )
 
 // filedAbout takes in a dossier whose form names a child.
@@ -110,20 +108,16 @@ func TestRowsOfEarlierReleasesLearnWhomTheyAreAbout(t *testing.T) {
 	}
 	want := []party.Person{{Role: "child", Name: "Lê Bé Na"}}
 
-	for range 2 { // an upgrade, and another after a rollback
-		must(t, n.Store.Update(t.Context(), func(t *store.Tx) error {
-			r := ot.MustOf(t.Rows().Get(chain))
-			r.Terms = slices.DeleteFunc(r.Terms, func(s string) bool { return strings.HasPrefix(s, store.MarkAbout) })
-			return errors.Join(t.Rows().Put(r), t.Set("rows/about", []byte(n.Today()))) // as release 0.6 notes its start
-		}))
-		if got := about(); got != nil {
-			t.Fatalf("a row of release 0.5 is about %v", got)
-		}
-		if err := n.Ledger.Jobs()[0].Do(t.Context()); err != job.ErrDone {
-			t.Fatal(err)
-		}
-		if got := about(); !slices.Equal(got, want) {
-			t.Errorf("about %v, want %v", got, want)
-		}
+	must(t, n.Store.Update(t.Context(), func(t *store.Tx) error {
+		r := ot.MustOf(t.Rows().Get(chain))
+		r.Terms = slices.DeleteFunc(r.Terms, func(s string) bool { return strings.HasPrefix(s, store.MarkAbout) })
+		return t.Rows().Put(r)
+	}))
+	if got := about(); got != nil {
+		t.Fatalf("a row of release 0.5 is about %v", got)
+	}
+	relist(n)
+	if got := about(); !slices.Equal(got, want) {
+		t.Errorf("about %v, want %v", got, want)
 	}
 }

@@ -2,7 +2,6 @@ package casework_test
 
 import (
 	"bytes"
-	"errors"
 	"net/url"
 	"slices"
 	"testing"
@@ -27,7 +26,6 @@ import (
 	"motcua/node/store/consistency"
 	"motcua/node/store/ledger"
 	ot "motcua/node/testkit/officetest"
-	"motcua/replication/job"
 )
 
 func itemAt(n *ot.Node, chain digest.Digest) indicator.Item {
@@ -192,7 +190,7 @@ func TestTheUpgradeReopensWhatIsUnsigned(t *testing.T) {
 			must(t, n.Public.Sign(t.Context()))
 
 			p.Now = p.Now.Add(time.Hour)
-			n.Ledger.RenewAtOnce()
+			relist(n)
 			wantCounted(n, chain, indicator.Overdue)
 		})
 	}
@@ -206,7 +204,7 @@ func TestTheUpgradeLeavesWhatWasSigned(t *testing.T) {
 	signEntry(n, e)
 	countAsEarlier(n, e.Chain)
 
-	n.Ledger.RenewAtOnce()
+	relist(n)
 	refund(n, e.Chain)
 	wantCounted(n, e.Chain, indicator.Timely)
 	follow(n).has(t, "tien_do", "Đúng hạn")
@@ -309,9 +307,7 @@ func TestTheTargetsCountNoVisitAndNoPaper(t *testing.T) {
 			equal(t, "marks", marks(), c.want)
 
 			countAsEarlier(n, chain)
-			if err := n.Ledger.Jobs()[0].Do(ctx); !errors.Is(err, job.ErrDone) {
-				t.Fatal(err)
-			}
+			relist(n)
 			equal(t, "marks after the upgrade", marks(), c.want)
 		})
 	}
@@ -328,9 +324,7 @@ func TestTheUpgradeTellsOfARecall(t *testing.T) {
 	must(t, n.Store.Update(t.Context(), func(tx *store.Tx) error { return tx.Rows().Put(row) }))
 	equal(t, "before", ledger.RowSummary(&row).Phase, status.Ready)
 
-	if err := n.Ledger.Jobs()[0].Do(t.Context()); !errors.Is(err, job.ErrDone) {
-		t.Fatal(err)
-	}
+	relist(n)
 	row = rowOf(n, s.Chain)
 	equal(t, "after", ledger.RowSummary(&row).Phase, status.Recalled)
 }

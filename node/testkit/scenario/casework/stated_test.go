@@ -7,7 +7,6 @@ import (
 
 	"motcua/directory"
 	"motcua/node/casework/warnings"
-	"motcua/node/casework/warnings/stated"
 	"motcua/node/dossier/warning"
 	ot "motcua/node/testkit/officetest"
 )
@@ -30,10 +29,11 @@ func TestTheCaseReachesTheDeskFromAnyPortal(t *testing.T) {
 			alias := ot.MustOf(drafts.Submit(ctx, who, id, "vi"))
 			p.Carry()
 
-			chain := ot.MustOf(desk.Ledger.LoadUndecided("test", alias)).Record.ID()
-			if k := ot.MustOf(stated.Of(desk.Store, chain, string(portal))); len(k.Answers) != 1 {
-				t.Errorf("from %s: answers = %v, want only the one about documents", portal, k.Answers)
+			handedIn := ot.MustOf(desk.Ledger.LoadUndecided("test", alias))
+			if handedIn.Submission.Chosen == nil { // although the province has published no cases
+				t.Errorf("from %s: the signed submission has no case", portal)
 			}
+			chain := handedIn.Record.ID()
 			found := warnings.Of(ctx, &desk.Ledger, p.Officer(ot.Commune), chain)
 			lacks := slices.ContainsFunc(found, func(w warning.Warning) bool { return w.Kind == warnings.MissingDocument })
 			if lacks != want {

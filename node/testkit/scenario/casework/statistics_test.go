@@ -17,12 +17,11 @@ import (
 	"motcua/node/store/env"
 	"motcua/node/store/ledger"
 	"motcua/node/testkit/officetest"
-	"motcua/replication/job"
 )
 
 // TestEveryNumberIsItsList, also for rows of release 0.1 that have no figures.
 func TestEveryNumberIsItsList(t *testing.T) {
-	p := officetest.ProvinceOf(t, true)
+	p := officetest.NewProvince(t)
 	p.Busy(24)
 	root, district := p.Offices[xa], p.Offices[huyen]
 	first, last := directory.Date("2026-11-25"), directory.DateOf(p.Now)
@@ -45,13 +44,12 @@ func TestEveryNumberIsItsList(t *testing.T) {
 		t.Errorf("the district has settled %d requests", n[indicator.Settled])
 	}
 	for _, n := range []*officetest.Node{root, district} {
-		p.FirstRelease = true
-		forgetsFigures(p, n)
+		countsAnew(p, n)
 	}
 }
 
-// forgetsFigures takes the figures from the rows of an office, and has them made anew.
-func forgetsFigures(p *officetest.Province, n *officetest.Node) {
+// countsAnew takes the figures from the rows of an office, and has them made anew.
+func countsAnew(p *officetest.Province, n *officetest.Node) {
 	p.T.Helper()
 	who, all := p.Officer(n.Code), []statistics.Query{
 		{From: "2026-11-25", To: "2027-02-01"}, {From: "2026-11-25", To: "2027-02-01", Requests: true},
@@ -62,14 +60,11 @@ func forgetsFigures(p *officetest.Province, n *officetest.Node) {
 		must(p.T, err)
 		want = append(want, f)
 	}
-	n.WithoutFigures()
-	if f, err := n.Figures.Count(who, all[0]); err != nil || f.Ready || len(f.Lines) > 0 {
+	forgetFigures(n)
+	if f, err := n.Figures.Count(who, all[0]); err != nil || len(f.Lines) > 0 {
 		p.T.Fatalf("%s still has figures: %+v %v", n.Code, f, err)
 	}
-	p.FirstRelease = false
-	n.Close()
-	n.Open(n.Code)
-	job.Run(p.T.Context(), n.Log, n.Ledger.Jobs()...)
+	relist(n)
 	for i, in := range all {
 		if f, err := n.Figures.Count(who, in); err != nil || !reflect.DeepEqual(f, want[i]) {
 			p.T.Errorf("%s, counted anew: %+v, want %+v: %v", n.Code, f, want[i], err)
@@ -235,7 +230,7 @@ func TestAnOfficeThatHasClosedTellsSoon(t *testing.T) {
 
 // TestTheChartsCountWhatTheTableDoes, also when their cache is warm and the dossiers go on.
 func TestTheChartsCountWhatTheTableDoes(t *testing.T) {
-	p := officetest.ProvinceOf(t, true)
+	p := officetest.NewProvince(t)
 	p.Busy(24)
 	ct, who := &p.Offices[xa].Figures, p.Officer(xa)
 	for round := range 2 {

@@ -19,7 +19,7 @@ var licenceFee = directory.Fee{Name: directory.Text{VI: "Lệ phí"}, Amount: 40
 // givesResult checks every way by which the applicant may get a result, with its office on and off.
 func (w *copyWorld) givesResult(result digest.Digest, want bool) {
 	w.T.Helper()
-	ctx := w.T.Context()
+	ctx := w.As(w.who)
 	check := func(n *ot.Node, way string, got bool) {
 		w.T.Helper()
 		if got != want {

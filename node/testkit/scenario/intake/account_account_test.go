@@ -53,8 +53,7 @@ func TestDisabledCitizen(t *testing.T) {
 		t.Errorf("still good: %+v %v", held.Disabled, err)
 	}
 	p.Cut[xa] = true
-	// What changed may have been the password: the old one opens nothing, with the line cut either.
-	if _, err := n.Accounts.Authenticate(ctx, "anh", "sóng vỗ bờ 1", false); directory.CodeOf(err) != directory.NoLeader {
+	if _, err := n.Accounts.Authenticate(ctx, "anh", "sóng vỗ bờ 1", false); directory.CodeOf(err) != directory.Denied {
 		t.Errorf("signs in with the line cut: %v", err)
 	}
 	p.Now = p.Now.Add(20 * time.Minute)

@@ -69,7 +69,7 @@ func TestTheReviewSaysWhatChangesInAFormAndWarns(t *testing.T) {
 	d := console.Draft{Role: directory.Editor}
 	d.Put(catalogue.Entry{Procedure: p})
 	got, err := d.Prepare(t.Context(), directoryOf{tables: tables}, tables.On.Time())
-	if err != nil || !got.Sound() || !got.Doubtful() {
+	if err != nil || !got.Sound() {
 		t.Fatal(err, got.Findings)
 	}
 	words := got.Plan.Changes[0].Words("en")
@@ -79,7 +79,7 @@ func TestTheReviewSaysWhatChangesInAFormAndWarns(t *testing.T) {
 	all := strings.Join(words, "\n")
 	for _, want := range []string{
 		"– Sex” is removed", "“Warning note” is set: Hỏi lại Sở", "First day of the form: ", "Printed layout: ",
-		"holds from 25/11/2026, but the first day of its form is 01/03/2027", "not heard from: 1 (H32.2)",
+		"holds from 25/11/2026, but the first day of its form is 01/03/2027",
 		"is to be compared with the gazette: Hỏi lại Sở",
 	} {
 		if !strings.Contains(all, want) {

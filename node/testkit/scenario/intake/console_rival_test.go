@@ -45,9 +45,9 @@ func TestADraftWaitsForAProposalOfTheSameTable(t *testing.T) {
 		"the same table": {admin.Case{Order: other}, "Lan"},
 		"another table":  {admin.Case{Order: order("cards", `{}`)}, "proposed"},
 		"a repeat":       {admin.Case{Order: order("law", `{"acts":[1]}`)}, "proposed"},
-		"lapsed":         {admin.Case{Order: other, Proposal: directory.Proposal{Until: "2020-01-01"}}, "proposed"},
+		"lapsed":         {admin.Case{Order: other, Until: "2020-01-01"}, "proposed"},
 		"returned": {
-			admin.Case{Order: other, Proposal: directory.Proposal{State: directory.ProposalReturned}}, "proposed",
+			admin.Case{Order: other, State: directory.ProposalReturned}, "proposed",
 		},
 	} {
 		c.first.State = cmp.Or(c.first.State, directory.ProposalWaits)

@@ -180,18 +180,6 @@ func TestTheCounterCountsForANodeThatReadsNoEntries(t *testing.T) {
 	countsAt(p, island)
 }
 
-func TestASuccessorThatReadsNoEntriesCountsAlone(t *testing.T) {
-	p := counterProvince(t)
-	forTheCommune(p, will)
-	countsAt(p, commune)
-
-	p.Merge(island, district)
-	p.Line = func(peer.Question) (time.Duration, error) {
-		return 0, directory.Errorf("ask", directory.Newer, "the topic is not known")
-	}
-	countsAt(p, district)
-}
-
 func TestOneOfficeCountsWhileTheFirstEntryTravels(t *testing.T) {
 	for answered, want := range []directory.OfficeCode{island, island, commune} {
 		p := counterProvince(t)

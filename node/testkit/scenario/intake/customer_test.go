@@ -3,7 +3,6 @@ package intake_test
 import (
 	"errors"
 	"reflect"
-	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -12,7 +11,6 @@ import (
 	"motcua/node/casework/counter"
 	"motcua/node/casework/customer"
 	"motcua/node/dossier"
-	"motcua/node/store"
 	"motcua/node/store/peer"
 	"motcua/node/testkit/officetest"
 	"motcua/replication"
@@ -33,32 +31,18 @@ func receiveVisitor(p *officetest.Province, at directory.OfficeCode) dossier.Sta
 	return s
 }
 
+// prove has the directory know that a desk has seen the card of an account.
+func prove(p *officetest.Province, login string) {
+	a := p.Accounts[login]
+	a.Proofs.Identity, a.Version = directory.ByDesk, a.Version+1
+	p.Accounts[login] = a
+}
+
 func find(p *officetest.Province, actor directory.Account) customer.Person {
 	p.T.Helper()
 	who, err := p.Offices[commune].Persons.Find(p.T.Context(), actor, number)
 	must(p.T, err)
 	return who
-}
-
-func TestPersonsOfTheFirstReleaseAreFound(t *testing.T) {
-	p := officetest.ProvinceOf(t, true)
-	n, c := p.Offices[commune], p.Citizen("anh")
-	p.Accepted(p.HandedIn(c))
-	p.HandedIn(c)
-	for _, r := range n.Rows() {
-		r.Terms = slices.DeleteFunc(r.Terms, func(term string) bool { return strings.HasPrefix(term, "~") })
-		must(t, n.Store.Update(t.Context(), func(tx *store.Tx) error { return tx.Rows().Put(r) }))
-	}
-	if who := find(p, p.Officer(commune)); who.Name != "" {
-		t.Fatal("the rows are not as release 0.1 wrote them")
-	}
-	n.Close()
-	p.FirstRelease = false
-	n.Open(commune)
-	who := find(p, p.Officer(commune))
-	if who.Name != c.Name || !who.Declared || who.Account != "" || len(who.Open) != 2 {
-		t.Errorf("found %+v", who)
-	}
 }
 
 func TestAnOnlineFilingDoesNotReplaceWhatACounterRecorded(t *testing.T) {
@@ -104,10 +88,11 @@ func TestAnAccountIsConfirmedWithTheLineCut(t *testing.T) {
 	p.Cut[island] = false
 	n.Links.Tell(ctx, replication.Name(commune)) // too soon: the directory does not know the account
 	must(t, n.Accounts.ConfirmProvisional(ctx))
+	prove(p, c.Login)
 	n.Links.Tell(ctx, replication.Name(commune))
 	p.Carry()
 	p.Report()
-	if mine, _, err := p.Offices[officetest.District].Portal.MyDossiers(ctx, c); err != nil || len(mine) != 2 {
+	if mine, _, err := p.Offices[officetest.District].Portal.MyDossiers(p.As(c), c); err != nil || len(mine) != 2 {
 		t.Errorf("a third portal lists %+v, %v", mine, err)
 	}
 }
@@ -120,6 +105,7 @@ func TestAnOfficeLearnsOfAnAccountOnlyWhenThePersonComes(t *testing.T) {
 	p := officetest.NewProvince(t)
 	ctx, desk, later, c := t.Context(), p.Offices[island], p.Offices[commune], p.Citizen("anh")
 	officetest.MustOf(desk.Links.Confirm(ctx, p.Officer(island), number, "anh"))
+	prove(p, "anh")
 	var asked []peer.Question
 	p.Line = func(q peer.Question) (time.Duration, error) { asked = append(asked, q); return 0, nil }
 	desk.Links.Tell(ctx, replication.Name(commune))
@@ -149,6 +135,7 @@ func TestALinkWaitsForTheBackupTarget(t *testing.T) {
 	must(t, holder.Auditor.BeginDoubt(ctx))
 
 	officetest.MustOf(desk.Links.Confirm(ctx, p.Officer(island), number, "anh"))
+	prove(p, "anh")
 	desk.Links.Tell(ctx, replication.Name(commune))
 	holder.Links.Inquire(ctx)
 	if got := accountAt(holder, s); got != "" {
@@ -180,7 +167,6 @@ func TestOneOtherDesksCheckLinksAfterItsWait(t *testing.T) {
 	p := officetest.NewProvince(t)
 	ctx, desk, holder := t.Context(), p.Offices[island], p.Offices[commune]
 	s, c := receiveVisitor(p, commune), p.Citizen("anh")
-	p.DemandVouchers()
 
 	officetest.MustOf(desk.Links.Confirm(ctx, p.Officer(island), number, "anh"))
 	a := p.Accounts["anh"]

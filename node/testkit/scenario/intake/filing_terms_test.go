@@ -4,12 +4,14 @@ import (
 	"bytes"
 	"errors"
 	"maps"
+	"net/url"
 	"strings"
 	"testing"
 
 	"motcua/directory"
 	"motcua/node/dossier"
 	"motcua/node/result/delivery"
+	"motcua/node/store/env"
 	"motcua/node/store/ledger"
 	"motcua/node/testkit/officetest"
 )
@@ -35,7 +37,8 @@ func TestADraftWhoseAnswersFitIsFiledUnderTodaysVersion(t *testing.T) {
 
 func TestTheCaseTravelsWithItsDraft(t *testing.T) {
 	p := officetest.NewProvince(t)
-	ctx, c := t.Context(), p.Citizen("anh")
+	c := p.Citizen("anh")
+	ctx := p.As(c)
 	from, to := p.Offices[officetest.Commune], p.Offices[officetest.Island]
 	want := map[string]string{"again": "yes"}
 	id := filled(t, from, c, func(d *ledger.Draft) { d.Case = want })
@@ -85,4 +88,11 @@ func TestAWayThatTheTermsForbidCountsAsTheDesk(t *testing.T) {
 		}
 	}
 	must(t, n.Acts.Return(ctx, officer, chain, dossier.AtDesk, ""))
+}
+
+func filled(t *testing.T, n *officetest.Node, c env.Citizen, change func(*ledger.Draft)) string {
+	id := officetest.MustOf(n.Drafts.Start(t.Context(), c, "1.001776", officetest.Commune))
+	officetest.MustOf(n.Drafts.SaveAnswers(t.Context(), c, id, url.Values{"reason": {"Tuổi cao"}}))
+	must(t, n.Drafts.Edit(t.Context(), c, id, func(d *ledger.Draft) error { change(d); return nil }))
+	return id
 }

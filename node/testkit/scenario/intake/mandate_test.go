@@ -82,6 +82,7 @@ func TestAMandateHoldsElsewhereForItsMatterAndTime(t *testing.T) {
 	draft, err := s.Offices[officetest.Island].Drafts.Start(ctx, s.firm, "1.001776", officetest.Commune)
 	officetest.Must(t, err)
 	for want, c := range []env.Citizen{s.minh, s.lan} {
+		ctx := s.As(c)
 		shelf, err := s.there.Shelf(ctx, c, s.firm.ID)
 		opens := s.there.Dossier(ctx, c, filed).ID == s.firm.ID
 		if err != nil || len(shelf.Dossiers) != want || opens != (want == 1) || len(shelf.Drafts) > 0 ||

@@ -142,6 +142,9 @@ func TestTakingsWithoutAnExtractAreRebuilt(t *testing.T) {
 	d.destroyAt(d.Node)
 	var cursor string
 	same(t, "before the rebuild", len(byEvent())+len(exported(d.Node, &cursor)), 0)
+	must(t, d.Store.Update(t.Context(), func(tx *store.Tx) error { // as release 0.3 has left it
+		return store.Book[directory.Date]("till/progress").Delete(tx, "rebuilt")
+	}))
 	must(t, d.Credits.RebuildTakings(t.Context()))
 	same(t, "takings", byEvent(), before)
 	same(t, "exported rows", len(exported(d.Node, &cursor)), 3)

@@ -1,29 +1,19 @@
 package intake_test
 
 import (
-	"errors"
 	"testing"
 	"time"
 
+	"motcua/directory"
 	"motcua/node/dossier"
 	"motcua/node/office"
 	"motcua/node/payment/reconcile"
 	"motcua/node/store"
 	ot "motcua/node/testkit/officetest"
 	"motcua/replication"
-	"motcua/replication/job"
 )
 
 func (d bankDesk) wait(time time.Duration) { d.Province.Now = d.Province.Now.Add(time) }
-
-// restart runs the job that follows each start of the node.
-func (d bankDesk) restart() {
-	for _, j := range d.Credits.Module().Jobs() {
-		if j.Name == "payment/rebuild" && !errors.Is(j.Do(d.t.Context()), job.ErrDone) {
-			d.t.Fatal("the job has failed")
-		}
-	}
-}
 
 // credited returns a dossier that the bank's only credit has paid, and that credit.
 func (d bankDesk) credited(amount uint64) (dossier.State, reconcile.Credit) {
@@ -62,11 +52,9 @@ func TestACreditIsOpenAgainWhenItsPaymentIsTakenBack(t *testing.T) {
 
 	// An earlier release leaves it booked.
 	stale := func(tx *store.Tx) error { return store.Book[reconcile.Credit]("credit/all").Put(tx, name, booked) }
-	ot.Must(t, d.Store.Update(t.Context(), stale))
-	d.restart()
+	ot.Must(t, d.Store.Update(t.Context(), stale), d.Credits.ReopenAll(t.Context()))
 	ot.Must(t, d.Credits.Assign(t.Context(), d.officer, d.stands(s, 0, "taken back"), s.Code))
 
-	d.restart()
 	d.stands(s, 8000, "")
 }
 
@@ -84,7 +72,6 @@ func TestWhatWentBackToThePayerIsNeverBookedAgain(t *testing.T) {
 
 	d.stop(right)
 	d.refund(right, 0)
-	d.restart()
 	d.stands(right, 0, "")
 }
 
@@ -105,7 +92,6 @@ func TestACreditMovesOnlyToADossierThatCanTakeIt(t *testing.T) {
 
 	d.stop(wrong)
 	ot.Must(t, move(right.Code))
-	d.restart()
 	d.stands(wrong, 0, "")
 	d.stands(right, 8000, "")
 }
@@ -140,4 +126,10 @@ func TestTheKeeperMovesAndSettlesInheritedCredits(t *testing.T) {
 	if open := ot.MustOf(heir.Credits.UnbookedIn(heir.Till.Books(ot.Commune), heir.officer)); len(open) > 0 {
 		t.Errorf("still open: %+v", open)
 	}
+}
+
+// upgrade does what the first start after release 0.3 does.
+func (d bankDesk) upgrade() {
+	forget := func(tx *store.Tx) error { return store.Book[directory.Date]("till/progress").Delete(tx, "rebuilt") }
+	ot.Must(d.t, d.Store.Update(d.t.Context(), forget), d.Credits.RebuildTakings(d.t.Context()))
 }

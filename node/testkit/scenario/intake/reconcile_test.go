@@ -237,7 +237,7 @@ func TestASlipFromBeforeTheCheckLettersNeedsNone(t *testing.T) {
 	d.SetUpReceipts()
 	older := d.receive()
 	d.wait(24 * time.Hour)
-	d.restart()
+	d.upgrade()
 	later := d.receive()
 
 	d.bank.Transfer(bankAccount, 8000, dossier.Reference(older.Code)+"CK")

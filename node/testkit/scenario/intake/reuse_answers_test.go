@@ -32,7 +32,7 @@ func (p province) reused(c env.Citizen, procedure, item string) map[string]strin
 	n := p.Offices[island]
 	d, offer := p.begin(n, c, procedure)
 	offer = slices.DeleteFunc(offer, func(it reuse.Item) bool { return !strings.HasPrefix(it.ID, item) })
-	if failed, err := n.Whom.Use(p.T.Context(), c, d, offer); len(failed) > 0 || err != nil || len(offer) == 0 {
+	if failed, err := n.Whom.Use(p.As(c), c, d, offer); len(failed) > 0 || err != nil || len(offer) == 0 {
 		p.T.Fatalf("of %d items %d failed: %v", len(offer), len(failed), err)
 	}
 	return ot.MustOf(n.FormOf(d.Procedure)).Values(ot.MustOf(n.Drafts.View(p.T.Context(), c, d.ID)).Answers)

@@ -80,7 +80,7 @@ func (p province) approve(n *officetest.Node, code, result string) {
 
 // begin begins a draft, and returns it with what is offered for it.
 func (p province) begin(n *officetest.Node, c env.Citizen, procedure string) (query.Draft, reuse.Offer) {
-	ctx := p.T.Context()
+	ctx := p.As(c)
 	id, errStart := n.Drafts.Start(ctx, c, procedure, n.Code)
 	d, err := n.Drafts.View(ctx, c, id)
 	officetest.Must(p.T, cmp.Or(errStart, err))

@@ -40,7 +40,7 @@ func (p province) marries(c env.Citizen) {
 
 // shown is what the form of a draft at the island shows before anything is typed.
 func (p province) shown(c env.Citizen, procedure string) map[string]string {
-	n, ctx, claim := p.Offices[island], p.T.Context(), reuse.ClaimOf(c)
+	n, ctx, claim := p.Offices[island], p.As(c), reuse.ClaimOf(c)
 	d, _ := p.begin(n, c, procedure)
 	f := ot.MustOf(n.FormOf(d.Procedure))
 	values := prefill.Known(f, prefill.Person{Applicant: env.Details(c.Account)}, nil)

@@ -200,7 +200,7 @@ func (r *replay) pick(c env.Citizen, offer reuse.Offer, needs []brought) (picked
 func (r *replay) online(
 	n *officetest.Node, c env.Citizen, p directory.Procedure, needs []brought,
 ) (string, []brought) {
-	ctx := r.T.Context()
+	ctx := r.As(c)
 	d, offer := r.begin(n, c, p.Code)
 	picked, asked := r.pick(c, offer, needs)
 	_, errUse := n.Whom.Use(ctx, c, d, picked)

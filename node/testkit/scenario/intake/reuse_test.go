@@ -7,7 +7,6 @@ import (
 	"testing"
 
 	"motcua/directory"
-	"motcua/directory/directorytest"
 	"motcua/node/casework/reuse"
 	"motcua/node/dossier"
 	"motcua/node/dossier/overview"
@@ -54,7 +53,7 @@ func (p province) uses(code string) (n int) {
 
 func TestPapersLeaveAfterConsentAndTheUseIsRecorded(t *testing.T) {
 	p, c, code := withRecord(t)
-	ctx, n := t.Context(), p.Offices[commune]
+	ctx, n := p.As(c), p.Offices[commune]
 	d, offer := p.begin(n, c, adoption)
 	if len(offer) != 2 || !offer[1].Paper.Result || !offer[1].Proposed || p.uses(code) != 0 {
 		t.Fatalf("%d uses before consent to %+v", p.uses(code), offer)
@@ -83,7 +82,7 @@ func TestOnlyThePersonOrAnAgentIsOffered(t *testing.T) {
 	_, offer := p.begin(p.Offices[commune], c, adoption)
 	for _, other := range []env.Citizen{person(1, false), namesake, renamed, agent} {
 		p.offered(other, "")
-		if got := p.Offices[commune].Whom.Finder.Take(t.Context(), reuse.ClaimOf(other), offer); len(got.Failed) != 2 {
+		if got := p.Offices[commune].Whom.Finder.Take(p.As(other), reuse.ClaimOf(other), offer); len(got.Failed) != 2 {
 			t.Errorf("%+v takes %d files", reuse.ClaimOf(other), len(got.Papers))
 		}
 	}
@@ -106,7 +105,6 @@ func TestTheDirectoryCannotTryOutNumbers(t *testing.T) {
 			t.Errorf("the directory holds %q", hidden)
 		}
 	}
-	p.Book.Add("dir-1", "", directorytest.Identity(1).Public())
 	_, errSecret := n.Whom.Pointers.ServeSecret(t.Context(), "dir-1", struct{}{})
 	_, errList := n.Whom.Holder.List(t.Context(), "dir-1", reuse.ClaimOf(c))
 	if directory.CodeOf(errSecret) != directory.Denied || directory.CodeOf(errList) != directory.Denied {

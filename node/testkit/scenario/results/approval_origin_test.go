@@ -49,13 +49,11 @@ func TestARejectedBirthIsNotOwedToTheRegister(t *testing.T) {
 	c.reads("TB", "01! 02")
 }
 
-// A warning keeps a proposal out of "choose all" in the signatory's queue.
 func TestAnEntryFromBeforeACorrectionIsDoubted(t *testing.T) {
 	c, ctx := newCommune(t), t.Context()
 	chain := c.received(khanhhoa.TwoTiers, birth, "")
 	doubted := func(want bool) {
 		t.Helper()
-		must(t, c.Proposals.Drafts.ProposeEntry(ctx, c.specialist, chain, ""))
 		all := warnings.Of(ctx, &c.Ledger, c.head, chain)
 		if slices.ContainsFunc(all, func(w warning.Warning) bool { return w.Kind == "entry_changed" }) != want {
 			t.Errorf("warnings: %v", all)

@@ -121,20 +121,6 @@ func TestTheJobsAndAPageInVirtualTime(t *testing.T) {
 	})
 }
 
-func TestANodeOfAReleaseIsNotKnown(t *testing.T) {
-	p := newProvince(t)
-	topics := p.Offices[commune].Answers.Topics
-	p.Offices[commune].Answers.Topics = nil
-	p.certify(island, "01", field)
-	must(t, p.at[island].Announce(t.Context()))
-	p.compare(district, island)
-	p.isBehind(p.finds(district, field, "01"), plots.Behind{Office: commune, Older: true})
-
-	p.Offices[commune].Answers.Topics = topics
-	p.isBehind(p.finds(district, field, "01"))
-	p.finds(commune, field, "01")
-}
-
 func TestARestoredOfficeRegainsItsPointers(t *testing.T) {
 	for _, lost := range []string{"a day", "all"} {
 		p := newProvince(t)

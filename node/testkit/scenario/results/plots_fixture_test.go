@@ -132,7 +132,7 @@ func (p province) finds(code directory.OfficeCode, on land.Plot, want string) pl
 func (p province) isBehind(f plots.Findings, want ...plots.Behind) {
 	p.T.Helper()
 	same := func(a, b plots.Behind) bool {
-		return a.Office == b.Office && a.AsOf.Equal(b.AsOf) && a.Older == b.Older
+		return a.Office == b.Office && a.AsOf.Equal(b.AsOf)
 	}
 	if !slices.EqualFunc(f.Behind, want, same) {
 		p.T.Errorf("behind are %v, want %v", f.Behind, want)

@@ -1,7 +1,6 @@
 package results_test
 
 import (
-	"context"
 	"errors"
 	"fmt"
 	"slices"
@@ -9,7 +8,6 @@ import (
 	"testing"
 	"time"
 
-	"motcua/crypto/cbor"
 	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/directory/breach"
@@ -52,7 +50,7 @@ func update(n *Node, change func(*store.Tx) error) {
 
 // heldAt asks from the island.
 func heldAt(n *Node, who privacy.Person) privacy.Holding {
-	for _, h := range MustOf(n.Province.Offices[Island].Personal.Survey(n.Province.T.Context(), who)).Holdings {
+	for _, h := range MustOf(n.Province.Offices[Island].Personal.Survey(asPerson(n.Province, who), who)).Holdings {
 		if h.Office == n.Code {
 			return h
 		}
@@ -142,9 +140,9 @@ func TestRowsThatAnEarlierClosingLeftAreDeleted(t *testing.T) {
 			return err
 		})
 	}
+	equal(t, "records before", strings.Contains(kindsIn(heldAt(n, privacy.Own(c))), "national_account"), true)
 	update(n, func(t *store.Tx) error { return t.Accounts().Put(c.Tombstone(p.Now.Unix(), directory.Actor{})) })
 	equal(t, "rows before", bookingRows(n), rows)
-	equal(t, "records before", kindsIn(heldAt(n, privacy.Own(c))), "national_account")
 	equal(t, "linked before", MustOf(n.Links.AccountOf(env.Details(c.Account))), c.ID)
 
 	Must(t, n.Accounts.ForgetErased(ctx), n.Accounts.ForgetErased(ctx))
@@ -206,58 +204,20 @@ func TestADeskFindsTheComplaintOfAClosedAccount(t *testing.T) {
 	equal(t, "counted for a namesake", heldAt(n, namesake).Namesakes, 1)
 }
 
-func TestAnOfficeOfTheThirdReleaseAnswersInPart(t *testing.T) {
-	p, ctx := connect(NewProvince(t)), t.Context()
-	n := p.Certifying()
-	n.SetUpReceipts()
-	sau := n.CertifiesCopies("Bằng tốt nghiệp").Persons[0]
-	who := withCard(p, sau.Identity, sau.Name)
-	equal(t, "records before", kindsIn(heldAt(n, who)), "receipt")
-	serve := n.Answers.Topics[privacy.HeldTopic]
-	n.Answers.Topics[privacy.HeldTopic] = func(ctx context.Context, from string, q cbor.Raw) (cbor.Raw, error) {
-		var s privacy.Subject
-		if cbor.Unmarshal(q, &s) != nil || s.AllTables {
-			return nil, directory.Errorf("ask", directory.Newer, "unknown key")
-		}
-		return serve(ctx, from, q)
-	}
-	v := MustOf(p.Offices[Island].Personal.Survey(ctx, who))
-	equal(t, "offices in part", len(v.InPart), 1)
-	equal(t, "entries", len(heldAt(n, who).Entries), 1)
-	equal(t, "records for the question of 0.3", kindsIn(heldAt(n, who)), "")
-}
-
-func TestAnOfficeOfTheFourthReleaseAnswersInFull(t *testing.T) {
-	p := connect(NewProvince(t))
-	topics := p.Offices[Commune].Answers.Topics
-	serve := topics[privacy.HeldTopic]
-	topics[privacy.HeldTopic] = func(ctx context.Context, from string, q cbor.Raw) (cbor.Raw, error) {
-		var s privacy.Subject
-		if cbor.Unmarshal(q, &s) != nil || s.WithGoesOn {
-			return nil, directory.Errorf("ask", directory.Newer, "unknown key")
-		}
-		return serve(ctx, from, q)
-	}
-
-	v := MustOf(p.Offices[Island].Personal.Survey(t.Context(), privacy.Own(p.Citizen("anh"))))
-	equal(t, "offices in part", len(v.InPart), 0)
-	equal(t, "gaps", len(v.Gaps), 0)
-}
-
 func TestAClosedOfficeThatIsOffLeavesAGap(t *testing.T) {
-	p, ctx := NewProvince(t), t.Context()
+	p := NewProvince(t)
 	who := privacy.Own(p.Citizen("anh"))
 	p.CloseOffices(map[directory.OfficeCode]directory.OfficeCode{Commune: Successor})
 	s := &connect(p).Offices[Island].Personal
-	equal(t, "complete while it answers", MustOf(s.Survey(ctx, who)).Complete(), true)
+	equal(t, "complete while it answers", MustOf(s.Survey(asPerson(p, who), who)).Complete(), true)
 	p.Cut[Commune] = true
 	want := []privacy.Gap{{Office: Commune, Why: privacy.Closed}}
-	equal(t, "gaps", fmt.Sprint(MustOf(s.Survey(ctx, who)).Gaps), fmt.Sprint(want))
+	equal(t, "gaps", fmt.Sprint(MustOf(s.Survey(asPerson(p, who), who)).Gaps), fmt.Sprint(want))
 
 	p.Cut[Commune] = false
 	p.Merge(Commune, Successor)
 	p.Cut[Commune] = true
-	equal(t, "complete after the hand-over", MustOf(s.Survey(ctx, who)).Complete(), true)
+	equal(t, "complete after the hand-over", MustOf(s.Survey(asPerson(p, who), who)).Complete(), true)
 }
 
 func TestCopiesOfMandatesExpire(t *testing.T) {

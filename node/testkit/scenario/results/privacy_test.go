@@ -11,7 +11,6 @@ import (
 	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/directory/client"
-	"motcua/node/account/session"
 	"motcua/node/casework/counter"
 	"motcua/node/dossier"
 	"motcua/node/dossier/overview"
@@ -53,12 +52,13 @@ func TestEveryOfficeSaysWhatItHolds(t *testing.T) {
 	Must(t, p.Offices[District].Drafts.Attach(ctx, c, draft, "form", paper))
 	s, who := &p.Offices[Island].Personal, privacy.Own(c)
 
-	v := MustOf(s.Survey(ctx, who))
+	v := MustOf(s.Survey(asPerson(p, who), who))
 	if !v.Complete() || len(v.Dossiers) != 1 || v.Dossiers[0].Code != code || !v.Dossiers[0].Fresh() ||
 		len(v.Dossiers[0].Holders) != 3 {
 		t.Fatalf("%+v", v)
 	}
 	d := v.Dossiers[0]
+	ctx = asPerson(p, who)
 	content, answered, err := s.Content(ctx, who, d)
 	if err != nil || len(answered) != 3 || len(content.Sheet.Results) == 0 {
 		t.Fatalf("%v, %v, %+v", err, answered, content)
@@ -80,19 +80,20 @@ func TestEveryOfficeSaysWhatItHolds(t *testing.T) {
 	_, _, errContent := s.Content(ctx, stranger, d)
 	_, errFile := s.File(ctx, stranger, d.Chain, content.Files()[0], answered)
 	_, errDraft := s.DraftFile(ctx, stranger, District, draft, held.Drafts[0].Papers[0])
-	if v := MustOf(s.Survey(ctx, stranger)); errContent == nil || errFile == nil || errDraft == nil || v.Holdings != nil {
+	if v := MustOf(s.Survey(asPerson(p, stranger), stranger)); errContent == nil || errFile == nil || errDraft == nil ||
+		v.Holdings != nil {
 		t.Errorf("who only claims the number gets %v, %v, %v, %+v", errContent, errFile, errDraft, v.Holdings)
 	}
 
 	p.Tracks[d.Alias] = directory.Track{Code: d.Alias, Holder: Commune, Applicant: c.ID} // the portal's late report
 	p.Cut[Commune] = true
-	v = MustOf(s.Survey(ctx, who))
+	v = MustOf(s.Survey(asPerson(p, who), who))
 	if len(v.Gaps) != 1 || v.Complete() || v.Gaps[0].Office != Commune || v.Gaps[0].Why != privacy.Unreachable ||
 		!slices.Equal(v.Gaps[0].Codes, []string{code}) || v.Dossiers[0].Fresh() {
 		t.Errorf("with its office cut off: %+v", v)
 	}
 	delete(p.Offices[District].Answers.Topics, privacy.HeldTopic)
-	v = MustOf(s.Survey(ctx, who))
+	v = MustOf(s.Survey(asPerson(p, who), who))
 	isOlder := func(g privacy.Gap) bool { return g.Office == District && g.Why == privacy.Older }
 	if !slices.ContainsFunc(v.Gaps, isOlder) {
 		t.Errorf("an older office: %+v", v.Gaps)
@@ -133,9 +134,7 @@ func TestANumberOpensOnlyWithItsCard(t *testing.T) {
 func TestASurveySaysThatAnOfficeCannotRelyOnTheNumber(t *testing.T) {
 	p := connect(NewProvince(t))
 	c, portal := p.Citizen("anh"), &p.Offices[Island].Personal
-	p.DemandVouchers()
-	signedIn := session.Session{Account: c.ID, Office: Island, Issued: p.Now.Unix()}
-	ctx := client.WithVoucher(t.Context(), p.Voucher(signedIn))
+	ctx := p.As(c)
 
 	c.Proofs.Identity = directory.ByDesk
 	c.Proofs.NumberWait = directory.Wait{Office: Island, Until: p.Now.Add(time.Hour).Unix()}
@@ -159,7 +158,7 @@ func TestNobodyGetsAnothersParticulars(t *testing.T) {
 	}, ""))
 	ask := func(a dossier.Applicant) (privacy.Dossier, privacy.Content, error) {
 		who := MustOf(n.Personal.AtDesk(ctx, clerk, privacy.Card{Identity: a.Identity, Name: a.Name}, privacy.View))
-		d := MustOf(n.Personal.Survey(ctx, who)).Dossiers[0]
+		d := MustOf(n.Personal.Survey(asPerson(p, who), who)).Dossiers[0]
 		c, _, err := n.Personal.Content(ctx, who, d)
 		return d, c, err
 	}
@@ -177,17 +176,17 @@ func TestAClerkReadsNoComplaint(t *testing.T) {
 	head := complaint.Head{Kind: complaint.Feedback, Sender: env.Details(c.Account), Lang: "vi"}
 	MustOf(s.Complaints.File(ctx, complaint.Filing{Head: head, To: string(Island), Text: "Cán bộ quát tôi"}, "x"))
 	who := privacy.Own(c)
-	if k := MustOf(s.Survey(ctx, who)).Holdings[0].Complaints; len(k) != 1 || k[0].Case == nil {
+	if k := MustOf(s.Survey(asPerson(p, who), who)).Holdings[0].Complaints; len(k) != 1 || k[0].Case == nil {
 		t.Errorf("the sender: %+v", k)
 	}
 	who.Clerk, who.ClerkName = "clerk", "Cán bộ"
-	if k := MustOf(s.Survey(ctx, who)).Holdings[0].Complaints; len(k) != 1 || k[0].Case != nil {
+	if k := MustOf(s.Survey(asPerson(p, who), who)).Holdings[0].Complaints; len(k) != 1 || k[0].Case != nil {
 		t.Errorf("the clerk: %+v", k)
 	}
 }
 
 func TestRequestsAreBounded(t *testing.T) {
-	p, ctx := connect(NewProvince(t)), t.Context()
+	p := connect(NewProvince(t))
 	c, _, _, _ := p.UnderWay()
 	s, who := &p.Offices[Island].Personal, privacy.Own(c)
 	first, second := MustOf(s.BeginDownload(who)), MustOf(s.BeginDownload(who))
@@ -208,12 +207,12 @@ func TestRequestsAreBounded(t *testing.T) {
 	for i := range peer.MaxAskedFor {
 		p.Offices[Commune].Asker.Admit(replication.Name(Island), directory.AccountID(rune('a'+i)))
 	}
-	if v := MustOf(s.Survey(ctx, who)); len(v.Gaps) != 1 || v.Gaps[0].Why != privacy.Refused {
+	if v := MustOf(s.Survey(asPerson(p, who), who)); len(v.Gaps) != 1 || v.Gaps[0].Why != privacy.Refused {
 		t.Errorf("an office that has asked for too many: %+v", v.Gaps)
 	}
 	var err error
 	for i := 0; i < 20 && err == nil; i++ {
-		_, err = s.Survey(ctx, who)
+		_, err = s.Survey(asPerson(p, who), who)
 	}
 	if !errors.Is(err, privacy.ErrTooOften) {
 		t.Errorf("21 surveys: %v", err)
@@ -221,19 +220,19 @@ func TestRequestsAreBounded(t *testing.T) {
 }
 
 func TestOneAccountDoesNotOpenEverybodysNumber(t *testing.T) {
-	p, ctx := connect(NewProvince(t)), t.Context()
+	p := connect(NewProvince(t))
 	c, _, _, _ := p.UnderWay()
 	s, who := &p.Offices[Island].Personal, privacy.Own(c)
-	MustOf(s.Survey(ctx, who))
+	MustOf(s.Survey(asPerson(p, who), who))
 	for i := range peer.MaxAskedFor {
 		p.Offices[Commune].Asker.Admit(replication.Name(Island), directory.AccountID(rune('a'+i)))
 	}
-	if v := MustOf(s.Survey(ctx, who)); !v.Complete() {
+	if v := MustOf(s.Survey(asPerson(p, who), who)); !v.Complete() {
 		t.Errorf("who was admitted before: %+v", v.Gaps)
 	}
 	who.Identity = "056150000123"
-	if v := MustOf(s.Survey(ctx, who)); len(v.Gaps) != 1 || v.Gaps[0].Why != privacy.Refused {
-		t.Errorf("the same account with another number: %+v", v.Gaps)
+	if v := MustOf(s.Survey(asPerson(p, who), who)); v.ByNumber {
+		t.Errorf("the same account is asked for by another number: %+v", v)
 	}
 }
 
@@ -241,19 +240,19 @@ func TestADestroyedDossierIsListedNowhere(t *testing.T) {
 	p, ctx := connect(NewProvince(t)), t.Context()
 	c, code, _ := p.Returned()
 	root, s, who := p.Offices[Commune], &p.Offices[Island].Personal, privacy.Own(c)
-	d := MustOf(s.Survey(ctx, who)).Dossiers[0]
+	d := MustOf(s.Survey(asPerson(p, who), who)).Dossiers[0]
 	decision := erasure.Decision{Number: "1/QĐ-TH", Proposer: "Văn thư", Approvers: []string{"Chủ tịch", "Phó chủ tịch"}}
 	MustOf(root.Eraser.Destroy(ctx, decision, []digest.Digest{d.Chain}, nil))
 	if _, _, err := root.Personal.Content(ctx, who, privacy.Dossier{Line: d.Line, Holders: d.Holders[:1]}); err == nil {
 		t.Error("it is read before it is erased")
 	}
-	if v, err := root.Personal.Survey(ctx, who); err != nil || len(v.Gaps) > 0 {
+	if v, err := root.Personal.Survey(asPerson(p, who), who); err != nil || len(v.Gaps) > 0 {
 		t.Errorf("before it is erased: %v, %+v", err, v.Gaps)
 	}
 	for _, office := range []directory.OfficeCode{Commune, District, Island} {
 		p.Offices[office].Erase()
 	}
-	if v := MustOf(s.Survey(ctx, who)); len(v.Dossiers)+len(v.Gaps) > 0 {
+	if v := MustOf(s.Survey(asPerson(p, who), who)); len(v.Dossiers)+len(v.Gaps) > 0 {
 		t.Errorf("%s is destroyed: %+v", code, v)
 	}
 }
@@ -287,4 +286,12 @@ func TestANodeForgetsAnErasedAccountAgainAfterARestore(t *testing.T) {
 		}
 		restore()
 	}
+}
+
+// asPerson is the context of a person who asks at a portal, or of the clerk who asks for them.
+func asPerson(p *Province, who privacy.Person) context.Context {
+	if who.Clerk != "" {
+		return p.T.Context()
+	}
+	return p.As(env.Citizen{Account: who.Account, SignedInAt: Island})
 }

@@ -25,7 +25,7 @@ func TestEvidenceOfAWholeLife(t *testing.T) {
 	c := p.Citizen("anh")
 	alias := p.HandedIn(c)
 
-	info, r, err := p.Offices[bien].Prover.MyEvidence(t.Context(), c, alias) // of a submission that waits
+	info, r, err := p.Offices[bien].Prover.MyEvidence(p.As(c), c, alias) // of a submission that waits
 	v := officetest.CheckEvidence(t, known, info, r, err)
 	if !v.Good || v.Submission != alias || v.Status != dossier.StatusSubmitted || len(v.Files) != 1 ||
 		v.Maker.Code != xa {
@@ -42,7 +42,7 @@ func TestEvidenceOfAWholeLife(t *testing.T) {
 	must(t, p.Offices[xa].Acts.Return(t.Context(), p.Officer(xa), chain, dossier.Electronic, "t5"))
 
 	for at, n := range p.Offices {
-		info, r, err := n.Prover.MyEvidence(t.Context(), c, code)
+		info, r, err := n.Prover.MyEvidence(p.As(c), c, code)
 		v := officetest.CheckEvidence(t, known, info, r, err)
 		if !v.Good || !v.Known || v.Code != code || v.Status != dossier.StatusReturned || len(v.Events) != 8 ||
 			info.Name != code+".motcua" {
@@ -84,14 +84,14 @@ func TestEvidenceWithTheLineCut(t *testing.T) {
 	code, err := p.Offices[xa].Acts.Accept(t.Context(), p.Officer(xa), alias, "t1")
 	must(t, err)
 	p.Cut[xa] = true
-	info, r, err := p.Offices[xa].Prover.MyEvidence(t.Context(), c, code)
+	info, r, err := p.Offices[xa].Prover.MyEvidence(p.As(c), c, code)
 	v := officetest.CheckEvidence(t, known, info, r, err)
 	if i := slices.IndexFunc(v.Notes,
 		func(n evidence.Finding) bool { return n.Code == evidence.NoteUnseen }); !v.Good || i < 0 || v.Notes[i].Count != 1 {
 		t.Errorf("unseen events: %+v", v)
 	}
 	p.Book.Remove(replication.Name(xa))
-	if _, _, err := p.Offices[xa].Prover.MyEvidence(t.Context(), c, code); directory.CodeOf(err) != directory.NoLeader {
+	if _, _, err := p.Offices[xa].Prover.MyEvidence(p.As(c), c, code); directory.CodeOf(err) != directory.NoLeader {
 		t.Errorf("of an office whose key is in no edition yet: %v", err)
 	}
 }

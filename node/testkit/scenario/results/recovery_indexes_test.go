@@ -12,9 +12,9 @@ import (
 )
 
 func (o *auditedOffice) filesComplaint() (code string) {
-	in := complaint.Filing{To: string(o.Code), Text: "Hồ sơ bị chậm"}
-	in.Kind = complaint.Feedback
-	in.Sender = dossier.Applicant{Name: "Lê An", Phone: "0901234567"}
+	in := complaint.Filing{To: string(o.Code), Text: "Hồ sơ bị chậm",
+		Kind:   complaint.Feedback,
+		Sender: dossier.Applicant{Name: "Lê An", Phone: "0901234567"}}
 	return of(o.Complaints.File(o.t.Context(), in, ""))
 }
 

@@ -1,7 +1,6 @@
 package results_test
 
 import (
-	"context"
 	"strings"
 	"testing"
 	"time"
@@ -99,43 +98,6 @@ func TestACheckAsksAFormerSuccessor(t *testing.T) {
 	ot.Must(t, heir.Results.Recall(ctx, p.Officer(ot.Successor), part, given.Files[0].Blob, "Cấp nhầm", "r"))
 	if check().Amended.IsZero() {
 		t.Error("the check does not know the recall before the reopened office does")
-	}
-}
-
-// olderServers know no deposits.
-type olderServers struct{}
-
-func (olderServers) Change(context.Context, directory.DepositChange) error {
-	return directory.Errorf("answer", directory.Newer, "upgrade this server")
-}
-
-func (s olderServers) List(ctx context.Context, _ directory.DepositQuery) (directory.DepositPage, error) {
-	return directory.DepositPage{}, s.Change(ctx, directory.DepositChange{})
-}
-
-func TestDepositsWaitForOlderServersAndHoldUpNothing(t *testing.T) {
-	s, ctx := begin(t), t.Context()
-	id, file := s.reported()
-	ot.Must(t, s.district.Results.Recall(ctx, s.leader, s.kid, id, "Sai thẩm quyền", "x"))
-	s.district.DiskImage()()
-	deposits := s.district.Auditor.Deposits
-	upgraded := deposits.Servers
-	deposits.Servers = olderServers{}
-	ot.Must(t, s.district.ReportTracks(ctx))
-	if err := deposits.Sync(ctx); directory.CodeOf(err) != directory.Newer {
-		t.Errorf("the job says %v, want it to ask for the upgrade", err)
-	}
-	if got := s.checked(ot.Island, file); got.Amended.IsZero() || !got.AsOf.Equal(s.Now) {
-		t.Errorf("a check says %+v, want it recalled and up to date", got.Standing)
-	}
-	deposited := func() bool { return strings.Contains(s.Persons.Dump(), "deposited/") }
-	if deposited() {
-		t.Fatal("deposited before the upgrade")
-	}
-	deposits.Servers = upgraded
-	ot.Must(t, deposits.Sync(ctx))
-	if !deposited() {
-		t.Error("not deposited after the upgrade")
 	}
 }
 

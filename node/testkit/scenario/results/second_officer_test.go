@@ -104,16 +104,16 @@ func TestTwoOfficersRefund(t *testing.T) {
 	admin, clerk := w.staff("quan", directory.Admin), w.staff("thu", directory.DeskOfficer)
 	w.takesTwo(w.refundBy(w.clerk), w.chair, admin, clerk)
 
-	program := apikey.Key{ID: "k", Office: commune}
-	program.Name = "Kế toán"
-	program.Roles = []directory.Role{directory.DeskOfficer}
+	program := apikey.Key{ID: "k", Office: commune,
+		Name:  "Kế toán",
+		Roles: []directory.Role{directory.DeskOfficer}}
 	key := w.Keys.Actor(program)
 	key.Disabled = false
 	w.takesTwo(w.refundBy(key), w.chair, admin, clerk)
 
 	replace := func(means dossier.Means) func() error {
 		e, paid := w.signed()
-		in := payment.Tender{Paid: dossier.Paid{Amount: e.Fee, Means: means}}
+		in := payment.Tender{Amount: e.Fee, Means: means}
 		return func() error { return w.Acts.ReplaceReceipt(t.Context(), w.clerk, e.Chain, paid, in, "") }
 	}
 	must(t, replace(dossier.Cash)())

@@ -5,6 +5,7 @@ import (
 	"cmp"
 	"encoding"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"reflect"
 	"slices"
@@ -33,8 +34,8 @@ func (s *Schema) Check(text []byte) []Fault {
 	if !utf8.Valid(text) {
 		return []Fault{{Detail: "is not UTF-8"}}
 	}
-	if err := cmp.Or(json.Unmarshal(text, new(json.RawMessage)), input.CheckJSON(text, 1)); err != nil {
-		return []Fault{{Detail: "is not JSON: " + err.Error()}}
+	if f, ok := errors.AsType[*input.JSONFault](input.CheckJSON(text, 1)); ok {
+		return []Fault{{Pointer: fmt.Sprintf("%.200s", f.Pointer), Detail: "is not JSON: " + f.Error()}}
 	}
 	c := checker{in: json.NewDecoder(bytes.NewReader(text))}
 	c.in.UseNumber()
@@ -42,7 +43,7 @@ func (s *Schema) Check(text []byte) []Fault {
 	return c.faults
 }
 
-// checker walks the tokens of valid JSON, and so sees a member that comes twice.
+// checker walks the tokens of valid JSON.
 type checker struct {
 	in      *json.Decoder
 	faults  []Fault
@@ -123,9 +124,7 @@ func (c *checker) object(s *Schema, at string) {
 		name, _ := c.token().(string)
 		here := at + "/" + pointerEscapes.Replace(fmt.Sprintf("%.80s", name))
 		member, known := s.Properties[name]
-		if _, twice := given[name]; twice {
-			c.fault(here, "is given twice")
-		} else if !known && s.Properties != nil {
+		if !known && s.Properties != nil {
 			c.fault(here, "is not known; the members are %v", sorting.Keys(s.Properties))
 		}
 		first := c.token()

@@ -26,6 +26,8 @@ type Schema struct {
 	Ref         string             `json:"$ref,omitempty"`
 	Type        string             `json:"type,omitempty"`
 	Format      string             `json:"format,omitempty"`
+	Encoding    string             `json:"contentEncoding,omitempty"`
+	MediaType   string             `json:"contentMediaType,omitempty"`
 	Description string             `json:"description,omitempty"`
 	Enum        []string           `json:"enum,omitempty"`
 	Minimum     *int64             `json:"minimum,omitempty"`
@@ -64,7 +66,7 @@ func (set *Set) Of(t reflect.Type) *Schema {
 	case t.Kind() == reflect.String, t.Implements(reflect.TypeFor[encoding.TextMarshaler]()):
 		return &Schema{Type: "string"}
 	case t.Kind() == reflect.Slice && t.Elem().Kind() == reflect.Uint8:
-		return &Schema{Type: "string", Format: "byte"}
+		return &Schema{Type: "string", Format: "byte", Encoding: "base64"}
 	case reflect.Zero(t).CanInt():
 		return &Schema{Type: "integer", Format: "int64"}
 	case reflect.Zero(t).CanUint():

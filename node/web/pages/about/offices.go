@@ -110,10 +110,9 @@ func placeOf(o directory.Office, on directory.Date) directory.Text {
 
 func (p *pages) office(c *site.Request, o directory.Office, hours, foundAs string) Office {
 	o = c.Lookup.Contact(c, o.Code)
-	out := Office{Office: ui.Office{
+	out := Office{
 		Name: c.NameOf(o), Place: i18n.Upper(c.In(placeOf(o, c.Date()))), Phone: o.Phone,
-		Address: c.In(o.Address), Hours: hours,
-	}}
+		Address: c.In(o.Address), Hours: hours}
 	var former []string
 	for _, x := range p.host.Offices.Formerly(o.Code) {
 		former = append(former, c.In(placeOf(x, x.Valid.To)))

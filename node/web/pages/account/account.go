@@ -126,8 +126,7 @@ func changeFault(c *site.Request, field string, err error) ([]ui.Problem, error)
 	case directory.NoLeader:
 		key = "fault.no_directory"
 	case directory.Internal:
-		var e *directory.Error
-		if errors.As(err, &e) {
+		if _, ok := errors.AsType[*directory.Error](err); ok {
 			return nil, err
 		}
 		key = "fault.no_directory" // no server has answered

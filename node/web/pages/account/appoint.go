@@ -14,7 +14,6 @@ import (
 
 // appointFaults word why the directory refuses a step of an appointment.
 var appointFaults = map[directory.Code]string{
-	directory.Newer:    "appoint.upgrade",
 	directory.NotFound: "appoint.nobody",
 	directory.Denied:   "appoint.denied",
 	directory.Conflict: "appoint.conflict",

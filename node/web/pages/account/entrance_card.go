@@ -87,7 +87,7 @@ func (h *cardPages) serve(c *site.Request, officer, a directory.Account, v url.V
 	if len(faults) > 0 {
 		return showWays(c, p, faults...)
 	}
-	if do == CardOpen && c.Voucher() == "" && h.proofs.Accounts.Strict() { // it would be opened, but not handed over
+	if do == CardOpen && c.Voucher() == "" { // it would be opened, but not handed over
 		return refusedWays(c, p, "do", directory.ErrVoucher)
 	}
 

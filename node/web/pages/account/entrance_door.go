@@ -186,9 +186,7 @@ func (d *frontPages) back(c *site.Request) error {
 	lent, voucher, _ := strings.Cut(lent, beforeVoucher)
 	if _, in := d.auth.SignedIn(c); in {
 		if own := c.Cookie(site.CitizenCookie); own != lent {
-			if d.premises.Strict() {
-				own += beforeVoucher + c.Voucher()
-			}
+			own += beforeVoucher + c.Voucher()
 			return goTo(c, d.office.Offer(d.address(), query, own, trip.In))
 		}
 		return goTo(c, trip.In)

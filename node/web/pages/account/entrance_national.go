@@ -62,11 +62,8 @@ type visitor struct {
 	token  *client.Token
 }
 
-// showing returns a context whose requests show the visitor's token, if the directory demands it.
+// showing returns a context whose requests show the visitor's token.
 func (h *nationalIdentityPages) showing(c *site.Request, v visitor) context.Context {
-	if !h.settings.Strict() {
-		return c.R.Context()
-	}
 	return client.WithToken(c.R.Context(), v.token)
 }
 

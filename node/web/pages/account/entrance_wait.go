@@ -57,7 +57,7 @@ func (h *CodePages) undo(c *site.Request) error {
 	switch directory.CodeOf(err) {
 	case "":
 		return c.RedirectDone("/sign-in", "recovery_stopped")
-	case directory.Denied, directory.Newer:
+	case directory.Denied:
 		return showWays(c, p, wrong)
 	}
 	return refusedWays(c, p, "code", err)

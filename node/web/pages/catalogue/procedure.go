@@ -53,8 +53,8 @@ func (h *ProcedurePages) search(c *site.Request) error {
 		from = 0
 	}
 	to := min(from+searchPage, len(hits))
-	p := Search{Query: query, Hits: h.Hits(c, hits[from:to]), Total: len(hits), First: from == 0}
-	p.Problems = site.SearchFaults(c.Lang, query)
+	p := Search{Query: query, Hits: h.Hits(c, hits[from:to]), Total: len(hits), First: from == 0,
+		Problems: site.SearchFaults(c.Lang, query)}
 	p.Near, p.Matters, p.Events = found.Near, MatterList(c, found.Matters), ix.events(c, found.Events)
 	p.Unsure = found.Unsure
 	p.Answers = PortalAnswers(c, found.Topics)

@@ -22,8 +22,8 @@ func sampleReport(s *sampler.Sampler) {
 		for month := time.March; month <= time.October; month++ {
 			n := uint32(2900+37*month) >> (3 * i)
 			filled.counts[book] = append(filled.counts[book], certification.Part{
-				Period: indicator.YearTerm{First: month, Last: month}.In(year),
-				Tally:  certentry.Tally{Entries: n, Copies: 3 * uint64(n)},
+				Period:  indicator.YearTerm{First: month, Last: month}.In(year),
+				Entries: n, Copies: 3 * uint64(n),
 			})
 		}
 	}

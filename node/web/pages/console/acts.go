@@ -6,6 +6,7 @@ import (
 	"net/url"
 	"slices"
 	"strconv"
+	"strings"
 
 	"motcua/directory"
 	editing "motcua/directory/catalogue"
@@ -60,7 +61,7 @@ func addToChange(d draftRequest) error {
 		return site.ErrNotFound
 	}
 	a := acts[i]
-	f := draftForm{Board: ui.Board{Heading: d.Lang.T("centre.act." + a.name)}, names: a.fields, command: a.command}
+	f := draftForm{Heading: d.Lang.T("centre.act." + a.name), names: a.fields, command: a.command}
 	if d.draft.Calendar != nil {
 		f.Sections = []ui.BoardSection{comingDays(d)}
 		f.apply = func(v url.Values) (string, error) { return "", changeCalendar(d, a.name, v) }
@@ -213,13 +214,13 @@ func setYear(d draftRequest, v url.Values) error {
 
 // comingDays are the days off of the draft within a year.
 func comingDays(d draftRequest) (out ui.BoardSection) {
-	days := ""
+	var days strings.Builder
 	for _, y := range d.draft.Calendar.Years {
 		for _, off := range y.Off {
 			if off.Date >= d.Date() && off.Date <= d.Date().AddDays(366) {
-				days += " · " + d.Lang.Day(off.Date)
+				days.WriteString(" · " + d.Lang.Day(off.Date))
 			}
 		}
 	}
-	return ui.BoardSection{Notes: []string{d.Lang.T("centre.coming") + days}}
+	return ui.BoardSection{Notes: []string{d.Lang.T("centre.coming") + days.String()}}
 }

@@ -43,9 +43,8 @@ func withEntry(serve func(entryRequest) error) func(draftRequest) error {
 		if code != newItem || d.R.PathValue("sheet") != string(editing.Procedures) {
 			return site.ErrNotFound
 		}
-		return serve(entryRequest{draftRequest: d, entry: &editing.Entry{Procedure: directory.Procedure{
-			Subjects: []string{"citizen"}, Version: 1,
-		}}})
+		return serve(entryRequest{draftRequest: d, entry: &editing.Entry{
+			Subjects: []string{"citizen"}, Version: 1}})
 	}
 }
 

@@ -94,7 +94,7 @@ func reviewFindings(w *reviewWords, r console.Review) {
 	}
 
 	// Other warnings about a procedure are only on its screen.
-	grave := []editing.Fault{editing.FormUnread, editing.FormInUse, editing.FormLoses, editing.FileKept}
+	grave := []editing.Fault{editing.FormInUse, editing.FormLoses, editing.FileKept}
 	said := map[string]bool{}
 	for _, severity := range []editing.Severity{editing.Error, editing.Warning} {
 		for _, f := range r.Findings {

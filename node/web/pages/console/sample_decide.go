@@ -10,8 +10,8 @@ func sampleDecide(s *sampler.Sampler) {
 	who := ui.Field{Name: "mark-0", Kind: ui.RadioField, Label: l.T("decide.ask.some"), Options: []ui.Option{
 		{Value: "some", Label: l.T("decide.some")}, {Value: "everybody", Label: l.T("decide.everybody")},
 	}}
-	p := decidePage{Heading: "Giấy phép cho xe quá tải", State: stateMarked, List: "/x", Place: 4, Count: 12, Of: "f"}
-	p.Once = "0123456789abcdef"
+	p := decidePage{Heading: "Giấy phép cho xe quá tải", State: stateMarked, List: "/x", Place: 4, Count: 12, Of: "f",
+		Once: "0123456789abcdef"}
 	p.Entry.Code = "1.000028"
 	p.Entry.Wording = map[string]string{"proxy": "Giấy ủy quyền (trường hợp người đề nghị không phải là chủ xe)"}
 	p.Open = []decideRow{{

@@ -63,25 +63,13 @@ func editQuestion(b builderRequest) error {
 	})
 }
 
-// postedEdit reads a post. One without "was" is that of release 0.2: it has the whole question if it has its
-// label, and the words of an option are its value.
-func postedEdit(v url.Values) formbuilder.Edit {
-	e := formbuilder.Edit{Typed: v, Verbatim: !v.Has("was") && v.Get("answer") == "choice"}
-	if v.Has("was") {
-		e.Seen, _ = url.ParseQuery(v.Get("was")) // what it cannot read counts as empty
-	} else if v.Has("question") {
-		v.Set("must", v.Get("must"))
-		v.Set("question_en", v.Get("question_en"))
-	}
-	return e
-}
-
 // askSettings saves a post, or shows the page: for a trial or a preview with the change that is not saved.
 func askSettings(b builderRequest, p settingsPage) (err error) {
 	var e formbuilder.Edit
 	shown := b.form
 	if b.v != nil {
-		e = postedEdit(b.v)
+		e.Typed = b.v
+		e.Seen, _ = url.ParseQuery(b.v.Get("was")) // what it cannot read counts as empty
 		var schema []byte
 		var id string
 		schema, id, err = p.change(e)

@@ -53,10 +53,9 @@ func readAnswers(f *visitForm, d terms.Definition) *typedForm {
 	posted := formfield.Unprefixed(f.Values, payment.FormPrefix)
 	scans := takeCards(f, questions, posted)
 	f.scanned = len(scans) > 0
-	t := &typedForm{Widget: formfield.Widget{
+	t := &typedForm{
 		Lang: f.Lang, Form: questions, Prefix: payment.FormPrefix, Values: questions.Posted(posted), Posted: f.Values,
-		Dense: true, Partial: !whole,
-	}}
+		Dense: true, Partial: !whole}
 	if id, ok := resolvedName(t.Widget, posted); ok && !f.scanned {
 		f.Grew = true
 		f.GoTo(payment.FormPrefix + id)

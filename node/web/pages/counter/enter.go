@@ -143,7 +143,7 @@ func (f *entryForm) load(code, submission string) error {
 	}
 
 	f.seen = entered.Seen{Code: f.before.Code, Change: highest}
-	if posted, err := strconv.ParseUint(f.Values.Get("seen"), 10, 64); err == nil { // forms of release 0.6 lack it
+	if posted, err := strconv.ParseUint(f.Values.Get("seen"), 10, 64); err == nil { // the form is posted
 		f.seen.Change = posted
 	}
 

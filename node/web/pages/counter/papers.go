@@ -73,14 +73,10 @@ func (f *visitForm) askPapers() {
 }
 
 const (
-	// confirmAndStore is the value of the main button. Any other confirms the list and stores nothing.
+	// confirmAndStore is the value of the main button.
 	confirmAndStore = "store"
 	// lacksPrefix, before the name of a document's tick, names the tick that takes it off the list.
 	lacksPrefix = "lacks-"
-	// noPapersControl takes all proposed documents off the list. Only forms of release 0.6 have it.
-	noPapersControl = "no-papers"
-	// pressedControl comes with each Enter in a browser. A program that posts the form presses nothing.
-	pressedControl = "pressed"
 )
 
 // untickLacking forgets the ticks and numbers of the documents that the officer has taken off the list.
@@ -97,7 +93,7 @@ func (f *visitForm) untickLacking() {
 func (f *visitForm) proposePaper(doc terms.Document, tick string) {
 	shownBefore := !f.another && !f.subject.fresh && !slices.Contains(f.unseen, doc.ID)
 	switch {
-	case f.Values.Get(lacksPrefix+tick) != "" || f.Values.Get(noPapersControl) != "":
+	case f.Values.Get(lacksPrefix+tick) != "":
 		f.Values.Set(lacksPrefix+tick, "true")
 		f.incomplete = f.incomplete || doc.Due
 	case f.Values.Has("confirm") && shownBefore:
@@ -132,21 +128,15 @@ func (f *visitForm) listPapers() (conditional []ui.PaperRow) {
 // confirms tells whether the main button confirms the list. A change of procedure has ticked what was handed in.
 func (f *visitForm) confirms() bool { return f.accepts() && f.wrong == nil }
 
-// awaitConfirmation keeps Enter from storing a list that nobody has confirmed. A released program ticks documents by
-// itself. If it ticks none, it is told once, and its next post is stored.
+// awaitConfirmation keeps Enter from storing a list that nobody has confirmed.
 func (f *visitForm) awaitConfirmation() {
-	f.Grew = f.Grew || f.Values.Has("confirm") && f.Values.Get("confirm") != confirmAndStore
-	byProgram := !f.Values.Has(pressedControl) && !f.Values.Has("look")
-	ticked := slices.ContainsFunc(f.visit.Intake.Papers, func(h dossier.Handed) bool {
-		return "has-"+h.Requirement != f.cardTick
-	})
-	if len(f.proposed) == 0 || !f.confirms() || byProgram && ticked {
+	if len(f.proposed) == 0 || !f.confirms() {
 		return
 	}
 
 	f.unconfirmed = true
 	f.rest = cmp.Or(f.rest, f.proposed[0])
-	f.Grew = f.Grew || f.Values.Has(pressedControl)
+	f.Grew = true
 	if f.another || f.subject.fresh || f.scanned || f.Values.Get("waived") != "" {
 		return
 	}

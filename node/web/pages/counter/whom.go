@@ -47,19 +47,19 @@ func findMandates(f *visitForm, filer Attendee) {
 		return
 	}
 	l, unproved := f.province.between(f.Call.R.Context(), f.subject.Applicant, filer.Applicant)
-	var codes string
+	var codes strings.Builder
 	for _, m := range l.All {
 		words := f.Lang.T("mandate.at_counter", m.Code, f.province.matter(f.Call, m), f.Lang.Day(m.Valid.To))
 		f.Note(ui.Tag{Label: words, Tone: i18n.Good})
-		codes += m.Code
+		codes.WriteString(m.Code)
 	}
 	for _, words := range mandatepages.StaleWords(f.Call, l) {
 		f.Note(ui.Tag{Label: words, Tone: i18n.Wait})
 	}
-	if unproved && codes == "" {
+	if unproved && codes.String() == "" {
 		f.Tell(i18n.Wait, "mandate.counter_unproved")
 	}
-	if f.elsewhere.mandates = l.All; f.changed("mandates", codes) && codes != "" {
+	if f.elsewhere.mandates = l.All; f.changed("mandates", codes.String()) && codes.String() != "" {
 		f.Values.Set("right", "authorised")
 	}
 }

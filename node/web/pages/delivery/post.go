@@ -244,7 +244,7 @@ func postPage(l i18n.Lang, base string, page Mailroom, lists postLists) Mailroom
 		})
 	}
 	page.Sections = append(page.Sections, sent, MailSection{
-		ID: "carrier", Title: l.T("post.file"), Action: base + carrierPath, Hidden: previewControl,
+		ID: "carrier", Title: l.T("post.file"), Action: base + carrierPath,
 		Fields: []ui.Field{file.With(page.Problems)}, Buttons: []MailButton{{Label: l.T("import.preview_do")}},
 	})
 	return page

@@ -4,7 +4,6 @@ import (
 	"errors"
 	"net/url"
 
-	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/directory/catalogue"
 	"motcua/directory/catalogue/spreadsheet"
@@ -13,10 +12,6 @@ import (
 	"motcua/node/web/site"
 	"motcua/node/web/ui"
 )
-
-// previewControl comes with a file from the page. Scripts for release 0.6 send none, and their file is recorded at
-// once, as its preview would propose.
-const previewControl = "preview"
 
 func carrierImporter() *site.Importer {
 	choices := func(l i18n.Lang, column string) (out []ui.Option) {
@@ -68,15 +63,13 @@ func (h *mailPages) carrierFile(c *site.Request, a directory.Account) error {
 		return h.refuseFile(c, a, c.Lang.T("post.no_table"))
 	case err != nil:
 		return err
-	case !file.Typed.Has(previewControl):
-		return h.record(c, a, report, nil, digest.Of(file.Body).String())
 	}
 	return c.Redirect(carrierPath + "/" + h.previews.Keep(c, a, file.Body, report))
 }
 
 func (h *mailPages) refuseFile(c *site.Request, a directory.Account, why string) error {
-	page := Mailroom{Meanings: h.importer.Questions(c, a)}
-	page.Problems = []ui.Problem{{Field: "file", Text: why}}
+	page := Mailroom{Meanings: h.importer.Questions(c, a),
+		Problems: []ui.Problem{{Field: "file", Text: why}}}
 	return h.showPost(c, a, page, nil)
 }
 

@@ -104,8 +104,7 @@ func (h *mailPages) follow(
 		news.Outcome = action.Mailed
 	}
 
-	// A script that sends a number without its line has no page on which it could answer.
-	if slices.Contains(v["shown"], id) && news.Number != i.State.Mail.Item {
+	if news.Number != i.State.Mail.Item {
 		if doubt := numberDoubt(c.Lang, v, numberPrefix+id); doubt != nil {
 			return doubt, nil
 		}

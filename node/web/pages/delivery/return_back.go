@@ -67,7 +67,7 @@ func (h *returnPages) handOverEnded(
 	if who == (dossier.Collector{}) { // the applicant in person
 		faults = nil
 	}
-	faults = append(faults, itemDoubt(r.Lang, r.typed)...)
+	faults = append(faults, numberDoubt(r.Lang, r.typed, "item")...)
 	faults = append(faults, ui.Overlong(r.Lang, handingFields(r.Lang, r.typed)...)...)
 	if len(faults) == 0 {
 		if faults, err = desk.RuleFault(c, record(r, chain, who)); err != nil {

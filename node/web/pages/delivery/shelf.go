@@ -318,22 +318,13 @@ func handingFields(l i18n.Lang, typed url.Values) []ui.Field {
 	return append([]ui.Field{numberField(l, item, typed)}, who...)
 }
 
-// itemDoubt asks about the tracking number of a form of [handingFields]. A script that sends the number without the
-// other fields has no page on which it could answer.
-func itemDoubt(l i18n.Lang, typed url.Values) []ui.Problem {
-	if !typed.Has("collector_name") {
-		return nil
-	}
-	return numberDoubt(l, typed, "item")
-}
-
 func readCollector(x *desk.ActRequest) (faults []ui.Problem) {
 	in := entered(x)
 	in.collector, faults = typedCollector(x.Lang, x.Typed)
 	if in.collector == (dossier.Collector{}) {
 		faults = nil
 	}
-	return append(faults, itemDoubt(x.Lang, x.Typed)...)
+	return append(faults, numberDoubt(x.Lang, x.Typed, "item")...)
 }
 
 func (h *deliveryPages) returnResult(ctx context.Context, x *desk.ActRequest, token string) error {

@@ -7,13 +7,9 @@ import (
 
 	"motcua/crypto/digest"
 	"motcua/directory"
-	"motcua/directory/catalogue/tariff"
 	"motcua/node/base/i18n"
-	"motcua/node/casework/query"
 	"motcua/node/catalogue/entered"
 	"motcua/node/dossier"
-	"motcua/node/dossier/action"
-	"motcua/node/dossier/overview"
 	"motcua/node/dossier/terms"
 	"motcua/node/payment"
 	"motcua/node/store"
@@ -101,18 +97,6 @@ func (h *intakePages) askFeeAgain(
 		}
 	}
 	return h.ShowBeside(c, a, v, FormTab, form)
-}
-
-// expectsChargePage tells whether a script for release 0.6 posts a fee after its acceptance. That release has charged
-// only a fee without a note, and the office's own rates.
-func expectsChargePage(v *query.Dossier) bool {
-	if !May(*v, action.Charged) || v.Bill == nil {
-		return false
-	}
-
-	isCharge := func(e overview.Event) bool { return e.Kind == action.Charged }
-	isPublished := func(l tariff.Line) bool { return !l.Own }
-	return !v.Bill.Said || slices.ContainsFunc(v.History, isCharge) && slices.ContainsFunc(v.Fees.Lines, isPublished)
 }
 
 // feePrefix begins the names of one dossier's fields in the form that accepts many.

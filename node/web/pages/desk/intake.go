@@ -205,7 +205,7 @@ func (h *intakePages) accept(c *site.Request, a directory.Account) error {
 	if err != nil || len(p.Lines) == 0 {
 		return c.RedirectDone("/desk", action.Of(action.Accepted).Name)
 	}
-	return h.afterAcceptance(c, a, p.Lines[0].Chain, v.Has(feeShown))
+	return h.afterAcceptance(c, a, p.Lines[0].Chain)
 }
 
 // acceptConfirmed asks for a confirmation if the officer has sent the offer by whose code the submission was filed.
@@ -285,15 +285,12 @@ func (h *intakePages) refuseAgain(c *site.Request, a directory.Account, typed ur
 	return h.showRefusal(c, a, s, typed, []ui.Problem{{Field: "reason", Text: fault}})
 }
 
-// afterAcceptance is where an acceptance leads: to the dossier, unless a post has passed the fee over.
-func (h *intakePages) afterAcceptance(c *site.Request, a directory.Account, chain digest.Digest, sawFee bool) error {
+// afterAcceptance is where an acceptance leads: to the dossier.
+func (h *intakePages) afterAcceptance(c *site.Request, a directory.Account, chain digest.Digest) error {
 	done := action.Of(action.Accepted).Name
 	v, err := h.desk.Dossier(c.R.Context(), a, chain)
 	if err != nil {
 		return c.RedirectDone("/desk/dossiers/"+chain.String(), done)
-	}
-	if !sawFee && expectsChargePage(&v) {
-		return c.RedirectDone(ActPath(v, action.Charged), done)
 	}
 	return h.trails.SeeDone(c, a, v, done)
 }

@@ -73,7 +73,7 @@ func (h *deskPages) tab(c *site.Request, a directory.Account, v query.Dossier, l
 		return desk.Tab{}, err
 	}
 	talk := conversation{
-		Thread: threadOf(c, h.messages, t, desk.FileURL(c, v.Chain)), Action: c.Base() + deskPath(v.Chain),
+		Thread: threadOf(c, t, desk.FileURL(c, v.Chain)), Action: c.Base() + deskPath(v.Chain),
 		Means: c.Lang.T("messages.for_officer"), Instead: requestLink(c, v),
 	}
 	tab := desk.Tab{

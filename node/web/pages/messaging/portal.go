@@ -92,7 +92,7 @@ func (h *portalPages) read(
 		}
 	}
 	link := func(blob digest.Digest) string { return portal.DossierURL(c, v) + "/files/" + blob.String() }
-	shown := threadOf(c, h.messages, t, link)
+	shown := threadOf(c, t, link)
 	if !v.Fresh && len(shown.Notes) == 0 && len(shown.Messages) > 0 {
 		shown.Notes = []string{c.Lang.T("messages.stale", c.OfficeName(v.Office))}
 	}

@@ -17,16 +17,14 @@ import (
 )
 
 // threadOf puts a thread into words for the side that the request is of. Link is the address of a file.
-func threadOf(c *site.Request, s *messaging.Service, t messaging.Thread, link func(digest.Digest) string) ui.Thread {
+func threadOf(c *site.Request, t messaging.Thread, link func(digest.Digest) string) ui.Thread {
 	var out ui.Thread
 	waits := false
 	for _, e := range t.Entries() {
 		out.Messages = append(out.Messages, messageOf(c, e, link))
 		waits = waits || e.State == messaging.Waiting
 	}
-	if why := s.Stuck(c.R.Context(), t); why != nil {
-		out.Notes = append(out.Notes, c.In(why.Message))
-	} else if waits {
+	if waits {
 		out.Notes = append(out.Notes, c.Lang.T("messages.waits", c.OfficeName(t.Root)))
 	}
 	return out

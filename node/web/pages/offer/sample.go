@@ -37,9 +37,8 @@ func sampleItems() (out []offer.Item) {
 	const today = "2026-11-23"
 	rules, _ := eligibility.Read(nil)
 	resident := func(name, identity, born string, died directory.Date, facts ...string) eligibility.Resident {
-		return eligibility.Resident{Died: died, Facts: facts, Person: eligibility.Person{
-			Name: name, Identity: identity, Born: born, Sex: "female", Ethnicity: "Kinh", Address: "Thôn Văn Đăng",
-		}}
+		return eligibility.Resident{Died: died, Facts: facts,
+			Name: name, Identity: identity, Born: born, Sex: "female", Ethnicity: "Kinh", Address: "Thôn Văn Đăng"}
 	}
 	facts := rules.Listed([]eligibility.Resident{
 		resident("Lê Thị Nở", "056150000101", "1950", ""), resident("Võ Thị Lành", "056151000102", "1951-11-02", ""),
@@ -156,7 +155,7 @@ func sampleResidents(s *sampler.Sampler) {
 		Day: "2026-10-01", By: "Đỗ Thị Kim Oanh", People: 31_204, Dead: 118, Left: 2, Columns: residents.Columns()[:8],
 	}
 	add("offers-residents-preview", previewPage(l, previewPath, list.Day, list, residents.List{
-		People:  []eligibility.Resident{{Person: eligibility.Person{Name: "Tống Văn Hai", Born: "1944-01-13"}}},
+		People:  []eligibility.Resident{{Name: "Tống Văn Hai", Born: "1944-01-13"}},
 		Columns: list.Columns, Unread: []string{"Nghề nghiệp"},
 		LeftOut: catalogue.Omissions{{Rows: []int{0, 1}, Why: catalogue.TitleRow}},
 	}))

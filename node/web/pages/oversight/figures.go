@@ -169,9 +169,6 @@ func figuresNotes(c *site.Request, in statistics.Query, f statistics.Table) (out
 	if !f.Whole {
 		out = append(out, c.Lang.T("takings.part"))
 	}
-	if !f.Ready {
-		out = append(out, c.Lang.T("figures.old"))
-	}
 	return out
 }
 

@@ -16,7 +16,7 @@ func (h *leadPages) index(c *site.Request, a directory.Account, in statistics.Qu
 	}
 	x := h.figures.Definitions(in.To).Index
 	s := indexSection(c, in, x, q.Numbers)
-	s.Notes = append(s.Notes, figuresNotes(c, in, statistics.Table{AsOf: c.Now(), Whole: q.Whole, Ready: q.Ready})...)
+	s.Notes = append(s.Notes, figuresNotes(c, in, statistics.Table{AsOf: c.Now(), Whole: q.Whole})...)
 	out := partOfLead(c, "/index", "lead.index", in)
 	out.Chart = ui.Chart{
 		Title: c.Lang.T("lead.index_got", pointsOf(c, x.Score(q.Numbers))), Head: c.Lang.T("lead.part"),

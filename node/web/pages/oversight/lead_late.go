@@ -3,6 +3,7 @@ package oversight
 import (
 	"cmp"
 	"slices"
+	"strings"
 	"time"
 
 	"motcua/crypto/digest"
@@ -120,12 +121,13 @@ func longestFirst(rows []ui.ChartRow) {
 // late lists all that was late in a period, or the part of it behind a bar, each with its cause.
 func (h *leadPages) late(c *site.Request, a directory.Account, in statistics.Query) error {
 	all, err := h.delays(c, a, in)
-	title := c.Lang.T("lead.late")
+	var title strings.Builder
+	title.WriteString(c.Lang.T("lead.late"))
 	for _, parameter := range []string{"who", "of"} {
 		if key := c.Param(parameter); key != "" {
 			all = slices.DeleteFunc(all, func(d delay) bool { return d.groupBy(parameter).key != key })
 			if len(all) > 0 {
-				title += ": " + all[0].groupBy(parameter).name
+				title.WriteString(": " + all[0].groupBy(parameter).name)
 			}
 		}
 	}
@@ -147,7 +149,7 @@ func (h *leadPages) late(c *site.Request, a directory.Account, in statistics.Que
 	if err := site.RecordWorkbook(c, h.raised.made, all, func(d delay) digest.Digest { return d.chain }); err != nil {
 		return err
 	}
-	return h.showList(c, title, in, s)
+	return h.showList(c, title.String(), in, s)
 }
 
 // lateWords are a late chain in words.

@@ -68,7 +68,7 @@ func (x reportForm) compose(whole bool) (r composed, err error) {
 	facts.table.AsOf = x.readAt(facts.table.AsOf)
 	days := periodWords(l, x.in)
 	said := facts.lines(l)
-	r.seen = digest.Of(fmt.Append(nil, facts.table.Whole, facts.table.Ready, said)).String()
+	r.seen = digest.Of(fmt.Append(nil, facts.table.Whole, said)).String()
 	r.Report = resulttemplate.Report{
 		Title: l.T("periodic.menu"), Subject: facts.page.FormTitle, Period: l.T("periodic.days", days),
 		Number: site.Typed(x.typed, "number"), Role: x.reports.Issuer.Keys.TitleOf(x.actor.ID), Signatory: x.actor.Name,
@@ -138,7 +138,6 @@ func (f reported) opening(c *site.Request, in statistics.Query) []resulttemplate
 	}
 	note(in.To >= c.Date(), l.T("figures.until_now", l.Time(f.table.AsOf)))
 	note(!f.table.Whole, l.T("periodic.part"))
-	note(!f.table.Ready, l.T("periodic.uncounted"))
 	return out
 }
 

@@ -69,7 +69,7 @@ func sampleFigures(s *sampler.Sampler) {
 	}
 	p.Beneath = "/x"
 	s.AddDesk("figures", p)
-	p.Field, p.Of, p.All, p.Notes = "civil", names[0], "/x", []string{l.T("figures.old")}
+	p.Field, p.Of, p.All, p.Notes = "civil", names[0], "/x", []string{l.T("figures.own_alone")}
 	p.Lines, p.Index = p.Lines[1:], nil
 	s.AddDesk("figures-field", p)
 	s.AddDesk("figures-none", Figures{Fields: fields, Period: terms})

@@ -183,11 +183,12 @@ func recountNote(l i18n.Lang, quotes []tariff.Line) string {
 	if len(quotes) == 0 {
 		return ""
 	}
-	note := l.T("fee.recount")
+	var note strings.Builder
+	note.WriteString(l.T("fee.recount"))
 	for _, q := range quotes {
-		note += " " + quoteWords(l, q)
+		note.WriteString(" " + quoteWords(l, q))
 	}
-	return note
+	return note.String()
 }
 
 // quoteWords says how a fee was counted.

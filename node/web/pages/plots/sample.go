@@ -40,7 +40,7 @@ func SampleWarning(s *sampler.Sampler) Warning {
 			{Act: lifted, Office: "0", By: plots.ByBook, Lifted: s.Now.AddDate(0, -8, 0)},
 		},
 		Current: 63, AsOf: s.Now,
-		Behind: []plots.Behind{{Office: "2", Older: true}, {Office: "3", AsOf: s.Now.Add(-5 * time.Hour)}},
+		Behind: []plots.Behind{{Office: "2"}, {Office: "3", AsOf: s.Now.Add(-5 * time.Hour)}},
 	})
 }
 

@@ -101,10 +101,9 @@ func (f *Feature) enter(c *site.Request, a directory.Account) error {
 		return c.Show(stopForm(c.Lang, v, site.NewForm()))
 	}
 	rows := typedPlots(v)
-	in := plots.Stop{Act: plots.Act{
+	in := plots.Stop{
 		Issuer: site.Typed(v, "issuer"), Number: site.Typed(v, "number"),
-		Day: typedDay(v, "day"), Until: typedDay(v, "until"),
-	}}
+		Day: typedDay(v, "day"), Until: typedDay(v, "until")}
 	in.Reason, in.Plots = site.Multiline(v, "reason"), slices.DeleteFunc(slices.Clone(rows), land.Plot.IsZero)
 	faults := site.AnswerFaults(c, "", in.Problems(c.Date()))
 	for i, plot := range rows {

@@ -189,9 +189,6 @@ func (w wording) behind(all []plots.Behind) ui.Table {
 		if !b.AsOf.IsZero() {
 			when.Text = w.Time(b.AsOf)
 		}
-		if b.Older {
-			when.Small = w.T("plots.older")
-		}
 		out.Rows = append(out.Rows, ui.TableRow{Cells: []ui.Cell{{Text: w.office(b.Office, "")}, when}})
 	}
 	return out

@@ -173,7 +173,7 @@ func (h *letterPages) mine(c *site.Request, who env.Citizen) error {
 		return err
 	}
 	f, err := h.press.Mine(c.R.Context(), who, c.R.PathValue("code"), w, paper)
-	if k := directory.CodeOf(err); k == directory.NoLeader || k == directory.Newer {
+	if directory.CodeOf(err) == directory.NoLeader {
 		return site.Unreached(c)
 	}
 	if err != nil {

@@ -95,7 +95,7 @@ func (a *archive) write(part int) error {
 	a.data = data{
 		Format: 1, Made: v.At, MadeAt: a.here, Part: part, Parts: v.Parts(), Name: v.Name, ByNumber: v.ByNumber,
 		NotAnswered: append([]privacy.Gap{}, v.Gaps...), NoDirectory: v.NoDirectory, Missing: []string{},
-		Unfound: v.Unfound, InPart: v.InPart,
+		Unfound: v.Unfound,
 		Offices: []officeData{}, Dossiers: []dossierData{}, Complaints: []complaintData{}, Mandates: []mandateData{},
 	}
 	for i, d := range v.Dossiers {

@@ -80,8 +80,6 @@ func (p *pages) refuseClose(c *site.Request, who privacy.Person, err error) erro
 	switch code := directory.CodeOf(err); {
 	case code == directory.Exhausted:
 		key = "rights.too_many"
-	case code == directory.Conflict:
-		key = "rights.close_older"
 	case code == directory.Denied && who.Account.Proofs.AccessWait.Runs(c.Now()):
 		key = "rights.close_waits"
 	case code == directory.Denied:

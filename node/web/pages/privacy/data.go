@@ -25,8 +25,6 @@ type data struct {
 	NoDirectory bool          `json:"directory_not_answered,omitempty"`
 	Missing     []string      `json:"missing"`
 	Unfound     []string      `json:"dossiers_not_found,omitempty"`
-	// InPart are the offices that have searched only some of their tables. Complete is then false too.
-	InPart []directory.OfficeCode `json:"answered_in_part,omitempty"`
 
 	Name string `json:"name"`
 	// ByNumber tells whether every office that answered has sought by the identity number too.

@@ -87,9 +87,6 @@ func (w wording) gaps(v privacy.Survey) (out []ui.Way) {
 	if v.Unfound != nil {
 		warn(w.T("rights.unfound", strings.Join(v.Unfound, ", ")))
 	}
-	if v.InPart != nil {
-		warn(w.T("rights.in_part", w.officeNames(v.InPart)))
-	}
 	if v.NoDirectory {
 		warn(w.T("rights.no_directory"))
 	}

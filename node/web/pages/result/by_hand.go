@@ -5,7 +5,6 @@ import (
 	"net/http"
 	"net/url"
 	"slices"
-	"strconv"
 	"strings"
 
 	"motcua/crypto/digest"
@@ -332,11 +331,10 @@ func (h *Pen) confirm(c *site.Request, a directory.Account) error {
 	}
 
 	signed := len(sheets) + certified
-	pile := ByHandPath + "?signed=" + strconv.Itoa(signed) // released scripts read the count
 	if signed < len(refs) {
-		return c.RedirectDone(pile, "hand_signed_rest")
+		return c.RedirectDone(ByHandPath, "hand_signed_rest")
 	}
-	return c.RedirectDone(pile, "hand_signed")
+	return c.RedirectDone(ByHandPath, "hand_signed")
 }
 
 // scan asks for the picture of a signed sheet. Storing it confirms the sheet.

@@ -19,17 +19,18 @@ import (
 
 // A signatory decides and corrects on the page of a draft. A file may take the place of the template.
 
-// seenControl has [approval.Preview.Seen]. A post without it is a released script's, whose text is the whole result.
+// seenControl has [approval.Preview.Seen].
 const seenControl = "seen"
 
-func fromPage(x *desk.ActRequest) bool { return x.Typed.Has(seenControl) }
+// besideDraft tells the form beside a document from that of a result which a register or another body issues.
+func besideDraft(x *desk.ActRequest) bool { return x.Typed.Has(seenControl) }
 
 // wantsView tells whether the form asks to be shown again, with the document as it is typed.
 func wantsView(x *desk.ActRequest) bool { return x.HasParam("view") }
 
 // fromTemplate tells whether a post gives a result from the template. A rejection has its notice.
 func fromTemplate(x *desk.ActRequest) bool {
-	return fromPage(x) && x.Input.File == nil && desk.TypedOutcome(x.Typed) != dossier.Rejected
+	return besideDraft(x) && x.Input.File == nil && desk.TypedOutcome(x.Typed) != dossier.Rejected
 }
 
 // replacedFile is the file that a correction replaces: that of the form, that of the address, or else the last.

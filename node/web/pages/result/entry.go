@@ -3,7 +3,6 @@ package result
 import (
 	"cmp"
 	"context"
-	"errors"
 	"slices"
 
 	"motcua/directory"
@@ -76,21 +75,10 @@ func (h *entryPages) recordEntry(ctx context.Context, x *desk.ActRequest, token 
 	in := dossier.Registered{
 		Number: site.Typed(x.Typed, "number"), Volume: site.Typed(x.Typed, "volume"), Day: x.Input.Day, Note: x.Input.Note,
 	}
-	gives := h.givesResult(x)
-	if gives && (file == nil || x.Typed.Has("issued")) {
+	if h.givesResult(x) {
 		return h.registry.Issue(ctx, x.Actor, chain, in, file, token)
 	}
-
-	if err := h.registry.Record(ctx, x.Actor, chain, in, file, token); err != nil || !gives {
-		return err
-	}
-
-	// A released script sends a file without the page's button, and expects a proposal in the signatory's queue.
-	err = h.drafts.ProposeEntry(x.R.Context(), x.Actor, chain, token) // the entry has recorded the warnings
-	if errors.As(err, new(form.Problems)) || errors.As(err, new(*dossier.Rule)) {
-		return nil // the entry stands, and the dossier's page says what is left to do
-	}
-	return err
+	return h.registry.Record(ctx, x.Actor, chain, in, file, token)
 }
 
 // checkFile refuses a file that names nobody of the dossier, until the page has warned of it. Nobody reads it again.

@@ -1,7 +1,6 @@
 package result
 
 import (
-	"bytes"
 	"cmp"
 	"errors"
 	"net/http"
@@ -10,6 +9,7 @@ import (
 
 	"motcua/crypto/digest"
 	"motcua/directory"
+	"motcua/directory/filetype"
 	"motcua/node/base/i18n"
 	"motcua/node/casework/query"
 	"motcua/node/dossier"
@@ -259,7 +259,7 @@ func (x *proposalRequest) source() error {
 	}
 
 	name = x.MarkUnscanned(x.item.Case.Proposal.File.Blob, name)
-	if bytes.HasPrefix(b, []byte("PK")) {
+	if filetype.IsZIP(b) {
 		return x.made.Send(x.Request, name, blob.DOCX, b)
 	}
 	return x.made.Send(x.Request, name, blob.PDF, b)

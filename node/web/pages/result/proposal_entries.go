@@ -71,8 +71,6 @@ func addEntries(
 	case hasDocument:
 		content.Label, content.Hint, content.Optional = c.Lang.T("draft_field.content"), c.Lang.T("draft_field.content_how"),
 			true
-	case k.WholeText(in):
-		content.Hint = c.Lang.T("draft_field.whole_text")
 	}
 
 	at := ui.IndexOf(form.Fields, before)

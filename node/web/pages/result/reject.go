@@ -15,11 +15,10 @@ import (
 	"motcua/node/web/site"
 )
 
-// wantsNotice tells whether the form of a decision asks to sign or show the notice of a rejection. With a text or a
-// file of its own, the signatory writes that notice instead.
+// wantsNotice tells whether the form of a decision asks to sign or show the notice of a rejection. With a file
+// of its own, the signatory writes that notice instead.
 func wantsNotice(x *desk.ActRequest) bool {
-	own := !fromPage(x) && site.Typed(x.Typed, "content") != "" || x.Input.File != nil
-	return x.Entry.Kind == action.Decided && desk.TypedOutcome(x.Typed) == dossier.Rejected && !own && wantsSignature(x)
+	return x.Entry.Kind == action.Decided && desk.TypedOutcome(x.Typed) == dossier.Rejected && x.Input.File == nil
 }
 
 // rejectWithNotice shows the notice of a rejection, or signs it.
@@ -34,7 +33,7 @@ func (h *resultActs) rejectWithNotice(ctx context.Context, x *desk.ActRequest, t
 		}
 		return cmp.Or(site.SendPDF(x.Request, result.RefusalTitle()+".pdf", file), desk.ErrAnswered)
 	}
-	if in := entered(x); fromPage(x) && in.role != "" && in.place == signing.AtNode && r.PIN == "" {
+	if in := entered(x); besideDraft(x) && in.role != "" && in.place == signing.AtNode && r.PIN == "" {
 		return form.Wrong(site.PINControl, "proposal.need_pin") // else it would be signed by hand
 	}
 

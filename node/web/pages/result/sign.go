@@ -20,7 +20,6 @@ import (
 	"motcua/node/result/approval"
 	"motcua/node/signing"
 	"motcua/node/signing/signer"
-	"motcua/node/store/env"
 	"motcua/node/web/pages/desk"
 	signingpages "motcua/node/web/pages/signing"
 	"motcua/node/web/present"
@@ -56,10 +55,10 @@ func wantsSignature(x *desk.ActRequest) bool {
 	if wantsPreview(x) || x.Input.File == nil && desk.TypedOutcome(t) == dossier.Rejected {
 		return true
 	}
-	if fromPage(x) { // its title and text are filled in beforehand
+	if besideDraft(x) { // its title and text are filled in beforehand
 		return site.Typed(t, site.PINControl) != "" || entered(x).role != "" && site.Typed(t, "number") != ""
 	}
-	return strings.TrimSpace(t.Get("title")+t.Get("number")+t.Get("content")+t.Get(site.PINControl)) != ""
+	return strings.TrimSpace(t.Get("title")+t.Get("number")+t.Get(site.PINControl)) != ""
 }
 
 func wantsPreview(x *desk.ActRequest) bool { return x.HasParam("preview") }
@@ -85,7 +84,7 @@ func (h *resultActs) headsPost() string {
 // resultFields ask for a result that comes as a file.
 func (h *resultActs) resultFields(x *desk.ActRequest) []ui.Field {
 	h.noteKey(x)
-	if fromPage(x) || wantsSignature(x) && !wantsNotice(x) {
+	if besideDraft(x) || wantsSignature(x) && !wantsNotice(x) {
 		return signFields(x, x.Typed)
 	}
 	role, err := h.results.Issuer.Role(x.R.Context(), x.Actor)
@@ -127,10 +126,14 @@ func (h *resultActs) keepTitle(x *desk.ActRequest) {
 }
 
 func (h *resultActs) readResult(x *desk.ActRequest) (faults []ui.Problem) {
+	if k, _ := h.directCase(x); k != nil { // the act reports an error
+		x.Typed.Set(seenControl, x.Typed.Get(seenControl)) // without it, nothing was seen
+	}
+
 	h.noteKey(x)
 	needsPIN := !wantsPreview(x) && h.results.Issuer.Keys.PlaceOf(x.Actor.ID) == signing.AtNode
 	entered(x).given = office.Given{File: x.Input.File, Number: site.Typed(x.Typed, printedControl)}
-	if fromPage(x) {
+	if besideDraft(x) {
 		entered(x).given.Number = cmp.Or(entered(x).given.Number, site.Typed(x.Typed, "number"))
 		x.Typed.Set("role", cmp.Or(entered(x).role, h.headsPost()))
 	}
@@ -147,17 +150,14 @@ func (h *resultActs) readResult(x *desk.ActRequest) (faults []ui.Problem) {
 	line := func(control string) string { return need(control, input.Line(x.Typed.Get(control))) }
 	d := &result.Draft{
 		Title: line("title"), Number: site.Typed(x.Typed, "number"), Role: strings.ReplaceAll(line("role"), ";", "\n"),
-		Text: strings.TrimSpace(env.Visible(site.Multiline(x.Typed, "content"))),
 	}
-	if fromPage(x) { // its file takes the place of the template
-		d.Text = ""
-	} else if !wantsPreview(x) {
+	if !besideDraft(x) && !wantsPreview(x) {
 		h.keepTitle(x)
 	}
 	entered(x).given = office.Given{
 		Draft: d, PIN: need(site.PINControl, strings.TrimSpace(x.Typed.Get(site.PINControl))),
 	}
-	return append(faults, x.FaultUnless((d.Text == "") != (x.Input.File == nil), "content", "result.either")...)
+	return append(faults, x.FaultUnless(x.Input.File != nil, "file", "result.choose_file")...)
 }
 
 // withResult reads the draft's file, and then shows the preview or does the act.
@@ -273,7 +273,7 @@ func resultFault(x *desk.ActRequest, err error) []ui.Problem {
 	if (fromTemplate(x) || wantsNotice(x)) && !ok {
 		return templateFault(x, err)
 	}
-	if ok && desk.RuleControls[rule.Code] == "number" && entered(x).given.Number != "" && !fromPage(x) {
+	if ok && desk.RuleControls[rule.Code] == "number" && entered(x).given.Number != "" && !besideDraft(x) {
 		return []ui.Problem{{Field: printedControl, Text: x.In(rule.Message)}}
 	}
 	return signingFault(x, err)

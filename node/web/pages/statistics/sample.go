@@ -55,9 +55,9 @@ func sampleFigures(s *sampler.Sampler) {
 	l := s.Lang
 	var all []Entrant
 	for i := range 170 { // the most offices that a province has
-		e := Entrant{Figures: someFigures(i * 37 % 211), Published: i%40 != 1}
-		e.Name = fmt.Sprintf(s.Say("Xã số %d", "Commune %d"), i+1)
-		e.URL = fmt.Sprintf("/vi/figures/offices/H32.%d/2026-11", 22300+3*i)
+		e := Entrant{Figures: someFigures(i * 37 % 211), Published: i%40 != 1,
+			Name: fmt.Sprintf(s.Say("Xã số %d", "Commune %d"), i+1),
+			URL:  fmt.Sprintf("/vi/figures/offices/H32.%d/2026-11", 22300+3*i)}
 		if e.Says = l.T("public.few_settled", minRanked); !e.Published {
 			e.Figures, e.Says = published.Figures{}, l.T("public.not_yet")+" "+l.T("public.heard", l.Time(s.Now))
 		}
@@ -78,7 +78,7 @@ func sampleFigures(s *sampler.Sampler) {
 	s.Add("public-province-empty", "", Province{Month: none.month(202611, indicator.Goals{}), Covers: covers(l, nil, 0)})
 
 	version := func(f published.Figures, daysAgo int) published.Version {
-		return published.Version{Statement: published.Statement{At: s.Now.AddDate(0, 0, -daysAgo).UnixMilli(), Figures: f}}
+		return published.Version{At: s.Now.AddDate(0, 0, -daysAgo).UnixMilli(), Figures: f}
 	}
 	for _, x := range []struct {
 		name     string

@@ -92,11 +92,11 @@ func (h *timesTaken) count(c *site.Request) map[string]*Took {
 		}
 		out[i.Procedure].Add(i, cells)
 	}
-	ready, err := h.figures.Each(c.Date().AddDays(-tookDays), c.Date().AddDays(-1), c.Now(), add)
+	err := h.figures.Each(c.Date().AddDays(-tookDays), c.Date().AddDays(-1), c.Now(), add)
 	if err != nil {
 		c.Log.Warn("the time that procedures take is not shown", "err", err)
 	}
-	if err != nil || !ready {
+	if err != nil {
 		return nil
 	}
 	return out

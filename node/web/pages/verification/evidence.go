@@ -11,6 +11,7 @@ import (
 
 	"motcua/crypto/digest"
 	"motcua/directory"
+	"motcua/directory/filetype"
 	"motcua/directory/input"
 	"motcua/node/account/session"
 	"motcua/node/base/workpool"
@@ -92,7 +93,7 @@ func (h *evidencePages) verifyDo(c *site.Request) error {
 		return fault("fault.file")
 	}
 	ok := true
-	if isZIP(sent.evidence) {
+	if filetype.IsZIP(sent.evidence) {
 		err = site.InPool(c, func() error { sent, ok = sent.unpacked(); return nil })
 	}
 	if err != nil {

@@ -114,8 +114,6 @@ func (h *evidencePages) verifySigned(c *site.Request, file []byte) error {
 	return c.Show(out)
 }
 
-func isZIP(b []byte) bool { return bytes.HasPrefix(b, []byte("PK\x03\x04")) }
-
 // unpacked reads the ZIP file of a slim proof as if its two files had been sent. A file that was sent beside it is
 // the one to compare. The proof must be stored as a node stores it, so nothing is inflated into memory.
 func (s sentEvidence) unpacked() (_ sentEvidence, ok bool) {
