@@ -8,7 +8,7 @@ import (
 )
 
 // migrationSteps bring the tables of any release to what this one expects, in order. They go through the log, so all
-// servers get the same bytes, and a new leader goes on where the last one stopped. Append only.
+// servers get the same bytes, and any server goes on where another stopped. Append only.
 var migrationSteps = []struct {
 	isDone  func(state.Reader) (bool, error)
 	command func() command.Command

@@ -164,10 +164,10 @@ func (s *duties) tendOnce(ctx context.Context, c *calm) (time.Duration, error) {
 		if self {
 			err = s.found(ctx)
 		}
-	case d.step != nil && self:
-		err = s.store.propose(ctx, d.step)
 	case d.cut.Number > 0 && !d.signed && leader != "":
 		err = s.cosign(ctx, d.cut)
+	case d.step != nil && leader != "": // a leader of the release before would not propose it
+		err = s.store.propose(ctx, d.step)
 	case d.changed && self && !d.held && time.Since(s.full) >= fullPause:
 		return s.cut(ctx, c, d)
 	case self && d.reforms.Due(directory.DateOf(s.now())):
