@@ -55,8 +55,8 @@ func (u *pilotUpgrade) failUpgrade() {
 
 	p.release = ""
 	_, stop := p.launch(pilotServes, p.restarting()...)
-	awaitWords(u.t, "directory", "node", "status", "--data", u.department.Dir)
-	awaitWords(u.t, "directory", "node", "status", "--data", u.centre.Dir)
+	awaitWords(u.t, "connection", "node", "status", "--data", u.department.Dir)
+	awaitWords(u.t, "connection", "node", "status", "--data", u.centre.Dir)
 	stop(os.Kill)
 	noError(u.t, os.Remove(obstacle))
 }

@@ -19,6 +19,7 @@ func TestAPilotIsUpgraded(t *testing.T) {
 	u.crossDossiers()
 
 	u.upgradePilot()
+	u.checkUpgrade()
 	u.crossDossiers()
 
 	u.signRelease()
@@ -88,9 +89,12 @@ func (u *pilotUpgrade) upgradePilot() {
 	p.servePatiently(p.restarting()...)
 	u.awaitPortals()
 	awaitWords(u.t, `"level": `+itoa(raftcommand.Level), "directory", "status", "--json", "--data", u.directory)
+}
 
+// checkUpgrade does what the manual has an operator do after it.
+func (u *pilotUpgrade) checkUpgrade() {
 	const findings = 3 // a test's disk is not encrypted
-	if code, out := ran(u.t, "doctor", "--lang", "en", "--data", p.root); code != 0 && code != findings {
+	if code, out := ran(u.t, "doctor", "--lang", "en", "--data", u.pilot.root); code != 0 && code != findings {
 		u.t.Errorf("the doctor's exit = %d, want 0 or %d:\n%s", code, findings, out)
 	}
 	for _, o := range u.hosted() {

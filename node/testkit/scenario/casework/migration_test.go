@@ -1,4 +1,4 @@
-package migration_test
+package casework_test
 
 import (
 	"errors"
