@@ -123,7 +123,7 @@ func (j stewardJourney) postsAsAScriptOfTheRelease(b *browser, outline string) {
 		b.open(outline)
 	}
 	post("-", "question=Loại hộ&answer=choice&options=Hộ nghèo%0AHộ khác&must=true&order=1")
-	if got := b.eval(`document.querySelector('.preview [type=radio]').value`); got != "Hộ nghèo" {
+	if got := b.eval(`document.querySelector('.preview [type=radio]').value`); got != "ho_ngheo" {
 		j.t.Errorf("the first option of the form is %q", got)
 	}
 	if post("loai_ho", "question=Loại hộ&order=1&remove=true"); strings.Contains(b.text(), "Loại hộ") {

@@ -10,11 +10,9 @@ import (
 	"testing/iotest"
 	"time"
 
-	"motcua/crypto/cbor"
 	"motcua/directory"
 	"motcua/node/dossier"
 	"motcua/node/integration/national"
-	"motcua/node/store"
 	"motcua/node/store/blob"
 	"motcua/node/store/env"
 	"motcua/node/testkit/mock/nationmock"
@@ -109,13 +107,6 @@ func TestAnAddressIsForOnePaperAndEnds(t *testing.T) {
 	ot.Must(t, w.commune.Acts.Extend(t.Context(), w.officer, held.State.Chain, "2027-01-15", "Chờ xác minh", ""))
 	_, err = w.fetch(w.shows(code, national.Processing).Papers[0].URL)
 	ot.Must(t, err)
-}
-
-// releasedNews has the keys that release 0.2 knows, as far as they differ.
-type releasedNews struct {
-	Records []map[int]cbor.Raw `cbor:"1,keyasint,omitzero"`
-	Last    store.Position     `cbor:"2,keyasint,omitzero"`
-	More    bool               `cbor:"3,keyasint,omitzero"`
 }
 
 func TestAFrontThatHasLostADossierGetsItsStepsAgain(t *testing.T) {
