@@ -37,6 +37,9 @@ func TestAPilotWhoseUpgradeHasFailedGoesBackWhole(t *testing.T) {
 	firstMatch(t, "The later data are in", u.pilot.output(u.goingBack("--set-aside")...))
 	u.startReleaseBefore()
 	u.wantRecords(before)
+	if next := u.acceptOneMore(); next <= lost {
+		t.Errorf("the code %s follows %s, which is on somebody's slip", next, lost)
+	}
 	u.returnAll()
 	u.auditWhenSent(u.offices())
 }

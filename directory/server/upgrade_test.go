@@ -2,6 +2,7 @@ package server_test
 
 import (
 	"net/http"
+	"reflect"
 	"strings"
 	"testing"
 	"testing/synctest"
@@ -74,11 +75,14 @@ func TestALoneServerGoesBackToItsTablesFromBeforeTheUpgrade(t *testing.T) {
 		w.restart("dir-1")
 		w.wantLevel("dir-1", command.Level)
 		w.staff("after", grantOf(commune, directory.DeskOfficer))
+		w.staff("left", grantOf(commune, directory.DeskOfficer))
+		must[any](w, "dir-1", http.MethodPost, "/account/close", server.CloseRequest{Who: "left", Reason: "nghỉ"})
 		w.stop("dir-1")
 
 		q := server.Recovery{Dir: w.dirs["dir-1"], Identity: w.ids["dir-1"], Key: recoveryKey, Now: w.now()}
 		work := fine[server.LaterWork](t)(server.WorkSinceUpgrade(q))
-		if want := (server.LaterWork{Since: work.Since, Accounts: 1}); work != want {
+		want := server.LaterWork{Since: work.Since, Accounts: 2, Disabled: []string{"left"}}
+		if !reflect.DeepEqual(work, want) {
 			t.Errorf("later work = %+v, want %+v", work, want)
 		}
 		if err := server.GoBack(q, t.TempDir()); err != nil {

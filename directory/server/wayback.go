@@ -1,6 +1,7 @@
 package server
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -10,7 +11,9 @@ import (
 	"strings"
 	"time"
 
+	"motcua/crypto/cbor"
 	"motcua/crypto/digest"
+	"motcua/directory"
 	"motcua/directory/command"
 	"motcua/directory/edition"
 	"motcua/directory/server/cluster"
@@ -42,7 +45,8 @@ func (s *Server) wayBackJob() job.Job {
 // LaterWork is what a directory has decided since its upgrade. The offices report their dossiers again by themselves.
 type LaterWork struct {
 	Since        time.Time
-	Accounts     int // that were made or changed
+	Accounts     int      // that were made or changed
+	Disabled     []string // the logins of those among them that were disabled or closed
 	Mandates     int
 	Publications int
 	Nodes        int   // that were enrolled or revoked
@@ -50,7 +54,9 @@ type LaterWork struct {
 }
 
 // IsEmpty tells whether going back sets nothing aside that a person has done.
-func (w LaterWork) IsEmpty() bool { return w == LaterWork{Since: w.Since} }
+func (w LaterWork) IsEmpty() bool {
+	return w.Accounts+w.Mandates+w.Publications+w.Nodes == 0 && w.Unknown == nil
+}
 
 // counter returns the number in which a row counts, nil for none.
 func (w *LaterWork) counter(key string) *int {
@@ -77,11 +83,18 @@ func WorkSinceUpgrade(q Recovery) (work LaterWork, err error) {
 
 	servers := 0
 	_, work.Unknown = q.folder().Rows(func(key string, value []byte) error {
-		if count := work.counter(key); count != nil && before[key] != digest.Of(value) {
-			*count++
-		}
 		if strings.HasPrefix(key, "member/") {
 			servers++
+		}
+		count := work.counter(key)
+		if count == nil || before[key] == digest.Of(value) {
+			return nil
+		}
+
+		*count++
+		var a directory.Account
+		if count == &work.Accounts && cbor.UnmarshalKept(value, &a) == nil && a.Disabled {
+			work.Disabled = append(work.Disabled, cmp.Or(a.Login, string(a.ID)))
 		}
 		return nil
 	})

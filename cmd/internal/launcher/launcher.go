@@ -13,6 +13,7 @@ import (
 	"time"
 
 	"motcua/cmd/internal/version"
+	"motcua/directory"
 	"motcua/node/server"
 	"motcua/node/server/update"
 )
@@ -25,6 +26,9 @@ func Of(dir, self string, log *slog.Logger) update.Launcher {
 	return update.Launcher{
 		Folder: update.Folder(dir), Installed: self, Version: version.Running().Version(),
 		Migrates: server.Migrates(dir), Trial: runTrial, Now: time.Now, Log: log,
+		CarryNumbers: func(snapshot string) error {
+			return server.CarryNumbers(dir, snapshot, directory.DateOf(time.Now()), log)
+		},
 	}
 }
 

@@ -66,7 +66,7 @@ type upgradedOffice struct {
 func (w *wayBack) readKeys(kit string) error {
 	text, err := os.ReadFile(filepath.Join(kit, kitRecoveryKey))
 	if err != nil {
-		return err
+		return cli.Errorf("%s is no recovery kit: %w", kit, err)
 	}
 
 	w.recovery = server.Recovery{Dir: w.m.folder(directoryService), Now: time.Now()}
@@ -93,6 +93,7 @@ func (w *wayBack) run(ctx context.Context, setAside bool) error {
 	if err := errors.Join(w.goBack(), w.giveToOwners()); err != nil {
 		return cli.Errorf("%w; repeat the command, and it does what is left", err)
 	}
+	m.std.Sayf("Each office will skip some numbers, and report an old copy: see manual/province/restore.md.")
 	m.std.Sayf("The pilot is back. Install the earlier release before you start it: see manual/province/updates.md.")
 	return nil
 }
@@ -114,7 +115,7 @@ func (w *wayBack) check(ctx context.Context, setAside bool) error {
 
 	switch {
 	case !w.directory && len(w.offices) == 0:
-		return cli.Errorf("no server has been upgraded: the earlier release opens these data as they are")
+		return cli.Errorf("nothing is left to take back: the earlier release opens these data as they are")
 	case w.hasWork && !setAside:
 		return cli.Errorf("nothing is changed: to set this work aside, repeat the command with --set-aside")
 	}
@@ -139,6 +140,9 @@ func (w *wayBack) checkDirectory() (err error) {
 	default:
 		std.Sayf("The directory has changed since %s: %d accounts, %d mandates, %d publications, %d nodes.",
 			moment(work.Since), work.Accounts, work.Mandates, work.Publications, work.Nodes)
+	}
+	if len(work.Disabled) > 0 {
+		std.Sayf("These accounts would work again, so disable them once more: %s", strings.Join(work.Disabled, ", "))
 	}
 	w.hasWork = w.hasWork || !work.IsEmpty()
 	return nil
@@ -195,7 +199,7 @@ func (w *wayBack) goBack() error {
 	if err := server.GoBack(w.recovery, aside); err != nil {
 		return cli.Errorf("%s: %w", directoryService, err)
 	}
-	w.m.std.Sayf("The old data are set aside in %s. Delete that folder once all is back.", aside)
+	w.m.std.Sayf("The later data are in %s. Enter that work again, then delete the folder.", aside)
 	return nil
 }
 

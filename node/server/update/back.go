@@ -36,6 +36,12 @@ func (l Launcher) back(ctx context.Context, s State) (State, error) {
 // putSnapshotBack sets the present data aside. Called again after a crash, it does the rest.
 func (l Launcher) putSnapshotBack(s State) (State, error) {
 	if s.Back.Aside == "" {
+		if s.Back.SetAside {
+			if err := l.CarryNumbers(l.Folder.path(s.Snapshot.Name)); err != nil { // the later data may be unreadable
+				l.Log.Warn("numbers of the later work may be given again: check the last ones", "err", err)
+			}
+		}
+
 		s.Back.Aside = "aside-" + l.Now().UTC().Format("20060102-150405.000")
 		// From here on no program serves until the whole snapshot is in place.
 		if err := l.Folder.save(s); err != nil {

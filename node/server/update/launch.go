@@ -26,8 +26,10 @@ type Launcher struct {
 	Migrates bool
 	// Trial has the program at a path open a copy of the data.
 	Trial func(ctx context.Context, program, dir string) (Report, error)
-	Now   func() time.Time
-	Log   *slog.Logger
+	// CarryNumbers keeps a snapshot from giving the numbers of later work again.
+	CarryNumbers func(snapshot string) error
+	Now          func() time.Time
+	Log          *slog.Logger
 }
 
 // Launch carries out the change that is due, and returns the path of the program that serves. A change that fails is

@@ -31,7 +31,7 @@ type machine struct {
 func newMachine(t *testing.T) *machine {
 	m := &machine{t, Launcher{
 		Folder: Folder(t.TempDir()), Installed: filepath.Join(t.TempDir(), "motcua"), Version: "v1", Trial: open,
-		Now: time.Now, Log: slog.New(slog.DiscardHandler),
+		Now: time.Now, Log: slog.New(slog.DiscardHandler), CarryNumbers: func(string) error { return nil },
 	}}
 	put(m.Installed, "v1 1")
 	for name, body := range map[string]string{"store/format": "1", "spool/format": "1", "store/acts": "a"} {

@@ -41,6 +41,16 @@ func NoteGap(t *store.Tx, series string) error {
 	return lifecycle.Book(forgottenLosses).Deposit(t.Inherited(""), fmt.Sprint(series, "/", loss), loss, loss)
 }
 
+// AssumeGap is for data that return to an earlier state together with the directory, which then knows of no gap. Any
+// series may have left the one for the last loss.
+func AssumeGap(t *store.Tx) error {
+	loss, err := LastLoss(t)
+	if err != nil || loss == 0 {
+		return err
+	}
+	return forgottenLosses.Put(t, fmt.Sprint(loss), loss)
+}
+
 func gapTable() lifecycle.Table {
 	return lifecycle.Table{
 		Place:   lifecycle.Book(forgottenLosses),

@@ -10,6 +10,7 @@ import (
 	"motcua/node/integration/national"
 	"motcua/node/office/migration"
 	"motcua/node/store"
+	"motcua/node/store/ledger"
 	ot "motcua/node/testkit/officetest"
 )
 
@@ -58,4 +59,19 @@ func TestOnlyABridgeOfTheSecondReleaseKeepsItsMailbox(t *testing.T) {
 			t.Errorf("%s becomes %s", settings, after)
 		}
 	}
+}
+
+func TestASnapshotAllowsForAGapThatLaterWorkHasLeft(t *testing.T) {
+	n := ot.NewProvince(t).Offices[ot.Commune]
+	gaps := func(change func(*store.Tx) error) (gaps uint32) {
+		ot.Must(t, n.Store.Update(t.Context(), change), n.Store.View(func(tx *store.Tx) (err error) {
+			gaps, err = ledger.GapsAfterLoss(tx, n.Now().UnixMilli())
+			return err
+		}))
+		return gaps
+	}
+
+	equal(t, "gaps where nothing was ever lost", gaps(ledger.AssumeGap), 1)
+	equal(t, "gaps after a loss", gaps(func(tx *store.Tx) error { return ledger.SetCopied(tx, n.Now()) }), 1)
+	equal(t, "gaps of its snapshot", gaps(ledger.AssumeGap), 4)
 }
