@@ -22,8 +22,6 @@ type Edit struct {
 	Seen url.Values
 	// Name is that of a part that is added; "" makes it from the label.
 	Name string
-	// Verbatim makes the words of each option of an added choice its value.
-	Verbatim bool
 }
 
 // typed is what the editor has made of a setting. It is false if that is what the page showed, or what it says now.

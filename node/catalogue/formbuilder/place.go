@@ -30,7 +30,7 @@ func (f *Form) Add(parent string, e Edit) (schema []byte, id string, _ error) {
 		}
 	}
 	if kind != "" {
-		part := c.newPart(kind, e.Verbatim)
+		part := c.newPart(kind)
 		id = join(parent, cmp.Or(e.Name, c.after.freeName(parent, c.values["question"])))
 		c.after.insert(id, part, c.position(parent, c.after.end(parent)))
 		c.apply(id)
@@ -53,18 +53,9 @@ func (t tree) freeName(parent, label string) string {
 }
 
 // newPart is a part of a kind. The lines of "options" are the first questions of a group or table.
-func (c *change) newPart(kind string, verbatim bool) object {
+func (c *change) newPart(kind string) object {
 	part := schemaOf(kind)
 	switch lines := c.lines(); {
-	case hasOptions(kind) && verbatim:
-		var options []option
-		for _, line := range strings.FieldsFunc(c.values["options"], func(r rune) bool { return r == '\n' }) {
-			options = append(options, option{line, directory.Text{VI: line}})
-		}
-		c.checkOptions(options)
-		setOptions(part, options)
-		c.values["options"] = ""
-		delete(c.touched, "options")
 	case hasOptions(kind):
 		c.touched["options"] = true
 	case holds(kind):

@@ -2,15 +2,9 @@ package console
 
 import (
 	"errors"
-	"net/url"
-	"slices"
-	"strconv"
-	"strings"
 
 	"motcua/directory"
 	"motcua/directory/catalogue"
-	"motcua/node/base/i18n"
-	"motcua/node/catalogue/formbuilder"
 	"motcua/node/catalogue/formprint"
 )
 
@@ -63,45 +57,4 @@ func (s Sheets) Read(t catalogue.Tables) (catalogue.Entry, error) {
 		}
 	}
 	return e, errorsAmong(append(c.Found, e.Found...))
-}
-
-// Question is what a program can say about a field of a form. Its rules and bounds are kept as they are.
-type Question struct {
-	ID       string
-	Label    directory.Text
-	Required bool
-	Place    int // from 0
-	Remove   bool
-	// Kind, one of QuestionKinds, and Options count for a question that is added.
-	Kind    string
-	Options []string
-}
-
-// QuestionKinds are the kinds of a [Question].
-func QuestionKinds() []string { return []string{"line", "text", "number", "date", "choice", "tick"} }
-
-// Into returns a form with the question added, changed or removed.
-func (q Question) Into(schema []byte) ([]byte, error) {
-	f, err := formbuilder.Open(schema, i18n.EN)
-	if err != nil {
-		return nil, err
-	}
-	box := map[bool]string{true: "true"}
-	places := len(f.Outline())
-	e := formbuilder.Edit{Name: q.ID, Verbatim: true, Typed: url.Values{
-		"question": {q.Label.VI}, "question_en": {q.Label.EN}, "must": {box[q.Required]}, "remove": {box[q.Remove]},
-	}}
-	switch {
-	case f.Has(q.ID):
-		e.Typed.Set("order", strconv.Itoa(min(q.Place+1, places)))
-		schema, _, err = f.Change(q.ID, e)
-	case !q.Remove:
-		e.Typed.Set("order", strconv.Itoa(min(q.Place, places)+1))
-		e.Typed.Set("options", strings.Join(q.Options, "\n"))
-		if e.Typed.Set("answer", "line"); slices.Contains(QuestionKinds(), q.Kind) {
-			e.Typed.Set("answer", q.Kind)
-		}
-		schema, _, err = f.Add("", e)
-	}
-	return schema, err
 }

@@ -1,34 +1,36 @@
 package intake_test
 
 import (
+	"net/url"
 	"testing"
 
 	"motcua/crypto/testenv"
-	"motcua/directory"
 	"motcua/directory/catalogue"
 	"motcua/directory/catalogue/khanhhoa"
+	"motcua/node/base/i18n"
+	"motcua/node/catalogue/formbuilder"
 	"motcua/node/dossier/form"
 	"motcua/node/office/console"
+	"motcua/node/testkit/officetest"
 )
 
 func TestEditingKeepsWhatWasLeftAlone(t *testing.T) {
 	tables := catalogue.Tables{
 		Levels: khanhhoa.Levels(), Offices: khanhhoa.Offices(), Fields: khanhhoa.Fields(), On: "2026-01-01",
 	}
-	all := khanhhoa.Procedures()
+	all, kinds := khanhhoa.Procedures(), []string{"line", "text", "number", "date", "choice", "tick"}
 	if !testenv.Long() {
-		all = all[:len(console.QuestionKinds())]
+		all = all[:len(kinds)]
 	}
 	for i, p := range all {
 		e, err := console.SheetsOf(p, tables).Read(tables)
 		if d := catalogue.Diff(p, e.Procedure, tables); err != nil || len(d) > 0 {
 			t.Errorf("%s: %v, %v", p.Code, d, err)
 		}
-		kinds := console.QuestionKinds()
-		q := console.Question{ID: "q1", Label: directory.Text{VI: "Hỏi"}, Kind: kinds[i%len(kinds)], Options: []string{"Có"}}
-		b, err := q.Into(p.Form)
+		typed := url.Values{"question": {"Hỏi"}, "answer": {kinds[i%len(kinds)]}, "options": {"Có"}, "order": {"1"}}
+		b, _, err := officetest.MustOf(formbuilder.Open(p.Form, i18n.EN)).Add("", formbuilder.Edit{Typed: typed})
 		if err != nil {
-			t.Fatalf("%s, %s: %v", p.Code, q.Kind, err)
+			t.Fatalf("%s, %v: %v", p.Code, typed, err)
 		}
 		before, _ := form.Compile(p.Form)
 		after, _ := form.Compile(b)
