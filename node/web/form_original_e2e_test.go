@@ -86,7 +86,7 @@ func TestTheCounterPrintsIntoTheOriginal(t *testing.T) {
 	presses("filled").printed(brideLine, "Thông tin khai thêm", "Trần Văn Minh")
 	presses("docx").gotWordFile(brideLine)
 	for i := 0; i < 4 && len(n.roots()) == 0; i++ {
-		xa.enter()
+		xa.enter("confirm", "store")
 	}
 	tab().link("/desk/bundles/").printed(brideLine, firstCode)
 	tab().link("format=docx").gotWordFile(brideLine)

@@ -94,7 +94,7 @@ func TestTheCounterPrintsTheFormBeforeAndAfterItReceives(t *testing.T) {
 		t.Fatal("printing has received the dossier")
 	}
 	for i := 0; i < 4 && len(n.roots()) == 0; i++ {
-		xa.enter()
+		xa.enter("confirm", "store")
 	}
 	after := xa.sees("Đã tiếp nhận", bothSign).link("/desk/print/").printed(firstCode)
 	text := func(pdf []byte) string { _, s, _ := strings.Cut(printtest.Pages(t, pdf)[0], "CỘNG HÒA"); return s }

@@ -366,6 +366,7 @@ func (w *fullProvince) mergeAndUndo() {
 			"hand-over", "log", "parcels received", "offers/since-merger",
 			"deposits/all", "outage/all", // the successor enters the holds and the open outages that it has taken
 			"standing/", "signinlog/entries", "program-key/", // the readers sign in
+			"people/aliases", // the successor looks up the applicants whose vouchers it checks
 		},
 		removes: func(fact) bool { return false },
 	})

@@ -157,7 +157,7 @@ func (c *clerk) receive(applicant string) string {
 	c.open("/en/desk/counter", nil)
 	c.send("/en/desk/counter", "identity", "056190123456", "name", applicant, "q", "1.004873", "for", "self")
 	for i := 0; i < 3 && !strings.Contains(c.at, "done="); i++ { // the counter asks to confirm papers and person
-		c.send("/en/desk/counter")
+		c.send("/en/desk/counter", "confirm", "store")
 	}
 	code := regexp.MustCompile(`H32\.22693-\d{6}-\d+`).FindString(c.page)
 	if code == "" || !strings.Contains(c.at, "done=") {
