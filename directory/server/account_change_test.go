@@ -178,7 +178,7 @@ func TestAResetCodeIsGoodOnce(t *testing.T) {
 		}
 		denied(t, "sixty codes", directory.Exhausted, err)
 		fine[[]directory.Account](t)(a.IssueReset(a.as(chief), chief, "", "NguyenVanA", code,
-	time.Now().Add(time.Hour).Unix()))
+			time.Now().Add(time.Hour).Unix()))
 		if _, err := b.Reset(ctx, "nguyenvana", owner, code, verifierOf("b3du")); err != nil {
 			t.Errorf("strangers keep the owner out: %v", err)
 		}
@@ -299,7 +299,7 @@ func everyOperation(t *testing.T, w *world, a *node) {
 		func() (any, error) { return a.Disable(a.as(chief), chief, p.Account, "lý do kín") },
 		func() (any, error) {
 			return a.IssueReset(a.as(chief), chief, "", "plantedlogin2", "JKMN-PQRS-TVWX-YZ23",
-	time.Now().Add(time.Hour).Unix())
+				time.Now().Add(time.Hour).Unix())
 		},
 		func() (any, error) {
 			return a.Reset(ctx, "plantedlogin2", client.Device{}, "JKMN-PQRS-TVWX-YZ99", verifierOf("cGxhbnRlZA"))

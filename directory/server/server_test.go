@@ -149,7 +149,7 @@ func tracks(t *testing.T, a, b *node) {
 		}
 	}
 	if mine, err := b.Mine(b.as(client.By{Account: "c-nguyenvana"}), "c-nguyenvana"); err != nil || len(mine) != 1 ||
-	mine[0].Code != dossier.Code {
+		mine[0].Code != dossier.Code {
 		t.Errorf("mine: %+v, %v", mine, err)
 	}
 	if ok, err := b.Prove(ctx, submission.Code, "1234"); err != nil || !ok {

@@ -42,7 +42,7 @@ func joinNation(t *testing.T) joined {
 	j.desk.get("/en/desk/national").sees("has no connection")
 	b.Offices = func() []replication.Name { return []replication.Name{"H32.22327", "H32.568", "H32.22736"} }
 	b.Connect(national.NewClient(national.Settings{URL: server.URL, Secret: secret, Unit: "H32", Mailbox: "on"}),
-	time.Second)
+		time.Second)
 	p.nodes[commune].Credits.Connect(reconcile.Gateway{URL: server.URL + nationmock.BankPath, Secret: secret})
 	j.pass()
 	return j
