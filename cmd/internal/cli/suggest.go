@@ -3,6 +3,8 @@ package cli
 import (
 	"flag"
 	"strings"
+
+	"motcua/directory/normalize"
 )
 
 // mostSuggestions bounds a "did you mean".
@@ -55,7 +57,7 @@ func nearest(typed string, known []string) (out []string) {
 		best = 1
 	}
 	for _, k := range known {
-		d := distance([]rune(typed), []rune(k))
+		d := normalize.Distance(typed, k)
 		if typed != "" && strings.HasPrefix(k, typed) {
 			d = min(d, 1)
 		}
@@ -67,26 +69,4 @@ func nearest(typed string, known []string) (out []string) {
 		}
 	}
 	return out
-}
-
-// distance counts the letters to add, drop, change or swap with a neighbour (optimal string alignment).
-func distance(a, b []rune) int {
-	var before, last []int
-	for i := range len(a) + 1 {
-		row := make([]int, len(b)+1)
-		for j := range row {
-			switch {
-			case i == 0 || j == 0:
-				row[j] = i + j
-			case a[i-1] == b[j-1]:
-				row[j] = last[j-1]
-			case i > 1 && j > 1 && a[i-1] == b[j-2] && a[i-2] == b[j-1]:
-				row[j] = 1 + min(last[j], row[j-1], before[j-2])
-			default:
-				row[j] = 1 + min(last[j], row[j-1], last[j-1])
-			}
-		}
-		before, last = last, row
-	}
-	return last[len(b)]
 }

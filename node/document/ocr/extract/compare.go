@@ -83,26 +83,7 @@ func (f Fact) Agrees(typed string) bool {
 // isNear tells whether a value looks like a slip of the pen: another mark or letter in a name, or two other digits.
 func (f Fact) isNear(typed string) bool {
 	if f.Field == Name {
-		return distance(normalize.Name(f.Value), normalize.Name(typed)) <= 1
+		return normalize.Distance(normalize.Name(f.Value), normalize.Name(typed)) <= 1
 	}
-	return distance(f.Value, typed) <= 2
-}
-
-// distance is that of Levenshtein, in bytes.
-func distance(a, b string) int {
-	row := make([]int, len(b)+1)
-	for j := range row {
-		row[j] = j
-	}
-	for i := range len(a) {
-		diagonal := row[0]
-		row[0]++
-		for j := range len(b) {
-			if a[i] != b[j] {
-				diagonal++
-			}
-			diagonal, row[j+1] = row[j+1], min(diagonal, row[j]+1, row[j+1]+1)
-		}
-	}
-	return row[len(b)]
+	return normalize.Distance(f.Value, typed) <= 2
 }
