@@ -8,6 +8,7 @@ import (
 	"net/http"
 	"net/url"
 	"regexp"
+	"strings"
 	"testing"
 	"time"
 
@@ -144,5 +145,20 @@ func TestBehalfAnOfficerIsToldOfAResetByProvinceIT(t *testing.T) {
 		}
 	case <-time.After(time.Minute):
 		t.Error("nobody is told")
+	}
+}
+
+func TestAReplacedAddressGetsALastNotice(t *testing.T) {
+	w := newEntranceWorld(t)
+	const old = "cu@example.vn"
+	owner := w.a.register(t, ownerName, "056190000411", "0905000411", "email", old)
+	owner.get("/en/account").link("/confirm/email").fill("email").submit("code", w.code(t, old)).sees("Confirmed")
+
+	owner.get("/en/account/profile").submit("email", "moi@example.vn").sees()
+	if len(w.letters) != 1 {
+		t.Fatalf("%d messages were sent, want 1", len(w.letters))
+	}
+	if m := <-w.letters; m.To != old || strings.Contains(m.Text, "moi@") {
+		t.Errorf("%s is told: %s", m.To, m.Text)
 	}
 }

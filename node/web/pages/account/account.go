@@ -192,6 +192,9 @@ func (h *accountPages) profileDo(c *site.Request, a directory.Account) error {
 	}
 	if len(faults) == 0 {
 		err := h.accounts.EditSelf(c.R.Context(), a, in)
+		if err == nil {
+			h.codes.Codes.TellReplaced(c.R.Context(), c.Lang, a, in.Email)
+		}
 		if err == nil && c.Site == ui.Portal && in.Phone != a.Phone {
 			a.Phone = in.Phone
 			return h.codes.confirmChanged(c, a, v.Get("once"))
