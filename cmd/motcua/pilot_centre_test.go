@@ -237,7 +237,7 @@ func (u user) receivesAndAsks(d *pilotDossier) (secret string) {
 func (u user) opensWithSlip(d *pilotDossier, secret string) {
 	u.visit("/open")
 	u.fill("Mã hồ sơ hoặc mã nộp hồ sơ", d.code)
-	u.fill("Số điện thoại, hoặc mã bí mật trên giấy hẹn", secret)
+	u.fill("Mã bí mật trên giấy hẹn, hoặc số điện thoại", secret)
 	u.checksPage("open")
 
 	u.press("Tra cứu")

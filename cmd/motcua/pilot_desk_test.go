@@ -122,6 +122,20 @@ func (u user) confirmsArrival(d *pilotDossier) {
 	u.sees("Đã ghi nhận bản giấy đến nơi trả", "Không có bản giấy nào đang đến")
 }
 
+// verifiesAccount is what a desk does for an applicant who shows her card. A signatory confirms it.
+func (u user) verifiesAccount(applicant person, signatory user) {
+	u.visit("/desk/counter/account")
+	u.fill("Quét thẻ", applicant.identity)
+	u.fill("Tên đăng nhập hoặc mã", applicant.login)
+	u.choose("Tôi đã đối chiếu")
+	u.press("Xác nhận tài khoản")
+
+	signatory.visit("/desk/confirmations")
+	signatory.press("Xác nhận việc này")
+	u.press("Tiếp tục")
+	u.sees("Đã xác nhận tài khoản")
+}
+
 func (u user) handsOver(d *pilotDossier) {
 	u.awaits("/desk/list?view=return", d.code)
 	u.press(d.code)

@@ -32,7 +32,7 @@ var everyApplicant = form.Holder{Name: "Nguyễn Thị Hồng", Number: "0561940
 func TestEveryProcedureIsFiledOnlineOrSaysWhyNot(t *testing.T) {
 	t.Parallel()
 	p := startPilot(t, provincialCentre, agriculture, homeAffairs)
-	clerk := p.clerkWithoutBrowser(provincialCentre)
+	clerk := p.officerWithoutBrowser(provincialCentre, "desk", "thu")
 	guest := p.guestNumber(1)
 
 	all := everyProcedure()
@@ -144,12 +144,12 @@ func (p *plainPilot) guestNumber(n int) *formFiller {
 	return b.get("/guest").fill("/guest", "name", everyApplicant.Name, "identity", everyApplicant.Number, "phone", phone)
 }
 
-func (p *plainPilot) clerkWithoutBrowser(office string) *formFiller {
-	first := p.appoint(office, "desk", "Đỗ Thị Thu", "thu")
+func (p *plainPilot) officerWithoutBrowser(office, roles, login string) *formFiller {
+	first := p.appoint(office, roles, "Cán bộ "+login, login)
 	b := p.fillerAt(office)
 	eventually(p.t, func() error {
 		signIn := b.get("/desk/sign-in").form("/sign-in")
-		signIn.Fill("login", "thu", "password", first)
+		signIn.Fill("login", login, "password", first)
 		b.send(signIn, "", "")
 		if !strings.Contains(b.path, "/password") {
 			return fmt.Errorf("the clerk is at %s, want the change of the password", b.path)

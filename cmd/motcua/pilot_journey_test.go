@@ -19,6 +19,7 @@ func playMainJob(t *testing.T, atPhone func(*plainPilot, person) user) {
 	specialist := p.officer(person{name: "Ngô Văn Nam", login: "nam", office: nhaTrang, roles: "specialist"})
 	appraiser := p.officer(person{name: "Vũ Anh Khoa", login: "khoa", office: homeAffairs, roles: "specialist"})
 	director := p.officer(person{name: "Phạm Minh", login: "minh", office: homeAffairs, roles: "signatory"})
+	chairman := p.officer(person{name: "Bùi Văn Tín", login: "tin", office: nhaTrang, roles: "signatory"})
 	applicant := atPhone(p, person{
 		name: "Lê Thị Hường", login: "huong", office: nhaTrang, identity: "056185000123", phone: "0905111222",
 	})
@@ -51,10 +52,10 @@ func playMainJob(t *testing.T, atPhone func(*plainPilot, person) user) {
 	// At the ward again.
 	applicant.follows(d, grantedSays, "Kết quả đang chuyển đến nơi trả")
 	clerk.confirmsArrival(d)
-	applicant.follows(d, grantedSays, "Đã có kết quả", "Phê duyệt", director.who.name,
-		"đến nhận bản giấy", "chỉ để đọc")
+	applicant.follows(d, grantedSays, "Đã có kết quả", "Phê duyệt", director.who.name, "khi xuất trình căn cước")
 	clerk.handsOver(d)
-	applicant.follows(d, grantedSays, "Đã trả kết quả")
+	clerk.verifiesAccount(applicant.who, chairman)
+	applicant.follows(d, grantedSays, "Đã trả kết quả", "Tải về")
 	applicant.readsResult(d, "1.400.000 đồng", director.who.name)
 	applicant.findsInAccessLog(d, clerk, specialist, appraiser, director)
 

@@ -42,6 +42,8 @@ func TestFromAnSMSToTheResultWhileTheWardIsOff(t *testing.T) {
 	applicant := p.citizen(person{
 		name: "Lê Thị Hường", login: "huong", office: dienKhanh, identity: "056185000123", phone: "0905111222",
 	})
+	officer.verifiesAccount(applicant.who, chairman)
+	applicant.awaits("/account", "Đã xác thực")
 	d := &pilotDossier{applicant: applicant.who, title: "Giấy xác nhận độc thân"}
 	applicant.appliesForMaritalStatus(d)
 	officer.acceptsAndAsks(d)

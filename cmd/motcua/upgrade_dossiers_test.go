@@ -98,7 +98,7 @@ func (u *upgrade) work(d *crossing, steps int) {
 		}
 		page := d.pages[s.at]
 		action := "/" + action.Of(s.action).Name
-		b.awaitWords(page+action, d.code).fill(action, "outcome", "approved", "method", "desk")
+		b.awaitWords(page+action, d.code).fill(action, "outcome", "approved", "method", "desk", "collector", d.portal.card)
 		chain, err := digest.Parse(path.Base(page))
 		noError(u.t, err)
 		u.said.Acts = append(u.said.Acts, invariants.Act{Office: s.at.code(), Chain: chain, Kind: s.action})

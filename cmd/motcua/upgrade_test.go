@@ -71,6 +71,7 @@ type upgradeOffice struct {
 	*process.Process
 	staff, citizen     *formFiller
 	officer, applicant string // their logins
+	card               string // the applicant's identity number
 }
 
 func (o *upgradeOffice) code() directory.OfficeCode { return directory.OfficeCode(o.Name) }
@@ -163,7 +164,8 @@ func (u *upgrade) signPeopleIn(o *upgradeOffice) {
 	o.staff.get("/desk/fee-account").fill("/fee-account", "bank", "970436", "number", feeAccount, "holder", "UBND")
 	o.staff.get("/desk/receipts/setup").fill("/setup",
 		"provider", "own", "tax_code", "0000000000", "address", "Khánh Hòa", "letters", "AA", "used", "0")
-	o.citizen.get("/register").fill("/register", "name", "Trần Thị Bích", "identity", "0561900"+n,
+	o.card = "0561900" + n
+	o.citizen.get("/register").fill("/register", "name", "Trần Thị Bích", "identity", o.card,
 		"phone", "09050"+n, "login", o.applicant, "password", chosenPassword)
 }
 

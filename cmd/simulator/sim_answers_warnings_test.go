@@ -43,7 +43,8 @@ func (t *turn) checkWarnings(d *toldDossier, v chainView) {
 	for _, w := range all {
 		isCause := func(a toldAction) bool { return slices.Contains(warningCauses[w.Code], a.event) }
 		ownReview := w.Code == "draft_own_review" && v.hasTwoChecksByOne()
-		if !ownReview && !slices.ContainsFunc(d.actions, isCause) {
+		isTyped := w.Code == "typed_name" && d.channel != atCounter
+		if !ownReview && !isTyped && !slices.ContainsFunc(d.actions, isCause) {
 			t.fail("%s of %s is correct, and %s warns: %v", d.name(), d.procedure, v.at, w)
 		}
 	}

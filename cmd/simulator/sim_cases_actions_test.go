@@ -19,7 +19,7 @@ import (
 var actionAddress = regexp.MustCompile(`/desk/(?:dossiers|submissions)/[^/]+/(\w+)|/desk/(return)\?`)
 
 // actionAt names the action of an address, "" for none. An action that package action gains is played without more
-// ado.
+// ado, unless it takes a dossier out of the books.
 func actionAt(address string) string {
 	found := actionAddress.FindStringSubmatch(address)
 	if found == nil {
@@ -28,7 +28,7 @@ func actionAt(address string) string {
 	name := cmp.Or(found[1], found[2])
 	e, listed := action.Named(name)
 	others := []string{"draft", "review", "stands", "correct_answer", "dispatch", "came_back"}
-	if listed && e.Group != action.Fee || slices.Contains(others, name) {
+	if listed && e.Group != action.Fee && e.Kind != action.EndedInError || slices.Contains(others, name) {
 		return name
 	}
 	return ""
@@ -138,6 +138,7 @@ func (c *casePage) fillAction(name string, f webclient.Form) {
 		d.templated = hasTemplate(f)
 	case "return", "return_part":
 		c.warnsIfOutdated(d, c.chain)
+		typed = append(typed, c.cardIfAsked(d)...)
 	}
 	c.complete(f, file, append(typed, c.typed...)...)
 	switch name {
@@ -157,6 +158,14 @@ func (c *casePage) fillAction(name string, f webclient.Form) {
 			t.say("strike")
 		}
 	}
+}
+
+// cardIfAsked is what a clerk types of the applicant's card, where a page hands over only against it.
+func (b *browser) cardIfAsked(d *toldDossier) []string {
+	if !b.says("Hãy xem căn cước của người nhận") {
+		return nil
+	}
+	return []string{"collector", d.applicant.Identity}
 }
 
 // choices answers the lists of a form: with the first entry, which agrees or approves, or else by the dice.

@@ -39,7 +39,7 @@ func (t *turn) fileAtCounter(d *toldDossier) { t.fileAtCounterWith(d) }
 
 // fileAtCounterWith also types pairs of names and values into the procedure's form.
 func (t *turn) fileAtCounterWith(d *toldDossier, typed ...string) {
-	typed = append(typed, "confirm", "store", "pay-means", "0")
+	typed = append(typed, "confirm", "store", "pay-means", "0", "card", "true")
 	who := d.applicant
 	b := t.desk(d.keeper, oneOf(t, clerk, second)).get(counterPage)
 	b.fill(counterPage, "q", d.procedure, "identity", who.Identity, "name", who.Name, "phone", who.Phone)

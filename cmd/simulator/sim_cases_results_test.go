@@ -26,7 +26,7 @@ func (t *turn) rectifyAfterResult() {
 		f := b.form("/return/" + v.ID)
 		b.warnsIfOutdated(d, v)
 		if t.oneIn(2) {
-			b.complete(f, nil, "pay-means", "0", "reason", t.uniqueNote())
+			b.complete(f, nil, append(b.cardIfAsked(d), "pay-means", "0", "reason", t.uniqueNote())...)
 			t.say("handed over")
 			t.lookUp(d)
 		}
@@ -85,8 +85,9 @@ func (t *turn) returnElsewhere() {
 	v := t.workOn(d, allSteps, dossier.StatusDone)
 	others := slices.DeleteFunc(t.running(), func(code directory.OfficeCode) bool { return code == v.at })
 	shelf := "/desk/returns/" + v.ID
+	secret := t.secretOf(v)
 	b := t.desk(oneOf(t, others...), clerk).get("/desk/returns")
-	b.fill("/returns", "code", v.Code, "number", d.applicant.Identity).ok()
+	b.fill("/returns", "code", v.Code, "number", d.applicant.Identity, "secret", secret).ok()
 	time.Sleep(2 * time.Second) // for the result to arrive
 	f := b.get(shelf).form(shelf)
 	if !b.says("xem hồ sơ có cảnh báo không") { // else it says that it could not ask

@@ -163,8 +163,8 @@ func (t *turn) checkMessages() {
 }
 
 func (t *turn) rateDossier() {
-	d := pick(t, t.dossiers, func(d *toldDossier) bool { return d.isCasework() && !d.ended.IsZero() })
-	b := t.guest(t.someCommune()).get("/rate?code=" + d.name())
-	b.fill("/rate", "last", d.applicant.Identity[8:], "grade", oneOf(t, "1", "2", "3"), "words", t.uniqueNote()).ok()
+	d := pick(t, t.dossiers, func(d *toldDossier) bool { return d.isCasework() && d.code != "" && !d.ended.IsZero() })
+	b := t.openWith(t.someCommune(), d, t.secretOf(t.lookUp(d))).get("/dossiers/" + d.code + "/rate")
+	b.fill("/rate", "grade", oneOf(t, "1", "2", "3"), "words", t.uniqueNote()).ok()
 	t.say("%s", d.name())
 }

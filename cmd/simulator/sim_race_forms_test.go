@@ -66,6 +66,8 @@ func (c *casePage) fillIn(action string) *filledForm {
 		typed = append(typed, "pin", trustmock.PIN)
 	case "decide": // an approval needs the fields of its result
 		typed = append(typed, "outcome", "rejected", "pin", trustmock.PIN)
+	case "return":
+		typed = append(typed, c.cardIfAsked(c.dossier)...)
 	case "pay":
 		typed = append(typed, "means", "1")
 	case "refund":

@@ -189,7 +189,7 @@ func (th *theft) tryAsApplicant() {
 	// Only an ended dossier can be rated, so its owner withdraws it. That is refused if the thief has done so.
 	owners := th.voucher(v.Account, session.Session{Office: victimsOffice, Issued: time.Now().Unix()})
 	_ = th.transfer(victimsOffice, replication.TransferProtocol, message.KindReply, th.withdrawal(owners))
-	th.question("AskRate", peer.Question{LastFour: v.lastFour(), Opinion: &peer.Opinion{Grade: peer.Satisfied}}, nil)
+	th.question("AskRate", peer.Question{Opinion: &peer.Opinion{Grade: peer.Satisfied}}, nil)
 
 	ended, _ := th.history()
 	th.send("KindEnded", message.HandOver{Chain: ledger.Records(ended)})

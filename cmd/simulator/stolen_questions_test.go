@@ -181,6 +181,7 @@ func (th *theft) tryOfficesTopics() {
 	th.topic("plots/announce", fields{1: centre, 2: time.Now().UnixMilli(), 3: reuse.Secret{1}})
 	th.topic("plots/page", fields{1: fields{1: victimsOffice}})
 	th.topic("plots/parts", fields{1: victimsOffice})
+	th.topic("printing/slip", fields{1: v.code, 2: time.Now().UnixMilli(), 3: ""})
 	th.topic("published/key", fields{1: v.code, 2: v.lastFour()})
 	th.topic("published/month", fields{1: victimsOffice, 2: publishedMonth})
 	th.topic("records/claims", []digest.Digest{v.chain})

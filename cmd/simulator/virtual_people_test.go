@@ -45,9 +45,14 @@ func (w *world) node(code directory.OfficeCode) *office.Office {
 	return w.machines[string(code)].node.Office()
 }
 
-// citizen is an account signed in at a portal.
+// verified are the proofs of somebody whose card a desk has seen.
+var verified = directory.Proofs{Identity: directory.ByDesk}
+
+// citizen is a verified account, signed in at a portal.
 func (w *world) citizen(i int, portal directory.OfficeCode) (env.Citizen, error) {
-	return env.Citizen{Account: w.citizens[i], SignedInAt: portal}, nil
+	c := env.Citizen{Account: w.citizens[i], SignedInAt: portal}
+	c.Proofs = verified
+	return c, nil
 }
 
 // voucher is the directory's for a session. The test signs it, because nobody has a password.

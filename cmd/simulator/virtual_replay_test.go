@@ -201,7 +201,7 @@ func (r *replay) file(home directory.Office, procedure string, to directory.Offi
 	ctx, o, n := r.t.Context(), r.node(home.Code), len(r.said.Handed)
 	c := env.Citizen{SignedInAt: home.Code, Account: directory.Account{
 		ID: directory.AccountID(fmt.Sprint("citizen-", n)), Kind: directory.Citizen, Name: "Người nộp", Version: 1,
-		Identity: fmt.Sprintf("056190%06d", n), Phone: "0905001234",
+		Identity: fmt.Sprintf("056190%06d", n), Phone: "0905001234", Proofs: verified,
 		Address: fmt.Sprintf("Thôn %d, %s", hamlet+1, home.Place.VI),
 	}}
 	id, err := o.Drafts.Start(ctx, c, procedure, to)

@@ -367,7 +367,7 @@ func (p *twoWards) acceptOne(code directory.OfficeCode) store.Row {
 	ctx, o, phone := p.t.Context(), p.node(code), p.nextPhone()
 	who := env.Citizen{SignedInAt: code, Account: directory.Account{
 		ID: directory.AccountID("citizen-" + phone), Kind: directory.Citizen, Name: "Trần Thị Lan",
-		Identity: "056190" + phone[4:], Phone: phone,
+		Identity: "056190" + phone[4:], Phone: phone, Proofs: verified,
 	}}
 	draft, err := o.Drafts.Start(ctx, who, funeral, code)
 	p.fatal(err)

@@ -74,7 +74,7 @@ func WorksFor(k action.Kind, pl dossier.Plan, s dossier.State) []directory.Work 
 	if k.Corrects() || k.OfMessages() || k == action.MemoIssued {
 		return routeWork(pl.Procedure)
 	}
-	if k.OfPapers() || k == action.SlipRenewed {
+	if k.OfPapers() || k == action.SlipRenewed || k == action.EndedInError {
 		return append(feeWork(pl.Procedure), WorkAt(pl, s))
 	}
 	if k == action.Reopened || k == action.Discontinued || k == action.Registered || k == action.HandSigned {

@@ -119,7 +119,7 @@ func (s Submission) Validate() error {
 		return errors.New("submission: applicant without a name")
 	}
 	return errors.Join(s.validIntake(), s.Delivery.Validate(), s.validFiler(), s.validEarlier(),
-		s.Changed.validate(), s.validLocal(), validFiles(s.Attachments))
+		s.Changed.validate(), s.After.validate(), s.Checked.Validate(), s.validLocal(), validFiles(s.Attachments))
 }
 
 func validFiles(as []Attachment) error {

@@ -17,6 +17,8 @@ func init() {
 	}
 
 	sampleBodies[action.ProcedureChanged] = procedureChanged{Code: "H32.22327-261125-0002"}
+	sampleBodies[action.EndedInError] = Stopped{Cause: WrongPerson, Reason: "Quét nhầm thẻ"}
+	sampleBodies[action.ReceivedAgain] = receivedAgain{Code: "H32.22327-261125-0002"}
 
 	limit := directory.Limit{Amount: 13, Unit: directory.WorkingDay}
 	sampleBodies[action.CaseCorrected] = CaseCorrected{Due: 1798500000, Reason: "Chọn nhầm", Case: Case{

@@ -46,7 +46,7 @@ func init() {
 		Step: signedMark + "ABCDEFGHIJKLMNOP", Register: "Bản giấy", Number: "ABCDEFGHIJKLMNOP",
 		Day: "2026-12-01", File: scan,
 	}
-	sampleBodies[action.SlipRenewed] = slipRenewed{"Mất giấy hẹn"}
+	sampleBodies[action.SlipRenewed] = slipRenewed{Reason: "Mất giấy hẹn"}
 	sampleBodies[action.Remarked] = Remarked{"post", "Ranh giới sai"}
 }
 

@@ -132,6 +132,11 @@ type Submission struct {
 
 	// InCharge is the department for which the provincial centre receives an online filing. See ForAnother.
 	InCharge string `cbor:"990,keyasint,omitempty"`
+
+	// Checked is set where an account or a later event tells who has checked the applicant. Ask CheckedBy.
+	Checked Checker `cbor:"1260,keyasint,omitempty"`
+
+	After *After `cbor:"1261,keyasint,omitempty"` // of what was first received for the wrong person
 }
 
 // Accepted starts a root chain, or goes on with one that Submitted has started. The chain's id is the ID of the

@@ -56,6 +56,8 @@ var bodies = map[action.Kind]bodyType{
 	action.StillMailed:  foldedBy(foldMail),
 
 	action.ProcedureChanged: foldedBy(foldProcedureChanged),
+	action.EndedInError:     foldedBy(foldStopped),
+	action.ReceivedAgain:    foldedBy(foldReceivedAgain),
 
 	action.Consulted:    foldedBy(foldConsulted),
 	action.Opined:       foldedBy(foldOpined),

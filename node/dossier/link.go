@@ -7,13 +7,14 @@ import (
 	"motcua/node/dossier/action"
 )
 
-// Linked puts a dossier that a counter received into the account of the person concerned. From here on, that is the
+// Linked puts a dossier into an account, or says that its account has been verified. From here on, that is the
 // account of the state's Applicant.
 type Linked struct {
 	Account directory.AccountID `cbor:"1,keyasint"`
 	SeenAt  string              `cbor:"2,keyasint"` // the office whose desk saw the account's owner with the card
-	// Guest is who filed it without an account, and has shown code and phone at the portal of SeenAt.
-	Guest directory.AccountID `cbor:"180,keyasint,omitempty"`
+	// Guest is who had it without an account, and has opened it at the portal of SeenAt.
+	Guest   directory.AccountID `cbor:"180,keyasint,omitempty"`
+	Checked Checker             `cbor:"1260,keyasint,omitempty"` // who has verified the account's owner
 }
 
 // Validate checks form and bounds.
@@ -21,17 +22,23 @@ func (b Linked) Validate() error {
 	if !accountForm().MatchString(string(b.Account)) {
 		return errors.New("no account")
 	}
-	return directory.OfficeCode(b.SeenAt).Validate()
+	return errors.Join(directory.OfficeCode(b.SeenAt).Validate(), b.Checked.Validate())
 }
 
 func (b Linked) facts() Facts { return Facts{To: b.SeenAt} }
 
 func foldLinked(s State, _ Signed, b Linked) (State, error) {
-	claimed := b.Guest.IsGuest() && b.Guest == s.Submission.Applicant.Account
-	if s.Submission.Intake == nil && !claimed {
+	filed := &s.Submission
+	claimed := b.Guest.IsGuest() && b.Guest == filed.Applicant.Account
+	if filed.Intake == nil && !claimed && b.Account != filed.Applicant.Account {
 		return s, chainError("a dossier that was filed online stays in its account")
 	}
-	s.Submission.Applicant.Account = b.Account
+
+	if filed.CheckedBy() == Nobody {
+		filed.Checked = b.Checked
+	}
+	filed.Applicant.Account = b.Account
+	s.claimedUnchecked = b.Guest != "" && b.Checked == Nobody
 	return s, nil
 }
 

@@ -83,7 +83,7 @@ func Uncounted(s State) []Stretch {
 // LostTo are the parts of an outage in which the clock of a chain ran. No minute is given back twice.
 func LostTo(s State, o OutageOrder) []Stretch {
 	from := max(s.Begun, s.ClockFrom())
-	if s.Submission.Changed != nil && !s.IsChild { // its time runs from the first receipt
+	if s.Submission.FirstReceived() != 0 && !s.IsChild { // its time runs from the first receipt
 		from = s.ClockFrom()
 	}
 	return Stretch{max(o.From, from), o.To}.Without(Uncounted(s)...)

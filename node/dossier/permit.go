@@ -149,7 +149,9 @@ var checks = map[action.Need]needCheck{
 	action.OnItsWay:      func(t *attempt) *Rule { return unless(t.OnItsWay(), RuleBegun) },
 	action.ClockStarted:  clockStarted,
 	action.AtOnce:        doneAtOnce,
-	action.HasSlip:       hasSlip,
+	action.NotInError:    notInError,
+	action.InError:       awaitsRightPerson,
+	action.NotOverdue:    notOverdue,
 	action.Rectifiable:   rectifiable,
 	action.ReplyAwaited: func(t *attempt) *Rule {
 		return unless(!t.LastAsk.IsZero() && (t.Paused() || t.by.Account == ""), RuleNotAsked)

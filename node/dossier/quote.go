@@ -1,6 +1,8 @@
 package dossier
 
 import (
+	"cmp"
+
 	"motcua/directory"
 	"motcua/directory/catalogue/tariff"
 )
@@ -16,12 +18,9 @@ func (c Channel) Tariff() tariff.Channel {
 	return tariff.Online
 }
 
-// FeeDay is the day whose rates and reliefs hold: that of filing, or after a change of procedure the first receipt.
+// FeeDay is the day whose rates and reliefs hold: that of filing, or that of an earlier receipt.
 func (s Submission) FeeDay() directory.Date {
-	if s.Changed != nil {
-		return dayOf(s.Changed.Accepted)
-	}
-	return dayOf(s.At)
+	return dayOf(cmp.Or(s.FirstReceived(), s.At))
 }
 
 // FeeCase is what the fee of a submission depends on: its day, its channel and the counts among its answers.

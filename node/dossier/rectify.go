@@ -21,6 +21,8 @@ type Rectified struct {
 	Now    Details `cbor:"2,keyasint"`
 	Reason string  `cbor:"3,keyasint"`
 	From   Asker   `cbor:"4,keyasint,omitzero"` // zero where the root's own officer acts
+	// KeepsSlip says that a changed number is the same person's. Without it, such a change makes the slip void.
+	KeepsSlip bool `cbor:"5,keyasint,omitempty"`
 }
 
 // Asker is the officer of an asked office who has sent a correction, an apology or a scan to the root.
@@ -93,7 +95,10 @@ func Correcting(root State, in Rectified, account func(Applicant) directory.Acco
 			"Nothing differs from what the dossier says.")
 	case in.Reason == "":
 		return in, rule(RuleReason)
+	case !keepsPersons(root, now):
+		return in, OtherPerson()
 	}
+
 	// What a counter received lies in the account of the person concerned. What was filed online stays with its filer.
 	another := now.Applicant.Identity != was.Applicant.Identity
 	if root.Submission.Intake != nil && (another || was.Applicant.Account == "") {
@@ -103,11 +108,8 @@ func Correcting(root State, in Rectified, account func(Applicant) directory.Acco
 		was.Answers, now.Answers = nil, nil
 	}
 	in.Was, in.Now = was, now
-
-	// With name, number and telephone, the mailbox was the other person's too. Codes and outcomes must not go there.
-	if in.ReplacesPerson() && now.Applicant.Phone != was.Applicant.Phone && now.Applicant.Email == was.Applicant.Email {
-		in.Now.Applicant.Email = ""
-	}
+	filerStays := now.Filer.Name != "" || was.Filer.Name == ""
+	in.KeepsSlip = filerStays && (isAnother(was.Applicant, now.Applicant) || isAnother(was.Filer, now.Filer))
 	return in, againstCorrection(root, in)
 }
 
@@ -161,7 +163,8 @@ func foldRectified(s State, e Signed, b Rectified) (State, error) {
 	if b.From.Officer != "" {
 		c.By = b.From.Officer
 	}
-	if s.Submission.Intake != nil && (isAnother(was.Applicant, b.Now.Applicant) || isAnother(was.Filer, b.Now.Filer)) {
+	changesHands := isAnother(was.Applicant, b.Now.Applicant) || isAnother(was.Filer, b.Now.Filer)
+	if s.Submission.Intake != nil && changesHands && !b.KeepsSlip {
 		s.SlipFrom = e.Event.Seq
 	}
 	s.Submission, s.Corrections = s.Submission.with(b.Now), append(slices.Clip(s.Corrections), c)

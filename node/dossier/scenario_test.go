@@ -478,7 +478,8 @@ func TestAllowedAgreesWithTheActs(t *testing.T) {
 		s.run(line)
 	}
 	for _, allowed := range Allowed(s.root, s.plan, Act{Roles: everyone, Office: xa}) {
-		if allowed.Why == nil && !allowed.Kind.OfPapers() && allowed.Kind != action.Reopened {
+		if allowed.Why == nil && !allowed.Kind.OfPapers() && allowed.Kind != action.Reopened &&
+			allowed.Kind != action.SlipRenewed {
 			t.Errorf("kind %d is allowed after the end", allowed.Kind)
 		}
 	}

@@ -1,33 +1,95 @@
 package dossier
 
 import (
+	"errors"
 	"slices"
+	"strings"
 
 	"motcua/crypto/digest"
 	"motcua/directory"
+	"motcua/node/dossier/action"
 )
 
-// slipRenewed ends what the slips and receipts before it have opened.
+// slipRenewed ends what the slips and receipts before it have given.
 type slipRenewed struct {
-	Reason string `cbor:"1,keyasint"`
+	Reason   string `cbor:"1,keyasint"`
+	CardSeen bool   `cbor:"2,keyasint,omitempty"` // of who gets the new slip
+	// Delivery takes the place of one that the holder of an earlier slip may have chosen. It is zero for no change.
+	Delivery Delivery `cbor:"3,keyasint,omitzero"`
 }
 
 // Validate checks form and bounds.
-func (b slipRenewed) Validate() error { return validText("reason", b.Reason, true) }
+func (b slipRenewed) Validate() error {
+	return errors.Join(validText("reason", b.Reason, true), b.Delivery.Validate())
+}
 
 func (b slipRenewed) facts() Facts { return Facts{Note: b.Reason} }
 
-func (slipRenewed) fromText(_ State, _ Plan, text string) (eventBody, *Rule) {
-	return slipRenewed{text}, unless(text != "", RuleReason)
+// RenewSlip makes the slips of a root chain void. CardSeen says that the clerk has seen the applicant's card.
+func RenewSlip(chain []Signed, s State, a Act, reason string, cardSeen bool) (Event, error) {
+	if r := permit(action.SlipRenewed, s, Plan{}, a); r != nil {
+		return Event{}, r
+	}
+
+	b := slipRenewed{Reason: strings.TrimSpace(reason), CardSeen: cardSeen}
+	if b.Reason == "" {
+		return Event{}, rule(RuleReason)
+	}
+	if known := deliveryKnownAtDesk(chain); known != s.Submission.Delivery {
+		b.Delivery = known.Wished(s.Submission.Applicant, s.Submission.Intake)
+	}
+	if b.Delivery.Validate() != nil { // the post, for somebody without an address
+		b.Delivery = Delivery{Method: AtDesk}
+	}
+	return a.event(s, action.SlipRenewed, b)
 }
 
-func foldSlipRenewed(s State, e Signed, _ slipRenewed) (State, error) {
-	s.SlipFrom = e.Event.Seq
-	if s.Submission.Applicant.Account.IsGuest() { // the visits of who filed it end too
-		id := e.ID()
-		s.Submission.Applicant.Account = SlipHolder(s.Submission.Code, id[:])
+// deliveryKnownAtDesk is the delivery as it was filed, or as the dossier's own desk has last set it.
+func deliveryKnownAtDesk(chain []Signed) Delivery {
+	var s State
+	var known Delivery
+	for _, e := range chain {
+		s, _ = Apply(s, e) // the caller has replayed the chain
+		chosen, isChoice, _ := bodyAs[DeliveryChosen](e.Event)
+		if s.Length == 1 || isChoice && chosen.Via == "" || e.Event.Kind == action.SlipRenewed {
+			known = s.Submission.Delivery
+		}
 	}
+	return known
+}
+
+func foldSlipRenewed(s State, e Signed, b slipRenewed) (State, error) {
+	wasUnchecked := s.Submission.CheckedBy() == Nobody
+	s = s.withoutSlips(e)
+
+	if b.CardSeen && wasUnchecked {
+		if s.Submission.Intake == nil { // whoever filed it may be somebody else
+			s = s.heldBySlip(e)
+		}
+		s.Submission.Checked = Clerk
+	}
+	if b.Delivery != (Delivery{}) {
+		s.Submission.Delivery = b.Delivery
+	}
+	s.Choices = 0
 	return s, nil
+}
+
+// withoutSlips makes the slips before an event void. A guest's visits end too, and so does an unchecked claim.
+func (s State) withoutSlips(e Signed) State {
+	s.SlipFrom = e.Event.Seq
+	if s.Submission.Applicant.Account.IsGuest() || s.claimedUnchecked {
+		return s.heldBySlip(e)
+	}
+	return s
+}
+
+// heldBySlip gives a dossier to the holder of the slip that an event gives.
+func (s State) heldBySlip(e Signed) State {
+	id := e.ID()
+	s.Submission.Applicant.Account = SlipHolder(s.Submission.Code, id[:])
+	s.claimedUnchecked = false
+	return s
 }
 
 // SlipHolder is the id of the guest who holds a dossier's slip: a prefix, the submission code, a dot, and 128 bits in
@@ -35,38 +97,4 @@ func foldSlipRenewed(s State, e Signed, _ slipRenewed) (State, error) {
 func SlipHolder(submission string, key []byte) directory.AccountID {
 	sum := digest.Of(slices.Concat([]byte("motcua slip id v1\n"), key))
 	return directory.AccountID(directory.GuestPrefix + "slip." + submission + "." + sum.String()[:32])
-}
-
-// hasSlip allows an action for a dossier that is in no account.
-func hasSlip(t *attempt) *Rule {
-	if id := t.Submission.Applicant.Account; id == "" || id.IsGuest() {
-		return nil
-	}
-	return said(RuleFixed, "Hồ sơ nằm trong một tài khoản, nên giấy hẹn không mở được hồ sơ.",
-		"The dossier is in an account, so its slip opens nothing.")
-}
-
-// isAnother tells whether a correction may put another person in the place of one. Adding a number does not.
-func isAnother(was, now Applicant) bool {
-	if was.Identity == "" {
-		return was.Name != now.Name && was.Phone != "" && was.Phone != now.Phone
-	}
-	return was.Identity != now.Identity
-}
-
-// ReplacesPerson tells whether the dossier was another person's before, as after the scan of a wrong card. Its
-// applicant is then shown nothing of what it said until then.
-func (b Rectified) ReplacesPerson() bool {
-	was, now := b.Was.Applicant, b.Now.Applicant
-	return was.Name != now.Name && isAnother(was, now)
-}
-
-// OwnFrom is the Seq of the last correction that has replaced the person, 0 for none.
-func OwnFrom(all []Correction) uint64 {
-	for _, c := range slices.Backward(all) {
-		if c.ReplacesPerson() {
-			return c.Seq
-		}
-	}
-	return 0
 }

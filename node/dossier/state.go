@@ -115,10 +115,14 @@ type State struct {
 	Corrections []Correction // by the office, oldest first; Submission has the values of now
 	// SlipFrom is the Seq of the event that last made the slips before it void, 0 for none.
 	SlipFrom uint64
+	// claimedUnchecked tells that an account which nobody had verified has taken it from a guest or a slip.
+	claimedUnchecked bool
 
 	Messages []RecordedMessage // between the applicant and the officers, oldest first
 
 	ChangedTo string // the code of the dossier that has taken its place, under the right procedure
+	// ReceivedAgainAs is the code of the right person's dossier, where this one was received in error.
+	ReceivedAgainAs string
 	// Continuation is where it goes on, of a dossier that has ended as [EnteredElsewhere].
 	Continuation Continuation
 
@@ -173,10 +177,7 @@ func (s State) AcceptedAt() int64 {
 	if e := s.Submission.Earlier; e != nil {
 		return e.Accepted
 	}
-	if c := s.Submission.Changed; c != nil {
-		return c.Accepted
-	}
-	return s.Begun
+	return cmp.Or(s.Submission.FirstReceived(), s.Begun)
 }
 
 // Holds tells whether an office may go on with the chain: it is the one writer, and has not handed it over.

@@ -32,8 +32,11 @@ const (
 // EnteredElsewhere ends a dossier that goes on in another system. Its reason names that system, and its code there.
 const EnteredElsewhere Cause = 9
 
+// WrongPerson ends a dossier that was received in error: see [EndInError].
+const WrongPerson Cause = 10
+
 // lastCause is the highest cause that this version knows.
-const lastCause = EnteredElsewhere
+const lastCause = WrongPerson
 
 // GoesOn says, in Vietnamese, in which system and under which code a dossier goes on. It is "" unless the dossier has
 // ended as [EnteredElsewhere]. Whatever tells of such a dossier says this, and not that it is stopped.
@@ -151,6 +154,9 @@ func SettleStop(s State, pl Plan, a Act) (Event, error) {
 		return a.event(s, action.CalledOff, p.Stopped)
 	}
 	p.AskedAt = p.At
+	if p.Cause == WrongPerson {
+		return a.event(s, action.EndedInError, p.Stopped)
+	}
 	return a.event(s, action.Discontinued, p.Stopped)
 }
 
@@ -208,6 +214,9 @@ func foldStopAsked(s State, e Signed, b Stopped) (State, error) {
 		return s, chainError("a stop waits once, and only for another office")
 	}
 	s.Stopping = Stopping{Ask: e.ID(), At: e.Event.At, Stopped: b}
+	if b.Cause == WrongPerson && !s.IsChild {
+		s = s.disowned(e)
+	}
 	return s, withdrawnBy(s, b.Reply)
 }
 

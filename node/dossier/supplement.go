@@ -421,6 +421,9 @@ func foldStopped(s State, e Signed, b Stopped) (State, error) {
 	s = s.goesOn(e.Event.At)
 	s.Status, s.Cause, s.Reason, s.Stopping = StatusStopped, b.Cause, b.Reason, Stopping{}
 	s.Continuation = b.Continuation
+	if b.Cause == WrongPerson {
+		s = s.disowned(e)
+	}
 	return dropQuestions(s, e.Event.At), s.free()
 }
 

@@ -103,6 +103,16 @@ func (ac *Acts) append(
 	return err
 }
 
+// RenewSlip makes the slips of a dossier void, and gives another: see [dossier.RenewSlip].
+func (ac *Acts) RenewSlip(
+	ctx context.Context, actor directory.Account, chain digest.Digest, reason string, cardSeen bool, token string,
+) error {
+	return ac.perform(ctx, actor, action.SlipRenewed, chain, token,
+		func(held ledger.Held, by dossier.Act) (dossier.Event, error) {
+			return dossier.RenewSlip(held.Chain, held.State, by, env.Visible(reason), cardSeen)
+		})
+}
+
 // Record does an act for which a person gives one text and no more: see [dossier.Record].
 func (ac *Acts) Record(
 	ctx context.Context, actor directory.Account, kind action.Kind, chain digest.Digest, text, token string,

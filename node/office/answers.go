@@ -55,6 +55,7 @@ type Answers struct {
 	}
 	Links interface {
 		Serve(context.Context, replication.Name, peer.Question) (peer.Answer, error)
+		NoteVerified(context.Context, store.Row)
 	}
 	Portal interface {
 		LineAnswer(store.Row) peer.Answer
@@ -145,9 +146,7 @@ func (an *Answers) serve(
 	case peer.AskTrack:
 		a, err := an.Portal.ServeTrack(from, q)
 		return a, nil, err
-	case peer.AskRate:
-		return peer.Answer{}, nil, an.Ratings.serveRate(ctx, from, q)
-	case peer.AskSheet, peer.AskFile, peer.AskLine, peer.AskPrinted, peer.AskEvidence, peer.AskProof:
+	case peer.AskSheet, peer.AskFile, peer.AskLine, peer.AskPrinted, peer.AskEvidence, peer.AskProof, peer.AskRate:
 		return an.serveApplicant(ctx, from, q)
 	}
 	return peer.Answer{}, nil, directory.Errorf("ask", directory.Newer,
@@ -201,6 +200,10 @@ func (an *Answers) serveApplicant(
 		}
 		return a, nil, nil
 	}
+	if q.Kind == peer.AskRate {
+		return peer.Answer{}, nil, an.Ratings.keep(ctx, row, q.Opinion)
+	}
+
 	who := an.looker(b, row)
 	if err := an.Looks.Record(ctx, row.Chain, who, ledger.LookOrigin{
 		Office: string(from), SignedIn: string(b.SignedInAt), Purpose: ledger.LookApplicant,
@@ -208,6 +211,7 @@ func (an *Answers) serveApplicant(
 		return peer.Answer{}, nil, err
 	}
 	if q.Kind == peer.AskSheet {
+		an.Links.NoteVerified(ctx, row)
 		s, err := an.Portal.OwnSheet(row)
 		s.Written = overview.Millis(an.Now().UnixMilli())
 		return peer.Answer{Sheet: &s}, nil, err

@@ -12,6 +12,7 @@ import (
 	"motcua/crypto/signed"
 	"motcua/directory"
 	"motcua/node/base/clock"
+	"motcua/node/casework/slip"
 	"motcua/node/dossier"
 	"motcua/node/dossier/status"
 	"motcua/node/store"
@@ -169,6 +170,10 @@ func (ar *Arrivals) takeSubmission(
 	if s.Filer != nil {
 		who = s.Filer.Person
 	}
+	if slip.IsSecret(b.Secret) {
+		ch.Also(func(t *store.Tx) error { return slip.Add(t, ch.Chain, b.Secret) })
+	}
+
 	payer := quota.PayerOf(directory.Account{ID: s.Applicant.Account, Identity: who.Identity, Phone: who.Phone}, "")
 	err = ar.Quota.Arrive(ctx, parcel, payer, &ch)
 	return ch, err

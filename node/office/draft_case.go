@@ -30,6 +30,7 @@ func (dr *Drafts) termsOf(c env.Citizen, d ledger.Draft) terms.Terms {
 	_, filer := d.For.People(c)
 	return dr.Routes.Terms(directory.Procedure{Code: d.Procedure, Version: d.ProcVersion}, terms.Situation{
 		Day: dr.Today(), Channel: dossier.Online, Office: d.Office, Chosen: d.Case, Answers: d.Answers, Filer: filer,
+		Unchecked: c.CheckedBy() == dossier.Nobody,
 	})
 }
 

@@ -1,6 +1,7 @@
 package office
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"time"
@@ -96,10 +97,7 @@ func (ac *Acts) Admit(
 		return fmt.Errorf("read submission %s: %w", signed.ID().Short(), err)
 	}
 
-	clockFrom := by.At
-	if submission.Changed != nil { // a changed procedure counts from the first receipt
-		clockFrom = submission.Changed.Accepted
-	}
+	clockFrom := cmp.Or(submission.FirstReceived(), by.At)
 	due, explanation, err := ac.Due(time.UnixMilli(clockFrom), batch.Plan.Procedure.Limit)
 	if err != nil {
 		return err

@@ -49,8 +49,9 @@ func TestAReportThatWaitsGoesToTheSuccessor(t *testing.T) {
 					t.Errorf("%s: a report before its dossier gets the answer %+v", what, r)
 				}
 			}
-			ps := replicationtest.Waiting(t, p.Offices[xa].Post.Outbox(), replication.Name(heir), 9)
-			p.Deliver(p.Offices[xa], p.Offices[heir], ps[0])
+			for _, parcel := range replicationtest.Waiting(t, p.Offices[xa].Post.Outbox(), replication.Name(heir), 2) {
+				p.Deliver(p.Offices[xa], p.Offices[heir], parcel) // the dossier's secret, and the dossier
+			}
 		}
 		for range 4 {
 			p.Carry()
@@ -102,7 +103,7 @@ func TestHandOverRules(t *testing.T) {
 	p.HandOver(xa, moi)
 	closed := p.Closed
 	p.Closed = nil
-	ps := replicationtest.Waiting(t, n.Post.Outbox(), replication.Name(moi), 1)
+	ps := replicationtest.Waiting(t, n.Post.Outbox(), replication.Name(moi), 2)[1:] // the first is its secret
 	if _, err := p.Take(xa, moi, ps[0]); err == nil {
 		t.Error("taken over though the directory says nothing of it")
 	}

@@ -11,7 +11,6 @@ import (
 	"motcua/node/store/env"
 	"motcua/node/store/ledger"
 	"motcua/node/store/peer"
-	"motcua/replication"
 )
 
 // Ratings takes and shows what applicants say of how they were served.
@@ -19,15 +18,14 @@ type Ratings struct {
 	*env.Env
 	Ledger *ledger.Ledger
 	Asker  interface {
-		Ask(ctx context.Context, office string, q peer.Question) (peer.Answer, error)
+		AskFor(ctx context.Context, c env.Citizen, office string, q peer.Question) (peer.Answer, error)
 	}
 	Lists interface {
 		Line(store.Row) query.Line
 	}
 	Portal interface {
-		ProvenRow(code string, lastFour string, among func(store.Row) bool) (store.Row, error)
-		ServeTrack(replication.Name, peer.Question) (peer.Answer, error)
-		Track(ctx context.Context, code string, lastFour string) (query.Track, error)
+		OwnRow(op string, c env.Citizen, code string) (store.Row, error)
+		WhereIs(context.Context, env.Citizen, string, store.Row, bool) (string, directory.Track, bool, error)
 	}
 	Rights interface {
 		Leads(directory.Account) bool
@@ -36,80 +34,85 @@ type Ratings struct {
 	}
 }
 
-// Rate keeps an opinion of a dossier that has ended, in the place of the one before, at the office that answers for
-// it. Who gives it proves himself as in Track. It fails with NoLeader where that office cannot be reached now.
-func (rt *Ratings) Rate(ctx context.Context, code, lastFour string, v peer.Opinion) error {
+// Rate keeps an applicant's opinion of a dossier that has ended, at the office that answers for it. Earlier opinions
+// stay. It fails with NoLeader where that office cannot be reached now.
+func (rt *Ratings) Rate(ctx context.Context, c env.Citizen, code string, v peer.Opinion) error {
+	if err := c.May(directory.MaySend); err != nil {
+		return err
+	}
 	v, err := v.Checked()
 	if err != nil {
 		return err
 	}
-	at, err := rt.Portal.Track(ctx, code, lastFour)
-	switch {
-	case err != nil:
-		return err
-	case !at.Status.Ended():
-		return errNotEnded()
-	case at.Office.Code == rt.Code:
-		return rt.keepOpinion(ctx, code, lastFour, v)
+
+	row, missing := rt.Portal.OwnRow("rate", c, code)
+	if missing == nil && rt.Ledger.AnswersFor(row) {
+		return rt.keep(ctx, row, &v)
 	}
-	_, err = rt.Asker.Ask(ctx, string(at.Office.Code), peer.Question{
-		Kind: peer.AskRate, Code: code, LastFour: lastFour, Opinion: &v,
-	})
-	if c := directory.CodeOf(err); c == directory.Internal || c == directory.Newer {
-		return directory.Errorf("rate", directory.NoLeader,
-			"office %s cannot be reached now; try again later", at.Office.Code)
+	office, _, _, err := rt.Portal.WhereIs(ctx, c, code, row, missing == nil)
+	if err != nil {
+		return err
+	}
+
+	_, err = rt.Asker.AskFor(ctx, c, office, peer.Question{Version: 1, Kind: peer.AskRate, Code: code, Opinion: &v})
+	if code := directory.CodeOf(err); code == directory.Internal || code == directory.Newer {
+		return env.NoAnswerFrom("office " + office)
 	}
 	return err
 }
 
-func errNotEnded() error {
-	return directory.Errorf("rate", directory.Conflict, "the dossier has not ended yet")
-}
+// maxRatings bounds the opinions of one dossier. A worse one than all before is always taken.
+const maxRatings = 10
 
-// keepOpinion keeps one of a dossier that this office answers for.
-func (rt *Ratings) keepOpinion(ctx context.Context, code, lastFour string, v peer.Opinion) error {
-	normal, _ := dossier.NormalCode(code)
-	row, err := rt.Portal.ProvenRow(normal, lastFour, rt.Ledger.AnswersFor)
-	switch {
-	case err != nil:
-		return err
-	case !dossier.Status(row.Status).Ended():
-		return errNotEnded()
-	}
-	return rt.Store.Update(ctx, func(t *store.Tx) error {
-		if err := attribution.Renew(t, row.Chain, rt.Now()); err != nil {
-			return err
-		}
-		return t.PutRating(store.Rating{
-			Chain: row.Chain, At: rt.Now().UnixMilli(), Grade: uint8(v.Grade),
-			Reasons: uint32(v.Complaints), Words: v.Words,
-		})
-	})
-}
-
-// serveRate takes an opinion that was given at another office's portal.
-func (rt *Ratings) serveRate(ctx context.Context, from replication.Name, q peer.Question) error {
-	if _, err := rt.Portal.ServeTrack(from, q); err != nil {
-		return err
-	}
-	if q.Opinion == nil {
+// keep stores an opinion of a dossier that this office answers for.
+func (rt *Ratings) keep(ctx context.Context, row store.Row, given *peer.Opinion) error {
+	if given == nil {
 		return directory.Errorf("rate", directory.Invalid, "no opinion")
 	}
-	v, err := q.Opinion.Checked()
+	v, err := given.Checked()
 	if err != nil {
 		return err
 	}
-	return rt.keepOpinion(ctx, q.Code, q.LastFour, v)
+	if !dossier.Status(row.Status).Ended() {
+		return directory.Errorf("rate", directory.Conflict, "the dossier has not ended yet")
+	}
+
+	next := store.Rating{
+		Chain: row.Chain, At: rt.Now().UnixMilli(), Grade: uint8(v.Grade), Reasons: uint32(v.Complaints), Words: v.Words,
+	}
+	return rt.Store.Update(ctx, func(t *store.Tx) error {
+		known, _, err := t.RatingOf(row.Chain)
+		if err != nil {
+			return err
+		}
+		if len(known.All()) >= maxRatings && next.Grade <= known.Grade {
+			return directory.Errorf("rate", directory.Exhausted, "the dossier has %d ratings already", maxRatings)
+		}
+
+		if err := attribution.Renew(t, row.Chain, rt.Now()); err != nil {
+			return err
+		}
+		return t.PutRating(next)
+	})
 }
 
-// Rated is an opinion with the dossier it is of.
+// Rated is the opinion that counts for a dossier.
 type Rated struct {
 	peer.Opinion
 	query.Line
-	At int64 // Unix milliseconds
-	// Before is the worst grade among the opinions that this one replaced, 0 for none: officers know what proves an
-	// applicant here, and must not be able to hide what he said.
+	At     int64   // Unix milliseconds
+	Others []Rated // of the same dossier, the earliest first; they have no Line
+	// Before is the worst grade among the opinions that releases up to 0.7 have replaced, 0 for none.
 	Before peer.Grade
+}
+
+func ratedOf(r store.Rating) Rated {
+	out := Rated{At: r.At, Before: peer.Grade(r.Before)}
+	out.Opinion = peer.Opinion{Grade: peer.Grade(r.Grade), Complaints: peer.Complaint(r.Reasons), Words: r.Words}
+	for _, other := range r.Others {
+		out.Others = append(out.Others, ratedOf(other))
+	}
+	return out
 }
 
 // Opinions are those given from one day to another, the earliest first, for who leads this office.
@@ -125,10 +128,9 @@ func (rt *Ratings) Opinions(actor directory.Account, from, to directory.Date) (o
 				return err
 			}
 			if rt.Rights.Unlimited(actor) || rt.Rights.SeesRow(actor, row) {
-				out = append(out, Rated{
-					peer.Opinion{Grade: peer.Grade(r.Grade), Complaints: peer.Complaint(r.Reasons), Words: r.Words},
-					rt.Lists.Line(row), r.At, peer.Grade(r.Before),
-				})
+				rated := ratedOf(r)
+				rated.Line = rt.Lists.Line(row)
+				out = append(out, rated)
 			}
 		}
 		return err

@@ -13,6 +13,7 @@ import (
 	"motcua/crypto/machinekey"
 	"motcua/directory"
 	"motcua/node/backup/recovery"
+	"motcua/node/casework/slip"
 	"motcua/node/dossier"
 	"motcua/node/store"
 	"motcua/node/store/env"
@@ -227,6 +228,9 @@ func (ps *Post) submissionAnew(ctx context.Context, w store.Waiting) (ledger.Out
 	})
 	if err != nil {
 		return ledger.Outgoing{}, env.AsNotFound("send again", err)
+	}
+	if body.Secret, err = slip.Issue(ctx, ps.Env, w.About, 0); err != nil {
+		return ledger.Outgoing{}, err
 	}
 	return ps.Pack(ctx, s.Office, w.About, message.KindSubmission, body, s.Attachments)
 }

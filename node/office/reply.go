@@ -314,8 +314,8 @@ func replyIn(e dossier.Signed) digest.Digest {
 // isApplicant refuses a reply of somebody else. An account that was merged into his is his: then the directory tells,
 // where this node has not heard.
 func (dr *Drafts) isApplicant(ctx context.Context, id directory.AccountID, h *ledger.Held) error {
-	of := cmp.Or(h.State.Submission.Applicant.Account, slip.Holder(h.Chain, &h.State))
-	if id == of && id != "" {
+	of := h.State.Submission.Applicant.Account
+	if id != "" && (id == of || id == slip.Holder(h.Chain, &h.State)) {
 		return nil
 	}
 	a, err := dr.Accounts.Account(ctx, id)

@@ -10,6 +10,7 @@ import (
 	"motcua/directory"
 	"motcua/directory/catalogue/summary"
 	"motcua/node/casework/inbox"
+	"motcua/node/casework/slip"
 	"motcua/node/dossier"
 	"motcua/node/dossier/localterms"
 	"motcua/node/dossier/terms"
@@ -116,11 +117,14 @@ func (dr *Drafts) filing(
 	change.Answer = submission.Code
 	change.Notices = dr.Notifier.Filed(chain, submission)
 
+	secret := slip.NewSecret()
+	change.Also(func(t *store.Tx) error { return slip.Add(t, chain, secret) })
+
 	if submission.Office != string(dr.Code) {
 		if err := quota.Parcel(ctx, chain, chain, submission.Attachments); err != nil {
 			return change, err
 		}
-		body := message.Submission{Submission: signed}
+		body := message.Submission{Submission: signed, Secret: secret}
 		transfer, err := dr.Post.Pack(ctx, submission.Office, chain, message.KindSubmission, body, submission.Attachments)
 		if err != nil {
 			return change, err
@@ -188,6 +192,7 @@ func (dr *Drafts) signSubmission(
 	submission.Applicant, submission.Filer = draft.For.People(citizen)
 	submission.Applicant.Address, _ = dr.Routes.SharedLists().Address(submission.Applicant.Address)
 	submission.Chosen = demands.Chosen()
+	submission.Checked = citizen.CheckedBy()
 
 	signed, err := dossier.SignSubmission(dr.Key(), submission)
 	return signed, submission, err

@@ -117,7 +117,7 @@ func assemble(c Config) *Office {
 		copies = &centrecopy.Service{
 			Asker: &o.Asker, Ledger: &o.Ledger, Looks: &o.Looks, Till: &o.Till, Portal: &o.Portal, Press: &o.Press,
 			Centre:       func() directory.OfficeCode { return bridge.TermsAt(here).Bridge },
-			NationalCode: o.Branch.Origin, WakeCourier: c.Wake, Words: o.Press.Words, Notifier: &o.Notifier,
+			NationalCode: o.Branch.Origin, WakeCourier: c.Wake, Words: o.Press.Words,
 		}
 		guard = &vouched.Guard{
 			Env: here, Account: o.Accounts.Account, Agents: o.Whom.Access.Roles,
@@ -204,7 +204,7 @@ func assemble(c Config) *Office {
 		},
 		Portal: query.Portal{
 			Env: here, Desk: &o.Desk, Ledger: &o.Ledger, Lists: &o.Lists, Looks: &o.Looks, Sheets: &o.Sheets,
-			Asker: copies, Copies: copies, Tracks: c.Tracks, Receipts: &o.Receipts,
+			Asker: copies, Copies: copies, Tracks: c.Tracks, Receipts: &o.Receipts, Links: &o.Links,
 		},
 
 		// Applicants at the portal.
@@ -243,7 +243,7 @@ func assemble(c Config) *Office {
 		Lobby: queue.Service{Env: here, Rights: &o.Rights, Revocations: revocations},
 		Reception: counter.Reception{
 			Env: here, Ledger: &o.Ledger, Acts: &o.Acts, Drafts: &o.Drafts, Post: &o.Post, Rights: &o.Rights,
-			Till: &o.Till, Links: &o.Links, Books: counterBooks{books},
+			Till: &o.Till, Links: &o.Links, Books: counterBooks{books}, Batches: batches,
 		},
 		Certification: books,
 		Persons:       customer.Register{Env: here, Ledger: &o.Ledger, Looks: &o.Looks, Lists: &o.Lists, Rights: &o.Rights},
@@ -265,7 +265,6 @@ func assemble(c Config) *Office {
 		Press: printing.Printer{
 			Env: here, Ledger: &o.Ledger, Looks: &o.Looks, Asker: copies, Desk: &o.Desk, Portal: &o.Portal,
 			Rights: &o.Rights, Nodes: c.Nodes, Staff: &o.Staff, Titles: &o.Signing, Lists: &o.Lists,
-			Notifier: &o.Notifier,
 		},
 		Checker: printing.Checker{Env: here, Province: c.Province, Recalls: &o.Recalls},
 

@@ -7,6 +7,7 @@ import (
 	"motcua/crypto/digest"
 	"motcua/node/dossier"
 	"motcua/node/dossier/label"
+	"motcua/node/payment/receipt"
 	"motcua/node/store"
 	"motcua/node/store/ledger"
 )
@@ -40,6 +41,9 @@ func (d *Drawer) TakeMoved(
 
 	moved := map[digest.Digest]dossier.Payment{}
 	for _, in := range d.movedTenders(from, pl.Bill(s).Total(), ch) {
+		if s.Submission.After != nil { // the old receipt names the wrong person
+			in.Payer = receipt.Party{}
+		}
 		if s, err = d.Pay(ctx, s, pl, a, in.Tender, add); err != nil {
 			return nil, err
 		}
@@ -94,14 +98,13 @@ func (d *Drawer) nameReceipts(all []movedTender, ch Choice) {
 	}
 }
 
-// replaceable are the payments whose receipts one of a dossier may replace: also those from before a change of
-// procedure.
+// replaceable are the payments whose receipts one of a dossier may replace: also those of its predecessor.
 func replaceable(t *store.Tx, s dossier.State) []dossier.Payment {
-	c := s.Submission.Changed
-	if c == nil {
+	before := s.Submission.Predecessor()
+	if before.IsZero() {
 		return s.Bill.Payments
 	}
 
-	_, wrong, _ := ledger.ReadChain(t, c.Chain) // it may be destroyed, or with another office
+	_, wrong, _ := ledger.ReadChain(t, before) // it may be destroyed, or with another office
 	return slices.Concat(replaceable(t, wrong), s.Bill.Payments)
 }

@@ -183,13 +183,18 @@ func eraseDamage(t *Tx, k key) error {
 
 func hasWords(t *Tx, k key) bool {
 	r, whole, _ := load[Rating](t, k)
-	return !whole || r.Words != ""
+	return !whole || slices.ContainsFunc(r.All(), func(one Rating) bool { return one.Words != "" })
 }
 
 func eraseWords(t *Tx, k key) error {
 	r, whole, _ := load[Rating](t, k)
-	if r.Words = ""; !whole {
+	if !whole {
 		return t.set(k, nil)
+	}
+
+	r.Words = ""
+	for i := range r.Others {
+		r.Others[i].Words = ""
 	}
 	return t.put(k, r)
 }

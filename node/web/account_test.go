@@ -319,8 +319,8 @@ func TestATakenLoginIsChosenAnew(t *testing.T) {
 	p := newProvince(t)
 	n := p.nodes[commune]
 	p.setLine(commune, false)
-	b := n.registered(t, "hai")
-	p.nodes[island].registered(t, "hai")
+	b := n.unchecked(t, "hai")
+	p.nodes[island].unchecked(t, "hai")
 	p.setLine(commune, true)
 	n.background(t)
 	for deadline := time.Now().Add(20 * time.Second); !strings.Contains(b.get("/vi/account").text(),

@@ -91,9 +91,9 @@ func TestTheCardsDataStayWithItsHolder(t *testing.T) {
 		"requester.name", "Lê Thị Hoa")
 
 	b.get("/vi/desk/dossiers/" + all[0].Chain.String() + "/rectify")
-	b.enter("name", "Võ Thị Bảy", "identity", "056170000222", "reason", "Quét nhầm thẻ").sees()
-	storedAnswersAre(t, p.nodes[firstWard].roots()[0], "person.name", "Võ Thị Bảy", "person.born", "",
-		"person.paper.issued", "")
+	b.enter("name", "Võ Thị Bảy", "identity", "056170000222", "reason", "Quét nhầm thẻ").says("Tiếp nhận nhầm người")
+	b.enter("name", "Trần Thị Sáo", "identity", sauNumber, "reason", "Theo thẻ").sees()
+	storedAnswersAre(t, p.nodes[firstWard].roots()[0], "person.name", "Trần Thị Sáo", "person.born", "1950-03-02")
 }
 
 func TestTheFirstPayeeOfAPaperFormNeedsNoConfirmation(t *testing.T) {
@@ -184,4 +184,15 @@ func TestAMarriageCertificateIsNotPostedFromTheCounter(t *testing.T) {
 	if rule, ok := errors.AsType[*dossier.Rule](err); !ok || rule.Code != terms.RuleWay {
 		t.Errorf("Receive = %v, want the rule %s", err, terms.RuleWay)
 	}
+}
+
+func TestTheFormIsNoWayToAnotherPerson(t *testing.T) {
+	t.Parallel()
+	p, _, b := onlyOffice(t, firstWard)
+	b.beginsVisit(sauCard, statusCode).stores()
+	b.get("/vi/desk/dossiers/" + p.nodes[firstWard].roots()[0].Chain.String() + "/rectify")
+
+	b.enter("form-person.name", "Đỗ Thị Hai", "form-person.paper.number", "056191000222", "reason", "Nhầm")
+	b.says("Nếu là người khác").enter("form-person.name", "Trần Thị Sáo", "form-person.paper.number", sauNumber).sees()
+	storedAnswersAre(t, p.nodes[firstWard].roots()[0], "person.name", "Trần Thị Sáo")
 }

@@ -9,6 +9,20 @@ import (
 	"motcua/node/testkit/scantest"
 )
 
+// secretOf reads the secret from the confirmation of a dossier, in another tab.
+func (b *browser) secretOf(code string) string {
+	b.t.Helper()
+	tab := *b
+	return tab.get("/vi/submissions/" + code).first(`secret=([0-9A-Z]{5}-[0-9A-Z]{5})`)
+}
+
+// registersAsHai fills the whole form of a new account.
+func (b *browser) registersAsHai() *browser {
+	b.t.Helper()
+	return b.fill("/register", "name", "Nguyễn Văn Hải", "identity", haiNumber, "phone", haiPhone,
+		"login", "hai.nguyen", "password", password)
+}
+
 // files hands in a draft, and returns the submission code.
 func (b *browser) files() string {
 	b.t.Helper()
@@ -60,20 +74,21 @@ func TestACodeOpensOneDossierAtEveryPortalAndForAnAccount(t *testing.T) {
 	p := filingProvince(t)
 	hai := p.nodes[commune].asGuest(t)
 	first, second := hai.files(), hai.files()
+	firstSecret, secondSecret := hai.secretOf(first), hai.secretOf(second)
 	draft, _ := hai.drafts()
 	p.carry()
 	p.nodes[commune].officer(t, "xa").get("/vi/desk/submissions/" + second).fill("/accept")
 	p.carry()
 	for _, n := range p.nodes {
-		b := n.browser(t).opens(first, haiPhone).hasThePaper()
+		b := n.browser(t).opens(first, firstSecret).hasThePaper()
 		b.findsNone("/vi/dossiers/"+second, "/vi/dossiers/"+firstCode, draft)
-		b.opens(second, haiPhone).get("/vi/dossiers").sees(first).link("/dossiers/" + firstCode).hasThePaper()
+		b.opens(second, secondSecret).get("/vi/dossiers").sees(first).link("/dossiers/" + firstCode).hasThePaper()
 	}
 
-	b := p.nodes[commune].browser(t).opens(first, haiPhone)
-	b.get("/vi/dossiers").link("/register").fill("/register", "login", "hai.nguyen", "password", password)
+	b := p.nodes[commune].browser(t).opens(first, firstSecret)
+	b.get("/vi/dossiers").link("/register").registersAsHai()
 	b.sees("đã được đưa vào tài khoản", first).omits(firstCode).omits(draft)
-	b.opens(second, haiPhone).sees(firstCode).omits(draft)
+	b.opens(second, secondSecret).sees(firstCode).omits(draft)
 	hai.get(draft).sees()
 }
 
@@ -126,5 +141,13 @@ func TestAPhonesLinkEndsWithItsOfficersSessionOrRight(t *testing.T) {
 				t.Error("the next session shows the link")
 			}
 		})
+	}
+}
+
+func TestAGuestsFieldsAreNotRememberedByTheBrowser(t *testing.T) {
+	t.Parallel()
+	b := filingProvince(t).nodes[commune].browser(t).get("/vi/guest")
+	if field := b.first(`(<input[^>]* name="identity"[^>]*>)`); !strings.Contains(field, `autocomplete="off"`) {
+		t.Errorf("the identity number is suggested to the next person: %s", field)
 	}
 }

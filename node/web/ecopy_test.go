@@ -246,7 +246,7 @@ func TestAnElectronicCopyIsOfferedAtTheNextFilingUntilItIsStruckOut(t *testing.T
 		return sau.get(sau.sees().path + "/reuse")
 	}
 	online().sees(ecopyTitle + "Thẻ căn cước").enter().link("/papers").sees("Bản sao chứng thực 125")
-	other := comes(far.officer(t, "dao")).confirms().enter("elsewhere", "true").sees(ecopyTitle + "Thẻ căn cước")
+	other := comes(far.officer(t, "dao")).confirms().asksElsewhere(far).sees(ecopyTitle + "Thẻ căn cước")
 	taken := other.enter().link("/desk/dossiers/").sees("Chữ ký số hợp lệ").path
 	if strings.Contains(comes(w.clerk).sees(ecopyTitle+"Thẻ căn cước").body, "/desk/view/") {
 		t.Error("the office's own counter can look at the copy without taking it")

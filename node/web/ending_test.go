@@ -111,7 +111,8 @@ func TestEndingAtADeskThatWasNotChosen(t *testing.T) {
 	crossToDistrict(t, s.province, s.xa, s.huyen)
 	s.xa.get(s.atDesk + "/return").sees("Người nộp đã chọn: Qua bưu chính · 12 Trần Phú")
 	s.dao.get("/vi/desk/returns").fill("/returns", "code", endCode, "number", "056185000999").says("Không có hồ sơ nào")
-	at := s.dao.fill("/returns", "number", "056 185 000 123").sees("đang được chuyển đến").path
+	s.dao.fill("/returns", "number", "056 185 000 123", "secret", "AAAAA-AAAAA").says("Mã bí mật không khớp")
+	at := s.dao.fill("/returns", "secret", "").secondedAt(s.nodes[island]).sees("đang được chuyển đến").path
 	s.settle()
 	s.dao.get(at).sees("quyết định.pdf")
 	s.xa.fill("/return", "method", "post", "item", "ed 123 vn").sees("Số hiệu bưu gửi ED123VN")

@@ -84,10 +84,10 @@ func TestTheApplicantIsToldThatTheResultWaitsForTheFee(t *testing.T) {
 
 	citizen.get("/vi/dossiers/"+code).sees("Đã có kết quả", waits, "24.000").omits("bản sao.pdf")
 	citizen.get("/vi/results").sees(waits).omits("bản sao.pdf")
-	citizen.get("/vi/track").fill("/track", "code", code, "last", "3456").sees("chưa nộp: 24.000").omits(waits)
+	citizen.get("/vi/track").fill("/track", "code", code, "last", "3456").sees("lệ phí chưa nộp").omits("24.000")
 
 	desk.get(page+"/pay").fill("/pay", "means", "1").sees("Đã nộp đủ")
 	p.carry()
 	citizen.get("/vi/dossiers/" + code).sees("bản sao.pdf").omits(waits)
-	citizen.get("/vi/track").fill("/track", "code", code, "last", "3456").omits("24.000")
+	citizen.get("/vi/track").fill("/track", "code", code, "last", "3456").omits("lệ phí chưa nộp")
 }

@@ -97,9 +97,10 @@ func (h *handset) answers() *handset {
 	return h.touch("#f-deceased_group", " ").goes(sendButton).touch("#f-relation", " ").goes(sendButton)
 }
 
-// paperOf downloads the first paper of a submission at the commune.
-func paperOf(t *testing.T, p *province, code, phone string) []byte {
-	return []byte(p.nodes[commune].browser(t).opens(code, phone).link("/files/").body)
+// paperOf follows the link of a confirmation in another browser, and downloads the first paper.
+func paperOf(t *testing.T, p *province, confirmation *handset) []byte {
+	link := confirmation.eval(`document.querySelector("a[href*='secret=']").getAttribute("href")`)
+	return []byte(p.nodes[commune].browser(t).get(link).link("/files/").body)
 }
 
 // TestOnAPhoneWithoutScriptsOverASlowLine goes wholly at 64 kbit/s and 600 ms.
@@ -117,7 +118,7 @@ func TestOnAPhoneWithoutScriptsOverASlowLine(t *testing.T) {
 	photo := scantest.JPEG(image.NewGray(image.Rect(0, 0, 300, 400)), 1)
 	h.picks(photo, photo, photo).goes("[name=continue]", "trích lục khai tử.pdf").goes(sendButton, "Đã nộp hồ sơ")
 	code := h.eval("document.querySelector('.panel .code').textContent")
-	if paper, err := scan.Open(paperOf(t, p, code, haiPhone)); err != nil || paper.Pages() != 3 {
+	if paper, err := scan.Open(paperOf(t, p, h)); err != nil || paper.Pages() != 3 {
 		t.Errorf("three pictures are no PDF of three pages: %v", err)
 	}
 	p.nodes[commune].officer(t, "xa").get("/vi/desk/submissions/" + code).fill("/accept")
@@ -173,8 +174,8 @@ func TestAnUploadGoesOnAfterACut(t *testing.T) {
 	if h.picks(paper).goes("[name=continue]").eval(`document.querySelectorAll("main [download]").length`) != "1" {
 		t.Error("the paper is not there once")
 	}
-	code := h.goes(sendButton).eval("document.querySelector('.panel .code').textContent")
-	if got := paperOf(t, p, code, haiPhone); !bytes.Equal(got, paper) || int(arrived.Load()) > len(paper)+80<<10 {
+	h.goes(sendButton)
+	if got := paperOf(t, p, h); !bytes.Equal(got, paper) || int(arrived.Load()) > len(paper)+80<<10 {
 		t.Errorf("of %d bytes, %d were sent and %d are kept", len(paper), arrived.Load(), len(got))
 	}
 }

@@ -56,7 +56,9 @@ func TestFilingOpensToNeitherStaffNorTheOwnerOfAMistypedPhone(t *testing.T) {
 	at, code := guest.fill("/guest", "no_code", "true").drafts()
 	hai := n.browser(t).opens(code, haiPhone).get(at + "/check").fill("/submit")
 	p.carry()
-	p.nodes[district].browser(t).opens(code, haiPhone).says("chưa gửi được mã")
+	p.nodes[district].browser(t).opens(code, haiPhone).sees("Nhập mã xác nhận")
+	oneTime()
+	p.later(time.Hour)
 
 	other := n.portalOf(t, "hai").opens(code, haiPhone).sees("Nhập mã xác nhận") // has only claimed the number
 	right, last := oneTime(), haiNumber[8:]

@@ -62,13 +62,10 @@ func (b *browser) addsPaper(name string) *browser {
 	return b.attach(f, name, pdf).sees(name)
 }
 
-func (b *browser) opens(code, phone string) *browser {
+// opens fills the one form that leads to a draft or dossier.
+func (b *browser) opens(code, secretOrPhone string) *browser {
 	b.t.Helper()
-	b.get("/vi/track").fill("/track", "code", code, "last", phone)
-	if b.hasControl("phone") && b.path == "/vi/track" { // it is tracked, and no draft
-		return b.fill("/open")
-	}
-	return b
+	return b.get("/vi/track").fill("/track", "code", code, "last", secretOrPhone)
 }
 
 // hasThePaper fails unless the first file of the page is the one that was uploaded.
@@ -87,6 +84,7 @@ func TestFilingWithoutAnAccount(t *testing.T) {
 	must(t, p.nodes[district].Filing.Pointers.Announce(t.Context()))
 	hai := p.nodes[island].browser(t).opens(strings.ToLower(code), "+84 905.123.456").sees(code)
 	hai.get(at+"/check").hasThePaper().fill("/submit").sees(code, communePhone)
+	secret := hai.secretOf(code)
 	if !strings.HasPrefix(hai.link("receipt.pdf").body, "%PDF") {
 		t.Errorf("the receipt is no PDF: %d", hai.status)
 	}
@@ -97,8 +95,9 @@ func TestFilingWithoutAnAccount(t *testing.T) {
 		t.Errorf("the same details open the dossier: %d", other.status)
 	}
 	third := p.nodes[district].browser(t)
-	third.opens(code, "0915123456").says("Không có hồ sơ nào khớp").opens(firstCode, haiPhone).says("12 chữ và số. ")
-	third.opens(code, haiPhone).sees(firstCode, "Nguyễn Thị Tư", communePhone).hasThePaper()
+	third.opens(code, "AAAAA-AAAAA").says("Không có hồ sơ nào khớp")
+	third.opens(code, haiPhone).sees("Không có mã bí mật?").omits("Nguyễn Thị Tư")
+	third.opens(firstCode, secret).sees(firstCode, "Nguyễn Thị Tư", communePhone).hasThePaper()
 	if tab := *third; !strings.HasPrefix(tab.link("/sheets/").body, "%PDF") {
 		t.Errorf("the official receipt is no PDF: %d", tab.status)
 	}
@@ -110,13 +109,13 @@ func TestFilingWithoutAnAccount(t *testing.T) {
 	third.get("/vi/track").fill("/track", "code", firstCode, "last", "3456").sees(communePhone).omits(code)
 	third.fill("/track", "calendar", "true").says("DTSTART:20261202T020000Z")
 
-	hai = p.nodes[commune].browser(t).opens(code, haiPhone)
-	hai.get("/vi/dossiers").link("/register").fill("/register", "login", "hai.nguyen", "password", password)
+	hai = p.nodes[commune].browser(t).opens(code, secret)
+	hai.get("/vi/dossiers").link("/register").registersAsHai()
 	hai.sees("đã được đưa vào tài khoản", firstCode)
 	p.carry()
 	hai.at(p.nodes[district]).get("/vi/dossiers").link("/dossiers/H32").hasThePaper()
 	for _, n := range p.nodes {
-		n.browser(t).opens(code, haiPhone).says("nằm trong một tài khoản")
+		n.browser(t).opens(code, secret).hasThePaper()
 	}
 }
 
@@ -138,7 +137,7 @@ func TestFilingGoesOnAtAnotherOffice(t *testing.T) {
 	at, code := home.drafts()
 	saved := []byte(home.link(at + "/file").body)
 	must(t, p.nodes[island].Filing.Pointers.Announce(t.Context()))
-	p.nodes[district].browser(t).opens(code, haiPhone).says("nằm trong một tài khoản")
+	p.nodes[district].browser(t).opens(code, haiPhone).says("nằm trong tài khoản").omits("Nguyễn Thị Tư")
 	away := home.at(p.nodes[district]).get("/vi/dossiers").sees("Bản nháp lưu ở cơ quan khác")
 	bring := away.form("/bring")
 	away.send(bring, "", nil).send(bring, "", nil).link("/carry").sees(code)
@@ -204,7 +203,7 @@ func TestFilingIsCorrectedAndHandedInAgain(t *testing.T) {
 	p := filingProvince(t)
 	hai := p.nodes[island].asGuest(t)
 	at, code := hai.drafts()
-	hai.get(at + "/check").fill("/submit")
+	secret := hai.get(at + "/check").fill("/submit").secretOf(code)
 	p.carry()
 	xa := p.nodes[commune].officer(t, "xa").get("/vi/desk/submissions/" + code)
 	hai.link("/dossiers/" + code).fill("/correct").sees("chưa sửa").hasThePaper()
@@ -219,7 +218,7 @@ func TestFilingIsCorrectedAndHandedInAgain(t *testing.T) {
 	p.carry()
 	hai.fill("/submit").says("không tự sửa được nữa")
 
-	again := p.nodes[district].browser(t).opens(code, haiPhone).sees("Không đúng đối tượng").fill("/again")
+	again := p.nodes[district].browser(t).opens(code, secret).sees("Không đúng đối tượng").fill("/again")
 	again.sees("Lê Thị Năm", "đúng.pdf").hasThePaper().fill("/submit").sees("Đã nộp hồ sơ").omits(code)
 }
 

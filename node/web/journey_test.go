@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"motcua/node/store/blob"
+	"motcua/node/testkit/officetest"
 	"motcua/node/web/site"
 )
 
@@ -18,8 +19,25 @@ var pdf = append([]byte("%PDF-1.7\n% /ByteRange\n1 0 obj<</Type/Catalog/Pages 2 
 	"4 0 obj<</Length 12>>stream\n0 0 9 9 re f\nendstream endobj\n"+
 	"trailer<</Root 1 0 R>>\n%%EOF\n%"), bytes.Repeat([]byte("một cửa "), 2000)...)
 
-// registered is somebody new, signed in.
+// registered is somebody new, signed in, whose card a desk has seen.
 func (n *node) registered(t *testing.T, login string) *browser {
+	b := n.unchecked(t, login)
+	n.verifies(t, login)
+	return b
+}
+
+// verifies has a desk see the card of an account's owner.
+func (n *node) verifies(t *testing.T, login string) {
+	n.p.Locked(func() {
+		a := n.p.Accounts[login]
+		a.Proofs, a.Version = officetest.Verified, a.Version+1
+		n.p.Accounts[login] = a
+	})
+	officetest.MustOf(n.Accounts.Authenticate(t.Context(), login, password, false)) // this node's copy learns of it
+}
+
+// unchecked is somebody new, signed in, who has only typed a name and a number.
+func (n *node) unchecked(t *testing.T, login string) *browser {
 	b := n.browser(t).get("/vi/register")
 	b.fill("/register", "name", "Nguyễn Văn Hải", "identity", "056185000123", "phone", "0905 123 456", "login", login,
 		"password", password)

@@ -15,7 +15,7 @@ import (
 func receivedAt(t *testing.T, p *province, at directory.OfficeCode, procedure string) *browser {
 	p.staff("chu", at)
 	who := dossier.Applicant{Name: "Trần Thị Sáu", Identity: "056150000123"}
-	visit := counter.Visit{Procedure: procedure, Applicant: who}
+	visit := counter.Visit{Procedure: procedure, Applicant: who, Intake: dossier.Intake{CardSeen: true}}
 	s, err := p.nodes[at].Reception.Receive(t.Context(), p.Accounts["chu"], visit, "")
 	must(t, err)
 	return p.nodes[at].officer(t, "chu").get("/vi/desk/dossiers/" + s.Chain.String())

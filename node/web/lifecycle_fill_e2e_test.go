@@ -137,11 +137,12 @@ func (w *fullProvince) decideAtDistrict() {
 	huyen.get(issuePage + "?all").fill(issuePage).sees("Đã ban hành").get(part + "/report").fill("/report").sees()
 	w.runJobs()
 	dao := w.head(island)
-	shelf := dao.get("/vi/desk/returns").fill("/returns", "code", firstCode, "number", haiNumber).sees().path
+	dao.get("/vi/desk/returns").fill("/returns", "code", firstCode, "number", haiNumber, "secret", secretOnSlip(xa))
+	shelf := dao.sees().path
 	w.settle()
 	dao.get(shelf).fill(shelf, "collector", haiNumber).sees("Đã ghi nhận trả kết quả")
 	w.settle()
-	hai.get("/vi/rate?code="+firstCode).fill("/rate", "last", "3456", "grade", "1", "words", "Rất chu đáo").sees()
+	hai.get(endMine+"/rate").fill("/rate", "grade", "1", "words", "Rất chu đáo").sees()
 	page := deskPage("/dossiers/" + path.Base(at))
 	w.expect("dossiers", page, "Bao giờ xong?")
 	w.expect("stated/cases", page, "Đã khai tử chưa?")

@@ -83,8 +83,9 @@ func TestAGuestsRefusedMessageKeepsItsText(t *testing.T) {
 	t.Parallel()
 	p := filingProvince(t)
 	n := p.nodes[commune]
-	code := n.asGuest(t).files()
-	hai := n.browser(t).opens(code, haiPhone).get("/vi/dossiers/" + code + "/messages")
+	hai := n.asGuest(t)
+	code := hai.files()
+	hai.get("/vi/dossiers/" + code + "/messages")
 	refused := func(b *browser, words ...string) {
 		t.Helper()
 		if b.says(words...); b.status < http.StatusBadRequest {
@@ -118,8 +119,9 @@ func TestAGuestsRefusedMessageKeepsItsText(t *testing.T) {
 func TestAnotherTextInAUsedFormIsNotLost(t *testing.T) {
 	t.Parallel()
 	n := filingProvince(t).nodes[commune]
-	code := n.asGuest(t).files()
-	hai := n.browser(t).opens(code, haiPhone).get("/vi/dossiers/" + code + "/messages")
+	hai := n.asGuest(t)
+	code := hai.files()
+	hai.get("/vi/dossiers/" + code + "/messages")
 	used := hai.form("/messages")
 	for _, words := range []string{"Câu hỏi đầu", "Câu hỏi sau", "Câu hỏi sau"} {
 		if times := strings.Count(hai.send(used, "", nil, "text", words).text(), words); times != 1 {

@@ -362,7 +362,8 @@ func (w *cutOff) do(page string) {
 // mendsJS answers what a page has marked as missing, and returns the names of the files that it asks for.
 const mendsJS = `[...document.querySelectorAll("main .bad [name]")].filter(e => {
 	const says = e.closest(".field").innerText.toLowerCase(), boxes = document.getElementsByName(e.name);
-	const rules = [[/pin/, %q], [/số (mà|văn|của|đăng|và|ký)|^số\b/, window.given?.number],
+	const rules = [[/pin/, %q], [/của người nhận/, %q],
+		[/số (mà|văn|của|đăng|và|ký)|^số\b/, window.given?.number],
 		[/tháng và năm/, window.given?.day.slice(3)], [/tháng\/năm|ngày/, window.given?.day],
 		[/đồng|tiền|mức/, "540000"], [/m²|\(m\)|chiều cao/, "82,5"], [/./, "Theo hồ sơ kèm theo"]];
 	if (e.type == "radio") boxes[0].checked = true;
@@ -373,7 +374,7 @@ const mendsJS = `[...document.querySelectorAll("main .bad [name]")].filter(e => 
 }).map(e => e.name).join(" ")`
 
 func (k *keyboard) mends() *keyboard {
-	for name := range strings.FieldsSeq(k.eval(fmt.Sprintf(mendsJS, trustmock.PIN))) {
+	for name := range strings.FieldsSeq(k.eval(fmt.Sprintf(mendsJS, trustmock.PIN, hongsCard[:12]))) {
 		k.fills(name, weekPaper)
 	}
 	return k

@@ -43,7 +43,7 @@ func TestNothingIsMountedTwice(t *testing.T) {
 	n := newProvince(t).nodes[commune]
 	h, err := site.NewHost(n.Office, n.tables(nil))
 	must(t, err)
-	must(t, mountFeatures(h))
+	must(t, MountFeatures(h))
 	for what, again := range map[string]func(){
 		"route": func() { h.Portal("GET /track", func(*site.Request) error { return nil }) },
 		"topic": func() { n.Declare(module.Module{Name: "twice", Questions: n.Office.Complaints.Module().Questions}) },

@@ -32,9 +32,15 @@ func TestPrintedSheetsReachDeskApplicantAndStranger(t *testing.T) {
 	xa.get("/vi/desk/submissions/" + alias).link("/withdraw").printed(alias)
 	at := xa.get("/vi/desk/submissions/" + alias).fill("/accept").path
 	given := xa.link("/receipt").printed(code, "Vĩnh Hòa, ngày 25 tháng 11 năm 2026")
-	hai.get("/en/dossiers/" + code).link("/sheets/receipt")
-	if hai.body != string(given) || xa.get("/vi/desk/slips/"+code+"/pdf").body != hai.body {
-		t.Error("desk and applicant have different receipts")
+	if xa.get("/vi/desk/slips/"+code+"/pdf").body != string(given) {
+		t.Error("the desk has two different receipts")
+	}
+
+	secret := secretOnSlip(xa)
+	printtest.Says(t, given, secret)
+	own := hai.get("/en/dossiers/"+code).link("/sheets/receipt").printed(code, "ngày 25 tháng 11 năm 2026")
+	if strings.Contains(strings.Join(printtest.Pages(t, own), " "), secret) {
+		t.Error("the copy that an account's agents can read has the secret")
 	}
 	if xa.get("/vi/desk/slips/" + code + "/pdf?paper=a3"); xa.status != http.StatusNotFound {
 		t.Errorf("an unknown paper: status %d", xa.status)

@@ -27,7 +27,7 @@ func withRights(t *testing.T) (p *province, hai, xa *browser, code string) {
 		}
 	}
 	p.staff("xa", commune)
-	hai = p.nodes[island].registered(t, "hai")
+	hai = p.nodes[island].unchecked(t, "hai")
 	alias := file(t, hai, "")
 	p.carry()
 	code, err := p.nodes[commune].Acts.Accept(t.Context(), p.Accounts["xa"], alias, "a")
@@ -122,7 +122,7 @@ func TestAnOwnerClosesTheAccount(t *testing.T) {
 	hai.fill("/account/close", "password", password).sees("Đã đóng tài khoản")
 	hai.in("/vi/account", false)
 	elsewhere.in("/vi/account", false)
-	p.nodes[island].registered(t, "hai").get("/vi/account/data").lacks(code)
+	p.nodes[island].unchecked(t, "hai").get("/vi/account/data").lacks(code)
 }
 
 func TestAPersonsDataSayThatACertificationIsUnsigned(t *testing.T) {

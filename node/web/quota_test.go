@@ -159,7 +159,7 @@ func TestAnAddressIsBoundedAndTheCounterGoesOn(t *testing.T) {
 	t.Parallel()
 	p := filingProvince(t)
 	n := p.nodes[commune]
-	hai := n.registered(t, "hai.nguyen")
+	hai := n.unchecked(t, "hai.nguyen")
 	at, _ := hai.drafts()
 	n.usesUp(quota.PayerOf(directory.Account{}, "127.0.0.1"), 799*8)
 	hai.uploads(at, largePaper(1)).says("mạng này", "800 MB")

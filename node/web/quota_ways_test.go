@@ -17,10 +17,9 @@ func TestAGuestsNextVisitStoresNoPaperAgain(t *testing.T) {
 	for _, portal := range []directory.OfficeCode{commune, island} {
 		p := filingProvince(t)
 		n := p.nodes[portal]
-		code := n.asGuest(t).files()
+		n.asGuest(t).files()
 		p.carry()
 		n.asGuest(t).files()
-		n.browser(t).opens(code, haiPhone).files()
 		if p.carry(); n.files() != 1 || p.nodes[commune].files() != 1 {
 			t.Errorf("%s: the portal has %d files and the office %d", portal, n.files(), p.nodes[commune].files())
 		}
@@ -36,6 +35,7 @@ func TestDossiersThatShareAFileStayApart(t *testing.T) {
 	n := p.nodes[commune]
 	hai := n.asGuest(t)
 	first, second := hai.files(), hai.files()
+	secrets := map[string]string{first: hai.secretOf(first), second: hai.secretOf(second)}
 	dropped, _ := hai.drafts()
 	hai.get(dropped).link("/drop").fill("/drop").sees().withdraws(first)
 	n.officer(t, "xa").get("/vi/desk/submissions/" + second).fill("/accept").sees(firstCode)
@@ -45,7 +45,7 @@ func TestDossiersThatShareAFileStayApart(t *testing.T) {
 		t.Fatalf("%d files, want one for all", n.files())
 	}
 	for own, other := range map[string]string{first: second, second: first} {
-		b := n.browser(t).opens(own, haiPhone).hasThePaper().omits(other)
+		b := n.browser(t).opens(own, secrets[own]).hasThePaper().omits(other)
 		b.findsNone("/vi/dossiers/" + other + "/files/" + path.Base(b.link("/files/").path))
 	}
 }
@@ -86,6 +86,7 @@ func TestAReplyWaitsForRoomAndAWithdrawalDoesNot(t *testing.T) {
 	n := p.nodes[commune]
 	hai := p.nodes[island].asGuest(t)
 	corrected, withdrawn := hai.files(), hai.files()
+	secret := hai.secretOf(withdrawn)
 	p.carry()
 	hai.get("/vi/dossiers/" + corrected).fill("/correct").link("/papers").addsPaper("đúng.pdf")
 	hai.fill("/papers", "continue", "true").fill("/submit").sees().withdraws(withdrawn)
@@ -93,7 +94,7 @@ func TestAReplyWaitsForRoomAndAWithdrawalDoesNot(t *testing.T) {
 	p.carry()
 	xa := n.officer(t, "xa")
 	xa.get("/vi/desk/submissions/" + corrected).sees().omits("đúng.pdf")
-	n.browser(t).opens(withdrawn, haiPhone).sees("Đã dừng giải quyết")
+	n.browser(t).opens(withdrawn, secret).sees("Đã dừng giải quyết")
 	p.freeDisks()
 	p.carry()
 	xa.get("/vi/desk/submissions/" + corrected).sees("đúng.pdf")

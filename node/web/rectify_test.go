@@ -79,6 +79,7 @@ func TestADossierOnPaperIsCorrectedAndCompleted(t *testing.T) {
 
 func TestTwoWindowsCorrectOneDossier(t *testing.T) {
 	t.Parallel()
+	const hoi, hao = "Nguyễn Văn Hợi", "Nguyễn Văn Hảo"
 	p, b := atCounter(t)
 	b.enter("identity", haiCard, "q", funeral).confirms().enter().link("/desk/dossiers/").link("/rectify")
 	window := func() formSeen {
@@ -89,11 +90,11 @@ func TestTwoWindowsCorrectOneDossier(t *testing.T) {
 	}
 	one, two, three := window(), window(), window()
 	for range 2 {
-		b.send(one, "", nil, "name", "Một", "form-deceased_name", "Năm", "has-death_record-plain", "3", "reason", "a").sees()
+		b.send(one, "", nil, "name", hoi, "form-deceased_name", "Năm", "has-death_record-plain", "3", "reason", "a").sees()
 	}
 	b.send(two, "", nil, "phone", "0905123456", "form-deceased_on", "02112026", "reason", "b").sees("Đã đính chính")
-	b.send(three, "", nil, "name", "Ba", "reason", "c").says("vừa được đính chính thành “Một”")
-	b.holds("name", "Ba", "phone", "0905123456", "form-deceased_name", "Năm").enter().sees("“Một” sửa thành “Ba”")
+	b.send(three, "", nil, "name", hao, "reason", "c").says("vừa được đính chính thành “" + hoi)
+	b.holds("name", hao, "phone", "0905123456", "form-deceased_name", "Năm").enter().sees(hoi + "” sửa thành “" + hao)
 	s := p.nodes[commune].roots()[0]
 	d := s.Details()
 	if len(s.Corrections) != 3 || d.Applicant.Phone == "" || d.Papers[1].Copies != 3 ||

@@ -123,7 +123,7 @@ func (w *silentWorld) start(n *silentNode) {
 			if err != nil {
 				return nil, err
 			}
-			err = mountFeatures(n.host)
+			err = MountFeatures(n.host)
 			s.AddJobs(n.host.Office.FeatureJobs()...)
 			n.pages = n.host.Handler()
 			return n.pages, err

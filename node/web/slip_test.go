@@ -17,7 +17,10 @@ import (
 	"motcua/node/testkit/mock/mailbox"
 )
 
-const slipPhone = "0905123456"
+const (
+	slipPhone   = "0905123456"
+	needsSecret = "Số điện thoại không mở được hồ sơ này"
+)
 
 // askedAtCounter has a man without an account, who has handed in at the commune and is asked for a document. The
 // district is the centre, and has its copy.
@@ -57,7 +60,7 @@ func (b *browser) opensSlip(typed ...string) *browser {
 	if len(typed) == 2 && typed[0] == "secret" {
 		return b.get("/vi/open?code="+firstCode).isAt("/vi/track").fill("/track", "last", typed[1])
 	}
-	return b.post("/vi/open", append([]string{"code", firstCode}, typed...)...) // as release 0.6 sends it
+	return b.post("/vi/open", append([]string{"code", firstCode}, typed...)...)
 }
 
 func (b *browser) sendsDocument() *browser {
@@ -73,9 +76,9 @@ func TestASlipOpensItsDossierAtAnyPortal(t *testing.T) {
 		p, clerk := askedAtCounter(t, nil)
 		b := p.nodes[portal].browser(t)
 		b.get("/vi/track").fill("/track", "code", firstCode, "last", slipPhone[6:]).sees().omits("Giấy chứng tử")
-		b.fill("/open", "phone", haiPhone).says("nhập đúng mã bí mật")
+		b.fill("/open", "phone", haiPhone).says(needsSecret)
 		b.opensSlip("secret", "AAAAA-AAAAA").says("Không có hồ sơ nào khớp")
-		b.opensSlip("secret", "AAAAA-AAAAA", "phone", haiPhone).says("nhập đúng mã bí mật")
+		b.opensSlip("secret", "AAAAA-AAAAA", "phone", haiPhone).says(needsSecret)
 		b.get("/vi/dossiers/" + firstCode).isAt("/vi/sign-in")
 
 		b.opensSlip("secret", strings.ToLower(secretOnSlip(clerk))).sendsDocument()
@@ -92,7 +95,7 @@ func TestASlipOpensItsDossierAtTheCentreWhileTheOfficeIsOff(t *testing.T) {
 	p.setLine(commune, false)
 
 	b := p.nodes[district].browser(t)
-	b.opensSlip("phone", haiPhone).says("nhập đúng mã bí mật")
+	b.opensSlip("phone", haiPhone).says(needsSecret)
 	b.opensSlip("secret", "AAAAA-AAAAA").says("Không có hồ sơ nào khớp")
 	b.opensSlip("secret", secret).sees("phải chờ cơ quan").sendsDocument()
 
@@ -117,16 +120,14 @@ func TestTheHolderOfASlipAsksAndIsAnswered(t *testing.T) {
 	}
 }
 
-func TestAOneTimeCodeTakesThePlaceOfTheSecret(t *testing.T) {
+func TestAOneTimeCodeOpensAsTheSecretDoes(t *testing.T) {
 	t.Parallel()
 	var sent <-chan mailbox.Message
 	p, clerk := askedAtCounter(t, func(p *province) {
 		p.nodes[commune].sendsSMS(t)
 		sent = p.nodes[district].sendsSMS(t)
 	})
-	if secret := secretOnSlip(clerk); secret != "" {
-		t.Errorf("the slip has the secret %s", secret)
-	}
+	p.nodes[island].browser(t).opensSlip("secret", secretOnSlip(clerk)).sees("Giấy chứng tử")
 	p.setLine(commune, false)
 
 	b := p.nodes[district].browser(t).opensSlip("phone", haiPhone).sees("Nhập mã xác nhận").omits("Giấy chứng tử")
@@ -147,35 +148,40 @@ func TestASlipOpensNothingElse(t *testing.T) {
 	secret := secretOnSlip(clerk)
 	b := n.browser(t)
 	b.opensSlip("code", second.Code, "secret", secret).says("Không có hồ sơ nào khớp")
-	b.opensSlip("code", second.Submission.Code, "phone", haiPhone).says("nhập đúng mã bí mật") // staff see both
+	b.opensSlip("code", second.Submission.Code, "phone", haiPhone).says(needsSecret) // staff see both
 	b.opensSlip("secret", secret).sees()
 	b.get("/vi/dossiers/" + second.Code).isRefused(http.StatusNotFound)
 	b.get("/vi/dossiers").sees(firstCode).omits(second.Code)
 }
 
-func TestWhatTheHolderOfASlipFilesOpensAsAGuestsDoes(t *testing.T) {
+func TestASlipFilesNothingInItsOwnersName(t *testing.T) {
 	t.Parallel()
 	p, clerk := askedAtCounter(t, nil)
-	n := p.nodes[commune]
-	alias := fileWhole(t, n.browser(t).opensSlip("secret", secretOnSlip(clerk)), "Vĩnh Hòa")
+	b := p.nodes[commune].browser(t).opensSlip("secret", secretOnSlip(clerk))
 
-	b := n.browser(t).opens(alias, haiPhone).sees(alias)
-	b.get("/vi/dossiers/" + firstCode).isRefused(http.StatusNotFound)
+	b.get(startFuneral).isAt("/vi/guest").holds("name", "", "identity", "", "phone", "")
+	b.get("/vi/register").holds("name", "", "identity", "", "phone", "")
+	b.get("/vi/").omits("Văn Hải")
 }
 
-func TestASlipPutsItsDossierIntoItsOwnersAccount(t *testing.T) {
+func TestOnlyACheckedAccountTakesACountersDossier(t *testing.T) {
 	t.Parallel()
 	p, clerk := askedAtCounter(t, nil)
 	secret := secretOnSlip(clerk)
 
+	finder := p.nodes[district].unchecked(t, "finder")
+	finder.opensSlip("secret", secret).sees("Giấy chứng tử")
+	if account := p.nodes[commune].roots()[0].Submission.Applicant.Account; account != "" {
+		t.Fatalf("an unchecked account has taken it: %s", account)
+	}
+
 	b := p.nodes[island].registered(t, "hai.nguyen")
-	b.get("/vi/dossiers/" + firstCode).says("mở bằng mã trên giấy hẹn").link("/track?code=")
+	b.get("/vi/dossiers/" + firstCode).says("mở bằng mã bí mật trên giấy hẹn").link("/track?code=")
 	b.fill("/track", "last", secret).sees("đã được đưa vào tài khoản")
 	p.Report()
 	b.get("/vi/dossiers").sees(firstCode).get("/vi/dossiers/" + firstCode).sendsDocument()
 
-	stranger := p.nodes[commune].browser(t)
-	stranger.opensSlip("secret", secret, "phone", haiPhone).says("nằm trong một tài khoản")
+	p.nodes[commune].browser(t).opensSlip("secret", secret).sees("Giấy chứng tử")
 }
 
 func TestAGuestReadsTheRequestAtTheCentreWhileTheOfficeIsOff(t *testing.T) {
@@ -184,7 +190,9 @@ func TestAGuestReadsTheRequestAtTheCentreWhileTheOfficeIsOff(t *testing.T) {
 	p.Annexes = append(p.Annexes, directory.Annex{Name: bridge.Annex, Body: []byte(`{"bridge": "H32.568"}`)})
 	p.staff("xa", commune)
 	n := p.nodes[commune]
-	alias := fileWhole(t, n.asGuest(t), "Vĩnh Hòa")
+	guest := n.asGuest(t)
+	alias := fileWhole(t, guest, "Vĩnh Hòa")
+	secret := guest.secretOf(alias)
 
 	clerk := n.officer(t, "xa").get("/vi/desk/submissions/" + alias).fill("/accept")
 	doesAct(clerk, "/ask", "title-0", "Giấy chứng tử", "other-0", "Chưa nộp").sees()
@@ -193,8 +201,8 @@ func TestAGuestReadsTheRequestAtTheCentreWhileTheOfficeIsOff(t *testing.T) {
 	p.setLine(commune, false)
 
 	b := p.nodes[district].browser(t)
-	b.opensSlip("phone", haiPhone).says("dùng mã nộp hồ sơ") // a dossier code can be guessed
-	b.opens(alias, haiPhone).sendsDocument()
+	b.opensSlip("code", alias, "phone", haiPhone).says(needsSecret)
+	b.opens(alias, secret).sendsDocument()
 
 	p.setLine(commune, true)
 	p.carry()
@@ -242,30 +250,39 @@ func (p *province) demandsDeskVouchers(t *testing.T) {
 	}
 }
 
-func TestUnderDeskVouchersAGuestNeedsASecret(t *testing.T) {
+func TestOneKeyOpensADossierFromTheMomentItIsFiled(t *testing.T) {
 	t.Parallel()
-	p := newProvince(t)
-	p.staff("xa", commune)
-	p.demandsDeskVouchers(t)
+	for name, visit := range map[string]func(*testing.T, *node) *browser{
+		"a guest":    func(t *testing.T, n *node) *browser { return n.asGuest(t) },
+		"an account": func(t *testing.T, n *node) *browser { return n.unchecked(t, "hai") },
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			p := filingProvince(t)
+			p.demandsDeskVouchers(t)
+			filer := visit(t, p.nodes[island])
+			alias := fileWhole(t, filer, "Vĩnh Hòa")
+			secret := filer.secretOf(alias)
+			link := filer.get("/vi/submissions/" + alias).sees(secret).first(`href="(/vi/open\?[^"]+)"`)
+			p.nodes[island].browser(t).get(link).isAt("/vi/dossiers/" + alias)
 
-	guest := p.nodes[island].asGuest(t)
-	alias := fileWhole(t, guest, "Vĩnh Hòa")
-	guest.get("/en/submissions/" + alias).sees("Write both codes down")
-	shown := printedSecret.FindStringSubmatch(guest.get("/vi/submissions/" + alias + "/receipt").text())
-	if shown == nil {
-		t.Fatal("the filing receipt has no secret")
-	}
-	p.carry()
-	clerk := p.nodes[commune].officer(t, "xa").get("/vi/desk/submissions/" + alias).fill("/accept")
-	p.carry()
-	p.Report()
+			p.carry()
+			clerk := p.nodes[commune].officer(t, "xa").get("/vi/desk/submissions/" + alias).fill("/accept")
+			p.carry()
+			p.Report()
+			if printed := secretOnSlip(clerk); printed != secret {
+				t.Errorf("the slip has %q, the confirmation had %q", printed, secret)
+			}
 
-	for _, portal := range []directory.OfficeCode{commune, district, island} {
-		n := p.nodes[portal]
-		n.browser(t).opens(alias, haiPhone).says("nhập đúng mã bí mật")
-		n.browser(t).opensSlip("code", alias, "secret", "AAAAA-AAAAA").says("Không có hồ sơ nào khớp")
-		for _, secret := range []string{shown[1], secretOnSlip(clerk)} {
-			n.browser(t).opensSlip("code", alias, "secret", secret).isAt("/vi/dossiers/" + alias)
-		}
+			for _, n := range p.nodes {
+				n.browser(t).get(link).sees("mai táng")
+				for _, code := range []string{alias, firstCode} {
+					n.browser(t).opens(code, secret).isAt("/vi/dossiers/" + code).sees("mai táng")
+					n.browser(t).opens(code, "AAAAA-AAAAA").says("Không có hồ sơ nào khớp")
+					n.browser(t).opens(code, haiPhone).sees(firstCode).omits("mai táng").get("/vi/dossiers/" + code).
+						isAt("/vi/sign-in")
+				}
+			}
+		})
 	}
 }

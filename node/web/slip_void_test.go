@@ -15,7 +15,9 @@ import (
 	"motcua/directory"
 	"motcua/node/base/i18n"
 	"motcua/node/dossier"
+	"motcua/node/dossier/action"
 	"motcua/node/dossier/letter"
+	"motcua/node/store/ledger"
 	"motcua/node/testkit/mock/mailbox"
 	"motcua/node/web/middleware"
 )
@@ -27,14 +29,29 @@ func (b *browser) isShutOut() {
 	b.get("/vi/dossiers").sees().omits(firstCode)
 }
 
+// storeChangeOfPerson gives the first dossier to somebody else, by a correction as release 0.7 has stored it.
+func (p *province) storeChangeOfPerson() {
+	ctx, n := p.t.Context(), p.nodes[commune]
+	change := func(b *ledger.Batch, by dossier.Act) error {
+		in := dossier.Rectified{Was: b.State.Details(), Now: b.State.Details(), Reason: "Nhầm thẻ"}
+		in.Now.Applicant = dossier.Applicant{Name: "Đỗ Thị Khác", Identity: "056191000777", Phone: "0905000777"}
+		e, err := dossier.Rectify(b.State, by, in)
+		if err != nil {
+			return err
+		}
+		return n.Corrections.Acts.Add(ctx, b, e)
+	}
+	must(p.t, n.Corrections.Acts.Do(ctx, p.Accounts["xa"], action.Rectified, n.roots()[0].Chain, "", change))
+}
+
 func TestAVoidSlipOpensNothing(t *testing.T) {
 	t.Parallel()
-	for name, makeVoid := range map[string]func(clerk *browser){
-		"another slip": func(clerk *browser) {
+	for name, makeVoid := range map[string]func(*province, *browser){
+		"another slip": func(_ *province, clerk *browser) {
 			clerk.link("/new_slip").fill("/new_slip", "reason", "Mất giấy").sees("Giấy hẹn cũ đã hủy", "cấp lại lần 1")
 		},
-		"another applicant": func(clerk *browser) {
-			clerk.link("/rectify").enter("name", "Đỗ Thị Khác", "identity", "056191000777", "reason", "Nhầm thẻ").sees()
+		"another applicant, under 0.7": func(p *province, clerk *browser) {
+			p.storeChangeOfPerson()
 			clerk.get("/vi/desk/slips/" + firstCode).sees("Đỗ Thị Khác")
 		},
 	} {
@@ -47,7 +64,7 @@ func TestAVoidSlipOpensNothing(t *testing.T) {
 				visits = append(visits, n.browser(t).opensSlip("secret", old).sees("Giấy chứng tử"))
 			}
 
-			makeVoid(clerk.get(clerk.path))
+			makeVoid(p, clerk.get(clerk.path))
 			p.Report()
 			must(t, p.nodes[commune].Portal.Copies.Update(t.Context()))
 			secret := secretOnSlip(clerk)
@@ -77,6 +94,7 @@ func TestAVoidSlipOpensNothing(t *testing.T) {
 func TestTheDeskAndTheCheckSayThatASlipIsVoid(t *testing.T) {
 	t.Parallel()
 	p, clerk := askedAtCounter(t, nil)
+	const genuine = "Đúng do cơ quan cấp"
 	n, at := p.nodes[commune], clerk.path
 	returnPage := "/vi/desk/return?dossier=" + path.Base(at)
 	scan := func() string {
@@ -84,22 +102,26 @@ func TestTheDeskAndTheCheckSayThatASlipIsVoid(t *testing.T) {
 		must(t, err)
 		return slip.QR
 	}
-	check := func(scanned string) *browser {
-		b := n.browser(t).get("/vi/verify/sheet")
-		return b.attach(b.form("/sheet"), "", nil, "text", scanned).sees("Đúng do cơ quan cấp")
+	check := func(at *node, scanned string) *browser {
+		b := at.browser(t).get("/vi/verify/sheet")
+		return b.attach(b.form("/sheet"), "", nil, "text", scanned).sees()
 	}
 
 	first := scan()
-	check(first).omits("đã bị hủy")
+	check(n, first).sees(genuine).omits("đã bị hủy")
 	clerk.get(returnPage).sees(firstCode).omits("đã bị hủy")
 
-	p.later(time.Minute)
-	clerk.get(at).link("/new_slip").fill("/new_slip", "reason", "Mất giấy").sees()
+	clerk.get(at).link("/new_slip").fill("/new_slip", "reason", "Mất giấy").sees() // in the same minute
 	notice := "Giấy hẹn cấp trước " + i18n.VI.Time(n.Now()) + " đã bị hủy."
 
 	clerk.get(returnPage).sees(notice, "kiểm tra giấy tờ tùy thân")
-	check(first).sees(notice).first(`standing tone-(wait)`)
-	check(scan()).sees(notice).first(`standing tone-(good)`)
+	for _, portal := range p.nodes {
+		check(portal, first).sees("Giấy hẹn đã bị hủy", notice).omits(genuine)
+		check(portal, scan()).sees(genuine).omits("đã bị hủy")
+	}
+	p.setLine(commune, false)
+	check(p.nodes[island], first).sees("chưa rõ giấy này có bị thay")
+	p.setLine(commune, true)
 
 	owner := n.browser(t).opensSlip("secret", secretOnSlip(clerk))
 	if void := owner.linksWith("n=1"); slices.ContainsFunc(void, regexp.MustCompile(`/receipt`).MatchString) {
@@ -108,7 +130,7 @@ func TestTheDeskAndTheCheckSayThatASlipIsVoid(t *testing.T) {
 	owner.link("/sheets/receipt")
 }
 
-func TestTheRightPersonLearnsNothingOfTheWrongOne(t *testing.T) {
+func TestAStoredChangeOfPersonHidesTheWrongOne(t *testing.T) {
 	t.Parallel()
 	p, clerk := askedAtCounter(t, nil)
 	at := clerk.path
@@ -117,11 +139,7 @@ func TestTheRightPersonLearnsNothingOfTheWrongOne(t *testing.T) {
 	}
 	clerk.get(at).link("/rectify").enter("email", "hai@example.vn", "reason", "Thêm thư").sees()
 	p.later(time.Minute)
-	clerk.link("/rectify").enter("name", "Đỗ Thị Khác", "identity", "056191000777", "phone", "0905000777",
-		"reason", "Nhầm thẻ").sees("giấy hẹn cũ đã hủy")
-	if got := p.nodes[commune].roots()[0].Submission.Applicant.Email; got != "" {
-		t.Errorf("e-mail = %q, want none", got)
-	}
+	p.storeChangeOfPerson()
 
 	clerk.get("/vi/desk/slips/" + firstCode).sees("Đỗ Thị Khác").omits(haiNumber).omits("Hải")
 	clerk.get(at).sees(haiNumber)
@@ -138,9 +156,9 @@ func TestTheRightPersonLearnsNothingOfTheWrongOne(t *testing.T) {
 	}
 }
 
-func TestTheWrongPersonsMessagesAndAddressEndWithTheCorrection(t *testing.T) {
+func TestAStoredChangeOfPersonHidesTheWrongOnesMessages(t *testing.T) {
 	t.Parallel()
-	const question, answer, address = "Chuyện riêng của tôi", "Trả lời riêng", "99 Đường Nhầm"
+	const question, answer = "Chuyện riêng của tôi", "Trả lời riêng"
 	const mine = "/vi/dossiers/" + firstCode
 	p, clerk := askedAtCounter(t, nil)
 	at := clerk.path
@@ -150,24 +168,19 @@ func TestTheWrongPersonsMessagesAndAddressEndWithTheCorrection(t *testing.T) {
 		p.carry()
 	}
 	clerk.attach(clerk.get(at+"/messages").form("/messages"), "", nil, "text", answer).sees(answer)
-	clerk.get(at+"/delivery").fill("/delivery", "method", "post", "address", address).sees()
 	p.carry()
 
 	p.later(time.Minute)
-	clerk.get(at).link("/rectify").enter("name", "Đỗ Thị Khác", "identity", "056191000777", "reason", "Nhầm thẻ").sees()
+	p.storeChangeOfPerson()
 	p.carry()
 	p.Report()
 	must(t, p.nodes[commune].Portal.Copies.Update(t.Context()))
 
-	if got := dossier.DeliveryOf(p.nodes[commune].roots()[0]); got.Method != dossier.AtDesk {
-		t.Errorf("delivery = %+v, want the desk", got)
-	}
-	clerk.get("/vi/desk/slips/" + firstCode).sees("Đỗ Thị Khác").omits(address)
 	clerk.get(at+"/messages").sees(question, answer)
 
 	secret := secretOnSlip(clerk)
 	readsNothing := func(portal directory.OfficeCode) *browser {
-		b := p.nodes[portal].browser(t).opensSlip("secret", secret).sees(firstCode).omits(address).omits(answer)
+		b := p.nodes[portal].browser(t).opensSlip("secret", secret).sees(firstCode).omits(answer)
 		b.get("/vi/dossiers").sees().omits("Cơ quan đã nhắn tin")
 		return b.get(mine + "/messages").sees().omits(question).omits(answer)
 	}
@@ -179,11 +192,45 @@ func TestTheWrongPersonsMessagesAndAddressEndWithTheCorrection(t *testing.T) {
 	own.attach(own.form("/messages"), "", nil, "text", "Câu hỏi của tôi").sees("Câu hỏi của tôi").omits(question)
 }
 
+func TestAnotherSlipEndsADeliveryThatTheFinderHasChosen(t *testing.T) {
+	t.Parallel()
+	const address = "99 Đường Kẻ Nhặt"
+	p := newProvince(t)
+	clerk := receivedAt(t, p, commune, funeral)
+	finder := p.nodes[commune].browser(t).opensSlip("secret", secretOnSlip(clerk))
+	finder.link("/delivery").fill("/delivery", "method", "post", "address", address).sees(address)
+	clerk.get(clerk.path).sees(address)
+
+	clerk.link("/new_slip").fill("/new_slip", "reason", "Mất giấy").sees()
+	if got := dossier.DeliveryOf(p.nodes[commune].roots()[0]); got.Method != dossier.AtDesk {
+		t.Errorf("delivery = %+v, want the desk", got)
+	}
+	clerk.get("/vi/desk/slips/" + firstCode).sees().omits(address)
+}
+
+func TestAnotherSlipEndsTheClaimOfAnUncheckedAccount(t *testing.T) {
+	t.Parallel()
+	p := filingProvince(t)
+	n := p.nodes[commune]
+	guest := n.asGuest(t)
+	alias := fileWhole(t, guest, "Vĩnh Hòa")
+	secret := guest.secretOf(alias)
+	clerk := n.officer(t, "xa").get("/vi/desk/submissions/" + alias).fill("/accept")
+	finder := n.unchecked(t, "finder").opens(alias, secret).sees("đã được đưa vào tài khoản")
+
+	clerk.get("/vi/desk/dossiers/" + n.roots()[0].Chain.String())
+	clerk.link("/new_slip").fill("/new_slip", "reason", "Mất biên nhận").sees()
+
+	finder.isShutOut()
+	n.browser(t).opensSlip("secret", secretOnSlip(clerk)).sees("mai táng")
+}
+
 func TestACorrectedNameKeepsTheSlip(t *testing.T) {
 	t.Parallel()
 	p, clerk := askedAtCounter(t, nil)
 	secret := secretOnSlip(clerk)
 	clerk.link("/rectify").enter("name", "Nguyễn Văn Hai", "phone", "0905000111", "reason", "Theo thẻ").sees()
+	clerk.link("/rectify").enter("identity", "056185000132", "reason", "Đảo hai số").sees()
 	p.nodes[commune].browser(t).opensSlip("secret", secret).sees("Nguyễn Văn Hai")
 }
 
@@ -193,10 +240,11 @@ func TestAnotherSlipEndsTheCodeOfAGuest(t *testing.T) {
 	p.staff("xa", commune)
 	guest := p.nodes[island].asGuest(t)
 	alias := fileWhole(t, guest, "Vĩnh Hòa")
+	secret := guest.secretOf(alias)
 	p.carry()
 	clerk := p.nodes[commune].officer(t, "xa").get("/vi/desk/submissions/" + alias).fill("/accept")
 	p.carry()
-	finder := p.nodes[commune].browser(t).opensSlip("code", alias, "phone", haiPhone).sees(firstCode)
+	finder := p.nodes[commune].browser(t).opens(alias, secret).sees(firstCode)
 
 	clerk.get("/vi/desk/dossiers/" + p.nodes[commune].roots()[0].Chain.String())
 	clerk.link("/new_slip").fill("/new_slip", "reason", "Mất biên nhận").sees()
@@ -206,7 +254,7 @@ func TestAnotherSlipEndsTheCodeOfAGuest(t *testing.T) {
 	guest.isShutOut()
 	finder.isShutOut()
 	for _, n := range p.nodes {
-		n.browser(t).opens(alias, haiPhone).says("nhập đúng mã bí mật")
+		n.browser(t).opens(alias, secret).says("Chỉ giấy hẹn cấp sau cùng")
 		b := n.browser(t).opensSlip("secret", secretOnSlip(clerk)).sees(firstCode, "Nguyễn Văn Hải")
 		b.get("/vi/dossiers").sees(firstCode)
 	}
@@ -251,7 +299,7 @@ func TestWrongTriesSlowOnlyWhoMakesThem(t *testing.T) {
 
 		owner := from(200)
 		owner.get("/vi/track").fill("/track", "code", firstCode, "last", slipPhone[6:]).sees(firstCode)
-		owner.fill("/open", "phone", slipPhone).says("nhập đúng mã bí mật")
+		owner.fill("/open", "phone", slipPhone).says(needsSecret)
 		owner.opensSlip("secret", secretOnSlip(clerk)).sees("Giấy chứng tử")
 	}
 }
@@ -285,7 +333,7 @@ func TestOneBoxLeadsToADossier(t *testing.T) {
 	b := p.nodes[island].browser(t)
 	b.get("/vi/track?code=" + firstCode).omits("Chờ bổ sung")
 
-	b.fill("/track", "last", slipPhone[6:]).sees(firstCode, "mai táng").omits("Nguyễn")
+	b.fill("/track", "last", slipPhone[6:]).sees(firstCode).omits("mai táng").omits("Nguyễn")
 	b.fill("/open", "phone", secretOnSlip(clerk)).sees("mai táng", "Nguyễn Văn Hải")
 	b.get("/vi/track?code=" + firstCode).isAt("/vi/dossiers/" + firstCode)
 }

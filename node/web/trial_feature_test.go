@@ -76,7 +76,7 @@ func TestAFeatureNeedsOnlyItsDeclaration(t *testing.T) {
 	p.staff("pho", commune)
 	n := p.nodes[commune]
 	h := officetest.MustOf(site.NewHost(n.Office, n.tables(nil)))
-	must(t, mountFeatures(h))
+	must(t, MountFeatures(h))
 	mountTrialFeature(h)
 	server := httptest.NewServer(h.Handler())
 	defer server.Close()

@@ -46,9 +46,10 @@ func TestNothingTypedIsCut(t *testing.T) {
 	code := file(t, hai, "Vĩnh Hòa")
 	long := strings.Repeat("ệ", 3000) // fewer characters than a note may have, and more bytes
 	hai.get("/vi/account/profile").refuses("/profile", "address", long, "quá dài")
-	hai.get("/vi/rate").refuses("/rate", "words", long, "2.000 ký tự")
 	hai.get("/vi/dossiers/"+code+"/withdraw").refuses("/withdraw", "reason", long, "334 ký tự")
 	hai.get("/en/search?q=" + url.QueryEscape(long[:2100])).says("too long")
+	withdrawn := file(t, hai, "Vĩnh Hòa")
+	hai.withdraws(withdrawn).get("/vi/dossiers/"+withdrawn+"/rate").refuses("/rate", "words", long, "2.000 ký tự")
 	xa.post("/vi/desk/list", "q", long).says("quá dài").fill("/find", "find", long).says("quá dài")
 	xa.get("/vi/desk/submissions/"+code+"/refuse").refuses("/refuse", "reason", long, "334 ký tự")
 	xa.link("/ask").refuses("/ask", "answer-relation", long, "2.000 ký tự")

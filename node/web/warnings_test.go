@@ -129,7 +129,7 @@ func TestOneNumberUnderTwoNamesWarns(t *testing.T) {
 		return b.get(second+"/rectify").enter("name", name, "reason", "Gõ nhầm").sees()
 	}
 	b.get(first).lacks(anyWarning)
-	renames("Trần Văn Bình").sees("hai họ tên").get(first).sees("hai họ tên")
+	renames("Nguyễn Văn Hảo").sees("hai họ tên").get(first).sees("hai họ tên")
 	renames("NGUYEN VAN HAI").omits("hai họ tên").get(first).lacks(anyWarning)
 }
 
@@ -176,7 +176,8 @@ func TestAnotherDeskIsToldTheWarnings(t *testing.T) {
 	dao := p.nodes[island].officer(t, "dao")
 	b.registers(1, birthAlone)
 	p.carry()
-	shelf := dao.get("/vi/desk/returns").fill("/returns", "code", firstCode, "number", numberOf(1)).sees().path
+	shelf := dao.get("/vi/desk/returns").fill("/returns", "code", firstCode, "number", numberOf(1),
+		"secret", secretOnSlip(b)).sees().path
 	p.carry()
 	dao.get(shelf).lacks(anyWarning)
 	b.registers(9, "1.000656", "form-deceased_id", numberOf(1))

@@ -49,7 +49,7 @@ func New(o *office.Office, n site.Node) (http.Handler, error) {
 	if err != nil {
 		return nil, err
 	}
-	if err := mountFeatures(h); err != nil {
+	if err := MountFeatures(h); err != nil {
 		return nil, err
 	}
 	if n.Jobs != nil {
@@ -58,8 +58,8 @@ func New(o *office.Office, n site.Node) (http.Handler, error) {
 	return h.Handler(), nil
 }
 
-// mountFeatures lists the features. Each may import those before it, and fills their slots in this order.
-func mountFeatures(h *site.Host) error {
+// MountFeatures lists the features. Each may import those before it, and fills their slots in this order.
+func MountFeatures(h *site.Host) error {
 	accounts := account.Mount(h)
 	procedures := catalogue.Mount(h)
 	about.Mount(h, procedures)
@@ -72,7 +72,7 @@ func mountFeatures(h *site.Host) error {
 	printing.Mount(h, procedures, applicants, staff)
 	outage.Mount(h)
 	consultation.Mount(h, applicants, staff, fees)
-	delivery.Mount(h, applicants, staff, fees)
+	delivery.Mount(h, accounts, applicants, staff, fees)
 	mandates := mandate.Mount(h, accounts, applicants)
 	held := reuse.Mount(h, applicants)
 	nation := national.Mount(h, procedures, applicants, staff)

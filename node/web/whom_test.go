@@ -181,6 +181,17 @@ func TestAnAgentsListHasWhatWaitsUnderHerMandates(t *testing.T) {
 	lan.fill("/reply").link("/papers").sees("Bản vẽ")
 }
 
+// asksElsewhere ticks the person's consent, which brings nothing until a second officer has confirmed it.
+func (b *browser) asksElsewhere(n *node) *browser {
+	b.t.Helper()
+	n.p.staff("second", n.code)
+	second := n.officer(b.t, "second")
+	b.enter("elsewhere", "true", "look", "1").says("Cần cán bộ thứ hai xác nhận").omits("Cơ quan khác đã có")
+
+	second.get(confirmationsPage).fill(confirmationsPage).sees("Your colleague can continue")
+	return b.enter("look", "1")
+}
+
 func TestTheCounterTakesAPaperOfAnotherOfficeAfterConsent(t *testing.T) {
 	t.Parallel()
 	p := family(t)
@@ -193,7 +204,7 @@ func TestTheCounterTakesAPaperOfAnotherOfficeAfterConsent(t *testing.T) {
 	desk := p.nodes[commune].officer(t, "xa").get(counterPath).enter("identity", sauCard).enter("q", "1.011607")
 	desk.confirms()
 	desk.lacks("thẻ.pdf")
-	desk.enter("elsewhere", "true").sees("Cơ quan khác đã có", "thẻ.pdf").holds("has-identity", "")
+	desk.asksElsewhere(p.nodes[commune]).sees("Cơ quan khác đã có", "thẻ.pdf").holds("has-identity", "")
 	p.setLine(island, false)
 	desk.enter().says("Chưa lấy được giấy tờ")
 	p.setLine(island, true)

@@ -39,11 +39,13 @@ type Office struct {
 	Transport    http.RoundTripper // of its browsers; nil for the network as it is
 
 	citizen, desk, specialist *browser
+	card                      string     // the citizen's identity number
 	open                      []*dossier // that this office has to return
 }
 
 type dossier struct {
 	alias       string
+	card        string // of the applicant, who shows it for the result
 	interlinked bool
 	path        string // at the desk, once it is accepted
 }
@@ -54,7 +56,8 @@ func (d *Day) SignIn(ctx context.Context, o *Office, password string) error {
 	o.specialist.do(ctx, "/vi/desk/sign-in", "login", "cv."+o.Slug, "password", password)
 	if n := slices.Index(d.Communes, o); n >= 0 {
 		o.desk.do(ctx, "/vi/desk/sign-in", "login", "mc."+o.Slug, "password", password)
-		o.citizen.do(ctx, "/vi/register", "name", "Người Nộp Thử", "identity", fmt.Sprintf("056191%06d", n+1),
+		o.card = fmt.Sprintf("056191%06d", n+1)
+		o.citizen.do(ctx, "/vi/register", "name", "Người Nộp Thử", "identity", o.card,
 			"phone", fmt.Sprintf("0900%06d", n), "login", "dan."+o.Slug, "password", password)
 	}
 	return o.err()
@@ -65,7 +68,7 @@ func (o *Office) err() error { return cmp.Or(o.citizen.err, o.desk.err, o.specia
 // File files the day's nth dossier at a portal.
 func (d *Day) File(ctx context.Context, portal *Office, n int) error {
 	lot := (n%len(d.Communes)*3 + n/len(d.Communes)) % 10 // each commune draws every lot in turn
-	to, b, x := portal, portal.citizen, &dossier{interlinked: lot == 3 && len(d.Districts) > 0}
+	to, b, x := portal, portal.citizen, &dossier{card: portal.card, interlinked: lot == 3 && len(d.Districts) > 0}
 	if lot%5 == 1 {
 		to = d.Communes[(slices.Index(d.Communes, portal)+1)%len(d.Communes)]
 	}
@@ -144,7 +147,7 @@ func (d *Day) advance(ctx context.Context, o *Office, x *dossier) bool {
 	if !o.desk.finds(ctx, x.path+"/return") {
 		return false
 	}
-	o.desk.send(ctx, x.path+"/return", "method", "desk")
+	o.desk.send(ctx, x.path+"/return", "method", "desk", "collector", x.card)
 	d.note(o, o.desk, x.path, action.Returned)
 	return true
 }

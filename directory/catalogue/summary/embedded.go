@@ -31,11 +31,12 @@ func embeddedRows(wanted func(code string) bool) (rows []Row) {
 
 		codes, rest, _ := strings.Cut(line, " ")
 		letters, name, _ := strings.Cut(rest, " ")
+		letters, toFiler := strings.CutSuffix(letters, "+")
 		code, knownAs, _ := strings.Cut(codes, "=")
 		if wanted(code) {
 			rows = append(rows, Row{
 				Code: code, Name: name, Field: field, Levels: levels[letters], Agency: Agency(agency), KnownAs: knownAs,
-				transcribed: true,
+				transcribed: true, toFiler: toFiler,
 			})
 		}
 	}

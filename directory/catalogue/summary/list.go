@@ -49,6 +49,7 @@ type Row struct {
 	KnownAs string `json:"known_as,omitempty"`
 
 	transcribed bool // by a language model: it is an embedded row
+	toFiler     bool // as [Summary.ToFiler]
 }
 
 // Validate checks the row by itself; that field and levels exist is checked where the tables are.
@@ -219,7 +220,7 @@ func (b Book) withRows(entries []Listed, procedures []directory.Procedure) []Lis
 		default:
 			out = append(out, Listed{
 				Code: r.Code, Name: directory.Text{VI: r.Name}, Field: r.Field, Level: r.Levels[0], Levels: r.Levels,
-				Agency: r.Agency, FromList: true, Card: Summary{ModelWritten: r.transcribed},
+				Agency: r.Agency, FromList: true, Card: Summary{ModelWritten: r.transcribed, ToFiler: r.toFiler},
 			})
 		}
 	}

@@ -31,6 +31,9 @@ type Summary struct {
 	// Online and Why are both empty where nobody has said.
 	Online Online `json:"online,omitempty"`
 	Why    Why    `json:"why,omitempty"`
+	// ToFiler says that the result rests on what a business hands in, and so goes to whoever filed it. Any other result
+	// goes to an applicant whom nobody has checked only at a desk.
+	ToFiler bool `json:"to_filer,omitempty"`
 	// ResultCodes are the national codes of its results, such as "KQ.G15.000031" or "KQ-G03.000157".
 	ResultCodes []string `json:"result_codes,omitempty"`
 	// AlsoNamed are other official names of the same procedure, in Vietnamese.

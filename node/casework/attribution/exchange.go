@@ -92,8 +92,11 @@ func (s *Service) tell(ctx context.Context, root digest.Digest) (done bool, err 
 		rating, _, errs[2] = t.RatingOf(root)
 		return errors.Join(errs[:]...)
 	})
-	if err != nil || len(row.Figure) == 0 {
+	if err != nil {
 		return true, ledger.UnlessNotFound(err)
+	}
+	if len(row.Figure) == 0 {
+		return true, s.takeBack(ctx, row, before)
 	}
 	tree, err := s.Ledger.ReadTree("count", root)
 	if err != nil {
@@ -102,7 +105,10 @@ func (s *Service) tell(ctx context.Context, root digest.Digest) (done bool, err 
 
 	next := s.measure(tree, row)
 	next.Office, done = s.choose(ctx, tree.Root, before, next)
-	next.Rated, next.Made, next.Stored = rating.At, before.Made, before.Stored
+	next.Made, next.Stored = before.Made, before.Stored
+	for _, one := range rating.All() {
+		next.Rated = one.At
+	}
 	former := s.mayHaveCounted(tree, before)
 	if next.Office == "" && len(former) == 0 || reflect.DeepEqual(next, before) {
 		return done, nil
@@ -122,6 +128,18 @@ func (s *Service) tell(ctx context.Context, root digest.Digest) (done bool, err 
 		return false, s.send(ctx, m, append(former, next.Office)...)
 	}
 	return done, s.send(ctx, m, former...)
+}
+
+// takeBack ends the counting of a dossier that was received in error.
+func (s *Service) takeBack(ctx context.Context, row store.Row, before Entry) error {
+	if before.Office == "" || ledger.RowSummary(&row).Phase != status.InError {
+		return nil
+	}
+
+	next := before
+	next.Office = ""
+	next.Made = max(s.Now().UnixMilli(), before.Made+1)
+	return s.send(ctx, chargeMessage{Entry: next}, before.Office)
 }
 
 // handOver gives an office its first entry directly, so that it counts the dossier before this office stops. It
@@ -303,9 +321,5 @@ func (s *Service) keep(t *store.Tx, m chargeMessage) error {
 		return nil
 	}
 
-	known, _, err := t.RatingOf(e.Chain)
-	if err != nil || known.At >= m.Rating.At {
-		return err
-	}
 	return t.PutRating(*m.Rating)
 }

@@ -8,7 +8,6 @@ import (
 	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/node/base/cache"
-	"motcua/node/casework/slip"
 	"motcua/node/document/layout"
 	"motcua/node/dossier"
 	"motcua/node/dossier/letter"
@@ -36,7 +35,6 @@ type Service struct {
 	Press interface {
 		Serve(context.Context, digest.Digest, peer.Printed) (peer.File, io.ReadCloser, error)
 	}
-	Notifier     slip.Notifier
 	Words        func(context.Context, digest.Digest, letter.Which) (sheet layout.Sheet, fileName string, err error)
 	Centre       func() directory.OfficeCode
 	NationalCode func(submission string) string

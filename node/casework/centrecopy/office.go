@@ -84,12 +84,11 @@ func (s *Service) epoch() digest.Digest {
 		return epoch
 	}
 
-	withSecrets := s.DeskVouchers() // it reads the store too
 	_ = s.Store.View(func(t *store.Tx) error {
 		repairs, _ := t.Repairs()
 		loss, _ := ledger.LastLoss(t)
 		recalls, _ := tombstone.StatusIn(t) // they come back some time after a loss
-		ofAll := versionOf([]any{repairs, loss, recalls, withSecrets})
+		ofAll := versionOf([]any{repairs, loss, recalls})
 		copy(epoch[:epochOfAll], ofAll[:])
 		return nil
 	})

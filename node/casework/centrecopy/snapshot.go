@@ -130,7 +130,7 @@ func (s *Service) snapshotOf(chain digest.Digest) (*Snapshot, error) {
 // secretsOf includes the secret of a slip that is not printed yet: printing does not renew the copy.
 func (s *Service) secretsOf(chain digest.Digest) ([]string, error) {
 	_, state, err := s.Ledger.ChainHere(chain) // a submission has no chain, and no slip
-	if err == nil && slip.HasSecret(s.Env, s.Notifier, &state) {
+	if err == nil && slip.IsPrinted(s.Code, &state) {
 		if _, err := slip.Issue(context.Background(), s.Env, chain, state.SlipFrom); err != nil {
 			return nil, err
 		}
@@ -149,7 +149,7 @@ func toldPart(s overview.Overview) overview.Overview {
 		Returned: s.Returned, Outcome: s.Outcome, Reason: s.Reason, Cause: s.Cause,
 		Steps: s.Steps, History: s.History, Parts: s.Parts, Duty: s.Duty, Ask: s.Ask,
 		Bill: s.Bill, FeeAccount: s.FeeAccount, Applicant: s.Applicant, Results: s.Results,
-		Delivery: s.Delivery.Wished(s.Applicant, s.Intake), Exact: s.Exact, InCharge: s.InCharge,
+		Delivery: s.Delivery.Wished(s.Applicant, s.Intake), Exact: s.Exact, InCharge: s.InCharge, Checked: s.CheckedBy(),
 	}
 	if f := s.Filer; f != nil { // a request may name a document that the filer's relation demands
 		out.Filer = &dossier.Filer{Person: dossier.Applicant{Name: f.Person.Name}, Papers: f.Papers, Waived: f.Waived}

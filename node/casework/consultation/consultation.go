@@ -1,17 +1,21 @@
 package consultation
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 
 	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/node/dossier"
 	"motcua/node/dossier/action"
+	"motcua/node/dossier/label"
 	"motcua/node/store/blob"
 	"motcua/node/store/env"
 	"motcua/node/store/ledger"
+	"motcua/node/store/party"
 	"motcua/node/store/peer"
 )
 
@@ -138,15 +142,24 @@ func (l *Service) Settle(ctx context.Context, on On, how dossier.Settlement, pro
 	return l.do(ctx, on, action.DutySettled, scan, decide)
 }
 
-// ReturnPart hands one result to the applicant before the rest.
-func (l *Service) ReturnPart(ctx context.Context, on On, in dossier.PartReturned) error {
+// ReturnPart hands one result to the applicant before the rest. Card is the identity number of who takes it. It is
+// needed only where nobody has checked the applicant.
+func (l *Service) ReturnPart(ctx context.Context, on On, in dossier.PartReturned, card string) error {
 	in.Note = env.Visible(in.Note)
 	decide := func(h ledger.Held, a dossier.Act, _ []dossier.Attachment) (dossier.Event, error) {
 		e, err := dossier.ReturnPart(h.State, h.Plan, a, in)
 		if err != nil {
 			return e, err
 		}
-		return e, l.Routes.CheckDelivery(h.State, dossier.Delivery{Method: in.Method})
+		if err := l.Routes.CheckDelivery(h.State, dossier.Delivery{Method: in.Method}); err != nil {
+			return e, err
+		}
+
+		showsCard := func(c dossier.Collector) bool { return card != "" && cmp.Or(c.Identity, card) == card }
+		if l.Routes.NeedsCard(h.State) && !slices.ContainsFunc(party.Entitled(h.State.Submission), showsCard) {
+			return e, label.Refusal(dossier.RuleCollector, "delivery.needs_card")
+		}
+		return e, nil
 	}
 	return l.do(ctx, on, action.PartReturned, nil, decide)
 }

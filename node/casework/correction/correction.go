@@ -13,7 +13,6 @@ import (
 	"bytes"
 	"cmp"
 	"context"
-	"errors"
 	"slices"
 
 	"motcua/crypto/digest"
@@ -26,6 +25,7 @@ import (
 	"motcua/node/store"
 	"motcua/node/store/env"
 	"motcua/node/store/ledger"
+	"motcua/node/store/party"
 	"motcua/node/store/peer"
 )
 
@@ -102,9 +102,6 @@ func (cs *Corrections) record(ctx context.Context, b *ledger.Batch, by dossier.A
 	if err != nil {
 		return err
 	}
-	if err := cs.dropFormerDelivery(ctx, b, body); err != nil {
-		return err
-	}
 
 	e, err := dossier.Rectify(b.State, by, body)
 	if err != nil {
@@ -128,26 +125,6 @@ func (cs *Corrections) record(ctx context.Context, b *ledger.Batch, by dossier.A
 	return nil
 }
 
-// dropFormerDelivery brings the result back to this desk, if a correction replaces the person who may have chosen
-// another way. It comes before the correction, whose slip names the delivery.
-func (cs *Corrections) dropFormerDelivery(ctx context.Context, b *ledger.Batch, in dossier.Rectified) error {
-	filed := &b.State.Submission
-	chosen := filed.Delivery.At(b.State.Office) != dossier.Delivery{}
-	if !chosen || filed.Intake == nil || !in.ReplacesPerson() {
-		return nil
-	}
-
-	atDesk := dossier.DeliveryChosen{Delivery: dossier.Delivery{Method: dossier.AtDesk}}
-	e, err := dossier.ChooseDelivery(b.State, b.Plan, cs.System(), atDesk)
-	if _, refused := errors.AsType[*dossier.Rule](err); refused { // as after the end; the officer is told to check it
-		return nil
-	}
-	if err != nil {
-		return err
-	}
-	return cs.Acts.Add(ctx, b, e)
-}
-
 // judge returns the correction that an edit comes to, if the dossier and its procedure allow it.
 func (cs *Corrections) judge(root dossier.State, in dossier.Rectified) (_ dossier.Rectified, err error) {
 	if why := checkPeople(in.Was, in.Now, cs.Today()); why != nil {
@@ -164,6 +141,8 @@ func (cs *Corrections) judge(root dossier.State, in dossier.Rectified) (_ dossie
 	switch {
 	case err != nil:
 		return in, err
+	case !party.KeepsPersons(root, body.Now.Answers):
+		return in, dossier.OtherPerson()
 	case !known:
 		return in, directory.Errorf("correct", directory.NotFound, "the catalogue here lacks the dossier's procedure")
 	}

@@ -10,6 +10,7 @@ import (
 	"motcua/node/account"
 	"motcua/node/base/i18n"
 	"motcua/node/casework/customer"
+	"motcua/node/casework/slip"
 	"motcua/node/dossier"
 	"motcua/node/dossier/indicator"
 	"motcua/node/payment"
@@ -65,6 +66,7 @@ func (r *Reception) takeOver(actor directory.Account, f *filing, p directory.Pro
 
 	f.wrong = &ledger.Batch{Held: h}
 	f.Lang = old.Lang
+	f.checked = old.CheckedBy()
 	f.Intake.Channel = CarriedChannel(old)
 	if old.Applicant.Account != "" {
 		f.Applicant.Account = old.Applicant.Account
@@ -86,34 +88,59 @@ func (r *Reception) takeOver(actor directory.Account, f *filing, p directory.Pro
 	return nil
 }
 
-// replace takes the fee of a filing that replaces a dossier, moves that one's payments and scans, and ends it.
+// replace takes the fee of a filing that replaces a dossier, moves that one's payments, scans and secret, and ends it.
 func (r *Reception) replace(ctx context.Context, actor directory.Account, f *filing, drawer *payment.Drawer) error {
 	right, wrong := &f.batch, f.wrong
 	before := wrong.State
-	bill := before.Bill
-	if err := r.endWrong(ctx, actor, wrong, right.State.Code); err != nil {
+	if err := r.clearBill(ctx, actor, wrong, i18n.VI.T("change.moved", right.State.Code)); err != nil {
 		return err
 	}
 
-	by := f.by
-	by.At = by.After(wrong.State) // a receipt replaces only one that was cancelled before it
-	moved, err := drawer.TakeMoved(ctx, right.State, right.Plan, by, f.Fee, bill, r.adder(ctx, right))
+	by := r.Rights.ActOn(actor, account.Accepting(wrong.Plan.Procedure))
+	e, err := dossier.ChangeProcedure(wrong.State, wrong.Plan, by, right.State.Code)
 	if err != nil {
 		return err
 	}
-	right.Change.Also(func(t *store.Tx) error { return reconcile.FollowChange(t, bill, right.State, moved) })
+	if err := r.Acts.Add(ctx, wrong, e); err != nil {
+		return err
+	}
 
-	confirmed, err := r.SecondOfficer.RequireForRefund(ctx, actor, &before, right.State.Bill, wrong.Change.Events)
+	if err := r.movePayments(ctx, actor, f, before, drawer); err != nil {
+		return err
+	}
+	right.Change.Also(func(t *store.Tx) error { return slip.Carry(t, &before, right.State.Chain) })
+	return r.addScans(ctx, f, CarriedScans(wrong.Held, right.Plan.Procedure))
+}
+
+// movePayments pays a filing's fee from the payments that its predecessor had before its bill was cleared.
+func (r *Reception) movePayments(
+	ctx context.Context, actor directory.Account, f *filing, before dossier.State, drawer *payment.Drawer,
+) error {
+	right := &f.batch
+	by := f.by
+	by.At = by.After(f.wrong.State) // a receipt replaces only one that was cancelled before it
+	moved, err := drawer.TakeMoved(ctx, right.State, right.Plan, by, f.Fee, before.Bill, r.adder(ctx, right))
+	if err != nil {
+		return err
+	}
+	right.Change.Also(func(t *store.Tx) error { return reconcile.FollowChange(t, before.Bill, right.State, moved) })
+
+	confirmed, err := r.SecondOfficer.RequireForRefund(ctx, actor, &before, right.State.Bill, f.wrong.Change.Events)
 	if err != nil {
 		return err
 	}
 	right.Change.Also(confirmed)
+	return nil
+}
 
-	for _, scan := range CarriedScans(wrong.Held, right.Plan.Procedure) {
+// addScans adds those of a predecessor's scans that a filing does not have yet.
+func (r *Reception) addScans(ctx context.Context, f *filing, scans []dossier.Scanned) error {
+	right := &f.batch
+	for _, scan := range scans {
 		if slices.ContainsFunc(right.State.Papers(), func(a dossier.Attachment) bool { return a.Plain == scan.File.Plain }) {
 			continue
 		}
-		e, err := dossier.AddScan(right.State, right.Plan, by, scan)
+		e, err := dossier.AddScan(right.State, right.Plan, f.by, scan)
 		if err != nil {
 			return err
 		}
@@ -124,23 +151,13 @@ func (r *Reception) replace(ctx context.Context, actor directory.Account, f *fil
 	return nil
 }
 
-// endWrong clears the bill of a dossier as that of a struck certification is cleared, and ends the dossier.
-func (r *Reception) endWrong(ctx context.Context, actor directory.Account, wrong *ledger.Batch, code string) error {
+// clearBill clears the bill of a dossier as that of a struck certification is cleared.
+func (r *Reception) clearBill(ctx context.Context, actor directory.Account, wrong *ledger.Batch, reason string) error {
 	drawer := r.Till.Drawer()
 	defer drawer.Close()
 
-	cleared := payment.Correction{Reason: i18n.VI.T("change.moved", code),
-		Refunds: payment.RefundsDownTo(wrong.State.Bill, 0)}
-	if err := r.Books.CorrectFees(ctx, actor, wrong, drawer, cleared); err != nil {
-		return err
-	}
-
-	by := r.Rights.ActOn(actor, account.Accepting(wrong.Plan.Procedure))
-	e, err := dossier.ChangeProcedure(wrong.State, wrong.Plan, by, code)
-	if err != nil {
-		return err
-	}
-	return r.Acts.Add(ctx, wrong, e)
+	cleared := payment.Correction{Reason: reason, Refunds: payment.RefundsDownTo(wrong.State.Bill, 0)}
+	return r.Books.CorrectFees(ctx, actor, wrong, drawer, cleared)
 }
 
 // ledBy joins two changes. After a restore, a commit waits for other offices' copies of its leading chain only.

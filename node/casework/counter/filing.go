@@ -31,6 +31,8 @@ type filing struct {
 
 	wrong   *ledger.Batch // the dossier that it replaces, nil for none
 	changed *dossier.Changed
+	after   *dossier.After
+	checked dossier.Checker // by whom the applicant of that dossier was
 }
 
 // check judges a visit and signs its submission. It writes nothing.
@@ -55,6 +57,9 @@ func (r *Reception) check(actor directory.Account, v Visit, name digest.Digest) 
 		return nil, err
 	}
 	if err := r.takeOver(actor, f, p); err != nil {
+		return nil, err
+	}
+	if err := r.followError(actor, f); err != nil {
 		return nil, err
 	}
 	if f.Certifies, err = r.certified(actor, v, p); err != nil {
@@ -142,7 +147,7 @@ func (r *Reception) submission(f *filing, p directory.Procedure) dossier.Submiss
 		Version: 1, Code: dossier.SubmissionCode([8]byte(f.name[:])), Procedure: p.Code, ProcVersion: p.Version,
 		Office: string(r.Code), Portal: string(r.Code), At: f.by.At, Edition: f.by.Edition,
 		Applicant: who, Answers: f.Answers, Attachments: f.Papers, Lang: cmp.Or(f.Lang, "vi"), Intake: &in,
-		Reused: f.Reused, Chosen: f.Chosen, Changed: f.changed, Local: f.Local,
+		Reused: f.Reused, Chosen: f.Chosen, Changed: f.changed, After: f.after, Checked: f.checked, Local: f.Local,
 	}
 }
 
@@ -207,9 +212,12 @@ func (r *Reception) finish(
 		return nil
 	}
 	b := &f.batch
-	if f.wrong != nil {
+	switch {
+	case f.after != nil:
+		err = r.takeFromError(ctx, actor, f, drawer)
+	case f.wrong != nil:
 		err = r.replace(ctx, actor, f, drawer)
-	} else {
+	default:
 		_, err = drawer.Take(ctx, b.State, b.Plan, f.by, f.Fee, r.adder(ctx, b))
 	}
 	if err != nil {

@@ -31,6 +31,10 @@ type Reception struct {
 		SendOn(context.Context, *ledger.Batch, dossier.Act) error
 		Asking(ledger.Held, dossier.Act, []dossier.Want, string, directory.Date) (dossier.Event, error)
 	}
+	Batches interface {
+		Do(ctx context.Context, actor directory.Account, k action.Kind, chain digest.Digest, token string,
+			decide func(*ledger.Batch, dossier.Act) error) error
+	}
 	Drafts interface {
 		InCharge(directory.Procedure, directory.OfficeCode) bool
 	}

@@ -36,6 +36,8 @@ type Visit struct {
 	// Replaces is a dossier of the person under a wrong procedure. It ends, and this one gets its account, files,
 	// payments and time of receipt.
 	Replaces digest.Digest `json:",omitzero"`
+	// After is set where this person's dossier was first received for somebody else.
+	After *TakenOver `json:",omitempty"`
 
 	// At most one of Done, Wants and Refusal is set. With none, the dossier is accepted and goes its route.
 	Done    bool           // the result is handed back at once: see [dossier.AtOnce]

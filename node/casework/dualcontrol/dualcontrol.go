@@ -51,7 +51,8 @@ const (
 	AnswerOffer   Kind = "offer"
 	UseOfferCode  Kind = "offer_code" // online, by a code that the officer may know
 	ChangeContact Kind = "contact"    // of a dossier
-	reusePapers   Kind = "papers"     // of other offices
+	ReusePapers   Kind = "papers"     // of other offices
+	FetchResult   Kind = "result"     // from another office, to this desk
 	ChangePayee   Kind = "payee"
 	ChangeAccess  Kind = "access" // of staff, by province IT
 	ResumeWork    Kind = "resume" // of staff, after a reset by province IT

@@ -60,7 +60,7 @@ func (s *Service) wordsOf(n directory.OwnerNotice) mail.Wording {
 
 	kinds := map[directory.Ground]Kind{
 		directory.ForIdentity: ProveAccount, directory.ForRecovery: ResetPassword, directory.ForMandate: GiveMandate,
-		directory.ForClosing: CloseAccount, directory.ForData: ReadData, directory.ForPapers: reusePapers,
+		directory.ForClosing: CloseAccount, directory.ForData: ReadData, directory.ForPapers: ReusePapers,
 		directory.ForEnding: endMandate,
 	}
 	return toldWords(kinds[n.Ground], office)

@@ -37,6 +37,8 @@ type Request struct {
 	nonce  string            // tells its record from others
 	byCode bool
 	second directory.Account
+
+	recorded bool // see [Service.Allows]
 }
 
 // ErrUnconfirmed says that an action was not done, because nobody has confirmed it.
@@ -155,6 +157,24 @@ func (s *Service) Do(ctx context.Context, id string, act func() error) error {
 		s.put(r)
 	}
 	return err
+}
+
+// Allows is [Service.Do] for work that takes several posts. It records a confirmed request once. The confirmation then
+// holds until the request is too old.
+func (s *Service) Allows(ctx context.Context, id string) (bool, error) {
+	found := s.list(func(r Request) bool { return r.ID == id && r.isConfirmed() })
+	if len(found) == 0 {
+		return false, nil
+	}
+	if found[0].recorded {
+		return true, nil
+	}
+
+	if err := s.perform(ctx, found[0], func() error { return nil }); err != nil {
+		return false, err
+	}
+	s.change(id, func(r *Request) { r.recorded = true })
+	return true, nil
 }
 
 // DoAlone records an action that nobody confirms, calls act, and tells the person.

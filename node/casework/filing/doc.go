@@ -1,10 +1,9 @@
 // Package filing handles guest applications and portable drafts: an applicant can go on without an account, at another
 // office, or after a lost connection.
 //
-//   - [Guests] are people without an account. Each has a random id that stands where an account's would. Until an
-//     account claims it, a guest opens a draft or dossier with its submission code and the whole telephone number.
-//     That starts a [Visit]. [Guests.NeedsCode] tells where a one-time code must come with them. The holder of a
-//     counter's slip is such a guest too.
+//   - [Guests] are people without an account. Each has a random id that stands where an account's would. A [Proof]
+//     opens a draft or dossier, and starts a [Visit]. [Guests.NeedsCode] tells where a one-time code must come with
+//     it. The holder of a slip is such a guest too.
 //   - [Pointers] tell which offices hold drafts of an account. [Mover] lists those drafts and brings one here.
 //   - [Carrier] writes a draft as a file and reads it back; [Ticket] is a draft in a QR code. It also begins a draft
 //     with what an earlier dossier had.

@@ -42,13 +42,14 @@ type Guests struct {
 	guesses ratelimit.Limiter
 }
 
-// VisitLife is how long a browser stays that of a guest. After that, code and phone are asked for.
+// VisitLife is how long a browser stays that of a guest. After that, a [Proof] is asked for.
 const VisitLife = 24 * time.Hour
 
 type visit struct {
 	Who    dossier.Applicant `cbor:"1,keyasint"`
 	Until  int64             `cbor:"2,keyasint"` // Unix seconds
 	Opened []opening         `cbor:"3,keyasint,omitempty"`
+	ByKey  bool              `cbor:"4,keyasint,omitempty"`
 }
 
 // visits are kept by the digests of their tokens.
@@ -70,6 +71,8 @@ func (g *Guests) enter(
 	if !who.Account.IsGuest() {
 		return env.Citizen{}, "", directory.Errorf("enter", directory.Denied, "an account needs its sign-in")
 	}
+
+	byKey := len(opened) > 0 && opened[0].Draft == ""
 	token := rand.Text()
 	name := visitName(token)
 	return g.AsCitizen(who), token, g.Store.Update(ctx, func(t *store.Tx) error {
@@ -78,7 +81,7 @@ func (g *Guests) enter(
 		if _, err := sweep(t, visits, name[:1], over); ledger.UnlessDamaged(err) != nil {
 			return err
 		}
-		return visits.Put(t, name, visit{who, g.Now().Add(VisitLife).Unix(), opened})
+		return visits.Put(t, name, visit{who, g.Now().Add(VisitLife).Unix(), opened, byKey})
 	})
 }
 
@@ -101,7 +104,7 @@ func (g *Guests) Visit(token string) (Visit, bool) {
 	if err != nil || g.isOver(v) || g.Revocations.MayHaveEnded(revocation.Visits, began) {
 		return Visit{}, false
 	}
-	return Visit{g.AsCitizen(v.Who), token, v.Opened}, true
+	return Visit{g.AsCitizen(v.Who), v.ByKey, token, v.Opened}, true
 }
 
 // Leave ends a visit.

@@ -44,8 +44,8 @@ func Module(p *Pointers, m *Mover, g *Guests) module.Module {
 				Kept:   lifecycle.Expiring(directory.Text{VI: "24 giờ", EN: "24 hours"}),
 				Merger: lifecycle.NotNeeded,
 				Loss: lifecycle.Lost(directory.Text{
-					VI: "Người nộp nhập lại mã và số điện thoại.",
-					EN: "Guests enter their code and telephone number again.",
+					VI: "Người nộp mở lại hồ sơ bằng mã bí mật.",
+					EN: "Guests open their dossiers again with the secret.",
 				}),
 			},
 		},

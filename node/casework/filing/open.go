@@ -21,12 +21,10 @@ import (
 const (
 	topicOpen   = "filing/open"
 	topicSecret = "filing/secret"
-	topicClaim  = "filing/claim"
 )
 
-// Proof opens a draft, or a dossier that is in no account. A dossier code can be guessed, and staff see both codes of
-// what a counter has received. So these need the Secret of the slip, or a one-time code. Under the rule
-// DeskVouchers every dossier does.
+// Proof opens a dossier by either code and the Secret, or a draft by its code and Phone. For a dossier, the Phone only
+// has a one-time code sent: staff and neighbours know it.
 type Proof struct {
 	Code   string `cbor:"1,keyasint"`
 	Phone  string `cbor:"2,keyasint"`
@@ -36,21 +34,19 @@ type Proof struct {
 // secretQuestion asks another office whether it has given a secret.
 type secretQuestion struct {
 	Proof
-	// SlipFrom is that of the asker's chain, which may be the longer one. Release 0.6 cannot read it, and says no.
+	// SlipFrom is that of the asker's chain, which may be the longer one.
 	SlipFrom uint64 `cbor:"500,keyasint,omitempty"`
 }
 
 // Opened is what a proof leads to.
 type Opened struct {
 	Office string            `cbor:"-"`
-	Who    dossier.Applicant `cbor:"1,keyasint"`           // zero for a dossier that is in an account
+	Who    dossier.Applicant `cbor:"1,keyasint"`           // has the id of a guest or of a slip's holder
 	Draft  string            `cbor:"2,keyasint,omitempty"` // its id; "" once it is handed in
 	// Reached tells that the office can send Who a code. So a portal that cannot is no way around one.
 	Reached bool `cbor:"3,keyasint,omitempty"`
 
-	// Submission is the submission code, where code and phone alone open nothing. A portal of an earlier release
-	// cannot read the key, and so opens nothing either.
-	Submission string `cbor:"4,keyasint,omitempty"`
+	Submission string `cbor:"4,keyasint,omitempty"` // the submission code of a dossier
 	BySecret   bool   `cbor:"5,keyasint,omitempty"` // the secret of the slip fits
 	// Withheld says that code and phone fit, and that Office tells the rest only for a one-time code that it has sent
 	// itself: see [Guests.SendCode]. Then only Reached is set.
@@ -58,7 +54,7 @@ type Opened struct {
 }
 
 // ErrNeedsSecret says that code and phone fit, but that no one-time code can be sent.
-var ErrNeedsSecret = errors.New("the dossier opens only with its secret or submission code")
+var ErrNeedsSecret = errors.New("the dossier opens only with its secret")
 
 var (
 	errManyTries = directory.Errorf("open", directory.Exhausted, "the number was wrong too often; wait an hour")
@@ -147,7 +143,7 @@ func (g *Guests) confirmed(ctx context.Context, p Proof, found Opened) (Opened, 
 		return found, nil
 	case !latest.Withheld:
 		found.Who = latest.Who
-	case !found.BySecret && (latest.Reached || found.Submission == "" || !g.Notifier.SendsCodes(found.Who)):
+	case !found.BySecret && (latest.Reached || !g.Notifier.SendsCodes(found.Who)):
 		latest.Office = row.Root
 		return latest, nil
 	}
@@ -178,7 +174,14 @@ func (g *Guests) find(ctx context.Context, from string, p Proof) (Opened, error)
 	if err != nil {
 		return Opened{}, err
 	}
-	return g.judge(ctx, from, p, Opened{Who: who}, row.Alias, func() bool { return g.isSecretOf(ctx, row, p.Secret) })
+
+	fits := func() bool { return g.isSecretOf(ctx, row, p.Secret) }
+	found, err = g.judge(ctx, from, p, Opened{Who: who}, row.Alias, fits)
+	inAccount := row.Account != "" && !directory.AccountID(row.Account).IsGuest()
+	if err == nil && inAccount && !found.BySecret { // a one-time code would be a way round the account's sign-in
+		return Opened{}, nil
+	}
+	return found, err
 }
 
 // isSecretOf asks the offices that give secrets for a dossier: its own, and the one where it was filed.
@@ -244,15 +247,8 @@ func (g *Guests) judge(
 		}
 	}
 
-	owner := found.Who.Account
-	if found.Draft == "" && !owner.IsGuest() {
-		return Opened{}, nil
-	}
-
 	vouched.NoteOpened(ctx, found.Draft)
-	ofSlip, _ := slip.CodeOf(owner) // its holder may file others
-	codeIsKnown := ofSlip == submission || p.Code != submission
-	if codeIsKnown || found.Draft == "" && g.DeskVouchers() {
+	if found.Draft == "" {
 		found.Submission = submission
 	}
 	found.Reached = g.Notifier.SendsCodes(found.Who)
@@ -262,24 +258,25 @@ func (g *Guests) judge(
 // NeedsCode tells whether a guest must type a one-time code beside the proof. Staff see code and phone of what was
 // handed in, and the bearer of a draft's file has those of the draft.
 func (g *Guests) NeedsCode(ctx context.Context, found Opened) bool {
-	if found.Submission != "" || found.Withheld {
+	if found.Draft == "" {
 		return !found.BySecret
 	}
-	if reached := found.Reached || g.Notifier.SendsCodes(found.Who); !reached || found.Draft == "" {
-		return reached
+	if !found.Reached && !g.Notifier.SendsCodes(found.Who) {
+		return false
 	}
+
 	filed, _, err := g.Portal.MyDossiers(ctx, g.AsCitizen(found.Who))
 	return err != nil || len(filed) > 0 || g.hasFiled(found.Who.Identity)
 }
 
 // CheckCode returns [ErrNeedsSecret] if no office can send the one-time code that a dossier needs.
 func (g *Guests) CheckCode(found Opened) error {
-	if found.Withheld && !found.Reached {
-		return ErrNeedsSecret
+	reached := found.Reached
+	if !found.Withheld {
+		reached = (reached || g.Notifier.SendsCodes(found.Who)) && slip.TakesCode(found.Who)
 	}
 
-	reached := found.Reached || g.Notifier.SendsCodes(found.Who)
-	if found.Submission != "" && !(reached && slip.TakesCode(found.Who)) {
+	if found.Draft == "" && !reached {
 		return ErrNeedsSecret
 	}
 	return nil
@@ -324,7 +321,7 @@ func (g *Guests) draftOf(ctx context.Context, code string) (found Opened, err er
 	return Opened{Who: env.Details(a), Draft: kept.ID}, err
 }
 
-// filerOf is who opens the dossier of either code, with the id that has it today, and its row.
+// filerOf is who opens the dossier of either code, with the id of today's slip, and its row.
 func (g *Guests) filerOf(code string) (who dossier.Applicant, _ store.Row, _ error) {
 	row, err := g.Ledger.RowByCode("open", code, func(r store.Row) bool { return r.Kind != store.RowChild })
 	if err != nil {
@@ -333,88 +330,6 @@ func (g *Guests) filerOf(code string) (who dossier.Applicant, _ store.Row, _ err
 
 	s, err := g.Portal.OwnSheet(row)
 	who = slip.Opener(&s)
-	who.Account = slip.Owner(g.Ledger, row)
+	who.Account = slip.HolderOf(g.Ledger, row)
 	return who, row, err
-}
-
-type claim struct {
-	Code    string              `cbor:"1,keyasint"`
-	Guest   directory.AccountID `cbor:"2,keyasint"`
-	Account directory.AccountID `cbor:"3,keyasint"`
-}
-
-// About names the guest, whose dossier it still is.
-func (q claim) About() vouched.Subject { return vouched.Account(q.Guest, nil) }
-
-var errOthers = directory.Errorf("claim", directory.Conflict, "the account has another identity number")
-
-// ClaimOpened is Claim for the one draft or dossier that a proof opens.
-func (g *Guests) ClaimOpened(ctx context.Context, p Proof, found Opened, into env.Citizen) error {
-	v := Visit{Citizen: g.AsCitizen(found.Who), opened: []opening{openingOf(p, found)}}
-	v.ID = newGuestID()
-	return g.ClaimVisit(ctx, v, into)
-}
-
-// ClaimVisit is Claim for what a visit has.
-func (g *Guests) ClaimVisit(ctx context.Context, v Visit, into env.Citizen) (err error) {
-	if v.Identity != into.Identity {
-		return errOthers
-	}
-	if err := g.PassVisit(ctx, v, into); err != nil {
-		return err
-	}
-	for _, guest := range append(v.Others(), v.Citizen) {
-		err = cmp.Or(g.claimDossiers(ctx, v, guest, into), err)
-	}
-	return err
-}
-
-func (g *Guests) claimDossiers(ctx context.Context, v Visit, guest, into env.Citizen) error {
-	all, _, err := g.Portal.MyDossiers(ctx, guest)
-	for _, tr := range all {
-		q := claim{cmp.Or(tr.Alias, tr.Code), guest.ID, into.ID}
-		if !v.HasDossier(guest.ID, q.Code) {
-			continue
-		}
-		if _, failed := ask(ctx, g.Asker, string(tr.Office.Code), topicClaim, q, g.claim); failed != nil {
-			err = directory.Errorf("claim", directory.NoLeader, "office %s: %v", tr.Office.Code, failed)
-		} else {
-			err = cmp.Or(err, g.relist(ctx, guest, q))
-		}
-	}
-	return err
-}
-
-// relist moves this portal's copy of a claimed dossier, if it has one, into the list of the account.
-func (g *Guests) relist(ctx context.Context, guest env.Citizen, q claim) error {
-	own, err := g.Portal.OwnRow("claim", guest, q.Code)
-	if err != nil {
-		return nil
-	}
-	return g.Store.Update(ctx, func(t *store.Tx) error {
-		return g.Ledger.Relist(t, own.Chain, func(r *store.Row) { r.Account = string(q.Account) })
-	})
-}
-
-func (g *Guests) claim(ctx context.Context, from string, q claim) (bool, error) {
-	row, err := g.Ledger.RowByCode("claim", q.Code, func(r store.Row) bool {
-		of := slip.Owner(g.Ledger, r)
-		return g.Ledger.AnswersFor(r) && (of == q.Account || of == q.Guest && of.IsGuest())
-	})
-	if err = cmp.Or(err, admit(g.Asker, from, q.Account)); err != nil || row.Account == string(q.Account) {
-		return err == nil, err
-	}
-	filer, _, err := g.filerOf(row.Alias)
-	a, unknown := g.Accounts.Account(vouched.Naming(ctx, g.Env, filer.Name, filer.Identity), q.Account)
-	if err = cmp.Or(err, unknown); err != nil || a.Identity != filer.Identity {
-		return false, cmp.Or[error](err, errOthers)
-	}
-	h, err := g.Ledger.LoadOpen("claim", row.Chain)
-	if err != nil {
-		return false, err
-	}
-	if slip.Is(q.Guest) && a.Identity != h.State.Submission.Applicant.Identity { // it is the account of who brought it
-		return false, errOthers
-	}
-	return true, g.Acts.Link(ctx, h, g.System(), dossier.Linked{Account: a.ID, SeenAt: from, Guest: q.Guest})
 }

@@ -1,9 +1,11 @@
 package filing
 
 import (
+	"bytes"
 	"cmp"
 	"context"
 	"slices"
+	"strings"
 
 	"motcua/directory"
 	"motcua/node/dossier"
@@ -17,6 +19,9 @@ import (
 // the drafts and dossiers that were opened in it by their codes.
 type Visit struct {
 	env.Citizen
+	// ByKey says that a dossier's key has begun it. Its details are then that dossier's. They are neither shown nor
+	// used for a new filing, because the slip may be void by now.
+	ByKey  bool
 	token  string
 	opened []opening
 }
@@ -122,7 +127,7 @@ func (g *Guests) OwnerOfDraft(ctx context.Context, v Visit, id string) env.Citiz
 // OwnerOfDossier is OwnerOfDraft for a dossier, by either of its codes.
 func (g *Guests) OwnerOfDossier(ctx context.Context, v Visit, code string) env.Citizen {
 	code, _ = dossier.NormalCode(code)
-	for _, other := range v.Others() {
+	for _, other := range slices.Backward(v.Others()) { // the last slip first: those before it are void
 		if v.HasDossier(other.ID, g.submissionCode(ctx, other, code)) {
 			return other
 		}
@@ -159,14 +164,37 @@ func (g *Guests) passDrafts(ctx context.Context, v Visit, owner, to env.Citizen)
 	all, err := lifecycle.View(g.Store, func(t *store.Tx) ([]store.Draft, error) {
 		return t.Drafts().Of(string(owner.ID), ledger.MaxDrafts)
 	})
-	for i := 0; err == nil && i < len(all); i++ {
-		err = g.Store.Update(ctx, func(t *store.Tx) error {
-			d, _, err := ledger.GetDraft(t, owner, all[i].ID)
-			if err != nil || d.Reply != nil && to.ID.IsGuest() || !v.HasDraft(owner.ID, all[i].ID, d.Code) {
-				return err
-			}
-			return ledger.PutDraft(t, to, all[i].ID, d, g.Now())
-		})
+	if err != nil {
+		return err
 	}
-	return err
+
+	for _, d := range all {
+		if err := g.passDraft(ctx, v, owner, d.ID, to); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+func (g *Guests) passDraft(ctx context.Context, v Visit, owner env.Citizen, id string, to env.Citizen) error {
+	return g.Store.Update(ctx, func(t *store.Tx) error {
+		d, _, err := ledger.GetDraft(t, owner, id)
+		if err != nil || d.Reply != nil && to.ID.IsGuest() || !v.HasDraft(owner.ID, id, d.Code) {
+			return err
+		}
+
+		d.Answers = withDetails(d.Answers, owner.Account, to.Account)
+		return ledger.PutDraft(t, to, id, d, g.Now())
+	})
+}
+
+// withDetails corrects the answers that repeat a guest's name, number or telephone.
+func withDetails(answers []byte, was, now directory.Account) []byte {
+	quoted := func(s string) []byte { return []byte(`"` + s + `"`) }
+	for _, pair := range [][2]string{{was.Name, now.Name}, {was.Identity, now.Identity}, {was.Phone, now.Phone}} {
+		if pair[0] != "" && pair[1] != "" && !strings.ContainsAny(pair[0]+pair[1], `"\`) {
+			answers = bytes.ReplaceAll(answers, quoted(pair[0]), quoted(pair[1]))
+		}
+	}
+	return answers
 }

@@ -217,7 +217,7 @@ func (s *Service) isApplicant(ctx context.Context, h ledger.Held, id directory.A
 	if id.IsGuest() {
 		filed, _ := dossier.SubmissionOf(h.Chain[0])
 		sub, err := dossier.ReadSubmission(filed)
-		return id == sub.Applicant.Account, err
+		return id == sub.Applicant.Account && h.State.SlipFrom == 0, err
 	}
 	a, err := s.Accounts.Account(ctx, id)
 	if directory.CodeOf(err) == directory.NotFound {

@@ -72,7 +72,7 @@ func (pt *Portal) File(ctx context.Context, c env.Citizen, code string,
 			return pt.OpenOwn(ctx, root, files, blob)
 		}
 		files = slices.DeleteFunc(files, func(a dossier.Attachment) bool { return pt.refuseUnsigned(root, a) != nil })
-		if pt.refuseUnpaid(root, blob) == nil { // else the office may know of a payment
+		if pt.refuseWithheld(root, blob) == nil { // else the office may know of a payment or a check
 			if info, r, err := pt.Desk.Open(ctx, namePrints(files), blob); err == nil {
 				return info, r, nil
 			}
@@ -111,7 +111,7 @@ func (pt *Portal) FileHere(
 	if err := pt.refuseUnsigned(root, files[i]); err != nil {
 		return a, false, err
 	}
-	if pt.refuseUnpaid(root, blob) != nil {
+	if pt.refuseWithheld(root, blob) != nil {
 		return a, false, nil
 	}
 	if here, err = pt.Blobs.Has(ctx, blob); !here {
@@ -127,7 +127,7 @@ func (pt *Portal) OpenOwn(ctx context.Context, chain digest.Digest, files []doss
 		if err := pt.refuseUnsigned(chain, files[i]); err != nil {
 			return peer.File{}, nil, err
 		}
-		if err := pt.refuseUnpaid(chain, id); err != nil {
+		if err := pt.refuseWithheld(chain, id); err != nil {
 			return peer.File{}, nil, err
 		}
 		return pt.Desk.Open(ctx, namePrints(files), id)

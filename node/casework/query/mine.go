@@ -46,7 +46,7 @@ func (pt *Portal) MyDossiers(ctx context.Context, c env.Citizen) (out []Track, c
 		return nil, false, err
 	}
 	if code, isSlip := slip.CodeOf(c.ID); isSlip {
-		if row, err := pt.OwnRow("dossiers", c, code); err == nil && row.Account == "" {
+		if row, err := pt.OwnRow("dossiers", c, code); err == nil && row.Account != string(c.ID) {
 			rows = append(rows, row)
 		}
 	}

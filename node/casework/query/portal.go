@@ -32,6 +32,9 @@ type Portal struct {
 	Copies *centrecopy.Service // may be nil
 	Desk   *Desk
 	Ledger *ledger.Ledger
+	Links  interface {
+		NoteVerified(context.Context, store.Row)
+	}
 	Lists  *Lists
 	Looks  *ledger.Looks
 	Sheets *Sheets
@@ -176,6 +179,10 @@ func (pt *Portal) ownDossier(ctx context.Context, c env.Citizen, row store.Row) 
 	if err := pt.Looks.RecordApplicant(ctx, row.Chain, c); err != nil {
 		return v, err
 	}
+	if c.CheckedBy() != dossier.Nobody {
+		pt.Links.NoteVerified(ctx, row)
+	}
+
 	s, err := pt.OwnSheet(row)
 	if err != nil {
 		return v, err
@@ -197,6 +204,7 @@ func (pt *Portal) OwnSheet(row store.Row) (overview.Overview, error) {
 		hideUnsigned(&s, d)
 		slip.HideFormerPerson(&s)
 		pt.hideUnpaid(&s, d, row)
+		pt.hideUnchecked(&s, d)
 		s.Office = overview.RefTo(row.Root) // it may have been handed over since
 		return s, nil
 	}

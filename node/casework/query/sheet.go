@@ -121,7 +121,7 @@ func (sh *Sheets) View(s overview.Overview) Dossier {
 func situationOf(s overview.Overview) terms.Situation {
 	filed := dossier.Submission{
 		At: int64(s.Submitted), Office: string(s.Office.Code), Intake: s.Intake, Filer: s.Filer, Earlier: s.Earlier,
-		Chosen: s.Chosen, Answers: s.Answers, InCharge: s.InCharge,
+		Chosen: s.Chosen, Answers: s.Answers, InCharge: s.InCharge, Applicant: s.Applicant, Checked: s.Checked,
 	}
 	return terms.Recorded(dossier.State{
 		Code: s.Code, Case: s.Case, Submission: filed, FiledWithoutTerms: s.FiledWithoutTerms,

@@ -18,7 +18,7 @@ import (
 	"motcua/node/store/lifecycle"
 )
 
-// secrets are by root chain. A successor may have several: its own, and the closed office's.
+// secrets are by root chain. One that a restore had lost, or a closed office had given, stands beside the later one.
 // Those of a later slip begin with its [dossier.State.SlipFrom] and a colon.
 const secrets store.Book[[]string] = "slip/secrets"
 
@@ -30,7 +30,7 @@ func Table() lifecycle.Table {
 		Owner:   lifecycle.AnyDossier(lifecycle.ByName),
 		Persons: lifecycle.OfDossier,
 		Kept:    lifecycle.WithOwner,
-		Merger:  lifecycle.Joined("slip-secrets", packSecrets, addSecret),
+		Merger:  lifecycle.Joined("slip-secrets", packSecrets, Add),
 		Loss: lifecycle.Lost(directory.Text{
 			VI: "In lại giấy hẹn cho người không mở được hồ sơ.",
 			EN: "Print the slip again for whoever cannot open their dossier.",
@@ -43,7 +43,8 @@ func packSecrets(t *store.Tx, row store.Row) ([]string, []dossier.Attachment, er
 	return all, nil, ledger.UnlessDamaged(err)
 }
 
-func addSecret(t *store.Tx, chain digest.Digest, secret string) error {
+// Add stores a secret of a dossier's first slip, or one that packSecrets has read.
+func Add(t *store.Tx, chain digest.Digest, secret string) error {
 	all, _, err := secrets.Get(t, chain.String())
 	if ledger.UnlessDamaged(err) != nil || slices.Contains(all, secret) {
 		return err
@@ -76,6 +77,15 @@ func tagOf(from uint64) string {
 	return fmt.Sprintf("%d:", from)
 }
 
+// Carry gives the secrets of a dossier to the one that takes its place under the right procedure.
+func Carry(t *store.Tx, wrong *dossier.State, right digest.Digest) error {
+	all, err := secretsIn(t, wrong.Chain, wrong.SlipFrom)
+	if err != nil || len(all) == 0 {
+		return err
+	}
+	return secrets.Put(t, right.String(), all)
+}
+
 // Issue returns the secret that this office prints on that slip, and makes it if there is none.
 func Issue(ctx context.Context, here *env.Env, chain digest.Digest, from uint64) (string, error) {
 	found, err := Secrets(here, chain, from)
@@ -85,8 +95,8 @@ func Issue(ctx context.Context, here *env.Env, chain digest.Digest, from uint64)
 			if err != nil || len(found) > 0 {
 				return err
 			}
-			found = []string{newSecret()}
-			return addSecret(t, chain, tagOf(from)+found[0])
+			found = []string{NewSecret()}
+			return Add(t, chain, tagOf(from)+found[0])
 		})
 	}
 	if err != nil {
@@ -95,8 +105,8 @@ func Issue(ctx context.Context, here *env.Env, chain digest.Digest, from uint64)
 	return found[0], nil
 }
 
-// newSecret returns 50 random bits in two groups. It leaves out I, L, O and U, as submission codes do.
-func newSecret() string {
+// NewSecret returns 50 random bits in two groups. It leaves out I, L, O and U, as submission codes do.
+func NewSecret() string {
 	text := strings.NewReplacer("I", "0", "L", "1", "O", "8", "U", "9").Replace(rand.Text())
 	return text[:5] + "-" + text[5:10]
 }
@@ -117,21 +127,9 @@ func plain(typed string) []byte {
 	return []byte(strings.NewReplacer("O", "0", "I", "1", "L", "1", "-", "", ".", "").Replace(input.Code(typed)))
 }
 
-// Notifier tells whether an office can send a person a one-time code.
-type Notifier interface{ SendsCodes(dossier.Applicant) bool }
-
-// HasSecret tells whether the slip that this office prints bears a secret: no account, one-time code or submission
-// code opens the dossier, or the slip replaces a void one. Only its office and the one where it was filed are asked
-// about a secret.
-func HasSecret(here *env.Env, n Notifier, s *dossier.State) bool {
-	filed := &s.Submission
-	atCounter := filed.Intake != nil && filed.Applicant.Account == ""
-	asGuest := filed.Applicant.Account.IsGuest() && (here.DeskVouchers() || s.SlipFrom > 0)
-	isAsked := s.Holds(string(here.Code)) || filed.Portal == string(here.Code)
-	if n == nil || s.Served || !isAsked || !atCounter && !asGuest {
-		return false
-	}
-
-	who := dossier.Contact(filed.Applicant, filed.Handing())
-	return s.SlipFrom > 0 || !TakesCode(who) || !n.SendsCodes(who)
+// IsPrinted tells whether the slip that an office prints bears the secret. The portal of the filing has only the
+// first one.
+func IsPrinted(office directory.OfficeCode, s *dossier.State) bool {
+	hasSecret := s.Answers() == string(office) || s.Submission.Portal == string(office) && s.SlipFrom == 0
+	return hasSecret && !s.Served && !s.IsInError()
 }

@@ -21,6 +21,7 @@ func Module(here *env.Env) module.Module {
 			whileOpen(c.otherCase), whileOpen(feesOfOtherCases), c.outdatedBill,
 			whileOpen(c.ofOthers), whileOpen(c.missingDocuments), whileOpen(c.twoNames), c.twoNamesOfEntry,
 			whileOpen(birthYears), whileOpen(twoRoles), whileOpen(c.unnamed), whileOpen(c.unsureAddress),
+			whileOpen(c.typedName),
 		},
 		Tables: []lifecycle.Table{{
 			Place:   lifecycle.Book(records),

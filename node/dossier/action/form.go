@@ -27,6 +27,7 @@ const (
 	Note           Field = "note"            // optional; its control is "note"
 	Reason         Field = "reason"          // the applicant reads it; its control is "reason"
 	OptionalReason Field = "optional reason" // the same, and may be empty
+	CardSeen       Field = "card seen"       // a tick, where nobody has checked the applicant
 	Ground         Field = "ground"          // one of the standard reasons of its letter
 	Requester      Field = "requester"       // who asks for it, if not the applicant
 	Decision       Field = "decision"        // outcome and reason

@@ -68,6 +68,12 @@ const SlipRenewed Kind = 343
 // ProcedureChanged ends a dossier that is received again under the right procedure.
 const ProcedureChanged Kind = 360
 
+// The kinds of events of a dossier that was received for the wrong person.
+const (
+	EndedInError  Kind = 361 // root: ends the chain, and makes the slip void
+	ReceivedAgain Kind = 362 // root: the counter has received the right person's dossier
+)
+
 // Rescheduled is the kind by which an asked office takes the due date that a corrected case gives its part.
 const Rescheduled Kind = 342
 

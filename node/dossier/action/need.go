@@ -24,7 +24,9 @@ const (
 	OnItsWay      Need = "it was received for another office, and has not arrived there"
 	ClockStarted  Need = "it has a due date"
 	Rectifiable   Need = "it is no consultation, and has not ended unless a signatory acts"
-	HasSlip       Need = "it is in no account"
+	NotInError    Need = "it was not received for the wrong person"
+	InError       Need = "it was received for the wrong person, and not again for the right one"
+	NotOverdue    Need = "its due date has not passed, unless a signatory acts"
 	AtOnce        Need = "it is work that the counter which received it finishes by itself"
 )
 

@@ -211,6 +211,19 @@ var table = []Entry{
 		Roles: roles{desk}, ByNode: true,
 		Needs: []Need{IsRoot, HasCode, WorkLeft},
 	},
+	{
+		Kind: EndedInError, Event: "ended_in_error", Name: "in_error", On: Root, Group: Aside, Place: InProgress,
+		Roles: roles{desk, signatory}, ByNode: true, // where the stop has waited
+		Needs:  []Need{IsRoot, HasCode, Stoppable, NotStopping},
+		Lastly: []Need{NotOverdue},
+		Form:   Form{Fields: []Field{Reason}, Text: "reason", Lead: true, Danger: true},
+		Notice: "stopped", Portal: true,
+	},
+	{ // Its form is the counter's, which accepts the right dossier in the same commit.
+		Kind: ReceivedAgain, Event: "received_again", Place: BeyondEnd,
+		Roles: roles{desk},
+		Needs: []Need{IsRoot, InError},
+	},
 	{Kind: StopAsked, Event: "stop_asked", Place: InProgress, ByNode: true, Letter: "withdraw"},
 	{Kind: StopDeclined, Event: "stop_declined", Place: InProgress, ByNode: true},
 	{
@@ -220,7 +233,7 @@ var table = []Entry{
 	{
 		Kind: Reopened, Event: "reopened", Name: "reopen", On: Root, Group: Aside, Place: BeyondEnd,
 		Roles:  roles{signatory},
-		Needs:  []Need{IsRoot, HasCode, SameProcedure, WorkEnded},
+		Needs:  []Need{IsRoot, HasCode, NotInError, SameProcedure, WorkEnded},
 		Form:   Form{Fields: []Field{ReopenFrom, Reason}, Text: "reason", Lead: true, Factor: true},
 		Detail: DueDate, Letter: "reopen", Notice: "reopened",
 	},
@@ -280,9 +293,9 @@ var table = []Entry{
 	{
 		Kind: SlipRenewed, Event: "slip_renewed", Name: "new_slip", On: Root, Group: Aside, Place: BeyondEnd,
 		Roles:  roles{desk},
-		Needs:  []Need{IsRoot, HasCode, HasSlip},
-		Form:   Form{Fields: []Field{Reason}, Text: "reason", Lead: true},
-		Letter: "receipt",
+		Needs:  []Need{IsRoot, HasCode, NotInError},
+		Form:   Form{Fields: []Field{Reason, CardSeen}, Text: "reason", Lead: true},
+		Letter: "receipt", Portal: true,
 	},
 
 	{

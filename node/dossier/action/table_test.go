@@ -34,7 +34,7 @@ func lacks(e action.Entry) (out []string) {
 	named := e.Name != ""
 	// Many of these are done at once, on a page of their own.
 	inPile := e.Kind == action.HandSigned || e.Kind == action.MemoIssued || e.Kind.OfPost()
-	ownForm := !inPile && e.Kind != action.Apologised && e.Kind != action.ScanAdded
+	ownForm := !inPile && e.Kind != action.Apologised && e.Kind != action.ScanAdded && e.Kind != action.ReceivedAgain
 	for what, missing := range map[string]bool{
 		"a Kind":                             e.Kind == 0,
 		"a Place":                            e.Place == 0,

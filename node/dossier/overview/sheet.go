@@ -76,6 +76,8 @@ type Overview struct {
 
 	InCharge string `cbor:"990,keyasint,omitempty"` // as in a submission
 
+	Checked dossier.Checker `cbor:"1260,keyasint,omitempty"` // as in a submission; ask CheckedBy
+
 	FiledWithoutTerms bool `cbor:"-"` // as in the state; it does not travel, since release 0.6 refuses unknown keys
 }
 
@@ -124,6 +126,11 @@ type Ask struct {
 	Note  string         `cbor:"5,keyasint,omitempty"`
 }
 
+// CheckedBy is [dossier.Submission.CheckedBy].
+func (s *Overview) CheckedBy() dossier.Checker {
+	return dossier.Submission{Applicant: s.Applicant, Intake: s.Intake, Checked: s.Checked}.CheckedBy()
+}
+
 // OfSubmission is the sheet of a submission that is no dossier yet.
 func OfSubmission(id digest.Digest, s dossier.Submission) Overview {
 	return Overview{
@@ -132,7 +139,7 @@ func OfSubmission(id digest.Digest, s dossier.Submission) Overview {
 		Office: RefTo(s.Office), Holder: RefTo(s.Office), Portal: RefTo(s.Portal),
 		Applicant: s.Applicant, Answers: s.Answers, Papers: Files(s.Attachments), Delivery: s.Delivery,
 		Filer: s.Filer, Reused: s.Reused, Earlier: s.Earlier, Chosen: s.Chosen, Local: s.Local,
-		Submitted: Millis(s.At), Written: Millis(s.At), Intake: s.Intake, InCharge: s.InCharge,
+		Submitted: Millis(s.At), Written: Millis(s.At), Intake: s.Intake, InCharge: s.InCharge, Checked: s.Checked,
 	}
 }
 

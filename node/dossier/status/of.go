@@ -70,6 +70,8 @@ func phaseOf(s *dossier.State, code dossier.Status) Phase {
 	switch {
 	case s.ChangedTo != "":
 		return ProcedureChanged
+	case s.Cause == dossier.WrongPerson && !s.IsChild:
+		return InError
 	case s.GoesOn() != "":
 		return Continued
 	case code == dossier.StatusReported && s.Cause != 0:
@@ -144,7 +146,7 @@ func (s Summary) withDuty(duty dossier.Duty) Summary {
 // since, and not signed the correction yet; or recalled it, so that nothing is left to return.
 func (s Summary) WithResults(root *dossier.State, pl *dossier.Plan, all []dossier.Issue) Summary {
 	switch {
-	case s.Post != "" && AllRecalled(root, pl, all):
+	case root.Mail.Last != 0 && AllRecalled(root, pl, all): // whatever the post has reported since
 		s.Post = PostVoid
 		s.Turn = Nobody
 		return s

@@ -32,6 +32,7 @@ const (
 	Void             Phase = "void"              // all its entries in those books are struck out or recalled
 	Untold           Phase = "untold"            // handed over without its entries in those books
 	ProcedureChanged Phase = "procedure_changed" // it goes on under the right procedure
+	InError          Phase = "in_error"          // it was received for the wrong person
 	Continued        Phase = "continued"         // it goes on in another system
 	SentBack         Phase = "sent_back"         // of a part: the applicant must be asked for something first
 	MemoReturned     Phase = "memo_returned"     // of a part: another memorandum is needed first
@@ -99,6 +100,7 @@ var phases = map[Phase]row{
 	Void:    {failed, Nobody, Over, said("state.void", "bad"), Words{}},
 
 	ProcedureChanged: {replaced, Nobody, Over, said("state.changed", "info"), Words{}},
+	InError:          {replaced, Nobody, Over, said("state.in_error", "quiet"), Words{}},
 	Continued:        {replaced, Nobody, Over, said("state.continued", "info"), Words{}},
 
 	Reported: {ended, Nobody, Over, said("state.reported", "quiet"), Words{}},
@@ -191,3 +193,6 @@ func (p Phase) LacksCertification() bool { return p == Uncertified || p == Void 
 
 // Replaced tells whether the dossier has ended, and goes on under another code.
 func (p Phase) Replaced() bool { return p.row().stage == replaced }
+
+// Uncounted tells whether the dossier counts in no statistic: another does in its place.
+func (p Phase) Uncounted() bool { return p == ProcedureChanged || p == InError }

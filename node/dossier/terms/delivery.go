@@ -13,8 +13,30 @@ import (
 type Delivery struct {
 	// Ways are some of dossier.AtDesk, ByPost and Electronic.
 	Ways []string
-	// InPerson says who must come, and for what. It is zero where nobody must.
+	// InPerson says who must come by the procedure's own rules, and for what. It is zero where nobody must.
 	InPerson directory.Text
+	// AgainstCard says that the result is given only at a desk, to somebody who shows an identity card: it tells of a
+	// person or their property, and nobody has checked the applicant.
+	AgainstCard bool
+}
+
+var againstCard = directory.Text{
+	VI: "Danh tính người nộp chưa được xác thực, nên kết quả chỉ trả tại Bộ phận Một cửa khi xuất trình căn cước.",
+	EN: "Nobody has checked who the applicant is, so the result is given only at a desk, against the identity card.",
+}
+
+// Visit says who must come, and why. It is zero where nobody must.
+func (d Delivery) Visit() directory.Text {
+	switch {
+	case !d.AgainstCard:
+		return d.InPerson
+	case d.InPerson.VI == "":
+		return againstCard
+	}
+	return directory.Text{
+		VI: d.InPerson.VI + " " + againstCard.VI,
+		EN: cmp.Or(d.InPerson.EN, d.InPerson.VI) + " " + againstCard.EN,
+	}
 }
 
 var allWays = []string{dossier.AtDesk, dossier.ByPost, dossier.Electronic}
@@ -49,7 +71,7 @@ func (d Delivery) Allows(wish dossier.Delivery) bool {
 	if cmp.Or(wish.Method, dossier.AtDesk) == dossier.AtDesk {
 		return wish.Desk == "" || !d.OnlyHere()
 	}
-	return len(d.Ways) == 0 || slices.Contains(d.Ways, wish.Method)
+	return !d.AgainstCard && (len(d.Ways) == 0 || slices.Contains(d.Ways, wish.Method))
 }
 
 // Without returns the terms without one of their ways.
@@ -79,7 +101,7 @@ func (d Delivery) Check(wish dossier.Delivery) error {
 	}
 
 	choose := directory.Text{VI: "Hãy chọn cách khác.", EN: "Choose another."}
-	why := cmp.Or(d.InPerson, choose)
+	why := cmp.Or(d.Visit(), choose)
 	return &dossier.Rule{Code: RuleWay, Message: directory.Text{
 		VI: "Kết quả của thủ tục này không trả theo cách đó. " + why.VI,
 		EN: "The result of this procedure is not delivered in that way. " + cmp.Or(why.EN, why.VI),

@@ -29,6 +29,8 @@ type Situation struct {
 	Chosen  wizard.Answers // what somebody has answered about the case
 	Answers []byte         // of the form, complete or not
 	Filer   *dossier.Filer
+	// Unchecked says that nobody has checked who the applicant is.
+	Unchecked bool
 
 	// Accepted says that Kept counts in the place of Chosen, also where it is nil.
 	Accepted bool
@@ -47,6 +49,8 @@ func Filed(s dossier.Submission) Situation {
 		Chosen:  s.Chosen,
 		Answers: s.Answers,
 		Filer:   s.Filer,
+
+		Unchecked: s.CheckedBy() == dossier.Nobody,
 		// Another system has accepted a migrated dossier, without a case.
 		Accepted: s.Earlier != nil,
 	}
@@ -100,6 +104,7 @@ func Of(d Definition, s Situation) Terms {
 	t.Questions = d.ask(chosen, answers)
 	t.Documents = d.documents(t, s, answers)
 	t.Delivery = d.delivery()
+	t.Delivery.AgainstCard = s.Unchecked && !d.Card.ToFiler
 	return t
 }
 

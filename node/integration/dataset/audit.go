@@ -9,7 +9,6 @@ import (
 
 	"motcua/node/dossier"
 	"motcua/node/dossier/certentry"
-	"motcua/node/dossier/status"
 	"motcua/node/payment"
 	"motcua/node/result/certification"
 	"motcua/node/store"
@@ -65,7 +64,7 @@ func outlineAtDesk(t *store.Tx, row store.Row) (o outline, _ error) {
 		return o, err
 	}
 	o = outline{code: row.Code, accepted: moment(row.Accepted).text, returned: moment(row.Returned).text}
-	if ledger.RowSummary(&row).Phase == status.ProcedureChanged {
+	if ledger.RowSummary(&row).Phase.Uncounted() {
 		o.accepted = "" // the right dossier counts as received
 	}
 	told, errTold := ledger.RowBill(row)

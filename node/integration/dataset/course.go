@@ -36,7 +36,7 @@ func courseOf(d ledger.Tree, r dossier.State, own []ledger.OwnPart, days *deadli
 		c.outcome = 0
 		c.decidedAt = 0
 	}
-	if c.summary.Phase == status.ProcedureChanged { // the right dossier counts in its place
+	if c.summary.Phase.Uncounted() { // the right dossier counts in its place
 		c.reason = label.Continuation(i18n.VI, c.summary)
 		c.promised = 0
 		return c

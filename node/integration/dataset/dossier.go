@@ -153,7 +153,7 @@ func (s *subject) putOutline(e *entry) {
 		"The state, in words; at an office that was asked, that of its part")
 	e.put("ket_qua", words(label.Outcome(i18n.VI, s.outcome)), "Quyết định gần nhất", "The last decision")
 	e.put("bi_thu_hoi", yesNo(s.recalled()), "Kết quả đã bị thu hồi, chưa cấp lại", "Its result stands recalled")
-	e.put("ngay_tiep_nhan", moment(r.AcceptedAt()).when(s.summary.Phase != status.ProcedureChanged),
+	e.put("ngay_tiep_nhan", moment(r.AcceptedAt()).when(!s.summary.Phase.Uncounted()),
 		"Thời điểm tiếp nhận", "When it was accepted")
 	e.put("ngay_quyet_dinh", moment(s.decidedAt),
 		"Thời điểm cơ quan xuất dòng này có quyết định", "When the exporting office had the decision")

@@ -83,7 +83,7 @@ func (ct *Counter) countsRight(t *store.Tx, row store.Row) (bool, error) {
 		return false, err
 	}
 	s.Keeper = "" // it counts where it ended
-	if !s.Holds(string(ct.Code)) || status.Ending(&s) == status.ProcedureChanged {
+	if !s.Holds(string(ct.Code)) || status.Ending(&s).Uncounted() {
 		return len(row.Figure) == 0, nil
 	}
 	days, errDays := ct.Days()

@@ -10,7 +10,7 @@ import (
 	"motcua/node/store"
 )
 
-// FollowChange books the credits of a dossier's payments on the one that takes its place under the right procedure.
+// FollowChange books the credits of a dossier's payments on the one that takes its place.
 // Moved are the payments there, by the ids of the old ones. Call it in the transaction that stores both.
 func FollowChange(t *store.Tx, old dossier.Bill, right dossier.State, moved map[digest.Digest]dossier.Payment) error {
 	names, err := creditsOf(t, old)
@@ -28,7 +28,7 @@ func FollowChange(t *store.Tx, old dossier.Bill, right dossier.State, moved map[
 		if err != nil {
 			return fmt.Errorf("credit for dossier %s: %w", right.Code, err)
 		}
-		at := slices.IndexFunc(c.Uses, func(u Use) bool { return u.Chain == right.Submission.Changed.Chain })
+		at := slices.IndexFunc(c.Uses, func(u Use) bool { return u.Chain == right.Submission.Predecessor() })
 		if at < 0 {
 			continue
 		}

@@ -11,6 +11,7 @@ import (
 	"motcua/directory"
 	"motcua/node/casework/query"
 	"motcua/node/dossier"
+	"motcua/node/dossier/action"
 	"motcua/node/dossier/overview"
 	"motcua/node/records/handover"
 	"motcua/node/store"
@@ -65,7 +66,8 @@ func TestAnEndedDossierIsFoundAtTheSuccessor(t *testing.T) {
 		t.Fatalf("at the successor's desk: %+v %v", v, err)
 	}
 	for _, a := range v.Allowed {
-		if a.Why == nil && !a.Kind.OfPapers() { // it corrects and scans, as in its own ended dossiers
+		// It corrects, scans and gives another slip, as in its own ended dossiers.
+		if a.Why == nil && !a.Kind.OfPapers() && a.Kind != action.SlipRenewed {
 			t.Errorf("the successor may do %d on what has ended", a.Kind)
 		}
 	}
@@ -105,7 +107,8 @@ func TestTheUnfinishedGoesFirst(t *testing.T) {
 	p.Now = p.Now.Add(time.Hour)
 	arrived(p, old, c)
 	must(t, old.Giver.GiveAll(ctx))
-	if got, want := kindsFor(p, old, moi), slices.Concat([]string{"hand_over", "hand_over"},
+	secrets := slices.Repeat([]string{"message"}, 2+atOnce) // one goes ahead of each dossier
+	if got, want := kindsFor(p, old, moi), slices.Concat(secrets, []string{"hand_over", "hand_over"},
 		slices.Repeat([]string{"ended"}, atOnce)); !slices.Equal(got, want) {
 		t.Errorf("in the outbox: %v", got)
 	}

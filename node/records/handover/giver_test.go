@@ -174,11 +174,11 @@ func TestHandOverOutlivesPowerCuts(t *testing.T) {
 	cut()
 	must(t, p.Offices[xa].Giver.GiveAll(t.Context()))
 	cut()
-	if n := len(replicationtest.Waiting(t, p.Offices[xa].Post.Outbox(), replication.Name(moi), 9)); n != 1 {
-		t.Fatalf("%d parcels for the successor after a power cut", n)
+	if n := len(replicationtest.Waiting(t, p.Offices[xa].Post.Outbox(), replication.Name(moi), 9)); n != 2 {
+		t.Fatalf("%d parcels for the successor after a power cut, want the dossier and its secret", n)
 	}
 	must(t, p.Offices[xa].Giver.GiveAll(t.Context()))
-	p.Offices[xa].ReceiptsToLose = 1
+	p.Offices[xa].ReceiptsToLose = 2
 	p.Carry()
 	cut()
 	if v := p.Offices[xa].Closure(); v.UnderWay != 1 || v.Left != 0 {

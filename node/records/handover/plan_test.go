@@ -104,7 +104,7 @@ func TestNotesDraftsTemplatesAndOrdersFollowInAnyOrder(t *testing.T) {
 			notes[len(notes)-1].Text != "Đã gọi điện" {
 			t.Errorf("the journal is %+v", notes)
 		}
-		if len(parcels) != 3 || !bytes.Equal(ot.MustOf(heir.Proposals.Drafts.Templates.For(ctx, local.Code)), word) {
+		if len(parcels) != 4 || !bytes.Equal(ot.MustOf(heir.Proposals.Drafts.Templates.For(ctx, local.Code)), word) {
 			t.Errorf("%d parcels, or another template", len(parcels))
 		}
 	}

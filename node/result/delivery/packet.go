@@ -125,7 +125,8 @@ const placements store.Book[placed] = "delivery/placed" // by chain
 // Watch follows the dossiers whose result is to be collected at another desk.
 func (rs *Returns) Watch() ledger.Watch {
 	return ledger.Watch{
-		Marks: placeMarks, After: []action.Kind{action.Accepted, action.DeliveryChosen, action.Reopened}, Step: rs.place,
+		Marks: placeMarks, Step: rs.place,
+		After: []action.Kind{action.Accepted, action.DeliveryChosen, action.Reopened, action.SlipRenewed},
 		Needs: func(s dossier.State) bool { return s.Code != "" && !s.Ended() && dossier.DeliveryOf(s).Desk != "" },
 	}
 }

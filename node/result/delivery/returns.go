@@ -98,7 +98,7 @@ type Wish struct {
 	Number   string           `cbor:"2,keyasint"` // one of the dossier's [dossier.TrackNumbers], whole
 	Delivery dossier.Delivery `cbor:"3,keyasint"`
 	By       string           `cbor:"4,keyasint"` // the name of who entered it
-	// Owner is the account or guest who wishes it at a portal. It is set only under the rule DeskVouchers.
+	// Owner is the account or guest who wishes it at a portal.
 	Owner directory.AccountID `cbor:"500,keyasint,omitempty"`
 }
 
@@ -125,8 +125,8 @@ func (rs *Returns) ChooseMine(ctx context.Context, c env.Citizen, code string, d
 		return label.Refusal(RuleDelivery, "delivery.cut")
 	}
 
-	w := Wish{Code: code, Number: numbers[0], Delivery: d, By: c.Person().Name}
-	if rs.DeskVouchers() {
+	w := Wish{Code: code, Number: numbers[0], Delivery: d, By: c.Person().Name, Owner: c.ID}
+	if !c.ID.IsGuest() { // the account may have been merged into this one
 		w.Owner = cmp.Or(v.Applicant.Account, c.ID)
 	}
 	_, err = rs.wish(ctx, v.Office.Code, w)
@@ -165,10 +165,10 @@ func (rs *Returns) admitWish(ctx context.Context, from string, w Wish, h *ledger
 		return rs.Desks.CheckDeclared(ctx, from, directory.ForPapers, w.Number, nil)
 	case w.Owner == "":
 		return vouched.DemandOfficer(ctx)
+	case !slip.Opens(rs.Ledger, directory.Account{ID: w.Owner}, h.Row):
+		return directory.ErrVoucher
 	case vouched.Follows(rs.Env, from, h.State.Chain):
 		return nil
-	case w.Owner != slip.Owner(rs.Ledger, h.Row):
-		return directory.ErrVoucher
 	}
 
 	p, _ := rs.Catalogue.Procedure(filed.Procedure, filed.ProcVersion)
@@ -262,15 +262,21 @@ func (rs *Returns) Return(
 		})
 }
 
-// addCollector records who takes the result, unless that is the applicant in person.
+// addCollector records who takes the result, unless that is the applicant in person, whom somebody has checked.
 func (rs *Returns) addCollector(ctx context.Context, b *ledger.Batch, by dossier.Act, in Handing) (err error) {
 	c := dossier.Collected{Desk: by.Office, Officer: by.Name, At: by.At, PostItem: in.PostItem}
+	needsCard := rs.Routes.NeedsCard(b.State) && b.State.Outcome != dossier.Rejected
 	if in.Collector != (dossier.Collector{}) {
-		c.Collector, err = in.Collector.Checked(party.Entitled(b.State.Submission))
+		if c.Collector, err = in.Collector.Checked(party.Entitled(b.State.Submission)); err != nil {
+			return err
+		}
+	} else if needsCard {
+		return label.Refusal(dossier.RuleCollector, "delivery.needs_card")
 	}
-	if err != nil || c.Collector.Authority == (dossier.Authority{}) && c.PostItem == "" {
-		return err
+	if !needsCard && c.Collector.Authority == (dossier.Authority{}) && c.PostItem == "" {
+		return nil
 	}
+
 	e, err := dossier.Collect(b.State, by, c)
 	if err != nil {
 		return err

@@ -129,8 +129,11 @@ func (sh *Shelf) Waiting(a directory.Account) (out []Item, err error) {
 func denied() error { return label.Refusal(dossier.RuleRole, "delivery.desk_only") }
 
 // Fetch has the result of a dossier of the officer's fields sent to this desk, for somebody who stands at it. Number
-// is the applicant's identity or phone number. Own tells that the dossier is this office's, and nothing was changed.
-func (sh *Shelf) Fetch(ctx context.Context, a directory.Account, code, number string) (g Granted, own bool, _ error) {
+// is the applicant's identity or phone number. That proves nothing, so the result is asked for only through allow.
+// Own tells that the dossier is this office's, and nothing was changed.
+func (sh *Shelf) Fetch(
+	ctx context.Context, a directory.Account, code, number string, allow func(ask func() error) error,
+) (g Granted, own bool, _ error) {
 	if !slices.Contains(sh.Roles(a), directory.DeskOfficer) {
 		return g, false, denied()
 	}
@@ -157,7 +160,10 @@ func (sh *Shelf) Fetch(ctx context.Context, a directory.Account, code, number st
 		return g, false, label.Refusal(RuleDelivery, "local.desk")
 	}
 
-	g, err = sh.Returns.wish(ctx, at.Office.Code, w)
+	err = allow(func() (err error) {
+		g, err = sh.Returns.wish(ctx, at.Office.Code, w)
+		return err
+	})
 	return g, false, err
 }
 

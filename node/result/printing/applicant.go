@@ -61,12 +61,26 @@ func (p *Printer) printMine(ctx context.Context, c env.Citizen, row store.Row, w
 	return p.printOwn(ctx, row.Chain, w, paper)
 }
 
-// printOwn refuses a letter that was written to somebody whom a correction has replaced.
+// printOwn prints a letter for a portal.
 func (p *Printer) printOwn(ctx context.Context, root digest.Digest, w letter.Which, paper layout.Paper) (File, error) {
-	if d, err := p.draft(root, w); err == nil && d.toFormer {
+	d, err := p.draft(root, w)
+	if err != nil {
+		return File{}, err
+	}
+	if d.toFormer {
 		return File{}, noSuchSheet()
 	}
-	return p.print(ctx, root, w, paper)
+	return printDraft(ctx, p, d.forPortal(), paper)
+}
+
+// forPortal leaves the secret out where an account reads the letter. Its agents read it too, and the secret would
+// give them more than their mandates do.
+func (d draft) forPortal() draft {
+	if d.inAccount && !d.secretOf.IsZero() {
+		d.name += "/portal"
+		d.secretOf = digest.Digest{}
+	}
+	return d
 }
 
 // fetch asks the office that answers for a dossier. The row is zero where this node has none.
@@ -104,13 +118,14 @@ func (p *Printer) Serve(ctx context.Context, root digest.Digest, q peer.Printed)
 	return info, io.NopCloser(bytes.NewReader(f.Bytes)), nil
 }
 
-// Words returns a letter as it is printed, and the name of its file. The caller checks who may see it.
+// Words returns a letter as a portal prints it, and the name of its file. The caller checks who may see it.
 func (p *Printer) Words(ctx context.Context, root digest.Digest, w letter.Which) (layout.Sheet, string, error) {
 	d, err := p.draft(root, w)
 	if err != nil {
 		return layout.Sheet{}, "", err
 	}
 
+	d = d.forPortal()
 	s, err := p.worded(ctx, d.name, p.wording(d))
 	return s, fileName(d.values["code"], d.kind), err
 }

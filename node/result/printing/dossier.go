@@ -46,6 +46,7 @@ type draft struct {
 	secretOf   digest.Digest // the dossier whose secret it bears; zero for none
 	slipFrom   uint64        // which of its secrets
 	toFormer   bool          // it names a person whom a correction has replaced
+	inAccount  bool          // its dossier is in an account
 
 	edition string         // of a letter that is given anew; it follows the subtitle
 	more    []layout.Block // follow those of the form

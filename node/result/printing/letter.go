@@ -158,11 +158,14 @@ func letterAsOf(p *Printer, t ledger.Tree, l letter.Letter, then dossier.State) 
 		d.edition = i18n.VI.T("letter.given_again", l.N-1)
 	}
 
+	owner := t.Root.Submission.Applicant.Account
+	d.inAccount = owner != "" && !owner.IsGuest()
 	d.toFormer = dossier.OwnFrom(then.Corrections) != dossier.OwnFrom(t.Root.Corrections)
-	isVoid := then.SlipFrom != t.Root.SlipFrom
-	if (l.Kind == letter.Receipt || l.Kind == letter.Ask) && !isVoid && slip.HasSecret(p.Env, p.Notifier, &t.Root) {
-		d.secretOf, d.slipFrom = t.Root.Chain, then.SlipFrom
-		if t.Root.Submission.Applicant.Account.IsGuest() { // a print from before the rule DeskVouchers has none
+	if l.Kind == letter.Receipt || l.Kind == letter.Ask {
+		if then.SlipFrom == t.Root.SlipFrom && slip.IsPrinted(p.Code, &t.Root) {
+			d.secretOf, d.slipFrom = t.Root.Chain, then.SlipFrom
+		}
+		if then.Submission.Applicant.Account.IsGuest() { // a guest's slip of release 0.7 may be kept without a secret
 			d.name += "/secret"
 		}
 	}

@@ -8,6 +8,7 @@ import (
 	"motcua/node/store"
 	"motcua/node/store/lifecycle"
 	"motcua/node/store/module"
+	"motcua/node/store/peer"
 )
 
 // These names are stored, so they never change.
@@ -24,7 +25,8 @@ func (p *Printer) Module() module.Module {
 		VI: "Thiết lập sảnh chờ, phiếu in, Cổng quốc gia",
 		EN: "Settings of hall, sheets and National Portal",
 	}
-	return module.Module{Name: "press", Audits: p.audits(), Tables: []lifecycle.Table{
+	questions := peer.Topics{slipTopic: peer.Serving(p.serveSlipState)}
+	return module.Module{Name: "press", Audits: p.audits(), Questions: questions, Tables: []lifecycle.Table{
 		lifecycle.Setting(phone, store.SettingPlace(contact.PhoneSetting), store.SettingPlace(contact.AddressSetting)),
 		sheetTable(wordsPrefix, lifecycle.Dossier(anySegment)),
 		sheetTable(pdfPrefix, lifecycle.AnyDossier(anySegment)), // a portal keeps those of other offices too

@@ -15,16 +15,20 @@ import (
 // commitSpan bounds how far apart the events of one commit are dated, in milliseconds.
 const commitSpan = 1000
 
-// addMoved words a refund that a change of procedure has made. The person signs only for what the right dossier did
+// addMoved words a refund that has moved to another dossier. The person signs only for what the right dossier did
 // not need. Other letters stay as they are.
 func (p *Printer) addMoved(d *draft, l letter.Letter, t ledger.Tree) error {
 	vi, code := i18n.VI, t.Root.ChangedTo
 	reason := vi.T("change.moved", code)
+	if t.Root.IsInError() {
+		code = t.Root.ReceivedAgainAs
+		reason = vi.T("in_error.moved", code)
+	}
 	if code == "" || l.Reason != reason {
 		return nil
 	}
 
-	moved, err := p.paidUntil(code, t.Root.EndedAt+commitSpan)
+	moved, err := p.paidUntil(code, t.Chain[l.Length-1].Event.At+commitSpan)
 	if err != nil {
 		return fmt.Errorf("read what was moved to dossier %s: %w", code, err)
 	}

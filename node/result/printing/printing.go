@@ -12,7 +12,6 @@ import (
 	"motcua/node/catalogue/printtemplate"
 	"motcua/node/document/layout"
 	"motcua/node/document/signedqr"
-	"motcua/node/dossier"
 	"motcua/node/store"
 	"motcua/node/store/env"
 	"motcua/node/store/ledger"
@@ -34,6 +33,7 @@ type Printer struct {
 		SlipOf(ledger.Tree) (query.Slip, error)
 	}
 	Portal interface {
+		OfficeOf(ctx context.Context, code string) (directory.OfficeCode, error)
 		OwnRow(op string, c env.Citizen, code string) (store.Row, error)
 		WhereIs(context.Context, env.Citizen, string, store.Row, bool) (string, directory.Track, bool, error)
 	}
@@ -42,7 +42,6 @@ type Printer struct {
 		RequireAdmin(op string, a directory.Account) error
 		SeesRow(directory.Account, store.Row) bool
 	}
-	Notifier interface{ SendsCodes(dossier.Applicant) bool } // nil: no slip has a secret
 	// Staff and Titles say who signs for the office. Without Titles, sheets bear the head's title.
 	Staff interface {
 		Colleagues(directory.Account) ([]directory.Account, error)

@@ -19,10 +19,10 @@ func (p *Printer) addTerms(d *draft, s dossier.State) {
 	if p.Routes.DeliveryOf(s).Method == dossier.Electronic {
 		v["delivery"] = i18n.VI.T("counter.return.electronic")
 	}
-	if v["delivery"] == "" && t.Delivery.InPerson.VI != "" {
+	if v["delivery"] == "" && t.Delivery.Visit().VI != "" {
 		v["delivery"] = i18n.VI.T("delivery.at", p.officeName(d.office, d.at))
 	}
-	v["delivery"] = sentences(v["delivery"], t.Delivery.InPerson.VI)
+	v["delivery"] = sentences(v["delivery"], t.Delivery.Visit().VI)
 
 	if e := s.Submission.Local; e != nil {
 		v["subject"] = sentences(v["subject"], i18n.VI.T("letter.entered", e.Decision))

@@ -64,3 +64,14 @@ func Details(a directory.Account) dossier.Applicant {
 		Account: a.ID, Name: a.Name, Identity: a.Identity, Phone: a.Phone, Email: a.Email, Address: a.Address,
 	}
 }
+
+// CheckedBy returns who has checked the owner of the account in which somebody files.
+func (c Citizen) CheckedBy() dossier.Checker {
+	switch {
+	case c.Agent == nil:
+		return dossier.CheckerOf(c.Account)
+	case c.Agent.GiverProved:
+		return max(dossier.Clerk, dossier.CheckerOf(c.Account)) // a mandate from a desk has no account's proofs
+	}
+	return dossier.Nobody
+}

@@ -25,3 +25,19 @@ func (r *Routes) DeliveryOf(root dossier.State) dossier.Delivery {
 	}
 	return wish
 }
+
+// NeedsCard tells whether the result of a dossier is given only at a desk, against the identity card.
+func (r *Routes) NeedsCard(root dossier.State) bool {
+	if root.Submission.CheckedBy() != dossier.Nobody {
+		return false
+	}
+
+	p := directory.Procedure{Code: root.Procedure, Version: root.ProcVersion}
+	return r.Terms(p, terms.Recorded(root)).Delivery.AgainstCard
+}
+
+// KeepsFromPortal tells whether no portal gives the result of a dossier. One that was returned without a card stays
+// there: only releases up to 0.7 have done that.
+func (r *Routes) KeepsFromPortal(root dossier.State) bool {
+	return r.NeedsCard(root) && !root.WasReturnedWithoutCard()
+}

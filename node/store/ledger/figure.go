@@ -20,7 +20,7 @@ import (
 func (l *Ledger) measure(d *Tree, stored []byte) []byte {
 	s := d.Root
 	s.Keeper = "" // it counts where it ended
-	if s.Code == "" || status.Ending(&s) == status.ProcedureChanged || !s.Holds(string(l.Code)) {
+	if s.Code == "" || status.Ending(&s).Uncounted() || !s.Holds(string(l.Code)) {
 		return nil
 	}
 	days, err := l.Days()
@@ -141,6 +141,7 @@ func (l *Ledger) needsNoVisit(s *dossier.State, pl *dossier.Plan, paper paper) b
 		return false
 	}
 
+	delivery.AgainstCard = false // releases up to 0.7 did not record the check, and their months keep their figures
 	delivered := s.Method != ""
 	mustCollect := !delivery.Allows(wish) || way == dossier.Electronic && paper.result
 	return delivered || !mustCollect

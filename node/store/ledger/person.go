@@ -67,6 +67,15 @@ func personTerms(s dossier.Submission) (out []string) {
 	return out
 }
 
+// ownersTerms are the personTerms of a root chain. One that was received in error is nobody's: the papers and contacts
+// of two persons are mixed in it.
+func ownersTerms(root *dossier.State) []string {
+	if root.IsInError() {
+		return nil
+	}
+	return personTerms(root.Submission)
+}
+
 func phoneTerm(phone string) string {
 	return personTerm(phoneSign, personKey(directory.NormalPhone(phone)))
 }
@@ -124,7 +133,7 @@ func withPersons(r store.Row, root *dossier.State) store.Row {
 			slices.ContainsFunc([]string{subjectSign, filerSign, phoneSign, hintSign, store.MarkAbout}, signed)
 	})
 	if r.Kind != store.RowChild {
-		others = append(others, personTerms(s)...)
+		others = append(others, ownersTerms(root)...)
 	}
 	if len(root.Corrections) > 0 {
 		r.Account = string(s.Applicant.Account)

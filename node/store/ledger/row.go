@@ -18,7 +18,7 @@ import (
 // rootRow is the row of a root chain, this office's or a copy, without its figure.
 func (l *Ledger) rootRow(s dossier.State, pl dossier.Plan, summary status.Summary) store.Row {
 	sub, here := s.Submission, string(l.Code)
-	codes := slices.Concat([]string{s.Code, sub.Code}, feeTerms(s, pl), personTerms(sub))
+	codes := slices.Concat([]string{s.Code, sub.Code}, feeTerms(s, pl), ownersTerms(&s))
 	r := store.Row{
 		Chain: s.Chain, Kind: store.RowRoot, Code: s.Code, Alias: sub.Code,
 		Root: cmp.Or(s.Keeper, s.Office), Holder: cmp.Or(s.Keeper, Holder(s)),
@@ -174,7 +174,7 @@ func (l *Ledger) requestFigure(root dossier.State, asked dossier.Child, child do
 	days, err := l.Days()
 	child.Keeper = ""
 	mine := child.Holds(string(l.Code)) || child.Length == 0 && asked.To == string(l.Code)
-	if err != nil || !mine {
+	if err != nil || !mine || child.IsInError() {
 		return nil
 	}
 	return indicator.OfRequest(root, asked, child, days).Pack()

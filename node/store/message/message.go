@@ -71,6 +71,7 @@ type Message struct {
 // Submission brings a submission to the office in charge.
 type Submission struct {
 	Submission signed.Record `cbor:"1,keyasint"`
+	Secret     string        `cbor:"2,keyasint,omitempty"` // opens the dossier: see package slip
 }
 
 // Reply brings what an applicant has replied at another portal to the office that answers for the dossier.

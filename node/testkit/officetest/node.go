@@ -10,12 +10,14 @@ import (
 	"motcua/directory"
 	"motcua/node/account"
 	"motcua/node/casework/query"
+	"motcua/node/casework/slip"
 	"motcua/node/office"
 	"motcua/node/office/migration"
 	"motcua/node/office/services"
 	"motcua/node/records/handover"
 	"motcua/node/store"
 	"motcua/node/store/blob"
+	"motcua/node/store/env"
 	"motcua/node/store/ledger"
 	"motcua/replication/spool"
 )
@@ -118,3 +120,12 @@ func (n *Node) Rows() (out []store.Row) {
 		n.Store.View(func(t *store.Tx) (err error) { out, _, err = t.Rows().Newest("", 1000); return err }))
 	return out
 }
+
+// SlipHolder is who has opened a dossier of this office with its secret.
+func (n *Node) SlipHolder(code string) env.Citizen {
+	row := MustOf(n.Ledger.RowByCode("open", code, n.Ledger.AnswersFor))
+	return env.Citizen{ID: slip.HolderOf(&n.Ledger, row), SignedInAt: n.Code}
+}
+
+// Confirmed stands in for the confirmation that [delivery.Shelf.Fetch] needs.
+func Confirmed(ask func() error) error { return ask() }

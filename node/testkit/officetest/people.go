@@ -70,13 +70,18 @@ func (p *Province) Citizen(login string) env.Citizen {
 		Phone: "0901234567",
 	})
 	Must(p.T, err)
+
+	a.Proofs = Verified // what she files counts as checked
 	return env.Citizen{Account: a, SignedInAt: Island}
 }
+
+// Verified are the proofs of somebody whose card a desk has seen.
+var Verified = directory.Proofs{Identity: directory.ByDesk}
 
 // Applicant is who hands in.
 var Applicant = env.Citizen{
 	ID: "anh", Kind: directory.Citizen, Login: "anh", Name: "Nguyễn Thị Ánh", Identity: "056199000001",
-	Phone: "0901234567", SignedInAt: Commune}
+	Phone: "0901234567", Proofs: Verified, SignedInAt: Commune}
 
 // PlainPasswords keeps passwords readable, which spares the time of hashing.
 type PlainPasswords struct{}

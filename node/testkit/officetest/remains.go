@@ -31,7 +31,7 @@ func (p *Province) MarkedSubmission(mark, identity string) Marked {
 	ctx, o := p.T.Context(), p.Offices[Island]
 	m := Marked{Mark: mark, Citizen: env.Citizen{SignedInAt: Island, Account: directory.Account{
 		ID: directory.AccountID("a" + identity[6:]), Kind: directory.Citizen, Name: "Lê " + mark, Identity: identity,
-		Phone: "0901234567",
+		Phone: "0901234567", Proofs: Verified,
 	}}}
 	id := MustOf(o.Drafts.Start(ctx, m.Citizen, "1.001776", Commune))
 	MustOf(o.Drafts.SaveAnswers(ctx, m.Citizen, id, url.Values{"reason": {"Vì " + mark}}))
@@ -54,7 +54,7 @@ func (p *Province) MarkedDossier(mark, identity string) Marked {
 		n.Acts.Return(ctx, officer, m.Chain, dossier.AtDesk, m.Alias))
 	p.Carry()
 	p.Report()
-	Must(p.T, n.Ratings.Rate(ctx, m.Code, "4567", peer.Opinion{Grade: peer.Dissatisfied, Words: "Chậm, " + mark}))
+	Must(p.T, n.Ratings.Rate(ctx, m.Citizen, m.Code, peer.Opinion{Grade: peer.Dissatisfied, Words: "Chậm, " + mark}))
 	return m
 }
 

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"motcua/directory"
 	"motcua/directory/catalogue/tariff"
@@ -314,7 +315,7 @@ func TestAProgramCorrectsAndCompletesADossier(t *testing.T) {
 	p := withCatalogue(t)
 	g, counts := newProgram(p, ot.Commune), newProgram(p, ot.Commune, func(k *apikey.Terms) { k.Personal = "none" })
 	const extract = `{"procedure": "2.000635", "channel": "in_person",
-		"applicant": {"name": "Mẹ", "phone": "0905123456"}}`
+		"applicant": {"name": "Lê Bà", "phone": "0905123456"}}`
 	at := "/dossiers/" + g.post("/dossiers", extract).is(201).at("id")
 	g.post(at+"/rectify", `{"applicant": {"phone": "12"}, "reason": "x"}`).is(400)
 	g.post(at+"/rectify", `{"answers": {"copies": 0}, "reason": "x"}`).is(400)
@@ -324,7 +325,7 @@ func TestAProgramCorrectsAndCompletesADossier(t *testing.T) {
 	g.post(at+"/rectify", `{"applicant": {"name": "Ba"}, "corrections_seen": 0, "reason": "x"}`).
 		is(409, "rule", "meanwhile")
 	g.get(at).is(200, "applicant.name", "Lê Ba", "applicant.phone", "0905123456", "answers.copies", "2",
-		"received.0.title", "Thẻ", "corrections.0.changes.0.was", "Mẹ", "corrections.0.reason", "Theo tờ khai")
+		"received.0.title", "Thẻ", "corrections.0.changes.0.was", "Lê Bà", "corrections.0.reason", "Theo tờ khai")
 	counts.get(at).is(200, "corrections.0.changes.0.value", "applicant.name", "corrections.0.changes.0.was", "",
 		"corrections.0.changes.1.value", "papers", "received.0.title", "")
 }
@@ -338,5 +339,38 @@ func TestAProgramIsNotToldToReloadAPage(t *testing.T) {
 		if strings.Contains(r.at("detail"), page) {
 			t.Errorf("detail = %q", r.at("detail"))
 		}
+	}
+}
+
+func TestAProgramEndsADossierInErrorAndReceivesTheRightPerson(t *testing.T) {
+	p := withCatalogue(t)
+	g := newProgram(p, ot.Commune)
+	const extract = `{"procedure": "2.000635", "channel": "in_person", "applicant": {"name": %q}%s}`
+	wrong := g.post("/dossiers", fmt.Sprintf(extract, "Lê Thị Ba", "")).is(201).at("id")
+	at := "/dossiers/" + wrong
+	due := g.get(at).at("due")
+	p.Now = p.Now.Add(time.Hour)
+
+	g.post(at+"/rectify", `{"applicant": {"name": "Võ Văn Tám"}, "reason": "x"}`).is(409, "rule", "other_person")
+	again := fmt.Sprintf(extract, "Võ Văn Tám", `, "after": {"dossier": "`+wrong+`", "time": true}`)
+	g.post("/dossiers", again).is(409, "rule", "fixed")
+	g.post(at+"/in_error", `{"reason": "Nhầm thẻ"}`).is(200, "phase", "in_error")
+
+	right := g.post("/dossiers", again).is(201).at("id")
+	g.get("/dossiers/"+right).is(200, "applicant.name", "Võ Văn Tám", "due", due)
+}
+
+func TestAProgramSeesWhoHasCheckedTheApplicant(t *testing.T) {
+	g := newProgram(withCatalogue(t), ot.Commune)
+	const extract = `{"procedure": "2.000635", "applicant": {"name": "Lê Thị Ba"}, %s}`
+	for how, want := range map[string]string{
+		`"channel": "in_person"`:                     "clerk",
+		`"channel": "in_person", "card_seen": false`: "nobody",
+		`"channel": "postal"`:                        "nobody",
+	} {
+		at := "/dossiers/" + g.post("/dossiers", fmt.Sprintf(extract, how)).is(201).at("id")
+		g.get(at).is(200, "applicant_checked_by", want)
+		g.post(at+"/new_slip", `{"note": "Đến quầy", "card_seen": true}`).is(200)
+		g.get(at).is(200, "applicant_checked_by", "clerk")
 	}
 }

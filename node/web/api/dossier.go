@@ -47,6 +47,8 @@ type dossierDetail struct {
 
 	ChangedFrom string `json:"changed_from,omitempty" doc:"The code that it had under a wrong procedure."`
 
+	CheckedBy string `json:"applicant_checked_by" doc:"national_sign_in, clerk or nobody."`
+
 	Terms    *caseTerms     `json:"terms,omitempty" doc:"Of its case, for a key that sees the answers."`
 	Delivery deliveryChoice `json:"delivery,omitzero" doc:"How the result is to be returned."`
 
@@ -249,7 +251,8 @@ func (c *call) detailOf(v query.Dossier) dossierDetail {
 		Returned: local(v.Returned.Time()), Outcome: outcomes[v.Outcome], Reason: c.private(v.Reason),
 		Applicant: c.personOf(v.Applicant), Answers: json.RawMessage(c.private(string(v.Answers))),
 		Delivery: c.deliveryOf(v), Entries: each(v.Entries, c.entryOf), ChangedFrom: v.ChangedFrom,
-		Papers: each(v.Papers, c.fileOf), Results: each(v.Results, c.fileOf),
+		CheckedBy: checkers[v.CheckedBy()],
+		Papers:    each(v.Papers, c.fileOf), Results: each(v.Results, c.fileOf),
 		Wants: each(v.Ask.Wants, c.wantOf), ReplyUntil: local(v.Ask.Until.Time()), Bill: billOf(v.Bill, v.Fees),
 		Exchanges: each(v.Exchanges, c.exchangeOf), Parts: each(v.Parts, partialResultOf),
 		Steps: each(v.Steps, stepOf), History: each(v.History, c.lineOf), Allowed: []string{},
@@ -314,4 +317,8 @@ func billOf(b *dossier.Bill, fees tariff.Proposal) *bill {
 
 func proposedFee(l tariff.Line) feeLine {
 	return feeLine{l.Place, l.Amount, l.Open || l.Rate.Per == tariff.PerPage && l.Pages == 0}
+}
+
+var checkers = map[dossier.Checker]string{
+	dossier.Nobody: "nobody", dossier.Clerk: "clerk", dossier.NationalSignIn: "national_sign_in",
 }

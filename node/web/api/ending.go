@@ -51,7 +51,7 @@ func (x *actCall) chooseDelivery(in deliveryChoice) error {
 type returnInput struct {
 	Method    string          `json:"method" enum:"desk,post,electronic"`
 	Reason    string          `json:"reason,omitempty" doc:"Required where the fee is not settled."`
-	Collector *collectorInput `json:"collector,omitempty" doc:"Who takes it, if not the applicant in person."`
+	Collector *collectorInput `json:"collector,omitempty" doc:"Who takes it, unless a checked applicant does."`
 	PostItem  string          `json:"post_item,omitempty" doc:"The carrier's number."`
 }
 
@@ -72,4 +72,17 @@ func (x *actCall) returnResult(in returnInput) error {
 		}
 	}
 	return x.office.Returns.Return(x.ctx, x.actor, x.chain, h, x.token)
+}
+
+func (x *actCall) endInError(in reasonInput) error {
+	return x.office.Reception.EndInError(x.ctx, x.actor, x.chain, input.Text(in.Reason), x.token)
+}
+
+type slipInput struct {
+	noteInput
+	CardSeen bool `json:"card_seen,omitempty" doc:"An officer has seen the card of who gets the new slip."`
+}
+
+func (x *actCall) renewSlip(in slipInput) error {
+	return x.acts.RenewSlip(x.ctx, x.actor, x.chain, input.Text(in.Note), in.CardSeen, x.token)
 }

@@ -188,10 +188,11 @@ func settleDuty(x *actCall, in settlementInput) error {
 type partInput struct {
 	Step   string `json:"step" doc:"Of one of the dossier's partial results."`
 	Method string `json:"method" enum:"desk,post,electronic"`
+	Card   string `json:"card,omitempty" doc:"The identity number of who takes it, where nobody has checked the applicant."`
 	noteInput
 }
 
 func returnPart(x *actCall, in partInput) error {
 	part := dossier.PartReturned{Step: in.Step, Method: in.Method, Note: input.Text(in.Note)}
-	return x.office.Liaison.ReturnPart(x.ctx, x.on(), part)
+	return x.office.Liaison.ReturnPart(x.ctx, x.on(), part, directory.NormalIdentity(in.Card))
 }

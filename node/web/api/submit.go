@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strings"
 
+	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/directory/input"
 	"motcua/node/account"
@@ -36,12 +37,23 @@ type submission struct {
 	Organisation bool      `json:"organisation,omitempty" doc:"The applicant is one."`
 	Filer        person    `json:"filer,omitzero" doc:"Who hands it in for the applicant."`
 	Authority    authority `json:"authority,omitzero" doc:"Required with a filer."`
+	CardSeen     *bool     `json:"card_seen,omitempty" doc:"An officer saw the card. By default true for in_person."`
 
 	Answers  json.RawMessage   `json:"answers,omitempty" doc:"By the procedure's form. The channel assisted needs all."`
 	Case     map[string]string `json:"case,omitempty" doc:"Options by question: see the procedure's terms."`
 	Papers   []paper           `json:"papers,omitempty" max:"40"`
 	Received []received        `json:"received,omitempty" max:"64" doc:"What an officer has received on paper."`
 	ReturnBy string            `json:"return_by,omitempty" enum:"desk,post,electronic"`
+
+	After *takenOver `json:"after,omitempty" doc:"The dossier that was received in error before this one."`
+}
+
+// takenOver converts to counter.TakenOver.
+type takenOver struct {
+	Chain   digest.Digest   `json:"dossier" doc:"Its id."`
+	Payment bool            `json:"payment,omitempty" doc:"Its payments go along."`
+	Time    bool            `json:"time,omitempty" doc:"Its time of receipt goes along."`
+	Scans   []digest.Digest `json:"scans,omitempty" max:"40" doc:"The ids of its scans that go along."`
 }
 
 type authority struct {
@@ -95,7 +107,7 @@ func (s *service) submit(c *call, in struct{ Body submission }) (state, error) {
 	return out, err
 }
 
-// visit is a submission without its answers and files. A program sees no identity card.
+// visit is a submission without its answers and files.
 func (in submission) visit(p directory.Procedure) (counter.Visit, error) {
 	applicant, faults := in.Applicant.cleaned("/applicant")
 	filer, more := in.Filer.cleaned("/filer")
@@ -103,12 +115,19 @@ func (in submission) visit(p directory.Procedure) (counter.Visit, error) {
 	if err != nil {
 		return counter.Visit{}, err
 	}
+
+	channel := numberOf(channels, in.Channel)
+	cardSeen := channel == dossier.InPerson
+	if in.CardSeen != nil {
+		cardSeen = *in.CardSeen
+	}
+
 	return counter.Visit{
 		Procedure: p.Code, InCharge: directory.OfficeCode(input.Code(string(in.InCharge))), Applicant: applicant,
-		Chosen: in.Case,
+		Chosen: in.Case, After: (*counter.TakenOver)(in.After),
 		Intake: dossier.Intake{
-			Channel: numberOf(channels, in.Channel), Organisation: in.Organisation, Filer: filer, ReturnBy: in.ReturnBy,
-			Authority: in.Authority.cleaned(), Papers: papers,
+			Channel: channel, Organisation: in.Organisation, Filer: filer, ReturnBy: in.ReturnBy,
+			Authority: in.Authority.cleaned(), Papers: papers, CardSeen: cardSeen,
 		},
 	}, invalid(append(faults, more...)...)
 }

@@ -7,6 +7,7 @@ import (
 	"motcua/directory"
 	"motcua/directory/catalogue/tariff"
 	"motcua/directory/input"
+	"motcua/node/dossier"
 	"motcua/node/dossier/terms"
 	"motcua/node/dossier/wizard"
 	"motcua/node/office"
@@ -80,7 +81,10 @@ func (s *service) getTerms(_ *call, in termsQuery) (caseTerms, error) {
 }
 
 func termsOf(t terms.Terms) caseTerms {
-	out := caseTerms{Limit: t.Procedure.Limit, Ways: orEmpty(t.Delivery.Ways), InPerson: t.Delivery.InPerson}
+	out := caseTerms{Limit: t.Procedure.Limit, Ways: orEmpty(t.Delivery.Ways), InPerson: t.Delivery.Visit()}
+	if t.Delivery.AgainstCard {
+		out.Ways = []string{dossier.AtDesk}
+	}
 	if t.Case != nil {
 		out.Place = t.Case.Place
 	}

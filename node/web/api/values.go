@@ -22,10 +22,11 @@ const ruleCodes = `addressee again all_recalled amount answers asked authority b
 	elsewhere ended entry_day entry_number excess extended fixed free from handed_over here identity imitation
 	in_charge in_time kind mandate many many_scans meanwhile message_closed message_count message_files message_rate
 	message_text no_duty no_paper no_part no_payment no_posting no_register no_request no_result no_scan no_step
-	not_asked not_at_once not_begun not_ended not_last nothing number office often on_its_way open opinion outside owed
-	papers person posted power procedure question quota rate_basis rate_fee reason receipt relief remarks reopen_step
-	result result_holds role root_only same_scan scan_used second_officer sent settled source steps_left stopping text
-	twice unanswered unasked unchanged uncharged until upgrade waiting warning_arrived way whom`
+	not_asked not_at_once not_begun not_ended not_last nothing number office often on_its_way open opinion
+	other_person outside owed papers person posted power procedure question quota rate_basis rate_fee reason receipt
+	relief remarks reopen_step result result_holds role root_only same_scan scan_used second_officer sent settled
+	source steps_left stopping text twice unanswered unasked unchanged uncharged until upgrade waiting warning_arrived
+	way whom`
 
 // addValues lists the values of some members of answers. Each list is a schema of its own, and the member stays plain
 // text: a generated client must go on reading when a later version adds a value.

@@ -41,6 +41,6 @@ func MethodField(c *site.Request, v query.Dossier, method string) ui.Field {
 	f.Options = slices.DeleteFunc(f.Options, func(o ui.Option) bool {
 		return !allowed.Allows(dossier.Delivery{Method: o.Value})
 	})
-	f.Options[0].Hint = c.In(allowed.InPerson) // the desk is always allowed
+	f.Options[0].Hint = c.In(allowed.Visit()) // the desk is always allowed
 	return f
 }

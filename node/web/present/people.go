@@ -83,7 +83,10 @@ func whomGroups(c *site.Request, v query.Dossier) (out []ui.Group) {
 		out = append(out, SubjectGroup(c, v.Applicant))
 	}
 	if v.Filer != nil {
-		out = append(out, FilerGroup(c, v.Filer))
+		filer, checked := *v.Filer, v.CheckedBy() != dossier.Nobody // perhaps only since it was filed
+		filer.Proved = filer.Proved || checked && !filer.Authority.Mandate
+		filer.GiverProved = filer.GiverProved || checked
+		out = append(out, FilerGroup(c, &filer))
 	}
 	origins := ui.Group{Title: c.Lang.T("reuse.origins")}
 	for _, f := range v.Papers {
@@ -95,4 +98,12 @@ func whomGroups(c *site.Request, v query.Dossier) (out []ui.Group) {
 		out = append(out, origins)
 	}
 	return out
+}
+
+// CheckedRow says who has checked the applicant.
+func CheckedRow(l i18n.Lang, by dossier.Checker) ui.Row {
+	words := map[dossier.Checker]string{
+		dossier.Nobody: "whom.unproved", dossier.Clerk: "checked.clerk", dossier.NationalSignIn: "checked.national",
+	}
+	return ui.Row{Label: l.T("checked.label"), Value: l.T(words[by])}
 }

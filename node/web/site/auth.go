@@ -65,7 +65,7 @@ func (auth *Auth) SignedIn(c *Request) (env.Citizen, bool) {
 // Greet fills in the name of who is signed in, for pages that anyone may see. It reports whether somebody is.
 func (auth *Auth) Greet(c *Request) bool {
 	if who, ok := auth.Guest(c); ok {
-		c.User, c.guest = who.Name, true
+		c.User, c.guest = guestName(c, who), true
 		return true
 	}
 

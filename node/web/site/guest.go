@@ -2,6 +2,7 @@ package site
 
 import (
 	"net/http"
+	"net/url"
 	"strings"
 
 	"motcua/directory"
@@ -51,11 +52,29 @@ func (auth *Auth) Applicant(h CitizenHandler) Handler {
 			}
 			return auth.Citizen(h)(c)
 		}
+		if who.ByKey && beginsFiling(c) {
+			return c.Redirect("/guest?next=" + url.QueryEscape(c.R.URL.RequestURI()))
+		}
+
 		c.admit(who.Account, session.Session{Account: who.ID})
-		c.guest, c.Visit = true, who
+		c.User, c.guest, c.Visit = guestName(c, who), true, who
 		defer ChargeQuota(c, auth.Quota, who.Account)()
 		return h(c, owner)
 	}
+}
+
+// beginsFiling tells whether a request is for the first page of a new draft.
+func beginsFiling(c *Request) bool {
+	return strings.Contains(c.R.Pattern, "/procedures/") || strings.Contains(c.R.Pattern, "/life/") ||
+		strings.HasSuffix(c.R.Pattern, "/open/file")
+}
+
+// guestName is what the header calls a guest.
+func guestName(c *Request, visit filing.Visit) string {
+	if visit.ByKey {
+		return c.Lang.T("guest.unnamed")
+	}
+	return visit.Name
 }
 
 // guestOwner returns the owner in whose name a guest opens the draft or dossier in the path.
@@ -102,6 +121,10 @@ func ClaimNotice(err error) string {
 // GuestValues are the details of the guest, if there is one, as their fields show them.
 func (auth *Auth) GuestValues(c *Request) map[string]string {
 	who, _ := auth.Guest(c)
+	if who.ByKey {
+		return nil
+	}
+
 	v := map[string]string{
 		"name": who.Name, "identity": who.Identity, "phone": who.Phone, "email": who.Email, "address": who.Address,
 	}

@@ -169,6 +169,8 @@ func (s *story) signIn() error {
 			return err
 		}
 	}
+
+	a.Proofs.Identity = directory.ByNational // as after a national sign-in
 	s.account = env.Citizen{Account: a, SignedInAt: s.at.Code}
 	return nil
 }

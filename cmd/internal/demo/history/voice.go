@@ -2,7 +2,9 @@ package history
 
 import (
 	"motcua/node/base/i18n"
+	"motcua/node/casework/slip"
 	"motcua/node/oversight/complaint"
+	"motcua/node/store/env"
 	"motcua/node/store/peer"
 )
 
@@ -45,7 +47,13 @@ func (s *story) rate() error {
 		opinion.Words = pick(s.dice, "Cán bộ hướng dẫn tận tình.", "Nhanh gọn, đúng hẹn.", "Xin cảm ơn các anh chị.",
 			"Được giải quyết sớm hơn tôi nghĩ.", "Thủ tục đơn giản, dễ hiểu.", "Cán bộ vui vẻ, lịch sự.")
 	}
-	return s.at.Ratings.Rate(s.ctx, s.code, s.who.identity[8:], opinion)
+
+	row, err := s.at.Ledger.RowByCode("rate", s.code, s.at.Ledger.AnswersFor)
+	if err != nil {
+		return err
+	}
+	holder := env.Citizen{ID: slip.HolderOf(&s.at.Ledger, row)}
+	return s.at.Ratings.Rate(s.ctx, holder, s.code, opinion)
 }
 
 // letters are what applicants write, and what the head does about it.

@@ -32,23 +32,6 @@ func (p Person) onCard() Person {
 	return Person{Name: p.Name, Identity: p.Identity, Card: p.Card}
 }
 
-// ForgetCard takes what a card has said out of the groups that bear a name, where the saved answers are
-// those of a form on paper. What has been changed since stays.
-func ForgetCard(f *form.Form, values, saved map[string]string, name string) {
-	if !form.OnlyIdentifies(f, saved) {
-		return
-	}
-
-	for id, value := range saved {
-		for _, fact := range []string{string(meaning.Born), string(meaning.Sex), "nationality", "paper.issued"} {
-			person, isFact := strings.CutSuffix(id, fact)
-			if isFact && saved[person+string(meaning.Name)] == name && values[id] == value {
-				delete(values, id)
-			}
-		}
-	}
-}
-
 // NameNumbers calls each identity document that has a number and no kind a personal number.
 func NameNumbers(f *form.Form, values map[string]string) {
 	for _, q := range f.Fields() {

@@ -154,14 +154,14 @@ func FromEvidence(o evidence.Opened) (Claim, error) {
 		return Claim{}, err
 	}
 	code, err := dossier.ParseCode(last.Code)
-	if err != nil {
+	if err != nil || last.IsInError() {
 		return Claim{}, ErrNoDossier
 	}
 	c, _ := FromRef(code, RefOfRoot(last)) // it has a key
 	c.Basis, c.known = ByEvidence, last.At
 
 	ending := status.Ending(&last)
-	if last.Holds(string(o.Report.Maker.Code)) && ending != status.ProcedureChanged { // else it may be behind
+	if last.Holds(string(o.Report.Maker.Code)) && !ending.Uncounted() { // else it may be behind
 		c.known = o.Report.Made.UnixMilli()
 	}
 	c.inexact = (last.Extended || ending.WithoutResult()) && len(dossier.Uncounted(last)) > 0
@@ -182,7 +182,7 @@ func stagesOf(chain []dossier.Signed, last dossier.State, e *edition.Edition) (o
 		if s, err = dossier.Apply(s, event); err != nil {
 			return nil, err
 		}
-		if s.Code != "" && status.Ending(&s) != status.ProcedureChanged {
+		if s.Code != "" && !status.Ending(&s).Uncounted() {
 			withoutResults := s
 			withoutResults.Issues = nil
 			out = append(out, stage{s.At, indicator.OfDossier(s, plan, days), status.SolvedAt(&withoutResults, &plan)})

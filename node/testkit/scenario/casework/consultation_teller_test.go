@@ -55,6 +55,7 @@ func (s *story) handsIn(procedure string, at, inCharge directory.OfficeCode) *st
 	v := counter.Visit{
 		Procedure: procedure, InCharge: inCharge,
 		Applicant: dossier.Applicant{Name: "Trần Thị Sáu", Identity: "056150000123"},
+		Intake:    dossier.Intake{CardSeen: true},
 	}
 	state, err := s.Offices[at].Reception.Receive(s.T.Context(), s.Officer(at), v, "")
 	ot.Must(s.T, err)
@@ -244,7 +245,7 @@ func (d desk) looksForSilence() desk {
 
 func (d desk) handsOut(step string) desk {
 	d.T.Helper()
-	return d.did(d.n.Liaison.ReturnPart(d.ctx, d.On, dossier.PartReturned{Step: step, Method: "desk", Note: "Mẹ"}))
+	return d.did(d.n.Liaison.ReturnPart(d.ctx, d.On, dossier.PartReturned{Step: step, Method: "desk", Note: "Mẹ"}, ""))
 }
 
 func (d desk) lists(b ledger.Bucket) desk {

@@ -29,6 +29,7 @@ var (
 		action.PartReturned, action.SentBack, action.Asked, action.Consulted, action.Lapsed, action.Extended, action.Stopped,
 		action.Discontinued, action.Reopened, action.DeliveryChosen, action.Corrected, action.Recalled, action.StepUndone,
 		action.DecisionUndone, action.Scanned, action.Rectified, action.PaperArrived, action.SlipRenewed,
+		action.EndedInError,
 	}
 )
 
@@ -62,7 +63,7 @@ func (w *walk) do(p part, k action.Kind, wild bool) error {
 		return p.takePaper()
 	case action.DutySettled:
 		return n.Liaison.Settle(p.ctx, p.On, settlement, words, nil)
-	case action.StepDone, action.Reported, action.PaperArrived, action.SlipRenewed:
+	case action.StepDone, action.Reported, action.PaperArrived:
 		return n.Acts.Record(p.ctx, p.Actor, k, p.Chain, words, "")
 	case action.Decided:
 		if odd {
@@ -96,7 +97,7 @@ func (w *walk) doAside(p part, k action.Kind) error {
 	switch k {
 	case action.PartReturned:
 		in := dossier.PartReturned{Step: oneOf(w, pl.Parts(s)...).Step, Method: dossier.AtDesk, Note: words}
-		return n.Liaison.ReturnPart(p.ctx, p.On, in)
+		return n.Liaison.ReturnPart(p.ctx, p.On, in, "")
 	case action.SentBack:
 		return n.Acts.SendBack(p.ctx, p.Actor, p.Chain, []dossier.Want{ot.NoPlan}, "", "")
 	case action.Asked:
@@ -111,6 +112,10 @@ func (w *walk) doAside(p part, k action.Kind) error {
 		return n.Acts.Stop(p.ctx, p.Actor, p.Chain, dossier.Withdrawn, "", "")
 	case action.Discontinued:
 		return n.Endings.Discontinue(p.ctx, p.Actor, p.Chain, oneOf(w, dossier.Grounds()...), words, "")
+	case action.EndedInError:
+		return n.Reception.EndInError(p.ctx, p.Actor, p.Chain, words, "")
+	case action.SlipRenewed:
+		return n.Acts.RenewSlip(p.ctx, p.Actor, p.Chain, words, true, "")
 	case action.Reopened:
 		return n.Endings.Reopen(p.ctx, p.Actor, p.Chain, oneOf(w, "", oneOf(w, pl.Repeatable(s)...).ID), words, "")
 	case action.DeliveryChosen:
@@ -121,7 +126,7 @@ func (w *walk) doAside(p part, k action.Kind) error {
 		return n.Results.Correct(p.ctx, p.Actor, p.Chain, old, words, office.Given{File: scan()}, "")
 	case action.Rectified:
 		e := correction.Edit{Was: p.held.Root.Details(), Now: p.held.Root.Details(), Reason: words}
-		e.Now.Applicant.Name += " Hai"
+		e.Now.Applicant.Name = oneOf(w, "Trần Thị Sáu", "Trần Thị Sáo", "Trần Thị Xáu", "Trần Thị Sáu Hai")
 		return n.Corrections.Correct(p.ctx, p.Actor, p.Chain, e, "")
 	case action.Recalled:
 		return n.Results.Recall(p.ctx, p.Actor, p.Chain, oneOf(w, s.Results...).Blob, words, "")

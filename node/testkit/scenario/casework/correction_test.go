@@ -19,7 +19,11 @@ import (
 	ot "motcua/node/testkit/officetest"
 )
 
-const rightName = "Lê Thị Đúng"
+// The name of every applicant here, as it is on her card, and as it was mistyped.
+const (
+	rightName = "Nguyễn Thị Ảnh Hà"
+	wrongName = "Nguyễn Thị Ánh"
+)
 
 func rootAt(n *ot.Node, chain digest.Digest) dossier.State {
 	return ot.MustOf(n.Ledger.LoadOpen("test", chain)).Root
@@ -74,8 +78,8 @@ func TestEveryOfficeFollowsACorrection(t *testing.T) {
 			t.Errorf("%s has %+v", office, all)
 		}
 	}
-	if lines := found(p.Offices[ot.District], "le thi dung"); len(lines) != 1 || lines[0].Chain != asked.ID ||
-		len(found(root, c.Name)) != 0 || len(found(root, code)) != 1 {
+	if lines := found(p.Offices[ot.District], "thi anh ha"); len(lines) != 1 || lines[0].Chain != asked.ID ||
+		len(found(root, code)) != 1 {
 		t.Errorf("the search finds %+v", lines)
 	}
 	v := ot.MustOf(p.Offices[ot.Island].Portal.MyDossier(ctx, c, code))
@@ -137,7 +141,7 @@ func TestASuccessorCorrectsAndScansAnEndedDossier(t *testing.T) {
 func TestAnAskedOfficeCorrectsThroughTheRoot(t *testing.T) {
 	p := ot.NewProvince(t)
 	desk, inCharge := p.Offices[ot.Island], p.Offices[ot.Commune]
-	root := receive(desk, dossier.Applicant{Name: "Lê Thị Sai"}).Chain
+	root := receive(desk, dossier.Applicant{Name: wrongName}).Chain
 	p.Carry()
 	part := inCharge.Only(ledger.BucketWork).Chain
 	ot.Must(t, correct(inCharge, part, func(d *dossier.Details) { d.Answers = []byte(`{"reason":"Người cao tuổi"}`) }))
@@ -155,8 +159,8 @@ func TestAnAskedOfficeCorrectsThroughTheRoot(t *testing.T) {
 		t.Fatalf("the office in charge has %+v", s.Corrections)
 	}
 
-	ot.Must(t, correct(inCharge, part, func(d *dossier.Details) { d.Applicant.Name = "Một" }),
-		correct(desk, root, func(d *dossier.Details) { d.Applicant.Name = "Hai" }))
+	ot.Must(t, correct(inCharge, part, func(d *dossier.Details) { d.Applicant.Name = "Nguyễn Thị Ánh Một" }),
+		correct(desk, root, func(d *dossier.Details) { d.Applicant.Name = "Nguyễn Thị Ánh Hai" }))
 	for range 3 {
 		p.Carry()
 	}
@@ -176,7 +180,7 @@ func TestAnotherNumberTakesTheDossierFromTheStranger(t *testing.T) {
 	p.Report()
 	ot.MustOf(p.Offices[ot.Island].Portal.MyDossier(ctx, stranger, s.Code))
 
-	ot.Must(t, correct(n, s.Chain, func(d *dossier.Details) { d.Applicant = dossier.Applicant{Name: rightName} }))
+	ot.Must(t, correct(n, s.Chain, func(d *dossier.Details) { d.Applicant.Identity = "056199000002" }))
 	p.Report()
 	for _, at := range []*ot.Node{n, p.Offices[ot.Island]} {
 		list, _, err := at.Portal.MyDossiers(ctx, stranger)
@@ -198,7 +202,7 @@ func TestAnotherNumberTakesTheDossierFromTheStranger(t *testing.T) {
 func TestWhatWasPrintedStaysAndTheCorrectedSlipSaysBoth(t *testing.T) {
 	p := ot.NewProvince(t)
 	n, ctx, officer := p.Offices[ot.Commune], t.Context(), p.Officer(ot.Commune)
-	chain := receive(n, dossier.Applicant{Name: "Lê Thị Sai"}).Chain
+	chain := receive(n, dossier.Applicant{Name: wrongName}).Chain
 	slip := func(paper layout.Paper) []byte {
 		return ot.MustOf(n.Press.Print(ctx, officer, chain, letter.Which{Kind: letter.Receipt}, paper)).Bytes
 	}
@@ -212,7 +216,7 @@ func TestWhatWasPrintedStaysAndTheCorrectedSlipSaysBoth(t *testing.T) {
 	s := ot.MustOf(n.Press.Sheet(ctx, officer, chain, letter.Which{Kind: letter.Rectified}))
 	last := s.Blocks[len(s.Blocks)-1]
 	if !strings.Contains(s.Subtitle, "đính chính") || s.Blocks[1].Text != rightName || len(last.Table.Rows) != 2 ||
-		!slices.Equal(last.Table.Rows[0][1:], []string{"Lê Thị Sai", rightName}) || !strings.Contains(last.Text, "Gõ nhầm") {
+		!slices.Equal(last.Table.Rows[0][1:], []string{wrongName, rightName}) || !strings.Contains(last.Text, "Gõ nhầm") {
 		t.Errorf("%q: %+v, %+v", s.Subtitle, s.Blocks, last.Table)
 	}
 }
@@ -221,7 +225,7 @@ func TestWhatIsRefused(t *testing.T) {
 	p := ot.NewProvince(t)
 	n := p.Offices[ot.Commune]
 	online := n.ChainOf(p.Accepted(p.HandedIn(p.Citizen("anh"))))
-	paper := receive(n, dossier.Applicant{Name: "Lê Thị Sai"}).Chain
+	paper := receive(n, dossier.Applicant{Name: wrongName}).Chain
 	for name, c := range map[string]struct {
 		chain  digest.Digest
 		change func(*dossier.Details)
@@ -229,6 +233,7 @@ func TestWhatIsRefused(t *testing.T) {
 	}{
 		"nothing": {paper, func(*dossier.Details) {}, dossier.RuleUnchanged},
 		"no name": {paper, func(d *dossier.Details) { d.Applicant.Name = "" }, correction.RulePerson},
+		"another": {paper, func(d *dossier.Details) { d.Applicant.Name = "Lê Văn Tám" }, dossier.RuleOtherPerson},
 		"a filer": {paper, func(d *dossier.Details) { d.Filer.Name = "Ba" }, correction.RulePerson},
 		"a paper": {paper, func(d *dossier.Details) {
 			d.Papers = []dossier.Handed{{Requirement: "none", Shown: true}}

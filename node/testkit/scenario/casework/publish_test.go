@@ -93,7 +93,7 @@ func TestThePublishedNumbersAreTheDesks(t *testing.T) {
 	ctx, o, portal := t.Context(), p.Offices[commune], p.Offices[island]
 	for i, chain := range chains {
 		if r := rowOf(o, chain); dossier.Status(r.Status).Ended() {
-			must(t, o.Ratings.Rate(ctx, r.Code, "4567", peer.Opinion{Grade: peer.Grade(i%3 + 1)}))
+			must(t, o.Ratings.Rate(ctx, o.SlipHolder(r.Code), r.Code, peer.Opinion{Grade: peer.Grade(i%3 + 1)}))
 		}
 	}
 	p.Now = day(time.December, 15)

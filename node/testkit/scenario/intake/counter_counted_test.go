@@ -78,7 +78,7 @@ func TestTheOfficeInChargeCountsItsDossier(t *testing.T) {
 	p.Carry()
 	must(t, here.Acts.ReturnUnpaid(ctx, p.Officer(island), s.Chain, dossier.AtDesk, "x", ""))
 	countsAt(p, commune)
-	must(t, here.Ratings.Rate(ctx, s.Code, "0123", peer.Opinion{Grade: peer.Satisfied}))
+	must(t, here.Ratings.Rate(ctx, here.SlipHolder(s.Code), s.Code, peer.Opinion{Grade: peer.Satisfied}))
 	if got := countsAt(p, commune)[indicator.Late]; got != 1 {
 		t.Errorf("settled late = %d, want 1", got)
 	}

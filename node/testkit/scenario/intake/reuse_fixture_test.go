@@ -39,8 +39,8 @@ func newProvince(t *testing.T) province {
 func person(n int, proved bool) env.Citizen {
 	c := officetest.Applicant
 	c.ID, c.Identity = directory.AccountID(fmt.Sprint("id-", n)), fmt.Sprintf("056180%06d", n)
-	if proved {
-		c.Proofs.Identity = directory.ByDesk
+	if !proved {
+		c.Proofs = directory.Proofs{}
 	}
 	return c
 }

@@ -13,7 +13,7 @@ func TestADraftThatWasSentBackShowsTheCorrection(t *testing.T) {
 	c := newCommune(t)
 	choice := c.proposed()
 	must(t, c.Proposals.SendBack(t.Context(), c.head, choice, "Sai tên", ""))
-	c.correct(choice.Chain, func(who *dossier.Applicant) { who.Name = "Lê Thị Đúng" })
+	c.correct(choice.Chain, func(who *dossier.Applicant) { who.Name = "Nguyễn Thị Ảnh Hà" })
 	_, seen := c.read(choice.Chain)
-	printtest.Says(t, seen, "LÊ THỊ ĐÚNG")
+	printtest.Says(t, seen, "NGUYỄN THỊ ẢNH HÀ")
 }

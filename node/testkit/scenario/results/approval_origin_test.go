@@ -70,7 +70,9 @@ func TestAnEntryFromBeforeACorrectionIsDoubted(t *testing.T) {
 
 func TestAnUploadFromBeforeACorrectionIsDoubted(t *testing.T) {
 	c := newCommune(t)
-	chain := c.accepted()
+	short := officetest.Applicant
+	short.Name = "Lê A" // too short to be looked for
+	chain := c.ChainOf(c.Province.Accepted(c.Province.Submit(c.Code, short)))
 	upload := func(e *approval.Edit) { e.File = wordFile(t, "{{số}} {{mã hồ sơ}} {{họ tên}}") }
 	doubted := func(want bool, changes ...func(*approval.Edit)) {
 		t.Helper()
@@ -79,7 +81,6 @@ func TestAnUploadFromBeforeACorrectionIsDoubted(t *testing.T) {
 			t.Errorf("doubts: %v", all)
 		}
 	}
-	c.correct(chain, func(who *dossier.Applicant) { who.Name = "Lê A" }) // too short to be looked for
 	doubted(false, upload)
 	doubted(false)
 	c.correct(chain, func(who *dossier.Applicant) { who.Name = "Lê An" })

@@ -161,7 +161,7 @@ func TestWhatWasApprovedWithoutAnEntryIsEnteredAfterwards(t *testing.T) {
 		s, err := w.try(v)
 		must(t, err, w.Acts.FinishStep(ctx, w.clerk, s.Chain, "", ""),
 			w.Acts.Decide(ctx, w.chair, s.Chain, dossier.Approved, "", scan, ""),
-			w.Acts.Return(ctx, w.clerk, s.Chain, dossier.ByPost, ""))
+			w.Acts.Return(ctx, w.clerk, s.Chain, dossier.AtDesk, ""))
 		w.Province.Now = w.Province.Now.Add(time.Minute)
 		return s
 	}

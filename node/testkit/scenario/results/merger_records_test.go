@@ -30,7 +30,7 @@ func TestTheKeeperHasRatingsAndStatisticsApartFromItsOwn(t *testing.T) {
 	old, ctx := p.Offices[ot.Commune], t.Context()
 	_, code, _ := p.Returned()
 	old.ReceivesBirth() // is handed over, and counts there
-	ot.Must(t, old.Ratings.Rate(ctx, code, "4567", peer.Opinion{Grade: peer.VerySatisfied}))
+	ot.Must(t, old.Ratings.Rate(ctx, old.SlipHolder(code), code, peer.Opinion{Grade: peer.VerySatisfied}))
 	year := statistics.Query{From: "2026-01-01", To: "2026-12-31"}
 
 	heir := mergeAndWipe(p, ot.Commune)

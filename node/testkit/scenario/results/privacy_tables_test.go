@@ -100,6 +100,7 @@ func closeAccount(n *Node, a directory.Account) {
 func TestADeclaredTableIsSearchedReportedAndCleared(t *testing.T) {
 	p := connect(NewProvince(t))
 	c, n, machine := p.Citizen("anh"), p.Offices[Commune], breach.Query{Machine: Commune}
+	c.Proofs = directory.Proofs{}
 	both := []dossier.Applicant{env.Details(c.Account), {Name: "Lê Văn Hải", Identity: "056085000002"}}
 	update(n, func(t *store.Tx) error {
 		return errors.Join(

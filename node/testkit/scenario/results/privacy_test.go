@@ -173,6 +173,7 @@ func TestNobodyGetsAnothersParticulars(t *testing.T) {
 func TestAClerkReadsNoComplaint(t *testing.T) {
 	p, ctx := connect(NewProvince(t)), t.Context()
 	c, s := p.Citizen("anh"), &p.Offices[Island].Personal
+	c.Proofs = directory.Proofs{}
 	head := complaint.Head{Kind: complaint.Feedback, Sender: env.Details(c.Account), Lang: "vi"}
 	MustOf(s.Complaints.File(ctx, complaint.Filing{Head: head, To: string(Island), Text: "Cán bộ quát tôi"}, "x"))
 	who := privacy.Own(c)

@@ -31,7 +31,7 @@ func (c *signingOffice) undoes(k action.Kind, chain digest.Digest) {
 
 func TestEveryOpenDossierIsOnSomebodysList(t *testing.T) {
 	const author, desk, signatory, colleague = "author", "desk", "signatory", "colleague"
-	misnamed := func(a *dossier.Applicant) { a.Name = "Trần Văn Già" }
+	misnamed := func(a *dossier.Applicant) { a.Name = "Nguyễn Thị Ảnh" }
 	states := []struct {
 		name, whose string
 		reach       func(*signingOffice) digest.Digest
@@ -137,7 +137,7 @@ func TestThePartsOfADossierAreOnSomebodysList(t *testing.T) {
 	must(t, part.Acts.Receive(ctx, part.head, asked.ID, ""), part.propose(asked.ID))
 
 	e := correction.Edit{Was: h.State.Details(), Now: h.State.Details(), Reason: "Gõ nhầm"}
-	e.Now.Applicant.Name = "Trần Văn Già"
+	e.Now.Applicant.Name = "Nguyễn Thị Ảnh"
 	must(t, root.Corrections.Correct(ctx, root.head, h.State.Chain, e, ""))
 	p.Carry()
 	if !part.hasToDo(part.specialist, asked.ID) {

@@ -19,6 +19,7 @@ type Summary struct {
 	Legal, Purpose string // Legal is "" where the heading is the legal name
 	Online         summary.Online
 	Why            summary.Why
+	ToFiler        bool // as in [summary.Summary]
 	Unsure         ui.Unsure
 	Prices         Prices
 	BasisEnded     string // a sentence, "" while its legal basis is in force
@@ -38,7 +39,7 @@ func (s Summary) Come() string {
 }
 
 func summaryOf(c *site.Request, legal directory.Text, k summary.Summary, unsure ui.Unsure) Summary {
-	s := Summary{Purpose: c.In(k.Purpose), Online: k.Online, Why: k.Why, Unsure: unsure}
+	s := Summary{Purpose: c.In(k.Purpose), Online: k.Online, Why: k.Why, ToFiler: k.ToFiler, Unsure: unsure}
 	if c.In(k.Name(legal)) != c.In(legal) {
 		s.Legal = c.In(legal)
 	}

@@ -36,11 +36,14 @@ func editCard(e entryRequest) error {
 	edit, _ := e.draft.Edits.Of(item.Code)
 	c := *cmp.Or(edit.Card, &item.Card)
 	f := draftForm{
-		Board: e.heading("editor.card"), names: "short? short_en? purpose? purpose_en? online? result_codes?",
+		Board: e.heading("editor.card"), names: "short? short_en? purpose? purpose_en? online? to_filer? result_codes?",
 		lists: optionLists{}, values: url.Values{
 			"short": {c.Short.VI}, "short_en": {c.Short.EN}, "purpose": {c.Purpose.VI}, "purpose_en": {c.Purpose.EN},
 			"online": {string(c.Why)}, "result_codes": {strings.Join(c.ResultCodes, ", ")},
 		},
+	}
+	if c.ToFiler {
+		f.values.Set("to_filer", "true")
 	}
 	for _, why := range summary.Reasons() {
 		o := ui.Option{Value: string(why), Label: onlineWords(e.stewardRequest, why)}
@@ -69,6 +72,7 @@ func typedCard(c summary.Summary, v url.Values) summary.Summary {
 	line := func(name string) string { return strings.Join(strings.Fields(site.Multiline(v, name)), " ") }
 	c.Short = directory.Text{VI: line("short"), EN: line("short_en")}
 	c.Purpose = directory.Text{VI: line("purpose"), EN: line("purpose_en")}
+	c.ToFiler = v.Has("to_filer")
 	c.Why = summary.Why(line("online"))
 	c.Online, c.ResultCodes = c.Why.Online(), nil
 	for code := range strings.FieldsSeq(strings.NewReplacer(",", " ", ";", " ").Replace(line("result_codes"))) {

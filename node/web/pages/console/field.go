@@ -30,7 +30,7 @@ func (s stewardRequest) fields(names string, v url.Values, lists optionLists) (o
 		case "subjects", "legal", "conditions", "conditions_en", "synonyms", "schema", "note", "note_en",
 			"purpose", "purpose_en":
 			f.Kind = ui.AreaField
-		case "remove", "final", "looked", "compared", "confirmed":
+		case "remove", "final", "looked", "compared", "confirmed", "to_filer":
 			f.Kind = ui.CheckField
 		case "limit", "originals", "copies", "days", "acknowledge", "amount", "order", "year", "rank", "code":
 			f.Width = "m"

@@ -275,6 +275,12 @@ func (h *liaisonActs) partFields(x *desk.ActRequest) []ui.Field {
 	}
 	method := present.MethodField(x.Request, x.Dossier, x.Typed.Get("method"))
 	out := []ui.Field{choiceField(x, "part", "liaison.part", options), method}
+	if x.Dossier.Terms.Delivery.AgainstCard {
+		out = append(out, ui.Field{
+			Name: "collector", Label: x.Lang.T("rectify.identity"), Hint: x.Lang.T("delivery.needs_card"),
+			Kind: ui.TextField, Value: x.Typed.Get("collector"), Auto: "off",
+		})
+	}
 	return append(append(out, h.fees.SettleFields(x)...), note)
 }
 
@@ -320,6 +326,7 @@ func (h *liaisonActs) settleDuty(ctx context.Context, x *desk.ActRequest, token 
 }
 
 func (h *liaisonActs) returnPart(ctx context.Context, x *desk.ActRequest, token string) error {
+	card, _ := site.TypedCard(x.Typed.Get("collector")) // one that cannot be read fits nobody
 	in := dossier.PartReturned{Step: x.Typed.Get("part"), Method: x.Input.Method, Note: x.Input.Reason}
-	return h.liaison.ReturnPart(ctx, actOn(x, token), in)
+	return h.liaison.ReturnPart(ctx, actOn(x, token), in, card.Identity)
 }

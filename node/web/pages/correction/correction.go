@@ -57,7 +57,7 @@ func (h *correctionPages) rectify(c *site.Request, a directory.Account) (err err
 	if f.ask(); f.Stores() {
 		e := correction.Edit{Was: v.Details(), Now: f.now, Reason: site.Multiline(typed, "reason")}
 		if err = h.correct(c, a, v, e, c.Token(a, typed)); err == nil {
-			return c.RedirectDone(desk.DossierPath(v), rectifiedNotice(v, e))
+			return c.RedirectDone(desk.DossierPath(v), rectifiedNotice(v))
 		}
 		if errors.Is(err, account.ErrAsked) {
 			return nil
@@ -74,6 +74,9 @@ func (h *correctionPages) rectify(c *site.Request, a directory.Account) (err err
 	}
 	if v.IsChild {
 		out.Lead = c.Lang.T("rectify.lead_child", c.OfficeName(v.Office))
+	}
+	if why, offered := desk.Allowed(v, action.EndedInError); offered && why == nil {
+		out.InError = desk.ActURL(c, v, action.EndedInError)
 	}
 	if len(v.Results) > 0 {
 		out.Warnings = append(out.Warnings, c.Lang.T("rectify.has_result"))
@@ -93,12 +96,9 @@ func (h *correctionPages) rectify(c *site.Request, a directory.Account) (err err
 	return h.dossiers.ShowBeside(c, a, v, desk.PapersTab, out)
 }
 
-func rectifiedNotice(v query.Dossier, e correction.Edit) string {
+func rectifiedNotice(v query.Dossier) string {
 	if v.IsChild {
 		return "rectify_sent"
-	}
-	if v.Intake != nil && (dossier.Rectified{Was: e.Was, Now: e.Now}).ReplacesPerson() {
-		return "rectify_person"
 	}
 	return action.Of(action.Rectified).Name
 }

@@ -12,6 +12,7 @@ type correctionPage struct {
 	Parts              []ui.Part
 	Bar                ui.Bar
 	Lead, Back, Action string
+	InError            string // where the dossier is ended if it is another person's; "" if it cannot be
 	Warnings           []string
 	Filling            ui.Filling
 }

@@ -101,6 +101,10 @@ func (f *detailsForm) askPerson(prefix string, who *dossier.Applicant) {
 		} else {
 			f.Part().Fields[1].Value = card.Identity
 		}
+
+		scanned := dossier.Applicant{Name: card.Name, Identity: card.Identity}
+		isOthers := card.Name != "" && !card.Garbled && !dossier.IsSamePerson(*who, scanned)
+		f.Fault(isOthers, prefix+"identity", "rectify.others_card", card.Name)
 	}
 	if hint := &f.Part().Fields[1].Hint; prefix == "" && f.shown.Intake == nil {
 		*hint = f.Lang.T("rectify.identity_online")
@@ -267,12 +271,13 @@ func (f *detailsForm) askForm() {
 // what is known of the persons, and is stored only if the officer has typed more.
 func (f *detailsForm) followPeople(w formfield.Widget, blank bool) bool {
 	was := f.shown.Details()
+	if !dossier.IsSamePerson(was.Applicant, f.now.Applicant) { // it will be refused, and must leave no trace
+		return false
+	}
+
 	before, known := knownOf(w.Form, was), knownOf(w.Form, f.now)
 	if blank && !f.Posts {
 		maps.Copy(w.Values, before)
-	}
-	if old, now := was.Applicant, f.now.Applicant; old.Identity != now.Identity && !form.SameName(old.Name, now.Name) {
-		prefill.ForgetCard(w.Form, w.Values, w.Form.Values(was.Answers), old.Name)
 	}
 	prefill.Move(w.Form, w.Values, before, known)
 	var repeats []string

@@ -47,5 +47,7 @@ func Mount(h *site.Host, accounts *account.Feature, atPortal *portal.Feature, at
 	atDesk.Slots.Act.Add(changes.beforeStop)
 	atPortal.Slots.Dossier.Add(changes.atPortal)
 	atPortal.Slots.Tracked.Add(trackedChange)
+
+	inErrorPages{&h.Office.Reception}.mount(atDesk)
 	return f
 }

@@ -190,12 +190,21 @@ func (f *visitForm) showChange(out *Counter) {
 
 	if days, err := f.reception.Days(); err == nil {
 		first := counter.CarriedReceipt(s, indicator.OfDossier(s, f.wrong.Plan, days), f.Call.Now().UnixMilli())
-		due, _, _ := days.Due(time.UnixMilli(first.Accepted), f.procedure.Limit) // storing reports the error
-		out.Sums[0].Value = dueWords(f.Call, time.Unix(min(due.Unix(), cmp.Or(first.Missed, due.Unix())), 0))
+		f.showDueFrom(out, *first)
 	}
+	f.showBalance(out, s.Bill)
+}
 
+// showDueFrom shows the due date that runs from an earlier receipt.
+func (f *visitForm) showDueFrom(out *Counter, first dossier.Changed) {
+	due, _, _ := f.reception.Due(time.UnixMilli(first.Accepted), f.procedure.Limit) // storing reports the error
+	out.Sums[0].Value = dueWords(f.Call, time.Unix(min(due.Unix(), cmp.Or(first.Missed, due.Unix())), 0))
+}
+
+// showBalance shows the fee's difference, where payments go along.
+func (f *visitForm) showBalance(out *Counter, paid dossier.Bill) {
 	total, known := ChargedSum(f.visit.Fee, f.till.Offer(f.actor, f.procedure, f.visit.Fee.Case(f.terms.Pricing)))
-	if s.Bill.Received() > 0 && (known || f.terms.Free()) {
-		out.Sums = append(out.Sums[:1], payment.BalanceRows(f.Lang, certification.Balance{Bill: s.Bill, Due: total})...)
+	if paid.Received() > 0 && (known || f.terms.Free()) {
+		out.Sums = append(out.Sums[:1], payment.BalanceRows(f.Lang, certification.Balance{Bill: paid, Due: total})...)
 	}
 }

@@ -81,6 +81,12 @@ func (h *counterPages) receive(c *site.Request, a directory.Account) error {
 		}
 		return err
 	}
+	if err := f.openInError(); err != nil {
+		if f.Again { // the form was sent twice
+			return c.Redirect("/desk/dossiers/" + url.PathEscape(f.Values.Get(afterField)))
+		}
+		return err
+	}
 	beforePrinting(f)
 	if f.ask(); printsVisit(f) {
 		return sendVisitForm(f)
@@ -115,6 +121,7 @@ func (h *counterPages) receive(c *site.Request, a directory.Account) error {
 	out.Sums = f.sums()
 	f.showButton(&out.Growing)
 	f.showChange(&out)
+	f.showTakenOver(&out)
 	return g.Answer(&out, &out.Growing, blank, allGiven)
 }
 

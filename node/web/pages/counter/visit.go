@@ -37,6 +37,8 @@ type visitForm struct {
 	draft broughtDraft
 	wrong *ledger.Held // the dossier whose procedure is changed, nil for none
 
+	inError *ledger.Held // the dossier that was received for the wrong person before this one, nil for none
+
 	subject    Attendee
 	filer      Attendee
 	whom       string // for whom it is handed in
@@ -105,6 +107,7 @@ func (f *visitForm) ask() {
 	askAnswers(f, answers)
 
 	f.NextPane()
+	f.askTakenOver()
 	f.askPapers()
 
 	f.NextPane()
@@ -119,7 +122,7 @@ func (f *visitForm) ask() {
 	f.NextPane()
 	f.askOutcome()
 	in := f.visit.Intake
-	f.Shows(f.whom, in.Channel, in.Authority.Kind, f.visit.InCharge, f.outcome, f.fee, f.procedure.Limit)
+	f.Shows(f.whom, in.Channel, in.Authority.Kind, f.visit.InCharge, f.outcome, f.fee, f.procedure.Limit, f.visit.After)
 }
 
 func (f *visitForm) accepts() bool {
@@ -300,14 +303,14 @@ func (f *visitForm) askFacts() {
 // askOutcome asks what is to become of the dossier, and for what that needs.
 func (f *visitForm) askOutcome() {
 	outcomes := []string{"accept", "ask", "refuse"}
-	if f.wrong != nil {
+	if f.wrong != nil || f.inError != nil {
 		outcomes = outcomes[:1]
 	}
 	if dossier.AtOnce(f.procedure) && f.visit.InCharge == f.Call.Here && f.visit.Intake.Channel == dossier.InPerson &&
 		(!f.books.Keeps(f.procedure) || f.Values.Get("outcome") == "serve") {
 		outcomes = slices.Insert(outcomes, 1, "serve")
 	}
-	if f.Begin(""); f.wrong == nil && !slices.Contains(outcomes, "serve") {
+	if f.Begin(""); len(outcomes) > 1 && !slices.Contains(outcomes, "serve") {
 		f.BeginQuiet(f.Lang.T("counter.not_yet"), f.accepts())
 	}
 	f.outcome = f.Choice("outcome", "counter.outcome", outcomes...)
@@ -379,7 +382,7 @@ func (f *visitForm) askReturn() {
 	if !allowed.OnlyHere() {
 		f.askReturnDesk()
 	}
-	if visit := f.Call.In(allowed.InPerson); visit != "" {
+	if visit := f.Call.In(allowed.Visit()); visit != "" {
 		f.Note(ui.Tag{Label: visit, Tone: i18n.Quiet})
 	}
 }

@@ -10,6 +10,7 @@ import (
 	"motcua/directory"
 	"motcua/node/base/i18n"
 	"motcua/node/casework/counter"
+	"motcua/node/casework/dualcontrol"
 	"motcua/node/casework/mandate"
 	"motcua/node/casework/reuse"
 	"motcua/node/dossier"
@@ -35,6 +36,7 @@ type fromElsewhere struct {
 	mandate  directory.Mandate   // by which it is handed in
 	offer    reuse.Offer
 	partial  bool
+	waiting  *dualcontrol.Request // the asking, until somebody has confirmed it
 }
 
 func (e fromElsewhere) proposes(r directory.Requirement) bool {
@@ -108,12 +110,16 @@ func mayConsent(f *visitForm) bool {
 		(f.whom == "self" || f.elsewhere.mandate.Papers || in.Authority.Kind == dossier.Representing)
 }
 
-// findElsewhere asks other offices for papers, once the person has agreed.
+// findElsewhere asks other offices for papers, once the person has agreed and that is confirmed.
 func findElsewhere(f *visitForm) {
 	if f.subject.fresh || !mayConsent(f) {
 		f.Forget("elsewhere")
 	}
 	agreed := f.Values.Get("elsewhere")
+	if agreed != "" && !confirmElsewhere(f) {
+		agreed = ""
+	}
+
 	anew := f.changed("elsewhere", agreed) || f.another
 	if anew || agreed == "" {
 		f.Forget(reuse.PaperItem)
@@ -154,6 +160,8 @@ func askConsent(f *visitForm) {
 		return
 	}
 	switch agreed := f.Tick("elsewhere", "reuse.counter_consent"); {
+	case f.elsewhere.waiting != nil:
+		askConfirmation(f, *f.elsewhere.waiting)
 	case f.elsewhere.partial:
 		f.Tell(i18n.Wait, "reuse.partial")
 	case agreed && len(f.elsewhere.offer) == 0:

@@ -91,7 +91,7 @@ func (f deliveryForm) fields(c *site.Request, v url.Values) []ui.Field {
 	fields := DeliveryFields(c.Lang, root, method, address, site.DeskOptions(c, f.root, desk))
 
 	how := ui.Named(fields, "method")
-	how.Hint = c.In(f.allowed.InPerson)
+	how.Hint = c.In(f.allowed.Visit())
 	how.Options = slices.DeleteFunc(how.Options, func(o ui.Option) bool { return !f.offers(o.Value) })
 
 	unused := map[string]bool{"desk": !f.offers(anotherDesk), "address": !f.offers(dossier.ByPost)}
@@ -228,7 +228,7 @@ func (f deliveryForm) group(c *site.Request, change string) ui.Group {
 		change = ""
 	}
 
-	way := strings.TrimSpace(deliveryWords(c, f.now, f.root) + "\n" + c.In(f.allowed.InPerson))
+	way := strings.TrimSpace(deliveryWords(c, f.now, f.root) + "\n" + c.In(f.allowed.Visit()))
 	row := ui.Row{Label: c.Lang.T("delivery.how"), Value: way}
 	return ui.Group{Title: c.Lang.T("delivery.title"), Change: change, Rows: []ui.Row{row}}
 }

@@ -8,6 +8,7 @@ import (
 	"motcua/directory"
 	"motcua/node/dossier/action"
 	"motcua/node/result/delivery/mailroom"
+	"motcua/node/web/pages/account"
 	"motcua/node/web/pages/desk"
 	"motcua/node/web/pages/payment"
 	"motcua/node/web/pages/portal"
@@ -15,7 +16,9 @@ import (
 )
 
 // Mount mounts the ways in which a dossier ends: the return of its result, or a stop.
-func Mount(h *site.Host, atPortal *portal.Feature, atDesk *desk.Feature, payments *payment.Feature) {
+func Mount(
+	h *site.Host, accounts *account.Feature, atPortal *portal.Feature, atDesk *desk.Feature, payments *payment.Feature,
+) {
 	o := h.Office
 	p := &deliveryPages{
 		drafts: &o.Drafts, endings: &o.Endings, fees: payments.Acts, portal: &o.Portal, returns: &o.Returns,
@@ -23,7 +26,7 @@ func Mount(h *site.Host, atPortal *portal.Feature, atDesk *desk.Feature, payment
 	h.Portal("GET POST /drafts/{id}/delivery", atPortal.Drafts.OrSubmitted(p.ofDraft))
 	h.Portal("GET POST /dossiers/{code}/delivery", h.Auth.Applicant(p.ofDossier))
 	p.mountActs(atDesk.Acts)
-	mountReturn(h, atDesk)
+	mountReturn(h, accounts, atDesk)
 
 	atPortal.Slots.Tasks.Add(addTask)
 	atPortal.Slots.Check.Add(func(c *site.Request, s portal.DraftSlot[portal.Check]) error {
@@ -60,11 +63,12 @@ func (h *deliveryPages) mountActs(acts *desk.ActPages) {
 }
 
 // mountReturn mounts the page on which results are handed over, those of other offices too.
-func mountReturn(h *site.Host, atDesk *desk.Feature) {
+func mountReturn(h *site.Host, accounts *account.Feature, atDesk *desk.Feature) {
 	o := h.Office
 	p := &returnPages{
 		acts: atDesk.Acts, desk: &o.Desk, lists: &o.Lists, shelf: &o.Shelf, made: h.Downloads,
 		searches: site.NewRepeats(), replacements: o.Proposals.Drafts.Replacements(), subjects: h.Services.Subjects,
+		behalf: accounts.Behalf, guests: &o.Filing.Guests,
 	}
 	p.mailroom = mailroom.Service{Returns: &o.Returns, Rights: &o.Rights}
 	mountMailroom(h, p.mailroom)

@@ -8,12 +8,14 @@ import (
 	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/node/casework/correction/replacement"
+	"motcua/node/casework/filing"
 	"motcua/node/casework/query"
 	"motcua/node/casework/subjects"
 	"motcua/node/dossier"
 	"motcua/node/dossier/action"
 	"motcua/node/result/delivery"
 	"motcua/node/result/delivery/mailroom"
+	"motcua/node/web/pages/account"
 	"motcua/node/web/pages/desk"
 	"motcua/node/web/site"
 	"motcua/node/web/ui"
@@ -23,6 +25,8 @@ import (
 //
 // An address names only chains and the id of a search. What was scanned or typed stays in the node's memory.
 type returnPages struct {
+	behalf   *account.BehalfPages
+	guests   *filing.Guests
 	acts     *desk.ActPages
 	desk     *query.Desk
 	lists    *query.Lists

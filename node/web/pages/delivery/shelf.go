@@ -3,6 +3,7 @@ package delivery
 import (
 	"cmp"
 	"context"
+	"errors"
 	"net/url"
 	"slices"
 	"strconv"
@@ -10,6 +11,8 @@ import (
 	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/node/base/i18n"
+	"motcua/node/casework/dualcontrol"
+	"motcua/node/casework/filing"
 	"motcua/node/casework/query"
 	"motcua/node/document/idcard"
 	"motcua/node/document/signedqr"
@@ -19,6 +22,7 @@ import (
 	"motcua/node/dossier/status"
 	"motcua/node/result/delivery"
 	"motcua/node/store/env"
+	"motcua/node/web/pages/account"
 	"motcua/node/web/pages/desk"
 	"motcua/node/web/pages/payment"
 	"motcua/node/web/pages/portal"
@@ -50,6 +54,7 @@ func fetchForm(c *site.Request, v url.Values, faults []ui.Problem) *ui.TillForm 
 		Fields: ui.Beside([]ui.Field{
 			{Name: "code", Label: l.T("track.code"), Value: v.Get("code"), Auto: "off", Focus: !hasCode},
 			{Name: "number", Label: l.T("delivery.number"), Value: v.Get("number"), Auto: "off", Focus: hasCode},
+			{Name: "secret", Label: l.T("delivery.secret"), Hint: l.T("delivery.secret_hint"), Auto: "off", Optional: true},
 		}, faults),
 	}
 }
@@ -91,7 +96,17 @@ func (h *returnPages) fetch(c *site.Request, a directory.Account, code string, v
 	if len(number) <= 4 || len(number) > dossier.MaxName {
 		return h.askFetch(c, a, v, ui.FaultAt(c.Lang, "number", "delivery.no_number"))
 	}
-	g, own, err := h.shelf.Fetch(c.R.Context(), a, code, number)
+
+	g, own, err := h.shelf.Fetch(c.R.Context(), a, code, number, func(ask func() error) error {
+		return h.allowFetch(c, a, filing.Proof{Code: code, Secret: site.TypedCode(v, "secret")}, number, ask)
+	})
+	if errors.Is(err, account.ErrAsked) {
+		return nil
+	}
+	if errors.Is(err, errWrongSecret) {
+		return h.askFetch(c, a, v, ui.FaultAt(c.Lang, "secret", "delivery.wrong_secret"))
+	}
+
 	faults, err := desk.RuleFault(c, err)
 	if directory.CodeOf(err) == directory.Denied {
 		faults, err = ui.FaultAt(c.Lang, "number", "delivery.unknown"), nil
@@ -111,6 +126,31 @@ func (h *returnPages) fetch(c *site.Request, a directory.Account, code string, v
 		return c.RedirectDone(returnPath, "not_ready")
 	}
 	return c.Redirect(shelfPath + "/" + g.Chain.String())
+}
+
+var errWrongSecret = errors.New("the secret does not open the dossier")
+
+// allowFetch asks another office for a result if the slip's secret fits. Without one, the person's code or a second
+// officer confirms it.
+func (h *returnPages) allowFetch(
+	c *site.Request, a directory.Account, slip filing.Proof, number string, ask func() error,
+) error {
+	if slip.Secret == "" {
+		action := dualcontrol.Action{Kind: dualcontrol.FetchResult, Detail: i18n.Address(slip.Code, number)}
+		if !directory.ValidPhone(number) {
+			action.Identity = number
+		}
+		return h.behalf.Do(c, a, action, ask)
+	}
+
+	found, err := h.guests.Open(c.R.Context(), slip, "")
+	if directory.CodeOf(err) == directory.Denied || err == nil && !found.BySecret {
+		return errWrongSecret
+	}
+	if err != nil {
+		return err
+	}
+	return ask()
 }
 
 func (h *returnPages) item(c *site.Request, a directory.Account, v url.Values, faults []ui.Problem) error {
@@ -309,7 +349,14 @@ func typedCollector(l i18n.Lang, v url.Values) (dossier.Collector, []ui.Problem)
 }
 
 // collectorFields ask at the root's desk who takes the result.
-func collectorFields(x *desk.ActRequest) []ui.Field { return handingFields(x.Lang, x.Typed) }
+func collectorFields(x *desk.ActRequest) []ui.Field {
+	fields := handingFields(x.Lang, x.Typed)
+	if x.Dossier.Terms.Delivery.AgainstCard && x.Dossier.Outcome != dossier.Rejected {
+		who := ui.Named(fields, "collector")
+		who.Optional, who.Hint = false, x.Lang.T("delivery.needs_card")
+	}
+	return fields
+}
 
 func handingFields(l i18n.Lang, typed url.Values) []ui.Field {
 	who := CollectorFields(l, typed.Get)

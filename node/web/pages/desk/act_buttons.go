@@ -102,7 +102,8 @@ func isRare(v query.Dossier, k action.Kind, now time.Time) bool {
 	case action.Extended:
 		forAnother := !v.IsChild && v.ForAnother() != ""
 		return forAnother && v.Holder.Code != v.Office.Code || v.Due.Time().Sub(now) > 24*time.Hour
-	case action.Stopped, action.Discontinued, action.Reopened, action.CaseCorrected, action.SlipRenewed:
+	case action.Stopped, action.Discontinued, action.Reopened, action.CaseCorrected, action.SlipRenewed,
+		action.EndedInError:
 		return true
 	}
 	return k.Amends() || k.Undoes()

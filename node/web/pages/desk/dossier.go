@@ -68,6 +68,9 @@ func DossierBar(c *site.Request, v query.Dossier) ui.Bar {
 func (h *DossierPages) groups(c *site.Request, v query.Dossier) []ui.Group {
 	who := v.Applicant
 	applicant := ui.Group{Title: c.Lang.T("check.applicant"), Rows: present.PersonRows(c.Lang, who)}
+	if v.Filer == nil { // else it stands with the filer
+		applicant.Rows = append(applicant.Rows, present.CheckedRow(c.Lang, v.CheckedBy()))
+	}
 	applicant.Rows = append(applicant.Rows, present.FilledRows(c.Lang, "national.origin", h.branch.Origin(v.Alias))...)
 	if v.Intake != nil || v.Filer != nil {
 		applicant.Title = c.Lang.T("counter.subject")

@@ -10,7 +10,6 @@ import (
 	"motcua/node/casework/query"
 	"motcua/node/dossier"
 	"motcua/node/dossier/action"
-	"motcua/node/dossier/status"
 	"motcua/node/integration/national/bridge"
 	"motcua/node/store/ledger"
 	"motcua/node/web/pages/desk"
@@ -36,7 +35,7 @@ func mountEntered(h *site.Host, atDesk *desk.Feature) {
 
 func (p enteredPages) mayRecord(a directory.Account, v query.Dossier) bool {
 	works := slices.ContainsFunc(p.lists.Roles(a), func(r directory.Role) bool { return r != directory.Admin })
-	return works && v.Code != "" && v.Summary().Phase != status.ProcedureChanged && !p.lists.HasClosed()
+	return works && v.Code != "" && !v.Summary().Phase.Uncounted() && !p.lists.HasClosed()
 }
 
 func (p enteredPages) onDesk(c *site.Request, s desk.DossierSlot[desk.DeskDossier]) error {

@@ -126,9 +126,9 @@ func mountFigures(h *site.Host, why *whyPages, nation *national.Feature) *site.S
 }
 
 func mountRatings(h *site.Host) {
-	p := &ratingPages{auth: h.Auth, limiter: h.Limiter, ratings: &h.Office.Ratings}
-	h.Portal("GET /rate", p.rate)
-	h.Portal("POST /rate", p.rateDo)
+	p := &ratingPages{auth: h.Auth, portal: &h.Office.Portal, ratings: &h.Office.Ratings}
+	h.Portal("GET /rate", p.findDossier)
+	h.Portal("GET POST /dossiers/{code}/rate", h.Auth.Applicant(p.rate))
 	h.Desk("GET /desk/opinions", p.opinions)
 	h.Menu.Add(site.Entry{
 		Group: site.MenuLead, Rank: 55, Label: "opinions.title", Path: "/desk/opinions", Icon: "star",

@@ -8,12 +8,13 @@ import (
 	"time"
 
 	"motcua/directory"
-	"motcua/node/account/session"
 	"motcua/node/base/i18n"
+	"motcua/node/casework/query"
+	"motcua/node/dossier"
 	"motcua/node/office"
 	"motcua/node/oversight/statistics"
+	"motcua/node/store/env"
 	"motcua/node/store/peer"
-	"motcua/node/web/pages/portal"
 	"motcua/node/web/present"
 	"motcua/node/web/site"
 	"motcua/node/web/ui"
@@ -24,7 +25,7 @@ import (
 // ratingPages take the opinions of applicants and show them to staff.
 type ratingPages struct {
 	auth    *site.Auth
-	limiter *session.Limiter
+	portal  *query.Portal
 	ratings *office.Ratings
 }
 
@@ -38,10 +39,16 @@ var complaints = []struct {
 	{"unkind", "rate.unkind", peer.Unkind}, {"money", "rate.money", peer.UnlistedMoney},
 }
 
-// rate asks an applicant for his opinion.
-func (h *ratingPages) rate(c *site.Request) error {
-	h.auth.Greet(c)
-	return askOpinion(c, url.Values{"code": {site.Typed(c.R.URL.Query(), "code")}}, nil)
+// findDossier leads from a code to its rating. Whoever has opened no dossier is asked for the secret first.
+func (h *ratingPages) findDossier(c *site.Request) error {
+	code, valid := dossier.NormalCode(site.Typed(c.R.URL.Query(), "code"))
+	switch known := h.auth.Greet(c); {
+	case known && valid:
+		return c.Redirect("/dossiers/" + code + "/rate")
+	case known:
+		return c.RedirectDone("/dossiers", "rate_in_dossier")
+	}
+	return c.RedirectDone("/track?code="+url.QueryEscape(code), "rate_in_dossier")
 }
 
 func askOpinion(c *site.Request, v url.Values, faults []ui.Problem) error {
@@ -52,7 +59,7 @@ func askOpinion(c *site.Request, v url.Values, faults []ui.Problem) error {
 			Value: n, Label: c.Lang.T("rate.grade_" + n), Chosen: v.Get("grade") == n,
 		})
 	}
-	fields := append([]ui.Field{grade}, ui.TrackFields(c.Lang, v.Get("code"), v.Get("last"))...)
+	fields := []ui.Field{grade}
 	for i, x := range complaints {
 		f := ui.Field{Name: x.name, Label: c.Lang.T(x.words), Kind: ui.CheckField, Value: v.Get(x.name)}
 		if i == 0 {
@@ -62,7 +69,7 @@ func askOpinion(c *site.Request, v url.Values, faults []ui.Problem) error {
 	}
 	fields = append(fields, opinionField(c.Lang, v))
 	return c.AskForm(ui.Ask{Heading: c.Lang.T("rate.title"), Text: c.Lang.T("rate.lead"), Button: c.Lang.T("rate.do"),
-		Action: c.Base() + "/rate", Fields: fields}, faults)
+		Back: c.Base() + "/dossiers/" + url.PathEscape(c.R.PathValue("code")), Fields: fields}, faults)
 }
 
 func opinionField(l i18n.Lang, v url.Values) ui.Field {
@@ -70,46 +77,55 @@ func opinionField(l i18n.Lang, v url.Values) ui.Field {
 		Value: v.Get("words"), Max: 1000, Optional: true}
 }
 
-func (h *ratingPages) rateDo(c *site.Request) error {
-	h.auth.Greet(c)
-	v, err := c.Post()
+// rate asks an applicant for an opinion, and stores it.
+func (h *ratingPages) rate(c *site.Request, who env.Citizen) error {
+	code, valid := dossier.NormalCode(c.R.PathValue("code"))
+	if !valid {
+		return site.ErrNotFound
+	}
+	v, err := site.PostedForm(c)
 	if err != nil {
 		return err
 	}
-	if v.Has("begin") { // from the page that shows where the dossier is
-		return askOpinion(c, v, nil)
+	if v == nil {
+		if _, err := h.portal.MyDossier(c.R.Context(), who, code); err != nil {
+			return err
+		}
+		return askOpinion(c, nil, nil)
 	}
-	code, last, faults := portal.TypedProof(c.Lang, v)
-	faults = append(faults, ui.Overlong(c.Lang, opinionField(c.Lang, v))...)
-	grade, err := strconv.ParseUint(v.Get("grade"), 10, 8)
-	if err != nil || grade < uint64(peer.VerySatisfied) || grade > uint64(peer.Dissatisfied) {
-		faults = append(ui.FaultAt(c.Lang, "grade", "fault.grade"), faults...)
-	}
+
+	opinion, faults := typedOpinion(c.Lang, v)
 	if len(faults) > 0 {
 		return askOpinion(c, v, faults)
 	}
+
+	err = h.ratings.Rate(c.R.Context(), who, code, opinion)
+	refusals := map[directory.Code]string{
+		directory.Conflict: "fault.not_ended", directory.NoLeader: "fault.rate_cut", directory.Exhausted: "rate.enough",
+	}
+	if key, refused := refusals[directory.CodeOf(err)]; refused {
+		return askOpinion(c, v, ui.FaultAt(c.Lang, "", key))
+	}
+	if err != nil {
+		return err
+	}
+	return c.RedirectDone("/dossiers/"+code, "rated")
+}
+
+func typedOpinion(l i18n.Lang, v url.Values) (peer.Opinion, []ui.Problem) {
+	faults := ui.Overlong(l, opinionField(l, v))
+	grade, err := strconv.ParseUint(v.Get("grade"), 10, 8)
+	if err != nil || grade < uint64(peer.VerySatisfied) || grade > uint64(peer.Dissatisfied) {
+		faults = append(ui.FaultAt(l, "grade", "fault.grade"), faults...)
+	}
+
 	out := peer.Opinion{Grade: peer.Grade(grade), Words: site.Multiline(v, "words")}
 	for _, x := range complaints {
 		if v.Get(x.name) != "" {
 			out.Complaints |= x.what
 		}
 	}
-	err = site.Guess(c, h.limiter, site.FourDigits, code, func() error {
-		return h.ratings.Rate(c.R.Context(), code, last, out)
-	})
-	switch directory.CodeOf(err) {
-	case directory.Conflict:
-		return askOpinion(c, v, ui.FaultAt(c.Lang, "code", "fault.not_ended"))
-	case directory.NoLeader:
-		return askOpinion(c, v, ui.FaultAt(c.Lang, "", "fault.rate_cut"))
-	}
-	if err != nil {
-		if faults, err = portal.TrackFault(c.Lang, err); err != nil {
-			return err
-		}
-		return askOpinion(c, v, faults)
-	}
-	return c.RedirectDone("/track", "rated")
+	return out, faults
 }
 
 // opinions shows them to who leads the office.
@@ -135,18 +151,27 @@ func (h *ratingPages) opinions(c *site.Request, a directory.Account) error {
 	var shown []office.Rated
 	shown, out.Pages = site.Paged(c, "/desk/opinions", "page", all)
 	for _, r := range shown {
-		before := ""
+		line := opinionLine(c, r, r.Line)
 		if r.Before > r.Grade {
-			before = c.Lang.T("opinions.before", c.Lang.T("rate.grade_"+strconv.Itoa(int(r.Before))))
+			line.Note = c.Lang.T("opinions.before", c.Lang.T("rate.grade_"+strconv.Itoa(int(r.Before))))
 		}
-		out.Lines = append(out.Lines, Opinion{
-			Before: before,
-			At:     time.UnixMilli(r.At), Grade: c.Lang.T("rate.grade_" + strconv.Itoa(int(r.Grade))),
-			Bad: r.Grade == peer.Dissatisfied, Why: strings.Join(complaintsOf(c.Lang, r.Opinion), "; "), Words: r.Words,
-			Code: r.Code, URL: c.DeskURL(r.Chain), Procedure: c.In(r.Procedure),
-		})
+		out.Lines = append(out.Lines, line)
+
+		for _, other := range r.Others {
+			line := opinionLine(c, other, r.Line)
+			line.Note = c.Lang.T("opinions.not_counted")
+			out.Lines = append(out.Lines, line)
+		}
 	}
 	return c.Show(out)
+}
+
+func opinionLine(c *site.Request, r office.Rated, of query.Line) Opinion {
+	return Opinion{
+		At: time.UnixMilli(r.At), Grade: c.Lang.T("rate.grade_" + strconv.Itoa(int(r.Grade))),
+		Bad: r.Grade == peer.Dissatisfied, Why: strings.Join(complaintsOf(c.Lang, r.Opinion), "; "), Words: r.Words,
+		Code: of.Code, URL: c.DeskURL(of.Chain), Procedure: c.In(of.Procedure),
+	}
 }
 
 func opinionsURL(c *site.Request, in statistics.Query, more ...string) string {

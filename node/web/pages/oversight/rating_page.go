@@ -24,7 +24,7 @@ type Opinion struct {
 	At                                      time.Time
 	Grade, Why, Words, Code, URL, Procedure string
 	Bad                                     bool
-	Before                                  string // that it was worse before it was changed, "" where it was not
+	Note                                    string // that it does not count, or was worse before; "" for neither
 }
 
 func (Opinions) PageFile() string             { return "opinions" }

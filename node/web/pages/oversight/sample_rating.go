@@ -45,7 +45,7 @@ func sampleOpinions(s *sampler.Sampler) {
 				s.Long(s.Say("Hẹn ba lần mới có kết quả.", "It took three visits."))
 		}
 		if i == 2 {
-			o.Before = l.T("opinions.before", l.T("rate.grade_3"))
+			o.Note = l.T("opinions.before", l.T("rate.grade_3"))
 		}
 		p.Lines = append(p.Lines, o)
 	}

@@ -137,7 +137,7 @@ func putUnpaid(c *site.Request, s portal.TrackedSlot) error {
 	switch t := s.Track; {
 	case t.Status.Ended():
 	case t.Owed > 0:
-		s.Page.Fee = c.Lang.T("unpaid.tracked", c.Lang.Money(t.Owed))
+		s.Page.Fee = c.Lang.T("unpaid.tracked")
 		if due := s.Page.Due; t.Summary().Phase.InProgress() && (due == nil || !due.Late) {
 			s.Page.Standing.Do = "" // it says that there is nothing to do
 		}

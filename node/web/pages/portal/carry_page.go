@@ -37,16 +37,19 @@ type Onward struct {
 	Failed                   bool // it ended without what was applied for
 }
 
-// GuestDetails asks who files without an account.
+// GuestDetails asks who files without an account. The browser may be shared, so it is to suggest nobody's number.
 func GuestDetails(l i18n.Lang, values map[string]string, next string) ui.Ask {
+	fields := ui.Without(ui.RegisterFields(l, values), "login", "password")
+	ui.Named(fields, "identity").Auto = "off"
+
 	return ui.Ask{
 		Heading: l.T("guest.title"), Text: l.T("guest.text"), Button: l.T("continue"), Help: l.T("guest.shared"),
 		Action: "/" + string(l) + "/guest", Hidden: []ui.Row{{Label: "next", Value: next}, account.ConfirmsPhone()},
-		Fields: ui.Without(ui.RegisterFields(l, values), "login", "password"),
+		Fields: fields,
 	}
 }
 
-// ProofField asks for the telephone number, or for the secret of the slip.
+// ProofField asks for the secret, or for the telephone number.
 func ProofField(l i18n.Lang, name, value string) ui.Field {
 	return ui.Field{Name: name, Label: l.T("open.proof"), Kind: ui.TextField, Value: value, Width: "m", Auto: "off"}
 }
@@ -62,14 +65,6 @@ func OpenConfirm(l i18n.Lang, submission string, values map[string]string) ui.As
 			Name: "last", Label: l.T("open.last"), Hint: l.T("open.last_hint"), Kind: ui.TextField, Value: values["last"],
 			Width: "s", Auto: "off",
 		}},
-	}
-}
-
-// InAnAccount says that code and phone do not open what is in an account.
-func InAnAccount(l i18n.Lang) ui.Trouble {
-	return ui.Trouble{
-		Heading: l.T("open.in_account"), What: l.T("open.in_account_text"),
-		Link: ui.Link{URL: "/" + string(l) + "/dossiers", Label: l.T("nav.mine")},
 	}
 }
 

@@ -103,7 +103,7 @@ func (h *myPages) dossierPage(c *site.Request, who env.Citizen, v query.Dossier)
 		out.Holder = present.HolderName(c, summary, v.Holder)
 	}
 	if !v.Status.Ended() && v.Outcome != dossier.Rejected {
-		out.InPerson = c.In(v.Terms.Delivery.InPerson)
+		out.InPerson = c.In(v.Terms.Delivery.Visit())
 	}
 	wasFound := v.Status != "" && len(v.Steps)+len(v.Papers) > 0 // more than where it is
 	if wasFound && dossier.OwnFrom(v.Corrections) == 0 {

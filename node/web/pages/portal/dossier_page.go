@@ -19,11 +19,10 @@ type Track struct {
 func (Track) PageFile() string             { return "track" }
 func (Track) PageTitle(l i18n.Lang) string { return l.T("track.title") }
 
-// Tracked is what anyone with the code and the four digits may see. No name, no content.
+// Tracked is what anyone with the code and the four digits may see: state and dates. It names no person or procedure.
 type Tracked struct {
 	Additions
-	Short string  // the short name of the procedure, where it is known
-	Do    ui.Link // to the dossier that goes on in its place; zero for none
+	Do ui.Link // to the dossier that goes on in its place; zero for none
 
 	Open  []ui.Field // asks for the proof that opens the dossier
 	Typed string     // the code that goes with that proof
@@ -35,15 +34,14 @@ type Tracked struct {
 	Complain string   // the address
 	Raised   []string // what stands still
 
-	Code, Procedure, Root, Holder string
-	Standing                      i18n.StateWords
-	Due                           *ui.Due
-	AsOf                          time.Time
-	Fresh                         bool // from the holder itself, just now
-	Steps                         []ui.Step
-	Rate                          []ui.Row // name and value of what opens the form for an opinion; none before the end
-	Once                          string
-	Closed                        *ui.Closed // the office that answers for it, if that has closed
+	Code, Root, Holder string
+	Standing           i18n.StateWords
+	Due                *ui.Due
+	AsOf               time.Time
+	Fresh              bool // from the holder itself, just now
+	Steps              []ui.Step
+	Once               string
+	Closed             *ui.Closed // the office that answers for it, if that has closed
 
 	Contacts []ui.Office
 	Calendar []ui.Row // name and value of what fetches the date; none where there is none

@@ -150,6 +150,7 @@ type Confirmation struct {
 	Contacts []ui.Office
 	Complain string // address of the form
 	InPerson string // who must come
+	Link     string // opens it with the secret
 	Secret   string // a guest's; "" where code and phone open the dossier
 }
 

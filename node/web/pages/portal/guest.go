@@ -17,7 +17,7 @@ import (
 	"motcua/node/web/ui"
 )
 
-// guestPages let people file without an account, and come back with code and phone.
+// guestPages let people file without an account, and come back with a code and its secret.
 type guestPages struct {
 	auth    *site.Auth
 	guests  *filing.Guests
@@ -60,8 +60,8 @@ func askGuest(c *site.Request, values map[string]string, next string, faults []u
 	return c.Show(out)
 }
 
-// detailsDo begins a visit. Other details are another guest, who gets the drafts and none of the dossiers: so a
-// helper's next person cannot open those of the one before.
+// detailsDo begins a visit. Other details are another guest, who gets none of the dossiers, and the drafts only
+// if a spelling or a digit was corrected: so a helper's next person has nothing of the one before.
 func (h *guestPages) detailsDo(c *site.Request) error {
 	h.auth.Greet(c)
 	v, err := c.Post()
@@ -70,7 +70,10 @@ func (h *guestPages) detailsDo(c *site.Request) error {
 	}
 	next := c.Next(v.Get("next"))
 	person, faults := typedGuest(c.Lang, v)
-	before, visiting := h.auth.Guest(c)
+	before, _ := h.auth.Guest(c)
+	if before.ByKey {
+		before = filing.Visit{}
+	}
 	if person.Account = before.ID; person != env.Details(before.Account) {
 		person.Account = ""
 	}
@@ -90,16 +93,18 @@ func (h *guestPages) detailsDo(c *site.Request) error {
 	if h.limiter.Join(c.Address()) > 0 {
 		return askGuest(c, site.TypedAll(v), next, ui.FaultAt(c.Lang, "", "fault.too_many"))
 	}
+
 	who, token, err := h.guests.Enter(c.R.Context(), person)
-	if err == nil {
-		err = h.replaceVisit(c, token)
-	}
-	mended := who.Identity == before.Identity || strings.HasPrefix(next, c.Base()+"/drafts/")
-	if err == nil && visiting && mended {
-		err = h.guests.PassVisit(c.R.Context(), before, who)
-	}
 	if err != nil {
 		return err
+	}
+	if err := h.replaceVisit(c, token); err != nil {
+		return err
+	}
+	if before.ID != "" && dossier.IsSamePerson(env.Details(before.Account), person) {
+		if err := h.guests.PassVisit(c.R.Context(), before, who); err != nil {
+			return err
+		}
 	}
 	return c.RedirectDone(to, map[account.PhoneState]string{
 		account.PhoneConfirmed: "phone_confirmed", account.PhoneUnsent: "phone_unsent",

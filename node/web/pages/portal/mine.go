@@ -50,10 +50,13 @@ func (h *myPages) confirmation(c *site.Request, who env.Citizen) error {
 		InCharge: c.Lookup.OfficeName(c, inCharge(&v)),
 		Local:    v.Office.Code == c.Here,
 		Contacts: c.Lookup.Contacts(c, v.Office),
-		InPerson: c.In(v.Terms.Delivery.InPerson),
+		InPerson: c.In(v.Terms.Delivery.Visit()),
 	}
 	if out.Secret, err = h.secretOf(c, who, &v); err != nil {
 		return err
+	}
+	if out.Secret != "" {
+		out.Link = keepLink(c, v.Alias, out.Secret)
 	}
 	if err := h.slots.Confirmation.Fill(c, ConfirmationSlot{v, &out}); err != nil {
 		return err
@@ -66,9 +69,9 @@ func inCharge(v *query.Receipt) directory.OfficeCode {
 	return cmp.Or(directory.OfficeCode(v.ForAnother()), v.Office.Code)
 }
 
-// secretOf returns the secret of what a guest has filed at this portal. It is "" without the rule DeskVouchers.
+// secretOf returns the secret of what was filed at this portal. An agent gets none: it would outlast the mandate.
 func (h *myPages) secretOf(c *site.Request, who env.Citizen, v *query.Receipt) (string, error) {
-	if !who.ID.IsGuest() || v.Portal.Code != c.Here || !h.portal.DeskVouchers() {
+	if who.Agent != nil || v.Portal.Code != c.Here {
 		return "", nil
 	}
 	return slip.Issue(c.R.Context(), h.portal.Env, v.Chain, 0)

@@ -21,9 +21,20 @@ import (
 	"motcua/node/web/ui"
 )
 
-// open is a released address.
+// open serves the link that a confirmation gives to keep.
 func (h *guestPages) open(c *site.Request) error {
-	return c.Redirect(strings.TrimSuffix("/track?"+c.R.URL.RawQuery, "?"))
+	link := c.R.URL.Query()
+	if !link.Has("secret") {
+		return c.Redirect(strings.TrimSuffix("/track?"+c.R.URL.RawQuery, "?"))
+	}
+
+	h.auth.Greet(c)
+	return h.openBy(c, url.Values{"code": link["code"], "secret": link["secret"]})
+}
+
+// keepLink is the address that opens a dossier in any browser.
+func keepLink(c *site.Request, code, secret string) string {
+	return c.Base() + "/open?" + url.Values{"code": {code}, "secret": {secret}}.Encode()
 }
 
 func (h *guestPages) openDo(c *site.Request) error {
@@ -56,9 +67,6 @@ func (h *guestPages) sayRefusal(c *site.Request, code, typed string, refused err
 		return err
 	}
 
-	if errors.Is(refused, filing.ErrNeedsSecret) && h.guests.DeskVouchers() {
-		faults = ui.FaultAt(c.Lang, "last", "open.only_secret")
-	}
 	if at := centrePortal(c, h.guests.Portal); at != "" && directory.CodeOf(refused) == directory.NoLeader {
 		faults = append(faults, ui.FaultAt(c.Lang, "", "open.at_centre", at)...)
 	}
@@ -97,11 +105,11 @@ type opening struct {
 	told   *atom.Pointer[filing.Opened] // what the sender has told for the right code
 }
 
-// opened is what a proof opens of a guest.
+// opened is what a proof opens. It is never an account's own: a telephone number would be a way round its sign-in.
 func (h *guestPages) opened(c *site.Request, proof filing.Proof) (filing.Opened, error) {
 	found, err := h.guests.Open(c.R.Context(), proof, "")
 	if err == nil && !found.Withheld && !found.Who.Account.IsGuest() {
-		err = &site.Refusal{Code: http.StatusConflict, Page: InAnAccount(c.Lang)}
+		return filing.Opened{}, filing.ErrNeedsSecret
 	}
 	return found, err
 }
@@ -206,12 +214,14 @@ func (h *guestPages) redirectToOpened(c *site.Request, proof filing.Proof, found
 			return err
 		}
 	}
-	if who, ok := h.auth.SignedIn(c); ok && who.Identity == guest.Identity {
+	who, signedIn := h.auth.SignedIn(c)
+	if signedIn && who.Identity == guest.Identity && c.R.Method == http.MethodPost {
 		if _, err := h.auth.ClaimVisit(c, who.Account); err != nil {
 			return err
 		}
-		// A slip opens its dossier also where that cannot be moved into the account.
-		if err := h.guests.ClaimOpened(ctx, proof, found, who); err == nil || !slip.Is(guest.ID) {
+		// The secret opens its dossier also where that cannot be moved into the account.
+		err := h.guests.ClaimOpened(ctx, proof, found, who)
+		if err == nil || !slip.Is(guest.ID) {
 			return c.RedirectDone("/dossiers", site.ClaimNotice(err))
 		}
 	}

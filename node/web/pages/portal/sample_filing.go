@@ -157,7 +157,7 @@ func sampleFollowing(s *sampler.Sampler) {
 	root, district := s.Say("UBND xã Vĩnh Lương", "Vĩnh Lương Commune"),
 		s.Say("UBND thành phố Nha Trang", "Nha Trang City")
 	tracked := Tracked{
-		Code: "H32.22327-261120-0007", Procedure: draft.Procedure, Root: root, Holder: district,
+		Code: "H32.22327-261120-0007", Root: root, Holder: district,
 		Standing: sampler.Words(s, status.Waiting), Due: sampler.Due(s, false), AsOf: s.HoursAgo(1),
 		Open: []ui.Field{ProofField(l, "phone", "")}, Once: "k2",
 	}
@@ -167,8 +167,7 @@ func sampleFollowing(s *sampler.Sampler) {
 	s.Add("tracked-moved-in", "", moved)
 	tracked.Fresh, tracked.Steps, tracked.Due = true, sampler.Steps(s), sampler.Due(s, true)
 	s.Add("tracked-late", "", tracked)
-	tracked.Due, tracked.Standing, tracked.Rate, tracked.Once = nil, sampler.Words(s, status.Returned),
-		[]ui.Row{{Label: "code", Value: tracked.Code}, {Label: "last", Value: "1234"}}, "k2"
+	tracked.Due, tracked.Standing = nil, sampler.Words(s, status.Returned)
 	s.Add("tracked-ended", "", tracked)
 	s.Add("dossiers", name, Dossiers{Needs: sampleNeeds(s), Rows: []Filed{
 		{Code: "H32.22327-261120-0007", Procedure: draft.Procedure, Holder: district,

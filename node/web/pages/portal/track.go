@@ -20,8 +20,8 @@ import (
 	"motcua/node/web/ui"
 )
 
-// trackPages are the one way to a dossier for whoever has its code. Four digits show how far it is. The secret of its
-// slip, or the whole telephone number, opens it.
+// trackPages are the one way to a dossier for whoever has its code. Four digits show how far it is. Its secret opens
+// it, and so does a one-time code, for which the whole telephone number asks.
 type trackPages struct {
 	*guestPages
 	slots *Slots
@@ -114,20 +114,16 @@ func (h *trackPages) trackDo(c *site.Request) error {
 		return askCode(c, code, typed, faults)
 	}
 
-	draft, notOfDraft := TypedCodeAndPhone(c.Lang, url.Values{"code": {code}, "phone": {typed}})
 	var t query.Track
-	var asDraft bool
+	var opens bool
 	err = site.Guess(c, h.limiter, site.FourDigits, code, func() (err error) {
 		t, err = h.portal.Track(c.R.Context(), code, last)
-		unknown := directory.CodeOf(err) == directory.Denied || env.OutOfReach(err)
-		if asDraft = unknown && len(notOfDraft) == 0; asDraft {
-			return h.find(c, draft, v.Get("once"))
-		}
+		opens, err = h.openByPhone(c, url.Values{"code": {code}, "phone": {typed}, "once": v["once"]}, err)
 		return err
 	})
 
 	switch {
-	case asDraft:
+	case opens:
 		return h.sayRefusal(c, code, typed, err)
 	case misshapen != nil && directory.CodeOf(err) == directory.Denied:
 		return askCode(c, code, typed, misshapen)
@@ -139,10 +135,30 @@ func (h *trackPages) trackDo(c *site.Request) error {
 	case v.Has("calendar"):
 		return sendCalendar(c, t)
 	}
-	return h.show(c, t, code, last, typed)
+	return h.show(c, t, code, last)
 }
 
-func (h *trackPages) show(c *site.Request, t query.Track, code, last, typed string) error {
+// openByPhone goes on with a whole telephone number, after tracking has ended with an error or without. It opens a
+// draft, or asks for a dossier's one-time code. Where it does neither, it returns false and that error.
+func (h *trackPages) openByPhone(c *site.Request, v url.Values, tracking error) (opens bool, _ error) {
+	proof, faults := typedProof(c.Lang, v)
+	if len(faults) > 0 || proof.Phone == "" {
+		return false, tracking
+	}
+
+	if tracking == nil {
+		return h.find(c, proof, v.Get("once")) == nil, nil
+	}
+
+	_, notOfDraft := dossier.ParseSubmissionCode(proof.Code)
+	unknown := directory.CodeOf(tracking) == directory.Denied || env.OutOfReach(tracking)
+	if !unknown || notOfDraft != nil {
+		return false, tracking
+	}
+	return true, h.find(c, proof, v.Get("once"))
+}
+
+func (h *trackPages) show(c *site.Request, t query.Track, code, last string) error {
 	out := h.tracked(c, t)
 	out.Once = site.NewOnce()
 	out.Contacts = c.Lookup.Contacts(c, t.Office, t.Holder)
@@ -150,18 +166,14 @@ func (h *trackPages) show(c *site.Request, t query.Track, code, last, typed stri
 		out.Earlier, code = input.Code(code), t.Code
 	}
 
-	if !directory.ValidPhone(directory.NormalPhone(typed)) {
-		typed = ""
+	if t.Summary().Phase != status.InError { // nothing opens that any more
+		secret := ProofField(c.Lang, "phone", "")
+		secret.Label, secret.Hint = c.Lang.T("open.secret"), c.Lang.T("open.secret_hint")
+		out.Open = []ui.Field{secret}
 	}
-	out.Open = []ui.Field{ProofField(c.Lang, "phone", typed)}
 	out.Typed = code
-
-	proof := []ui.Row{{Label: "code", Value: code}, {Label: "last", Value: last}}
 	if hasDate(t) {
-		out.Calendar = proof
-	}
-	if phase := t.Summary().Phase; phase.Ended() && !phase.Replaced() {
-		out.Rate = proof
+		out.Calendar = []ui.Row{{Label: "code", Value: code}, {Label: "last", Value: last}}
 	}
 
 	if err := h.slots.Tracked.Fill(c, TrackedSlot{code, t, &out}); err != nil {
@@ -231,12 +243,8 @@ func (h *trackPages) tracked(c *site.Request, t query.Track) Tracked {
 		standing.Do += " " + c.Lang.T("track.if_sent")
 	}
 
-	short := ""
-	if p, ok := h.portal.Catalogue.Procedure(t.ProcCode, t.ProcVersion); ok {
-		short = c.Short(p)
-	}
 	return Tracked{
-		Short: short, Procedure: c.In(t.Procedure), Steps: TrackedSteps(c, t), Untold: untold,
+		Steps: TrackedSteps(c, t), Untold: untold,
 		Code: t.Code, Root: c.OfficeName(t.Office), Holder: holder,
 		Standing: standing, Due: due, AsOf: t.AsOf, Fresh: t.Fresh, Corrected: t.Corrected,
 		Closed: c.Lookup.ClosedElsewhere(c, t.Office.Code),

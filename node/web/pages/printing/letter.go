@@ -20,6 +20,7 @@ import (
 	"motcua/node/result"
 	"motcua/node/result/printing"
 	"motcua/node/store/env"
+	"motcua/node/web/pages/desk"
 	"motcua/node/web/pages/payment"
 	"motcua/node/web/site"
 	"motcua/node/web/ui"
@@ -237,4 +238,20 @@ func withoutPlainRejection(v query.Dossier, all []letter.Letter) []letter.Letter
 	}
 	plain := func(l letter.Letter) bool { return l.Kind == last.Kind && l.N == last.N }
 	return slices.DeleteFunc(slices.Clone(all), plain)
+}
+
+// cardFields let the clerk say that she has seen the card of an applicant whom nobody has checked.
+func cardFields(x *desk.ActRequest) []ui.Field {
+	if x.Dossier.CheckedBy() != dossier.Nobody {
+		return nil
+	}
+
+	whose := x.Dossier.Applicant.Name
+	if filer := x.Dossier.Details().Filer.Name; filer != "" && !x.Dossier.Details().Authority.Mandate {
+		whose = filer
+	}
+	return []ui.Field{{
+		Name: "card", Label: x.Lang.T("slip.card", whose), Hint: x.Lang.T("slip.card_hint"), Kind: ui.CheckField,
+		Value: x.Typed.Get("card"), Optional: true,
+	}}
 }

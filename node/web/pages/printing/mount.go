@@ -2,6 +2,8 @@
 package printing
 
 import (
+	"context"
+
 	"motcua/directory"
 	"motcua/node/dossier/action"
 	"motcua/node/web/pages/catalogue"
@@ -20,7 +22,11 @@ func Mount(h *site.Host, inSearch *catalogue.Feature, atPortal *portal.Feature, 
 	h.Desk("GET /desk/letters/{chain}/{letter}", letters.letter)
 	h.Desk("GET /desk/sheets/{chain}/{letter}", letters.pdf)
 	atDesk.Slots.Search.Add(letters.find)
+	atDesk.Acts.Field(action.CardSeen, desk.ActField{Show: cardFields})
 	atDesk.Acts.Handle(action.SlipRenewed, desk.ActHandler{
+		Do: func(ctx context.Context, x *desk.ActRequest, token string) error {
+			return o.Acts.RenewSlip(ctx, x.Actor, x.Dossier.Chain, x.Input.Reason, x.Typed.Get("card") != "", token)
+		},
 		Next: func(x *desk.ActRequest) string { return "/desk/slips/" + x.Dossier.SlipCode() },
 	})
 

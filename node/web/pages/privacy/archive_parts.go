@@ -77,6 +77,9 @@ func (a *archive) addContent(n int, d privacy.Dossier, out *dossierData) {
 	}
 	if r := content.Rating; r != nil {
 		out.Rating = &ratingData{privacy.Moment(r.At), r.Grade, r.Words}
+		for _, other := range r.Others {
+			out.OtherRatings = append(out.OtherRatings, &ratingData{privacy.Moment(other.At), other.Grade, other.Words})
+		}
 	}
 	out.Looks = a.looks(v.LookLog)
 	a.chapters = append(a.chapters, a.dossierChapter(d, v, *out))
@@ -91,7 +94,10 @@ func (a *archive) dossierChapter(d privacy.Dossier, v query.Dossier, x dossierDa
 	parts := append([]ui.Way{first}, groupParts(present.FiledGroups(a.c, v))...)
 	parts = append(parts, a.fileList("rights.papers", x.Papers), a.fileList("rights.results", x.Results),
 		a.actList("rights.history", x.History), a.actList("rights.messages", x.Messages))
-	if r := x.Rating; r != nil {
+	for _, r := range append([]*ratingData{x.Rating}, x.OtherRatings...) {
+		if r == nil {
+			continue
+		}
 		grade := a.T("rate.grade_" + strconv.Itoa(int(r.Grade)))
 		parts = append(parts, ui.Way{Title: a.T("rights.rating"), Text: sentences(a.Time(r.At.Time()), grade, r.Words)})
 	}

@@ -106,16 +106,17 @@ type dossierData struct {
 	Part          int                    `json:"part"`
 	Keep          privacy.Keep           `json:"kept"`
 
-	FromCopy  bool            `json:"from_copy,omitempty"` // the office that answers for it has not answered
-	Applicant *particulars    `json:"applicant,omitempty"`
-	Answers   json.RawMessage `json:"answers,omitempty"`
-	Reason    string          `json:"reason,omitempty"`
-	Papers    []fileData      `json:"papers,omitempty"`
-	Results   []fileData      `json:"results,omitempty"`
-	History   []actData       `json:"history,omitempty"`
-	Messages  []actData       `json:"messages,omitempty"`
-	Rating    *ratingData     `json:"rating,omitempty"`
-	Looks     []actData       `json:"who_looked,omitempty"`
+	FromCopy     bool            `json:"from_copy,omitempty"` // the office that answers for it has not answered
+	Applicant    *particulars    `json:"applicant,omitempty"`
+	Answers      json.RawMessage `json:"answers,omitempty"`
+	Reason       string          `json:"reason,omitempty"`
+	Papers       []fileData      `json:"papers,omitempty"`
+	Results      []fileData      `json:"results,omitempty"`
+	History      []actData       `json:"history,omitempty"`
+	Messages     []actData       `json:"messages,omitempty"`
+	Rating       *ratingData     `json:"rating,omitempty"`
+	OtherRatings []*ratingData   `json:"other_ratings,omitempty"`
+	Looks        []actData       `json:"who_looked,omitempty"`
 }
 
 type fileData struct {

@@ -7,6 +7,7 @@ import (
 	"net/url"
 
 	"motcua/node/dossier"
+	"motcua/node/dossier/status"
 	"motcua/node/web/pages/catalogue"
 	"motcua/node/web/pages/portal"
 	"motcua/node/web/pages/verification"
@@ -41,10 +42,16 @@ func Mount(h *site.Host, catalogue *catalogue.Feature, applicants *portal.Featur
 	catalogue.Slots.Home.Add(figures.onHome)
 	catalogue.Slots.Procedure.Add(times.onProcedure)
 	applicants.Slots.Dossier.Add(func(c *site.Request, s portal.DossierSlot) error {
+		if s.Dossier.Summary().Phase == status.InError {
+			return nil
+		}
 		offerCheck(c, &s.Page.Additions, s.Page.Code, "/dossiers/"+url.PathEscape(s.Page.Code)+"/counted")
 		return nil
 	})
 	applicants.Slots.Tracked.Add(func(c *site.Request, s portal.TrackedSlot) error {
+		if s.Track.Summary().Phase == status.InError {
+			return nil
+		}
 		offerCheck(c, &s.Page.Additions, s.Track.Code, "/figures/check?code="+url.QueryEscape(s.Track.Code)+"#by-code")
 		return nil
 	})

@@ -34,7 +34,9 @@ func Mount(h *site.Host, atDesk *desk.Feature) *Feature {
 		memory: &workpool.Memory{Each: evidence.MaxSize, All: 2 * evidence.MaxSize},
 	}
 	whole := &wholePages{evidencePages: proofs, desk: &o.Desk, dossierPages: atDesk.Dossiers, portal: &o.Portal}
-	stamps := &stampPages{evidencePages: proofs, sheets: &o.Checker, ledger: &o.Ledger}
+	stamps := &stampPages{
+		evidencePages: proofs, sheets: &o.Checker, ledger: &o.Ledger, press: &o.Press, asker: &o.Asker,
+	}
 	h.Portal("GET /dossiers/{code}/evidence", applicant(proofs.myEvidence))
 	h.Portal("GET /dossiers/{code}/evidence/whole", applicant(whole.myWhole))
 	h.Portal("GET /dossiers/{code}/files/{blob}/proof", applicant(whole.myProof))

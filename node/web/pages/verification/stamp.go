@@ -5,17 +5,17 @@ import (
 	"io"
 	"net/url"
 	"strings"
-	"time"
 
 	"motcua/node/base/i18n"
 	"motcua/node/base/workpool"
-	"motcua/node/casework/slip"
 	"motcua/node/document/pades"
 	"motcua/node/document/signedqr"
 	"motcua/node/document/signedqr/verifier"
 	"motcua/node/dossier/letter"
 	"motcua/node/result/printing"
+	"motcua/node/store/env"
 	"motcua/node/store/ledger"
+	"motcua/node/store/peer"
 	"motcua/node/web/site"
 	"motcua/node/web/ui"
 )
@@ -25,6 +25,8 @@ type stampPages struct {
 	*evidencePages
 	sheets *printing.Checker
 	ledger *ledger.Ledger
+	press  *printing.Printer
+	asker  *peer.Asker
 }
 
 func (h *stampPages) check(c *site.Request) error { return h.show(c, nil, "", nil) }
@@ -62,28 +64,32 @@ func (h *stampPages) checkDo(c *site.Request) error {
 
 	told := r.Tell(c.Lang)
 	if r.Claim != nil {
-		h.addLaterEvents(c.Lang, r.Claim, &told.Verdict)
+		h.addLaterEvents(c, r.Claim, &told.Verdict)
 	}
 	return h.show(c, &told, "", nil)
 }
 
-// addLaterEvents adds to the verdict on a genuine sheet what this office knows of its dossier since: that another has
-// taken its place, or that its slips were made void.
-func (h *stampPages) addLaterEvents(l i18n.Lang, sheet *signedqr.Claim, verdict *i18n.StateWords) {
+// addLaterEvents adds to the verdict on a genuine sheet what has become of its dossier since: that another has taken
+// its place, or that the sheet is a void slip.
+func (h *stampPages) addLaterEvents(c *site.Request, sheet *signedqr.Claim, verdict *i18n.StateWords) {
+	l := c.Lang
 	row, _ := h.ledger.RowByCode("check sheet", sheet.Code, h.ledger.AnswersFor) // the check holds without it
 	if code := ledger.RowSummary(&row).ChangedTo(); code != "" {
 		verdict.Means += " " + l.T("change.means", code)
 	}
-
-	voided := slip.VoidedAt(h.ledger, row.Chain)
-	if voided.IsZero() || sheet.Kind != string(letter.Receipt) {
+	if sheet.Kind != string(letter.Receipt) || verdict.Tone == i18n.Bad {
 		return
 	}
 
-	verdict.Means += " " + l.T("slip.void_before", l.Time(voided))
-	isVoid := sheet.At.Before(voided.Truncate(time.Minute)) // a stamp has no seconds
-	if isVoid && verdict.Tone == i18n.Good {
-		verdict.Tone = i18n.Wait
+	slip, err := h.press.SlipState(c.R.Context(), h.asker, sheet)
+	switch {
+	case env.OutOfReach(err):
+		verdict.Means += " " + l.T("slip.not_asked")
+	case slip.IsVoid:
+		*verdict = i18n.StateWords{
+			Label: l.T("slip.void"), Means: l.T("slip.void_before", l.Time(env.Millis(slip.VoidedAt))),
+			Do: l.T("slip.void_do"), Tone: i18n.Bad,
+		}
 	}
 }
 
