@@ -343,6 +343,12 @@ func rowsWithoutResult() []phaseRow {
 		applicant: bilingual{"Đã đổi thủ tục", "Procedure changed"}, fromDirectory: closedAtOffice,
 		notice: mail.Changed, book: "Đã đổi thủ tục", national: national.Refused,
 	}, {
+		name:      "received in error",
+		monday:    func(d *rowDossier) { d.accept(funeral).do("/in_error", "reason", "Nhầm người") },
+		want:      expected{phase: "in_error", status: "stopped", label: "Tiếp nhận nhầm người"},
+		applicant: bilingual{"Tiếp nhận nhầm người", "Received in error"}, fromDirectory: closedAtOffice,
+		notice: mail.Stopped, book: "Tiếp nhận nhầm người", national: national.Refused,
+	}, {
 		name:      "continued in another system",
 		monday:    func(d *rowDossier) { d.accept(funeral).continueIn("Bộ Thử", "BT-0001") },
 		want:      expected{phase: "continued", status: "stopped", label: "Đã nhập vào hệ thống khác"},

@@ -309,7 +309,11 @@ func (r *phaseReading) dossierPage() {
 func (r *phaseReading) returnDesk() {
 	r.each(func(c phaseCell) {
 		b := c.officer().get(returnPath).looksFor(c.person.Identity).sees()
-		c.says(wordsOf(c.line(parsed(b))), c.want.label)
+		if c.want.phase == "in_error" { // it is not that person's
+			b.omits(c.code)
+		} else {
+			c.says(wordsOf(c.line(parsed(b))), c.want.label)
+		}
 
 		page := parsed(b.looksFor(c.code).sees())
 		chosen := c.find(page, "chosen dossier", func(n *html.Node) bool { return attribute(n, "id") == "chosen" })

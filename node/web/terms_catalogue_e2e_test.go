@@ -72,6 +72,7 @@ func newCaseOffice(t *testing.T, code directory.OfficeCode) *caseOffice {
 	n := p.nodes[code]
 	citizen := n.browser(t).get("/vi/register").fill("/register", "name", "Nguyễn Thị Hồng", "identity", oldHong,
 		"phone", "0905123999", "login", "hong", "password", password).sees("Đã tạo tài khoản")
+	n.verifies(t, "hong")
 	return &caseOffice{node: n, citizen: citizen, clerk: clerk, program: n.apiClient(t)}
 }
 

@@ -25,6 +25,9 @@ func (lk *Links) NoteVerified(ctx context.Context, row store.Row) {
 	if err != nil || s.Submission.CheckedBy() != dossier.Nobody {
 		return
 	}
+	if s.Ended() && !lk.Routes.KeepsFromPortal(s) { // nothing is left for it to open
+		return
+	}
 
 	read := func(ctx context.Context) (directory.Account, error) { return lk.Accounts.Account(ctx, id) }
 	a, _, err := env.Glance(env.ForPage(ctx, accountTime), lk.Reach, "account "+string(id), read)
