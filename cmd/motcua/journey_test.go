@@ -408,8 +408,10 @@ func (j *journey) handOver(code string) {
 	b := j.desk
 	j.again(b, j.url(commune, "/vi/desk/list?view=return"), code)
 	b.press(code)
+	card := regexp.MustCompile(`056\d{9}`).FindString(b.eval("document.querySelector('main').textContent"))
 	b.press("Trả kết quả")
 	b.choose("Tại Bộ phận Một cửa")
+	b.fill("Số giấy tờ tùy thân của người nhận", card)
 	j.shot(b, "40-return")
 	b.press("Ghi nhận đã trả")
 	b.sees(code, "Đã trả kết quả")

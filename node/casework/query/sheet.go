@@ -1,9 +1,12 @@
 package query
 
 import (
+	"slices"
+
 	"motcua/directory"
 	"motcua/node/casework/progress"
 	"motcua/node/dossier"
+	"motcua/node/dossier/action"
 	"motcua/node/dossier/certentry"
 	"motcua/node/dossier/overview"
 	"motcua/node/dossier/terms"
@@ -123,9 +126,14 @@ func situationOf(s overview.Overview) terms.Situation {
 		At: int64(s.Submitted), Office: string(s.Office.Code), Intake: s.Intake, Filer: s.Filer, Earlier: s.Earlier,
 		Chosen: s.Chosen, Answers: s.Answers, InCharge: s.InCharge, Applicant: s.Applicant, Checked: s.Checked,
 	}
-	return terms.Recorded(dossier.State{
+	situation := terms.Recorded(dossier.State{
 		Code: s.Code, Case: s.Case, Submission: filed, FiledWithoutTerms: s.FiledWithoutTerms,
 	})
+
+	// Releases up to 0.7 have posted the results of unchecked applicants.
+	isMailing := func(e overview.Event) bool { return e.Kind == action.Mailed }
+	situation.Unchecked = situation.Unchecked && !slices.ContainsFunc(s.History, isMailing)
+	return situation
 }
 
 // putNames names offices and steps. Steps that the procedure does not have here are left out.

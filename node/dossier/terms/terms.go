@@ -60,6 +60,7 @@ func Filed(s dossier.Submission) Situation {
 func Recorded(root dossier.State) Situation {
 	s := Filed(root.Submission)
 	s.FiledWithoutTerms = root.FiledWithoutTerms
+	s.Unchecked = s.Unchecked && !root.WasReturnedWithoutCard() // by a release up to 0.7, perhaps by post
 	if root.Code != "" {
 		s.Accepted, s.Kept = true, root.Case
 	}
