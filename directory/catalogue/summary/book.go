@@ -22,7 +22,8 @@ type Book struct {
 	ofListed map[string]int  // places in listed, by code, and by legal name for an entry without a national code
 	read     map[string]bool // the annexes that are published and readable
 	builtin  func() map[string][]Builtin
-	list     func() List // decodes the annexes of the list when they are first needed
+	list     func() List            // decodes the annexes of the list when they are first needed
+	licences func() map[string]bool // the codes of the list's rows whose result goes to the filer
 }
 
 // Read makes the book of the annexes that hold on a date. It leaves out what is not valid, and takes an annex that
@@ -60,6 +61,7 @@ func Read(annexes []directory.Annex, on directory.Date, builtin func() map[strin
 		}
 	}
 	b.list = sync.OnceValue(func() List { return readList(lists) })
+	b.licences = sync.OnceValue(func() map[string]bool { return b.list().licences() })
 	return b
 }
 
@@ -70,13 +72,19 @@ func (b Book) provinceList() List {
 	return b.list()
 }
 
-// Of returns the card of a procedure, the zero Card if it has none. A procedure that was a listed entry keeps that
-// entry's card until it gets its own.
+// Of returns the card of a procedure, the zero Card if it has none. A procedure that was a listed entry, or a row of
+// the list, keeps what that says until it gets its own card.
 func (b Book) Of(p directory.Procedure) Summary {
 	own := b.ownCard(&p)
-	_, isPublished := b.cards[p.Code]
-	if entry, wasListed := b.listedAs(&p); wasListed && !isPublished && own.Short.VI == "" {
+	if _, isPublished := b.cards[p.Code]; isPublished || own.Short.VI != "" {
+		return own
+	}
+	if entry, wasListed := b.listedAs(&p); wasListed {
 		return entry.Card
+	}
+
+	if b.licences != nil && b.licences()[p.Code] {
+		own.ToFiler = true
 	}
 	return own
 }

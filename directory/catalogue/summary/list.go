@@ -86,6 +86,17 @@ func (l List) Part(name string) List {
 	return part
 }
 
+// licences returns the codes of the rows whose result goes to whoever has filed.
+func (l List) licences() map[string]bool {
+	codes := map[string]bool{}
+	for _, r := range l.Rows {
+		if r.toFiler {
+			codes[r.Code] = true
+		}
+	}
+	return codes
+}
+
 // JSON is the list as it is published.
 func (l List) JSON() json.RawMessage { return published(l) }
 

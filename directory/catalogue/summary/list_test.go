@@ -127,3 +127,14 @@ func TestAnEntryKeepsItsOwnEnglishName(t *testing.T) {
 		}
 	}
 }
+
+func TestAProcedureThatWasARowKeepsToWhomItsResultGoes(t *testing.T) {
+	const licence, adoption = "2.000063", "1.003179"
+	book := summary.Read(summary.List{Embedded: true}.Annexes(), "2026-11-25", nil)
+
+	for code, want := range map[string]bool{licence: true, adoption: false} {
+		if got := book.Of(directory.Procedure{Code: code}).ToFiler; got != want {
+			t.Errorf("%s: goes to the filer = %t, want %t", code, got, want)
+		}
+	}
+}
