@@ -112,6 +112,7 @@ func TestNoDraftPassesBetweenTwoGuestsAtOneBrowser(t *testing.T) {
 	at, code := b.drafts()
 
 	b.get("/vi/guest?next="+at+"/check").fill("/guest", "name", sauName, "identity", sauNumber, "phone", "0905000777")
+	b.sees("Người nộp là người khác", "mai táng")
 	b.get("/vi/dossiers").sees().omits(code).omits("mai táng").findsNone(at)
 	b.get(startFuneral).fill("/start", "office", string(commune)).link("/form").omits("Nguyễn Thị Tư").omits("Văn Hải")
 }

@@ -20,6 +20,7 @@ var cautions = []string{
 	"phone_unsent", "phone_skipped", "welcome_unconfirmed", "profile_unconfirmed", "complained_unconfirmed", "in_store",
 	"unclaimed", "claim_later", "from_code", "not_joined", "not_joined_busy", "kept", "not_kept", "sent_before",
 	"page_gone", "draft_changed", "correction_waits", "person_replaced", "begun_partly", "rectify_person",
+	"other_filer",
 }
 
 func noticeFor(uri, done string) string { return done + "." + digest.Of([]byte(uri)).Short() }

@@ -101,15 +101,29 @@ func (h *guestPages) detailsDo(c *site.Request) error {
 	if err := h.replaceVisit(c, token); err != nil {
 		return err
 	}
+
 	if before.ID != "" && dossier.IsSamePerson(env.Details(before.Account), person) {
 		if err := h.guests.PassVisit(c.R.Context(), before, who); err != nil {
 			return err
 		}
+	} else if inDraft, ok := strings.CutPrefix(to, "/drafts/"); ok && before.ID != "" {
+		id, _, _ := strings.Cut(inDraft, "/")
+		return h.beginAfresh(c, before, id)
 	}
 	return c.RedirectDone(to, map[account.PhoneState]string{
 		account.PhoneConfirmed: "phone_confirmed", account.PhoneUnsent: "phone_unsent",
 		account.PhoneSkipped: "phone_skipped",
 	}[phone])
+}
+
+// beginAfresh leads a new guest from the draft of the guest before to the start of its procedure.
+func (h *guestPages) beginAfresh(c *site.Request, before filing.Visit, id string) error {
+	owner := h.guests.OwnerOfDraft(c.R.Context(), before, id)
+	draft, err := h.guests.Drafts.Load(owner, id)
+	if err != nil || draft.Procedure == "" {
+		return c.RedirectDone("/dossiers", "other_filer")
+	}
+	return c.RedirectDone("/procedures/"+url.PathEscape(draft.Procedure)+"/start", "other_filer")
 }
 
 func typedGuest(l i18n.Lang, v url.Values) (dossier.Applicant, []ui.Problem) {
