@@ -25,7 +25,7 @@ func (lk *Links) NoteVerified(ctx context.Context, row store.Row) {
 	if err != nil || s.Submission.CheckedBy() != dossier.Nobody {
 		return
 	}
-	if s.Ended() && !lk.Routes.KeepsFromPortal(s) { // nothing is left for it to open
+	if s.Ended() && !lk.Routes.NeedsCard(s) { // nothing is left for it to open
 		return
 	}
 

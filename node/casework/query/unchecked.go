@@ -12,7 +12,7 @@ import (
 
 // hideUnchecked takes out of a sheet the results that are given only at a desk. A rejection is always given.
 func (pt *Portal) hideUnchecked(s *overview.Overview, d ledger.Tree) {
-	if len(s.Results) == 0 || !pt.Routes.KeepsFromPortal(d.Root) {
+	if len(s.Results) == 0 || !pt.Routes.NeedsCard(d.Root) {
 		return
 	}
 
@@ -26,7 +26,7 @@ func (pt *Portal) hideUnchecked(s *overview.Overview, d ledger.Tree) {
 // refuseUnchecked keeps such a result, and a register's file, from an applicant who knows its address.
 func (pt *Portal) refuseUnchecked(root, blob digest.Digest) error {
 	_, state, _ := pt.Ledger.ChainHere(root) // a submission has no chain, and no result
-	if state.Code == "" || !pt.Routes.KeepsFromPortal(state) {
+	if state.Code == "" || !pt.Routes.NeedsCard(state) {
 		return nil
 	}
 

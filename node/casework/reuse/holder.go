@@ -187,7 +187,7 @@ func (h *Holder) past(c Claim, d ledger.Tree) Past {
 // from another dossier is offered by that one, which knows its age and whether it still holds.
 func (h *Holder) held(c Claim, d ledger.Tree) (out []attachment.Held, void []digest.Digest) {
 	s, recalled := d.Root.Submission, attachment.VoidResults([]ledger.Tree{d})
-	withheld := slices.Contains(c.Accounts, s.Applicant.Account) && h.Routes.KeepsFromPortal(d.Root)
+	withheld := slices.Contains(c.Accounts, s.Applicant.Account) && h.Routes.NeedsCard(d.Root)
 	for _, v := range attachment.HeldIn(d) {
 		switch a := v.Sealed; {
 		case v.Result && withheld:

@@ -35,9 +35,3 @@ func (r *Routes) NeedsCard(root dossier.State) bool {
 	p := directory.Procedure{Code: root.Procedure, Version: root.ProcVersion}
 	return r.Terms(p, terms.Recorded(root)).Delivery.AgainstCard
 }
-
-// KeepsFromPortal tells whether no portal gives the result of a dossier. One that was returned without a card stays
-// there: only releases up to 0.7 have done that.
-func (r *Routes) KeepsFromPortal(root dossier.State) bool {
-	return r.NeedsCard(root) && !root.WasReturnedWithoutCard()
-}
