@@ -11,7 +11,7 @@ import (
 // Define gathers what the tables of a day say of a procedure. Cards and lists are today's.
 func (r *Routes) Define(p directory.Procedure, on directory.Date) terms.Definition {
 	if localterms.IsVersion(p.Version) { // cases and guides of its code are written for the catalogue's versions
-		return terms.Tables{Tariffs: r.Tariffs(on), Lists: r.SharedLists()}.Define(p)
+		return terms.Tables{Cards: r.Cards(), Tariffs: r.Tariffs(on), Lists: r.SharedLists()}.Define(p)
 	}
 
 	tables := terms.Tables{
