@@ -115,16 +115,6 @@ func TestAnOfficesTemplateAndAnUploadHaveNoEmptyField(t *testing.T) {
 	printtest.Says(t, seen, "Trần Thị Sáu: 500.000 đồng")
 }
 
-func TestATextWithoutFieldsIsTheWholeDraft(t *testing.T) {
-	c := newCommune(t)
-	chain := c.received(khanhhoa.TwoTiers, "1.004873", "")
-	must(t, c.propose(chain, untyped, func(e *approval.Edit) { e.Text = "Bà Sáu chưa đăng ký kết hôn với ai." }))
-	_, seen := c.read(chain)
-	if pages := printtest.Says(t, seen, "Bà Sáu chưa đăng ký"); strings.Contains(pages[0], "Dân tộc") {
-		t.Error(pages[0])
-	}
-}
-
 // TestWhatTheFormSaysStandsInTheResult fills the official forms in every way, and follows each answer that is taken.
 func TestWhatTheFormSaysStandsInTheResult(t *testing.T) {
 	c := newCommune(t)

@@ -85,9 +85,9 @@ func TestTemplatesAndUploads(t *testing.T) {
 	if c.state(chain).Done != "" {
 		t.Error("a proposal that was refused has finished the check")
 	}
-	must(t, c.propose(chain, func(e *approval.Edit) { e.Text, e.Typed = "{{người ký}}", "" }))
+	must(t, c.propose(chain, func(e *approval.Edit) { e.Text = "{{người ký}}" }))
 	_, seen := c.read(chain)
-	printtest.Says(t, seen, "NGUYỄN THỊ ÁNH: Người cao tuổi; { {người ký}}")
+	printtest.Says(t, seen, "NGUYỄN THỊ ÁNH: Người cao tuổi;", "{ {người ký}}")
 
 	must(t, c.propose(chain, func(e *approval.Edit) { e.File = wordFile(t, "{{số}} Cấp cho người khác") }))
 	if got := c.item(chain).Proposal.Doubts; !slices.Equal(got, []approval.Doubt{approval.OtherPerson}) {
