@@ -10,11 +10,7 @@ import (
 // counterKnows receives a dossier of the citizen at the commune, which knows the person from earlier dossiers. It
 // reaches the account at a third portal once the commune has seen the card too: another office's word alone waits.
 func (j *journey) counterKnows(open string, signatory, elsewhere *browser, office string) {
-	j.citizen.open(j.url(third, "/vi/account"))
-	identity := regexp.MustCompile(`\b\d{12}\b`).FindString(j.citizen.text())
-	j.citizen.open(j.url(third, "/vi/account/pass"))
-	account := regexp.MustCompile(`Mã tài khoản\s+(\S+)`).FindStringSubmatch(j.citizen.text())[1]
-
+	identity := j.citizensNumber()
 	b := j.desk
 	b.open(j.url(commune, "/vi/desk/counter"))
 	b.fill("Quét thẻ", identity)
@@ -30,18 +26,29 @@ func (j *journey) counterKnows(open string, signatory, elsewhere *browser, offic
 	b.sees("In giấy tiếp nhận")
 	code := dossierCode.FindString(b.text())
 
-	seesCard := func(clerk, second *browser, at string) {
-		clerk.open(j.url(at, "/vi/desk/counter/account"))
-		clerk.fill("Quét thẻ", identity)
-		clerk.fill("Tên đăng nhập hoặc mã", account)
-		clerk.choose("Tôi đã đối chiếu")
-		clerk.press("Xác nhận tài khoản")
-		second.open(j.url(at, "/vi/desk/confirmations"))
-		second.press("Xác nhận việc này")
-		clerk.press("Tiếp tục")
-		clerk.sees("Đã xác nhận")
-	}
-	seesCard(elsewhere, j.upper, office)
-	seesCard(j.desk, signatory, commune)
+	j.seesCard(elsewhere, j.upper, office)
+	j.seesCard(j.desk, signatory, commune)
 	j.again(j.citizen, j.url(third, "/vi/dossiers/"+code), "Tiếp nhận tại quầy")
+}
+
+func (j *journey) citizensNumber() string {
+	j.citizen.open(j.url(third, "/vi/account"))
+	return regexp.MustCompile(`\b\d{12}\b`).FindString(j.citizen.text())
+}
+
+// seesCard has two officers verify the citizen's account.
+func (j *journey) seesCard(clerk, second *browser, at string) {
+	identity := j.citizensNumber()
+	j.citizen.open(j.url(third, "/vi/account/pass"))
+	account := regexp.MustCompile(`Mã tài khoản\s+(\S+)`).FindStringSubmatch(j.citizen.text())[1]
+
+	clerk.open(j.url(at, "/vi/desk/counter/account"))
+	clerk.fill("Quét thẻ", identity)
+	clerk.fill("Tên đăng nhập hoặc mã", account)
+	clerk.choose("Tôi đã đối chiếu")
+	clerk.press("Xác nhận tài khoản")
+	second.open(j.url(at, "/vi/desk/confirmations"))
+	second.press("Xác nhận việc này")
+	clerk.press("Tiếp tục")
+	clerk.sees("Đã xác nhận")
 }

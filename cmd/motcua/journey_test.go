@@ -55,6 +55,7 @@ func TestTheMainJobInABrowser(t *testing.T) {
 	j.forward(code)
 	j.decide(code)
 	j.handOver(code)
+	j.seesCard(j.desk, j.special, commune) // only then does her account get the result
 	j.follow(code)
 
 	j.shots = false // the same pages again

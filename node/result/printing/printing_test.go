@@ -284,22 +284,23 @@ func TestAnApplicantGetsTheSameReceiptAtAnyPortal(t *testing.T) {
 	d := newDesk(t)
 	c, other := d.p.Citizen("hai"), d.p.Citizen("other")
 	code := d.p.Accepted(d.p.HandedIn(c))
-	at := func(portal directory.OfficeCode) []byte {
-		return officetest.MustOf(d.p.Offices[portal].Press.Mine(t.Context(), c, code, receipt, layout.A4)).Bytes
+	on := func(portal directory.OfficeCode, paper layout.Paper) []byte {
+		return officetest.MustOf(d.p.Offices[portal].Press.Mine(d.p.As(c), c, code, receipt, paper)).Bytes
 	}
+	at := func(portal directory.OfficeCode) []byte { return on(portal, layout.A4) }
 	d.p.Cut[island] = true
-	mark := d.sheet("online", d.n.ChainOf(code), letter.Receipt, "Trực tuyến").Mark()
+	mark := d.gives("online", func(p layout.Paper) []byte { return on(commune, p) }, "Trực tuyến").Mark()
 	printtest.Says(t, at(island), "Bản in tại UBND xã Song Tử Tây", mark)
 	printtest.Save(t, "copy-a4.pdf", at(island))
 	d.p.Cut[island], d.p.Now = false, d.p.Now.Add(time.Hour)
-	given := d.print(d.n.ChainOf(code), letter.Receipt, layout.A4)
+	given := at(commune)
 	for _, portal := range []directory.OfficeCode{commune, district, island} {
 		if !bytes.Equal(given, at(portal)) {
 			t.Errorf("%s gives another receipt", portal)
 		}
 		p := &d.p.Offices[portal].Press
-		_, e1 := p.Mine(t.Context(), other, code, receipt, layout.A4)
-		_, e2 := p.Mine(t.Context(), c, code, letter.Which{Kind: letter.Control}, layout.A4)
+		_, e1 := p.Mine(d.p.As(other), other, code, receipt, layout.A4)
+		_, e2 := p.Mine(d.p.As(c), c, code, letter.Which{Kind: letter.Control}, layout.A4)
 		if directory.CodeOf(e1) != directory.NotFound || directory.CodeOf(e2) != directory.NotFound {
 			t.Errorf("%s: another's receipt: %v; the desk's own sheet: %v", portal, e1, e2)
 		}
