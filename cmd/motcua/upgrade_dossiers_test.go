@@ -30,6 +30,7 @@ type deskStep struct {
 
 // crossDossiers ends the dossiers that are under way, and files three for each commune.
 func (u *upgrade) crossDossiers() {
+	u.acceptWaiting()
 	u.returnAll()
 	u.fileThree(u.centre, u.late)
 	u.fileThree(u.late, u.early)
@@ -44,6 +45,11 @@ func (u *upgrade) fileThree(portal, o *upgradeOffice) {
 		{d, action.Received}, {d, action.StepDone}, {d, action.Decided}, {d, action.Reported},
 		{o, action.Returned},
 	}
+	if portal.upgraded && !o.upgraded { // that filing waits, and the office goes on with those of its own portal
+		u.waiting = append(u.waiting, u.handIn(portal, o, birth, local))
+		portal = o
+	}
+
 	u.work(u.file(portal, o, birth, local), 1)
 	u.work(u.file(portal, o, funeralGrant, local), len(local)) // the catalogue's update changes its form
 	land := u.file(portal, o, landCertificate, interlinked)
@@ -67,6 +73,23 @@ func (d *crossing) payByBank(on directory.Date) {
 
 // file has the citizen file a dossier, and the office accept it.
 func (u *upgrade) file(portal, o *upgradeOffice, procedure string, route []deskStep) *crossing {
+	return u.accept(u.handIn(portal, o, procedure, route))
+}
+
+// acceptWaiting wants every filing that has waited for its office's upgrade to arrive after it.
+func (u *upgrade) acceptWaiting() {
+	var still []*crossing
+	for _, d := range u.waiting {
+		if d.office.upgraded {
+			u.accept(d)
+		} else {
+			still = append(still, d)
+		}
+	}
+	u.waiting = still
+}
+
+func (u *upgrade) handIn(portal, o *upgradeOffice, procedure string, route []deskStep) *crossing {
 	b := portal.citizen
 	b.get("/procedures/"+procedure+"/start").fill("/start", "office", o.Name)
 	draft := regexp.MustCompile(`/drafts/\w+`).FindString(b.path)
@@ -78,8 +101,11 @@ func (u *upgrade) file(portal, o *upgradeOffice, procedure string, route []deskS
 		}
 	}
 	b.fill("/papers", chosenCase...).get(draft + "/check").fill("/submit")
-	d := &crossing{portal: portal, office: o, alias: path.Base(b.path), left: route}
+	return &crossing{portal: portal, office: o, alias: path.Base(b.path), left: route}
+}
 
+func (u *upgrade) accept(d *crossing) *crossing {
+	portal, o := d.portal, d.office
 	o.staff.awaitWords("/desk/submissions/"+d.alias, d.alias).fill("/accept")
 	d.pages = map[*upgradeOffice]string{o: strings.TrimSuffix(o.staff.path, "/charge")}
 	d.code = regexp.MustCompile(o.Name + `-\d{6}-\d+`).FindString(o.staff.page.Text())

@@ -87,6 +87,9 @@ func (u *pilotUpgrade) upgradePilot() {
 	p.stop(os.Interrupt)
 	p.release = ""
 	p.servePatiently(p.restarting()...)
+	for _, o := range u.hosted() {
+		o.upgraded = true
+	}
 	u.awaitPortals()
 	awaitWords(u.t, `"level": `+itoa(raftcommand.Level), "directory", "status", "--json", "--data", u.directory)
 }

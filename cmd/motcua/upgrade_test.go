@@ -64,6 +64,7 @@ type upgrade struct {
 
 	visited int // offices where people have signed in
 	open    []*crossing
+	waiting []*crossing // filed at an upgraded portal for an office that is not
 	said    invariants.Promises
 }
 
@@ -72,6 +73,7 @@ type upgradeOffice struct {
 	staff, citizen     *formFiller
 	officer, applicant string // their logins
 	card               string // the applicant's identity number
+	upgraded           bool
 }
 
 func (o *upgradeOffice) code() directory.OfficeCode { return directory.OfficeCode(o.Name) }
@@ -220,6 +222,7 @@ func (u *upgrade) upgradeOffice(o *upgradeOffice) {
 	if out := u.runOld("node", "update", "now", "--data", o.Dir); !strings.Contains(out, offeredVersion+" serves") {
 		u.t.Fatalf("%s is not updated: %s", o.Name, out)
 	}
+	o.upgraded = true
 	u.audit(o) // of what the earlier release has written
 }
 
