@@ -119,3 +119,24 @@ func TestPlotsAreReadWhole(t *testing.T) {
 		t.Errorf("Plots = %v, want %v", got, want)
 	}
 }
+
+func TestANameThatWasOnlyTypedGivesNoRightToCollect(t *testing.T) {
+	const asWife = `{"wife": {"name": "Sen", "paper": {"number": "056195001111"}}}`
+	owner := dossier.Applicant{Account: "a1", Name: "Thọ", Identity: "056045007777"}
+	stranger := dossier.Applicant{Account: "a1", Name: "Sen", Identity: "056195001111"}
+	for how, s := range map[string]dossier.Submission{
+		"as the filer": {Applicant: owner, Filer: &dossier.Filer{Person: stranger}},
+		"in the form":  {Applicant: owner, Answers: []byte(asWife)},
+	} {
+		collects := func(who dossier.Applicant) bool {
+			_, err := dossier.Collector{Identity: who.Identity}.Checked(Entitled(s))
+			return err == nil
+		}
+		if collects(stranger) || !collects(owner) {
+			t.Errorf("%s, unchecked: entitled = %v, want the owner alone", how, Entitled(s))
+		}
+		if s.Checked = dossier.Clerk; !collects(stranger) {
+			t.Errorf("%s, checked: she does not collect", how)
+		}
+	}
+}

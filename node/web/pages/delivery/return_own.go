@@ -40,7 +40,9 @@ func (r *returning) chooseOwn(chain digest.Digest) error {
 		Code: ui.Link{URL: r.DeskURL(v.Chain), Label: cmp.Or(v.Code, v.Alias)},
 		Rows: present.FilledRows(r.Lang, "return.identity", v.Applicant.Identity),
 	}
-	filed := dossier.Submission{Applicant: v.Applicant, Intake: v.Intake, Filer: v.Filer, Answers: v.Answers}
+	filed := dossier.Submission{
+		Applicant: v.Applicant, Intake: v.Intake, Filer: v.Filer, Answers: v.Answers, Checked: v.Checked,
+	}
 	if len(party.About(filed).Persons) > 0 {
 		out.Rows = slices.Insert(out.Rows, 0, ui.Row{Label: r.Lang.T("counter.subject"), Value: v.Applicant.Name})
 	}
