@@ -125,7 +125,7 @@ func TestTheDeskDeliversNoSheetElectronically(t *testing.T) {
 
 	ofAProgram := b.get(at + "/return").form("/return")
 	ofAProgram.values.Del(ui.ShownField)
-	b.send(ofAProgram, "", nil, "method", "electronic", "reason", "Thu sau").sees("Đã ghi nhận trả kết quả")
+	b.send(ofAProgram, "", nil, "method", "electronic", "reason", "Thu sau").says("không trả trực tuyến")
 }
 
 func TestTheDeskDeliversNothingElectronicallyWithoutAnAccount(t *testing.T) {

@@ -76,7 +76,8 @@ func TestLandOutsideTheCommuneWarnsClerkAndSigner(t *testing.T) {
 	script := *vinh.get(signersPile).sees("ngoài địa bàn").last()
 	b.get(firstSale).sees("Cảnh báo khi vào sổ", "Đã hiển thị").omits("Chưa hiển thị")
 	script.values.Del("warnings-shown")
-	vinh.send(script, "", nil, "entry", "2026-transactions-1").get(firstSale).sees("Chưa hiển thị")
+	vinh.send(script, "", nil, "entry", "2026-transactions-1").says(warningArrived)
+	vinh.get(firstSale).omits("Chưa hiển thị")
 }
 
 func TestACorrectedNameReachesTheBook(t *testing.T) {

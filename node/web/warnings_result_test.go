@@ -86,7 +86,8 @@ func TestASignatorysFileWarnsAndIsRecorded(t *testing.T) {
 
 	script := b.get(first + "/correct").form("/correct")
 	script.values.Del(ui.ShownField)
-	b.attach(script, "khac.pdf", file("Lê Thị Khác"), "reason", "Sai").sees("Không được hiển thị", strangersFile)
+	b.attach(script, "khac.pdf", file("Lê Thị Khác"), "reason", "Sai").says(warningArrived, strangersFile)
+	b.fill("/correct").sees(strangersFile).omits("Không được hiển thị")
 	b.get(first+"/correct").previews("/correct", sausDecision("field-request", "grant", "reason", "Sai")...)
 	b.fill("/correct").sees().resultSays(first, "thay thế kết quả đã cấp ngày 25/11/2026")
 }
@@ -172,7 +173,7 @@ func TestWarningsAboutAResultStayUntilItIsReplaced(t *testing.T) {
 	at := b.takesSausPension()
 	warns := func(want int) {
 		t.Helper()
-		if ids, _ := ui.WarningsShown(b.get(at + "/return").form("/return").values); len(ids) != want {
+		if ids := ui.WarningsShown(b.get(at + "/return").form("/return").values); len(ids) != want {
 			t.Errorf("warnings at hand-over = %d, want %d: %s", len(ids), want, b.text())
 		}
 	}

@@ -73,7 +73,8 @@ func TestADeathWarnsWhoeverAcceptsSignsOrHandsOver(t *testing.T) {
 	b.send(form, "", nil, ui.ShownField, "", "reason", "Miễn").says(warningArrived)
 	form = *b.last()
 	form.values.Del(ui.ShownField)
-	b.send(form, "", nil).sees().get(his).sees("Cảnh báo khi trả kết quả", "Không được hiển thị")
+	b.send(form, "", nil).says(warningArrived)
+	b.send(*b.last(), "", nil).sees().get(his).sees("Cảnh báo khi trả kết quả").omits("Không được hiển thị")
 
 	b.get(counterPath).enter("identity", cardOf(1)).enter("q", "1.014027").sees(hasDied)
 	pension := b.takesWhole(1, "1.014027")

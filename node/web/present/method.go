@@ -21,11 +21,10 @@ func DeskWays(v query.Dossier) terms.Delivery {
 	return v.Terms.Delivery.Without(dossier.Electronic)
 }
 
-// CheckMethod refuses an electronic delivery that the form of the desk has not offered. A post that comes from no
-// page is a program's, and is judged as the API judges it.
+// CheckMethod refuses an electronic delivery that the form of the desk has not offered.
 func CheckMethod(c *site.Request, v query.Dossier, sent url.Values) []ui.Problem {
 	way := dossier.Delivery{Method: sent.Get("method")}
-	if way.Method != dossier.Electronic || !sent.Has(ui.ShownField) || DeskWays(v).Allows(way) {
+	if way.Method != dossier.Electronic || DeskWays(v).Allows(way) {
 		return nil
 	}
 	if v.Terms.Delivery.Allows(way) {

@@ -35,7 +35,7 @@ func WarningsOf(l i18n.Lang, list warning.List) Warnings {
 // ShownField is the form field with the IDs of the warnings that its page showed.
 const ShownField = "warnings-shown"
 
-// WarningsShown returns the IDs that a form sent. Told is false for a script that posts without the field.
-func WarningsShown(form url.Values) (ids []string, told bool) {
-	return strings.Fields(strings.Join(form[ShownField], " ")), form.Has(ShownField)
+// WarningsShown returns the IDs that a form sent.
+func WarningsShown(form url.Values) []string {
+	return strings.Fields(strings.Join(form[ShownField], " "))
 }

@@ -18,7 +18,7 @@ func (s *screen) showWarnings() {
 	if s.Again { // its answer was lost, and it would be warned of itself
 		return
 	}
-	shown, told := ui.WarningsShown(s.Values)
+	shown := ui.WarningsShown(s.Values)
 	var all warning.List
 	for i, e := range s.entries {
 		s.entries[i].Shown = shown
@@ -26,7 +26,7 @@ func (s *screen) showWarnings() {
 	}
 	s.listed = ui.WarningsOf(s.Lang, all)
 	s.Hidden = append(s.Hidden, ui.Row{Label: ui.ShownField, Value: s.listed.IDs})
-	s.unseen = told && len(all.Except(shown)) > 0
+	s.unseen = s.Posts && len(all.Except(shown)) > 0
 }
 
 // review returns the entries that a post of the pile signs. One with a warning needs its own tick, on a page that
@@ -34,10 +34,10 @@ func (s *screen) showWarnings() {
 func (p *pages) review(
 	c *site.Request, a directory.Account, refs []certentry.Ref, in url.Values,
 ) (_ []certentry.Ref, faults []ui.Problem, err error) {
-	ids, told := ui.WarningsShown(in)
+	ids := ui.WarningsShown(in)
 	refs, err = p.books.Review(c.R.Context(), a, refs, func(r certentry.Ref, list warning.List) ([]string, bool) {
 		shown := slices.DeleteFunc(list.IDs(), func(id string) bool { return !slices.Contains(ids, r.String()+":"+id) })
-		if told && len(shown) < len(list) {
+		if len(shown) < len(list) {
 			why := c.Lang.T("ecopy.left", certentry.Digits(r.Number), c.Lang.T("warning.arrived"))
 			faults = append(faults, ui.Problem{Text: why})
 			return nil, false

@@ -8,7 +8,6 @@ import (
 	"motcua/node/casework/warnings"
 	"motcua/node/dossier"
 	"motcua/node/dossier/warning"
-	"motcua/node/web/pages/desk"
 	"motcua/node/web/ui"
 )
 
@@ -23,15 +22,11 @@ func (g *Form) warn(p directory.Procedure, visits ...counter.Visit) ui.Warnings 
 		})
 		all = append(all, found.Except(all.IDs())...)
 	}
-	shown := desk.Shown(g.Values)
-	g.shown = &warnings.Shown{Waives: g.Values.Get("waived") != ""}
-	if shown.Told {
-		g.shown.IDs = all.IDs()
-	}
+	g.shown = &warnings.Shown{IDs: all.IDs(), Waives: g.Values.Get("waived") != ""}
 	all = slices.DeleteFunc(all, func(w warning.Warning) bool {
 		return w.Kind == warnings.MissingDocument || w.Kind == warnings.NoDocument || w.Kind == warnings.Unnamed
 	})
-	if shown.Told && !g.Again && len(all.Except(shown.IDs)) > 0 {
+	if g.Posts && !g.Again && len(all.Except(ui.WarningsShown(g.Values))) > 0 {
 		g.Grew = true
 	}
 	return ui.WarningsOf(g.Lang, all)

@@ -41,10 +41,8 @@ func (x *ActRequest) ShowWarned(p ui.Page, ofDocument warning.List) error {
 const stepControl = "step-shown"
 
 // Shown reads which warnings and which step the page of a form showed.
-func Shown(form url.Values) (s warnings.Shown) {
-	s.IDs, s.Told = ui.WarningsShown(form)
-	s.Step = form.Get(stepControl)
-	return s
+func Shown(form url.Values) warnings.Shown {
+	return warnings.Shown{IDs: ui.WarningsShown(form), Told: true, Step: form.Get(stepControl)}
 }
 
 // Showing is the context for the action of a form. The action records the warnings, and refuses if one has arrived.
