@@ -39,7 +39,7 @@ func TestEachOfficeAnswersForItsOwnPart(t *testing.T) {
 	p.setLine(district, false)
 	must(t, portal.Public.Ask(ctx, commune))
 	b.get(b.path).sees("on time (0 of 10)", "Requests open and overdue 10", "Requests open and in time 1")
-	b.get("/en/figures/offices/"+string(commune)).sees("0/11 settled or overdue", "Dossiers delayed by other offices 10")
+	b.get("/en/figures/offices/"+string(commune)).sees("0/11 settled or overdue", "other offices or bodies 10")
 	b.get("/en/figures").sees("0/11 settled or overdue", "0 of 10", "Procedures that are wholly online today")
 	b.get("/en/figures/data.json").sees(`"late_elsewhere":10`, `"requests_overdue":10`)
 	b.get("/en/figures/data.csv").sees("codes_brought,late_elsewhere,requests_on_time", ",0,0,0,1,10")

@@ -120,7 +120,7 @@ func OfDossier(s dossier.State, pl dossier.Plan, c *deadline.Calendar) Item {
 		}
 	}
 	for _, x := range s.Referrals {
-		if x.Step != "" && i.Due != Never && x.At <= i.Due && (x.Open() || x.ClosedAt > i.Due) {
+		if i.Due != Never && x.At <= i.Due && (x.Open() || x.ClosedAt > i.Due) {
 			i.Marks |= Elsewhere
 		}
 	}

@@ -1,6 +1,7 @@
 package publish
 
 import (
+	"cmp"
 	"slices"
 	"time"
 
@@ -10,6 +11,7 @@ import (
 	"motcua/node/dossier/deadline"
 	"motcua/node/dossier/indicator"
 	"motcua/node/dossier/indicator/published"
+	"motcua/node/dossier/status"
 	"motcua/node/store"
 	"motcua/node/store/ledger"
 	"motcua/node/store/lifecycle"
@@ -43,13 +45,13 @@ func (s *Service) partOf(t tally) (Part, error) {
 }
 
 // countRequests gives each request the whole budget of its steps. One that was forwarded late is due sooner, with its
-// dossier: that delay is the sender's.
+// dossier: that delay is the sender's. Nor is the time at an outside body the office's.
 func (s *Service) countRequests(t tally, days *deadline.Calendar) (n indicator.Count) {
 	period := t.month.Period(t.at)
 	for chain, item := range t.requests {
 		if end := min(item.Settled, period.Until); item.Due < end {
 			behind := days.Left(time.UnixMilli(item.Due), time.UnixMilli(end))
-			if cut := s.timeCut(chain, days); cut >= time.Minute && behind <= cut {
+			if cut := s.timeCut(chain, days, end); cut >= time.Minute && behind <= cut {
 				item.Due = indicator.Never
 				item.Marks &^= indicator.Tardy
 			}
@@ -59,8 +61,9 @@ func (s *Service) countRequests(t tally, days *deadline.Calendar) (n indicator.C
 	return n
 }
 
-// timeCut is the working time by which a request was due before its budget ended; 0 if it cannot be read.
-func (s *Service) timeCut(request digest.Digest, days *deadline.Calendar) time.Duration {
+// timeCut is the working time by which a request was due before its budget ended, with its [timeOutside] until a
+// moment; 0 if it cannot be read.
+func (s *Service) timeCut(request digest.Digest, days *deadline.Calendar, at int64) time.Duration {
 	row, err := lifecycle.View(s.Store, func(t *store.Tx) (store.Row, error) { return t.Rows().Get(request) })
 	if err != nil {
 		return 0
@@ -71,7 +74,10 @@ func (s *Service) timeCut(request digest.Digest, days *deadline.Calendar) time.D
 	}
 	for _, asked := range tree.Requests() {
 		if asked.ID == request {
-			return days.Left(time.Unix(asked.Due, 0), budgetEnd(tree.Plan, asked, days))
+			course, _ := s.Figures.CourseOf(request) // one that cannot be read has no time outside
+			_, own, _ := s.Ledger.ChainHere(request)
+			early := days.Left(time.Unix(asked.Due, 0), budgetEnd(tree.Plan, asked, days))
+			return max(0, early) + timeOutside(own.Referrals, tree.Plan, course.Legs, days, at)
 		}
 	}
 	return 0
@@ -111,7 +117,33 @@ func (s *Service) lateElsewhere(t tally, f published.Figures, days *deadline.Cal
 	return n
 }
 
-// delayedByOthers tells whether other offices have exceeded their time by as much as a dossier is behind at a moment.
+// timeOutside is the working time until a moment in which a chain has waited for bodies outside the federation, beyond
+// the budgets of their steps. What a letter allows them does not count: the dossier's limit may have no room for it.
+func timeOutside(
+	letters []dossier.Referral, pl dossier.Plan, legs []indicator.Leg, days *deadline.Calendar, at int64,
+) (excess time.Duration) {
+	var counted int64 // letters that are out together count once
+	for _, r := range letters {
+		from, to := max(r.At, counted), min(cmp.Or(r.ClosedAt, at), at)
+		counted = max(counted, to)
+
+		var waited time.Duration
+		for _, l := range legs {
+			begin, end := max(l.From, from), min(l.To, to)
+			if l.Counts && l.Party != indicator.Another && begin < end {
+				waited += days.Left(time.UnixMilli(begin), time.UnixMilli(end))
+			}
+		}
+		if i := status.StepIndex(pl.Procedure.Route, r.Step); i >= 0 {
+			sent := time.UnixMilli(r.At)
+			waited -= days.Left(sent, days.AddTime(sent, pl.Time(i, i)))
+		}
+		excess += max(0, waited)
+	}
+	return excess
+}
+
+// delayedByOthers tells whether others have exceeded their time by as much as a dossier is behind at a moment.
 // Where it lay when it fell due does not decide: it may have been forwarded late.
 func delayedByOthers(d ledger.Tree, legs []indicator.Leg, days *deadline.Calendar, due, at int64) bool {
 	type task struct{ office, step string }
@@ -130,7 +162,7 @@ func delayedByOthers(d ledger.Tree, legs []indicator.Leg, days *deadline.Calenda
 		}
 		over[key] += days.Left(time.UnixMilli(l.From), time.UnixMilli(min(l.To, at)))
 	}
-	var excess time.Duration
+	excess := timeOutside(d.Root.Referrals, d.Plan, legs, days, at)
 	for _, by := range over {
 		excess += max(0, by)
 	}

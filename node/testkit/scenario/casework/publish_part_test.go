@@ -8,6 +8,8 @@ import (
 
 	"motcua/crypto/signed"
 	"motcua/directory"
+	"motcua/node/casework/consultation"
+	"motcua/node/dossier/action"
 	"motcua/node/oversight/statistics/publish"
 	"motcua/node/store/peer"
 	"motcua/node/testkit/officetest"
@@ -83,5 +85,25 @@ func TestForwardingLateShiftsNoBlame(t *testing.T) {
 		if got, _ := of(portal.Public.Held()).Offices[office].Part(december); got != want {
 			t.Errorf("the part of %s = %+v, want %+v", office, got, want)
 		}
+	}
+}
+
+// The dossiers are due on 9 December. The police are asked about each, and never answer.
+func TestTimeAtAnOutsideBodyIsNotTheOfficesDelay(t *testing.T) {
+	p := officetest.NewProvince(t)
+	p.Chart()
+	ctx, o, who := t.Context(), p.Offices[commune], p.Officer(commune)
+	for i, chain := range accepted(p, 7) {
+		if i == 5 {
+			p.Now = day(time.December, 14) // these were late before anybody was asked
+		}
+		police := consultation.Addressee{Name: "Công an xã", Day: "2026-12-31"}
+		must(t, o.Liaison.Refer(ctx, consultation.On{Actor: who, Chain: chain}, action.Referred, police, "Cư trú?"))
+	}
+
+	p.Now = day(time.December, 15)
+	must(t, o.Public.Sign(ctx))
+	if got, _ := of(o.Public.Held()).Offices[commune].Part(december); got.Elsewhere != 5 {
+		t.Errorf("late elsewhere = %d, want 5", got.Elsewhere)
 	}
 }
