@@ -71,19 +71,24 @@ func TestAYearGoesToTheArchive(t *testing.T) {
 	if h := years().HandOvers[0]; h.Packages != 2 || h.Signed != 0 {
 		t.Fatalf("after the stop: %+v\n%s", h, progress)
 	}
-	ends(0, "is signed", order...)
+	signed := ends(0, "is signed", order...)
 	ends(0, "is left to hand over", order...)
 	if now := years().Years[0]; now.HandedOver < year.Dossiers || year.Dossiers < 50 {
 		t.Errorf("of %d dossiers: %+v", year.Dossiers, now)
 	}
 
-	folder := matches(t, disk, "*")[0]
+	encrypted := matches(t, disk, "*")[0]
+	ends(2, "records open", "verify", encrypted)
+	ends(1, "password is wrong", "records", "open", encrypted, t.TempDir())
+	folder := opened(t, encrypted, signed)
 	bags := matches(t, folder, "*-[0-9][0-9][0-9]")
 	validate := exec.Command(validator, append([]string{"--validate", "--quiet"}, bags...)...)
 	if out, err := validate.CombinedOutput(); err != nil {
 		t.Fatalf("the validator refuses: %v\n%s", err, out)
 	}
-	verify := []string{"verify", "--lang", "en"}
+	var status struct{ Fingerprint string }
+	noError(t, json.Unmarshal([]byte(ends(0, "", "node", "status", "--data", archive[3], "--json")), &status))
+	verify := []string{"verify", "--lang", "en", "--province", status.Fingerprint}
 	ends(0, fmt.Sprintf("Whole: %d packages", len(bags)), append(verify, folder)...)
 	ends(0, "without its record", append(verify, bags[0])...)
 	paper := matches(t, bags[0], "data/*/papers/*")[0]
@@ -110,11 +115,36 @@ func TestAYearGoesToTheArchive(t *testing.T) {
 	ends(1, "has a file that its evidence does not name", append(verify, bags[0])...)
 	noError(t, os.RemoveAll(bags[0]))
 	ends(3, "is not in this folder", append(verify, folder)...)
+	noError(t, os.Remove(matches(t, encrypted, "*.age")[0]))
 	ends(0, "--replace", order...)
 	replaceFile(t, filepath.Join(folder, "record.json"), func(b []byte) []byte {
 		return bytes.Replace(b, []byte("Lưu trữ cơ quan"), []byte("Lưu trữ lịch sử"), 1)
 	})
 	ends(1, "damaged or changed", append(verify, folder)...)
+
+	disk = t.TempDir()
+	exported := ends(0, "Password", "node", "export", "--data", archive[3], "--all", disk,
+		"--recipient", "A", "--basis", "B")
+	if files := matches(t, disk, "*"); len(files) != 1 || filepath.Ext(files[0]) != ".age" {
+		t.Errorf("the disk has %v, want one encrypted file", files)
+	}
+	folder = opened(t, disk, exported)
+	for _, pattern := range []string{"README.txt", "tables/*", "dossiers/index.csv", "dossiers/*/evidence.motcua"} {
+		matches(t, folder, pattern)
+	}
+}
+
+// opened decrypts a folder with the password that a command has printed.
+func opened(t *testing.T, folder, printed string) string {
+	t.Helper()
+	_, password, _ := strings.Cut(printed, "Password: ")
+	to := t.TempDir()
+	var out bytes.Buffer
+	std := cli.Stdio{In: strings.NewReader(strings.ToLower(password)), Out: &out, Err: &out}
+	if commands.Run(t.Context(), std, []string{"records", "open", folder, to}) != 0 {
+		t.Fatal(&out)
+	}
+	return to
 }
 
 func matches(t *testing.T, dir, pattern string) []string {

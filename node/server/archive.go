@@ -32,6 +32,7 @@ type ArchiveYears struct {
 type ArchiveStanding struct {
 	archive.HandOver
 	Name      string                    `json:"name"` // of its folder
+	Password  string                    `json:"password"`
 	Confirmed []evidence.ArchivePackage `json:"confirmed"`
 	KeptOut   []archive.Item            `json:"kept_out"` // the first of the damaged dossiers
 }
@@ -83,6 +84,7 @@ func (a *archiveTools) standing(_ context.Context, q archivepack.Request) (s Arc
 		return s, err
 	}
 	s.Name = a.Name(s.HandOver)
+	s.Password = s.HandOver.Password
 	if s.Damaged > 0 {
 		s.KeptOut, err = a.Register().Waiting(q.Number, true, keptOutNamed)
 	}

@@ -3,7 +3,6 @@
 package bagit
 
 import (
-	"archive/tar"
 	"crypto/sha256"
 	"errors"
 	"fmt"
@@ -11,13 +10,11 @@ import (
 	"io/fs"
 	"maps"
 	"os"
-	"path"
 	"path/filepath"
 	"slices"
 	"strings"
 
 	"motcua/crypto/digest"
-	"motcua/replication/storage/disk"
 )
 
 // The tag files of a bag, and their bound in bytes.
@@ -157,49 +154,4 @@ func parseManifest(text string) (map[string]digest.Digest, error) {
 		files[name] = sum
 	}
 	return files, nil
-}
-
-// Unpack stores the bag in a tar stream as a folder, durably. It returns the bag's name, "" for an empty stream, and
-// tells stored of each file.
-func Unpack(r io.Reader, dir string, stored func(name string)) (bagName string, err error) {
-	folders := map[string]bool{}
-	for t := tar.NewReader(r); ; {
-		h, err := t.Next()
-		if err == io.EOF {
-			break
-		}
-		if err != nil {
-			return "", err
-		}
-		var name string
-		if bagName, name, _ = strings.Cut(h.Name, "/"); !fs.ValidPath(h.Name) || !filepath.IsLocal(name) {
-			return "", fmt.Errorf("%q is no path in a package", h.Name)
-		}
-		if err := store(filepath.Join(dir, name), t); err != nil {
-			return "", err
-		}
-		stored(name)
-		for name != "." {
-			name = path.Dir(name)
-			folders[name] = true
-		}
-	}
-	for name := range folders {
-		err = errors.Join(err, disk.SyncDir(filepath.Join(dir, name)))
-	}
-	return bagName, err
-}
-
-func store(name string, r io.Reader) error {
-	if err := os.MkdirAll(filepath.Dir(name), 0o700); err != nil {
-		return err
-	}
-	f, err := os.OpenFile(name, os.O_CREATE|os.O_EXCL|os.O_WRONLY, 0o600)
-	if err != nil {
-		return err
-	}
-	if _, err = io.Copy(f, r); err == nil {
-		err = disk.Sync(f)
-	}
-	return errors.Join(err, f.Close())
 }

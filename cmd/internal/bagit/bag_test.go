@@ -1,29 +1,16 @@
 package bagit
 
 import (
-	"archive/tar"
-	"bytes"
 	"errors"
 	"io/fs"
 	"os"
-	"path/filepath"
 	"testing"
+	"testing/fstest"
 
 	"motcua/crypto/digest"
 )
 
 func line(name, text string) string { return digest.Of([]byte(text)).String() + "  " + name + "\n" }
-
-func stream(files map[string]string) *bytes.Buffer {
-	var b bytes.Buffer
-	w := tar.NewWriter(&b)
-	for name, text := range files {
-		w.WriteHeader(&tar.Header{Name: "bag/" + name, Size: int64(len(text))})
-		w.Write([]byte(text))
-	}
-	w.Close()
-	return &b
-}
 
 func TestABagIsWholeOrItsFaultIsNamed(t *testing.T) {
 	payload := line("data/a/paper.pdf", "paper")
@@ -41,21 +28,17 @@ func TestABagIsWholeOrItsFaultIsNamed(t *testing.T) {
 		}
 		change(files)
 		dir := t.TempDir()
-		if name, err := Unpack(stream(files), dir, func(string) {}); err != nil || name != "bag" {
-			t.Fatal(name, err)
+		bag := fstest.MapFS{}
+		for name, text := range files {
+			bag[name] = &fstest.MapFile{Data: []byte(text)}
+		}
+		if err := os.CopyFS(dir, bag); err != nil {
+			t.Fatal(err)
 		}
 		_, err := Open(dir)
 		if broken, _ := errors.AsType[*NotWhole](err); (err == nil) != (fault == "") || err != nil && broken.Path != fault {
 			t.Errorf("want a fault at %q: %v", fault, err)
 		}
-	}
-}
-
-func TestAStreamWritesOnlyIntoItsFolder(t *testing.T) {
-	dir := t.TempDir()
-	_, err := Unpack(stream(map[string]string{"../beside": ""}), filepath.Join(dir, "in"), func(string) {})
-	if left, _ := os.ReadDir(dir); err == nil || len(left) > 0 {
-		t.Errorf("%v, %v", left, err)
 	}
 }
 

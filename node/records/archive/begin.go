@@ -2,6 +2,7 @@ package archive
 
 import (
 	"context"
+	"crypto/rand"
 	"errors"
 	"slices"
 	"strings"
@@ -40,6 +41,13 @@ func (r *Register) Begin(ctx context.Context, o Order) (HandOver, error) {
 	}
 	if err != nil || !h.Open() {
 		return h, err
+	}
+
+	if h.Password == "" {
+		h.Password = rand.Text()
+		if err := lifecycle.Put(ctx, r.Store, handOvers, h.Number(), h); err != nil {
+			return h, err
+		}
 	}
 	if !h.Listed {
 		return r.list(ctx, h)

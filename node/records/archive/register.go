@@ -41,6 +41,8 @@ type HandOver struct {
 	// out of the packages.
 	Incomplete int `cbor:"12,keyasint,omitempty" json:"incomplete"`
 	Damaged    int `cbor:"13,keyasint,omitempty" json:"damaged"`
+	// Password encrypts its packages. It is stored, so that a hand-over has one, however often it is interrupted.
+	Password string `cbor:"14,keyasint,omitempty" json:"-"`
 
 	office string // of an inherited one
 }

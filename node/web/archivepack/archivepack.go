@@ -14,7 +14,7 @@
 //
 // # Limits
 //
-// Papers stay in the formats in which they came. Nothing is encrypted.
+// Papers stay in the formats in which they came. The command encrypts what it stores.
 //
 // # Layout
 //

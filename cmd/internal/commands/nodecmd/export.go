@@ -5,7 +5,6 @@ import (
 	"context"
 	"encoding/json"
 	"fmt"
-	"path/filepath"
 	"time"
 
 	"motcua/cmd/internal/adminsocket"
@@ -23,7 +22,7 @@ func nodeExportCommand() *cli.Command {
 	node, job := NodeServer(c), &export.Job{}
 	to := c.Flags.String("to", "", "`target`: postgres://USER@HOST/DATABASE, sqlite:FILE or parquet:FOLDER")
 	all := c.Flags.String("all", "",
-		"instead of --to: write all tables, books, dossiers and files into this empty `folder`, with personal data")
+		"instead of --to: write all tables, books, dossiers and files into this empty `folder`, encrypted")
 	c.Flags.StringVar((*string)(&job.Terms.Purpose), "purpose", string(dataset.Statistics),
 		"`purpose`: statistics (nobody is named), register (persons, all answers) or survey (names, contacts)")
 	c.Flags.StringVar(&job.Terms.Recipient, "recipient", "", "`name` of who gets the tables; applicants read it")
@@ -65,7 +64,7 @@ func setExportTarget(c *cli.Command, job *export.Job, to, all string) (err error
 		if to != "" || len(job.Terms.Fields) > 0 || c.Given("purpose") {
 			return cli.Usagef("node export: give --all without --to, --field and --purpose")
 		}
-		to = "parquet:" + filepath.Join(all, "tables")
+		to = "parquet:" + all // until exportAll has made its scratch folder
 		job.Terms.Purpose = dataset.Register
 		job.Once = true
 	}
@@ -105,16 +104,17 @@ func runExport(
 		return job.Run(ctx)
 	}
 
-	report, err := exportAll(ctx, tool, job, all)
-	if err != nil {
-		return err
+	// An archive that lacks damaged data is written too, and must not lose its password.
+	done, err := exportAll(ctx, tool, job, all)
+	switch {
+	case done.File == "":
+	case asJSON:
+		err = cmp.Or(json.NewEncoder(std.Out).Encode(done), err)
+	default:
+		fmt.Fprintf(std.Out, "Dossiers written: %d. Begin with its README.txt.\n", done.Dossiers)
+		printPassword(std.Out, done.Password, all)
 	}
-	if asJSON {
-		return json.NewEncoder(std.Out).Encode(report)
-	}
-	fmt.Fprintf(std.Out, "Dossiers written: %d. They are not encrypted. Begin with %s.\n",
-		report.Dossiers, filepath.Join(all, "README.txt"))
-	return nil
+	return err
 }
 
 func exportPrinter(std cli.Stdio, follows bool) func(export.Report) {

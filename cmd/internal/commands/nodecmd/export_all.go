@@ -4,43 +4,68 @@ import (
 	"archive/tar"
 	"bytes"
 	"context"
+	"crypto/rand"
 	"encoding/json"
-	"errors"
 	"fmt"
 	"io"
 	"net/http"
 	"os"
+	"path"
 	"path/filepath"
 
 	"motcua/cmd/internal/adminsocket"
 	"motcua/cmd/internal/export"
-	"motcua/replication/storage/disk"
+	"motcua/cmd/internal/portable"
 )
 
-// exportAll runs the job that writes the tables below a folder, and then stores the dossiers and the books there.
-func exportAll(ctx context.Context, tool *adminsocket.Client, job *export.Job, dir string) (r export.Report, _ error) {
-	if entries, _ := os.ReadDir(dir); len(entries) > 0 {
-		return r, fmt.Errorf("node export: %s is not empty; give another folder", dir)
-	}
-
-	job.Done = func(done export.Report) { r = done }
-	errTables := job.Run(ctx)
-	if errTables != nil && len(r.Waiting) == 0 { // a damaged dossier does not keep the others back
-		return r, errTables
-	}
-
-	if err := storeFiles(ctx, tool, job, dir); err != nil {
-		return r, fmt.Errorf("node export: %s is incomplete: %w; see the node's log, and repeat with an empty folder",
-			dir, disk.Full(err))
-	}
-	missing := filepath.Join(dir, "MISSING.txt")
-	if _, err := os.Stat(missing); err == nil {
-		return r, fmt.Errorf("node export: all is written but for damaged data, which %s lists", missing)
-	}
-	return r, errTables
+// wholeExport is what node export --all has written.
+type wholeExport struct {
+	export.Report
+	File     string `json:"file"`
+	Password string `json:"password"`
 }
 
-func storeFiles(ctx context.Context, tool *adminsocket.Client, job *export.Job, dir string) error {
+// exportAll writes one encrypted archive into a folder. Tables and books grow in pieces, so they wait in a scratch
+// folder of this machine.
+func exportAll(ctx context.Context, tool *adminsocket.Client, job *export.Job, dir string) (out wholeExport, _ error) {
+	if entries, _ := os.ReadDir(dir); len(entries) > 0 {
+		return out, fmt.Errorf("node export: %s is not empty; give another folder", dir)
+	}
+	if err := os.MkdirAll(dir, 0o700); err != nil {
+		return out, err
+	}
+	scratch, err := os.MkdirTemp("", "motcua-export-")
+	if err != nil {
+		return out, err
+	}
+	defer os.RemoveAll(scratch)
+
+	if job.Target, err = export.ParseTarget("parquet:" + filepath.Join(scratch, "tables")); err != nil {
+		return out, err
+	}
+	job.Done = func(done export.Report) { out.Report = done }
+	errTables := job.Run(ctx)
+	if errTables != nil && len(out.Waiting) == 0 { // a damaged dossier does not keep the others back
+		return out, errTables
+	}
+
+	file, password := filepath.Join(dir, "export"+portable.Extension), rand.Text()
+	err = portable.Write(file, password, func(to *tar.Writer) error { return packAll(ctx, tool, job, scratch, to) })
+	if err != nil {
+		return out, fmt.Errorf("node export: nothing is written to %s: %w; see the node's log, and repeat", dir, err)
+	}
+
+	out.Target, out.File, out.Password = dir, file, password
+	if _, err := os.Stat(filepath.Join(scratch, missingFile)); err == nil {
+		return out, fmt.Errorf("node export: all is written but for damaged data, which its %s lists", missingFile)
+	}
+	return out, errTables
+}
+
+const missingFile = "MISSING.txt"
+
+// packAll adds the dossiers as they come, and then the scratch folder.
+func packAll(ctx context.Context, tool *adminsocket.Client, job *export.Job, scratch string, to *tar.Writer) error {
 	terms, err := json.Marshal(job.Terms)
 	if err != nil {
 		return err
@@ -50,35 +75,24 @@ func storeFiles(ctx context.Context, tool *adminsocket.Client, job *export.Job, 
 		return err
 	}
 	defer stream.Close()
-	root, err := os.OpenRoot(dir)
+	root, err := os.OpenRoot(scratch)
 	if err != nil {
 		return err
 	}
 	defer root.Close()
 
-	for files := tar.NewReader(stream); ; {
-		h, err := files.Next()
-		if err == io.EOF {
-			_, err = root.Stat("README.txt") // it comes last
-			return err
+	err = portable.Each(stream, func(h *tar.Header, r io.Reader) error {
+		h.Name = path.Clean(h.Name)
+		if path.Ext(h.Name) == ".csv" || path.Dir(h.Name) == "." {
+			return portable.Append(root, h.Name, r)
 		}
-		if err == nil {
-			err = appendExported(root, h.Name, files)
-		}
-		if err != nil {
-			return err
-		}
-	}
-}
-
-func appendExported(root *os.Root, name string, r io.Reader) error {
-	if err := root.MkdirAll(filepath.Dir(name), 0o700); err != nil {
-		return err
-	}
-	f, err := root.OpenFile(name, os.O_CREATE|os.O_APPEND|os.O_WRONLY, 0o600)
+		return portable.Add(to, h, r)
+	})
 	if err != nil {
 		return err
 	}
-	_, err = io.Copy(f, r)
-	return errors.Join(err, f.Close())
+	if _, err := root.Stat("README.txt"); err != nil { // it comes last
+		return err
+	}
+	return to.AddFS(root.FS())
 }

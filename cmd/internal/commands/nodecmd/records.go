@@ -36,7 +36,7 @@ func RecordsCommands() []*cli.Command {
 		}
 		return PrintRecordsStatus(std.Out, s)
 	}
-	return []*cli.Command{c}
+	return []*cli.Command{c, recordsOpenCommand()}
 }
 
 // PrintRecordsStatus prints what is due for destruction, the lists for it, and what waits to be erased.

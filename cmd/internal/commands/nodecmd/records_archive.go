@@ -19,7 +19,7 @@ import (
 // Archive is the command that hands a year's closed dossiers to the archive.
 func Archive(node provincecmd.NodeFlags) *cli.Command {
 	c := cli.New("node archive", "[FOLDER]",
-		"write a year's closed dossiers as BagIt packages for the archive, or list the years",
+		"write a year's closed dossiers as encrypted BagIt packages for the archive, or list the years",
 		"motcua node archive --data /var/lib/motcua/node\n"+
 			`motcua node archive --data /var/lib/motcua/node --year 2026 --to "Lưu trữ cơ quan" /media/disk`)
 	reach, h := node(c), &HandOver{}
@@ -99,6 +99,6 @@ func (h *HandOver) printEnd(w io.Writer, s server.ArchiveStanding) {
 		fmt.Fprintf(w, "These packages were written earlier and are not in this folder: %s.\n"+
 			"If they are lost, hand their dossiers over again with --replace %s.\n", strings.Join(away, ", "), s.Number())
 	}
-	fmt.Fprintf(w, "Print %s twice, for both parties to sign.\nCheck the folder with: motcua verify %s\n",
-		h.path(s, "record.pdf"), h.path(s))
+	fmt.Fprintf(w, "Print %s twice, for both parties to sign.\n", h.path(s, "record.pdf"))
+	printPassword(w, s.Password, h.path(s))
 }

@@ -1,6 +1,7 @@
 package nodecmd
 
 import (
+	"archive/tar"
 	"bytes"
 	"context"
 	"encoding/json"
@@ -15,6 +16,8 @@ import (
 
 	"motcua/cmd/internal/adminsocket"
 	"motcua/cmd/internal/bagit"
+	"motcua/cmd/internal/portable"
+	"motcua/crypto/digest"
 	"motcua/node/base/i18n"
 	"motcua/node/records/archive"
 	"motcua/node/server"
@@ -22,7 +25,7 @@ import (
 	"motcua/replication/storage/disk"
 )
 
-// HandOver stores the packages of a hand-over to the archive in a folder. All fields but AcceptDamage are required.
+// HandOver stores the packages of a hand-over to the archive in a folder, encrypted. Only AcceptDamage is optional.
 type HandOver struct {
 	Node         *adminsocket.Client
 	Order        archive.Order
@@ -31,9 +34,6 @@ type HandOver struct {
 	AcceptDamage bool
 	Progress     io.Writer
 }
-
-// partial is the folder of the package that is being written.
-const partial = "unfinished"
 
 // Run goes on with the hand-over until its record is signed and stored.
 func (h *HandOver) Run(ctx context.Context) (s server.ArchiveStanding, err error) {
@@ -81,25 +81,35 @@ func (h *HandOver) ask(ctx context.Context, route string, s server.ArchiveStandi
 
 // next stores the next package, reads it back and confirms it. It returns false if there is none.
 func (h *HandOver) next(ctx context.Context, s *server.ArchiveStanding) (bool, error) {
-	dir := h.path(*s, fmt.Sprintf("%s-%03d", s.Name, s.Packages+1))
-	_, err := os.Stat(dir)
-	found := err == nil // a stop came before its confirmation
-	if !found {
-		if fetched, err := h.fetch(ctx, *s, dir); err != nil || !fetched {
+	name := fmt.Sprintf("%s-%03d", s.Name, s.Packages+1)
+	file := h.path(*s, name+portable.Extension)
+	if _, err := os.Stat(file); err != nil { // otherwise a stop came before its confirmation
+		err := portable.Write(file, s.Password, func(to *tar.Writer) error { return h.fetch(ctx, *s, name, to) })
+		if errors.Is(err, errNoPackage) {
+			return false, nil
+		}
+		if err != nil {
 			return false, err
 		}
 	}
-	b, err := bagit.Open(dir)
+
+	receipt := server.ArchiveReceipt{Number: s.Number()}
+	err := portable.Read(file, s.Password, func(f *tar.Header, r io.Reader) error {
+		if f.Name != name+"/"+bagit.TagManifest {
+			return nil
+		}
+		manifest, err := io.ReadAll(r)
+		receipt.Digest = digest.Of(manifest)
+		return err
+	})
 	if err == nil {
-		err = h.Node.Post(ctx, "/archive/confirm", server.ArchiveReceipt{Number: s.Number(), Digest: b.Digest}, s)
+		err = h.Node.Post(ctx, "/archive/confirm", receipt, s)
 	}
 	if err != nil {
-		if _, broken := errors.AsType[*bagit.NotWhole](err); broken || found {
-			err = fmt.Errorf("package %s is not confirmed: %w; if that stays so, remove this package's folder", dir, err)
-		}
-		return false, err
+		return false, fmt.Errorf("package %s is not confirmed: %w; if that stays so, remove this file", file, err)
 	}
-	fmt.Fprintf(h.Progress, "%s is written and read back (%s). Dossiers: %d of %d.\n", filepath.Base(dir),
+
+	fmt.Fprintf(h.Progress, "%s is written and read back (%s). Dossiers: %d of %d.\n", name,
 		i18n.EN.Size(s.Confirmed[len(s.Confirmed)-1].Bytes), s.Done, s.Total)
 	return true, nil
 }
@@ -107,44 +117,40 @@ func (h *HandOver) next(ctx context.Context, s *server.ArchiveStanding) (bool, e
 // progressEvery is after how many dossiers of a package a line is printed.
 const progressEvery = 50
 
-// fetch stores the next package as a folder. It returns false if there is none.
-func (h *HandOver) fetch(ctx context.Context, s server.ArchiveStanding, dir string) (bool, error) {
-	scratch := h.path(s, partial)
-	if err := os.RemoveAll(scratch); err != nil {
-		return false, err
-	}
-	defer os.RemoveAll(scratch)
+var errNoPackage = errors.New("no dossier is left to pack")
+
+// fetch copies the next package, which has a name, into an archive.
+func (h *HandOver) fetch(ctx context.Context, s server.ArchiveStanding, name string, to *tar.Writer) error {
 	q, err := json.Marshal(h.request(s))
 	if err != nil {
-		return false, err
+		return err
 	}
 	stream, _, err := h.Node.Stream(ctx, http.MethodPost, "/archive/package", "application/json", bytes.NewReader(q))
 	if err != nil {
-		return false, err
+		return err
 	}
 	defer stream.Close()
+
 	dossiers := 0
-	name, err := bagit.Unpack(stream, scratch, func(name string) {
-		if path.Base(name) != metadataFile {
-			return
+	err = portable.Each(stream, func(f *tar.Header, r io.Reader) error {
+		if !strings.HasPrefix(f.Name, name+"/") {
+			return errors.New("another command works on this hand-over")
 		}
-		if dossiers++; dossiers%progressEvery == 0 {
-			fmt.Fprintf(h.Progress, "Writing dossier %d of %d.\n", s.Done+dossiers, s.Total)
+		if path.Base(f.Name) == metadataFile {
+			dossiers++
+			if dossiers%progressEvery == 0 {
+				fmt.Fprintf(h.Progress, "Writing dossier %d of %d.\n", s.Done+dossiers, s.Total)
+			}
 		}
+		return portable.Add(to, f, r)
 	})
 	switch {
 	case errors.Is(err, io.ErrUnexpectedEOF):
-		return false, errors.New("the node has broken a package off; its log says why")
-	case err != nil || name == "":
-		return false, err
-	case name != filepath.Base(dir):
-		return false, errors.New("another command works on this hand-over")
+		return errors.New("the node has broken a package off; its log says why")
+	case err == nil && dossiers == 0:
+		return errNoPackage
 	}
-	// A crash before the rename leaves a folder that the next run removes.
-	if err := os.Rename(scratch, dir); err != nil {
-		return false, err
-	}
-	return true, disk.SyncDir(h.path(s))
+	return err
 }
 
 // finish has the record signed, and stores it beside the packages.
@@ -160,7 +166,7 @@ func (h *HandOver) finish(ctx context.Context, s server.ArchiveStanding) error {
 // elsewhere names the packages that are not in the folder.
 func (h *HandOver) elsewhere(s server.ArchiveStanding) (names []string) {
 	for _, p := range s.Confirmed {
-		if _, err := os.Stat(h.path(s, p.Name, bagit.TagManifest)); err != nil {
+		if _, err := os.Stat(h.path(s, p.Name+portable.Extension)); err != nil {
 			names = append(names, p.Name)
 		}
 	}
