@@ -27,6 +27,8 @@ type Genesis struct {
 	Recovery []byte `cbor:"7,keyasint,omitempty"`
 	// Level is the upgrade level (command.Level) that all its first servers understand; 0 for 1.
 	Level uint32 `cbor:"8,keyasint,omitempty"`
+	// BackupKey is the signed record of the first key for backups. A province that was founded before 0.8 has none.
+	BackupKey []byte `cbor:"9,keyasint,omitempty"`
 }
 
 // Bounds of a genesis.

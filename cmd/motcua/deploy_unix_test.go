@@ -22,7 +22,7 @@ func TestWhatRootTypesTheServiceCanRead(t *testing.T) {
 	p.must("directory", "found", "--out", genesis, "--province", "Khánh Hòa", "--prefix", "H32", p.init("dir-1"))
 	p.serve("dir-1", "--genesis", genesis)
 	p.until("dir-1", "alone", votes(1))
-	p.must("catalogue", "publish", "--data", dir)
+	p.must("catalogue", "publish", "--state", "2019", "--data", dir)
 	token := strings.Fields(fine(t, "office", "token", "--data", dir, "H32.22693"))[0]
 	p.must("node", "enrol", "--data", p.data("node"), "--addr", p.addr("node-9"), token)
 	allBelongTo(t, user, p.data("node"))

@@ -173,7 +173,7 @@ func (p *provinceIT) installThree() string {
 		p.serve(name, "--genesis", genesis)
 	}
 	p.until("dir-1", "three that vote", votes(3))
-	p.must("catalogue", "publish", "--data", p.data("dir-1"))
+	p.must("catalogue", "publish", "--state", "2019", "--data", p.data("dir-1"))
 	return genesis + ".recovery"
 }
 

@@ -81,7 +81,7 @@ func TestAStoreGuardsAnOffice(t *testing.T) {
 	fine(t, "directory", "found", "--out", genesis, "--province", "Khánh Hòa", "--prefix", "H32",
 		filepath.Join(data, "dir-1.card"))
 	background(t, "directory", "serve", "--data", data, "--listen", at(0), "--genesis", genesis)
-	fine(t, "catalogue", "publish", "--data", data)
+	fine(t, "catalogue", "publish", "--state", "2019", "--data", data)
 	shares := holdCeremony(t, dir, data, genesis+".recovery")
 	s3, url := startS3(t, base+10)
 

@@ -43,7 +43,7 @@ func TestKeysFromTheManual(t *testing.T) {
 	fine(t, "directory", "found", "--out", genesis, "--province", "Khánh Hòa", "--prefix", "H32",
 		filepath.Join(data, "dir-1.card"))
 	background(t, "directory", "serve", "--data", data, "--listen", at(0), "--genesis", genesis)
-	fine(t, "catalogue", "publish", "--data", data)
+	fine(t, "catalogue", "publish", "--state", "2019", "--data", data)
 
 	lost, _, _ := strings.Cut(fine(t, "office", "token", "--data", data, "H32.22736"), "\n")
 	id, _, _ := strings.Cut(fine(t, "office", "token", "--data", data, "--list"), " ")

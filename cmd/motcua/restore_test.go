@@ -26,7 +26,7 @@ func TestRestoreFromTheManual(t *testing.T) {
 	fine(t, "directory", "found", "--out", genesis, "--province", "Khánh Hòa", "--prefix", "H32",
 		filepath.Join(data, "dir-1.card"))
 	background(t, "directory", "serve", "--data", data, "--listen", at(0), "--genesis", genesis)
-	fine(t, "catalogue", "publish", "--data", data)
+	fine(t, "catalogue", "publish", "--state", "2019", "--data", data)
 	shares := holdCeremony(t, dir, data, genesis+".recovery")
 
 	token := func() string {
@@ -138,7 +138,7 @@ func awaitBackup(t *testing.T, data, machine string) {
 	if err := json.Unmarshal([]byte(fine(t, "guardian", "list", "--data", data, "--json")), &g); err != nil {
 		t.Fatal(err)
 	}
-	if g.Key != 1 || len(g.Kept) != 1 || g.Kept[0].Office != "H32.22736" || g.Kept[0].Until.IsZero() {
+	if g.Key == 0 || len(g.Kept) != 1 || g.Kept[0].Office != "H32.22736" || g.Kept[0].Until.IsZero() {
 		t.Errorf("guardian: %+v", g)
 	}
 	if out := fine(t, "guardian", "list", "--data", data); !strings.Contains(out, "up to") {

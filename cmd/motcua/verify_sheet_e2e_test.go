@@ -35,7 +35,7 @@ func (j *journey) receipt(b *browser, code, evidence string) {
 	typed(j.t, "node", "edition", "--data", j.demo.Folder(third), bare)
 	for _, keys := range []string{bare, evidence} {
 		exit, out, errs := typed(j.t, "verify", "--edition", keys, sheetFile(j.t, pdf))
-		if exit != 0 || !strings.Contains(out, code) || strings.Contains(out, "Lưu ý: cơ quan ký") {
+		if exit != 3 || !strings.Contains(out, code) || strings.Contains(out, "Lưu ý: cơ quan ký") {
 			j.t.Errorf("verify the receipt: exit %d\n%s%s", exit, out, errs)
 		}
 	}
@@ -57,9 +57,9 @@ func TestVerifyASheet(t *testing.T) {
 		args []string
 	}{
 		{0, "Given: 25/11/2026 09:00", []string{keys, ours, s.QR}},
-		{0, "source you trust", []string{bare, sheetFile(t, []byte(s.QR+"\r\n"))}},
-		{0, "Giấy hẹn", []string{keys, sheetFile(t, pdf)}},
-		{0, `"genuine"`, []string{keys, "--json", sheetFile(t, printtest.Photo(t, printtest.Picture(t, pdf, false)))}},
+		{3, "source you trust", []string{bare, sheetFile(t, []byte(s.QR+"\r\n"))}},
+		{0, "Giấy hẹn", []string{keys, ours, sheetFile(t, pdf)}},
+		{3, `"genuine"`, []string{keys, "--json", sheetFile(t, printtest.Photo(t, printtest.Picture(t, pdf, false)))}},
 		{1, "Not genuine", []string{keys, strings.Replace(s.QR, "-0001", "-0002", 1)}},
 		{1, "file was changed", []string{keys, sheetFile(t, bytes.Replace(pdf, []byte("1.7"), []byte("1.6"), 1))}},
 		{1, "incomplete", []string{keys, s.QR[:80]}},

@@ -54,11 +54,11 @@ func TestVerify(t *testing.T) {
 		line []string
 	}{
 		{0, "Hợp lệ. ", []string{"--province", province, good}},
-		{0, "chưa đối chiếu mã của tỉnh", []string{good}},
-		{0, "“quyết định.pdf” is a result of dossier H32.22327-261125-0001", []string{"--lang", "en", good, result}},
-		{0, `"good": true`, []string{"--json", good, result}},
-		{0, "“01 quyết định.pdf” đúng là kết quả", []string{whole}},
-		{0, "“tờ khai.pdf” có tên trong hồ sơ nhưng không có trong tệp ZIP", []string{whole}},
+		{3, "chưa đối chiếu mã của tỉnh", []string{good}},
+		{3, "“quyết định.pdf” is a result of dossier H32.22327-261125-0001", []string{"--lang", "en", good, result}},
+		{3, `"good": true`, []string{"--json", good, result}},
+		{0, "“01 quyết định.pdf” đúng là kết quả", []string{"--province", province, whole}},
+		{3, "“tờ khai.pdf” có tên trong hồ sơ nhưng không có trong tệp ZIP", []string{whole}},
 		{1, "“01 quyết định.pdf” không phải giấy tờ hay kết quả", []string{changed}},
 		{3, "“Quyết định”, 25/11/2026 14:00: khóa ký của",
 			[]string{"--province", province, "--edition", revoked, good, result}},

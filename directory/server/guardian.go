@@ -50,6 +50,9 @@ func (s *Server) openCustody() (err error) {
 		return err
 	}
 	c.backupKey, err = backupserver.OpenKeyFile(filepath.Join(s.cfg.Dir, backupKeyFile), s.cfg.Genesis.Recovery)
+	if first := s.cfg.Genesis.BackupKey; err == nil && first != nil && c.backupKey.Record() == nil {
+		_, err = c.backupKey.TakeBytes(first)
+	}
 	if err != nil {
 		return err
 	}

@@ -11,9 +11,9 @@ import (
 	"strings"
 
 	"motcua/cmd/internal/adminsocket"
-	"motcua/cmd/internal/ceremony"
 	"motcua/cmd/internal/cli"
 	"motcua/cmd/internal/commands/provincecmd"
+	"motcua/cmd/internal/system"
 	"motcua/directory"
 	"motcua/directory/backuppolicy"
 	"motcua/directory/input"
@@ -68,6 +68,10 @@ func (p *Plan) takeBackups(text string, m *machine) error {
 		return cli.Errorf("keep the backups apart from the data, and from the kit in %s", p.Kit)
 	case m.systemd && !suitsServices(dir):
 		return cli.Errorf("the services cannot reach %s: mount the disk at /srv/backup", dir)
+	case m.systemd && system.SameDisk(dir, m.root):
+		return cli.Errorf("%s is on the same disk as the data: mount a second disk at /srv/backup, or name a bucket", dir)
+	case m.systemd && system.SameDisk(dir, p.Kit):
+		return cli.Errorf("%s is on the same disk as the kit, which opens the backups: keep them apart", dir)
 	case !isEmpty(dir) && !slices.Contains(m.FormerBackups, dir):
 		return cli.Errorf("%s is not empty: name another folder, or restore its backups with motcua restore KIT", dir)
 	case m.systemd && !m.canGiveAway(dir):
@@ -157,10 +161,7 @@ func (s *setup) chooseBackups(ctx context.Context) error {
 	if err := s.m.atDirectory(ctx, "guardian store", append(args, storeName)...); err != nil {
 		return err
 	}
-	if err := s.m.atDirectory(ctx, "guardian choose", s.terms("--all", storeName)...); err != nil {
-		return err
-	}
-	return s.m.atDirectory(ctx, "recovery publish", filepath.Join(s.Kit, kitCeremony, ceremony.KeyFile))
+	return s.m.atDirectory(ctx, "guardian choose", s.terms("--all", storeName)...)
 }
 
 // backUpDirectory does so at once: an office's backup is of use only with a directory that has its key.

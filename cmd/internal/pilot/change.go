@@ -11,6 +11,7 @@ import (
 
 	"motcua/cmd/internal/cli"
 	"motcua/cmd/internal/host"
+	"motcua/cmd/internal/system"
 	"motcua/crypto/ca"
 	"motcua/directory"
 	"motcua/directory/server"
@@ -309,7 +310,7 @@ func (s *setup) reportChanges(ctx context.Context) error {
 // warn names what works today, and will cause trouble.
 func (s *setup) warn() {
 	std := s.m.std
-	if s.m.Backups != "" && sameDisk(s.m.Backups, s.m.root) {
+	if s.m.Backups != "" && system.SameDisk(s.m.Backups, s.m.root) {
 		std.Sayf("WARNING: the backups in %s are on the same disk as the data.", s.m.Backups)
 	}
 	if isLeased(s.Address) {

@@ -8,6 +8,7 @@ import (
 	"motcua/cmd/internal/cli"
 	"motcua/cmd/internal/doctor"
 	"motcua/cmd/internal/host"
+	"motcua/cmd/internal/system"
 	"motcua/directory/health"
 	"motcua/directory/server"
 )
@@ -33,7 +34,7 @@ func Findings(dir string, s server.Status, hosted host.Status) (found []doctor.F
 	}
 	backups := s.Backup.Folder
 	if backups != "" && !within(backups, m.root) {
-		oneDisk := s.Backup.Problem == "" && sameDisk(backups, m.root) // a disk that fails may hang
+		oneDisk := s.Backup.Problem == "" && system.SameDisk(backups, m.root) // a disk that fails may hang
 		if oneDisk || !backedUpElsewhere(s, hosted) {
 			found = append(found, backupsNearby(backups, oneDisk))
 		}

@@ -64,6 +64,9 @@ func serversBelow(dir string) (all []string, _ error) {
 	return all, err
 }
 
+// Made tells whether setup or join has made a server's folder.
+func Made(dir string) bool { return exists(filepath.Join(filepath.Dir(absolute(dir)), setupFolder)) }
+
 func isMachine(dir string) bool {
 	return absolute(dir) == packageRoot() || exists(filepath.Join(dir, setupFolder))
 }

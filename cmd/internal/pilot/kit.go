@@ -47,9 +47,13 @@ Quản trị viên đầu tiên / First admin: %s
 Cách khôi phục / How to restore: motcua restore KIT (manual/province/restore.md)
 `
 
-func checkKit(kit, root string) error {
-	if kit == "" || exists(kit) || within(kit, root) {
-		return cli.Errorf("%q: want a folder that is not there yet, outside %s", kit, root)
+func (m *machine) checkKit(kit string) error {
+	if kit == "" || exists(kit) || within(kit, m.root) {
+		return cli.Errorf("%q: want a folder that is not there yet, outside %s", kit, m.root)
+	}
+	if m.systemd && system.SameDisk(kit, m.root) {
+		return cli.Errorf("%s is on the same disk as the data, and would be lost or stolen with it: "+
+			"name a folder on a USB drive", kit)
 	}
 	return checkWritable(filepath.Dir(kit))
 }
@@ -152,9 +156,11 @@ func (s *setup) writeKit(ctx context.Context, dir string, id *machinekey.Private
 		return err
 	}
 	for _, line := range [][]string{
-		{"directory", "found", "--out", in(kitGenesis), "--province", s.provinceName(), "--prefix", s.prefix(), cardFile},
+		{
+			"directory", "found", "--out", in(kitGenesis), "--ceremony", in(kitCeremony), "--province", s.provinceName(),
+			"--prefix", s.prefix(), cardFile,
+		},
 		{"release", "key", "--recovery-key", in(kitRecoveryKey), "--out", in(kitReleaseKey)},
-		{"recovery", "init", "--recovery-key", in(kitRecoveryKey), "--out", in(kitCeremony)},
 	} {
 		if _, err := s.m.motcua(ctx, line...); err != nil {
 			return err

@@ -128,7 +128,7 @@ func (a answers) plan(ctx context.Context, m *machine) (Plan, error) {
 	if err := p.takeName(a); err != nil {
 		return p, err
 	}
-	if err := checkKit(p.Kit, m.root); err != nil {
+	if err := m.checkKit(p.Kit); err != nil {
 		return p, cli.Usagef("--kit: %w", err)
 	}
 	if err := p.takeProvince(m.std, a.province, a.means); err != nil {

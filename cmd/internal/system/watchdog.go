@@ -35,6 +35,9 @@ type Watchdog struct {
 	probe   func(context.Context) error
 }
 
+// IsService tells whether systemd has started this process as one of the installed services.
+func IsService() bool { return os.Getenv("NOTIFY_SOCKET") != "" }
+
 // Watch begins to speak to systemd, until ctx ends or Close is called. Call it before the server opens its data.
 func Watch(ctx context.Context, log *slog.Logger) *Watchdog {
 	w := &Watchdog{socket: os.Getenv("NOTIFY_SOCKET"), stop: func() {}}

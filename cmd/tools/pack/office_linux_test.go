@@ -91,9 +91,7 @@ func foundProvince(t *testing.T, dir string) string {
 		"$1" directory found --out genesis --province "Khánh Hòa" --prefix H32 directory/dir-1.card`, native)
 	background(t, dir, `exec "$1" directory serve --data directory --listen 127.0.0.1:8700 --genesis genesis`, native)
 	eventually(t, dir, "grep -q ^ready log-*")
-	sh(t, dir, `"$1" catalogue publish --data directory --yes
-		"$1" recovery init --recovery-key genesis.recovery --shares 3 --threshold 2 --out ceremony
-		"$1" recovery publish --data directory ceremony/backup.key
+	sh(t, dir, `"$1" catalogue publish --data directory --state 2019 --yes
 		"$1" settings set --data directory --authority motcua.example.vn --author NAME --decision DECISION
 		"$1" office token --data directory H32.22693 >token.txt
 		"$1" account add --data directory --office H32.22693 --role desk --name "Nguyễn Thị Hoa" hoa.thu >password`,

@@ -20,7 +20,9 @@ func (m machine) runsADirectoryServer() {
 		for n in 2 3; do motcua directory init --name dir-$n --addr 127.0.0.1:860$n --data /tmp/dir-$n; done
 		motcua directory found --out genesis --province P --prefix H32 /var/lib/motcua/directory/*.card /tmp/dir-?/*.card
 		install -o motcua genesis /var/lib/motcua/directory/genesis
-		echo MOTCUA_BACKUPS=/opt/elsewhere >/etc/default/motcua-directory
+		! systemctl start motcua-directory`)
+	m.await("journalctl -u motcua-directory | grep 'need another disk'")
+	m.run(`echo MOTCUA_BACKUPS=/opt/elsewhere >/etc/default/motcua-directory
 		systemctl start motcua-directory`)
 	m.run("motcua directory status" + atDirectory)
 	const doctor = "motcua directory doctor" + atDirectory

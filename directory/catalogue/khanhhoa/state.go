@@ -16,6 +16,15 @@ const (
 	TwoTiers   State = "2025"
 )
 
+// StateOf is that of a province with some offices: [TwoTiers], unless one of a district is open on a day.
+func StateOf(offices []directory.Office, on directory.Date) State {
+	isOfDistrict := func(o directory.Office) bool { return o.Level == "district" && o.Valid.Contains(on) }
+	if slices.ContainsFunc(offices, isOfDistrict) {
+		return ThreeTiers
+	}
+	return TwoTiers
+}
+
 // Set reads a year.
 func (s *State) Set(year string) error {
 	if State(year) != ThreeTiers && State(year) != TwoTiers {

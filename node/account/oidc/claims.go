@@ -122,7 +122,7 @@ func (s Service) person(g given) (p Person, err error) {
 func (s Service) checkLevel(g given) error {
 	levels := g.codes(s.levelClaim())
 	switch {
-	case len(s.Levels) == 0, slices.ContainsFunc(levels, func(l string) bool { return slices.Contains(s.Levels, l) }):
+	case slices.ContainsFunc(levels, func(l string) bool { return slices.Contains(s.Levels, l) }):
 		return nil
 	case len(levels) == 0 && s.Claims.Level != "":
 		return g.lacks("the claim %q is missing", s.Claims.Level)

@@ -70,6 +70,7 @@ func noError(t *testing.T, err error) {
 // services returns an office's ways to connect, for ID tokens that are signed with an algorithm.
 func (p independent) services(algorithm string) map[string]oidc.Service {
 	discovered := oidc.Service{Issuer: p.issuer, Client: algorithm + "-basic", Secret: p.secretFile}
+	discovered.Claims.Level, discovered.Levels = "loAs", []string{"LoA2"}
 
 	preset := oidc.National(p.issuer)
 	preset.Client, preset.Secret, preset.Levels = algorithm+"-post", p.secretFile, []string{"LoA2"}

@@ -120,6 +120,7 @@ func TestAServiceIsBelievedOnlyForThisAttempt(t *testing.T) {
 		{want: `"cccd" holds no identity number`, claim: "cccd"},
 	} {
 		s := ownoidc.Service{Issuer: r.issuer, Client: identitymock.Client, Secret: secret, Claim: c.claim}
+		s.Levels = []string{identitymock.Level}
 		a := ownoidc.Attempt{Secret: "random", Callback: r.RedirectURL}
 		to, err := s.Begin(t.Context(), a, "vi")
 		if err != nil {

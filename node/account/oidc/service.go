@@ -52,7 +52,7 @@ type Service struct {
 	Client string   `cbor:"2,keyasint" json:"client"`
 	Secret string   `cbor:"3,keyasint" json:"secret"`                     // see mail.ReadSecret
 	Claim  string   `cbor:"4,keyasint,omitempty" json:"claim,omitempty"`  // default NumberClaim
-	Levels []string `cbor:"5,keyasint,omitempty" json:"levels,omitempty"` // those that prove an identity; none: any
+	Levels []string `cbor:"5,keyasint,omitempty" json:"levels,omitempty"` // those that prove an identity
 	Scopes []string `cbor:"6,keyasint,omitempty" json:"scopes,omitempty"` // beside openid and profile
 
 	Endpoints Endpoints `cbor:"7,keyasint,omitzero" json:"endpoints,omitzero"` // zero: found by discovery

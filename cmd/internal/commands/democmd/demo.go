@@ -33,7 +33,7 @@ func demoCommand() *cli.Command {
 		"keep the province's data in this `folder` and resume from it (default: a temporary one)")
 	port := c.Flags.Int("port", demo.DefaultPort, "first of the `ports` used on 127.0.0.1 (UDP and TCP)")
 	phones := c.Flags.String("phones", "", "this machine's `IP` address on your network, for a phone to scan documents")
-	state := provincecmd.StateFlag(c)
+	state := provincecmd.StateFlag(c, "2019")
 	asTour := c.Flags.Bool("tour", false, "run today's Khánh Hòa, with three months of made-up dossiers behind it")
 	seed := c.Flags.Uint64("seed", tour.DefaultSeed, "`number` from which a tour makes up its people and dossiers")
 	c.Run = func(ctx context.Context, std cli.Stdio, _ []string) error {

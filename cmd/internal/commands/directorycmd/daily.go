@@ -15,6 +15,9 @@ import (
 
 	"motcua/cmd/internal/adminsocket"
 	"motcua/cmd/internal/cli"
+	"motcua/cmd/internal/commands/serving"
+	"motcua/cmd/internal/pilot"
+	"motcua/cmd/internal/system"
 	"motcua/directory"
 	"motcua/directory/health"
 	"motcua/directory/server"
@@ -115,4 +118,17 @@ func BackUpDay(ctx context.Context, data, folder string, on directory.Date) erro
 		err = errors.Join(err, os.Remove(filepath.Join(folder, e.Name())))
 	}
 	return err
+}
+
+// checkFirstBackups keeps the installed service from founding a province whose backups would be lost with the server.
+// A pilot's setup has chosen a target, and a server that joins has others beside it.
+func checkFirstBackups(data, backups string) error {
+	genesis, _ := os.ReadFile(filepath.Join(data, "genesis"))
+	_, err := directory.ReadGenesis(genesis)
+	isFounding := err == nil && !serving.Exists(filepath.Join(data, server.GenesisFile))
+	if !isFounding || !system.IsService() || pilot.Made(data) || backups != "" && !system.SameDisk(data, backups) {
+		return nil
+	}
+	return directory.Final(errors.New("directory serve: the directory's backups need another disk than its data: " +
+		"mount one at /srv/backup, and name a folder there as MOTCUA_BACKUPS in /etc/default/motcua-directory"))
 }

@@ -89,76 +89,6 @@ func readCard(path string) (m directory.Member, err error) {
 	return m, nil
 }
 
-func directoryFoundCommand() *cli.Command {
-	c := cli.New("directory found", "CARD…", "found a province from the cards of its directory servers",
-		"motcua directory found --out genesis --province \"Khánh Hòa\" --prefix H32 dir-1.card dir-2.card dir-3.card")
-	out := c.Flags.String("out", "genesis", "`file` to write; every server needs the same")
-	name := c.Flags.String("province", "", "`name` of the province")
-	prefix := c.Flags.String("prefix", "", "`code` of the province, with which its offices' codes begin")
-	key := c.Flags.String("recovery-key", "",
-		"`file` to write the recovery key to, for a safe (default: the name of --out and .recovery)")
-	c.Run = func(_ context.Context, std cli.Stdio, args []string) error {
-		if *name == "" || *prefix == "" || len(args) == 0 {
-			return cli.Usagef("directory found: give --province, --prefix and the cards")
-		}
-		*key = cmp.Or(*key, *out+".recovery")
-		fingerprint, err := found(*out, *key, *name, directory.OfficeCode(*prefix), args)
-		if err != nil {
-			return err
-		}
-		fmt.Fprintf(std.Out, foundWords, *out, *key, fingerprint)
-		return nil
-	}
-	return c
-}
-
-const foundWords = `wrote %s: bring it to every server; it holds a secret of the province
-wrote %s: the recovery key. Whoever has it can open the directory's backups and replace all its servers;
-without it, no backup opens, and a directory that lost a majority of its servers for good cannot be recovered unless
-every node is enrolled anew. Put it on two USB drives or print it, lock them in two safes, try to read one back, and
-delete it here. Never keep it on a server.
-Before you lock it away, run motcua recovery init with it: until then no office is backed up.
-The fingerprint of the province, by which anybody checks evidence. Publish it, on paper too:
-%s
-`
-
-// found writes the genesis and the recovery key, and returns the province's fingerprint.
-func found(
-	out, keyFile, name string, prefix directory.OfficeCode, cards []string,
-) (f directory.Fingerprint, err error) {
-	var members []directory.Member
-	for _, path := range cards {
-		m, err := readCard(path)
-		if err != nil {
-			return f, err
-		}
-		members = append(members, m)
-	}
-	g, err := server.Found(directory.Text{VI: name}, prefix, members, time.Now())
-	if err != nil {
-		return f, err
-	}
-	key, secret, err := server.NewRecoveryKey()
-	if err != nil {
-		return f, err
-	}
-	g.Recovery = key.Public().Bytes()
-	b, err := g.Bytes()
-	if err != nil {
-		return f, err
-	}
-	if err := cli.WriteNew(keyFile, secret); err != nil {
-		return f, fmt.Errorf(
-			"directory found: %w; a recovery key is made once, choose another --recovery-key if you mean it", err)
-	}
-	if err := cli.WriteNew(out, b); err != nil {
-		return f, errors.Join(
-			fmt.Errorf("directory found: %w; a genesis is made once, choose another --out if you mean it", err),
-			os.Remove(keyFile))
-	}
-	return g.Charter().Fingerprint(), nil
-}
-
 func directoryServeCommand() *cli.Command {
 	c := cli.New("directory serve", "", "run a directory server",
 		"motcua directory serve --data /var/lib/motcua/directory --listen :8600 --genesis genesis")
@@ -181,6 +111,9 @@ func directoryServeCommand() *cli.Command {
 	c.Run = func(ctx context.Context, std cli.Stdio, _ []string) error {
 		if *rate < 1 || *rate > maxOfficeRate {
 			return cli.Usagef("directory serve: --office-rate is %d, want 1 to %d", *rate, maxOfficeRate)
+		}
+		if err := checkFirstBackups(*dir, *backups); err != nil {
+			return err
 		}
 		cfg := server.Config{Dir: *dir, Addr: *addr, OfficeRate: *rate, KeyFile: *key, SyncFirst: *syncFirst}
 		watchdog := system.Watch(ctx, serving.NewLog(std, false))

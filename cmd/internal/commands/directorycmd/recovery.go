@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io"
 	"os"
 	"path/filepath"
 	"strings"
@@ -13,6 +14,7 @@ import (
 	"motcua/cmd/internal/cli"
 	"motcua/cmd/internal/commands/hostcmd"
 	"motcua/cmd/internal/commands/provincecmd"
+	"motcua/crypto/cbor"
 	"motcua/crypto/escrow"
 	"motcua/crypto/signed"
 	"motcua/directory/server"
@@ -25,44 +27,75 @@ func RecoveryCommands() []*cli.Command {
 }
 
 func recoveryInitCommand() *cli.Command {
-	c := cli.New("recovery init", "", "make the province's key for backups, and split it among officials",
+	c := cli.New("recovery init", "", "make another key for backups, and split it among officials",
 		`motcua recovery init --recovery-key genesis.recovery --shares 5 --threshold 3 --out ceremony --holders "Nguyễn Văn An, Sở Tư pháp; Trần Thị Bích, Sở Nội vụ; Lê Hòa, Sở Tài chính; Phạm Minh, Văn phòng; Võ Lan, Thanh tra"`)
 	signer := c.Flags.String("recovery-key", "", "`file` of the directory's recovery key, which signs the new one")
-	n := c.Flags.Int("shares", 5, "how many `shares`, one for each official")
-	k := c.Flags.Int("threshold", 3, "how `many` of them open a backup together")
-	number := c.Flags.Int("number", 1, "`number` of the key: one more than that of the key it replaces")
+	split := addSplitFlags(c)
+	number := c.Flags.Int("number", 2, "`number` of the key: one more than that of the key it replaces")
 	out := c.Flags.String("out", "", "new `folder` for the shares and the public key")
-	holders := c.Flags.String("holders", "",
-		"`names` of the officials, in the order of the shares, divided by semicolons (default: "+
-			"they write their names on the sheets)")
 	c.Run = func(_ context.Context, std cli.Stdio, _ []string) error {
 		if *signer == "" || *out == "" || *number < 1 || *number > 1<<30 {
 			return cli.Usagef("recovery init: give --recovery-key and --out, as in: %s", c.Example)
 		}
-		names := holderNames(*holders)
-		if len(names) > 0 && len(names) != *n {
-			return cli.Usagef("recovery init: --holders names %d officials, and there are %d shares: one for each", len(names),
-				*n)
+		if err := split.check(); err != nil {
+			return err
 		}
 		key, err := readRecoveryKey(*signer)
 		if err != nil {
 			return err
 		}
-		r, shares, err := escrow.NewKey(uint32(*number), *n, *k, time.Now(), key)
-		if err != nil {
+		if _, err := split.makeKey(*out, uint32(*number), key); err != nil {
 			return err
 		}
-		if err := ceremony.Write(*out, ceremony.Words{Holders: names}, r, shares); err != nil {
-			return err
-		}
-		fmt.Fprintf(std.Out, `Wrote %d shares to %s, any %d of which open a backup, and %s, which is public.
-Each is a sheet to print (share-1.html, in any browser) and the same as a file (share-1.txt). Give each official one share, on paper or on
-a USB drive of their own, and destroy these files then.
-Now check them (motcua recovery check), and publish the key: motcua recovery publish --data FOLDER %s
-`, len(shares), *out, *k, ceremony.KeyFile, filepath.Join(*out, ceremony.KeyFile))
+
+		split.report(std.Out, *out)
+		fmt.Fprintf(std.Out, "Then publish the key: motcua recovery publish --data FOLDER %s\n",
+			filepath.Join(*out, ceremony.KeyFile))
 		return nil
 	}
 	return c
+}
+
+// split says among whom a key for backups is split.
+type split struct {
+	shares, threshold int
+	holders           string
+}
+
+func addSplitFlags(c *cli.Command) *split {
+	s := new(split)
+	c.Flags.IntVar(&s.shares, "shares", 5, "how many `shares` of the key for backups, one for each official")
+	c.Flags.IntVar(&s.threshold, "threshold", 3, "how `many` of them open a backup together")
+	c.Flags.StringVar(&s.holders, "holders", "",
+		"`names` of the officials, in the order of the shares, divided by semicolons (default: "+
+			"they write their names on the sheets)")
+	return s
+}
+
+func (s *split) check() error {
+	if n := len(holderNames(s.holders)); n > 0 && n != s.shares {
+		return cli.Usagef("--holders names %d officials, and there are %d shares: one for each", n, s.shares)
+	}
+	return nil
+}
+
+// makeKey writes the shares of a new key into a new folder, and returns the key's signed record.
+func (s *split) makeKey(folder string, number uint32, signer *signed.Key) ([]byte, error) {
+	r, shares, err := escrow.NewKey(number, s.shares, s.threshold, time.Now(), signer)
+	if err != nil {
+		return nil, err
+	}
+	if err := ceremony.Write(folder, ceremony.Words{Holders: holderNames(s.holders)}, r, shares); err != nil {
+		return nil, err
+	}
+	return cbor.Marshal(r)
+}
+
+func (s *split) report(w io.Writer, folder string) {
+	fmt.Fprintf(w, `Wrote %d shares to %s, any %d of which open a backup, and %s, which is public.
+Each is a sheet to print (share-1.html, in any browser) and the same as a file (share-1.txt). Check them
+(motcua recovery check), give each official one, on paper or on a USB drive of their own, and destroy these files.
+`, s.shares, folder, s.threshold, ceremony.KeyFile)
 }
 
 // holderNames parts what --holders says. Each name is one line.

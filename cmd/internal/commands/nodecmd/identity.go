@@ -19,7 +19,7 @@ func nodeIdentityCommand() *cli.Command {
 	c := cli.New("node identity", "",
 		"let people sign in by the national identity (OpenID Connect); without flags, show and try the settings",
 		"motcua node identity --data /var/lib/motcua/node --issuer https://sso.example.vn "+
-			"--client motcua --secret vneid\n"+
+			"--client motcua --secret vneid --levels LIST\n"+
 			"motcua node identity --data /var/lib/motcua/node --preset national --client ID --secret vneid --levels LIST")
 	node := NodeServer(c)
 	service := AddIdentityFlags(c)

@@ -28,7 +28,7 @@ func AddIdentityFlags(c *cli.Command) func() (*oidc.Service, error) {
 	text(&f.secret, "secret", "", "`file` with the secret; a name without a folder is a credential of systemd")
 	text(&f.claim, "claim", "", "`claim` with the identity number (default "+oidc.NumberClaim+")")
 	text(&f.claims, "claims", "", "the other claims, a `list` of WHAT=CLAIM; WHAT is "+claimWords())
-	text(&f.levels, "levels", "", "`list` of the levels that prove an identity (default: any)")
+	text(&f.levels, "levels", "", "`list` of the levels that prove an identity")
 	text(&f.acr, "acr-values", "", "`list` of levels to ask for (default: those of --levels)")
 	text(&f.scopes, "scopes", "", "`list` of scopes to ask for beside openid and profile")
 	text(&f.endpoints.Authorize, "authorize", "", "`URL` of the sign-in page, for a service without discovery")
@@ -47,9 +47,6 @@ func (f *identityFlags) service() (*oidc.Service, error) {
 		return nil, nil
 	case f.issuer == "none":
 		return new(oidc.Service), nil
-	case preset == "national" && f.levels == "":
-		return nil, cli.Usagef("node identity: the National Portal has accounts of several levels; name those that " +
-			"prove an identity with --levels, as your connection's documents give them")
 	case preset == "national":
 		s = oidc.National(cmp.Or(f.issuer, oidc.NationalHost))
 	case preset != "":
@@ -57,6 +54,11 @@ func (f *identityFlags) service() (*oidc.Service, error) {
 	case f.issuer == "":
 		return nil, cli.Usagef("node identity: give all settings at once, --issuer among them")
 	}
+	if f.levels == "" {
+		return nil, cli.Usagef("node identity: name the levels that prove an identity with --levels, " +
+			"as your connection's documents give them")
+	}
+
 	s.Client, s.Secret, s.Claim = f.client, f.secret, cmp.Or(f.claim, s.Claim)
 	s.Levels, s.Scopes = cli.List(f.levels), cli.List(f.scopes)
 	s.NoProfile, s.NoPKCE = s.NoProfile || f.noProfile, f.noPKCE

@@ -18,10 +18,11 @@ func TestTheFlagsOfTheNationalIdentity(t *testing.T) {
 		"--preset national --levels 2 --issuer https://thu.vn":       `"authorize":"https://thu.vn/oauth2/authorize"`,
 		"--preset national --levels 2 --claims Name=fullName,level=": `"claims":{"name":"fullName","techid":"TechID"`,
 		"--preset national --levels 2 --acr-values LoA3 --no-pkce":   `"acr_values":["LoA3"],"no_profile":true,"no_pkce":true`,
-		"--preset national": "--levels",
-		"--preset vneid":    "want national",
-		"--client c":        "--issuer among them",
-		"--issuer https://a.vn --claims age=Tuoi": "WHAT is enterprise_code",
+		"--preset national":     "--levels",
+		"--preset vneid":        "want national",
+		"--client c":            "--issuer among them",
+		"--issuer https://a.vn": "--levels",
+		"--issuer https://a.vn --levels 2 --claims age=Tuoi": "WHAT is enterprise_code",
 	} {
 		c := cli.New("node identity", "", "", "")
 		service := AddIdentityFlags(c)

@@ -64,7 +64,7 @@ func uncheckedEditor(c *cli.Command) *Editor {
 	e.Data = c.Flags.String("data", "", "`folder` of a running directory server, for what is published")
 	e.mapping = c.Flags.String("map", "",
 		"CSV `file` that says what a source's words for levels, fields, agencies and units mean")
-	e.state = StateFlag(c)
+	e.state = StateFlag(c, "2025, unless the province has districts")
 	return e
 }
 
@@ -77,9 +77,9 @@ func EditorFlags(c *cli.Command) *Editor {
 	}
 }
 
-func StateFlag(c *cli.Command) *khanhhoa.State {
+func StateFlag(c *cli.Command, byDefault string) *khanhhoa.State {
 	s := new(khanhhoa.State)
-	c.Flags.Var(s, "state", "`year` of the embedded data set: 2025 (two tiers) or 2019 (three tiers, the default)")
+	c.Flags.Var(s, "state", "`year` of the embedded data set: 2025 (two tiers) or 2019 (three tiers); default "+byDefault)
 	return s
 }
 
@@ -104,7 +104,9 @@ func (e *Editor) Check() error {
 // Tables are those of the running server, or the ones that this program carries.
 func (e *Editor) Tables(ctx context.Context) (t catalogue.Tables, err error) {
 	t.On = directory.DateOf(time.Now())
+	e.state = cmp.Or(e.state, new(khanhhoa.State)) // some commands have no such flag
 	if *e.Data == "" {
+		*e.state = cmp.Or(*e.state, khanhhoa.TwoTiers)
 		t.Levels, t.Offices, t.Fields = e.state.Levels(), e.state.Offices(), e.state.Fields()
 		t.Annexes = e.state.Annexes()
 		return t, nil
@@ -113,6 +115,7 @@ func (e *Editor) Tables(ctx context.Context) (t catalogue.Tables, err error) {
 		return t, err
 	}
 	t, e.Nodes, err = console.Tables(ctx, e.Tool, t.On)
+	*e.state = cmp.Or(*e.state, khanhhoa.StateOf(t.Offices, t.On))
 	return t, err
 }
 

@@ -163,6 +163,9 @@ func (e *Editor) provinceUpdate(
 		return e.embeddedUpdate(std, have, from)
 	}
 
+	if *e.state != khanhhoa.TwoTiers {
+		return u, cli.Usagef("%s: --province needs --state 2025", e.C.Name)
+	}
 	listed, err := ProvinceOffices(std, e.province, e.answers)
 	if err != nil {
 		return u, cli.Usagef("--province: %w", err)

@@ -91,7 +91,7 @@ func parseDate(s string, otherwise directory.Date) (directory.Date, error) {
 func cataloguePublishCommand() *cli.Command {
 	c := cli.New("catalogue publish", "[FILE…]",
 		"put the procedures or configuration tables of files in force; without a file the embedded tables of Khánh Hòa",
-		"motcua catalogue publish --data /var/lib/motcua/directory --state 2025\n"+
+		"motcua catalogue publish --data /var/lib/motcua/directory\n"+
 			"motcua catalogue publish --data /var/lib/motcua/directory --author \"Trần Thị Bình\" --decision "+
 			"\"Quyết định 1234/QĐ-UBND\" --from 01/01/2027 nhap.xlsx")
 	e, p := newEditor(c), NewPublishing(c)
@@ -104,7 +104,7 @@ func cataloguePublishCommand() *cli.Command {
 	c.Flags.StringVar(&e.province, "province", "", "with --state 2025: "+ProvinceHelp)
 	c.NeedData()
 	c.Run = func(ctx context.Context, std cli.Stdio, args []string) error {
-		if e.province != "" && *e.state != khanhhoa.TwoTiers {
+		if e.province != "" && (*e.state == khanhhoa.ThreeTiers || len(args) > 0 || *corrections) {
 			return cli.Usagef("%s: --province needs --state 2025", c.Name)
 		}
 		if *corrections {

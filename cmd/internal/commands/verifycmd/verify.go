@@ -13,6 +13,7 @@ import (
 	"motcua/cmd/internal/cli"
 	"motcua/cmd/internal/commands/nodecmd"
 	"motcua/cmd/internal/commands/provincecmd"
+	"motcua/cmd/internal/portable"
 	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/directory/edition"
@@ -28,12 +29,12 @@ func Command() *cli.Command {
 		"check evidence, a signed PDF, a printed sheet by its QR code, published statistics, "+
 			"a certificate of destruction, or packages for the archive; needs no network",
 		"motcua verify --province 3b1f0c22-… H32.22366-261125-0001.motcua\n"+
-			"motcua verify H32.22366-261125-0001.motcua \"quyết định.pdf\"\n"+
-			"motcua verify --edition motcua.keys receipt.pdf\n"+
+			"motcua verify --province 3b1f0c22-… H32.22366-261125-0001.motcua \"quyết định.pdf\"\n"+
+			"motcua verify --province 3b1f0c22-… --edition motcua.keys receipt.pdf\n"+
 			"motcua verify --roots /etc/motcua/roots result.pdf\n"+
-			"motcua verify --edition motcua.keys H32.22366-2026-12.month receipt.pdf")
+			"motcua verify --province 3b1f0c22-… --edition motcua.keys H32.22366-2026-12.month receipt.pdf")
 	province := c.Flags.String("province", "",
-		"the province's `fingerprint`, from where the province publishes it (default: the file vouches for itself)")
+		"the province's `fingerprint`, from where the province publishes it; without it the exit code is at best 3")
 	newer := c.Flags.String("edition", "",
 		"`file` with a later edition of the directory (motcua node edition), to know of keys revoked since"+
 			"; or the key file of a portal (/vi/verify/keys), which also lists recalled results")
@@ -50,38 +51,53 @@ func Command() *cli.Command {
 		if err != nil {
 			return err
 		}
-		if len(args) == 1 && nodecmd.IsArchive(args[0]) {
-			return tellArchive(std, nodecmd.VerifyArchive(l, known, args[0]), *asJSON)
-		}
-		if slices.ContainsFunc(args, isMonth) {
-			return verifyMonths(std, l, known, args, *asJSON)
-		}
-		if begins(args[0], certificate.Is) {
-			return verifyDestruction(std, l, known, args, *asJSON)
-		}
-		if file := signedPDF(args[0]); file != nil {
+		if file := signedPDF(args[0]); file != nil && known.Edition == nil { // its roots vouch for it
 			return signedCheck{l, *roots, known, *asJSON}.run(std.Out, args, file)
 		}
-		if isSheet(args[0]) {
-			return verifySheet(std, l, known, args, *asJSON)
-		}
-		v := verification{l: l, Compared: []compared{}}
-		if err := v.check(args[0], known); err != nil {
+		if err := verify(std, l, known, args, *roots, *asJSON); err != nil || known.Province != nil {
 			return err
 		}
-		if err := v.compare(args[1:]); err != nil {
-			return err
-		}
-		if *asJSON {
-			if err := cli.PrintJSON(std.Out, v); err != nil {
-				return err
-			}
-		} else {
-			v.print(std.Out)
-		}
-		return v.verdict(args[0])
+		return cli.Warningf("verify: the signatures hold, but anybody can make up a province; " +
+			"give its published fingerprint with --province")
 	}
 	return c
+}
+
+// verify checks files by what the first of them is.
+func verify(std cli.Stdio, l i18n.Lang, known evidence.Known, args []string, roots string, asJSON bool) error {
+	if packed := portable.In(args[0]); len(packed) > 0 {
+		return cli.Usagef("verify: %s is encrypted; first decrypt its folder with motcua records open", packed[0])
+	}
+	if len(args) == 1 && nodecmd.IsArchive(args[0]) {
+		return tellArchive(std, nodecmd.VerifyArchive(l, known, args[0]), asJSON)
+	}
+	if slices.ContainsFunc(args, isMonth) {
+		return verifyMonths(std, l, known, args, asJSON)
+	}
+	if begins(args[0], certificate.Is) {
+		return verifyDestruction(std, l, known, args, asJSON)
+	}
+	if file := signedPDF(args[0]); file != nil {
+		return signedCheck{l, roots, known, asJSON}.run(std.Out, args, file)
+	}
+	if isSheet(args[0]) {
+		return verifySheet(std, l, known, args, asJSON)
+	}
+	v := verification{l: l, Compared: []compared{}}
+	if err := v.check(args[0], known); err != nil {
+		return err
+	}
+	if err := v.compare(args[1:]); err != nil {
+		return err
+	}
+	if asJSON {
+		if err := cli.PrintJSON(std.Out, v); err != nil {
+			return err
+		}
+	} else {
+		v.print(std.Out)
+	}
+	return v.verdict(args[0])
 }
 
 func verifyDestruction(std cli.Stdio, l i18n.Lang, known evidence.Known, args []string, asJSON bool) error {
