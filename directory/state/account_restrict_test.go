@@ -7,6 +7,7 @@ import (
 	"testing"
 	"time"
 
+	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/directory/command"
 	"motcua/directory/directorytest"
@@ -244,5 +245,38 @@ func TestARecoveryRevivesNoChangedPassword(t *testing.T) {
 	}
 	if open, err := state.ResetIssued(s, "clerk", code); open || err != nil {
 		t.Errorf("the code from before the change holds = %v, %v", open, err)
+	}
+}
+
+func TestARecoveryVoidsTokensCodesAndMachines(t *testing.T) {
+	s := recoverable(t)
+	token, code, machine := digest.Digest{1}, digest.Digest{2}, digest.Digest{3}
+	clerk := s.hire("lan", role(commune, directory.DeskOfficer))
+	s.fine(&command.IssueToken{Hash: token, Office: commune, Expires: s.at + 86400, Replace: true})
+	s.fine(&command.IssueReset{ID: clerk, Hash: code, Expires: s.at + 86400})
+	s.fine(&command.AdmitMachine{Key: machine, Account: s.hire("bao", role(district, directory.Operator)), Label: "pc"})
+
+	revoke, err := command.Wrap(&command.CloseAccount{ID: clerk, Reason: "left"})
+	if err != nil {
+		t.Fatal(err)
+	}
+	uses := map[string]command.Command{
+		"token": enrolment(token, 130),
+		"reset code": &command.SetPassword{
+			ID: clerk, By: command.By{Actor: directory.Actor{Office: commune}}, Verifier: verifier("reset"), Code: code,
+		},
+		"machine": &command.Operate{Who: command.Credential{Machine: machine}, Change: revoke},
+	}
+	for what, use := range uses {
+		if err := state.Would(s, s.at*1000, use); err != nil {
+			t.Fatalf("before the recovery, the %s: %v", what, err)
+		}
+	}
+
+	s.lose(func() {})
+	for what, use := range uses {
+		if state.Would(s, s.at*1000, use) == nil {
+			t.Errorf("the %s works after the recovery", what)
+		}
 	}
 }

@@ -5,6 +5,7 @@ import (
 	"fmt"
 
 	"motcua/directory"
+	"motcua/directory/command"
 	"motcua/directory/edition"
 	"motcua/directory/verdict"
 )
@@ -74,7 +75,7 @@ func Recover(s Store, index uint64, signed edition.SignedSuccession) error {
 		return err
 	}
 	cut.Number, cut.Size = v.Floor, 0
-	if err := errors.Join(t.members().beginChain(), t.accounts().liftVersions(v)); err != nil {
+	if err := errors.Join(t.members().beginChain(), t.accounts().liftVersions(v), t.voidCredentials()); err != nil {
 		return err
 	}
 	next := Standing{
@@ -88,6 +89,36 @@ func Recover(s Store, index uint64, signed edition.SignedSuccession) error {
 		put(t, "meta/cut", cut),
 		t.touch(),
 	)
+}
+
+// voidCredentials ends the tokens, reset codes and stewards' machines of restored tables. Any of them may have been
+// used or revoked in the time that is lost.
+func (t *transition) voidCredentials() error {
+	tokens, err := Tokens(t)
+	if err != nil {
+		return err
+	}
+	for _, k := range tokens {
+		if !k.Node.IsZero() {
+			continue
+		}
+		if err := t.nodes().voidToken(&command.VoidToken{Hash: k.Hash}); err != nil {
+			return err
+		}
+	}
+
+	var codes []string
+	err = t.Scan(resetKey(""), func(key string, _ []byte) error {
+		codes = append(codes, key)
+		return nil
+	})
+	if err != nil {
+		return err
+	}
+	for _, key := range codes {
+		t.Delete(key)
+	}
+	return t.stewards().expireMachines(func(directory.Machine) bool { return true })
 }
 
 // beginChain forgets the successions before: a recovery follows whatever a reader has. What they had signed is handed
