@@ -116,6 +116,7 @@ func (o *Office) featureModules() []module.Module {
 		o.Plots.Module(),
 		o.Portal.Copies.Module(),
 		o.Proposals.Checks(),
+		o.Proposals.Drafts.PersonsModule(),
 		o.Public.Module(),
 		o.Recalls.Module(),
 		o.Certification.Module(),

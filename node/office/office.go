@@ -229,6 +229,8 @@ type Config struct {
 	// Offices are those that have a node. Some of them are asked after the start what they keep of this one; nil:
 	// nobody is.
 	Offices func() []replication.Name
+	// IsUp tells whether another office is online. Nil takes all for that.
+	IsUp func(replication.Name) bool
 	// Procedures lists those in force on a day. Like Offices, it is required of a bridge.
 	Procedures func(directory.Date) []directory.Procedure
 	// OpenOffices lists those of a day, with or without a node. Moving in needs it to find an office by its name.

@@ -32,6 +32,7 @@ import (
 	"motcua/node/casework/reuse"
 	"motcua/node/casework/team"
 	"motcua/node/casework/termination"
+	"motcua/node/casework/warnings/personfact"
 	"motcua/node/catalogue/finder"
 	"motcua/node/integration/events"
 	"motcua/node/integration/migrate"
@@ -90,7 +91,6 @@ func assemble(c Config) *Office {
 		Now: c.Now, Clock: c.Clock, Log: c.Log, BuiltinCards: khanhhoa.BuiltinCards,
 	})
 	here.CentrePortal = o.centrePortal
-	here.Policy = o.Accounts.SecurityPolicy
 	c.Peers = peer.Sparing(c.Peers, here.Reach)
 	var (
 		revocations = revocation.New(here, c.Registry)
@@ -99,7 +99,7 @@ func assemble(c Config) *Office {
 		replaced    = replacement.Service{Env: here, Ledger: &o.Ledger}
 		watches     = ledger.NewWatches(here, o.Endings.Watch(), o.Returns.Watch(), o.Returns.Telling(), replaced.Watch(),
 			o.charges(here).Watch())
-		onLand     = &plots.Register{Env: here, Asker: &o.Asker, Rights: &o.Rights, Offices: withNode(here, c.Offices)}
+		onLand     = plots.NewRegister(here, &o.Asker, &o.Rights, withNode(here, c.Offices))
 		batches    = Batches{&o.Acts}
 		perform    = performer(&o.Acts)
 		questions  = peer.Topics{}
@@ -113,6 +113,7 @@ func assemble(c Config) *Office {
 			Env: here, Ledger: &o.Ledger, Looks: &o.Looks, Rights: &o.Rights, Acts: &o.Acts, Post: &o.Post,
 			Outgoing: register, Templates: &approval.Templates{Env: here, Rights: &o.Rights, Files: &o.Mender},
 			Team: &o.Team, Memos: memoPost{o},
+			Persons: personfact.NewFinder(here, &o.Asker, withNode(here, c.Offices), c.IsUp),
 		}
 		copies = &centrecopy.Service{
 			Asker: &o.Asker, Ledger: &o.Ledger, Looks: &o.Looks, Till: &o.Till, Portal: &o.Portal, Press: &o.Press,

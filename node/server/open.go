@@ -91,7 +91,7 @@ func connect(f *folder, l *transport.Transport, keys *rotation, opened *closers)
 	var (
 		copies  backups           // the office asks them for lost files; they tell the office of an old disk
 		carrier *transfer.Service // the office and the relays wake it; it takes the office's parcels to the relays
-		n       *Server           // the follower and the updates call it, and only once Open has returned
+		n       *Server           // the office, the follower and the updates call it, and only once Open has returned
 	)
 	calls := client.New(l, f.replica)
 	post := &mail.Post{Up: l.Line, Dir: f.cfg.Dir}
@@ -108,6 +108,7 @@ func connect(f *folder, l *transport.Transport, keys *rotation, opened *closers)
 		Backup: func(ctx context.Context, blob digest.Digest, size int64, w io.Writer) error {
 			return copies.backup.File(ctx, blob, size, w)
 		},
+		IsUp:     func(office replication.Name) bool { return l.Line() && n.gossip.IsUp(office) },
 		Wake:     func(to replication.Name) { carrier.Wake(to) },
 		Progress: func(to replication.Name, q replication.Queued) replication.Progress { return carrier.Progress(to, q) },
 	})

@@ -58,7 +58,7 @@ func (h *Holder) withCertified(p Past, chain digest.Digest) (Past, error) {
 
 // pickUp opens a copy for whoever has its slip. The person sees that in the dossier's access log.
 func (h *Holder) pickUp(ctx context.Context, from string, w Wish) (none dossier.Attachment, _ io.ReadCloser, _ error) {
-	if err := RequireOffice(h.Env, from); err != nil && from != string(h.Code) {
+	if err := peer.RequireOffice(h.Env, from); err != nil && from != string(h.Code) {
 		return none, nil, err
 	}
 	var a dossier.Attachment

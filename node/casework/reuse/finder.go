@@ -47,7 +47,7 @@ func (f *Finder) Find(ctx context.Context, c Claim) (out Found) {
 		f.Holder.Desks.Declare(asked, directory.ForList, c.Identity)
 	}
 	lists, errs := make([][]Past, len(offices)), make([]error, len(offices))
-	EachOffice(offices, func(i int, office directory.OfficeCode) {
+	peer.EachOffice(offices, func(i int, office directory.OfficeCode) {
 		if office == f.Code {
 			lists[i], errs[i] = f.Holder.List(ctx, string(f.Code), c)
 		} else {

@@ -60,7 +60,7 @@ func (h *Holder) admit(ctx context.Context, from string, c Claim, g directory.Gr
 	if from == string(h.Code) {
 		return nil
 	}
-	if err := RequireOffice(h.Env, from); err != nil {
+	if err := peer.RequireOffice(h.Env, from); err != nil {
 		return err
 	}
 	for _, id := range append(slices.Clone(c.Accounts), directory.AccountID(ledger.SubjectTerm(c.Identity))) {

@@ -10,7 +10,6 @@ import (
 	"maps"
 	"math"
 	"slices"
-	"sync"
 	"time"
 
 	"motcua/directory"
@@ -19,7 +18,6 @@ import (
 	"motcua/node/store/ledger"
 	"motcua/node/store/lifecycle"
 	"motcua/node/store/peer"
-	"motcua/replication"
 	"motcua/replication/job"
 )
 
@@ -72,7 +70,6 @@ const (
 	wholeEvery = 7 * 24 * time.Hour // for rows that came back with an old date
 	wholePages = 20                 // of that walk at a time, so that it never holds the desk up
 	learnEvery = time.Hour
-	atOnce     = 16 // offices that are asked at the same time
 )
 
 // own is this office's secret. One that was lost is replaced.
@@ -98,19 +95,10 @@ func (p *Pointers) secretOf(office directory.OfficeCode) (s Secret, ok bool) {
 
 // ServeSecret gives this office's secret to another office.
 func (p *Pointers) ServeSecret(ctx context.Context, from string, _ struct{}) (Secret, error) {
-	if err := RequireOffice(p.Env, from); err != nil {
+	if err := peer.RequireOffice(p.Env, from); err != nil {
 		return Secret{}, err
 	}
 	return p.own(ctx)
-}
-
-// RequireOffice refuses the directory's servers, which the link knows as well, and revoked nodes.
-func RequireOffice(pr *env.Env, from string) error {
-	node, err := pr.Directory.Resolve(replication.Name(from))
-	if _, ok := pr.Directory.Office(directory.OfficeCode(from)); !ok || err != nil || !node.Revoked.IsZero() {
-		return directory.Errorf("reuse", directory.Denied, "this is for offices")
-	}
-	return nil
 }
 
 // Jobs tell the directory of further persons, and learn the secrets of other offices.
@@ -215,7 +203,7 @@ func (p *Pointers) holders(ctx context.Context, identity string) (offices []dire
 		if identity != "" { // somebody waits
 			defer time.AfterFunc(env.HurriedTime, cancel).Stop()
 		}
-		EachOffice(found.Unasked, func(_ int, office directory.OfficeCode) { p.learn(brief, office) })
+		peer.EachOffice(found.Unasked, func(_ int, office directory.OfficeCode) { p.learn(brief, office) })
 		found, err = p.follow(ctx, identity)
 	}
 	return found.Holders, err == nil && len(found.Unasked) == 0
@@ -251,18 +239,4 @@ func (p *Pointers) learn(ctx context.Context, office directory.OfficeCode) bool 
 		p.Log.Debug("secret of pointers not learnt yet", "peer", office, "err", err)
 	}
 	return err == nil
-}
-
-// EachOffice calls f for the offices, some at a time.
-func EachOffice(offices []directory.OfficeCode, f func(int, directory.OfficeCode)) {
-	var group sync.WaitGroup
-	defer group.Wait()
-	turns := make(chan struct{}, atOnce)
-	for i, office := range offices {
-		turns <- struct{}{}
-		group.Go(func() {
-			defer func() { <-turns }()
-			f(i, office)
-		})
-	}
 }

@@ -35,6 +35,7 @@ type Drafts struct {
 	Team      *team.Team
 	Templates *Templates
 	Outgoing  *outgoing.Register
+	Persons   *personfact.Finder
 	Acts      interface {
 		Add(context.Context, *ledger.Batch, dossier.Event) error
 	}
@@ -45,7 +46,6 @@ type Drafts struct {
 		Commit(context.Context, ledger.Change) (string, error)
 	}
 
-	persons   personfact.Finder
 	unindexed job.Signal // wakes the job that indexes persons
 }
 

@@ -14,6 +14,7 @@ import (
 	"motcua/node/dossier/warning"
 	"motcua/node/store"
 	"motcua/node/store/ledger"
+	"motcua/node/store/module"
 	"motcua/replication/job"
 )
 
@@ -25,11 +26,14 @@ func (ds *Drafts) personsJob() job.Job {
 	}
 }
 
+// PersonsModule declares what offices tell each other of their decisions.
+func (ds *Drafts) PersonsModule() module.Module { return ds.Persons.Module(ds.storedPersons()) }
+
 func (ds *Drafts) storedPersons() personfact.Office {
 	return personfact.Office{Env: ds.Env, Typed: ds.typedFor}
 }
 
-func (ds *Drafts) personIndex() subjects.Follower { return ds.persons.Index(ds.storedPersons()) }
+func (ds *Drafts) personIndex() subjects.Follower { return ds.Persons.Index(ds.storedPersons()) }
 
 // indexOpenDrafts makes up for a crash after a draft was saved.
 func (ds *Drafts) indexOpenDrafts(ctx context.Context) error {
@@ -66,7 +70,7 @@ func (ds *Drafts) indexDraft(ctx context.Context, row store.Row) {
 	}
 }
 
-// warnOfPersons holds a subject against the office's other dossiers. It is here because it reads their drafts.
+// warnOfPersons holds a subject against other dossiers. It is here because it reads their drafts.
 func (ds *Drafts) warnOfPersons(ctx context.Context, s warning.Subject) (warning.List, error) {
 	return ds.checkPersons(ctx, ds.storedPersons(), s)
 }
@@ -82,7 +86,7 @@ func (ds *Drafts) personWarnings(ctx context.Context, c *Case) (warning.List, er
 }
 
 func (ds *Drafts) checkPersons(ctx context.Context, o personfact.Office, s warning.Subject) (warning.List, error) {
-	found, err := ds.persons.Check(ctx, o, ds.storedPersons(), s)
+	found, err := ds.Persons.Check(ctx, o, ds.storedPersons(), s)
 	if errors.Is(err, personfact.ErrNotIndexed) {
 		ds.unindexed.Send()
 		return warning.List{warning.New(warning.Unchecked)}, nil

@@ -44,7 +44,7 @@ func (o Office) stated(t table, own, root *dossier.State) ([]fact, error) {
 		f := &all[i]
 		f.standing, f.at = standingOf(own), at
 		f.dossier = warning.Dossier{Procedure: p.Name, Code: root.Code, Day: day}
-		if f.Since == "" {
+		if !f.isDated {
 			f.since = day
 		}
 	}

@@ -7,25 +7,51 @@ import (
 	"errors"
 	"slices"
 	"sync"
+	"time"
 
 	"motcua/crypto/digest"
+	"motcua/directory"
+	"motcua/node/base/cache"
 	"motcua/node/base/sorting"
 	"motcua/node/casework/subjects"
 	"motcua/node/dossier"
 	"motcua/node/dossier/eligibility"
-	"motcua/node/dossier/localterms"
 	"motcua/node/dossier/warning"
 	"motcua/node/store"
+	"motcua/node/store/env"
 	"motcua/node/store/ledger"
+	"motcua/node/store/peer"
+	"motcua/node/store/peer/pointerset"
+	"motcua/replication"
 )
 
-// Finder finds an office's dossiers by the persons of their facts, in the index of package subjects. Its zero value is
-// ready, and it is safe for concurrent use.
+// Finder finds an office's dossiers by the persons of their facts, in the index of package subjects, and what other
+// offices have decided about them. It is safe for concurrent use.
 type Finder struct {
+	shared  *pointerset.Exchange[pointer]
+	isUp    func(replication.Name) bool
+	secrets cache.LRU[string, secret] // by mark
+	turn    sync.Mutex                // while a chain is shared
+
+	asking sync.Mutex
+	asked  time.Time // when offices were last asked for their news
+
 	mu     sync.Mutex
 	offers string // the annex that the table was made with
 	table  *table
 	name   string // of the table's terms in the index
+}
+
+// NewFinder returns the finder of an office. Offices lists those that are open and have a node. IsUp tells whether one
+// is online; nil takes all for that.
+func NewFinder(
+	here *env.Env, asker *peer.Asker, offices func() []directory.OfficeCode, isUp func(replication.Name) bool,
+) *Finder {
+	return &Finder{
+		shared:  &pointerset.Exchange[pointer]{Env: here, Asker: asker, Index: index, Topic: "persons", Offices: offices},
+		isUp:    isUp,
+		secrets: cache.NewLRU[string, secret](maxSecrets),
+	}
 }
 
 // termPrefix sets the marks of persons apart from other terms. Count its version up when the marks change.
@@ -61,8 +87,8 @@ func (x *Finder) Index(o Office) subjects.Follower {
 // ErrNotIndexed is the result of a check that needs the index while that is being built.
 var ErrNotIndexed = errors.New("the index of persons is being built")
 
-// Check finds what the office's other dossiers say against a subject. Stored is the office with its drafts as they are
-// stored, which o need not be.
+// Check finds what other dossiers say against a subject, here or at another office. Stored is the office with its
+// drafts as they are stored, which o need not be.
 func (x *Finder) Check(ctx context.Context, o, stored Office, s warning.Subject) (warning.List, error) {
 	t, index := x.current(stored)
 
@@ -76,6 +102,13 @@ func (x *Finder) Check(ctx context.Context, o, stored Office, s warning.Subject)
 		acting = append(acting, person{name: p.Name, identity: p.Identity})
 	}
 
+	var notHeard warning.List
+	awaitsDecision := len(own) > 0 && own[0].standing != granted
+	if awaitsDecision && s.Root.Code != "" { // the counter waits for nobody
+		notHeard = x.hear(ctx)
+	}
+
+	hasNeighbours := sync.OnceValue(func() bool { return len(x.neighbours()) > 0 })
 	isReady := sync.OnceValues(func() (bool, error) { return index.Ready(ctx) })
 	found := t.judge(own, acting, func(p person) []fact {
 		if ready, errIndex := isReady(); !ready { // a part could tell of a marriage, and lack its end
@@ -85,9 +118,16 @@ func (x *Finder) Check(ctx context.Context, o, stored Office, s warning.Subject)
 
 		all, errAbout := stored.about(t, p)
 		err = errors.Join(err, errAbout)
+		if hasNeighbours() {
+			theirs, errTheirs := x.elsewhere(p)
+			all = append(all, theirs...)
+			err = errors.Join(err, errTheirs)
+		}
+
+		sorting.SortStableFunc(all, inOrder)
 		return slices.DeleteFunc(all, func(f fact) bool { return isOf(s.Root, f) })
 	})
-	return found, err
+	return append(found, notHeard...), err
 }
 
 // isOf tells whether a fact is from the same dossier, also under the procedure that it is changed from.
@@ -125,20 +165,12 @@ func (o Office) about(t table, p person) (all []fact, err error) {
 		all = append(all, slices.DeleteFunc(facts, func(f fact) bool { return !f.person.is(p) })...)
 		err = errors.Join(err, errRead)
 	}
-	sorting.SortStableFunc(all, inOrder)
 	return all, err
 }
 
-// termsOf lists the marks of all whom a dossier may state a fact of. A procedure that an office has entered is known
-// by a name in the catalogue, which may change. So its persons are read for every source.
+// termsOf lists the marks of all whom a dossier may state a fact of.
 func (o Office) termsOf(t table, row store.Row) (all []string, err error) {
-	sources := t.Sources
-	if !localterms.IsStandIn(row.Procedure) {
-		code := national(row.Procedure)
-		sources = slices.DeleteFunc(slices.Clone(sources), func(s source) bool {
-			return !slices.Contains(s.Procedures, code)
-		})
-	}
+	sources := t.sourcesOf(row.Procedure)
 	if len(sources) == 0 {
 		return nil, nil
 	}

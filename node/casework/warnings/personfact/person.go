@@ -20,6 +20,7 @@ type person struct {
 	born, died     string   // yyyy-mm-dd, yyyy-mm or yyyy
 	mother         *person  // of a child
 	relatives      []string // the numbers of the applicant, and of a child's parents
+	secret         secret   // of a spouse at another office, of whom nothing else is known
 }
 
 // marks each suffice to find a person: the number, or the name with a whole date or with a relative.
@@ -38,6 +39,25 @@ func (p person) marks() (all []string) {
 	add("died", p.died, len(p.died) == len("2006-01-02"))
 	for _, number := range p.relatives {
 		add("relative", number, number != "")
+	}
+	return all
+}
+
+// sharedMarks are those by which other offices find a person. Each has the name and a number, the own one first.
+func (p person) sharedMarks() (all []string) {
+	name := normalize.Name(p.name)
+	if name == "" {
+		return nil
+	}
+
+	if p.identity != "" {
+		all = append(all, name+"/number/"+p.identity)
+	}
+	for _, number := range p.relatives {
+		mark := name + "/relative/" + number
+		if number != "" && number != p.identity && !slices.Contains(all, mark) {
+			all = append(all, mark)
+		}
 	}
 	return all
 }

@@ -36,6 +36,7 @@ type fact struct {
 	source
 	person, other       person
 	since, until, ended directory.Date // "" where unknown
+	isDated             bool           // the form asks for since; otherwise that is the day of the decision
 
 	standing standing
 	at       int64 // of the decision, or else of the acceptance; Unix milliseconds
@@ -51,7 +52,7 @@ func (f fact) isUnderAge() bool {
 	return years > 0 && born > f.dossier.Day.Time().AddDate(-years, 0, 0).Format(time.DateOnly)
 }
 
-// known lists what the office's other dossiers state of a person, sorted by [inOrder].
+// known lists what other dossiers state of a person, sorted by [inOrder].
 type known func(person) []fact
 
 // judge finds what speaks against the facts of a dossier, and against those who act in it.
@@ -124,7 +125,7 @@ func areTooClose(a, b directory.Date, days int) bool {
 func (t table) hasEnded(f fact, later []fact, about known) bool {
 	k := t.Kinds[f.Fact]
 	ends := func(o fact) bool {
-		cameBefore := o.Since != "" && o.since != "" && o.since <= f.since
+		cameBefore := o.isDated && o.since != "" && o.since <= f.since
 		return o.holds() && o.Fact == k.EndedBy && !cameBefore
 	}
 	if k.EndedBy != "" && slices.ContainsFunc(later, ends) {

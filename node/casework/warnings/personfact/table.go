@@ -1,8 +1,9 @@
-// Package personfact holds a dossier against what the office has decided about the same persons: a birth, a death, a
+// Package personfact holds a dossier against what any office has decided about the same persons: a birth, a death, a
 // marriage, a grant.
 //
 // The table facts.json says which dossiers state which fact, and of whom. One pure rule finds what repeats or
-// contradicts another dossier. [Finder] finds those dossiers among the office's own.
+// contradicts another dossier. [Finder] finds those dossiers among the office's own, and in the encrypted pointers
+// that all offices exchange.
 package personfact
 
 import (
@@ -90,6 +91,16 @@ func (t table) reads(procedure string) bool {
 	return slices.ContainsFunc(t.Sources, func(s source) bool { return slices.Contains(s.Procedures, procedure) })
 }
 
+// sourcesOf returns those that may apply to a procedure. One that an office has entered is known by a name in the
+// catalogue, which may change. So any may apply to that.
+func (t table) sourcesOf(procedure string) []source {
+	if localterms.IsStandIn(procedure) {
+		return t.Sources
+	}
+	code := national(procedure)
+	return slices.DeleteFunc(slices.Clone(t.Sources), func(s source) bool { return !slices.Contains(s.Procedures, code) })
+}
+
 // codeOf is the code under which the table has a procedure. One that an office has entered under a code of its own
 // is known by its name, which stays when the catalogue adopts it.
 func (t table) codeOf(procedure, name string, nameOf func(procedure string) string) string {
@@ -127,7 +138,7 @@ func (t table) factsOf(procedure string, f form) (all []fact) {
 				continue
 			}
 
-			x := fact{source: s, person: persons[i]}
+			x := fact{source: s, person: persons[i], isDated: s.Since != ""}
 			x.since, x.until = directory.Date(f.date(s.Since)), directory.Date(f.date(s.Until))
 			x.ended = directory.Date(f.date(strings.ReplaceAll(s.Ended, "ROLE", string(role))))
 			if len(persons) == 2 {

@@ -6,7 +6,6 @@ import (
 	"errors"
 	"math"
 	"slices"
-	"sync"
 	"time"
 
 	"motcua/directory"
@@ -16,25 +15,17 @@ import (
 	"motcua/node/store"
 	"motcua/node/store/env"
 	"motcua/node/store/lifecycle"
+	"motcua/node/store/peer/pointerset"
 )
 
-// The times of a lookup.
-const (
-	// Patience is how long a lookup waits for other offices.
-	Patience = 2 * time.Second
-	// justHeard is for how long an office is not asked again. One that was heard longer ago, and does not answer, is
-	// behind.
-	justHeard = 30 * time.Second
-)
+// Patience is how long a lookup waits for other offices.
+const Patience = 2 * time.Second
 
 // Findings are what the province knows of some plots.
 type Findings struct {
 	// Found has the stop notices that hold first, and then the latest acts.
 	Found []Finding
-	// Current counts the offices whose acts are all known as of AsOf, this one too. Behind are the others.
-	Current int
-	AsOf    time.Time
-	Behind  []Behind
+	pointerset.Coverage
 	// Unplaced are the communes that the list cannot identify. The search for their plots may be incomplete.
 	Unplaced []string
 }
@@ -48,12 +39,6 @@ type Finding struct {
 	// Lifted is when a stop notice was lifted. Holds says that it is neither lifted nor past its last day.
 	Lifted time.Time
 	Holds  bool
-}
-
-// Behind is an office whose latest acts may be missing.
-type Behind struct {
-	Office directory.OfficeCode
-	AsOf   time.Time // zero if nothing is known of it
 }
 
 // Check looks plots up at all offices, and records the look. It waits for [Patience] at most, and needs no line. It
@@ -78,11 +63,12 @@ func (r *Register) Check(
 		}
 	}
 	sought := r.soughtFor(on)
-	recent := r.recent()
-	err := r.Store.View(func(t *store.Tx) (err error) {
-		out.Found, err = r.find(t, sought, except)
-		return errors.Join(err, r.addStanding(t, recent, &out))
-	})
+
+	var err error
+	if out.Coverage, err = r.Coverage(out.AsOf); err != nil {
+		return out, err
+	}
+	out.Found, err = lifecycle.View(r.Store, func(t *store.Tx) ([]Finding, error) { return r.find(t, sought, except) })
 	return out, err
 }
 
@@ -90,27 +76,7 @@ func (r *Register) Check(
 func (r *Register) AskAll(ctx context.Context) {
 	ctx, cancel := context.WithTimeout(ctx, Patience)
 	defer cancel()
-	var group sync.WaitGroup
-	defer group.Wait()
-	now, recent := r.Now(), r.recent()
-	offices, _ := r.others() // addStanding reports what cannot be read
-	group.Go(func() { r.regainOwn(ctx, offices) })
-	for _, office := range offices {
-		heard, err := lifecycle.View(r.Store, func(t *store.Tx) (hearing, error) { return recent.of(t, office) })
-		if err == nil && heard.isCurrent(now) {
-			continue
-		}
-		group.Go(func() {
-			if err := (source{r, office, true}).catchUp(ctx); err != nil {
-				r.Log.Debug("no news of plots", "peer", office, "err", err)
-			}
-		})
-	}
-}
-
-// isCurrent allows for a lookup that began a moment earlier than the hearing.
-func (h hearing) isCurrent(now time.Time) bool {
-	return now.Sub(time.UnixMilli(h.AsOf)).Abs() <= justHeard
+	r.Refresh(ctx)
 }
 
 // soughtFor returns the terms of each plot. That reads all earlier names of communes, so do it outside a snapshot.
@@ -138,12 +104,12 @@ func (r *Register) find(t *store.Tx, sought [][]term, except []string) (out []Fi
 		if err != nil {
 			return nil, err
 		}
-		if end.at != 0 && !p.Act.IsStop() {
+		if end.At != 0 && !p.Act.IsStop() {
 			continue
 		}
 		f := hits[name]
-		f.Act, f.Office, f.Lifted = *p.Act, p.Office, env.Millis(end.at)
-		f.Holds = f.IsStop() && end.at == 0 && !f.hasRunOut(r.Today())
+		f.Act, f.Office, f.Lifted = *p.Act, p.Office, env.Millis(end.At)
+		f.Holds = f.IsStop() && end.At == 0 && !f.hasRunOut(r.Today())
 		sorting.Sort(f.Plots)
 		f.Plots = slices.Compact(f.Plots)
 		out = append(out, f)
@@ -205,29 +171,4 @@ func pointersWith(t *store.Tx, all []reuse.Secret, sought term) (names []string,
 		}))
 	}
 	return names, err
-}
-
-// addStanding says as of when each office is known. Those that are least known come first.
-func (r *Register) addStanding(t *store.Tx, recent recentHearings, f *Findings) error {
-	offices, err := indexed(t, append(r.Offices(), r.Code)...)
-	began := f.AsOf
-	for _, office := range offices {
-		heard, errHeard := recent.of(t, office)
-		has, _, errSum := sums.Get(t, span{Office: office}.key())
-		err = errors.Join(err, errHeard, errSum)
-		switch asOf := env.Millis(heard.AsOf); {
-		case office == r.Code:
-			f.Current++
-		case r.isFinal(office, heard), r.Routes.IsGone(string(office)) && has.Count == 0:
-		case heard.isCurrent(began):
-			f.Current++
-			if asOf.Before(f.AsOf) {
-				f.AsOf = asOf
-			}
-		default:
-			f.Behind = append(f.Behind, Behind{office, asOf})
-		}
-	}
-	sorting.SortStableFunc(f.Behind, func(a, b Behind) int { return a.AsOf.Compare(b.AsOf) })
-	return err
 }

@@ -12,7 +12,7 @@ func (r *Register) Module() module.Module {
 	return module.Module{
 		Name:      "plots",
 		Jobs:      r.Jobs,
-		Questions: topics(r),
+		Questions: r.Questions(),
 		Tables:    tables(),
 	}
 }
@@ -21,10 +21,8 @@ func tables() []lifecycle.Table {
 	title := directory.Text{VI: "Chỉ mục thửa đất", EN: "Index of plots"}
 	return []lifecycle.Table{
 		{ // Every office has the whole index.
-			Place: lifecycle.Book(pointers),
-			Indexes: []lifecycle.Index{lifecycle.IndexOf(pointers, indexPointer,
-				lifecycle.Book(keys), lifecycle.Book(tagged), lifecycle.Book(stopped), lifecycle.Book(ended), lifecycle.Book(sums),
-			)},
+			Place:   lifecycle.Book(index.Pointers()),
+			Indexes: index.Indexes(indexPointer, lifecycle.Book(keys), lifecycle.Book(tagged), lifecycle.Book(stopped)),
 			Title:   title,
 			Owner:   lifecycle.Office,
 			Persons: lifecycle.Nobody,
@@ -71,6 +69,6 @@ func tables() []lifecycle.Table {
 			Merger:  lifecycle.ReadOnly,
 			Loss:    lifecycle.LostLog,
 		},
-		lifecycle.Cache(lifecycle.Book(hearings)),
+		index.Hearings(),
 	}
 }

@@ -5,9 +5,7 @@ import (
 	"crypto/rand"
 	"errors"
 	"slices"
-	"sync"
 
-	"motcua/crypto/signed"
 	"motcua/directory"
 	"motcua/node/account"
 	"motcua/node/base/codelist"
@@ -18,26 +16,24 @@ import (
 	"motcua/node/store"
 	"motcua/node/store/env"
 	"motcua/node/store/peer"
-	"motcua/replication/job"
+	"motcua/node/store/peer/pointerset"
 	"motcua/replication/ratelimit"
 )
 
 // Register notes transactions and stop notices, and finds those of all offices. It is safe for concurrent use.
 type Register struct {
-	*env.Env
-	Asker  *peer.Asker
+	*pointerset.Exchange[pointer]
 	Rights *account.Rights
-	// Offices lists those that are open and have a node.
-	Offices func() []directory.OfficeCode
 
 	looks ratelimit.Limiter
-	news  job.Signal
+}
 
-	mu          sync.Mutex
-	unannounced []string // names of pointers
-	turn        int      // how many offices were compared with
-	regained    int64    // the last ledger.LastLoss after which a lookup has fetched the own pointers
-	asOf        recentHearings
+// NewRegister returns the register of an office. Offices lists those that are open and have a node.
+func NewRegister(
+	here *env.Env, asker *peer.Asker, r *account.Rights, offices func() []directory.OfficeCode,
+) *Register {
+	x := &pointerset.Exchange[pointer]{Env: here, Asker: asker, Index: index, Topic: "plots", Offices: offices}
+	return &Register{Exchange: x, Rights: r}
 }
 
 // Mention is a certified transaction that names plots.
@@ -74,7 +70,7 @@ func (r *Register) Note(t *store.Tx, m Mention) error {
 			return err
 		}
 	}
-	return errors.Join(r.Withdraw(t, m.ID), r.add(t, p), mentioned.Put(t, m.ID, p.name()))
+	return errors.Join(r.Withdraw(t, m.ID), r.add(t, p), mentioned.Put(t, m.ID, pointerset.Name(p)))
 }
 
 // Withdraw ends the warning of a mention that was struck out or cancelled. It does nothing for an unknown ID.
@@ -112,12 +108,12 @@ func (r *Register) pointerTo(t *store.Tx, act Act, on []land.Plot) (pointer, err
 	if p.Tags = slices.Compact(p.Tags); len(p.Tags) > maxTags {
 		return p, form.Wrong("", "plots.fault.vague")
 	}
-	return p, p.verify(r.Env)
+	return p, pointerset.Verify(r.Env, p)
 }
 
 // ownKey is the key of this office's tags. An office that has lost its data makes another, and both stay in use.
 func (r *Register) ownKey(t *store.Tx) (key reuse.Secret, _ error) {
-	own, err := keys.List(t, span{Office: r.Code}.prefix(), 1)
+	own, err := keys.List(t, string(r.Code)+"/", 1)
 	if err != nil {
 		return key, err
 	}
@@ -129,21 +125,18 @@ func (r *Register) ownKey(t *store.Tx) (key reuse.Secret, _ error) {
 }
 
 // end adds the pointer that ends another.
-func (r *Register) end(t *store.Tx, name string) (err error) {
-	p := pointer{Office: r.Code, At: r.Now().UnixMilli(), End: &end{Of: name}}
-	if p.End.Proof, err = signed.SignOne(r.Key(), endLabel, p.statement()); err != nil {
+func (r *Register) end(t *store.Tx, name string) error {
+	head, err := pointerset.NewEnd(r.Env, name)
+	if err != nil {
 		return err
 	}
-	return r.add(t, p)
+	return r.add(t, pointer{Head: head})
 }
 
-// add keeps a pointer of this office, and has it announced. A crash before that leaves it to the comparisons.
+// add keeps a pointer of this office.
 func (r *Register) add(t *store.Tx, p pointer) error {
-	r.mu.Lock()
-	defer r.mu.Unlock()
-	if len(r.unannounced) < maxUnannounced {
-		r.unannounced = append(r.unannounced, p.name())
+	if err := r.Add(t, p); err != nil {
+		return err
 	}
-	r.news.Send()
-	return errors.Join(keep(t, p), depositStop(t, p))
+	return depositStop(t, p)
 }

@@ -22,6 +22,7 @@ import (
 	"motcua/node/store/env"
 	"motcua/node/store/ledger"
 	"motcua/node/store/lifecycle"
+	"motcua/node/store/peer/pointerset"
 )
 
 // Stop is a stop notice (văn bản ngăn chặn): an authority asks that some plots are not dealt in.
@@ -124,7 +125,7 @@ func (r *Register) Enter(ctx context.Context, a directory.Account, once string, 
 		if err != nil {
 			return err
 		}
-		d.ID = p.name()
+		d.ID = pointerset.Name(p)
 		return cmp.Or(r.add(t, p), details.Put(t, d.ID, d), t.SetOnce(token, d.ID))
 	})
 	return d.ID, err
@@ -161,7 +162,7 @@ func (r *Register) Stop(a directory.Account, id string) (s Stop, err error) {
 }
 
 func (r *Register) answersFor(id string) bool {
-	return r.Routes.ActedFor(r.Code, officeOf(id), r.Now())
+	return r.Routes.ActedFor(r.Code, pointerset.OfficeOf(id), r.Now())
 }
 
 func (r *Register) stopAt(t *store.Tx, id string) (Stop, error) {
@@ -175,8 +176,8 @@ func (r *Register) stopAt(t *store.Tx, id string) (Stop, error) {
 	}
 	d.ID = id
 	return Stop{
-		Act: *p.Act, Details: d, Office: p.Office, Lifted: env.Millis(end.at), LiftedBy: end.office,
-		Holds: end.at == 0 && !p.Act.hasRunOut(r.Today()),
+		Act: *p.Act, Details: d, Office: p.Office, Lifted: env.Millis(end.At), LiftedBy: end.Office,
+		Holds: end.At == 0 && !p.Act.hasRunOut(r.Today()),
 	}, nil
 }
 

@@ -17,6 +17,7 @@ import (
 	"motcua/node/result/certification/plots"
 	"motcua/node/store"
 	"motcua/node/store/peer"
+	"motcua/node/store/peer/pointerset"
 	"motcua/node/testkit/officetest"
 	"motcua/replication"
 	"motcua/replication/job"
@@ -26,7 +27,7 @@ func TestWithTheLineCutWhatWasKnownStillWarns(t *testing.T) {
 	p := newProvince(t)
 	p.Cut[island] = true
 	p.certify(commune, "01", field)
-	p.isBehind(p.finds(island, field, ""), plots.Behind{Office: commune}, plots.Behind{Office: district})
+	p.isBehind(p.finds(island, field, ""), pointerset.Behind{Office: commune}, pointerset.Behind{Office: district})
 
 	p.Cut[island] = false
 	compared := p.Now
@@ -41,7 +42,7 @@ func TestWithTheLineCutWhatWasKnownStillWarns(t *testing.T) {
 	p.certify(island, "07", field)
 	p.restart(island, func(string) {})
 	p.isBehind(p.finds(island, bySerial, "15/QĐ! 01 07"),
-		plots.Behind{Office: commune, AsOf: compared}, plots.Behind{Office: district, AsOf: compared})
+		pointerset.Behind{Office: commune, AsOf: compared}, pointerset.Behind{Office: district, AsOf: compared})
 
 	// The commune goes off the line before the island is back. The district passes on its pointers, with their age.
 	passedOn := p.Now
@@ -49,7 +50,7 @@ func TestWithTheLineCutWhatWasKnownStillWarns(t *testing.T) {
 	p.pass(time.Hour)
 	p.Cut[island], p.Cut[commune] = false, true
 	p.compare(island)
-	p.isBehind(p.finds(island, bySerial, "15/QĐ! 01 02 07"), plots.Behind{Office: commune, AsOf: passedOn})
+	p.isBehind(p.finds(island, bySerial, "15/QĐ! 01 02 07"), pointerset.Behind{Office: commune, AsOf: passedOn})
 	p.finds(district, bySerial, "15/QĐ! 01 02 07")
 }
 
@@ -68,7 +69,7 @@ func TestAComparisonWithoutNewsIsStoredOnceAnHour(t *testing.T) {
 	isKnownAsOf := func(at time.Time) {
 		t.Helper()
 		p.isBehind(p.finds(island, field, ""),
-			plots.Behind{Office: commune, AsOf: at}, plots.Behind{Office: district, AsOf: at})
+			pointerset.Behind{Office: commune, AsOf: at}, pointerset.Behind{Office: district, AsOf: at})
 	}
 	crash := func() { p.restart(island, func(string) {}) }
 
@@ -275,7 +276,8 @@ func TestAYearIsFetchedOverABadLineAndThenOnlyItsNews(t *testing.T) {
 	}
 	p.compare(island)
 	p.Cut[island] = true
-	p.isBehind(p.finds(island, numberedPlot(0), "0"), plots.Behind{Office: commune}, plots.Behind{Office: district})
+	p.isBehind(p.finds(island, numberedPlot(0), "0"),
+		pointerset.Behind{Office: commune}, pointerset.Behind{Office: district})
 	p.restart(island, func(string) {})
 	p.Cut[island] = false
 	for range 4 {
@@ -283,7 +285,7 @@ func TestAYearIsFetchedOverABadLineAndThenOnlyItsNews(t *testing.T) {
 	}
 	p.Line, p.Cut[island] = nil, true
 	for i := 0; i < sales; i += 13 {
-		p.isBehind(p.finds(island, numberedPlot(i), strconv.Itoa(i)), plots.Behind{Office: district})
+		p.isBehind(p.finds(island, numberedPlot(i), strconv.Itoa(i)), pointerset.Behind{Office: district})
 	}
 
 	p.Cut[island] = false

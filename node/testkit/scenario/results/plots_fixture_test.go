@@ -15,6 +15,7 @@ import (
 	"motcua/node/dossier/land"
 	"motcua/node/result/certification/plots"
 	"motcua/node/store"
+	"motcua/node/store/peer/pointerset"
 	"motcua/node/testkit/officetest"
 )
 
@@ -45,7 +46,7 @@ func (p province) mount(code directory.OfficeCode) {
 	open := func() []directory.OfficeCode {
 		return slices.DeleteFunc(slices.Collect(maps.Keys(p.Offices)), n.IsClosed)
 	}
-	p.at[code] = &plots.Register{Env: n.Env, Asker: &n.Asker, Rights: &n.Rights, Offices: open}
+	p.at[code] = plots.NewRegister(n.Env, &n.Asker, &n.Rights, open)
 }
 
 // restart stops an office's node, does something to its folder, and starts it.
@@ -129,9 +130,9 @@ func (p province) finds(code directory.OfficeCode, on land.Plot, want string) pl
 	return f
 }
 
-func (p province) isBehind(f plots.Findings, want ...plots.Behind) {
+func (p province) isBehind(f plots.Findings, want ...pointerset.Behind) {
 	p.T.Helper()
-	same := func(a, b plots.Behind) bool {
+	same := func(a, b pointerset.Behind) bool {
 		return a.Office == b.Office && a.AsOf.Equal(b.AsOf)
 	}
 	if !slices.EqualFunc(f.Behind, want, same) {

@@ -8,6 +8,7 @@ import (
 	"motcua/directory"
 	"motcua/node/dossier/land"
 	"motcua/node/result/certification/plots"
+	"motcua/node/store/peer/pointerset"
 	"motcua/node/web/sampler"
 	"motcua/node/web/ui"
 )
@@ -40,7 +41,7 @@ func SampleWarning(s *sampler.Sampler) Warning {
 			{Act: lifted, Office: "0", By: plots.ByBook, Lifted: s.Now.AddDate(0, -8, 0)},
 		},
 		Current: 63, AsOf: s.Now,
-		Behind: []plots.Behind{{Office: "2"}, {Office: "3", AsOf: s.Now.Add(-5 * time.Hour)}},
+		Behind: []pointerset.Behind{{Office: "2"}, {Office: "3", AsOf: s.Now.Add(-5 * time.Hour)}},
 	})
 }
 
@@ -66,7 +67,7 @@ func lookupSamples(s *sampler.Sampler) {
 	cut := plots.Findings{Current: 1, AsOf: s.Now, Unplaced: []string{"xã Phước Diêm, huyện Ninh Phước"}}
 	for i := range 64 {
 		asOf := s.Now.Add(-26*time.Hour + time.Duration(i)*20*time.Second)
-		cut.Behind = append(cut.Behind, plots.Behind{Office: directory.OfficeCode(strconv.Itoa(i)), AsOf: asOf})
+		cut.Behind = append(cut.Behind, pointerset.Behind{Office: directory.OfficeCode(strconv.Itoa(i)), AsOf: asOf})
 	}
 	page.Warning = sampleWording(s).warning(cut)
 	s.Cut("plots-cut", ui.Desk, page)

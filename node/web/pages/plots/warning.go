@@ -10,6 +10,7 @@ import (
 	"motcua/node/base/i18n"
 	"motcua/node/dossier/land"
 	"motcua/node/result/certification/plots"
+	"motcua/node/store/peer/pointerset"
 	"motcua/node/web/site"
 	"motcua/node/web/ui"
 )
@@ -167,9 +168,9 @@ func short(l i18n.Lang, p land.Plot) string {
 	return strings.Join(parts, ", ")
 }
 
-func (w wording) gaps(all []plots.Behind) string {
+func (w wording) gaps(all []pointerset.Behind) string {
 	var parts []string
-	known := slices.IndexFunc(all, func(b plots.Behind) bool { return !b.AsOf.IsZero() }) // the unknown come first
+	known := slices.IndexFunc(all, func(b pointerset.Behind) bool { return !b.AsOf.IsZero() }) // the unknown come first
 	if known < 0 {
 		known = len(all)
 	}
@@ -182,7 +183,7 @@ func (w wording) gaps(all []plots.Behind) string {
 	return strings.Join(parts, " ")
 }
 
-func (w wording) behind(all []plots.Behind) ui.Table {
+func (w wording) behind(all []pointerset.Behind) ui.Table {
 	out := ui.Table{Wrap: "div", Heads: ui.Heads(w.Lang, "plots.office", "plots.as_of")}
 	for _, b := range all {
 		when := ui.Cell{Text: w.T("plots.not_known")}

@@ -1,4 +1,4 @@
-package plots
+package pointerset
 
 import (
 	"context"
@@ -21,7 +21,7 @@ type hearing struct {
 }
 
 // storedHearing takes a damaged row for none: the next hearing replaces it.
-func storedHearing(t *store.Tx, office directory.OfficeCode) (hearing, error) {
+func storedHearing(t *store.Tx, hearings store.Book[hearing], office directory.OfficeCode) (hearing, error) {
 	heard, _, err := hearings.Get(t, string(office))
 	return heard, ledger.UnlessDamaged(err)
 }
@@ -30,15 +30,15 @@ func storedHearing(t *store.Tx, office directory.OfficeCode) (hearing, error) {
 type recentHearings map[directory.OfficeCode]int64
 
 // recent returns a copy of them. Take it before the transaction: that then has all pointers which they vouch for.
-func (r *Register) recent() recentHearings {
-	r.mu.Lock()
-	defer r.mu.Unlock()
-	return maps.Clone(r.asOf)
+func (x *Exchange[P]) recent() recentHearings {
+	x.mu.Lock()
+	defer x.mu.Unlock()
+	return maps.Clone(x.asOf)
 }
 
 // of returns the latest hearing of an office, whether it is stored or not.
-func (h recentHearings) of(t *store.Tx, office directory.OfficeCode) (hearing, error) {
-	heard, err := storedHearing(t, office)
+func (h recentHearings) of(t *store.Tx, stored store.Book[hearing], office directory.OfficeCode) (hearing, error) {
+	heard, err := storedHearing(t, stored, office)
 	if heard.AsOf > 0 {
 		heard.AsOf = max(heard.AsOf, h[office])
 	}
@@ -46,23 +46,23 @@ func (h recentHearings) of(t *store.Tx, office directory.OfficeCode) (hearing, e
 }
 
 // noteWhole notes as of when the sets of some offices are whole. A crash leaves an earlier time than is true.
-func (r *Register) noteWhole(ctx context.Context, asOf map[directory.OfficeCode]int64) error {
-	now := r.Now().UnixMilli()
-	r.mu.Lock()
-	if r.asOf == nil {
-		r.asOf = recentHearings{}
+func (x *Exchange[P]) noteWhole(ctx context.Context, asOf map[directory.OfficeCode]int64) error {
+	now := x.Now().UnixMilli()
+	x.mu.Lock()
+	if x.asOf == nil {
+		x.asOf = recentHearings{}
 	}
 	for office, at := range asOf {
-		if replaces(at, r.asOf[office], now) {
-			r.asOf[office] = at
+		if replaces(at, x.asOf[office], now) {
+			x.asOf[office] = at
 		}
 	}
-	r.mu.Unlock()
+	x.mu.Unlock()
 
 	due := false
-	err := r.Store.View(func(t *store.Tx) error {
+	err := x.Store.View(func(t *store.Tx) error {
 		for office, at := range asOf {
-			was, err := storedHearing(t, office)
+			was, err := storedHearing(t, x.Index.hearings(), office)
 			if err != nil {
 				return err
 			}
@@ -74,25 +74,25 @@ func (r *Register) noteWhole(ctx context.Context, asOf map[directory.OfficeCode]
 	if err != nil || !due {
 		return err
 	}
-	return r.storeHearings(ctx)
+	return x.storeHearings(ctx)
 }
 
 // replaces tells whether a time takes the place of another: it is later, or the clock was set back.
 func replaces(at, was, now int64) bool { return at > was || was > now }
 
 // storeHearings stores the hearings that are only in memory.
-func (r *Register) storeHearings(ctx context.Context) error {
-	asOf := r.recent()
+func (x *Exchange[P]) storeHearings(ctx context.Context) error {
+	asOf := x.recent()
 	if len(asOf) == 0 {
 		return nil
 	}
 
-	now := r.Now().UnixMilli()
-	return r.Store.Update(ctx, func(t *store.Tx) error {
+	now := x.Now().UnixMilli()
+	return x.Store.Update(ctx, func(t *store.Tx) error {
 		for office, at := range asOf {
-			was, err := storedHearing(t, office)
+			was, err := storedHearing(t, x.Index.hearings(), office)
 			if err == nil && replaces(at, was.AsOf, now) {
-				err = hearings.Put(t, string(office), hearing{AsOf: at})
+				err = x.Index.hearings().Put(t, string(office), hearing{AsOf: at})
 			}
 			if err != nil {
 				return err
