@@ -83,21 +83,27 @@ type FactorPolicy struct {
 	Rules *SecurityRules `cbor:"480,keyasint,omitempty" json:"rules,omitempty"`
 }
 
-// Security returns the rules; all are off where none were set.
+// Security returns the rules that hold.
 func (p FactorPolicy) Security() SecurityRules {
 	if p.Rules == nil {
-		return SecurityRules{}
+		return SecurityRules{}.withDefaults()
 	}
-	return *p.Rules
+	return p.Rules.withDefaults()
 }
 
-// FactorGrace is for how many days after its founding a province that has set nothing lets signatories and admins do
-// without.
+// FactorGrace is for how many days after a province's founding its signatories and admins can do without, at private
+// addresses, unless it names another day.
 const FactorGrace = 90
 
-// DefaultFactorPolicy is that of a province that has set nothing: signatories and admins, from a day on.
-func DefaultFactorPolicy(from Date) FactorPolicy {
-	return FactorPolicy{Needs: []FactorNeed{{Signatory, from}, {Admin, from}}}
+// WithLeaders returns the policy in which signatories and admins need a second factor: from a day on, where it names
+// none for them.
+func (p FactorPolicy) WithLeaders(from Date) FactorPolicy {
+	for _, role := range []Role{Signatory, Admin} {
+		if !slices.ContainsFunc(p.Needs, func(n FactorNeed) bool { return n.Role == role }) {
+			p.Needs = append(slices.Clip(p.Needs), FactorNeed{role, from})
+		}
+	}
+	return p
 }
 
 // Requires tells whether the account must have a second factor at the office on the date.

@@ -1,12 +1,13 @@
 package directory
 
 import (
+	"cmp"
 	"fmt"
 	"net/netip"
 )
 
 // SecurityRules are the part of the security policy that is not about second factors. They bind staff alone.
-// A rule that is zero is off.
+// [FactorPolicy.Security] gives the limits that are zero their defaults. Only the rules for passwords can be off.
 type SecurityRules struct {
 	// IdleMinutes is when an unused desk locks. AdminIdleMinutes shortens that for admins.
 	IdleMinutes      int `cbor:"1,keyasint,omitempty" json:"idle_minutes"`
@@ -18,14 +19,13 @@ type SecurityRules struct {
 	PasswordHistory int `cbor:"5,keyasint,omitempty" json:"password_history"`
 	// DormantDays is after how many unused days an office's admin must wake an account.
 	DormantDays int `cbor:"6,keyasint,omitempty" json:"dormant_days"`
+	// OfflineDays is for how many days without the directory an office trusts the passwords and roles that it knows.
+	OfflineDays int `cbor:"9,keyasint,omitempty" json:"offline_days,omitempty"`
 	// Networks are those from which desks open. The desk of an office that has none opens from anywhere.
 	Networks []DeskNetwork `cbor:"7,keyasint,omitempty" json:"networks,omitempty"`
 
-	// TwoPersons asks for a second person to replace a node, appoint a signatory, and refund or strike afterwards.
-	TwoPersons bool `cbor:"8,keyasint,omitempty" json:"two_persons,omitempty"`
-	// OfflineDays is for how many days without the directory an office trusts the passwords and roles that it knows.
-	OfflineDays int `cbor:"9,keyasint,omitempty" json:"offline_days,omitempty"`
-	// DeskVouchers asks for an officer's voucher wherever a desk opens the data of somebody who has not signed in.
+	// TwoPersons and DeskVouchers always hold. Up to 0.7 they were switches: logs have them, and nodes of 0.7 read them.
+	TwoPersons   bool `cbor:"8,keyasint,omitempty" json:"two_persons,omitempty"`
 	DeskVouchers bool `cbor:"10,keyasint,omitempty" json:"desk_vouchers,omitempty"`
 }
 
@@ -37,15 +37,19 @@ type DeskNetwork struct {
 
 const maxDeskNetworks = 1000
 
-// RecommendedRules returns the values that TCVN 14423:2026 suggests for level 3, with this program's own safeguards
-// turned on. They name no networks.
+// RecommendedRules returns the values that TCVN 14423:2026 suggests for level 3. They name no networks.
 func RecommendedRules() SecurityRules {
-	return SecurityRules{
-		IdleMinutes: 15, AdminIdleMinutes: 5,
-		PasswordLength: 14, PasswordDays: 60, PasswordHistory: 10,
-		DormantDays: 45,
-		TwoPersons:  true, OfflineDays: 7, DeskVouchers: true,
-	}
+	return SecurityRules{PasswordLength: 14, PasswordDays: 60, PasswordHistory: 10}.withDefaults()
+}
+
+func (r SecurityRules) withDefaults() SecurityRules {
+	r.IdleMinutes = cmp.Or(r.IdleMinutes, 15)
+	r.AdminIdleMinutes = cmp.Or(r.AdminIdleMinutes, 5)
+	r.DormantDays = cmp.Or(r.DormantDays, 45)
+	r.OfflineDays = cmp.Or(r.OfflineDays, 7)
+	r.TwoPersons = true
+	r.DeskVouchers = true
+	return r
 }
 
 // NetworksOf returns the networks of one office, with those of every office.
@@ -73,7 +77,7 @@ func (r SecurityRules) Validate() error {
 		{"offline days", r.OfflineDays, 1, 365},
 	} {
 		if rule.value != 0 && (rule.value < rule.least || rule.value > rule.most) {
-			return fmt.Errorf("%s: %d, want %d to %d, or 0 for off", rule.name, rule.value, rule.least, rule.most)
+			return fmt.Errorf("%s: %d, want %d to %d", rule.name, rule.value, rule.least, rule.most)
 		}
 	}
 

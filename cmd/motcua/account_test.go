@@ -119,7 +119,13 @@ func checkPolicyFlags(t *testing.T, dir, office string) {
 	}
 	policy(0, "--networks", "10.0.0.0/8")
 	policy(0, "--networks", "192.168.1.0/24", "--office", office)
-	policy(0, "--recommended", "--password-days", "0", "--desk-vouchers=false")
+	policy(0, "--recommended", "--password-days", "0", "--desk-vouchers", "--two-persons")
+	for _, off := range []string{
+		"--desk-vouchers=false", "--two-persons=false", "--idle-minutes=0", "--admin-idle-minutes=0", "--dormant-days=0",
+		"--offline-days=0", "--set=none",
+	} {
+		policy(2, off)
+	}
 	policy(0, "--set", "admin=2027-01-01")
 	policy(0, "--networks", "none")
 	policy(2, "--networks", "192.168.1")
@@ -127,8 +133,10 @@ func checkPolicyFlags(t *testing.T, dir, office string) {
 	policy(2, "--networks", "10.0.0.0/8", "--office", "H32.99999")
 	policy(2, "--dormant-days", "1")
 
-	want := "admin from 2027-01-01\nidle-minutes 15\nadmin-idle-minutes 5\npassword-length 14\npassword-history 10\n" +
-		"dormant-days 45\noffline-days 7\ntwo-persons on\nnetwork 192.168.1.0/24 for " + office + "\n"
+	graceEnd := directory.DateOf(time.Now()).AddDays(directory.FactorGrace)
+	want := "admin from 2027-01-01\nsignatory from " + string(graceEnd) + "\nidle-minutes 15\nadmin-idle-minutes 5\n" +
+		"password-length 14\npassword-history 10\ndormant-days 45\noffline-days 7\n" +
+		"network 192.168.1.0/24 for " + office + "\n"
 	if got := policy(0); got != want {
 		t.Errorf("policy:\n%swant:\n%s", got, want)
 	}
@@ -194,11 +202,9 @@ func TestFactorsAndMergesByProvinceIT(t *testing.T) {
 		t.Errorf("the default policy: %s", out)
 	}
 	line(t, dir, 2, "factor", "policy", "--set", "king=2027-01-01")
-	if out, _ := line(t, dir, 0, "factor", "policy", "--set", "desk=2027-01-01"); out != "desk from 2027-01-01\n" {
+	if out, _ := line(t, dir, 0, "factor", "policy", "--set", "desk=2027-01-01"); !strings.Contains(out, "desk from") ||
+		!strings.Contains(out, "signatory from") {
 		t.Errorf("policy: %q", out)
-	}
-	if out, _ := line(t, dir, 0, "factor", "policy", "--set", "none"); !strings.Contains(out, "Nobody") {
-		t.Errorf("no policy: %q", out)
 	}
 	line(t, dir, 0, "factor", "list", "an.nguyen")
 	if _, errs := line(t, dir, 1, "factor", "remove", "an.nguyen", "x"); !strings.Contains(errs, "staff") &&

@@ -18,7 +18,7 @@ import (
 var now = time.Date(2027, 3, 1, 9, 0, 0, 0, directory.Zone)
 
 func protected() *server.Status {
-	policy := directory.DefaultFactorPolicy("2027-03-01")
+	policy := directory.FactorPolicy{}.WithLeaders("2027-03-01")
 	policy.Rules = new(directory.RecommendedRules())
 	return &server.Status{Portal: "https://a.example", Protection: &server.Protection{
 		Policy: policy, Scanner: &malware.Status{Signatures: now},
@@ -39,23 +39,17 @@ func TestStatesFollowTheInstallation(t *testing.T) {
 		{"encryption", approval.Met, approval.Partly, func(s *server.Status) { s.Protection.PlainPhones = true }},
 		{"integrity", approval.Met, approval.Partly, func(s *server.Status) { s.Data.Read = now.AddDate(-1, 0, 0) }},
 		{"signatures", approval.Met, approval.Partly, func(s *server.Status) { s.Keys.Revoked = true }},
-		{"idle_lock", approval.Met, approval.Lacking, func(s *server.Status) { s.Protection.Policy.Rules = nil }},
+		{"idle_lock", approval.Met, approval.Met, func(s *server.Status) { s.Protection.Policy.Rules = nil }},
 		{
 			"idle_lock", approval.Met, approval.Partly, func(s *server.Status) {
-				s.Protection.Policy.Rules.AdminIdleMinutes = 0
+				s.Protection.Policy.Rules.AdminIdleMinutes = 6
 			},
 		},
 		{"passwords", approval.Met, approval.Partly, func(s *server.Status) { s.Protection.Policy.Rules.PasswordDays = 0 }},
 		{"dormancy", approval.Met, approval.Partly, func(s *server.Status) { s.Protection.Policy.Rules.DormantDays = 46 }},
 		{"privilege", approval.Met, approval.Partly, func(s *server.Status) { s.Protection.SigningAdmins = 1 }},
 		{"privilege", approval.Met, approval.Partly, func(s *server.Status) {
-			s.Protection.Policy.Rules.TwoPersons = false
-		}},
-		{"privilege", approval.Met, approval.Partly, func(s *server.Status) {
-			s.Protection.Policy.Rules.DeskVouchers = false
-		}},
-		{"privilege", approval.Met, approval.Partly, func(s *server.Status) {
-			s.Protection.Policy.Rules.OfflineDays = 0
+			s.Protection.Policy.Rules.OfflineDays = 8
 		}},
 		{"second_factor", approval.Partly, approval.Lacking, func(s *server.Status) {
 			s.Protection.Policy.Needs[1].From = "2027-03-02"

@@ -38,7 +38,7 @@ func TestAMoveAndAStandbyFromTheManual(t *testing.T) {
 	fine(t, "directory", "found", "--out", in("genesis"), "--province", "Khánh Hòa", "--prefix", "H32",
 		in("dir/dir-1.card"))
 	background(t, "directory", "serve", "--data", in("dir"), "--listen", at(0), "--genesis", in("genesis"))
-	fine(t, "catalogue", "publish", "--data", in("dir"))
+	fine(t, "catalogue", "publish", "--state", "2019", "--data", in("dir"))
 	fine(t, "node", "enrol", "--data", in("a"), "--addr", at(1),
 		firstLine("office", "token", "--data", in("dir"), "H32.22736"))
 	wipeA := serve("a", 1)

@@ -170,7 +170,7 @@ func TestASlipIsEnoughWhileTheCommuneIsOff(t *testing.T) {
 	officer := p.officer(person{name: "Đỗ Thị Thu", login: "thu", office: dienKhanh, roles: "admin,desk,specialist"})
 	chairman := p.officer(person{name: "Phạm Minh", login: "minh", office: dienKhanh, roles: "signatory"})
 	officer.entersRates("Giấy xác nhận độc thân")
-	officer.entersBankAccount()
+	officer.entersBankAccount(chairman)
 	man := p.atDevice(person{name: "Trần Văn Sáu", office: provincialCentre}, touchScreen)
 	d := &pilotDossier{applicant: man.who, title: "Giấy xác nhận độc thân"}
 

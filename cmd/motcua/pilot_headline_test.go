@@ -24,7 +24,7 @@ func playFourApplicants(t *testing.T, atPhone func(*plainPilot, person) user) {
 	clerk := p.officer(person{name: "Đỗ Thị Thu", login: "thu", office: dienKhanh, roles: "admin,desk,specialist"})
 	chairman := p.officer(person{name: "Phạm Minh", login: "minh", office: dienKhanh, roles: "signatory"})
 	clerk.entersRates("Giấy xác nhận độc thân")
-	clerk.entersBankAccount()
+	clerk.entersBankAccount(chairman)
 
 	comes := func(name, identity string, paysLater bool) (user, *pilotDossier) {
 		u := atPhone(p, person{name: name, identity: identity, office: dienKhanh})

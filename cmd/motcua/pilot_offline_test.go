@@ -38,7 +38,7 @@ func TestFromAnSMSToTheResultWhileTheWardIsOff(t *testing.T) {
 	officer := p.officer(person{name: "Đỗ Thị Thu", login: "thu", office: dienKhanh, roles: "admin,desk,specialist"})
 	chairman := p.officer(person{name: "Phạm Minh", login: "minh", office: dienKhanh, roles: "signatory"})
 	officer.entersRates("Giấy xác nhận độc thân")
-	officer.entersBankAccount()
+	officer.entersBankAccount(chairman)
 	applicant := p.citizen(person{
 		name: "Lê Thị Hường", login: "huong", office: dienKhanh, identity: "056185000123", phone: "0905111222",
 	})
@@ -196,12 +196,20 @@ func (in smsInbox) link(t *testing.T, words, address string) string {
 	}
 }
 
-func (u user) entersBankAccount() {
+// entersBankAccount needs the office's signatory, if it has one.
+func (u user) entersBankAccount(signatories ...user) {
 	u.visit("/desk/fee-account")
 	u.setValue("[name=bank]", "970436")
 	u.fill("Số tài khoản", "0123456789")
 	u.fill("Chủ tài khoản", "UBND XA DIEN KHANH")
 	u.press("Lưu tài khoản")
+
+	for _, signatory := range signatories {
+		u.sees("cần cán bộ thứ hai")
+		signatory.visit("/desk/confirmations")
+		signatory.press("Xác nhận việc này")
+		u.press("Lưu tài khoản")
+	}
 }
 
 func (u user) appliesForMaritalStatus(d *pilotDossier) {

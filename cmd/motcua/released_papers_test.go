@@ -24,14 +24,14 @@ func TestReleasedDocumentsAreVerified(t *testing.T) {
 	)
 	for release, lines := range map[string]map[string]string{
 		"c30a3fc5": {
-			second + " evidence.motcua result.pdf": "đúng là kết quả của hồ sơ H32.22651-261226-0002",
-			"--roots data/roots result.pdf":        "Chữ ký số hợp lệ: Nguyễn Thị Ngọc Ánh",
-			"--edition motcua.keys receipt.pdf":    "Mã hồ sơ: H32.22651-261226-0005",
+			second + " evidence.motcua result.pdf":        "đúng là kết quả của hồ sơ H32.22651-261226-0002",
+			"--roots data/roots result.pdf":               "Chữ ký số hợp lệ: Nguyễn Thị Ngọc Ánh",
+			second + " --edition motcua.keys receipt.pdf": "Mã hồ sơ: H32.22651-261226-0005",
 		},
 		"3e76347d": {
 			third + " evidence.motcua result.pdf":                    "đúng là kết quả của hồ sơ H32.22651-261130-0003",
 			"--roots data/roots result.pdf":                          "Chữ ký số hợp lệ: Phạm Thị Ngọc Ánh",
-			"--edition motcua.keys receipt.pdf":                      "Mã hồ sơ: H32.22651-261229-0017",
+			third + " --edition motcua.keys receipt.pdf":             "Mã hồ sơ: H32.22651-261229-0017",
 			third + " --edition motcua.keys H32.22651-2026-11.month": "133",
 		},
 		"b49c3aa2": {

@@ -112,7 +112,7 @@ func newKeptProvince(t *testing.T) keptProvince {
 	fine(t, "directory", "init", "--data", p.data, "--name", "dir-1", "--addr", p.at(0))
 	fine(t, "directory", "found", "--out", genesis, "--province", "Khánh Hòa", "--prefix", "H32", p.data+"/dir-1.card")
 	background(t, "directory", "serve", "--data", p.data, "--listen", p.at(0), "--genesis", genesis, "--https", p.at(1))
-	fine(t, "catalogue", "publish", "--data", p.data)
+	fine(t, "catalogue", "publish", "--state", "2019", "--data", p.data)
 	p.node = p.office(t, "H32.22736", 2)
 	return p
 }

@@ -165,7 +165,6 @@ func anOperatorIsBounded(hoa, bao terminal) {
 
 func twoAppointASignatory(root, bao terminal) {
 	const add = "account add --office H32.02 --role signatory --name Vinh "
-	root.says(0, "two-persons on", "account factor policy --two-persons")
 	bao.says(0, "second operator", add+"vinh.ky")
 	root.says(1, "", "account show vinh.ky")
 

@@ -44,7 +44,8 @@ func (t *turn) checkWarnings(d *toldDossier, v chainView) {
 		isCause := func(a toldAction) bool { return slices.Contains(warningCauses[w.Code], a.event) }
 		ownReview := w.Code == "draft_own_review" && v.hasTwoChecksByOne()
 		isTyped := w.Code == "typed_name" && d.channel != atCounter
-		if !ownReview && !isTyped && !slices.ContainsFunc(d.actions, isCause) {
+		isOfOthers := w.Code == "not_heard" // it tells of machines that are off, not of the dossier
+		if !ownReview && !isTyped && !isOfOthers && !slices.ContainsFunc(d.actions, isCause) {
 			t.fail("%s of %s is correct, and %s warns: %v", d.name(), d.procedure, v.at, w)
 		}
 	}

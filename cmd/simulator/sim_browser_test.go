@@ -78,6 +78,7 @@ func (b *browser) signIn(cookie string, id directory.AccountID) *browser {
 	if err != nil {
 		b.t.pass("%s cannot sign in at %s: %v", id, b.office, err)
 	}
+	b.t.fatal(n.Office().Accounts.NoteUse(b.t.t.Context(), id)) // a story plays only some of their working days
 	token, err := n.Issue(a)
 	b.t.fatal(err)
 	session, err := n.Session(token)
@@ -90,6 +91,9 @@ func (b *browser) signIn(cookie string, id directory.AccountID) *browser {
 		{Name: cookie, Value: token, Path: "/"},
 		{Name: strings.Replace(cookie, "motcua", "motcua-voucher", 1), Value: b.t.voucher(a, session), Path: "/"},
 	})
+	if n.Office().Accounts.Stale(a) { // a colleague confirms who works on offline
+		b.t.fatal(n.Office().Accounts.ConfirmOffline(b.t.t.Context(), id))
+	}
 	return b
 }
 
@@ -113,7 +117,15 @@ func (b *browser) request(method, address string, body []byte, header ...string)
 // load shows the answer to a request, and records what the request has reached.
 func (b *browser) load(r *http.Request) *browser {
 	page, err := webclient.Load(b.client, r)
-	return b.showAnswer(r, page, err)
+	if b.showAnswer(r, page, err).waitsForColleague() && b.t.confirmAll(b.office) {
+		again := r.Clone(r.Context())
+		again.Header.Del("Cookie") // the jar adds them
+		again.Body, err = r.GetBody()
+		b.t.fatal(err)
+		page, err = webclient.Load(b.client, again)
+		b.showAnswer(again, page, err)
+	}
+	return b
 }
 
 func (b *browser) showAnswer(r *http.Request, page *webclient.Page, err error) *browser {

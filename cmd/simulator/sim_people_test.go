@@ -2,6 +2,7 @@ package simulator_test
 
 import (
 	"slices"
+	"strings"
 	"time"
 
 	"motcua/directory"
@@ -115,3 +116,24 @@ func (b *browser) waitsForSecond() bool {
 }
 
 func (x told) daysAgo() int { return int(time.Since(x.at) / (24 * time.Hour)) }
+
+// waitsForColleague tells whether a step is refused until a second officer confirms it.
+func (b *browser) waitsForColleague() bool {
+	return strings.Contains(b.body, "cần cán bộ thứ hai") || strings.Contains(b.body, `"second_officer"`)
+}
+
+// confirmAll has the deputy, or else the head, confirm the steps that wait. It is false if neither has one.
+func (t *turn) confirmAll(code directory.OfficeCode) (confirmed bool) {
+	for _, p := range []post{deputy, head} {
+		colleague := t.desk(code, p).get("/desk/confirmations")
+		for _, f := range colleague.page.Main().Forms() {
+			if f.Values.Has("request") {
+				confirmed = !colleague.send(f, nil).refused() || confirmed
+			}
+		}
+		if confirmed {
+			break
+		}
+	}
+	return confirmed
+}

@@ -253,6 +253,10 @@ func (t *turn) raceToRefund(d *toldDossier, v chainView, amount int) {
 		f.filled.Fill("payment", payments[len(payments)-1])
 	}
 
+	for _, f := range forms { // neither refunds alone
+		webclient.Load(f.client, f.postOf(f.filled, nil))
+	}
+	t.confirmAll(v.at)
 	for _, f := range t.sendBoth(forms) {
 		t.noteBookings(f.browser, d, before, -amount)
 	}

@@ -83,7 +83,7 @@ func (th *theft) checkOfflineOfficeWantsOfficer() {
 	time.Sleep(2 * time.Minute)
 }
 
-// checkWorkGoesOn has honest offices do, under the rule DeskVouchers, what the thief could not.
+// checkWorkGoesOn has honest offices do what the thief could not.
 func (th *theft) checkWorkGoesOn() {
 	ctx := th.t.Context()
 	v := th.victims[gainColumns+1]

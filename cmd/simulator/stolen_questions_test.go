@@ -147,7 +147,7 @@ func (th *theft) tryOfficesTopics() {
 	}
 
 	each(true, "complaint/disputed", "handover/ready", "messaging/ready", "payment/offer",
-		"plots/totals", "records/holds")
+		"plots/totals", "persons/totals", "records/holds")
 	each(fields{}, "national/lag", "national/mend", "national/ring", "published/news",
 		"published/parts", "reuse/secret")
 	each(v.chain, "copy/reply", "filing/point", "filing/where", "liaison/has-part", "liaison/silent",
@@ -179,6 +179,10 @@ func (th *theft) tryOfficesTopics() {
 	th.topic("payment/begin", fields{1: victimsOffice, 2: fields{1: v.code, 2: v.chain}})
 	th.topic("payment/bill", fields{1: v.code, 2: v.chain})
 	th.topic("plots/announce", fields{1: centre, 2: time.Now().UnixMilli(), 3: reuse.Secret{1}})
+	entries := []fields{{1: directory.Tag{1}, 2: []byte{1}}}
+	th.topic("persons/announce", fields{1: centre, 2: time.Now().UnixMilli(), 5: entries})
+	th.topic("persons/page", fields{1: fields{1: victimsOffice}})
+	th.topic("persons/parts", fields{1: victimsOffice})
 	th.topic("plots/page", fields{1: fields{1: victimsOffice}})
 	th.topic("plots/parts", fields{1: victimsOffice})
 	th.topic("printing/slip", fields{1: v.code, 2: time.Now().UnixMilli(), 3: ""})

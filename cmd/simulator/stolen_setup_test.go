@@ -105,15 +105,6 @@ func (th *theft) publishAnnex(name string, value any) {
 	askAdmin[server.Published](th.world, "dir-1", "/publish", server.Publication{Annexes: annexes})
 }
 
-func (th *theft) demandDeskVouchers() {
-	policy := directory.FactorPolicy{Rules: &directory.SecurityRules{DeskVouchers: true}}
-	askAdmin[directory.FactorPolicy](th.world, "dir-1", "/account/policy", policy)
-	time.Sleep(time.Second)
-	for _, code := range []directory.OfficeCode{victimsOffice, centre, dienKhanh} {
-		th.node(code).Accounts.RefreshStaff(th.t.Context())
-	}
-}
-
 func (th *theft) addDossiers(v *victim) {
 	v.filed = th.accepted(th.apply(funeral, victimsOffice, victimsOffice))
 	v.viaWard = th.accepted(th.apply(funeral, stolenWard, victimsOffice))

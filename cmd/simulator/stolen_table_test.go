@@ -34,8 +34,7 @@ func (g gain) String() string { return gainWords[g] }
 
 // The columns of the manual's table.
 const (
-	withoutRule = iota
-	whenStolen
+	whenStolen = iota
 	withOfficer
 	withVisitor
 	asCentre
@@ -110,6 +109,10 @@ func (o operations) addFile(file *ast.File) {
 			}
 		case *ast.ValueSpec:
 			o.addConstant(file.Name.Name, n)
+		case *ast.CompositeLit:
+			if n.Type != nil && strings.HasPrefix(types.ExprString(n.Type), "pointerset.Exchange") {
+				o.addExchange(n)
+			}
 		}
 	}
 }
@@ -151,6 +154,17 @@ func compareGains(t *testing.T, declared operations, got map[string]gains) {
 	for name := range documented {
 		if _, tried := got[name]; !tried {
 			t.Errorf("stolen-node.md names %s, which is not tried", name)
+		}
+	}
+}
+
+// addExchange adds the questions of one kind of pointers.
+func (o operations) addExchange(exchange *ast.CompositeLit) {
+	for _, e := range exchange.Elts {
+		if field := e.(*ast.KeyValueExpr); types.ExprString(field.Key) == "Topic" {
+			for _, question := range []string{"/announce", "/page", "/parts", "/totals"} {
+				o[strings.Trim(types.ExprString(field.Value), `"`)+question] = 0
+			}
 		}
 	}
 }

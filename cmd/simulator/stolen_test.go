@@ -47,9 +47,6 @@ func TestAStolenNodeGetsWhatTheManualSays(t *testing.T) {
 	inWorld(t, firstDay, func(w *world) {
 		th := newTheft(w, declared, mailServer)
 		defer func() { th.link.Close() }()
-		th.tryAll(withoutRule, "", th.signIn(th.puppet))
-
-		th.demandDeskVouchers()
 		th.tryAll(whenStolen, "", th.signIn(th.puppet))
 		th.tryAll(withOfficer, th.signIn(th.officer))
 		th.tryAll(withVisitor, th.signIn(th.victims[withVisitor].Account))

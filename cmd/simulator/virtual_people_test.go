@@ -62,6 +62,9 @@ func (w *world) voucher(a directory.Account, s session.Session) string {
 		Expires: time.Now().Add(directory.VoucherLife).Unix(), Local: a.Kind == directory.Staff,
 		Person: directory.PersonOf(a), Server: w.machines[servers[0]].name,
 	}
+	if a.Kind == directory.Staff {
+		v.Person = client.OfficerOf(s.Office)
+	}
 	text, err := v.Sign(w.ids[v.Server])
 	w.fatal(err)
 	return text

@@ -297,6 +297,13 @@ groups:
         annotations:
           summary: "{{ $labels.name }}: its keys are over three years old"
           description: "run motcua key rotate there"
+      - alert: MotcuaActedAlone
+        expr: min by (office, name) (motcua_office_acted_alone) > 0
+        for: 60m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.name }}: an officer has done alone what takes two"
+          description: "appoint a signatory, who then reviews those actions"
       - alert: MotcuaWorkOverdue
         expr: min by (office, name) (motcua_office_dossiers_overdue) > 0
         for: 60m

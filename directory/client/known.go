@@ -2,8 +2,8 @@ package client
 
 import "context"
 
-// Known is what an office already knows of the person about whom it asks. Under the rule DeskVouchers, the directory
-// names only such a person to an office that shows no voucher.
+// Known is what an office already knows of the person about whom it asks. The directory names only such a person to
+// an office that shows no voucher.
 type Known struct {
 	// Name goes with a search, and with the id of an account that has no identity number.
 	Name string `cbor:"1,keyasint,omitempty"`

@@ -64,7 +64,7 @@ func (c *Client) Vouch(ctx context.Context, claim Claim) (voucher string, err er
 	return voucher, err
 }
 
-// OfficerOf is the Person in the voucher of an office's staff, under the rule DeskVouchers. No citizen's has it.
+// OfficerOf is the Person in the voucher of an office's staff. No citizen's has it.
 func OfficerOf(office directory.OfficeCode) digest.Digest {
 	return digest.Of([]byte("motcua vouched officer v1\n" + office))
 }

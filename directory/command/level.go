@@ -34,6 +34,8 @@ const (
 	LevelTwoOperators = 10
 	// LevelTold is from which level on the editions tell the level.
 	LevelTold = 11
+	// LevelSafeguards is from which level on two operators are always needed, whatever the policy says.
+	LevelSafeguards = 12
 )
 
 // leveled is a command that the release before cannot read, or not in every form.

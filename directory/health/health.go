@@ -33,6 +33,8 @@ type Pulse struct {
 	Damaged      int     `cbor:"11,keyasint" json:"damaged"`
 	Open         int     `cbor:"12,keyasint" json:"open"`
 	Overdue      int     `cbor:"13,keyasint" json:"overdue"`
+	// Alone counts the recent actions that had no second officer, and that no signatory has reviewed.
+	Alone int `cbor:"16,keyasint,omitempty" json:"acted_alone,omitempty"`
 	// Unhanded counts the chains that no successor has acknowledged; nil unless the office has closed.
 	Unhanded *int `cbor:"213,keyasint,omitempty" json:"unhanded,omitempty"`
 	// Release is the version that has proved itself there, and FailedOffer the ID of an offer that has not.

@@ -75,6 +75,7 @@ func broken(trouble string) Province {
 		"NoHTTPS":            func() { x.HTTPS = &HTTPS{Ends: now.Unix() - 1} },
 		"HTTPSLate":          func() { x.HTTPS = &HTTPS{Ends: now.Unix() + day, Late: true} },
 		"HandOverWaits":      func() { x.Unhanded = new(1) },
+		"ActedAlone":         func() { x.Alone = 1 },
 		"WorkOverdue":        func() { x.Overdue = 1 },
 	}[trouble]()
 	return p

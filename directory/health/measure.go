@@ -90,6 +90,8 @@ var Measures = []Measure{
 		return x.Open
 	})},
 	{"office_dossiers_overdue", "Those of them past their date.", told(func(x Pulse) int { return x.Overdue })},
+	{"office_acted_alone", "Actions of the last 30 days that no second officer has confirmed or reviewed.",
+		told(func(x Pulse) int { return x.Alone })},
 	{"office_unhanded", "Dossiers of a closed office that no successor has acknowledged.",
 		told(func(x Pulse) float64 { return ifKnown(x.Unhanded) })},
 	{"office_cannot_sign", "1 where its signing program or one of its keys fails.",

@@ -280,7 +280,9 @@ func (s *accountAdmin) removeFactor(ctx context.Context, q FactorRequest) (out a
 }
 
 func (s *accountAdmin) factorPolicy(ctx context.Context) (directory.FactorPolicy, error) {
-	return readAt(ctx, s.store, cluster.Leader, state.FactorPolicy)
+	p, err := readAt(ctx, s.store, cluster.Leader, state.FactorPolicy)
+	p.Rules = new(p.Security())
+	return p, err
 }
 
 func (s *accountAdmin) setFactorPolicy(ctx context.Context, p directory.FactorPolicy) (directory.FactorPolicy, error) {

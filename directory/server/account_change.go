@@ -178,11 +178,9 @@ func roll(t state.Reader, c caller, office directory.OfficeCode, now time.Time) 
 	all, errStaff := staffOf(t, office)
 	shell, errShell := typedAbout(t, office, now)
 	policy, errPolicy := state.FactorPolicy(t)
-	if policy.Rules != nil {
-		own := *policy.Rules
-		own.Networks = own.NetworksOf(office)
-		policy.Rules = &own
-	}
+	own := policy.Security()
+	own.Networks = own.NetworksOf(office)
+	policy.Rules = &own
 	return client.Roster{Accounts: all, Policy: policy, Shell: shell}, errors.Join(errStaff, errShell, errPolicy)
 }
 

@@ -3,7 +3,6 @@ package server_test
 import (
 	"bytes"
 	"context"
-	"fmt"
 	"log/slog"
 	"net/http"
 	"net/url"
@@ -35,10 +34,14 @@ func (n *node) by(login, sum string) client.By {
 // password.
 func (n *node) as(by client.By) context.Context {
 	t := n.w.t
-	a, _ := n.AccountByID(t.Context(), by.Account) // whom the office may not know, the directory refuses
+	known := client.WithKnown(t.Context(), client.Known{Verifier: by.Verifier})
+	a, _ := n.AccountByID(known, by.Account) // whom the office may not know, the directory refuses
 	v := directory.Voucher{
 		Account: by.Account, Office: n.office, Issued: n.w.now().Unix(), Since: a.Since, Server: "dir-1",
 		Expires: n.w.now().Add(time.Hour).Unix(), Local: a.Kind == directory.Staff, Person: directory.PersonOf(a),
+	}
+	if a.Kind == directory.Staff {
+		v.Person = client.OfficerOf(n.office)
 	}
 	return client.WithVoucher(t.Context(), fine[string](t)(v.Sign(n.w.ids["dir-1"])))
 }
@@ -381,7 +384,7 @@ func TestProvinceITKeepsAccounts(t *testing.T) {
 		}
 		p := directory.FactorPolicy{Needs: []directory.FactorNeed{{Role: directory.Signatory, From: "2000-02-01"}}}
 		if got := must[directory.FactorPolicy](w, "dir-2", http.MethodPost, "/account/policy",
-			p); fmt.Sprint(got) != fmt.Sprint(p) {
+			p); got.Needs[0] != p.Needs[0] {
 			t.Errorf("policy %v", got)
 		}
 		if _, status, said := askAdmin[any](w, "dir-2", http.MethodPost, "/account/close",

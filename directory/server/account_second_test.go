@@ -17,7 +17,7 @@ func TestOneOperatorDoesNotReplaceBothPasswordAndFactor(t *testing.T) {
 		w, a, _ := twoOffices(t)
 		totp := directory.Factor{ID: "f", Kind: directory.TOTP, Secret: make([]byte, 20)}
 		for login, role := range map[string]directory.Role{
-			"nam": directory.Signatory, "bao": directory.Operator, "hoa": directory.Operator,
+			"nam": directory.Specialist, "bao": directory.Operator, "hoa": directory.Operator,
 		} {
 			w.staff(login, grantOf(commune, role))
 			by := a.by(login, goodSum)

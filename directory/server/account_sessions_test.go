@@ -31,6 +31,7 @@ func TestOtherOfficesLearnOfASignOut(t *testing.T) {
 		fine[[]directory.Account](t)(a.EndSessions(a.as(by), by))
 		time.Sleep(time.Second) // until every server knows
 		after := fine[uint64](t)(b.AccountVersion(ctx, by.Account))
+		ctx = client.WithKnown(ctx, client.Known{})
 		if got := fine[directory.Account](t)(b.AccountByID(ctx, by.Account)); after != before+1 || got.Since == 0 {
 			t.Errorf("version %d, then %d; sessions hold since %d", before, after, got.Since)
 		}

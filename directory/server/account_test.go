@@ -51,7 +51,7 @@ func TestAnAccountIsForThePasswordAlone(t *testing.T) {
 		denied(t, "the parameters alone", directory.Denied, err)
 		_, err = b.signIn("nobody", goodSum)
 		denied(t, "a login that nobody has", directory.Denied, err)
-		byID, err := b.AccountByID(t.Context(), "c-nguyenvana")
+		byID, err := b.AccountByID(a.as(a.by("nguyenvana", goodSum)), "c-nguyenvana")
 		if err != nil || byID.Name == "" || byID.Verifier != "" {
 			t.Errorf("by the id: %v, %v, with a verifier %v", byID, err, byID.Verifier != "")
 		}
@@ -90,7 +90,7 @@ func TestAccountsAreNotCopiedByTheirIDs(t *testing.T) {
 		_, a, _ := twoOffices(t)
 		var err error
 		for range 400 {
-			if _, err = a.AccountByID(t.Context(), "c-nguyenvana"); err != nil {
+			if _, err = a.AccountByID(client.WithKnown(t.Context(), client.Known{}), "c-nguyenvana"); err != nil {
 				break
 			}
 		}

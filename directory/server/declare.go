@@ -40,7 +40,7 @@ func (s *accountService) declare(ctx context.Context, c caller) (client.Response
 	return respond(list, index)
 }
 
-// admitDeclaration applies the rule DeskVouchers. Contacts are read for messages, when no officer is there.
+// admitDeclaration demands an officer's voucher. Contacts are read for messages, when no officer is there.
 func (s *accountService) admitDeclaration(t state.Reader, c caller, cmd command.Declare) error {
 	if !cmd.Ground.ReadsContacts() {
 		return c.requireOfficer(t, s.limits.now())

@@ -11,13 +11,8 @@ import (
 var errNotCentre = directory.Errorf("recover account", directory.Denied, "only the provincial centre sends such codes")
 
 // requireCentre guards the recovery of a password by a code. The directory cannot tell whether an office has sent one.
-// So under the rule DeskVouchers it believes only the provincial centre, while that has a portal.
+// So it believes only the provincial centre, while that has a portal.
 func (c caller) requireCentre(t state.Reader, now time.Time) error {
-	ruled, err := deskVouchers(t)
-	if err != nil || !ruled {
-		return err
-	}
-
 	centre, err := workingCentre(t, directory.DateOf(now))
 	if err == nil && centre != "" && centre != c.office {
 		return errNotCentre

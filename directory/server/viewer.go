@@ -19,30 +19,17 @@ const (
 	proofGrace = 60 * 24 * time.Hour
 )
 
-// deskVouchers tells whether the rule DeskVouchers binds.
-func deskVouchers(t state.Reader) (bool, error) {
-	policy, err := state.FactorPolicy(t)
-	return policy.Security().DeskVouchers, err
-}
-
 // viewer decides whom the directory names in its answer to one request.
 type viewer struct {
-	seesAll bool              // an officer asks, or the rule DeskVouchers is off
+	seesAll bool              // an officer asks
 	person  directory.Account // whose voucher or proof is shown; zero for nobody
 	known   client.Known
 }
 
 // viewer returns directory.ErrVoucher for a request that shows nothing.
 func (c caller) viewer(t state.Reader, now time.Time) (viewer, error) {
-	ruled, err := deskVouchers(t)
-	if err != nil {
-		return viewer{}, err
-	}
-	if !ruled {
-		return viewer{seesAll: true}, nil
-	}
-
 	var w viewer
+	var err error
 	v, vouched := c.voucher(t, now)
 	if !vouched && c.q.Known == nil {
 		return w, directory.ErrVoucher
@@ -63,7 +50,7 @@ func (c caller) viewer(t state.Reader, now time.Time) (viewer, error) {
 	return w, err
 }
 
-// requireOfficer demands the voucher of one of the calling office's staff, if the rule DeskVouchers binds.
+// requireOfficer demands the voucher of one of the calling office's staff.
 func (c caller) requireOfficer(t state.Reader, now time.Time) error {
 	w, err := c.viewer(t, now)
 	if err == nil && !w.seesAll {

@@ -30,11 +30,7 @@ func (s *nodeService) vouch(ctx context.Context, c caller) (client.Response, err
 	}
 
 	var a directory.Account
-	var ruled bool
 	err := s.store.read(ctx, cluster.AtLeast(c.q.AtLeast), func(t state.Reader) (err error) {
-		if ruled, err = deskVouchers(t); err != nil {
-			return err
-		}
 		a, _, err = state.AccountByID(t, claim.Account)
 		return err
 	})
@@ -51,7 +47,7 @@ func (s *nodeService) vouch(ctx context.Context, c caller) (client.Response, err
 		Expires: s.now().Add(directory.VoucherLife).Unix(), Server: s.member.self.Name, ByPasskey: claim.Passkey != nil,
 		Local: a.Kind == directory.Staff || !state.MayVouch(a, s.now()), Person: directory.PersonOf(a.SeenAt("", s.now())),
 	}
-	if ruled && a.Kind == directory.Staff {
+	if a.Kind == directory.Staff {
 		v.Person = client.OfficerOf(c.office)
 		v.Expires = s.now().Add(officerVoucherLife).Unix()
 	}

@@ -117,8 +117,8 @@ func (c caller) accountCommand() (command.Command, error) {
 }
 
 // needsNoSignIn tells the changes that an office reports after it was offline, and that give nobody a way in. Nor do
-// signing out everywhere and removing a passkey, which a visitor may ask for. Under the rule DeskVouchers, some
-// officer must be there when a card is reported: a proved number opens its dossiers.
+// signing out everywhere and removing a passkey, which a visitor may ask for. Some officer must be there when a
+// card is reported: a proved number opens its dossiers.
 func (c caller) needsNoSignIn(t state.Reader, cmd command.Asked, now time.Time) bool {
 	switch cmd := cmd.(type) {
 	case *command.ChangeFactor:

@@ -56,7 +56,7 @@ func TestTheDirectoryVouches(t *testing.T) {
 		v.forAPasskey()
 		v.forANationalToken()
 		v.forAStewardsPassword()
-		v.underDeskVouchers()
+		v.atTheDesk()
 		v.untilThePasswordChanges()
 	})
 }
@@ -65,8 +65,10 @@ func TestHealthNamesAnOfficeWithUnusualRequests(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		w, a, _ := twoOffices(t)
 		desk := client.Persons{Client: a.Client}
+		w.staff("nam", grantOf(commune, directory.DeskOfficer))
+		officer := a.as(a.by("nam", goodSum))
 		for i := range directory.ForData.Quota()/2 + 1 {
-			fine[[]directory.Account](t)(desk.Declare(t.Context(), directory.ForData, fmt.Sprintf("056091%06d", i)))
+			fine[[]directory.Account](t)(desk.Declare(officer, directory.ForData, fmt.Sprintf("056091%06d", i)))
 			time.Sleep(time.Second)
 		}
 
@@ -186,12 +188,8 @@ func (v vouched) forANationalToken() {
 	denied(t, "a recovery without a token", directory.Denied, err)
 }
 
-func (v vouched) underDeskVouchers() {
+func (v vouched) atTheDesk() {
 	t, ctx := v.t, v.t.Context()
-	policy := directory.FactorPolicy{Rules: &directory.SecurityRules{DeskVouchers: true}}
-	must[directory.FactorPolicy](v.w, "dir-1", http.MethodPost, "/account/policy", policy)
-	time.Sleep(time.Second) // until every server knows
-
 	named := func(name string) context.Context { return client.WithKnown(ctx, client.Known{Name: name}) }
 	token := func(number string) context.Context {
 		return client.WithToken(named("Mai"), &client.Token{ID: number, Secret: string(v.b.office) + "/random"})

@@ -117,16 +117,14 @@ func historyOf(r Reader, a directory.Account) (out []directory.Change, err error
 	return out, err
 }
 
-// FactorPolicy returns the security policy: the one that was set, or the default, FactorGrace days after the
-// founding.
+// FactorPolicy returns the security policy.
 func FactorPolicy(r Reader) (directory.FactorPolicy, error) {
-	p, ok, err := get[directory.FactorPolicy](r, "meta/factors")
-	if err != nil || ok {
+	p, _, err := get[directory.FactorPolicy](r, "meta/factors")
+	if err != nil {
 		return p, err
 	}
 	g, _, err := Genesis(r)
-	return directory.DefaultFactorPolicy(directory.DateOf(time.Unix(g.Created, 0).AddDate(0, 0,
-		directory.FactorGrace))), err
+	return p.WithLeaders(directory.DateOf(time.Unix(g.Created, 0)).AddDays(directory.FactorGrace)), err
 }
 
 // Indexed tells whether every account is entered by its identity number.

@@ -27,7 +27,7 @@ func resetKey(id directory.AccountID) string { return "reset/" + string(id) }
 const levelCodeEnds = 10
 
 // endResetCode voids the code of an account that is disabled or enabled: an older server's disabling has left it.
-// Under the rule TwoPersons, so does becoming a signatory or admin: one person may have issued the code.
+// So does becoming a signatory or admin: one person may have issued the code.
 func (s *sheet) endResetCode(d *draft) error {
 	if s.level < levelCodeEnds {
 		return nil
@@ -38,9 +38,9 @@ func (s *sheet) endResetCode(d *draft) error {
 		return err
 	}
 
-	policy, err := FactorPolicy(s)
+	needsTwo, err := s.needsTwoPersons()
 	guarded := func(g directory.Grant) bool { return g.Role == directory.Signatory || g.Role == directory.Admin }
-	appointed := policy.Security().TwoPersons && slices.ContainsFunc(d.gained(), guarded)
+	appointed := needsTwo && slices.ContainsFunc(d.gained(), guarded)
 	ends := appointed || d.old.Disabled != d.now.Disabled
 	if err != nil || !ends {
 		return err

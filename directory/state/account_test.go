@@ -426,8 +426,8 @@ func TestWhoIsRequiredToHaveAFactor(t *testing.T) {
 		t.Error("not after the days of grace")
 	}
 	s.fine(&command.AccountRules{Policy: &directory.FactorPolicy{}})
-	if requires() {
-		t.Error("although the province says nobody must")
+	if !requires() {
+		t.Error("a policy without days has turned it off")
 	}
 }
 

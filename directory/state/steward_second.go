@@ -10,7 +10,7 @@ import (
 	"motcua/directory/verdict"
 )
 
-// Under the rule TwoPersons, one operator neither replaces a node nor gets hold of a signatory's or admin's role.
+// One operator neither replaces a node nor gets hold of a signatory's or admin's role.
 // Admins count because two of them can reset a signatory's password. Accounts are judged by what a change makes of
 // them, whichever command it is. A server's shell is not bound.
 
@@ -51,10 +51,19 @@ func (t *transition) isAlone() bool {
 	return t.level >= command.LevelTwoOperators && t.operator.Account != "" && !t.approved
 }
 
-// refuseUnderTwoPersons returns the verdict of a rule if the policy asks for two persons.
-func (t *transition) refuseUnderTwoPersons(rule verdict.Rule) error {
+// needsTwoPersons is false only in the log of a release in which that was a switch, and off.
+func (t *transition) needsTwoPersons() (bool, error) {
+	if t.level >= command.LevelSafeguards {
+		return true, nil
+	}
 	p, err := FactorPolicy(t)
-	return there(!p.Security().TwoPersons, err, rule)
+	return p.Rules != nil && p.Rules.TwoPersons, err
+}
+
+// refuseUnderTwoPersons returns the verdict of a rule if two persons are needed.
+func (t *transition) refuseUnderTwoPersons(rule verdict.Rule) error {
+	needed, err := t.needsTwoPersons()
+	return there(!needed, err, rule)
 }
 
 // hasRecords tells whether an office ever had a node, or succeeds one that had.

@@ -158,3 +158,17 @@ func TestAClerksResetCodeOpensNoSignatory(t *testing.T) {
 	s.fine(issue) // on a server
 	s.fine(use)
 }
+
+func TestAnUpgradedProvinceNeedsTwoOperatorsWhateverItsPolicy(t *testing.T) {
+	s := twoOperators(t)
+	appoint := &command.ChangeGrants{
+		ID: s.hire("lan", role(commune, directory.DeskOfficer)), Add: []directory.Grant{role(commune, directory.Signatory)},
+	}
+	s.fine(&command.AccountRules{Policy: &directory.FactorPolicy{Rules: &directory.SecurityRules{}}})
+	if err := state.Would(s, s.at*1000, s.alone(appoint)); err != nil {
+		t.Fatalf("in the log of an earlier release: %v", err)
+	}
+
+	s.fine(&command.SetLevel{Level: command.LevelSafeguards})
+	s.refuses(s.alone(appoint), "second operator")
+}

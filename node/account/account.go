@@ -212,7 +212,7 @@ func (ac *Accounts) Account(ctx context.Context, id directory.AccountID) (direct
 	if err == nil && a.Kind != directory.Staff {
 		ac.checks.want(id, ac.Now(), checkEvery)
 	}
-	mayLearnName := isNameless(a) && (client.KnownIn(ctx) != nil || client.VoucherIn(ctx) != "" || !ac.DeskVouchers())
+	mayLearnName := isNameless(a) && (client.KnownIn(ctx) != nil || client.VoucherIn(ctx) != "")
 	if !mayLearnName && !errors.Is(err, store.ErrNotFound) {
 		return a.SeenAt(ac.Code, ac.Now()), err
 	}
@@ -230,7 +230,7 @@ func (ac *Accounts) fetchAccount(ctx context.Context, id directory.AccountID) (d
 
 	held, _ := ac.Rights.accountHere(id) // without a copy, this office knows only what ctx shows
 	known := client.Known{Name: held.Name, Identity: held.Identity, Verifier: held.Verifier}
-	a, err := ac.Servers.Logins.AccountByID(vouched.Knowing(ctx, ac.Env, known), id)
+	a, err := ac.Servers.Logins.AccountByID(vouched.Knowing(ctx, known), id)
 	if err != nil {
 		return a, err
 	}

@@ -50,7 +50,7 @@ func (pf *Proofs) Declare(ctx context.Context, g directory.Ground, person string
 }
 
 // CheckDeclared refuses a request of another office's desk that the directory has not counted, or that lacks
-// the voucher which the rule DeskVouchers demands.
+// an officer's voucher.
 func (pf *Proofs) CheckDeclared(
 	ctx context.Context, from string, g directory.Ground, identity string, accounts []directory.AccountID,
 ) error {
@@ -92,7 +92,7 @@ func (pf *Proofs) WithContacts(ctx context.Context, a directory.Account, g direc
 			break
 		}
 		if ask {
-			pf.Declare(vouched.Naming(ctx, pf.Accounts.Env, a.Name, a.Identity), g, string(a.ID))
+			pf.Declare(vouched.Naming(ctx, a.Name, a.Identity), g, string(a.ID))
 		}
 		if held, err := pf.Accounts.Rights.accountHere(a.ID); err == nil {
 			a = withKnownContacts(a, held)

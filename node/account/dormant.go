@@ -15,9 +15,9 @@ import (
 const noteUseEvery = 60 * 60
 
 // followDormancy begins the count for an account that can sign in here, and ends it for any other.
-func (ac *Accounts) followDormancy(st *standing, a directory.Account, rules directory.SecurityRules) (changed bool) {
+func (ac *Accounts) followDormancy(st *standing, a directory.Account) (changed bool) {
 	was := st.Active
-	if rules.DormantDays == 0 || !ac.hasRoleHere(a) {
+	if !ac.hasRoleHere(a) {
 		st.Active = 0
 	} else if was == 0 {
 		st.Active = ac.Now().Unix()
@@ -33,7 +33,7 @@ func (ac *Accounts) hasRoleHere(a directory.Account) bool {
 // it: so nobody is dormant at an office without an admin, and no admin is unless another is awake.
 func (ac *Accounts) Dormant(a directory.Account) bool {
 	days := ac.SecurityPolicy().Security().DormantDays
-	if days == 0 || !ac.unusedFor(a, days) {
+	if !ac.unusedFor(a, days) {
 		return false
 	}
 
@@ -52,7 +52,7 @@ func (ac *Accounts) unusedFor(a directory.Account, days int) bool {
 	return err == nil && ac.daysPassed(st.Active, days) // without a standing, no session holds anyway
 }
 
-// NoteUse counts an account's unused days from now on, if they are counted at all.
+// NoteUse counts an account's unused days from now on.
 func (ac *Accounts) NoteUse(ctx context.Context, id directory.AccountID) error {
 	now := ac.Now().Unix()
 	return ac.reviseStanding(ctx, id, func(st *standing) bool {

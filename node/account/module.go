@@ -33,7 +33,7 @@ func (ac *Accounts) accountTables() []lifecycle.Table {
 	}
 	return []lifecycle.Table{
 		lifecycle.Cache(lifecycle.Book(erasedUpTo), store.SettingPlace(policyName), lifecycle.Book(recovered)),
-		lifecycle.Cache(lifecycle.Book(sweeps), lifecycle.Book(storedSafeguards), lifecycle.Book(storedLeaders)),
+		lifecycle.Cache(lifecycle.Book(sweeps), lifecycle.Book(storedSafeguards), lifecycle.Book(removals)),
 		{
 			Place:   lifecycle.Book(localAccesses),
 			Title:   directory.Text{VI: "Tài khoản bị chặn tại cơ quan", EN: "Accounts barred at the office"},

@@ -42,6 +42,12 @@ func (s *Staff) SetBarred(ctx context.Context, actor directory.Account, id direc
 		return err
 	}
 
+	if barred {
+		if err := s.noteRemoval(ctx, id); err != nil {
+			return err
+		}
+	}
+
 	err := s.Store.UpdateEvenIfFull(ctx, func(t *store.Tx) error {
 		own, _, err := localAccesses.Get(t, string(actor.ID))
 		if err != nil {

@@ -8,18 +8,18 @@ import (
 	"motcua/crypto/cbor"
 	"motcua/directory"
 	"motcua/node/store"
+	"motcua/node/store/ledger"
 )
 
 // policyName is the setting that keeps the security policy, as the directory last said.
 const policyName = "factor-policy"
 
-// safeguards are the rules that release 0.5 cannot decode. They are stored apart, so that a node which is rolled back
-// keeps the others. Keys are append only.
+// safeguards is what the offline limit counts with. Keys are append only.
 type safeguards struct {
-	TwoPersons   bool `cbor:"1,keyasint,omitempty"`
+	TwoPersons   bool `cbor:"1,keyasint,omitempty"` // only in stored rows, and never read
 	OfflineDays  int  `cbor:"2,keyasint,omitempty"`
-	DeskVouchers bool `cbor:"3,keyasint,omitempty"`
-	// Heard is the end of the hour of the last roster, Unix seconds. It is 0 without OfflineDays.
+	DeskVouchers bool `cbor:"3,keyasint,omitempty"` // as TwoPersons
+	// Heard is the end of the hour of the last roster, Unix seconds.
 	Heard int64 `cbor:"4,keyasint,omitempty"`
 }
 
@@ -27,35 +27,33 @@ const storedSafeguards = store.Book[safeguards]("people/safeguards") // one row,
 
 // keepPolicy stores the policy of a roster that has just come. It writes only what has changed.
 func keepPolicy(t *store.Tx, p directory.FactorPolicy, now time.Time) error {
-	rules := p.Security()
-	next := safeguards{TwoPersons: rules.TwoPersons, OfflineDays: rules.OfflineDays, DeskVouchers: rules.DeskVouchers}
-	if next.OfflineDays > 0 {
-		next.Heard = now.Truncate(time.Hour).Add(time.Hour).Unix()
-	}
+	next := safeguardsOf(p, now)
 	if old, _, err := storedSafeguards.Get(t, ""); err != nil || old != next {
 		if err := storedSafeguards.Put(t, "", next); err != nil {
 			return err
 		}
 	}
 
-	older, err := cbor.Marshal(withSafeguards(p, safeguards{}))
+	b, err := cbor.Marshal(p)
 	if err != nil {
 		return err
 	}
-	return setNew(t, policyName, older)
+	return setNew(t, policyName, b)
 }
 
-func withSafeguards(p directory.FactorPolicy, s safeguards) directory.FactorPolicy {
-	if p.Rules == nil && s == (safeguards{}) {
-		return p
-	}
+func safeguardsOf(p directory.FactorPolicy, now time.Time) safeguards {
+	return safeguards{OfflineDays: p.Security().OfflineDays, Heard: now.Truncate(time.Hour).Add(time.Hour).Unix()}
+}
 
-	rules := p.Security()
-	rules.TwoPersons = s.TwoPersons
-	rules.OfflineDays = s.OfflineDays
-	rules.DeskVouchers = s.DeskVouchers
-	p.Rules = &rules
-	return p
+// BeginOfflineLimit counts the days offline from now on, in data of a release in which that limit could be off.
+func (ac *Accounts) BeginOfflineLimit(ctx context.Context) error {
+	return ac.Store.Update(ctx, func(t *store.Tx) error {
+		kept, _, err := storedSafeguards.Get(t, "")
+		if ledger.UnlessDamaged(err) != nil || kept.Heard != 0 {
+			return err
+		}
+		return storedSafeguards.Put(t, "", safeguardsOf(directory.FactorPolicy{}, ac.Now()))
+	})
 }
 
 // SecurityPolicy returns the province's policy as this node last heard it: empty until the directory was first asked.
@@ -65,15 +63,7 @@ func (ac *Accounts) SecurityPolicy() (p directory.FactorPolicy) {
 		if err != nil || !ok {
 			return err
 		}
-		if err := cbor.Unmarshal(b, &p); err != nil {
-			return err
-		}
-
-		kept, found, err := storedSafeguards.Get(t, "")
-		if found {
-			p = withSafeguards(p, kept)
-		}
-		return err
+		return cbor.Unmarshal(b, &p)
 	})
 	if err != nil {
 		ac.Log.Error("security policy not read", "err", err)
@@ -86,17 +76,12 @@ func (ac *Accounts) administers(a directory.Account) bool {
 	return ac.Rights.IsAdmin(a) || len(a.StewardRoles(ac.Code, ac.Today())) > 0
 }
 
-// IdleTime returns after how long without use an account's desk locks, 0 for never.
+// IdleTime returns after how long without use an account's desk locks.
 func (ac *Accounts) IdleTime(a directory.Account) time.Duration {
-	if a.Kind != directory.Staff {
-		return 0
-	}
-
 	rules := ac.SecurityPolicy().Security()
 	minutes := rules.IdleMinutes
-	shorter := rules.AdminIdleMinutes > 0 && (minutes == 0 || rules.AdminIdleMinutes < minutes)
-	if shorter && ac.administers(a) {
-		minutes = rules.AdminIdleMinutes
+	if ac.administers(a) {
+		minutes = min(minutes, rules.AdminIdleMinutes)
 	}
 	return time.Duration(minutes) * time.Minute
 }
@@ -106,7 +91,7 @@ func (ac *Accounts) followPolicy(ctx context.Context, staff ...directory.Account
 	rules := ac.SecurityPolicy().Security()
 	for _, a := range staff {
 		err = errors.Join(err, ac.reviseStanding(ctx, a.ID, func(st *standing) bool {
-			counted := ac.followDormancy(st, a, rules)
+			counted := ac.followDormancy(st, a)
 			return ac.followPassword(st, a, rules) || counted
 		}))
 	}
@@ -149,4 +134,9 @@ func (ac *Accounts) NeedsFactor(a directory.Account) (from directory.Date) {
 func (ac *Accounts) MustAddFactor(a directory.Account) bool {
 	from := ac.NeedsFactor(a)
 	return from != "" && from <= ac.Today()
+}
+
+// LeadsWithoutFactor tells whether a signatory or an admin has no second factor.
+func (ac *Accounts) LeadsWithoutFactor(a directory.Account) bool {
+	return !a.SecondFactor() && ac.Rights.Leads(a)
 }

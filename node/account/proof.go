@@ -260,7 +260,7 @@ func (pf *Proofs) Report(ctx context.Context) {
 }
 
 func (pf *Proofs) reportAll(ctx context.Context) error {
-	if pf.Accounts.DeskVouchers() && !pf.Accounts.IsOfficersVoucher(client.VoucherIn(ctx)) {
+	if !pf.Accounts.IsOfficersVoucher(client.VoucherIn(ctx)) {
 		return nil // the cards wait for an officer's next sign-in
 	}
 
@@ -276,8 +276,6 @@ func (pf *Proofs) report(ctx context.Context, seen command.ProveIdentity) error 
 	err := pf.change(ctx, directory.Account{ID: seen.By.Actor.Account}, new(seen))
 	switch {
 	case env.OutOfReach(err):
-		return err
-	case isUnvouched(err) && !ac.IsOfficersVoucher(client.VoucherIn(ctx)) && ac.learnsDeskVouchers(ctx):
 		return err
 	case directory.CodeOf(err) == directory.NotFound && !ac.Conflicted(ctx, seen.ID):
 		return nil // the account itself still waits for the directory

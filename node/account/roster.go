@@ -105,11 +105,6 @@ func (rt *Rights) keepStaff(ctx context.Context, list client.Roster) error {
 				return err
 			}
 		}
-		if list.Policy.Security().TwoPersons {
-			if err := rt.keepLeaders(t, list.Accounts); err != nil {
-				return err
-			}
-		}
 		return errors.Join(setNew(t, staffName, staff), keepPolicy(t, list.Policy, rt.Now()), forgetAccess(t, list.Accounts))
 	})
 }

@@ -135,6 +135,11 @@ func (s *Staff) Grant(
 	if err := s.Rights.RequireAdmin("grant", actor); err != nil {
 		return err
 	}
+	if len(remove) > 0 {
+		if err := s.noteRemoval(ctx, id); err != nil {
+			return err
+		}
+	}
 	return s.Accounts.change(ctx, actor, func(ctx context.Context, by client.By) ([]directory.Account, error) {
 		return s.Accounts.Servers.Grants.ChangeGrants(ctx, by, id, add, remove, env.Visible(reason))
 	})
@@ -146,6 +151,11 @@ func (s *Staff) SetDisabled(
 ) error {
 	if err := s.Rights.RequireAdmin("disable", actor); err != nil {
 		return err
+	}
+	if disable {
+		if err := s.noteRemoval(ctx, id); err != nil {
+			return err
+		}
 	}
 	return s.Accounts.change(ctx, actor, func(ctx context.Context, by client.By) ([]directory.Account, error) {
 		if disable {
@@ -191,6 +201,11 @@ func (s *Staff) IssueReset(
 ) (ResetCode, error) {
 	if err := s.Rights.RequireAdmin("reset", actor); err != nil {
 		return ResetCode{}, err
+	}
+	if id != "" {
+		if err := s.noteRemoval(ctx, id); err != nil {
+			return ResetCode{}, err
+		}
 	}
 	r := newResetCode(s.Now())
 	err := s.Accounts.change(ctx, actor, func(ctx context.Context, by client.By) ([]directory.Account, error) {

@@ -2,7 +2,6 @@ package account
 
 import (
 	"context"
-	"errors"
 	"time"
 
 	"motcua/directory"
@@ -50,18 +49,6 @@ func (ac *Accounts) Vouch(ctx context.Context, s session.Session, shown client.C
 		(&Proofs{Accounts: ac}).Report(soon)
 	}
 	return voucher
-}
-
-// isUnvouched tells directory.ErrVoucher, also where a server has sent it.
-func isUnvouched(err error) bool {
-	e, ok := errors.AsType[*directory.Error](err)
-	return ok && e.Message == directory.ErrVoucher.Message
-}
-
-// learnsDeskVouchers tells whether that rule was set while this office was offline.
-func (ac *Accounts) learnsDeskVouchers(ctx context.Context) bool {
-	ac.RefreshStaff(ctx)
-	return ac.DeskVouchers()
 }
 
 // WithPassword returns a context for changes in the name of somebody who has just typed their password, whether or

@@ -11,6 +11,7 @@ import (
 	"motcua/node/document/vietqr"
 	"motcua/node/dossier"
 	"motcua/node/store"
+	"motcua/node/store/countersign"
 	"motcua/node/store/env"
 	"motcua/node/store/ledger"
 	"motcua/node/store/lifecycle"
@@ -94,21 +95,35 @@ func (tl *Service) FeeAccount() (v AccountSet, ok bool, err error) {
 	return all[0], true, nil
 }
 
-// SetFeeAccount sets the account, as an admin of this office; the zero value for none. Its error wraps one of package
-// vietqr where something is wrong with the account.
+// SetFeeAccount sets the account, as an admin of this office and with a signatory's approval. The zero value is for
+// none, and needs no approval. Its error wraps one of package vietqr where something is wrong with the account.
 func (tl *Service) SetFeeAccount(ctx context.Context, actor directory.Account, a vietqr.Account) error {
 	if err := tl.Rights.RequireAdmin("set account", actor); err != nil {
 		return err
 	}
+
+	approved := countersign.Unrecorded
 	if a != (vietqr.Account{}) {
 		a.Number, a.Holder = vietqr.Number(a.Number), strings.TrimSpace(env.Visible(a.Holder))
 		if err := a.Validate(); err != nil {
 			return err
 		}
+		now, _, err := tl.FeeAccount()
+		if err != nil || now.Account == a {
+			return err
+		}
+		step := countersign.Setting("setting.bank", vietqr.BankName(a.Bank), a.Number, a.Holder)
+		if approved, err = tl.SecondOfficer.Require(ctx, actor, step); err != nil {
+			return err
+		}
 	}
+
 	err := tl.Store.Update(ctx, func(t *store.Tx) error {
 		all, doubtful, err := feeAccounts(t)
 		if err != nil || !doubtful && len(all) > 0 && all[len(all)-1].Account == a {
+			return err
+		}
+		if err := approved(t); err != nil {
 			return err
 		}
 		all = append(all, AccountSet{a, actor.Name, tl.Now().UnixMilli(), actor.ID})

@@ -7,10 +7,13 @@ import (
 	"fmt"
 
 	"motcua/directory"
+	"motcua/node/base/i18n"
 	"motcua/node/dossier/form"
 	"motcua/node/payment/receipt"
 	"motcua/node/store"
+	"motcua/node/store/countersign"
 	"motcua/node/store/ledger"
+	"motcua/node/store/lifecycle"
 	"motcua/node/store/numbering"
 )
 
@@ -118,12 +121,40 @@ type Change struct {
 	Provider *receipt.Provider
 }
 
-// SetUp is SetIssuer with the choice of who numbers the receipts.
+// SetUp is SetIssuer with the choice of who numbers the receipts. Another provider or tax code needs a signatory's
+// approval.
 func (tl *Service) SetUp(ctx context.Context, actor directory.Account, ch Change) error {
 	if err := tl.Rights.RequireAdmin("set up receipts", actor); err != nil {
 		return err
 	}
-	return tl.SetUpAs(ctx, actor.Name, ch)
+	if err := ch.validate(); err != nil {
+		return err
+	}
+	old, err := lifecycle.Get(tl.Store, setups, "")
+	if ledger.UnlessDamaged(err) != nil {
+		return err
+	}
+
+	approved := countersign.Unrecorded
+	provider, party := *cmp.Or(ch.Provider, &old.Provider), ch.Issuer.Party
+	if provider != old.Provider || party.TaxCode != old.Issuer.Party.TaxCode {
+		name := provider.Words(i18n.VI)
+		if provider == receipt.Own {
+			name = i18n.VI.T("bl.choose_own")
+		}
+		step := countersign.Setting("setting.receipts", name, party.TaxCode, party.Name)
+		if approved, err = tl.SecondOfficer.Require(ctx, actor, step); err != nil {
+			return err
+		}
+	}
+	return tl.setUp(ctx, actor.Name, ch, approved)
+}
+
+func (ch Change) validate() error {
+	if p := ch.Provider; p != nil && *p != receipt.Own && *p != receipt.Typed && !p.IsOnline() {
+		return form.Wrong("provider", "bl.bad_provider")
+	}
+	return ch.Issuer.Validate()
 }
 
 // SetIssuerAs is SetIssuer for whoever runs the node.
@@ -133,12 +164,13 @@ func (tl *Service) SetIssuerAs(ctx context.Context, by string, is receipt.Issuer
 
 // SetUpAs is SetUp for whoever runs the node.
 func (tl *Service) SetUpAs(ctx context.Context, by string, ch Change) error {
-	if p := ch.Provider; p != nil && *p != receipt.Own && *p != receipt.Typed && !p.IsOnline() {
-		return form.Wrong("provider", "bl.bad_provider")
-	}
-	if err := ch.Issuer.Validate(); err != nil {
+	if err := ch.validate(); err != nil {
 		return err
 	}
+	return tl.setUp(ctx, by, ch, countersign.Unrecorded)
+}
+
+func (tl *Service) setUp(ctx context.Context, by string, ch Change, approved countersign.Write) error {
 	d := tl.Drawer()
 	defer d.Close()
 	if err := d.lock(ctx); err != nil {
@@ -155,7 +187,7 @@ func (tl *Service) SetUpAs(ctx context.Context, by string, ch Change) error {
 		if s.Provider = *cmp.Or(ch.Provider, &old.Provider); s.Provider == receipt.Own {
 			err = s.recount(t, tl.Today(), ch.Used)
 		}
-		return errors.Join(err, setups.Put(t, "", s), setups.Put(t, fmt.Sprint(s.At), s))
+		return errors.Join(err, approved(t), setups.Put(t, "", s), setups.Put(t, fmt.Sprint(s.At), s))
 	})
 }
 

@@ -9,6 +9,7 @@ import (
 
 	"motcua/directory/health"
 	"motcua/node/backup/scrub"
+	"motcua/node/casework/dualcontrol"
 	"motcua/node/signing/signer"
 	"motcua/node/store"
 	"motcua/node/store/damage"
@@ -72,6 +73,10 @@ func (n *parts) pulseOfWork(p *health.Pulse) error {
 			p.Overdue++
 		}
 	}
+	if err == nil {
+		p.Alone, err = dualcontrol.CountAlone(n.store, now)
+	}
+
 	c, _, errClosure := n.office.Giver.Closure()
 	if c.Past && c.Counted && errClosure == nil {
 		rest, errRest := n.office.Giver.Remainder()

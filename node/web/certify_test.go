@@ -24,8 +24,10 @@ const (
 
 // certifying is a commune with today's procedures of certification, electronic receipts, and its line cut. The clerk
 // "lan" is at the screen, and "vinh" may sign.
-func certifying(t *testing.T) (*province, *browser) {
-	p := newProvince(t)
+func certifying(t *testing.T) (*province, *browser) { return certifyingIn(newProvince(t)) }
+
+func certifyingIn(p *province) (*province, *browser) {
+	t := p.t
 	ofField := func(v directory.Procedure) bool { return v.Field == "authentication" }
 	p.full.Procedures = slices.DeleteFunc(slices.Clone(allProcedures()), ofField)
 	for _, v := range procedures2025() {

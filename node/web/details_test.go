@@ -21,7 +21,7 @@ const (
 
 func TestTheOfficesDetailsAreSavedAtOnce(t *testing.T) {
 	t.Parallel()
-	p := newProvince(t)
+	p := newProvince(t).byDefault()
 	p.staff("vinh", commune)
 	p.admin("hoa", commune)
 	n := p.nodes[commune]
@@ -38,7 +38,9 @@ func TestTheOfficesDetailsAreSavedAtOnce(t *testing.T) {
 		t.Errorf("a refused form has saved the title %q", title)
 	}
 
-	b.enter("tax_code", "4200123456").sees("Đã lưu thông tin cơ quan", "Chưa có chức vụ của Cán bộ hoa").
+	b.enter("tax_code", "4200123456").says(waitsForSecond)
+	n.officer(t, "vinh").get(confirmationsPage).fill(confirmationsPage)
+	b.enter().sees("Đã lưu thông tin cơ quan", "Chưa có chức vụ của Cán bộ hoa").
 		omits("chức vụ của Cán bộ vinh").omits("Chưa chọn nơi cấp số")
 	b.get("/vi/desk/receipts/setup").holds("address", "12 Lý Tự Trọng", "tax_code", "4200123456")
 	n.browser(t).get("/vi/").sees("12 Lý Tự Trọng", "0258 3850 111")

@@ -7,15 +7,13 @@ import (
 	"testing"
 	"time"
 
-	"motcua/directory"
 	"motcua/node/web/site"
 )
 
 // idleOffice is an office whose desks lock after 15 minutes.
 func idleOffice(t *testing.T) *node {
-	p := newProvince(t)
+	p := newProvince(t).byDefault()
 	p.staff("xa", commune)
-	p.full.Policy = directory.FactorPolicy{Rules: &directory.SecurityRules{IdleMinutes: 15}}
 	n := p.nodes[commune]
 	n.Accounts.RefreshStaff(t.Context())
 	return n

@@ -47,12 +47,11 @@ func TestASessionHoldsElsewhereOnlyWithItsVoucher(t *testing.T) {
 	}
 }
 
-func TestUnderDeskVouchersTheCounterWorksWithoutOne(t *testing.T) {
+func TestTheCounterWorksWithoutAVoucher(t *testing.T) {
 	t.Parallel()
 	const advice = "Hãy đăng nhập lại để tra cứu"
 	p := newProvince(t)
 	p.staff("xa", commune)
-	p.demandsDeskVouchers(t)
 	n := p.nodes[commune]
 	n.officer(t, "xa").get("/vi/desk/list").sees().omits(advice)
 	n.browser(t).get("/vi/forgot").fill("/forgot", "login", haiNumber).says("Nhập họ và tên")
@@ -68,16 +67,15 @@ func TestUnderDeskVouchersTheCounterWorksWithoutOne(t *testing.T) {
 	clerk.get("/vi/desk/list").sees(advice)
 }
 
-func TestUnderDeskVouchersTheCentreRecoversPasswords(t *testing.T) {
+func TestTheCentreRecoversPasswords(t *testing.T) {
 	t.Parallel()
 	p, _, _, _ := inboxProvince(t, centreReceives)
-	for _, n := range p.nodes {
-		n.Press.Nodes = withPortals{p.tables()}
-	}
 	ward := p.nodes[firstWard].browser(t)
 	ward.get("/vi/forgot").sees("Gửi mã qua")
 
-	p.demandsDeskVouchers(t)
+	for _, n := range p.nodes {
+		n.Press.Nodes = withPortals{p.tables()}
+	}
 	ward.get("/vi/forgot").sees("Nhận mã tại cổng của tỉnh").omits("Gửi mã qua")
 	if link := "https://" + string(theCentre) + ".example/vi/forgot"; !strings.Contains(ward.body, link) {
 		t.Errorf("no link to %s", link)

@@ -1,19 +1,24 @@
 package web
 
 import (
+	"context"
 	"testing"
 	"time"
 
 	"motcua/directory"
-	"motcua/node/account"
+	"motcua/node/store/countersign"
 )
 
-func TestARefundOfSignedWorkWaitsForASecondOfficer(t *testing.T) {
+// Up to 0.7 a clerk could refund alone, and nothing recorded that.
+func TestARefundThatNobodyHasConfirmedWaitsForASecondOfficer(t *testing.T) {
 	t.Parallel()
 	const matters, agrees = "/vi/desk/money", "Sổ sách khớp nhau"
 	p, lan := certifying(t)
 	p.opensBooks()
 	n := p.nodes[commune]
+	n.SecondOfficer.Set(func(context.Context, directory.Account, countersign.Step) (countersign.Write, error) {
+		return countersign.Unrecorded, nil
+	})
 	lan.enter("identity", haiCard, "p1-paper", "Học bạ", "p1-pages", "2", "p1-copies", "5").enter()
 
 	page := "/vi/desk/dossiers/" + n.roots()[0].Chain.String()
@@ -60,12 +65,11 @@ func TestARefundOfSignedWorkWaitsForASecondOfficer(t *testing.T) {
 	vinh.get("/vi/desk").sees(agrees).omits("chưa chốt quỹ")
 }
 
-func TestUnderTwoPersonsAFormStaysUntilItIsConfirmed(t *testing.T) {
+func TestAFormStaysUntilItIsConfirmed(t *testing.T) {
 	t.Parallel()
-	p, lan := certifying(t)
+	p, lan := certifyingIn(newProvince(t).byDefault())
 	p.opensBooks()
 	n := p.nodes[commune]
-	p.full.Policy.Rules = &directory.SecurityRules{TwoPersons: true}
 	n.Accounts.RefreshStaff(t.Context())
 	lan.enter("identity", haiCard, "p1-paper", "Học bạ", "p1-pages", "2", "p1-copies", "5").enter()
 
@@ -78,45 +82,4 @@ func TestUnderTwoPersonsAFormStaysUntilItIsConfirmed(t *testing.T) {
 	lan.fill("/replace").sees().omits("cần cán bộ thứ hai")
 	vinh.get("/vi/desk/cash").sees("tiền mặt 20.000", "theo đề nghị của")
 	vinh.get("/en/desk/cash").sees("at the request of")
-}
-
-func TestAnAdminGainsNothingByRemovingTheSignatory(t *testing.T) {
-	t.Parallel()
-	for way, remove := range map[string]func(*directory.Account){
-		"disabled":     func(a *directory.Account) { a.Disabled = true },
-		"without role": func(a *directory.Account) { a.Grants = nil },
-	} {
-		t.Run(way, func(t *testing.T) {
-			p, lan := certifying(t)
-			p.opensBooks()
-			n := p.nodes[commune]
-			admin := p.Staff("quan", commune, directory.Admin)
-			clerk := p.Accounts["lan"]
-			admin.Verifier = clerk.Verifier
-			p.putAccount(admin)
-			clerk.Grants = clerk.Grants[:1] // she is only a desk officer
-			clerk.Version++
-			p.putAccount(clerk)
-			p.full.Policy.Rules = &directory.SecurityRules{TwoPersons: true}
-			n.Accounts.RefreshStaff(t.Context())
-			lan.enter("identity", haiCard, "p1-paper", "Học bạ", "p1-pages", "2", "p1-copies", "5").enter()
-
-			signatory := p.Accounts["vinh"]
-			remove(&signatory)
-			signatory.Version++
-			p.putAccount(signatory)
-			n.Accounts.RefreshStaff(t.Context())
-			changeMeans := func() *browser {
-				page := "/vi/desk/receipts/" + n.roots()[0].Bill.Payments[0].ID.String() + "/replace"
-				return n.officer(t, "lan").get(page).fill("/replace", "means", "2", "reason", "Ghi nhầm")
-			}
-
-			p.Now = p.Now.AddDate(0, 0, account.LeaderGapDays-1)
-			changeMeans().says("hãy chờ đến ngày 25/12/2026")
-			n.officer(t, "quan").get(confirmationsPage).omits("Ghi nhầm")
-
-			p.Now = p.Now.AddDate(0, 0, 1)
-			changeMeans().says("Cán bộ quan")
-		})
-	}
 }

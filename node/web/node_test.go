@@ -56,7 +56,11 @@ func (p *province) addPages(code directory.OfficeCode) {
 }
 
 func (p *province) pagesOf(n *node) (http.Handler, error) {
-	return New(n.Office, n.tables(nil))
+	pages, err := New(n.Office, n.tables(nil))
+	if !p.confirmsByHand {
+		n.SecondOfficer.Set(p.Offices[n.code].ConfirmedAtOnce)
+	}
+	return pages, err
 }
 
 func (n *node) tables(jobs site.JobRunner) site.Node {
@@ -143,7 +147,7 @@ func (pageTables) Formerly(directory.OfficeCode) []directory.Office { return nil
 
 func (d pageTables) Node(c directory.OfficeCode) (directory.Node, bool) {
 	_, err := d.Resolve(replication.Name(c))
-	return directory.Node{Office: c}, err == nil
+	return directory.Node{Office: c, Portal: d.p.portal}, err == nil
 }
 
 func (d pageTables) Procedures(directory.Date) []directory.Procedure {

@@ -52,6 +52,16 @@ type province struct {
 	editions atomic.Uint64 // since the first
 
 	configure func(*office.Config) // applies to the nodes that are added later; may be nil
+
+	portal         string // the address of every node, by the directory
+	confirmsByHand bool   // otherwise a colleague confirms at once what takes two officers
+}
+
+// byDefault leaves the province without a policy, and confirmations to the test. Call it before any page is opened.
+func (p *province) byDefault() *province {
+	p.full.Policy.Rules = nil
+	p.confirmsByHand = true
+	return p
 }
 
 // successors lists the offices that close after lastOpen, each with those that take over.
@@ -67,6 +77,10 @@ func provinceOf(t *testing.T, offices []directory.Office, nodes ...directory.Off
 	p.full = &officetest.FullSetup{
 		Offices: offices, Fields: allFields(), Procedures: allProcedures(), Calendar: theCalendar(),
 		Configure: p.configureOffice,
+	}
+	// Tests let days pass between two clicks. Those of the safeguards call [province.byDefault].
+	p.full.Policy.Rules = &directory.SecurityRules{
+		IdleMinutes: 720, AdminIdleMinutes: 720, DormantDays: 730, OfflineDays: 365,
 	}
 	p.Province = officetest.NewFullProvince(t, p.full)
 

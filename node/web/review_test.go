@@ -10,7 +10,7 @@ import (
 func TestTheHeadReviewsWhatADisabledAccountDidOffline(t *testing.T) {
 	t.Parallel()
 	const day, line, page = 24 * time.Hour, "đã bị khóa nhưng vẫn làm việc", "/vi/desk/confirmations"
-	p, n := officeWithRules(t, directory.SecurityRules{OfflineDays: 3})
+	p, n := officeWithRules(t, directory.SecurityRules{OfflineDays: 3, DormantDays: 100})
 	for _, login := range []string{"lan", "nghi", "truong"} {
 		p.staff(login, commune)
 	}

@@ -1,17 +1,13 @@
 package web
 
 import (
-	"bytes"
 	"log/slog"
 	"net/http"
 	"net/http/httptest"
-	"reflect"
 	"testing"
 	"time"
 
-	"motcua/crypto/cbor"
 	"motcua/directory"
-	"motcua/node/store"
 	"motcua/node/testkit/officetest"
 	"motcua/node/web/middleware"
 )
@@ -77,12 +73,12 @@ func TestPastTheOfflineLimitColleaguesConfirmEachOther(t *testing.T) {
 	p.Locked(func() { p.Cut[commune] = true })
 	p.whileDirectoryIsDown(func() {
 		p.later(2 * day)
-		n.officer(t, "hoa").get(list).isAt(list)
+		n.triesDesk(t, "hoa", password).get(list).isAt(list)
 		citizen().sees("Lê Văn Tám")
 
 		p.later(2 * day)
 		citizen().says("gián đoạn quá lâu")
-		n.officer(t, "quan.tri").get("/vi/desk/staff").isAt("/vi/desk/staff")
+		n.triesDesk(t, "quan.tri", password).get("/vi/desk/staff").isAt("/vi/desk/staff")
 		hoa := n.triesDesk(t, "hoa", password).sees("quá số ngày cho phép")
 		hoa.fill("/resume").get(list).isAt(waits)
 
@@ -96,7 +92,7 @@ func TestPastTheOfflineLimitColleaguesConfirmEachOther(t *testing.T) {
 	})
 
 	p.Locked(func() { p.Cut[commune] = false })
-	n.officer(t, "hoa").get(list).isAt(list)
+	n.triesDesk(t, "hoa", password).get(list).isAt(list)
 }
 
 func TestTheOfflineLimitSparesWhoHasNoColleague(t *testing.T) {
@@ -140,27 +136,6 @@ func TestAnAdminBarsAnAccountOffline(t *testing.T) {
 		n.Accounts.RefreshStaff(t.Context())
 	}
 	n.officer(t, "hoa")
-}
-
-func TestTheStoredPolicyHasOnlyRulesOfTheLastRelease(t *testing.T) {
-	t.Parallel()
-	rules := directory.SecurityRules{DormantDays: 14, TwoPersons: true, OfflineDays: 7, DeskVouchers: true}
-	_, n := officeWithRules(t, rules)
-	policy := n.Accounts.SecurityPolicy()
-	if got := policy.Security(); !reflect.DeepEqual(got, rules) {
-		t.Errorf("rules = %+v, want %+v", got, rules)
-	}
-
-	policy.Rules = &directory.SecurityRules{DormantDays: 14}
-	want, err := cbor.Marshal(policy)
-	must(t, err)
-	must(t, n.Store.View(func(tx *store.Tx) error {
-		got, _, err := tx.Get("factor-policy")
-		if !bytes.Equal(got, want) {
-			t.Errorf("stored policy = %x, want %x", got, want)
-		}
-		return err
-	}))
 }
 
 func TestPasswordsFollowThePolicy(t *testing.T) {
@@ -285,6 +260,7 @@ func TestAFirstPasswordExpires(t *testing.T) {
 	n.triesDesk(t, "hoa", password).isAt("/vi/desk/account/password")
 
 	p.later(2 * day)
+	n.Accounts.RefreshStaff(t.Context())
 	hoa := n.triesDesk(t, "hoa", password).says(expired)
 	hoa.get("/vi/desk/account/password").says(expired)
 	p.whileDirectoryIsDown(func() { hoa.get("/vi/desk").sees("Hôm nay") }) // nobody could give her a code

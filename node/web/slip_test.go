@@ -243,13 +243,6 @@ func TestTheDossiersOfficeSendsAndChecksTheOneTimeCode(t *testing.T) {
 	}
 }
 
-func (p *province) demandsDeskVouchers(t *testing.T) {
-	p.full.Policy.Rules = &directory.SecurityRules{DeskVouchers: true}
-	for _, n := range p.nodes {
-		n.Accounts.RefreshStaff(t.Context())
-	}
-}
-
 func TestOneKeyOpensADossierFromTheMomentItIsFiled(t *testing.T) {
 	t.Parallel()
 	for name, visit := range map[string]func(*testing.T, *node) *browser{
@@ -259,7 +252,6 @@ func TestOneKeyOpensADossierFromTheMomentItIsFiled(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			p := filingProvince(t)
-			p.demandsDeskVouchers(t)
 			filer := visit(t, p.nodes[island])
 			alias := fileWhole(t, filer, "Vĩnh Hòa")
 			secret := filer.secretOf(alias)

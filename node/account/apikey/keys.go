@@ -17,6 +17,7 @@ import (
 	"motcua/directory/securitylog"
 	"motcua/node/base/sorting"
 	"motcua/node/store"
+	"motcua/node/store/countersign"
 	"motcua/node/store/env"
 	"motcua/node/store/lifecycle"
 	"motcua/node/store/tombstone/revocation"
@@ -48,7 +49,8 @@ const (
 	usedEvery    = 10 * time.Minute
 )
 
-// Make makes a key and returns its secret, which nobody can read again. Only an admin may.
+// Make makes a key and returns its secret, which nobody can read again. Only an admin may, with the
+// approval of a signatory who may do as much.
 func (ks *Keys) Make(ctx context.Context, admin directory.Account, t Terms) (k Key, secret string, err error) {
 	if err := ks.Rights.RequireAdmin("make key", admin); err != nil {
 		return k, "", err
@@ -70,10 +72,24 @@ func (ks *Keys) issue(ctx context.Context, admin directory.Account, t Terms) (k 
 	if faults := t.Faults(ks.Today(), known); len(faults) > 0 {
 		return k, "", directory.Errorf(op, directory.Invalid, "missing or wrong: %s", explain(faults, known))
 	}
+
+	approved := countersign.Unrecorded
+	if admin.ID != "" {
+		if approved, err = ks.SecondOfficer.Require(ctx, admin, t.Step("setting.key", known)); err != nil {
+			return k, "", err
+		}
+	}
+
 	k = Key{Terms: t, ID: randomHex(idLength), Office: ks.Code, Made: ks.stamp(admin)}
 	secret = k.Prefix() + "_" + randomHex(48)
 	k.Hash = digest.Of([]byte(secret))
-	if err := ks.Store.Update(ctx, func(t *store.Tx) error { return ks.add(t, k) }); err != nil {
+	err = ks.Store.Update(ctx, func(t *store.Tx) error {
+		if err := approved(t); err != nil {
+			return err
+		}
+		return ks.add(t, k)
+	})
+	if err != nil {
 		return Key{}, "", err
 	}
 	securitylog.Write(ctx, ks.Log, "make_api_key", securitylog.OK, admin.ID, "target", k.ID)

@@ -19,8 +19,10 @@ import (
 	"motcua/directory"
 	"motcua/directory/securitylog"
 	"motcua/node/account/oidc"
+	"motcua/node/base/i18n"
 	"motcua/node/base/sorting"
 	"motcua/node/store"
+	"motcua/node/store/countersign"
 	"motcua/node/store/env"
 	"motcua/node/store/ledger"
 	"motcua/node/store/lifecycle"
@@ -89,7 +91,7 @@ func (ts *Tools) List(admin directory.Account) (out []Tool, err error) {
 	return out, err
 }
 
-// Add registers a tool by its name, addresses and audience. The secret is not kept.
+// Add registers a tool by its name, addresses and audience, with a signatory's approval. The secret is not kept.
 func (ts *Tools) Add(ctx context.Context, admin directory.Account, tool Tool) (id, secret string, _ error) {
 	if err := ts.Rights.RequireAdmin("add tool", admin); err != nil {
 		return "", "", err
@@ -97,14 +99,25 @@ func (ts *Tools) Add(ctx context.Context, admin directory.Account, tool Tool) (i
 	if tool.Name == "" || utf8.RuneCountInString(tool.Name) > MaxName || !ValidAddresses(tool.Addresses) {
 		return "", "", directory.Errorf("add tool", directory.Invalid, "want a name, and addresses with HTTPS")
 	}
+
+	audience := "tools.staff"
+	if tool.Public {
+		audience = "tools.public"
+	}
+	step := countersign.Setting("setting.tool", tool.Name, i18n.VI.T(audience), strings.Join(tool.Addresses, ", "))
+	approved, err := ts.SecondOfficer.Require(ctx, admin, step)
+	if err != nil {
+		return "", "", err
+	}
+
 	id, secret = strings.ToLower(rand.Text()), rand.Text()+rand.Text()
 	tool.ID, tool.Secret, tool.By, tool.At = id, digest.Of([]byte(secret)), admin.Name, ts.Now().Unix()
-	err := ts.Store.Update(ctx, func(t *store.Tx) error {
+	err = ts.Store.Update(ctx, func(t *store.Tx) error {
 		all, err := tools.List(t, "", MaxTools)
 		if len(all) == MaxTools {
 			return directory.Errorf("add tool", directory.Invalid, "at most %d tools: remove one first", MaxTools)
 		}
-		return errors.Join(err, tools.Put(t, id, tool), ts.Revocations.Give(t, toolName(id)))
+		return errors.Join(err, approved(t), tools.Put(t, id, tool), ts.Revocations.Give(t, toolName(id)))
 	})
 	if err == nil {
 		securitylog.Write(ctx, ts.Log, "add_tool", securitylog.OK, admin.ID, "target", id)

@@ -166,7 +166,7 @@ func (lk *Links) inquire(ctx context.Context, in inquiry) error {
 	}
 	for _, s := range received {
 		if who := s.Submission.Applicant; keyOf(who) == in.Person {
-			ctx = vouched.Naming(ctx, lk.Env, who.Name, who.Identity)
+			ctx = vouched.Naming(ctx, who.Name, who.Identity)
 			break
 		}
 	}

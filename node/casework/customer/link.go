@@ -71,7 +71,7 @@ func (lk *Links) Confirm(ctx context.Context, actor directory.Account, identity,
 	if !slices.Contains(lk.Roles(actor), directory.DeskOfficer) {
 		return Confirmed{}, directory.Errorf("confirm account", directory.Denied, "only a desk officer may")
 	}
-	a, err := lk.named(vouched.Naming(ctx, lk.Env, "", identity), account)
+	a, err := lk.named(vouched.Naming(ctx, "", identity), account)
 	if err != nil {
 		return Confirmed{}, err
 	}

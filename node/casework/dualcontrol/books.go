@@ -23,44 +23,63 @@ const MaxNamed = 6
 func (s *Service) CheckStep(
 	ctx context.Context, officer directory.Account, step countersign.Step,
 ) (countersign.Write, error) {
-	if !s.Accounts.SecurityPolicy().Security().TwoPersons {
-		return countersign.Unrecorded, nil
+	if step.Approves != nil {
+		return s.checkSetting(ctx, officer, step)
 	}
 
-	seconds, heldUntil, err := s.countersigners(officer)
+	seconds, err := s.countersigners(officer)
 	if err != nil {
 		return nil, fmt.Errorf("find a second officer: %w", err)
 	}
-	if heldUntil != "" {
-		return nil, secondOfficerRule(func(l i18n.Lang) string {
-			return l.T("money.step.held", step.What.In(string(l)), l.Day(heldUntil))
-		})
+	by := officer
+	if len(seconds) > 0 {
+		r, err := s.askFor(ctx, officer, step, seconds)
+		if err != nil {
+			return nil, err
+		}
+		by = r.second
 	}
 
-	terms := digest.Of(fmt.Appendf(nil, "%q%q%q%q", step.Code, step.What.EN, step.Details, step.Key))
-	name := countersign.StepName(s.Today(), terms)
+	// The admin makes clerks' accounts. So without the signatory whom the admin has put aside, two may be one.
+	removed, err := s.Rights.RemovalEnd()
+	if err != nil {
+		return nil, err
+	}
+	isAlone := len(seconds) == 0 || removed != "" && !s.areTwo(officer, by)
+
+	name := countersign.StepName(s.Today(), termsOf(step))
 	if at := step.First.Event.At; at != 0 {
 		name = countersign.StepName(directory.DateOf(time.UnixMilli(at)), step.First.ID())
 	}
-	write := func(name string, by directory.Account) countersign.Write {
-		signed := countersign.Countersignature{
-			Code: step.Code, What: step.What, Reason: countersign.AskedBy(officer.Name),
-			Account: by.ID, By: by.Name, At: s.Now().UnixMilli(),
+	if isAlone {
+		name = countersign.Alone + name
+		by = officer
+	}
+	signed := countersign.Countersignature{
+		Code: step.Code, What: step.What, Reason: countersign.AskedBy(officer.Name),
+		Account: by.ID, By: by.Name, At: s.Now().UnixMilli(),
+	}
+	return func(t *store.Tx) error {
+		if err := countersign.Countersignatures.Put(t, name, signed); err != nil || !isAlone {
+			return err
 		}
-		return func(t *store.Tx) error { return countersign.Countersignatures.Put(t, name, signed) }
-	}
-	if len(seconds) == 0 {
-		return write(countersign.Alone+name, officer), nil
-	}
+		return s.noteAlone(t, officer, step.What)
+	}, nil
+}
 
-	r, err := s.Ask(ctx, officer, Action{Kind: changeBooks, Detail: terms.String(), Step: &step})
-	switch {
-	case err != nil:
-		return nil, err
-	case !r.isConfirmed():
-		return nil, waitsFor(step, seconds)
+func termsOf(step countersign.Step) digest.Digest {
+	return digest.Of(fmt.Appendf(nil, "%q%q%q%q", step.Code, step.What.EN, step.Details, step.Key))
+}
+
+// askFor returns the confirmed request for a step, or the rule that names who may confirm it.
+func (s *Service) askFor(
+	ctx context.Context, officer directory.Account, step countersign.Step, seconds []directory.Account,
+) (Request, error) {
+	r, err := s.Ask(ctx, officer, Action{Kind: changeBooks, Detail: termsOf(step).String(), Step: &step})
+	if err == nil && !r.isConfirmed() {
+		return r, waitsFor(step, seconds)
 	}
-	return write(name, r.second), nil
+	return r, err
 }
 
 func waitsFor(step countersign.Step, seconds []directory.Account) *dossier.Rule {
@@ -79,18 +98,15 @@ func secondOfficerRule(words func(i18n.Lang) string) *dossier.Rule {
 }
 
 // countersigners returns those who may confirm an officer's step: all who are surely another person. In an office
-// that has none, it is enough that one of the two leads the office. But an admin must not gain that by removing the
-// signatory. So nobody may until heldUntil, if the office has lately lost a leader.
-func (s *Service) countersigners(
-	officer directory.Account,
-) (_ []directory.Account, heldUntil directory.Date, _ error) {
-	if isProgram(officer.ID) { // whatever its roles, an admin has made the key
+// that has none, it is enough that one of the two leads the office.
+func (s *Service) countersigners(officer directory.Account) ([]directory.Account, error) {
+	if isProgram(officer.ID) { // whatever its roles, an admin has its key
 		officer = directory.Account{ID: officer.ID}
 	}
 
 	var sure, others []directory.Account
 	staff, err := s.Rights.Staff()
-	for _, a := range staff {
+	for _, a := range slices.DeleteFunc(staff, s.Rights.Barred) {
 		oneLeads := s.Rights.Leads(officer) || s.Rights.Leads(a)
 		if s.areTwo(officer, a) {
 			sure = append(sure, a)
@@ -99,16 +115,17 @@ func (s *Service) countersigners(
 		}
 	}
 
-	if err != nil || len(sure) > 0 {
-		return sure, "", err
+	if len(sure) > 0 {
+		return sure, err
 	}
-	if heldUntil, err = s.Rights.LeaderGapEnd(); err != nil || heldUntil != "" {
-		return nil, heldUntil, err
-	}
-	return others, "", nil
+	return others, err
 }
 
-func (s *Service) mayCountersign(officer, second directory.Account) bool {
-	all, _, err := s.countersigners(officer)
-	return err == nil && slices.ContainsFunc(all, func(a directory.Account) bool { return a.ID == second.ID })
+func (s *Service) mayCountersign(r Request, second directory.Account) bool {
+	all, err := s.countersigners(r.Officer)
+	if r.Step != nil && r.Step.Approves != nil {
+		all, err = s.approvers(r.Officer, *r.Step)
+	}
+	isSecond := func(a directory.Account) bool { return a.ID == second.ID }
+	return err == nil && !second.MustChange && slices.ContainsFunc(all, isSecond)
 }

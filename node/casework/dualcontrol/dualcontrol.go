@@ -4,7 +4,7 @@
 // officers' names, and a notice goes to the contacts that were known before. A second officer needs no connection,
 // and the notice waits for one.
 //
-// A second officer confirms refunds, strikes and statements in the same way: see [Service.CheckStep].
+// A second officer confirms refunds, strikes, statements and settings in the same way: see [Service.CheckStep].
 //
 // What nobody at the office has agreed to is shown to its signatories afterwards: see [Review].
 //
@@ -70,6 +70,6 @@ type Action struct {
 	Known account.Contact
 	// Submission is the code of what was filed. Only its digest is stored.
 	Submission string
-	// Step is set for a refund, a strike or a statement, and is shown instead of all the above.
+	// Step is set for a refund, a strike, a statement or a setting, and is shown instead of all the above.
 	Step *countersign.Step
 }

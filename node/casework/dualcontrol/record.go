@@ -84,6 +84,12 @@ func (s *Service) record(ctx context.Context, r Request) error {
 		if err != nil {
 			return err
 		}
+		if r.alone {
+			if err := s.noteAlone(t, r.Officer, i18n.BothFrom(r.Kind.In)); err != nil {
+				return err
+			}
+		}
+
 		m := message{At: row.At, Kind: r.Kind, Officer: row.Officer, To: to}
 		if r.holder.ID == "" || r.holder.Masked != nil {
 			m.Identity = r.Identity

@@ -36,6 +36,7 @@ type Request struct {
 	ticket string            // of the code that was sent
 	nonce  string            // tells its record from others
 	byCode bool
+	alone  bool
 	second directory.Account
 
 	recorded bool // see [Service.Allows]
@@ -46,7 +47,7 @@ var ErrUnconfirmed = errors.New("the action needs the person's code or a second 
 
 const op = "confirm an action"
 
-func (r Request) isConfirmed() bool { return r.byCode || r.second.ID != "" }
+func (r Request) isConfirmed() bool { return r.byCode || r.alone || r.second.ID != "" }
 
 // CodeSent tells whether the person has a code to give.
 func (r Request) CodeSent() bool { return r.ticket != "" }
@@ -71,7 +72,7 @@ func (s *Service) Ask(ctx context.Context, officer directory.Account, a Action) 
 func (s *Service) newRequest(ctx context.Context, officer directory.Account, a Action) Request {
 	r := Request{Action: a, Officer: officer, At: s.Now(), nonce: rand.Text()}
 	if a.Identity != "" {
-		ctx = vouched.Naming(ctx, s.Env, a.Name, a.Identity)
+		ctx = vouched.Naming(ctx, a.Name, a.Identity)
 		r.holder, _ = s.Proofs.Holder(ctx, a.Identity) // offline it may be unknown: then a second officer confirms
 	}
 	if r.Account.ID == "" {

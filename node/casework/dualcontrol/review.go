@@ -27,6 +27,7 @@ const (
 	ShellSignatory ReviewKind = "signatory" // or a stand-in for one, made at a directory server's shell
 	ShellMachine   ReviewKind = "machine"   // a token that replaces the office's machine, issued there
 	WorkedDisabled ReviewKind = "disabled"  // an account went on working until the node learnt of its disabling
+	ActedAlone     ReviewKind = "alone"     // an officer had nobody to confirm an action
 )
 
 // Review is something that nobody at the office has agreed to. It is stored. Keys are append only.
@@ -38,7 +39,8 @@ type Review struct {
 	Actions []PastEvent `cbor:"5,keyasint,omitempty"`
 	// Settled are the signatories who have seen it. Each settles for themselves, so none can hide it from another.
 	Settled []directory.AccountID `cbor:"6,keyasint,omitempty"`
-	Account directory.AccountID   `cbor:"7,keyasint,omitempty"` // that was disabled
+	Account directory.AccountID   `cbor:"7,keyasint,omitempty"` // that was disabled, or has acted alone
+	What    directory.Text        `cbor:"8,keyasint,omitzero"`  // was done alone
 }
 
 // ID names the review in a form, and in the store.

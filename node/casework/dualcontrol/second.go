@@ -16,8 +16,8 @@ func (s *Service) maySecond(r Request, second directory.Account) bool {
 		return s.mayWitness(r.Officer, second)
 	case s.Accounts.Stale(second):
 		return false
-	case r.Kind == changeBooks:
-		return s.mayCountersign(r.Officer, second)
+	case r.Kind == changeBooks, s.acceptsAnyColleague(r):
+		return s.mayCountersign(r, second)
 	}
 	return s.areTwo(r.Officer, second)
 }

@@ -108,7 +108,7 @@ func (s *Service) naming(ctx context.Context, name string) context.Context {
 	if err != nil {
 		return ctx
 	}
-	return vouched.Naming(ctx, s.Env, r.Name, r.Identity)
+	return vouched.Naming(ctx, r.Name, r.Identity)
 }
 
 // deliver returns what is left of a message. It notes a channel that is down, and does not try that again.

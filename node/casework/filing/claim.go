@@ -102,7 +102,7 @@ func (g *Guests) claim(ctx context.Context, from string, q claim) (bool, error) 
 	if err != nil {
 		return false, err
 	}
-	a, err := g.Accounts.Account(vouched.Naming(ctx, g.Env, filer.Name, filer.Identity), q.Account)
+	a, err := g.Accounts.Account(vouched.Naming(ctx, filer.Name, filer.Identity), q.Account)
 	if err != nil {
 		return false, err
 	}

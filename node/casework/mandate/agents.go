@@ -29,8 +29,8 @@ func (r *Register) Agents(ctx context.Context, chain []dossier.Signed, s dossier
 	}
 
 	used := usedCodes(chain)
-	ctx = vouched.Knowing(ctx, r.Env, client.Known{Mandates: append([]string{in.Authority.Number}, used...)})
-	filers := r.under(vouched.Naming(ctx, r.Env, "", s.Submission.Applicant.Identity), in.Filer.Identity)
+	ctx = vouched.Knowing(ctx, client.Known{Mandates: append([]string{in.Authority.Number}, used...)})
+	filers := r.under(vouched.Naming(ctx, "", s.Submission.Applicant.Identity), in.Filer.Identity)
 	if slices.ContainsFunc(filers.All, holds) {
 		agents = append(agents, in.Filer)
 	}

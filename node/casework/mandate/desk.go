@@ -35,7 +35,7 @@ func (d Desk) Of(ctx context.Context, officer directory.Account, identity string
 	}
 
 	l := d.Register.under(ctx, identity)
-	if d.Register.DeskVouchers() && !d.Register.IsOfficersVoucher(client.VoucherIn(ctx)) {
+	if !d.Register.IsOfficersVoucher(client.VoucherIn(ctx)) {
 		l.Stale = true // the directory has told only of those that this office knew
 	}
 	return l, nil
@@ -81,7 +81,7 @@ func (d Desk) End(ctx context.Context, officer directory.Account, identity, code
 // out, because nobody has checked who owns the account that gave it.
 func (d Desk) Between(ctx context.Context, subject, filer dossier.Applicant) (l List, unproved bool) {
 	r := d.Register
-	ctx = vouched.Naming(ctx, r.Env, subject.Name, subject.Identity)
+	ctx = vouched.Naming(ctx, subject.Name, subject.Identity)
 	l = r.under(ctx, filer.Identity).keep(func(m directory.Mandate) bool {
 		if !names(m.Giver, subject.Identity, subject.Name) || !names(m.Agent, filer.Identity, filer.Name) ||
 			!m.InForce(r.Today()) || m.Power < directory.MaySend {

@@ -78,7 +78,7 @@ func (r *Register) under(ctx context.Context, identity string) (l List) {
 	for _, m := range kept.All {
 		known.Mandates = append(known.Mandates, m.Code)
 	}
-	err := r.Reach.Consult(vouched.Knowing(ctx, r.Env, known), func(ctx context.Context) (err error) {
+	err := r.Reach.Consult(vouched.Knowing(ctx, known), func(ctx context.Context) (err error) {
 		l.All, err = r.Servers.Mandates(ctx, identity)
 		return err
 	})
@@ -129,7 +129,7 @@ func Is(a directory.Account, p directory.Party) bool {
 
 // naming shows the directory that this office knows a party.
 func (r *Register) naming(ctx context.Context, p directory.Party) context.Context {
-	return vouched.Naming(ctx, r.Env, p.Name, p.Identity)
+	return vouched.Naming(ctx, p.Name, p.Identity)
 }
 
 // withContacts completes the masked account of a party.

@@ -152,7 +152,7 @@ func (nt *Notifier) locate(ctx context.Context, read func(*store.Tx) party) (who
 		return p.Applicant, nil
 	}
 
-	ctx = vouched.Naming(ctx, nt.Env, p.Name, p.Identity)
+	ctx = vouched.Naming(ctx, p.Name, p.Identity)
 	a, _ := nt.Accounts.Current(ctx, p.Account)
 	if a.Merged != "" {
 		a, _ = nt.Accounts.Current(ctx, a.Merged)

@@ -8,7 +8,6 @@ import (
 
 	"motcua/directory"
 	"motcua/node/base/sorting"
-	"motcua/node/casework/reuse"
 	"motcua/node/dossier/eligibility"
 	"motcua/node/store/peer"
 	"motcua/replication/ratelimit"
@@ -90,7 +89,7 @@ func (s *Service) ask(ctx context.Context, office directory.OfficeCode, q questi
 func (s *Service) ServeTrial() peer.Server { return peer.Serving(s.count) }
 
 func (s *Service) count(ctx context.Context, from string, q question) (out counted, _ error) {
-	if err := reuse.RequireOffice(s.Env, from); err != nil {
+	if err := peer.RequireOffice(s.Env, from); err != nil {
 		return out, err
 	}
 	if !s.limits.Allow(s.Now(), trials.Of(from)) {

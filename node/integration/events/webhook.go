@@ -13,6 +13,7 @@ import (
 	"motcua/node/base/cache"
 	"motcua/node/integration/events/cloudevent"
 	"motcua/node/store"
+	"motcua/node/store/countersign"
 	"motcua/node/store/lifecycle"
 	"motcua/replication/job"
 )
@@ -48,6 +49,7 @@ type Failure struct {
 }
 
 // Set has events sent to w.URL, after a place as Feed.Open reads it. With "" it goes on where the key's webhook was.
+// Another address needs a signatory's approval.
 func (ws *Webhooks) Set(ctx context.Context, w store.Webhook, after string) error {
 	if err := checkURL(w); err != nil {
 		return directory.Errorf("set webhook", directory.Invalid, "url: %v", err)
@@ -56,7 +58,11 @@ func (ws *Webhooks) Set(ctx context.Context, w store.Webhook, after string) erro
 	if err != nil {
 		return err
 	}
-	return ws.replace(ctx, w.Key, func(old store.Webhook) store.Webhook {
+	approved, err := ws.approval(ctx, w)
+	if err != nil {
+		return err
+	}
+	return ws.replace(ctx, w.Key, approved, func(old store.Webhook) store.Webhook {
 		if w.Taken = r.at; after == "" {
 			w.Taken = old.Taken
 		}
@@ -64,12 +70,34 @@ func (ws *Webhooks) Set(ctx context.Context, w store.Webhook, after string) erro
 	})
 }
 
-// Remove ends the webhook of a key, and keeps how far it came.
-func (ws *Webhooks) Remove(ctx context.Context, key string) error {
-	return ws.replace(ctx, key, func(old store.Webhook) store.Webhook { return store.Webhook{Taken: old.Taken} })
+func (ws *Webhooks) approval(ctx context.Context, w store.Webhook) (countersign.Write, error) {
+	if err := ws.check(ctx, w.Key); err != nil {
+		return nil, err
+	}
+	old, _, err := ws.Get(w.Key)
+	if err != nil || old.URL == w.URL {
+		return countersign.Unrecorded, err
+	}
+
+	keys := ws.Feed.Keys
+	k, err := keys.Current(w.Key)
+	if err != nil {
+		return nil, err
+	}
+	step := k.Step("setting.webhook", keys.Catalogue.Fields(keys.Today()), Origin(w))
+	step.Key = w.URL // it may hold a password
+	return keys.SecondOfficer.Require(ctx, keys.Actor(k), step)
 }
 
-func (ws *Webhooks) replace(ctx context.Context, key string, by func(store.Webhook) store.Webhook) error {
+// Remove ends the webhook of a key, and keeps how far it came.
+func (ws *Webhooks) Remove(ctx context.Context, key string) error {
+	removed := func(old store.Webhook) store.Webhook { return store.Webhook{Taken: old.Taken} }
+	return ws.replace(ctx, key, countersign.Unrecorded, removed)
+}
+
+func (ws *Webhooks) replace(
+	ctx context.Context, key string, approved countersign.Write, by func(store.Webhook) store.Webhook,
+) error {
 	if err := ws.check(ctx, key); err != nil {
 		return err
 	}
@@ -82,7 +110,7 @@ func (ws *Webhooks) replace(ctx context.Context, key string, by func(store.Webho
 		if revoked = old.URL != "" && old.URL != w.URL; revoked {
 			err = errors.Join(err, revocations.Revoke(t, webhookName(key)))
 		}
-		return errors.Join(err, t.Feed().PutWebhook(w))
+		return errors.Join(err, approved(t), t.Feed().PutWebhook(w))
 	})
 	if revoked {
 		revocations.Tell(ctx, webhookName(key))

@@ -24,6 +24,7 @@ var steps = []struct {
 	{"the versions of procedures", keepVersions},
 	{"the refunded transfers", func(ctx context.Context, d *data) error { return d.Credits.ReopenAll(ctx) }},
 	{"the lists", func(ctx context.Context, d *data) error { return d.Ledger.RelistAll(ctx, d.progress) }},
+	{"the days offline", func(ctx context.Context, d *data) error { return d.Accounts.BeginOfflineLimit(ctx) }},
 }
 
 // writeMailbox turns the mailbox on in the settings of a bridge that has only what release 0.2 could set. Releases up

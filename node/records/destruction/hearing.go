@@ -10,7 +10,6 @@ import (
 
 	"motcua/directory"
 	"motcua/node/base/sorting"
-	"motcua/node/casework/reuse"
 	"motcua/node/dossier"
 	"motcua/node/oversight/complaint"
 	"motcua/node/store"
@@ -42,7 +41,7 @@ const (
 const holdsTopic = "records/holds"
 
 func (s *Service) serveHolds(_ context.Context, from string, _ bool) (h hearing, err error) {
-	if err := reuse.RequireOffice(s.Env, from); err != nil {
+	if err := peer.RequireOffice(s.Env, from); err != nil {
 		return h, err
 	}
 	if status, err := tombstone.StatusOf(s.Store); err != nil || !status.CaughtUp() { // a hold may be missing
@@ -87,7 +86,7 @@ func (s *Service) hear(ctx context.Context) (int, error) {
 	offices := append(s.others(), s.predecessors()...)
 	errs := make([]error, len(offices))
 	var silent atomic.Int64
-	reuse.EachOffice(offices, func(i int, office directory.OfficeCode) {
+	peer.EachOffice(offices, func(i int, office directory.OfficeCode) {
 		keep := func(book store.Book[hearing], h hearing) {
 			h.At = s.Now().UnixMilli()
 			err := lifecycle.Put(ctx, s.Store, book, string(office), h)

@@ -190,7 +190,7 @@ func (s *Service) AtDesk(ctx context.Context, clerk directory.Account, card Card
 	if errand != Close {
 		s.Proofs.Declare(ctx, directory.ForData, card.Identity)
 	}
-	a, err := s.Proofs.Holder(vouched.Naming(ctx, s.Env, card.Name, card.Identity), card.Identity)
+	a, err := s.Proofs.Holder(vouched.Naming(ctx, card.Name, card.Identity), card.Identity)
 	if p.AccountUnknown = err != nil; err == nil && p.names(a.Identity, a.Name) {
 		p.Account, p.Accounts = a.WithoutVerifier(), query.AccountIDs(env.Citizen{Account: a})
 	}

@@ -156,7 +156,7 @@ func (sh *Shelf) Fetch(
 	default:
 		return g, false, label.Refusal(dossier.RuleRole, "delivery.other_field")
 	}
-	if sh.DeskVouchers() && !sh.IsOfficersVoucher(client.VoucherIn(ctx)) {
+	if !sh.IsOfficersVoucher(client.VoucherIn(ctx)) {
 		return g, false, label.Refusal(RuleDelivery, "local.desk")
 	}
 

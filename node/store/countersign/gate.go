@@ -17,7 +17,7 @@ import (
 // RuleSecondOfficer refuses a [Step] until a colleague has confirmed it. The officer then repeats it.
 const RuleSecondOfficer dossier.RuleCode = "second_officer"
 
-// Step is a refund, a strike or the upload of a statement: what takes two officers under the rule TwoPersons.
+// Step is what takes two officers: a refund, a strike, an uploaded statement, or a setting.
 type Step struct {
 	Code string         // of the dossier, or the statement's account and last day
 	What directory.Text // it is stored, and names no person
@@ -27,6 +27,19 @@ type Step struct {
 	Key string
 	// First is the first event of a refund.
 	First dossier.Signed
+	// Approves is set for a setting that moves the office's money or data. It tells whether the signatory with some
+	// grants may approve it. A confirmation serves one such step.
+	Approves func([]directory.Grant) bool
+	// ByItsAsker lets such a signatory approve her own setting: it gives nothing that she does not have.
+	ByItsAsker bool
+}
+
+// Setting is the step of a setting that any signatory may approve. Key names its words.
+func Setting(key string, details ...string) Step {
+	return Step{
+		What: i18n.BothFrom(func(l i18n.Lang) string { return l.T(key) }), Details: details,
+		Approves: func([]directory.Grant) bool { return true },
+	}
 }
 
 // Write stores who has confirmed a step. Call it in the step's commit.

@@ -47,13 +47,11 @@ type Env struct {
 	// Kept binds Catalogue to the terms of the office's dossiers. It is nil where no edition replaces the catalogue.
 	Kept *procedures.Kept
 
-	// SecondOfficer holds refunds, strikes and statements back where the security policy asks for two persons.
+	// SecondOfficer holds refunds, strikes, statements and some settings back until a colleague confirms them.
 	SecondOfficer countersign.Gate
 
 	// CentrePortal returns the address of the provincial centre's portal, "" while it has none. It may be nil.
 	CentrePortal func() string
-	// Policy returns the province's security policy. It may be nil.
-	Policy func() directory.FactorPolicy
 
 	builtinCards func() map[string][]summary.Builtin
 	entered      *procedures.Index

@@ -9,12 +9,7 @@ import (
 	"motcua/replication"
 )
 
-// DeskVouchers tells whether that rule of the security policy binds.
-func (pr *Env) DeskVouchers() bool {
-	return pr.Policy != nil && pr.Policy().Security().DeskVouchers
-}
-
-// IsOfficersVoucher tells whether a voucher lets this office's desk ask about strangers, under the rule DeskVouchers.
+// IsOfficersVoucher tells whether a voucher lets this office's desk ask about strangers.
 func (pr *Env) IsOfficersVoucher(text string) bool {
 	v, err := pr.readVoucher(text)
 	return err == nil && v.Person == client.OfficerOf(pr.Code)

@@ -9,6 +9,7 @@ import (
 	"motcua/crypto/machinekey"
 	"motcua/directory"
 	"motcua/node/account"
+	"motcua/node/casework/dualcontrol"
 	"motcua/node/casework/query"
 	"motcua/node/casework/slip"
 	"motcua/node/office"
@@ -17,6 +18,7 @@ import (
 	"motcua/node/records/handover"
 	"motcua/node/store"
 	"motcua/node/store/blob"
+	"motcua/node/store/countersign"
 	"motcua/node/store/env"
 	"motcua/node/store/ledger"
 	"motcua/replication/spool"
@@ -30,6 +32,8 @@ type Node struct {
 	Province       *Province
 	Spool          *spool.Spool
 	ReceiptsToLose int
+	// ConfirmedAtOnce is the check of a second officer with which the office opens.
+	ConfirmedAtOnce countersign.Check
 }
 
 // Open opens the folders of an office, anew after a power cut.
@@ -63,7 +67,8 @@ func (n *Node) Open(c directory.OfficeCode) {
 		cfg.Carrier = n.Province.Post
 	}
 	n.Office = office.New(cfg)
-	services.Declare(n.Office, nil)
+	n.ConfirmedAtOnce = confirmedAtOnce(services.Declare(n.Office, nil).Behalf)
+	n.SecondOfficer.Set(n.ConfirmedAtOnce)
 	Must(n.Province.T, migration.Run(context.Background(), n.Office, n.Dir))
 	n.Begin()
 }
@@ -129,3 +134,27 @@ func (n *Node) SlipHolder(code string) env.Citizen {
 
 // Confirmed stands in for the confirmation that [delivery.Shelf.Fetch] needs.
 func Confirmed(ask func() error) error { return ask() }
+
+// confirmedAtOnce has a colleague confirm each step that waits for one. Pages and the tests of dual control declare
+// the services again, which ends that.
+func confirmedAtOnce(s *dualcontrol.Service) countersign.Check {
+	return func(ctx context.Context, officer directory.Account, step countersign.Step) (countersign.Write, error) {
+		write, err := s.CheckStep(ctx, officer, step)
+		if err == nil {
+			return write, nil
+		}
+
+		staff, _ := s.Rights.Staff() // without them the step is refused again
+		for _, colleague := range staff {
+			if err := s.Accounts.ConfirmOffline(ctx, colleague.ID); err != nil { // a test's days pass without rosters
+				return nil, err
+			}
+			for _, r := range s.Waiting(colleague) {
+				if _, err := s.Confirm(ctx, colleague, r.ID); err != nil {
+					return nil, err
+				}
+			}
+		}
+		return s.CheckStep(ctx, officer, step)
+	}
+}

@@ -32,6 +32,11 @@ func (p *Province) As(c env.Citizen) context.Context {
 	return client.WithVoucher(p.T.Context(), p.voucherFor(s, c.Account))
 }
 
+// AtDesk returns the context of an officer's requests, with the voucher of a sign-in.
+func (p *Province) AtDesk(office directory.OfficeCode) context.Context {
+	return p.As(env.Citizen{Account: p.Officer(office), SignedInAt: office})
+}
+
 // Voucher returns the directory's voucher for a session.
 func (p *Province) Voucher(s session.Session) string { return p.voucherFor(s, directory.Account{}) }
 
@@ -48,7 +53,7 @@ func (p *Province) voucherFor(s session.Session, a directory.Account) string {
 		Expires: p.Now.Add(directory.VoucherLife).Unix(), Server: serverName, Local: a.Kind == directory.Staff,
 		Person: directory.PersonOf(a),
 	}
-	if p.full != nil && p.full.Policy.Security().DeskVouchers && a.Kind == directory.Staff {
+	if a.Kind == directory.Staff {
 		v.Person = client.OfficerOf(s.Office)
 	}
 	text, err := v.Sign(serverKey())

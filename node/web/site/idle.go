@@ -61,10 +61,6 @@ func (d *deskUses) note(s session.Session, at time.Time, unlocks bool) {
 // UntilLock returns for how long a session may stay unused. It is zero for a locked desk. It asks nobody.
 func (auth *Auth) UntilLock(c *Request, s session.Session) time.Duration {
 	idle := auth.Accounts.IdleTime(auth.sessions.Account(s))
-	if idle == 0 {
-		return session.StaffLife
-	}
-
 	left, locks := auth.uses.left(s, idle, c.Now())
 	if locks {
 		securitylog.Write(c.R.Context(), c.Log, "lock", securitylog.OK, s.Account)
@@ -87,12 +83,9 @@ func (auth *Auth) noteUse(c *Request, s session.Session, begun time.Time) {
 	}
 }
 
-// idleLock is what a page needs to cover itself, nil for a desk that never locks.
+// idleLock is what a page needs to cover itself.
 func (auth *Auth) idleLock(c *Request, a directory.Account) *ui.IdleLock {
 	idle := auth.Accounts.IdleTime(a)
-	if idle == 0 {
-		return nil
-	}
 	return &ui.IdleLock{
 		Script: ui.ScriptNamed("idle").Path, Seconds: int(idle.Seconds()), Owner: string(c.Unsent.Stamps.Owner(a.ID)),
 	}

@@ -58,10 +58,9 @@ func showLocal(c *Request, err error) bool {
 	return true
 }
 
-// lacksOfficersVoucher tells whether a sign-in would bring the voucher that the rule DeskVouchers demands.
+// lacksOfficersVoucher tells whether a sign-in would bring the voucher that other offices demand of a desk.
 func (auth *Auth) lacksOfficersVoucher(c *Request) bool {
-	lacks := auth.Accounts.DeskVouchers() && !auth.Accounts.IsOfficersVoucher(c.Voucher())
-	return lacks && auth.online()
+	return !auth.Accounts.IsOfficersVoucher(c.Voucher()) && auth.online()
 }
 
 // voucherAlarm says what a desk without that voucher cannot do.

@@ -13,12 +13,19 @@ import (
 // online tells whether the directory is in reach. Otherwise nobody could correct a rule that keeps the staff out.
 func (auth *Auth) online() bool { return auth.Line.Line() && auth.Line.DirectoryInReach() }
 
+func isPublic(a netip.Addr) bool { return !a.IsLoopback() && !a.IsPrivate() && !a.IsLinkLocalUnicast() }
+
+// NeedsFactorHere tells whether a signatory or an admin comes from a public address, and has no second factor.
+func (auth *Auth) NeedsFactorHere(c *Request, a directory.Account) bool {
+	from, _ := middleware.ParseAddress(c.Address()) // one that cannot be read counts as public
+	return a.Kind == directory.Staff && isPublic(from) && auth.Accounts.LeadsWithoutFactor(a)
+}
+
 // checkNetwork refuses a request for the desk from a network that the security policy does not list. This machine
 // always passes, and any private address does with orPrivate.
 func (auth *Auth) checkNetwork(c *Request, orPrivate bool) error {
 	from, _ := middleware.ParseAddress(c.Address()) // one that cannot be read is in no network
-	private := from.IsPrivate() || from.IsLinkLocalUnicast()
-	if from.IsLoopback() || private && orPrivate {
+	if from.IsLoopback() || !isPublic(from) && orPrivate {
 		return nil
 	}
 
@@ -50,6 +57,9 @@ func (auth *Auth) applyPolicy(c *Request, a directory.Account, stage Stage) erro
 		return err
 	}
 
+	if !online && auth.NeedsFactorHere(c, a) { // none can be added now
+		return &Refusal{Code: http.StatusForbidden, Page: ui.Worded(c.Lang, "public_address")}
+	}
 	if online && auth.Accounts.FirstPasswordExpired(a) {
 		return &Refusal{Code: http.StatusForbidden, Page: ui.Worded(c.Lang, "first_password")}
 	}

@@ -33,6 +33,14 @@ func FieldFaults(c *Request, err error) ([]ui.Problem, error) {
 	return nil, err
 }
 
+// SettingFaults is [FieldFaults] for a form that may have to wait for a signatory, and then stays as it was typed.
+func SettingFaults(c *Request, err error) ([]ui.Problem, error) {
+	if waits := RefusedAt(c, err, ""); waits != nil {
+		return waits, nil
+	}
+	return FieldFaults(c, err)
+}
+
 // RefusedAt puts any rule's refusal beside one field. It is nil for other errors.
 func RefusedAt(c *Request, err error, field string) []ui.Problem {
 	if r, ok := errors.AsType[*dossier.Rule](err); ok {

@@ -31,7 +31,7 @@ func (auth *Auth) Stage(c *Request, a directory.Account) Stage {
 		return StageNone
 	case a.MustChange, auth.Accounts.PasswordDue(a) != nil:
 		return StagePassword
-	case a.Kind == directory.Staff && auth.Accounts.MustAddFactor(a):
+	case a.Kind == directory.Staff && auth.Accounts.MustAddFactor(a), auth.NeedsFactorHere(c, a):
 		return StageEnrol
 	}
 	return StageNone

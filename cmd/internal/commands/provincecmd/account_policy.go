@@ -3,9 +3,11 @@ package provincecmd
 import (
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"io"
 	"slices"
+	"strconv"
 	"strings"
 
 	"motcua/cmd/internal/adminsocket"
@@ -24,30 +26,18 @@ type policyFlags struct {
 type numberRule struct {
 	flag, usage string
 	value       *int
+	mayBeOff    bool
 }
 
 func numberRules(r *directory.SecurityRules) []numberRule {
 	return []numberRule{
-		{"idle-minutes", "`minutes` after which an unused desk locks", &r.IdleMinutes},
-		{"admin-idle-minutes", "fewer `minutes` for admins", &r.AdminIdleMinutes},
-		{"password-length", "least `number` of characters in a password of staff", &r.PasswordLength},
-		{"password-days", "`days` after which an admin changes the password", &r.PasswordDays},
-		{"password-history", "`number` of last passwords that an admin cannot choose", &r.PasswordHistory},
-		{"dormant-days", "unused `days` after which an admin must wake an account", &r.DormantDays},
-		{"offline-days", "`days` for which an offline office trusts the passwords that it knows", &r.OfflineDays},
-	}
-}
-
-// switchRule is a rule that is on or off, with its flag.
-type switchRule struct {
-	flag, usage string
-	on          *bool
-}
-
-func switchRules(r *directory.SecurityRules) []switchRule {
-	return []switchRule{
-		{"two-persons", "two people replace a node, appoint a signatory, refund and strike", &r.TwoPersons},
-		{"desk-vouchers", "a desk opens a stranger's data only with its officer's voucher", &r.DeskVouchers},
+		{"idle-minutes", "`minutes` after which an unused desk locks", &r.IdleMinutes, false},
+		{"admin-idle-minutes", "fewer `minutes` for admins", &r.AdminIdleMinutes, false},
+		{"password-length", "least `number` of characters in a password of staff", &r.PasswordLength, true},
+		{"password-days", "`days` after which an admin changes the password", &r.PasswordDays, true},
+		{"password-history", "`number` of last passwords that an admin cannot choose", &r.PasswordHistory, true},
+		{"dormant-days", "unused `days` after which an admin must wake an account", &r.DormantDays, false},
+		{"offline-days", "`days` for which an offline office trusts the passwords that it knows", &r.OfflineDays, false},
 	}
 }
 
@@ -65,18 +55,27 @@ func accountFactorPolicyCommand() *cli.Command {
 			return cli.Show(std, asJSON, p, printPolicy)
 		})
 
-	c.Flags.StringVar(&f.factors, "set", "", "who needs a second factor: `role=day`, separated by commas, or none")
+	c.Flags.StringVar(&f.factors, "set", "", "from when a role needs a second factor: `role=day`, separated by commas")
 	c.Flags.BoolVar(&f.recommended, "recommended", false, "take the rules that are suggested for security level 3")
 	for _, rule := range numberRules(&f.rules) {
-		c.Flags.IntVar(rule.value, rule.flag, 0, rule.usage+"; 0: off")
+		if rule.mayBeOff {
+			rule.usage += "; 0: off"
+		}
+		c.Flags.IntVar(rule.value, rule.flag, 0, rule.usage)
 	}
-	for _, rule := range switchRules(&f.rules) {
-		c.Flags.BoolVar(rule.on, rule.flag, false, rule.usage+"; =false: off")
-	}
+	c.Flags.BoolFunc("two-persons", "always on", refuseOff)
+	c.Flags.BoolFunc("desk-vouchers", "always on", refuseOff)
 	c.Flags.StringVar(&f.networks, "networks", "", "`networks` from which desks open, separated by commas, or none")
 	c.Flags.StringVar(&f.office, "office", "", "the `office` that --networks is for; without it, every office")
 	c.Flags.BoolVar(&asJSON, "json", false, "print JSON")
 	return c
+}
+
+func refuseOff(value string) error {
+	if on, _ := strconv.ParseBool(value); !on {
+		return errors.New("this safeguard cannot be turned off")
+	}
+	return nil
 }
 
 // send makes the changes, if there are any, and returns the policy as it then stands.
@@ -85,6 +84,11 @@ func (f *policyFlags) send(
 ) (p directory.FactorPolicy, err error) {
 	if err := f.checkOffice(ctx, tool); err != nil {
 		return p, err
+	}
+	for _, rule := range numberRules(&f.rules) {
+		if given(rule.flag) && *rule.value == 0 && !rule.mayBeOff {
+			return p, cli.Usagef("account factor policy: --%s cannot be turned off; give another number", rule.flag)
+		}
 	}
 	next, err := policyOf(f.factors)
 	if err != nil {
@@ -146,14 +150,6 @@ func (f *policyFlags) changeRules(rules directory.SecurityRules, given func(stri
 		}
 	}
 
-	switched := switchRules(&f.rules)
-	for i, rule := range switchRules(&rules) {
-		if given(rule.flag) {
-			*rule.on = *switched[i].on
-			changed = true
-		}
-	}
-
 	if !changed {
 		return nil
 	}
@@ -180,19 +176,11 @@ func printPolicy(w io.Writer, p directory.FactorPolicy) {
 	for _, n := range p.Needs {
 		fmt.Fprintf(w, "%s from %s\n", n.Role, n.From)
 	}
-	if len(p.Needs) == 0 {
-		fmt.Fprintln(w, "Nobody must have a second factor.")
-	}
 
 	rules := p.Security()
 	for _, rule := range numberRules(&rules) {
 		if *rule.value > 0 {
 			fmt.Fprintf(w, "%s %d\n", rule.flag, *rule.value)
-		}
-	}
-	for _, rule := range switchRules(&rules) {
-		if *rule.on {
-			fmt.Fprintln(w, rule.flag, "on")
 		}
 	}
 	for _, n := range rules.Networks {
@@ -202,7 +190,7 @@ func printPolicy(w io.Writer, p directory.FactorPolicy) {
 
 func policyOf(s string) (p directory.FactorPolicy, err error) {
 	if s == "none" {
-		return p, nil
+		return p, cli.Usagef("account factor policy: signatories and admins always need a second factor; name the day")
 	}
 	for _, w := range words(s) {
 		role, day, _ := strings.Cut(w, "=")

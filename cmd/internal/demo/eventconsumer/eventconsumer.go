@@ -202,9 +202,10 @@ func (r *Consumer) ask(ctx context.Context, method, path string, body []byte) (i
 		return resp.Body, nil
 	}
 	defer resp.Body.Close()
-	problem := struct{ Detail string }{resp.Status}
+	problem := struct{ Detail, Rule string }{Detail: resp.Status}
 	_ = json.NewDecoder(io.LimitReader(resp.Body, maxEvent)).Decode(&problem) // a proxy answers otherwise
-	if resp.StatusCode >= 500 || resp.StatusCode == http.StatusTooManyRequests {
+	isBusy := resp.StatusCode >= 500 || resp.StatusCode == http.StatusTooManyRequests
+	if isBusy || problem.Rule == "second_officer" { // a signatory has to confirm a webhook
 		return nil, errors.New(problem.Detail)
 	}
 	return nil, fmt.Errorf("%w: %s", errRefused, problem.Detail)

@@ -1,7 +1,6 @@
 package approval
 
 import (
-	"fmt"
 	"slices"
 	"strings"
 	"time"
@@ -114,14 +113,10 @@ func limit(n int) directory.Text {
 }
 
 func idleLock(f facts) result {
-	staff, admins := f.rules.IdleMinutes, f.rules.AdminIdleMinutes
-	if admins == 0 || within(staff, admins) {
-		admins = staff
-	}
-
-	strict := within(staff, suggested.IdleMinutes) && within(admins, suggested.AdminIdleMinutes)
-	return byPolicy(admins > 0, strict, say("idle minutes at the desk: %s, for admins %s",
-		"số phút chờ của công chức: %s, của quản trị viên: %s", limit(staff), limit(admins)))
+	staff, admins := f.rules.IdleMinutes, min(f.rules.IdleMinutes, f.rules.AdminIdleMinutes)
+	strict := staff <= suggested.IdleMinutes && admins <= suggested.AdminIdleMinutes
+	return byPolicy(true, strict, say("idle minutes at the desk: %d, for admins %d",
+		"số phút chờ của công chức: %d, của quản trị viên: %d", staff, admins))
 }
 
 func passwords(f facts) result {
@@ -136,7 +131,7 @@ func passwords(f facts) result {
 
 func dormancy(f facts) result {
 	days := f.rules.DormantDays
-	return byPolicy(days > 0, days <= suggested.DormantDays,
+	return byPolicy(true, days <= suggested.DormantDays,
 		say("staff accounts, after %d days", "tài khoản công chức, sau %d ngày", days))
 }
 
@@ -146,20 +141,9 @@ func privilege(f facts) result {
 		r.short(say("admins who are also signatories: %d", "số quản trị viên kiêm người ký duyệt: %d", n),
 			say("give these roles to different people", "giao hai vai trò cho hai người"))
 	}
-
-	var lacking []string
-	if !f.rules.TwoPersons {
-		lacking = append(lacking, "--two-persons")
-	}
-	if !f.rules.DeskVouchers {
-		lacking = append(lacking, "--desk-vouchers")
-	}
-	if !within(f.rules.OfflineDays, suggested.OfflineDays) {
-		lacking = append(lacking, fmt.Sprint("--offline-days ", suggested.OfflineDays))
-	}
-	if lacking != nil {
-		r.short(say("the security policy lacks recommended safeguards", "chính sách an ninh thiếu quy tắc được khuyến nghị"),
-			say("%s %s", "%s %s", policyCommand, strings.Join(lacking, " ")))
+	if days := f.rules.OfflineDays; days > suggested.OfflineDays {
+		r.short(say("an offline office trusts its staff for %d days", "cơ quan mất kết nối vẫn tin tài khoản %d ngày", days),
+			say("%s --offline-days %d", "%s --offline-days %d", policyCommand, suggested.OfflineDays))
 	}
 	return r
 }

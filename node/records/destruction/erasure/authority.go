@@ -8,7 +8,6 @@ import (
 
 	"motcua/crypto/digest"
 	"motcua/directory"
-	"motcua/node/casework/reuse"
 	"motcua/node/store"
 	"motcua/node/store/custody"
 	"motcua/node/store/ledger"
@@ -82,7 +81,7 @@ func (b *batch) askRivals(ctx context.Context) error {
 	}
 	b.claims = map[claim]bool{}
 	var mu sync.Mutex
-	reuse.EachOffice(slices.Collect(maps.Keys(doubts)), func(_ int, office directory.OfficeCode) {
+	peer.EachOffice(slices.Collect(maps.Keys(doubts)), func(_ int, office directory.OfficeCode) {
 		for chains := range slices.Chunk(doubts[office], claimsAtOnce) {
 			has, err := peer.Call[[]digest.Digest](ctx, b.Asker, string(office), custody.ClaimsTopic, chains)
 			if err != nil {
@@ -134,7 +133,7 @@ func (e *Eraser) serveCodeClaim(ctx context.Context, from, code string) (bool, e
 }
 
 func (e *Eraser) serveClaims(_ context.Context, from string, chains []digest.Digest) (has []digest.Digest, err error) {
-	if err := reuse.RequireOffice(e.Env, from); err != nil {
+	if err := peer.RequireOffice(e.Env, from); err != nil {
 		return nil, err
 	}
 	err = e.Store.View(func(t *store.Tx) error {

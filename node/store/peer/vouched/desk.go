@@ -7,25 +7,20 @@ import (
 
 	"motcua/directory"
 	"motcua/directory/client"
-	"motcua/node/store/env"
 )
 
-// DemandOfficer returns directory.ErrVoucher if the rule DeskVouchers binds, and the office that asks has not shown
-// the voucher of one of its staff. It needs no directory.
+// DemandOfficer returns directory.ErrVoucher unless the office that asks has shown the voucher of one of its staff.
+// It needs no directory.
 func DemandOfficer(ctx context.Context) error {
 	c, ok := ctx.Value(callerKey{}).(caller)
-	if !ok || !c.DeskVouchers() || c.ShowsOfficer(c.proof, c.audience(), directory.OfficeCode(c.office)) {
+	if !ok || c.ShowsOfficer(c.proof, c.audience(), directory.OfficeCode(c.office)) {
 		return nil
 	}
 	return directory.ErrVoucher
 }
 
-// Knowing returns a context that also shows the directory k, if the rule DeskVouchers binds. What ctx shows stays.
-func Knowing(ctx context.Context, here *env.Env, k client.Known) context.Context {
-	if !here.DeskVouchers() {
-		return ctx
-	}
-
+// Knowing returns a context that also shows the directory k. What ctx shows stays.
+func Knowing(ctx context.Context, k client.Known) context.Context {
 	if had := client.KnownIn(ctx); had != nil {
 		k = client.Known{
 			Name: cmp.Or(had.Name, k.Name), Identity: cmp.Or(had.Identity, k.Identity),
@@ -37,6 +32,6 @@ func Knowing(ctx context.Context, here *env.Env, k client.Known) context.Context
 }
 
 // Naming is [Knowing] for a person's name and identity number. Either may be "".
-func Naming(ctx context.Context, here *env.Env, name, identity string) context.Context {
-	return Knowing(ctx, here, client.Known{Name: name, Identity: identity})
+func Naming(ctx context.Context, name, identity string) context.Context {
+	return Knowing(ctx, client.Known{Name: name, Identity: identity})
 }

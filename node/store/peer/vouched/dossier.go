@@ -72,6 +72,6 @@ func (g *Guard) CheckDeed(ctx context.Context, d Deed, proof string, h ledger.He
 
 	p, _ := g.Catalogue.Procedure(h.State.Submission.Procedure, h.State.Submission.ProcVersion)
 	maySend := func(m directory.Mandate) bool { return m.Power >= directory.MaySend && m.Covers(p) }
-	ctx = Knowing(ctx, g.Env, client.Known{Proof: proof, Audience: d.audience()})
+	ctx = Knowing(ctx, client.Known{Proof: proof, Audience: d.audience()})
 	return g.check(ctx, v, Account(d.Account, maySend))
 }

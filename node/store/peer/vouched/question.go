@@ -81,7 +81,7 @@ func Demand(ctx context.Context, s Subject) error {
 	if err != nil || c.Ended(v) {
 		return directory.ErrVoucher
 	}
-	return c.check(Knowing(ctx, c.Env, client.Known{Proof: c.proof, Audience: c.audience()}), v, s)
+	return c.check(Knowing(ctx, client.Known{Proof: c.proof, Audience: c.audience()}), v, s)
 }
 
 // openedFor is how long an office has to fetch a draft that it has opened.

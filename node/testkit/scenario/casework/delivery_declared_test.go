@@ -41,7 +41,7 @@ func TestADeskFetchesByIdentityNumberWithinItsQuota(t *testing.T) {
 	s.Offices[district].Accounts.Servers.Declarations = requests
 	s.Offices[commune].Accounts.Servers.Declarations = requests
 	fetch := func(number string) error {
-		_, _, err := s.Offices[district].Shelf.Fetch(t.Context(), s.Officer(district), s.code, number,
+		_, _, err := s.Offices[district].Shelf.Fetch(s.AtDesk(district), s.Officer(district), s.code, number,
 			officetest.Confirmed)
 		return err
 	}

@@ -178,7 +178,7 @@ func TestWhoMayHandOutAndToWhom(t *testing.T) {
 			t.Errorf("%v, want the rule %s", err, rule)
 		}
 	}
-	_, _, err = s.Offices[district].Shelf.Fetch(t.Context(), s.Officer(district), s.code, "999999990001",
+	_, _, err = s.Offices[district].Shelf.Fetch(s.AtDesk(district), s.Officer(district), s.code, "999999990001",
 		officetest.Confirmed)
 	if directory.CodeOf(err) != directory.Denied {
 		t.Errorf("fetched by the last four digits alone: %v", err)
@@ -193,7 +193,7 @@ func TestADeskFetchesOnlyTheResultsOfItsField(t *testing.T) {
 	s := begin(t)
 	fetch := func(field string) error {
 		desk := officetest.OnlyIn(s.Officer(district), directory.DeskOfficer, field)
-		_, _, err := s.Offices[district].Shelf.Fetch(t.Context(), desk, s.code, s.who.Identity,
+		_, _, err := s.Offices[district].Shelf.Fetch(s.AtDesk(district), desk, s.code, s.who.Identity,
 			officetest.Confirmed)
 		return err
 	}

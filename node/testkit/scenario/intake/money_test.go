@@ -50,6 +50,7 @@ func (d bankDesk) countersign(by directory.Account) error {
 
 func TestATransferIsNamedOnceTheBankHasReportedPastIt(t *testing.T) {
 	d := newBankDesk(t)
+	d.Accounts.RefreshStaff(t.Context()) // so a colleague confirms the refunds
 	d.SetUpReceipts()
 	d.Credits.Connect(nil)
 	came, never := d.paidBy(dossier.Transfer), d.paidBy(dossier.Transfer)
@@ -72,6 +73,7 @@ func TestATransferIsNamedOnceTheBankHasReportedPastIt(t *testing.T) {
 
 func TestKeptMoneyAndUnclosedCashAreNamedUntilTheirRemedy(t *testing.T) {
 	d := newBankDesk(t)
+	d.Accounts.RefreshStaff(t.Context()) // so a colleague confirms the refunds
 	d.SetUpReceipts()
 	day, head := d.Today(), d.Province.Admin(ot.Commune)
 	refunded, kept := d.paidBy(dossier.Cash), d.paidBy(dossier.Cash)

@@ -218,7 +218,7 @@ func (r *replay) online(
 func (r *replay) atCounter(
 	n *officetest.Node, c env.Citizen, p directory.Procedure, needs []brought,
 ) (code string, asked []brought) {
-	ctx, officer, who := r.T.Context(), r.Officer(n.Code), env.Details(c.Account)
+	ctx, officer, who := r.AtDesk(n.Code), r.Officer(n.Code), env.Details(c.Account)
 	claim, need := reuse.ClaimAtDesk(officer, who), reuse.Need{Subject: who, Papers: p.Requirements}
 	picked, rest := r.pick(c, n.Whom.Finder.Find(ctx, claim).Offer(n.Whom.Kinds.Book(), need, r.Now), needs)
 	has := n.Whom.Finder.Take(ctx, claim, picked)

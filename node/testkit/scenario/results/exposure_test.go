@@ -107,9 +107,9 @@ func TestAMachineIsAssessedOnItselfAndByItsNeighbours(t *testing.T) {
 	is(t, "gone portal", assess(commune, breach.Query{Machine: Island}), ofAnh+"held as its portal[]")
 	is(t, "gone office", assess(commune, breach.Query{Machine: District}), ofAnh+"held as an office that worked on it[]")
 	card := privacy.Card{Identity: "056150000123", Name: "Trần Thị Sáu"}
-	who := MustOf(island.Personal.AtDesk(ctx, p.Officer(Island), card, privacy.View))
+	who := MustOf(island.Personal.AtDesk(p.AtDesk(Island), p.Officer(Island), card, privacy.View))
 	who.Account = c.Account // its tracks lead to the commune
-	MustOf(island.Personal.Survey(ctx, who))
+	MustOf(island.Personal.Survey(p.AtDesk(Island), who))
 	is(t, "what it fetched", assess(commune, breach.Query{Machine: Island}),
 		ofSau+"it was looked at[rights]", ofAnh+"held as its portal[]")
 

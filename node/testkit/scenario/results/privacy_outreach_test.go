@@ -34,6 +34,7 @@ func TestARowAnOfferAndANoAreHeldToo(t *testing.T) {
 	MustOf(n.Outreach.Send(ctx, officer, []string{due[0].ID}, offer.ByLetter, "once"))
 	Must(t, n.Outreach.Note(ctx, officer, due[0].ID, offer.DeclineAll, ""))
 	held := func(identity, name string) (out privacy.Holding) {
+		ctx := p.AtDesk(Island)
 		who := MustOf(s.AtDesk(ctx, p.Officer(Island), privacy.Card{Identity: identity, Name: name}, privacy.View))
 		for _, h := range MustOf(s.Survey(ctx, who)).Holdings {
 			if h.Office == Commune {

@@ -60,7 +60,7 @@ func heldAt(n *Node, who privacy.Person) privacy.Holding {
 
 func withCard(p *Province, identity, name string) privacy.Person {
 	card := privacy.Card{Identity: identity, Name: name}
-	return MustOf(p.Offices[Island].Personal.AtDesk(p.T.Context(), p.Officer(Island), card, privacy.View))
+	return MustOf(p.Offices[Island].Personal.AtDesk(p.AtDesk(Island), p.Officer(Island), card, privacy.View))
 }
 
 func kindsIn(h privacy.Holding) string {

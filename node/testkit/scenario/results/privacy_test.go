@@ -101,8 +101,8 @@ func TestEveryOfficeSaysWhatItHolds(t *testing.T) {
 }
 
 func TestANumberOpensOnlyWithItsCard(t *testing.T) {
-	p, ctx := connect(NewProvince(t)), t.Context()
-	n := p.Certifying()
+	p := connect(NewProvince(t))
+	n, ctx := p.Certifying(), p.AtDesk(Island)
 	n.CertifiesCopies("Bằng tốt nghiệp")
 	s, clerk := &p.Offices[Island].Personal, p.Officer(Island)
 	card := privacy.Card{Identity: "056150000123", Name: "TRAN THI SAU"}
@@ -292,7 +292,7 @@ func TestANodeForgetsAnErasedAccountAgainAfterARestore(t *testing.T) {
 // asPerson is the context of a person who asks at a portal, or of the clerk who asks for them.
 func asPerson(p *Province, who privacy.Person) context.Context {
 	if who.Clerk != "" {
-		return p.T.Context()
+		return p.AtDesk(Island)
 	}
 	return p.As(env.Citizen{Account: who.Account, SignedInAt: Island})
 }

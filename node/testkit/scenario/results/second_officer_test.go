@@ -5,7 +5,6 @@ import (
 	"strings"
 	"testing"
 
-	"motcua/crypto/cbor"
 	"motcua/directory"
 	"motcua/node/account/apikey"
 	"motcua/node/casework/counter"
@@ -22,7 +21,7 @@ import (
 	ot "motcua/node/testkit/officetest"
 )
 
-// strictWard is a ward under the rule TwoPersons.
+// strictWard is a ward with its dual control.
 type strictWard struct {
 	ward
 	desk *dualcontrol.Service
@@ -30,8 +29,6 @@ type strictWard struct {
 
 func newStrictWard(t *testing.T) strictWard {
 	w := newWard(t).open(certentry.Copies, 0)
-	policy := ot.MustOf(cbor.Marshal(directory.FactorPolicy{Rules: &directory.SecurityRules{TwoPersons: true}}))
-	must(t, w.Store.Update(t.Context(), func(t *store.Tx) error { return t.Set("factor-policy", policy) }))
 	return strictWard{w, services.Declare(w.Office, nil).Behalf}
 }
 
@@ -158,6 +155,7 @@ func TestTwoOfficersStrikeAndRecall(t *testing.T) {
 	e, _ = w.signed()
 	unsigned := w.certify(w.copyOf("Học bạ"))[0]
 	w.goTo("2027-01-04")
+	must(t, w.Accounts.ConfirmOffline(ctx, w.chair.ID), w.Accounts.ConfirmOffline(ctx, w.clerk.ID))
 	w.takesTwo(func() error { return w.books().Strike(ctx, w.clerk, unsigned.Ref, "sai") }, w.chair)
 	must(t, w.books().Close(ctx, w.chair, e.Ref.Series))
 	w.takesTwo(func() error { return w.books().Recall(ctx, w.chair, e.Ref, "giả") }, w.clerk)

@@ -64,7 +64,7 @@ func (p *BehalfPages) Do(c *site.Request, officer directory.Account, a dualcontr
 	case "code":
 		refusal = p.Service.TakeCode(r, v.Get(codeControl))
 	case "second":
-		refusal = dualcontrol.ErrUnconfirmed
+		refusal = p.Service.ActAlone(r)
 	}
 	if err := p.Service.Do(ctx, r.ID, act); !errors.Is(err, dualcontrol.ErrUnconfirmed) {
 		return err
@@ -74,6 +74,9 @@ func (p *BehalfPages) Do(c *site.Request, officer directory.Account, a dualcontr
 		return err
 	}
 	page := askConfirmation(c.Lang, r, v, sent, seconds)
+	if last := &page.Parts[len(page.Parts)-1]; p.Service.MayActAlone(r) {
+		last.Warning = c.Lang.T("behalf.alone")
+	}
 	if refusal == nil {
 		err = showWays(c, page)
 	} else {
@@ -152,6 +155,9 @@ func confirmationForm(l i18n.Lang, r dualcontrol.Request) ui.Way {
 
 	out.Title = r.Step.Code
 	out.Text = l.T("behalf.step_lead")
+	if r.Step.Approves != nil {
+		out.Text = l.T("setting.lead")
+	}
 	out.Rows = ui.Rows(l,
 		"behalf.action", r.Step.What.In(string(l)),
 		"behalf.officer", i18n.Address(r.Officer.Name, l.Time(r.At)))

@@ -51,14 +51,13 @@ func (h *CodePages) Once(
 
 // recoveringPortal returns the centre's portal, if the directory takes recoveries by a code only from there.
 func (h *CodePages) recoveringPortal() string {
-	here := h.signIn.Accounts.Env
-	if _, isOther := h.centre(); !isOther || !here.DeskVouchers() {
+	if _, isOther := h.centre(); !isOther {
 		return ""
 	}
-	return strings.TrimSuffix(here.CentrePortal(), "/")
+	return strings.TrimSuffix(h.signIn.Accounts.CentrePortal(), "/")
 }
 
-// forgotPage also asks for the owner's name, where the directory finds nobody without it.
+// forgotPage also asks for the owner's name: the directory finds nobody without it.
 func (h *CodePages) forgotPage(e ui.Entrance, login, owner string, way directory.Way) ui.Ways {
 	page := e.Forgot(login, way)
 	if portal := h.recoveringPortal(); portal != "" {
@@ -66,7 +65,7 @@ func (h *CodePages) forgotPage(e ui.Entrance, login, owner string, way directory
 			Title: e.T("forgot.by_code"), Text: e.T("forgot.at_centre"),
 			Links: []ui.Link{{URL: portal + "/" + string(e.Lang) + "/forgot", Label: e.T("forgot.to_centre")}},
 		}
-	} else if h.signIn.Accounts.DeskVouchers() {
+	} else {
 		page.Parts[0].Fields = slices.Insert(page.Parts[0].Fields, 1, ui.Field{
 			Name: "name", Label: e.T("register.name"), Hint: e.T("register.name_hint"), Kind: ui.TextField,
 			Value: owner, MaxBytes: directory.MaxAccountName, Auto: "name",
@@ -91,13 +90,12 @@ func (h *CodePages) forgot(c *site.Request) error {
 	if len(name) > client.MaxLogin || !directory.ValidLogin(name) && directory.Alias(name) == "" {
 		return showWays(c, again, faultAt(c, "login", "forgot.no_name")...)
 	}
-	here := h.signIn.Accounts.Env
-	if here.DeskVouchers() && (owner == "" || len(owner) > directory.MaxAccountName) {
+	if owner == "" || len(owner) > directory.MaxAccountName {
 		return showWays(c, again, faultAt(c, "name", "fault.name")...)
 	}
 
 	ticket, err := h.Once(c, c.PostID(), func(ctx context.Context) (string, error) {
-		return h.Codes.AskToRecover(vouched.Naming(ctx, here, owner, ""), c.Lang, name, way)
+		return h.Codes.AskToRecover(vouched.Naming(ctx, owner, ""), c.Lang, name, way)
 	})
 	if err != nil {
 		return refusedWays(c, again, "way", err)

@@ -69,7 +69,7 @@ func (h *nationalIdentityPages) showing(c *site.Request, v visitor) context.Cont
 
 // holder finds the account that has or claims a visitor's number.
 func (h *nationalIdentityPages) holder(c *site.Request, v visitor) (directory.Account, error) {
-	ctx := vouched.Naming(h.showing(c, v), h.proofs.Accounts.Env, v.Name, v.Identity)
+	ctx := vouched.Naming(h.showing(c, v), v.Name, v.Identity)
 	return h.proofs.Holder(ctx, v.Identity)
 }
 

@@ -195,6 +195,9 @@ func (h *toolPages) list(c *site.Request, admin directory.Account) error {
 	}
 
 	id, secret, err := h.tools.Add(c.R.Context(), admin, t)
+	if waits := site.RefusedAt(c, err, ""); waits != nil {
+		return showWays(c, p, waits...)
+	}
 	if err != nil {
 		return refusedWays(c, p, "", err)
 	}

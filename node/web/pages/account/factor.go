@@ -20,6 +20,7 @@ import (
 type factorPages struct {
 	log        signinlog.Log
 	accounts   *account.Accounts
+	auth       *site.Auth
 	ceremonies *session.Ceremonies
 	limiter    *session.Limiter
 	offices    site.OfficeTables
@@ -224,6 +225,9 @@ func (fp *factorPages) addFactor(c *site.Request, a directory.Account) error {
 		if out.Must = fp.accounts.MustAddFactor(a); out.Must {
 			out.Why, out.Back = c.Lang.T("add_factor.must", c.Lang.Day(from)), ""
 		}
+	}
+	if !out.Must && fp.auth.NeedsFactorHere(c, a) {
+		out.Must, out.Why, out.Back = true, c.Lang.T("add_factor.public"), ""
 	}
 	if !fp.keySite(c).Usable() {
 		own, _ := fp.offices.Node(c.Here)

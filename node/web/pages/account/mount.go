@@ -40,7 +40,7 @@ func Mount(h *site.Host) *Feature {
 	staff := &members{staff: &o.Staff}
 	log := h.Services.SignInLog
 	factors := &factorPages{
-		accounts: &o.Accounts, ceremonies: session.NewCeremonies(o.Now), limiter: h.Limiter,
+		accounts: &o.Accounts, auth: h.Auth, ceremonies: session.NewCeremonies(o.Now), limiter: h.Limiter,
 		offices: h.Offices, repeats: h.Repeats, secrets: secrets, signIns: &o.SignIns, signer: h.Signer, log: log,
 	}
 	f := new(Feature)

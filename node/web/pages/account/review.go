@@ -35,6 +35,9 @@ func (p confirmationPages) reviewForm(c *site.Request, r dualcontrol.Review) ui.
 		Title: l.T(key), Warning: i18n.Address(r.Persons, l.Time(time.UnixMilli(r.At))), Text: l.T(key + "_do"),
 		Button: l.T("review.settle"), Hidden: []ui.Row{{Label: "review", Value: r.ID()}},
 	}
+	if r.What.VI != "" {
+		form.Rows = ui.Rows(l, "behalf.action", c.In(r.What))
+	}
 	if r.Shell != "" {
 		form.Rows = ui.Rows(l, "review.shell", r.Shell)
 	}

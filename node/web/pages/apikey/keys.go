@@ -90,12 +90,9 @@ func (h *keyPages) card(c *site.Request, a directory.Account, k apikey.Key) Prog
 }
 
 func (h *keyPages) rows(c *site.Request, k apikey.Key) []ui.Row {
-	var fields, roles []string
+	var fields []string
 	for _, f := range k.Fields {
 		fields = append(fields, c.Lookup.FieldName(c, f))
-	}
-	for _, r := range k.Roles {
-		roles = append(roles, string(r))
 	}
 	used, mandate := c.Lang.T("keys.unused"), c.Lang.T("keys.no_mandate")
 	if k.Used > 0 {
@@ -110,8 +107,8 @@ func (h *keyPages) rows(c *site.Request, k apikey.Key) []ui.Row {
 	return ui.Rows(c.Lang,
 		"keys.purpose", k.Purpose,
 		"keys.fields", cmp.Or(strings.Join(fields, "\n"), c.Lang.T("keys.all_fields")),
-		"keys.roles", optionLabel(KeyRoles(c.Lang), cmp.Or(strings.Join(roles, "-"), "read")),
-		"keys.personal", optionLabel(KeyDegrees(c.Lang), string(k.Personal)),
+		"keys.roles", k.RolesIn(c.Lang),
+		"keys.personal", k.Personal.In(c.Lang),
 		"keys.mandate", mandate,
 		"keys.until", c.Lang.Day(k.Until),
 		"keys.used", used,
@@ -121,15 +118,6 @@ func (h *keyPages) rows(c *site.Request, k apikey.Key) []ui.Row {
 
 func keyStamp(l i18n.Lang, s apikey.Stamp) string {
 	return cmp.Or(s.Name, l.T("keys.by_command")) + ", " + l.Time(time.UnixMilli(s.At))
-}
-
-func optionLabel(options []ui.Option, value string) string {
-	for _, o := range options {
-		if o.Value == value {
-			return o.Label
-		}
-	}
-	return value
 }
 
 // changes are those that the page offers for a key. Package apikey judges them again.
@@ -211,6 +199,9 @@ func (h *keyPages) makeDo(c *site.Request, a directory.Account) error {
 	k, secret, err := h.keys.Make(c.R.Context(), a, terms)
 	if directory.CodeOf(err) == directory.Exhausted {
 		return h.askTerms(c, v, ui.FaultAt(c.Lang, "", "keys.too_many"))
+	}
+	if waits := site.RefusedAt(c, err, ""); waits != nil {
+		return h.askTerms(c, v, waits)
 	}
 	if err != nil {
 		return err

@@ -101,7 +101,7 @@ func (p *detailsPages) edit(c *site.Request, admin directory.Account) error {
 
 	faults := append(ui.Overlong(c.Lang, page.Fields...), p.faultsOf(c, in, signers)...)
 	if len(faults) == 0 {
-		faults, err = site.FieldFaults(c, p.save(c, admin, in, signers))
+		faults, err = site.SettingFaults(c, p.save(c, admin, in, signers))
 	}
 	if err != nil {
 		return err

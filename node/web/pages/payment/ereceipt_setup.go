@@ -164,7 +164,7 @@ func (h *IssuerPages) setupDo(c *site.Request, a directory.Account) error {
 		return err
 	}
 
-	faults, err := site.FieldFaults(c, h.save(c, a, in))
+	faults, err := site.SettingFaults(c, h.save(c, a, in))
 	if err != nil {
 		return err
 	}

@@ -276,6 +276,9 @@ func (h *feePages) feeAccountDo(c *site.Request, a directory.Account) error {
 			return h.askFeeAccount(c, in, ui.FaultAt(c.Lang, strings.TrimPrefix(key, "fault."), key))
 		}
 	}
+	if waits := site.RefusedAt(c, err, ""); waits != nil {
+		return h.askFeeAccount(c, in, waits)
+	}
 	if err != nil {
 		return err
 	}
