@@ -28,7 +28,7 @@ import (
 // Finder finds an office's dossiers by the persons of their facts, in the index of package subjects, and what other
 // offices have decided about them. It is safe for concurrent use.
 type Finder struct {
-	shared  *pointerset.Exchange[pointer]
+	shared  *pointerset.Exchange
 	isUp    func(replication.Name) bool
 	secrets cache.LRU[string, secret] // by mark
 	turn    sync.Mutex                // while a chain is shared
@@ -48,7 +48,7 @@ func NewFinder(
 	here *env.Env, asker *peer.Asker, offices func() []directory.OfficeCode, isUp func(replication.Name) bool,
 ) *Finder {
 	return &Finder{
-		shared:  &pointerset.Exchange[pointer]{Env: here, Asker: asker, Index: index, Topic: "persons", Offices: offices},
+		shared:  &pointerset.Exchange{Env: here, Asker: asker, Index: index, Topic: "persons", Offices: offices},
 		isUp:    isUp,
 		secrets: cache.NewLRU[string, secret](maxSecrets),
 	}

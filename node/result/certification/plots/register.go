@@ -22,7 +22,7 @@ import (
 
 // Register notes transactions and stop notices, and finds those of all offices. It is safe for concurrent use.
 type Register struct {
-	*pointerset.Exchange[pointer]
+	*pointerset.Exchange
 	Rights *account.Rights
 
 	looks ratelimit.Limiter
@@ -32,7 +32,7 @@ type Register struct {
 func NewRegister(
 	here *env.Env, asker *peer.Asker, r *account.Rights, offices func() []directory.OfficeCode,
 ) *Register {
-	x := &pointerset.Exchange[pointer]{Env: here, Asker: asker, Index: index, Topic: "plots", Offices: offices}
+	x := &pointerset.Exchange{Env: here, Asker: asker, Index: index, Topic: "plots", Offices: offices}
 	return &Register{Exchange: x, Rights: r}
 }
 

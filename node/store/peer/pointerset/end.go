@@ -37,7 +37,7 @@ type Ending struct {
 
 // EndOf returns the first end of a pointer that counts. That is judged at each reading, so all offices agree, in
 // whichever order they hear of an end and of an undone merger.
-func (x *Exchange[P]) EndOf(t *store.Tx, name string, of Head) (first Ending, err error) {
+func (x *Exchange) EndOf(t *store.Tx, name string, of Head) (first Ending, err error) {
 	err = x.Index.ended().Each(t, name, "", func(_ string, at int64) (bool, error) {
 		office, err := x.endedBy(t, of, name, at)
 		if office != "" && (first.At == 0 || at < first.At) {
@@ -49,13 +49,13 @@ func (x *Exchange[P]) EndOf(t *store.Tx, name string, of Head) (first Ending, er
 }
 
 // endedBy is the office that has ended a pointer at a time and had the power to, "" for none.
-func (x *Exchange[P]) endedBy(t *store.Tx, of Head, name string, at int64) (by directory.OfficeCode, err error) {
+func (x *Exchange) endedBy(t *store.Tx, of Head, name string, at int64) (by directory.OfficeCode, err error) {
 	day := time.UnixMilli(at).In(directory.Zone).Format("20060102")
 	for _, office := range x.Routes.Holders(string(of.Office), "") {
 		if !x.Routes.ActedFor(office, of.Office, time.UnixMilli(max(at, of.At))) { // no end precedes its pointer
 			continue
 		}
-		err = x.Index.Pointers().Each(t, span{office, day}.prefix(), "", func(_ string, p P) (bool, error) {
+		err = x.Index.each(t, span{office, day}.prefix(), "", func(_ string, p Pointer) (bool, error) {
 			if h := p.head(); h.At == at && h.End != nil && h.End.Of == name {
 				by = office
 			}

@@ -9,6 +9,7 @@ import (
 	"sync"
 	"time"
 
+	"motcua/crypto/cbor"
 	"motcua/directory"
 	"motcua/node/base/sorting"
 	"motcua/node/store"
@@ -28,10 +29,10 @@ const (
 )
 
 // Exchange keeps one kind of pointers equal at all offices. It is safe for concurrent use.
-type Exchange[P Pointer] struct {
+type Exchange struct {
 	*env.Env
 	Asker *peer.Asker
-	Index Index[P]
+	Index Tables
 	Topic string // begins the topics of its questions, and the names of its jobs
 	// Offices lists those that are open and have a node.
 	Offices func() []directory.OfficeCode
@@ -50,7 +51,7 @@ type Exchange[P Pointer] struct {
 }
 
 // Add keeps a pointer of this office, and has it announced. A crash before that leaves it to the comparisons.
-func (x *Exchange[P]) Add(t *store.Tx, p P) error {
+func (x *Exchange) Add(t *store.Tx, p Pointer) error {
 	x.mu.Lock()
 	defer x.mu.Unlock()
 	if len(x.unannounced) < maxUnannounced {
@@ -61,7 +62,7 @@ func (x *Exchange[P]) Add(t *store.Tx, p P) error {
 }
 
 // Jobs announce this office's pointers, and fetch those that it lacks.
-func (x *Exchange[P]) Jobs() []job.Job {
+func (x *Exchange) Jobs() []job.Job {
 	stop := func() {
 		if err := x.storeHearings(context.Background()); err != nil {
 			x.Log.Debug("the last comparisons are not stored", "op", x.Topic, "err", err)
@@ -78,7 +79,7 @@ func (x *Exchange[P]) Jobs() []job.Job {
 
 // others lists the offices to talk to, beginning after this one: those that are open, and those that have closed and
 // whose last pointers may be missing.
-func (x *Exchange[P]) others() (out []directory.OfficeCode, err error) {
+func (x *Exchange) others() (out []directory.OfficeCode, err error) {
 	recent := x.recent()
 	err = x.Store.View(func(t *store.Tx) error {
 		all, err := x.Index.offices(t, append(x.Offices(), x.Code)...)
@@ -95,13 +96,13 @@ func (x *Exchange[P]) others() (out []directory.OfficeCode, err error) {
 }
 
 // isFinal tells whether an office was heard after its last day.
-func (x *Exchange[P]) isFinal(office directory.OfficeCode, heard hearing) bool {
+func (x *Exchange) isFinal(office directory.OfficeCode, heard hearing) bool {
 	f, _ := x.Directory.Office(office)
 	return x.IsClosed(office) && directory.DateOf(time.UnixMilli(heard.AsOf)) > f.Valid.To
 }
 
 // Announce sends the latest pointers of this office to all others, once. Whoever misses one gets it by a comparison.
-func (x *Exchange[P]) Announce(ctx context.Context) error {
+func (x *Exchange) Announce(ctx context.Context) error {
 	x.mu.Lock()
 	names := x.unannounced
 	x.unannounced = nil
@@ -109,10 +110,10 @@ func (x *Exchange[P]) Announce(ctx context.Context) error {
 	if len(names) == 0 {
 		return nil
 	}
-	var news []P
+	var news []Pointer
 	err := x.Store.Update(ctx, func(t *store.Tx) error { // unlike View, it waits for the transactions that made them
 		for _, name := range names {
-			p, committed, err := x.Index.Pointers().Get(t, name)
+			p, committed, err := x.Index.get(t, name)
 			if err != nil {
 				return err
 			}
@@ -138,7 +139,7 @@ func (x *Exchange[P]) Announce(ctx context.Context) error {
 }
 
 // Compare fetches all that the next few offices have and this one lacks.
-func (x *Exchange[P]) Compare(ctx context.Context) error {
+func (x *Exchange) Compare(ctx context.Context) error {
 	offices, err := x.others()
 	for range min(comparedAtOnce, len(offices)) {
 		x.mu.Lock()
@@ -153,13 +154,13 @@ func (x *Exchange[P]) Compare(ctx context.Context) error {
 }
 
 // source is another office, from which pointers are fetched.
-type source[P Pointer] struct {
-	exchange *Exchange[P]
+type source struct {
+	exchange *Exchange
 	callee
 }
 
-func (x *Exchange[P]) sourceAt(office directory.OfficeCode, hurried bool) source[P] {
-	return source[P]{x, callee{x.Asker, x.Topic, office, hurried}}
+func (x *Exchange) sourceAt(office directory.OfficeCode, hurried bool) source {
+	return source{x, callee{x.Asker, x.Topic, office, hurried}}
 }
 
 // callee is an office that is asked.
@@ -181,7 +182,7 @@ func ask[A any](ctx context.Context, s callee, topic string, question any) (A, e
 }
 
 // catchUp fetches what the source has more, and notes as of when each set is whole.
-func (s source[P]) catchUp(ctx context.Context) error {
+func (s source) catchUp(ctx context.Context) error {
 	began := s.exchange.Now().UnixMilli()
 	totals, err := ask[[]total](ctx, s.callee, totalsTopic, !s.hurried)
 	whole := map[directory.OfficeCode]int64{}
@@ -199,7 +200,7 @@ func (s source[P]) catchUp(ctx context.Context) error {
 }
 
 // fetch gets the pointers of a span, of which the source has a sum. It descends to the days that differ.
-func (s source[P]) fetch(ctx context.Context, of span, theirs sum) error {
+func (s source) fetch(ctx context.Context, of span, theirs sum) error {
 	ours, err := lifecycle.Get(s.exchange.Store, s.exchange.Index.sums(), of.key())
 	length, divisible := finer[len(of.Period)]
 	if err != nil || ours == theirs || theirs.Count == 0 {
@@ -222,22 +223,26 @@ func (s source[P]) fetch(ctx context.Context, of span, theirs sum) error {
 }
 
 // fetchAll gets a span page by page. A pointer that is refused costs no other.
-func (s source[P]) fetchAll(ctx context.Context, of span) (refused error) {
+func (s source) fetchAll(ctx context.Context, of span) (refused error) {
 	for q := (pageQuestion{Span: of}); ; {
-		got, err := ask[page[P]](ctx, s.callee, pageTopic, q)
+		got, err := ask[page[cbor.Raw]](ctx, s.callee, pageTopic, q)
 		if err != nil {
 			return err
 		}
-		got.Pointers = slices.DeleteFunc(got.Pointers, func(p P) bool {
-			err := Verify(s.exchange.Env, p)
+
+		var verified []Pointer
+		for _, raw := range got.Pointers {
+			p, err := s.exchange.read(raw)
 			if err != nil {
 				refused = fmt.Errorf("a pointer from office %s is refused: %w", s.office, err)
+				continue
 			}
-			return err != nil
-		})
+			verified = append(verified, p)
+		}
+
 		// A crash after this commit leaves a part of the span. Its sums show the next comparison what is missing.
 		err = s.exchange.Store.Update(ctx, func(t *store.Tx) error {
-			for _, p := range got.Pointers {
+			for _, p := range verified {
 				if err := s.exchange.Index.Keep(t, p); err != nil {
 					return err
 				}

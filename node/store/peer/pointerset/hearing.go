@@ -30,7 +30,7 @@ func storedHearing(t *store.Tx, hearings store.Book[hearing], office directory.O
 type recentHearings map[directory.OfficeCode]int64
 
 // recent returns a copy of them. Take it before the transaction: that then has all pointers which they vouch for.
-func (x *Exchange[P]) recent() recentHearings {
+func (x *Exchange) recent() recentHearings {
 	x.mu.Lock()
 	defer x.mu.Unlock()
 	return maps.Clone(x.asOf)
@@ -46,7 +46,7 @@ func (h recentHearings) of(t *store.Tx, stored store.Book[hearing], office direc
 }
 
 // noteWhole notes as of when the sets of some offices are whole. A crash leaves an earlier time than is true.
-func (x *Exchange[P]) noteWhole(ctx context.Context, asOf map[directory.OfficeCode]int64) error {
+func (x *Exchange) noteWhole(ctx context.Context, asOf map[directory.OfficeCode]int64) error {
 	now := x.Now().UnixMilli()
 	x.mu.Lock()
 	if x.asOf == nil {
@@ -81,7 +81,7 @@ func (x *Exchange[P]) noteWhole(ctx context.Context, asOf map[directory.OfficeCo
 func replaces(at, was, now int64) bool { return at > was || was > now }
 
 // storeHearings stores the hearings that are only in memory.
-func (x *Exchange[P]) storeHearings(ctx context.Context) error {
+func (x *Exchange) storeHearings(ctx context.Context) error {
 	asOf := x.recent()
 	if len(asOf) == 0 {
 		return nil

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strconv"
 
+	"motcua/crypto/cbor"
 	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/node/base/sorting"
@@ -17,6 +18,34 @@ import (
 
 // Index has the pointers of all offices. Its text begins the names of its tables.
 type Index[P Pointer] string
+
+// Tables is an [Index] of any kind of pointers. It keeps [Exchange] from being generic: every package that reaches a
+// generic type compiles all its methods again.
+type Tables interface {
+	Keep(*store.Tx, Pointer) error
+
+	get(t *store.Tx, name string) (Pointer, bool, error)
+	each(t *store.Tx, prefix, from string, f func(name string, p Pointer) (bool, error)) error
+	decode(cbor.Raw) (Pointer, error)
+	offices(t *store.Tx, more ...directory.OfficeCode) ([]directory.OfficeCode, error)
+	ended() store.Book[int64]
+	sums() store.Book[sum]
+	hearings() store.Book[hearing]
+}
+
+func (x Index[P]) get(t *store.Tx, name string) (Pointer, bool, error) {
+	return x.Pointers().Get(t, name)
+}
+
+func (x Index[P]) each(t *store.Tx, prefix, from string, f func(string, Pointer) (bool, error)) error {
+	return x.Pointers().Each(t, prefix, from, func(name string, p P) (bool, error) { return f(name, p) })
+}
+
+func (Index[P]) decode(raw cbor.Raw) (Pointer, error) {
+	var p P
+	err := cbor.Unmarshal(raw, &p)
+	return p, err
+}
 
 // Pointers are by their [Name].
 func (x Index[P]) Pointers() store.Book[P] { return store.Book[P](x + "/pointers") }
@@ -69,7 +98,7 @@ func entriesOf(sums store.Book[sum], ended store.Book[int64], name string, h Hea
 const maxPointers = 500_000
 
 // Keep adds a verified pointer. A repeat changes nothing.
-func (x Index[P]) Keep(t *store.Tx, p P) error {
+func (x Index[P]) Keep(t *store.Tx, p Pointer) error {
 	name, office := Name(p), p.head().Office
 	if _, has, err := x.Pointers().Get(t, name); has || err != nil {
 		return err
@@ -82,7 +111,7 @@ func (x Index[P]) Keep(t *store.Tx, p P) error {
 	if total.Count >= maxPointers {
 		return directory.Errorf("pointers", directory.Exhausted, "office %s has %d pointers", office, maxPointers)
 	}
-	return x.Pointers().Put(t, name, p)
+	return x.Pointers().Put(t, name, p.(P))
 }
 
 // offices lists those of which anything is known here, and some more. Each stands once, in the order of codes.

@@ -26,14 +26,14 @@ func (h hearing) isCurrent(now time.Time) bool {
 }
 
 // LastHeard returns as of when an office's set is whole here. It is zero if this run has not learnt that.
-func (x *Exchange[P]) LastHeard(office directory.OfficeCode) time.Time {
+func (x *Exchange) LastHeard(office directory.OfficeCode) time.Time {
 	x.mu.Lock()
 	defer x.mu.Unlock()
 	return env.Millis(x.asOf[office])
 }
 
 // Ask fetches the news of some offices at once, until ctx ends. It sends them nothing of what is looked up.
-func (x *Exchange[P]) Ask(ctx context.Context, offices []directory.OfficeCode) {
+func (x *Exchange) Ask(ctx context.Context, offices []directory.OfficeCode) {
 	var group sync.WaitGroup
 	defer group.Wait()
 	for _, office := range offices {
@@ -47,7 +47,7 @@ func (x *Exchange[P]) Ask(ctx context.Context, offices []directory.OfficeCode) {
 
 // Refresh is [Exchange.Ask] for all offices that were not just heard. After a loss of data it also asks them for the
 // pointers of this office.
-func (x *Exchange[P]) Refresh(ctx context.Context) {
+func (x *Exchange) Refresh(ctx context.Context) {
 	var group sync.WaitGroup
 	defer group.Wait()
 	now, recent := x.Now(), x.recent()
@@ -64,7 +64,7 @@ func (x *Exchange[P]) Refresh(ctx context.Context) {
 
 // regainOwn asks other offices for this office's pointers, once for a loss of data. A lookup cannot wait for the next
 // comparison: it would say that there is none.
-func (x *Exchange[P]) regainOwn(ctx context.Context, offices []directory.OfficeCode) {
+func (x *Exchange) regainOwn(ctx context.Context, offices []directory.OfficeCode) {
 	loss, err := lifecycle.View(x.Store, ledger.LastLoss)
 	x.mu.Lock()
 	done := x.regained == loss
@@ -84,7 +84,7 @@ func (x *Exchange[P]) regainOwn(ctx context.Context, offices []directory.OfficeC
 }
 
 // fetchOwn fetches what the source has more of this office's set.
-func (s source[P]) fetchOwn(ctx context.Context) error {
+func (s source) fetchOwn(ctx context.Context) error {
 	totals, err := ask[[]total](ctx, s.callee, totalsTopic, true)
 	for _, has := range totals {
 		if has.Office == s.exchange.Code {
@@ -110,7 +110,7 @@ type Behind struct {
 }
 
 // Coverage is that of a lookup that began at a time. Call it before the pointers are read.
-func (x *Exchange[P]) Coverage(began time.Time) (Coverage, error) {
+func (x *Exchange) Coverage(began time.Time) (Coverage, error) {
 	c, recent := Coverage{AsOf: began}, x.recent()
 	err := x.Store.View(func(t *store.Tx) error {
 		offices, err := x.Index.offices(t, append(x.Offices(), x.Code)...)

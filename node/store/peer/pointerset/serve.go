@@ -6,6 +6,7 @@ import (
 	"strings"
 	"time"
 
+	"motcua/crypto/cbor"
 	"motcua/directory"
 	"motcua/node/store"
 	"motcua/node/store/lifecycle"
@@ -34,7 +35,7 @@ type pageQuestion struct {
 	From string `cbor:"2,keyasint,omitempty"` // the name of the first pointer
 }
 
-type page[P Pointer] struct {
+type page[P any] struct {
 	Pointers []P    `cbor:"1,keyasint,omitempty"`
 	Next     string `cbor:"2,keyasint,omitempty"` // "" on the last page
 }
@@ -45,7 +46,7 @@ const pageWeight = 2000
 var questions = &ratelimit.Rate{Burst: 3000, Every: 50 * time.Millisecond} // of one office
 
 // Questions are those that an office answers from its index.
-func (x *Exchange[P]) Questions() peer.Topics {
+func (x *Exchange) Questions() peer.Topics {
 	return peer.Topics{
 		x.Topic + totalsTopic: serving(x.admit, x.totals), x.Topic + partsTopic: serving(x.admit, x.parts),
 		x.Topic + pageTopic: serving(x.admit, x.page), x.Topic + announceTopic: serving(x.admit, x.take),
@@ -53,7 +54,7 @@ func (x *Exchange[P]) Questions() peer.Topics {
 }
 
 // admit lets offices alone ask, each within its share.
-func (x *Exchange[P]) admit(from string) error {
+func (x *Exchange) admit(from string) error {
 	if err := peer.RequireOffice(x.Env, from); err != nil {
 		return err
 	}
@@ -72,7 +73,7 @@ func serving[Q, A any](admit func(from string) error, answer func(context.Contex
 	})
 }
 
-func (x *Exchange[P]) totals(ctx context.Context, all bool) (out []total, err error) {
+func (x *Exchange) totals(ctx context.Context, all bool) (out []total, err error) {
 	isComplete := x.Complete == nil || x.Complete(ctx)
 	recent := x.recent()
 	err = x.Store.View(func(t *store.Tx) (err error) {
@@ -97,20 +98,20 @@ func (x *Exchange[P]) totals(ctx context.Context, all bool) (out []total, err er
 	return out, err
 }
 
-func (x *Exchange[P]) parts(_ context.Context, of span) (out map[string]sum, err error) {
+func (x *Exchange) parts(_ context.Context, of span) (out map[string]sum, err error) {
 	if _, divisible := finer[len(of.Period)]; !divisible {
 		return nil, directory.Errorf(x.Topic, directory.Invalid, "the period has no parts")
 	}
 	return lifecycle.View(x.Store, func(t *store.Tx) (map[string]sum, error) { return of.parts(t, x.Index.sums()) })
 }
 
-func (x *Exchange[P]) page(_ context.Context, q pageQuestion) (out page[P], err error) {
+func (x *Exchange) page(_ context.Context, q pageQuestion) (out page[Pointer], err error) {
 	if q.From != "" && !strings.HasPrefix(q.From, q.Span.prefix()) {
 		return out, directory.Errorf(x.Topic, directory.Invalid, "the page begins outside its period")
 	}
 	weight := 0
 	err = x.Store.View(func(t *store.Tx) error {
-		return x.Index.Pointers().Each(t, q.Span.prefix(), q.From, func(name string, p P) (bool, error) {
+		return x.Index.each(t, q.Span.prefix(), q.From, func(name string, p Pointer) (bool, error) {
 			weight += p.Weight()
 			if p.head().End != nil {
 				weight += endWeight
@@ -126,9 +127,19 @@ func (x *Exchange[P]) page(_ context.Context, q pageQuestion) (out page[P], err 
 	return out, err
 }
 
-func (x *Exchange[P]) take(ctx context.Context, p P) (struct{}, error) {
-	if err := Verify(x.Env, p); err != nil {
+func (x *Exchange) take(ctx context.Context, raw cbor.Raw) (struct{}, error) {
+	p, err := x.read(raw)
+	if err != nil {
 		return struct{}{}, directory.Errorf(x.Topic, directory.Invalid, "%v", err)
 	}
 	return struct{}{}, x.Store.Update(ctx, func(t *store.Tx) error { return x.Index.Keep(t, p) })
+}
+
+// read decodes and verifies a pointer that another office has sent.
+func (x *Exchange) read(raw cbor.Raw) (Pointer, error) {
+	p, err := x.Index.decode(raw)
+	if err != nil {
+		return nil, err
+	}
+	return p, Verify(x.Env, p)
 }
