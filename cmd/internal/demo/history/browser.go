@@ -35,7 +35,7 @@ func (b browser) submit(ctx context.Context, o *Office, by Officer, path string,
 	var page string
 	for range 3 {
 		var next *url.URL
-		if next, page, err = b.post(ctx, o, session, path, form); err != nil {
+		if next, page, err = b.send(ctx, o, session, http.MethodPost, path, form); err != nil {
 			return nil, err
 		}
 		if next != nil && strings.HasSuffix(next.Path, "/sign-in") {
@@ -44,19 +44,41 @@ func (b browser) submit(ctx context.Context, o *Office, by Officer, path string,
 		if next != nil {
 			return next.Query(), nil
 		}
-		for _, field := range hiddenField.FindAllStringSubmatch(page, -1) {
-			form.Set(field[1], html.UnescapeString(field[2]))
-		}
+		takeHidden(form, page)
 	}
 	return nil, fmt.Errorf("post %s: it is not stored: %.600s", path, markup.ReplaceAllString(page, " "))
 }
 
-// post returns where the answer leads, or else its page.
-func (b browser) post(
-	ctx context.Context, o *Office, session, path string, form url.Values,
+func takeHidden(form url.Values, page string) {
+	for _, field := range hiddenField.FindAllStringSubmatch(page, -1) {
+		form.Set(field[1], html.UnescapeString(field[2]))
+	}
+}
+
+// confirm has an officer confirm what a colleague has asked for.
+func (b browser) confirm(ctx context.Context, o *Office, by Officer) error {
+	const path = "/desk/confirmations"
+	session, err := o.Session(by.Account)
+	if err != nil {
+		return err
+	}
+	_, page, err := b.send(ctx, o, session, http.MethodGet, path, nil)
+	if err != nil {
+		return err
+	}
+
+	form := url.Values{}
+	takeHidden(form, page)
+	_, err = b.submit(ctx, o, by, path, form)
+	return err
+}
+
+// send returns where the answer leads, or else its page.
+func (b browser) send(
+	ctx context.Context, o *Office, session, method, path string, form url.Values,
 ) (next *url.URL, page string, err error) {
 	body := strings.NewReader(form.Encode())
-	r, err := http.NewRequestWithContext(ctx, http.MethodPost, "http://"+o.Addr+"/vi"+path, body)
+	r, err := http.NewRequestWithContext(ctx, method, "http://"+o.Addr+"/vi"+path, body)
 	if err != nil {
 		return nil, "", err
 	}

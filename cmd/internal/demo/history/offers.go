@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"math/rand/v2"
+	"net/http"
 	"net/url"
 	"path"
 
@@ -157,7 +158,7 @@ func (s *story) writeToGrandmother() (string, error) {
 // sayYes opens an offer at the portal and agrees, without an account. It returns the submission code.
 func (s *story) sayYes(code string) (string, error) {
 	at, form := "/offer/"+code, url.Values{"once": {s.token()}, "_last": {s.who.identity[8:]}}
-	_, page, err := s.browser.post(s.ctx, s.at, "", at, form)
+	_, page, err := s.browser.send(s.ctx, s.at, "", http.MethodPost, at, form)
 	if err != nil {
 		return "", err
 	}
@@ -169,7 +170,7 @@ func (s *story) sayYes(code string) (string, error) {
 	}) {
 		form.Set(name, value)
 	}
-	next, page, err := s.browser.post(s.ctx, s.at, "", at, form)
+	next, page, err := s.browser.send(s.ctx, s.at, "", http.MethodPost, at, form)
 	if err != nil || next == nil || path.Dir(next.Path) != "/vi/submissions" {
 		return "", errors.Join(err, fmt.Errorf("the yes is not taken: %.600s", markup.ReplaceAllString(page, " ")))
 	}

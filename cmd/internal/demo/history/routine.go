@@ -17,6 +17,7 @@ import (
 	"motcua/node/dossier/indicator/published"
 	"motcua/node/payment"
 	"motcua/node/payment/reconcile"
+	"motcua/node/store/countersign"
 )
 
 // routine is what the offices do beside their dossiers.
@@ -141,7 +142,14 @@ func (d *director) uploadStatement(o *Office, closings []payment.Closing) error 
 		return nil
 	}
 
-	if _, err := o.Credits.Import(d.ctx, o.head().Account, lines); err != nil {
+	_, err := o.Credits.Import(d.ctx, o.head().Account, lines)
+	if rule, _ := errors.AsType[*dossier.Rule](err); rule != nil && rule.Code == countersign.RuleSecondOfficer {
+		if err := d.browser.confirm(d.ctx, o, o.Clerks[0]); err != nil {
+			return fmt.Errorf("confirm a statement: %w", err)
+		}
+		_, err = o.Credits.Import(d.ctx, o.head().Account, lines)
+	}
+	if err != nil {
 		return fmt.Errorf("upload a statement: %w", err)
 	}
 	return o.Credits.Turn(d.ctx)
