@@ -16,6 +16,7 @@ import (
 	"motcua/directory"
 	"motcua/directory/server"
 	"motcua/node/account/entrypoint"
+	"motcua/node/base/i18n"
 )
 
 // TestTheWaysInInABrowser shows what only a browser can: that its rules on cookies, redirects and keys let people
@@ -32,7 +33,7 @@ func TestTheWaysInInABrowser(t *testing.T) {
 	j.awaitSharedSessions(tool)
 
 	byPasskey(j, b.person())
-	intoATool(j, b.person())
+	intoATool(j, b.person(), b.person())
 	byTheNationAndTheDoor(j, b.person(), door)
 }
 
@@ -80,7 +81,7 @@ func byPasskey(j *journey, b *browser) {
 	b.sees("không mở được tài khoản nào")
 }
 
-func intoATool(j *journey, b *browser) {
+func intoATool(j *journey, b, head *browser) {
 	tool := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		fmt.Fprintf(w, `<html><p>has a code: %t`, r.URL.Query().Has("code"))
 	}))
@@ -90,6 +91,8 @@ func intoATool(j *journey, b *browser) {
 	b.press("quantri.dien-an")
 	b.fill("Tên phần mềm", "Văn bản")
 	b.fill("Địa chỉ quay lại", tool.URL)
+	b.press("Thêm phần mềm")
+	j.confirmsAs(head, "cv.dien-an")
 	b.press("Thêm phần mềm")
 	id := regexp.MustCompile(`client_id\s+(\w+)`).FindStringSubmatch(b.text())[1]
 	b.signOut()
@@ -114,4 +117,13 @@ func byTheNationAndTheDoor(j *journey, b *browser, door string) {
 	b.signOut()
 	b.open(j.url(commune, "/vi/account"))
 	b.sees("Quên mật khẩu")
+}
+
+// confirmsAs has an officer of the commune confirm what a colleague has asked for.
+func (j *journey) confirmsAs(b *browser, login string) {
+	b.open(j.url(commune, "/vi/desk/confirmations"))
+	b.fill("Tên đăng nhập", login)
+	b.fill("Mật khẩu", j.password(login))
+	b.press("Đăng nhập")
+	b.press(i18n.VI.T("behalf.confirm"))
 }

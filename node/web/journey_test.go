@@ -45,7 +45,9 @@ func (n *node) unchecked(t *testing.T, login string) *browser {
 }
 
 func (n *node) officer(t *testing.T, login string) *browser {
-	n.Accounts.RefreshStaff(t.Context())
+	if n.p != nil { // it runs no jobs
+		n.Accounts.RefreshStaff(t.Context())
+	}
 	b := n.browser(t).get("/vi/desk")
 	return b.fill("/desk/sign-in", "login", login, "password", password).sees("Hôm nay")
 }

@@ -84,7 +84,6 @@ func TestTheFirstDayAsWritten(t *testing.T) {
 	p, pilot, pc := d.province, d.province["server"], d.add("office", "192.168.1.10")
 	alone, rest, _ := strings.Cut(read(t, firstDayPage), growth)
 	grown, ofOffice, _ := strings.Cut(rest, ownMachine)
-	pilot.run("mkdir /srv/backup; mount -t tmpfs -o mode=755 second /srv/backup")
 	password := captured(t, `First password: +(\S+)`, p.walk(t, alone))
 	pilot.run("cp motcua-kit/authority.crt .; systemctl is-enabled motcua-host; systemctl is-enabled motcua-directory")
 	pc.run("curl -fsS http://192.168.1.2/authority.crt | cmp - authority.crt")

@@ -15,7 +15,6 @@ func TestAPilotAndItsHostComeBackUnderSystemd(t *testing.T) {
 	pc := d.add("dir-2", "192.168.1.3")
 	alone, rest, _ := strings.Cut(read(t, firstDayPage), growth)
 	grown, _, _ := strings.Cut(rest, ownMachine)
-	pilot.run("mkdir /srv/backup; mount -t tmpfs -o mode=755 second /srv/backup")
 	p.walk(t, alone)
 	pilot.run("cp motcua-kit/authority.crt .")
 	certifiesACopy(pilot, pc)
