@@ -13,6 +13,7 @@ import (
 	"time"
 
 	"motcua/directory"
+	"motcua/directory/client"
 	"motcua/directory/command"
 	"motcua/directory/replica"
 	"motcua/directory/server"
@@ -140,10 +141,10 @@ func (w *writer) check(t *testing.T) {
 		t.Errorf("only %d changes were made", len(w.confirmed))
 	}
 	for _, login := range w.confirmed {
-		_, err := w.node.AccountByID(t.Context(), citizen(login).ID)
+		_, err := w.node.AccountByID(client.WithKnown(t.Context(), client.Known{}), citizen(login).ID)
 		for directory.CodeOf(err) == directory.Exhausted { // an office reads accounts at a pace
 			time.Sleep(time.Second)
-			_, err = w.node.AccountByID(t.Context(), citizen(login).ID)
+			_, err = w.node.AccountByID(client.WithKnown(t.Context(), client.Known{}), citizen(login).ID)
 		}
 		if err != nil {
 			t.Fatalf("%s was confirmed and is gone: %v", login, err)

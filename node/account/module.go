@@ -119,7 +119,7 @@ func aliasOwner(id directory.AccountID) []string { return []string{string(id)} }
 
 // Module declares the proofs of identity that wait for the directory.
 func (pf *Proofs) Module() module.Module {
-	return module.Module{Name: "people/proofs", Jobs: pf.Jobs, Tables: []lifecycle.Table{
+	return module.Module{Name: "people/proofs", Tables: []lifecycle.Table{
 		{
 			Place: lifecycle.Book(seenCards),
 			Title: directory.Text{VI: "Xác nhận danh tính tại quầy", EN: "Identity checks at the desk"},

@@ -13,7 +13,6 @@ import (
 	"motcua/node/store"
 	"motcua/node/store/env"
 	"motcua/node/store/lifecycle"
-	"motcua/replication/job"
 )
 
 // Proofs finds people by their numbers, and has the directory note what they have proved here.
@@ -244,12 +243,6 @@ func (pf *Proofs) SawCard(ctx context.Context, officer, a directory.Account) err
 		pf.Report(soon)
 	}
 	return err
-}
-
-// Jobs tell the directory of the cards that were seen.
-func (pf *Proofs) Jobs() []job.Job {
-	const every = env.RefreshEvery
-	return []job.Job{{Name: "accounts/identities", Do: pf.reportAll, Delay: every, Every: every, Quiet: true}}
 }
 
 // Report tells the directory of the cards that were seen. What does not reach it waits for the next call.

@@ -358,7 +358,10 @@ func (c *clerk) paysBack() {
 	c.strikes(c.oneCopy())
 	c.open(c.link("/desk/dossiers/")).open(c.link("/refund"))
 	c.eval(`document.querySelector("[name=payment]").checked = true`)
-	c.sendsForm("reason", "Không lấy bản sao").sees("Không lấy bản sao")
+	c.sendsForm("reason", "Không lấy bản sao").sees("cần cán bộ thứ hai")
+	signer := (&node{url: c.day.machine.url}).inTab(c.t, c.NewPerson()).open("/vi/desk/confirmations")
+	signer.signIn(wardSigner).sendsForm()
+	c.sendsForm().sees("Không lấy bản sao")
 	c.cash[c.day.today] = before
 }
 
@@ -393,7 +396,8 @@ func (d *certifyingDay) loseARound() (cash map[string]int64) {
 
 // crossMidnight has each clerk type a visit in the old year, and store it in the next.
 func (d *certifyingDay) crossMidnight() {
-	d.machine.advanceTo(oldDay.Time().Add(23 * time.Hour))
+	d.machine.advanceTo(newDay.Time().Add(-5 * time.Minute))
+	d.atOnce(func(_ int, c *clerk) { c.open("/vi/desk/sign-in?next=" + certifyPath).signIn(c.login) }) // it has locked
 	visits := make([]wardVisit, len(d.clerks))
 	d.atOnce(func(i int, c *clerk) { visits[i] = d.nextVisit(certentry.Copy); c.types(visits[i]) })
 	d.machine.advanceTo(newDay.Time())

@@ -41,6 +41,7 @@ func TestCounterDay(t *testing.T) {
 	p.staff("xa", commune)
 	p.staff("dao", island)
 	p.nodes[commune].makeReceipts()
+	p.nodes[commune].Accounts.RefreshStaff(t.Context()) // with the policy: an hour may pass between two people
 	d := &officersDay{keyboard: p.nodes[commune].keyboard(t, "xa"), p: p, each: 10 * time.Hour / time.Duration(total)}
 	p.setLine(commune, false)
 

@@ -61,10 +61,15 @@ func (w *entranceWorld) byAnyName(t *testing.T) {
 	b.submit("login", "056190000001", "password", "wrong").submit("password", password).isAt("/en/search?q=khai+sinh")
 }
 
+// forgets asks for a code at an office that does not know the owner.
+func (w *entranceWorld) forgets(t *testing.T, login, way string) *browser {
+	return w.b.browser(t).get("/en/account").link("/forgot").submit("login", login, "name", ownerName, "way", way)
+}
+
 func (w *entranceWorld) lostPasswordByCode(t *testing.T) {
 	owner := w.a.register(t, ownerName, "056190000011", "0905000011", "email", "code@example.vn")
 	ask := func(name, way string) *browser {
-		return w.b.browser(t).get("/en/account").link("/forgot").submit("login", name, "way", way).sees("If there is")
+		return w.forgets(t, name, way).sees("If there is")
 	}
 	set := func(b *browser, code string) *browser {
 		return b.submit("code", code, "new", nextPassword, "again", nextPassword)
@@ -211,6 +216,8 @@ func (w *entranceWorld) tool(t *testing.T, audience string) *stockTool {
 	t.Cleanup(site.Close)
 	admin := w.a.desk(t, "admin").get("/en/desk/settings").link("/desk/tools")
 	admin.submit("name", "Văn bản", "addresses", "http://example.vn/", "for", audience).says("with https://")
+	admin.submit("addresses", site.URL+"/back").says("needs a second officer")
+	w.a.desk(t, "signatory").get(confirmationsPage).fill(confirmationsPage).sees()
 	shown := admin.submit("addresses", site.URL+"/back").sees("shown once").text()
 	m := regexp.MustCompile(`issuer (\S+) client_id (\S+) client_secret (\S+)`).FindStringSubmatch(shown)
 	p, err := oidc.NewProvider(t.Context(), m[1])
@@ -285,7 +292,7 @@ func (w *entranceWorld) lineCut(t *testing.T) {
 	w.seconded(desk).sees(ownerName)
 	w.b.signIn(t, "0905000081", password).get("/en/account").sees("Not proved")
 	w.order(w.a.Admin(), "/line", map[string]bool{"up": true})
-	w.a.Office().Proofs.Report(t.Context())
+	w.a.Office().Accounts.WithPassword(t.Context(), "desk", password) // the card waits for an officer's sign-in
 	w.a.signIn(t, "0905000081", password).get("/en/account").sees("Proved at a one-stop desk")
 }
 

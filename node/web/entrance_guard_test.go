@@ -16,6 +16,7 @@ import (
 	"motcua/node/account"
 	"motcua/node/account/session"
 	"motcua/node/base/i18n"
+	"motcua/node/store/peer/vouched"
 	accountpages "motcua/node/web/pages/account"
 	"motcua/node/web/site"
 )
@@ -33,7 +34,7 @@ func (w *entranceWorld) namesakeAtADesk(t *testing.T) {
 
 func (w *entranceWorld) leftOpen(t *testing.T) {
 	o, b := w.a.Office(), w.a.register(t, ownerName, "056190000131", "0905000131")
-	a, errAccount := o.Proofs.Holder(t.Context(), "056190000131")
+	a, errAccount := o.Proofs.Holder(vouched.Naming(t.Context(), ownerName, "056190000131"), "056190000131")
 	old, errToken := session.Issue(o.Ring.Now(), o.Code, a, time.Now().Add(-time.Hour))
 	address, err := url.Parse(w.a.url)
 	must(t, errAccount, errToken, err)
@@ -87,7 +88,7 @@ func (w *entranceWorld) bounds(t *testing.T) {
 	}
 	var err error
 	for i := 0; i < 220 && err == nil; i++ {
-		_, err = codes.AskToRecover(t.Context(), i18n.EN, fmt.Sprint("nobody", i), directory.ByPhone)
+		_, err = codes.AskToRecover(vouched.Naming(t.Context(), ownerName, ""), i18n.EN, fmt.Sprint("nobody", i), directory.ByPhone)
 	}
 	if !errors.Is(err, account.ErrManyCodes) {
 		t.Errorf("220 lost passwords at once: %v", err)
@@ -109,7 +110,7 @@ func (w *entranceWorld) mandatesAfterRecovery(t *testing.T) {
 	}
 	w.code(t, phone)
 
-	b := w.b.browser(t).get("/en/account").link("/forgot").submit("login", number, "way", "phone")
+	b := w.forgets(t, number, "phone")
 	b.submit("code", w.code(t, phone), "new", nextPassword, "again", nextPassword).sees(warning, lanName)
 
 	code := regexp.MustCompile(`\w{4}(-\w{4}){3}`).FindString(atDesk("reset").text())

@@ -12,6 +12,7 @@ import (
 	"motcua/directory"
 	"motcua/node/casework/reuse"
 	"motcua/node/dossier"
+	"motcua/node/store/peer/vouched"
 )
 
 func (w *entranceWorld) ownerStopsARecovery(t *testing.T) {
@@ -43,7 +44,7 @@ func (w *entranceWorld) ownerStopsARecovery(t *testing.T) {
 
 func (w *entranceWorld) strangersAreMasked(t *testing.T) {
 	const number, phone = "056190000321", "0905000321"
-	ctx, a, b := t.Context(), w.a.Office(), w.b.Office()
+	ctx, a, b := vouched.Naming(t.Context(), ownerName, number), w.a.Office(), w.b.Office()
 	owner := w.a.register(t, ownerName, number, phone, "email", "masked@example.vn", "login", phone)
 	found, errFound := b.Proofs.Holder(ctx, number)
 	read, errRead := b.Proofs.Current(ctx, found.ID)
@@ -67,7 +68,7 @@ func (w *entranceWorld) strangersAreMasked(t *testing.T) {
 	if _, err := b.Whom.Holder.List(ctx, string(a.Code), claim); directory.CodeOf(err) != directory.Exhausted {
 		t.Errorf("a list that was not declared: %v", err)
 	}
-	a.Proofs.Declare(ctx, directory.ForList, number)
+	a.Proofs.Declare(a.Accounts.WithPassword(ctx, "desk", password), directory.ForList, number)
 	_, err := b.Whom.Holder.List(ctx, string(a.Code), claim)
 	must(t, err)
 }

@@ -42,7 +42,6 @@ var neverFilled = map[string][]string{
 		"bridge/mended", "persons/inquiries", "ledger/forgotten-losses", "prints/resumed",
 	},
 	"needs an offline start": {"numbers/answers"},
-	"needs a barred account": {"people/local-access"},
 	"only the server writes it": {
 		"update/served", "drills", "backup", "backup/settings", "backup/work", "upkeep",
 	},
@@ -67,6 +66,14 @@ func (w *fullProvince) work() []func() {
 }
 
 func (w *fullProvince) finishFilling(days int) {
+	for ; days > 365; days -= 365 { // no account goes dormant
+		w.later(365 * 24 * time.Hour)
+		for login, a := range w.Accounts {
+			if a.Kind == directory.Staff {
+				w.nodes[a.Grants[0].Office].officer(w.t, login)
+			}
+		}
+	}
 	w.later(time.Duration(days)*24*time.Hour + 20*time.Minute) // no waiting time is about to reach a full hour
 	w.do(w.makeKeys, w.offer, w.beginDraft, w.planAbsence, w.bookTime)
 }

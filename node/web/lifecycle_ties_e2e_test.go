@@ -63,10 +63,12 @@ var ties = [][]string{
 var neverShown = map[string][]string{
 	"it only suggests a value in a form": {"receipts-of/"},
 	"only a command shows it":            {"breach/runs", "key uses", "signing/uses"},
-	"only the node reads it":             {"deposits/all", "persons/hint/", "reuse/leaving", "offers/since-merger"},
-	"it only serves to send a notice":    {"behalf/unsent"},
-	"it only follows staff accounts":     {"behalf/staff", "behalf/reviews"},
-	"the operation itself writes it":     {"hand-over", "erasure/certificates"},
+	"only the node reads it": {
+		"deposits/all", "persons/hint/", "reuse/leaving", "offers/since-merger", "person-index/pointers",
+	},
+	"it only serves to send a notice": {"behalf/unsent"},
+	"it only follows staff accounts":  {"behalf/staff", "behalf/reviews", "people/local-access"},
+	"the operation itself writes it":  {"hand-over", "erasure/certificates"},
 }
 
 func tablesShownBy(s source) []string {

@@ -140,6 +140,7 @@ func (w *fullProvince) serve(n *node) {
 	tables.Offices = withPortals{w.tables()}
 	tables.OCR = readerFinder{w.ocr}
 	server := httptest.NewServer(api.New(n.Office, nil, officetest.MustOf(New(n.Office, tables))))
+	n.SecondOfficer.Set(w.Offices[n.code].ConfirmedAtOnce)
 	w.t.Cleanup(server.Close)
 	n.url = server.URL
 }

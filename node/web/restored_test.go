@@ -60,9 +60,17 @@ func TestAnOldDiskRevivesNoCredential(t *testing.T) {
 	terms := apikey.Terms{
 		Name: "Sổ", Purpose: "ghi sổ", Personal: apikey.PersonalNone, Until: n.Office().Today().AddDays(9),
 	}
-	key, revoked, errKey := n.Office().Keys.Make(ctx, admin, terms)
-	_, kept, err := n.Office().Keys.Make(ctx, admin, terms)
-	must(t, errKey, err)
+	makeKey := func() (apikey.Key, string) {
+		if _, _, err := n.Office().Keys.Make(ctx, admin, terms); err == nil {
+			t.Fatal("a key needs no signatory")
+		}
+		n.desk(t, "signatory").get(confirmationsPage).fill(confirmationsPage).sees()
+		key, secret, err := n.Office().Keys.Make(ctx, admin, terms)
+		must(t, err)
+		return key, secret
+	}
+	key, revoked := makeKey()
+	_, kept := makeKey()
 	tool, keptTool := w.tool(t, "staff"), w.tool(t, "staff")
 	kiosk := n.desk(t, "desk").get("/en/desk/hall").fill("/hall/kiosk").isAt("/en/hall/take")
 	officer := n.desk(t, "desk")

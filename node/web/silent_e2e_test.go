@@ -37,7 +37,9 @@ var glancing = exceptions{
 
 // asking routes have nothing to show or to do without the answer.
 var asking = exceptions{
-	"the directory checks a password that this node cannot vouch for": {"POST /sign-in", "POST /desk/sign-in"},
+	"the directory checks a password that this node cannot vouch for": {
+		"POST /sign-in", "POST /desk/sign-in", "POST /desk/unlock",
+	},
 	"accounts are made and changed at the directory": {
 		"POST /register", "POST /forgot", "POST /stop", "POST /reset", "POST /desk/reset", "POST /account/*",
 		"POST /desk/account/*", "POST /desk/staff/*", "POST /desk/colleagues*", "POST /desk/identity",

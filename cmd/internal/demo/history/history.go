@@ -66,6 +66,14 @@ type Officer struct {
 
 func (o *Office) head() Officer { return o.Signatories[len(o.Signatories)-1] }
 
+// deputy confirms what the head may not do alone.
+func (o *Office) deputy() Officer {
+	if len(o.Signatories) > 1 {
+		return o.Signatories[0]
+	}
+	return o.Clerks[0]
+}
+
 // director runs the stories.
 type director struct {
 	Province

@@ -144,7 +144,7 @@ func (d *director) uploadStatement(o *Office, closings []payment.Closing) error 
 
 	_, err := o.Credits.Import(d.ctx, o.head().Account, lines)
 	if rule, _ := errors.AsType[*dossier.Rule](err); rule != nil && rule.Code == countersign.RuleSecondOfficer {
-		if err := d.browser.confirm(d.ctx, o, o.Clerks[0]); err != nil {
+		if err := d.browser.confirm(d.ctx, o, o.deputy()); err != nil {
 			return fmt.Errorf("confirm a statement: %w", err)
 		}
 		_, err = o.Credits.Import(d.ctx, o.head().Account, lines)

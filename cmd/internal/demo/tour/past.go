@@ -24,15 +24,15 @@ func (t *Tour) makeHistory(ctx context.Context) error {
 		errs = append(errs, err)
 		return o
 	}
-	account := func(part Part) directory.Account {
-		a, err := t.awaitAccount(ctx, Playing(part))
-		errs = append(errs, err)
-		return a
-	}
+	steward, err := t.awaitAccount(ctx, Playing(Second))
+	errs = append(errs, err)
+	citizen := Playing(Citizen).account("") // the directory tells no office her name before she has signed in
+	citizen.ID = t.kept.Accounts[citizen.Login]
+
 	p := history.Province{
 		Home: office(Home), Ward: office(Ward), Island: office(Island),
 		Centre: office(Centre), Finance: office(Finance), Land: office(Land), Committee: office(Committee),
-		Citizen: account(Citizen), Steward: account(Second), SkipTo: t.Clock.skipTo, Progress: t.noteDay,
+		Citizen: citizen, Steward: steward, SkipTo: t.Clock.skipTo, Progress: t.noteDay,
 		Password: t.Password(),
 		Register: func(ctx context.Context, a directory.Account) error {
 			return tool.Post(ctx, "/account", dirserver.AccountRequest{Account: a, Verifier: t.verifier}, nil)
