@@ -303,7 +303,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.name }}: an officer has done alone what takes two"
-          description: "appoint a signatory, who then reviews those actions"
+          description: "appoint another signatory, to review them"
       - alert: MotcuaWorkOverdue
         expr: min by (office, name) (motcua_office_dossiers_overdue) > 0
         for: 60m

@@ -189,7 +189,7 @@ var Rules = []Rule{
 		both("Chạy motcua key rotate tại cơ quan", "run motcua key rotate there")},
 	{"ActedAlone", "office_acted_alone", ">", 0, Doubt, 60,
 		both("Có cán bộ làm một mình việc cần hai người", "an officer has done alone what takes two"),
-		both("Bổ nhiệm người ký duyệt để xem lại các việc đó", "appoint a signatory, who then reviews those actions")},
+		both("Bổ nhiệm thêm người ký duyệt để xem lại các việc đó", "appoint another signatory, to review them")},
 	{"WorkOverdue", "office_dossiers_overdue", ">", 0, Doubt, 60,
 		both("Có hồ sơ quá hạn", "it has overdue work"),
 		both("Lãnh đạo cơ quan xem trang Điều hành", "its head finds the causes on the page Leading")},

@@ -8,6 +8,7 @@ import (
 
 	"motcua/crypto/cbor"
 	"motcua/directory"
+	"motcua/node/base/i18n"
 	"motcua/node/document/vietqr"
 	"motcua/node/dossier"
 	"motcua/node/store"
@@ -112,7 +113,11 @@ func (tl *Service) SetFeeAccount(ctx context.Context, actor directory.Account, a
 		if err != nil || now.Account == a {
 			return err
 		}
-		step := countersign.Setting("setting.bank", vietqr.BankName(a.Bank), a.Number, a.Holder)
+		name := func(a vietqr.Account) string { return i18n.Address(vietqr.BankName(a.Bank), a.Number, a.Holder) }
+		step := countersign.Setting("setting.bank", i18n.VI.T("setting.new", name(a)))
+		if now.Account.Number != "" {
+			step.Details = append(step.Details, i18n.VI.T("setting.old", name(now.Account)))
+		}
 		if approved, err = tl.SecondOfficer.Require(ctx, actor, step); err != nil {
 			return err
 		}

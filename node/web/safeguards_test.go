@@ -232,3 +232,23 @@ func TestALeaderNeedsASecondFactorAtAPublicAddress(t *testing.T) {
 		p.whileDirectoryIsDown(func() { opens(leader, "203.0.113.7").says("chưa thêm được") })
 	}
 }
+
+func TestASignatorySeesOnlyTheLastRequestAndMayDeclineIt(t *testing.T) {
+	t.Parallel()
+	_, _, admin, head := smallestOffice(t)
+	admin.typesBank("9999999999").says(waitsForSecond)
+	admin.typesBank("0123456789").says(waitsForSecond)
+
+	head.get(confirmationsPage).sees("0123456789").omits("9999999999")
+	head.fill(confirmationsPage, "decline", "yes").sees().omits("0123456789")
+	admin.typesBank("0123456789").says(waitsForSecond)
+}
+
+func TestTheHeadReviewsTheAccountsThatAnAdminMakes(t *testing.T) {
+	t.Parallel()
+	_, _, admin, head := smallestOffice(t)
+	admin.get("/vi/desk/colleagues").fill("/desk/colleagues", "name", "Trần Văn Ảo", "role", "desk").sees("In 1 thư")
+
+	head.get("/vi/desk").sees("Tài khoản cán bộ mới")
+	head.get(confirmationsPage).sees("Trần Văn Ảo").fill(confirmationsPage).get("/vi/desk").omits("Tài khoản cán bộ mới")
+}

@@ -62,7 +62,7 @@ func TestADeathAtAnotherOfficeWarnsOfflineUntilItIsCorrected(t *testing.T) {
 	registrar.issues(death, pdf, "61")
 	there.tellsNeighbours(t)
 	p.setLine(firstWard, false)
-	clerk.get(pension).sees(died, "Xem hồ sơ "+there.roots()[0].Code)
+	clerk.get(pension).sees(died, "Xem hồ sơ "+there.roots()[0].Code, "Hồ sơ đó ở Ủy ban nhân dân")
 
 	must(t, here.Store.View(func(tx *store.Tx) error {
 		return store.BookPlace("person-index/pointers").Each(tx, "", func(row store.Stored) (bool, error) {

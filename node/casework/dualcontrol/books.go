@@ -51,6 +51,10 @@ func (s *Service) CheckStep(
 	if at := step.First.Event.At; at != 0 {
 		name = countersign.StepName(directory.DateOf(time.UnixMilli(at)), step.First.ID())
 	}
+	alone := officer
+	if by.ID != officer.ID {
+		alone.Name += ", " + by.Name
+	}
 	if isAlone {
 		name = countersign.Alone + name
 		by = officer
@@ -63,7 +67,7 @@ func (s *Service) CheckStep(
 		if err := countersign.Countersignatures.Put(t, name, signed); err != nil || !isAlone {
 			return err
 		}
-		return s.noteAlone(t, officer, step.What)
+		return s.noteAlone(t, alone, step.What)
 	}, nil
 }
 
@@ -76,10 +80,18 @@ func (s *Service) askFor(
 	ctx context.Context, officer directory.Account, step countersign.Step, seconds []directory.Account,
 ) (Request, error) {
 	r, err := s.Ask(ctx, officer, Action{Kind: changeBooks, Detail: termsOf(step).String(), Step: &step})
-	if err == nil && !r.isConfirmed() {
+	if err != nil {
+		return r, err
+	}
+
+	s.drop(func(old Request) bool { // the officer has thought better of it
+		isAlike := old.Step != nil && old.Step.Code == step.Code && (step.Code != "" || old.Step.What == step.What)
+		return isAlike && old.Officer.ID == officer.ID && old.ID != r.ID && !old.isConfirmed()
+	})
+	if !r.isConfirmed() {
 		return r, waitsFor(step, seconds)
 	}
-	return r, err
+	return r, nil
 }
 
 func waitsFor(step countersign.Step, seconds []directory.Account) *dossier.Rule {

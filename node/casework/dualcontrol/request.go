@@ -241,3 +241,16 @@ func (s *Service) takeConfirmed(id string) (Request, bool) {
 	delete(s.requests, id)
 	return *r, true
 }
+
+// Decline drops a request that waits for a second officer.
+func (s *Service) Decline(second directory.Account, id string) {
+	s.drop(func(r Request) bool { return r.ID == id && !r.isConfirmed() && s.maySecond(r, second) })
+}
+
+func (s *Service) drop(wanted func(Request) bool) {
+	for _, r := range s.list(wanted) {
+		s.mu.Lock()
+		delete(s.requests, r.ID)
+		s.mu.Unlock()
+	}
+}

@@ -27,6 +27,7 @@ const (
 	ShellSignatory ReviewKind = "signatory" // or a stand-in for one, made at a directory server's shell
 	ShellMachine   ReviewKind = "machine"   // a token that replaces the office's machine, issued there
 	WorkedDisabled ReviewKind = "disabled"  // an account went on working until the node learnt of its disabling
+	NewStaff       ReviewKind = "staff"     // an admin has made accounts, and seen their first passwords
 	ActedAlone     ReviewKind = "alone"     // an officer had nobody to confirm an action
 )
 
@@ -210,4 +211,20 @@ func actionsAfter(t *store.Tx, id directory.AccountID, since int64) ([]PastEvent
 
 	sorting.SortStableFunc(all, func(a, b PastEvent) int { return cmp.Compare(a.At, b.At) })
 	return slices.DeleteFunc(all, func(e PastEvent) bool { return e.At < since }), nil
+}
+
+// NoteNewStaff has the signatories review the accounts that an admin has made.
+func (s *Service) NoteNewStaff(ctx context.Context, admin directory.Account, made []directory.Account) error {
+	if len(made) == 0 {
+		return nil
+	}
+
+	var names []string
+	for _, a := range made {
+		names = append(names, nameAndLogin(a))
+	}
+	return s.openReview(ctx, Review{
+		Kind: NewStaff, At: s.Now().UnixMilli(), Persons: strings.Join(names, ", "), Account: made[0].ID,
+		Shell: admin.Name, Settled: []directory.AccountID{admin.ID},
+	})
 }

@@ -35,6 +35,7 @@ type Dossier struct {
 	Procedure directory.Text
 	Code      string
 	Day       directory.Date // of its entry or decision, or else of its acceptance
+	Office    directory.Text // zero for this one
 }
 
 // From returns the warning with its source.

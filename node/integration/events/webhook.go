@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"net/http"
+	"net/url"
 	"slices"
 	"sync"
 	"time"
@@ -84,8 +85,12 @@ func (ws *Webhooks) approval(ctx context.Context, w store.Webhook) (countersign.
 	if err != nil {
 		return nil, err
 	}
-	step := k.Step("setting.webhook", keys.Catalogue.Fields(keys.Today()), Origin(w))
-	step.Key = w.URL // it may hold a password
+	to, err := url.Parse(w.URL)
+	if err != nil {
+		return nil, err
+	}
+	step := k.Step("setting.webhook", keys.Catalogue.Fields(keys.Today()), Origin(w)+to.EscapedPath())
+	step.Key = w.URL // the rest may hold a password
 	return keys.SecondOfficer.Require(ctx, keys.Actor(k), step)
 }
 

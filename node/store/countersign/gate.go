@@ -78,7 +78,8 @@ func (g *Gate) RequireForRefund(
 	}
 
 	words := func(l i18n.Lang) string {
-		return l.T("money.step.refund", l.Money(cash), l.Money(transfer), l.Money(after.Received()))
+		return l.T("money.step.refund",
+			l.Money(cash), l.Money(transfer), l.Money(after.Received()), l.Money(after.Left()))
 	}
 	s := Step{
 		Code: before.Code, What: i18n.BothFrom(words),

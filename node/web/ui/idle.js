@@ -4,7 +4,7 @@
 (() => {
   const own = document.currentScript.dataset;
   const idle = own.seconds * 1000, reportEvery = 15000, unlock = own.desk + "/unlock";
-  let until = Date.now() + idle, asked = 0, asking = false, used = false, cover, before;
+  let until = Date.now() + idle, asked = 0, asking = false, used = false, typed = false, cover, before;
   const headers = { "Motcua-Background": "1" };
   const send = (url, how) => fetch(url, { ...how, headers, signal: AbortSignal.timeout?.(how?.body ? 30000 : 5000) });
 
@@ -19,6 +19,7 @@
     if (left) until = isOthers ? 0 : Date.now() + left.seconds * 1000;
     if (Date.now() < until) return uncover();
     if (!cover) coverPage();
+    typed &&= !isOthers;
     if (isOthers) location.replace(own.desk);
     else if (!cover.querySelector("form")) show(await load(unlock));
   }
@@ -64,6 +65,7 @@
       if (cover && kind === "submit") return submit(event);
       if (!event.isTrusted) return;
       used = true;
+      typed ||= !cover && kind === "input";
       const left = until - Date.now();
       if (left > 0) until = Date.now() + idle;
       if (!cover && left < 2 * reportEvery && !asking) ask();
@@ -71,6 +73,7 @@
   }
   addEventListener("focus", () => cover && ask()); // another tab may have unlocked
   addEventListener("pageshow", ask);
+  addEventListener("beforeunload", (event) => cover && typed && event.preventDefault());
   setInterval(() => {
     const due = used && Date.now() - asked > reportEvery || !cover && Date.now() >= until;
     if (due && !asking) ask();

@@ -27,6 +27,9 @@ func WarningsOf(l i18n.Lang, list warning.List) Warnings {
 		if d := w.Source; d.Code != "" {
 			line += " " + l.T("warning.source", d.Code, l.Day(d.Day), d.Procedure.In(string(l)))
 		}
+		if office := w.Source.Office; office.VI != "" {
+			line += " " + l.T("warning.source_at", office.In(string(l)))
+		}
 		out.Lines = append(out.Lines, line)
 	}
 	return out

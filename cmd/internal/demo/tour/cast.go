@@ -181,3 +181,16 @@ func (t *Tour) addFactor(ctx context.Context, p Person) error {
 	_, err = accounts.AddFactor(accounts.WithPassword(ctx, a.ID, t.Password()), a, factor, 0)
 	return err
 }
+
+// keepAwake lets no account go dormant: the cast is at work also while nobody plays it.
+func (t *Tour) keepAwake(ctx context.Context) {
+	for _, p := range Cast() {
+		n, err := t.Node(p.Office)
+		if err != nil { // its machine is off
+			continue
+		}
+		if err := n.Office().Accounts.NoteUse(ctx, t.kept.Accounts[p.Login]); err != nil {
+			n.Office().Log.Warn("account may go dormant", "login", p.Login, "err", err)
+		}
+	}
+}

@@ -179,6 +179,7 @@ func (t *Tour) Start(ctx context.Context) error {
 	}
 
 	t.Demo = d
+	t.keepAwake(ctx)
 	t.begin(Ready)
 	return nil
 }
@@ -229,6 +230,7 @@ func (t *Tour) Forward(by time.Duration) error {
 	}
 	t.kept.Ahead = moved.Ahead
 	t.Clock.skipAhead(moved.Ahead)
+	t.keepAwake(context.Background())
 	t.hurryJobs()
 	for _, later := range []time.Duration{2 * time.Second, 8 * time.Second} { // one job's work gives others theirs
 		time.AfterFunc(later, t.hurryJobs)

@@ -77,14 +77,15 @@ func (x *Finder) elsewhere(p person) (all []fact, _ error) {
 
 		for _, at := range found {
 			if said, ok := s.open(at); ok && (at.Office != x.shared.Code || p.secret == s) {
-				all = append(all, x.factsIn(said, p)...)
+				all = append(all, x.factsIn(said, at.Office, p)...)
 			}
 		}
 	}
 	return all, nil
 }
 
-func (x *Finder) factsIn(said statement, of person) (all []fact) {
+func (x *Finder) factsIn(said statement, by directory.OfficeCode, of person) (all []fact) {
+	office := x.shared.Ref(string(by), x.shared.Today())
 	procedure, _ := x.shared.Catalogue.Procedure(said.Procedure, said.Version)
 	if procedure.Name.VI == "" { // this office does not have that version
 		procedure.Name = directory.Text{VI: said.Procedure}
@@ -92,7 +93,7 @@ func (x *Finder) factsIn(said statement, of person) (all []fact) {
 
 	for _, f := range said.Facts {
 		next := fact{person: of, other: person{secret: f.Spouse}, since: f.Since, standing: entered, at: said.At}
-		next.dossier = warning.Dossier{Procedure: procedure.Name, Code: said.Code, Day: said.Day}
+		next.dossier = warning.Dossier{Procedure: procedure.Name, Code: said.Code, Day: said.Day, Office: office.Name}
 		next.Fact = f.Fact
 		next.isDated = f.Dated
 		if said.Granted {

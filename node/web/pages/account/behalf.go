@@ -147,7 +147,9 @@ func requestRows(l i18n.Lang, r dualcontrol.Request) []ui.Row {
 
 // confirmationForm shows a request to its second officer.
 func confirmationForm(l i18n.Lang, r dualcontrol.Request) ui.Way {
-	out := ui.Way{Button: l.T("behalf.confirm"), Hidden: []ui.Row{{Label: "request", Value: r.ID}}}
+	out := ui.Way{
+		Button: l.T("behalf.confirm"), Decline: l.T("behalf.decline"), Hidden: []ui.Row{{Label: "request", Value: r.ID}},
+	}
 	if r.Step == nil {
 		out.Rows = requestRows(l, r)
 		return out
@@ -178,6 +180,11 @@ func (p confirmationPages) confirmations(c *site.Request, a directory.Account) e
 			return err
 		}
 		return c.RedirectDone(confirmationsPath, "review_settled")
+	}
+
+	if v.Has("request") && v.Has("decline") {
+		p.behalf.Decline(a, v.Get("request"))
+		return c.Redirect(confirmationsPath)
 	}
 
 	confirmed, err := p.behalf.Confirm(c.R.Context(), a, v.Get("request"))

@@ -15,6 +15,7 @@ import (
 	"motcua/directory/catalogue/spreadsheet"
 	"motcua/node/account/staff"
 	"motcua/node/base/i18n"
+	"motcua/node/casework/dualcontrol"
 	"motcua/node/web/site"
 	"motcua/node/web/ui"
 )
@@ -22,6 +23,7 @@ import (
 // colleaguePages let the office's admin make accounts, and print their first passwords.
 type colleaguePages struct {
 	maker   staff.Maker
+	behalf  *dualcontrol.Service
 	made    *site.Downloads
 	offices site.OfficeTables
 
@@ -140,6 +142,15 @@ func (h *colleaguePages) add(c *site.Request, a directory.Account, v url.Values,
 	}
 
 	h.keep(c, a, all, list.Hidden)
+	var made []directory.Account
+	for _, e := range all {
+		if e.Password != "" {
+			made = append(made, e.Account)
+		}
+	}
+	if err := h.behalf.NoteNewStaff(context.WithoutCancel(c.R.Context()), a, made); err != nil {
+		return err
+	}
 	return c.Redirect(ColleaguesPath + "/letters")
 }
 

@@ -7,6 +7,7 @@ import (
 	"motcua/node/account/session"
 	"motcua/node/account/signinlog"
 	"motcua/node/account/staff"
+	"motcua/node/casework/dualcontrol"
 	"motcua/node/office/signout"
 	"motcua/node/web/site"
 )
@@ -72,7 +73,7 @@ func Mount(h *site.Host) *Feature {
 		accounts: &o.Accounts, members: staff, offices: h.Offices, secrets: secrets,
 		behalf: f.Behalf,
 	})
-	mountColleagues(h)
+	mountColleagues(h, f.Behalf.Service)
 	return f
 }
 
@@ -147,10 +148,10 @@ func mountStaff(h *site.Host, p *staffPages) {
 	}
 }
 
-func mountColleagues(h *site.Host) {
+func mountColleagues(h *site.Host, behalf *dualcontrol.Service) {
 	o := h.Office
 	p := &colleaguePages{
-		maker: staff.Maker{Staff: &o.Staff}, made: h.Downloads, offices: h.Offices,
+		maker: staff.Maker{Staff: &o.Staff}, made: h.Downloads, offices: h.Offices, behalf: behalf,
 		last: map[directory.AccountID]lastList{}, importer: staffImporter(),
 	}
 	route := func(method, below string, do site.DeskHandler) {
