@@ -167,6 +167,11 @@ func (c *Client) Mine(ctx context.Context, id directory.AccountID) (out []direct
 	return out, err
 }
 
+// SetContact tells the address and telephone number that this office's admin has entered.
+func (c *Client) SetContact(ctx context.Context, contact directory.OfficeContact) error {
+	return c.ask(ctx, "set contact", OpSetContact, contact, nil)
+}
+
 // Announce tells the directory where this node is: UDP host:port, and the base URL that people use.
 func (c *Client) Announce(ctx context.Context, addr, portal string) error {
 	return c.ask(ctx, "announce", OpAnnounce, Place{addr, portal}, nil)

@@ -45,6 +45,7 @@ const (
 	OpFigures       Op = 32 // Months → []directory.OfficeFigures of the offices beneath the caller's
 	OpOwnTracks     Op = 33 // OwnTracks → directory.TrackPage of the caller's office
 	OpReportSought  Op = 34 // []directory.Sought of the caller's office → nothing
+	OpSetContact    Op = 35 // directory.OfficeContact of the caller's office → nothing
 
 	OpSee Op = 40 // Showing → Sight
 )

@@ -36,6 +36,9 @@ func catalogueCommands() map[string]command.Command {
 		}},
 		"annex":   &command.Publish{Annexes: []directory.Annex{{Name: "words", From: "2027-01-01", Body: []byte("{}")}}},
 		"deposit": &command.Deposit{Name: "host/dien-an.example.vn", Value: []byte("H32.22327")},
+		"set-contact": &command.SetContact{
+			Office: "H32.22327", Contact: directory.OfficeContact{Address: "12 Lý Tự Trọng", Phone: "0258 3850 111"},
+		},
 		"report-sought": &command.ReportSought{Office: "H32.22327", Sought: []directory.Sought{
 			{Words: "nuôi chó", Month: 202612, Times: 3},
 		}},

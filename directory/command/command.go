@@ -174,6 +174,7 @@ var kinds = map[Kind]struct {
 	KindPoint:         {"point", empty[Point]},
 
 	// Offices and calendars.
+	KindSetContact:      {"set contact", empty[SetContact]},
 	KindChangeOffices:   {"change offices", empty[ChangeOffices]},
 	KindReform:          {"reform", empty[Reform]},
 	KindFollowReform:    {"follow reform", empty[FollowReform]},

@@ -128,7 +128,7 @@ func (s *nodeService) respond(ctx context.Context, c caller) (client.Response, e
 		return s.accounts.answerAccount(ctx, c)
 	case client.OpReport, client.OpAnnounce, client.OpReportOpen, client.OpReportFigures, client.OpRotate,
 		client.OpChangeMandate, client.OpPoint, client.OpReportSought, client.OpFileDestruction, client.OpUnpoint,
-		client.OpChangeDeposits, client.OpNoticeSent:
+		client.OpChangeDeposits, client.OpNoticeSent, client.OpSetContact:
 		return s.answerChange(ctx, c)
 	}
 	return s.answerRead(ctx, c)
@@ -157,7 +157,8 @@ func (s *nodeService) answerChange(ctx context.Context, c caller) (client.Respon
 	if r, ok := cmd.(*command.Report); ok {
 		s.logTracks(r)
 	}
-	if c.q.Op == client.OpAnnounce && !s.limits.take(moving, string(c.office)) {
+	moves := c.q.Op == client.OpAnnounce || c.q.Op == client.OpSetContact
+	if moves && !s.limits.take(moving, string(c.office)) {
 		return client.Response{}, directory.Errorf("announce", directory.Exhausted,
 			"%s moves too often, and every move makes an edition: wait a minute", c.office)
 	}
@@ -209,6 +210,9 @@ func (c caller) change() (command.Command, error) {
 	case client.OpReportOpen:
 		cmd := &command.ReportOpen{Office: c.office}
 		return cmd, c.decode(&cmd.Counts)
+	case client.OpSetContact:
+		cmd := &command.SetContact{Office: c.office}
+		return cmd, c.decode(&cmd.Contact)
 	case client.OpReportSought:
 		cmd := &command.ReportSought{Office: c.office}
 		return cmd, c.decode(&cmd.Sought)

@@ -173,6 +173,8 @@ func (t *transition) changePublic(c command.Command) (any, error) {
 		return nil, t.reports().reportFigures(c)
 	case *command.ChangeOffices:
 		return t.public().changeOffices(c)
+	case *command.SetContact:
+		return t.public().setContact(c)
 	case *command.PublishCalendar:
 		return nil, t.public().publishCalendar(c)
 	}

@@ -161,6 +161,8 @@ func (t nodeTable) checkSender(c command.Command) error {
 		office = c.Office
 	case *command.ReportSought:
 		office = c.Office
+	case *command.SetContact:
+		office = c.Office
 	case *command.ChangeDeposits:
 		office = c.Office
 	case *command.FileDestruction:

@@ -73,6 +73,16 @@ func (t publicTable) changeOffices(c *command.ChangeOffices) (any, error) {
 	return t.writePublic(rows, nil)
 }
 
+// setContact is for an office that has a node, and so a row.
+func (t publicTable) setContact(c *command.SetContact) (any, error) {
+	key := "office/" + string(c.Office)
+	o, _, err := get[directory.Office](t, key)
+	if err != nil {
+		return nil, err
+	}
+	return t.writePublic([]row{{key, o.With(c.Contact)}}, nil)
+}
+
 // rows are the rows of the chart; those that are as they were are not written.
 func (c Chart) rows() (out []row) {
 	for _, l := range c.Levels {

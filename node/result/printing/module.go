@@ -4,7 +4,6 @@ import (
 	"strings"
 
 	"motcua/directory"
-	"motcua/node/catalogue/contact"
 	"motcua/node/store"
 	"motcua/node/store/lifecycle"
 	"motcua/node/store/module"
@@ -21,13 +20,8 @@ const (
 
 // Module declares the printed sheets of all services, and the registers.
 func (p *Printer) Module() module.Module {
-	phone := directory.Text{
-		VI: "Thiết lập sảnh chờ, phiếu in, Cổng quốc gia",
-		EN: "Settings of hall, sheets and National Portal",
-	}
 	questions := peer.Topics{slipTopic: peer.Serving(p.serveSlipState)}
 	return module.Module{Name: "press", Audits: p.audits(), Questions: questions, Tables: []lifecycle.Table{
-		lifecycle.Setting(phone, store.SettingPlace(contact.PhoneSetting), store.SettingPlace(contact.AddressSetting)),
 		sheetTable(wordsPrefix, lifecycle.Dossier(anySegment)),
 		sheetTable(pdfPrefix, lifecycle.AnyDossier(anySegment)), // a portal keeps those of other offices too
 		sheetTable(carriedPrefix, lifecycle.Dossier(lifecycle.BySegment(0))),

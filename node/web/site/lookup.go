@@ -223,12 +223,12 @@ func (lk *Lookup) Contact(c *Request, code directory.OfficeCode) directory.Offic
 	return contact.Apply(lk.store, o)
 }
 
-// Contacts returns the telephone and address of each office once. It leaves out closed offices.
+// Contacts returns the name, telephone and address of each office once. It leaves out closed offices.
 func (lk *Lookup) Contacts(c *Request, offices ...overview.Ref) (out []ui.Office) {
 	for _, ref := range offices {
 		o := lk.Contact(c, ref.Code)
 		named := slices.ContainsFunc(out, func(x ui.Office) bool { return x.Code == string(o.Code) })
-		if !named && o.Valid.Contains(c.Date()) && o.Phone+o.Address.VI != "" {
+		if !named && o.Valid.Contains(c.Date()) {
 			out = append(out, ui.Office{
 				Code: string(o.Code), Name: c.NameOf(o), Phone: o.Phone, Address: c.In(o.Address),
 			})

@@ -24,10 +24,13 @@ type detailsPages struct {
 	keys     *signing.Keys
 	books    *certification.Books
 	receipts *payment.IssuerPages
+	contact  *contact.Service
 }
 
 func mountDetails(h *site.Host, fees *payment.Feature) *detailsPages {
-	p := &detailsPages{keys: &h.Office.Signing, books: h.Office.Certification, receipts: fees.Issuer}
+	p := &detailsPages{
+		keys: &h.Office.Signing, books: h.Office.Certification, receipts: fees.Issuer, contact: &h.Office.Contact,
+	}
 	h.Desk("GET POST "+detailsPath, site.Reauthenticated(p.edit))
 	h.Menu.Add(site.Entry{
 		Group: site.MenuOffice, Rank: 6, Label: "golive.details", Path: detailsPath, Icon: "printer",
@@ -115,7 +118,7 @@ func (p *detailsPages) edit(c *site.Request, admin directory.Account) error {
 // faultsOf accepts details that are not known yet. A title can be changed, but not removed.
 func (p *detailsPages) faultsOf(c *site.Request, in url.Values, signers []directory.Account) []ui.Problem {
 	phone := site.Typed(in, "phone")
-	faults := site.FaultIf(phone != "" && !contact.IsPhone(phone), "phone", c.Lang.T("registers.bad_phone"))
+	faults := site.FaultIf(phone != "" && !directory.IsOfficePhone(phone), "phone", c.Lang.T("registers.bad_phone"))
 	for _, a := range signers {
 		removed := site.Typed(in, titleControl(a)) == "" && p.keys.TitleOf(a.ID) != ""
 		faults = append(faults, site.FaultIf(removed, titleControl(a), c.Lang.T("holder.need_title", a.Name))...)
@@ -138,8 +141,7 @@ func (p *detailsPages) save(
 		}
 	}
 
-	listed, _ := p.keys.Directory.Office(c.Here)
-	return contact.Set(ctx, p.keys.Store, listed, site.Typed(in, "address"), site.Typed(in, "phone"))
+	return p.contact.Set(ctx, directory.OfficeContact{Address: site.Typed(in, "address"), Phone: site.Typed(in, "phone")})
 }
 
 func detailsForm(c *site.Request, in url.Values, signers []directory.Account) ui.Ask {

@@ -39,7 +39,6 @@ type Registers struct {
 	Made   *ui.Print // just now
 	Issued []ui.Print
 	Pages  ui.Pager
-	Phone  string // on sheets, where it is not the directory's
 	Basis  string
 	Forms  []FormInForce
 }
@@ -52,13 +51,6 @@ type FormInForce struct {
 
 func (Registers) PageFile() string             { return "registers" }
 func (Registers) PageTitle(l i18n.Lang) string { return l.T("registers.title") }
-
-// PhoneForm asks for the telephone number on sheets.
-func PhoneForm(l i18n.Lang, phone, back string) ui.Ask {
-	return ui.Ask{Heading: l.T("registers.set_phone"), Button: l.T("registers.save"), Back: back, Fields: []ui.Field{{
-		Name: "phone", Label: l.T("registers.phone"), Hint: l.T("registers.phone_hint"), Value: phone, Optional: true,
-	}}}
-}
 
 // BookForm asks for the field and the period of a follow-up book.
 func BookForm(l i18n.Lang, fields []ui.Option, from, to string) ui.Ask {

@@ -53,8 +53,6 @@ func mountRegisters(h *site.Host) {
 	}
 	h.Desk("GET /desk/registers", p.list)
 	h.Desk("GET /desk/registers/{id}", p.pdf)
-	h.Desk("GET /desk/registers/phone", p.phone)
-	h.Desk("POST /desk/registers/phone", p.phoneDo)
 	h.Desk("GET /desk/registers/book", p.book)
 	h.Desk("POST /desk/registers/book", p.bookDo)
 	h.Desk("GET /desk/registers/hand-over", p.handOver)

@@ -38,9 +38,6 @@ func (h *registerPages) list(c *site.Request, a directory.Account) error {
 	}
 	forms, _ := printtemplate.On(c.Lookup.Edition, c.Date()) // whole in any case; the press logs the error
 	out := Registers{Basis: forms.Basis}
-	if out.Phone, err = h.press.Phone(); err != nil {
-		return err
-	}
 	for _, k := range letter.Kinds() {
 		f := forms.Forms[k]
 		out.Forms = append(out.Forms, FormInForce{

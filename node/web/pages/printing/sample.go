@@ -68,9 +68,6 @@ func sampleRegisters(s *sampler.Sampler) {
 		{Name: "x", Kind: ui.CheckField, Label: "Nguyễn Văn Hải – " + sampleLetterCode},
 	})
 	book.Once, book.Action, carry.Once, carry.Action = "o1", "/x", "o1", "/x"
-	phone := PhoneForm(s.Lang, "0258 3727 000", "/x")
-	phone.Once, phone.Action = "o1", "/x"
-	s.AddDesk("registers-phone", phone)
 	s.AddDesk("registers-book", book)
 	s.AddDesk("registers-hand-over", carry)
 }
